@@ -5,6 +5,7 @@
 #include <charconv>
 
 #include "cluster/collect/format.h"
+#include "common/base/utf8.h"
 
 namespace tusk::cluster::collect {
 namespace {

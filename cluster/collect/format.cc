@@ -46,15 +46,6 @@ Status ConvertJson(std::string_view line, std::string* out) {
   return OkStatus();
 }
 
-bool IsUtf8(std::string_view bytes) {
-  for (size_t at = 0; at < bytes.size();) {
-    const size_t length = static_cast<unsigned char>(bytes[at]) < 0x80 ? 1 : Utf8SequenceLength(bytes.substr(at));
-    if (length == 0) return false;
-    at += length;
-  }
-  return true;
-}
-
 std::string AsUtf8(std::string_view bytes) {
   std::string text;
   while (!bytes.empty()) {

@@ -27,7 +27,6 @@ Status ConvertLogfmt(std::string_view line, std::string* out);     // level=info
 Status ConvertAccessLog(std::string_view line, std::string* out);  // Apache's and nginx's: common, combined, vhost_combined
 Status ConvertSyslog(std::string_view line, std::string* out);     // RFC 5424, RFC 3164, and rsyslog's files
 
-bool IsUtf8(std::string_view bytes);
 // Each byte that is no part of UTF-8 is taken for one of Windows-1252, which has the letters of Latin-1.
 std::string AsUtf8(std::string_view bytes);
 // Appends a name that `names` does not have yet: "id", else "id_2", "id_3" ...

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "cluster/collect/csv_row.h"
+#include "common/base/utf8.h"
 
 namespace tusk::cluster::collect {
 namespace {

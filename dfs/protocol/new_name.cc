@@ -2,22 +2,13 @@
 
 #include <algorithm>
 
-#include "common/base/json_text.h"
+#include "common/base/utf8.h"
 
 namespace tusk::dfs {
 namespace {
 
 constexpr std::string_view kInvalidPath = "Invalid path name ";
 constexpr size_t kShownBytes = 200;
-
-bool IsUtf8(std::string_view text) {
-  while (!text.empty()) {
-    const size_t length = Utf8SequenceLength(text);
-    if (length == 0) return false;
-    text.remove_prefix(length);
-  }
-  return true;
-}
 
 }  // namespace
 

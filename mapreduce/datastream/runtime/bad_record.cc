@@ -1,19 +1,10 @@
 #include "mapreduce/datastream/runtime/bad_record.h"
 
-#include "common/base/json_text.h"
 #include "common/base/json_writer.h"
+#include "common/base/utf8.h"
 
 namespace tusk::stream {
 namespace {
-
-bool IsUtf8(std::string_view bytes) {
-  while (!bytes.empty()) {
-    const size_t length = Utf8SequenceLength(bytes);
-    if (length == 0) return false;
-    bytes.remove_prefix(length);
-  }
-  return true;
-}
 
 std::string Hex(std::string_view bytes) {
   constexpr char kDigits[] = "0123456789abcdef";
