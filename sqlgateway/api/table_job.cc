@@ -10,10 +10,10 @@
 #include "mapreduce/protocol/settings.h"
 #include "sqlgateway/api/field_fit.h"
 #include "sqlgateway/api/table_plan.h"
-#include "sqlgateway/api/table_session.h"
 #include "sqlgateway/api/table_writer.h"
 #include "sqlgateway/protocol/settings.h"
 #include "sqlgateway/tables/action.h"
+#include "sqlgateway/worker/table_session.h"
 
 namespace tusk::sql {
 namespace {

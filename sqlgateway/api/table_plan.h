@@ -10,7 +10,7 @@
 
 #include "mapreduce/api/job.h"
 #include "sqlgateway/api/table_job.h"
-#include "sqlgateway/api/table_session.h"
+#include "sqlgateway/worker/table_session.h"
 
 namespace tusk::sql {
 

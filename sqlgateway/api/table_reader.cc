@@ -1,8 +1,8 @@
 #include "sqlgateway/api/table_reader.h"
 
 #include "common/base/try.h"
-#include "sqlgateway/api/table_session.h"
 #include "sqlgateway/jobs/batch_plan.h"
+#include "sqlgateway/worker/table_session.h"
 
 namespace tusk::sql {
 namespace {

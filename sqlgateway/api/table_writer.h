@@ -12,7 +12,7 @@
 #include <vector>
 
 #include "mapreduce/api/out.h"
-#include "sqlgateway/api/table_session.h"
+#include "sqlgateway/worker/table_session.h"
 
 namespace tusk::sql {
 

@@ -150,6 +150,13 @@ Result<tables::SnapshotPtr> Catalog::Snapshot(const std::string& folder) {
   return latest;
 }
 
+Result<tables::SnapshotPtr> Catalog::CaughtUp(const std::string& folder) {
+  TUSK_ASSIGN(tables::SnapshotPtr table, Snapshot(folder));
+  if (!catch_up_) return table;
+  TUSK_ASSIGN(const bool changed, catch_up_(folder, table));
+  return changed ? Snapshot(folder) : table;
+}
+
 Status Catalog::SignDefinition(const std::string& path, const std::string& owner) {
   return files_->SetXattr(path, {std::string(kAuthor), owner}, dfs::XattrWrite::kAny);
 }

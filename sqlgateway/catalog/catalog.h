@@ -6,6 +6,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <memory>
 #include <optional>
@@ -65,6 +66,10 @@ class Catalog {
 
   // As it is now; kept, so that nothing is read twice.
   Result<tables::SnapshotPtr> Snapshot(const std::string& folder);
+  // The same with all rows that `tusk ingest` has acknowledged until now. `catch_up` adds them to a table, and says whether it has changed.
+  Result<tables::SnapshotPtr> CaughtUp(const std::string& folder);
+  using CatchUp = std::function<Result<bool>(const std::string& folder, tables::SnapshotPtr table)>;
+  void UseRowLogs(CatchUp catch_up) { catch_up_ = std::move(catch_up); }
 
   // That this file has the words of its owner, and was not copied or moved here: then views read with the owner's rights.
   Status SignDefinition(const std::string& path, const std::string& owner);
@@ -83,6 +88,7 @@ class Catalog {
   std::string temporary_;
   const tables::CheckpointFormat format_;
   std::shared_ptr<dfs::FileSystem> files_;
+  CatchUp catch_up_;
   std::map<std::string, tables::SnapshotPtr> snapshots_;  // by folder
   struct Kept {
     int64_t modified_ms = 0;

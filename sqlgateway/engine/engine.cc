@@ -16,6 +16,7 @@
 #include "sqlgateway/engine/dfs_files.h"
 #include "sqlgateway/engine/engine_rows.h"
 #include "sqlgateway/engine/errors.h"
+#include "sqlgateway/engine/packed_rows.h"
 #include "sqlgateway/engine/parameter_places.h"
 #include "sqlgateway/engine/plans.h"
 #include "sqlgateway/engine/table_names.h"
@@ -46,6 +47,7 @@ class DuckEngine final : public Engine {
     names_.Serve(instance);
     AddArithmetic(instance);
     AddCasts(instance);
+    AddPackedRows(instance, rows_);
     connection_ = std::make_unique<Connection>(*database_);
     plans_ = std::make_unique<Plans>(*connection_);
     if (const auto error = Prepare(*connection_)) Raise(*error);
@@ -77,6 +79,7 @@ class DuckEngine final : public Engine {
     scheduler.RelaunchThreads();
     stream_->next = std::move(next);
   }
+  void UseRows(PackedRows rows) override { *rows_ = std::move(rows); }
 
   void Add(VirtualTable table) override { AddVirtualTable(*connection_->context, std::move(table)); }
   void Add(VirtualFunction function) override { AddVirtualFunction(*connection_->context, std::move(function)); }
@@ -161,6 +164,11 @@ class DuckEngine final : public Engine {
     return std::holds_alternative<bool>(is) && std::get<bool>(is);
   }
 
+  bool IsPlainExpression(const std::string& text) override {
+    const auto is = Try<bool>([&] { return !duckdb::Parser(*connection_->context).ParseSingleExpression(text)->HasSubquery(); });
+    return std::holds_alternative<bool>(is) && std::get<bool>(is);
+  }
+
   std::optional<std::string> RenameColumn(const std::string& expression, const std::string& column,
                                           const std::string& new_name) override {
     auto renamed = Try<std::optional<std::string>>([&] {
@@ -234,6 +242,7 @@ class DuckEngine final : public Engine {
   const duckdb::idx_t threads_;
   const std::shared_ptr<FileSource> source_ = std::make_shared<FileSource>();
   const std::shared_ptr<StreamSource> stream_ = std::make_shared<StreamSource>();
+  const std::shared_ptr<PackedRows> rows_ = std::make_shared<PackedRows>();
   TableNames names_{source_};
   std::string time_zone_ = "UTC";
   std::unique_ptr<duckdb::DuckDB> database_;

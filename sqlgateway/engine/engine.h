@@ -110,6 +110,13 @@ struct VirtualFunction {
   bool each_time = false;  // another answer at each call: it is called for each row
 };
 
+// Entries of a row log (rowlog/packed_row.h) for the table function tusk_packed_rows(), which leaves dead letters out. Its columns: v0, v1 ... of these
+// types; d0, d1 ...: the value is to be the column's default; n: the number of the entry.
+struct PackedRows {
+  std::vector<std::string> types{};          // Delta's
+  std::function<std::string_view()> next{};  // each call gives some, until the next one; none at the end
+};
+
 class Engine {
  public:
   static std::variant<std::unique_ptr<Engine>, SqlError> Open(const Options& options);
@@ -123,6 +130,7 @@ class Engine {
   virtual void Add(VirtualFunction function) = 0;
   // Bytes that a query reads from the file `kStream`: each call gives some, "" at the end. Null, once the query is over.
   virtual void UseStream(std::function<std::string()> next) = 0;
+  virtual void UseRows(PackedRows rows) = 0;  // nothing, once the query is over
 
   // What a query will return, without running it.
   virtual std::variant<Description, SqlError> Describe(const std::string& sql) = 0;
@@ -142,6 +150,8 @@ class Engine {
   virtual std::optional<SqlError> Define(const std::string& sql) = 0;
   // Whether the text is one statement that returns rows and changes nothing.
   virtual bool IsQuery(const std::string& text) = 0;
+  // Whether it is one expression, without a query in it.
+  virtual bool IsPlainExpression(const std::string& text) = 0;
   // The expression with another name for a column; nothing: it does not name the column.
   virtual std::optional<std::string> RenameColumn(const std::string& expression, const std::string& column,
                                                   const std::string& new_name) = 0;

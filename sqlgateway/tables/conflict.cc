@@ -41,6 +41,11 @@ Status CheckRebase(const Change& change, const CommitEntry& since) {
   if (since.metadata) return LostTo(change, since, "changed its columns or settings");
   if (since.protocol) return LostTo(change, since, "changed its protocol");
 
+  for (const Transaction& transaction : since.transactions) {
+    if (std::ranges::count(change.transactions, transaction.application, &Transaction::application) > 0)
+      return LostTo(change, since, "committed for " + transaction.application);
+  }
+
   const std::set<std::string_view> removed(change.removed.begin(), change.removed.end());
   for (const Removal& removal : since.removed) {
     if (removed.contains(removal.file.path))
@@ -49,7 +54,8 @@ Status CheckRebase(const Change& change, const CommitEntry& since) {
   const bool new_rows = std::ranges::any_of(since.added, &Addition::data_change);
   const bool lost_rows = std::ranges::any_of(since.removed, &Removal::data_change);
   if (change.depends_on_all_rows && (new_rows || lost_rows)) return LostTo(change, since, "changed rows that it was made from");
-  if (new_rows && change.metadata && !TakesRowsOf(change.base->metadata, *change.metadata)) {
+  // An application that has committed without rows may have them elsewhere, as a row log does.
+  if ((new_rows || !since.transactions.empty()) && change.metadata && !TakesRowsOf(change.base->metadata, *change.metadata)) {
     return LostTo(change, since, "added rows for the columns and settings that this changes");
   }
   return OkStatus();

@@ -17,6 +17,7 @@
 
 #include "common/base/result.h"
 #include "dfs/client/file_system.h"
+#include "sqlgateway/tables/action.h"
 #include "sqlgateway/tables/snapshot.h"
 
 namespace tusk::sql::tables {
@@ -51,7 +52,8 @@ struct Change {
   std::string statement{};  // the SQL, for the history
   // What was added depends on which rows the whole table had (INSERT ... SELECT from itself, a new constraint): others' new rows are a conflict.
   bool depends_on_all_rows = false;
-  bool rearranges = false;  // the same rows in other files, as compaction does
+  bool rearranges = false;                  // the same rows in other files, as compaction does
+  std::vector<Transaction> transactions{};  // what others have committed for the same application is a conflict
 };
 
 // All of them or none. Where others have committed since `base`, the change is put on top if it does not touch what they did: rows that are only added

@@ -20,9 +20,11 @@
 #include "sqlgateway/protocol/worker_link.h"
 #include "sqlgateway/worker/catalog_tables.h"
 #include "sqlgateway/worker/checkpoint_format.h"
+#include "sqlgateway/worker/row_log.h"
 #include "sqlgateway/worker/sequences.h"
 #include "sqlgateway/worker/session.h"
 #include "sqlgateway/worker/stages.h"
+#include "sqlgateway/worker/table_session.h"
 
 namespace tusk::sql::worker {
 namespace {
@@ -96,6 +98,19 @@ int Serve() {
     return mine;
   };
   Names names(engine, catalog, state, transaction, files_of);
+  // The engine asks for tables while it plans, so another one moves their rows: as their owner, for a reader need not be a writer.
+  std::unique_ptr<TableSession> mover;
+  const MoveRows move_rows = [&](const std::string& table, rowlog::Position end) -> Status {
+    TUSK_ASSIGN(const dfs::FileStatus status, catalog.files().Stat(table));
+    TUSK_ASSIGN(const auto owners, files_of(status.owner));
+    if (!mover) {
+      TUSK_ASSIGN(mover, TableSession::Open(owners, catalog.warehouse(), folder.path() + "/mover"));
+    }
+    mover->UseFiles(owners);
+    return mover->MoveRows(table, end).status();
+  };
+  catalog.UseRowLogs(
+      [&](const std::string& place, tables::SnapshotPtr table) { return CatchUp(catalog, place, std::move(table), move_rows); });
   Control control(
       link::kControlFd, [&engine] { engine.Interrupt(); }, [&engine] { return engine.Progress(); });
   Channel channel(link::kDataFd);

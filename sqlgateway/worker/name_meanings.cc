@@ -306,7 +306,7 @@ Result<engine::Found> Names::ByPath(const std::string& path) {
   if (!status->is_directory) return RowsInFile(path);
   TUSK_ASSIGN(const bool has_log, catalog_.files().Exists(folder + "/_delta_log"));
   if (has_log) {
-    TUSK_ASSIGN(auto snapshot, catalog_.Snapshot(folder));
+    TUSK_ASSIGN(auto snapshot, catalog_.CaughtUp(folder));
     return RowsAt(std::move(snapshot), folder, path);
   }
   TUSK_ASSIGN(const std::string name, FirstFile(catalog_.files(), folder));

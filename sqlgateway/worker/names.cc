@@ -151,8 +151,8 @@ Result<std::string> Names::SchemaForNew(const dialect::Name& name, bool temporar
   return ToStatus({std::string(sqlstate::kUndefinedSchema), "schema \"" + name.schema + "\" does not exist"});
 }
 
-Result<tables::SnapshotPtr> Names::Committed(const catalog::Relation& relation) {
-  auto committed = catalog_.Snapshot(relation.folder);
+Result<tables::SnapshotPtr> Names::Committed(const catalog::Relation& relation, Ingested ingested) {
+  auto committed = ingested == Ingested::kAll ? catalog_.CaughtUp(relation.folder) : catalog_.Snapshot(relation.folder);
   if (!committed.ok() && committed.status().code() == Code::kNotFound) {
     return ToStatus({std::string(sqlstate::kUndefinedTable),
                      "\"" + relation.name + "\" is a folder without a table: " + relation.folder + " has no _delta_log"});
@@ -161,9 +161,13 @@ Result<tables::SnapshotPtr> Names::Committed(const catalog::Relation& relation) 
 }
 
 Result<tables::SnapshotPtr> Names::Snapshot(const catalog::Relation& relation) {
+  return InTransaction(relation, Ingested::kAsMoved);
+}
+
+Result<tables::SnapshotPtr> Names::InTransaction(const catalog::Relation& relation, Ingested ingested) {
   const TableChange* change = transaction_.Find(relation.folder);
   if (change != nullptr && change->base < 0) return transaction_.See(relation.folder, nullptr);
-  TUSK_ASSIGN(auto committed, Committed(relation));
+  TUSK_ASSIGN(auto committed, Committed(relation, ingested));
   return transaction_.See(relation.folder, std::move(committed));
 }
 
@@ -199,10 +203,10 @@ Result<tables::SnapshotPtr> Names::SnapshotTogether(const catalog::Relation& rel
 
 Result<tables::SnapshotPtr> Names::ReadTogether(const catalog::Relation& relation) {
   const TableChange* change = transaction_.Find(relation.folder);
-  if (!in_statement_ || (change != nullptr && change->base < 0)) return Snapshot(relation);
+  if (!in_statement_ || (change != nullptr && change->base < 0)) return InTransaction(relation, Ingested::kAll);
   const std::pair key(relation.folder, reader());
   if (!together_.contains(key)) {
-    TUSK_ASSIGN(auto newest, Committed(relation));
+    TUSK_ASSIGN(auto newest, Committed(relation, Ingested::kAll));
     const auto files = catalog_.shared_files();
     together_[key] = {std::move(newest), files};
     // If none of the others has changed since it was read, this is what there was at one moment.

@@ -82,7 +82,9 @@ class Names {
 
  private:
   std::optional<catalog::Relation> InTransaction(const std::string& schema, const std::string& name, bool* dropped);
-  Result<tables::SnapshotPtr> Committed(const catalog::Relation& relation);
+  enum class Ingested { kAsMoved, kAll };  // rows of the table's row log
+  Result<tables::SnapshotPtr> Committed(const catalog::Relation& relation, Ingested ingested = Ingested::kAsMoved);
+  Result<tables::SnapshotPtr> InTransaction(const catalog::Relation& relation, Ingested ingested);
   Result<std::optional<catalog::Relation>> LookUp(const dialect::Name& name);
   Result<tables::SnapshotPtr> ReadTogether(const catalog::Relation& relation);
   // name_meanings.cc

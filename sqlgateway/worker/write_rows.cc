@@ -58,18 +58,18 @@ std::string StatsOf(uint64_t rows, const boost::json::value& columns, const tabl
 Result<Target> OpenTarget(Work& work, const dialect::Name& name) {
   TUSK_ASSIGN(auto relation, work.names.GetTable(name));
   TUSK_ASSIGN(auto snapshot, work.names.SnapshotTogether(relation));
-  const auto& fields = snapshot->metadata.fields;
-  if (std::any_of(fields.begin(), fields.end(),
-                  [](const tables::Field& field) { return !NoteOf(field, note::kSequence).empty(); })) {
-    // The schema may have another name since.
-    auto named = std::make_shared<tables::Snapshot>(*snapshot);
-    for (tables::Field& field : named->metadata.fields) {
-      if (const std::string sequence = NoteOf(field, note::kSequence); !sequence.empty())
-        SetNote(note::kDefault, NextOf(relation.schema, sequence), &field);
-    }
-    snapshot = std::move(named);
+  return WithSequences({std::move(relation), std::move(snapshot)});
+}
+
+Target WithSequences(Target target) {
+  const auto is_numbered = [](const tables::Field& field) { return !NoteOf(field, note::kSequence).empty(); };
+  if (std::ranges::none_of(target.snapshot->metadata.fields, is_numbered)) return target;
+  auto named = std::make_shared<tables::Snapshot>(*target.snapshot);
+  for (tables::Field& field : named->metadata.fields) {
+    if (is_numbered(field)) SetNote(note::kDefault, NextOf(target.relation.schema, NoteOf(field, note::kSequence)), &field);
   }
-  return Target{std::move(relation), std::move(snapshot)};
+  target.snapshot = std::move(named);
+  return target;
 }
 
 Result<size_t> ColumnNumber(const tables::Metadata& metadata, const std::string& table, const std::string& column) {

@@ -15,6 +15,7 @@ struct Target {
   tables::SnapshotPtr snapshot;  // as the transaction sees it
 };
 Result<Target> OpenTarget(Work& work, const dialect::Name& name);
+Target WithSequences(Target target);  // whose defaults find them in the table's schema, which may have another name by now
 // Numbers of these columns, or of all. 42703, 42701.
 Result<std::vector<size_t>> PlacesOf(const Target& target, const std::vector<std::string>& columns);
 // From 0. The error offers the nearest name.
@@ -37,6 +38,9 @@ enum class Reach {
   kHere,      // the query reads what only this worker has
   kAnywhere,  // it may run as stages; the engine has met its names
 };
+// The writer tries a dictionary for each column of each group of rows. One of this size stays in the processor's cache, and is given up early where values
+// are all different; with the writer's own, of 24,576, a load takes a fifth longer for files that are a twentieth smaller.
+inline constexpr std::string_view kLoadOptions = ", DICTIONARY_SIZE_LIMIT 4096";
 // `select` has the columns of the table, fitted. `more_options`: of DuckDB's writer of Parquet, each behind a comma.
 Result<Written> WriteRows(Work& work, const Target& target, const std::string& select, Reach reach = Reach::kHere,
                           std::string_view more_options = "");

@@ -120,7 +120,7 @@ Status Apply(Work& work, const dialect::AlterAction& action, const std::string& 
       return OkStatus();
     }
     case AlterKind::kSetOptions:
-      for (const auto& [name, value] : action.options) metadata.configuration[name] = value;
+      for (const auto& [name, value] : action.options) TUSK_TRY(SetOption(name, value, &metadata));
       return OkStatus();
     default: return OkStatus();
   }

@@ -8,6 +8,7 @@
 #include "common/base/try.h"
 #include "sqlgateway/worker/operations/operations.h"
 #include "sqlgateway/worker/rights.h"
+#include "sqlgateway/worker/row_log.h"
 #include "sqlgateway/worker/small_files.h"
 #include "sqlgateway/worker/table_parts.h"
 
@@ -82,6 +83,7 @@ Result<std::vector<tables::Change>> ChangesOf(Work& work) {
     if (!one.base && change.base >= 0) {
       TUSK_ASSIGN(one.base, tables::AtVersion(work.catalog.files(), change.folder, work.catalog.format(), change.base));
     }
+    TUSK_TRY(StopOldRows(work.catalog.files(), one));
     changes.push_back(std::move(one));
   }
   return changes;

@@ -9,10 +9,6 @@
 namespace tusk::sql::worker {
 namespace {
 
-// The writer tries a dictionary for each column of each group of rows. One of this size stays in the processor's cache, and is given up early where values
-// are all different; with the writer's own, of 24,576, a load takes a fifth longer for files that are a twentieth smaller.
-constexpr std::string_view kLoadOptions = ", DICTIONARY_SIZE_LIMIT 4096";
-
 bool IsTrue(const std::string& value) {
   return value.empty() || value == "true" || value == "on" || value == "1" || value == "t";
 }

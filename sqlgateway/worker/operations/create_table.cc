@@ -2,6 +2,8 @@
 #include <boost/json.hpp>
 
 #include "common/base/try.h"
+#include "common/base/units.h"
+#include "sqlgateway/rowlog/dead_letters.h"
 #include "sqlgateway/worker/field_notes.h"
 #include "sqlgateway/worker/operations/operations.h"
 #include "sqlgateway/worker/row_changes.h"
@@ -129,6 +131,14 @@ void AddCheck(const dialect::CheckConstraint& check, const std::string& table, t
   protocol->writer = std::max(protocol->writer, 3);  // the first that knows constraints
 }
 
+Status SetOption(const std::string& name, const std::string& value, tables::Metadata* metadata) {
+  if (name == rowlog::kRateOption && !ParseBytes(value).ok())
+    return Refuse(sqlstate::kInvalidParameter, "invalid value for " + name + ": " + value,
+                  "Write bytes a second, such as '10m'.");
+  metadata->configuration[name] = value;
+  return OkStatus();
+}
+
 void RenameConstrainedColumn(engine::Engine& engine, const std::string& column, const std::string& new_name,
                              tables::Metadata* metadata) {
   std::map<std::string, std::string> changed;
@@ -224,8 +234,9 @@ Result<Outcome> Run(Work& work, const dialect::CreateTable& create) {
   if (metadata.partition_columns.size() == metadata.fields.size())
     return Refuse(sqlstate::kInvalidTableDefinition, "a table cannot be partitioned by all of its columns");
   TUSK_TRY(Understand(work, columns, create.checks));
-  if (const std::string upkeep = OptionOf(create.options, "autovacuum_enabled"); !upkeep.empty())
-    metadata.configuration["autovacuum_enabled"] = upkeep;
+  for (const char* const name : {"autovacuum_enabled", rowlog::kDeadLettersOption, rowlog::kRateOption}) {
+    if (const std::string value = OptionOf(create.options, name); !value.empty()) TUSK_TRY(SetOption(name, value, &metadata));
+  }
   for (const auto& key : create.keys) AddKey(key, create.name.name, &metadata);
   for (const auto& check : create.checks) AddCheck(check, create.name.name, &metadata, &protocol);
   if (!create.on_commit.empty()) metadata.configuration[kOnCommit] = create.on_commit;

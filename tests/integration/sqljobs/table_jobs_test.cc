@@ -1,10 +1,10 @@
 // Jobs whose input and output are tables, on a JobTracker and TaskTrackers.
 #include <gtest/gtest.h>
 
-#include "sqlgateway/api/table_session.h"
 #include "sqlgateway/dialect/parse.h"
 #include "sqlgateway/protocol/settings.h"
 #include "sqlgateway/worker/operations/operations.h"
+#include "sqlgateway/worker/table_session.h"
 #include "tests/integration/mapreduce/job_cluster.h"
 
 namespace tusk::sql {

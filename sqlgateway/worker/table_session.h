@@ -1,4 +1,4 @@
-// The SQL engine and the catalogue of one process of a job, as a worker of the gateway has them for a statement.
+// The SQL engine and the catalogue of a job's process, or of who moves ingested rows, as a worker of the gateway has them for a statement.
 //
 // Errors: sentences for the job's user; SQL's own codes are left out. Thread: one at a time.
 #pragma once
@@ -8,6 +8,7 @@
 #include <string>
 
 #include "common/base/result.h"
+#include "sqlgateway/rowlog/record.h"
 #include "sqlgateway/worker/sequences.h"
 #include "sqlgateway/worker/work.h"
 
@@ -33,6 +34,8 @@ class TableSession {
     tables::SnapshotPtr snapshot;
   };
   Result<Table> Find(const TableName& name);
+  void UseFiles(std::shared_ptr<dfs::FileSystem> files);  // with another user's rights from now on
+  Result<tables::SnapshotPtr> MoveRows(const std::string& folder, rowlog::Position end);  // see row_log.h
 
   engine::Engine& engine() { return *engine_; }
   catalog::Catalog& catalog() { return catalog_; }

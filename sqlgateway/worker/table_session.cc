@@ -1,4 +1,4 @@
-#include "sqlgateway/api/table_session.h"
+#include "sqlgateway/worker/table_session.h"
 
 #include <charconv>
 #include <utility>
@@ -6,6 +6,7 @@
 #include "common/base/try.h"
 #include "sqlgateway/dialect/system_names.h"
 #include "sqlgateway/worker/checkpoint_format.h"
+#include "sqlgateway/worker/row_log.h"
 
 namespace tusk::sql {
 
@@ -43,11 +44,26 @@ TableSession::TableSession(std::unique_ptr<engine::Engine> engine, std::shared_p
                return Status(Code::kPermissionDenied, "a job has its own user's rights, not those of " + user);
              }),
       sequences_(*engine_, catalog_, names_, state_) {
+  UseFiles(std::move(files));
+  engine_->UseTables([this](const std::string& schema, const std::string& name) { return names_.ForEngine(schema, name); });
+  catalog_.UseRowLogs([this](const std::string& folder, tables::SnapshotPtr table) {
+    return worker::CatchUp(catalog_, folder, std::move(table),
+                           [this](const std::string& source, rowlog::Position end) { return MoveRows(source, end).status(); });
+  });
+}
+
+void TableSession::UseFiles(std::shared_ptr<dfs::FileSystem> files) {
   const std::string home = files->HomeDirectory();
   state_.user = home.substr(home.rfind('/') + 1);
   engine_->UseFiles(files);
   catalog_.UseFiles(std::move(files));
-  engine_->UseTables([this](const std::string& schema, const std::string& name) { return names_.ForEngine(schema, name); });
+}
+
+Result<tables::SnapshotPtr> TableSession::MoveRows(const std::string& folder, rowlog::Position end) {
+  worker::Work work = NewWork("", nullptr);
+  auto table = worker::MoveRowLog(work, folder, end);
+  EndStatement();
+  return table;
 }
 
 Result<std::unique_ptr<TableSession>> TableSession::Open(std::shared_ptr<dfs::FileSystem> files, const std::string& warehouse,
@@ -57,14 +73,14 @@ Result<std::unique_ptr<TableSession>> TableSession::Open(std::shared_ptr<dfs::Fi
               worker::Answer(engine::Engine::Open({.memory_bytes = 512ull << 20, .threads = 1, .spill_folder = spill_folder})));
   std::unique_ptr<TableSession> session(new TableSession(std::move(engine), std::move(files), warehouse));
   // Defaults and checks of tables name these.
-  TUSK_TRY(AsSentence(worker::Answer(session->engine().Execute(std::string(dialect::FunctionsSql())))));
+  TUSK_TRY(AsSentence(worker::Answer(session->engine().Define(std::string(dialect::FunctionsSql())))));
   return session;
 }
 
 Result<TableSession::Table> TableSession::Find(const TableName& name) {
   auto relation = names_.GetTable(name.name);
   if (!relation.ok()) return AsSentence(relation.status());
-  auto snapshot = name.version < 0 ? names_.Snapshot(*relation)
+  auto snapshot = name.version < 0 ? names_.SnapshotTogether(*relation)
                                    : tables::AtVersion(catalog_.files(), relation->folder, catalog_.format(), name.version);
   if (!snapshot.ok()) return AsSentence(snapshot.status());
   return Table{std::move(*relation), std::move(*snapshot)};

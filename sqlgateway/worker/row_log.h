@@ -1,0 +1,39 @@
+// Rows that `tusk ingest` has acknowledged lie in the table's row log until somebody moves them into data files: that server in the background, or
+// whoever wants to read the table before. So a statement finds them at once, and needs neither the server nor a second way to read rows.
+//
+// One commit adds the files and says how far the log is moved. Of two that move the same rows, one commits; the other finds its work done.
+// Errors: as of the file system and the engine. Thread: the session's.
+#pragma once
+
+#include <functional>
+#include <string>
+#include <string_view>
+
+#include "sqlgateway/rowlog/segment.h"
+#include "sqlgateway/worker/write_rows.h"
+
+namespace tusk::sql::worker {
+
+// What the row log has made visible up to `end`, with the rights of the work's user. The table as it is then.
+// Where only others may write the table, this waits for them.
+Result<tables::SnapshotPtr> MoveRowLog(Work& work, const std::string& folder, rowlog::Position end);
+
+// For Catalog::UseRowLogs: `move` is asked where the row log of a table, or of the one whose dead letters it has, is not moved to its end.
+using MoveRows = std::function<Status(const std::string& folder, rowlog::Position end)>;
+Result<bool> CatchUp(catalog::Catalog& catalog, const std::string& folder, tables::SnapshotPtr table, const MoveRows& move);
+
+// Data files from packed rows (rowlog/packed_row.h), of which each call gives some, and none at the end. They have been checked.
+Result<Written> WritePackedRows(Work& work, const std::string& folder, const tables::SnapshotPtr& table,
+                                const std::function<Result<std::string_view>()>& next);
+
+// The value of a column in a query of Engine::UseRows, or its default where the row asks for that.
+std::string PackedValue(const tables::Field& field, size_t column);
+
+// Rows are moved and checked with the rights of the table's owner, so its defaults and checks, which others may have written, must read nothing.
+Status CheckExpressions(engine::Engine& engine, const tables::Metadata& table);
+
+// Before a commit that gives a table columns or checks which its old rows need not fit: no such row is on its way, and none can come without a commit that
+// this one collides with. 55006.
+Status StopOldRows(dfs::FileSystem& files, const tables::Change& change);
+
+}  // namespace tusk::sql::worker
