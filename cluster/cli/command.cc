@@ -7,13 +7,15 @@
 #include "coordination/protocol/settings.h"
 #include "dfs/protocol/settings.h"
 #include "mapreduce/protocol/settings.h"
+#include "sqlgateway/protocol/ingest_settings.h"
 #include "sqlgateway/protocol/settings.h"
 
 namespace tusk::cluster {
 
 config::Config::Schema AllSettings() {
-  return {dfs::kDfsSettings,     mr::kMapReduceSettings,   coordination::kCoordinationSettings, sql::kSqlSettings,
-          observe::kLogSettings, observe::kDaemonSettings, security::kSecuritySettings};
+  return {dfs::kDfsSettings,        mr::kMapReduceSettings,     coordination::kCoordinationSettings,
+          sql::kSqlSettings,        sql::kIngestSettings,       observe::kLogSettings,
+          observe::kDaemonSettings, security::kSecuritySettings};
 }
 
 std::optional<int> ParseDaemon(const Command& command, const Arguments& arguments) {

@@ -90,7 +90,26 @@ int RunJobCommand(const Arguments& arguments, const config::Config& config) {
   return words.ok() ? mr::RunJob(*words, config) : cli::Fail("tusk job", words.status());
 }
 
-std::vector<Command> Commands() {
+// Becomes a program beside this one; comes back only if it cannot.
+Status HandOver(const std::string& name, Arguments words) {
+  std::error_code error;
+  const std::string program = std::filesystem::read_symlink("/proc/self/exe", error).replace_filename(name);
+  words.insert(words.begin(), program);
+  std::vector<char*> pointers;
+  for (std::string& word : words) pointers.push_back(word.data());
+  pointers.push_back(nullptr);
+  ::execv(program.c_str(), pointers.data());
+  return FromErrno(errno, "cannot run " + program + ", which a build with the SQL engine has");
+}
+
+// `all_words`: of this program.
+std::vector<Command> Commands(const Arguments& all_words, const IngestParts& parts) {
+  const auto ingest = [all_words, parts](const Arguments& arguments, const config::Config& config) {
+    sql::IngestFlags flags;
+    if (const auto code = sql::ParseIngestFlags(arguments, &flags)) return *code;
+    return parts.run_ingest != nullptr ? parts.run_ingest(flags, config)
+                                       : cli::Fail("tusk ingest", HandOver("tusk_ingest", all_words));
+  };
   const auto daemon = [](int (*run)(const config::Config&)) {
     return [run](const Arguments&, const config::Config& config) { return run(config); };  // ParseDaemon left no arguments
   };
@@ -143,23 +162,17 @@ std::vector<Command> Commands() {
       {"coordinator", "Daemon: locks, membership and configuration for ZooKeeper clients", daemon(coordination::RunCoordinator),
        true, " --set coordination.dir=/data/tusk-coordination"},
       {"sqlgateway", "Daemon: SQL for PostgreSQL clients", daemon(sql::RunSqlGateway), true, " --set sql.address=0.0.0.0:5432"},
+      {"ingest", "Daemon: rows into tables for BigQuery's clients; its verbs load files and retry dead letters", ingest},
       {"version", "The version of this program", nullptr},
   };
 }
 
-// The program tusk_sql beside this one, with the same words.
 int RunSqlShell(const GenericOptions& before, const Arguments& arguments) {
-  std::error_code error;
-  const std::string program = std::filesystem::read_symlink("/proc/self/exe", error).replace_filename("tusk_sql");
-  Arguments words{program};
+  Arguments words;
   if (!before.config_file.empty()) ::setenv("TUSK_CONF", before.config_file.c_str(), 1);
   for (const auto& [name, value] : before.settings) words.insert(words.end(), {"--set", name + "=" + value});
   words.insert(words.end(), arguments.begin(), arguments.end());
-  std::vector<char*> pointers;
-  for (std::string& word : words) pointers.push_back(word.data());
-  pointers.push_back(nullptr);
-  ::execv(program.c_str(), pointers.data());
-  return cli::Fail("tusk sql", FromErrno(errno, "cannot run " + program + ", which a build with the SQL engine has"));
+  return cli::Fail("tusk sql", HandOver("tusk_sql", std::move(words)));
 }
 
 void PrintHelp(const std::vector<Command>& commands) {
@@ -198,7 +211,8 @@ Status PrepareDaemon(const std::string& role, config::Config* config) {
   return OkStatus();
 }
 
-int Run(const Command& command, GenericOptions options, const std::vector<std::string>& hadoop_files) {
+int Run(Command command, GenericOptions options, const std::vector<std::string>& hadoop_files) {
+  if (command.name == "ingest") command.daemon = options.rest.empty();  // without a verb
   if (command.name == "version") {
     std::printf("tusk %s\n", std::string(Version()).c_str());
     return cli::kExitOk;
@@ -231,8 +245,8 @@ int Run(const Command& command, GenericOptions options, const std::vector<std::s
 
 }  // namespace
 
-int RunTusk(const std::vector<std::string>& arguments, const std::vector<std::string>& hadoop_files) {
-  const std::vector<Command> commands = Commands();
+int RunTusk(const std::vector<std::string>& arguments, const std::vector<std::string>& hadoop_files, const IngestParts& parts) {
+  const std::vector<Command> commands = Commands(arguments, parts);
   auto before = TakeGenericOptions(arguments, std::getenv("TUSK_CONF"));
   if (!before.ok()) return std::fprintf(stderr, "tusk: %s\n", before.status().message().c_str()), cli::kExitUsage;
   if (before->rest.empty() || before->rest[0] == "--help" || before->rest[0] == "-h" || before->rest[0] == "-help" ||

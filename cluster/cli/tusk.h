@@ -4,9 +4,17 @@
 #include <string>
 #include <vector>
 
+#include "sqlgateway/command/ingest.h"
+
 namespace tusk::cluster {
 
+// What only the program tusk_ingest has.
+struct IngestParts {
+  int (*run_ingest)(const sql::IngestFlags& flags, const config::Config& config) = nullptr;
+};
+
 // The exit code. `hadoop_files`: Hadoop's configuration files of the environment, below what the arguments say.
-int RunTusk(const std::vector<std::string>& arguments, const std::vector<std::string>& hadoop_files = {});
+int RunTusk(const std::vector<std::string>& arguments, const std::vector<std::string>& hadoop_files = {},
+            const IngestParts& parts = {});
 
 }  // namespace tusk::cluster

@@ -1,0 +1,25 @@
+// `tusk ingest`: the daemon, and its verbs. What they are is known to `tusk`, for its help; they run in tusk_ingest, which has gRPC and the SQL engine.
+//
+// Thread: main, before any other thread exists.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "common/config/config.h"
+
+namespace tusk::sql {
+
+struct IngestFlags {
+  enum class Verb { kServe, kRetry };
+  Verb verb = Verb::kServe;
+  std::string table;
+  bool json = false;
+};
+
+// An exit code if there is nothing more to do.
+std::optional<int> ParseIngestFlags(const std::vector<std::string>& arguments, IngestFlags* flags);
+int RunIngest(const IngestFlags& flags, const config::Config& config);  // the exit code
+
+}  // namespace tusk::sql

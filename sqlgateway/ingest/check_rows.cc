@@ -1,0 +1,63 @@
+#include "sqlgateway/ingest/check_rows.h"
+
+#include "common/base/try.h"
+#include "sqlgateway/tables/protocol_rules.h"
+#include "sqlgateway/worker/field_notes.h"
+#include "sqlgateway/worker/row_log.h"
+
+namespace tusk::sql::ingest {
+namespace {
+
+// An error in one row would end the query for all, so each verdict is asked within try().
+std::string CheckQuery(const tables::Metadata& table) {
+  std::string columns, misfits, broken;
+  for (size_t i = 0; i < table.fields.size(); ++i) {
+    tables::Field field = table.fields[i];
+    // A number is taken from a sequence only for a row that is moved.
+    if (worker::NoteOf(field, worker::note::kDefault).find("nextval") != std::string::npos)
+      worker::SetNote(worker::note::kDefault, "", &field);
+    const std::string shown = worker::ShownType(field), sent = "v" + std::to_string(i), name = engine::QuoteName(field.name);
+    const auto as_stored = [&](const std::string& value) {
+      return "try(CAST(CAST(" + value + " AS " + shown + ") AS " + engine::EngineType(field.type) + "))";
+    };
+    columns += ", " + worker::PackedValue(field, i) + " AS " + name;
+    if (shown.empty()) continue;
+    misfits += " WHEN " + sent + " IS NOT NULL AND " + as_stored(sent) + " IS NULL THEN " +
+               engine::QuoteText("The field " + field.name + " is " + shown + ", and the row has a value that is none.");
+  }
+  for (const tables::Constraint& check : tables::Constraints(table)) {
+    broken += " WHEN try((" + check.sql + (check.refuses_null ? ") IS TRUE" : ") IS NOT FALSE") + ") IS NOT TRUE THEN " +
+              engine::QuoteText("The row violates the check " + check.name + ": " + check.sql + ".");
+  }
+  const auto first_of = [](const std::string& cases) {
+    return cases.empty() ? "CAST(NULL AS VARCHAR)" : "CASE" + cases + " END";
+  };
+  return "SELECT * FROM (SELECT tusk_entry, coalesce(tusk_misfit, " + first_of(broken) +
+         ") AS problem FROM (SELECT n AS tusk_entry, " + first_of(misfits) + " AS tusk_misfit" + columns +
+         " FROM tusk_packed_rows())) WHERE problem IS NOT NULL";
+}
+
+Result<RowErrors> ReadProblems(engine::Engine& engine, const std::string& query) {
+  TUSK_ASSIGN(const auto rows, worker::Answer(engine.Run(query)));
+  RowErrors errors;
+  while (true) {
+    TUSK_ASSIGN(const size_t count, worker::Answer(rows->Next()));
+    if (count == 0) return errors;
+    for (size_t row = 0; row < count; ++row)
+      errors[std::stoull(rows->Text(row, 0).value_or("0"))] = rows->Text(row, 1).value_or("");
+  }
+}
+
+}  // namespace
+
+Result<RowErrors> CheckRows(engine::Engine& engine, const tables::Metadata& table, std::string_view entries) {
+  TUSK_TRY(worker::CheckExpressions(engine, table));
+  engine::PackedRows rows{.next = [&entries] { return std::exchange(entries, {}); }};
+  for (const tables::Field& field : table.fields) rows.types.push_back(field.type);
+  engine.UseRows(std::move(rows));
+  auto errors = ReadProblems(engine, CheckQuery(table));
+  engine.UseRows({});
+  return errors;
+}
+
+}  // namespace tusk::sql::ingest

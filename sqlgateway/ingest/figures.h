@@ -1,0 +1,34 @@
+// The server's metrics. Thread: any.
+#pragma once
+
+#include "common/observe/metrics.h"
+
+namespace tusk::sql::ingest {
+
+struct Figures {
+  observe::Metrics metrics;
+  observe::Gauge& connections = metrics.Gauge("tusk_ingest_connections", "AppendRows calls that are open.");
+  observe::Counter& rows = metrics.Counter("tusk_ingest_rows_total", "Rows acknowledged, without dead letters.");
+  observe::Counter& bytes = metrics.Counter("tusk_ingest_bytes_total", "Bytes of acknowledged rows, as the row log has them.");
+  observe::Counter& dead_letters =
+      metrics.Counter("tusk_ingest_dead_letters_total", "Rows that did not fit and were kept as dead letters.");
+  observe::Histogram& append_seconds = metrics.Histogram(
+      "tusk_ingest_append_seconds", "From the arrival of an append to its answer, from when its rows can be read.",
+      observe::LatencyBuckets());
+  observe::Histogram& move_seconds =
+      metrics.Histogram("tusk_ingest_move_seconds", "From the oldest row of a move to the commit that has it in Parquet.",
+                        {0.1, 0.3, 1, 3, 6, 10, 30, 100, 300, 1000});
+  observe::Counter& failed_moves =
+      metrics.Counter("tusk_ingest_failed_moves_total", "Attempts to move rows into Parquet that have failed.");
+  observe::Gauge& backlog_bytes =
+      metrics.Gauge("tusk_ingest_backlog_bytes", "Bytes in row logs that wait to be moved into Parquet.");
+
+  observe::Counter refused;  // of all codes
+
+  void Refused(const std::string& code) {
+    refused.Increment();
+    metrics.Counter("tusk_ingest_refused_total", "Appends answered with an error.", {{"code", code}}).Increment();
+  }
+};
+
+}  // namespace tusk::sql::ingest
