@@ -25,6 +25,8 @@ void DescribeStream(const std::string& name, const Answer& answer, bool with_sch
   if (with_schema) *out->mutable_table_schema() = ToMessage(*answer.schema);
   out->set_write_mode(api::WriteStream::INSERT);
   out->set_location(kLocation);
+  out->set_row_count(stream.end);
+  out->set_finalized(stream.finalized);
 }
 
 }  // namespace
