@@ -6,20 +6,13 @@
 #include <vector>
 
 #include "common/base/try.h"
+#include "sqlgateway/files/sheet_row.h"
 #include "sqlgateway/files/sheet_values.h"
 
 namespace tusk::sql::files {
 namespace {
 
-constexpr std::string_view kSeparators = ",;\t|";
 constexpr size_t kRowsToJudge = 200, kMostTitles = 20;
-
-struct SheetCell {
-  std::string_view text;  // within the quotes, where a quote is still two
-  bool quoted = false;
-  bool blank() const { return !quoted && text.empty(); }
-};
-using SheetRow = std::vector<SheetCell>;
 
 struct Sheet {
   std::vector<SheetRow> rows;
@@ -27,59 +20,20 @@ struct Sheet {
   bool spaces_before = false;  // a blank stands between a separator and a quote
 };
 
-std::string_view Trimmed(std::string_view text) {
-  const size_t begin = std::min(text.find_first_not_of(' '), text.size());
-  return text.substr(begin, text.find_last_not_of(' ') + 1 - begin);
-}
-
 // Nothing: a quote is not closed, or goes on behind it.
 std::optional<Sheet> Cut(std::string_view text, char separator, size_t most_rows) {
   Sheet sheet;
   bool ends[3] = {};  // LF, CR LF, CR
   size_t at = 0;
   while (at < text.size() && sheet.rows.size() < most_rows) {
-    SheetRow& row = sheet.rows.emplace_back();
-    while (true) {
-      const size_t begin = at;
-      SheetCell cell;
-      const size_t quote = std::min(text.find_first_not_of(' ', at), text.size());
-      if (quote < text.size() && text[quote] == '"') {
-        sheet.spaces_before = sheet.spaces_before || quote > begin;
-        size_t end = quote + 1;
-        while (true) {
-          end = text.find('"', end);
-          if (end == text.npos) return std::nullopt;
-          if (end + 1 >= text.size() || text[end + 1] != '"') break;
-          end += 2;
-        }
-        cell = {text.substr(quote + 1, end - quote - 1), true};
-        at = std::min(text.find_first_not_of(' ', end + 1), text.size());
-      } else {
-        while (at < text.size() && text[at] != separator && text[at] != '\n' && text[at] != '\r') ++at;
-        cell.text = text.substr(begin, at - begin);
-      }
-      row.push_back(cell);
-      if (at == text.size()) break;
-      if (text[at] == separator) {
-        ++at;
-        continue;
-      }
-      if (text[at] != '\n' && text[at] != '\r') return std::nullopt;
-      const bool both = text.substr(at, 2) == "\r\n";
-      ends[text[at] == '\n' ? 0 : both ? 1 : 2] = true;
-      at += both ? 2 : 1;
-      break;
-    }
+    const CutRow cut = CutSheetRow(text.substr(at), separator, &sheet.rows.emplace_back());
+    if (cut.end == CutRow::End::kInQuotes || cut.end == CutRow::End::kBehindQuote) return std::nullopt;
+    if (cut.end != CutRow::End::kNone) ends[static_cast<size_t>(cut.end)] = true;
+    sheet.spaces_before = sheet.spaces_before || cut.spaces_before;
+    at += cut.bytes;
   }
   sheet.mixed_ends = ends[0] + ends[1] + ends[2] > 1;
   return sheet;
-}
-
-bool IsBlank(const SheetRow& row) {
-  return std::ranges::all_of(row, [](const SheetCell& cell) { return !cell.quoted && Trimmed(cell.text).empty(); });
-}
-size_t Filled(const SheetRow& row) {
-  return static_cast<size_t>(std::ranges::count_if(row, [](const SheetCell& cell) { return !Trimmed(cell.text).empty(); }));
 }
 
 // How many columns most rows have, and how many rows that are.
@@ -89,23 +43,6 @@ std::pair<size_t, size_t> WidthOf(const std::vector<SheetRow>& rows) {
   const auto most = std::ranges::max_element(counts, {}, [](const auto& each) { return each.second; });
   if (most == counts.end()) return {0, 0};
   return {most->first, most->second};
-}
-
-// The one that most rows agree about; 0: this is no table.
-char SeparatorOf(std::string_view text) {
-  char best = 0;
-  std::pair<size_t, size_t> agreed;  // rows, columns
-  for (const char separator : kSeparators) {
-    const auto sheet = Cut(text, separator, kRowsToJudge);
-    if (!sheet) continue;
-    const auto [width, rows] = WidthOf(sheet->rows);
-    const auto filled =
-        static_cast<size_t>(std::ranges::count_if(sheet->rows, [](const SheetRow& row) { return !IsBlank(row); }));
-    if (width < 2 || rows * 2 <= filled || std::pair(rows, width) <= agreed) continue;
-    best = separator;
-    agreed = {rows, width};
-  }
-  return best;
 }
 
 std::vector<std::string_view> ValuesOf(const std::vector<SheetRow>& rows, size_t first_row, size_t column) {
@@ -198,6 +135,22 @@ void AppendCell(const SheetCell& cell, std::string* out) {
 }
 
 }  // namespace
+
+char SeparatorOf(std::string_view text) {
+  char best = 0;
+  std::pair<size_t, size_t> agreed;  // rows, columns
+  for (const char separator : kSeparators) {
+    const auto sheet = Cut(text, separator, kRowsToJudge);
+    if (!sheet) continue;
+    const auto [width, rows] = WidthOf(sheet->rows);
+    const auto filled =
+        static_cast<size_t>(std::ranges::count_if(sheet->rows, [](const SheetRow& row) { return !IsBlank(row); }));
+    if (width < 2 || rows * 2 <= filled || std::pair(rows, width) <= agreed) continue;
+    best = separator;
+    agreed = {rows, width};
+  }
+  return best;
+}
 
 Result<std::optional<std::string>> CleanSheet(std::string_view text) {
   constexpr std::string_view kTold = "sep=";

@@ -19,4 +19,7 @@ namespace tusk::sql::files {
 // Nothing: `text`, which is UTF-8, is plain already, or no such table. `always`: also a plain one is written anew, if it has other separators.
 Result<std::optional<std::string>> CleanSheet(std::string_view text);
 
+// The one that most rows agree about; 0: this is no table.
+char SeparatorOf(std::string_view text);
+
 }  // namespace tusk::sql::files
