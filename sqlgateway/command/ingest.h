@@ -8,18 +8,21 @@
 #include <vector>
 
 #include "common/config/config.h"
+#include "sqlgateway/load/load_options.h"
 
 namespace tusk::sql {
 
 struct IngestFlags {
-  enum class Verb { kServe, kRetry };
+  enum class Verb { kServe, kRetry, kLoad };
   Verb verb = Verb::kServe;
   std::string table;
   bool json = false;
+  load::LoadOptions load;
 };
 
 // An exit code if there is nothing more to do.
 std::optional<int> ParseIngestFlags(const std::vector<std::string>& arguments, IngestFlags* flags);
 int RunIngest(const IngestFlags& flags, const config::Config& config);  // the exit code
+int RunIngestLoad(const IngestFlags& flags, const config::Config& config);
 
 }  // namespace tusk::sql

@@ -1,0 +1,27 @@
+// What `tusk ingest load` is told. Thread: values.
+#pragma once
+
+#include <string>
+#include <vector>
+
+namespace tusk::sql::load {
+
+struct ReadOptions {
+  std::string format{};    // "jsonl", "csv"; empty: found out, as all below
+  std::string encoding{};  // sqlgateway/files/encoding.h
+  bool ignores_unknown_fields = false;
+  // Of CSV.
+  bool has_header = true;
+  std::vector<std::string> columns{};  // without a header; none: those of the table
+  std::string decimal{};               // "point", "comma"
+  std::string dates{};                 // "dmy", "mdy"
+};
+
+struct LoadOptions {
+  std::vector<std::string> files{};  // "-": the standard input
+  ReadOptions read{};
+  std::string state_file{};  // empty: one of the user's, called by what is loaded
+  bool again = false;        // also if it was loaded before
+};
+
+}  // namespace tusk::sql::load
