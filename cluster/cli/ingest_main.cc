@@ -4,5 +4,6 @@
 #include "sqlgateway/command/ingest.h"
 
 int main(int argc, char** argv) {
-  return tusk::cluster::RunTusk({argv + (argc > 0 ? 1 : 0), argv + argc}, {}, {.run_ingest = tusk::sql::RunIngest});
+  return tusk::cluster::RunTusk({argv + (argc > 0 ? 1 : 0), argv + argc}, {},
+                                {.run_ingest = tusk::sql::RunIngest, .connect = tusk::sql::IngestClient::Connect});
 }

@@ -110,6 +110,11 @@ std::vector<Command> Commands(const Arguments& all_words, const IngestParts& par
     return parts.run_ingest != nullptr ? parts.run_ingest(flags, config)
                                        : cli::Fail("tusk ingest", HandOver("tusk_ingest", all_words));
   };
+  const auto collect = [all_words, parts](const Arguments& arguments, const config::Config& config) {
+    return RunCollect(arguments, config, [&](const sql::IngestOptions& options) {
+      return parts.connect != nullptr ? parts.connect(options) : HandOver("tusk_ingest", all_words);
+    });
+  };
   const auto daemon = [](int (*run)(const config::Config&)) {
     return [run](const Arguments&, const config::Config& config) { return run(config); };  // ParseDaemon left no arguments
   };
@@ -132,7 +137,7 @@ std::vector<Command> Commands(const Arguments& all_words, const IngestParts& par
       {"mount", "The DFS as a folder of this machine (FUSE)", dfs::RunMount},
       {"job", "Jobs: submit, list, status, wait, kill, counters, logs, history, diff, diagnose", RunJobCommand},
       {"stream", "Streams: submit, list, status, stop, logs", mr::RunStream},
-      {"collect", "Sends log files, the journal and syslog into the DFS, each record once", RunCollect},
+      {"collect", "Sends log files, the journal and syslog into the DFS or tables, each record once", collect},
       {"coord", "Locks and configuration: ls, get, set, create, delete, watch, lock ...", coordination::RunCoord},
       {"sql", "SQL statements, as psql", nullptr},
       {"sqlpassword", "A line for the users' file of the SQL gateway", sql::RunSqlPassword},

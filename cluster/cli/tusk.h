@@ -4,6 +4,7 @@
 #include <string>
 #include <vector>
 
+#include "sqlgateway/client/ingest_client.h"
 #include "sqlgateway/command/ingest.h"
 
 namespace tusk::cluster {
@@ -11,6 +12,7 @@ namespace tusk::cluster {
 // What only the program tusk_ingest has.
 struct IngestParts {
   int (*run_ingest)(const sql::IngestFlags& flags, const config::Config& config) = nullptr;
+  Result<sql::IngestClient> (*connect)(const sql::IngestOptions& options) = nullptr;
 };
 
 // The exit code. `hadoop_files`: Hadoop's configuration files of the environment, below what the arguments say.

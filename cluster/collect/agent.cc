@@ -58,7 +58,8 @@ class Agent {
     TUSK_ASSIGN(lock_, LockSpool(settings_.spool));
     TUSK_ASSIGN(const auto files, dfs::FileSystem::Connect(client));
     for (const FlowSettings& flow : settings_.flows) {
-      const Flow::Options options{flow, storage::JoinPath(settings_.spool, flow.name), HostName(), options_.once, client.timeout};
+      const Flow::Options options{
+          flow, storage::JoinPath(settings_.spool, flow.name), HostName(), options_.once, client.timeout, options_.ingest};
       TUSK_ASSIGN(auto started, Flow::Start(options, files, metrics_));
       flows_.push_back(std::move(started));
     }
@@ -102,9 +103,10 @@ class Agent {
       const Flow::Report report = flow->report();
       const std::string waiting =
           report.spool_bytes == 0 ? "" : "; " + FormatBytes(report.spool_bytes) + " bytes wait in the spool";
+      const std::string refused = report.refused == 0 ? "" : "; " + std::to_string(report.refused) + " do not fit the table";
       if (!options_.json) {
-        std::printf("%s: %" PRIu64 " records, %" PRIu64 " of them unparsed%s\n", flow->name().c_str(), report.records,
-                    report.unparsed, waiting.c_str());
+        std::printf("%s: %" PRIu64 " records, %" PRIu64 " of them unparsed%s%s\n", flow->name().c_str(), report.records,
+                    report.unparsed, refused.c_str(), waiting.c_str());
       }
       if (report.ended && !report.trouble.ok()) code = cli::Fail(kCollect, report.trouble.WithContext(flow->name()));
       if (code == cli::kExitOk && options_.once && !report.complaint.ok()) code = cli::kExitFailed;  // it was logged
@@ -122,9 +124,9 @@ class Agent {
     return JsonObject([this](JsonWriter& json) {
       json.Array("flows", flows_, [&](const auto& flow) {
         const Flow::Report report = flow->report();
-        json.Object("name", flow->name(), "records", report.records, "unparsed", report.unparsed, "sent_bytes", report.sent_bytes,
-                    "spool_bytes", report.spool_bytes, "trouble", report.trouble.message(), "last_complaint",
-                    report.complaint.message());
+        json.Object("name", flow->name(), "records", report.records, "unparsed", report.unparsed, "refused", report.refused,
+                    "sent_bytes", report.sent_bytes, "spool_bytes", report.spool_bytes, "trouble", report.trouble.message(),
+                    "last_complaint", report.complaint.message());
       });
     });
   }

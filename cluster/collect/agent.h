@@ -5,6 +5,7 @@
 
 #include "cluster/collect/settings.h"
 #include "dfs/client/file_system.h"
+#include "sqlgateway/client/ingest_client.h"
 
 namespace tusk::cluster::collect {
 
@@ -12,7 +13,8 @@ inline constexpr char kCollect[] = "tusk collect";
 
 struct AgentOptions {
   bool once = false;
-  bool json = false;  // what it prints at the end
+  bool json = false;                        // what it prints at the end
+  std::optional<sql::IngestClient> ingest;  // if a flow has a table
 };
 
 // Ends the process.

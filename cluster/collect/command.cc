@@ -14,6 +14,8 @@ namespace {
 using collect::kCollect;
 
 constexpr size_t kGuessBytes = 64 << 10;
+// Then the flow tells why records wait, and tries again itself.
+constexpr std::chrono::milliseconds kIngestPatience{3000};
 
 // Prints the lines that a flow of this format would send; without a format, of the one that fits.
 Status TryFile(const std::string& path, std::optional<collect::Format> format, std::vector<std::string> columns) {
@@ -49,18 +51,23 @@ Result<collect::Settings> ReadSettings(const std::string& path) {
   return collect::ParseSettings(entries, path);
 }
 
+Result<sql::IngestClient> IngestClientOf(const config::Config& config, const ConnectIngest& connect) {
+  TUSK_ASSIGN(sql::IngestOptions options, sql::IngestOptions::FromConfig(config));
+  options.timeout = std::min(options.timeout, kIngestPatience);
+  return connect(options);
+}
+
 int Refuse(const Status& why) { return cli::Fail(kCollect, why), cli::kExitUsage; }
 
 }  // namespace
 
-int RunCollect(const std::vector<std::string>& arguments, const config::Config& config) {
+int RunCollect(const std::vector<std::string>& arguments, const config::Config& config, const ConnectIngest& connect) {
   std::string settings_file = "/etc/tusk/collect.toml", tried, format_name;
   std::vector<std::string> columns;
   collect::AgentOptions options;
   CLI::App app(
-      "Sends log files, the journal, syslog and the standard input into the DFS, each record once. While the cluster is away "
-      "they "
-      "wait in a spool on this machine.",
+      "Sends log files, the journal, syslog and the standard input into the DFS or into tables, each record once. While the "
+      "cluster is away they wait in a spool on this machine.",
       kCollect);
   auto* settings_option = app.add_option("FILE", settings_file, "Its settings; default: " + settings_file);
   auto* once = app.add_flag("--once", options.once, "Send what is there, and end");
@@ -74,7 +81,8 @@ int RunCollect(const std::vector<std::string>& arguments, const config::Config& 
   app.footer(
       "Settings:\n  spool = \"/var/lib/tusk/collect\"\n  [flows.web]\n  files = \"/var/log/nginx/access.log\"\n  format = "
       "\"nginx\"\n"
-      "  to = \"/logs/web/%Y-%m-%d\"\n\nExamples:\n  tusk collect --try /var/log/nginx/access.log\n  tusk collect collect.toml");
+      "  to = \"/logs/web/%Y-%m-%d\"   # or: table = \"logs.web\"\n\nExamples:\n  tusk collect --try /var/log/nginx/access.log\n "
+      " tusk collect collect.toml");
   if (const auto code = cli::Parse(app, arguments)) return *code;
 
   if (try_option->count() > 0) {
@@ -96,6 +104,11 @@ int RunCollect(const std::vector<std::string>& arguments, const config::Config& 
   if (!settings.ok()) return Refuse(settings.status());
   const auto client = dfs::ClientOptions::FromConfig(config);
   if (!client.ok()) return Refuse(client.status());
+  if (settings->has_table()) {
+    const auto ingest = IngestClientOf(config, connect);
+    if (!ingest.ok()) return Refuse(ingest.status());
+    options.ingest = *ingest;
+  }
   collect::RunAgent(*settings, *client, options);
 }
 

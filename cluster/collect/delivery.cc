@@ -9,6 +9,10 @@ namespace tusk::cluster::collect {
 Result<bool> Delivery::Step() {
   const std::optional<Piece> piece = spool_.Oldest();
   if (!piece) return false;
+  if (piece->is_for_table()) {
+    if (table_ != nullptr) return table_->Step(*piece);
+    return InvalidArgument("the spool has records for a table; give the flow its `table` back until they are sent");
+  }
   auto sent = Send(*piece);
   if (sent.ok()) return sent;
   out_.reset();

@@ -1,4 +1,4 @@
-// Copies the pieces of a spool into the DFS, the oldest first, each byte once.
+// Copies the pieces of a spool into the DFS, the oldest first, each byte once; those for a table it passes on.
 //
 // Errors:     of the DFS and the disk; any step may be tried again.
 // Thread:     one.
@@ -10,17 +10,19 @@
 #include <vector>
 
 #include "cluster/collect/spool.h"
+#include "cluster/collect/table_delivery.h"
 #include "dfs/client/file_system.h"
 
 namespace tusk::cluster::collect {
 
 class Delivery {
  public:
-  Delivery(Spool& spool, dfs::FileSystem& files) : spool_(spool), files_(files) {}
+  // `table`: null if the flow has none.
+  Delivery(Spool& spool, dfs::FileSystem& files, TableDelivery* table = nullptr) : spool_(spool), files_(files), table_(table) {}
 
   // Sends what the oldest piece has. False: there is nothing to do now. kLeaseConflict: its file is being recovered.
   Result<bool> Step();
-  uint64_t sent_bytes() const { return sent_bytes_; }
+  uint64_t sent_bytes() const { return sent_bytes_ + (table_ != nullptr ? table_->sent_bytes() : 0); }
 
  private:
   Result<bool> Send(const Piece& piece);
@@ -29,6 +31,7 @@ class Delivery {
 
   Spool& spool_;
   dfs::FileSystem& files_;
+  TableDelivery* const table_;
   std::unique_ptr<dfs::OutputStream> out_;  // of the oldest piece
   std::vector<std::byte> buffer_ = std::vector<std::byte>(256 << 10);
   uint64_t sent_bytes_ = 0;

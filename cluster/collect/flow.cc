@@ -25,6 +25,8 @@ Flow::Flow(Options options, std::shared_ptr<dfs::FileSystem> files, observe::Met
       records_(metrics.Counter("tusk_collect_records_total", "Records taken into the spool.", {{"flow", name()}})),
       unparsed_(metrics.Counter("tusk_collect_unparsed_records_total", "Records that are not of the flow's format.",
                                 {{"flow", name()}})),
+      refused_(metrics.Counter("tusk_collect_refused_records_total",
+                               "Records that do not fit the table, and are kept in the spool's folder.", {{"flow", name()}})),
       sent_bytes_(metrics.Counter("tusk_collect_sent_bytes_total", "Bytes that are synced in the DFS.", {{"flow", name()}})),
       failures_(metrics.Counter("tusk_collect_send_failures_total", "Tries to send that failed.", {{"flow", name()}})),
       spool_bytes_(
@@ -40,10 +42,8 @@ Result<std::unique_ptr<Flow>> Flow::Start(Options options, std::shared_ptr<dfs::
 
 Status Flow::Open() {
   TUSK_ASSIGN(spool_, Spool::Open(storage::Disk::Posix(), options_.folder));
-  const SourceOptions source{options_.settings, spool_->position(), options_.once, [this](const Status& what) {
-                               const std::lock_guard lock(mutex_);
-                               Warn(complaint_ = what);
-                             }};
+  const SourceOptions source{options_.settings, spool_->position(), options_.once,
+                             [this](const Status& what) { Complain(what); }};
   using enum FlowSettings::Source;
   const FlowSettings::Source kind = options_.settings.source;
   TUSK_ASSIGN(source_, kind == kFiles     ? OpenFiles(source, Clock::System())
@@ -74,8 +74,10 @@ Flow::Report Flow::report() const {
   const auto count = [](const observe::Counter& counter) { return static_cast<uint64_t>(counter.Value()); };
   const std::lock_guard lock(mutex_);
   // A spool is full because nothing is sent, so that comes first.
-  return {count(records_), count(unparsed_), count(sent_bytes_), spool_->bytes(), sending_.ok() ? taking_ : sending_, complaint_,
-          ended_};
+  return {count(records_), count(unparsed_),
+          count(refused_), count(sent_bytes_),
+          spool_->bytes(), sending_.ok() ? taking_ : sending_,
+          complaint_,      ended_};
 }
 
 void Flow::Take() {
@@ -109,7 +111,10 @@ void Flow::Take() {
 }
 
 void Flow::Send() {
-  Delivery delivery(*spool_, *files_);
+  std::optional<TableDelivery> table;
+  if (!options_.settings.table.empty())
+    table.emplace(options_.settings, *spool_, *options_.ingest, [this](const Status& what) { Complain(what); });
+  Delivery delivery(*spool_, *files_, table ? &*table : nullptr);
   TimePoint worked = Clock::System().Now();
   std::unique_lock lock(mutex_);
   while (!ended_) {
@@ -118,6 +123,7 @@ void Flow::Send() {
     lock.unlock();
     const Result<bool> sent = delivery.Step();
     sent_bytes_.Increment(static_cast<double>(delivery.sent_bytes()) - sent_bytes_.Value());
+    if (table) refused_.Increment(static_cast<double>(table->refused()) - refused_.Value());
     spool_bytes_.Set(static_cast<double>(spool_->bytes()));
     lock.lock();
     // After each kill, and over in a moment.
@@ -143,6 +149,11 @@ void Flow::Send() {
     }
   }
   changed_.notify_all();
+}
+
+void Flow::Complain(const Status& what) {
+  const std::lock_guard lock(mutex_);
+  Warn(complaint_ = what);
 }
 
 // Under the lock. What lasts would fill the log five times a second.

@@ -22,7 +22,8 @@ class Flow {
     FlowSettings settings;
     std::string folder, host;
     bool once = false;
-    std::chrono::milliseconds patience{0};  // of a flow that is to end, with a DFS or disk that takes nothing
+    std::chrono::milliseconds patience{0};      // of a flow that is to end, with a DFS or disk that takes nothing
+    std::optional<sql::IngestClient> ingest{};  // for a flow with a table
   };
   static Result<std::unique_ptr<Flow>> Start(Options options, std::shared_ptr<dfs::FileSystem> files, observe::Metrics& metrics);
   ~Flow();
@@ -32,10 +33,10 @@ class Flow {
   void AwaitEnd(TimePoint deadline);
 
   struct Report {
-    uint64_t records = 0, unparsed = 0, sent_bytes = 0;  // since the start
+    uint64_t records = 0, unparsed = 0, refused = 0, sent_bytes = 0;  // since the start
     uint64_t spool_bytes = 0;
     Status trouble{};    // why records wait now
-    Status complaint{};  // the last, about a file or a connection
+    Status complaint{};  // the last, about a file, a connection or records that do not fit
     bool ended = false;  // with `trouble`: in failure
   };
   Report report() const;
@@ -46,11 +47,12 @@ class Flow {
   Status Open();
   void Take();
   void Send();
+  void Complain(const Status& what);
   void Warn(const Status& what);
 
   const Options options_;
   const std::shared_ptr<dfs::FileSystem> files_;
-  observe::Counter &records_, &unparsed_, &sent_bytes_, &failures_;
+  observe::Counter &records_, &unparsed_, &refused_, &sent_bytes_, &failures_;
   observe::Gauge& spool_bytes_;
   std::unique_ptr<Spool> spool_;
   std::unique_ptr<Source> source_;

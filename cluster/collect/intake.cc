@@ -41,8 +41,8 @@ Result<Intake::Next> Intake::Finish() {
 
 Status Intake::StoreBatch() {
   const int64_t now_ms = clock_.WallMillis();
-  const Spool::Naming naming{FolderAt(flow_.to, now_ms) + "/" + host_ + "-" + flow_.name,
-                             flow_.format == Format::kLines ? ".log" : ".jsonl", now_ms};
+  const Spool::Naming naming{flow_.table.empty() ? FolderAt(flow_.to, now_ms) + "/" + host_ + "-" + flow_.name : "table",
+                             std::string(flow_.format == Format::kLines ? kLinesExtension : kJsonExtension), now_ms};
   if (const auto piece = spool_.Growing(); piece && IsComplete(*piece, flow_, naming)) TUSK_TRY(spool_.Seal());
   TUSK_TRY(spool_.Add(batch_.lines, source_.Position(), naming));
   waits_ = false;

@@ -9,6 +9,7 @@
 #include "common/base/time_text.h"
 #include "common/base/try.h"
 #include "common/base/units.h"
+#include "sqlgateway/client/ingest_client.h"
 
 namespace tusk::cluster::collect {
 namespace {
@@ -149,6 +150,11 @@ class SettingsParser {
     } else if (key == "to") {
       TUSK_ASSIGN(flow.to, TargetOf(entry));
       draft->has_target = true;
+    } else if (key == "table") {
+      TUSK_ASSIGN(flow.table, TextOf(entry));
+      TUSK_TRY(sql::PathOfTable(flow.table).status());
+    } else if (key == "ignore_unknown_fields") {
+      TUSK_ASSIGN(flow.ignore_unknown_fields, TruthOf(entry));
     } else if (key == "roll_bytes") {
       TUSK_ASSIGN(flow.roll_bytes, BytesOf(entry));
     } else if (key == "roll_interval") {
@@ -157,8 +163,8 @@ class SettingsParser {
     } else if (key == "spool_bytes") {
       TUSK_ASSIGN(flow.spool_bytes, BytesOf(entry));
     } else {
-      return Unknown(key, {"files", "journal", "syslog", "stdin", "whole_files", "format", "columns", "to", "roll_bytes",
-                           "roll_interval", "spool_bytes"});
+      return Unknown(key, {"files", "journal", "syslog", "stdin", "whole_files", "format", "columns", "to", "table",
+                           "ignore_unknown_fields", "roll_bytes", "roll_interval", "spool_bytes"});
     }
     return OkStatus();
   }
@@ -167,7 +173,10 @@ class SettingsParser {
     using enum FlowSettings::Source;
     FlowSettings& flow = draft->flow;
     if (draft->sources.size() != 1) return InvalidArgument("needs just one of files, journal, syslog and stdin");
-    if (!draft->has_target) return InvalidArgument("needs a folder of the DFS: to = \"/logs/" + flow.name + "\"");
+    if (!draft->has_target && flow.table.empty())
+      return InvalidArgument("needs a folder of the DFS, to = \"/logs/" + flow.name + "\", or a table = \"SCHEMA.TABLE\"");
+    if (draft->has_target && !flow.table.empty()) return InvalidArgument("has both `to` and `table`; keep one");
+    if (flow.ignore_unknown_fields && flow.table.empty()) return InvalidArgument("has ignore_unknown_fields, but no table");
     flow.source = draft->sources[0];
     flow.format = draft->format.value_or(flow.source == kJournal  ? Format::kJson
                                          : flow.source == kSyslog ? Format::kSyslog
@@ -185,6 +194,10 @@ class SettingsParser {
 };
 
 }  // namespace
+
+bool Settings::has_table() const {
+  return std::ranges::any_of(flows, [](const FlowSettings& flow) { return !flow.table.empty(); });
+}
 
 Result<Settings> ParseSettings(const std::vector<TomlEntry>& entries, const std::string& path) {
   return SettingsParser(path).Parse(entries);

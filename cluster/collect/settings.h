@@ -24,7 +24,9 @@ struct FlowSettings {
   net::Endpoint syslog;
   Format format = Format::kLines;
   std::vector<std::string> columns;
-  std::string to;                   // a folder of the DFS, with %Y, %m, %d, %H, %M
+  std::string to;     // a folder of the DFS, with %Y, %m, %d, %H, %M
+  std::string table;  // instead
+  bool ignore_unknown_fields = false;
   uint64_t roll_bytes = 100 << 20;  // with a batch beyond it still one block
   std::chrono::milliseconds roll_interval = std::chrono::hours(1);
   uint64_t spool_bytes = 1 << 30;
@@ -34,6 +36,7 @@ struct Settings {
   std::string spool;
   std::optional<net::Endpoint> http;
   std::vector<FlowSettings> flows;
+  bool has_table() const;
 };
 
 // Relative paths of this machine begin at the folder of `path`, the file.

@@ -24,9 +24,21 @@ std::string TargetOf(const Spool::Naming& naming, uint32_t id, uint64_t number) 
 
 }  // namespace
 
+std::string WithMarkAndChecksum(std::string_view mark, std::string_view fields) {
+  std::string bytes = std::string(mark).append(fields);
+  AppendBigEndian32(storage::Crc32c(bytes.data(), bytes.size()), &bytes);
+  return bytes;
+}
+
+Result<std::string_view> CheckedFields(std::string_view mark, std::string_view bytes) {
+  if (!bytes.starts_with(mark) || bytes.size() < mark.size() + 4) return Corruption("it is no state of this version");
+  const size_t end = bytes.size() - 4;
+  if (storage::Crc32c(bytes.data(), end) != BigEndian32(bytes.substr(end))) return Corruption("its checksum does not match");
+  return bytes.substr(mark.size(), end - mark.size());
+}
+
 std::string EncodeSpoolState(const SpoolState& state) {
   ByteWriter out;
-  out.Bytes(kSpoolMark);
   out.Number(state.id);
   out.Number(state.next_number);
   out.Text(state.position);
@@ -38,16 +50,12 @@ std::string EncodeSpoolState(const SpoolState& state) {
     out.Number(piece.bytes);
     out.Number(piece.sealed);
   }
-  std::string bytes = out.Take();
-  AppendBigEndian32(storage::Crc32c(bytes.data(), bytes.size()), &bytes);
-  return bytes;
+  return WithMarkAndChecksum(kSpoolMark, out.view());
 }
 
 Result<SpoolState> DecodeSpoolState(std::string_view bytes) {
-  if (!bytes.starts_with(kSpoolMark) || bytes.size() < kSpoolMark.size() + 4) return Corruption("it is no state of this version");
-  const size_t end = bytes.size() - 4;
-  if (storage::Crc32c(bytes.data(), end) != BigEndian32(bytes.substr(end))) return Corruption("its checksum does not match");
-  ByteReader in(bytes.substr(kSpoolMark.size(), end - kSpoolMark.size()));
+  TUSK_ASSIGN(const std::string_view fields, CheckedFields(kSpoolMark, bytes));
+  ByteReader in(fields);
   SpoolState state;
   state.id = static_cast<uint32_t>(in.Number());
   state.next_number = in.Number();

@@ -1,7 +1,7 @@
-// What a flow has taken from its source and the DFS does not have in a closed file yet (docs/formats/spool.md).
+// What a flow has taken from its source and the DFS does not have in a closed file, or its table, yet (docs/formats/spool.md).
 //
 // A piece is a local file with the very bytes that a file of the DFS will have. So the length of that file says how far sending has
-// come, whoever was killed, and nothing about it need be noted here.
+// come, whoever was killed, and nothing about it need be noted here. For a table that is in table_place.h.
 //
 // Invariants: records and the source's position behind them become true together, with the file `state`.
 // Errors:     after kNoSpace all is as before the call, which may be repeated; after others the spool must be opened again.
@@ -20,12 +20,15 @@
 
 namespace tusk::cluster::collect {
 
+inline constexpr std::string_view kLinesExtension = ".log", kJsonExtension = ".jsonl";
+
 struct Piece {
   uint64_t number = 0;
-  std::string target;  // its path in the DFS
+  std::string target;  // its path in the DFS; without a slash in front: it is for the flow's table
   int64_t begun_ms = 0;
   uint64_t bytes = 0;
   bool sealed = false;  // it grows no more
+  bool is_for_table() const { return !target.starts_with('/'); }
 };
 
 struct SpoolState {
@@ -36,6 +39,10 @@ struct SpoolState {
 };
 std::string EncodeSpoolState(const SpoolState& state);
 Result<SpoolState> DecodeSpoolState(std::string_view bytes);  // kCorruption
+
+// What stands around the fields of a spool's small files.
+std::string WithMarkAndChecksum(std::string_view mark, std::string_view fields);
+Result<std::string_view> CheckedFields(std::string_view mark, std::string_view bytes);  // kCorruption
 
 class Spool {
  public:
@@ -57,6 +64,8 @@ class Spool {
   std::optional<Piece> Growing() const;
   std::string position() const { return State().position; }
   uint64_t bytes() const;  // of all pieces
+  storage::Disk& disk() const { return disk_; }
+  const std::string& folder() const { return folder_; }
 
  private:
   Spool(storage::Disk& disk, std::string folder) : disk_(disk), folder_(std::move(folder)) {}

@@ -5,6 +5,7 @@
 #include "cluster/collect/source.h"
 #include "cluster/collect/spool.h"
 #include "cluster/collect/syslog_message.h"
+#include "cluster/collect/table_place.h"
 #include "tests/fuzz/seeds.h"
 
 namespace tusk::fuzz {
@@ -19,6 +20,7 @@ std::vector<std::string> Seeds() {
           "58 <165>1 2026-12-25T18:04:05Z db1 shop 812 - [a k=\"]\"] works<34>Dec  5 22:14:15 db1 su[77]: failed\n",
           "spool = 's'\nhttp = 'a:1'\n[flows.a]\nfiles = ['a']\nformat = 'csv'\ncolumns = ['x']\nto = '/%Y'\nroll_bytes = '1m'\n",
           EncodeSpoolState({7, 3, {{2, "/logs/a.log", 1, 100, false}}, "journal s=1"}),
+          EncodeTablePlace({"table-07-02.log", "t/streams/1", 100, -3, {120, 300}, 40}),
           std::string("\7files 1\1a\1\2\3\4\5\1h\6\0\0\0\0", 22)};
 }
 
@@ -57,6 +59,7 @@ extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
   CHECK(rest.empty());
 
   if (const auto state = DecodeSpoolState(bytes); state.ok()) CHECK(DecodeSpoolState(EncodeSpoolState(*state)).ok());
+  if (const auto place = DecodeTablePlace(bytes); place.ok()) CHECK(DecodeTablePlace(EncodeTablePlace(*place)).value() == *place);
   const tusk::SimulatedClock clock;
   if (const auto source = OpenFiles({{}, std::string(bytes), false, {}}, clock); source.ok()) {
     const std::string position = (*source)->Position();

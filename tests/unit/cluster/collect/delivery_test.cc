@@ -1,4 +1,4 @@
-// Source, spool and DFS together.
+// Source, spool and DFS or table together.
 #include "cluster/collect/delivery.h"
 
 #include <gmock/gmock.h>
@@ -8,6 +8,7 @@
 #include "common/base/random.h"
 #include "common/storage/memory_disk.h"
 #include "tests/harness/fake_file_system.h"
+#include "tests/harness/fake_ingest_service.h"
 
 namespace tusk::cluster::collect {
 namespace {
@@ -36,7 +37,9 @@ std::string NumbersBelow(int end) {
 
 // What outlives a collector.
 struct World {
-  explicit World(uint64_t seed = 1) : disk(seed) { flow.name = "f", flow.to = "/logs"; }
+  explicit World(uint64_t seed = 1) : disk(seed), server(std::make_shared<testing::FakeIngestService>(seed)) {
+    flow.name = "f", flow.to = "/logs";
+  }
   std::vector<std::string> Files() {
     std::vector<std::string> files = dfs.AllPaths();
     std::erase_if(files, [](const std::string& path) { return !path.ends_with(".log"); });
@@ -48,6 +51,8 @@ struct World {
     return all;
   }
   storage::ForgetfulDisk disk;
+  std::shared_ptr<testing::FakeIngestService> server;
+  std::string complaints;
   testing::FakeFileSystem dfs;
   SimulatedClock clock;
   FlowSettings flow;
@@ -58,7 +63,9 @@ struct Collector {
       : spool(Spool::Open(world.disk, "/spool").value()),
         source(spool->position(), end),
         intake(world.flow, "host", source, *spool, world.clock),
-        delivery(*spool, world.dfs) {}
+        table(world.flow, *spool, sql::IngestClient(world.server, std::chrono::milliseconds(-1)),
+              [&world](const Status& what) { world.complaints += what.message(); }),
+        delivery(*spool, world.dfs, world.flow.table.empty() ? nullptr : &table) {}
   void SendAll() {
     while (delivery.Step().value()) {
     }
@@ -71,8 +78,25 @@ struct Collector {
   const std::unique_ptr<Spool> spool;
   Numbers source;
   Intake intake;
+  TableDelivery table;
   Delivery delivery;
 };
+
+void LiveAndDie(World& world, Random& random) {
+  for (int life = 0; life < 12; ++life) {
+    Collector collector(world, 400);
+    for (uint64_t steps = random.Below(20); steps > 0; --steps) {
+      world.disk.SetCapacity(random.OneIn(5) ? random.Below(600) : 1 << 30);
+      if (random.OneIn(15)) world.disk.FailNextSyncs(1);
+      const Status step = random.OneIn(2) ? collector.intake.Step().status() : collector.delivery.Step().status();
+      world.disk.FailNextSyncs(0);
+      if (step.code() == Code::kIoError) break;
+      ASSERT_TRUE(step.ok() || step.code() == Code::kNoSpace || step.code() == Code::kUnavailable) << step;
+    }
+    world.disk.SetCapacity(1 << 30);
+    if (random.OneIn(2)) world.disk.PowerCut();
+  }
+}
 
 TEST(Collector, LosesAndDoublesNothingWhenPowerDiskAndClusterFail) {
   for (uint64_t seed = 1; seed <= 150; ++seed) {
@@ -82,19 +106,7 @@ TEST(Collector, LosesAndDoublesNothingWhenPowerDiskAndClusterFail) {
     world.flow.roll_bytes = 20 + random.Below(200);
     world.flow.spool_bytes = 100 + random.Below(1000);
     world.dfs.SetFault([&](std::string_view, const std::string&) { return random.OneIn(6) ? Unavailable("away") : OkStatus(); });
-    for (int life = 0; life < 12; ++life) {
-      Collector collector(world, 400);
-      for (uint64_t steps = random.Below(20); steps > 0; --steps) {
-        world.disk.SetCapacity(random.OneIn(5) ? random.Below(600) : 1 << 30);
-        if (random.OneIn(15)) world.disk.FailNextSyncs(1);
-        const Status step = random.OneIn(2) ? collector.intake.Step().status() : collector.delivery.Step().status();
-        world.disk.FailNextSyncs(0);
-        if (step.code() == Code::kIoError) break;
-        ASSERT_TRUE(step.ok() || step.code() == Code::kNoSpace || step.code() == Code::kUnavailable) << step;
-      }
-      world.disk.SetCapacity(1 << 30);
-      if (random.OneIn(2)) world.disk.PowerCut();
-    }
+    ASSERT_NO_FATAL_FAILURE(LiveAndDie(world, random));
     world.dfs.SetFault(nullptr);
     Collector(world, 400).RunToEnd();
     ASSERT_EQ(world.Arrived(), NumbersBelow(400));
@@ -148,6 +160,68 @@ TEST(Collector, ClosesAFileWhenItIsOldOrItsFolderIsOver) {
   EXPECT_THAT(world.Files(), ::testing::ElementsAre(MatchesRegex("/logs/22/host-f-[0-9a-f]{8}-00000001.log"),
                                                     MatchesRegex("/logs/22/.*2.log"), MatchesRegex("/logs/23/.*3.log")));
   for (const std::string& path : world.Files()) EXPECT_FALSE(world.dfs.Stat(path)->under_construction) << path;
+}
+
+std::vector<std::string> RowsBelow(int end) {
+  std::vector<std::string> rows;
+  for (int i = 0; i < end; ++i) rows.push_back(R"({"line":")" + std::to_string(i) + "\"}");
+  return rows;
+}
+
+TEST(Collector, PutsEachRecordOnceIntoItsTableOrAsideWhenPowerDiskAndServerFail) {
+  for (uint64_t seed = 1; seed <= 150; ++seed) {
+    SCOPED_TRACE("seed " + std::to_string(seed));
+    Random random(seed);
+    World world(seed);
+    world.flow.table = "t";
+    world.flow.roll_bytes = 20 + random.Below(200);
+    world.server->misfit = "7";
+    world.server->fails_one_in = 6;
+    ASSERT_NO_FATAL_FAILURE(LiveAndDie(world, random));
+    world.server->fails_one_in = 0;
+    if (random.OneIn(2)) world.flow.table = "other";
+    Collector(world, 400).RunToEnd();
+    std::vector<std::string> fitting;
+    std::string refused;
+    for (const std::string& row : RowsBelow(400))
+      row.find('7') == row.npos ? fitting.push_back(row) : void(refused += row + "\n");
+    ASSERT_EQ(world.server->Rows(), fitting);
+    ASSERT_EQ(storage::ReadFile(world.disk, "/spool/refused.jsonl").value(), refused);
+  }
+}
+
+TEST(Collector, GoesOnInANewStreamWhenItsOwnHasExpiredOrWasFinalized) {
+  for (const bool expires : {true, false}) {
+    World world;
+    world.flow.table = "t";
+    Collector collector(world, 15);
+    ASSERT_TRUE(collector.intake.Step().ok());
+    collector.SendAll();
+    (expires ? world.server->streams[0].expired : world.server->streams[0].finalized) = true;
+    collector.RunToEnd();
+    EXPECT_EQ(world.server->Rows(), RowsBelow(15));
+    EXPECT_EQ(world.complaints.find("has expired") != std::string::npos, expires);
+    EXPECT_TRUE(world.server->streams.back().finalized);
+  }
+}
+
+TEST(Collector, KeepsNoMoreRefusedRecordsThanTwiceItsSpool) {
+  World world;
+  world.flow.table = "t";
+  world.flow.spool_bytes = 100;
+  world.server->misfit = "line";
+  Collector(world, 400).RunToEnd();
+  EXPECT_LT(world.disk.Stat("/spool/refused.jsonl")->size + world.disk.Stat("/spool/refused.1.jsonl")->size, 1500u);
+  EXPECT_THAT(world.complaints, ::testing::HasSubstr("has reached spool_bytes"));
+}
+
+TEST(Collector, SendsWhatWaitsForTheDfsThereWhenTheFlowHasGotATable) {
+  World world;
+  ASSERT_TRUE(Collector(world, 5).intake.Step().ok());
+  world.flow.table = "t";
+  Collector(world, 6).RunToEnd();
+  EXPECT_EQ(world.Arrived(), NumbersBelow(5));
+  EXPECT_THAT(world.server->Rows(), ::testing::ElementsAre(R"({"line":"5"})"));
 }
 
 TEST(Spool, NamesItselfWhenItIsDamaged) {

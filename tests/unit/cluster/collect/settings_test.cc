@@ -39,6 +39,9 @@ TEST(CollectSettings, AreRefusedWithTheLineAndWhatToDo) {
       {"files = 'a'\nspool_bytes = 0", "wants more than 0 bytes"},
       {"files = 'a'\n[flows.b]\nto = '/logs/%s'", "knows %Y, %m, %d, %H and %M, not %s"},
       {"files = 'a'\n[flows.b]\nto = '/logs/%'", "knows %Y"},
+      {"files = 'a'\ntable = 't'", "has both `to` and `table`"},
+      {"files = 'a'\ntable = '/logs'", "is not the name of a table"},
+      {"files = 'a'\nignore_unknown_fields = true", "but no table"},
       {"files = 'a'\n[flows.b]\nstdin = true", "the flow b needs a folder of the DFS"},
       {"files = 'a'\n[flows.'../b']\nstdin = true", "whose name has letters, digits"}};
   for (const auto& [more, said] : cases) {
