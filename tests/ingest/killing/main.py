@@ -1,0 +1,87 @@
+"""What tests/ingest/kills runs: a cluster, the server, writers, a reader, and who kills."""
+import argparse
+import secrets
+import shutil
+import signal
+import sys
+import tempfile
+import time
+from contextlib import ExitStack
+from pathlib import Path
+
+from daemons import Cluster, Server
+from findings import Run
+from producer import TABLE
+from producers import Producers
+from servers import USER
+from session import Session
+from strikes import PATIENCE, Strikes
+from watcher import Watcher
+
+# Everything quick, as in tests/chaos: a daemon that is back is soon of use, and rows are often moved.
+CLUSTER_SETTINGS = {"dfs.heartbeat_interval": "100ms", "dfs.replication_interval": "200ms", "dfs.pending_replication_timeout": "5s"}
+SERVER_SETTINGS = {"ingest.move_interval": "300ms"}
+
+
+def torment(run: Run, server: Server, folder: Path, seed: int, kills: int) -> None:
+    session = Session(run, server.cluster.address(), USER)
+    session.connect().execute(f"CREATE TABLE {TABLE} (writer integer NOT NULL, n bigint NOT NULL, note text)")
+    producers = Producers(run, server.address, folder, seed)
+    watcher, strikes, begin = Watcher(run, session, producers, seed), Strikes(run, server, producers, seed), time.monotonic()
+    try:
+        watcher.start()
+        strikes.wait_for_rows()
+        while strikes.kills < kills and not run.findings:
+            before = strikes.kills
+            strikes.strike()
+            strikes.wait_for_rows()
+            if strikes.kills // 50 > before // 50:
+                print(f"{strikes.kills} processes killed after {time.monotonic() - begin:.0f} s, {sum(producers.visible())} rows", flush=True)
+        if not run.findings:
+            producers.finish(PATIENCE)
+    finally:
+        run.stopping.set()
+        producers.kill()
+    watcher.join(2 * PATIENCE)
+    if watcher.is_alive():
+        run.found(f"a SELECT has had no answer for {2 * PATIENCE} s")
+    if not run.findings:
+        server.stop()
+        watcher.look()
+        sent = [progress.sent for progress in producers.progress()]
+        if watcher.seen != sent:
+            run.found(f"at the end the writers have {watcher.seen} rows, and have sent {sent}")
+    print(f"{strikes.kills} processes killed in {time.monotonic() - begin:.0f} s; rows of the writers: {watcher.seen}")
+
+
+def main() -> int:
+    parser = argparse.ArgumentParser(prog="tests/ingest/kills")
+    parser.add_argument("--kills", type=int, default=40, help="go on until so many processes were killed")
+    parser.add_argument("--seed", type=int, default=0, help="0: random, printed")
+    parser.add_argument("--subnet", default="127.0.85")
+    parser.add_argument("--bin", type=Path, default=Path("build/release/bin"))
+    options = parser.parse_args()
+    seed = options.seed or secrets.randbelow(1_000_000_000) + 1
+    print(f"seed {seed}", flush=True)
+
+    signal.signal(signal.SIGTERM, lambda *_: sys.exit(1))  # the cluster ends, too
+    folder, run = Path(tempfile.mkdtemp(prefix="tusk-ingest-kills.")), Run()
+    cluster = Cluster(options.bin.resolve(), folder / "cluster", options.subnet, 3)
+    with ExitStack() as ends:
+        ends.callback(lambda: print(f"the cluster's folder is kept: {folder}") if run.findings else shutil.rmtree(folder))
+        ends.callback(cluster.stop)
+        try:
+            cluster.start_with(CLUSTER_SETTINGS)
+            torment(run, ends.enter_context(Server(cluster, 253, SERVER_SETTINGS)), folder, seed, options.kills)
+        except (AssertionError, RuntimeError, TimeoutError) as error:  # a daemon that does not start or stop
+            run.found(str(error))
+        for what, count in sorted(run.counts.items()):
+            print(f"{count:7} {what}")
+        for what, count in run.errors.most_common(20):
+            print(f"{count:7} refused: {what}")
+    print(f"seed {seed}: {len(run.findings)} findings\n{int(not run.findings)} passed, {int(bool(run.findings))} failed")
+    return 1 if run.findings else 0
+
+
+if __name__ == "__main__":
+    sys.exit(main())

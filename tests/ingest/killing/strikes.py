@@ -1,0 +1,85 @@
+"""Who is killed when, by a seed. Only processes that the run has started."""
+import contextlib
+import os
+import random
+import signal
+import time
+from collections.abc import Callable
+
+from daemons import Server
+from findings import Run
+from producer import HABITS
+from producers import Producers
+
+VICTIMS = {"server": 35, "writer": 25, "datanode": 18, "namenode": 12, "SQL worker": 10}
+PATIENCE = 90  # seconds
+EVERYONE_EVERY = 20  # kills, after which each writer must have got on
+
+
+class Strikes:
+    def __init__(self, run: Run, server: Server, producers: Producers, seed: int) -> None:
+        self.run, self.server, self.cluster, self.producers, self.random = run, server, server.cluster, producers, random.Random(f"{seed} kills")
+        self.kills, self.everyone_at, self.marks = 0, 0, [0] * len(HABITS)
+
+    def wait_for_rows(self) -> None:
+        """Until rows were acknowledged that were not when the last victim was back."""
+        before = self.producers.visible()
+        self.wait("no writer has got on", lambda now: now != before)
+        if self.kills >= self.everyone_at:
+            self.wait(f"not all writers have got on from {self.marks}", lambda now: all(new > old for new, old in zip(now, self.marks, strict=True)))
+            self.marks, self.everyone_at = self.producers.visible(), self.kills + EVERYONE_EVERY
+
+    def wait(self, complaint: str, holds: Callable[[list[int]], bool]) -> None:
+        end = time.monotonic() + PATIENCE
+        while not self.run.stopping.wait(0.02):
+            self.producers.look()
+            if not self.server.running():
+                self.run.found(f"the server has ended by itself with {self.server.process.returncode}: {self.server.last_words()}")
+            elif holds(self.producers.visible()):
+                return
+            elif time.monotonic() > end:
+                self.run.found(f"{complaint} within {PATIENCE} s after kill {self.kills}: {self.producers.visible()}")
+
+    def strike(self) -> None:
+        """One victim; one time in five a second one, while the first is down or others recover from it."""
+        victims = self.random.choices(list(VICTIMS), list(VICTIMS.values()), k=2 if self.random.random() < 0.2 else 1)
+        choice, before, between, down = self.random.randrange(1 << 30), *(self.random.random() * 0.15 for _ in range(3))
+        time.sleep(before)
+        for number, victim in enumerate(dict.fromkeys(victims)):
+            time.sleep(between * number)
+            if self.kill(victim, choice):
+                self.kills += 1
+                self.run.count(f"killed: {victim}")
+        if {"server", "namenode", "datanode"} & set(victims):
+            time.sleep(down)
+        if {"namenode", "datanode"} & set(victims):
+            self.cluster.call("cluster", "restart", "down")
+        if "server" in victims:
+            self.server.start()
+
+    def kill(self, victim: str, choice: int) -> bool:
+        match victim:
+            case "server":
+                self.server.kill()
+            case "writer":
+                self.producers.restart(choice % len(HABITS))
+            case "datanode":
+                self.cluster.call("cluster", "kill", f"node{choice % self.cluster.nodes + 1}/datanode")
+            case "namenode":
+                self.cluster.call("cluster", "kill", "namenode")
+            case "SQL worker":
+                return self.kill_worker(choice % 20 / 1000)
+        return True
+
+    def kill_worker(self, delay: float) -> bool:
+        """The one that answers the reader, as soon as it does: it moves rows first."""
+        workers, end = self.cluster.workers(), time.monotonic() + 0.7
+        while time.monotonic() < end:
+            for pid in workers:
+                with contextlib.suppress(OSError), open(f"/proc/{pid}/stat") as stat:
+                    if stat.read().rsplit(") ", 1)[1].startswith("R"):
+                        time.sleep(delay)
+                        os.kill(pid, signal.SIGKILL)
+                        return True
+            time.sleep(0.005)
+        return False
