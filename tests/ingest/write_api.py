@@ -80,22 +80,20 @@ class Connection:
 
     def __init__(self, client: Client, stream: str, shape: Shape) -> None:
         self.client, self.requests = client, queue.SimpleQueue()
-        self.switch(stream, shape)
+        self.new_stream, self.new_shape, self.shape = stream, shape, shape
         stub = client.channel.stream_stream(SERVICE + "AppendRows", None, Reply.FromString)
         self.call = stub(iter(self.requests.get, None), timeout=DEADLINE, metadata=client.metadata, wait_for_ready=True)
         client.connections.add(self)
 
     def switch(self, stream: str = "", shape: Shape | None = None) -> None:
-        self.new_stream, self.new_shape = stream, shape
-        if shape:
-            self.shape = shape
+        self.new_stream, self.new_shape, self.shape = stream or self.new_stream, shape or self.new_shape, shape or self.shape
 
     def request(self, rows: Iterable[Row], offset: int | None = None, **fields: object) -> Any:
         request = Request(write_stream=self.new_stream, offset=None if offset is None else {"value": offset}, **fields)
         if self.new_shape:
             request.proto_rows.writer_schema.proto_descriptor.CopyFrom(self.new_shape.descriptor)
         request.proto_rows.rows.serialized_rows.extend(map(self.shape.encode, rows))
-        self.switch()
+        self.new_stream, self.new_shape = "", None
         return request
 
     def put(self, request: Any) -> None:

@@ -83,7 +83,8 @@ def a_descriptor_is_refused_that_has(site: Site, flaw: str) -> None:
 def views_and_tables_of_files_take_no_rows(site: Site) -> None:
     table = site.table()
     site.sql(f"CREATE VIEW {table}_view AS SELECT * FROM {table}")
-    site.sql(f"CREATE TABLE {table}_files (n bigint, note text) WITH (format = csv, location = 'dfs:///files/*')")
+    site.sql(f"COPY (SELECT 1, 'row') TO 'dfs:///tmp/{table}.csv' WITH (format csv)")
+    site.sql(f"CREATE TABLE {table}_files (n bigint, note text) WITH (format = csv, location = 'dfs:///tmp/{table}.csv')")
     for name in (f"{table}_view", f"{table}_files"):
         refused(site.client.connect(f"{table_path(name)}/_default", NUMBERED).append(rows(0)), "INVALID_ARGUMENT|NOT_FOUND", None, name)
     table.has([])
@@ -108,11 +109,14 @@ def a_new_table_of_the_same_name_has_neither_the_rows_nor_the_streams_of_the_old
     accepted(default.append(rows(1)))
     site.sql(f"DROP TABLE {table}")
     site.sql(f"CREATE TABLE {table} (n bigint, note text)")
-    reply = default.append(rows(2))  # either answer is right, if it is true
+    try:
+        taken = not default.append(rows(2)).HasField("error")  # either answer is right, if it is true
+    except grpc.RpcError as error:
+        taken = not refusal_of_call(error).check("ABORTED", None)
     refused(connection.append(rows(3), 1), "NOT_FOUND")
     fails(lambda: site.client.finalize(stream), "NOT_FOUND")
     accepted(table.connect().append(rows(4)))
-    table.has([4] if reply.HasField("error") else [2, 4])
+    table.has([2, 4] if taken else [4])
 
 
 @case

@@ -91,7 +91,10 @@ def a_second_server_takes_a_table_over_and_the_first_takes_it_back(site: Site) -
     accepted(connection.append(rows(0), 0), 0)
     site.own_server()
     accepted(site.client.connect(stream, NUMBERED).append(rows(1), 1), 1)
-    fails(lambda: connection.append(rows(9), 1), "UNAVAILABLE")
+    try:
+        refused(connection.append(rows(9), 1), "ALREADY_EXISTS", None, "expected offset 2")  # the first has noticed, and has taken it back at once
+    except grpc.RpcError as error:
+        refusal_of_call(error).check("UNAVAILABLE", None)
     for n in range(2, 6):
         append_until_taken(site.client if n % 2 else first, stream, n)
     table.has(range(6))

@@ -8,11 +8,14 @@ import com.google.cloud.bigquery.storage.v1.FlushRowsRequest;
 import com.google.cloud.bigquery.storage.v1.JsonStreamWriter;
 import com.google.cloud.bigquery.storage.v1.ProtoRows;
 import com.google.cloud.bigquery.storage.v1.ProtoSchemaConverter;
+import com.google.cloud.bigquery.storage.v1.ReadSession;
+import com.google.cloud.bigquery.storage.v1.RowError;
 import com.google.cloud.bigquery.storage.v1.StreamWriter;
 import com.google.cloud.bigquery.storage.v1.TableName;
 import com.google.cloud.bigquery.storage.v1.WriteStream;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Int64Value;
+import com.google.protobuf.Message;
 import com.google.protobuf.Timestamp;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -136,16 +139,16 @@ public class Samples extends Harness {
           Arrays.asList("{\"city\":\"Ulm\",\"stops\":[{\"km\":1},{\"km\":2}]}", "2024-02-29", null));
     });
 
-    check("a compiled message with an enumeration and well-known types is written as the library describes it", () -> {
-      TableName table = table("(name text, type text, create_time timestamptz, commit_time timestamptz, write_mode bigint, location text)");
-      var schema = ProtoSchemaConverter.convert(WriteStream.getDescriptor()).toBuilder();
-      schema.getProtoDescriptorBuilder().removeField(WriteStream.getDescriptor().findFieldByName("table_schema").getIndex());
-      var row = WriteStream.newBuilder().setName("a").setType(WriteStream.Type.PENDING).setCreateTime(Timestamp.newBuilder().setSeconds(1)).setWriteModeValue(1);
-      try (StreamWriter writer = StreamWriter.newBuilder(table + "/_default", client).setWriterSchema(schema.build()).build()) {
-        await(writer.append(ProtoRows.newBuilder().addSerializedRows(row.build().toByteString()).build()));
+    check("compiled messages with an enumeration and well-known types are written as the library describes them", () -> {
+      TableName table = table("(index bigint, code text, message text, snapshot_time timestamptz, \"offset\" bigint)");
+      for (Message row : List.<Message>of(RowError.newBuilder().setCode(RowError.RowErrorCode.FIELDS_ERROR).build(),
+          ReadSession.TableModifiers.newBuilder().setSnapshotTime(Timestamp.newBuilder().setSeconds(1)).build(),
+          AppendRowsResponse.AppendResult.newBuilder().setOffset(Int64Value.of(7)).build())) {
+        try (StreamWriter writer = StreamWriter.newBuilder(table + "/_default", client).setWriterSchema(ProtoSchemaConverter.convert(row.getDescriptorForType())).build()) {
+          await(writer.append(ProtoRows.newBuilder().addSerializedRows(row.toByteString()).build()));
+        }
       }
-      expect("the row", sql("SELECT name, type, create_time, commit_time, write_mode FROM " + table.getTable()),
-          Arrays.asList("a", "PENDING", "1970-01-01 00:00:01+00", null, "1"));
+      expect("values", sql("SELECT max(code), max(snapshot_time), max(\"offset\") FROM " + table.getTable()), List.of("FIELDS_ERROR", "1970-01-01 00:00:01+00", "7"));
     });
 
     check("bad rows are listed, and the others are sent again", () -> {
