@@ -117,6 +117,25 @@ def without_datanodes_the_call_ends_as_unavailable_and_the_stream_goes_on_later(
     table.has(range(2))
 
 
+@case_for("the NameNode", "all DataNodes")
+def a_select_lacks_no_acknowledged_row_during_a_restart_of(site: Site, victims: str) -> None:
+    """Only the DataNodes know how long a file is that is being written. The SELECT may wait for them or fail."""
+    site.own_server({"ingest.move_interval": "1h"})
+    table = site.table()
+    stream = table.stream("COMMITTED")
+    for n in range(0, 6, 2):
+        append_until_taken(site.client, stream, n)
+        table.has(range(n + 1))
+        append_until_taken(site.client, stream, n + 1)
+        with ThreadPoolExecutor(1) as pool:
+            for name in ["namenode"] if victims == "the NameNode" else [f"node{node + 1}/datanode" for node in range(site.cluster.nodes)]:
+                site.cluster.call("cluster", "kill", name)
+            asked = pool.submit(site.ask, f"SELECT count(*) FROM {table}")
+            site.cluster.call("cluster", "restart", "down")
+        if not asked.result().sqlstate:
+            expect("rows", asked.result().rows, [(str(n + 2),)])
+
+
 @case
 def without_the_namenode_a_table_is_unavailable_and_not_unknown(site: Site) -> None:
     site.own_server({"dfs.client_timeout": "1s"})

@@ -51,6 +51,8 @@ def torment(run: Run, server: Server, folder: Path, seed: int, kills: int) -> No
         sent = [progress.sent for progress in producers.progress()]
         if watcher.seen != sent:
             run.found(f"at the end the writers have {watcher.seen} rows, and have sent {sent}")
+    if run.findings:
+        print(f"the last kills (UTC): {', '.join(strikes.history[-6:])}")
     print(f"{strikes.kills} processes killed in {time.monotonic() - begin:.0f} s; rows of the writers: {watcher.seen}")
 
 

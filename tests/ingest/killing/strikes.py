@@ -5,6 +5,7 @@ import random
 import signal
 import time
 from collections.abc import Callable
+from datetime import UTC, datetime
 
 from daemons import Server
 from findings import Run
@@ -20,6 +21,7 @@ class Strikes:
     def __init__(self, run: Run, server: Server, producers: Producers, seed: int) -> None:
         self.run, self.server, self.cluster, self.producers, self.random = run, server, server.cluster, producers, random.Random(f"{seed} kills")
         self.kills, self.everyone_at, self.marks = 0, 0, [0] * len(HABITS)
+        self.history: list[str] = []
 
     def wait_for_rows(self) -> None:
         """Until rows were acknowledged that were not when the last victim was back."""
@@ -50,6 +52,7 @@ class Strikes:
             if self.kill(victim, choice):
                 self.kills += 1
                 self.run.count(f"killed: {victim}")
+                self.history.append(f"{datetime.now(UTC):%H:%M:%S.%f} {victim}{f' {choice % self.cluster.nodes + 1}' if victim == 'datanode' else ''}")
         if {"server", "namenode", "datanode"} & set(victims):
             time.sleep(down)
         if {"namenode", "datanode"} & set(victims):

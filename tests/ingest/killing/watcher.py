@@ -1,6 +1,7 @@
 """The reader, which compares each SELECT with what the writers knew before and after it."""
 import random
 import threading
+from datetime import UTC, datetime
 
 from findings import Run
 from producer import HABITS, TABLE
@@ -26,7 +27,7 @@ class Watcher(threading.Thread):
             self.shared.found(f"reader: {type(error).__name__}: {error}")
 
     def look(self) -> None:
-        before = self.producers.progress()
+        before, begin = self.producers.progress(), datetime.now(UTC)
         found = {writer: rest for writer, *rest in self.session.read(QUESTION)}
         after = self.producers.progress()
         self.shared.count("reads")
@@ -42,7 +43,8 @@ class Watcher(threading.Thread):
                 f"that is no multiple of {habit.whole}, so a part of a request, flush or commit": last % habit.whole,
             }
             if any(broken.values()):
-                self.shared.found(f"writer {number} ({habit.kind}) has rows {first} to {last}: {'; '.join(what for what, holds in broken.items() if holds)}")
+                self.shared.found(f"writer {number} ({habit.kind}) has rows {first} to {last} in the SELECT of {begin:%H:%M:%S.%f}: "
+                                  + "; ".join(what for what, holds in broken.items() if holds))
             self.seen[number] = last
         if found:
             self.shared.found(f"rows of writers that there are not: {found}")
