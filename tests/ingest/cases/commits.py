@@ -1,4 +1,5 @@
 """BatchCommitWriteStreams."""
+import itertools
 import time
 from concurrent.futures import ThreadPoolExecutor
 
@@ -132,3 +133,23 @@ def readers_see_all_of_a_hundred_streams_or_none(site: Site) -> None:
             assert table.numbers() in ([], list(range(200)))
     committed(commit.result())
     table.has(range(200))
+
+
+@case
+def a_commit_of_more_than_a_segment_of_the_log_is_whole_too(site: Site) -> None:
+    table, streams = site.table("n bigint, note text"), []
+    note = "x" * 100_000
+    for first in (0, 1400):  # 280 MB; a segment, and one move to Parquet, has 256 MiB
+        stream, connection = table.open("PENDING")
+        for offset in range(0, 1400, 100):
+            accepted(connection.append([{"n": first + offset + n, "note": note} for n in range(100)], offset), offset)
+        site.client.finalize(stream)
+        streams.append(stream)
+    table.has([])
+    committed(site.client.commit(table.path, streams))
+    table.has(range(2800))
+    for version in itertools.count(1):  # all that readers may have seen
+        ((count,),) = site.sql(f'SELECT count(*) FROM "{table}@{version}"')
+        if count != "0":
+            expect(f"the rows of version {version}", count, "2800")
+            break

@@ -89,6 +89,40 @@ def a_rate_that_is_no_size_is_refused_by_sql(site: Site) -> None:
     assert answer.sqlstate and "ingest_rate" in answer.message, answer
 
 
+def no_room(connection: Connection, n: int) -> Refusal:
+    """As a reply or as the end of the call; not with the words that say: try again in a moment. A NameNode that has just started says UNAVAILABLE."""
+    try:
+        refusal = refused(connection.append(rows(n), n), "RESOURCE_EXHAUSTED")
+    except grpc.RpcError as error:
+        refusal = refusal_of_call(error).check("RESOURCE_EXHAUSTED|UNAVAILABLE", None)
+    assert not refusal.text.startswith(QUOTA_TEXT), refusal
+    return refusal
+
+
+@case
+def full_disks_are_told_and_the_stream_goes_on_when_there_is_room(site: Site) -> None:
+    server, table, file = site.own_server({"dfs.client_timeout": "1s"}), site.table(), site.cluster.folder / "tusk.toml"
+    (stream, connection), usual = table.open("COMMITTED"), file.read_text()
+    accepted(connection.append(rows(0), 0), 0)
+    table.has([0])
+
+    def restart_with(settings: str) -> None:
+        server.kill()
+        file.write_text(settings)
+        for node in range(site.cluster.nodes):
+            site.cluster.call("cluster", "restart", f"node{node + 1}/datanode")
+        server.start()
+
+    try:
+        restart_with(usual.replace("[dfs]\n", '[dfs]\ndatanode_reserved = "1000t"\n'))
+        wait_until("the disks are full", lambda: no_room(site.client.connect(stream, NUMBERED), 1).code == "RESOURCE_EXHAUSTED", 20)
+        table.has([0])
+    finally:
+        restart_with(usual)
+    accepted(site.client.connect(stream, NUMBERED).append(rows(1), 1), 1)
+    table.has(range(2))
+
+
 @case
 def a_full_space_quota_is_told_and_the_stream_goes_on_when_there_is_room(site: Site) -> None:
     table = site.table()
@@ -96,11 +130,8 @@ def a_full_space_quota_is_told_and_the_stream_goes_on_when_there_is_room(site: S
     accepted(connection.append(rows(0), 0), 0)
     site.cluster.call("dfsadmin", "-setSpaceQuota", "1", table.folder)
     site.server.restart()  # the block that it writes to is paid for; a new one is not
-    try:
-        refusal = refused(site.client.connect(stream, NUMBERED).append(rows(1), 1), "RESOURCE_EXHAUSTED")
-    except grpc.RpcError as error:
-        refusal = refusal_of_call(error).check("RESOURCE_EXHAUSTED", None)
-    assert "quota" in refusal.text.lower() and not refusal.text.startswith(QUOTA_TEXT), refusal
+    refusal = no_room(site.client.connect(stream, NUMBERED), 1)
+    refusal.check("RESOURCE_EXHAUSTED", None, "quota")
     site.cluster.call("dfsadmin", "-clrSpaceQuota", table.folder)
     accepted(site.client.connect(stream, NUMBERED).append(rows(1), 1), 1)
     table.has(range(2))

@@ -4,6 +4,7 @@ from checks import expect
 from collector import wait_until
 from place import Site, rows
 from register import case
+from schema_changes import streaming
 
 
 @case
@@ -28,6 +29,18 @@ def update_and_delete_and_truncate_see_them(site: Site) -> None:
     site.sql(f"TRUNCATE {table}")
     accepted(connection.append(rows(7), 7), 7)
     table.has([7])
+
+
+@case
+def deletes_and_vacuums_under_a_writer_take_only_the_rows_that_they_name(site: Site) -> None:
+    table, deleted = site.table(), set()
+    with streaming(table.connect()) as numbers:
+        for _ in range(4):
+            before = len(numbers)
+            deleted |= {int(n) for (n,) in site.sql(f"DELETE FROM {table} WHERE n % 2 = 0 RETURNING n")}
+            assert deleted >= set(range(0, before, 2))
+            site.sql(f"VACUUM {table}")
+    table.has([n for n in numbers if n not in deleted])
 
 
 @case

@@ -101,6 +101,20 @@ def a_second_server_takes_a_table_over_and_the_first_takes_it_back(site: Site) -
 
 
 @case
+def two_servers_that_contend_for_a_table_lose_no_row(site: Site) -> None:
+    table, first = site.table(), site.client
+    site.own_server()
+
+    def write(client: Client, stream: str) -> None:
+        for n in range(10):
+            append_until_taken(client, stream, n)
+
+    with ThreadPoolExecutor(2) as pool:
+        list(pool.map(write, (first, site.client), [table.stream("COMMITTED") for _ in range(2)]))
+    table.has(sorted([*range(10)] * 2))
+
+
+@case
 def without_datanodes_the_call_ends_as_unavailable_and_the_stream_goes_on_later(site: Site) -> None:
     site.own_server({"dfs.client_timeout": "1s"})
     table = site.table()
