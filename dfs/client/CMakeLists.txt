@@ -1,6 +1,7 @@
 tusk_library(dfs_client
   SOURCES
     admin.cc
+    agreed_length.cc
     atomic_file.cc
     block_checksum.cc
     block_reader.cc

@@ -43,6 +43,7 @@ class DfsInputStream final : public InputStream {
   const FileStatus& file() const override { return file_; }
   // Of the bytes read so far, those that came from files of DataNodes on this machine. Any thread.
   uint64_t local_bytes() const { return local_bytes_.load(std::memory_order_relaxed); }
+  ClientContext& context() const { return *context_; }
 
  private:
   struct Cursor {

@@ -35,6 +35,11 @@ Result<Block> Look(const DataNodeInfo& node, const LocatedBlock& block, std::chr
   }
 }
 
+// By its pipeline.
+bool IsLeftBehind(const Block& replica, const LocatedBlock& block) {
+  return replica.generation < block.block.generation || replica.length < block.block.length;
+}
+
 }  // namespace
 
 void LearnVisibleLength(const ClientContext& context, LocatedFile* file) {
@@ -48,11 +53,24 @@ void LearnVisibleLength(const ClientContext& context, LocatedFile* file) {
                 << ": " << seen.status();
       continue;
     }
-    if (seen->generation < last.block.generation || seen->length < last.block.length) continue;  // left behind by its pipeline
+    if (IsLeftBehind(*seen, last)) continue;
     last.block = *seen;
     break;
   }
   file->status.length = std::max(file->status.length, last.offset + last.block.length);
+}
+
+std::optional<uint64_t> LeastVisibleLength(const ClientContext& context, const LocatedBlock& block) {
+  std::optional<uint64_t> least;
+  size_t without = 0;
+  for (const DataNodeInfo& node : block.locations) {
+    const auto seen = Look(node, block, std::min(context.options().data_timeout, kPatience));
+    without += seen.status().code() == Code::kNotFound;
+    if (seen.ok() && !IsLeftBehind(*seen, block)) least = std::min(least.value_or(UINT64_MAX), seen->length);
+  }
+  const bool is_new =
+      without > 0 && without == block.locations.size() && block.block.length == 0;  // its first packet is on its way
+  return is_new ? 0 : least;
 }
 
 }  // namespace tusk::dfs

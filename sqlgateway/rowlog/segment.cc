@@ -8,6 +8,7 @@
 
 #include "common/base/try.h"
 #include "common/base/units.h"
+#include "dfs/client/agreed_length.h"
 #include "sqlgateway/tables/action.h"
 
 namespace tusk::sql::rowlog {
@@ -15,8 +16,8 @@ namespace {
 
 constexpr uint32_t kMaxFrameBytes = 256 * kMiB;
 constexpr size_t kReadAheadBytes = 256 * kKiB;  // small frames come many at a time
-constexpr std::chrono::milliseconds kFencePause{5};
-constexpr int kFenceTries = 6000;
+constexpr std::chrono::milliseconds kPause{10};
+constexpr int kPatientTries = 2000;
 
 }  // namespace
 
@@ -36,7 +37,10 @@ std::string SegmentPath(const std::string& table_folder, int64_t segment) {
 
 Result<std::optional<Position>> EndOf(dfs::FileSystem& files, const std::string& table_folder, const LogMarks& marks) {
   const auto file = files.Open(SegmentPath(table_folder, marks.segment));
-  if (file.ok()) return std::optional(PositionOf(marks.segment, (*file)->length()));
+  if (file.ok()) {
+    TUSK_ASSIGN(const uint64_t length, dfs::AgreedLength(**file));
+    return std::optional(PositionOf(marks.segment, length));
+  }
   if (file.status().code() != Code::kNotFound) return file.status();
   TUSK_ASSIGN(const bool has_log, files.Exists(LogFolder(table_folder)));
   if (has_log) return file.status();
@@ -45,10 +49,10 @@ Result<std::optional<Position>> EndOf(dfs::FileSystem& files, const std::string&
 
 Status Fence(dfs::FileSystem& files, const std::string& table_folder, int64_t segment) {
   const std::string path = SegmentPath(table_folder, segment);
-  for (int tries = 0; tries < kFenceTries; ++tries) {
+  for (int tries = 0; tries < kPatientTries; ++tries) {
     TUSK_ASSIGN(const bool closed, files.RecoverLease(path));
     if (closed) return OkStatus();
-    std::this_thread::sleep_for(kFencePause);
+    std::this_thread::sleep_for(kPause);
   }
   return Unavailable("cannot take " + path + " from its last writer: its DataNodes do not answer; see `tusk doctor`");
 }
@@ -79,16 +83,27 @@ Status WriteFrame(dfs::OutputStream& segment, std::span<const Record> records) {
   return segment.Sync();
 }
 
-Result<std::optional<std::string_view>> FrameReader::BytesAt(uint64_t offset, size_t count) {
-  if (segment_ != SegmentOf(position_)) {
-    TUSK_ASSIGN(file_, files_.Open(SegmentPath(folder_, SegmentOf(position_))));
-    segment_ = SegmentOf(position_);
+Status FrameReader::Open(int64_t segment) {
+  const bool is_last = limit_ && SegmentOf(*limit_) == segment;
+  // A file that is being written looks shorter while its DataNodes are not heard.
+  for (int tries = 0; tries < kPatientTries; ++tries, std::this_thread::sleep_for(kPause)) {
+    TUSK_ASSIGN(file_, files_.Open(SegmentPath(folder_, segment)));
+    length_ = is_last ? OffsetOf(*limit_) : file_->length();
+    if (file_->length() < length_) continue;
+    segment_ = segment;
     buffer_begin_ = buffer_end_ = 0;
+    return OkStatus();
   }
-  if (offset + count > file_->length()) return std::optional<std::string_view>();
+  return Unavailable("cannot read " + SegmentPath(folder_, segment) +
+                     " to its end: its DataNodes do not answer; see `tusk doctor`");
+}
+
+Result<std::optional<std::string_view>> FrameReader::BytesAt(uint64_t offset, size_t count) {
+  if (segment_ != SegmentOf(position_)) TUSK_TRY(Open(SegmentOf(position_)));
+  if (offset + count > length_) return std::optional<std::string_view>();
   if (offset < buffer_begin_ || offset + count > buffer_end_) {
     // With the length of the next frame.
-    const size_t wanted = std::min<uint64_t>(std::max(count + sizeof(uint32_t), kReadAheadBytes), file_->length() - offset);
+    const size_t wanted = std::min<uint64_t>(std::max(count + sizeof(uint32_t), kReadAheadBytes), length_ - offset);
     if (buffer_.size() < wanted) buffer_.resize(wanted);
     buffer_begin_ = buffer_end_ = offset;
     TUSK_ASSIGN(const size_t got, file_->ReadAt(offset, std::as_writable_bytes(std::span(buffer_.data(), wanted))));
@@ -119,8 +134,9 @@ Result<std::optional<FrameReader::Frame>> FrameReader::Next(Position end) {
   return std::optional<Frame>();
 }
 
-Result<tables::Metadata> ShapeOf(dfs::FileSystem& files, const std::string& table_folder, int64_t segment) {
-  FrameReader reader(files, table_folder);
+Result<tables::Metadata> ShapeOf(dfs::FileSystem& files, const std::string& table_folder, int64_t segment,
+                                 std::optional<Position> limit) {
+  FrameReader reader(files, table_folder, limit);
   reader.Seek(PositionOf(segment, 0));
   TUSK_ASSIGN(const auto frame, reader.Next(PositionOf(segment, 1)));
   if (const Shape* shape = frame && !frame->records.empty() ? std::get_if<Shape>(&frame->records.front()) : nullptr) {

@@ -43,7 +43,9 @@ Status WriteFrame(dfs::OutputStream& segment, std::span<const Record> records);
 
 class FrameReader {
  public:
-  FrameReader(dfs::FileSystem& files, std::string table_folder) : files_(files), folder_(std::move(table_folder)) {}
+  // `limit`: the log is at least so long, and what lies behind does not count. It is needed where the last segment that is read may be open.
+  FrameReader(dfs::FileSystem& files, std::string table_folder, std::optional<Position> limit = {})
+      : files_(files), folder_(std::move(table_folder)), limit_(limit) {}
   void Seek(Position position) { position_ = position; }
   Position position() const { return position_; }  // behind the last frame
 
@@ -55,19 +57,23 @@ class FrameReader {
   Result<std::optional<Frame>> Next(Position end);
 
  private:
+  Status Open(int64_t segment);
   Result<std::optional<std::string_view>> BytesAt(uint64_t offset, size_t count);  // nothing: the segment ends before
 
   dfs::FileSystem& files_;
   const std::string folder_;
+  const std::optional<Position> limit_;
   Position position_ = 0;
   int64_t segment_ = -1;  // that is open
   std::unique_ptr<dfs::InputStream> file_;
+  uint64_t length_ = 0;
   std::string buffer_;
   uint64_t buffer_begin_ = 0, buffer_end_ = 0;  // what it has of the file
 };
 
 // The columns and constraints for which the rows of a segment were written.
-Result<tables::Metadata> ShapeOf(dfs::FileSystem& files, const std::string& table_folder, int64_t segment);
+Result<tables::Metadata> ShapeOf(dfs::FileSystem& files, const std::string& table_folder, int64_t segment,
+                                 std::optional<Position> limit = {});
 // Whether packed rows for the older columns are rows for the newer ones: these begin with those.
 bool ReadsRowsOf(const tables::Metadata& older, const tables::Metadata& newer);
 

@@ -29,9 +29,10 @@ VisibleRows::VisibleRows(dfs::FileSystem& files, const std::string& table_folder
     : files_(files),
       folder_(table_folder),
       columns_(columns),
+      limit_(end),
       end_(end),
-      frames_(files, folder_),
-      earlier_frames_(files, folder_) {
+      frames_(files, folder_, end),
+      earlier_frames_(files, folder_, end) {
   frames_.Seek(from);
 }
 
@@ -98,7 +99,7 @@ Result<std::optional<Appended>> VisibleRows::Next() {
     }
     // What is released in a segment fits its columns, too, wherever it lies.
     if (const int64_t segment = SegmentOf(frames_.position()); std::exchange(checked_segment_, segment) != segment) {
-      TUSK_ASSIGN(const tables::Metadata written_for, ShapeOf(files_, folder_, segment));
+      TUSK_ASSIGN(const tables::Metadata written_for, ShapeOf(files_, folder_, segment, limit_));
       if (!ReadsRowsOf(written_for, columns_)) {
         return FailedPrecondition("the rows in " + LogFolder(folder_) +
                                   " were written for columns that another program has changed since; bring those back, or "

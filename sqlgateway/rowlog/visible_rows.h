@@ -15,7 +15,7 @@ namespace tusk::sql::rowlog {
 
 class VisibleRows {
  public:
-  // Of the frames that begin in [from, end). `columns`: the table's, now.
+  // Of the frames that lie in [from, end). `columns`: the table's, now.
   VisibleRows(dfs::FileSystem& files, const std::string& table_folder, const tables::Metadata& columns, Position from,
               Position end);
 
@@ -37,6 +37,7 @@ class VisibleRows {
   dfs::FileSystem& files_;
   const std::string folder_;
   const tables::Metadata& columns_;
+  const Position limit_;
   Position end_;
   int64_t checked_segment_ = -1;
 
