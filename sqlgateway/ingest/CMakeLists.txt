@@ -5,9 +5,9 @@ tusk_proto(sqlgateway_ingest_protocol rpc_status.proto storage_write.proto)
 # What needs no socket, thread or engine.
 tusk_library(sqlgateway_ingest_core
   SOURCES log_writer.cc messages.cc names.cc quotas.cc refusal.cc row_form.cc streams.cc
-    rows/base64.cc rows/civil_time.cc rows/column.cc rows/decimal.cc rows/fit_value.cc rows/json_rows.cc rows/json_value.cc rows/pack_rows.cc
+    rows/arrow_batch.cc rows/arrow_rows.cc rows/base64.cc rows/civil_time.cc rows/column.cc rows/decimal.cc rows/fit_value.cc rows/json_rows.cc rows/json_value.cc rows/pack_rows.cc
     rows/proto_plan.cc rows/proto_rows.cc
-  DEPS tusk::common_json tusk::sqlgateway_dialect tusk::sqlgateway_ingest_protocol tusk::sqlgateway_rowlog tusk::sqlgateway_worker)
+  DEPS tusk::common_compress tusk::common_json tusk::sqlgateway_dialect tusk::sqlgateway_ingest_protocol tusk::sqlgateway_rowlog tusk::sqlgateway_worker)
 tusk_library(sqlgateway_ingest
   SOURCES append_calls.cc check_rows.cc connection.cc engines.cc open_table.cc retry.cc server.cc service.cc tables.cc upkeep.cc
   DEPS tusk::common_http tusk::common_net tusk::common_observe tusk::common_runtime tusk::sqlgateway_ingest_core)

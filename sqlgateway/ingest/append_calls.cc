@@ -61,7 +61,7 @@ class AppendCalls::Call : public std::enable_shared_from_this<Call> {
   struct Slot {
     uint64_t bytes = 0;
     TimePoint arrived{};
-    std::optional<api::AppendRowsResponse> response{};
+    std::optional<grpc::ByteBuffer> response{};
     std::optional<grpc::Status> ends{};  // the call, instead
   };
 
@@ -91,7 +91,7 @@ class AppendCalls::Call : public std::enable_shared_from_this<Call> {
   }
 
   void OnRead(bool ok) {
-    const auto slot = std::make_shared<Slot>(Slot{ok ? request_.ByteSizeLong() : 0, Clock::System().Now()});
+    const auto slot = std::make_shared<Slot>(Slot{ok ? read_bytes_.Length() : 0, Clock::System().Now()});
     if (const std::lock_guard lock(mutex_); !ok || status_) {
       if (!status_) status_ = grpc::Status::OK;
       return Advance();
@@ -102,8 +102,15 @@ class AppendCalls::Call : public std::enable_shared_from_this<Call> {
     }
     const Connection::Reply reply = [self = shared_from_this(), slot](api::AppendRowsResponse response,
                                                                       const std::optional<Refusal>& refusal) {
-      self->OnAnswer(*slot, std::move(response), refusal);
+      self->OnAnswer(*slot, response, refusal);
     };
+    if (!grpc::SerializationTraits<api::AppendRowsRequest>::Deserialize(&read_bytes_, &request_).ok()) {
+      const Refusal refusal{.message = "The bytes are no AppendRowsRequest."};
+      api::AppendRowsResponse response;
+      *response.mutable_error() = ToMessage(refusal, "");
+      reply(std::move(response), refusal);
+      return OnTaken();
+    }
     if (connection_->TakeAtOnce(request_, slot->bytes, reply)) return OnTaken();
     calls_.patient_.Submit([self = shared_from_this(), slot, reply] {
       self->connection_->Take(self->request_, slot->bytes, reply);
@@ -113,22 +120,21 @@ class AppendCalls::Call : public std::enable_shared_from_this<Call> {
 
   void OnTaken() {
     request_.Clear();
+    read_bytes_.Clear();
     const std::lock_guard lock(mutex_);
     reading_ = false;
     Advance();
   }
 
-  void OnAnswer(Slot& slot, api::AppendRowsResponse response, const std::optional<Refusal>& refusal) {
+  void OnAnswer(Slot& slot, const api::AppendRowsResponse& response, const std::optional<Refusal>& refusal) {
     if (refusal) calls_.figures_.Refused(CodeLabel(refusal->kind));
     calls_.figures_.append_seconds.Observe(std::chrono::duration<double>(Clock::System().Now() - slot.arrived).count());
+    const grpc::Slice bytes(response.SerializeAsString());
     const std::lock_guard lock(mutex_);
     if (refusal && refusal->ends_connection()) slot.ends = ToGrpc(*refusal, response.write_stream());
-    if (!response.row_errors().empty()) {
-      const uint64_t bytes = response.ByteSizeLong();
-      slot.bytes += bytes;
-      unanswered_bytes_ += bytes;
-    }
-    slot.response = std::move(response);
+    slot.bytes += bytes.size();
+    unanswered_bytes_ += bytes.size();
+    slot.response.emplace(&bytes, 1);
     Advance();
   }
 
@@ -162,15 +168,17 @@ class AppendCalls::Call : public std::enable_shared_from_this<Call> {
       stream_.Finish(*status_, Then(&written_, &Call::OnFinished));
     } else if (!status_ && !reading_ && slots_.size() < kMostUnanswered && unanswered_bytes_ < kMostUnansweredBytes) {
       reading_ = true;
-      stream_.Read(&request_, Then(&read_, &Call::OnRead));
+      stream_.Read(&read_bytes_, Then(&read_, &Call::OnRead));
     }
   }
 
   AppendCalls& calls_;
   grpc::ServerContext context_;
-  grpc::ServerAsyncReaderWriter<api::AppendRowsResponse, api::AppendRowsRequest> stream_{&context_};
+  // Of bytes: with messages gRPC takes one that it cannot parse for the end of the requests.
+  grpc::ServerAsyncReaderWriter<grpc::ByteBuffer, grpc::ByteBuffer> stream_{&context_};
   Event read_, written_;
   std::optional<Connection> connection_;
+  grpc::ByteBuffer read_bytes_;
   api::AppendRowsRequest request_;
 
   std::mutex mutex_;

@@ -1,7 +1,6 @@
 #include "sqlgateway/ingest/connection.h"
 
 #include "common/base/units.h"
-#include "sqlgateway/ingest/rows/civil_time.h"
 
 namespace tusk::sql::ingest {
 namespace {
@@ -88,7 +87,7 @@ std::variant<PackedBatch, Refusal> Connection::Pack(const api::AppendRowsRequest
                                                     const SchemaPtr& schema) {
   auto rows = form_.RowsOf(request, schema);
   if (auto* refusal = std::get_if<Refusal>(&rows)) return std::move(*refusal);
-  auto packed = PackRows(*std::get<0>(rows), {.today = DayOf(Clock::System().WallMillis() * 1000),
+  auto packed = PackRows(*std::get<0>(rows), {.now_ms = Clock::System().WallMillis(),
                                               .dead_letters = schema->keeps_dead_letters,
                                               .expected_bytes = bytes + bytes / 8,
                                               .check = tables_.engines().Check(schema, table.files())});

@@ -42,7 +42,7 @@ Status LogWriter::Write(std::span<const Request> group, std::vector<Answer>* ans
     Streams::Decision decision;
     if (append != nullptr && append->schema != schema_ && !FitsStill(append->schema->metadata, shape_)) {
       decision.answer.refusal = {Refusal::Kind::kAborted,
-                                 "The table's columns or checks have changed, and the rows were not written; send them again."};
+                                 "The table was altered or made anew, and the rows were not written; send them again."};
     } else {
       decision = streams_.Decide(request, now_ms);
     }

@@ -4,7 +4,6 @@
 #include "common/base/clock.h"
 #include "common/base/random.h"
 #include "common/base/try.h"
-#include "sqlgateway/ingest/rows/civil_time.h"
 #include "sqlgateway/ingest/rows/json_rows.h"
 #include "sqlgateway/rowlog/dead_letters.h"
 #include "sqlgateway/worker/row_log.h"
@@ -84,9 +83,8 @@ Result<Retried> RetryDeadLetters(Engines& engines, const std::shared_ptr<dfs::Fi
   const std::string source = reading.names.Mark({letters, folder});
   TUSK_ASSIGN(const auto rows,
               worker::Answer(reading.engine.Run("SELECT " + std::string(LetterSorter::kColumns) + " FROM " + source)));
-  LetterSorter sorter(
-      *rows, schema,
-      {.today = DayOf(Clock::System().WallMillis() * 1000), .dead_letters = true, .check = engines.Check(schema, files)});
+  LetterSorter sorter(*rows, schema,
+                      {.now_ms = Clock::System().WallMillis(), .dead_letters = true, .check = engines.Check(schema, files)});
   TUSK_ASSIGN(auto good,
               worker::WritePackedRows(writing, target.relation.folder, target.snapshot, [&] { return sorter.NextRows(); }));
   writer->EndStatement();

@@ -2,6 +2,7 @@
 
 #include "common/base/json_text.h"
 #include "common/base/try.h"
+#include "sqlgateway/ingest/rows/arrow_rows.h"
 #include "sqlgateway/ingest/rows/json_rows.h"
 #include "sqlgateway/ingest/rows/proto_rows.h"
 
@@ -10,8 +11,14 @@ namespace tusk::sql::ingest {
 bool RowForm::Note(const api::AppendRowsRequest& request) {
   if (request.default_missing_value_interpretation() != api::AppendRowsRequest::MISSING_VALUE_INTERPRETATION_UNSPECIFIED)
     missing_means_default_ = request.default_missing_value_interpretation() == api::AppendRowsRequest::DEFAULT_VALUE;
+  // Some libraries send theirs with every request.
+  if (const std::string& arrow = request.arrow_rows().writer_schema().serialized_schema();
+      !arrow.empty() && arrow != arrow_bytes_) {
+    arrow_bytes_ = arrow;
+    arrow_ = ReadArrowSchema(arrow);
+    return true;
+  }
   if (!request.proto_rows().writer_schema().has_proto_descriptor()) return false;
-  // Some libraries send it with every request.
   const auto& descriptor = request.proto_rows().writer_schema().proto_descriptor();
   std::string bytes = descriptor.SerializeAsString();
   if (descriptor_ && bytes == descriptor_bytes_) return false;
@@ -36,6 +43,10 @@ Result<std::unique_ptr<RowSource>> RowForm::Read(const api::AppendRowsRequest& r
   if (request.has_json_rows()) {
     const auto& json = request.json_rows();
     return Rows(new JsonRows(*schema, {json.rows().begin(), json.rows().end()}, json.ignore_unknown_fields()));
+  }
+  if (request.has_arrow_rows()) {
+    TUSK_TRY(arrow_.status());
+    return ArrowRowsOf(*schema, *arrow_, request.arrow_rows().rows().serialized_record_batch(), DefaultsOf(request, *schema));
   }
   if (!request.has_proto_rows()) return InvalidArgument("Rows must be specified, as proto_rows or arrow_rows.");
   if (!descriptor_)

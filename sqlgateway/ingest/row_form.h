@@ -6,6 +6,7 @@
 #include <variant>
 
 #include "sqlgateway/ingest/messages.h"
+#include "sqlgateway/ingest/rows/arrow_batch.h"
 #include "sqlgateway/ingest/rows/proto_plan.h"
 
 namespace tusk::sql::ingest {
@@ -23,6 +24,9 @@ class RowForm {
 
   std::optional<google::protobuf::DescriptorProto> descriptor_;
   std::string descriptor_bytes_;
+  Result<ArrowField> arrow_ =
+      InvalidArgument("The first request of a connection needs writer_schema.serialized_schema; send it with the rows.");
+  std::string arrow_bytes_;
   bool missing_means_default_ = false;
   SchemaPtr planned_for_;
   MessagePlan plan_;

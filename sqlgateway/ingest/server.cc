@@ -24,8 +24,7 @@
 namespace tusk::sql::ingest {
 namespace {
 
-constexpr int kMostThreads = 512;       // for single calls, which wait for the disks
-constexpr int kLeastPingMillis = 5000;  // Java's library pings every minute, also when it is idle
+constexpr int kMostThreads = 512;  // for single calls, which wait for the disks
 constexpr std::chrono::seconds kStopPatience{5};
 
 Result<std::string> ReadPem(const std::string& path) {
@@ -94,7 +93,7 @@ class RunningServer final : public Server {
     builder.SetSyncServerOption(grpc::ServerBuilder::MAX_POLLERS, 16);
     builder.AddChannelArgument(GRPC_ARG_ALLOW_REUSEPORT, 0);
     builder.AddChannelArgument(GRPC_ARG_KEEPALIVE_PERMIT_WITHOUT_CALLS, 1);
-    builder.AddChannelArgument(GRPC_ARG_HTTP2_MIN_RECV_PING_INTERVAL_WITHOUT_DATA_MS, kLeastPingMillis);
+    builder.AddChannelArgument(GRPC_ARG_HTTP2_MAX_PING_STRIKES, 0);  // libraries ping as often as they like, also when idle
     queue_ = builder.AddCompletionQueue();
     server_ = builder.BuildAndStart();
     if (!server_) return InvalidArgument("cannot serve at " + config_.Get(kIngestAddress) + "; gRPC says above why");

@@ -18,7 +18,7 @@ namespace tusk::sql::ingest {
 
 grpc::Status ToGrpc(const Refusal& refusal, const std::string& entity);
 
-class Service final : public api::BigQueryWrite::WithAsyncMethod_AppendRows<api::BigQueryWrite::Service> {
+class Service final : public api::BigQueryWrite::WithRawMethod_AppendRows<api::BigQueryWrite::Service> {
  public:
   // With a secret callers show a token; else they are who they say, or this process's user.
   Service(Tables& tables, std::optional<net::WireKey> secret) : tables_(tables), secret_(secret) {}

@@ -70,7 +70,7 @@ Streams::Decision Streams::On(const Create& create, int64_t now_ms) const {
   if (active_ >= most_active_) {
     return Refused({Refusal::Kind::kFailedPrecondition,
                     "The table has " + std::to_string(active_) +
-                        " active streams, as many as ingest.max_streams allows; finalize or commit some."});
+                        " active streams, as many as ingest.max_streams allows; commit PENDING ones, finalize others."});
   }
   const Stream stream{.id = create.stream, .type = create.type, .created_ms = now_ms, .used_ms = now_ms};
   return {{.stream = stream}, stream};

@@ -91,6 +91,18 @@ Result<Column> ColumnOf(const tables::Field& field, const std::string& path) {
   return column;
 }
 
+bool IsNow(const Column& column) {
+  static constexpr std::string_view kClocks[] = {"now()",
+                                                 "CURRENT_TIMESTAMP",
+                                                 "LOCALTIMESTAMP",
+                                                 R"(pgc."clock_timestamp"())",
+                                                 R"(pgc."statement_timestamp"())",
+                                                 R"(pgc."transaction_timestamp"())"};
+  const bool is_clock = std::ranges::count(kClocks, column.default_sql) > 0;
+  if (column.kind == ColumnKind::kDate) return is_clock || column.default_sql == "CURRENT_DATE";
+  return is_clock && (column.kind == ColumnKind::kTimestamp || column.kind == ColumnKind::kDatetime);
+}
+
 // False: only the engine knows what fits.
 bool UseShownType(std::string_view shown, Column* column) {
   if (column->kind == ColumnKind::kList && shown.ends_with("[]"))
@@ -145,6 +157,7 @@ Result<SchemaPtr> SchemaOf(const tables::Metadata& metadata) {
     if (const std::string shown = worker::ShownType(field); !shown.empty() && !UseShownType(shown, &column))
       schema.needs_engine = true;
     column.default_sql = worker::NoteOf(field, worker::note::kDefault);
+    column.defaults_to_now = IsNow(column);
     column.comment = worker::NoteOf(field, worker::note::kComment);
     column.max_characters = worker::MaxCharacters(field);
     column.divides = std::ranges::count(metadata.partition_columns, field.name) > 0;

@@ -35,6 +35,7 @@ struct Column {
   std::string path;  // with the structs around it: address.city
   bool required = false;
   std::string default_sql{}, comment{};
+  bool defaults_to_now = false;  // then it is worked out when a row comes; others when it is moved
   int bits = 64;                 // kInteger, kReal
   int precision = 0, scale = 0;  // kDecimal
   bool big_numeric = false;      // kDecimal: as bytes it has 38 decimals, not 9

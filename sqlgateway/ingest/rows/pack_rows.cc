@@ -5,6 +5,7 @@
 
 #include "common/base/try.h"
 #include "common/base/units.h"
+#include "sqlgateway/ingest/rows/civil_time.h"
 #include "sqlgateway/ingest/rows/fit_value.h"
 #include "sqlgateway/ingest/rows/json_rows.h"
 
@@ -13,13 +14,14 @@ namespace {
 
 class PackingSink final : public RowSink {
  public:
-  PackingSink(rowlog::Packer& out, int64_t today) : out_(out), today_(today) {}
+  PackingSink(rowlog::Packer& out, int64_t now_ms) : out_(out), now_us_(1000 * now_ms), today_(DayOf(now_us_)) {}
 
   void Null(const Column& column) override {
     if (column.required) Fail("The field " + column.path + " is REQUIRED, and the row has no value for it.");
     out_.Absent(rowlog::Presence::kNull);
   }
   void Default(const Column& column) override {
+    if (column.defaults_to_now) return out_.Integer(column.kind == Column::Kind::kDate ? today_ : now_us_);
     column.default_sql.empty() ? Null(column) : out_.Absent(rowlog::Presence::kDefault);
   }
   void Value(const Column& column, const Scalar& value) override {
@@ -55,7 +57,7 @@ class PackingSink final : public RowSink {
 
  private:
   rowlog::Packer& out_;
-  const int64_t today_;
+  const int64_t now_us_, today_;
   std::optional<std::string> problem_;
   std::vector<std::set<std::string, std::less<>>> keys_;  // of the maps at hand
   bool too_large_ = false;
@@ -65,7 +67,7 @@ class PackingSink final : public RowSink {
 Result<PackedBatch> PackAll(RowSource& rows, const PackOptions& options, const RowErrors& refused) {
   PackedBatch batch{.entries = "", .count = static_cast<int64_t>(rows.size())};
   rowlog::Packer out(options.expected_bytes);
-  PackingSink sink(out, options.today);
+  PackingSink sink(out, options.now_ms);
   for (size_t row = 0; row < rows.size() && batch.errors.size() < kMostRowErrors; ++row) {
     out.BeginEntry();
     const auto known = refused.find(row);

@@ -23,7 +23,7 @@ struct PackedBatch {
 };
 
 struct PackOptions {
-  int64_t today = 0;  // in days since 1970
+  int64_t now_ms = 0;
   bool dead_letters = false;
   size_t expected_bytes = 0;
   // For a schema that needs the engine: the entries that do not fit all the same.

@@ -101,6 +101,9 @@ class ProtoPlanner {
                                " is REQUIRED in the table, and the proto descriptor lacks it; add it there.");
     }
     std::ranges::sort(plan.places);
+    if (const auto twice = std::ranges::adjacent_find(plan.places, {}, [](const auto& place) { return place.first; });
+        twice != plan.places.end())
+      return InvalidArgument("The proto descriptor has two fields with the number " + std::to_string(twice->first) + ".");
     return plan;
   }
 
