@@ -33,6 +33,9 @@ set(tusk_headers
 if(TUSK_HAS_SQL)
   list(APPEND tusk_headers sqlgateway/api/columns.h sqlgateway/api/row_codec.h sqlgateway/api/table_job.h sqlgateway/api/table_reader.h)
 endif()
+if(TUSK_HAS_INGEST)
+  list(APPEND tusk_headers sqlgateway/client/ingest_client.h sqlgateway/client/proto_row.h sqlgateway/client/row_writer.h)
+endif()
 # Streams: mapreduce/datastream/main.h, and what it includes.
 file(GLOB tusk_stream_headers RELATIVE ${CMAKE_SOURCE_DIR} mapreduce/datastream/*.h mapreduce/datastream/operators/*.h)
 list(APPEND tusk_headers ${tusk_stream_headers}
@@ -109,3 +112,14 @@ write_basic_package_version_file(${CMAKE_BINARY_DIR}/TuskConfigVersion.cmake COM
 install(FILES ${CMAKE_BINARY_DIR}/TuskConfig.cmake ${CMAKE_BINARY_DIR}/TuskConfigVersion.cmake DESTINATION ${tusk_package_dir})
 
 add_custom_target(installable DEPENDS ${tusk_examples} ${tusk_sql_programs} tusk tusk_streaming tusk_hdfs tusk_dfs_capi tusk_mapreduce tusk_mapreduce_datastream)
+
+# Tusk::ingest, an export of its own: only who uses it needs gRPC.
+if(TUSK_HAS_INGEST)
+  set_target_properties(tusk_sqlgateway_client PROPERTIES EXPORT_NAME ingest)
+  set_target_properties(tusk_sqlgateway_client_core PROPERTIES EXPORT_NAME sqlgateway_client_core)
+  set_target_properties(tusk_sqlgateway_ingest_protocol PROPERTIES EXPORT_NAME sqlgateway_ingest_protocol)
+  install(TARGETS tusk_sqlgateway_client tusk_sqlgateway_client_core tusk_sqlgateway_ingest_protocol EXPORT TuskIngestTargets
+    ARCHIVE DESTINATION ${CMAKE_INSTALL_LIBDIR} INCLUDES DESTINATION ${tusk_headers_dir})
+  install(EXPORT TuskIngestTargets NAMESPACE Tusk:: DESTINATION ${tusk_package_dir})
+  add_dependencies(installable tusk_sqlgateway_client)
+endif()
