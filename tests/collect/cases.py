@@ -1,17 +1,18 @@
 """What tests/collect/run runs."""
-import argparse
-import functools
 import json
-import pathlib
-import random
 import subprocess
 import sys
-import tempfile
-import traceback
 import urllib.error
 import urllib.request
 
-from collector import Cluster, Collector, wait_until
+from collector import (
+    Cluster,
+    Collector,
+    IngestServer,
+    options_of,
+    run_cases,
+    wait_until,
+)
 from faults import nothing_is_lost_or_doubled
 
 ACCESS = '192.0.2.7 - - [25/Dec/2026:18:04:05 +0100] "GET /{} HTTP/1.1" {} 512 "-" "curl"\n'
@@ -89,15 +90,15 @@ def the_journal_goes_on_behind_its_last_entry(cluster: Cluster) -> None:
     assert "journalctl has ended" in wrong.stderr, wrong.stderr
 
 
-def a_line_of_any_length_needs_little_memory(cluster: Cluster) -> None:
-    collector = Collector(cluster, "long", 'files = "log"')
+def send_long_line(collector: Collector, mebibytes: int, most_mebibytes: int) -> None:
+    cluster = collector.cluster
     with (collector.folder / "log").open("w") as log:
-        log.writelines(["x" * (1 << 20)] * 256 + ["!\nshort\n"])
+        log.writelines(["x" * (1 << 20)] * mebibytes + ["!\nshort\n"])
     told = subprocess.run(["/usr/bin/time", "--format=%M", cluster.program, "collect", "--once", "--json", collector.settings], env=cluster.env,
                           capture_output=True, text=True, check=True)
     flow = json.loads(told.stdout)["flows"][0]
-    assert (flow["records"], flow["sent_bytes"]) == (258, 256 * ((1 << 20) + 1) + len("!\nshort\n")), flow
-    assert int(told.stderr.split()[-1]) < 128 << 10, f"{told.stderr} KiB"
+    assert (flow["records"], flow["sent_bytes"]) == (mebibytes + 2, mebibytes * ((1 << 20) + 1) + len("!\nshort\n")), flow
+    assert int(told.stderr.split()[-1]) < most_mebibytes << 10, f"{told.stderr} KiB"
 
 
 def a_folder_that_cannot_be_written_is_named(cluster: Cluster) -> None:
@@ -107,30 +108,69 @@ def a_folder_that_cannot_be_written_is_named(cluster: Cluster) -> None:
     assert "cannot send to /logs/blocked/" in failed.stderr and "wait in the spool" in failed.stdout, failed
 
 
+def what_does_not_fit_its_table_is_a_dead_letter_or_kept_for_a_load(cluster: Cluster) -> None:
+    flow = 'stdin = true\nformat = "nginx"\nignore_unknown_fields = true'
+    given = ACCESS.format("a", 200) + ACCESS.format("too-long", 404) + "no request\n" + ACCESS.format("b", 404)
+    with IngestServer(cluster):
+        Collector(cluster, "lettered", flow, columns="(time timestamptz, path varchar(3), status int) WITH (dead_letters = true)").once(given=given)
+        assert cluster.sql("SELECT * FROM lettered ORDER BY path") == ["2026-12-25 17:04:05+00,/a,200", "2026-12-25 17:04:05+00,/b,404"]
+        assert cluster.sql("SELECT row_offset FROM lettered_dead_letters ORDER BY 1") == ["1", "2"]
+
+        collector = Collector(cluster, "strict", flow, columns="(path varchar(3))")
+        told = collector.once(code=1, given=given)
+        assert "2 do not fit the table" in told.stdout and "refused.jsonl: The field path" in told.stderr, told
+        assert cluster.sql("SELECT path FROM strict ORDER BY 1") == ["/a", "/b"]
+        cluster.sql("CREATE TABLE wider (path text, unparsed text)")
+        cluster.tusk("ingest", "load", "--ignore-unknown-fields", "wider", collector.folder / "spool/strict/refused.jsonl")
+        assert cluster.sql("SELECT * FROM wider ORDER BY 1") == ["/too-long,", ",no request"]
+
+
+def records_wait_for_a_table_that_is_dropped_and_go_into_its_successor(cluster: Cluster) -> None:
+    with IngestServer(cluster), Collector(cluster, "dropped", 'files = "log"', columns="(line text)") as collector:
+        log = collector.folder / "log"
+        log.write_text("before\n")
+        wait_until("the line is there", lambda: cluster.sql("SELECT line FROM dropped") == ["before"])
+        cluster.sql("DROP TABLE dropped")
+        with log.open("ab") as more:
+            more.write(b"M\xfcller\n")
+        wait_until("it tells why it waits", lambda: "records wait in the spool: cannot send to the table public.dropped" in collector.said())
+        cluster.sql("CREATE TABLE dropped (line text)")
+        wait_until("the next line is there", lambda: cluster.sql("SELECT line FROM dropped WHERE line <> 'before'") == ["Müller"])
+        collector.stop()
+        assert "or its table was dropped" in collector.said(), collector.said()
+
+
 def main() -> int:
-    parser = argparse.ArgumentParser(prog="tests/collect/run")
+    parser = options_of("tests/collect/run", "127.0.83")
     parser.add_argument("--kills", type=int, default=15)
-    parser.add_argument("--seed", type=int, default=random.randrange(1 << 31))
-    parser.add_argument("--only", default="", help="cases whose name has this")
-    parser.add_argument("--subnet", default="127.0.83")
-    parser.add_argument("--bin", type=pathlib.Path, default="build/release/bin")
+    parser.add_argument("--long", action="store_true", help="a line of 1 GiB")
     given = parser.parse_args()
-    faults = functools.partial(nothing_is_lost_or_doubled, seed=given.seed, kills=given.kills)
+
+    def a_line_of_any_length_needs_little_memory(cluster: Cluster) -> None:
+        send_long_line(Collector(cluster, "long", 'files = "log"'), 1024 if given.long else 256, 128)
+
+    def a_line_of_any_length_becomes_rows(cluster: Cluster) -> None:
+        mebibytes = 1024 if given.long else 20
+        with IngestServer(cluster):
+            send_long_line(Collector(cluster, "long_rows", 'files = "log"', columns="(line text)"), mebibytes, 256)
+            assert cluster.sql("SELECT count(*), sum(length(line)) FROM long_rows") == [f"{mebibytes + 2},{(mebibytes << 20) + len('!short')}"]
+
+    def nothing_is_lost_or_doubled_in_files(cluster: Cluster) -> str:
+        return nothing_is_lost_or_doubled(cluster, given.seed, given.kills, None)
+
+    def nothing_is_lost_or_doubled_in_a_table(cluster: Cluster) -> str:
+        with IngestServer(cluster) as server:
+            return nothing_is_lost_or_doubled(cluster, given.seed, given.kills, server)
+
     cases = [lines_can_be_read_while_the_collector_runs_and_sql_reads_what_try_has_shown, the_standard_input_is_sent_to_its_end,
              syslog_waits_in_the_spool_while_the_cluster_is_away, the_journal_goes_on_behind_its_last_entry, a_line_of_any_length_needs_little_memory,
-             a_folder_that_cannot_be_written_is_named, functools.update_wrapper(faults, nothing_is_lost_or_doubled)]
-    cases = [case for case in cases if given.only in case.__name__]
-    print(f"seed {given.seed}", flush=True)
-    failed = 0
-    with tempfile.TemporaryDirectory(prefix="tusk-collect.") as work, Cluster(given.bin.resolve(), pathlib.Path(work), given.subnet) as cluster:
-        for case in cases:
-            try:
-                print(f"ok: {case.__name__.replace('_', ' ')} {case(cluster) or ''}", flush=True)
-            except (AssertionError, subprocess.SubprocessError):
-                failed += 1
-                print(f"FAILED: {case.__name__}\n{traceback.format_exc()}", flush=True)
-    print(f"{len(cases) - failed} passed, {failed} failed")
-    return 1 if failed else 0
+             a_folder_that_cannot_be_written_is_named, nothing_is_lost_or_doubled_in_files]
+    if (given.bin / "tusk_ingest").exists():
+        cases += [what_does_not_fit_its_table_is_a_dead_letter_or_kept_for_a_load, records_wait_for_a_table_that_is_dropped_and_go_into_its_successor,
+                  a_line_of_any_length_becomes_rows, nothing_is_lost_or_doubled_in_a_table]
+    else:
+        print("left out: flows into tables, since tusk_ingest is not built")
+    return run_cases(cases, given)
 
 
 if __name__ == "__main__":

@@ -1,19 +1,21 @@
 """Numbered lines go into a log that logrotate turns, while the collector and daemons are killed and disks are full: each arrives once."""
 import collections
 import contextlib
+import json
 import pathlib
 import random
 import subprocess
 import threading
 import time
 
-from collector import Cluster, Collector, wait_until
+from collector import Cluster, Collector, IngestServer, wait_until
 
 ROTATIONS = ("create", "create\ncompress", "create\ncompress\ndelaycompress", "copytruncate", "copytruncate\ncompress")
+LONGEST_ROW = 200
 
 
 def line(number: int) -> str:
-    return f"{number} {'x' * (number % 150)}"
+    return f"{number} {'x' * (number % 150 if number % 997 else 2 * LONGEST_ROW)}"
 
 
 class Program(threading.Thread):
@@ -52,9 +54,9 @@ def fill(folder: pathlib.Path) -> None:
             ballast.write(bytes(1 << 16))
 
 
-def strike(collector: Collector, chance: random.Random, kills: int, has_small_disk: bool) -> collections.Counter[str]:
+def strike(collector: Collector, chance: random.Random, kills: int, has_small_disk: bool, server: IngestServer | None) -> collections.Counter[str]:
     cluster, spool = collector.cluster, collector.folder / "spool"
-    state = spool / "faults/state"
+    state = spool / collector.name / "state"
     blows: collections.Counter[str] = collections.Counter()
 
     def go_on_and_kill() -> None:
@@ -69,7 +71,7 @@ def strike(collector: Collector, chance: random.Random, kills: int, has_small_di
         collector.start()
 
     while blows["kills of the collector"] < kills:
-        blow = chance.choice(("none", "none", "none", "full spool", "full DFS", "daemon"))
+        blow = chance.choice(("none", "none", "none", "full spool", "full DFS", "daemon", *(("server", "server") if server else ())))
         if blow == "full spool" and has_small_disk:
             fill(spool)
             go_on_and_kill()
@@ -86,12 +88,23 @@ def strike(collector: Collector, chance: random.Random, kills: int, has_small_di
             go_on_and_kill()
             cluster.control("restart", daemon)
             blows["kills of daemons"] += 1
+        elif blow == "server" and server:
+            time.sleep(chance.uniform(0.2, 0.6))  # for the collector to be sending again
+            server.kill()
+            server.start()
+            blows["kills of tusk ingest"] += 1
         go_on_and_kill()
     return blows
 
 
-def nothing_is_lost_or_doubled(cluster: Cluster, seed: int, kills: int) -> str:
-    collector = Collector(cluster, "faults", 'files = "logs/app.log"\nroll_bytes = "1m"\nspool_bytes = "16m"')
+def nothing_is_lost_or_doubled(cluster: Cluster, seed: int, kills: int, server: IngestServer | None) -> str:
+    """With a server into a table, which refuses the longest lines."""
+    collector = Collector(cluster, "table_faults" if server else "faults", 'files = "logs/app.log"\nroll_bytes = "1m"\nspool_bytes = "16m"',
+                          columns=f"(line varchar({LONGEST_ROW}))" if server else "")
+
+    def sent() -> list[str]:
+        return cluster.sql(f"SELECT line FROM {collector.name}") if server else cluster.lines(collector.target)
+
     spool, log = collector.folder / "spool", collector.folder / "logs/app.log"
     for folder in (spool, log.parent):
         folder.mkdir(mode=0o755)
@@ -106,15 +119,19 @@ def nothing_is_lost_or_doubled(cluster: Cluster, seed: int, kills: int) -> str:
         with collector:
             program.start()
             try:
-                blows = strike(collector, random.Random(seed), kills, has_small_disk)
-                wait_until("a collector that was killed so often sends", lambda: cluster.lines(collector.target))
+                blows = strike(collector, random.Random(seed), kills, has_small_disk, server)
+                wait_until("a collector that was killed so often sends", sent)
                 assert program.is_alive(), "the program that writes the log has failed"
             finally:
                 program.ending.set()
                 program.join()
-        collector.once()
-    arrived = collections.Counter(cluster.lines(collector.target))
-    written = collections.Counter(map(line, range(program.written)))
+        if server:
+            with log.open("a") as last:  # so that the last run has one to refuse, whatever the others have done
+                last.write(line(0) + "\n")
+        collector.once(code=1 if server else 0)
+        refused = (spool / collector.name / "refused.jsonl").read_text().splitlines() if server else []
+    arrived = collections.Counter(sent() + [json.loads(row)["line"] for row in refused])
+    written = collections.Counter(map(line, [*range(program.written), *([0] if server else [])]))
     lost, doubled = written - arrived, arrived - written
     assert not lost and not doubled, f"seed {seed}: {len(lost)} lost, as {list(lost)[:3]}; {len(doubled)} doubled or changed, as {list(doubled)[:3]}"
     return f"seed {seed}: {program.written} lines, {program.rotations} rotations, " + ", ".join(f"{count} {what}" for what, count in blows.items())
