@@ -22,18 +22,21 @@ constexpr int kMostAnswerBytes = 64 << 20;
 // The way to the server, for all calls.
 class Channel {
  public:
-  Channel(IngestOptions options, std::shared_ptr<grpc::ChannelCredentials> credentials)
-      : options_(std::move(options)), credentials_(std::move(credentials)) {}
+  Channel(IngestOptions options, std::string authorities) : options_(std::move(options)), authorities_(std::move(authorities)) {}
 
   std::shared_ptr<Stub> stub() {
     const std::lock_guard lock(mutex_);
     if (stub_) return stub_;
+    // Not before: with them gRPC starts threads, and a program may want to block signals first.
+    grpc::SslCredentialsOptions trust;
+    trust.pem_root_certs = authorities_;
+    const auto credentials = options_.tls ? grpc::SslCredentials(trust) : grpc::InsecureChannelCredentials();
     grpc::ChannelArguments arguments;
     arguments.SetInt(GRPC_ARG_ENABLE_HTTP_PROXY, 0);
     arguments.SetInt(GRPC_ARG_USE_LOCAL_SUBCHANNEL_POOL, 1);
     arguments.SetInt(GRPC_ARG_ENABLE_RETRIES, 0);
     arguments.SetMaxReceiveMessageSize(kMostAnswerBytes);
-    return stub_ = api::BigQueryWrite::NewStub(grpc::CreateCustomChannel(options_.address.ToString(), credentials_, arguments));
+    return stub_ = api::BigQueryWrite::NewStub(grpc::CreateCustomChannel(options_.address.ToString(), credentials, arguments));
   }
 
   Status Introduce(grpc::ClientContext* call) const {
@@ -70,7 +73,7 @@ class Channel {
   }
 
   const IngestOptions options_;
-  const std::shared_ptr<grpc::ChannelCredentials> credentials_;
+  const std::string authorities_;  // PEM
   std::mutex mutex_;
   std::shared_ptr<Stub> stub_;
 };
@@ -147,8 +150,7 @@ class GrpcAppendCall final : public AppendCall {
 
 class GrpcService final : public IngestService {
  public:
-  GrpcService(const IngestOptions& options, std::shared_ptr<grpc::ChannelCredentials> credentials)
-      : channel_(options, std::move(credentials)) {}
+  GrpcService(const IngestOptions& options, std::string authorities) : channel_(options, std::move(authorities)) {}
 
   Outcome Create(const std::string& table_path, WriteStream::Type type, WriteStream* stream) override {
     api::CreateWriteStreamRequest request;
@@ -209,13 +211,12 @@ namespace tusk::sql {
 
 Result<IngestClient> IngestClient::Connect(const IngestOptions& options) {
   if (options.token && !options.tls) return InvalidArgument("tokens travel in TLS only; set IngestOptions::tls");
-  grpc::SslCredentialsOptions trust;
+  std::string authorities;
   for (const std::string& file : options.authorities) {
     TUSK_ASSIGN(const std::string text, storage::ReadFile(storage::Disk::Posix(), file));
-    trust.pem_root_certs += text + "\n";
+    authorities += text + "\n";
   }
-  auto credentials = options.tls ? grpc::SslCredentials(trust) : grpc::InsecureChannelCredentials();
-  return IngestClient(std::make_shared<client::GrpcService>(options, std::move(credentials)), options.timeout);
+  return IngestClient(std::make_shared<client::GrpcService>(options, std::move(authorities)), options.timeout);
 }
 
 }  // namespace tusk::sql
