@@ -8,6 +8,7 @@
 #include "common/base/json_text.h"
 #include "common/base/try.h"
 #include "sqlgateway/files/sheet.h"
+#include "sqlgateway/load/date_text.h"
 
 namespace tusk::sql::load {
 namespace {
@@ -132,6 +133,7 @@ void JudgeForms(std::string_view text, const ReadOptions& options, CsvForm* form
 // Nothing: it may be either.
 std::optional<std::string> PlainCell(std::string_view value, const CsvForm::Column& column, char separator) {
   if (column.kind == Kind::kNumber && value.find_first_not_of("0123456789") == value.npos) return std::string(value);
+  if (auto date = column.kind == Kind::kDay ? IsoDateOf(value) : std::nullopt) return date;
   if (column.form) return files::PlainValue(value, *column.form);
   const files::JudgedColumn judged = files::JudgeColumn({value});
   const bool is_date = IsDateForm(judged.form);

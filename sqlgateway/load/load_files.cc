@@ -8,6 +8,7 @@
 #include <cstdlib>
 #include <filesystem>
 
+#include <boost/algorithm/string/case_conv.hpp>
 #include "common/base/byte_codec.h"
 #include "common/base/clock.h"
 #include "common/base/try.h"
@@ -34,7 +35,8 @@ Result<Inputs> LookAt(const WriteStream& table, const LoadOptions& options) {
   Inputs inputs;
   ByteWriter facts;
   const ReadOptions& read = options.read;
-  for (const std::string& text : {table.name, read.format, read.encoding, read.decimal, read.dates}) facts.Text(text);
+  for (const std::string& text : {boost::to_lower_copy(table.name), read.format, read.encoding, read.decimal, read.dates})
+    facts.Text(text);
   facts.Signed(table.created_ms);
   facts.Number(read.columns.size() << 2 | read.has_header << 1 | read.ignores_unknown_fields);
   for (const std::string& column : read.columns) facts.Text(column);

@@ -43,13 +43,14 @@ class Load {
     const auto found = text.ok() ? DecodeLoadState(*text) : text.status();
     TUSK_TRY(found.status().WithContext("cannot use " + steps_.state_file + " for --state"));
     const bool writes = found->phase == Phase::kWriting;
-    if (found->identity != steps_.identity || (writes ? !steps_.can_repeat : steps_.again)) return OkStatus();
+    const bool is_spent = writes ? !steps_.can_repeat : found->phase == Phase::kDone && steps_.again;
+    if (found->identity != steps_.identity || is_spent) return OkStatus();
     const auto stream = client_.GetStream(found->stream);
     if (stream.ok()) {
       result_.rows = result_.rows_before = stream->rows;
     } else if (stream.status().code() != Code::kNotFound) {
       return stream.status();
-    } else if (writes) {
+    } else if (writes || steps_.again) {
       return OkStatus();
     } else if (found->phase == Phase::kCommitting) {
       return FailedPrecondition("this load has ended during its commit, and the server has forgotten its stream since; if " +

@@ -95,6 +95,18 @@ TEST(LoadOnce, DoesNotGuessWhetherAForgottenStreamWasCommitted) {
   const LoadState state{"same", "t/streams/0", LoadState::Phase::kCommitting};
   ASSERT_TRUE(storage::WriteFileAtomically(loading.disk, "/state", EncodeLoadState(state)).ok());
   EXPECT_THAT(loading.Run().status().message(), ::testing::HasSubstr("say --again"));
+  loading.steps.again = true;
+  EXPECT_EQ(loading.Run()->rows, 4);
+}
+
+TEST(LoadOnce, CompletesItsCommitAlsoIfItWasToLoadAgain) {
+  Loading loading;
+  loading.steps.again = true;
+  ASSERT_TRUE(loading.Run().ok());
+  const LoadState state{"same", "t/streams/0", LoadState::Phase::kCommitting};
+  ASSERT_TRUE(storage::WriteFileAtomically(loading.disk, "/state", EncodeLoadState(state)).ok());
+  ASSERT_TRUE(loading.Run().ok());
+  EXPECT_EQ(loading.server->Rows(), loading.rows);
 }
 
 TEST(LoadOnce, DoesNotOverwriteAFileThatIsNoState) {

@@ -53,6 +53,13 @@ TEST(RowCutter, AsksWhereAValueCanBeReadInTwoWays) {
   EXPECT_THAT(RowsOf("name,sum\na,1.234\n"), HasSubstr("'1.234'"));
 }
 
+TEST(RowCutter, ReadsDatesWithTheYearInFrontOrTheNameOfAMonth) {
+  for (const std::string day : {"2026/12/31", "31 Dec 2026", "31-DEC-2026", "December 31, 2026"})
+    EXPECT_EQ(RowsOf("day\n" + day + " 10:30\n"), "2 {'day':'2026-12-31 10:30'}\n");
+  for (const std::string day : {"2026-12-31T10:30:00.5-01:00", "2026-12-31 10:30:00-01", "31 Ma 2026", "31 Dec 26"})
+    EXPECT_EQ(RowsOf("day\n" + day + "\n"), "2 {'day':'" + day + "'}\n");
+}
+
 TEST(RowCutter, DoesNotGuessBehindTheTextThatItHasJudged) {
   EXPECT_THAT(RowsOf("name,day\na,01/01/2026\nb,01/02/2026\n", {}, 25), HasSubstr("3 '01/02/2026' may be"));
 }
