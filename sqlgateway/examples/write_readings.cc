@@ -30,7 +30,8 @@ Result<std::string> Write(const IngestClient& client, const std::string& table, 
   const Timestamp begin = std::chrono::sys_days(std::chrono::year(2026) / 1 / 1);
   for (int64_t id = from; id < to; ++id) {
     const auto celsius = id % 10 == 0 ? std::nullopt : std::optional(static_cast<double>(id % 80) / 2 - 10);
-    TUSK_TRY(writer.Add({id, "s" + std::to_string(id % 1000), begin + std::chrono::milliseconds(id), celsius}));
+    TUSK_TRY(
+        writer.Add({id, std::string("s").append(std::to_string(id % 1000)), begin + std::chrono::milliseconds(id), celsius}));
   }
   TUSK_ASSIGN(const int64_t rows, writer.Finish());
   for (const RowError& error : writer.TakeErrors()) std::cerr << "reading " << from + error.tag << ": " << error.message << '\n';

@@ -87,7 +87,7 @@ def a_token_says_who_writes_and_an_absent_server_is_named(cluster: Cluster) -> N
     cluster.tusk("security", "token", "ann", "--file", cluster.work / "ann.token")
     with SecureServer(cluster):
         said = end(begin(cluster, "write_readings", "private", 1, TUSK_SECURITY_TOKEN_FILE=str(cluster.work / "ann.token")), code=1)
-        assert "ann" in said, said
+        assert "ann cannot insert into public.private" in said, said
     said = end(begin(cluster, "tusk", "ingest", "load", "private", "-", TUSK_DFS_CLIENT_TIMEOUT="200ms"), code=3)
     assert f"no answer from tusk ingest at {cluster.subnet}.250:9060" in said, said
 
