@@ -1,6 +1,6 @@
 # tusk_library(NAME SOURCES ... [ALONE ...] DEPS ...): the library of one folder, alias tusk::NAME; ALONE: sources that are objects of their own.
 # tusk_schema(NAME a.capnp ...): generated C++ of Cap'n Proto schemas, included as "<folder>/a.capnp.h".
-# tusk_binary(NAME SOURCES ... DEPS ...): an executable in build/<preset>/bin.
+# tusk_binary(NAME [SHARED] SOURCES ... DEPS ...): an executable in build/<preset>/bin; SHARED: with the C++ runtime of the shared libraries that it uses.
 # tusk_test(NAME SOURCES ... DEPS ... [LABELS unit|integration|chaos]): a GoogleTest program; `ctest -L unit` selects by label.
 
 # Most of a compile is headers, and templates of theirs that each object has again, so sources of one target are compiled in batches. Names in anonymous
@@ -94,10 +94,12 @@ function(tusk_schema name)
 endfunction()
 
 function(tusk_binary name)
-  cmake_parse_arguments(ARG "" "" "SOURCES;DEPS" ${ARGN})
+  cmake_parse_arguments(ARG "SHARED" "" "SOURCES;DEPS" ${ARGN})
   tusk_batches(sources ${name} SOURCES ${ARG_SOURCES})
   add_executable(${name} ${sources})
-  target_link_libraries(${name} PRIVATE tusk_archives)
+  if(NOT ARG_SHARED)
+    target_link_libraries(${name} PRIVATE tusk_archives)
+  endif()
   tusk_apply_common(${name})
   target_link_libraries(${name} PRIVATE ${ARG_DEPS})
 endfunction()

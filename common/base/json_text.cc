@@ -1,6 +1,7 @@
 #include "common/base/json_text.h"
 
 #include <cstdint>
+#include <cstring>
 
 namespace tusk {
 namespace {
@@ -21,6 +22,15 @@ void AppendEscaped(unsigned char c, std::string* out) {
   out->append("\\u00");
   out->push_back(kHexDigits[c >> 4]);
   out->push_back(kHexDigits[c & 15]);
+}
+
+// Eight bytes of ASCII, none of which is escaped. Source: Sean Anderson, "Bit Twiddling Hacks", tests for bytes in a word.
+bool IsPlainWord(const char* bytes) {
+  constexpr uint64_t kOnes = 0x0101010101010101;
+  uint64_t word = 0;
+  std::memcpy(&word, bytes, sizeof word);
+  const auto equal = [word](uint64_t c) { return (word ^ c * kOnes) - kOnes; };
+  return ((word | (word - 0x20 * kOnes) | equal('"') | equal('\\') | equal(0x7F)) & 0x80 * kOnes) == 0;
 }
 
 }  // namespace
@@ -58,6 +68,10 @@ void AppendQuotedJson(std::string_view bytes, std::string* out) {
   out->push_back('"');
   size_t kept = 0;  // bytes at the front that stay as they are
   while (kept < bytes.size()) {
+    if (bytes.size() - kept >= sizeof(uint64_t) && IsPlainWord(bytes.data() + kept)) {
+      kept += sizeof(uint64_t);
+      continue;
+    }
     const auto c = static_cast<unsigned char>(bytes[kept]);
     const size_t length = c < 0x80 ? (IsEscaped(c) ? 0 : 1) : Utf8SequenceLength(bytes.substr(kept));
     kept += length;

@@ -89,6 +89,13 @@ class TableFiles final : public MultiFileList {
   const Choice chosen_;
 };
 
+// CreateNested gives a map one child, as Parquet has it; the mapping of columns wants key and value themselves.
+void OpenMaps(MultiFileColumnDefinition* column) {
+  if (column->type.id() == duckdb::LogicalTypeId::MAP && column->children.size() == 1)
+    column->children = std::exchange(column->children.front().children, {});
+  for (MultiFileColumnDefinition& child : column->children) OpenMaps(&child);
+}
+
 class TableReader final : public duckdb::MultiFileReader {
  public:
   explicit TableReader(duckdb::shared_ptr<duckdb::TableFunctionInfo> info, TableData table = {})
@@ -111,6 +118,7 @@ class TableReader final : public duckdb::MultiFileReader {
                                                          " has the type " + field.type + ", which cannot be read"});
       }
       auto column = MultiFileColumnDefinition::CreateNested(Identifier(field.name), type);
+      OpenMaps(&column);
       column.identifier = Value(PhysicalName(field));
       // A file from before the column was added.
       column.default_expression = duckdb::ConstantExpression::FromValue(Value(type));

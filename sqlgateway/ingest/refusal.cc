@@ -3,11 +3,22 @@
 #include "sqlgateway/protocol/sql_error.h"
 
 namespace tusk::sql::ingest {
+namespace {
+
+// What the file system has told the engine comes back in SQL's codes.
+Code CodeOfEngine(const std::string& sql_code) {
+  if (sql_code == sqlstate::kNoPermission) return Code::kPermissionDenied;
+  if (sql_code == sqlstate::kDiskFull) return Code::kNoSpace;
+  return sql_code.starts_with("58") || sql_code == sqlstate::kOutOfMemory ? Code::kUnavailable : Code::kInvalidArgument;
+}
+
+}  // namespace
 
 Refusal RefusalOf(const Status& status) {
   using Kind = Refusal::Kind;
-  const std::string message = FromStatus(status).message;
-  switch (status.code()) {
+  const SqlError error = FromStatus(status);
+  const std::string& message = error.message;
+  switch (status.code() == Code::kFailedPrecondition && message != status.message() ? CodeOfEngine(error.code) : status.code()) {
     case Code::kNotFound: return {Kind::kNotFound, message, Refusal::Reason::kTableNotFound};
     case Code::kPermissionDenied: return {Kind::kPermissionDenied, message};
     case Code::kNoSpace:

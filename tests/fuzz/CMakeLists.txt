@@ -1,8 +1,12 @@
 # Fuzz targets of every parser of outside bytes: X_fuzz.cc and the driver (see driver.cc; with libFuzzer, link the target's file with
 # -fsanitize=fuzzer instead). Each runs RUNS inputs as a unit test; corpus/X holds inputs that once failed.
 function(tusk_fuzz name)
-  cmake_parse_arguments(ARG "" "RUNS" "SOURCES;DEPS" ${ARGN})
-  tusk_binary(${name}_fuzz SOURCES ${ARG_SOURCES} driver.cc DEPS ${ARG_DEPS})
+  cmake_parse_arguments(ARG "SHARED" "RUNS" "SOURCES;DEPS" ${ARGN})
+  set(runtime "")
+  if(ARG_SHARED)
+    set(runtime SHARED)
+  endif()
+  tusk_binary(${name}_fuzz ${runtime} SOURCES ${ARG_SOURCES} driver.cc DEPS ${ARG_DEPS})
   set(corpus "")
   if(IS_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR}/corpus/${name})
     set(corpus ${CMAKE_CURRENT_SOURCE_DIR}/corpus/${name})
@@ -56,3 +60,7 @@ tusk_fuzz(table_log SOURCES table_log_fuzz.cc RUNS 200000 DEPS tusk::sqlgateway_
 tusk_fuzz(deletion_vector SOURCES deletion_vector_fuzz.cc RUNS 50000 DEPS tusk::sqlgateway_tables)
 tusk_fuzz(cluster_answers SOURCES cluster_answers_fuzz.cc RUNS 2000 DEPS tusk::cluster_doctor tusk::cluster_trace tusk::common_observe tusk::sqlgateway_protocol)
 tusk_fuzz(collect SOURCES collect_fuzz.cc RUNS 10000 DEPS tusk::cluster_collect)
+tusk_fuzz(row_log SOURCES row_log_fuzz.cc RUNS 50000 DEPS tusk::sqlgateway_rowlog tusk::tests_fake_file_system)
+if(TUSK_HAS_INGEST)
+  tusk_fuzz(append_rows SHARED SOURCES append_rows_fuzz.cc RUNS 200000 DEPS tusk::sqlgateway_ingest)
+endif()
