@@ -138,14 +138,19 @@ def a_full_space_quota_is_told_and_the_stream_goes_on_when_there_is_room(site: S
 
 
 @case
-def a_table_has_only_so_many_streams_that_are_not_finalized(site: Site) -> None:
+def a_table_has_only_so_many_active_streams(site: Site) -> None:
+    """A pending one is active until it is committed, the others until they are finalized."""
     site.own_server({"ingest.max_streams": "3"})
     table = site.table()
     streams = [table.stream(kind) for kind in ("COMMITTED", "BUFFERED", "PENDING")]
     fails(lambda: table.stream("COMMITTED"), "FAILED_PRECONDITION", None, "3")
     accepted(table.connect().append(rows(0)))
     site.table().stream("COMMITTED")
+    site.client.finalize(streams[0])
+    table.stream("COMMITTED")
     site.client.finalize(streams[2])
+    fails(lambda: table.stream("COMMITTED"), "FAILED_PRECONDITION")
+    site.client.commit(table.path, streams[2:])
     table.stream("COMMITTED")
 
 

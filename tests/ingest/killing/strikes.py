@@ -47,7 +47,8 @@ class Strikes:
         victims = self.random.choices(list(VICTIMS), list(VICTIMS.values()), k=2 if self.random.random() < 0.2 else 1)
         choice, before, between, down = self.random.randrange(1 << 30), *(self.random.random() * 0.15 for _ in range(3))
         time.sleep(before)
-        for number, victim in enumerate(dict.fromkeys(victims)):
+        # A worker first: the cluster tells which there are only while all its daemons run.
+        for number, victim in enumerate(sorted(dict.fromkeys(victims), key=lambda victim: victim != "SQL worker")):
             time.sleep(between * number)
             if self.kill(victim, choice):
                 self.kills += 1
