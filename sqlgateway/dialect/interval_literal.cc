@@ -121,7 +121,7 @@ class IntervalReader {
     while (length < text_.size() && std::isalpha(static_cast<unsigned char>(text_[length])) != 0) ++length;
     std::string word;
     for (const char c : text_.substr(0, length)) word += static_cast<char>(std::tolower(static_cast<unsigned char>(c)));
-    const size_t behind_number = text_.find_first_not_of("+-0123456789");
+    const size_t behind_number = text_.substr(0, 20).find_first_not_of("+-0123456789");
     if (word.empty() && behind_number != text_.npos && text_[behind_number] == ':')
       return Add(*value, {"day", 0, 1, 0});  // 3 4:05:06
     if (word.empty() || word == "ago") return Add(*value, UnitOf(fields));

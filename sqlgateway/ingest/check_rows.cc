@@ -3,24 +3,34 @@
 #include "common/base/try.h"
 #include "sqlgateway/tables/protocol_rules.h"
 #include "sqlgateway/worker/field_notes.h"
-#include "sqlgateway/worker/row_log.h"
+#include "sqlgateway/worker/packed_files.h"
 
 namespace tusk::sql::ingest {
 namespace {
+
+// A number is taken from a sequence only for a row that is moved.
+bool TakesNumbers(const tables::Field& field) {
+  return worker::NoteOf(field, worker::note::kDefault).find("nextval") != std::string::npos;
+}
 
 // An error in one row would end the query for all, so each verdict is asked within try().
 std::string CheckQuery(const tables::Metadata& table) {
   std::string columns, misfits, broken;
   for (size_t i = 0; i < table.fields.size(); ++i) {
     tables::Field field = table.fields[i];
-    // A number is taken from a sequence only for a row that is moved.
-    if (worker::NoteOf(field, worker::note::kDefault).find("nextval") != std::string::npos)
-      worker::SetNote(worker::note::kDefault, "", &field);
+    if (TakesNumbers(field)) worker::SetNote(worker::note::kDefault, "", &field);
     const std::string shown = worker::ShownType(field), sent = "v" + std::to_string(i), name = engine::QuoteName(field.name);
     const auto as_stored = [&](const std::string& value) {
       return "try(CAST(CAST(" + value + " AS " + shown + ") AS " + engine::EngineType(field.type) + "))";
     };
-    columns += ", " + worker::PackedValue(field, i) + " AS " + name;
+    std::string stored = worker::PackedValue(field, i);
+    if (!shown.empty())
+      stored = field.metadata.contains(std::string(worker::note::kDefault))
+                   ? "CASE WHEN d" + std::to_string(i) + " THEN " + stored + " ELSE " + as_stored(sent) + " END"
+                   : as_stored(sent);
+    if (const int digits = worker::SecondDigits(field); digits < 6)
+      stored = "pgc.round_seconds(" + stored + ", " + std::to_string(digits) + ")";
+    columns += ", " + stored + " AS " + name;
     if (shown.empty()) continue;
     misfits += " WHEN " + sent + " IS NOT NULL AND " + as_stored(sent) + " IS NULL THEN " +
                engine::QuoteText("The field " + field.name + " is " + shown + ", and the row has a value that is none.");
@@ -49,6 +59,21 @@ Result<RowErrors> ReadProblems(engine::Engine& engine, const std::string& query)
 }
 
 }  // namespace
+
+Status TryDefaults(engine::Engine& engine, Schema* schema) {
+  TUSK_TRY(worker::CheckExpressions(engine, schema->metadata));
+  for (size_t i = 0; i < schema->row.children.size(); ++i) {
+    Column& column = schema->row.children[i];
+    if (column.default_sql.empty() || TakesNumbers(schema->metadata.fields[i])) continue;
+    const auto alone = std::make_shared<tables::Snapshot>();
+    alone->metadata.fields = {schema->metadata.fields[i]};
+    alone->metadata.partition_columns = schema->metadata.partition_columns;
+    const auto error = engine.Execute("SELECT " + worker::FittedColumns({{"", schema->metadata.name, 1, ""}, alone}, {""}));
+    if (error)
+      column.default_problem = "The row has no value for " + column.path + ", and the default fails: " + error->message + ".";
+  }
+  return OkStatus();
+}
 
 Result<RowErrors> CheckRows(engine::Engine& engine, const tables::Metadata& table, std::string_view entries) {
   TUSK_TRY(worker::CheckExpressions(engine, table));

@@ -62,9 +62,10 @@ bool Connection::Run(const api::AppendRowsRequest& request, uint64_t bytes, cons
     return refuse(
         {.message = "Errors found while processing rows, and none was written; see row_errors, and send the others again."},
         rows->errors);
-  if (const auto refusal = tables_.Admit(user_, target.table->folder(), facts, bytes)) return refuse(*refusal);
+  const uint64_t held_bytes = std::max<uint64_t>(bytes, rows->entries.size());
+  if (const auto refusal = tables_.Admit(user_, target.table->folder(), facts, held_bytes)) return refuse(*refusal);
   const auto offset = request.has_offset() ? std::optional(request.offset().value()) : std::nullopt;
-  Submit(target, {*stream_->id, offset, std::move(*rows), facts.schema}, bytes, reply);
+  Submit(target, {*stream_->id, offset, std::move(*rows), facts.schema}, held_bytes, reply);
   return true;
 }
 
@@ -73,9 +74,9 @@ std::optional<Refusal> Connection::LookUp(Target* target) {
   auto table = tables_.Find(user_, stream_->table);
   if (!table.ok()) return RefusalOf(table.status());
   if (doubts_schema_ || *table != before) {
-    const Answer answer = (*table)->Ask(Get{rowlog::kDefaultStream});
-    if (answer.refusal) return answer.refusal;
-    if (!target->told) (target->told = std::make_shared<Told>())->schema = answer.schema;
+    const auto schema = (*table)->ReadSchema();
+    if (!schema.ok()) return RefusalOf(schema.status());
+    if (!target->told) (target->told = std::make_shared<Told>())->schema = *schema;
   }
   target->table = std::move(*table);
   target->checked = Clock::System().Now();

@@ -1,5 +1,7 @@
 #include "sqlgateway/ingest/engines.h"
 
+#include <algorithm>
+
 #include "common/base/try.h"
 #include "sqlgateway/ingest/check_rows.h"
 #include "sqlgateway/worker/table_session.h"
@@ -40,6 +42,15 @@ tables::CheckpointFormat Engines::Checkpoints(const std::shared_ptr<dfs::FileSys
             TUSK_ASSIGN(const auto session, Borrow(files));
             return session->catalog().format().write(path, lines);
           }};
+}
+
+Result<SchemaPtr> Engines::Describe(const tables::Metadata& table, const std::shared_ptr<dfs::FileSystem>& files) {
+  TUSK_ASSIGN(const SchemaPtr plain, SchemaOf(table));
+  if (std::ranges::all_of(plain->row.children, [](const Column& column) { return column.default_sql.empty(); })) return plain;
+  TUSK_ASSIGN(const auto session, Borrow(files));
+  Schema tried = *plain;
+  TUSK_TRY(TryDefaults(session->engine(), &tried));
+  return std::make_shared<const Schema>(std::move(tried));
 }
 
 std::function<Result<RowErrors>(std::string_view)> Engines::Check(const SchemaPtr& schema,

@@ -23,6 +23,8 @@ class Engines {
   // With the rights of these files' user. It comes back by itself, and must not outlive this.
   Result<std::shared_ptr<TableSession>> Borrow(std::shared_ptr<dfs::FileSystem> files);
   tables::CheckpointFormat Checkpoints(const std::shared_ptr<dfs::FileSystem>& files);
+  // SchemaOf, with the table's defaults tried.
+  Result<SchemaPtr> Describe(const tables::Metadata& table, const std::shared_ptr<dfs::FileSystem>& files);
   // For PackOptions::check; nothing where the schema needs no engine.
   std::function<Result<RowErrors>(std::string_view)> Check(const SchemaPtr& schema,
                                                            const std::shared_ptr<dfs::FileSystem>& files);

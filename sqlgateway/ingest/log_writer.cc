@@ -15,7 +15,7 @@ constexpr int kOpenTries = 5;
 constexpr std::chrono::hours kOldestSegment{1};  // streams expire when one begins
 
 bool FitsStill(const tables::Metadata& older, const tables::Metadata& newer) {
-  return older.id == newer.id && tables::TakesRowsOf(older, newer) && rowlog::ReadsRowsOf(older, newer);
+  return older.id == newer.id && tables::TakesRowsOf(older, newer) && tables::ReadsRowsOf(older, newer);
 }
 
 }  // namespace
@@ -61,7 +61,7 @@ Status LogWriter::ReadTable() {
   if (latest.status().code() == Code::kNotFound) return NotFound("there is no such table any more");
   TUSK_TRY(latest.status());
   if (*latest != table_ && (!schema_ || schema_->metadata != (*latest)->metadata)) {
-    TUSK_ASSIGN(schema_, SchemaOf((*latest)->metadata));
+    TUSK_ASSIGN(schema_, options_.describe(**latest));
   }
   table_ = std::move(*latest);
   return OkStatus();
@@ -98,18 +98,25 @@ Status LogWriter::TakeOver(bool* has_log) {
   streams_ = Streams(options_.most_streams);
   shape_ = table_->metadata;
   const auto marks = rowlog::MarksOf(*table_);
-  number_ = marks ? marks->segment : 0;
-  TUSK_ASSIGN(const bool has_folder, files.Exists(rowlog::LogFolder(options_.folder)));
-  if (!has_folder) {
-    const Status made = files.Mkdirs(rowlog::LogFolder(options_.folder), false);
-    if (made.code() != Code::kAlreadyExists) TUSK_TRY(made);
+  number_ = marks ? marks->segment : rowlog::kNoSegment;
+  *has_log = marks.has_value();
+  if (!marks) {
+    // One by one: the folder of a table that has just been dropped stays away.
+    for (const std::string& folder : {log().substr(0, log().rfind('/')), log()}) {
+      if (const Status made = files.Mkdirs(folder, false); made.code() != Code::kAlreadyExists) TUSK_TRY(made);
+    }
+    return OkStatus();
   }
-  *has_log = marks && has_folder;
-  if (!*has_log) return OkStatus();
+  TUSK_ASSIGN(const bool has_folder, files.Exists(log()));
+  if (!has_folder) {
+    // Said first, for readers would take a new folder for one that lacks its segments.
+    TUSK_TRY(CommitMarks({{rowlog::kSegmentMark, rowlog::kNoSegment}}));
+    return Aborted("its row log was deleted");
+  }
 
-  TUSK_TRY(rowlog::Fence(files, options_.folder, number_));
-  TUSK_ASSIGN(shape_, rowlog::ShapeOf(files, options_.folder, number_));
-  rowlog::FrameReader reader(files, options_.folder);
+  TUSK_TRY(rowlog::Fence(files, log(), number_));
+  TUSK_ASSIGN(shape_, rowlog::ShapeOf(files, log(), number_));
+  rowlog::FrameReader reader(files, log());
   reader.Seek(rowlog::PositionOf(number_, 0));
   while (true) {
     TUSK_ASSIGN(const auto frame, reader.Next(rowlog::PositionOf(number_, UINT32_MAX)));
@@ -124,28 +131,36 @@ Status LogWriter::BeginSegment(bool has_log) {
   streams_.ForgetUnusedSince(clock_.WallMillis() - options_.stream_expiry.count());
   shape_ = table_->metadata;
   if (schema_->keeps_dead_letters)
-    TUSK_TRY(rowlog::OpenDeadLetters(files, options_.folder, options_.owner, options_.format).status());
+    TUSK_TRY(rowlog::OpenDeadLetters(files, options_.folder, shape_.id, options_.owner, options_.format).status());
 
   // One that is there has no rows unless its writer has committed, and then this one will not.
   Result<std::unique_ptr<dfs::OutputStream>> file = AlreadyExists("");
   while (file.status().code() == Code::kAlreadyExists || file.status().code() == Code::kLeaseConflict)
-    file = files.Create(rowlog::SegmentPath(options_.folder, ++number_),
-                        {.create_parents = false, .bytes_follow = true, .durable = true});
+    file = files.Create(rowlog::SegmentPath(log(), ++number_), {.create_parents = false, .bytes_follow = true, .durable = true});
   TUSK_TRY(file.status());
   std::string line;
   tables::AppendLine(shape_, &line);
   TUSK_TRY(rowlog::WriteFrame(**file, std::vector<rowlog::Record>{rowlog::Shape{line}}));
   if (streams_.size() > 0) TUSK_TRY(rowlog::WriteFrame(**file, streams_.All()));
 
-  tables::Change change{.folder = options_.folder, .base = table_, .added = {}, .removed = {}, .operation = "BEGIN INGEST"};
-  change.transactions.push_back({rowlog::kSegmentMark, number_});
-  if (!has_log) change.transactions.push_back({rowlog::kMovedMark, rowlog::PositionOf(number_, (*file)->position())});
-  TUSK_TRY(tables::Commit(files, {change}, std::to_string(SecureRandom64()), options_.owner, options_.format).status());
+  std::vector<tables::Transaction> marks{{rowlog::kSegmentMark, number_}};
+  if (!has_log) marks.push_back({rowlog::kMovedMark, rowlog::PositionOf(number_, (*file)->position())});
+  TUSK_TRY(CommitMarks(std::move(marks)));
   segment_ = std::move(*file);
   begun_ = clock_.Now();
   has_rows_ = false;
   ++written_bytes_;  // what earlier segments have is to be moved
   return OkStatus();
+}
+
+Status LogWriter::CommitMarks(std::vector<tables::Transaction> marks) {
+  const tables::Change change{.folder = options_.folder,
+                              .base = table_,
+                              .added = {},
+                              .removed = {},
+                              .operation = "BEGIN INGEST",
+                              .transactions = std::move(marks)};
+  return tables::Commit(*options_.files, {change}, std::to_string(SecureRandom64()), options_.owner, options_.format).status();
 }
 
 const MovePlan& LogWriter::PlanMove() {

@@ -7,6 +7,7 @@
 #pragma once
 
 #include <chrono>
+#include <functional>
 #include <memory>
 #include <span>
 #include <string>
@@ -35,12 +36,17 @@ class LogWriter {
     size_t most_streams = 20'000;
     std::chrono::milliseconds stream_expiry = std::chrono::hours(72);
     uint64_t segment_bytes = 256 << 20;  // what a restart reads
+    // The same object for the same metadata saves comparing them.
+    std::function<Result<SchemaPtr>(const tables::Snapshot&)> describe = [](const tables::Snapshot& table) {
+      return SchemaOf(table.metadata);
+    };
   };
   LogWriter(Options options, const Clock& clock) : options_(std::move(options)), clock_(clock), streams_(options_.most_streams) {}
 
   std::vector<Answer> Run(std::span<const Request> group);
   // Ends with a closed segment without rows, so that all others can be deleted; unless somebody else writes the log by now.
   void Rest();
+  void Doubt() { segment_.reset(); }  // that the segment is still where readers look for it
 
   const MovePlan& PlanMove();  // up to the last frame that is known to be written; without a table_id: there is none
   uint64_t written_bytes() const { return written_bytes_; }  // ever
@@ -53,6 +59,8 @@ class LogWriter {
   Status Prepare();
   Status TakeOver(bool* has_log);
   Status BeginSegment(bool has_log);
+  Status CommitMarks(std::vector<tables::Transaction> marks);
+  std::string log() const { return rowlog::LogFolder(options_.folder, table_->metadata.id); }
 
   const Options options_;
   const Clock& clock_;

@@ -4,6 +4,7 @@
 
 #include <future>
 
+#include "common/base/try.h"
 #include "common/base/units.h"
 #include "sqlgateway/ingest/upkeep.h"
 
@@ -23,7 +24,11 @@ uint64_t BytesOf(const Request& request) {
 }  // namespace
 
 OpenTable::OpenTable(LogWriter::Options options, const Seams& seams)
-    : folder_(options.folder), files_(options.files), seams_(seams), writer_(std::move(options), Clock::System()) {}
+    : folder_(options.folder),
+      files_(options.files),
+      seams_(seams),
+      format_(options.format),
+      writer_((options.describe = std::bind_front(&OpenTable::Describe, this), std::move(options)), Clock::System()) {}
 
 OpenTable::~OpenTable() {
   Stop();
@@ -61,6 +66,27 @@ Answer OpenTable::Ask(Request request) {
   const auto answer = std::make_shared<std::promise<Answer>>();
   Submit(std::move(request), [answer](Answer given) { answer->set_value(std::move(given)); });
   return answer->get_future().get();
+}
+
+Result<SchemaPtr> OpenTable::ReadSchema() {
+  Lock lock(mutex_);
+  const tables::SnapshotPtr known = known_;
+  lock.unlock();
+  TUSK_ASSIGN(const tables::SnapshotPtr table, tables::Latest(*files_, folder_, format_, known));
+  lock.lock();
+  known_ = table;
+  lock.unlock();
+  return Describe(*table);
+}
+
+Result<SchemaPtr> OpenTable::Describe(const tables::Snapshot& table) {
+  if (const SchemaPtr known = facts().schema; known && known->metadata == table.metadata) return known;
+  TUSK_ASSIGN(const SchemaPtr schema, seams_.engines.Describe(table.metadata, files_));
+  const std::lock_guard lock(mutex_);
+  if (facts_.schema && facts_.schema->metadata == table.metadata) return facts_.schema;
+  if (facts_.schema && facts_.schema->metadata.id == table.metadata.id && table.version < schema_version_) return schema;
+  schema_version_ = table.version;
+  return facts_.schema = schema;
 }
 
 OpenTable::Facts OpenTable::facts() const {
@@ -108,11 +134,11 @@ void OpenTable::WriteGroup(Lock& lock) {
     bytes += BytesOf(group.emplace_back(std::move(waiting_.front().first)));
     done.push_back(std::move(waiting_.front().second));
   }
+  if (std::exchange(log_is_missing_, false)) writer_.Doubt();
   lock.unlock();
   std::vector<Answer> answers = writer_.Run(group);
   lock.lock();
   for (size_t i = 0; i < group.size(); ++i) {
-    if (answers[i].schema) facts_.schema = answers[i].schema;
     const auto* const append = std::get_if<Append>(&group[i]);
     if (append == nullptr || answers[i].refusal) continue;
     const int64_t rows = append->rows.count - append->rows.dead_letters;
@@ -163,6 +189,7 @@ void OpenTable::Move(const MovePlan& plan, uint64_t bytes, TimePoint since) {
   } else {
     LOG(WARNING) << "rows stay in the row log of " << folder_ << ": " << facts_.problem;
     seams_.figures.failed_moves.Increment();
+    log_is_missing_ = moved.code() == Code::kNotFound;
     planned_bytes_ = moved_bytes_;
     unplanned_since_ = Clock::System().Now();
   }

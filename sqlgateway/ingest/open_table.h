@@ -31,12 +31,14 @@ class OpenTable {
 
   void Submit(Request request, std::function<void(Answer)> done);
   Answer Ask(Request request);
+  // As it is now; waits for the DFS, but not for what is being written.
+  Result<SchemaPtr> ReadSchema();
   // Answers what waits, moves what is written, and refuses what comes; Wait until that is done.
   void Stop();
   void Wait();
 
   struct Facts {
-    SchemaPtr schema{};  // as of the last answer
+    SchemaPtr schema{};  // the newest that was read
     bool in_use = false;
     uint64_t waiting_bytes = 0, backlog_bytes = 0;  // for the disks; to be moved
     uint64_t rows = 0, dead_letters = 0, streams = 0;
@@ -48,6 +50,7 @@ class OpenTable {
 
  private:
   using Lock = std::unique_lock<std::mutex>;
+  Result<SchemaPtr> Describe(const tables::Snapshot& table);
   void Run();
   void WriteGroup(Lock& lock);
   void BeginMove();
@@ -57,15 +60,18 @@ class OpenTable {
   const std::string folder_;
   const std::shared_ptr<dfs::FileSystem> files_;
   const Seams seams_;
+  const tables::CheckpointFormat format_;
   LogWriter writer_;  // the thread's
 
   mutable std::mutex mutex_;
   std::condition_variable changed_;
   std::deque<std::pair<Request, std::function<void(Answer)>>> waiting_;
   Facts facts_;
+  int64_t schema_version_ = -1;                                       // of the table
+  tables::SnapshotPtr known_;                                         // to ReadSchema
   uint64_t written_bytes_ = 0, planned_bytes_ = 0, moved_bytes_ = 0;  // of the writer's count
   TimePoint unplanned_since_{};
-  bool moving_ = false, stopping_ = false;
+  bool moving_ = false, stopping_ = false, log_is_missing_ = false;
   std::thread thread_;
 };
 

@@ -6,7 +6,7 @@
 #include "common/base/try.h"
 #include "sqlgateway/ingest/rows/json_rows.h"
 #include "sqlgateway/rowlog/dead_letters.h"
-#include "sqlgateway/worker/row_log.h"
+#include "sqlgateway/worker/packed_files.h"
 #include "sqlgateway/worker/table_session.h"
 
 namespace tusk::sql::ingest {
@@ -74,10 +74,10 @@ Result<Retried> RetryDeadLetters(Engines& engines, const std::shared_ptr<dfs::Fi
   TUSK_ASSIGN(const bool has_letters, files->Exists(folder));
   if (!has_letters)
     return NotFound(table + " has no dead letters; a table keeps them after ALTER TABLE ... SET (dead_letters = true)");
-  TUSK_ASSIGN(const auto letters,
-              rowlog::OpenDeadLetters(*files, target.relation.folder, reader->user(), reader->catalog().format()));
+  TUSK_ASSIGN(const auto letters, rowlog::OpenDeadLetters(*files, target.relation.folder, target.snapshot->metadata.id,
+                                                          reader->user(), reader->catalog().format()));
   if (letters->files.empty()) return Retried{};
-  TUSK_ASSIGN(const SchemaPtr schema, SchemaOf(target.snapshot->metadata));
+  TUSK_ASSIGN(const SchemaPtr schema, engines.Describe(target.snapshot->metadata, files));
 
   worker::Work reading = reader->NewWork("", nullptr), writing = writer->NewWork(std::to_string(SecureRandom64()), nullptr);
   const std::string source = reading.names.Mark({letters, folder});

@@ -5,7 +5,7 @@
 #include "common/base/random.h"
 #include "common/base/try.h"
 #include "sqlgateway/worker/operations/operations.h"
-#include "sqlgateway/worker/row_log.h"
+#include "sqlgateway/worker/packed_files.h"
 #include "sqlgateway/worker/small_files.h"
 #include "sqlgateway/worker/table_session.h"
 
@@ -21,7 +21,7 @@ Status MoveAndTrim(TableSession& session, const MovePlan& plan) {
   if (!marks || table->metadata.id != plan.table_id) return OkStatus();
 
   dfs::FileSystem& files = session.catalog().files();
-  TUSK_ASSIGN(const auto segments, files.List(rowlog::LogFolder(plan.folder)));
+  TUSK_ASSIGN(const auto segments, files.List(rowlog::LogFolder(plan.folder, plan.table_id)));
   for (const dfs::FileStatus& file : segments) {
     const int64_t segment = std::atoll(file.path.c_str() + file.path.rfind('/') + 1);
     const auto lies_in_it = [segment](const rowlog::Extent& extent) {

@@ -4,22 +4,21 @@
 
 #include "common/base/random.h"
 #include "common/base/try.h"
-#include "sqlgateway/rowlog/segment.h"
+#include "sqlgateway/tables/conflict.h"
 
 namespace tusk::sql::rowlog {
 namespace {
 
-constexpr std::string_view kSuffix = "_dead_letters";
-constexpr const char* kDeadLetterMark = "tusk.has_dead_letters";
+constexpr const char* kDeadLetterMark = "tusk.dead_letters_of";
 
-tables::Metadata DeadLetterColumns() {
+tables::Metadata DeadLetterColumns(const std::string& table_id) {
   tables::Metadata metadata;
   metadata.fields = {{"received", "timestamp"},
                      {"stream", "string"},
                      {"row_offset", "long"},
                      {"reason", "string"},
                      {"data", "string", true, {{"tusk.type", R"("JSON")"}, {"tusk.type_name", R"("json")"}}}};
-  metadata.configuration[kDeadLetterMark] = "true";
+  metadata.configuration[kDeadLetterMark] = table_id;
   return metadata;
 }
 
@@ -32,15 +31,20 @@ bool KeepsDeadLetters(const tables::Metadata& table) {
   return is("true") || is("on") || is("yes") || is("1");
 }
 
-std::string DeadLetterFolder(const std::string& table_folder) { return table_folder + std::string(kSuffix); }
+std::string DeadLetterFolder(const std::string& table_folder) { return table_folder + std::string(kDeadLetterSuffix); }
 
-std::optional<std::string> TableOfDeadLetters(const std::string& folder, const tables::Metadata& metadata) {
-  if (!folder.ends_with(kSuffix) || !metadata.configuration.contains(kDeadLetterMark)) return std::nullopt;
-  return folder.substr(0, folder.size() - kSuffix.size());
+bool HasDeadLettersOf(const tables::Metadata& letters, const std::string& table_id) {
+  const auto mark = letters.configuration.find(kDeadLetterMark);
+  return mark != letters.configuration.end() && mark->second == table_id;
 }
 
-Result<tables::SnapshotPtr> OpenDeadLetters(dfs::FileSystem& files, const std::string& table_folder, const std::string& user,
-                                            const tables::CheckpointFormat& format) {
+std::optional<std::string> TableOfDeadLetters(const std::string& folder, const tables::Metadata& metadata) {
+  if (!folder.ends_with(kDeadLetterSuffix) || !metadata.configuration.contains(kDeadLetterMark)) return std::nullopt;
+  return folder.substr(0, folder.size() - kDeadLetterSuffix.size());
+}
+
+Result<tables::SnapshotPtr> OpenDeadLetters(dfs::FileSystem& files, const std::string& table_folder, const std::string& table_id,
+                                            const std::string& user, const tables::CheckpointFormat& format) {
   const std::string folder = DeadLetterFolder(table_folder);
   auto table = tables::Latest(files, folder, format);
   if (table.status().code() == Code::kNotFound) {
@@ -50,14 +54,16 @@ Result<tables::SnapshotPtr> OpenDeadLetters(dfs::FileSystem& files, const std::s
                                 .base = nullptr,
                                 .added = {},
                                 .removed = {},
-                                .metadata = DeadLetterColumns(),
+                                .metadata = DeadLetterColumns(table_id),
                                 .operation = "CREATE TABLE"};
     const Status made = tables::Commit(files, {change}, std::to_string(SecureRandom64()), user, format).status();
     if (made.code() != Code::kAlreadyExists) TUSK_TRY(made);
     table = tables::Latest(files, folder, format);
   }
-  if (table.ok() && !(TableOfDeadLetters(folder, (*table)->metadata) && ReadsRowsOf(DeadLetterColumns(), (*table)->metadata)))
-    return FailedPrecondition("cannot keep dead letters in " + folder + ", which was not made for them or is altered; rename it");
+  if (table.ok() &&
+      !(HasDeadLettersOf((*table)->metadata, table_id) && tables::ReadsRowsOf(DeadLetterColumns(table_id), (*table)->metadata)))
+    return FailedPrecondition("cannot keep dead letters in " + folder +
+                              ", which is altered or was not made for those of this table; rename or drop it");
   return table;
 }
 

@@ -16,12 +16,14 @@ inline constexpr const char* kRateOption = "ingest_rate";
 
 bool KeepsDeadLetters(const tables::Metadata& table);
 std::string DeadLetterFolder(const std::string& table_folder);
+inline constexpr std::string_view kDeadLetterSuffix = "_dead_letters";
+bool HasDeadLettersOf(const tables::Metadata& letters, const std::string& table_id);
 // The table whose dead letters this one has; nothing: it is no such table.
 std::optional<std::string> TableOfDeadLetters(const std::string& folder, const tables::Metadata& metadata);
 
 // As it is now; made if it is not there, for its owner's eyes. kFailedPrecondition: another table has its name.
-Result<tables::SnapshotPtr> OpenDeadLetters(dfs::FileSystem& files, const std::string& table_folder, const std::string& user,
-                                            const tables::CheckpointFormat& format);
+Result<tables::SnapshotPtr> OpenDeadLetters(dfs::FileSystem& files, const std::string& table_folder, const std::string& table_id,
+                                            const std::string& user, const tables::CheckpointFormat& format);
 
 // A row of that table from an entry of an append.
 void PackDeadLetter(const Appended& appended, int64_t offset, std::string_view letter, Packer* out);

@@ -15,6 +15,7 @@ namespace tusk::sql::rowlog {
 namespace {
 
 constexpr uint32_t kMaxFrameBytes = 256 * kMiB;
+constexpr size_t kLongestId = 100;
 constexpr size_t kReadAheadBytes = 256 * kKiB;  // small frames come many at a time
 constexpr std::chrono::milliseconds kPause{10};
 constexpr int kPatientTries = 2000;
@@ -23,32 +24,38 @@ constexpr int kPatientTries = 2000;
 
 std::optional<LogMarks> MarksOf(const tables::Snapshot& table) {
   const auto segment = table.transactions.find(kSegmentMark), moved = table.transactions.find(kMovedMark);
-  if (segment == table.transactions.end() || moved == table.transactions.end()) return std::nullopt;
+  if (segment == table.transactions.end() || moved == table.transactions.end() || segment->second == kNoSegment)
+    return std::nullopt;
   return LogMarks{segment->second, moved->second};
 }
 
-std::string LogFolder(const std::string& table_folder) { return table_folder + "/_row_log"; }
-
-std::string SegmentPath(const std::string& table_folder, int64_t segment) {
-  char name[24];
-  std::snprintf(name, sizeof name, "/%010" PRId64, segment);
-  return LogFolder(table_folder) + name;
+std::string LogFolder(const std::string& table_folder, const std::string& table_id) {
+  std::string name = table_id.substr(0, kLongestId);  // a UUID, unless another program thinks otherwise
+  std::ranges::replace_if(
+      name, [](unsigned char c) { return std::isalnum(c) == 0; }, '-');
+  return table_folder + "/_row_log/" + name;
 }
 
-Result<std::optional<Position>> EndOf(dfs::FileSystem& files, const std::string& table_folder, const LogMarks& marks) {
-  const auto file = files.Open(SegmentPath(table_folder, marks.segment));
+std::string SegmentPath(const std::string& log_folder, int64_t segment) {
+  char name[24];
+  std::snprintf(name, sizeof name, "/%010" PRId64, segment);
+  return log_folder + name;
+}
+
+Result<std::optional<Position>> EndOf(dfs::FileSystem& files, const std::string& log_folder, const LogMarks& marks) {
+  const auto file = files.Open(SegmentPath(log_folder, marks.segment));
   if (file.ok()) {
     TUSK_ASSIGN(const uint64_t length, dfs::AgreedLength(**file));
     return std::optional(PositionOf(marks.segment, length));
   }
   if (file.status().code() != Code::kNotFound) return file.status();
-  TUSK_ASSIGN(const bool has_log, files.Exists(LogFolder(table_folder)));
+  TUSK_ASSIGN(const bool has_log, files.Exists(log_folder));
   if (has_log) return file.status();
   return std::optional<Position>();
 }
 
-Status Fence(dfs::FileSystem& files, const std::string& table_folder, int64_t segment) {
-  const std::string path = SegmentPath(table_folder, segment);
+Status Fence(dfs::FileSystem& files, const std::string& log_folder, int64_t segment) {
+  const std::string path = SegmentPath(log_folder, segment);
   for (int tries = 0; tries < kPatientTries; ++tries) {
     TUSK_ASSIGN(const bool closed, files.RecoverLease(path));
     if (closed) return OkStatus();
@@ -134,22 +141,16 @@ Result<std::optional<FrameReader::Frame>> FrameReader::Next(Position end) {
   return std::optional<Frame>();
 }
 
-Result<tables::Metadata> ShapeOf(dfs::FileSystem& files, const std::string& table_folder, int64_t segment,
+Result<tables::Metadata> ShapeOf(dfs::FileSystem& files, const std::string& log_folder, int64_t segment,
                                  std::optional<Position> limit) {
-  FrameReader reader(files, table_folder, limit);
+  FrameReader reader(files, log_folder, limit);
   reader.Seek(PositionOf(segment, 0));
   TUSK_ASSIGN(const auto frame, reader.Next(PositionOf(segment, 1)));
   if (const Shape* shape = frame && !frame->records.empty() ? std::get_if<Shape>(&frame->records.front()) : nullptr) {
     TUSK_ASSIGN(tables::Action action, tables::LineReader().Read(shape->line));
     if (auto* metadata = std::get_if<tables::Metadata>(&action)) return std::move(*metadata);
   }
-  return Corruption(SegmentPath(table_folder, segment) + " does not begin with the columns of a table");
-}
-
-bool ReadsRowsOf(const tables::Metadata& older, const tables::Metadata& newer) {
-  const auto same = [](const tables::Field& a, const tables::Field& b) { return a.name == b.name && a.type == b.type; };
-  return older.fields.size() <= newer.fields.size() &&
-         std::equal(older.fields.begin(), older.fields.end(), newer.fields.begin(), same);
+  return Corruption(SegmentPath(log_folder, segment) + " does not begin with the columns of a table");
 }
 
 }  // namespace tusk::sql::rowlog

@@ -4,6 +4,7 @@
 
 #include "common/base/try.h"
 #include "sqlgateway/rowlog/packed_row.h"
+#include "sqlgateway/tables/conflict.h"
 
 namespace tusk::sql::rowlog {
 namespace {
@@ -24,10 +25,10 @@ Result<Appended> PartOf(Appended appended, int64_t from, int64_t to) {
 
 }  // namespace
 
-VisibleRows::VisibleRows(dfs::FileSystem& files, const std::string& table_folder, const tables::Metadata& columns, Position from,
+VisibleRows::VisibleRows(dfs::FileSystem& files, const std::string& log_folder, const tables::Metadata& columns, Position from,
                          Position end)
     : files_(files),
-      folder_(table_folder),
+      folder_(log_folder),
       columns_(columns),
       limit_(end),
       end_(end),
@@ -59,8 +60,7 @@ void VisibleRows::BeginRelease(const Released& released) {
 Result<std::optional<Appended>> VisibleRows::NextReleased() {
   while (!wanted_.empty()) {
     if (extents_.empty())
-      return Corruption(LogFolder(folder_) + " lacks rows of the stream " + StreamName(wanted_.begin()->first) +
-                        " that it has committed");
+      return Corruption(folder_ + " lacks rows of the stream " + StreamName(wanted_.begin()->first) + " that it has committed");
     earlier_frames_.Seek(std::max(earlier_frames_.position(), extents_.front().first));
     TUSK_TRY(Read(earlier_frames_, extents_.front().last + 1, &earlier_records_));
     if (earlier_records_.empty()) {
@@ -100,8 +100,8 @@ Result<std::optional<Appended>> VisibleRows::Next() {
     // What is released in a segment fits its columns, too, wherever it lies.
     if (const int64_t segment = SegmentOf(frames_.position()); std::exchange(checked_segment_, segment) != segment) {
       TUSK_ASSIGN(const tables::Metadata written_for, ShapeOf(files_, folder_, segment, limit_));
-      if (!ReadsRowsOf(written_for, columns_)) {
-        return FailedPrecondition("the rows in " + LogFolder(folder_) +
+      if (!tables::ReadsRowsOf(written_for, columns_)) {
+        return FailedPrecondition("the rows in " + folder_ +
                                   " were written for columns that another program has changed since; bring those back, or "
                                   "delete that folder and lose the rows");
       }

@@ -16,7 +16,7 @@ namespace tusk::sql::rowlog {
 class VisibleRows {
  public:
   // Of the frames that lie in [from, end). `columns`: the table's, now.
-  VisibleRows(dfs::FileSystem& files, const std::string& table_folder, const tables::Metadata& columns, Position from,
+  VisibleRows(dfs::FileSystem& files, const std::string& log_folder, const tables::Metadata& columns, Position from,
               Position end);
 
   // The next ones, until the next call; only as many of an append as have become visible. Nothing: there are no more.

@@ -16,6 +16,10 @@ Status LostTo(const Change& change, const CommitEntry& since, const std::string&
   return Aborted("cannot change " + change.folder + ": " + who + " has " + what + " meanwhile; run the statement again");
 }
 
+std::map<std::string, std::string> WithoutComment(std::map<std::string, std::string> notes) {
+  return notes.erase("comment"), notes;
+}
+
 bool IsConstraint(const std::string& key) { return key.starts_with(kConstraintPrefix); }
 
 }  // namespace
@@ -24,7 +28,9 @@ bool TakesRowsOf(const Metadata& older, const Metadata& newer) {
   if (older.partition_columns != newer.partition_columns) return false;
   for (const Field& field : older.fields) {
     const auto same = std::ranges::find(newer.fields, field.name, &Field::name);
-    if (same == newer.fields.end() || same->type != field.type || same->metadata != field.metadata) return false;
+    if (same == newer.fields.end() || same->type != field.type ||
+        WithoutComment(same->metadata) != WithoutComment(field.metadata))
+      return false;
     if (field.nullable && !same->nullable) return false;
   }
   for (const Field& field : newer.fields) {
@@ -35,6 +41,12 @@ bool TakesRowsOf(const Metadata& older, const Metadata& newer) {
     const auto before = older.configuration.find(setting.first);
     return !IsConstraint(setting.first) || (before != older.configuration.end() && before->second == setting.second);
   });
+}
+
+bool ReadsRowsOf(const Metadata& older, const Metadata& newer) {
+  const auto same = [](const Field& a, const Field& b) { return a.name == b.name && a.type == b.type; };
+  return older.fields.size() <= newer.fields.size() &&
+         std::equal(older.fields.begin(), older.fields.end(), newer.fields.begin(), same);
 }
 
 Status CheckRebase(const Change& change, const CommitEntry& since) {
@@ -55,7 +67,9 @@ Status CheckRebase(const Change& change, const CommitEntry& since) {
   const bool lost_rows = std::ranges::any_of(since.removed, &Removal::data_change);
   if (change.depends_on_all_rows && (new_rows || lost_rows)) return LostTo(change, since, "changed rows that it was made from");
   // An application that has committed without rows may have them elsewhere, as a row log does.
-  if ((new_rows || !since.transactions.empty()) && change.metadata && !TakesRowsOf(change.base->metadata, *change.metadata)) {
+  const bool has_log = !since.transactions.empty();
+  if (change.metadata && (((new_rows || has_log) && !TakesRowsOf(change.base->metadata, *change.metadata)) ||
+                          (has_log && !ReadsRowsOf(change.base->metadata, *change.metadata)))) {
     return LostTo(change, since, "added rows for the columns and settings that this changes");
   }
   return OkStatus();

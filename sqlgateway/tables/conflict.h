@@ -12,5 +12,7 @@ Status CheckRebase(const Change& change, const CommitEntry& since);
 
 // Whether rows written for the old columns and constraints are right for the new ones too.
 bool TakesRowsOf(const Metadata& older, const Metadata& newer);
+// Whether the newer columns begin with the older ones, as rows without names need it: those of a row log.
+bool ReadsRowsOf(const Metadata& older, const Metadata& newer);
 
 }  // namespace tusk::sql::tables

@@ -39,7 +39,7 @@ std::string TypeName(const tables::Field& field) {
 
 size_t MaxCharacters(const tables::Field& field) {
   const std::string name = NoteOf(field, note::kTypeName);
-  if (name.find("char") == name.npos) return 0;
+  if (name.find("char") == name.npos || name.ends_with(']')) return 0;
   const size_t open = name.find('(');
   return open == name.npos ? 0 : std::strtoull(name.c_str() + open + 1, nullptr, 10);
 }
@@ -47,7 +47,8 @@ size_t MaxCharacters(const tables::Field& field) {
 int SecondDigits(const tables::Field& field) {
   const std::string name = NoteOf(field, note::kTypeName);
   const size_t open = name.find('(');
-  return name.starts_with("timestamp") && open != name.npos ? std::atoi(name.c_str() + open + 1) : kAllDigits;
+  return name.starts_with("timestamp") && !name.ends_with(']') && open != name.npos ? std::atoi(name.c_str() + open + 1)
+                                                                                    : kAllDigits;
 }
 
 engine::Type ClientType(const tables::Field& field, engine::Engine& engine) {

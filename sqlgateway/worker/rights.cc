@@ -39,8 +39,9 @@ Status ChangeOne(dfs::FileSystem& files, const dfs::FileStatus& status, const Ri
 Status ChangeAllIn(dfs::FileSystem& files, const std::string& folder, const RightsChange& change, uint8_t access) {
   TUSK_ASSIGN(const auto entries, files.List(folder));
   for (const dfs::FileStatus& entry : entries) {
-    TUSK_TRY(ChangeOne(files, entry, change, access));
-    if (entry.is_directory) TUSK_TRY(ChangeAllIn(files, entry.path, change, access));
+    Status changed = ChangeOne(files, entry, change, access);
+    if (changed.ok() && entry.is_directory) changed = ChangeAllIn(files, entry.path, change, access);
+    if (changed.code() != Code::kNotFound) TUSK_TRY(changed);  // files of commits and row logs come and go
   }
   return OkStatus();
 }

@@ -1,7 +1,6 @@
 #include "sqlgateway/worker/row_log.h"
 
 #include <chrono>
-#include <stdexcept>
 #include <thread>
 
 #include "common/base/random.h"
@@ -10,8 +9,7 @@
 #include "sqlgateway/rowlog/dead_letters.h"
 #include "sqlgateway/rowlog/visible_rows.h"
 #include "sqlgateway/tables/conflict.h"
-#include "sqlgateway/worker/field_notes.h"
-#include "sqlgateway/worker/table_parts.h"
+#include "sqlgateway/worker/packed_files.h"
 
 namespace tusk::sql::worker {
 namespace {
@@ -33,6 +31,7 @@ class Move {
         files_(work.catalog.files()),
         folder_(folder),
         table_(std::move(table)),
+        log_(rowlog::LogFolder(folder, table_->metadata.id)),
         from_(rowlog::MarksOf(*table_)->moved) {}
   ~Move() {
     for (const tables::Change& change : changes_) {
@@ -56,7 +55,7 @@ class Move {
 
  private:
   Status WriteLiveRows(Position end) {
-    rowlog::VisibleRows rows(files_, folder_, table_->metadata, from_, end);
+    rowlog::VisibleRows rows(files_, log_, table_->metadata, from_, end);
     TUSK_TRY(Write(folder_, table_, [&]() -> Result<std::string_view> {
       TUSK_ASSIGN(const auto next, rows.Next());
       if (!next) return std::string_view();
@@ -69,8 +68,9 @@ class Move {
   }
 
   Status WriteDeadLetters() {
-    TUSK_ASSIGN(const auto letters, rowlog::OpenDeadLetters(files_, folder_, work_.state.user, work_.catalog.format()));
-    rowlog::VisibleRows rows(files_, folder_, table_->metadata, from_, reached_);
+    TUSK_ASSIGN(const auto letters,
+                rowlog::OpenDeadLetters(files_, folder_, table_->metadata.id, work_.state.user, work_.catalog.format()));
+    rowlog::VisibleRows rows(files_, log_, table_->metadata, from_, reached_);
     rowlog::Packer packed;
     return Write(rowlog::DeadLetterFolder(folder_), letters, [&]() -> Result<std::string_view> {
       for (packed = rowlog::Packer(); packed.size() == 0;) {
@@ -84,8 +84,7 @@ class Move {
     });
   }
 
-  Status Write(const std::string& folder, const tables::SnapshotPtr& table,
-               const std::function<Result<std::string_view>()>& next) {
+  Status Write(const std::string& folder, const tables::SnapshotPtr& table, const NextPackedRows& next) {
     TUSK_ASSIGN(Written written, WritePackedRows(work_, folder, table, next));
     changes_.push_back(
         {.folder = folder, .base = table, .added = std::move(written.files), .removed = {}, .operation = "STREAMING UPDATE"});
@@ -96,6 +95,7 @@ class Move {
   dfs::FileSystem& files_;
   const std::string folder_;
   const tables::SnapshotPtr table_;
+  const std::string log_;
   const Position from_;
   Position reached_ = 0;
   uint64_t bytes_ = 0;
@@ -107,72 +107,14 @@ class Move {
 Result<std::optional<Position>> EndOfUnmoved(dfs::FileSystem& files, const std::string& folder, const tables::Snapshot& table) {
   const auto marks = rowlog::MarksOf(table);
   if (!marks) return std::optional<Position>();
-  TUSK_ASSIGN(const std::optional<Position> end, rowlog::EndOf(files, folder, *marks));
+  const std::string log = rowlog::LogFolder(folder, table.metadata.id);
+  TUSK_ASSIGN(const std::optional<Position> end, rowlog::EndOf(files, log, *marks));
   if (!end) return end;
-  TUSK_ASSIGN(const auto first, rowlog::VisibleRows(files, folder, table.metadata, marks->moved, *end).Next());
+  TUSK_ASSIGN(const auto first, rowlog::VisibleRows(files, log, table.metadata, marks->moved, *end).Next());
   return first ? end : std::nullopt;
 }
 
 }  // namespace
-
-Status CheckExpressions(engine::Engine& engine, const tables::Metadata& table) {
-  std::vector<std::string> expressions;
-  for (const tables::Constraint& constraint : tables::Constraints(table)) expressions.push_back(constraint.sql);
-  for (const tables::Field& field : table.fields) {
-    if (const std::string value = NoteOf(field, note::kDefault); !value.empty()) expressions.push_back(value);
-    if (const std::string type = ShownType(field); !type.empty()) TUSK_TRY(Answer(engine.Facts(type)).status());
-  }
-  for (const std::string& expression : expressions) {
-    if (!engine.IsPlainExpression(expression))
-      return FailedPrecondition("cannot ingest rows into a table with the default or check " + expression +
-                                ", which has a query; drop it");
-  }
-  return OkStatus();
-}
-
-Result<Written> WritePackedRows(Work& work, const std::string& folder, const tables::SnapshotPtr& table,
-                                const std::function<Result<std::string_view>()>& next) {
-  TUSK_ASSIGN(std::string_view first, next());
-  if (first.empty()) return Written();
-  TUSK_TRY(CheckExpressions(work.engine, table->metadata));
-  const size_t slash = folder.rfind('/'), schema = folder.rfind('/', slash - 1) + 1;
-  Target target{{folder.substr(schema, slash - schema), folder.substr(slash + 1), 1, work.state.user, 0755, folder}, table};
-  if (work.catalog.FolderOf(target.relation.schema, target.relation.name) == folder) target = WithSequences(std::move(target));
-
-  // What has been acknowledged stays, even if a check that asks the clock thinks otherwise by now.
-  auto unchecked = std::make_shared<tables::Snapshot>(
-      tables::Snapshot{.protocol = table->protocol, .metadata = target.snapshot->metadata, .files = {}, .transactions = {}});
-  std::erase_if(unchecked->metadata.configuration, [](const auto& setting) { return setting.first.starts_with(kCheckPrefix); });
-  target.snapshot = unchecked;
-
-  engine::PackedRows rows;
-  std::vector<std::string> values;
-  for (const tables::Field& field : unchecked->metadata.fields) {
-    values.push_back(PackedValue(field, values.size()));
-    rows.types.push_back(field.type);
-  }
-  Status read;
-  rows.next = [&] {
-    if (!first.empty()) return std::exchange(first, {});
-    const Result<std::string_view> more = next();
-    if (read = more.status(); !read.ok()) throw std::runtime_error(read.message());
-    return *more;
-  };
-  work.engine.UseRows(std::move(rows));
-  auto written =
-      WriteRows(work, target, "SELECT " + FittedColumns(target, values) + " FROM tusk_packed_rows()", Reach::kHere, kLoadOptions);
-  work.engine.UseRows({});
-  TUSK_TRY(read);
-  return written;
-}
-
-std::string PackedValue(const tables::Field& field, size_t column) {
-  const std::string value = "v" + std::to_string(column), given = NoteOf(field, note::kDefault);
-  if (given.empty()) return value;
-  const std::string shown = ShownType(field), type = engine::EngineType(field.type);
-  return "CASE WHEN d" + std::to_string(column) + " THEN CAST(CAST((" + given + ") AS " + (shown.empty() ? type : shown) +
-         ") AS " + type + ") ELSE " + value + " END";
-}
 
 Result<tables::SnapshotPtr> MoveRowLog(Work& work, const std::string& folder, Position end) {
   bool done = false;
@@ -198,12 +140,13 @@ Result<tables::SnapshotPtr> MoveRowLog(Work& work, const std::string& folder, Po
 }
 
 Result<bool> CatchUp(catalog::Catalog& catalog, const std::string& folder, tables::SnapshotPtr table, const MoveRows& move) {
-  if (const auto source = rowlog::TableOfDeadLetters(folder, table->metadata)) {
+  const auto source = rowlog::TableOfDeadLetters(folder, table->metadata);
+  if (source) {
     // One that is dropped, or that this user may not read, is left to others.
-    const auto other = catalog.Snapshot(*source);
-    return other.ok() ? CatchUp(catalog, *source, *other, move) : Result<bool>(false);
+    if (const auto other = catalog.Snapshot(*source); other.ok()) TUSK_TRY(CatchUp(catalog, *source, *other, move).status());
   }
-  for (bool changed = false;; changed = true) {
+  // Letters may have been moved by somebody else since their table was read.
+  for (bool changed = source.has_value();; changed = true) {
     const auto end = EndOfUnmoved(catalog.files(), folder, *table);
     if (end.ok() && !*end) return changed;
     if (end.ok()) {
@@ -217,13 +160,23 @@ Result<bool> CatchUp(catalog::Catalog& catalog, const std::string& folder, table
   }
 }
 
+std::optional<catalog::Relation> DeadLettersOf(Work& work, const catalog::Relation& table) {
+  if (!table.is_table() || table.definition) return std::nullopt;
+  const auto letters = work.names.Find({table.schema, table.name + std::string(rowlog::kDeadLetterSuffix)});
+  if (!letters.ok() || !*letters || !(*letters)->is_table()) return std::nullopt;
+  const auto theirs = work.names.Snapshot(**letters), own = work.names.Snapshot(table);
+  return theirs.ok() && own.ok() && rowlog::HasDeadLettersOf((*theirs)->metadata, (*own)->metadata.id) ? *letters : std::nullopt;
+}
+
 Status StopOldRows(dfs::FileSystem& files, const tables::Change& change) {
   if (!change.base || !change.metadata || !rowlog::MarksOf(*change.base)) return OkStatus();
   const tables::Metadata &before = change.base->metadata, &after = *change.metadata;
-  if (tables::TakesRowsOf(before, after) && rowlog::ReadsRowsOf(before, after)) return OkStatus();
+  if (tables::TakesRowsOf(before, after) && tables::ReadsRowsOf(before, after)) return OkStatus();
   // The first look spares writers the loss of their segment.
   for (const bool fence : {false, true}) {
-    const Status fenced = fence ? rowlog::Fence(files, change.folder, rowlog::MarksOf(*change.base)->segment) : OkStatus();
+    const Status fenced =
+        fence ? rowlog::Fence(files, rowlog::LogFolder(change.folder, before.id), rowlog::MarksOf(*change.base)->segment)
+              : OkStatus();
     if (fenced.code() != Code::kNotFound) TUSK_TRY(fenced);
     const auto end = EndOfUnmoved(files, change.folder, *change.base);
     if (end.status().code() != Code::kNotFound) TUSK_TRY(end.status());

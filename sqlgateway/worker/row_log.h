@@ -7,10 +7,9 @@
 
 #include <functional>
 #include <string>
-#include <string_view>
 
 #include "sqlgateway/rowlog/segment.h"
-#include "sqlgateway/worker/write_rows.h"
+#include "sqlgateway/worker/work.h"
 
 namespace tusk::sql::worker {
 
@@ -22,15 +21,8 @@ Result<tables::SnapshotPtr> MoveRowLog(Work& work, const std::string& folder, ro
 using MoveRows = std::function<Status(const std::string& folder, rowlog::Position end)>;
 Result<bool> CatchUp(catalog::Catalog& catalog, const std::string& folder, tables::SnapshotPtr table, const MoveRows& move);
 
-// Data files from packed rows (rowlog/packed_row.h), of which each call gives some, and none at the end. They have been checked.
-Result<Written> WritePackedRows(Work& work, const std::string& folder, const tables::SnapshotPtr& table,
-                                const std::function<Result<std::string_view>()>& next);
-
-// The value of a column in a query of Engine::UseRows, or its default where the row asks for that.
-std::string PackedValue(const tables::Field& field, size_t column);
-
-// Rows are moved and checked with the rights of the table's owner, so its defaults and checks, which others may have written, must read nothing.
-Status CheckExpressions(engine::Engine& engine, const tables::Metadata& table);
+// The table of its dead letters, which is dropped, renamed and given away with it. Nothing: none that this user can read.
+std::optional<catalog::Relation> DeadLettersOf(Work& work, const catalog::Relation& table);
 
 // Before a commit that gives a table columns or checks which its old rows need not fit: no such row is on its way, and none can come without a commit that
 // this one collides with. 55006.

@@ -1,6 +1,7 @@
 #include "sqlgateway/worker/write_rows.h"
 
 #include <algorithm>
+#include <atomic>
 #include <boost/json.hpp>
 #include <chrono>
 
@@ -172,7 +173,7 @@ Result<Written> WriteRows(Work& work, const Target& target, const std::string& s
   const std::string folder = "dfs://" + target.relation.folder;
   std::string options = "FORMAT parquet, COMPRESSION snappy, RETURN_STATS true" + std::string(more_options);
   std::string to = folder;
-  static uint64_t number = 0;
+  static std::atomic<uint64_t> number = 0;
   const std::string unique = work.id + "-" + std::to_string(++number) + "-{attempt}";
   if (metadata.partition_columns.empty()) {
     to += "/part-" + unique + ".parquet";

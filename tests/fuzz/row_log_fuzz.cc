@@ -51,9 +51,9 @@ extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
   table.fields = {{"n", "long"}};
   std::string line;
   AppendLine(table, &line);
-  const auto segment = std::move(*files.Create(SegmentPath("/t", 1), {}));
+  const auto segment = std::move(*files.Create(SegmentPath("/log", 1), {}));
   CHECK(WriteFrame(*segment, std::vector<Record>{Shape{line}}).ok() && WriteFrame(*segment, *records).ok());
-  VisibleRows rows(files, "/t", table, PositionOf(1, 0), PositionOf(1, segment->position()));
+  VisibleRows rows(files, "/log", table, PositionOf(1, 0), PositionOf(1, segment->position()));
   for (auto next = rows.Next(); next.ok() && *next; next = rows.Next()) CHECK_LE((*next)->entries.size(), size);
   return 0;
 }

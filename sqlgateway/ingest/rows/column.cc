@@ -161,6 +161,9 @@ Result<SchemaPtr> SchemaOf(const tables::Metadata& metadata) {
     column.comment = worker::NoteOf(field, worker::note::kComment);
     column.max_characters = worker::MaxCharacters(field);
     column.divides = std::ranges::count(metadata.partition_columns, field.name) > 0;
+    if (column.divides && column.is_nested())
+      return Status(Code::kUnimplemented,
+                    "cannot ingest into a table that is partitioned by " + column.path + ", an array or a struct");
     schema.row.children.push_back(std::move(column));
   }
   if (const auto rate = metadata.configuration.find(rowlog::kRateOption); rate != metadata.configuration.end()) {

@@ -35,12 +35,13 @@ struct Column {
   std::string path;  // with the structs around it: address.city
   bool required = false;
   std::string default_sql{}, comment{};
-  bool defaults_to_now = false;  // then it is worked out when a row comes; others when it is moved
-  int bits = 64;                 // kInteger, kReal
-  int precision = 0, scale = 0;  // kDecimal
-  bool big_numeric = false;      // kDecimal: as bytes it has 38 decimals, not 9
-  size_t max_characters = 0;     // kText; 0: any
-  bool divides = false;          // the table into partitions
+  std::string default_problem{};  // why no row can have the default
+  bool defaults_to_now = false;   // then it is worked out when a row comes; others when it is moved
+  int bits = 64;                  // kInteger, kReal
+  int precision = 0, scale = 0;   // kDecimal
+  bool big_numeric = false;       // kDecimal: as bytes it has 38 decimals, not 9
+  size_t max_characters = 0;      // kText; 0: any
+  bool divides = false;           // the table into partitions
   // kStruct: its fields; kList: its element. A map is a list of structs of key and value.
   std::vector<Column> children{};
   bool is_map = false, is_entry = false, is_key = false;

@@ -22,7 +22,7 @@ using Type = Scalar::Type;
 using Misfit = std::optional<std::string>;  // what the column takes instead
 
 constexpr int64_t kDaysBack = 5 * 365 + 2, kDaysAhead = 366;  // of a time that divides the table
-constexpr size_t kLongestFolderName = 255, kLongestShown = 60;
+constexpr size_t kLongestFolderName = 255, kLongestShown = 60, kLongestInterval = 256;
 constexpr int64_t kMostMonths = 120'000, kMostDays = 3'660'000, kMostMicros = kMostDays * kDayMicros;  // of an interval
 
 template <class Number>
@@ -100,10 +100,12 @@ Misfit FitText(const Column& column, const Scalar& value, rowlog::Packer& out) {
       return "at most " + std::to_string(column.max_characters) + " characters, not " + std::to_string(count);
   }
   if (column.divides) {
-    const auto escaped = [](std::string_view name) {
-      return name.size() + 2 * std::ranges::count_if(name, [](unsigned char c) { return std::isalnum(c) == 0; });
+    // As %2F; of bytes as %5Cx2F.
+    const auto escaped = [](std::string_view name, size_t more) {
+      return name.size() + more * std::ranges::count_if(name, [](unsigned char c) { return std::isalnum(c) == 0; });
     };
-    if (escaped(column.name) + 1 + escaped(text) > kLongestFolderName)
+    if (text == "__HIVE_DEFAULT_PARTITION__" ||
+        escaped(column.name, 2) + 1 + escaped(text, column.kind == Kind::kBytes ? 5 : 2) > kLongestFolderName)
       return "what fits into the name of a folder, as it divides the table";
     if (text.empty() && column.required) return "no empty text, which is NULL in a column that divides the table";
   }
@@ -159,8 +161,9 @@ Misfit FitTime(const Scalar& value, rowlog::Packer& out) {
 }
 
 Misfit FitInterval(const Scalar& value, rowlog::Packer& out) {
-  const auto parts =
-      IsText(value) ? dialect::ParseInterval(value.text, -1) : dialect::IntervalParts{.microseconds = value.integer};
+  const auto parts = value.text.size() > kLongestInterval ? std::nullopt
+                     : IsText(value)                      ? dialect::ParseInterval(value.text, -1)
+                                                          : dialect::IntervalParts{.microseconds = value.integer};
   const auto within = [](int64_t part, int64_t most) { return part >= -most && part <= most; };
   if (!parts || !within(parts->months, kMostMonths) || !within(parts->days, kMostDays) ||
       !within(parts->microseconds, kMostMicros))

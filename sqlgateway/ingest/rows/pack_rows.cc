@@ -12,6 +12,8 @@
 namespace tusk::sql::ingest {
 namespace {
 
+constexpr size_t kMostRows = 1'000'000, kMostElements = 1'000'000;  // of a request; of a row, which the engine must hold whole
+
 class PackingSink final : public RowSink {
  public:
   PackingSink(rowlog::Packer& out, int64_t now_ms) : out_(out), now_us_(1000 * now_ms), today_(DayOf(now_us_)) {}
@@ -21,10 +23,12 @@ class PackingSink final : public RowSink {
     out_.Absent(rowlog::Presence::kNull);
   }
   void Default(const Column& column) override {
+    if (!column.default_problem.empty()) return Fail(column.default_problem);
     if (column.defaults_to_now) return out_.Integer(column.kind == Column::Kind::kDate ? today_ : now_us_);
     column.default_sql.empty() ? Null(column) : out_.Absent(rowlog::Presence::kDefault);
   }
   void Value(const Column& column, const Scalar& value) override {
+    if (too_large()) Fail("");
     if (problem_) return;
     const size_t begin = out_.size();
     if (auto misfit = FitValue(column, value, today_, out_)) return Fail(std::move(*misfit));
@@ -33,6 +37,8 @@ class PackingSink final : public RowSink {
   }
   void BeginList(const Column& column, size_t count) override {
     if (column.is_map) keys_.emplace_back();
+    if ((elements_ += count) > kMostElements)
+      Fail("The row has more than " + std::to_string(kMostElements) + " elements in " + column.path + " and its other arrays.");
     out_.Count(count);
   }
   void BeginStruct(const Column& column) override {
@@ -52,7 +58,7 @@ class PackingSink final : public RowSink {
   }
 
   // Of the row that was told last.
-  std::optional<std::string> TakeProblem() { return keys_.clear(), std::exchange(problem_, std::nullopt); }
+  std::optional<std::string> TakeProblem() { return keys_.clear(), elements_ = 0, std::exchange(problem_, std::nullopt); }
   bool too_large() const { return too_large_ || out_.size() > kMaxPackedBytes; }
 
  private:
@@ -60,6 +66,7 @@ class PackingSink final : public RowSink {
   const int64_t now_us_, today_;
   std::optional<std::string> problem_;
   std::vector<std::set<std::string, std::less<>>> keys_;  // of the maps at hand
+  size_t elements_ = 0;                                   // of the row
   bool too_large_ = false;
 };
 
@@ -96,6 +103,8 @@ Result<PackedBatch> PackAll(RowSource& rows, const PackOptions& options, const R
 }  // namespace
 
 Result<PackedBatch> PackRows(RowSource& rows, const PackOptions& options) {
+  if (rows.size() > kMostRows)
+    return InvalidArgument("The request has more than " + std::to_string(kMostRows) + " rows; send fewer at a time.");
   TUSK_ASSIGN(PackedBatch batch, PackAll(rows, options, {}));
   if (!options.check) return batch;
   TUSK_ASSIGN(const RowErrors refused, options.check(batch.entries));

@@ -19,6 +19,7 @@ using google::protobuf::DescriptorProto;
 using ProtoField = google::protobuf::FieldDescriptorProto;
 using Form = FieldPlan::Form;
 
+constexpr size_t kMaxDescriptorBytes = 1 << 20, kMostTypes = 10'000, kLongestName = 1024, kMostEnumValues = 1'000'000;
 constexpr int kColumnNameOption = 454943157;  // for columns whose names are none of fields
 
 std::string ColumnNameOf(const ProtoField& field) {
@@ -77,6 +78,20 @@ std::string DefaultOnWire(const ProtoField& field, const FieldPlan& plan) {
     default: wire.Number(static_cast<uint64_t>(number));
   }
   return wire.Take();
+}
+
+// What is kept for each type, or read for each row, is small.
+bool IsModest(const DescriptorProto& type, size_t path_bytes, size_t* types) {
+  const auto is_short = [](const auto& named) { return named.name().size() <= kLongestName; };
+  path_bytes += type.name().size() + 1;
+  return path_bytes <= kLongestName && (*types += 1 + type.enum_type_size()) <= kMostTypes &&
+         std::ranges::all_of(type.field(),
+                             [](const ProtoField& field) { return field.default_value().size() <= kLongestName; }) &&
+         std::ranges::all_of(
+             type.enum_type(),
+             [&](const auto& names) { return is_short(names) && std::ranges::all_of(names.value(), is_short); }) &&
+         std::ranges::all_of(type.nested_type(),
+                             [&](const DescriptorProto& nested) { return IsModest(nested, path_bytes, types); });
 }
 
 class ProtoPlanner {
@@ -148,6 +163,8 @@ class ProtoPlanner {
     if (plan.type != ProtoField::TYPE_MESSAGE) {
       if (!Takes(target, ScalarTypeOf(plan.type)) && plan.type != ProtoField::TYPE_STRING) return mismatch();
       if (names != nullptr) {
+        if ((enum_values_ += names->value_size()) > kMostEnumValues)
+          return InvalidArgument("The fields of the proto descriptor have too many values of enumerations; send texts.");
         for (const auto& value : names->value()) plan.enum_names.emplace(value.number(), value.name());
       }
       if (field.has_default_value() && !repeated) plan.default_value = DefaultOnWire(field, plan);
@@ -188,6 +205,7 @@ class ProtoPlanner {
   }
 
   std::map<const DescriptorProto*, std::string> paths_;
+  size_t enum_values_ = 0;  // each field has its own
   Types<DescriptorProto> messages_;
   Types<google::protobuf::EnumDescriptorProto> enums_;
 };
@@ -209,6 +227,11 @@ Scalar::Type ScalarTypeOf(FieldPlan::WireType type) {
 }
 
 Result<MessagePlan> PlanProto(const DescriptorProto& descriptor, const Schema& schema) {
+  size_t types = 0;
+  if (descriptor.ByteSizeLong() > kMaxDescriptorBytes || !IsModest(descriptor, 0, &types))
+    return InvalidArgument(
+        "The proto descriptor has over 1 MB or 10,000 types, or names or default values of over 1,024 bytes; leave out what rows "
+        "do not use.");
   return ProtoPlanner(descriptor).Message(descriptor, schema.row);
 }
 

@@ -1,10 +1,12 @@
 #include <algorithm>
 
 #include "common/base/try.h"
+#include "sqlgateway/rowlog/dead_letters.h"
 #include "sqlgateway/worker/column_grants.h"
 #include "sqlgateway/worker/field_notes.h"
 #include "sqlgateway/worker/operations/operations.h"
 #include "sqlgateway/worker/row_changes.h"
+#include "sqlgateway/worker/row_log.h"
 #include "sqlgateway/worker/table_parts.h"
 
 namespace tusk::sql::worker {
@@ -126,6 +128,23 @@ Status Apply(Work& work, const dialect::AlterAction& action, const std::string& 
   }
 }
 
+// With what its owner writes when rows are added: its sequences and its dead letters.
+Status GiveAway(Work& work, const catalog::Relation& relation, const std::string& owner) {
+  std::vector<catalog::Relation> relations{relation};
+  if (const auto letters = DeadLettersOf(work, relation)) relations.push_back(*letters);
+  if (const auto snapshot = relation.is_table() ? work.names.Snapshot(relation) : NotFound(""); snapshot.ok()) {
+    for (const tables::Field& field : (*snapshot)->metadata.fields) {
+      const std::string sequence = NoteOf(field, note::kSequence);
+      if (sequence.empty()) continue;
+      TUSK_ASSIGN(const auto numbers, work.names.Find({relation.schema, sequence}));
+      if (numbers) relations.push_back(*numbers);
+    }
+  }
+  for (const catalog::Relation& each : relations)
+    TUSK_TRY(ChangeRightsLater(work, each.schema, &each, {.kind = RightsChange::Kind::kOwner, .user = owner}));
+  return OkStatus();
+}
+
 }  // namespace
 
 Result<Outcome> Run(Work& work, const dialect::AlterTable& alter) {
@@ -161,6 +180,9 @@ Result<Outcome> Run(Work& work, const dialect::AlterTable& alter) {
       TUSK_TRY(catalog::CheckName(name));
       TUSK_ASSIGN(const auto taken, work.names.Find({schema, name}));
       if (taken) return Refuse(sqlstate::kDuplicateTable, "relation \"" + name + "\" already exists");
+      if (const auto letters = DeadLettersOf(work, relation))
+        work.transaction.Add(
+            {NameChange::Kind::kRename, letters->schema, letters->name, schema, name + std::string(rowlog::kDeadLetterSuffix)});
       work.transaction.Add({NameChange::Kind::kRename, relation.schema, relation.name, schema, name});
       if (action.kind == AlterKind::kSetSchema && relation.is_table()) {
         TUSK_ASSIGN(const auto snapshot, work.names.Snapshot(relation));
@@ -172,8 +194,7 @@ Result<Outcome> Run(Work& work, const dialect::AlterTable& alter) {
       continue;
     }
     if (action.kind == AlterKind::kOwner) {
-      TUSK_TRY(
-          ChangeRightsLater(work, relation.schema, &relation, {.kind = RightsChange::Kind::kOwner, .user = action.new_name}));
+      TUSK_TRY(GiveAway(work, relation, action.new_name));
       continue;
     }
     if (!target) {
@@ -204,6 +225,7 @@ Result<Outcome> Run(Work& work, const dialect::AlterTable& alter) {
   AddChange(work, *target, std::move(written), std::move(removed), "ALTER TABLE");
   TableChange& change = work.transaction.Change(relation.schema, relation.name, relation.folder, target->snapshot);
   change.metadata = shape.metadata;
+  change.depends_on_all_rows |= shape.rewrite;  // files that others add meanwhile would lack a new column's default
   if (shape.protocol != target->snapshot->protocol) change.protocol = shape.protocol;
   change.operation = "ALTER TABLE";
   change.statement = work.text.substr(0, 1000);

@@ -2,6 +2,7 @@
 
 #include "common/base/try.h"
 #include "sqlgateway/worker/operations/operations.h"
+#include "sqlgateway/worker/row_log.h"
 #include "sqlgateway/worker/table_parts.h"
 
 namespace tusk::sql::worker {
@@ -61,6 +62,11 @@ Status DropRelation(Work& work, const dialect::Drop& drop, const dialect::Name& 
     if (snapshot.ok()) {
       for (const tables::Field& field : (*snapshot)->metadata.fields) DropSequence(work, found->schema, field);
     }
+  }
+  if (const auto letters = DeadLettersOf(work, *found);
+      letters && std::ranges::count(drop.names, letters->name, &dialect::Name::name) == 0) {
+    work.Notice("drop cascades to table " + letters->name);
+    TUSK_TRY(DropRelation(work, drop, {letters->schema, letters->name}));
   }
   const TableChange* made = work.transaction.Find(found->folder);
   const bool made_here = made != nullptr && made->base < 0;

@@ -26,7 +26,7 @@ class RowLog : public ::testing::Test {
     return std::get<Append>(house_.Pack(samples::Json(rows), stream, offset));
   }
   std::string All() { return house_.Select("SELECT * FROM public.t ORDER BY n"); }
-  size_t Segments() { return house_.files->List(rowlog::LogFolder(Warehouse::kFolder))->size(); }
+  size_t Segments() { return house_.files->List(house_.Log())->size(); }
   tables::Change Altered(const tables::Field& column) {
     tables::Change change{
         .folder = Warehouse::kFolder, .base = house_.Table(), .added = {}, .removed = {}, .metadata = house_.Table()->metadata};
@@ -52,7 +52,7 @@ TEST_F(RowLog, ASecondServerGoesOnWhereTheFirstWasAndTheFirstWhereTheSecond) {
 }
 
 TEST_F(RowLog, AFrameThatIsCutOffAnywhereIsNotThereAndWhatFollowsIs) {
-  const std::string path = rowlog::SegmentPath(Warehouse::kFolder, 1);
+  const std::string path = rowlog::SegmentPath(house_.Log(), 1);
   LogWriter writer = house_.NewWriter();
   writer.Run(std::vector<Request>{Create{kOne}, Rows(kOne, 0, {1})});
   const size_t whole = house_.files->Get(path).size();
@@ -131,11 +131,33 @@ TEST_F(RowLog, RowsForColumnsThatAnotherProgramHasReplacedAreNotReadAsOthers) {
   Warehouse::Ask(writer, Rows({}, {}, {1}));
   ASSERT_TRUE(house_.Commit(Altered({"n", "date"})).ok());
   EXPECT_THAT(All(), ::testing::HasSubstr("another program has changed"));
-  ASSERT_TRUE(house_.files->Delete(rowlog::LogFolder(Warehouse::kFolder), true).ok());
+  ASSERT_TRUE(house_.files->Delete(house_.Log(), true).ok());
   EXPECT_EQ(All(), "");
   LogWriter next = house_.NewWriter();
+  house_.files->SetFault(
+      [](std::string_view operation, const std::string&) { return operation == "sync" ? Unavailable("planted") : OkStatus(); });
+  EXPECT_EQ(Refused(next, Rows({}, {}, {2})), Refusal::Kind::kUnavailable);
+  house_.files->SetFault(nullptr);
+  EXPECT_EQ(All(), "");
   EXPECT_FALSE(Refused(next, Rows({}, {}, {1})));
   EXPECT_EQ(All(), "1970-01-02");
+}
+
+TEST_F(RowLog, ACommentOnAColumnCostsNoStreamItsRows) {
+  LogWriter writer = house_.NewWriter();
+  writer.Run(std::vector<Request>{Create{kOne, StreamType::kPending}, Rows(kOne, 0, {1})});
+  ASSERT_TRUE(house_.Commit(Altered({"n", "long", true, {{"comment", R"("a number")"}}})).ok());
+  writer.Run(std::vector<Request>{Finalize{kOne}, Commit{{kOne}}});
+  EXPECT_EQ(All(), "1");
+}
+
+TEST_F(RowLog, ACommitOfMoreThanTheEngineHoldsIsMoved) {
+  tables::Change wide = Altered({"c", "string"});
+  for (int i = 0; i < 400; ++i) wide.metadata->fields.push_back({"c" + std::to_string(i), "string"});
+  ASSERT_TRUE(house_.Commit(wide).ok());
+  LogWriter writer = house_.NewWriter();
+  EXPECT_FALSE(Refused(writer, Rows({}, {}, std::vector<int64_t>(100'000, 1))));
+  EXPECT_EQ(house_.Select("SELECT sum(n) FROM public.t"), "100000");
 }
 
 TEST_F(RowLog, StreamsExpire) {

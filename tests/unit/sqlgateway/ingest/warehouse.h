@@ -30,7 +30,7 @@ class Warehouse {
   // Or why none of them can be.
   std::variant<Append, Refusal> Pack(const api::AppendRowsRequest& request, StreamId stream = {},
                                      std::optional<int64_t> offset = {}) {
-    const SchemaPtr schema = *SchemaOf(Table()->metadata);
+    const SchemaPtr schema = *engines.Describe(Table()->metadata, files);
     RowForm form;
     form.Note(request);
     auto rows = form.RowsOf(request, schema);
@@ -59,6 +59,7 @@ class Warehouse {
     return rows.ok() ? *rows : AsSentence(rows.status()).message();
   }
 
+  std::string Log() { return rowlog::LogFolder(kFolder, Table()->metadata.id); }
   tables::SnapshotPtr Table() { return *session->catalog().Snapshot(kFolder); }
   Status Commit(const tables::Change& change) {
     return tables::Commit(*files, {change}, std::to_string(++commits_), "ann", engines.Checkpoints(files)).status();
