@@ -16,7 +16,7 @@ from write_api import Client, plain_channel, storage_code, table_path
 TABLE = "numbers"
 SHAPE = Shape(writer="int32", n="int64", note="string")
 REQUEST_ROWS = 3
-PAUSE = 0.15  # seconds between bursts of requests, at most
+PAUSE = 0.08  # seconds between bursts of requests, at most
 RETRIED = (grpc.StatusCode.UNAVAILABLE, grpc.StatusCode.ABORTED)  # any other end of a call is a finding
 
 

@@ -12,7 +12,7 @@ from findings import Run
 from producer import HABITS
 from producers import Producers
 
-VICTIMS = {"server": 35, "writer": 25, "datanode": 18, "namenode": 12, "SQL worker": 10}
+VICTIMS = {"server": 30, "writer": 27, "datanode": 21, "namenode": 12, "SQL worker": 10}
 PATIENCE = 90  # seconds
 EVERYONE_EVERY = 20  # kills, after which each writer must have got on
 
@@ -43,9 +43,9 @@ class Strikes:
                 self.run.found(f"{complaint} within {PATIENCE} s after kill {self.kills}: {self.producers.visible()}")
 
     def strike(self) -> None:
-        """One victim; one time in five a second one, while the first is down or others recover from it."""
-        victims = self.random.choices(list(VICTIMS), list(VICTIMS.values()), k=2 if self.random.random() < 0.2 else 1)
-        choice, before, between, down = self.random.randrange(1 << 30), *(self.random.random() * 0.15 for _ in range(3))
+        """One victim; one time in three a second one, while the first is down or others recover from it."""
+        victims = self.random.choices(list(VICTIMS), list(VICTIMS.values()), k=2 if self.random.random() < 1 / 3 else 1)
+        choice, before, between, down = self.random.randrange(1 << 30), *(self.random.random() * 0.08 for _ in range(3))
         time.sleep(before)
         # A worker first: the cluster tells which there are only while all its daemons run.
         for number, victim in enumerate(sorted(dict.fromkeys(victims), key=lambda victim: victim != "SQL worker")):
