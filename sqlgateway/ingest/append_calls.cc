@@ -8,6 +8,7 @@
 namespace tusk::sql::ingest {
 namespace {
 
+constexpr uint64_t kMostKeptBytes = 64 * kMiB;  // by a thread's message, each of whose strings stays as large as it ever was
 constexpr size_t kMostUnanswered = 1000;
 constexpr uint64_t kMostUnansweredBytes = 32 * kMiB;
 
@@ -104,22 +105,30 @@ class AppendCalls::Call : public std::enable_shared_from_this<Call> {
                                                                       const std::optional<Refusal>& refusal) {
       self->OnAnswer(*slot, response, refusal);
     };
-    if (!grpc::SerializationTraits<api::AppendRowsRequest>::Deserialize(&read_bytes_, &request_).ok()) {
+    // Each row is a string, and allocating them would take longer than packing them.
+    thread_local api::AppendRowsRequest request;
+    if (!grpc::SerializationTraits<api::AppendRowsRequest>::Deserialize(&read_bytes_, &request).ok()) {
       const Refusal refusal{.message = "The bytes are no AppendRowsRequest."};
       api::AppendRowsResponse response;
       *response.mutable_error() = ToMessage(refusal, "");
       reply(std::move(response), refusal);
       return OnTaken();
     }
-    if (connection_->TakeAtOnce(request_, slot->bytes, reply)) return OnTaken();
+    const bool taken = connection_->TakeAtOnce(request, slot->bytes, reply);
+    if (!taken) waiting_request_ = std::make_unique<api::AppendRowsRequest>(std::move(request));
+    if (thread_local uint64_t parsed_bytes = 0; (parsed_bytes += slot->bytes) > kMostKeptBytes) {
+      parsed_bytes = 0;
+      request = api::AppendRowsRequest();
+    }
+    if (taken) return OnTaken();
     calls_.patient_.Submit([self = shared_from_this(), slot, reply] {
-      self->connection_->Take(self->request_, slot->bytes, reply);
+      self->connection_->Take(*self->waiting_request_, slot->bytes, reply);
       self->OnTaken();
     });
   }
 
   void OnTaken() {
-    request_.Clear();
+    waiting_request_.reset();
     read_bytes_.Clear();
     const std::lock_guard lock(mutex_);
     reading_ = false;
@@ -179,7 +188,7 @@ class AppendCalls::Call : public std::enable_shared_from_this<Call> {
   Event read_, written_;
   std::optional<Connection> connection_;
   grpc::ByteBuffer read_bytes_;
-  api::AppendRowsRequest request_;
+  std::unique_ptr<api::AppendRowsRequest> waiting_request_;
 
   std::mutex mutex_;
   std::deque<std::shared_ptr<Slot>> slots_;  // requests whose answers are not written

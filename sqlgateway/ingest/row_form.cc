@@ -40,6 +40,8 @@ MissingMeansDefault RowForm::DefaultsOf(const api::AppendRowsRequest& request, c
 
 Result<std::unique_ptr<RowSource>> RowForm::Read(const api::AppendRowsRequest& request, const SchemaPtr& schema) {
   using Rows = std::unique_ptr<RowSource>;
+  if (request.has_proto_rows() + request.has_arrow_rows() + request.has_json_rows() > 1)
+    return InvalidArgument("The request has rows in two forms; send proto_rows or arrow_rows.");
   if (request.has_json_rows()) {
     const auto& json = request.json_rows();
     return Rows(new JsonRows(*schema, {json.rows().begin(), json.rows().end()}, json.ignore_unknown_fields()));

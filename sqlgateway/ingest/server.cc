@@ -1,9 +1,11 @@
 #include "sqlgateway/ingest/server.h"
 
+#include <absl/synchronization/mutex.h>
 #include <grpcpp/resource_quota.h>
 #include <grpcpp/security/server_credentials.h>
 #include <grpcpp/server.h>
 #include <grpcpp/server_builder.h>
+#include <malloc.h>
 #include <unistd.h>
 
 #include <fstream>
@@ -150,6 +152,11 @@ class RunningServer final : public Server {
 }  // namespace
 
 Result<std::unique_ptr<Server>> Server::Start(const config::Config& config) {
+  // Debian builds gRPC's locks with a search for deadlocks at each use.
+  absl::SetMutexDeadlockDetectionMode(absl::OnDeadlockCycle::kIgnore);
+  // Buffers of megabytes come and go with each request; from the kernel, each of their pages would be a fault.
+  ::mallopt(M_MMAP_THRESHOLD, 32 << 20);
+  ::mallopt(M_TRIM_THRESHOLD, 128 << 20);
   TUSK_ASSIGN(const dfs::ClientOptions dfs, dfs::ClientOptions::FromConfig(config));
   TUSK_ASSIGN(const auto secret, SecretOf(config));
   TUSK_ASSIGN(const auto credentials, CredentialsOf(config, secret.has_value()));

@@ -3,6 +3,7 @@
 // usage: ingest_bench ADDRESS TABLE append CONNECTIONS ROWS_A_REQUEST IN_FLIGHT SECONDS
 //        ingest_bench ADDRESS TABLE streams THREADS COUNT     creates pending streams, gives each a row, and commits them 1,000 at a time
 // The table has the columns id bigint, at timestamptz, device text, reading double precision, payload text; a row has 200 bytes.
+#include <absl/synchronization/mutex.h>
 #include <glog/logging.h>
 #include <grpcpp/create_channel.h>
 
@@ -205,6 +206,7 @@ int main(int argc, char** argv) {
   const bool appends = words.size() == 7 && words[2] == "append";
   if (!appends && !(words.size() == 5 && words[2] == "streams"))
     return std::cerr << "ingest_bench: see the head of its source\n", 2;
+  absl::SetMutexDeadlockDetectionMode(absl::OnDeadlockCycle::kIgnore);
   const tusk::bench::Server server{words[0], "projects/bench/datasets/public/tables/" + words[1]};
   const auto number = [&](size_t at) { return std::stoul(words[at]); };
   appends ? tusk::bench::Append(server, number(3), number(4), number(5), std::stod(words[6]))
