@@ -145,3 +145,17 @@ def retry_says_so_if_there_is_no_such_table(site: Site) -> None:
         assert "nowhere" in str(error).split("ended with")[1], error
     else:
         raise AssertionError(f"it has succeeded: {said}")
+
+
+@case
+def they_are_renamed_given_away_and_dropped_with_their_table(site: Site) -> None:
+    table = site.table("n bigint, note varchar(10), id serial", "WITH (dead_letters = true)")
+    connection = table.connect()
+    accepted(connection.append([long(0), *rows(1)]))
+    site.sql(f"ALTER TABLE {table} OWNER TO ann")
+    accepted(site.client_of("ann").connect(table.default, NUMBERED).append([long(2), *rows(3)]))
+    site.sql(f"ALTER TABLE {table} RENAME TO {table}_new", "ann")
+    expect("rows", site.sql(f"SELECT n, id FROM {table}_new ORDER BY n", "ann"), [("1", "1"), ("3", "2")])
+    expect("letters", site.sql(f"SELECT count(*) FROM {table}_new_dead_letters", "ann"), [("2",)])
+    site.sql(f"DROP TABLE {table}_new", "ann")
+    expect("sqlstate", site.ask(f"SELECT * FROM {table}_new_dead_letters").sqlstate, "42P01")
