@@ -2,11 +2,12 @@
 //
 // Records are folded into pieces, which windows share, so a record is touched once however many windows have it. A piece keeps its keys in a table of its
 // own: a window that ends is one walk over tables, and goes as a whole.
-// State: a section for each piece; the watermark.
+// State: a section for each piece, whose keys have a rank, by which their results come in the same order behind a restart; the watermark.
 // Thread: the task's.
 #pragma once
 
 #include <algorithm>
+#include <iterator>
 #include <map>
 #include <optional>
 #include <string>
@@ -65,6 +66,7 @@ class WindowPieces {
       }
       while (!pieces_.empty() && IsOver(pieces_.begin()->first)) {
         dropped_.push_back(pieces_.begin()->first);
+        ranks_.erase(pieces_.begin()->first);
         pieces_.erase(pieces_.begin());
         last_ = nullptr;
       }
@@ -104,8 +106,8 @@ class WindowPieces {
     ValueReader value(entry.value);
     if (entry.group == kAllTasks) return value.Read(&watermark_) && value.AtEnd();
     mr::DecodeScratch scratch;
-    Stored one;
-    if (!mr::Decode<mr::KeyCodec>(entry.key, scratch, &one.key) || !value.Read(&one.place) || !value.Read(&one.accumulator))
+    Stored one{.group = entry.group};
+    if (!mr::Decode<mr::KeyCodec>(entry.key, scratch, &one.key) || !value.Read(&one.rank) || !value.Read(&one.accumulator))
       return false;
     loaded_[entry.section].push_back(std::move(one));
     return true;
@@ -114,9 +116,16 @@ class WindowPieces {
     saved_watermark_ = watermark_;
     for (auto stored = loaded_.begin(); stored != loaded_.end(); stored = loaded_.erase(stored)) {
       auto& [start, all] = *stored;
-      std::stable_sort(all.begin(), all.end(), [](const Stored& a, const Stored& b) { return a.place < b.place; });
+      // Keys of the same rank have been in different tasks, and so are of different groups.
+      std::ranges::stable_sort(all, {}, [](const Stored& one) { return std::pair(one.rank, one.group); });
       Table& piece = pieces_[start];
-      for (Stored& one : all) piece[piece.Add(std::move(one.key))].value = std::move(one.accumulator);
+      bool moved = false;
+      for (Stored& one : all) {
+        const uint32_t place = piece.Add(std::move(one.key));
+        piece[place].value = std::move(one.accumulator);
+        moved = moved || place != one.rank;
+      }
+      if (moved) std::ranges::transform(all, std::back_inserter(ranks_[start]), &Stored::rank);
     }
     wake_ = kMinTime;
   }
@@ -124,7 +133,7 @@ class WindowPieces {
  private:
   using Table = KeyTable<Owned<K>, Accumulator>;
   struct Stored {
-    uint32_t place = 0;
+    uint32_t rank = 0, group = 0;
     Owned<K> key{};
     Accumulator accumulator{};
   };
@@ -132,11 +141,15 @@ class WindowPieces {
   static constexpr bool kSharesSums = mr::ValueCodec<Accumulator>::kFixedBytes != 0;
   static constexpr Time kFewPieces = 8;
 
+  static uint32_t RankOf(uint32_t place, const std::vector<uint32_t>& loaded) {
+    return place < loaded.size() ? loaded[place] : loaded.back() + 1 + (place - static_cast<uint32_t>(loaded.size()));
+  }
   void SavePiece(Time start, Table* piece, StateChanges* changes) {
+    const auto ranks = ranks_.find(start);
     const auto save = [&](uint32_t place) {
       const auto key = key_bytes_.Of((*piece)[place].key);
       value_bytes_.clear();
-      AppendValue(place, &value_bytes_);
+      AppendValue(ranks == ranks_.end() ? place : RankOf(place, ranks->second), &value_bytes_);
       AppendValue((*piece)[place].value, &value_bytes_);
       changes->Put(start, KeyGroupOf(key), key, value_bytes_);
     };
@@ -208,6 +221,8 @@ class WindowPieces {
   const Time piece_;
   const A aggregate_;
   std::map<Time, Table> pieces_;
+  // A key's rank is its place, but in pieces that another number of tasks has begun: these keep the stored ones, by place.
+  std::map<Time, std::vector<uint32_t>> ranks_;
   std::optional<SlidingSums<Owned<K>, A>> sums_;
   Table* last_ = nullptr;
   Time last_start_ = 0;
