@@ -32,6 +32,7 @@ tusk_library(mapreduce_datastream_core
     runtime/record_hunt.cc
     runtime/replay_batch.cc
     runtime/savepoint.cc
+    runtime/snapshot_names.cc
     runtime/state_image.cc
     runtime/stream_folder.cc
     runtime/submitted_program.cc

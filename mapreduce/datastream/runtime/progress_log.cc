@@ -1,23 +1,16 @@
 #include "mapreduce/datastream/runtime/progress_log.h"
 
 #include <algorithm>
-#include <charconv>
 
 #include "common/base/random.h"
 #include "common/base/try.h"
 #include "mapreduce/datastream/runtime/log_files.h"
+#include "mapreduce/datastream/runtime/snapshot_names.h"
 
 namespace tusk::stream {
 namespace {
 
 constexpr uint32_t kMostExchanges = 1024;  // of a program
-
-// Snapshots are BATCH.CLOCK-TASK.
-uint64_t BatchOf(const std::string& snapshot) {
-  uint64_t batch = 0;
-  std::from_chars(snapshot.data(), snapshot.data() + snapshot.size(), batch);
-  return batch;
-}
 
 // What holds when its batch is committed: a record is left out once.
 LogTry Behind(const LogTry& one) { return {one.hunt.phase == Hunt::Phase::kLeaveOut ? Hunt{} : one.hunt, false}; }
@@ -213,10 +206,7 @@ Status ProgressLog::TurnSnapshot(uint64_t batch, Time clock, std::vector<std::st
   for (uint64_t number = oldest; number < head_.first_log; ++number) TUSK_TRY(files_.Delete(PathOf(number)));
   // Also those that a driver began and did not end. A later driver may have a newer one.
   TUSK_ASSIGN(const auto names, files_.Names(folder_ + "/state"));
-  for (const std::string& name : names) {
-    const std::string path = folder_ + "/state/" + name;
-    if (BatchOf(name) < batch) TUSK_TRY(files_.Delete(path));
-  }
+  for (const std::string& name : NeedlessSnapshots(names, batch, clock)) TUSK_TRY(files_.Delete(folder_ + "/state/" + name));
   return OkStatus();
 }
 

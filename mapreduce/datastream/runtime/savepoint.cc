@@ -6,11 +6,12 @@
 #include "common/base/random.h"
 #include "common/base/try.h"
 #include "mapreduce/datastream/runtime/log_files.h"
+#include "mapreduce/datastream/runtime/snapshot_names.h"
 
 namespace tusk::stream {
 namespace {
 
-constexpr int kAttempts = 5;  // a stream that goes on deletes snapshots when it has newer ones
+constexpr int kAttempts = 5;  // a stream that goes on deletes its log, and snapshots that are not held yet
 
 std::string MetadataOf(const std::string& path) { return path + "/_metadata"; }
 
@@ -61,14 +62,24 @@ Status CopyFile(StreamFiles* files, const std::string& from, const std::string& 
   return file->Close();
 }
 
-Result<uint64_t> WriteOnce(StreamFiles* files, const std::string& folder, const std::string& path) {
-  TUSK_ASSIGN(const LogFiles log, FindLogFiles(files, folder));
-  if (log.paths.empty()) return NotFound("the stream in " + folder + " has no state yet");
+Result<Copy> CopyState(StreamFiles* files, const LogFiles& log, const std::string& path) {
   Copy copy{log.head, {}};
   TUSK_TRY(ReadCommits(files, log.paths, [&copy](LogCommit& commit) { return Gather(std::move(commit), &copy); }));
   for (size_t i = 0; i < copy.head.snapshots.size(); ++i) {
     TUSK_TRY(CopyFile(files, copy.head.snapshots[i], StateOf(path, i)));
   }
+  return copy;
+}
+
+Result<uint64_t> WriteOnce(StreamFiles* files, const std::string& folder, const std::string& path) {
+  TUSK_ASSIGN(const LogFiles log, FindLogFiles(files, folder));
+  if (log.paths.empty()) return NotFound("the stream in " + folder + " has no state yet");
+  // Many tasks write snapshots faster than one process copies them. Who may only read the folder tries without a hold.
+  const std::string hold = folder + "/state/" + HoldName(log.head.snapshot_batch, log.head.clock, SecureRandom64());
+  const bool is_held = !log.head.snapshots.empty() && WriteFile(files, hold, "").ok();
+  Result<Copy> copied = CopyState(files, log, path);
+  if (is_held) static_cast<void>(files->Delete(hold));  // or it expires
+  TUSK_ASSIGN(const Copy copy, std::move(copied));
   std::string bytes = RecordsOf(copy);
   AppendRecord(copy.head, &bytes);
   TUSK_TRY(WriteFile(files, MetadataOf(path), bytes));

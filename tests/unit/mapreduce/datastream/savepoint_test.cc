@@ -5,6 +5,7 @@
 
 #include "mapreduce/datastream/runtime/driver.h"
 #include "mapreduce/datastream/runtime/local_group.h"
+#include "mapreduce/datastream/runtime/snapshot_names.h"
 #include "tests/unit/mapreduce/datastream/simulated_files.h"
 #include "tests/unit/mapreduce/datastream/stream_run.h"
 
@@ -202,6 +203,49 @@ TEST(Savepoint, IsAStateToGoOnFromAsOftenAsOneWants) {
     ASSERT_TRUE(RunSums({.folder = folder, .tasks = 2}, &files).ok());
     EXPECT_EQ(SumsOf(files.Parts("/sums")), SumsOf(before + rest));
   }
+}
+
+TEST(Savepoint, GetsItsSnapshotsThoughTheStreamWritesNewOnesFaster) {
+  SimulatedFiles files(1);
+  const SumsProgram program{.tasks = 4};
+  const auto group = LocalGroup::Make(program.define(), program.tasks, NoArguments(), &files, nullptr);
+  const auto driver = Driver::Begin(&files, group->get(), {.folder = "/stream", .snapshot_bytes = 1}, 1000);
+  ASSERT_TRUE(driver.ok()) << driver.status();
+  const auto turn_snapshots = [&] {
+    for (int batch = 0; batch < 2; ++batch) ASSERT_TRUE((*driver)->Run(1000, {.records = 1}).ok());
+  };
+  turn_snapshots();
+  // Whenever the copy of the first task's snapshot is whole.
+  bool was_whole = false;
+  int turns = 0;
+  files.before_call = [&] {
+    const auto copies = files.Seen("/kept");
+    const bool is_whole = copies.contains("/kept/state-0") && !copies.at("/kept/state-0").empty();
+    if (std::exchange(was_whole, is_whole) || !is_whole) return;
+    ++turns;
+    turn_snapshots();
+  };
+  const auto batch = WriteSavepoint(&files, "/stream", "/kept");
+  ASSERT_TRUE(batch.ok()) << batch.status();
+  EXPECT_EQ(turns, 1);
+  turn_snapshots();
+  EXPECT_EQ(files.Names("/stream/state")->size(), program.tasks) << "what was held goes with the next snapshot";
+
+  SimulatedFiles expected(1);
+  ASSERT_TRUE(RunSums({}, &expected).ok());
+  ASSERT_TRUE(BeginFromSavepoint(&files, "/kept", "/another", OperatorsIn({}), LostState::kRefused).ok());
+  ASSERT_TRUE((*driver)->Close().ok());
+  const size_t before = files.Parts("/sums").size();
+  ASSERT_TRUE(RunSums({.folder = "/another"}, &files).ok());
+  EXPECT_THAT(expected.Parts("/sums"), ::testing::EndsWith(files.Parts("/sums").substr(before)));
+}
+
+TEST(Savepoint, ThatWasKilledHoldsItsSnapshotsForADay) {
+  constexpr Time kDay = 24 * 3'600'000;
+  const std::string hold = HoldName(7, 1000, 1);
+  const Lines names = {"5.800-0", "7.900-0", "7.900-1", hold, "9.2000-0"};
+  EXPECT_EQ(NeedlessSnapshots(names, 9, 999 + kDay), Lines{"5.800-0"});
+  EXPECT_EQ(NeedlessSnapshots(names, 9, 1000 + kDay), (Lines{"5.800-0", "7.900-0", "7.900-1", hold}));
 }
 
 // A stream with a receiver outside the DFS, which may be away.
