@@ -30,6 +30,12 @@ inline mr::UsageText StreamUsage(std::string summary) {
   return usage;
 }
 
-int Main(int argc, char** argv, Define define, mr::UsageText usage = StreamUsage("A stream."));
+// For connectors outside this library: the settings that they know, and which arguments the client makes of them for Define.
+struct MoreSettings {
+  std::span<const config::SettingInfo* const> known{};
+  std::function<std::vector<std::pair<std::string, std::string>>(const config::Config& config)> arguments{};
+};
+
+int Main(int argc, char** argv, Define define, mr::UsageText usage = StreamUsage("A stream."), const MoreSettings& more = {});
 
 }  // namespace tusk::stream

@@ -5,13 +5,16 @@
 //   counts.To(TextFiles("/counts"), AsJson{"user", "count"});               // {"user":"ann","count":3}
 //
 // Names are those of the numbers and strings in the record, in order, also of those in its parts: (key, (start, end), value) has four.
+// An empty std::optional is nothing in CSV, and null in JSON.
 // Thread: pure functions.
 #pragma once
 
 #include <array>
 #include <charconv>
+#include <chrono>
 #include <cmath>
 #include <concepts>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <tuple>
@@ -87,11 +90,7 @@ struct AsCsv {
     size_t number = 0;
     form_internal::EachField(value, [&](const auto& field) {
       if (number++ > 0) out->push_back(',');
-      if constexpr (std::is_convertible_v<decltype(field), std::string_view>) {
-        AppendQuoted(field, out);
-      } else {
-        form_internal::AppendNumber(field, out);
-      }
+      AppendField(field, out);
     });
     out->push_back('\n');
   }
@@ -106,6 +105,18 @@ struct AsCsv {
   }
 
  private:
+  template <class Field>
+  static void AppendField(const Field& field, std::string* out) {
+    if constexpr (std::is_convertible_v<const Field&, std::string_view>) {
+      AppendQuoted(field, out);
+    } else {
+      form_internal::AppendNumber(field, out);
+    }
+  }
+  template <class Field>
+  static void AppendField(const std::optional<Field>& field, std::string* out) {
+    if (field) AppendField(*field, out);
+  }
   static void AppendQuoted(std::string_view text, std::string* out) {
     if (text.find_first_of(",\"\r\n") == text.npos) {
       out->append(text);
@@ -132,19 +143,35 @@ struct AsJson {
   void operator()(const T& value, std::string* out) const {
     static_assert(kNames == form_internal::Fields<T>(), "AsJson has a name for each number and string of the record.");
     size_t number = 0;
-    form_internal::EachField(value, [&]<class Field>(const Field& field) {
+    form_internal::EachField(value, [&](const auto& field) {
       out->append(keys[number++]);
-      if constexpr (std::is_convertible_v<const Field&, std::string_view>) {
-        AppendQuotedJson(field, out);
-      } else if constexpr (std::is_same_v<Field, bool>) {
-        out->append(field ? "true" : "false");
-      } else if constexpr (std::is_floating_point_v<Field>) {
-        std::isfinite(field) ? form_internal::AppendNumber(field, out) : static_cast<void>(out->append("null"));
-      } else {
-        form_internal::AppendNumber(field, out);
-      }
+      AppendField(field, out);
     });
     out->append("}\n");
+  }
+
+ private:
+  template <class Field>
+  static void AppendField(const Field& field, std::string* out) {
+    if constexpr (std::is_convertible_v<const Field&, std::string_view>) {
+      AppendQuotedJson(field, out);
+    } else if constexpr (std::is_same_v<Field, bool>) {
+      out->append(field ? "true" : "false");
+    } else if constexpr (std::is_floating_point_v<Field>) {
+      std::isfinite(field) ? form_internal::AppendNumber(field, out) : static_cast<void>(out->append("null"));
+    } else {
+      form_internal::AppendNumber(field, out);
+    }
+  }
+  template <class Duration>
+  static void AppendField(const std::chrono::sys_time<Duration>& field, std::string* out) {
+    out->push_back('"');
+    form_internal::AppendNumber(field, out);
+    out->push_back('"');
+  }
+  template <class Field>
+  static void AppendField(const std::optional<Field>& field, std::string* out) {
+    field ? AppendField(*field, out) : static_cast<void>(out->append("null"));
   }
 };
 template <class... Name>

@@ -2,6 +2,7 @@
 
 #include <signal.h>
 
+#include <algorithm>
 #include <atomic>
 #include <cinttypes>
 #include <cstdio>
@@ -231,7 +232,7 @@ Status Submit(const Flags& flags, Arguments arguments, const SentFiles& sent, co
 
 }  // namespace
 
-int RunStreamClient(const Define& define, const mr::UsageText& usage, const std::string& program,
+int RunStreamClient(const Define& define, const mr::UsageText& usage, const MoreSettings& more, const std::string& program,
                     std::vector<std::string> words) {
   Flags flags;
   flags.name = usage.name.empty() ? program : usage.name;
@@ -239,14 +240,15 @@ int RunStreamClient(const Define& define, const mr::UsageText& usage, const std:
   AddFlags(app, usage, &flags);
   app.footer("Examples:\n  " + program + " --parallelism 2\n  " + program + " --local");
   if (const auto code = cli::Parse(app, words)) return *code;
-  const auto config = mr::LoadClientConfig(program, flags.config_file, flags.sets);
+  const auto config = mr::LoadClientConfig(program, flags.config_file, flags.sets, more.known);
   if (!config) return cli::kExitUsage;
   int exit_code = cli::kExitOk;
   const auto run = [&]() -> Status {
     TUSK_ASSIGN(const auto options, dfs::ClientOptions::FromConfig(*config));
     TUSK_ASSIGN(const auto files, dfs::FileSystem::Connect(options));
     if (flags.folder.empty()) flags.folder = StreamsOf(*files) + "/" + flags.name;
-    const Arguments arguments = ArgumentsOf(flags);
+    Arguments arguments = ArgumentsOf(flags);
+    if (more.arguments) std::ranges::move(more.arguments(*config), std::back_inserter(arguments));
     // What is wrong with the program is said here, not by a task.
     const mr::Context context({}, arguments);
     TUSK_ASSIGN(const auto task, Task::Build(define, {0, flags.tasks}, context, files));

@@ -7,12 +7,11 @@
 #include <string>
 #include <vector>
 
-#include "mapreduce/api/main.h"
-#include "mapreduce/datastream/runtime/task.h"
+#include "mapreduce/datastream/main.h"
 
 namespace tusk::stream {
 
-int RunStreamClient(const Define& define, const mr::UsageText& usage, const std::string& program,
+int RunStreamClient(const Define& define, const mr::UsageText& usage, const MoreSettings& more, const std::string& program,
                     std::vector<std::string> arguments);
 
 }  // namespace tusk::stream
