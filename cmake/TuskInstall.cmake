@@ -31,7 +31,8 @@ set(tusk_headers
   mapreduce/task/bad_records.h mapreduce/task/combiner.h mapreduce/task/group_bytes.h mapreduce/task/job_program.h mapreduce/task/loser_tree.h mapreduce/task/map_failure.h
   mapreduce/task/merge.h mapreduce/task/progress.h)
 if(TUSK_HAS_SQL)
-  list(APPEND tusk_headers sqlgateway/api/columns.h sqlgateway/api/row_codec.h sqlgateway/api/table_job.h sqlgateway/api/table_reader.h)
+  list(APPEND tusk_headers sqlgateway/api/columns.h sqlgateway/api/row_codec.h sqlgateway/api/table_job.h sqlgateway/api/table_reader.h
+    sqlgateway/api/table_follower.h sqlgateway/api/table_stream.h)
 endif()
 # Streams: mapreduce/datastream/main.h, and what it includes.
 file(GLOB tusk_stream_headers RELATIVE ${CMAKE_SOURCE_DIR} mapreduce/datastream/*.h mapreduce/datastream/operators/*.h)
@@ -88,7 +89,7 @@ if(TUSK_HAS_SQL)
   # Where the programs look for it (INSTALL_RPATH), and TaskTrackers for those of jobs.
   get_target_property(duckdb_library tusk_duckdb IMPORTED_LOCATION)
   install(PROGRAMS ${duckdb_library} DESTINATION lib/tusk COMPONENT tusk)
-  # Jobs on tables.
+  # Jobs and streams on tables.
   set(tusk_sql_libraries tusk_sqlgateway_api tusk_sqlgateway_batch_plan tusk_sqlgateway_catalog tusk_sqlgateway_dialect
     tusk_sqlgateway_engine tusk_sqlgateway_files tusk_sqlgateway_jobs tusk_sqlgateway_protocol tusk_sqlgateway_rowlog tusk_sqlgateway_tables tusk_sqlgateway_worker)
   foreach(library ${tusk_sql_libraries})

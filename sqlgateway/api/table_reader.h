@@ -13,13 +13,15 @@
 
 namespace tusk::sql {
 
+class FileRows;
+
 class TableReader {
  public:
   TableReader(dfs::FileSystem& fs, const mr::InputSplit& split, mr::TaskProgress& progress);
   ~TableReader();
 
   bool Next();
-  std::string_view row() const;  // as PostgreSQL's clients get it, binary
+  std::string_view row() const { return row_; }  // as PostgreSQL's clients get it, binary
   std::string ColumnName(size_t column) const;
   const Status& status() const { return status_; }
   void Fail(Status status) { status_ = std::move(status); }
@@ -27,14 +29,14 @@ class TableReader {
   uint64_t bytes() const { return bytes_; }
 
  private:
-  struct Share;
   Status Begin();
   Result<bool> Advance();
 
   dfs::FileSystem& fs_;
   const mr::InputSplit split_;
   mr::TaskProgress& progress_;
-  std::unique_ptr<Share> share_;
+  std::unique_ptr<FileRows> rows_;
+  std::string_view row_;
   uint64_t records_ = 0, bytes_ = 0;
   Status status_;
 };

@@ -1,63 +1,12 @@
 // Jobs whose input and output are tables, on a JobTracker and TaskTrackers.
 #include <gtest/gtest.h>
 
-#include "sqlgateway/dialect/parse.h"
-#include "sqlgateway/protocol/settings.h"
-#include "sqlgateway/worker/operations/operations.h"
-#include "sqlgateway/worker/table_session.h"
-#include "tests/integration/mapreduce/job_cluster.h"
+#include "tests/integration/sqljobs/tables_on_a_cluster.h"
 
 namespace tusk::sql {
 namespace {
 
-class TableJobs : public ::testing::Test {
- protected:
-  TableJobs() {
-    const std::string warehouse(kWarehouse.default_text);
-    auto opened = TableSession::Open({std::shared_ptr<void>(), &cluster_.fs()}, warehouse, "");
-    EXPECT_TRUE(opened.ok()) << opened.status();
-    session_ = std::move(*opened);
-    EXPECT_TRUE(session_->catalog().MakeWarehouse(cluster_.fs()).ok());
-  }
-
-  // A statement in PostgreSQL's words, committed.
-  void Do(const std::string& sql) {
-    auto parsed = dialect::Parse(sql, [](const std::string&) { return true; });
-    ASSERT_TRUE(std::holds_alternative<std::vector<dialect::Statement>>(parsed)) << std::get<SqlError>(parsed).message;
-    for (const dialect::Statement& statement : std::get<std::vector<dialect::Statement>>(parsed)) {
-      worker::Work work = session_->NewWork("test-" + std::to_string(++statements_), nullptr);
-      const auto done = std::visit(
-          [&work](const auto& body) -> Result<worker::Outcome> {
-            if constexpr (requires { worker::Run(work, body); }) return worker::Run(work, body);
-            return Internal("not for this test");
-          },
-          statement.body);
-      ASSERT_TRUE(done.ok()) << FromStatus(done.status()).message;
-      const Status committed = worker::Commit(work);
-      ASSERT_TRUE(committed.ok()) << FromStatus(committed).message;
-    }
-  }
-  // Rows with | between the values.
-  std::vector<std::string> Rows(const std::string& sql) {
-    auto rows = session_->engine().Run(sql);
-    if (const auto* error = std::get_if<SqlError>(&rows)) return {error->message};
-    std::vector<std::string> lines;
-    engine::Rows& all = *std::get<std::unique_ptr<engine::Rows>>(rows);
-    for (size_t count; (count = std::get<size_t>(all.Next())) > 0;) {
-      for (size_t row = 0; row < count; ++row) {
-        std::string& line = lines.emplace_back();
-        for (size_t i = 0; i < all.columns().size(); ++i) line += (i == 0 ? "" : "|") + all.Text(row, i).value_or("NULL");
-      }
-    }
-    return lines;
-  }
-
-  mr::JobCluster cluster_;
-  std::unique_ptr<TableSession> session_;
-  int statements_ = 0;
-};
-
-using Lines = std::vector<std::string>;
+class TableJobs : public TablesOnACluster {};
 
 TEST_F(TableJobs, AddTheRowsOfAReducerToATable) {
   Do("CREATE TABLE sales (id bigint, day date, amount numeric(10,2)) PARTITION BY LIST (day)");

@@ -1,0 +1,273 @@
+#include "sqlgateway/api/table_follower.h"
+
+#include <chrono>
+#include <optional>
+#include <utility>
+
+#include "common/base/try.h"
+#include "sqlgateway/api/field_fit.h"
+#include "sqlgateway/api/file_rows.h"
+#include "sqlgateway/api/new_rows.h"
+#include "sqlgateway/api/table_position.h"
+#include "sqlgateway/tables/log_names.h"
+#include "sqlgateway/tables/log_reader.h"
+#include "sqlgateway/tables/path_text.h"
+#include "sqlgateway/worker/row_log.h"
+#include "sqlgateway/worker/table_session.h"
+
+namespace tusk::sql {
+namespace {
+
+constexpr std::chrono::milliseconds kLookAtLogEvery{100};  // one request, while nothing happens
+constexpr std::chrono::seconds kMoveRowsEvery{1};          // each move is a commit and a small file
+constexpr uint8_t kMayWrite = 2;
+constexpr std::string_view kBeginAnew = "; submit the stream under another --name to begin anew";
+
+// Other codes would blame the stream's program, or one of its tasks.
+Status ForStream(const Status& status, const std::string& table) {
+  if (status.code() == Code::kInvalidArgument) return status;
+  return IoError("cannot read " + table + ": " + AsSentence(status).message());
+}
+
+// The table as it is, without the rows of its row log.
+struct OpenedTable {
+  std::unique_ptr<TableSession> session;
+  std::string folder;
+  tables::SnapshotPtr newest;
+  int64_t named_version = -1;
+};
+
+Result<OpenedTable> OpenFollowed(const FollowedTable& table) {
+  TUSK_ASSIGN(const TableName name, ParseTableName(table.name));
+  TUSK_ASSIGN(auto session, TableSession::Open(table.files, table.warehouse, ""));
+  const auto found = session->NewWork("", nullptr).names.GetTable(name.name);
+  // SQL's refusals, as of a name that is not there or is a view's.
+  if (found.status().code() == Code::kFailedPrecondition) return InvalidArgument(AsSentence(found.status()).message());
+  TUSK_TRY(found.status());
+  TUSK_ASSIGN(auto newest, session->catalog().Snapshot(found->folder));
+  if (name.version > newest->version)
+    return InvalidArgument("there is no " + table.name + "; the newest version is " + std::to_string(newest->version));
+  return OpenedTable{std::move(session), found->folder, std::move(newest), name.version};
+}
+
+class LogFollower final : public TableFollower {
+ public:
+  LogFollower(FollowedTable table, OpenedTable opened, std::unique_ptr<FileRows> rows, const Clock& clock)
+      : table_(std::move(table)),
+        name_(table_.name.substr(0, table_.name.rfind('@'))),
+        folder_(std::move(opened.folder)),
+        clock_(clock),
+        session_(std::move(opened.session)),
+        rows_(std::move(rows)),
+        newest_(std::move(opened.newest)) {}
+
+  // `version` -1: behind all that has been acknowledged, even if that means to wait for the server.
+  Status Begin(int64_t version) {
+    if (version < 0) {
+      TUSK_ASSIGN(newest_, session_->catalog().CaughtUp(folder_));
+      version = newest_->version;
+      move_at_ = clock_.Now() + kMoveRowsEvery;
+    }
+    const bool whole = !table_.options.only_new && (version < newest_->version || !newest_->files.empty());
+    return GoOn({newest_->metadata.id, {.whole = whole, .version = whole ? version : version + 1}});
+  }
+
+  Status GoOn(TablePosition position) {
+    told_ = std::move(position);
+    next_ = told_.place;
+    session_->catalog().UseRowLogs([this](const std::string& folder, tables::SnapshotPtr table) {
+      return worker::CatchUp(session_->catalog(), folder, std::move(table), std::bind_front(&LogFollower::MoveRows, this));
+    });
+    return CheckSameTable();
+  }
+
+  Result<bool> Read(uint64_t rows, const Take& take) override {
+    const Result<bool> more = Give(rows, take);
+    if (more.ok() && *more) return true;
+    const bool has_given = std::exchange(has_given_, false);
+    if (more.ok() || (has_given && more.status().code() == Code::kInvalidArgument)) return false;
+    return ForStream(more.status(), name_);
+  }
+  std::string position() const override { return ToText(told_); }
+
+ private:
+  Result<bool> Give(uint64_t rows, const Take& take) {
+    for (; rows > 0; --rows) {
+      while (!has_row_) {
+        TUSK_ASSIGN(const bool has_file, FindFile());
+        if (!has_file) return false;
+        TUSK_TRY(OpenFile());
+      }
+      size_t column = 0;
+      if (const auto taken = take(rows_->Row(), &column); taken != row_internal::Taken::kValue) return Misread(taken, column);
+      has_given_ = true;
+      ++next_.row;
+      // At once, so that no position names a file that is read to its end: that may have been vacuumed when the stream goes on.
+      TUSK_TRY(FetchRow());
+      told_.place = next_;
+    }
+    return true;
+  }
+
+  Status FetchRow() {
+    TUSK_ASSIGN(has_row_, rows_->Next());
+    if (has_row_) return OkStatus();
+    next_.row = 0;
+    if (++next_.file == files_.size()) NextVersion();
+    return OkStatus();
+  }
+  void NextVersion() {
+    next_ = {.version = next_.version + 1};
+    files_.clear();
+  }
+
+  Result<bool> FindFile() {
+    while (files_.empty()) {
+      TUSK_TRY(Look());
+      if (next_.version > newest_->version) return false;
+      const Status listed = ListFiles();
+      if (listed.code() == Code::kNotFound) return Gone("its log no longer has version " + std::to_string(next_.version));
+      TUSK_TRY(listed);
+      if (next_.file >= files_.size()) NextVersion();
+    }
+    return true;
+  }
+
+  Status ListFiles() {
+    if (next_.whole) {
+      TUSK_ASSIGN(const tables::SnapshotPtr then, AtNextVersion());
+      columns_ = then->metadata;
+      files_ = OldestFirst(then->files);
+      return OkStatus();
+    }
+    TUSK_ASSIGN(const tables::CommitEntry commit,
+                tables::ReadCommitFile(*table_.files, folder_, tables::CommitName(next_.version)));
+    if (ChangesRows(commit) && !table_.options.skip_changes) {
+      return InvalidArgument("version " + std::to_string(next_.version) + " of " + name_ + " has changed or deleted rows" +
+                             (commit.info.operation.empty() ? "" : " (" + commit.info.operation + ")") +
+                             ", and a stream can only follow rows that are added; to pass over such commits, give RowsOf "
+                             "{.skip_changes = true} and submit it again");
+    }
+    std::vector<tables::DataFile> files = FilesWithNewRows(commit);
+    if (commit.metadata) columns_ = commit.metadata;
+    if (!columns_ && !files.empty()) {
+      TUSK_ASSIGN(const tables::SnapshotPtr then, AtNextVersion());
+      columns_ = then->metadata;
+    }
+    files_ = std::move(files);
+    return OkStatus();
+  }
+  Result<tables::SnapshotPtr> AtNextVersion() const {
+    if (next_.version == newest_->version) return newest_;
+    return tables::AtVersion(*table_.files, folder_, session_->catalog().format(), next_.version);
+  }
+
+  Status OpenFile() {
+    auto share = std::make_shared<tables::Snapshot>();
+    share->metadata = WithLaterColumns(*columns_, newest_->metadata);
+    share->files = {files_[next_.file]};
+    TUSK_ASSIGN(const std::string list, ReadList(name_ + "@" + std::to_string(next_.version), share->metadata, table_.fields));
+    const std::string path = tables::AbsolutePath(folder_, share->files.front().path);
+    const Status opened = ReadUpToNextRow({std::move(share), folder_}, list);
+    if (opened.ok()) return opened;
+    TUSK_ASSIGN(const bool is_there, table_.files->Exists(path));
+    return is_there ? opened : Gone(path + " has been vacuumed or deleted");
+  }
+  Status ReadUpToNextRow(engine::TableData file, const std::string& list) {
+    TUSK_TRY(rows_->Begin(std::move(file), "SELECT " + list + " FROM share"));
+    for (uint64_t row = 0; row < next_.row; ++row) {
+      TUSK_ASSIGN(const bool has_row, rows_->Next());
+      if (!has_row) return Corruption("a file has fewer rows than the stream has read of it");
+    }
+    return FetchRow();
+  }
+
+  // For new versions. Ingested rows are made one only when all others have been given.
+  Status Look() {
+    if (clock_.Now() < look_at_) return OkStatus();
+    const auto newest = session_->catalog().Snapshot(folder_);
+    if (newest.status().code() == Code::kNotFound)
+      return InvalidArgument(name_ +
+                             " has been dropped or renamed while the stream read it; submit it again with the table's name");
+    TUSK_TRY(newest.status());
+    const bool is_at_end = next_.version > newest_->version;
+    newest_ = *newest;
+    if (is_at_end && clock_.Now() >= move_at_) {
+      move_at_ = clock_.Now() + kMoveRowsEvery;
+      TUSK_ASSIGN(newest_, session_->catalog().CaughtUp(folder_));
+    }
+    TUSK_TRY(CheckSameTable());
+    look_at_ = clock_.Now() + kLookAtLogEvery;
+    return OkStatus();
+  }
+  // Who may only read leaves them to the server, and does not wait for it: that would hold up the stream's other sources and its timers.
+  Status MoveRows(const std::string& folder, rowlog::Position end) {
+    const Status may = table_.files->CheckAccess(tables::LogFolder(folder), kMayWrite);
+    if (may.code() == Code::kPermissionDenied) return OkStatus();
+    TUSK_TRY(may);
+    return session_->MoveRows(folder, end).status();
+  }
+
+  Status CheckSameTable() const {
+    if (newest_->metadata.id != told_.table_id)
+      return InvalidArgument(name_ + " is not the table that the stream has read until now" + std::string(kBeginAnew));
+    if (next_.version <= newest_->version + 1) return OkStatus();
+    return InvalidArgument(name_ + " has gone back to version " + std::to_string(newest_->version) +
+                           ", and the stream has read later ones" + std::string(kBeginAnew));
+  }
+  Status Gone(const std::string& what) const {
+    return InvalidArgument("the stream cannot get all rows of " + name_ + ": " + what + std::string(kBeginAnew));
+  }
+  Status Misread(row_internal::Taken taken, size_t column) const {
+    const std::string what = "column \"" + rows_->ColumnName(column) + "\" of " + name_;
+    if (taken == row_internal::Taken::kDamaged) return Corruption(what + " is not what its type says");
+    return InvalidArgument(what +
+                           " has a NULL, but the stream's field cannot hold it; make it a std::optional and submit it again");
+  }
+
+  const FollowedTable table_;
+  const std::string name_, folder_;
+  const Clock& clock_;
+  const std::unique_ptr<TableSession> session_;
+  const std::unique_ptr<FileRows> rows_;
+  tables::SnapshotPtr newest_;
+  TimePoint look_at_{}, move_at_{};
+
+  TablePosition told_;                       // behind the last row that was given
+  RowPlace next_;                            // also behind the versions without rows that have come since
+  std::vector<tables::DataFile> files_;      // of that version; none: they are not known yet
+  std::optional<tables::Metadata> columns_;  // the same
+  bool has_row_ = false;                     // `rows_` is at `next_`
+  bool has_given_ = false;                   // since Read last said false
+};
+
+Result<std::unique_ptr<TableFollower>> OpenFollower(FollowedTable table, const std::string& position, const Clock& clock) {
+  TUSK_ASSIGN(OpenedTable opened, OpenFollowed(table));
+  TUSK_ASSIGN(auto rows, FileRows::Make(table.files));
+  const int64_t version = opened.named_version;
+  auto follower = std::make_unique<LogFollower>(std::move(table), std::move(opened), std::move(rows), clock);
+  if (position.empty()) {
+    TUSK_TRY(follower->Begin(version));
+  } else {
+    TUSK_ASSIGN(TablePosition parsed, ParseTablePosition(position));
+    TUSK_TRY(follower->GoOn(std::move(parsed)));
+  }
+  return std::unique_ptr<TableFollower>(std::move(follower));
+}
+
+}  // namespace
+
+Status CheckFollowed(const FollowedTable& table) {
+  const auto opened = OpenFollowed(table);
+  return opened.ok() ? ReadList(table.name, opened->newest->metadata, table.fields).status()
+                     : ForStream(opened.status(), table.name);
+}
+
+Result<std::unique_ptr<TableFollower>> TableFollower::Open(FollowedTable table, const std::string& position, const Clock& clock) {
+  const std::string name = table.name;
+  auto follower = OpenFollower(std::move(table), position, clock);
+  if (!follower.ok()) return ForStream(follower.status(), name);
+  return follower;
+}
+
+}  // namespace tusk::sql

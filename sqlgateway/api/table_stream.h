@@ -1,0 +1,83 @@
+// Tables of the SQL gateway as sources of streams.
+//
+//   void Visits(tusk::stream::Environment& env) {
+//     env.From(tusk::sql::RowsOf<Visit>(env, "shop.visits"))   // rows as structs: sqlgateway/api/columns.h
+//         .To(tusk::stream::TextFiles("/visits"));
+//   }
+//   int main(int argc, char** argv) { return tusk::sql::Main(argc, argv, Visits); }
+//
+// All rows that the table has, then those that are added, each once. A table is one split, so its rows come in the order of its commits.
+// Errors: as table_follower.h. Thread: as mapreduce/datastream/source.h.
+#pragma once
+
+#include <memory>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "common/base/try.h"
+#include "mapreduce/datastream/main.h"
+#include "sqlgateway/api/table_follower.h"
+
+// AsCsv and AsJson see the columns of a row.
+template <class... T>
+inline constexpr bool tusk::stream::form_internal::kIsGroup<tusk::sql::ColumnTuple<T...>> = true;
+
+namespace tusk::sql {
+
+// As tusk::stream::Main, and with the settings of SQL.
+int Main(int argc, char** argv, stream::Define define, mr::UsageText usage = stream::StreamUsage("A stream."));
+
+namespace table_stream_internal {
+
+// Refuses the program, before it is submitted, if the table does not fit.
+FollowedTable Describe(stream::Environment& env, std::string name, std::vector<RowField> fields, FollowOptions options);
+
+template <TableRow Row>
+class Reader final : public stream::SplitReader<Row> {
+ public:
+  explicit Reader(std::unique_ptr<TableFollower> follower) : follower_(std::move(follower)) {}
+
+  Result<stream::ReadEnd> Read(uint64_t records, stream::Time clock, stream::Receiver<Row>& out) override {
+    const auto take = [&](std::string_view bytes, size_t* column) {
+      row_internal::Taken taken{};
+      *column = row_internal::TakeRow(bytes, &row_, &taken);
+      if (taken == row_internal::Taken::kValue) out.Take(row_, clock);
+      return taken;
+    };
+    TUSK_ASSIGN(const bool more, follower_->Read(records, take));
+    return more ? stream::ReadEnd::kMore : stream::ReadEnd::kWaiting;
+  }
+  std::string position() const override { return follower_->position(); }
+
+ private:
+  const std::unique_ptr<TableFollower> follower_;
+  Row row_{};
+};
+
+}  // namespace table_stream_internal
+
+template <TableRow Row>
+class TableSource final : public stream::Source<Row> {
+ public:
+  explicit TableSource(FollowedTable table) : table_(std::move(table)) {}
+
+  // Not by the table's name, which may change under a stream that is stopped.
+  Result<std::vector<stream::SplitName>> Splits() override { return std::vector<stream::SplitName>{{"rows", 0}}; }
+  std::string PlaceOf(const std::string&) const override { return table_.name; }
+  Result<std::unique_ptr<stream::SplitReader<Row>>> Open(const std::string&, const std::string& position) override {
+    TUSK_ASSIGN(auto follower, TableFollower::Open(table_, position, tusk::Clock::System()));
+    return std::unique_ptr<stream::SplitReader<Row>>(std::make_unique<table_stream_internal::Reader<Row>>(std::move(follower)));
+  }
+
+ private:
+  const FollowedTable table_;
+};
+
+// `table`: "shop.visits", or "shop.visits@12" to begin with that version. Only the columns that the row names are read.
+template <TableRow Row>
+std::shared_ptr<TableSource<Row>> RowsOf(stream::Environment& env, std::string table, FollowOptions options = {}) {
+  return std::make_shared<TableSource<Row>>(table_stream_internal::Describe(env, std::move(table), FieldsOf<Row>(), options));
+}
+
+}  // namespace tusk::sql

@@ -1,0 +1,69 @@
+// A warehouse in any file system, with statements and queries on its tables. Thread: the test's.
+#pragma once
+
+#include <gtest/gtest.h>
+
+#include <memory>
+#include <string>
+#include <vector>
+
+#include "sqlgateway/dialect/parse.h"
+#include "sqlgateway/protocol/settings.h"
+#include "sqlgateway/worker/operations/operations.h"
+#include "sqlgateway/worker/table_session.h"
+
+namespace tusk::sql {
+
+using Lines = std::vector<std::string>;
+
+class TestTables {
+ public:
+  // The file system outlives it.
+  explicit TestTables(dfs::FileSystem& files, const std::string& warehouse = std::string(kWarehouse.default_text))
+      : session_(TableSession::Open({std::shared_ptr<void>(), &files}, warehouse, "").value()) {
+    EXPECT_TRUE(catalog().MakeWarehouse(files).ok());
+  }
+
+  // A statement in PostgreSQL's words, committed.
+  void Do(const std::string& sql) {
+    auto parsed = dialect::Parse(sql, [](const std::string&) { return true; });
+    ASSERT_TRUE(std::holds_alternative<std::vector<dialect::Statement>>(parsed)) << std::get<SqlError>(parsed).message;
+    for (const dialect::Statement& statement : std::get<std::vector<dialect::Statement>>(parsed)) {
+      worker::Work work = session_->NewWork("test-" + std::to_string(++statements_), nullptr);
+      const auto done = std::visit(
+          [&work](const auto& body) -> Result<worker::Outcome> {
+            if constexpr (requires { worker::Run(work, body); }) return worker::Run(work, body);
+            return Internal("not for this test");
+          },
+          statement.body);
+      ASSERT_TRUE(done.ok()) << FromStatus(done.status()).message;
+      const Status committed = worker::Commit(work);
+      ASSERT_TRUE(committed.ok()) << FromStatus(committed).message;
+    }
+  }
+  // Rows with | between the values.
+  std::vector<std::string> Rows(const std::string& sql) {
+    auto rows = session_->engine().Run(sql);
+    if (const auto* error = std::get_if<SqlError>(&rows)) return {error->message};
+    std::vector<std::string> lines;
+    engine::Rows& all = *std::get<std::unique_ptr<engine::Rows>>(rows);
+    for (size_t count; (count = std::get<size_t>(all.Next())) > 0;) {
+      for (size_t row = 0; row < count; ++row) {
+        std::string& line = lines.emplace_back();
+        for (size_t i = 0; i < all.columns().size(); ++i) line += (i == 0 ? "" : "|") + all.Text(row, i).value_or("NULL");
+      }
+    }
+    return lines;
+  }
+
+  catalog::Catalog& catalog() { return session_->catalog(); }
+  TableSession& session() { return *session_; }
+  std::string FolderOf(const std::string& table) { return catalog().FolderOf("public", table); }
+  tables::SnapshotPtr Newest(const std::string& table) { return catalog().Snapshot(FolderOf(table)).value(); }
+
+ private:
+  const std::unique_ptr<TableSession> session_;
+  int statements_ = 0;
+};
+
+}  // namespace tusk::sql
