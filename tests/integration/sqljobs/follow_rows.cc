@@ -23,7 +23,7 @@ void FollowRows(Environment& env) {
       env.From(tusk::sql::RowsOf<Row>(env, arguments.Get("TABLE"), {.skip_changes = arguments.Find("skip").has_value()}));
   rows.To(TextFiles(out + "/rows"), AsJson{"id", "note", "day"});
   // That it can be linked is the test: Kafka's client and PostgreSQL's parser have functions of the same names.
-  if (const auto servers = arguments.Find("kafka")) rows.To(KafkaTopic(std::string(*servers), "rows"));
+  if (const std::string servers = arguments.Get("kafka"); !servers.empty()) rows.To(KafkaTopic(servers, "rows"));
   rows.Each([is_first_attempt](const Row& row, Time) {
     if (is_first_attempt && row.note == "kill") ::raise(SIGKILL);
   });
