@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <tuple>
 
-#include "sqlgateway/rowlog/segment.h"
+#include "sqlgateway/tables/conflict.h"
 
 namespace tusk::sql {
 
@@ -24,7 +24,7 @@ std::vector<tables::DataFile> OldestFirst(std::vector<tables::DataFile> files) {
 }
 
 tables::Metadata WithLaterColumns(tables::Metadata then, const tables::Metadata& now) {
-  if (rowlog::ReadsRowsOf(then, now))
+  if (tables::ReadsRowsOf(then, now))
     then.fields.insert(then.fields.end(), now.fields.begin() + std::ssize(then.fields), now.fields.end());
   return then;
 }
