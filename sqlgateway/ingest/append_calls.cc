@@ -16,19 +16,6 @@ struct Event {
   std::function<void(bool ok)> then;
 };
 
-std::string CodeLabel(Refusal::Kind kind) {
-  switch (kind) {
-    case Refusal::Kind::kInvalidArgument: return "invalid_argument";
-    case Refusal::Kind::kNotFound: return "not_found";
-    case Refusal::Kind::kAlreadyExists: return "already_exists";
-    case Refusal::Kind::kPermissionDenied: return "permission_denied";
-    case Refusal::Kind::kResourceExhausted: return "resource_exhausted";
-    case Refusal::Kind::kOutOfRange: return "out_of_range";
-    case Refusal::Kind::kAborted: return "aborted";
-    default: return "unavailable";
-  }
-}
-
 }  // namespace
 
 // Lives as long as an operation or an answer is on its way.
@@ -82,6 +69,7 @@ class AppendCalls::Call : public std::enable_shared_from_this<Call> {
     const std::lock_guard lock(mutex_);
     moved_ = Clock::System().Now();
     if (const auto* refusal = std::get_if<Refusal>(&user)) {
+      calls_.figures_.Refused(refusal->kind);
       status_ = ToGrpc(*refusal, "");
     } else {
       connection_.emplace(calls_.tables_, std::get<0>(user));
@@ -119,7 +107,7 @@ class AppendCalls::Call : public std::enable_shared_from_this<Call> {
   }
 
   void OnAnswer(Slot& slot, api::AppendRowsResponse response, const std::optional<Refusal>& refusal) {
-    if (refusal) calls_.figures_.Refused(CodeLabel(refusal->kind));
+    if (refusal) calls_.figures_.Refused(refusal->kind);
     calls_.figures_.append_seconds.Observe(std::chrono::duration<double>(Clock::System().Now() - slot.arrived).count());
     const std::lock_guard lock(mutex_);
     if (refusal && refusal->ends_connection()) slot.ends = ToGrpc(*refusal, response.write_stream());

@@ -1,7 +1,10 @@
 // The server's metrics. Thread: any.
 #pragma once
 
+#include <map>
+
 #include "common/observe/metrics.h"
+#include "sqlgateway/ingest/refusal.h"
 
 namespace tusk::sql::ingest {
 
@@ -25,10 +28,29 @@ struct Figures {
 
   observe::Counter refused;  // of all codes
 
-  void Refused(const std::string& code) {
+  void Refused(Refusal::Kind kind) {
     refused.Increment();
-    metrics.Counter("tusk_ingest_refused_total", "Appends answered with an error.", {{"code", code}}).Increment();
+    refused_by_kind_.at(kind).Increment();
   }
+
+ private:
+  observe::Counter& RefusedWith(const char* code) {
+    return metrics.Counter("tusk_ingest_refused_total", "Appends, and calls for them, answered with an error.", {{"code", code}});
+  }
+
+  // All are there from the start: Prometheus sees no increase in the first value of a series.
+  const std::map<Refusal::Kind, observe::Counter&> refused_by_kind_ = {
+      {Refusal::Kind::kInvalidArgument, RefusedWith("invalid_argument")},
+      {Refusal::Kind::kNotFound, RefusedWith("not_found")},
+      {Refusal::Kind::kAlreadyExists, RefusedWith("already_exists")},
+      {Refusal::Kind::kPermissionDenied, RefusedWith("permission_denied")},
+      {Refusal::Kind::kResourceExhausted, RefusedWith("resource_exhausted")},
+      {Refusal::Kind::kFailedPrecondition, RefusedWith("failed_precondition")},
+      {Refusal::Kind::kAborted, RefusedWith("aborted")},
+      {Refusal::Kind::kOutOfRange, RefusedWith("out_of_range")},
+      {Refusal::Kind::kUnavailable, RefusedWith("unavailable")},
+      {Refusal::Kind::kUnauthenticated, RefusedWith("unauthenticated")},
+  };
 };
 
 }  // namespace tusk::sql::ingest

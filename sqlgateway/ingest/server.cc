@@ -1,5 +1,6 @@
 #include "sqlgateway/ingest/server.h"
 
+#include <glog/logging.h>
 #include <grpcpp/resource_quota.h>
 #include <grpcpp/security/server_credentials.h>
 #include <grpcpp/server.h>
@@ -106,7 +107,9 @@ class RunningServer final : public Server {
     http::AddMonitoringTargets(http_, [this, pages] {
       return std::vector<http::MonitoringTarget>{{.job = "ingest", .pages = {pages.host, http_.port()}}};
     });
-    return http_.Start(pages).WithContext("ingest.http_address");
+    TUSK_TRY(http_.Start(pages).WithContext("ingest.http_address"));
+    LOG(INFO) << "takes rows at " << config_.Get(kIngestAddress) << ", pages at " << config_.Get(kIngestHttpAddress);
+    return OkStatus();
   }
 
  private:
@@ -127,7 +130,7 @@ class RunningServer final : public Server {
       json.Add("service", "ingest", "address", config_.Get(kIngestAddress), "connections", whole(figures_.connections));
       json.Add("rows", whole(figures_.rows), "written_bytes", whole(figures_.bytes), "dead_letters",
                whole(figures_.dead_letters));
-      json.Add("refused_appends", whole(figures_.refused));
+      json.Add("refused_appends", whole(figures_.refused), "backlog_bytes", whole(figures_.backlog_bytes));
       json.Array("tables", [&] {
         for (const auto& [folder, table] : tables_.All()) {
           json.Object("table", folder, "streams", table.streams, "rows", table.rows, "dead_letters", table.dead_letters,
