@@ -39,6 +39,7 @@ struct Flags {
   std::string name;
   bool foreground = false;
   bool secure = false;
+  bool ingest = false;
   bool json = false;
   bool follow = false;
   size_t lines = 20;
@@ -54,6 +55,7 @@ Result<ClusterOptions> ToOptions(const Flags& flags) {
   options.folders = flags.folders;
   options.directory = flags.directory;
   options.subnet = flags.subnet;
+  options.ingest = flags.ingest;
   options.cpus = static_cast<int>(std::thread::hardware_concurrency());
   for (const std::string& setting : flags.settings) {
     const auto equals = setting.find('=');
@@ -63,7 +65,9 @@ Result<ClusterOptions> ToOptions(const Flags& flags) {
   if (!flags.secure) return options;
   // A cluster that is started again keeps its files, and the tokens that were given out.
   const std::string folder = flags.directory + "/security";
-  auto files = security::MakeFiles(folder, {"localhost"});
+  std::vector<std::string> hosts = {"localhost"};
+  if (flags.ingest) hosts.push_back(flags.subnet + ".254");  // gRPC's clients compare the address with the certificate
+  auto files = security::MakeFiles(folder, hosts);
   if (!files.ok() && files.status().code() != Code::kAlreadyExists) return files.status();
   for (auto& setting : files.ok() ? *files : security::SettingsOfFiles(folder)) options.settings.push_back(std::move(setting));
   return options;
@@ -83,10 +87,14 @@ uint16_t FreePort(const std::string& subnet, uint16_t usual) {
   return usual;
 }
 
+bool IsBeside(const std::string& binary, const std::string& program) {
+  std::error_code error;
+  return std::filesystem::exists(std::filesystem::path(binary).replace_filename(program), error);
+}
+
 // It needs its workers' program, and a port that no PostgreSQL of this machine holds on all addresses.
 bool CanHaveSqlGateway(const std::string& binary, const std::string& subnet) {
-  std::error_code error;
-  if (!std::filesystem::exists(std::filesystem::path(binary).replace_filename("tusk_sqlworker"), error)) return false;
+  if (!IsBeside(binary, "tusk_sqlworker")) return false;
   if (!IsTaken(subnet, kSqlPort)) return true;
   std::fprintf(stderr, "%s: another program has port %d on all addresses, so this cluster has no SQL gateway\n",
                std::string(kProgram).c_str(), kSqlPort);
@@ -117,6 +125,10 @@ int Start(const Flags& flags) {
   if (error) return cli::Fail(kProgram, IoError("cannot find out which program this is: " + error.message()));
   auto layout = PlanCluster(*options);
   if (!layout.ok()) return cli::Fail(kProgram, layout.status());
+  if (flags.ingest && !IsBeside(binary, "tusk_ingest")) {
+    return cli::Fail(kProgram, FailedPrecondition("--ingest needs the program tusk_ingest, which is not beside " + binary +
+                                                  "; build it: cluster/build release tusk_ingest"));
+  }
   options->sql = CanHaveSqlGateway(binary, flags.subnet);
   if (options->sql) layout = PlanCluster(*options);
   if (flags.monitoring || !flags.alerts_to.empty()) {
@@ -282,6 +294,7 @@ int RunCluster(const std::vector<std::string>& arguments, const std::string& con
   start->add_option("--ready-timeout", flags.ready_timeout_s, "Seconds to wait for readiness")->capture_default_str();
   start->add_flag("--monitoring", flags.monitoring, "Also Prometheus and Alertmanager, with Tusk's rules (Debian's packages)");
   start->add_option("--alerts-to", flags.alerts_to, "With --monitoring: a URL to which alerts are posted");
+  start->add_flag("--ingest", flags.ingest, "Also `tusk ingest`, which takes rows for tables at SUBNET.254:9060");
   start->add_flag("--secure", flags.secure, "TLS between all processes, with files made in DIR/security");
   start->add_flag("--foreground", flags.foreground, "Stay in the foreground until interrupted");
   start->add_flag("--json", flags.json, "For programs");

@@ -13,6 +13,7 @@ constexpr uint16_t kNameNodePort = 8020, kNameNodeHttp = 9870;
 constexpr uint16_t kJobTrackerPort = 8021, kJobTrackerHttp = 50030;
 constexpr uint16_t kCoordinatorPort = 2181, kCoordinatorMembers = 2888, kCoordinatorHttp = 50081;
 constexpr uint16_t kSqlHttp = 5480;
+constexpr uint16_t kIngestPort = 9060, kIngestHttp = 9061;
 constexpr uint16_t kDataNodePort = 9866, kDataNodeHttp = 9864;
 constexpr uint16_t kTrackerPort = 50050, kTrackerHttp = 50060, kShufflePort = 13562;
 
@@ -77,6 +78,13 @@ class LayoutBuilder {
   void SqlGateway() {
     const std::string address = options_.subnet + ".254";
     Add("sqlgateway", "sqlgateway", address, kSqlHttp).listens.push_back({address, kSqlPort});
+  }
+
+  void Ingest() {
+    const std::string address = options_.subnet + ".254";
+    ProcessSpec& process = Add("ingest", "ingest", address, kIngestHttp);
+    process.listens.push_back({address, kIngestPort});
+    process.stops_first = true;
   }
 
   void Worker(int number) {
@@ -149,6 +157,10 @@ class LayoutBuilder {
       values["sql.address"] = Quote(masters + "254:" + std::to_string(kSqlPort));
       values["sql.http_address"] = Quote(masters + "254:" + std::to_string(kSqlHttp));
     }
+    if (options_.ingest) {
+      values["ingest.address"] = Quote(masters + "254:" + std::to_string(kIngestPort));
+      values["ingest.http_address"] = Quote(masters + "254:" + std::to_string(kIngestHttp));
+    }
     // All nodes share the machine's processors: more tasks than processors only fight for caches and memory.
     const int slots = std::max(1, options_.cpus / std::max(1, options_.nodes));
     values["mapreduce.map_slots"] = std::to_string(slots);
@@ -202,6 +214,7 @@ Result<Layout> PlanCluster(const ClusterOptions& options) {
   for (int number = 1; number <= options.nodes; ++number) builder.Worker(number);
   builder.Coordinator();
   if (options.sql) builder.SqlGateway();
+  if (options.ingest) builder.Ingest();
   return builder.Take();
 }
 

@@ -8,7 +8,7 @@
 //   DIR/monitoring/           what Prometheus and Alertmanager read, if they run beside it (monitoring.h)
 //
 // Each node has a loopback address of its own (SUBNET.N), so ports are the standard ones everywhere: node1 ... nodeN at .1 ...
-// .N, the NameNode at .251, the JobTracker at .252, the coordinator at .253, the SQL gateway at .254. Thread: pure functions.
+// .N, the NameNode at .251, the JobTracker at .252, the coordinator at .253, SQL gateway and ingest server at .254. Thread: pure functions.
 #pragma once
 
 #include <cstdint>
@@ -33,6 +33,7 @@ struct ClusterOptions {
   std::string subnet = "127.0.1";                             // first three parts of the addresses
   int cpus = 1;                                               // of the machine: decides the task slots of a node
   bool sql = false;                                           // with an SQL gateway: its workers' program is there
+  bool ingest = false;                                        // with `tusk ingest`
   std::vector<std::pair<std::string, std::string>> settings;  // for the file: "dfs.block_size", "64m"
 };
 
@@ -48,6 +49,7 @@ struct ProcessSpec {
   net::Endpoint pages;                 // HTTP
   std::string ready_path = "/readyz";
   std::string program = {};  // empty: this `tusk`
+  bool stops_first = false;  // it writes to the DFS as it ends
 };
 
 struct Layout {

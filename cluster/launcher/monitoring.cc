@@ -43,7 +43,7 @@ void DropLinesWith(std::string_view word, std::string* text) {
 // The files name masters as a person would in a real cluster, and the two programs as neighbours.
 std::string WithAddresses(std::string_view file, const Monitoring& monitoring, const Layout& layout) {
   std::string text(file);
-  for (const std::string_view master : {"namenode", "jobtracker", "coordinator", "sqlgateway"}) {
+  for (const std::string_view master : {"namenode", "jobtracker", "coordinator", "sqlgateway", "ingest"}) {
     const std::string name = "//" + std::string(master) + ":";
     const auto process =
         std::find_if(layout.processes.begin(), layout.processes.end(), [&](const auto& one) { return one.name == master; });

@@ -229,13 +229,15 @@ void Supervisor::AwaitEnd(const std::vector<size_t>& which, milliseconds grace) 
 }
 
 void Supervisor::StopAll() {
-  std::vector<size_t> all;
+  std::vector<size_t> first, rest;
   for (size_t i = 0; i < children_.size(); ++i) {
     Signal(i, SIGCONT);  // a paused process could not end
-    Signal(i, SIGTERM);
-    all.push_back(i);
+    (layout_.processes[i].stops_first ? first : rest).push_back(i);
   }
-  AwaitEnd(all, kStopGrace);
+  for (const std::vector<size_t>& which : {first, rest}) {
+    for (const size_t index : which) Signal(index, SIGTERM);
+    AwaitEnd(which, kStopGrace);
+  }
   ::unlink(ControlSocketPath(options_.directory).c_str());
 }
 

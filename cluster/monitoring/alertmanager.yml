@@ -22,7 +22,7 @@ inhibit_rules:
   - source_matchers: [alertname="JobTrackerDown"]
     target_matchers: [area=~"jobs|streams", alertname!="JobTrackerDown"]
   - source_matchers: [alertname="NameNodeDown"]
-    target_matchers: [area=~"jobs|streams"]
+    target_matchers: [area=~"jobs|streams|ingest"]
   # A dead DataNode explains what its blocks lack, but not blocks that are gone.
   - source_matchers: [alertname="DataNodeDown"]
     target_matchers: [alertname=~"DataNodesSilent|BlocksUnderReplicated"]

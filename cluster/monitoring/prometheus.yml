@@ -1,5 +1,5 @@
-# Prometheus for a Tusk cluster. Write the hosts of your masters in place of namenode, jobtracker, coordinator and sqlgateway (drop
-# what you do not run): each master knows the daemons that belong to it, so there is no list of nodes and ports to keep.
+# Prometheus for a Tusk cluster. Write the hosts of your masters in place of namenode, jobtracker, coordinator, sqlgateway and ingest
+# (drop what you do not run): each master knows the daemons that belong to it, so there is no list of nodes and ports to keep.
 # `tusk cluster start --monitoring` uses this file with its own addresses.
 global:
   scrape_interval: 5s       # an alert within 30 seconds needs both; Grafana's data source has the same interval
@@ -20,6 +20,7 @@ scrape_configs:
       - {refresh_interval: 5s, url: "http://jobtracker:50030/monitoring/targets.json"}
       - {refresh_interval: 5s, url: "http://coordinator:50081/monitoring/targets.json"}
       - {refresh_interval: 5s, url: "http://sqlgateway:5480/monitoring/targets.json"}
+      - {refresh_interval: 5s, url: "http://ingest:9061/monitoring/targets.json"}
   - job_name: prometheus
     static_configs: [{targets: ["localhost:9090"]}]
   - job_name: alertmanager

@@ -28,7 +28,7 @@ GROWTH = {
 
 
 def every_service_runs_and_its_port_answers(world: World) -> None:
-    ports = {"namenode": 8020, "jobtracker": 8021, "coordinator": 2181, "sqlgateway": 5432, "datanode": 9866, "tasktracker": 13562}
+    ports = {"namenode": 8020, "jobtracker": 8021, "coordinator": 2181, "sqlgateway": 5432, "ingest": 9060, "datanode": 9866, "tasktracker": 13562}
     for process in world.processes.values():
         if process["role"] in ports:
             host = process["url"].removeprefix("http://").rpartition(":")[0]
@@ -143,6 +143,8 @@ def health_uses_every_service_and_leaves_nothing(world: World) -> None:
         health = health_of(world, 0)
         wanted["sql"] = ["select_1_ms", "size_bytes", "connections"]
         assert health["sql"]["version"].startswith("15"), health
+    if "ingest" in world.processes:
+        wanted["ingest"] = ["ping_ms", "connect_ms"]
     assert set(health) == set(wanted), health
     for service, figures in wanted.items():
         assert health[service]["healthy"] and all(health[service][figure] > 0 for figure in figures), health

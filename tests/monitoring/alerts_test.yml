@@ -13,6 +13,8 @@ tests:
       - {series: 'up{job="coordinator", instance="busy:50081"}', values: '1x2 0 1x2 0 0 1x9'}
       - {series: 'up{job="sqlgateway", instance="dead:5480"}', values: '1x2 0x10'}
       - {series: 'up{job="sqlgateway", instance="busy:5480"}', values: '1x2 0 1x2 0 0 1x9'}
+      - {series: 'up{job="ingest", instance="dead:9061"}', values: '1x2 0x10'}
+      - {series: 'up{job="ingest", instance="busy:9061"}', values: '1x2 0 1x2 0 0 1x9'}
     alert_rule_test:
       - {eval_time: 20s, alertname: DataNodeDown}
       - eval_time: 25s
@@ -31,6 +33,7 @@ tests:
           - {labels: '{alertname="TaskTrackerDown", instance="dead:50060"}', value: 1}
           - {labels: '{alertname="CoordinatorDown", instance="dead:50081"}', value: 1}
           - {labels: '{alertname="SqlGatewayDown", instance="dead:5480"}', value: 1}
+          - {labels: '{alertname="IngestDown", instance="dead:9061"}', value: 1}
 
   - interval: 5s  # masters that answer, then do not, then are not even known
     input_series:

@@ -11,14 +11,14 @@ import sys
 import time
 import urllib.request
 from collections.abc import Callable
-from contextlib import ExitStack
+from contextlib import ExitStack, suppress
 from pathlib import Path
 from resource import RLIMIT_NOFILE, getrlimit, setrlimit
 
 import acceptance
 import dashboards
 from measure import measure
-from world import World, delay_of_alert, run, wait_for
+from world import BIN, World, delay_of_alert, run, wait_for
 
 RULES = sorted((dashboards.MONITORING / "rules").glob("*.yml"))
 ROUTES = [("severity=page", "pager"), ("severity=warning", "team"), ("alertname=Watchdog", "watcher"), ("alertname=New", "team")]
@@ -86,6 +86,8 @@ def every_panel_shows_data(world: World) -> None:
     without = list(dashboards.queries())
     if "sqlgateway" not in world.processes:
         without = [(where, query) for where, query in without if not where.startswith("sql:")]
+    if not world.takes_rows:
+        without = [(where, query) for where, query in without if not where.startswith("ingest:")]
 
     def all_have() -> bool:
         without[:] = [(where, query) for where, query in without if not world.has_data(query)]
@@ -124,6 +126,17 @@ def more_than_1500_connections_reach_the_receiver(world: World) -> None:
     print(f"       {came - begin:.1f} s from the load to the receiver")
 
 
+def a_dead_letter_reaches_the_receiver_and_a_first_refusal_is_an_increase(world: World) -> None:
+    if not world.takes_rows:
+        return
+    begin = time.monotonic()
+    world.append("rounds", '{"n": "many"}')
+    with suppress(RuntimeError):
+        world.append("nowhere", "{}")
+    wait_for("the refusal is seen", lambda: world.value('increase(tusk_ingest_refused_total{code="not_found"}[5m])') > 0)
+    assert world.await_alert("IngestDeadLetters", begin)[1]["job"] == "ingest"
+
+
 def a_dead_namenode_silences_its_datanodes(world: World) -> None:
     alertmanager = world.processes["alertmanager"]["url"]
 
@@ -150,6 +163,7 @@ LIVE = [
 ]
 OUTAGE = [a_killed_datanode_reaches_the_receiver, a_dead_namenode_silences_its_datanodes]
 LOAD = [more_than_1500_connections_reach_the_receiver]
+BAD_ROWS = [a_dead_letter_reaches_the_receiver_and_a_first_refusal_is_an_increase]
 LAST = [acceptance.health_names_the_service_that_is_down]
 
 
@@ -175,13 +189,14 @@ def main() -> int:
     parser.add_argument("--subnet", required=True)
     parser.add_argument("--measure", action="store_true")
     options = parser.parse_args()
-    world = World(options.work, options.subnet, nodes=5 if options.measure else 2)
+    flags = ["--ingest"] if (BIN / "tusk_ingest").exists() and not options.measure else []
+    world = World(options.work, options.subnet, 5 if options.measure else 2, *flags)
     if options.measure:
         measure(world)
         return 0
     world.user.start()
     # Lists of one stage run beside each other, as most of their time is waiting.
-    stages = [[FILES, LIVE, acceptance.OF_A_HEALTHY_CLUSTER], [OUTAGE, LOAD], [LAST]]
+    stages = [[FILES, LIVE, acceptance.OF_A_HEALTHY_CLUSTER], [OUTAGE, LOAD, BAD_ROWS], [LAST]]
     failed = 0
     with concurrent.futures.ThreadPoolExecutor() as beside:
         for stage in stages:

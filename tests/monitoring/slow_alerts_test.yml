@@ -129,3 +129,30 @@ tests:
           - {labels: '{alertname="ErrorBudgetBurnsSlowly", job="fast", window="3d"}', value: 1}
           - {labels: '{alertname="ErrorBudgetBurnsSlowly", job="slowly", window="1d"}', value: 1}
           - {labels: '{alertname="ErrorBudgetBurnsSlowly", job="slowly", window="3d"}', value: 1}
+
+  - interval: 1m  # ingest: a move that fails once, a backlog that is high or jumps, rows sent again and old dead letters are no news
+    input_series:
+      - {series: 'tusk_ingest_failed_moves_total{instance="bad"}', values: '0x60 0+12x30'}
+      - {series: 'tusk_ingest_failed_moves_total{instance="good"}', values: '0x77 3x13'}
+      - {series: 'tusk_ingest_backlog_bytes{instance="bad"}', values: '0x60 0+20000000x30'}
+      - {series: 'tusk_ingest_backlog_bytes{instance="good"}', values: '500000000x70 900000000x20'}
+      - {series: 'tusk_ingest_append_seconds_count{instance="bad"}', values: '0+1000x90'}
+      - {series: 'tusk_ingest_append_seconds_count{instance="good"}', values: '0+1000x90'}
+      - {series: 'tusk_ingest_append_seconds_count{instance="full"}', values: '0x90'}
+      - {series: 'tusk_ingest_append_seconds_count{instance="idle"}', values: '0x90'}
+      - {series: 'tusk_ingest_refused_total{instance="bad", code="resource_exhausted"}', values: '0x60 0+60x30'}
+      - {series: 'tusk_ingest_refused_total{instance="good", code="resource_exhausted"}', values: '0x60 0+40x30'}
+      - {series: 'tusk_ingest_refused_total{instance="good", code="already_exists"}', values: '0x60 0+500x30'}
+      - {series: 'tusk_ingest_refused_total{instance="full", code="resource_exhausted"}', values: '0x60 0+1x30'}  # whole calls
+      - {series: 'tusk_ingest_refused_total{instance="idle", code="resource_exhausted"}', values: '0x90'}
+      - {series: 'tusk_ingest_dead_letters_total{instance="bad"}', values: '0x60 1x30'}
+      - {series: 'tusk_ingest_dead_letters_total{instance="good"}', values: '0x5 7x85'}
+    promql_expr_test:
+      - eval_time: 81m
+        expr: count by (alertname, instance) (ALERTS{area="ingest", alertstate="firing"})
+        exp_samples:
+          - {labels: '{alertname="IngestMovesFail", instance="bad"}', value: 1}
+          - {labels: '{alertname="IngestBacklogGrows", instance="bad"}', value: 1}
+          - {labels: '{alertname="IngestRefusesAppends", instance="bad"}', value: 1}
+          - {labels: '{alertname="IngestRefusesAppends", instance="full"}', value: 1}
+          - {labels: '{alertname="IngestDeadLetters", instance="bad"}', value: 1}

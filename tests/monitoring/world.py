@@ -13,6 +13,7 @@ from pathlib import Path
 from typing import Any, TypeVar
 
 BIN = Path(__file__).resolve().parents[2] / "build/release/bin"
+APPEND_ROWS = Path(__file__).resolve().parents[1] / "harness/append_rows.py"
 Found = TypeVar("Found")
 PATIENCE_S = 90  # until a scrape, a rule and a query have seen what happened, on a busy machine
 
@@ -63,18 +64,19 @@ def wait_for(what: str, look: Callable[[], Found], patience_s: float = PATIENCE_
 class World:
     """The cluster, and somebody who uses it all the time."""
 
-    def __init__(self, work: Path, subnet: str, nodes: int) -> None:
+    def __init__(self, work: Path, subnet: str, nodes: int, *flags: str) -> None:
         self.work, self.subnet = work, subnet
         self.receiver = Receiver(f"{subnet}.255")
         host, port = self.receiver.server_address[:2]
         settings = ["dfs.local_reads=false", "mapreduce.map_slots=2", "dfs.replication=2", "log.format=json", "coordination.max_session_timeout=10m"]
         started = run(
-            BIN / "tusk", "cluster", "start", "--dir", work / "cluster", "--nodes", str(nodes), "--subnet", subnet, "--json", "--monitoring",
+            BIN / "tusk", "cluster", "start", "--dir", work / "cluster", "--nodes", str(nodes), "--subnet", subnet, "--json", "--monitoring", *flags,
             "--alerts-to", f"http://{host!s}:{port}/", *(word for setting in settings for word in ("--set", setting)),
         )  # fmt: skip
         self.processes = {process["name"]: process for process in json.loads(started)["processes"]}
         self.tusk_words: list[str | Path] = [BIN / "tusk", "--conf", work / "cluster/tusk.toml"]
         self.prometheus = self.processes["prometheus"]["url"]
+        self.takes_rows = {"ingest", "sqlgateway"} <= set(self.processes)  # SQL makes the table
         self.at_work = True
         self.user = threading.Thread(target=self.use, daemon=True)
         self.problems: list[str] = []
@@ -83,14 +85,20 @@ class World:
         """A command of this cluster."""
         return run(*self.tusk_words, *words)
 
+    def append(self, table: str, *rows: str) -> None:
+        """Through the ingest server."""
+        run(APPEND_ROWS, f"{self.subnet}.254:9060", table, *rows)
+
     def use(self) -> None:
-        """Files, jobs, a stream, statements and znodes, so that there is something to see."""
+        """Files, jobs, a stream, statements, rows and znodes, so that there is something to see."""
         words = self.work / "words"
         words.write_text("to be or not to be\n" * 50_000)
         try:
             self.tusk("dfs", "-mkdir", "-p", "/events", "/in")
             self.tusk("dfs", "-put", words, "/in/words")
             self.tusk("job", "submit", BIN / "log_alerts", "/events", "/watched")
+            if self.takes_rows:
+                self.tusk("sql", "-c", "CREATE TABLE rounds (n bigint) WITH (dead_letters = true)")
             for round_ in range(1_000_000):
                 if not self.at_work:
                     return
@@ -104,6 +112,8 @@ class World:
                 self.tusk("coord", "--server", f"zookeeper://{self.subnet}.253:2181", "stat", "/")
                 if "sqlgateway" in self.processes:
                     self.tusk("sql", "-c", "SELECT 42")
+                if self.takes_rows:
+                    self.append("rounds", json.dumps({"n": round_}))
         except (RuntimeError, OSError) as error:
             self.problems.append(str(error))
 

@@ -85,6 +85,18 @@ TEST(Layout, HasAnSqlGatewayOnlyWhereThereAreWorkersForIt) {
   EXPECT_NE(with->config_text.find("[sql]\naddress = \"127.0.1.254:5432\"\n"), std::string::npos) << with->config_text;
 }
 
+TEST(Layout, HasAnIngestServerOnlyWhenAskedAndStopsItBeforeTheOthers) {
+  ClusterOptions options = Options(1, 1);
+  EXPECT_EQ(PlanCluster(options)->config_text.find("[ingest]"), std::string::npos);
+  options.ingest = true;
+  const auto with = PlanCluster(options);
+  EXPECT_EQ(with->processes.back().listens, (std::vector<net::Endpoint>{{"127.0.1.254", 9061}, {"127.0.1.254", 9060}}));
+  EXPECT_NE(with->config_text.find("[ingest]\naddress = \"127.0.1.254:9060\"\nhttp_address = \"127.0.1.254:9061\"\n"),
+            std::string::npos)
+      << with->config_text;
+  for (const ProcessSpec& process : with->processes) EXPECT_EQ(process.stops_first, process.name == "ingest") << process.name;
+}
+
 TEST(Layout, GivesADataNodeSeveralFoldersWhenAsked) {
   ClusterOptions options = Options(1, 1);
   const std::string setting = "dfs.datanode_dir=" + options.directory + "/data/node1/datanode";

@@ -14,7 +14,7 @@ Layout Plan(bool sql) {
   ClusterOptions options;
   options.nodes = 1;
   options.directory = "/d";
-  options.sql = sql;
+  options.sql = options.ingest = sql;
   return PlanCluster(options).value();
 }
 
@@ -31,6 +31,7 @@ TEST(Monitoring, ReadsTheMastersOfThisCluster) {
   const std::string text = FileOf(layout, "/d/monitoring/prometheus.yml");
   EXPECT_THAT(text, HasSubstr("url: \"http://127.0.1.251:9870/monitoring/targets.json\""));
   EXPECT_THAT(text, HasSubstr("url: \"http://127.0.1.254:5480/monitoring/targets.json\""));
+  EXPECT_THAT(text, HasSubstr("url: \"http://127.0.1.254:9061/monitoring/targets.json\""));
   EXPECT_THAT(text, HasSubstr("targets: [\"127.0.1.251:9093\"]"));
   EXPECT_THAT(FileOf(layout, "/d/monitoring/rules/dfs.yml"), HasSubstr("alert: DataNodeDown"));
   EXPECT_EQ(layout.processes.back().program, "/usr/bin/prometheus");
@@ -51,6 +52,7 @@ TEST(Monitoring, DoesNotLookForADaemonThatIsNotThere) {
   Layout layout = Plan(false);
   ASSERT_TRUE(AddMonitoring({"p", "a", ""}, "/d", &layout).ok());
   EXPECT_THAT(FileOf(layout, "/d/monitoring/prometheus.yml"), Not(HasSubstr(":5480")));
+  EXPECT_THAT(FileOf(layout, "/d/monitoring/prometheus.yml"), Not(HasSubstr(":9061")));
 }
 
 TEST(Monitoring, PostsEveryAlertToTheUrlGiven) {
