@@ -14,6 +14,7 @@ std::string WhatStopsWithout(const std::string& role) {
   if (role == "namenode") return "no file can be read or written";
   if (role == "jobtracker") return "no job or stream goes on";
   if (role == "coordinator") return "locks and configuration may not be had";
+  if (role == "ingest") return "no rows are taken from producers";
   return "no SQL client is answered";
 }
 
@@ -74,6 +75,7 @@ std::vector<Finding> Judge(const ClusterFacts& facts) {
   JudgeDaemons(facts, &findings);
   JudgeFiles(facts, &findings);
   JudgeJobs(facts, &findings);
+  JudgeIngest(facts, &findings);
   JudgeMachines(facts.here, facts.daemons, &findings);
   SortFindings(&findings);
   return findings;

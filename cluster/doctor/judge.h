@@ -32,5 +32,6 @@ std::vector<Finding> Judge(const ClusterFacts& facts);
 void JudgeDaemons(const ClusterFacts& facts, std::vector<Finding>* findings);
 void JudgeFiles(const ClusterFacts& facts, std::vector<Finding>* findings);
 void JudgeJobs(const ClusterFacts& facts, std::vector<Finding>* findings);
+void JudgeIngest(const ClusterFacts& facts, std::vector<Finding>* findings);
 
 }  // namespace tusk::cluster

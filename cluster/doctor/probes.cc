@@ -20,6 +20,7 @@
 #include "common/base/random.h"
 #include "common/base/try.h"
 #include "common/net/local_socket.h"
+#include "common/net/socket.h"
 #include "coordination/client/client.h"
 #include "coordination/protocol/settings.h"
 #include "dfs/shell/shell_options.h"
@@ -171,6 +172,17 @@ Status ProbeSql(const Visit& visit) {
   return OkStatus();
 }
 
+// No row is written: that would take a table, and gRPC in this program.
+Status ProbeIngest(const Visit& visit) {
+  const net::Endpoint calls{visit.master.host, std::ranges::find(visit.master.ports, "clients", &MemberPort::use)->number};
+  TUSK_TRY(visit.Time("ping_ms", [&] { return visit.Page("/readyz").status(); }));
+  TUSK_TRY(visit.Time("connect_ms", [&] { return net::Socket::Connect(calls, visit.patience, {.foreign = true}).status(); }));
+  TUSK_ASSIGN(const std::string text, visit.Page("/status.json"));
+  const auto status = ParseJson(text);
+  for (const char* figure : {"connections", "rows", "backlog_bytes"}) visit.Note(figure, WholeOf(ObjectOf(&status), figure));
+  return OkStatus();
+}
+
 Status NoteMemory(const Visit& visit) {
   TUSK_ASSIGN(const std::string text, visit.Page("/network/host.json"));
   const HostFacts host = ParseHostFacts(text).value_or(HostFacts{});
@@ -189,7 +201,8 @@ Probe ProbeService(const Member& master, const config::Config& config, std::chro
   static constexpr Service kServices[] = {{"namenode", "dfs", ProbeFiles},
                                           {"jobtracker", "jobs", ProbeJobs},
                                           {"coordinator", "coordination", ProbeCoordination},
-                                          {"sqlgateway", "sql", ProbeSql}};
+                                          {"sqlgateway", "sql", ProbeSql},
+                                          {"ingest", "ingest", ProbeIngest}};
   const auto service = std::ranges::find(kServices, master.role, &Service::role);
   if (service == std::end(kServices)) return {master.name, InvalidArgument(master.name + " is no master of a service")};
   Probe probe{service->name};

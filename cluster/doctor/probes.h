@@ -17,7 +17,7 @@
 namespace tusk::cluster {
 
 struct Probe {
-  std::string service;  // "dfs", "jobs", "coordination", "sql"
+  std::string service;  // "dfs", "jobs", "coordination", "sql", "ingest"
   Status status = {};
   using Value = std::variant<int64_t, double, std::string>;
   std::vector<std::pair<std::string, Value>> figures = {};  // names end with their unit: "ping_ms"

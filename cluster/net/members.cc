@@ -7,6 +7,7 @@
 #include "coordination/protocol/settings.h"
 #include "dfs/protocol/settings.h"
 #include "mapreduce/protocol/settings.h"
+#include "sqlgateway/protocol/ingest_settings.h"
 #include "sqlgateway/protocol/settings.h"
 
 namespace tusk::cluster {
@@ -65,6 +66,10 @@ std::vector<Member> MastersOf(const config::Config& config) {
   masters.push_back(std::move(coordinator));
   masters.push_back(Master("sqlgateway", "clients", config.Get(sql::kGatewayAddress), config.Get(sql::kGatewayHttpAddress)));
   masters.back().optional = IsDefault(config, sql::kGatewayAddress.name);
+  Member ingest = Master("ingest", "clients", config.Get(sql::kIngestAddress), config.Get(sql::kIngestHttpAddress));
+  ingest.optional = IsDefault(config, sql::kIngestAddress.name);
+  // Most clusters have none: what answers at the default address is this one's only if its NameNode is there, too.
+  if (!ingest.optional || ingest.host == masters.front().host) masters.push_back(std::move(ingest));
   return masters;
 }
 

@@ -31,7 +31,7 @@ struct Member {
   net::Endpoint PagesEndpoint() const { return {host, pages}; }
 };
 
-// NameNode, JobTracker, coordinators, SQL gateway.
+// NameNode, JobTracker, coordinators, SQL gateway, and the ingest server if this cluster may have one.
 std::vector<Member> MastersOf(const config::Config& config);
 
 // Adds the nodes that the masters' /status.json name, and coordinators beyond the configured one. Documents may be null: then what

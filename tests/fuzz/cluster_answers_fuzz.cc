@@ -13,6 +13,7 @@
 #include "coordination/protocol/settings.h"
 #include "dfs/protocol/settings.h"
 #include "mapreduce/protocol/settings.h"
+#include "sqlgateway/protocol/ingest_settings.h"
 #include "sqlgateway/protocol/settings.h"
 #include "tests/fuzz/seeds.h"
 
@@ -42,7 +43,7 @@ std::vector<std::string> Seeds() {
 
 const config::Config& Settings() {
   static const auto settings = config::Config::Defaults(
-      {dfs::kDfsSettings, mr::kMapReduceSettings, coordination::kCoordinationSettings, sql::kSqlSettings});
+      {dfs::kDfsSettings, mr::kMapReduceSettings, coordination::kCoordinationSettings, sql::kSqlSettings, sql::kIngestSettings});
   return settings;
 }
 
@@ -52,7 +53,7 @@ void JudgeStatus(std::string_view text) {
   std::vector<Member> members = MastersOf(Settings());
   AddNodes(status, status, status, Settings(), &members);
   for (const Member& member : members) facts.daemons.push_back({.member = member});
-  facts.statuses["namenode"] = facts.statuses["jobtracker"] = status;
+  facts.statuses["namenode"] = facts.statuses["jobtracker"] = facts.statuses["ingest"] = status;
   for (const char c : FindingsText(Judge(facts), "")) CHECK(c == '\n' || static_cast<unsigned char>(c) >= ' ');
   // A host's name does not bring its own lines.
   for (const std::string& balancer : {HaproxyText(members, {}), NginxText(members, {})}) {

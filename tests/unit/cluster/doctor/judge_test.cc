@@ -58,6 +58,23 @@ TEST_F(Doctor, NamesADaemonThatWasKilledAndHowToStartIt) {
   EXPECT_EQ(Judge(facts_)[0].command, "systemctl restart tusk-datanode    (on node2)");
 }
 
+TEST_F(Doctor, SaysWhatStopsWithoutTheIngestServer) {
+  Add("ingest", "ingest", "ingest");
+  Daemon("ingest").silence = "nothing listens there";
+  ASSERT_EQ(Kinds(), Strings{"daemon-down ingest"});
+  EXPECT_EQ(Judge(facts_)[0].problem, "does not answer: no rows are taken from producers");
+}
+
+TEST_F(Doctor, NamesATableWhoseRowsCannotBeMovedUnlessTheNameNodeExplainsIt) {
+  facts_.statuses["ingest"] = boost::json::parse(
+      R"({"tables": [{"table": "/w/well", "problem": ""}, {"table": "/w/full", "problem": "the quota is used up"}]})");
+  ASSERT_EQ(Kinds(), Strings{"rows-not-moved the table /w/full"});
+  EXPECT_EQ(Judge(facts_)[0].cause, "the quota is used up");
+  Daemon("namenode").silence = "nothing listens there";
+  facts_.statuses.erase("namenode");
+  EXPECT_EQ(Kinds(), Strings{"daemon-down namenode"});
+}
+
 TEST_F(Doctor, SaysHowToStartALocalClusterThatWasStopped) {
   facts_.start = "tusk cluster start --dir /tmp/tusk";
   EXPECT_EQ(Kinds(), Strings{});  // whatever lies there: all answer

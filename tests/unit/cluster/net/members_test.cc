@@ -8,6 +8,7 @@
 #include "coordination/protocol/settings.h"
 #include "dfs/protocol/settings.h"
 #include "mapreduce/protocol/settings.h"
+#include "sqlgateway/protocol/ingest_settings.h"
 #include "sqlgateway/protocol/settings.h"
 
 namespace tusk::cluster {
@@ -29,7 +30,7 @@ class Members : public ::testing::Test {
   }
 
   config::Config config_ = config::Config::Defaults(
-      {dfs::kDfsSettings, mr::kMapReduceSettings, coordination::kCoordinationSettings, sql::kSqlSettings});
+      {dfs::kDfsSettings, mr::kMapReduceSettings, coordination::kCoordinationSettings, sql::kSqlSettings, sql::kIngestSettings});
 };
 
 constexpr const char* kNameNode = R"({"nodes": [{"name": "node2", "host": "b", "http_port": 9864, "data_port": 9866},
@@ -55,6 +56,19 @@ TEST_F(Members, WhatNobodyConfiguredIsOptional) {
   EXPECT_FALSE(optional("namenode"));
   EXPECT_TRUE(optional("jobtracker"));
   EXPECT_FALSE(optional("sqlgateway"));
+}
+
+TEST_F(Members, AnIngestServerIsLookedForWhereItIsConfiguredOrBesideANameNodeAtTheDefaultAddress) {
+  EXPECT_EQ(Look("", "").back().name, "ingest");
+  EXPECT_TRUE(Look("", "").back().optional);
+  Set("dfs.namenode_http_address", "nn:9870");
+  EXPECT_EQ(Look("", "").back().name, "sqlgateway");
+  Set("ingest.address", "rows:9060");
+  Set("ingest.http_address", "0.0.0.0:9061");
+  const Member ingest = Look("", "").back();
+  EXPECT_EQ(Names({ingest}), "ingest@rows:9061 ");
+  EXPECT_EQ(ingest.ports, (std::vector<MemberPort>{{"pages", 9061}, {"clients", 9060}}));
+  EXPECT_FALSE(ingest.optional);
 }
 
 TEST_F(Members, OtherCoordinatorsAreKnownToOneOfThem) {
