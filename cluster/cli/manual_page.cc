@@ -122,10 +122,10 @@ constexpr char kCommonEnd[] =
 ManualPage PageOfCommand(const cli::CommandTree& command, int section) {
   std::string name = command.name;
   std::replace(name.begin(), name.end(), ' ', '-');
+  const std::string verb = section == 8 ? "[" + Italic("COMMAND") + "]" : Italic("COMMAND");  // a daemon runs without one
   std::string text = Heading(name, section, Summary(command.about)) + ".SH SYNOPSIS\n" + Bold(command.name) +
-                     (command.commands.empty() ? "" : " " + Italic("COMMAND")) + (command.flags.empty() ? "" : " [flags]") +
-                     Words(command) + "\n.SH DESCRIPTION\n" + Plain(command.about.substr(0, command.about.find('\n'))) + "\n" +
-                     Rest(command);
+                     (command.commands.empty() ? "" : " " + verb) + (command.flags.empty() ? "" : " [flags]") + Words(command) +
+                     "\n.SH DESCRIPTION\n" + Plain(command.about.substr(0, command.about.find('\n'))) + "\n" + Rest(command);
   const std::string options = WordList(command) + Flags(command);
   if (!options.empty()) text += ".SH OPTIONS\n" + options;
   if (!command.commands.empty()) text += ".SH COMMANDS\n" + Commands(command, command.name);

@@ -98,7 +98,9 @@ int WriteManual(const std::vector<Command>& commands, const Arguments& arguments
   if (arguments.size() != 1) return std::fprintf(stderr, "tusk manual: wants the folder for the pages\n"), cli::kExitUsage;
   std::vector<ManualPage> pages{PageOfProgram(TreeOfProgram(commands)),
                                 PageOfSettings(config::Config::Defaults(AllSettings()).Show())};
-  for (const Command& command : commands) pages.push_back(PageOfCommand(TreeOfCommand(command), command.daemon ? 8 : 1));
+  for (const Command& command : commands) {
+    pages.push_back(PageOfCommand(TreeOfCommand(command), command.daemon || command.name == "ingest" ? 8 : 1));
+  }
   for (const ManualPage& page : pages) {
     const std::string path = arguments[0] + "/" + page.name + "." + std::to_string(page.section);
     if (!(std::ofstream(path) << page.text).flush()) return cli::Fail("tusk manual", FromErrno(errno, "cannot write " + path));

@@ -4,7 +4,8 @@
 namespace tusk::sql {
 
 std::optional<int> ParseIngestFlags(const std::vector<std::string>& arguments, IngestFlags* flags) {
-  CLI::App app("Without a verb the daemon that takes rows for tables by BigQuery's Storage Write API.", "tusk ingest");
+  CLI::App app("Daemon: takes rows for tables by BigQuery's Storage Write API.\n\nWith a command it does that instead, and ends.",
+               "tusk ingest");
   app.footer("Example:\n  tusk ingest --conf /etc/tusk.toml --set ingest.address=0.0.0.0:9060");
   CLI::App& retry = *app.add_subcommand("retry", "Puts the dead letters that fit by now into their table");
   retry.add_option("TABLE", flags->table, "SCHEMA.TABLE, or TABLE in public")->required();

@@ -35,6 +35,12 @@ TEST(ManualPage, TellsOfEveryCommandBelow) {
   EXPECT_THAT(page.text, HasSubstr(".SS tusk job status \\fIjob\\fR\nOne job\n"));
 }
 
+TEST(ManualPage, SaysThatADaemonNeedsNoneOfItsCommands) {
+  const cli::CommandTree command{.name = "tusk x", .about = "It", .commands = {{.name = "retry", .about = "Again"}}};
+  EXPECT_THAT(PageOfCommand(command, 8).text, HasSubstr("\\fBtusk x\\fR [\\fICOMMAND\\fR]\n"));
+  EXPECT_THAT(PageOfCommand(command, 1).text, HasSubstr("\\fBtusk x\\fR \\fICOMMAND\\fR\n"));
+}
+
 TEST(ManualPage, LeavesOutHelpWhichEveryCommandHas) {
   const ManualPage page = PageOfCommand({.name = "tusk x", .about = "It", .flags = {{.names = {"--help", "-h"}}}}, 8);
   EXPECT_THAT(page.text, Not(HasSubstr("help")));
