@@ -75,6 +75,9 @@ install(TARGETS tusk_hdfs EXPORT TuskSharedTargets LIBRARY DESTINATION ${CMAKE_I
 install(TARGETS ${tusk_libraries} EXPORT TuskTargets ARCHIVE DESTINATION ${CMAKE_INSTALL_LIBDIR}
   INCLUDES DESTINATION ${tusk_headers_dir})
 install(TARGETS tusk tusk_streaming RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR} COMPONENT tusk)
+if(TUSK_HAS_INGEST)
+  install(TARGETS tusk_ingest RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR} COMPONENT tusk)
+endif()
 # Not on the PATH, where one would hide the system's grep: `hadoop jar ...examples.jar NAME` runs them.
 set(tusk_examples grep teragen terasort teravalidate wordcount)
 install(TARGETS ${tusk_examples} RUNTIME DESTINATION lib/tusk/examples)

@@ -3,9 +3,11 @@
 set(packaging ${CMAKE_SOURCE_DIR}/cluster/packaging)
 set(tusk_units ${CMAKE_BINARY_DIR}/installed/systemd)
 
-# A unit for each daemon, out of one template. tusk_unit(DAEMON TITLE [more lines of its service])
+# A unit for each daemon, out of one template. tusk_unit(DAEMON TITLE [SECTION of its manual page] [AFTER "units"] [more lines of its service])
 function(tusk_unit daemon title)
-  list(JOIN ARGN "\n" more)
+  cmake_parse_arguments(unit "" "SECTION;AFTER" "" SECTION 8 ${ARGN})
+  string(JOIN " " after network-online.target ${unit_AFTER})
+  list(JOIN unit_UNPARSED_ARGUMENTS "\n" more)
   configure_file(${packaging}/daemon.service.in ${tusk_units}/tusk-${daemon}.service @ONLY)
 endfunction()
 # These run nobody's programs but their own, and need little of the kernel.
@@ -18,6 +20,12 @@ tusk_unit(jobtracker "JobTracker: schedules jobs" ${closed})
 tusk_unit(coordinator "coordinator: locks, membership and configuration" ${closed})
 # A statement that takes too much memory ends its worker, not the gateway.
 tusk_unit(sqlgateway "SQL gateway for PostgreSQL clients" OOMPolicy=continue ${closed})
+# As it ends it moves its rows into Parquet, so it stops before the DFS of its machine.
+tusk_unit(ingest "ingest server: rows into tables" AFTER "tusk-namenode.service tusk-datanode.service" ${closed})
+# It reads what the group adm may, the journal, and logs in home directories, and takes syslog on port 514.
+list(TRANSFORM closed REPLACE "^ProtectHome=.*" ProtectHome=read-only OUTPUT_VARIABLE reading)
+list(TRANSFORM reading REPLACE "^CapabilityBoundingSet=$" CapabilityBoundingSet=CAP_NET_BIND_SERVICE)
+tusk_unit(collect "agent for logs" SECTION 1 "SupplementaryGroups=adm systemd-journal" AmbientCapabilities=CAP_NET_BIND_SERVICE ${reading})
 # Tasks are programs of users: compilers, virtual machines, what drives a graphics card. What they may not do is little, and one that takes too much memory
 # ends alone.
 tusk_unit(tasktracker "TaskTracker: runs tasks" OOMPolicy=continue ProtectHome=read-only)
@@ -44,6 +52,9 @@ add_custom_command(OUTPUT ${manual}/tusk.1
   DEPENDS tusk COMMENT "manual pages")
 add_custom_target(tusk_manual DEPENDS ${manual}/tusk.1)
 add_dependencies(installable tusk_manual)
+if(TUSK_HAS_INGEST)
+  add_dependencies(installable tusk_ingest)
+endif()
 foreach(section 1 5 8)
   install(DIRECTORY ${manual}/ DESTINATION share/man/man${section} COMPONENT tusk FILES_MATCHING PATTERN "*.${section}")
 endforeach()

@@ -4,6 +4,7 @@
 usage: scenario.py ROOT VERSION NEXT_VERSION     in a network and a process namespace of its own (tests/packages/run)
 """
 
+import json
 import subprocess
 import sys
 import time
@@ -12,7 +13,8 @@ from pathlib import Path
 from service import Service
 from shells import completed
 
-DAEMONS = ("namenode", "datanode", "jobtracker", "tasktracker", "coordinator", "sqlgateway")
+DAEMONS = ("namenode", "datanode", "jobtracker", "tasktracker", "coordinator", "sqlgateway", "ingest")
+APPEND_ROWS = Path(__file__).resolve().parents[1] / "harness/append_rows.py"
 # What dpkg, apt and the system's users leave in any case.
 OF_THE_SYSTEM = ("var/lib/dpkg", "var/lib/apt", "var/cache", "var/log/dpkg.log", "var/log/apt", "var/log/alternatives.log", "etc/ld.so.cache", "run", "proc",
                  "packages", "tmp", "etc/passwd", "etc/group", "etc/shadow", "etc/gshadow", "etc/subuid", "etc/subgid", "var/lib/systemd", "dev")
@@ -82,6 +84,24 @@ def use(debian: Debian) -> None:
     assert answer.split() == ["answer", "42"], answer
 
 
+def take_rows_and_logs(debian: Debian) -> None:
+    """A producer from outside, and the agent with settings of its own."""
+    debian.run("tusk sql -c 'CREATE TABLE visits (n bigint)'", user="tusk")
+    subprocess.run([APPEND_ROWS, "127.0.0.1:9060", "visits", '{"n": 3}', '{"n": 4}'], check=True)
+    assert debian.run("tusk sql -Atc 'SELECT sum(n) FROM visits'", user="tusk").strip() == "7"
+    assert "ingest" in json.loads(debian.run("tusk health --json --patience 30000", user="tusk"))
+    settings = debian.root / "etc/tusk/collect.toml"
+    settings.write_text('spool = "/var/lib/tusk/collect"\n[flows.system]\nfiles = "/etc/debian_version"\nto = "/logs"\n')
+    agent = Service(debian.root, "collect")
+    agent.start()
+    deadline = time.monotonic() + 60
+    while debian.run("tusk dfs -cat '/logs/*' || true", user="tusk") != debian.run("cat /etc/debian_version"):
+        assert time.monotonic() < deadline, "the agent has sent nothing"
+        time.sleep(0.2)
+    agent.stop()
+    settings.unlink()
+
+
 def complete(debian: Debian) -> None:
     """The tabulator in three shells, of this machine, which ask the program there."""
     assert debian.run("tusk complete -- dfs -ls wo", user="ann").splitlines() == ["words\t"]
@@ -92,6 +112,7 @@ def complete(debian: Debian) -> None:
     (programs / "tusk").chmod(0o755)
     lines = {
         "tusk dfsa": "tusk dfsadmin",
+        "tusk ingest ret": "tusk ingest retry",
         "tusk dfs -ls /us": "tusk dfs -ls /user/",
         "tusk dfs -cat /user/ann/w": "tusk dfs -cat /user/ann/words",
         "tusk fsck / -fi": "tusk fsck / --files",
@@ -116,7 +137,7 @@ def main() -> None:
 
     install(debian, version, "tusk-dev")
     debian.say("installed")
-    units = [f"/lib/systemd/system/tusk-{name}.service" for name in DAEMONS]
+    units = [f"/lib/systemd/system/tusk-{name}.service" for name in (*DAEMONS, "collect")]
     verified = subprocess.run(["systemd-analyze", "verify", "--man=no", f"--root={debian.root}", *units], capture_output=True, text=True, check=False)
     assert verified.returncode == 0 and "tusk" not in verified.stderr, verified.stderr
     for profile in ("development", "staging", "production"):
@@ -128,8 +149,9 @@ def main() -> None:
     origin = debian.run("tusk config show --origin dfs.webhdfs_requests", user="tusk")
     assert "/usr/share/tusk/profiles/development.toml:" in origin, origin
     use(debian)
+    take_rows_and_logs(debian)
     complete(debian)
-    debian.say("files, a job, SQL, commands of Hadoop, completion")
+    debian.say("files, a job, SQL, commands of Hadoop, rows, logs, completion")
 
     # Somebody's own settings stay with an upgrade, and what was stored is there.
     debian.run("sed -i 's/^map_slots = 2/map_slots = 3/' /etc/tusk/tusk.toml")
