@@ -11,4 +11,5 @@ require('./readers_test.js');
 require('./jobs_test.js');
 require('./overview_test.js');
 if (process.env.PICTURES) require('./pictures.js');
+if (process.env.INGEST) require('./ingest_test.js');
 runAll();
