@@ -4,10 +4,9 @@
 #include "common/base/clock.h"
 #include "common/base/random.h"
 #include "common/base/try.h"
-#include "sqlgateway/ingest/rows/civil_time.h"
 #include "sqlgateway/ingest/rows/json_rows.h"
 #include "sqlgateway/rowlog/dead_letters.h"
-#include "sqlgateway/worker/row_log.h"
+#include "sqlgateway/worker/packed_files.h"
 #include "sqlgateway/worker/table_session.h"
 
 namespace tusk::sql::ingest {
@@ -75,18 +74,17 @@ Result<Retried> RetryDeadLetters(Engines& engines, const std::shared_ptr<dfs::Fi
   TUSK_ASSIGN(const bool has_letters, files->Exists(folder));
   if (!has_letters)
     return NotFound(table + " has no dead letters; a table keeps them after ALTER TABLE ... SET (dead_letters = true)");
-  TUSK_ASSIGN(const auto letters,
-              rowlog::OpenDeadLetters(*files, target.relation.folder, reader->user(), reader->catalog().format()));
+  TUSK_ASSIGN(const auto letters, rowlog::OpenDeadLetters(*files, target.relation.folder, target.snapshot->metadata.id,
+                                                          reader->user(), reader->catalog().format()));
   if (letters->files.empty()) return Retried{};
-  TUSK_ASSIGN(const SchemaPtr schema, SchemaOf(target.snapshot->metadata));
+  TUSK_ASSIGN(const SchemaPtr schema, engines.Describe(target.snapshot->metadata, files));
 
   worker::Work reading = reader->NewWork("", nullptr), writing = writer->NewWork(std::to_string(SecureRandom64()), nullptr);
   const std::string source = reading.names.Mark({letters, folder});
   TUSK_ASSIGN(const auto rows,
               worker::Answer(reading.engine.Run("SELECT " + std::string(LetterSorter::kColumns) + " FROM " + source)));
-  LetterSorter sorter(
-      *rows, schema,
-      {.today = DayOf(Clock::System().WallMillis() * 1000), .dead_letters = true, .check = engines.Check(schema, files)});
+  LetterSorter sorter(*rows, schema,
+                      {.now_ms = Clock::System().WallMillis(), .dead_letters = true, .check = engines.Check(schema, files)});
   TUSK_ASSIGN(auto good,
               worker::WritePackedRows(writing, target.relation.folder, target.snapshot, [&] { return sorter.NextRows(); }));
   writer->EndStatement();

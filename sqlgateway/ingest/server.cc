@@ -1,10 +1,12 @@
 #include "sqlgateway/ingest/server.h"
 
+#include <absl/synchronization/mutex.h>
 #include <glog/logging.h>
 #include <grpcpp/resource_quota.h>
 #include <grpcpp/security/server_credentials.h>
 #include <grpcpp/server.h>
 #include <grpcpp/server_builder.h>
+#include <malloc.h>
 #include <unistd.h>
 
 #include <fstream>
@@ -25,8 +27,7 @@
 namespace tusk::sql::ingest {
 namespace {
 
-constexpr int kMostThreads = 512;       // for single calls, which wait for the disks
-constexpr int kLeastPingMillis = 5000;  // Java's library pings every minute, also when it is idle
+constexpr int kMostThreads = 512;  // for single calls, which wait for the disks
 constexpr std::chrono::seconds kStopPatience{5};
 
 Result<std::string> ReadPem(const std::string& path) {
@@ -95,7 +96,7 @@ class RunningServer final : public Server {
     builder.SetSyncServerOption(grpc::ServerBuilder::MAX_POLLERS, 16);
     builder.AddChannelArgument(GRPC_ARG_ALLOW_REUSEPORT, 0);
     builder.AddChannelArgument(GRPC_ARG_KEEPALIVE_PERMIT_WITHOUT_CALLS, 1);
-    builder.AddChannelArgument(GRPC_ARG_HTTP2_MIN_RECV_PING_INTERVAL_WITHOUT_DATA_MS, kLeastPingMillis);
+    builder.AddChannelArgument(GRPC_ARG_HTTP2_MAX_PING_STRIKES, 0);  // libraries ping as often as they like, also when idle
     queue_ = builder.AddCompletionQueue();
     server_ = builder.BuildAndStart();
     if (!server_) return InvalidArgument("cannot serve at " + config_.Get(kIngestAddress) + "; gRPC says above why");
@@ -154,6 +155,11 @@ class RunningServer final : public Server {
 }  // namespace
 
 Result<std::unique_ptr<Server>> Server::Start(const config::Config& config) {
+  // Debian builds gRPC's locks with a search for deadlocks at each use.
+  absl::SetMutexDeadlockDetectionMode(absl::OnDeadlockCycle::kIgnore);
+  // Buffers of megabytes come and go with each request; from the kernel, each of their pages would be a fault.
+  ::mallopt(M_MMAP_THRESHOLD, 32 << 20);
+  ::mallopt(M_TRIM_THRESHOLD, 128 << 20);
   TUSK_ASSIGN(const dfs::ClientOptions dfs, dfs::ClientOptions::FromConfig(config));
   TUSK_ASSIGN(const auto secret, SecretOf(config));
   TUSK_ASSIGN(const auto credentials, CredentialsOf(config, secret.has_value()));

@@ -5,24 +5,30 @@
 
 #include "common/base/try.h"
 #include "common/base/units.h"
+#include "sqlgateway/ingest/rows/civil_time.h"
 #include "sqlgateway/ingest/rows/fit_value.h"
 #include "sqlgateway/ingest/rows/json_rows.h"
 
 namespace tusk::sql::ingest {
 namespace {
 
+constexpr size_t kMostRows = 1'000'000, kMostElements = 1'000'000;  // of a request; of a row, which the engine must hold whole
+
 class PackingSink final : public RowSink {
  public:
-  PackingSink(rowlog::Packer& out, int64_t today) : out_(out), today_(today) {}
+  PackingSink(rowlog::Packer& out, int64_t now_ms) : out_(out), now_us_(1000 * now_ms), today_(DayOf(now_us_)) {}
 
   void Null(const Column& column) override {
     if (column.required) Fail("The field " + column.path + " is REQUIRED, and the row has no value for it.");
     out_.Absent(rowlog::Presence::kNull);
   }
   void Default(const Column& column) override {
+    if (!column.default_problem.empty()) return Fail(column.default_problem);
+    if (column.defaults_to_now) return out_.Integer(column.kind == Column::Kind::kDate ? today_ : now_us_);
     column.default_sql.empty() ? Null(column) : out_.Absent(rowlog::Presence::kDefault);
   }
   void Value(const Column& column, const Scalar& value) override {
+    if (too_large()) Fail("");
     if (problem_) return;
     const size_t begin = out_.size();
     if (auto misfit = FitValue(column, value, today_, out_)) return Fail(std::move(*misfit));
@@ -31,6 +37,8 @@ class PackingSink final : public RowSink {
   }
   void BeginList(const Column& column, size_t count) override {
     if (column.is_map) keys_.emplace_back();
+    if ((elements_ += count) > kMostElements)
+      Fail("The row has more than " + std::to_string(kMostElements) + " elements in " + column.path + " and its other arrays.");
     out_.Count(count);
   }
   void BeginStruct(const Column& column) override {
@@ -50,14 +58,15 @@ class PackingSink final : public RowSink {
   }
 
   // Of the row that was told last.
-  std::optional<std::string> TakeProblem() { return keys_.clear(), std::exchange(problem_, std::nullopt); }
+  std::optional<std::string> TakeProblem() { return keys_.clear(), elements_ = 0, std::exchange(problem_, std::nullopt); }
   bool too_large() const { return too_large_ || out_.size() > kMaxPackedBytes; }
 
  private:
   rowlog::Packer& out_;
-  const int64_t today_;
+  const int64_t now_us_, today_;
   std::optional<std::string> problem_;
   std::vector<std::set<std::string, std::less<>>> keys_;  // of the maps at hand
+  size_t elements_ = 0;                                   // of the row
   bool too_large_ = false;
 };
 
@@ -65,7 +74,7 @@ class PackingSink final : public RowSink {
 Result<PackedBatch> PackAll(RowSource& rows, const PackOptions& options, const RowErrors& refused) {
   PackedBatch batch{.entries = "", .count = static_cast<int64_t>(rows.size())};
   rowlog::Packer out(options.expected_bytes);
-  PackingSink sink(out, options.today);
+  PackingSink sink(out, options.now_ms);
   for (size_t row = 0; row < rows.size() && batch.errors.size() < kMostRowErrors; ++row) {
     out.BeginEntry();
     const auto known = refused.find(row);
@@ -94,6 +103,8 @@ Result<PackedBatch> PackAll(RowSource& rows, const PackOptions& options, const R
 }  // namespace
 
 Result<PackedBatch> PackRows(RowSource& rows, const PackOptions& options) {
+  if (rows.size() > kMostRows)
+    return InvalidArgument("The request has more than " + std::to_string(kMostRows) + " rows; send fewer at a time.");
   TUSK_ASSIGN(PackedBatch batch, PackAll(rows, options, {}));
   if (!options.check) return batch;
   TUSK_ASSIGN(const RowErrors refused, options.check(batch.entries));
