@@ -32,7 +32,7 @@ set(tusk_headers
   mapreduce/task/merge.h mapreduce/task/progress.h)
 if(TUSK_HAS_SQL)
   list(APPEND tusk_headers sqlgateway/api/columns.h sqlgateway/api/row_codec.h sqlgateway/api/table_job.h sqlgateway/api/table_reader.h
-    sqlgateway/api/table_follower.h sqlgateway/api/table_stream.h)
+    sqlgateway/api/table_follower.h sqlgateway/api/table_stream.h mapreduce/api/stream_connector.h)
 endif()
 # Streams: mapreduce/datastream/main.h, and what it includes.
 file(GLOB tusk_stream_headers RELATIVE ${CMAKE_SOURCE_DIR} mapreduce/datastream/*.h mapreduce/datastream/operators/*.h)

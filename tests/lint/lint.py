@@ -14,7 +14,7 @@ import tempfile
 LAYERS = ["common", "coordination", "dfs", "mapreduce", "sqlgateway", "cluster", "tests"]
 # How another top-level folder may be entered. `command` and `shell` are the entries for the `tusk` binary.
 DOORS = {"protocol", "client", "api", "command", "shell"}
-EXTRA_DOORS = {("coordination", "log"), ("coordination", "raft"), ("mapreduce", "datastream")}
+EXTRA_DOORS = {("coordination", "log"), ("coordination", "raft")}
 # Rooms of one folder that lean on each other in this order.
 ROOMS = {"mapreduce": ["task", "map", "reduce", "host", "submit"]}
 MACROS = {"TUSK_TRY", "TUSK_CO_TRY", "TUSK_ASSIGN", "TUSK_CO_ASSIGN", "TUSK_FAULT_POINT"}
