@@ -153,8 +153,11 @@ Result<tables::SnapshotPtr> Catalog::Snapshot(const std::string& folder) {
 Result<tables::SnapshotPtr> Catalog::CaughtUp(const std::string& folder) {
   TUSK_ASSIGN(tables::SnapshotPtr table, Snapshot(folder));
   if (!catch_up_) return table;
-  TUSK_ASSIGN(const bool changed, catch_up_(folder, table));
-  return changed ? Snapshot(folder) : table;
+  const Result<bool> changed = catch_up_(folder, table);
+  // To callers kNotFound means that there is no table.
+  if (changed.status().code() == Code::kNotFound && Snapshot(folder).ok()) return IoError(changed.status().message());
+  TUSK_TRY(changed.status());
+  return *changed ? Snapshot(folder) : table;
 }
 
 Status Catalog::SignDefinition(const std::string& path, const std::string& owner) {
