@@ -80,7 +80,8 @@ Status TableDelivery::OpenStream() {
   TUSK_ASSIGN(const std::string table_path, sql::PathOfTable(flow_.table));
   const bool is_of_table = place_->stream.starts_with(table_path + "/");
   auto stream = place_->stream.empty() ? Result<sql::WriteStream>(sql::WriteStream()) : client_.GetStream(place_->stream);
-  const bool is_gone = stream.status().code() == Code::kNotFound;
+  const bool is_gone =
+      stream.status().code() == Code::kNotFound || (!is_of_table && stream.status().code() == Code::kPermissionDenied);
   if (!is_gone) TUSK_TRY(stream.status());
   if (is_gone || !is_of_table || stream->is_finalized) {
     TablePlace next = *place_;
@@ -92,7 +93,10 @@ Status TableDelivery::OpenStream() {
     }
     TUSK_ASSIGN(stream, client_.CreateStream(flow_.table, sql::WriteStream::Type::kCommitted));
     next.stream = stream->name;
-    TUSK_TRY(Store(std::move(next)));
+    if (const Status stored = Store(std::move(next)); !stored.ok()) {
+      (void)client_.Finalize(stream->name);  // or each try on a full disk would take one of the table's streams for days
+      return stored;
+    }
     if (is_gone) {
       complain_(NotFound("the stream into " + flow_.table + " has expired, or its table was dropped; a new one goes on at byte " +
                          std::to_string(place_->byte) +

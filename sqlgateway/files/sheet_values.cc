@@ -55,7 +55,7 @@ std::optional<Number> ReadNumber(std::string_view text, char point) {
   const std::string_view first = TakeDigits(&text);
   if (first.empty()) return std::nullopt;
   number.digits = first;
-  if (first.size() <= 3 && !text.empty() && text.front() != point) {
+  if (first.size() <= 3 && first.front() != '0' && !text.empty() && text.front() != point) {
     for (const std::string_view mark : {point == '.' ? "," : ".", "'", "\u2019", " ", "\u00A0", "\u202F"}) {
       if (text.starts_with(mark)) number.mark = mark;
     }

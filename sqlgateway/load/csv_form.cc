@@ -143,7 +143,7 @@ std::optional<std::string> PlainCell(std::string_view value, const CsvForm::Colu
   // 1.234 or 1,234. Spreadsheets put semicolons where the comma stands in numbers, and programs write a point.
   const bool has_comma = value.find(',') != value.npos;
   if (separator == ';') return has_comma ? std::optional(files::PlainValue(value, ValueForm::kCommaNumber)) : std::nullopt;
-  return separator == ',' || !has_comma ? std::optional(files::PlainValue(value, ValueForm::kPointNumber)) : std::nullopt;
+  return !has_comma ? std::optional(files::PlainValue(value, ValueForm::kPointNumber)) : std::nullopt;
 }
 
 Status AppendCell(const CsvForm& form, const CsvForm::Column& column, const SheetCell& cell, std::string* out) {
