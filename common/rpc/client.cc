@@ -87,7 +87,10 @@ Task<Result<RawMessage>> Client::Impl::Run(std::shared_ptr<Impl> self, CallSpec 
       }
     }
     if (failure.ok() && channel->connection == nullptr) {
-      failure = Unavailable("the connection to " + spec.peer.ToString() + " ended before the request left");
+      // A peer's refusal of this process may come before the call has its turn again.
+      const bool refused = channel->last_error.code() == Code::kPermissionDenied;
+      failure = refused ? channel->last_error
+                        : Unavailable("the connection to " + spec.peer.ToString() + " ended before the request left");
     }
     if (failure.ok()) {
       FrameHeader header;
