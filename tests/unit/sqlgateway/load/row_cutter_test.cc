@@ -51,6 +51,8 @@ TEST(RowCutter, AsksWhereAValueCanBeReadInTwoWays) {
   EXPECT_THAT(RowsOf("name;sum\na;1.234\nb;typo\nc;0,5\n"), HasSubstr("'1234'"));
   EXPECT_THAT(RowsOf("name;sum\na;1.234\nb;0.5\n"), HasSubstr("'1.234'"));
   EXPECT_THAT(RowsOf("name,sum\na,1.234\n"), HasSubstr("'1.234'"));
+  EXPECT_THAT(RowsOf("name,sum\na,\"1,250\"\n"), HasSubstr("say --decimal"));
+  EXPECT_THAT(RowsOf("name,sum\na,\"0,125\"\n"), HasSubstr("'0.125'"));
 }
 
 TEST(RowCutter, ReadsDatesWithTheYearInFrontOrTheNameOfAMonth) {
