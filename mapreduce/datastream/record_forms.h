@@ -133,8 +133,9 @@ AsCsv(const Name&...) -> AsCsv<sizeof...(Name)>;
 // An object a line.
 template <size_t kNames>
 struct AsJson {
+  // Not with operator+, which g++ 12 takes for an overlapping copy in users' programs (gcc bug 105329).
   template <std::convertible_to<std::string_view>... Name>
-  explicit AsJson(const Name&... name) : keys{("," + QuoteJson(name) + ":")...} {
+  explicit AsJson(const Name&... name) : keys{std::string(",").append(QuoteJson(name)).append(":")...} {
     keys.front().front() = '{';
   }
   std::array<std::string, kNames> keys;  // with what stands before them
