@@ -1,6 +1,6 @@
 # tusk_library(NAME SOURCES ... [ALONE ...] DEPS ...): the library of one folder, alias tusk::NAME; ALONE: sources that are objects of their own.
 # tusk_schema(NAME a.capnp ...): generated C++ of Cap'n Proto schemas, included as "<folder>/a.capnp.h".
-# tusk_binary(NAME [SHARED] SOURCES ... DEPS ...): an executable in build/<preset>/bin; SHARED: with the C++ runtime of the shared libraries that it uses.
+# tusk_binary(NAME [SHARED] SOURCES ... DEPS ...): an executable in build/<preset>/bin; SHARED: with the C++ runtime of the shared libraries that it uses, so that exceptions pass.
 # tusk_test(NAME SOURCES ... DEPS ... [LABELS unit|integration|chaos]): a GoogleTest program; `ctest -L unit` selects by label.
 
 # Most of a compile is headers, and templates of theirs that each object has again, so sources of one target are compiled in batches. Names in anonymous

@@ -9,10 +9,7 @@ tusk_library(cluster_cli
        tusk::sqlgateway_ingest_flags tusk::sqlgateway_shell_text tusk::common_cli tusk::common_config tusk::common_observe tusk::common_security)
 tusk_binary(tusk SOURCES main.cc DEPS tusk::cluster_cli)
 if(TUSK_HAS_INGEST)
-  # Not with tusk_binary: the engine is a shared library, and both must have the same C++ runtime for exceptions to pass.
-  add_executable(tusk_ingest ingest_main.cc)
-  tusk_apply_common(tusk_ingest)
+  tusk_binary(tusk_ingest SHARED SOURCES ingest_main.cc DEPS tusk::cluster_cli tusk::sqlgateway_ingest_command)
   target_link_options(tusk_ingest PRIVATE -Wl,--as-needed)
-  target_link_libraries(tusk_ingest PRIVATE tusk::cluster_cli tusk::sqlgateway_ingest_command)
   set_target_properties(tusk_ingest PROPERTIES INSTALL_RPATH "$ORIGIN/../lib/tusk")
 endif()

@@ -68,10 +68,14 @@ AlterAction ActionOf(const PgQuery__AlterTableCmd& command, Notes* notes) {
       action.kind = Kind::kOwner;
       action.new_name = RoleName(*command.newowner);
       return action;
+    case PG_QUERY__ALTER_TABLE_TYPE__AT_ResetRelOptions:
     case PG_QUERY__ALTER_TABLE_TYPE__AT_SetRelOptions:
     case PG_QUERY__ALTER_TABLE_TYPE__AT_GenericOptions:
       action.kind = Kind::kSetOptions;
       action.options = OptionsOf(List(command.def->list->n_items, command.def->list->items));
+      if (command.subtype == PG_QUERY__ALTER_TABLE_TYPE__AT_ResetRelOptions) {
+        for (auto& [name, value] : action.options) value.clear();
+      }
       return action;
     case PG_QUERY__ALTER_TABLE_TYPE__AT_AttachPartition:
     case PG_QUERY__ALTER_TABLE_TYPE__AT_DetachPartition:

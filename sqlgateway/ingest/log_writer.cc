@@ -168,6 +168,7 @@ const MovePlan& LogWriter::PlanMove() {
   return plan_;
 }
 
+// What fails here is left to the next writer, who takes the segment over.
 void LogWriter::Rest() {
   PlanMove();
   if (has_rows_ && ReadTable().ok() && IsOwnSegment() && segment_->Close().ok()) {

@@ -28,11 +28,14 @@ bool RowForm::Note(const api::AppendRowsRequest& request) {
   return true;
 }
 
-MissingMeansDefault RowForm::DefaultsOf(const api::AppendRowsRequest& request, const Schema& schema) const {
+Result<MissingMeansDefault> RowForm::DefaultsOf(const api::AppendRowsRequest& request, const Schema& schema) const {
   MissingMeansDefault defaults(schema.row.children.size(), missing_means_default_);
   for (const auto& [name, meaning] : request.missing_value_interpretations()) {
     const int place = schema.row.PlaceOf(name);
-    if (place >= 0 && meaning != api::AppendRowsRequest::MISSING_VALUE_INTERPRETATION_UNSPECIFIED)
+    if (place < 0)
+      return InvalidArgument("missing_value_interpretations names " + QuoteJson(name) +
+                             ", which is no column of the table; leave it out.");
+    if (meaning != api::AppendRowsRequest::MISSING_VALUE_INTERPRETATION_UNSPECIFIED)
       defaults[place] = meaning == api::AppendRowsRequest::DEFAULT_VALUE;
   }
   return defaults;
@@ -46,9 +49,10 @@ Result<std::unique_ptr<RowSource>> RowForm::Read(const api::AppendRowsRequest& r
     const auto& json = request.json_rows();
     return Rows(new JsonRows(*schema, {json.rows().begin(), json.rows().end()}, json.ignore_unknown_fields()));
   }
+  TUSK_ASSIGN(MissingMeansDefault defaults, DefaultsOf(request, *schema));
   if (request.has_arrow_rows()) {
     TUSK_TRY(arrow_.status());
-    return ArrowRowsOf(*schema, *arrow_, request.arrow_rows().rows().serialized_record_batch(), DefaultsOf(request, *schema));
+    return ArrowRowsOf(*schema, *arrow_, request.arrow_rows().rows().serialized_record_batch(), std::move(defaults));
   }
   if (!request.has_proto_rows()) return InvalidArgument("Rows must be specified, as proto_rows or arrow_rows.");
   if (!descriptor_)
@@ -57,7 +61,7 @@ Result<std::unique_ptr<RowSource>> RowForm::Read(const api::AppendRowsRequest& r
     TUSK_ASSIGN(plan_, PlanProto(*descriptor_, *schema));
     planned_for_ = schema;
   }
-  return Rows(new ProtoRows(*schema, plan_, request.proto_rows().rows().serialized_rows(), DefaultsOf(request, *schema)));
+  return Rows(new ProtoRows(*schema, plan_, request.proto_rows().rows().serialized_rows(), std::move(defaults)));
 }
 
 std::variant<std::unique_ptr<RowSource>, Refusal> RowForm::RowsOf(const api::AppendRowsRequest& request,

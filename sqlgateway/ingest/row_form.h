@@ -20,7 +20,7 @@ class RowForm {
 
  private:
   Result<std::unique_ptr<RowSource>> Read(const api::AppendRowsRequest& request, const SchemaPtr& schema);
-  MissingMeansDefault DefaultsOf(const api::AppendRowsRequest& request, const Schema& schema) const;
+  Result<MissingMeansDefault> DefaultsOf(const api::AppendRowsRequest& request, const Schema& schema) const;
 
   std::optional<google::protobuf::DescriptorProto> descriptor_;
   std::string descriptor_bytes_;

@@ -6,9 +6,6 @@ if(TUSK_HAS_SQL)
     DEPS tusk::common_base tusk::dfs_client tusk::common_storage tusk::mapreduce_api tusk::mapreduce_client tusk::mapreduce_task tusk::sqlgateway_batch_plan
          tusk::sqlgateway_engine tusk_duckdb)
   # What TaskTrackers run; the gateway looks for it beside itself.
-  # Not with tusk_binary: the engine is a shared library, and both must have the same C++ runtime for exceptions to pass.
-  add_executable(tusk_sql_batch main.cc)
-  tusk_apply_common(tusk_sql_batch)
-  target_link_libraries(tusk_sql_batch PRIVATE tusk::mapreduce tusk::sqlgateway_jobs)
+  tusk_binary(tusk_sql_batch SHARED SOURCES main.cc DEPS tusk::mapreduce tusk::sqlgateway_jobs)
   set_target_properties(tusk_sql_batch PROPERTIES INSTALL_RPATH "$ORIGIN/../lib/tusk")
 endif()

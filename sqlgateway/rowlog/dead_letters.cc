@@ -2,6 +2,8 @@
 
 #include <strings.h>
 
+#include <cstring>
+
 #include "common/base/random.h"
 #include "common/base/try.h"
 #include "sqlgateway/tables/conflict.h"
@@ -24,11 +26,17 @@ tables::Metadata DeadLetterColumns(const std::string& table_id) {
 
 }  // namespace
 
+std::optional<bool> ParseSwitch(const std::string& word) {
+  static constexpr const char* kWords[] = {"false", "true", "f", "t", "0", "1", "no", "yes", "n", "y", "off", "on"};
+  for (size_t i = 0; i < std::size(kWords); ++i) {
+    if (word.size() == std::strlen(kWords[i]) && ::strcasecmp(kWords[i], word.c_str()) == 0) return i % 2 == 1;
+  }
+  return std::nullopt;
+}
+
 bool KeepsDeadLetters(const tables::Metadata& table) {
   const auto option = table.configuration.find(kDeadLettersOption);
-  if (option == table.configuration.end()) return false;
-  const auto is = [&](const char* word) { return ::strcasecmp(option->second.c_str(), word) == 0; };
-  return is("true") || is("on") || is("yes") || is("1");
+  return option != table.configuration.end() && ParseSwitch(option->second).value_or(false);
 }
 
 std::string DeadLetterFolder(const std::string& table_folder) { return table_folder + std::string(kDeadLetterSuffix); }

@@ -14,6 +14,7 @@ namespace tusk::sql::rowlog {
 inline constexpr const char* kDeadLettersOption = "dead_letters";
 inline constexpr const char* kRateOption = "ingest_rate";
 
+std::optional<bool> ParseSwitch(const std::string& word);  // as PostgreSQL reads a boolean; nothing: it is none
 bool KeepsDeadLetters(const tables::Metadata& table);
 std::string DeadLetterFolder(const std::string& table_folder);
 inline constexpr std::string_view kDeadLetterSuffix = "_dead_letters";

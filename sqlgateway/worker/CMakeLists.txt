@@ -5,9 +5,6 @@ if(TUSK_HAS_SQL)
       operations/explain.cc operations/grant.cc operations/insert.cc operations/maintain.cc operations/merge.cc operations/query.cc operations/steps.cc operations/update.cc
     DEPS tusk::common_base tusk::common_config tusk::common_json tusk::common_security tusk::dfs_client tusk::sqlgateway_catalog tusk::sqlgateway_dialect tusk::sqlgateway_engine tusk::sqlgateway_files tusk::sqlgateway_jobs tusk::mapreduce_client tusk::sqlgateway_protocol
          tusk::sqlgateway_rowlog tusk::sqlgateway_tables)
-  # Not with tusk_binary: the engine is a shared library, and both must have the same C++ runtime for exceptions to pass.
-  add_executable(tusk_sqlworker main.cc)
-  tusk_apply_common(tusk_sqlworker)
-  target_link_libraries(tusk_sqlworker PRIVATE tusk::sqlgateway_worker)
+  tusk_binary(tusk_sqlworker SHARED SOURCES main.cc DEPS tusk::sqlgateway_worker)
   set_target_properties(tusk_sqlworker PROPERTIES INSTALL_RPATH "$ORIGIN/../lib/tusk")
 endif()

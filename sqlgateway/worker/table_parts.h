@@ -36,7 +36,7 @@ std::map<std::string, std::vector<std::string>> NotedKeys(const tables::Metadata
 void AddKey(const dialect::KeyConstraint& key, const std::string& table, tables::Metadata* metadata);
 void AddCheck(const dialect::CheckConstraint& check, const std::string& table, tables::Metadata* metadata,
               tables::Protocol* protocol);
-Status SetOption(const std::string& name, const std::string& value, tables::Metadata* metadata);  // of WITH and SET
+Status SetOption(const std::string& name, const std::string& value, tables::Metadata* metadata);  // "": RESET
 // Checks and keys follow a column to its new name; "": they go with it.
 void RenameConstrainedColumn(engine::Engine& engine, const std::string& column, const std::string& new_name,
                              tables::Metadata* metadata);

@@ -1,7 +1,5 @@
 #include "sqlgateway/ingest/rows/fit_value.h"
 
-#include <strings.h>
-
 #include <cfloat>
 #include <charconv>
 #include <cmath>
@@ -13,6 +11,7 @@
 #include "sqlgateway/ingest/rows/civil_time.h"
 #include "sqlgateway/ingest/rows/decimal.h"
 #include "sqlgateway/ingest/rows/json_value.h"
+#include "sqlgateway/rowlog/dead_letters.h"
 
 namespace tusk::sql::ingest {
 namespace {
@@ -55,12 +54,9 @@ std::optional<int64_t> WholeNumber(const Scalar& value) {
 
 Misfit FitBool(const Scalar& value, rowlog::Packer& out) {
   if (!IsText(value)) return out.Integer(value.integer != 0), Misfit();
-  static constexpr std::string_view kWords[] = {"false", "true", "f", "t", "0", "1", "no", "yes", "n", "y", "off", "on"};
-  for (size_t i = 0; i < std::size(kWords); ++i) {
-    if (kWords[i].size() == value.text.size() && ::strncasecmp(kWords[i].data(), value.text.data(), kWords[i].size()) == 0)
-      return out.Integer(i % 2), Misfit();
-  }
-  return "true or false";
+  const std::optional<bool> word = rowlog::ParseSwitch(std::string(value.text));
+  if (!word) return "true or false";
+  return out.Integer(*word), Misfit();
 }
 
 Misfit FitInteger(const Column& column, const Scalar& value, rowlog::Packer& out) {

@@ -1,5 +1,7 @@
 #include "sqlgateway/ingest/rows/json_rows.h"
 
+#include <utility>
+
 #include "common/base/json_text.h"
 #include "sqlgateway/ingest/rows/base64.h"
 #include "sqlgateway/ingest/rows/fit_value.h"
@@ -23,7 +25,8 @@ class JsonWalk {
       const std::string_view name = reader_.TextOf(*key);
       const int place = likely < count && owner.children[likely].name == name ? static_cast<int>(likely) : owner.PlaceOf(name);
       if (place >= 0) {
-        members_[first + place] = key->next();
+        if (std::exchange(members_[first + place], key->next()) != nullptr)
+          sink_.Fail("The row has two values for " + owner.children[place].path + "; leave one out.");
         likely = place + 1;
       } else if (!ignores_unknown_) {
         sink_.Fail((owner.path.empty() ? "The table has no column " : "The field " + owner.path + " has no field ") +

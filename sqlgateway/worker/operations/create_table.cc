@@ -1,6 +1,7 @@
 #include <algorithm>
 #include <boost/json.hpp>
 
+#include "common/base/nearest.h"
 #include "common/base/try.h"
 #include "common/base/units.h"
 #include "sqlgateway/rowlog/dead_letters.h"
@@ -23,6 +24,15 @@ std::string PathOf(std::string location) {
   if (location.starts_with("dfs://")) location = location.substr(std::min(location.find('/', 6), location.size()));
   while (location.size() > 1 && location.ends_with('/')) location.pop_back();
   return location;
+}
+
+// Options of PostgreSQL's storage mean nothing here and pass; one that is nearly ours was meant to do something.
+Status CheckOptionName(const std::string& name) {
+  const std::string ours[] = {rowlog::kDeadLettersOption, rowlog::kRateOption};
+  const auto nearest = Nearest(name, ours);
+  if (!nearest || *nearest == name) return OkStatus();
+  return Refuse(sqlstate::kInvalidParameter, "unrecognized parameter \"" + name + "\"",
+                "Perhaps you meant \"" + *nearest + "\".");
 }
 
 // Files that are there already, under a name.
@@ -132,6 +142,10 @@ void AddCheck(const dialect::CheckConstraint& check, const std::string& table, t
 }
 
 Status SetOption(const std::string& name, const std::string& value, tables::Metadata* metadata) {
+  TUSK_TRY(CheckOptionName(name));
+  if (value.empty()) return metadata->configuration.erase(name), OkStatus();
+  if (name == rowlog::kDeadLettersOption && !rowlog::ParseSwitch(value))
+    return Refuse(sqlstate::kInvalidParameter, "invalid value for " + name + ": " + value, "Write true or false.");
   if (name == rowlog::kRateOption && !ParseBytes(value).ok())
     return Refuse(sqlstate::kInvalidParameter, "invalid value for " + name + ": " + value,
                   "Write bytes a second, such as '10m'.");
@@ -234,6 +248,7 @@ Result<Outcome> Run(Work& work, const dialect::CreateTable& create) {
   if (metadata.partition_columns.size() == metadata.fields.size())
     return Refuse(sqlstate::kInvalidTableDefinition, "a table cannot be partitioned by all of its columns");
   TUSK_TRY(Understand(work, columns, create.checks));
+  for (const auto& [name, value] : create.options) TUSK_TRY(CheckOptionName(name));
   for (const char* const name : {"autovacuum_enabled", rowlog::kDeadLettersOption, rowlog::kRateOption}) {
     if (const std::string value = OptionOf(create.options, name); !value.empty()) TUSK_TRY(SetOption(name, value, &metadata));
   }

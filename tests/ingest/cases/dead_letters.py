@@ -85,6 +85,16 @@ def they_can_be_turned_on_and_off(site: Site) -> None:
 
 
 @case
+def reset_turns_them_off_and_a_misspelt_option_is_refused(site: Site) -> None:
+    table = lenient(site)
+    for option in ("dead_letters = 'ture'", "dead_leters = true", "ingest_rate = 'fast'"):
+        for statement in (f"ALTER TABLE {table} SET ({option})", f"CREATE TABLE {table}_other (n bigint) WITH ({option})"):
+            expect(statement, site.ask(statement).sqlstate, "22023")
+    site.sql(f"ALTER TABLE {table} RESET (dead_letters)")
+    bad_rows(table.connect().append([long(0)]), [0])
+
+
+@case
 def a_descriptor_that_does_not_fit_is_still_refused(site: Site) -> None:
     refused(lenient(site).connect(shape=Shape(n="int64", surplus="bool")).append([{"n": 0}]), "INVALID_ARGUMENT", "SCHEMA_MISMATCH_EXTRA_FIELDS")
 

@@ -96,7 +96,7 @@ def the_server_moves_rows_to_parquet_when_nobody_reads(site: Site) -> None:
     site.own_server({"ingest.move_interval": "200ms"})
     table = site.table()
     accepted(table.connect().append(rows(0, 3)))
-    wait_until("the table's log has a second version", lambda: "00000000000000000001.json" in site.cluster.call("dfs", "-ls", f"{table.folder}/_delta_log"), 30)
-    wait_until("there is a file", lambda: ".parquet" in site.cluster.call("dfs", "-ls", table.folder), 30)
+    # Version 1 begins the row log.
+    wait_until("the move is committed", lambda: "00000000000000000002.json" in site.cluster.call("dfs", "-ls", f"{table.folder}/_delta_log"), 30)
     expect("in the files", site.sql(f"SELECT count(*) FROM 'dfs://{table.folder}/*.parquet'"), [("3",)])
     table.has(range(3))

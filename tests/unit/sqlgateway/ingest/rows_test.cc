@@ -92,6 +92,7 @@ TEST_F(IngestedRows, WhatDoesNotFitIsNamedWithItsColumnTypeLimitAndValue) {
   EXPECT_THAT(Value("doc", R"("{")"), HasSubstr("takes JSON"));
   EXPECT_THAT(Value("p", "{}"), HasSubstr("p.x is REQUIRED"));
   EXPECT_THAT(Value("tags", R"({"k":true,"k":false})"), HasSubstr("same key twice"));
+  EXPECT_THAT(Value("n", R"(1,"N":2)"), HasSubstr("two values for n"));
   EXPECT_THAT(Value("nope", "1"), HasSubstr(R"(no column "nope")"));
   EXPECT_THAT(Wire("s", "STRING", "\x01\xff"), HasSubstr("UTF-8"));
 }
@@ -133,6 +134,8 @@ TEST_F(IngestedRows, AMissingValueIsNullUnlessTheWriterDoesNotKnowItsColumnOrAsk
   EXPECT_EQ(Stored(request, "s"), "none");
   (*request.mutable_missing_value_interpretations())["S"] = api::AppendRowsRequest::NULL_VALUE;
   EXPECT_EQ(Stored(request, "s"), "NULL");
+  (*request.mutable_missing_value_interpretations())["t"] = api::AppendRowsRequest::NULL_VALUE;
+  EXPECT_THAT(Stored(request, "s"), HasSubstr(R"(names "t", which is no column)"));
   EXPECT_EQ(Stored(Proto("field { name: 'n' number: 1 type: TYPE_INT32 }", {""}), "s"), "none");
 }
 
