@@ -2,6 +2,7 @@
 
 #include <gmock/gmock.h>
 
+#include <atomic>
 #include <set>
 
 #include "common/base/random.h"
@@ -177,8 +178,10 @@ TEST_F(RowLog, EachRowIsInTheTableOnceFromWhenItsAppendFlushOrCommitIsAnswered) 
   Random random(seed);
   std::optional<LogWriter> writer;
   const auto with_faults = [&](const auto& step) {
+    // One operation of every other step, an early or a late one. With a chance for each operation, a step that needs many would never get through.
+    std::atomic<int64_t> before = random.Below(2) == 0 ? static_cast<int64_t>(random.Below(uint64_t{2} << random.Below(8))) : -1;
     house_.files->SetFault(
-        [&](std::string_view, const std::string&) { return random.Below(60) == 0 ? Unavailable("planted") : OkStatus(); });
+        [&](std::string_view, const std::string&) { return before-- == 0 ? Unavailable("planted") : OkStatus(); });
     step();
     house_.files->SetFault(nullptr);
   };
