@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Makes the cases of docs/conformance.md, and the table of what differs, from the report of a run of conformance_integration_test.
+"""Makes the counts of cases in docs/conformance.md, and the lists of what differs, from the report of a run of conformance_integration_test.
 
 usage: table.py REPORT.xml            writes the table into docs/conformance.md
        table.py REPORT.xml --check    exit code 1 when the document's table is another one
@@ -9,7 +9,7 @@ import sys
 import xml.etree.ElementTree as ET
 from pathlib import Path
 
-DOORS = {"Cpp": "C++", "WebHDFS": "WebHDFS", "C": "C", "FUSE": "mount"}
+DOORS = {"Cpp": "C++", "WebHDFS": "WebHDFS", "C": "libhdfs", "FUSE": "Mount"}
 DOCUMENT = Path(__file__).resolve().parents[3] / "docs/conformance.md"
 BEGIN, END = "<!-- the table: made by tests/integration/conformance/table.py -->\n", "<!-- its end -->\n"
 
@@ -39,7 +39,7 @@ def table(report):
         suite = case.get("classname").split("/")[-1]
         name, door = case.get("name").split("/")
         suites.setdefault(suite, {}).setdefault(sentence(name), {})[door] = difference(case)
-    text = "| Through | Differs | Why |\n|---|---|---|\n"
+    text = "Cases: " + ", ".join(f"{suite} {len(cases)}" for suite, cases in suites.items()) + ".\n"
     for door, title in DOORS.items():
         reasons = {}  # reason -> suite -> cases
         for suite, cases in suites.items():
@@ -47,10 +47,12 @@ def table(report):
                 why = doors.get(door, "not run")
                 if why:
                     reasons.setdefault(why, {}).setdefault(suite, []).append(name)
+        if reasons:
+            text += f"\n### {title}\n\n"
         for why, found in reasons.items():
             which = [f"all of {suite}" if len(names) == len(suites[suite]) else f"{suite}: {', '.join(names)}" for suite, names in found.items()]
-            text += f"| {title} | {'; '.join(which)} | {why} |\n"
-    return text + "\n" + "".join(f"- **{suite}:** {'; '.join(cases)}\n" for suite, cases in suites.items())
+            text += f"- {'; '.join(which)} (*{why}*)\n"
+    return text
 
 
 def main():
