@@ -1,3 +1,13 @@
+// The order of the writes, on which recovery relies:
+//
+//   a batch          all that is queued, up to 4 MiB and within one segment: one write, one fdatasync, then the answers
+//   a new segment    header, sync, rename to .seg, sync of the folder, meta, first record. The file is zeroed before use, because
+//                    fdatasync takes twice as long when it must also record new blocks
+//   TruncatePrefix   the meta, then the files become spares or are removed
+//   TruncateSuffix   the intention in the meta; headers of the removed records zeroed and synced; later segments removed, the
+//                    folder synced; the meta without the intention. Only then may new entries be acknowledged in their place
+//   Reset            what lies at or behind the new first entry goes as a suffix; then the meta with the new first index and no
+//                    newest segment, a fresh segment, and the old ones removed
 #include "coordination/log/segment_store.h"
 
 #include <algorithm>

@@ -3,8 +3,8 @@
 // Little endian:
 //   0 u8 version (1)   1 u8 modes (BlockAccess)   2 u16 user bytes   4 u32 key id   8 i64 expires, ms since 1970 UTC
 //  16 u64 block id    24 user                     then 32 bytes HMAC-SHA256 of all before it, with the key's secret
-// Protects blocks from whoever reaches a data port without having asked the NameNode. Not from somebody who can listen: a token
-// is sent in clear, and whoever holds it may use it until it expires. Thread: pure functions.
+// Protects blocks from whoever reaches a data port without having asked the NameNode. Not from somebody who can listen: without
+// security a token is sent in clear, and whoever holds it may use it until it expires. Thread: pure functions.
 #pragma once
 
 #include <cstdint>

@@ -1,4 +1,8 @@
 // PackedStore's group commit: who comes while nobody writes becomes the leader and writes everything that waits, with one sync.
+//
+// A new segment: header, fdatasync, fsync of the folder; only then its first record.
+// Records: one write, fdatasync; only then the last packets of these blocks are acknowledged.
+// Sealing: index, fdatasync, rename.
 #include <glog/logging.h>
 
 #include "common/base/random.h"

@@ -1,4 +1,5 @@
 // PackedStore's compaction: what still counts of sealed segments that are mostly dead moves, verified, to a new sealed segment.
+// A damaged replica is reported, and its segment stays until the replica is deleted.
 //
 // Crash safety: the new segment is on disk, sealed and named, before an old one is removed, and the removal is on disk before the
 //               tombstones of its records may be forgotten. Until then a record is there twice, with one sequence: either counts.

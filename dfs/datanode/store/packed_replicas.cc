@@ -2,6 +2,9 @@
 //
 // A short replica that comes in one piece stays in memory until it is finalized (OpenReplica::held); whoever needs its files
 // before, a reader, a sync, a recovery or a second piece, makes them.
+//
+// Appending to a packed replica takes it out first: data and checksums are synced in rbw under the old generation, with their
+// folder, then the tombstone. Until then the packed replica counts.
 #include <array>
 
 #include <glog/logging.h>

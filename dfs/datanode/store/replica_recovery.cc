@@ -1,4 +1,7 @@
 // BlockStore::Recover: pipeline recovery as one DataNode sees it.
+//
+// A finalized replica is taken back in this order: the data is renamed to rbw, then the .meta, both are cut, and the .meta's name
+// gets the new generation. The checksum of a cut chunk is computed anew only after the old one has vouched for the whole chunk.
 #include <algorithm>
 #include <array>
 #include <optional>

@@ -1,3 +1,10 @@
+// Finalizing, in this order: fdatasync of the data; the length into the .meta header and its fdatasync; rename of the .meta into
+// its folder, then of the data; fsync of that folder. Only then is the last packet acknowledged.
+//
+// A flush is answered when bytes and checksums are with the operating system. After a sync that ended inside a chunk, the chunk's
+// checksum is replaced only after the bytes behind it are synced too: a flush there costs a sync.
+//
+// A recycled data file is cut to the replica's length before its data is synced, and when its writer leaves.
 #include "dfs/datanode/store/replica_writer.h"
 
 #include <array>

@@ -1,6 +1,10 @@
 @0xfe6c1ed41b41570c;
 # One entry of the NameNode's log: a mutation with everything that is not decided by the state stamped in (time, chosen nodes, observed
 # replicas), so that applying the log again gives the same state. On disk: fields are only ever added, and their meaning never changes.
+#
+# Stamped in are: time, caller and groups; defaults, filled in; the DataNodes that were chosen, or had reported the last block;
+# names made of the time; the trash's path; how far a step went that the clock paces. Inode ids, block ids and generation stamps
+# come from counters of the state. Errors are decided when an entry is applied; such an entry changes nothing but the kept answer.
 using Cxx = import "/capnp/c++.capnp";
 $Cxx.namespace("tusk::dfs::edit");
 

@@ -2,6 +2,13 @@
 //
 // Each driver begins a new file, which must not exist, and then takes over the files before it. So of two drivers the later one goes on, and the other
 // finds at its next write that it has been replaced.
+//
+// A new file begins when a snapshot does, so that the commits behind it have files of their own, and another one when the
+// snapshot is complete, whose head names it; files and snapshots that nobody needs are deleted then. A new driver also deletes
+// the files of earlier ones that committed nothing, and keeps their last try.
+// A try is synced before its batch, so that a driver that dies with the program counts as a failure. One is also written behind
+// each new output file, to see that the log is still this driver's.
+//
 // Durability: Commit returns when the record is on disk at every replica.
 // Errors: kStaleEpoch: another driver has begun; kFailedPrecondition: the state is that of another program.
 // Thread: one.
