@@ -1,3 +1,5 @@
+// Live settings lie in a file, not in the NameNode's log: they are needed before the log is open, and can be mended while no
+// NameNode runs.
 #include "common/config/live_settings.h"
 
 #include <glog/logging.h>

@@ -1,3 +1,6 @@
+// A lock's epoch is the zxid that created its holder's node. It grows also when the queue is deleted and made again, which the
+// nodes' numbers do not. The nodes' names have a random part: against a ZooKeeper a fence is a check of the holder's node by
+// name, which must not come again.
 #include "coordination/client/lock.h"
 
 #include <algorithm>

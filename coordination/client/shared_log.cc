@@ -1,3 +1,5 @@
+// The log is a lock and a row of znodes. An append checks the entry before it, because behind an append that fails none may
+// happen.
 #include "coordination/client/shared_log.h"
 
 #include <algorithm>

@@ -6,6 +6,8 @@
 //   5. every segment the meta knows of must be there
 //   6. scan all segments; erase a torn tail; sync what the scan believed
 //   7. note in the meta what is now durable
+//
+// What the scan believed is synced again, because a write without its sync may be in the page cache only.
 #include <glog/logging.h>
 
 #include <algorithm>

@@ -1,3 +1,4 @@
+// Who follows changes asks from an entry on and registers nothing, so that nothing about a follower has to survive a failure.
 #include "coordination/server/change_feed.h"
 
 #include <algorithm>

@@ -1,3 +1,5 @@
+// A client that has seen more than this server has waits here. Sending it away, as ZooKeeper does, locks it out for ever when no
+// server has that state.
 #include "coordination/server/client_pipeline.h"
 
 #include <openssl/evp.h>

@@ -1,3 +1,5 @@
+// A command that may be lost ends its connection before anything behind it is submitted, so that a client's changes happen in
+// order or not at all.
 #include "coordination/server/client_service.h"
 
 #include <glog/logging.h>

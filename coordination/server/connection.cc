@@ -1,3 +1,4 @@
+// TLS is a stage between socket and frames: a proxy would cost two more copies, and hide the client's address.
 #include "coordination/server/connection.h"
 
 #include <boost/asio/buffer.hpp>

@@ -1,3 +1,5 @@
+// The price of one beginner is that all members must be up once. Beginning alone would need ids that follow from addresses, or
+// trust a majority that may have forgotten.
 #include "coordination/server/member_keeper.h"
 
 #include <glog/logging.h>

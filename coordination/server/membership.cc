@@ -1,3 +1,5 @@
+// A member's id is made with its folder, not from its address: who has lost the folder has forgotten whom it voted for, and must
+// be somebody else.
 #include "coordination/server/membership.h"
 
 #include <openssl/crypto.h>

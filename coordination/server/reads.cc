@@ -1,3 +1,5 @@
+// A value above coordination.max_request is answered with MarshallingError: Java's client takes a longer answer for a broken
+// connection, and would connect again for ever.
 #include "coordination/server/reads.h"
 
 #include <algorithm>

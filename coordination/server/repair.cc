@@ -1,3 +1,5 @@
+// A damaged log is set aside whole. Keeping its readable head would save traffic in a rare case, and cost a second way through
+// recovery.
 #include "coordination/server/repair.h"
 
 #include <glog/logging.h>

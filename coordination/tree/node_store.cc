@@ -1,3 +1,5 @@
+// Children are kept in the order of their creation. So a fence looks at one node, the oldest, and locks of ZooKeeper's recipes
+// can be fenced too.
 #include "coordination/tree/node_store.h"
 
 #include <algorithm>

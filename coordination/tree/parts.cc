@@ -1,5 +1,7 @@
 // Changes that are too large for one entry of the log: their session keeps the parts, and the last one makes the change. So
 // nobody sees half of it, and what a client that dies has sent goes with its session.
+//
+// A large value is still one znode: chunks as znodes would need somebody to clean up, and a rule for every reader.
 #include <utility>
 
 #include "coordination/tree/tree.h"

@@ -1,4 +1,6 @@
 // Sessions, and the nodes that end without a client's asking.
+// A lock-delay turns the holder's node into one with a time to live, so that those behind it go on waiting, whatever client they
+// use.
 #include <algorithm>
 
 #include "coordination/tree/tree.h"

@@ -1,4 +1,5 @@
 // hdfsConnect and its kin, and hdfsDisconnect. Connections to one NameNode with the same settings share one FileSystem.
+// A connection asks the NameNode once before it is given out: programs test what hdfsConnect returns, and nothing later.
 #include "dfs/capi/connect.h"
 
 #include <map>

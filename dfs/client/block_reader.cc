@@ -1,3 +1,4 @@
+// When a kept connection turns out to be closed, a new one is tried before the DataNode is blamed.
 #include "dfs/client/block_reader.h"
 
 #include <algorithm>

@@ -1,3 +1,5 @@
+// Tick runs once in dfs.replication_interval, and first asks whether this process itself stood still (NotePause). Then silence
+// proves nothing, and every node and writer gets that time again.
 #include "dfs/namenode/core.h"
 
 #include <glog/logging.h>

@@ -1,3 +1,5 @@
+// The bytes pass through the NameNode's process, because DataNodes cannot be reached from behind NAT, and because a client may
+// use a Location again.
 #include "dfs/webhdfs/gateway.h"
 
 #include <algorithm>

@@ -1,4 +1,6 @@
 // The work of map and reduce tasks: reader, collector, merge and output put together.
+// What one stage passes on within a task is a file of the attempt's own: so any output format goes with any input format, and
+// memory is bounded.
 #include <algorithm>
 #include <chrono>
 #include <optional>

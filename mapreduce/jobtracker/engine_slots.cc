@@ -1,4 +1,6 @@
 // The slots' side of the engine: who gets a free one, whose task gets a second one, and who has to give one back.
+// A job waits for a near slot for a fixed time, counted from the first slot that it let go. Else a job whose input lies on one
+// node would stay there while the cluster is idle.
 #include <algorithm>
 #include <deque>
 

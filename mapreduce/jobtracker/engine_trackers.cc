@@ -1,4 +1,5 @@
 // The trackers' side of the engine: registration, reports of attempts, commit permission, fetch failures, loss.
+// Of a TaskTracker that starts anew the attempts count as killed and the map output as lost; those maps run again.
 #include <algorithm>
 
 #include "mapreduce/jobtracker/engine.h"

@@ -1,3 +1,4 @@
+// A history is written under another name and then renamed.
 #include "mapreduce/jobtracker/history_keeper.h"
 
 #include <glog/logging.h>

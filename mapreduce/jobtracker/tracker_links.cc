@@ -1,3 +1,4 @@
+// That an attempt runs is not journaled: after a restart the TaskTrackers tell it.
 #include "mapreduce/jobtracker/tracker_links.h"
 
 #include <glog/logging.h>

@@ -1,3 +1,4 @@
+// Records stay where they are in the arena, while references with their first ten key bytes are sorted.
 #include "mapreduce/map/collector.h"
 
 #include <algorithm>

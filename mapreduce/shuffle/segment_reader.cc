@@ -1,3 +1,5 @@
+// Digests of records are sums of 64-bit hashes: a random loss passes with a chance of 1 in 2^64, and blocks have checksums
+// besides.
 #include "mapreduce/shuffle/segment_reader.h"
 
 #include <algorithm>

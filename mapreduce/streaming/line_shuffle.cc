@@ -1,3 +1,4 @@
+// A job's partitioner and order become bytes in front of the keys, so that sort and merge are those of all jobs.
 #include "mapreduce/streaming/line_shuffle.h"
 
 #include "common/base/try.h"

@@ -1,3 +1,4 @@
+// An attempt's end is repeated until the JobTracker has it in its journal, so that an attempt that counts is never forgotten.
 #include "mapreduce/tasktracker/reporter.h"
 
 #include <glog/logging.h>

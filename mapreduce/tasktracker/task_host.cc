@@ -1,3 +1,4 @@
+// The keeper is a thread of its own, because a child process dies with the thread that started it.
 #include "mapreduce/tasktracker/task_host.h"
 
 #include <glog/logging.h>

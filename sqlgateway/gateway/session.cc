@@ -1,3 +1,4 @@
+// Messages are passed on without reading their SQL. One loop serves all clients and workers, so an idle client costs a few KB.
 #include "sqlgateway/gateway/session.h"
 
 #include <glog/logging.h>

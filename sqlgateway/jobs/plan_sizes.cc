@@ -1,3 +1,4 @@
+// What one side of a join makes goes whole to all tasks where that is less to send (IsWorthCopies).
 #include "sqlgateway/jobs/plan_sizes.h"
 
 #include <algorithm>

@@ -1,3 +1,4 @@
+// The target receives a copy as it receives a write, so a copy is as durable.
 #include "dfs/datanode/pipeline/block_copier.h"
 
 #include <array>

@@ -1,3 +1,5 @@
+// A node connects to the next one before it answers: the whole chain stands before the first byte, and a missing node is known by
+// its id.
 #include "dfs/datanode/pipeline/block_receiver.h"
 
 #include <optional>

@@ -1,3 +1,4 @@
+// The DataNode does not verify what it sends: a check here would not see what the network or its own memory changes.
 #include "dfs/datanode/pipeline/block_sender.h"
 
 #include <fcntl.h>

@@ -1,4 +1,5 @@
 // BlockStore::Recover: pipeline recovery as one DataNode sees it.
+// What an earlier process has left is compared with its checksums before anything is added to it.
 #include <algorithm>
 #include <array>
 #include <optional>

@@ -1,3 +1,5 @@
+// A writer is not promised a whole block, only each byte from its check to its write: 128 MiB for each of many small files would
+// make a disk look full.
 #include "dfs/datanode/store/space_ledger.h"
 
 #include <algorithm>

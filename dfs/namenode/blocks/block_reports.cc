@@ -8,6 +8,8 @@
 //   a finished block, right generation, other length  corrupt
 //   a finished block, as it should be               counts
 // A report of a bucket whose digest is that of the inventory says nothing new and is passed over.
+//
+// The time of a node's last contact is kept in memory only: who is alive is learnt again after a restart.
 #include <glog/logging.h>
 
 #include <algorithm>

@@ -1,3 +1,4 @@
+// The less urgent queues keep a share of the work, so that blocks that cannot be copied hold up no others.
 #include "dfs/namenode/blocks/block_table.h"
 
 #include <glog/logging.h>

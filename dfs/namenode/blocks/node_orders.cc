@@ -1,3 +1,4 @@
+// Orders leave in replies: the NameNode opens no connection to DataNodes, so one that hangs cannot hold it up.
 #include "dfs/namenode/blocks/node_orders.h"
 
 #include <algorithm>

@@ -1,3 +1,4 @@
+// The reader's own host comes first, then its rack. Among equals the order is random, which spreads readers.
 #include "dfs/namenode/blocks/replica_locator.h"
 
 #include <algorithm>

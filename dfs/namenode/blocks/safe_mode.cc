@@ -1,3 +1,4 @@
+// Until enough blocks are reported, "missing" only means "not yet reported"; so nothing may change before.
 #include "dfs/namenode/blocks/safe_mode.h"
 
 #include <cmath>

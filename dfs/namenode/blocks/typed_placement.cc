@@ -1,3 +1,4 @@
+// A replica's storage type is part of what a DataNode says it holds, not of the log, so that clusters without types pay nothing.
 #include "dfs/namenode/blocks/typed_placement.h"
 
 #include <algorithm>

@@ -1,3 +1,4 @@
+// The log is cut behind the older of two images: a damaged newest image must not leave the log without its beginning.
 #include "dfs/namenode/image/snapshots.h"
 
 #include <glog/logging.h>

@@ -1,3 +1,5 @@
+// A client sends its mode both before and after its umask: a directory's default ACL takes the umask's place, and only the
+// applied entry sees whether there is one.
 #include "dfs/namenode/namespace/acl.h"
 
 #include <glog/logging.h>

@@ -1,3 +1,5 @@
+// A snapshot is a number, the inode of its directory, and the inode number that comes next. Which snapshot has an inode is asked
+// of the inode, not of a path: so snapshottable directories may be nested and renamed, which HDFS refuses.
 #include "dfs/namenode/namespace/history.h"
 
 #include <glog/logging.h>

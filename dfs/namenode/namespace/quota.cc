@@ -1,3 +1,5 @@
+// A deleted tree stays charged until it is reclaimed, because counting it first would hold the loop as long as removing it. A
+// directory's first quota counts its tree within the entry, so that a create pays nothing while there are no quotas.
 #include "dfs/namenode/namespace/quota.h"
 
 #include <glog/logging.h>

@@ -1,3 +1,4 @@
+// Scans end by count. LevelDB's iterators have no upper bound: one that ends just before deleted keys reads them all.
 #include "dfs/namenode/namespace/state_store.h"
 
 #include <glog/logging.h>

@@ -1,3 +1,4 @@
+// Symlinks are followed here, by their text, so that one request does it for every client.
 #include "dfs/namenode/namespace/tree.h"
 
 #include <glog/logging.h>

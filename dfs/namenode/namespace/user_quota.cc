@@ -1,3 +1,4 @@
+// The cursor of the count of owners lies in the state, so that a replay or a restart goes on where the count was.
 #include "dfs/namenode/namespace/user_quota.h"
 
 #include <glog/logging.h>

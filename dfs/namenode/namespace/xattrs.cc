@@ -1,3 +1,5 @@
+// Extended attributes lie beside the inode's record, because they may have 512 KiB. ACLs lie in it, because each step of a path
+// asks for rights.
 #include "dfs/namenode/namespace/xattrs.h"
 
 #include <glog/logging.h>

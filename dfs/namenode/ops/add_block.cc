@@ -1,4 +1,6 @@
 // add_block: finishes the previous block and gives the next one, with the DataNodes of its pipeline.
+// The DataNodes are written into the entry, because placement is random and looks at live nodes. Id and generation are drawn from
+// the state when it is applied.
 #include "dfs/namenode/ops/operation.h"
 #include "dfs/protocol/convert.h"
 

@@ -1,4 +1,6 @@
 // What delete does while there is a trash: the tree moves to the trash of who deletes it.
+// The NameNode does it within the delete, and makes the user's home for it. So programs, WebHDFS and mounts have a trash too, and
+// nothing is left half done.
 #include <algorithm>
 
 #include "dfs/namenode/ops/apply.h"

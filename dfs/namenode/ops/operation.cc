@@ -1,3 +1,5 @@
+// A mutation waits in one coroutine frame, and its message is encoded once: with thousands under way, the frames must fit into a
+// cache.
 #include "dfs/namenode/ops/operation.h"
 
 #include <algorithm>

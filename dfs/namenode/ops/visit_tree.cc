@@ -1,3 +1,5 @@
+// The rights to a tree's inner directories are checked before the entry, 1,000 at a time, because one entry must not hold the
+// loop.
 #include "dfs/namenode/ops/visit_tree.h"
 
 #include <boost/asio/post.hpp>

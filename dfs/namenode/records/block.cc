@@ -1,3 +1,4 @@
+// Blocks are keyed by inode and index: one key serves look-up and file order, and adding a block touches no list.
 #include "dfs/namenode/records/block.h"
 
 #include "dfs/namenode/records/key.h"

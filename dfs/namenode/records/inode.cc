@@ -1,3 +1,4 @@
+// An inode's numbers have fixed places in its record, because each create changes its parent, and does so in place.
 #include "dfs/namenode/records/inode.h"
 
 #include <bit>

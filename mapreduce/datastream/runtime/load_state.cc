@@ -1,3 +1,4 @@
+// The log goes on in a new file when a snapshot begins, so nothing is read twice.
 #include "mapreduce/datastream/runtime/load_state.h"
 
 #include "common/base/try.h"
