@@ -5,6 +5,10 @@
 //
 // Prints the seed of each round; `chaos --rounds 1 --seed S` repeats that round's plan and files. Exit code 0: nothing
 // acknowledged was lost or wrong.
+//
+// By default there are five nodes with two data folders each, three writing clients and a reading one. A round has one to three
+// blows (nemesis.h), and a new client does the comparing. Filling a disk needs the right to mount a small one. A failed run keeps
+// its folder.
 #include <atomic>
 #include <chrono>
 #include <cstdio>

@@ -1,3 +1,7 @@
+// A lost answer is what the NameNode says next to one client: its requests then come doubled, late and overtaken. On a slow disk
+// a sync takes up to a second. A full one has less than 64 KiB left for some seconds; the NameNode may end itself over it, a
+// DataNode may not. A failed sync answers EIO, and the daemon must end itself; what it did not write stays in the simulated page
+// cache. Bits flip in one run of four, at the end (bit_rot.h): no reader may see them, and the scrubber must find each.
 #include "tests/simulation/nemesis.h"
 
 #include <algorithm>

@@ -4,6 +4,9 @@
 //
 // A seed whose promises were broken is printed with what was broken; `simulation --seed S --verbose` repeats it with the log of
 // the daemons. Exit code 0: every promise of every seed was kept.
+//
+// The seed draws which thread runs next, how long bytes travel and what breaks; --twice shows that it repeats a run exactly. In
+// almost half of the runs the last power cut comes amid the work, at an acknowledgement.
 #include <glog/logging.h>
 #include <sys/mman.h>
 #include <sys/wait.h>

@@ -6,6 +6,8 @@
 //
 // Prints the seed of each round; `coordination_chaos --rounds 1 --seed S` repeats that round's plan. The history of a round that
 // failed is kept, and --check judges it again. Exit code 0: no promise was broken.
+//
+// Half of the faults strike the leader (faults.h). A failure names the operation that no order explains.
 #include <atomic>
 #include <cstdio>
 #include <cstdlib>

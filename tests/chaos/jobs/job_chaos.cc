@@ -4,6 +4,9 @@
 // usage: job_chaos [--kills N] [--seed S] [--nodes N] [--subnet 127.0.14] [--table FILE]
 //
 // Prints the seed of each round; `job_chaos --kills 1 --seed S` repeats that round's plan. Exit code 0: all that is above held.
+//
+// The jobs are wordcount, with and without Combine, and terasort, on three nodes with memory for a part of what the maps emit.
+// One to three processes are killed in each (kills.h), while a client keeps looking at the output.
 #include <signal.h>
 
 #include <algorithm>
