@@ -2,6 +2,7 @@
 //
 // A finalized replica is taken back in this order: the data is renamed to rbw, then the .meta, both are cut, and the .meta's name
 // gets the new generation. The checksum of a cut chunk is computed anew only after the old one has vouched for the whole chunk.
+// What an earlier process has left is compared with its checksums before anything is added to it.
 #include <algorithm>
 #include <array>
 #include <optional>
