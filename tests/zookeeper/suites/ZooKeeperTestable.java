@@ -1,0 +1,40 @@
+package org.apache.zookeeper;
+
+import java.io.IOException;
+import org.apache.zookeeper.Watcher.Event.EventType;
+import org.apache.zookeeper.Watcher.Event.KeeperState;
+
+/**
+ * Stands before the class of this name in ZooKeeper's client, by which tests pretend that their session has expired. That one tells the watchers while the
+ * connection still works, and whichever server is there, one test in a hundred then hangs: a watch that is set a moment later stays with the dead handle, or
+ * Curator notes the end of the old connection after the start of the new one. Here the connection ends first, as it does when a session really expires.
+ */
+class ZooKeeperTestable implements Testable {
+    private final ClientCnxn connection;
+
+    ZooKeeperTestable(ClientCnxn connection) {
+        this.connection = connection;
+    }
+
+    @Override
+    public void injectSessionExpiration() {
+        // The thread that ends tells the watchers "closed". One that is connecting takes the state back.
+        while (connection.sendThread.isAlive()) {
+            connection.state = ZooKeeper.States.CLOSED;
+            connection.sendThread.getClientCnxnSocket().onClosing();
+            Thread.yield();
+        }
+        queueEvent(new WatchedEvent(EventType.None, KeeperState.Expired, null));
+        connection.eventThread.queueEventOfDeath();
+    }
+
+    @Override
+    public void queueEvent(WatchedEvent event) {
+        connection.eventThread.queueEvent(event);
+    }
+
+    @Override
+    public void closeSocket() throws IOException {
+        connection.sendThread.testableCloseSocket();
+    }
+}
