@@ -10,6 +10,10 @@ from typing import Any
 
 HERE = Path(__file__).resolve().parent
 SOURCE = {"type": "prometheus", "uid": "${datasource}"}
+OTHER_DASHBOARDS = {
+    "type": "dashboards", "title": "Tusk", "tags": ["tusk"], "icon": "dashboard", "tooltip": "", "asDropdown": True, "keepTime": True,
+    "includeVars": False, "targetBlank": False,
+}  # fmt: skip
 COLUMNS, PANEL_WIDTH, PANEL_HEIGHT = 24, 8, 7
 METRIC = re.compile(r"(?P<function>\b(?:rate|increase)\()?(?P<name>\b(?:job:)?(?:tusk|process)_\w+(?::\w+)?|\bup\b)(?:\{(?P<labels>[^}]*)\})?(?P<range>\[\w+\])?")
 
@@ -41,7 +45,7 @@ def panel(number: int, title: str, what: dict[str, Any], one_node: bool) -> dict
         "datasource": SOURCE,
         "gridPos": {"x": number % per_row * PANEL_WIDTH, "y": number // per_row * PANEL_HEIGHT, "w": PANEL_WIDTH, "h": PANEL_HEIGHT},
         "fieldConfig": {"defaults": {"unit": what["unit"], "min": 0, "custom": {"fillOpacity": 8, "showPoints": "never"}}, "overrides": []},
-        "options": {"legend": {"displayMode": "list", "placement": "bottom"}, "tooltip": {"mode": "multi", "sort": "desc"}},
+        "options": {"legend": {"showLegend": True, "calcs": [], "displayMode": "list", "placement": "bottom"}, "tooltip": {"mode": "multi", "sort": "desc"}},
         "targets": [
             {"refId": chr(ord("A") + at), "datasource": SOURCE, "expr": query(text, one_node), "legendFormat": legend}
             for at, (legend, text) in enumerate(what["lines"].items())
@@ -73,7 +77,7 @@ def dashboard(key: str, page: dict[str, Any]) -> dict[str, Any]:
         "refresh": "10s",
         "time": {"from": "now-1h", "to": "now"},
         "templating": {"list": variables},
-        "links": [{"type": "dashboards", "title": "Tusk", "tags": ["tusk"], "asDropdown": True, "keepTime": True}],
+        "links": [OTHER_DASHBOARDS],
         "panels": [panel(at, title, what, one_node) for at, (title, what) in enumerate(page["panels"].items())],
     }
 
