@@ -34,6 +34,7 @@
 
 namespace tusk::coordination {
 
+// Large because every effect of the core is carried out here, in one order; a third of its methods only tell the core's state.
 class Group {
  public:
   struct Options {

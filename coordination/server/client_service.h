@@ -30,6 +30,7 @@
 
 namespace tusk::coordination {
 
+// Large because pipelines, the state machine and the group all call back here, and each call needs the one table of connections.
 class ClientService final : public ClientPipeline::Host, public TreeListener {
  public:
   struct Options {

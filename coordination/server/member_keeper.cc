@@ -1,5 +1,5 @@
-// The price of one beginner is that all members must be up once. Beginning alone would need ids that follow from addresses, or
-// trust a majority that may have forgotten.
+// One member founds a new group, for which all must be up once. To begin without them would need ids that follow from addresses,
+// or trust in a majority that may have forgotten.
 #include "coordination/server/member_keeper.h"
 
 #include <glog/logging.h>

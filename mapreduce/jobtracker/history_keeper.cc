@@ -1,4 +1,4 @@
-// A history is written under another name and then renamed.
+// A history appears whole: history::WriteRecord writes it under another name and then renames it.
 #include "mapreduce/jobtracker/history_keeper.h"
 
 #include <glog/logging.h>

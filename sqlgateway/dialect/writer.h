@@ -52,6 +52,7 @@ std::string Quoted(std::string_view text);           // 'it''s'
 std::string QuotedInPattern(std::string_view text);  // for Writer::Pattern
 std::string Identifier(std::string_view name);       // a, "A", "select"
 
+// Large because the grammar is: a method for each kind of node, and they call each other.
 class Writer {
  public:
   Writer(Words words, Notes* notes) : words_(words), notes_(notes) {}

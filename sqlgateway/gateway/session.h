@@ -24,6 +24,7 @@
 
 namespace tusk::sql::gateway {
 
+// Large because it is one state machine between two sockets: what either side does decides what is read from the other.
 class Session final : public Customer, public std::enable_shared_from_this<Session> {
  public:
   struct Seams {

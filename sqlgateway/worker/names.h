@@ -23,6 +23,7 @@ namespace tusk::sql::worker {
 
 Status NoRelation(const dialect::Name& name);  // 42P01
 
+// Large because each kind of name must be looked up through the same transaction's changes.
 class Names {
  public:
   using FilesOfUser = std::function<Result<std::shared_ptr<dfs::FileSystem>>(const std::string& user)>;

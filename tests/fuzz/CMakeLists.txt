@@ -1,5 +1,5 @@
 # Fuzz targets of every parser of outside bytes: X_fuzz.cc and the driver (see driver.cc; with libFuzzer, link the target's file with
-# -fsanitize=fuzzer instead). Each runs RUNS inputs as a unit test; corpus/X holds inputs that once failed.
+# -fsanitize=fuzzer instead). Each runs RUNS inputs as a unit test; corpus/X holds inputs that once failed. One room, however many: they are alike, and none knows another.
 function(tusk_fuzz name)
   cmake_parse_arguments(ARG "SHARED" "RUNS" "SOURCES;DEPS" ${ARGN})
   set(runtime "")

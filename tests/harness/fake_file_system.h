@@ -15,6 +15,7 @@
 
 namespace tusk::testing {
 
+// As large as the interface that it stands in for.
 class FakeFileSystem final : public dfs::FileSystem {
  public:
   struct Options {

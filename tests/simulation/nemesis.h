@@ -30,8 +30,7 @@ class Nemesis {
   // The process of this node ended itself. False: it had no reason.
   bool MayDie(int node);
   void Heal();  // everything but the flipped bits
-  // Flips bits. To be called when all is healed: a block recovery that only one node takes part in does not look whether that
-  // node's replica has rotted (docs/reliability.md).
+  // Flips bits. To be called when all is healed.
   void Rot();
   const BitRot& bit_rot() const { return bit_rot_; }
   int clients_lost() const { return clients_lost_; }

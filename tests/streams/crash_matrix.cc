@@ -2,7 +2,7 @@
 // of a later one: 10,000 numbers must arrive once.
 //
 // usage: stream_crash_matrix [--victim NAME] [--point NAME] [--slice] [--subnet 127.0.N]
-//   --slice   each victim and each moment at least once, in 8 cells of 40; the receiver gets every tenth number
+//   --slice   each victim and each moment at least once, not in every pair; the receiver gets every tenth number
 // Exit code 0: they did, each time.
 #include <algorithm>
 #include <cinttypes>

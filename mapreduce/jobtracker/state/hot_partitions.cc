@@ -1,4 +1,4 @@
-// The cut waits for the last map: only then a partition's size is known, and no reducer can begin before anyway.
+// The cut waits for the last map: only then a partition's size is known, and no reducer begins to reduce before.
 #include "mapreduce/jobtracker/state/hot_partitions.h"
 
 #include <algorithm>
