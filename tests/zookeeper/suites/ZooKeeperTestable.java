@@ -10,6 +10,7 @@ import org.apache.zookeeper.Watcher.Event.KeeperState;
  * Curator notes the end of the old connection after the start of the new one. Here the connection ends first, as it does when a session really expires.
  */
 class ZooKeeperTestable implements Testable {
+    private static final long WATCHERS_MS = 2_000;
     private final ClientCnxn connection;
 
     ZooKeeperTestable(ClientCnxn connection) {
@@ -26,6 +27,12 @@ class ZooKeeperTestable implements Testable {
         }
         queueEvent(new WatchedEvent(EventType.None, KeeperState.Expired, null));
         connection.eventThread.queueEventOfDeath();
+        // Tests go on at once, some with a single retry, so Curator must have made its new handle. A watcher may wait for the caller, though.
+        try {
+            connection.eventThread.join(Thread.currentThread() == connection.eventThread ? 1 : WATCHERS_MS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     @Override
