@@ -6,9 +6,9 @@
 namespace tusk::cluster {
 namespace {
 
-// A daemon's HTTP server has 64 connections, and closes one that was idle for 30 s: the balancer must do so before.
+// A daemon's HTTP server has 64 connections, and closes one that was idle for 75 s: the balancer must do so before.
 constexpr int kConnections = 56;
-constexpr int kIdleSeconds = 20;
+constexpr int kIdleSeconds = 60;
 
 struct Service {
   std::string role;

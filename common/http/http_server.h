@@ -7,7 +7,7 @@
 //         state directly (use LoopThread::CallBlocking). Start and Stop on one thread, never on a handler's.
 // Secured: where daemons are (common/net/wire_security.h) in TLS, and after a login (login.h).
 // Limits: 64 KiB of headers (431 beyond), max_body_bytes of body (413 beyond), 64 connections by default (the one that is idle
-//         longest makes room for a new one), 30 s for a request to arrive.
+//         longest makes room for a new one), 30 s for the first request to arrive and 75 s for each further one.
 // Errors: 400 for what is not HTTP, 404 without a route, 405 when the route has other methods, 500 when a handler throws.
 #pragma once
 
@@ -74,6 +74,8 @@ class HttpServer {
     size_t max_body_bytes = 1 << 20;
     size_t max_connections = 64;
     std::chrono::milliseconds idle_timeout{30'000};
+    // Until the next request has come. Longer than the 60 s of load balancers, lest one sends into a connection that is being closed.
+    std::chrono::milliseconds keep_alive{75'000};
   };
   using Handler = std::function<Response(const Request&)>;
   using StreamHandler = std::function<void(Exchange&)>;

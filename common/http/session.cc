@@ -134,6 +134,7 @@ void Session::Secure() {
 void Session::ReadRequest() {
   if (shared_.stopping) return Close();
   waiting_since_ = std::chrono::steady_clock::now();
+  const bool first = !answering_;
   answering_ = streaming_ = head_ = false;
   version_ = 11;
   parser_.reset();
@@ -141,7 +142,7 @@ void Session::ReadRequest() {
   head_parser_.emplace();
   head_parser_->header_limit(kHeaderLimit);
   head_parser_->body_limit(boost::none);
-  stream_.expires_after(shared_.options.idle_timeout);
+  stream_.expires_after(first ? shared_.options.idle_timeout : shared_.options.keep_alive);
   bhttp::async_read_header(stream_, buffer_, *head_parser_,
                            [self = shared_from_this()](error_code error, size_t) { self->OnHeader(error); });
 }

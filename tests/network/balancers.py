@@ -21,7 +21,7 @@ SECURED, SECURED_HAPROXY = "127.0.62", "127.0.62.200"
 WANTED = {
     "haproxy": "maxconn 4096|timeout connect 5s|timeout client 50s|timeout server 50s|retries 3|option redispatch|option httplog|option dontlognull|"
     "option forwardfor|balance roundrobin|meth GET uri /readyz|timeout check 3s",
-    "nginx": "keepalive 100;|keepalive_requests 1000;|max_fails=3 fail_timeout=30s|proxy_http_version 1.1;|proxy_connect_timeout 5s;|proxy_send_timeout 60s;|"
+    "nginx": "keepalive 100;|keepalive_requests 1000;|keepalive_timeout 60s;|max_fails=3 fail_timeout=30s|proxy_http_version 1.1;|proxy_connect_timeout 5s;|proxy_send_timeout 60s;|"
     "proxy_read_timeout 60s;|proxy_buffer_size 4k;|proxy_buffers 8 4k;|X-Real-IP $remote_addr;|keepalive_timeout 65s;|keepalive_requests 100;",
 }
 BEFORE_THE_KILL, AFTER_THE_KILL = 2.0, 7.0  # seconds; a dead server is noticed after 4

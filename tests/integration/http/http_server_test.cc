@@ -246,6 +246,17 @@ TEST_F(HttpServerTest, ClosesAConnectionThatStaysSilent) {
   EXPECT_TRUE(client.SeesTheEnd());
 }
 
+TEST_F(HttpServerTest, WaitsForAFurtherRequestAsLongAsItKeepsAlive) {
+  HttpServer::Options options;
+  options.idle_timeout = std::chrono::hours(1);
+  options.keep_alive = std::chrono::milliseconds(20);
+  Start(options);
+  PlainClient unused(server_->port()), used(server_->port());
+  EXPECT_EQ(used.Ask("GET", "/hello").status, 200);
+  EXPECT_TRUE(used.SeesTheEnd());
+  EXPECT_EQ(unused.Ask("GET", "/hello").status, 200);
+}
+
 TEST_F(HttpServerTest, StopsWhileIdleConnectionsAreOpen) {
   HttpServer::Options options;
   options.idle_timeout = std::chrono::hours(1);
