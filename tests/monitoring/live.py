@@ -17,6 +17,7 @@ from resource import RLIMIT_NOFILE, getrlimit, setrlimit
 
 import acceptance
 import dashboards
+from drill import drill
 from measure import measure
 from world import BIN, World, delay_of_alert, run, wait_for
 
@@ -188,8 +189,11 @@ def main() -> int:
     parser.add_argument("--work", type=Path, required=True)
     parser.add_argument("--subnet", required=True)
     parser.add_argument("--measure", action="store_true")
+    parser.add_argument("--drill", type=int, metavar="SEED")
     options = parser.parse_args()
     flags = ["--ingest"] if (BIN / "tusk_ingest").exists() and not options.measure else []
+    if options.drill is not None:
+        return drill(World(options.work, options.subnet, 5, *flags), options.drill)
     world = World(options.work, options.subnet, 5 if options.measure else 2, *flags)
     if options.measure:
         measure(world)

@@ -1,0 +1,134 @@
+"""The rates by which operators judge a monitoring (tests/monitoring/run --drill SEED), in about 25 minutes.
+
+While the cluster is at work, each daemon is killed twice, in an order that the seed decides. Once it stays down until its alert has reached the receiver.
+Once it is started again at once, which is no news. Whatever else reaches the receiver is a false alert, unless it follows from an outage at that time.
+"""
+
+import random
+import threading
+import time
+from contextlib import suppress
+from dataclasses import dataclass
+
+from world import BIN, World, wait_for
+
+DUE = {
+    "namenode": "NameNodeDown",
+    "datanode": "DataNodeDown",
+    "jobtracker": "JobTrackerDown",
+    "tasktracker": "TaskTrackerDown",
+    "coordinator": "CoordinatorDown",
+    "sqlgateway": "SqlGatewayDown",
+    "ingest": "IngestDown",
+}
+FOLLOWS = {"coordinator": "CoordinatorsHaveNoLeader"}  # the group has one member
+SCRAPE_S = 5
+NOTICE_S = 75  # a scrape, a rule, and Alertmanager's minute between two messages of a group
+
+
+@dataclass
+class Outage:
+    """Of one daemon; times are those of time.monotonic."""
+
+    role: str
+    instance: str
+    long: bool
+    begin: float
+    end: float = 0.0
+
+    def explains(self, came: float, labels: dict[str, str]) -> bool:
+        """Whether an alert with these labels, at that time, tells of it."""
+        named = labels["alertname"] in (DUE[self.role], FOLLOWS.get(self.role)) and labels.get("instance", self.instance) == self.instance
+        return self.long and named and self.begin < came < (self.end or came) + NOTICE_S
+
+
+def fired(world: World) -> list[tuple[float, dict[str, str]]]:
+    """Each alert once, when it first came."""
+    first: dict[tuple[str, str], tuple[float, dict[str, str]]] = {}
+    for came, alert in world.receiver.alerts:
+        if alert["status"] == "firing" and alert["labels"]["alertname"] != "Watchdog":
+            first.setdefault((alert["fingerprint"], alert["startsAt"]), (came, alert["labels"]))
+    return list(first.values())
+
+
+def work(world: World) -> None:
+    """Files, jobs, statements and znodes; what meets a dead daemon fails, and the next round goes on."""
+    words = world.work / "words"
+    words.write_text("to be or not to be\n" * 50_000)
+    while world.at_work:
+        for command in (("dfs", "-put", "-f", words, "/words"), ("job", "submit", BIN / "wordcount", "/words", "/counts"), ("dfs", "-rm", "-r", "/counts"), ("health",)):
+            with suppress(RuntimeError):
+                world.tusk(*command)
+        time.sleep(1)
+
+
+def look(world: World, shown: list[bool]) -> None:
+    """Asks each second as an open dashboard does."""
+    while world.at_work:
+        try:
+            shown.append(world.has_data("sum(up) by (job)"))
+        except OSError:
+            shown.append(False)
+        time.sleep(1)
+
+
+def strike(world: World, name: str, *, long: bool) -> Outage:
+    """Kills the daemon, and returns when Prometheus has seen it again."""
+    process = world.processes[name]
+    outage = Outage(process["role"], process["url"].removeprefix("http://"), long, time.monotonic())
+    world.tusk("cluster", "kill", name)
+    if long:
+        with suppress(AssertionError):  # counted as missed
+            wait_for("its alert", lambda: any(outage.explains(*alert) for alert in fired(world)))
+    world.tusk("cluster", "restart", name)
+    outage.end = time.monotonic()
+    time.sleep(2 * SCRAPE_S)
+    return outage
+
+
+def scrapes(world: World, outages: list[Outage], begin: float) -> tuple[int, int]:
+    """Those that succeeded and those that were due since `begin`, of daemons that ran."""
+    now, took = time.monotonic(), time.monotonic() - begin
+    shift = time.time() - now
+    found = {line["metric"]["instance"]: line["values"] for line in world.get("query", query=f"up[{int(took)}s]")["result"]}
+    good = due = 0
+    for instance in {outage.instance for outage in outages}:
+        down = [(outage.begin - 1, outage.end + 1) for outage in outages if outage.instance == instance]
+        values = [value for at, value in found[instance] if not any(begun < at - shift < ended for begun, ended in down)]
+        good += values.count("1")
+        due += len(values) + max(0, int(took) // SCRAPE_S - len(found[instance]))  # and those that were never tried
+    return good, due
+
+
+def drill(world: World, seed: int) -> int:
+    """Prints the rates; 1 if one misses its goal."""
+    names = [name for name, process in world.processes.items() if process["role"] in DUE]
+    plan = [(name, long) for name in names for long in (True, False)]
+    random.Random(seed).shuffle(plan)
+    wait_for("Prometheus knows every daemon", lambda: world.value("up") == len(world.processes))
+    begin, shown = time.monotonic(), list[bool]()
+    threads = [threading.Thread(target=work, args=(world,)), threading.Thread(target=look, args=(world, shown))]
+    for thread in threads:
+        thread.start()
+    outages = []
+    try:
+        for name, long in plan:
+            outages.append(strike(world, name, long=long))
+            print(f"{len(outages)} of {len(plan)}: {name} was down for {outages[-1].end - outages[-1].begin:.1f} s", flush=True)
+        time.sleep(NOTICE_S)
+    finally:
+        world.at_work = False
+    for thread in threads:
+        thread.join()
+
+    alerts = fired(world)
+    long_ones = [outage for outage in outages if outage.long]
+    told = sum(any(outage.explains(*alert) for alert in alerts) for outage in long_ones)
+    false = [labels for came, labels in alerts if not any(outage.explains(came, labels) for outage in outages)]
+    good, due = scrapes(world, outages, begin)
+    print(f"seed {seed}, {(time.monotonic() - begin) / 60:.0f} minutes")
+    print(f"outages told: {told} of {len(long_ones)} (goal 95 %)")
+    print(f"false alerts: {len(false)} of {len(alerts)} (goal below 5 %) {false or ''}")
+    print(f"scrapes of running daemons: {good} of {due} (goal 100 %)")
+    print(f"a dashboard's query answered with data: {sum(shown)} of {len(shown)} (goal 99.9 %)")
+    return 0 if told >= 0.95 * len(long_ones) and len(false) < 0.05 * len(alerts) and good == due and sum(shown) >= 0.999 * len(shown) else 1
