@@ -56,7 +56,7 @@ std::string SummaryJson(const LogSummary& summary) {
       for (const LogCounts& counts : summary.counts) {
         json.Object(counts.daemon, [&] {
           json.Add("lines", counts.lines, "with_time", counts.with_time, "json", counts.json);
-          json.Add("errors", counts.errors, "warnings", counts.warnings, "info", counts.info);
+          json.Add("errors", counts.errors, "warnings", counts.warnings, "info", counts.info, "debug", counts.debug);
         });
       }
     });
@@ -70,10 +70,11 @@ std::string SummaryJson(const LogSummary& summary) {
 
 void PrintSummary(const LogSummary& summary, bool json) {
   if (json) return static_cast<void>(std::printf("%s\n", SummaryJson(summary).c_str()));
-  std::printf("%-20s %6s %7s %9s %6s %6s %10s\n", "DAEMON", "LINES", "ERRORS", "WARNINGS", "INFO", "JSON", "WITH TIME");
+  std::printf("%-20s %6s %7s %9s %6s %6s %6s %10s\n", "DAEMON", "LINES", "ERRORS", "WARNINGS", "INFO", "DEBUG", "JSON",
+              "WITH TIME");
   for (const LogCounts& counts : summary.counts) {
-    std::printf("%-20s %6zu %7zu %9zu %6zu %6zu %10zu\n", counts.daemon.c_str(), counts.lines, counts.errors, counts.warnings,
-                counts.info, counts.json, counts.with_time);
+    std::printf("%-20s %6zu %7zu %9zu %6zu %6zu %6zu %10zu\n", counts.daemon.c_str(), counts.lines, counts.errors,
+                counts.warnings, counts.info, counts.debug, counts.json, counts.with_time);
   }
   std::printf(summary.errors.empty() ? "\nNo errors.\n" : "\nThe last errors; --kinds sorts all by pattern:\n");
   Print(summary.errors, false);
@@ -98,8 +99,9 @@ void PrintKinds(const std::vector<LogEntry>& entries, bool json) {
   }
   std::vector<const Kind*> sorted;
   for (const auto& [name, kind] : kinds) sorted.push_back(&kind);
-  std::ranges::stable_sort(sorted, std::greater<>(),
-                           [](const Kind* kind) { return std::pair(kind->last->line.level != 'W', kind->count); });
+  std::ranges::stable_sort(sorted, std::greater<>(), [](const Kind* kind) {
+    return std::pair(std::min(kLogLevels.find(kind->last->line.level), kLogLevels.find('E')), kind->count);
+  });
   for (const Kind* kind : sorted) {
     const LogLine& line = kind->last->line;
     std::string daemons;
@@ -139,7 +141,7 @@ int RunLogs(const std::vector<std::string>& arguments, const config::Config& con
   app.add_option("--since", flags.since, "How far back")->capture_default_str();
   app.add_option("--level", flags.level, "And above")
       ->capture_default_str()
-      ->check(CLI::IsMember({"info", "warning", "error", "fatal"}));
+      ->check(CLI::IsMember({"debug", "info", "warning", "error", "fatal"}));
   app.add_option("--request", flags.request, "Only records with this id: of a request, job, attempt or block");
   app.add_option("-n,--lines", flags.most, "The newest of each daemon")->capture_default_str()->check(CLI::Range(0, 5'000));
   app.add_flag("--kinds", flags.kinds, "Count records that differ in numbers and names only, errors first")->excludes("--follow");
@@ -166,6 +168,7 @@ int RunLogs(const std::vector<std::string>& arguments, const config::Config& con
   if (const auto short_id = trace::ParseShortId(flags.request)) query.request = trace::ShortIdText(*short_id);
   query.after_micros = (Clock::System().WallMillis() - days * back->count()) * 1000;
   if (flags.summary && app.count("--since") == 0) query.after_micros = 0;
+  if (flags.summary && app.count("--level") == 0) query.level = 'D';
   if (flags.summary && app.count("--lines") == 0) query.most = kSummaryRecords;
   std::vector<Member> members = FindMembers(config, kAnswerPatience);
   if (!flags.daemons.empty()) {

@@ -10,14 +10,13 @@ namespace tusk::cluster {
 namespace {
 
 constexpr size_t kTimeLength = std::string_view("2026-03-01T12:00:00.123456Z").size();
-constexpr std::string_view kLevels = "IWEF";
 
 std::optional<LogLine> ParseJsonLine(std::string_view text) {
   const auto document = ParseJson(text);
   const auto& json = ObjectOf(&document);
   const auto micros = ParseUtcMicros(TextOf(json, "ts"));
   const std::string level = TextOf(json, "level");
-  if (!micros || level.empty() || kLevels.find(level[0]) == std::string_view::npos) return std::nullopt;
+  if (!micros || level.empty() || kLogLevels.find(level[0]) == std::string_view::npos) return std::nullopt;
   LogLine line{*micros, level[0], TextOf(json, "component"), TextOf(json, "node"), {}, TextOf(json, "message")};
   line.json = true;
   line.source = TextOf(json, "file") + ":" + std::to_string(WholeOf(json, "line"));
@@ -63,7 +62,7 @@ std::optional<LogLine> ParseLogLine(std::string_view text) {
   const auto micros = ParseUtcMicros(text.substr(0, kTimeLength));
   const char level = text[kTimeLength + 1];
   const size_t end = text.find("] ");
-  if (!micros || text[kTimeLength] != ' ' || kLevels.find(level) == std::string_view::npos || end == std::string_view::npos ||
+  if (!micros || text[kTimeLength] != ' ' || kLogLevels.find(level) == std::string_view::npos || end == std::string_view::npos ||
       end < kTimeLength + 2) {
     return std::nullopt;
   }

@@ -11,9 +11,11 @@
 
 namespace tusk::cluster {
 
+inline constexpr std::string_view kLogLevels = "DIWEF";  // rising
+
 struct LogLine {
   int64_t micros = 0;                            // since 1970
-  char level = 'I';                              // I W E F
+  char level = 'I';                              // of kLogLevels
   std::string component, node, source, message;  // fields stand behind the message: name=value
   bool json = false;
   uint32_t more_lines = 0;  // below it that are no records, and have become part of its message

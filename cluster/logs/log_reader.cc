@@ -15,7 +15,7 @@ namespace tusk::cluster {
 namespace {
 
 constexpr std::streamoff kMostBytes = 128 << 20, kPieceBytes = 256 << 10;
-constexpr std::string_view kLogLevels = "IWEF";
+
 constexpr size_t kLongestMessage = 16 << 10;
 
 // Where the first whole record begins in a piece from the middle of a file, and its time; the piece's end if it has none.

@@ -42,7 +42,7 @@ LogSummary Summarize(const std::vector<DaemonLog>& logs) {
     for (const LogLine& line : log.lines) {
       counts.lines += 1 + line.more_lines;
       counts.json += line.json ? 1 : 0;
-      ++(IsError(line) ? counts.errors : line.level == 'W' ? counts.warnings : counts.info);
+      ++(IsError(line) ? counts.errors : line.level == 'W' ? counts.warnings : line.level == 'I' ? counts.info : counts.debug);
     }
     summary.counts.push_back(std::move(counts));
   }

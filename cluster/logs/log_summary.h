@@ -20,9 +20,9 @@ std::vector<LogEntry> InOrder(std::vector<DaemonLog> logs);
 
 struct LogCounts {
   std::string daemon;
-  size_t lines = 0;                           // of its file; those without a time are stack traces, or what a library printed
-  size_t with_time = 0, json = 0;             // records
-  size_t errors = 0, warnings = 0, info = 0;  // a fatal one is an error
+  size_t lines = 0;                // of its file; those without a time are stack traces, or what a library printed
+  size_t with_time = 0, json = 0;  // records
+  size_t errors = 0, warnings = 0, info = 0, debug = 0;  // a fatal one is an error
 };
 
 struct LogSummary {

@@ -84,7 +84,7 @@ std::string PortsToKeep(const std::vector<Member>& members) {
 }  // namespace
 
 std::vector<KernelSetting> CompareKernelSettings(const std::function<std::optional<std::string>(const std::string&)>& read,
-                                                 const std::vector<Member>& members) {
+                                                 const KernelWishes& cluster) {
   std::vector<Wish> wishes = {
       {"net.core.somaxconn", "65535", AtLeast,
        "Caps every listening queue; when thousands of tasks begin at once, connections beyond it are dropped and tried again "
@@ -114,17 +114,17 @@ std::vector<KernelSetting> CompareKernelSettings(const std::function<std::option
        "A new connection does not inherit the caution of one that lost packets in the last shuffle."},
       {"net.ipv4.tcp_congestion_control", "bbr", Same,
        "Keeps its rate where switches drop packets because many maps answer one reducer; on loopback Tusk chooses reno itself."},
-      {"net.ipv4.tcp_keepalive_time", "7200", AtMost,
+      {"net.ipv4.tcp_keepalive_time", std::to_string(cluster.keepalive_time.count()), AtMost,
        "Silence after which clients and load balancers ask whether their peer is there; Tusk's daemons ask much sooner "
        "themselves."},
       {"net.ipv4.tcp_keepalive_intvl", "75", AtMost, "Seconds between two such questions."},
       {"net.ipv4.tcp_keepalive_probes", "9", AtMost, "How many go unanswered until the connection ends."},
-      {"net.ipv4.tcp_fin_timeout", "60", AtMost,
+      {"net.ipv4.tcp_fin_timeout", std::to_string(cluster.fin_timeout.count()), AtMost,
        "How long a closed connection waits for its peer to close, too; it does not shorten TIME_WAIT."},
       {"net.ipv4.tcp_mtu_probing", "1", AtLeast, "Finds smaller packets where a way loses large ones without a word."},
       {"vm.swappiness", "10", AtMost, "A daemon whose memory was swapped out answers heartbeats late, and counts as dead."},
   };
-  if (const std::string ports = PortsToKeep(members); !ports.empty()) {
+  if (const std::string ports = PortsToKeep(cluster.members); !ports.empty()) {
     wishes.push_back({"net.ipv4.ip_local_reserved_ports", ports, HasPorts,
                       "Ports of this cluster's daemons that an outgoing connection could hold when the daemon starts."});
   }

@@ -4,6 +4,7 @@
 // Thread: pure functions.
 #pragma once
 
+#include <chrono>
 #include <functional>
 #include <optional>
 #include <string>
@@ -22,9 +23,15 @@ struct KernelSetting {
   bool fits = true;
 };
 
-// `read`: the value of a setting. `members`: whose ports must not be given to outgoing connections.
+// What a cluster's settings and daemons add to the wishes of every cluster.
+struct KernelWishes {
+  std::chrono::seconds keepalive_time{}, fin_timeout{};
+  std::vector<Member> members;  // whose ports must not be given to outgoing connections
+};
+
+// `read`: the value of a setting.
 std::vector<KernelSetting> CompareKernelSettings(const std::function<std::optional<std::string>(const std::string&)>& read,
-                                                 const std::vector<Member>& members);
+                                                 const KernelWishes& cluster);
 
 // The file, with the values that it replaces in comments of their own; only those that do not fit.
 std::string SysctlFile(const std::vector<KernelSetting>& settings);

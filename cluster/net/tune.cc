@@ -14,6 +14,7 @@
 #include "cluster/net/kernel_settings.h"
 #include "common/base/json_writer.h"
 #include "common/cli/command_line.h"
+#include "common/observe/daemon_settings.h"
 
 namespace tusk::cluster {
 namespace {
@@ -66,8 +67,10 @@ int Write(const std::string& path, const std::vector<KernelSetting>& settings) {
 int Tune(const config::Config& config, const TuneFlags& flags) {
   const std::string path = flags.folder + "/60-tusk.conf";
   if (flags.undo) return Undo(path);
-  const std::vector<KernelSetting> settings =
-      CompareKernelSettings(ReadSetting, FindMembers(config, std::chrono::milliseconds(1'000)));
+  const KernelWishes wishes{std::chrono::floor<std::chrono::seconds>(config.Get(observe::kKeepaliveTime)),
+                            std::chrono::floor<std::chrono::seconds>(config.Get(observe::kFinTimeout)),
+                            FindMembers(config, std::chrono::milliseconds(1'000))};
+  const std::vector<KernelSetting> settings = CompareKernelSettings(ReadSetting, wishes);
   JsonLines json(flags.json ? &std::cout : nullptr);
   for (const KernelSetting& setting : settings) {
     const std::string found = !setting.found ? "(not here)" : setting.found->empty() ? "(none)" : *setting.found;

@@ -1,5 +1,8 @@
 #include "common/http/traced_request.h"
 
+#include <glog/logging.h>
+
+#include "common/observe/logging.h"
 #include "common/trace/spans.h"
 
 namespace tusk::http {
@@ -23,6 +26,9 @@ TracedRequest::TracedRequest(const Request& request, bool streams)
 
 TracedRequest::~TracedRequest() {
   const Duration took = Clock::System().Now() - begin_;
+  // Without the query, which can hold a token.
+  VLOG(1) << observe::kDebug << request_.method << " " << request_.path << " from " << request_.peer << " after "
+          << std::chrono::duration<double, std::milli>(took).count() << " ms";
   if (context_.short_id() == 0 && (streams_ || took < trace::kSlow)) return;
   trace::RecordEnded(context_.short_id(), request_.method + " " + request_.path, request_.peer, took);
 }

@@ -15,6 +15,15 @@ inline constexpr config::Setting<int64_t> kLogDays{"daemon.log_days", 30,
 inline constexpr config::Setting<config::Bytes> kLogBytes{
     "daemon.log_bytes", 1ull << 30, "Room for the older log files of one daemon; beyond it the oldest go before their day."};
 
-inline constexpr const config::SettingInfo* kDaemonSettings[] = {&kDrainTime, &kLogDays, &kLogBytes};
+inline constexpr config::Setting<bool> kLogDebug{
+    "daemon.log_debug", false, "Also log the level DEBUG: each request, closed connection, and finished or copied block."};
+inline constexpr config::Setting<config::Millis> kKeepaliveTime{"daemon.keepalive_time", config::Millis(7'200'000),
+                                                                "The longest tcp_keepalive_time that `tusk net tune` accepts.",
+                                                                1'000, 32'767'000};
+inline constexpr config::Setting<config::Millis> kFinTimeout{
+    "daemon.fin_timeout", config::Millis(60'000), "The longest tcp_fin_timeout that `tusk net tune` accepts.", 1'000, 3'600'000};
+
+inline constexpr const config::SettingInfo* kDaemonSettings[] = {&kDrainTime, &kLogDays,       &kLogBytes,
+                                                                 &kLogDebug,  &kKeepaliveTime, &kFinTimeout};
 
 }  // namespace tusk::observe

@@ -18,7 +18,7 @@ namespace tusk::observe {
 
 struct LogRecord {
   int64_t micros = 0;      // since 1970-01-01 UTC
-  std::string_view level;  // "INFO", "WARNING", "ERROR", "FATAL"
+  std::string_view level;  // "DEBUG", "INFO", "WARNING", "ERROR", "FATAL"
   std::string_view component;
   std::string_view node;
   std::string_view file;

@@ -47,16 +47,19 @@ class RecordSink final : public google::LogSink {
 
   void send(google::LogSeverity severity, const char* full_filename, const char* /*base_filename*/, int line,
             const google::LogMessageTime& time, const char* message, size_t message_len) override {
-    if (severity < log_level) return;
+    std::string_view said(message, message_len);
+    const bool debug = FLAGS_v > 0 && severity == google::GLOG_INFO && said.starts_with(kDebug);
+    if (debug) said.remove_prefix(kDebug.size());
+    if (!debug && severity < log_level) return;
     std::lock_guard lock(mutex_);
     LogRecord record;
     record.micros = static_cast<int64_t>(time.timestamp()) * 1'000'000 + time.usec();
-    record.level = google::GetLogSeverityName(severity);
+    record.level = debug ? "DEBUG" : google::GetLogSeverityName(severity);
     record.component = options_.component;
     record.node = options_.node;
     record.file = FromRoot(full_filename);
     record.line = line;
-    record.message = std::string_view(message, message_len);
+    record.message = said;
     record.fields = ThreadFields();
     const std::string text = options_.json ? FormatJsonRecord(record) : FormatTextRecord(record);
     if (file_ != nullptr) file_->Write(text, time.timestamp());
@@ -71,6 +74,8 @@ class RecordSink final : public google::LogSink {
 };
 
 }  // namespace
+
+void SetLogDebug(bool wanted) { FLAGS_v = wanted ? 1 : 0; }
 
 void SetLogLevel(int level) { log_level = level; }
 
@@ -94,7 +99,7 @@ void InitLogging(const LogOptions& options) {
       file.reset();
     }
   }
-  const bool quiet = options.directory.empty() && !options.verbose;
+  const bool quiet = options.directory.empty() && !options.verbose && FLAGS_v == 0;
   sink->Configure(options, std::move(file));
 
   FLAGS_logtostderr = false;

@@ -10,6 +10,7 @@
 #include <cstdint>
 #include <initializer_list>
 #include <string>
+#include <string_view>
 #include <utility>
 
 namespace tusk::observe {
@@ -25,6 +26,11 @@ struct LogOptions {
 
 // A directory that cannot be written is reported on standard error, where the records then go.
 void InitLogging(const LogOptions& options);
+
+// VLOG(1) << kDebug << ...: a record of the level DEBUG, which glog does not have. It costs a comparison while it is not wanted.
+inline constexpr std::string_view kDebug = "debug: ";
+// Whether such records are written, whatever the level. Before other threads log.
+void SetLogDebug(bool wanted);
 
 // Records below this are dropped: 0 none, 1 INFO, 2 WARNING too. Any thread.
 void SetLogLevel(int level);

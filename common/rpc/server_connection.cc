@@ -2,6 +2,7 @@
 
 #include "common/base/try.h"
 #include "common/net/wire_security.h"
+#include "common/observe/logging.h"
 #include "common/rpc/server_impl.h"
 
 namespace tusk::rpc {
@@ -50,7 +51,7 @@ void ServerConnection::OnClosed(const Status& why) {
   if (why.code() == Code::kCorruption || why.code() == Code::kPermissionDenied) {
     LOG(WARNING) << server_->options.name << ": closed the connection of " << peer_name() << ": " << why.message();
   } else {
-    VLOG(1) << server_->options.name << ": " << peer_name() << ": " << why.message();
+    VLOG(1) << observe::kDebug << server_->options.name << ": " << peer_name() << ": " << why.message();
   }
   if (!server_->shutting) server_->connections.erase(std::static_pointer_cast<ServerConnection>(shared_from_this()));
 }

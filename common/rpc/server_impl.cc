@@ -10,6 +10,7 @@
 #include <cstring>
 
 #include "common/net/socket_address.h"
+#include "common/observe/logging.h"
 #include "common/rpc/error.capnp.h"
 #include "common/trace/spans.h"
 
@@ -165,8 +166,10 @@ Task<void> Server::Impl::ServeRequests(std::shared_ptr<Impl> self, Runner* runne
 void Server::Impl::Finish(Runner& runner, const Status& status, capnp::MessageBuilder& reply) {
   const auto connection = std::move(runner.connection);
   const FrameHeader& request = runner.header;
+  const TimePoint received = runner.call.deadline - std::chrono::milliseconds(request.deadline_ms);
+  VLOG(1) << observe::kDebug << runner.method->name << " from " << runner.call.peer << " after "
+          << std::chrono::duration<double, std::milli>(Clock::System().Now() - received).count() << " ms: " << status;
   if (request.trace != 0) {
-    const TimePoint received = runner.call.deadline - std::chrono::milliseconds(request.deadline_ms);
     trace::RecordEnded(request.trace, runner.method->name, runner.call.peer, Clock::System().Now() - received, status.message());
   }
   if (!connection->closed()) {
@@ -215,7 +218,7 @@ void Server::Impl::Sweep() {
   const TimePoint now = Clock::System().Now();
   std::erase_if(connections, [&](const auto& connection) {
     if (!connection->closed() && now - connection->last_received() >= options.idle_timeout) {
-      VLOG(1) << options.name << ": closing the idle connection of " << connection->peer_name();
+      VLOG(1) << observe::kDebug << options.name << ": closing the idle connection of " << connection->peer_name();
       connection->Close();
     }
     return connection->closed();

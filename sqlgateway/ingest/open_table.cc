@@ -6,6 +6,7 @@
 
 #include "common/base/try.h"
 #include "common/base/units.h"
+#include "common/observe/logging.h"
 #include "sqlgateway/ingest/upkeep.h"
 
 namespace tusk::sql::ingest {
@@ -180,7 +181,7 @@ void OpenTable::Move(const MovePlan& plan, uint64_t bytes, TimePoint since) {
     seams_.figures.move_seconds.Observe(std::chrono::duration<double>(Clock::System().Now() - since).count());
     // It gives way to whoever has changed the same files, and is tried again after the next move.
     const Status joined = seams_.joins_files ? JoinCrowdedFiles(**session, folder_) : OkStatus();
-    VLOG_IF(1, !joined.ok()) << "small files of " << folder_ << " are not joined: " << joined;
+    VLOG_IF(1, !joined.ok()) << observe::kDebug << "small files of " << folder_ << " are not joined: " << joined;
   }
   const std::lock_guard lock(mutex_);
   facts_.problem = moved.ok() ? "" : RefusalOf(moved).message;

@@ -115,6 +115,24 @@ def profiles_have_the_connections_workers_and_pool_of_their_kind(cluster: Cluste
     for profile, wanted in {"development": "100 2 10 0 30", "staging": "500 4 50 0 30", "production": "2000 8 200 0 30"}.items():
         values = {one["name"]: one["value"] for one in json.loads(tusk(cluster, "--conf", PROFILES / f"{profile}.toml", "config", "--json"))}
         assert " ".join(values[name] for name in names) == wanted, profile
+    for profile, times in {"development": ("3600", "30"), "staging": ("7200", "60"), "production": ("7200", "60")}.items():
+        said = tusk(cluster, "--conf", PROFILES / f"{profile}.toml", "net", "tune", "--json", codes=(4,))
+        kernel = {setting["name"]: setting["wanted"] for setting in json.loads(said)}
+        assert (kernel["net.ipv4.tcp_keepalive_time"], kernel["net.ipv4.tcp_fin_timeout"]) == times, profile
+
+
+def a_daemon_logs_its_requests_for_debugging_when_told_to(cluster: Cluster) -> None:
+    def debug_records() -> dict[str, int]:
+        return {name: counts["debug"] for name, counts in json.loads(tusk(cluster, "logs", "--summary", "--json"))["daemons"].items() if counts["debug"]}
+
+    assert not debug_records()
+    daemon: Daemon = cluster.daemons["w3/datanode"]
+    daemon.end()
+    daemon.start({"TUSK_DAEMON_LOG_DEBUG": "true"})
+    eventually("the cluster is whole", 30, cluster.is_whole)
+    eventually("it alone has debug records", 30, lambda: list(debug_records()) == ["w3/datanode"])
+    assert re.search(r" D w3/datanode +GET /log.json from ", tusk(cluster, "logs", "w3", "--level", "debug"))
+    assert " D w3/datanode" not in tusk(cluster, "logs", "w3")
 
 
 def a_daemon_that_drains_is_not_ready_and_still_serves(cluster: Cluster) -> None:
@@ -158,6 +176,7 @@ CASES = [
     kernel_settings_are_shown_written_once_and_taken_back,
     profiles_have_the_connections_workers_and_pool_of_their_kind,
     round_trips_pools_and_breakers_name_every_node,
+    a_daemon_logs_its_requests_for_debugging_when_told_to,
     a_daemon_that_drains_is_not_ready_and_still_serves,
     more_than_ten_thousand_in_time_wait_are_warned_of,
 ]

@@ -10,6 +10,7 @@
 #include "common/base/clock.h"
 #include "common/base/try.h"
 #include "common/fault/fault.h"
+#include "common/observe/logging.h"
 #include "dfs/datanode/pipeline/ack_relay.h"
 #include "dfs/datanode/pipeline/background.h"
 #include "dfs/datanode/pipeline/downstream.h"
@@ -264,8 +265,8 @@ class Receiver {
                                 std::to_string(block_.length));
     }
     TUSK_ASSIGN(const Block finalized, writer_->Finalize(!request_.getRelaxed()));
-    VLOG(1) << "finalized block " << finalized.id << " generation " << finalized.generation << ", " << finalized.length
-            << " bytes";
+    VLOG(1) << observe::kDebug << "finalized block " << finalized.id << " generation " << finalized.generation << ", "
+            << finalized.length << " bytes";
     finished_ = true;
     return OkStatus();
   }

@@ -1,4 +1,5 @@
 #include "dfs/namenode/blocks/copies_under_way.h"
+#include "common/observe/logging.h"
 
 #include <glog/logging.h>
 
@@ -27,7 +28,7 @@ void CopiesUnderWay::Begin(const TransferDecision& copy, uint64_t bytes_per_seco
   }
   Node& source = nodes_[copy.source];
   source.sending += cost;
-  VLOG(1) << "copy block " << copy.block.id << " from " << source.info.name << ": " << copy.reason;
+  VLOG(1) << observe::kDebug << "copy block " << copy.block.id << " from " << source.info.name << ": " << copy.reason;
   orders_.Give(copy.source, std::move(order));
   // What the source has in hand before it, at the slowest it may go, is no lateness.
   const std::chrono::seconds queued(bytes_per_second == 0 ? 0 : source.sending / bytes_per_second);

@@ -7,16 +7,17 @@ namespace {
 
 TEST(LogSummary, CountsLevelsFormsAndLinesWithoutATime) {
   const auto lines = ReadLogText(
+      "2026-03-01T12:00:00.000001Z D namenode a.cc:1] none\n"
       "2026-03-01T12:00:00.000001Z I namenode a.cc:1] one\n"
       "2026-03-01T12:00:00.000002Z F namenode a.cc:2] two\n"
       "    @ 0x1 Frame\n"
       R"({"ts":"2026-03-01T12:00:00.000003Z","level":"WARNING","message":"three"})",
-      {});
+      {.level = 'D'});
   const LogSummary summary = Summarize({{"namenode", "", ParseLogLines(ToJson(lines))}, {"jobtracker", "it is down", {}}});
   ASSERT_EQ(summary.counts.size(), 1u);
   const LogCounts& counts = summary.counts[0];
-  EXPECT_EQ((std::vector{counts.lines, counts.with_time, counts.json}), (std::vector<size_t>{4, 3, 1}));
-  EXPECT_EQ((std::vector{counts.errors, counts.warnings, counts.info}), (std::vector<size_t>{1, 1, 1}));
+  EXPECT_EQ((std::vector{counts.lines, counts.with_time, counts.json}), (std::vector<size_t>{5, 4, 1}));
+  EXPECT_EQ((std::vector{counts.errors, counts.warnings, counts.info, counts.debug}), (std::vector<size_t>{1, 1, 1, 1}));
 }
 
 TEST(LogSummary, ShowsTheLastFiveErrorsAndTheLastTenRecordsAboutSpeedOfAllDaemons) {

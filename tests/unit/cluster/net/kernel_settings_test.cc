@@ -16,7 +16,7 @@ class Kernel : public ::testing::Test {
           const auto found = values_.find(name);
           return found == values_.end() ? std::nullopt : std::optional(found->second);
         },
-        members_);
+        {std::chrono::seconds(3600), std::chrono::seconds(30), members_});
   }
   KernelSetting Of(const std::string& name) const {
     const auto settings = Compare();
@@ -43,6 +43,14 @@ TEST_F(Kernel, IsComparedNumberByNumber) {
   EXPECT_TRUE(Of("net.ipv4.tcp_wmem").fits);   // more than wanted
   EXPECT_TRUE(Of("net.ipv4.ip_local_port_range").fits);
   EXPECT_FALSE(Of("vm.swappiness").fits);
+}
+
+TEST_F(Kernel, WaitsNoLongerForSilentPeersThanTheClusterWants) {
+  values_["net.ipv4.tcp_keepalive_time"] = "7200";
+  values_["net.ipv4.tcp_fin_timeout"] = "15";
+  EXPECT_FALSE(Of("net.ipv4.tcp_keepalive_time").fits);
+  EXPECT_EQ(Of("net.ipv4.tcp_keepalive_time").wanted, "3600");
+  EXPECT_TRUE(Of("net.ipv4.tcp_fin_timeout").fits);
 }
 
 TEST_F(Kernel, RaisingOneNumberLowersNoOther) { EXPECT_EQ(Of("net.ipv4.tcp_rmem").wanted, "4096 131072 16777216"); }

@@ -63,6 +63,19 @@ TEST_F(LoggingTest, WritesEveryRecordAtOnceToTheFileOfTheComponent) {
   EXPECT_EQ(std::distance(std::filesystem::directory_iterator(directory_), {}), 1);  // none of glog's own
 }
 
+TEST_F(LoggingTest, WritesDebugRecordsOnlyWhileTheyAreWantedAndThenAtAnyLevel) {
+  InitLogging(InDirectory(false));
+  VLOG(1) << kDebug << "before";
+  SetLogDebug(true);
+  SetLogLevel(google::GLOG_WARNING);
+  VLOG(1) << kDebug << "wanted";
+  LOG(INFO) << "below the level";
+  SetLogLevel(google::GLOG_INFO);
+  SetLogDebug(false);
+  VLOG(1) << kDebug << "after";
+  EXPECT_THAT(Lines("datanode-node3.log"), testing::ElementsAre(testing::ContainsRegex("Z D datanode node3 .*[0-9]. wanted$")));
+}
+
 TEST_F(LoggingTest, WritesJsonWithTheFieldsOfTheThread) {
   InitLogging(InDirectory(true));
   {
