@@ -207,7 +207,7 @@ Status PrepareDaemon(const std::string& role, config::Config* config) {
   ::unsetenv("TRACEPARENT");
   trace::UseEnvironment();
   observe::SetDrainTime(config->Get(observe::kDrainTime));
-  observe::SetLogDebug(config->Get(observe::kLogDebug));
+  if (config->Get(observe::kLogDebug)) observe::SetLogDebug(true);  // GLOG_v may have done so
   observe::SetLogKeeping({config->Get(observe::kLogDays), config->Get(observe::kLogBytes)});
   http::SetCommonPages([role, config = *config](http::HttpServer& server) {
     AddNetworkPages(server, role, config);

@@ -88,7 +88,7 @@ Status WriteDaemons(const std::vector<DaemonFacts>& daemons, const fs::path& fol
     for (const char* page : kPages) questions.push_back({daemon.member.PagesEndpoint(), page});
   }
   const std::vector<Reply> replies = AskAll(questions, kPatience);
-  const std::vector<DaemonLog> logs = ReadLogs(members, {.most = 5'000});
+  const std::vector<DaemonLog> logs = ReadLogs(members, {.level = 'D', .most = 5'000});
   size_t next = 0;
   for (size_t i = 0; i < members.size(); ++i) {
     const fs::path place = folder / "daemons" / FileName(members[i].name);

@@ -13,7 +13,8 @@ bool IsError(const LogLine& line) { return line.level == 'E' || line.level == 'F
 // Slow requests, disks and peers; a loop or a process that did not get on.
 bool IsAboutSpeed(const LogLine& line) {
   static constexpr std::string_view kWords[] = {"slow", " took ", "stood still", "has not come round", "goes on after"};
-  return std::ranges::any_of(kWords, [&](std::string_view word) { return line.message.find(word) != std::string::npos; });
+  return line.level != 'D' &&
+         std::ranges::any_of(kWords, [&](std::string_view word) { return line.message.find(word) != std::string::npos; });
 }
 
 std::vector<LogEntry> LastOf(std::vector<LogEntry> entries, bool (*wanted)(const LogLine&), size_t most) {

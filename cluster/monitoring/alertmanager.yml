@@ -4,7 +4,7 @@ route:
   receiver: team              # whatever no route below takes
   group_by: [alertname, job]  # ten dead DataNodes are one message
   group_wait: 5s
-  group_interval: 1m          # until the next dead one is told
+  group_interval: 5s          # until the next dead one is told, also within half a minute
   repeat_interval: 4h
   routes:
     - receiver: watcher

@@ -7,6 +7,7 @@ namespace tusk::cluster {
 namespace {
 
 // A daemon's HTTP server has 64 connections, and closes one that was idle for 75 s: the balancer must do so before.
+// HAProxy does by itself, as it closes half of them every 5 s.
 constexpr int kConnections = 56;
 constexpr int kIdleSeconds = 60;
 
@@ -66,7 +67,7 @@ defaults
     timeout http-request 30s
     timeout http-keep-alive 65s
     timeout check 3s
-    default-server check inter 2s fall 2 rise 2 maxconn CONNECTIONS pool-purge-delay IDLE_SECONDSs
+    default-server check inter 2s fall 2 rise 2 maxconn CONNECTIONS
 )";
 
 constexpr std::string_view kHaproxyPages = R"(

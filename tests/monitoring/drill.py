@@ -1,15 +1,18 @@
-"""The rates by which operators judge a monitoring (tests/monitoring/run --drill SEED), in about 25 minutes.
+"""The rates by which operators judge a monitoring (tests/monitoring/run --drill SEED), in about a quarter of an hour.
 
 While the cluster is at work, each daemon is killed twice, in an order that the seed decides. Once it stays down until its alert has reached the receiver.
 Once it is started again at once, which is no news. Whatever else reaches the receiver is a false alert, unless it follows from an outage at that time.
 """
 
+import math
 import random
-import threading
 import time
+from collections import Counter
+from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
 from dataclasses import dataclass
 
+import dashboards
 from world import BIN, World, wait_for
 
 DUE = {
@@ -23,7 +26,8 @@ DUE = {
 }
 FOLLOWS = {"coordinator": "CoordinatorsHaveNoLeader"}  # the group has one member
 SCRAPE_S = 5
-NOTICE_S = 75  # a scrape, a rule, and Alertmanager's minute between two messages of a group
+ALERT_S = 30
+AFTER_S = 15  # a scrape, a rule and a message, in which an alert may still tell of an outage that has ended
 
 
 @dataclass
@@ -37,9 +41,13 @@ class Outage:
     end: float = 0.0
 
     def explains(self, came: float, labels: dict[str, str]) -> bool:
-        """Whether an alert with these labels, at that time, tells of it."""
+        """Whether an alert with these labels, at that time, is true because of it."""
         named = labels["alertname"] in (DUE[self.role], FOLLOWS.get(self.role)) and labels.get("instance", self.instance) == self.instance
-        return self.long and named and self.begin < came < (self.end or came) + NOTICE_S
+        return self.long and named and self.begin < came < (self.end or came) + AFTER_S
+
+    def delay(self, alerts: list[tuple[float, dict[str, str]]]) -> float:
+        """Until its own alert; infinite without one."""
+        return min((came - self.begin for came, labels in alerts if labels["alertname"] == DUE[self.role] and self.explains(came, labels)), default=math.inf)
 
 
 def fired(world: World) -> list[tuple[float, dict[str, str]]]:
@@ -51,25 +59,33 @@ def fired(world: World) -> list[tuple[float, dict[str, str]]]:
     return list(first.values())
 
 
-def work(world: World) -> None:
-    """Files, jobs, statements and znodes; what meets a dead daemon fails, and the next round goes on."""
+def work(world: World) -> Counter[str]:
+    """Files, jobs, statements and znodes, but no streams; what meets a dead daemon fails. Counts what succeeded."""
+    done: Counter[str] = Counter()
     words = world.work / "words"
     words.write_text("to be or not to be\n" * 50_000)
     while world.at_work:
         for command in (("dfs", "-put", "-f", words, "/words"), ("job", "submit", BIN / "wordcount", "/words", "/counts"), ("dfs", "-rm", "-r", "/counts"), ("health",)):
             with suppress(RuntimeError):
                 world.tusk(*command)
+                done[command[0]] += 1
         time.sleep(1)
+    return done
 
 
-def look(world: World, shown: list[bool]) -> None:
-    """Asks each second as an open dashboard does."""
+def look(world: World) -> list[bool]:
+    """Asks what an open overview asks, as often: whether each query was answered, with data of the last minute."""
+    queries = [query for where, query in dashboards.queries() if where.startswith("overview:")]
+    wait_for("the overview is filled", lambda: all(world.has_data(query) for query in queries))
+    shown = []
     while world.at_work:
-        try:
-            shown.append(world.has_data("sum(up) by (job)"))
-        except OSError:
-            shown.append(False)
-        time.sleep(1)
+        for query in queries:
+            try:
+                shown.append(world.has_data(query))
+            except OSError:
+                shown.append(False)
+        time.sleep(10)
+    return shown
 
 
 def strike(world: World, name: str, *, long: bool) -> Outage:
@@ -79,7 +95,7 @@ def strike(world: World, name: str, *, long: bool) -> Outage:
     world.tusk("cluster", "kill", name)
     if long:
         with suppress(AssertionError):  # counted as missed
-            wait_for("its alert", lambda: any(outage.explains(*alert) for alert in fired(world)))
+            wait_for("its alert", lambda: outage.delay(fired(world)) < math.inf)
     world.tusk("cluster", "restart", name)
     outage.end = time.monotonic()
     time.sleep(2 * SCRAPE_S)
@@ -106,29 +122,27 @@ def drill(world: World, seed: int) -> int:
     plan = [(name, long) for name in names for long in (True, False)]
     random.Random(seed).shuffle(plan)
     wait_for("Prometheus knows every daemon", lambda: world.value("up") == len(world.processes))
-    begin, shown = time.monotonic(), list[bool]()
-    threads = [threading.Thread(target=work, args=(world,)), threading.Thread(target=look, args=(world, shown))]
-    for thread in threads:
-        thread.start()
-    outages = []
-    try:
-        for name, long in plan:
-            outages.append(strike(world, name, long=long))
-            print(f"{len(outages)} of {len(plan)}: {name} was down for {outages[-1].end - outages[-1].begin:.1f} s", flush=True)
-        time.sleep(NOTICE_S)
-    finally:
-        world.at_work = False
-    for thread in threads:
-        thread.join()
+    begin, outages = time.monotonic(), []
+    with ThreadPoolExecutor() as beside:
+        working, looking = beside.submit(work, world), beside.submit(look, world)
+        try:
+            time.sleep(ALERT_S)
+            for name, long in plan:
+                outages.append(strike(world, name, long=long))
+                print(f"{len(outages)} of {len(plan)}: {name} was down for {outages[-1].end - outages[-1].begin:.1f} s", flush=True)
+            time.sleep(ALERT_S)
+        finally:
+            world.at_work = False
+    done, shown, alerts = working.result(), looking.result(), fired(world)
+    assert len(done) == len({"dfs", "job", "health"}), f"the cluster was not at work: {done}"
 
-    alerts = fired(world)
-    long_ones = [outage for outage in outages if outage.long]
-    told = sum(any(outage.explains(*alert) for alert in alerts) for outage in long_ones)
+    delays = [outage.delay(alerts) for outage in outages if outage.long]
+    told = sum(delay <= ALERT_S for delay in delays)
     false = [labels for came, labels in alerts if not any(outage.explains(came, labels) for outage in outages)]
     good, due = scrapes(world, outages, begin)
-    print(f"seed {seed}, {(time.monotonic() - begin) / 60:.0f} minutes")
-    print(f"outages told: {told} of {len(long_ones)} (goal 95 %)")
+    print(f"seed {seed}, {(time.monotonic() - begin) / 60:.0f} minutes, {done['job']} jobs")
+    print(f"outages told within {ALERT_S} s: {told} of {len(delays)}, after {min(delays):.1f} to {max(delays):.1f} s (goal 95 %)")
     print(f"false alerts: {len(false)} of {len(alerts)} (goal below 5 %) {false or ''}")
     print(f"scrapes of running daemons: {good} of {due} (goal 100 %)")
-    print(f"a dashboard's query answered with data: {sum(shown)} of {len(shown)} (goal 99.9 %)")
-    return 0 if told >= 0.95 * len(long_ones) and len(false) < 0.05 * len(alerts) and good == due and sum(shown) >= 0.999 * len(shown) else 1
+    print(f"queries of the overview answered with data: {sum(shown)} of {len(shown)} (goal 99.9 %)")
+    return 0 if told >= 0.95 * len(delays) and len(false) < 0.05 * len(alerts) and good == due and sum(shown) >= 0.999 * len(shown) > 0 else 1

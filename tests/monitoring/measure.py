@@ -108,7 +108,6 @@ def delays(world: World) -> None:
         if kill > 0:
             world.tusk("cluster", "restart", "node2/datanode")
             wait_for("the alert ends", lambda: all(alert["labels"]["alertname"] != "DataNodeDown" for alert in world.get("alerts")["alerts"]))
-            world.tusk("cluster", "restart", "alertmanager")  # forgets the group, which has been told a moment ago
         took.append(delay_of_alert(world))
     print(f"SIGKILL of a DataNode until the receiver has its alert, {KILLS} times: {min(took):.1f} to {max(took):.1f} s")
 

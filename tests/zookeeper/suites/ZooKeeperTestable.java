@@ -10,7 +10,7 @@ import org.apache.zookeeper.Watcher.Event.KeeperState;
  * Curator notes the end of the old connection after the start of the new one. Here the connection ends first, as it does when a session really expires.
  */
 class ZooKeeperTestable implements Testable {
-    private static final long WATCHERS_MS = 2_000;
+    private static final long END_NS = 60_000_000_000L, WATCHERS_MS = 2_000;
     private final ClientCnxn connection;
 
     ZooKeeperTestable(ClientCnxn connection) {
@@ -20,10 +20,12 @@ class ZooKeeperTestable implements Testable {
     @Override
     public void injectSessionExpiration() {
         // The thread that ends tells the watchers "closed". One that is connecting takes the state back.
-        while (connection.sendThread.isAlive()) {
+        for (long end = System.nanoTime() + END_NS; connection.sendThread.isAlive(); Thread.yield()) {
+            if (System.nanoTime() > end) {
+                throw new IllegalStateException("the client's connection has not ended within a minute");
+            }
             connection.state = ZooKeeper.States.CLOSED;
             connection.sendThread.getClientCnxnSocket().onClosing();
-            Thread.yield();
         }
         queueEvent(new WatchedEvent(EventType.None, KeeperState.Expired, null));
         connection.eventThread.queueEventOfDeath();
