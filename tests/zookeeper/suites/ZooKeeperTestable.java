@@ -10,7 +10,7 @@ import org.apache.zookeeper.Watcher.Event.KeeperState;
  * Curator notes the end of the old connection after the start of the new one. Here the connection ends first, as it does when a session really expires.
  */
 class ZooKeeperTestable implements Testable {
-    private static final long END_NS = 60_000_000_000L, WATCHERS_MS = 2_000;
+    private static final long PATIENCE_MS = 5_000;  // a watcher may wait for the caller
     private final ClientCnxn connection;
 
     ZooKeeperTestable(ClientCnxn connection) {
@@ -19,22 +19,28 @@ class ZooKeeperTestable implements Testable {
 
     @Override
     public void injectSessionExpiration() {
-        // The thread that ends tells the watchers "closed". One that is connecting takes the state back.
-        for (long end = System.nanoTime() + END_NS; connection.sendThread.isAlive(); Thread.yield()) {
-            if (System.nanoTime() > end) {
-                throw new IllegalStateException("the client's connection has not ended within a minute");
-            }
-            connection.state = ZooKeeper.States.CLOSED;
-            connection.sendThread.getClientCnxnSocket().onClosing();
-        }
-        queueEvent(new WatchedEvent(EventType.None, KeeperState.Expired, null));
-        connection.eventThread.queueEventOfDeath();
-        // Tests go on at once, some with a single retry, so Curator must have made its new handle. A watcher may wait for the caller, though.
+        // Curator itself calls this when it has long been without a connection. Nothing races then, and it must not be held up.
+        boolean connected = connection.state.isConnected();
         try {
-            connection.eventThread.join(Thread.currentThread() == connection.eventThread ? 1 : WATCHERS_MS);
+            if (connected) {
+                close();
+                connection.sendThread.join(PATIENCE_MS);  // which tells the watchers "closed"
+            }
+            queueEvent(new WatchedEvent(EventType.None, KeeperState.Expired, null));
+            connection.eventThread.queueEventOfDeath();
+            close();
+            // Tests go on at once, some with a single retry, so Curator must have made its new handle.
+            if (connected && Thread.currentThread() != connection.eventThread) {
+                connection.eventThread.join(PATIENCE_MS);
+            }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    private void close() {
+        connection.state = ZooKeeper.States.CLOSED;
+        connection.sendThread.getClientCnxnSocket().onClosing();
     }
 
     @Override
