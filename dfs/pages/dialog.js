@@ -9,6 +9,8 @@ function inputOf({ name, value = '', type = 'text', options, label, ...rest }) {
 // Fields: [{name, label, value, type, pattern, title}], or with `options: [[value, text]]` a choice. `act` gets their values; what it throws
 // is shown, and the question stays open. `other: {button, act}` is a second, dangerous answer. Resolves to whether it was done.
 export function ask({ title, text = null, fields = [], button, danger = false, act, other = null }) {
+  // Some questions come after a request, and meanwhile their button can be pressed again.
+  if (document.querySelector('dialog[open]')) return Promise.resolve(false);
   return new Promise((resolve) => {
     const problem = h('p', { class: 'bad', role: 'alert' });
     const inputs = fields.map((field) => {

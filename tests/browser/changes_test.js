@@ -3,7 +3,7 @@
 const assert = require('node:assert/strict');
 const crypto = require('node:crypto');
 const fs = require('node:fs');
-const { assertAccessible, base, dfs, eventually, me, names, test, tusk } = require('./harness.js');
+const { answered, assertAccessible, base, dfs, eventually, me, names, test, tusk } = require('./harness.js');
 
 const choose = (page, ...files) => page.getByLabel('Files to upload').setInputFiles(files);
 const bytesFile = (name, buffer) => ({ name, mimeType: 'application/octet-stream', buffer });
@@ -110,7 +110,7 @@ test('permissions, owner and replicas are changed', async (session) => {
     await button(page, what).click();
     await page.getByRole('dialog').getByLabel(label).fill(value);
     await button(page, 'Change').click();
-    await page.getByRole('dialog').waitFor({ state: 'detached' });
+    await answered(page);
   }
   assert.match(dfs('-ls', '/new/three'), /^-rw------- +2 ann /m);
   await page.getByText('2 of each block').waitFor();
@@ -131,13 +131,13 @@ test('the storage policy is shown, and changed for what comes later or for all',
   await button(page, 'Storage policy').click();
   await page.getByLabel('Which disks').selectOption('COLD');
   await button(page, 'Change').click();
-  await page.getByRole('dialog').waitFor({ state: 'detached' });
+  await answered(page);
   await page.getByText('About this folder').click();
   await page.getByRole('row', { name: /^Storage policy COLD: all replicas on ARCHIVE/ }).waitFor();
   await button(page, 'Storage policy').click();
   await page.getByLabel('Which disks').selectOption('As the folder above has it');
   await button(page, 'Change').click();
-  await page.getByRole('dialog').waitFor({ state: 'detached' });
+  await answered(page);
   assert.match(tusk('storagepolicies', '-getStoragePolicy', '-path', '/new'), /unspecified/);
 });
 
@@ -150,6 +150,16 @@ test('a file is deleted after a question only', async (session) => {
   await page.getByRole('dialog').getByRole('button', { name: 'Delete' }).click();
   await page.getByRole('heading', { name: '/new', exact: true }).waitFor();
   assert.doesNotMatch(dfs('-ls', '/new'), /three/);
+});
+
+test('a button that is pressed twice asks once', async (session) => {
+  const page = await session.open('/explorer/new/one');
+  let asked = 0;
+  page.on('requestfinished', (request) => { asked += request.url().includes('GETSERVERDEFAULTS'); });
+  await button(page, 'Delete').evaluate((one) => { one.click(); one.click(); });
+  await eventually('both presses have their answer', () => asked === 2);
+  await page.getByText('That is 1 file').first().waitFor();
+  assert.equal(await page.locator('dialog').count(), 1);
 });
 
 test('several entries that are selected are deleted together', async (session) => {
@@ -171,7 +181,9 @@ test('where there is a trash, what is deleted goes there, or for good after it w
     await button(page, 'Delete 1 entry').click();
     await page.getByText(/That is 1 folder, 0 B\. In your trash it stays for about 24 h/).waitFor();
     await button(page, 'Move to the trash').click();
-    await page.getByText('kept is in your trash.').waitFor();
+    await page.locator('#notices li', { hasText: 'kept is in your trash.' }).getByRole('link', { name: 'trash' }).click();  // at once: the notice goes by itself
+    await page.getByRole('link', { name: 'Current/' }).waitFor();
+    await page.goBack();
     dfs('-test', '-d', `/user/${me}/.Trash/Current/new/kept`);
     await page.getByLabel('Select lost').check();
     await button(page, 'Delete 1 entry').click();
@@ -180,8 +192,7 @@ test('where there is a trash, what is deleted goes there, or for good after it w
     await button(page, 'Delete for good').click();
     await page.getByText('lost is deleted.').waitFor();
     assert.deepEqual(dfs('-ls', '-C', `/user/${me}/.Trash/Current/new`).trim().split('\n'), [`/user/${me}/.Trash/Current/new/kept`]);
-    await page.getByRole('link', { name: 'trash' }).click();
-    await page.getByRole('link', { name: 'Current/' }).waitFor();
+    await page.goto(`${base}/explorer/user/${me}/.Trash`);
     await page.getByLabel('Select Current').check();
     await button(page, 'Delete 1 entry').click();
     await page.getByText('this cannot be undone').waitFor();

@@ -84,6 +84,7 @@ test('bytes that are no text are shown as hexadecimal numbers', async (session) 
 
 test('a file shows its blocks, and the nodes that have them', async (session) => {
   dfs('-put', local('blocks', Buffer.alloc((4 << 20) + 5, 7)), '/books/blocks');
+  dfs('-setrep', '-w', '3', '/books/blocks');  // a file is complete with one replica of each block
   const page = await session.open('/explorer/books/blocks');
   const rows = await page.getByRole('region', { name: 'Blocks' }).locator('tbody tr').allTextContents();
   assert.equal(rows.length, 3);

@@ -23,7 +23,7 @@ test('a folder that is dropped is stored with all that is in it', async (session
   dfs('-mkdir', '/trees');
   const page = await session.open('/explorer/trees');
   await drop(page, tree, `${process.env.WORK}/loose`);
-  await page.getByText(`photos with ${kFiles + 2} entries is stored, 2.9 MiB.`).waitFor({ timeout: 60_000 });
+  await page.getByText(`photos with ${kFiles + 2} entries is stored, 2.9 MiB.`).waitFor();
   await page.getByRole('link', { name: 'photos/' }).waitFor();
   dfs('-get', '/trees/photos', `${process.env.WORK}/back`);
   const all = (root) => fs.readdirSync(root, { recursive: true, withFileTypes: true })
@@ -37,11 +37,11 @@ test('what is there already is told in one sentence, and replaced only when the 
   dfs('-rm', '-r', '-skipTrash', '/trees/photos/2024/may/8');
   const page = await session.open('/explorer/trees', { allowed: /403/ });
   await page.getByLabel('Folder to upload').setInputFiles(tree);
-  await page.getByText(`Cannot store ${kFiles} of ${kFiles + 1} files, the first is photos/`).waitFor({ timeout: 60_000 });
+  await page.getByText(`Cannot store ${kFiles} of ${kFiles + 1} files, the first is photos/`).waitFor();
   assert.equal(await page.locator('#notices li').count(), 1);
   assert.equal(dfs('-cat', '/trees/photos/2024/may/7', '/trees/photos/2024/may/8'), 'picture 7picture 8');
   await page.getByRole('button', { name: 'Replace them' }).click();
-  await page.getByText(`photos with ${kFiles} files is stored`).waitFor({ timeout: 60_000 });
+  await page.getByText(`photos with ${kFiles} files is stored`).waitFor();
   assert.equal(dfs('-cat', '/trees/photos/2024/may/7'), 'newer');
 });
 

@@ -7,7 +7,7 @@ const os = require('node:os');
 const path = require('node:path');
 const { chromium } = require('playwright-core');
 
-const kPatienceMs = 10_000;
+const kPatienceMs = 60_000;  // against hangs; how fast a page is decides no test
 const subnet = process.env.SUBNET;
 const base = `http://${subnet}.251:9870`;
 const axe = fs.readFileSync(require.resolve('axe-core/axe.min.js'), 'utf8');
@@ -24,6 +24,13 @@ function findChromium() {
     if (fs.existsSync(file)) return file;
   }
   throw new Error('there is no chromium on PATH; cluster/setup --browser installs it');
+}
+
+// A test that acts on a view before it is drawn fails now and then; with late answers it fails each time.
+async function delayAnswers(page, latency) {
+  const devtools = await page.context().newCDPSession(page);
+  await devtools.send('Network.enable');
+  await devtools.send('Network.emulateNetworkConditions', { offline: false, latency, downloadThroughput: -1, uploadThroughput: -1 });
 }
 
 // A page of a new browser profile. What no test allows is noted: errors on the console, and requests to other hosts.
@@ -45,6 +52,7 @@ class Session {
       if (protocol.startsWith('http') && !hostname.startsWith(`${subnet}.`)) this.faults.push(`a request to another host: ${request.url()}`);
     });
     const page = await context.newPage();
+    if (process.env.LATENCY) await delayAnswers(page, Number(process.env.LATENCY));
     page.on('pageerror', (error) => this.faults.push(`an error in a script: ${error.message}`));
     page.on('console', (message) => {
       const text = `${message.text()} ${message.location().url}`;
@@ -64,8 +72,14 @@ class Session {
 // The page has drawn what it asked for.
 const settled = (page) => page.waitForFunction(() => !document.querySelector('[aria-busy]'));
 
+// A question closes while the view is still being drawn anew, and what is clicked in the old view is lost.
+async function answered(page) {
+  await page.getByRole('dialog').waitFor({ state: 'detached' });
+  await settled(page);
+}
+
 async function eventually(what, condition) {
-  const deadline = Date.now() + 3 * kPatienceMs;
+  const deadline = Date.now() + kPatienceMs;
   let found;
   do {
     found = await condition();
@@ -111,4 +125,4 @@ async function runAll() {
   process.exitCode = failed > 0 || passed === 0 ? 1 : 0;
 }
 
-module.exports = { assertAccessible, base, dfs, eventually, me, names, runAll, settled, subnet, test, tusk };
+module.exports = { answered, assertAccessible, base, dfs, eventually, me, names, runAll, settled, subnet, test, tusk };

@@ -50,14 +50,14 @@ test('after the death of a DataNode the overview says what is wrong and what to 
   const page = await session.open('/');
   await page.getByText('All well').waitFor();
   cluster('kill', 'node3/datanode');
-  await page.getByText('1 node is dead: node3.').waitFor({ timeout: 20_000 });
+  await page.getByText('1 node is dead: node3.').waitFor();
   await page.getByText(/blocks have fewer replicas than wanted/).waitFor();
   await page.getByText(/start node3 again or add nodes/).waitFor();
   await page.getByRole('row', { name: /node3.*dead/ }).waitFor();
   await page.getByText('node3 is dead: nothing was heard of it.').waitFor();
   await assertAccessible(page, 'with a dead node');
   cluster('restart', 'node3/datanode');
-  await page.getByText('All well').waitFor({ timeout: 20_000 });
+  await page.getByText('All well').waitFor();
   await page.getByText('node3 is back.').waitFor();
 });
 

@@ -1,7 +1,7 @@
 // Readers differ: keyboards, narrow screens, dark rooms, screen readers.
 'use strict';
 const assert = require('node:assert/strict');
-const { assertAccessible, base, dfs, settled, subnet, test } = require('./harness.js');
+const { answered, assertAccessible, base, dfs, settled, subnet, test } = require('./harness.js');
 
 const kDataNode = `http://${subnet}.1:9864/`;
 const kJobTracker = `http://${subnet}.252:50030/`;
@@ -26,6 +26,7 @@ test('all is done by keyboard: walk, make a folder, delete it, give up', async (
   await page.keyboard.type('typed');
   await page.keyboard.press('Enter');
   await page.getByRole('link', { name: 'typed/' }).waitFor();
+  await answered(page);
   await tabTo(page, 'GPL-3');
   await page.keyboard.press('ArrowDown');
   assert.equal(await focused(page), 'blocks');
@@ -44,6 +45,7 @@ test('all is done by keyboard: walk, make a folder, delete it, give up', async (
   await page.getByRole('dialog').waitFor({ state: 'detached' });
   assert.equal(await focused(page), 'Delete', 'the focus returns to where it was');
   await page.keyboard.press('Enter');
+  await page.getByRole('dialog').waitFor();
   await tabTo(page, 'Delete');
   await page.keyboard.press('Enter');
   await page.getByRole('link', { name: 'GPL-3' }).waitFor();
@@ -93,6 +95,7 @@ for (const colorScheme of ['light', 'dark']) {
     await page.getByRole('row', { name: /^Holds/ }).waitFor();
     await assertAccessible(page, 'with what is known of the folder');
     await page.getByRole('button', { name: 'Delete 1 entry' }).click();
+    await page.getByRole('dialog').getByText('That is 1 file').waitFor();
     await assertAccessible(page, 'with a question');
     await page.keyboard.press('Escape');
     await page.getByRole('button', { name: 'New folder' }).click();

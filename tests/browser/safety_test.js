@@ -27,7 +27,10 @@ test('what a file contains is never run, neither as a page nor as a script', asy
   const page = await session.open('/explorer/odd', { allowed: /MIME|Refused|violates|ERR_/ });
   const evil = '<script>document.title = "owned"</script>';
   await page.getByLabel('Files to upload').setInputFiles([{ name: 'page.html', mimeType: 'text/html', buffer: Buffer.from(evil) }, { name: 'x.js', mimeType: 'text/javascript', buffer: Buffer.from('document.title = "owned"') }]);
-  await page.getByRole('link', { name: 'page.html' }).click();
+  const link = (name) => page.getByRole('link', { name, exact: true });  // not the file that is still being copied
+  for (const name of ['page.html', 'x.js']) await link(name).waitFor();
+  await settled(page);
+  await link('page.html').click();
   await page.getByText(evil).waitFor();
   assert.notEqual(await page.title(), 'owned');
   const answer = await page.request.get(`${base}/webhdfs/v1/odd/page.html?op=OPEN`);
