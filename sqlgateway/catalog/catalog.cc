@@ -125,8 +125,8 @@ Result<std::vector<Relation>> Catalog::Relations(const std::string& schema) {
   for (const dfs::FileStatus& entry : *entries) {
     if (!CheckName(NameOf(entry)).ok()) continue;
     auto relation = FromStatus(schema, entry);
-    // What this user may not read is not there for them.
-    if (!relation.ok() && relation.status().code() == Code::kPermissionDenied) continue;
+    // What this user may not read is not there for them, nor what has been dropped since the listing.
+    if (const Code code = relation.status().code(); code == Code::kPermissionDenied || code == Code::kNotFound) continue;
     TUSK_TRY(relation.status());
     relations.push_back(std::move(*relation));
   }

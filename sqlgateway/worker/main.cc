@@ -53,6 +53,7 @@ class SpillFolder {
       }
     }
     path_ = "/tmp/" + std::string(kPrefix) + std::to_string(::getpid());
+    std::filesystem::remove_all(path_, error);  // a dead one may have had this number
     if (::mkdir(path_.c_str(), 0700) != 0) path_.clear();
   }
   ~SpillFolder() {

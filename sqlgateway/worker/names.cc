@@ -240,17 +240,21 @@ std::vector<catalog::Schema> Names::Schemas() {
   return schemas;
 }
 
+Result<std::vector<catalog::Relation>> Names::Stored(const std::string& schema) {
+  if (transaction_.HasSchema(schema)) return std::vector<catalog::Relation>();  // what lies there now is another's
+  TUSK_ASSIGN(auto relations, catalog_.Relations(schema));
+  std::erase_if(relations, [&](const catalog::Relation& relation) {
+    bool dropped = false;
+    InTransaction(relation.schema, relation.name, &dropped);
+    return dropped;
+  });
+  return relations;
+}
+
 std::vector<catalog::Relation> Names::All() {
   std::vector<catalog::Relation> all;
   for (const catalog::Schema& schema : Schemas()) {
-    if (transaction_.HasSchema(schema.name)) continue;  // what lies there now is another's
-    auto relations = catalog_.Relations(schema.name);
-    if (!relations.ok()) continue;
-    for (catalog::Relation& relation : *relations) {
-      bool dropped = false;
-      InTransaction(relation.schema, relation.name, &dropped);
-      if (!dropped) all.push_back(std::move(relation));
-    }
+    if (const auto relations = Stored(schema.name); relations.ok()) all.insert(all.end(), relations->begin(), relations->end());
   }
   std::set<std::pair<std::string, std::string>> made;
   for (const NameChange& change : transaction_.names()) {

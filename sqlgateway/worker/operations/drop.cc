@@ -75,15 +75,17 @@ Status DropRelation(Work& work, const dialect::Drop& drop, const dialect::Name& 
   return OkStatus();
 }
 
-Status DropSchema(Work& work, const std::string& name, bool cascade) {
-  for (const catalog::Relation& relation : work.names.All()) {
-    if (relation.schema != name || cascade) continue;
+Status CheckEmpty(Work& work, const std::string& name) {
+  // Listings leave out a schema that cannot be read, and that is no reason to take it for empty.
+  TUSK_ASSIGN(auto relations, work.names.Stored(name));
+  if (relations.empty()) relations = work.names.All();
+  for (const catalog::Relation& relation : relations) {
+    if (relation.schema != name) continue;
     return ToStatus({std::string(sqlstate::kDependentObjects),
                      "cannot drop schema " + name + " because other objects depend on it",
                      WordOf(KindOf(relation)) + (" " + name) + "." + relation.name + " depends on schema " + name,
                      "Use DROP ... CASCADE to drop the dependent objects too."});
   }
-  work.transaction.Add({NameChange::Kind::kDropSchema, name, ""});
   return OkStatus();
 }
 
@@ -98,7 +100,8 @@ Result<Outcome> Run(Work& work, const dialect::Drop& drop) {
     if (drop.kind == ObjectKind::kSchema) {
       TUSK_ASSIGN(const bool exists, work.names.SchemaExists(name.name));
       if (exists) {
-        TUSK_TRY(DropSchema(work, name.name, drop.cascade));
+        if (!drop.cascade) TUSK_TRY(CheckEmpty(work, name.name));
+        work.transaction.Add({NameChange::Kind::kDropSchema, name.name, ""});
       } else if (drop.if_exists) {
         work.Notice("schema \"" + name.name + "\" does not exist, skipping");
       } else {

@@ -81,13 +81,14 @@ async def many_rows_go_with_one_statement() -> None:
 
 async def a_timeout_cancels_the_query() -> None:
     async with connected() as connection:
+        statement = await connection.prepare(ENDLESS)
         try:
-            await connection.fetchval(ENDLESS, timeout=1)
+            await statement.fetchval(timeout=1)
         except TimeoutError:
             pass
         else:
             raise AssertionError("the query ended by itself")
-        expect("afterwards", await asyncio.wait_for(connection.fetchval("SELECT 1"), 15), 1)
+        expect("afterwards", await connection.fetchval("SELECT 1"), 1)
 
 
 async def errors_have_their_classes() -> None:

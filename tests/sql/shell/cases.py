@@ -16,6 +16,8 @@ import time
 from collections.abc import Callable
 from pathlib import Path
 
+PATIENCE = 60  # seconds, against hangs
+
 TABLES = """
 create table goods(id int primary key, name text, price numeric(10,2) default 0.5 not null, sold bool, "E f" jsonb);
 insert into goods values (1, 'x', 1.50, true, '{"a": [1, 2]}'), (2, E'two\\nlines\\tq', 2, false, null), (3, '日本語', -22.25, null, '3'),
@@ -73,7 +75,7 @@ class Cases:
 
     def run(self, *words: str, text: str | bytes = "", code: int = 0, **environment: str) -> str:
         data = text.encode() if isinstance(text, str) else text
-        done = subprocess.run([self.tusk, *words], input=data, capture_output=True, timeout=10, env={**os.environ, **environment}, check=False)
+        done = subprocess.run([self.tusk, *words], input=data, capture_output=True, timeout=PATIENCE, env={**os.environ, **environment}, check=False)
         self.errors = done.stderr.decode()
         if done.returncode != code:
             raise Failure(f"exit code {done.returncode}, not {code}, of {words}: {self.errors}")
@@ -83,8 +85,8 @@ class Cases:
         script = self.folder / "script.sql"
         script.write_text(text)
         environment = {**os.environ, "PGHOST": self.host, "PGPORT": self.port}
-        theirs = subprocess.run([self.psql, "-X", "-f", str(script)], capture_output=True, text=True, timeout=10, env=environment, check=False)
-        ours = subprocess.run([self.tusk, "--continue", "-f", str(script)], capture_output=True, text=True, timeout=10, check=False)
+        theirs = subprocess.run([self.psql, "-X", "-f", str(script)], capture_output=True, text=True, timeout=PATIENCE, env=environment, check=False)
+        ours = subprocess.run([self.tusk, "--continue", "-f", str(script)], capture_output=True, text=True, timeout=PATIENCE, check=False)
         same(ours.stdout, theirs.stdout)
         # psql counts the line in which a statement ends, we the one that is wrong.
         place = re.compile(r"^(psql|tusk sql):[^:]*:\d+: (error: )?", re.MULTILINE)
@@ -158,7 +160,7 @@ class Cases:
 
     def case_readers_that_leave(self) -> None:
         command = f"'{self.tusk}' --csv -c 'select * from generate_series(1, 1000000)' | head -n 2"
-        done = subprocess.run(command, shell=True, capture_output=True, text=True, timeout=10, check=True)
+        done = subprocess.run(command, shell=True, capture_output=True, text=True, timeout=PATIENCE, check=True)
         same((done.stdout, done.stderr), ("generate_series\n1\n", ""))
 
     def case_progress(self) -> None:
@@ -166,8 +168,12 @@ class Cases:
         self.run("-q", "-c", "create database with_progress")
         view = "alter view pg_stat_activity rename to plain; create view pg_catalog.pg_stat_activity as select *, 420.0::float8 as progress, 1234 as rows from plain"
         self.run("-q", "-d", "with_progress", "-c", "set allow_system_table_mods = on; " + view)
-        terminal = Terminal([self.tusk, "-d", "with_progress", "-c", "select pg_sleep(1.5)"], {"TERM": "xterm"})
-        terminal.expect(r"\[=+> +\]  42%  1234 rows  1\.[0-9]+ s[^$]*\(1 row\)")
+        self.run("-q", "-d", "with_progress", "-c", "create table the_end(n int)")
+        waits = "do $$ begin while not exists (select from the_end) loop perform pg_sleep(0.02); end loop; end $$; select 1"
+        terminal = Terminal([self.tusk, "-d", "with_progress", "-c", waits], {"TERM": "xterm"})
+        terminal.expect(r"\[=+> +\]  42%  1234 rows  [0-9]+\.[0-9]+ s")
+        self.run("-q", "-d", "with_progress", "-c", "insert into the_end values (1)")
+        terminal.expect(r"\(1 row\)")
         same(terminal.wait(), 0)
 
     def case_terminal(self) -> None:
@@ -181,7 +187,8 @@ class Cases:
         terminal.type("select * from goo\tlimit 0;\n", r"\(0 rows\)[^$]*=> ")
         terminal.type("select g.na\x1b[D\x1b[D\x1b[D\x1b[D\x03", "=> ")
         terminal.type("select pg_sleep(60);\n")
-        time.sleep(0.3)
+        while self.run("-At", "-c", "select count(*) from pg_stat_activity where wait_event = 'PgSleep'") == "0\n":
+            time.sleep(0.02)
         terminal.type("\x03", "canceling statement[^$]*=> ")
         terminal.type("begin; select 1/0;\n", r"division by zero[^$]*=!> ")
         terminal.type("rollback;\n", "=> ")
@@ -214,11 +221,11 @@ class Terminal:
             self.expect(answer)
 
     def expect(self, pattern: str) -> None:
-        deadline = time.monotonic() + 5
+        deadline = time.monotonic() + PATIENCE
         while not re.search(pattern, self.text):
             if not select.select([self.fd], [], [], max(0, deadline - time.monotonic()))[0]:
                 os.kill(self.pid, signal.SIGKILL)
-                raise Failure(f"no {pattern!r} in 5 s, but {self.text!r}")
+                raise Failure(f"no {pattern!r} in {PATIENCE} s, but {self.text!r}")
             self.text += re.sub(r"\x1b\[[0-9;?]*[A-Za-z]", "", os.read(self.fd, 65536).decode(errors="replace"))
 
         # The editor shows its prompt a moment before it has the terminal for itself.

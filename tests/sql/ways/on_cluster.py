@@ -30,13 +30,24 @@ class Cluster:
         return psycopg.connect(host=self.address, user=os.environ.get("USER", "root"), dbname="tusk", autocommit=True)
 
     def tasks(self, node: str) -> list[int]:
-        """Processes that run tasks there, and those that start them; the newest last."""
-        found = []
+        """Processes that run tasks there: children of those that start them, with the same command line."""
+        parents = {}
         for process in pathlib.Path("/proc").glob("[0-9]*"):
             with contextlib.suppress(OSError):
                 if f"{self.folder}/data/{node}/tasktracker/jobs/".encode() in (process / "cmdline").read_bytes():
-                    found.append(int(process.name))
-        return sorted(found)
+                    parents[int(process.name)] = int((process / "stat").read_text().rpartition(")")[2].split()[1])
+        return [process for process, parent in parents.items() if parent in parents]
+
+    def kill_a_task(self, node: str) -> bool:
+        for task in self.tasks(node):
+            with contextlib.suppress(ProcessLookupError):
+                os.kill(task, signal.SIGKILL)
+                return True
+        return False
+
+    def tusk(self, *words: str, given: str = "") -> str:
+        environment = dict(os.environ, TUSK_CONF=str(self.folder / "tusk.toml"))
+        return subprocess.run([TUSK, *words], input=given, env=environment, check=True, capture_output=True, text=True).stdout
 
 
 @contextlib.contextmanager
@@ -73,9 +84,7 @@ def large_tables_go_to_the_cluster(made: Cluster, session: psycopg.Connection) -
 
 
 def jobs(made: Cluster, having: str = '"id"') -> int:
-    environment = dict(os.environ, TUSK_CONF=str(made.folder / "tusk.toml"))
-    shown = subprocess.run([TUSK, "job", "list", "--all", "--json"], env=environment, check=True, capture_output=True, text=True).stdout
-    return shown.count(having)
+    return made.tusk("job", "list", "--all", "--json").count(having)
 
 
 def stages_wait_in_the_queue_of_their_session(made: Cluster, session: psycopg.Connection) -> None:
@@ -148,22 +157,35 @@ def wait_for(condition: Callable[[], object], what: str) -> None:
 
 
 def lost_tasks_run_again(made: Cluster, session: psycopg.Connection) -> None:
-    expected = session.execute(LONG).fetchall()
+    expected, succeeded = session.execute(LONG).fetchall(), jobs(made, '"SUCCEEDED"')
     for victim in ("task", "TaskTracker"):
         rows: list[object] = []
         asking = threading.Thread(target=lambda rows=rows: rows.extend(session.execute(LONG).fetchall()))
         asking.start()
-        wait_for(lambda: len(made.tasks("node1")) > 1, "task on node1")
         if victim == "task":
-            os.kill(made.tasks("node1")[-1], signal.SIGKILL)
+            wait_for(lambda: made.kill_a_task("node1"), "task on node1")
         else:
+            wait_for(lambda: made.tasks("node1"), "task on node1")
             made.run("cluster", "kill", "node1/tasktracker")
         asking.join()
         assert rows == expected, f"other rows after a {victim} was killed"
+    assert jobs(made, '"SUCCEEDED"') == succeeded + 2, "a job has failed, and the gateway's worker has answered"
+
+
+def a_schema_that_cannot_be_listed_is_not_taken_for_empty(made: Cluster, session: psycopg.Connection) -> None:
+    session.execute("CREATE SCHEMA kept; CREATE TABLE kept.t AS SELECT 1 AS n")
+    made.tusk("dfs", "-put", "-", "/user/tusk/warehouse/kept/stray", given="no definition of a view")
+    try:
+        session.execute("DROP SCHEMA kept")
+        raise AssertionError("it was dropped with its table")
+    except psycopg.Error as refused:
+        assert "kept/stray" in str(refused), refused
+    assert session.execute("SELECT n FROM kept.t").fetchall() == [(1,)]
+    session.execute("DROP SCHEMA kept CASCADE")
 
 
 CASES = [large_tables_go_to_the_cluster, stages_wait_in_the_queue_of_their_session, tables_are_filled_by_tasks, what_has_no_room_goes_on_as_stages,
-         progress_is_shown_and_a_cancel_heard, lost_tasks_run_again]  # fmt: skip
+         progress_is_shown_and_a_cancel_heard, lost_tasks_run_again, a_schema_that_cannot_be_listed_is_not_taken_for_empty]  # fmt: skip
 
 
 def main() -> int:
