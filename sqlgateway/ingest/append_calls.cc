@@ -158,6 +158,7 @@ class AppendCalls::Call : public std::enable_shared_from_this<Call> {
     if (!writing_ && !slots_.empty() && slots_.front()->ends) GiveUp(grpc::Status(*slots_.front()->ends));
     if (!writing_ && !slots_.empty() && slots_.front()->response) {
       writing_ = true;
+      moved_ = Clock::System().Now();  // the wait for the table was not the client's
       stream_.Write(*slots_.front()->response, Then(&written_, &Call::OnWritten));
     }
     if (status_ && slots_.empty()) {

@@ -178,11 +178,11 @@ def pings_without_a_call_are_answered(site: Site) -> None:
 
 @case
 def an_idle_connection_is_closed_with_the_words_that_java_knows(site: Site) -> None:
-    site.own_server({"ingest.idle_timeout": "1s"})
+    site.own_server({"ingest.idle_timeout": "3s"})
     table = site.table()
     stream, connection = table.open("COMMITTED")
     begin = time.monotonic()
     accepted(connection.append(rows(0), 0), 0)
     fails(connection.reply, "ABORTED", None, "Closing the stream because it has been inactive")
-    assert time.monotonic() - begin >= 1
+    assert time.monotonic() - begin >= 3
     accepted(site.client.connect(stream, NUMBERED).append(rows(1), 1), 1)

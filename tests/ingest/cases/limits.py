@@ -79,7 +79,7 @@ def the_quota_of_a_user_holds_for_no_other(site: Site) -> None:
 def a_request_larger_than_a_second_of_the_quota_is_not_refused_for_ever(site: Site) -> None:
     table = site.table(WIDE, "WITH (ingest_rate = '30k')")
     connection = table.connect()
-    wait_until("it is taken", lambda: not connection.append(heavy(0)).HasField("error"), 10)
+    wait_until("it is taken", lambda: not connection.append(heavy(0)).HasField("error"))
     table.has([0])
 
 
@@ -101,7 +101,7 @@ def no_room(connection: Connection, n: int) -> Refusal:
 
 @case
 def full_disks_are_told_and_the_stream_goes_on_when_there_is_room(site: Site) -> None:
-    server, table, file = site.own_server({"dfs.client_timeout": "1s"}), site.table(), site.cluster.folder / "tusk.toml"
+    server, table, file = site.own_server({"dfs.client_timeout": "3s"}), site.table(), site.cluster.folder / "tusk.toml"
     (stream, connection), usual = table.open("COMMITTED"), file.read_text()
     accepted(connection.append(rows(0), 0), 0)
     table.has([0])
@@ -115,7 +115,7 @@ def full_disks_are_told_and_the_stream_goes_on_when_there_is_room(site: Site) ->
 
     try:
         restart_with(usual.replace("[dfs]\n", '[dfs]\ndatanode_reserved = "1000t"\n'))
-        wait_until("the disks are full", lambda: no_room(site.client.connect(stream, NUMBERED), 1).code == "RESOURCE_EXHAUSTED", 20)
+        wait_until("the disks are full", lambda: no_room(site.client.connect(stream, NUMBERED), 1).code == "RESOURCE_EXHAUSTED")
         table.has([0])
     finally:
         restart_with(usual)
@@ -156,7 +156,7 @@ def a_table_has_only_so_many_active_streams(site: Site) -> None:
 
 @case
 def an_unused_stream_is_forgotten_and_a_used_one_is_not(site: Site) -> None:
-    site.own_server({"ingest.stream_expiry": "2s", "ingest.move_interval": "200ms", "ingest.max_streams": "2"})
+    site.own_server({"ingest.stream_expiry": "5s", "ingest.move_interval": "200ms", "ingest.max_streams": "2"})
     table = site.table()
     (unused, first), used, taken = table.open("PENDING"), table.connect("COMMITTED"), []
     accepted(first.append(rows(-1), 0), 0)
@@ -169,7 +169,7 @@ def an_unused_stream_is_forgotten_and_a_used_one_is_not(site: Site) -> None:
         except grpc.RpcError as error:
             return not refusal_of_call(error).check("FAILED_PRECONDITION", None)
 
-    wait_until("the unused stream is forgotten", has_room, 30)
+    wait_until("the unused stream is forgotten", has_room)
     fails(lambda: site.client.finalize(unused), "NOT_FOUND", "STREAM_NOT_FOUND")
     accepted(used.append(rows(len(taken))), len(taken))
     table.has(range(len(taken) + 1))

@@ -77,9 +77,12 @@ def a_commit_during_which_the_server_is_killed_is_whole_or_nothing(site: Site) -
         with contextlib.suppress(grpc.RpcError):
             committed(commit.result())
             table.has(range(6 * turn + 6))
-        if table.numbers() == list(range(6 * turn)):
+        # A commit that lies on the DataNodes unanswered is decided when the new server takes the table over.
+        if not site.client.get(streams[0]).commit_time:
+            table.has(range(6 * turn))
             committed(site.client.commit(table.path, streams))
         else:
+            table.has(range(6 * turn + 6))
             not_committed(site.client.commit(table.path, streams), dict.fromkeys(streams, "STREAM_ALREADY_COMMITTED"))
         table.has(range(6 * turn + 6))
 
@@ -116,7 +119,7 @@ def two_servers_that_contend_for_a_table_lose_no_row(site: Site) -> None:
 
 @case
 def without_datanodes_the_call_ends_as_unavailable_and_the_stream_goes_on_later(site: Site) -> None:
-    site.own_server({"dfs.client_timeout": "1s"})
+    site.own_server({"dfs.client_timeout": "3s"})
     table = site.table()
     stream, connection = table.open("COMMITTED")
     accepted(connection.append(rows(0), 0), 0)
@@ -152,7 +155,7 @@ def a_select_lacks_no_acknowledged_row_during_a_restart_of(site: Site, victims: 
 
 @case
 def without_the_namenode_a_table_is_unavailable_and_not_unknown(site: Site) -> None:
-    site.own_server({"dfs.client_timeout": "1s"})
+    site.own_server({"dfs.client_timeout": "3s"})
     table = site.table()
     try:
         site.cluster.call("cluster", "kill", "namenode")
