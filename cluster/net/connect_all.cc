@@ -37,9 +37,10 @@ struct Attempt {
 };
 
 void Await(std::vector<Attempt>* open, TimePoint end) {
-  while (!open->empty()) {
-    const auto left = std::chrono::ceil<std::chrono::milliseconds>(end - Clock::System().Now()).count();
-    if (left <= 0) return;  // who has not answered is silent
+  // Who has not answered at the last look is silent. That look is taken also by a process that was held up beyond the end.
+  for (bool last = false; !open->empty() && !last;) {
+    const auto left = std::max<int64_t>(0, std::chrono::ceil<std::chrono::milliseconds>(end - Clock::System().Now()).count());
+    last = left == 0;
     std::vector<pollfd> entries;
     for (const Attempt& attempt : *open) entries.push_back({attempt.socket.fd(), POLLOUT, 0});
     if (::poll(entries.data(), entries.size(), static_cast<int>(left)) < 0 && errno != EINTR) return;

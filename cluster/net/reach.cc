@@ -23,7 +23,8 @@ using Kind = ConnectOutcome::Kind;
 constexpr const char* kKinds[] = {"open", "refused", "silent", "no such host", "failed"};
 constexpr std::chrono::milliseconds kRoundPatience{1'000};
 constexpr std::chrono::milliseconds kBytesPatience{700};
-constexpr double kSlow = 12.5e6;  // bytes a second, 100 Mbit/s: measured once more, for another program may have been in the way
+constexpr double kSlow = 12.5e6;  // bytes a second, 100 Mbit/s
+constexpr int kMostTries = 6;
 
 double MillisSince(TimePoint begin) { return std::chrono::duration<double, std::milli>(Clock::System().Now() - begin).count(); }
 
@@ -79,8 +80,10 @@ double MeasureBytes(const net::Endpoint& server, uint64_t bytes) {
 void MeasureOne(const Member& member, const MeasureOptions& options, Way* way) {
   if (options.rounds > 0 && !MeasureRounds(member.PagesEndpoint(), options.rounds, way).ok()) return;
   if (options.bytes == 0) return;
-  way->bytes_per_second = MeasureBytes(member.PagesEndpoint(), options.bytes);
-  if (way->bytes_per_second < kSlow) {
+  // Another program may have been in the way. A slow link is slow each time, and its second try uses up the patience.
+  const TimePoint end = Clock::System().Now() + kBytesPatience;
+  for (int tries = 0; way->bytes_per_second < kSlow && (tries < 2 || (tries < kMostTries && Clock::System().Now() < end));
+       ++tries) {
     way->bytes_per_second = std::max(way->bytes_per_second, MeasureBytes(member.PagesEndpoint(), options.bytes));
   }
   way->stalled = way->bytes_per_second == 0;

@@ -207,6 +207,8 @@ def run(tusk: Path, work: Path) -> tuple[int, int]:
         with (work / "gateway.log").open("wb") as log:
             second = subprocess.Popen([tusk, "sqlgateway", *words], stdout=log, stderr=log)
         wait_until_ready(SECOND_GATEWAY, 5480)
+    for address in COORDINATORS:
+        wait_until_ready(address, PAGES["coordinator"])
     start_balancers(tusk, work, gateways)
     for host in (HAPROXY, NGINX):
         for role, port in PAGES.items():

@@ -55,7 +55,7 @@ class Cluster:
         return bool(self.doctor()["answering"] == len(self.daemons))
 
     def doctor(self) -> dict[str, Any]:
-        answer = subprocess.run([self.tusk, "doctor", "--json"], stdout=subprocess.PIPE, text=True, check=False)
+        answer = subprocess.run([self.tusk, "doctor", "--json", "--patience", "30000"], stdout=subprocess.PIPE, text=True, check=False)
         report: dict[str, Any] = json.loads(answer.stdout)
         return report
 
