@@ -4,6 +4,7 @@
 //   delete TOPIC                              forget TOPIC PARTITION OFFSET     removes the records before it, as retention does
 //   write TOPIC FIRST COUNT A_SECOND          numbers, with keys; every tenth transaction is aborted
 //   read TOPIC FILE                           with isolation.level=read_committed: a line for each record: PARTITION KEY VALUE, with tabs
+//   settle TOPIC                              waits until no transaction is open
 //   send TOPIC FILE                           each line a value
 //   time IN OUT COUNT A_SECOND                writes into one topic, and prints in ms how long after that each record came out of the other
 import java.io.BufferedReader;
@@ -63,6 +64,10 @@ public class Topics {
       send(topic, words[2]);
       return;
     }
+    if (words[0].equals("settle")) {
+      settle(topic);
+      return;
+    }
     if (words[0].equals("read")) {
       read(topic, words[2]);
       return;
@@ -108,6 +113,23 @@ public class Topics {
         Thread.sleep(Math.max(0, (due - System.nanoTime()) / 1_000_000));
       }
     }
+    settle(topic);
+  }
+
+  // The broker answers a commit before it writes the markers that let readers pass.
+  void settle(String topic) throws Exception {
+    try (var all = consumer("read_uncommitted"); var committed = consumer("read_committed")) {
+      var partitions = partitionsOf(all, topic);
+      for (var tries = 0; !committed.endOffsets(partitions).equals(all.endOffsets(partitions)); ++tries) {
+        if (tries == 3000) throw new IllegalStateException("a transaction stays open in " + topic);
+        Thread.sleep(20);
+      }
+    }
+  }
+
+  KafkaConsumer<String, String> consumer(String isolation) {
+    Map<String, Object> settings = Map.of("bootstrap.servers", servers, "isolation.level", isolation);
+    return new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer());
   }
 
   void send(String topic, String file) throws Exception {
@@ -119,7 +141,6 @@ public class Topics {
   }
 
   void time(String in, String out, int count, int aSecond) throws Exception {
-    Map<String, Object> reading = Map.of("bootstrap.servers", servers, "isolation.level", "read_committed");
     var writer = new Thread(() -> {
       Map<String, Object> writing = Map.of("bootstrap.servers", servers);
       try (var producer = new KafkaProducer<>(writing, new StringSerializer(), new StringSerializer())) {
@@ -131,7 +152,7 @@ public class Topics {
         return;
       }
     });
-    try (var consumer = new KafkaConsumer<>(reading, new StringDeserializer(), new StringDeserializer())) {
+    try (var consumer = consumer("read_committed")) {
       var partitions = partitionsOf(consumer, out);
       consumer.assign(partitions);
       consumer.seekToEnd(partitions);
@@ -162,9 +183,7 @@ public class Topics {
   }
 
   void read(String topic, String file) throws Exception {
-    Map<String, Object> settings = Map.of("bootstrap.servers", servers, "isolation.level", "read_committed");
-    try (var consumer = new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer());
-        var out = new PrintWriter(file)) {
+    try (var consumer = consumer("read_committed"); var out = new PrintWriter(file)) {
       var partitions = partitionsOf(consumer, topic);
       consumer.assign(partitions);
       consumer.seekToBeginning(partitions);

@@ -93,6 +93,8 @@ def expect(what: str, found: object, expected: object) -> None:
 
 def expect_copied(world: World, name: str) -> None:
     """Each record is there once, in order, in the partition that Kafka's client chose for its key; and so are the counts."""
+    for topic in (f"{name}-copy", f"{name}-copy-counts"):
+        world.topics.do("settle", topic)
     events, copies = world.topics.read(name), world.topics.read(f"{name}-copy")
     for partition in events.keys() | copies.keys():
         expect(f"partition {partition}", copies.get(partition), events.get(partition))
@@ -137,6 +139,7 @@ def batches_that_come_again_are_written_once(world: World) -> None:
     """Also from a driver that another one has replaced."""
     world.topics.do("create", "writers", 3)
     run(BIN / "two_writers", world.servers, "writers")
+    world.topics.do("settle", "writers")
     values = [value for records in world.topics.read("writers").values() for _, value in records]
     expect("the topic", values, ["1", "2", "3", "4", "5", "6"])
 
@@ -146,8 +149,8 @@ def what_was_aborted_is_left_out(world: World) -> None:
     world.create("aborted", 2)
     world.topics.do("write", "aborted", 0, 500, 50000)
     run(*world.copy("aborted", "--bounded", "--local"))
-    expect("records", size(world.topics.read("aborted-copy")), 500)
     expect_copied(world, "aborted")
+    expect("records", size(world.topics.read("aborted-copy")), 500)
 
 
 def batches_behind_a_savepoint_are_written_again(world: World) -> None:
@@ -188,6 +191,7 @@ def brokers_that_do_not_answer_are_named(world: World) -> None:
     world.topics.do("write", "reads", 0, 100, 50000)
     run(*world.copy("reads"))
     until("the events are copied", lambda: size(world.topics.read("reads-copy")) >= 100)
+    until("they are counted", lambda: size(world.topics.read("reads-copy-counts")) >= 100)  # else this output would be named
     world.broker.kill()
     until("the source is named", lambda: hindrance(world, "reads")[0] == "source")
     told = hindrance(world, "reads")[1]

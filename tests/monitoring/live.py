@@ -162,10 +162,11 @@ LIVE = [
     every_panel_shows_data,
     a_healthy_cluster_gives_no_alarm,
 ]
-OUTAGE = [a_killed_datanode_reaches_the_receiver, a_dead_namenode_silences_its_datanodes]
+OUTAGE = [a_killed_datanode_reaches_the_receiver]
 LOAD = [more_than_1500_connections_reach_the_receiver]
 BAD_ROWS = [a_dead_letter_reaches_the_receiver_and_a_first_refusal_is_an_increase]
-LAST = [acceptance.health_names_the_service_that_is_down]
+# The NameNode's alert silences that of dead letters too, so it comes when that one has arrived.
+LAST = [a_dead_namenode_silences_its_datanodes, acceptance.health_names_the_service_that_is_down]
 
 
 def check(cases: list[Callable[[World], None]], world: World) -> int:

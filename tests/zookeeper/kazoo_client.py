@@ -150,7 +150,7 @@ def sessions(zk):
 
 
 def wait_for_death():
-    client(timeout=1).create("/e", ephemeral=True)
+    client(timeout=5).create("/e", ephemeral=True)
     print("ready", flush=True)
     time.sleep(60)
 

@@ -1,4 +1,7 @@
-What was acknowledged before all processes were killed, with two files open and a lock held.
+What was acknowledged before all processes were killed, with two files open and a lock held. The lock comes first, while its holder's session lasts.
+
+  $ tusk coord why /lock | grep -om 1 '(holder)'
+  (holder)
 
   $ tusk dfs -ls -R /kept /open
   -rw-r--r--   3 root supergroup          6 yyyy-mm-dd hh:mm /kept/10:30
@@ -67,7 +70,5 @@ Names that are refused for new files can be read, renamed and deleted.
 
   $ tusk coord get /kept
   a value (no-eol)
-  $ tusk coord why /lock | grep -om 1 '(holder)'
-  (holder)
   $ tusk coord lock /lock -- echo 'the lock is free'
   the lock is free
