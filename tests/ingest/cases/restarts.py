@@ -78,7 +78,7 @@ def a_commit_during_which_the_server_is_killed_is_whole_or_nothing(site: Site) -
             committed(commit.result())
             table.has(range(6 * turn + 6))
         # A commit that lies on the DataNodes unanswered is decided when the new server takes the table over.
-        if not site.client.get(streams[0]).commit_time:
+        if not site.client.get(streams[0]).HasField("commit_time"):
             table.has(range(6 * turn))
             committed(site.client.commit(table.path, streams))
         else:

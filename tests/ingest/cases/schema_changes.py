@@ -28,8 +28,8 @@ def alter_when_quiet(table: Table, change: str) -> None:
 
 
 @contextmanager
-def streaming(connection: Connection) -> Iterator[list[int]]:
-    """Appends row after row, until the `with` or the connection ends; the numbers that were acknowledged."""
+def streaming(connection: Connection, ends: list[str] | None = None) -> Iterator[list[int]]:
+    """Appends row after row until the `with` ends, or with `ends` the connection, whose code comes there; the numbers that were acknowledged."""
     numbers, stopping = [], threading.Event()
 
     def stream() -> None:
@@ -38,7 +38,9 @@ def streaming(connection: Connection) -> Iterator[list[int]]:
                 accepted(connection.append(rows(len(numbers))))
                 numbers.append(len(numbers))
         except grpc.RpcError as error:
-            refusal_of_call(error).check("ABORTED", None)
+            if ends is None:
+                raise
+            ends.append(refusal_of_call(error).check("ABORTED|UNAVAILABLE", None).code)
 
     with ThreadPoolExecutor(1) as pool:
         done = pool.submit(stream)
@@ -118,12 +120,15 @@ def a_new_column_with_a_default_has_it_in_old_rows_and_in_those_of_old_writers(s
 
 @case_for(*BREAKING)
 def a_change_that_old_rows_may_not_fit_waits_for_a_pause_and_loses_none(site: Site, change: str) -> None:
-    table = site.table()
-    with streaming(table.connect()) as numbers:
+    table, ends = site.table(), []
+    with streaming(table.connect(), ends) as numbers:
         answer = site.ask(f"ALTER TABLE {table} {change}")
     assert answer.sqlstate in ("", "55006", "40001"), answer  # a busy machine makes pauses of its own
     if answer.sqlstate:
         alter_when_quiet(table, change)
+    # A statement that finds a pause takes the log from its writer. A row that is being written just then has no answer, and may be there.
+    if ends == ["UNAVAILABLE"] and len(table.numbers()) > len(numbers):
+        numbers.append(len(numbers))
     table.has(numbers)
 
 
