@@ -73,9 +73,9 @@ test('safe mode stands above all, with the way out of it', async (session) => {
 test('while the NameNode does not answer, the overview says since when, and keeps its last figures', async (session) => {
   const page = await session.open('/', { allowed: /ERR_/ });
   await page.getByText('All well').waitFor();
-  await page.context().setOffline(true);
+  await page.route('**/*', (route) => route.abort('connectionrefused'));
   await page.getByText(/The NameNode has not answered since/).waitFor();
   assert.equal(await page.locator('.nodes tbody tr').count(), 3);
-  await page.context().setOffline(false);
+  await page.unroute('**/*');
   await page.getByText(/The NameNode has not answered since/).waitFor({ state: 'detached' });
 });
