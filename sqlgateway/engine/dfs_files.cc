@@ -10,6 +10,7 @@
 
 #include <duckdb/common/exception.hpp>
 #include <duckdb/common/types/timestamp.hpp>
+#include "sqlgateway/engine/engine.h"
 #include "sqlgateway/engine/errors.h"
 #include "sqlgateway/files/view.h"
 
@@ -86,8 +87,10 @@ class DfsFiles final : public duckdb::FileSystem {
     if (flags.OpenForWriting()) {
       // Half a file is never seen, and is deleted when its writer is gone.
       const string name = PathOf(path);
-      auto out = files(path)->Create(name + "._COPYING_",
-                                     {.overwrite = flags.OverwriteExistingFile(), .bytes_follow = true, .becomes = name});
+      auto out = files(path)->Create(name + "._COPYING_", {.overwrite = flags.OverwriteExistingFile(),
+                                                           .create_parents = !path.starts_with(kInTable),
+                                                           .bytes_follow = true,
+                                                           .becomes = name});
       if (!out.ok() && out.status().code() == Code::kAlreadyExists && flags.ReturnNullIfExists()) return nullptr;
       handle->out = Take(std::move(out));
     } else {
@@ -157,7 +160,13 @@ class DfsFiles final : public duckdb::FileSystem {
     const auto status = files(path)->Stat(PathOf(path));
     return status.ok() && status->is_directory;
   }
-  void CreateDirectory(const string& path, optional_ptr<FileOpener>) override { Check(files(path)->Mkdirs(PathOf(path))); }
+  void CreateDirectory(const string& path, optional_ptr<FileOpener>) override {
+    const bool in_table = path.starts_with(kInTable),
+               is_partition = path.find('=', path.rfind('/', path.size() - 2)) != path.npos;
+    if (in_table && !is_partition) Check(NotFound(PathOf(path) + " is no table any more"));
+    const Status made = files(path)->Mkdirs(PathOf(path), !in_table);
+    if (!in_table || made.code() != Code::kAlreadyExists) Check(made);  // another writer may have been first
+  }
   void RemoveDirectory(const string& path, optional_ptr<FileOpener>) override {
     Check(files(path)->Delete(PathOf(path), true, dfs::Trash::kSkip).status());
   }

@@ -87,6 +87,8 @@ struct Options {
 };
 
 inline constexpr std::string_view kStream = "dfs://copy";  // the file that UseStream is about
+// Before the path of a table's folder. What is written there makes no folders but those of partitions, so a dropped table stays away.
+inline constexpr std::string_view kInTable = "dfs://in_table";
 
 struct TypeFacts {
   std::string name;  // as DuckDB writes it

@@ -158,8 +158,11 @@ std::string FittedColumns(const Target& target, const std::vector<std::string>& 
   return list;
 }
 
-Result<Written> WriteRows(Work& work, const Target& target, const std::string& select, Reach reach,
-                          std::string_view more_options) {
+namespace {
+
+// `source`: what stands before the folder's path for the engine.
+Result<Written> WriteFiles(Work& work, const Target& target, const std::string& select, Reach reach,
+                           std::string_view more_options, std::string_view source) {
   const tables::Metadata& metadata = target.snapshot->metadata;
   // Before the work; the commit knows what kind of change it is, and asks again.
   TUSK_TRY(tables::CheckWritable(target.snapshot->protocol, metadata, {.adds = true, .rearranges = true}));
@@ -170,7 +173,7 @@ Result<Written> WriteRows(Work& work, const Target& target, const std::string& s
     checked = "SELECT * FROM (" + checked + ") AS checked WHERE CASE WHEN (" + expression +
               (refuses_null ? ") IS NOT TRUE THEN " : ") IS FALSE THEN ") + Fail(error, "BOOLEAN") + " ELSE true END";
   }
-  const std::string folder = "dfs://" + target.relation.folder;
+  const std::string folder = std::string(source) + target.relation.folder;
   std::string options = "FORMAT parquet, COMPRESSION snappy, RETURN_STATS true" + std::string(more_options);
   std::string to = folder;
   static std::atomic<uint64_t> number = 0;
@@ -202,9 +205,7 @@ Result<Written> WriteRows(Work& work, const Target& target, const std::string& s
       const std::string path = rows->Text(row, 0).value_or("");
       const uint64_t records = std::strtoull(rows->Text(row, 1).value_or("0").c_str(), nullptr, 10);
       if (records == 0) {
-        (void)work.catalog.files()
-            .Delete(path.substr(std::string_view("dfs://").size()), false, dfs::Trash::kSkip)
-            .ok();  // a leftover harms nobody
+        (void)work.catalog.files().Delete(path.substr(source.size()), false, dfs::Trash::kSkip).ok();  // a leftover harms nobody
         continue;
       }
       file.path = path.substr(folder.size() + 1);
@@ -223,6 +224,19 @@ Result<Written> WriteRows(Work& work, const Target& target, const std::string& s
     }
   }
   return written;
+}
+
+}  // namespace
+
+Result<Written> WriteRows(Work& work, const Target& target, const std::string& select, Reach reach,
+                          std::string_view more_options) {
+  const std::string& folder = target.relation.folder;
+  if (const TableChange* change = work.transaction.Find(folder); change != nullptr && change->base < 0)
+    return WriteFiles(work, target, select, reach, more_options, "dfs://");
+  auto written = WriteFiles(work, target, select, reach, more_options, engine::kInTable);
+  if (written.ok() || work.catalog.files().Stat(folder).status().code() != Code::kNotFound) return written;
+  return ToStatus({std::string(sqlstate::kSerialization), "could not serialize access due to concurrent update",
+                   folder + " is no table any more", "Run the transaction again."});
 }
 
 void AddChange(Work& work, const Target& target, Written written, std::vector<std::string> removed, const char* operation,

@@ -25,6 +25,19 @@ Status JoinSmallFiles(Work& work, const Target& target) {
   return OkStatus();
 }
 
+// All or none: the folder of one that is not known would be taken for left over.
+Result<std::set<std::string>> FoldersOfSequences(Work& work) {
+  std::set<std::string> folders;
+  TUSK_ASSIGN(const auto schemas, work.catalog.Schemas());
+  for (const catalog::Schema& schema : schemas) {
+    TUSK_ASSIGN(const auto relations, work.catalog.Relations(schema.name));
+    for (const catalog::Relation& relation : relations) {
+      if (relation.Is(catalog::Definition::Kind::kSequence)) folders.insert(relation.definition->location);
+    }
+  }
+  return folders;
+}
+
 // Of transactions and sessions whose process was killed. One that is still open may use such a place, so they stay as long as data files that no log names.
 Status DeleteHiddenPlaces(Work& work) {
   dfs::FileSystem& files = work.catalog.files();
@@ -36,14 +49,15 @@ Status DeleteHiddenPlaces(Work& work) {
         TUSK_TRY(files.Delete(entry.path, true, dfs::Trash::kSkip).status());
     }
   }
-  std::set<std::string> sequences;
-  for (const catalog::Relation& relation : work.names.All()) {
-    if (relation.Is(catalog::Definition::Kind::kSequence)) sequences.insert(relation.definition->location);
+  const auto sequences = FoldersOfSequences(work);
+  if (!sequences.ok()) {
+    work.Notice("what killed sessions have left in " + work.catalog.warehouse() + " stays: " + sequences.status().message());
+    return OkStatus();
   }
   TUSK_ASSIGN(const auto entries, files.List(work.catalog.warehouse()));
   for (const dfs::FileStatus& entry : entries) {
     const bool hidden = IsHiddenPlace(entry.path) && entry.modified_ms < before_ms;
-    if (hidden || catalog::IsLeftOver(entry, sequences, now_ms))
+    if (hidden || catalog::IsLeftOver(entry, *sequences, now_ms))
       (void)files.Delete(entry.path, true, dfs::Trash::kSkip).ok();  // or another user's
   }
   return OkStatus();

@@ -159,6 +159,7 @@ def retry_says_so_if_there_is_no_such_table(site: Site) -> None:
 
 @case
 def they_are_renamed_given_away_and_dropped_with_their_table(site: Site) -> None:
+    site.own_server({"ingest.move_interval": "1h"})  # a move that loses to a statement has used up numbers
     table = site.table("n bigint, note varchar(10), id serial", "WITH (dead_letters = true)")
     connection = table.connect()
     accepted(connection.append([long(0), *rows(1)]))

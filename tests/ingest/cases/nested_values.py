@@ -1,6 +1,7 @@
 """Repeated fields, structs and ranges; names of columns; values that a row leaves out."""
 import base64
 import json
+import time
 
 from answers import accepted, bad_rows, refused
 from checks import expect
@@ -121,6 +122,7 @@ def a_default_is_worked_out_for_each_row_when_it_comes(site: Site) -> None:
     connection = table.connect(shape=Shape(n="int64"))
     accepted(connection.append([{"n": 0}]))
     ((between,),) = site.sql("SELECT now()")
+    time.sleep(0.002)  # the time of a row is in milliseconds
     accepted(connection.append([{"n": 1}, {"n": 2}]))
     expect("rows", table.select(f"received > '{between}', received > now() - interval '5 minutes'"), [("f", "t"), ("t", "t"), ("t", "t")])
     expect("codes", site.sql(f"SELECT count(DISTINCT code) FROM {table}"), [("3",)])

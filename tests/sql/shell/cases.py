@@ -187,7 +187,10 @@ class Cases:
         terminal.type("select * from goo\tlimit 0;\n", r"\(0 rows\)[^$]*=> ")
         terminal.type("select g.na\x1b[D\x1b[D\x1b[D\x1b[D\x03", "=> ")
         terminal.type("select pg_sleep(60);\n")
+        deadline = time.monotonic() + PATIENCE
         while self.run("-At", "-c", "select count(*) from pg_stat_activity where wait_event = 'PgSleep'") == "0\n":
+            if time.monotonic() > deadline:
+                raise Failure("the statement has not reached the server")
             time.sleep(0.02)
         terminal.type("\x03", "canceling statement[^$]*=> ")
         terminal.type("begin; select 1/0;\n", r"division by zero[^$]*=!> ")

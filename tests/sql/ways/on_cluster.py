@@ -14,6 +14,7 @@ import psycopg
 
 TUSK = pathlib.Path(__file__).resolve().parents[3] / "build/release/bin/tusk"
 # As many pairs as keep the tasks of a small cluster at work for some seconds.
+WAREHOUSE = "/user/tusk/warehouse"
 LONG = "SELECT a.k, sum(length(md5(a.t || b.t))) FROM large a JOIN large b ON a.k = b.k WHERE a.id % 100 = 0 GROUP BY a.k ORDER BY 1"
 STOPPED = "57014"
 
@@ -173,19 +174,35 @@ def lost_tasks_run_again(made: Cluster, session: psycopg.Connection) -> None:
 
 
 def a_schema_that_cannot_be_listed_is_not_taken_for_empty(made: Cluster, session: psycopg.Connection) -> None:
-    session.execute("CREATE SCHEMA kept; CREATE TABLE kept.t AS SELECT 1 AS n")
-    made.tusk("dfs", "-put", "-", "/user/tusk/warehouse/kept/stray", given="no definition of a view")
+    session.execute("CREATE SCHEMA kept; CREATE TABLE kept.t AS SELECT 1 AS n; CREATE SEQUENCE kept.numbers")
+    made.tusk("dfs", "-touch", "-t", "20200101:000000", *made.tusk("dfs", "-ls", "-C", "-d", f"{WAREHOUSE}/.sequence-*").split())
+    made.tusk("dfs", "-put", "-", f"{WAREHOUSE}/kept/stray", given="no definition of a view")
     try:
         session.execute("DROP SCHEMA kept")
         raise AssertionError("it was dropped with its table")
     except psycopg.Error as refused:
         assert "kept/stray" in str(refused), refused
     assert session.execute("SELECT n FROM kept.t").fetchall() == [(1,)]
+    session.execute("VACUUM")
+    assert session.execute("SELECT nextval('kept.numbers')").fetchall() == [(1,)]
     session.execute("DROP SCHEMA kept CASCADE")
 
 
+def a_table_that_is_dropped_under_a_writer_stays_away(made: Cluster, session: psycopg.Connection) -> None:
+    for partitions in ("", "PARTITION BY LIST (k)"):
+        session.execute(f"CREATE TABLE gone (n int, k int) {partitions}".encode())
+        try:
+            with session.cursor().copy("COPY gone FROM STDIN") as rows, made.connect() as other:
+                other.execute("DROP TABLE gone")
+                rows.write_row((1, 2))
+            raise AssertionError("the rows were taken")
+        except psycopg.errors.SerializationFailure:
+            assert f"{WAREHOUSE}/public/gone" not in made.tusk("dfs", "-ls", "-C", f"{WAREHOUSE}/public").split(), partitions
+
+
 CASES = [large_tables_go_to_the_cluster, stages_wait_in_the_queue_of_their_session, tables_are_filled_by_tasks, what_has_no_room_goes_on_as_stages,
-         progress_is_shown_and_a_cancel_heard, lost_tasks_run_again, a_schema_that_cannot_be_listed_is_not_taken_for_empty]  # fmt: skip
+         progress_is_shown_and_a_cancel_heard, lost_tasks_run_again, a_schema_that_cannot_be_listed_is_not_taken_for_empty,
+         a_table_that_is_dropped_under_a_writer_stays_away]  # fmt: skip
 
 
 def main() -> int:
