@@ -90,13 +90,14 @@ TEST_F(Calls, LargeAndSmallOnesShareAConnection) {
 
 TEST_F(Calls, EndAtTheirDeadlineAndTheLateReplyIsIgnored) {
   StartServer();
+  ASSERT_TRUE(CallNumber(kEcho, 0).ok());  // the deadline is not to end a connect
   CallOptions options;
   options.deadline = 30ms;
-  const auto late = CallNumber(kEcho, 1, options, 150);
+  const auto late = CallNumber(kEcho, 1, options, 1500);
   EXPECT_EQ(late.status().code(), Code::kDeadlineExceeded) << late.status();
   EXPECT_NE(late.status().message().find("echo at 127.0.0.1:"), std::string::npos) << late.status();
   // The late reply arrives while this call is open and takes the same slot.
-  const auto next = CallNumber(kEcho, 2, {}, 250);
+  const auto next = CallNumber(kEcho, 2, {}, 1600);
   ASSERT_TRUE(next.ok()) << next.status();
   EXPECT_EQ(*next, 2U);
 }

@@ -77,7 +77,7 @@ TEST_F(Links, ClientClosesAConnectionThatNobodyUses) {
   HandMadePeer peer;
   peer_ = peer.endpoint();
   CallOptions options;
-  options.deadline = 50ms;
+  options.deadline = 1500ms;  // also for the connect
   std::thread caller([&] { EXPECT_FALSE(CallNumber(kEcho, 1, options).ok()); });
   net::Socket socket = peer.Accept();
   const FrameHeader request = ReadHeader(socket);
@@ -110,14 +110,15 @@ TEST_F(Links, ClientPingsASilentPeerAndThenGivesItUp) {
 }
 
 TEST_F(Links, KeepalivesHoldALongCallOpen) {
-  client_options_.keepalive_interval = 10ms;
+  client_options_.keepalive_interval = 1s;
   server_.reset();
   Server::Options options;
-  options.idle_timeout = 60ms;
+  options.idle_timeout = 2500ms;
   server_ = MakeServer(options);
   StartServer();
-  const auto number = CallNumber(kEcho, 3, {}, 300);
+  const auto number = CallNumber(kEcho, 3, {}, 4000);
   EXPECT_TRUE(number.ok()) << number.status();
+  EXPECT_EQ(handled_.load(), 1) << "a retry has hidden a broken connection";
 }
 
 TEST_F(Links, ClientRejectsFramesThatAServerMayNotSend) {

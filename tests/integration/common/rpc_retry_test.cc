@@ -20,7 +20,7 @@ TEST_F(Retries, CarryASafeCallOverARestartOfTheServer) {
   ASSERT_TRUE(CallNumber(kEcho, 1).ok());
   const uint16_t port = server_->port();
   std::thread caller([&] {
-    const auto number = CallNumber(kEcho, 2, Patient(), 100);
+    const auto number = CallNumber(kEcho, 2, Patient(), 2000);
     EXPECT_TRUE(number.ok()) << number.status();
   });
   EXPECT_TRUE(Eventually([&] { return handled_.load() == 2; }));  // the second call is with the old server
@@ -126,7 +126,7 @@ TEST_F(Retries, TimeOutAPeerThatAcceptsAndNeverAnswers) {
   ASSERT_TRUE(listener.ok()) << listener.status();
   peer_ = {"127.0.0.1", listener->port()};
   CallOptions options;
-  options.deadline = 50ms;
+  options.deadline = 1500ms;  // also for the connect
   EXPECT_EQ(CallNumber(kEcho, 1, options).status().code(), Code::kDeadlineExceeded);
 }
 

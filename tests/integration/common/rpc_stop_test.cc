@@ -88,7 +88,7 @@ TEST_F(Stops, OfTheServersLoopLeaveTheServerDestructible) {
   StartServer();
   client();
   CallOptions options;
-  options.deadline = 200ms;
+  options.deadline = 1500ms;
   std::thread caller([&] { EXPECT_FALSE(CallNumber(kEcho, 1, options, 60'000).ok()); });
   EXPECT_TRUE(Eventually([&] { return handled_.load() == 1; }));
   server_loop_.Stop();

@@ -306,7 +306,7 @@ TEST_F(NativeApiTest, WhatIsUnderWayWhenTheSessionEndsHearsOfIt) {
 
 TEST_F(NativeApiTest, AClientWhoseSessionHasEndedSaysSo) {
   ASSERT_NO_FATAL_FAILURE(StartAll(1));
-  const auto client = Connect(0, 300ms);
+  const auto client = Connect(0, 2s);
   EXPECT_TRUE(Eventually([&] { return client->Alive().ok(); }));
   members_[0].reset();
   EXPECT_TRUE(Eventually([&] { return !client->Alive().ok(); })) << "nobody confirms it";

@@ -247,7 +247,10 @@ TEST_F(CoordinatorProcesses, TheShellLocksElectsAndSaysWhy) {
     $COORD delete /again/$($COORD ls /again)
     wait $! && wc -l <$f)");
   EXPECT_NE(again.find("standing again\n2\n"), std::string::npos) << again;
-  const std::string since = Shell("timeout 1 $COORD watch -r --since 0 /office");
+  const std::string since = Shell("f=" + folder_.path() + R"(/since
+    $COORD watch -r --since 0 /office >$f &
+    for i in $(seq 300); do grep -qs 'deleted   /office/lock-' $f && break; sleep 0.1; done
+    kill $!; cat $f)");
   EXPECT_TRUE(since.starts_with("created   /office  ")) << since;
   EXPECT_NE(since.find("deleted   /office/lock-"), std::string::npos) << since;
 }

@@ -31,12 +31,11 @@ class OperateStreams : public Streams {
 };
 
 TEST_F(OperateStreams, LeaveBadRecordsOutSaveRestartAndReplay) {
-  constexpr int kCount = 24'000;
+  constexpr int kCount = 240'000;  // the first run, with its rate, must not come to the end
   const std::vector<std::string> words = {
-      std::to_string(kCount), "/out", "--rate", "3000", "--name", "numbers", "--bad", "1500", "--skip-bad-records", "1",
-      "--restart-attempts",   "2"};
+      std::to_string(kCount), "/out", "--name", "numbers", "--bad", "1500", "--skip-bad-records", "1", "--restart-attempts", "2"};
   std::vector<std::string> first = words;
-  first.insert(first.end(), {"--parallelism", "2"});
+  first.insert(first.end(), {"--rate", "3000", "--parallelism", "2"});
   Run("stream_numbers", first);
   // It goes on behind the record that the program cannot take, which is kept.
   ASSERT_TRUE(testing::Eventually([&] { return Lines("/out/ids").size() > 3000; }));
@@ -56,7 +55,7 @@ TEST_F(OperateStreams, LeaveBadRecordsOutSaveRestartAndReplay) {
   const size_t before = Lines("/out/ids").size();
   ASSERT_TRUE(testing::Eventually([&] { return Lines("/out/ids").size() > before + 100; }));
   const std::string late = Member({"stream", "stop", "numbers", "--savepoint", "--json"}, "savepoint");
-  EXPECT_LT(Lines("/out/ids").size(), size_t{kCount});
+  EXPECT_LT(Lines("/out/ids").size(), size_t{kCount - 1});
   const std::string batch = Member({"stream", "savepoint", "numbers", "/kept/again", "--json"}, "batch");
   EXPECT_THAT(Run("tusk", {"stream", "replay", "numbers", batch}), HasSubstr("output and state are the same"));
 

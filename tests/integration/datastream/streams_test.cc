@@ -11,40 +11,43 @@
 namespace tusk::stream {
 namespace {
 
+// A generator with a rate ends by the clock. These would last a minute, and give their rest without a rate.
+constexpr int kMany = 240'000;
+
 TEST_F(Streams, GiveEachRecordOnceThoughTheirTasksAreKilled) {
-  constexpr int kCount = 20'000;
-  Run("stream_numbers", {std::to_string(kCount), "/out", "--rate", "4000", "--parallelism", "2"});
-  for (const int task : {1, 0, 1, 0}) {
+  Run("stream_numbers", {std::to_string(kMany), "/out", "--rate", "4000", "--parallelism", "2"});
+  const auto goes_on = [&] {
     const size_t before = Lines("/out/ids").size();
-    ASSERT_TRUE(testing::Eventually([&] { return Lines("/out/ids").size() > before; }))
-        << "the stream stands still before task " << task << " is killed";
+    return testing::Eventually([&] { return Lines("/out/ids").size() > before; });
+  };
+  for (const int task : {1, 0, 1, 0}) {
+    ASSERT_TRUE(goes_on()) << "the stream stands still before task " << task << " is killed";
     const int process = ProcessOf(task);
     ASSERT_GT(process, 0) << "task " << task << " does not run";
     ::kill(process, SIGKILL);
   }
-  ASSERT_TRUE(testing::Eventually([&] { return Lines("/out/counts").size() == 17; }));
-  EXPECT_EQ(Lines("/out/ids"), Numbers(kCount));
+  ASSERT_TRUE(goes_on());
+  Run("tusk", {"stream", "stop", "stream_numbers"});
+  Run("stream_numbers", {std::to_string(kMany), "/out", "--parallelism", "2", "--wait"});
+  EXPECT_EQ(Lines("/out/ids"), Numbers(kMany));
   std::vector<std::string> counts;
   for (int key = 0; key < 17; ++key)
-    counts.push_back(std::to_string(key) + "\t" + std::to_string(kCount / 17 + (key < kCount % 17 ? 1 : 0)));
+    counts.push_back(std::to_string(key) + "\t" + std::to_string(kMany / 17 + (key < kMany % 17 ? 1 : 0)));
   std::sort(counts.begin(), counts.end());
   EXPECT_EQ(Lines("/out/counts"), counts);
 }
 
 TEST_F(Streams, GoOnWhereTheyWereStopped) {
-  constexpr int kCount = 8'000;
-  const std::vector<std::string> words = {std::to_string(kCount), "/out", "--rate", "4000", "--name", "numbers"};
+  const std::vector<std::string> words = {std::to_string(kMany), "/out", "--rate", "4000", "--name", "numbers"};
   Run("stream_numbers", words);
   ASSERT_TRUE(testing::Eventually([&] { return !Lines("/out/ids").empty(); }));
   const auto second = cluster_->Run("stream_numbers", words);
   EXPECT_THAT(second.output, ::testing::HasSubstr("the stream numbers runs already"));
   EXPECT_THAT(Run("tusk", {"stream", "list"}), ::testing::HasSubstr("RUNNING"));
   Run("tusk", {"stream", "stop", "numbers"});
-  EXPECT_LT(Lines("/out/ids").size(), size_t{kCount});
-  std::vector<std::string> again = words;
-  again.insert(again.end(), {"--parallelism", "3", "--wait"});
-  Run("stream_numbers", again);
-  EXPECT_EQ(Lines("/out/ids"), Numbers(kCount));
+  EXPECT_LT(Lines("/out/ids").size(), size_t{kMany});
+  Run("stream_numbers", {std::to_string(kMany), "/out", "--name", "numbers", "--parallelism", "3", "--wait"});
+  EXPECT_EQ(Lines("/out/ids"), Numbers(kMany));
 }
 
 // A folder with a program that answers "number 17" to 17. It ends now and then, and is started again.
@@ -75,16 +78,21 @@ TEST_F(Streams, BringProgramsAlong) {
 
 TEST_F(Streams, AreRestartedAndReplayedFromMachinesWithoutTheFilesOfTheirPrograms) {
   constexpr int kCount = 8'000;
-  {
+  const auto submit = [&](std::vector<std::string> words) {
     const testing::TemporaryFolder folder;
-    Run("stream_numbers", {std::to_string(kCount), "/out", "--rate", "2000", "--name", "numbers", "--program",
-                           "sh data/answer.sh", "--file", MakeAnswering(folder)});
-  }
+    words.insert(words.end(), {std::to_string(kCount), "/out", "--name", "numbers", "--program", "sh data/answer.sh", "--file",
+                               MakeAnswering(folder)});
+    Run("stream_numbers", words);
+  };
+  submit({"--rate", "100"});
   ASSERT_TRUE(testing::Eventually([&] { return !Lines("/out/answers").empty(); }));
   Run("tusk", {"stream", "restart", "numbers"});
-  ASSERT_TRUE(testing::Eventually([&] { return Lines("/out/answers").size() == size_t{kCount}; }));
-  EXPECT_EQ(Lines("/out/answers"), Answers(Numbers(kCount)));
+  const size_t before = Lines("/out/answers").size();
+  ASSERT_TRUE(testing::Eventually([&] { return Lines("/out/answers").size() > before; }));
+  Run("tusk", {"stream", "stop", "numbers"});
   EXPECT_THAT(Run("tusk", {"stream", "replay", "numbers", "1"}), ::testing::HasSubstr("output and state are the same"));
+  submit({"--wait"});
+  EXPECT_EQ(Lines("/out/answers"), Answers(Numbers(kCount)));
 }
 
 TEST_F(Streams, AlertAndCountWhatUsersDo) {

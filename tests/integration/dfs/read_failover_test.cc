@@ -114,7 +114,7 @@ TEST_F(ReadFailover, ACorruptReplicaIsNoticedReportedAndReplaced) {
 }
 
 TEST_F(ReadFailover, AFileWithoutAnyReplicaIsAnErrorThatNamesIt) {
-  StartCluster({.datanodes = 1, .racks = 1, .settings = {{"dfs.replication", "1"}, {"dfs.data_timeout", "1s"}}});
+  StartCluster({.datanodes = 1, .racks = 1, .settings = {{"dfs.replication", "1"}}});
   Write("/f", "hello");
   ASSERT_TRUE(cluster_->KillDataNode(0).ok());
   const auto bytes = dfs::ReadWholeFile(fs(), "/f", 100);

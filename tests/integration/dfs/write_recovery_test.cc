@@ -63,7 +63,7 @@ TEST_F(WriteRecovery, OneNodeIsEnoughToFinish) {
 }
 
 TEST_F(WriteRecovery, WithoutAnyNodeTheWriteFailsAndSaysWhy) {
-  StartCluster({.datanodes = 2, .racks = 1, .settings = {{"dfs.replication", "2"}, {"dfs.data_timeout", "1s"}}});
+  StartCluster({.datanodes = 2, .racks = 1, .settings = {{"dfs.replication", "2"}}});
   auto out = fs().Create("/f", {});
   ASSERT_TRUE(out.ok());
   ASSERT_TRUE((*out)->Write(std::string(100'000, 'x')).ok());
