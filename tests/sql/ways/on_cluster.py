@@ -14,8 +14,8 @@ import psycopg
 
 TUSK = pathlib.Path(__file__).resolve().parents[3] / "build/release/bin/tusk"
 # As many pairs as keep the tasks of a small cluster at work for some seconds.
-WAREHOUSE = "/user/tusk/warehouse"
 LONG = "SELECT a.k, sum(length(md5(a.t || b.t))) FROM large a JOIN large b ON a.k = b.k WHERE a.id % 100 = 0 GROUP BY a.k ORDER BY 1"
+WAREHOUSE = "/user/tusk/warehouse"
 STOPPED = "57014"
 
 
@@ -189,7 +189,7 @@ def a_schema_that_cannot_be_listed_is_not_taken_for_empty(made: Cluster, session
 
 
 def a_table_that_is_dropped_under_a_writer_stays_away(made: Cluster, session: psycopg.Connection) -> None:
-    for partitions in ("", "PARTITION BY LIST (k)"):
+    for partitions in ("PARTITION BY LIST (k)", ""):
         session.execute(f"CREATE TABLE gone (n int, k int) {partitions}".encode())
         try:
             with session.cursor().copy("COPY gone FROM STDIN") as rows, made.connect() as other:
