@@ -106,7 +106,8 @@ TEST_F(OperateStreams, LearnWhichOutputRefuses) {
   EXPECT_THAT(why, HasSubstr("(http " + url + ") takes nothing for "));
   EXPECT_THAT(why, HasSubstr("HTTP status 503"));
   takes = true;
-  ASSERT_TRUE(testing::Eventually([&] { return Lines("/out/counts").size() == 17; }));
+  // The folders of one batch are written one after the other.
+  ASSERT_TRUE(testing::Eventually([&] { return Lines("/out/counts").size() == 17 && Lines("/out/ids").size() >= 20; }));
   EXPECT_EQ(Lines("/out/ids"), Numbers(20));
   receiver.Stop();
 }
