@@ -48,6 +48,8 @@ Status MemberNetwork::Ip(const std::string& words) const {
 }
 
 Status MemberNetwork::Build(int members) {
+  // Asked first: in a new namespace not even the loopback works without it.
+  if (::access(kIpProgram, X_OK) != 0) return FromErrno(errno, std::string("cannot execute ") + kIpProgram);
   TUSK_ASSIGN(home_, NewNamespace());
   for (int i = 0; i < members; ++i) {
     TUSK_ASSIGN(const int host, NewNamespace());
