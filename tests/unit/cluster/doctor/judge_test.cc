@@ -156,6 +156,15 @@ TEST_F(Doctor, NamesStreamsThatStandStill) {
   EXPECT_EQ(Judge(facts_).at(0).command, "tusk stream why-stuck alerts");
 }
 
+TEST_F(Doctor, WarnsOfManySocketsInTimeWait) {
+  facts_.here.port_first = 32768;
+  facts_.here.port_last = 60999;
+  facts_.here.time_wait = 10'000;
+  EXPECT_EQ(Kinds(), Strings{});
+  ++facts_.here.time_wait;
+  EXPECT_EQ(Kinds(), Strings{"time-wait this machine"});
+}
+
 TEST_F(Doctor, LooksAtLimitsOfProcesses) {
   Daemon("node1/datanode").host->file_limit = 1024;
   Daemon("node1/datanode").host->open_files = 100;
