@@ -35,7 +35,8 @@ namespace {
 using Clock = std::chrono::steady_clock;
 using History = std::vector<linearizability::Operation>;
 
-constexpr std::chrono::milliseconds kPeace{300};  // behind the last fault
+constexpr std::chrono::milliseconds kPeace{300};        // behind the last fault
+constexpr std::chrono::seconds kElectionPatience{120};  // no vote counts while the machine's disk takes seconds to sync it
 constexpr std::chrono::seconds kPatience{2};
 constexpr int32_t kSessionMs = 10'000;
 
@@ -160,16 +161,18 @@ class Run {
   Status CheckBursts(const std::vector<std::unique_ptr<ZnodeClient>>& clients) const {
     Status checked;
     // Whoever was struck last may still be electing a leader.
-    testing::Eventually([&] {
-      coordination::ClientChannel channel(kPatience);
-      checked = channel.Connect(members_.client_endpoint(round_ % kMembers), kSessionMs);
-      for (size_t i = 0; i < clients.size() && checked.ok(); ++i) checked = clients[i]->CheckBursts(channel);
-      // What is not deleted for want of a connection may stay.
-      for (size_t i = 0; i < clients.size() && checked.ok(); ++i) {
-        if (!clients[i]->DeleteBursts(channel).ok()) break;
-      }
-      return checked.ok() || checked.code() == Code::kCorruption;
-    });
+    testing::Eventually(
+        [&] {
+          coordination::ClientChannel channel(kPatience);
+          checked = channel.Connect(members_.client_endpoint(round_ % kMembers), kSessionMs);
+          for (size_t i = 0; i < clients.size() && checked.ok(); ++i) checked = clients[i]->CheckBursts(channel);
+          // What is not deleted for want of a connection may stay.
+          for (size_t i = 0; i < clients.size() && checked.ok(); ++i) {
+            if (!clients[i]->DeleteBursts(channel).ok()) break;
+          }
+          return checked.ok() || checked.code() == Code::kCorruption;
+        },
+        kElectionPatience);
     return checked;
   }
 

@@ -142,7 +142,7 @@ TEST_F(CoordinatorProcesses, AKilledMemberWithADamagedLogTakesPartAgainWhenTheOt
 
 TEST_F(CoordinatorProcesses, AMemberWithAnotherStateThanTheOthersEndsAndTakesTheirs) {
   for (int i = 0; i < kCount; ++i) Start(i);
-  ASSERT_TRUE(Create(0, "/n"));
+  for (int i = 0; i < kCount; ++i) ASSERT_TRUE(Create(i, "/n"));  // the last has joined before it is killed
   Kill(2);
   ASSERT_NO_FATAL_FAILURE(CreateSecretly(FolderOf(2), "/wrong"));
   Start(2);
