@@ -35,14 +35,27 @@ std::string_view CodeName(Code code) {
   return index < kNames.size() ? kNames[index] : "UNKNOWN";
 }
 
+Status::Status(Code code, std::string message) : code_(code), message_(new std::string(std::move(message))) {}
+
+const std::string* Status::Copy(const std::string* message) { return new std::string(*message); }
+
+void Status::Free(const std::string* message) noexcept { delete message; }
+
+const std::string& Status::message() const noexcept {
+  static const std::string none;
+  return message_ == nullptr ? none : *message_;
+}
+
+bool Status::operator==(const Status& other) const { return code_ == other.code_ && message() == other.message(); }
+
 Status Status::WithContext(std::string_view context) const {
   if (ok()) return *this;
-  return Status(code_, std::string(context) + ": " + message_);
+  return Status(code_, std::string(context) + ": " + message());
 }
 
 std::string Status::ToString() const {
   if (ok()) return "OK";
-  return std::string(CodeName(code_)) + ": " + message_;
+  return std::string(CodeName(code_)) + ": " + message();
 }
 
 Status InvalidArgument(std::string message) { return {Code::kInvalidArgument, std::move(message)}; }

@@ -9,6 +9,7 @@
 #include <ostream>
 #include <string>
 #include <string_view>
+#include <utility>
 
 namespace tusk {
 
@@ -45,14 +46,28 @@ inline constexpr Code kLastCode = Code::kQuotaExceeded;
 // The name used in logs and JSON, e.g. "NOT_FOUND".
 std::string_view CodeName(Code code);
 
+// The message lies apart, so that success, which nearly every function passes on, costs two words and no code of std::string.
 class [[nodiscard]] Status {
  public:
   Status() = default;  // success
-  Status(Code code, std::string message) : code_(code), message_(std::move(message)) {}
+  Status(Code code, std::string message);
+  Status(const Status& other) : code_(other.code_), message_(other.message_ == nullptr ? nullptr : Copy(other.message_)) {}
+  Status(Status&& other) noexcept : code_(other.code_), message_(other.message_) { other.message_ = nullptr; }
+  Status& operator=(const Status& other) { return *this = Status(other); }
+  Status& operator=(Status&& other) noexcept {
+    code_ = other.code_;
+    const std::string* const taken = std::exchange(other.message_, nullptr);
+    if (message_ != nullptr) Free(message_);
+    message_ = taken;
+    return *this;
+  }
+  ~Status() {
+    if (message_ != nullptr) Free(message_);
+  }
 
   bool ok() const { return code_ == Code::kOk; }
   Code code() const { return code_; }
-  const std::string& message() const { return message_; }
+  const std::string& message() const noexcept;
 
   // The same code with `context: ` before the message; success stays success.
   Status WithContext(std::string_view context) const;
@@ -60,11 +75,14 @@ class [[nodiscard]] Status {
   // "NOT_FOUND: /a/b does not exist".
   std::string ToString() const;
 
-  bool operator==(const Status&) const = default;
+  bool operator==(const Status& other) const;
 
  private:
+  static const std::string* Copy(const std::string* message);
+  static void Free(const std::string* message) noexcept;
+
   Code code_ = Code::kOk;
-  std::string message_;
+  const std::string* message_ = nullptr;  // owned; null: empty
 };
 
 inline Status OkStatus() { return {}; }

@@ -51,6 +51,44 @@ TEST(Result, MovesValuesThatCannotBeCopied) {
   EXPECT_EQ(*taken, "text");
 }
 
+// The pointer's count tells how many values live.
+TEST(Result, EndsEachValueOnceWhateverIsAssignedToIt) {
+  using Held = Result<std::shared_ptr<int>>;
+  const auto value = std::make_shared<int>(1);
+  const Held good(value), bad(NotFound("none"));
+  for (const Held* before : {&good, &bad}) {
+    for (const Held* after : {&good, &bad}) {
+      Held copied(*before), moved(*before);
+      copied = *after;
+      moved = Held(*after);
+      EXPECT_EQ(copied.status(), after->status());
+      EXPECT_EQ(moved.status(), after->status());
+      EXPECT_EQ(value.use_count(), after->ok() ? 4 : 2);
+    }
+  }
+  EXPECT_EQ(value.use_count(), 2);
+}
+
+TEST(Result, TakesOneThatLiesInItsOwnValue) {
+  struct Link {
+    Result<std::unique_ptr<Link>> next;
+  };
+  Result<std::unique_ptr<Link>> link(std::make_unique<Link>(Link{std::make_unique<Link>(Link{NotFound("end")})}));
+  link = std::move((*link)->next);
+  link = std::move((*link)->next);
+  EXPECT_EQ(link.status(), NotFound("end"));
+}
+
+TEST(Result, StaysAnErrorWhenItsStatusIsTaken) {
+  Result<std::string> result(NotFound("none"));
+  EXPECT_EQ(std::move(result).status(), NotFound("none"));
+  EXPECT_FALSE(result.ok());  // NOLINT(bugprone-use-after-move)
+  EXPECT_THROW(result.value(), std::bad_variant_access);
+}
+
+static_assert(std::is_copy_constructible_v<Result<std::string>> && std::is_nothrow_move_constructible_v<Result<std::string>>);
+static_assert(!std::is_copy_constructible_v<Result<std::unique_ptr<int>>> && !std::is_move_assignable_v<Result<const int>>);
+
 TEST(ResultDeathTest, RefusesASuccessWithoutAValue) { EXPECT_DEATH((void)Result<int>(OkStatus()), ""); }
 
 }  // namespace

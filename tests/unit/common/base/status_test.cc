@@ -52,6 +52,15 @@ TEST(Status, FromErrnoKeepsWhatAProgramCanActOn) {
   EXPECT_EQ(FromErrno(ENOENT, "cannot open x").message(), "cannot open x: No such file or directory");
 }
 
+TEST(Status, ACopyHasAMessageOfItsOwn) {
+  Status original = NotFound("none"), copy = Aborted("before");
+  copy = original;
+  original = OkStatus();
+  EXPECT_EQ(copy, NotFound("none"));
+  EXPECT_EQ(original.message(), "");
+  EXPECT_EQ(original, Status(Code::kOk, ""));
+}
+
 TEST(Status, OnlyStatesThatPassAreRetryable) {
   std::set<Code> retryable;
   for (uint16_t code = 0; code <= static_cast<uint16_t>(Code::kInternal); ++code) {
