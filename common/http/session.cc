@@ -114,7 +114,7 @@ void Session::Begin() {
   if (shared_.tls == nullptr) return ReadRequest();
   waiting_since_ = std::chrono::steady_clock::now();
   stream_.expires_after(shared_.options.idle_timeout);
-  beast::async_detect_ssl(stream_.plain(), buffer_, [self = shared_from_this()](error_code error, bool tls) {
+  beast::async_detect_ssl(stream_, buffer_, [self = shared_from_this()](error_code error, bool tls) {
     if (error) return self->Close();
     tls ? self->Secure() : self->ReadRequest();
   });
