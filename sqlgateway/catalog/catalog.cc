@@ -117,7 +117,7 @@ Result<Relation> Catalog::FromStatus(const std::string& schema, const dfs::FileS
   return relation;
 }
 
-Result<std::vector<Relation>> Catalog::Relations(const std::string& schema) {
+Result<std::vector<Relation>> Catalog::Relations(const std::string& schema, Unreadable unreadable) {
   const auto entries = files_->List(FolderOf(schema));
   if (!entries.ok() && entries.status().code() == Code::kNotFound) return std::vector<Relation>();
   TUSK_TRY(entries.status());
@@ -125,8 +125,10 @@ Result<std::vector<Relation>> Catalog::Relations(const std::string& schema) {
   for (const dfs::FileStatus& entry : *entries) {
     if (!CheckName(NameOf(entry)).ok()) continue;
     auto relation = FromStatus(schema, entry);
-    // What this user may not read is not there for them, nor what has been dropped since the listing.
-    if (const Code code = relation.status().code(); code == Code::kPermissionDenied || code == Code::kNotFound) continue;
+    // kNotFound: it has been dropped since the listing.
+    const Code code = relation.status().code();
+    if (code == Code::kNotFound || (code == Code::kPermissionDenied && unreadable == Unreadable::kLeftOut)) continue;
+    if (code == Code::kPermissionDenied) relation = Relation{schema, NameOf(entry), OidOf(entry), entry.owner, entry.mode};
     TUSK_TRY(relation.status());
     relations.push_back(std::move(*relation));
   }

@@ -39,6 +39,9 @@ struct Relation {
   bool Is(Definition::Kind kind) const { return definition && definition->kind == kind; }
 };
 
+// What a listing does with relations whose definition the user may not read; named ones have neither that nor a folder.
+enum class Unreadable { kLeftOut, kNamed };
+
 inline constexpr std::string_view kPublic = "public";
 inline constexpr std::string_view kAuthor = "user.tusk.author";  // attribute of a definition, see Catalog::SignDefinition
 inline constexpr std::string_view kTemporary =
@@ -61,7 +64,7 @@ class Catalog {
   const std::string& warehouse() const { return warehouse_; }
   std::string FolderOf(const std::string& schema, const std::string& name = {}) const;
   Result<std::vector<Schema>> Schemas();
-  Result<std::vector<Relation>> Relations(const std::string& schema);
+  Result<std::vector<Relation>> Relations(const std::string& schema, Unreadable unreadable = Unreadable::kLeftOut);
   Result<std::optional<Relation>> Find(const std::string& schema, const std::string& name);
 
   // As it is now; kept, so that nothing is read twice.

@@ -240,9 +240,9 @@ std::vector<catalog::Schema> Names::Schemas() {
   return schemas;
 }
 
-Result<std::vector<catalog::Relation>> Names::Stored(const std::string& schema) {
+Result<std::vector<catalog::Relation>> Names::Stored(const std::string& schema, catalog::Unreadable unreadable) {
   if (transaction_.HasSchema(schema)) return std::vector<catalog::Relation>();  // what lies there now is another's
-  TUSK_ASSIGN(auto relations, catalog_.Relations(schema));
+  TUSK_ASSIGN(auto relations, catalog_.Relations(schema, unreadable));
   std::erase_if(relations, [&](const catalog::Relation& relation) {
     bool dropped = false;
     InTransaction(relation.schema, relation.name, &dropped);

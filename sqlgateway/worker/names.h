@@ -72,7 +72,9 @@ class Names {
   }
   uint64_t bytes() const;                // of the tables that the engine has asked for in this statement
   std::vector<catalog::Relation> All();  // those of all schemas that can be read
-  Result<std::vector<catalog::Relation>> Stored(const std::string& schema);  // committed, and not dropped by this transaction
+  // Committed, and not dropped by this transaction.
+  Result<std::vector<catalog::Relation>> Stored(const std::string& schema,
+                                                catalog::Unreadable unreadable = catalog::Unreadable::kLeftOut);
   std::vector<catalog::Schema> Schemas();
   std::string CommentOf(const catalog::Schema& schema) { return catalog_.CommentOf(schema); }
 

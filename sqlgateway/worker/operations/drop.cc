@@ -76,14 +76,15 @@ Status DropRelation(Work& work, const dialect::Drop& drop, const dialect::Name& 
 }
 
 Status CheckEmpty(Work& work, const std::string& name) {
-  // Listings leave out a schema that cannot be read, and that is no reason to take it for empty.
-  TUSK_ASSIGN(auto relations, work.names.Stored(name));
+  // Listings leave out a schema or a definition that cannot be read, and that is no reason to take the schema for empty.
+  TUSK_ASSIGN(auto relations, work.names.Stored(name, catalog::Unreadable::kNamed));
   if (relations.empty()) relations = work.names.All();
   for (const catalog::Relation& relation : relations) {
     if (relation.schema != name) continue;
+    const char* const what = relation.is_table() || relation.definition ? WordOf(KindOf(relation)) : "relation";
     return ToStatus({std::string(sqlstate::kDependentObjects),
                      "cannot drop schema " + name + " because other objects depend on it",
-                     WordOf(KindOf(relation)) + (" " + name) + "." + relation.name + " depends on schema " + name,
+                     what + (" " + name) + "." + relation.name + " depends on schema " + name,
                      "Use DROP ... CASCADE to drop the dependent objects too."});
   }
   return OkStatus();
