@@ -12,6 +12,8 @@ target_compile_options(tusk_flags INTERFACE
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   # g++ 12 reports both inside libstdc++ and Asio for code that is right (gcc bugs 105329, 105562).
   target_compile_options(tusk_flags INTERFACE -Wno-restrict -Wno-maybe-uninitialized)
+  # A friend that is declared in a template, and defined for each argument by itself, is meant (dfs/namenode/ops).
+  target_compile_options(tusk_flags INTERFACE -Wno-non-template-friend)
   # In a batch, g++ takes each source's anonymous namespace for one of a header.
   target_compile_options(tusk_flags INTERFACE -Wno-subobject-linkage)
   # With optimisation, or sanitizers, it also takes inlined coroutine frames and string_view::find for errors; clang 15 builds the same code

@@ -14,7 +14,8 @@ constexpr size_t kMostNoted = 100'000;  // of more, the rest is noted when it is
 
 }  // namespace
 
-Status ApplySetAccessed(Transaction& tx, const EditContext& context, edit::SetAccessed::Reader edit) {
+Status Apply(Transaction& tx, const EditContext& context, EditOf<EditKind::SET_ACCESSED> entry, Answer&) {
+  const auto edit = entry.getSetAccessed();
   for (const uint64_t id : edit.getInodes()) {
     auto inode = FindInode(tx, InodeId(id));
     if (!inode || inode->accessed_ms >= context.time_ms) continue;  // deleted, or set meanwhile

@@ -42,15 +42,15 @@ if(NOT TUSK_SANITIZE AND NOT TUSK_COVERAGE)
       _ZN4tusk3dfs8datanode10BlockStore10InvalidateERKNS0_5BlockE
       _ZN4tusk3dfs12PacketWindow11AcknowledgeEm
       _ZN4tusk3dfs8namenode12RetryAnswers4KeepERNS1_11TransactionENS1_8ClientIdEmNS1_9RetryMarkERKNS1_6AnswerE
-      _ZN4tusk3dfs8namenode19ApplyBumpGenerationERNS1_11TransactionERKNS1_11EditContextENS0_4edit11BlockOfFile6ReaderERNS1_6AnswerE
-      _ZN4tusk3dfs8namenode19ApplyUpdatePipelineERNS1_11TransactionERKNS1_11EditContextENS0_4edit11BlockOfFile6ReaderE
+      _ZN4tusk3dfs8namenode5ApplyERNS1_11TransactionERKNS1_11EditContextENS1_6EditOfILNS0_4edit4Edit5WhichE5EEERNS1_6AnswerE
+      _ZN4tusk3dfs8namenode5ApplyERNS1_11TransactionERKNS1_11EditContextENS1_6EditOfILNS0_4edit4Edit5WhichE6EEERNS1_6AnswerE
       _ZN4tusk3dfs8namenode15FinishLastBlockERNS1_11TransactionERNS1_8OpenFileERKNS0_5BlockE
       _ZN4tusk3dfs8namenode6EncodeB5cxx11ERKNS1_4MetaE
       _ZN4tusk7storage13Crc32cCombineEjjm
       _ZN4tusk3dfs8datanode16EncodeMetaHeaderERKNS1_10MetaHeaderESt4spanISt4byteLm32EE
       _ZN4tusk3dfs8datanode10ScanFolderERNS_7storage4DiskERKNS1_6LayoutE
-      _ZN4tusk3dfs8namenode11ApplyRenameERNS1_11TransactionERKNS1_11EditContextENS0_4edit6Rename6ReaderE
-      _ZN4tusk3dfs8namenode11ApplyDeleteERNS1_11TransactionERKNS1_11EditContextENS0_4edit6Delete6ReaderERNS1_6AnswerE)
+      _ZN4tusk3dfs8namenode5ApplyERNS1_11TransactionERKNS1_11EditContextENS1_6EditOfILNS0_4edit4Edit5WhichE8EEERNS1_6AnswerE
+      _ZN4tusk3dfs8namenode5ApplyERNS1_11TransactionERKNS1_11EditContextENS1_6EditOfILNS0_4edit4Edit5WhichE9EEERNS1_6AnswerE)
     target_link_options(mutation_check PRIVATE "-Wl,--wrap=${symbol}")
   endforeach()
   # A check of the simulation: with fewer seeds some bugs stay hidden for long.

@@ -29,6 +29,8 @@ using dfs::datanode::PackedStore;
 using dfs::datanode::ReplicaWriter;
 using dfs::namenode::Answer;
 using dfs::namenode::EditContext;
+using dfs::namenode::EditKind;
+using dfs::namenode::EditOf;
 using dfs::namenode::OpenFile;
 using dfs::namenode::RetryAnswers;
 using dfs::namenode::Transaction;
@@ -49,12 +51,11 @@ WRAPPED_(void, Keep, "_ZN4tusk3dfs8namenode12RetryAnswers4KeepERNS1_11Transactio
          RetryAnswers* self, Transaction& tx, dfs::namenode::ClientId client, uint64_t sequence, dfs::namenode::RetryMark mark,
          const Answer& answer);
 WRAPPED_(Status, Bump,
-         "_ZN4tusk3dfs8namenode19ApplyBumpGenerationERNS1_11TransactionERKNS1_11EditContextENS0_4edit11BlockOfFile6ReaderERNS1_"
-         "6AnswerE",
-         Transaction& tx, const EditContext& context, dfs::edit::BlockOfFile::Reader edit, Answer& answer);
+         "_ZN4tusk3dfs8namenode5ApplyERNS1_11TransactionERKNS1_11EditContextENS1_6EditOfILNS0_4edit4Edit5WhichE5EEERNS1_6AnswerE",
+         Transaction& tx, const EditContext& context, EditOf<EditKind::BUMP_GENERATION> edit, Answer& answer);
 WRAPPED_(Status, Update,
-         "_ZN4tusk3dfs8namenode19ApplyUpdatePipelineERNS1_11TransactionERKNS1_11EditContextENS0_4edit11BlockOfFile6ReaderE",
-         Transaction& tx, const EditContext& context, dfs::edit::BlockOfFile::Reader edit);
+         "_ZN4tusk3dfs8namenode5ApplyERNS1_11TransactionERKNS1_11EditContextENS1_6EditOfILNS0_4edit4Edit5WhichE6EEERNS1_6AnswerE",
+         Transaction& tx, const EditContext& context, EditOf<EditKind::UPDATE_PIPELINE> edit, Answer& answer);
 WRAPPED_(void, Finish, "_ZN4tusk3dfs8namenode15FinishLastBlockERNS1_11TransactionERNS1_8OpenFileERKNS0_5BlockE", Transaction& tx,
          OpenFile& file, const Block& block);
 WRAPPED_(std::string, EncodeMeta, "_ZN4tusk3dfs8namenode6EncodeB5cxx11ERKNS1_4MetaE", const dfs::namenode::Meta& meta);
@@ -63,11 +64,12 @@ WRAPPED_(void, EncodeHeader, "_ZN4tusk3dfs8datanode16EncodeMetaHeaderERKNS1_10Me
          const MetaHeader& header, std::span<std::byte, dfs::datanode::kMetaHeaderBytes> out);
 WRAPPED_(Result<std::vector<FoundReplica>>, Scan, "_ZN4tusk3dfs8datanode10ScanFolderERNS_7storage4DiskERKNS1_6LayoutE",
          storage::Disk& disk, const dfs::datanode::Layout& layout);
-WRAPPED_(Status, Rename, "_ZN4tusk3dfs8namenode11ApplyRenameERNS1_11TransactionERKNS1_11EditContextENS0_4edit6Rename6ReaderE",
-         Transaction& tx, const EditContext& context, dfs::edit::Rename::Reader edit);
+WRAPPED_(Status, Rename,
+         "_ZN4tusk3dfs8namenode5ApplyERNS1_11TransactionERKNS1_11EditContextENS1_6EditOfILNS0_4edit4Edit5WhichE8EEERNS1_6AnswerE",
+         Transaction& tx, const EditContext& context, EditOf<EditKind::RENAME> edit, Answer& answer);
 WRAPPED_(Status, Delete,
-         "_ZN4tusk3dfs8namenode11ApplyDeleteERNS1_11TransactionERKNS1_11EditContextENS0_4edit6Delete6ReaderERNS1_6AnswerE",
-         Transaction& tx, const EditContext& context, dfs::edit::Delete::Reader edit, Answer& answer);
+         "_ZN4tusk3dfs8namenode5ApplyERNS1_11TransactionERKNS1_11EditContextENS1_6EditOfILNS0_4edit4Edit5WhichE9EEERNS1_6AnswerE",
+         Transaction& tx, const EditContext& context, EditOf<EditKind::DELETE> edit, Answer& answer);
 
 Status WrongSync(ReplicaWriter* self) { return Planted("hsync_ignored") ? OkStatus() : RealSync(self); }
 
@@ -106,15 +108,15 @@ void WrongKeep(RetryAnswers* self, Transaction& tx, dfs::namenode::ClientId clie
   if (!Planted("retry_answer_forgotten")) RealKeep(self, tx, client, sequence, mark, answer);
 }
 
-Status WrongBump(Transaction& tx, const EditContext& context, dfs::edit::BlockOfFile::Reader edit, Answer& answer) {
+Status WrongBump(Transaction& tx, const EditContext& context, EditOf<EditKind::BUMP_GENERATION> edit, Answer& answer) {
   if (!Planted("generation_not_raised")) return RealBump(tx, context, edit, answer);
-  answer.block = dfs::namenode::FromEdit(edit.getBlock());
+  answer.block = dfs::namenode::FromEdit(edit.getBumpGeneration().getBlock());
   return OkStatus();
 }
 
-Status WrongUpdate(Transaction& tx, const EditContext& context, dfs::edit::BlockOfFile::Reader edit) {
+Status WrongUpdate(Transaction& tx, const EditContext& context, EditOf<EditKind::UPDATE_PIPELINE> edit, Answer& answer) {
   if (Planted("generation_not_raised") || Planted("pipeline_update_lost")) return OkStatus();
-  return RealUpdate(tx, context, edit);
+  return RealUpdate(tx, context, edit, answer);
 }
 
 void WrongFinish(Transaction& tx, OpenFile& file, const Block& block) {
@@ -146,11 +148,11 @@ Result<std::vector<FoundReplica>> WrongScan(storage::Disk& disk, const dfs::data
   return found;
 }
 
-Status WrongRename(Transaction& tx, const EditContext& context, dfs::edit::Rename::Reader edit) {
-  return Planted("rename_not_done") ? OkStatus() : RealRename(tx, context, edit);
+Status WrongRename(Transaction& tx, const EditContext& context, EditOf<EditKind::RENAME> edit, Answer& answer) {
+  return Planted("rename_not_done") ? OkStatus() : RealRename(tx, context, edit, answer);
 }
 
-Status WrongDelete(Transaction& tx, const EditContext& context, dfs::edit::Delete::Reader edit, Answer& answer) {
+Status WrongDelete(Transaction& tx, const EditContext& context, EditOf<EditKind::DELETE> edit, Answer& answer) {
   if (!Planted("delete_not_done")) return RealDelete(tx, context, edit, answer);
   answer.deleted = true;
   return OkStatus();

@@ -49,6 +49,7 @@ struct Edit {
     setAccessed @36 :SetAccessed;
     renameAll @37 :RenameAll;
   }
+  const kinds :UInt16 = 35;  # members of the union
 }
 
 struct Caller {

@@ -3,7 +3,8 @@
 
 namespace tusk::dfs::namenode {
 
-Status ApplyAbandonBlock(Transaction& tx, const EditContext& context, edit::BlockOfFile::Reader edit) {
+Status Apply(Transaction& tx, const EditContext& context, EditOf<EditKind::ABANDON_BLOCK> entry, Answer&) {
+  const auto edit = entry.getAbandonBlock();
   TUSK_ASSIGN(OpenFile file, FindOpenFile(tx, InodeId(edit.getInode()), context.client));
   const BlockId id(edit.getBlock().getId());
   if (!file.last || file.last->id != id || !file.last->under_construction) {

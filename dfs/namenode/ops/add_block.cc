@@ -6,7 +6,8 @@
 
 namespace tusk::dfs::namenode {
 
-Status ApplyAddBlock(Transaction& tx, const EditContext& context, edit::AddBlock::Reader edit, Answer& answer) {
+Status Apply(Transaction& tx, const EditContext& context, EditOf<EditKind::ADD_BLOCK> entry, Answer& answer) {
+  const auto edit = entry.getAddBlock();
   TUSK_ASSIGN(OpenFile file, FindOpenFile(tx, InodeId(edit.getInode()), context.client));
   const Block previous = FromEdit(edit.getPrevious());
   if (previous.id != BlockId()) {

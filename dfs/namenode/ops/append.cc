@@ -18,7 +18,8 @@ bool HasRoom(const History& history, const OpenFile& file) {
 
 }  // namespace
 
-Status ApplyAppend(Transaction& tx, const EditContext& context, edit::Append::Reader edit, Answer& answer) {
+Status Apply(Transaction& tx, const EditContext& context, EditOf<EditKind::APPEND> entry, Answer& answer) {
+  const auto edit = entry.getAppend();
   const std::string_view path = BytesOf(edit.getPath());
   TUSK_ASSIGN(OpenFile file, FindClosedFile(tx, context.who, path, {.target = kWrite}, "append to"));
   answer.offset = file.inode.length;

@@ -19,51 +19,29 @@ struct EditContext {
   std::string_view host;  // of the client
 };
 
+using EditKind = edit::Edit::Which;
+
+// An entry of this kind. Naming it declares what it does, so that each kind of edit.capnp must have a function:
+//   Status Apply(Transaction& tx, const EditContext& context, EditOf<EditKind::MKDIRS> entry, Answer& answer);
+template <EditKind kind>
+struct EditOf : edit::Edit::Reader {
+  explicit EditOf(edit::Edit::Reader reader) : edit::Edit::Reader(reader) {}
+  friend Status Apply(Transaction& tx, const EditContext& context, EditOf entry, Answer& answer);
+};
+
 Status ApplyEdit(Transaction& tx, const EditContext& context, edit::Edit::Reader edit, Answer& answer);
 
 // What the entry names by its number too (0: it does not) must be what the path leads to, without a symlink. kAborted.
 Status CheckNamed(const Walk& walk, std::string_view path, uint64_t inode);
 
-Status ApplyMkdirs(Transaction& tx, const EditContext& context, edit::Mkdirs::Reader edit);
-Status ApplyCreate(Transaction& tx, const EditContext& context, edit::Create::Reader edit, Answer& answer);
-Status ApplyAddBlock(Transaction& tx, const EditContext& context, edit::AddBlock::Reader edit, Answer& answer);
-Status ApplyAbandonBlock(Transaction& tx, const EditContext& context, edit::BlockOfFile::Reader edit);
-Status ApplyBumpGeneration(Transaction& tx, const EditContext& context, edit::BlockOfFile::Reader edit, Answer& answer);
-Status ApplyUpdatePipeline(Transaction& tx, const EditContext& context, edit::BlockOfFile::Reader edit);
-Status ApplyComplete(Transaction& tx, const EditContext& context, edit::BlockOfFile::Reader edit, Answer& answer);
-Status ApplyRename(Transaction& tx, const EditContext& context, edit::Rename::Reader edit);
 struct Renaming {  // as edit::Rename
   std::string_view from, to;
   bool overwrite = false, exact = false;
   uint64_t inode = 0;
 };
 Status ApplyRename(Transaction& tx, const EditContext& context, const Renaming& renaming);
-Status ApplyRenameAll(Transaction& tx, const EditContext& context, edit::RenameAll::Reader edit);
-Status ApplyDelete(Transaction& tx, const EditContext& context, edit::Delete::Reader edit, Answer& answer);
 // The tree at the path, as part of its deletion. kFailedPrecondition: it cannot lie there.
 Status MoveToTrash(Transaction& tx, const EditContext& context, std::string_view path, InodeId doomed, std::string_view trash);
-Status ApplySetReplication(Transaction& tx, const EditContext& context, edit::SetReplication::Reader edit);
-Status ApplySetTimes(Transaction& tx, const EditContext& context, edit::SetTimes::Reader edit);
-Status ApplySetAccessed(Transaction& tx, const EditContext& context, edit::SetAccessed::Reader edit);  // access_times.cc
-Status ApplySetPermission(Transaction& tx, const EditContext& context, edit::SetPermission::Reader edit);
-Status ApplySetOwner(Transaction& tx, const EditContext& context, edit::SetOwner::Reader edit);
-Status ApplySetAcl(Transaction& tx, const EditContext& context, edit::SetAcl::Reader edit);
-Status ApplySetXattr(Transaction& tx, const EditContext& context, edit::SetXattr::Reader edit);
-Status ApplySetQuota(Transaction& tx, const EditContext& context, edit::SetQuota::Reader edit);
-Status ApplySetUserQuota(Transaction& tx, const EditContext& context, edit::SetUserQuota::Reader edit);
-Status ApplySetStoragePolicy(Transaction& tx, const EditContext& context, edit::SetStoragePolicy::Reader edit);
-Status ApplySatisfyPolicy(Transaction& tx, const EditContext& context, edit::SatisfyPolicy::Reader edit);
-Status ApplyCreateSymlink(Transaction& tx, const EditContext& context, edit::CreateSymlink::Reader edit);
-Status ApplyPublish(Transaction& tx, const EditContext& context, edit::Publish::Reader edit);
-Status ApplyNodeAdmin(Transaction& tx, const EditContext& context, edit::NodeAdmin::Reader edit);
-Status ApplyAppend(Transaction& tx, const EditContext& context, edit::Append::Reader edit, Answer& answer);
-Status ApplyTruncate(Transaction& tx, const EditContext& context, edit::Truncate::Reader edit, Answer& answer);
-Status ApplyConcat(Transaction& tx, const EditContext& context, edit::Concat::Reader edit);
-Status ApplyBeginRecovery(Transaction& tx, const EditContext& context, edit::BeginRecovery::Reader edit, Answer& answer);
-Status ApplyCommitRecovery(Transaction& tx, const EditContext& context, edit::CommitRecovery::Reader edit);
-Status ApplyReclaim(Transaction& tx, edit::Reclaim::Reader edit);
-Status ApplySnapshot(Transaction& tx, const EditContext& context, edit::Snapshot::Reader edit, Answer& answer);
-Status ApplyDissolve(Transaction& tx, edit::Dissolve::Reader edit);
 // kFailedPrecondition, in HDFS's words: the directory has no snapshots; there are some in this tree, which nobody deletes with
 // it.
 Status NotSnapshottable(std::string_view path);

@@ -5,7 +5,8 @@
 
 namespace tusk::dfs::namenode {
 
-Status ApplyBumpGeneration(Transaction& tx, const EditContext& context, edit::BlockOfFile::Reader edit, Answer& answer) {
+Status Apply(Transaction& tx, const EditContext& context, EditOf<EditKind::BUMP_GENERATION> entry, Answer& answer) {
+  const auto edit = entry.getBumpGeneration();
   TUSK_ASSIGN(OpenFile file, FindOpenFile(tx, InodeId(edit.getInode()), context.client));
   const BlockId id(edit.getBlock().getId());
   if (!file.last || file.last->id != id || !file.last->under_construction) {

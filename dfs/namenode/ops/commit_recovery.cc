@@ -5,7 +5,8 @@
 
 namespace tusk::dfs::namenode {
 
-Status ApplyCommitRecovery(Transaction& tx, const EditContext& context, edit::CommitRecovery::Reader edit) {
+Status Apply(Transaction& tx, const EditContext& context, EditOf<EditKind::COMMIT_RECOVERY> entry, Answer&) {
+  const auto edit = entry.getCommitRecovery();
   const InodeId id(edit.getInode());
   const Block block = FromEdit(edit.getBlock());
   const std::string what =

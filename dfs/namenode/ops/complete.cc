@@ -24,7 +24,8 @@ Status TakePath(Transaction& tx, const EditContext& context, const OpenFile& fil
 
 }  // namespace
 
-Status ApplyComplete(Transaction& tx, const EditContext& context, edit::BlockOfFile::Reader edit, Answer& answer) {
+Status Apply(Transaction& tx, const EditContext& context, EditOf<EditKind::COMPLETE> entry, Answer& answer) {
+  const auto edit = entry.getComplete();
   TUSK_ASSIGN(OpenFile && file, FindOpenFile(tx, InodeId(edit.getInode()), context.client));
   const Block last = FromEdit(edit.getBlock());
   if (last.id != BlockId()) {

@@ -33,7 +33,8 @@ Result<OpenFile> FindSource(const View& view, const Identity& who, const OpenFil
 
 }  // namespace
 
-Status ApplyConcat(Transaction& tx, const EditContext& context, edit::Concat::Reader edit) {
+Status Apply(Transaction& tx, const EditContext& context, EditOf<EditKind::CONCAT> entry, Answer&) {
+  const auto edit = entry.getConcat();
   const std::string_view path = BytesOf(edit.getTarget());
   auto found = FindClosedFile(tx, context.who, path, {.target = kWrite}, "concatenate to");
   if (!found.ok()) {
@@ -74,7 +75,7 @@ Status ApplyConcat(Transaction& tx, const EditContext& context, edit::Concat::Re
 
 namespace {
 
-// Like ApplyConcat, by the limits of this file system.
+// Like Apply, by the limits of this file system.
 Status CheckBlocks(Core& core, const std::string& target, const std::vector<std::string>& sources) {
   const View& view = core.state->view();
   const auto to = FindPath(view, target);

@@ -39,7 +39,8 @@ Status CheckRequest(wire::CreateRequest::Reader request, const std::string& path
 
 }  // namespace
 
-Status ApplyCreate(Transaction& tx, const EditContext& context, edit::Create::Reader edit, Answer& answer) {
+Status Apply(Transaction& tx, const EditContext& context, EditOf<EditKind::CREATE> entry, Answer& answer) {
+  const auto edit = entry.getCreate();
   const std::string_view path = BytesOf(edit.getPath());
   TUSK_ASSIGN(Walk walk, WalkPath(tx, path));
   TUSK_TRY(CheckAccess(tx, context.who, path, {.target = kWrite, .parent = kWrite}));

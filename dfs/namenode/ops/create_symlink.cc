@@ -4,7 +4,8 @@
 
 namespace tusk::dfs::namenode {
 
-Status ApplyCreateSymlink(Transaction& tx, const EditContext& context, edit::CreateSymlink::Reader edit) {
+Status Apply(Transaction& tx, const EditContext& context, EditOf<EditKind::CREATE_SYMLINK> entry, Answer&) {
+  const auto edit = entry.getCreateSymlink();
   const std::string_view path = BytesOf(edit.getPath());
   const std::string what = "cannot make the symbolic link " + std::string(path) + ": ";
   TUSK_ASSIGN(Walk walk, WalkPath(tx, path, AtEnd::kLink));

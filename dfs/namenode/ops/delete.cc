@@ -7,7 +7,8 @@
 
 namespace tusk::dfs::namenode {
 
-Status ApplyDelete(Transaction& tx, const EditContext& context, edit::Delete::Reader edit, Answer& answer) {
+Status Apply(Transaction& tx, const EditContext& context, EditOf<EditKind::DELETE> entry, Answer& answer) {
+  const auto edit = entry.getDelete();
   const std::string_view path = BytesOf(edit.getPath());
   TUSK_ASSIGN(const Walk& walk, WalkPath(tx, path, AtEnd::kLink));
   TUSK_TRY(CheckAccess(tx, context.who, path, {.parent = kWrite, .removal = true}));
@@ -32,7 +33,8 @@ Status ApplyDelete(Transaction& tx, const EditContext& context, edit::Delete::Re
   return OkStatus();
 }
 
-Status ApplyReclaim(Transaction& tx, edit::Reclaim::Reader edit) {
+Status Apply(Transaction& tx, const EditContext&, EditOf<EditKind::RECLAIM> entry, Answer&) {
+  const auto edit = entry.getReclaim();
   std::vector<InodeId> roots;
   for (const uint64_t inode : edit.getInodes()) roots.emplace_back(inode);
   ReclaimSome(tx, roots);

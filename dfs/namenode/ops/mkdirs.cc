@@ -4,7 +4,8 @@
 
 namespace tusk::dfs::namenode {
 
-Status ApplyMkdirs(Transaction& tx, const EditContext& context, edit::Mkdirs::Reader edit) {
+Status Apply(Transaction& tx, const EditContext& context, EditOf<EditKind::MKDIRS> entry, Answer&) {
+  const auto edit = entry.getMkdirs();
   const std::string_view path = BytesOf(edit.getPath());
   TUSK_ASSIGN(Walk walk, WalkPath(tx, path));
   TUSK_TRY(CheckAccess(tx, context.who, path, {.parent = walk.exists() ? uint8_t{0} : kWrite}));

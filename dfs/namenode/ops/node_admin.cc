@@ -6,7 +6,8 @@
 
 namespace tusk::dfs::namenode {
 
-Status ApplyNodeAdmin(Transaction& tx, const EditContext&, edit::NodeAdmin::Reader edit) {
+Status Apply(Transaction& tx, const EditContext&, EditOf<EditKind::NODE_ADMIN> entry, Answer&) {
+  const auto edit = entry.getNodeAdmin();
   if (edit.getState() > static_cast<uint8_t>(NodeOrder::kMaintenance)) {
     return InvalidArgument("order " + std::to_string(edit.getState()) + " for a DataNode is unknown");
   }

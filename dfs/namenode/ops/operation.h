@@ -1,5 +1,5 @@
 // The operations of the NameNode, one file each: the live half, Serve, takes the wire request, and either reads the state or
-// proposes an entry; ApplyX in the same file (apply.h) is what the entry does.
+// proposes an entry; Apply in the same file (apply.h) is what the entry does.
 //
 // Errors: documented at each request in dfs/protocol/namenode.capnp. Thread: namespace loop.
 // Lifetime: request and reply belong to the caller and stay valid until the task ends.
@@ -24,8 +24,6 @@ using rpc::CallContext;
 template <const auto& method>
 using Reply = typename std::remove_cvref_t<decltype(method)>::Reply::Builder;
 
-#pragma GCC diagnostic push
-#pragma GCC diagnostic ignored "-Wnon-template-friend"  // it is meant: each request has a function of its own
 // A request of this method. Naming it declares its operation, so that each method of NameNodeMethods must have one:
 //   Task<Status> Serve(Core& core, const CallContext& call, Request<kMkdirs> request, Reply<kMkdirs> reply);
 template <const auto& method>
@@ -34,7 +32,6 @@ struct Request : std::remove_cvref_t<decltype(method)>::Request::Reader {
   explicit Request(Reader reader) : Reader(reader) {}
   friend Task<Status> Serve(Core& core, const CallContext& call, Request request, Reply<method> reply);
 };
-#pragma GCC diagnostic pop
 
 inline std::string_view ToView(capnp::Text::Reader text) { return {text.begin(), text.size()}; }
 inline ClientId ClientOf(wire::CallerId::Reader caller) { return {caller.getClientHigh(), caller.getClientLow()}; }

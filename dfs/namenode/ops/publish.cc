@@ -41,7 +41,8 @@ Status CheckName(std::string_view name) {
 
 }  // namespace
 
-Status ApplyPublish(Transaction& tx, const EditContext& context, edit::Publish::Reader edit) {
+Status Apply(Transaction& tx, const EditContext& context, EditOf<EditKind::PUBLISH> entry, Answer&) {
+  const auto edit = entry.getPublish();
   const std::string_view job = BytesOf(edit.getJob());
   const std::string_view path = BytesOf(edit.getDirectory());
   const std::string_view doomed = BytesOf(edit.getDeleteTree());

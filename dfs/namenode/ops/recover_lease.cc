@@ -6,7 +6,8 @@
 
 namespace tusk::dfs::namenode {
 
-Status ApplyBeginRecovery(Transaction& tx, const EditContext& context, edit::BeginRecovery::Reader edit, Answer& answer) {
+Status Apply(Transaction& tx, const EditContext& context, EditOf<EditKind::BEGIN_RECOVERY> entry, Answer& answer) {
+  const auto edit = entry.getBeginRecovery();
   const InodeId id(edit.getInode());
   auto inode = FindInode(tx, id);
   if (!inode || inode->is_directory) return NotFound("file " + std::to_string(id.value()) + " does not exist any more");

@@ -30,7 +30,8 @@ size_t LevelOf(const Walk& walk) { return static_cast<size_t>(std::count(walk.pa
 
 }  // namespace
 
-Status ApplyRename(Transaction& tx, const EditContext& context, edit::Rename::Reader edit) {
+Status Apply(Transaction& tx, const EditContext& context, EditOf<EditKind::RENAME> entry, Answer&) {
+  const auto edit = entry.getRename();
   return ApplyRename(tx, context,
                      {BytesOf(edit.getFrom()), BytesOf(edit.getTo()), edit.getOverwrite(), edit.getExact(), edit.getInode()});
 }

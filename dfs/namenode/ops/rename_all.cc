@@ -23,7 +23,8 @@ Status CheckStep(const View& view, const Identity& who, std::string_view from, s
 
 }  // namespace
 
-Status ApplyRenameAll(Transaction& tx, const EditContext& context, edit::RenameAll::Reader edit) {
+Status Apply(Transaction& tx, const EditContext& context, EditOf<EditKind::RENAME_ALL> entry, Answer&) {
+  const auto edit = entry.getRenameAll();
   for (const auto step : edit.getSteps()) {
     const std::string_view from = BytesOf(step.getFrom()), to = BytesOf(step.getTo());
     TUSK_TRY(CheckStep(tx, context.who, from, to));

@@ -4,7 +4,8 @@
 
 namespace tusk::dfs::namenode {
 
-Status ApplySatisfyPolicy(Transaction& tx, const EditContext& context, edit::SatisfyPolicy::Reader edit) {
+Status Apply(Transaction& tx, const EditContext& context, EditOf<EditKind::SATISFY_POLICY> entry, Answer&) {
+  const auto edit = entry.getSatisfyPolicy();
   if (edit.getDone() != 0) {
     tx.Delete(SatisfyKey(InodeId(edit.getDone())));
     return OkStatus();

@@ -39,7 +39,8 @@ Status FillEntries(wire::SetAclRequest::Reader request, const std::string& path,
 
 }  // namespace
 
-Status ApplySetAcl(Transaction& tx, const EditContext& context, edit::SetAcl::Reader edit) {
+Status Apply(Transaction& tx, const EditContext& context, EditOf<EditKind::SET_ACL> entry, Answer&) {
+  const auto edit = entry.getSetAcl();
   const std::string_view path = BytesOf(edit.getPath());
   TUSK_ASSIGN(Found found, FindAllowed(tx, context.who, path, {}));
   TUSK_TRY(CheckOwner(context.who, path, found.inode));

@@ -12,7 +12,8 @@ Status CheckOwnerName(std::string_view what, std::string_view name) {
                          std::to_string(kMostNameBytes) + " bytes, without : / and line ends");
 }
 
-Status ApplySetOwner(Transaction& tx, const EditContext& context, edit::SetOwner::Reader edit) {
+Status Apply(Transaction& tx, const EditContext& context, EditOf<EditKind::SET_OWNER> entry, Answer&) {
+  const auto edit = entry.getSetOwner();
   const std::string_view path = BytesOf(edit.getPath()), owner = BytesOf(edit.getOwner()), group = BytesOf(edit.getGroup());
   TUSK_ASSIGN(Found found, FindAllowed(tx, context.who, path, {}));
   TUSK_TRY(CheckOwner(context.who, path, found.inode));

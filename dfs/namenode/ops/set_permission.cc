@@ -4,7 +4,8 @@
 
 namespace tusk::dfs::namenode {
 
-Status ApplySetPermission(Transaction& tx, const EditContext& context, edit::SetPermission::Reader edit) {
+Status Apply(Transaction& tx, const EditContext& context, EditOf<EditKind::SET_PERMISSION> entry, Answer&) {
+  const auto edit = entry.getSetPermission();
   const std::string_view path = BytesOf(edit.getPath());
   TUSK_ASSIGN(Found found, FindAllowed(tx, context.who, path, {}));
   TUSK_TRY(CheckOwner(context.who, path, found.inode));

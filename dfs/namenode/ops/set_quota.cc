@@ -11,7 +11,8 @@ Status CheckQuotaLimit(int64_t given, std::string_view what) {
                          "; give a positive number, or -1 to take the quota away");
 }
 
-Status ApplySetQuota(Transaction& tx, const EditContext& context, edit::SetQuota::Reader edit) {
+Status Apply(Transaction& tx, const EditContext& context, EditOf<EditKind::SET_QUOTA> entry, Answer&) {
+  const auto edit = entry.getSetQuota();
   const std::string_view path = BytesOf(edit.getPath());
   TUSK_TRY(CheckSuperuser(context.who, "set a quota"));
   TUSK_ASSIGN(Found found, FindAllowed(tx, context.who, path, {}));

@@ -5,7 +5,8 @@
 
 namespace tusk::dfs::namenode {
 
-Status ApplySetReplication(Transaction& tx, const EditContext& context, edit::SetReplication::Reader edit) {
+Status Apply(Transaction& tx, const EditContext& context, EditOf<EditKind::SET_REPLICATION> entry, Answer&) {
+  const auto edit = entry.getSetReplication();
   const std::string_view path = BytesOf(edit.getPath());
   TUSK_ASSIGN(Found found, FindAllowed(tx, context.who, path, {.target = kWrite}));
   if (found.inode.is_directory) {

@@ -18,7 +18,8 @@ Status CheckPolicyOfFile(const StoragePolicy* policy, const StoragePolicy* befor
 
 }  // namespace
 
-Status ApplySetStoragePolicy(Transaction& tx, const EditContext& context, edit::SetStoragePolicy::Reader edit) {
+Status Apply(Transaction& tx, const EditContext& context, EditOf<EditKind::SET_STORAGE_POLICY> entry, Answer&) {
+  const auto edit = entry.getSetStoragePolicy();
   TUSK_ASSIGN(Found found, FindAllowed(tx, context.who, BytesOf(edit.getPath()), {.target = kWrite}));
   if (!found.inode.is_directory) {
     TUSK_TRY(CheckPolicyOfFile(FindStoragePolicy(edit.getPolicy()), FindStoragePolicy(found.inode.storage_policy)));

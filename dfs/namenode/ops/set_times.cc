@@ -4,7 +4,8 @@
 
 namespace tusk::dfs::namenode {
 
-Status ApplySetTimes(Transaction& tx, const EditContext& context, edit::SetTimes::Reader edit) {
+Status Apply(Transaction& tx, const EditContext& context, EditOf<EditKind::SET_TIMES> entry, Answer&) {
+  const auto edit = entry.getSetTimes();
   TUSK_ASSIGN(Found found, FindAllowed(tx, context.who, BytesOf(edit.getPath()), {.target = kWrite, .at_end = AtEnd::kLink}));
   if (edit.getModifiedMs() >= 0) found.inode.modified_ms = edit.getModifiedMs();
   if (edit.getAccessedMs() >= 0) found.inode.accessed_ms = edit.getAccessedMs();

@@ -12,11 +12,17 @@ constexpr uint64_t kCountedPerEntry = 1000;  // inodes: some milliseconds of the
 
 }  // namespace
 
-Status ApplySetUserQuota(Transaction& tx, const EditContext& context, edit::SetUserQuota::Reader edit) {
+Status Apply(Transaction& tx, const EditContext& context, EditOf<EditKind::SET_USER_QUOTA> entry, Answer&) {
+  const auto edit = entry.getSetUserQuota();
   TUSK_TRY(CheckSuperuser(context.who, "set a quota"));
   const std::string_view user = BytesOf(edit.getUser());
   const QuotaRecord before = FindUserQuota(tx, user).value_or(QuotaRecord{});
   SetUserQuota(tx, user, NewLimit(edit.getNames(), before.names_limit), NewLimit(edit.getSpace(), before.space_limit));
+  return OkStatus();
+}
+
+Status Apply(Transaction& tx, const EditContext&, EditOf<EditKind::COUNT_OWNERS> entry, Answer&) {
+  CountOwners(tx, entry.getCountOwners().getUpTo());
   return OkStatus();
 }
 

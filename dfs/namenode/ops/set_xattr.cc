@@ -20,7 +20,8 @@ Status CheckMayChange(const Identity& who, std::string_view path, const Inode& i
 
 }  // namespace
 
-Status ApplySetXattr(Transaction& tx, const EditContext& context, edit::SetXattr::Reader edit) {
+Status Apply(Transaction& tx, const EditContext& context, EditOf<EditKind::SET_XATTR> entry, Answer&) {
+  const auto edit = entry.getSetXattr();
   const std::string_view path = BytesOf(edit.getPath()), name = BytesOf(edit.getName());
   TUSK_ASSIGN(Found found, FindAllowed(tx, context.who, path, {.target = kWrite}));
   TUSK_TRY(CheckMayChange(context.who, path, found.inode, name));

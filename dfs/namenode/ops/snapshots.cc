@@ -64,7 +64,8 @@ Status CheckHasNoSnapshots(const Transaction& tx, InodeId tree, std::string_view
   return OkStatus();
 }
 
-Status ApplySnapshot(Transaction& tx, const EditContext& context, edit::Snapshot::Reader edit, Answer& answer) {
+Status Apply(Transaction& tx, const EditContext& context, EditOf<EditKind::SNAPSHOT> entry, Answer& answer) {
+  const auto edit = entry.getSnapshot();
   const std::string_view path = BytesOf(edit.getPath());
   TUSK_ASSIGN(const Found found, FindAllowed(tx, context.who, path, {}));
   if (!found.inode.is_directory) {
@@ -103,7 +104,8 @@ Status ApplySnapshot(Transaction& tx, const EditContext& context, edit::Snapshot
   return OkStatus();
 }
 
-Status ApplyDissolve(Transaction& tx, edit::Dissolve::Reader edit) {
+Status Apply(Transaction& tx, const EditContext&, EditOf<EditKind::DISSOLVE> entry, Answer&) {
+  const auto edit = entry.getDissolve();
   size_t done = DissolveSome(tx, edit.getSnapshot());
   for (const uint64_t next : edit.getNext()) {
     if (done >= kVersionsPerEntry) break;

@@ -9,7 +9,8 @@
 
 namespace tusk::dfs::namenode {
 
-Status ApplyTruncate(Transaction& tx, const EditContext& context, edit::Truncate::Reader edit, Answer& answer) {
+Status Apply(Transaction& tx, const EditContext& context, EditOf<EditKind::TRUNCATE> entry, Answer& answer) {
+  const auto edit = entry.getTruncate();
   const std::string_view path = BytesOf(edit.getPath());
   TUSK_ASSIGN(OpenFile file, FindClosedFile(tx, context.who, path, {.target = kWrite}, "truncate"));
   const uint64_t length = edit.getLength();

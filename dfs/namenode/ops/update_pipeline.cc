@@ -3,7 +3,8 @@
 
 namespace tusk::dfs::namenode {
 
-Status ApplyUpdatePipeline(Transaction& tx, const EditContext& context, edit::BlockOfFile::Reader edit) {
+Status Apply(Transaction& tx, const EditContext& context, EditOf<EditKind::UPDATE_PIPELINE> entry, Answer&) {
+  const auto edit = entry.getUpdatePipeline();
   TUSK_ASSIGN(OpenFile file, FindOpenFile(tx, InodeId(edit.getInode()), context.client));
   const Block block = FromEdit(edit.getBlock());
   if (!file.last || file.last->id != block.id || !file.last->under_construction) {

@@ -2,6 +2,8 @@
 // cuts in the middle, where nothing that was answered may be missing.
 #include "tests/unit/dfs/namenode/core_fixture.h"
 
+#include <capnp/schema.h>
+
 #include "common/base/random.h"
 #include "common/storage/memory_disk.h"
 #include "coordination/log/memory_log.h"
@@ -10,6 +12,11 @@
 
 namespace tusk::dfs::namenode {
 namespace {
+
+// A kind beyond the count would be written to the log, and stop every start after that.
+TEST(EditSchema, CountsAllItsKinds) {
+  EXPECT_EQ(capnp::Schema::from<edit::Edit>().getUnionFields().size(), unsigned{edit::Edit::KINDS});
+}
 
 class Replay : public CoreFixture {
  protected:
@@ -193,7 +200,7 @@ void CheckInvariants(const Namespace& state) {
 
 TEST_F(Replay, FromTheWholeLogGivesTheSameBytes) {
   for (const uint64_t seed : {1, 2, 3}) {
-    SCOPED_TRACE(testing::Message() << "seed " << seed);
+    SCOPED_TRACE(::testing::Message() << "seed " << seed);
     Random random(seed);
     for (int step = 0; step < 1500; ++step) {
       Step(random);
@@ -260,7 +267,7 @@ class PowerCuts : public CoreFixture {
 
 TEST_F(PowerCuts, LoseNothingThatWasAnswered) {
   for (uint64_t seed = 1; seed <= 20; ++seed) {
-    SCOPED_TRACE(testing::Message() << "seed " << seed);
+    SCOPED_TRACE(::testing::Message() << "seed " << seed);
     storage::ForgetfulDisk disk(seed);
     Random random(seed);
     std::vector<std::string> answered;
