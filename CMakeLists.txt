@@ -1,4 +1,4 @@
-# Tusk: one CMake library per second-level folder, explicit source lists, one `tusk` binary.
+# Tusk: one CMake library per second-level folder (compiled in bundles, see TuskBundles), explicit source lists, one `tusk` binary.
 # The layering (tests > cluster > sqlgateway > mapreduce > dfs > coordination > common) is checked by tests/lint.
 cmake_minimum_required(VERSION 3.25)
 project(tusk VERSION 0.1.0 LANGUAGES C CXX)  # C: Cap'n Proto's package file runs a libatomic check in C
@@ -14,6 +14,7 @@ include(TuskToolchain)
 include(TuskPackages)
 include(TuskDuckdb)
 include(TuskGrpc)
+include(TuskBundles)
 include(TuskTargets)
 include(TuskPages)
 enable_testing()

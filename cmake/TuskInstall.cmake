@@ -55,7 +55,7 @@ install(FILES dfs/capi/hdfs.h DESTINATION ${CMAKE_INSTALL_INCLUDEDIR})
 install(FILES dfs/capi/hdfs.h DESTINATION ${CMAKE_INSTALL_INCLUDEDIR}/hdfs)
 
 set(tusk_libraries
-  tusk_boost tusk_asio
+  tusk_boost tusk_asio tusk_bundle_dfs_client tusk_bundle_formats tusk_bundle_io tusk_bundle_job tusk_bundle_stream
   tusk_common_base tusk_common_cli tusk_common_compress tusk_common_config tusk_common_http tusk_common_json tusk_common_net tusk_common_observe tusk_common_rpc tusk_common_rpc_schema tusk_common_security tusk_common_trace
   tusk_common_runtime tusk_common_seqfile tusk_common_storage
   tusk_dfs_schema tusk_dfs_protocol tusk_dfs_client tusk_dfs_capi
@@ -96,7 +96,7 @@ if(TUSK_HAS_SQL)
   get_target_property(duckdb_library tusk_duckdb IMPORTED_LOCATION)
   install(PROGRAMS ${duckdb_library} DESTINATION lib/tusk COMPONENT tusk)
   # Jobs and streams on tables.
-  set(tusk_sql_libraries tusk_sqlgateway_api tusk_sqlgateway_batch_plan tusk_sqlgateway_catalog tusk_sqlgateway_dialect
+  set(tusk_sql_libraries tusk_bundle_sql tusk_bundle_tables tusk_sqlgateway_api tusk_sqlgateway_batch_plan tusk_sqlgateway_catalog tusk_sqlgateway_dialect
     tusk_sqlgateway_engine tusk_sqlgateway_files tusk_sqlgateway_jobs tusk_sqlgateway_protocol tusk_sqlgateway_rowlog tusk_sqlgateway_tables tusk_sqlgateway_worker)
   foreach(library ${tusk_sql_libraries})
     string(REPLACE tusk_ "" name ${library})

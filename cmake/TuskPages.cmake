@@ -7,5 +7,5 @@ function(tusk_pages target function)
   add_custom_command(OUTPUT ${out}
     COMMAND ${CMAKE_COMMAND} -DOUT=${out} -DFUNCTION=${function} "-DFILES=${files}" -P ${TUSK_PAGES_SCRIPT}
     DEPENDS ${files} ${TUSK_PAGES_SCRIPT} VERBATIM COMMENT "pages ${function}")
-  target_sources(tusk_${target} PRIVATE ${out})
+  tusk_generated(${target} ${out})
 endfunction()

@@ -1,11 +1,12 @@
 # tusk_library(NAME SOURCES ... [ALONE ...] DEPS ...): the library of one folder, alias tusk::NAME; ALONE: sources that are objects of their own.
+# tusk_generated(NAME FILE): a generated source or header of that library.
 # tusk_schema(NAME a.capnp ...): generated C++ of Cap'n Proto schemas, included as "<folder>/a.capnp.h".
 # tusk_binary(NAME [SHARED] SOURCES ... DEPS ...): an executable in build/<preset>/bin; SHARED: with the C++ runtime of the shared libraries that it uses, so that exceptions pass.
 # tusk_test(NAME SOURCES ... DEPS ... [LABELS unit|integration|chaos]): a GoogleTest program; `ctest -L unit` selects by label.
 
 # Most of a compile is headers, and templates of theirs that each object has again, so sources of one target are compiled in batches. Names in anonymous
-# namespaces are therefore unique in a target. Larger batches build all sooner, smaller ones a single change: `cmake --preset release -DTUSK_BATCH=1`.
-set(TUSK_BATCH 30 CACHE STRING "Sources that are compiled as one, at most")
+# namespaces are therefore unique in a target, or its bundle (TuskBundles). Larger batches build all sooner, smaller ones a single change: `cmake --preset release -DTUSK_BATCH=1`.
+set(TUSK_BATCH 120 CACHE STRING "Sources that are compiled as one, at most")
 
 # tusk_batches(OUT target SOURCES ... [ALONE ...]) sets OUT to files that include the sources by their path in the project (the absolute paths of
 # CMake's own unity builds would keep a second clone from using the compiler's cache); those after ALONE, and what is generated, stay as they are.
@@ -19,7 +20,8 @@ function(tusk_batches out target)
     if(definitions OR IS_ABSOLUTE "${source}" OR source MATCHES "^\\$<")
       list(APPEND compiled ${source})
     else()
-      cmake_path(SET path NORMALIZE "${folder}/${source}")
+      cmake_path(APPEND folder ${source} OUTPUT_VARIABLE path)
+      cmake_path(NORMAL_PATH path)
       list(APPEND lines "#include \"${path}\"\n")
     endif()
   endforeach()
@@ -68,11 +70,54 @@ endfunction()
 
 function(tusk_library name)
   cmake_parse_arguments(ARG "" "" "SOURCES;ALONE;DEPS" ${ARGN})
-  tusk_batches(sources ${name} SOURCES ${ARG_SOURCES} ALONE ${ARG_ALONE})
-  add_library(tusk_${name} STATIC ${sources})
+  set(archive tusk_${name})
+  if(DEFINED tusk_bundle_of_${name})
+    set(archive ${tusk_bundle_of_${name}})
+    add_library(tusk_${name} INTERFACE)
+    target_link_libraries(tusk_${name} INTERFACE ${archive})
+  endif()
+  if(NOT TARGET ${archive})
+    add_library(${archive} STATIC)
+    tusk_apply_common(${archive})
+    set_property(GLOBAL APPEND PROPERTY TUSK_ARCHIVES ${archive})
+    if(archive IN_LIST tusk_waiting)
+      target_compile_options(${archive} PRIVATE $<$<CONFIG:Release>:-O1>)
+    endif()
+  endif()
   add_library(tusk::${name} ALIAS tusk_${name})
-  tusk_apply_common(tusk_${name})
-  target_link_libraries(tusk_${name} PUBLIC ${ARG_DEPS})
+  file(RELATIVE_PATH folder ${CMAKE_SOURCE_DIR} ${CMAKE_CURRENT_SOURCE_DIR})
+  list(TRANSFORM ARG_SOURCES PREPEND ${folder}/)
+  set_property(TARGET ${archive} APPEND PROPERTY TUSK_SOURCES ${ARG_SOURCES})
+  target_sources(${archive} PRIVATE ${ARG_ALONE})
+  foreach(dependency ${ARG_DEPS})
+    string(REPLACE tusk:: "" library ${dependency})
+    if(NOT "${tusk_bundle_of_${library}}" STREQUAL archive)
+      target_link_libraries(${archive} PUBLIC ${dependency})
+    endif()
+  endforeach()
+endfunction()
+
+# When all folders have been read, and each bundle has its members.
+function(tusk_batch_libraries)
+  get_property(archives GLOBAL PROPERTY TUSK_ARCHIVES)
+  foreach(archive ${archives})
+    get_target_property(listed ${archive} TUSK_SOURCES)
+    tusk_batches(sources ${archive} SOURCES ${listed})
+    target_sources(${archive} PRIVATE ${sources})
+  endforeach()
+endfunction()
+cmake_language(DEFER CALL tusk_batch_libraries)
+
+function(tusk_generated name file)
+  set(archive tusk_${name})
+  if(DEFINED tusk_bundle_of_${name})
+    set(archive ${tusk_bundle_of_${name}})
+  endif()
+  # A target of its own, as the bundle may be another folder's, which does not know how the file is made.
+  cmake_path(GET file STEM stem)
+  add_custom_target(tusk_generate_${stem} DEPENDS ${file})
+  add_dependencies(${archive} tusk_generate_${stem})
+  target_sources(${archive} PRIVATE ${file})
 endfunction()
 
 function(tusk_schema name)

@@ -12,6 +12,8 @@ target_compile_options(tusk_flags INTERFACE
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   # g++ 12 reports both inside libstdc++ and Asio for code that is right (gcc bugs 105329, 105562).
   target_compile_options(tusk_flags INTERFACE -Wno-restrict -Wno-maybe-uninitialized)
+  # The compiler tidies its memory from 800 MB on, not from 128.
+  target_compile_options(tusk_flags INTERFACE --param=ggc-min-heapsize=800000)
   # A friend that is declared in a template, and defined for each argument by itself, is meant (dfs/namenode/ops).
   target_compile_options(tusk_flags INTERFACE -Wno-non-template-friend)
   # In a batch, g++ takes each source's anonymous namespace for one of a header.
@@ -48,7 +50,8 @@ endif()
 find_program(TUSK_CCACHE ccache)
 if(TUSK_CCACHE)
   # Paths relative to the checkout and no working directory in the hash: a second clone hits the same cache.
-  set(launcher ${CMAKE_COMMAND} -E env CCACHE_BASEDIR=${CMAKE_SOURCE_DIR} CCACHE_NOHASHDIR=1
+  # Huge pages for the compiler's heap spare it faults.
+  set(launcher ${CMAKE_COMMAND} -E env GLIBC_TUNABLES=glibc.malloc.hugetlb=1 CCACHE_BASEDIR=${CMAKE_SOURCE_DIR} CCACHE_NOHASHDIR=1
       CCACHE_SLOPPINESS=pch_defines,time_macros,include_file_mtime,include_file_ctime ${TUSK_CCACHE})
   set(CMAKE_C_COMPILER_LAUNCHER ${launcher})
   set(CMAKE_CXX_COMPILER_LAUNCHER ${launcher})

@@ -76,7 +76,7 @@ std::string Words(const cli::CommandTree& command) {
   return text;
 }
 
-std::string Flags(const cli::CommandTree& command) {
+std::string FlagsSection(const cli::CommandTree& command) {
   std::string text;
   for (const cli::CommandFlag& flag : command.flags) {
     const bool help = std::find(flag.names.begin(), flag.names.end(), "--help") != flag.names.end();
@@ -100,11 +100,11 @@ std::string Rest(const cli::CommandTree& command) {
   return command.examples.empty() ? text : text + ".PP\n" + Paragraphs(command.examples);
 }
 
-std::string Commands(const cli::CommandTree& command, const std::string& path) {
+std::string CommandsSection(const cli::CommandTree& command, const std::string& path) {
   std::string text;
   for (const cli::CommandTree& each : command.commands) {
     text += ".SS " + Plain(path + " " + each.name) + Words(each) + "\n" + Plain(each.about.substr(0, each.about.find('\n'))) +
-            "\n" + WordList(each) + Flags(each) + Rest(each) + Commands(each, path + " " + each.name);
+            "\n" + WordList(each) + FlagsSection(each) + Rest(each) + CommandsSection(each, path + " " + each.name);
   }
   return text;
 }
@@ -126,15 +126,15 @@ ManualPage PageOfCommand(const cli::CommandTree& command, int section) {
   std::string text = Heading(name, section, Summary(command.about)) + ".SH SYNOPSIS\n" + Bold(command.name) +
                      (command.commands.empty() ? "" : " " + verb) + (command.flags.empty() ? "" : " [flags]") + Words(command) +
                      "\n.SH DESCRIPTION\n" + Plain(command.about.substr(0, command.about.find('\n'))) + "\n" + Rest(command);
-  const std::string options = WordList(command) + Flags(command);
+  const std::string options = WordList(command) + FlagsSection(command);
   if (!options.empty()) text += ".SH OPTIONS\n" + options;
-  if (!command.commands.empty()) text += ".SH COMMANDS\n" + Commands(command, command.name);
+  if (!command.commands.empty()) text += ".SH COMMANDS\n" + CommandsSection(command, command.name);
   return {.name = name, .section = section, .text = text + kCommonEnd + ".SH SEE ALSO\n.BR tusk (1)\n"};
 }
 
 ManualPage PageOfProgram(const cli::CommandTree& program) {
   std::string text = Heading(program.name, 1, Summary(program.about)) + ".SH SYNOPSIS\n" + Bold(program.name) + " [flags] " +
-                     Italic("COMMAND") + " ...\n.SH OPTIONS\n" + Flags(program) + ".SH COMMANDS\n";
+                     Italic("COMMAND") + " ...\n.SH OPTIONS\n" + FlagsSection(program) + ".SH COMMANDS\n";
   for (const cli::CommandTree& command : program.commands) text += Entry(Bold(command.name), command.about);
   text += ".PP\nEach has a page of its own, as\n.BR tusk\\-dfs (1),\nand says the same with\n.BR \\-\\-help .\n" +
           Paragraphs(program.examples) + kCommonEnd;

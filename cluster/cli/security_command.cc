@@ -13,9 +13,9 @@
 namespace tusk::cluster {
 namespace {
 
-constexpr std::string_view kProgram = "tusk security";
+constexpr std::string_view kSecurityProgram = "tusk security";
 
-struct Flags {
+struct SecurityFlags {
   std::string directory, user, file;
   std::vector<std::string> hosts;
   bool daemon = false;
@@ -23,32 +23,32 @@ struct Flags {
 };
 
 int Tell(const Result<security::FileSettings>& made) {
-  if (!made.ok()) return cli::Fail(kProgram, made.status());
+  if (!made.ok()) return cli::Fail(kSecurityProgram, made.status());
   std::printf("[security]\n");
   for (const auto& [name, path] : *made) std::printf("%s = \"%s\"\n", name.substr(name.find('.') + 1).c_str(), path.c_str());
   return cli::kExitOk;
 }
 
 // Where the secret lies, so does all else.
-std::string FolderOf(const Flags& flags, const config::Config& config) {
+std::string FolderOf(const SecurityFlags& flags, const config::Config& config) {
   if (!flags.directory.empty()) return std::filesystem::absolute(flags.directory).lexically_normal().string();
   return std::filesystem::path(config.Get(security::kSecretFile)).parent_path().string();
 }
 
-int GiveToken(const Flags& flags, const config::Config& config) {
+int GiveToken(const SecurityFlags& flags, const config::Config& config) {
   const std::string folder = FolderOf(flags, config);
   auto token = security::MakeToken(folder + "/secret", flags.user, flags.token_days);
-  if (!token.ok()) return cli::Fail(kProgram, token.status());
+  if (!token.ok()) return cli::Fail(kSecurityProgram, token.status());
   if (flags.file.empty()) {
     std::printf("%s\n", token->c_str());
     return cli::kExitOk;
   }
   const Status written = security::WriteSecretFile(flags.file, *token + "\n");
-  return written.ok() ? cli::kExitOk : cli::Fail(kProgram, written);
+  return written.ok() ? cli::kExitOk : cli::Fail(kSecurityProgram, written);
 }
 
 int ShowSelf(const config::Config& config) {
-  if (const Status used = security::Use(config); !used.ok()) return cli::Fail(kProgram, used);
+  if (const Status used = security::Use(config); !used.ok()) return cli::Fail(kSecurityProgram, used);
   const net::WireSecurity* const security = net::WireSecurity::InUse();
   if (security == nullptr) {
     std::printf("connections are plain: no security.* setting says otherwise\n");
@@ -68,9 +68,9 @@ int ShowSelf(const config::Config& config) {
 }  // namespace
 
 int RunSecurity(const std::vector<std::string>& arguments, const config::Config& config) {
-  Flags flags;
+  SecurityFlags flags;
   CLI::App app("TLS between all processes of a cluster, and users who prove their names with a token or a certificate.",
-               std::string(kProgram));
+               std::string(kSecurityProgram));
   app.require_subcommand(1);
   app.footer(
       "Examples:\n"
@@ -112,7 +112,8 @@ int RunSecurity(const std::vector<std::string>& arguments, const config::Config&
   }
   if (show->parsed()) return ShowSelf(config);
   if (FolderOf(flags, config).empty()) {
-    std::fprintf(stderr, "%s: which cluster? give --dir DIR, or set security.secret_file\n", std::string(kProgram).c_str());
+    std::fprintf(stderr, "%s: which cluster? give --dir DIR, or set security.secret_file\n",
+                 std::string(kSecurityProgram).c_str());
     return cli::kExitUsage;
   }
   if (token->parsed()) return GiveToken(flags, config);

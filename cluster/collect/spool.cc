@@ -16,7 +16,7 @@ constexpr std::string_view kSpoolMark = "TUSKSPL1";
 constexpr std::string_view kStateFile = "state";
 constexpr std::string_view kPieceExtension = ".piece";
 
-std::string TargetOf(const Spool::Naming& naming, uint32_t id, uint64_t number) {
+std::string SpoolTargetOf(const Spool::Naming& naming, uint32_t id, uint64_t number) {
   char middle[40];
   std::snprintf(middle, sizeof middle, "-%08" PRIx32 "-%08" PRIu64, id, number);
   return naming.stem + middle + naming.extension;
@@ -115,7 +115,7 @@ Status Spool::Add(std::string_view lines, const std::string& position, const Nam
   const bool begins = next.pieces.empty() || next.pieces.back().sealed;
   if (begins) {
     const uint64_t number = next.next_number++;
-    next.pieces.push_back({.number = number, .target = TargetOf(naming, next.id, number), .begun_ms = naming.now_ms});
+    next.pieces.push_back({.number = number, .target = SpoolTargetOf(naming, next.id, number), .begun_ms = naming.now_ms});
   }
   const uint64_t end = std::exchange(next.pieces.back().bytes, next.pieces.back().bytes + lines.size());
   TUSK_ASSIGN(const auto file, disk_.Open(PathOf(next.pieces.back()), storage::OpenMode::kCreate));

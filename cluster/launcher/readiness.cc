@@ -13,7 +13,8 @@ namespace {
 constexpr size_t kMaxAnswerBytes = 16u << 20;
 constexpr int kTemporaryRedirect = 307;
 
-Result<HttpAnswer> Ask(const net::Endpoint& server, const std::string& path, std::chrono::milliseconds timeout, bool secured) {
+Result<HttpAnswer> AskPage(const net::Endpoint& server, const std::string& path, std::chrono::milliseconds timeout,
+                           bool secured) {
   const std::string what = "http://" + server.ToString() + path;
   const TimePoint end = Clock::System().Now() + timeout;
   const auto left = [&] { return std::chrono::ceil<std::chrono::milliseconds>(end - Clock::System().Now()); };
@@ -45,8 +46,8 @@ Result<HttpAnswer> Ask(const net::Endpoint& server, const std::string& path, std
 
 // A secured daemon sends everybody to https; there this process proves who it is.
 Result<HttpAnswer> HttpAsk(const net::Endpoint& server, const std::string& path, std::chrono::milliseconds timeout) {
-  TUSK_ASSIGN(HttpAnswer answer, Ask(server, path, timeout, false));
-  if (answer.status == kTemporaryRedirect) return Ask(server, path, timeout, true);
+  TUSK_ASSIGN(HttpAnswer answer, AskPage(server, path, timeout, false));
+  if (answer.status == kTemporaryRedirect) return AskPage(server, path, timeout, true);
   return answer;
 }
 

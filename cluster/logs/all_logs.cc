@@ -10,7 +10,7 @@
 namespace tusk::cluster {
 namespace {
 
-constexpr std::chrono::milliseconds kPatience{5'000};
+constexpr std::chrono::milliseconds kLogPatience{5'000};
 
 }  // namespace
 
@@ -22,11 +22,11 @@ std::vector<DaemonLog> ReadLogs(const std::vector<Member>& members, const LogQue
                                                          "&level=" + query.level + "&most=" + std::to_string(query.most) +
                                                          "&request=" + http::PercentEncode(query.request, "")});
   }
-  const std::vector<Reply> replies = AskAll(questions, kPatience);
+  const std::vector<Reply> replies = AskAll(questions, kLogPatience);
   const bool all = std::ranges::all_of(replies, [](const Reply& reply) { return reply.status.ok(); });
   const std::string local = all ? "" : LocalCluster();
   const auto processes =
-      local.empty() ? Result<std::vector<ProcessStatus>>(NotFound("")) : AskSupervisor(local, Control::kStatus, "", kPatience);
+      local.empty() ? Result<std::vector<ProcessStatus>>(NotFound("")) : AskSupervisor(local, Control::kStatus, "", kLogPatience);
   std::vector<DaemonLog> logs;
   for (size_t i = 0; i < members.size(); ++i) {
     DaemonLog log{members[i].name, {}, {}};

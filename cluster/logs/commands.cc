@@ -82,7 +82,7 @@ void PrintSummary(const LogSummary& summary, bool json) {
   Print(summary.speed, false);
 }
 
-struct Kind {
+struct MessageKind {
   size_t count = 0;
   const LogEntry* last = nullptr;
   std::map<std::string, size_t> daemons;
@@ -90,19 +90,19 @@ struct Kind {
 
 // The most frequent first, of warnings and errors.
 void PrintKinds(const std::vector<LogEntry>& entries, bool json) {
-  std::map<std::string, Kind> kinds;
+  std::map<std::string, MessageKind> kinds;
   for (const LogEntry& entry : entries) {
-    Kind& kind = kinds[std::string(1, entry.line.level) + " " + entry.line.source + " " + KindOf(entry.line.message)];
+    MessageKind& kind = kinds[std::string(1, entry.line.level) + " " + entry.line.source + " " + KindOf(entry.line.message)];
     ++kind.count;
     ++kind.daemons[entry.daemon];
     kind.last = &entry;
   }
-  std::vector<const Kind*> sorted;
+  std::vector<const MessageKind*> sorted;
   for (const auto& [name, kind] : kinds) sorted.push_back(&kind);
-  std::ranges::stable_sort(sorted, std::greater<>(), [](const Kind* kind) {
+  std::ranges::stable_sort(sorted, std::greater<>(), [](const MessageKind* kind) {
     return std::pair(std::min(kLogLevels.find(kind->last->line.level), kLogLevels.find('E')), kind->count);
   });
-  for (const Kind* kind : sorted) {
+  for (const MessageKind* kind : sorted) {
     const LogLine& line = kind->last->line;
     std::string daemons;
     for (const auto& [daemon, count] : kind->daemons)

@@ -19,7 +19,7 @@ struct BalancerFlags {
 
 using WriteText = std::string (*)(const std::vector<Member>&, const BalancerOptions&);
 
-int Print(const config::Config& config, const BalancerFlags& flags, WriteText write) {
+int PrintBalancer(const config::Config& config, const BalancerFlags& flags, WriteText write) {
   BalancerOptions options = flags.options;
   options.secured = net::WireSecurity::InUse() != nullptr;
   if (options.secured && write == NginxText) {
@@ -45,8 +45,8 @@ int Print(const config::Config& config, const BalancerFlags& flags, WriteText wr
   return cli::kExitOk;
 }
 
-void Add(CLI::App& net, NetCommand* command, const std::string& name, const char* help, const std::string& file,
-         WriteText write) {
+void AddBalancer(CLI::App& net, NetCommand* command, const std::string& name, const char* help, const std::string& file,
+                 WriteText write) {
   const auto flags = std::make_shared<BalancerFlags>();
   CLI::App* const print = net.add_subcommand(name, help);
   print->add_option("--bind", flags->options.bind, "The address where it listens, on the daemons' ports")->capture_default_str();
@@ -64,17 +64,18 @@ void Add(CLI::App& net, NetCommand* command, const std::string& name, const char
   }
   print->add_flag("--json", flags->json, "The text as a field");
   print->footer("Example: tusk net " + name + " --bind 10.0.0.5 > " + file);
-  print->callback(
-      [command, flags, write] { command->run = [command, flags, write] { return Print(command->config, *flags, write); }; });
+  print->callback([command, flags, write] {
+    command->run = [command, flags, write] { return PrintBalancer(command->config, *flags, write); };
+  });
 }
 
 }  // namespace
 
 void AddNetBalancers(CLI::App& net, NetCommand* command) {
-  Add(net, command, "haproxy", "Print a configuration of HAProxy for the pages, WebHDFS and SQL of this cluster",
-      "/etc/haproxy/haproxy.cfg", HaproxyText);
-  Add(net, command, "nginx", "Print a configuration of nginx for the pages and WebHDFS of this cluster",
-      "/etc/nginx/conf.d/tusk.conf", NginxText);
+  AddBalancer(net, command, "haproxy", "Print a configuration of HAProxy for the pages, WebHDFS and SQL of this cluster",
+              "/etc/haproxy/haproxy.cfg", HaproxyText);
+  AddBalancer(net, command, "nginx", "Print a configuration of nginx for the pages and WebHDFS of this cluster",
+              "/etc/nginx/conf.d/tusk.conf", NginxText);
 }
 
 }  // namespace tusk::cluster

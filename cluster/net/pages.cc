@@ -30,7 +30,7 @@ std::string NodeNameOf(const std::string& role, const config::Config& config) {
 }
 
 // 0 where it is missing or no number.
-uint64_t NumberIn(const http::Request& request, const std::string& name, uint64_t most) {
+uint64_t NumberInQuery(const http::Request& request, const std::string& name, uint64_t most) {
   uint64_t number = 0;
   if (const auto found = request.query.find(name); found != request.query.end()) {
     std::from_chars(found->second.data(), found->second.data() + found->second.size(), number);
@@ -77,8 +77,8 @@ void AnswerReach(http::Exchange& exchange, const config::Config& config) {
     return;
   }
   MeasureOptions options;
-  options.rounds = static_cast<int>(NumberIn(exchange.request(), "rounds", kMostRounds));
-  options.bytes = NumberIn(exchange.request(), "bytes", kMostBytes);
+  options.rounds = static_cast<int>(NumberInQuery(exchange.request(), "rounds", kMostRounds));
+  options.bytes = NumberInQuery(exchange.request(), "bytes", kMostBytes);
   exchange.Answer(http::Response::Json(ToJson(MeasureWays(known.Look(config), options)))).ok();
 }
 
@@ -104,7 +104,7 @@ void AddNetworkPages(http::HttpServer& server, const std::string& role, const co
   server.Route("GET", "/network/bytes", [](const http::Request& request) {
     http::Response response;
     response.content_type = "application/octet-stream";
-    response.body.assign(NumberIn(request, "count", kMostBytes), '\0');
+    response.body.assign(NumberInQuery(request, "count", kMostBytes), '\0');
     return response;
   });
   server.Stream("GET", "/network/reach.json", [config](http::Exchange& exchange) { AnswerReach(exchange, config); });

@@ -27,7 +27,7 @@ constexpr std::chrono::milliseconds kPatience{1000};
 constexpr size_t kDatagramBytes = 64 << 10;
 
 // Tusk speaks IPv4; what came to a socket for both has an address that is mapped.
-net::Endpoint EndpointOf(uint8_t family, const uint32_t* address, uint16_t port) {
+net::Endpoint SocketEndpoint(uint8_t family, const uint32_t* address, uint16_t port) {
   std::array<char, INET6_ADDRSTRLEN> text{};
   const bool mapped = family == AF_INET6 && address[0] == 0 && address[1] == 0 && address[2] == htonl(0xffff);
   if (family == AF_INET || mapped) {
@@ -41,8 +41,8 @@ net::Endpoint EndpointOf(uint8_t family, const uint32_t* address, uint16_t port)
 TcpSocket SocketOf(const inet_diag_msg& message) {
   TcpSocket found;
   found.state = message.idiag_state < std::size(kStates) ? kStates[message.idiag_state] : kStates[0];
-  found.local = EndpointOf(message.idiag_family, message.id.idiag_src, message.id.idiag_sport);
-  found.peer = EndpointOf(message.idiag_family, message.id.idiag_dst, message.id.idiag_dport);
+  found.local = SocketEndpoint(message.idiag_family, message.id.idiag_src, message.id.idiag_sport);
+  found.peer = SocketEndpoint(message.idiag_family, message.id.idiag_dst, message.id.idiag_dport);
   found.inode = message.idiag_inode;
   found.unread = message.idiag_rqueue;
   found.unsent = message.idiag_wqueue;

@@ -10,7 +10,7 @@
 namespace tusk::coordination {
 namespace {
 
-constexpr size_t kLengthBytes = 4;
+constexpr size_t kFrameLengthBytes = 4;
 constexpr size_t kMostUnsent = 64 << 20;  // of a client that does not read
 constexpr size_t kMostKept = 64 << 10;    // memory that a connection keeps when it has nothing to say
 
@@ -106,8 +106,8 @@ void Connection::Take(std::string_view bytes) {
 
 size_t Connection::TakeFrames(std::string_view bytes) {
   size_t at = 0;
-  while (!ending_ && bytes.size() - at >= kLengthBytes && !pipeline_->full()) {
-    const std::string_view head = bytes.substr(at, kLengthBytes);
+  while (!ending_ && bytes.size() - at >= kFrameLengthBytes && !pipeline_->full()) {
+    const std::string_view head = bytes.substr(at, kFrameLengthBytes);
     if (std::exchange(first_, false)) {
       if (auto answer = seams_.answer_word(head)) {
         pipeline_->out() += *answer;
@@ -120,9 +120,9 @@ size_t Connection::TakeFrames(std::string_view bytes) {
       ending_ = true;
       return bytes.size();
     }
-    if (bytes.size() - at - kLengthBytes < length) break;
-    if (!pipeline_->OnFrame(bytes.substr(at + kLengthBytes, length))) ending_ = true;
-    at += kLengthBytes + length;
+    if (bytes.size() - at - kFrameLengthBytes < length) break;
+    if (!pipeline_->OnFrame(bytes.substr(at + kFrameLengthBytes, length))) ending_ = true;
+    at += kFrameLengthBytes + length;
   }
   return ending_ ? bytes.size() : at;
 }

@@ -218,7 +218,7 @@ constexpr Word kWords[] = {
     {"wchs", WatchSummary},
 };
 
-bool IsAllowed(std::string_view word, std::string_view allowed) {
+bool IsAllowedWord(std::string_view word, std::string_view allowed) {
   for (size_t begin = 0; begin <= allowed.size();) {
     const size_t end = std::min(allowed.find(',', begin), allowed.size());
     std::string_view one = allowed.substr(begin, end - begin);
@@ -238,7 +238,7 @@ bool IsFourLetters(std::string_view word) {
 std::optional<std::string> AnswerFourLetters(std::string_view word, std::string_view allowed, const ServerFacts& facts) {
   const auto found = std::find_if(std::begin(kWords), std::end(kWords), [&](const Word& one) { return one.name == word; });
   if (found == std::end(kWords)) return std::nullopt;
-  if (!IsAllowed(word, allowed)) return std::string(word) + " is not executed because it is not in the whitelist.\n";
+  if (!IsAllowedWord(word, allowed)) return std::string(word) + " is not executed because it is not in the whitelist.\n";
   const std::string_view refusal = facts.mode.empty() ? found->when_it_serves_nobody : "";
   return refusal.empty() ? found->answer(facts) : std::string(refusal);
 }

@@ -16,7 +16,7 @@ constexpr int kTicksToForget = 100;
 constexpr size_t kMostPlaces = 1000, kMostFollowed = 10'000;
 constexpr size_t kMostReplyBytes = 8 << 20;
 
-std::string_view ViewOf(capnp::Data::Reader data) { return {reinterpret_cast<const char*>(data.begin()), data.size()}; }
+std::string_view BytesIn(capnp::Data::Reader data) { return {reinterpret_cast<const char*>(data.begin()), data.size()}; }
 
 Status SessionEnded() { return FailedPrecondition("the session has ended; begin a new one"); }
 Status OpenAgain(const std::string& why) { return Aborted(why + "; open the session again and send what has no answer"); }
@@ -43,7 +43,7 @@ Result<NativeService::Caller*> NativeService::FindCaller(SessionId session, capn
   if (caller == callers_.end()) return OpenAgain("the session is not open at this coordinator");
   const SessionPassword& own = caller->second.password;
   // Ids of sessions are no secret: every node of theirs shows them.
-  if (ViewOf(password) != std::string_view(own.data(), own.size()))
+  if (BytesIn(password) != std::string_view(own.data(), own.size()))
     return Status(Code::kPermissionDenied, "this is not the session's password");
   if (host_.tree().FindSession(session) == nullptr) return SessionEnded();
   return &caller->second;
@@ -157,7 +157,7 @@ Task<Status> NativeService::Open(const rpc::CallContext& call, wire::OpenRequest
   command.session = is_new ? host_.NewSessionId() : request.getSession();
   command.timeout_ms = host_.ClampTimeout(static_cast<int32_t>(std::min<uint32_t>(request.getTimeoutMs(), INT32_MAX)));
   command.caller.push_back({"ip", call.peer_host});
-  const std::string_view password = ViewOf(request.getPassword());
+  const std::string_view password = BytesIn(request.getPassword());
   if (is_new) {
     command.password = host_.NewPassword();
   } else if (password.size() == command.password.size()) {
@@ -183,7 +183,7 @@ Status NativeService::Check(wire::ChangeRequest::Reader request, uint64_t next) 
     return InvalidArgument("changes are numbered from 1, and at most 4096 come at once");
   if (next != 0 && next != request.getFirst()) return OpenAgain("the changes came in another order than they were sent");
   for (const capnp::Data::Reader change : request.getChanges()) {
-    ByteReader in(ViewOf(change));
+    ByteReader in(BytesIn(change));
     if (change.size() > options_.max_change_bytes)
       return InvalidArgument("a change has " + std::to_string(change.size()) + " bytes; coordination.max_request allows " +
                              std::to_string(options_.max_change_bytes));
@@ -223,7 +223,7 @@ Task<Status> NativeService::Change(wire::ChangeRequest::Reader request, wire::Ch
   scratch_.acknowledged = request.getAcknowledged();
   scratch_.number = request.getFirst();
   for (const capnp::Data::Reader change : request.getChanges()) {
-    ByteReader in(ViewOf(change));
+    ByteReader in(BytesIn(change));
     Decode(&in, &scratch_.operations);
     scratch_.kind = scratch_.operations.size() == 1 ? CommandKind::kChange : CommandKind::kMulti;
     Submit(&scratch_, waiting);

@@ -19,7 +19,7 @@ namespace {
 
 constexpr uint64_t kRepairVersion = 1;
 constexpr std::chrono::seconds kHelpPatience{60};  // the others may be starting, too
-constexpr std::chrono::milliseconds kAskAgain{200};
+constexpr std::chrono::milliseconds kPeerPause{200};
 
 std::string RepairFile(const std::string& directory) { return storage::JoinPath(directory, "repair"); }
 std::string WrongStateFile(const std::string& directory) { return storage::JoinPath(directory, "wrong-state"); }
@@ -47,7 +47,7 @@ Status FindHelp(rpc::Client& client, const MemberIdentity& identity, const std::
   LOG(ERROR) << damage << "; looking for another member that has what is missing";
   std::vector<std::string> addresses = others;
   for (const TimePoint deadline = Clock::System().Now() + kHelpPatience; Clock::System().Now() < deadline;
-       std::this_thread::sleep_for(kAskAgain)) {
+       std::this_thread::sleep_for(kPeerPause)) {
     for (size_t i = 0; i < addresses.size(); ++i) {
       const auto peer = net::ParseEndpoint(addresses[i]);
       if (!peer.ok()) continue;

@@ -56,7 +56,7 @@ capi::HandleTable<hdfsStreamBuilder>& StreamBuilders() {
 }
 
 template <class Change>
-int Configure(hdfsStreamBuilder* bld, bool for_writing, Change change) {
+int ConfigureOpen(hdfsStreamBuilder* bld, bool for_writing, Change change) {
   const auto builder = StreamBuilders().Find(bld);
   if (!builder) return capi::Fail(-1, EBADF, "the hdfsStreamBuilder is none: make one with hdfsStreamBuilderAlloc");
   if (for_writing && (builder->request.flags & O_ACCMODE) != O_WRONLY) {
@@ -87,15 +87,15 @@ struct hdfsStreamBuilder* hdfsStreamBuilderAlloc(hdfsFS fs, const char* path, in
 }
 
 int hdfsStreamBuilderSetBufferSize(struct hdfsStreamBuilder* bld, int32_t) {
-  return Configure(bld, false, [](auto&) {});
+  return ConfigureOpen(bld, false, [](auto&) {});
 }
 
 int hdfsStreamBuilderSetReplication(struct hdfsStreamBuilder* bld, int16_t replication) {
-  return Configure(bld, true, [&](auto& request) { request.replication = replication; });
+  return ConfigureOpen(bld, true, [&](auto& request) { request.replication = replication; });
 }
 
 int hdfsStreamBuilderSetDefaultBlockSize(struct hdfsStreamBuilder* bld, int64_t defaultBlockSize) {
-  return Configure(bld, true, [&](auto& request) { request.block_size = defaultBlockSize; });
+  return ConfigureOpen(bld, true, [&](auto& request) { request.block_size = defaultBlockSize; });
 }
 
 hdfsFile hdfsStreamBuilderBuild(struct hdfsStreamBuilder* bld) {

@@ -22,11 +22,11 @@ constexpr std::chrono::seconds kIdleBeforeSignOfLife{60};
 constexpr std::chrono::milliseconds kPauseWhenNoNodeIsFree{200};
 constexpr int kMaxReplacementTries = 3;
 
-std::string Shown(const Block& block) {
+std::string BlockText(const Block& block) {
   return "block " + std::to_string(block.id.value()) + " (generation " + std::to_string(block.generation.value()) + ")";
 }
 
-std::string Shown(const DataNodeInfo& node) {
+std::string BlockText(const DataNodeInfo& node) {
   return (node.name.empty() ? "DataNode" : node.name) + " at " + node.host + ":" + std::to_string(node.data_port);
 }
 
@@ -43,7 +43,7 @@ Status BlockWriter::Continue(const LocatedBlock& located, Generation generation)
   std::lock_guard lock(mutex_);
   // They may all have been lost after the NameNode agreed to the append.
   if (located.locations.empty()) {
-    return Unavailable("cannot go on with " + Shown(located.block) + " of " + path_ +
+    return Unavailable("cannot go on with " + BlockText(located.block) + " of " + path_ +
                        ": no DataNode that holds it is in service; try again later");
   }
   window_.StartBlock(located.block.length);
@@ -184,13 +184,13 @@ Status BlockWriter::AllocatePipeline(PacketBuffer* whole) {
     }
     const Failure& failure = std::get<Failure>(opened);
     const DataNodeInfo& node = nodes_[failure.node < nodes_.size() ? failure.node : 0];
-    LOG(WARNING) << path_ << ": cannot set up the pipeline of " << Shown(block_) << " through " << Shown(node) << ": "
+    LOG(WARNING) << path_ << ": cannot set up the pipeline of " << BlockText(block_) << " through " << BlockText(node) << ": "
                  << failure.status << "; trying other DataNodes";
     excluded_.insert(node.id.value());
     TUSK_TRY(Abandon());
     if (++restarts_ > kMaxRestarts) {
       return GiveUp(failure.status,
-                    "cannot set up a pipeline after " + std::to_string(restarts_) + " tries, last through " + Shown(node));
+                    "cannot set up a pipeline after " + std::to_string(restarts_) + " tries, last through " + BlockText(node));
     }
   }
 }
@@ -200,7 +200,7 @@ Status BlockWriter::Recover(Failure failure) {
   while (true) {
     const RecoveryPlan plan =
         PlanRecovery({.pipeline = nodes_, .failed = failure.node, .acked_bytes = window_.acked_bytes(), .tries = recoveries_++});
-    LOG(WARNING) << path_ << ": the pipeline of " << Shown(block_) << " broke at " << Shown(plan.dropped) << ": "
+    LOG(WARNING) << path_ << ": the pipeline of " << BlockText(block_) << " broke at " << BlockText(plan.dropped) << ": "
                  << failure.status << "; " << plan.reason;
     excluded_.insert(plan.dropped.id.value());
     switch (plan.step) {
@@ -238,7 +238,7 @@ Result<std::optional<Pipeline::Failure>> BlockWriter::Resume(std::vector<DataNod
           return Generation(reply.getGeneration());
         },
         SafeMode::kWait);
-    if (!bumped.ok()) return Explain(bumped.status(), "cannot begin the recovery of " + Shown(block_));
+    if (!bumped.ok()) return Explain(bumped.status(), "cannot begin the recovery of " + BlockText(block_));
     generation = *bumped;
   }
   block_.generation = *generation;
@@ -259,7 +259,7 @@ Result<std::optional<Pipeline::Failure>> BlockWriter::Resume(std::vector<DataNod
         for (unsigned i = 0; i < ids.size(); ++i) ids.set(i, nodes_[i].id.value());
       },
       SafeMode::kWait);
-  if (!updated.ok()) return Explain(updated, "cannot end the recovery of " + Shown(block_));
+  if (!updated.ok()) return Explain(updated, "cannot end the recovery of " + BlockText(block_));
   agreed_generation_ = block_.generation;
   pipeline_ = std::move(std::get<std::unique_ptr<Pipeline>>(opened));
   chunk_bytes_ = pipeline_->chunk_bytes();
@@ -271,19 +271,19 @@ void BlockWriter::Replace(std::vector<DataNodeInfo>& nodes) {
   for (int i = 0; i < kMaxReplacementTries; ++i) {
     const auto node = AskForNode(nodes);
     if (!node.ok()) {
-      LOG(WARNING) << path_ << ": " << Shown(block_) << " goes on with " << nodes.size() << " DataNodes: " << node.status();
+      LOG(WARNING) << path_ << ": " << BlockText(block_) << " goes on with " << nodes.size() << " DataNodes: " << node.status();
       return;
     }
     for (const DataNodeInfo& from : nodes) {
       const Status copied = CopyTo(from, *node);
       if (copied.ok()) {
-        LOG(INFO) << path_ << ": " << Shown(*node) << " takes part in " << Shown(block_) << " now, with " << window_.acked_bytes()
-                  << " bytes from " << Shown(from);
+        LOG(INFO) << path_ << ": " << BlockText(*node) << " takes part in " << BlockText(block_) << " now, with "
+                  << window_.acked_bytes() << " bytes from " << BlockText(from);
         nodes.push_back(*node);
         return;
       }
-      LOG(WARNING) << path_ << ": cannot copy " << Shown(block_) << " from " << Shown(from) << " to " << Shown(*node) << ": "
-                   << copied;
+      LOG(WARNING) << path_ << ": cannot copy " << BlockText(block_) << " from " << BlockText(from) << " to " << BlockText(*node)
+                   << ": " << copied;
     }
     excluded_.insert(node->id.value());
   }
@@ -374,7 +374,7 @@ Status BlockWriter::Abandon() {
         ToWire(block, request.initBlock());
       },
       SafeMode::kWait);
-  return status.ok() ? status : Explain(status, "cannot give back " + Shown(block));
+  return status.ok() ? status : Explain(status, "cannot give back " + BlockText(block));
 }
 
 Pipeline::Setup BlockWriter::BaseSetup() const {

@@ -19,7 +19,7 @@ constexpr auto kCallTimeout = std::chrono::milliseconds(10'000);
 
 TimePoint Now() { return Clock::System().Now(); }
 
-wire::BlockEventsRequest::Event::Kind ToWire(ReplicaChange change) {
+wire::BlockEventsRequest::Event::Kind WireEvent(ReplicaChange change) {
   switch (change) {
     case ReplicaChange::kReceived: return wire::BlockEventsRequest::Event::Kind::RECEIVED;
     case ReplicaChange::kDeleted: return wire::BlockEventsRequest::Event::Kind::DELETED;
@@ -241,11 +241,11 @@ Task<Status> NameNodeLink::SendPart(const ReportPart& part, std::span<const Bloc
       auto buckets = request.initBuckets(static_cast<uint32_t>(part.buckets.size()));
       for (uint32_t i = 0; i < part.buckets.size(); ++i) buckets.set(i, part.buckets[i]);
       auto replicas = request.initReplicas(static_cast<uint32_t>(count));
-      for (uint32_t i = 0; i < count; ++i) dfs::ToWire(part.replicas[begin + i], replicas[i]);
+      for (uint32_t i = 0; i < count; ++i) ToWire(part.replicas[begin + i], replicas[i]);
       SetStorages(std::span(part.replicas).subspan(begin, count), request);
       if (!last) return;
       auto rest = request.initUnfinished(static_cast<uint32_t>(unfinished.size()));
-      for (uint32_t i = 0; i < unfinished.size(); ++i) dfs::ToWire(unfinished[i], rest[i]);
+      for (uint32_t i = 0; i < unfinished.size(); ++i) ToWire(unfinished[i], rest[i]);
     };
     auto called = co_await client_.Call(options_.namenode, kBlockReport, fill, call_options());
     TUSK_CO_ASSIGN(auto reply, std::move(called));
@@ -360,12 +360,12 @@ Task<Status> NameNodeLink::SendEvents() {
       request.setMessage(next_message_++);
       auto list = request.initEvents(static_cast<uint32_t>(batch.size()));
       for (uint32_t i = 0; i < batch.size(); ++i) {
-        list[i].setKind(ToWire(batch[i].kind));
-        dfs::ToWire(batch[i].block, list[i].initBlock());
+        list[i].setKind(WireEvent(batch[i].kind));
+        ToWire(batch[i].block, list[i].initBlock());
         list[i].setStorage(static_cast<uint8_t>(batch[i].block.storage));
       }
       auto failed = request.initFailedCopies(static_cast<uint32_t>(failed_copies.size()));
-      for (uint32_t i = 0; i < failed_copies.size(); ++i) dfs::ToWire(failed_copies[i], failed[i]);
+      for (uint32_t i = 0; i < failed_copies.size(); ++i) ToWire(failed_copies[i], failed[i]);
     };
     auto called = co_await client_.Call(options_.namenode, kBlockEvents, fill, call_options());
     Status obeyed = called.status();

@@ -76,21 +76,26 @@ Task<Status> Measured(Core& core, BoundMethod method, AuditLog* audit, const Cal
   co_return status;
 }
 
+BoundMethod WithMetrics(observe::Metrics& metrics, std::string_view name) {
+  const observe::Labels labels{{"method", std::string(name)}};
+  return {metrics.Histogram("tusk_namenode_request_seconds", "Time from a request's arrival to its reply.",
+                            observe::LatencyBuckets(), labels),
+          metrics.Counter("tusk_namenode_requests_failed_total", "Requests answered with an error.", labels),
+          metrics.Counter("tusk_namenode_requests_unserved_total",
+                          "Requests answered with an error that is not the caller's: full, away, broken."),
+          nullptr,
+          nullptr,
+          nullptr};
+}
+
 template <const auto& method>
 void Bind(rpc::Server& server, Core& core, observe::Metrics& metrics, AuditLog* audit) {
   using RequestType = typename std::remove_cvref_t<decltype(method)>::Request;
   using ReplyType = typename std::remove_cvref_t<decltype(method)>::Reply;
-  const observe::Labels labels{{"method", std::string(method.name)}};
-  BoundMethod bound{metrics.Histogram("tusk_namenode_request_seconds", "Time from a request's arrival to its reply.",
-                                      observe::LatencyBuckets(), labels),
-                    metrics.Counter("tusk_namenode_requests_failed_total", "Requests answered with an error.", labels),
-                    metrics.Counter("tusk_namenode_requests_unserved_total",
-                                    "Requests answered with an error that is not the caller's: full, away, broken."),
-                    [](Core& at, const CallContext& call, AnyRequest request, AnyReply reply) {
-                      return Serve(at, call, Request<method>(request.as<RequestType>()), reply.as<ReplyType>());
-                    },
-                    nullptr,
-                    nullptr};
+  BoundMethod bound = WithMetrics(metrics, method.name);
+  bound.serve = [](Core& at, const CallContext& call, AnyRequest request, AnyReply reply) {
+    return Serve(at, call, Request<method>(request.as<RequestType>()), reply.as<ReplyType>());
+  };
   if constexpr (requires(typename RequestType::Reader request) { request.getCaller(); }) {
     bound.caller = [](AnyRequest request) { return request.as<RequestType>().getCaller(); };
   }

@@ -18,12 +18,12 @@ constexpr size_t kFixedBytes = 24;
 constexpr size_t kMacBytes = 32;
 
 template <class T>
-void Put(std::string& out, T value) {
+void PutTokenField(std::string& out, T value) {
   out.append(reinterpret_cast<const char*>(&value), sizeof value);
 }
 
 template <class T>
-T Get(std::string_view in, size_t at) {
+T GetTokenField(std::string_view in, size_t at) {
   T value;
   std::memcpy(&value, in.data() + at, sizeof value);
   return value;
@@ -77,12 +77,12 @@ std::string MintToken(const BlockToken& token, const BlockKey& key) {
   const std::string_view user = std::string_view(token.user).substr(0, kMaxTokenUserBytes);
   std::string bytes;
   bytes.reserve(kFixedBytes + user.size() + kMacBytes);
-  Put(bytes, kVersion);
-  Put(bytes, token.modes);
-  Put(bytes, static_cast<uint16_t>(user.size()));
-  Put(bytes, key.id);
-  Put(bytes, token.expires_ms);
-  Put(bytes, token.block.value());
+  PutTokenField(bytes, kVersion);
+  PutTokenField(bytes, token.modes);
+  PutTokenField(bytes, static_cast<uint16_t>(user.size()));
+  PutTokenField(bytes, key.id);
+  PutTokenField(bytes, token.expires_ms);
+  PutTokenField(bytes, token.block.value());
   bytes += user;
   const auto mac = Mac(bytes, key.secret);
   bytes.append(reinterpret_cast<const char*>(mac.data()), mac.size());
@@ -92,17 +92,17 @@ std::string MintToken(const BlockToken& token, const BlockKey& key) {
 Result<BlockToken> DecodeToken(std::string_view bytes) {
   if (bytes.empty()) return Refused("the request carries no block token; ask the NameNode for the block's locations");
   if (bytes.size() < kFixedBytes + kMacBytes) return Refused("the block token is cut off");
-  const auto version = Get<uint8_t>(bytes, 0);
+  const auto version = GetTokenField<uint8_t>(bytes, 0);
   if (version != kVersion) return Refused("the block token has version " + std::to_string(version) + "; this DataNode knows 1");
-  const auto user_bytes = Get<uint16_t>(bytes, 2);
+  const auto user_bytes = GetTokenField<uint16_t>(bytes, 2);
   if (user_bytes > kMaxTokenUserBytes || bytes.size() != kFixedBytes + user_bytes + kMacBytes) {
     return Refused("the block token of " + std::to_string(bytes.size()) + " bytes does not have the length it announces");
   }
   BlockToken token;
-  token.modes = Get<uint8_t>(bytes, 1);
-  token.key = Get<uint32_t>(bytes, 4);
-  token.expires_ms = Get<int64_t>(bytes, 8);
-  token.block = BlockId(Get<uint64_t>(bytes, 16));
+  token.modes = GetTokenField<uint8_t>(bytes, 1);
+  token.key = GetTokenField<uint32_t>(bytes, 4);
+  token.expires_ms = GetTokenField<int64_t>(bytes, 8);
+  token.block = BlockId(GetTokenField<uint64_t>(bytes, 16));
   token.user = bytes.substr(kFixedBytes, user_bytes);
   return token;
 }

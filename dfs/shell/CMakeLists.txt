@@ -1,4 +1,4 @@
-# Each verb has a file of its own: a new one is built without a word here.
+# Each verb has a file of its own: a new one is built and listed without a word here.
 file(GLOB verbs RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} CONFIGURE_DEPENDS verbs/*.cc)
 tusk_library(dfs_shell
   SOURCES
@@ -46,3 +46,8 @@ tusk_library(dfs_shell
     ${verbs}
   DEPS tusk::common_base tusk::common_cli tusk::common_compress tusk::common_config tusk::common_http tusk::common_seqfile tusk::common_storage tusk::dfs_client
        tusk::dfs_protocol)
+set(verb_list ${CMAKE_BINARY_DIR}/gen/dfs/shell/verb_list.h)
+add_custom_command(OUTPUT ${verb_list}
+  COMMAND ${CMAKE_COMMAND} -DOUT=${verb_list} -DFOLDER=${CMAKE_CURRENT_SOURCE_DIR}/verbs -P ${CMAKE_CURRENT_SOURCE_DIR}/list_verbs.cmake
+  DEPENDS ${verbs} list_verbs.cmake VERBATIM COMMENT "verbs of tusk dfs")
+tusk_generated(dfs_shell ${verb_list})

@@ -43,7 +43,7 @@ std::string ToJson(const StreamFacts& facts) {
   });
 }
 
-int List(Streams& streams, const StreamFlags& flags) {
+int ListAllStreams(Streams& streams, const StreamFlags& flags) {
   const auto names = streams.Names();
   if (!names.ok()) return cli::Fail(kStreamProgram, names.status());
   if (names->empty() && !flags.json) std::printf("no streams\n");
@@ -66,7 +66,7 @@ int List(Streams& streams, const StreamFlags& flags) {
   return cli::kExitOk;
 }
 
-int ShowStatus(Streams& streams, const StreamFlags& flags) {
+int ShowStreamStatus(Streams& streams, const StreamFlags& flags) {
   const auto facts = streams.Look(flags.name);
   if (!facts.ok()) return cli::Fail(kStreamProgram, facts.status());
   if (flags.json) return std::printf("%s\n", ToJson(*facts).c_str()), cli::kExitOk;
@@ -166,8 +166,8 @@ int RunStream(std::vector<std::string> args, const config::Config& config) {
   CLI::App* submit = app.add_subcommand("submit", "Run a program's client: submit BINARY ARGS...");
   submit->add_option("binary", flags.name, "The program, a local path")->required();
   submit->footer("Example: tusk stream submit build/release/bin/log_alerts /logs/events /alerts");
-  add("list", "Your streams", List)->footer("Example: tusk stream list --json");
-  add_for_one("status", "One stream: how far it is, how long its batches take", ShowStatus);
+  add("list", "Your streams", ListAllStreams)->footer("Example: tusk stream list --json");
+  add_for_one("status", "One stream: how far it is, how long its batches take", ShowStreamStatus);
   add_for_one("why-stuck", "What holds it up: an output, the program, a slow task, a split; or that nothing does", AskWhyStuck);
   CLI::App* stop = add_for_one("stop", "End it behind a batch, all output complete", Stop);
   stop->add_flag("--savepoint", flags.savepoint, "and keep its state, as `tusk stream savepoint` does");

@@ -10,7 +10,7 @@ constexpr std::chrono::milliseconds kQuick{5'000};
 // A JobTracker that restarts must not cost a finished attempt.
 constexpr std::chrono::milliseconds kPatient{120'000};
 
-rpc::CallOptions Within(std::chrono::milliseconds deadline, bool wait_until_ready) {
+rpc::CallOptions UmbilicalCall(std::chrono::milliseconds deadline, bool wait_until_ready) {
   rpc::CallOptions options;
   options.deadline = deadline;
   options.wait_until_ready = wait_until_ready;
@@ -48,14 +48,14 @@ Result<bool> RpcUmbilical::Progress(double fraction, const CounterValues& counte
                                       request.setProgress(static_cast<float>(fraction));
                                       Fill(counters, request);
                                     },
-                                    Within(kQuick, false)));
+                                    UmbilicalCall(kQuick, false)));
   return reply->getKill();
 }
 
 Result<bool> RpcUmbilical::CanCommit() {
-  TUSK_ASSIGN(const auto reply,
-              client_.CallBlocking(
-                  tracker_, kCanCommit, [&](auto request) { ToWire(attempt_, request.initAttempt()); }, Within(kPatient, true)));
+  TUSK_ASSIGN(const auto reply, client_.CallBlocking(
+                                    tracker_, kCanCommit, [&](auto request) { ToWire(attempt_, request.initAttempt()); },
+                                    UmbilicalCall(kPatient, true)));
   return reply->getGranted();
 }
 
@@ -82,7 +82,7 @@ Status RpcUmbilical::Done(const TaskResult& result) {
     }
     Fill(result.counters, request);
   };
-  return client_.CallBlocking(tracker_, kTaskDone, fill, Within(kPatient, true)).status();
+  return client_.CallBlocking(tracker_, kTaskDone, fill, UmbilicalCall(kPatient, true)).status();
 }
 
 Status RpcUmbilical::Failed(const std::string& message) {
@@ -90,7 +90,7 @@ Status RpcUmbilical::Failed(const std::string& message) {
     ToWire(attempt_, request.initAttempt());
     request.setMessage(message);
   };
-  return client_.CallBlocking(tracker_, kTaskFailed, fill, Within(kQuick, true)).status();
+  return client_.CallBlocking(tracker_, kTaskFailed, fill, UmbilicalCall(kQuick, true)).status();
 }
 
 Result<MapNews> RpcUmbilical::MapEvents(uint32_t from, std::chrono::milliseconds wait) {
@@ -102,7 +102,7 @@ Result<MapNews> RpcUmbilical::MapEvents(uint32_t from, std::chrono::milliseconds
                                       request.setWaitMs(static_cast<uint32_t>(wait.count()));
                                       if (attempt_.task.kind == TaskKind::kReduce) request.setReducer(attempt_.task.index);
                                     },
-                                    Within(wait + kQuick, true)));
+                                    UmbilicalCall(wait + kQuick, true)));
   MapNews news;
   for (const auto event : reply->getEvents()) {
     news.events.push_back({event.getMap(), event.getAttempt(), event.getHost().cStr(), event.getShufflePort(), event.getLost()});
@@ -117,7 +117,7 @@ Status RpcUmbilical::FetchFailed(uint32_t map, uint32_t attempt, const std::stri
     ToWire(AttemptId{{attempt_.task.job, TaskKind::kMap, map}, attempt}, request.initMap());
     request.setMessage(message);
   };
-  return client_.CallBlocking(tracker_, kFetchFailed, fill, Within(kQuick, false)).status();
+  return client_.CallBlocking(tracker_, kFetchFailed, fill, UmbilicalCall(kQuick, false)).status();
 }
 
 }  // namespace tusk::mr

@@ -5,7 +5,7 @@
 namespace tusk::mr {
 namespace {
 
-dfs::FileStatus StatusOf(const std::string& path, uint64_t length) {
+dfs::FileStatus LocalStatus(const std::string& path, uint64_t length) {
   dfs::FileStatus status;
   status.path = path;
   status.length = length;
@@ -14,7 +14,7 @@ dfs::FileStatus StatusOf(const std::string& path, uint64_t length) {
 
 class LocalOutput final : public dfs::OutputStream {
  public:
-  explicit LocalOutput(std::unique_ptr<storage::File> file) : file_(std::move(file)), status_(StatusOf(file_->path(), 0)) {}
+  explicit LocalOutput(std::unique_ptr<storage::File> file) : file_(std::move(file)), status_(LocalStatus(file_->path(), 0)) {}
   Status Write(std::span<const std::byte> data) override {
     TUSK_TRY(file_->WriteAt(position_, data));
     position_ += data.size();
@@ -35,7 +35,7 @@ class LocalOutput final : public dfs::OutputStream {
 class LocalInput final : public dfs::InputStream {
  public:
   LocalInput(std::unique_ptr<storage::File> file, uint64_t length)
-      : file_(std::move(file)), status_(StatusOf(file_->path(), length)) {}
+      : file_(std::move(file)), status_(LocalStatus(file_->path(), length)) {}
   Result<size_t> Read(std::span<std::byte> out) override {
     TUSK_ASSIGN(const size_t read, file_->ReadAt(position_, out));
     position_ += read;

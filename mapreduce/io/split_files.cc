@@ -8,7 +8,7 @@ namespace tusk::mr {
 
 namespace {
 
-constexpr size_t kAhead = 256;  // files: few questions, and what they tell is not old when the last is read
+constexpr size_t kFilesAhead = 256;  // files: few questions, and what they tell is not old when the last is read
 
 }  // namespace
 
@@ -38,7 +38,7 @@ bool SplitFiles::ReadAhead() {
   ahead_.clear();
   next_ = 0;
   std::vector<std::string> paths;
-  while (ahead_.size() < kAhead && packed_->Next()) {
+  while (ahead_.size() < kFilesAhead && packed_->Next()) {
     ahead_.emplace_back(packed_->path(), packed_->length());
     paths.push_back(packed_->path());
   }

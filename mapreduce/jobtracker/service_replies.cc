@@ -4,7 +4,7 @@
 namespace tusk::mr::jobtracker {
 namespace {
 
-wire::JobState StateOf(JobPhase phase) {
+wire::JobState ShownState(JobPhase phase) {
   switch (phase) {
     case JobPhase::kRunning: return wire::JobState::RUNNING;
     case JobPhase::kCommitting: return wire::JobState::COMMITTING;
@@ -15,7 +15,7 @@ wire::JobState StateOf(JobPhase phase) {
   return wire::JobState::FAILED;
 }
 
-wire::AttemptState StateOf(AttemptPhase phase) {
+wire::AttemptState ShownState(AttemptPhase phase) {
   switch (phase) {
     case AttemptPhase::kSucceeded: return wire::AttemptState::SUCCEEDED;
     case AttemptPhase::kFailed: return wire::AttemptState::FAILED;
@@ -36,7 +36,7 @@ void FillStatus(const Engine& engine, const Job& job, wire::JobStatus::Builder t
   to.setId(job.id);
   to.setName(job.spec.name);
   to.setUser(job.spec.user);
-  to.setState(StateOf(job.phase));
+  to.setState(ShownState(job.phase));
   to.setMaps(static_cast<uint32_t>(job.maps.size()));
   to.setMapsDone(job.maps_done);
   to.setReduces(static_cast<uint32_t>(job.reduces.size()));
@@ -69,7 +69,7 @@ void FillAttempts(const Engine& engine, const Job& job, wire::AttemptsReply::Bui
         const AttemptId id{{job.id, kind, i}, ended.number};
         auto attempt = list[next++];
         attempt.setId(id.ToString());
-        attempt.setState(StateOf(ended.phase));
+        attempt.setState(ShownState(ended.phase));
         attempt.setTracker(ended.tracker);
         attempt.setLogUrl(LogUrl(engine, ended.tracker, id));
         attempt.setProgress(ended.phase == AttemptPhase::kSucceeded ? 1 : 0);

@@ -9,7 +9,7 @@
 namespace tusk::mr {
 namespace {
 
-constexpr uint64_t kMaxRecordBytes = uint64_t{1} << 30;
+constexpr uint64_t kMaxSortedRecordBytes = uint64_t{1} << 30;
 
 class SortCollector final : public Collector {
  public:
@@ -60,7 +60,7 @@ class SortCollector final : public Collector {
     counts_.bytes += key.size() + value.size();
     Piece& piece = pieces_[partition];
     if (piece.end - piece.at < bytes || arena_.used() + (refs_ + 1) * sizeof(RecordRef) > options_.sort_bytes) [[unlikely]] {
-      if (bytes > kMaxRecordBytes) {
+      if (bytes > kMaxSortedRecordBytes) {
         return ResourceExhausted("a record of " + std::to_string(bytes) +
                                  " bytes is beyond the limit of 1 GiB; emit smaller ones");
       }

@@ -24,7 +24,7 @@ struct Place {
   int failures = 0;
 };
 
-struct Host {
+struct MapHost {
   bool busy = false;
   int failures = 0;
   SteadyClock::time_point not_before{};
@@ -69,7 +69,7 @@ class Plan {
       Job job;
       for (const auto& [map, place] : places_) {
         if (job.maps.empty()) {
-          const Host& host = hosts_[{place.host, place.port}];
+          const MapHost& host = hosts_[{place.host, place.port}];
           if (host.busy) continue;
           if (host.not_before > now) {
             wake = std::min(wake, host.not_before);
@@ -116,7 +116,7 @@ class Plan {
 
   void Release(const Job& job, bool failed) {
     std::lock_guard lock(mutex_);
-    Host& host = hosts_[{job.host, job.port}];
+    MapHost& host = hosts_[{job.host, job.port}];
     host.busy = false;
     if (!failed) {
       host.failures = 0;
@@ -161,7 +161,7 @@ class Plan {
   std::vector<bool> fetched_;
   size_t left_;
   std::map<uint32_t, Place> places_;  // of maps not fetched
-  std::map<std::pair<std::string, uint16_t>, Host> hosts_;
+  std::map<std::pair<std::string, uint16_t>, MapHost> hosts_;
   const std::chrono::milliseconds backoff_;
   Random random_{SecureRandom64()};
   bool stopped_ = false;

@@ -22,7 +22,7 @@
 namespace tusk::mr {
 namespace {
 
-constexpr uint32_t kMaxMaps = 1024;
+constexpr uint32_t kMaxMapsPerRequest = 1024;
 constexpr size_t kCachedIndexes = 4096;
 constexpr size_t kMostSmall = 4 << 20;  // bytes of small segments in one reply
 
@@ -145,7 +145,8 @@ struct ShuffleServer::Impl {
     const auto request = message.As<wire::ShuffleRequest>();
     const auto maps = request.getMaps();
     const std::string job(request.getJob().cStr(), request.getJob().size());
-    if (maps.size() > kMaxMaps || !IsJobId(job)) return InvalidArgument("a shuffle request names no job or too many maps");
+    if (maps.size() > kMaxMapsPerRequest || !IsJobId(job))
+      return InvalidArgument("a shuffle request names no job or too many maps");
     const KeyRange range = KeyRangeFromWire(request);
     ++requests;
 

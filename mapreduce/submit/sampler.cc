@@ -12,7 +12,7 @@
 namespace tusk::mr {
 namespace {
 
-constexpr size_t kBufferBytes = 64 << 10;
+constexpr size_t kSampleBufferBytes = 64 << 10;
 
 class KeySink final : public RecordSink {
  public:
@@ -75,7 +75,7 @@ Result<std::vector<std::string>> SampleBoundaries(const JobProgram& program, dfs
     Context context(
         std::move(task), job.arguments, [&fs](const std::string& path) { return ReadSideData(fs, path, SideData::kBytes); },
         [&fs](const std::string& path) { return ReadSideData(fs, path, SideData::kLines); });
-    Emitter emitter(Framing::kRecords, kBufferBytes, sink);
+    Emitter emitter(Framing::kRecords, kSampleBufferBytes, sink);
     MapRun run{fs, split, context, emitter, progress, {}};
     TUSK_ASSIGN(const uint64_t allowed, AllowedBadRecords(job));
     BadRecords bad(allowed, {});

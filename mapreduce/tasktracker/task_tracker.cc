@@ -31,17 +31,17 @@ using namespace tasktracker;  // NOLINT: this file is the folder's main object
 namespace {
 
 constexpr size_t kMaxLogBytes = 4 << 20;  // of one answer: the end of the log
-constexpr std::chrono::milliseconds kDfsPatience{20'000};
-constexpr std::chrono::minutes kPruneInterval{10};
+constexpr std::chrono::milliseconds kTaskDfsPatience{20'000};
+constexpr std::chrono::minutes kFilePruneInterval{10};
 
 uint64_t MachineMemory() {
   return static_cast<uint64_t>(::sysconf(_SC_PHYS_PAGES)) * static_cast<uint64_t>(::sysconf(_SC_PAGESIZE));
 }
 
-Runner::FileSystemSource ConnectLazily(const config::Config& config) {
+Runner::FileSystemSource ConnectForTasks(const config::Config& config) {
   const auto connect = [config](const std::string& user) -> Result<std::shared_ptr<dfs::FileSystem>> {
     TUSK_ASSIGN(auto options, dfs::ClientOptions::FromConfig(config));
-    options.timeout = std::min(options.timeout, kDfsPatience);
+    options.timeout = std::min(options.timeout, kTaskDfsPatience);
     options.host = config.Get(kTrackerHost);
     if (!user.empty()) options.user = user;
     return dfs::FileSystem::Connect(std::move(options));
@@ -70,7 +70,7 @@ struct TaskTracker::Impl {
       : config(given),
         surroundings(std::move(around)),
         clock(*surroundings.clock),
-        source(surroundings.file_system ? surroundings.file_system : ConnectLazily(config)),
+        source(surroundings.file_system ? surroundings.file_system : ConnectForTasks(config)),
         files(std::move(opened)),
         loop("tasktracker"),
         pool({"tasktracker", 2, 4096}),
@@ -115,7 +115,7 @@ struct TaskTracker::Impl {
   ShuffleServer shuffle;
   AttemptTable table;
   std::unique_ptr<Runner> runner;
-  std::unique_ptr<Service> service;
+  std::unique_ptr<tasktracker::Service> service;
   std::unique_ptr<Reporter> reporter;
   net::Endpoint endpoint, http_endpoint, shuffle_endpoint;
   std::string name;
@@ -149,7 +149,7 @@ Status TaskTracker::Impl::Start() {
   options.memory_groups = config.Get(kCgroup);
   options.log_url = "http://" + http_endpoint.ToString() + "/logs/";
   runner = std::make_unique<Runner>(std::move(options), loop, tasks, pool, client, *files, table, clock, source, news);
-  service = std::make_unique<Service>(jobtracker, table, *files, *runner, client, clock, news);
+  service = std::make_unique<tasktracker::Service>(jobtracker, table, *files, *runner, client, clock, news);
   service->AddTo(server);
   TUSK_TRY(server.Start(endpoint).WithContext("mapreduce.tasktracker_port"));
 
@@ -260,7 +260,7 @@ Task<void> TaskTracker::Impl::SweepForever() {
     launched.Set(static_cast<double>(table.All().size()));
     shuffled.Set(static_cast<double>(shuffle.totals().bytes));
     if (clock.Now() >= next_prune) {
-      next_prune = clock.Now() + kPruneInterval;
+      next_prune = clock.Now() + kFilePruneInterval;
       (void)pool.TrySubmit([this] { files->PruneLogs(config.Get(kJobHistory)); });
     }
   }

@@ -7,13 +7,11 @@ tusk_library(sqlgateway_dialect
     json_paths.cc limits.cc literals.cc objects.cc parse.cc patterns.cc result_columns.cc result_sources.cc scanner.cc session.cc statements.cc steps.cc syntax_tree.cc system_names.cc
     value_rows.cc writer_expressions.cc writer_function_tables.cc writer_functions.cc writer_operators.cc writer_queries.cc
     writer_special_functions.cc writer_tables.cc writer_text.cc writer_types.cc
-  DEPS tusk::sqlgateway_protocol)
-target_link_libraries(tusk_sqlgateway_dialect PUBLIC ${TUSK_PG_QUERY})
-target_link_options(tusk_sqlgateway_dialect PUBLIC -Wl,--exclude-libs,libpg_query.a)
+  DEPS tusk::sqlgateway_protocol ${TUSK_PG_QUERY} -Wl,--exclude-libs,libpg_query.a)
 
 file(GLOB sql_files CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*.sql)
 set(embedded ${CMAKE_CURRENT_BINARY_DIR}/embedded_sql.cc)
 add_custom_command(OUTPUT ${embedded}
   COMMAND ${CMAKE_COMMAND} -DOUT=${embedded} -DFOLDER=${CMAKE_CURRENT_SOURCE_DIR} -P ${CMAKE_CURRENT_SOURCE_DIR}/embed_sql.cmake
   DEPENDS ${sql_files} ${CMAKE_CURRENT_SOURCE_DIR}/embed_sql.cmake VERBATIM COMMENT "SQL of the dialect")
-target_sources(tusk_sqlgateway_dialect PRIVATE ${embedded})
+tusk_generated(sqlgateway_dialect ${embedded})

@@ -45,7 +45,7 @@ void Store(Vector& vector, idx_t row, From value) {
 
 Presence ReadValue(ByteReader& in, Vector& vector, idx_t row);
 
-void ReadInteger(ByteReader& in, Vector& vector, idx_t row) {
+void ReadPackedInteger(ByteReader& in, Vector& vector, idx_t row) {
   const __int128 value = vector.GetType().id() == duckdb::LogicalTypeId::DECIMAL ? ReadFixed<__int128>(in) : in.Signed();
   switch (vector.GetType().InternalType()) {
     case PhysicalType::BOOL: return Store<bool>(vector, row, value);
@@ -88,7 +88,7 @@ Presence ReadValue(ByteReader& in, Vector& vector, idx_t row) {
     case PhysicalType::DOUBLE: Store<double>(vector, row, ReadFixed<double>(in)); break;
     case PhysicalType::STRUCT: ReadFields(in, vector, row); break;
     case PhysicalType::LIST: ReadList(in, vector, row); break;
-    default: ReadInteger(in, vector, row);
+    default: ReadPackedInteger(in, vector, row);
   }
   return presence;
 }

@@ -34,7 +34,7 @@ uint32_t PartOid(uint32_t relation, const std::string& name) {
   return 2'000'000'000u + (UserOid(name) ^ relation) % 2'000'000'000u;
 }
 
-uint64_t RowsOf(const tables::Snapshot& snapshot, uint64_t* bytes) {
+uint64_t CountRows(const tables::Snapshot& snapshot, uint64_t* bytes) {
   uint64_t rows = 0;
   for (const tables::DataFile& file : snapshot.files) {
     *bytes += file.size;
@@ -56,7 +56,7 @@ Table Relations(Names& names) {
       const auto snapshot = names.Described(relation);
       if (!snapshot.ok()) continue;  // a folder of something else, or not this user's
       known = true;
-      rows = RowsOf(**snapshot, &bytes);
+      rows = CountRows(**snapshot, &bytes);
       columns = (*snapshot)->metadata.fields.size();
       partitioned = !(*snapshot)->metadata.partition_columns.empty();
       comment = (*snapshot)->metadata.description;

@@ -7,9 +7,9 @@
 namespace tusk::sql::worker {
 namespace {
 
-using Kind = RightsChange::Kind;
+using RightsKind = RightsChange::Kind;
 
-constexpr uint8_t kWrite = 2, kAll = 7;
+constexpr uint8_t kMayWrite = 2, kAll = 7;
 
 // What the user's own entry gives, or everybody's.
 Result<uint8_t> AccessNow(dfs::FileSystem& files, const std::string& path, const std::string& user) {
@@ -24,7 +24,7 @@ Result<uint8_t> AccessNow(dfs::FileSystem& files, const std::string& path, const
 // `access`: what the user has then.
 Status ChangeOne(dfs::FileSystem& files, const dfs::FileStatus& status, const RightsChange& change, uint8_t access) {
   const std::string& path = status.path;
-  if (change.kind == Kind::kOwner) return files.SetOwner(path, change.user, "");
+  if (change.kind == RightsKind::kOwner) return files.SetOwner(path, change.user, "");
   const bool everybody = change.user == kEverybody;
   dfs::AclEntries entries{
       {dfs::AclScope::kAccess, everybody ? dfs::AclType::kOther : dfs::AclType::kUser, everybody ? "" : change.user, access}};
@@ -51,14 +51,14 @@ Status ChangeAllIn(dfs::FileSystem& files, const std::string& folder, const Righ
 Status ChangeRights(dfs::FileSystem& files, const std::string& path, const RightsChange& change) {
   TUSK_ASSIGN(const dfs::FileStatus status, files.Stat(path));
   uint8_t access = 0;
-  if (change.kind != Kind::kOwner) {
+  if (change.kind != RightsKind::kOwner) {
     TUSK_ASSIGN(const uint8_t had, AccessNow(files, path, change.user));
-    access = static_cast<uint8_t>(change.kind == Kind::kGrant ? had | change.access : had & ~change.access);
+    access = static_cast<uint8_t>(change.kind == RightsKind::kGrant ? had | change.access : had & ~change.access);
   }
   if (!status.is_directory) {
     // A definition is its owner's words, and others read with the owner's rights what it names: only the owner writes it.
-    access &= static_cast<uint8_t>(~kWrite);
-    if (change.kind == Kind::kOwner)
+    access &= static_cast<uint8_t>(~kMayWrite);
+    if (change.kind == RightsKind::kOwner)
       TUSK_TRY(files.SetXattr(path, {std::string(catalog::kAuthor), change.user}, dfs::XattrWrite::kAny));
   }
   TUSK_TRY(ChangeOne(files, status, change, access));
@@ -68,7 +68,7 @@ Status ChangeRights(dfs::FileSystem& files, const std::string& path, const Right
 Status CheckMayChange(dfs::FileSystem& files, const std::string& path, const RightsChange& change) {
   // To say what is so already changes nothing, and is refused to whom a change would be.
   TUSK_ASSIGN(const dfs::FileStatus status, files.Stat(path));
-  return change.kind == Kind::kOwner ? files.SetOwner(path, status.owner, "") : files.SetPermission(path, status.mode);
+  return change.kind == RightsKind::kOwner ? files.SetOwner(path, status.owner, "") : files.SetPermission(path, status.mode);
 }
 
 }  // namespace tusk::sql::worker

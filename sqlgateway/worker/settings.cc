@@ -64,7 +64,7 @@ const SessionSetting* Known(const std::string& name) {
   return nullptr;
 }
 
-std::optional<std::string> Truth(const std::string& text) {
+std::optional<std::string> SettingTruth(const std::string& text) {
   for (const std::string_view yes : {"on", "true", "yes", "1", "t"}) {
     if (text == yes) return "on";
   }
@@ -137,7 +137,7 @@ Status ChangeSetting(std::string_view name, const std::optional<std::string>& va
   std::string text = *value;
   const std::string small = Lower(text);
   if (known != nullptr && known->type == "bool") {
-    const auto truth = Truth(small);
+    const auto truth = SettingTruth(small);
     if (!truth)
       return ToStatus({std::string(sqlstate::kInvalidParameter), "parameter \"" + lower + "\" requires a Boolean value"});
     text = *truth;

@@ -31,7 +31,7 @@ Status ReadAck(net::Socket& socket, uint64_t sequence, std::chrono::milliseconds
   return OkStatus();
 }
 
-Status SendPackets(PipelineContext& context, net::Socket& socket, ReplicaReader& replica, const CopyRate& rate) {
+Status CopyPackets(PipelineContext& context, net::Socket& socket, ReplicaReader& replica, const CopyRate& rate) {
   const uint32_t chunk = replica.chunk_bytes();
   const uint64_t length = replica.block().length;
   const uint64_t step = PieceBytes(rate, chunk, kMaxPacketBytes);
@@ -102,7 +102,7 @@ Status CopyFrom(PipelineContext& context, ReplicaReader& replica, const std::vec
     if (left.empty()) return complaint;
   }
   TUSK_TRY(down.connection->socket().SetTimeout(context.timeout));
-  TUSK_TRY(SendPackets(context, down.connection->socket(), replica, rate));
+  TUSK_TRY(CopyPackets(context, down.connection->socket(), replica, rate));
   return complaint;
 }
 

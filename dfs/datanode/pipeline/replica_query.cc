@@ -8,7 +8,7 @@
 namespace tusk::dfs::datanode {
 namespace {
 
-wire::ReplicaState ToWire(ReplicaState state) {
+wire::ReplicaState WireState(ReplicaState state) {
   switch (state) {
     case ReplicaState::kBeingWritten: return wire::ReplicaState::BEING_WRITTEN;
     case ReplicaState::kWaiting: return wire::ReplicaState::WAITING;
@@ -37,7 +37,7 @@ Status AnswerReplicaQuery(PipelineContext& context, net::Socket& socket, wire::R
   if (!answer.ok()) return WriteErrorReply(socket, answer.status());
   capnp::MallocMessageBuilder message;
   auto reply = message.initRoot<wire::DataReply>();
-  reply.setState(ToWire(answer->state));
+  reply.setState(WireState(answer->state));
   reply.setGeneration(answer->generation.value());
   reply.setBlockLength(answer->length);
   return net::WriteMessage(socket, message);

@@ -7,7 +7,7 @@
 namespace tusk::dfs::datanode {
 namespace {
 
-Result<std::vector<std::byte>> ReadRange(storage::File& file, uint64_t from, uint64_t bytes) {
+Result<std::vector<std::byte>> ReadPart(storage::File& file, uint64_t from, uint64_t bytes) {
   std::vector<std::byte> out(bytes);
   TUSK_ASSIGN(const size_t got, file.ReadAt(from, out));
   if (got < bytes) return Corruption(file.path() + " ends at " + std::to_string(from + got));
@@ -17,15 +17,15 @@ Result<std::vector<std::byte>> ReadRange(storage::File& file, uint64_t from, uin
 Result<ScannedSegment> ReadIndex(storage::File& file, uint64_t size) {
   if (size < kSegmentHeaderBytes + kIndexTrailerBytes) return Corruption("too short for an index");
   ScannedSegment segment;
-  TUSK_ASSIGN(const auto head, ReadRange(file, 0, kSegmentHeaderBytes));
+  TUSK_ASSIGN(const auto head, ReadPart(file, 0, kSegmentHeaderBytes));
   TUSK_ASSIGN(segment.header, DecodeSegmentHeader(std::span(head).first<kSegmentHeaderBytes>()));
-  TUSK_ASSIGN(const auto tail, ReadRange(file, size - kIndexTrailerBytes, kIndexTrailerBytes));
+  TUSK_ASSIGN(const auto tail, ReadPart(file, size - kIndexTrailerBytes, kIndexTrailerBytes));
   TUSK_ASSIGN(const IndexTrailer trailer, DecodeIndexTrailer(segment.header, std::span(tail).first<kIndexTrailerBytes>()));
   const uint64_t index_bytes = uint64_t{trailer.entries} * kIndexEntryBytes;
   if (index_bytes > size || trailer.index_offset != size - kIndexTrailerBytes - index_bytes) {
     return Corruption("the index is not where its end says");
   }
-  TUSK_ASSIGN(const auto index, ReadRange(file, trailer.index_offset, index_bytes));
+  TUSK_ASSIGN(const auto index, ReadPart(file, trailer.index_offset, index_bytes));
   TUSK_ASSIGN(segment.entries, DecodeIndex(trailer, index));
   segment.end = trailer.index_offset;
   return segment;
@@ -72,7 +72,7 @@ Result<ScannedSegment> ScanSegment(storage::File& file, bool sealed) {
     LOG(WARNING) << file.path() << ": " << segment.status().message() << "; reading its records instead";
   }
   if (size > kMaxSegmentBytes) return Corruption(file.path() + " is longer than a segment can be");
-  TUSK_ASSIGN(const auto bytes, ReadRange(file, 0, size));
+  TUSK_ASSIGN(const auto bytes, ReadPart(file, 0, size));
   auto segment = ScanRecords(bytes);
   if (!segment.ok()) return segment.status().WithContext(file.path());
   return segment;

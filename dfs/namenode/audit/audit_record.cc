@@ -11,7 +11,7 @@ namespace tusk::dfs::namenode {
 namespace {
 
 // "2026-03-01T12:00:00.123Z", until the next call. Most records have the second of the one before.
-std::string_view TimeText(int64_t wall_ms) {
+std::string_view AuditTimeText(int64_t wall_ms) {
   thread_local int64_t second = INT64_MIN;
   thread_local std::string text;
   if (wall_ms / 1000 != second) {
@@ -53,7 +53,7 @@ void AppendField(std::string_view name, std::string_view value, std::string* out
 void AppendJson(const AuditRecord& record, std::string* out) {
   JsonWriter json(out);
   json.Object([&] {
-    json.AddUnlessEmpty("ts", TimeText(record.wall_ms), "user", record.user, "ip", record.ip, "via", record.via);
+    json.AddUnlessEmpty("ts", AuditTimeText(record.wall_ms), "user", record.user, "ip", record.ip, "via", record.via);
     json.AddUnlessEmpty("cmd", record.cmd, "src", record.src, "dst", record.dst, "inode", record.inode);
     json.AddUnlessEmpty("permission", Octal(record.mode), "allowed", record.result != Code::kPermissionDenied);
     json.AddUnlessEmpty("result", CodeName(record.result));
@@ -66,7 +66,7 @@ void AppendJson(const AuditRecord& record, std::string* out) {
 void AppendHdfs(const AuditRecord& record, std::string* out) {
   const bool denied = record.result == Code::kPermissionDenied;
   if (record.result != Code::kOk && !denied) return;
-  const std::string_view time = TimeText(record.wall_ms);
+  const std::string_view time = AuditTimeText(record.wall_ms);
   out->append(time.substr(0, 10)).append(" ").append(time.substr(11, 8)).append(",").append(time.substr(20, 3));
   out->append(" INFO FSNamesystem.audit: allowed=").append(denied ? "false" : "true");
   AppendField("ugi", std::string(record.user) + " (auth:SIMPLE)", out);

@@ -5,7 +5,7 @@
 namespace tusk::dfs::namenode {
 namespace {
 
-Block Decoded(BlockId id, std::string_view bytes) {
+Block DecodedBlock(BlockId id, std::string_view bytes) {
   const auto replica = DecodeReplica(id, bytes);
   CHECK(replica) << "the record of a replica in the applied state is broken; remove the NameNode's state folder: it is rebuilt";
   return *replica;
@@ -17,14 +17,14 @@ std::optional<Block> Inventory::Find(BlockId id) const {
   if (counts_[InventoryDigest::BucketOf(id)] == 0) return std::nullopt;
   const auto bytes = store_.Look(ReplicaKey(node_, id));
   if (!bytes) return std::nullopt;
-  return Decoded(id, *bytes);
+  return DecodedBlock(id, *bytes);
 }
 
 std::vector<Block> Inventory::InBucket(uint16_t bucket) const {
   std::vector<Block> replicas;
   replicas.reserve(counts_[bucket]);
   store_.Scan(ReplicaPrefix(node_, bucket), {}, [&](std::string_view key, std::string_view value) {
-    replicas.push_back(Decoded(ReplicaKeyBlock(key), value));
+    replicas.push_back(DecodedBlock(ReplicaKeyBlock(key), value));
     return true;
   });
   return replicas;

@@ -6,7 +6,7 @@ namespace {
 
 using WireNode = wire::ClusterReportReply::Node;
 
-WireNode::Admin ToWire(AdminState state) {
+WireNode::Admin WireAdmin(AdminState state) {
   switch (state) {
     case AdminState::kInService: break;
     case AdminState::kDecommissioning: return WireNode::Admin::DECOMMISSIONING;
@@ -18,7 +18,7 @@ WireNode::Admin ToWire(AdminState state) {
 }
 
 void FillAdmin(const Core& core, const Node& node, WireNode::Builder out) {
-  out.setAdmin(ToWire(StateOf(node.order, node.admin_complete)));
+  out.setAdmin(WireAdmin(StateOf(node.order, node.admin_complete)));
   if (node.order == NodeOrder::kInService) return;
   const auto& orders = core.blocks.standing.admin_orders();
   if (const auto order = orders.find(node.info.id); order != orders.end()) out.setAdminUntilMs(order->second.until_ms);

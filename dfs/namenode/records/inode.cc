@@ -31,8 +31,8 @@ constexpr Place<uint64_t> kParent{3};
 constexpr Place<int64_t> kModified{11}, kAccessed{19};
 constexpr Place<uint32_t> kCount{27};  // of children, or of blocks
 constexpr size_t kDirectoryHead = 31;
-constexpr Place<uint16_t> kReplication{31};
-constexpr Place<uint64_t> kBlockSize{33}, kLength{41};
+constexpr Place<uint16_t> kReplicationField{31};
+constexpr Place<uint64_t> kBlockSizeField{33}, kLength{41};
 constexpr size_t kFileHead = 49;
 constexpr size_t kLevelsBytes = 2;
 
@@ -74,8 +74,8 @@ void Write(const Inode& inode, ByteWriter* out) {
   Store(record, kAccessed, inode.accessed_ms);
   Store(record, kCount, inode.is_directory ? inode.children : inode.block_count);
   if (!inode.is_directory) {
-    Store(record, kReplication, inode.replication);
-    Store(record, kBlockSize, inode.block_size);
+    Store(record, kReplicationField, inode.replication);
+    Store(record, kBlockSizeField, inode.block_size);
     Store(record, kLength, inode.length);
   }
   out->Text(inode.name);
@@ -100,8 +100,8 @@ void Read(ByteReader* in, Inode* inode) {
   const uint32_t count = Fetch(record, kCount);
   (inode->is_directory ? inode->children : inode->block_count) = count;
   if (!inode->is_directory) {
-    inode->replication = Fetch(record, kReplication);
-    inode->block_size = Fetch(record, kBlockSize);
+    inode->replication = Fetch(record, kReplicationField);
+    inode->block_size = Fetch(record, kBlockSizeField);
     inode->length = Fetch(record, kLength);
   }
   inode->name = in->Text();

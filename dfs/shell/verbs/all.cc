@@ -1,4 +1,4 @@
-#include "dfs/shell/verbs/verbs.h"
+#include "dfs/shell/verb_list.h"
 
 namespace tusk::dfs::shell {
 

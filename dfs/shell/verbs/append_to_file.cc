@@ -2,7 +2,7 @@
 #include "common/base/random.h"
 #include "common/base/try.h"
 #include "dfs/shell/local_file.h"
-#include "dfs/shell/verbs/verbs.h"
+#include "dfs/shell/verb.h"
 
 namespace tusk::dfs::shell {
 namespace {

@@ -1,6 +1,6 @@
 // -cat: files to standard output.
 #include "dfs/shell/transfer.h"
-#include "dfs/shell/verbs/verbs.h"
+#include "dfs/shell/verb.h"
 
 namespace tusk::dfs::shell {
 namespace {

@@ -2,7 +2,7 @@
 #include "common/base/try.h"
 #include "dfs/shell/each_file.h"
 #include "dfs/shell/mode_change.h"
-#include "dfs/shell/verbs/verbs.h"
+#include "dfs/shell/verb.h"
 
 namespace tusk::dfs::shell {
 namespace {

@@ -3,7 +3,7 @@
 #include <cctype>
 
 #include "dfs/shell/each_file.h"
-#include "dfs/shell/verbs/verbs.h"
+#include "dfs/shell/verb.h"
 
 namespace tusk::dfs::shell {
 namespace {

@@ -1,5 +1,5 @@
 // -concat: the blocks of files at the end of another.
-#include "dfs/shell/verbs/verbs.h"
+#include "dfs/shell/verb.h"
 
 namespace tusk::dfs::shell {
 namespace {

@@ -2,7 +2,7 @@
 #include "common/base/try.h"
 #include "dfs/protocol/path.h"
 #include "dfs/shell/copy_trees.h"
-#include "dfs/shell/verbs/verbs.h"
+#include "dfs/shell/verb.h"
 
 namespace tusk::dfs::shell {
 namespace {

@@ -4,7 +4,7 @@
 #include "common/base/json_writer.h"
 #include "dfs/shell/columns.h"
 #include "dfs/shell/format.h"
-#include "dfs/shell/verbs/verbs.h"
+#include "dfs/shell/verb.h"
 
 namespace tusk::dfs::shell {
 namespace {

@@ -4,7 +4,7 @@
 #include "dfs/shell/columns.h"
 #include "dfs/shell/format.h"
 #include "dfs/shell/tree.h"
-#include "dfs/shell/verbs/verbs.h"
+#include "dfs/shell/verb.h"
 
 namespace tusk::dfs::shell {
 namespace {

@@ -1,5 +1,5 @@
 // -expunge: empties the caller's trash of what is too old, or of everything.
-#include "dfs/shell/verbs/verbs.h"
+#include "dfs/shell/verb.h"
 
 namespace tusk::dfs::shell {
 namespace {

@@ -2,7 +2,7 @@
 #include "common/base/clock.h"
 #include "dfs/shell/find_expression.h"
 #include "dfs/shell/tree.h"
-#include "dfs/shell/verbs/verbs.h"
+#include "dfs/shell/verb.h"
 
 namespace tusk::dfs::shell {
 namespace {

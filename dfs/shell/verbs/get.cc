@@ -4,7 +4,7 @@
 #include "dfs/protocol/path.h"
 #include "dfs/shell/local_file.h"
 #include "dfs/shell/local_tree.h"
-#include "dfs/shell/verbs/verbs.h"
+#include "dfs/shell/verb.h"
 
 namespace tusk::dfs::shell {
 namespace {

@@ -5,7 +5,7 @@
 #include "dfs/shell/local_file.h"
 #include "dfs/shell/transfer.h"
 #include "dfs/shell/tree.h"
-#include "dfs/shell/verbs/verbs.h"
+#include "dfs/shell/verb.h"
 
 namespace tusk::dfs::shell {
 namespace {

@@ -2,7 +2,7 @@
 #include <array>
 
 #include "common/base/try.h"
-#include "dfs/shell/verbs/verbs.h"
+#include "dfs/shell/verb.h"
 
 namespace tusk::dfs::shell {
 namespace {

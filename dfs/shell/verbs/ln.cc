@@ -2,7 +2,7 @@
 #include "dfs/protocol/path.h"
 #include "dfs/shell/make_symlink.h"
 #include "dfs/shell/transfer.h"
-#include "dfs/shell/verbs/verbs.h"
+#include "dfs/shell/verb.h"
 
 namespace tusk::dfs::shell {
 namespace {

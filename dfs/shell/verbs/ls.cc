@@ -3,7 +3,7 @@
 
 #include "dfs/protocol/path.h"
 #include "dfs/shell/format.h"
-#include "dfs/shell/verbs/verbs.h"
+#include "dfs/shell/verb.h"
 
 namespace tusk::dfs::shell {
 namespace {

@@ -1,5 +1,5 @@
 // -mkdir: makes directories.
-#include "dfs/shell/verbs/verbs.h"
+#include "dfs/shell/verb.h"
 
 namespace tusk::dfs::shell {
 namespace {

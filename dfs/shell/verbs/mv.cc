@@ -1,7 +1,7 @@
 // -mv: renames and moves.
 #include "dfs/protocol/path.h"
 #include "dfs/shell/transfer.h"
-#include "dfs/shell/verbs/verbs.h"
+#include "dfs/shell/verb.h"
 
 namespace tusk::dfs::shell {
 namespace {

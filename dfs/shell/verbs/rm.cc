@@ -2,7 +2,7 @@
 #include <iostream>
 
 #include "dfs/shell/glob.h"
-#include "dfs/shell/verbs/verbs.h"
+#include "dfs/shell/verb.h"
 
 namespace tusk::dfs::shell {
 namespace {

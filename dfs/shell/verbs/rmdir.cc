@@ -1,5 +1,5 @@
 // -rmdir: removes empty directories.
-#include "dfs/shell/verbs/verbs.h"
+#include "dfs/shell/verb.h"
 
 namespace tusk::dfs::shell {
 namespace {

@@ -5,7 +5,7 @@
 
 #include "common/base/try.h"
 #include "dfs/shell/tree.h"
-#include "dfs/shell/verbs/verbs.h"
+#include "dfs/shell/verb.h"
 
 namespace tusk::dfs::shell {
 namespace {

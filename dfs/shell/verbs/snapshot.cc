@@ -1,6 +1,6 @@
 // -createSnapshot, -renameSnapshot, -deleteSnapshot: what a directory was, kept below its `.snapshot`.
 #include "dfs/protocol/path.h"
-#include "dfs/shell/verbs/verbs.h"
+#include "dfs/shell/verb.h"
 
 namespace tusk::dfs::shell {
 namespace {

@@ -1,7 +1,7 @@
 // -stat: what is known of a file, in a format of choice.
 #include "dfs/shell/format.h"
 #include "dfs/shell/tree.h"
-#include "dfs/shell/verbs/verbs.h"
+#include "dfs/shell/verb.h"
 
 namespace tusk::dfs::shell {
 namespace {

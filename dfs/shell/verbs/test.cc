@@ -1,5 +1,5 @@
 // -test: a question answered by the exit code.
-#include "dfs/shell/verbs/verbs.h"
+#include "dfs/shell/verb.h"
 
 namespace tusk::dfs::shell {
 namespace {

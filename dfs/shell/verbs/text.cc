@@ -1,7 +1,7 @@
 // -text: files to standard output, decompressed, and sequence files as text.
 #include "dfs/shell/text/decompress.h"
 #include "dfs/shell/transfer.h"
-#include "dfs/shell/verbs/verbs.h"
+#include "dfs/shell/verb.h"
 
 namespace tusk::dfs::shell {
 namespace {

@@ -3,7 +3,7 @@
 
 #include "common/base/clock.h"
 #include "common/base/try.h"
-#include "dfs/shell/verbs/verbs.h"
+#include "dfs/shell/verb.h"
 
 namespace tusk::dfs::shell {
 namespace {

@@ -3,12 +3,12 @@
 
 #include "common/base/clock.h"
 #include "common/base/try.h"
-#include "dfs/shell/verbs/verbs.h"
+#include "dfs/shell/verb.h"
 
 namespace tusk::dfs::shell {
 namespace {
 
-Status Touch(FileSystem& fs, const std::string& path) {
+Status TouchEmpty(FileSystem& fs, const std::string& path) {
   auto file = fs.Stat(path);
   if (file.ok()) {
     if (file->is_directory) return Status(Code::kIsADirectory, path);
@@ -22,7 +22,7 @@ Status Touch(FileSystem& fs, const std::string& path) {
 
 void RunTouchz(Shell& shell, const Arguments& arguments) {
   for (const std::string& path : shell.Places(arguments.words)) {
-    if (Status status = Touch(shell.fs(), path); !status.ok()) shell.Fail(path, status);
+    if (Status status = TouchEmpty(shell.fs(), path); !status.ok()) shell.Fail(path, status);
   }
 }
 

@@ -1,7 +1,7 @@
 // -truncate: cuts files.
 #include <charconv>
 
-#include "dfs/shell/verbs/verbs.h"
+#include "dfs/shell/verb.h"
 
 namespace tusk::dfs::shell {
 namespace {

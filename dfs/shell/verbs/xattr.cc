@@ -1,12 +1,12 @@
 // -getfattr, -setfattr: extended attributes.
 #include "common/base/try.h"
 #include "dfs/shell/each_file.h"
-#include "dfs/shell/verbs/verbs.h"
+#include "dfs/shell/verb.h"
 
 namespace tusk::dfs::shell {
 namespace {
 
-Status Show(Shell& shell, const FileStatus& file, const std::vector<std::string>& names, XattrCodec codec) {
+Status ShowXattrs(Shell& shell, const FileStatus& file, const std::vector<std::string>& names, XattrCodec codec) {
   TUSK_ASSIGN(const std::vector<Xattr> xattrs, shell.fs().GetXattrs(file.path, names));
   shell.out << "# file: " << shell.Shown(file.path) << '\n';
   for (const Xattr& xattr : xattrs) {
@@ -24,7 +24,7 @@ void RunGetXattr(Shell& shell, const Arguments& arguments) {
   std::vector<std::string> names;
   if (arguments.Has("n")) names.push_back(arguments.Value("n"));
   ForEachFile(shell, arguments.words, arguments.Has("R"),
-              [&](const FileStatus& file) { return Show(shell, file, names, *codec); });
+              [&](const FileStatus& file) { return ShowXattrs(shell, file, names, *codec); });
 }
 
 void RunSetXattr(Shell& shell, const Arguments& arguments) {

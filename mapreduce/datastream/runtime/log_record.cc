@@ -9,7 +9,7 @@ namespace tusk::stream {
 namespace {
 
 constexpr size_t kFrameBytes = 8;
-enum class Kind : uint64_t { kHead, kCommit, kTry };
+enum class RecordKind : uint64_t { kHead, kCommit, kTry };
 
 void Put(const Batch& batch, ByteWriter* out) { out->Number(batch.number), out->Signed(batch.clock), out->Number(batch.seed); }
 Batch GetBatch(ByteReader* in) {
@@ -27,7 +27,7 @@ uint64_t Count(ByteReader* in) {
 }
 
 void Encode(const LogHead& head, ByteWriter* out) {
-  out->Number(static_cast<uint64_t>(Kind::kHead));
+  out->Number(static_cast<uint64_t>(RecordKind::kHead));
   out->Number(head.stream), out->Signed(head.clock), out->Number(head.number), out->Number(head.snapshot_batch),
       out->Number(head.first_log), out->Number(head.starts);
   out->Number(head.snapshots.size());
@@ -45,7 +45,7 @@ void Encode(const LogHead& head, ByteWriter* out) {
   }
 }
 void Encode(const LogCommit& commit, ByteWriter* out) {
-  out->Number(static_cast<uint64_t>(Kind::kCommit));
+  out->Number(static_cast<uint64_t>(RecordKind::kCommit));
   Put(commit.batch, out);
   out->Number(commit.published);
   out->Number(commit.changes.size());
@@ -58,7 +58,7 @@ void Encode(const LogCommit& commit, ByteWriter* out) {
 }
 
 void Encode(const LogTry& one, ByteWriter* out) {
-  out->Number(static_cast<uint64_t>(Kind::kTry));
+  out->Number(static_cast<uint64_t>(RecordKind::kTry));
   out->Number(one.running ? 1 : 0), out->Number(static_cast<uint64_t>(one.hunt.phase)), out->Number(one.hunt.failures);
   out->Number(one.hunt.source), out->Number(one.hunt.records), out->Number(one.hunt.ahead);
   out->Text(one.hunt.split), out->Text(one.hunt.reason);
@@ -154,14 +154,14 @@ bool LogReader::Next(LogRecord* record) {
   left_.remove_prefix(kFrameBytes + length);
   ByteReader in(payload);
   const uint64_t kind = in.Number();
-  if (kind == static_cast<uint64_t>(Kind::kHead)) {
+  if (kind == static_cast<uint64_t>(RecordKind::kHead)) {
     *record = DecodeHead(&in);
-  } else if (kind == static_cast<uint64_t>(Kind::kCommit)) {
+  } else if (kind == static_cast<uint64_t>(RecordKind::kCommit)) {
     *record = DecodeCommit(&in);
-  } else if (kind == static_cast<uint64_t>(Kind::kTry)) {
+  } else if (kind == static_cast<uint64_t>(RecordKind::kTry)) {
     *record = DecodeTry(&in);
   }
-  if (in.AtEnd() && kind <= static_cast<uint64_t>(Kind::kTry)) return true;
+  if (in.AtEnd() && kind <= static_cast<uint64_t>(RecordKind::kTry)) return true;
   status_ = Corruption("the progress log of the stream has a record of kind " + std::to_string(kind) +
                        " that this version does not know; was it written by a newer one?");
   return false;

@@ -20,7 +20,7 @@ std::string OptionOf(const dialect::Options& options, std::string_view name) {
   return {};
 }
 
-std::string PathOf(std::string location) {
+std::string LocationPath(std::string location) {
   if (location.starts_with("dfs://")) location = location.substr(std::min(location.find('/', 6), location.size()));
   while (location.size() > 1 && location.ends_with('/')) location.pop_back();
   return location;
@@ -38,8 +38,9 @@ Status CheckOptionName(const std::string& name) {
 // Files that are there already, under a name.
 Result<Outcome> DefineFiles(Work& work, const dialect::CreateTable& create, const std::string& schema,
                             const std::string& format) {
-  catalog::Definition definition{
-      .kind = catalog::Definition::Kind::kFiles, .location = PathOf(OptionOf(create.options, "location")), .format = format};
+  catalog::Definition definition{.kind = catalog::Definition::Kind::kFiles,
+                                 .location = LocationPath(OptionOf(create.options, "location")),
+                                 .format = format};
   if (definition.location.empty())
     return Refuse(sqlstate::kInvalidTableDefinition, "a table of " + format + " files needs WITH (location = 'dfs:///path')");
   for (const auto& [name, value] : create.options) {
@@ -199,7 +200,7 @@ Result<Outcome> Run(Work& work, const dialect::CreateTable& create) {
     return Refuse(sqlstate::kUndefinedObject, "there is no table format \"" + format + "\"",
                   "Available formats: delta, parquet, csv, json, text, sequencefile.");
   }
-  const std::string location = PathOf(OptionOf(create.options, "location"));
+  const std::string location = LocationPath(OptionOf(create.options, "location"));
   if (!location.empty()) {
     TUSK_ASSIGN(const bool has_log, work.catalog.files().Exists(location + "/_delta_log"));
     TUSK_ASSIGN(const bool has_files, work.catalog.files().Exists(location));

@@ -313,10 +313,10 @@ TEST_F(SnapshotsModel, ShowWhatWasThereWhateverHappensSince) {
   const char* const given = std::getenv("TUSK_SEED");
   const uint64_t first = given != nullptr ? std::strtoull(given, nullptr, 10) : 1;
   for (uint64_t seed = first; seed < first + (given != nullptr ? 1 : 12); ++seed) {
-    SCOPED_TRACE(testing::Message() << "TUSK_SEED=" << seed);
+    SCOPED_TRACE(::testing::Message() << "TUSK_SEED=" << seed);
     Random random(seed);
     for (int step = 1; step <= 600; ++step) {
-      SCOPED_TRACE(testing::Message() << "step " << step);
+      SCOPED_TRACE(::testing::Message() << "step " << step);
       Step(random);
       if (!HasFailure()) CheckSnapshots();
       if (step % 100 == 0 && !HasFailure()) CheckBlocks();

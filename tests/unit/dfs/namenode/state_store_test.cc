@@ -61,7 +61,7 @@ class StateStoreTest : public ::testing::TestWithParam<bool> {
 
 TEST_P(StateStoreTest, IsAMapWithTransactions) {
   for (uint64_t seed = 1; seed <= 10; ++seed) {
-    SCOPED_TRACE(testing::Message() << "seed " << seed);
+    SCOPED_TRACE(::testing::Message() << "seed " << seed);
     Random random(seed);
     StateStore store(MemoryStore(), Small(GetParam()));
     Model model;
