@@ -1,5 +1,6 @@
 #!/usr/bin/env python3
 """Runs the test programs that CTest knows, and counts single test cases. As many run at a time as there are processors; each has addresses of its own.
+Those with the label `patient` take as long as they like: they run beside these, with the time that is left over.
 
 usage: run_tests.py BUILD_DIR [--label REGEX] [--filter REGEX]
 
@@ -37,6 +38,10 @@ def properties_of(test):
     return {p["name"]: p["value"] for p in test.get("properties", [])}
 
 
+def is_patient(test):
+    return "patient" in properties_of(test).get("LABELS", [])
+
+
 def run(build, test):
     """(cases passed, names of failures, text to print) of one program."""
     properties = properties_of(test)
@@ -44,7 +49,7 @@ def run(build, test):
     os.makedirs(os.path.dirname(report), exist_ok=True)
     if os.path.exists(report):
         os.remove(report)
-    command = list(test["command"])
+    command = (["nice", "-n", "10"] if is_patient(test) else []) + test["command"]
     gtest = "googletest" in properties.get("LABELS", [])
     if gtest:
         command.append(f"--gtest_output=xml:{os.path.abspath(report)}")
@@ -91,8 +96,8 @@ def main():
     together.sort(key=lambda test: -float(properties_of(test).get("TIMEOUT", 0)))
 
     passed, failed = 0, 0
-    with concurrent.futures.ThreadPoolExecutor(max_workers=os.cpu_count()) as pool:
-        units = concurrent.futures.as_completed([pool.submit(run, options.build, test) for test in together])
+    with concurrent.futures.ThreadPoolExecutor(max_workers=os.cpu_count()) as pool, concurrent.futures.ThreadPoolExecutor(max_workers=os.cpu_count()) as spare:
+        units = concurrent.futures.as_completed([(spare if is_patient(test) else pool).submit(run, options.build, test) for test in together])
         for ok, failures, text in itertools.chain((unit.result() for unit in units), (run(options.build, test) for test in alone)):
             passed, failed = passed + ok, failed + len(failures)
             print(text, flush=True)

@@ -6,7 +6,7 @@ else()
   set(hours 5)
 endif()
 add_test(NAME raft_simulation COMMAND raft_simulation --hours ${hours})
-set_tests_properties(raft_simulation PROPERTIES LABELS simulation TIMEOUT 1800)
+set_tests_properties(raft_simulation PROPERTIES LABELS "simulation;patient" TIMEOUT 1800)
 
 # The core once more, with planted bugs that a switch in the program chooses; found by its unit tests and the simulation.
 if(NOT TUSK_SANITIZE AND NOT TUSK_COVERAGE)

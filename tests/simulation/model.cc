@@ -1,18 +1,28 @@
 #include "tests/simulation/model.h"
 
 #include <algorithm>
+#include <span>
 
 namespace tusk::sim {
 
+namespace {
+
+uint64_t WordAt(uint64_t seed, uint64_t number) {
+  const uint64_t word = (seed ^ (number * 0x9E3779B97F4A7C15)) * 0xBF58476D1CE4E5B9;
+  return word ^ (word >> 29);
+}
+
+}  // namespace
+
 std::byte ContentAt(uint64_t seed, uint64_t offset) {
-  const uint64_t word = (seed ^ (offset / 8 * 0x9E3779B97F4A7C15)) * 0xBF58476D1CE4E5B9;
-  return static_cast<std::byte>((word ^ (word >> 29)) >> (8 * (offset % 8)));
+  return static_cast<std::byte>(WordAt(seed, offset / 8) >> (8 * (offset % 8)));
 }
 
 std::vector<std::byte> Content(uint64_t seed, uint64_t offset, size_t bytes) {
-  std::vector<std::byte> content(bytes);
-  for (size_t i = 0; i < bytes; ++i) content[i] = ContentAt(seed, offset + i);
-  return content;
+  std::vector<uint64_t> words((offset % 8 + bytes + 7) / 8);
+  for (size_t i = 0; i < words.size(); ++i) words[i] = WordAt(seed, offset / 8 + i);
+  const auto content = std::as_bytes(std::span(words)).subspan(offset % 8, bytes);
+  return {content.begin(), content.end()};
 }
 
 void Model::BeginRename(const std::string& from, const std::string& to) {

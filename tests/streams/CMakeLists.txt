@@ -6,7 +6,7 @@ else()
   set(seeds 500)
 endif()
 add_test(NAME stream_simulation COMMAND stream_simulation --seeds ${seeds})
-set_tests_properties(stream_simulation PROPERTIES LABELS simulation TIMEOUT 600)
+set_tests_properties(stream_simulation PROPERTIES LABELS "simulation;patient" TIMEOUT 1800)
 
 # The driver, its log and its outputs once more, with planted bugs that a switch in the program chooses. They take the place of the library's own.
 if(NOT TUSK_SANITIZE AND NOT TUSK_COVERAGE)

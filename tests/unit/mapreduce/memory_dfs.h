@@ -14,6 +14,7 @@
 
 namespace tusk::mr {
 
+// As large as the interface that it stands in for.
 class MemoryDfs final : public dfs::FileSystem, public std::enable_shared_from_this<MemoryDfs> {
  public:
   explicit MemoryDfs(uint64_t block_size = 1 << 20, size_t read_limit = SIZE_MAX)
