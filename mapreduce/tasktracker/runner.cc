@@ -6,6 +6,7 @@
 
 #include "common/base/try.h"
 #include "common/observe/logging.h"
+#include "common/runtime/memory_limit.h"
 #include "mapreduce/protocol/methods.h"
 #include "mapreduce/tasktracker/memory_groups.h"
 
@@ -188,6 +189,15 @@ void Runner::DestroyHosts() {
   stopping_ = true;
   for (const auto& [job, run] : jobs_) {
     if (run->host != nullptr) run->host->Destroy("the TaskTracker is stopping");
+  }
+}
+
+void Runner::RemoveOwnMemoryGroups() {
+  if (options_.memory_groups.empty()) return;
+  // By attempt while a job runs: another TaskTracker of this machine may have groups of it.
+  for (const AttemptId& id : table_.All()) RemoveMemoryGroup(options_.memory_groups + "/" + id.ToString());
+  for (const auto& [job, run] : jobs_) {
+    if (run->forgotten) RemoveMemoryGroups(options_.memory_groups, job);
   }
 }
 

@@ -52,6 +52,7 @@ class Runner {
   void Sweep();  // hosts that never got ready
 
   void DestroyHosts();
+  void RemoveOwnMemoryGroups();  // when the hosts, which were killed, and the loop have ended
   std::vector<std::shared_ptr<TaskHost>> hosts() const;
   size_t host_count() const { return hosts().size(); }
 

@@ -283,6 +283,7 @@ void TaskTracker::Impl::Stop() {
     client.Stop();
     pool.Stop();
     loop.Stop();
+    if (runner != nullptr) runner->RemoveOwnMemoryGroups();
   });
 }
 
