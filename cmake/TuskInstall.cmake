@@ -19,36 +19,49 @@ set(tusk_headers
   dfs/client/admin.h dfs/client/atomic_file.h dfs/client/file_system.h
   dfs/protocol/acl.h dfs/protocol/settings.h dfs/protocol/trash.h dfs/protocol/types.h dfs/protocol/xattr.h
   dfs/protocol/storage_policy.h dfs/protocol/storage_type.h
-  mapreduce/api/codec.h mapreduce/api/codec_types.h mapreduce/api/context.h mapreduce/api/counter.h mapreduce/api/formats.h mapreduce/api/job.h
-  mapreduce/api/job_signature.h mapreduce/api/job_spelling.h mapreduce/api/plain_codec.h mapreduce/api/record_type.h
-  mapreduce/api/main.h mapreduce/api/named_output.h mapreduce/api/out.h mapreduce/api/text_form.h mapreduce/api/values.h mapreduce/api/words.h mapreduce/api/writable.h
+  mapreduce/api/formats.h mapreduce/api/job.h
+  mapreduce/api/job_signature.h mapreduce/api/job_spelling.h
+  mapreduce/api/main.h mapreduce/api/values.h mapreduce/api/words.h
   mapreduce/client/job_client.h
   mapreduce/io/file_pack.h mapreduce/io/fixed_record_reader.h mapreduce/io/key_value_reader.h mapreduce/io/line_reader.h
-  mapreduce/io/record_end.h mapreduce/io/row_range_reader.h mapreduce/io/sequence_reader.h mapreduce/io/split_files.h mapreduce/io/split_source.h
+  mapreduce/io/row_range_reader.h mapreduce/io/sequence_reader.h mapreduce/io/split_files.h mapreduce/io/split_source.h
   mapreduce/io/typed_records.h mapreduce/io/whole_file_reader.h
   mapreduce/protocol/settings.h
+  mapreduce/records/codec.h mapreduce/records/codec_types.h mapreduce/records/context.h mapreduce/records/counter.h mapreduce/records/named_output.h mapreduce/records/out.h
+  mapreduce/records/plain_codec.h mapreduce/records/progress.h mapreduce/records/record_end.h mapreduce/records/record_type.h mapreduce/records/text_form.h mapreduce/records/writable.h
   mapreduce/shuffle/block_codec.h mapreduce/shuffle/record_hash.h mapreduce/shuffle/segment.h mapreduce/shuffle/segment_reader.h mapreduce/shuffle/segment_writer.h
   mapreduce/task/bad_records.h mapreduce/task/combiner.h mapreduce/task/group_bytes.h mapreduce/task/job_program.h mapreduce/task/loser_tree.h mapreduce/task/map_failure.h
-  mapreduce/task/merge.h mapreduce/task/progress.h)
+  mapreduce/task/merge.h)
 if(TUSK_HAS_SQL)
   list(APPEND tusk_headers sqlgateway/api/columns.h sqlgateway/api/row_codec.h sqlgateway/api/table_job.h sqlgateway/api/table_reader.h
-    sqlgateway/api/table_follower.h sqlgateway/api/table_stream.h mapreduce/api/stream_connector.h)
+    sqlgateway/api/table_follower.h sqlgateway/api/table_stream.h)
 endif()
 if(TUSK_HAS_INGEST)
-  list(APPEND tusk_headers sqlgateway/client/ingest_client.h sqlgateway/client/proto_row.h sqlgateway/client/row_writer.h)
+  list(APPEND tusk_headers ingest/client/ingest_client.h ingest/client/proto_row.h ingest/client/row_writer.h)
 endif()
 # Streams: mapreduce/datastream/main.h, and what it includes.
 file(GLOB tusk_stream_headers RELATIVE ${CMAKE_SOURCE_DIR} mapreduce/datastream/*.h mapreduce/datastream/operators/*.h)
 list(APPEND tusk_headers ${tusk_stream_headers}
   mapreduce/datastream/connectors/collection.h mapreduce/datastream/connectors/folder_source.h mapreduce/datastream/connectors/generator.h
   mapreduce/datastream/connectors/kafka.h mapreduce/datastream/connectors/receivers.h mapreduce/datastream/connectors/socket_source.h
-  mapreduce/datastream/runtime/driver.h mapreduce/datastream/runtime/log_record.h mapreduce/datastream/runtime/match_operators.h
-  mapreduce/datastream/runtime/operator_names.h mapreduce/datastream/runtime/output_files.h mapreduce/datastream/runtime/progress_log.h
-  mapreduce/datastream/runtime/record_hunt.h mapreduce/datastream/runtime/state_image.h mapreduce/datastream/runtime/stream_files.h
+  mapreduce/datastream/runtime/driver.h mapreduce/datastream/checkpoint/log_record.h mapreduce/datastream/checkpoint/match_operators.h
+  mapreduce/datastream/checkpoint/operator_names.h mapreduce/datastream/checkpoint/output_files.h mapreduce/datastream/checkpoint/progress_log.h
+  mapreduce/datastream/checkpoint/record_hunt.h mapreduce/datastream/checkpoint/state_image.h mapreduce/datastream/checkpoint/stream_files.h
   mapreduce/datastream/runtime/task.h mapreduce/datastream/runtime/task_group.h)
 foreach(header ${tusk_headers})
   cmake_path(GET header PARENT_PATH folder)
   install(FILES ${header} DESTINATION ${tusk_headers_dir}/${folder})
+endforeach()
+# A header that has moved since a release is also installed under its old path, as one that includes the new one.
+set(forwarding_dir ${CMAKE_SOURCE_DIR}/cluster/packaging/forwarding_headers)
+file(GLOB_RECURSE forwarding_headers CONFIGURE_DEPENDS RELATIVE ${forwarding_dir} ${forwarding_dir}/*.h)
+foreach(header ${forwarding_headers})
+  file(STRINGS ${forwarding_dir}/${header} include_line REGEX "^#include \"" LIMIT_COUNT 1)
+  string(REGEX REPLACE "^#include \"(.*)\"$" "\\1" new_path "${include_line}")
+  if(new_path IN_LIST tusk_headers)
+    cmake_path(GET header PARENT_PATH folder)
+    install(FILES ${forwarding_dir}/${header} DESTINATION ${tusk_headers_dir}/${folder})
+  endif()
 endforeach()
 # Programs include it under either name.
 install(FILES dfs/capi/hdfs.h DESTINATION ${CMAKE_INSTALL_INCLUDEDIR})
@@ -119,11 +132,11 @@ add_custom_target(installable DEPENDS ${tusk_examples} ${tusk_sql_programs} tusk
 
 # Tusk::ingest, an export of its own: only who uses it needs gRPC.
 if(TUSK_HAS_INGEST)
-  set_target_properties(tusk_sqlgateway_client PROPERTIES EXPORT_NAME ingest)
-  set_target_properties(tusk_sqlgateway_client_core PROPERTIES EXPORT_NAME sqlgateway_client_core)
-  set_target_properties(tusk_sqlgateway_ingest_protocol PROPERTIES EXPORT_NAME sqlgateway_ingest_protocol)
-  install(TARGETS tusk_sqlgateway_client tusk_sqlgateway_client_core tusk_sqlgateway_ingest_protocol EXPORT TuskIngestTargets
+  set_target_properties(tusk_ingest_client PROPERTIES EXPORT_NAME ingest)
+  set_target_properties(tusk_ingest_client_core PROPERTIES EXPORT_NAME sqlgateway_client_core)
+  set_target_properties(tusk_ingest_protocol PROPERTIES EXPORT_NAME sqlgateway_ingest_protocol)
+  install(TARGETS tusk_ingest_client tusk_ingest_client_core tusk_ingest_protocol EXPORT TuskIngestTargets
     ARCHIVE DESTINATION ${CMAKE_INSTALL_LIBDIR} INCLUDES DESTINATION ${tusk_headers_dir})
   install(EXPORT TuskIngestTargets NAMESPACE Tusk:: DESTINATION ${tusk_package_dir})
-  add_dependencies(installable tusk_sqlgateway_client)
+  add_dependencies(installable tusk_ingest_client)
 endif()

@@ -1,6 +1,6 @@
 add_subdirectory(protocol)
 add_subdirectory(history)
-add_subdirectory(api)
+add_subdirectory(records)
 add_subdirectory(datastream)
 add_subdirectory(io)
 add_subdirectory(shuffle)
@@ -8,10 +8,9 @@ add_subdirectory(jobtracker)
 add_subdirectory(tasktracker)
 add_subdirectory(client)
 add_subdirectory(examples)
-add_subdirectory(streaming)
+add_subdirectory(hadoop_streaming)
 add_subdirectory(command)
 
-# The rooms of a task lean on each other in this order: task, map, reduce, host, submit (tests/lint/lint.py).
 # What a task does, testable in one process.
 tusk_library(mapreduce_task
   SOURCES

@@ -3,13 +3,14 @@ tusk_library(cluster_options
   DEPS tusk::common_base tusk::common_cli tusk::common_config tusk::common_storage tusk::dfs_protocol EXPAT::EXPAT)
 tusk_library(cluster_cli
   SOURCES command.cc hadoop_program.cc live_values.cc own_address.cc security_command.cc self_description.cc tusk.cc
-  DEPS tusk::cluster_options tusk::cluster_collect_command tusk::cluster_launcher tusk::cluster_doctor tusk::cluster_logs tusk::cluster_trace
+  DEPS tusk::cluster_options tusk::ingest_collect_command tusk::cluster_launcher tusk::cluster_doctor tusk::cluster_logs tusk::cluster_trace
        tusk::cluster_backup tusk::cluster_net_commands
-       tusk::dfs_command tusk::dfs_shell tusk::mapreduce_command tusk::mapreduce_commands tusk::coordination_command tusk::sqlgateway_gateway
-       tusk::sqlgateway_ingest_flags tusk::sqlgateway_shell_text tusk::common_cli tusk::common_config tusk::common_observe tusk::common_security)
+       tusk::dfs_command tusk::dfs_shell tusk::mapreduce_command tusk::mapreduce_commands tusk::mapreduce_stream_commands
+       tusk::coordination_command tusk::sqlgateway_gateway
+       tusk::ingest_flags tusk::sqlgateway_shell_text tusk::common_cli tusk::common_config tusk::common_observe tusk::common_security)
 tusk_binary(tusk SOURCES main.cc DEPS tusk::cluster_cli)
 if(TUSK_HAS_INGEST)
-  tusk_binary(tusk_ingest SHARED SOURCES ingest_main.cc DEPS tusk::cluster_cli tusk::sqlgateway_ingest_command)
+  tusk_binary(tusk_ingest SHARED SOURCES ingest_main.cc DEPS tusk::cluster_cli tusk::ingest_command)
   target_link_options(tusk_ingest PRIVATE -Wl,--as-needed)
   set_target_properties(tusk_ingest PROPERTIES INSTALL_RPATH "$ORIGIN/../lib/tusk")
 endif()

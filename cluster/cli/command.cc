@@ -6,10 +6,10 @@
 #include "common/security/settings.h"
 #include "coordination/protocol/settings.h"
 #include "dfs/protocol/settings.h"
+#include "ingest/protocol/settings.h"
 #include "mapreduce/protocol/isolation_settings.h"
 #include "mapreduce/protocol/settings.h"
 #include "mapreduce/protocol/tasktracker_settings.h"
-#include "sqlgateway/protocol/ingest_settings.h"
 #include "sqlgateway/protocol/settings.h"
 
 namespace tusk::cluster {

@@ -20,7 +20,6 @@
 #include "cluster/cli/own_address.h"
 #include "cluster/cli/security_command.h"
 #include "cluster/cli/self_description.h"
-#include "cluster/collect/command.h"
 #include "cluster/doctor/command.h"
 #include "cluster/doctor/health.h"
 #include "cluster/doctor/support_bundle.h"
@@ -51,9 +50,10 @@
 #include "dfs/client/file_system.h"
 #include "dfs/command/commands.h"
 #include "dfs/shell/commands.h"
+#include "ingest/collect/command.h"
 #include "mapreduce/client/commands.h"
-#include "mapreduce/client/stream_commands.h"
 #include "mapreduce/command/commands.h"
+#include "mapreduce/datastream/command/stream_commands.h"
 #include "sqlgateway/command/commands.h"
 
 namespace tusk::cluster {
@@ -115,7 +115,7 @@ std::vector<Command> Commands(const Arguments& all_words, const IngestParts& par
                                        : cli::Fail("tusk ingest", HandOver("tusk_ingest", all_words));
   };
   const auto collect = [all_words, parts](const Arguments& arguments, const config::Config& config) {
-    return RunCollect(arguments, config, [&](const sql::IngestOptions& options) {
+    return collect::RunCollect(arguments, config, [&](const sql::IngestOptions& options) {
       return parts.connect != nullptr ? parts.connect(options) : HandOver("tusk_ingest", all_words);
     });
   };

@@ -4,8 +4,8 @@
 #include <string>
 #include <vector>
 
-#include "sqlgateway/client/ingest_client.h"
-#include "sqlgateway/command/ingest.h"
+#include "ingest/client/ingest_client.h"
+#include "ingest/command/ingest.h"
 
 namespace tusk::cluster {
 

@@ -2,7 +2,7 @@
 
 #include "cluster/net/ask.h"
 #include "common/base/clock.h"
-#include "mapreduce/client/stuck_streams.h"
+#include "mapreduce/datastream/command/stuck_streams.h"
 
 namespace tusk::cluster {
 namespace {

@@ -6,8 +6,8 @@
 #include "cluster/net/json_fields.h"
 #include "coordination/protocol/settings.h"
 #include "dfs/protocol/settings.h"
+#include "ingest/protocol/settings.h"
 #include "mapreduce/protocol/settings.h"
-#include "sqlgateway/protocol/ingest_settings.h"
 #include "sqlgateway/protocol/settings.h"
 
 namespace tusk::cluster {

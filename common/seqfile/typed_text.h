@@ -1,5 +1,5 @@
-// Keys and values of Tusk's own record files as text: their type, which the file names (mapreduce/api/record_type.h), tells how
-// the bytes lie (mapreduce/api/codec.h).
+// Keys and values of Tusk's own record files as text: their type, which the file names (mapreduce/records/record_type.h), tells how
+// the bytes lie (mapreduce/records/codec.h).
 //
 // Errors: nothing, when the bytes are not of the type or the type is not known here. Memory: about that of the bytes. Thread:
 // pure functions.

@@ -1,6 +1,6 @@
 // Where a job's input comes from and how its output looks: using Input = TextInput; using Output = TextOutput;
 //
-// An Input names its reader, what Map is called with, and how its files are cut into splits. Outputs are in mapreduce/api/out.h.
+// An Input names its reader, what Map is called with, and how its files are cut into splits. Outputs are in mapreduce/records/out.h.
 #pragma once
 
 #include "mapreduce/io/fixed_record_reader.h"

@@ -13,12 +13,12 @@
 // folded by Combine, or as they are. docs/jobs.md is the guide. Thread: a task makes one job object and calls it from one thread.
 #pragma once
 
-#include "mapreduce/api/context.h"
 #include "mapreduce/api/job_signature.h"
 #include "mapreduce/api/main.h"
-#include "mapreduce/api/named_output.h"
-#include "mapreduce/api/out.h"
 #include "mapreduce/api/values.h"
+#include "mapreduce/records/context.h"
+#include "mapreduce/records/named_output.h"
+#include "mapreduce/records/out.h"
 #include "mapreduce/task/bad_records.h"
 #include "mapreduce/task/map_failure.h"
 

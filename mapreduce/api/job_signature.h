@@ -7,11 +7,11 @@
 #include <tuple>
 #include <type_traits>
 
-#include "mapreduce/api/context.h"
 #include "mapreduce/api/formats.h"
 #include "mapreduce/api/job_spelling.h"
-#include "mapreduce/api/out.h"
 #include "mapreduce/api/values.h"
+#include "mapreduce/records/context.h"
+#include "mapreduce/records/out.h"
 
 namespace tusk::mr {
 

@@ -6,9 +6,9 @@
 
 #include <concepts>
 
-#include "mapreduce/api/context.h"
-#include "mapreduce/api/out.h"
 #include "mapreduce/api/values.h"
+#include "mapreduce/records/context.h"
+#include "mapreduce/records/out.h"
 
 namespace tusk::mr::job_internal {
 

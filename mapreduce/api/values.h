@@ -6,7 +6,7 @@
 
 #include <iterator>
 
-#include "mapreduce/api/codec.h"
+#include "mapreduce/records/codec.h"
 #include "mapreduce/task/merge.h"
 
 namespace tusk::mr {

@@ -5,8 +5,7 @@ tusk_library(mapreduce_client
        tusk::mapreduce_protocol)
 # What daemons ask before they show or change a job.
 tusk_library(mapreduce_access SOURCES job_access.cc DEPS tusk::common_base tusk::common_config tusk::dfs_client)
-# `tusk job` and `tusk stream`.
+# `tusk job`.
 tusk_library(mapreduce_commands
   SOURCES commands.cc history_text.cc job_text.cc logs.cc mapred_words.cc past_jobs.cc run_binary.cc
-          stream_again.cc stream_commands.cc stream_savepoint.cc streams.cc stuck_streams.cc
-  DEPS tusk::common_cli tusk::common_json tusk::common_net tusk::mapreduce_client tusk::mapreduce_datastream_core tusk::mapreduce_history_files)
+  DEPS tusk::common_cli tusk::common_json tusk::common_net tusk::mapreduce_client tusk::mapreduce_history_files)

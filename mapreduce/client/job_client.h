@@ -16,7 +16,7 @@
 #include "common/base/result.h"
 #include "common/config/config.h"
 #include "dfs/client/file_system.h"
-#include "mapreduce/io/record_end.h"
+#include "mapreduce/records/record_end.h"
 
 namespace tusk::storage {
 class Disk;

@@ -1,6 +1,6 @@
 # How a stream is, for all that show it.
 tusk_library(mapreduce_stream_status
-  SOURCES runtime/stream_status.cc runtime/why_stuck.cc
+  SOURCES status/stream_status.cc status/why_stuck.cc
   DEPS tusk::common_base tusk::common_json)
 
 # Streams. What a task does with a batch, and how batches become true; testable in one process.
@@ -11,6 +11,20 @@ tusk_library(mapreduce_datastream_core
     python_function.cc
     record_files.cc
     state_changes.cc
+    checkpoint/bad_record.cc
+    checkpoint/dfs_stream_files.cc
+    checkpoint/load_state.cc
+    checkpoint/log_files.cc
+    checkpoint/log_record.cc
+    checkpoint/match_operators.cc
+    checkpoint/operator_names.cc
+    checkpoint/output_files.cc
+    checkpoint/pending_output.cc
+    checkpoint/progress_log.cc
+    checkpoint/record_hunt.cc
+    checkpoint/savepoint.cc
+    checkpoint/snapshot_names.cc
+    checkpoint/state_image.cc
     connectors/kafka_message.cc
     connectors/kafka_positions.cc
     operators/mark_merger.cc
@@ -18,26 +32,12 @@ tusk_library(mapreduce_datastream_core
     operators/program_node.cc
     operators/timers.cc
     operators/window_shape.cc
-    runtime/bad_record.cc
-    runtime/dfs_stream_files.cc
     runtime/driver.cc
-    runtime/load_state.cc
     runtime/local_group.cc
-    runtime/log_files.cc
-    runtime/log_record.cc
-    runtime/match_operators.cc
-    runtime/operator_names.cc
-    runtime/output_files.cc
-    runtime/pending_output.cc
-    runtime/progress_log.cc
-    runtime/record_hunt.cc
     runtime/replay_batch.cc
-    runtime/savepoint.cc
-    runtime/snapshot_names.cc
-    runtime/state_image.cc
-    runtime/stream_folder.cc
-    runtime/submitted_program.cc
     runtime/task.cc
+    status/stream_folder.cc
+    status/submitted_program.cc
   DEPS tusk::common_base tusk::common_json tusk::common_net tusk::common_seqfile tusk::common_storage tusk::mapreduce_api
        tusk::mapreduce_filter_process tusk::mapreduce_stream_status tusk::dfs_client)
 
@@ -61,17 +61,22 @@ tusk_library(mapreduce_datastream
     connectors/program_files.cc
     connectors/receivers.cc
     connectors/socket_source.cc
-    runtime/background_snapshot.cc
-    runtime/cluster_group.cc
-    runtime/control.cc
-    runtime/frames.cc
-    runtime/main.cc
-    runtime/member.cc
-    runtime/member_link.cc
-    runtime/mesh.cc
-    runtime/serve.cc
-    runtime/stream_program.cc
-    runtime/submit.cc
-    runtime/worker.cc
+    distributed/background_snapshot.cc
+    distributed/cluster_group.cc
+    distributed/frames.cc
+    distributed/member.cc
+    distributed/member_link.cc
+    distributed/mesh.cc
+    distributed/worker.cc
+    program/control.cc
+    program/main.cc
+    program/serve.cc
+    program/stream_program.cc
+    program/submit.cc
   DEPS tusk::common_cli tusk::common_http tusk::common_observe tusk::mapreduce tusk::mapreduce_datastream_core
        tusk::mapreduce_datastream_kafka tusk::mapreduce_streaming)
+
+# `tusk stream`.
+tusk_library(mapreduce_stream_commands
+  SOURCES command/stream_again.cc command/stream_commands.cc command/stream_savepoint.cc command/streams.cc command/stuck_streams.cc
+  DEPS tusk::common_cli tusk::common_json tusk::common_net tusk::mapreduce_client tusk::mapreduce_commands tusk::mapreduce_datastream_core)

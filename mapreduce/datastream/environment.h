@@ -8,9 +8,9 @@
 #include <string>
 #include <utility>
 
-#include "mapreduce/api/context.h"
 #include "mapreduce/datastream/graph.h"
 #include "mapreduce/datastream/source.h"
+#include "mapreduce/records/context.h"
 
 namespace tusk::dfs {
 class FileSystem;

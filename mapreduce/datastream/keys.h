@@ -10,8 +10,8 @@
 #include <tuple>
 #include <type_traits>
 
-#include "mapreduce/api/codec.h"
 #include "mapreduce/datastream/key_group.h"
+#include "mapreduce/records/codec.h"
 
 namespace tusk::stream {
 

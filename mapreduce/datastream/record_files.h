@@ -10,7 +10,7 @@
 #include <utility>
 
 #include "common/base/byte_codec.h"
-#include "mapreduce/api/record_type.h"
+#include "mapreduce/records/record_type.h"
 
 namespace tusk::stream {
 

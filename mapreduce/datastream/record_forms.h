@@ -21,7 +21,7 @@
 #include <type_traits>
 
 #include "common/base/json_text.h"
-#include "mapreduce/api/text_form.h"
+#include "mapreduce/records/text_form.h"
 
 namespace tusk::stream {
 

@@ -1,4 +1,4 @@
-// Values as bytes, one after the other: mapreduce/api/codec.h, with lists.
+// Values as bytes, one after the other: mapreduce/records/codec.h, with lists.
 //
 // Thread: pure functions.
 #pragma once
@@ -8,7 +8,7 @@
 #include <string_view>
 #include <vector>
 
-#include "mapreduce/api/codec.h"
+#include "mapreduce/records/codec.h"
 
 namespace tusk::mr {
 

@@ -10,8 +10,8 @@
 #include <mutex>
 #include <thread>
 
+#include "mapreduce/records/progress.h"
 #include "mapreduce/task/environment.h"
-#include "mapreduce/task/progress.h"
 
 namespace tusk::mr {
 

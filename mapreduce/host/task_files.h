@@ -8,8 +8,8 @@
 #include <memory>
 #include <string>
 
-#include "mapreduce/api/named_output.h"
 #include "mapreduce/io/output_file.h"
+#include "mapreduce/records/named_output.h"
 #include "mapreduce/task/environment.h"
 
 namespace tusk::mr {

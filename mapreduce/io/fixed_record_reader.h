@@ -8,7 +8,7 @@
 #include <string_view>
 
 #include "mapreduce/io/split_source.h"
-#include "mapreduce/task/progress.h"
+#include "mapreduce/records/progress.h"
 
 namespace tusk::mr {
 

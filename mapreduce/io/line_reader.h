@@ -16,7 +16,7 @@
 #include <tuple>
 
 #include "mapreduce/io/split_source.h"
-#include "mapreduce/task/progress.h"
+#include "mapreduce/records/progress.h"
 
 namespace tusk::mr {
 

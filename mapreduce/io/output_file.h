@@ -9,7 +9,7 @@
 
 #include "common/compress/format.h"
 #include "dfs/client/file_system.h"
-#include "mapreduce/api/out.h"
+#include "mapreduce/records/out.h"
 
 namespace tusk::mr {
 

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "mapreduce/client/job_client.h"
-#include "mapreduce/task/progress.h"
+#include "mapreduce/records/progress.h"
 
 namespace tusk::mr {
 

@@ -3,7 +3,7 @@
 #include "common/base/random.h"
 #include "common/base/try.h"
 #include "common/seqfile/sequence_writer.h"
-#include "mapreduce/task/staged_records.h"
+#include "mapreduce/records/staged_records.h"
 
 namespace tusk::mr {
 namespace {

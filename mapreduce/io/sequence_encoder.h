@@ -4,7 +4,7 @@
 #include <memory>
 
 #include "common/compress/format.h"
-#include "mapreduce/api/out.h"
+#include "mapreduce/records/out.h"
 
 namespace tusk::mr {
 

@@ -9,9 +9,9 @@
 #include <vector>
 
 #include "common/seqfile/sequence_parser.h"
-#include "mapreduce/api/writable.h"
 #include "mapreduce/io/split_source.h"
-#include "mapreduce/task/progress.h"
+#include "mapreduce/records/progress.h"
+#include "mapreduce/records/writable.h"
 
 namespace tusk::mr {
 

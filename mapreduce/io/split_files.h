@@ -11,10 +11,10 @@
 #include <utility>
 #include <vector>
 
-#include "mapreduce/api/context.h"
 #include "mapreduce/client/job_client.h"
 #include "mapreduce/io/file_pack.h"
-#include "mapreduce/task/progress.h"
+#include "mapreduce/records/context.h"
+#include "mapreduce/records/progress.h"
 
 namespace tusk::mr {
 

@@ -1,11 +1,11 @@
 // The records of a split of a file that a job with RecordOutput wrote: its own keys and values, with the codecs of map output.
 //
-// The file is a SequenceFile whose classes name the types (mapreduce/api/record_type.h). A string_view lives until the next
+// The file is a SequenceFile whose classes name the types (mapreduce/records/record_type.h). A string_view lives until the next
 // record. Errors: as SequenceReader. Thread: one.
 #pragma once
 
-#include "mapreduce/api/record_type.h"
 #include "mapreduce/io/sequence_reader.h"
+#include "mapreduce/records/record_type.h"
 
 namespace tusk::mr {
 

@@ -5,7 +5,7 @@
 #include "common/base/try.h"
 #include "common/base/units.h"
 #include "mapreduce/client/staging_layout.h"
-#include "mapreduce/datastream/runtime/stream_folder.h"
+#include "mapreduce/datastream/status/stream_folder.h"
 #include "mapreduce/history/history_files.h"
 #include "mapreduce/history/record_json.h"
 #include "mapreduce/jobtracker/check_output.h"

@@ -4,8 +4,8 @@
 
 #include "common/base/try.h"
 #include "mapreduce/client/http_get.h"
-#include "mapreduce/datastream/runtime/stream_arguments.h"
-#include "mapreduce/datastream/runtime/stream_folder.h"
+#include "mapreduce/datastream/status/stream_arguments.h"
+#include "mapreduce/datastream/status/stream_folder.h"
 
 namespace tusk::mr::jobtracker {
 namespace {

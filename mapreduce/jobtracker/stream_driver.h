@@ -12,7 +12,7 @@
 
 #include "common/net/endpoint.h"
 #include "dfs/client/file_system.h"
-#include "mapreduce/datastream/runtime/stream_status.h"
+#include "mapreduce/datastream/status/stream_status.h"
 #include "mapreduce/history/record.h"
 
 namespace tusk::mr::jobtracker {

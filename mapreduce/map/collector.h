@@ -10,8 +10,8 @@
 #include <memory>
 #include <vector>
 
-#include "mapreduce/api/out.h"
 #include "mapreduce/map/map_output.h"
+#include "mapreduce/records/out.h"
 #include "mapreduce/task/partitioner.h"
 
 namespace tusk::mr {

@@ -8,7 +8,7 @@
 
 #include "common/base/try.h"
 #include "mapreduce/map/collector.h"
-#include "mapreduce/task/staged_records.h"
+#include "mapreduce/records/staged_records.h"
 
 namespace tusk::mr {
 namespace {

@@ -4,7 +4,7 @@
 #include <algorithm>
 
 #include "common/base/try.h"
-#include "mapreduce/task/staged_records.h"
+#include "mapreduce/records/staged_records.h"
 
 namespace tusk::mr {
 namespace {

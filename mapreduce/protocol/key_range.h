@@ -2,7 +2,7 @@
 //
 // A map names the partitions that are large in its output, with keys that divide them evenly. When all maps are done the
 // JobTracker cuts partitions at such keys, and further reducers take the parts (mapreduce/jobtracker/state/hot_partitions.h).
-// Keys are encoded (mapreduce/api/codec.h) and may be cut short. Thread: values; pure functions.
+// Keys are encoded (mapreduce/records/codec.h) and may be cut short. Thread: values; pure functions.
 #pragma once
 
 #include <algorithm>

@@ -9,9 +9,9 @@
 #pragma once
 
 #include "mapreduce/protocol/stages.h"
+#include "mapreduce/records/progress.h"
 #include "mapreduce/reduce/segment_store.h"
 #include "mapreduce/task/environment.h"
-#include "mapreduce/task/progress.h"
 
 namespace tusk::mr {
 

@@ -14,7 +14,7 @@
 #include <string>
 
 #include "common/net/socket.h"
-#include "mapreduce/task/environment.h"
+#include "mapreduce/shuffle/segment_fetcher.h"
 
 namespace tusk::mr {
 

@@ -4,10 +4,10 @@
 #include <charconv>
 
 #include "common/base/try.h"
-#include "mapreduce/api/codec.h"
 #include "mapreduce/io/file_pack.h"
 #include "mapreduce/io/line_reader.h"
 #include "mapreduce/io/sequence_reader.h"
+#include "mapreduce/records/codec.h"
 #include "mapreduce/submit/sampler.h"
 #include "mapreduce/task/job_spec.h"
 #include "mapreduce/task/partitioner.h"

@@ -5,9 +5,9 @@
 #include "common/base/try.h"
 #include "mapreduce/io/file_pack.h"
 #include "mapreduce/io/side_data.h"
+#include "mapreduce/records/staged_records.h"
 #include "mapreduce/task/bad_records.h"
 #include "mapreduce/task/job_spec.h"
-#include "mapreduce/task/staged_records.h"
 
 namespace tusk::mr {
 namespace {

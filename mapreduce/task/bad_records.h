@@ -10,7 +10,7 @@
 #include <span>
 #include <string>
 
-#include "mapreduce/api/named_output.h"
+#include "mapreduce/records/named_output.h"
 #include "mapreduce/task/map_failure.h"
 
 namespace tusk::mr {

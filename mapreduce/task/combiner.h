@@ -7,7 +7,7 @@
 #include <string>
 #include <string_view>
 
-#include "mapreduce/api/codec.h"
+#include "mapreduce/records/codec.h"
 
 namespace tusk::mr {
 

@@ -1,4 +1,4 @@
-// Keys with a secondary sort: their beginning says to which group, and so to which reducer, they belong (mapreduce/api/codec.h,
+// Keys with a secondary sort: their beginning says to which group, and so to which reducer, they belong (mapreduce/records/codec.h,
 // Grouped).
 #pragma once
 

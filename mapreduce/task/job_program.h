@@ -9,12 +9,12 @@
 #include <vector>
 
 #include "dfs/client/file_system.h"
-#include "mapreduce/api/context.h"
-#include "mapreduce/api/out.h"
 #include "mapreduce/client/job_client.h"
+#include "mapreduce/records/context.h"
+#include "mapreduce/records/out.h"
+#include "mapreduce/records/progress.h"
 #include "mapreduce/task/combiner.h"
 #include "mapreduce/task/merge.h"
-#include "mapreduce/task/progress.h"
 
 namespace tusk::mr {
 
@@ -49,7 +49,7 @@ struct InputTraits {
   uint32_t record_bytes = 0;     // cuts lie between records of this size; 0: anywhere
   uint32_t lines_per_split = 0;  // 0: as many as fit
   bool uncut = false;            // a file is read by one map
-  bool lines = false;            // of text; the user may say what ends them (mapreduce/io/record_end.h)
+  bool lines = false;            // of text; the user may say what ends them (mapreduce/records/record_end.h)
   // Of files of records: which classes of keys and values can be read.
   bool (*reads_key)(std::string_view) = nullptr;
   bool (*reads_value)(std::string_view) = nullptr;

@@ -7,7 +7,7 @@
 #include <cstring>
 
 #include "common/base/try.h"
-#include "mapreduce/api/context.h"
+#include "mapreduce/records/context.h"
 
 namespace tusk::mr {
 

@@ -10,12 +10,12 @@
 #include <string_view>
 #include <vector>
 
+#include "mapreduce/records/progress.h"
 #include "mapreduce/shuffle/segment_reader.h"
 #include "mapreduce/shuffle/segment_writer.h"
 #include "mapreduce/task/combiner.h"
 #include "mapreduce/task/group_bytes.h"
 #include "mapreduce/task/loser_tree.h"
-#include "mapreduce/task/progress.h"
 
 namespace tusk::mr {
 

@@ -6,7 +6,7 @@
 //     template <class Self>
 //     static auto Parts(Self& self) { return Columns("url", self.url, "bytes", self.bytes); }
 //   };
-// Such a struct is also a key, a value, and as text a line of CSV (mapreduce/api/codec.h, text_form.h).
+// Such a struct is also a key, a value, and as text a line of CSV (mapreduce/records/codec.h, text_form.h).
 //
 //   bool, int16_t, int32_t, int64_t, float, double   boolean, smallint, integer, bigint, real, double precision
 //   std::string, std::string_view                    text and varchar, also numeric
@@ -26,7 +26,7 @@
 #include <tuple>
 #include <vector>
 
-#include "mapreduce/api/codec.h"
+#include "mapreduce/records/codec.h"
 
 namespace tusk::sql {
 

@@ -8,7 +8,7 @@
 #include <charconv>
 #include <cstring>
 
-#include "mapreduce/api/text_form.h"
+#include "mapreduce/records/text_form.h"
 #include "sqlgateway/api/columns.h"
 
 namespace tusk::mr {

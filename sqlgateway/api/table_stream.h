@@ -16,7 +16,7 @@
 #include <vector>
 
 #include "common/base/try.h"
-#include "mapreduce/api/stream_connector.h"
+#include "mapreduce/datastream/stream_connector.h"
 #include "sqlgateway/api/table_follower.h"
 
 // AsCsv and AsJson see the columns of a row.

@@ -11,7 +11,7 @@
 #include <thread>
 #include <vector>
 
-#include "mapreduce/api/out.h"
+#include "mapreduce/records/out.h"
 #include "sqlgateway/worker/table_session.h"
 
 namespace tusk::sql {

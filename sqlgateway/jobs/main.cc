@@ -1,6 +1,6 @@
 // tusk_sql_batch: what TaskTrackers run for the gateway's large queries.
 #include "mapreduce/api/main.h"
-#include "mapreduce/api/context.h"
+#include "mapreduce/records/context.h"
 #include "sqlgateway/jobs/batch_program.h"
 
 int main(int argc, char** argv) {

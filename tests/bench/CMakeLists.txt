@@ -33,5 +33,5 @@ tusk_binary(stream_nexmark SOURCES streams/nexmark.cc DEPS tusk::mapreduce_datas
 tusk_binary(stream_keys SOURCES streams/keys.cc DEPS tusk::mapreduce_datastream)
 tusk_binary(stream_readable SOURCES streams/readable.cc DEPS tusk::common_cli tusk::mapreduce)
 if(TUSK_HAS_INGEST)
-  tusk_binary(ingest_bench SHARED SOURCES ingest_bench.cc DEPS tusk::common_base tusk::sqlgateway_ingest_protocol)
+  tusk_binary(ingest_bench SHARED SOURCES ingest_bench.cc DEPS tusk::common_base tusk::ingest_protocol)
 endif()

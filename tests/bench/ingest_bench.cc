@@ -16,7 +16,7 @@
 #include "common/base/byte_codec.h"
 #include "common/base/json_writer.h"
 #include "common/base/random.h"
-#include "sqlgateway/ingest/storage_write.grpc.pb.h"
+#include "ingest/protocol/storage_write.grpc.pb.h"
 
 namespace tusk::bench {
 namespace {

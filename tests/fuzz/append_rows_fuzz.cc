@@ -2,13 +2,13 @@
 #include <glog/logging.h>
 
 #include "common/base/byte_codec.h"
-#include "sqlgateway/ingest/check_rows.h"
-#include "sqlgateway/ingest/names.h"
-#include "sqlgateway/ingest/row_form.h"
-#include "sqlgateway/ingest/rows/json_value.h"
+#include "ingest/write_api/check_rows.h"
+#include "ingest/write_api/names.h"
+#include "ingest/write_api/row_form.h"
+#include "ingest/write_api/rows/json_value.h"
 #include "sqlgateway/rowlog/packed_row.h"
 #include "tests/fuzz/seeds.h"
-#include "tests/unit/sqlgateway/ingest/samples.h"
+#include "tests/unit/ingest/write_api/samples.h"
 
 namespace tusk::fuzz {
 

@@ -14,8 +14,8 @@
 #include "common/observe/log_record.h"
 #include "coordination/protocol/settings.h"
 #include "dfs/protocol/settings.h"
+#include "ingest/protocol/settings.h"
 #include "mapreduce/protocol/settings.h"
-#include "sqlgateway/protocol/ingest_settings.h"
 #include "sqlgateway/protocol/settings.h"
 #include "tests/fuzz/seeds.h"
 

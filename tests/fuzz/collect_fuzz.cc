@@ -2,10 +2,10 @@
 #include <glog/logging.h>
 
 #include <boost/json/parse.hpp>
-#include "cluster/collect/source.h"
-#include "cluster/collect/spool.h"
-#include "cluster/collect/syslog_message.h"
-#include "cluster/collect/table_place.h"
+#include "ingest/collect/source.h"
+#include "ingest/collect/spool.h"
+#include "ingest/collect/syslog_message.h"
+#include "ingest/collect/table_place.h"
 #include "tests/fuzz/seeds.h"
 
 namespace tusk::fuzz {

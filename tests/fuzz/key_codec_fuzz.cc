@@ -4,9 +4,9 @@
 
 #include <cmath>
 
-#include "mapreduce/api/codec.h"
-#include "mapreduce/api/text_form.h"
 #include "mapreduce/api/words.h"
+#include "mapreduce/records/codec.h"
+#include "mapreduce/records/text_form.h"
 #include "tests/fuzz/seeds.h"
 
 namespace tusk::fuzz {

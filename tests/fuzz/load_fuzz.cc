@@ -2,8 +2,8 @@
 #include <glog/logging.h>
 
 #include <boost/json/parse.hpp>
-#include "sqlgateway/load/load_state.h"
-#include "sqlgateway/load/row_cutter.h"
+#include "ingest/load/load_state.h"
+#include "ingest/load/row_cutter.h"
 #include "tests/fuzz/seeds.h"
 
 namespace tusk::fuzz {

@@ -3,7 +3,7 @@
 
 #include <set>
 
-#include "mapreduce/io/record_end.h"
+#include "mapreduce/records/record_end.h"
 #include "tests/fuzz/seeds.h"
 
 namespace tusk::fuzz {

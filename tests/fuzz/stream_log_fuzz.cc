@@ -1,8 +1,8 @@
 // What a stream reads of its own past, and of its other tasks: progress log, changes of state, messages between tasks, events of the example.
 #include <glog/logging.h>
 
-#include "mapreduce/datastream/runtime/log_record.h"
-#include "mapreduce/datastream/runtime/member_link.h"
+#include "mapreduce/datastream/checkpoint/log_record.h"
+#include "mapreduce/datastream/distributed/member_link.h"
 #include "mapreduce/datastream/state_changes.h"
 #include "mapreduce/examples/log_alerts/event.h"
 #include "tests/fuzz/seeds.h"

@@ -1,11 +1,11 @@
 // What people write on the command line of a streaming job, and what its mappers write.
 #include <glog/logging.h>
 
-#include "mapreduce/streaming/aggregate.h"
-#include "mapreduce/streaming/argument_list.h"
-#include "mapreduce/streaming/filter_process.h"
-#include "mapreduce/streaming/key_fields.h"
-#include "mapreduce/streaming/streaming_command.h"
+#include "mapreduce/hadoop_streaming/aggregate.h"
+#include "mapreduce/hadoop_streaming/argument_list.h"
+#include "mapreduce/hadoop_streaming/filter_process.h"
+#include "mapreduce/hadoop_streaming/key_fields.h"
+#include "mapreduce/hadoop_streaming/streaming_command.h"
 #include "tests/fuzz/seeds.h"
 
 namespace tusk::fuzz {

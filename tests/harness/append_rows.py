@@ -6,7 +6,7 @@ import sys
 import grpc
 
 METHOD = "/google.cloud.bigquery.storage.v1.BigQueryWrite/AppendRows"
-WRITE_STREAM, JSON_ROWS, ROWS, APPEND_RESULT = 1, 1000, 1, 1  # fields of sqlgateway/ingest/storage_write.proto
+WRITE_STREAM, JSON_ROWS, ROWS, APPEND_RESULT = 1, 1000, 1, 1  # fields of ingest/protocol/storage_write.proto
 
 
 def varint(number: int) -> bytes:

@@ -6,7 +6,7 @@
 #include <deque>
 
 #include "common/base/random.h"
-#include "sqlgateway/client/ingest_service.h"
+#include "ingest/client/ingest_service.h"
 
 namespace tusk::testing {
 

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Checks the rules of the house that a compiler cannot: layering, doors, build lists, names, sizes, macros, links in the documents.
+"""Checks the rules of the house that a compiler cannot: layering, public interfaces, build lists, names, sizes, macros, links in the documents.
 
 usage: tests/lint/lint.py [--root DIR]      prints one line for each finding; exit code 1 if there is any
        tests/lint/lint.py --self-test       checks the checks on planted mistakes
@@ -10,13 +10,8 @@ import re
 import sys
 import tempfile
 
-# Direction of dependencies: a folder may include from itself and from those to its left.
-LAYERS = ["common", "coordination", "dfs", "mapreduce", "sqlgateway", "cluster", "tests"]
-# How another top-level folder may be entered. `command` and `shell` are the entries for the `tusk` binary.
-DOORS = {"protocol", "client", "api", "command", "shell"}
-EXTRA_DOORS = {("coordination", "log"), ("coordination", "raft")}
-# Rooms of one folder that lean on each other in this order.
-ROOMS = {"mapreduce": ["task", "map", "reduce", "host", "submit"]}
+from layers import LAYERS, include_violation, placement_violation
+
 MACROS = {"TUSK_TRY", "TUSK_CO_TRY", "TUSK_ASSIGN", "TUSK_CO_ASSIGN", "TUSK_FAULT_POINT"}
 # Programs that are written against libhdfs use these of its header.
 LIBHDFS_MACROS = {"EINTERNAL", "ELASTIC_BYTE_BUFFER_POOL_CLASS"}
@@ -48,8 +43,8 @@ class Lint:
             return file.read()
 
     def check_layers(self, path, text):
-        parts = path.split("/")
-        if parts[0] not in LAYERS:
+        if finding := placement_violation(path):
+            self.say(path, 1, finding)
             return
         for number, line in enumerate(text.splitlines(), 1):
             match = re.match(r'\s*#include "([^"]+)"', line) or re.match(r'\s*using \w+ = import "/?([a-z]+/[^"]+)"', line)
@@ -64,14 +59,8 @@ class Lint:
                     continue
                 self.say(path, number, f'include "{match.group(1)}" is not written from the root of the repository')
                 continue
-            rooms = ROOMS.get(parts[0], []) if target[0] == parts[0] else []
-            if parts[1] in rooms and target[1] in rooms and rooms.index(target[1]) > rooms.index(parts[1]):
-                self.say(path, number, f"{parts[0]}/{parts[1]} may not depend on {parts[0]}/{target[1]}: rooms go {' < '.join(rooms)}")
-            if LAYERS.index(target[0]) > LAYERS.index(parts[0]):
-                self.say(path, number, f"{parts[0]} may not depend on {target[0]}: dependencies go {' < '.join(LAYERS)}")
-            elif target[0] not in (parts[0], "common") and parts[0] != "tests":
-                if target[1] not in DOORS and (target[0], target[1]) not in EXTRA_DOORS:
-                    self.say(path, number, f"{target[0]}/{target[1]} is not a door of {target[0]} (doors: {', '.join(sorted(DOORS))})")
+            if finding := include_violation(path, match.group(1)):
+                self.say(path, number, finding)
 
     def check_built(self, path):
         folder = os.path.dirname(path)
@@ -161,9 +150,13 @@ class Lint:
 PLANTED = {
     "dfs/CMakeLists.txt": "tusk_library(x SOURCES a.cc)",
     "dfs/a.cc": '#include "mapreduce/api/job.h"\n',
-    "mapreduce/CMakeLists.txt": "tusk_library(y SOURCES b.cc map/c.cc)",
+    "mapreduce/CMakeLists.txt": "tusk_library(y SOURCES io/b.cc map/c.cc)",
     "mapreduce/map/c.cc": '#include "mapreduce/submit/plan.h"\n',
-    "mapreduce/b.cc": '#include "dfs/namenode/secret.h"\n#include "dfs/client/file_system.h"\n',
+    "mapreduce/client/d.h": '// x\n#pragma once\n#include "mapreduce/datastream/main.h"\n',
+    "mapreduce/datastream/checkpoint/e.h": '// x\n#pragma once\n#include "mapreduce/datastream/runtime/task.h"\n',
+    "mapreduce/unlisted/f.h": "// x\n#pragma once\n",
+    "sqlgateway/gateway/g.h": '// x\n#pragma once\n#include "sqlgateway/worker/session.h"\n',
+    "mapreduce/io/b.cc": '#include "dfs/namenode/secret.h"\n#include "dfs/client/file_system.h"\n',
     "common/string_utils.h": "// x\n#pragma once\n",
     "common/bare.h": "int x;\n",
     "common/flat.h": "// What it is. Errors:   none, so far as is known. Thread:   any.\n// Owner:   whoever\n// made it.\n#pragma once\n",
@@ -173,7 +166,9 @@ PLANTED = {
     "tests/unit/a_test.cc": "sleep_for(1s);\n",
     "docs/tour.md": "[x](missing.md) and `dfs/a.cc` `NoSuchFunction` and `dfs/gone.cc`\nexport PATH=$PWD/build/release/bin:$PATH\n",
 }
-EXPECTED = ["may not depend on mapreduce", "rooms go", "not a door", "tells nothing", "opens with a comment", "become one paragraph", "not below the label", "#pragma once", "macro FOO", "unfinished", "inside a condition", "nobody builds",
+EXPECTED = ["dfs may not depend on mapreduce", "may not depend on mapreduce/submit", "may not depend on mapreduce/datastream:",
+            "may not depend on mapreduce/datastream/runtime", "has no place", "has SQL sessions", "not in a public interface",
+            "tells nothing", "opens with a comment", "become one paragraph", "not below the label", "#pragma once", "macro FOO", "unfinished", "inside a condition", "nobody builds",
             "does not sleep", "link to missing.md", "NoSuchFunction", "dfs/gone.cc", "hides the system's grep"]
 
 

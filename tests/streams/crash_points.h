@@ -19,7 +19,7 @@
 #include <string>
 #include <string_view>
 
-#include "mapreduce/datastream/runtime/stream_files.h"
+#include "mapreduce/datastream/checkpoint/stream_files.h"
 
 namespace tusk::stream {
 

@@ -4,8 +4,8 @@
 #include <filesystem>
 
 #include "common/base/try.h"
-#include "mapreduce/streaming/send_files.h"
-#include "mapreduce/streaming/task_setup.h"
+#include "mapreduce/hadoop_streaming/send_files.h"
+#include "mapreduce/hadoop_streaming/task_setup.h"
 
 namespace tusk::stream {
 namespace {

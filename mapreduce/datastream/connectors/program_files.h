@@ -12,7 +12,7 @@
 
 namespace tusk::stream {
 
-// Arguments of the job, by which its tasks find them (mapreduce/streaming/task_setup.h).
+// Arguments of the job, by which its tasks find them (mapreduce/hadoop_streaming/task_setup.h).
 using SentFiles = std::vector<std::pair<std::string, std::string>>;
 // Puts them into the DFS below `staging`, once per content.
 Result<SentFiles> SendProgramFiles(dfs::FileSystem& fs, const std::string& staging, const std::vector<std::string>& files);

@@ -4,7 +4,7 @@
 #include <cstdio>
 #include <stdexcept>
 
-#include "mapreduce/streaming/filter_process.h"
+#include "mapreduce/hadoop_streaming/filter_process.h"
 
 namespace tusk::stream {
 namespace {

@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "common/base/try.h"
-#include "mapreduce/datastream/runtime/bad_record.h"
+#include "mapreduce/datastream/checkpoint/bad_record.h"
 
 namespace tusk::stream {
 namespace {

@@ -14,8 +14,8 @@
 #include <string>
 #include <vector>
 
-#include "mapreduce/datastream/runtime/output_files.h"
-#include "mapreduce/datastream/runtime/progress_log.h"
+#include "mapreduce/datastream/checkpoint/output_files.h"
+#include "mapreduce/datastream/checkpoint/progress_log.h"
 #include "mapreduce/datastream/runtime/task_group.h"
 
 namespace tusk::stream {

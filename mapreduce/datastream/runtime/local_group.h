@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "mapreduce/datastream/runtime/stream_files.h"
+#include "mapreduce/datastream/checkpoint/stream_files.h"
 #include "mapreduce/datastream/runtime/task_group.h"
 
 namespace tusk::stream {

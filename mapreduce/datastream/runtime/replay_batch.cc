@@ -5,7 +5,7 @@
 
 #include "common/base/json_text.h"
 #include "common/base/try.h"
-#include "mapreduce/datastream/runtime/log_files.h"
+#include "mapreduce/datastream/checkpoint/log_files.h"
 
 namespace tusk::stream {
 namespace {

@@ -6,8 +6,8 @@
 #include <filesystem>
 
 #include "common/base/try.h"
-#include "mapreduce/datastream/runtime/load_state.h"
-#include "mapreduce/datastream/runtime/stream_arguments.h"
+#include "mapreduce/datastream/checkpoint/load_state.h"
+#include "mapreduce/datastream/status/stream_arguments.h"
 
 namespace tusk::stream {
 namespace {

@@ -17,12 +17,12 @@
 #include <vector>
 
 #include "common/base/result.h"
+#include "mapreduce/datastream/checkpoint/progress_log.h"
+#include "mapreduce/datastream/checkpoint/state_image.h"
 #include "mapreduce/datastream/environment.h"
 #include "mapreduce/datastream/graph.h"
 #include "mapreduce/datastream/operators/exchange.h"
 #include "mapreduce/datastream/output.h"
-#include "mapreduce/datastream/runtime/progress_log.h"
-#include "mapreduce/datastream/runtime/state_image.h"
 #include "mapreduce/datastream/source.h"
 
 namespace tusk::stream {

@@ -10,8 +10,8 @@
 #include <vector>
 
 #include "common/base/result.h"
-#include "mapreduce/datastream/runtime/operator_names.h"
-#include "mapreduce/datastream/runtime/progress_log.h"
+#include "mapreduce/datastream/checkpoint/operator_names.h"
+#include "mapreduce/datastream/checkpoint/progress_log.h"
 #include "mapreduce/datastream/runtime/task.h"
 #include "mapreduce/datastream/source.h"
 

@@ -9,7 +9,7 @@
 #include "common/base/units.h"
 #include "common/http/page_frame.h"
 #include "common/http/url.h"
-#include "mapreduce/datastream/runtime/why_stuck.h"
+#include "mapreduce/datastream/status/why_stuck.h"
 #include "mapreduce/jobtracker/web/markup.h"
 
 namespace tusk::mr::jobtracker {

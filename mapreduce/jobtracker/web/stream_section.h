@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "mapreduce/datastream/runtime/stream_status.h"
+#include "mapreduce/datastream/status/stream_status.h"
 
 namespace tusk::mr::jobtracker {
 

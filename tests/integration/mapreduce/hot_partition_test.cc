@@ -1,5 +1,5 @@
 // A partition much larger than the others has several reducers, and one file of output all the same.
-#include "mapreduce/api/codec.h"
+#include "mapreduce/records/codec.h"
 #include "mapreduce/task/partitioner.h"
 #include "tests/integration/mapreduce/job_cluster.h"
 

@@ -1,4 +1,4 @@
-#include "mapreduce/streaming/filter_process.h"
+#include "mapreduce/hadoop_streaming/filter_process.h"
 
 #include <gtest/gtest.h>
 

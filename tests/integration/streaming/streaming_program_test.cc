@@ -1,4 +1,4 @@
-#include "mapreduce/streaming/streaming_program.h"
+#include "mapreduce/hadoop_streaming/streaming_program.h"
 
 #include <gtest/gtest.h>
 #include <stdlib.h>
@@ -7,7 +7,7 @@
 
 #include "common/compress/format.h"
 #include "common/seqfile/sequence_writer.h"
-#include "mapreduce/streaming/streaming_command.h"
+#include "mapreduce/hadoop_streaming/streaming_command.h"
 #include "mapreduce/submit/job_plan.h"
 #include "mapreduce/submit/local_runner.h"
 #include "tests/unit/mapreduce/memory_dfs.h"

@@ -1,4 +1,4 @@
-#include "mapreduce/api/codec.h"
+#include "mapreduce/records/codec.h"
 
 #include <gtest/gtest.h>
 
@@ -7,8 +7,8 @@
 #include <sstream>
 
 #include "common/base/random.h"
-#include "mapreduce/api/text_form.h"
 #include "mapreduce/api/words.h"
+#include "mapreduce/records/text_form.h"
 
 namespace tusk::mr {
 namespace {

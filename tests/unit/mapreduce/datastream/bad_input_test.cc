@@ -1,11 +1,11 @@
 // What sources give that they should not: one sentence says what is wrong, and nothing is lost or there twice.
 #include <gmock/gmock.h>
 
+#include "mapreduce/datastream/checkpoint/dfs_stream_files.h"
 #include "mapreduce/datastream/connectors/folder_source.h"
-#include "mapreduce/datastream/runtime/dfs_stream_files.h"
 #include "mapreduce/datastream/runtime/driver.h"
 #include "mapreduce/datastream/runtime/local_group.h"
-#include "mapreduce/datastream/runtime/stream_folder.h"
+#include "mapreduce/datastream/status/stream_folder.h"
 #include "mapreduce/examples/log_alerts/event.h"
 #include "tests/harness/fake_file_system.h"
 #include "tests/streams/line_sets.h"

@@ -1,9 +1,9 @@
 // What the connectors for Kafka decide, without a broker.
 #include <gmock/gmock.h>
 
+#include "mapreduce/datastream/checkpoint/operator_names.h"
 #include "mapreduce/datastream/connectors/kafka_message.h"
 #include "mapreduce/datastream/connectors/kafka_positions.h"
-#include "mapreduce/datastream/runtime/operator_names.h"
 
 namespace tusk::stream {
 namespace {

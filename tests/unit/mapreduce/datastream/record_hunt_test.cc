@@ -1,5 +1,5 @@
 // How the record is found over which a program fails, and what becomes of it.
-#include "mapreduce/datastream/runtime/record_hunt.h"
+#include "mapreduce/datastream/checkpoint/record_hunt.h"
 
 #include <gmock/gmock.h>
 

@@ -1,12 +1,12 @@
 // What a stream reads when it begins again, and how much.
 #include <gmock/gmock.h>
 
+#include "mapreduce/datastream/checkpoint/dfs_stream_files.h"
+#include "mapreduce/datastream/checkpoint/log_files.h"
 #include "mapreduce/datastream/connectors/generator.h"
 #include "mapreduce/datastream/runtime/batch_size.h"
-#include "mapreduce/datastream/runtime/dfs_stream_files.h"
 #include "mapreduce/datastream/runtime/driver.h"
 #include "mapreduce/datastream/runtime/local_group.h"
-#include "mapreduce/datastream/runtime/log_files.h"
 #include "tests/harness/fake_file_system.h"
 #include "tests/unit/mapreduce/datastream/stream_run.h"
 

@@ -1,11 +1,11 @@
 // Savepoints, and programs that were changed and find their state again.
-#include "mapreduce/datastream/runtime/savepoint.h"
+#include "mapreduce/datastream/checkpoint/savepoint.h"
 
 #include <gmock/gmock.h>
 
+#include "mapreduce/datastream/checkpoint/snapshot_names.h"
 #include "mapreduce/datastream/runtime/driver.h"
 #include "mapreduce/datastream/runtime/local_group.h"
-#include "mapreduce/datastream/runtime/snapshot_names.h"
 #include "tests/unit/mapreduce/datastream/simulated_files.h"
 #include "tests/unit/mapreduce/datastream/stream_run.h"
 

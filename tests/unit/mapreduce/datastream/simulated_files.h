@@ -14,7 +14,7 @@
 #include <utility>
 #include <vector>
 
-#include "mapreduce/datastream/runtime/stream_files.h"
+#include "mapreduce/datastream/checkpoint/stream_files.h"
 
 namespace tusk::stream {
 

@@ -10,8 +10,8 @@
 #include <vector>
 
 #include "mapreduce/datastream/connectors/collection.h"
-#include "mapreduce/datastream/runtime/stream_arguments.h"
 #include "mapreduce/datastream/runtime/task.h"
+#include "mapreduce/datastream/status/stream_arguments.h"
 #include "mapreduce/datastream/stream.h"
 
 namespace tusk::stream {

@@ -1,5 +1,5 @@
 // What a stream was submitted with, for a restart.
-#include "mapreduce/datastream/runtime/submitted_program.h"
+#include "mapreduce/datastream/status/submitted_program.h"
 
 #include <gmock/gmock.h>
 

@@ -1,5 +1,5 @@
 // What holds a stream up, told from its status.
-#include "mapreduce/datastream/runtime/why_stuck.h"
+#include "mapreduce/datastream/status/why_stuck.h"
 
 #include <gmock/gmock.h>
 

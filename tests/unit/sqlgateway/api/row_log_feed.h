@@ -1,8 +1,8 @@
 // Puts rows into a table's row log as `tusk ingest` does, and moves none of them. Thread: the test's.
 #pragma once
 
-#include "sqlgateway/ingest/log_writer.h"
-#include "sqlgateway/ingest/rows/json_rows.h"
+#include "ingest/write_api/log_writer.h"
+#include "ingest/write_api/rows/json_rows.h"
 #include "tests/unit/sqlgateway/api/test_tables.h"
 
 namespace tusk::sql {

@@ -1,0 +1,7 @@
+add_subdirectory(protocol)
+add_subdirectory(client)
+add_subdirectory(load)
+add_subdirectory(collect)
+add_subdirectory(write_api)
+add_subdirectory(command)
+add_subdirectory(examples)

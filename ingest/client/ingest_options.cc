@@ -1,0 +1,45 @@
+#include <unistd.h>
+
+#include "common/base/login_name.h"
+#include "common/base/try.h"
+#include "common/config/usual_file.h"
+#include "common/security/settings.h"
+#include "common/security/use_security.h"
+#include "dfs/protocol/settings.h"
+#include "ingest/client/ingest_client.h"
+#include "ingest/protocol/settings.h"
+#include "sqlgateway/protocol/settings.h"
+
+namespace tusk::sql {
+namespace {
+
+constexpr char kSystemAuthorities[] = "/etc/ssl/certs/ca-certificates.crt";
+
+}  // namespace
+
+Result<IngestOptions> IngestOptions::FromConfig(const config::Config& config) {
+  IngestOptions options;
+  TUSK_ASSIGN(options.address, net::ParseEndpoint(config.Get(kIngestAddress), options.address.port));
+  if (options.address.host == "0.0.0.0") options.address.host = "127.0.0.1";
+  options.user = config.Get(dfs::kClientUser).empty() ? LoginName() : config.Get(dfs::kClientUser);
+  options.timeout = options.answer_timeout = config.Get(dfs::kClientTimeout);
+
+  const std::string own = config.Get(kTlsCertificate), authorities = config.Get(security::kAuthorities);
+  const bool has_token = !config.Get(security::kTokenFile).empty() || !config.Get(security::kSecretFile).empty();
+  options.tls = has_token || !own.empty() || !config.Get(security::kCertificate).empty();
+  if (!authorities.empty()) options.authorities.push_back(authorities);
+  // A certificate of SQL's own vouches for itself, or is one of a public authority.
+  for (const std::string& file : {own, std::string(kSystemAuthorities)}) {
+    if (!own.empty() && ::access(file.c_str(), R_OK) == 0) options.authorities.push_back(file);
+  }
+  if (has_token) options.token = [config, user = options.user] { return security::TokenFor(user, config); };
+  return options;
+}
+
+Result<IngestOptions> IngestOptions::FromEnvironment() {
+  TUSK_ASSIGN(const auto config, security::LoadAndUse({dfs::kDfsSettings, kSqlSettings, kIngestSettings},
+                                                      {.file = config::UsualFile(), .allow_unknown_sections = true}));
+  return FromConfig(config);
+}
+
+}  // namespace tusk::sql

@@ -1,0 +1,40 @@
+// Copies the pieces of a spool into the DFS, the oldest first, each byte once; those for a table it passes on.
+//
+// Errors:     of the DFS and the disk; any step may be tried again.
+// Thread:     one.
+// Durability: what a step has sent is synced at every replica, and can be read.
+// Recovery:   the file is taken from whoever wrote it before, who then can add nothing, and goes on at the length that it has.
+#pragma once
+
+#include <memory>
+#include <vector>
+
+#include "dfs/client/file_system.h"
+#include "ingest/collect/spool.h"
+#include "ingest/collect/table_delivery.h"
+
+namespace tusk::collect {
+
+class Delivery {
+ public:
+  // `table`: null if the flow has none.
+  Delivery(Spool& spool, dfs::FileSystem& files, TableDelivery* table = nullptr) : spool_(spool), files_(files), table_(table) {}
+
+  // Sends what the oldest piece has. False: there is nothing to do now. kLeaseConflict: its file is being recovered.
+  Result<bool> Step();
+  uint64_t sent_bytes() const { return sent_bytes_ + (table_ != nullptr ? table_->sent_bytes() : 0); }
+
+ private:
+  Result<bool> Send(const Piece& piece);
+  Status TakeOver(const Piece& piece);
+  Status Copy(const Piece& piece);
+
+  Spool& spool_;
+  dfs::FileSystem& files_;
+  TableDelivery* const table_;
+  std::unique_ptr<dfs::OutputStream> out_;  // of the oldest piece
+  std::vector<std::byte> buffer_ = std::vector<std::byte>(256 << 10);
+  uint64_t sent_bytes_ = 0;
+};
+
+}  // namespace tusk::collect

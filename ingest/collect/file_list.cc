@@ -1,0 +1,109 @@
+#include "ingest/collect/file_list.h"
+
+#include <fnmatch.h>
+#include <glob.h>
+
+#include <algorithm>
+#include <cerrno>
+#include <filesystem>
+#include <set>
+
+#include "common/compress/format.h"
+
+namespace tusk::collect {
+namespace {
+
+std::vector<std::string> Glob(const std::string& pattern) {
+  glob_t found{};
+  ::glob(pattern.c_str(), GLOB_BRACE | GLOB_NOSORT, nullptr, &found);
+  std::vector<std::string> paths(found.gl_pathv, found.gl_pathv + found.gl_pathc);
+  ::globfree(&found);
+  return paths;
+}
+
+// What the pattern names, with the files of its folders in their place.
+std::set<std::string> NamedFiles(const std::string& pattern, const Complaint& complain) {
+  namespace fs = std::filesystem;
+  std::set<std::string> paths;
+  for (const std::string& path : Glob(pattern)) {
+    std::error_code error;
+    if (!fs::is_directory(path, error)) {
+      paths.insert(path);
+      continue;
+    }
+    for (fs::directory_iterator it(path, error); !error && it != fs::directory_iterator(); it.increment(error)) {
+      if (!it->path().filename().native().starts_with('.')) paths.insert(it->path());
+    }
+    if (error) complain(FromErrno(error.value(), "cannot list " + path));
+  }
+  return paths;
+}
+
+}  // namespace
+
+FileStamp FileStamp::Of(const struct stat& file) {
+  return {{file.st_dev, file.st_ino},
+          static_cast<uint64_t>(file.st_size),
+          file.st_mtim.tv_sec * 1'000'000'000 + file.st_mtim.tv_nsec};
+}
+
+std::vector<std::string> NamesBeforeRotation(std::string_view path) {
+  std::vector<std::string> names;
+  if (const compress::Format* format = compress::FormatOfFile(path)) {
+    path.remove_suffix(format->extension.size());
+    names.emplace_back(path);
+  }
+  for (;;) {
+    const size_t sign = path.find_last_not_of("0123456789");
+    if (sign == path.npos || sign == 0 || sign + 1 == path.size() || path[sign - 1] == '/') return names;
+    if (path[sign] != '.' && path[sign] != '-' && path[sign] != '_') return names;
+    path = path.substr(0, sign);
+    names.emplace_back(path);
+  }
+}
+
+std::string LiveName(const std::string& path) {
+  const std::vector<std::string> names = NamesBeforeRotation(path);
+  return names.empty() ? path : names.back();
+}
+
+std::vector<std::string> PossibleOriginals(const std::string& path) {
+  std::vector<std::string> names = NamesBeforeRotation(path);
+  const std::string live = LiveName(path), extension = std::filesystem::path(live).extension();
+  if (extension.empty()) return names;
+  for (const std::string& stem : NamesBeforeRotation(live.substr(0, live.size() - extension.size())))
+    names.push_back(stem + extension);
+  return names;
+}
+
+std::vector<ListedFile> ListFiles(const std::vector<std::string>& patterns, const Complaint& complain) {
+  std::set<std::string> named, rotated;
+  for (const std::string& pattern : patterns) {
+    named.merge(NamedFiles(pattern, complain));
+    // Between a rename and the new file there is none of the name itself, so the pattern says what belongs to it.
+    const auto is_named = [&](const std::string& name) {
+      return named.contains(name) || ::fnmatch(pattern.c_str(), name.c_str(), FNM_PATHNAME) == 0;
+    };
+    for (const std::string& path : Glob(pattern + "[._-]*")) {
+      if (std::ranges::any_of(NamesBeforeRotation(path), is_named)) rotated.insert(path);
+    }
+  }
+  std::vector<ListedFile> files;
+  std::set<FileId> seen;
+  const auto add = [&](const std::string& path, bool is_rotated) {
+    struct stat file {};
+    if (::stat(path.c_str(), &file) != 0) {
+      if (errno != ENOENT) complain(FromErrno(errno, "cannot look at " + path));
+    } else if (S_ISREG(file.st_mode) && seen.insert(FileStamp::Of(file).id).second) {
+      files.push_back({path, FileStamp::Of(file), is_rotated});
+    }
+  };
+  for (const std::string& path : named) {
+    add(path, std::ranges::any_of(NamesBeforeRotation(path), [&](const std::string& name) { return named.contains(name); }));
+  }
+  for (const std::string& path : rotated) add(path, true);
+  std::ranges::stable_sort(files, {}, [](const ListedFile& file) { return std::pair(file.stamp.modified_ns, !file.is_rotated); });
+  return files;
+}
+
+}  // namespace tusk::collect

@@ -1,0 +1,135 @@
+#include "ingest/collect/file_text.h"
+
+#include <algorithm>
+#include <cerrno>
+
+#include "common/base/try.h"
+
+namespace tusk::collect {
+namespace {
+
+constexpr size_t kDecodeBytes = 64 << 10;
+
+// By its mark, or by the zero that one byte of a Latin letter is.
+bool IsUtf16(std::string_view head) {
+  if (head.starts_with("\xFF\xFE") || head.starts_with("\xFE\xFF")) return true;
+  return head.size() >= 4 && (head[0] == 0) != (head[1] == 0) && (head[0] == 0) == (head[2] == 0) &&
+         (head[1] == 0) == (head[3] == 0);
+}
+
+}  // namespace
+
+Result<std::unique_ptr<FileText>> FileText::Open(const std::string& path, FileId id) {
+  const Status gone = Aborted(path + " was renamed or deleted a moment ago");
+  auto file = storage::Disk::Posix().Open(path, storage::OpenMode::kRead);
+  if (!file.ok()) return file.status().code() == Code::kNotFound ? gone : file.status();
+  std::unique_ptr<FileText> text(new FileText(std::move(file).value()));
+  TUSK_ASSIGN(const FileStamp stamp, text->Stamp());
+  if (stamp.id != id) return gone;
+  std::string mark;
+  TUSK_TRY(text->ReadBytes(0, compress::kMarkBytes, &mark));
+  if (mark.starts_with("\xFD"
+                       "7zXZ") ||
+      mark.starts_with("PK\x03\x04")) {
+    return Status(Code::kUnimplemented,
+                  "cannot read " + path + ", which is packed by xz or zip; have it compressed by gzip, zstd, bzip2 or lz4");
+  }
+  text->format_ = compress::FormatOfMark(mark);
+  // A compressor that has written less than its mark.
+  if (text->format_ == nullptr && mark.size() < compress::kMarkBytes) text->format_ = compress::FormatOfFile(path);
+  if (text->format_ != nullptr || IsUtf16(mark)) text->decoding_.emplace();
+  return text;
+}
+
+Status FileText::Read(uint64_t offset, size_t bytes, std::string* text) {
+  if (!decoding_) return ReadBytes(offset, bytes, text);
+  TUSK_TRY(Decode(offset, offset + bytes));
+  text->assign(decoding_->window, 0, bytes);
+  return OkStatus();
+}
+
+Result<std::string> FileText::Head() {
+  std::string head;
+  if (!decoding_) {
+    TUSK_TRY(ReadBytes(0, kHeadBytes, &head));
+    return head;
+  }
+  TUSK_TRY(Decode(decoding_->window_begin, kHeadBytes));
+  return decoding_->head;
+}
+
+Result<uint64_t> FileText::Length() {
+  if (!decoding_) return file_->Size();
+  TUSK_TRY(Decode(UINT64_MAX, UINT64_MAX));
+  return decoding_->window_begin;
+}
+
+Status FileText::CheckEnd() {
+  if (!decoding_ || decoding_->decompressor == nullptr) return OkStatus();
+  const Status end = decoding_->damage.ok() ? decoding_->decompressor->Finish() : decoding_->damage;
+  return end.WithContext("cannot decompress all of " + file_->path());
+}
+
+Result<FileStamp> FileText::Stamp() const {
+  struct stat file {};
+  if (::fstat(file_->fd(), &file) != 0) return FromErrno(errno, "cannot look at " + file_->path());
+  return FileStamp::Of(file);
+}
+
+bool FileText::IsDeleted() const {
+  struct stat file {};
+  return ::fstat(file_->fd(), &file) != 0 || file.st_nlink == 0;
+}
+
+Status FileText::ReadBytes(uint64_t offset, size_t bytes, std::string* to) const {
+  TUSK_ASSIGN(const uint64_t size, file_->Size());
+  to->resize(std::min<uint64_t>(bytes, size - std::min(offset, size)));
+  TUSK_ASSIGN(const size_t read, file_->ReadAt(offset, std::as_writable_bytes(std::span(*to))));
+  to->resize(read);
+  return OkStatus();
+}
+
+// Makes the window begin at `begin` and reach `end`, as far as there is text.
+Status FileText::Decode(uint64_t begin, uint64_t end) {
+  std::string last;
+  TUSK_TRY(ReadBytes(decoding_->read - decoding_->last.size(), decoding_->last.size(), &last));
+  if (begin < decoding_->window_begin || last != decoding_->last) decoding_.emplace();  // the latter: it was written anew
+  for (bool more = true; more;) {
+    const size_t passed = std::min<uint64_t>(begin - decoding_->window_begin, decoding_->window.size());
+    decoding_->window.erase(0, passed);
+    decoding_->window_begin += passed;
+    if (decoding_->window_begin + decoding_->window.size() >= end) break;
+    TUSK_ASSIGN(more, DecodeMore());
+  }
+  return OkStatus();
+}
+
+// False: there is no more for now.
+Result<bool> FileText::DecodeMore() {
+  Decoding& state = *decoding_;
+  if (!state.damage.ok()) return false;
+  std::string bytes;
+  if (state.unused.size() < kDecodeBytes) TUSK_TRY(ReadBytes(state.read, kDecodeBytes, &bytes));
+  bool moved = !bytes.empty();
+  state.read += bytes.size();
+  state.last += bytes.substr(bytes.size() - std::min(bytes.size(), kHeadBytes));
+  state.last.erase(0, state.last.size() - std::min(state.last.size(), kHeadBytes));
+  if (format_ != nullptr) {
+    if (state.decompressor == nullptr) state.decompressor = format_->decoder();
+    state.unused += bytes;
+    bytes.resize(kDecodeBytes);
+    const auto step = state.decompressor->Run(std::as_bytes(std::span(state.unused)), std::as_writable_bytes(std::span(bytes)));
+    state.damage = step.status();
+    if (!step.ok()) return false;
+    state.unused.erase(0, step->taken);
+    bytes.resize(step->made);
+    moved = moved || step->taken > 0 || step->made > 0;
+  }
+  if (state.head.empty() && !state.wide && IsUtf16(bytes)) state.wide.emplace();
+  const size_t before = state.window.size();
+  state.wide ? state.wide->Add(bytes, &state.window) : void(state.window += bytes);
+  state.head.append(state.window, before, kHeadBytes - state.head.size());
+  return moved;
+}
+
+}  // namespace tusk::collect

@@ -1,0 +1,99 @@
+#include "ingest/collect/format.h"
+
+#include <algorithm>
+#include <array>
+
+#include <boost/algorithm/string/predicate.hpp>
+#include <boost/json/monotonic_resource.hpp>
+#include <boost/json/parse.hpp>
+#include "common/base/json_text.h"
+
+namespace tusk::collect {
+namespace {
+
+constexpr std::pair<std::string_view, Format> kFormatNames[] = {
+    {"lines", Format::kLines},      {"json", Format::kJson}, {"logfmt", Format::kLogfmt}, {"nginx", Format::kAccessLog},
+    {"apache", Format::kAccessLog}, {"csv", Format::kCsv},   {"syslog", Format::kSyslog}};
+
+// Bytes 0x80 to 0x9f; the five that Windows-1252 leaves free stay control characters.
+constexpr std::string_view kWindowsSigns[] = {"€", "\u0081", "‚",      "ƒ", "„",      "…",      "†", "‡",      "ˆ", "‰", "Š",
+                                              "‹", "Œ",      "\u008d", "Ž", "\u008f", "\u0090", "‘", "’",      "“", "”", "•",
+                                              "–", "—",      "˜",      "™", "š",      "›",      "œ", "\u009d", "ž", "Ÿ"};
+
+}  // namespace
+
+Result<Format> FormatNamed(std::string_view name) {
+  std::string all;
+  for (const auto& [known, format] : kFormatNames) {
+    if (boost::iequals(name, known)) return format;
+    all.append(all.empty() ? "" : ", ").append(known);
+  }
+  return InvalidArgument("there is no format " + QuoteJson(name) + "; take one of " + all);
+}
+
+std::string_view NameOf(Format format) {
+  return std::ranges::find(kFormatNames, format, &std::pair<std::string_view, Format>::second)->first;
+}
+
+Status ConvertJson(std::string_view line, std::string* out) {
+  std::array<unsigned char, 8 << 10> room;  // most lines need no allocation
+  boost::json::monotonic_resource memory(room.data(), room.size());
+  boost::json::error_code error;
+  const boost::json::value value = boost::json::parse(line, error, &memory, {.max_depth = 100});
+  if (error) return InvalidArgument("not JSON: " + error.message());
+  if (!value.is_object()) return InvalidArgument("JSON, but no object");
+  out->append(line);
+  return OkStatus();
+}
+
+std::string AsUtf8(std::string_view bytes) {
+  std::string text;
+  while (!bytes.empty()) {
+    const size_t length = Utf8SequenceLength(bytes);
+    const auto byte = static_cast<unsigned char>(bytes[0]);
+    if (length > 0) {
+      text += bytes.substr(0, length);
+    } else if (byte < 0xa0) {
+      text += kWindowsSigns[byte - 0x80];
+    } else {
+      text += {static_cast<char>(0xc0 | byte >> 6), static_cast<char>(0x80 | (byte & 0x3f))};
+    }
+    bytes.remove_prefix(std::max<size_t>(length, 1));
+  }
+  return text;
+}
+
+void AddUniqueName(std::string_view name, std::vector<std::string>* names) {
+  std::string unique(name);
+  if (std::ranges::find(*names, unique) != names->end()) {
+    const std::string stem = unique + "_";
+    // Counting on from those that are there keeps a thousand equal names from taking a million tries.
+    auto number = std::ranges::count_if(*names, [&](const std::string& other) { return other.starts_with(stem); }) + 2;
+    do unique = stem + std::to_string(number++);
+    while (std::ranges::find(*names, unique) != names->end());
+  }
+  names->push_back(std::move(unique));
+}
+
+JsonValue TextOrNull(std::string_view text) { return text.empty() || text == "-" ? JsonValue(kJsonNull) : JsonValue(text); }
+
+std::string_view TakeWord(std::string_view* text) {
+  const std::string_view word = text->substr(0, text->find(' '));
+  text->remove_prefix(std::min(word.size() + 1, text->size()));
+  return word;
+}
+
+std::optional<size_t> ClosingQuote(std::string_view text) {
+  for (size_t at = 1; at < text.size(); at += text[at] == '\\' ? 2 : 1) {
+    if (text[at] == '"') return at;
+  }
+  return std::nullopt;
+}
+
+int MonthNumber(std::string_view name) {
+  constexpr std::string_view kMonths[] = {"Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec"};
+  const auto* month = std::ranges::find(kMonths, name);
+  return month == std::end(kMonths) ? 0 : static_cast<int>(month - kMonths) + 1;
+}
+
+}  // namespace tusk::collect

@@ -1,0 +1,80 @@
+#include "ingest/load/row_cutter.h"
+
+#include "common/base/try.h"
+
+namespace tusk::sql::load {
+namespace {
+
+constexpr std::string_view kWhite = " \t\r\n";
+
+Status RowTooLong() {
+  return InvalidArgument("the row has more than " + std::to_string(kMostRowBytes) + " bytes, or a quote is not closed");
+}
+
+}  // namespace
+
+void RowCutter::Append(std::string_view text, bool last) {
+  text_.erase(0, std::exchange(at_, 0));
+  text_ += text;
+  is_whole_ = last;
+}
+
+Result<std::optional<std::string_view>> RowCutter::Next() {
+  if (!is_judged_ && (is_whole_ || text_.size() > judged_bytes_)) TUSK_TRY(Judge());
+  while (is_judged_ && at_ < text_.size()) {
+    line_ = next_line_;
+    std::string_view row;
+    TUSK_ASSIGN(const bool taken, csv_ ? TakeCsvRow(&row) : TakeLine(&row));
+    if ((taken ? row : rest()).size() > kMostRowBytes) return RowTooLong();
+    if (!taken) break;
+    if (!row.empty()) return std::optional(row);
+  }
+  return std::optional<std::string_view>();
+}
+
+Status RowCutter::Judge() {
+  is_judged_ = true;
+  std::string_view head = text_;
+  if (head.size() > judged_bytes_) head = head.substr(0, std::min(head.find_last_of("\r\n", judged_bytes_ - 1), judged_bytes_));
+  const size_t first = head.find_first_not_of(kWhite);
+  const bool is_empty = first == head.npos;
+  if (options_.format == "csv" ? is_empty && head.size() == text_.size()
+                               : !options_.format.empty() || is_empty || head[first] == '{')
+    return OkStatus();
+  TUSK_ASSIGN(csv_, JudgeCsv(head, table_, options_));
+  Pass(csv_->head_bytes);
+  return OkStatus();
+}
+
+Result<bool> RowCutter::TakeLine(std::string_view* row) {
+  const size_t end = rest().find('\n');
+  if (end == std::string::npos && !is_whole_) return false;
+  const std::string_view line = rest().substr(0, end);
+  *row = line.substr(0, line.find_last_not_of(kWhite) + 1);
+  at_ += line.size() + (end != std::string::npos);
+  ++next_line_;
+  return true;
+}
+
+Result<bool> RowCutter::TakeCsvRow(std::string_view* row) {
+  using End = files::CutRow::End;
+  cells_.clear();
+  const files::CutRow cut = files::CutSheetRow(rest(), csv_->separator, &cells_);
+  if (cut.bytes == rest().size() && !is_whole_) return false;  // also a CR may go on
+  if (cut.end == End::kInQuotes) return InvalidArgument("a quote is not closed");
+  if (cut.end == End::kBehindQuote)
+    return InvalidArgument("a field goes on behind its closing quote; write a quote within it as two");
+  json_.clear();
+  // Programs that quote everything also do so in an empty row.
+  if (files::Filled(cells_) > 0 || (cells_.size() == 1 && cells_[0].quoted)) TUSK_TRY(AppendAsJson(*csv_, cells_, &json_));
+  *row = json_;
+  Pass(cut.bytes);
+  return true;
+}
+
+void RowCutter::Pass(size_t bytes) {
+  for (const size_t end = at_ + bytes; at_ < end; ++at_)
+    next_line_ += text_[at_] == '\n' || (text_[at_] == '\r' && text_[at_ + 1] != '\n');
+}
+
+}  // namespace tusk::sql::load

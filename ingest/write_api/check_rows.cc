@@ -1,0 +1,88 @@
+#include "ingest/write_api/check_rows.h"
+
+#include "common/base/try.h"
+#include "sqlgateway/tables/protocol_rules.h"
+#include "sqlgateway/worker/field_notes.h"
+#include "sqlgateway/worker/packed_files.h"
+
+namespace tusk::sql::ingest {
+namespace {
+
+// A number is taken from a sequence only for a row that is moved.
+bool TakesNumbers(const tables::Field& field) {
+  return worker::NoteOf(field, worker::note::kDefault).find("nextval") != std::string::npos;
+}
+
+// An error in one row would end the query for all, so each verdict is asked within try().
+std::string CheckQuery(const tables::Metadata& table) {
+  std::string columns, misfits, broken;
+  for (size_t i = 0; i < table.fields.size(); ++i) {
+    tables::Field field = table.fields[i];
+    if (TakesNumbers(field)) worker::SetNote(worker::note::kDefault, "", &field);
+    const std::string shown = worker::ShownType(field), sent = "v" + std::to_string(i), name = engine::QuoteName(field.name);
+    const auto as_stored = [&](const std::string& value) {
+      return "try(CAST(CAST(" + value + " AS " + shown + ") AS " + engine::EngineType(field.type) + "))";
+    };
+    std::string stored = worker::PackedValue(field, i);
+    if (!shown.empty())
+      stored = field.metadata.contains(std::string(worker::note::kDefault))
+                   ? "CASE WHEN d" + std::to_string(i) + " THEN " + stored + " ELSE " + as_stored(sent) + " END"
+                   : as_stored(sent);
+    if (const int digits = worker::SecondDigits(field); digits < 6)
+      stored = "pgc.round_seconds(" + stored + ", " + std::to_string(digits) + ")";
+    columns += ", " + stored + " AS " + name;
+    if (shown.empty()) continue;
+    misfits += " WHEN " + sent + " IS NOT NULL AND " + as_stored(sent) + " IS NULL THEN " +
+               engine::QuoteText("The field " + field.name + " is " + shown + ", and the row has a value that is none.");
+  }
+  for (const tables::Constraint& check : tables::Constraints(table)) {
+    broken += " WHEN try((" + check.sql + (check.refuses_null ? ") IS TRUE" : ") IS NOT FALSE") + ") IS NOT TRUE THEN " +
+              engine::QuoteText("The row violates the check " + check.name + ": " + check.sql + ".");
+  }
+  const auto first_of = [](const std::string& cases) {
+    return cases.empty() ? "CAST(NULL AS VARCHAR)" : "CASE" + cases + " END";
+  };
+  return "SELECT * FROM (SELECT tusk_entry, coalesce(tusk_misfit, " + first_of(broken) +
+         ") AS problem FROM (SELECT n AS tusk_entry, " + first_of(misfits) + " AS tusk_misfit" + columns +
+         " FROM tusk_packed_rows())) WHERE problem IS NOT NULL";
+}
+
+Result<RowErrors> ReadProblems(engine::Engine& engine, const std::string& query) {
+  TUSK_ASSIGN(const auto rows, worker::Answer(engine.Run(query)));
+  RowErrors errors;
+  while (true) {
+    TUSK_ASSIGN(const size_t count, worker::Answer(rows->Next()));
+    if (count == 0) return errors;
+    for (size_t row = 0; row < count; ++row)
+      errors[std::stoull(rows->Text(row, 0).value_or("0"))] = rows->Text(row, 1).value_or("");
+  }
+}
+
+}  // namespace
+
+Status TryDefaults(engine::Engine& engine, Schema* schema) {
+  TUSK_TRY(worker::CheckExpressions(engine, schema->metadata));
+  for (size_t i = 0; i < schema->row.children.size(); ++i) {
+    Column& column = schema->row.children[i];
+    if (column.default_sql.empty() || TakesNumbers(schema->metadata.fields[i])) continue;
+    const auto alone = std::make_shared<tables::Snapshot>();
+    alone->metadata.fields = {schema->metadata.fields[i]};
+    alone->metadata.partition_columns = schema->metadata.partition_columns;
+    const auto error = engine.Execute("SELECT " + worker::FittedColumns({{"", schema->metadata.name, 1, ""}, alone}, {""}));
+    if (error)
+      column.default_problem = "The row has no value for " + column.path + ", and the default fails: " + error->message + ".";
+  }
+  return OkStatus();
+}
+
+Result<RowErrors> CheckRows(engine::Engine& engine, const tables::Metadata& table, std::string_view entries) {
+  TUSK_TRY(worker::CheckExpressions(engine, table));
+  engine::PackedRows rows{.next = [&entries] { return std::exchange(entries, {}); }};
+  for (const tables::Field& field : table.fields) rows.types.push_back(field.type);
+  engine.UseRows(std::move(rows));
+  auto errors = ReadProblems(engine, CheckQuery(table));
+  engine.UseRows({});
+  return errors;
+}
+
+}  // namespace tusk::sql::ingest

@@ -1,0 +1,131 @@
+#include "ingest/write_api/connection.h"
+
+#include "common/base/units.h"
+
+namespace tusk::sql::ingest {
+namespace {
+
+constexpr std::chrono::seconds kRightsHold{1};
+constexpr size_t kMostTargets = 1000;  // that a connection remembers
+
+}  // namespace
+
+struct Connection::Told {
+  std::mutex mutex;
+  SchemaPtr schema;
+
+  // True: its columns are news.
+  bool Learn(const SchemaPtr& newest) {
+    const std::lock_guard lock(mutex);
+    const SchemaPtr known = std::exchange(schema, newest);
+    return known && known != newest && known->metadata.fields != newest->metadata.fields;
+  }
+};
+
+bool Connection::TakeAtOnce(const api::AppendRowsRequest& request, uint64_t bytes, const Reply& reply) {
+  if (!request.write_stream().empty() && request.write_stream() != stream_name_) {
+    stream_name_ = request.write_stream();
+    stream_ = ParseStreamPath(stream_name_);
+  }
+  doubts_schema_ |= form_.Note(request);
+  return Run(request, bytes, reply, Patience::kNone);
+}
+
+void Connection::Take(const api::AppendRowsRequest& request, uint64_t bytes, const Reply& reply) {
+  // Rows are refused only by the table as it is now.
+  while (!Run(request, bytes, reply, Patience::kAny)) continue;
+}
+
+bool Connection::Run(const api::AppendRowsRequest& request, uint64_t bytes, const Reply& reply, Patience patience) {
+  const auto refuse = [&](const Refusal& refusal, const RowErrors& errors = {}) { return Refuse(refusal, errors, reply), true; };
+  if (!stream_.ok()) return refuse(RefusalOf(stream_.status()));
+  if (!stream_->id) return refuse(NoSuchStream(stream_name_.substr(stream_name_.rfind('/') + 1)));
+  if (bytes > kMaxRequestBytes)
+    return refuse({.message = "The request has " + std::to_string(bytes) + " bytes, and " + std::to_string(kMaxRequestBytes) +
+                              " are allowed; send fewer rows at a time."});
+
+  if (targets_.size() > kMostTargets) targets_.clear();
+  Target& target = targets_[stream_->table.whole];
+  const bool is_fresh = doubts_schema_ || !target.table;
+  if (is_fresh || Clock::System().Now() - target.checked > kRightsHold) {
+    if (patience == Patience::kNone) return false;
+    if (const auto refusal = LookUp(&target)) return refuse(*refusal);
+  }
+  const OpenTable::Facts facts = target.table->facts();
+  if (facts.schema->needs_engine && patience == Patience::kNone) return false;
+
+  auto packed = Pack(request, bytes, *target.table, facts.schema);
+  auto* const rows = std::get_if<PackedBatch>(&packed);
+  if (!is_fresh && (rows == nullptr || !rows->errors.empty() || rows->dead_letters > 0)) return doubts_schema_ = true, false;
+  if (rows == nullptr) return refuse(std::get<Refusal>(packed));
+  if (!rows->errors.empty())
+    return refuse(
+        {.message = "Errors found while processing rows, and none was written; see row_errors, and send the others again."},
+        rows->errors);
+  const uint64_t held_bytes = std::max<uint64_t>(bytes, rows->entries.size());
+  if (const auto refusal = tables_.Admit(user_, target.table->folder(), facts, held_bytes)) return refuse(*refusal);
+  const auto offset = request.has_offset() ? std::optional(request.offset().value()) : std::nullopt;
+  Submit(target, {*stream_->id, offset, std::move(*rows), facts.schema}, held_bytes, reply);
+  return true;
+}
+
+std::optional<Refusal> Connection::LookUp(Target* target) {
+  const std::shared_ptr<OpenTable> before = std::exchange(target->table, nullptr);
+  auto table = tables_.Find(user_, stream_->table);
+  if (!table.ok()) return RefusalOf(table.status());
+  if (doubts_schema_ || *table != before) {
+    const auto schema = (*table)->ReadSchema();
+    if (!schema.ok()) return RefusalOf(schema.status());
+    if (!target->told) (target->told = std::make_shared<Told>())->schema = *schema;
+  }
+  target->table = std::move(*table);
+  target->checked = Clock::System().Now();
+  doubts_schema_ = false;
+  return std::nullopt;
+}
+
+std::variant<PackedBatch, Refusal> Connection::Pack(const api::AppendRowsRequest& request, uint64_t bytes, const OpenTable& table,
+                                                    const SchemaPtr& schema) {
+  auto rows = form_.RowsOf(request, schema);
+  if (auto* refusal = std::get_if<Refusal>(&rows)) return std::move(*refusal);
+  auto packed = PackRows(*std::get<0>(rows), {.now_ms = Clock::System().WallMillis(),
+                                              .dead_letters = schema->keeps_dead_letters,
+                                              .expected_bytes = bytes + bytes / 8,
+                                              .check = tables_.engines().Check(schema, table.files())});
+  if (!packed.ok()) return RefusalOf(packed.status());
+  return std::move(*packed);
+}
+
+void Connection::Submit(const Target& target, Append append, uint64_t bytes, const Reply& reply) {
+  auto done = [&tables = tables_, bytes, reply, told = target.told, name = stream_name_,
+               has_offset = append.stream != rowlog::kDefaultStream,
+               dead_letters = append.rows.dead_letters](const Answer& answer) {
+    tables.Release(bytes);
+    api::AppendRowsResponse response;
+    response.set_write_stream(name);
+    if (answer.refusal) {
+      *response.mutable_error() = ToMessage(*answer.refusal, name);
+    } else {
+      response.mutable_append_result()->set_dead_letters(dead_letters);
+      if (has_offset) response.mutable_append_result()->mutable_offset()->set_value(answer.number);
+      if (told->Learn(answer.schema)) *response.mutable_updated_schema() = ToMessage(*answer.schema);
+    }
+    reply(std::move(response), answer.refusal);
+  };
+  target.table->Submit(std::move(append), std::move(done));
+}
+
+void Connection::Refuse(const Refusal& refusal, const RowErrors& errors, const Reply& reply) const {
+  api::AppendRowsResponse response;
+  if (stream_.ok()) response.set_write_stream(stream_name_);
+  *response.mutable_error() = ToMessage(refusal, stream_name_);
+  for (const auto& [row, problem] : errors) {
+    api::RowError& error = *response.add_row_errors();
+    error.set_index(static_cast<int64_t>(row));
+    error.set_code(api::RowError::FIELDS_ERROR);
+    error.set_message(problem);
+  }
+  reply(std::move(response), refusal);
+}
+
+}  // namespace tusk::sql::ingest

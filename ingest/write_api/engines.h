@@ -1,0 +1,38 @@
+// SQL engines for whichever thread needs one for a while: to move rows, to evaluate checks, for checkpoints of Delta logs. Thread: any.
+#pragma once
+
+#include <memory>
+#include <mutex>
+#include <string>
+#include <vector>
+
+#include "ingest/write_api/rows/pack_rows.h"
+#include "sqlgateway/tables/table_log.h"
+
+namespace tusk::sql {
+class TableSession;
+}
+
+namespace tusk::sql::ingest {
+
+class Engines {
+ public:
+  explicit Engines(std::string warehouse);
+  ~Engines();
+
+  // With the rights of these files' user. It comes back by itself, and must not outlive this.
+  Result<std::shared_ptr<TableSession>> Borrow(std::shared_ptr<dfs::FileSystem> files);
+  tables::CheckpointFormat Checkpoints(const std::shared_ptr<dfs::FileSystem>& files);
+  // SchemaOf, with the table's defaults tried.
+  Result<SchemaPtr> Describe(const tables::Metadata& table, const std::shared_ptr<dfs::FileSystem>& files);
+  // For PackOptions::check; nothing where the schema needs no engine.
+  std::function<Result<RowErrors>(std::string_view)> Check(const SchemaPtr& schema,
+                                                           const std::shared_ptr<dfs::FileSystem>& files);
+
+ private:
+  const std::string warehouse_;
+  std::mutex mutex_;
+  std::vector<std::unique_ptr<TableSession>> idle_;
+};
+
+}  // namespace tusk::sql::ingest

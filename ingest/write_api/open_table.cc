@@ -1,0 +1,202 @@
+#include "ingest/write_api/open_table.h"
+
+#include <glog/logging.h>
+
+#include <future>
+
+#include "common/base/try.h"
+#include "common/base/units.h"
+#include "common/observe/logging.h"
+#include "ingest/write_api/upkeep.h"
+
+namespace tusk::sql::ingest {
+namespace {
+
+constexpr uint64_t kMostGroupBytes = 16 * kMiB;
+constexpr size_t kMostGroupRequests = 10'000;
+constexpr uint64_t kMoveBytes = 64 * kMiB;  // so much is moved without waiting: a reader would have to
+constexpr std::chrono::seconds kRestAfter{30};
+
+uint64_t BytesOf(const Request& request) {
+  const auto* const append = std::get_if<Append>(&request);
+  return append == nullptr ? 0 : append->rows.entries.size();
+}
+
+}  // namespace
+
+OpenTable::OpenTable(LogWriter::Options options, const Seams& seams)
+    : folder_(options.folder),
+      files_(options.files),
+      seams_(seams),
+      format_(options.format),
+      writer_((options.describe = std::bind_front(&OpenTable::Describe, this), std::move(options)), Clock::System()) {}
+
+OpenTable::~OpenTable() {
+  Stop();
+  Wait();
+  seams_.figures.backlog_bytes.Decrement(static_cast<double>(facts_.backlog_bytes));
+}
+
+void OpenTable::Stop() {
+  const std::lock_guard lock(mutex_);
+  stopping_ = true;
+  changed_.notify_all();
+}
+
+void OpenTable::Wait() {
+  if (thread_.joinable()) thread_.join();
+}
+
+void OpenTable::Submit(Request request, std::function<void(Answer)> done) {
+  Lock lock(mutex_);
+  if (stopping_) {
+    lock.unlock();
+    return done({.refusal = Refusal{Refusal::Kind::kUnavailable, "The server is stopping; connect again."}});
+  }
+  facts_.waiting_bytes += BytesOf(request);
+  waiting_.emplace_back(std::move(request), std::move(done));
+  if (!std::exchange(facts_.in_use, true)) {
+    Wait();  // for the one that has just ended
+    thread_ = std::thread(&OpenTable::Run, this);
+  }
+  lock.unlock();
+  changed_.notify_one();
+}
+
+Answer OpenTable::Ask(Request request) {
+  const auto answer = std::make_shared<std::promise<Answer>>();
+  Submit(std::move(request), [answer](Answer given) { answer->set_value(std::move(given)); });
+  return answer->get_future().get();
+}
+
+Result<SchemaPtr> OpenTable::ReadSchema() {
+  Lock lock(mutex_);
+  const tables::SnapshotPtr known = known_;
+  lock.unlock();
+  TUSK_ASSIGN(const tables::SnapshotPtr table, tables::Latest(*files_, folder_, format_, known));
+  lock.lock();
+  known_ = table;
+  lock.unlock();
+  return Describe(*table);
+}
+
+Result<SchemaPtr> OpenTable::Describe(const tables::Snapshot& table) {
+  if (const SchemaPtr known = facts().schema; known && known->metadata == table.metadata) return known;
+  TUSK_ASSIGN(const SchemaPtr schema, seams_.engines.Describe(table.metadata, files_));
+  const std::lock_guard lock(mutex_);
+  if (facts_.schema && facts_.schema->metadata == table.metadata) return facts_.schema;
+  if (facts_.schema && facts_.schema->metadata.id == table.metadata.id && table.version < schema_version_) return schema;
+  schema_version_ = table.version;
+  return facts_.schema = schema;
+}
+
+OpenTable::Facts OpenTable::facts() const {
+  const std::lock_guard lock(mutex_);
+  return facts_;
+}
+
+void OpenTable::Run() {
+  Lock lock(mutex_);
+  TimePoint used = Clock::System().Now();
+  for (bool rested = false;;) {
+    const TimePoint now = Clock::System().Now(), move_at = unplanned_since_ + seams_.move_interval;
+    const bool may_move = !moving_ && !rested && written_bytes_ > planned_bytes_;
+    if (may_move && (now >= move_at || (written_bytes_ - planned_bytes_ >= kMoveBytes && facts_.problem.empty()))) {
+      BeginMove();
+    } else if (!waiting_.empty()) {
+      WriteGroup(lock);
+      used = now;
+      rested = false;
+    } else if (moving_) {
+      changed_.wait(lock);
+    } else if (rested) {
+      break;
+    } else if (stopping_ || now >= used + kRestAfter) {
+      lock.unlock();
+      writer_.Rest();
+      lock.lock();
+      BeginMove();
+      rested = true;
+    } else {
+      changed_.wait_until(lock, may_move ? std::min(move_at, used + kRestAfter) : used + kRestAfter);
+    }
+  }
+  // What could not be moved is left to readers and the next writer.
+  planned_bytes_ = moved_bytes_ = written_bytes_;
+  NoteBacklog();
+  facts_.in_use = false;
+}
+
+void OpenTable::WriteGroup(Lock& lock) {
+  std::vector<Request> group;
+  std::vector<std::function<void(Answer)>> done;
+  uint64_t bytes = 0;
+  for (; !waiting_.empty() && bytes < kMostGroupBytes && group.size() < kMostGroupRequests; waiting_.pop_front()) {
+    bytes += BytesOf(group.emplace_back(std::move(waiting_.front().first)));
+    done.push_back(std::move(waiting_.front().second));
+  }
+  if (std::exchange(log_is_missing_, false)) writer_.Doubt();
+  lock.unlock();
+  std::vector<Answer> answers = writer_.Run(group);
+  lock.lock();
+  for (size_t i = 0; i < group.size(); ++i) {
+    const auto* const append = std::get_if<Append>(&group[i]);
+    if (append == nullptr || answers[i].refusal) continue;
+    const int64_t rows = append->rows.count - append->rows.dead_letters;
+    facts_.rows += rows;
+    facts_.dead_letters += append->rows.dead_letters;
+    seams_.figures.rows.Increment(static_cast<double>(rows));
+    seams_.figures.dead_letters.Increment(static_cast<double>(append->rows.dead_letters));
+    seams_.figures.bytes.Increment(static_cast<double>(append->rows.entries.size()));
+  }
+  facts_.waiting_bytes -= bytes;
+  facts_.streams = writer_.active_streams();
+  if (written_bytes_ == planned_bytes_) unplanned_since_ = Clock::System().Now();
+  written_bytes_ = writer_.written_bytes();
+  NoteBacklog();
+  lock.unlock();
+  for (size_t i = 0; i < group.size(); ++i) done[i](std::move(answers[i]));
+  group.clear();
+  done.clear();
+  lock.lock();
+}
+
+void OpenTable::NoteBacklog() {
+  const uint64_t before = std::exchange(facts_.backlog_bytes, written_bytes_ - moved_bytes_);
+  seams_.figures.backlog_bytes.Increment(static_cast<double>(facts_.backlog_bytes) - static_cast<double>(before));
+}
+
+void OpenTable::BeginMove() {
+  const TimePoint since = written_bytes_ > planned_bytes_ ? unplanned_since_ : Clock::System().Now();
+  planned_bytes_ = written_bytes_ = writer_.written_bytes();
+  const MovePlan& plan = writer_.PlanMove();
+  moving_ =
+      !plan.table_id.empty() && seams_.movers.Submit([this, plan, bytes = planned_bytes_, since] { Move(plan, bytes, since); });
+}
+
+void OpenTable::Move(const MovePlan& plan, uint64_t bytes, TimePoint since) {
+  Status moved;
+  if (const auto session = seams_.engines.Borrow(files_);
+      (moved = session.ok() ? MoveAndTrim(**session, plan) : session.status()).ok()) {
+    seams_.figures.move_seconds.Observe(std::chrono::duration<double>(Clock::System().Now() - since).count());
+    // It gives way to whoever has changed the same files, and is tried again after the next move.
+    const Status joined = seams_.joins_files ? JoinCrowdedFiles(**session, folder_) : OkStatus();
+    VLOG_IF(1, !joined.ok()) << observe::kDebug << "small files of " << folder_ << " are not joined: " << joined;
+  }
+  const std::lock_guard lock(mutex_);
+  facts_.problem = moved.ok() ? "" : RefusalOf(moved).message;
+  if (moved.ok()) {
+    moved_bytes_ = bytes;
+  } else {
+    LOG(WARNING) << "rows stay in the row log of " << folder_ << ": " << facts_.problem;
+    seams_.figures.failed_moves.Increment();
+    log_is_missing_ = moved.code() == Code::kNotFound;
+    planned_bytes_ = moved_bytes_;
+    unplanned_since_ = Clock::System().Now();
+  }
+  NoteBacklog();
+  moving_ = false;
+  changed_.notify_all();
+}
+
+}  // namespace tusk::sql::ingest

@@ -1,0 +1,115 @@
+#include "ingest/write_api/tables.h"
+
+#include <absl/strings/ascii.h>
+
+#include "common/base/json_text.h"
+#include "common/base/try.h"
+#include "common/base/units.h"
+#include "ingest/protocol/settings.h"
+#include "sqlgateway/catalog/catalog.h"
+#include "sqlgateway/catalog/stored_privileges.h"
+#include "sqlgateway/protocol/settings.h"
+#include "sqlgateway/tables/log_names.h"
+
+namespace tusk::sql::ingest {
+namespace {
+
+constexpr uint8_t kWriteAndEnter = 3;
+constexpr std::chrono::milliseconds kMemoryWait{100}, kBacklogWait{1000};
+
+// SQL has names in lower case, unless they were quoted.
+Result<catalog::Relation> FindTable(catalog::Catalog& catalog, const TablePath& path) {
+  TUSK_ASSIGN(auto found, catalog.Find(path.schema, path.name));
+  if (!found) {
+    TUSK_ASSIGN(found, catalog.Find(absl::AsciiStrToLower(path.schema), absl::AsciiStrToLower(path.name)));
+  }
+  const std::string name = QuoteJson(path.schema + "." + path.name);
+  if (!found) return NotFound("There is no table " + name + "; make it with CREATE TABLE.");
+  if (!found->is_table()) return InvalidArgument(name + " is a view, a sequence or a name for files; only tables take rows.");
+  return std::move(*found);
+}
+
+Status CheckMayInsert(dfs::FileSystem& files, const std::string& user, const std::string& folder) {
+  TUSK_TRY(files.CheckAccess(tables::LogFolder(folder), kWriteAndEnter));
+  TUSK_ASSIGN(const catalog::AccessList list, catalog::ReadAccessList(files, folder, catalog::ObjectType::kTable));
+  TUSK_ASSIGN(const bool holds, catalog::HoldsAny(files, folder, list, user, catalog::privilege::kInsert));
+  return holds ? OkStatus() : Status(Code::kPermissionDenied, "the table's owner has not granted INSERT");
+}
+
+}  // namespace
+
+Tables::Tables(const config::Config& config, dfs::Users::Connect connect, Figures& figures)
+    : config_(config),
+      table_rate_(config.Get(kIngestTableRate)),
+      user_rate_(config.Get(kIngestUserRate)),
+      memory_bytes_(config.Get(kIngestMemory)),
+      backlog_bytes_(config.Get(kIngestBacklog)),
+      users_(std::move(connect)),
+      engines_(config.Get(kWarehouse)),
+      movers_({.name = "move", .threads = std::max(2u, std::thread::hardware_concurrency() / 2), .queue_limit = 1 << 20}),
+      seams_{engines_, movers_, figures, config.Get(kIngestMoveInterval), config.Get(kAutovacuum)} {}
+
+Tables::~Tables() {
+  for (const auto& [key, table] : open_) table->Stop();
+  for (const auto& [key, table] : open_) table->Wait();
+  movers_.Stop();
+}
+
+Result<std::shared_ptr<OpenTable>> Tables::Find(const std::string& user, const TablePath& path) {
+  TUSK_ASSIGN(const auto files, users_.Find(user));
+  catalog::Catalog catalog(config_.Get(kWarehouse), {});
+  catalog.UseFiles(files);
+  TUSK_ASSIGN(catalog::Relation table, FindTable(catalog, path));
+  TUSK_TRY(
+      CheckMayInsert(*files, user, table.folder).WithContext(user + " cannot insert into " + table.schema + "." + table.name));
+  if (table.definition) {
+    TUSK_ASSIGN(const dfs::FileStatus folder, files->Stat(table.folder));
+    table.owner = folder.owner;
+  }
+  TUSK_ASSIGN(const auto owners, users_.Find(table.owner));
+  const std::lock_guard lock(mutex_);
+  std::shared_ptr<OpenTable>& open = open_[{table.folder, table.owner}];
+  if (!open) {
+    tables::CheckpointFormat format = engines_.Checkpoints(owners);
+    format.later = [this, owners](std::function<void()> work) { movers_.Submit([owners, work = std::move(work)] { work(); }); };
+    open = std::make_shared<OpenTable>(
+        LogWriter::Options{table.folder, table.owner, owners, std::move(format), static_cast<size_t>(config_.Get(kIngestStreams)),
+                           config_.Get(kIngestStreamExpiry)},
+        seams_);
+  }
+  return open;
+}
+
+std::optional<Refusal> Tables::Admit(const std::string& user, const std::string& folder, const OpenTable::Facts& facts,
+                                     uint64_t bytes) {
+  if (facts.waiting_bytes > memory_bytes_ / 2 || waiting_bytes_ > memory_bytes_)
+    return TooMuch("as many rows as ingest.memory allows wait for the disks", kMemoryWait);
+  if (facts.backlog_bytes > backlog_bytes_) {
+    return TooMuch(FormatBytes(facts.backlog_bytes) +
+                       " bytes of the table's rows wait to be moved into Parquet, more than ingest.backlog" +
+                       (facts.problem.empty() ? "" : " (" + facts.problem + ")"),
+                   kBacklogWait);
+  }
+  if (const uint64_t rate = facts.schema->bytes_per_second > 0 ? facts.schema->bytes_per_second : table_rate_;
+      rate > 0 || user_rate_ > 0) {
+    const Quota quotas[] = {{"the table " + folder, rate}, {"the user " + user, user_rate_}};
+    const std::lock_guard lock(mutex_);
+    if (auto refusal = quotas_.Take(quotas, bytes, Clock::System().Now())) return refusal;
+  }
+  waiting_bytes_ += bytes;
+  return std::nullopt;
+}
+
+void Tables::ForgetUnused() {
+  const std::lock_guard lock(mutex_);
+  std::erase_if(open_, [](const auto& entry) { return entry.second.use_count() == 1 && !entry.second->facts().in_use; });
+}
+
+std::map<std::pair<std::string, std::string>, OpenTable::Facts> Tables::All() {
+  std::map<std::pair<std::string, std::string>, OpenTable::Facts> all;
+  const std::lock_guard lock(mutex_);
+  for (const auto& [key, table] : open_) all[key] = table->facts();
+  return all;
+}
+
+}  // namespace tusk::sql::ingest

@@ -1,1 +1,0 @@
-tusk_library(mapreduce_api SOURCES context.cc counter.cc out.cc DEPS tusk::common_base)

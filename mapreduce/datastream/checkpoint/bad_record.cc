@@ -1,0 +1,47 @@
+#include "mapreduce/datastream/checkpoint/bad_record.h"
+
+#include "common/base/json_writer.h"
+#include "common/base/utf8.h"
+
+namespace tusk::stream {
+namespace {
+
+std::string Hex(std::string_view bytes) {
+  constexpr char kDigits[] = "0123456789abcdef";
+  std::string text;
+  text.reserve(2 * bytes.size());
+  for (const char byte : bytes) {
+    text.push_back(kDigits[static_cast<uint8_t>(byte) >> 4]);
+    text.push_back(kDigits[static_cast<uint8_t>(byte) & 15]);
+  }
+  return text;
+}
+
+}  // namespace
+
+std::string BadRecordLine(const Batch& batch, const LeftOutRecord& record, const std::string& reason) {
+  return JsonObject([&](JsonWriter& json) {
+           json.Add("batch", batch.number, "time_ms", batch.clock, "split", record.place, "position", record.position);
+           json.Add("reason", reason, "record", record.bytes);
+           if (!IsUtf8(record.bytes)) json.Add("record_hex", Hex(record.bytes));
+         }) +
+         "\n";
+}
+
+Status StopAtRecord(const LeftOutRecord& record, const std::string& reason, uint64_t left_out_before) {
+  const std::string before = left_out_before == 0 ? "" : ", " + std::to_string(left_out_before) + " records were left out before";
+  return InvalidArgument("the program fails each time over the record at position " + record.position + " of " + record.place +
+                         " (" + reason + ")" + before +
+                         "; submit a corrected program, or the same with a larger --skip-bad-records");
+}
+
+Status StopWithoutRecord(const Batch& batch, const Hunt& hunt) {
+  if (hunt.split.empty())
+    return InvalidArgument("the program fails each time in batch " + std::to_string(batch.number) +
+                           ", also without a record, so over a timer or a window that ends (" + hunt.reason +
+                           "); submit a corrected program");
+  return InvalidArgument("the next record of the split " + hunt.split + " cannot be read, and so not be left out (" +
+                         hunt.reason + "); look at the source");
+}
+
+}  // namespace tusk::stream

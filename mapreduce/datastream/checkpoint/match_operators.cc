@@ -1,0 +1,204 @@
+#include "mapreduce/datastream/checkpoint/match_operators.h"
+
+#include <algorithm>
+#include <functional>
+#include <map>
+#include <optional>
+#include <string>
+
+namespace tusk::stream {
+namespace {
+
+// How far around an operator one looks for what tells it from others that are alike.
+constexpr size_t kMostRounds = 8;
+
+bool HasState(const OperatorName& one) { return one.name != "steps" && one.name != "each"; }
+
+std::string Text(const OperatorName& one) {
+  return one.name + " " + std::to_string(one.number) + (one.type.empty() ? "" : " (" + one.type + ")");
+}
+
+size_t Mixed(size_t hash, size_t more) { return (hash ^ more) * 0x9e3779b97f4a7c15 + (hash >> 29); }
+
+enum class Around : uint8_t { kAll, kBehind, kBefore };
+
+// What each operator looks like: in round 0 itself, then with its neighbours, then with theirs. After the colour refinement of Weisfeiler and Leman (1968).
+class Looks {
+ public:
+  Looks(const std::vector<OperatorName>& operators, Around around) : neighbours_(operators.size()) {
+    std::map<uint32_t, size_t> places;
+    for (size_t i = 0; i < operators.size(); ++i) places[operators[i].number] = i;
+    for (size_t i = 0; i < operators.size(); ++i) {
+      const auto before = InputsWithState(operators, places, i);
+      for (const size_t input : before) {
+        if (around != Around::kBehind) neighbours_[i].push_back({input, false});
+        if (around != Around::kBefore && HasState(operators[i])) neighbours_[input].push_back({i, true});
+      }
+    }
+    std::vector<size_t> looks;
+    for (const OperatorName& one : operators) looks.push_back(std::hash<std::string>()(one.name + "\n" + one.type));
+    rounds_.push_back(std::move(looks));
+    while (rounds_.size() < kMostRounds) rounds_.push_back(Next(rounds_.back()));
+  }
+  size_t At(size_t round, size_t one) const { return rounds_[round][one]; }
+
+ private:
+  struct Neighbour {
+    size_t one;
+    bool behind;
+  };
+  // Steps come and go with the way a program is written: one looks through them.
+  static std::vector<size_t> InputsWithState(const std::vector<OperatorName>& operators, const std::map<uint32_t, size_t>& places,
+                                             size_t one) {
+    std::vector<size_t> all;
+    for (const uint32_t number : operators[one].inputs) {
+      const auto input = places.find(number);
+      if (input == places.end() || input->second >= one) continue;  // damaged: operators are built in this order
+      if (HasState(operators[input->second])) {
+        all.push_back(input->second);
+        continue;
+      }
+      const auto further = InputsWithState(operators, places, input->second);
+      all.insert(all.end(), further.begin(), further.end());
+    }
+    return all;
+  }
+  std::vector<size_t> Next(const std::vector<size_t>& looks) const {
+    std::vector<size_t> next;
+    for (size_t i = 0; i < looks.size(); ++i) {
+      std::vector<size_t> around;
+      for (const Neighbour& neighbour : neighbours_[i]) around.push_back(Mixed(looks[neighbour.one], neighbour.behind ? 1 : 2));
+      std::sort(around.begin(), around.end());
+      size_t hash = looks[i];
+      for (const size_t one : around) hash = Mixed(hash, one);
+      next.push_back(hash);
+    }
+    return next;
+  }
+
+  std::vector<std::vector<Neighbour>> neighbours_;
+  std::vector<std::vector<size_t>> rounds_;
+};
+
+class Matching {
+ public:
+  Matching(const std::vector<OperatorName>& before, const std::vector<OperatorName>& now)
+      : before_(before), now_(now), old_of_(now.size()), taken_(before.size()) {}
+
+  void Run() {
+    // What is the same with all around it is certain; then less and less will do, as long as there is one on each side.
+    for (const Around around : {Around::kAll, Around::kBehind, Around::kBefore}) {
+      const Looks before(before_, around), now(now_, around);
+      for (size_t round = kMostRounds; round-- > 1;) MatchAlike(before, now, round, 1);
+    }
+    const Looks before(before_, Around::kAll), now(now_, Around::kAll);
+    MatchAlike(before, now, 0, 1);
+    // Several that nothing tells apart keep their order.
+    MatchAlike(before, now, 0, before_.size());
+    // An output that goes elsewhere now.
+    MatchOnlyOutput();
+  }
+  const std::vector<std::optional<size_t>>& old_of() const { return old_of_; }
+  Status CheckAllFound() const {
+    for (size_t i = 0; i < before_.size(); ++i) {
+      if (!taken_[i] && HasState(before_[i])) return Lost(i);
+    }
+    return OkStatus();
+  }
+
+ private:
+  void MatchAlike(const Looks& looks_before, const Looks& looks_now, size_t round, size_t most) {
+    std::map<size_t, std::pair<std::vector<size_t>, std::vector<size_t>>> alike;
+    for (size_t i = 0; i < before_.size(); ++i) {
+      if (!taken_[i]) alike[looks_before.At(round, i)].first.push_back(i);
+    }
+    for (size_t i = 0; i < now_.size(); ++i) {
+      if (!old_of_[i]) alike[looks_now.At(round, i)].second.push_back(i);
+    }
+    for (const auto& [look, both] : alike) {
+      if (both.first.size() != both.second.size() || both.first.size() > most) continue;
+      for (size_t i = 0; i < both.first.size(); ++i) Match(both.first[i], both.second[i]);
+    }
+  }
+  void MatchOnlyOutput() {
+    std::vector<size_t> old, fresh;
+    for (size_t i = 0; i < before_.size(); ++i) {
+      if (!taken_[i] && before_[i].name == "output") old.push_back(i);
+    }
+    for (size_t i = 0; i < now_.size(); ++i) {
+      if (!old_of_[i] && now_[i].name == "output") fresh.push_back(i);
+    }
+    if (old.size() == 1 && fresh.size() == 1) Match(old[0], fresh[0]);
+  }
+  void Match(size_t old, size_t fresh) {
+    taken_[old] = true;
+    old_of_[fresh] = old;
+  }
+
+  Status Lost(size_t old) const {
+    const OperatorName& lost = before_[old];
+    std::string alike, other;
+    for (size_t i = 0; i < now_.size(); ++i) {
+      if (old_of_[i] || now_[i].name != lost.name) continue;
+      std::string& list = now_[i].type == lost.type ? alike : other;
+      list += (list.empty() ? "" : ", ") + Text(now_[i]);
+    }
+    const std::string state = "the stream has state of the operator " + Text(lost) + ", ";
+    if (!alike.empty())
+      return FailedPrecondition(state + "and it is not clear which of these has it now: " + alike +
+                                "; change one of them at a time, or begin a new stream");
+    if (!other.empty())
+      return FailedPrecondition(state + "where the program now has another type: " + other +
+                                "; keep the types of key and results, or begin a new stream");
+    return FailedPrecondition(state + "which the program no longer has; --allow-non-restored-state drops it");
+  }
+
+  const std::vector<OperatorName>&before_, &now_;
+  std::vector<std::optional<size_t>> old_of_;  // of each operator now
+  std::vector<bool> taken_;
+};
+
+// Logs of an earlier version have numbers and names only: there an operator keeps its place.
+Status CheckPlaces(const std::vector<OperatorName>& before, const std::vector<OperatorName>& now) {
+  for (const OperatorName& old : before) {
+    const auto same = std::find_if(now.begin(), now.end(), [&](const OperatorName& one) { return one.number == old.number; });
+    if (same != now.end() && same->name == old.name) continue;
+    return FailedPrecondition("the stream has state of the operator " + Text(old) + ", where the program now has " +
+                              (same == now.end() ? "none" : Text(*same)) +
+                              "; run the unchanged program once, or begin a new stream");
+  }
+  return OkStatus();
+}
+
+}  // namespace
+
+Result<OperatorMatch> MatchOperators(const std::vector<OperatorName>& before, const std::vector<OperatorName>& now, uint32_t next,
+                                     LostState lost) {
+  OperatorMatch match;
+  const bool known = std::any_of(before.begin(), before.end(), [](const OperatorName& one) { return !one.type.empty(); });
+  if (!known) {
+    if (const Status places = CheckPlaces(before, now); !places.ok()) return places;
+    for (const OperatorName& one : now) match.numbers.push_back(one.number);
+    return match;
+  }
+  Matching matching(before, now);
+  matching.Run();
+  if (const Status found = matching.CheckAllFound(); !found.ok() && lost == LostState::kRefused) return found;
+  match.same_program = before.size() == now.size();
+  for (size_t i = 0; i < now.size(); ++i) {
+    const auto old = matching.old_of()[i];
+    match.same_program = match.same_program && old == i;
+    match.numbers.push_back(old ? before[*old].number : next++);
+  }
+  return match;
+}
+
+std::vector<OperatorName> Renumbered(std::vector<OperatorName> operators, const std::vector<uint32_t>& numbers) {
+  for (OperatorName& one : operators) {
+    one.number = numbers[one.number];
+    for (uint32_t& input : one.inputs) input = numbers[input];
+  }
+  return operators;
+}
+
+}  // namespace tusk::stream

@@ -1,0 +1,83 @@
+#include "mapreduce/datastream/checkpoint/operator_names.h"
+
+#include <cxxabi.h>
+
+#include <algorithm>
+#include <cstdlib>
+#include <memory>
+
+#include "mapreduce/datastream/operators/exchange.h"
+
+namespace tusk::stream {
+namespace {
+
+void Replace(std::string_view what, std::string_view by, std::string* text) {
+  for (size_t at = 0; (at = text->find(what, at)) != text->npos; at += by.size()) text->replace(at, what.size(), by);
+}
+
+// As the program writes it. A view and the string that is kept of it are the same type here.
+std::string TextOfType(const std::type_info& type) {
+  int status = 0;
+  const std::unique_ptr<char, decltype(&std::free)> name(abi::__cxa_demangle(type.name(), nullptr, nullptr, &status), &std::free);
+  std::string text = status == 0 ? name.get() : type.name();
+  Replace("std::__cxx11::basic_string<char, std::char_traits<char>, std::allocator<char> >", "std::string", &text);
+  Replace("std::basic_string_view<char, std::char_traits<char> >", "std::string", &text);
+  Replace("tusk::stream::", "", &text);
+  Replace("(anonymous namespace)::", "", &text);
+  Replace(" >", ">", &text);
+  return text;
+}
+
+std::string TypeOf(const Node& node) {
+  if (const auto* output = dynamic_cast<const AnyOutput*>(&node)) return TextOf(output->spec());
+  std::string text;
+  for (const std::type_info* type : node.types()) text += (text.empty() ? "" : " -> ") + TextOfType(*type);
+  return text;
+}
+
+// Those that give their records to this one, through exchanges, too.
+void AddInputs(const Graph& graph, const Node& to, std::vector<uint32_t>* inputs) {
+  for (const auto& from : graph.nodes()) {
+    const auto& emitters = from->emitters();
+    const bool gives = std::any_of(emitters.begin(), emitters.end(), [&to](const AnyEmitter* emitter) {
+      return std::any_of(emitter->to.begin(), emitter->to.end(), [&to](const void* receiver) { return to.Has(receiver); });
+    });
+    if (!gives) continue;
+    if (const auto* inlet = dynamic_cast<const Inlet*>(from.get())) {
+      AddInputs(graph, *inlet->outlet(), inputs);
+    } else {
+      inputs->push_back(from->number());
+    }
+  }
+}
+
+}  // namespace
+
+std::vector<OperatorName> OperatorsOf(const Graph& graph) {
+  std::vector<OperatorName> all;
+  for (const auto& node : graph.nodes()) {
+    if (node->number() >= Graph::kFirstExchange) continue;
+    OperatorName& one = all.emplace_back(OperatorName{node->number(), node->name(), TypeOf(*node), {}, node->level()});
+    AddInputs(graph, *node, &one.inputs);
+  }
+  return all;
+}
+
+std::vector<OutputOf> OutputsOf(const Graph& graph) {
+  std::vector<OutputOf> all;
+  for (const auto& node : graph.nodes()) {
+    if (const auto* output = dynamic_cast<const AnyOutput*>(node.get())) all.push_back({node->number(), output->spec()});
+  }
+  return all;
+}
+
+std::string TextOf(const OutputSpec& spec) {
+  std::string text = spec.kind;
+  for (const auto& [name, value] : spec.options) {
+    // How files are cut and begin may change without it being another output, and properties of clients may be passwords.
+    if (name != "head" && !name.starts_with("roll_") && !name.starts_with("property.")) text += " " + value;
+  }
+  return text;
+}
+
+}  // namespace tusk::stream

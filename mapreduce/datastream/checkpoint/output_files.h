@@ -1,0 +1,57 @@
+// Outputs that are files of the DFS: FOLDER/part-NODE-NUMBER, which readers see grow with each committed batch.
+//
+// The log says where each batch's bytes belong, so they can be given again: what is there already is left out.
+// Durability: what was only flushed may be lost with all machines; the log has it until it is synced.
+// Thread: the driver's.
+#pragma once
+
+#include <functional>
+#include <map>
+#include <memory>
+#include <string>
+#include <vector>
+
+#include "mapreduce/datastream/checkpoint/log_record.h"
+#include "mapreduce/datastream/checkpoint/stream_files.h"
+
+namespace tusk::stream {
+
+class OutputFiles {
+ public:
+  // `check`: fails when another driver has begun. Asked behind each new file: a driver that was replaced must not write again what the next one has joined with
+  // another file.
+  OutputFiles(StreamFiles* files, std::string folder, std::function<Status()> check)
+      : files_(*files), folder_(std::move(folder)), check_(std::move(check)) {}
+  Status Take(uint64_t batch, const OutputPart& part);
+  // Where the next bytes of an output go: on in the file that it was at, or into a new one, if that is not as it was left, or another stream's.
+  Result<OutputPosition> Place(const OutputPosition& left);
+  Status Flush();  // readers see it
+  Status Sync();   // on disk
+  Status Close();
+  Status CloseFileOf(uint32_t node);  // nothing more comes into it
+  // Small files that are closed become one when they have `full` bytes together, or are very many. Only those that no driver will write again: the output is
+  // at a later file, and batches up to `settled` are never given again.
+  void JoinSmall(const OutputPosition& position, uint64_t full, uint64_t settled);
+
+ private:
+  struct Ended {
+    uint64_t number = 0, length = 0;
+    uint64_t batch = 0;  // the last one in it
+  };
+  struct Open {
+    uint64_t number = 0, length = 0, batch = 0;
+    std::unique_ptr<GrowingFile> file{};
+    bool written = false, synced = true;
+  };
+  std::string PathOf(const OutputPart& part) const;
+  Result<uint64_t> LengthOf(const OutputPosition& position);
+  Result<Open> OpenFile(const OutputPart& part);
+
+  StreamFiles& files_;
+  const std::string folder_;
+  const std::function<Status()> check_;
+  std::map<uint32_t, Open> open_;                 // by output
+  std::map<uint32_t, std::vector<Ended>> ended_;  // and not joined
+};
+
+}  // namespace tusk::stream

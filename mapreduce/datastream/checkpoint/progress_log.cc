@@ -1,0 +1,213 @@
+#include "mapreduce/datastream/checkpoint/progress_log.h"
+
+#include <algorithm>
+
+#include "common/base/random.h"
+#include "common/base/try.h"
+#include "mapreduce/datastream/checkpoint/log_files.h"
+#include "mapreduce/datastream/checkpoint/snapshot_names.h"
+
+namespace tusk::stream {
+namespace {
+
+constexpr uint32_t kMostExchanges = 1024;  // of a program
+
+// What holds when its batch is committed: a record is left out once.
+LogTry Behind(const LogTry& one) { return {one.hunt.phase == Hunt::Phase::kLeaveOut ? Hunt{} : one.hunt, false}; }
+
+}  // namespace
+
+void FollowOutputs(const LogCommit& commit, std::vector<OutputPosition>* positions) {
+  for (const OutputPart& part : commit.outputs) {
+    const auto known = std::find_if(positions->begin(), positions->end(), [&](const auto& one) { return one.node == part.node; });
+    OutputPosition& position = known == positions->end() ? positions->emplace_back(OutputPosition{part.node}) : *known;
+    if (part.offset == 0) position.begun = commit.batch.clock;
+    position.file = part.file;
+    position.offset = part.offset + part.bytes.size();
+    position.records += part.records;
+  }
+}
+
+std::string ProgressLog::PathOf(uint64_t number) const { return LogPath(folder_, number); }
+
+Result<std::unique_ptr<ProgressLog>> ProgressLog::Open(StreamFiles* files, std::string folder,
+                                                       const std::vector<OperatorName>& operators, LostState lost) {
+  std::unique_ptr<ProgressLog> log(new ProgressLog(files, std::move(folder)));
+  const auto list = [&]() -> Result<std::vector<uint64_t>> {
+    TUSK_ASSIGN(const auto names, files->Names(log->folder_ + "/log"));
+    return LogNumbers(names);
+  };
+  TUSK_ASSIGN(std::vector<uint64_t> numbers, list());
+  const uint64_t own = numbers.empty() ? 1 : numbers.back() + 1;
+  auto file = files->Create(log->PathOf(own));
+  if (file.status().code() == Code::kAlreadyExists)
+    return Status(Code::kStaleEpoch, "another driver of this stream has begun at the same moment");
+  TUSK_ASSIGN(log->file_, std::move(file));
+  // Others may have used this number since, and have gone on to higher ones.
+  TUSK_ASSIGN(numbers, list());
+  if (numbers.empty() || numbers.back() != own) {
+    TUSK_TRY(files->Delete(log->PathOf(own)));
+    return Status(Code::kStaleEpoch, "another driver of this stream has begun meanwhile");
+  }
+  numbers.pop_back();
+  for (const uint64_t number : numbers) TUSK_TRY(files->TakeOver(log->PathOf(number)).status());
+  TUSK_TRY(log->Read(own));
+  // Before the new program's names are written down.
+  const auto match = MatchOperators(log->stand_.operators, operators, log->head_.next_operator, lost);
+  if (!match.ok()) {
+    static_cast<void>(files->Delete(log->PathOf(own)));
+    return match.status();
+  }
+  if (log->stand_.stream == 0) log->stand_.stream = SecureRandom64() | 1;
+  log->head_.stream = log->stand_.stream;
+  log->head_.number = own;
+  log->head_.starts = log->stand_.starts;
+  log->TakeProgram(operators, *match);
+  if (log->head_.first_log == 0) log->head_.first_log = own;
+  TUSK_TRY(log->Begin(numbers));
+  return log;
+}
+
+// Takes on what drivers without a commit have left in the files `before`, and removes these: a stream that cannot go on for days would else begin ever more
+// slowly.
+Status ProgressLog::Begin(const std::vector<uint64_t>& before) {
+  TUSK_TRY(Write(head_));
+  if (stand_.last_try != LogTry{}) TUSK_TRY(Write(stand_.last_try));
+  TUSK_TRY(file_->Sync());
+  logs_ = stand_.from.logs;
+  for (const uint64_t number : before) {
+    const std::string path = PathOf(number);
+    if (std::find(logs_.begin(), logs_.end(), path) == logs_.end()) TUSK_TRY(files_.Delete(path));
+  }
+  logs_.push_back(PathOf(head_.number));
+  return OkStatus();
+}
+
+void ProgressLog::TakeProgram(const std::vector<OperatorName>& operators, const OperatorMatch& match) {
+  numbers_ = match.numbers;
+  head_.operators = Renumbered(operators, numbers_);
+  for (const OperatorName& one : head_.operators) head_.next_operator = std::max(head_.next_operator, one.number + 1);
+  // What exchanges know, how far each task is, is told again in the first batch. That of another program would be taken for theirs.
+  if (!match.same_program) head_.first_exchange += kMostExchanges;
+  stand_.operators = head_.operators;
+  stand_.from.numbers = numbers_;
+  stand_.from.first_exchange = head_.first_exchange;
+}
+
+Status ProgressLog::Read(uint64_t own) {
+  TUSK_ASSIGN(const LogFiles all, FindLogFiles(&files_, folder_, own));
+  head_ = all.head;
+  stand_.from = {head_.snapshot_batch, head_.snapshot_batch, head_.snapshots, {}, {}, head_.first_exchange};
+  stand_.positions = head_.positions;
+  stand_.operators = head_.operators;
+  stand_.stream = head_.stream;
+  stand_.clock = head_.clock;
+  stand_.starts = 0;
+  for (const std::string& path : all.paths) {
+    const uint64_t batch_before = stand_.from.batch;
+    const auto take = [&](LogRecord& record) {
+      if (const auto* head = std::get_if<LogHead>(&record)) stand_.starts = head->starts;
+      if (const auto* one = std::get_if<LogTry>(&record)) stand_.last_try = *one;
+      auto* const commit = std::get_if<LogCommit>(&record);
+      return commit == nullptr ? OkStatus() : Follow(std::move(*commit), path);
+    };
+    TUSK_ASSIGN(const uint64_t bytes, ReadLog(&files_, path, take));
+    if (stand_.from.batch == batch_before) continue;
+    stand_.from.logs.push_back(path);
+    bytes_ += bytes;
+  }
+  ++stand_.starts;
+  try_ = stand_.last_try;
+  last_ = stand_.from.batch;
+  return OkStatus();
+}
+
+Status ProgressLog::Follow(LogCommit commit, const std::string& path) {
+  if (commit.batch.number <= stand_.from.batch) return OkStatus();
+  if (commit.batch.number != stand_.from.batch + 1) {
+    return Corruption("the progress log " + path + " goes on with batch " + std::to_string(commit.batch.number) +
+                      " behind batch " + std::to_string(stand_.from.batch) + "; a file of the log is missing");
+  }
+  stand_.from.batch = commit.batch.number;
+  stand_.clock = commit.batch.clock;
+  stand_.starts = 0;
+  stand_.last_try = Behind(stand_.last_try);
+  FollowOutputs(commit, &stand_.positions);
+  const uint64_t published = commit.published;
+  commit.changes.clear();
+  std::vector<LogCommit>& open = stand_.unpublished;
+  open.push_back(std::move(commit));
+  const auto arrived = [published](const LogCommit& one) { return one.batch.number <= published; };
+  open.erase(open.begin(), std::partition_point(open.begin(), open.end(), arrived));
+  return OkStatus();
+}
+
+Status ProgressLog::Write(const LogRecord& record) {
+  std::string bytes;
+  AppendRecord(record, &bytes);
+  bytes_ += bytes.size();
+  return file_->Append(bytes);
+}
+
+Status ProgressLog::Commit(const LogCommit& commit) {
+  TUSK_TRY(Write(commit));
+  TUSK_TRY(file_->Sync());
+  last_ = commit.batch.number;
+  try_ = Behind(try_);
+  return OkStatus();
+}
+
+Status ProgressLog::Note(const LogTry& one) {
+  try_ = one;
+  TUSK_TRY(Write(one));
+  return file_->Sync();
+}
+
+RestorePoint ProgressLog::point() const {
+  RestorePoint point{last_, head_.snapshot_batch, head_.snapshots, logs_, numbers_, head_.first_exchange};
+  return point;
+}
+
+// The new file is there before the old one is closed: who cannot close that one has been replaced, and leaves an empty file.
+Status ProgressLog::NextFile(LogHead head) {
+  head.number = head_.number + 1;
+  head.starts = 0;
+  auto file = files_.Create(PathOf(head.number));
+  if (file.status().code() == Code::kAlreadyExists) return Status(Code::kStaleEpoch, "another driver of this stream has begun");
+  TUSK_TRY(file.status());
+  TUSK_TRY(file_->Close());
+  file_ = std::move(*file);
+  head_ = std::move(head);
+  logs_.push_back(PathOf(head_.number));
+  TUSK_TRY(Write(head_));
+  return file_->Sync();
+}
+
+Status ProgressLog::BeginSnapshot() {
+  // Snapshots that fail again and again leave a file each. Without a new one a restart only reads more.
+  constexpr size_t kMostFiles = 32;
+  bytes_before_snapshot_ = bytes_;
+  return logs_.size() > kMostFiles ? OkStatus() : NextFile(head_);
+}
+
+Status ProgressLog::TurnSnapshot(uint64_t batch, Time clock, std::vector<std::string> snapshots,
+                                 std::vector<OutputPosition> positions) {
+  const uint64_t oldest = head_.first_log;
+  LogHead head = head_;
+  head.snapshot_batch = batch;
+  head.clock = clock;
+  head.snapshots = std::move(snapshots);
+  head.positions = std::move(positions);
+  // The present file began with the snapshot.
+  head.first_log = head_.number;
+  logs_ = {PathOf(head_.number)};
+  bytes_ -= bytes_before_snapshot_;
+  TUSK_TRY(NextFile(std::move(head)));
+  for (uint64_t number = oldest; number < head_.first_log; ++number) TUSK_TRY(files_.Delete(PathOf(number)));
+  // Also those that a driver began and did not end. A later driver may have a newer one.
+  TUSK_ASSIGN(const auto names, files_.Names(folder_ + "/state"));
+  for (const std::string& name : NeedlessSnapshots(names, batch, clock)) TUSK_TRY(files_.Delete(folder_ + "/state/" + name));
+  return OkStatus();
+}
+
+}  // namespace tusk::stream

@@ -1,0 +1,82 @@
+#include "mapreduce/datastream/program/stream_program.h"
+
+#include <algorithm>
+
+#include "common/base/try.h"
+#include "common/net/socket.h"
+#include "mapreduce/datastream/checkpoint/dfs_stream_files.h"
+#include "mapreduce/datastream/connectors/receivers.h"
+#include "mapreduce/datastream/distributed/worker.h"
+#include "mapreduce/datastream/program/serve.h"
+#include "mapreduce/datastream/status/orders.h"
+#include "mapreduce/datastream/status/stream_folder.h"
+#include "mapreduce/hadoop_streaming/task_setup.h"
+#include "mapreduce/protocol/ids.h"
+
+namespace tusk::stream {
+namespace {
+
+constexpr std::chrono::seconds kNameNodePatience{10};
+
+// The address by which other machines of the cluster reach this one: that of its way to the NameNode.
+Result<std::string> OwnHost(const dfs::FileSystem& files) {
+  const std::string uri = files.Uri();
+  TUSK_ASSIGN(const auto namenode, net::ParseEndpoint(uri.substr(uri.find("//") + 2)));
+  TUSK_ASSIGN(const net::Socket socket, net::Socket::Connect(namenode, kNameNodePatience, {.foreign = true}));
+  return socket.LocalAddress();
+}
+
+}  // namespace
+
+Status TakeStateOptions(const mr::Context& arguments, ServeOptions* options) {
+  TUSK_ASSIGN(const int64_t attempts, arguments.GetInteger(kAttemptsArgument, static_cast<int64_t>(options->attempts)));
+  TUSK_ASSIGN(const int64_t skip, arguments.GetInteger(kSkipArgument, 0));
+  options->attempts = static_cast<uint64_t>(std::max<int64_t>(1, attempts));
+  options->skip_bad_records = static_cast<uint64_t>(std::max<int64_t>(0, skip));
+  if (!arguments.Get(kDropArgument).empty()) options->lost_state = LostState::kDropped;
+  return OkStatus();
+}
+
+mr::ProgramTraits StreamProgram::traits() const {
+  mr::ProgramTraits traits;
+  traits.inputs.front().rows = true;
+  traits.map_only = true;
+  traits.lazy_output = true;
+  traits.fresh_process = true;
+  return traits;
+}
+
+Status StreamProgram::RunMap(mr::MapRun& run) const {
+  // The run outlives all that is made here.
+  const std::shared_ptr<dfs::FileSystem> file_system(std::shared_ptr<void>(), &run.fs);
+  DfsStreamFiles files(file_system);
+  ServeOptions options;
+  TUSK_ASSIGN(const int64_t tasks, run.context.GetInteger(kTasksArgument, 1));
+  TUSK_ASSIGN(const int64_t interval, run.context.GetInteger(kIntervalArgument, options.longest_batch.count()));
+  TUSK_ASSIGN(const std::string host, OwnHost(run.fs));
+  TUSK_TRY(mr::BringFiles(run.fs, run.context));
+  const Place place{run.context.task().index, static_cast<uint32_t>(tasks)};
+  options.member = {define_, place, &run.context, file_system, &files, host};
+  options.name = run.context.Get(kNameArgument);
+  options.folder = run.context.Get(kFolderArgument);
+  options.longest_batch = std::chrono::milliseconds(interval);
+  TUSK_TRY(TakeStateOptions(run.context, &options));
+  options.make_receiver = MakeReceiverFor(options.name);
+  const auto killed = [&run] {
+    run.progress.Beat();
+    return run.progress.killed();
+  };
+  if (place.task == 0) {
+    const Status served = Serve(std::move(options), killed);
+    return served.code() == Code::kInvalidArgument ? Status(served.code(), std::string(mr::kCannotGoOn) + served.message())
+                                                   : served;
+  }
+  Orders orders(&run.fs, {EndMark(options.folder)}, killed);
+  const auto find_driver = [&, folder = options.folder]() -> Result<net::Endpoint> {
+    TUSK_ASSIGN(const DriverAddress driver, ReadDriverAddress(run.fs, folder));
+    return driver.tasks;
+  };
+  return RunWorker(std::move(options.member), find_driver, [&orders] { return orders.Stop(); });
+}
+
+}  // namespace tusk::stream

@@ -1,0 +1,164 @@
+#include "mapreduce/datastream/status/why_stuck.h"
+
+#include <algorithm>
+#include <chrono>
+#include <cmath>
+
+#include "common/base/json_writer.h"
+#include "common/base/units.h"
+
+namespace tusk::stream {
+namespace {
+
+using Kind = Hindrance::Kind;
+
+constexpr int64_t kLongMs = 10'000;  // an idle split counts no more after half of it
+constexpr double kBusy = 0.8;        // of its time
+constexpr uint64_t kManyStarts = 3;  // one may be a machine that was lost
+
+std::string Since(const StreamStatus& status, int64_t then_ms) {
+  return "for " + FormatDuration(std::chrono::milliseconds(std::max<int64_t>(0, status.now_ms - then_ms)));
+}
+
+const StreamStatus::Load* Busiest(const StreamStatus& status) {
+  const auto busiest =
+      std::max_element(status.loads.begin(), status.loads.end(), [](const auto& a, const auto& b) { return a.busy < b.busy; });
+  return busiest == status.loads.end() ? nullptr : &*busiest;
+}
+
+std::optional<Hindrance> SlowOperator(const StreamStatus& status) {
+  const StreamStatus::Load* const load = Busiest(status);
+  const bool long_batch = status.batch_since_ms > 0 && status.now_ms - status.batch_since_ms >= kLongMs;
+  const bool busy = load != nullptr && load->busy >= kBusy;
+  if (!long_batch && !busy) return std::nullopt;
+  Hindrance slow{Kind::kSlow, "", long_batch ? status.batch_since_ms : 0};
+  if (long_batch) slow.sentence = "batch " + std::to_string(status.batch + 1) + " runs " + Since(status, status.batch_since_ms);
+  if (load == nullptr) return slow;
+  slow.task = load->task;
+  // While a batch runs, the figures are those of the ones before it.
+  slow.sentence += (long_batch ? "; before it, task " : "task ") + std::to_string(load->task) + " worked " +
+                   std::to_string(std::lround(100 * load->busy)) + " % of its time on " + OperatorsOn(status, load->level);
+  double others = 0;
+  size_t count = 0;
+  for (const StreamStatus::Load& one : status.loads) {
+    if (one.level == load->level && one.task != load->task) others += one.busy, ++count;
+  }
+  if (count == 0) return slow;
+  const double mean = others / static_cast<double>(count);
+  slow.sentence += ", the others " + std::to_string(std::lround(100 * mean)) + " %";
+  slow.sentence += mean < load->busy / 2 ? ": few keys or splits have most records" : ": more tasks would help (--parallelism)";
+  return slow;
+}
+
+std::optional<Hindrance> UnreadableSplit(const StreamStatus& status) {
+  const auto split =
+      std::find_if(status.splits.begin(), status.splits.end(), [](const StreamStatus::Split& one) { return !one.error.empty(); });
+  if (split == status.splits.end()) return std::nullopt;
+  return Hindrance{Kind::kSource,
+                   "the source " + std::to_string(split->source) + " waits for " + split->place + ": " + split->error,
+                   0,
+                   split->source,
+                   std::nullopt,
+                   split->place};
+}
+
+std::optional<Hindrance> HeldWatermark(const StreamStatus& status) {
+  const StreamStatus::Split* lowest = nullptr;
+  std::optional<int64_t> highest;
+  for (const StreamStatus::Split& split : status.splits) {
+    if (split.watermark_ms && split.state != "ended")
+      highest = std::max(highest.value_or(*split.watermark_ms), *split.watermark_ms);
+    if (split.state != "active") continue;
+    // One that has given no event time yet holds up all.
+    if (lowest == nullptr || split.watermark_ms < lowest->watermark_ms) lowest = &split;
+  }
+  if (lowest == nullptr || !highest || lowest->watermark_ms == highest) return std::nullopt;
+  if (status.now_ms - lowest->watermark_since_ms < kLongMs) return std::nullopt;
+  const std::string behind =
+      lowest->watermark_ms
+          ? "is " + FormatDuration(std::chrono::milliseconds(*highest - *lowest->watermark_ms)) + " behind the others"
+          : "has given no event time yet";
+  return Hindrance{Kind::kWatermark,
+                   "the split " + lowest->place + " holds the watermark " + Since(status, lowest->watermark_since_ms) + ": it " +
+                       behind + ", at position " + lowest->position,
+                   lowest->watermark_since_ms,
+                   lowest->source,
+                   std::nullopt,
+                   lowest->place};
+}
+
+std::string_view KindName(Kind kind) {
+  switch (kind) {
+    case Kind::kTasks: return "tasks";
+    case Kind::kOutput: return "output";
+    case Kind::kProgram: return "program";
+    case Kind::kRestarts: return "restarts";
+    case Kind::kSource: return "source";
+    case Kind::kSlow: return "slow";
+    case Kind::kWatermark: return "watermark";
+    case Kind::kNothing: return "nothing";
+    case Kind::kNoInput: return "no_input";
+  }
+  return "";
+}
+
+}  // namespace
+
+std::string OperatorsOn(const StreamStatus& status, uint32_t level) {
+  std::string names;
+  for (const StreamStatus::Operator& one : status.operators) {
+    if (one.level != level || one.name == "output") continue;
+    names += (names.empty() ? "" : ", ") + one.name + " " + std::to_string(one.number);
+  }
+  return names.empty() ? "its outputs" : names;
+}
+
+Hindrance WhyStuck(const StreamStatus& status) {
+  if (status.awaits_tasks_since_ms > 0) {
+    return {Kind::kTasks,
+            "not all " + std::to_string(status.tasks) + " tasks of the stream run, " +
+                Since(status, status.awaits_tasks_since_ms) + "; each needs a free map slot",
+            status.awaits_tasks_since_ms};
+  }
+  if (!status.waiting.empty()) {
+    const auto& first = *std::min_element(status.waiting.begin(), status.waiting.end(),
+                                          [](const auto& a, const auto& b) { return a.since_ms < b.since_ms; });
+    return {Kind::kOutput,
+            "the output " + std::to_string(first.output) + " (" + first.to + ") takes nothing " + Since(status, first.since_ms) +
+                ": " + first.error,
+            first.since_ms, first.output};
+  }
+  if (!status.failure.empty()) {
+    return {Kind::kProgram,
+            "the program fails in batch " + std::to_string(status.batch + 1) +
+                ", and the stream looks for the record: " + status.failure,
+            status.last_batch_ms};
+  }
+  if (status.starts > kManyStarts) {
+    return {Kind::kRestarts,
+            "the stream has begun " + std::to_string(status.starts) +
+                " times since its last batch; `tusk stream logs` shows what ended it",
+            status.last_batch_ms};
+  }
+  if (auto unreadable = UnreadableSplit(status)) return *unreadable;
+  if (auto slow = SlowOperator(status)) return *slow;
+  if (auto held = HeldWatermark(status)) return *held;
+  if (status.now_ms - status.last_batch_ms >= kLongMs) {
+    return {Kind::kNoInput, "nothing is stuck: the sources give nothing " + Since(status, status.last_batch_ms),
+            status.last_batch_ms};
+  }
+  return {Kind::kNothing,
+          "nothing is stuck: the last batch ended " +
+              FormatDuration(std::chrono::milliseconds(std::max<int64_t>(0, status.now_ms - status.last_batch_ms))) + " ago"};
+}
+
+std::string ToJson(const Hindrance& hindrance) {
+  return JsonObject([&](JsonWriter& json) {
+    json.Add("stuck", hindrance.stuck(), "kind", KindName(hindrance.kind), "why", hindrance.sentence);
+    json.AddUnlessEmpty("since_ms", hindrance.since_ms, "split", hindrance.split);
+    if (hindrance.operator_number) json.Add("operator", *hindrance.operator_number);
+    if (hindrance.task) json.Add("task", *hindrance.task);
+  });
+}
+
+}  // namespace tusk::stream

@@ -1,0 +1,31 @@
+// What holds a stream up, from its status alone.
+//
+// Thread: pure functions.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+
+#include "mapreduce/datastream/status/stream_status.h"
+
+namespace tusk::stream {
+
+struct Hindrance {
+  // What is worst comes first.
+  enum class Kind : uint8_t { kTasks, kOutput, kProgram, kRestarts, kSource, kSlow, kWatermark, kNothing, kNoInput };
+  Kind kind = Kind::kNothing;
+  std::string sentence{};
+  int64_t since_ms = 0;  // 0: not known
+  std::optional<uint32_t> operator_number{}, task{};
+  std::string split{};
+  bool stuck() const { return kind != Kind::kNothing && kind != Kind::kNoInput; }
+};
+
+Hindrance WhyStuck(const StreamStatus& status);
+std::string ToJson(const Hindrance& hindrance);
+
+// "source 0, timestamps 1": what a task runs in one go, from one exchange to the next.
+std::string OperatorsOn(const StreamStatus& status, uint32_t level);
+
+}  // namespace tusk::stream

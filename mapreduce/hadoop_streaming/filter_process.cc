@@ -1,0 +1,290 @@
+#include "mapreduce/hadoop_streaming/filter_process.h"
+
+#include <fcntl.h>
+#include <poll.h>
+#include <signal.h>
+#include <sys/prctl.h>
+#include <sys/stat.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <cerrno>
+#include <cstdio>
+#include <cstring>
+#include <map>
+
+#include "common/base/try.h"
+
+extern char** environ;
+
+namespace tusk::mr {
+namespace {
+
+constexpr size_t kFedBytes = 64 << 10;  // a pipe's capacity
+constexpr size_t kLastWords = 300;
+
+// The program's file: a path as it is, from the directory; a name from there or from PATH.
+std::string FindProgram(const std::string& name, const std::string& directory) {
+  if (name.starts_with('/')) return name;
+  const std::string here = directory + "/" + name;
+  // What was sent along to be run may be run.
+  if (struct stat file{}; ::stat(here.c_str(), &file) == 0 && S_ISREG(file.st_mode)) ::chmod(here.c_str(), file.st_mode | 0111);
+  if (name.find('/') != std::string::npos || ::access(here.c_str(), X_OK) == 0) return here;
+  const char* path = std::getenv("PATH");
+  std::string_view folders = path != nullptr ? path : "/usr/local/bin:/usr/bin:/bin";
+  while (!folders.empty()) {
+    const size_t end = std::min(folders.find(':'), folders.size());
+    const std::string file = std::string(folders.substr(0, end)) + "/" + name;
+    if (::access(file.c_str(), X_OK) == 0) return file;
+    folders.remove_prefix(std::min(end + 1, folders.size()));
+  }
+  return here;
+}
+
+std::string_view WithoutReturn(std::string_view line) { return line.ends_with('\r') ? line.substr(0, line.size() - 1) : line; }
+
+// In the child, after fork: other threads held locks that nobody opens any more, so only system calls are allowed.
+[[noreturn]] void Become(const char* file, char* const* words, char* const* shell_words, char* const* environment,
+                         const char* directory, const int fds[3], int failed, pid_t parent) {
+  ::signal(SIGPIPE, SIG_DFL);
+  for (int to = 0; to < 3; ++to) {
+    if (::dup2(fds[to], to) < 0) ::_exit(127);
+  }
+  int error = 0;
+  if (::prctl(PR_SET_PDEATHSIG, SIGKILL) != 0 || ::getppid() != parent || ::chdir(directory) != 0) error = errno;
+  if (error == 0) {
+    ::execve(file, words, environment);
+    // A script that does not say what runs it: as everywhere, the shell does.
+    if (errno == ENOEXEC) ::execve(shell_words[0], shell_words, environment);
+    error = errno;
+  }
+  (void)!::write(failed, &error, sizeof error);
+  ::_exit(127);
+}
+
+// Our own environment and what is to be in it: of one name, the last counts.
+std::vector<std::string> Merged(const std::vector<std::string>& more) {
+  std::map<std::string, std::string> by_name;
+  const auto add = [&by_name](const std::string& variable) { by_name[variable.substr(0, variable.find('='))] = variable; };
+  for (char** each = environ; *each != nullptr; ++each) add(*each);
+  for (const std::string& each : more) add(each);
+  std::vector<std::string> variables;
+  for (auto& [name, variable] : by_name) variables.push_back(std::move(variable));
+  return variables;
+}
+
+std::vector<char*> Pointers(std::vector<std::string>& texts) {
+  std::vector<char*> pointers;
+  for (std::string& text : texts) pointers.push_back(text.data());
+  pointers.push_back(nullptr);
+  return pointers;
+}
+
+}  // namespace
+
+Result<std::unique_ptr<FilterProcess>> FilterProcess::Start(Options options) {
+  // A program that ends before it has read everything is an error of the write, not of this process.
+  static const auto ignored = ::signal(SIGPIPE, SIG_IGN);
+  static_cast<void>(ignored);
+  if (options.words.empty()) return InvalidArgument("the " + options.what + " has no program");
+  std::vector<std::string> words = options.words;
+  std::vector<std::string> environment = Merged(options.environment);
+  const std::string file = FindProgram(words[0], options.directory);
+  const std::string directory = options.directory;
+  std::unique_ptr<FilterProcess> process(new FilterProcess(std::move(options)));
+  int ends[4][2];  // input, output, error; and one that tells when the program cannot be executed
+  for (auto& end : ends) end[0] = end[1] = -1;
+  Status status;
+  for (auto& end : ends) {
+    if (status.ok() && ::pipe2(end, O_CLOEXEC) != 0) status = FromErrno(errno, "cannot make a pipe for " + words[0]);
+  }
+  if (status.ok()) {
+    std::vector<std::string> shell_words = words;
+    shell_words[0] = file;
+    shell_words.insert(shell_words.begin(), "/bin/sh");
+    const std::vector<char*> word_pointers = Pointers(words), shell_pointers = Pointers(shell_words),
+                             environment_pointers = Pointers(environment);
+    // Above 2, whatever was closed before: dup2 must not close what is still needed.
+    const int theirs[3] = {::fcntl(ends[0][0], F_DUPFD_CLOEXEC, 3), ::fcntl(ends[1][1], F_DUPFD_CLOEXEC, 3),
+                           ::fcntl(ends[2][1], F_DUPFD_CLOEXEC, 3)};
+    const pid_t parent = ::getpid();
+    process->pid_ = ::fork();
+    if (process->pid_ == 0) {
+      Become(file.c_str(), word_pointers.data(), shell_pointers.data(), environment_pointers.data(), directory.c_str(), theirs,
+             ends[3][1], parent);
+    }
+    if (process->pid_ < 0) status = FromErrno(errno, "cannot start a process for " + words[0]);
+    for (const int fd : theirs) ::close(fd);
+  }
+  for (const int fd : {ends[0][0], ends[1][1], ends[2][1], ends[3][1]}) {
+    if (fd >= 0) ::close(fd);
+  }
+  process->input_ = ends[0][1];
+  process->output_.fd = ends[1][0];
+  process->error_.fd = ends[2][0];
+  int error = 0;
+  ssize_t told = 0;
+  while (status.ok() && (told = ::read(ends[3][0], &error, sizeof error)) < 0 && errno == EINTR) {
+  }
+  if (ends[3][0] >= 0) ::close(ends[3][0]);
+  TUSK_TRY(status);
+  if (told > 0) {
+    return FromErrno(error, "cannot run the " + process->options_.what + " " + words[0] +
+                                " (is it there on every node, or sent along with the job, and executable?)");
+  }
+  for (const int fd : {process->input_, process->output_.fd, process->error_.fd}) ::fcntl(fd, F_SETFL, O_NONBLOCK);
+  return process;
+}
+
+FilterProcess::~FilterProcess() {
+  Close(&input_);
+  Close(&output_.fd);
+  Close(&error_.fd);
+  if (pid_ <= 0) return;
+  ::kill(pid_, SIGKILL);
+  ::waitpid(pid_, nullptr, 0);
+}
+
+void FilterProcess::Close(int* fd) {
+  if (*fd >= 0) ::close(*fd);
+  *fd = -1;
+}
+
+Status FilterProcess::Write(std::string_view bytes) {
+  if (input_ < 0) return OkStatus();
+  waiting_.append(bytes);
+  return waiting_.size() >= kFedBytes ? Flush() : OkStatus();
+}
+
+Status FilterProcess::Flush() {
+  while (input_ >= 0 && written_ < waiting_.size()) TUSK_TRY(Exchange());
+  waiting_.clear();
+  written_ = 0;
+  return OkStatus();
+}
+
+Status FilterProcess::Await(const std::function<bool()>& enough) {
+  TUSK_TRY(Flush());
+  while (!enough()) {
+    if (output_.fd < 0) {
+      TUSK_TRY(Finish());
+      return Aborted("the " + options_.what + " " + options_.words[0] + " ended with exit code 0 while more was wanted of it");
+    }
+    TUSK_TRY(Exchange());
+  }
+  return OkStatus();
+}
+
+Status FilterProcess::Exchange() {
+  const bool feeds = input_ >= 0 && written_ < waiting_.size();
+  pollfd fds[3] = {{feeds ? input_ : -1, POLLOUT, 0}, {output_.fd, POLLIN, 0}, {error_.fd, POLLIN, 0}};
+  const int ready = ::poll(fds, 3, static_cast<int>(options_.silence.count()));
+  if (ready < 0) return errno == EINTR ? OkStatus() : FromErrno(errno, "cannot wait for the " + options_.what);
+  if (ready == 0) {
+    return DeadlineExceeded("the " + options_.what + " " + options_.words[0] + " has neither read nor written anything for " +
+                            std::to_string(options_.silence.count()) + " ms");
+  }
+  options_.on_exchange();
+  if (fds[0].revents != 0) {
+    const ssize_t n = ::write(input_, waiting_.data() + written_, waiting_.size() - written_);
+    if (n > 0) written_ += static_cast<size_t>(n);
+    if (n < 0 && errno == EPIPE) {
+      Close(&input_);  // it has read enough
+    } else if (n < 0 && errno != EAGAIN && errno != EINTR) {
+      return FromErrno(errno, "cannot write to the " + options_.what);
+    }
+  }
+  if (fds[1].revents != 0) TUSK_TRY(ReadLines(output_, options_.on_line));
+  if (fds[2].revents != 0) TUSK_TRY(ReadLines(error_, [this](std::string_view line) { return TakeError(line); }));
+  return OkStatus();
+}
+
+Status FilterProcess::ReadLines(Pipe& from, const std::function<Status(std::string_view)>& use) {
+  char piece[kFedBytes];
+  const ssize_t n = ::read(from.fd, piece, sizeof piece);
+  if (n < 0) return errno == EAGAIN || errno == EINTR ? OkStatus() : FromErrno(errno, "cannot read from the " + options_.what);
+  if (n == 0) {
+    Close(&from.fd);
+    if (from.partial.empty()) return OkStatus();
+    const std::string last = std::move(from.partial);
+    from.partial.clear();
+    return use(WithoutReturn(last));
+  }
+  std::string_view rest(piece, static_cast<size_t>(n));
+  for (size_t end; (end = rest.find('\n')) != std::string_view::npos; rest.remove_prefix(end + 1)) {
+    if (from.partial.empty()) {
+      TUSK_TRY(use(WithoutReturn(rest.substr(0, end))));
+      continue;
+    }
+    from.partial.append(rest.substr(0, end));
+    TUSK_TRY(use(WithoutReturn(from.partial)));
+    from.partial.clear();
+  }
+  from.partial.append(rest);
+  if (from.partial.size() <= kMaxLineBytes) return OkStatus();
+  return ResourceExhausted("the " + options_.what + " wrote a line of more than 1 GiB");
+}
+
+Status FilterProcess::TakeError(std::string_view line) {
+  if (line.starts_with(options_.report_prefix)) {
+    options_.on_report(line.substr(options_.report_prefix.size()));
+    return OkStatus();
+  }
+  std::fprintf(stderr, "%.*s\n", static_cast<int>(std::min<size_t>(line.size(), 1 << 20)), line.data());
+  if (!line.empty()) last_words_ = line.substr(0, kLastWords);
+  return OkStatus();
+}
+
+Status FilterProcess::Finish() {
+  TUSK_TRY(Flush());
+  Close(&input_);
+  while (output_.fd >= 0 || error_.fd >= 0) TUSK_TRY(Exchange());
+  int how = 0;
+  while (::waitpid(pid_, &how, 0) < 0 && errno == EINTR) {
+  }
+  pid_ = -1;
+  if (WIFEXITED(how) && (WEXITSTATUS(how) == 0 || options_.any_exit)) return OkStatus();
+  return Aborted("the " + options_.what + " " + options_.words[0] +
+                 (WIFEXITED(how) ? " ended with exit code " + std::to_string(WEXITSTATUS(how))
+                                 : " was ended by signal " + std::to_string(WTERMSIG(how))) +
+                 (last_words_.empty() ? "" : "; its last words: " + last_words_));
+}
+
+Status RunToEnd(FilterProcess::Options options) {
+  options.on_line = [](std::string_view) { return OkStatus(); };
+  options.on_report = [](std::string_view) {};
+  options.on_exchange = [] {};
+  TUSK_ASSIGN(const auto process, FilterProcess::Start(std::move(options)));
+  return process->Finish();
+}
+
+Result<std::vector<std::string>> SplitCommand(std::string_view command) {
+  std::vector<std::string> words;
+  bool in_word = false;
+  char quote = '\0';
+  for (size_t i = 0; i < command.size(); ++i) {
+    const char c = command[i];
+    if (quote == '\0' && (c == ' ' || c == '\t' || c == '\n')) {
+      in_word = false;
+      continue;
+    }
+    if (!in_word) words.emplace_back();
+    in_word = true;
+    const std::string_view escapable = quote == '\0' ? " \t'\"\\" : quote == '"' ? "\"\\" : "";
+    if (c == '\\' && i + 1 < command.size() && escapable.find(command[i + 1]) != std::string_view::npos) {
+      words.back() += command[++i];
+    } else if (c == quote) {
+      quote = '\0';
+    } else if (quote == '\0' && (c == '\'' || c == '"')) {
+      quote = c;
+    } else {
+      words.back() += c;
+    }
+  }
+  if (quote != '\0')
+    return InvalidArgument("the command " + std::string(command) + " has a quote (" + quote + ") that does not end");
+  return words;
+}
+
+}  // namespace tusk::mr

@@ -1,0 +1,53 @@
+// A job's partitioner and order become bytes in front of the keys, so that sort and merge are those of all jobs.
+#include "mapreduce/hadoop_streaming/line_shuffle.h"
+
+#include "common/base/try.h"
+#include "mapreduce/hadoop_streaming/streaming_program.h"
+#include "mapreduce/records/codec.h"
+
+namespace tusk::mr {
+namespace {
+
+constexpr size_t kNumberBytes = 4;  // of a partition
+
+}  // namespace
+
+Result<LineShuffle> LineShuffle::Of(const Context& context) {
+  LineShuffle shuffle;
+  TUSK_ASSIGN(shuffle.mapped_, KeyEndOf(context, streaming::kSeparator, streaming::kKeyFields));
+  const std::string between = context.Get(streaming::kReducerSeparator, "\t");
+  // What a reducer reads has another separator behind the key only; where it is the same, the key has as many fields as before.
+  shuffle.shuffled_ = {between, between == shuffle.mapped_.separator ? shuffle.mapped_.fields : 1};
+  shuffle.combined_ = shuffle.shuffled_;
+  if (context.Find(streaming::kOutputSeparator)) {
+    TUSK_ASSIGN(shuffle.combined_, KeyEndOf(context, streaming::kOutputSeparator, streaming::kOutputKeyFields));
+  }
+  shuffle.partitions_ = std::max<uint32_t>(context.task().reducers, 1);
+  const std::string separator = context.Get(streaming::kFieldSeparator, "\t");
+  const auto comparator = context.Find(streaming::kComparator);
+  if (comparator) {
+    TUSK_ASSIGN(shuffle.comparator_, KeyFields::Parse(*comparator, separator));
+  }
+  const auto partitioner = context.Find(streaming::kPartitioner);
+  if (partitioner || comparator) {
+    TUSK_ASSIGN(shuffle.partitioner_, KeyFields::Parse(partitioner.value_or(""), separator));
+  }
+  return shuffle;
+}
+
+LineShuffle::Record LineShuffle::Pack(const CutLine& line) {
+  value_.clear();
+  if (comparator_) value_ = line.key;
+  if (line.has_value) value_.append(shuffled_.separator).append(line.value);
+  if (!partitioner_) return {line.key, value_};
+  key_ = EncodeKey<uint32_t>(partitioner_->Partition(line.key, partitions_));
+  key_ += comparator_ ? comparator_->Order(line.key) : line.key;
+  return {key_, value_};
+}
+
+std::array<std::string_view, 2> LineShuffle::ForReducer(std::string_view key, std::string_view value) const {
+  if (comparator_) return {value, {}};
+  return {partitioner_ ? key.substr(kNumberBytes) : key, value};
+}
+
+}  // namespace tusk::mr

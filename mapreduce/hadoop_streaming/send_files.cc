@@ -1,0 +1,76 @@
+#include "mapreduce/hadoop_streaming/send_files.h"
+
+#include <unistd.h>
+
+#include <cstdlib>
+#include <filesystem>
+
+#include "common/base/errno_code.h"
+#include "common/base/try.h"
+#include "dfs/protocol/user_path.h"
+#include "mapreduce/client/upload.h"
+#include "mapreduce/hadoop_streaming/argument_list.h"
+#include "mapreduce/hadoop_streaming/filter_process.h"
+#include "mapreduce/hadoop_streaming/streaming_program.h"
+
+namespace tusk::mr {
+namespace {
+
+// A local file for a while.
+class PackedDirectory {
+ public:
+  PackedDirectory() = default;
+  PackedDirectory(const PackedDirectory&) = delete;
+  ~PackedDirectory() {
+    if (!path_.empty()) ::unlink(path_.c_str());
+  }
+  const std::string& path() const { return path_; }
+
+  // The same bytes for the same files, so that they are sent once.
+  Status Pack(const std::string& directory) {
+    std::string name = std::filesystem::temp_directory_path() / "tusk-files-XXXXXX";
+    const int fd = ::mkstemp(name.data());
+    if (fd < 0) return FromErrno(errno, "cannot make " + name);
+    ::close(fd);
+    path_ = name;
+    FilterProcess::Options tar;
+    tar.what = "program that packs a directory";
+    tar.words = {"tar",       "--sort=name", "--mtime=@0",
+                 "--owner=0", "--group=0",   "--numeric-owner",
+                 "-h",        "-C",          std::filesystem::absolute(directory),
+                 "-cf",       name,          "."};
+    tar.directory = "/";  // programs are looked for there first, and a file called tar may lie where the user is
+    return RunToEnd(std::move(tar)).WithContext("cannot send " + directory);
+  }
+
+ private:
+  std::string path_;
+};
+
+Result<std::string> Upload(dfs::FileSystem& fs, const std::string& staging, SentFile* file) {
+  PackedDirectory packed;
+  std::string path = file->path;
+  if (std::error_code none; !file->archive && std::filesystem::is_directory(path, none)) {
+    TUSK_TRY(packed.Pack(path));
+    path = packed.path();
+    file->archive = true;
+  }
+  TUSK_ASSIGN(UploadedBinary sent, UploadFile(fs, path, staging));
+  return std::move(sent.path);
+}
+
+}  // namespace
+
+Status SendFiles(dfs::FileSystem& fs, const std::string& staging, StreamingCommand* command) {
+  std::string files, archives;
+  for (SentFile& file : command->files) {
+    TUSK_ASSIGN(const std::string path,
+                file.in_dfs ? dfs::AbsolutePath(fs.Uri(), fs.HomeDirectory(), file.path) : Upload(fs, staging, &file));
+    AppendEntry(file.name + path, file.archive ? &archives : &files);
+  }
+  if (!files.empty()) command->options.emplace_back(streaming::kFiles, std::move(files));
+  if (!archives.empty()) command->options.emplace_back(streaming::kArchives, std::move(archives));
+  return OkStatus();
+}
+
+}  // namespace tusk::mr

@@ -1,3 +1,0 @@
-tusk_library(sqlgateway_load
-  SOURCES csv_form.cc date_text.cc load_files.cc load_once.cc load_state.cc local_text.cc row_cutter.cc
-  DEPS tusk::common_cli tusk::common_compress tusk::common_net tusk::common_storage tusk::sqlgateway_client_core tusk::sqlgateway_files)

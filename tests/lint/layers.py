@@ -1,0 +1,79 @@
+"""Which directory may include the headers of which other one. lint.py applies these rules to every #include."""
+
+# A top-level directory may depend only on those before it. tablets and workflow are reserved for services that do not exist yet.
+LAYERS = ["common", "coordination", "dfs", "mapreduce", "tablets", "sqlgateway", "ingest", "workflow", "cluster", "tests"]
+
+# Inside these directories, a subdirectory may depend only on those before it.
+MODULES = {
+    "mapreduce": ["protocol", "records", "history", "client", "shuffle", "io", "task", "api", "map", "reduce", "host", "submit",
+                  "hadoop_streaming", "datastream", "jobtracker", "tasktracker", "command", "examples"],
+    "sqlgateway": ["protocol", "files", "dialect", "tables", "rowlog", "catalog", "engine", "jobs", "warehouse", "api", "worker",
+                   "command", "gateway", "shell", "examples"],
+    "ingest": ["protocol", "client", "load", "collect", "write_api", "command", "examples"],
+}
+
+# The parts of a stream's runtime. The other subdirectories of datastream hold templates, which all of them use.
+STREAM_PARTS = ["status", "checkpoint", "runtime", "distributed", "program", "command"]
+
+# Another top-level directory is used only through subdirectories of these names, or through the paths below. All of common is public.
+PUBLIC_MODULES = {"protocol", "client", "api", "command", "shell"}
+PUBLIC_PATHS = (
+    "coordination/log/",
+    "coordination/raft/",
+    "mapreduce/records/",
+    "mapreduce/datastream/command/",
+    "mapreduce/datastream/stream_connector.h",
+    "sqlgateway/rowlog/",
+    "sqlgateway/tables/",
+    "sqlgateway/warehouse/",
+    "ingest/collect/command.h",
+)
+
+# Only a worker process has SQL sessions.
+SESSION_MODULE = "sqlgateway/worker/"
+
+# Each forwarding header includes the new path of a header that has moved, wherever that is.
+FORWARDING_HEADERS = "cluster/packaging/forwarding_headers/"
+
+TEMPORARY = {
+    ("ingest/write_api/", "sqlgateway/"),
+    ("ingest/command/", "sqlgateway/worker/"),
+    ("sqlgateway/api/", "sqlgateway/worker/"),
+    ("ingest/load/", "sqlgateway/files/"),
+}
+
+
+def order_violation(directory: str, order: list[str], source: str, target: str) -> str | None:
+    if source in order and target in order and order.index(target) > order.index(source):
+        return f"{directory}{source} may not depend on {directory}{target}: the order is {' < '.join(order)}"
+    return None
+
+
+def include_violation(source: str, header: str) -> str | None:
+    """Says why the file `source` may not include `header`, or returns None if it may. Both paths start at the repository's root."""
+    ours, theirs = source.split("/"), header.split("/")
+    if ours[0] == "tests" or source.startswith(FORWARDING_HEADERS):
+        return None
+    if any(source.startswith(a) and header.startswith(b) for a, b in TEMPORARY):
+        return None
+    if ours[0] != theirs[0]:
+        if finding := order_violation("", LAYERS, ours[0], theirs[0]):
+            return finding
+        if theirs[0] == "common" or theirs[1] in PUBLIC_MODULES or header.startswith(PUBLIC_PATHS):
+            return None
+        return f"{header} is not in a public interface of {theirs[0]}; tests/lint/layers.py lists them"
+    if header.startswith(SESSION_MODULE) and not source.startswith(SESSION_MODULE):
+        return f"only {SESSION_MODULE} has SQL sessions; use sqlgateway/warehouse to read and write tables"
+    if ours[:2] == theirs[:2] == ["mapreduce", "datastream"]:
+        return order_violation("mapreduce/datastream/", STREAM_PARTS, ours[2], theirs[2])
+    return order_violation(f"{ours[0]}/", MODULES.get(ours[0], []), ours[1], theirs[1])
+
+
+def placement_violation(source: str) -> str | None:
+    """Finds a file in a directory that has no place in the order, and would therefore escape the rules."""
+    parts = source.split("/")
+    if parts[0] not in LAYERS:
+        return f"{parts[0]} has no place among the layers; add it to tests/lint/layers.py"
+    if parts[0] in MODULES and parts[1] not in MODULES[parts[0]]:
+        return f"{parts[0]}/{parts[1]} has no place in the order of {parts[0]}; add it to tests/lint/layers.py"
+    return None

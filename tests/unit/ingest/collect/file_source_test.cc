@@ -1,0 +1,275 @@
+// With files of the machine, since their inodes are the matter. The clock is the test's, and so are the times of the files.
+#include <fcntl.h>
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include <fstream>
+#include <sstream>
+
+#include "common/base/random.h"
+#include "common/compress/format.h"
+#include "ingest/collect/file_list.h"
+#include "ingest/collect/source.h"
+#include "tests/harness/temporary_folder.h"
+
+namespace tusk::collect {
+namespace {
+
+using ::testing::ElementsAre;
+using ::testing::HasSubstr;
+
+std::string Packed(std::string_view text, std::string_view format = "gzip") {
+  std::string bytes;
+  const auto keep = [&](std::span<const std::byte> part) {
+    bytes.append(reinterpret_cast<const char*>(part.data()), part.size());
+    return OkStatus();
+  };
+  const auto encoder = compress::FormatNamed(format)->encoder();
+  CHECK(encoder->Write(std::as_bytes(std::span(text)), keep).ok() && encoder->Finish(keep).ok());
+  return bytes;
+}
+
+class Logs {
+ public:
+  explicit Logs(const std::string& pattern = "app.log") { flow.files = {Path(pattern)}; }
+
+  std::string Path(const std::string& name) const { return folder_.path() + "/" + name; }
+  bool Has(const std::string& name) const { return std::filesystem::exists(Path(name)); }
+  std::string Bytes(const std::string& name) const { return (std::ostringstream() << std::ifstream(Path(name)).rdbuf()).str(); }
+  void Append(const std::string& name, std::string_view bytes) {
+    std::ofstream(Path(name), std::ios::app) << bytes;
+    Touch(name);
+  }
+  void Truncate(const std::string& name) {
+    std::filesystem::resize_file(Path(name), 0);
+    Touch(name);
+  }
+  void Rename(const std::string& from, const std::string& to) { std::filesystem::rename(Path(from), Path(to)); }
+  void Remove(const std::string& name) { std::filesystem::remove(Path(name)); }
+
+  // What has come since the last time, once the source has nothing left to look at.
+  std::string Read() {
+    const auto complain = [this](const Status& what) { complaint = what.message(); };
+    if (source_ == nullptr) source_ = OpenFiles({flow, position_, false, complain}, clock).value();
+    Batch batch;
+    for (int i = 0; i < 3; ++i) CHECK(source_->Read(&batch).ok());
+    position_ = source_->Position();
+    return batch.lines;
+  }
+  void Kill() { source_.reset(); }
+
+  SimulatedClock clock;
+  FlowSettings flow;
+  std::string complaint;
+
+ private:
+  void Touch(const std::string& name) {
+    clock.Advance(std::chrono::milliseconds(1));
+    const timespec now{clock.WallMillis() / 1000, clock.WallMillis() % 1000 * 1'000'000}, times[] = {now, now};
+    PCHECK(::utimensat(AT_FDCWD, Path(name).c_str(), times, 0) == 0);
+  }
+
+  testing::TemporaryFolder folder_;
+  std::unique_ptr<Source> source_;
+  std::string position_;
+};
+
+TEST(NamesBeforeRotation, AreThoseWithoutNumbersAndExtension) {
+  EXPECT_THAT(NamesBeforeRotation("/l/app.log-2026-12.gz"), ElementsAre("/l/app.log-2026-12", "/l/app.log-2026", "/l/app.log"));
+  for (const char* name : {"/l/app.log", "/l/app2", "/l/.1", "/l.1/2", "7"})
+    EXPECT_THAT(NamesBeforeRotation(name), ElementsAre()) << name;
+}
+
+TEST(FileSource, GivesEachLineOnceWhateverRotationAndKillsDo) {
+  for (uint64_t seed = 1; seed <= 150; ++seed) {
+    SCOPED_TRACE("seed " + std::to_string(seed));
+    Random random(seed);
+    Logs logs(seed % 3 == 0 ? "" : seed % 3 == 1 ? "*.log" : "app.log");
+    std::vector<std::string> written;
+    std::string sent;
+    const auto write = [&](const std::string& name) {
+      for (uint64_t lines = 1 + random.Below(random.OneIn(3) ? 40 : 3); lines > 0; --lines) {
+        logs.Append(name,
+                    written.emplace_back("line " + std::to_string(written.size()) + std::string(random.Below(80), '.')) + "\n");
+      }
+    };
+    // The collector may look, or die, between any two things that happen.
+    const auto meanwhile = [&] {
+      if (random.OneIn(2)) sent += logs.Read();
+      if (random.OneIn(4)) logs.Kill();
+    };
+    const auto copy = [&](const std::string& bytes, const std::string& to) {
+      const size_t half = random.Below(bytes.size() + 1);
+      logs.Append(to, bytes.substr(0, half)), meanwhile();
+      logs.Append(to, bytes.substr(half)), meanwhile();
+    };
+    for (int generation = 0; generation < 6; ++generation) {
+      write("app.log"), meanwhile(), write("app.log"), meanwhile();
+      for (int old = generation; old > 0; --old) {
+        const std::string extension = logs.Has("app.log." + std::to_string(old)) ? "" : ".gz";
+        logs.Rename("app.log." + std::to_string(old) + extension, "app.log." + std::to_string(old + 1) + extension);
+        meanwhile();
+      }
+      if (random.OneIn(2)) {
+        logs.Rename("app.log", "app.log.1"), meanwhile(), write("app.log.1");
+      } else {
+        copy(logs.Bytes("app.log"), "app.log.1");
+        if (random.OneIn(2)) write("app.log"), sent += logs.Read();  // only who reads these before the truncation has them
+        logs.Truncate("app.log");
+      }
+      meanwhile();
+      if (random.OneIn(2)) copy(Packed(logs.Bytes("app.log.1")), "app.log.1.gz"), logs.Remove("app.log.1");
+    }
+    std::istringstream all(sent + logs.Read());
+    std::vector<std::string> lines;
+    for (std::string line; std::getline(all, line);) lines.push_back(line);
+    std::ranges::sort(lines);
+    std::ranges::sort(written);
+    ASSERT_EQ(lines, written);
+  }
+}
+
+TEST(FileSource, BeginsWithTheOldestGeneration) {
+  Logs logs;
+  logs.Append("app.log.3.zst", Packed("one\n", "zstd"));
+  logs.Append("app.log.2.bz2", Packed("two\n", "bzip2"));
+  logs.Append("app.log.1", "three\n");
+  logs.Append("app.log", "four\n");
+  logs.Append("app.log.bak", "of a person\n");
+  EXPECT_EQ(logs.Read(), "one\ntwo\nthree\nfour\n");
+}
+
+TEST(FileSource, TellsFilesApartThatBeginAlike) {
+  Logs logs("*");
+  const std::string banner = std::string(2000, '#') + "\n";
+  logs.Append("worker-1", banner);
+  logs.Append("worker-2", banner);
+  EXPECT_EQ(logs.Read(), banner + banner);
+  logs.Append("worker-1", "a\n");
+  EXPECT_EQ(logs.Read(), "a\n");
+  logs.Truncate("worker-1");
+  logs.Append("worker-1", banner + "b\nc\n");
+  EXPECT_EQ(logs.Read(), banner + "b\nc\n");
+}
+
+TEST(FileSource, ReadsWhatWasWrittenToAFileBeforeItWasDeleted) {
+  Logs logs;
+  logs.Append("app.log", "one\n");
+  EXPECT_EQ(logs.Read(), "one\n");
+  logs.Append("app.log", "two\n");
+  logs.Remove("app.log");
+  logs.Append("app.log", "new\n");
+  EXPECT_EQ(logs.Read(), "two\nnew\n");
+}
+
+TEST(FileSource, TakesALastLineWithoutEndWhenNobodyWritesAnyMore) {
+  Logs logs;
+  logs.Append("app.log", "ha");
+  logs.clock.Advance(std::chrono::hours(1));
+  EXPECT_EQ(logs.Read(), "");
+  logs.Rename("app.log", "app.log.1");
+  EXPECT_EQ(logs.Read(), "");
+  logs.Append("app.log.1", "lf\nlast");
+  EXPECT_EQ(logs.Read(), "half\n");
+  logs.clock.Advance(std::chrono::minutes(1));
+  EXPECT_EQ(logs.Read(), "last\n");
+}
+
+TEST(FileSource, FollowsUtf16AndRemembersTheHeaderOfEachFile) {
+  const auto wide = [](std::string_view text) {
+    std::string bytes;
+    for (const char c : text) bytes += {c, '\0'};
+    return bytes;
+  };
+  Logs logs("");
+  logs.flow.format = Format::kCsv;
+  logs.Append("a.csv", "\xFF\xFE" + wide("x;y\r\n1;\xe9\r\n"));
+  logs.Append("b.csv", "y,z\n");
+  EXPECT_EQ(logs.Read(), "{\"x\":\"1\",\"y\":\"\u00e9\"}\n");
+  logs.Append("a.csv", wide("2;3\r\n"));
+  EXPECT_EQ(logs.Read(), "{\"x\":\"2\",\"y\":\"3\"}\n");
+  logs.Kill();
+  logs.Append("a.csv", wide("4;5\r\n"));
+  logs.Append("b.csv", "6,7\n");
+  EXPECT_EQ(logs.Read(), "{\"x\":\"4\",\"y\":\"5\"}\n{\"y\":\"6\",\"z\":\"7\"}\n");
+}
+
+TEST(FileSource, NamesACompressedFileThatEndsTooEarlyAndGoesOnWhenTheRestComes) {
+  Logs logs("");
+  const std::string packed = Packed("one\ntwo");
+  logs.Append("a.gz", packed.substr(0, packed.size() - 4));
+  logs.clock.Advance(std::chrono::seconds(5));
+  EXPECT_EQ(logs.Read(), "one\n");
+  EXPECT_THAT(logs.complaint, HasSubstr("cannot decompress all of " + logs.Path("a.gz")));
+  logs.Append("a.gz", packed.substr(packed.size() - 4));
+  logs.clock.Advance(std::chrono::seconds(5));
+  EXPECT_EQ(logs.Read(), "two\n");
+}
+
+TEST(FileSource, ForgetsAFileThatIsGoneForLong) {
+  Logs logs("");
+  logs.Append("a", "same\n");
+  EXPECT_EQ(logs.Read(), "same\n");
+  logs.Remove("a");
+  logs.clock.Advance(std::chrono::minutes(1));
+  EXPECT_EQ(logs.Read(), "");
+  logs.clock.Advance(std::chrono::minutes(11));
+  EXPECT_EQ(logs.Read(), "");
+  logs.Append("b", "same\n");
+  EXPECT_EQ(logs.Read(), "same\n");
+}
+
+TEST(FileSource, KnowsTheCopyOfAFileAfterWaitingForHours) {
+  Logs logs;
+  logs.Append("app.log", "one\n");
+  EXPECT_EQ(logs.Read(), "one\n");
+  logs.Append("app.log", "two\n");
+  logs.Append("app.log.1.gz", Packed("one\ntwo\n"));
+  logs.Remove("app.log");
+  logs.clock.Advance(std::chrono::hours(3));
+  EXPECT_EQ(logs.Read(), "two\n");
+}
+
+TEST(FileSource, KnowsACopyWhoseNumberStandsBeforeTheExtension) {
+  Logs logs("*.log");
+  logs.Append("app.log", "one\n");
+  EXPECT_EQ(logs.Read(), "one\n");
+  logs.Append("app-20261225.log", "one\n");
+  EXPECT_EQ(logs.Read(), "");
+  logs.Truncate("app.log");
+  EXPECT_EQ(logs.Read(), "");
+}
+
+TEST(FileSource, TellsGenerationsApartWhoseWriterKeepsItsOffset) {
+  Logs logs;
+  const std::string zeros(100'000, '\0');
+  logs.Append("app.log", zeros + "one\n");
+  EXPECT_EQ(logs.Read(), "one\n");
+  logs.Append("app.log.1", zeros + "one\ntwo\n");
+  logs.Truncate("app.log");
+  logs.Append("app.log", zeros + std::string(8, '\0') + "three\n");
+  EXPECT_EQ(logs.Read(), "two\nthree\n");
+}
+
+TEST(FileSource, KeepsTheColumnsOfCsvThroughRotationUntilAnotherHeaderComes) {
+  Logs logs;
+  logs.flow.format = Format::kCsv;
+  logs.Append("app.log", "a,b\n");
+  EXPECT_EQ(logs.Read(), "");
+  logs.Append("app.log.1", "a,b\n");
+  logs.Truncate("app.log");
+  EXPECT_EQ(logs.Read(), "");
+  logs.Kill();
+  logs.Append("app.log", "1,2\n");
+  EXPECT_EQ(logs.Read(), "{\"a\":\"1\",\"b\":\"2\"}\n");
+  logs.Rename("app.log", "app.log.2");
+  logs.Append("app.log", "c;a\n3;4\n");
+  EXPECT_EQ(logs.Read(), "{\"c\":\"3\",\"a\":\"4\"}\n");
+}
+
+TEST(FileSource, RefusesThePositionOfAnotherSource) {
+  EXPECT_EQ(OpenFiles({{}, "journal s=1", false, {}}, SimulatedClock()).status().code(), Code::kInvalidArgument);
+}
+
+}  // namespace
+}  // namespace tusk::collect
