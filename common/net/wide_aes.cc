@@ -2,6 +2,7 @@
 
 #if __has_include(<intel-ipsec-mb.h>)
 
+#include <cpuid.h>
 #include <dlfcn.h>
 #include <intel-ipsec-mb.h>
 #include <openssl/core_dispatch.h>
@@ -24,8 +25,14 @@ namespace {
 constexpr size_t kGcmKeyBytes = 16, kGcmNonceBytes = 12, kGcmTagBytes = 16;
 constexpr size_t kRecordHeaderBytes = 5;  // all that TLS 1.3 authenticates without encrypting it
 
+// clang's __builtin_cpu_supports does not know this feature.
+bool HasVectorAes() {
+  unsigned eax = 0, ebx = 0, ecx = 0, edx = 0;
+  return __get_cpuid_count(7, 0, &eax, &ebx, &ecx, &edx) != 0 && (ecx & bit_VAES) != 0;
+}
+
 const IMB_MGR* LoadMultiBuffer() {
-  if (!__builtin_cpu_supports("avx512f") || !__builtin_cpu_supports("vaes")) return nullptr;
+  if (!__builtin_cpu_supports("avx512f") || !HasVectorAes()) return nullptr;
   void* const library = ::dlopen("libIPSec_MB.so.1", RTLD_LAZY | RTLD_LOCAL);
   if (library == nullptr) return nullptr;
   const auto allocate = reinterpret_cast<decltype(&alloc_mb_mgr)>(::dlsym(library, "alloc_mb_mgr"));

@@ -30,7 +30,6 @@ SegmentStore::SegmentStore(storage::Disk& disk, const Log::Options& options)
     : disk_(disk),
       directory_(options.directory),
       identity_{.cluster_id = options.cluster_id, .node_id = options.node_id, .group = options.group},
-      segment_bytes_(options.segment_bytes),
       spares_(std::make_unique<SpareSegments>(disk, options.directory, options.segment_bytes, options.spare_segments)) {}
 
 SegmentStore::Extent SegmentStore::durable() const {

@@ -99,7 +99,6 @@ class SegmentStore {
   storage::Disk& disk_;
   const std::string directory_;
   const LogIdentity identity_;
-  const uint64_t segment_bytes_;
   std::unique_ptr<MetaSlots> meta_;
   std::unique_ptr<SpareSegments> spares_;
 

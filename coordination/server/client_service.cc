@@ -74,7 +74,7 @@ Result<uint16_t> ClientService::Listen(const net::Endpoint& local, std::shared_p
   TUSK_ASSIGN(const net::ListeningSocket listening, net::OpenListeningSocket(local, kBacklog));
   loop_.CallBlocking([&] {
     if (doors_.empty()) local_ = {local.host, listening.port};
-    Door& door = doors_.emplace_back(boost::asio::ip::tcp::acceptor(loop_.context()), std::move(tls));
+    Door& door = doors_.emplace_back(Door{boost::asio::ip::tcp::acceptor(loop_.context()), std::move(tls)});
     door.acceptor.assign(boost::asio::ip::tcp::v4(), listening.fd);
     return true;
   });

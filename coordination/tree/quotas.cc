@@ -76,7 +76,8 @@ Quota Tree::UsageBelow(const std::string& path) {
   Quota usage;
   std::vector<std::pair<std::string, NodeNumber>> open = {{path, Find(path)}};
   while (!open.empty()) {
-    const auto [at, number] = std::move(open.back());
+    const std::string at = std::move(open.back().first);
+    const NodeNumber number = open.back().second;
     open.pop_back();
     if (number == kNoNode) continue;
     ++usage.nodes;

@@ -37,7 +37,7 @@ Result<std::unique_ptr<FileText>> FileText::Open(const std::string& path, FileId
   text->format_ = compress::FormatOfMark(mark);
   // A compressor that has written less than its mark.
   if (text->format_ == nullptr && mark.size() < compress::kMarkBytes) text->format_ = compress::FormatOfFile(path);
-  if (text->format_ != nullptr || IsUtf16(mark)) text->decoding_.emplace();
+  if (text->format_ != nullptr || IsUtf16(mark)) text->decoding_ = Decoding{};
   return text;
 }
 
@@ -93,7 +93,7 @@ Status FileText::ReadBytes(uint64_t offset, size_t bytes, std::string* to) const
 Status FileText::Decode(uint64_t begin, uint64_t end) {
   std::string last;
   TUSK_TRY(ReadBytes(decoding_->read - decoding_->last.size(), decoding_->last.size(), &last));
-  if (begin < decoding_->window_begin || last != decoding_->last) decoding_.emplace();  // the latter: it was written anew
+  if (begin < decoding_->window_begin || last != decoding_->last) decoding_ = Decoding{};  // the latter: it was written anew
   for (bool more = true; more;) {
     const size_t passed = std::min<uint64_t>(begin - decoding_->window_begin, decoding_->window.size());
     decoding_->window.erase(0, passed);

@@ -50,7 +50,8 @@ bool ColdState::Open() {
     status_ = FromErrno(errno, "cannot make the folder " + folder + " for state that has no room in memory");
     return false;
   }
-  store_ = std::make_shared<Store>(folder);
+  store_ = std::make_shared<Store>();
+  store_->folder = folder;
   auto opened = storage::KeyValueStore::Open(folder, kColdStoreOptions);
   status_ = opened.status();
   if (opened.ok()) store_->entries = std::move(*opened);

@@ -82,7 +82,7 @@ struct KeyHash {
     } else if constexpr (mr::codec_internal::HasParts<T>) {
       return (*this)(T::Parts(key));
     } else {
-      return std::apply([this](const auto&... part) { return All(part...); }, key);
+      return std::apply([this](const auto&... part) { return this->All(part...); }, key);
     }
   }
 

@@ -233,7 +233,7 @@ class Host {
         child.busy = false;
         child.free_since = now;
         deadly_.erase(child.attempt);
-        TUSK_TRY(Send([&](auto event) { ToWire(child.attempt, event.initExited().initAttempt()); }));
+        TUSK_TRY(Send([&attempt = child.attempt](auto event) { ToWire(attempt, event.initExited().initAttempt()); }));
       }
       if (!child.busy && now - child.free_since >= kIdlePatience) child.line = net::Socket();
     }

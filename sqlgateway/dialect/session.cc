@@ -22,21 +22,21 @@ Understood TransactionStatement(const PgQuery__TransactionStmt& statement, Notes
     if (name == "transaction_read_only") read_only = value == "1" || value == "true";
   }
   const std::string savepoint = statement.savepoint_name;
-  using Kind = Transaction::Kind;
+  using Step = Transaction::Kind;
   switch (statement.kind) {
-    case PG_QUERY__TRANSACTION_STMT_KIND__TRANS_STMT_BEGIN: return {"BEGIN", Transaction{Kind::kBegin, read_only}};
-    case PG_QUERY__TRANSACTION_STMT_KIND__TRANS_STMT_START: return {"START TRANSACTION", Transaction{Kind::kBegin, read_only}};
+    case PG_QUERY__TRANSACTION_STMT_KIND__TRANS_STMT_BEGIN: return {"BEGIN", Transaction{Step::kBegin, read_only}};
+    case PG_QUERY__TRANSACTION_STMT_KIND__TRANS_STMT_START: return {"START TRANSACTION", Transaction{Step::kBegin, read_only}};
     case PG_QUERY__TRANSACTION_STMT_KIND__TRANS_STMT_COMMIT:
     case PG_QUERY__TRANSACTION_STMT_KIND__TRANS_STMT_ROLLBACK: {
       if (statement.chain) notes->RefuseFeature("AND CHAIN is not supported; send BEGIN after it");
       const bool commit = statement.kind == PG_QUERY__TRANSACTION_STMT_KIND__TRANS_STMT_COMMIT;
-      return {commit ? "COMMIT" : "ROLLBACK", Transaction{commit ? Kind::kCommit : Kind::kRollback}};
+      return {commit ? "COMMIT" : "ROLLBACK", Transaction{commit ? Step::kCommit : Step::kRollback}};
     }
     case PG_QUERY__TRANSACTION_STMT_KIND__TRANS_STMT_SAVEPOINT:
-      return {"SAVEPOINT", Transaction{Kind::kSavepoint, false, savepoint}};
-    case PG_QUERY__TRANSACTION_STMT_KIND__TRANS_STMT_RELEASE: return {"RELEASE", Transaction{Kind::kRelease, false, savepoint}};
+      return {"SAVEPOINT", Transaction{Step::kSavepoint, false, savepoint}};
+    case PG_QUERY__TRANSACTION_STMT_KIND__TRANS_STMT_RELEASE: return {"RELEASE", Transaction{Step::kRelease, false, savepoint}};
     case PG_QUERY__TRANSACTION_STMT_KIND__TRANS_STMT_ROLLBACK_TO:
-      return {"ROLLBACK", Transaction{Kind::kRollbackTo, false, savepoint}};
+      return {"ROLLBACK", Transaction{Step::kRollbackTo, false, savepoint}};
     default: notes->RefuseFeature("two-phase commit is not supported; use COMMIT"); return {};
   }
 }

@@ -226,7 +226,7 @@ void StatementRunner::TakeCopyData() {
 }
 
 void StatementRunner::GiveCopyData() {
-  constexpr size_t kEnough = 64 << 10;
+  constexpr size_t kCopyChunkBytes = 64 << 10;
   progress_.End();
   std::string data, failure;
   bool wanted = true;
@@ -236,7 +236,7 @@ void StatementRunner::GiveCopyData() {
     if (!read.ok()) failure = read.status().message();
     more = read.ok() && read->has_value();
     if (more) data += **read;
-    if (more && data.size() < kEnough) continue;
+    if (more && data.size() < kCopyChunkBytes) continue;
     // Data that the server does not want any more is still read to its end: in a script, statements follow it.
     PQconsumeInput(connection_);
     wanted = wanted && (data.empty() || PQputCopyData(connection_, data.data(), static_cast<int>(data.size())) == 1);

@@ -6,6 +6,7 @@
 #include "sqlgateway/tables/vacuum.h"
 
 #include <algorithm>
+#include <array>
 #include <map>
 #include <set>
 
@@ -85,7 +86,7 @@ bool IsDirectoryOfTable(const std::string& path, const LoggedPaths& logged) {
     if (std::ranges::count(logged.metadata.partition_columns, field.name) == 0) continue;
     if (name.starts_with(field.name + "=") || name.starts_with(PhysicalName(field) + "=")) return true;
   }
-  return std::ranges::any_of(std::initializer_list{&logged.live, &logged.retained, &logged.expired}, [&below](const auto* paths) {
+  return std::ranges::any_of(std::array{&logged.live, &logged.retained, &logged.expired}, [&below](const auto* paths) {
     const auto next = paths->lower_bound(below);
     return next != paths->end() && next->starts_with(below);
   });

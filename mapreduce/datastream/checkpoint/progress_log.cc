@@ -1,5 +1,7 @@
 #include "mapreduce/datastream/checkpoint/progress_log.h"
 
+#include <glog/logging.h>
+
 #include <algorithm>
 
 #include "common/base/random.h"
@@ -150,6 +152,8 @@ Status ProgressLog::Write(const LogRecord& record) {
 }
 
 Status ProgressLog::Commit(const LogCommit& commit) {
+  // Recovery refuses a log with a gap, and skips a batch whose number it has seen.
+  DCHECK_EQ(commit.batch.number, last_ + 1);
   TUSK_TRY(Write(commit));
   TUSK_TRY(file_->Sync());
   last_ = commit.batch.number;
@@ -192,6 +196,9 @@ Status ProgressLog::BeginSnapshot() {
 
 Status ProgressLog::TurnSnapshot(uint64_t batch, Time clock, std::vector<std::string> snapshots,
                                  std::vector<OutputPosition> positions) {
+  // The log files before the snapshot are deleted below, so the snapshot must exist and hold only committed batches.
+  CHECK(!snapshots.empty());
+  CHECK_LE(batch, last_);
   const uint64_t oldest = head_.first_log;
   LogHead head = head_;
   head.snapshot_batch = batch;

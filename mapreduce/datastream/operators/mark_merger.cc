@@ -1,10 +1,13 @@
 #include "mapreduce/datastream/operators/mark_merger.h"
 
+#include <glog/logging.h>
+
 #include <utility>
 
 namespace tusk::stream {
 
 std::optional<Mark> MarkMerger::Take(size_t input, Mark mark) {
+  DCHECK_LT(input, inputs_.size());
   Input& changed = inputs_[input];
   const Input before = changed;
   changed.mark = {std::max(before.mark.watermark, mark.watermark), mark.idle};
@@ -19,6 +22,7 @@ std::optional<Mark> MarkMerger::Take(size_t input, Mark mark) {
 std::optional<Mark> MarkMerger::Look() {
   const Mark now = Lowest();
   if (now == merged_) return std::nullopt;
+  DCHECK_GE(now.watermark, merged_.watermark) << "a watermark never moves backwards";
   merged_ = now;
   return merged_;
 }

@@ -1,5 +1,7 @@
 #include "mapreduce/datastream/runtime/driver.h"
 
+#include <glog/logging.h>
+
 #include <algorithm>
 
 #include "common/base/try.h"
@@ -26,7 +28,7 @@ uint64_t SeedOf(uint64_t batch) {
 }  // namespace
 
 Result<std::unique_ptr<Driver>> Driver::Begin(StreamFiles* files, TaskGroup* tasks, DriverOptions options, Time clock) {
-  std::unique_ptr<Driver> driver(new Driver(files, tasks, std::move(options)));
+  std::unique_ptr<Driver> driver(new Driver(tasks, std::move(options)));
   TUSK_ASSIGN(driver->log_, ProgressLog::Open(files, driver->options_.folder, tasks->operators(), driver->options_.lost_state));
   const LogStand& stand = driver->log_->stand();
   if (driver->options_.ready != nullptr) TUSK_TRY(driver->options_.ready(stand));
@@ -83,6 +85,8 @@ Result<DriverStep> Driver::Run(Time clock, const ReadLimits& limits) {
     return step;
   }
   for (OutputPart& part : commit.outputs) Place(&part);
+  // Recovery drops the output of all batches up to `published`, so that must never include this batch.
+  CHECK_LT(commit.published, batch.number);
   last_ = batch.number;
   TUSK_TRY(log_->Commit(commit));
   settled_ = commit.published;

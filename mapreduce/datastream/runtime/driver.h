@@ -70,8 +70,7 @@ class Driver {
   Status Close();  // output files and log are complete
 
  private:
-  Driver(StreamFiles* files, TaskGroup* tasks, DriverOptions options)
-      : files_(*files), tasks_(*tasks), options_(std::move(options)) {}
+  Driver(TaskGroup* tasks, DriverOptions options) : tasks_(*tasks), options_(std::move(options)) {}
   Result<DriverStep> Fail(const Batch& batch, const Status& why);
   Status Pass(const GroupResult& result);
   bool Collect(GroupResult* result, LogCommit* commit) const;  // false: the tasks have made nothing
@@ -89,7 +88,6 @@ class Driver {
   void Place(OutputPart* part);
   Status CloseFullFiles();
 
-  StreamFiles& files_;
   TaskGroup& tasks_;
   const DriverOptions options_;
   std::unique_ptr<ProgressLog> log_;

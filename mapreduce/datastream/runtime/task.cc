@@ -1,5 +1,7 @@
 #include "mapreduce/datastream/runtime/task.h"
 
+#include <glog/logging.h>
+
 #include <algorithm>
 #include <chrono>
 #include <exception>
@@ -86,10 +88,12 @@ Result<uint64_t> Task::Begin(const Batch& batch, const ReadLimits& limits) {
 }
 
 std::vector<std::string> Task::Outgoing(uint32_t level) {
+  DCHECK_LT(level, graph_.levels());
   std::vector<ByteWriter> messages(graph_.place().tasks);
   for (Inlet* inlet : inlets_) {
     if (inlet->level() != level) continue;
     const std::vector<std::string> buffers = inlet->outlet()->TakeBuffers();
+    CHECK_EQ(buffers.size(), messages.size()) << "each task gets one buffer of each exchange";
     for (size_t task = 0; task < buffers.size(); ++task) messages[task].Text(buffers[task]);
   }
   std::vector<std::string> all;

@@ -83,7 +83,7 @@ PlanNode Read(const boost::json::value& json) {
     for (const auto& child : children->get_array()) plan.children.push_back(Read(child));
   }
   // A projection in between tells nobody anything.
-  if (plan.name == "Result" && plan.children.size() == 1) return std::move(PlanNode(plan.children[0]));
+  if (plan.name == "Result" && plan.children.size() == 1) return PlanNode(plan.children[0]);
   return plan;
 }
 
