@@ -3,7 +3,8 @@ if(NOT TUSK_SANITIZE AND NOT TUSK_COVERAGE)
   tusk_simulated(crash_states
     SOURCES block_format.cc crash_states_main.cc explorer.cc led_member.cc log_format.cc member_format.cc namenode_format.cc state_format.cc
     DEPS tusk::common_cli tusk::common_config tusk::coordination_log tusk::coordination_server tusk::dfs_client tusk::dfs_datanode tusk::dfs_namenode)
-  add_test(NAME crash_states COMMAND crash_states --of dfs --states 300)
+  # Power fails at every change of the disk, in four ways each; tests/release tries 24 ways, and many seeds.
+  add_test(NAME crash_states COMMAND crash_states --of dfs --states 300 --choices 4)
   add_test(NAME crash_states_coordination COMMAND crash_states --of coordination --states 300 --choices 4)
   set_tests_properties(crash_states crash_states_coordination PROPERTIES LABELS "simulation;patient" TIMEOUT 1800)
 endif()

@@ -1,5 +1,6 @@
 #!/usr/bin/env python3
 """Runs the test programs that CTest knows, and counts single test cases. As many run at a time as there are processors; each has addresses of its own.
+Integration and chaos tests mostly wait, so one more unit test or simulation runs concurrently with them.
 Those with the label `patient` take as long as they like: they run beside these, with the time that is left over.
 
 usage: run_tests.py BUILD_DIR [--label REGEX] [--filter REGEX]
@@ -7,13 +8,14 @@ usage: run_tests.py BUILD_DIR [--label REGEX] [--filter REGEX]
 Prints one line for each program, the output of those that fail, and at the end `N passed, N failed`. Exit code 1 if any failed.
 """
 import argparse
+import collections
 import concurrent.futures
-import itertools
 import json
 import os
 import re
 import subprocess
 import sys
+import threading
 import time
 import xml.etree.ElementTree as ET
 
@@ -40,6 +42,10 @@ def properties_of(test):
 
 def is_patient(test):
     return "patient" in properties_of(test).get("LABELS", [])
+
+
+def needs_no_real_clock(test):
+    return bool({"unit", "simulation"} & set(properties_of(test).get("LABELS", [])))
 
 
 def run(build, test):
@@ -95,12 +101,34 @@ def main():
     # The longest first, so that no processor waits for one at the end; they are those that may take long.
     together.sort(key=lambda test: -float(properties_of(test).get("TIMEOUT", 0)))
 
-    passed, failed = 0, 0
-    with concurrent.futures.ThreadPoolExecutor(max_workers=os.cpu_count()) as pool, concurrent.futures.ThreadPoolExecutor(max_workers=os.cpu_count()) as spare:
-        units = concurrent.futures.as_completed([(spare if is_patient(test) else pool).submit(run, options.build, test) for test in together])
-        for ok, failures, text in itertools.chain((unit.result() for unit in units), (run(options.build, test) for test in alone)):
-            passed, failed = passed + ok, failed + len(failures)
-            print(text, flush=True)
+    patient = collections.deque(test for test in together if is_patient(test))
+    units = collections.deque(test for test in together if needs_no_real_clock(test) and not is_patient(test))
+    others = collections.deque(test for test in together if not needs_no_real_clock(test) and not is_patient(test))
+    passed, failed, lock = 0, 0, threading.Lock()
+
+    def work(*queues):
+        """Runs the tests of the queues, in their order, until all are empty."""
+        nonlocal passed, failed
+        while True:
+            with lock:
+                test = next((queue.popleft() for queue in queues if queue), None)
+            if test is None:
+                return
+            ok, failures, text = run(options.build, test)
+            with lock:
+                passed, failed = passed + ok, failed + len(failures)
+                print(text, flush=True)
+
+    workers = [(others, units, patient)] * os.cpu_count() + [(units,) if others else ()] + [(patient,)] * max(1, os.cpu_count() // 2)
+    with concurrent.futures.ThreadPoolExecutor(max_workers=len(workers)) as pool:
+        try:
+            for worker in [pool.submit(work, *queues) for queues in workers]:
+                worker.result()
+        finally:
+            with lock:  # After an interrupt, no further test starts.
+                for queue in (others, units, patient):
+                    queue.clear()
+    work(collections.deque(alone))
     print(f"{passed} passed, {failed} failed")
     return 1 if failed or not passed else 0
 

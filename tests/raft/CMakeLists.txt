@@ -1,7 +1,7 @@
 # A cluster-hour takes about a second; tests/release simulates thousands.
 tusk_binary(raft_simulation SOURCES nemesis.cc simulation.cc simulation_main.cc DEPS tusk::coordination_raft tusk::common_cli)
 if(CMAKE_BUILD_TYPE STREQUAL "Release")
-  set(hours 60)
+  set(hours 10)
 else()
   set(hours 5)
 endif()

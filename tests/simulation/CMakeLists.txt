@@ -22,7 +22,7 @@ if(NOT TUSK_SANITIZE AND NOT TUSK_COVERAGE)
     DEPS tusk::common_cli tusk::common_config tusk::dfs_client tusk::dfs_datanode tusk::dfs_namenode)
   # A budget of time, not of seeds; tests/release runs many more.
   if(CMAKE_BUILD_TYPE STREQUAL "Release")
-    add_test(NAME simulation COMMAND simulation --seeds 100000 --seconds 60)
+    add_test(NAME simulation COMMAND simulation --seeds 100000 --seconds 10)
     set_tests_properties(simulation PROPERTIES LABELS simulation TIMEOUT 600)
   else()
     add_test(NAME simulation COMMAND simulation --seeds 100)

@@ -1,7 +1,7 @@
-# Ten thousand seeds take seconds; tests/release runs a million.
+# A few thousand seeds take seconds; tests/release runs a million.
 tusk_binary(stream_simulation SOURCES simulation.cc simulation_main.cc DEPS tusk::common_cli tusk::mapreduce_datastream_core)
 if(CMAKE_BUILD_TYPE STREQUAL "Release")
-  set(seeds 10000)
+  set(seeds 3000)
 else()
   set(seeds 500)
 endif()

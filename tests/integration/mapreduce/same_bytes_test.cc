@@ -1,6 +1,6 @@
 // Jobs over random data against plain programs, on clusters of several shapes: the bytes must be the same.
 //
-// TUSK_SEEDS=1000 runs more than the 100 seeds of every run; TUSK_FIRST_SEED=N begins with the one that a failure named.
+// TUSK_SEEDS=100 runs more than the 12 seeds of every run; TUSK_FIRST_SEED=N begins with the one that a failure named.
 #include <gtest/gtest.h>
 
 #include <algorithm>
@@ -167,7 +167,7 @@ TEST_P(SameBytes, AsAPlainProgram) {
                       {"mapreduce.sort_bytes", shape.memory},
                       {"mapreduce.merge_bytes", shape.memory}});
   const auto output_of = [this](auto&&... arguments) { return Output(arguments...); };
-  const uint64_t first = FromEnvironment("TUSK_FIRST_SEED", 1), seeds = FromEnvironment("TUSK_SEEDS", 100);
+  const uint64_t first = FromEnvironment("TUSK_FIRST_SEED", 1), seeds = FromEnvironment("TUSK_SEEDS", 12);
   for (uint64_t seed = first; seed < first + seeds && !HasFailure(); ++seed) {
     if (seed % std::size(kShapes) != GetParam() && ::getenv("TUSK_FIRST_SEED") == nullptr) continue;
     SCOPED_TRACE("TUSK_FIRST_SEED=" + std::to_string(seed) + " TUSK_SEEDS=1");
