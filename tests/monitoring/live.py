@@ -223,6 +223,7 @@ def main() -> int:
     parser = argparse.ArgumentParser()
     parser.add_argument("--work", type=Path, required=True)
     parser.add_argument("--subnet", required=True)
+    parser.add_argument("--short", action="store_true")
     parser.add_argument("--measure", action="store_true")
     parser.add_argument("--drill", type=int, metavar="SEED")
     options = parser.parse_args()
@@ -236,6 +237,8 @@ def main() -> int:
     world.user.start()
     # Lists of one stage run beside each other, as most of their time is waiting.
     stages = [[FILES, LIVE, acceptance.OF_A_HEALTHY_CLUSTER], [OUTAGE, LOAD, BAD_ROWS], [LAST]]
+    if options.short:
+        del stages[1:]
     failed = 0
     with concurrent.futures.ThreadPoolExecutor() as beside:
         for stage in stages:

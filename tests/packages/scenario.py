@@ -153,6 +153,10 @@ def main() -> None:
     assert "/usr/share/tusk/profiles/development.toml:" in origin, origin
     use(debian)
     take_rows_and_logs(debian)
+    if not following:  # A short run has no next version to upgrade to.
+        stop_cluster(services)
+        debian.say("files, a job, SQL, commands of Hadoop, rows, logs")
+        return
     complete(debian)
     debian.say("files, a job, SQL, commands of Hadoop, rows, logs, completion")
 

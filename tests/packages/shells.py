@@ -51,7 +51,7 @@ def completed(shell: str, share: Path, path: str, typed: str) -> str:
         # The line's begin becomes another command, which prints the rest.
         os.write(terminal, f"\x01echo '{MARK}' \n".encode())
         shown = _read(terminal, "\n" + MARK, 60)
-        shown += _read(terminal, "\n", 5) if "\n" not in shown.rsplit(MARK, 1)[1] else ""
+        shown += _read(terminal, "\n", 60) if "\n" not in shown.rsplit(MARK, 1)[1] else ""
         return " ".join(shown.rsplit(MARK, 1)[1].split("\n")[0].split())
     finally:
         os.close(terminal)

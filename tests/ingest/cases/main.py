@@ -78,6 +78,7 @@ def run_program(name: str, only: str, server: Server, counts: Counter[str]) -> N
 def main() -> int:
     parser = argparse.ArgumentParser(prog="tests/ingest/run")
     parser.add_argument("--only", default="")
+    parser.add_argument("--python-only", action="store_true")
     parser.add_argument("--keep", action="store_true")
     parser.add_argument("--subnet", default="127.0.84")
     parser.add_argument("--bin", type=Path, default=Path("build/release/bin"))
@@ -91,7 +92,7 @@ def main() -> int:
     folder, counts = Path(tempfile.mkdtemp(prefix="tusk-ingest.")), Counter()
     try:
         with serving(Cluster(options.bin.resolve(), folder / "cluster", options.subnet, 3)) as server:
-            for name in PROGRAMS:
+            for name in () if options.python_only else PROGRAMS:
                 run_program(name, options.only, server, counts)
             run_cases([one for one in chosen if one not in secure], server, counts)
         if secure:

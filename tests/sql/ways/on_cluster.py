@@ -3,6 +3,7 @@ import argparse
 import contextlib
 import os
 import pathlib
+import re
 import signal
 import subprocess
 import tempfile
@@ -208,7 +209,7 @@ CASES = [large_tables_go_to_the_cluster, stages_wait_in_the_queue_of_their_sessi
 def main() -> int:
     parser = argparse.ArgumentParser()
     parser.add_argument("--subnet", default="127.0.80")
-    parser.add_argument("--only", default="", help="cases whose name has this")
+    parser.add_argument("--only", default="", help="cases whose name matches this regular expression")
     given = parser.parse_args()
     passed = failed = 0
     with cluster(given.subnet) as made:
@@ -219,7 +220,7 @@ def main() -> int:
             session.execute("SET tusk.mode = interactive")
             session.execute("INSERT INTO large SELECT id + 600000, k, md5(t) FROM large")
         for case in CASES:
-            if given.only not in case.__name__:
+            if not re.search(given.only, case.__name__):
                 continue
             begun = time.monotonic()
             try:

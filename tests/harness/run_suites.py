@@ -1,0 +1,187 @@
+#!/usr/bin/env python3
+"""Runs the suites of tests/suites.toml: their slices concurrently for .ci/run, or their full forms one after another for tests/release."""
+
+import argparse
+import concurrent.futures
+import os
+import re
+import subprocess
+import sys
+import tempfile
+import time
+import tomllib
+from collections.abc import Iterator
+from dataclasses import dataclass
+from pathlib import Path
+
+ROOT = Path(__file__).resolve().parents[2]
+# The phases of .ci/run, each with the seconds after which a command counts as hung. The limits allow for empty caches.
+PHASE_TIMEOUTS = {"build": 4500, "tests": 1800, "suites": 1200}
+CLOSING_LINE = re.compile(r"^(\d+) passed, (\d+) failed$", re.MULTILINE)
+SHELL = ["bash", "-euo", "pipefail", "-c"]
+BEGIN = time.monotonic()
+
+
+@dataclass(frozen=True)
+class Suite:
+    """One entry of tests/suites.toml, which explains the fields."""
+
+    name: str
+    area: str
+    ci: str = ""
+    full: str = ""
+    setup: str = ""
+    phase: str = "suites"
+    slots: int = 1
+
+    def __post_init__(self) -> None:
+        if self.phase not in PHASE_TIMEOUTS or not (self.ci or self.full):
+            raise ValueError(f'the suite "{self.name}" needs a command, and one of the phases {", ".join(PHASE_TIMEOUTS)}')
+
+    def full_command(self, share: int) -> str:
+        return re.sub(r"\{(\d+)\}", lambda count: str((int(count[1]) + share - 1) // share), self.full or self.ci)
+
+
+@dataclass(frozen=True)
+class Outcome:
+    suite: Suite
+    exit_code: int
+    output: str
+    seconds: float
+
+    def counts(self) -> tuple[int, int]:
+        """Returns the cases that passed and failed. A command that fails without counting its cases is one failure."""
+        lines = CLOSING_LINE.findall(self.output)
+        failed = sum(int(line[1]) for line in lines)
+        return sum(int(line[0]) for line in lines), max(failed, int(self.exit_code != 0))
+
+    def first_errors(self) -> list[str]:
+        lines = self.output.splitlines()
+        starts = [number for number, line in enumerate(lines) if re.search(r"FAIL|^ERROR", line)][:3]
+        return [lines[number] for number in sorted({n for start in starts for n in range(start, min(start + 5, len(lines)))})] or lines[-10:]
+
+
+def print_heading(text: str) -> None:
+    minutes, seconds = divmod(int(time.monotonic() - BEGIN), 60)
+    print(f"\n== {text} (at {minutes}:{seconds:02})", flush=True)
+
+
+def install_packages(suites: list[Suite]) -> None:
+    """Installs everything beforehand, because only one apt can run at a time."""
+    print_heading("packages")
+    exit_code = subprocess.call(["cluster/setup", *sorted({suite.setup for suite in suites} - {""})])
+    if exit_code != 0:
+        sys.exit(exit_code)
+
+
+def run_slice(suite: Suite, processes: list[subprocess.Popen[bytes]]) -> Outcome:
+    begin = time.monotonic()
+    # The output goes to a file, because a daemon that a failed suite leaves behind would keep a pipe open.
+    with tempfile.TemporaryFile() as output:
+        command = ["timeout", "--verbose", "--kill-after=30", str(PHASE_TIMEOUTS[suite.phase]), *SHELL, suite.ci]
+        process = subprocess.Popen(command, stdin=subprocess.DEVNULL, stdout=output, stderr=subprocess.STDOUT)
+        processes.append(process)
+        exit_code = process.wait()
+        output.seek(0)
+        return Outcome(suite, exit_code, output.read().decode(errors="replace"), time.monotonic() - begin)
+
+
+def run_concurrently(suites: list[Suite], slots: int) -> Iterator[Outcome]:
+    """Starts the suites in their order as slots become free, and yields each outcome when its suite ends."""
+    waiting = list(suites)
+    running: dict[concurrent.futures.Future[Outcome], Suite] = {}
+    processes: list[subprocess.Popen[bytes]] = []
+    with concurrent.futures.ThreadPoolExecutor(slots) as pool:
+        try:
+            while waiting or running:
+                while waiting and (not running or sum(suite.slots for suite in running.values()) + waiting[0].slots <= slots):
+                    suite = waiting.pop(0)
+                    running[pool.submit(run_slice, suite, processes)] = suite
+                for ended in concurrent.futures.wait(running, return_when=concurrent.futures.FIRST_COMPLETED).done:
+                    del running[ended]
+                    yield ended.result()
+        finally:
+            # `timeout` has a process group of its own, which an interrupt from the terminal does not reach.
+            for process in processes:
+                process.terminate()
+
+
+def processor_ticks() -> tuple[int, int]:
+    """Returns the idle and the total time of all processors since the machine started."""
+    ticks = [int(field) for field in Path("/proc/stat").read_text(encoding="ascii").split()[1:9]]
+    return ticks[3] + ticks[4], sum(ticks)
+
+
+def run_ci(suites: list[Suite], slots: int) -> int:
+    install_packages(suites)
+    outcomes: list[Outcome] = []
+    for phase in PHASE_TIMEOUTS:
+        idle_before, total_before = processor_ticks()
+        for outcome in run_concurrently([suite for suite in suites if suite.phase == phase], slots):
+            outcomes.append(outcome)
+            print_heading(f"{outcome.suite.name}: {outcome.seconds:.0f} s" + (f", FAILED with code {outcome.exit_code}" if outcome.exit_code else ""))
+            print(outcome.output, end="", flush=True)
+        idle, total = processor_ticks()
+        print_heading(f'end of the phase "{phase}"; the processors were idle for {(idle - idle_before) / max(1, total - total_before):.0%} of it')
+        if phase == "build" and any(outcome.exit_code for outcome in outcomes):
+            break
+    # Failures are repeated for readers who see only the end of the output.
+    for outcome in outcomes:
+        if outcome.counts()[1]:
+            print(f"FAILED: {outcome.suite.name}", *(f"  | {line[:300]}" for line in outcome.first_errors()), sep="\n")
+    failed = sum(outcome.counts()[1] for outcome in outcomes)
+    print(f"{sum(outcome.counts()[0] for outcome in outcomes)} passed, {failed} failed")
+    return 1 if failed else 0
+
+
+def run_release(suites: list[Suite], share: int) -> int:
+    install_packages(suites)
+    if subprocess.call(["cluster/build", "release"]) != 0:
+        return 1
+    # The build's programs come last, because its example `grep` would hide the system's.
+    environment = os.environ | {"PATH": f"{os.environ['PATH']}:{ROOT / 'build/release/bin'}"}
+    failed = []
+    for suite in suites:
+        print_heading(f"{suite.area}: {suite.name}")
+        if subprocess.call([*SHELL, suite.full_command(share)], env=environment) != 0:
+            failed.append(suite)
+    print_heading("done")
+    for suite in failed:
+        print(f"FAILED: {suite.area}: {suite.name}")
+    print(f"{len(suites) - len(failed)} passed, {len(failed)} failed")
+    return 1 if failed else 0
+
+
+def positive(text: str) -> int:
+    if int(text) < 1:
+        raise argparse.ArgumentTypeError(f"{text} is less than 1")
+    return int(text)
+
+
+def main() -> int:
+    os.chdir(ROOT)
+    suites = [Suite(**entry) for entry in tomllib.loads(Path("tests/suites.toml").read_text(encoding="utf-8"))["suite"]]
+    is_ci = sys.argv[1:2] == ["ci"]
+    if is_ci:
+        suites = [suite for suite in suites if suite.ci]
+        parser = argparse.ArgumentParser(prog=".ci/run", description="Runs what must be green before a change lands.")
+        parser.add_argument("--slots", type=positive, default=len(os.sched_getaffinity(0)) + 1, help="suites at a time (default: processors + 1)")
+    else:
+        parser = argparse.ArgumentParser(prog="tests/release", description="Runs every suite in full, and the long runs. Use a quiet machine.")
+        parser.add_argument("--share", type=positive, default=1, metavar="N", help="divides the seeds, kills and inputs of the long runs by N")
+    areas = sorted({suite.area for suite in suites})
+    parser.add_argument("areas", nargs="*", metavar="AREA", help=f"default: all of {' '.join(areas)}")
+    parser.add_argument("--list", action="store_true", help="prints the commands instead of running them")
+    options = parser.parse_args(sys.argv[2:])
+    if unknown := set(options.areas) - set(areas):
+        parser.error(f"there is no area {', '.join(sorted(unknown))}; the areas are {' '.join(areas)}")
+    suites = [suite for suite in suites if not options.areas or suite.area in options.areas]
+    if options.list:
+        for suite in suites:
+            print(f"# {suite.area}: {suite.name}\n{suite.ci if is_ci else suite.full_command(options.share)}")
+        return 0
+    return run_ci(suites, options.slots) if is_ci else run_release(suites, options.share)
+
+
+if __name__ == "__main__":
+    sys.exit(main())
