@@ -12,11 +12,13 @@ set_tests_properties(stream_simulation PROPERTIES LABELS "simulation;patient" TI
 if(NOT TUSK_SANITIZE AND NOT TUSK_COVERAGE)
   set(planted ${CMAKE_CURRENT_BINARY_DIR}/planted)
   set(runtime mapreduce/datastream/runtime)
-  file(GLOB sources CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/${runtime}/*.cc ${CMAKE_SOURCE_DIR}/${runtime}/*.h)
+  set(checkpoint mapreduce/datastream/checkpoint)
+  file(GLOB sources CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/${runtime}/*.cc ${CMAKE_SOURCE_DIR}/${runtime}/*.h
+    ${CMAKE_SOURCE_DIR}/${checkpoint}/*.cc ${CMAKE_SOURCE_DIR}/${checkpoint}/*.h)
   list(TRANSFORM sources REPLACE "^${CMAKE_SOURCE_DIR}" ${planted} OUTPUT_VARIABLE copies)
   add_custom_command(
     OUTPUT ${planted}/planted.cc ${planted}/tests/streams/planted_bugs.h ${copies}
-    COMMAND tests/raft/plant_bugs.py tests/streams/planted_bugs.txt ${runtime} ${planted}
+    COMMAND tests/raft/plant_bugs.py tests/streams/planted_bugs.txt ${runtime},${checkpoint} ${planted}
             driver.cc load_state.cc log_files.cc output_files.cc progress_log.cc state_image.cc
     WORKING_DIRECTORY ${CMAKE_SOURCE_DIR}
     DEPENDS ../raft/plant_bugs.py planted_bugs.txt ${sources} COMMENT "planting bugs into ${runtime}")
