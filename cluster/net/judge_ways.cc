@@ -84,11 +84,10 @@ std::string PortText(const Way::Port& port) { return std::to_string(port.number)
 void JudgePorts(const NetFacts& facts, const DaemonFacts& daemon, std::vector<Finding>* findings) {
   std::map<std::string, size_t> refused, silent;
   std::set<std::string> open, refused_by;
-  size_t asked = 0, reached = 0;
+  size_t reached = 0;
   for (const auto& [from, ways] : facts.ways) {
     const auto way = std::ranges::find(ways, daemon.member.name, &Way::to);
     if (way == ways.end() || !IsKnown(*way)) continue;
-    ++asked;
     const bool host_answers =
         std::ranges::any_of(ways, [&](const Way& other) { return other.host == daemon.member.host && Arrives(other); });
     if (!host_answers) continue;

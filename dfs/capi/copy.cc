@@ -1,5 +1,5 @@
 // hdfsCopy and hdfsMove: files and trees, within a cluster or from one to another.
-#include <ranges>
+#include <boost/range/adaptor/reversed.hpp>
 
 #include "common/base/try.h"
 #include "dfs/capi/handles.h"
@@ -97,8 +97,8 @@ Status Move(const Place& from, const Place& to) {
     return from.fs.Rename(from.path, place.path, Existing::kReplace);
   }
   TUSK_ASSIGN(std::vector<std::string> copied, CopyAll(from, to));
-  if (!source.symlink.empty()) copied.resize(1);                  // what lies behind a symlink stays
-  for (const std::string& path : copied | std::views::reverse) {  // what has come meanwhile stays, and its directory with it
+  if (!source.symlink.empty()) copied.resize(1);                      // what lies behind a symlink stays
+  for (const std::string& path : boost::adaptors::reverse(copied)) {  // what has come meanwhile stays, and its directory with it
     TUSK_TRY(from.fs.Delete(path, /*recursive=*/false, Trash::kSkip).status());
   }
   return OkStatus();

@@ -1,7 +1,7 @@
 #include "dfs/shell/copy_trees.h"
 
 #include <algorithm>
-#include <ranges>
+#include <boost/range/adaptor/reversed.hpp>
 
 #include "common/base/try.h"
 #include "common/storage/disk.h"
@@ -30,7 +30,7 @@ class TreeCopier {
       }
     }
     // After what is in them, which changes their times and may need rights that the source does not give.
-    for (const Transfer& directory : directories_ | std::views::reverse) {
+    for (const Transfer& directory : boost::adaptors::reverse(directories_)) {
       if (!shell_.Going().ok()) return;
       if (options_.preserve) static_cast<void>(Told(directory.to, target_.CopyAttributes(directory.source, directory.to)));
       if (directory.remove) RemoveDirectory(directory.source.path);

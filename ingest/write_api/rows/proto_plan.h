@@ -31,7 +31,7 @@ struct FieldPlan {
   bool repeated = false;
   std::optional<std::string> default_value{};  // of the descriptor, for rows without the field; as on the wire behind its tag
   std::map<int32_t, std::string> enum_names{};
-  std::vector<MessagePlan> message{};  // one or none
+  std::vector<MessagePlan> message;  // one or none
 };
 
 struct MessagePlan {
