@@ -7,9 +7,7 @@ find_library(TUSK_PG_QUERY libpg_query.a)
 # The library out of a Python package leaves Python's symbols open.
 file(GLOB python_library /usr/lib/*/libpython3.*.so.1.0)
 set(TUSK_HAS_SQL OFF)
-if(TUSK_SANITIZE)
-  message(STATUS "SQL gateway: without its engine, which was not built for sanitizers")
-elseif(EXISTS ${duckdb_root}/lib/libduckdb.so AND EXISTS ${duckdb_root}/include/duckdb.hpp AND TUSK_PG_QUERY)
+if(EXISTS ${duckdb_root}/lib/libduckdb.so AND EXISTS ${duckdb_root}/include/duckdb.hpp AND TUSK_PG_QUERY)
   set(TUSK_HAS_SQL ON)
   add_library(tusk_duckdb SHARED IMPORTED GLOBAL)
   set_target_properties(tusk_duckdb PROPERTIES IMPORTED_LOCATION ${duckdb_root}/lib/libduckdb.so IMPORTED_NO_SONAME ON

@@ -26,13 +26,7 @@ if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   endif()
 endif()
 
-if(TUSK_SANITIZE)
-  target_compile_options(tusk_flags INTERFACE -fsanitize=${TUSK_SANITIZE} -fno-sanitize-recover=all -fno-omit-frame-pointer -O1)
-  target_link_options(tusk_flags INTERFACE -fsanitize=${TUSK_SANITIZE})
-  if(TUSK_SANITIZE MATCHES "thread" AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
-    target_compile_options(tusk_flags INTERFACE -Wno-tsan)  # Asio's fences; they guard nothing that tsan must see
-  endif()
-endif()
+include(TuskSanitizers)
 if(TUSK_COVERAGE)
   target_compile_options(tusk_flags INTERFACE --coverage -O0)
   target_link_options(tusk_flags INTERFACE --coverage)
@@ -43,7 +37,7 @@ set(CMAKE_CXX_FLAGS_DEBUG "-g1")
 set(CMAKE_CXX_FLAGS_RELEASE "-O2 -DNDEBUG")
 
 find_program(TUSK_MOLD mold)
-if(TUSK_MOLD AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
+if(TUSK_MOLD AND (TUSK_SANITIZE OR CMAKE_CXX_COMPILER_ID STREQUAL "GNU"))
   target_link_options(tusk_flags INTERFACE -fuse-ld=mold)
 endif()
 
