@@ -188,7 +188,8 @@ std::string Filled(std::string_view text, const Service& service, const Balancer
                                                             {"SERVERS", servers}};
   std::string filled;
   while (!text.empty()) {
-    const auto word = std::ranges::find_if(words, [&](const auto& one) { return text.starts_with(one.first); });
+    const auto word = std::ranges::find_if(
+        words, [&](const auto& one) { return text.front() == one.first.front() && text.starts_with(one.first); });
     if (word == std::end(words)) {
       filled += text.front();
       text.remove_prefix(1);

@@ -34,6 +34,9 @@ std::optional<std::string> Nearest(std::string_view word, std::span<const std::s
   const std::string* best = nullptr;
   size_t best_distance = limit + 1;
   for (const std::string& candidate : candidates) {
+    // The distance is at least the difference of the lengths that are compared.
+    const size_t a = std::min(word.size(), kLongestWord), b = std::min(candidate.size(), kLongestWord);
+    if (std::max(a, b) - std::min(a, b) >= best_distance) continue;
     const size_t distance = EditDistance(word, candidate);
     if (distance < best_distance) {
       best = &candidate;

@@ -1,12 +1,13 @@
 # Fuzz targets of every parser of outside bytes: X_fuzz.cc and the driver (see driver.cc; with libFuzzer, link the target's file with
 # -fsanitize=fuzzer instead). Each runs RUNS inputs as a unit test; corpus/X holds inputs that once failed. One room, however many: they are alike, and none knows another.
+tusk_library(tests_fuzz_driver SOURCES driver.cc DEPS tusk::common_base)
 function(tusk_fuzz name)
   cmake_parse_arguments(ARG "SHARED" "RUNS" "SOURCES;DEPS" ${ARGN})
   set(runtime "")
   if(ARG_SHARED)
     set(runtime SHARED)
   endif()
-  tusk_binary(${name}_fuzz ${runtime} SOURCES ${ARG_SOURCES} driver.cc DEPS ${ARG_DEPS})
+  tusk_binary(${name}_fuzz ${runtime} SOURCES ${ARG_SOURCES} DEPS tusk::tests_fuzz_driver ${ARG_DEPS})
   set(corpus "")
   if(IS_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR}/corpus/${name})
     set(corpus ${CMAKE_CURRENT_SOURCE_DIR}/corpus/${name})

@@ -18,16 +18,9 @@ inline kj::Array<capnp::word> Words(std::string_view input) {
   return words;
 }
 
-// Half of the inputs end in an exception, and to note where it came from would take longer than all the rest.
-class WithoutStackTraces final : public kj::ExceptionCallback {
- public:
-  StackTraceMode stackTraceMode() override { return StackTraceMode::NONE; }
-};
-
 // Gives the message to `use`. A pointer that leads nowhere throws kj::Exception, which the channel turns into an error.
 template <class T, class Use>
 void ReadMessage(std::string_view input, Use use) {
-  const WithoutStackTraces fast;
   const auto raw = rpc::RawMessage::FromWords(Words(input));
   if (!raw.ok()) return;
   try {

@@ -9,6 +9,7 @@
 // crash-<seed> in the working directory and its seed is printed; `--runs 1 --seed <seed>` makes the same input again.
 #include <fcntl.h>
 #include <glog/logging.h>
+#include <kj/exception.h>
 #include <signal.h>
 #include <sys/resource.h>
 #include <unistd.h>
@@ -27,9 +28,12 @@
 
 extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size);
 extern "C" void __sanitizer_set_death_callback(void (*callback)()) __attribute__((weak));
-// One allocation of more than this is an answer to a length that was believed unchecked.
+// An allocation of more than 512 MB comes from a length that was not checked. One input frees far less than the quarantine holds,
+// and a small quarantine stays in the processor's caches. For long stacks in a report, set ASAN_OPTIONS=malloc_context_size=30.
 extern "C" const char* __asan_default_options();
-extern "C" const char* __asan_default_options() { return "max_allocation_size_mb=512"; }
+extern "C" const char* __asan_default_options() {
+  return "max_allocation_size_mb=512:quarantine_size_mb=16:malloc_context_size=4:allocator_release_to_os_interval_ms=-1";
+}
 
 namespace tusk::fuzz {
 namespace {
@@ -37,6 +41,12 @@ namespace {
 constexpr unsigned kSecondsToEnd = 60;
 constexpr uint64_t kAddressSpace = uint64_t{4} << 30;
 constexpr uint64_t kNamedFile = UINT64_MAX;
+
+// Many inputs end in a kj::Exception, and recording its stack would take longer than all the rest.
+class WithoutStackTraces final : public kj::ExceptionCallback {
+ public:
+  StackTraceMode stackTraceMode() override { return StackTraceMode::NONE; }
+};
 
 // What runs now, for whoever must tell about its end.
 struct {
@@ -175,6 +185,7 @@ int Main(int argc, char** argv) {
     return 0;
   }
   FLAGS_minloglevel = google::GLOG_FATAL;  // thousands of refusals are not news
+  const WithoutStackTraces without_stack_traces;
   WatchForDeath();
   ::alarm(kSecondsToEnd);
   if (options.breed) {

@@ -16,12 +16,13 @@ class AsItIs final : public Codec {
 
 class CompressedText final : public Codec {
  public:
-  explicit CompressedText(std::unique_ptr<compress::Decoder> decoder) : decoder_(std::move(decoder)), out_(kDecodedBytes) {}
+  explicit CompressedText(std::unique_ptr<compress::Decoder> decoder) : decoder_(std::move(decoder)) {}
 
   Status Write(std::span<const std::byte> bytes, const Sink& sink) override {
+    const std::span<std::byte> out(out_.get(), kDecodedBytes);
     for (;;) {
-      TUSK_ASSIGN(const auto step, decoder_->Run(bytes, out_));
-      if (step.made > 0) TUSK_TRY(sink(std::span(out_).first(step.made)));
+      TUSK_ASSIGN(const auto step, decoder_->Run(bytes, out));
+      if (step.made > 0) TUSK_TRY(sink(out.first(step.made)));
       if (step.made == 0 && step.taken == 0) return OkStatus();
       bytes = bytes.subspan(step.taken);
     }
@@ -30,7 +31,7 @@ class CompressedText final : public Codec {
 
  private:
   const std::unique_ptr<compress::Decoder> decoder_;
-  std::vector<std::byte> out_;
+  const std::unique_ptr<std::byte[]> out_ = std::make_unique_for_overwrite<std::byte[]>(kDecodedBytes);
 };
 
 std::unique_ptr<Codec> CodecOf(std::string_view start, std::string_view name) {
