@@ -9,11 +9,13 @@
 #include <functional>
 #include <thread>
 
+#include "tests/harness/sanitizers.h"
+
 namespace tusk::testing {
 
 // True as soon as the condition is, asked again with growing pauses; false after the deadline.
 inline bool Eventually(const std::function<bool()>& condition, std::chrono::milliseconds deadline = std::chrono::seconds(20)) {
-  const auto end = std::chrono::steady_clock::now() + deadline;
+  const auto end = std::chrono::steady_clock::now() + deadline * sanitizers::kDeadlineFactor;
   std::chrono::milliseconds pause{1};
   while (true) {
     if (condition()) return true;

@@ -4,6 +4,7 @@
 #include <filesystem>
 #include <regex>
 
+#include "tests/harness/sanitizers.h"
 #include "tests/integration/mapreduce/job_cluster.h"
 
 namespace tusk::mr {
@@ -78,12 +79,14 @@ TEST(UnrulyJob, ThatLeavesAProcessBehindLosesIt) {
 }
 
 TEST(UnrulyJob, ThatNeedsMoreMemoryThanATaskMayUseFails) {
+  if (sanitizers::kEnabled) GTEST_SKIP() << "the address space that a sanitizer reserves exceeds any RLIMIT_DATA";
   JobCluster cluster(2, "", {{"mapreduce.task_memory", "200m"}});
   ExpectFailure(cluster, "allocate", "out of memory");
 }
 
 // Where this process may make control groups (version 1): their limit holds for all that a task starts.
 TEST(UnrulyJob, ThatFillsItsControlGroupIsKilledAndTheGroupGoes) {
+  if (sanitizers::kEnabled) GTEST_SKIP() << "with a sanitizer, even the well-behaved job needs more than the limit";
   char groups[] = "/sys/fs/cgroup/memory/tusk-test-XXXXXX";
   if (::mkdtemp(groups) == nullptr) GTEST_SKIP() << "no right to make control groups in /sys/fs/cgroup/memory";
   {

@@ -11,6 +11,7 @@
 #include <mutex>
 #include <thread>
 
+#include "tests/harness/sanitizers.h"
 #include "tests/unit/coordination/log/log_fixture.h"
 
 namespace tusk::coordination {
@@ -210,7 +211,7 @@ TEST(LogCrash, LosesNothingAcknowledgedWhateverTheMomentOfThePowerCut) {
 
 TEST(LogCrash, LosesNothingAcknowledgedToConcurrentAppenders) {
   // With the log's own threads: no seed decides the moment, so this finds less and repeats nothing, but it runs the real thing.
-  for (uint64_t seed = 1; seed <= 10; ++seed) {
+  for (uint64_t seed = 1; seed <= sanitizers::StressCount(10); ++seed) {
     storage::ForgetfulDisk disk(seed);
     auto log = SegmentedLog::Open(disk, SmallOptions(), {.on_fatal = [](const Status&) {}, .by_hand = false});
     ASSERT_TRUE(log.ok()) << log.status();

@@ -1,4 +1,5 @@
 // What the store promises a block recovery: who may write, which bytes count, and that a power cut takes nothing that was synced.
+#include "tests/harness/sanitizers.h"
 #include "tests/unit/dfs/datanode/store_fixture.h"
 
 namespace tusk::dfs::datanode {
@@ -86,7 +87,7 @@ TEST_F(BlockRecoveryOfStore, ReadersSeeWhatWasShownToThem) {
 // What was synced in the middle of a chunk is there after a power cut, whichever of the later writes have reached the disk:
 // through more packets, further syncs, pipeline recoveries, and appends to the finished replica.
 TEST_F(BlockRecoveryOfStore, APowerCutTakesNothingThatWasSynced) {
-  for (uint64_t seed = 1; seed <= 400; ++seed) {
+  for (uint64_t seed = 1; seed <= sanitizers::StressCount(400); ++seed) {
     SCOPED_TRACE("seed " + std::to_string(seed));
     storage::ForgetfulDisk disk(seed);
     Random random(seed);

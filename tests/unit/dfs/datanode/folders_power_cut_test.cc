@@ -3,6 +3,7 @@
 #include <map>
 
 #include "dfs/datanode/store/replica_move.h"
+#include "tests/harness/sanitizers.h"
 #include "tests/unit/dfs/datanode/folders_fixture.h"
 #include "tests/unit/dfs/datanode/stopping_disk.h"
 
@@ -77,7 +78,7 @@ class FoldersPowerCut : public FoldersFixture {
 };
 
 TEST_F(FoldersPowerCut, LosesNoFinalizedReplica) {
-  for (uint64_t seed = 1; seed <= 400; ++seed) {
+  for (uint64_t seed = 1; seed <= sanitizers::StressCount(400); ++seed) {
     SCOPED_TRACE("seed " + std::to_string(seed));
     folders_.reset();
     for (size_t i = 0; i < 2; ++i) disks_[i] = std::make_unique<storage::ForgetfulDisk>(2 * seed + i);

@@ -2,6 +2,7 @@
 #include <map>
 
 #include "dfs/datanode/store/layout.h"
+#include "tests/harness/sanitizers.h"
 #include "tests/unit/dfs/datanode/store_fixture.h"
 
 namespace tusk::dfs::datanode {
@@ -130,7 +131,7 @@ TEST_F(PackedReplicas, WhatIsFlushedBehindSyncedBytesOutlivesTheProcess) {
 
 // The crc that vouches for the synced bytes may be replaced only by one whose bytes are synced too.
 TEST_F(PackedReplicas, FlushingDoesNotRiskWhatWasSynced) {
-  for (uint64_t seed = 1; seed <= 60; ++seed) {
+  for (uint64_t seed = 1; seed <= sanitizers::StressCount(60); ++seed) {
     SCOPED_TRACE(seed);
     storage::ForgetfulDisk disk(seed);
     OpenPacking(disk);
@@ -155,7 +156,7 @@ TEST_F(PackedReplicas, FlushingDoesNotRiskWhatWasSynced) {
 }
 
 TEST_F(PackedReplicas, PackingDoesNotRiskWhatWasSynced) {
-  for (uint64_t seed = 1; seed <= 60; ++seed) {
+  for (uint64_t seed = 1; seed <= sanitizers::StressCount(60); ++seed) {
     SCOPED_TRACE(seed);
     storage::ForgetfulDisk disk(seed);
     OpenPacking(disk);
@@ -317,7 +318,7 @@ TEST_F(PackedReplicas, AFullDiskGetsTheRecycledSpaceBack) {
 
 // The histories of power_cut_test.cc are about files; here short and long replicas, appends and deletions mix with recycling.
 TEST_F(PackedReplicas, PowerCutsLoseNoFinalizedReplica) {
-  for (uint64_t seed = 1; seed <= 40; ++seed) {
+  for (uint64_t seed = 1; seed <= sanitizers::StressCount(40); ++seed) {
     SCOPED_TRACE("seed " + std::to_string(seed));
     storage::ForgetfulDisk disk(seed);
     Random random(seed);

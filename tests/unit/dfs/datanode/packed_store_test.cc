@@ -11,6 +11,7 @@
 #include "common/storage/crc32c.h"
 #include "common/storage/memory_disk.h"
 #include "dfs/datanode/store/chunk_checksums.h"
+#include "tests/harness/sanitizers.h"
 #include "tests/unit/dfs/datanode/store_fixture.h"
 
 namespace tusk::dfs::datanode {
@@ -315,7 +316,7 @@ TEST_F(Packed, AStartRemovesASegmentThatWasNotEvenBegun) {
 
 // What was acknowledged is there after any power cut, and what was deleted durably does not come back.
 TEST_F(Packed, LosesNothingAcknowledgedInPowerCuts) {
-  for (uint64_t seed = 1; seed <= 400; ++seed) {
+  for (uint64_t seed = 1; seed <= sanitizers::StressCount(400); ++seed) {
     SCOPED_TRACE("seed " + std::to_string(seed));
     storage::ForgetfulDisk disk(seed);
     Random random(seed);

@@ -2,6 +2,7 @@
 #include <map>
 
 #include "dfs/datanode/store/layout.h"
+#include "tests/harness/sanitizers.h"
 #include "tests/unit/dfs/datanode/store_fixture.h"
 
 namespace tusk::dfs::datanode {
@@ -99,7 +100,7 @@ class PowerCut : public StoreFixture {
 };
 
 TEST_F(PowerCut, LosesNoFinalizedReplica) {
-  for (uint64_t seed = 1; seed <= 150; ++seed) {
+  for (uint64_t seed = 1; seed <= sanitizers::StressCount(150); ++seed) {
     SCOPED_TRACE("seed " + std::to_string(seed));
     storage::ForgetfulDisk disk(seed);
     Random random(seed);
@@ -117,7 +118,7 @@ TEST_F(PowerCut, LosesNoFinalizedReplica) {
 }
 
 TEST_F(PowerCut, LosesNoFinalizedReplicaWhenNothingUnsyncedSurvives) {
-  for (uint64_t seed = 1; seed <= 50; ++seed) {
+  for (uint64_t seed = 1; seed <= sanitizers::StressCount(50); ++seed) {
     SCOPED_TRACE("seed " + std::to_string(seed));
     storage::ForgetfulDisk disk(seed);
     Random random(seed);

@@ -9,6 +9,7 @@
 #include "coordination/log/memory_log.h"
 #include "coordination/log/segmented_log.h"
 #include "dfs/protocol/convert.h"
+#include "tests/harness/sanitizers.h"
 
 namespace tusk::dfs::namenode {
 namespace {
@@ -199,7 +200,7 @@ void CheckInvariants(const Namespace& state) {
 }
 
 TEST_F(Replay, FromTheWholeLogGivesTheSameBytes) {
-  for (const uint64_t seed : {1, 2, 3}) {
+  for (uint64_t seed = 1; seed <= sanitizers::StressCount(3); ++seed) {
     SCOPED_TRACE(::testing::Message() << "seed " << seed);
     Random random(seed);
     for (int step = 0; step < 1500; ++step) {

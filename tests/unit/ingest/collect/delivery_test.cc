@@ -9,6 +9,7 @@
 #include "ingest/collect/intake.h"
 #include "tests/harness/fake_file_system.h"
 #include "tests/harness/fake_ingest_service.h"
+#include "tests/harness/sanitizers.h"
 
 namespace tusk::collect {
 namespace {
@@ -99,7 +100,7 @@ void LiveAndDie(World& world, Random& random) {
 }
 
 TEST(Collector, LosesAndDoublesNothingWhenPowerDiskAndClusterFail) {
-  for (uint64_t seed = 1; seed <= 150; ++seed) {
+  for (uint64_t seed = 1; seed <= sanitizers::StressCount(150); ++seed) {
     SCOPED_TRACE("seed " + std::to_string(seed));
     Random random(seed);
     World world(seed);
@@ -169,7 +170,7 @@ std::vector<std::string> RowsBelow(int end) {
 }
 
 TEST(Collector, PutsEachRecordOnceIntoItsTableOrAsideWhenPowerDiskAndServerFail) {
-  for (uint64_t seed = 1; seed <= 150; ++seed) {
+  for (uint64_t seed = 1; seed <= sanitizers::StressCount(150); ++seed) {
     SCOPED_TRACE("seed " + std::to_string(seed));
     Random random(seed);
     World world(seed);

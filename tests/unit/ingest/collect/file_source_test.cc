@@ -10,6 +10,7 @@
 #include "common/compress/format.h"
 #include "ingest/collect/file_list.h"
 #include "ingest/collect/source.h"
+#include "tests/harness/sanitizers.h"
 #include "tests/harness/temporary_folder.h"
 
 namespace tusk::collect {
@@ -81,7 +82,7 @@ TEST(NamesBeforeRotation, AreThoseWithoutNumbersAndExtension) {
 }
 
 TEST(FileSource, GivesEachLineOnceWhateverRotationAndKillsDo) {
-  for (uint64_t seed = 1; seed <= 150; ++seed) {
+  for (uint64_t seed = 1; seed <= sanitizers::StressCount(150); ++seed) {
     SCOPED_TRACE("seed " + std::to_string(seed));
     Random random(seed);
     Logs logs(seed % 3 == 0 ? "" : seed % 3 == 1 ? "*.log" : "app.log");

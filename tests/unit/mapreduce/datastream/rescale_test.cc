@@ -35,7 +35,7 @@ Lines CountsBehindRestarts(Shape shape, const std::vector<uint32_t>& plan) {
 TEST(Rescaling, LeavesResultsOfAWindowInAnOrderThatFurtherRestartsKeep) {
   for (const auto& [before, after] : {std::pair(1u, 3u), {3u, 1u}, {3u, 2u}}) {
     SCOPED_TRACE(std::to_string(before) + " tasks, then " + std::to_string(after));
-    const auto check = [&](auto shape) {
+    const auto check = [before = before, after = after](auto shape) {
       EXPECT_EQ(CountsBehindRestarts(shape, {before, 0, after, after, after}),
                 CountsBehindRestarts(shape, {before, 0, after, 0, 0}));
     };
