@@ -1,4 +1,5 @@
 add_subdirectory(base)
+add_subdirectory(text)
 add_subdirectory(compress)
 add_subdirectory(seqfile)
 add_subdirectory(runtime)

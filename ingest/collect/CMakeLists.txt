@@ -1,9 +1,9 @@
 # What needs no socket, thread or process.
 tusk_library(ingest_collect
-  SOURCES access_log.cc csv_row.cc delivery.cc file_list.cc file_source.cc file_text.cc followed_file.cc format.cc intake.cc logfmt.cc
+  SOURCES access_log.cc delivery.cc file_list.cc file_source.cc file_text.cc followed_file.cc format.cc intake.cc logfmt.cc
           record_cutter.cc settings.cc spool.cc syslog_message.cc table_delivery.cc table_place.cc
-  DEPS tusk::common_base tusk::common_compress tusk::common_config tusk::common_json tusk::common_net tusk::common_storage tusk::dfs_client
-       tusk::ingest_client_core tusk::sqlgateway_shell_text)
+  DEPS tusk::common_base tusk::common_compress tusk::common_config tusk::common_json tusk::common_net tusk::common_storage tusk::common_text tusk::dfs_client
+       tusk::ingest_client_core)
 tusk_library(ingest_collect_command
   SOURCES agent.cc command.cc flow.cc pipe_source.cc syslog_source.cc
   DEPS tusk::ingest_collect tusk::common_cli tusk::common_http tusk::common_observe tusk::common_runtime)

@@ -5,6 +5,8 @@
 #include <charconv>
 
 #include "common/base/utf8.h"
+#include "common/text/ascii.h"
+#include "common/text/calendar.h"
 #include "ingest/collect/format.h"
 
 namespace tusk::collect {
@@ -19,9 +21,9 @@ std::optional<uint64_t> WholeNumber(std::string_view text, int base = 10) {
 // As ISO 8601 has it, which SQL reads.
 std::optional<std::string> IsoTime(std::string_view time) {
   constexpr std::string_view kShape = "00/___/0000:00:00:00 _0000";
-  const auto fits = [](char c, char shape) { return shape == '_' || (shape == '0' ? c >= '0' && c <= '9' : c == shape); };
+  const auto fits = [](char c, char shape) { return shape == '_' || (shape == '0' ? text::IsDigit(c) : c == shape); };
   if (!std::ranges::equal(time, kShape, fits) || (time[21] != '+' && time[21] != '-')) return std::nullopt;
-  const int month = MonthNumber(time.substr(3, 3));
+  const int month = text::MonthFromAbbreviation(time.substr(3, 3));
   if (month == 0) return std::nullopt;
   std::string iso = "YYYY-MM-DDThh:mm:ss+hh:mm";
   for (const auto [to, from, bytes] : {std::array<size_t, 3>{0, 7, 4}, {8, 0, 2}, {11, 12, 8}, {19, 21, 3}, {23, 24, 2}}) {

@@ -4,17 +4,16 @@
 #include <cerrno>
 
 #include "common/base/try.h"
+#include "common/text/utf16.h"
 
 namespace tusk::collect {
 namespace {
 
 constexpr size_t kDecodeBytes = 64 << 10;
 
-// By its mark, or by the zero that one byte of a Latin letter is.
+// Only the first two code units decide, so that the answer stays the same while the file grows.
 bool IsUtf16(std::string_view head) {
-  if (head.starts_with("\xFF\xFE") || head.starts_with("\xFE\xFF")) return true;
-  return head.size() >= 4 && (head[0] == 0) != (head[1] == 0) && (head[0] == 0) == (head[2] == 0) &&
-         (head[1] == 0) == (head[3] == 0);
+  return (head.size() >= 4 || text::ByteOrderMarkBytes(head) > 0) && text::SniffUtf16(head.substr(0, 4)).has_value();
 }
 
 }  // namespace

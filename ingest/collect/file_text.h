@@ -11,8 +11,8 @@
 
 #include "common/compress/format.h"
 #include "common/storage/disk.h"
+#include "common/text/lenient_decoder.h"
 #include "ingest/collect/file_list.h"
-#include "sqlgateway/shell/text_decoder.h"
 
 namespace tusk::collect {
 
@@ -37,7 +37,7 @@ class FileText {
  private:
   struct Decoding {
     std::unique_ptr<compress::Decoder> decompressor;  // null: not compressed
-    std::optional<sql::shell::TextDecoder> wide;      // of UTF-16
+    std::optional<text::LenientDecoder> wide;         // of UTF-16
     uint64_t read = 0;                                // of the file's bytes
     std::string last, unused;                         // the last of these, and those that the decompressor has not taken
     std::string head, window;                         // of the text

@@ -3,10 +3,10 @@
 #include <algorithm>
 #include <array>
 
-#include <boost/algorithm/string/predicate.hpp>
 #include <boost/json/monotonic_resource.hpp>
 #include <boost/json/parse.hpp>
 #include "common/base/json_text.h"
+#include "common/text/ascii.h"
 
 namespace tusk::collect {
 namespace {
@@ -15,17 +15,12 @@ constexpr std::pair<std::string_view, Format> kFormatNames[] = {
     {"lines", Format::kLines},      {"json", Format::kJson}, {"logfmt", Format::kLogfmt}, {"nginx", Format::kAccessLog},
     {"apache", Format::kAccessLog}, {"csv", Format::kCsv},   {"syslog", Format::kSyslog}};
 
-// Bytes 0x80 to 0x9f; the five that Windows-1252 leaves free stay control characters.
-constexpr std::string_view kWindowsSigns[] = {"€", "\u0081", "‚",      "ƒ", "„",      "…",      "†", "‡",      "ˆ", "‰", "Š",
-                                              "‹", "Œ",      "\u008d", "Ž", "\u008f", "\u0090", "‘", "’",      "“", "”", "•",
-                                              "–", "—",      "˜",      "™", "š",      "›",      "œ", "\u009d", "ž", "Ÿ"};
-
 }  // namespace
 
 Result<Format> FormatNamed(std::string_view name) {
   std::string all;
   for (const auto& [known, format] : kFormatNames) {
-    if (boost::iequals(name, known)) return format;
+    if (text::EqualsIgnoreCase(name, known)) return format;
     all.append(all.empty() ? "" : ", ").append(known);
   }
   return InvalidArgument("there is no format " + QuoteJson(name) + "; take one of " + all);
@@ -44,23 +39,6 @@ Status ConvertJson(std::string_view line, std::string* out) {
   if (!value.is_object()) return InvalidArgument("JSON, but no object");
   out->append(line);
   return OkStatus();
-}
-
-std::string AsUtf8(std::string_view bytes) {
-  std::string text;
-  while (!bytes.empty()) {
-    const size_t length = Utf8SequenceLength(bytes);
-    const auto byte = static_cast<unsigned char>(bytes[0]);
-    if (length > 0) {
-      text += bytes.substr(0, length);
-    } else if (byte < 0xa0) {
-      text += kWindowsSigns[byte - 0x80];
-    } else {
-      text += {static_cast<char>(0xc0 | byte >> 6), static_cast<char>(0x80 | (byte & 0x3f))};
-    }
-    bytes.remove_prefix(std::max<size_t>(length, 1));
-  }
-  return text;
 }
 
 void AddUniqueName(std::string_view name, std::vector<std::string>* names) {
@@ -88,12 +66,6 @@ std::optional<size_t> ClosingQuote(std::string_view text) {
     if (text[at] == '"') return at;
   }
   return std::nullopt;
-}
-
-int MonthNumber(std::string_view name) {
-  constexpr std::string_view kMonths[] = {"Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec"};
-  const auto* month = std::ranges::find(kMonths, name);
-  return month == std::end(kMonths) ? 0 : static_cast<int>(month - kMonths) + 1;
 }
 
 }  // namespace tusk::collect

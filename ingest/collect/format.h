@@ -27,8 +27,6 @@ Status ConvertLogfmt(std::string_view line, std::string* out);     // level=info
 Status ConvertAccessLog(std::string_view line, std::string* out);  // Apache's and nginx's: common, combined, vhost_combined
 Status ConvertSyslog(std::string_view line, std::string* out);     // RFC 5424, RFC 3164, and rsyslog's files
 
-// Each byte that is no part of UTF-8 is taken for one of Windows-1252, which has the letters of Latin-1.
-std::string AsUtf8(std::string_view bytes);
 // Appends a name that `names` does not have yet: "id", else "id_2", "id_3" ...
 void AddUniqueName(std::string_view name, std::vector<std::string>* names);
 // null for "" and for the dash by which logs say that there is nothing.
@@ -37,7 +35,5 @@ JsonValue TextOrNull(std::string_view text);
 std::string_view TakeWord(std::string_view* text);
 // Of a text that begins with a quote: where the closing one is, that no backslash stands before.
 std::optional<size_t> ClosingQuote(std::string_view text);
-// "Jan" is 1; 0: no month.
-int MonthNumber(std::string_view name);
 
 }  // namespace tusk::collect

@@ -9,8 +9,8 @@
 #include <cerrno>
 
 #include "common/base/try.h"
+#include "common/text/lenient_decoder.h"
 #include "ingest/collect/source.h"
-#include "sqlgateway/shell/text_decoder.h"
 
 namespace tusk::collect {
 namespace {
@@ -53,7 +53,7 @@ class PipeSource : public Source {
   bool is_closed_ = false;
 
  private:
-  sql::shell::TextDecoder decoder_;
+  text::LenientDecoder decoder_;
   std::string text_;
   std::vector<char> room_ = std::vector<char>(kPipeBytes);
 };

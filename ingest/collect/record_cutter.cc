@@ -3,12 +3,17 @@
 #include <algorithm>
 
 #include "common/base/utf8.h"
-#include "ingest/collect/csv_row.h"
+#include "common/text/ascii.h"
+#include "common/text/csv_dialect.h"
+#include "common/text/encoding.h"
+#include "common/text/utf16.h"
 
 namespace tusk::collect {
 namespace {
 
 constexpr size_t kLongestColumnName = 200;
+// This limit keeps one stray quote from swallowing the rest of a file.
+constexpr std::ptrdiff_t kMaxLinesPerRow = 1000;
 constexpr char kTitle[] = "a title above the header, or a file of one column, which needs `columns`";
 
 std::string_view WithoutLineEnd(std::string_view line) {
@@ -16,9 +21,29 @@ std::string_view WithoutLineEnd(std::string_view line) {
   return line;
 }
 
-std::string_view Trimmed(std::string_view text) {
-  text.remove_prefix(std::min(text.find_first_not_of(" \t"), text.size()));
-  return text.substr(0, text.find_last_not_of(" \t") + 1);
+std::string_view Trimmed(std::string_view line) { return text::Trim(line, " \t"); }
+
+// Offsets and records must not depend on whether the LF after a CR has been written yet, so only LF ends a row.
+text::CsvDialect DialectWith(char delimiter) { return {.delimiter = delimiter, .cr_ends_record = false}; }
+
+// A file that still grows may have only one line, so the first line alone decides.
+text::CsvDialect SniffFirstLine(std::string_view row) {
+  const auto sniffed = text::SniffCsv(row.substr(0, row.find('\n')), /*is_truncated=*/true);
+  return DialectWith(sniffed ? sniffed->dialect.delimiter : ',');
+}
+
+// Leaves out empty fields at the end of the row.
+Result<std::vector<std::string>> SplitRow(std::string_view row, text::CsvDialect dialect) {
+  text::CsvRecord record;
+  record.reserve(16);
+  const text::CsvParse parse = text::ParseCsvRecord(row, dialect, &record);
+  if (!parse.ok()) return InvalidArgument(parse.error());
+  if (parse.bytes < row.size()) return InvalidArgument("the message has several rows; send each row as a message of its own");
+  while (!record.empty() && record.back().text.empty()) record.pop_back();
+  std::vector<std::string> fields;
+  fields.reserve(record.size());
+  for (const text::CsvField& field : record) fields.push_back(field.Unescaped());
+  return fields;
 }
 
 // Zeros stand where a file was truncated under a writer that keeps its offset, and where a machine lost its power.
@@ -26,8 +51,8 @@ size_t FillerBytes(std::string_view text) {
   size_t filler = 0;
   while (true) {
     filler = std::min(text.find_first_not_of('\0', filler), text.size());
-    if (!text.substr(filler).starts_with(kByteOrderMark)) return filler;
-    filler += kByteOrderMark.size();
+    if (!text.substr(filler).starts_with(text::kUtf8ByteOrderMark)) return filler;
+    filler += text::kUtf8ByteOrderMark.size();
   }
 }
 
@@ -70,22 +95,27 @@ size_t RecordCutter::RecordBytes(std::string_view text, bool is_end) const {
   const size_t line = text.find('\n');
   if (line == text.npos) return is_end && !is_too_long ? text.size() : 0;
   if (format_ != Format::kCsv || in_long_line_) return line + 1;
-  const char separator = SeparatorOf(text);
-  const CsvEnd row = FindRowEnd(text, separator);
-  if (row.kind == CsvEnd::Kind::kFound) return row.at + 1;
-  if (row.kind == CsvEnd::Kind::kStrayQuote || is_too_long) return line + 1;
+  if (text.substr(0, line).find('"') == text.npos) return line + 1;
+  text::CsvRecord fields;
+  const text::CsvParse parse = text::ParseCsvRecord(text, DialectOf(text), &fields);
+  // A malformed row extends to the end of the line on which the error is.
+  const bool is_unclosed = parse.end == text::CsvEnd::kUnclosedQuote;
+  const size_t end = is_unclosed ? text.npos : text.find('\n', parse.bytes - 1);
+  if (end != line && std::ranges::count(text.substr(0, end), '\n') >= kMaxLinesPerRow) return line + 1;
+  if (end != text.npos) return end + 1;
+  if (is_too_long) return line + 1;
   if (!is_end) return 0;
-  return SplitRow(text, separator) ? text.size() : line + 1;
+  return is_unclosed ? line + 1 : text.size();
 }
 
-char RecordCutter::SeparatorOf(std::string_view row) const {
-  return separator_ != 0 ? separator_ : GuessSeparator(row.substr(0, row.find('\n')));
+text::CsvDialect RecordCutter::DialectOf(std::string_view row) const {
+  return separator_ != 0 ? DialectWith(separator_) : SniffFirstLine(row);
 }
 
 void RecordCutter::AddPiece(std::string_view piece, Batch* batch) const {
   if (piece.ends_with('\n')) piece.remove_suffix(1);
   format_ == Format::kLines ? void(batch->lines += piece)
-                            : AppendUnparsed(AsUtf8(piece), "a part of a line of over 1 MiB", batch);
+                            : AppendUnparsed(text::RepairUtf8(piece), "a part of a line of over 1 MiB", batch);
   EndRecord(batch);
 }
 
@@ -97,7 +127,7 @@ void RecordCutter::Add(std::string_view record, Batch* batch) {
   record = WithoutLineEnd(record);
   if (Trimmed(record).empty()) return;
   std::string recoded;
-  if (!IsUtf8(record)) record = recoded = AsUtf8(record);
+  if (!IsUtf8(record)) record = recoded = text::RepairUtf8(record);
   const size_t before = batch->lines.size();
   if (const Status converted = Convert(record, &batch->lines); !converted.ok())
     AppendUnparsed(record, converted.message(), batch);
@@ -125,18 +155,18 @@ Status RecordCutter::ConvertRow(std::string_view row, std::string* out) {
     separator_ = 0;
     has_old_columns_ = false;
   }
-  if (columns_.empty() && row.size() == 5 && row.starts_with("sep=")) {  // Excel's hint
-    separator_ = row.back();
+  if (const auto declared = text::ParseSepLine(row); declared && columns_.empty() && declared->sep_line_bytes == row.size()) {
+    separator_ = declared->dialect.delimiter;
     return OkStatus();
   }
-  const char separator = SeparatorOf(row);
-  auto fields = SplitRow(row, separator);
-  if (!fields) return InvalidArgument("a quote is not closed");
+  if (columns_.empty() && row.find('\r') != row.npos && row.find('\n') == row.npos)
+    return InvalidArgument("lines end with CR alone; save the file with LF or CRLF");
+  const text::CsvDialect dialect = DialectOf(row);
+  auto fields = SplitRow(row, dialect);
+  if (!fields.ok()) return fields.status();
   if (fields->empty()) return OkStatus();
   if (fields->size() > kMostFields) return InvalidArgument("more than " + std::to_string(kMostFields) + " fields");
   if (columns_.empty()) {
-    if (row.find('\r') != row.npos && row.find('\n') == row.npos)
-      return InvalidArgument("lines end with CR alone; save the file with LF or CRLF");
     if (fields->size() < 2) return InvalidArgument(kTitle);
     if (std::ranges::max(*fields, {}, &std::string::size).size() > kLongestColumnName) {
       return InvalidArgument("no header: a field has over " + std::to_string(kLongestColumnName) + " bytes; name the `columns`");
@@ -144,11 +174,11 @@ Status RecordCutter::ConvertRow(std::string_view row, std::string* out) {
     for (const std::string& field : *fields) {
       AddUniqueName(Trimmed(field).empty() ? "column" + std::to_string(columns_.size() + 1) : Trimmed(field), &columns_);
     }
-    separator_ = separator;
+    separator_ = dialect.delimiter;
     return OkStatus();
   }
   if (fields->size() > 1) {
-    separator_ = separator;
+    separator_ = dialect.delimiter;
     has_old_columns_ = false;
   }
   if (has_old_columns_) return InvalidArgument(kTitle);
@@ -166,10 +196,11 @@ Status RecordCutter::ConvertRow(std::string_view row, std::string* out) {
 }
 
 bool RecordCutter::IsNewHeader(std::string_view row) const {
-  const auto fields = SplitRow(row, GuessSeparator(row.substr(0, row.find('\n'))));
+  const auto fields = SplitRow(row, SniffFirstLine(row));
   if (row.starts_with("sep=")) return true;
-  return fields && std::ranges::any_of(
-                       *fields, [this](const std::string& field) { return std::ranges::count(columns_, Trimmed(field)) > 0; });
+  return fields.ok() && std::ranges::any_of(*fields, [this](const std::string& field) {
+           return std::ranges::count(columns_, Trimmed(field)) > 0;
+         });
 }
 
 RecordCutter RecordCutter::Successor() const {

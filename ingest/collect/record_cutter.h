@@ -11,13 +11,13 @@
 #include <vector>
 
 #include "common/base/byte_codec.h"
+#include "common/text/csv_record.h"
 #include "ingest/collect/format.h"
 
 namespace tusk::collect {
 
 inline constexpr size_t kMostRecordBytes = 1 << 20;
 inline constexpr size_t kEnoughToCut = 2 * kMostRecordBytes;  // of so much text a cutter always takes some
-inline constexpr std::string_view kByteOrderMark = "\xEF\xBB\xBF";
 
 // Records that become durable together.
 struct Batch {
@@ -49,7 +49,7 @@ class RecordCutter {
 
  private:
   size_t RecordBytes(std::string_view text, bool is_end) const;  // with its line end; 0: it is not whole yet
-  char SeparatorOf(std::string_view row) const;
+  text::CsvDialect DialectOf(std::string_view row) const;
   bool IsNewHeader(std::string_view row) const;
   void AddPiece(std::string_view piece, Batch* batch) const;
   Status Convert(std::string_view record, std::string* out);

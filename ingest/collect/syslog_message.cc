@@ -6,6 +6,8 @@
 #include <algorithm>
 #include <charconv>
 
+#include "common/text/calendar.h"
+#include "common/text/utf16.h"
 #include "ingest/collect/format.h"
 #include "ingest/collect/record_cutter.h"
 
@@ -58,14 +60,14 @@ bool TakeNewHeader(std::string_view* text, SyslogFields* fields) {
   fields->data = text->substr(0, end);
   text->remove_prefix(end);
   if (text->starts_with(' ')) text->remove_prefix(1);
-  if (text->starts_with(kByteOrderMark)) text->remove_prefix(kByteOrderMark.size());
+  if (text->starts_with(text::kUtf8ByteOrderMark)) text->remove_prefix(text::kUtf8ByteOrderMark.size());
   return true;
 }
 
 // Senders leave out any of its parts.
 void TakeOldHeader(std::string_view* text, SyslogFields* fields) {
   const auto has = [text](size_t at, char c) { return at < text->size() && (*text)[at] == c; };
-  if (MonthNumber(text->substr(0, 3)) != 0 && has(9, ':') && has(12, ':') && has(15, ' ')) {
+  if (text::MonthFromAbbreviation(text->substr(0, 3)) != 0 && has(9, ':') && has(12, ':') && has(15, ' ')) {
     fields->time = text->substr(0, 15);
     text->remove_prefix(16);
   } else if (has(4, '-') && has(7, '-') && has(10, 'T')) {

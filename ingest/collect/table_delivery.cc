@@ -5,6 +5,7 @@
 #include "common/base/json_text.h"
 #include "common/base/try.h"
 #include "common/base/utf8.h"
+#include "common/text/encoding.h"
 
 namespace tusk::collect {
 namespace {
@@ -14,7 +15,7 @@ constexpr uint64_t kStepBytes = 8 << 20;  // more than the longest record, even 
 
 std::string_view LineAsRow(std::string_view line, std::string* room) {
   *room = R"({"line":)";
-  IsUtf8(line) ? AppendQuotedJson(line, room) : AppendQuotedJson(AsUtf8(line), room);
+  IsUtf8(line) ? AppendQuotedJson(line, room) : AppendQuotedJson(text::RepairUtf8(line), room);
   return *room += '}';
 }
 

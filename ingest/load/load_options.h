@@ -8,7 +8,7 @@ namespace tusk::sql::load {
 
 struct ReadOptions {
   std::string format{};    // "jsonl", "csv"; empty: found out, as all below
-  std::string encoding{};  // sqlgateway/files/encoding.h
+  std::string encoding{};  // common/text/encoding.h
   bool ignores_unknown_fields = false;
   // Of CSV.
   bool has_header = true;

@@ -6,11 +6,11 @@
 #include <cerrno>
 #include <utility>
 
-#include <boost/algorithm/string/predicate.hpp>
 #include "common/base/try.h"
 #include "common/compress/format.h"
 #include "common/net/local_socket.h"
-#include "sqlgateway/files/encoding.h"
+#include "common/text/ascii.h"
+#include "common/text/encoding.h"
 
 namespace tusk::sql::load {
 namespace {
@@ -52,7 +52,7 @@ Status ReadPlainBytes(const std::string& path, const std::function<Status(std::s
 }  // namespace
 
 Status ReadLocalText(const std::string& path, const std::string& encoding, const std::function<Status(const TextPiece&)>& take) {
-  TUSK_ASSIGN(files::TextDecoder decoder, files::TextDecoder::Make(encoding));
+  TUSK_ASSIGN(text::TextDecoder decoder, text::TextDecoder::Make(encoding));
   std::string text;
   Status taken;
   const auto decode = [&](std::string_view bytes, uint64_t file_bytes, bool last) {
@@ -68,7 +68,7 @@ Status ReadLocalText(const std::string& path, const std::string& encoding, const
 
 std::string FormatOfName(std::string_view path) {
   if (const compress::Format* const format = compress::FormatOfFile(path)) path.remove_suffix(format->extension.size());
-  const auto is = [path](const char* extension) { return boost::iends_with(path, extension); };
+  const auto is = [path](const char* extension) { return text::EndsWithIgnoreCase(path, extension); };
   return is(".jsonl") || is(".ndjson") || is(".json") ? "jsonl" : is(".csv") || is(".tsv") ? "csv" : "";
 }
 

@@ -41,7 +41,7 @@ Status RowCutter::Judge() {
   if (options_.format == "csv" ? is_empty && head.size() == text_.size()
                                : !options_.format.empty() || is_empty || head[first] == '{')
     return OkStatus();
-  TUSK_ASSIGN(csv_, JudgeCsv(head, table_, options_));
+  TUSK_ASSIGN(csv_, MapCsvToTable(head, table_, options_));
   Pass(csv_->head_bytes);
   return OkStatus();
 }
@@ -57,16 +57,14 @@ Result<bool> RowCutter::TakeLine(std::string_view* row) {
 }
 
 Result<bool> RowCutter::TakeCsvRow(std::string_view* row) {
-  using End = files::CutRow::End;
   cells_.clear();
-  const files::CutRow cut = files::CutSheetRow(rest(), csv_->separator, &cells_);
+  const text::CsvParse cut = text::ParseCsvRecord(rest(), csv_->dialect, &cells_);
   if (cut.bytes == rest().size() && !is_whole_) return false;  // also a CR may go on
-  if (cut.end == End::kInQuotes) return InvalidArgument("a quote is not closed");
-  if (cut.end == End::kBehindQuote)
-    return InvalidArgument("a field goes on behind its closing quote; write a quote within it as two");
+  if (!cut.ok()) return InvalidArgument(cut.error());
   json_.clear();
   // Programs that quote everything also do so in an empty row.
-  if (files::Filled(cells_) > 0 || (cells_.size() == 1 && cells_[0].quoted)) TUSK_TRY(AppendAsJson(*csv_, cells_, &json_));
+  if (text::CountFilledFields(cells_) > 0 || (cells_.size() == 1 && cells_[0].quoted))
+    TUSK_TRY(AppendAsJson(*csv_, cells_, &json_));
   *row = json_;
   Pass(cut.bytes);
   return true;

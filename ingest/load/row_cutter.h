@@ -5,7 +5,7 @@
 // Thread:     one.
 #pragma once
 
-#include "ingest/load/csv_form.h"
+#include "ingest/load/csv_mapping.h"
 
 namespace tusk::sql::load {
 
@@ -34,8 +34,8 @@ class RowCutter {
   std::string text_, json_;
   size_t at_ = 0;
   bool is_whole_ = false, is_judged_ = false;
-  std::optional<CsvForm> csv_;
-  files::SheetRow cells_;
+  std::optional<CsvMapping> csv_;
+  text::CsvRecord cells_;
   uint64_t line_ = 0, next_line_ = 1;
 };
 

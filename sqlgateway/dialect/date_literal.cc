@@ -4,6 +4,8 @@
 #include <cstdio>
 #include <vector>
 
+#include "common/text/ascii.h"
+#include "common/text/calendar.h"
 #include "sqlgateway/dialect/literals.h"
 
 namespace tusk::sql::dialect {
@@ -19,15 +21,11 @@ int SmallNumber(std::string_view digits) {
   return value;
 }
 
+// PostgreSQL accepts the full name, its first three letters, and "sept".
 int MonthNamed(std::string_view word) {
-  constexpr auto kMonths = std::to_array<std::string_view>(
-      {"january", "february", "march", "april", "may", "june", "july", "august", "september", "october", "november", "december"});
-  std::string lower;
-  for (const char c : word) lower += static_cast<char>(std::tolower(static_cast<unsigned char>(c)));
-  for (size_t i = 0; i < kMonths.size(); ++i) {
-    if (lower == kMonths[i] || lower == kMonths[i].substr(0, 3) || (i == 8 && lower == "sept")) return static_cast<int>(i) + 1;
-  }
-  return 0;
+  const int month = text::MonthFromName(word);
+  const bool is_full_name = month != 0 && word.size() == text::kMonthNames[month - 1].size();
+  return is_full_name || word.size() == 3 || text::EqualsIgnoreCase(word, "sept") ? month : 0;
 }
 
 }  // namespace

@@ -4,7 +4,7 @@
 #include <vector>
 
 #include "common/base/try.h"
-#include "sqlgateway/files/encoding.h"
+#include "common/text/encoding.h"
 
 namespace tusk::sql::files {
 namespace {
@@ -18,7 +18,7 @@ class DecodedText final : public TextSource {
 
   Result<bool> Next(std::string* text) override {
     if (!decoder_) {
-      TUSK_ASSIGN(TextDecoder made, TextDecoder::Make(encoding_));
+      TUSK_ASSIGN(text::TextDecoder made, text::TextDecoder::Make(encoding_));
       decoder_.emplace(std::move(made));
     }
     if (ended_) return false;
@@ -32,7 +32,7 @@ class DecodedText final : public TextSource {
   dfs::InputStream& from_;
   const std::string encoding_;
   std::string piece_;
-  std::optional<TextDecoder> decoder_;
+  std::optional<text::TextDecoder> decoder_;
   bool ended_ = false;
 };
 

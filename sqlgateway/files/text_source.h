@@ -20,7 +20,7 @@ class TextSource {
 };
 using MakeSource = std::function<std::unique_ptr<TextSource>(dfs::InputStream& from)>;
 
-// UTF-8 from this encoding (encoding.h).
+// UTF-8 from this encoding (common/text/encoding.h).
 std::unique_ptr<TextSource> MakeDecodedText(dfs::InputStream& from, const std::string& encoding);
 
 }  // namespace tusk::sql::files

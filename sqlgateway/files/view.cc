@@ -5,9 +5,9 @@
 #include <utility>
 
 #include "common/base/try.h"
-#include "sqlgateway/files/encoding.h"
+#include "common/text/csv_normalize.h"
+#include "common/text/encoding.h"
 #include "sqlgateway/files/record_text.h"
-#include "sqlgateway/files/sheet.h"
 #include "sqlgateway/files/text_source.h"
 
 namespace tusk::sql::files {
@@ -106,6 +106,11 @@ Result<std::string> Beginning(dfs::InputStream& in, uint64_t bytes) {
   return head;
 }
 
+std::string AdviseTableOption(std::string_view option) {
+  const std::string setting(option);
+  return "make it a table with " + setting + " (CREATE TABLE t () WITH (format = csv, " + setting + ", location = ...))";
+}
+
 }  // namespace
 
 std::string UrlOf(const View& view, std::string_view place) {
@@ -134,7 +139,7 @@ Result<ViewedFile> Open(dfs::FileSystem& fs, const std::string& path, const View
     return ViewedFile{std::make_unique<MadeStream>(std::move(in), path, MakeRecordText), false};
   TUSK_ASSIGN(const std::string head, Beginning(*in, kWholeBytes));
   const bool is_whole = head.size() == in->length();
-  TUSK_ASSIGN(TextDecoder decoder, TextDecoder::Make(view.encoding));
+  TUSK_ASSIGN(text::TextDecoder decoder, text::TextDecoder::Make(view.encoding));
   std::string text;
   if (const Status decoded = decoder.Decode(head, is_whole, &text); !decoded.ok()) return decoded.WithContext(path);
   const bool is_plain = std::string_view(head).starts_with(text);  // all but a character that was cut off
@@ -143,8 +148,8 @@ Result<ViewedFile> Open(dfs::FileSystem& fs, const std::string& path, const View
     const MakeSource make = [encoding = view.encoding](dfs::InputStream& from) { return MakeDecodedText(from, encoding); };
     return ViewedFile{std::make_unique<MadeStream>(std::move(in), path, make), false};
   }
-  if (view.kind == ViewKind::kSheet) {
-    auto clean = CleanSheet(text);
+  if (view.kind == ViewKind::kCsv) {
+    auto clean = text::NormalizeCsv(text, AdviseTableOption);
     if (!clean.ok()) return clean.status().WithContext(path);
     if (*clean) return ViewedFile{std::make_unique<WholeStream>(in->file(), std::move(**clean)), true};
   }

@@ -1,7 +1,7 @@
 // A file of the DFS as text that the engine's readers take: what a path in a query stands for beside its bytes.
 //
-//   dfs+sheet:///-/a/x.csv         dfs:///a/x.csv, a table as people save it, as plain CSV (sheet.h)
-//   dfs+text:///latin-1/a/x.csv    text in any encoding, as UTF-8 (encoding.h); with "-" the encoding is found out
+//   dfs+sheet:///-/a/x.csv         dfs:///a/x.csv, a table as people save it, as plain CSV (common/text/csv_normalize.h)
+//   dfs+text:///latin-1/a/x.csv    text in any encoding, as UTF-8 (common/text/encoding.h); with "-" the encoding is found out
 //   dfs+records:///-/a/x.seq       a SequenceFile, as CSV of key and value
 // Files that are plain already, and large ones whose beginning is, are read as they are.
 //
@@ -19,7 +19,7 @@
 
 namespace tusk::sql::files {
 
-enum class ViewKind : uint8_t { kSheet, kText, kRecords };
+enum class ViewKind : uint8_t { kCsv, kText, kRecords };
 inline constexpr std::string_view kViewSchemes[] = {"dfs+sheet://", "dfs+text://", "dfs+records://"};  // in the order of ViewKind
 
 struct View {

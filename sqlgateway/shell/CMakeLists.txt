@@ -1,7 +1,7 @@
 # What needs neither a server nor a terminal.
 tusk_library(sqlgateway_shell_text
-  SOURCES command_words.cc completion.cc display_text.cc flags.cc json_format.cc row_format.cc script_scanner.cc table_format.cc text_decoder.cc
-  DEPS tusk::common_base tusk::common_cli)
+  SOURCES command_words.cc completion.cc display_text.cc flags.cc json_format.cc line_reader.cc row_format.cc script_scanner.cc table_format.cc
+  DEPS tusk::common_base tusk::common_cli tusk::common_text)
 pkg_check_modules(libpq IMPORTED_TARGET libpq)
 pkg_check_modules(libedit IMPORTED_TARGET libedit)
 if(NOT libpq_FOUND OR NOT libedit_FOUND)

@@ -6,6 +6,7 @@
 #include <cstdio>
 
 #include "common/cli/progress.h"
+#include "common/text/lenient_decoder.h"
 #include "sqlgateway/shell/backslash.h"
 #include "sqlgateway/shell/command_words.h"
 
@@ -73,8 +74,8 @@ class LocalEnd {
   const std::string path_;
   const bool program_;
   cli::Progress progress_;
-  TextDecoder decoder_;         // a CSV file as a Windows tool saves it
-  std::optional<bool> binary_;  // known from the first bytes
+  text::LenientDecoder decoder_;  // a CSV file as a Windows tool saves it
+  std::optional<bool> binary_;    // known from the first bytes
   bool ended_ = false;
 };
 

@@ -6,10 +6,10 @@
 #include <string>
 
 #include "sqlgateway/shell/connection.h"
+#include "sqlgateway/shell/line_reader.h"
 #include "sqlgateway/shell/output.h"
 #include "sqlgateway/shell/script_scanner.h"
 #include "sqlgateway/shell/statement_runner.h"
-#include "sqlgateway/shell/text_decoder.h"
 
 namespace tusk::sql::shell {
 

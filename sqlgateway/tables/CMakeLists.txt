@@ -20,4 +20,4 @@ tusk_library(sqlgateway_tables
     schema_text.cc
     table_log.cc
     vacuum.cc
-  DEPS tusk::common_base tusk::common_json tusk::dfs_client tusk::dfs_protocol)
+  DEPS tusk::common_base tusk::common_json tusk::common_text tusk::dfs_client tusk::dfs_protocol)

@@ -74,7 +74,7 @@ std::string_view FormatOfName(std::string_view path) {
 
 std::string TextPlace(std::string_view path, const std::string& encoding, bool as_saved) {
   if (IsCompressed(path)) return PlainUrl(path);
-  return files::UrlOf({as_saved ? files::ViewKind::kSheet : files::ViewKind::kText, encoding}, path);
+  return files::UrlOf({as_saved ? files::ViewKind::kCsv : files::ViewKind::kText, encoding}, path);
 }
 
 Result<std::string> QueryOfFiles(engine::Engine& engine, dfs::FileSystem& files, const catalog::Definition& definition) {

@@ -54,7 +54,7 @@ tusk_fuzz(sequence_file SOURCES sequence_file_fuzz.cc RUNS 10000 DEPS tusk::comm
 tusk_fuzz(streaming SOURCES streaming_fuzz.cc RUNS 20000 DEPS tusk::mapreduce_streaming)
 tusk_fuzz(sql_dialect SOURCES sql_dialect_fuzz.cc RUNS 10000 DEPS tusk::sqlgateway_dialect)
 tusk_fuzz(sql_values SOURCES sql_values_fuzz.cc RUNS 100000 DEPS tusk::sqlgateway_dialect)
-tusk_fuzz(saved_files SOURCES saved_files_fuzz.cc RUNS 20000 DEPS tusk::common_base tusk::sqlgateway_files)
+tusk_fuzz(saved_files SOURCES saved_files_fuzz.cc RUNS 20000 DEPS tusk::common_base tusk::common_text)
 tusk_fuzz(load SOURCES load_fuzz.cc RUNS 20000 DEPS tusk::common_json tusk::ingest_load)
 tusk_fuzz(sql_client SOURCES sql_client_fuzz.cc RUNS 50000 DEPS tusk::sqlgateway_handshake)
 if(TARGET tusk_sqlgateway_shell_text)

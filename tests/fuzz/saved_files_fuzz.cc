@@ -2,8 +2,11 @@
 #include <glog/logging.h>
 
 #include "common/base/json_text.h"
-#include "sqlgateway/files/encoding.h"
-#include "sqlgateway/files/sheet.h"
+#include "common/text/csv_normalize.h"
+#include "common/text/date.h"
+#include "common/text/encoding.h"
+#include "common/text/lenient_decoder.h"
+#include "common/text/number.h"
 #include "tests/fuzz/seeds.h"
 
 namespace tusk::fuzz {
@@ -16,12 +19,15 @@ std::vector<std::string> Seeds() {
           "sep=;\r\nid;day\r\n1;31.12.2026\r\n2;1.2.2026 12:30\r\n",
           "id\tamount\tday\n1\t(1,234.50)\t01/13/2026\n2\t\u22125\t12/31/2026\n",
           "id, name\n1, \"x, y\"\r2, M\u00FCller\r\n",
+          "(1.234,50)",
+          "31.12.2026 12:30",
+          "December 31, 2026",
           wide};
 }
 
 // Nothing: it was refused.
 std::optional<std::string> Decoded(std::string_view bytes, size_t piece) {
-  auto decoder = sql::files::TextDecoder::Make("");
+  auto decoder = text::TextDecoder::Make("");
   CHECK(decoder.ok());
   std::string text;
   for (size_t at = 0; at <= bytes.size(); at += piece) {
@@ -39,6 +45,31 @@ bool IsUtf8(std::string_view text) {
   return true;
 }
 
+Result<std::optional<std::string>> Normalized(std::string_view csv) {
+  return text::NormalizeCsv(csv, [](std::string_view option) { return std::string(option); });
+}
+
+// Where both decoders convert UTF-16 that has a mark, they agree.
+void CheckLenientDecoder(std::string_view bytes, const std::string& expected) {
+  if (text::ByteOrderMarkBytes(bytes) != 2) return;
+  text::LenientDecoder decoder;
+  std::string decoded;
+  decoder.Add(bytes, &decoded);
+  decoder.Finish(&decoded);
+  CHECK_EQ(decoded, expected);
+}
+
+// A normalized value reads back as itself.
+void CheckValue(std::string_view value) {
+  for (const char decimal_separator : {'.', ','}) {
+    if (const auto number = text::ParseDecimalNumber(value, decimal_separator))
+      CHECK_EQ(text::ParseDecimalNumber(number->ToString(), '.').value().ToString(), number->ToString());
+  }
+  const auto numeric = text::ParseNumericDate(value);
+  if (const auto iso = numeric ? numeric->ToIso(true) : text::NormalizeUnambiguousDate(value))
+    CHECK(text::NormalizeUnambiguousDate(*iso) == iso) << value;
+}
+
 }  // namespace tusk::fuzz
 
 extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
@@ -47,12 +78,14 @@ extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
   CHECK(text == Decoded(View(data, size), 7)) << "the text depends on how the bytes arrive";
   if (!text) return 0;
   CHECK(IsUtf8(*text));
-  const auto clean = tusk::sql::files::CleanSheet(*text);
+  CheckLenientDecoder(View(data, size), *text);
+  CheckValue(*text);
+  const auto clean = Normalized(*text);
   if (!clean.ok() || !*clean) return 0;
   CHECK(IsUtf8(**clean));
   CHECK_EQ((*clean)->back(), '\n');
   // What is clean has commas, and no form that has to be understood.
-  const auto again = tusk::sql::files::CleanSheet(**clean);
+  const auto again = Normalized(**clean);
   CHECK(again.ok()) << again.status();
   return 0;
 }

@@ -1,12 +1,12 @@
 // Scripts, names and orders that people and files give the SQL shell.
 #include <glog/logging.h>
 
+#include "common/text/lenient_decoder.h"
 #include "sqlgateway/shell/command_words.h"
 #include "sqlgateway/shell/completion.h"
 #include "sqlgateway/shell/display_text.h"
 #include "sqlgateway/shell/json_format.h"
 #include "sqlgateway/shell/script_scanner.h"
-#include "sqlgateway/shell/text_decoder.h"
 #include "tests/fuzz/seeds.h"
 
 namespace tusk::fuzz {
@@ -45,7 +45,7 @@ void CheckScript(std::string_view script) {
 
 void CheckDecoder(std::string_view bytes) {
   std::string whole, pieces;
-  TextDecoder one, many;
+  text::LenientDecoder one, many;
   one.Add(bytes, &whole);
   one.Finish(&whole);
   for (const char& byte : bytes) many.Add({&byte, 1}, &pieces);

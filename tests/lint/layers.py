@@ -39,7 +39,6 @@ TEMPORARY = {
     ("ingest/write_api/", "sqlgateway/"),
     ("ingest/command/", "sqlgateway/worker/"),
     ("sqlgateway/api/", "sqlgateway/worker/"),
-    ("ingest/load/", "sqlgateway/files/"),
 }
 
 

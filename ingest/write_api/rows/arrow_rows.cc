@@ -4,6 +4,7 @@
 #include <bit>
 
 #include "common/base/try.h"
+#include "common/text/calendar.h"
 #include "ingest/write_api/rows/civil_time.h"
 #include "ingest/write_api/rows/decimal.h"
 #include "ingest/write_api/rows/fit_value.h"
@@ -116,8 +117,8 @@ class ArrowRows final : public RowSource {
         break;
       case ArrowField::Type::kDecimal: value.text = text_ = DecimalText(bytes, field.scale); break;
       case ArrowField::Type::kDate: {
-        const int64_t day = field.bytes == 4 ? part(4) : DayOf(AsMicros(part(8), 3));
-        value.text = text_ = day < kFirstDay || day > kLastDay ? "day " + std::to_string(day) : DateText(day);
+        const int64_t day = field.bytes == 4 ? part(4) : text::DayOf(AsMicros(part(8), 3));
+        value.text = text_ = day < kFirstDay || day > kLastDay ? "day " + std::to_string(day) : text::FormatDate(day);
         break;
       }
       case ArrowField::Type::kInterval: {  // months; days and milliseconds; months, days and nanoseconds

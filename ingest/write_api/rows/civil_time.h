@@ -3,12 +3,10 @@
 
 #include <cstdint>
 #include <optional>
-#include <string>
 #include <string_view>
 
 namespace tusk::sql::ingest {
 
-inline constexpr int64_t kDayMicros = 86'400'000'000;
 inline constexpr int64_t kFirstDay = -719'162, kLastDay = 2'932'896;  // since 1970
 
 std::optional<int64_t> ParseDate(std::string_view text);  // 2026-1-31: days since 1970
@@ -19,11 +17,5 @@ std::optional<int64_t> ParseDatetime(std::string_view text, bool zone);
 // Year, month, day, hour, minute and second in bits of their own, above 20 bits of microseconds.
 std::optional<int64_t> UnpackDatetime(int64_t packed);
 std::optional<int64_t> UnpackTime(int64_t packed);
-
-// Of those in range.
-std::string DateText(int64_t days);
-std::string TimeOfDayText(int64_t micros);
-std::string DatetimeText(int64_t micros);
-int64_t DayOf(int64_t micros);
 
 }  // namespace tusk::sql::ingest

@@ -6,6 +6,7 @@
 
 #include "common/base/json_text.h"
 #include "common/base/utf8.h"
+#include "common/text/calendar.h"
 #include "ingest/write_api/rows/base64.h"
 #include "ingest/write_api/rows/civil_time.h"
 #include "ingest/write_api/rows/decimal.h"
@@ -22,7 +23,7 @@ using Misfit = std::optional<std::string>;  // what the column takes instead
 
 constexpr int64_t kDaysBack = 5 * 365 + 2, kDaysAhead = 366;  // of a time that divides the table
 constexpr size_t kLongestFolderName = 255, kLongestShown = 60, kLongestInterval = 256;
-constexpr int64_t kMostMonths = 120'000, kMostDays = 3'660'000, kMostMicros = kMostDays * kDayMicros;  // of an interval
+constexpr int64_t kMostMonths = 120'000, kMostDays = 3'660'000, kMostMicros = kMostDays * text::kDayMicros;  // of an interval
 
 template <class Number>
 std::string ShortestText(Number number) {
@@ -129,7 +130,7 @@ std::optional<int64_t> Since1970(const Column& column, const Scalar& value) {
 
 std::optional<int64_t> DayIn(const Column& column, std::optional<int64_t> since_1970) {
   if (!since_1970) return std::nullopt;
-  const int64_t day = column.kind == Kind::kDate ? *since_1970 : DayOf(*since_1970);
+  const int64_t day = column.kind == Kind::kDate ? *since_1970 : text::DayOf(*since_1970);
   return day < kFirstDay || day > kLastDay ? std::nullopt : std::optional(day);
 }
 
@@ -138,8 +139,8 @@ Misfit FitDay(const Column& column, const Scalar& value, int64_t today, rowlog::
   if (!day)
     return std::string("the years 1 to 9999, as a text such as 2026-01-31") + (column.kind == Kind::kDate ? "" : " 23:59:59");
   if (column.divides && (*day < today - kDaysBack || *day > today + kDaysAhead)) {
-    return "days from 5 years back to 1 year ahead, as it divides the table: " + DateText(today - kDaysBack) + " to " +
-           DateText(today + kDaysAhead) + ", not " + DateText(*day);
+    return "days from 5 years back to 1 year ahead, as it divides the table: " + text::FormatDate(today - kDaysBack) + " to " +
+           text::FormatDate(today + kDaysAhead) + ", not " + text::FormatDate(*day);
   }
   return out.Integer(*since_1970), Misfit();
 }
@@ -147,13 +148,13 @@ Misfit FitDay(const Column& column, const Scalar& value, int64_t today, rowlog::
 std::optional<int64_t> SinceMidnight(const Scalar& value) {
   if (IsText(value)) return ParseTime(value.text);
   if (value.type != Type::kDuration) return UnpackTime(value.integer);
-  return value.integer < 0 || value.integer >= kDayMicros ? std::nullopt : std::optional(value.integer);
+  return value.integer < 0 || value.integer >= text::kDayMicros ? std::nullopt : std::optional(value.integer);
 }
 
 Misfit FitTime(const Scalar& value, rowlog::Packer& out) {
   const auto micros = SinceMidnight(value);
   if (!micros) return "times from 00:00:00 to 23:59:59.999999";
-  return out.Text(TimeOfDayText(*micros)), Misfit();
+  return out.Text(text::FormatTimeOfDay(*micros)), Misfit();
 }
 
 Misfit FitInterval(const Scalar& value, rowlog::Packer& out) {
@@ -240,9 +241,10 @@ void AppendJson(const Column& column, const Scalar& value, std::string* out) {
   if (value.type == Type::kBool) return void(*out += value.integer != 0 ? "true" : "false");
   if (value.type == Type::kEnum && column.kind == Kind::kText && !value.text.empty()) return quoted(value.text);
   if (const auto since_1970 = is_day ? Since1970(column, value) : std::nullopt; DayIn(column, since_1970))
-    return quoted(column.kind == Kind::kDate ? DateText(*since_1970)
-                                             : DatetimeText(*since_1970) + (column.kind == Kind::kTimestamp ? "Z" : ""));
-  if (const auto micros = column.kind == Kind::kTime ? SinceMidnight(value) : std::nullopt) return quoted(TimeOfDayText(*micros));
+    return quoted(column.kind == Kind::kDate ? text::FormatDate(*since_1970)
+                                             : text::FormatDatetime(*since_1970) + (column.kind == Kind::kTimestamp ? "Z" : ""));
+  if (const auto micros = column.kind == Kind::kTime ? SinceMidnight(value) : std::nullopt)
+    return quoted(text::FormatTimeOfDay(*micros));
   const std::string number = NumberText(column, value);
   if (value.type == Type::kDuration) return quoted(number + " microseconds");
   // A number that is no time would be taken for one in another unit.

@@ -5,7 +5,7 @@
 
 #include "common/base/try.h"
 #include "common/base/units.h"
-#include "ingest/write_api/rows/civil_time.h"
+#include "common/text/calendar.h"
 #include "ingest/write_api/rows/fit_value.h"
 #include "ingest/write_api/rows/json_rows.h"
 
@@ -16,7 +16,7 @@ constexpr size_t kMostRows = 1'000'000, kMostElements = 1'000'000;  // of a requ
 
 class PackingSink final : public RowSink {
  public:
-  PackingSink(rowlog::Packer& out, int64_t now_ms) : out_(out), now_us_(1000 * now_ms), today_(DayOf(now_us_)) {}
+  PackingSink(rowlog::Packer& out, int64_t now_ms) : out_(out), now_us_(1000 * now_ms), today_(text::DayOf(now_us_)) {}
 
   void Null(const Column& column) override {
     if (column.required) Fail("The field " + column.path + " is REQUIRED, and the row has no value for it.");

@@ -127,6 +127,13 @@ TEST(Csv, NamesWhatIsNoRow) {
                               R"({"id":"7","column2":"8","id_2":"9"})"));
 }
 
+TEST(Csv, ReadsQuotesAsLoadsAndSqlDo) {
+  EXPECT_EQ(Sent(Format::kCsv, "a,b\n1, \"x, y\"\n"), "{\"a\":\"1\",\"b\":\"x, y\"}\n");
+  const std::string sent = Sent(Format::kCsv, "a,b\n1,\"5\" pipe\"\n2,x\n");
+  EXPECT_THAT(sent, HasSubstr(R"({"unparsed":"1,\"5\" pipe\"","error":"a field goes on behind its closing quote)"));
+  EXPECT_THAT(sent, HasSubstr(R"({"a":"2","b":"x"})"));
+}
+
 TEST(Csv, GoesOnWithItsHeaderInAnotherCutter) {
   Batch batch;
   RecordCutter first(Format::kCsv), second(Format::kCsv);

@@ -1,3 +1,3 @@
 tusk_test(sqlgateway_files_test
-  SOURCES encoding_test.cc sheet_test.cc view_test.cc
+  SOURCES view_test.cc
   DEPS tusk::common_base tusk::common_seqfile tusk::sqlgateway_files tusk::tests_fake_file_system)

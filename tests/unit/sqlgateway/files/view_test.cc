@@ -39,7 +39,7 @@ class Views : public ::testing::Test {
 TEST_F(Views, HaveUrls) {
   const View view{ViewKind::kText, "latin-1"};
   EXPECT_EQ(UrlOf(view, "/a/*.csv"), "dfs+text:///latin-1/a/*.csv");
-  EXPECT_EQ(UrlOf({ViewKind::kSheet}, "dfs://host/a.csv"), "dfs+sheet://host/-/a.csv");
+  EXPECT_EQ(UrlOf({ViewKind::kCsv}, "dfs://host/a.csv"), "dfs+sheet://host/-/a.csv");
   EXPECT_EQ(ParseViewUrl("dfs+sheet://host/-/a.csv")->url, "dfs://host/a.csv");
   const auto parsed = ParseViewUrl("dfs+text:///latin-1/a/*.csv");
   ASSERT_TRUE(parsed);
@@ -53,7 +53,14 @@ TEST_F(Views, GiveTextInUtf8) {
   EXPECT_EQ(Read("/a.json", {ViewKind::kText}), "{\"a\": \"M\u00FC\"}\n");
   Write("/a.csv", "a;b\n1;M\xFC\n");
   EXPECT_EQ(Read("/a.csv", {ViewKind::kText}), "a;b\n1;M\u00FC\n");
-  EXPECT_EQ(Read("/a.csv", {ViewKind::kSheet}), "a,b\n1,M\u00FC\n");
+  EXPECT_EQ(Read("/a.csv", {ViewKind::kCsv}), "a,b\n1,M\u00FC\n");
+}
+
+TEST_F(Views, NameTheTableOptionThatDecidesAnAmbiguity) {
+  Write("/a.csv", "id,day\n1,\n2,01/02/2026\n");
+  EXPECT_EQ(Open(fs_, "/a.csv", {ViewKind::kCsv}).status().message(),
+            "/a.csv: line 3 has the date 01/02/2026, which may be day/month or month/day; make it a table with "
+            "dateformat = '%d/%m/%Y' (CREATE TABLE t () WITH (format = csv, dateformat = '%d/%m/%Y', location = ...))");
 }
 
 TEST_F(Views, DecodeLargeFilesWhileTheyAreRead) {
@@ -63,7 +70,7 @@ TEST_F(Views, DecodeLargeFilesWhileTheyAreRead) {
     utf += "a line of text, and M\u00FCller\n";
   }
   Write("/large", latin);
-  auto file = Open(fs_, "/large", {ViewKind::kSheet});
+  auto file = Open(fs_, "/large", {ViewKind::kCsv});
   ASSERT_TRUE(file.ok()) << file.status();
   EXPECT_FALSE(file->can_seek);
   std::string text, piece(1 << 20, '\0');

@@ -1,12 +1,12 @@
-#include "sqlgateway/shell/text_decoder.h"
+#include "common/text/lenient_decoder.h"
 
 #include <gtest/gtest.h>
 
-namespace tusk::sql::shell {
+namespace tusk::text {
 namespace {
 
 std::string DecodeIn(std::string_view bytes, size_t piece) {
-  TextDecoder decoder;
+  LenientDecoder decoder;
   std::string text;
   for (; !bytes.empty(); bytes.remove_prefix(std::min(piece, bytes.size()))) decoder.Add(bytes.substr(0, piece), &text);
   decoder.Finish(&text);
@@ -23,7 +23,7 @@ std::string Utf16(std::u16string_view text, bool little) {
   return bytes;
 }
 
-TEST(TextDecoder, ReadsWhatWindowsToolsSaveLikeACleanFile) {
+TEST(LenientDecoder, ReadsWhatWindowsToolsSaveLikeACleanFile) {
   const std::string clean = "select 'ä日🐘';";
   for (const size_t piece : {1, 2, 3, 100}) {
     EXPECT_EQ(DecodeIn(clean, piece), clean);
@@ -35,7 +35,7 @@ TEST(TextDecoder, ReadsWhatWindowsToolsSaveLikeACleanFile) {
   }
 }
 
-TEST(TextDecoder, LosesNothingOfShortAndDamagedFiles) {
+TEST(LenientDecoder, LosesNothingOfShortAndDamagedFiles) {
   EXPECT_EQ(DecodeIn("", 1), "");
   EXPECT_EQ(DecodeIn(";", 1), ";");
   EXPECT_EQ(DecodeIn("\xEF\xBB", 1), "\xEF\xBB");
@@ -44,4 +44,4 @@ TEST(TextDecoder, LosesNothingOfShortAndDamagedFiles) {
 }
 
 }  // namespace
-}  // namespace tusk::sql::shell
+}  // namespace tusk::text

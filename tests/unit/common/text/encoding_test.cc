@@ -1,8 +1,8 @@
-#include "sqlgateway/files/encoding.h"
+#include "common/text/encoding.h"
 
 #include <gtest/gtest.h>
 
-namespace tusk::sql::files {
+namespace tusk::text {
 namespace {
 
 // Byte after byte, and at once: it has to make no difference.
@@ -43,6 +43,17 @@ TEST(Encoding, OfAFileWithBothFormsHasToBeSaid) {
   EXPECT_EQ(Decode("latin-1", both), "M\u00FCller, M\u00FCller");
 }
 
+TEST(Encoding, RefusesInvalidUtf16WithItsOffset) {
+  const std::string high("\x3D\xD8", 2), low("\x18\xDC", 2);
+  EXPECT_EQ(Decode("", "\xFF\xFE" + high + low), "\U0001F418");
+  for (const std::string& invalid : {high, low, high + Wide("b", true), std::string("b")})
+    EXPECT_TRUE(Decode("", "\xFF\xFE" + Wide("a", true) + invalid).starts_with("the text is not UTF-16LE at byte 4"));
+}
+
+TEST(RepairUtf8, ReadsInvalidBytesAsWindows1252) {
+  EXPECT_EQ(RepairUtf8("\u00FC \xFC \x80 \x81"), "\u00FC \u00FC \u20AC \xC2\x81");
+}
+
 TEST(Encoding, CalledLatinDoesNotGarbleUtf8) { EXPECT_EQ(Decode("ISO-8859-1", "M\u00FCller"), "M\u00FCller"); }
 
 TEST(Encoding, MayBeAnyThatIconvKnows) {
@@ -52,4 +63,4 @@ TEST(Encoding, MayBeAnyThatIconvKnows) {
 }
 
 }  // namespace
-}  // namespace tusk::sql::files
+}  // namespace tusk::text

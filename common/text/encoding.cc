@@ -1,0 +1,156 @@
+#include "common/text/encoding.h"
+
+#include <iconv.h>
+
+#include <algorithm>
+#include <cerrno>
+#include <utility>
+
+#include "common/base/json_text.h"
+#include "common/text/ascii.h"
+
+namespace tusk::text {
+namespace {
+
+constexpr size_t kEncodingSampleBytes = 512, kMaxUtf8SequenceBytes = 4;
+
+// `byte` is at least 0x80. The five bytes that Windows-1252 leaves undefined keep their value (WHATWG Encoding, index windows-1252).
+void AppendWindows1252(unsigned char byte, std::string* out) {
+  static constexpr char32_t kFrom0x80[] = {0x20AC, 0x81,   0x201A, 0x192,  0x201E, 0x2026, 0x2020, 0x2021, 0x2C6,  0x2030, 0x160,
+                                           0x2039, 0x152,  0x8D,   0x17D,  0x8F,   0x90,   0x2018, 0x2019, 0x201C, 0x201D, 0x2022,
+                                           0x2013, 0x2014, 0x2DC,  0x2122, 0x161,  0x203A, 0x153,  0x9D,   0x17E,  0x178};
+  AppendUtf8(byte < 0xA0 ? kFrom0x80[byte - 0x80] : char32_t{byte}, out);
+}
+
+// Turns "ISO_8859-1" into "iso88591".
+std::string CanonicalEncodingName(std::string_view name) {
+  std::string canonical = ToLower(name);
+  std::erase_if(canonical, [](char c) { return !IsDigit(c) && (c < 'a' || c > 'z'); });
+  return canonical;
+}
+
+Status NotInEncoding(const std::string& encoding, uint64_t offset) {
+  return InvalidArgument("the text is not " + encoding + " at byte " + std::to_string(offset) +
+                         "; name its encoding, such as encoding = 'utf-8'");
+}
+
+}  // namespace
+
+struct TextDecoder::Iconv {
+  explicit Iconv(const std::string& from) : name(from), handle(::iconv_open("UTF-8", from.c_str())) {}
+  ~Iconv() {
+    if (ok()) ::iconv_close(handle);
+  }
+  Iconv(const Iconv&) = delete;
+  bool ok() const { return handle != reinterpret_cast<iconv_t>(-1); }
+
+  const std::string name;
+  const iconv_t handle;
+};
+
+TextDecoder::TextDecoder() = default;
+TextDecoder::TextDecoder(TextDecoder&&) noexcept = default;
+TextDecoder::~TextDecoder() = default;
+
+Result<TextDecoder> TextDecoder::Make(std::string_view encoding) {
+  constexpr std::string_view kLatinNames[] = {"latin1", "iso88591", "windows1252", "cp1252", "ansi"};
+  const std::string name = CanonicalEncodingName(encoding);
+  TextDecoder decoder;
+  decoder.needs_detection_ = decoder.may_become_latin_ = name.empty();
+  decoder.is_latin_ = std::ranges::count(kLatinNames, std::string_view(name)) > 0;
+  if (name.empty() || name == "utf8" || decoder.is_latin_) return decoder;
+  decoder.iconv_ = std::make_unique<Iconv>(std::string(encoding));
+  if (!decoder.iconv_->ok())
+    return InvalidArgument("there is no encoding \"" + std::string(encoding) +
+                           "\"; utf-8, utf-16, latin-1 and those of iconv -l are known");
+  return decoder;
+}
+
+Status TextDecoder::Decode(std::string_view bytes, bool last, std::string* out) {
+  pending_ += bytes;
+  if (needs_detection_) {
+    if (!last && pending_.size() < kEncodingSampleBytes) return OkStatus();
+    Detect();
+  }
+  return utf16_ ? DecodeUtf16(last, out) : iconv_ ? DecodeWithIconv(last, out) : DecodeUtf8(last, out);
+}
+
+void TextDecoder::Detect() {
+  needs_detection_ = false;
+  if (const auto order = SniffUtf16(pending_)) utf16_.emplace(*order);
+  offset_ = ByteOrderMarkBytes(pending_);
+  pending_.erase(0, offset_);
+}
+
+Status TextDecoder::DecodeUtf8(bool last, std::string* out) {
+  const std::string_view input = pending_;
+  size_t at = 0, written = 0;
+  while (at < input.size()) {
+    const auto byte = static_cast<unsigned char>(input[at]);
+    if (byte < 0x80) {
+      ++at;
+      continue;
+    }
+    if (const size_t length = Utf8SequenceLength(input.substr(at)); length > 0) {
+      may_become_latin_ = false;
+      at += length;
+      continue;
+    }
+    // The next piece may complete the sequence.
+    if (!last && input.size() - at < kMaxUtf8SequenceBytes) break;
+    is_latin_ = is_latin_ || may_become_latin_;
+    if (!is_latin_)
+      return InvalidArgument("the text is UTF-8, but not at byte " + std::to_string(offset_ + at) +
+                             "; if it is of several encodings, say encoding = 'latin-1'");
+    out->append(input.substr(written, at - written));
+    AppendWindows1252(byte, out);
+    written = ++at;
+  }
+  out->append(input.substr(written, at - written));
+  offset_ += at;
+  pending_.erase(0, at);
+  return OkStatus();
+}
+
+Status TextDecoder::DecodeUtf16(bool last, std::string* out) {
+  utf16_->Decode(pending_, last, out);
+  pending_.clear();
+  if (const auto error = utf16_->first_error()) return NotInEncoding(utf16_->name(), offset_ + *error);
+  return OkStatus();
+}
+
+Status TextDecoder::DecodeWithIconv(bool last, std::string* out) {
+  char* from = pending_.data();
+  size_t left = pending_.size();
+  char buffer[16 << 10];
+  while (left > 0) {
+    char* to = buffer;
+    size_t space = sizeof buffer;
+    const size_t converted = ::iconv(iconv_->handle, &from, &left, &to, &space);
+    const int error = errno;
+    out->append(buffer, static_cast<size_t>(to - buffer));
+    if (converted != static_cast<size_t>(-1) || error == E2BIG) continue;
+    // The next piece may complete the character.
+    if (error == EINVAL && !last) break;
+    return NotInEncoding(iconv_->name, offset_ + pending_.size() - left);
+  }
+  offset_ += pending_.size() - left;
+  pending_.erase(0, pending_.size() - left);
+  return OkStatus();
+}
+
+std::string RepairUtf8(std::string_view bytes) {
+  std::string text;
+  while (!bytes.empty()) {
+    const size_t length = Utf8SequenceLength(bytes);
+    if (length > 0) {
+      text += bytes.substr(0, length);
+    } else {
+      AppendWindows1252(static_cast<unsigned char>(bytes[0]), &text);
+    }
+    bytes.remove_prefix(std::max<size_t>(length, 1));
+  }
+  return text;
+}
+
+}  // namespace tusk::text

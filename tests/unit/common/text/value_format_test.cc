@@ -1,0 +1,36 @@
+#include "common/text/value_format.h"
+
+#include <gtest/gtest.h>
+
+#include "common/text/date.h"
+#include "common/text/number.h"
+
+namespace tusk::text {
+namespace {
+
+TEST(DecimalNumber, HasGroupsOfExactlyThreeDigits) {
+  EXPECT_EQ(ParseDecimalNumber("1.500", ',').value().ToString(), "1500");
+  EXPECT_EQ(ParseDecimalNumber("1.500", '.').value().ToString(), "1.500");
+  EXPECT_EQ(ParseDecimalNumber("(1'234.5)", '.').value().ToString(), "-1234.5");
+  for (const char* invalid : {"1.50", "0.500", "1234.567", "1.234 567", "1,", "-", "-1-", ""})
+    EXPECT_FALSE(ParseDecimalNumber(invalid, ',')) << invalid;
+}
+
+TEST(Date, IsNormalizedWithoutItsColumnOnlyIfItIsUnambiguous) {
+  EXPECT_EQ(NormalizeUnambiguousDate("31-DEC-2026 10:30"), "2026-12-31 10:30");
+  EXPECT_FALSE(NormalizeUnambiguousDate("01/02/2026"));
+  for (const char* invalid : {"13/13/2026", "1/2-2026", "1.2.26", "1.2.20261", "123.1.2026", "1.2.2026 x"})
+    EXPECT_FALSE(ParseNumericDate(invalid)) << invalid;
+}
+
+TEST(SniffColumn, ReportsTheFirstAmbiguousValue) {
+  const std::string_view days[] = {"02/02/2026", "01/02/2026", "01/13/2026"};
+  const SniffedColumn two = SniffColumn(std::span(days).first(2)), three = SniffColumn(days);
+  EXPECT_EQ(two.ambiguous_value, 1u);
+  EXPECT_EQ(two.alternative, ValueFormat::kMonthFirst);
+  EXPECT_FALSE(three.ambiguous_value);
+  EXPECT_EQ(NormalizeValue(days[1], three.format), "2026-01-02");
+}
+
+}  // namespace
+}  // namespace tusk::text
