@@ -10,7 +10,7 @@
 
 namespace tusk::fuzz {
 
-using namespace cluster::collect;
+using namespace collect;
 
 std::vector<std::string> Seeds() {
   return {"{\"a\":[1,2.5,\"x\"]}\r\n{\"b\":\"M\xFCller\"}\n",
