@@ -185,7 +185,6 @@ int Main(int argc, char** argv) {
     return 0;
   }
   FLAGS_minloglevel = google::GLOG_FATAL;  // thousands of refusals are not news
-  const WithoutStackTraces without_stack_traces;
   WatchForDeath();
   ::alarm(kSecondsToEnd);
   if (options.breed) {
@@ -213,4 +212,8 @@ int Main(int argc, char** argv) {
 }  // namespace
 }  // namespace tusk::fuzz
 
-int main(int argc, char** argv) { return tusk::fuzz::Main(argc, argv); }
+// kj requires its callback to be on the thread's stack, and AddressSanitizer moves the variables of instrumented functions away.
+__attribute__((no_sanitize("address"))) int main(int argc, char** argv) {
+  const tusk::fuzz::WithoutStackTraces without_stack_traces;
+  return tusk::fuzz::Main(argc, argv);
+}
