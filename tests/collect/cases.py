@@ -6,40 +6,42 @@ import urllib.error
 import urllib.request
 
 from collector import (
-    Cluster,
     Collector,
     IngestServer,
+    lines_in,
     options_of,
+    records_in,
     run_cases,
-    wait_until,
 )
 from faults import nothing_is_lost_or_doubled
+from local_cluster import LocalCluster
+from waiting import wait_until
 
 ACCESS = '192.0.2.7 - - [25/Dec/2026:18:04:05 +0100] "GET /{} HTTP/1.1" {} 512 "-" "curl"\n'
 
 
-def lines_can_be_read_while_the_collector_runs_and_sql_reads_what_try_has_shown(cluster: Cluster) -> None:
+def lines_can_be_read_while_the_collector_runs_and_sql_reads_what_try_has_shown(cluster: LocalCluster) -> None:
     with Collector(cluster, "web", 'files = "access.log"\nformat = "nginx"') as collector:
         log = collector.folder / "access.log"
         log.write_text(ACCESS.format("a", 200) + ACCESS.format("b", 404) + "no request\n")
-        shown = cluster.tusk("collect", "--try", log)
+        shown = cluster.expect("tusk", "collect", "--try", log)
         assert 'format = "nginx" makes 3 records, 1 of them unparsed' in shown.stderr
-        wait_until("the lines are there", lambda: cluster.lines(collector.target) == shown.stdout.splitlines())
+        wait_until(lambda: lines_in(cluster, collector.target) == shown.stdout.splitlines(), "the lines are there")
         collector.stop()
         assert "web: 3 records, 1 of them unparsed\n" in collector.said()
-    if cluster.program.with_name("tusk_sqlworker").exists():
+    if (cluster.binaries / "tusk_sqlworker").exists():
         asked = "SELECT path, unparsed FROM 'dfs:///logs/web/*.jsonl' WHERE status = 404 OR error IS NOT NULL ORDER BY path"
-        assert cluster.tusk("sql", "--csv", "-c", asked).stdout.splitlines()[1:] == ["/b,", ",no request"]
+        assert cluster.csv_rows(asked) == ["/b,", ",no request"]
 
 
-def the_standard_input_is_sent_to_its_end(cluster: Cluster) -> None:
+def the_standard_input_is_sent_to_its_end(cluster: LocalCluster) -> None:
     collector = Collector(cluster, "piped", 'stdin = true\nformat = "logfmt"')
-    told = json.loads(cluster.tusk("collect", "--json", collector.settings, given="a=1\nb=2").stdout)
-    assert cluster.records(collector.target) == [{"a": "1"}, {"b": "2"}]
+    told = json.loads(cluster.tusk("collect", "--json", collector.settings, stdin="a=1\nb=2"))
+    assert records_in(cluster, collector.target) == [{"a": "1"}, {"b": "2"}]
     assert (told["flows"][0]["records"], told["flows"][0]["spool_bytes"]) == (2, 0)
 
 
-def syslog_waits_in_the_spool_while_the_cluster_is_away(cluster: Cluster) -> None:
+def syslog_waits_in_the_spool_while_the_cluster_is_away(cluster: LocalCluster) -> None:
     host = f"{cluster.subnet}.200"
 
     def page(path: str) -> str:
@@ -48,25 +50,25 @@ def syslog_waits_in_the_spool_while_the_cluster_is_away(cluster: Cluster) -> Non
         except urllib.error.URLError:
             return ""
 
-    cluster.control("kill", "namenode")
+    cluster.kill("namenode")
     try:
         with Collector(cluster, "relay", f'syslog = "{host}:5514"', general=f'http = "{host}:9880"') as collector:
-            wait_until("it serves", lambda: page("/healthz"))
+            wait_until(lambda: page("/healthz"), "it serves")
             assert "another tusk collect uses the spool" in collector.once(code=1).stderr
             ways = (["--udp"], ["--udp", "--rfc3164"], ["--tcp"], ["--tcp", "--octet-count"])
             for number, way in enumerate(ways):
                 subprocess.run(["logger", "-n", host, "-P", "5514", "-t", "shop", "-p", "local3.err", *way, f"message {number}"], check=True)
-            wait_until("all are in the spool", lambda: 'tusk_collect_records_total{flow="relay"} 4\n' in page("/metrics"))
+            wait_until(lambda: 'tusk_collect_records_total{flow="relay"} 4\n' in page("/metrics"), "all are in the spool")
         assert "wait in the spool" in collector.once("--set", "dfs.client_timeout=1s", code=3).stdout
     finally:
-        cluster.control("restart", "namenode")
+        cluster.restart("namenode")
     collector.once()
-    got = sorted((one["message"], one["app"], one["facility"], one["severity"]) for one in cluster.records(collector.target))
+    got = sorted((one["message"], one["app"], one["facility"], one["severity"]) for one in records_in(cluster, collector.target))
     assert got == [(f"message {number}", "shop", "local3", "err") for number in range(4)], got
 
 
-def the_journal_goes_on_behind_its_last_entry(cluster: Cluster) -> None:
-    journal = cluster.work / "journals"
+def the_journal_goes_on_behind_its_last_entry(cluster: LocalCluster) -> None:
+    journal = cluster.scratch / "journals"
     journal.mkdir()
 
     def log(*numbers: int) -> None:
@@ -75,13 +77,13 @@ def the_journal_goes_on_behind_its_last_entry(cluster: Cluster) -> None:
         subprocess.run(["/lib/systemd/systemd-journal-remote", "-o", journal / "a.journal", "-"], input=entries.encode(), capture_output=True, check=True)
 
     def arrived() -> list[int]:
-        return [int(str(entry["MESSAGE"]).split()[0]) for entry in cluster.records("/logs/journal")]
+        return [int(str(entry["MESSAGE"]).split()[0]) for entry in records_in(cluster, "/logs/journal")]
 
     log(1, 2, 3)
     with Collector(cluster, "journal", f'journal = ["--directory={journal}", "SYSLOG_IDENTIFIER=shop"]') as collector:
-        wait_until("the first entries are there", lambda: arrived() == [1, 3])
+        wait_until(lambda: arrived() == [1, 3], "the first entries are there")
         log(4)
-        wait_until("the next one is there", lambda: arrived() == [1, 3, 4])
+        wait_until(lambda: arrived() == [1, 3, 4], "the next one is there")
     log(5)
     collector.once()
     collector.once()
@@ -94,48 +96,47 @@ def send_long_line(collector: Collector, mebibytes: int, most_mebibytes: int) ->
     cluster = collector.cluster
     with (collector.folder / "log").open("w") as log:
         log.writelines(["x" * (1 << 20)] * mebibytes + ["!\nshort\n"])
-    told = subprocess.run(["/usr/bin/time", "--format=%M", cluster.program, "collect", "--once", "--json", collector.settings], env=cluster.env,
-                          capture_output=True, text=True, check=True)
+    told = cluster.expect("/usr/bin/time", "--format=%M", cluster.program("tusk"), "collect", "--once", "--json", collector.settings, timeout=None)
     flow = json.loads(told.stdout)["flows"][0]
     assert (flow["records"], flow["sent_bytes"]) == (mebibytes + 2, mebibytes * ((1 << 20) + 1) + len("!\nshort\n")), flow
     assert int(told.stderr.split()[-1]) < most_mebibytes << 10, f"{told.stderr} KiB"
 
 
-def a_folder_that_cannot_be_written_is_named(cluster: Cluster) -> None:
+def a_folder_that_cannot_be_written_is_named(cluster: LocalCluster) -> None:
     cluster.tusk("dfs", "-mkdir", "-p", "/logs")
     cluster.tusk("dfs", "-touchz", "/logs/blocked")
-    failed = Collector(cluster, "blocked", "stdin = true").once(code=1, given="a line\n")
+    failed = Collector(cluster, "blocked", "stdin = true").once(code=1, stdin="a line\n")
     assert "cannot send to /logs/blocked/" in failed.stderr and "wait in the spool" in failed.stdout, failed
 
 
-def what_does_not_fit_its_table_is_a_dead_letter_or_kept_for_a_load(cluster: Cluster) -> None:
+def what_does_not_fit_its_table_is_a_dead_letter_or_kept_for_a_load(cluster: LocalCluster) -> None:
     flow = 'stdin = true\nformat = "nginx"\nignore_unknown_fields = true'
     given = ACCESS.format("a", 200) + ACCESS.format("too-long", 404) + "no request\n" + ACCESS.format("b", 404)
     with IngestServer(cluster):
-        Collector(cluster, "lettered", flow, columns="(time timestamptz, path varchar(3), status int) WITH (dead_letters = true)").once(given=given)
-        assert cluster.sql("SELECT * FROM lettered ORDER BY path") == ["2026-12-25 17:04:05+00,/a,200", "2026-12-25 17:04:05+00,/b,404"]
-        assert cluster.sql("SELECT row_offset FROM lettered_dead_letters ORDER BY 1") == ["1", "2"]
+        Collector(cluster, "lettered", flow, columns="(time timestamptz, path varchar(3), status int) WITH (dead_letters = true)").once(stdin=given)
+        assert cluster.csv_rows("SELECT * FROM lettered ORDER BY path") == ["2026-12-25 17:04:05+00,/a,200", "2026-12-25 17:04:05+00,/b,404"]
+        assert cluster.csv_rows("SELECT row_offset FROM lettered_dead_letters ORDER BY 1") == ["1", "2"]
 
         collector = Collector(cluster, "strict", flow, columns="(path varchar(3))")
-        told = collector.once(code=1, given=given)
+        told = collector.once(code=1, stdin=given)
         assert "2 do not fit the table" in told.stdout and "refused.jsonl: The field path" in told.stderr, told
-        assert cluster.sql("SELECT path FROM strict ORDER BY 1") == ["/a", "/b"]
-        cluster.sql("CREATE TABLE wider (path text, unparsed text)")
+        assert cluster.csv_rows("SELECT path FROM strict ORDER BY 1") == ["/a", "/b"]
+        cluster.csv_rows("CREATE TABLE wider (path text, unparsed text)")
         cluster.tusk("ingest", "load", "--ignore-unknown-fields", "wider", collector.folder / "spool/strict/refused.jsonl")
-        assert cluster.sql("SELECT * FROM wider ORDER BY 1") == ["/too-long,", ",no request"]
+        assert cluster.csv_rows("SELECT * FROM wider ORDER BY 1") == ["/too-long,", ",no request"]
 
 
-def records_wait_for_a_table_that_is_dropped_and_go_into_its_successor(cluster: Cluster) -> None:
+def records_wait_for_a_table_that_is_dropped_and_go_into_its_successor(cluster: LocalCluster) -> None:
     with IngestServer(cluster), Collector(cluster, "dropped", 'files = "log"', columns="(line text)") as collector:
         log = collector.folder / "log"
         log.write_text("before\n")
-        wait_until("the line is there", lambda: cluster.sql("SELECT line FROM dropped") == ["before"])
-        cluster.sql("DROP TABLE dropped")
+        wait_until(lambda: cluster.csv_rows("SELECT line FROM dropped") == ["before"], "the line is there")
+        cluster.csv_rows("DROP TABLE dropped")
         with log.open("ab") as more:
             more.write(b"M\xfcller\n")
-        wait_until("it tells why it waits", lambda: "records wait in the spool: cannot send to the table public.dropped" in collector.said())
-        cluster.sql("CREATE TABLE dropped (line text)")
-        wait_until("the next line is there", lambda: cluster.sql("SELECT line FROM dropped WHERE line <> 'before'") == ["Müller"])
+        wait_until(lambda: "records wait in the spool: cannot send to the table public.dropped" in collector.said(), "it tells why it waits")
+        cluster.csv_rows("CREATE TABLE dropped (line text)")
+        wait_until(lambda: cluster.csv_rows("SELECT line FROM dropped WHERE line <> 'before'") == ["Müller"], "the next line is there")
         collector.stop()
         assert "or its table was dropped" in collector.said(), collector.said()
 
@@ -146,19 +147,19 @@ def main() -> int:
     parser.add_argument("--long", action="store_true", help="a line of 1 GiB")
     given = parser.parse_args()
 
-    def a_line_of_any_length_needs_little_memory(cluster: Cluster) -> None:
+    def a_line_of_any_length_needs_little_memory(cluster: LocalCluster) -> None:
         send_long_line(Collector(cluster, "long", 'files = "log"'), 1024 if given.long else 256, 128)
 
-    def a_line_of_any_length_becomes_rows(cluster: Cluster) -> None:
+    def a_line_of_any_length_becomes_rows(cluster: LocalCluster) -> None:
         mebibytes = 1024 if given.long else 20
         with IngestServer(cluster):
             send_long_line(Collector(cluster, "long_rows", 'files = "log"', columns="(line text)"), mebibytes, 256)
-            assert cluster.sql("SELECT count(*), sum(length(line)) FROM long_rows") == [f"{mebibytes + 2},{(mebibytes << 20) + len('!short')}"]
+            assert cluster.csv_rows("SELECT count(*), sum(length(line)) FROM long_rows") == [f"{mebibytes + 2},{(mebibytes << 20) + len('!short')}"]
 
-    def nothing_is_lost_or_doubled_in_files(cluster: Cluster) -> str:
+    def nothing_is_lost_or_doubled_in_files(cluster: LocalCluster) -> str:
         return nothing_is_lost_or_doubled(cluster, given.seed, given.kills, None)
 
-    def nothing_is_lost_or_doubled_in_a_table(cluster: Cluster) -> str:
+    def nothing_is_lost_or_doubled_in_a_table(cluster: LocalCluster) -> str:
         with IngestServer(cluster) as server:
             return nothing_is_lost_or_doubled(cluster, given.seed, given.kills, server)
 

@@ -8,7 +8,9 @@ import subprocess
 import threading
 import time
 
-from collector import Cluster, Collector, IngestServer, wait_until
+from collector import Collector, IngestServer, lines_in
+from local_cluster import LocalCluster
+from waiting import poll, wait_until
 
 ROTATIONS = ("create", "create\ncompress", "create\ncompress\ndelaycompress", "copytruncate", "copytruncate\ncompress")
 LONGEST_ROW = 200
@@ -61,9 +63,8 @@ def strike(collector: Collector, chance: random.Random, kills: int, has_small_di
 
     def go_on_and_kill() -> None:
         # Counted from its first batch, however slowly it starts; one that can store nothing is killed all the same.
-        begun, end = time.time(), time.monotonic() + 1
-        while time.monotonic() < end and not (state.exists() and state.stat().st_mtime > begun):
-            time.sleep(0.01)
+        begun = time.time()
+        poll(lambda: state.exists() and state.stat().st_mtime > begun, 1, interval=0.01)
         time.sleep(chance.uniform(0, 0.3))
         assert collector.process.poll() is None, collector.said()
         collector.kill()
@@ -84,9 +85,9 @@ def strike(collector: Collector, chance: random.Random, kills: int, has_small_di
             blows["full quotas"] += 1
         elif blow == "daemon":
             daemon = chance.choice(("namenode", "node1/datanode", "node2/datanode", "node3/datanode"))
-            cluster.control("kill", daemon)
+            cluster.kill(daemon)
             go_on_and_kill()
-            cluster.control("restart", daemon)
+            cluster.restart(daemon)
             blows["kills of daemons"] += 1
         elif blow == "server" and server:
             time.sleep(chance.uniform(0.2, 0.6))  # for the collector to be sending again
@@ -97,13 +98,13 @@ def strike(collector: Collector, chance: random.Random, kills: int, has_small_di
     return blows
 
 
-def nothing_is_lost_or_doubled(cluster: Cluster, seed: int, kills: int, server: IngestServer | None) -> str:
+def nothing_is_lost_or_doubled(cluster: LocalCluster, seed: int, kills: int, server: IngestServer | None) -> str:
     """With a server into a table, which refuses the longest lines."""
     collector = Collector(cluster, "table_faults" if server else "faults", 'files = "logs/app.log"\nroll_bytes = "1m"\nspool_bytes = "16m"',
                           columns=f"(line varchar({LONGEST_ROW}))" if server else "")
 
     def sent() -> list[str]:
-        return cluster.sql(f"SELECT line FROM {collector.name}") if server else cluster.lines(collector.target)
+        return cluster.csv_rows(f"SELECT line FROM {collector.name}") if server else lines_in(cluster, collector.target)
 
     spool, log = collector.folder / "spool", collector.folder / "logs/app.log"
     for folder in (spool, log.parent):
@@ -120,7 +121,7 @@ def nothing_is_lost_or_doubled(cluster: Cluster, seed: int, kills: int, server: 
             program.start()
             try:
                 blows = strike(collector, random.Random(seed), kills, has_small_disk, server)
-                wait_until("a collector that was killed so often sends", sent)
+                wait_until(sent, "a collector that was killed so often sends")
                 assert program.is_alive(), "the program that writes the log has failed"
             finally:
                 program.ending.set()

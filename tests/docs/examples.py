@@ -7,10 +7,10 @@ import select
 import shlex
 import signal
 import subprocess
-import time
 from pathlib import Path
 
 from markdown import Block, blocks_of, commands_of, matches
+from waiting import poll
 
 ROOT = Path(__file__).resolve().parents[2]
 NOT_RUN = ("text", "json", "mermaid")
@@ -70,23 +70,22 @@ class Shell:
             for pid in self.processes():
                 with contextlib.suppress(OSError):
                     os.kill(pid, number)
-            deadline = time.monotonic() + seconds
-            while self.processes() and time.monotonic() < deadline:
-                time.sleep(0.05)
+            poll(lambda: not self.processes(), seconds)
         self.process.communicate()
         os.close(self.namespace)
 
 
 def check_command(shell: Shell, block: Block, command: str, expected: str) -> None:
-    deadline = time.monotonic() + (EVENTUALLY_SECONDS if "eventually" in block.modifiers else 0)
-    while True:
+    code, output = 0, ""
+
+    def holds() -> bool:
+        nonlocal code, output
         code, output = shell.run(command)
-        if (code == 0 or "fails" in block.modifiers) and matches(expected, output, "numbers vary" in block.modifiers):
-            return
-        if time.monotonic() > deadline:
-            shown = block.text if block.language in ("sql", "python") else command
-            raise ExampleFailed(f"$ {shown}\n--- the page shows:\n{expected}--- it ended with code {code} and printed:\n{output[-6000:]}")
-        time.sleep(0.2)
+        return (code == 0 or "fails" in block.modifiers) and matches(expected, output, "numbers vary" in block.modifiers)
+
+    if not poll(holds, EVENTUALLY_SECONDS if "eventually" in block.modifiers else 0, interval=0.2):
+        shown = block.text if block.language in ("sql", "python") else command
+        raise ExampleFailed(f"$ {shown}\n--- the page shows:\n{expected}--- it ended with code {code} and printed:\n{output[-6000:]}")
 
 
 def run_block(shell: Shell, block: Block, prefix: Path) -> int:

@@ -1,34 +1,36 @@
-"""A local cluster of real processes for tests in Python, and the one way to wait for a condition.
+"""A local cluster of real processes for tests in Python.
 
 TUSK_TEST_BIN names the directory of the programs (default: build/release/bin), and TUSK_TEST_SUBNET the loopback addresses of the cluster.
+An entry point in shell makes this directory importable by sourcing python_path.sh; one in Python puts it on sys.path.
 """
 from __future__ import annotations
 
+import atexit
 import json
 import os
 import random
 import shutil
+import signal
 import subprocess
+import sys
 import tempfile
-import time
-from collections.abc import Callable, Mapping
+import threading
+from collections.abc import Mapping
 from pathlib import Path
-from typing import Any, Self, TypeVar
+from typing import Any, Self
 
-T = TypeVar("T")
 ROOT = Path(__file__).resolve().parents[2]
 BIN = Path(os.environ.get("TUSK_TEST_BIN", ROOT / "build/release/bin")).resolve()
 SUBNET = os.environ.get("TUSK_TEST_SUBNET", "127.0.90")
+LOG_LINES_SHOWN = 10
 
 
-def wait_until(condition: Callable[[], T], what: str, seconds: float = 120) -> T:
-    """Returns the first true result of `condition`. The deadline only guards against a hang, so it is generous."""
-    deadline = time.monotonic() + seconds
-    while not (result := condition()):
-        if time.monotonic() > deadline:
-            raise AssertionError(f"waited {seconds} s in vain for: {what}")
-        time.sleep(0.1)
-    return result
+class CommandFailed(AssertionError):
+    """A command has ended with an exit code other than the expected one."""
+
+
+def set_flags(settings: Mapping[str, str]) -> list[str]:
+    return [word for name, value in settings.items() for word in ("--set", f"{name}={value}")]
 
 
 def seeded_random(name: str) -> random.Random:
@@ -41,40 +43,75 @@ def seeded_random(name: str) -> random.Random:
 class LocalCluster:
     """`with LocalCluster("--secure") as cluster:` runs `tusk cluster start` with these flags, and at the end stops the cluster and removes its files.
 
-    `directory` is the cluster's own directory, and `scratch` is an empty one for the test, in which commands run.
+    `directory` is the cluster's own directory, and `scratch` is an empty one for the test, in which commands run. `env` is added to the environment
+    of every command. If the block raises an exception, the daemons' logs are printed. With `keep` set, the files are not removed.
     """
 
     def __init__(self, *flags: str, nodes: int = 3, subnet: str = SUBNET, binaries: Path = BIN) -> None:
-        self.flags, self.nodes, self.subnet, self.binaries = flags, nodes, subnet, binaries
+        self.flags, self.nodes, self.subnet, self.binaries = flags, nodes, subnet, binaries.resolve()
         self.root = Path(tempfile.mkdtemp(prefix="tusk-test-"))
         self.directory, self.scratch = self.root / "cluster", self.root / "scratch"
         self.scratch.mkdir()
+        self.env: dict[str, str] = {}
+        self.keep = False
+        # The daemons would outlive this process, so they are also stopped if it is interrupted or terminated.
+        atexit.register(self.close)
+        if threading.current_thread() is threading.main_thread():
+            signal.signal(signal.SIGTERM, signal.default_int_handler)
 
     def __enter__(self) -> Self:
         try:
             self.start()
         except BaseException:
-            self.close()
+            self.__exit__(*sys.exc_info())
             raise
         return self
 
-    def __exit__(self, *_: object) -> None:
-        self.close()
+    def __exit__(self, _type: object, error: BaseException | None, _traceback: object) -> None:
+        try:
+            if isinstance(error, Exception):
+                self.print_logs()
+        finally:
+            self.close()
 
     def start(self) -> None:
         self.tusk("cluster", "start", "--nodes", str(self.nodes), "--dir", self.directory, "--subnet", self.subnet, *self.flags)
 
     def stop(self) -> None:
+        """Unlike `close`, this fails if the cluster does not stop."""
         self.tusk("cluster", "stop")
 
     def close(self) -> None:
-        self.run("tusk", "cluster", "stop")
-        shutil.rmtree(self.root, ignore_errors=True)
+        if self.directory.exists():
+            self.run("tusk", "cluster", "stop")
+        atexit.unregister(self.close)
+        if self.keep:
+            print(f"the cluster's folder, with the logs, is kept: {self.root}", flush=True)
+        else:
+            shutil.rmtree(self.root, ignore_errors=True)
+
+    def kill(self, name: str) -> None:
+        """`name` is a node, a process such as `node1/datanode`, or `all`."""
+        self.tusk("cluster", "kill", name)
+
+    def restart(self, name: str) -> None:
+        """The name `down` stands for all processes that do not run."""
+        self.tusk("cluster", "restart", name)
+
+    def pause(self, name: str) -> None:
+        self.tusk("cluster", "pause", name)
+
+    def resume(self, name: str) -> None:
+        self.tusk("cluster", "resume", name)
+
+    def processes(self) -> dict[str, dict[str, Any]]:
+        """What `tusk cluster status` reports for each process, by name. All of them must be running."""
+        return {process["name"]: process for process in json.loads(self.tusk("cluster", "status", "--json"))}
 
     def environment(self, user: str | None = None) -> dict[str, str]:
         """The environment of a client. On a secured cluster, `user` gets a token; elsewhere the name is enough."""
         result = {name: value for name, value in os.environ.items() if not name.startswith("TUSK_")}
-        result |= {"TUSK_CONF": str(self.directory / "tusk.toml"), "PATH": f"{os.environ['PATH']}:{self.binaries}"}
+        result |= {"TUSK_CONF": str(self.directory / "tusk.toml"), "PATH": f"{os.environ['PATH']}:{self.binaries}"} | self.env
         if user and "--secure" in self.flags:
             token = self.token_file(user)
             result |= {"TUSK_SECURITY_TOKEN_FILE": str(token), "PGPASSWORD": token.read_text().strip()}
@@ -89,18 +126,30 @@ class LocalCluster:
         return file
 
     def run(self, *command: str | Path, user: str | None = None, stdin: str = "", env: Mapping[str, str] | None = None,
-            timeout: float = 180) -> subprocess.CompletedProcess[str]:
+            timeout: float | None = 180) -> subprocess.CompletedProcess[str]:
         """Runs any program as a client of the cluster, whatever its exit code. A name that begins with `tusk` is one of Tusk's programs."""
-        program = self.binaries / command[0] if str(command[0]).startswith("tusk") else command[0]
-        return subprocess.run([program, *command[1:]], input=stdin, capture_output=True, encoding="utf-8", errors="surrogateescape", cwd=self.scratch,
-                              env=self.environment(user) | dict(env or {}), timeout=timeout, check=False)
+        return subprocess.run([self.program(command[0]), *command[1:]], input=stdin, capture_output=True, encoding="utf-8", errors="surrogateescape",
+                              cwd=self.scratch, env=self.environment(user) | dict(env or {}), timeout=timeout, check=False)
+
+    def spawn(self, *command: str | Path, log: Path) -> subprocess.Popen[bytes]:
+        """Starts a program in the background and appends its output to `log`. The caller ends it."""
+        with log.open("ab") as output:
+            return subprocess.Popen([self.program(command[0]), *command[1:]], stdin=subprocess.DEVNULL, stdout=output, stderr=output, cwd=self.scratch,
+                                    env=self.environment())
+
+    def program(self, name: str | Path) -> str | Path:
+        return self.binaries / name if str(name).startswith("tusk") else name
+
+    def expect(self, *command: str | Path, code: int = 0, **options: Any) -> subprocess.CompletedProcess[str]:
+        """Runs a command that must end with this exit code."""
+        done = self.run(*command, **options)
+        if done.returncode != code:
+            raise CommandFailed(f"{' '.join(map(str, command))} ended with code {done.returncode}:\n{done.stdout}{done.stderr}")
+        return done
 
     def output(self, *command: str | Path, **options: Any) -> str:
         """The standard output of a command that must succeed."""
-        done = self.run(*command, **options)
-        if done.returncode != 0:
-            raise AssertionError(f"{' '.join(map(str, command))} ended with code {done.returncode}:\n{done.stdout}{done.stderr}")
-        return done.stdout
+        return self.expect(*command, **options).stdout
 
     def tusk(self, *words: str | Path, **options: Any) -> str:
         return self.output("tusk", *words, **options)
@@ -109,22 +158,30 @@ class LocalCluster:
         """All output of a `tusk` command that must fail."""
         done = self.run("tusk", *words, **options)
         if done.returncode == 0:
-            raise AssertionError(f"tusk {' '.join(map(str, words))} should have failed, but printed:\n{done.stdout}{done.stderr}")
+            raise CommandFailed(f"tusk {' '.join(map(str, words))} should have failed, but printed:\n{done.stdout}{done.stderr}")
         return done.stdout + done.stderr
 
     def psql(self, user: str, *statements: str) -> subprocess.CompletedProcess[str]:
         """Runs the statements in one session and stops at the first error. Rows are unaligned, and errors show their SQLSTATE."""
-        host, port = self.setting("sql.address").split(":")
+        host, port = self.sql_address()
         commands = [word for statement in statements for word in ("-c", statement)]
-        return self.run("psql", "-XqAt", "-v", "ON_ERROR_STOP=1", "-v", "VERBOSITY=verbose", "-h", host, "-p", port, "-U", user, "-d", "tusk", *commands,
+        return self.run("psql", "-XqAt", "-v", "ON_ERROR_STOP=1", "-v", "VERBOSITY=verbose", "-h", host, "-p", str(port), "-U", user, "-d", "tusk", *commands,
                         user=user)
 
     def sql(self, user: str, *statements: str) -> str:
         """The rows of statements that must succeed."""
         done = self.psql(user, *statements)
         if done.returncode != 0:
-            raise AssertionError(f"{statements} as {user} failed:\n{done.stderr}")
+            raise CommandFailed(f"{statements} as {user} failed:\n{done.stderr}")
         return done.stdout.rstrip("\n")
+
+    def csv_rows(self, statement: str) -> list[str]:
+        """Runs a statement that must succeed with `tusk sql`, as the user who started the cluster, and returns its rows without the header."""
+        return self.tusk("sql", "--csv", "-c", statement).splitlines()[1:]
+
+    def sql_address(self) -> tuple[str, int]:
+        host, port = self.setting("sql.address").rsplit(":", 1)
+        return host, int(port)
 
     def setting(self, name: str) -> str:
         return next(str(one["value"]) for one in json.loads(self.tusk("config", "--json", name)) if one["name"] == name)
@@ -132,3 +189,10 @@ class LocalCluster:
     def log(self, process: str) -> str:
         """The whole log of a process, by the name of its file in the cluster's `logs` directory, such as `namenode`."""
         return (self.directory / "logs" / f"{process}.log").read_text(errors="replace")
+
+    def print_logs(self) -> None:
+        """Prints the end of each daemon's log to the standard error, to explain a failure."""
+        sys.stdout.flush()
+        for file in sorted((self.directory / "logs").glob("*.log")):
+            lines = file.read_text(errors="replace").splitlines()[-LOG_LINES_SHOWN:]
+            print(f"the end of {file.name}:", *(line[:300] for line in lines), sep="\n  | ", file=sys.stderr, flush=True)

@@ -1,24 +1,17 @@
-"""A local cluster, and servers of `tusk ingest` over it."""
-import os
-import subprocess
+"""Servers of `tusk ingest` over a local cluster."""
 import urllib.request
 from typing import Self
 
-import killer
-from collector import wait_until
-
-
-class Cluster(killer.Cluster):
-    def start_with(self, settings: dict[str, str], *flags: str) -> None:
-        self.call("cluster", "start", "--nodes", str(self.nodes), "--dir", str(self.folder), "--subnet", self.subnet, *flags, *as_flags(settings))
+from local_cluster import LocalCluster, set_flags
+from waiting import wait_until
 
 
 class Server:
     """Runs as long as a `with`, on the address of the cluster's subnet that ends with `number`."""
 
-    def __init__(self, cluster: Cluster, number: int, settings: dict[str, str] | None = None) -> None:
+    def __init__(self, cluster: LocalCluster, number: int, settings: dict[str, str] | None = None) -> None:
         self.cluster, self.host = cluster, f"{cluster.subnet}.{number}"
-        self.address, self.log = f"{self.host}:9060", cluster.folder / f"logs/ingest-{number}.log"
+        self.address, self.log = f"{self.host}:9060", cluster.directory / f"logs/ingest-{number}.log"
         self.settings = {"ingest.address": self.address, "ingest.http_address": f"{self.host}:9061"} | (settings or {})
 
     def __enter__(self) -> Self:
@@ -29,11 +22,9 @@ class Server:
         self.kill()
 
     def start(self) -> None:
-        environment = os.environ | {"TUSK_CONF": str(self.cluster.folder / "tusk.toml")}
-        with self.log.open("a") as log:
-            self.process = subprocess.Popen([self.cluster.tusk, "ingest", *as_flags(self.settings)], env=environment, stdin=subprocess.DEVNULL, stdout=log, stderr=log)
+        self.process = self.cluster.spawn("tusk", "ingest", *set_flags(self.settings), log=self.log)
         try:
-            wait_until("tusk ingest is ready", self.ready)
+            wait_until(self.ready, "tusk ingest is ready", interval=0.05)
         except BaseException:
             self.kill()
             raise
@@ -67,7 +58,3 @@ class Server:
 
     def last_words(self) -> str:
         return self.log.read_text(errors="replace")[-2000:]
-
-
-def as_flags(settings: dict[str, str]) -> list[str]:
-    return [word for name, value in settings.items() for word in ("--set", f"{name}={value}")]

@@ -4,7 +4,8 @@ import pathlib
 import signal
 import socket
 import subprocess
-import time
+
+from waiting import poll
 
 JAVA = ["java", "-Xmx512m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Dorg.slf4j.simpleLogger.defaultLogLevel=warn"]
 PATIENCE = 60  # seconds, for a server to answer
@@ -41,17 +42,15 @@ class Broker:
 
     def start(self) -> None:
         """Return when it takes connections."""
-        self.process = self.run("kafka.Kafka", str(self.settings))
-        deadline = time.monotonic() + PATIENCE
-        while True:
-            try:
-                socket.create_connection((self.host, 9092), 1).close()
-            except OSError:
-                if time.monotonic() > deadline or self.process.poll() is not None:
-                    raise RuntimeError("Kafka does not start:\n" + self.log.read_text()[-2000:]) from None
-                time.sleep(0.05)
-            else:
-                return
+        process = self.process = self.run("kafka.Kafka", str(self.settings))
+
+        def listens() -> bool:
+            with socket.socket() as probe:
+                probe.settimeout(1)
+                return probe.connect_ex((self.host, 9092)) == 0
+
+        if not poll(lambda: process.poll() is not None or listens(), PATIENCE) or process.poll() is not None:
+            raise RuntimeError("Kafka does not start:\n" + self.log.read_text()[-2000:])
 
     def kill(self, how: int = signal.SIGKILL) -> None:
         """End it, at once unless told otherwise."""

@@ -1,4 +1,4 @@
-"""Cases of streams that read and write topics; tests/kafka/run starts what they need."""
+"""Cases of streams that read and write topics; tests/kafka/run fetches Kafka and runs them."""
 
 import argparse
 import json
@@ -10,27 +10,31 @@ import socket
 import subprocess
 import sys
 import time
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
+from contextlib import closing
+from functools import partial
 
+from local_cluster import BIN, LocalCluster, set_flags
 from servers import Broker, Topics
+from waiting import wait_until
 
-BIN = pathlib.Path("build/release/bin")
 MANY = 2000000  # records, to be measured
 PATIENCE = 60  # seconds, for something that must come
+SETTINGS = {"dfs.replication": "1", "mapreduce.map_slots": "2"}
 Records = dict[int, list[tuple[str, str]]]
 
 
 class World:
     """What the cases share: a cluster, a broker, and who asks it."""
 
-    def __init__(self, options: argparse.Namespace) -> None:
+    def __init__(self, cluster: LocalCluster, options: argparse.Namespace) -> None:
         """Start the broker."""
-        self.subnet, self.work, self.random = options.subnet, options.work, random.Random(options.seed)
-        self.broker = Broker(options.classpath, options.work, f"{options.subnet}.250")
+        self.cluster, self.subnet, self.work, self.random = cluster, cluster.subnet, cluster.scratch, random.Random(options.seed)
+        self.broker = Broker(options.classpath, self.work, f"{options.subnet}.250")
         self.broker.start()
         self.servers = self.broker.address
-        self.topics = Topics(options.classpath, options.work, self.servers)
-        self.writer = Topics(options.classpath, options.work, self.servers)
+        self.topics = Topics(options.classpath, self.work, self.servers)
+        self.writer = Topics(options.classpath, self.work, self.servers)
 
     def create(self, name: str, partitions: int) -> None:
         """Make a topic, and those that copy_topic writes."""
@@ -41,9 +45,13 @@ class World:
         """Return the command that copies the topic."""
         return [str(BIN / "copy_topic"), self.servers, name, f"{name}-copy", "--name", name, *words]
 
+    def run(self, *words: str | pathlib.Path) -> str:
+        """Run a command that must succeed; what it says is shown if it fails."""
+        return self.cluster.output(*words, timeout=PATIENCE)
+
     def tusk(self, *words: str) -> str:
         """Run `tusk`."""
-        return run(BIN / "tusk", *words)
+        return self.run("tusk", *words)
 
     def task(self, number: int) -> int | None:
         """Return the process of a stream's task on the cluster; 0 drives the others."""
@@ -56,6 +64,16 @@ class World:
                 return int(folder.name)
         return None
 
+    def kill_task(self, number: int) -> bool:
+        """Return whether the task was running."""
+        if (process := self.task(number)) is None:
+            return False
+        try:
+            os.kill(process, signal.SIGKILL)
+        except ProcessLookupError:
+            return False
+        return True
+
     def close(self) -> None:
         """End all processes."""
         self.topics.close()
@@ -63,26 +81,9 @@ class World:
         self.broker.kill()
 
 
-def run(*words: object) -> str:
-    """Run a command that must succeed; what it says is shown if it fails."""
-    ended = subprocess.run(list(map(str, words)), check=False, capture_output=True, text=True, timeout=PATIENCE)
-    if ended.returncode != 0:
-        raise RuntimeError(f"{words[0]} ended with code {ended.returncode}: {ended.stderr}")
-    return ended.stdout
-
-
 def size(records: Records) -> int:
     """Count them."""
     return sum(map(len, records.values()))
-
-
-def until(what: str, ready: Callable[[], bool]) -> None:
-    """Wait for it."""
-    deadline = time.monotonic() + PATIENCE
-    while not ready():
-        if time.monotonic() > deadline:
-            raise AssertionError(f"{what}: not within {PATIENCE} s")
-        time.sleep(0.1)
 
 
 def expect(what: str, found: object, expected: object) -> None:
@@ -110,7 +111,7 @@ def expect_copied(world: World, name: str) -> None:
 def each_event_is_there_once_whatever_is_killed(world: World) -> None:
     """Tasks, driver and broker get SIGKILL while events flow."""
     world.create("events", 4)
-    run(*world.copy("events", "--parallelism", "2"))
+    world.run(*world.copy("events", "--parallelism", "2"))
     world.writer.begin("write", "events", 0, 20000, 2000)
     victims = ["task", "driver", "broker", "driver"]
     world.random.shuffle(victims)
@@ -122,15 +123,12 @@ def each_event_is_there_once_whatever_is_killed(world: World) -> None:
             world.broker.start()
             continue
         number = 0 if victim == "driver" else 1
-        until(f"the {victim} runs", lambda number=number: world.task(number) is not None)
-        process = world.task(number)
-        if process is not None:
-            os.kill(process, signal.SIGKILL)
+        wait_until(partial(world.kill_task, number), f"the {victim} runs", PATIENCE)
     world.writer.end()
     events = size(world.topics.read("events"))
     expect("events", events, 20000)
-    until("all events are copied", lambda: size(world.topics.read("events-copy")) >= events)
-    until("all are counted", lambda: size(world.topics.read("events-copy-counts")) >= events)
+    wait_until(lambda: size(world.topics.read("events-copy")) >= events, "all events are copied", PATIENCE)
+    wait_until(lambda: size(world.topics.read("events-copy-counts")) >= events, "all are counted", PATIENCE)
     world.tusk("stream", "stop", "events")
     expect_copied(world, "events")
 
@@ -138,7 +136,7 @@ def each_event_is_there_once_whatever_is_killed(world: World) -> None:
 def batches_that_come_again_are_written_once(world: World) -> None:
     """Also from a driver that another one has replaced."""
     world.topics.do("create", "writers", 3)
-    run(BIN / "two_writers", world.servers, "writers")
+    world.run(BIN / "two_writers", world.servers, "writers")
     world.topics.do("settle", "writers")
     values = [value for records in world.topics.read("writers").values() for _, value in records]
     expect("the topic", values, ["1", "2", "3", "4", "5", "6"])
@@ -148,7 +146,7 @@ def what_was_aborted_is_left_out(world: World) -> None:
     """A bounded stream ends behind what is there, whose last records were aborted."""
     world.create("aborted", 2)
     world.topics.do("write", "aborted", 0, 500, 50000)
-    run(*world.copy("aborted", "--bounded", "--local"))
+    world.run(*world.copy("aborted", "--bounded", "--local"))
     expect_copied(world, "aborted")
     expect("records", size(world.topics.read("aborted-copy")), 500)
 
@@ -159,12 +157,12 @@ def batches_behind_a_savepoint_are_written_again(world: World) -> None:
     saved = ""
     for begin in (0, 100):
         world.topics.do("write", "kept", begin, 100, 50000)
-        run(*world.copy("kept"))
-        until("the events are copied", lambda begin=begin: size(world.topics.read("kept-copy")) >= begin + 100)
+        world.run(*world.copy("kept"))
+        wait_until(lambda begin=begin: size(world.topics.read("kept-copy")) >= begin + 100, "the events are copied", PATIENCE)
         told = json.loads(world.tusk("stream", "stop", "kept", "--savepoint", "--json"))
         saved = saved or told["savepoint"]
-    run(*world.copy("kept", "--from-savepoint", saved))
-    until("the last events are copied again", lambda: size(world.topics.read("kept-copy")) >= 300)
+    world.run(*world.copy("kept", "--from-savepoint", saved))
+    wait_until(lambda: size(world.topics.read("kept-copy")) >= 300, "the last events are copied again", PATIENCE)
     world.tusk("stream", "stop", "kept")
     values = [int(value) for _, value in world.topics.read("kept-copy")[0]]
     expect("the copy", values, [*range(200), *range(100, 200)])
@@ -182,30 +180,30 @@ def brokers_that_do_not_answer_are_named(world: World) -> None:
     world.topics.do("write", "stuck", 0, 100, 50000)
     silent = f"{world.subnet}.251"
     with socket.create_server((silent, 9092)):
-        run(*world.copy("stuck", "--to", f"{silent}:9092"))
-        until("the output is named", lambda: hindrance(world, "stuck")[0] == "output")
+        world.run(*world.copy("stuck", "--to", f"{silent}:9092"))
+        wait_until(lambda: hindrance(world, "stuck")[0] == "output", "the output is named", PATIENCE)
         told = hindrance(world, "stuck")[1]
         expect(told, f"the brokers at {silent}:9092 do not answer" in told, True)
         world.tusk("stream", "cancel", "stuck")
     world.create("reads", 1)
     world.topics.do("write", "reads", 0, 100, 50000)
-    run(*world.copy("reads"))
-    until("the events are copied", lambda: size(world.topics.read("reads-copy")) >= 100)
-    until("they are counted", lambda: size(world.topics.read("reads-copy-counts")) >= 100)  # else this output would be named
+    world.run(*world.copy("reads"))
+    wait_until(lambda: size(world.topics.read("reads-copy")) >= 100, "the events are copied", PATIENCE)
+    wait_until(lambda: size(world.topics.read("reads-copy-counts")) >= 100, "they are counted", PATIENCE)  # else this output would be named
     world.broker.kill()
-    until("the source is named", lambda: hindrance(world, "reads")[0] == "source")
+    wait_until(lambda: hindrance(world, "reads")[0] == "source", "the source is named", PATIENCE)
     told = hindrance(world, "reads")[1]
     expect(told, f"reads-0 at {world.servers}" in told, True)
     world.broker.start()
-    until("the source reads again", lambda: hindrance(world, "reads")[0] in ("nothing", "no_input"))
+    wait_until(lambda: hindrance(world, "reads")[0] in ("nothing", "no_input"), "the source reads again", PATIENCE)
     world.tusk("stream", "stop", "reads")
 
 
 def run_until_copied(world: World, name: str, count: int, *words: str) -> None:
     """Run the stream in a process of its own, and interrupt it when the copy has so many records."""
-    with subprocess.Popen(world.copy(name, "--local", *words), stderr=subprocess.DEVNULL) as stream:
+    with subprocess.Popen(world.copy(name, "--local", *words), env=world.cluster.environment(), stderr=subprocess.DEVNULL) as stream:
         try:
-            until(f"{count} records are copied", lambda: size(world.topics.read(f"{name}-copy")) >= count)
+            wait_until(lambda: size(world.topics.read(f"{name}-copy")) >= count, f"{count} records are copied", PATIENCE)
         finally:
             stream.send_signal(signal.SIGINT)
         expect("the stream's exit code", stream.wait(PATIENCE), 0)
@@ -213,7 +211,7 @@ def run_until_copied(world: World, name: str, count: int, *words: str) -> None:
 
 def refusal(world: World, name: str) -> str:
     """Run the stream, which must fail, and return what it says."""
-    ended = subprocess.run(world.copy(name, "--local"), check=False, capture_output=True, text=True, timeout=PATIENCE)
+    ended = world.cluster.run(*world.copy(name, "--local"), timeout=PATIENCE)
     expect("the stream's exit code", ended.returncode, 1)
     return ended.stderr
 
@@ -222,17 +220,21 @@ def partitions_that_are_added_are_read_from_their_first_record(world: World) -> 
     """Also by a stream that began behind what there was."""
     world.create("grows", 1)
     world.topics.do("write", "grows", 0, 100, 50000)
-    with subprocess.Popen(world.copy("grows", "--local", "--latest"), stderr=subprocess.DEVNULL) as stream:
+
+    def copies_what_is_written() -> bool:
+        world.topics.do("write", "grows", 1000, 50, 50000)
+        return size(world.topics.read("grows-copy")) > 0
+
+    with subprocess.Popen(world.copy("grows", "--local", "--latest"), env=world.cluster.environment(), stderr=subprocess.DEVNULL) as stream:
         try:
-            while size(world.topics.read("grows-copy")) == 0:  # it has begun when it copies something
-                world.topics.do("write", "grows", 1000, 50, 50000)
+            wait_until(copies_what_is_written, "the stream has begun", PATIENCE)
             world.topics.do("grow", "grows", 3)
             world.topics.do("write", "grows", 2000, 300, 50000)
 
             def new() -> Iterator[int]:
                 return (int(value) for records in world.topics.read("grows-copy").values() for _, value in records if int(value) >= 2000)
 
-            until("new records are copied", lambda: len(list(new())) >= 300)
+            wait_until(lambda: len(list(new())) >= 300, "new records are copied", PATIENCE)
             expect("new records", sorted(new()), list(range(2000, 2300)))
             expect("old records", any(int(value) < 1000 for _, value in world.topics.read("grows-copy")[0]), False)
         finally:
@@ -265,7 +267,7 @@ def records_that_are_gone_are_told(world: World) -> None:
 def log_alerts_finds_in_a_topic_what_it_finds_in_files(world: World) -> None:
     """One of the topic's partitions is empty."""
     events = world.work / "log-events"
-    events.write_text(run(BIN / "log_events", 5000))
+    events.write_text(world.run(BIN / "log_events", "5000"))
     world.tusk("dfs", "-mkdir", "/logs")
     world.tusk("dfs", "-put", str(events), "/logs/events")
     world.topics.do("create", "log", 1)
@@ -273,7 +275,7 @@ def log_alerts_finds_in_a_topic_what_it_finds_in_files(world: World) -> None:
     world.topics.do("grow", "log", 2)
     outputs = []
     for words in (["/logs", "/from-files"], ["log", "/from-topic", "--kafka", world.servers]):
-        run(BIN / "log_alerts", *words, "--once", "--local", "--name", words[0].strip("/"))
+        world.run(BIN / "log_alerts", *words, "--once", "--local", "--name", words[0].strip("/"))
         outputs.append([sorted(world.tusk("dfs", "-cat", f"{words[1]}/{kind}/part-*").splitlines()) for kind in ("alerts", "minutes", "counts")])
     expect("alerts, minutes and counts", outputs[1], outputs[0])
     expect("alerts", len(outputs[0][0]) > 0, True)
@@ -282,14 +284,14 @@ def log_alerts_finds_in_a_topic_what_it_finds_in_files(world: World) -> None:
 def measure(world: World) -> None:
     """Print how long a record takes from one topic to the other, and how many go through in a second."""
     world.create("timed", 4)
-    with subprocess.Popen(world.copy("timed", "--local")) as stream:
+    with subprocess.Popen(world.copy("timed", "--local"), env=world.cluster.environment()) as stream:
         for rate in (10, 100, 500):
             print(world.topics.do("time", "timed", "timed-copy", 10 * rate, rate), end="", flush=True)
         stream.send_signal(signal.SIGINT)
     world.create("many", 4)
     world.topics.do("write", "many", 0, MANY, 100000000)
     begin = time.monotonic()
-    run(*world.copy("many", "--bounded", "--local"))
+    world.run(*world.copy("many", "--bounded", "--local"))
     print(f"{MANY / (time.monotonic() - begin):.0f} records a second, copied and counted")
 
 
@@ -308,7 +310,6 @@ CASES = [
 def main() -> int:
     """Run them one after the other."""
     parser = argparse.ArgumentParser()
-    parser.add_argument("--work", type=pathlib.Path, required=True)
     parser.add_argument("--classpath", required=True)
     parser.add_argument("--subnet", required=True)
     parser.add_argument("--seed", type=int, default=random.randrange(1 << 32))
@@ -316,9 +317,8 @@ def main() -> int:
     parser.add_argument("--measure", action="store_true")
     options = parser.parse_args()
     print(f"--seed {options.seed}", flush=True)
-    world = World(options)
     passed = failed = 0
-    try:
+    with LocalCluster(*set_flags(SETTINGS), nodes=1, subnet=options.subnet) as cluster, closing(World(cluster, options)) as world:
         if options.measure:
             measure(world)
             return 0
@@ -335,8 +335,8 @@ def main() -> int:
             else:
                 passed += 1
                 print(f"ok     {name} ({time.monotonic() - begin:.1f} s)", flush=True)
-    finally:
-        world.close()
+        if failed:
+            cluster.print_logs()
     print(f"{passed} passed, {failed} failed")
     return 1 if failed else 0
 

@@ -3,17 +3,17 @@
 import getpass
 import http.client
 import json
-import os
 import re
 import socket
-import subprocess
 import time
 import urllib.request
 from datetime import UTC, datetime
 from typing import Any
 
 import dashboards
-from world import BIN, World, wait_for
+from local_cluster import BIN
+from waiting import wait_until
+from world import PATIENCE_S, World
 
 # What ten writes and reads of a file and a znode, and ten reads of what is not there, add at least.
 GROWTH = {
@@ -46,7 +46,7 @@ def the_overview_answers_a_thousand_times_of_a_thousand(world: World) -> None:
 
 
 def seven_metrics_grow_with_ten_writes_and_reads(world: World) -> None:
-    wait_for("all seven have values", lambda: all(world.value(name) >= 0 for name in GROWTH))
+    wait_until(lambda: all(world.value(name) >= 0 for name in GROWTH), "all seven have values", PATIENCE_S)
     before = {name: world.value(name) for name in GROWTH}
     (world.work / "value").write_text("value")
     coord = ("coord", "--server", f"zookeeper://{world.subnet}.253:2181")
@@ -55,10 +55,10 @@ def seven_metrics_grow_with_ten_writes_and_reads(world: World) -> None:
         world.tusk(*coord, "create", f"/key{number}", "value")
         assert world.tusk("dfs", "-cat", f"/key{number}") == world.tusk(*coord, "get", f"/key{number}") == "value"
         for words in (("dfs", "-cat", "/nothing"), (*coord, "get", "/nothing")):
-            assert subprocess.run([*world.tusk_words, *words], capture_output=True, check=False).returncode == 1
+            assert world.cluster.run("tusk", *words).returncode == 1
         time.sleep(0.5)
     for name, growth in GROWTH.items():
-        wait_for(f"{name} has grown by {growth}", lambda name=name, growth=growth: world.value(name) >= before[name] + growth)
+        wait_until(lambda name=name, growth=growth: world.value(name) >= before[name] + growth, f"{name} has grown by {growth}", PATIENCE_S)
 
 
 def grafanas_data_source_is_this_prometheus(world: World) -> None:
@@ -80,7 +80,7 @@ def logs_are_counted_and_errors_sorted_by_pattern(world: World) -> None:
     messages = [f"block {number} is damaged" for number in range(6)] + ["cannot write /data/1"]
     record = {"ts": now, "component": "coordinator", "file": "a.cc", "line": 1}
     records = [record | {"level": "INFO", "message": "well"}] * 100 + [record | {"level": "ERROR", "message": message} for message in messages]
-    with (world.work / "cluster/logs/coordinator.log").open("a") as log:
+    with (world.cluster.directory / "logs/coordinator.log").open("a") as log:
         log.write("".join(json.dumps(one) + "\n" for one in records) + "    @ 0x1 Frame\n")
     summary = json.loads(world.tusk("logs", "--summary", "--json"))
     assert set(summary["daemons"]) == set(world.processes) - {"prometheus", "alertmanager"}, summary["daemons"]
@@ -105,19 +105,18 @@ def a_slow_request_is_logged_with_its_id(world: World) -> None:
         summary = json.loads(world.tusk("logs", "--summary", "--request", "0e0e4736", "--json"))
         return any(line["message"].startswith("slow request: ") for line in summary["speed"])
 
-    wait_for("the request is in the log", upload)  # again if another slow one has taken the record of that second
+    wait_until(upload, "the request is in the log", PATIENCE_S)  # again if another slow one has taken the record of that second
 
 
 def a_job_is_followed_in_logs_and_traces_as_it_runs(world: World) -> None:
     traceparent = "00-0123456789abcdef0123456789abcdef-00f067aa0ba902b7-01"
     followed = world.work / "followed"
-    with followed.open("w") as out, subprocess.Popen([*world.tusk_words, "logs", "jobtracker", "--follow"], stdout=out) as follower:
+    with world.cluster.spawn("tusk", "logs", "jobtracker", "--follow", log=followed) as follower:
         try:
-            wait_for("the log so far", followed.read_text)
-            environment = os.environ | {"TRACEPARENT": traceparent, "TUSK_CONF": str(world.work / "cluster/tusk.toml")}
-            job = subprocess.run([BIN / "wordcount", "/key0", "/traced"], env=environment, capture_output=True, text=True, check=True)
+            wait_until(followed.read_text, "the log so far", PATIENCE_S)
+            job = world.cluster.expect(BIN / "wordcount", "/key0", "/traced", env={"TRACEPARENT": traceparent})
             name = re.findall(r"job_\d+_\d+", job.stdout + job.stderr)[0]
-            wait_for("its end, with the job as a field", lambda: re.search(f"has ended.* job={name}", followed.read_text()))
+            wait_until(lambda: re.search(f"has ended.* job={name}", followed.read_text()), "its end, with the job as a field", PATIENCE_S)
         finally:
             follower.kill()
     trace = world.tusk("trace", traceparent)
@@ -126,7 +125,7 @@ def a_job_is_followed_in_logs_and_traces_as_it_runs(world: World) -> None:
 
 def health_of(world: World, code: int) -> dict[str, dict[str, Any]]:
     """What `tusk health` says, which must end with this code."""
-    done = subprocess.run([*world.tusk_words, "health", "--json", "--patience", "30000"], capture_output=True, text=True, check=False)
+    done = world.cluster.run("tusk", "health", "--json", "--patience", "30000")
     assert done.returncode == code, done
     return json.loads(done.stdout)
 
@@ -153,8 +152,8 @@ def health_uses_every_service_and_leaves_nothing(world: World) -> None:
 
 
 def health_names_the_service_that_is_down(world: World) -> None:
-    world.tusk("cluster", "restart", "node2/datanode")
-    world.tusk("cluster", "kill", "coordinator")
+    world.cluster.restart("node2/datanode")
+    world.cluster.kill("coordinator")
     health = health_of(world, 4)
     assert [service for service in health if not health[service]["healthy"]] == ["coordination"], health
     assert f"{world.subnet}.253" in health["coordination"]["error"], health

@@ -13,7 +13,9 @@ from contextlib import suppress
 from dataclasses import dataclass
 
 import dashboards
-from world import BIN, World, wait_for
+from local_cluster import BIN, CommandFailed
+from waiting import poll, wait_until
+from world import PATIENCE_S, World
 
 DUE = {
     "namenode": "NameNodeDown",
@@ -67,7 +69,7 @@ def work(world: World) -> Counter[str]:
     words.write_text("to be or not to be\n" * 50_000)
     while world.at_work:
         for command in (("dfs", "-put", "-f", words, "/words"), ("job", "submit", BIN / "wordcount", "/words", "/counts"), ("dfs", "-rm", "-r", "/counts"), ("health",)):
-            with suppress(RuntimeError):
+            with suppress(CommandFailed):
                 world.tusk(*command)
                 done[command[0]] += 1
         time.sleep(1)
@@ -77,7 +79,7 @@ def work(world: World) -> Counter[str]:
 def look(world: World) -> list[bool]:
     """Asks what an open overview asks, as often: whether each query was answered, with data of the last minute."""
     queries = [query for where, query in dashboards.queries() if where.startswith("overview:")]
-    wait_for("the overview is filled", lambda: all(world.has_data(query) for query in queries))
+    wait_until(lambda: all(world.has_data(query) for query in queries), "the overview is filled", PATIENCE_S)
     shown = []
     while world.at_work:
         for query in queries:
@@ -93,11 +95,10 @@ def strike(world: World, name: str, *, long: bool) -> Outage:
     """Kills the daemon, and returns when Prometheus has seen it again."""
     process = world.processes[name]
     outage = Outage(process["role"], process["url"].removeprefix("http://"), long, time.monotonic())
-    world.tusk("cluster", "kill", name)
+    world.cluster.kill(name)
     if long:
-        with suppress(AssertionError):  # counted as missed
-            wait_for("its alert", lambda: outage.delay(fired(world)) < math.inf)
-    world.tusk("cluster", "restart", name)
+        poll(lambda: outage.delay(fired(world)) < math.inf, PATIENCE_S)  # one that does not come is counted as missed
+    world.cluster.restart(name)
     outage.end = time.monotonic()
     time.sleep(2 * SCRAPE_S)
     return outage
@@ -122,7 +123,7 @@ def drill(world: World, seed: int) -> int:
     names = [name for name, process in world.processes.items() if process["role"] in DUE]
     plan = [(name, long) for name in names for long in (True, False)]
     random.Random(seed).shuffle(plan)
-    wait_for("Prometheus knows every daemon", lambda: world.value(DAEMONS_UP) == len(world.processes))
+    wait_until(lambda: world.value(DAEMONS_UP) == len(world.processes), "Prometheus knows every daemon", PATIENCE_S)
     begin, outages = time.monotonic(), []
     with ThreadPoolExecutor() as beside:
         working, looking = beside.submit(work, world), beside.submit(look, world)

@@ -19,8 +19,10 @@ from resource import RLIMIT_NOFILE, getrlimit, setrlimit
 import acceptance
 import dashboards
 from drill import drill
+from local_cluster import BIN, CommandFailed
 from measure import measure
-from world import BIN, World, delay_of_alert, run, wait_for
+from waiting import poll, wait_until
+from world import PATIENCE_S, World, delay_of_alert, monitored, run
 
 RULES = sorted((dashboards.MONITORING / "rules").glob("*.yml"))
 ROUTES = [("severity=page", "pager"), ("severity=warning", "team"), ("alertname=Watchdog", "watcher"), ("alertname=New", "team")]
@@ -59,16 +61,16 @@ def prometheus_finds_every_daemon(world: World) -> None:
         return {target["scrapeUrl"] for target in targets if target["health"] == "up"}
 
     wanted = {f"{process['url']}/metrics" for process in world.processes.values()}
-    wait_for("all daemons answer Prometheus", lambda: wanted <= answering())
-    wait_for("the stream, too", lambda: len(answering()) > len(wanted))
+    wait_until(lambda: wanted <= answering(), "all daemons answer Prometheus", PATIENCE_S)
+    wait_until(lambda: len(answering()) > len(wanted), "the stream, too", PATIENCE_S)
     with urllib.request.urlopen(f"{world.prometheus}/-/healthy", timeout=10) as answer:
         assert answer.status == 200
     assert "tusk" in world.get("status/config")["yaml"]
     rules = [rule for group in world.get("rules")["groups"] for rule in group["rules"]]
     assert all(rule["name"] and rule["type"] for rule in rules)
     assert {rule["state"] for rule in rules if rule["type"] == "alerting"} <= {"inactive", "pending", "firing"}
-    wait_for("the query up has every target", lambda: world.value("up") == len(world.get("targets")["activeTargets"]))
-    wait_for("samples are stored", lambda: world.value("prometheus_tsdb_head_samples_appended_total") > 0)
+    wait_until(lambda: world.value("up") == len(world.get("targets")["activeTargets"]), "the query up has every target", PATIENCE_S)
+    wait_until(lambda: world.value("prometheus_tsdb_head_samples_appended_total") > 0, "samples are stored", PATIENCE_S)
 
 
 def promtool_finds_nothing_in_the_metrics_of_any_daemon(world: World) -> None:
@@ -93,8 +95,7 @@ def every_metric_that_an_alert_reads_exists(world: World) -> None:
     def missing() -> list[str]:
         return sorted(wanted - set(world.get("label/__name__/values")))
 
-    with suppress(AssertionError):
-        wait_for("Prometheus has them", lambda: not missing())
+    poll(lambda: not missing(), PATIENCE_S)
     assert not missing(), f"no daemon exports {missing()}"
 
 
@@ -109,11 +110,7 @@ def every_panel_shows_data(world: World) -> None:
         without[:] = [(where, query) for where, query in without if not world.has_data(query)]
         return not without
 
-    try:
-        wait_for("every panel has data", all_have)
-    except AssertionError as error:
-        msg = f"{error}; without: {without}; {world.problems}"
-        raise AssertionError(msg) from None
+    assert poll(all_have, PATIENCE_S, interval=0.25), f"panels without data after {PATIENCE_S} s: {without}; {world.problems}"
 
 
 def a_healthy_cluster_gives_no_alarm(world: World) -> None:
@@ -147,9 +144,9 @@ def a_dead_letter_reaches_the_receiver_and_a_first_refusal_is_an_increase(world:
         return
     begin = time.monotonic()
     world.append("rounds", '{"n": "many"}')
-    with suppress(RuntimeError):
+    with suppress(CommandFailed):
         world.append("nowhere", "{}")
-    wait_for("the refusal is seen", lambda: world.value('increase(tusk_ingest_refused_total{code="not_found"}[5m])') > 0)
+    wait_until(lambda: world.value('increase(tusk_ingest_refused_total{code="not_found"}[5m])') > 0, "the refusal is seen", PATIENCE_S)
     assert world.await_alert("IngestDeadLetters", begin)[1]["job"] == "ingest"
 
 
@@ -162,7 +159,7 @@ def a_dead_namenode_silences_its_datanodes(world: World) -> None:
 
     assert not silenced()
     run("amtool", "alert", "add", f"--alertmanager.url={alertmanager}", "alertname=NameNodeDown", "severity=page", "area=dfs")
-    wait_for("the killed DataNode's alert is silenced", lambda: "DataNodeDown" in silenced())
+    wait_until(lambda: "DataNodeDown" in silenced(), "the killed DataNode's alert is silenced", PATIENCE_S)
     assert not silenced() & {"NameNodeDown", "Watchdog"}
 
 
@@ -170,14 +167,14 @@ def services_that_are_dead_when_prometheus_starts_are_reported(world: World) -> 
     alerts = {"namenode": "NameNodeDown", "jobtracker": "JobTrackerDown", "coordinator": "CoordinatorsUnknown", "sqlgateway": "SqlGatewayDown",
               "ingest": "IngestDown"}
     expected = {alert for service, alert in alerts.items() if service in world.processes}
-    world.tusk("cluster", "kill", "all")
-    shutil.rmtree(world.work / "cluster/data/prometheus")
-    world.tusk("cluster", "restart", "prometheus")
+    world.cluster.kill("all")
+    shutil.rmtree(world.cluster.directory / "data/prometheus")
+    world.cluster.restart("prometheus")
 
     def firing() -> set[str]:
         return {alert["labels"]["alertname"] for alert in world.get("alerts")["alerts"] if alert["state"] == "firing"}
 
-    wait_for(f"the alerts {expected}", lambda: expected <= firing())
+    wait_until(lambda: expected <= firing(), f"the alerts {expected}", PATIENCE_S)
 
 
 FILES = [
@@ -218,34 +215,40 @@ def check(cases: list[Callable[[World], None]], world: World) -> int:
     return failed
 
 
-def main() -> int:
-    """Runs the cases, or measures."""
-    parser = argparse.ArgumentParser()
-    parser.add_argument("--work", type=Path, required=True)
-    parser.add_argument("--subnet", required=True)
-    parser.add_argument("--short", action="store_true")
-    parser.add_argument("--measure", action="store_true")
-    parser.add_argument("--drill", type=int, metavar="SEED")
-    options = parser.parse_args()
-    flags = ["--ingest"] if (BIN / "tusk_ingest").exists() and not options.measure else []
-    if options.drill is not None:
-        return drill(World(options.work, options.subnet, 5, *flags), options.drill)
-    world = World(options.work, options.subnet, 5 if options.measure else 2, *flags)
-    if options.measure:
-        measure(world)
-        return 0
+def check_all(world: World, *, short: bool) -> int:
+    """Returns the exit code."""
     world.user.start()
     # Lists of one stage run beside each other, as most of their time is waiting.
     stages = [[FILES, LIVE, acceptance.OF_A_HEALTHY_CLUSTER], [OUTAGE, LOAD, BAD_ROWS], [LAST]]
-    if options.short:
+    if short:
         del stages[1:]
     failed = 0
     with concurrent.futures.ThreadPoolExecutor() as beside:
         for stage in stages:
             failed += sum(beside.map(lambda cases: check(cases, world), stage))
             world.stop()
+    if failed:
+        world.cluster.print_logs()
     print(f"{sum(len(cases) for stage in stages for cases in stage) - failed} passed, {failed} failed")
     return 1 if failed else 0
+
+
+def main() -> int:
+    """Runs the cases, or measures."""
+    parser = argparse.ArgumentParser()
+    parser.add_argument("--subnet", required=True)
+    parser.add_argument("--short", action="store_true")
+    parser.add_argument("--measure", action="store_true")
+    parser.add_argument("--drill", type=int, metavar="SEED")
+    options = parser.parse_args()
+    flags = ["--ingest"] if (BIN / "tusk_ingest").exists() and not options.measure else []
+    with monitored(options.subnet, 5 if options.measure or options.drill is not None else 2, *flags) as world:
+        if options.drill is not None:
+            return drill(world, options.drill)
+        if options.measure:
+            measure(world)
+            return 0
+        return check_all(world, short=options.short)
 
 
 if __name__ == "__main__":

@@ -3,13 +3,14 @@
 import http.client
 import re
 import statistics
-import subprocess
 import time
 from collections.abc import Callable
 from functools import partial
 
 import dashboards
-from world import BIN, World, delay_of_alert, run, wait_for
+from local_cluster import BIN
+from waiting import wait_until
+from world import PATIENCE_S, World, delay_of_alert, run
 
 SCRAPE_INTERVAL_S = 5
 SCRAPES = 300
@@ -58,7 +59,7 @@ def answers(world: World, daemons: list[Daemon]) -> float:
     pages = [max(milliseconds(lambda daemon=daemon: (daemon.get("/"), daemon.get("/status.json")), 50)) for daemon in daemons]
     print(f"a daemon's page with its figures, the slowest: {max(pages):.1f} ms")
     for command in (["doctor"], ["health"], ["logs", "--summary"]):
-        took = milliseconds(partial(subprocess.run, [*world.tusk_words, *command], capture_output=True, check=False), 10)
+        took = milliseconds(partial(world.cluster.run, "tusk", *command), 10)
         print(f"tusk {' '.join(command)}, the slowest of 10: {max(took):.0f} ms", flush=True)
     return scrape_s
 
@@ -68,7 +69,7 @@ def cost(world: World, daemons: list[Daemon], scrape_s: float) -> None:
     record_s, count_s = map(float, run(BIN / "observe_bench", world.work).split())
 
     def counts() -> list[float]:
-        logged = sum(len(log.read_bytes().splitlines()) for log in (world.work / "cluster/logs").glob("*.log") if "audit" not in log.name)
+        logged = sum(len(log.read_bytes().splitlines()) for log in (world.cluster.directory / "logs").glob("*.log") if "audit" not in log.name)
         patterns = ("tusk_namenode_audit_records_total", r"tusk_\w+_seconds_count", "process_cpu_seconds_total")
         return [logged, *(sum(daemon.total(pattern) for daemon in daemons) for pattern in patterns)]
 
@@ -100,14 +101,14 @@ def delays(world: World) -> None:
         before = world.value("tusk_coordination_znodes")
         world.tusk("coord", "create", f"/seen{number}", "")
         begin = time.monotonic()
-        wait_for("a new znode is counted", lambda before=before: world.value("tusk_coordination_znodes") > before)
+        wait_until(lambda before=before: world.value("tusk_coordination_znodes") > before, "a new znode is counted", PATIENCE_S)
         took.append(time.monotonic() - begin)
     print(f"a change until Prometheus has it: {min(took):.1f} to {max(took):.1f} s", flush=True)
     took = []
     for kill in range(KILLS):
         if kill > 0:
-            world.tusk("cluster", "restart", "node2/datanode")
-            wait_for("the alert ends", lambda: all(alert["labels"]["alertname"] != "DataNodeDown" for alert in world.get("alerts")["alerts"]))
+            world.cluster.restart("node2/datanode")
+            wait_until(lambda: all(alert["labels"]["alertname"] != "DataNodeDown" for alert in world.get("alerts")["alerts"]), "the alert ends", PATIENCE_S)
         took.append(delay_of_alert(world))
     print(f"SIGKILL of a DataNode until the receiver has its alert, {KILLS} times: {min(took):.1f} to {max(took):.1f} s")
 
@@ -116,6 +117,6 @@ def measure(world: World) -> None:
     """All of them."""
     daemons = [Daemon(process["url"]) for name, process in world.processes.items() if name not in ("prometheus", "alertmanager")]
     cost(world, daemons, answers(world, daemons))
-    wait_for("the first scrape", lambda: world.value("tusk_coordination_znodes") >= 0)
+    wait_until(lambda: world.value("tusk_coordination_znodes") >= 0, "the first scrape", PATIENCE_S)
     panels(world)
     delays(world)

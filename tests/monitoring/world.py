@@ -8,14 +8,17 @@ import threading
 import time
 import urllib.parse
 import urllib.request
-from collections.abc import Callable
+from collections.abc import Iterator
+from contextlib import contextmanager
 from pathlib import Path
-from typing import Any, TypeVar
+from typing import Any
 
-BIN = Path(__file__).resolve().parents[2] / "build/release/bin"
+from local_cluster import BIN, CommandFailed, LocalCluster, set_flags
+from waiting import wait_until
+
 APPEND_ROWS = Path(__file__).resolve().parents[1] / "harness/append_rows.py"
-Found = TypeVar("Found")
 PATIENCE_S = 90  # until a scrape, a rule and a query have seen what happened, on a busy machine
+SETTINGS = {"dfs.local_reads": "false", "mapreduce.map_slots": "2", "dfs.replication": "2", "log.format": "json", "coordination.max_session_timeout": "10m"}
 
 
 class Receiver(http.server.ThreadingHTTPServer):
@@ -42,39 +45,20 @@ class ReceiverRequest(http.server.BaseHTTPRequestHandler):
 
 
 def run(*words: str | Path, text: str | None = None) -> str:
-    """What the command printed; a RuntimeError if it failed."""
+    """What the command printed; a CommandFailed if it failed."""
     done = subprocess.run([str(word) for word in words], input=text, capture_output=True, text=True, check=False)
     if done.returncode != 0:
         msg = f"{' '.join(str(word) for word in words)}: code {done.returncode}: {done.stderr[-2000:]}{done.stdout[-2000:]}"
-        raise RuntimeError(msg)
+        raise CommandFailed(msg)
     return done.stdout
-
-
-def wait_for(what: str, look: Callable[[], Found], patience_s: float = PATIENCE_S) -> Found:
-    """What `look` gives as soon as that is something."""
-    deadline = time.monotonic() + patience_s
-    while not (found := look()):
-        if time.monotonic() > deadline:
-            msg = f"{what}: not within {patience_s} s"
-            raise AssertionError(msg)
-        time.sleep(0.25)
-    return found
 
 
 class World:
     """The cluster, and somebody who uses it all the time."""
 
-    def __init__(self, work: Path, subnet: str, nodes: int, *flags: str) -> None:
-        self.work, self.subnet = work, subnet
-        self.receiver = Receiver(f"{subnet}.255")
-        host, port = self.receiver.server_address[:2]
-        settings = ["dfs.local_reads=false", "mapreduce.map_slots=2", "dfs.replication=2", "log.format=json", "coordination.max_session_timeout=10m"]
-        started = run(
-            BIN / "tusk", "cluster", "start", "--dir", work / "cluster", "--nodes", str(nodes), "--subnet", subnet, "--json", "--monitoring", *flags,
-            "--alerts-to", f"http://{host!s}:{port}/", *(word for setting in settings for word in ("--set", setting)),
-        )  # fmt: skip
-        self.processes = {process["name"]: process for process in json.loads(started)["processes"]}
-        self.tusk_words: list[str | Path] = [BIN / "tusk", "--conf", work / "cluster/tusk.toml"]
+    def __init__(self, cluster: LocalCluster, receiver: Receiver) -> None:
+        self.cluster, self.receiver, self.work, self.subnet = cluster, receiver, cluster.scratch, cluster.subnet
+        self.processes = cluster.processes()
         self.prometheus = self.processes["prometheus"]["url"]
         self.takes_rows = {"ingest", "sqlgateway"} <= set(self.processes)  # SQL makes the table
         self.at_work = True
@@ -83,7 +67,7 @@ class World:
 
     def tusk(self, *words: str | Path) -> str:
         """A command of this cluster."""
-        return run(*self.tusk_words, *words)
+        return self.cluster.tusk(*words, timeout=600)
 
     def append(self, table: str, *rows: str) -> None:
         """Through the ingest server."""
@@ -114,7 +98,7 @@ class World:
                     self.tusk("sql", "-c", "SELECT 42")
                 if self.takes_rows:
                     self.append("rounds", json.dumps({"n": round_}))
-        except (RuntimeError, OSError) as error:
+        except (CommandFailed, OSError, subprocess.TimeoutExpired) as error:
             self.problems.append(str(error))
 
     def get(self, path: str, **parameters: str | float) -> Any:
@@ -135,7 +119,7 @@ class World:
             firing = [(came, alert["labels"]) for came, alert in self.receiver.alerts if alert["status"] == "firing"]
             return [(came, labels) for came, labels in firing if came > after and labels["alertname"] == name]
 
-        return wait_for(f"the alert {name} at the receiver", arrivals)[0]
+        return wait_until(arrivals, f"the alert {name} at the receiver", PATIENCE_S)[0]
 
     def has_data(self, query: str) -> bool:
         """Whether a panel with this query would show a point of the last minute."""
@@ -152,10 +136,19 @@ class World:
         self.user.join()
 
 
+@contextmanager
+def monitored(subnet: str, nodes: int, *flags: str) -> Iterator[World]:
+    """Starts the receiver and the cluster."""
+    receiver = Receiver(f"{subnet}.255")
+    alerts_to = f"http://{subnet}.255:{receiver.server_port}/"
+    with LocalCluster("--monitoring", *flags, "--alerts-to", alerts_to, *set_flags(SETTINGS), nodes=nodes, subnet=subnet) as cluster:
+        yield World(cluster, receiver)
+
+
 def delay_of_alert(world: World) -> float:
     """Seconds from SIGKILL of a DataNode until its alert has reached the receiver."""
     begin = time.monotonic()
-    world.tusk("cluster", "kill", "node2/datanode")
+    world.cluster.kill("node2/datanode")
     came, labels = world.await_alert("DataNodeDown", begin)
     assert labels["node"] == "node2", labels
     return came - begin

@@ -2,14 +2,15 @@
 
 import base64
 import http.client
-import os
 import ssl
 import subprocess
 import threading
 import time
+from contextlib import closing
 from pathlib import Path
 
-from hosts import eventually
+from local_cluster import LocalCluster
+from waiting import wait_until
 
 SUBNET = "127.0.61"
 HAPROXY, NGINX, NGINX_HTTPS = f"{SUBNET}.200", f"{SUBNET}.201", f"{SUBNET}.202"
@@ -53,21 +54,15 @@ class Client(threading.Thread):
         connection.close()
 
 
-def wait_until_ready(address: str, port: int, seconds: float = 30) -> None:
-    end = time.monotonic() + seconds
-    while True:
-        try:
-            connection = http.client.HTTPConnection(address, port, timeout=5)
+def wait_until_ready(address: str, port: int) -> None:
+    def is_ready() -> bool:
+        with closing(http.client.HTTPConnection(address, port, timeout=5)) as connection:
             connection.request("GET", "/readyz")
             answer = connection.getresponse()
-            text = answer.read().decode()
-            if answer.status == 200:
-                return
-        except (OSError, http.client.HTTPException) as error:
-            text = repr(error)
-        if time.monotonic() > end:
-            raise TimeoutError(f"{address}:{port} is not ready: {text}")
-        time.sleep(0.1)
+            assert answer.status == 200, answer.read().decode()
+        return True
+
+    wait_until(is_ready, f"{address}:{port} is ready", 30, retry_on=(AssertionError, OSError, http.client.HTTPException))
 
 
 def start_coordinators(tusk: Path, work: Path) -> list[subprocess.Popen[bytes]]:
@@ -98,10 +93,9 @@ def start_haproxy(haproxy: Path, text: str) -> None:
         subprocess.Popen(["haproxy", "-db", "-f", haproxy], stdout=log, stderr=log)
 
 
-def start_balancers(tusk: Path, work: Path, gateways: list[str]) -> None:
+def start_balancers(cluster: LocalCluster, work: Path, gateways: list[str]) -> None:
     def configuration(kind: str, bind: str, *more: str) -> str:
-        words = [tusk, "net", kind, "--bind", bind, *more, *(word for one in gateways for word in ("--sqlgateway", one))]
-        text = subprocess.run(words, check=True, stdout=subprocess.PIPE, text=True).stdout
+        text = cluster.tusk("net", kind, "--bind", bind, *more, *(word for one in gateways for word in ("--sqlgateway", one)))
         missing = [line for line in WANTED[kind].split("|") if line not in text]
         assert not missing, f"the configuration of {kind} lacks {missing}"
         return text
@@ -109,7 +103,7 @@ def start_balancers(tusk: Path, work: Path, gateways: list[str]) -> None:
     start_haproxy(work / "haproxy.cfg", configuration("haproxy", HAPROXY, "--admin-socket", str(work / "admin.sock")))
 
     keys = work / "keys"
-    subprocess.run([tusk, "security", "init", keys, "--host", NGINX_HTTPS], check=True, stdout=subprocess.DEVNULL)
+    cluster.tusk("security", "init", keys, "--host", NGINX_HTTPS)
     https = configuration("nginx", NGINX_HTTPS, "--namenode-port", "443", "--certificate", str(keys / "daemon.pem"), "--key", str(keys / "daemon_key.pem"))
     assert "ssl_session_cache shared:tusk:10m;" in https and "ssl_session_timeout 10m;" in https, https
     (work / "tusk.conf").write_text(configuration("nginx", NGINX) + https.replace("tusk_", "https_"))
@@ -141,30 +135,27 @@ def ask_for_health(work: Path) -> None:
     secure = https_to(NGINX_HTTPS, 443, work / "keys")
     secure.request("PUT", "/webhdfs/v1/tmp/redirected?op=CREATE")
     assert secure.getresponse().getheader("Location", "").startswith("https://")
-    eventually("nginx logs the request", 10, lambda: "LISTSTATUS" in (work / "access.log").read_text())
+    wait_until(lambda: "LISTSTATUS" in (work / "access.log").read_text(), "nginx logs the request", 10)
     assert "/health" not in (work / "access.log").read_text()
     print("HAProxy and nginx answer /health; nginx speaks HTTPS at port 443")
 
 
 def log_in_to_a_secured_cluster(tusk: Path, work: Path) -> None:
     """Through HAProxy, which passes TLS on; nginx is refused."""
-    folder, keys = work / "secured", work / "secured/security"
-
-    def said(*words: str | Path) -> str:
-        return subprocess.run([tusk, "--conf", folder / "tusk.toml", *words], check=True, stdout=subprocess.PIPE, text=True).stdout
-
+    cluster = LocalCluster("--secure", nodes=1, subnet=SECURED, binaries=tusk.parent)
+    keys = cluster.directory / "security"
     subprocess.run([tusk, "security", "init", keys, "--host", SECURED_HAPROXY], check=True, stdout=subprocess.DEVNULL)
-    subprocess.run([tusk, "cluster", "start", "--nodes", "1", "--dir", folder, "--subnet", SECURED, "--secure"], check=True, stdout=subprocess.DEVNULL)
-    start_haproxy(work / "secured.cfg", said("net", "haproxy", "--bind", SECURED_HAPROXY, "--admin-socket", work / "secured.sock"))
-    wait_until_ready(SECURED_HAPROXY, 9870)
-    login = "Basic " + base64.b64encode(f"ann:{said('security', 'token', 'ann').strip()}".encode()).decode()
-    assert status_of(https_to(SECURED_HAPROXY, 9870, keys), "/webhdfs/v1/?op=LISTSTATUS", Authorization=login) == 200
-    assert status_of(https_to(SECURED_HAPROXY, 9870, keys), "/webhdfs/v1/?op=LISTSTATUS") == 401
-    for path in ("/metrics", "/monitoring/targets.json"):  # Prometheus does not log in
-        assert status_of(http.client.HTTPConnection(SECURED_HAPROXY, 9870, timeout=10), path) == 200, path
-    refused = subprocess.run([tusk, "--conf", folder / "tusk.toml", "net", "nginx"], capture_output=True, text=True, check=False)
-    assert (refused.returncode, refused.stdout) == (1, "") and "tusk net haproxy" in refused.stderr, refused
-    said("cluster", "stop", "--dir", folder)
+    with cluster:
+        start_haproxy(work / "secured.cfg", cluster.tusk("net", "haproxy", "--bind", SECURED_HAPROXY, "--admin-socket", work / "secured.sock"))
+        wait_until_ready(SECURED_HAPROXY, 9870)
+        login = "Basic " + base64.b64encode(f"ann:{cluster.tusk('security', 'token', 'ann').strip()}".encode()).decode()
+        assert status_of(https_to(SECURED_HAPROXY, 9870, keys), "/webhdfs/v1/?op=LISTSTATUS", Authorization=login) == 200
+        assert status_of(https_to(SECURED_HAPROXY, 9870, keys), "/webhdfs/v1/?op=LISTSTATUS") == 401
+        for path in ("/metrics", "/monitoring/targets.json"):  # Prometheus does not log in
+            assert status_of(http.client.HTTPConnection(SECURED_HAPROXY, 9870, timeout=10), path) == 200, path
+        refused = cluster.run("tusk", "net", "nginx")
+        assert (refused.returncode, refused.stdout) == (1, "") and "tusk net haproxy" in refused.stderr, refused
+        cluster.stop()
     print("HAProxy: a user logs in to a secured cluster")
 
 
@@ -189,36 +180,34 @@ def kill_behind(role: str, victim: subprocess.Popen[bytes]) -> tuple[int, int]:
     return passed, failed
 
 
-def run(tusk: Path, work: Path) -> tuple[int, int]:
-    coordinators = start_coordinators(tusk, work)
-    members = ",".join(f"{address}:2888" for address in COORDINATORS)
-    cluster = work / "cluster"
-    subprocess.run(
-        [tusk, "cluster", "start", "--nodes", "1", "--dir", cluster, "--subnet", SUBNET, "--set", f"coordination.members={members}"],
-        check=True,
-        stdout=subprocess.DEVNULL,
-    )
-    os.environ["TUSK_CONF"] = str(cluster / "tusk.toml")
+def kill_behind_balancers(cluster: LocalCluster, coordinator: subprocess.Popen[bytes], work: Path) -> tuple[int, int]:
     gateways = []
     second = None
-    if tusk.with_name("tusk_sqlworker").exists():
+    if (cluster.binaries / "tusk_sqlworker").exists():
         gateways = [SECOND_GATEWAY]
         words = ["--set", f"sql.address={SECOND_GATEWAY}:5432", "--set", f"sql.http_address={SECOND_GATEWAY}:5480"]
-        with (work / "gateway.log").open("wb") as log:
-            second = subprocess.Popen([tusk, "sqlgateway", *words], stdout=log, stderr=log)
+        second = cluster.spawn("tusk", "sqlgateway", *words, log=work / "gateway.log")
         wait_until_ready(SECOND_GATEWAY, 5480)
     for address in COORDINATORS:
         wait_until_ready(address, PAGES["coordinator"])
-    start_balancers(tusk, work, gateways)
+    start_balancers(cluster, work, gateways)
     for host in (HAPROXY, NGINX):
         for role, port in PAGES.items():
             if role == "coordinator" or second:
                 wait_until_ready(host, port)
     ask_for_health(work)
-    passed, failed = kill_behind("coordinator", coordinators[0])
+    passed, failed = kill_behind("coordinator", coordinator)
     if second:
         good, bad = kill_behind("sqlgateway", second)
         passed, failed = passed + good, failed + bad
-    subprocess.run([tusk, "cluster", "stop", "--dir", cluster], check=True, stdout=subprocess.DEVNULL)
+    return passed, failed
+
+
+def run(tusk: Path, work: Path) -> tuple[int, int]:
+    coordinators = start_coordinators(tusk, work)
+    members = ",".join(f"{address}:2888" for address in COORDINATORS)
+    with LocalCluster("--set", f"coordination.members={members}", nodes=1, subnet=SUBNET, binaries=tusk.parent) as cluster:
+        passed, failed = kill_behind_balancers(cluster, coordinators[0], work)
+        cluster.stop()
     log_in_to_a_secured_cluster(tusk, work)
     return passed + 2, failed

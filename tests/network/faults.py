@@ -9,7 +9,8 @@ from collections.abc import Callable
 from pathlib import Path
 from typing import Any
 
-from hosts import Daemon, Host, eventually, make
+from hosts import Daemon, Host, make
+from waiting import wait_until
 
 WORKERS = ["w1", "w2", "w3", "w4"]
 NAMED = 0.95  # share of the faults
@@ -17,7 +18,9 @@ NAMED = 0.95  # share of the faults
 Finding = dict[str, str]
 
 
-class Cluster:
+class Testbed:
+    """Five machines and their daemons, which are started one by one, because `tusk cluster start` has only one network namespace."""
+
     def __init__(self, tusk: Path, work: Path) -> None:
         self.tusk, self.work = tusk, work
         self.hosts = make(["master", *WORKERS], work)
@@ -35,7 +38,7 @@ class Cluster:
             self.start(name, "tasktracker", "mapreduce.tasktracker_dir", "mapreduce.tasktracker_host")
         self.clock = work / "clock_ahead.so"
         subprocess.run(["cc", "-shared", "-fPIC", "-o", self.clock, "tests/network/clock_ahead.c"], check=True)
-        eventually("the cluster is whole", 30, self.is_whole)
+        wait_until(self.is_whole, "the cluster is whole", 30)
 
     def start(self, host: str, role: str, folder: str, *names: str) -> None:
         words: list[str | Path] = [self.tusk, role, "--conf", self.file, "--set", f"{folder}={self.work / host / role}"]
@@ -66,16 +69,16 @@ class Cluster:
 
 
 # Each plants its fault on hosts it is given; answers the kind that must be named, the subjects that would be right, and how to heal it.
-Plant = Callable[[Cluster, Host, Host], tuple[str, set[str], Callable[[], None]]]
+Plant = Callable[[Testbed, Host, Host], tuple[str, set[str], Callable[[], None]]]
 
 
-def closed_port(cluster: Cluster, a: Host, _: Host) -> tuple[str, set[str], Callable[[], None]]:
+def closed_port(cluster: Testbed, a: Host, _: Host) -> tuple[str, set[str], Callable[[], None]]:
     daemon = cluster.daemons[f"{a.name}/datanode"]
     daemon.end()
     return "port-closed", {f"{a.name}/datanode"}, daemon.start
 
 
-def partition(_: Cluster, a: Host, b: Host) -> tuple[str, set[str], Callable[[], None]]:
+def partition(_: Testbed, a: Host, b: Host) -> tuple[str, set[str], Callable[[], None]]:
     a.cut(b)
     b.cut(a)
 
@@ -86,21 +89,21 @@ def partition(_: Cluster, a: Host, b: Host) -> tuple[str, set[str], Callable[[],
     return "partition", {f"{a.name} and {b.name}", f"{b.name} and {a.name}"}, heal
 
 
-def one_way(_: Cluster, a: Host, b: Host) -> tuple[str, set[str], Callable[[], None]]:
+def one_way(_: Testbed, a: Host, b: Host) -> tuple[str, set[str], Callable[[], None]]:
     a.cut(b)
     return "one-way", {f"{a.name} to {b.name}"}, lambda: a.heal(b)
 
 
-def rate_limit(_: Cluster, a: Host, __: Host) -> tuple[str, set[str], Callable[[], None]]:
+def rate_limit(_: Testbed, a: Host, __: Host) -> tuple[str, set[str], Callable[[], None]]:
     a.run("tc qdisc replace dev eth0 root tbf rate 10mbit burst 32kb latency 50ms")
     return "slow-link", {a.name}, lambda: a.run("tc qdisc del dev eth0 root")
 
 
-def wrong_clock(cluster: Cluster, a: Host, _: Host) -> tuple[str, set[str], Callable[[], None]]:
+def wrong_clock(cluster: Testbed, a: Host, _: Host) -> tuple[str, set[str], Callable[[], None]]:
     daemon = cluster.daemons[f"{a.name}/datanode"]
     daemon.end()
     daemon.start({"LD_PRELOAD": str(cluster.clock), "CLOCK_AHEAD_SECONDS": "60"})
-    eventually("the DataNode with a wrong clock runs", 20, cluster.answers)
+    wait_until(cluster.answers, "the DataNode with a wrong clock runs", 20)
 
     def heal() -> None:
         daemon.end()
@@ -109,7 +112,7 @@ def wrong_clock(cluster: Cluster, a: Host, _: Host) -> tuple[str, set[str], Call
     return "clock", {a.name}, heal
 
 
-def wrong_name(_: Cluster, a: Host, b: Host) -> tuple[str, set[str], Callable[[], None]]:
+def wrong_name(_: Testbed, a: Host, b: Host) -> tuple[str, set[str], Callable[[], None]]:
     right = a.names.read_text()
     other = next(line.split()[0] for line in right.splitlines() if line.split()[1] not in ("localhost", "master", a.name, b.name))
     a.names.write_text(right.replace(f"{b.address} {b.name}\n", f"{other} {b.name}\n"))
@@ -123,7 +126,7 @@ def wrong_name(_: Cluster, a: Host, b: Host) -> tuple[str, set[str], Callable[[]
 FAULTS: list[Plant] = [closed_port, partition, one_way, rate_limit, wrong_clock, wrong_name]
 
 
-def run(cluster: Cluster, rounds: int, seed: int) -> tuple[int, int]:
+def run(cluster: Testbed, rounds: int, seed: int) -> tuple[int, int]:
     print(f"faults: seed {seed}")
     chance = random.Random(seed)
     findings, took = cluster.check()
@@ -141,7 +144,7 @@ def run(cluster: Cluster, rounds: int, seed: int) -> tuple[int, int]:
         good = bool(right) and not others
         planted, named, slowest = planted + 1, named + good, max(slowest, took)
         print(f"{plant.__name__} ({a}, {b}): {'named' if good else 'NOT NAMED'} after {took:.1f} s {'' if good else findings}")
-        eventually("the cluster is whole again", 60, cluster.is_whole)
+        wait_until(cluster.is_whole, "the cluster is whole again", 60)
     print(f"faults: {named} of {planted} named, {false_alarms} false alarms without one; the slowest check took {slowest:.1f} s")
     good = named >= NAMED * planted and not false_alarms
     return int(good), int(not good)

@@ -3,8 +3,6 @@
 import os
 import signal
 import subprocess
-import time
-from collections.abc import Callable
 from pathlib import Path
 
 PREFIX = "10.77.0."
@@ -73,11 +71,3 @@ class Daemon:
         assert self.process is not None
         self.process.send_signal(how)
         self.process.wait()
-
-
-def eventually(what: str, seconds: float, holds: Callable[[], bool]) -> None:
-    end = time.monotonic() + seconds
-    while not holds():
-        if time.monotonic() > end:
-            raise TimeoutError(f"after {seconds} s still not so: {what}")
-        time.sleep(0.2)

@@ -24,7 +24,7 @@ def main() -> int:
     if options.part in (None, "balancers"):
         results.append(balancers.run(tusk, options.work))
     if options.part != "balancers":
-        cluster = faults.Cluster(tusk, options.work)
+        cluster = faults.Testbed(tusk, options.work)
         if options.part != "commands":
             results.append(faults.run(cluster, options.rounds, options.seed))
         if options.part != "faults":

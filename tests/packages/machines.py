@@ -9,8 +9,9 @@ import re
 import subprocess
 import sys
 import time
-from collections.abc import Callable
 from pathlib import Path
+
+from waiting import wait_until
 
 HERE = Path(__file__).resolve().parent
 ADDRESSES = ("10.0.0.1", "10.0.0.2", "10.0.0.3")
@@ -65,18 +66,6 @@ class Site:
         """The same on a machine."""
         return self.desk(f"ssh {address} bash -e <<'END'\n{script}\nEND")
 
-    def until(self, what: str, holds: Callable[[], object]) -> None:
-        """Waits for it; a command that fails is tried again."""
-        end, last = time.monotonic() + 90, ""
-        while time.monotonic() < end:
-            try:
-                if holds():
-                    return
-            except AssertionError as error:
-                last = str(error)
-            time.sleep(0.5)
-        raise AssertionError(f"not so in time: {what}\n{last}")
-
     def say(self, what: str) -> None:
         """Progress."""
         print(f"machines: {what} (at {time.monotonic() - self.begin:.1f} s)", flush=True)
@@ -86,7 +75,7 @@ class Site:
         for machine in self.machines:
             machine.kill()
             machine.wait()
-        self.until("all processes have ended", lambda: "populated 0" in (self.groups / "cgroup.events").read_text())
+        wait_until(lambda: "populated 0" in (self.groups / "cgroup.events").read_text(), "all processes have ended")
         for folder, _, _ in os.walk(self.groups, topdown=False):
             os.rmdir(folder)
 
@@ -131,26 +120,26 @@ def main() -> None:
     try:
         for address in ADDRESSES:
             site.boot(address)
-        site.until("the machines are up", lambda: all(site.on(address, "echo up") for address in ADDRESSES))
+        wait_until(lambda: all(site.on(address, "echo up") for address in ADDRESSES), "the machines are up", 90, interval=0.5, retry_on=(AssertionError,))
         site.say("three machines are up")
         commands = documented("Three machines")
         assert len(commands) <= 10, f"{len(commands)} commands"
         site.desk("\n".join(commands).replace("tusk_0.1.0_", f"tusk_{version}_"))
-        site.until("the cluster is well", lambda: is_well(site))
+        wait_until(lambda: is_well(site), "the cluster is well", 90, interval=0.5, retry_on=(AssertionError,))
         site.say(f"{len(commands)} commands have made a cluster")
         use(site)
         site.say("files, a job and SQL with a token, nothing without")
 
         killed = process_of(site, SECOND, "datanode")
         site.on(SECOND, f"kill -9 {killed}")
-        site.until("systemd has started it again", lambda: process_of(site, SECOND, "datanode") not in (0, killed) and is_well(site))
+        wait_until(lambda: process_of(site, SECOND, "datanode") not in (0, killed) and is_well(site), "systemd has started it again", 90, interval=0.5, retry_on=(AssertionError,))
         site.say("a killed DataNode is back by itself")
 
         for address in ADDRESSES:
             old = process_of(site, address, "datanode")
             site.on(address, f"apt-get install -qy /packages/tusk_{following}_amd64.deb </dev/null")
             assert process_of(site, address, "datanode") not in (0, old)
-            site.until("the cluster is well", lambda: is_well(site))
+            wait_until(lambda: is_well(site), "the cluster is well", 90, interval=0.5, retry_on=(AssertionError,))
         assert "daemon.drain_time" in site.on(FIRST, "tusk logs namenode")
         assert site.on(THIRD, f"{AS_ANN} tusk dfs -cat words").startswith("a b")
         site.say("upgraded machine by machine, data and settings are there")

@@ -12,6 +12,7 @@ from pathlib import Path
 
 from service import Service
 from shells import completed
+from waiting import wait_until
 
 DAEMONS = ("namenode", "datanode", "jobtracker", "tasktracker", "coordinator", "sqlgateway", "ingest")
 APPEND_ROWS = Path(__file__).resolve().parents[1] / "harness/append_rows.py"
@@ -94,10 +95,8 @@ def take_rows_and_logs(debian: Debian) -> None:
     settings.write_text('spool = "/var/lib/tusk/collect"\n[flows.system]\nfiles = "/etc/debian_version"\nto = "/logs"\n')
     agent = Service(debian.root, "collect")
     agent.start()
-    deadline = time.monotonic() + 60
-    while debian.run("tusk dfs -cat '/logs/*' || true", user="tusk") != debian.run("cat /etc/debian_version"):
-        assert time.monotonic() < deadline, "the agent has sent nothing"
-        time.sleep(0.2)
+    sent = debian.run("cat /etc/debian_version")
+    wait_until(lambda: debian.run("tusk dfs -cat '/logs/*' || true", user="tusk") == sent, "the agent has sent its file", 60)
     agent.stop()
     settings.unlink()
 

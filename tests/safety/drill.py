@@ -16,7 +16,8 @@ from collections.abc import Callable, Iterator, Mapping
 from pathlib import Path
 from typing import Any
 
-from local_cluster import LocalCluster, wait_until
+from local_cluster import LocalCluster
+from waiting import wait_until
 
 PR_CAPBSET_DROP, CAP_DAC_OVERRIDE = 24, 1
 
@@ -45,9 +46,9 @@ class Drill:
         self.files: dict[str, bytes] = {}
         self.messages_checked = 0
         self.status_url = f"http://{cluster.setting('dfs.namenode_http_address')}/status.json"
-        cluster.tusk("cluster", "kill", "namenode")
+        cluster.kill("namenode")
         self.first_namenode_directory = self.copy_of(cluster.directory / "data/namenode")
-        cluster.tusk("cluster", "restart", "namenode")
+        cluster.restart("namenode")
         cluster.tusk("dfs", "-mkdir", "/drill")
 
     def scratch(self) -> Path:

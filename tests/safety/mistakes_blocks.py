@@ -2,7 +2,7 @@
 import contextlib
 import shutil
 
-from local_cluster import wait_until
+from waiting import wait_until
 
 OLDER = {"cause": "directory is older than the cluster", "remedy": r"put the current dfs\.namenode_dir back, or run `tusk dfsadmin -safemode forceExit`"}
 EMPTY = {"cause": r"is empty, but the DataNode in this place held \d+ replicas", "remedy": "mount its disk .* `touch .*/new-disk`"}
@@ -14,10 +14,10 @@ READ_ONLY = {"cause": "cannot open .*/lock: Permission denied", "remedy": "make 
 @contextlib.contextmanager
 def stopped(drill, *processes):
     for process in processes:
-        drill.cluster.tusk("cluster", "kill", process)
+        drill.cluster.kill(process)
     yield
     for process in processes:
-        drill.cluster.tusk("cluster", "restart", process)
+        drill.cluster.restart(process)
 
 
 def copy_namenode(drill):

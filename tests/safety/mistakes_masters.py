@@ -2,8 +2,8 @@
 import contextlib
 import shutil
 
-from local_cluster import wait_until
 from masters import DIRECTORY_SETTING, page, status
+from waiting import wait_until
 
 EMPTY = {"cause": "is empty or missing, but a .* has run on it before", "remedy": "mount its disk, or restore a backup"}
 NO_LOG = {"cause": "but no log", "remedy": "put log/ back, or .*`tusk restore"}
@@ -16,13 +16,13 @@ def directory_of(drill, master):
 @contextlib.contextmanager
 def set_aside(drill, master):
     """Stops the master and yields where its directory was moved. At the end, the master runs on that directory again."""
-    drill.cluster.tusk("cluster", "kill", master)
+    drill.cluster.kill(master)
     directory, aside = directory_of(drill, master), drill.scratch() / master
     directory.rename(aside)
     yield aside
     shutil.rmtree(directory, ignore_errors=True)
     aside.rename(directory)
-    drill.cluster.tusk("cluster", "restart", master)
+    drill.cluster.restart(master)
 
 
 def expect_refusal(drill, master, directory=None, **message):

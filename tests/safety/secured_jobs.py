@@ -7,7 +7,8 @@ import subprocess
 from collections.abc import Iterator
 from pathlib import Path
 
-from local_cluster import LocalCluster, wait_until
+from local_cluster import LocalCluster
+from waiting import wait_until
 
 _numbers = itertools.count()
 

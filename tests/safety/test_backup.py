@@ -10,8 +10,9 @@ import subprocess
 import unittest
 from concurrent.futures import ThreadPoolExecutor
 
-from local_cluster import BIN, LocalCluster, seeded_random, wait_until
+from local_cluster import BIN, LocalCluster, seeded_random
 from masters import MASTERS, page, status
+from waiting import wait_until
 
 FLAGS = ("--set", "dfs.heartbeat_interval=100ms", "--set", "dfs.replication_interval=100ms", "--set", "dfs.namenode_log_segment=1m")
 

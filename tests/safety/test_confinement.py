@@ -13,8 +13,9 @@ import tempfile
 import unittest
 from pathlib import Path
 
-from local_cluster import LocalCluster, wait_until
+from local_cluster import LocalCluster
 from secured_jobs import add_user, run_mapper, waiting_job
+from waiting import wait_until
 
 PROBE = Path(__file__).with_name("confinement_probe.py")
 SHUFFLE_PORT, DATA_PORT, TRACKER_PAGES = 13562, 9866, 50060

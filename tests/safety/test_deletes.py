@@ -7,7 +7,8 @@ import threading
 import unittest
 import urllib.request
 
-from local_cluster import BIN, SUBNET, LocalCluster, wait_until
+from local_cluster import BIN, SUBNET, LocalCluster
+from waiting import wait_until
 
 ADMIN = getpass.getuser()
 PUBLIC = "/user/tusk/warehouse/public"

@@ -7,7 +7,8 @@ import time
 import unittest
 import urllib.request
 
-from local_cluster import LocalCluster, wait_until
+from local_cluster import LocalCluster
+from waiting import wait_until
 
 # These describe the machine that runs the tests, not the cluster.
 OF_THE_MACHINE = {"space", "node-full", "time-wait"}
@@ -74,7 +75,7 @@ class SecuredCluster(unittest.TestCase):
 class FullMetadataDisk(unittest.TestCase):
     def test_the_doctor_names_the_cause_and_the_metric_shows_it(self):
         with LocalCluster(nodes=1) as cluster:
-            cluster.tusk("cluster", "kill", "namenode")
+            cluster.kill("namenode")
             # The launcher waits in vain for a NameNode that is ready, so the test starts this one itself.
             command = [cluster.binaries / "tusk", "namenode", "--set", f"dfs.namenode_dir={cluster.directory}/data/namenode",
                        "--set", "daemon.metadata_reserve=1p"]

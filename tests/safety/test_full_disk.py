@@ -5,8 +5,9 @@ import subprocess
 import time
 import unittest
 
-from local_cluster import LocalCluster, wait_until
+from local_cluster import LocalCluster
 from masters import MASTERS, page, status
+from waiting import wait_until
 
 STATE_FLUSH_SECONDS = 5
 
@@ -72,13 +73,13 @@ class FullDisk(unittest.TestCase):
         cluster.tusk("coord", "create", "/new")
         cluster.output("wordcount", "/kept", "/counts")
         cluster.tusk("cluster", "status")
-        cluster.tusk("cluster", "restart", "namenode")
+        cluster.restart("namenode")
         self.assertEqual(cluster.tusk("dfs", "-cat", "/counts/part-*"), "kept\t1\n")
 
     def test_the_jobtracker_refuses_new_jobs(self):
         with LocalCluster("--set", "dfs.namenode_log_segment=1m", nodes=1) as cluster:
             cluster.tusk("dfs", "-put", "-", "/kept", stdin="kept")
-            cluster.tusk("cluster", "kill", "jobtracker")
+            cluster.kill("jobtracker")
             settings = ["--set", f"mapreduce.jobtracker_dir={cluster.directory}/data/jobtracker", "--set", "daemon.metadata_reserve=1p"]
             with subprocess.Popen([cluster.binaries / "tusk", "jobtracker", *settings], env=cluster.environment(), stderr=subprocess.DEVNULL) as daemon:
                 try:

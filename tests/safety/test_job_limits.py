@@ -5,7 +5,8 @@ import subprocess
 import unittest
 from concurrent.futures import ThreadPoolExecutor
 
-from local_cluster import BIN, LocalCluster, wait_until
+from local_cluster import BIN, LocalCluster
+from waiting import wait_until
 
 LOG_BYTES = 256 << 10
 cluster: LocalCluster
@@ -116,10 +117,10 @@ class Streams(unittest.TestCase):
         status = json.loads(cluster.tusk("stream", "status", "--json", "log_alerts"))["driver"]
         self.assertGreater(status["batch_p50_milliseconds"], 0)
         self.assertRegex(cluster.tusk("stream", "list"), r"RUNNING +\d+ +1000 +\d+\.\d  job_")
-        cluster.tusk("cluster", "kill", "jobtracker")
+        cluster.kill("jobtracker")
         try:
             self.assertRegex(cluster.refused("stream", "list"), r"log_alerts +UNKNOWN +\d+ +1000 ")
             self.assertIn("cannot ask the JobTracker", cluster.refused("stream", "stop", "log_alerts"))
         finally:
-            cluster.tusk("cluster", "restart", "jobtracker")
+            cluster.restart("jobtracker")
         wait_until(lambda: cluster.run("tusk", "stream", "cancel", "log_alerts").returncode == 0, "the stream is cancelled")

@@ -3,7 +3,8 @@ import re
 import subprocess
 import unittest
 
-from local_cluster import LocalCluster, wait_until
+from local_cluster import LocalCluster
+from waiting import wait_until
 
 # More files than a DataNode has threads for recoveries.
 FILES = 6
@@ -43,11 +44,11 @@ class LeaseRecovery(unittest.TestCase):
     def test_ends_as_soon_as_a_node_that_hangs_is_dead(self):
         with LocalCluster("--set", "dfs.heartbeat_interval=100ms", "--set", "dfs.datanode_dead_after=3s") as cluster:
             files = self.leave_open_files(cluster, FILES)
-            cluster.tusk("cluster", "pause", "node1/datanode")
+            cluster.pause("node1/datanode")
             try:
                 log = self.recover(cluster, files)
             finally:
-                cluster.tusk("cluster", "resume", "node1/datanode")
+                cluster.resume("node1/datanode")
         death, last_end = min(seconds_of_day(log, "node1 .* is dead")), max(seconds_of_day(log, "recovered /open/"))
         last_begin = max(min(seconds_of_day(log, f"{path} is ordered")) for path in files)
         took = last_end - max(death, last_begin)
@@ -57,7 +58,7 @@ class LeaseRecovery(unittest.TestCase):
     def test_does_not_wait_for_a_node_whose_port_refuses(self):
         with LocalCluster("--set", "dfs.datanode_dead_after=1h") as cluster:
             files = self.leave_open_files(cluster, FILES)
-            cluster.tusk("cluster", "kill", "node1/datanode")
+            cluster.kill("node1/datanode")
             log = self.recover(cluster, files)
         ordered = seconds_of_day(log, "is ordered")
         self.assertEqual(len(ordered), FILES, "no recovery had to be repeated")
@@ -67,8 +68,8 @@ class LeaseRecovery(unittest.TestCase):
     def test_ends_although_a_node_that_hangs_is_never_declared_dead(self):
         with LocalCluster("--set", "dfs.datanode_dead_after=1h") as cluster:
             files = self.leave_open_files(cluster, 1)
-            cluster.tusk("cluster", "pause", "node1/datanode")
+            cluster.pause("node1/datanode")
             try:
                 self.recover(cluster, files)
             finally:
-                cluster.tusk("cluster", "resume", "node1/datanode")
+                cluster.resume("node1/datanode")

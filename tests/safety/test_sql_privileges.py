@@ -7,7 +7,8 @@ import unittest
 import urllib.request
 from getpass import getuser
 
-from local_cluster import BIN, LocalCluster, wait_until
+from local_cluster import BIN, LocalCluster
+from waiting import wait_until
 
 ADMIN = getuser()
 WAREHOUSE = "/user/tusk/warehouse"

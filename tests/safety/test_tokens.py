@@ -9,8 +9,9 @@ import time
 import unittest
 from pathlib import Path
 
-from local_cluster import BIN, LocalCluster, wait_until
+from local_cluster import BIN, LocalCluster
 from secured_jobs import add_user, run_mapper, waiting_job
+from waiting import wait_until
 
 DAY = 24 * 3600
 PAGES = {"namenode": "251:9870", "jobtracker": "252:50030", "coordinator": "253:50081", "sqlgateway": "254:5480", "ingest": "254:9061", "datanode": "1:9864",
@@ -60,8 +61,8 @@ class SecuredCluster(unittest.TestCase):
         self.revoke(revoked)
         self.assertEqual(self.interfaces_that_accept(revoked), set())
         self.assertIn("has been revoked", self.cluster.refused("dfs", "-ls", "/", env=self.with_token(revoked)))
-        self.cluster.tusk("cluster", "kill", "all")
-        self.cluster.tusk("cluster", "restart", "all")
+        self.cluster.kill("all")
+        self.cluster.restart("all")
         wait_until(lambda: all(self.http_status(other, daemon) == "200" for daemon in PAGES), "every daemon has the list")
         self.assertEqual(self.interfaces_that_accept(other), everything)
         self.assertEqual(self.interfaces_that_accept(revoked), set())
@@ -97,14 +98,14 @@ class SecuredCluster(unittest.TestCase):
         with waiting_job(self.cluster, "ann") as job:
             token.touch(0o600)
             token.write_text((job / "token").read_text())
-            self.cluster.tusk("cluster", "kill", "jobtracker")
-            self.cluster.tusk("cluster", "restart", "jobtracker")
+            self.cluster.kill("jobtracker")
+            self.cluster.restart("jobtracker")
             self.assertEqual(self.cluster.tusk("dfs", "-cat", "in", env=self.with_token(token)), "words of ann\n")
         self.wait_until_refused_everywhere(token)
         for daemon in ("jobtracker", "namenode"):
-            self.cluster.tusk("cluster", "kill", daemon)
+            self.cluster.kill(daemon)
         self.addCleanup(self.cluster.tusk, "cluster", "restart", "jobtracker")
-        self.cluster.tusk("cluster", "restart", "namenode")
+        self.cluster.restart("namenode")
         self.assertIn("a job that has ended", self.cluster.refused("dfs", "-ls", "/", env=self.with_token(token)))
 
     def days_left(self, address, postgres=False):

@@ -16,7 +16,8 @@ import unittest
 import urllib.error
 import urllib.request
 
-from local_cluster import BIN, SUBNET, LocalCluster, wait_until
+from local_cluster import BIN, SUBNET, LocalCluster
+from waiting import wait_until
 
 SUPERUSER = getpass.getuser()
 ADMINISTRATORS = (SUPERUSER, None)

@@ -1,18 +1,16 @@
 #!/usr/bin/env python3
 """Runs the test cases of Hadoop's shell, as its CLITestHelper does, with Tusk's command.
 
-usage: hadoop_cases.py TUSK CASES [--filter REGEX] [--verbose]     CASES: the folder with test*.xml and the files that they copy
+usage: hadoop_cases.py CASES [--subnet 127.0.11] [--filter REGEX] [--verbose]     CASES: the folder with test*.xml and the files that they copy
 
 A case holds when the output of its last command fits all its comparators. expected_differences.toml names the others, with the reason; one that is
 listed and holds is told too. Exit code 1 if anything is other than expected.
 """
 import argparse
-import json
 import os
 import re
 import subprocess
 import sys
-import tempfile
 import time
 import tomllib
 import xml.etree.ElementTree as ET
@@ -20,6 +18,8 @@ from collections import Counter
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass, field
 from pathlib import Path
+
+from local_cluster import LocalCluster
 
 FILES = ("testHDFSConf.xml", "testAclCLIWithPosixAclInheritance.xml", "testXAttrConf.xml", "testDeleteConf.xml")
 WORD = re.compile(r"""'([^']*)'|"([^"]*)"|(\S+)""")
@@ -51,13 +51,12 @@ class Case:
     comparators: list[tuple[str, str, int | None]] = field(default_factory=list)
 
 
-class Cluster:
+class Shell:
     """Runs commands, and knows what the words NAMENODE, CLITEST_DATA and USERNAME of the cases stand for."""
 
-    def __init__(self, tusk: str, data: Path, folder: str) -> None:
-        self.tusk, self.folder = tusk, folder
-        setting = subprocess.run([tusk, "config", "--json", "dfs.namenode_address"], stdout=subprocess.PIPE, check=True).stdout
-        self.names = {"NAMENODE": f"hdfs://{json.loads(setting)[0]['value']}", "CLITEST_DATA": f"file:{data.resolve()}", "USERNAME": os.environ.get("USER", "root"), "#LF#": "\n"}
+    def __init__(self, cluster: LocalCluster, data: Path) -> None:
+        self.cluster = cluster
+        self.names = {"NAMENODE": f"hdfs://{cluster.setting('dfs.namenode_address')}", "CLITEST_DATA": f"file:{data.resolve()}", "USERNAME": os.environ.get("USER", "root"), "#LF#": "\n"}
 
     def expand(self, text: str) -> str:
         for name, value in self.names.items():
@@ -65,38 +64,39 @@ class Cluster:
         return text
 
     def run(self, words: list[str]) -> tuple[str, int]:
-        ended = subprocess.run([self.tusk, *words], cwd=self.folder, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, check=False)
+        ended = subprocess.run([self.cluster.program("tusk"), *words], cwd=self.cluster.scratch, env=self.cluster.environment(),
+                               stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, check=False)
         return ended.stdout.decode("utf-8", "replace"), ended.returncode
 
 
-def commands_of(cluster: Cluster, element: ET.Element | None) -> Iterator[list[str]]:
+def commands_of(shell: Shell, element: ET.Element | None) -> Iterator[list[str]]:
     for command in element if element is not None else ():
         program = "dfsadmin" if command.tag == "dfs-admin-command" else "dfs"
         words = [next(group for group in match.groups() if group is not None) for match in WORD.finditer(command.text or "")]
         if words:
-            yield [program, *map(cluster.expand, words)]
+            yield [program, *map(shell.expand, words)]
 
 
-def cases_of(cluster: Cluster, file: Path) -> Iterator[Case]:
+def cases_of(shell: Shell, file: Path) -> Iterator[Case]:
     seen: Counter[str] = Counter()
     for test in ET.parse(file).getroot().iter("test"):
         name = " ".join((test.findtext("description") or "").split())
         seen[name] += 1
         case = Case(name if seen[name] == 1 else f"{name} ({seen[name]})")
-        case.commands.extend(commands_of(cluster, test.find("test-commands")))
-        case.cleanup.extend(commands_of(cluster, test.find("cleanup-commands")))
+        case.commands.extend(commands_of(shell, test.find("test-commands")))
+        case.cleanup.extend(commands_of(shell, test.find("cleanup-commands")))
         for comparator in test.iter("comparator"):
             code = comparator.findtext("expected-exit-code")
-            expected = cluster.expand(comparator.findtext("expected-output") or "")
+            expected = shell.expand(comparator.findtext("expected-output") or "")
             case.comparators.append((comparator.findtext("type") or "", expected, None if code is None else int(code)))
         yield case
 
 
-def differences(cluster: Cluster, case: Case) -> list[str]:
+def differences(shell: Shell, case: Case) -> list[str]:
     """What did not fit; empty when the case holds."""
     output, code = "", 0
     for command in case.commands:
-        output, code = cluster.run(command)
+        output, code = shell.run(command)
     found = []
     for kind, expected, expected_code in case.comparators:
         if not COMPARATORS[kind](output, expected):
@@ -104,29 +104,21 @@ def differences(cluster: Cluster, case: Case) -> list[str]:
         if expected_code is not None and code != expected_code:
             found.append(f"exit code {expected_code}, not {code}")
     for command in case.cleanup:
-        cluster.run(command)
+        shell.run(command)
     if found:
         found += [f"after: {' '.join(command)}" for command in case.commands] + [f"output: {line}" for line in output.splitlines()[:12]]
     return found
 
 
-def main() -> int:
-    parser = argparse.ArgumentParser(description="Runs the test cases of Hadoop's shell with Tusk's command.")
-    parser.add_argument("tusk")
-    parser.add_argument("cases", type=Path)
-    parser.add_argument("--filter", default="", help="only cases whose name matches")
-    parser.add_argument("--verbose", action="store_true", help="also what was found where a case differs as expected")
-    arguments = parser.parse_args()
+def run_cases(shell: Shell, arguments: argparse.Namespace) -> int:
     expected = tomllib.loads((Path(__file__).parent / "expected_differences.toml").read_text(encoding="utf-8"))
     begin, held, differing, wrong = time.monotonic(), 0, 0, 0
-    folder = tempfile.TemporaryDirectory()  # where commands run: some write files
-    cluster = Cluster(arguments.tusk, arguments.cases, folder.name)
     for file in FILES:
         reasons = {name: why for why, names in expected.get(file, {}).items() for name in names}
-        for case in cases_of(cluster, arguments.cases / file):
+        for case in cases_of(shell, arguments.cases / file):
             if not re.search(arguments.filter, case.name):
                 continue
-            found, reason = differences(cluster, case), reasons.get(case.name)
+            found, reason = differences(shell, case), reasons.get(case.name)
             held += not found
             differing += bool(found) and reason is not None
             if found and (reason is None or arguments.verbose):
@@ -138,6 +130,17 @@ def main() -> int:
     print(f"Hadoop's shell cases: {held} hold, {differing} differ as expected, in {time.monotonic() - begin:.0f} s")
     print(f"{held + differing} passed, {wrong} failed")
     return 1 if wrong else 0
+
+
+def main() -> int:
+    parser = argparse.ArgumentParser(description="Runs the test cases of Hadoop's shell with Tusk's command.")
+    parser.add_argument("cases", type=Path)
+    parser.add_argument("--subnet", default="127.0.11")
+    parser.add_argument("--filter", default="", help="only cases whose name matches")
+    parser.add_argument("--verbose", action="store_true", help="also what was found where a case differs as expected")
+    arguments = parser.parse_args()
+    with LocalCluster("--set", "dfs.replication=1", nodes=2, subnet=arguments.subnet) as cluster:
+        return run_cases(Shell(cluster, arguments.cases), arguments)
 
 
 if __name__ == "__main__":

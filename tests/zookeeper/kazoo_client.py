@@ -12,6 +12,7 @@ from kazoo import exceptions
 from kazoo.client import KazooClient, KazooState
 from kazoo.protocol.states import WatchedEvent
 from kazoo.security import make_acl, make_digest_acl
+from waiting import wait_until
 
 SERVER = sys.argv[1]
 
@@ -33,14 +34,6 @@ def client(**named):
     one = KazooClient(hosts=SERVER, timeout=named.pop("timeout", 10), **named)
     one.start()
     return one
-
-
-def eventually(what, condition):
-    end = time.monotonic() + 30
-    while not condition():
-        if time.monotonic() > end:
-            sys.exit(f"kazoo: {what} did not happen within 30 seconds")
-        time.sleep(0.01)
 
 
 def nodes(zk):
@@ -67,7 +60,7 @@ def watches(zk):
     seen = []
     zk.exists("/w", watch=seen.append)
     other.create("/w")
-    eventually("the event of a creation", lambda: len(seen) == 1)
+    wait_until(lambda: len(seen) == 1, "the event of a creation", 30)
     expect("event", seen, [WatchedEvent(type="CREATED", state="CONNECTED", path="/w")])
     values = []
     zk.DataWatch("/w", lambda data, stat: values.append(data))
@@ -77,8 +70,8 @@ def watches(zk):
         other.set("/w", str(i).encode())
         expect("the value after its event", zk.get("/w")[0] >= b"", True)
     other.create("/w/a")
-    eventually("the last value", lambda: values[-1] == b"19")
-    eventually("the last list", lambda: lists[-1] == ["a"])
+    wait_until(lambda: values[-1] == b"19", "the last value", 30)
+    wait_until(lambda: lists[-1] == ["a"], "the last list", 30)
     other.delete("/w", recursive=True)
     other.stop()
     other.close()
@@ -127,16 +120,16 @@ def sessions(zk):
     seen = []
     one.exists("/later", watch=seen.append)
     one._connection._socket.shutdown(socket.SHUT_RDWR)
-    eventually("the reconnection", lambda: states[-2:] == [KazooState.SUSPENDED, KazooState.CONNECTED])
+    wait_until(lambda: states[-2:] == [KazooState.SUSPENDED, KazooState.CONNECTED], "the reconnection", 30)
     expect("the same session", one.client_id, identity)
     zk.create("/later")
-    eventually("the event of a watch that was set before", lambda: len(seen) == 1)
+    wait_until(lambda: len(seen) == 1, "the event of a watch that was set before", 30)
     zk.delete("/later")
     # Somebody else with the session's secret ends it.
     thief = client(client_id=identity)
     thief.stop()
-    eventually("the loss of a session", lambda: KazooState.LOST in states)
-    eventually("the end of its node", lambda: zk.exists("/e") is None)
+    wait_until(lambda: KazooState.LOST in states, "the loss of a session", 30)
+    wait_until(lambda: zk.exists("/e") is None, "the end of its node", 30)
     one.stop()
     one.close()
     thief.close()

@@ -1,17 +1,15 @@
 """A long query as MapReduce stages, undisturbed and when a TaskTracker is killed half way."""
-import pathlib
-import subprocess
 import threading
 import time
 
 import psycopg
+from local_cluster import LocalCluster
 
-TUSK = pathlib.Path(__file__).resolve().parents[3] / "build/release/bin/tusk"
 QUERY = b"""SELECT a.l_shipmode, count(*), sum(length(md5(a.l_comment || b.l_comment))) FROM lineitem a JOIN lineitem b ON a.l_partkey = b.l_partkey
   WHERE a.l_linenumber <= 2 GROUP BY 1 ORDER BY 1"""
 
 
-def measure(gateway: psycopg.Connection, cluster: pathlib.Path) -> str:
+def measure(gateway: psycopg.Connection, cluster: LocalCluster) -> str:
     """A row for docs/performance.md; all runs must give the same rows."""
     gateway.execute("SET tusk.mode = batch")
 
@@ -21,7 +19,7 @@ def measure(gateway: psycopg.Connection, cluster: pathlib.Path) -> str:
         return time.perf_counter() - begin, list(rows)
 
     undisturbed, expected = ask()
-    kill = threading.Timer(undisturbed / 2, lambda: subprocess.run([TUSK, "cluster", "kill", "--dir", cluster, "node1/tasktracker"], check=True))
+    kill = threading.Timer(undisturbed / 2, cluster.kill, ["node1/tasktracker"])
     kill.start()
     disturbed, rows = ask()
     kill.join()

@@ -2,7 +2,6 @@
 
 import argparse
 import decimal
-import json
 import os
 import pathlib
 import statistics
@@ -16,10 +15,9 @@ import lost_tracker
 import partitions
 import psycopg
 import stage_cost
+from local_cluster import ROOT, LocalCluster
 from servers import USER, postgres
 
-ROOT = pathlib.Path(__file__).resolve().parents[3]
-TUSK = ROOT / "build/release/bin/tusk"
 THREADS = len(os.sched_getaffinity(0))
 
 
@@ -106,10 +104,10 @@ def copy_plain(data: pathlib.Path, csv: pathlib.Path) -> float:
     return csv.stat().st_size / seconds(lambda: plain.execute(f"COPY (SELECT * FROM {rows}) TO '{csv.parent}/copied.parquet'")) / 1e6
 
 
-def one_row(gateway: psycopg.Connection, work: pathlib.Path, env: dict[str, str]) -> tuple[float, list[float]]:
+def one_row(gateway: psycopg.Connection, work: pathlib.Path, cluster: LocalCluster) -> tuple[float, list[float]]:
     """Seconds for a row of a table with 100,000 partitions: the first time, and then."""
     partitions.make(work / "partitions", 100_000, 5_000)
-    subprocess.run([TUSK, "dfs", "-put", work / "partitions", "/partitions"], env=env, check=True)
+    cluster.tusk("dfs", "-put", work / "partitions", "/partitions", timeout=None)
     gateway.execute("CREATE TABLE partitions () WITH (location = 'dfs:///partitions')")
 
     def ask() -> None:
@@ -136,10 +134,9 @@ def processor_seconds(pid: int) -> float:
     return own + sum(processor_seconds(int(child)) for thread in threads for child in (thread / "children").read_text().split())
 
 
-def idle(cluster: pathlib.Path, address: str, connections: int) -> tuple[float, float]:
+def idle(cluster: LocalCluster, address: str, connections: int) -> tuple[float, float]:
     """Megabytes of the gateway, and the share of a processor that it takes with its workers, while it holds connections which do nothing."""
-    shown = subprocess.run([TUSK, "cluster", "status", "--dir", cluster, "--json"], capture_output=True, check=True).stdout
-    pid = next(process["pid"] for process in json.loads(shown) if process["role"] == "sqlgateway")
+    pid = cluster.processes()["sqlgateway"]["pid"]
     held = [psycopg.connect(host=address, user="ann", dbname="tusk") for _ in range(connections)]
     before = processor_seconds(pid)
     lasted = seconds(lambda: time.sleep(10))
@@ -161,13 +158,13 @@ def main() -> None:
     given = parser.parse_args()
     address = f"{given.subnet}.254"
     with tempfile.TemporaryDirectory(prefix="tusk-bench-sql.") as work:
-        data, cluster = given.data or pathlib.Path(work) / "data", pathlib.Path(work) / "cluster"
+        data = given.data or pathlib.Path(work) / "data"
         if not given.data:
             subprocess.run([ROOT / "tests/bench/sql/data", str(given.scale), data], check=True)
-        subprocess.run([TUSK, "cluster", "start", "--nodes", "3", "--dir", cluster, "--subnet", given.subnet], check=True, stdout=subprocess.DEVNULL)
+        cluster = LocalCluster(subnet=given.subnet)
         try:
-            env = dict(os.environ, TUSK_CONF=str(cluster / "tusk.toml"))
-            subprocess.run([TUSK, "dfs", "-put", data, "/tpch"], env=env, check=True)
+            cluster.start()
+            cluster.tusk("dfs", "-put", data.absolute(), "/tpch", timeout=None)
             csv = pathlib.Path(work) / "lineitem.csv"
             if not given.queries and not given.lost:
                 memory, idle_share = idle(cluster, address, 500)  # first: a worker that ends meanwhile would take its time with it
@@ -189,7 +186,7 @@ def main() -> None:
                 embedded = [seconds(lambda: plain.execute("SELECT 1").fetchall()) for _ in range(2000)]
                 gateway.execute("CREATE TABLE one (id bigint)")
                 inserts = [seconds(lambda: gateway.execute("INSERT INTO one VALUES (1)")) for _ in range(100)]
-                first, row = one_row(gateway, pathlib.Path(work), env)
+                first, row = one_row(gateway, pathlib.Path(work), cluster)
                 copied = copy(gateway, csv)
 
             def connect(host: str = address) -> None:
@@ -198,7 +195,7 @@ def main() -> None:
 
             connects = [seconds(connect) for _ in range(200)]
         finally:
-            subprocess.run([TUSK, "cluster", "stop", "--dir", cluster], stdout=subprocess.DEVNULL, check=False)
+            cluster.close()
             if given.spark:
                 spark = subprocess.run([ROOT / "build/spark-tools/bin/python", ROOT / "tests/bench/sql/spark.py", data, str(given.rounds)],
                                        stdout=subprocess.PIPE, text=True, check=True)

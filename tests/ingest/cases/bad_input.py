@@ -98,7 +98,7 @@ def a_table_that_is_dropped_under_its_writer_is_not_found(site: Site, kind: str)
     site.sql(f"DROP TABLE {table}")
     refused(connection.append(rows(1)), "NOT_FOUND", "TABLE_NOT_FOUND", table.name)
     fails(lambda: site.client.get(stream), "NOT_FOUND")
-    assert table.folder not in site.cluster.call("dfs", "-ls", table.folder.rsplit("/", 1)[0]).split(), "the table's folder is there again"
+    assert table.folder not in site.cluster.tusk("dfs", "-ls", table.folder.rsplit("/", 1)[0]).split(), "the table's folder is there again"
 
 
 @case

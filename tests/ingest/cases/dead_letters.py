@@ -24,7 +24,7 @@ def offsets(table: Table) -> list[int]:
 
 
 def retry(table: Table) -> dict[str, int]:
-    return json.loads(table.site.cluster.call("ingest", "retry", f"public.{table}", "--json"))
+    return json.loads(table.site.cluster.tusk("ingest", "retry", f"public.{table}", "--json"))
 
 
 @case_for(*KINDS)
@@ -149,12 +149,8 @@ def retry_brings_back_all_values_of_a_row_when_the_table_has_been_changed_to_fit
 
 @case
 def retry_says_so_if_there_is_no_such_table(site: Site) -> None:
-    try:
-        said = site.cluster.call("ingest", "retry", "public.nowhere")
-    except RuntimeError as error:
-        assert "nowhere" in str(error).split("ended with")[1], error
-    else:
-        raise AssertionError(f"it has succeeded: {said}")
+    done = site.cluster.run("tusk", "ingest", "retry", "public.nowhere")
+    assert done.returncode != 0 and "nowhere" in done.stderr, done
 
 
 @case

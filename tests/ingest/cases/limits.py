@@ -5,10 +5,10 @@ from collections.abc import Iterator
 import grpc
 from answers import Refusal, accepted, fails, refusal_of_call, refused
 from checks import expect
-from collector import wait_until
 from place import BAD, NUMBERED, Site, rows
 from register import case, case_for
 from shapes import Row
+from waiting import wait_until
 from write_api import DEADLINE, SERVICE, Connection, Reply
 
 QUOTA_TEXT = "Exceeds 'AppendRows throughput' quota"  # Go's client retries no other
@@ -79,7 +79,7 @@ def the_quota_of_a_user_holds_for_no_other(site: Site) -> None:
 def a_request_larger_than_a_second_of_the_quota_is_not_refused_for_ever(site: Site) -> None:
     table = site.table(WIDE, "WITH (ingest_rate = '30k')")
     connection = table.connect()
-    wait_until("it is taken", lambda: not connection.append(heavy(0)).HasField("error"))
+    wait_until(lambda: not connection.append(heavy(0)).HasField("error"), "it is taken")
     table.has([0])
 
 
@@ -101,7 +101,7 @@ def no_room(connection: Connection, n: int) -> Refusal:
 
 @case
 def full_disks_are_told_and_the_stream_goes_on_when_there_is_room(site: Site) -> None:
-    server, table, file = site.own_server({"dfs.client_timeout": "3s"}), site.table(), site.cluster.folder / "tusk.toml"
+    server, table, file = site.own_server({"dfs.client_timeout": "3s"}), site.table(), site.cluster.directory / "tusk.toml"
     (stream, connection), usual = table.open("COMMITTED"), file.read_text()
     accepted(connection.append(rows(0), 0), 0)
     table.has([0])
@@ -110,12 +110,12 @@ def full_disks_are_told_and_the_stream_goes_on_when_there_is_room(site: Site) ->
         server.kill()
         file.write_text(settings)
         for node in range(site.cluster.nodes):
-            site.cluster.call("cluster", "restart", f"node{node + 1}/datanode")
+            site.cluster.restart(f"node{node + 1}/datanode")
         server.start()
 
     try:
         restart_with(usual.replace("[dfs]\n", '[dfs]\ndatanode_reserved = "1000t"\n'))
-        wait_until("the disks are full", lambda: no_room(site.client.connect(stream, NUMBERED), 1).code == "RESOURCE_EXHAUSTED")
+        wait_until(lambda: no_room(site.client.connect(stream, NUMBERED), 1).code == "RESOURCE_EXHAUSTED", "the disks are full")
         table.has([0])
     finally:
         restart_with(usual)
@@ -128,11 +128,11 @@ def a_full_space_quota_is_told_and_the_stream_goes_on_when_there_is_room(site: S
     table = site.table()
     stream, connection = table.open("COMMITTED")
     accepted(connection.append(rows(0), 0), 0)
-    site.cluster.call("dfsadmin", "-setSpaceQuota", "1", table.folder)
+    site.cluster.tusk("dfsadmin", "-setSpaceQuota", "1", table.folder)
     site.server.restart()  # the block that it writes to is paid for; a new one is not
     refusal = no_room(site.client.connect(stream, NUMBERED), 1)
     refusal.check("RESOURCE_EXHAUSTED", None, "quota")
-    site.cluster.call("dfsadmin", "-clrSpaceQuota", table.folder)
+    site.cluster.tusk("dfsadmin", "-clrSpaceQuota", table.folder)
     accepted(site.client.connect(stream, NUMBERED).append(rows(1), 1), 1)
     table.has(range(2))
 
@@ -169,7 +169,7 @@ def an_unused_stream_is_forgotten_and_a_used_one_is_not(site: Site) -> None:
         except grpc.RpcError as error:
             return not refusal_of_call(error).check("FAILED_PRECONDITION", None)
 
-    wait_until("the unused stream is forgotten", has_room)
+    wait_until(has_room, "the unused stream is forgotten")
     fails(lambda: site.client.finalize(unused), "NOT_FOUND", "STREAM_NOT_FOUND")
     accepted(used.append(rows(len(taken))), len(taken))
     table.has(range(len(taken) + 1))
@@ -196,7 +196,7 @@ def a_client_that_reads_no_replies_is_not_read_from_and_slows_nobody(site: Site)
         assert sent * len(request) < 256 << 20, "the server has read 256 MiB of a client that takes no reply"
         return len(counts) > 20 and counts[-20] == sent
 
-    wait_until("the server reads no more", is_stuck)
+    wait_until(is_stuck, "the server reads no more")
     table.has(range(len(counts)))
     for _ in range(sent + 1):
         expect("the first bad row", next(deaf).row_errors[0].index, 0)

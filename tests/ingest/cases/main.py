@@ -3,11 +3,8 @@ import argparse
 import importlib
 import os
 import re
-import shutil
-import signal
 import subprocess
 import sys
-import tempfile
 import time
 import traceback
 from collections import Counter
@@ -15,7 +12,8 @@ from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from pathlib import Path
 
-from daemons import Cluster, Server
+from daemons import Server
+from local_cluster import LocalCluster, set_flags
 from place import Site
 from register import CASES
 from servers import USER
@@ -28,12 +26,15 @@ SETTINGS = {"dfs.heartbeat_interval": "200ms"}  # a NameNode that was killed is 
 
 
 @contextmanager
-def serving(cluster: Cluster, *flags: str) -> Iterator[Server]:
-    try:
-        cluster.start_with(SETTINGS, *flags)
+def serving(options: argparse.Namespace, counts: Counter[str], *flags: str, nodes: int) -> Iterator[Server]:
+    failed_before = counts["failed"]
+    cluster = LocalCluster(*flags, *set_flags(SETTINGS), nodes=nodes, subnet=options.subnet, binaries=options.bin)
+    cluster.keep = options.keep
+    with cluster:
         with Server(cluster, 253) as server:
             yield server
-    finally:
+        if counts["failed"] > failed_before:
+            cluster.print_logs()
         cluster.stop()
 
 
@@ -88,21 +89,14 @@ def main() -> int:
     chosen = [one for one in CASES if re.search(options.only, one[0])]
     secure = [one for one in chosen if one[0].startswith("secure cluster:")]
 
-    signal.signal(signal.SIGTERM, lambda *_: sys.exit(1))  # the cluster ends, too
-    folder, counts = Path(tempfile.mkdtemp(prefix="tusk-ingest.")), Counter()
-    try:
-        with serving(Cluster(options.bin.resolve(), folder / "cluster", options.subnet, 3)) as server:
-            for name in () if options.python_only else PROGRAMS:
-                run_program(name, options.only, server, counts)
-            run_cases([one for one in chosen if one not in secure], server, counts)
-        if secure:
-            with serving(Cluster(options.bin.resolve(), folder / "secure", options.subnet, 1), "--secure") as server:
-                run_cases(secure, server, counts)
-    finally:
-        if options.keep:
-            print(f"the cluster's folder, with the logs, is kept: {folder}")
-        else:
-            shutil.rmtree(folder)
+    counts: Counter[str] = Counter()
+    with serving(options, counts, nodes=3) as server:
+        for name in () if options.python_only else PROGRAMS:
+            run_program(name, options.only, server, counts)
+        run_cases([one for one in chosen if one not in secure], server, counts)
+    if secure:
+        with serving(options, counts, "--secure", nodes=1) as server:
+            run_cases(secure, server, counts)
     print(f"{counts['passed']} passed, {counts['failed']} failed")
     return 0 if counts["passed"] and not counts["failed"] else 1
 

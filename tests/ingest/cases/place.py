@@ -6,7 +6,8 @@ from contextlib import ExitStack
 
 import servers
 from checks import expect
-from daemons import Cluster, Server
+from daemons import Server
+from local_cluster import LocalCluster
 from shapes import Row, Shape
 from write_api import Client, Connection, Metadata, plain_channel, table_path
 
@@ -20,7 +21,7 @@ def rows(first: int, count: int = 1) -> list[Row]:
 
 
 class Site(ExitStack):
-    def __init__(self, cluster: Cluster, server: Server) -> None:
+    def __init__(self, cluster: LocalCluster, server: Server) -> None:
         super().__init__()
         self.cluster, self.server, self.sessions = cluster, server, {}
         self.client = self.new_client(server)

@@ -5,7 +5,6 @@ from typing import Any
 
 import pyarrow as pa
 from checks import expect
-from collector import wait_until
 from google.api_core import exceptions
 from google.cloud.bigquery_storage_v1 import BigQueryWriteClient, types
 from google.cloud.bigquery_storage_v1.services.big_query_write.transports import (
@@ -15,6 +14,7 @@ from google.cloud.bigquery_storage_v1.writer import AppendRowsStream
 from place import BAD, NUMBERED, Site, rows
 from register import case
 from shapes import Repeated, Row, Shape
+from waiting import wait_until
 from write_api import DEADLINE, plain_channel
 
 
@@ -103,7 +103,7 @@ def a_writer_is_told_of_a_new_column_and_a_new_writer_fills_it(site: Site) -> No
     writer = Writer(site, client, table.default)
     writer.append(rows(0)).result(DEADLINE)
     site.sql(f"ALTER TABLE {table} ADD COLUMN size integer")
-    wait_until("a reply has the schema", lambda: len(writer.append(rows(next(counter))).result(DEADLINE).updated_schema.fields) == 3, 10)
+    wait_until(lambda: len(writer.append(rows(next(counter))).result(DEADLINE).updated_schema.fields) == 3, "a reply has the schema", 10)
     last = next(counter)
     Writer(site, client, table.default, Shape(n="int64", size="int64")).append([{"n": last, "size": 7}]).result(DEADLINE)
     expect("sizes", table.select("size"), [(None,)] * last + [("7",)])

@@ -1,10 +1,10 @@
 """What SQL makes of rows that were acknowledged a moment ago."""
 from answers import accepted
 from checks import expect
-from collector import wait_until
 from place import Site, rows
 from register import case
 from schema_changes import streaming
+from waiting import wait_until
 
 
 @case
@@ -97,6 +97,6 @@ def the_server_moves_rows_to_parquet_when_nobody_reads(site: Site) -> None:
     table = site.table()
     accepted(table.connect().append(rows(0, 3)))
     # Version 1 begins the row log.
-    wait_until("the move is committed", lambda: "00000000000000000002.json" in site.cluster.call("dfs", "-ls", f"{table.folder}/_delta_log"), 30)
+    wait_until(lambda: "00000000000000000002.json" in site.cluster.tusk("dfs", "-ls", f"{table.folder}/_delta_log"), "the move is committed", 30)
     expect("in the files", site.sql(f"SELECT count(*) FROM 'dfs://{table.folder}/*.parquet'"), [("3",)])
     table.has(range(3))

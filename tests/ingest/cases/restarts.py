@@ -6,10 +6,10 @@ from concurrent.futures import ThreadPoolExecutor
 import grpc
 from answers import accepted, committed, fails, not_committed, refusal_of_call, refused
 from checks import expect
-from collector import wait_until
 from commits import pending
 from place import NUMBERED, Site, rows
 from register import case, case_for
+from waiting import wait_until
 from write_api import KINDS, Client
 
 
@@ -21,7 +21,7 @@ def append_until_taken(client: Client, stream: str, n: int) -> None:
             return not refusal_of_call(error).check("UNAVAILABLE", None)
         return bool(refused(reply, "ALREADY_EXISTS") if reply.HasField("error") else accepted(reply, n))
 
-    wait_until(f"row {n} is taken", taken)
+    wait_until(taken, f"row {n} is taken")
 
 
 @case_for("SIGKILL", "SIGTERM")
@@ -125,10 +125,10 @@ def without_datanodes_the_call_ends_as_unavailable_and_the_stream_goes_on_later(
     accepted(connection.append(rows(0), 0), 0)
     try:
         for node in range(1, site.cluster.nodes + 1):
-            site.cluster.call("cluster", "kill", f"node{node}/datanode")
+            site.cluster.kill(f"node{node}/datanode")
         fails(lambda: connection.append(rows(1), 1), "UNAVAILABLE")
     finally:
-        site.cluster.call("cluster", "restart", "down")
+        site.cluster.restart("down")
     append_until_taken(site.client, stream, 1)
     expect("row_count", site.client.finalize(stream), 2)
     table.has(range(2))
@@ -146,9 +146,9 @@ def a_select_lacks_no_acknowledged_row_during_a_restart_of(site: Site, victims: 
         append_until_taken(site.client, stream, n + 1)
         with ThreadPoolExecutor(1) as pool:
             for name in ["namenode"] if victims == "the NameNode" else [f"node{node + 1}/datanode" for node in range(site.cluster.nodes)]:
-                site.cluster.call("cluster", "kill", name)
+                site.cluster.kill(name)
             asked = pool.submit(site.ask, f"SELECT count(*) FROM {table}")
-            site.cluster.call("cluster", "restart", "down")
+            site.cluster.restart("down")
         if not asked.result().sqlstate:
             expect("rows", asked.result().rows, [(str(n + 2),)])
 
@@ -158,10 +158,10 @@ def without_the_namenode_a_table_is_unavailable_and_not_unknown(site: Site) -> N
     site.own_server({"dfs.client_timeout": "3s"})
     table = site.table()
     try:
-        site.cluster.call("cluster", "kill", "namenode")
+        site.cluster.kill("namenode")
         fails(lambda: table.stream("COMMITTED"), "UNAVAILABLE")
         fails(lambda: table.connect().append(rows(9)), "UNAVAILABLE")
     finally:
-        site.cluster.call("cluster", "restart", "down")
+        site.cluster.restart("down")
     append_until_taken(site.client, table.stream("COMMITTED"), 0)
     table.has([0])

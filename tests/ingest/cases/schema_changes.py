@@ -8,10 +8,10 @@ from contextlib import contextmanager
 import grpc
 from answers import accepted, bad_rows, committed, fails, refusal_of_call, refused
 from checks import expect
-from collector import wait_until
 from place import NUMBERED, Site, Table, rows
 from register import case, case_for
 from shapes import Shape
+from waiting import wait_until
 from write_api import Connection
 
 WIDER = Shape(n="int64", note="string", size="int32")
@@ -24,7 +24,7 @@ def alter_when_quiet(table: Table, change: str) -> None:
         assert answer.sqlstate in ("", "55006", "40001"), answer
         return not answer.sqlstate
 
-    wait_until(f"{change} succeeds", altered, 30)
+    wait_until(altered, f"{change} succeeds", 30)
 
 
 @contextmanager
@@ -45,7 +45,7 @@ def streaming(connection: Connection, ends: list[str] | None = None) -> Iterator
     with ThreadPoolExecutor(1) as pool:
         done = pool.submit(stream)
         try:
-            wait_until("rows arrive", lambda: numbers or done.done())
+            wait_until(lambda: numbers or done.done(), "rows arrive")
             yield numbers
         finally:
             stopping.set()
@@ -64,7 +64,7 @@ def a_writer_hears_of_a_new_column_and_may_go_on_without_it(site: Site, kind: st
 
     assert not append(), "updated_schema without a change"
     site.sql(f"ALTER TABLE {table} ADD COLUMN size integer")
-    wait_until("a reply has updated_schema", append, 10)
+    wait_until(append, "a reply has updated_schema", 10)
     expect("columns", [field.name for field in replies[-1].updated_schema.fields], ["n", "note", "size"])
     append()
     connection.switch(shape=WIDER)
@@ -92,7 +92,7 @@ def columns_are_added_while_rows_arrive(site: Site) -> None:
         for name in "abc":
             site.sql(f"ALTER TABLE {table} ADD COLUMN {name} integer")
         before = len(numbers)
-        wait_until("rows go on arriving", lambda: len(numbers) > before + 5, 30)
+        wait_until(lambda: len(numbers) > before + 5, "rows go on arriving", 30)
     table.has(numbers)
 
 

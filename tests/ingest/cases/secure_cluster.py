@@ -10,17 +10,17 @@ from write_api import CHANNEL_OPTIONS, SERVICE, Client, Metadata, table_path
 
 
 def secure_client(site: Site, metadata: Metadata) -> Client:
-    trusted = grpc.ssl_channel_credentials((site.cluster.folder / "security/authority.pem").read_bytes())
+    trusted = grpc.ssl_channel_credentials((site.cluster.directory / "security/authority.pem").read_bytes())
     options = CHANNEL_OPTIONS | {"grpc.ssl_target_name_override": "localhost"}  # the one name in a local cluster's certificate
     return site.enter_context(Client(grpc.secure_channel(site.server.address, trusted, list(options.items())), metadata))
 
 
 def bearer(site: Site, user: str) -> tuple[str, str]:
-    return "authorization", f"Bearer {site.cluster.call('security', 'token', user).strip()}"
+    return "authorization", f"Bearer {site.cluster.tusk('security', 'token', user).strip()}"
 
 
 def table_for_ann(site: Site, name: str) -> str:
-    site.cluster.call("sql", "-c", f"CREATE TABLE {name} (n bigint, note text); GRANT INSERT ON {name} TO ann")
+    site.cluster.tusk("sql", "-c", f"CREATE TABLE {name} (n bigint, note text); GRANT INSERT ON {name} TO ann")
     return table_path(name)
 
 
@@ -28,7 +28,7 @@ def table_for_ann(site: Site, name: str) -> str:
 def a_user_with_a_token_writes_over_tls(site: Site) -> None:
     path, ann = table_for_ann(site, "written"), secure_client(site, [bearer(site, "ann")])
     accepted(ann.connect(ann.create(path, "COMMITTED"), NUMBERED).append(rows(0, 2), 0), 0)
-    expect("rows", site.cluster.call("sql", "--csv", "-c", "SELECT n FROM written ORDER BY n").split(), ["n", "0", "1"])
+    expect("rows", site.cluster.tusk("sql", "--csv", "-c", "SELECT n FROM written ORDER BY n").split(), ["n", "0", "1"])
 
 
 @case
@@ -58,7 +58,7 @@ def a_revoked_token_ends_a_connection_that_is_open(site: Site) -> None:
     ann = secure_client(site, [(key, token)])
     connection = ann.connect(f"{path}/_default", NUMBERED)
     accepted(connection.append(rows(0)))
-    site.cluster.call("security", "revoke", token.removeprefix("Bearer "))
+    site.cluster.tusk("security", "revoke", token.removeprefix("Bearer "))
 
     def append_for_a_minute() -> None:
         deadline = time.monotonic() + 60

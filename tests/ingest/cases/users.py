@@ -1,9 +1,9 @@
 """Who may write, where names are believed."""
 from answers import accepted, fails, refused
 from checks import expect
-from collector import wait_until
 from place import NUMBERED, Site, rows
 from register import case
+from waiting import wait_until
 
 
 @case
@@ -65,7 +65,7 @@ def a_right_that_is_revoked_ends_on_an_open_connection_too(site: Site) -> None:
 
     assert not is_refused()
     site.sql(f"REVOKE INSERT ON {table} FROM ann")
-    wait_until("ann is refused", is_refused, 15)
+    wait_until(is_refused, "ann is refused", 15)
     refused(replies[-1], "PERMISSION_DENIED")
     table.has(range(len(replies) - 1))
 

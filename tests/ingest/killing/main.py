@@ -1,16 +1,14 @@
 """What tests/ingest/kills runs: a cluster, the server, writers, a reader, and who kills."""
 import argparse
 import secrets
-import shutil
-import signal
 import sys
-import tempfile
 import time
-from contextlib import ExitStack
+from contextlib import closing
 from pathlib import Path
 
-from daemons import Cluster, Server
+from daemons import Server
 from findings import Run
+from local_cluster import LocalCluster, set_flags
 from producer import TABLE
 from producers import Producers
 from servers import USER
@@ -24,7 +22,7 @@ SERVER_SETTINGS = {"ingest.move_interval": "300ms"}
 
 
 def torment(run: Run, server: Server, folder: Path, seed: int, kills: int) -> None:
-    session = Session(run, server.cluster.address(), USER)
+    session = Session(run, server.cluster.sql_address()[0], USER)
     session.connect().execute(f"CREATE TABLE {TABLE} (writer integer NOT NULL, n bigint NOT NULL, note text)")
     producers = Producers(run, server.address, folder, seed)
     watcher, strikes, begin = Watcher(run, session, producers, seed), Strikes(run, server, producers, seed), time.monotonic()
@@ -66,17 +64,17 @@ def main() -> int:
     seed = options.seed or secrets.randbelow(1_000_000_000) + 1
     print(f"seed {seed}", flush=True)
 
-    signal.signal(signal.SIGTERM, lambda *_: sys.exit(1))  # the cluster ends, too
-    folder, run = Path(tempfile.mkdtemp(prefix="tusk-ingest-kills.")), Run()
-    cluster = Cluster(options.bin.resolve(), folder / "cluster", options.subnet, 3)
-    with ExitStack() as ends:
-        ends.callback(lambda: print(f"the cluster's folder is kept: {folder}") if run.findings else shutil.rmtree(folder))
-        ends.callback(cluster.stop)
+    run = Run()
+    cluster = LocalCluster(*set_flags(CLUSTER_SETTINGS), subnet=options.subnet, binaries=options.bin)
+    with closing(cluster):
         try:
-            cluster.start_with(CLUSTER_SETTINGS)
-            torment(run, ends.enter_context(Server(cluster, 253, SERVER_SETTINGS)), folder, seed, options.kills)
-        except (AssertionError, RuntimeError, TimeoutError) as error:  # a daemon that does not start or stop
+            cluster.start()
+            with Server(cluster, 253, SERVER_SETTINGS) as server:
+                torment(run, server, cluster.scratch, seed, options.kills)
+            cluster.stop()
+        except (AssertionError, TimeoutError) as error:  # a daemon that does not start or stop
             run.found(str(error))
+        cluster.keep = bool(run.findings)
         for what, count in sorted(run.counts.items()):
             print(f"{count:7} {what}")
         for what, count in run.errors.most_common(20):

@@ -9,8 +9,10 @@ from datetime import UTC, datetime
 
 from daemons import Server
 from findings import Run
+from killer import all_workers
 from producer import HABITS
 from producers import Producers
+from waiting import poll
 
 VICTIMS = {"server": 30, "writer": 27, "datanode": 21, "namenode": 12, "SQL worker": 10}
 PATIENCE = 90  # seconds
@@ -32,15 +34,17 @@ class Strikes:
             self.marks, self.everyone_at = self.producers.visible(), self.kills + EVERYONE_EVERY
 
     def wait(self, complaint: str, holds: Callable[[list[int]], bool]) -> None:
-        end = time.monotonic() + PATIENCE
-        while not self.run.stopping.wait(0.02):
+        def is_over() -> bool:
+            if self.run.stopping.is_set():
+                return True
             self.producers.look()
             if not self.server.running():
                 self.run.found(f"the server has ended by itself with {self.server.process.returncode}: {self.server.last_words()}")
-            elif holds(self.producers.visible()):
-                return
-            elif time.monotonic() > end:
-                self.run.found(f"{complaint} within {PATIENCE} s after kill {self.kills}: {self.producers.visible()}")
+                return True
+            return holds(self.producers.visible())
+
+        if not poll(is_over, PATIENCE, interval=0.02):
+            self.run.found(f"{complaint} within {PATIENCE} s after kill {self.kills}: {self.producers.visible()}")
 
     def strike(self) -> None:
         """One victim; one time in three a second one, while the first is down or others recover from it."""
@@ -57,7 +61,7 @@ class Strikes:
         if {"server", "namenode", "datanode"} & set(victims):
             time.sleep(down)
         if {"namenode", "datanode"} & set(victims):
-            self.cluster.call("cluster", "restart", "down")
+            self.cluster.restart("down")
         if "server" in victims:
             self.server.start()
 
@@ -68,22 +72,24 @@ class Strikes:
             case "writer":
                 self.producers.restart(choice % len(HABITS))
             case "datanode":
-                self.cluster.call("cluster", "kill", f"node{choice % self.cluster.nodes + 1}/datanode")
+                self.cluster.kill(f"node{choice % self.cluster.nodes + 1}/datanode")
             case "namenode":
-                self.cluster.call("cluster", "kill", "namenode")
+                self.cluster.kill("namenode")
             case "SQL worker":
                 return self.kill_worker(choice % 20 / 1000)
         return True
 
     def kill_worker(self, delay: float) -> bool:
         """The one that answers the reader, as soon as it does: it moves rows first."""
-        workers, end = self.cluster.workers(), time.monotonic() + 0.7
-        while time.monotonic() < end:
+        workers = all_workers(self.cluster)
+
+        def kill_a_running_one() -> bool:
             for pid in workers:
                 with contextlib.suppress(OSError), open(f"/proc/{pid}/stat") as stat:
                     if stat.read().rsplit(") ", 1)[1].startswith("R"):
                         time.sleep(delay)
                         os.kill(pid, signal.SIGKILL)
                         return True
-            time.sleep(0.005)
-        return False
+            return False
+
+        return poll(kill_a_running_one, 0.7, interval=0.005)

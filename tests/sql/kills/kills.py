@@ -3,16 +3,14 @@ from __future__ import annotations
 
 import argparse
 import secrets
-import shutil
-import signal
 import sys
-import tempfile
 import time
 from pathlib import Path
 
 from deltalake import DeltaTable
 from findings import Run
-from killer import Cluster, Killer
+from killer import Killer
+from local_cluster import LocalCluster
 from reader import Reader
 from session import Session
 from writer import FIRST_AMOUNT, Writer
@@ -34,11 +32,11 @@ def prepare(session: Session, clients: int) -> None:
         connection.execute(f"CREATE TABLE refreshed_{client} AS SELECT 0 AS version, g AS row FROM generate_series(1, 10) AS s(g)")
 
 
-def compare_with_deltalake(run: Run, cluster: Cluster, session: Session, folder: Path) -> None:
-    warehouse = cluster.call("config", "sql.warehouse").split()[1]
+def compare_with_deltalake(run: Run, cluster: LocalCluster, session: Session) -> None:
+    warehouse = cluster.tusk("config", "sql.warehouse").split()[1]
     for table, column in (("ledger", "value"), ("batches", "row"), ("heads", "size"), ("left_side", "amount"), ("right_side", "amount")):
-        cluster.call("dfs", "-get", f"{warehouse}/public/{table}", str(folder / table))
-        values = DeltaTable(str(folder / table)).to_pyarrow_table(columns=[column], engine="datafusion").column(column).to_pylist()
+        cluster.tusk("dfs", "-get", f"{warehouse}/public/{table}", cluster.scratch / table)
+        values = DeltaTable(str(cluster.scratch / table)).to_pyarrow_table(columns=[column], engine="datafusion").column(column).to_pylist()
         found = session.read(f"SELECT count(*), coalesce(sum({column}), 0) FROM {table}")[0]
         if (len(values), sum(values)) != (int(found[0]), int(found[1])):
             run.found(f"deltalake reads {len(values)} rows with the sum {sum(values)} from {table}, the gateway {found[0]} with {found[1]}")
@@ -56,15 +54,13 @@ def main() -> None:
     seed = options.seed or secrets.randbelow(1_000_000_000) + 1
     print(f"seed {seed}", flush=True)
 
-    signal.signal(signal.SIGTERM, lambda *_: sys.exit(1))  # the cluster ends, too
-    folder = Path(tempfile.mkdtemp(prefix="tusk-sql-kills."))
-    cluster, run = Cluster(options.bin.resolve(), folder / "cluster", options.subnet, 3), Run()
-    try:
-        cluster.start()
-        session = Session(run, cluster.address(), "ann")
+    run = Run()
+    with LocalCluster(subnet=options.subnet, binaries=options.bin) as cluster:
+        address, _ = cluster.sql_address()
+        session = Session(run, address, "ann")
         prepare(session, options.clients)
-        clients = [Writer(run, cluster.address(), number, seed) for number in range(options.clients)]
-        readers = [Reader(run, cluster.address(), number, seed, options.clients) for number in range(2)]
+        clients = [Writer(run, address, number, seed) for number in range(options.clients)]
+        readers = [Reader(run, address, number, seed, options.clients) for number in range(2)]
         for thread in [*clients, *readers]:
             thread.start()
         killer, begin = Killer(run, cluster, seed), time.monotonic()
@@ -84,18 +80,14 @@ def main() -> None:
             if thread.is_alive():
                 run.found(f"{thread.name} has had no answer for 300 s")
         if not run.findings:
-            compare_with_deltalake(run, cluster, session, folder)
+            compare_with_deltalake(run, cluster, session)
         for what, count in sorted(run.counts.items()):
             print(f"{count:7} {what}")
         for what, count in run.errors.most_common(20):
             print(f"{count:7} refused: {what}")
         print(f"{killer.kills} processes killed, {len(run.findings)} findings, seed {seed}")
-    finally:
+        cluster.keep = bool(run.findings)
         cluster.stop()
-        if run.findings:
-            print(f"the cluster's folder is kept: {folder}")
-        else:
-            shutil.rmtree(folder)
     sys.exit(1 if run.findings else 0)
 
 

@@ -9,6 +9,7 @@ from typing import Any, LiteralString
 
 import psycopg
 from findings import Run
+from waiting import wait_until
 
 logging.getLogger("psycopg").setLevel(logging.ERROR)  # it warns of each connection that breaks
 
@@ -34,15 +35,9 @@ class Session:
     def connect(self) -> psycopg.Connection[tuple[Any, ...]]:
         if self.connection is not None and not self.connection.closed:
             return self.connection
-        begin = time.monotonic()
-        while True:
-            try:
-                self.connection = psycopg.connect(host=self.address, user=self.user, dbname="kills", autocommit=True, connect_timeout=10)
-                return self.connection
-            except psycopg.OperationalError as error:
-                if time.monotonic() - begin > PATIENCE:
-                    raise TimeoutError(f"no connection for {PATIENCE:.0f} s: {error}") from error
-                time.sleep(0.05)
+        self.connection = wait_until(lambda: psycopg.connect(host=self.address, user=self.user, dbname="kills", autocommit=True, connect_timeout=10),
+                                     "a connection to the gateway", PATIENCE, interval=0.05, retry_on=(psycopg.OperationalError,))
+        return self.connection
 
     def close(self) -> None:
         if self.connection is not None:

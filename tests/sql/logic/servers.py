@@ -1,6 +1,5 @@
 """The two servers that answers are compared of: the SQL gateway of a cluster, and PostgreSQL 15. Both live in a temporary folder, as long as a `with`."""
 import getpass
-import json
 import os
 import shutil
 import subprocess
@@ -11,9 +10,9 @@ from dataclasses import dataclass, field
 from pathlib import Path
 
 import psycopg
+from local_cluster import BIN, ROOT, LocalCluster
 from psycopg import pq
 
-ROOT = Path(__file__).resolve().parents[3]
 POSTGRES = Path("/usr/lib/postgresql/15/bin")
 USER = getpass.getuser()  # may do anything in the cluster that it starts
 OTHERS = ("ann", "bob")  # may do what is granted to them
@@ -99,19 +98,8 @@ def gateway(subnet: str) -> Iterator[Server]:
     binaries = os.environ.get("TUSK_BIN")
     if not binaries:
         subprocess.run([ROOT / "cluster/build", "release", "tusk"], check=True, stdout=subprocess.DEVNULL)
-    tusk = Path(binaries or ROOT / "build/release/bin") / "tusk"
-    work = Path(tempfile.mkdtemp(prefix="tusk-sql-logic."))
-    folder = work / "cluster"
-    try:
-        start: list[str | Path] = [tusk, "cluster", "start", "--nodes", "1", "--dir", folder, "--subnet", subnet]
-        subprocess.run(start, check=True, stdout=subprocess.DEVNULL, timeout=120)
-        config: list[str | Path] = [tusk, "config", "--json", "sql.address"]
-        found = subprocess.run(config, check=True, capture_output=True, env=os.environ | {"TUSK_CONF": str(folder / "tusk.toml")})
-        host, port = json.loads(found.stdout)[0]["value"].rsplit(":", 1)
-        yield Server("tusk", host, int(port))
-    finally:
-        subprocess.run([tusk, "cluster", "stop", "--dir", folder], check=False, stdout=subprocess.DEVNULL, timeout=120)
-        shutil.rmtree(work, ignore_errors=True)
+    with LocalCluster(nodes=1, subnet=subnet, binaries=Path(binaries or BIN)) as cluster:
+        yield Server("tusk", *cluster.sql_address())
 
 
 @contextmanager

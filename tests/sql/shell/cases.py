@@ -16,6 +16,8 @@ import time
 from collections.abc import Callable
 from pathlib import Path
 
+from waiting import WaitTimeout, poll, wait_until
+
 PATIENCE = 60  # seconds, against hangs
 
 TABLES = """
@@ -187,11 +189,8 @@ class Cases:
         terminal.type("select * from goo\tlimit 0;\n", r"\(0 rows\)[^$]*=> ")
         terminal.type("select g.na\x1b[D\x1b[D\x1b[D\x1b[D\x03", "=> ")
         terminal.type("select pg_sleep(60);\n")
-        deadline = time.monotonic() + PATIENCE
-        while self.run("-At", "-c", "select count(*) from pg_stat_activity where wait_event = 'PgSleep'") == "0\n":
-            if time.monotonic() > deadline:
-                raise Failure("the statement has not reached the server")
-            time.sleep(0.02)
+        sleeping = "select count(*) from pg_stat_activity where wait_event = 'PgSleep'"
+        wait_until(lambda: self.run("-At", "-c", sleeping) != "0\n", "the statement reaches the server", PATIENCE)
         terminal.type("\x03", "canceling statement[^$]*=> ")
         terminal.type("begin; select 1/0;\n", r"division by zero[^$]*=!> ")
         terminal.type("rollback;\n", "=> ")
@@ -232,8 +231,8 @@ class Terminal:
             self.text += re.sub(r"\x1b\[[0-9;?]*[A-Za-z]", "", os.read(self.fd, 65536).decode(errors="replace"))
 
         # The editor shows its prompt a moment before it has the terminal for itself.
-        while pattern.endswith("> ") and termios.tcgetattr(self.fd)[3] & termios.ICANON and time.monotonic() < deadline:
-            time.sleep(0.001)
+        if pattern.endswith("> "):
+            poll(lambda: not termios.tcgetattr(self.fd)[3] & termios.ICANON, deadline - time.monotonic(), interval=0.001)
 
     def wait(self) -> int:
         while True:
@@ -262,7 +261,7 @@ def main() -> int:
         try:
             case()
             passed += 1
-        except (Failure, subprocess.TimeoutExpired, ValueError) as failure:
+        except (Failure, WaitTimeout, subprocess.TimeoutExpired, ValueError) as failure:
             print(f"sql shell: FAILED {name}: {failure}")
             failed += 1
     print(f"sql shell: {passed} passed, {failed} failed")

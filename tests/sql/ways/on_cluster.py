@@ -6,69 +6,47 @@ import pathlib
 import re
 import signal
 import subprocess
-import tempfile
 import threading
 import time
-from collections.abc import Callable, Iterator
 
 import psycopg
+from local_cluster import LocalCluster, set_flags
+from waiting import wait_until
 
-TUSK = pathlib.Path(__file__).resolve().parents[3] / "build/release/bin/tusk"
 # As many pairs as keep the tasks of a small cluster at work for some seconds.
 LONG = "SELECT a.k, sum(length(md5(a.t || b.t))) FROM large a JOIN large b ON a.k = b.k WHERE a.id % 100 = 0 GROUP BY a.k ORDER BY 1"
 WAREHOUSE = "/user/tusk/warehouse"
 STOPPED = "57014"
+SETTINGS = {"sql.interactive_bytes": "1m", "sql.worker_memory": "256m", "mapreduce.queues": "reports:weight=1"}
 
 
-class Cluster:
-    def __init__(self, folder: pathlib.Path, subnet: str) -> None:
-        self.folder, self.address = folder, f"{subnet}.254"
-
-    def run(self, *words: str) -> str:
-        command: list[str | pathlib.Path] = [TUSK, *words[:2], "--dir", self.folder, *words[2:]]
-        return subprocess.run(command, check=True, capture_output=True, text=True).stdout
-
-    def connect(self) -> psycopg.Connection:
-        return psycopg.connect(host=self.address, user=os.environ.get("USER", "root"), dbname="tusk", autocommit=True)
-
-    def tasks(self, node: str) -> list[int]:
-        """Processes that run tasks there: children of those that start them, with the same command line."""
-        parents = {}
-        for process in pathlib.Path("/proc").glob("[0-9]*"):
-            with contextlib.suppress(OSError):
-                if f"{self.folder}/data/{node}/tasktracker/jobs/".encode() in (process / "cmdline").read_bytes():
-                    parents[int(process.name)] = int((process / "stat").read_text().rpartition(")")[2].split()[1])
-        return [process for process, parent in parents.items() if parent in parents]
-
-    def kill_a_task(self, node: str) -> bool:
-        for task in self.tasks(node):
-            with contextlib.suppress(ProcessLookupError):
-                os.kill(task, signal.SIGKILL)
-                return True
-        return False
-
-    def tusk(self, *words: str, given: str = "") -> str:
-        environment = dict(os.environ, TUSK_CONF=str(self.folder / "tusk.toml"))
-        return subprocess.run([TUSK, *words], input=given, env=environment, check=True, capture_output=True, text=True).stdout
+def connect(made: LocalCluster) -> psycopg.Connection:
+    return psycopg.connect(host=f"{made.subnet}.254", user=os.environ.get("USER", "root"), dbname="tusk", autocommit=True)
 
 
-@contextlib.contextmanager
-def cluster(subnet: str) -> Iterator[Cluster]:
-    with tempfile.TemporaryDirectory(prefix="tusk-sql-ways.") as name:
-        made = Cluster(pathlib.Path(name) / "cluster", subnet)
-        made.run("cluster", "start", "--nodes", "2", "--subnet", subnet, "--set", "sql.interactive_bytes=1m", "--set", "sql.worker_memory=256m",
-                 "--set", "mapreduce.queues=reports:weight=1")
-        try:
-            yield made
-        finally:
-            made.run("cluster", "stop")
+def tasks(made: LocalCluster, node: str) -> list[int]:
+    """Processes that run tasks there: children of those that start them, with the same command line."""
+    parents = {}
+    for process in pathlib.Path("/proc").glob("[0-9]*"):
+        with contextlib.suppress(OSError):
+            if f"{made.directory}/data/{node}/tasktracker/jobs/".encode() in (process / "cmdline").read_bytes():
+                parents[int(process.name)] = int((process / "stat").read_text().rpartition(")")[2].split()[1])
+    return [process for process, parent in parents.items() if parent in parents]
+
+
+def kill_a_task(made: LocalCluster, node: str) -> bool:
+    for task in tasks(made, node):
+        with contextlib.suppress(ProcessLookupError):
+            os.kill(task, signal.SIGKILL)
+            return True
+    return False
 
 
 def plan(session: psycopg.Connection, query: str) -> list[str]:
     return [row[0] for row in session.execute(f"EXPLAIN {query}".encode()).fetchall()]
 
 
-def large_tables_go_to_the_cluster(made: Cluster, session: psycopg.Connection) -> None:
+def large_tables_go_to_the_cluster(made: LocalCluster, session: psycopg.Connection) -> None:
     small, large = "SELECT count(*) FROM small", "SELECT k, count(*), sum(id) FROM large GROUP BY k ORDER BY k"
     assert plan(session, small)[-1] == "Mode: interactive", plan(session, small)
     shown = plan(session, large)
@@ -85,11 +63,11 @@ def large_tables_go_to_the_cluster(made: Cluster, session: psycopg.Connection) -
     assert jobs(made) == before + 2, "EXPLAIN ANALYZE runs the query in its way"
 
 
-def jobs(made: Cluster, having: str = '"id"') -> int:
+def jobs(made: LocalCluster, having: str = '"id"') -> int:
     return made.tusk("job", "list", "--all", "--json").count(having)
 
 
-def stages_wait_in_the_queue_of_their_session(made: Cluster, session: psycopg.Connection) -> None:
+def stages_wait_in_the_queue_of_their_session(made: LocalCluster, session: psycopg.Connection) -> None:
     session.execute("SET tusk.queue = reports")
     session.execute("SELECT count(*) FROM large")
     assert jobs(made, '"reports"') == 1
@@ -101,7 +79,7 @@ def stages_wait_in_the_queue_of_their_session(made: Cluster, session: psycopg.Co
         assert "reports" in str(refused), refused
 
 
-def tables_are_filled_by_tasks(made: Cluster, session: psycopg.Connection) -> None:
+def tables_are_filled_by_tasks(made: LocalCluster, session: psycopg.Connection) -> None:
     before = jobs(made)
     session.execute("CREATE TABLE copied AS SELECT * FROM large")
     assert jobs(made) == before + 1
@@ -120,7 +98,7 @@ def tables_are_filled_by_tasks(made: Cluster, session: psycopg.Connection) -> No
     assert session.execute("SELECT k, count(*) FROM checked GROUP BY k ORDER BY k").fetchall() == expected
 
 
-def what_has_no_room_goes_on_as_stages(made: Cluster, session: psycopg.Connection) -> None:
+def what_has_no_room_goes_on_as_stages(made: LocalCluster, session: psycopg.Connection) -> None:
     # Lists do not go through files; a task has more memory than this gateway's workers.
     query = "SELECT count(*), max(length(texts)) FROM (SELECT i % 5 AS k, string_agg(repeat('x', 100), ',') AS texts FROM small, generate_series(1, 150000) AS g(i) GROUP BY 1) AS q"
     before = jobs(made)
@@ -129,7 +107,7 @@ def what_has_no_room_goes_on_as_stages(made: Cluster, session: psycopg.Connectio
     assert rows == [(5, 101 * 10 * 30000 - 1)], rows
 
 
-def progress_is_shown_and_a_cancel_heard(made: Cluster, session: psycopg.Connection) -> None:
+def progress_is_shown_and_a_cancel_heard(made: LocalCluster, session: psycopg.Connection) -> None:
     failure: list[psycopg.Error] = []
 
     def ask() -> None:
@@ -140,9 +118,9 @@ def progress_is_shown_and_a_cancel_heard(made: Cluster, session: psycopg.Connect
 
     asking = threading.Thread(target=ask)
     asking.start()
-    with made.connect() as other:
+    with connect(made) as other:
         process = session.info.backend_pid
-        wait_for(lambda: (other.execute("SELECT progress FROM pg_stat_activity WHERE pid = %s", (process,)).fetchone() or (0,))[0] > 0, "progress")
+        wait_until(lambda: (other.execute("SELECT progress FROM pg_stat_activity WHERE pid = %s", (process,)).fetchone() or (0,))[0] > 0, "progress", interval=0.05)
         begun = time.monotonic()
         other.execute("SELECT pg_cancel_backend(%s)", (process,))
         asking.join()
@@ -150,34 +128,26 @@ def progress_is_shown_and_a_cancel_heard(made: Cluster, session: psycopg.Connect
     assert failure and failure[0].sqlstate == STOPPED, failure
 
 
-def wait_for(condition: Callable[[], object], what: str) -> None:
-    end = time.monotonic() + 60
-    while not condition():
-        if time.monotonic() > end:
-            raise AssertionError(f"no {what} after a minute")
-        time.sleep(0.05)
-
-
-def lost_tasks_run_again(made: Cluster, session: psycopg.Connection) -> None:
+def lost_tasks_run_again(made: LocalCluster, session: psycopg.Connection) -> None:
     expected, succeeded = session.execute(LONG).fetchall(), jobs(made, '"SUCCEEDED"')
     for victim in ("task", "TaskTracker"):
         rows: list[object] = []
         asking = threading.Thread(target=lambda rows=rows: rows.extend(session.execute(LONG).fetchall()))
         asking.start()
         if victim == "task":
-            wait_for(lambda: made.kill_a_task("node1"), "task on node1")
+            wait_until(lambda: kill_a_task(made, "node1"), "task on node1", interval=0.05)
         else:
-            wait_for(lambda: made.tasks("node1"), "task on node1")
-            made.run("cluster", "kill", "node1/tasktracker")
+            wait_until(lambda: tasks(made, "node1"), "task on node1", interval=0.05)
+            made.kill("node1/tasktracker")
         asking.join()
         assert rows == expected, f"other rows after a {victim} was killed"
     assert jobs(made, '"SUCCEEDED"') == succeeded + 2, "a job has failed, and the gateway's worker has answered"
 
 
-def a_schema_that_cannot_be_listed_is_not_taken_for_empty(made: Cluster, session: psycopg.Connection) -> None:
+def a_schema_that_cannot_be_listed_is_not_taken_for_empty(made: LocalCluster, session: psycopg.Connection) -> None:
     session.execute("CREATE SCHEMA kept; CREATE TABLE kept.t AS SELECT 1 AS n; CREATE SEQUENCE kept.numbers")
     made.tusk("dfs", "-touch", "-t", "20200101:000000", *made.tusk("dfs", "-ls", "-C", "-d", f"{WAREHOUSE}/.sequence-*").split())
-    made.tusk("dfs", "-put", "-", f"{WAREHOUSE}/kept/stray", given="no definition of a view")
+    made.tusk("dfs", "-put", "-", f"{WAREHOUSE}/kept/stray", stdin="no definition of a view")
     try:
         session.execute("DROP SCHEMA kept")
         raise AssertionError("it was dropped with its table")
@@ -189,11 +159,11 @@ def a_schema_that_cannot_be_listed_is_not_taken_for_empty(made: Cluster, session
     session.execute("DROP SCHEMA kept CASCADE")
 
 
-def a_table_that_is_dropped_under_a_writer_stays_away(made: Cluster, session: psycopg.Connection) -> None:
+def a_table_that_is_dropped_under_a_writer_stays_away(made: LocalCluster, session: psycopg.Connection) -> None:
     for partitions in ("PARTITION BY LIST (k)", ""):
         session.execute(f"CREATE TABLE gone (n int, k int) {partitions}".encode())
         try:
-            with session.cursor().copy("COPY gone FROM STDIN") as rows, made.connect() as other:
+            with session.cursor().copy("COPY gone FROM STDIN") as rows, connect(made) as other:
                 other.execute("DROP TABLE gone")
                 rows.write_row((1, 2))
             raise AssertionError("the rows were taken")
@@ -212,8 +182,8 @@ def main() -> int:
     parser.add_argument("--only", default="", help="cases whose name matches this regular expression")
     given = parser.parse_args()
     passed = failed = 0
-    with cluster(given.subnet) as made:
-        with made.connect() as session:
+    with LocalCluster(*set_flags(SETTINGS), nodes=2, subnet=given.subnet) as made:
+        with connect(made) as session:
             session.execute("CREATE TABLE small AS SELECT i AS id FROM generate_series(1, 10) AS g(i)")
             # More than each task reads whole.
             session.execute("CREATE TABLE large AS SELECT i AS id, i % 997 AS k, md5(i::text) AS t FROM generate_series(1, 600000) AS g(i)")
@@ -224,14 +194,17 @@ def main() -> int:
                 continue
             begun = time.monotonic()
             try:
-                with made.connect() as session:
+                with connect(made) as session:
                     case(made, session)
                 passed += 1
                 outcome = "passed"
-            except (AssertionError, psycopg.Error, subprocess.CalledProcessError) as error:
+            except (AssertionError, psycopg.Error, subprocess.SubprocessError) as error:
                 failed += 1
                 outcome = f"FAILED: {error!r}"
             print(f"{case.__name__.replace('_', ' ')}: {outcome}, {time.monotonic() - begun:.1f} s", flush=True)
+        if failed:
+            made.print_logs()
+        made.stop()
     print(f"{passed} passed, {failed} failed")
     return 1 if failed else 0
 

@@ -9,11 +9,10 @@ import pathlib
 import socket
 import subprocess
 import sys
-import time
 import urllib.request
-from collections.abc import Callable
 
 import coordinators
+from waiting import WaitTimeout, wait_until
 
 KILLS = 3
 WAIT_S = 120
@@ -31,19 +30,8 @@ MEMORY = {
     "jvm-overhead.min": "64m",
     "jvm-overhead.max": "64m",
 }
-
-
-def wait_for(what: str, condition: Callable[[], bool]) -> None:
-    """Raises TimeoutError when the condition does not come true; what refuses a connection meanwhile is not there yet."""
-    end = time.monotonic() + WAIT_S
-    while time.monotonic() < end:
-        try:
-            if condition():
-                return
-        except (OSError, ValueError, IndexError):
-            pass
-        time.sleep(0.1)
-    raise TimeoutError(f"{what}: not within {WAIT_S} s")
+# What a server that is not there yet, or a file that is not written yet, raises.
+NOT_YET = (OSError, ValueError, IndexError)
 
 
 class Ensemble:
@@ -71,7 +59,7 @@ class Ensemble:
         leader = next(host for host in self.hosts if self.mode(host) == "leader")
         self.servers[leader].kill()
         self.servers[leader].wait()
-        wait_for("another coordinator leads", lambda: "leader" in [self.mode(host) for host in self.hosts if host != leader])
+        wait_until(lambda: "leader" in [self.mode(host) for host in self.hosts if host != leader], "another coordinator leads", retry_on=NOT_YET)
         self.servers[leader] = self.start(leader)
 
     def stop(self) -> None:
@@ -152,7 +140,7 @@ def last_number(file: pathlib.Path) -> int:
 
 def wait_for_more(file: pathlib.Path, after: str) -> None:
     reached = last_number(file) if file.exists() else 0
-    wait_for(f"after {after} the job goes on from {reached}", lambda: last_number(file) > reached + 100)
+    wait_until(lambda: last_number(file) > reached + 100, f"after {after} the job goes on from {reached}", retry_on=NOT_YET)
 
 
 def check(subnet: str, jars: str, jar: str, folder: pathlib.Path) -> None:
@@ -160,18 +148,18 @@ def check(subnet: str, jars: str, jar: str, folder: pathlib.Path) -> None:
     out = folder / "numbers"
     ensemble = Ensemble(subnet, folder)
     try:
-        wait_for("three coordinators are a group", ensemble.is_whole)
+        wait_until(ensemble.is_whole, "three coordinators are a group", retry_on=NOT_YET)
         flink = Flink(subnet, jars, folder, ensemble)
         try:
-            wait_for("the JobManager has a TaskManager", lambda: len(flink.ask("/taskmanagers")["taskmanagers"]) == 1)
+            wait_until(lambda: len(flink.ask("/taskmanagers")["taskmanagers"]) == 1, "the JobManager has a TaskManager", retry_on=NOT_YET)
             flink.submit(jar, str(out))
             for kill in range(KILLS + 1):
                 wait_for_more(out, f"{kill} killed leaders")
                 flink.check()
                 if kill < KILLS:
                     ensemble.kill_leader()
-                    wait_for("three coordinators are a group again", ensemble.is_whole)
-            wait_for("the JobManager says that the job runs", flink.runs)
+                    wait_until(ensemble.is_whole, "three coordinators are a group again", retry_on=NOT_YET)
+            wait_until(flink.runs, "the JobManager says that the job runs", retry_on=NOT_YET)
         finally:
             flink.stop()
     finally:
@@ -184,7 +172,7 @@ def check(subnet: str, jars: str, jar: str, folder: pathlib.Path) -> None:
 def main(subnet: str, jars: str, jar: str, folder: str) -> int:
     try:
         check(subnet, jars, jar, pathlib.Path(folder).resolve())
-    except (OSError, RuntimeError, subprocess.TimeoutExpired) as failure:
+    except (OSError, RuntimeError, WaitTimeout, subprocess.TimeoutExpired) as failure:
         print(f"FAILED flink: {failure}")
         print("flink: 0 passed, 1 failed")
         return 1

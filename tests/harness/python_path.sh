@@ -1,0 +1,3 @@
+# Sourced by a suite's entry point, so that any Python that it starts can import the modules of tests/harness.
+PYTHONPATH=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)${PYTHONPATH:+:$PYTHONPATH}
+export PYTHONPATH PYTHONDONTWRITEBYTECODE=1
