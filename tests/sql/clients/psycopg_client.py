@@ -1,15 +1,16 @@
 """psycopg 3: text and binary results, prepared statements, pipelines, cursors on the server's side, COPY both ways, errors and cancelling."""
 from __future__ import annotations
 
-import threading
 import time
 from collections.abc import Iterator
+from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager
 
 import psycopg
 from checks import COLUMNS, ENDLESS, ROW, TABLE, TYPE_OIDS, database, expect, run
 from psycopg import errors, sql
 from psycopg.types import TypeInfo
+from waiting import wait_until
 
 SCHEMA = "psycopg_checks"
 
@@ -179,17 +180,26 @@ def types_are_found_by_name() -> None:
 
 
 def a_query_is_cancelled() -> None:
-    with connected() as connection:
-        timer = threading.Timer(1, connection.cancel_safe)
-        timer.start()
-        begin = time.monotonic()
+    with connected() as connection, connected() as observer, ThreadPoolExecutor(1) as pool:
+        process = connection.info.backend_pid
+
+        def cancel_when_running() -> float:
+            """A cancel that arrives before the statement has no effect."""
+            running = "SELECT 1 FROM pg_stat_activity WHERE pid = %s AND state = 'active'"
+            try:
+                wait_until(lambda: observer.execute(running, (process,)).fetchone(), "the statement runs")
+            finally:
+                connection.cancel_safe()
+            return time.monotonic()
+
+        cancelled = pool.submit(cancel_when_running)
         try:
             connection.execute(ENDLESS)
         except errors.QueryCanceled:
             pass
         else:
             raise AssertionError("the query ended by itself")
-        if time.monotonic() - begin > 15:
+        if time.monotonic() - cancelled.result() > 15:
             raise AssertionError("the query went on long after it was cancelled")
         expect("afterwards", connection.execute("SELECT 1").fetchone(), (1,))
 
