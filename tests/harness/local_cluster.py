@@ -23,6 +23,8 @@ ROOT = Path(__file__).resolve().parents[2]
 BIN = Path(os.environ.get("TUSK_TEST_BIN", ROOT / "build/release/bin")).resolve()
 SUBNET = os.environ.get("TUSK_TEST_SUBNET", "127.0.90")
 LOG_LINES_SHOWN = 10
+# Tusk's other variables are not passed on. check_sanitizers sets this one, so that tasks in a sandbox can write their reports.
+INHERITED = ("TUSK_ISOLATION_WRITE_PATHS",)
 
 
 class CommandFailed(AssertionError):
@@ -110,7 +112,7 @@ class LocalCluster:
 
     def environment(self, user: str | None = None) -> dict[str, str]:
         """The environment of a client. On a secured cluster, `user` gets a token; elsewhere the name is enough."""
-        result = {name: value for name, value in os.environ.items() if not name.startswith("TUSK_")}
+        result = {name: value for name, value in os.environ.items() if not name.startswith("TUSK_") or name in INHERITED}
         result |= {"TUSK_CONF": str(self.directory / "tusk.toml"), "PATH": f"{os.environ['PATH']}:{self.binaries}"} | self.env
         if user and "--secure" in self.flags:
             token = self.token_file(user)
