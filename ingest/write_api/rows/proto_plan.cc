@@ -156,7 +156,7 @@ class ProtoPlanner {
     };
     if (repeated && column.kind != Column::Kind::kList) return mismatch();
     const Column& target = repeated ? column.children.front() : column;
-    FieldPlan plan{.form = Form::kPlain, .type = field.type(), .repeated = repeated};
+    FieldPlan plan{.form = Form::kPlain, .type = field.type(), .repeated = repeated, .message = {}};
     const auto* const names = field.has_type_name() ? Find(enums_, field.type_name(), user) : nullptr;
     if (!field.has_type()) plan.type = names != nullptr ? ProtoField::TYPE_ENUM : ProtoField::TYPE_MESSAGE;
     if (plan.type == ProtoField::TYPE_GROUP) return mismatch();
@@ -193,7 +193,7 @@ class ProtoPlanner {
       if (field.label() == ProtoField::LABEL_REPEATED || field.has_type_name() || !field.has_type()) return false;
       if (field.type() == ProtoField::TYPE_MESSAGE || field.type() == ProtoField::TYPE_GROUP) return false;
       message.places.emplace_back(field.number(), message.fields.size());
-      FieldPlan& part = message.fields.emplace_back(FieldPlan{.form = Form::kPlain, .type = field.type()});
+      FieldPlan& part = message.fields.emplace_back(FieldPlan{.form = Form::kPlain, .type = field.type(), .message = {}});
       part.default_value = DefaultOnWire(ProtoField(), part);
       names += field.name() + " ";
     }
