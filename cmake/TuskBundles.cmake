@@ -30,4 +30,5 @@ tusk_bundle(commands
   sqlgateway_gateway sqlgateway_handshake ingest_flags)
 
 # These wait for people, disks and peers. -O1 compiles them in three quarters of the time.
-set(tusk_waiting tusk_bundle_commands tusk_bundle_trackers tusk_common_cli tusk_common_http tusk_sqlgateway_shell tusk_sqlgateway_shell_text)
+set(tusk_waiting tusk_bundle_commands tusk_bundle_trackers tusk_common_cli tusk_common_http tusk_common_http_client tusk_common_process
+  tusk_sqlgateway_shell tusk_sqlgateway_shell_text)

@@ -7,7 +7,7 @@ tusk_library(cluster_cli
        tusk::cluster_backup tusk::cluster_net_commands
        tusk::dfs_command tusk::dfs_shell tusk::mapreduce_command tusk::mapreduce_commands tusk::mapreduce_stream_commands
        tusk::coordination_command tusk::sqlgateway_gateway
-       tusk::ingest_flags tusk::sqlgateway_shell_text tusk::common_cli tusk::common_config tusk::common_observe tusk::common_security)
+       tusk::ingest_flags tusk::sqlgateway_shell_text tusk::common_cli tusk::common_config tusk::common_observe tusk::common_security tusk::common_process)
 tusk_binary(tusk SOURCES main.cc DEPS tusk::cluster_cli)
 if(TUSK_HAS_INGEST)
   tusk_binary(tusk_ingest SHARED SOURCES ingest_main.cc DEPS tusk::cluster_cli tusk::ingest_command)

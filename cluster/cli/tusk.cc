@@ -43,6 +43,7 @@
 #include "common/observe/daily_log.h"
 #include "common/observe/draining.h"
 #include "common/observe/logging.h"
+#include "common/process/spawn.h"
 #include "common/security/token_follower.h"
 #include "common/security/use_security.h"
 #include "common/trace/trace.h"
@@ -99,11 +100,7 @@ Status HandOver(const std::string& name, Arguments words) {
   std::error_code error;
   const std::string program = std::filesystem::read_symlink("/proc/self/exe", error).replace_filename(name);
   words.insert(words.begin(), program);
-  std::vector<char*> pointers;
-  for (std::string& word : words) pointers.push_back(word.data());
-  pointers.push_back(nullptr);
-  ::execv(program.c_str(), pointers.data());
-  return FromErrno(errno, "cannot run " + program + ", which a build with the SQL engine has");
+  return process::ReplaceProcess(words, process::Lookup::kExactPath, program + ", which a build with the SQL engine has");
 }
 
 // `all_words`: of this program.

@@ -4,7 +4,6 @@
 #include <signal.h>
 #include <sys/mman.h>
 #include <sys/syscall.h>
-#include <sys/wait.h>
 #include <unistd.h>
 
 #include <algorithm>
@@ -21,6 +20,7 @@
 #include "common/base/try.h"
 #include "common/net/local_socket.h"
 #include "common/net/socket.h"
+#include "common/process/exit_status.h"
 #include "coordination/client/client.h"
 #include "coordination/protocol/settings.h"
 #include "dfs/shell/shell_options.h"
@@ -141,14 +141,13 @@ Result<std::string> OutputOfSqlShell(const std::vector<std::string>& words, std:
   if (!output.valid()) return FromErrno(errno, "cannot make a file for the output of " + program);
   const std::string output_path = "/proc/self/fd/" + std::to_string(output.fd());
   TUSK_ASSIGN(const pid_t child, Process::Start(program, words, output_path));
-  const net::Descriptor process(static_cast<int>(::syscall(SYS_pidfd_open, child, 0)));
-  pollfd end{process.fd(), POLLIN, 0};
+  const net::Descriptor pidfd(static_cast<int>(::syscall(SYS_pidfd_open, child, 0)));
+  pollfd end{pidfd.fd(), POLLIN, 0};
   const bool late = ::poll(&end, 1, static_cast<int>(patience.count())) != 1;
   if (late) ::kill(child, SIGKILL);
-  int how = 0;
-  ::waitpid(child, &how, 0);
+  TUSK_ASSIGN(const process::ExitStatus how, process::Wait(child));
   const std::string said = LogTail(output_path, kMostLines);
-  if (how == 0) return said;
+  if (how.succeeded()) return said;
   if (late) return DeadlineExceeded("SELECT 1 got no answer within " + std::to_string(patience.count()) + " ms; run tusk doctor");
   return Unavailable(said.empty() ? program + " " + Process::DescribeEnd(how) : said.substr(0, said.find('\n')));
 }

@@ -2,7 +2,6 @@
 
 #include <fcntl.h>
 #include <sys/utsname.h>
-#include <sys/wait.h>
 #include <unistd.h>
 
 #include <algorithm>
@@ -21,6 +20,7 @@
 #include "common/base/try.h"
 #include "common/base/units.h"
 #include "common/cli/command_line.h"
+#include "common/process/exit_status.h"
 
 namespace tusk::cluster {
 namespace {
@@ -109,9 +109,8 @@ Status WriteDaemons(const std::vector<DaemonFacts>& daemons, const fs::path& fol
 Status Pack(const fs::path& parent, const std::string& name, const std::string& output) {
   const std::string log = parent / "tar.log";
   TUSK_ASSIGN(const pid_t tar, Process::Start("/bin/tar", {"-czf", output, "-C", parent.string(), name}, log));
-  int ended = 0;
-  while (::waitpid(tar, &ended, 0) < 0 && errno == EINTR) continue;
-  if (ended == 0) return OkStatus();
+  TUSK_ASSIGN(const process::ExitStatus ended, process::Wait(tar));
+  if (ended.succeeded()) return OkStatus();
   return IoError("cannot write " + output + ": tar " + Process::DescribeEnd(ended) + ": " + LogTail(log, 2));
 }
 

@@ -3,7 +3,6 @@
 #include <fcntl.h>
 #include <poll.h>
 #include <signal.h>
-#include <sys/wait.h>
 #include <unistd.h>
 
 #include <cstdio>
@@ -22,6 +21,8 @@
 #include "common/base/units.h"
 #include "common/cli/command_line.h"
 #include "common/net/socket.h"
+#include "common/process/exit_status.h"
+#include "common/process/spawn.h"
 #include "common/security/make_files.h"
 
 namespace tusk::cluster {
@@ -181,7 +182,7 @@ int Start(const Flags& flags) {
     ::_exit(status.ok() ? 0 : 1);
   }
   ::close(pipe_fds[1]);
-  ::waitpid(child, nullptr, 0);
+  (void)process::Wait(child);
   std::string answer;
   char buffer[4096];
   for (ssize_t got; (got = ::read(pipe_fds[0], buffer, sizeof(buffer))) > 0;) answer.append(buffer, static_cast<size_t>(got));
@@ -253,11 +254,7 @@ int Logs(const Flags& flags) {
   if (flags.follow) {
     std::vector<std::string> arguments = {"tail", "-n", std::to_string(flags.lines), "-F"};
     arguments.insert(arguments.end(), files.begin(), files.end());
-    std::vector<char*> argv;
-    for (std::string& argument : arguments) argv.push_back(argument.data());
-    argv.push_back(nullptr);
-    ::execvp("tail", argv.data());
-    return cli::Fail(kProgram, FromErrno(errno, "cannot run tail to follow the logs"));
+    return cli::Fail(kProgram, process::ReplaceProcess(arguments, process::Lookup::kLikeShell, "tail to follow the logs"));
   }
   for (const std::string& file : files) {
     std::printf("==> %s <==\n%s", file.c_str(), LogTail(file, flags.lines).c_str());

@@ -1,16 +1,15 @@
 #include "cluster/launcher/process.h"
 
 #include <fcntl.h>
-#include <signal.h>
-#include <spawn.h>
 #include <string.h>
-#include <sys/prctl.h>
-#include <sys/wait.h>
 #include <unistd.h>
 
 #include <cerrno>
 #include <deque>
 #include <fstream>
+
+#include "common/net/local_socket.h"
+#include "common/process/spawn.h"
 
 namespace tusk::cluster {
 
@@ -18,41 +17,20 @@ Result<pid_t> Process::Start(const std::string& binary, const std::vector<std::s
   if (::access(binary.c_str(), X_OK) != 0) return FromErrno(errno, "cannot execute " + binary);
   const int log = ::open(log_file.c_str(), O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0644);
   if (log < 0) return FromErrno(errno, "cannot open the log file " + log_file);
-
-  // Everything the child needs is prepared before fork: between fork and exec only async-signal-safe calls are allowed.
-  std::vector<char*> argv;
-  argv.push_back(const_cast<char*>(binary.c_str()));
-  for (const auto& argument : arguments) argv.push_back(const_cast<char*>(argument.c_str()));
-  argv.push_back(nullptr);
-  const pid_t parent = ::getpid();
-  const pid_t pid = ::fork();
-  if (pid < 0) {
-    const int error = errno;
-    ::close(log);
-    return FromErrno(error, "cannot start a process for " + binary);
-  }
-  if (pid == 0) {
-    ::prctl(PR_SET_PDEATHSIG, SIGKILL);
-    if (::getppid() != parent) ::_exit(127);  // the parent died in between
-    ::setpgid(0, 0);                          // Ctrl-C at the terminal is for the commands, not for the daemons
-    sigset_t none;
-    sigemptyset(&none);
-    ::sigprocmask(SIG_SETMASK, &none, nullptr);
-    const int null = ::open("/dev/null", O_RDONLY);
-    ::dup2(null, STDIN_FILENO);
-    ::dup2(log, STDOUT_FILENO);
-    ::dup2(log, STDERR_FILENO);
-    ::execv(argv[0], argv.data());
-    ::_exit(127);
-  }
-  ::close(log);
-  return pid;
+  const net::Descriptor log_owner(log);
+  process::SpawnOptions options{.arguments = {binary},
+                                .descriptors = {{STDIN_FILENO, process::kNullInput}, {STDOUT_FILENO, log}, {STDERR_FILENO, log}},
+                                // Ctrl-C at the terminal is for the commands, not for the daemons.
+                                .new_process_group = true,
+                                .kill_with_parent = true,
+                                .unblock_signals = true};
+  options.arguments.insert(options.arguments.end(), arguments.begin(), arguments.end());
+  return process::Spawn(options);
 }
 
-std::string Process::DescribeEnd(int wait_status) {
-  if (WIFEXITED(wait_status)) return "exited with code " + std::to_string(WEXITSTATUS(wait_status));
-  const int signal = WTERMSIG(wait_status);
-  return "killed by signal " + std::to_string(signal) + " (" + ::strsignal(signal) + ")";
+std::string Process::DescribeEnd(const process::ExitStatus& end) {
+  if (end.exited()) return end.Describe();
+  return "killed by signal " + std::to_string(end.signal) + " (" + ::strsignal(end.signal) + ")";
 }
 
 std::string LogTail(const std::string& path, size_t lines) {

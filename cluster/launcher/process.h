@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "common/base/result.h"
+#include "common/process/exit_status.h"
 
 namespace tusk::cluster {
 
@@ -19,7 +20,7 @@ class Process {
   // binary.
   static Result<pid_t> Start(const std::string& binary, const std::vector<std::string>& arguments, const std::string& log_file);
   // "exited with code 2", "killed by signal 9 (Killed)".
-  static std::string DescribeEnd(int wait_status);
+  static std::string DescribeEnd(const process::ExitStatus& end);
 };
 
 // The last lines of a log that a person should see: at most `lines`.

@@ -6,16 +6,13 @@
 #include <string>
 
 #include "common/base/result.h"
+#include "common/http/client_message.h"
 #include "common/net/endpoint.h"
 
 namespace tusk::cluster {
 
-struct HttpAnswer {
-  int status = 0;
-  std::string body;
-};
 // kUnavailable: nobody listens, or what answers is not HTTP. An answer is at most 16 MiB.
-Result<HttpAnswer> HttpAsk(const net::Endpoint& server, const std::string& path, std::chrono::milliseconds timeout);
+Result<http::ClientResponse> HttpAsk(const net::Endpoint& server, const std::string& path, std::chrono::milliseconds timeout);
 
 // The body of a 200 answer; kUnavailable with the body of any other, or when nobody listens.
 Result<std::string> HttpGet(const net::Endpoint& server, const std::string& path, std::chrono::milliseconds timeout);

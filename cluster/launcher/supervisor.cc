@@ -124,6 +124,7 @@ Status Supervisor::Claim() {
 }
 
 Status Supervisor::Prepare() {
+  CHECK_GE(lock_.get(), 0) << "without the lock, this would overwrite the files of a running cluster";
   storage::Disk& disk = storage::Disk::Posix();
   for (const ProcessSpec& process : layout_.processes) TUSK_TRY(disk.CreateDirectories(process.data_directory));
   TUSK_TRY(storage::WriteFileAtomically(disk, layout_.config_file, layout_.config_text));
@@ -160,7 +161,9 @@ Status Supervisor::ListenForCommands() {
 }
 
 Status Supervisor::Start(size_t index) {
+  DCHECK_LT(index, children_.size());
   const ProcessSpec& process = layout_.processes[index];
+  DCHECK_EQ(children_[index].pid, 0) << process.name << " is still running, and would never be stopped";
   TUSK_ASSIGN(children_[index].pid,
               Process::Start(process.program.empty() ? options_.binary : process.program, process.arguments, process.log_file));
   children_[index].ended.clear();
@@ -178,6 +181,7 @@ Status Supervisor::StartAll() {
 
 Status Supervisor::AwaitReady(const std::vector<size_t>& which) {
   const auto deadline = steady_clock::now() + options_.ready_timeout;
+  DCHECK_GE(signals_.get(), 0) << "an interrupt would go unnoticed";
   for (const size_t index : which) {
     const ProcessSpec& process = layout_.processes[index];
     for (;;) {
@@ -218,7 +222,7 @@ void Supervisor::Reap() {
     for (size_t i = 0; i < children_.size(); ++i) {
       if (children_[i].pid != pid) continue;
       children_[i].pid = 0;
-      children_[i].ended = Process::DescribeEnd(wait_status);
+      children_[i].ended = Process::DescribeEnd(process::ExitStatus::FromWaitStatus(wait_status));
     }
   }
 }

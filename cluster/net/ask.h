@@ -25,7 +25,7 @@ struct Question {
 
 struct Reply {
   Status status;  // ok: an HTTP answer of any kind has come
-  HttpAnswer answer{};
+  http::ClientResponse answer{};
   double took_ms = 0;
   int64_t middle_ms = 0;  // wall time between question and answer, with which the other's clock is compared
   bool good() const { return status.ok() && answer.status == 200; }

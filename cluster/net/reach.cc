@@ -13,6 +13,7 @@
 #include "common/base/clock.h"
 #include "common/base/json_writer.h"
 #include "common/base/try.h"
+#include "common/http/http_client.h"
 #include "common/net/socket.h"
 
 namespace tusk::cluster {
@@ -28,49 +29,42 @@ constexpr int kMostTries = 6;
 
 double MillisSince(TimePoint begin) { return std::chrono::duration<double, std::milli>(Clock::System().Now() - begin).count(); }
 
-Status SendGet(net::Socket& socket, const net::Endpoint& server, const std::string& path) {
-  const std::string request = "GET " + path + " HTTP/1.1\r\nHost: " + server.ToString() + "\r\n\r\n";
-  return socket.WriteFully(std::as_bytes(std::span(request)));
+Result<http::ClientConnection> OpenForMeasurement(const net::Endpoint& server, std::chrono::milliseconds idle_timeout,
+                                                  uint64_t max_body_bytes) {
+  return http::ClientConnection::Open(
+      server,
+      {.connect_timeout = kRoundPatience, .idle_timeout = idle_timeout, .max_body_bytes = max_body_bytes, .authenticate = true});
 }
 
 // Small requests, one behind the other, on one connection.
 Status MeasureRounds(const net::Endpoint& server, int rounds, Way* way) {
-  TUSK_ASSIGN(net::Socket socket, net::Socket::Connect(server, kRoundPatience));
-  TUSK_TRY(socket.SetTimeout(kRoundPatience));
+  TUSK_ASSIGN(http::ClientConnection connection, OpenForMeasurement(server, kRoundPatience, 4096));
   std::vector<double> took;
-  std::array<std::byte, 4096> buffer;
   for (int i = 0; i < rounds; ++i) {
     const TimePoint begin = Clock::System().Now();
-    TUSK_TRY(SendGet(socket, server, "/healthz"));
-    std::string answer;
-    while (!answer.ends_with("\r\n\r\nok\n")) {
-      TUSK_ASSIGN(const size_t got, socket.ReadSome(buffer));
-      if (got == 0 || answer.size() > buffer.size()) return Unavailable("the connection ended");
-      answer.append(reinterpret_cast<const char*>(buffer.data()), got);
-    }
+    TUSK_ASSIGN(const http::ClientResponse answer, connection.Send({.target = "/healthz", .keep_alive = true}));
+    if (answer.body != "ok\n") return Unavailable("/healthz answers with HTTP status " + std::to_string(answer.status));
     took.push_back(MillisSince(begin));
   }
   std::tie(way->median_ms, way->p99_ms) = MedianAndP99(std::move(took));
   tcp_info info{};
   socklen_t length = sizeof(info);
-  if (::getsockopt(socket.fd(), IPPROTO_TCP, TCP_INFO, &info, &length) == 0) way->kernel_ms = info.tcpi_rtt / 1000.0;
+  if (::getsockopt(connection.socket().fd(), IPPROTO_TCP, TCP_INFO, &info, &length) == 0) way->kernel_ms = info.tcpi_rtt / 1000.0;
   return OkStatus();
 }
 
 // How fast a large answer comes; not all of it where that takes too long.
 double MeasureBytes(const net::Endpoint& server, uint64_t bytes) {
   const auto measure = [&]() -> Result<double> {
-    TUSK_ASSIGN(net::Socket socket, net::Socket::Connect(server, kRoundPatience));
-    TUSK_TRY(socket.SetTimeout(kBytesPatience));
-    std::vector<std::byte> buffer(64 << 10);
+    TUSK_ASSIGN(http::ClientConnection connection, OpenForMeasurement(server, kBytesPatience, UINT64_MAX));
     const TimePoint begin = Clock::System().Now();
-    TUSK_TRY(SendGet(socket, server, "/network/bytes?count=" + std::to_string(bytes)));
     uint64_t got = 0;
-    while (got < bytes && MillisSince(begin) < static_cast<double>(kBytesPatience.count())) {
-      const auto piece = socket.ReadSome(buffer);
-      if (!piece.ok() || *piece == 0) break;
-      got += *piece;
-    }
+    const auto count = [&](std::string_view part) {
+      got += part.size();
+      return MillisSince(begin) < static_cast<double>(kBytesPatience.count());
+    };
+    // What has arrived before an error counts too.
+    (void)connection.Send({.target = "/network/bytes?count=" + std::to_string(bytes), .keep_alive = true}, count);
     return 1000.0 * static_cast<double>(got) / std::max(0.001, MillisSince(begin));
   };
   const auto rate = measure();

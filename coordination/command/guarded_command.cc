@@ -6,13 +6,16 @@
 #include <unistd.h>
 
 #include <atomic>
-#include <cerrno>
 #include <charconv>
 #include <filesystem>
 #include <fstream>
 #include <map>
 #include <set>
 #include <thread>
+
+#include "common/base/try.h"
+#include "common/process/exit_status.h"
+#include "common/process/spawn.h"
 
 namespace tusk::coordination {
 namespace {
@@ -87,29 +90,8 @@ GuardedCommand::~GuardedCommand() {
 
 Result<std::unique_ptr<GuardedCommand>> GuardedCommand::Start(const std::vector<std::string>& command) {
   std::unique_ptr<GuardedCommand> started(new GuardedCommand());
-  std::vector<char*> arguments;
-  for (const std::string& argument : command) arguments.push_back(const_cast<char*>(argument.c_str()));
-  arguments.push_back(nullptr);
-  std::array<int, 2> failed{};  // closed by a successful exec
-  if (::pipe2(failed.data(), O_CLOEXEC) != 0) return FromErrno(errno, "cannot start " + command[0]);
-  const pid_t parent = ::getpid();
-  const pid_t child = ::fork();
-  if (child == 0) {
-    // Other threads held locks that nobody opens any more, so only system calls are allowed.
-    if (::prctl(PR_SET_PDEATHSIG, SIGKILL) != 0 || ::getppid() != parent) ::_exit(127);
-    ::execvp(arguments[0], arguments.data());
-    const int error = errno;
-    (void)!::write(failed[1], &error, sizeof error);
-    ::_exit(127);
-  }
-  int error = child < 0 ? errno : 0;
-  ::close(failed[1]);
-  if (child > 0) {
-    started->child_ = child;
-    (void)!::read(failed[0], &error, sizeof error);
-  }
-  ::close(failed[0]);
-  if (error != 0) return FromErrno(error, "cannot run " + command[0]);
+  TUSK_ASSIGN(started->child_,
+              process::Spawn({.arguments = command, .lookup = process::Lookup::kLikeShell, .kill_with_parent = true}));
   return started;
 }
 
@@ -122,7 +104,7 @@ std::optional<int> GuardedCommand::Poll() {
     others_.erase(ended);
     if (ended != child_) continue;  // it had lost its parent
     child_ = 0;
-    return WIFEXITED(status) ? WEXITSTATUS(status) : 128 + WTERMSIG(status);
+    return process::ExitStatus::FromWaitStatus(status).shell_code();
   }
   std::this_thread::sleep_for(kChildPoll);
   return std::nullopt;

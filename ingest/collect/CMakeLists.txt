@@ -6,4 +6,4 @@ tusk_library(ingest_collect
        tusk::ingest_client_core)
 tusk_library(ingest_collect_command
   SOURCES agent.cc command.cc flow.cc pipe_source.cc syslog_source.cc
-  DEPS tusk::ingest_collect tusk::common_cli tusk::common_http tusk::common_observe tusk::common_runtime)
+  DEPS tusk::ingest_collect tusk::common_cli tusk::common_http tusk::common_observe tusk::common_runtime tusk::common_process)

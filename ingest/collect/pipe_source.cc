@@ -1,14 +1,13 @@
 // Records from a pipe: the standard input, and the journal of systemd as journalctl prints it.
 #include <fcntl.h>
 #include <poll.h>
-#include <signal.h>
-#include <spawn.h>
-#include <sys/wait.h>
 #include <unistd.h>
 
 #include <cerrno>
 
 #include "common/base/try.h"
+#include "common/process/exit_status.h"
+#include "common/process/spawn.h"
 #include "common/text/lenient_decoder.h"
 #include "ingest/collect/source.h"
 
@@ -75,12 +74,14 @@ class JournalSource final : public PipeSource {
       : PipeSource(fd, options.flow), child_(child), once_(options.once), cursor_(std::move(cursor)) {}
   ~JournalSource() override {
     ::close(fd_);
-    if (child_ > 0) ::kill(child_, SIGKILL), Reap();
+    if (child_ > 0) process::KillAndReap(child_);
   }
 
   Status Read(Batch* batch) override {
     TUSK_TRY(PipeSource::Read(batch));
-    if (!is_closed_ || child_ == 0 || (Reap() == 0 && once_)) return OkStatus();
+    if (!is_closed_ || child_ == 0) return OkStatus();
+    TUSK_ASSIGN(const process::ExitStatus end, process::Wait(std::exchange(child_, 0)));
+    if (end.succeeded() && once_) return OkStatus();
     return IoError("journalctl has ended, and says above why; check `journal` in the settings");
   }
   std::string Position() const override { return std::string(kJournalMark) + cursor_; }
@@ -98,12 +99,6 @@ class JournalSource final : public PipeSource {
     if (batch->full()) return used;
     searched_ = text.size() - used;
     return is_closed_ ? text.size() : used;
-  }
-
-  int Reap() {
-    int status = 0;
-    ::waitpid(std::exchange(child_, 0), &status, 0);
-    return status;
   }
 
   pid_t child_;
@@ -126,27 +121,20 @@ Result<std::unique_ptr<Source>> OpenJournal(const SourceOptions& options) {
   // Not --after-cursor: where that entry has been deleted, it leaves out the next one.
   if (!cursor.empty()) words.push_back("--cursor=" + cursor);
   words.insert(words.end(), options.flow.journal.begin(), options.flow.journal.end());
-  std::vector<char*> arguments;
-  for (std::string& word : words) arguments.push_back(word.data());
-  arguments.push_back(nullptr);
 
   int ends[2];
   if (::pipe2(ends, O_CLOEXEC) != 0) return FromErrno(errno, "cannot make a pipe for journalctl");
-  posix_spawn_file_actions_t actions;
-  ::posix_spawn_file_actions_init(&actions);
-  ::posix_spawn_file_actions_adddup2(&actions, ends[1], STDOUT_FILENO);
-  // In a process group of its own: Ctrl-C is for the collector, which ends it in order.
-  posix_spawnattr_t attributes;
-  ::posix_spawnattr_init(&attributes);
-  ::posix_spawnattr_setflags(&attributes, POSIX_SPAWN_SETPGROUP | POSIX_SPAWN_SETSIGMASK);
-  pid_t child = 0;
-  const int error = ::posix_spawnp(&child, arguments[0], &actions, &attributes, arguments.data(), environ);
-  ::posix_spawnattr_destroy(&attributes);
-  ::posix_spawn_file_actions_destroy(&actions);
+  const auto child = process::Spawn({.arguments = std::move(words),
+                                     .lookup = process::Lookup::kLikeShell,
+                                     .description = "journalctl, which reads the journal for the flow " + options.flow.name,
+                                     .descriptors = {{STDOUT_FILENO, ends[1]}},
+                                     // Ctrl-C is for the collector, which then ends journalctl itself.
+                                     .new_process_group = true,
+                                     .unblock_signals = true});
   ::close(ends[1]);
-  if (error == 0) return std::unique_ptr<Source>(std::make_unique<JournalSource>(ends[0], child, options, std::move(cursor)));
+  if (child.ok()) return std::unique_ptr<Source>(std::make_unique<JournalSource>(ends[0], *child, options, std::move(cursor)));
   ::close(ends[0]);
-  return FromErrno(error, "cannot run journalctl, which reads the journal for the flow " + options.flow.name);
+  return child.status();
 }
 
 }  // namespace tusk::collect

@@ -1,11 +1,9 @@
 #include "mapreduce/client/run_binary.h"
 
-#include <unistd.h>
-
-#include <cerrno>
 #include <cstdio>
 
 #include "common/cli/exit_code.h"
+#include "common/process/spawn.h"
 
 namespace tusk::mr {
 
@@ -24,18 +22,11 @@ std::vector<std::string> WordsFor(const std::string& binary, const std::vector<s
   return words;
 }
 
-int RunWords(const std::string& command, std::vector<std::string> words) {
-  std::vector<char*> pointers;
-  for (std::string& word : words) pointers.push_back(word.data());
-  pointers.push_back(nullptr);
-  std::fflush(stdout);
-  ::execvp(words.front().c_str(), pointers.data());
-  return cli::Fail(command, FromErrno(errno, "cannot run the program " + words.front()));
-}
-
 int RunBinary(const std::string& command, const std::string& binary, const std::vector<std::string>& arguments,
               const config::Config& config) {
-  return RunWords(command, WordsFor(binary, arguments, config));
+  const std::vector<std::string> words = WordsFor(binary, arguments, config);
+  std::fflush(stdout);
+  return cli::Fail(command, process::ReplaceProcess(words, process::Lookup::kLikeShell, "the program " + binary));
 }
 
 }  // namespace tusk::mr

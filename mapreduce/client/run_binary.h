@@ -10,10 +10,9 @@
 
 namespace tusk::mr {
 
-// The command line of such a program, and what becomes of this process with one.
+// Returns the command line of such a program.
 std::vector<std::string> WordsFor(const std::string& binary, const std::vector<std::string>& arguments,
                                   const config::Config& config);
-int RunWords(const std::string& command, std::vector<std::string> words);
 
 int RunBinary(const std::string& command, const std::string& binary, const std::vector<std::string>& arguments,
               const config::Config& config);

@@ -74,9 +74,9 @@ tusk_library(mapreduce_datastream
     program/stream_program.cc
     program/submit.cc
   DEPS tusk::common_cli tusk::common_http tusk::common_observe tusk::mapreduce tusk::mapreduce_datastream_core
-       tusk::mapreduce_datastream_kafka tusk::mapreduce_streaming)
+       tusk::mapreduce_datastream_kafka tusk::mapreduce_streaming tusk::common_http_client)
 
 # `tusk stream`.
 tusk_library(mapreduce_stream_commands
   SOURCES command/stream_again.cc command/stream_commands.cc command/stream_savepoint.cc command/streams.cc command/stuck_streams.cc
-  DEPS tusk::common_cli tusk::common_json tusk::common_net tusk::mapreduce_client tusk::mapreduce_commands tusk::mapreduce_datastream_core)
+  DEPS tusk::common_cli tusk::common_json tusk::common_net tusk::mapreduce_client tusk::mapreduce_commands tusk::mapreduce_datastream_core tusk::common_process)

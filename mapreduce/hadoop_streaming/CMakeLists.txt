@@ -1,5 +1,5 @@
 # Also for programs beside the tasks of streams.
-tusk_library(mapreduce_filter_process SOURCES filter_process.cc DEPS tusk::common_base)
+tusk_library(mapreduce_filter_process SOURCES filter_process.cc DEPS tusk::common_base tusk::common_process)
 tusk_library(mapreduce_streaming
   SOURCES aggregate.cc argument_list.cc given_job.cc input_lines.cc job_properties.cc key_fields.cc line_cut.cc
     line_shuffle.cc mapped_lines.cc record_marks.cc send_files.cc stage.cc streaming_command.cc streaming_program.cc task_setup.cc

@@ -3,9 +3,7 @@
 #include <fcntl.h>
 #include <poll.h>
 #include <signal.h>
-#include <sys/prctl.h>
 #include <sys/stat.h>
-#include <sys/wait.h>
 #include <unistd.h>
 
 #include <algorithm>
@@ -13,10 +11,11 @@
 #include <cstdio>
 #include <cstring>
 #include <map>
+#include <utility>
 
 #include "common/base/try.h"
-
-extern char** environ;
+#include "common/process/exit_status.h"
+#include "common/process/spawn.h"
 
 namespace tusk::mr {
 namespace {
@@ -44,41 +43,15 @@ std::string FindProgram(const std::string& name, const std::string& directory) {
 
 std::string_view WithoutReturn(std::string_view line) { return line.ends_with('\r') ? line.substr(0, line.size() - 1) : line; }
 
-// In the child, after fork: other threads held locks that nobody opens any more, so only system calls are allowed.
-[[noreturn]] void Become(const char* file, char* const* words, char* const* shell_words, char* const* environment,
-                         const char* directory, const int fds[3], int failed, pid_t parent) {
-  ::signal(SIGPIPE, SIG_DFL);
-  for (int to = 0; to < 3; ++to) {
-    if (::dup2(fds[to], to) < 0) ::_exit(127);
-  }
-  int error = 0;
-  if (::prctl(PR_SET_PDEATHSIG, SIGKILL) != 0 || ::getppid() != parent || ::chdir(directory) != 0) error = errno;
-  if (error == 0) {
-    ::execve(file, words, environment);
-    // A script that does not say what runs it: as everywhere, the shell does.
-    if (errno == ENOEXEC) ::execve(shell_words[0], shell_words, environment);
-    error = errno;
-  }
-  (void)!::write(failed, &error, sizeof error);
-  ::_exit(127);
-}
-
 // Our own environment and what is to be in it: of one name, the last counts.
 std::vector<std::string> Merged(const std::vector<std::string>& more) {
   std::map<std::string, std::string> by_name;
   const auto add = [&by_name](const std::string& variable) { by_name[variable.substr(0, variable.find('='))] = variable; };
-  for (char** each = environ; *each != nullptr; ++each) add(*each);
+  for (const std::string& each : process::CurrentEnvironment()) add(each);
   for (const std::string& each : more) add(each);
   std::vector<std::string> variables;
   for (auto& [name, variable] : by_name) variables.push_back(std::move(variable));
   return variables;
-}
-
-std::vector<char*> Pointers(std::vector<std::string>& texts) {
-  std::vector<char*> pointers;
-  for (std::string& text : texts) pointers.push_back(text.data());
-  pointers.push_back(nullptr);
-  return pointers;
 }
 
 }  // namespace
@@ -88,62 +61,47 @@ Result<std::unique_ptr<FilterProcess>> FilterProcess::Start(Options options) {
   static const auto ignored = ::signal(SIGPIPE, SIG_IGN);
   static_cast<void>(ignored);
   if (options.words.empty()) return InvalidArgument("the " + options.what + " has no program");
-  std::vector<std::string> words = options.words;
-  std::vector<std::string> environment = Merged(options.environment);
-  const std::string file = FindProgram(words[0], options.directory);
-  const std::string directory = options.directory;
-  std::unique_ptr<FilterProcess> process(new FilterProcess(std::move(options)));
-  int ends[4][2];  // input, output, error; and one that tells when the program cannot be executed
-  for (auto& end : ends) end[0] = end[1] = -1;
+  const std::string name = options.words[0];
+  // The file's path has a slash, so the lookup searches nothing. It only lets the shell run a script without `#!`.
+  process::SpawnOptions spawn{.arguments = options.words,
+                              .program = FindProgram(name, options.directory),
+                              .lookup = process::Lookup::kLikeShell,
+                              .description = name,
+                              .environment = Merged(options.environment),
+                              .directory = options.directory,
+                              .kill_with_parent = true,
+                              .reset_signals = process::SignalReset::kSigpipe};
+  std::unique_ptr<FilterProcess> filter(new FilterProcess(std::move(options)));
+  // The pipes of standard input, output and error.
+  int ends[3][2] = {{-1, -1}, {-1, -1}, {-1, -1}};
   Status status;
   for (auto& end : ends) {
-    if (status.ok() && ::pipe2(end, O_CLOEXEC) != 0) status = FromErrno(errno, "cannot make a pipe for " + words[0]);
+    if (status.ok() && ::pipe2(end, O_CLOEXEC) != 0) status = FromErrno(errno, "cannot make a pipe for " + name);
   }
-  if (status.ok()) {
-    std::vector<std::string> shell_words = words;
-    shell_words[0] = file;
-    shell_words.insert(shell_words.begin(), "/bin/sh");
-    const std::vector<char*> word_pointers = Pointers(words), shell_pointers = Pointers(shell_words),
-                             environment_pointers = Pointers(environment);
-    // Above 2, whatever was closed before: dup2 must not close what is still needed.
-    const int theirs[3] = {::fcntl(ends[0][0], F_DUPFD_CLOEXEC, 3), ::fcntl(ends[1][1], F_DUPFD_CLOEXEC, 3),
-                           ::fcntl(ends[2][1], F_DUPFD_CLOEXEC, 3)};
-    const pid_t parent = ::getpid();
-    process->pid_ = ::fork();
-    if (process->pid_ == 0) {
-      Become(file.c_str(), word_pointers.data(), shell_pointers.data(), environment_pointers.data(), directory.c_str(), theirs,
-             ends[3][1], parent);
-    }
-    if (process->pid_ < 0) status = FromErrno(errno, "cannot start a process for " + words[0]);
-    for (const int fd : theirs) ::close(fd);
+  filter->input_ = ends[0][1];
+  filter->output_.fd = ends[1][0];
+  filter->error_.fd = ends[2][0];
+  spawn.descriptors = {{STDIN_FILENO, ends[0][0]}, {STDOUT_FILENO, ends[1][1]}, {STDERR_FILENO, ends[2][1]}};
+  process::SpawnFailure failure;
+  const Result<pid_t> pid = status.ok() ? process::Spawn(spawn, &failure) : Result<pid_t>(status);
+  for (const process::DescriptorMapping& theirs : spawn.descriptors) {
+    if (theirs.source >= 0) ::close(theirs.source);
   }
-  for (const int fd : {ends[0][0], ends[1][1], ends[2][1], ends[3][1]}) {
-    if (fd >= 0) ::close(fd);
+  if (failure.in_child) {
+    return FromErrno(failure.error, "cannot run the " + filter->options_.what + " " + name +
+                                        " (is it there on every node, or sent along with the job, and executable?)");
   }
-  process->input_ = ends[0][1];
-  process->output_.fd = ends[1][0];
-  process->error_.fd = ends[2][0];
-  int error = 0;
-  ssize_t told = 0;
-  while (status.ok() && (told = ::read(ends[3][0], &error, sizeof error)) < 0 && errno == EINTR) {
-  }
-  if (ends[3][0] >= 0) ::close(ends[3][0]);
-  TUSK_TRY(status);
-  if (told > 0) {
-    return FromErrno(error, "cannot run the " + process->options_.what + " " + words[0] +
-                                " (is it there on every node, or sent along with the job, and executable?)");
-  }
-  for (const int fd : {process->input_, process->output_.fd, process->error_.fd}) ::fcntl(fd, F_SETFL, O_NONBLOCK);
-  return process;
+  TUSK_TRY(pid.status());
+  filter->pid_ = *pid;
+  for (const int fd : {filter->input_, filter->output_.fd, filter->error_.fd}) ::fcntl(fd, F_SETFL, O_NONBLOCK);
+  return filter;
 }
 
 FilterProcess::~FilterProcess() {
   Close(&input_);
   Close(&output_.fd);
   Close(&error_.fd);
-  if (pid_ <= 0) return;
-  ::kill(pid_, SIGKILL);
-  ::waitpid(pid_, nullptr, 0);
+  if (pid_ > 0) process::KillAndReap(pid_);
 }
 
 void FilterProcess::Close(int* fd) {
@@ -240,14 +198,11 @@ Status FilterProcess::Finish() {
   TUSK_TRY(Flush());
   Close(&input_);
   while (output_.fd >= 0 || error_.fd >= 0) TUSK_TRY(Exchange());
-  int how = 0;
-  while (::waitpid(pid_, &how, 0) < 0 && errno == EINTR) {
-  }
-  pid_ = -1;
-  if (WIFEXITED(how) && (WEXITSTATUS(how) == 0 || options_.any_exit)) return OkStatus();
+  TUSK_ASSIGN(const process::ExitStatus end, process::Wait(std::exchange(pid_, -1)));
+  if (end.exited() && (end.code == 0 || options_.any_exit)) return OkStatus();
   return Aborted("the " + options_.what + " " + options_.words[0] +
-                 (WIFEXITED(how) ? " ended with exit code " + std::to_string(WEXITSTATUS(how))
-                                 : " was ended by signal " + std::to_string(WTERMSIG(how))) +
+                 (end.exited() ? " ended with exit code " + std::to_string(end.code)
+                               : " was ended by signal " + std::to_string(end.signal)) +
                  (last_words_.empty() ? "" : "; its last words: " + last_words_));
 }
 

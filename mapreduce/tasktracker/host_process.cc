@@ -1,87 +1,37 @@
 #include "mapreduce/tasktracker/host_process.h"
 
 #include <fcntl.h>
-#include <signal.h>
-#include <sys/prctl.h>
-#include <sys/resource.h>
 #include <sys/socket.h>
-#include <sys/syscall.h>
-#include <sys/wait.h>
 #include <unistd.h>
 
 #include <array>
 #include <cerrno>
-#include <cstring>
 #include <filesystem>
 #include <map>
+#include <optional>
 #include <string_view>
+
+#include "common/base/try.h"
+#include "common/net/local_socket.h"
+#include "common/process/spawn.h"
 
 namespace tusk::mr::tasktracker {
 namespace {
 
-constexpr int kErrorFd = 4;
 constexpr int kBusyTries = 100;
 constexpr unsigned kBusyPauseMicros = 5'000;
 
-class Fd {
+class SandboxConfinement final : public process::Confinement {
  public:
-  explicit Fd(int fd = -1) : fd_(fd) {}
-  Fd(const Fd&) = delete;
-  ~Fd() { Close(); }
-  int get() const { return fd_; }
-  int release() { return std::exchange(fd_, -1); }
-  void Close() {
-    if (fd_ >= 0) ::close(std::exchange(fd_, -1));
-  }
+  explicit SandboxConfinement(const Sandbox& sandbox) : sandbox_(sandbox) {}
+  pid_t Fork() const override { return sandbox_.Fork(); }
+  const char* Enter() const override { return sandbox_.Enter(); }
+  // Such a child notices the TaskTracker's early end when its control socket closes.
+  bool hides_parent() const override { return sandbox_.has_namespaces(); }
 
  private:
-  int fd_;
+  const Sandbox& sandbox_;
 };
-
-// Everything the child needs, made before the fork: between fork and exec it may not allocate.
-struct Prepared {
-  const char* binary;
-  char *const *arguments, *const *environment;
-  const char* directory;
-  int control, log, error;
-  pid_t parent;
-  const Sandbox* sandbox;
-};
-
-// What the child reports if it cannot run the binary. The text is a literal, which the parent has at the same address.
-struct SpawnFailure {
-  int error = 0;
-  const char* sandbox_step = nullptr;
-};
-
-[[noreturn]] void ReportSpawnFailure(int fd, const char* sandbox_step = nullptr) {
-  const SpawnFailure failure{errno, sandbox_step};
-  [[maybe_unused]] const ssize_t written = ::write(fd, &failure, sizeof failure);
-  ::_exit(127);
-}
-
-[[noreturn]] void RunChild(const Prepared& child) {
-  const auto fail = [&child] { ReportSpawnFailure(child.error); };
-  ::setpgid(0, 0);
-  if (const char* const step = child.sandbox != nullptr ? child.sandbox->Enter() : nullptr) ReportSpawnFailure(child.error, step);
-  if (::prctl(PR_SET_PDEATHSIG, SIGKILL) != 0) fail();
-  if (::getppid() != child.parent) ::_exit(127);  // the TaskTracker ended in between
-  const rlimit no_core{0, 0};
-  ::setrlimit(RLIMIT_CORE, &no_core);
-  for (int number = 1; number < NSIG; ++number) ::signal(number, SIG_DFL);
-  sigset_t none;
-  sigemptyset(&none);
-  ::sigprocmask(SIG_SETMASK, &none, nullptr);
-  // Both are looked up after the sandbox has made the mounts read-only.
-  const int null = ::open("/dev/null", O_RDONLY);
-  if (null < 0 || ::chdir(child.directory) != 0) fail();
-  // The other three were opened above kErrorFd, so none is overwritten before it is copied.
-  if (::dup2(null, 0) < 0 || ::dup2(child.log, 1) < 0 || ::dup2(child.log, 2) < 0) fail();
-  if (::dup2(child.control, kControlFd) < 0 || ::dup3(child.error, kErrorFd, O_CLOEXEC) < 0) fail();
-  ::syscall(SYS_close_range, static_cast<unsigned>(kErrorFd + 1), ~0U, 0U);
-  ::execve(child.binary, child.arguments, child.environment);
-  ReportSpawnFailure(kErrorFd);
-}
 
 // A job's binary is a copy far from where it was built or installed: shared libraries that come with Tusk, such as the engine of SQL, it finds beside the
 // TaskTracker's own program.
@@ -106,21 +56,6 @@ std::vector<std::string> MakeEnvironment(const ProcessSpec& spec) {
   return variables;
 }
 
-int AboveStandard(int fd) {
-  if (fd < 0) return fd;
-  const int moved = ::fcntl(fd, F_DUPFD_CLOEXEC, kErrorFd + 1);
-  ::close(fd);
-  return moved;
-}
-
-// As execve takes them.
-std::vector<char*> PointersTo(std::vector<std::string>& words) {
-  std::vector<char*> pointers;
-  for (std::string& word : words) pointers.push_back(word.data());
-  pointers.push_back(nullptr);
-  return pointers;
-}
-
 Status CannotRun(const ProcessSpec& spec, int error) {
   std::string why = "cannot run the job's binary " + spec.binary + ": ";
   if (error == ENOEXEC) return FailedPrecondition(why + "it is not a program for this machine");
@@ -128,64 +63,51 @@ Status CannotRun(const ProcessSpec& spec, int error) {
   return FromErrno(error, why.substr(0, why.size() - 2));
 }
 
-Result<Process> SpawnOnce(const ProcessSpec& spec, int* exec_error) {
-  std::array<int, 2> pair{-1, -1};
-  if (::socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, pair.data()) != 0)
-    return FromErrno(errno, "cannot make a socket pair");
-  Fd ours(pair[0]), theirs(AboveStandard(pair[1]));
-  std::array<int, 2> pipe{-1, -1};
-  if (::pipe2(pipe.data(), O_CLOEXEC) != 0) return FromErrno(errno, "cannot make a pipe");
-  Fd error_in(pipe[0]), error_out(AboveStandard(pipe[1]));
-  Fd log(AboveStandard(::open(spec.log.c_str(), O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0644)));
-  if (log.get() < 0) return FromErrno(errno, "cannot open " + spec.log);
-
-  std::vector<std::string> words{spec.binary};
-  words.insert(words.end(), spec.arguments.begin(), spec.arguments.end());
-  std::vector<std::string> variables = MakeEnvironment(spec);
-  const std::vector<char*> arguments = PointersTo(words), environment = PointersTo(variables);
-  const Sandbox* const sandbox = spec.sandbox.get();
-  // A process namespace hides the parent. Such a child notices the parent's early end when its control socket closes.
-  const pid_t parent = sandbox != nullptr && sandbox->has_namespaces() ? 0 : ::getpid();
-  const Prepared child{spec.binary.c_str(),    arguments.data(), environment.data(),
-                       spec.directory.c_str(), theirs.get(),     log.get(),
-                       error_out.get(),        parent,           sandbox};
-  const pid_t pid = sandbox != nullptr ? sandbox->Fork() : ::fork();
-  if (pid < 0) return FromErrno(errno, "cannot start a process for " + spec.binary);
-  if (pid == 0) RunChild(child);
-  ::setpgid(pid, pid);  // also here: whoever comes first, the group exists before anybody signals it
-  error_out.Close();
-  SpawnFailure failure;
-  ssize_t got;
-  do {
-    got = ::read(error_in.get(), &failure, sizeof failure);
-  } while (got < 0 && errno == EINTR);
-  if (got == static_cast<ssize_t>(sizeof failure)) {
-    ::waitpid(pid, nullptr, 0);
-    if (failure.sandbox_step != nullptr)
+Result<pid_t> SpawnWhenNotBusy(const ProcessSpec& spec, const process::SpawnOptions& options) {
+  // A process forked elsewhere while the binary was being written holds it open for writing until its own exec: a moment.
+  for (int tries = 0;; ++tries) {
+    process::SpawnFailure failure;
+    auto pid = process::Spawn(options, &failure);
+    if (!failure.in_child) return pid;
+    if (failure.confinement_step != nullptr) {
       return FromErrno(failure.error,
-                       std::string("cannot confine the job's binary: an error occurred while ") + failure.sandbox_step);
-    *exec_error = failure.error;
-    return CannotRun(spec, failure.error);
+                       std::string("cannot confine the job's binary: an error occurred while ") + failure.confinement_step);
+    }
+    if (failure.error != ETXTBSY || tries == kBusyTries) return CannotRun(spec, failure.error);
+    ::usleep(kBusyPauseMicros);
   }
-  return Process{pid, net::Socket(ours.release())};
 }
 
 }  // namespace
 
 Result<Process> Spawn(const ProcessSpec& spec) {
-  // A process forked elsewhere while the binary was being written holds it open for writing until its own exec: a moment.
-  for (int tries = 0;; ++tries) {
-    int exec_error = 0;
-    auto process = SpawnOnce(spec, &exec_error);
-    if (process.ok() || exec_error != ETXTBSY || tries == kBusyTries) return process;
-    ::usleep(kBusyPauseMicros);
-  }
-}
+  std::array<int, 2> pair{-1, -1};
+  if (::socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, pair.data()) != 0)
+    return FromErrno(errno, "cannot make a socket pair");
+  net::Descriptor ours(pair[0]);
+  const net::Descriptor theirs(pair[1]);
+  const net::Descriptor log(::open(spec.log.c_str(), O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0644));
+  if (!log.valid()) return FromErrno(errno, "cannot open " + spec.log);
 
-std::string DescribeExit(int exit_code, int signal) {
-  if (signal == 0) return "exited with code " + std::to_string(exit_code);
-  const char* name = ::sigabbrev_np(signal);
-  return "was killed by signal " + std::to_string(signal) + (name == nullptr ? "" : " (SIG" + std::string(name) + ")");
+  std::optional<SandboxConfinement> confinement;
+  if (spec.sandbox != nullptr) confinement.emplace(*spec.sandbox);
+  process::SpawnOptions options{.arguments = {spec.binary},
+                                .environment = MakeEnvironment(spec),
+                                .directory = spec.directory,
+                                .descriptors = {{STDIN_FILENO, process::kNullInput},
+                                                {STDOUT_FILENO, log.fd()},
+                                                {STDERR_FILENO, log.fd()},
+                                                {kControlFd, theirs.fd()}},
+                                .close_other_descriptors = true,
+                                .new_process_group = true,
+                                .kill_with_parent = true,
+                                .disable_core_dumps = true,
+                                .reset_signals = process::SignalReset::kAll,
+                                .unblock_signals = true,
+                                .confinement = confinement ? &*confinement : nullptr};
+  options.arguments.insert(options.arguments.end(), spec.arguments.begin(), spec.arguments.end());
+  TUSK_ASSIGN(const pid_t pid, SpawnWhenNotBusy(spec, options));
+  return Process{pid, net::Socket(std::move(ours).Release())};
 }
 
 }  // namespace tusk::mr::tasktracker

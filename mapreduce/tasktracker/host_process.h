@@ -1,4 +1,4 @@
-// Starts the job's binary as a process of its own and says how a process ended, in words.
+// Starts the job's binary as a process of its own.
 //
 // The child gets: its own process group (so that it and its descendants are killed together), SIGKILL when the thread that
 // started it ends (so that nothing outlives the TaskTracker), no core files, default signals, descriptor 3 as its line to the
@@ -36,8 +36,5 @@ struct Process {
 
 // An error says why the binary cannot run: it is not there, not executable, or for another machine.
 Result<Process> Spawn(const ProcessSpec& spec);
-
-// "exited with code 3", "was killed by signal 11 (SIGSEGV)".
-std::string DescribeExit(int exit_code, int signal);
 
 }  // namespace tusk::mr::tasktracker

@@ -9,12 +9,13 @@
 #include <sys/prctl.h>
 #include <sys/stat.h>
 #include <sys/syscall.h>
-#include <sys/wait.h>
 #include <unistd.h>
 
 #include <algorithm>
 #include <array>
 #include <cerrno>
+
+#include "common/process/exit_status.h"
 
 namespace tusk::mr::tasktracker {
 namespace {
@@ -69,10 +70,8 @@ bool CanEnterSandbox(const KernelSupport& kernel) {
   const Sandbox sandbox(kernel, {});
   const pid_t pid = sandbox.Fork();
   if (pid == 0) ::_exit(sandbox.Enter() == nullptr ? 0 : 1);
-  int status = -1;
-  while (pid > 0 && ::waitpid(pid, &status, 0) < 0 && errno == EINTR) {
-  }
-  return status == 0;
+  const auto end = process::Wait(pid);
+  return end.ok() && end->succeeded();
 }
 
 KernelSupport ProbeNamespaces() {

@@ -5,9 +5,9 @@
 #include <pthread.h>
 #include <signal.h>
 #include <sys/socket.h>
-#include <sys/wait.h>
 
 #include "common/net/message_stream.h"
+#include "common/process/exit_status.h"
 #include "mapreduce/protocol/tasktracker.capnp.h"
 
 namespace tusk::mr::tasktracker {
@@ -63,12 +63,10 @@ void TaskHost::Keep() {
     if (keep) said = ReadEvents();
     // The group is killed before its leader is reaped: until then its number cannot belong to anybody else.
     KillHostAndGroup(pid);
-    int status = 0;
-    while (::waitpid(pid, &status, 0) < 0 && errno == EINTR) {
-    }
+    const auto end = process::Wait(pid);
     const std::lock_guard lock(mutex_);
     pid_ = -1;
-    const std::string how = DescribeExit(WIFEXITED(status) ? WEXITSTATUS(status) : 0, WIFSIGNALED(status) ? WTERMSIG(status) : 0);
+    const std::string how = end.ok() ? end->Describe() : "has ended: " + end.status().message();
     why = destroyed_ ? destroy_reason_ : "the job's binary " + (said.empty() ? how : said);
     if (!destroyed_) why += "; see " + spec_.log;
   }
@@ -97,7 +95,7 @@ std::string TaskHost::ReadEvents() {
           auto id = FromWire(event.getExited().getAttempt());
           if (!id.ok()) return "sent a broken event: " + id.status().message();
           std::string how = event.getExited().getReason().cStr();
-          if (how.empty()) how = DescribeExit(event.getExited().getExitCode(), event.getExited().getSignal());
+          if (how.empty()) how = process::ExitStatus{event.getExited().getExitCode(), event.getExited().getSignal()}.Describe();
           if (const auto place = event.getExited().getPlace(); place.size() > 0) how += std::string(" at ") + place.cStr();
           loop_.Post([self = shared_from_this(), id = *id, how = std::move(how)] { self->listener_.exited(id, how); });
           break;

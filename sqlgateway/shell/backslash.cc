@@ -14,6 +14,7 @@
 #include "common/base/nearest.h"
 #include "common/base/time_text.h"
 #include "common/base/try.h"
+#include "common/process/shell_command.h"
 #include "sqlgateway/shell/describe.h"
 #include "sqlgateway/shell/interrupt.h"
 
@@ -268,7 +269,7 @@ Next Echo(const Call& call) {
 Next RunProgram(const Call& call) {
   const char* shell = std::getenv("SHELL");
   const std::string command = call.words.rest.empty() ? (shell != nullptr ? shell : "/bin/sh") : call.words.rest;
-  return ::system(command.c_str()) == 0 ? Next::kOn : call.Refuse("the command failed: " + command);
+  return process::RunShellCommand(command) ? Next::kOn : call.Refuse("the command failed: " + command);
 }
 
 Next SetFolder(const Call& call) {
@@ -323,10 +324,12 @@ Result<std::string> EditText(const std::string& path, const std::string& before)
     ::close(made);
     TUSK_TRY(WriteWhole(file, before));
   }
-  const int code = ::system((std::string(editor != nullptr ? editor : "vi") + " '" + file + "'").c_str());
+  // The editor is a command line, but the file's name must reach it as it is, and not as an option.
+  const std::string argument = process::QuoteForShell(file.starts_with('-') || file.starts_with('+') ? "./" + file : file);
+  const bool edited = process::RunShellCommand(std::string(editor != nullptr ? editor : "vi") + " " + argument);
   auto text = ReadWhole(file);
   if (path.empty()) ::unlink(file.c_str());
-  if (code != 0) return FailedPrecondition("the editor failed; the environment variable EDITOR names another one");
+  if (!edited) return FailedPrecondition("the editor failed; the environment variable EDITOR names another one");
   return text;
 }
 

@@ -6,6 +6,7 @@
 #include <cstdio>
 
 #include "common/cli/progress.h"
+#include "common/process/shell_command.h"
 #include "common/text/lenient_decoder.h"
 #include "sqlgateway/shell/backslash.h"
 #include "sqlgateway/shell/command_words.h"
@@ -23,7 +24,8 @@ class LocalEnd {
     if (!program && ::stat(path.c_str(), &status) == 0 && S_ISDIR(status.st_mode)) {
       return InvalidArgument("cannot copy: " + path + " is a folder");
     }
-    FILE* file = program ? ::popen(path.c_str(), order.from ? "r" : "w") : std::fopen(path.c_str(), order.from ? "re" : "we");
+    const auto direction = order.from ? process::PipeDirection::kFromCommand : process::PipeDirection::kToCommand;
+    FILE* file = program ? process::OpenShellPipe(path, direction) : std::fopen(path.c_str(), order.from ? "re" : "we");
     if (file == nullptr) return FromErrno(errno, "cannot open " + path);
     if (program) IgnoreClosedPipes(true);
     return std::unique_ptr<LocalEnd>(new LocalEnd(file, path, program, order.from ? static_cast<uint64_t>(status.st_size) : 0));
@@ -60,7 +62,7 @@ class LocalEnd {
     FILE* file = std::exchange(file_, nullptr);
     if (!program_) return std::fclose(file) == 0 ? OkStatus() : FromErrno(errno, "cannot write " + path_);
     IgnoreClosedPipes(false);
-    return ::pclose(file) == 0 ? OkStatus() : FailedPrecondition("the program failed: " + path_);
+    return process::CloseShellPipe(file) ? OkStatus() : FailedPrecondition("the program failed: " + path_);
   }
 
  private:

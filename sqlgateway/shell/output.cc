@@ -9,6 +9,7 @@
 #include <cstdlib>
 
 #include "common/base/try.h"
+#include "common/process/shell_command.h"
 
 namespace tusk::sql::shell {
 namespace {
@@ -19,7 +20,7 @@ std::string PagerCommand() {
   for (const char* variable : {"PSQL_PAGER", "PAGER"}) {
     if (const char* command = std::getenv(variable); command != nullptr) return command;
   }
-  return ::system("command -v less >/dev/null 2>&1") == 0 ? "less -S" : "more";
+  return process::RunShellCommand("command -v less >/dev/null 2>&1") ? "less -S" : "more";
 }
 
 }  // namespace
@@ -42,7 +43,7 @@ Status Output::Redirect(const std::string& target) {
   TUSK_TRY(Send());
   if (target_ != nullptr) {
     if (target_is_command_) {
-      ::pclose(target_);
+      process::CloseShellPipe(target_);
       IgnoreClosedPipes(false);
     } else if (std::fclose(target_) != 0) {
       target_ = nullptr;
@@ -52,7 +53,8 @@ Status Output::Redirect(const std::string& target) {
   }
   if (target.empty()) return OkStatus();
   target_is_command_ = target.starts_with('|');
-  target_ = target_is_command_ ? ::popen(target.c_str() + 1, "w") : std::fopen(target.c_str(), "we");
+  target_ = target_is_command_ ? process::OpenShellPipe(target.substr(1), process::PipeDirection::kToCommand)
+                               : std::fopen(target.c_str(), "we");
   if (target_ == nullptr) return FromErrno(errno, "cannot open " + target);
   if (target_is_command_) IgnoreClosedPipes(true);
   return OkStatus();
@@ -69,7 +71,7 @@ Status Output::End() {
 
 void Output::ClosePager() {
   if (pager_ == nullptr) return;
-  ::pclose(pager_);
+  process::CloseShellPipe(pager_);
   pager_ = nullptr;
   IgnoreClosedPipes(false);
 }
@@ -79,7 +81,7 @@ Status Output::Write(std::string_view text) {
   if (undecided_ && static_cast<size_t>(std::count(text_.begin(), text_.end(), '\n')) >= SizeOfTerminal().rows) {
     undecided_ = false;
     if (const std::string command = PagerCommand(); !command.empty()) {
-      pager_ = ::popen(command.c_str(), "w");
+      pager_ = process::OpenShellPipe(command, process::PipeDirection::kToCommand);
       if (pager_ != nullptr) IgnoreClosedPipes(true);
     }
   }

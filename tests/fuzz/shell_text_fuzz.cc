@@ -1,4 +1,4 @@
-// What people and files give the shells: patterns, formats, compressed bytes, logs over HTTP.
+// What people and files give the shells: patterns, formats, and compressed bytes.
 #include <glog/logging.h>
 
 #include "dfs/protocol/acl.h"
@@ -6,7 +6,6 @@
 #include "dfs/shell/glob.h"
 #include "dfs/shell/mode_change.h"
 #include "dfs/shell/text/decompress.h"
-#include "mapreduce/client/http_get.h"
 #include "tests/fuzz/seeds.h"
 
 namespace tusk::fuzz {
@@ -82,11 +81,6 @@ void CheckDecompressor(std::string_view bytes) {
   }
 }
 
-void CheckHttp(std::string_view bytes) {
-  const auto answer = mr::ParseHttpAnswer(bytes);
-  if (answer.ok()) CHECK_LE(answer->body.size(), bytes.size());
-}
-
 }  // namespace
 
 std::vector<std::string> Seeds() {
@@ -108,9 +102,7 @@ std::vector<std::string> Seeds() {
                       "\0\0\0\6\0\0\0\2\1k\0\0\0\7\xff\xff\xff\xff"
                       "0123456789abcdef",
                       4 + 1 + 25 + 1 + 32 + 2 + 4 + 16 + 8 + 6 + 4 + 16),
-          std::string("\x28\xb5\x2f\xfd\x04\x00\x29\x00\x00tusk\n\x00\x00\x00\x00", 18),
-          "HTTP/1.1 200 OK\r\nContent-Length: 5\r\n\r\ntusk\n",
-          "HTTP/1.1 404 Not Found\r\nTransfer-Encoding: chunked\r\n\r\n5\r\ntusk\n\r\n3\r\nabc\r\n0\r\n\r\n"};
+          std::string("\x28\xb5\x2f\xfd\x04\x00\x29\x00\x00tusk\n\x00\x00\x00\x00", 18)};
 }
 
 }  // namespace tusk::fuzz
@@ -122,6 +114,5 @@ extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
   CheckMode(text);
   CheckFormat(text.substr(0, 1024));
   CheckDecompressor(text.substr(0, 4096));
-  CheckHttp(text);
   return 0;
 }

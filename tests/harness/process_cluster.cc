@@ -2,7 +2,6 @@
 
 #include <fcntl.h>
 #include <signal.h>
-#include <sys/wait.h>
 #include <unistd.h>
 
 #include <cerrno>
@@ -11,6 +10,8 @@
 
 #include "cluster/launcher/control_client.h"
 #include "common/base/try.h"
+#include "common/process/exit_status.h"
+#include "common/process/spawn.h"
 #include "dfs/protocol/settings.h"
 #include "mapreduce/protocol/settings.h"
 
@@ -22,36 +23,25 @@ ProcessCluster::RunResult RunProgram(const std::string& path, const std::vector<
   ProcessCluster::RunResult result;
   int pipe_fds[2];
   if (::pipe2(pipe_fds, O_CLOEXEC) != 0) return result;
-  std::vector<char*> argv = {const_cast<char*>(path.c_str())};
-  for (const auto& argument : arguments) argv.push_back(const_cast<char*>(argument.c_str()));
-  argv.push_back(nullptr);
-  std::vector<std::string> environment_text;
-  for (char** entry = environ; *entry != nullptr; ++entry) {
-    if (!std::string_view(*entry).starts_with("TUSK_CONF=")) environment_text.emplace_back(*entry);
-  }
-  if (!config_file.empty()) environment_text.push_back("TUSK_CONF=" + config_file);
-  std::vector<char*> environment;
-  for (auto& entry : environment_text) environment.push_back(entry.data());
-  environment.push_back(nullptr);
-
-  const pid_t pid = ::fork();
-  if (pid == 0) {
-    const int null = ::open("/dev/null", O_RDONLY);
-    ::dup2(null, STDIN_FILENO);
-    ::dup2(pipe_fds[1], STDOUT_FILENO);
-    ::dup2(pipe_fds[1], STDERR_FILENO);
-    ::execve(argv[0], argv.data(), environment.data());
-    ::_exit(127);
-  }
+  std::vector<std::string> environment = process::CurrentEnvironment();
+  std::erase_if(environment, [](const std::string& variable) { return variable.starts_with("TUSK_CONF="); });
+  if (!config_file.empty()) environment.push_back("TUSK_CONF=" + config_file);
+  process::SpawnOptions options{
+      .arguments = {path},
+      .environment = std::move(environment),
+      .descriptors = {{STDIN_FILENO, process::kNullInput}, {STDOUT_FILENO, pipe_fds[1]}, {STDERR_FILENO, pipe_fds[1]}}};
+  options.arguments.insert(options.arguments.end(), arguments.begin(), arguments.end());
+  const auto pid = process::Spawn(options);
   ::close(pipe_fds[1]);
   char buffer[8192];
   for (ssize_t got; (got = ::read(pipe_fds[0], buffer, sizeof(buffer))) > 0 || (got < 0 && errno == EINTR);) {
     if (got > 0) result.output.append(buffer, static_cast<size_t>(got));
   }
   ::close(pipe_fds[0]);
-  int status = 0;
-  ::waitpid(pid, &status, 0);
-  result.exit_code = WIFEXITED(status) ? WEXITSTATUS(status) : 128 + WTERMSIG(status);
+  const auto end = pid.ok() ? process::Wait(*pid) : Result<process::ExitStatus>(pid.status());
+  // As a shell does, this reports a program that cannot be run with the code 127.
+  result.exit_code = end.ok() ? end->shell_code() : 127;
+  if (!end.ok()) result.output += end.status().message() + "\n";
   return result;
 }
 

@@ -1,10 +1,7 @@
 #include "mapreduce/datastream/command/stream_again.h"
 
 #include <signal.h>
-#include <sys/wait.h>
-#include <unistd.h>
 
-#include <cerrno>
 #include <cstdio>
 #include <filesystem>
 #include <fstream>
@@ -13,6 +10,8 @@
 #include "common/base/try.h"
 #include "common/cli/exit_code.h"
 #include "common/net/wire_security.h"
+#include "common/process/exit_status.h"
+#include "common/process/spawn.h"
 #include "mapreduce/client/run_binary.h"
 #include "mapreduce/client/staging_layout.h"
 #include "mapreduce/datastream/status/stream_folder.h"
@@ -69,16 +68,16 @@ class LocalProgram {
 // `words`: with the program at the front. The exit code.
 int RunChild(const char* command, const std::vector<std::string>& words) {
   std::fflush(stdout);
-  const pid_t child = ::fork();
-  if (child == 0) ::_exit(RunWords(command, words));
-  if (child < 0) return cli::Fail(command, FromErrno(errno, "cannot start the program"));
+  const auto child =
+      process::Spawn({.arguments = words, .lookup = process::Lookup::kLikeShell, .description = "the program " + words.front()});
+  if (!child.ok()) return cli::Fail(command, child.status());
   // Ctrl-C is for the child, for example a debugger.
   const auto before = ::signal(SIGINT, SIG_IGN);
-  int end = 0;
-  while (::waitpid(child, &end, 0) < 0 && errno == EINTR) continue;
+  const auto end = process::Wait(*child);
   ::signal(SIGINT, before);
-  if (WIFEXITED(end)) return WEXITSTATUS(end);
-  return cli::Fail(command, Aborted("the program was ended by signal " + std::to_string(WTERMSIG(end))));
+  if (!end.ok()) return cli::Fail(command, end.status());
+  if (end->exited()) return end->code;
+  return cli::Fail(command, Aborted("the program was ended by signal " + std::to_string(end->signal)));
 }
 
 }  // namespace

@@ -4,8 +4,8 @@
 #include <thread>
 
 #include "common/base/try.h"
+#include "common/http/http_client.h"
 #include "common/net/socket.h"
-#include "mapreduce/client/http_get.h"
 
 namespace tusk::stream {
 namespace {
@@ -36,11 +36,18 @@ class ToHttp final : public Receiving {
   }
 
  private:
+  Result<http::ClientResponse> Post(std::string_view record, const std::string& key) const {
+    TUSK_ASSIGN(const http::ServerAndTarget sink, http::SplitHttpUrl(url_));
+    return http::Fetch(sink.server,
+                       {.method = "POST", .target = sink.target, .headers = {{"Idempotency-Key", key}}, .body = record},
+                       {.propagate_trace = true});
+  }
+
   // A receiver that is gone holds the stream up. After the last try the driver begins anew, and looks whether it is to stop.
   Status Deliver(std::string_view record, const std::string& key) {
     Status why;
     for (auto pause = kFirstPause; pause <= kLongestPause; pause *= 2) {
-      const auto answer = mr::HttpPost(url_, record, {{"Idempotency-Key", key}});
+      const auto answer = Post(record, key);
       if (answer.ok() && answer->status / 100 == 2) {
         if (!why.ok()) tell_waiting(OkStatus());
         return OkStatus();

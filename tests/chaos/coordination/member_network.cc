@@ -44,7 +44,8 @@ Status MemberNetwork::Ip(const std::string& words) const {
   int ended = 0;
   while (::waitpid(pid, &ended, 0) < 0 && errno == EINTR) continue;
   if (ended == 0) return OkStatus();
-  return FailedPrecondition("ip " + words + " " + cluster::Process::DescribeEnd(ended) + ": " + cluster::LogTail(log_file_, 1));
+  return FailedPrecondition("ip " + words + " " + cluster::Process::DescribeEnd(process::ExitStatus::FromWaitStatus(ended)) +
+                            ": " + cluster::LogTail(log_file_, 1));
 }
 
 Status MemberNetwork::Build(int members) {

@@ -124,7 +124,8 @@ Status Members::CheckAlive() {
     if (one.pid < 0 || ::waitpid(one.pid, &ended, WNOHANG) != one.pid) continue;
     one.pid = -1;
     if (!one.disk_was_full) {
-      return Internal("member " + std::to_string(member + 1) + " " + cluster::Process::DescribeEnd(ended) + ":\n" +
+      return Internal("member " + std::to_string(member + 1) + " " +
+                      cluster::Process::DescribeEnd(process::ExitStatus::FromWaitStatus(ended)) + ":\n" +
                       cluster::LogTail(DirectoryOf(member) + ".log", 20));
     }
     TUSK_TRY(StartMember(member));

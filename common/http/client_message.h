@@ -1,0 +1,62 @@
+// The messages of the HTTP client: writes requests, and parses responses with Boost.Beast. It uses no socket.
+//
+// Limits: 64 KiB for the headers, including those of interim (1xx) responses, and the same for a chunk's header or the trailer.
+// Thread: one for each parser.
+#pragma once
+
+#include <cstdint>
+#include <memory>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "common/base/result.h"
+
+namespace tusk::http {
+
+struct ClientRequest {
+  std::string method = "GET";
+  // The path and the query, already percent-encoded.
+  std::string target = "/";
+  // The headers other than Host, Connection and Content-Length, which are added.
+  std::vector<std::pair<std::string, std::string>> headers = {};
+  std::string_view body = {};
+  bool keep_alive = false;
+};
+
+struct ClientResponse {
+  int status = 0;
+  std::string body;
+};
+
+// Returns kInvalidArgument if a part has a character, such as a line break, that would change the structure of the request.
+Result<std::string> SerializeRequest(const ClientRequest& request, std::string_view host);
+
+// Parses one response from bytes that arrive in any portions, and skips the interim responses before it. The body may have a
+// length, be chunked, or end with the connection.
+//
+// Errors: kCorruption if the bytes are not HTTP or end early, and kResourceExhausted beyond a limit. Errors are final.
+class ResponseParser {
+ public:
+  // The response to a HEAD request has no body, whatever its headers say.
+  explicit ResponseParser(uint64_t max_body_bytes, bool is_head_request = false);
+  ResponseParser(ResponseParser&&) noexcept;
+  ResponseParser& operator=(ResponseParser&&) noexcept;
+  ~ResponseParser();
+
+  // Bytes after the end of the response are ignored.
+  Status Add(std::string_view bytes);
+  // Tells the parser that the connection has ended. If this succeeds, the response is complete.
+  Status Finish();
+
+  bool done() const;
+  // Returns what has been parsed so far. A caller that streams the body may clear it between calls.
+  ClientResponse& response();
+
+ private:
+  class Impl;
+  std::unique_ptr<Impl> impl_;
+};
+
+}  // namespace tusk::http

@@ -1,0 +1,87 @@
+#include "common/http/http_client.h"
+
+#include <algorithm>
+#include <span>
+#include <utility>
+
+#include "common/base/try.h"
+#include "common/trace/trace.h"
+
+namespace tusk::http {
+namespace {
+
+constexpr size_t kClientBufferBytes = 64 << 10;
+constexpr std::chrono::milliseconds kServerCloseTimeout{100};
+constexpr int kStatusTemporaryRedirect = 307;
+
+}  // namespace
+
+Result<ServerAndTarget> SplitHttpUrl(const std::string& url) {
+  constexpr std::string_view kScheme = "http://";
+  if (!url.starts_with(kScheme)) return InvalidArgument("\"" + url + "\" is not an http:// address");
+  const size_t slash = std::min(url.find('/', kScheme.size()), url.size());
+  TUSK_ASSIGN(net::Endpoint server, net::ParseEndpoint(url.substr(kScheme.size(), slash - kScheme.size()), 80));
+  return ServerAndTarget{std::move(server), slash == url.size() ? "/" : url.substr(slash)};
+}
+
+ClientConnection::ClientConnection(net::Socket socket, std::string host, const ClientOptions& options, TimePoint opened)
+    : socket_(std::move(socket)), host_(std::move(host)), options_(options), opened_(opened), buffer_(kClientBufferBytes, '\0') {}
+
+Result<ClientConnection> ClientConnection::Open(const net::Endpoint& server, const ClientOptions& options) {
+  const TimePoint opened = Clock::System().Now();
+  const auto timeout = std::min(options.connect_timeout, options.total_timeout.value_or(options.connect_timeout));
+  TUSK_ASSIGN(net::Socket socket, net::Socket::Connect(server, timeout, {.foreign = !options.authenticate}));
+  return ClientConnection(std::move(socket), server.ToString(), options, opened);
+}
+
+Result<ClientResponse> ClientConnection::Send(ClientRequest request, const BodyConsumer& consumer) {
+  if (const trace::Context context = trace::Current(); options_.propagate_trace && context.short_id() != 0) {
+    request.headers.emplace_back("traceparent", trace::FormatTraceparent(context));
+  }
+  TUSK_ASSIGN(const std::string bytes, SerializeRequest(request, host_));
+  TUSK_TRY(ArmTimeout(request));
+  TUSK_TRY(socket_.WriteFully(std::as_bytes(std::span(bytes))));
+
+  ResponseParser parser(options_.max_body_bytes, request.method == "HEAD");
+  ClientResponse& response = parser.response();
+  while (!parser.done()) {
+    TUSK_TRY(ArmTimeout(request));
+    TUSK_ASSIGN(const size_t got, socket_.ReadSome(std::as_writable_bytes(std::span(buffer_))));
+    const Status parsed = got == 0 ? parser.Finish() : parser.Add({buffer_.data(), got});
+    if (!parsed.ok()) return parsed.WithContext("http://" + host_ + request.target);
+    if (consumer && !response.body.empty()) {
+      const bool wants_more = consumer(response.body);
+      response.body.clear();
+      if (!wants_more) return std::move(response);
+    }
+  }
+  if (!request.keep_alive) AwaitClose();
+  return std::move(response);
+}
+
+Status ClientConnection::ArmTimeout(const ClientRequest& request) {
+  if (!options_.total_timeout) return socket_.SetTimeout(options_.idle_timeout);
+  const auto left = std::chrono::ceil<std::chrono::milliseconds>(opened_ + *options_.total_timeout - Clock::System().Now());
+  if (left.count() > 0) return socket_.SetTimeout(std::min(left, options_.idle_timeout));
+  return DeadlineExceeded("no whole answer from http://" + host_ + request.target + " within " +
+                          std::to_string(options_.total_timeout->count()) + " ms");
+}
+
+// The side that closes first keeps its port in TIME_WAIT, and a client that sends many requests would run out of ports.
+void ClientConnection::AwaitClose() {
+  if (socket_.SetTimeout(kServerCloseTimeout).ok()) (void)socket_.ReadSome(std::as_writable_bytes(std::span(buffer_)));
+}
+
+Result<ClientResponse> Fetch(const net::Endpoint& server, ClientRequest request, const ClientOptions& options) {
+  TUSK_ASSIGN(ClientConnection connection, ClientConnection::Open(server, options));
+  return connection.Send(std::move(request));
+}
+
+Result<ClientResponse> GetFromDaemon(const net::Endpoint& server, const std::string& target, ClientOptions options) {
+  TUSK_ASSIGN(ClientResponse response, Fetch(server, {.target = target}, options));
+  if (response.status != kStatusTemporaryRedirect) return response;
+  options.authenticate = true;
+  return Fetch(server, {.target = target}, options);
+}
+
+}  // namespace tusk::http
