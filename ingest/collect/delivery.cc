@@ -1,5 +1,7 @@
 #include "ingest/collect/delivery.h"
 
+#include <glog/logging.h>
+
 #include <algorithm>
 
 #include "common/base/try.h"
@@ -25,6 +27,7 @@ Result<bool> Delivery::Send(const Piece& piece) {
     if (out_->position() == piece.bytes && !piece.sealed) return false;
     const uint64_t before = out_->position();
     TUSK_TRY(Copy(piece));
+    DCHECK_GE(out_->position(), piece.bytes) << "a part of " << piece.target << " has not been sent";
     TUSK_TRY(piece.sealed ? out_->Close() : out_->Sync());
     sent_bytes_ += piece.bytes - before;
     if (!piece.sealed) return true;
@@ -36,6 +39,7 @@ Result<bool> Delivery::Send(const Piece& piece) {
 
 // Opens the piece's file, unless it is complete.
 Status Delivery::TakeOver(const Piece& piece) {
+  DCHECK(out_ == nullptr) << "recovering the lease would take the file from this delivery's own stream";
   const auto closed = files_.RecoverLease(piece.target);
   if (closed.status().code() == Code::kNotFound) {
     TUSK_ASSIGN(out_, files_.Create(piece.target, {.bytes_follow = true, .durable = true}));

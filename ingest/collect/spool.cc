@@ -1,5 +1,7 @@
 #include "ingest/collect/spool.h"
 
+#include <glog/logging.h>
+
 #include <algorithm>
 #include <charconv>
 #include <cinttypes>
@@ -141,6 +143,7 @@ Status Spool::Add(std::string_view lines, const std::string& position, const Nam
 Status Spool::Seal() {
   if (!Growing()) return OkStatus();
   SpoolState next = State();
+  DCHECK(!next.pieces.empty() && !next.pieces.back().sealed) << "only the thread that adds records seals a piece";
   next.pieces.back().sealed = true;
   return Store(std::move(next));
 }
@@ -148,6 +151,8 @@ Status Spool::Seal() {
 Status Spool::Store(SpoolState next) {
   TUSK_TRY(storage::WriteFileAtomically(disk_, storage::JoinPath(folder_, kStateFile), EncodeSpoolState(next)));
   const std::lock_guard lock(mutex_);
+  DCHECK_EQ(next.id, state_.id);
+  DCHECK_GE(next.next_number, state_.next_number) << "the number of a piece would be used twice";
   while (!next.pieces.empty() && next.pieces.front().number <= dropped_) next.pieces.pop_front();
   state_ = std::move(next);
   return OkStatus();
@@ -168,6 +173,9 @@ Result<std::unique_ptr<storage::File>> Spool::OpenPiece(const Piece& piece) cons
 }
 
 Status Spool::Drop(const Piece& oldest) {
+  const std::optional<Piece> first = Oldest();
+  CHECK(first && first->number == oldest.number) << "only the oldest piece of " << folder_ << " can have been sent";
+  CHECK(first->sealed && first->bytes == oldest.bytes) << PathOf(oldest) << " may have records that have not been sent";
   TUSK_TRY(storage::RemoveIfThere(disk_, PathOf(oldest)));
   // From now on the file in the DFS may be moved away, and a piece that came back would be sent again.
   TUSK_TRY(disk_.SyncDirectory(folder_));

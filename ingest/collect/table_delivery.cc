@@ -1,5 +1,7 @@
 #include "ingest/collect/table_delivery.h"
 
+#include <glog/logging.h>
+
 #include <algorithm>
 
 #include "common/base/json_text.h"
@@ -111,7 +113,10 @@ Status TableDelivery::OpenStream() {
 }
 
 Status TableDelivery::SendLines(const Piece& piece) {
+  CHECK_EQ(place_->piece, piece.target) << "the position in one piece would be applied to another";
   const uint64_t begin = place_->byte;
+  DCHECK_LT(begin, piece.bytes);
+  DCHECK(writer_ != nullptr);
   TUSK_ASSIGN(const auto file, spool_.OpenPiece(piece));
   lines_.resize(std::min(kStepBytes, piece.bytes - begin));
   TUSK_TRY(storage::ReadExactly(*file, begin, std::as_writable_bytes(std::span(lines_))));
