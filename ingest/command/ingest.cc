@@ -48,7 +48,7 @@ Status Retry(const IngestFlags& flags, const config::Config& config) {
 int RunIngest(const IngestFlags& flags, const config::Config& config) {
   if (flags.verb == IngestFlags::Verb::kServe) return ServeIngest(config);
   if (flags.verb == IngestFlags::Verb::kLoad) return RunIngestLoad(flags, config);
-  const Status retried = AsSentence(Retry(flags, config));
+  const Status retried = ToPlainStatus(Retry(flags, config));
   return retried.ok() ? cli::kExitOk : cli::Fail("tusk ingest retry", retried);
 }
 

@@ -48,10 +48,10 @@ std::string CheckQuery(const tables::Metadata& table) {
 }
 
 Result<RowErrors> ReadProblems(engine::Engine& engine, const std::string& query) {
-  TUSK_ASSIGN(const auto rows, worker::Answer(engine.Run(query)));
+  TUSK_ASSIGN(const auto rows, engine.Run(query));
   RowErrors errors;
   while (true) {
-    TUSK_ASSIGN(const size_t count, worker::Answer(rows->Next()));
+    TUSK_ASSIGN(const size_t count, rows->Next());
     if (count == 0) return errors;
     for (size_t row = 0; row < count; ++row)
       errors[std::stoull(rows->Text(row, 0).value_or("0"))] = rows->Text(row, 1).value_or("");
@@ -68,9 +68,10 @@ Status TryDefaults(engine::Engine& engine, Schema* schema) {
     const auto alone = std::make_shared<tables::Snapshot>();
     alone->metadata.fields = {schema->metadata.fields[i]};
     alone->metadata.partition_columns = schema->metadata.partition_columns;
-    const auto error = engine.Execute("SELECT " + worker::FittedColumns({{"", schema->metadata.name, 1, ""}, alone}, {""}));
-    if (error)
-      column.default_problem = "The row has no value for " + column.path + ", and the default fails: " + error->message + ".";
+    const Status tried = engine.Execute("SELECT " + worker::FittedColumns({{"", schema->metadata.name, 1, ""}, alone}, {""}));
+    if (!tried.ok())
+      column.default_problem =
+          "The row has no value for " + column.path + ", and the default fails: " + FromStatus(tried).message + ".";
   }
   return OkStatus();
 }

@@ -20,7 +20,7 @@ class LetterSorter {
 
   // For WritePackedRows.
   Result<std::string_view> NextRows() {
-    TUSK_ASSIGN(const size_t count, worker::Answer(letters_.Next()));
+    TUSK_ASSIGN(const size_t count, letters_.Next());
     std::vector<std::string> texts;
     for (size_t row = 0; row < count; ++row) texts.push_back(letters_.Text(row, kData).value_or("null"));
     JsonRows rows(*schema_, {texts.begin(), texts.end()}, false);
@@ -81,8 +81,7 @@ Result<Retried> RetryDeadLetters(Engines& engines, const std::shared_ptr<dfs::Fi
 
   worker::Work reading = reader->NewWork("", nullptr), writing = writer->NewWork(std::to_string(SecureRandom64()), nullptr);
   const std::string source = reading.names.Mark({letters, folder});
-  TUSK_ASSIGN(const auto rows,
-              worker::Answer(reading.engine.Run("SELECT " + std::string(LetterSorter::kColumns) + " FROM " + source)));
+  TUSK_ASSIGN(const auto rows, reading.engine.Run("SELECT " + std::string(LetterSorter::kColumns) + " FROM " + source));
   LetterSorter sorter(*rows, schema,
                       {.now_ms = Clock::System().WallMillis(), .dead_letters = true, .check = engines.Check(schema, files)});
   TUSK_ASSIGN(auto good,

@@ -6,7 +6,7 @@
 namespace tusk::sql {
 
 Result<std::unique_ptr<FileRows>> FileRows::Make(std::shared_ptr<dfs::FileSystem> files) {
-  TUSK_ASSIGN(auto engine, worker::Answer(engine::Engine::Open({.memory_bytes = 512ull << 20, .threads = 1})));
+  TUSK_ASSIGN(auto engine, engine::Engine::Open({.memory_bytes = 512ull << 20, .threads = 1}));
   std::unique_ptr<FileRows> rows(new FileRows(std::move(engine)));
   rows->engine_->UseFiles(std::move(files));
   rows->engine_->UseTables([table = &rows->table_](const std::string&, const std::string&) -> engine::Found { return *table; });
@@ -17,14 +17,14 @@ Status FileRows::Begin(engine::TableData table, const std::string& sql) {
   rows_.reset();
   in_chunk_ = next_ = 0;
   table_ = std::move(table);
-  TUSK_ASSIGN(rows_, worker::Answer(engine_->Run(sql)));
+  TUSK_ASSIGN(rows_, engine_->Run(sql));
   rows_->SetFormats(std::vector<int16_t>(rows_->columns().size(), 1));
   return OkStatus();
 }
 
 Result<bool> FileRows::Next() {
   if (ends_chunk()) {
-    TUSK_ASSIGN(in_chunk_, worker::Answer(rows_->Next()));
+    TUSK_ASSIGN(in_chunk_, rows_->Next());
     next_ = 0;
     if (in_chunk_ == 0) return false;
   }

@@ -1,6 +1,6 @@
 // Rows out of data files of a table, one after the other and always in the same order, by an engine of their own.
 //
-// Errors: the engine's, as worker::Answer gives them. Thread: one.
+// Errors: those of the engine. Thread: one.
 #pragma once
 
 #include <memory>

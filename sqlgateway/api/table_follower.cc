@@ -26,7 +26,7 @@ constexpr std::string_view kBeginAnew = "; submit the stream under another --nam
 // Other codes would blame the stream's program, or one of its tasks.
 Status ForStream(const Status& status, const std::string& table) {
   if (status.code() == Code::kInvalidArgument) return status;
-  return IoError("cannot read " + table + ": " + AsSentence(status).message());
+  return IoError("cannot read " + table + ": " + ToPlainStatus(status).message());
 }
 
 // The table as it is, without the rows of its row log.
@@ -42,7 +42,7 @@ Result<OpenedTable> OpenFollowed(const FollowedTable& table) {
   TUSK_ASSIGN(auto session, TableSession::Open(table.files, table.warehouse, ""));
   const auto found = session->NewWork("", nullptr).names.GetTable(name.name);
   // SQL's refusals, as of a name that is not there or is a view's.
-  if (found.status().code() == Code::kFailedPrecondition) return InvalidArgument(AsSentence(found.status()).message());
+  if (found.status().code() == Code::kFailedPrecondition) return InvalidArgument(ToPlainStatus(found.status()).message());
   TUSK_TRY(found.status());
   TUSK_ASSIGN(auto newest, session->catalog().Snapshot(found->folder));
   if (name.version > newest->version)

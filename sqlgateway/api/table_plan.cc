@@ -36,10 +36,10 @@ std::vector<std::string> HostsOf(const dfs::LocatedFile& file, uint64_t begin, u
 // Row groups of a large file, put together to pieces of about `split_bytes`.
 Result<std::vector<TablePiece>> Cut(TableSession& session, size_t number, const std::string& path,
                                     const dfs::LocatedFile& located, uint64_t split_bytes) {
-  TUSK_ASSIGN(const auto rows,
-              worker::Answer(session.engine().Run(
-                  "SELECT any_value(row_group_num_rows), sum(total_compressed_size)::BIGINT FROM parquet_metadata(" +
-                  engine::QuoteText("dfs://" + path) + ") GROUP BY row_group_id ORDER BY row_group_id")));
+  TUSK_ASSIGN(
+      const auto rows,
+      session.engine().Run("SELECT any_value(row_group_num_rows), sum(total_compressed_size)::BIGINT FROM parquet_metadata(" +
+                           engine::QuoteText("dfs://" + path) + ") GROUP BY row_group_id ORDER BY row_group_id"));
   std::vector<TablePiece> pieces;
   uint64_t row = 0, begin = 0;
   TablePiece piece{.file = number};
@@ -50,7 +50,7 @@ Result<std::vector<TablePiece>> Cut(TableSession& session, size_t number, const 
     pieces.push_back(std::exchange(piece, {.file = number, .first_row = row}));
   };
   while (true) {
-    TUSK_ASSIGN(const size_t count, worker::Answer(rows->Next()));
+    TUSK_ASSIGN(const size_t count, rows->Next());
     if (count == 0) break;
     for (size_t i = 0; i < count; ++i) {
       const uint64_t group_rows = std::strtoull(rows->Text(i, 0).value_or("0").c_str(), nullptr, 10),

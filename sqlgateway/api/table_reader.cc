@@ -45,7 +45,7 @@ Result<bool> TableReader::Advance() {
 bool TableReader::Next() {
   if (!status_.ok()) return false;
   const auto more = Advance();
-  if (!more.ok()) status_ = AsSentence(more.status());
+  if (!more.ok()) status_ = ToPlainStatus(more.status());
   return more.ok() && *more;
 }
 

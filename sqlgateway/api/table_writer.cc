@@ -24,7 +24,7 @@ void TableWriter::Copy(const dialect::Name& table, std::vector<std::string> colu
       work, dialect::Copy{.table = table, .columns = std::move(columns), .from = true, .options = {{"format", "csv"}}});
   session_.EndStatement();
   const std::lock_guard lock(mutex_);
-  status_ = AsSentence(copied.status());
+  status_ = ToPlainStatus(copied.status());
   stopped_ = true;
   changed_.notify_all();
 }

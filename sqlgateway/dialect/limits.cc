@@ -36,8 +36,8 @@ bool IsOneOf(const Scanner& scanner, const Token& token, const std::array<std::s
 
 }  // namespace
 
-std::variant<size_t, SqlError> DepthOf(std::string_view text) {
-  const auto refuse = [](std::string message) { return SqlError{std::string(sqlstate::kTooComplex), std::move(message)}; };
+Result<size_t> DepthOf(std::string_view text) {
+  const auto refuse = [](std::string message) { return ToStatus({std::string(sqlstate::kTooComplex), std::move(message)}); };
   if (text.size() > kMaxBytes) return refuse("the statement has more than 256 MiB; load data with COPY");
   Scanner scanner(text);
   std::vector<NestingLevel> levels(1);

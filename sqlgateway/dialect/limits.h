@@ -6,8 +6,8 @@
 #include <cstddef>
 #include <functional>
 #include <string_view>
-#include <variant>
 
+#include "common/base/result.h"
 #include "sqlgateway/protocol/sql_error.h"
 
 namespace tusk::sql::dialect {
@@ -19,7 +19,7 @@ inline constexpr size_t kMaxNesting = 1000, kMaxChain = 10'000;
 inline constexpr size_t kMaxTokens = 4'000'000, kMaxBytes = size_t{256} << 20;
 
 // How deep the parser's recursion can go for this text, or why it may not be parsed: 54001.
-std::variant<size_t, SqlError> DepthOf(std::string_view text);
+Result<size_t> DepthOf(std::string_view text);
 
 // Runs it where the stack holds for that depth: here, or on a thread with a large stack. False: there was no memory for one, and it did not run.
 [[nodiscard]] bool RunWithStackFor(size_t depth, const std::function<void()>& work);

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "common/base/try.h"
 #include "sqlgateway/dialect/duck_queries.h"
 #include "sqlgateway/dialect/file_names.h"
 #include "sqlgateway/dialect/limits.h"
@@ -14,7 +15,11 @@
 namespace tusk::sql::dialect {
 namespace {
 
-using ParsedStatements = std::variant<std::vector<Statement>, SqlError>;
+using ParsedStatements = Result<std::vector<Statement>>;
+
+bool IsSyntaxError(const ParsedStatements& parsed) {
+  return !parsed.ok() && FromStatus(parsed.status()).code == sqlstate::kSyntaxError;
+}
 
 size_t CountCharacters(std::string_view text) {
   return static_cast<size_t>(std::count_if(text.begin(), text.end(), [](char c) { return (c & 0xC0) != 0x80; }));
@@ -58,7 +63,7 @@ ParsedStatements StatementsOf(const SyntaxTree& tree, std::string_view text, std
     const TextRange range = StatementRange(original, begin, begin + length);
     Notes notes{.source = text, .view = view, .files = files};
     Understood understood = UnderstandWhole(*raw->stmt, &notes);
-    if (notes.error) return std::move(*notes.error);
+    if (notes.error) return ToStatus(*notes.error);
     Statement& statement = statements.emplace_back();
     statement.text = original.substr(range.begin, range.end - range.begin);
     statement.position = CountCharacters(original.substr(0, range.begin));
@@ -78,20 +83,19 @@ ParsedStatements ParsePostgres(const std::string& original, const std::string& v
   std::vector<std::string> files;
   constexpr size_t kMaxFiles = 100;  // each is another run of the parser
   while (true) {
-    std::variant<SyntaxTree, SqlError> parsed = SyntaxTree::Parse(text);
-    if (const auto* tree = std::get_if<SyntaxTree>(&parsed)) return StatementsOf(*tree, text, original, files, view);
-    SqlError& error = std::get<SqlError>(parsed);
-    if (files.size() == kMaxFiles || !ReplaceFileName(&text, error.position, &files)) return std::move(error);
+    Result<SyntaxTree> parsed = SyntaxTree::Parse(text);
+    if (parsed.ok()) return StatementsOf(*parsed, text, original, files, view);
+    const SqlError error = FromStatus(parsed.status());
+    if (files.size() == kMaxFiles || !ReplaceFileName(&text, error.position, &files)) return parsed.status();
   }
 }
 
 ParsedStatements ParseWithRoom(const std::string& text, const std::string& view = {}) {
-  const std::variant<size_t, SqlError> depth = DepthOf(text);
-  if (const auto* error = std::get_if<SqlError>(&depth)) return *error;
-  ParsedStatements parsed;
-  if (!RunWithStackFor(std::get<size_t>(depth), [&] { parsed = ParsePostgres(text, view); })) {
-    return SqlError{std::string(sqlstate::kOutOfMemory),
-                    "there is no memory to parse so deep a statement; try again, or send a simpler one"};
+  TUSK_ASSIGN(const size_t depth, DepthOf(text));
+  ParsedStatements parsed = std::vector<Statement>();
+  if (!RunWithStackFor(depth, [&] { parsed = ParsePostgres(text, view); })) {
+    return ToStatus({std::string(sqlstate::kOutOfMemory),
+                     "there is no memory to parse so deep a statement; try again, or send a simpler one"});
   }
   return parsed;
 }
@@ -115,9 +119,8 @@ std::vector<TextRange> SplitAtSemicolons(std::string_view text) {
 // All but the first row are passed on as written.
 ParsedStatements ParseInsertOfRows(std::string_view text, const ValueRows& rows) {
   ParsedStatements parsed = ParsePostgres(std::string(text.substr(0, rows.first_end)));
-  auto* const statements = std::get_if<std::vector<Statement>>(&parsed);
-  if (statements == nullptr) return parsed;
-  for (Statement& statement : *statements) {
+  if (!parsed.ok()) return parsed;
+  for (Statement& statement : *parsed) {
     statement.text = StatementText(text);
     if (auto* insert = std::get_if<Insert>(&statement.body))
       insert->sql = "VALUES " + std::string(text.substr(rows.begin, rows.end - rows.begin));
@@ -126,7 +129,7 @@ ParsedStatements ParseInsertOfRows(std::string_view text, const ValueRows& rows)
 }
 
 // One statement that PostgreSQL's parser has refused.
-ParsedStatements ParseWithDuck(const std::string& text, SqlError error, const Accepts& accepts) {
+ParsedStatements ParseWithDuck(const std::string& text, const Status& error, const Accepts& accepts) {
   if (accepts(text)) return std::vector<Statement>{{text, 0, "SELECT", HighestParameter(text), Query{text}}};
   const std::optional<EmbeddedQuery> place = FindEmbeddedQuery(text);
   if (!place) return error;
@@ -134,10 +137,9 @@ ParsedStatements ParseWithDuck(const std::string& text, SqlError error, const Ac
   around.replace(place->begin, place->end - place->begin, "SELECT 1");
   const std::string query = text.substr(place->begin, place->end - place->begin);
   ParsedStatements parsed = ParseWithRoom(around);
-  auto* const statements = std::get_if<std::vector<Statement>>(&parsed);
-  if (statements == nullptr || statements->size() != 1 || !accepts(query)) return error;
-  statements->front().text = text;
-  ReplaceQuery(query, &statements->front());
+  if (!parsed.ok() || parsed->size() != 1 || !accepts(query)) return error;
+  parsed->front().text = text;
+  ReplaceQuery(query, &parsed->front());
   return parsed;
 }
 
@@ -145,30 +147,27 @@ ParsedStatements ParseWithDuck(const std::string& text, SqlError error, const Ac
 
 ParsedStatements ParseView(const std::string& text, const std::string& view, const Accepts& accepts) {
   ParsedStatements parsed = ParseWithRoom(text, view);
-  const auto* const refused = std::get_if<SqlError>(&parsed);
-  if (refused != nullptr && refused->code == sqlstate::kSyntaxError) return Parse(text, accepts);
+  if (IsSyntaxError(parsed)) return Parse(text, accepts);
   return parsed;
 }
 
 ParsedStatements Parse(std::string_view text, const Accepts& accepts) {
   if (const std::optional<ValueRows> rows = FindValueRows(text)) return ParseInsertOfRows(text, *rows);
   ParsedStatements whole = ParseWithRoom(std::string(text));
-  const auto* const refused = std::get_if<SqlError>(&whole);
-  if (refused == nullptr || refused->code != sqlstate::kSyntaxError || !accepts) return whole;
+  if (!IsSyntaxError(whole) || !accepts) return whole;
   // One statement that only DuckDB knows makes PostgreSQL's parser refuse the whole text.
   std::vector<Statement> statements;
   for (const TextRange& range : SplitAtSemicolons(text)) {
     const std::string part(text.substr(range.begin, range.end - range.begin));
     const size_t position = CountCharacters(text.substr(0, range.begin));
     ParsedStatements parsed = ParseWithRoom(part);
-    if (auto* syntax = std::get_if<SqlError>(&parsed); syntax != nullptr && syntax->code == sqlstate::kSyntaxError) {
-      parsed = ParseWithDuck(part, *syntax, accepts);
+    if (IsSyntaxError(parsed)) parsed = ParseWithDuck(part, parsed.status(), accepts);
+    if (!parsed.ok()) {
+      SqlError error = FromStatus(parsed.status());
+      if (error.position > 0) error.position += position;
+      return ToStatus(error);
     }
-    if (auto* error = std::get_if<SqlError>(&parsed)) {
-      if (error->position > 0) error->position += position;
-      return parsed;
-    }
-    for (Statement& statement : std::get<std::vector<Statement>>(parsed)) {
+    for (Statement& statement : *parsed) {
       statement.position += position;
       statements.push_back(std::move(statement));
     }

@@ -8,9 +8,9 @@
 #include <functional>
 #include <string>
 #include <string_view>
-#include <variant>
 #include <vector>
 
+#include "common/base/result.h"
 #include "sqlgateway/dialect/statement.h"
 #include "sqlgateway/protocol/sql_error.h"
 
@@ -19,9 +19,8 @@ namespace tusk::sql::dialect {
 // Whether DuckDB's parser takes the text, as one statement that returns rows and changes nothing.
 using Accepts = std::function<bool(const std::string& text)>;
 
-std::variant<std::vector<Statement>, SqlError> Parse(std::string_view text, const Accepts& accepts);
+Result<std::vector<Statement>> Parse(std::string_view text, const Accepts& accepts);
 // The same for a view's query: `view` stands before the schema of each relation in it, so that whoever looks them up knows on whose behalf.
-std::variant<std::vector<Statement>, SqlError> ParseView(const std::string& text, const std::string& view,
-                                                         const Accepts& accepts);
+Result<std::vector<Statement>> ParseView(const std::string& text, const std::string& view, const Accepts& accepts);
 
 }  // namespace tusk::sql::dialect

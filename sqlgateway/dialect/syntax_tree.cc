@@ -41,7 +41,7 @@ SyntaxTree::SyntaxTree() : arena_(std::make_unique<Arena>()) {}
 SyntaxTree::~SyntaxTree() = default;
 SyntaxTree::SyntaxTree(SyntaxTree&&) noexcept = default;
 
-std::variant<SyntaxTree, SqlError> SyntaxTree::Parse(const std::string& text) {
+Result<SyntaxTree> SyntaxTree::Parse(const std::string& text) {
   const PgQueryProtobufParseResult parsed = pg_query_parse_protobuf(text.c_str());
   if (parsed.error != nullptr) {
     const std::string_view message = parsed.error->message;
@@ -51,7 +51,7 @@ std::variant<SyntaxTree, SqlError> SyntaxTree::Parse(const std::string& text) {
     SqlError error{std::string(feature ? sqlstate::kNotSupported : sqlstate::kSyntaxError), std::string(message)};
     error.position = parsed.error->cursorpos > 0 ? static_cast<size_t>(parsed.error->cursorpos) : 0;
     pg_query_free_protobuf_parse_result(parsed);
-    return error;
+    return ToStatus(error);
   }
   SyntaxTree tree;
   ProtobufCAllocator allocator{
@@ -63,7 +63,8 @@ std::variant<SyntaxTree, SqlError> SyntaxTree::Parse(const std::string& text) {
       pg_query__parse_result__unpack(&allocator, parsed.parse_tree.len, reinterpret_cast<const uint8_t*>(parsed.parse_tree.data));
   pg_query_free_protobuf_parse_result(parsed);
   if (tree.result_ == nullptr) {
-    return SqlError{std::string(sqlstate::kOutOfMemory), "the statement is too large for the parser's memory; send less at once"};
+    return ToStatus(
+        {std::string(sqlstate::kOutOfMemory), "the statement is too large for the parser's memory; send less at once"});
   }
   return tree;
 }

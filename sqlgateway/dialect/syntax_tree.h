@@ -10,9 +10,9 @@
 #include <span>
 #include <string>
 #include <string_view>
-#include <variant>
 #include <vector>
 
+#include "common/base/result.h"
 #include "sqlgateway/dialect/statement.h"
 #include "sqlgateway/protocol/sql_error.h"
 
@@ -25,7 +25,7 @@ inline Nodes List(size_t count, Node* const* items) { return {items, count}; }
 
 class SyntaxTree {
  public:
-  static std::variant<SyntaxTree, SqlError> Parse(const std::string& text);
+  static Result<SyntaxTree> Parse(const std::string& text);
   ~SyntaxTree();
   SyntaxTree(SyntaxTree&&) noexcept;
   SyntaxTree& operator=(SyntaxTree&&) = delete;

@@ -116,11 +116,10 @@ template <class Value, class Read>
 bool CastTexts(Vector& source, Vector& result, duckdb::idx_t count, CastParameters& parameters, const Read& read) {
   bool all = true;
   UnaryExecutor::Execute<string_t, Value>(source, result, count, [&](string_t text) -> duckdb::optional<Value> {
-    const std::variant<Value, SqlError> value = read(std::string_view(text.GetData(), text.GetSize()));
-    const auto* const error = std::get_if<SqlError>(&value);
-    if (error == nullptr) return std::get<Value>(value);
-    if (parameters.error_message == nullptr) Raise(*error);  // else it is a cast that may fail
-    *parameters.error_message = error->message;
+    const Result<Value> value = read(std::string_view(text.GetData(), text.GetSize()));
+    if (value.ok()) return *value;
+    if (parameters.error_message == nullptr) Raise(value.status());  // else it is a cast that may fail
+    *parameters.error_message = FromStatus(value.status()).message;
     all = false;
     return duckdb::nullopt;
   });
@@ -129,13 +128,14 @@ bool CastTexts(Vector& source, Vector& result, duckdb::idx_t count, CastParamete
 
 template <class Number>
 bool ToInteger(Vector& source, Vector& result, duckdb::idx_t count, CastParameters& parameters) {
-  return CastTexts<Number>(source, result, count, parameters, [](std::string_view text) -> std::variant<Number, SqlError> {
+  return CastTexts<Number>(source, result, count, parameters, [](std::string_view text) -> Result<Number> {
     Number number = 0;
     const std::string_view code = ReadInteger(text, &number);
     if (code.empty()) return number;
     const std::string quoted = "\"" + std::string(text.substr(0, 200)) + "\"", type(kTypeOf<Number>);
-    return SqlError{std::string(code), code == sqlstate::kInvalidText ? "invalid input syntax for type " + type + ": " + quoted
-                                                                      : "value " + quoted + " is out of range for type " + type};
+    return ToStatus({std::string(code), code == sqlstate::kInvalidText
+                                            ? "invalid input syntax for type " + type + ": " + quoted
+                                            : "value " + quoted + " is out of range for type " + type});
   });
 }
 
@@ -144,13 +144,11 @@ bool TextToInterval(Vector& source, Vector& result, duckdb::idx_t count, CastPar
 }
 
 bool TextToBytea(Vector& source, Vector& result, duckdb::idx_t count, CastParameters& parameters) {
-  return CastTexts<string_t>(source, result, count, parameters,
-                             [&result](std::string_view text) -> std::variant<string_t, SqlError> {
-                               const auto read = ByteaFromText(text);
-                               const auto* const bytes = std::get_if<std::string>(&read);
-                               if (bytes == nullptr) return std::get<SqlError>(read);
-                               return duckdb::StringVector::AddStringOrBlob(result, bytes->data(), bytes->size());
-                             });
+  return CastTexts<string_t>(source, result, count, parameters, [&result](std::string_view text) -> Result<string_t> {
+    const auto read = ByteaFromText(text);
+    if (!read.ok()) return read.status();
+    return duckdb::StringVector::AddStringOrBlob(result, read->data(), read->size());
+  });
 }
 
 void AppendByteaText(const string_t& bytes, std::string* out) { AppendBytes({bytes.GetData(), bytes.GetSize()}, out); }

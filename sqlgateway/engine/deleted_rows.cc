@@ -50,8 +50,7 @@ duckdb::unique_ptr<duckdb::DeleteFilter> ReadDeletionFilter(duckdb::ClientContex
     TUSK_ASSIGN(const tables::DeletionVector vector, tables::ParseDeletionVector(file.deletion_vector));
     return tables::ReadDeletedRows(vector, read);
   }();
-  if (!rows.ok())
-    Raise(FromStatus(rows.status().WithContext("cannot read which rows of " + file.path + " in " + folder + " are deleted")));
+  if (!rows.ok()) Raise(rows.status().WithContext("cannot read which rows of " + file.path + " in " + folder + " are deleted"));
   return duckdb::make_uniq<DeletedRows>(*rows);
 }
 

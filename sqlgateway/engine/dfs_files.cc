@@ -37,7 +37,7 @@ string PathOf(const string& url) {
 }
 
 void Check(const Status& status) {
-  if (!status.ok()) Raise(FromStatus(status));
+  if (!status.ok()) Raise(status);
 }
 template <class T>
 T Take(Result<T> result) {
@@ -189,7 +189,7 @@ class DfsFiles final : public duckdb::FileSystem {
     duckdb::vector<OpenFileInfo> found;
     if (const auto viewed = sql::files::ParseViewUrl(pattern)) {
       auto found_below = Glob(viewed->url, nullptr);
-      if (found_below.empty()) Raise({string(sqlstate::kUndefinedFile), "there is no file " + PathOf(viewed->url)});
+      if (found_below.empty()) Raise(Refuse(sqlstate::kUndefinedFile, "there is no file " + PathOf(viewed->url)));
       for (OpenFileInfo& file : found_below)
         file.extended_info->options[kViewOption] = duckdb::Value(sql::files::UrlOf(viewed->view, "/"));
       return found_below;

@@ -10,6 +10,7 @@
 #include <duckdb/parser/expression/columnref_expression.hpp>
 #include <duckdb/parser/parsed_expression_iterator.hpp>
 #include <duckdb/parser/parser.hpp>
+#include "common/base/try.h"
 #include "sqlgateway/engine/arithmetic.h"
 #include "sqlgateway/engine/casts.h"
 #include "sqlgateway/engine/copy_stream.h"
@@ -51,7 +52,7 @@ class DuckEngine final : public Engine {
     AddPackedRows(instance, rows_, [this](uint64_t number) { return names_.FindLentRows(number); });
     connection_ = std::make_unique<Connection>(*database_);
     plans_ = std::make_unique<Plans>(*connection_);
-    if (const auto error = Prepare(*connection_)) Raise(*error);
+    if (const Status prepared = Prepare(*connection_); !prepared.ok()) Raise(prepared);
     // The door is closed: no statement reaches local files, the network or further code.
     connection_->Query(AllowDfsOnly())->ThrowIfError();
   }
@@ -87,7 +88,7 @@ class DuckEngine final : public Engine {
   void Add(VirtualTable table) override { AddVirtualTable(*connection_->context, std::move(table)); }
   void Add(VirtualFunction function) override { AddVirtualFunction(*connection_->context, std::move(function)); }
 
-  std::variant<Description, SqlError> Describe(const std::string& sql) override {
+  Result<Description> Describe(const std::string& sql) override {
     const TableNames::Scope scope(names_);
     return Try<Description>([&] {
       auto prepared = connection_->Prepare(sql);
@@ -111,51 +112,49 @@ class DuckEngine final : public Engine {
     });
   }
 
-  std::variant<std::unique_ptr<Rows>, SqlError> Run(const std::string& sql, std::span<const Parameter> parameters) override {
+  Result<std::unique_ptr<Rows>> Run(const std::string& sql, std::span<const Parameter> parameters) override {
     return Begin(*connection_, sql, parameters, {});
   }
-  std::variant<std::unique_ptr<Rows>, SqlError> RunToEnd(const std::string& sql, std::span<const Parameter> parameters) override {
+  Result<std::unique_ptr<Rows>> RunToEnd(const std::string& sql, std::span<const Parameter> parameters) override {
     auto begun = Run(sql, parameters);
-    if (std::holds_alternative<SqlError>(begun)) return begun;
+    if (!begun.ok()) return begun;
     return Try<std::unique_ptr<Rows>>([&] {
-      static_cast<EngineRows&>(*std::get<0>(begun)).Gather();
-      return std::move(std::get<0>(begun));
+      static_cast<EngineRows&>(**begun).Gather();
+      return std::move(*begun);
     });
   }
-  std::variant<std::unique_ptr<Rows>, SqlError> RunApart(const std::string& sql, std::span<const Parameter> parameters) override {
+  Result<std::unique_ptr<Rows>> RunApart(const std::string& sql, std::span<const Parameter> parameters) override {
     const auto connection = std::make_shared<Connection>(*database_);
     {
       const std::lock_guard lock(apart_mutex_);
       apart_ = connection;
     }
-    if (auto error = Prepare(*connection)) return *error;
+    TUSK_TRY(Prepare(*connection));
     return Begin(*connection, sql, parameters, connection);
   }
-  std::optional<SqlError> SetTimeZone(const std::string& zone) override {
-    if (zone == time_zone_) return std::nullopt;
-    auto error = Execute("SET TimeZone = " + QuoteText(zone));
-    if (!error) time_zone_ = zone;
+  Status SetTimeZone(const std::string& zone) override {
+    if (zone == time_zone_) return OkStatus();
+    Status set = Execute("SET TimeZone = " + QuoteText(zone));
+    if (set.ok()) time_zone_ = zone;
     plans_->Forget();
-    return error;
+    return set;
   }
 
-  std::optional<SqlError> Execute(const std::string& sql) override {
+  Status Execute(const std::string& sql) override {
     const TableNames::Scope scope(names_);
     const auto done = Try<bool>([&] {
       connection_->Query(sql)->ThrowIfError();
       return true;
     });
-    if (const auto* error = std::get_if<SqlError>(&done)) return *error;
-    return std::nullopt;
+    return done.status();
   }
 
-  std::optional<SqlError> Define(const std::string& sql) override {
+  Status Define(const std::string& sql) override {
     const auto done = Try<bool>([&] {
       engine::Define(*connection_, sql);
       return true;
     });
-    if (const auto* error = std::get_if<SqlError>(&done)) return *error;
-    return std::nullopt;
+    return done.status();
   }
 
   bool IsQuery(const std::string& text) override {
@@ -164,12 +163,12 @@ class DuckEngine final : public Engine {
       parser.ParseQuery(text);
       return parser.statements.size() == 1 && parser.statements[0]->type == duckdb::StatementType::SELECT_STATEMENT;
     });
-    return std::holds_alternative<bool>(is) && std::get<bool>(is);
+    return is.ok() && *is;
   }
 
   bool IsPlainExpression(const std::string& text) override {
     const auto is = Try<bool>([&] { return !duckdb::Parser(*connection_->context).ParseSingleExpression(text)->HasSubquery(); });
-    return std::holds_alternative<bool>(is) && std::get<bool>(is);
+    return is.ok() && *is;
   }
 
   std::optional<std::string> RenameColumn(const std::string& expression, const std::string& column,
@@ -185,10 +184,10 @@ class DuckEngine final : public Engine {
       });
       return found ? std::optional<std::string>(parsed->ToString()) : std::nullopt;
     });
-    return std::holds_alternative<SqlError>(renamed) ? std::nullopt : std::get<0>(std::move(renamed));
+    return renamed.ok() ? std::move(*renamed) : std::nullopt;
   }
 
-  std::variant<TypeFacts, SqlError> Facts(const std::string& engine_type) override {
+  Result<TypeFacts> Facts(const std::string& engine_type) override {
     return Try<TypeFacts>([&] {
       const LogicalType type = ParseType(*connection_->context, engine_type);
       return TypeFacts{type.ToString(), ClientTypeOf(type), ToDelta(type).value_or("")};
@@ -206,7 +205,7 @@ class DuckEngine final : public Engine {
 
  private:
   // PostgreSQL's ways, which DuckDB keeps for each connection.
-  std::optional<SqlError> Prepare(Connection& connection) const {
+  Status Prepare(Connection& connection) const {
     for (const std::string& sql :
          {std::string("SET integer_division = true"), std::string("SET default_null_order = 'nulls_last_on_asc_first_on_desc'"),
           std::string("SET ieee_floating_point_ops = false"),
@@ -216,13 +215,13 @@ class DuckEngine final : public Engine {
           "SET TimeZone = " + QuoteText(time_zone_), std::string("SET enable_progress_bar = true"),
           std::string("SET enable_progress_bar_print = false")}) {
       const auto result = connection.Query(sql);
-      if (result->HasError()) return ToSqlError(result->GetErrorObject());
+      if (result->HasError()) return ToStatus(ToSqlError(result->GetErrorObject()));
     }
-    return std::nullopt;
+    return OkStatus();
   }
 
-  std::variant<std::unique_ptr<Rows>, SqlError> Begin(Connection& connection, const std::string& sql,
-                                                      std::span<const Parameter> parameters, std::shared_ptr<void> kept) {
+  Result<std::unique_ptr<Rows>> Begin(Connection& connection, const std::string& sql, std::span<const Parameter> parameters,
+                                      std::shared_ptr<void> kept) {
     auto scope = std::make_shared<TableNames::Scope>(names_);
     return Try<std::unique_ptr<Rows>>([&]() -> std::unique_ptr<Rows> {
       duckdb::identifier_map_t<duckdb::BoundParameterData> values;
@@ -259,7 +258,7 @@ class DuckEngine final : public Engine {
 
 }  // namespace
 
-std::variant<std::unique_ptr<Engine>, SqlError> Engine::Open(const Options& options) {
+Result<std::unique_ptr<Engine>> Engine::Open(const Options& options) {
   return Try<std::unique_ptr<Engine>>([&]() -> std::unique_ptr<Engine> { return std::make_unique<DuckEngine>(options); });
 }
 

@@ -3,7 +3,7 @@
 // An engine runs queries in DuckDB's words. Names that DuckDB does not know it asks a FindTable for; files it reads and writes are those of the DFS, with
 // the rights of the user at hand; nothing else of the machine is in its reach.
 //
-// Errors: SqlError with PostgreSQL's codes.
+// Errors: a Status with PostgreSQL's SQLSTATE (protocol/sql_error.h).
 // Thread: one, but Interrupt and Progress are for any.
 #pragma once
 
@@ -18,6 +18,7 @@
 #include <variant>
 #include <vector>
 
+#include "common/base/result.h"
 #include "dfs/client/file_system.h"
 #include "sqlgateway/protocol/sql_error.h"
 #include "sqlgateway/tables/snapshot.h"
@@ -47,8 +48,8 @@ struct SubQuery {
   std::string sql;
   std::string alias{};  // empty: the name
 };
-using Found = std::variant<std::monostate, TableData, SubQuery, SqlError>;
-using FindTable = std::function<Found(const std::string& schema, const std::string& name)>;
+using Found = std::variant<std::monostate, TableData, SubQuery>;
+using FindTable = std::function<Result<Found>(const std::string& schema, const std::string& name)>;
 
 // A parameter as it came from the client.
 struct Parameter {
@@ -62,7 +63,7 @@ class Rows {
   virtual ~Rows() = default;
   virtual const std::vector<Column>& columns() const = 0;
   // The next rows: how many, 0 at the end. Ones before are gone.
-  virtual std::variant<size_t, SqlError> Next() = 0;
+  virtual Result<size_t> Next() = 0;
   // Whether the columns' values are sent as binary (1) or text (0); as many as columns.
   virtual void SetFormats(std::vector<int16_t> formats) = 0;
   // Appends the row as the body of a DataRow, without the number of its columns: for each a length (-1: NULL) and the value.
@@ -121,7 +122,7 @@ struct PackedRows {
 
 class Engine {
  public:
-  static std::variant<std::unique_ptr<Engine>, SqlError> Open(const Options& options);
+  static Result<std::unique_ptr<Engine>> Open(const Options& options);
   virtual ~Engine() = default;
 
   virtual void UseFiles(std::shared_ptr<dfs::FileSystem> files) = 0;  // with the rights of the user at hand
@@ -140,21 +141,18 @@ class Engine {
   virtual bool IsInvalidated() = 0;
 
   // What a query will return, without running it.
-  virtual std::variant<Description, SqlError> Describe(const std::string& sql) = 0;
+  virtual Result<Description> Describe(const std::string& sql) = 0;
   // Begins a query: rows come as they are asked for, until the next one begins. Parameters that the text does not name are left out.
-  virtual std::variant<std::unique_ptr<Rows>, SqlError> Run(const std::string& sql,
-                                                            std::span<const Parameter> parameters = {}) = 0;
+  virtual Result<std::unique_ptr<Rows>> Run(const std::string& sql, std::span<const Parameter> parameters = {}) = 0;
   // The same with all rows made before it answers: no error comes later, and other queries may run.
-  virtual std::variant<std::unique_ptr<Rows>, SqlError> RunToEnd(const std::string& sql,
-                                                                 std::span<const Parameter> parameters) = 0;
+  virtual Result<std::unique_ptr<Rows>> RunToEnd(const std::string& sql, std::span<const Parameter> parameters) = 0;
   // The same for rows that must outlive other queries: cursors. It does not see temporary tables.
-  virtual std::variant<std::unique_ptr<Rows>, SqlError> RunApart(const std::string& sql,
-                                                                 std::span<const Parameter> parameters) = 0;
-  virtual std::optional<SqlError> SetTimeZone(const std::string& zone) = 0;
+  virtual Result<std::unique_ptr<Rows>> RunApart(const std::string& sql, std::span<const Parameter> parameters) = 0;
+  virtual Status SetTimeZone(const std::string& zone) = 0;
   // Runs to the end and forgets the rows.
-  virtual std::optional<SqlError> Execute(const std::string& sql) = 0;
+  virtual Status Execute(const std::string& sql) = 0;
   // CREATE statements; an error in a view or macro comes up when a query uses it.
-  virtual std::optional<SqlError> Define(const std::string& sql) = 0;
+  virtual Status Define(const std::string& sql) = 0;
   // Whether the text is one statement that returns rows and changes nothing.
   virtual bool IsQuery(const std::string& text) = 0;
   // Whether it is one expression, without a query in it.
@@ -162,7 +160,7 @@ class Engine {
   // The expression with another name for a column; nothing: it does not name the column.
   virtual std::optional<std::string> RenameColumn(const std::string& expression, const std::string& column,
                                                   const std::string& new_name) = 0;
-  virtual std::variant<TypeFacts, SqlError> Facts(const std::string& engine_type) = 0;
+  virtual Result<TypeFacts> Facts(const std::string& engine_type) = 0;
   virtual std::optional<double> Progress() = 0;  // 0 to 1 of what runs now
   virtual void Interrupt() = 0;
 };

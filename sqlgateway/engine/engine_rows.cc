@@ -24,7 +24,7 @@ EngineRows::EngineRows(duckdb::ClientContext& context, duckdb::unique_ptr<duckdb
 
 EngineRows::~EngineRows() { stream_.reset(); }
 
-std::variant<size_t, SqlError> EngineRows::Next() {
+Result<size_t> EngineRows::Next() {
   return Try<size_t>([&]() -> size_t {
     auto chunk = ended_ ? nullptr : Fetch();
     if (stream_ && stream_->HasError()) stream_->GetErrorObject().Throw();

@@ -24,7 +24,7 @@ class EngineRows final : public Rows {
 
   const std::vector<Column>& columns() const override { return columns_; }
   void SetFormats(std::vector<int16_t> formats) override { encoder_.SetFormats(std::move(formats)); }
-  std::variant<size_t, SqlError> Next() override;
+  Result<size_t> Next() override;
   void AppendRow(size_t row, std::string* out) override { encoder_.AppendRow(row, out); }
   bool AppendText(size_t row, size_t column, std::string* out) override { return encoder_.AppendText(row, column, out); }
 

@@ -14,9 +14,6 @@ namespace {
 
 using duckdb::ExceptionType;
 
-// Before and between the parts of an error of ours on its way through DuckDB.
-constexpr char kMark = '\x1F';
-
 constexpr size_t kLongest = 2000;
 constexpr ExceptionType kAny = ExceptionType::INVALID;
 
@@ -189,16 +186,9 @@ std::optional<SqlError> LineError(const std::string& raw) {
 SqlError ToSqlError(const duckdb::ErrorData& error) {
   // The place in the text as DuckDB has it is of no use to the client; `position` tells it.
   const std::string raw = error.RawMessage().substr(0, error.RawMessage().find("\n\nLINE "));
-  if (const size_t begin = raw.find(kMark); begin != raw.npos) {
-    std::string parts[4];
-    size_t at = begin + 1;
-    for (std::string& part : parts) {
-      const size_t end = std::min(raw.find(kMark, at), raw.size());
-      part = raw.substr(at, end - at);
-      part.resize(std::min(part.find("\n\nLINE "), part.size()));  // where DuckDB was in the text
-      at = std::min(end + 1, raw.size());
-    }
-    return {parts[0], parts[1], parts[2], parts[3]};
+  if (auto own = DecodeSqlError(raw)) {
+    own->position = 0;  // It would refer to another text than the client's statement.
+    return std::move(*own);
   }
   if (auto line = LineError(raw)) return std::move(*line);
   if (error.Type() == ExceptionType::INTERRUPT)
@@ -228,9 +218,6 @@ SqlError ToSqlError(const duckdb::ErrorData& error) {
   return out;
 }
 
-void Raise(const SqlError& error) {
-  throw duckdb::InvalidInputException(std::string(1, kMark) + error.code + kMark + error.message + kMark + error.detail + kMark +
-                                      error.hint);
-}
+void Raise(const Status& error) { throw duckdb::InvalidInputException(EncodeSqlError(FromStatus(error))); }
 
 }  // namespace tusk::sql::engine

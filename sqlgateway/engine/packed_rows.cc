@@ -27,7 +27,7 @@ using rowlog::Presence;
 constexpr size_t kMostChunkBytes = 16 << 20;  // wide rows come fewer at a time
 
 [[noreturn]] void RaiseDamaged() {
-  Raise({std::string(sqlstate::kDataCorrupted), "a row in the table's _row_log does not have the table's columns"});
+  Raise(Refuse(sqlstate::kDataCorrupted, "a row in the table's _row_log does not have the table's columns"));
 }
 
 template <class T>
@@ -118,7 +118,7 @@ duckdb::unique_ptr<duckdb::FunctionData> BindPacked(duckdb::ClientContext&, duck
   } else if (info.source->next) {
     bind->open = [source = info.source] { return *source; };
   }
-  if (!bind->open) Raise({std::string(sqlstate::kUndefinedFunction), "function tusk_packed_rows does not exist"});
+  if (!bind->open) Raise(Refuse(sqlstate::kUndefinedFunction, "function tusk_packed_rows does not exist"));
   const std::vector<std::string> delta_types = bind->open().types;
   for (size_t i = 0; i < delta_types.size(); ++i) {
     names.emplace_back("v" + std::to_string(i));

@@ -25,12 +25,12 @@ using duckdb::Value;
 constexpr int32_t kDaysTo2000 = 10'957;
 constexpr int64_t kMicrosTo2000 = 946'684'800'000'000;
 
-[[noreturn]] void RaiseBadBinary() { Raise({"22P03", "incorrect binary data format in a bind parameter"}); }
+[[noreturn]] void RaiseBadBinary() { Raise(ToStatus({"22P03", "incorrect binary data format in a bind parameter"})); }
 
 template <class T>
-T ParameterOrRaise(std::variant<T, SqlError> read) {
-  if (const auto* error = std::get_if<SqlError>(&read)) Raise(*error);
-  return std::get<T>(std::move(read));
+T ParameterOrRaise(Result<T> read) {
+  if (!read.ok()) Raise(read.status());
+  return std::move(*read);
 }
 
 void Need(std::string_view bytes, size_t size) {
@@ -89,7 +89,7 @@ Value ArrayFromBinary(std::string_view in, const LogicalType& type) {
   const uint32_t dimensions = BigEndian32(in);
   if (dimensions == 0) return Value::LIST(element, duckdb::vector<Value>());
   if (dimensions != 1)
-    Raise({std::string(sqlstate::kNotSupported), "arrays of several dimensions cannot be sent as binary parameters; send text"});
+    Raise(Refuse(sqlstate::kNotSupported, "arrays of several dimensions cannot be sent as binary parameters; send text"));
   if (in.size() < 20) RaiseBadBinary();
   const uint32_t count = BigEndian32(in.substr(12));
   in.remove_prefix(20);
@@ -148,7 +148,7 @@ Value FromBinary(std::string_view in, const LogicalType& type) {
 Value ArrayFromText(std::string_view in, const LogicalType& type) {
   const LogicalType& element = duckdb::ListType::GetChildType(type);
   const auto bad = [&] {
-    Raise({std::string(sqlstate::kInvalidText), "malformed array literal: \"" + std::string(in.substr(0, 100)) + "\""});
+    Raise(Refuse(sqlstate::kInvalidText, "malformed array literal: \"" + std::string(in.substr(0, 100)) + "\""));
   };
   size_t at = in.find_first_not_of(" \t\n");
   if (at == in.npos || in[at] != '{') bad();

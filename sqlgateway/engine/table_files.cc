@@ -114,8 +114,8 @@ class TableReader final : public duckdb::MultiFileReader {
     for (const tables::Field& field : table_.snapshot->metadata.fields) {
       const LogicalType type = FromDelta(field.type);
       if (type.id() == duckdb::LogicalTypeId::INVALID) {
-        Raise({std::string(sqlstate::kNotSupported), "column \"" + field.name + "\" of the table in " + table_.folder +
-                                                         " has the type " + field.type + ", which cannot be read"});
+        Raise(Refuse(sqlstate::kNotSupported, "column \"" + field.name + "\" of the table in " + table_.folder +
+                                                  " has the type " + field.type + ", which cannot be read"));
       }
       auto column = MultiFileColumnDefinition::CreateNested(Identifier(field.name), type);
       OpenMaps(&column);

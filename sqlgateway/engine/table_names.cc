@@ -20,10 +20,10 @@ namespace tusk::sql::engine {
 
 using duckdb::Identifier;
 
-duckdb::unique_ptr<duckdb::TableRef> Reference(duckdb::ClientContext& context, Found found, const std::string& name,
+duckdb::unique_ptr<duckdb::TableRef> Reference(duckdb::ClientContext& context, Result<Found> found, const std::string& name,
                                                const std::function<uint64_t(TableData)>& number) {
-  if (const auto* error = std::get_if<SqlError>(&found)) Raise(*error);
-  if (auto* table = std::get_if<TableData>(&found)) {
+  if (!found.ok()) Raise(found.status());
+  if (auto* table = std::get_if<TableData>(&*found)) {
     duckdb::vector<duckdb::unique_ptr<duckdb::ParsedExpression>> arguments;
     arguments.push_back(duckdb::ConstantExpression::FromValue(duckdb::Value(std::to_string(number(std::move(*table))))));
     auto scan = duckdb::make_uniq<duckdb::TableFunctionRef>();
@@ -31,7 +31,7 @@ duckdb::unique_ptr<duckdb::TableRef> Reference(duckdb::ClientContext& context, F
     scan->alias = Identifier(name);
     return scan;
   }
-  if (const auto* query = std::get_if<SubQuery>(&found)) {
+  if (const auto* query = std::get_if<SubQuery>(&*found)) {
     duckdb::Parser parser(context);
     parser.ParseQuery(query->sql);
     auto select = duckdb::unique_ptr_cast<duckdb::SQLStatement, duckdb::SelectStatement>(std::move(parser.statements.at(0)));
@@ -82,7 +82,7 @@ void TableNames::Serve(duckdb::DatabaseInstance& database) {
   loader.RegisterFunction(
       MakeTableScan(loader.GetTableFunction(Identifier("parquet_scan")).functions, [this](uint64_t number) -> const TableData& {
         const auto found = tables_.find(number);
-        if (found == tables_.end()) Raise({std::string(sqlstate::kUndefinedFunction), "function tusk_scan does not exist"});
+        if (found == tables_.end()) Raise(Refuse(sqlstate::kUndefinedFunction, "function tusk_scan does not exist"));
         return found->second;
       }));
   // Before DuckDB's own, which go by the ends of names.

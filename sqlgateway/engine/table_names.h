@@ -17,7 +17,7 @@
 namespace tusk::sql::engine {
 
 // `found` in the place of a name; null: nothing. `number` keeps a table for tusk_scan, see table_files.h. Raises an error that was found.
-duckdb::unique_ptr<duckdb::TableRef> Reference(duckdb::ClientContext& context, Found found, const std::string& name,
+duckdb::unique_ptr<duckdb::TableRef> Reference(duckdb::ClientContext& context, Result<Found> found, const std::string& name,
                                                const std::function<uint64_t(TableData)>& number);
 
 class TableNames {

@@ -17,20 +17,20 @@ std::string QuoteBadInput(std::string_view text) {
 
 }  // namespace
 
-std::variant<std::string, SqlError> ByteaFromText(std::string_view text) {
+Result<std::string> ByteaFromText(std::string_view text) {
   if (auto bytes = dialect::ParseBytea(text)) return std::move(*bytes);
   if (text.starts_with("\\x")) {
-    return SqlError{std::string(sqlstate::kInvalidParameter), "invalid hexadecimal data for type bytea: " + QuoteBadInput(text),
-                    "", "Write \\x once, followed by two hexadecimal digits for each byte."};
+    return ToStatus({std::string(sqlstate::kInvalidParameter), "invalid hexadecimal data for type bytea: " + QuoteBadInput(text),
+                     "", "Write \\x once, followed by two hexadecimal digits for each byte."});
   }
-  return SqlError{std::string(sqlstate::kInvalidText), "invalid input syntax for type bytea: " + QuoteBadInput(text), "",
-                  "A backslash must be followed by another backslash or by three octal digits."};
+  return ToStatus({std::string(sqlstate::kInvalidText), "invalid input syntax for type bytea: " + QuoteBadInput(text), "",
+                   "A backslash must be followed by another backslash or by three octal digits."});
 }
 
-std::variant<duckdb::interval_t, SqlError> IntervalFromText(std::string_view text) {
+Result<duckdb::interval_t> IntervalFromText(std::string_view text) {
   const auto parts = dialect::ParseInterval(text, -1);
   if (!parts)
-    return SqlError{std::string(sqlstate::kInvalidDatetime), "invalid input syntax for type interval: " + QuoteBadInput(text)};
+    return ToStatus({std::string(sqlstate::kInvalidDatetime), "invalid input syntax for type interval: " + QuoteBadInput(text)});
   duckdb::interval_t interval;
   interval.months = static_cast<int32_t>(parts->months);
   interval.days = static_cast<int32_t>(parts->days);

@@ -4,14 +4,14 @@
 
 #include <string>
 #include <string_view>
-#include <variant>
 
 #include <duckdb/common/types/interval.hpp>
+#include "common/base/result.h"
 #include "sqlgateway/protocol/sql_error.h"
 
 namespace tusk::sql::engine {
 
-std::variant<std::string, SqlError> ByteaFromText(std::string_view text);
-std::variant<duckdb::interval_t, SqlError> IntervalFromText(std::string_view text);
+Result<std::string> ByteaFromText(std::string_view text);
+Result<duckdb::interval_t> IntervalFromText(std::string_view text);
 
 }  // namespace tusk::sql::engine

@@ -185,10 +185,11 @@ class BatchRows final : public engine::Rows {
   void AppendRow(size_t row, std::string* out) override { encoder_->AppendRow(row, out); }
   bool AppendText(size_t row, size_t column, std::string* out) override { return encoder_->AppendText(row, column, out); }
 
-  std::variant<size_t, SqlError> Next() override {
+  Result<size_t> Next() override {
     auto rows = NextChunk();
-    if (rows.ok()) return *rows;
-    return FromStatus(rows.status());
+    if (rows.ok()) return rows;
+    // Like the errors of the engine's own rows, it carries an SQLSTATE.
+    return ToStatus(FromStatus(rows.status()));
   }
 
  private:

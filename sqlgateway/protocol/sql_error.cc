@@ -29,10 +29,13 @@ std::string_view CodeOf(Code code) {
 
 }  // namespace
 
-SqlError FromStatus(const Status& status) {
-  const std::string& text = status.message();
+std::string EncodeSqlError(const SqlError& error) {
+  return kMark + error.code + kMark + error.message + kMark + error.detail + kMark + error.hint;
+}
+
+std::optional<SqlError> DecodeSqlError(const std::string& text) {
   const size_t begin = text.find(kMark);
-  if (begin == text.npos) return {std::string(CodeOf(status.code())), text};
+  if (begin == text.npos) return std::nullopt;
   std::string parts[5];
   size_t at = begin + 1;
   for (std::string& part : parts) {
@@ -40,14 +43,27 @@ SqlError FromStatus(const Status& status) {
     part = text.substr(at, end - at);
     at = std::min(end + 1, text.size());
   }
-  return {parts[0], parts[1], parts[2], parts[3], std::strtoull(parts[4].c_str(), nullptr, 10)};
+  return SqlError{parts[0], parts[1], parts[2], parts[3], std::strtoull(parts[4].c_str(), nullptr, 10)};
+}
+
+SqlError FromStatus(const Status& status) {
+  if (auto error = DecodeSqlError(status.message())) return std::move(*error);
+  return {std::string(CodeOf(status.code())), status.message()};
 }
 
 Status ToStatus(const SqlError& error) {
-  std::string text;
-  for (const std::string& part : {error.code, error.message, error.detail, error.hint, std::to_string(error.position)})
-    text += kMark + part;
-  return Status(Code::kFailedPrecondition, std::move(text));
+  return Status(Code::kFailedPrecondition, EncodeSqlError(error) + kMark + std::to_string(error.position));
+}
+
+Status Refuse(std::string_view code, std::string message, std::string hint) {
+  return ToStatus({std::string(code), std::move(message), "", std::move(hint)});
+}
+
+Status ToPlainStatus(const Status& status) {
+  if (status.ok()) return status;
+  const SqlError error = FromStatus(status);
+  return Status(status.code(), error.message + (error.detail.empty() ? "" : " (" + error.detail + ")") +
+                                   (error.hint.empty() ? "" : "; " + error.hint));
 }
 
 }  // namespace tusk::sql

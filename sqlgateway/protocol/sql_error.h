@@ -1,9 +1,13 @@
 // An error as PostgreSQL's clients know it: a code of five characters, one sentence, and where in the statement.
 //
+// Functions report every error as a Status or a Result. SqlError is the decoded form, for code that builds an error, inspects its
+// SQLSTATE, or writes it to a client. ToStatus and FromStatus convert between the two.
+//
 // Thread: values.
 #pragma once
 
 #include <cstddef>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -42,9 +46,19 @@ struct SqlError {
   size_t position = 0;  // in the statement's text, in characters from 1; 0: unknown
 };
 
-// What the file system and others say, in PostgreSQL's codes.
+// Returns the error that ToStatus has encoded. Any other Status, such as one of the file system, gets the closest SQLSTATE.
 SqlError FromStatus(const Status& status);
-// The same error as a Status, for functions that answer one; FromStatus gives it back whole.
+// Returns a kFailedPrecondition whose message encodes all parts of the error.
 Status ToStatus(const SqlError& error);
+// A shorthand for ToStatus, for an error without a detail or a position.
+Status Refuse(std::string_view code, std::string message, std::string hint = {});
+
+// Returns the Status with a readable sentence as its message, for users who are not SQL clients. The SQLSTATE is dropped.
+Status ToPlainStatus(const Status& status);
+
+// Encodes the error, without its position, as the text of an exception or of error(), in which form it passes through DuckDB.
+std::string EncodeSqlError(const SqlError& error);
+// Returns the error that the text contains, or nothing if the text has no encoded error.
+std::optional<SqlError> DecodeSqlError(const std::string& text);
 
 }  // namespace tusk::sql

@@ -78,7 +78,7 @@ Status RequireReadable(Work& work, const Target& target, const TargetReads& read
   const auto bind = [&](const std::string& with, const std::string& list, const std::string& from) -> Status {
     if (std::ranges::any_of(reads.aliases, [&](const std::string& alias) { return MentionsWholeRow(list, alias); }))
       return PermissionDenied(table);
-    const auto described = Answer(work.engine.Describe(with + " SELECT " + list + " FROM " + from));
+    const auto described = work.engine.Describe(with + " SELECT " + list + " FROM " + from);
     if (!described.ok())
       return FromStatus(described.status()).code == sqlstate::kUndefinedColumn ? PermissionDenied(table) : described.status();
     const auto is_unreadable = [](const engine::Column& column) { return column.name == kUnreadableColumns; };

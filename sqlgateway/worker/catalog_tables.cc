@@ -90,8 +90,7 @@ Table Columns(engine::Engine& engine, Names& names) {
     if (!relation.is_table()) {
       for (const catalog::DefinedColumn& column : relation.definition->columns) {
         const auto facts = engine.Facts(column.type);
-        add(relation, ++number, column.name, std::holds_alternative<SqlError>(facts) ? engine::Type() : std::get<0>(facts).client,
-            false, "", column.comment, false);
+        add(relation, ++number, column.name, facts.ok() ? facts->client : engine::Type(), false, "", column.comment, false);
       }
       continue;
     }

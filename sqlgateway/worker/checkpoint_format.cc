@@ -23,10 +23,10 @@ constexpr std::string_view kColumns = R"({
 std::string Url(const std::string& path) { return engine::QuoteText("dfs://" + path); }
 
 Result<std::string> Lines(engine::Engine& engine, const std::string& sql) {
-  TUSK_ASSIGN(const auto rows, Answer(engine.RunApart(sql, {})));
+  TUSK_ASSIGN(const auto rows, engine.RunApart(sql, {}));
   std::string lines;
   while (true) {
-    TUSK_ASSIGN(const size_t count, Answer(rows->Next()));
+    TUSK_ASSIGN(const size_t count, rows->Next());
     if (count == 0) return lines;
     for (size_t row = 0; row < count; ++row) {
       rows->AppendText(row, 0, &lines);

@@ -37,10 +37,7 @@ inline dialect::Name ParseQualifiedName(const std::string& written) {
 template <class T>
 T OrThrow(Result<T> result) {
   if (result.ok()) return std::move(result).value();
-  const SqlError error = FromStatus(result.status());
-  std::string text;
-  for (const std::string& part : {error.code, error.message, error.detail, error.hint}) text += '\x1F' + part;
-  throw std::runtime_error(text);
+  throw std::runtime_error(EncodeSqlError(FromStatus(result.status())));
 }
 
 }  // namespace tusk::sql::worker

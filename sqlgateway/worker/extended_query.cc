@@ -164,7 +164,7 @@ Result<std::vector<engine::Column>> Session::ColumnsOf(const dialect::Statement&
   }
   std::vector<engine::Type> found;
   if (!sql.empty()) {
-    auto description = Answer(engine_.Describe(sql));
+    auto description = engine_.Describe(sql);
     names_.ForgetMarks();
     TUSK_TRY(description.status());
     columns = std::move(description->columns);
@@ -178,7 +178,7 @@ Result<std::vector<engine::Column>> Session::ColumnsOf(const dialect::Statement&
         (*parameters)[i] = found[i];
       } else if (i < statement.parameter_types.size() && !statement.parameter_types[i].empty()) {
         const auto facts = engine_.Facts(statement.parameter_types[i]);
-        if (std::holds_alternative<engine::TypeFacts>(facts)) (*parameters)[i] = std::get<0>(facts).client;
+        if (facts.ok()) (*parameters)[i] = facts->client;
       }
     }
   }
@@ -207,9 +207,11 @@ Result<std::vector<engine::Column>> Session::ColumnsOfSteps(const dialect::State
       list += (i == 0 ? "" : ", ") + ("CAST(NULL AS " + (*columns)[i].engine_type) + ") AS " + engine::QuoteName(name);
     }
     if (step.rows.empty() || list.empty()) continue;
-    const auto made = engine_.Execute("CREATE OR REPLACE TEMP TABLE " + step.rows + " AS SELECT " + list + " LIMIT 0");
-    if (made) columns = ToStatus(*made);
-    if (made) break;
+    const Status made = engine_.Execute("CREATE OR REPLACE TEMP TABLE " + step.rows + " AS SELECT " + list + " LIMIT 0");
+    if (!made.ok()) {
+      columns = made;
+      break;
+    }
   }
   ForgetChanges(engine_, steps.steps.size());
   return columns;
@@ -219,7 +221,7 @@ Result<std::vector<engine::Column>> Session::ColumnsOfSteps(const dialect::State
 Status Session::WrittenTypes(const dialect::Statement& statement, std::vector<engine::Type>* types) {
   types->resize(static_cast<size_t>(statement.parameters), engine::Type{0, -1, -1});
   const auto merge = [&](const std::string& sql) {
-    const auto description = Answer(engine_.Describe(sql));
+    const auto description = engine_.Describe(sql);
     for (size_t i = 0; description.ok() && i < std::min(types->size(), description->parameters.size()); ++i) {
       if ((*types)[i].oid == 0) (*types)[i] = description->parameters[i];
     }

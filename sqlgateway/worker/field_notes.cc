@@ -61,8 +61,8 @@ engine::Type ClientType(const tables::Field& field, engine::Engine& engine) {
   }
   const std::string shown = ShownType(field);
   const auto facts = engine.Facts(shown.empty() ? engine::EngineType(field.type) : shown);
-  if (std::holds_alternative<SqlError>(facts)) return {};
-  engine::Type type = std::get<0>(facts).client;
+  if (!facts.ok()) return {};
+  engine::Type type = facts->client;
   if (const int digits = SecondDigits(field); digits < kAllDigits) type.modifier = digits;
   return type;
 }

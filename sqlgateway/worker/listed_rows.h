@@ -17,7 +17,7 @@ class ListedRows final : public engine::Rows {
     for (std::string& name : names) columns_.push_back({std::move(name), {}, "VARCHAR"});
   }
   const std::vector<engine::Column>& columns() const override { return columns_; }
-  std::variant<size_t, SqlError> Next() override { return std::exchange(given_, true) ? 0 : rows_.size(); }
+  Result<size_t> Next() override { return std::exchange(given_, true) ? 0 : rows_.size(); }
   void SetFormats(std::vector<int16_t>) override {}  // a text is the same in both
   void AppendRow(size_t row, std::string* out) override {
     for (const std::string& value : rows_[row]) {

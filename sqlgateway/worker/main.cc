@@ -82,8 +82,8 @@ int Serve() {
   auto opened = engine::Engine::Open({.memory_bytes = NumberOf("TUSK_SQL_MEMORY", 1ull << 30) * 3 / 4,
                                       .threads = static_cast<int>(NumberOf("TUSK_SQL_THREADS", 1)),
                                       .spill_folder = folder.path()});
-  if (const auto* error = std::get_if<SqlError>(&opened)) return Fail(error->message);
-  engine::Engine& engine = *std::get<0>(opened);
+  if (!opened.ok()) return Fail(FromStatus(opened.status()).message);
+  engine::Engine& engine = **opened;
 
   catalog::Catalog catalog(config->Get(kWarehouse), MakeCheckpointFormat(engine));
   SessionState state;
@@ -125,8 +125,10 @@ int Serve() {
   // DuckDB has a function of this name for its own settings, which are nobody's affair.
   constexpr std::string_view kFirst = "CREATE MACRO current_setting(name) AS tusk_setting(name);";
   for (const std::string_view sql : {kFirst, dialect::CatalogSql(), dialect::FunctionsSql()}) {
-    if (const auto error = engine.Define(std::string(sql)))
-      return Fail("the catalogue's views cannot be made: " + error->message + " " + error->hint);
+    const Status defined = engine.Define(std::string(sql));
+    if (defined.ok()) continue;
+    const SqlError error = FromStatus(defined);
+    return Fail("the catalogue's views cannot be made: " + error.message + " " + error.hint);
   }
 
   bool has_warehouse = false;

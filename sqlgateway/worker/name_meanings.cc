@@ -29,8 +29,8 @@ bool IsDenied(const Status& status) { return !status.ok() && FromStatus(status).
 
 // A column that may not be read: whoever needs its value hears so.
 std::string DeniedColumn(const std::string& table, const std::string& type) {
-  return "CAST(error(" + Escaped("\x1F" + std::string(sqlstate::kNoPermission) + "\x1Fpermission denied for table " + table) +
-         ") AS " + type + ")";
+  const SqlError error{std::string(sqlstate::kNoPermission), "permission denied for table " + table};
+  return "CAST(error(" + Escaped(EncodeSqlError(error)) + ") AS " + type + ")";
 }
 
 // The name of a file in the folder or, if it has none, in its partitions (day=2026-05-01): all are of its format. "": there is none.
@@ -59,8 +59,8 @@ std::string Names::Mark(engine::TableData data) {
   return engine::QuoteName(name);
 }
 
-engine::Found Names::ForEngine(const std::string& schema, const std::string& name) {
-  engine::Found found = Look(schema, name);
+Result<engine::Found> Names::ForEngine(const std::string& schema, const std::string& name) {
+  TUSK_ASSIGN(engine::Found found, Look(schema, name));
   if (const auto* table = std::get_if<engine::TableData>(&found)) {
     uint64_t& bytes = read_[table->folder] = 0;
     for (const tables::DataFile& file : table->snapshot->files) bytes += file.size;
@@ -68,13 +68,11 @@ engine::Found Names::ForEngine(const std::string& schema, const std::string& nam
   return found;
 }
 
-engine::Found Names::Look(const std::string& schema, const std::string& name) {
-  if (const auto marked = marks_.find(name); marked != marks_.end()) return marked->second;
+Result<engine::Found> Names::Look(const std::string& schema, const std::string& name) {
+  if (const auto marked = marks_.find(name); marked != marks_.end()) return engine::Found(marked->second);
   const size_t end = schema.starts_with(kViewPrefix) ? schema.find('/') : schema.npos;
   const auto view = end == schema.npos ? views_.end() : views_.find(schema.substr(0, end + 1));
-  auto meaning = view == views_.end() ? Meaning(schema, name) : MeaningInView(view->second, schema.substr(end + 1), name);
-  if (!meaning.ok()) return FromStatus(meaning.status());
-  return std::move(*meaning);
+  return view == views_.end() ? Meaning(schema, name) : MeaningInView(view->second, schema.substr(end + 1), name);
 }
 
 // In a view's text names are what they were to its owner, and read with the owner's rights where the user's do not suffice.
@@ -229,11 +227,10 @@ std::vector<catalog::Relation> Names::ViewsOn(const catalog::Relation& relation)
   for (catalog::Relation& one : All()) {
     if (!one.Is(catalog::Definition::Kind::kView)) continue;
     const auto parsed = dialect::ParseView(one.definition->text, std::string(kViewPrefix), {});
-    const auto* statements = std::get_if<std::vector<dialect::Statement>>(&parsed);
-    if (statements == nullptr || statements->empty()) continue;
+    if (!parsed.ok() || parsed->empty()) continue;
     const View view = ViewOf(one);
     const View* const outer = std::exchange(view_, &view);
-    const auto& named = statements->front().relations;
+    const auto& named = parsed->front().relations;
     const bool reads = std::any_of(named.begin(), named.end(), [&](const dialect::Name& name) {
       const auto found = Find(name);
       return found.ok() && *found && (*found)->schema == relation.schema && (*found)->name == relation.name;
@@ -248,9 +245,11 @@ Result<engine::Found> Names::TextOf(const catalog::Relation& found) {
   const catalog::Definition& definition = *found.definition;
   const std::string mark = std::string(kViewPrefix) + std::to_string(SecureRandom64()) + "/";
   auto parsed = dialect::ParseView(definition.text, mark, [this](const std::string& text) { return engine_.IsQuery(text); });
-  if (const auto* error = std::get_if<SqlError>(&parsed))
-    return ToStatus({error->code, "view \"" + found.name + "\" cannot be read: " + error->message});
-  const auto* query = std::get_if<dialect::Query>(&std::get<0>(parsed).at(0).body);
+  if (!parsed.ok()) {
+    const SqlError error = FromStatus(parsed.status());
+    return Refuse(error.code, "view \"" + found.name + "\" cannot be read: " + error.message);
+  }
+  const auto* query = std::get_if<dialect::Query>(&parsed->at(0).body);
   if (query == nullptr) return ToStatus({std::string(sqlstate::kInternal), "view \"" + found.name + "\" is no query"});
   const View& view = views_[mark] = ViewOf(found);
   // Names that PostgreSQL's parser has not seen are looked up as the user's own.
@@ -272,9 +271,9 @@ Result<engine::Found> Names::Earlier(const std::string& schema, const std::strin
   if (!when.empty() && when.find_first_not_of("0123456789") == when.npos) {
     snapshot = tables::AtVersion(files, relation.folder, catalog_.format(), std::strtoll(when.c_str(), nullptr, 10));
   } else {
-    const auto rows = Answer(engine_.RunApart("SELECT epoch_ms(CAST(" + engine::QuoteText(when) + " AS TIMESTAMPTZ))", {}));
+    const auto rows = engine_.RunApart("SELECT epoch_ms(CAST(" + engine::QuoteText(when) + " AS TIMESTAMPTZ))", {});
     TUSK_TRY(rows.status());
-    TUSK_TRY(Answer((*rows)->Next()).status());
+    TUSK_TRY((*rows)->Next().status());
     snapshot = tables::AtTime(files, relation.folder, catalog_.format(),
                               std::strtoll((*rows)->Text(0, 0).value_or("0").c_str(), nullptr, 10));
   }

@@ -94,7 +94,7 @@ class Names {
   std::string Mark(engine::TableData data);
   void ForgetMarks();
 
-  engine::Found ForEngine(const std::string& schema, const std::string& name);
+  Result<engine::Found> ForEngine(const std::string& schema, const std::string& name);
 
  private:
   std::optional<catalog::Relation> InTransaction(const std::string& schema, const std::string& name, bool* dropped);
@@ -112,7 +112,7 @@ class Names {
   };
   const std::string& reader() const { return reader_.empty() ? state_.user : reader_; }
   Result<engine::Found> Meaning(const std::string& schema, const std::string& name);
-  engine::Found Look(const std::string& schema, const std::string& name);
+  Result<engine::Found> Look(const std::string& schema, const std::string& name);
   Result<engine::Found> MeaningInView(const View& view, const std::string& schema, const std::string& name);
   Result<engine::Found> RowsOf(const catalog::Relation& table);
   // Returns the table's rows including those of its row log, which could not be flushed for the reason `no_space`.

@@ -118,7 +118,7 @@ Status CheckExpressions(engine::Engine& engine, const tables::Metadata& table) {
   for (const tables::Constraint& constraint : tables::Constraints(table)) expressions.push_back(constraint.sql);
   for (const tables::Field& field : table.fields) {
     if (const std::string value = NoteOf(field, note::kDefault); !value.empty()) expressions.push_back(value);
-    if (const std::string type = ShownType(field); !type.empty()) TUSK_TRY(Answer(engine.Facts(type)).status());
+    if (const std::string type = ShownType(field); !type.empty()) TUSK_TRY(engine.Facts(type).status());
   }
   for (const std::string& expression : expressions) {
     if (!engine.IsPlainExpression(expression))

@@ -131,14 +131,14 @@ Result<Outcome> Returning(Work& work, const std::string& list, const std::string
     return outcome;
   }
   // All of them now: an error in the list undoes the change.
-  TUSK_ASSIGN(outcome.rows, Answer(work.engine.RunToEnd(query, work.parameters)));
+  TUSK_ASSIGN(outcome.rows, work.engine.RunToEnd(query, work.parameters));
   return outcome;
 }
 
 void ForgetChanges(engine::Engine& engine, size_t steps) {
   std::vector<std::string> tables{std::string(kChanges), std::string(kExcluded)};
   for (size_t i = 0; i < steps; ++i) tables.insert(tables.end(), {dialect::StepRows(i), GatheredTable(i)});
-  for (const std::string& table : tables) engine.Execute("DROP TABLE IF EXISTS " + table);
+  for (const std::string& table : tables) (void)engine.Execute("DROP TABLE IF EXISTS " + table);
 }
 
 }  // namespace tusk::sql::worker

@@ -14,7 +14,7 @@ class BegunRows final : public engine::Rows {
  public:
   BegunRows(std::unique_ptr<engine::Rows> rows, size_t first) : rows_(std::move(rows)), first_(first) {}
   const std::vector<engine::Column>& columns() const override { return rows_->columns(); }
-  std::variant<size_t, SqlError> Next() override {
+  Result<size_t> Next() override {
     if (first_) return *std::exchange(first_, std::nullopt);
     return rows_->Next();
   }
@@ -54,7 +54,7 @@ Way WayOf(const Work& work) {
 Result<Running> RunQuery(Work& work, const std::string& sql, const std::string& files) {
   const bool apart = work.apart && files.empty();
   const auto begin = [&](const std::string& text) {
-    return Answer(apart ? work.engine.RunApart(text, work.parameters) : work.engine.Run(text, work.parameters));
+    return apart ? work.engine.RunApart(text, work.parameters) : work.engine.Run(text, work.parameters);
   };
   bool tried = !files.empty() && work.names.bytes() == 0;  // INSERT ... VALUES needs no cluster
   const auto as_stages = [&]() -> Result<Running> {
@@ -75,16 +75,15 @@ Result<Running> RunQuery(Work& work, const std::string& sql, const std::string& 
     TUSK_ASSIGN(rows, begin(here));
   }
   const auto first = rows->Next();
-  if (const auto* error = std::get_if<SqlError>(&first)) {
-    const SqlError found = *error;
+  if (!first.ok()) {
     rows.reset();
-    if (ModeOf(work) == "auto" && HasNoRoom(found)) {
+    if (ModeOf(work) == "auto" && HasNoRoom(FromStatus(first.status()))) {
       TUSK_ASSIGN(Running running, as_stages());
       if (running.rows) return running;
     }
-    return ToStatus(found);
+    return first.status();
   }
-  return Running{std::make_unique<BegunRows>(std::move(rows), std::get<size_t>(first)), Way::kEngine};
+  return Running{std::make_unique<BegunRows>(std::move(rows), *first), Way::kEngine};
 }
 
 }  // namespace tusk::sql::worker

@@ -163,9 +163,9 @@ void Session::RollBack() {
 Result<std::vector<StatementPtr>> Session::Parse(const std::string& text) {
   if (const auto known = parsed_.find(text); known != parsed_.end()) return known->second;
   auto parsed = dialect::Parse(text, [this](const std::string& words) { return engine_.IsQuery(words); });
-  if (const auto* error = std::get_if<SqlError>(&parsed)) return ToStatus(*error);
+  TUSK_TRY(parsed.status());
   std::vector<StatementPtr> statements;
-  for (dialect::Statement& statement : std::get<0>(parsed))
+  for (dialect::Statement& statement : *parsed)
     statements.push_back(std::make_shared<const dialect::Statement>(std::move(statement)));
   if (parsed_.size() >= kMaxParsed) parsed_.clear();
   if (text.size() <= kLongToKeep) parsed_[text] = statements;
@@ -277,7 +277,7 @@ Result<Outcome> Session::Execute(const StatementPtr& statement, const std::vecto
   }
   TUSK_TRY(use_user_(state_.user));
   TUSK_TRY(catalog_.KeepTemporary());
-  TUSK_TRY(Answer(engine_.SetTimeZone(SettingOf(state_, "timezone").value_or("UTC"))));
+  TUSK_TRY(engine_.SetTimeZone(SettingOf(state_, "timezone").value_or("UTC")));
   const bool alone = state_.transaction == 'I' && !implicit_ && last && !ends;
   if (state_.transaction == 'I' && !ends) implicit_ = true;
   const int64_t timeout = Milliseconds(SettingOf(state_, "statement_timeout").value_or("0")).value_or(0);
@@ -426,7 +426,7 @@ Result<bool> Session::SendRows(Outcome& outcome, size_t* in_chunk, size_t* at, u
   Result<bool> all = true;
   while (true) {
     if (*at == *in_chunk) {
-      auto next = Answer(outcome.rows->Next());
+      auto next = outcome.rows->Next();
       if (!next.ok()) {
         all = next.status();
         break;

@@ -95,8 +95,8 @@ Result<Outcome> Session::SetStatement(const dialect::Set& set) {
   }
   TUSK_TRY(ChangeSetting(set.name, set.value, &state_));
   if (set.name == "timezone" || set.name == "time zone") {
-    const auto error = engine_.SetTimeZone(SettingOf(state_, "timezone").value_or("UTC"));
-    if (error) {
+    const Status zone_set = engine_.SetTimeZone(SettingOf(state_, "timezone").value_or("UTC"));
+    if (!zone_set.ok()) {
       state_.settings.erase("timezone");
       return Refuse(sqlstate::kInvalidParameter, "invalid value for parameter \"TimeZone\": \"" + set.value.value_or("") + "\"");
     }
@@ -169,8 +169,8 @@ Result<Outcome> Session::ExecutePrepared(Work& work, const dialect::Execute& exe
   if (!execute.arguments.empty()) {
     std::string list;
     for (const std::string& argument : execute.arguments) list += (list.empty() ? "" : ", ") + argument;
-    TUSK_ASSIGN(const auto values, Answer(engine_.Run("SELECT " + list)));
-    TUSK_TRY(Answer(values->Next()).status());
+    TUSK_ASSIGN(const auto values, engine_.Run("SELECT " + list));
+    TUSK_TRY(values->Next().status());
     for (size_t i = 0; i < execute.arguments.size(); ++i) {
       const uint32_t type = values->columns()[i].type.oid;
       parameters.push_back({values->Text(0, i), type == 25 ? 0 : type});  // a text may be anything
@@ -187,7 +187,7 @@ Result<Outcome> Session::Declare(Work& work, const dialect::DeclareCursor& decla
     return Refuse(sqlstate::kNoTransaction, "DECLARE CURSOR can only be used in transaction blocks");
   if (cursors_.contains(declare.name))
     return Refuse(sqlstate::kDuplicateCursor, "cursor \"" + declare.name + "\" already exists");
-  TUSK_ASSIGN(auto rows, Answer(engine_.RunApart(declare.query.sql, work.parameters)));
+  TUSK_ASSIGN(auto rows, engine_.RunApart(declare.query.sql, work.parameters));
   cursors_[declare.name] = {std::move(rows), 0, 0, declare.hold, false, PlacesInTables(names_, declare.query.columns.get())};
   return Outcome{"DECLARE CURSOR"};
 }
@@ -202,12 +202,12 @@ Result<Outcome> Session::FetchRows(const dialect::Fetch& fetch) {
    public:
     Part(Cursor& cursor, int64_t count) : cursor_(cursor), left_(static_cast<uint64_t>(count)) {}
     const std::vector<engine::Column>& columns() const override { return cursor_.rows->columns(); }
-    std::variant<size_t, SqlError> Next() override {
+    Result<size_t> Next() override {
       if (left_ == 0 || cursor_.ended) return size_t{0};
       if (cursor_.at == cursor_.in_chunk) {
         auto next = cursor_.rows->Next();
-        if (std::holds_alternative<SqlError>(next)) return next;
-        cursor_.in_chunk = std::get<size_t>(next);
+        if (!next.ok()) return next;
+        cursor_.in_chunk = *next;
         cursor_.at = 0;
         cursor_.ended = cursor_.in_chunk == 0;
       }
@@ -232,7 +232,7 @@ Result<Outcome> Session::FetchRows(const dialect::Fetch& fetch) {
   if (!fetch.move) return Outcome{"FETCH", std::move(rows), true};
   uint64_t passed = 0;
   while (true) {
-    TUSK_ASSIGN(const size_t count, Answer(rows->Next()));
+    TUSK_ASSIGN(const size_t count, rows->Next());
     if (count == 0) return Outcome{"MOVE", nullptr, true, passed};
     passed += count;
   }

@@ -28,13 +28,6 @@ Result<TableName> ParseTableName(const std::string& text) {
   return table;
 }
 
-Status AsSentence(const Status& status) {
-  if (status.ok()) return status;
-  const SqlError error = FromStatus(status);
-  return Status(status.code(), error.message + (error.detail.empty() ? "" : " (" + error.detail + ")") +
-                                   (error.hint.empty() ? "" : "; " + error.hint));
-}
-
 TableSession::TableSession(std::unique_ptr<engine::Engine> engine, std::shared_ptr<dfs::FileSystem> files,
                            const std::string& warehouse)
     : engine_(std::move(engine)),
@@ -73,16 +66,16 @@ Result<std::unique_ptr<TableSession>> TableSession::Open(std::shared_ptr<dfs::Fi
               worker::Answer(engine::Engine::Open({.memory_bytes = 512ull << 20, .threads = 1, .spill_folder = spill_folder})));
   std::unique_ptr<TableSession> session(new TableSession(std::move(engine), std::move(files), warehouse));
   // Defaults and checks of tables name these.
-  TUSK_TRY(AsSentence(worker::Answer(session->engine().Define(std::string(dialect::FunctionsSql())))));
+  TUSK_TRY(ToPlainStatus(worker::Answer(session->engine().Define(std::string(dialect::FunctionsSql())))));
   return session;
 }
 
 Result<TableSession::Table> TableSession::Find(const TableName& name) {
   auto relation = names_.GetTable(name.name);
-  if (!relation.ok()) return AsSentence(relation.status());
+  if (!relation.ok()) return ToPlainStatus(relation.status());
   auto snapshot = name.version < 0 ? names_.SnapshotTogether(*relation)
                                    : tables::AtVersion(catalog_.files(), relation->folder, catalog_.format(), name.version);
-  if (!snapshot.ok()) return AsSentence(snapshot.status());
+  if (!snapshot.ok()) return ToPlainStatus(snapshot.status());
   return Table{std::move(*relation), std::move(*snapshot)};
 }
 

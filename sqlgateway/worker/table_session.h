@@ -57,7 +57,4 @@ class TableSession {
   const std::string text_ = "a job";  // in the table's history
 };
 
-// An error of SQL as a sentence; others as they are.
-Status AsSentence(const Status& status);
-
 }  // namespace tusk::sql

@@ -65,16 +65,4 @@ struct Outcome {
   uint64_t count = 0;
 };
 
-// What the engine answers, as a Result.
-template <class T>
-Result<T> Answer(std::variant<T, SqlError> answer) {
-  if (const auto* error = std::get_if<SqlError>(&answer)) return ToStatus(*error);
-  return std::move(std::get<0>(answer));
-}
-inline Status Answer(const std::optional<SqlError>& error) { return error ? ToStatus(*error) : OkStatus(); }
-
-inline Status Refuse(std::string_view code, std::string message, std::string hint = {}) {
-  return ToStatus({std::string(code), std::move(message), "", std::move(hint)});
-}
-
 }  // namespace tusk::sql::worker

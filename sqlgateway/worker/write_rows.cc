@@ -21,9 +21,7 @@ constexpr size_t kLongestBound = 64;  // of a text in the log's statistics
 
 // An expression that ends the statement with this error, in a place where a value of the type is wanted.
 std::string Fail(const SqlError& error, const std::string& type) {
-  std::string text;
-  for (const std::string& part : {error.code, error.message, error.detail, error.hint}) text += '\x1F' + part;
-  return "CAST(error(" + engine::QuoteText(text) + ") AS " + type + ")";
+  return "CAST(error(" + engine::QuoteText(EncodeSqlError(error)) + ") AS " + type + ")";
 }
 
 // Delta Lake's log writes an empty text or bytea as it writes NULL.
@@ -192,13 +190,13 @@ Result<Written> WriteFiles(Work& work, const Target& target, const std::string& 
     TUSK_ASSIGN(Running running, RunQuery(work, checked, files));
     rows = std::move(running.rows);
   } else {
-    TUSK_ASSIGN(rows, Answer(work.engine.Run(jobs::CopyText(checked, files, "0"), work.parameters)));
+    TUSK_ASSIGN(rows, work.engine.Run(jobs::CopyText(checked, files, "0"), work.parameters));
   }
   Written written;
   const int64_t now =
       std::chrono::duration_cast<std::chrono::milliseconds>(std::chrono::system_clock::now().time_since_epoch()).count();
   while (true) {
-    TUSK_ASSIGN(const size_t count, Answer(rows->Next()));
+    TUSK_ASSIGN(const size_t count, rows->Next());
     if (count == 0) break;
     for (size_t row = 0; row < count; ++row) {
       tables::DataFile file;
@@ -263,10 +261,10 @@ void ChangeMetadata(Work& work, const Target& target, tables::Metadata metadata,
 }
 
 Result<std::vector<std::vector<engine::Cell>>> Read(Work& work, const std::string& sql) {
-  TUSK_ASSIGN(const auto rows, Answer(work.engine.Run(sql, work.parameters)));
+  TUSK_ASSIGN(const auto rows, work.engine.Run(sql, work.parameters));
   std::vector<std::vector<engine::Cell>> all;
   while (true) {
-    TUSK_ASSIGN(const size_t count, Answer(rows->Next()));
+    TUSK_ASSIGN(const size_t count, rows->Next());
     if (count == 0) return all;
     for (size_t row = 0; row < count; ++row) {
       auto& cells = all.emplace_back();

@@ -36,7 +36,7 @@ extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
   using namespace tusk::sql;          // NOLINT(google-build-using-namespace)
   using namespace tusk::sql::ingest;  // NOLINT(google-build-using-namespace)
   static const SchemaPtr kSchema = *SchemaOf(samples::AllKinds());
-  static engine::Engine& duck = *std::get<0>(engine::Engine::Open({})).release();
+  static engine::Engine& duck = *engine::Engine::Open({}).value().release();
   static std::string unchecked;  // a query takes as long as hundreds of inputs
   const google::protobuf::LogSilencer quiet;
   api::AppendRowsRequest request;

@@ -13,7 +13,7 @@
 namespace tusk::fuzz {
 namespace {
 
-using sql::SqlError;
+using sql::FromStatus;
 namespace dialect = sql::dialect;
 
 void CheckScanner(const std::string& text) {
@@ -54,8 +54,8 @@ void CheckWritten(const dialect::Statement& statement) {
     CHECK(before == FingerprintOf(std::string(kHead) + view->text)) << statement.text << "\n  " << view->text;
   }
   const auto again = dialect::Parse("CREATE VIEW v AS " + view->text, {});
-  const auto* const statements = std::get_if<std::vector<dialect::Statement>>(&again);
-  CHECK(statements != nullptr) << std::get<SqlError>(again).message << " in what was written: " << view->text;
+  const auto* const statements = again.ok() ? &*again : nullptr;
+  CHECK(statements != nullptr) << FromStatus(again.status()).message << " in what was written: " << view->text;
   CHECK_EQ(statements->size(), 1U) << view->text;
   CHECK_EQ(std::get<dialect::CreateView>(statements->front().body).text, view->text);
 }
@@ -96,7 +96,7 @@ extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
   CheckScanner(text);
   dialect::Parse(text, [](const std::string& query) { return query.size() % 2 == 0; });
   const auto parsed = dialect::Parse(text, {});
-  const auto* const statements = std::get_if<std::vector<dialect::Statement>>(&parsed);
+  const auto* const statements = parsed.ok() ? &*parsed : nullptr;
   if (statements == nullptr) return 0;
   for (const dialect::Statement& statement : *statements) {
     CHECK_NE(text.find(statement.text), std::string::npos);

@@ -161,7 +161,7 @@ Result<Outcome> CopyIntoTable(Work& work, const dialect::Copy& copy, const CopyO
 // DuckDB's JSON writer has a text form of bytes of its own, which would not be read back as the same bytea.
 Result<std::string> WithByteaAsText(Work& work, const std::string& query) {
   constexpr std::string_view kBlob = "BLOB";
-  TUSK_ASSIGN(const auto described, Answer(work.engine.Describe(query)));
+  TUSK_ASSIGN(const auto described, work.engine.Describe(query));
   std::string casts;
   for (const engine::Column& column : described.columns) {
     if (!column.engine_type.starts_with(kBlob)) continue;
@@ -203,7 +203,7 @@ Result<Outcome> Run(Work& work, const dialect::Copy& copy) {
   if (!copy.location.empty()) return CopyToFile(work, query, copy, options);
   if (options.format != "csv" && options.format != "text")
     return Refuse(sqlstate::kNotSupported, "COPY TO STDOUT writes text and csv");
-  TUSK_ASSIGN(const auto rows, Answer(work.engine.Run(query, work.parameters)));
+  TUSK_ASSIGN(const auto rows, work.engine.Run(query, work.parameters));
   work.begin_copy_out(rows->columns().size());
   const size_t columns = rows->columns().size();
   const CopyTextWriter writer(options.form);
@@ -221,7 +221,7 @@ Result<Outcome> Run(Work& work, const dialect::Copy& copy) {
   }
   uint64_t all = 0;
   while (true) {
-    TUSK_ASSIGN(const size_t count, Answer(rows->Next()));
+    TUSK_ASSIGN(const size_t count, rows->Next());
     if (count == 0) return Outcome{"COPY", nullptr, true, all};
     size_t row = 0;
     const auto value = [&](size_t column, std::string* out) { return rows->AppendText(row, column, out); };

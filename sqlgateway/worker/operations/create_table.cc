@@ -75,8 +75,8 @@ Result<Outcome> DefineFiles(Work& work, const dialect::CreateTable& create, cons
   for (const dialect::ColumnDefinition& column : create.columns) definition.columns.push_back({column.name, column.type});
   // What cannot be read is said now, and columns that were not given are those of the files.
   work.transaction.Add({NameChange::Kind::kDefine, schema, create.name.name, "", "", catalog::ToJson(definition), false});
-  TUSK_ASSIGN(const auto found, Answer(work.engine.Describe("SELECT * FROM " + engine::QuoteName(schema) + "." +
-                                                            engine::QuoteName(create.name.name))));
+  TUSK_ASSIGN(const auto found,
+              work.engine.Describe("SELECT * FROM " + engine::QuoteName(schema) + "." + engine::QuoteName(create.name.name)));
   if (definition.columns.empty()) {
     for (const engine::Column& column : found.columns) definition.columns.push_back({column.name, column.engine_type});
     work.transaction.Add({NameChange::Kind::kDefine, schema, create.name.name, "", "", catalog::ToJson(definition), true});
@@ -104,15 +104,14 @@ Status Understand(Work& work, const std::vector<dialect::ColumnDefinition>& colu
       defaults += ", CAST((" + column.default_sql + ") AS " + column.type + ")";
   }
   for (const dialect::CheckConstraint& check : checks)
-    TUSK_TRY(
-        Answer(work.engine.Describe("SELECT CAST((" + check.sql + ") AS BOOLEAN) FROM (SELECT " + list + ") AS t")).status());
+    TUSK_TRY(work.engine.Describe("SELECT CAST((" + check.sql + ") AS BOOLEAN) FROM (SELECT " + list + ") AS t").status());
   return defaults.empty() ? OkStatus() : Read(work, "SELECT 1" + defaults).status();
 }
 
 }  // namespace
 
 Result<tables::Field> FieldOf(Work& work, const dialect::ColumnDefinition& column) {
-  TUSK_ASSIGN(const auto facts, Answer(work.engine.Facts(column.type)));
+  TUSK_ASSIGN(const auto facts, work.engine.Facts(column.type));
   if (facts.delta.empty())
     return Refuse(sqlstate::kNotSupported,
                   "column \"" + column.name + "\" has the type " + column.type + ", which tables cannot keep");
@@ -269,7 +268,7 @@ Result<Outcome> Run(Work& work, const dialect::CreateTable& create) {
   }
   std::vector<dialect::ColumnDefinition> columns = create.columns;
   if (create.source) {
-    TUSK_ASSIGN(const auto source, Answer(work.engine.Describe(create.source->sql)));
+    TUSK_ASSIGN(const auto source, work.engine.Describe(create.source->sql));
     for (size_t i = 0; i < source.columns.size(); ++i) {
       columns.push_back(
           {i < create.source_columns.size() ? create.source_columns[i] : source.columns[i].name, source.columns[i].engine_type});

@@ -15,10 +15,10 @@ Result<Outcome> Run(Work& work, const dialect::CreateView& create) {
     return Refuse(sqlstate::kDuplicateTable, "relation \"" + create.name.name + "\" already exists");
   if (existing) TUSK_TRY(RequireOwner(work, *existing));
   auto parsed = dialect::Parse(create.text, [&](const std::string& text) { return work.engine.IsQuery(text); });
-  if (const auto* error = std::get_if<SqlError>(&parsed)) return ToStatus(*error);
-  const auto* query = std::get_if<dialect::Query>(&std::get<0>(parsed).at(0).body);
+  TUSK_TRY(parsed.status());
+  const auto* query = std::get_if<dialect::Query>(&parsed->at(0).body);
   if (query == nullptr) return Refuse(sqlstate::kSyntaxError, "a view is made from a query");
-  TUSK_ASSIGN(const auto source, Answer(work.engine.Describe(query->sql)));
+  TUSK_ASSIGN(const auto source, work.engine.Describe(query->sql));
   if (!source.parameters.empty()) return Refuse(sqlstate::kInvalidTableDefinition, "views must not contain parameters");
   if (create.columns.size() > source.columns.size())
     return Refuse(sqlstate::kSyntaxError, "CREATE VIEW specifies more column names than columns");

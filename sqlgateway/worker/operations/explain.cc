@@ -152,12 +152,12 @@ Result<Outcome> Run(Work& work, const dialect::Explain& explain) {
     const auto begin = std::chrono::steady_clock::now();
     TUSK_ASSIGN(const Running running, RunQuery(work, sql));
     for (size_t count = 1; count > 0; rows += count) {
-      TUSK_ASSIGN(count, Answer(running.rows->Next()));
+      TUSK_ASSIGN(count, running.rows->Next());
     }
     seconds = std::chrono::duration<double>(std::chrono::steady_clock::now() - begin).count();
   }
-  TUSK_ASSIGN(const auto answer, Answer(work.engine.Run("EXPLAIN (FORMAT json) " + sql, work.parameters)));
-  TUSK_ASSIGN(const size_t lines, Answer(answer->Next()));
+  TUSK_ASSIGN(const auto answer, work.engine.Run("EXPLAIN (FORMAT json) " + sql, work.parameters));
+  TUSK_ASSIGN(const size_t lines, answer->Next());
   boost::system::error_code error;
   boost::json::parse_options options;
   options.max_depth = kDeepestPlan;

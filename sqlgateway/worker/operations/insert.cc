@@ -135,7 +135,7 @@ Result<Outcome> Run(Work& work, const dialect::Insert& insert) {
   std::string from;
   if (!insert.sql.empty()) {
     const std::string sql = WithDefaults(insert.sql, insert.default_mark, target, places);
-    TUSK_ASSIGN(const auto source, Answer(work.engine.Describe(sql)));
+    TUSK_ASSIGN(const auto source, work.engine.Describe(sql));
     const size_t given = source.columns.size();
     if (given > places.size()) return Refuse(sqlstate::kSyntaxError, "INSERT has more expressions than target columns");
     if (given < places.size() && !insert.columns.empty())

@@ -13,7 +13,7 @@ Result<Outcome> RunStep(Work& work, const dialect::Query& query) {
   }
   if (query.into) return Run(work, query);
   // All rows now: an error undoes the changes, and these are still to be written.
-  TUSK_ASSIGN(auto rows, Answer(work.engine.RunToEnd(query.sql, work.parameters)));
+  TUSK_ASSIGN(auto rows, work.engine.RunToEnd(query.sql, work.parameters));
   return Outcome{"SELECT", std::move(rows), true};
 }
 

@@ -45,10 +45,10 @@ class Warehouse {
     const auto rows = [&]() -> Result<std::string> {
       TUSK_TRY(session->catalog().CaughtUp(kFolder).status());
       worker::Work work = session->NewWork("", nullptr);
-      TUSK_ASSIGN(const auto result, worker::Answer(work.engine.Run(query)));
+      TUSK_ASSIGN(const auto result, work.engine.Run(query));
       std::string text;
       while (true) {
-        TUSK_ASSIGN(const size_t count, worker::Answer(result->Next()));
+        TUSK_ASSIGN(const size_t count, result->Next());
         if (count == 0) return text;
         for (size_t row = 0; row < count; ++row) {
           for (size_t i = 0; i < result->columns().size(); ++i)
@@ -56,7 +56,7 @@ class Warehouse {
         }
       }
     }();
-    return rows.ok() ? *rows : AsSentence(rows.status()).message();
+    return rows.ok() ? *rows : ToPlainStatus(rows.status()).message();
   }
 
   std::string Log() { return rowlog::LogFolder(kFolder, Table()->metadata.id); }

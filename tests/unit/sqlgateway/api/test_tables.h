@@ -27,8 +27,8 @@ class TestTables {
   // A statement in PostgreSQL's words, committed.
   void Do(const std::string& sql) {
     auto parsed = dialect::Parse(sql, [](const std::string&) { return true; });
-    ASSERT_TRUE(std::holds_alternative<std::vector<dialect::Statement>>(parsed)) << std::get<SqlError>(parsed).message;
-    for (const dialect::Statement& statement : std::get<std::vector<dialect::Statement>>(parsed)) {
+    ASSERT_TRUE(parsed.ok()) << FromStatus(parsed.status()).message;
+    for (const dialect::Statement& statement : parsed.value()) {
       worker::Work work = session_->NewWork("test-" + std::to_string(++statements_), nullptr);
       const auto done = std::visit(
           [&work](const auto& body) -> Result<worker::Outcome> {
@@ -44,10 +44,10 @@ class TestTables {
   // Rows with | between the values.
   std::vector<std::string> Rows(const std::string& sql) {
     auto rows = session_->engine().Run(sql);
-    if (const auto* error = std::get_if<SqlError>(&rows)) return {error->message};
+    if (!rows.ok()) return {FromStatus(rows.status()).message};
     std::vector<std::string> lines;
-    engine::Rows& all = *std::get<std::unique_ptr<engine::Rows>>(rows);
-    for (size_t count; (count = std::get<size_t>(all.Next())) > 0;) {
+    engine::Rows& all = *rows.value();
+    for (size_t count; (count = all.Next().value()) > 0;) {
       for (size_t row = 0; row < count; ++row) {
         std::string& line = lines.emplace_back();
         for (size_t i = 0; i < all.columns().size(); ++i) line += (i == 0 ? "" : "|") + all.Text(row, i).value_or("NULL");

@@ -17,8 +17,7 @@ std::string Repeated(size_t count, std::string_view text) {
 
 std::string CodeOf(const std::string& text) {
   const auto parsed = Parse(text, {});
-  const auto* const error = std::get_if<SqlError>(&parsed);
-  return error == nullptr ? "" : error->code;
+  return parsed.ok() ? "" : FromStatus(parsed.status()).code;
 }
 
 TEST(Limits, RefusesWhatWouldOverflowTheParser) {

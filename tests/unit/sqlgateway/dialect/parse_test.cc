@@ -12,17 +12,17 @@ const Accepts kAcceptsAll = [](const std::string&) { return true; };
 
 std::vector<Statement> StatementsIn(const std::string& text, const Accepts& accepts = {}) {
   auto parsed = Parse(text, accepts);
-  if (const auto* error = std::get_if<SqlError>(&parsed)) {
-    ADD_FAILURE() << text << ": " << error->code << " " << error->message;
+  if (!parsed.ok()) {
+    const SqlError error = FromStatus(parsed.status());
+    ADD_FAILURE() << text << ": " << error.code << " " << error.message;
     return {};
   }
-  return std::get<std::vector<Statement>>(std::move(parsed));
+  return std::move(parsed).value();
 }
 
 SqlError ErrorOf(const std::string& text, const Accepts& accepts = {}) {
   const auto parsed = Parse(text, accepts);
-  const auto* const error = std::get_if<SqlError>(&parsed);
-  return error == nullptr ? SqlError{} : *error;
+  return parsed.ok() ? SqlError{} : FromStatus(parsed.status());
 }
 
 TEST(Parse, DividesATextIntoItsStatements) {
@@ -119,8 +119,8 @@ TEST(Parse, ParsesRowsWithOtherValues) {
 TEST(ParseView, MarksTheRelationsAndNotWhatWithDefines) {
   const auto words = [](const std::string& text) {
     const auto parsed = ParseView(text, "v/", {});
-    const auto* statements = std::get_if<std::vector<Statement>>(&parsed);
-    return statements == nullptr ? std::get<SqlError>(parsed).message : std::get<Query>(statements->at(0).body).sql;
+    const auto* statements = parsed.ok() ? &*parsed : nullptr;
+    return statements == nullptr ? FromStatus(parsed.status()).message : std::get<Query>(statements->at(0).body).sql;
   };
   EXPECT_EQ(words("SELECT t.a FROM s.t, u"), "SELECT t.a FROM \"v/s\".t, \"v/\".u");
   // Inside WITH the name is still the table's, and behind the subquery again.
@@ -132,7 +132,7 @@ TEST(ParseView, MarksTheRelationsAndNotWhatWithDefines) {
 
 TEST(ParseView, TellsWhatTheViewReads) {
   const auto parsed = ParseView("WITH x AS (SELECT a FROM s.t) SELECT a FROM x JOIN u USING (a)", "v/", {});
-  EXPECT_EQ(std::get<0>(parsed).at(0).relations, (std::vector<Name>{{"s", "t"}, {"", "u"}}));
+  EXPECT_EQ(parsed.value().at(0).relations, (std::vector<Name>{{"s", "t"}, {"", "u"}}));
 }
 
 }  // namespace

@@ -10,13 +10,13 @@ namespace {
 // "t.a v.x -": a column of each of these, and one that is computed. Tables t (a, b) and u (b, c), view v (x).
 std::string OriginsIn(const std::string& text) {
   const auto parsed = Parse(text, {});
-  if (const auto* error = std::get_if<SqlError>(&parsed)) return error->message;
+  if (!parsed.ok()) return FromStatus(parsed.status()).message;
   const auto find = [](const auto& body) -> std::shared_ptr<const ResultColumns> {
     if constexpr (requires { body.returned; }) return body.returned;
     if constexpr (std::is_same_v<std::decay_t<decltype(body)>, Query>) return body.columns;
     return nullptr;
   };
-  const Body& body = std::get<0>(parsed).at(0).body;
+  const Body& body = parsed.value().at(0).body;
   const auto* steps = std::get_if<Steps>(&body);
   const auto columns = steps != nullptr ? std::visit(find, steps->steps.back().body) : std::visit(find, body);
   if (!columns) return "none";

@@ -20,11 +20,12 @@ int main(int argc, char** argv) {
   constexpr std::string_view kEnd("\0", 1);  // a statement may have several lines
   for (std::string line; std::getline(std::cin, line);) {
     const auto parsed = dialect::Parse(line, {});
-    if (const auto* error = std::get_if<SqlError>(&parsed)) {
-      std::cout << "error " << error->code << " " << error->message << kEnd;
+    if (!parsed.ok()) {
+      const SqlError error = FromStatus(parsed.status());
+      std::cout << "error " << error.code << " " << error.message << kEnd;
       continue;
     }
-    const auto& statements = std::get<std::vector<dialect::Statement>>(parsed);
+    const auto& statements = parsed.value();
     const auto* query = statements.size() == 1 ? std::get_if<dialect::Query>(&statements[0].body) : nullptr;
     std::cout << (query != nullptr ? query->sql : "error 0A000 not one query") << kEnd;
   }

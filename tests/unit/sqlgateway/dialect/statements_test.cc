@@ -11,11 +11,12 @@ namespace {
 
 Statement One(const std::string& text) {
   auto parsed = Parse(text, {});
-  if (const auto* error = std::get_if<SqlError>(&parsed)) {
-    ADD_FAILURE() << text << ": " << error->code << " " << error->message;
+  if (!parsed.ok()) {
+    const SqlError error = FromStatus(parsed.status());
+    ADD_FAILURE() << text << ": " << error.code << " " << error.message;
     return {};
   }
-  auto& statements = std::get<std::vector<Statement>>(parsed);
+  auto& statements = parsed.value();
   EXPECT_EQ(statements.size(), 1U) << text;
   return statements.empty() ? Statement{} : std::move(statements[0]);
 }

@@ -12,8 +12,8 @@ namespace {
 
 std::string Translated(const std::string& text) {
   const auto parsed = Parse(text, {});
-  if (const auto* error = std::get_if<SqlError>(&parsed)) return error->code + " " + error->message;
-  const auto& statements = std::get<std::vector<Statement>>(parsed);
+  if (!parsed.ok()) return FromStatus(parsed.status()).code + " " + FromStatus(parsed.status()).message;
+  const auto& statements = parsed.value();
   const auto* const query = statements.size() == 1 ? std::get_if<Query>(&statements[0].body) : nullptr;
   return query == nullptr ? "no query" : query->sql;
 }

@@ -9,19 +9,19 @@ namespace {
 
 class EngineTest : public ::testing::Test {
  protected:
-  EngineTest() : engine_(std::move(std::get<0>(Engine::Open({.memory_bytes = 256 << 20})))) {}
+  EngineTest() : engine_(Engine::Open({.memory_bytes = 256 << 20}).value()) {}
 
   std::string Ask(const std::string& sql, std::vector<Parameter> parameters = {}) {
     auto rows = engine_->Run(sql, parameters);
-    if (const auto* error = std::get_if<SqlError>(&rows)) return error->code + " " + error->message;
+    if (!rows.ok()) return FromStatus(rows.status()).code + " " + FromStatus(rows.status()).message;
     std::string all;
     while (true) {
-      const auto count = std::get<0>(rows)->Next();
-      if (const auto* error = std::get_if<SqlError>(&count)) return error->code + " " + error->message;
-      if (std::get<size_t>(count) == 0) return all;
-      for (size_t row = 0; row < std::get<size_t>(count); ++row) {
-        for (size_t column = 0; column < std::get<0>(rows)->columns().size(); ++column)
-          all += std::get<0>(rows)->Text(row, column).value_or("NULL") + "|";
+      const auto count = rows.value()->Next();
+      if (!count.ok()) return FromStatus(count.status()).code + " " + FromStatus(count.status()).message;
+      if (count.value() == 0) return all;
+      for (size_t row = 0; row < count.value(); ++row) {
+        for (size_t column = 0; column < rows.value()->columns().size(); ++column)
+          all += rows.value()->Text(row, column).value_or("NULL") + "|";
       }
     }
   }
@@ -89,7 +89,7 @@ TEST_F(EngineTest, AnswersATextAnewEachTimeItComes) {
     EXPECT_EQ(Ask("SELECT n FROM counted()"), std::to_string(i) + "|");
     EXPECT_EQ(Ask(moment), "2026-01-01 00:00:00+00|");
   }
-  EXPECT_FALSE(engine_->SetTimeZone("Asia/Riyadh"));
+  EXPECT_TRUE(engine_->SetTimeZone("Asia/Riyadh").ok());
   EXPECT_EQ(Ask(moment), "2026-01-01 03:00:00+03|");
 }
 
@@ -155,8 +155,8 @@ TEST_F(EngineTest, LeavesOutRowsThatADeletionVectorNames) {
 }
 
 TEST_F(EngineTest, AsksForNamesThatItDoesNotKnow) {
-  engine_->UseTables([](const std::string& schema, const std::string& name) -> Found {
-    if (name == "shut") return SqlError{"42501", "permission denied for table shut"};
+  engine_->UseTables([](const std::string& schema, const std::string& name) -> Result<Found> {
+    if (name == "shut") return ToStatus({"42501", "permission denied for table shut"});
     if (schema == "shop" && name == "orders") return SubQuery{"SELECT 42 AS id"};
     return std::monostate();
   });
@@ -179,9 +179,9 @@ TEST_F(EngineTest, TakesParametersAsTextAndBinary) {
 
 TEST_F(EngineTest, TellsColumnsThoughAParameterHasNoType) {
   const auto description = engine_->Describe("SELECT $1, 5 AS five");
-  ASSERT_TRUE(std::holds_alternative<Description>(description)) << std::get<SqlError>(description).message;
-  EXPECT_EQ(std::get<Description>(description).columns.size(), 2u);
-  EXPECT_EQ(std::get<Description>(description).columns[1].name, "five");
+  ASSERT_TRUE(description.ok()) << FromStatus(description.status()).message;
+  EXPECT_EQ(description.value().columns.size(), 2u);
+  EXPECT_EQ(description.value().columns[1].name, "five");
 }
 
 }  // namespace

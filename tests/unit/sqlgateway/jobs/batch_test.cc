@@ -225,9 +225,9 @@ TEST_F(Batches, EndTheirRowsWhenTheyAreStopped) {
   options.is_stopped = [&] { return is_stopped; };
   auto rows = RunBatch(fs_, "SELECT id FROM sales", tables_.find(), options, std::ref(job_));
   ASSERT_TRUE(rows.ok()) << rows.status();
-  EXPECT_GT(std::get<size_t>((*rows)->Next()), 0u);
+  EXPECT_GT((*rows)->Next().value(), 0u);
   is_stopped = true;
-  EXPECT_EQ(std::get<SqlError>((*rows)->Next()).code, sqlstate::kCancelled);
+  EXPECT_EQ(FromStatus((*rows)->Next().status()).code, sqlstate::kCancelled);
 }
 
 TEST_F(Batches, AskCorrelatedSubqueriesInManyTasks) {

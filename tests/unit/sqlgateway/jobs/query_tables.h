@@ -23,8 +23,8 @@ class QueryTables {
  public:
   explicit QueryTables(std::shared_ptr<dfs::FileSystem> files) : fs_(std::move(files)) {
     auto opened = engine::Engine::Open({});
-    if (const auto* error = std::get_if<SqlError>(&opened)) ADD_FAILURE() << error->message;
-    engine_ = std::move(std::get<std::unique_ptr<engine::Engine>>(opened));
+    if (!opened.ok()) ADD_FAILURE() << FromStatus(opened.status()).message;
+    engine_ = std::move(opened.value());
     engine_->UseFiles(fs_);
     engine_->UseTables(find());
   }
@@ -40,8 +40,8 @@ class QueryTables {
   void Make(const std::string& name, const Lines& queries) {
     for (size_t i = 0; i < queries.size(); ++i) {
       const std::string path = "/" + name + "/" + std::to_string(i) + ".parquet";
-      const auto error = engine_->Execute("COPY (" + queries[i] + ") TO 'dfs://" + path + "' (FORMAT parquet)");
-      ASSERT_FALSE(error) << error->message;
+      const Status copied = engine_->Execute("COPY (" + queries[i] + ") TO 'dfs://" + path + "' (FORMAT parquet)");
+      ASSERT_TRUE(copied.ok()) << FromStatus(copied).message;
     }
     Register(name);
   }
@@ -55,17 +55,17 @@ class QueryTables {
       data.path = file.path.substr(file.path.rfind('/') + 1);
       data.size = file.length;
       auto counted = engine_->Run("SELECT count(*) FROM read_parquet('dfs://" + file.path + "')");
-      auto& rows = std::get<std::unique_ptr<engine::Rows>>(counted);
-      ASSERT_EQ(std::get<size_t>(rows->Next()), 1u);
+      auto& rows = counted.value();
+      ASSERT_EQ(rows->Next().value(), 1u);
       data.stats = "{\"numRecords\":" + *rows->Text(0, 0) + "}";
       if (data.path != "columns.parquet") snapshot->files.push_back(std::move(data));
     }
     auto described = engine_->Describe("SELECT * FROM read_parquet('dfs://" + files->front().path + "')");
-    const auto* description = std::get_if<engine::Description>(&described);
-    ASSERT_NE(description, nullptr) << std::get<SqlError>(described).message;
+    const auto* description = described.ok() ? &*described : nullptr;
+    ASSERT_NE(description, nullptr) << FromStatus(described.status()).message;
     for (const engine::Column& column : description->columns) {
       auto facts = engine_->Facts(column.engine_type);
-      snapshot->metadata.fields.push_back({.name = column.name, .type = std::get<engine::TypeFacts>(facts).delta});
+      snapshot->metadata.fields.push_back({.name = column.name, .type = facts.value().delta});
     }
     tables_[name] = {snapshot, "/" + name, false};
   }
@@ -76,8 +76,8 @@ class QueryTables {
     for (const engine::Column& column : rows.columns()) types += column.name + " " + column.engine_type + ", ";
     while (true) {
       auto next = rows.Next();
-      if (const auto* error = std::get_if<SqlError>(&next)) return {"error: " + error->message};
-      const size_t count = std::get<size_t>(next);
+      if (!next.ok()) return {"error: " + FromStatus(next.status()).message};
+      const size_t count = next.value();
       if (count == 0) break;
       for (size_t row = 0; row < count; ++row) {
         std::string line;
@@ -91,8 +91,8 @@ class QueryTables {
   }
   Lines Plain(const std::string& sql, bool in_order, const std::vector<engine::Parameter>& parameters = {}) {
     auto rows = engine_->Run(sql, parameters);
-    if (const auto* error = std::get_if<SqlError>(&rows)) return {"error: " + error->message};
-    return TextOf(*std::get<std::unique_ptr<engine::Rows>>(rows), in_order);
+    if (!rows.ok()) return {"error: " + FromStatus(rows.status()).message};
+    return TextOf(*rows.value(), in_order);
   }
 
  private:

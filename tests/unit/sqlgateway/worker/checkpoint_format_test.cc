@@ -10,7 +10,7 @@ namespace {
 TEST(CheckpointFormat, KeepsWhatOthersHaveWritten) {
   auto opened = engine::Engine::Open({});
   ASSERT_TRUE(std::holds_alternative<std::unique_ptr<engine::Engine>>(opened));
-  const auto engine = std::move(std::get<0>(opened));
+  const auto engine = std::move(opened.value());
   engine->UseFiles(std::make_shared<testing::FakeFileSystem>());
   const tables::CheckpointFormat format = MakeCheckpointFormat(*engine);
   const std::string vector =
