@@ -11,7 +11,7 @@
 #include "ingest/write_api/retry.h"
 #include "ingest/write_api/server.h"
 #include "sqlgateway/protocol/settings.h"
-#include "sqlgateway/worker/table_session.h"
+#include "sqlgateway/protocol/sql_error.h"
 
 namespace tusk::sql {
 namespace {

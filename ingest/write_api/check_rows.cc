@@ -2,15 +2,15 @@
 
 #include "common/base/try.h"
 #include "sqlgateway/tables/protocol_rules.h"
-#include "sqlgateway/worker/field_notes.h"
-#include "sqlgateway/worker/packed_files.h"
+#include "sqlgateway/warehouse/field_properties.h"
+#include "sqlgateway/warehouse/packed_files.h"
 
 namespace tusk::sql::ingest {
 namespace {
 
 // A number is taken from a sequence only for a row that is moved.
 bool TakesNumbers(const tables::Field& field) {
-  return worker::NoteOf(field, worker::note::kDefault).find("nextval") != std::string::npos;
+  return warehouse::FieldProperty(field, warehouse::field_property::kDefault).find("nextval") != std::string::npos;
 }
 
 // An error in one row would end the query for all, so each verdict is asked within try().
@@ -18,17 +18,17 @@ std::string CheckQuery(const tables::Metadata& table) {
   std::string columns, misfits, broken;
   for (size_t i = 0; i < table.fields.size(); ++i) {
     tables::Field field = table.fields[i];
-    if (TakesNumbers(field)) worker::SetNote(worker::note::kDefault, "", &field);
-    const std::string shown = worker::ShownType(field), sent = "v" + std::to_string(i), name = engine::QuoteName(field.name);
+    if (TakesNumbers(field)) warehouse::SetFieldProperty(warehouse::field_property::kDefault, "", &field);
+    const std::string shown = warehouse::ShownType(field), sent = "v" + std::to_string(i), name = engine::QuoteName(field.name);
     const auto as_stored = [&](const std::string& value) {
       return "try(CAST(CAST(" + value + " AS " + shown + ") AS " + engine::EngineType(field.type) + "))";
     };
-    std::string stored = worker::PackedValue(field, i);
+    std::string stored = warehouse::PackedValue(field, i);
     if (!shown.empty())
-      stored = field.metadata.contains(std::string(worker::note::kDefault))
+      stored = field.metadata.contains(std::string(warehouse::field_property::kDefault))
                    ? "CASE WHEN d" + std::to_string(i) + " THEN " + stored + " ELSE " + as_stored(sent) + " END"
                    : as_stored(sent);
-    if (const int digits = worker::SecondDigits(field); digits < 6)
+    if (const int digits = warehouse::SecondDigits(field); digits < 6)
       stored = "pgc.round_seconds(" + stored + ", " + std::to_string(digits) + ")";
     columns += ", " + stored + " AS " + name;
     if (shown.empty()) continue;
@@ -61,14 +61,14 @@ Result<RowErrors> ReadProblems(engine::Engine& engine, const std::string& query)
 }  // namespace
 
 Status TryDefaults(engine::Engine& engine, Schema* schema) {
-  TUSK_TRY(worker::CheckExpressions(engine, schema->metadata));
+  TUSK_TRY(warehouse::CheckExpressions(engine, schema->metadata));
   for (size_t i = 0; i < schema->row.children.size(); ++i) {
     Column& column = schema->row.children[i];
     if (column.default_sql.empty() || TakesNumbers(schema->metadata.fields[i])) continue;
     const auto alone = std::make_shared<tables::Snapshot>();
     alone->metadata.fields = {schema->metadata.fields[i]};
     alone->metadata.partition_columns = schema->metadata.partition_columns;
-    const Status tried = engine.Execute("SELECT " + worker::FittedColumns({{"", schema->metadata.name, 1, ""}, alone}, {""}));
+    const Status tried = engine.Execute("SELECT " + warehouse::FittedColumns({{"", schema->metadata.name, 1, ""}, alone}, {""}));
     if (!tried.ok())
       column.default_problem =
           "The row has no value for " + column.path + ", and the default fails: " + FromStatus(tried).message + ".";
@@ -77,7 +77,7 @@ Status TryDefaults(engine::Engine& engine, Schema* schema) {
 }
 
 Result<RowErrors> CheckRows(engine::Engine& engine, const tables::Metadata& table, std::string_view entries) {
-  TUSK_TRY(worker::CheckExpressions(engine, table));
+  TUSK_TRY(warehouse::CheckExpressions(engine, table));
   engine::PackedRows rows{.next = [&entries] { return std::exchange(entries, {}); }};
   for (const tables::Field& field : table.fields) rows.types.push_back(field.type);
   engine.UseRows(std::move(rows));

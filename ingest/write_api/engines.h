@@ -9,19 +9,19 @@
 #include "ingest/write_api/rows/pack_rows.h"
 #include "sqlgateway/tables/table_log.h"
 
-namespace tusk::sql {
-class TableSession;
-}
+namespace tusk::sql::warehouse {
+class Warehouse;
+}  // namespace tusk::sql::warehouse
 
 namespace tusk::sql::ingest {
 
 class Engines {
  public:
-  explicit Engines(std::string warehouse);
+  explicit Engines(std::string warehouse_path);
   ~Engines();
 
   // With the rights of these files' user. It comes back by itself, and must not outlive this.
-  Result<std::shared_ptr<TableSession>> Borrow(std::shared_ptr<dfs::FileSystem> files);
+  Result<std::shared_ptr<warehouse::Warehouse>> Borrow(std::shared_ptr<dfs::FileSystem> files);
   tables::CheckpointFormat Checkpoints(const std::shared_ptr<dfs::FileSystem>& files);
   // SchemaOf, with the table's defaults tried.
   Result<SchemaPtr> Describe(const tables::Metadata& table, const std::shared_ptr<dfs::FileSystem>& files);
@@ -30,9 +30,9 @@ class Engines {
                                                            const std::shared_ptr<dfs::FileSystem>& files);
 
  private:
-  const std::string warehouse_;
+  const std::string warehouse_path_;
   std::mutex mutex_;
-  std::vector<std::unique_ptr<TableSession>> idle_;
+  std::vector<std::unique_ptr<warehouse::Warehouse>> idle_;
 };
 
 }  // namespace tusk::sql::ingest

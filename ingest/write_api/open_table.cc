@@ -8,6 +8,7 @@
 #include "common/base/units.h"
 #include "common/observe/logging.h"
 #include "ingest/write_api/upkeep.h"
+#include "sqlgateway/warehouse/warehouse.h"
 
 namespace tusk::sql::ingest {
 namespace {
@@ -176,11 +177,11 @@ void OpenTable::BeginMove() {
 
 void OpenTable::Move(const MovePlan& plan, uint64_t bytes, TimePoint since) {
   Status moved;
-  if (const auto session = seams_.engines.Borrow(files_);
-      (moved = session.ok() ? MoveAndTrim(**session, plan) : session.status()).ok()) {
+  if (const auto warehouse = seams_.engines.Borrow(files_);
+      (moved = warehouse.ok() ? MoveAndTrim(**warehouse, plan) : warehouse.status()).ok()) {
     seams_.figures.move_seconds.Observe(std::chrono::duration<double>(Clock::System().Now() - since).count());
     // It gives way to whoever has changed the same files, and is tried again after the next move.
-    const Status joined = seams_.joins_files ? JoinCrowdedFiles(**session, folder_) : OkStatus();
+    const Status joined = seams_.joins_files ? (*warehouse)->Compact(folder_) : OkStatus();
     VLOG_IF(1, !joined.ok()) << observe::kDebug << "small files of " << folder_ << " are not joined: " << joined;
   }
   const std::lock_guard lock(mutex_);

@@ -6,8 +6,7 @@
 #include "common/base/try.h"
 #include "ingest/write_api/rows/json_rows.h"
 #include "sqlgateway/rowlog/dead_letters.h"
-#include "sqlgateway/worker/packed_files.h"
-#include "sqlgateway/worker/table_session.h"
+#include "sqlgateway/warehouse/warehouse.h"
 
 namespace tusk::sql::ingest {
 namespace {
@@ -18,7 +17,7 @@ class LetterSorter {
   LetterSorter(engine::Rows& letters, SchemaPtr schema, PackOptions options)
       : letters_(letters), schema_(std::move(schema)), options_(std::move(options)) {}
 
-  // For WritePackedRows.
+  // For Warehouse::WritePacked.
   Result<std::string_view> NextRows() {
     TUSK_ASSIGN(const size_t count, letters_.Next());
     std::vector<std::string> texts;
@@ -68,8 +67,8 @@ class LetterSorter {
 Result<Retried> RetryDeadLetters(Engines& engines, const std::shared_ptr<dfs::FileSystem>& files, const std::string& table) {
   TUSK_ASSIGN(const auto reader, engines.Borrow(files));
   TUSK_ASSIGN(const auto writer, engines.Borrow(files));
-  TUSK_ASSIGN(TableName name, ParseTableName(table));
-  TUSK_ASSIGN(const TableSession::Table target, reader->Find({name.name}));
+  TUSK_ASSIGN(warehouse::TableName name, warehouse::ParseTableName(table));
+  TUSK_ASSIGN(const warehouse::Target target, reader->OpenTable({name.name}));
   const std::string folder = rowlog::DeadLetterFolder(target.relation.folder);
   TUSK_ASSIGN(const bool has_letters, files->Exists(folder));
   if (!has_letters)
@@ -79,17 +78,14 @@ Result<Retried> RetryDeadLetters(Engines& engines, const std::shared_ptr<dfs::Fi
   if (letters->files.empty()) return Retried{};
   TUSK_ASSIGN(const SchemaPtr schema, engines.Describe(target.snapshot->metadata, files));
 
-  worker::Work reading = reader->NewWork("", nullptr), writing = writer->NewWork(std::to_string(SecureRandom64()), nullptr);
-  const std::string source = reading.names.Mark({letters, folder});
-  TUSK_ASSIGN(const auto rows, reading.engine.Run("SELECT " + std::string(LetterSorter::kColumns) + " FROM " + source));
+  const std::string id = std::to_string(SecureRandom64());
+  TUSK_ASSIGN(const auto rows, reader->Scan(folder, letters, LetterSorter::kColumns));
   LetterSorter sorter(*rows, schema,
                       {.now_ms = Clock::System().WallMillis(), .dead_letters = true, .check = engines.Check(schema, files)});
-  TUSK_ASSIGN(auto good,
-              worker::WritePackedRows(writing, target.relation.folder, target.snapshot, [&] { return sorter.NextRows(); }));
-  writer->EndStatement();
+  TUSK_ASSIGN(auto good, writer->WritePacked(target.relation.folder, target.snapshot, id, [&] { return sorter.NextRows(); }));
   std::string_view rest = sorter.left();
-  TUSK_ASSIGN(auto left, worker::WritePackedRows(writing, folder, letters,
-                                                 [&] { return Result<std::string_view>(std::exchange(rest, {})); }));
+  TUSK_ASSIGN(auto left,
+              writer->WritePacked(folder, letters, id, [&] { return Result<std::string_view>(std::exchange(rest, {})); }));
 
   std::vector<tables::Change> changes{
       {.folder = folder, .base = letters, .added = std::move(left.files), .removed = {}, .operation = "RETRY"}};
@@ -100,7 +96,7 @@ Result<Retried> RetryDeadLetters(Engines& engines, const std::shared_ptr<dfs::Fi
                        .added = std::move(good.files),
                        .removed = {},
                        .operation = "RETRY"});
-  TUSK_TRY(tables::Commit(*files, changes, writing.id, writer->user(), writer->catalog().format()).status());
+  TUSK_TRY(writer->Commit(changes, id).status());
   return sorter.retried();
 }
 

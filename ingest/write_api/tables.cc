@@ -6,34 +6,26 @@
 #include "common/base/try.h"
 #include "common/base/units.h"
 #include "ingest/protocol/settings.h"
-#include "sqlgateway/catalog/catalog.h"
-#include "sqlgateway/catalog/stored_privileges.h"
 #include "sqlgateway/protocol/settings.h"
-#include "sqlgateway/tables/log_names.h"
+#include "sqlgateway/warehouse/table_lookup.h"
 
 namespace tusk::sql::ingest {
 namespace {
 
-constexpr uint8_t kWriteAndEnter = 3;
 constexpr std::chrono::milliseconds kMemoryWait{100}, kBacklogWait{1000};
 
 // SQL has names in lower case, unless they were quoted.
-Result<catalog::Relation> FindTable(catalog::Catalog& catalog, const TablePath& path) {
-  TUSK_ASSIGN(auto found, catalog.Find(path.schema, path.name));
+Result<catalog::Relation> FindTable(const std::shared_ptr<dfs::FileSystem>& files, const std::string& warehouse_path,
+                                    const TablePath& path) {
+  TUSK_ASSIGN(auto found, warehouse::LookUpRelation(files, warehouse_path, path.schema, path.name));
   if (!found) {
-    TUSK_ASSIGN(found, catalog.Find(absl::AsciiStrToLower(path.schema), absl::AsciiStrToLower(path.name)));
+    TUSK_ASSIGN(found, warehouse::LookUpRelation(files, warehouse_path, absl::AsciiStrToLower(path.schema),
+                                                 absl::AsciiStrToLower(path.name)));
   }
   const std::string name = QuoteJson(path.schema + "." + path.name);
   if (!found) return NotFound("There is no table " + name + "; make it with CREATE TABLE.");
   if (!found->is_table()) return InvalidArgument(name + " is a view, a sequence or a name for files; only tables take rows.");
   return std::move(*found);
-}
-
-Status CheckMayInsert(dfs::FileSystem& files, const std::string& user, const std::string& folder) {
-  TUSK_TRY(files.CheckAccess(tables::LogFolder(folder), kWriteAndEnter));
-  TUSK_ASSIGN(const catalog::AccessList list, catalog::ReadAccessList(files, folder, catalog::ObjectType::kTable));
-  TUSK_ASSIGN(const bool holds, catalog::HoldsAny(files, folder, list, user, catalog::privilege::kInsert));
-  return holds ? OkStatus() : Status(Code::kPermissionDenied, "the table's owner has not granted INSERT");
 }
 
 }  // namespace
@@ -57,11 +49,9 @@ Tables::~Tables() {
 
 Result<std::shared_ptr<OpenTable>> Tables::Find(const std::string& user, const TablePath& path) {
   TUSK_ASSIGN(const auto files, users_.Find(user));
-  catalog::Catalog catalog(config_.Get(kWarehouse), {});
-  catalog.UseFiles(files);
-  TUSK_ASSIGN(catalog::Relation table, FindTable(catalog, path));
-  TUSK_TRY(
-      CheckMayInsert(*files, user, table.folder).WithContext(user + " cannot insert into " + table.schema + "." + table.name));
+  TUSK_ASSIGN(catalog::Relation table, FindTable(files, config_.Get(kWarehouse), path));
+  TUSK_TRY(warehouse::CheckMayInsert(*files, user, table.folder)
+               .WithContext(user + " cannot insert into " + table.schema + "." + table.name));
   if (table.definition) {
     TUSK_ASSIGN(const dfs::FileStatus folder, files->Stat(table.folder));
     table.owner = folder.owner;

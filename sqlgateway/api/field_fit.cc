@@ -7,8 +7,8 @@
 #include "common/base/nearest.h"
 #include "common/base/try.h"
 #include "sqlgateway/engine/engine.h"
-#include "sqlgateway/worker/field_notes.h"
-#include "sqlgateway/worker/write_rows.h"
+#include "sqlgateway/warehouse/field_properties.h"
+#include "sqlgateway/warehouse/write_rows.h"
 
 namespace tusk::sql {
 namespace {
@@ -42,7 +42,7 @@ bool Has(std::string_view types, std::string_view type) {
 
 // As its users know it.
 std::string TypeOf(const tables::Field& column) {
-  if (std::string name = worker::TypeName(column); !name.empty()) return name;
+  if (std::string name = warehouse::TypeName(column); !name.empty()) return name;
   if (PlainType(column) == "decimal") return "numeric" + column.type.substr(std::string_view("decimal").size());
   for (const KindNames& kind : kKinds) {
     if (kind.reads.ends_with(std::string(PlainType(column)) + " ")) return std::string(kind.column);
@@ -93,11 +93,11 @@ Status CheckWritable(const std::string& table, const tables::Metadata& metadata,
   }
   for (const tables::Field& column : metadata.fields) {
     if (written.contains(column.name)) continue;
-    if (worker::IsSerial(column))
+    if (warehouse::IsSerial(column))
       return InvalidArgument(
           "column \"" + column.name + "\" of " + table +
           " counts on by itself, which tasks that run beside each other cannot; give the job's row a field for it");
-    if (!column.nullable && worker::DefaultOf(column) == "NULL")
+    if (!column.nullable && warehouse::DefaultOf(column) == "NULL")
       return InvalidArgument("column \"" + column.name + "\" of " + table +
                              " takes no NULL and has no default; give the job's row a field for it");
   }

@@ -12,14 +12,14 @@
 #include "sqlgateway/tables/log_names.h"
 #include "sqlgateway/tables/log_reader.h"
 #include "sqlgateway/tables/path_text.h"
-#include "sqlgateway/worker/row_log.h"
-#include "sqlgateway/worker/table_session.h"
+#include "sqlgateway/warehouse/row_log.h"
+#include "sqlgateway/warehouse/warehouse.h"
 
 namespace tusk::sql {
 namespace {
 
 constexpr std::chrono::milliseconds kLookAtLogEvery{100};  // one request, while nothing happens
-constexpr std::chrono::seconds kMoveRowsEvery{1};          // each move is a commit and a small file
+constexpr std::chrono::seconds kFlushRowLogEvery{1};       // each move is a commit and a small file
 constexpr uint8_t kMayWrite = 2;
 constexpr std::string_view kBeginAnew = "; submit the stream under another --name to begin anew";
 
@@ -31,23 +31,23 @@ Status ForStream(const Status& status, const std::string& table) {
 
 // The table as it is, without the rows of its row log.
 struct OpenedTable {
-  std::unique_ptr<TableSession> session;
+  std::unique_ptr<warehouse::Warehouse> warehouse;
   std::string folder;
   tables::SnapshotPtr newest;
   int64_t named_version = -1;
 };
 
 Result<OpenedTable> OpenFollowed(const FollowedTable& table) {
-  TUSK_ASSIGN(const TableName name, ParseTableName(table.name));
-  TUSK_ASSIGN(auto session, TableSession::Open(table.files, table.warehouse, ""));
-  const auto found = session->NewWork("", nullptr).names.GetTable(name.name);
+  TUSK_ASSIGN(const warehouse::TableName name, warehouse::ParseTableName(table.name));
+  TUSK_ASSIGN(auto warehouse, warehouse::Warehouse::Open(table.files, table.warehouse, ""));
+  const auto found = warehouse->Resolve(name.name);
   // SQL's refusals, as of a name that is not there or is a view's.
   if (found.status().code() == Code::kFailedPrecondition) return InvalidArgument(ToPlainStatus(found.status()).message());
   TUSK_TRY(found.status());
-  TUSK_ASSIGN(auto newest, session->catalog().Snapshot(found->folder));
+  TUSK_ASSIGN(auto newest, warehouse->catalog().Snapshot(found->folder));
   if (name.version > newest->version)
     return InvalidArgument("there is no " + table.name + "; the newest version is " + std::to_string(newest->version));
-  return OpenedTable{std::move(session), found->folder, std::move(newest), name.version};
+  return OpenedTable{std::move(warehouse), found->folder, std::move(newest), name.version};
 }
 
 class LogFollower final : public TableFollower {
@@ -57,16 +57,16 @@ class LogFollower final : public TableFollower {
         name_(table_.name.substr(0, table_.name.rfind('@'))),
         folder_(std::move(opened.folder)),
         clock_(clock),
-        session_(std::move(opened.session)),
+        warehouse_(std::move(opened.warehouse)),
         rows_(std::move(rows)),
         newest_(std::move(opened.newest)) {}
 
   // `version` -1: behind all that has been acknowledged, even if that means to wait for the server.
   Status Begin(int64_t version) {
     if (version < 0) {
-      TUSK_ASSIGN(newest_, session_->catalog().CaughtUp(folder_));
+      TUSK_ASSIGN(newest_, warehouse_->catalog().CaughtUp(folder_));
       version = newest_->version;
-      move_at_ = clock_.Now() + kMoveRowsEvery;
+      move_at_ = clock_.Now() + kFlushRowLogEvery;
     }
     const bool whole = !table_.options.only_new && (version < newest_->version || !newest_->files.empty());
     return GoOn({newest_->metadata.id, {.whole = whole, .version = whole ? version : version + 1}});
@@ -75,8 +75,9 @@ class LogFollower final : public TableFollower {
   Status GoOn(TablePosition position) {
     told_ = std::move(position);
     next_ = told_.place;
-    session_->catalog().UseRowLogs([this](const std::string& folder, tables::SnapshotPtr table) {
-      return worker::CatchUp(session_->catalog(), folder, std::move(table), std::bind_front(&LogFollower::MoveRows, this));
+    warehouse_->catalog().UseRowLogs([this](const std::string& folder, tables::SnapshotPtr table) {
+      return warehouse::CatchUp(warehouse_->catalog(), folder, std::move(table),
+                                std::bind_front(&LogFollower::FlushRowLog, this));
     });
     return CheckSameTable();
   }
@@ -159,7 +160,7 @@ class LogFollower final : public TableFollower {
   }
   Result<tables::SnapshotPtr> AtNextVersion() const {
     if (next_.version == newest_->version) return newest_;
-    return tables::AtVersion(*table_.files, folder_, session_->catalog().format(), next_.version);
+    return tables::AtVersion(*table_.files, folder_, warehouse_->catalog().format(), next_.version);
   }
 
   Status OpenFile() {
@@ -185,7 +186,7 @@ class LogFollower final : public TableFollower {
   // For new versions. Ingested rows are made one only when all others have been given.
   Status Look() {
     if (clock_.Now() < look_at_) return OkStatus();
-    const auto newest = session_->catalog().Snapshot(folder_);
+    const auto newest = warehouse_->catalog().Snapshot(folder_);
     if (newest.status().code() == Code::kNotFound)
       return InvalidArgument(name_ +
                              " has been dropped or renamed while the stream read it; submit it again with the table's name");
@@ -193,19 +194,19 @@ class LogFollower final : public TableFollower {
     const bool is_at_end = next_.version > newest_->version;
     newest_ = *newest;
     if (is_at_end && clock_.Now() >= move_at_) {
-      move_at_ = clock_.Now() + kMoveRowsEvery;
-      TUSK_ASSIGN(newest_, session_->catalog().CaughtUp(folder_));
+      move_at_ = clock_.Now() + kFlushRowLogEvery;
+      TUSK_ASSIGN(newest_, warehouse_->catalog().CaughtUp(folder_));
     }
     TUSK_TRY(CheckSameTable());
     look_at_ = clock_.Now() + kLookAtLogEvery;
     return OkStatus();
   }
   // Who may only read leaves them to the server, and does not wait for it: that would hold up the stream's other sources and its timers.
-  Status MoveRows(const std::string& folder, rowlog::Position end) {
+  Status FlushRowLog(const std::string& folder, rowlog::Position end) {
     const Status may = table_.files->CheckAccess(tables::LogFolder(folder), kMayWrite);
     if (may.code() == Code::kPermissionDenied) return OkStatus();
     TUSK_TRY(may);
-    return session_->MoveRows(folder, end).status();
+    return warehouse_->FlushRowLog(folder, end).status();
   }
 
   Status CheckSameTable() const {
@@ -228,7 +229,7 @@ class LogFollower final : public TableFollower {
   const FollowedTable table_;
   const std::string name_, folder_;
   const Clock& clock_;
-  const std::unique_ptr<TableSession> session_;
+  const std::unique_ptr<warehouse::Warehouse> warehouse_;
   const std::unique_ptr<FileRows> rows_;
   tables::SnapshotPtr newest_;
   TimePoint look_at_{}, move_at_{};

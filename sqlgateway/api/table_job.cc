@@ -13,7 +13,7 @@
 #include "sqlgateway/api/table_writer.h"
 #include "sqlgateway/protocol/settings.h"
 #include "sqlgateway/tables/action.h"
-#include "sqlgateway/worker/table_session.h"
+#include "sqlgateway/warehouse/warehouse.h"
 
 namespace tusk::sql {
 namespace {
@@ -26,18 +26,18 @@ constexpr uint64_t kMostResultBytes = 1 << 20;
 
 std::string Argument(const mr::Context& context, std::string_view name) { return context.Get(name); }
 
-Result<std::unique_ptr<TableSession>> OpenSession(dfs::FileSystem& fs, const mr::Context& context) {
-  // The file system belongs to the task, which outlives the session.
-  return TableSession::Open(std::shared_ptr<dfs::FileSystem>(std::shared_ptr<void>(), &fs),
-                            Argument(context, table_argument::kWarehouse), context.task().directory + "/sql");
+Result<std::unique_ptr<warehouse::Warehouse>> OpenWarehouse(dfs::FileSystem& fs, const mr::Context& context) {
+  // The file system belongs to the task, which outlives the warehouse.
+  return warehouse::Warehouse::Open(std::shared_ptr<dfs::FileSystem>(std::shared_ptr<void>(), &fs),
+                                    Argument(context, table_argument::kWarehouse), context.task().directory + "/sql");
 }
 
 // Gets the lines about all data files, and commits them.
 Status CommitFiles(mr::ReduceRun& run) {
-  TUSK_ASSIGN(const auto session, OpenSession(run.fs, run.context));
+  TUSK_ASSIGN(const auto warehouse, OpenWarehouse(run.fs, run.context));
   TUSK_ASSIGN(const int64_t version, run.context.GetInteger(table_argument::kVersion, -1));
   const dialect::Name name{Argument(run.context, table_argument::kSchema), Argument(run.context, table_argument::kName)};
-  TUSK_ASSIGN(TableSession::Table table, session->Find({name, version}));
+  TUSK_ASSIGN(warehouse::Target table, warehouse->OpenTable({name, version}));
   tables::Change change{.folder = table.relation.folder,
                         .base = std::move(table.snapshot),
                         .added = {},
@@ -58,9 +58,7 @@ Status CommitFiles(mr::ReduceRun& run) {
   LineOut out(run.emitter);
   if (change.added.empty()) return out(shown + " is as it was: the job has no rows"), OkStatus();
   const size_t files = change.added.size();
-  TUSK_ASSIGN(const auto versions,
-              tables::Commit(session->catalog().files(), {std::move(change)}, Argument(run.context, table_argument::kCommit),
-                             session->user(), session->catalog().format()));
+  TUSK_ASSIGN(const auto versions, warehouse->Commit({std::move(change)}, Argument(run.context, table_argument::kCommit)));
   out(shown + " has " + std::to_string(files) + " new file" + (files == 1 ? "" : "s") + " of " + std::to_string(bytes) +
       " bytes, as version " + std::to_string(versions.front()));
   return run.emitter.status();
@@ -122,9 +120,9 @@ class WriteProgram final : public mr::JobProgram {
  private:
   template <class Job>
   Status Write(dfs::FileSystem& fs, const mr::Context& context, mr::Emitter& to, const Job& job) const {
-    TUSK_ASSIGN(const auto session, OpenSession(fs, context));
-    TableWriter writer(*session, {Argument(context, table_argument::kSchema), Argument(context, table_argument::kName)}, columns_,
-                       context.task().attempt + "-" + std::to_string(SecureRandom64()));
+    TUSK_ASSIGN(const auto warehouse, OpenWarehouse(fs, context));
+    TableWriter writer(*warehouse, {Argument(context, table_argument::kSchema), Argument(context, table_argument::kName)},
+                       columns_, context.task().attempt + "-" + std::to_string(SecureRandom64()));
     mr::Emitter rows(mr::Framing::kText, kRowBufferBytes, writer);
     TUSK_TRY(job(rows));
     TUSK_TRY(rows.Flush());
@@ -152,23 +150,23 @@ std::string InputName(const mr::UsageText& usage, size_t inputs, size_t input) {
 }
 
 Status Prepare(const TableShapes& shapes, const mr::UsageText& usage, mr::Preparation& job) {
-  const std::string warehouse = job.config.Get(kWarehouse);
-  TUSK_ASSIGN(const auto session, TableSession::Open(job.fs, warehouse, ""));
+  const std::string warehouse_path = job.config.Get(kWarehouse);
+  TUSK_ASSIGN(const auto warehouse, warehouse::Warehouse::Open(job.fs, warehouse_path, ""));
   for (size_t i = 0; i < shapes.inputs.size(); ++i) {
     if (shapes.inputs[i].empty()) continue;
     const std::string& name = job.values[InputName(usage, shapes.inputs.size(), i)];
     const uint64_t asked = job.config.Get(mr::kSplitBytes);
-    TUSK_ASSIGN(job.splits[i], PlanTable(*session, name, shapes.inputs[i], asked > 0 ? asked : kDefaultSplitBytes,
+    TUSK_ASSIGN(job.splits[i], PlanTable(*warehouse, name, shapes.inputs[i], asked > 0 ? asked : kDefaultSplitBytes,
                                          job.folder + "/table-" + std::to_string(i)));
   }
   if (shapes.output.empty()) return OkStatus();
   const std::string& name = job.values["OUT"];
-  TUSK_ASSIGN(const TableName parsed, ParseTableName(name));
+  TUSK_ASSIGN(const warehouse::TableName parsed, warehouse::ParseTableName(name));
   if (parsed.version >= 0) return InvalidArgument("rows go to the newest version of a table; write " + parsed.name.name);
-  TUSK_ASSIGN(const TableSession::Table table, session->Find(parsed));
+  TUSK_ASSIGN(const warehouse::Target table, warehouse->OpenTable(parsed));
   TUSK_TRY(CheckWritable(name, table.snapshot->metadata, shapes.output));
   const auto set = [&job](std::string_view argument, std::string value) { job.values[std::string(argument)] = std::move(value); };
-  set(table_argument::kWarehouse, warehouse);
+  set(table_argument::kWarehouse, warehouse_path);
   set(table_argument::kSchema, table.relation.schema);
   set(table_argument::kName, table.relation.name);
   set(table_argument::kVersion, std::to_string(table.snapshot->version));

@@ -34,12 +34,12 @@ std::vector<std::string> HostsOf(const dfs::LocatedFile& file, uint64_t begin, u
 }
 
 // Row groups of a large file, put together to pieces of about `split_bytes`.
-Result<std::vector<TablePiece>> Cut(TableSession& session, size_t number, const std::string& path,
+Result<std::vector<TablePiece>> Cut(warehouse::Warehouse& warehouse, size_t number, const std::string& path,
                                     const dfs::LocatedFile& located, uint64_t split_bytes) {
   TUSK_ASSIGN(
       const auto rows,
-      session.engine().Run("SELECT any_value(row_group_num_rows), sum(total_compressed_size)::BIGINT FROM parquet_metadata(" +
-                           engine::QuoteText("dfs://" + path) + ") GROUP BY row_group_id ORDER BY row_group_id"));
+      warehouse.engine().Run("SELECT any_value(row_group_num_rows), sum(total_compressed_size)::BIGINT FROM parquet_metadata(" +
+                             engine::QuoteText("dfs://" + path) + ") GROUP BY row_group_id ORDER BY row_group_id"));
   std::vector<TablePiece> pieces;
   uint64_t row = 0, begin = 0;
   TablePiece piece{.file = number};
@@ -65,12 +65,12 @@ Result<std::vector<TablePiece>> Cut(TableSession& session, size_t number, const 
   return pieces;
 }
 
-Result<std::vector<TablePiece>> PiecesOf(TableSession& session, const TableSession::Table& table, uint64_t split_bytes) {
+Result<std::vector<TablePiece>> PiecesOf(warehouse::Warehouse& warehouse, const warehouse::Target& table, uint64_t split_bytes) {
   const auto& files = table.snapshot->files;
   std::vector<std::string> paths;
   for (const tables::DataFile& file : files)
     paths.push_back(file.path.starts_with('/') ? file.path : table.relation.folder + "/" + file.path);
-  TUSK_ASSIGN(const auto located, session.catalog().files().LocateAll(paths));
+  TUSK_ASSIGN(const auto located, warehouse.catalog().files().LocateAll(paths));
   std::vector<TablePiece> pieces;
   for (size_t i = 0; i < files.size(); ++i) {
     if (located[i].status.path.empty())
@@ -79,7 +79,7 @@ Result<std::vector<TablePiece>> PiecesOf(TableSession& session, const TableSessi
       pieces.push_back({.file = i, .bytes = files[i].size, .hosts = HostsOf(located[i], 0, files[i].size)});
       continue;
     }
-    TUSK_ASSIGN(auto cut, Cut(session, i, paths[i], located[i], split_bytes));
+    TUSK_ASSIGN(auto cut, Cut(warehouse, i, paths[i], located[i], split_bytes));
     std::ranges::move(cut, std::back_inserter(pieces));
   }
   return pieces;
@@ -106,12 +106,13 @@ std::vector<std::vector<TablePiece>> ShareOut(std::vector<TablePiece> pieces, ui
   return shares;
 }
 
-Result<std::vector<mr::InputSplit>> PlanTable(TableSession& session, const std::string& name, const std::vector<RowField>& fields,
-                                              uint64_t split_bytes, const std::string& plan_path) {
-  TUSK_ASSIGN(const TableName parsed, ParseTableName(name));
-  TUSK_ASSIGN(const TableSession::Table table, session.Find(parsed));
+Result<std::vector<mr::InputSplit>> PlanTable(warehouse::Warehouse& warehouse, const std::string& name,
+                                              const std::vector<RowField>& fields, uint64_t split_bytes,
+                                              const std::string& plan_path) {
+  TUSK_ASSIGN(const warehouse::TableName parsed, warehouse::ParseTableName(name));
+  TUSK_ASSIGN(const warehouse::Target table, warehouse.OpenTable(parsed));
   TUSK_ASSIGN(const std::string list, ReadList(name, table.snapshot->metadata, fields));
-  TUSK_ASSIGN(auto pieces, PiecesOf(session, table, split_bytes));
+  TUSK_ASSIGN(auto pieces, PiecesOf(warehouse, table, split_bytes));
   std::vector<mr::InputSplit> splits;
   jobs::BatchPlan plan;
   for (const std::vector<TablePiece>& share : ShareOut(std::move(pieces), split_bytes)) {
@@ -133,7 +134,7 @@ Result<std::vector<mr::InputSplit>> PlanTable(TableSession& session, const std::
     plan.tables.emplace(number, engine::TableData{std::move(snapshot), table.relation.folder, rows > 0});
   }
   if (splits.empty()) return splits;
-  TUSK_TRY(dfs::WriteWholeFile(session.catalog().files(), plan_path, jobs::EncodePlan(plan), {}));
+  TUSK_TRY(dfs::WriteWholeFile(warehouse.catalog().files(), plan_path, jobs::EncodePlan(plan), {}));
   return splits;
 }
 

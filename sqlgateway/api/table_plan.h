@@ -10,7 +10,7 @@
 
 #include "mapreduce/api/job.h"
 #include "sqlgateway/api/table_job.h"
-#include "sqlgateway/worker/table_session.h"
+#include "sqlgateway/warehouse/warehouse.h"
 
 namespace tusk::sql {
 
@@ -32,7 +32,7 @@ struct TablePiece {
 std::vector<std::vector<TablePiece>> ShareOut(std::vector<TablePiece> pieces, uint64_t most_bytes);
 
 // The shares of a table, written to `plan`, as splits.
-Result<std::vector<mr::InputSplit>> PlanTable(TableSession& session, const std::string& name, const std::vector<RowField>& fields,
-                                              uint64_t split_bytes, const std::string& plan);
+Result<std::vector<mr::InputSplit>> PlanTable(warehouse::Warehouse& warehouse, const std::string& name,
+                                              const std::vector<RowField>& fields, uint64_t split_bytes, const std::string& plan);
 
 }  // namespace tusk::sql

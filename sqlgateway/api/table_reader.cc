@@ -3,7 +3,7 @@
 #include "common/base/try.h"
 #include "sqlgateway/api/file_rows.h"
 #include "sqlgateway/jobs/batch_plan.h"
-#include "sqlgateway/worker/table_session.h"
+#include "sqlgateway/protocol/sql_error.h"
 
 namespace tusk::sql {
 namespace {

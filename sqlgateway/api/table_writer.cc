@@ -4,7 +4,6 @@
 #include <utility>
 
 #include "common/base/try.h"
-#include "sqlgateway/worker/operations/operations.h"
 
 namespace tusk::sql {
 namespace {
@@ -13,18 +12,17 @@ constexpr size_t kMostWaiting = 4;  // buffers of a megabyte
 
 }  // namespace
 
-TableWriter::TableWriter(TableSession& session, const dialect::Name& table, std::vector<std::string> columns, std::string id)
-    : session_(session), thread_(&TableWriter::Copy, this, table, std::move(columns), std::move(id)) {}
+TableWriter::TableWriter(warehouse::Warehouse& warehouse, const dialect::Name& table, std::vector<std::string> columns,
+                         std::string id)
+    : warehouse_(warehouse), thread_(&TableWriter::Copy, this, table, std::move(columns), std::move(id)) {}
 
 TableWriter::~TableWriter() { End(false); }
 
-void TableWriter::Copy(const dialect::Name& table, std::vector<std::string> columns, std::string id) {
-  worker::Work work = session_.NewWork(std::move(id), [this] { return Next(); });
-  const auto copied = worker::Run(
-      work, dialect::Copy{.table = table, .columns = std::move(columns), .from = true, .options = {{"format", "csv"}}});
-  session_.EndStatement();
+void TableWriter::Copy(const dialect::Name& table, const std::vector<std::string>& columns, std::string id) {
+  auto written = warehouse_.WriteCsv(table, columns, std::move(id), [this] { return Next(); });
   const std::lock_guard lock(mutex_);
-  status_ = ToPlainStatus(copied.status());
+  status_ = ToPlainStatus(written.status());
+  if (written.ok()) files_ = std::move(written->files);
   stopped_ = true;
   changed_.notify_all();
 }
@@ -62,10 +60,7 @@ void TableWriter::End(bool complete) {
 Result<std::vector<tables::DataFile>> TableWriter::Finish() {
   End(true);
   TUSK_TRY(status_);
-  std::vector<tables::DataFile> files;
-  for (const worker::TableChange& change : session_.transaction().tables())
-    files.insert(files.end(), change.added.begin(), change.added.end());
-  return files;
+  return std::move(files_);
 }
 
 }  // namespace tusk::sql

@@ -12,30 +12,31 @@
 #include <vector>
 
 #include "mapreduce/records/out.h"
-#include "sqlgateway/worker/table_session.h"
+#include "sqlgateway/warehouse/warehouse.h"
 
 namespace tusk::sql {
 
 class TableWriter final : public mr::RecordSink {
  public:
   // `id` is new for each attempt: its files are called by it.
-  TableWriter(TableSession& session, const dialect::Name& table, std::vector<std::string> columns, std::string id);
+  TableWriter(warehouse::Warehouse& warehouse, const dialect::Name& table, std::vector<std::string> columns, std::string id);
   ~TableWriter() override;  // without Finish: the rows are dropped
   Status Drain(std::span<const char> staged, uint64_t records) override;
   Result<std::vector<tables::DataFile>> Finish();
 
  private:
   std::string Next();  // for the COPY
-  void Copy(const dialect::Name& table, std::vector<std::string> columns, std::string id);
+  void Copy(const dialect::Name& table, const std::vector<std::string>& columns, std::string id);
   void End(bool complete);
 
-  TableSession& session_;
+  warehouse::Warehouse& warehouse_;
   std::mutex mutex_;
   std::condition_variable changed_;
   std::deque<std::string> waiting_;
   bool ended_ = false, complete_ = false;  // by the job
   bool stopped_ = false;                   // by the COPY
   Status status_;
+  std::vector<tables::DataFile> files_;
   std::thread thread_;
 };
 

@@ -8,8 +8,8 @@
 
 #include "common/base/try.h"
 #include "sqlgateway/dialect/scanner.h"
-#include "sqlgateway/worker/column_grants.h"
-#include "sqlgateway/worker/field_notes.h"
+#include "sqlgateway/warehouse/column_grants.h"
+#include "sqlgateway/warehouse/field_properties.h"
 #include "sqlgateway/worker/table_parts.h"
 
 namespace tusk::sql::worker {
@@ -60,29 +60,30 @@ bool MentionsWholeRow(const std::string& sql, const std::string& alias) {
 }
 
 // Binds the expressions against a table that has only the readable columns: they read another column if that fails.
-Status RequireReadable(Work& work, const Target& target, const TargetReads& reads) {
+Status RequireReadable(Work& work, const warehouse::Target& target, const TargetReads& reads) {
   if (reads.expressions.empty() && reads.returning.empty()) return OkStatus();
-  const Securable table = work.names.access().Of(target.relation);
+  const warehouse::Securable table = work.names.access().Of(target.relation);
   TUSK_ASSIGN(const bool reads_all, work.names.access().Holds(table, work.state.user, privilege::kSelect));
   if (reads_all) return OkStatus();
-  const std::set<std::string> granted = ColumnsFor(work.state.user, target.snapshot->metadata);
+  const std::set<std::string> granted = warehouse::ColumnsFor(work.state.user, target.snapshot->metadata);
   if (granted.size() == target.snapshot->metadata.fields.size()) return OkStatus();
   std::string rows = "(SELECT NULL AS " + std::string(kUnreadableColumns);
   for (const tables::Field& field : target.snapshot->metadata.fields) {
     if (!granted.contains(field.name)) continue;
-    const std::string shown = ShownType(field);
+    const std::string shown = warehouse::ShownType(field);
     rows +=
         ", CAST(NULL AS " + (shown.empty() ? engine::EngineType(field.type) : shown) + ") AS " + engine::QuoteName(field.name);
   }
   rows += ") AS ";
   const auto bind = [&](const std::string& with, const std::string& list, const std::string& from) -> Status {
     if (std::ranges::any_of(reads.aliases, [&](const std::string& alias) { return MentionsWholeRow(list, alias); }))
-      return PermissionDenied(table);
+      return warehouse::PermissionDenied(table);
     const auto described = work.engine.Describe(with + " SELECT " + list + " FROM " + from);
     if (!described.ok())
-      return FromStatus(described.status()).code == sqlstate::kUndefinedColumn ? PermissionDenied(table) : described.status();
+      return FromStatus(described.status()).code == sqlstate::kUndefinedColumn ? warehouse::PermissionDenied(table)
+                                                                               : described.status();
     const auto is_unreadable = [](const engine::Column& column) { return column.name == kUnreadableColumns; };
-    return std::ranges::any_of(described->columns, is_unreadable) ? PermissionDenied(table) : OkStatus();
+    return std::ranges::any_of(described->columns, is_unreadable) ? warehouse::PermissionDenied(table) : OkStatus();
   };
   if (!reads.returning.empty()) TUSK_TRY(bind("", reads.returning, rows + engine::QuoteName(reads.aliases.front())));
   if (reads.expressions.empty()) return OkStatus();
@@ -94,20 +95,10 @@ Status RequireReadable(Work& work, const Target& target, const TargetReads& read
 
 }  // namespace
 
-Result<Target> OpenForChange(Work& work, const dialect::Name& name, catalog::Privileges needed) {
-  TUSK_ASSIGN(const catalog::Relation table, work.names.GetTable(name));
-  AccessControl& access = work.names.access();
-  for (const catalog::Privileges one : {privilege::kInsert, privilege::kUpdate, privilege::kDelete, privilege::kTruncate}) {
-    if ((needed & one) != 0) TUSK_TRY(access.Require(access.Of(table), work.state.user, one));
-  }
-  TUSK_TRY(access.PrepareForWriter(table, work.state.user));
-  TUSK_ASSIGN(auto snapshot, work.names.SnapshotTogether(table));
-  return WithSequences({table, std::move(snapshot)});
-}
-
-Result<Target> OpenForChange(Work& work, const dialect::Insert& insert) {
+Result<warehouse::Target> OpenForChange(Work& work, const dialect::Insert& insert) {
   const bool updates = insert.conflict && insert.conflict->update;
-  TUSK_ASSIGN(Target target, OpenForChange(work, insert.table, privilege::kInsert | (updates ? privilege::kUpdate : 0)));
+  TUSK_ASSIGN(warehouse::Target target,
+              warehouse::OpenForWrite(work, insert.table, privilege::kInsert | (updates ? privilege::kUpdate : 0)));
   TargetReads reads{.aliases = {TargetAlias(insert)}, .returning = insert.returning};
   if (insert.conflict) {
     reads.aliases.emplace_back("excluded");
@@ -122,8 +113,8 @@ Result<Target> OpenForChange(Work& work, const dialect::Insert& insert) {
   return target;
 }
 
-Result<Target> OpenForChange(Work& work, const dialect::Update& update) {
-  TUSK_ASSIGN(Target target, OpenForChange(work, update.table, privilege::kUpdate));
+Result<warehouse::Target> OpenForChange(Work& work, const dialect::Update& update) {
+  TUSK_ASSIGN(warehouse::Target target, warehouse::OpenForWrite(work, update.table, privilege::kUpdate));
   TargetReads reads{update.with, {TargetAlias(update)}, update.from, {}, update.returning};
   reads.Add(update.assignments, update.default_mark);
   reads.Add(update.where);
@@ -131,15 +122,15 @@ Result<Target> OpenForChange(Work& work, const dialect::Update& update) {
   return target;
 }
 
-Result<Target> OpenForChange(Work& work, const dialect::Delete& erase) {
-  TUSK_ASSIGN(Target target, OpenForChange(work, erase.table, privilege::kDelete));
+Result<warehouse::Target> OpenForChange(Work& work, const dialect::Delete& erase) {
+  TUSK_ASSIGN(warehouse::Target target, warehouse::OpenForWrite(work, erase.table, privilege::kDelete));
   TargetReads reads{erase.with, {TargetAlias(erase)}, erase.using_tables, {}, erase.returning};
   reads.Add(erase.where);
   TUSK_TRY(RequireReadable(work, target, reads));
   return target;
 }
 
-Result<Target> OpenForChange(Work& work, const dialect::Merge& merge) {
+Result<warehouse::Target> OpenForChange(Work& work, const dialect::Merge& merge) {
   using Kind = dialect::MergeAction::Kind;
   catalog::Privileges needed = 0;
   TargetReads reads{merge.with, {TargetAlias(merge)}, merge.source, {merge.condition}};
@@ -151,21 +142,21 @@ Result<Target> OpenForChange(Work& work, const dialect::Merge& merge) {
     reads.Add(action.condition);
     reads.Add(action.assignments, merge.default_mark);
   }
-  TUSK_ASSIGN(Target target, OpenForChange(work, merge.table, needed));
+  TUSK_ASSIGN(warehouse::Target target, warehouse::OpenForWrite(work, merge.table, needed));
   TUSK_TRY(RequireReadable(work, target, reads));
   return target;
 }
 
-Result<Target> OpenAsOwner(Work& work, const dialect::Name& name) {
+Result<warehouse::Target> OpenAsOwner(Work& work, const dialect::Name& name) {
   TUSK_ASSIGN(const catalog::Relation table, work.names.GetTable(name));
   TUSK_TRY(RequireOwner(work, table));
   if (table.definition) {
     // A second name for a table on which privileges have been granted does not make its creator an owner.
-    AccessControl& access = work.names.access();
+    warehouse::AccessControl& access = work.names.access();
     TUSK_ASSIGN(const catalog::AccessList list, access.ListOn(access.Of(table), work.state.user));
     if (list.keeps_owner) TUSK_TRY(access.RequireOwner(access.Of(table), work.state.user));
   }
-  return OpenForChange(work, name, 0);
+  return warehouse::OpenForWrite(work, name, 0);
 }
 
 Status KeepOwnTables(Work& work, std::vector<dialect::Name>* names) {

@@ -1,5 +1,5 @@
 // The privileges that statements need, as PostgreSQL 15 defines them. Each operation asks before it changes anything.
-// The tables that a query reads are checked where their names are resolved (name_meanings.cc).
+// The tables that a query reads are checked where their names are resolved (warehouse/name_binding.cc).
 //
 // Errors: 42501. Thread: that of the session.
 #pragma once
@@ -8,21 +8,19 @@
 #include <vector>
 
 #include "sqlgateway/dialect/statement.h"
-#include "sqlgateway/worker/write_rows.h"
+#include "sqlgateway/warehouse/write_rows.h"
 
 namespace tusk::sql::worker {
 
-// Opens a table whose rows the statement changes. The user must hold every one of the privileges.
-Result<Target> OpenForChange(Work& work, const dialect::Name& name, catalog::Privileges needed);
-
-// These also require SELECT on the table's columns that conditions, assigned values and RETURNING read.
-Result<Target> OpenForChange(Work& work, const dialect::Insert& insert);
-Result<Target> OpenForChange(Work& work, const dialect::Update& update);
-Result<Target> OpenForChange(Work& work, const dialect::Delete& erase);
-Result<Target> OpenForChange(Work& work, const dialect::Merge& merge);
+// These open the target as warehouse::OpenForWrite does.
+// They also require SELECT on the table's columns that conditions, assigned values and RETURNING read.
+Result<warehouse::Target> OpenForChange(Work& work, const dialect::Insert& insert);
+Result<warehouse::Target> OpenForChange(Work& work, const dialect::Update& update);
+Result<warehouse::Target> OpenForChange(Work& work, const dialect::Delete& erase);
+Result<warehouse::Target> OpenForChange(Work& work, const dialect::Merge& merge);
 
 // Opens a table whose columns, constraints, options or comments the statement changes.
-Result<Target> OpenAsOwner(Work& work, const dialect::Name& name);
+Result<warehouse::Target> OpenAsOwner(Work& work, const dialect::Name& name);
 
 // Removes the tables that the user may not vacuum from the list, each with a warning.
 Status KeepOwnTables(Work& work, std::vector<dialect::Name>* names);

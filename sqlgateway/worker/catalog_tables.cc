@@ -7,10 +7,10 @@
 
 #include "common/base/byte_codec.h"
 #include "sqlgateway/protocol/worker_link.h"
-#include "sqlgateway/worker/column_grants.h"
-#include "sqlgateway/worker/field_notes.h"
+#include "sqlgateway/warehouse/column_grants.h"
+#include "sqlgateway/warehouse/field_properties.h"
+#include "sqlgateway/warehouse/sequences.h"
 #include "sqlgateway/worker/privilege_functions.h"
-#include "sqlgateway/worker/sequences.h"
 #include "sqlgateway/worker/settings.h"
 #include "sqlgateway/worker/table_parts.h"
 
@@ -39,7 +39,7 @@ uint64_t CountRows(const tables::Snapshot& snapshot, uint64_t* bytes) {
   return rows;
 }
 
-Table Relations(Names& names) {
+Table Relations(warehouse::NameResolver& names) {
   std::map<std::string, uint32_t> schemas;
   for (const catalog::Schema& schema : names.Schemas()) schemas[schema.name] = schema.oid;
   Table table;
@@ -74,7 +74,7 @@ Table Relations(Names& names) {
   return table;
 }
 
-Table Columns(engine::Engine& engine, Names& names) {
+Table Columns(engine::Engine& engine, warehouse::NameResolver& names) {
   Table table;
   const auto add = [&](const catalog::Relation& relation, uint64_t number, const std::string& name, const engine::Type& type,
                        bool not_null, const std::string& value, const std::string& comment, bool partition,
@@ -99,23 +99,23 @@ Table Columns(engine::Engine& engine, Names& names) {
     const tables::Metadata& metadata = (*snapshot)->metadata;
     const std::set<std::string> partition(metadata.partition_columns.begin(), metadata.partition_columns.end());
     for (const tables::Field& field : metadata.fields) {
-      const std::string sequence = NoteOf(field, note::kSequence);
-      const std::string value =
-          sequence.empty() ? NoteOf(field, note::kDefault) : "nextval(" + engine::QuoteText(sequence) + "::regclass)";
-      add(relation, ++number, field.name, ClientType(field, engine), !field.nullable, value, NoteOf(field, note::kComment),
-          partition.contains(field.name), sequence);
+      const std::string sequence = warehouse::FieldProperty(field, warehouse::field_property::kSequence);
+      const std::string value = sequence.empty() ? warehouse::FieldProperty(field, warehouse::field_property::kDefault)
+                                                 : "nextval(" + engine::QuoteText(sequence) + "::regclass)";
+      add(relation, ++number, field.name, warehouse::ClientType(field, engine), !field.nullable, value,
+          warehouse::FieldProperty(field, warehouse::field_property::kComment), partition.contains(field.name), sequence);
     }
   }
   return table;
 }
 
-Table SequenceFacts(catalog::Catalog& catalog, Names& names) {
+Table SequenceFacts(catalog::Catalog& catalog, warehouse::NameResolver& names) {
   Table table;
   for (const catalog::Relation& relation : names.All()) {
     if (!relation.Is(catalog::Definition::Kind::kSequence)) continue;
     const auto rules = catalog::RulesOf(relation.definition->options);
     if (!rules.ok()) continue;
-    const auto position = PositionOf(catalog.files(), relation.definition->location);
+    const auto position = warehouse::PositionOf(catalog.files(), relation.definition->location);
     const uint64_t type = rules->type == "smallint" ? 21 : rules->type == "integer" ? 23 : 20;
     table.push_back({Number(relation.oid), Number(type), std::to_string(rules->start), std::to_string(rules->increment),
                      std::to_string(rules->highest), std::to_string(rules->lowest), Truth(rules->cycles),
@@ -124,7 +124,7 @@ Table SequenceFacts(catalog::Catalog& catalog, Names& names) {
   return table;
 }
 
-Table Constraints(Names& names) {
+Table Constraints(warehouse::NameResolver& names) {
   Table table;
   for (const catalog::Relation& relation : names.All()) {
     if (!relation.is_table()) continue;
@@ -155,19 +155,19 @@ Table Constraints(Names& names) {
   return table;
 }
 
-Table Grants(Names& names) {
+Table Grants(warehouse::NameResolver& names) {
   Table table;
   for (const catalog::Relation& relation : names.All()) {
     if (!relation.is_table()) continue;
     const auto snapshot = names.Described(relation);
     if (!snapshot.ok()) continue;
-    for (const ColumnGrant& grant : ColumnGrantsOf((*snapshot)->metadata))
+    for (const warehouse::ColumnGrant& grant : warehouse::ColumnGrantsOf((*snapshot)->metadata))
       table.push_back({Number(relation.oid), grant.user, grant.column});
   }
   return table;
 }
 
-Table Users(Names& names, const SessionState& state) {
+Table Users(warehouse::NameResolver& names, const SessionState& state) {
   std::set<std::string> users{state.user};
   std::string superuser;  // who has made the warehouse
   for (const catalog::Schema& schema : names.Schemas()) {
@@ -218,8 +218,8 @@ uint32_t UserOid(const std::string& name) {
   return 16'384 + hash % 1'000'000'000u;
 }
 
-void AddCatalogTables(engine::Engine& engine, catalog::Catalog& catalog, Names& names, SessionState& state, Control& control,
-                      FilesOfUser connect) {
+void AddCatalogTables(engine::Engine& engine, catalog::Catalog& catalog, warehouse::NameResolver& names, SessionState& state,
+                      Control& control, warehouse::FilesOfUser connect) {
   // The engine may ask from several threads at a time.
   const auto mutex = std::make_shared<std::mutex>();
   AddPrivilegeFunctions(engine, catalog, names, state, mutex, std::move(connect));

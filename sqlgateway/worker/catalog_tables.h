@@ -4,8 +4,9 @@
 #pragma once
 
 #include "sqlgateway/engine/engine.h"
+#include "sqlgateway/protocol/session_state.h"
+#include "sqlgateway/warehouse/name_resolver.h"
 #include "sqlgateway/worker/control.h"
-#include "sqlgateway/worker/names.h"
 
 namespace tusk::sql::worker {
 
@@ -13,7 +14,7 @@ namespace tusk::sql::worker {
 uint32_t UserOid(const std::string& name);
 
 // `names` and `state` must outlive the engine. `connect` is for AddPrivilegeFunctions.
-void AddCatalogTables(engine::Engine& engine, catalog::Catalog& catalog, Names& names, SessionState& state, Control& control,
-                      FilesOfUser connect);
+void AddCatalogTables(engine::Engine& engine, catalog::Catalog& catalog, warehouse::NameResolver& names, SessionState& state,
+                      Control& control, warehouse::FilesOfUser connect);
 
 }  // namespace tusk::sql::worker

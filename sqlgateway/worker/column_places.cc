@@ -4,7 +4,7 @@
 
 namespace tusk::sql::worker {
 
-std::vector<ColumnPlace> PlacesInTables(const Names& names, const dialect::ResultColumns* source) {
+std::vector<ColumnPlace> PlacesInTables(const warehouse::NameResolver& names, const dialect::ResultColumns* source) {
   std::vector<ColumnPlace> places;
   if (source == nullptr) return places;
   const auto columns_of = [&names](const dialect::Name& name) { return names.ColumnsMet(name); };

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "sqlgateway/dialect/result_columns.h"
-#include "sqlgateway/worker/names.h"
+#include "sqlgateway/warehouse/name_resolver.h"
 
 namespace tusk::sql::worker {
 
@@ -16,6 +16,6 @@ struct ColumnPlace {
   std::string name{};  // as the table has it
 };
 // As the names of the statement at hand were understood. `source`: null, if no column is a table's.
-std::vector<ColumnPlace> PlacesInTables(const Names& names, const dialect::ResultColumns* source);
+std::vector<ColumnPlace> PlacesInTables(const warehouse::NameResolver& names, const dialect::ResultColumns* source);
 
 }  // namespace tusk::sql::worker

@@ -5,7 +5,7 @@
 
 #include "common/base/byte_codec.h"
 #include "common/base/try.h"
-#include "sqlgateway/worker/field_notes.h"
+#include "sqlgateway/warehouse/field_properties.h"
 #include "sqlgateway/worker/row_changes.h"
 #include "sqlgateway/worker/session.h"
 #include "sqlgateway/worker/wire.h"
@@ -135,9 +135,9 @@ Result<std::vector<engine::Column>> Session::ColumnsOf(const dialect::Statement&
                              const std::string& list) -> Result<std::string> {
     if (list.empty()) return std::string();
     Work work = NewWork("", {});
-    TUSK_ASSIGN(const Target target, OpenTarget(work, table));
-    return "SELECT " + list + " FROM (SELECT * EXCLUDE (tusk_file, file_row_number) FROM " + RowSource(work, target) + ") AS " +
-           engine::QuoteName(alias.empty() ? table.name : alias);
+    TUSK_ASSIGN(const warehouse::Target target, warehouse::OpenTarget(work, table));
+    return "SELECT " + list + " FROM (SELECT * EXCLUDE (tusk_file, file_row_number) FROM " + warehouse::RowSource(work, target) +
+           ") AS " + engine::QuoteName(alias.empty() ? table.name : alias);
   };
   std::vector<engine::Column> columns;
   if (const auto* query = std::get_if<dialect::Query>(&statement.body)) {
@@ -229,12 +229,12 @@ Status Session::WrittenTypes(const dialect::Statement& statement, std::vector<en
   const auto note = [&](const std::string& value, const tables::Field& field) {
     if (value.size() < 2 || value[0] != '$' || value.find_first_not_of("0123456789", 1) != value.npos) return;
     const size_t number = std::strtoull(value.c_str() + 1, nullptr, 10);
-    if (number >= 1 && number <= types->size()) (*types)[number - 1] = ClientType(field, engine_);
+    if (number >= 1 && number <= types->size()) (*types)[number - 1] = warehouse::ClientType(field, engine_);
   };
   if (const auto* insert = std::get_if<dialect::Insert>(&statement.body); insert != nullptr && !insert->sql.empty()) {
     Work work = NewWork("", {});
-    TUSK_ASSIGN(const Target target, OpenTarget(work, insert->table));
-    TUSK_ASSIGN(const std::vector<size_t> places, PlacesOf(target, insert->columns));
+    TUSK_ASSIGN(const warehouse::Target target, warehouse::OpenTarget(work, insert->table));
+    TUSK_ASSIGN(const std::vector<size_t> places, warehouse::PlacesOf(target, insert->columns));
     const std::vector<std::string> values = FirstValues(insert->sql);
     for (size_t i = 0; i < std::min(values.size(), places.size()); ++i)
       note(values[i], target.snapshot->metadata.fields[places[i]]);
@@ -242,7 +242,7 @@ Status Session::WrittenTypes(const dialect::Statement& statement, std::vector<en
   }
   if (const auto* update = std::get_if<dialect::Update>(&statement.body)) {
     Work work = NewWork("", {});
-    TUSK_ASSIGN(const Target target, OpenTarget(work, update->table));
+    TUSK_ASSIGN(const warehouse::Target target, warehouse::OpenTarget(work, update->table));
     for (const dialect::Assignment& assignment : update->assignments) {
       for (const tables::Field& field : target.snapshot->metadata.fields) {
         if (field.name == assignment.column) note(assignment.sql, field);
@@ -250,14 +250,14 @@ Status Session::WrittenTypes(const dialect::Statement& statement, std::vector<en
     }
     const std::string alias = engine::QuoteName(update->alias.empty() ? update->table.name : update->alias);
     if (!update->where.empty())
-      merge("SELECT 1 FROM " + RowSource(work, target) + " AS " + alias + (update->from.empty() ? "" : ", " + update->from) +
-            " WHERE " + update->where);
+      merge("SELECT 1 FROM " + warehouse::RowSource(work, target) + " AS " + alias +
+            (update->from.empty() ? "" : ", " + update->from) + " WHERE " + update->where);
   }
   if (const auto* erase = std::get_if<dialect::Delete>(&statement.body); erase != nullptr && !erase->where.empty()) {
     Work work = NewWork("", {});
-    TUSK_ASSIGN(const Target target, OpenTarget(work, erase->table));
+    TUSK_ASSIGN(const warehouse::Target target, warehouse::OpenTarget(work, erase->table));
     const std::string alias = engine::QuoteName(erase->alias.empty() ? erase->table.name : erase->alias);
-    merge("SELECT 1 FROM " + RowSource(work, target) + " AS " + alias +
+    merge("SELECT 1 FROM " + warehouse::RowSource(work, target) + " AS " + alias +
           (erase->using_tables.empty() ? "" : ", " + erase->using_tables) + " WHERE " + erase->where);
   }
   names_.ForgetMarks();

@@ -18,13 +18,14 @@
 #include "sqlgateway/dialect/system_names.h"
 #include "sqlgateway/protocol/settings.h"
 #include "sqlgateway/protocol/worker_link.h"
+#include "sqlgateway/warehouse/checkpoint_format.h"
+#include "sqlgateway/warehouse/row_log.h"
+#include "sqlgateway/warehouse/sequences.h"
+#include "sqlgateway/warehouse/warehouse.h"
 #include "sqlgateway/worker/catalog_tables.h"
-#include "sqlgateway/worker/checkpoint_format.h"
-#include "sqlgateway/worker/row_log.h"
-#include "sqlgateway/worker/sequences.h"
 #include "sqlgateway/worker/session.h"
+#include "sqlgateway/worker/settings.h"
 #include "sqlgateway/worker/stages.h"
-#include "sqlgateway/worker/table_session.h"
 
 namespace tusk::sql::worker {
 namespace {
@@ -85,9 +86,9 @@ int Serve() {
   if (!opened.ok()) return Fail(FromStatus(opened.status()).message);
   engine::Engine& engine = **opened;
 
-  catalog::Catalog catalog(config->Get(kWarehouse), MakeCheckpointFormat(engine));
+  catalog::Catalog catalog(config->Get(kWarehouse), warehouse::MakeCheckpointFormat(engine));
   SessionState state;
-  Transaction transaction;
+  warehouse::Transaction transaction;
   std::map<std::string, std::shared_ptr<dfs::FileSystem>> files;  // by user
   const auto connect = [&](const std::string& user) {
     dfs::ClientOptions as = *options;
@@ -101,27 +102,30 @@ int Serve() {
     }
     return mine;
   };
-  Names names(engine, catalog, state, transaction, files_of);
-  // The engine asks for tables while it plans, so another one moves their rows: as their owner, for a reader need not be a writer.
-  std::unique_ptr<TableSession> mover;
-  const MoveRows move_rows = [&](const std::string& table, rowlog::Position end) -> Status {
+  warehouse::NameResolver names(engine, catalog,
+                                {state.user, state.temporary, [&state] { return SettingOf(state, "search_path").value_or(""); }},
+                                transaction, files_of);
+  // The engine asks for tables while it plans, so another one flushes their row logs: as their owner, for a reader need not be a writer.
+  std::unique_ptr<warehouse::Warehouse> flusher;
+  const warehouse::FlushFunction flush = [&](const std::string& table, rowlog::Position end) -> Status {
     TUSK_ASSIGN(const dfs::FileStatus status, catalog.files().Stat(table));
     TUSK_ASSIGN(const auto owners, files_of(status.owner));
-    if (mover && mover->engine().IsInvalidated()) mover.reset();
-    if (!mover) {
-      TUSK_ASSIGN(mover, TableSession::Open(owners, catalog.warehouse(), folder.path() + "/mover"));
+    if (flusher && flusher->engine().IsInvalidated()) flusher.reset();
+    if (!flusher) {
+      TUSK_ASSIGN(flusher, warehouse::Warehouse::Open(owners, catalog.warehouse(), folder.path() + "/mover"));
     }
-    mover->UseFiles(owners);
-    return mover->MoveRows(table, end).status();
+    flusher->UseFiles(owners);
+    return flusher->FlushRowLog(table, end).status();
   };
-  catalog.UseRowLogs(
-      [&](const std::string& place, tables::SnapshotPtr table) { return CatchUp(catalog, place, std::move(table), move_rows); });
+  catalog.UseRowLogs([&](const std::string& place, tables::SnapshotPtr table) {
+    return warehouse::CatchUp(catalog, place, std::move(table), flush);
+  });
   Control control(
       link::kControlFd, [&engine] { engine.Interrupt(); }, [&engine] { return engine.Progress(); });
   Channel channel(link::kDataFd);
   engine.UseTables([&names](const std::string& schema, const std::string& name) { return names.ForEngine(schema, name); });
   AddCatalogTables(engine, catalog, names, state, control, connect);
-  Sequences sequences(engine, catalog, names, state);
+  warehouse::Sequences sequences(engine, catalog, names, {state.sequences, state.last_sequence});
   // DuckDB has a function of this name for its own settings, which are nobody's affair.
   constexpr std::string_view kFirst = "CREATE MACRO current_setting(name) AS tusk_setting(name);";
   for (const std::string_view sql : {kFirst, dialect::CatalogSql(), dialect::FunctionsSql()}) {

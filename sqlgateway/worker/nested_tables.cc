@@ -31,7 +31,7 @@ bool IsNestedLocation(const std::string& location, const std::string& directory,
 
 }  // namespace
 
-Status CheckNoTableIsStoredIn(Work& work, const std::vector<NameChange>& changes) {
+Status CheckNoTableIsStoredIn(Work& work, const std::vector<warehouse::NameChange>& changes) {
   using Kind = catalog::Definition::Kind;
   dfs::FileSystem& files = work.catalog.files();
   std::vector<std::pair<catalog::Relation, std::string>> external;
@@ -41,9 +41,10 @@ Status CheckNoTableIsStoredIn(Work& work, const std::vector<NameChange>& changes
   }
   if (external.empty()) return OkStatus();
   const std::string warehouse = ResolveSymlinks(files, work.catalog.warehouse());
-  for (const NameChange& change : changes) {
-    const bool renames = change.kind == NameChange::Kind::kRename, is_schema = change.name.empty();
-    if (!renames && change.kind != NameChange::Kind::kDrop && change.kind != NameChange::Kind::kDropSchema) continue;
+  for (const warehouse::NameChange& change : changes) {
+    const bool renames = change.kind == warehouse::NameChange::Kind::kRename, is_schema = change.name.empty();
+    if (!renames && change.kind != warehouse::NameChange::Kind::kDrop && change.kind != warehouse::NameChange::Kind::kDropSchema)
+      continue;
     // If the name is itself a symlink, only the link is deleted or moved.
     const std::string directory =
         is_schema ? dfs::JoinDfsPath(warehouse, change.schema)

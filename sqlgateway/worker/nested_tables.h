@@ -5,12 +5,12 @@
 
 #include <vector>
 
-#include "sqlgateway/worker/transaction.h"
+#include "sqlgateway/warehouse/transaction.h"
 #include "sqlgateway/worker/work.h"
 
 namespace tusk::sql::worker {
 
 // Fails with 2BP01 if a table that the transaction keeps is stored in a table or schema that `changes` drop or rename.
-Status CheckNoTableIsStoredIn(Work& work, const std::vector<NameChange>& changes);
+Status CheckNoTableIsStoredIn(Work& work, const std::vector<warehouse::NameChange>& changes);
 
 }  // namespace tusk::sql::worker

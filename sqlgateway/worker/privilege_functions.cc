@@ -9,9 +9,9 @@
 #include "common/base/try.h"
 #include "sqlgateway/catalog/stored_privileges.h"
 #include "sqlgateway/dialect/system_names.h"
+#include "sqlgateway/warehouse/column_grants.h"
+#include "sqlgateway/warehouse/engine_calls.h"
 #include "sqlgateway/worker/catalog_tables.h"
-#include "sqlgateway/worker/column_grants.h"
-#include "sqlgateway/worker/engine_calls.h"
 #include "sqlgateway/worker/work.h"
 
 namespace tusk::sql::worker {
@@ -85,7 +85,7 @@ engine::Cell AclItems(const std::string& owner, const std::vector<std::pair<std:
 
 class PrivilegeInquiry {
  public:
-  PrivilegeInquiry(catalog::Catalog& catalog, Names& names, SessionState& state, FilesOfUser connect)
+  PrivilegeInquiry(catalog::Catalog& catalog, warehouse::NameResolver& names, SessionState& state, warehouse::FilesOfUser connect)
       : catalog_(catalog), names_(names), state_(state), connect_(std::move(connect)) {}
 
   // `column` is empty for any column, and a number or a name otherwise.
@@ -97,7 +97,7 @@ class PrivilegeInquiry {
     if (kind == "schema") return HasOnSchema(user, object, question);
     if (kind == "role") return OrSuperuser(user, !question.plain_names.empty() && user == UserNamed(object));
     if (kind == "database" && question.plain_names == std::vector<std::string>{"create"}) {
-      const Securable warehouse{catalog::ObjectType::kSchema, "", "", catalog_.warehouse()};
+      const warehouse::Securable warehouse{catalog::ObjectType::kSchema, "", "", catalog_.warehouse()};
       return Decide(warehouse, user, question);
     }
     // Everybody may connect, and may use the built-in functions, types, languages, server and tablespace.
@@ -185,7 +185,7 @@ class PrivilegeInquiry {
     return Verdict(superuser);
   }
 
-  Result<Verdict> Decide(const Securable& object, const std::string& user, const PrivilegeQuestion& question) {
+  Result<Verdict> Decide(const warehouse::Securable& object, const std::string& user, const PrivilegeQuestion& question) {
     TUSK_ASSIGN(const catalog::AccessList list, names_.access().ListOn(object, state_.user));
     if ((catalog::PrivilegesOf(list, user) & question.plain) != 0 || (question.grant_option && user == list.owner))
       return Verdict(true);
@@ -208,7 +208,7 @@ class PrivilegeInquiry {
 
   Result<Verdict> HasOnRelation(const std::string& kind, const std::string& user, const std::string& object,
                                 const std::string& column, const PrivilegeQuestion& question) {
-    const dialect::Name name = ParseQualifiedName(object);
+    const dialect::Name name = warehouse::ParseQualifiedName(object);
     const bool by_oid = IsOidText(object), asks_select = (question.plain & catalog::privilege::kSelect) != 0;
     const bool is_system = by_oid ? std::strtoull(object.c_str(), nullptr, 10) < kFirstUserOid
                                   : !dialect::SystemRelation(name.schema, name.name).empty();
@@ -219,7 +219,7 @@ class PrivilegeInquiry {
       relation = Listed().relations.at(object);
     } else {
       TUSK_ASSIGN(relation, names_.FindEvenUnreadable(name));
-      if (!relation) return NoRelation(name);
+      if (!relation) return warehouse::NoRelation(name);
     }
     if (kind == "sequence" && !relation->Is(catalog::Definition::Kind::kSequence))
       return Refuse(sqlstate::kWrongObjectType, "\"" + relation->name + "\" is not a sequence");
@@ -227,7 +227,7 @@ class PrivilegeInquiry {
     if (kind != "column") return on_all;
 
     TUSK_ASSIGN(const tables::Metadata metadata, ColumnsOf(*relation));
-    const std::set<std::string> granted = asks_select ? ColumnsFor(user, metadata) : std::set<std::string>();
+    const std::set<std::string> granted = asks_select ? warehouse::ColumnsFor(user, metadata) : std::set<std::string>();
     if (column.empty()) return Verdict(*on_all || !granted.empty());
     const bool by_number = IsOidText(column.starts_with('-') ? column.substr(1) : column);
     for (size_t i = 0; i < metadata.fields.size(); ++i) {
@@ -254,32 +254,32 @@ class PrivilegeInquiry {
     // pg_attribute asks for each column of a table in turn.
     if (const std::pair key(names_.statement_number(), relation.folder); key != column_grants_of_) {
       const auto snapshot = names_.Described(relation);
-      column_grants_ = snapshot.ok() ? ColumnGrantsOf((*snapshot)->metadata) : std::vector<ColumnGrant>();
+      column_grants_ = snapshot.ok() ? warehouse::ColumnGrantsOf((*snapshot)->metadata) : std::vector<warehouse::ColumnGrant>();
       column_grants_of_ = key;
     }
     std::vector<std::pair<std::string, catalog::Privileges>> grants;
-    for (const ColumnGrant& grant : column_grants_) {
+    for (const warehouse::ColumnGrant& grant : column_grants_) {
       if (grant.column == column) grants.emplace_back(grant.user, catalog::privilege::kSelect);
     }
     return AclItems(relation.owner, grants);
   }
 
   catalog::Catalog& catalog_;
-  Names& names_;
+  warehouse::NameResolver& names_;
   SessionState& state_;
-  const FilesOfUser connect_;
+  const warehouse::FilesOfUser connect_;
   std::optional<Listing> listing_;
   uint64_t listed_in_ = 0;
   std::pair<uint64_t, std::string> column_grants_of_;
-  std::vector<ColumnGrant> column_grants_;
+  std::vector<warehouse::ColumnGrant> column_grants_;
   std::string other_user_;
   std::shared_ptr<dfs::FileSystem> other_files_;
 };
 
 }  // namespace
 
-void AddPrivilegeFunctions(engine::Engine& engine, catalog::Catalog& catalog, Names& names, SessionState& state,
-                           std::shared_ptr<std::mutex> catalog_mutex, FilesOfUser connect) {
+void AddPrivilegeFunctions(engine::Engine& engine, catalog::Catalog& catalog, warehouse::NameResolver& names, SessionState& state,
+                           std::shared_ptr<std::mutex> catalog_mutex, warehouse::FilesOfUser connect) {
   using Cells = std::vector<engine::Cell>;
   const auto inquiry = std::make_shared<PrivilegeInquiry>(catalog, names, state, std::move(connect));
   const auto has_null = [](const Cells& given) { return std::ranges::count(given, engine::Cell()) > 0; };
@@ -288,7 +288,7 @@ void AddPrivilegeFunctions(engine::Engine& engine, catalog::Catalog& catalog, Na
       "tusk_has_privilege", {"VARCHAR", "VARCHAR", "VARCHAR", "VARCHAR", "VARCHAR"}, "BOOLEAN", [=](const Cells& given) {
         if (has_null(given)) return engine::Cell();
         const std::lock_guard lock(*catalog_mutex);
-        const Verdict verdict = OrThrow(inquiry->Has(*given[0], *given[1], *given[2], *given[3], *given[4]));
+        const Verdict verdict = warehouse::OrThrow(inquiry->Has(*given[0], *given[1], *given[2], *given[3], *given[4]));
         return verdict ? engine::Cell(*verdict ? "true" : "false") : engine::Cell();
       }});
   // The arguments are the oid of a schema or relation, and a column's name or ''.

@@ -8,12 +8,13 @@
 #include <mutex>
 
 #include "sqlgateway/engine/engine.h"
-#include "sqlgateway/worker/names.h"
+#include "sqlgateway/protocol/session_state.h"
+#include "sqlgateway/warehouse/name_resolver.h"
 
 namespace tusk::sql::worker {
 
 // `connect` opens a connection of another user that nobody else keeps. The references must outlive the engine.
-void AddPrivilegeFunctions(engine::Engine& engine, catalog::Catalog& catalog, Names& names, SessionState& state,
-                           std::shared_ptr<std::mutex> catalog_mutex, FilesOfUser connect);
+void AddPrivilegeFunctions(engine::Engine& engine, catalog::Catalog& catalog, warehouse::NameResolver& names, SessionState& state,
+                           std::shared_ptr<std::mutex> catalog_mutex, warehouse::FilesOfUser connect);
 
 }  // namespace tusk::sql::worker

@@ -9,7 +9,7 @@
 #include <string_view>
 #include <vector>
 
-#include "sqlgateway/worker/write_rows.h"
+#include "sqlgateway/warehouse/write_rows.h"
 
 namespace tusk::sql::worker {
 
@@ -18,8 +18,6 @@ inline constexpr std::string_view kChanges = "temp.main.tusk_changes", kFile = "
 inline constexpr std::string_view kExcluded = "temp.main.tusk_excluded";  // the new rows of INSERT ... ON CONFLICT
 inline constexpr char kUpdated = 'u', kDeleted = 'd', kInserted = 'i', kKept = 'n';
 
-// The target's rows with their places, for a FROM; its columns have the types that users see.
-std::string RowSource(Work& work, const Target& target, const std::vector<tables::DataFile>* files = nullptr);
 // "alias.tusk_file AS ..., alias.file_row_number AS ...".
 std::string PlaceOf(const std::string& alias);
 
@@ -29,7 +27,7 @@ std::string AsColumn(const tables::Field& field, const std::string& value);
 // What the steps of one statement change in a table, to be carried out together. Of a row that two of them change the first has its way, as in PostgreSQL.
 struct GatheredChanges {
   struct OfTable {
-    Target target;
+    warehouse::Target target;
     std::string rows, operation;  // the engine's table, with the columns of `changes`
     bool depends_on_all_rows = false;
   };
@@ -38,9 +36,11 @@ struct GatheredChanges {
 Status ApplyGathered(Work& work, const GatheredChanges& gathered);
 
 // Carries out what is in `changes`, or gathers it; answers how many rows that were.
-Result<uint64_t> ApplyChanges(Work& work, const Target& target, const char* operation, bool depends_on_all_rows = false);
+Result<uint64_t> ApplyChanges(Work& work, const warehouse::Target& target, const char* operation,
+                              bool depends_on_all_rows = false);
 // merge.cc; `merge` is about the target.
-Result<uint64_t> MergeInto(Work& work, const Target& target, const dialect::Merge& merge, bool depends_on_all_rows = false);
+Result<uint64_t> MergeInto(Work& work, const warehouse::Target& target, const dialect::Merge& merge,
+                           bool depends_on_all_rows = false);
 // RETURNING, over `changes`; afterwards the table is not needed.
 Result<Outcome> Returning(Work& work, const std::string& list, const std::string& alias, const char* tag, uint64_t count);
 

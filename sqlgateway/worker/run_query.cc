@@ -86,4 +86,11 @@ Result<Running> RunQuery(Work& work, const std::string& sql, const std::string& 
   return Running{std::make_unique<BegunRows>(std::move(rows), *first), Way::kEngine};
 }
 
+warehouse::WriteRunner ClusterRunner(Work& work) {
+  return [&work](const std::string& select, const std::string& files) -> Result<std::unique_ptr<engine::Rows>> {
+    TUSK_ASSIGN(Running running, RunQuery(work, select, files));
+    return std::move(running.rows);
+  };
+}
+
 }  // namespace tusk::sql::worker

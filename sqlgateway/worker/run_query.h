@@ -7,6 +7,7 @@
 #include <memory>
 #include <string>
 
+#include "sqlgateway/warehouse/write_rows.h"
 #include "sqlgateway/worker/work.h"
 
 namespace tusk::sql::worker {
@@ -22,5 +23,8 @@ struct Running {
 };
 // `files`: the rows go into files, as in jobs::CopyText, and come back as what DuckDB tells of these. The engine must have met the names then.
 Result<Running> RunQuery(Work& work, const std::string& sql, const std::string& files = "");
+
+// For WriteRows: lets a large write run as stages. The engine must have met the names of the query.
+warehouse::WriteRunner ClusterRunner(Work& work);
 
 }  // namespace tusk::sql::worker

@@ -11,13 +11,15 @@
 #include "common/base/try.h"
 #include "sqlgateway/dialect/parse.h"
 #include "sqlgateway/protocol/worker_link.h"
+#include "sqlgateway/warehouse/commit.h"
+#include "sqlgateway/warehouse/compaction.h"
+#include "sqlgateway/warehouse/sequences.h"
+#include "sqlgateway/warehouse/unflushed_rows.h"
 #include "sqlgateway/worker/listed_rows.h"
 #include "sqlgateway/worker/operations/operations.h"
 #include "sqlgateway/worker/row_changes.h"
 #include "sqlgateway/worker/settings.h"
-#include "sqlgateway/worker/small_files.h"
 #include "sqlgateway/worker/truncate_full.h"
-#include "sqlgateway/worker/unflushed_rows.h"
 #include "sqlgateway/worker/wire.h"
 
 namespace tusk::sql::worker {
@@ -65,8 +67,8 @@ bool ChangesData(const dialect::Body& body) {
 
 }  // namespace
 
-Session::Session(engine::Engine& engine, catalog::Catalog& catalog, Names& names, SessionState& state, Transaction& transaction,
-                 Sequences& sequences, Channel& channel, Control& control,
+Session::Session(engine::Engine& engine, catalog::Catalog& catalog, warehouse::NameResolver& names, SessionState& state,
+                 warehouse::Transaction& transaction, warehouse::Sequences& sequences, Channel& channel, Control& control,
                  std::function<Status(const std::string& user)> use_user)
     : engine_(engine),
       catalog_(catalog),
@@ -85,8 +87,8 @@ void Session::Attach(uint64_t attachment, SessionState state) {
   portals_.clear();
   cursors_.clear();
   pending_ = implicit_ = skipping_ = copying_ = false;
-  auto changes = Transaction::Decode(state_.changes);
-  transaction_ = changes.ok() ? std::move(*changes) : Transaction();
+  auto changes = warehouse::Transaction::Decode(state_.changes);
+  transaction_ = changes.ok() ? std::move(*changes) : warehouse::Transaction();
   if (!changes.ok()) state_.transaction = 'E';
 }
 
@@ -173,40 +175,33 @@ Result<std::vector<StatementPtr>> Session::Parse(const std::string& text) {
 }
 
 Work Session::NewWork(const std::string& text, std::span<const engine::Parameter> parameters) {
-  return Work{engine_,
-              catalog_,
-              names_,
-              transaction_,
-              state_,
-              parameters,
-              text,
-              std::to_string(SecureRandom64()),
-              CopyFromClient(),
-              [this](size_t columns) {
-                std::string body(1, '\0');
-                PutShort(static_cast<int>(columns), &body);
-                for (size_t i = 0; i < columns; ++i) PutShort(0, &body);
-                channel_.Send('H', body);
-                copying_out_ = true;
-              },
-              [this](std::string_view bytes) {
-                channel_.Send('d', bytes);
-                if (IsStoppedAtFlush()) throw std::runtime_error("the COPY is stopped");
-              },
-              {},
-              [this] {
-                has_committed_ = true;
-                channel_.Send(link::kCommitting, "");
-                channel_.Flush();
-              },
-              [this](const TableChange& table) {
-                const auto relation = catalog_.Find(table.schema, table.name);
-                if (!relation.ok() || !*relation) return;  // somebody has renamed it
-                ByteWriter body;
-                for (const std::string* part : {&table.schema, &table.name, &(*relation)->owner}) body.Text(*part);
-                channel_.Send(link::kCrowded, body.view());
-              },
-              stages_};
+  Work work{{engine_, catalog_, names_, transaction_, state_.user, std::to_string(SecureRandom64()), parameters}, state_, text};
+  work.copy_in = CopyFromClient();
+  work.begin_copy_out = [this](size_t columns) {
+    std::string body(1, '\0');
+    PutShort(static_cast<int>(columns), &body);
+    for (size_t i = 0; i < columns; ++i) PutShort(0, &body);
+    channel_.Send('H', body);
+    copying_out_ = true;
+  };
+  work.copy_out = [this](std::string_view bytes) {
+    channel_.Send('d', bytes);
+    if (IsStoppedAtFlush()) throw std::runtime_error("the COPY is stopped");
+  };
+  work.committing = [this] {
+    has_committed_ = true;
+    channel_.Send(link::kCommitting, "");
+    channel_.Flush();
+  };
+  work.needs_compaction = [this](const warehouse::TableChange& table) {
+    const auto relation = catalog_.Find(table.schema, table.name);
+    if (!relation.ok() || !*relation) return;  // somebody has renamed it
+    ByteWriter body;
+    for (const std::string* part : {&table.schema, &table.name, &(*relation)->owner}) body.Text(*part);
+    channel_.Send(link::kCrowded, body.view());
+  };
+  work.stages = stages_;
+  return work;
 }
 
 CopyIn Session::CopyFromClient() {
@@ -257,8 +252,8 @@ void Session::SimpleQuery(const std::string& text) {
 }
 
 Status Session::Finish(Work& work) {
-  TUSK_ASSIGN(const auto replaced, JoinAddedFiles(work));
-  TUSK_TRY(Commit(work));
+  TUSK_ASSIGN(const auto replaced, warehouse::CompactAddedFiles(work));
+  TUSK_TRY(warehouse::Commit(work));
   for (const std::string& path : replaced)
     (void)catalog_.files().Delete(path, false, dfs::Trash::kSkip).ok();  // else VACUUM does it
   return OkStatus();
@@ -296,10 +291,10 @@ Result<Outcome> Session::Execute(const StatementPtr& statement, const std::vecto
     }
     names_.ForgetMarks();
     if (outcome.ok() && alone) {
-      if (const Status committed = Commit(work); !committed.ok()) outcome = committed;
+      if (const Status committed = warehouse::Commit(work); !committed.ok()) outcome = committed;
     }
     if (const auto* truncate = std::get_if<dialect::Truncate>(&statement->body);
-        truncate && alone && IsOutOfSpace(outcome.status())) {
+        truncate && alone && warehouse::IsOutOfSpace(outcome.status())) {
       transaction_.Clear();
       outcome = TruncateFullTable(work, *truncate, outcome.status());
     }
@@ -314,7 +309,7 @@ Result<Outcome> Session::Execute(const StatementPtr& statement, const std::vecto
       if (alone) implicit_ = false;
       return outcome;
     }
-    auto undone = Transaction::Decode(before);
+    auto undone = warehouse::Transaction::Decode(before);
     if (undone.ok()) transaction_ = std::move(*undone);
     if (names_.moved() && stop == Stop::kNone && attempt < 10 * kTries) continue;
     // Who loses a race with one statement need not hear of it.

@@ -11,11 +11,11 @@
 #include <vector>
 
 #include "sqlgateway/dialect/statement.h"
+#include "sqlgateway/warehouse/name_resolver.h"
+#include "sqlgateway/warehouse/sequences.h"
 #include "sqlgateway/worker/channel.h"
 #include "sqlgateway/worker/column_places.h"
 #include "sqlgateway/worker/control.h"
-#include "sqlgateway/worker/names.h"
-#include "sqlgateway/worker/sequences.h"
 #include "sqlgateway/worker/work.h"
 
 namespace tusk::sql::worker {
@@ -25,8 +25,9 @@ using StatementPtr = std::shared_ptr<const dialect::Statement>;
 class Session {
  public:
   // `use_user` gives engine and catalogue the files with the rights of this user.
-  Session(engine::Engine& engine, catalog::Catalog& catalog, Names& names, SessionState& state, Transaction& transaction,
-          Sequences& sequences, Channel& channel, Control& control, std::function<Status(const std::string& user)> use_user);
+  Session(engine::Engine& engine, catalog::Catalog& catalog, warehouse::NameResolver& names, SessionState& state,
+          warehouse::Transaction& transaction, warehouse::Sequences& sequences, Channel& channel, Control& control,
+          std::function<Status(const std::string& user)> use_user);
 
   void UseStages(Stages* stages) { stages_ = stages; }
 
@@ -98,10 +99,10 @@ class Session {
 
   engine::Engine& engine_;
   catalog::Catalog& catalog_;
-  Names& names_;
+  warehouse::NameResolver& names_;
   SessionState& state_;
-  Transaction& transaction_;
-  Sequences& sequences_;
+  warehouse::Transaction& transaction_;
+  warehouse::Sequences& sequences_;
   Channel& channel_;
   Control& control_;
   const std::function<Status(const std::string& user)> use_user_;

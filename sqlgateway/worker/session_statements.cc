@@ -71,7 +71,7 @@ Result<Outcome> Session::TransactionStatement(Work& work, const dialect::Transac
         all.pop_back();
         return Outcome{"RELEASE"};
       }
-      TUSK_ASSIGN(transaction_, Transaction::Decode(all.back().second));
+      TUSK_ASSIGN(transaction_, warehouse::Transaction::Decode(all.back().second));
       state_.transaction = 'T';
       return Outcome{"ROLLBACK"};
     }

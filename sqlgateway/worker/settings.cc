@@ -6,6 +6,7 @@
 
 #include "sqlgateway/protocol/server_version.h"
 #include "sqlgateway/protocol/sql_error.h"
+#include "sqlgateway/warehouse/search_path.h"
 
 namespace tusk::sql::worker {
 namespace {
@@ -35,7 +36,7 @@ constexpr SessionSetting kSettings[] = {
     {"max_identifier_length", "255", "integer", "Bytes of a name.", false, true},
     {"max_index_keys", "32", "integer", "Columns of a key.", false, true},
     {"row_security", "on", "bool", "Not used."},
-    {"search_path", "\"$user\", public", "string", "Schemas in which names without one are looked up."},
+    {"search_path", warehouse::kDefaultSearchPath, "string", "Schemas in which names without one are looked up."},
     {"server_encoding", "UTF8", "string", "Encoding of stored texts.", true, true},
     {"server_version", kServerVersion, "string", "The version of PostgreSQL whose ways are followed.", true, true},
     {"server_version_num", "150012", "integer", "The same as a number.", false, true},
@@ -179,24 +180,7 @@ std::optional<int64_t> Milliseconds(std::string_view text) {
 }
 
 std::vector<std::string> SearchPath(const SessionState& state) {
-  const std::string text = SettingOf(state, "search_path").value_or("");
-  std::vector<std::string> path;
-  for (size_t at = 0; at < text.size();) {
-    std::string name;
-    while (at < text.size() && (text[at] == ' ' || text[at] == ',')) ++at;
-    if (at == text.size()) break;
-    if (text[at] == '"') {
-      for (++at; at < text.size() && (text[at] != '"' || (at + 1 < text.size() && text[at + 1] == '"' && ++at)); ++at)
-        name += text[at];
-      ++at;
-    } else {
-      for (; at < text.size() && text[at] != ',' && text[at] != ' '; ++at)
-        name += static_cast<char>(std::tolower(static_cast<unsigned char>(text[at])));
-    }
-    if (name == "$user") name = state.user;
-    if (!name.empty()) path.push_back(std::move(name));
-  }
-  return path;
+  return warehouse::ParseSearchPath(SettingOf(state, "search_path").value_or(""), state.user);
 }
 
 }  // namespace tusk::sql::worker

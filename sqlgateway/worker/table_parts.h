@@ -15,13 +15,8 @@ namespace tusk::sql::worker {
 // Keys of Metadata::configuration, before the constraint's name.
 inline constexpr std::string_view kCheckPrefix = tables::kConstraintPrefix, kKeyPrefix = "tusk.key.";
 
-// Of a temporary table: "drop" or "delete rows".
-inline constexpr const char* kOnCommit = "tusk.on_commit";
-
 // A sequence in this schema, when the transaction commits.
 Status DefineSequence(Work& work, const std::string& schema, const std::string& name, const dialect::Options& options);
-// The default value that a column numbered by it has.
-std::string NextOf(const std::string& schema, const std::string& sequence);
 // TABLE_COLUMN_seq, or the next that is free.
 Result<std::string> FreeSequenceName(Work& work, const std::string& schema, const std::string& table, const std::string& column);
 
@@ -29,8 +24,6 @@ Result<tables::Field> FieldOf(Work& work, const dialect::ColumnDefinition& colum
 // serial, identity: the column gets a sequence of its own.
 Status NumberBySequence(Work& work, const std::string& schema, const std::string& table, const dialect::ColumnDefinition& column,
                         tables::Field* field);
-// Drops that of a column.
-void DropSequence(Work& work, const std::string& schema, const tables::Field& field);
 // By name: the columns of primary and unique keys.
 std::map<std::string, std::vector<std::string>> NotedKeys(const tables::Metadata& metadata);
 void AddKey(const dialect::KeyConstraint& key, const std::string& table, tables::Metadata* metadata);

@@ -7,7 +7,7 @@
 #include "sqlgateway/rowlog/visible_rows.h"
 #include "sqlgateway/tables/commit_text.h"
 #include "sqlgateway/tables/log_names.h"
-#include "sqlgateway/worker/unflushed_rows.h"
+#include "sqlgateway/warehouse/unflushed_rows.h"
 
 namespace tusk::sql::worker {
 namespace {
@@ -82,11 +82,13 @@ Result<Outcome> TruncateFullTable(Work& work, const dialect::Truncate& truncate,
   TUSK_ASSIGN(const catalog::Relation table, work.names.GetTable(truncate.tables.front()));
   if (table.owner != work.state.user) return WithTruncateHint(no_space);
   TUSK_ASSIGN(const tables::Change change, RemovalOfAllRows(work, table.folder));
-  const std::string staging = HiddenPlace(work.catalog.warehouse());
+  const std::string staging = warehouse::NewHiddenPath(work.catalog.warehouse());
   const Status committed = CommitByEviction(work, change, staging);
   // After a failure the directory holds the entry alone, unless the step happened and its answer was lost.
-  (void)work.catalog.files().Delete(staging, true, IsOutOfSpace(committed) ? dfs::Trash::kSkip : dfs::Trash::kUse).ok();
-  if (IsOutOfSpace(committed)) return WithTruncateHint(no_space);
+  (void)work.catalog.files()
+      .Delete(staging, true, warehouse::IsOutOfSpace(committed) ? dfs::Trash::kSkip : dfs::Trash::kUse)
+      .ok();
+  if (warehouse::IsOutOfSpace(committed)) return WithTruncateHint(no_space);
   if (committed.code() == Code::kAlreadyExists)
     return Refuse(sqlstate::kSerialization, "could not serialize access due to concurrent update", "Run the statement again.");
   TUSK_TRY(committed);

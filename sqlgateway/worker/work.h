@@ -6,19 +6,15 @@
 
 #include <functional>
 #include <memory>
-#include <span>
 #include <string>
-#include <utility>
-#include <variant>
-#include <vector>
 
 #include "common/base/result.h"
 #include "sqlgateway/catalog/catalog.h"
 #include "sqlgateway/dialect/statement.h"
 #include "sqlgateway/engine/engine.h"
 #include "sqlgateway/protocol/session_state.h"
-#include "sqlgateway/worker/names.h"
-#include "sqlgateway/worker/transaction.h"
+#include "sqlgateway/warehouse/context.h"
+#include "sqlgateway/warehouse/transaction.h"
 
 namespace tusk::sql::worker {
 
@@ -32,30 +28,17 @@ struct CopyIn {  // where COPY FROM STDIN gets its data
 };
 using CopyOut = std::function<void(std::string_view bytes)>;
 
-struct Work {
-  engine::Engine& engine;
-  catalog::Catalog& catalog;
-  Names& names;
-  Transaction& transaction;
+struct Work : warehouse::Context {
   SessionState& state;
-  std::span<const engine::Parameter> parameters;
   const std::string& text;  // of the statement
-  std::string id;           // of this try for good: its commit and its files are called by it
-  CopyIn copy_in;
-  std::function<void(size_t columns)> begin_copy_out;
-  CopyOut copy_out;
-  std::vector<SqlError> notices;  // for the client, beside the result
-  // Before what cannot be undone: from here on no other worker tries the statement again.
-  std::function<void()> committing{};
-  // After a commit: the table has many small files.
-  std::function<void(const TableChange& table)> crowded{};
+  CopyIn copy_in{};
+  std::function<void(size_t columns)> begin_copy_out{};
+  CopyOut copy_out{};
   Stages* stages = nullptr;  // for large queries; nothing: the engine does them all
   bool apart = false;        // the rows of a query must outlive other statements
   // For a step of several, see dialect::Steps: where its changes of rows wait for those of the others, and the engine's table for what it returns.
   GatheredChanges* gathered = nullptr;
   const dialect::Step* step = nullptr;
-
-  void Notice(std::string message) { notices.push_back({"00000", std::move(message)}); }
 };
 
 struct Outcome {

@@ -94,7 +94,7 @@ extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
   std::string text(reinterpret_cast<const char*>(data), size);
   std::replace(text.begin(), text.end(), '\0', ' ');  // the protocol ends a text there
   CheckScanner(text);
-  dialect::Parse(text, [](const std::string& query) { return query.size() % 2 == 0; });
+  (void)dialect::Parse(text, [](const std::string& query) { return query.size() % 2 == 0; });
   const auto parsed = dialect::Parse(text, {});
   const auto* const statements = parsed.ok() ? &*parsed : nullptr;
   if (statements == nullptr) return 0;

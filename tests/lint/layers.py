@@ -23,6 +23,8 @@ PUBLIC_PATHS = (
     "mapreduce/records/",
     "mapreduce/datastream/command/",
     "mapreduce/datastream/stream_connector.h",
+    "sqlgateway/dialect/literals.h",
+    "sqlgateway/engine/engine.h",
     "sqlgateway/rowlog/",
     "sqlgateway/tables/",
     "sqlgateway/warehouse/",
@@ -35,12 +37,6 @@ SESSION_MODULE = "sqlgateway/worker/"
 # Each forwarding header includes the new path of a header that has moved, wherever that is.
 FORWARDING_HEADERS = "cluster/packaging/forwarding_headers/"
 
-TEMPORARY = {
-    ("ingest/write_api/", "sqlgateway/"),
-    ("ingest/command/", "sqlgateway/worker/"),
-    ("sqlgateway/api/", "sqlgateway/worker/"),
-}
-
 
 def order_violation(directory: str, order: list[str], source: str, target: str) -> str | None:
     if source in order and target in order and order.index(target) > order.index(source):
@@ -52,8 +48,6 @@ def include_violation(source: str, header: str) -> str | None:
     """Says why the file `source` may not include `header`, or returns None if it may. Both paths start at the repository's root."""
     ours, theirs = source.split("/"), header.split("/")
     if ours[0] == "tests" or source.startswith(FORWARDING_HEADERS):
-        return None
-    if any(source.startswith(a) and header.startswith(b) for a, b in TEMPORARY):
         return None
     if ours[0] != theirs[0]:
         if finding := order_violation("", LAYERS, ours[0], theirs[0]):

@@ -11,7 +11,7 @@
 #include "sqlgateway/rowlog/dead_letters.h"
 #include "sqlgateway/tables/protocol_rules.h"
 #include "sqlgateway/tables/schema_text.h"
-#include "sqlgateway/worker/field_notes.h"
+#include "sqlgateway/warehouse/field_properties.h"
 
 namespace tusk::sql::ingest {
 namespace {
@@ -83,10 +83,11 @@ Result<Column> ColumnOf(const tables::Field& field, const std::string& path) {
     column.kind = ColumnKind::kDecimal;
     // Who writes `numeric` means NUMERIC, whatever room it has here.
     column.big_numeric = (column.scale > kNumericScale || column.precision - column.scale > kNumericWholeDigits) &&
-                         !(worker::TypeName(field) == "numeric" || worker::TypeName(field) == "numeric[]");
+                         !(warehouse::TypeName(field) == "numeric" || warehouse::TypeName(field) == "numeric[]");
   } else {
     TUSK_TRY(ReadNested(field.type, &column));
-    if (column.kind == ColumnKind::kList && worker::TypeName(field) == "numeric[]") column.children.front().big_numeric = false;
+    if (column.kind == ColumnKind::kList && warehouse::TypeName(field) == "numeric[]")
+      column.children.front().big_numeric = false;
   }
   return column;
 }
@@ -154,12 +155,12 @@ Result<SchemaPtr> SchemaOf(const tables::Metadata& metadata) {
                 .keeps_dead_letters = rowlog::KeepsDeadLetters(metadata)};
   for (const tables::Field& field : metadata.fields) {
     TUSK_ASSIGN(Column column, ColumnOf(field, field.name));
-    if (const std::string shown = worker::ShownType(field); !shown.empty() && !UseShownType(shown, &column))
+    if (const std::string shown = warehouse::ShownType(field); !shown.empty() && !UseShownType(shown, &column))
       schema.needs_engine = true;
-    column.default_sql = worker::NoteOf(field, worker::note::kDefault);
+    column.default_sql = warehouse::FieldProperty(field, warehouse::field_property::kDefault);
     column.defaults_to_now = IsNow(column);
-    column.comment = worker::NoteOf(field, worker::note::kComment);
-    column.max_characters = worker::MaxCharacters(field);
+    column.comment = warehouse::FieldProperty(field, warehouse::field_property::kComment);
+    column.max_characters = warehouse::MaxCharacters(field);
     column.divides = std::ranges::count(metadata.partition_columns, field.name) > 0;
     if (column.divides && column.is_nested())
       return Status(Code::kUnimplemented,

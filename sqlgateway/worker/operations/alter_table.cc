@@ -2,13 +2,14 @@
 
 #include "common/base/try.h"
 #include "sqlgateway/rowlog/dead_letters.h"
+#include "sqlgateway/warehouse/column_grants.h"
+#include "sqlgateway/warehouse/field_properties.h"
+#include "sqlgateway/warehouse/row_log.h"
+#include "sqlgateway/warehouse/sequences.h"
 #include "sqlgateway/worker/authorize.h"
-#include "sqlgateway/worker/column_grants.h"
-#include "sqlgateway/worker/field_notes.h"
 #include "sqlgateway/worker/nested_tables.h"
 #include "sqlgateway/worker/operations/operations.h"
 #include "sqlgateway/worker/row_changes.h"
-#include "sqlgateway/worker/row_log.h"
 #include "sqlgateway/worker/table_parts.h"
 
 namespace tusk::sql::worker {
@@ -28,14 +29,14 @@ struct NewShape {
 Status Apply(Work& work, const dialect::AlterAction& action, const std::string& schema, const std::string& table,
              NewShape* shape) {
   tables::Metadata& metadata = shape->metadata;
-  const auto found = ColumnNumber(metadata, table, action.column);
+  const auto found = warehouse::ColumnNumber(metadata, table, action.column);
   const auto is_partition = [&](const std::string& name) {
     return std::find(metadata.partition_columns.begin(), metadata.partition_columns.end(), name) !=
            metadata.partition_columns.end();
   };
   switch (action.kind) {
     case AlterKind::kAddColumn: {
-      if (ColumnNumber(metadata, table, action.added.name).ok()) {
+      if (warehouse::ColumnNumber(metadata, table, action.added.name).ok()) {
         if (!action.if_not_exists)
           return Refuse(sqlstate::kDuplicateColumn,
                         "column \"" + action.added.name + "\" of relation \"" + table + "\" already exists");
@@ -45,8 +46,8 @@ Status Apply(Work& work, const dialect::AlterAction& action, const std::string& 
       TUSK_ASSIGN(tables::Field field, FieldOf(work, action.added));
       if (action.added.numbers) TUSK_TRY(NumberBySequence(work, schema, table, action.added, &field));
       // Old files without the column are read as NULL; a default, or its absence, has to be written.
-      shape->rewrite |= !NoteOf(field, note::kDefault).empty() || !field.nullable;
-      shape->values.push_back(DefaultOf(field));
+      shape->rewrite |= !warehouse::FieldProperty(field, warehouse::field_property::kDefault).empty() || !field.nullable;
+      shape->values.push_back(warehouse::DefaultOf(field));
       metadata.fields.push_back(std::move(field));
       return OkStatus();
     }
@@ -58,24 +59,24 @@ Status Apply(Work& work, const dialect::AlterAction& action, const std::string& 
         return Refuse(sqlstate::kInvalidTableDefinition,
                       "cannot drop column \"" + action.column + "\" because the table is partitioned by it");
       if (metadata.fields.size() == 1) return Refuse(sqlstate::kInvalidTableDefinition, "cannot drop the only column of a table");
-      DropSequence(work, schema, metadata.fields[*found]);
+      warehouse::DropSequence(work.transaction, schema, metadata.fields[*found]);
       metadata.fields.erase(metadata.fields.begin() + static_cast<std::ptrdiff_t>(*found));
       shape->values.erase(shape->values.begin() + static_cast<std::ptrdiff_t>(*found));
-      RenameGrantedColumn(action.column, "", &metadata);
+      warehouse::RenameGrantedColumn(action.column, "", &metadata);
       RenameConstrainedColumn(work.engine, action.column, "", &metadata);
       shape->rewrite = true;  // a later column of the same name must not bring the old values back
       return OkStatus();
     }
     case AlterKind::kRenameColumn: {
       TUSK_TRY(found.status());
-      if (ColumnNumber(metadata, table, action.new_name).ok())
+      if (warehouse::ColumnNumber(metadata, table, action.new_name).ok())
         return Refuse(sqlstate::kDuplicateColumn,
                       "column \"" + action.new_name + "\" of relation \"" + table + "\" already exists");
       for (std::string& column : metadata.partition_columns) {
         if (column == action.column) column = action.new_name;
       }
       metadata.fields[*found].name = action.new_name;
-      RenameGrantedColumn(action.column, action.new_name, &metadata);
+      warehouse::RenameGrantedColumn(action.column, action.new_name, &metadata);
       RenameConstrainedColumn(work.engine, action.column, action.new_name, &metadata);
       shape->rewrite = true;
       return OkStatus();
@@ -86,9 +87,13 @@ Status Apply(Work& work, const dialect::AlterAction& action, const std::string& 
       column.name = action.column;
       TUSK_ASSIGN(tables::Field field, FieldOf(work, column));
       field.nullable = metadata.fields[*found].nullable;
-      SetNote(note::kDefault, NoteOf(metadata.fields[*found], note::kDefault), &field);
-      SetNote(note::kComment, NoteOf(metadata.fields[*found], note::kComment), &field);
-      SetNote(note::kSequence, NoteOf(metadata.fields[*found], note::kSequence), &field);
+      warehouse::SetFieldProperty(warehouse::field_property::kDefault,
+                                  warehouse::FieldProperty(metadata.fields[*found], warehouse::field_property::kDefault), &field);
+      warehouse::SetFieldProperty(warehouse::field_property::kComment,
+                                  warehouse::FieldProperty(metadata.fields[*found], warehouse::field_property::kComment), &field);
+      warehouse::SetFieldProperty(warehouse::field_property::kSequence,
+                                  warehouse::FieldProperty(metadata.fields[*found], warehouse::field_property::kSequence),
+                                  &field);
       if (!action.using_sql.empty()) shape->values[*found] = "(" + action.using_sql + ")";
       metadata.fields[*found] = std::move(field);
       shape->rewrite = true;
@@ -102,10 +107,11 @@ Status Apply(Work& work, const dialect::AlterAction& action, const std::string& 
     case AlterKind::kDropNotNull: TUSK_TRY(found.status()); return metadata.fields[*found].nullable = true, OkStatus();
     case AlterKind::kSetDefault:
       TUSK_TRY(found.status());
-      return SetNote(note::kDefault, action.added.default_sql, &metadata.fields[*found]), OkStatus();
+      return warehouse::SetFieldProperty(warehouse::field_property::kDefault, action.added.default_sql, &metadata.fields[*found]),
+             OkStatus();
     case AlterKind::kDropDefault:
       TUSK_TRY(found.status());
-      return SetNote(note::kDefault, "", &metadata.fields[*found]), OkStatus();
+      return warehouse::SetFieldProperty(warehouse::field_property::kDefault, "", &metadata.fields[*found]), OkStatus();
     case AlterKind::kAddCheck:
       AddCheck(action.check, table, &metadata, &shape->protocol);
       shape->check_rows = true;
@@ -133,10 +139,10 @@ Status Apply(Work& work, const dialect::AlterAction& action, const std::string& 
 // With what its owner writes when rows are added: its sequences and its dead letters.
 Status GiveAway(Work& work, const catalog::Relation& relation, const std::string& owner) {
   std::vector<catalog::Relation> relations{relation};
-  if (const auto letters = DeadLettersOf(work, relation)) relations.push_back(*letters);
+  if (const auto letters = warehouse::DeadLettersOf(work, relation)) relations.push_back(*letters);
   if (const auto snapshot = relation.is_table() ? work.names.Snapshot(relation) : NotFound(""); snapshot.ok()) {
     for (const tables::Field& field : (*snapshot)->metadata.fields) {
-      const std::string sequence = NoteOf(field, note::kSequence);
+      const std::string sequence = warehouse::FieldProperty(field, warehouse::field_property::kSequence);
       if (sequence.empty()) continue;
       TUSK_ASSIGN(const auto numbers, work.names.Find({relation.schema, sequence}));
       if (numbers) relations.push_back(*numbers);
@@ -163,7 +169,7 @@ Result<Outcome> Run(Work& work, const dialect::AlterTable& alter) {
       if (!work.transaction.empty())
         return Refuse(sqlstate::kActiveTransaction,
                       "ALTER SCHEMA ... RENAME cannot run in a transaction that has changed something");
-      TUSK_TRY(CheckNoTableIsStoredIn(work, {{NameChange::Kind::kRename, alter.name.name, ""}}));
+      TUSK_TRY(CheckNoTableIsStoredIn(work, {{warehouse::NameChange::Kind::kRename, alter.name.name, ""}}));
       TUSK_TRY(work.catalog.files().Rename(folder, work.catalog.FolderOf(action.new_name), dfs::Existing::kRefuse));
     }
     return Outcome{done.tag};
@@ -175,7 +181,7 @@ Result<Outcome> Run(Work& work, const dialect::AlterTable& alter) {
   TUSK_ASSIGN(const auto relation, work.names.Get(alter.name));
   TUSK_TRY(RequireOwner(work, relation));
   NewShape shape;
-  std::optional<Target> target;
+  std::optional<warehouse::Target> target;
   for (const dialect::AlterAction& action : alter.actions) {
     if (action.kind == AlterKind::kRename || action.kind == AlterKind::kSetSchema) {
       const std::string schema = action.kind == AlterKind::kSetSchema ? action.new_name : relation.schema,
@@ -185,16 +191,17 @@ Result<Outcome> Run(Work& work, const dialect::AlterTable& alter) {
       TUSK_ASSIGN(const auto taken, work.names.Find({schema, name}));
       if (taken) return Refuse(sqlstate::kDuplicateTable, "relation \"" + name + "\" already exists");
       if (relation.is_table() && !relation.definition)
-        TUSK_TRY(CheckNoTableIsStoredIn(work, {{NameChange::Kind::kRename, relation.schema, relation.name}}));
-      if (const auto letters = DeadLettersOf(work, relation))
-        work.transaction.Add(
-            {NameChange::Kind::kRename, letters->schema, letters->name, schema, name + std::string(rowlog::kDeadLetterSuffix)});
-      work.transaction.Add({NameChange::Kind::kRename, relation.schema, relation.name, schema, name});
+        TUSK_TRY(CheckNoTableIsStoredIn(work, {{warehouse::NameChange::Kind::kRename, relation.schema, relation.name}}));
+      if (const auto letters = warehouse::DeadLettersOf(work, relation))
+        work.transaction.Add({warehouse::NameChange::Kind::kRename, letters->schema, letters->name, schema,
+                              name + std::string(rowlog::kDeadLetterSuffix)});
+      work.transaction.Add({warehouse::NameChange::Kind::kRename, relation.schema, relation.name, schema, name});
       if (action.kind == AlterKind::kSetSchema && relation.is_table()) {
         TUSK_ASSIGN(const auto snapshot, work.names.Snapshot(relation));
         for (const tables::Field& field : snapshot->metadata.fields) {
-          if (const std::string sequence = NoteOf(field, note::kSequence); !sequence.empty())
-            work.transaction.Add({NameChange::Kind::kRename, relation.schema, sequence, schema, sequence});
+          if (const std::string sequence = warehouse::FieldProperty(field, warehouse::field_property::kSequence);
+              !sequence.empty())
+            work.transaction.Add({warehouse::NameChange::Kind::kRename, relation.schema, sequence, schema, sequence});
         }
       }
       continue;
@@ -204,7 +211,7 @@ Result<Outcome> Run(Work& work, const dialect::AlterTable& alter) {
       continue;
     }
     if (!target) {
-      TUSK_ASSIGN(Target opened, OpenAsOwner(work, alter.name));
+      TUSK_ASSIGN(warehouse::Target opened, OpenAsOwner(work, alter.name));
       target = std::move(opened);
       shape.metadata = target->snapshot->metadata;
       shape.protocol = target->snapshot->protocol;
@@ -215,21 +222,22 @@ Result<Outcome> Run(Work& work, const dialect::AlterTable& alter) {
   if (!target || (shape.metadata == target->snapshot->metadata && shape.protocol == target->snapshot->protocol))
     return Outcome{done.tag};
 
-  Target altered = *target;
+  warehouse::Target altered = *target;
   auto snapshot = std::make_shared<tables::Snapshot>(*target->snapshot);
   snapshot->metadata = shape.metadata;
   altered.snapshot = std::move(snapshot);
-  Written written;
+  warehouse::Written written;
   std::vector<std::string> removed;
   const bool has_rows = !target->snapshot->files.empty();
   if (has_rows && (shape.rewrite || shape.check_rows)) {
     // Written anew, rows pass all checks. Where only a check is new, that costs more than a look would, and is as sure.
-    const std::string source = "SELECT " + FittedColumns(altered, shape.values) + " FROM " + RowSource(work, *target) + " AS r";
-    TUSK_ASSIGN(written, WriteRows(work, altered, source));
+    const std::string source =
+        "SELECT " + warehouse::FittedColumns(altered, shape.values) + " FROM " + warehouse::RowSource(work, *target) + " AS r";
+    TUSK_ASSIGN(written, warehouse::WriteRows(work, altered, source));
     for (const tables::DataFile& file : target->snapshot->files) removed.push_back(file.path);
   }
-  AddChange(work, *target, std::move(written), std::move(removed), "ALTER TABLE");
-  TableChange& change = work.transaction.Change(relation.schema, relation.name, relation.folder, target->snapshot);
+  warehouse::AddChange(work, *target, std::move(written), std::move(removed), "ALTER TABLE");
+  warehouse::TableChange& change = work.transaction.Change(relation.schema, relation.name, relation.folder, target->snapshot);
   change.metadata = shape.metadata;
   change.depends_on_all_rows |= shape.rewrite;  // files that others add meanwhile would lack a new column's default
   if (shape.protocol != target->snapshot->protocol) change.protocol = shape.protocol;
@@ -257,18 +265,19 @@ Result<Outcome> Run(Work& work, const dialect::Comment& comment) {
     for (catalog::DefinedColumn& column : definition.columns) {
       if (column.name == comment.column) column.comment = text;
     }
-    work.transaction.Add({NameChange::Kind::kDefine, relation.schema, relation.name, "", "", catalog::ToJson(definition), true});
+    work.transaction.Add(
+        {warehouse::NameChange::Kind::kDefine, relation.schema, relation.name, "", "", catalog::ToJson(definition), true});
     return Outcome{"COMMENT"};
   }
-  TUSK_ASSIGN(const Target target, OpenAsOwner(work, comment.name));
+  TUSK_ASSIGN(const warehouse::Target target, OpenAsOwner(work, comment.name));
   tables::Metadata metadata = target.snapshot->metadata;
   if (comment.column.empty()) {
     metadata.description = text;
   } else {
-    TUSK_ASSIGN(const size_t column, ColumnNumber(metadata, metadata.name, comment.column));
-    SetNote(note::kComment, text, &metadata.fields[column]);
+    TUSK_ASSIGN(const size_t column, warehouse::ColumnNumber(metadata, metadata.name, comment.column));
+    warehouse::SetFieldProperty(warehouse::field_property::kComment, text, &metadata.fields[column]);
   }
-  ChangeMetadata(work, target, std::move(metadata), "COMMENT");
+  warehouse::ChangeMetadata(work, target, std::move(metadata), "COMMENT");
   return Outcome{"COMMENT"};
 }
 

@@ -1,9 +1,9 @@
 
 #include "common/base/try.h"
+#include "sqlgateway/warehouse/csv_source.h"
+#include "sqlgateway/warehouse/file_tables.h"
 #include "sqlgateway/worker/authorize.h"
 #include "sqlgateway/worker/copy_text.h"
-#include "sqlgateway/worker/field_notes.h"
-#include "sqlgateway/worker/file_tables.h"
 #include "sqlgateway/worker/operations/operations.h"
 #include "sqlgateway/worker/row_changes.h"
 
@@ -58,36 +58,19 @@ Result<CopyOptions> OptionsOf(const dialect::Copy& copy) {
   return options;
 }
 
-std::string CharacterOption(const char* name, char value) {
-  return std::string(", ") + name + " = " + engine::QuoteText(std::string_view(&value, 1));
-}
-
-// The rows to be copied in, as a FROM item with columns c0, c1 ...
-std::string ReadingOf(const Target& target, const std::vector<size_t>& places, const dialect::Copy& copy,
-                      const CopyOptions& options, std::string* names) {
-  std::string columns, list;
-  for (size_t i = 0; i < places.size(); ++i) {
-    const tables::Field& field = target.snapshot->metadata.fields[places[i]];
-    const std::string shown = NoteOf(field, note::kType);
-    std::string type = shown.empty() ? engine::EngineType(field.type) : shown;
-    if (type.ends_with("]") || type.find('(') != type.npos) type = type.starts_with("DECIMAL") ? type : "VARCHAR";
-    columns += (i == 0 ? "'c" : ", 'c") + std::to_string(i) + "': " + engine::QuoteText(type);
-    list += (i == 0 ? "c" : ", c") + std::to_string(i);
-  }
-  *names = list;
+// The rows to be copied in, as a FROM item.
+std::string ReadingOf(const warehouse::Target& target, const std::vector<size_t>& places, const dialect::Copy& copy,
+                      const CopyOptions& options) {
   if (options.format == "parquet") return "read_parquet(" + engine::QuoteText(copy.location) + ")";
   const std::string place = copy.location.empty()
                                 ? std::string(engine::kStream)
-                                : TextPlace(copy.location, options.encoding, options.form.csv && !options.shape_given);
+                                : warehouse::TextPlace(copy.location, options.encoding, options.form.csv && !options.shape_given);
   if (options.format == "json") return "read_json(" + engine::QuoteText(place) + ")";
   // The text form comes here as CSV already.
-  const bool csv = options.form.csv;
-  std::string call = "read_csv(" + engine::QuoteText(place) + ", auto_detect = false, columns = {" + columns +
-                     "}, header = " + (csv && options.form.header ? "true" : "false");
-  call += CharacterOption("delim", csv ? options.form.delimiter : ',') +
-          CharacterOption("quote", csv ? options.form.quote : '"') + CharacterOption("escape", csv ? options.form.escape : '"');
-  return call + ", nullstr = " + engine::QuoteText(csv ? options.form.null : "") +
-         ", allow_quoted_nulls = false, max_line_size = 16000000, buffer_size = 16000000)";
+  const CopyForm& form = options.form;
+  const warehouse::CsvOptions csv =
+      form.csv ? warehouse::CsvOptions{form.delimiter, form.quote, form.escape, form.null, form.header} : warehouse::CsvOptions{};
+  return warehouse::CsvSource(place, csv, target.snapshot->metadata, places);
 }
 
 // psql sends the line "\\." behind CSV, too. So the last message is kept until the next one has come, and with it those that are too short to have all of
@@ -113,18 +96,14 @@ std::string WithoutEndMark(const std::function<std::string()>& next, std::string
 
 Result<Outcome> CopyIntoTable(Work& work, const dialect::Copy& copy, const CopyOptions& options) {
   TUSK_TRY(work.names.Get(*copy.table).status());
-  TUSK_ASSIGN(const Target target, OpenForChange(work, *copy.table, catalog::privilege::kInsert));
-  TUSK_ASSIGN(const std::vector<size_t> places, PlacesOf(target, copy.columns));
+  TUSK_ASSIGN(const warehouse::Target target, warehouse::OpenForWrite(work, *copy.table, catalog::privilege::kInsert));
+  TUSK_ASSIGN(const std::vector<size_t> places, warehouse::PlacesOf(target, copy.columns));
   if (copy.location.empty() && options.format != "csv" && options.format != "text")
     return Refuse(sqlstate::kNotSupported, "COPY FROM STDIN takes the formats text and csv");
   if (!copy.location.empty() && options.format == "text")
     return Refuse(sqlstate::kNotSupported,
                   "COPY from a file takes the formats csv, parquet and json; for text use COPY FROM STDIN");
-  std::string names;
-  const std::string source = ReadingOf(target, places, copy, options, &names);
-  std::vector<std::string> values(target.snapshot->metadata.fields.size());
-  for (size_t i = 0; i < places.size(); ++i) values[places[i]] = "s.c" + std::to_string(i);
-  const bool numbered = FillNumbers(work, target, &values);
+  const warehouse::LoadQuery load = warehouse::PlanLoad(work, target, places, ReadingOf(target, places, copy, options));
   if (copy.location.empty()) {
     work.copy_in.begin(places.size());
     if (options.form.csv) {
@@ -145,16 +124,16 @@ Result<Outcome> CopyIntoTable(Work& work, const dialect::Copy& copy, const CopyO
       });
     }
   }
-  std::string select = "SELECT " + FittedColumns(target, values) + " FROM " + source + " AS s(" + names + ")";
+  std::string select = load.select;
   if (!copy.where.empty()) select += " WHERE " + copy.where;
-  auto written = WriteRows(work, target, select, Reach::kHere, kLoadOptions);
+  auto written = warehouse::WriteRows(work, target, select, warehouse::kLoadOptions);
   if (copy.location.empty()) {
     work.engine.UseStream(nullptr);
     while (written.ok() && !work.copy_in.next().empty()) continue;  // behind the end that the data had itself
   }
   TUSK_TRY(written.status());
   const uint64_t rows = written->rows;
-  AddChange(work, target, std::move(*written), {}, "COPY INTO", numbered);
+  warehouse::AddChange(work, target, std::move(*written), {}, "COPY INTO", load.depends_on_all_rows);
   return Outcome{"COPY", nullptr, true, rows};
 }
 
@@ -180,7 +159,8 @@ Result<Outcome> CopyToFile(Work& work, const std::string& query, const dialect::
     words += ", DELIMITER " + engine::QuoteText(std::string_view(&options.form.delimiter, 1)) + ", HEADER " +
              (options.form.header ? "true" : "false") + ", NULLSTR " + engine::QuoteText(options.form.null);
   }
-  TUSK_ASSIGN(const auto written, Read(work, "COPY (" + rows + ") TO " + engine::QuoteText(copy.location) + " (" + words + ")"));
+  TUSK_ASSIGN(const auto written,
+              warehouse::ReadAllRows(work, "COPY (" + rows + ") TO " + engine::QuoteText(copy.location) + " (" + words + ")"));
   return Outcome{"COPY", nullptr, true, std::strtoull(written.at(0).at(0).value_or("0").c_str(), nullptr, 10)};
 }
 

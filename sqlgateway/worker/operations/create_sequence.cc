@@ -1,9 +1,9 @@
 #include "common/base/random.h"
 #include "common/base/try.h"
+#include "sqlgateway/warehouse/field_properties.h"
+#include "sqlgateway/warehouse/sequences.h"
 #include "sqlgateway/worker/authorize.h"
-#include "sqlgateway/worker/field_notes.h"
 #include "sqlgateway/worker/operations/operations.h"
-#include "sqlgateway/worker/sequences.h"
 #include "sqlgateway/worker/table_parts.h"
 
 namespace tusk::sql::worker {
@@ -29,18 +29,10 @@ Status DefineSequence(Work& work, const std::string& schema, const std::string& 
   TUSK_ASSIGN(const catalog::SequenceRules rules, Rules(options));
   const std::string folder = catalog::SequenceFolder(
       schema == catalog::kTemporary ? work.catalog.FolderOf(schema) : work.catalog.warehouse(), std::to_string(SecureRandom64()));
-  TUSK_TRY(SetPosition(work.catalog.files(), folder, {rules.start, false}));
-  work.transaction.Add({NameChange::Kind::kDefine, schema, name, "", "", catalog::ToJson(DefinitionOf(folder, rules)), false});
+  TUSK_TRY(warehouse::SetPosition(work.catalog.files(), folder, {rules.start, false}));
+  work.transaction.Add(
+      {warehouse::NameChange::Kind::kDefine, schema, name, "", "", catalog::ToJson(DefinitionOf(folder, rules)), false});
   return RestrictNewRelation(work, schema, name, catalog::ObjectType::kSequence, folder);
-}
-
-void DropSequence(Work& work, const std::string& schema, const tables::Field& field) {
-  if (const std::string name = NoteOf(field, note::kSequence); !name.empty())
-    work.transaction.Add({NameChange::Kind::kDrop, schema, name});
-}
-
-std::string NextOf(const std::string& schema, const std::string& sequence) {
-  return "tusk_nextval(" + engine::QuoteText(engine::QuoteName(schema) + "." + engine::QuoteName(sequence)) + ")";
 }
 
 Result<std::string> FreeSequenceName(Work& work, const std::string& schema, const std::string& table, const std::string& column) {
@@ -81,10 +73,10 @@ Result<Outcome> Run(Work& work, const dialect::AlterSequence& alter) {
     const int64_t at = value == "true" ? rules.start : std::strtoll(value.c_str(), nullptr, 10);
     if (at < rules.lowest || at > rules.highest)
       return Refuse(sqlstate::kInvalidParameter, "RESTART value (" + value + ") must lie between MINVALUE and MAXVALUE");
-    TUSK_TRY(SetPosition(work.catalog.files(), sequence.definition->location, {at, false}));
+    TUSK_TRY(warehouse::SetPosition(work.catalog.files(), sequence.definition->location, {at, false}));
   }
   if (rules != before) {
-    work.transaction.Add({NameChange::Kind::kDefine, sequence.schema, sequence.name, "", "",
+    work.transaction.Add({warehouse::NameChange::Kind::kDefine, sequence.schema, sequence.name, "", "",
                           catalog::ToJson(DefinitionOf(sequence.definition->location, rules)), true});
   }
   return Outcome{done.tag};

@@ -7,9 +7,12 @@
 #include "dfs/protocol/path.h"
 #include "sqlgateway/rowlog/dead_letters.h"
 #include "sqlgateway/tables/checkpoint.h"
-#include "sqlgateway/worker/field_notes.h"
+#include "sqlgateway/warehouse/commit.h"
+#include "sqlgateway/warehouse/field_properties.h"
+#include "sqlgateway/warehouse/sequences.h"
 #include "sqlgateway/worker/operations/operations.h"
 #include "sqlgateway/worker/row_changes.h"
+#include "sqlgateway/worker/run_query.h"
 #include "sqlgateway/worker/table_parts.h"
 
 namespace tusk::sql::worker {
@@ -74,12 +77,14 @@ Result<Outcome> DefineFiles(Work& work, const dialect::CreateTable& create, cons
   }
   for (const dialect::ColumnDefinition& column : create.columns) definition.columns.push_back({column.name, column.type});
   // What cannot be read is said now, and columns that were not given are those of the files.
-  work.transaction.Add({NameChange::Kind::kDefine, schema, create.name.name, "", "", catalog::ToJson(definition), false});
+  work.transaction.Add(
+      {warehouse::NameChange::Kind::kDefine, schema, create.name.name, "", "", catalog::ToJson(definition), false});
   TUSK_ASSIGN(const auto found,
               work.engine.Describe("SELECT * FROM " + engine::QuoteName(schema) + "." + engine::QuoteName(create.name.name)));
   if (definition.columns.empty()) {
     for (const engine::Column& column : found.columns) definition.columns.push_back({column.name, column.engine_type});
-    work.transaction.Add({NameChange::Kind::kDefine, schema, create.name.name, "", "", catalog::ToJson(definition), true});
+    work.transaction.Add(
+        {warehouse::NameChange::Kind::kDefine, schema, create.name.name, "", "", catalog::ToJson(definition), true});
   }
   TUSK_TRY(RestrictNewRelation(work, schema, create.name.name, catalog::ObjectType::kDefinition));
   return Outcome{"CREATE TABLE"};
@@ -105,7 +110,7 @@ Status Understand(Work& work, const std::vector<dialect::ColumnDefinition>& colu
   }
   for (const dialect::CheckConstraint& check : checks)
     TUSK_TRY(work.engine.Describe("SELECT CAST((" + check.sql + ") AS BOOLEAN) FROM (SELECT " + list + ") AS t").status());
-  return defaults.empty() ? OkStatus() : Read(work, "SELECT 1" + defaults).status();
+  return defaults.empty() ? OkStatus() : warehouse::ReadAllRows(work, "SELECT 1" + defaults).status();
 }
 
 }  // namespace
@@ -116,9 +121,10 @@ Result<tables::Field> FieldOf(Work& work, const dialect::ColumnDefinition& colum
     return Refuse(sqlstate::kNotSupported,
                   "column \"" + column.name + "\" has the type " + column.type + ", which tables cannot keep");
   tables::Field field{column.name, facts.delta, !column.not_null};
-  if (engine::EngineType(facts.delta) != facts.name) SetNote(note::kType, facts.name, &field);
-  SetNote(note::kTypeName, column.type_name, &field);
-  SetNote(note::kDefault, column.default_sql, &field);
+  if (engine::EngineType(facts.delta) != facts.name)
+    warehouse::SetFieldProperty(warehouse::field_property::kType, facts.name, &field);
+  warehouse::SetFieldProperty(warehouse::field_property::kTypeName, column.type_name, &field);
+  warehouse::SetFieldProperty(warehouse::field_property::kDefault, column.default_sql, &field);
   return field;
 }
 
@@ -129,8 +135,8 @@ Status NumberBySequence(Work& work, const std::string& schema, const std::string
   const std::string type = column.type == "SMALLINT" ? "smallint" : column.type == "BIGINT" ? "bigint" : "integer";
   options.insert(options.begin(), {"as", type});
   TUSK_TRY(DefineSequence(work, schema, sequence, options));
-  SetNote(note::kSequence, sequence, field);
-  SetNote(note::kDefault, NextOf(schema, sequence), field);
+  warehouse::SetFieldProperty(warehouse::field_property::kSequence, sequence, field);
+  warehouse::SetFieldProperty(warehouse::field_property::kDefault, warehouse::NextValueExpression(schema, sequence), field);
   return OkStatus();
 }
 
@@ -247,7 +253,7 @@ Result<Outcome> Run(Work& work, const dialect::CreateTable& create) {
     }
     if (!has_log && has_files && !create.source) return DefineFiles(work, create, schema, "parquet");
     if (!has_log && has_files) TUSK_TRY(CheckLocationIsEmpty(work, location));
-    work.transaction.Add({NameChange::Kind::kDefine, schema, create.name.name, "", "",
+    work.transaction.Add({warehouse::NameChange::Kind::kDefine, schema, create.name.name, "", "",
                           catalog::ToJson({.kind = catalog::Definition::Kind::kTable, .location = location}), false});
     TUSK_TRY(RestrictNewRelation(work, schema, create.name.name, catalog::ObjectType::kDefinition));
     if (has_log) return Outcome{tag};
@@ -257,11 +263,14 @@ Result<Outcome> Run(Work& work, const dialect::CreateTable& create) {
   metadata.name = create.name.name;
   tables::Protocol protocol;
   for (const dialect::Name& like : create.like) {
-    TUSK_ASSIGN(const Target other, OpenTarget(work, like));
+    TUSK_ASSIGN(const warehouse::Target other, warehouse::OpenTarget(work, like));
     TUSK_TRY(work.names.access().Require(work.names.access().Of(other.relation), work.state.user, catalog::privilege::kSelect));
     for (tables::Field field : other.snapshot->metadata.fields) {
-      if (!NoteOf(field, note::kSequence).empty()) {  // which numbers the other table's rows
-        for (const std::string_view key : {note::kSequence, note::kDefault, note::kTypeName}) SetNote(key, "", &field);
+      if (!warehouse::FieldProperty(field, warehouse::field_property::kSequence)
+               .empty()) {  // which numbers the other table's rows
+        for (const std::string_view key :
+             {warehouse::field_property::kSequence, warehouse::field_property::kDefault, warehouse::field_property::kTypeName})
+          warehouse::SetFieldProperty(key, "", &field);
       }
       metadata.fields.push_back(std::move(field));
     }
@@ -300,30 +309,30 @@ Result<Outcome> Run(Work& work, const dialect::CreateTable& create) {
   }
   for (const auto& key : create.keys) AddKey(key, create.name.name, &metadata);
   for (const auto& check : create.checks) AddCheck(check, create.name.name, &metadata, &protocol);
-  if (!create.on_commit.empty()) metadata.configuration[kOnCommit] = create.on_commit;
+  if (!create.on_commit.empty()) metadata.configuration[warehouse::kOnCommit] = create.on_commit;
   if (!create.keys.empty()) work.Notice("keys of \"" + create.name.name + "\" are noted for tools, and not enforced");
 
   const std::string folder = location.empty() ? work.names.PlaceForNew(schema) : location;
-  TableChange& change = work.transaction.Change(schema, create.name.name, folder, nullptr);
+  warehouse::TableChange& change = work.transaction.Change(schema, create.name.name, folder, nullptr);
   change.metadata = metadata;
   change.protocol = protocol;
   change.operation = create.source ? "CREATE TABLE AS SELECT" : "CREATE TABLE";
   if (location.empty()) TUSK_TRY(RestrictNewRelation(work, schema, create.name.name, catalog::ObjectType::kTable, folder));
   if (!create.source || !create.with_data) return Outcome{tag};
   TUSK_ASSIGN(auto made, work.transaction.See(folder, nullptr));
-  const Target target{{schema, create.name.name, 1, work.state.user, 0755, folder}, std::move(made)};
+  const warehouse::Target target{{schema, create.name.name, 1, work.state.user, 0755, folder}, std::move(made)};
   std::vector<std::string> values;
   std::string names;
   for (size_t i = 0; i < metadata.fields.size(); ++i) {
     values.push_back("s.c" + std::to_string(i));
     names += (i == 0 ? "c" : ", c") + std::to_string(i);
   }
-  TUSK_ASSIGN(Written written,
-              WriteRows(work, target,
-                        "SELECT " + FittedColumns(target, values) + " FROM (" + create.source->sql + ") AS s(" + names + ")",
-                        Reach::kAnywhere));
+  TUSK_ASSIGN(warehouse::Written written, warehouse::WriteRows(work, target,
+                                                               "SELECT " + warehouse::FittedColumns(target, values) + " FROM (" +
+                                                                   create.source->sql + ") AS s(" + names + ")",
+                                                               "", ClusterRunner(work)));
   const uint64_t rows = written.rows;
-  AddChange(work, target, std::move(written), {}, "CREATE TABLE AS SELECT");
+  warehouse::AddChange(work, target, std::move(written), {}, "CREATE TABLE AS SELECT");
   return Outcome{"SELECT", nullptr, true, rows};
 }
 

@@ -32,8 +32,8 @@ Result<Outcome> Run(Work& work, const dialect::CreateView& create) {
     }
     definition.columns.push_back({name, source.columns[i].engine_type});
   }
-  work.transaction.Add(
-      {NameChange::Kind::kDefine, schema, create.name.name, "", "", catalog::ToJson(definition), existing.has_value()});
+  work.transaction.Add({warehouse::NameChange::Kind::kDefine, schema, create.name.name, "", "", catalog::ToJson(definition),
+                        existing.has_value()});
   if (!existing) TUSK_TRY(RestrictNewRelation(work, schema, create.name.name, catalog::ObjectType::kDefinition));
   return Outcome{"CREATE VIEW"};
 }
@@ -53,7 +53,7 @@ Result<Outcome> Run(Work& work, const dialect::CreateSchema& written) {
     if (create.name.starts_with("pg_"))
       return ToStatus(
           {"42939", "unacceptable schema name \"" + create.name + "\"", "The prefix \"pg_\" is reserved for system schemas."});
-    work.transaction.Add({NameChange::Kind::kCreateSchema, create.name, ""});
+    work.transaction.Add({warehouse::NameChange::Kind::kCreateSchema, create.name, ""});
     if (!create.owner.empty()) TUSK_TRY(ChangeOwnerLater(work, create.name, nullptr, create.owner));
   }
   return Outcome{"CREATE SCHEMA"};

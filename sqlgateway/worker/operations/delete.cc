@@ -1,21 +1,21 @@
 #include "common/base/try.h"
+#include "sqlgateway/warehouse/field_properties.h"
 #include "sqlgateway/worker/authorize.h"
-#include "sqlgateway/worker/field_notes.h"
 #include "sqlgateway/worker/operations/operations.h"
 #include "sqlgateway/worker/row_changes.h"
 
 namespace tusk::sql::worker {
 
 Result<Outcome> Run(Work& work, const dialect::Delete& erase) {
-  TUSK_ASSIGN(const Target target, OpenForChange(work, erase));
+  TUSK_ASSIGN(const warehouse::Target target, OpenForChange(work, erase));
   const std::string name = erase.alias.empty() ? erase.table.name : erase.alias, alias = engine::QuoteName(name);
   std::string list =
       "DISTINCT ON (" + alias + ".tusk_file, " + alias + ".file_row_number) " + PlaceOf(alias) + ", 'd' AS " + std::string(kKind);
   for (const tables::Field& field : target.snapshot->metadata.fields) list += ", " + alias + "." + engine::QuoteName(field.name);
-  std::string select = erase.with + " SELECT " + list + " FROM " + RowSource(work, target) + " AS " + alias;
+  std::string select = erase.with + " SELECT " + list + " FROM " + warehouse::RowSource(work, target) + " AS " + alias;
   if (!erase.using_tables.empty()) select += ", " + erase.using_tables;
   if (!erase.where.empty()) select += " WHERE " + erase.where;
-  TUSK_TRY(Read(work, "CREATE OR REPLACE TEMP TABLE tusk_changes AS " + select).status());
+  TUSK_TRY(warehouse::ReadAllRows(work, "CREATE OR REPLACE TEMP TABLE tusk_changes AS " + select).status());
   TUSK_ASSIGN(const uint64_t count, ApplyChanges(work, target, "DELETE"));
   return Returning(work, erase.returning, name, "DELETE", count);
 }
@@ -23,12 +23,12 @@ Result<Outcome> Run(Work& work, const dialect::Delete& erase) {
 Result<Outcome> Run(Work& work, const dialect::Truncate& truncate) {
   for (const dialect::Name& name : truncate.tables) {
     TUSK_TRY(work.names.Get(name).status());
-    TUSK_ASSIGN(const Target target, OpenForChange(work, name, catalog::privilege::kTruncate));
+    TUSK_ASSIGN(const warehouse::Target target, warehouse::OpenForWrite(work, name, catalog::privilege::kTruncate));
     std::vector<std::string> removed;
     for (const tables::DataFile& file : target.snapshot->files) removed.push_back(file.path);
-    AddChange(work, target, {}, std::move(removed), "TRUNCATE");
+    warehouse::AddChange(work, target, {}, std::move(removed), "TRUNCATE");
     for (const tables::Field& field : target.snapshot->metadata.fields) {
-      const std::string numbers = NoteOf(field, note::kSequence);
+      const std::string numbers = warehouse::FieldProperty(field, warehouse::field_property::kSequence);
       if (!truncate.restart || numbers.empty()) continue;
       TUSK_TRY(Run(work, dialect::AlterSequence{{target.relation.schema, numbers}, false, {{"restart", "true"}}}).status());
     }

@@ -1,10 +1,11 @@
 #include <algorithm>
 
 #include "common/base/try.h"
+#include "sqlgateway/warehouse/row_log.h"
+#include "sqlgateway/warehouse/sequences.h"
 #include "sqlgateway/worker/authorize.h"
 #include "sqlgateway/worker/nested_tables.h"
 #include "sqlgateway/worker/operations/operations.h"
-#include "sqlgateway/worker/row_log.h"
 #include "sqlgateway/worker/table_parts.h"
 
 namespace tusk::sql::worker {
@@ -38,7 +39,7 @@ Status DropViewsOn(Work& work, const catalog::Relation& relation, bool cascade, 
     }
     work.Notice("drop cascades to view " + view.name);
     TUSK_TRY(DropViewsOn(work, view, cascade, named));
-    work.transaction.Add({NameChange::Kind::kDrop, view.schema, view.name});
+    work.transaction.Add({warehouse::NameChange::Kind::kDrop, view.schema, view.name});
   }
   return OkStatus();
 }
@@ -63,18 +64,19 @@ Status DropRelation(Work& work, const dialect::Drop& drop, const dialect::Name& 
   if (found->is_table()) {
     const auto snapshot = work.names.SnapshotEvenUnreadable(*found);
     if (snapshot.ok()) {
-      for (const tables::Field& field : (*snapshot)->metadata.fields) DropSequence(work, found->schema, field);
+      for (const tables::Field& field : (*snapshot)->metadata.fields)
+        warehouse::DropSequence(work.transaction, found->schema, field);
     }
   }
-  if (const auto letters = DeadLettersOf(work, *found);
+  if (const auto letters = warehouse::DeadLettersOf(work, *found);
       letters && std::ranges::count(drop.names, letters->name, &dialect::Name::name) == 0) {
     work.Notice("drop cascades to table " + letters->name);
     TUSK_TRY(DropRelation(work, drop, {letters->schema, letters->name}));
   }
-  const TableChange* made = work.transaction.Find(found->folder);
+  const warehouse::TableChange* made = work.transaction.Find(found->folder);
   const bool made_here = made != nullptr && made->base < 0;
   work.transaction.Forget(found->folder);
-  if (!made_here) work.transaction.Add({NameChange::Kind::kDrop, found->schema, found->name});
+  if (!made_here) work.transaction.Add({warehouse::NameChange::Kind::kDrop, found->schema, found->name});
   return OkStatus();
 }
 
@@ -106,7 +108,7 @@ Result<Outcome> Run(Work& work, const dialect::Drop& drop) {
       if (exists) {
         TUSK_TRY(RequireSchemaOwner(work, name.name));
         if (!drop.cascade) TUSK_TRY(CheckEmpty(work, name.name));
-        work.transaction.Add({NameChange::Kind::kDropSchema, name.name, ""});
+        work.transaction.Add({warehouse::NameChange::Kind::kDropSchema, name.name, ""});
       } else if (drop.if_exists) {
         work.Notice("schema \"" + name.name + "\" does not exist, skipping");
       } else {

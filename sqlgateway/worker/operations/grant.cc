@@ -3,11 +3,11 @@
 #include "common/base/try.h"
 #include "dfs/protocol/directory_owner.h"
 #include "sqlgateway/catalog/stored_privileges.h"
+#include "sqlgateway/warehouse/column_grants.h"
+#include "sqlgateway/warehouse/field_properties.h"
+#include "sqlgateway/warehouse/privilege_changes.h"
 #include "sqlgateway/worker/authorize.h"
-#include "sqlgateway/worker/column_grants.h"
-#include "sqlgateway/worker/field_notes.h"
 #include "sqlgateway/worker/operations/operations.h"
-#include "sqlgateway/worker/rights.h"
 
 namespace tusk::sql::worker {
 namespace {
@@ -17,7 +17,7 @@ constexpr std::string_view kInvalidGrantOperation = "0LP01", kTooManyGrantees = 
 constexpr size_t kMaxGrantees = 27;
 constexpr size_t kMaxGranteeBytes = 200;
 
-Result<catalog::Privileges> PrivilegesNamedIn(const dialect::Grant& grant, const Securable& object) {
+Result<catalog::Privileges> PrivilegesNamedIn(const dialect::Grant& grant, const warehouse::Securable& object) {
   const catalog::Privileges all = catalog::AllPrivileges(object.type);
   catalog::Privileges privileges = grant.privileges.empty() ? all : catalog::Privileges{0};
   for (const std::string& name : grant.privileges) {
@@ -39,49 +39,51 @@ Result<std::string> ResolveUserName(const Work& work, const std::string& name) {
 Status GrantOnColumns(Work& work, const dialect::Grant& grant, const dialect::Name& name) {
   if (grant.privileges != std::vector<std::string>{"select"})
     return Refuse(sqlstate::kNotSupported, "single columns can be read or not: only SELECT is granted on them");
-  TUSK_ASSIGN(const Target target, OpenAsOwner(work, name));
+  TUSK_ASSIGN(const warehouse::Target target, OpenAsOwner(work, name));
   TUSK_TRY(work.names.access().RequireOwner(work.names.access().Of(target.relation), work.state.user));
-  TUSK_TRY(PlacesOf(target, grant.columns).status());
+  TUSK_TRY(warehouse::PlacesOf(target, grant.columns).status());
   tables::Metadata metadata = target.snapshot->metadata;
   for (const std::string& written : grant.users) {
     TUSK_ASSIGN(const std::string user, ResolveUserName(work, written));
-    grant.grant ? GrantColumns(user, grant.columns, &metadata) : RevokeColumns(user, grant.columns, &metadata);
+    grant.grant ? warehouse::GrantColumns(user, grant.columns, &metadata)
+                : warehouse::RevokeColumns(user, grant.columns, &metadata);
   }
-  ChangeMetadata(work, target, std::move(metadata), grant.grant ? "GRANT" : "REVOKE");
+  warehouse::ChangeMetadata(work, target, std::move(metadata), grant.grant ? "GRANT" : "REVOKE");
   return OkStatus();
 }
 
 // Revoking SELECT on a table also revokes it on the table's columns.
 Status RevokeAllColumns(Work& work, const catalog::Relation& relation, const dialect::Grant& grant) {
-  TUSK_ASSIGN(const Target target, OpenTarget(work, {relation.schema, relation.name}));
+  TUSK_ASSIGN(const warehouse::Target target, warehouse::OpenTarget(work, {relation.schema, relation.name}));
   tables::Metadata metadata = target.snapshot->metadata;
   for (const std::string& written : grant.users) {
     TUSK_ASSIGN(const std::string user, ResolveUserName(work, written));
-    RevokeColumns(user, &metadata);
+    warehouse::RevokeColumns(user, &metadata);
   }
   if (metadata == target.snapshot->metadata) return OkStatus();
   TUSK_TRY(work.names.access().PrepareForWriter(relation, work.state.user));
-  ChangeMetadata(work, target, std::move(metadata), "REVOKE");
+  warehouse::ChangeMetadata(work, target, std::move(metadata), "REVOKE");
   return OkStatus();
 }
 
 // `relation` is null for a schema.
-RightsChange RightsChangeOn(Work& work, const Securable& object, const catalog::Relation* relation, RightsChange::Kind kind) {
+warehouse::PrivilegeChange RightsChangeOn(Work& work, const warehouse::Securable& object, const catalog::Relation* relation,
+                                          warehouse::PrivilegeChange::Kind kind) {
   // A table that this transaction creates in another directory has no definition yet.
-  const TableChange* const made = work.transaction.Find(object.path);
-  const bool is_new_elsewhere = made != nullptr && made->base < 0 && !IsHiddenPlace(object.path);
+  const warehouse::TableChange* const made = work.transaction.Find(object.path);
+  const bool is_new_elsewhere = made != nullptr && made->base < 0 && !warehouse::IsHiddenPath(object.path);
   const bool has_two_parts =
       is_new_elsewhere || (relation != nullptr && relation->definition && object.type != catalog::ObjectType::kDefinition);
   return {kind, object.schema, object.name, has_two_parts ? object.path : "", "", 0, object.type};
 }
 
-Status GrantOnObject(Work& work, const dialect::Grant& grant, const Securable& object, const catalog::Relation* relation,
-                     catalog::Privileges privileges) {
-  AccessControl& access = work.names.access();
+Status GrantOnObject(Work& work, const dialect::Grant& grant, const warehouse::Securable& object,
+                     const catalog::Relation* relation, catalog::Privileges privileges) {
+  warehouse::AccessControl& access = work.names.access();
   if (relation != nullptr) TUSK_TRY(RequireOwner(work, *relation));
   TUSK_TRY(access.RequireOwner(object, work.state.user));
-  RightsChange change =
-      RightsChangeOn(work, object, relation, grant.grant ? RightsChange::Kind::kGrant : RightsChange::Kind::kRevoke);
+  warehouse::PrivilegeChange change = RightsChangeOn(
+      work, object, relation, grant.grant ? warehouse::PrivilegeChange::Kind::kGrant : warehouse::PrivilegeChange::Kind::kRevoke);
   change.privileges = privileges;
   const std::string shown = object.noun + " " + (object.name.empty() ? object.schema : object.name);
   for (const std::string& written : grant.users) {
@@ -102,7 +104,7 @@ Status GrantOnObject(Work& work, const dialect::Grant& grant, const Securable& o
 }
 
 Status GrantOnRelation(Work& work, const dialect::Grant& grant, const catalog::Relation& relation) {
-  const Securable object = work.names.access().Of(relation);
+  const warehouse::Securable object = work.names.access().Of(relation);
   if (grant.kind == dialect::ObjectKind::kSequence && object.type != catalog::ObjectType::kSequence)
     return Refuse(sqlstate::kWrongObjectType, "\"" + relation.name + "\" is not a sequence");
   TUSK_ASSIGN(const catalog::Privileges privileges, PrivilegesNamedIn(grant, object));
@@ -116,7 +118,7 @@ Status GrantOnRelation(Work& work, const dialect::Grant& grant, const catalog::R
   if (on_sequences == 0) return OkStatus();
   TUSK_ASSIGN(const auto snapshot, work.names.Snapshot(relation));
   for (const tables::Field& field : snapshot->metadata.fields) {
-    const std::string name = NoteOf(field, note::kSequence);
+    const std::string name = warehouse::FieldProperty(field, warehouse::field_property::kSequence);
     if (name.empty()) continue;
     TUSK_ASSIGN(const catalog::Relation sequence, work.names.Get({relation.schema, name}));
     TUSK_TRY(GrantOnObject(work, grant, work.names.access().Of(sequence), &sequence, on_sequences));
@@ -128,7 +130,7 @@ Status GrantInSchema(Work& work, const dialect::Grant& grant, const std::string&
   TUSK_ASSIGN(const bool exists, work.names.SchemaExists(schema));
   if (!exists) return Refuse(sqlstate::kUndefinedSchema, "schema \"" + schema + "\" does not exist");
   if (!grant.all_in_schema) {
-    const Securable object = work.names.access().OfSchema(schema);
+    const warehouse::Securable object = work.names.access().OfSchema(schema);
     TUSK_ASSIGN(const catalog::Privileges privileges, PrivilegesNamedIn(grant, object));
     return GrantOnObject(work, grant, object, nullptr, privileges);
   }
@@ -146,11 +148,11 @@ Status GrantInSchema(Work& work, const dialect::Grant& grant, const std::string&
 }  // namespace
 
 Status ChangeOwnerLater(Work& work, const std::string& schema, const catalog::Relation* relation, const std::string& owner) {
-  AccessControl& access = work.names.access();
-  const Securable object = relation == nullptr ? access.OfSchema(schema) : access.Of(*relation);
+  warehouse::AccessControl& access = work.names.access();
+  const warehouse::Securable object = relation == nullptr ? access.OfSchema(schema) : access.Of(*relation);
   TUSK_TRY(relation == nullptr ? RequireSchemaOwner(work, schema) : RequireOwner(work, *relation));
   TUSK_TRY(access.RequireOwner(object, work.state.user));
-  RightsChange change = RightsChangeOn(work, object, relation, RightsChange::Kind::kOwner);
+  warehouse::PrivilegeChange change = RightsChangeOn(work, object, relation, warehouse::PrivilegeChange::Kind::kOwner);
   TUSK_ASSIGN(change.user, ResolveUserName(work, owner));
   if (change.user == catalog::kPublicGrantee) return Refuse(sqlstate::kUndefinedObject, "role \"public\" does not exist");
   TUSK_ASSIGN(const bool superuser, catalog::IsSuperuser(work.catalog.files()));
@@ -163,7 +165,7 @@ Status ChangeOwnerLater(Work& work, const std::string& schema, const catalog::Re
 Status RestrictNewRelation(Work& work, const std::string& schema, const std::string& name, catalog::ObjectType type,
                            const std::string& folder) {
   if (schema == catalog::kTemporary) return OkStatus();
-  AccessControl& access = work.names.access();
+  warehouse::AccessControl& access = work.names.access();
   TUSK_ASSIGN(const catalog::AccessList list, access.ListOn(access.OfSchema(schema), work.state.user));
   const bool is_public = (catalog::PrivilegesOf(list, catalog::kPublicGrantee) & catalog::privilege::kUsage) != 0;
   // Earlier releases stored the privileges of a schema as default entries, too.
@@ -171,18 +173,18 @@ Status RestrictNewRelation(Work& work, const std::string& schema, const std::str
   if (acl.status().code() != Code::kNotFound) TUSK_TRY(acl.status());
   const bool inherits = acl.ok() && std::ranges::count(acl->entries, dfs::AclScope::kDefault, &dfs::AclEntry::scope) > 0;
   if (is_public && !inherits) return OkStatus();
-  RightsChange change{RightsChange::Kind::kRestrict,
-                      schema,
-                      name,
-                      "",
-                      catalog::kPublicGrantee,
-                      is_public ? catalog::privilege::kSelect : catalog::Privileges{0},
-                      type};
+  warehouse::PrivilegeChange change{warehouse::PrivilegeChange::Kind::kRestrict,
+                                    schema,
+                                    name,
+                                    "",
+                                    catalog::kPublicGrantee,
+                                    is_public ? catalog::privilege::kSelect : catalog::Privileges{0},
+                                    type};
   if (type == catalog::ObjectType::kSequence) change.folder = folder;
   if (type == catalog::ObjectType::kTable) {
     // Rows are written before the commit, and stay there for a while if it never comes.
     TUSK_TRY(work.catalog.files().Mkdirs(folder, false));
-    TUSK_TRY(ChangeRights(work.catalog.files(), folder, change));
+    TUSK_TRY(warehouse::ApplyPrivilegeChange(work.catalog.files(), folder, change));
   }
   work.transaction.Add(std::move(change));
   return OkStatus();

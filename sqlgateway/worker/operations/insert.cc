@@ -1,29 +1,31 @@
 #include <algorithm>
 
 #include "common/base/try.h"
+#include "sqlgateway/warehouse/field_properties.h"
+#include "sqlgateway/warehouse/write_rows.h"
 #include "sqlgateway/worker/authorize.h"
-#include "sqlgateway/worker/field_notes.h"
 #include "sqlgateway/worker/operations/operations.h"
 #include "sqlgateway/worker/row_changes.h"
+#include "sqlgateway/worker/run_query.h"
 #include "sqlgateway/worker/table_parts.h"
-#include "sqlgateway/worker/write_rows.h"
 
 namespace tusk::sql::worker {
 namespace {
 
 // DEFAULT as a value: the mark and the number of its column.
-std::string WithDefaults(std::string sql, const std::string& mark, const Target& target, const std::vector<size_t>& places) {
+std::string WithDefaults(std::string sql, const std::string& mark, const warehouse::Target& target,
+                         const std::vector<size_t>& places) {
   if (mark.empty()) return sql;
   for (size_t i = 0; i < places.size(); ++i) {
     const std::string word = engine::QuoteName(mark + std::to_string(i)),
-                      value = "(" + DefaultOf(target.snapshot->metadata.fields[places[i]]) + ")";
+                      value = "(" + warehouse::DefaultOf(target.snapshot->metadata.fields[places[i]]) + ")";
     for (size_t at = sql.find(word); at != sql.npos; at = sql.find(word, at + value.size())) sql.replace(at, word.size(), value);
   }
   return sql;
 }
 
 // The keys that the clause is about. 42P10.
-Result<std::vector<std::vector<std::string>>> KeysOf(const Target& target, const dialect::Conflict& conflict) {
+Result<std::vector<std::vector<std::string>>> KeysOf(const warehouse::Target& target, const dialect::Conflict& conflict) {
   std::vector<std::vector<std::string>> keys;
   for (const auto& [name, columns] : NotedKeys(target.snapshot->metadata)) {
     const bool meant = !conflict.constraint.empty()
@@ -77,22 +79,24 @@ Status KeepFirstOfEachKey(Work& work, const Keys& keys) {
     first += (first.empty() ? " QUALIFY (" : " AND (") + ColumnsOfKey(key, " IS NULL") + " OR row_number() OVER (PARTITION BY " +
              ColumnsOfKey(key, "") + " ORDER BY rowid) = 1)";
   }
-  TUSK_TRY(Read(work, "ALTER TABLE " + table + " ADD COLUMN tusk_stays BOOLEAN").status());
+  TUSK_TRY(warehouse::ReadAllRows(work, "ALTER TABLE " + table + " ADD COLUMN tusk_stays BOOLEAN").status());
   while (true) {
-    TUSK_ASSIGN(const auto open, Read(work, "SELECT 1 FROM " + table + " WHERE tusk_stays IS NULL LIMIT 1"));
+    TUSK_ASSIGN(const auto open, warehouse::ReadAllRows(work, "SELECT 1 FROM " + table + " WHERE tusk_stays IS NULL LIMIT 1"));
     if (open.empty()) break;
-    TUSK_TRY(Read(work, "UPDATE " + table + " SET tusk_stays = true WHERE rowid IN (SELECT rowid FROM " + table +
-                            " WHERE tusk_stays IS NULL" + first + ")")
+    TUSK_TRY(warehouse::ReadAllRows(work, "UPDATE " + table + " SET tusk_stays = true WHERE rowid IN (SELECT rowid FROM " +
+                                              table + " WHERE tusk_stays IS NULL" + first + ")")
                  .status());
-    TUSK_TRY(Read(work, "DELETE FROM " + table + " AS later WHERE tusk_stays IS NULL AND EXISTS (SELECT 1 FROM " + table +
-                            " AS stays WHERE stays.tusk_stays AND (" + HaveAKeyInCommon(keys, "stays", "later") + "))")
+    TUSK_TRY(warehouse::ReadAllRows(
+                 work, "DELETE FROM " + table + " AS later WHERE tusk_stays IS NULL AND EXISTS (SELECT 1 FROM " + table +
+                           " AS stays WHERE stays.tusk_stays AND (" + HaveAKeyInCommon(keys, "stays", "later") + "))")
                  .status());
   }
-  return Read(work, "ALTER TABLE " + table + " DROP COLUMN tusk_stays").status();
+  return warehouse::ReadAllRows(work, "ALTER TABLE " + table + " DROP COLUMN tusk_stays").status();
 }
 
 // ON CONFLICT, as a MERGE of the new rows in kExcluded.
-Result<uint64_t> MergeNewRows(Work& work, const Target& target, const dialect::Insert& insert, const std::string& name) {
+Result<uint64_t> MergeNewRows(Work& work, const warehouse::Target& target, const dialect::Insert& insert,
+                              const std::string& name) {
   const dialect::Conflict& conflict = *insert.conflict;
   TUSK_ASSIGN(const Keys keys, KeysOf(target, conflict));
   const std::string alias = engine::QuoteName(name), table(kExcluded);
@@ -104,7 +108,8 @@ Result<uint64_t> MergeNewRows(Work& work, const Target& target, const dialect::I
   using Kind = dialect::MergeAction::Kind;
   if (conflict.update) {
     for (const std::vector<std::string>& key : keys) {
-      TUSK_ASSIGN(const auto twice, Read(work, "SELECT 1 FROM " + table + " WHERE NOT (" + ColumnsOfKey(key, " IS NULL") +
+      TUSK_ASSIGN(const auto twice,
+                  warehouse::ReadAllRows(work, "SELECT 1 FROM " + table + " WHERE NOT (" + ColumnsOfKey(key, " IS NULL") +
                                                    ") GROUP BY " + ColumnsOfKey(key, "") + " HAVING count(*) > 1 LIMIT 1"));
       if (twice.empty()) continue;
       return Refuse(sqlstate::kCardinality, "ON CONFLICT DO UPDATE command cannot affect row a second time",
@@ -112,8 +117,9 @@ Result<uint64_t> MergeNewRows(Work& work, const Target& target, const dialect::I
     }
     merge.actions.push_back({true, conflict.where, Kind::kUpdate, conflict.assignments});
   } else if (!keys.empty()) {
-    TUSK_TRY(Read(work, "DELETE FROM " + table + " AS excluded WHERE EXISTS (SELECT 1 FROM " + RowSource(work, target) + " AS " +
-                            alias + " WHERE " + merge.condition + ")")
+    TUSK_TRY(warehouse::ReadAllRows(work, "DELETE FROM " + table + " AS excluded WHERE EXISTS (SELECT 1 FROM " +
+                                              warehouse::RowSource(work, target) + " AS " + alias + " WHERE " + merge.condition +
+                                              ")")
                  .status());
     TUSK_TRY(KeepFirstOfEachKey(work, keys));
   }
@@ -128,8 +134,8 @@ Result<uint64_t> MergeNewRows(Work& work, const Target& target, const dialect::I
 }  // namespace
 
 Result<Outcome> Run(Work& work, const dialect::Insert& insert) {
-  TUSK_ASSIGN(const Target target, OpenForChange(work, insert));
-  TUSK_ASSIGN(std::vector<size_t> places, PlacesOf(target, insert.columns));
+  TUSK_ASSIGN(const warehouse::Target target, OpenForChange(work, insert));
+  TUSK_ASSIGN(std::vector<size_t> places, warehouse::PlacesOf(target, insert.columns));
   const auto& fields = target.snapshot->metadata.fields;
   std::vector<std::string> values(fields.size());
   std::string from;
@@ -147,25 +153,29 @@ Result<Outcome> Run(Work& work, const dialect::Insert& insert) {
     }
     from = " FROM (" + sql + ") AS s(" + names + ")";
   }
-  const bool numbered = FillNumbers(work, target, &values);
+  const bool numbered = warehouse::FillNumbers(work, target, &values);
   const std::string name = insert.alias.empty() ? insert.table.name : insert.alias;
   if (insert.returning.empty() && !insert.conflict) {
-    TUSK_ASSIGN(Written written, WriteRows(work, target, "SELECT " + FittedColumns(target, values) + from, Reach::kAnywhere));
+    TUSK_ASSIGN(
+        warehouse::Written written,
+        warehouse::WriteRows(work, target, "SELECT " + warehouse::FittedColumns(target, values) + from, "", ClusterRunner(work)));
     const uint64_t rows = written.rows;
-    AddChange(work, target, std::move(written), {}, "WRITE", numbered);
+    warehouse::AddChange(work, target, std::move(written), {}, "WRITE", numbered);
     return Outcome{"INSERT 0", nullptr, true, rows};
   }
   std::string list;
   for (size_t i = 0; i < fields.size(); ++i)
-    list += ", " + AsColumn(fields[i], values[i].empty() ? DefaultOf(fields[i]) : values[i]);
+    list += ", " + AsColumn(fields[i], values[i].empty() ? warehouse::DefaultOf(fields[i]) : values[i]);
   if (insert.conflict) {
-    TUSK_TRY(Read(work, "CREATE OR REPLACE TEMP TABLE tusk_excluded AS SELECT " + list.substr(2) + from).status());
+    TUSK_TRY(
+        warehouse::ReadAllRows(work, "CREATE OR REPLACE TEMP TABLE tusk_excluded AS SELECT " + list.substr(2) + from).status());
     TUSK_ASSIGN(const uint64_t changed, MergeNewRows(work, target, insert, name));
     return Returning(work, insert.returning, name, "INSERT 0", changed);
   }
   TUSK_ASSIGN(const auto made,
-              Read(work, "CREATE OR REPLACE TEMP TABLE tusk_changes AS SELECT NULL::VARCHAR AS " + std::string(kFile) +
-                             ", NULL::BIGINT AS " + std::string(kRow) + ", 'i' AS " + std::string(kKind) + list + from));
+              warehouse::ReadAllRows(work, "CREATE OR REPLACE TEMP TABLE tusk_changes AS SELECT NULL::VARCHAR AS " +
+                                               std::string(kFile) + ", NULL::BIGINT AS " + std::string(kRow) + ", 'i' AS " +
+                                               std::string(kKind) + list + from));
   TUSK_ASSIGN(const uint64_t count, ApplyChanges(work, target, "WRITE"));
   return Returning(work, insert.returning, name, "INSERT 0", count);
 }

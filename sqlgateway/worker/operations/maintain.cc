@@ -6,11 +6,11 @@
 #include "sqlgateway/protocol/worker_link.h"
 #include "sqlgateway/tables/compact.h"
 #include "sqlgateway/tables/vacuum.h"
+#include "sqlgateway/warehouse/compaction.h"
+#include "sqlgateway/warehouse/field_properties.h"
+#include "sqlgateway/warehouse/unflushed_rows.h"
 #include "sqlgateway/worker/authorize.h"
-#include "sqlgateway/worker/field_notes.h"
 #include "sqlgateway/worker/operations/operations.h"
-#include "sqlgateway/worker/small_files.h"
-#include "sqlgateway/worker/unflushed_rows.h"
 
 namespace tusk::sql::worker {
 namespace {
@@ -18,19 +18,20 @@ namespace {
 constexpr int64_t kWeekMillis = int64_t{7} * 24 * 3600 * 1000;
 constexpr uint64_t kWhole = 128ull << 20;  // bytes of a data file
 
-Status JoinSmallFiles(Work& work, const Target& target) {
+Status JoinSmallFiles(Work& work, const warehouse::Target& target) {
   const std::vector<tables::DataFile>& files = target.snapshot->files;  // by path
   for (const std::vector<std::string>& paths : tables::ChooseCompaction(files, kWhole)) {
     std::vector<tables::DataFile> group;
     for (const std::string& path : paths) group.push_back(*std::ranges::lower_bound(files, path, {}, &tables::DataFile::path));
-    TUSK_TRY(JoinFiles(work, target, group, "OPTIMIZE"));
+    TUSK_TRY(warehouse::CompactFiles(work, target, group, "OPTIMIZE"));
   }
   return OkStatus();
 }
 
 Status CompactCrowdedFiles(Work& work, const dialect::Name& name) {
-  TUSK_ASSIGN(const Target target, OpenTarget(work, name));
-  for (const auto& files : CrowdedFiles(*target.snapshot)) TUSK_TRY(JoinFiles(work, target, files, "OPTIMIZE"));
+  TUSK_ASSIGN(const warehouse::Target target, warehouse::OpenTarget(work, name));
+  for (const auto& files : warehouse::CompactionCandidates(*target.snapshot))
+    TUSK_TRY(warehouse::CompactFiles(work, target, files, "OPTIMIZE"));
   return OkStatus();
 }
 
@@ -39,9 +40,9 @@ Status VacuumTable(Work& work, const dialect::Name& name) {
   TUSK_ASSIGN(const catalog::Relation table, work.names.GetTable(name));
   TUSK_TRY(work.names.Snapshot(table).status());
   TUSK_TRY(tables::Vacuum(work.catalog.files(), table.folder, work.catalog.format(), {}).status());
-  const auto target = OpenTarget(work, name);
+  const auto target = warehouse::OpenTarget(work, name);
   const Status compacted = target.ok() ? JoinSmallFiles(work, *target) : target.status();
-  if (!IsOutOfSpace(compacted)) return compacted;
+  if (!warehouse::IsOutOfSpace(compacted)) return compacted;
   work.Notice("the small files of \"" + name.name + "\" are not compacted: " + FromStatus(compacted).message);
   return OkStatus();
 }
@@ -72,7 +73,7 @@ Status DeleteHiddenPlaces(Work& work) {
   for (const catalog::Schema& schema : work.names.Schemas()) {
     TUSK_ASSIGN(const auto entries, files.List(work.catalog.FolderOf(schema.name)));
     for (const dfs::FileStatus& entry : entries) {
-      if (IsHiddenPlace(entry.path) && entry.modified_ms < before_ms)
+      if (warehouse::IsHiddenPath(entry.path) && entry.modified_ms < before_ms)
         TUSK_TRY(files.Delete(entry.path, true, dfs::Trash::kSkip).status());
     }
   }
@@ -83,7 +84,7 @@ Status DeleteHiddenPlaces(Work& work) {
   }
   TUSK_ASSIGN(const auto entries, files.List(work.catalog.warehouse()));
   for (const dfs::FileStatus& entry : entries) {
-    const bool hidden = IsHiddenPlace(entry.path) && entry.modified_ms < before_ms;
+    const bool hidden = warehouse::IsHiddenPath(entry.path) && entry.modified_ms < before_ms;
     // These go to the trash: a sequence may have been renamed during the listings, and a session may be idle rather than dead.
     if (hidden || catalog::IsLeftOver(entry, *sequences, now_ms))
       (void)files.Delete(entry.path, true, dfs::Trash::kUse).ok();  // or another user's

@@ -20,7 +20,7 @@ std::string Choose(const std::vector<const dialect::MergeAction*>& actions,
 
 }  // namespace
 
-Result<uint64_t> MergeInto(Work& work, const Target& target, const dialect::Merge& merge, bool depends_on_all_rows) {
+Result<uint64_t> MergeInto(Work& work, const warehouse::Target& target, const dialect::Merge& merge, bool depends_on_all_rows) {
   const auto& fields = target.snapshot->metadata.fields;
   const std::string alias = engine::QuoteName(merge.alias.empty() ? merge.table.name : merge.alias);
   std::vector<dialect::MergeAction> actions = merge.actions;
@@ -32,7 +32,7 @@ Result<uint64_t> MergeInto(Work& work, const Target& target, const dialect::Merg
       if (action.assignments[i].column.empty() && i < fields.size()) action.assignments[i].column = fields[i].name;
       columns.push_back(action.assignments[i].column);
     }
-    if (!columns.empty()) TUSK_TRY(PlacesOf(target, columns).status());
+    if (!columns.empty()) TUSK_TRY(warehouse::PlacesOf(target, columns).status());
     (action.matched ? matched : unmatched).push_back(&action);
   }
   const auto kind_of = [](const dialect::MergeAction& action) -> std::string {
@@ -49,9 +49,9 @@ Result<uint64_t> MergeInto(Work& work, const Target& target, const dialect::Merg
       for (const auto& [column, sql] : action.assignments) {
         if (column != field.name) continue;
         const bool is_default = !merge.default_mark.empty() && sql.find(merge.default_mark) != sql.npos;
-        return "(" + (is_default ? DefaultOf(field) : sql) + ")";
+        return "(" + (is_default ? warehouse::DefaultOf(field) : sql) + ")";
       }
-      return action.kind == MergeKind::kInsert ? "(" + DefaultOf(field) + ")" : otherwise;
+      return action.kind == MergeKind::kInsert ? "(" + warehouse::DefaultOf(field) + ")" : otherwise;
     };
   };
   std::string changed = PlaceOf(alias) + ", " + Choose(matched, kind_of, "'n'") + " AS " + std::string(kKind);
@@ -62,15 +62,16 @@ Result<uint64_t> MergeInto(Work& work, const Target& target, const dialect::Merg
     changed += ", " + AsColumn(field, Choose(matched, value_of(field, old), old));
     added += ", " + AsColumn(field, Choose(unmatched, value_of(field, "NULL"), "NULL"));
   }
-  const std::string rows = RowSource(work, target) + " AS " + alias;
+  const std::string rows = warehouse::RowSource(work, target) + " AS " + alias;
   std::string select = merge.with + " SELECT " + changed + " FROM " + rows + " JOIN " + merge.source + " ON " + merge.condition;
   if (!unmatched.empty())
     select += " UNION ALL SELECT " + added + " FROM " + merge.source + " WHERE NOT EXISTS (SELECT 1 FROM " + rows + " WHERE " +
               merge.condition + ")";
-  TUSK_TRY(Read(work, "CREATE OR REPLACE TEMP TABLE tusk_changes AS " + select).status());
+  TUSK_TRY(warehouse::ReadAllRows(work, "CREATE OR REPLACE TEMP TABLE tusk_changes AS " + select).status());
   TUSK_ASSIGN(const auto twice,
-              Read(work, "SELECT 1 FROM " + std::string(kChanges) + " WHERE " + std::string(kKind) + " IN ('u', 'd') GROUP BY " +
-                             std::string(kFile) + ", " + std::string(kRow) + " HAVING count(*) > 1 LIMIT 1"));
+              warehouse::ReadAllRows(work, "SELECT 1 FROM " + std::string(kChanges) + " WHERE " + std::string(kKind) +
+                                               " IN ('u', 'd') GROUP BY " + std::string(kFile) + ", " + std::string(kRow) +
+                                               " HAVING count(*) > 1 LIMIT 1"));
   if (!twice.empty()) {
     return Refuse(sqlstate::kCardinality, "MERGE command cannot affect row a second time",
                   "Ensure that not more than one source row matches any one target row.");
@@ -79,7 +80,7 @@ Result<uint64_t> MergeInto(Work& work, const Target& target, const dialect::Merg
 }
 
 Result<Outcome> Run(Work& work, const dialect::Merge& merge) {
-  TUSK_ASSIGN(const Target target, OpenForChange(work, merge));
+  TUSK_ASSIGN(const warehouse::Target target, OpenForChange(work, merge));
   TUSK_ASSIGN(const uint64_t count, MergeInto(work, target, merge));
   return Returning(work, "", merge.table.name, "MERGE", count);
 }

@@ -35,7 +35,4 @@ Status ChangeOwnerLater(Work& work, const std::string& schema, const catalog::Re
 Status RestrictNewRelation(Work& work, const std::string& schema, const std::string& name, catalog::ObjectType type,
                            const std::string& folder = {});
 
-// Makes what the transaction has changed visible to all, or none of it. `id`: see tables::Commit.
-Status Commit(Work& work);
-
 }  // namespace tusk::sql::worker

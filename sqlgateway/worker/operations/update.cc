@@ -8,7 +8,7 @@
 namespace tusk::sql::worker {
 
 Result<Outcome> Run(Work& work, const dialect::Update& update) {
-  TUSK_ASSIGN(const Target target, OpenForChange(work, update));
+  TUSK_ASSIGN(const warehouse::Target target, OpenForChange(work, update));
   const auto& fields = target.snapshot->metadata.fields;
   const std::string name = update.alias.empty() ? update.table.name : update.alias, alias = engine::QuoteName(name);
   std::vector<std::string> values;
@@ -19,22 +19,22 @@ Result<Outcome> Run(Work& work, const dialect::Update& update) {
     if (std::find(columns.begin(), column, *column) != column)
       return Refuse(sqlstate::kSyntaxError, "multiple assignments to same column \"" + *column + "\"");
   }
-  TUSK_ASSIGN(const std::vector<size_t> places, PlacesOf(target, columns));
+  TUSK_ASSIGN(const std::vector<size_t> places, warehouse::PlacesOf(target, columns));
   for (size_t i = 0; i < update.assignments.size(); ++i) {
     const bool is_default =
         !update.default_mark.empty() &&
         update.assignments[i].sql.starts_with(engine::QuoteName(update.default_mark).substr(0, update.default_mark.size() + 1));
-    values[places[i]] = is_default ? DefaultOf(fields[places[i]]) : update.assignments[i].sql;
+    values[places[i]] = is_default ? warehouse::DefaultOf(fields[places[i]]) : update.assignments[i].sql;
   }
   std::string list = PlaceOf(alias) + ", 'u' AS " + std::string(kKind);
   for (size_t i = 0; i < fields.size(); ++i) list += ", " + AsColumn(fields[i], values[i]);
-  std::string select = update.with + " SELECT " + list + " FROM " + RowSource(work, target) + " AS " + alias;
+  std::string select = update.with + " SELECT " + list + " FROM " + warehouse::RowSource(work, target) + " AS " + alias;
   if (!update.from.empty()) select += ", " + update.from;
   if (!update.where.empty()) select += " WHERE " + update.where;
   // Where several rows of the others match, one of them counts.
   if (!update.from.empty())
     select += " QUALIFY row_number() OVER (PARTITION BY " + alias + ".tusk_file, " + alias + ".file_row_number) = 1";
-  TUSK_TRY(Read(work, "CREATE OR REPLACE TEMP TABLE tusk_changes AS " + select).status());
+  TUSK_TRY(warehouse::ReadAllRows(work, "CREATE OR REPLACE TEMP TABLE tusk_changes AS " + select).status());
   TUSK_ASSIGN(const uint64_t count, ApplyChanges(work, target, "UPDATE"));
   return Returning(work, update.returning, name, "UPDATE", count);
 }

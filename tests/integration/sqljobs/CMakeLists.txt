@@ -16,7 +16,7 @@ if(TUSK_HAS_SQL)
   target_link_libraries(follow_rows PRIVATE tusk::sqlgateway_api)
   tusk_test(table_jobs_integration_test
     SOURCES table_jobs_test.cc table_streams_test.cc
-    DEPS tusk::mapreduce_commands tusk::mapreduce_jobtracker tusk::mapreduce_tasktracker tusk::sqlgateway_api tusk::tests_mini_cluster
+    DEPS tusk::mapreduce_commands tusk::mapreduce_jobtracker tusk::mapreduce_tasktracker tusk::sqlgateway_api tusk::sqlgateway_worker tusk::tests_mini_cluster
     LABELS integration)
   target_compile_definitions(table_jobs_integration_test PRIVATE TUSK_COPY_ROWS="$<TARGET_FILE:copy_rows>" TUSK_DAY_TOTALS="$<TARGET_FILE:day_totals>"
     TUSK_FOLLOW_ROWS="$<TARGET_FILE:follow_rows>")

@@ -7,7 +7,7 @@
 
 #include "common/base/random.h"
 #include "ingest/write_api/upkeep.h"
-#include "sqlgateway/worker/row_log.h"
+#include "sqlgateway/warehouse/row_log.h"
 #include "tests/unit/ingest/write_api/samples.h"
 #include "tests/unit/ingest/write_api/warehouse.h"
 
@@ -73,11 +73,11 @@ TEST_F(RowLog, SegmentsGoOnceTheyAreMovedUnlessAPendingStreamHasRowsInThem) {
   LogWriter writer = house_.NewWriter(1);  // a segment for each group
   writer.Run(std::vector<Request>{Create{kOne, StreamType::kPending}, Rows(kOne, 0, {1})});
   for (const int64_t number : {2, 3, 4}) Warehouse::Ask(writer, Rows({}, {}, {number}));
-  ASSERT_TRUE(MoveAndTrim(*house_.session, writer.PlanMove()).ok());
+  ASSERT_TRUE(MoveAndTrim(*house_.warehouse, writer.PlanMove()).ok());
   EXPECT_EQ(Segments(), 2);
   writer.Run(std::vector<Request>{Finalize{kOne}, Commit{{kOne}}});
   writer.Rest();
-  ASSERT_TRUE(MoveAndTrim(*house_.session, writer.PlanMove()).ok());
+  ASSERT_TRUE(MoveAndTrim(*house_.warehouse, writer.PlanMove()).ok());
   EXPECT_EQ(Segments(), 1);
   EXPECT_EQ(All(), "1|2|3|4");
 }
@@ -103,7 +103,7 @@ TEST_F(RowLog, RowsFromBeforeANewColumnHaveNullInIt) {
   const Append early = Rows({}, {}, {2});
   Warehouse::Ask(writer, Rows({}, {}, {1}));
   const tables::Change added = Altered({"s", "string"});
-  ASSERT_TRUE(worker::StopOldRows(*house_.files, added).ok() && house_.Commit(added).ok());
+  ASSERT_TRUE(warehouse::FenceRowLogForAlter(*house_.files, added).ok() && house_.Commit(added).ok());
   EXPECT_EQ(Warehouse::Ask(writer, early).schema->row.children.size(), 2);
   EXPECT_EQ(All(), "1 NULL|2 NULL");
 }
@@ -113,16 +113,16 @@ TEST_F(RowLog, AChangeThatOldRowsNeedNotFitWaitsUntilThereAreNoneAndNoneComesAft
   LogWriter writer = house_.NewWriter();
   const Append late = Rows({}, {}, {3});
   writer.Run(std::vector<Request>{Rows({}, {}, {1}), Create{kOne, StreamType::kPending}, Rows(kOne, 0, {2})});
-  EXPECT_EQ(FromStatus(worker::StopOldRows(*house_.files, Altered(required))).code, "55006");
+  EXPECT_EQ(FromStatus(warehouse::FenceRowLogForAlter(*house_.files, Altered(required))).code, "55006");
   EXPECT_EQ(All(), "1");
 
   const tables::Change overtaken = Altered(required);
-  ASSERT_TRUE(worker::StopOldRows(*house_.files, overtaken).ok());
+  ASSERT_TRUE(warehouse::FenceRowLogForAlter(*house_.files, overtaken).ok());
   LogWriter next = house_.NewWriter();
   EXPECT_FALSE(Refused(next, Get{kOne}));
   EXPECT_EQ(house_.Commit(overtaken).code(), Code::kAborted);
 
-  ASSERT_TRUE(worker::StopOldRows(*house_.files, Altered(required)).ok() && house_.Commit(Altered(required)).ok());
+  ASSERT_TRUE(warehouse::FenceRowLogForAlter(*house_.files, Altered(required)).ok() && house_.Commit(Altered(required)).ok());
   EXPECT_EQ(Refused(next, late), Refusal::Kind::kAborted);
   EXPECT_EQ(Refused(next, Finalize{kOne}), Refusal::Kind::kNotFound);
 }
@@ -221,7 +221,7 @@ TEST_F(RowLog, EachRowIsInTheTableOnceFromWhenItsAppendFlushOrCommitIsAnswered) 
       client = {};
     }
     if (random.Below(40) == 0) writer->Rest();
-    if (random.Below(10) == 0) with_faults([&] { (void)MoveAndTrim(*house_.session, writer->PlanMove()); });
+    if (random.Below(10) == 0) with_faults([&] { (void)MoveAndTrim(*house_.warehouse, writer->PlanMove()); });
     if (step % 20 != 0) continue;
     std::string rows;
     for (const int64_t shown : expected) rows += (rows.empty() ? "" : "|") + std::to_string(shown);

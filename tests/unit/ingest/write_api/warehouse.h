@@ -7,7 +7,7 @@
 #include "ingest/write_api/engines.h"
 #include "ingest/write_api/log_writer.h"
 #include "ingest/write_api/row_form.h"
-#include "sqlgateway/worker/table_session.h"
+#include "sqlgateway/warehouse/warehouse.h"
 #include "tests/harness/fake_file_system.h"
 
 namespace tusk::sql::ingest {
@@ -43,9 +43,8 @@ class Warehouse {
   // Values with blanks between them, rows with bars; or the error.
   std::string Select(const std::string& query) {
     const auto rows = [&]() -> Result<std::string> {
-      TUSK_TRY(session->catalog().CaughtUp(kFolder).status());
-      worker::Work work = session->NewWork("", nullptr);
-      TUSK_ASSIGN(const auto result, work.engine.Run(query));
+      TUSK_TRY(warehouse->catalog().CaughtUp(kFolder).status());
+      TUSK_ASSIGN(const auto result, warehouse->engine().Run(query));
       std::string text;
       while (true) {
         TUSK_ASSIGN(const size_t count, result->Next());
@@ -60,7 +59,7 @@ class Warehouse {
   }
 
   std::string Log() { return rowlog::LogFolder(kFolder, Table()->metadata.id); }
-  tables::SnapshotPtr Table() { return *session->catalog().Snapshot(kFolder); }
+  tables::SnapshotPtr Table() { return *warehouse->catalog().Snapshot(kFolder); }
   Status Commit(const tables::Change& change) {
     return tables::Commit(*files, {change}, std::to_string(++commits_), "ann", engines.Checkpoints(files)).status();
   }
@@ -68,7 +67,7 @@ class Warehouse {
   const std::shared_ptr<testing::FakeFileSystem> files = std::make_shared<testing::FakeFileSystem>();
   SimulatedClock clock;
   Engines engines{"/w"};
-  const std::shared_ptr<TableSession> session = *engines.Borrow(files);
+  const std::shared_ptr<warehouse::Warehouse> warehouse = *engines.Borrow(files);
 
  private:
   int commits_ = 0;

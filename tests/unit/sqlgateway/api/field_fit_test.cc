@@ -2,7 +2,7 @@
 
 #include <gtest/gtest.h>
 
-#include "sqlgateway/worker/field_notes.h"
+#include "sqlgateway/warehouse/field_properties.h"
 
 namespace tusk::sql {
 namespace {
@@ -45,7 +45,7 @@ TEST(FieldFit, WantsAFieldForEachColumnThatNothingElseFills) {
   EXPECT_EQ(CheckWritable("sales", Sales(), {{"note", FieldKind::kText}}).message(),
             "column \"id\" of sales takes no NULL and has no default; give the job's row a field for it");
   tables::Metadata with_default = Sales();
-  worker::SetNote(worker::note::kDefault, "1", &with_default.fields[0]);
+  warehouse::SetFieldProperty(warehouse::field_property::kDefault, "1", &with_default.fields[0]);
   EXPECT_TRUE(CheckWritable("sales", with_default, {{"note", FieldKind::kText}}).ok());
 }
 

@@ -11,7 +11,7 @@ class RowLogFeed {
  public:
   RowLogFeed(TestTables& tables, const std::string& table)
       : schema_(ingest::SchemaOf(tables.Newest(table)->metadata).value()),
-        writer_({tables.FolderOf(table), tables.session().user(), tables.catalog().shared_files(), tables.catalog().format()},
+        writer_({tables.FolderOf(table), tables.warehouse().user(), tables.catalog().shared_files(), tables.catalog().format()},
                 clock_) {}
 
   // JSON objects; they are acknowledged when it returns.

@@ -36,13 +36,13 @@ TEST(TablePlan, LeavesRowsOutOfAFileAlone) {
 }
 
 TEST(TablePlan, ReadsNamesWithSchemaAndVersion) {
-  const auto name = ParseTableName("shop.visits@12");
+  const auto name = warehouse::ParseTableName("shop.visits@12");
   ASSERT_TRUE(name.ok());
   EXPECT_EQ(name->name, (dialect::Name{"shop", "visits"}));
   EXPECT_EQ(name->version, 12);
-  EXPECT_EQ(ParseTableName("visits")->version, -1);
+  EXPECT_EQ(warehouse::ParseTableName("visits")->version, -1);
   for (const char* wrong : {"", "shop.", ".visits", "visits@", "visits@x", "visits@-1", "visits@1x", "/user/visits"})
-    EXPECT_FALSE(ParseTableName(wrong).ok()) << wrong;
+    EXPECT_FALSE(warehouse::ParseTableName(wrong).ok()) << wrong;
 }
 
 }  // namespace

@@ -9,8 +9,9 @@
 
 #include "sqlgateway/dialect/parse.h"
 #include "sqlgateway/protocol/settings.h"
+#include "sqlgateway/warehouse/commit.h"
+#include "sqlgateway/warehouse/warehouse.h"
 #include "sqlgateway/worker/operations/operations.h"
-#include "sqlgateway/worker/table_session.h"
 
 namespace tusk::sql {
 
@@ -19,8 +20,8 @@ using Lines = std::vector<std::string>;
 class TestTables {
  public:
   // The file system outlives it.
-  explicit TestTables(dfs::FileSystem& files, const std::string& warehouse = std::string(kWarehouse.default_text))
-      : session_(TableSession::Open({std::shared_ptr<void>(), &files}, warehouse, "").value()) {
+  explicit TestTables(dfs::FileSystem& files, const std::string& path = std::string(kWarehouse.default_text))
+      : warehouse_(warehouse::Warehouse::Open({std::shared_ptr<void>(), &files}, path, "").value()) {
     EXPECT_TRUE(catalog().MakeWarehouse(files).ok());
   }
 
@@ -29,7 +30,7 @@ class TestTables {
     auto parsed = dialect::Parse(sql, [](const std::string&) { return true; });
     ASSERT_TRUE(parsed.ok()) << FromStatus(parsed.status()).message;
     for (const dialect::Statement& statement : parsed.value()) {
-      worker::Work work = session_->NewWork("test-" + std::to_string(++statements_), nullptr);
+      worker::Work work{warehouse_->NewContext("test-" + std::to_string(++statements_)), state_, statement.text};
       const auto done = std::visit(
           [&work](const auto& body) -> Result<worker::Outcome> {
             if constexpr (requires { worker::Run(work, body); }) return worker::Run(work, body);
@@ -37,13 +38,13 @@ class TestTables {
           },
           statement.body);
       ASSERT_TRUE(done.ok()) << FromStatus(done.status()).message;
-      const Status committed = worker::Commit(work);
+      const Status committed = warehouse::Commit(work);
       ASSERT_TRUE(committed.ok()) << FromStatus(committed).message;
     }
   }
   // Rows with | between the values.
   std::vector<std::string> Rows(const std::string& sql) {
-    auto rows = session_->engine().Run(sql);
+    auto rows = warehouse_->engine().Run(sql);
     if (!rows.ok()) return {FromStatus(rows.status()).message};
     std::vector<std::string> lines;
     engine::Rows& all = *rows.value();
@@ -56,13 +57,14 @@ class TestTables {
     return lines;
   }
 
-  catalog::Catalog& catalog() { return session_->catalog(); }
-  TableSession& session() { return *session_; }
+  catalog::Catalog& catalog() { return warehouse_->catalog(); }
+  warehouse::Warehouse& warehouse() { return *warehouse_; }
   std::string FolderOf(const std::string& table) { return catalog().FolderOf("public", table); }
   tables::SnapshotPtr Newest(const std::string& table) { return catalog().Snapshot(FolderOf(table)).value(); }
 
  private:
-  const std::unique_ptr<TableSession> session_;
+  const std::unique_ptr<warehouse::Warehouse> warehouse_;
+  SessionState state_{.user = warehouse_->user()};
   int statements_ = 0;
 };
 

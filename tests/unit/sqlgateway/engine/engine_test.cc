@@ -157,8 +157,8 @@ TEST_F(EngineTest, LeavesOutRowsThatADeletionVectorNames) {
 TEST_F(EngineTest, AsksForNamesThatItDoesNotKnow) {
   engine_->UseTables([](const std::string& schema, const std::string& name) -> Result<Found> {
     if (name == "shut") return ToStatus({"42501", "permission denied for table shut"});
-    if (schema == "shop" && name == "orders") return SubQuery{"SELECT 42 AS id"};
-    return std::monostate();
+    if (schema == "shop" && name == "orders") return Found(SubQuery{"SELECT 42 AS id"});
+    return Found();
   });
   EXPECT_EQ(Ask("SELECT o.id FROM shop.orders AS o"), "42|");
   EXPECT_EQ(Ask("SELECT * FROM shut"), "42501 permission denied for table shut");

@@ -1,3 +1,3 @@
 if(TUSK_HAS_SQL)
-  tusk_test(sqlgateway_worker_test SOURCES checkpoint_format_test.cc column_grants_test.cc copy_text_test.cc rights_test.cc settings_test.cc small_files_test.cc transaction_test.cc DEPS tusk::sqlgateway_worker tusk::tests_fake_file_system)
+  tusk_test(sqlgateway_worker_test SOURCES copy_text_test.cc settings_test.cc DEPS tusk::sqlgateway_worker)
 endif()

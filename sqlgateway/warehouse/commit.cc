@@ -1,0 +1,209 @@
+// Commit: log entries, new, dropped and renamed tables and views, in one step of the NameNode.
+//
+// What is new has been made where no name leads; what is dropped goes to such a place, and is deleted there. So whoever is killed when: others see all of a
+// transaction or nothing.
+#include "sqlgateway/warehouse/commit.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "common/base/try.h"
+#include "sqlgateway/warehouse/compaction.h"
+#include "sqlgateway/warehouse/privilege_changes.h"
+#include "sqlgateway/warehouse/row_log.h"
+#include "sqlgateway/warehouse/sequences.h"
+
+namespace tusk::sql::warehouse {
+namespace {
+
+constexpr std::string_view kUnknownOutcome = "08007";
+
+struct Moves {
+  std::vector<dfs::RenameStep> steps;
+  std::vector<std::string> dropped, replaced;  // where they lie then
+};
+
+// New tables come last: their names were free when the transaction had done all the rest.
+Result<Moves> MovesOf(Context& context) {
+  using Kind = NameChange::Kind;
+  Moves moves;
+  for (const NameChange& change : context.transaction.names()) {
+    const std::string place = context.catalog.FolderOf(change.schema, change.name);
+    const std::string hidden =
+        change.name.empty() ? NewHiddenPath(context.catalog.warehouse()) : context.names.PlaceForNew(change.schema);
+    if (change.kind == Kind::kCreateSchema) {
+      TUSK_TRY(context.catalog.files().Mkdirs(hidden, false));
+      moves.steps.push_back({hidden, place});
+      continue;
+    }
+    if (change.kind == Kind::kRename) {
+      moves.steps.push_back({place, context.catalog.FolderOf(change.new_schema, change.new_name)});
+      continue;
+    }
+    if (change.kind == Kind::kDrop || change.kind == Kind::kDropSchema || change.replace) {
+      // The name at the end lets a user find a dropped table in the trash.
+      moves.steps.push_back({place, hidden + "-" + (change.name.empty() ? change.schema : change.name)});
+      (change.replace ? moves.replaced : moves.dropped).push_back(moves.steps.back().to);
+    }
+    if (change.kind == Kind::kDefine) {
+      moves.steps.push_back({context.names.PlaceForNew(change.schema), place});
+      // Nobody else writes it, whatever the schema says of what comes into it: see privilege_changes.h.
+      TUSK_TRY(dfs::WriteWholeFile(context.catalog.files(), moves.steps.back().from, change.definition,
+                                   {.create_parents = false, .durable = true, .mode = dfs::NewMode{0644, 0644}}));
+      TUSK_TRY(context.catalog.SignDefinition(moves.steps.back().from, context.user));
+      if (change.replace) TUSK_TRY(CopyPrivileges(context.catalog.files(), place, moves.steps.back().from));
+    }
+  }
+  for (const TableChange& table : context.transaction.tables()) {
+    if (IsHiddenPath(table.folder)) moves.steps.push_back({table.folder, context.catalog.FolderOf(table.schema, table.name)});
+  }
+  return moves;
+}
+
+Result<std::vector<tables::Change>> ChangesOf(Context& context) {
+  std::vector<tables::Change> changes;
+  for (const TableChange& change : context.transaction.tables()) {
+    tables::Change one{change.folder,
+                       change.base_snapshot,
+                       change.added,
+                       change.removed,
+                       change.metadata,
+                       change.protocol,
+                       change.operation,
+                       change.statement,
+                       change.depends_on_all_rows,
+                       change.operation == "OPTIMIZE"};
+    if (!one.base && change.base >= 0) {
+      TUSK_ASSIGN(one.base, tables::AtVersion(context.catalog.files(), change.folder, context.catalog.format(), change.base));
+    }
+    TUSK_TRY(FenceRowLogForAlter(context.catalog.files(), one));
+    changes.push_back(std::move(one));
+  }
+  return changes;
+}
+
+// ON COMMIT of temporary tables. One whose rows go is empty when a transaction begins, so all that it has are the transaction's own.
+Status EndTemporaryRows(Context& context) {
+  dfs::FileSystem& files = context.catalog.files();
+  std::vector<TableChange> changes;
+  for (const TableChange& change : context.transaction.tables()) {
+    if (change.schema == catalog::kTemporary) changes.push_back(change);
+  }
+  for (const TableChange& change : changes) {
+    std::optional<tables::Metadata> metadata = change.metadata;
+    if (!metadata) {
+      TUSK_ASSIGN(const auto snapshot, context.catalog.Snapshot(change.folder));
+      metadata = snapshot->metadata;
+    }
+    const std::string what = metadata->configuration[kOnCommit];
+    if (what.empty()) continue;
+    for (const tables::DataFile& file : change.added)
+      (void)files.Delete(change.folder + "/" + file.path, false, dfs::Trash::kSkip).ok();
+    if (what == "drop") {
+      for (const tables::Field& field : metadata->fields) DropSequence(context.transaction, change.schema, field);
+      context.transaction.Forget(change.folder);
+    } else {
+      context.transaction.Find(change.folder)->added.clear();
+    }
+  }
+  return OkStatus();
+}
+
+using DeferredPrivilegeChange = std::pair<std::string, PrivilegeChange>;
+
+// What the transaction makes gets its rights before it gets its name. The others, which follow the commit, come back with their places.
+Result<std::vector<DeferredPrivilegeChange>> ApplyPrivilegesOfNewObjects(Context& context, const Moves& moves) {
+  dfs::FileSystem& files = context.catalog.files();
+  std::vector<DeferredPrivilegeChange> later;
+  for (const PrivilegeChange& change : context.transaction.rights()) {
+    const std::string place = context.catalog.FolderOf(change.schema, change.name);
+    const auto step = std::find_if(moves.steps.rbegin(), moves.steps.rend(),
+                                   [&](const dfs::RenameStep& one) { return one.to == place && IsHiddenPath(one.from); });
+    if (step == moves.steps.rend()) {
+      later.emplace_back(place, change);
+    } else {
+      if (context.transaction.Find(step->from) != nullptr) TUSK_TRY(files.Mkdirs(step->from));  // a table without rows yet
+      if (context.transaction.Find(change.folder) != nullptr) TUSK_TRY(files.Mkdirs(change.folder));
+      TUSK_TRY(ApplyPrivilegeChange(files, step->from, change));
+    }
+  }
+  return later;
+}
+
+// A move to the trash creates directories there, which a full quota refuses. That must not keep a user from dropping a table.
+Status DeleteDropped(Context& context, const std::string& place) {
+  const Status trashed = context.catalog.files().Delete(place, true, dfs::Trash::kUse).status();
+  if (trashed.code() != Code::kQuotaExceeded) return trashed;
+  context.Notice("the dropped files bypass the trash, because its quota is full");
+  return context.catalog.files().Delete(place, true, dfs::Trash::kSkip).status();
+}
+
+Status CommitError(const Status& status, const Moves& moves) {
+  for (const dfs::RenameStep& step : moves.steps) {
+    if (status.code() == Code::kAlreadyExists && status.message().find(step.to + " exists") != std::string::npos)
+      return Refuse(sqlstate::kDuplicateTable, "relation \"" + step.to.substr(step.to.rfind('/') + 1) + "\" already exists");
+  }
+  switch (status.code()) {
+    case Code::kAborted:
+    case Code::kNotFound:  // somebody has dropped or renamed it
+      return ToStatus({std::string(sqlstate::kSerialization), "could not serialize access due to concurrent update",
+                       status.message(), "Run the transaction again."});
+    case Code::kAlreadyExists: return Refuse(sqlstate::kDuplicateTable, status.message());
+    case Code::kUnavailable:
+    case Code::kDeadlineExceeded:
+      return ToStatus({std::string(kUnknownOutcome), "the file system has not answered whether the transaction is committed",
+                       status.message(), "Look whether its changes are there before you run it again."});
+    default: return status;
+  }
+}
+
+}  // namespace
+
+Status Commit(Context& context) {
+  Transaction& transaction = context.transaction;
+  if (transaction.empty()) return OkStatus();
+  TUSK_TRY(EndTemporaryRows(context));
+  if (transaction.empty()) return OkStatus();
+  dfs::FileSystem& files = context.catalog.files();
+  TUSK_ASSIGN(const auto changes, ChangesOf(context));
+  TUSK_ASSIGN(const Moves moves, MovesOf(context));
+  TUSK_ASSIGN(const std::vector<DeferredPrivilegeChange> later, ApplyPrivilegesOfNewObjects(context, moves));
+  if (context.committing) context.committing();
+  if (changes.empty() && moves.steps.size() == 1 && moves.dropped.size() == 1 && later.empty()) {
+    // One step by itself, and the trash has it under its own name.
+    const Status deleted = DeleteDropped(context, moves.steps[0].from);
+    if (deleted.ok()) transaction.Clear();
+    if (deleted.code() != Code::kPermissionDenied) return deleted;
+  }
+  const Status committed =
+      changes.empty() ? (moves.steps.empty() ? OkStatus() : files.RenameAll(moves.steps))
+                      : tables::Commit(files, changes, context.id, context.user, context.catalog.format(), moves.steps).status();
+  if (!committed.ok()) return CommitError(committed, moves);
+  Status incomplete;
+  for (const auto& [place, change] : later) {
+    const Status changed = ApplyPrivilegeChange(files, place, change);
+    if (changed.ok()) continue;
+    const bool has_foreign_file = changed.code() == Code::kPermissionDenied;
+    const SqlError error{"01000", "the privileges on " + place + " have not been changed completely: " + changed.message(), "",
+                         has_foreign_file ? "A superuser can return all files to their owner with ALTER TABLE ... OWNER TO. Then "
+                                            "run the statement again."
+                                          : "Run the statement again."};
+    context.notices.push_back(error);
+    if (incomplete.ok()) incomplete = ToStatus({FromStatus(changed).code, error.message, "", error.hint});
+  }
+  // A client must not take a failed REVOKE for done, but an error would deny the rows or names that have been committed.
+  if (changes.empty() && moves.steps.empty()) TUSK_TRY(incomplete);
+  // One that stays is in nobody's way.
+  for (const std::string& place : moves.dropped) {
+    const Status deleted = DeleteDropped(context, place);
+    if (deleted.code() == Code::kPermissionDenied) (void)context.names.access().TrashAsGateway(place).ok();
+  }
+  for (const std::string& place : moves.replaced) (void)files.Delete(place, true, dfs::Trash::kSkip).ok();
+  for (const TableChange& table : transaction.tables()) {
+    if (context.needs_compaction && MayNeedCompaction(table)) context.needs_compaction(table);
+  }
+  transaction.Clear();
+  return OkStatus();
+}
+
+}  // namespace tusk::sql::warehouse

@@ -1,0 +1,17 @@
+// Commits a transaction: its changes of rows, names and privileges.
+//
+// Errors: 40001 after a conflict, and 08007 if the outcome is unknown.
+// Thread: that of the operation.
+#pragma once
+
+#include "sqlgateway/warehouse/context.h"
+
+namespace tusk::sql::warehouse {
+
+// The table property for ON COMMIT of a temporary table. Its value is "drop" or "delete rows".
+inline constexpr const char* kOnCommit = "tusk.on_commit";
+
+// Makes all changes of the transaction visible, or none. `context.id` identifies the commit, as in tables::Commit.
+Status Commit(Context& context);
+
+}  // namespace tusk::sql::warehouse

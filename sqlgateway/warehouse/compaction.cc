@@ -1,0 +1,76 @@
+#include "sqlgateway/warehouse/compaction.h"
+
+#include <map>
+
+#include "common/base/try.h"
+#include "sqlgateway/tables/compact.h"
+
+namespace tusk::sql::warehouse {
+namespace {
+
+constexpr size_t kMinAddedFiles = 4;             // of one partition
+constexpr uint64_t kSmallFileBytes = 16u << 20;  // bytes
+constexpr size_t kMinFilesToCompact = 8;
+constexpr uint64_t kCompactedFileBytes = 128ull << 20;
+constexpr std::string_view kAutovacuumProperty = "autovacuum_enabled";  // PostgreSQL's name of the table's parameter
+
+}  // namespace
+
+Status CompactFiles(Context& context, const Target& target, const std::vector<tables::DataFile>& files,
+                    const std::string& operation) {
+  std::vector<std::string> values, gone;
+  for (const tables::Field& field : target.snapshot->metadata.fields) values.push_back("r." + engine::QuoteName(field.name));
+  for (const tables::DataFile& file : files) gone.push_back(file.path);
+  TUSK_ASSIGN(Written compacted,
+              WriteRows(context, target,
+                        "SELECT " + FittedColumns(target, values) + " FROM " + RowSource(context, target, &files) + " AS r"));
+  AddChange(context, target, std::move(compacted), std::move(gone), operation.c_str());
+  return OkStatus();
+}
+
+Result<std::vector<std::string>> CompactAddedFiles(Context& context) {
+  std::vector<std::string> replaced;
+  std::vector<std::pair<Target, std::vector<tables::DataFile>>> groups;
+  for (const TableChange& change : context.transaction.tables()) {
+    if (change.added.size() < kMinAddedFiles) continue;
+    std::map<std::map<std::string, std::optional<std::string>>, std::vector<tables::DataFile>> small;
+    for (const tables::DataFile& file : change.added) {
+      if (file.size < kSmallFileBytes) small[file.partition].push_back(file);
+    }
+    const catalog::Relation relation{change.schema, change.name, 1, context.user, 0755, change.folder};
+    for (auto& [partition, files] : small) {
+      if (files.size() < kMinAddedFiles) continue;
+      TUSK_ASSIGN(auto snapshot, context.names.Snapshot(relation));
+      groups.emplace_back(Target{relation, std::move(snapshot)}, std::move(files));
+    }
+  }
+  for (auto& [target, files] : groups) {
+    const std::string operation = context.transaction.Find(target.relation.folder)->operation;
+    TUSK_TRY(CompactFiles(context, target, files, operation));
+    for (const tables::DataFile& file : files) replaced.push_back(target.relation.folder + "/" + file.path);
+  }
+  context.names.ForgetMarks();
+  return replaced;
+}
+
+std::vector<std::vector<tables::DataFile>> CompactionCandidates(const tables::Snapshot& table) {
+  const auto is_on = table.metadata.configuration.find(std::string(kAutovacuumProperty));
+  if (is_on != table.metadata.configuration.end() && (is_on->second == "false" || is_on->second == "off")) return {};
+  std::map<std::string, const tables::DataFile*> by_path;
+  for (const tables::DataFile& file : table.files) by_path[file.path] = &file;
+  std::vector<std::vector<tables::DataFile>> groups;
+  for (const std::vector<std::string>& chosen : tables::ChooseCompaction(table.files, kCompactedFileBytes)) {
+    if (chosen.size() < kMinFilesToCompact) continue;
+    auto& group = groups.emplace_back();
+    for (const std::string& path : chosen) group.push_back(*by_path.at(path));
+  }
+  return groups;
+}
+
+bool MayNeedCompaction(const TableChange& change) {
+  if (!change.base_snapshot || change.added.empty() || change.operation == "OPTIMIZE") return false;
+  if (change.base_snapshot->version % static_cast<int64_t>(kMinFilesToCompact) != 0) return false;
+  return !CompactionCandidates(*change.base_snapshot).empty();
+}
+
+}  // namespace tusk::sql::warehouse

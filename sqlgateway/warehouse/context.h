@@ -1,0 +1,41 @@
+// What one operation on tables may use: a statement of a SQL session, a flush of a row log, or the write of a job's task.
+//
+// Errors: a Status with PostgreSQL's SQLSTATE (protocol/sql_error.h).
+// Thread: that of the operation.
+#pragma once
+
+#include <functional>
+#include <span>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "sqlgateway/catalog/catalog.h"
+#include "sqlgateway/engine/engine.h"
+#include "sqlgateway/protocol/sql_error.h"
+#include "sqlgateway/warehouse/name_resolver.h"
+#include "sqlgateway/warehouse/transaction.h"
+
+namespace tusk::sql::warehouse {
+
+struct Context {
+  engine::Engine& engine;
+  catalog::Catalog& catalog;
+  NameResolver& names;
+  Transaction& transaction;
+  const std::string& user;
+  // Identifies this attempt. Its data files and its commit are named after it.
+  std::string id;
+  // The values of $1, $2 and so on in the operation's queries.
+  std::span<const engine::Parameter> parameters{};
+  // If set, it is called before the step of a commit that cannot be undone. The operation must not be retried afterwards.
+  std::function<void()> committing{};
+  // If set, it is called after a commit for each table that has many small files.
+  std::function<void(const TableChange& table)> needs_compaction{};
+  // Notices and warnings for the user, which do not fail the operation.
+  std::vector<SqlError> notices{};
+
+  void Notice(std::string message) { notices.push_back({"00000", std::move(message)}); }
+};
+
+}  // namespace tusk::sql::warehouse

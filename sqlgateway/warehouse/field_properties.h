@@ -1,0 +1,34 @@
+// What PostgreSQL's users expect of a column and Delta Lake has no place for: kept in the field's metadata, where other readers ignore it.
+//
+// Thread: pure functions.
+#pragma once
+
+#include <string>
+#include <string_view>
+
+#include "sqlgateway/engine/engine.h"
+#include "sqlgateway/tables/snapshot.h"
+
+namespace tusk::sql::warehouse {
+
+namespace field_property {
+inline constexpr std::string_view kComment = "comment";          // Spark's key
+inline constexpr std::string_view kType = "tusk.type";           // DuckDB's type that users see, if it is not that of the files
+inline constexpr std::string_view kTypeName = "tusk.type_name";  // PostgreSQL's name: varchar(10)
+inline constexpr std::string_view kDefault = "tusk.default";     // an expression in DuckDB's words
+inline constexpr std::string_view kSequence =
+    "tusk.sequence";  // numbers the rows; in the table's schema, and dropped with the column
+}  // namespace field_property
+
+std::string FieldProperty(const tables::Field& field, std::string_view key);  // "": none
+void SetFieldProperty(std::string_view key, std::string_view text, tables::Field* field);
+std::string ShownType(const tables::Field& field);
+std::string TypeName(const tables::Field& field);  // as PostgreSQL writes it in full; "" where the type says all
+// As clients see it: the note's, or that of the engine's type.
+engine::Type ClientType(const tables::Field& field, engine::Engine& engine);
+// Digits behind the seconds of timestamp(N); 6: all.
+int SecondDigits(const tables::Field& field);
+// Longest text of varchar(N) and char(N); 0: any.
+size_t MaxCharacters(const tables::Field& field);
+
+}  // namespace tusk::sql::warehouse

@@ -1,0 +1,345 @@
+// What names mean to the engine: tables, the texts of views, and files, with the rights of whoever may read them.
+#include <algorithm>
+#include <utility>
+
+#include "common/base/random.h"
+#include "common/base/try.h"
+#include "sqlgateway/dialect/parse.h"
+#include "sqlgateway/protocol/sql_error.h"
+#include "sqlgateway/rowlog/dead_letters.h"
+#include "sqlgateway/rowlog/segment.h"
+#include "sqlgateway/warehouse/column_grants.h"
+#include "sqlgateway/warehouse/field_properties.h"
+#include "sqlgateway/warehouse/file_tables.h"
+#include "sqlgateway/warehouse/name_resolver.h"
+#include "sqlgateway/warehouse/search_path.h"
+#include "sqlgateway/warehouse/sequences.h"
+#include "sqlgateway/warehouse/unflushed_rows.h"
+
+namespace tusk::sql::warehouse {
+namespace {
+
+constexpr std::string_view kMarkPrefix = "tusk:", kViewPrefix = "view:", kDfs = "dfs://";
+
+constexpr uint8_t kRead = 4;
+
+std::string Escaped(const std::string& text) { return engine::QuoteText(text); }
+
+bool IsDenied(const Status& status) { return !status.ok() && FromStatus(status).code == sqlstate::kNoPermission; }
+
+// A column that may not be read: whoever needs its value hears so.
+std::string DeniedColumn(const std::string& table, const std::string& type) {
+  const SqlError error{std::string(sqlstate::kNoPermission), "permission denied for table " + table};
+  return "CAST(error(" + Escaped(EncodeSqlError(error)) + ") AS " + type + ")";
+}
+
+// The name of a file in the folder or, if it has none, in its partitions (day=2026-05-01): all are of its format. "": there is none.
+Result<std::string> FirstFile(dfs::FileSystem& files, const std::string& folder) {
+  TUSK_ASSIGN(const auto entries, files.List(folder));
+  std::vector<std::string> partitions;
+  for (const dfs::FileStatus& entry : entries) {
+    std::string name = entry.path.substr(entry.path.rfind('/') + 1);
+    if (name.starts_with('_') || name.starts_with('.')) continue;
+    if (!entry.is_directory) return name;
+    if (name.find('=') != name.npos) partitions.push_back(entry.path);
+  }
+  for (const std::string& partition : partitions) {
+    TUSK_ASSIGN(std::string name, FirstFile(files, partition));
+    if (!name.empty()) return name;
+  }
+  return std::string();
+}
+
+}  // namespace
+
+// Names and numbers that stand for data with the rights of others are such as nobody can guess.
+std::string NameResolver::Mark(engine::TableData data) {
+  const std::string name = std::string(kMarkPrefix) + std::to_string(SecureRandom64());
+  marks_.emplace(name, std::move(data));
+  return engine::QuoteName(name);
+}
+
+Result<engine::Found> NameResolver::ForEngine(const std::string& schema, const std::string& name) {
+  TUSK_ASSIGN(engine::Found found, Look(schema, name));
+  if (const auto* table = std::get_if<engine::TableData>(&found)) {
+    uint64_t& bytes = read_[table->folder] = 0;
+    for (const tables::DataFile& file : table->snapshot->files) bytes += file.size;
+  }
+  return found;
+}
+
+Result<engine::Found> NameResolver::Look(const std::string& schema, const std::string& name) {
+  if (const auto marked = marks_.find(name); marked != marks_.end()) return engine::Found(marked->second);
+  const size_t end = schema.starts_with(kViewPrefix) ? schema.find('/') : schema.npos;
+  const auto view = end == schema.npos ? views_.end() : views_.find(schema.substr(0, end + 1));
+  return view == views_.end() ? Meaning(schema, name) : MeaningInView(view->second, schema.substr(end + 1), name);
+}
+
+// In a view's text names are what they were to its owner, and read with the owner's rights where the user's do not suffice.
+Result<engine::Found> NameResolver::MeaningInView(const View& view, const std::string& schema, const std::string& name) {
+  const View* const outer = std::exchange(view_, &view);
+  auto meaning = Meaning(schema, name);
+  if (IsDenied(meaning.status()) && view.owner != reader()) {
+    auto files = files_of_(view.owner);
+    if (files.ok()) {
+      const std::string reader_before = std::exchange(reader_, view.owner);
+      const auto files_before = catalog_.shared_files();
+      catalog_.UseFiles(std::move(*files));
+      meaning = Meaning(schema, name);
+      catalog_.UseFiles(files_before);
+      reader_ = reader_before;
+    }
+  }
+  view_ = outer;
+  return meaning;
+}
+
+Result<std::string> NameResolver::SourceOf(const std::string& folder) {
+  if (reader_.empty()) return std::string(kDfs);
+  const std::string source = engine_.Lend(catalog_.shared_files(), folder);
+  if (source.empty())
+    return Refuse(sqlstate::kNotSupported, "what is read with the rights of another user is read by one worker");
+  lent_.insert(source);
+  return source;
+}
+
+Result<engine::Found> NameResolver::RowsOf(const catalog::Relation& table) {
+  TUSK_TRY(RequireSelect(access_.Of(table)));
+  auto snapshot = SnapshotTogether(table);
+  if (IsOutOfSpace(snapshot.status())) return RowsWithUnflushed(table, snapshot.status());
+  TUSK_TRY(snapshot.status());
+  return RowsAt(std::move(*snapshot), table.folder, table.name);
+}
+
+Result<engine::Found> NameResolver::RowsWithUnflushed(const catalog::Relation& table, const Status& no_space) {
+  // Marked first, so that a later part of the statement never takes the snapshot for one that has all rows.
+  rowlog::Position& end = unflushed_ends_[table.folder];
+  TUSK_ASSIGN(auto snapshot, ReadTogether(table, Ingested::kAsMoved));
+  const auto marks = rowlog::MarksOf(*snapshot);
+  // Dead letters wait in the row log of another table.
+  if (!marks || rowlog::TableOfDeadLetters(table.folder, snapshot->metadata)) return no_space;
+  if (!in_statement_ || end == 0) {
+    TUSK_ASSIGN(const auto found,
+                rowlog::EndOf(catalog_.files(), rowlog::LogFolder(table.folder, snapshot->metadata.id), *marks));
+    end = found.value_or(marks->moved);
+  }
+  TUSK_ASSIGN(const std::string rows, QueryOfUnflushedRows(engine_, catalog_.shared_files(), table.folder, snapshot, end));
+  return RowsAt(std::move(snapshot), table.folder, table.name, rows);
+}
+
+// With the types that users see.
+Result<engine::Found> NameResolver::RowsAt(tables::SnapshotPtr snapshot, const std::string& folder, const std::string& name,
+                                           const std::string& more_rows) {
+  for (const tables::Field& field : snapshot->metadata.fields) {
+    if (!FieldProperty(field, field_property::kTypeName).starts_with("varchar")) continue;
+    const size_t most = MaxCharacters(field);
+    varchars_[field.name] = most == 0 ? -1 : static_cast<int32_t>(most) + 4;
+  }
+  TUSK_ASSIGN(std::string source, SourceOf(folder));
+  engine::TableData data{snapshot, folder, false, std::move(source)};
+  const auto& fields = snapshot->metadata.fields;
+  const bool plain = std::all_of(fields.begin(), fields.end(), [](const auto& field) { return ShownType(field).empty(); });
+  if (plain && !granted_ && more_rows.empty()) return engine::Found(std::move(data));
+  std::string list;
+  for (const tables::Field& field : fields) {
+    const std::string column = engine::QuoteName(field.name), shown = ShownType(field);
+    list += list.empty() ? "" : ", ";
+    if (granted_ && !granted_->contains(field.name)) {
+      list += DeniedColumn(name, shown.empty() ? engine::EngineType(field.type) : shown) + " AS " + column;
+    } else {
+      list += shown.empty() ? column : "CAST(" + column + " AS " + shown + ") AS " + column;
+    }
+  }
+  std::string rows = Mark(std::move(data));
+  if (!more_rows.empty()) rows = "(SELECT * FROM " + rows + " UNION ALL " + more_rows + ")";
+  return engine::Found(engine::SubQuery{"SELECT " + list + " FROM " + rows});
+}
+
+// `denied`: why the reader at hand cannot read the table's files.
+template <class T>
+Result<T> NameResolver::ByColumns(const catalog::Relation& table, const Status& denied, const std::function<Result<T>()>& read) {
+  if (table.owner == reader()) return denied;
+  auto files = files_of_(table.owner);
+  if (!files.ok()) return denied;
+  const auto files_before = catalog_.shared_files();
+  catalog_.UseFiles(std::move(*files));
+  const auto snapshot = catalog_.Snapshot(table.folder);
+  std::set<std::string> columns = snapshot.ok() ? ColumnsFor(reader(), (*snapshot)->metadata) : std::set<std::string>();
+  Result<T> result = denied;
+  if (!columns.empty()) {
+    const std::string reader_before = std::exchange(reader_, table.owner);
+    granted_ = std::move(columns);
+    result = read();
+    granted_.reset();
+    reader_ = reader_before;
+  }
+  catalog_.UseFiles(files_before);
+  return result;
+}
+
+Result<tables::SnapshotPtr> NameResolver::Described(const catalog::Relation& table) {
+  auto own = Snapshot(table);
+  if (!IsDenied(own.status())) return own;
+  return ByColumns<tables::SnapshotPtr>(table, own.status(), [&] { return Committed(table); });
+}
+
+Result<engine::Found> NameResolver::Meaning(const std::string& schema, const std::string& name) {
+  if (name.starts_with(kDfs)) return ByPath(name);
+  TUSK_ASSIGN(const auto found, Find({schema, name}));
+  if (!found && name.find('@') != name.npos) return Earlier(schema, name);
+  if (!found && !schema.empty()) return NoRelation({schema, name});
+  if (!found) {
+    TUSK_TRY(Get({schema, name}).status());  // which names the nearest
+    return engine::Found();
+  }
+  if (found->is_table()) {
+    auto rows = RowsOf(*found);
+    const bool owner_may = view_ != nullptr && reader_.empty() && view_->owner != reader();
+    if (!IsDenied(rows.status()) || owner_may) return rows;
+    return ByColumns<engine::Found>(*found, rows.status(), [&] { return RowsOf(*found); });
+  }
+  const catalog::Definition& definition = *found->definition;
+  if (definition.kind == catalog::Definition::Kind::kSequence) {
+    TUSK_TRY(RequireSelect(access_.Of(*found)));
+    TUSK_ASSIGN(const auto position, PositionOf(catalog_.files(), definition.location));
+    return engine::Found(engine::SubQuery{"SELECT CAST(" + std::to_string(position.value) +
+                                          " AS BIGINT) AS last_value, CAST(0 AS BIGINT) AS log_cnt, " +
+                                          (position.given ? "true" : "false") + " AS is_called"});
+  }
+  if (definition.kind == catalog::Definition::Kind::kFiles) return FilesOf(definition);
+  return TextOf(*found);
+}
+
+NameResolver::View NameResolver::ViewOf(const catalog::Relation& found) const {
+  // Where others can write the text, or have put the owner's file there, it says nothing about what the owner wants.
+  constexpr uint16_t kWrittenByOthers = 022;
+  const bool is_word = found.owner == reader() || ((found.permission & kWrittenByOthers) == 0 && catalog_.IsSigned(found));
+  View view{is_word ? found.owner : reader(), ParseSearchPath(found.definition->search_path, found.owner)};
+  if (found.schema == catalog::kTemporary) view.path.insert(view.path.begin(), found.schema);
+  return view;
+}
+
+std::vector<catalog::Relation> NameResolver::ViewsOn(const catalog::Relation& relation) {
+  std::vector<catalog::Relation> views;
+  for (catalog::Relation& one : All()) {
+    if (!one.Is(catalog::Definition::Kind::kView)) continue;
+    const auto parsed = dialect::ParseView(one.definition->text, std::string(kViewPrefix), {});
+    if (!parsed.ok() || parsed->empty()) continue;
+    const View view = ViewOf(one);
+    const View* const outer = std::exchange(view_, &view);
+    const auto& named = parsed->front().relations;
+    const bool reads = std::any_of(named.begin(), named.end(), [&](const dialect::Name& name) {
+      const auto found = Find(name);
+      return found.ok() && *found && (*found)->schema == relation.schema && (*found)->name == relation.name;
+    });
+    view_ = outer;
+    if (reads) views.push_back(std::move(one));
+  }
+  return views;
+}
+
+Result<engine::Found> NameResolver::TextOf(const catalog::Relation& found) {
+  const catalog::Definition& definition = *found.definition;
+  const std::string mark = std::string(kViewPrefix) + std::to_string(SecureRandom64()) + "/";
+  auto parsed = dialect::ParseView(definition.text, mark, [this](const std::string& text) { return engine_.IsQuery(text); });
+  if (!parsed.ok()) {
+    const SqlError error = FromStatus(parsed.status());
+    return Refuse(error.code, "view \"" + found.name + "\" cannot be read: " + error.message);
+  }
+  const auto* query = std::get_if<dialect::Query>(&parsed->at(0).body);
+  if (query == nullptr) return ToStatus({std::string(sqlstate::kInternal), "view \"" + found.name + "\" is no query"});
+  const View& view = views_[mark] = ViewOf(found);
+  // Names that PostgreSQL's parser has not seen are looked up as the user's own.
+  if (query->sql.find(mark) == query->sql.npos) view_path_.insert(view_path_.end(), view.path.begin(), view.path.end());
+  std::string columns;
+  for (const catalog::DefinedColumn& column : definition.columns)
+    columns += (columns.empty() ? "" : ", ") + engine::QuoteName(column.name);
+  return engine::Found(engine::SubQuery{"SELECT * FROM (" + query->sql + ") AS view_rows(" + columns + ")"});
+}
+
+// "orders@17" is the table at that version, "orders@2026-05-01 12:00" at that time.
+Result<engine::Found> NameResolver::Earlier(const std::string& schema, const std::string& name) {
+  const size_t at = name.rfind('@');
+  const std::string when = name.substr(at + 1);
+  TUSK_ASSIGN(const auto relation, GetTable({schema, name.substr(0, at)}));
+  TUSK_TRY(RequireSelect(access_.Of(relation)));
+  dfs::FileSystem& files = catalog_.files();
+  Result<tables::SnapshotPtr> snapshot = tables::SnapshotPtr();
+  if (!when.empty() && when.find_first_not_of("0123456789") == when.npos) {
+    snapshot = tables::AtVersion(files, relation.folder, catalog_.format(), std::strtoll(when.c_str(), nullptr, 10));
+  } else {
+    const auto rows = engine_.RunApart("SELECT epoch_ms(CAST(" + engine::QuoteText(when) + " AS TIMESTAMPTZ))", {});
+    TUSK_TRY(rows.status());
+    TUSK_TRY((*rows)->Next().status());
+    snapshot = tables::AtTime(files, relation.folder, catalog_.format(),
+                              std::strtoll((*rows)->Text(0, 0).value_or("0").c_str(), nullptr, 10));
+  }
+  if (!snapshot.ok())
+    return Refuse(sqlstate::kUndefinedTable, "relation \"" + name + "\" does not exist: " + snapshot.status().message());
+  return RowsAt(std::move(*snapshot), relation.folder, relation.name);
+}
+
+// Files of a view's text are read on behalf of its owner, if the user cannot.
+Result<std::string> NameResolver::UrlOf(const std::string& location) {
+  const size_t begin = location.starts_with(kDfs) ? std::min(location.find('/', kDfs.size()), location.size()) : 0;
+  const std::string path = location.substr(begin);
+  std::string fixed = path.substr(0, path.find_first_of("*?["));
+  if (fixed.size() < path.size()) fixed.resize(fixed.rfind('/') + 1);
+  if (view_ != nullptr && reader_.empty()) {
+    const Status readable = catalog_.files().CheckAccess(fixed, kRead);
+    if (readable.code() == Code::kPermissionDenied) return readable;
+  }
+  TUSK_ASSIGN(const std::string source, SourceOf(fixed));
+  return source + path;
+}
+
+Result<engine::Found> NameResolver::RowsInFile(const std::string& path) {
+  const std::string_view format = FormatOfName(path);
+  if (!format.empty() && format != "parquet") {
+    TUSK_ASSIGN(auto found,
+                FilesOf({.kind = catalog::Definition::Kind::kFiles, .location = path, .format = std::string(format)}));
+    const std::string name = path.substr(path.rfind('/') + 1);
+    std::get<engine::SubQuery>(found).alias = name.substr(0, name.find('.'));
+    return found;
+  }
+  // DuckDB knows it by its name; in the text of a view that stands behind a mark.
+  if (view_ == nullptr) return engine::Found();
+  TUSK_ASSIGN(const std::string url, UrlOf(path));
+  return engine::Found(engine::SubQuery{"SELECT * FROM " + Escaped(url)});
+}
+
+Result<engine::Found> NameResolver::FilesOf(const catalog::Definition& definition) {
+  catalog::Definition placed = definition;
+  TUSK_ASSIGN(placed.location, UrlOf(definition.location));
+  TUSK_ASSIGN(std::string query, QueryOfFiles(engine_, catalog_.files(), placed));
+  return engine::Found(engine::SubQuery{std::move(query)});
+}
+
+Result<engine::Found> NameResolver::ByPath(const std::string& path) {
+  // A folder with a table's log is that table; all else DuckDB knows by the names of files.
+  const size_t slash = path.find('/', kDfs.size());
+  std::string folder = slash == path.npos ? "/" : path.substr(slash);
+  if (lent_.contains(path.substr(0, slash))) return engine::Found();
+  while (folder.size() > 1 && folder.ends_with('/')) folder.pop_back();
+  if (folder.find_first_of("*?[") != folder.npos) return RowsInFile(path);
+  const auto status = catalog_.files().Stat(folder);
+  if (status.status().code() == Code::kPermissionDenied) return status.status();
+  if (!status.ok())
+    return ToStatus({std::string(sqlstate::kUndefinedFile), "cannot read " + path + ": " + status.status().message()});
+  if (!status->is_directory) return RowsInFile(path);
+  TUSK_ASSIGN(const bool has_log, catalog_.files().Exists(folder + "/_delta_log"));
+  if (has_log) {
+    TUSK_TRY(RequireSelect({.name = path, .path = folder}));
+    auto snapshot = catalog_.CaughtUp(folder);
+    if (IsOutOfSpace(snapshot.status())) return RowsWithUnflushed({"", path, 1, "", 0755, folder}, snapshot.status());
+    TUSK_TRY(snapshot.status());
+    return RowsAt(std::move(*snapshot), folder, path);
+  }
+  TUSK_ASSIGN(const std::string name, FirstFile(catalog_.files(), folder));
+  if (name.empty()) return ToStatus({std::string(sqlstate::kUndefinedFile), "cannot read " + path + ": the folder has no files"});
+  const std::string_view format = FormatOfName(name);
+  return FilesOf(
+      {.kind = catalog::Definition::Kind::kFiles, .location = folder, .format = format.empty() ? "csv" : std::string(format)});
+}
+
+}  // namespace tusk::sql::warehouse

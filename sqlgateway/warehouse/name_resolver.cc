@@ -1,0 +1,326 @@
+#include "sqlgateway/warehouse/name_resolver.h"
+
+#include <algorithm>
+#include <numeric>
+#include <utility>
+
+#include "common/base/nearest.h"
+#include "common/base/try.h"
+#include "sqlgateway/dialect/parse.h"
+#include "sqlgateway/protocol/sql_error.h"
+#include "sqlgateway/warehouse/field_properties.h"
+#include "sqlgateway/warehouse/search_path.h"
+#include "sqlgateway/warehouse/sequences.h"
+
+namespace tusk::sql::warehouse {
+namespace {
+
+std::string Shown(const dialect::Name& name) { return name.schema.empty() ? name.name : name.schema + "." + name.name; }
+
+}  // namespace
+
+Status NoRelation(const dialect::Name& name) {
+  return Refuse(sqlstate::kUndefinedTable, "relation \"" + Shown(name) + "\" does not exist");
+}
+
+std::optional<catalog::Relation> NameResolver::InTransaction(const std::string& schema, const std::string& name, bool* dropped) {
+  std::optional<catalog::Relation> found;
+  // Later changes win.
+  for (const NameChange& change : transaction_.names()) {
+    const bool from = change.schema == schema && change.name == name;
+    if (change.kind == NameChange::Kind::kDrop && from) found.reset(), *dropped = true;
+    if (change.kind == NameChange::Kind::kDropSchema && change.schema == schema) found.reset(), *dropped = true;
+    if (change.kind == NameChange::Kind::kRename && from) found.reset(), *dropped = true;
+    if (change.kind == NameChange::Kind::kDefine && from) {
+      auto definition = catalog::ParseDefinition(change.definition);
+      if (definition.ok())
+        found =
+            catalog::Relation{schema, name, 1, caller_.user, 0644, "", std::make_shared<const catalog::Definition>(*definition)};
+    }
+    if (change.kind == NameChange::Kind::kRename && change.new_schema == schema && change.new_name == name) {
+      auto old = catalog_.Find(change.schema, change.name);
+      if (old.ok() && *old) {
+        found = **old;
+        found->schema = schema;
+        found->name = name;
+      }
+    }
+  }
+  for (const TableChange& change : transaction_.tables()) {
+    if (change.base < 0 && change.schema == schema && change.name == name) {
+      found = catalog::Relation{schema, name, 1, caller_.user, 0755, change.folder};
+    }
+  }
+  return found;
+}
+
+const catalog::Relation* NameResolver::Met(const dialect::Name& name) const {
+  const auto found = met_.find(name);
+  return found == met_.end() ? nullptr : &found->second;
+}
+
+std::vector<std::string> NameResolver::ColumnsMet(const dialect::Name& name) const {
+  std::vector<std::string> columns;
+  const catalog::Relation* const relation = Met(name);
+  if (relation != nullptr && relation->is_table()) {
+    const auto table = seen_.find(relation->folder);
+    if (table == seen_.end()) return columns;
+    for (const tables::Field& field : table->second->metadata.fields) columns.push_back(field.name);
+  } else if (relation != nullptr) {
+    for (const catalog::DefinedColumn& column : relation->definition->columns) columns.push_back(column.name);
+  }
+  return columns;
+}
+
+Result<std::optional<catalog::Relation>> NameResolver::Find(const dialect::Name& name) {
+  TUSK_ASSIGN(auto found, LookUp(name));
+  if (found && view_ == nullptr) met_.insert_or_assign(name, *found);
+  return found;
+}
+
+Result<std::optional<catalog::Relation>> NameResolver::LookUp(const dialect::Name& name) {
+  std::vector<std::string> schemas = name.schema.empty() ? Path() : std::vector{name.schema};
+  if (name.schema.empty()) schemas.insert(schemas.end(), view_path_.begin(), view_path_.end());
+  for (const std::string& schema : schemas) {
+    bool dropped = false;
+    if (auto own = InTransaction(schema, name.name, &dropped)) return own;
+    if (dropped || transaction_.HasSchema(schema)) continue;
+    auto found = catalog_.Find(schema, name.name);
+    if (found.status().code() == Code::kPermissionDenied) {
+      if (!LacksUsage(schema)) return PermissionDenied({.name = name.name, .noun = "relation"});
+      // The search path skips such schemas, but a view's names must mean what they mean to its owner.
+      if (name.schema.empty() && view_ == nullptr) continue;
+      return PermissionDenied(access_.OfSchema(schema));
+    }
+    if (!found.ok() || *found) return found;
+  }
+  return std::optional<catalog::Relation>();
+}
+
+bool NameResolver::LacksUsage(const std::string& schema) {
+  const uint8_t enter = 1;
+  return !transaction_.HasSchema(schema) &&
+         catalog_.files().CheckAccess(catalog_.FolderOf(schema), enter).code() == Code::kPermissionDenied;
+}
+
+Result<std::optional<catalog::Relation>> NameResolver::FindEvenUnreadable(const dialect::Name& name) {
+  auto found = Find(name);
+  if (found.ok() || FromStatus(found.status()).code != sqlstate::kNoPermission) return found;
+  for (const std::string& schema : name.schema.empty() ? Path() : std::vector{name.schema}) {
+    const auto file = catalog_.files().StatLink(catalog_.FolderOf(schema, name.name));
+    if (!file.ok() || !file->symlink.empty()) continue;
+    TUSK_ASSIGN(auto owners, files_of_(file->owner));
+    const auto own = catalog_.shared_files();
+    catalog_.UseFiles(std::move(owners));
+    found = catalog_.Find(schema, name.name);
+    catalog_.UseFiles(own);
+    break;
+  }
+  return found;
+}
+
+Result<tables::SnapshotPtr> NameResolver::SnapshotEvenUnreadable(const catalog::Relation& table) {
+  auto snapshot = Snapshot(table);
+  if (snapshot.ok() || FromStatus(snapshot.status()).code != sqlstate::kNoPermission) return snapshot;
+  TUSK_ASSIGN(auto owners, files_of_(table.owner));
+  const auto own = catalog_.shared_files();
+  catalog_.UseFiles(std::move(owners));
+  snapshot = Snapshot(table);
+  catalog_.UseFiles(own);
+  return snapshot;
+}
+
+Result<catalog::Relation> NameResolver::Get(const dialect::Name& name) {
+  TUSK_ASSIGN(auto found, Find(name));
+  if (found) return std::move(*found);
+  if (!name.schema.empty()) {
+    TUSK_ASSIGN(const bool exists, SchemaExists(name.schema));
+    if (!exists) return ToStatus({std::string(sqlstate::kUndefinedSchema), "schema \"" + name.schema + "\" does not exist"});
+  }
+  std::vector<std::string> others;
+  for (const catalog::Relation& relation : All()) others.push_back(relation.name);
+  const auto nearest = Nearest(name.name, others);
+  return ToStatus({std::string(sqlstate::kUndefinedTable), "relation \"" + Shown(name) + "\" does not exist", "",
+                   nearest ? "Perhaps you meant to reference the relation \"" + *nearest + "\"." : ""});
+}
+
+Result<catalog::Relation> NameResolver::GetTable(const dialect::Name& name) {
+  TUSK_ASSIGN(auto found, Find(name));
+  if (!found && !name.schema.empty()) return NoRelation(name);
+  TUSK_ASSIGN(auto relation, found ? std::move(*found) : Get(name));
+  if (!relation.is_table())
+    return ToStatus({std::string(sqlstate::kWrongObjectType), "\"" + relation.name + "\" is not a table"});
+  return relation;
+}
+
+std::string NameResolver::PlaceForNew(const std::string& schema) const {
+  return NewHiddenPath(transaction_.HasSchema(schema) ? catalog_.warehouse() : catalog_.FolderOf(schema));
+}
+
+Result<bool> NameResolver::SchemaExists(const std::string& name) {
+  if (const auto own = transaction_.HasSchema(name)) return *own;
+  if (!catalog::CheckName(name).ok()) return false;
+  return catalog_.files().Exists(catalog_.FolderOf(name));
+}
+
+std::vector<std::string> NameResolver::CallerPath() const { return ParseSearchPath(caller_.search_path(), caller_.user); }
+
+std::vector<std::string> NameResolver::Path() const {
+  if (view_ != nullptr) return view_->path;
+  std::vector<std::string> path = CallerPath();
+  const std::string temporary(catalog::kTemporary);
+  if (!caller_.temporary_directory.empty() && std::find(path.begin(), path.end(), temporary) == path.end())
+    path.insert(path.begin(), temporary);
+  return path;
+}
+
+Result<std::string> NameResolver::SchemaForNew(const dialect::Name& name, bool temporary) {
+  if (temporary && !name.schema.empty() && name.schema != catalog::kTemporary)
+    return Refuse(sqlstate::kInvalidTableDefinition, "cannot create temporary relation in non-temporary schema");
+  if (temporary || name.schema == catalog::kTemporary) {
+    if (caller_.temporary_directory.empty()) {
+      TUSK_ASSIGN(caller_.temporary_directory, catalog_.MakeTemporary());
+    }
+    return std::string(catalog::kTemporary);
+  }
+  const std::vector<std::string> candidates = name.schema.empty() ? CallerPath() : std::vector{name.schema};
+  for (const std::string& schema : candidates) {
+    TUSK_ASSIGN(const bool exists, SchemaExists(schema));
+    if (!exists || (name.schema.empty() && LacksUsage(schema))) continue;
+    TUSK_TRY(access_.Require(access_.OfSchema(schema), caller_.user, catalog::privilege::kCreate));
+    return schema;
+  }
+  if (name.schema.empty()) return ToStatus({std::string(sqlstate::kUndefinedSchema), "no schema has been selected to create in"});
+  return ToStatus({std::string(sqlstate::kUndefinedSchema), "schema \"" + name.schema + "\" does not exist"});
+}
+
+Result<tables::SnapshotPtr> NameResolver::Committed(const catalog::Relation& relation, Ingested ingested) {
+  auto committed = ingested == Ingested::kAll ? catalog_.CaughtUp(relation.folder) : catalog_.Snapshot(relation.folder);
+  if (!committed.ok() && committed.status().code() == Code::kNotFound) {
+    return ToStatus({std::string(sqlstate::kUndefinedTable),
+                     "\"" + relation.name + "\" is a folder without a table: " + relation.folder + " has no _delta_log"});
+  }
+  return committed;
+}
+
+Result<tables::SnapshotPtr> NameResolver::Snapshot(const catalog::Relation& relation) {
+  return InTransaction(relation, Ingested::kAsMoved);
+}
+
+Result<tables::SnapshotPtr> NameResolver::InTransaction(const catalog::Relation& relation, Ingested ingested) {
+  const TableChange* change = transaction_.Find(relation.folder);
+  if (change != nullptr && change->base < 0) return transaction_.See(relation.folder, nullptr);
+  TUSK_ASSIGN(auto committed, Committed(relation, ingested));
+  return transaction_.See(relation.folder, std::move(committed));
+}
+
+void NameResolver::BeginStatement() {
+  ++statement_number_;
+  varchars_.clear();
+  read_.clear();
+  views_.clear();
+  lent_.clear();
+  view_path_.clear();
+  met_.clear();
+  seen_.clear();
+  if (!moved_) {
+    together_.clear();
+    unflushed_ends_.clear();
+  }
+  moved_ = false;
+  in_statement_ = true;
+}
+
+uint64_t NameResolver::bytes() const {
+  return std::accumulate(read_.begin(), read_.end(), uint64_t{0},
+                         [](uint64_t sum, const auto& table) { return sum + table.second; });
+}
+
+void NameResolver::ForgetMarks() {
+  marks_.clear();
+  in_statement_ = keeps_ = false;
+}
+
+Result<tables::SnapshotPtr> NameResolver::SnapshotTogether(const catalog::Relation& relation) {
+  TUSK_ASSIGN(auto snapshot, ReadTogether(relation));
+  tables::SnapshotPtr& seen = seen_[relation.folder];
+  if (!keeps_ || !seen) seen = std::move(snapshot);
+  return seen;
+}
+
+Result<tables::SnapshotPtr> NameResolver::ReadTogether(const catalog::Relation& relation, Ingested ingested) {
+  const TableChange* change = transaction_.Find(relation.folder);
+  if (!in_statement_ || (change != nullptr && change->base < 0)) return InTransaction(relation, ingested);
+  if (ingested == Ingested::kAll && unflushed_ends_.contains(relation.folder))
+    return Refuse(sqlstate::kDiskFull, "there is no space to flush the ingested rows of " + relation.folder);
+  const std::pair key(relation.folder, reader());
+  if (!together_.contains(key)) {
+    TUSK_ASSIGN(auto newest, Committed(relation, ingested));
+    const auto files = catalog_.shared_files();
+    together_[key] = {std::move(newest), files};
+    // If none of the others has changed since it was read, this is what there was at one moment.
+    for (bool again = together_.size() > 1; std::exchange(again, false);) {
+      for (auto& [other, seen] : together_) {
+        if (other == key && !moved_) continue;
+        catalog_.UseFiles(seen.files);
+        auto now = catalog_.Snapshot(other.first);
+        catalog_.UseFiles(files);
+        TUSK_TRY(now.status());
+        if (*now == seen.snapshot) continue;
+        seen.snapshot = std::move(*now);
+        again = moved_ = true;
+      }
+    }
+    if (moved_) return Refuse(sqlstate::kSerialization, "a table has changed while the statement began");
+  }
+  return transaction_.See(relation.folder, together_[key].snapshot);
+}
+
+std::vector<catalog::Schema> NameResolver::Schemas() {
+  auto committed = catalog_.Schemas();
+  std::vector<catalog::Schema> schemas = committed.ok() ? std::move(*committed) : std::vector<catalog::Schema>();
+  std::erase_if(schemas, [this](const catalog::Schema& schema) { return transaction_.HasSchema(schema.name).has_value(); });
+  std::set<std::string> made;
+  for (const NameChange& change : transaction_.names()) {
+    if (change.kind == NameChange::Kind::kCreateSchema && transaction_.HasSchema(change.schema) == true &&
+        made.insert(change.schema).second)
+      schemas.push_back({change.schema, 1, caller_.user});
+  }
+  return schemas;
+}
+
+Result<std::vector<catalog::Relation>> NameResolver::Stored(const std::string& schema, catalog::Unreadable unreadable) {
+  if (transaction_.HasSchema(schema)) return std::vector<catalog::Relation>();  // what lies there now is another's
+  TUSK_ASSIGN(auto relations, catalog_.Relations(schema, unreadable));
+  std::erase_if(relations, [&](const catalog::Relation& relation) {
+    bool dropped = false;
+    InTransaction(relation.schema, relation.name, &dropped);
+    return dropped;
+  });
+  return relations;
+}
+
+std::vector<catalog::Relation> NameResolver::All() {
+  std::vector<catalog::Relation> all;
+  for (const catalog::Schema& schema : Schemas()) {
+    if (const auto relations = Stored(schema.name); relations.ok()) all.insert(all.end(), relations->begin(), relations->end());
+  }
+  std::set<std::pair<std::string, std::string>> made;
+  for (const NameChange& change : transaction_.names()) {
+    const std::pair name = change.kind == NameChange::Kind::kRename ? std::pair(change.new_schema, change.new_name)
+                                                                    : std::pair(change.schema, change.name);
+    const bool gives_name = change.kind == NameChange::Kind::kDefine || change.kind == NameChange::Kind::kRename;
+    if (!gives_name || !made.insert(name).second) continue;
+    bool dropped = false;
+    auto own = InTransaction(name.first, name.second, &dropped);
+    if (!own || own->folder.find("/.") != std::string::npos) continue;
+    std::erase_if(all, [&](const auto& other) { return other.schema == name.first && other.name == name.second; });
+    all.push_back(std::move(*own));
+  }
+  for (const TableChange& change : transaction_.tables()) {
+    if (change.base < 0) all.push_back({change.schema, change.name, 1, caller_.user, 0755, change.folder});
+  }
+  return all;
+}
+
+}  // namespace tusk::sql::warehouse

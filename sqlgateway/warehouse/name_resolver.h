@@ -1,0 +1,176 @@
+// Resolves the names of tables, views and sequences in the catalog, as changed by the open transaction.
+//
+// Errors: SqlErrors as Status (sql_error.h), with the nearest name as a hint.
+// Thread: one.
+#pragma once
+
+#include <functional>
+#include <map>
+#include <memory>
+#include <optional>
+#include <set>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "sqlgateway/catalog/catalog.h"
+#include "sqlgateway/dialect/statement.h"
+#include "sqlgateway/engine/engine.h"
+#include "sqlgateway/protocol/sql_error.h"
+#include "sqlgateway/rowlog/record.h"
+#include "sqlgateway/warehouse/access_control.h"
+#include "sqlgateway/warehouse/transaction.h"
+
+namespace tusk::sql::warehouse {
+
+Status NoRelation(const dialect::Name& name);  // 42P01
+
+// On whose behalf names are resolved. The referenced values outlive the resolver, and may change between operations.
+struct Caller {
+  const std::string& user;
+  // The directory of the caller's temporary tables. It is empty until the resolver creates it.
+  std::string& temporary_directory;
+  // Returns the current value of search_path.
+  std::function<std::string()> search_path;
+};
+
+// Large because each kind of name must be looked up through the same transaction's changes.
+class NameResolver {
+ public:
+  NameResolver(engine::Engine& engine, catalog::Catalog& catalog, Caller caller, Transaction& transaction, FilesOfUser files_of)
+      : engine_(engine),
+        catalog_(catalog),
+        caller_(std::move(caller)),
+        transaction_(transaction),
+        files_of_(files_of),
+        access_(catalog, transaction, std::move(files_of)) {}
+
+  AccessControl& access() { return access_; }
+  const std::string& user() const { return caller_.user; }
+
+  Result<std::optional<catalog::Relation>> Find(const dialect::Name& name);
+  // These two also find what the user can reach but not read. The caller must not reveal more than its kind and column names.
+  Result<std::optional<catalog::Relation>> FindEvenUnreadable(const dialect::Name& name);
+  Result<tables::SnapshotPtr> SnapshotEvenUnreadable(const catalog::Relation& table);
+  // What a name that was looked up lately stands for; null: nothing here, such as what belongs to pg_catalog.
+  const catalog::Relation* Met(const dialect::Name& name) const;
+  std::vector<std::string> ColumnsMet(const dialect::Name& name) const;
+  // 42P01 if there is none, 3F000 if the schema is none.
+  Result<catalog::Relation> Get(const dialect::Name& name);
+  // The same, and it is a table whose rows can be written, 42809. As in a query, a table in no schema is just no table.
+  Result<catalog::Relation> GetTable(const dialect::Name& name);
+  // Where a new relation goes: the named schema, or the first of the search path that there is; a temporary one to the session's own, which is made. 3F000.
+  Result<std::string> SchemaForNew(const dialect::Name& name, bool temporary = false);
+  // Where a relation of the schema lies until it gets its name.
+  std::string PlaceForNew(const std::string& schema) const;
+  std::vector<std::string> Path() const;  // schemas in which names without one are looked up
+  // Whether the open transaction has made, renamed or redefined it.
+  bool IsChangedHere(const dialect::Name& name) {
+    bool dropped = false;
+    return InTransaction(name.schema, name.name, &dropped).has_value();
+  }
+  Result<bool> SchemaExists(const std::string& name);
+
+  // Views that read from it.
+  std::vector<catalog::Relation> ViewsOn(const catalog::Relation& relation);
+
+  // As this session sees it.
+  Result<tables::SnapshotPtr> Snapshot(const catalog::Relation& relation);
+  // The same for the catalogue, which shows a table also to who may read some of its columns.
+  Result<tables::SnapshotPtr> Described(const catalog::Relation& relation);
+  // As Snapshot, but all that a statement reads is of one moment. Where a table has changed before the next was read, the statement fails and `moved` is true:
+  // run it again, and it finds them all.
+  Result<tables::SnapshotPtr> SnapshotTogether(const catalog::Relation& relation);
+  void BeginStatement();  // until ForgetMarks
+  // Until it ends, SnapshotTogether gives each table as it was first seen, whatever the statement has changed since.
+  void KeepSnapshots() { keeps_ = true; }
+  uint64_t statement_number() const { return statement_number_; }
+  bool moved() const { return moved_; }
+  // A column of this name in what was read lately is a varchar to users; the engine knows texts only.
+  // Nothing: no such column; else what PostgreSQL keeps of its length, -1: any.
+  std::optional<int32_t> VarcharModifier(const std::string& column) const {
+    const auto found = varchars_.find(column);
+    return found == varchars_.end() ? std::nullopt : std::optional(found->second);
+  }
+  uint64_t bytes() const;                // of the tables that the engine has asked for in this statement
+  std::vector<catalog::Relation> All();  // those of all schemas that can be read
+  // Committed, and not dropped by this transaction.
+  Result<std::vector<catalog::Relation>> Stored(const std::string& schema,
+                                                catalog::Unreadable unreadable = catalog::Unreadable::kLeftOut);
+  std::vector<catalog::Schema> Schemas();
+  std::string CommentOf(const catalog::Schema& schema) { return catalog_.CommentOf(schema); }
+
+  // A name under which the engine finds these files while a statement runs, quoted.
+  std::string Mark(engine::TableData data);
+  void ForgetMarks();
+
+  Result<engine::Found> ForEngine(const std::string& schema, const std::string& name);
+
+ private:
+  std::vector<std::string> CallerPath() const;
+  std::optional<catalog::Relation> InTransaction(const std::string& schema, const std::string& name, bool* dropped);
+  enum class Ingested { kAsMoved, kAll };  // rows of the table's row log
+  Result<tables::SnapshotPtr> Committed(const catalog::Relation& relation, Ingested ingested = Ingested::kAsMoved);
+  Result<tables::SnapshotPtr> InTransaction(const catalog::Relation& relation, Ingested ingested);
+  Result<std::optional<catalog::Relation>> LookUp(const dialect::Name& name);
+  bool LacksUsage(const std::string& schema);
+  Result<tables::SnapshotPtr> ReadTogether(const catalog::Relation& relation, Ingested ingested = Ingested::kAll);
+  // These are defined in name_binding.cc.
+  Status RequireSelect(const Securable& object) { return access_.Require(object, reader(), catalog::privilege::kSelect); }
+  struct View {
+    std::string owner;
+    std::vector<std::string> path;  // where names without a schema are looked up
+  };
+  const std::string& reader() const { return reader_.empty() ? caller_.user : reader_; }
+  Result<engine::Found> Meaning(const std::string& schema, const std::string& name);
+  Result<engine::Found> Look(const std::string& schema, const std::string& name);
+  Result<engine::Found> MeaningInView(const View& view, const std::string& schema, const std::string& name);
+  Result<engine::Found> RowsOf(const catalog::Relation& table);
+  // Returns the table's rows including those of its row log, which could not be flushed for the reason `no_space`.
+  Result<engine::Found> RowsWithUnflushed(const catalog::Relation& table, const Status& no_space);
+  // `more_rows` is a query whose rows are added to those of the data files.
+  Result<engine::Found> RowsAt(tables::SnapshotPtr snapshot, const std::string& folder, const std::string& name,
+                               const std::string& more_rows = "");
+  View ViewOf(const catalog::Relation& view) const;
+  Result<engine::Found> TextOf(const catalog::Relation& view);
+  // Reads as the table's owner the columns that the reader at hand may read; `denied`: why the files cannot be read without that.
+  template <class T>
+  Result<T> ByColumns(const catalog::Relation& table, const Status& denied, const std::function<Result<T>()>& read);
+  // What stands before paths below this folder, so that they are read with the reader's rights.
+  Result<std::string> SourceOf(const std::string& folder);
+  Result<engine::Found> Earlier(const std::string& schema, const std::string& name);
+  Result<engine::Found> FilesOf(const catalog::Definition& definition);
+  Result<std::string> UrlOf(const std::string& location);
+  Result<engine::Found> RowsInFile(const std::string& path);
+  Result<engine::Found> ByPath(const std::string& path);
+
+  engine::Engine& engine_;
+  catalog::Catalog& catalog_;
+  const Caller caller_;
+  Transaction& transaction_;
+  std::map<std::string, engine::TableData> marks_;
+  struct Seen {
+    tables::SnapshotPtr snapshot;
+    std::shared_ptr<dfs::FileSystem> files;  // with whose rights
+  };
+  std::map<std::pair<std::string, std::string>, Seen>
+      together_;  // by folder and reader: what the statement at hand sees of others
+  // By folder: the end of the row log that the statement at hand reads, for tables whose rows could not be flushed.
+  std::map<std::string, rowlog::Position> unflushed_ends_;
+  std::map<std::string, uint64_t> read_;  // by folder: bytes
+  bool in_statement_ = false, moved_ = false, keeps_ = false;
+  std::map<dialect::Name, catalog::Relation> met_;   // as the statement names them
+  std::map<std::string, tables::SnapshotPtr> seen_;  // by folder
+  std::map<std::string, int32_t> varchars_;
+  const FilesOfUser files_of_;
+  AccessControl access_;
+  uint64_t statement_number_ = 0;
+  std::map<std::string, View> views_;             // in the statement at hand, by what stands before the schemas in their text
+  const View* view_ = nullptr;                    // whose text names what is looked up now
+  std::string reader_;                            // with whose rights that is; empty: the user's
+  std::optional<std::set<std::string>> granted_;  // the columns that may be read; nothing: all
+  std::set<std::string> lent_;                    // what SourceOf has given
+  std::vector<std::string> view_path_;            // of views with texts that only the engine understands
+};
+
+}  // namespace tusk::sql::warehouse

@@ -1,0 +1,92 @@
+// What an open transaction has changed, before anybody else sees it: data files that no log names yet, and new tables. A value that moves between
+// workers with its session.
+//
+// Isolation: each statement sees what is committed when it begins, and the transaction's own changes (READ COMMITTED); two that change the same rows of a
+// table collide at COMMIT, and the later one gets 40001.
+// Thread: one.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "common/base/result.h"
+#include "sqlgateway/catalog/privileges.h"
+#include "sqlgateway/tables/table_log.h"
+
+namespace tusk::sql::warehouse {
+
+// Beside the relations of a schema, where no name leads: new ones are there until their transaction commits, dropped ones until they are deleted.
+std::string NewHiddenPath(const std::string& schema_folder);  // another one at each call
+bool IsHiddenPath(const std::string& folder);
+
+struct TableChange {
+  std::string schema, name, folder;
+  int64_t base = -1;       // the version it was made from; -1: the transaction makes the table
+  std::string base_shape;  // its columns and settings, to be compared
+  std::vector<tables::DataFile> added;
+  std::vector<std::string> removed;  // of the base
+  std::optional<tables::Metadata> metadata;
+  std::optional<tables::Protocol> protocol;
+  std::string operation, statement;
+  bool depends_on_all_rows = false;   // as in tables::Change
+  tables::SnapshotPtr base_snapshot;  // if this process has read it
+};
+
+// What happens to names when the tables are committed, in this order.
+struct NameChange {
+  enum class Kind : uint8_t { kDrop, kRename, kDefine, kCreateSchema, kDropSchema };
+  Kind kind = Kind::kDrop;
+  std::string schema, name;
+  std::string new_schema{}, new_name{};
+  std::string definition{};  // JSON
+  bool replace = false;
+};
+
+// GRANT, REVOKE and OWNER TO: what happens to files. Those of relations that the transaction makes have it before anybody sees them, others right after.
+struct PrivilegeChange {
+  // kRestrict is for a new relation: PUBLIC keeps at most `privileges`, and everybody else loses what was inherited.
+  enum class Kind : uint8_t { kGrant, kRevoke, kOwner, kRestrict };
+  Kind kind = Kind::kGrant;
+  std::string schema{}, name{};  // without a name: the schema
+  std::string folder{};          // of a sequence, or of a table that lies elsewhere
+  std::string user{};            // "public": everybody
+  catalog::Privileges privileges = 0;
+  catalog::ObjectType type = catalog::ObjectType::kTable;
+};
+
+class Transaction {
+ public:
+  static Result<Transaction> Decode(std::string_view bytes);
+  std::string Encode() const;
+
+  bool empty() const { return tables_.empty() && names_.empty() && rights_.empty(); }
+  const std::vector<TableChange>& tables() const { return tables_; }
+  const std::vector<NameChange>& names() const { return names_; }
+  const std::vector<PrivilegeChange>& rights() const { return rights_; }
+  void Add(NameChange change);
+  void Add(PrivilegeChange change) { rights_.push_back(std::move(change)); }
+  // Whether there is a schema of this name, if the transaction has made or dropped one.
+  std::optional<bool> HasSchema(const std::string& name) const;
+  TableChange* Find(const std::string& folder);
+  // The change of a table that stands on this snapshot; made if there is none.
+  TableChange& Change(const std::string& schema, const std::string& name, const std::string& folder,
+                      const tables::SnapshotPtr& base);
+  void Forget(const std::string& folder);
+
+  // The table as this transaction sees it. 40001: others have changed its columns or settings since this wrote to it.
+  Result<tables::SnapshotPtr> See(const std::string& folder, tables::SnapshotPtr committed);
+  void Clear() { tables_.clear(), names_.clear(), rights_.clear(); }
+
+  // For statements that are undone alone, and savepoints.
+  std::string Mark() const { return Encode(); }
+
+ private:
+  std::vector<TableChange> tables_;
+  std::vector<NameChange> names_;
+  std::vector<PrivilegeChange> rights_;
+};
+
+}  // namespace tusk::sql::warehouse

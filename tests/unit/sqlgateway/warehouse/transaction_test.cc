@@ -1,0 +1,143 @@
+#include "sqlgateway/warehouse/transaction.h"
+
+#include <gtest/gtest.h>
+
+#include "sqlgateway/protocol/sql_error.h"
+
+namespace tusk::sql::warehouse {
+namespace {
+
+tables::DataFile File(const std::string& path) {
+  return {.path = path, .partition = {{"day", "1"}, {"kind", std::nullopt}}, .size = 10, .modified_ms = 5, .stats = "{}"};
+}
+
+tables::SnapshotPtr Committed(int64_t version, std::initializer_list<const char*> paths) {
+  auto snapshot = std::make_shared<tables::Snapshot>();
+  snapshot->version = version;
+  for (const char* path : paths) snapshot->files.push_back(File(path));
+  return snapshot;
+}
+
+std::vector<std::string> Paths(const Result<tables::SnapshotPtr>& snapshot) {
+  if (!snapshot.ok()) return {snapshot.status().ToString()};
+  std::vector<std::string> paths;
+  for (const auto& file : (*snapshot)->files) paths.push_back(file.path);
+  return paths;
+}
+
+TEST(Transaction, SeesItsOwnChanges) {
+  Transaction transaction;
+  TableChange& change = transaction.Change("public", "t", "/t", Committed(3, {"a", "b"}));
+  change.added.push_back(File("c"));
+  change.removed.push_back("a");
+  EXPECT_EQ(Paths(transaction.See("/t", Committed(3, {"a", "b"}))), (std::vector<std::string>{"b", "c"}));
+  EXPECT_EQ(Paths(transaction.See("/other", Committed(1, {"x"}))), std::vector<std::string>{"x"});
+}
+
+TEST(Transaction, StandsOnWhatOthersHaveCommittedSince) {
+  Transaction transaction;
+  transaction.Change("public", "t", "/t", Committed(3, {"a"})).added.push_back(File("c"));
+  EXPECT_EQ(Paths(transaction.See("/t", Committed(5, {"a", "d"}))), (std::vector<std::string>{"a", "c", "d"}));
+  EXPECT_EQ(transaction.Find("/t")->base, 5);
+}
+
+TEST(Transaction, FailsWhereOthersHaveChangedTheColumns) {
+  const auto with = [](int64_t version, const std::string& name, const std::string& value) {
+    auto snapshot = std::make_shared<tables::Snapshot>(*Committed(version, {"a"}));
+    snapshot->metadata.fields = {
+        {.name = "n", .type = "long", .metadata = {{"tusk.sequence", "\"s\""}, {"tusk.default", value}}}};
+    snapshot->metadata.configuration["delta.constraints.c"] = name;
+    return snapshot;
+  };
+  Transaction first;
+  first.Change("public", "t", "/t", with(3, "n > 0", "\"1\"")).added.push_back(File("c"));
+  Transaction transaction = Transaction::Decode(first.Encode()).value();  // as in another worker
+  EXPECT_TRUE(transaction.See("/t", with(4, "n > 0", "\"1\"")).ok());
+  EXPECT_TRUE(transaction.See("/t", with(5, "n > 0", "\"2\"")).ok()) << "the default of a numbered column follows its schema";
+  EXPECT_EQ(FromStatus(transaction.See("/t", with(6, "n > 1", "\"1\"")).status()).code, sqlstate::kSerialization);
+}
+
+TEST(Transaction, KeepsItsBaseWhenOthersHaveTakenTheSameFile) {
+  Transaction transaction;
+  transaction.Change("public", "t", "/t", Committed(3, {"a", "b"})).removed.push_back("a");
+  EXPECT_TRUE(transaction.See("/t", Committed(4, {"b"})).ok());
+  EXPECT_EQ(transaction.Find("/t")->base, 3) << "the commit has to find the collision";
+}
+
+TEST(Transaction, KeepsItsBaseWhereOthersMayHaveDeletedRowsOfTheSameFile) {
+  const auto with = [](int64_t version, const std::string& vector) {
+    auto snapshot = std::make_shared<tables::Snapshot>(*Committed(version, {"a"}));
+    snapshot->files[0].deletion_vector = vector;
+    return snapshot;
+  };
+  Transaction transaction;
+  transaction.Change("public", "t", "/t", with(3, "")).removed.push_back("a");
+  EXPECT_TRUE(transaction.See("/t", with(4, R"({"storageType":"i"})")).ok());
+  EXPECT_EQ(transaction.Find("/t")->base, 3) << "the commit has to find the collision";
+}
+
+TEST(Transaction, KeepsItsBaseWhereNewRowsOfOthersMakeADifference) {
+  Transaction transaction;
+  transaction.Change("public", "t", "/t", Committed(3, {"a"})).depends_on_all_rows = true;
+  EXPECT_TRUE(transaction.See("/t", Committed(4, {"a", "b"})).ok());
+  EXPECT_EQ(transaction.Find("/t")->base, 3) << "the commit has to find the collision";
+}
+
+TEST(Transaction, RenamesATableThatItMakesWithoutATrace) {
+  Transaction transaction;
+  const std::string place = NewHiddenPath("/public");
+  EXPECT_NE(place, NewHiddenPath("/public"));
+  transaction.Change("public", "new", place, nullptr);
+  transaction.Add({NameChange::Kind::kDrop, "public", "old"});
+  transaction.Add({NameChange::Kind::kRename, "public", "new", "public", "old"});
+  EXPECT_EQ(transaction.tables()[0].name, "old");
+  EXPECT_EQ(transaction.names().size(), 1u);
+}
+
+TEST(Transaction, IsTheSameInTheNextWorker) {
+  Transaction transaction;
+  TableChange& change = transaction.Change("public", "t", "/t", nullptr);
+  change.added.push_back(File("c"));
+  change.metadata.emplace();
+  change.metadata->id = "7";
+  change.metadata->fields.push_back({"n", "long", false, {{"comment", "\"x\""}}});
+  change.protocol.emplace();
+  change.protocol->writer = 3;
+  transaction.Add({NameChange::Kind::kRename, "public", "old", "public", "new"});
+  const auto read = Transaction::Decode(transaction.Encode());
+  ASSERT_TRUE(read.ok()) << read.status();
+  EXPECT_EQ(read->Encode(), transaction.Encode());
+  EXPECT_EQ(read->tables()[0].metadata, change.metadata);
+  EXPECT_EQ(read->tables()[0].added, change.added);
+  EXPECT_EQ(read->names()[0].new_name, "new");
+  EXPECT_FALSE(Transaction::Decode(transaction.Encode() + "x").ok());
+}
+
+TEST(Transaction, RightsFollowTheirRelation) {
+  Transaction transaction;
+  transaction.Add(PrivilegeChange{.schema = "public", .name = "a", .user = "ann", .privileges = catalog::privilege::kSelect});
+  transaction.Add(PrivilegeChange{.schema = "public", .name = "b", .user = "ann", .privileges = catalog::privilege::kSelect});
+  transaction.Add({NameChange::Kind::kRename, "public", "a", "shop", "c"});
+  transaction.Add({NameChange::Kind::kDrop, "public", "b"});
+  const auto read = Transaction::Decode(transaction.Encode());
+  ASSERT_TRUE(read.ok()) << read.status();
+  ASSERT_EQ(read->rights().size(), 1u);
+  EXPECT_EQ(read->rights()[0].schema + "." + read->rights()[0].name, "shop.c");
+  EXPECT_EQ(read->rights()[0].privileges, catalog::privilege::kSelect);
+}
+
+TEST(Transaction, ADroppedSchemaTakesItsNewTablesAlong) {
+  Transaction transaction;
+  EXPECT_FALSE(transaction.HasSchema("shop"));
+  transaction.Add({NameChange::Kind::kCreateSchema, "shop", ""});
+  EXPECT_EQ(transaction.HasSchema("shop"), true);
+  transaction.Change("shop", "t", NewHiddenPath("/"), nullptr);
+  transaction.Change("public", "t", NewHiddenPath("/"), nullptr);
+  transaction.Add({NameChange::Kind::kDropSchema, "shop", ""});
+  EXPECT_EQ(transaction.HasSchema("shop"), false);
+  ASSERT_EQ(transaction.tables().size(), 1u);
+  EXPECT_EQ(transaction.tables()[0].schema, "public");
+}
+
+}  // namespace
+}  // namespace tusk::sql::warehouse
