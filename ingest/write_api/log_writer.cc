@@ -23,6 +23,7 @@ bool FitsStill(const tables::Metadata& older, const tables::Metadata& newer) {
 std::vector<Answer> LogWriter::Run(std::span<const Request> group) {
   std::vector<Answer> answers;
   const Status written = Write(group, &answers);
+  DCHECK(!written.ok() || answers.size() == group.size()) << "each request gets one answer";
   if (written.ok()) return answers;
   if (segment_) LOG(WARNING) << "cannot write the row log of " << options_.folder << ": " << written;
   segment_.reset();
@@ -34,7 +35,9 @@ std::vector<Answer> LogWriter::Run(std::span<const Request> group) {
 
 Status LogWriter::Write(std::span<const Request> group, std::vector<Answer>* answers) {
   TUSK_TRY(Prepare());
+  DCHECK(segment_ != nullptr);
   const uint64_t offset = segment_->position();
+  CHECK_LE(offset, UINT32_MAX) << "a position in the row log has 32 bits for the offset";
   const int64_t now_ms = clock_.WallMillis();
   std::vector<rowlog::Record> records;
   for (const Request& request : group) {
@@ -126,6 +129,7 @@ Status LogWriter::TakeOver(bool* has_log) {
 }
 
 Status LogWriter::BeginSegment(bool has_log) {
+  CHECK(segment_ == nullptr) << "a row log has only one open segment";
   dfs::FileSystem& files = *options_.files;
   if (!FitsStill(shape_, table_->metadata)) streams_.ForgetHiddenRows();
   streams_.ForgetUnusedSince(clock_.WallMillis() - options_.stream_expiry.count());

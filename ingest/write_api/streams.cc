@@ -1,5 +1,7 @@
 #include "ingest/write_api/streams.h"
 
+#include <glog/logging.h>
+
 #include <algorithm>
 #include <set>
 
@@ -157,6 +159,7 @@ void Streams::Update(StreamId id, int64_t time_ms, const Change& change) {
   const auto found = streams_.find(id);
   if (found == streams_.end()) return;
   Stream& stream = found->second;
+  DCHECK(!IsActive(stream) || active_ > 0) << "every active stream is counted";
   active_ -= IsActive(stream);
   stream.used_ms = time_ms;
   change(stream);

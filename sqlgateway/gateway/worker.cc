@@ -50,6 +50,7 @@ void Worker::Start() {
 }
 
 void Worker::Serve(Customer& customer, uint64_t attachment, std::string_view state) {
+  DCHECK(customer_ == nullptr) << "a worker serves one session at a time";
   Enter(Phase::kServing);
   customer_ = &customer;
   attachment_ = attachment;
@@ -195,6 +196,7 @@ void Worker::Write(Line& line, std::string_view bytes) {
 }
 
 void Worker::WaitToWrite(Line& line) {
+  DCHECK(!line.writing) << "only one write may be pending on a socket";
   line.writing = true;
   line.socket.async_wait(asio::posix::stream_descriptor::wait_write,
                          [self = shared_from_this(), &line](const boost::system::error_code& error) {

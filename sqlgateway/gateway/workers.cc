@@ -64,6 +64,7 @@ void Workers::StartOne() {
 }
 
 void Workers::OnStarted(Result<WorkerProcess> process) {
+  DCHECK(starting_ > 0);
   --starting_;
   if (!process.ok()) return NoteFailure(process.status().message());
   const uint64_t id = next_id_++;
@@ -123,6 +124,7 @@ void Workers::OnFree(Worker& worker) {
   const auto next = line_.Next(serving);
   if (!next) return;
   const auto customer = customers_.extract(*next);
+  DCHECK(!customer.empty()) << "every queued session is registered";
   customer.mapped()->OnWorker(worker.shared_from_this());
 }
 

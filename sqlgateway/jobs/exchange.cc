@@ -1,5 +1,7 @@
 #include "sqlgateway/jobs/exchange.h"
 
+#include <glog/logging.h>
+
 #include <algorithm>
 #include <utility>
 
@@ -76,6 +78,7 @@ ChunkSender::ChunkSender(const BatchPlan& plan, uint32_t fragment, uint32_t task
 }
 
 void ChunkSender::SendTo(uint32_t partition, std::string_view chunk) {
+  DCHECK_LT(partition, partitions_);
   emit_({partition, fragment_, task_, numbers_[partition]++}, chunk);
 }
 
@@ -90,11 +93,13 @@ void ChunkSender::Send(DataChunk& chunk) {
     for (uint32_t partition = 0; partition < partitions_; ++partition) SendTo(partition, bytes);
     return;
   }
+  DCHECK_EQ(chunk.ColumnCount(), types_.size() + 1) << "the last column holds the partition";
   chunk.Flatten();
   const auto* partition_of = duckdb::FlatVector::GetData<uint32_t>(chunk.data.back());
   std::vector<duckdb::SelectionVector> rows(partitions_);
   std::vector<idx_t> counts(partitions_, 0);
   const auto give = [&](idx_t row, uint32_t partition) {
+    CHECK_LT(partition, partitions_) << "a row must go to a task of the next stage";
     if (counts[partition] == 0) rows[partition].Initialize(chunk.size());
     rows[partition].set_index(counts[partition]++, row);
   };

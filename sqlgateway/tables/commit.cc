@@ -95,6 +95,8 @@ class TableCommit {
     unfinished_.clear();
   }
   dfs::RenameStep Step() const {
+    CHECK(!unfinished_.empty()) << "the log entry of " << change_.folder << " must be written before it is published";
+    CHECK(!found_) << "a commit that is already in the log of " << change_.folder << " must not be published again";
     return {LogFolder(change_.folder) + "/" + unfinished_, LogFolder(change_.folder) + "/" + CommitName(seen_ + 1)};
   }
   int64_t Done() {  // the step was taken; which version it is
@@ -207,6 +209,7 @@ Result<std::vector<int64_t>> Commit(dfs::FileSystem& fs, const std::vector<Chang
   TableCommits tables;
   for (const Change& change : changes) tables.push_back(std::make_unique<TableCommit>(fs, change, author));
   TUSK_ASSIGN(std::vector<int64_t> versions, CommitAll(fs, tables, moves));
+  DCHECK_EQ(versions.size(), changes.size());
   for (size_t i = 0; i < changes.size(); ++i) {
     const Metadata& metadata = changes[i].metadata ? *changes[i].metadata : changes[i].base->metadata;
     if (!IsCheckpointDue(metadata, versions[i])) continue;

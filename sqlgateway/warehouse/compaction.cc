@@ -1,5 +1,7 @@
 #include "sqlgateway/warehouse/compaction.h"
 
+#include <glog/logging.h>
+
 #include <map>
 
 #include "common/base/try.h"
@@ -18,6 +20,7 @@ constexpr std::string_view kAutovacuumProperty = "autovacuum_enabled";  // Postg
 
 Status CompactFiles(Context& context, const Target& target, const std::vector<tables::DataFile>& files,
                     const std::string& operation) {
+  DCHECK(!files.empty());
   std::vector<std::string> values, gone;
   for (const tables::Field& field : target.snapshot->metadata.fields) values.push_back("r." + engine::QuoteName(field.name));
   for (const tables::DataFile& file : files) gone.push_back(file.path);

@@ -1,5 +1,7 @@
 #include "sqlgateway/warehouse/row_log.h"
 
+#include <glog/logging.h>
+
 #include <chrono>
 #include <thread>
 
@@ -47,6 +49,7 @@ class Flush {
     TUSK_TRY(WriteLiveRows(end));
     if (has_dead_) TUSK_TRY(WriteDeadLetters());
     if (bytes_ == 0 && reached_ - from_ < kMinSkippedBytes) return true;
+    CHECK_EQ(changes_.front().folder, folder_) << "the flush position must be committed with the rows of its own table";
     changes_.front().transactions = {{rowlog::kMovedMark, reached_}};
     const Status committed = tables::Commit(files_, changes_, context_.id, context_.user, context_.catalog.format()).status();
     // Unless the commit was refused for certain, the files are the table's, or may be.

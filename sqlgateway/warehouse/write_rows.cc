@@ -1,5 +1,7 @@
 #include "sqlgateway/warehouse/write_rows.h"
 
+#include <glog/logging.h>
+
 #include <algorithm>
 #include <atomic>
 #include <boost/json.hpp>
@@ -155,6 +157,7 @@ bool FillNumbers(Context& context, const Target& target, std::vector<std::string
 
 std::string FittedColumns(const Target& target, const std::vector<std::string>& values) {
   const tables::Metadata& metadata = target.snapshot->metadata;
+  CHECK_GE(values.size(), metadata.fields.size()) << "each column needs a value or its default";
   std::string list;
   for (size_t i = 0; i < metadata.fields.size(); ++i) {
     const tables::Field& field = metadata.fields[i];
@@ -217,6 +220,7 @@ Result<Written> WriteFiles(Context& context, const Target& target, const std::st
   std::string options = "FORMAT parquet, COMPRESSION snappy, RETURN_STATS true" + std::string(more_options);
   std::string to = folder;
   static std::atomic<uint64_t> number = 0;
+  CHECK(!context.id.empty()) << "without an id, the data files of two writers could get the same name";
   const std::string unique = context.id + "-" + std::to_string(++number) + "-{attempt}";
   if (metadata.partition_columns.empty()) {
     to += "/part-" + unique + ".parquet";
