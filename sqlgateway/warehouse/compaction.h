@@ -1,5 +1,5 @@
-// Many small statements leave many small files. Those of one transaction are joined before its commit, those of a table by the gateway when nobody waits
-// (gateway/upkeep.h), and all of them by VACUUM.
+// Compacts the small files that small statements leave. Those of one transaction are compacted before its commit, those of a
+// table in the background (gateway/upkeep.h and the ingest server), and all of them by VACUUM.
 //
 // Thread: one.
 #pragma once
@@ -8,18 +8,18 @@
 
 namespace tusk::sql::warehouse {
 
-// In the transaction at hand; the files have the same partition.
+// Rewrites files of one partition as a single file, in the open transaction.
 Status CompactFiles(Context& context, const Target& target, const std::vector<tables::DataFile>& files,
                     const std::string& operation);
 
-// A transaction of many small statements, such as a batch of INSERTs, leaves one file a table and partition, not one a statement.
-// Before a commit; answers the paths of files that nobody needs once it has succeeded. Until then another worker may have to repeat it with them.
+// Compacts the files that the transaction has added, so that a batch of INSERTs leaves one file for each table and partition.
+// Returns the replaced paths. They may be deleted only after the commit, because another worker may have to repeat it.
 Result<std::vector<std::string>> CompactAddedFiles(Context& context);
 
-// Of a table, unless it says autovacuum_enabled = false: groups of files that are worth to be joined by themselves. Each has many, so that a table gets
-// one commit for it after many of others.
+// Returns the groups of files that are worth compacting, or none if the table has autovacuum_enabled = false.
+// Each group has many files, so that compaction adds few commits.
 std::vector<std::vector<tables::DataFile>> CompactionCandidates(const tables::Snapshot& table);
-// Whether the change, which has been committed, may have left such files; looks at one version in so many.
+// Whether a committed change may have left such groups. To save time, only every eighth version is examined.
 bool MayNeedCompaction(const TableChange& change);
 
 }  // namespace tusk::sql::warehouse

@@ -1,4 +1,5 @@
-// What PostgreSQL's users expect of a column and Delta Lake has no place for: kept in the field's metadata, where other readers ignore it.
+// Properties of a column that PostgreSQL has and Delta Lake lacks. They are stored in the field's metadata, which other readers
+// ignore.
 //
 // Thread: pure functions.
 #pragma once

@@ -59,7 +59,8 @@ class NameResolver {
   Result<catalog::Relation> Get(const dialect::Name& name);
   // The same, and it is a table whose rows can be written, 42809. As in a query, a table in no schema is just no table.
   Result<catalog::Relation> GetTable(const dialect::Name& name);
-  // Where a new relation goes: the named schema, or the first of the search path that there is; a temporary one to the session's own, which is made. 3F000.
+  // Returns the schema of a new relation: the named one, the first existing one of the search path, or the temporary schema,
+  // which is created on demand. Errors: 3F000.
   Result<std::string> SchemaForNew(const dialect::Name& name, bool temporary = false);
   // Where a relation of the schema lies until it gets its name.
   std::string PlaceForNew(const std::string& schema) const;
@@ -78,8 +79,8 @@ class NameResolver {
   Result<tables::SnapshotPtr> Snapshot(const catalog::Relation& relation);
   // The same for the catalogue, which shows a table also to who may read some of its columns.
   Result<tables::SnapshotPtr> Described(const catalog::Relation& relation);
-  // As Snapshot, but all that a statement reads is of one moment. Where a table has changed before the next was read, the statement fails and `moved` is true:
-  // run it again, and it finds them all.
+  // Like Snapshot, but all tables of a statement are read as of one moment. If a table changes before the next one is read, the
+  // statement fails and moved() is true. Running it again then succeeds.
   Result<tables::SnapshotPtr> SnapshotTogether(const catalog::Relation& relation);
   void BeginStatement();  // until ForgetMarks
   // Until it ends, SnapshotTogether gives each table as it was first seen, whatever the statement has changed since.
@@ -100,7 +101,7 @@ class NameResolver {
   std::vector<catalog::Schema> Schemas();
   std::string CommentOf(const catalog::Schema& schema) { return catalog_.CommentOf(schema); }
 
-  // A name under which the engine finds these files while a statement runs, quoted.
+  // Returns a quoted name under which the engine finds these files until ForgetMarks.
   std::string Mark(engine::TableData data);
   void ForgetMarks();
 

@@ -9,7 +9,7 @@
 
 namespace tusk::sql::warehouse {
 
-// Each call gives some, and none at the end. They have been checked.
+// Each call returns some rows that have already been checked, and none at the end.
 using NextPackedRows = std::function<Result<std::string_view>()>;
 Result<Written> WritePackedRows(Context& context, const std::string& folder, const tables::SnapshotPtr& table,
                                 const NextPackedRows& next);
@@ -17,7 +17,8 @@ Result<Written> WritePackedRows(Context& context, const std::string& folder, con
 // The value of a column in a query of Engine::UseRows, or its default where the row asks for that.
 std::string PackedValue(const tables::Field& field, size_t column);
 
-// Rows are moved and checked with the rights of the table's owner, so its defaults and checks, which others may have written, must read nothing.
+// Rows are flushed and checked with the privileges of the table's owner. Its defaults and checks, which others may have written,
+// must therefore contain no query.
 Status CheckExpressions(engine::Engine& engine, const tables::Metadata& table);
 
 }  // namespace tusk::sql::warehouse

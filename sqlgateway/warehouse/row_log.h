@@ -1,8 +1,8 @@
-// Rows that `tusk ingest` has acknowledged lie in the table's row log until somebody moves them into data files: that server in the background, or
-// whoever wants to read the table before. So a statement finds them at once, and needs neither the server nor a second way to read rows.
+// Flushes a table's row log. Rows that `tusk ingest` has acknowledged are stored there until they are flushed to data files, by
+// that server in the background or by an earlier reader of the table. A statement therefore sees them at once, without the server.
 //
-// One commit adds the files and says how far the log is moved. Of two that move the same rows, one commits; the other finds its work done.
-// Errors: as of the file system and the engine. Thread: that of the operation.
+// One commit adds the files and records how far the log is flushed. If two processes flush the same rows, only one commits.
+// Errors: those of the file system and the engine. Thread: that of the operation.
 #pragma once
 
 #include <functional>
@@ -13,19 +13,20 @@
 
 namespace tusk::sql::warehouse {
 
-// What the row log has made visible up to `end`, with the rights of the context's user. The table as it is then.
-// Where only others may write the table, this waits for them.
+// Flushes the rows that are visible up to `end`, and returns the table as it is afterwards.
+// If the user may not write to the table, this waits for another process to flush them.
 Result<tables::SnapshotPtr> FlushRowLog(Context& context, const std::string& folder, rowlog::Position end);
 
-// For Catalog::UseRowLogs: `flush` is asked where the row log of a table, or of the one whose dead letters it has, is not moved to its end.
+// For Catalog::UseRowLogs. CatchUp calls `flush` if the row log of the table, or of the table whose dead letters it holds, has
+// unflushed rows. It returns whether the table must be read again.
 using FlushFunction = std::function<Status(const std::string& folder, rowlog::Position end)>;
 Result<bool> CatchUp(catalog::Catalog& catalog, const std::string& folder, tables::SnapshotPtr table, const FlushFunction& flush);
 
-// The table of its dead letters, which is dropped, renamed and given away with it. Nothing: none that this user can read.
+// Returns the dead-letter table, which is dropped, renamed and given away with `table`, if the user can read one.
 std::optional<catalog::Relation> DeadLettersOf(Context& context, const catalog::Relation& table);
 
-// Before a commit that gives a table columns or checks which its old rows need not fit: no such row is on its way, and none can come without a commit that
-// this one collides with. 55006.
+// Precedes a commit that adds columns or checks which ingested rows may violate. It ensures that there are no unflushed rows,
+// and that new ones need a commit which conflicts with this one. Errors: 55006.
 Status FenceRowLogForAlter(dfs::FileSystem& files, const tables::Change& change);
 
 }  // namespace tusk::sql::warehouse

@@ -1,8 +1,8 @@
-// What an open transaction has changed, before anybody else sees it: data files that no log names yet, and new tables. A value that moves between
+// The uncommitted changes of a transaction: data files, new tables, names and privileges. It is a value, which moves between
 // workers with its session.
 //
-// Isolation: each statement sees what is committed when it begins, and the transaction's own changes (READ COMMITTED); two that change the same rows of a
-// table collide at COMMIT, and the later one gets 40001.
+// Isolation: READ COMMITTED. Each statement sees what was committed when it began, and the transaction's own changes. If two
+// transactions change the same rows of a table, the later COMMIT fails with 40001.
 // Thread: one.
 #pragma once
 
@@ -18,8 +18,9 @@
 
 namespace tusk::sql::warehouse {
 
-// Beside the relations of a schema, where no name leads: new ones are there until their transaction commits, dropped ones until they are deleted.
-std::string NewHiddenPath(const std::string& schema_folder);  // another one at each call
+// Returns a new path in the schema's directory that no SQL name refers to. New relations are stored at such paths until their
+// transaction commits, and dropped ones until they are deleted.
+std::string NewHiddenPath(const std::string& schema_folder);
 bool IsHiddenPath(const std::string& folder);
 
 struct TableChange {

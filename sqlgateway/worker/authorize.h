@@ -9,6 +9,7 @@
 
 #include "sqlgateway/dialect/statement.h"
 #include "sqlgateway/warehouse/write_rows.h"
+#include "sqlgateway/worker/work.h"
 
 namespace tusk::sql::worker {
 

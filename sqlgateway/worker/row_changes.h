@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "sqlgateway/warehouse/write_rows.h"
+#include "sqlgateway/worker/work.h"
 
 namespace tusk::sql::worker {
 
