@@ -1,7 +1,6 @@
 #include "cluster/logs/commands.h"
 
 #include <algorithm>
-#include <cctype>
 #include <cstdio>
 #include <map>
 #include <thread>
@@ -14,6 +13,7 @@
 #include "common/base/time_text.h"
 #include "common/base/units.h"
 #include "common/cli/command_line.h"
+#include "common/text/ascii.h"
 #include "common/trace/trace.h"
 
 namespace tusk::cluster {
@@ -162,7 +162,7 @@ int RunLogs(const std::vector<std::string>& arguments, const config::Config& con
   }
   const auto back = ParseDuration(since);
   if (!back.ok()) return std::fprintf(stderr, "%s: --since: %s\n", kLogs, back.status().message().c_str()), cli::kExitUsage;
-  LogQuery query{.level = flags.level == "info" && flags.kinds ? 'W' : static_cast<char>(std::toupper(flags.level[0])),
+  LogQuery query{.level = flags.level == "info" && flags.kinds ? 'W' : text::ToUpper(flags.level[0]),
                  .request = flags.request,
                  .most = flags.most};
   // Logs have the short form of a traceparent.

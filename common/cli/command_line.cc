@@ -8,6 +8,7 @@
 #include "common/base/nearest.h"
 #include "common/cli/command_tree.h"
 #include "common/cli/help_formatter.h"
+#include "common/text/ascii.h"
 
 namespace tusk::cli {
 namespace {
@@ -86,7 +87,7 @@ std::optional<std::string> ExplainExtra(const CLI::App& reached) {
 std::string LowerFirst(std::string text) {
   // CLI11 begins its sentences with a capital, unless the first word is a flag or a NAME.
   if (text.size() > 1 && std::isupper(static_cast<unsigned char>(text[0])) && std::islower(static_cast<unsigned char>(text[1]))) {
-    text[0] = static_cast<char>(std::tolower(static_cast<unsigned char>(text[0])));
+    text[0] = text::ToLower(text[0]);
   }
   while (!text.empty() && (text.back() == '\n' || text.back() == '.' || text.back() == ' ')) text.pop_back();
   return text;

@@ -3,7 +3,6 @@
 #include <glog/logging.h>
 
 #include <algorithm>
-#include <cctype>
 #include <cstdlib>
 #include <filesystem>
 #include <set>
@@ -12,6 +11,7 @@
 #include "common/base/try.h"
 #include "common/config/toml_file.h"
 #include "common/config/value_text.h"
+#include "common/text/ascii.h"
 
 namespace tusk::config {
 namespace {
@@ -21,7 +21,7 @@ std::string_view SectionOf(std::string_view name) { return name.substr(0, name.f
 // "dfs.block_size" -> "TUSK_DFS_BLOCK_SIZE".
 std::string EnvironmentName(std::string_view name) {
   std::string variable = "TUSK_";
-  for (const char c : name) variable.push_back(c == '.' ? '_' : static_cast<char>(std::toupper(static_cast<unsigned char>(c))));
+  for (const char c : name) variable.push_back(c == '.' ? '_' : text::ToUpper(c));
   return variable;
 }
 

@@ -2,12 +2,12 @@
 
 #include <algorithm>
 #include <array>
-#include <cctype>
 #include <charconv>
 #include <cmath>
 
 #include "common/base/try.h"
 #include "common/base/units.h"
+#include "common/text/ascii.h"
 
 namespace tusk::config {
 namespace {
@@ -23,8 +23,7 @@ bool ParseWhole(std::string_view text, Number* out) {
 }
 
 Result<bool> ParseBool(const SettingInfo& info, std::string_view text) {
-  std::string word(text);
-  std::transform(word.begin(), word.end(), word.begin(), [](unsigned char c) { return static_cast<char>(std::tolower(c)); });
+  std::string word = text::ToLower(text);
   if (word == "true" || word == "yes" || word == "on" || word == "1") return true;
   if (word == "false" || word == "no" || word == "off" || word == "0") return false;
   return WrongText(info, text);

@@ -4,7 +4,8 @@
 
 #include <algorithm>
 #include <array>
-#include <cctype>
+
+#include "common/text/ascii.h"
 
 namespace tusk::http {
 namespace {
@@ -19,9 +20,7 @@ bool IsOpenToAll(std::string_view path) {
 
 std::optional<NameAndPassword> ParseBasic(std::string_view authorization) {
   constexpr std::string_view kScheme = "basic ";
-  const bool basic = authorization.size() > kScheme.size() &&
-                     std::equal(kScheme.begin(), kScheme.end(), authorization.begin(),
-                                [](char a, char b) { return a == std::tolower(static_cast<unsigned char>(b)); });
+  const bool basic = authorization.size() > kScheme.size() && text::StartsWithIgnoreCase(authorization, kScheme);
   if (!basic) return std::nullopt;
   std::string_view text = authorization.substr(kScheme.size());
   while (text.starts_with(' ')) text.remove_prefix(1);

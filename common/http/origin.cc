@@ -7,7 +7,8 @@
 #include <array>
 #include <boost/algorithm/string.hpp>
 #include <boost/asio/ip/address.hpp>
-#include <cctype>
+
+#include "common/text/ascii.h"
 
 namespace tusk::http {
 namespace {
@@ -23,11 +24,6 @@ std::string_view HostOf(std::string_view url) {
   if (scheme == std::string_view::npos) return {};
   url.remove_prefix(scheme + 3);
   return url.substr(0, url.find('/'));
-}
-
-bool SameHost(std::string_view a, std::string_view b) {
-  return std::equal(a.begin(), a.end(), b.begin(), b.end(),
-                    [](unsigned char x, unsigned char y) { return std::tolower(x) == std::tolower(y); });
 }
 
 // "node1" of "node1:9870", "::1" of "[::1]:9870".
@@ -72,7 +68,7 @@ bool OwnNames::Reached(const Request& request) {
   std::call_once(machine_, [&] {
     for (std::string& name : NamesOfThisMachine()) names_.push_back(std::move(name));
   });
-  return std::any_of(names_.begin(), names_.end(), [&](const std::string& name) { return SameHost(name, host); });
+  return std::any_of(names_.begin(), names_.end(), [&](const std::string& name) { return text::EqualsIgnoreCase(name, host); });
 }
 
 bool FromOtherSite(const Request& request) {
@@ -80,7 +76,7 @@ bool FromOtherSite(const Request& request) {
   if (!site.empty()) return site != "same-origin" && site != "none";  // none: the user's own doing, as a bookmark
   for (const char* name : {"origin", "referer"}) {
     const std::string_view from = Header(request, name);
-    if (!from.empty()) return !SameHost(HostOf(from), Header(request, "host"));
+    if (!from.empty()) return !text::EqualsIgnoreCase(HostOf(from), Header(request, "host"));
   }
   return false;
 }

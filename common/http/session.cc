@@ -17,6 +17,7 @@
 #include "common/net/tls_reload.h"
 #include "common/net/token_state.h"
 #include "common/net/wire_security.h"
+#include "common/text/ascii.h"
 
 namespace tusk::http {
 namespace {
@@ -242,7 +243,7 @@ bool Session::TakeHead() {
   request_->query = std::move(target->query);
   for (const auto& field : message) {
     std::string name(field.name_string());
-    std::transform(name.begin(), name.end(), name.begin(), [](unsigned char c) { return static_cast<char>(std::tolower(c)); });
+    name = text::ToLower(name);
     std::string& value = request_->headers[name];
     value += (value.empty() ? "" : ", ") + std::string(field.value());
   }

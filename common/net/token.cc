@@ -10,6 +10,7 @@
 
 #include "common/base/try.h"
 #include "common/net/token_state.h"
+#include "common/text/ascii.h"
 
 namespace tusk::net {
 namespace {
@@ -18,13 +19,6 @@ constexpr std::string_view kDaemon = "tusk:daemon";
 constexpr std::string_view kUser = "tusk:user:";
 constexpr std::string_view kPurpose = "tusk wire key 1 ";  // another use of the secret has another one
 constexpr size_t kMaxNameBytes = 64;
-
-int DigitOf(char c) {
-  if (c >= '0' && c <= '9') return c - '0';
-  if (c >= 'a' && c <= 'f') return c - 'a' + 10;
-  if (c >= 'A' && c <= 'F') return c - 'A' + 10;
-  return -1;
-}
 
 }  // namespace
 
@@ -77,7 +71,7 @@ Result<WireKey> ParseWireKey(std::string_view text) {
   const Status malformed = InvalidArgument("a key has 64 hexadecimal digits");
   if (text.size() != 2 * key.size()) return malformed;
   for (size_t i = 0; i < key.size(); ++i) {
-    const int high = DigitOf(text[2 * i]), low = DigitOf(text[2 * i + 1]);
+    const int high = text::HexDigitValue(text[2 * i]), low = text::HexDigitValue(text[2 * i + 1]);
     if (high < 0 || low < 0) return malformed;
     key[i] = static_cast<std::byte>(high * 16 + low);
   }

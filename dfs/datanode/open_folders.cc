@@ -8,6 +8,7 @@
 #include <sstream>
 
 #include "common/base/try.h"
+#include "common/text/ascii.h"
 #include "dfs/protocol/settings.h"
 
 namespace tusk::dfs::datanode {
@@ -98,13 +99,10 @@ Status AskForWritableDirectory(const Status& failure) {
 }  // namespace
 
 Result<std::vector<FolderSetting>> ParseFolderList(const std::string& text) {
-  constexpr std::string_view kSpace = " \t\n";
   std::vector<FolderSetting> folders;
   for (size_t at = 0; at <= text.size();) {
     const size_t end = std::min(text.find(',', at), text.size());
-    std::string word = text.substr(at, end - at);
-    word.erase(0, std::min(word.find_first_not_of(kSpace), word.size()));
-    word.erase(word.find_last_not_of(kSpace) + 1);
+    std::string word(text::Trim(std::string_view(text).substr(at, end - at)));
     at = end + 1;
     if (word.empty()) continue;
     TUSK_ASSIGN(FolderSetting folder, ParseFolder(std::move(word)));

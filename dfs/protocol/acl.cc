@@ -2,9 +2,9 @@
 
 #include <algorithm>
 #include <array>
-#include <boost/algorithm/string/case_conv.hpp>
 
 #include "common/base/try.h"
+#include "common/text/ascii.h"
 
 namespace tusk::dfs {
 namespace {
@@ -42,7 +42,7 @@ Result<AclEntry> ParseEntry(std::string_view text, bool with_permissions) {
   if (parts.empty() || parts.size() > expected || (with_permissions && parts.size() < expected)) {
     return wrong("it has " + std::to_string(parts.size()) + " parts, not " + std::to_string(expected));
   }
-  const auto type = std::find(kTypes.begin(), kTypes.end(), boost::algorithm::to_lower_copy(std::string(parts[0])));
+  const auto type = std::find(kTypes.begin(), kTypes.end(), text::ToLower(parts[0]));
   if (type == kTypes.end()) return wrong("it is of no user, group, mask or other");
   entry.type = static_cast<AclType>(type - kTypes.begin());
   if (parts.size() > 1) entry.name = parts[1];

@@ -6,6 +6,7 @@
 
 #include "common/base/try.h"
 #include "common/base/units.h"
+#include "common/text/ascii.h"
 
 namespace tusk::dfs {
 namespace {
@@ -108,12 +109,6 @@ bool IsAmong(std::string_view word, std::string_view words) {
 
 bool IsNumber(std::string_view text) { return !text.empty() && text.find_first_not_of("0123456789") == std::string_view::npos; }
 
-std::string_view Trimmed(std::string_view text) {
-  constexpr std::string_view kBlanks = " \t\r\n";
-  const size_t begin = text.find_first_not_of(kBlanks);
-  return begin == std::string_view::npos ? std::string_view() : text.substr(begin, text.find_last_not_of(kBlanks) + 1 - begin);
-}
-
 // A smallest split matters where it is larger than a block: whole files for each map. Smaller ones are what there is anyway.
 HadoopMeaning SmallestSplit(std::string_view value) {
   constexpr uint64_t kUsualBlock = 128 * kMiB;
@@ -155,7 +150,7 @@ Result<std::string> NameNodeOfUri(std::string_view uri) {
 
 Result<HadoopMeaning> FromHadoopProperty(std::string_view name, std::string_view value) {
   const std::string_view property = PresentHadoopName(name);
-  value = Trimmed(value);
+  value = text::Trim(value);
   if (property == "fs.defaultFS") {
     auto address = NameNodeOfUri(value);
     if (!address.ok()) return InvalidArgument(std::string(name) + ": " + address.status().message());

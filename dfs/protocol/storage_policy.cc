@@ -1,8 +1,8 @@
 #include "dfs/protocol/storage_policy.h"
 
-#include <strings.h>
-
 #include <algorithm>
+
+#include "common/text/ascii.h"
 
 namespace tusk::dfs {
 namespace {
@@ -27,10 +27,6 @@ constexpr std::array kPolicies = {
     StoragePolicy{kMaxStoragePolicy, "LAZY_PERSIST", kMemoryThenDisk, kDisks, kDisks, true},
 };
 
-bool SameInAnyCase(std::string_view a, std::string_view b) {
-  return a.size() == b.size() && strncasecmp(a.data(), b.data(), a.size()) == 0;
-}
-
 std::string TypesText(std::span<const StorageType> types) {
   std::string text = "[";
   for (const StorageType type : types) text += (text.size() > 1 ? ", " : "") + std::string(Name(type));
@@ -53,7 +49,7 @@ std::string_view Name(StorageType type) { return kTypeNames[static_cast<size_t>(
 
 std::optional<StorageType> ParseStorageType(std::string_view name) {
   for (const StorageType type : kStorageTypes) {
-    if (SameInAnyCase(name, Name(type))) return type;
+    if (text::EqualsIgnoreCase(name, Name(type))) return type;
   }
   return std::nullopt;
 }
@@ -68,7 +64,7 @@ const StoragePolicy* FindStoragePolicy(uint8_t id) {
 
 const StoragePolicy* FindStoragePolicy(std::string_view name) {
   const auto found = std::find_if(kPolicies.begin(), kPolicies.end(),
-                                  [&](const StoragePolicy& policy) { return SameInAnyCase(policy.name, name); });
+                                  [&](const StoragePolicy& policy) { return text::EqualsIgnoreCase(policy.name, name); });
   return found == kPolicies.end() ? nullptr : &*found;
 }
 

@@ -6,6 +6,8 @@
 #include <array>
 #include <boost/algorithm/hex.hpp>
 
+#include "common/text/ascii.h"
+
 namespace tusk::dfs {
 namespace {
 
@@ -59,8 +61,7 @@ Status CheckXattrName(std::string_view name) {
 bool IsUserXattr(std::string_view name) { return name.starts_with("user."); }
 
 Result<XattrCodec> ParseXattrCodec(std::string_view name) {
-  std::string lower(name);
-  std::transform(lower.begin(), lower.end(), lower.begin(), [](unsigned char c) { return std::tolower(c); });
+  std::string lower = text::ToLower(name);
   if (lower == "text") return XattrCodec::kText;
   if (lower == "hex") return XattrCodec::kHex;
   if (lower == "base64") return XattrCodec::kBase64;

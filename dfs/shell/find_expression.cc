@@ -2,13 +2,13 @@
 
 #include <algorithm>
 #include <array>
-#include <cctype>
 #include <charconv>
 #include <vector>
 
 #include "common/base/nearest.h"
 #include "common/base/try.h"
 #include "common/base/units.h"
+#include "common/text/ascii.h"
 #include "dfs/protocol/path.h"
 #include "dfs/shell/glob.h"
 
@@ -34,12 +34,6 @@ NodePtr MakeNode(Holds holds) {
 template <class Test>
 NodePtr MakeTest(Test test) {
   return MakeNode([test = std::move(test)](const FileStatus& file, const Print&) { return test(file); });
-}
-
-std::string Lower(std::string_view text) {
-  std::string lower(text);
-  std::transform(lower.begin(), lower.end(), lower.begin(), [](unsigned char c) { return static_cast<char>(std::tolower(c)); });
-  return lower;
 }
 
 // "+N" more than N, "-N" less, "N" just that.
@@ -81,7 +75,9 @@ constexpr std::array<FindTest, 9> kFindTests = {{
      }},
     {"-iname",
      [](const std::string&, const std::string& value, int64_t) -> Result<NodePtr> {
-       return MakeTest([value = Lower(value)](const FileStatus& file) { return GlobMatches(value, Lower(PathName(file.path))); });
+       return MakeTest([value = text::ToLower(value)](const FileStatus& file) {
+         return GlobMatches(value, text::ToLower(PathName(file.path)));
+       });
      }},
     {"-path",
      [](const std::string&, const std::string& value, int64_t) -> Result<NodePtr> {

@@ -4,9 +4,9 @@
 
 #include <algorithm>
 #include <array>
-#include <cctype>
 
 #include "common/base/try.h"
+#include "common/text/ascii.h"
 #include "dfs/client/on_behalf_of.h"
 #include "dfs/protocol/path.h"
 #include "dfs/protocol/settings.h"
@@ -25,7 +25,7 @@ constexpr std::array kUnsupported = {"SETQUOTABYSTORAGETYPE", "GETECPOLICY",    
                                      "ENABLEECPOLICY",        "DISABLEECPOLICY", "GETECPOLICIES", "GETECCODECS"};
 
 Result<const NamedOperation*> FindOperation(std::string_view method, std::string name) {
-  std::transform(name.begin(), name.end(), name.begin(), [](unsigned char c) { return static_cast<char>(std::toupper(c)); });
+  name = text::ToUpper(name);
   std::string_view right_method;
   for (const auto operations :
        {MetadataOperations(), AttributeOperations(), PolicyOperations(), SnapshotOperations(), DataOperations()}) {

@@ -6,6 +6,7 @@
 #include <charconv>
 
 #include "common/base/try.h"
+#include "common/text/ascii.h"
 
 namespace tusk::dfs::webhdfs {
 namespace {
@@ -29,7 +30,7 @@ Status InvalidParameter(std::string_view name, std::string_view value, std::stri
 }
 
 Parameters::Parameters(const Query& query) {
-  for (const auto& [name, value] : query) query_.emplace(boost::algorithm::to_lower_copy(name), value);
+  for (const auto& [name, value] : query) query_.emplace(text::ToLower(name), value);
 }
 
 std::string Parameters::Text(std::string_view name, std::string_view otherwise) const {
@@ -46,7 +47,7 @@ std::vector<std::string> Parameters::All(std::string_view name) const {
 }
 
 Result<bool> Parameters::Flag(std::string_view name, bool otherwise) const {
-  const std::string text = boost::algorithm::to_lower_copy(Text(name, otherwise ? "true" : "false"));
+  const std::string text = text::ToLower(Text(name, otherwise ? "true" : "false"));
   if (text != "true" && text != "false") return InvalidParameter(name, text, "is neither true nor false");
   return text == "true";
 }
@@ -58,8 +59,7 @@ Result<uint32_t> Parameters::Words(std::string_view name, std::span<const std::s
   boost::algorithm::split(words, text, boost::algorithm::is_any_of(","));
   uint32_t found = 0;
   for (std::string& word : words) {
-    boost::algorithm::trim(word);
-    boost::algorithm::to_upper(word);
+    word = text::ToUpper(text::Trim(word));
     const auto at = std::find(known.begin(), known.end(), word);
     if (at == known.end()) {
       std::string allowed;

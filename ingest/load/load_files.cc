@@ -8,12 +8,12 @@
 #include <cstdlib>
 #include <filesystem>
 
-#include <boost/algorithm/string/case_conv.hpp>
 #include "common/base/byte_codec.h"
 #include "common/base/clock.h"
 #include "common/base/try.h"
 #include "common/cli/progress.h"
 #include "common/net/token.h"
+#include "common/text/ascii.h"
 #include "ingest/load/local_text.h"
 #include "ingest/load/row_cutter.h"
 
@@ -35,7 +35,7 @@ Result<Inputs> LookAt(const WriteStream& table, const LoadOptions& options) {
   Inputs inputs;
   ByteWriter facts;
   const ReadOptions& read = options.read;
-  for (const std::string& text : {boost::to_lower_copy(table.name), read.format, read.encoding, read.decimal, read.dates})
+  for (const std::string& text : {text::ToLower(table.name), read.format, read.encoding, read.decimal, read.dates})
     facts.Text(text);
   facts.Signed(table.created_ms);
   facts.Number(read.columns.size() << 2 | read.has_header << 1 | read.ignores_unknown_fields);

@@ -9,6 +9,7 @@
 
 #include "common/base/try.h"
 #include "common/seqfile/writable.h"
+#include "common/text/ascii.h"
 
 namespace tusk::mr {
 namespace {
@@ -124,18 +125,12 @@ class Histogram final : public Aggregate {
   std::map<std::string, int64_t> counts_;
 };
 
-std::string LowerCase(std::string_view text) {
-  std::string lower(text);
-  for (char& c : lower) c = c >= 'A' && c <= 'Z' ? static_cast<char>(c + ('a' - 'A')) : c;
-  return lower;
-}
-
 }  // namespace
 
 Result<std::unique_ptr<Aggregate>> Aggregate::Of(std::string_view key, uint64_t most_values) {
   using Least = std::numeric_limits<int64_t>;
   using Made = std::unique_ptr<Aggregate>;
-  const std::string name = LowerCase(key.substr(0, std::min(key.find(':'), key.size())));
+  const std::string name = text::ToLower(key.substr(0, std::min(key.find(':'), key.size())));
   if (name.size() < key.size()) {
     if (name == "longvaluesum") return Made(new FoldedNumber<int64_t, SumOf>(0));
     if (name == "doublevaluesum") return Made(new FoldedNumber<double, SumOf>(0));

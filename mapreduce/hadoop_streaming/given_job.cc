@@ -7,6 +7,7 @@
 
 #include "common/base/try.h"
 #include "common/compress/format.h"
+#include "common/text/ascii.h"
 #include "mapreduce/hadoop_streaming/argument_list.h"
 #include "mapreduce/hadoop_streaming/filter_process.h"
 #include "mapreduce/hadoop_streaming/input_lines.h"
@@ -129,7 +130,7 @@ class Interpreter {
     const std::string name = ClassName(command);
     const bool java = command.starts_with("org.apache.hadoop.");
     const bool is_mapper = which == streaming::kMapper;
-    if (!is_mapper && (::strcasecmp(command.c_str(), "aggregate") == 0 ||
+    if (!is_mapper && (text::EqualsIgnoreCase(command, "aggregate") ||
                        (java && (name == "ValueAggregatorReducer" || name == "ValueAggregatorCombiner")))) {
       Set(which, streaming::kAggregate);
       return OkStatus();

@@ -1,12 +1,11 @@
 #include "mapreduce/hadoop_streaming/job_properties.h"
 
-#include <strings.h>
-
 #include <algorithm>
 #include <charconv>
 
 #include "common/base/try.h"
 #include "common/config/config.h"
+#include "common/text/ascii.h"
 #include "dfs/protocol/hadoop_settings.h"
 #include "dfs/protocol/settings.h"
 #include "mapreduce/protocol/settings.h"
@@ -131,7 +130,7 @@ Result<std::optional<uint32_t>> JobProperties::TakeNumber(std::string_view name,
 Result<std::optional<bool>> JobProperties::TakeSwitch(std::string_view name) {
   const auto value = Take(name);
   if (!value) return std::optional<bool>();
-  const auto is = [&](const char* word) { return ::strcasecmp(value->c_str(), word) == 0; };
+  const auto is = [&](const char* word) { return text::EqualsIgnoreCase(*value, word); };
   if (is("true") || is("false")) return std::optional(is("true"));
   return InvalidArgument(std::string(name) + " wants true or false, not \"" + *value + "\"");
 }

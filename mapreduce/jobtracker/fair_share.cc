@@ -5,24 +5,19 @@
 #include <queue>
 
 #include "common/base/try.h"
+#include "common/text/ascii.h"
 
 namespace tusk::mr::jobtracker {
 namespace {
 
 constexpr double kMaxWeight = 1'000'000;
 
-std::string_view Trim(std::string_view text) {
-  const size_t begin = text.find_first_not_of(" \t\n");
-  if (begin == std::string_view::npos) return {};
-  return text.substr(begin, text.find_last_not_of(" \t\n") - begin + 1);
-}
-
 // The parts between separators, trimmed.
 std::vector<std::string_view> PartsOf(std::string_view text, char separator) {
   std::vector<std::string_view> parts;
   while (!text.empty()) {
     const size_t end = std::min(text.find(separator), text.size());
-    parts.push_back(Trim(text.substr(0, end)));
+    parts.push_back(text::Trim(text.substr(0, end)));
     text.remove_prefix(std::min(end + 1, text.size()));
   }
   return parts;
@@ -42,8 +37,8 @@ bool IsQueueName(std::string_view name) {
 
 Status SetRule(std::string_view rule, Queue* queue) {
   const size_t equals = rule.find('=');
-  const std::string_view name = Trim(rule.substr(0, equals));
-  const std::string_view value = equals == std::string_view::npos ? "" : Trim(rule.substr(equals + 1));
+  const std::string_view name = text::Trim(rule.substr(0, equals));
+  const std::string_view value = equals == std::string_view::npos ? "" : text::Trim(rule.substr(equals + 1));
   const bool known =
       (name == "weight" && ParseNumber(value, &queue->weight) && queue->weight > 0 && queue->weight <= kMaxWeight) ||
       (name == "min" && ParseNumber(value, &queue->min_slots)) ||
@@ -91,7 +86,7 @@ Result<std::vector<Queue>> ParseQueues(std::string_view text) {
     if (part.empty()) continue;
     const size_t colon = part.find(':');
     Queue queue;
-    queue.name = Trim(part.substr(0, colon));
+    queue.name = text::Trim(part.substr(0, colon));
     if (!IsQueueName(queue.name)) {
       return InvalidArgument("\"" + queue.name + "\" is no name for a queue; use letters, digits, '_', '-' and '.'");
     }

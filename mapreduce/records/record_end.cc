@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <cstring>
 
+#include "common/text/ascii.h"
+
 namespace tusk::mr {
 namespace {
 
@@ -10,12 +12,6 @@ size_t FindBytes(std::string_view text, std::string_view bytes, size_t from) {
   if (from >= text.size()) return std::string_view::npos;
   const void* found = ::memmem(text.data() + from, text.size() - from, bytes.data(), bytes.size());
   return found == nullptr ? std::string_view::npos : static_cast<size_t>(static_cast<const char*>(found) - text.data());
-}
-
-int HexDigit(char c) {
-  if (c >= '0' && c <= '9') return c - '0';
-  if (c >= 'a' && c <= 'f') return c - 'a' + 10;
-  return c >= 'A' && c <= 'F' ? c - 'A' + 10 : -1;
 }
 
 }  // namespace
@@ -69,8 +65,9 @@ Result<std::string> ParseDelimiter(std::string_view text) {
     constexpr std::string_view kLetters = "nrt0\\", kBytes("\n\r\t\0\\", 5);
     if (const size_t known = kLetters.find(letter); known != std::string_view::npos) {
       bytes += kBytes[known];
-    } else if (letter == 'x' && i + 2 < text.size() && HexDigit(text[i + 1]) >= 0 && HexDigit(text[i + 2]) >= 0) {
-      bytes += static_cast<char>(HexDigit(text[i + 1]) * 16 + HexDigit(text[i + 2]));
+    } else if (letter == 'x' && i + 2 < text.size() && text::HexDigitValue(text[i + 1]) >= 0 &&
+               text::HexDigitValue(text[i + 2]) >= 0) {
+      bytes += static_cast<char>(text::HexDigitValue(text[i + 1]) * 16 + text::HexDigitValue(text[i + 2]));
       i += 2;
     } else {
       return InvalidArgument("the record delimiter " + std::string(text) +

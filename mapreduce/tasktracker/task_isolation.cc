@@ -4,7 +4,6 @@
 #include <unistd.h>
 
 #include <algorithm>
-#include <cctype>
 #include <filesystem>
 #include <fstream>
 
@@ -12,6 +11,7 @@
 #include "common/net/wire_security.h"
 #include "common/runtime/memory_limit.h"
 #include "common/security/use_security.h"
+#include "common/text/ascii.h"
 #include "mapreduce/protocol/isolation_settings.h"
 #include "mapreduce/protocol/settings.h"
 #include "mapreduce/tasktracker/shared_paths.h"
@@ -29,7 +29,7 @@ bool IsSettingForTasks(const config::Config::Shown& setting) {
 
 // Turns "dfs.block_size=1m" into "TUSK_DFS_BLOCK_SIZE=1m".
 std::string SettingAsVariable(std::string setting) {
-  for (size_t i = 0; setting[i] != '='; ++i) setting[i] = setting[i] == '.' ? '_' : static_cast<char>(std::toupper(setting[i]));
+  for (size_t i = 0; setting[i] != '='; ++i) setting[i] = setting[i] == '.' ? '_' : text::ToUpper(setting[i]);
   return "TUSK_" + setting;
 }
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "common/text/ascii.h"
 #include "sqlgateway/dialect/literals.h"
 #include "sqlgateway/dialect/writer.h"
 
@@ -44,9 +45,7 @@ struct ArrayReader {
     }
     word.resize(kept);
     if (word.empty()) return false;
-    const bool null = word.size() == 4 && (word[0] | 0x20) == 'n' && (word[1] | 0x20) == 'u' && (word[2] | 0x20) == 'l' &&
-                      (word[3] | 0x20) == 'l';
-    if (!null) *element = std::move(word);
+    if (!text::EqualsIgnoreCase(word, "null")) *element = std::move(word);
     return true;
   }
 

@@ -5,6 +5,7 @@
 #include <cctype>
 #include <vector>
 
+#include "common/text/ascii.h"
 #include "sqlgateway/dialect/writer.h"
 
 namespace tusk::sql::dialect {
@@ -52,12 +53,6 @@ constexpr auto kOtherFields =
     std::to_array<std::string_view>({"ssss", "y,yyy", "yyy",  "iyy", "iddd", "cc", "rm", "tz", "tzh", "tzm", "a.m.",
                                      "p.m.", "b.c.",  "a.d.", "bc",  "ad",   "ff", "j",  "y",  "i",   "th"});
 
-bool BeginsWith(std::string_view text, std::string_view lower) {
-  return text.size() >= lower.size() && std::equal(lower.begin(), lower.end(), text.begin(), [](char a, char b) {
-           return a == std::tolower(static_cast<unsigned char>(b));
-         });
-}
-
 struct DatePiece {
   const DateField* field = nullptr;  // else literal
   std::string_view written{};
@@ -67,7 +62,7 @@ struct DatePiece {
 std::optional<std::vector<DatePiece>> DatePieces(std::string_view format) {
   std::vector<DatePiece> pieces;
   while (!format.empty()) {
-    const bool fill = !BeginsWith(format, "fm");
+    const bool fill = !text::StartsWithIgnoreCase(format, "fm");
     if (!fill) format.remove_prefix(2);
     if (format.starts_with('"')) {
       const size_t end = std::min(format.find('"', 1), format.size());
@@ -76,14 +71,14 @@ std::optional<std::vector<DatePiece>> DatePieces(std::string_view format) {
       continue;
     }
     const auto field = std::find_if(kDateFields.begin(), kDateFields.end(),
-                                    [&](const DateField& known) { return BeginsWith(format, known.name); });
-    const auto other =
-        std::find_if(kOtherFields.begin(), kOtherFields.end(), [&](std::string_view known) { return BeginsWith(format, known); });
+                                    [&](const DateField& known) { return text::StartsWithIgnoreCase(format, known.name); });
+    const auto other = std::find_if(kOtherFields.begin(), kOtherFields.end(),
+                                    [&](std::string_view known) { return text::StartsWithIgnoreCase(format, known); });
     if (other != kOtherFields.end() && (field == kDateFields.end() || field->name.size() < other->size())) return std::nullopt;
     if (field != kDateFields.end()) {
       pieces.push_back({&*field, format.substr(0, field->name.size()), fill});
       format.remove_prefix(field->name.size());
-      if (BeginsWith(format, "th")) return std::nullopt;
+      if (text::StartsWithIgnoreCase(format, "th")) return std::nullopt;
     } else if (!format.empty()) {
       pieces.push_back({nullptr, format.substr(0, 1)});
       format.remove_prefix(1);
@@ -153,7 +148,7 @@ std::optional<std::string> DateReadFormat(std::string_view format) {
 bool IsNumberFormat(std::string_view format) { return format.find_first_of("90") != std::string_view::npos; }
 
 std::optional<std::string> NumberToChar(std::string_view format) {
-  const bool fill = !BeginsWith(format, "fm");
+  const bool fill = !text::StartsWithIgnoreCase(format, "fm");
   if (!fill) format.remove_prefix(2);
   int digits = 0, least_digits = 0, decimals = 0, least_decimals = 0, separators = 0;
   bool point = false;

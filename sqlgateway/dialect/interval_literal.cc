@@ -5,6 +5,7 @@
 #include <cmath>
 #include <utility>
 
+#include "common/text/ascii.h"
 #include "sqlgateway/dialect/literals.h"
 
 namespace tusk::sql::dialect {
@@ -103,7 +104,7 @@ class IntervalReader {
   std::string PeekWord() const {
     std::string word;
     for (size_t i = 0; i < text_.size() && std::isalpha(static_cast<unsigned char>(text_[i])) != 0; ++i)
-      word += static_cast<char>(std::tolower(static_cast<unsigned char>(text_[i])));
+      word += text::ToLower(text_[i]);
     return word;
   }
 
@@ -222,7 +223,7 @@ class IntervalReader {
       const std::optional<IntervalNumber> number = ReadSigned();
       if (!number || text_.empty()) return false;
       const std::string_view letters = time ? "HMS" : "YMWD";
-      const size_t which = letters.find(static_cast<char>(std::toupper(static_cast<unsigned char>(text_[0]))));
+      const size_t which = letters.find(text::ToUpper(text_[0]));
       if (which == letters.npos) return false;
       text_.remove_prefix(1);
       Add(*number, time ? kTimeUnits[which] : kDateUnits[which]);

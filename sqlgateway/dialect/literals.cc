@@ -1,23 +1,16 @@
 #include "sqlgateway/dialect/literals.h"
 
 #include <algorithm>
-#include <cctype>
 #include <vector>
 
+#include "common/text/ascii.h"
 #include "sqlgateway/dialect/bytea_literal.h"
 #include "sqlgateway/dialect/writer.h"
 
 namespace tusk::sql::dialect {
 namespace {
 
-std::string LowerTrimmed(std::string_view text) {
-  const auto space = [](char c) { return std::isspace(static_cast<unsigned char>(c)) != 0; };
-  while (!text.empty() && space(text.front())) text.remove_prefix(1);
-  while (!text.empty() && space(text.back())) text.remove_suffix(1);
-  std::string lower(text);
-  for (char& c : lower) c = static_cast<char>(std::tolower(static_cast<unsigned char>(c)));
-  return lower;
-}
+std::string LowerTrimmed(std::string_view text) { return text::ToLower(text::Trim(text)); }
 
 std::optional<std::string> BooleanLiteral(const std::string& word) {
   if (word.empty()) return std::nullopt;

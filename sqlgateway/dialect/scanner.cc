@@ -2,22 +2,22 @@
 
 #include <algorithm>
 
+#include "common/text/ascii.h"
+
 namespace tusk::sql::dialect {
 namespace {
 
-bool IsSqlDigit(char c) { return c >= '0' && c <= '9'; }
 bool BeginsWord(char c) { return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || c == '_' || (c & 0x80) != 0; }
-bool ContinuesWord(char c) { return BeginsWord(c) || IsSqlDigit(c) || c == '$'; }
+bool ContinuesWord(char c) { return BeginsWord(c) || text::IsDigit(c) || c == '$'; }
 bool IsSqlSpace(char c) { return c == ' ' || c == '\t' || c == '\n' || c == '\r' || c == '\f'; }
 bool IsOperatorCharacter(char c) { return c != '\0' && std::string_view("~!@#^&|`?+-*/%<>=").find(c) != std::string_view::npos; }
-char LowerSql(char c) { return c >= 'A' && c <= 'Z' ? static_cast<char>(c + ('a' - 'A')) : c; }
 
 }  // namespace
 
 bool Scanner::Is(const Token& token, std::string_view word) const {
   const std::string_view text = TextOf(token);
   return token.kind == Token::Kind::kWord && text.size() == word.size() &&
-         std::equal(text.begin(), text.end(), word.begin(), [](char a, char b) { return LowerSql(a) == b; });
+         std::equal(text.begin(), text.end(), word.begin(), [](char a, char b) { return text::ToLower(a) == b; });
 }
 
 void Scanner::SkipSpaceAndComments() {
@@ -78,7 +78,7 @@ size_t Scanner::NextPart(size_t end) const {
 size_t Scanner::EndOfDollarQuoted(size_t begin) const {
   size_t end = begin + 1;
   if (BeginsWord(At(end))) {
-    while (BeginsWord(At(end)) || IsSqlDigit(At(end))) ++end;
+    while (BeginsWord(At(end)) || text::IsDigit(At(end))) ++end;
   }
   if (At(end) != '$') return begin;
   const std::string_view tag = text_.substr(begin, end + 1 - begin);
@@ -88,17 +88,17 @@ size_t Scanner::EndOfDollarQuoted(size_t begin) const {
 
 size_t Scanner::EndOfNumber(size_t begin) const {
   size_t end = begin;
-  while (IsSqlDigit(At(end))) ++end;
+  while (text::IsDigit(At(end))) ++end;
   // 1..2 is a number, two dots and a number.
   if (At(end) == '.' && At(end + 1) != '.') {
     ++end;
-    while (IsSqlDigit(At(end))) ++end;
+    while (text::IsDigit(At(end))) ++end;
   }
-  if (LowerSql(At(end)) == 'e') {
+  if (text::ToLower(At(end)) == 'e') {
     const size_t exponent = end + (At(end + 1) == '+' || At(end + 1) == '-' ? 2 : 1);
-    if (IsSqlDigit(At(exponent))) {
+    if (text::IsDigit(At(exponent))) {
       end = exponent;
-      while (IsSqlDigit(At(end))) ++end;
+      while (text::IsDigit(At(end))) ++end;
     }
   }
   return end;
@@ -122,7 +122,7 @@ Token Scanner::Next() {
     at_ = std::min(std::max(end, begin + 1), text_.size());
     return Token{kind, begin, at_};
   };
-  const char first = text_[begin], prefix = LowerSql(first);
+  const char first = text_[begin], prefix = text::ToLower(first);
   if (first == '\'') return token(Token::Kind::kText, EndOfQuoted(begin, Quoting::kPlain));
   if (first == '"') return token(Token::Kind::kQuotedName, EndOfQuoted(begin, Quoting::kPlain));
   if (At(begin + 1) == '\'' && (prefix == 'e' || prefix == 'b' || prefix == 'x')) {
@@ -132,9 +132,9 @@ Token Scanner::Next() {
     return token(At(begin + 2) == '"' ? Token::Kind::kQuotedName : Token::Kind::kText, EndOfQuoted(begin + 2, Quoting::kPlain));
   }
   if (first == '$') {
-    if (IsSqlDigit(At(begin + 1))) {
+    if (text::IsDigit(At(begin + 1))) {
       size_t end = begin + 1;
-      while (IsSqlDigit(At(end))) ++end;
+      while (text::IsDigit(At(end))) ++end;
       return token(Token::Kind::kParameter, end);
     }
     const size_t end = EndOfDollarQuoted(begin);
@@ -145,7 +145,8 @@ Token Scanner::Next() {
     while (ContinuesWord(At(end))) ++end;
     return token(Token::Kind::kWord, end);
   }
-  if (IsSqlDigit(first) || (first == '.' && IsSqlDigit(At(begin + 1)))) return token(Token::Kind::kNumber, EndOfNumber(begin));
+  if (text::IsDigit(first) || (first == '.' && text::IsDigit(At(begin + 1))))
+    return token(Token::Kind::kNumber, EndOfNumber(begin));
   if (IsOperatorCharacter(first)) return token(Token::Kind::kOperator, EndOfOperator(begin));
   const std::string_view pair = text_.substr(begin, 2);
   return token(Token::Kind::kOther, begin + (pair == "::" || pair == ":=" || pair == ".." ? 2 : 1));

@@ -1,16 +1,11 @@
 #include <cstdint>
 #include <memory>
 
+#include "common/text/ascii.h"
 #include "sqlgateway/dialect/statements.h"
 
 namespace tusk::sql::dialect {
 namespace {
-
-std::string LowerWord(std::string_view text) {
-  std::string lower(text);
-  for (char& c : lower) c = c >= 'A' && c <= 'Z' ? static_cast<char>(c + ('a' - 'A')) : c;
-  return lower;
-}
 
 bool IsOn(const std::string& value) { return value == "true" || value == "on" || value == "1"; }
 
@@ -42,7 +37,7 @@ Understood TransactionStatement(const PgQuery__TransactionStmt& statement, Notes
 }
 
 Understood SetStatement(const PgQuery__VariableSetStmt& statement, Notes* notes) {
-  Set set{.name = LowerWord(statement.name), .local = statement.is_local != 0};
+  Set set{.name = text::ToLower(statement.name), .local = statement.is_local != 0};
   switch (statement.kind) {
     case PG_QUERY__VARIABLE_SET_KIND__VAR_RESET: return {"RESET", std::move(set)};
     case PG_QUERY__VARIABLE_SET_KIND__VAR_RESET_ALL: set.name = "all"; return {"RESET", std::move(set)};
@@ -79,7 +74,7 @@ Understood SetStatement(const PgQuery__VariableSetStmt& statement, Notes* notes)
 
 Understood ShowStatement(const PgQuery__VariableShowStmt& statement) {
   // For the grammar SHOW TABLES asks for a setting; whoever comes from another database means the tables.
-  const std::string name = LowerWord(statement.name);
+  const std::string name = text::ToLower(statement.name);
   if (name == "tables") {
     return {"SELECT", Query{"SELECT schemaname AS schema, tablename AS name FROM pgc.pg_tables WHERE schemaname NOT IN "
                             "('pg_catalog', 'information_schema') ORDER BY 1, 2"}};
@@ -132,7 +127,7 @@ Understood ExplainStatement(const PgQuery__ExplainStmt& statement, Notes* notes)
     } else if (name == "costs") {
       explain->costs = IsOn(value);
     } else if (name == "format") {
-      explain->format = LowerWord(value);
+      explain->format = text::ToLower(value);
     } else if (name != "buffers" && name != "timing" && name != "summary" && name != "settings" && name != "wal") {
       notes->Refuse(sqlstate::kSyntaxError, "unrecognized EXPLAIN option \"" + name + "\"");
     }

@@ -2,6 +2,8 @@
 
 #include <utility>
 
+#include "common/text/ascii.h"
+
 namespace tusk::sql::dialect {
 
 std::string DuckQuery(const Node& query, Notes* notes) {
@@ -68,8 +70,7 @@ Options OptionsOf(Nodes definitions) {
   for (const Node* node : definitions) {
     std::string name = node->def_elem->defname;
     if (std::string_view(node->def_elem->defnamespace) == "delta") name.insert(0, "delta.");
-    for (char& c : name) c = c >= 'A' && c <= 'Z' ? static_cast<char>(c + ('a' - 'A')) : c;
-    options.emplace_back(std::move(name), OptionValue(node->def_elem->arg));
+    options.emplace_back(text::ToLower(name), OptionValue(node->def_elem->arg));
   }
   return options;
 }

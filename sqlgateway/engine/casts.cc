@@ -10,6 +10,7 @@
 #include <duckdb/common/vector/string_vector.hpp>
 #include <duckdb/function/cast/cast_function_set.hpp>
 #include <duckdb/function/cast_rules.hpp>
+#include "common/text/ascii.h"
 #include "sqlgateway/engine/bytea_concat.h"
 #include "sqlgateway/engine/errors.h"
 #include "sqlgateway/engine/exact_numbers.h"
@@ -102,9 +103,7 @@ constexpr std::string_view kTypeOf = sizeof(Number) == 2   ? "smallint"
 // The code of what is wrong with the text, or "".
 template <class Number>
 std::string_view ReadInteger(std::string_view text, Number* number) {
-  constexpr std::string_view kBlanks = " \t\n\r\v\f";
-  const size_t begin = std::min(text.find_first_not_of(kBlanks), text.size());
-  text = text.substr(begin, text.find_last_not_of(kBlanks) + 1 - begin);
+  text = text::Trim(text);
   if (text.starts_with('+') && !text.starts_with("+-")) text.remove_prefix(1);
   const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), *number);
   if (error == std::errc::invalid_argument || end != text.data() + text.size()) return sqlstate::kInvalidText;

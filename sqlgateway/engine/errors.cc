@@ -1,13 +1,14 @@
 #include "sqlgateway/engine/errors.h"
 
 #include <algorithm>
-#include <cctype>
 #include <cstdlib>
 #include <optional>
 #include <regex>
 #include <string>
 
 #include <duckdb/common/exception.hpp>
+
+#include "common/text/ascii.h"
 
 namespace tusk::sql::engine {
 namespace {
@@ -159,8 +160,7 @@ std::optional<SqlError> LineError(const std::string& raw) {
   const std::string wanted = after("Expected Number of Columns: ", " "), found = after("Found: ", "\n");
   if (const std::string value = after("Could not convert string \"", "\" to '");
       raw.find("Could not convert string \"") != raw.npos) {
-    std::string type = after("\" to '", "'");
-    std::transform(type.begin(), type.end(), type.begin(), [](unsigned char c) { return std::tolower(c); });
+    std::string type = text::ToLower(after("\" to '", "'"));
     const bool is_temporal = type == "date" || type == "interval" || type.starts_with("time");
     error.code = is_temporal ? sqlstate::kInvalidDatetime : sqlstate::kInvalidText;
     error.message = "invalid input syntax for type " + type + ": \"" + value + "\"";

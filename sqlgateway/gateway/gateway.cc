@@ -18,6 +18,7 @@
 #include "common/net/wire_security.h"
 #include "common/runtime/loop_thread.h"
 #include "common/runtime/task_group.h"
+#include "common/text/ascii.h"
 #include "sqlgateway/gateway/pages.h"
 #include "sqlgateway/gateway/session.h"
 #include "sqlgateway/gateway/upkeep.h"
@@ -53,7 +54,7 @@ Workers::Options WorkerOptions(const config::Config& config, const std::string& 
   for (const auto& setting : config.Show()) {  // flags of this process are theirs, too
     if (setting.origin != "flag") continue;
     std::string name = "TUSK_" + setting.name;
-    for (char& c : name) c = c == '.' ? '_' : static_cast<char>(std::toupper(static_cast<unsigned char>(c)));
+    for (char& c : name) c = c == '.' ? '_' : text::ToUpper(c);
     options.environment.push_back(name + "=" + setting.value);
   }
   return options;

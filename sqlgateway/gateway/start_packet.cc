@@ -5,18 +5,13 @@
 
 #include "common/base/byte_codec.h"
 #include "common/base/try.h"
+#include "common/text/ascii.h"
 
 namespace tusk::sql::gateway {
 namespace {
 
 constexpr uint32_t kTlsCode = 80877103, kGssCode = 80877104, kCancelCode = 80877102;
 constexpr size_t kLengthBytes = 4, kLeastBytes = 8, kCancelBytes = 16;
-
-std::string LowerCase(std::string_view text) {
-  std::string out(text);
-  std::transform(out.begin(), out.end(), out.begin(), [](unsigned char c) { return static_cast<char>(std::tolower(c)); });
-  return out;
-}
 
 // As a shell would, with a backslash before a blank that is meant.
 std::vector<std::string> Words(std::string_view text) {
@@ -50,7 +45,7 @@ Status TakeOptions(std::string_view text, StartPacket* packet) {
     const size_t equal = word.find('=');
     if (equal == word.npos || equal == 0)
       return InvalidArgument("the option \"" + word + "\" needs a value; write -c NAME=VALUE");
-    std::string name = LowerCase(word.substr(0, equal));
+    std::string name = text::ToLower(word.substr(0, equal));
     std::replace(name.begin(), name.end(), '-', '_');
     packet->settings[name] = word.substr(equal + 1);
   }
@@ -82,7 +77,7 @@ Status TakeParameters(std::string_view bytes, StartPacket* packet) {
     } else if (name.starts_with("_pq_.")) {
       packet->unknown.emplace_back(name);
     } else {
-      packet->settings[LowerCase(name)] = value;
+      packet->settings[text::ToLower(name)] = value;
     }
   }
   if (!bytes.empty()) return InvalidArgument("the start packet goes on behind its end");

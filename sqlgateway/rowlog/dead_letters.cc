@@ -1,11 +1,10 @@
 #include "sqlgateway/rowlog/dead_letters.h"
 
-#include <strings.h>
-
 #include <cstring>
 
 #include "common/base/random.h"
 #include "common/base/try.h"
+#include "common/text/ascii.h"
 #include "sqlgateway/tables/conflict.h"
 
 namespace tusk::sql::rowlog {
@@ -29,7 +28,7 @@ tables::Metadata DeadLetterColumns(const std::string& table_id) {
 std::optional<bool> ParseSwitch(const std::string& word) {
   static constexpr const char* kWords[] = {"false", "true", "f", "t", "0", "1", "no", "yes", "n", "y", "off", "on"};
   for (size_t i = 0; i < std::size(kWords); ++i) {
-    if (word.size() == std::strlen(kWords[i]) && ::strcasecmp(kWords[i], word.c_str()) == 0) return i % 2 == 1;
+    if (text::EqualsIgnoreCase(kWords[i], word)) return i % 2 == 1;
   }
   return std::nullopt;
 }

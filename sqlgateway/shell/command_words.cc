@@ -1,21 +1,16 @@
 #include "sqlgateway/shell/command_words.h"
 
 #include <algorithm>
-#include <cctype>
 #include <cstdlib>
 #include <optional>
 
 #include "common/base/try.h"
+#include "common/text/ascii.h"
 
 namespace tusk::sql::shell {
 namespace {
 
 constexpr std::string_view kBlanks = " \t\r\n\f\v";
-
-bool EqualsIgnoringCase(std::string_view a, std::string_view b) {
-  return std::equal(a.begin(), a.end(), b.begin(), b.end(),
-                    [](unsigned char x, unsigned char y) { return std::tolower(x) == std::tolower(y); });
-}
 
 // Takes a text in single quotes off the front.
 std::string TakeQuoted(std::string_view* rest) {
@@ -110,7 +105,7 @@ NamePattern ParseNamePattern(std::string_view text) {
       pattern.name += c == '*' ? '%' : '_';
     } else {
       if (c == '%' || c == '_' || c == '!') pattern.name += '!';
-      pattern.name += quoted ? c : static_cast<char>(std::tolower(static_cast<unsigned char>(c)));
+      pattern.name += quoted ? c : text::ToLower(c);
     }
   }
   return pattern;
@@ -128,8 +123,8 @@ Result<CopyOrder> ParseCopyOrder(std::string_view arguments) {
   while (true) {
     const std::string_view word = TakeSqlWord(&rest);
     if (word.empty()) return InvalidArgument(kUsage);
-    if (!source.empty() && (EqualsIgnoringCase(word, "from") || EqualsIgnoringCase(word, "to"))) {
-      order.from = EqualsIgnoringCase(word, "from");
+    if (!source.empty() && (text::EqualsIgnoreCase(word, "from") || text::EqualsIgnoreCase(word, "to"))) {
+      order.from = text::EqualsIgnoreCase(word, "from");
       break;
     }
     source.append(source.empty() ? "" : " ").append(word);
@@ -139,7 +134,7 @@ Result<CopyOrder> ParseCopyOrder(std::string_view arguments) {
   const bool quoted = rest.starts_with('\'');
   order.path = take_path();
   if (order.path.empty()) return InvalidArgument(kUsage);
-  const auto is = [&](std::string_view word) { return !quoted && EqualsIgnoringCase(order.path, word); };
+  const auto is = [&](std::string_view word) { return !quoted && text::EqualsIgnoreCase(order.path, word); };
   if (is("program")) {
     SkipBlanks(&rest);
     if (!rest.starts_with('\''))

@@ -4,6 +4,7 @@
 #include <array>
 #include <cctype>
 
+#include "common/text/ascii.h"
 #include "sqlgateway/shell/command_words.h"
 
 namespace tusk::sql::shell {
@@ -28,12 +29,6 @@ constexpr auto kCommandNames = std::to_array<std::string_view>(
     {"\\!",  "\\?",  "\\a",    "\\c", "\\cd",   "\\conninfo",   "\\copy",   "\\d",  "\\df",    "\\di", "\\dn",
      "\\dt", "\\du", "\\dv",   "\\e", "\\echo", "\\errverbose", "\\g",      "\\gx", "\\h",     "\\i",  "\\l",
      "\\o",  "\\p",  "\\pset", "\\q", "\\r",    "\\t",          "\\timing", "\\w",  "\\watch", "\\x"});
-
-std::string InLowerCase(std::string_view text) {
-  std::string lower(text);
-  std::transform(lower.begin(), lower.end(), lower.begin(), [](unsigned char c) { return static_cast<char>(std::tolower(c)); });
-  return lower;
-}
 
 bool BelongsToName(char c) {
   return std::isalnum(static_cast<unsigned char>(c)) != 0 || c == '_' || c == '$' || static_cast<uint8_t>(c) >= 0x80;
@@ -64,7 +59,7 @@ std::vector<std::string> Tokens(std::string_view text) {
 }
 
 bool IsOneOf(std::string_view token, std::initializer_list<std::string_view> words) {
-  const std::string lower = InLowerCase(token);
+  const std::string lower = text::ToLower(token);
   return std::find(words.begin(), words.end(), lower) != words.end();
 }
 
@@ -125,7 +120,7 @@ template <class Names>
 std::vector<std::string> BeginningWith(std::string_view lower_word, const Names& names) {
   std::vector<std::string> found;
   for (const auto& name : names) {
-    if (InLowerCase(name).starts_with(lower_word)) found.emplace_back(name);
+    if (text::ToLower(name).starts_with(lower_word)) found.emplace_back(name);
   }
   return found;
 }
@@ -155,7 +150,7 @@ CompletionPlace FindCompletionPlace(std::string_view before, std::string_view af
   if (!place.qualifier.empty()) {
     place.columns = place.relations = true;
     const auto named = std::find_if(tables.begin(), tables.end(), [&](const NamedTable& one) {
-      return InLowerCase(one.alias) == InLowerCase(place.qualifier) || InLowerCase(one.table) == InLowerCase(place.qualifier);
+      return text::EqualsIgnoreCase(one.alias, place.qualifier) || text::EqualsIgnoreCase(one.table, place.qualifier);
     });
     if (named != tables.end()) {
       place.tables = {named->table};
@@ -182,20 +177,22 @@ std::vector<std::string> MatchingKeywords(std::string_view word, std::string_vie
     all.emplace_back(keywords.substr(at, end - at));
     at = end + 1;
   }
-  auto found = BeginningWith(InLowerCase(word), all);
+  auto found = BeginningWith(text::ToLower(word), all);
   const bool upper = !word.empty() && std::isupper(static_cast<unsigned char>(word[0])) != 0;
-  if (!upper) std::transform(found.begin(), found.end(), found.begin(), InLowerCase);
+  if (!upper) {
+    for (std::string& each : found) each = text::ToLower(each);
+  }
   return found;
 }
 
-std::vector<std::string> MatchingCommands(std::string_view word) { return BeginningWith(InLowerCase(word), kCommandNames); }
+std::vector<std::string> MatchingCommands(std::string_view word) { return BeginningWith(text::ToLower(word), kCommandNames); }
 
 std::vector<std::string> MatchingNames(std::string_view word, const std::vector<std::string>& names) {
   const bool quoted = word.starts_with('"');
   if (quoted) word.remove_prefix(1);
   std::vector<std::string> found;
   for (const std::string& name : names) {
-    if (quoted ? name.starts_with(word) : InLowerCase(name).starts_with(InLowerCase(word))) found.push_back(QuoteName(name));
+    if (quoted ? name.starts_with(word) : text::StartsWithIgnoreCase(name, word)) found.push_back(QuoteName(name));
   }
   std::sort(found.begin(), found.end());
   found.erase(std::unique(found.begin(), found.end()), found.end());

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <array>
 
+#include "common/text/ascii.h"
+
 namespace tusk::sql::shell {
 namespace {
 
@@ -10,8 +12,6 @@ bool IsBlank(char c) { return c == ' ' || (c >= '\t' && c <= '\r'); }
 bool BeginsName(char c) {
   return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || c == '_' || static_cast<uint8_t>(c) >= 0x80;
 }
-bool IsDigit(char c) { return c >= '0' && c <= '9'; }
-char Lower(char c) { return c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c; }
 
 // Their arguments go to the end of the line, whatever backslashes are in them.
 bool TakesWholeLine(std::string_view command) {
@@ -117,9 +117,9 @@ bool ScriptScanner::ScanInside() {
 
 void ScriptScanner::ScanWord() {
   size_t size = 1;
-  while (BeginsName(At(size)) || IsDigit(At(size)) || At(size) == '$') ++size;
+  while (BeginsName(At(size)) || text::IsDigit(At(size)) || At(size) == '$') ++size;
   std::string word = input_.substr(at_, size);
-  std::transform(word.begin(), word.end(), word.begin(), Lower);
+  word = text::ToLower(word);
   Take(size);
   has_words_ = true;
   if (word == "e" && At(0) == '\'') {
@@ -136,7 +136,7 @@ void ScriptScanner::ScanWord() {
 
 void ScriptScanner::ScanDollar() {
   size_t size = 1;
-  while (BeginsName(At(size)) || (size > 1 && IsDigit(At(size)))) ++size;
+  while (BeginsName(At(size)) || (size > 1 && text::IsDigit(At(size)))) ++size;
   has_words_ = true;
   if (At(size) != '$') return Take(1);  // $1, or an operator
   tag_ = input_.substr(at_, size + 1);
@@ -208,8 +208,8 @@ std::optional<ScriptPart> ScriptScanner::Next() {
       if (c == ')' && parentheses_ > 0) --parentheses_;
       size_t size = 1;
       // 1e5 is no name, and what follows a number is no dollar quote.
-      if (IsDigit(c)) {
-        while (IsDigit(At(size)) || BeginsName(At(size))) ++size;
+      if (text::IsDigit(c)) {
+        while (text::IsDigit(At(size)) || BeginsName(At(size))) ++size;
       }
       Take(size);
     }

@@ -1,8 +1,8 @@
 // What \? and \h say.
 #include <algorithm>
 #include <array>
-#include <cctype>
 
+#include "common/text/ascii.h"
 #include "sqlgateway/shell/backslash.h"
 
 namespace tusk::sql::shell {
@@ -102,8 +102,7 @@ std::string CommandHelp() {
 }
 
 std::string StatementHelp(const std::string& words) {
-  std::string upper;
-  for (const char c : words) upper += static_cast<char>(std::toupper(static_cast<unsigned char>(c)));
+  std::string upper = text::ToUpper(words);
   while (upper.ends_with(';') || upper.ends_with(' ')) upper.pop_back();
   std::string text;
   if (upper.empty()) {

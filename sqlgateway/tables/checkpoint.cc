@@ -1,13 +1,12 @@
 #include "sqlgateway/tables/checkpoint.h"
 
-#include <strings.h>
-
 #include <algorithm>
 #include <deque>
 #include <map>
 
 #include "common/base/json_writer.h"
 #include "common/base/try.h"
+#include "common/text/ascii.h"
 #include "sqlgateway/tables/log_reader.h"
 
 namespace tusk::sql::tables {
@@ -20,8 +19,8 @@ std::string ConfigurationOf(const Metadata& metadata, const std::string& key) {
   auto found = metadata.configuration.find(key);
   // ALTER TABLE of an earlier release stored the names of properties in lower case.
   if (found == metadata.configuration.end())
-    found = std::ranges::find_if(metadata.configuration,
-                                 [&](const auto& entry) { return ::strcasecmp(entry.first.c_str(), key.c_str()) == 0; });
+    found =
+        std::ranges::find_if(metadata.configuration, [&](const auto& entry) { return text::EqualsIgnoreCase(entry.first, key); });
   return found == metadata.configuration.end() ? "" : found->second;
 }
 
@@ -111,7 +110,7 @@ Status PointAt(dfs::FileSystem& fs, const std::string& folder, int64_t version, 
 }
 
 Status CleanLog(dfs::FileSystem& fs, const std::string& folder, const Metadata& metadata) {
-  if (::strcasecmp(ConfigurationOf(metadata, "delta.enableExpiredLogCleanup").c_str(), "false") == 0) return OkStatus();
+  if (text::EqualsIgnoreCase(ConfigurationOf(metadata, "delta.enableExpiredLogCleanup"), "false")) return OkStatus();
   const int64_t kept_ms = IntervalSetting(metadata, "delta.logRetentionDuration", 30 * kDayMillis);
   TUSK_ASSIGN(const std::vector<LogFile> files, ListLog(fs, folder, ""));
   for (const std::string& name : ExpiredLogFiles(files, kept_ms)) {
@@ -182,7 +181,7 @@ int64_t IntervalSetting(const Metadata& metadata, const std::string& key, int64_
                                                                      {"day", kDayMillis}, {"week", 7 * kDayMillis}};
   std::string text = ConfigurationOf(metadata, key);
   if (text.empty()) return otherwise_ms;
-  std::ranges::transform(text, text.begin(), [](unsigned char c) { return std::tolower(c); });
+  text = text::ToLower(text);
   constexpr std::string_view kWord = "interval ";
   const char* at = text.c_str() + (text.starts_with(kWord) ? kWord.size() : 0);
   char* end = nullptr;

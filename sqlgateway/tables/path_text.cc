@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <cstddef>
 
+#include "common/text/ascii.h"
+
 namespace tusk::sql::tables {
 
 namespace {
@@ -10,13 +12,6 @@ namespace {
 constexpr std::string_view kPathHexDigits = "0123456789ABCDEF";
 
 bool IsLetterOrDigit(char c) { return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9'); }
-
-int HexValue(char c) {
-  if (c >= '0' && c <= '9') return c - '0';
-  if (c >= 'a' && c <= 'f') return c - 'a' + 10;
-  if (c >= 'A' && c <= 'F') return c - 'A' + 10;
-  return -1;
-}
 
 // The length of "scheme:" before a slash, which an escaped colon would make part of a name; 0: a path without one.
 size_t SchemeLength(std::string_view path) {
@@ -51,7 +46,7 @@ std::string DecodePath(std::string_view text) {
   path.reserve(text.size());
   for (size_t at = 0; at < text.size(); ++at) {
     if (text[at] == '%' && at + 2 < text.size()) {
-      const int high = HexValue(text[at + 1]), low = HexValue(text[at + 2]);
+      const int high = text::HexDigitValue(text[at + 1]), low = text::HexDigitValue(text[at + 2]);
       if (high >= 0 && low >= 0) {
         path.push_back(static_cast<char>(high * 16 + low));
         at += 2;

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "common/base/result.h"
+#include "common/text/ascii.h"
 #include "sqlgateway/dialect/name.h"
 #include "sqlgateway/protocol/sql_error.h"
 
@@ -27,7 +28,7 @@ inline dialect::Name ParseQualifiedName(const std::string& written) {
     } else if (c == '.' && !quoted) {
       parts.emplace_back();
     } else {
-      parts.back() += quoted || c < 'A' || c > 'Z' ? c : static_cast<char>(c + ('a' - 'A'));
+      parts.back() += quoted ? c : text::ToLower(c);
     }
   }
   return {parts.size() > 1 ? parts[parts.size() - 2] : "", parts.back()};

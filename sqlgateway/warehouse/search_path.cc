@@ -1,7 +1,8 @@
 #include "sqlgateway/warehouse/search_path.h"
 
-#include <cctype>
 #include <utility>
+
+#include "common/text/ascii.h"
 
 namespace tusk::sql::warehouse {
 
@@ -17,7 +18,7 @@ std::vector<std::string> ParseSearchPath(std::string_view text, const std::strin
       ++at;
     } else {
       for (; at < text.size() && text[at] != ',' && text[at] != ' '; ++at)
-        name += static_cast<char>(std::tolower(static_cast<unsigned char>(text[at])));
+        name += text::ToLower(text[at]);
     }
     if (name == "$user") name = user;
     if (!name.empty()) path.push_back(std::move(name));

@@ -1,12 +1,11 @@
 #include "sqlgateway/worker/authorize.h"
 
-#include <strings.h>
-
 #include <algorithm>
 #include <set>
 #include <vector>
 
 #include "common/base/try.h"
+#include "common/text/ascii.h"
 #include "sqlgateway/dialect/scanner.h"
 #include "sqlgateway/warehouse/column_grants.h"
 #include "sqlgateway/warehouse/field_properties.h"
@@ -53,7 +52,7 @@ bool MentionsWholeRow(const std::string& sql, const std::string& alias) {
   words.resize(words.size() + 2);
   const std::string quoted = engine::QuoteName(alias);
   for (size_t i = 0; i + 2 < words.size(); ++i) {
-    if (::strcasecmp(words[i].c_str(), alias.c_str()) != 0 && ::strcasecmp(words[i].c_str(), quoted.c_str()) != 0) continue;
+    if (!text::EqualsIgnoreCase(words[i], alias) && !text::EqualsIgnoreCase(words[i], quoted)) continue;
     if (words[i + 1] != "." || words[i + 2].starts_with('*')) return true;
   }
   return false;

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "common/base/try.h"
+#include "common/text/ascii.h"
 #include "sqlgateway/catalog/stored_privileges.h"
 #include "sqlgateway/dialect/system_names.h"
 #include "sqlgateway/warehouse/column_grants.h"
@@ -47,10 +48,7 @@ Result<PrivilegeQuestion> ParsePrivilegeQuestion(const std::string& kind, const 
   PrivilegeQuestion question;
   std::istringstream parts(text + ",");
   for (std::string part; std::getline(parts, part, ',');) {
-    std::string name = part;
-    for (char& c : name) c = static_cast<char>(std::tolower(static_cast<unsigned char>(c)));
-    name.erase(0, name.find_first_not_of(' '));
-    name.erase(name.find_last_not_of(' ') + 1);
+    std::string name = text::ToLower(text::TrimSpaces(part));
     const bool option = name.ends_with(" with grant option") || (kind == "role" && name.ends_with(" with admin option"));
     if (option) name.resize(name.rfind(" with "));
     if (accepted == kAcceptedPrivileges.end() || name.find(' ') != name.npos ||

@@ -1,9 +1,9 @@
 #include "sqlgateway/worker/settings.h"
 
 #include <algorithm>
-#include <cctype>
 #include <charconv>
 
+#include "common/text/ascii.h"
 #include "sqlgateway/protocol/server_version.h"
 #include "sqlgateway/protocol/sql_error.h"
 #include "sqlgateway/warehouse/search_path.h"
@@ -52,12 +52,6 @@ constexpr SessionSetting kSettings[] = {
     {"xmloption", "content", "enum", "Not used."},
 };
 
-std::string Lower(std::string_view text) {
-  std::string lower(text);
-  std::transform(lower.begin(), lower.end(), lower.begin(), [](unsigned char c) { return std::tolower(c); });
-  return lower;
-}
-
 const SessionSetting* Known(const std::string& name) {
   for (const SessionSetting& setting : kSettings) {
     if (setting.name == name) return &setting;
@@ -86,7 +80,7 @@ Status Bad(std::string_view name, std::string_view value, std::string hint = {})
 std::span<const SessionSetting> KnownSettings() { return kSettings; }
 
 std::optional<std::string> SettingOf(const SessionState& state, std::string_view name) {
-  std::string lower = Lower(name);
+  std::string lower = text::ToLower(name);
   if (lower == "session_authorization") return state.user;
   if (lower == "time zone") lower = "timezone";
   if (const auto set = state.settings.find(lower); set != state.settings.end()) return set->second;
@@ -97,7 +91,7 @@ std::optional<std::string> SettingOf(const SessionState& state, std::string_view
 }
 
 Status ChangeSetting(std::string_view name, const std::optional<std::string>& value, SessionState* state) {
-  const std::string lower = Lower(name);
+  const std::string lower = text::ToLower(name);
   const SessionSetting* known = Known(lower);
   if (known == nullptr && lower.find('.') == lower.npos) {
     // Settings that PostgreSQL has and that mean nothing here are taken, so that tools go on; others would hide a slip of the pen.
@@ -136,7 +130,7 @@ Status ChangeSetting(std::string_view name, const std::optional<std::string>& va
     return OkStatus();
   }
   std::string text = *value;
-  const std::string small = Lower(text);
+  const std::string small = text::ToLower(text);
   if (known != nullptr && known->type == "bool") {
     const auto truth = SettingTruth(small);
     if (!truth)

@@ -1,11 +1,11 @@
 // -count: directories, files and bytes.
 #include <algorithm>
 #include <array>
-#include <cctype>
 #include <cstdio>
 #include <sstream>
 
 #include "common/base/json_writer.h"
+#include "common/text/ascii.h"
 #include "dfs/shell/format.h"
 #include "dfs/shell/verb.h"
 
@@ -31,8 +31,7 @@ std::string QuotaColumns(int64_t limit, int64_t used, int limit_width, int left_
 
 // Of -t: "ssd,disk", all. kInvalidArgument.
 Result<std::vector<StorageType>> TypesOf(const std::string& text) {
-  std::string lower = text;
-  std::transform(lower.begin(), lower.end(), lower.begin(), [](unsigned char c) { return std::tolower(c); });
+  std::string lower = text::ToLower(text);
   if (lower.empty() || lower == "all") return std::vector{StorageType::kSsd, StorageType::kDisk, StorageType::kArchive};
   std::vector<StorageType> types;
   std::istringstream names(text);

@@ -1,13 +1,12 @@
 #include "ingest/write_api/rows/column.h"
 
-#include <strings.h>
-
 #include <algorithm>
 #include <boost/json.hpp>
 #include <cstdio>
 
 #include "common/base/try.h"
 #include "common/base/units.h"
+#include "common/text/ascii.h"
 #include "sqlgateway/rowlog/dead_letters.h"
 #include "sqlgateway/tables/protocol_rules.h"
 #include "sqlgateway/tables/schema_text.h"
@@ -141,9 +140,7 @@ std::string Column::TypeName() const {
 int Column::PlaceOf(std::string_view field) const {
   auto found = std::ranges::find(children, field, &Column::name);
   if (found == children.end()) {
-    found = std::ranges::find_if(children, [&](const Column& child) {
-      return child.name.size() == field.size() && ::strncasecmp(child.name.data(), field.data(), field.size()) == 0;
-    });
+    found = std::ranges::find_if(children, [&](const Column& child) { return text::EqualsIgnoreCase(child.name, field); });
   }
   return found == children.end() ? -1 : static_cast<int>(found - children.begin());
 }

@@ -6,6 +6,7 @@
 
 #include "common/base/json_text.h"
 #include "common/base/utf8.h"
+#include "common/text/ascii.h"
 #include "common/text/calendar.h"
 #include "ingest/write_api/rows/base64.h"
 #include "ingest/write_api/rows/civil_time.h"
@@ -174,7 +175,7 @@ Misfit FitUuid(const Column& column, const Scalar& value, rowlog::Packer& out) {
   std::string digits(value.text);
   std::erase(digits, '-');
   if (digits.size() != 32 || digits.find_first_not_of("0123456789abcdefABCDEF") != digits.npos) return "32 hexadecimal digits";
-  for (char& digit : digits) digit = static_cast<char>(std::tolower(digit));  // keys of maps are compared as they are here
+  for (char& digit : digits) digit = text::ToLower(digit);  // keys of maps are compared as they are here
   return FitText(column, {.text = digits}, out);
 }
 

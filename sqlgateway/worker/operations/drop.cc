@@ -1,6 +1,7 @@
 #include <algorithm>
 
 #include "common/base/try.h"
+#include "common/text/ascii.h"
 #include "sqlgateway/warehouse/row_log.h"
 #include "sqlgateway/warehouse/sequences.h"
 #include "sqlgateway/worker/authorize.h"
@@ -54,8 +55,7 @@ Status DropRelation(Work& work, const dialect::Drop& drop, const dialect::Name& 
     return OkStatus();
   }
   if (const ObjectKind kind = KindOf(*found); kind != drop.kind) {
-    std::string statement = WordOf(kind);
-    for (char& c : statement) c = static_cast<char>(c - 'a' + 'A');
+    const std::string statement = text::ToUpper(WordOf(kind));
     return Refuse(sqlstate::kWrongObjectType, "\"" + name.name + "\" is not a " + what,
                   "Use DROP " + statement + " to remove a " + WordOf(kind) + ".");
   }
