@@ -17,8 +17,7 @@ std::vector<std::string> ParseSearchPath(std::string_view text, const std::strin
         name += text[at];
       ++at;
     } else {
-      for (; at < text.size() && text[at] != ',' && text[at] != ' '; ++at)
-        name += text::ToLower(text[at]);
+      for (; at < text.size() && text[at] != ',' && text[at] != ' '; ++at) name += text::ToLower(text[at]);
     }
     if (name == "$user") name = user;
     if (!name.empty()) path.push_back(std::move(name));
