@@ -12,6 +12,7 @@ list(APPEND CMAKE_MODULE_PATH ${CMAKE_SOURCE_DIR}/cmake)
 
 include(TuskToolchain)
 include(TuskPackages)
+include(TuskPgQuery)
 include(TuskDuckdb)
 include(TuskGrpc)
 include(TuskBundles)

@@ -1,6 +1,8 @@
 # TUSK_HAS_INGEST says whether there is all that `tusk ingest` needs: the SQL engine and gRPC.
 # tusk_proto(NAME a.proto ...): generated C++ of messages and services, included as "<folder>/a.pb.h" and "<folder>/a.grpc.pb.h".
-pkg_check_modules(grpc QUIET grpc++ protobuf)
+if(TUSK_HAS_SQL)  # this takes pkg-config long on Debian 13
+  pkg_check_modules(grpc QUIET grpc++ protobuf)
+endif()
 find_program(TUSK_PROTOC protoc)
 find_program(TUSK_GRPC_PLUGIN grpc_cpp_plugin)
 set(TUSK_HAS_INGEST OFF)

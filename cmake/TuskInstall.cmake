@@ -106,8 +106,7 @@ if(TUSK_HAS_SQL)
   endif()
   install(TARGETS ${tusk_sql_programs} RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR} COMPONENT tusk)
   # Where the programs look for it (INSTALL_RPATH), and TaskTrackers for those of jobs.
-  get_target_property(duckdb_library tusk_duckdb IMPORTED_LOCATION)
-  install(PROGRAMS ${duckdb_library} DESTINATION lib/tusk COMPONENT tusk)
+  install(PROGRAMS ${duckdb_file} DESTINATION lib/tusk RENAME ${duckdb_soname} COMPONENT tusk)
   # Jobs and streams on tables.
   set(tusk_sql_libraries tusk_bundle_sql tusk_bundle_tables tusk_sqlgateway_api tusk_sqlgateway_batch_plan tusk_sqlgateway_catalog tusk_sqlgateway_dialect
     tusk_sqlgateway_engine tusk_sqlgateway_files tusk_sqlgateway_jobs tusk_sqlgateway_protocol tusk_sqlgateway_rowlog tusk_sqlgateway_tables tusk_sqlgateway_warehouse

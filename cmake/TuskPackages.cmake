@@ -1,7 +1,7 @@
-# Debian 12's packages under one name each; cluster/setup installs them.
+# Debian's packages under one name each; cluster/setup installs them.
 find_package(Threads REQUIRED)
 find_package(CapnProto REQUIRED)
-find_package(Boost 1.81 EXACT REQUIRED)
+find_package(Boost 1.81 CONFIG REQUIRED)
 find_package(leveldb REQUIRED)
 find_package(glog REQUIRED)
 find_package(GTest REQUIRED)
@@ -40,7 +40,12 @@ if(NOT TUSK_SANITIZE)
   endforeach()
   target_link_options(tusk_archives INTERFACE -static-libstdc++ -static-libgcc -no-pie)
   # Only for programs that use Kafka: it has functions of the same names as libpg_query. It needs libsasl2, which stays shared for the sake of its plugins.
-  find_library(TUSK_ARCHIVE_rdkafka librdkafka.a)
+  if(curl IN_LIST rdkafka_STATIC_LIBRARIES)
+    # Debian 13's archive needs libcurl and all that it needs, so the shared library is used. That must call the shared OpenSSL alone, not parts of ours.
+    target_link_options(tusk_archives INTERFACE LINKER:--exclude-libs=ALL)
+  else()
+    find_library(TUSK_ARCHIVE_rdkafka librdkafka.a)
+  endif()
   find_library(TUSK_SASL sasl2)
   mark_as_advanced(TUSK_ARCHIVE_rdkafka TUSK_SASL)
 endif()

@@ -1,14 +1,23 @@
 # Compiler flags, sanitizers, linker and compiler cache; every target gets them through tusk_flags.
 set(TUSK_SANITIZE "" CACHE STRING "Sanitizers for -fsanitize=, empty for none")
 option(TUSK_COVERAGE "Instrument for gcov" OFF)
+option(TUSK_WERROR "Treat compiler warnings as errors; the environment variable TUSK_WERROR=1 turns it on" OFF)
+if("$ENV{TUSK_WERROR}")
+  set_property(CACHE TUSK_WERROR PROPERTY VALUE ON)
+endif()
 
 add_library(tusk_flags INTERFACE)
 add_library(tusk::flags ALIAS tusk_flags)
 target_include_directories(tusk_flags INTERFACE ${CMAKE_SOURCE_DIR} ${CMAKE_BINARY_DIR}/gen)
 target_compile_options(tusk_flags INTERFACE
-  -Wall -Wextra -Wshadow -Wnon-virtual-dtor -Woverloaded-virtual -Wimplicit-fallthrough -Werror
-  # crc32c and the radix sort use SSE4.2 and popcount; every x86-64 server since 2009 has them.
-  -msse4.2 -mpopcnt)
+  -Wall -Wextra -Wshadow -Wnon-virtual-dtor -Woverloaded-virtual -Wimplicit-fallthrough)
+if(CMAKE_SYSTEM_PROCESSOR STREQUAL "x86_64")
+  # Every x86-64 server since 2009 has these instructions.
+  target_compile_options(tusk_flags INTERFACE -msse4.2 -mpopcnt)
+else()
+  # The same results as on x86-64, where char is signed and a multiplication is rounded before an addition.
+  target_compile_options(tusk_flags INTERFACE -fsigned-char -ffp-contract=off)
+endif()
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   # g++ 12 reports both inside libstdc++ and Asio for code that is right (gcc bugs 105329, 105562).
   target_compile_options(tusk_flags INTERFACE -Wno-restrict -Wno-maybe-uninitialized)
@@ -49,6 +58,10 @@ if(TUSK_CCACHE)
       CCACHE_SLOPPINESS=pch_defines,time_macros,include_file_mtime,include_file_ctime ${TUSK_CCACHE})
   set(CMAKE_C_COMPILER_LAUNCHER ${launcher})
   set(CMAKE_CXX_COMPILER_LAUNCHER ${launcher})
+endif()
+if(TUSK_WERROR)
+  list(PREPEND CMAKE_C_COMPILER_LAUNCHER ${CMAKE_SOURCE_DIR}/cmake/fail_on_warning)
+  list(PREPEND CMAKE_CXX_COMPILER_LAUNCHER ${CMAKE_SOURCE_DIR}/cmake/fail_on_warning)
 endif()
 
 # Fault points exist in every build but release.

@@ -1,6 +1,6 @@
 #include "common/net/wide_aes.h"
 
-#if __has_include(<intel-ipsec-mb.h>)
+#if defined(__x86_64__) && __has_include(<intel-ipsec-mb.h>)
 
 #include <cpuid.h>
 #include <dlfcn.h>
@@ -32,6 +32,7 @@ bool HasVectorAes() {
 }
 
 const IMB_MGR* LoadMultiBuffer() {
+  if (IMB_VERSION_NUM >= IMB_VERSION(2, 0, 0)) return nullptr;  // these headers do not describe the library that is loaded below
   if (!__builtin_cpu_supports("avx512f") || !HasVectorAes()) return nullptr;
   void* const library = ::dlopen("libIPSec_MB.so.1", RTLD_LAZY | RTLD_LOCAL);
   if (library == nullptr) return nullptr;

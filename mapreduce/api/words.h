@@ -4,7 +4,9 @@
 // Thread: a value; points into the line.
 #pragma once
 
+#ifdef __SSE2__
 #include <emmintrin.h>
+#endif
 
 #include <algorithm>
 #include <bit>
@@ -21,10 +23,16 @@ inline bool IsSpace(char c) { return c == ' ' || static_cast<unsigned char>(c - 
 
 // Bit i: byte i of these 16 belongs to a word.
 inline uint64_t WordBytesOf16(const char* at) {
+#ifdef __SSE2__
   const __m128i bytes = _mm_loadu_si128(reinterpret_cast<const __m128i*>(at));
   const __m128i control = _mm_subs_epu8(_mm_sub_epi8(bytes, _mm_set1_epi8('\t')), _mm_set1_epi8('\r' - '\t'));
   const __m128i space = _mm_or_si128(_mm_cmpeq_epi8(bytes, _mm_set1_epi8(' ')), _mm_cmpeq_epi8(control, _mm_setzero_si128()));
   return static_cast<uint16_t>(~_mm_movemask_epi8(space));
+#else
+  uint64_t bits = 0;
+  for (size_t i = 0; i < 16; ++i) bits |= uint64_t{!IsSpace(at[i])} << i;
+  return bits;
+#endif
 }
 
 // Bit i: the line has a byte at `from` + i, and it belongs to a word. Nothing outside the line is read.

@@ -1,6 +1,8 @@
 # libpg_query is PostgreSQL's parser as a library (Debian: libpg-query-dev); its archive has protobuf-c's code, libprotobuf-c-dev the header. The shared
 # one would give 1,774 symbols to the whole program, xxHash's among them.
-find_library(TUSK_PG_QUERY libpg_query.a REQUIRED)
+if(NOT TUSK_HAS_PG_QUERY)
+  return()
+endif()
 tusk_library(sqlgateway_dialect
   SOURCES alter_table.cc array_literal.cc bytea_literal.cc column_names.cc create_table.cc data_changes.cc date_literal.cc duck_queries.cc
     expression_kinds.cc file_names.cc format_patterns.cc functions.cc interval_literal.cc

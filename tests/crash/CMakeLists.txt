@@ -1,5 +1,5 @@
 # What a power cut can leave of each on-disk format (docs/reliability.md); runs on the simulation's kernel.
-if(NOT TUSK_SANITIZE AND NOT TUSK_COVERAGE)
+if(COMMAND tusk_simulated)
   tusk_simulated(crash_states
     SOURCES block_format.cc crash_states_main.cc explorer.cc led_member.cc log_format.cc member_format.cc namenode_format.cc state_format.cc
     DEPS tusk::common_cli tusk::common_config tusk::coordination_log tusk::coordination_server tusk::dfs_client tusk::dfs_datanode tusk::dfs_namenode)
