@@ -1,5 +1,5 @@
 tusk_library(cluster_options
-  SOURCES completion.cc generic_options.cc getconf.cc hadoop_files.cc hadoop_jar.cc hadoop_words.cc load_config.cc manual_page.cc
+  SOURCES completion.cc generic_options.cc getconf.cc hadoop_files.cc hadoop_jar.cc hadoop_commands.cc load_config.cc manual_page.cc
   DEPS tusk::common_base tusk::common_cli tusk::common_config tusk::common_storage tusk::dfs_protocol EXPAT::EXPAT)
 tusk_library(cluster_cli
   SOURCES command.cc hadoop_program.cc live_values.cc own_address.cc security_command.cc self_description.cc tusk.cc

@@ -66,7 +66,7 @@ Result<std::vector<std::string>> ExampleInTusksWords(const std::vector<std::stri
 
 }  // namespace
 
-Result<std::vector<std::string>> JarInTusksWords(std::vector<std::string> arguments, const std::string& examples) {
+Result<std::vector<std::string>> TranslateJarCommand(std::vector<std::string> arguments, const std::string& examples) {
   if (arguments.empty()) return InvalidArgument("jar wants a file, for example hadoop-streaming.jar");
   const std::string jar = arguments.front();
   const std::string_view name = std::string_view(jar).substr(jar.rfind('/') + 1);

@@ -15,6 +15,6 @@ namespace tusk::cluster {
 
 // What follows `hadoop jar`, in the words of `tusk`; the example jobs lie in `examples`. kUnimplemented: another jar, whose
 // classes nothing here runs.
-Result<std::vector<std::string>> JarInTusksWords(std::vector<std::string> arguments, const std::string& examples);
+Result<std::vector<std::string>> TranslateJarCommand(std::vector<std::string> arguments, const std::string& examples);
 
 }  // namespace tusk::cluster

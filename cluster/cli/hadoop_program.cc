@@ -4,8 +4,8 @@
 #include <cstdlib>
 #include <filesystem>
 
+#include "cluster/cli/hadoop_commands.h"
 #include "cluster/cli/hadoop_files.h"
-#include "cluster/cli/hadoop_words.h"
 #include "cluster/cli/tusk.h"
 #include "common/base/version.h"
 #include "common/cli/exit_code.h"
@@ -32,7 +32,7 @@ int RunHadoop(std::string_view program, const std::vector<std::string>& argument
   std::error_code unreadable;
   const std::filesystem::path programs = std::filesystem::read_symlink("/proc/self/exe", unreadable).parent_path();
   const std::filesystem::path examples = programs.parent_path() / "lib/tusk/examples";  // of an installation
-  auto call = InTusksWords(program, arguments, std::filesystem::exists(examples, unreadable) ? examples : programs);
+  auto call = TranslateHadoopCommand(program, arguments, std::filesystem::exists(examples, unreadable) ? examples : programs);
   if (!call.ok()) return cli::Fail(program, call.status());
   const std::string command = call->words.empty() ? "" : call->words.front();
   if (command == "version") return PrintVersion(), cli::kExitOk;

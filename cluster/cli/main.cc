@@ -1,7 +1,7 @@
 #include <string_view>
 
+#include "cluster/cli/hadoop_commands.h"
 #include "cluster/cli/hadoop_program.h"
-#include "cluster/cli/hadoop_words.h"
 #include "cluster/cli/tusk.h"
 
 int main(int argc, char** argv) {

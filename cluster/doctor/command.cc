@@ -27,7 +27,7 @@ int RunDoctor(const std::vector<std::string>& arguments, const config::Config& c
   if (const auto code = cli::Parse(app, arguments)) return *code;
   const TimePoint begin = Clock::System().Now();
   const ClusterFacts facts = Gather(config, std::chrono::milliseconds(patience_ms));
-  const std::vector<Finding> findings = Judge(facts);
+  const std::vector<Finding> findings = Diagnose(facts);
   const auto answering = static_cast<uint64_t>(std::ranges::count_if(facts.daemons, &DaemonFacts::answers));
   const Duration took = Clock::System().Now() - begin;
   if (wants_json) {

@@ -7,7 +7,7 @@
 namespace tusk::cluster {
 namespace {
 
-void GatherMetrics(std::chrono::milliseconds patience, ClusterFacts* facts) {
+void GatherMetrics(std::chrono::milliseconds timeout, ClusterFacts* facts) {
   std::vector<std::string> names;
   std::vector<Question> questions;
   for (const DaemonFacts& daemon : facts->daemons) {
@@ -15,7 +15,7 @@ void GatherMetrics(std::chrono::milliseconds patience, ClusterFacts* facts) {
     names.push_back(daemon.member.name);
     questions.push_back({daemon.member.PagesEndpoint(), "/metrics"});
   }
-  const std::vector<Reply> replies = AskAll(questions, patience);
+  const std::vector<Reply> replies = AskAll(questions, timeout);
   for (size_t i = 0; i < replies.size(); ++i) {
     if (replies[i].good()) {
       facts->metrics[names[i]] = ParseMetricValues(replies[i].answer.body);
@@ -25,31 +25,31 @@ void GatherMetrics(std::chrono::milliseconds patience, ClusterFacts* facts) {
   }
 }
 
-void GatherStreams(const config::Config& config, std::chrono::milliseconds patience, ClusterFacts* facts) {
+void GatherStreams(const config::Config& config, std::chrono::milliseconds timeout, ClusterFacts* facts) {
   if (facts->Metric("jobtracker", kRunningStreamsMetric) == 0.0) return;
-  const auto streams = mr::FindStuckStreams(config, patience);
+  const auto streams = mr::FindStuckStreams(config, timeout);
   if (!streams.ok()) return facts->unchecked.push_back({"the streams", streams.status().message()});
   for (const mr::StuckStream& stream : *streams) {
     if (stream.checked) {
-      facts->streams.push_back({stream.name, stream.hindrance});
+      facts->streams.push_back({stream.name, stream.stall_cause});
     } else {
-      facts->unchecked.push_back({"the stream " + stream.name, stream.hindrance});
+      facts->unchecked.push_back({"the stream " + stream.name, stream.stall_cause});
     }
   }
 }
 
 }  // namespace
 
-ClusterFacts Gather(const config::Config& config, std::chrono::milliseconds patience) {
+ClusterFacts Gather(const config::Config& config, std::chrono::milliseconds timeout) {
   ClusterFacts facts;
   facts.now_ms = Clock::System().WallMillis();
   facts.here = ReadHostFacts("", "");
   const std::string local = LocalCluster();
   facts.local = !local.empty();
   facts.start = StartCommand();
-  facts.daemons = AskDaemons(FindMembers(config, patience, &facts.statuses), local, patience);
-  GatherMetrics(patience, &facts);
-  if (facts.statuses.contains("namenode") && facts.statuses.contains("jobtracker")) GatherStreams(config, patience, &facts);
+  facts.daemons = AskDaemons(FindMembers(config, timeout, &facts.statuses), local, timeout);
+  GatherMetrics(timeout, &facts);
+  if (facts.statuses.contains("namenode") && facts.statuses.contains("jobtracker")) GatherStreams(config, timeout, &facts);
   return facts;
 }
 

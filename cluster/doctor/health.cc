@@ -14,7 +14,7 @@ namespace tusk::cluster {
 namespace {
 
 // "ping 0.21 ms" of ping_ms, "used 1.5 G" of used_bytes.
-std::string FigureText(std::string name, const Probe::Value& value) {
+std::string MeasurementText(std::string name, const Probe::Value& value) {
   std::ranges::replace(name, '_', ' ');
   if (const auto* const text = std::get_if<std::string>(&value)) return name + " " + *text;
   const std::string without_unit = name.substr(0, name.rfind(' ') + 1);
@@ -29,7 +29,7 @@ std::string FigureText(std::string name, const Probe::Value& value) {
 
 void PrintProbe(const Probe& probe) {
   std::string text;
-  for (const auto& [name, value] : probe.figures) text += (text.empty() ? "" : ", ") + FigureText(name, value);
+  for (const auto& [name, value] : probe.measurements) text += (text.empty() ? "" : ", ") + MeasurementText(name, value);
   if (!probe.status.ok()) text += (text.empty() ? "" : "; ") + probe.status.message();
   std::printf("%-13s %-7s %s\n", probe.service.c_str(), probe.status.ok() ? "ok" : "FAILED", text.c_str());
 }
@@ -39,7 +39,7 @@ std::string ProbesJson(const std::vector<Probe>& probes) {
     for (const Probe& probe : probes) {
       json.Object(probe.service, [&] {
         json.Add("healthy", probe.status.ok(), "error", probe.status.message());
-        for (const auto& figure : probe.figures)
+        for (const auto& figure : probe.measurements)
           std::visit([&](const auto& value) { json.Add(figure.first, value); }, figure.second);
       });
     }
@@ -63,11 +63,11 @@ int RunHealth(const std::vector<std::string>& arguments, const config::Config& c
   if (const auto code = cli::Parse(app, arguments)) return *code;
   // The shell would prefer these to the cluster's gateway.
   for (const char* name : {"PGHOST", "PGHOSTADDR", "PGPORT", "PGSERVICE"}) ::unsetenv(name);
-  std::vector<Member> masters = FindMembers(config, kAnswerPatience);
+  std::vector<Member> masters = FindMembers(config, kAnswerTimeout);
   std::erase_if(masters, [](const Member& member) { return member.name != member.role; });
   std::vector<Probe> probes(masters.size());
-  EachAtOnce(masters.size(),
-             [&](size_t i) { probes[i] = ProbeService(masters[i], config, std::chrono::milliseconds(patience_ms)); });
+  ParallelFor(masters.size(),
+              [&](size_t i) { probes[i] = ProbeService(masters[i], config, std::chrono::milliseconds(patience_ms)); });
   if (wants_json) {
     std::printf("%s\n", ProbesJson(probes).c_str());
   } else {

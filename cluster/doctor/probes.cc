@@ -35,10 +35,10 @@ constexpr int64_t kProbeLifeMs = 60'000;  // of a znode whose probe was killed
 struct Visit {
   const Member& master;
   const config::Config& config;
-  const std::chrono::milliseconds patience;
+  const std::chrono::milliseconds timeout;
   Probe* const probe;
 
-  void Note(const char* name, Probe::Value value) const { probe->figures.emplace_back(name, std::move(value)); }
+  void Note(const char* name, Probe::Value value) const { probe->measurements.emplace_back(name, std::move(value)); }
 
   template <class Work>
   Status Time(const char* name, Work work) const {
@@ -48,7 +48,7 @@ struct Visit {
     return OkStatus();
   }
 
-  Result<std::string> Page(const std::string& path) const { return HttpGet(master.PagesEndpoint(), path, patience); }
+  Result<std::string> Page(const std::string& path) const { return HttpGet(master.PagesEndpoint(), path, timeout); }
 
   Result<boost::json::object> StatusPage() const {
     TUSK_ASSIGN(const std::string text, Page("/status.json"));
@@ -77,7 +77,7 @@ Status WriteAndRead(dfs::FileSystem& fs, const std::string& path) {
 
 Status ProbeFiles(const Visit& visit) {
   TUSK_ASSIGN(dfs::ClientOptions options, dfs::ShellOptions(visit.config));
-  options.timeout = options.data_timeout = options.first_contact = visit.patience;
+  options.timeout = options.data_timeout = options.first_contact = visit.timeout;
   TUSK_ASSIGN(const auto fs, dfs::FileSystem::Connect(std::move(options)));
   TUSK_ASSIGN(const dfs::FsStats stats, fs->Stats());
   TUSK_TRY(visit.Time("ping_ms", [&] { return fs->Exists("/").status(); }));
@@ -115,7 +115,7 @@ Status ProbeJobs(const Visit& visit) {
 Status ProbeCoordination(const Visit& visit) {
   using coordination::Client;
   TUSK_ASSIGN(const auto client,
-              Client::Connect({.servers = visit.config.Get(coordination::kClientAddress), .patience = visit.patience}));
+              Client::Connect({.servers = visit.config.Get(coordination::kClientAddress), .patience = visit.timeout}));
   TUSK_TRY(visit.Time("ping_ms", [&] { return client->Exists("/").status(); }));
   const std::string path = "/" + ProbeName();
   coordination::Operation create;
@@ -133,8 +133,8 @@ Status ProbeCoordination(const Visit& visit) {
 }
 
 // What the program tusk_sql beside this one prints: it knows how to log in, and this one need not carry PostgreSQL's client.
-Result<std::string> OutputOfSqlShell(const std::vector<std::string>& words, std::chrono::milliseconds patience) {
-  constexpr size_t kMostLines = 20;
+Result<std::string> OutputOfSqlShell(const std::vector<std::string>& words, std::chrono::milliseconds timeout) {
+  constexpr size_t kMaxLines = 20;
   std::error_code error;
   const std::string program = std::filesystem::read_symlink("/proc/self/exe", error).replace_filename("tusk_sql");
   const net::Descriptor output(::memfd_create("tusk_sql", MFD_CLOEXEC));
@@ -143,12 +143,12 @@ Result<std::string> OutputOfSqlShell(const std::vector<std::string>& words, std:
   TUSK_ASSIGN(const pid_t child, Process::Start(program, words, output_path));
   const net::Descriptor pidfd(static_cast<int>(::syscall(SYS_pidfd_open, child, 0)));
   pollfd end{pidfd.fd(), POLLIN, 0};
-  const bool late = ::poll(&end, 1, static_cast<int>(patience.count())) != 1;
+  const bool late = ::poll(&end, 1, static_cast<int>(timeout.count())) != 1;
   if (late) ::kill(child, SIGKILL);
   TUSK_ASSIGN(const process::ExitStatus how, process::Wait(child));
-  const std::string said = LogTail(output_path, kMostLines);
+  const std::string said = LogTail(output_path, kMaxLines);
   if (how.succeeded()) return said;
-  if (late) return DeadlineExceeded("SELECT 1 got no answer within " + std::to_string(patience.count()) + " ms; run tusk doctor");
+  if (late) return DeadlineExceeded("SELECT 1 got no answer within " + std::to_string(timeout.count()) + " ms; run tusk doctor");
   return Unavailable(said.empty() ? program + " " + Process::DescribeEnd(how) : said.substr(0, said.find('\n')));
 }
 
@@ -162,7 +162,7 @@ Status ProbeSql(const Visit& visit) {
       words.insert(words.end(), {"--set", setting.name + "=" + setting.value});
   }
   words.insert(words.end(), {"-Atq", "-F", "\n", "-c", kFacts, "-c", "\\timing on", "-c", "SELECT 1"});
-  TUSK_ASSIGN(const std::string text, OutputOfSqlShell(words, visit.patience));
+  TUSK_ASSIGN(const std::string text, OutputOfSqlShell(words, visit.timeout));
   std::istringstream lines(text);
   std::string version, time_word;
   int64_t bytes = 0, connections = 0, one = 0;
@@ -181,7 +181,7 @@ Status ProbeSql(const Visit& visit) {
 Status ProbeIngest(const Visit& visit) {
   const net::Endpoint calls{visit.master.host, std::ranges::find(visit.master.ports, "clients", &MemberPort::use)->number};
   TUSK_TRY(visit.Time("ping_ms", [&] { return visit.Page("/readyz").status(); }));
-  TUSK_TRY(visit.Time("connect_ms", [&] { return net::Socket::Connect(calls, visit.patience, {.foreign = true}).status(); }));
+  TUSK_TRY(visit.Time("connect_ms", [&] { return net::Socket::Connect(calls, visit.timeout, {.foreign = true}).status(); }));
   TUSK_ASSIGN(const boost::json::object status, visit.StatusPage());
   for (const char* figure : {"connections", "rows", "backlog_bytes"}) visit.Note(figure, WholeOf(status, figure));
   return OkStatus();
@@ -198,7 +198,7 @@ Status NoteMemory(const Visit& visit) {
 
 }  // namespace
 
-Probe ProbeService(const Member& master, const config::Config& config, std::chrono::milliseconds patience) {
+Probe ProbeService(const Member& master, const config::Config& config, std::chrono::milliseconds timeout) {
   struct Service {
     const char *role, *name;
     Status (*probe)(const Visit&);
@@ -211,7 +211,7 @@ Probe ProbeService(const Member& master, const config::Config& config, std::chro
   const auto service = std::ranges::find(kServices, master.role, &Service::role);
   if (service == std::end(kServices)) return {master.name, InvalidArgument(master.name + " is no master of a service")};
   Probe probe{service->name};
-  const Visit visit{master, config, patience, &probe};
+  const Visit visit{master, config, timeout, &probe};
   probe.status = service->probe(visit);
   if (probe.status.ok()) probe.status = NoteMemory(visit);
   return probe;

@@ -1,7 +1,7 @@
 // Each service of a cluster, used once as a client uses it, with what that took and how full the service is.
 //
 // Errors: in the probe's status; what was found before them stays. A probe leaves nothing behind.
-// Thread: any; a probe blocks, and gives up on a silent service after about `patience`.
+// Thread: any; a probe blocks, and gives up on a silent service after about `timeout`.
 #pragma once
 
 #include <chrono>
@@ -20,10 +20,10 @@ struct Probe {
   std::string service;  // "dfs", "jobs", "coordination", "sql", "ingest"
   Status status = {};
   using Value = std::variant<int64_t, double, std::string>;
-  std::vector<std::pair<std::string, Value>> figures = {};  // names end with their unit: "ping_ms"
+  std::vector<std::pair<std::string, Value>> measurements = {};  // names end with their unit: "ping_ms"
 };
 
 // The service of this master.
-Probe ProbeService(const Member& master, const config::Config& config, std::chrono::milliseconds patience);
+Probe ProbeService(const Member& master, const config::Config& config, std::chrono::milliseconds timeout);
 
 }  // namespace tusk::cluster

@@ -26,7 +26,7 @@ namespace tusk::cluster {
 namespace {
 
 constexpr char kBundle[] = "tusk support-bundle";
-constexpr std::chrono::milliseconds kBundlePatience{3'000};
+constexpr std::chrono::milliseconds kBundleTimeout{3'000};
 constexpr const char* kPages[] = {
     "/readyz", "/status.json", "/metrics", "/network/host.json", "/network/peers.json", "/network/sockets.json"};
 constexpr const char* kKernelFiles[] = {"/proc/meminfo",     "/proc/loadavg",         "/proc/cpuinfo",     "/proc/mounts",
@@ -87,7 +87,7 @@ Status WriteDaemons(const std::vector<DaemonFacts>& daemons, const fs::path& fol
     members.push_back(daemon.member);
     for (const char* page : kPages) questions.push_back({daemon.member.PagesEndpoint(), page});
   }
-  const std::vector<Reply> replies = AskAll(questions, kBundlePatience);
+  const std::vector<Reply> replies = AskAll(questions, kBundleTimeout);
   const std::vector<DaemonLog> logs = ReadLogs(members, {.level = 'D', .most = 5'000});
   size_t next = 0;
   for (size_t i = 0; i < members.size(); ++i) {
@@ -96,7 +96,7 @@ Status WriteDaemons(const std::vector<DaemonFacts>& daemons, const fs::path& fol
       const Reply& reply = replies[next++];
       TUSK_TRY(WriteBundleFile(place / FileName(page), reply.status.ok() ? reply.answer.body : reply.status.message() + "\n"));
     }
-    std::string text = logs[i].trouble;
+    std::string text = logs[i].failure;
     for (const LogLine& line : logs[i].lines) {
       text += TimeText(line.micros / 1000, "%Y-%m-%dT%H:%M:%SZ", true) + " " + line.level + " " + line.source + "] " +
               line.message + "\n";
@@ -120,8 +120,8 @@ Status WriteBundle(const config::Config& config, const std::string& output, cons
     return FromErrno(errno, "cannot make a folder in " + fs::temp_directory_path().string());
   const Folder parent{pattern};
   const fs::path folder = parent.path / name;
-  const ClusterFacts facts = Gather(config, kBundlePatience);
-  const std::vector<Finding> findings = Judge(facts);
+  const ClusterFacts facts = Gather(config, kBundleTimeout);
+  const std::vector<Finding> findings = Diagnose(facts);
   TUSK_TRY(WriteBundleFile(folder / "doctor.txt", FindingsText(findings, "Nothing is wrong.")));
   TUSK_TRY(WriteBundleFile(folder / "doctor.json", FindingsJson(findings) + "\n"));
   TUSK_TRY(WriteBundleFile(folder / "settings.txt", ConfigText(config)));

@@ -10,7 +10,7 @@
 namespace tusk::cluster {
 namespace {
 
-constexpr std::chrono::milliseconds kLogPatience{5'000};
+constexpr std::chrono::milliseconds kLogTimeout{5'000};
 
 }  // namespace
 
@@ -22,26 +22,26 @@ std::vector<DaemonLog> ReadLogs(const std::vector<Member>& members, const LogQue
                                                          "&level=" + query.level + "&most=" + std::to_string(query.most) +
                                                          "&request=" + http::PercentEncode(query.request, "")});
   }
-  const std::vector<Reply> replies = AskAll(questions, kLogPatience);
+  const std::vector<Reply> replies = AskAll(questions, kLogTimeout);
   const bool all = std::ranges::all_of(replies, [](const Reply& reply) { return reply.status.ok(); });
   const std::string local = all ? "" : LocalCluster();
   const auto processes =
-      local.empty() ? Result<std::vector<ProcessStatus>>(NotFound("")) : AskSupervisor(local, Control::kStatus, "", kLogPatience);
+      local.empty() ? Result<std::vector<ProcessStatus>>(NotFound("")) : AskSupervisor(local, Control::kStatus, "", kLogTimeout);
   std::vector<DaemonLog> logs;
   for (size_t i = 0; i < members.size(); ++i) {
     DaemonLog log{members[i].name, {}, {}};
     if (replies[i].good()) {
       log.lines = ParseLogLines(replies[i].answer.body);
     } else if (replies[i].status.ok()) {
-      log.trouble = replies[i].answer.body.substr(0, 500);
+      log.failure = replies[i].answer.body.substr(0, 500);
     } else {
-      log.trouble = replies[i].status.message();
+      log.failure = replies[i].status.message();
       for (const ProcessStatus& process : processes.ok() ? *processes : std::vector<ProcessStatus>()) {
         if (process.name != members[i].name) continue;
         LogQuery own = query;
         own.after_micros = after_of(i);
         log.lines = ReadLog(process.log, own);
-        log.trouble.clear();
+        log.failure.clear();
       }
     }
     logs.push_back(std::move(log));

@@ -14,7 +14,7 @@ namespace tusk::cluster {
 
 struct DaemonLog {
   std::string daemon;   // Member::name
-  std::string trouble;  // why there is nothing
+  std::string failure;  // why there is nothing
   std::vector<LogLine> lines;
 };
 

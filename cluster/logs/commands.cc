@@ -171,7 +171,7 @@ int RunLogs(const std::vector<std::string>& arguments, const config::Config& con
   if (flags.summary && app.count("--since") == 0) query.after_micros = 0;
   if (flags.summary && app.count("--level") == 0) query.level = 'D';
   if (flags.summary && app.count("--lines") == 0) query.most = kSummaryRecords;
-  std::vector<Member> members = FindMembers(config, kAnswerPatience);
+  std::vector<Member> members = FindMembers(config, kAnswerTimeout);
   if (!flags.daemons.empty()) {
     std::erase_if(members, [&](const Member& member) {
       return std::ranges::none_of(flags.daemons,
@@ -183,9 +183,9 @@ int RunLogs(const std::vector<std::string>& arguments, const config::Config& con
   std::vector<DaemonLog> logs = ReadLogs(members, query);
   size_t silent = 0;
   for (const DaemonLog& log : logs) {
-    if (log.trouble.empty()) continue;
+    if (log.failure.empty()) continue;
     ++silent;
-    std::fprintf(stderr, "%s: nothing from %s: %s\n", kLogs, log.daemon.c_str(), log.trouble.c_str());
+    std::fprintf(stderr, "%s: nothing from %s: %s\n", kLogs, log.daemon.c_str(), log.failure.c_str());
   }
   if (silent == logs.size()) return cli::kExitUnreachable;
   if (flags.follow) return Follow(members, query, std::move(logs), flags.json);

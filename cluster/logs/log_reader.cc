@@ -14,7 +14,7 @@
 namespace tusk::cluster {
 namespace {
 
-constexpr std::streamoff kMostLogBytes = 128 << 20, kPieceBytes = 256 << 10;
+constexpr std::streamoff kMaxLogBytes = 128 << 20, kPieceBytes = 256 << 10;
 
 constexpr size_t kLongestMessage = 16 << 10;
 
@@ -62,7 +62,7 @@ std::vector<LogLine> ReadLogText(std::string_view text, const LogQuery& query) {
 // From the end backwards, so that who follows a log, or asks for its last minutes, costs the daemon one piece.
 std::vector<LogLine> ReadLog(const std::string& path, const LogQuery& query) {
   std::vector<LogLine> lines;
-  std::streamoff budget = kMostLogBytes;
+  std::streamoff budget = kMaxLogBytes;
   bool enough = false;
   for (size_t age = 0; !enough; ++age) {
     std::ifstream file(observe::LogOfAge(path, age), std::ios::binary | std::ios::ate);

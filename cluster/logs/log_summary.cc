@@ -38,7 +38,7 @@ LogSummary Summarize(const std::vector<DaemonLog>& logs) {
   const std::vector<LogEntry> entries = InOrder(logs);
   LogSummary summary{{}, LastOf(entries, IsError, kLastErrors), LastOf(entries, IsAboutSpeed, kLastAboutSpeed)};
   for (const DaemonLog& log : logs) {
-    if (!log.trouble.empty()) continue;
+    if (!log.failure.empty()) continue;
     LogCounts counts{.daemon = log.daemon, .with_time = log.lines.size()};
     for (const LogLine& line : log.lines) {
       counts.lines += 1 + line.more_lines;

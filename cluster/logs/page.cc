@@ -11,7 +11,7 @@
 namespace tusk::cluster {
 namespace {
 
-constexpr size_t kMostRecords = 5'000;
+constexpr size_t kMaxRecords = 5'000;
 
 std::string Asked(const http::Request& request, const std::string& name) {
   const auto found = request.query.find(name);
@@ -40,7 +40,7 @@ void AddLogPage(http::HttpServer& server, const std::string& role, const config:
     query.after_micros = AskedNumber(request, "after_us", 0);
     if (const std::string level = Asked(request, "level"); !level.empty()) query.level = level[0];
     query.request = Asked(request, "request");
-    query.most = static_cast<size_t>(std::clamp<int64_t>(AskedNumber(request, "most", 1'000), 0, kMostRecords));
+    query.most = static_cast<size_t>(std::clamp<int64_t>(AskedNumber(request, "most", 1'000), 0, kMaxRecords));
     return http::Response::Json(ToJson(ReadLog(file, query)));
   });
 }

@@ -26,7 +26,7 @@ Status Reply::Failure() const {
                     answer.body.substr(0, std::min(answer.body.find('\n'), kMaxQuotedBytes)));
 }
 
-void EachAtOnce(size_t count, const std::function<void(size_t)>& work) {
+void ParallelFor(size_t count, const std::function<void(size_t)>& work) {
   std::atomic<size_t> next = 0;
   std::vector<std::jthread> threads;
   for (size_t i = 0; i < std::min(count, kThreads); ++i) {
@@ -36,12 +36,12 @@ void EachAtOnce(size_t count, const std::function<void(size_t)>& work) {
   }
 }
 
-std::vector<Reply> AskAll(const std::vector<Question>& questions, std::chrono::milliseconds patience) {
+std::vector<Reply> AskAll(const std::vector<Question>& questions, std::chrono::milliseconds timeout) {
   std::vector<Reply> replies(questions.size());
-  EachAtOnce(questions.size(), [&](size_t i) {
+  ParallelFor(questions.size(), [&](size_t i) {
     const TimePoint begin = Clock::System().Now();
     const int64_t wall_begin = Clock::System().WallMillis();
-    auto answer = HttpAsk(questions[i].server, questions[i].path, patience);
+    auto answer = HttpAsk(questions[i].server, questions[i].path, timeout);
     replies[i].took_ms = std::chrono::duration<double, std::milli>(Clock::System().Now() - begin).count();
     replies[i].middle_ms = wall_begin + static_cast<int64_t>(replies[i].took_ms / 2);
     replies[i].status = answer.status();
@@ -50,12 +50,12 @@ std::vector<Reply> AskAll(const std::vector<Question>& questions, std::chrono::m
   return replies;
 }
 
-std::vector<Member> FindMembers(const config::Config& config, std::chrono::milliseconds patience,
+std::vector<Member> FindMembers(const config::Config& config, std::chrono::milliseconds timeout,
                                 std::map<std::string, boost::json::value>* statuses) {
   std::vector<Member> members = MastersOf(config);
   std::vector<Question> questions;
   for (const Member& master : members) questions.push_back({master.PagesEndpoint(), "/status.json"});
-  const std::vector<Reply> replies = AskAll(questions, patience);
+  const std::vector<Reply> replies = AskAll(questions, timeout);
   std::map<std::string, boost::json::value> found;
   std::erase_if(members, [&, i = size_t{0}](const Member& master) mutable {
     const Reply& reply = replies[i++];

@@ -1,6 +1,6 @@
 // Asks many daemons at once, and finds out who belongs to the cluster.
 //
-// Thread: any; blocks for as long as the slowest answer, at most about `patience`.
+// Thread: any; blocks for as long as the slowest answer, at most about `timeout`.
 #pragma once
 
 #include <chrono>
@@ -16,7 +16,7 @@
 namespace tusk::cluster {
 
 // An answer whose first packet was lost comes after 1 s.
-inline constexpr std::chrono::milliseconds kAnswerPatience{1'500};
+inline constexpr std::chrono::milliseconds kAnswerTimeout{1'500};
 
 struct Question {
   net::Endpoint server;
@@ -33,13 +33,13 @@ struct Reply {
   Status Failure() const;
 };
 
-std::vector<Reply> AskAll(const std::vector<Question>& questions, std::chrono::milliseconds patience);
+std::vector<Reply> AskAll(const std::vector<Question>& questions, std::chrono::milliseconds timeout);
 
 // Calls work(0) ... work(count - 1) on several threads, and returns when all have ended.
-void EachAtOnce(size_t count, const std::function<void(size_t)>& work);
+void ParallelFor(size_t count, const std::function<void(size_t)>& work);
 
 // Masters as configured, and what these tell; `statuses`, if wanted, gets their /status.json by role, if it could be read.
-std::vector<Member> FindMembers(const config::Config& config, std::chrono::milliseconds patience,
+std::vector<Member> FindMembers(const config::Config& config, std::chrono::milliseconds timeout,
                                 std::map<std::string, boost::json::value>* statuses = nullptr);
 
 }  // namespace tusk::cluster

@@ -27,7 +27,7 @@ int PrintBalancer(const config::Config& config, const BalancerFlags& flags, Writ
                      FailedPrecondition("the daemons of this secured cluster must see their clients' TLS, which "
                                         "nginx's http block ends; `tusk net haproxy` passes it through"));
   }
-  std::vector<Member> members = FindMembers(config, kAnswerPatience);
+  std::vector<Member> members = FindMembers(config, kAnswerTimeout);
   // Further gateways are known to nobody but who started them; their pages have the port of the configured one.
   for (const Member& configured : MastersOf(config)) {
     if (configured.role != "sqlgateway") continue;

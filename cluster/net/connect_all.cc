@@ -79,7 +79,7 @@ std::string WhyNot(const ConnectOutcome& outcome) {
   return "";
 }
 
-std::vector<ConnectOutcome> ConnectAll(const std::vector<net::Endpoint>& peers, std::chrono::milliseconds patience) {
+std::vector<ConnectOutcome> ConnectAll(const std::vector<net::Endpoint>& peers, std::chrono::milliseconds timeout) {
   std::vector<ConnectOutcome> outcomes(peers.size());
   std::map<std::string, Result<sockaddr_in>> addresses;
   for (const net::Endpoint& peer : peers) {
@@ -87,7 +87,7 @@ std::vector<ConnectOutcome> ConnectAll(const std::vector<net::Endpoint>& peers, 
   }
   for (size_t done = 0; done < peers.size(); done += kAtOnce) {
     std::vector<Attempt> open;
-    const TimePoint end = Clock::System().Now() + patience;
+    const TimePoint end = Clock::System().Now() + timeout;
     for (size_t i = done; i < std::min(done + kAtOnce, peers.size()); ++i) {
       const auto& found = addresses.at(peers[i].host);
       if (!found.ok()) {

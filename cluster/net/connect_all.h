@@ -1,6 +1,6 @@
 // Opens connections to many ports at once, and tells of each how long it took or why it failed. Nothing is sent over them.
 //
-// Thread: any; blocks at most `patience`, and for as long as the resolver takes.
+// Thread: any; blocks at most `timeout`, and for as long as the resolver takes.
 #pragma once
 
 #include <chrono>
@@ -24,6 +24,6 @@ struct ConnectOutcome {
 // "nothing listens there"; empty: it is open.
 std::string WhyNot(const ConnectOutcome& outcome);
 
-std::vector<ConnectOutcome> ConnectAll(const std::vector<net::Endpoint>& peers, std::chrono::milliseconds patience);
+std::vector<ConnectOutcome> ConnectAll(const std::vector<net::Endpoint>& peers, std::chrono::milliseconds timeout);
 
 }  // namespace tusk::cluster

@@ -64,19 +64,19 @@ void AskForOwnSockets(const std::vector<DaemonFacts>& daemons, MachineSockets* m
     names.push_back(daemon.member.name);
     questions.push_back({daemon.member.PagesEndpoint(), "/network/own_sockets.json"});
   }
-  const std::vector<Reply> replies = AskAll(questions, kAnswerPatience);
+  const std::vector<Reply> replies = AskAll(questions, kAnswerTimeout);
   for (size_t i = 0; i < names.size(); ++i) {
     if (replies[i].good()) machine->daemons.emplace_back(names[i], ParseStates(replies[i].answer.body));
   }
 }
 
 int Connections(const config::Config& config, size_t lines, bool wants_json) {
-  const std::vector<DaemonFacts> daemons = AskDaemons(FindMembers(config, kAnswerPatience), "", kAnswerPatience);
+  const std::vector<DaemonFacts> daemons = AskDaemons(FindMembers(config, kAnswerTimeout), "", kAnswerTimeout);
   const std::vector<Prober> probers = OfDifferentNetworks(ProbersOf(daemons));
   if (probers.empty()) {
     return cli::Fail("tusk net connections", Unavailable("no daemon of the cluster answers; `tusk net check` says why"));
   }
-  const std::vector<Reply> replies = AskProbers(probers, "/network/sockets.json", kAnswerPatience);
+  const std::vector<Reply> replies = AskProbers(probers, "/network/sockets.json", kAnswerTimeout);
   JsonLines json(wants_json ? &std::cout : nullptr);
   bool wrong = false;
   for (size_t i = 0; i < probers.size(); ++i) {
@@ -85,7 +85,7 @@ int Connections(const config::Config& config, size_t lines, bool wants_json) {
         daemons, [&](const DaemonFacts& one) { return one.host && one.host->network == probers[i].network; });
     MachineSockets machine{*daemon->host, replies[i].answer.body};
     AskForOwnSockets(daemons, &machine);
-    JudgeTimeWait(probers[i].host, machine.host, &machine.findings);
+    DiagnoseTimeWait(probers[i].host, machine.host, &machine.findings);
     wrong = wrong || AnyWrong(machine.findings);
     if (json) {
       json.Next().Object([&](JsonWriter& out) { AddMachine(machine, out); });

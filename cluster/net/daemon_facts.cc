@@ -29,7 +29,7 @@ DaemonFacts FactsOf(const Member& member, const Reply& ready, const Reply& host)
   if (host.good()) facts.host = ParseHostFacts(host.answer.body);
   if (facts.host) {
     facts.clock_ahead_ms = static_cast<double>(facts.host->time_ms - host.middle_ms);
-    facts.clock_doubt_ms = host.took_ms / 2;
+    facts.clock_uncertainty_ms = host.took_ms / 2;
   } else {
     facts.host_failure = host.good() ? Corruption("its /network/host.json is not valid") : host.Failure();
   }
@@ -43,8 +43,8 @@ std::string ConfigFolder() {
   return std::filesystem::absolute(file, error).parent_path().string();
 }
 
-void AskTheSupervisor(const std::string& directory, std::chrono::milliseconds patience, std::vector<DaemonFacts>* daemons) {
-  const auto processes = AskSupervisor(directory, Control::kStatus, "", patience);
+void AskTheSupervisor(const std::string& directory, std::chrono::milliseconds timeout, std::vector<DaemonFacts>* daemons) {
+  const auto processes = AskSupervisor(directory, Control::kStatus, "", timeout);
   if (!processes.ok()) return;
   for (DaemonFacts& daemon : *daemons) {
     const auto process = std::ranges::find(*processes, daemon.member.name, &ProcessStatus::name);
@@ -55,20 +55,20 @@ void AskTheSupervisor(const std::string& directory, std::chrono::milliseconds pa
 }  // namespace
 
 std::vector<DaemonFacts> AskDaemons(const std::vector<Member>& members, const std::string& local,
-                                    std::chrono::milliseconds patience) {
+                                    std::chrono::milliseconds timeout) {
   std::vector<Question> questions;
   for (const Member& member : members) {
     questions.push_back({member.PagesEndpoint(), "/readyz"});
     questions.push_back({member.PagesEndpoint(), "/network/host.json"});
   }
-  const std::vector<Reply> replies = AskAll(questions, patience);
+  const std::vector<Reply> replies = AskAll(questions, timeout);
   std::vector<DaemonFacts> daemons;
   for (size_t i = 0; i < members.size(); ++i) daemons.push_back(FactsOf(members[i], replies[2 * i], replies[2 * i + 1]));
-  if (!local.empty() && !std::ranges::all_of(daemons, &DaemonFacts::answers)) AskTheSupervisor(local, patience, &daemons);
+  if (!local.empty() && !std::ranges::all_of(daemons, &DaemonFacts::answers)) AskTheSupervisor(local, timeout, &daemons);
   return daemons;
 }
 
-void JudgeAccess(const std::vector<DaemonFacts>& daemons, std::vector<Finding>* findings) {
+void DiagnoseAccess(const std::vector<DaemonFacts>& daemons, std::vector<Finding>* findings) {
   std::vector<std::string> names;
   std::string cause;
   for (const DaemonFacts& daemon : daemons) {
@@ -77,7 +77,7 @@ void JudgeAccess(const std::vector<DaemonFacts>& daemons, std::vector<Finding>* 
     names.push_back(daemon.member.name);
   }
   if (names.empty()) return;
-  findings->push_back({Finding::Weight::kCritical, "access-refused", FirstAndOthers(names),
+  findings->push_back({Finding::Severity::kCritical, "access-refused", FirstAndOthers(names),
                        "refused the token or certificate of this command, and could not be checked", cause,
                        "tusk security show    (then ask an administrator for a new token)"});
 }

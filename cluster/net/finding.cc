@@ -10,7 +10,7 @@ namespace {
 
 constexpr const char* kWeights[] = {"critical", "warning", "advice"};
 
-const char* NameOf(Finding::Weight weight) { return kWeights[static_cast<size_t>(weight)]; }
+const char* NameOf(Finding::Severity severity) { return kWeights[static_cast<size_t>(severity)]; }
 
 // What others wrote must not steer a terminal.
 std::string Printable(std::string text) {
@@ -29,22 +29,22 @@ std::string FirstAndOthers(const std::vector<std::string>& daemons) {
 }
 
 void SortFindings(std::vector<Finding>* findings) {
-  std::ranges::stable_sort(*findings, {}, [](const Finding& finding) { return std::tie(finding.weight, finding.kind); });
+  std::ranges::stable_sort(*findings, {}, [](const Finding& finding) { return std::tie(finding.severity, finding.kind); });
 }
 
 bool AnyWrong(const std::vector<Finding>& findings) {
-  return std::ranges::any_of(findings, [](const Finding& finding) { return finding.weight != Finding::Weight::kAdvice; });
+  return std::ranges::any_of(findings, [](const Finding& finding) { return finding.severity != Finding::Severity::kAdvice; });
 }
 
 std::string FindingsText(const std::vector<Finding>& findings, const std::string& healthy) {
-  const auto advice = static_cast<uint64_t>(std::ranges::count(findings, Finding::Weight::kAdvice, &Finding::weight));
+  const auto advice = static_cast<uint64_t>(std::ranges::count(findings, Finding::Severity::kAdvice, &Finding::severity));
   const uint64_t wrong = findings.size() - advice;
   std::string text =
       wrong == 0 ? healthy + "\n" : Count(wrong, "thing") + (wrong == 1 ? " is" : " are") + " wrong, worst first\n";
   for (const Finding& finding : findings) {
-    std::string weight = NameOf(finding.weight);
-    weight.resize(10, ' ');
-    text += "\n" + weight + Printable(finding.subject + " " + finding.problem) + "\n";
+    std::string severity = NameOf(finding.severity);
+    severity.resize(10, ' ');
+    text += "\n" + severity + Printable(finding.subject + " " + finding.problem) + "\n";
     if (!finding.cause.empty()) text += "  cause:  " + Printable(finding.cause) + "\n";
     if (!finding.command.empty()) text += "  run:    " + Printable(finding.command) + "\n";
   }
@@ -56,8 +56,8 @@ std::string FindingsJson(const std::vector<Finding>& findings) {
   JsonWriter json(&text);
   json.Array([&] {
     for (const Finding& finding : findings) {
-      json.Object("weight", NameOf(finding.weight), "kind", finding.kind, "subject", finding.subject, "problem", finding.problem,
-                  "cause", finding.cause, "command", finding.command);
+      json.Object("weight", NameOf(finding.severity), "kind", finding.kind, "subject", finding.subject, "problem",
+                  finding.problem, "cause", finding.cause, "command", finding.command);
     }
   });
   return text;

@@ -10,8 +10,8 @@ namespace tusk::cluster {
 
 struct Finding {
   // Advice costs speed or safety later; the rest is wrong now.
-  enum class Weight { kCritical, kWarning, kAdvice };
-  Weight weight = Weight::kWarning;
+  enum class Severity { kCritical, kWarning, kAdvice };
+  Severity severity = Severity::kWarning;
   std::string kind;     // for programs: "node-down"
   std::string subject;  // whom it is about: "node2/datanode"
   std::string problem;  // a sentence without its subject: "does not answer"

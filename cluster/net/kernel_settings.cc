@@ -64,7 +64,7 @@ std::string JoinedPorts(const std::set<int64_t>& ports) {
   return text;
 }
 
-struct Wish {
+struct Requirement {
   const char* name;
   std::string wanted;
   bool (*fits)(const std::string& found, const std::string& wanted);
@@ -84,8 +84,8 @@ std::string PortsToKeep(const std::vector<Member>& members) {
 }  // namespace
 
 std::vector<KernelSetting> CompareKernelSettings(const std::function<std::optional<std::string>(const std::string&)>& read,
-                                                 const KernelWishes& cluster) {
-  std::vector<Wish> wishes = {
+                                                 const KernelRequirements& cluster) {
+  std::vector<Requirement> requirements = {
       {"net.core.somaxconn", "65535", AtLeast,
        "Caps every listening queue; when thousands of tasks begin at once, connections beyond it are dropped and tried again "
        "after 1 s."},
@@ -125,20 +125,20 @@ std::vector<KernelSetting> CompareKernelSettings(const std::function<std::option
       {"vm.swappiness", "10", AtMost, "A daemon whose memory was swapped out answers heartbeats late, and counts as dead."},
   };
   if (const std::string ports = PortsToKeep(cluster.members); !ports.empty()) {
-    wishes.push_back({"net.ipv4.ip_local_reserved_ports", ports, HasPorts,
-                      "Ports of this cluster's daemons that an outgoing connection could hold when the daemon starts."});
+    requirements.push_back({"net.ipv4.ip_local_reserved_ports", ports, HasPorts,
+                            "Ports of this cluster's daemons that an outgoing connection could hold when the daemon starts."});
   }
   std::vector<KernelSetting> settings;
-  for (const Wish& wish : wishes) {
-    KernelSetting setting{wish.name, wish.wanted, wish.why, read(wish.name)};
+  for (const Requirement& requirement : requirements) {
+    KernelSetting setting{requirement.name, requirement.wanted, requirement.why, read(requirement.name)};
     if (setting.found) {
       std::ranges::replace(*setting.found, '\t', ' ');
-      setting.fits = wish.fits(*setting.found, wish.wanted);
-      if (!setting.fits && wish.fits == AtLeast) setting.wanted = LargerOfEach(*setting.found, wish.wanted);
+      setting.fits = requirement.fits(*setting.found, requirement.wanted);
+      if (!setting.fits && requirement.fits == AtLeast) setting.wanted = LargerOfEach(*setting.found, requirement.wanted);
       // What others have reserved stays so.
-      if (!setting.fits && wish.fits == HasPorts) {
+      if (!setting.fits && requirement.fits == HasPorts) {
         std::set<int64_t> all = PortsOf(*setting.found);
-        all.merge(PortsOf(wish.wanted));
+        all.merge(PortsOf(requirement.wanted));
         setting.wanted = JoinedPorts(all);
       }
     }

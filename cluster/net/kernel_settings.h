@@ -23,15 +23,15 @@ struct KernelSetting {
   bool fits = true;
 };
 
-// What a cluster's settings and daemons add to the wishes of every cluster.
-struct KernelWishes {
+// What a cluster's settings and daemons add to the requirements of every cluster.
+struct KernelRequirements {
   std::chrono::seconds keepalive_time{}, fin_timeout{};
   std::vector<Member> members;  // whose ports must not be given to outgoing connections
 };
 
 // `read`: the value of a setting.
 std::vector<KernelSetting> CompareKernelSettings(const std::function<std::optional<std::string>(const std::string&)>& read,
-                                                 const KernelWishes& cluster);
+                                                 const KernelRequirements& cluster);
 
 // The file, with the values that it replaces in comments of their own; only those that do not fit.
 std::string SysctlFile(const std::vector<KernelSetting>& settings);

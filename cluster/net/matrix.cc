@@ -16,32 +16,32 @@
 namespace tusk::cluster {
 namespace {
 
-constexpr std::chrono::milliseconds kMeasurePatience{20'000};
+constexpr std::chrono::milliseconds kMeasureTimeout{20'000};
 constexpr size_t kWidest = 12;  // columns that a terminal has room for
-constexpr size_t kMostPairs = 30;
+constexpr size_t kMaxPairs = 30;
 
 struct Trip {
   std::string from, to, error;
   double median_ms = 0, p99_ms = 0, kernel_ms = 0, bytes_per_second = 0;
 };
 
-std::string WhyNone(const Way& way) {
-  const std::string why = way.ports.empty() ? "no port" : WhyNot(way.ports.front().outcome);
+std::string WhyNone(const Route& route) {
+  const std::string why = route.ports.empty() ? "no port" : WhyNot(route.ports.front().outcome);
   return why.empty() ? "no answer to requests" : why;
 }
 
 // One for each other machine: of its daemons the one that was measured.
-void AddTrips(const std::string& from_host, const std::vector<Way>& ways, const std::vector<DaemonFacts>& daemons,
+void AddTrips(const std::string& from_host, const std::vector<Route>& routes, const std::vector<DaemonFacts>& daemons,
               std::vector<Trip>* trips) {
-  std::map<std::string, const Way*> by_host;
-  for (const Way& way : ways) {
-    const Way*& known = by_host[way.host];
-    if (known == nullptr || way.median_ms > 0) known = &way;
+  std::map<std::string, const Route*> by_host;
+  for (const Route& route : routes) {
+    const Route*& known = by_host[route.host];
+    if (known == nullptr || route.median_ms > 0) known = &route;
   }
-  for (const auto& [host, way] : by_host) {
+  for (const auto& [host, route] : by_host) {
     if (host == from_host) continue;
-    trips->push_back({NodeOrHost(daemons, from_host), NodeOrHost(daemons, host), way->median_ms > 0 ? "" : WhyNone(*way),
-                      way->median_ms, way->p99_ms, way->kernel_ms, way->bytes_per_second});
+    trips->push_back({NodeOrHost(daemons, from_host), NodeOrHost(daemons, host), route->median_ms > 0 ? "" : WhyNone(*route),
+                      route->median_ms, route->p99_ms, route->kernel_ms, route->bytes_per_second});
   }
 }
 
@@ -76,7 +76,7 @@ void PrintSlowest(std::vector<Trip> trips) {
     return std::tuple(a.error.empty(), -a.median_ms) < std::tuple(b.error.empty(), -b.median_ms);
   });
   std::printf("%zu pairs, the slowest first\n%-20s %-20s %10s %10s\n", trips.size(), "FROM", "TO", "MEDIAN MS", "P99 MS");
-  for (const Trip& trip : std::span(trips).first(std::min(trips.size(), kMostPairs))) {
+  for (const Trip& trip : std::span(trips).first(std::min(trips.size(), kMaxPairs))) {
     if (trip.error.empty()) {
       std::printf("%-20s %-20s %10.2f %10.2f\n", trip.from.c_str(), trip.to.c_str(), trip.median_ms, trip.p99_ms);
     } else {
@@ -86,15 +86,15 @@ void PrintSlowest(std::vector<Trip> trips) {
 }
 
 int Matrix(const config::Config& config, int rounds, bool wants_json) {
-  const std::vector<DaemonFacts> daemons = AskDaemons(FindMembers(config, kAnswerPatience), "", kAnswerPatience);
+  const std::vector<DaemonFacts> daemons = AskDaemons(FindMembers(config, kAnswerTimeout), "", kAnswerTimeout);
   const std::vector<Prober> probers = ProbersOf(daemons);
   if (probers.empty())
     return cli::Fail("tusk net matrix", Unavailable("no daemon of the cluster answers; `tusk net check` says why"));
   const std::vector<Reply> replies =
-      AskProbers(probers, "/network/reach.json?bytes=1048576&rounds=" + std::to_string(rounds), kMeasurePatience);
+      AskProbers(probers, "/network/reach.json?bytes=1048576&rounds=" + std::to_string(rounds), kMeasureTimeout);
   std::vector<Trip> trips;
   for (size_t i = 0; i < probers.size(); ++i) {
-    if (replies[i].good()) AddTrips(probers[i].host, ParseWays(replies[i].answer.body), daemons, &trips);
+    if (replies[i].good()) AddTrips(probers[i].host, ParseRoutes(replies[i].answer.body), daemons, &trips);
   }
   JsonLines json(wants_json ? &std::cout : nullptr);
   if (json) {

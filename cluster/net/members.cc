@@ -13,7 +13,7 @@
 namespace tusk::cluster {
 namespace {
 
-constexpr size_t kMostNodes = 10'000;  // of which a master may tell
+constexpr size_t kMaxReportedNodes = 10'000;  // of which a master may tell
 
 net::Endpoint EndpointOf(const std::string& text) {
   auto endpoint = net::ParseEndpoint(text, 1);
@@ -79,13 +79,13 @@ void AddNodes(const boost::json::value& namenode, const boost::json::value& jobt
   const auto& trackers = ListOf(ObjectOf(&jobtracker), "trackers");
   std::vector<Member> found;
   for (const auto& entry : datanodes) {
-    if (found.size() == kMostNodes) break;
+    if (found.size() == kMaxReportedNodes) break;
     const auto& node = ObjectOf(&entry);
     found.push_back(OfNode(TextOf(node, "name"), "datanode", TextOf(node, "host"),
                            {{"pages", PortOf(node, "http_port")}, {"data", PortOf(node, "data_port")}}));
   }
   for (const auto& entry : trackers) {
-    if (found.size() >= 2 * kMostNodes) break;
+    if (found.size() >= 2 * kMaxReportedNodes) break;
     const auto& node = ObjectOf(&entry);
     const std::string name = TextOf(node, "name"), host = TextOf(node, "host");
     if (!namenode.is_object()) {

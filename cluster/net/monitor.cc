@@ -44,7 +44,7 @@ void PrintSample(const std::string& node, const HostFacts& now, const HostFacts&
 }
 
 int Monitor(const config::Config& config, const MonitorFlags& flags) {
-  const std::vector<DaemonFacts> daemons = AskDaemons(FindMembers(config, kAnswerPatience), "", kAnswerPatience);
+  const std::vector<DaemonFacts> daemons = AskDaemons(FindMembers(config, kAnswerTimeout), "", kAnswerTimeout);
   const std::vector<Prober> probers = OfDifferentNetworks(ProbersOf(daemons));
   if (probers.empty())
     return cli::Fail("tusk net monitor", Unavailable("no daemon of the cluster answers; `tusk net check` says why"));
@@ -52,8 +52,8 @@ int Monitor(const config::Config& config, const MonitorFlags& flags) {
   const TimePoint begin = Clock::System().Now();
   for (int round = 0; round * flags.every <= flags.seconds; ++round) {
     std::this_thread::sleep_until(begin + std::chrono::seconds(round * flags.every));
-    const std::vector<Reply> hosts = AskProbers(probers, "/network/host.json", kAnswerPatience);
-    const std::vector<Reply> sockets = AskProbers(probers, "/network/sockets.json", kAnswerPatience);
+    const std::vector<Reply> hosts = AskProbers(probers, "/network/host.json", kAnswerTimeout);
+    const std::vector<Reply> sockets = AskProbers(probers, "/network/sockets.json", kAnswerTimeout);
     for (size_t i = 0; i < probers.size(); ++i) {
       auto now = hosts[i].good() ? ParseHostFacts(hosts[i].answer.body) : std::nullopt;
       if (!now || !sockets[i].good()) {

@@ -14,10 +14,10 @@
 namespace tusk::cluster {
 namespace {
 
-constexpr std::chrono::milliseconds kMastersPatience{1'000};
-constexpr uint64_t kMostBytes = 4 << 20;
-constexpr uint64_t kMostRounds = 200;
-constexpr size_t kMostGroups = 2'000;
+constexpr std::chrono::milliseconds kMastersTimeout{1'000};
+constexpr uint64_t kMaxBytes = 4 << 20;
+constexpr uint64_t kMaxRounds = 200;
+constexpr size_t kMaxGroups = 2'000;
 
 // As its master names it; empty where it takes any free port.
 std::string NodeNameOf(const std::string& role, const config::Config& config) {
@@ -51,13 +51,13 @@ std::string PeersJson() {
   });
 }
 
-// Who belongs to the cluster, as this daemon finds out itself: it measures the way to nobody else. While the masters are out of
+// Who belongs to the cluster, as this daemon finds out itself: it measures the route to nobody else. While the masters are out of
 // reach, as it last knew.
 class KnownMembers {
  public:
   std::vector<Member> Look(const config::Config& config) {
     std::map<std::string, boost::json::value> statuses;
-    std::vector<Member> members = FindMembers(config, kMastersPatience, &statuses);
+    std::vector<Member> members = FindMembers(config, kMastersTimeout, &statuses);
     std::lock_guard lock(mutex_);
     if (statuses.contains("namenode") || last_.empty()) last_ = std::move(members);
     return last_;
@@ -77,9 +77,9 @@ void AnswerReach(http::Exchange& exchange, const config::Config& config) {
     return;
   }
   MeasureOptions options;
-  options.rounds = static_cast<int>(NumberInQuery(exchange.request(), "rounds", kMostRounds));
-  options.bytes = NumberInQuery(exchange.request(), "bytes", kMostBytes);
-  exchange.Answer(http::Response::Json(ToJson(MeasureWays(known.Look(config), options)))).ok();
+  options.rounds = static_cast<int>(NumberInQuery(exchange.request(), "rounds", kMaxRounds));
+  options.bytes = NumberInQuery(exchange.request(), "bytes", kMaxBytes);
+  exchange.Answer(http::Response::Json(ToJson(MeasureRoutes(known.Look(config), options)))).ok();
 }
 
 }  // namespace
@@ -91,7 +91,7 @@ void AddNetworkPages(http::HttpServer& server, const std::string& role, const co
   server.Route("GET", "/network/peers.json", [](const http::Request&) { return http::Response::Json(PeersJson()); });
   server.Route("GET", "/network/sockets.json", [](const http::Request&) {
     const auto sockets = ReadTcpSockets();
-    return sockets.ok() ? http::Response::Json(ToJson(WithRestJoined(GroupSockets(*sockets), kMostGroups), SIZE_MAX))
+    return sockets.ok() ? http::Response::Json(ToJson(WithRestJoined(GroupSockets(*sockets), kMaxGroups), SIZE_MAX))
                         : http::Response::Error(500, sockets.status().message());
   });
   server.Route("GET", "/network/own_sockets.json", [](const http::Request&) {
@@ -104,7 +104,7 @@ void AddNetworkPages(http::HttpServer& server, const std::string& role, const co
   server.Route("GET", "/network/bytes", [](const http::Request& request) {
     http::Response response;
     response.content_type = "application/octet-stream";
-    response.body.assign(NumberInQuery(request, "count", kMostBytes), '\0');
+    response.body.assign(NumberInQuery(request, "count", kMaxBytes), '\0');
     return response;
   });
   server.Stream("GET", "/network/reach.json", [config](http::Exchange& exchange) { AnswerReach(exchange, config); });

@@ -28,10 +28,10 @@ void PrintPeer(const std::string& daemon, const boost::json::object& peer) {
 }
 
 int Pools(const config::Config& config, bool only_cut_off, bool wants_json) {
-  const std::vector<Member> members = FindMembers(config, kAnswerPatience);
+  const std::vector<Member> members = FindMembers(config, kAnswerTimeout);
   std::vector<Question> questions;
   for (const Member& member : members) questions.push_back({member.PagesEndpoint(), "/network/peers.json"});
-  const std::vector<Reply> replies = AskAll(questions, kAnswerPatience);
+  const std::vector<Reply> replies = AskAll(questions, kAnswerTimeout);
   JsonLines json(wants_json ? &std::cout : nullptr);
   size_t answering = 0, cut_off = 0, shown = 0;
   for (size_t i = 0; i < members.size(); ++i) {

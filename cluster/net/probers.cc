@@ -24,10 +24,10 @@ std::vector<Prober> OfDifferentNetworks(const std::vector<Prober>& probers) {
   return different;
 }
 
-std::vector<Reply> AskProbers(const std::vector<Prober>& probers, const std::string& path, std::chrono::milliseconds patience) {
+std::vector<Reply> AskProbers(const std::vector<Prober>& probers, const std::string& path, std::chrono::milliseconds timeout) {
   std::vector<Question> questions;
   for (const Prober& prober : probers) questions.push_back({prober.pages, path});
-  return AskAll(questions, patience);
+  return AskAll(questions, timeout);
 }
 
 std::string NodeOrHost(const std::vector<DaemonFacts>& daemons, const std::string& host) {

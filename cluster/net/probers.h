@@ -24,7 +24,7 @@ std::vector<Prober> ProbersOf(const std::vector<DaemonFacts>& daemons);
 // One for each network.
 std::vector<Prober> OfDifferentNetworks(const std::vector<Prober>& probers);
 
-std::vector<Reply> AskProbers(const std::vector<Prober>& probers, const std::string& path, std::chrono::milliseconds patience);
+std::vector<Reply> AskProbers(const std::vector<Prober>& probers, const std::string& path, std::chrono::milliseconds timeout);
 
 // "node3" for a host of the cluster, else the host itself. Several nodes on one host: the first.
 std::string NodeOrHost(const std::vector<DaemonFacts>& daemons, const std::string& host);

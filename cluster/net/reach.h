@@ -1,6 +1,6 @@
-// The ways from this machine to all daemons of a cluster, measured.
+// Measures the routes from this machine to all daemons of a cluster.
 //
-// Thread: MeasureWays any; blocks for about a second more than the patience with ports that are silent. The rest are pure functions.
+// Thread: MeasureRoutes any; blocks for about a second more than the timeout with ports that are silent. The rest are pure functions.
 #pragma once
 
 #include <chrono>
@@ -13,7 +13,7 @@
 
 namespace tusk::cluster {
 
-struct Way {
+struct Route {
   std::string to;    // the member's name: "node2/datanode"
   std::string host;  // where it should be
   struct Port {
@@ -31,14 +31,14 @@ struct Way {
 };
 
 struct MeasureOptions {
-  std::chrono::milliseconds patience{2'500};  // a lost first packet is sent again after 1 s
-  int rounds = 0;                             // small requests to one daemon of each host
-  uint64_t bytes = 0;                         // of a large answer from one daemon of each host
+  std::chrono::milliseconds timeout{2'500};  // a lost first packet is sent again after 1 s
+  int rounds = 0;                            // small requests to one daemon of each host
+  uint64_t bytes = 0;                        // of a large answer from one daemon of each host
 };
-std::vector<Way> MeasureWays(const std::vector<Member>& members, const MeasureOptions& options);
+std::vector<Route> MeasureRoutes(const std::vector<Member>& members, const MeasureOptions& options);
 
-std::string ToJson(const std::vector<Way>& ways);
-std::vector<Way> ParseWays(std::string_view json);
+std::string ToJson(const std::vector<Route>& routes);
+std::vector<Route> ParseRoutes(std::string_view json);
 
 // The middle value and the one that 99 % do not exceed; 0 of none.
 std::pair<double, double> MedianAndP99(std::vector<double> values);

@@ -71,7 +71,7 @@ std::vector<SocketGroup> ParseSocketGroups(std::string_view text) {
   return groups;
 }
 
-SocketTotals TotalsOf(const std::vector<SocketGroup>& groups, size_t most_ports) {
+SocketTotals TotalsOf(const std::vector<SocketGroup>& groups, size_t max_ports) {
   SocketTotals totals;
   std::map<uint16_t, uint64_t> ports;
   for (const SocketGroup& group : groups) {
@@ -82,7 +82,7 @@ SocketTotals TotalsOf(const std::vector<SocketGroup>& groups, size_t most_ports)
   }
   totals.ports.assign(ports.begin(), ports.end());
   std::ranges::stable_sort(totals.ports, std::greater<>(), &std::pair<uint16_t, uint64_t>::second);
-  totals.ports.resize(std::min(most_ports, totals.ports.size()));
+  totals.ports.resize(std::min(max_ports, totals.ports.size()));
   return totals;
 }
 

@@ -39,7 +39,7 @@ struct SocketTotals {
   std::vector<std::pair<uint16_t, uint64_t>> ports;  // of services, with their connections; the busiest first
 };
 
-SocketTotals TotalsOf(const std::vector<SocketGroup>& groups, size_t most_ports);
+SocketTotals TotalsOf(const std::vector<SocketGroup>& groups, size_t max_ports);
 
 std::string StatesText(const SocketStates& states);  // "ESTABLISHED 12, TIME_WAIT 3"
 std::string StatesJson(const SocketStates& states);

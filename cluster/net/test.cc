@@ -13,8 +13,8 @@
 namespace tusk::cluster {
 namespace {
 
-constexpr std::chrono::milliseconds kOnePatience{5'000};
-constexpr std::chrono::milliseconds kManyPatience{10'000};
+constexpr std::chrono::milliseconds kOneTimeout{5'000};
+constexpr std::chrono::milliseconds kManyTimeout{10'000};
 constexpr int kOneByOne = 5;
 constexpr size_t kGroup = 100;
 constexpr double kTooManyFail = 0.1;
@@ -30,7 +30,7 @@ struct TestFlags {
 Result<net::Endpoint> FindTarget(const config::Config& config, const std::string& target) {
   if (target.find(':') != std::string::npos) return net::ParseEndpoint(target);
   std::string names;
-  for (const Member& member : FindMembers(config, kAnswerPatience)) {
+  for (const Member& member : FindMembers(config, kAnswerTimeout)) {
     if (member.name == target) return member.PagesEndpoint();
     names += (names.empty() ? "" : ", ") + member.name;
   }
@@ -44,7 +44,7 @@ int Test(const config::Config& config, const TestFlags& flags) {
   std::string failure;
   for (int i = 0; i < kOneByOne; ++i) {
     if (i > 0) std::this_thread::sleep_for(std::chrono::milliseconds(flags.pause_ms));
-    const ConnectOutcome outcome = ConnectAll({*target}, kOnePatience).front();
+    const ConnectOutcome outcome = ConnectAll({*target}, kOneTimeout).front();
     if (outcome.kind == ConnectOutcome::Kind::kOpen) latencies.push_back(outcome.ms);
     const std::string why = WhyNot(outcome);
     if (!why.empty()) failure = why;
@@ -58,7 +58,7 @@ int Test(const config::Config& config, const TestFlags& flags) {
   size_t succeeded = 0, tried = 0;
   std::vector<double> many;
   for (size_t left = static_cast<size_t>(flags.connections); left > 0; left -= std::min(left, kGroup)) {
-    for (const ConnectOutcome& outcome : ConnectAll(std::vector(std::min(left, kGroup), *target), kManyPatience)) {
+    for (const ConnectOutcome& outcome : ConnectAll(std::vector(std::min(left, kGroup), *target), kManyTimeout)) {
       ++tried;
       if (outcome.kind != ConnectOutcome::Kind::kOpen) {
         failure = WhyNot(outcome);

@@ -67,10 +67,10 @@ int Write(const std::string& path, const std::vector<KernelSetting>& settings) {
 int Tune(const config::Config& config, const TuneFlags& flags) {
   const std::string path = flags.folder + "/60-tusk.conf";
   if (flags.undo) return Undo(path);
-  const KernelWishes wishes{std::chrono::floor<std::chrono::seconds>(config.Get(observe::kKeepaliveTime)),
-                            std::chrono::floor<std::chrono::seconds>(config.Get(observe::kFinTimeout)),
-                            FindMembers(config, std::chrono::milliseconds(1'000))};
-  const std::vector<KernelSetting> settings = CompareKernelSettings(ReadSetting, wishes);
+  const KernelRequirements requirements{std::chrono::floor<std::chrono::seconds>(config.Get(observe::kKeepaliveTime)),
+                                        std::chrono::floor<std::chrono::seconds>(config.Get(observe::kFinTimeout)),
+                                        FindMembers(config, std::chrono::milliseconds(1'000))};
+  const std::vector<KernelSetting> settings = CompareKernelSettings(ReadSetting, requirements);
   JsonLines json(flags.json ? &std::cout : nullptr);
   for (const KernelSetting& setting : settings) {
     const std::string found = !setting.found ? "(not here)" : setting.found->empty() ? "(none)" : *setting.found;

@@ -20,11 +20,11 @@ namespace {
 
 constexpr char kTrace[] = "tusk trace";
 constexpr size_t kBarColumns = 40;
-constexpr size_t kMostSlow = 50;
+constexpr size_t kMaxSlowTraces = 50;
 
 void PrintSlow(std::vector<DaemonSpan> spans) {
   std::ranges::stable_sort(spans, std::greater<>(), [](const DaemonSpan& one) { return one.span.took_us; });
-  if (spans.size() > kMostSlow) spans.resize(kMostSlow);
+  if (spans.size() > kMaxSlowTraces) spans.resize(kMaxSlowTraces);
   for (const auto& [daemon, span] : spans) {
     std::printf("%8.1f s  %s  %-18s %s%s\n", static_cast<double>(span.took_us) / 1e6, TimeText(span.begin_us / 1000).c_str(),
                 daemon.c_str(), span.what.c_str(), span.trace == 0 ? "" : ("  trace " + trace::ShortIdText(span.trace)).c_str());
@@ -55,12 +55,12 @@ int RunTrace(const std::vector<std::string>& arguments, const config::Config& co
     std::fprintf(stderr, "%s: \"%s\" is no id of a request: it has 32 or 8 hexadecimal digits\n", kTrace, id.c_str());
     return cli::kExitUsage;
   }
-  const std::vector<Member> members = FindMembers(config, kAnswerPatience);
+  const std::vector<Member> members = FindMembers(config, kAnswerTimeout);
   std::vector<Question> questions;
   for (const Member& member : members) {
     questions.push_back({member.PagesEndpoint(), id.empty() ? "/trace.json" : "/trace.json?id=" + trace::ShortIdText(*short_id)});
   }
-  const std::vector<Reply> replies = AskAll(questions, kAnswerPatience);
+  const std::vector<Reply> replies = AskAll(questions, kAnswerTimeout);
   std::vector<DaemonSpan> spans;
   for (size_t i = 0; i < members.size(); ++i) {
     if (!replies[i].good()) continue;

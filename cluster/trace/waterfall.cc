@@ -56,8 +56,8 @@ std::vector<trace::Span> ParseSpans(std::string_view text) {
   std::vector<trace::Span> spans;
   for (const auto& entry : ListOf(ObjectOf(&document), "spans")) {
     const auto& json = ObjectOf(&entry);
-    constexpr int64_t kMost = int64_t{1} << 53;  // what JSON's numbers hold
-    const auto micros = [&](const char* name) { return std::clamp<int64_t>(WholeOf(json, name), 0, kMost); };
+    constexpr int64_t kMaxJsonInteger = int64_t{1} << 53;  // what JSON's numbers hold
+    const auto micros = [&](const char* name) { return std::clamp<int64_t>(WholeOf(json, name), 0, kMaxJsonInteger); };
     spans.push_back({static_cast<uint32_t>(WholeOf(json, "trace")), TextOf(json, "what"), TextOf(json, "peer"),
                      micros("begin_us"), micros("took_us"), TextOf(json, "failure")});
   }

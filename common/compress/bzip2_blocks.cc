@@ -16,8 +16,8 @@ constexpr uint64_t kStreamEndMark = 0x177245385090;  // its square root
 constexpr int kSumBits = 32;
 constexpr size_t kHeadBytes = 4;  // "BZh9"
 // Codes have at most 20 bits, and there is about one for each of 900,000 bytes.
-constexpr uint64_t kMostBlockBits = uint64_t{20} * 920'000;
-constexpr size_t kMostTries = 8;  // to find the end of a block
+constexpr uint64_t kMaxBlockBits = uint64_t{20} * 920'000;
+constexpr size_t kMaxBlockEndAttempts = 8;  // to find the end of a block
 
 // Whether a byte can be the fourth last of those in which a mark ends: it is inside the mark however that lies.
 constexpr auto kInsideMark = [] {
@@ -122,12 +122,12 @@ Result<std::optional<Bzip2Blocks::Block>> Bzip2Blocks::TakeBlock() {
   for (;;) {
     if (marks_.size() <= tried_) {
       if (ended_) return failure_.ok() ? Corruption("the bzip2 data ends too early") : failure_;
-      if (8 * scanned_ > begin + kMostBlockBits) return Failure();
+      if (8 * scanned_ > begin + kMaxBlockBits) return Failure();
       return std::optional<Block>();
     }
     const uint64_t end = marks_[tried_].bit;
-    if (tried_ > kMostTries || end > begin + kMostBlockBits) return Failure();
-    auto text = DecodeWhole(*MakeBzip2Decoder(), AloneAsStream(begin, end), kMostTextBytes);
+    if (tried_ > kMaxBlockEndAttempts || end > begin + kMaxBlockBits) return Failure();
+    auto text = DecodeWhole(*MakeBzip2Decoder(), AloneAsStream(begin, end), kMaxTextBytes);
     if (text.ok()) {
       marks_.erase(marks_.begin(), marks_.begin() + static_cast<std::ptrdiff_t>(tried_));
       tried_ = 1;

@@ -4,7 +4,7 @@
 // The mark can also stand inside a block; what does not decompress up to one is therefore tried up to the next. A reader in the
 // middle of a file takes the first mark it sees for a block's. Errors: kCorruption: a block is damaged, the file ends in the
 // middle of one, or something else stands between two. Thread: one. Memory: a few blocks, and the text of one (at most
-// kMostTextBytes).
+// kMaxTextBytes).
 #pragma once
 
 #include <cstddef>
@@ -21,7 +21,7 @@ namespace tusk::compress {
 class Bzip2Blocks {
  public:
   // 900,000 bytes after bzip2's first step, which makes up to 259 equal bytes into 5.
-  static constexpr size_t kMostTextBytes = 900'000 / 5 * 259;
+  static constexpr size_t kMaxTextBytes = 900'000 / 5 * 259;
 
   struct Block {
     uint64_t begin = 0;  // byte of the file in which its mark begins

@@ -15,7 +15,7 @@ namespace tusk::compress {
 namespace {
 
 constexpr size_t kNumberBytes = 4;
-constexpr uint32_t kMostBlockBytes = 64 << 20;  // of a block that is read
+constexpr uint32_t kMaxBlockBytes = 64 << 20;  // of a block that is read
 // Of a block that is written: Hadoop reads pieces that fit, compressed or not, into buffers of 256 KiB.
 constexpr size_t kWrittenBlockBytes = 192 << 10;
 
@@ -53,7 +53,7 @@ class HadoopBlockDecoder final : public Decoder {
 
   Status Number() {
     const uint32_t number = BigEndian32(in_);
-    if (number > kMostBlockBytes) return Damaged("a block of " + std::to_string(number) + " bytes");
+    if (number > kMaxBlockBytes) return Damaged("a block of " + std::to_string(number) + " bytes");
     if (part_ == Part::kBlockSize) {
       left_ = number;
       if (number > 0) part_ = Part::kPieceSize;

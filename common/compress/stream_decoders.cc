@@ -11,7 +11,7 @@
 namespace tusk::compress {
 namespace {
 
-constexpr size_t kMostAtOnce = 1 << 30;  // some of the libraries count in 32 bits
+constexpr size_t kMaxAtOnce = 1 << 30;  // some of the libraries count in 32 bits
 
 class ZlibDecoder final : public Decoder {
  public:
@@ -25,8 +25,8 @@ class ZlibDecoder final : public Decoder {
     if (ended_ && in.empty()) return Step{};
     if (ended_ && ::inflateReset(&stream_) != Z_OK)
       return Corruption("the stream cannot be continued");  // another member follows
-    const auto bytes = static_cast<uInt>(std::min(in.size(), kMostAtOnce)),
-               room = static_cast<uInt>(std::min(out.size(), kMostAtOnce));
+    const auto bytes = static_cast<uInt>(std::min(in.size(), kMaxAtOnce)),
+               room = static_cast<uInt>(std::min(out.size(), kMaxAtOnce));
     stream_.next_in = reinterpret_cast<Bytef*>(const_cast<std::byte*>(in.data()));
     stream_.avail_in = bytes;
     stream_.next_out = reinterpret_cast<Bytef*>(out.data());
@@ -86,8 +86,8 @@ class Bzip2Decoder final : public Decoder {
       ended_ = false;
     }
     if (!ready_) return ResourceExhausted("there is no memory to decompress bzip2");
-    const auto bytes = static_cast<unsigned>(std::min(in.size(), kMostAtOnce)),
-               room = static_cast<unsigned>(std::min(out.size(), kMostAtOnce));
+    const auto bytes = static_cast<unsigned>(std::min(in.size(), kMaxAtOnce)),
+               room = static_cast<unsigned>(std::min(out.size(), kMaxAtOnce));
     stream_.next_in = reinterpret_cast<char*>(const_cast<std::byte*>(in.data()));
     stream_.avail_in = bytes;
     stream_.next_out = reinterpret_cast<char*>(out.data());

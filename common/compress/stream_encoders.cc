@@ -13,7 +13,7 @@ namespace tusk::compress {
 namespace {
 
 constexpr size_t kEncodedBytes = 256 << 10;  // given to the sink at a time
-constexpr size_t kMostEncodedAtOnce = 1 << 30;
+constexpr size_t kMaxEncodedAtOnce = 1 << 30;
 constexpr int kZstdLevel = 3;
 constexpr int kBzip2Level = 9;
 
@@ -28,7 +28,7 @@ class ZlibEncoder final : public Encoder {
 
   Status Write(std::span<const std::byte> text, const Sink& sink) override {
     while (!text.empty()) {
-      const auto part = text.first(std::min(text.size(), kMostEncodedAtOnce));
+      const auto part = text.first(std::min(text.size(), kMaxEncodedAtOnce));
       TUSK_TRY(Run(part, Z_NO_FLUSH, sink));
       text = text.subspan(part.size());
     }
@@ -89,7 +89,7 @@ class Bzip2Encoder final : public Encoder {
 
   Status Write(std::span<const std::byte> text, const Sink& sink) override {
     while (!text.empty()) {
-      const auto part = text.first(std::min(text.size(), kMostEncodedAtOnce));
+      const auto part = text.first(std::min(text.size(), kMaxEncodedAtOnce));
       TUSK_TRY(Run(part, BZ_RUN, sink));
       text = text.subspan(part.size());
     }

@@ -10,7 +10,7 @@
 namespace tusk::http {
 namespace {
 
-constexpr size_t kMostBase64 = 1024;  // a name and a token have a quarter of it
+constexpr size_t kMaxBase64 = 1024;  // a name and a token have a quarter of it
 
 }  // namespace
 
@@ -25,8 +25,8 @@ std::optional<NameAndPassword> ParseBasic(std::string_view authorization) {
   std::string_view text = authorization.substr(kScheme.size());
   while (text.starts_with(' ')) text.remove_prefix(1);
   while (text.ends_with(' ')) text.remove_suffix(1);
-  if (text.empty() || text.size() > kMostBase64 || text.size() % 4 != 0) return std::nullopt;
-  std::array<unsigned char, kMostBase64> bytes;
+  if (text.empty() || text.size() > kMaxBase64 || text.size() % 4 != 0) return std::nullopt;
+  std::array<unsigned char, kMaxBase64> bytes;
   const int size =
       EVP_DecodeBlock(bytes.data(), reinterpret_cast<const unsigned char*>(text.data()), static_cast<int>(text.size()));
   if (size < 0) return std::nullopt;

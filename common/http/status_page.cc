@@ -15,8 +15,8 @@ namespace {
 
 namespace json = boost::json;
 
-constexpr size_t kMostRows = 500;
-constexpr size_t kMostColumns = 24;
+constexpr size_t kMaxRows = 500;
+constexpr size_t kMaxColumns = 24;
 
 // "underReplicated" says the same as "under_replicated" before it, for programs.
 bool IsRepeated(std::string_view name) {
@@ -107,7 +107,7 @@ std::string ListTable(std::string_view name, const json::array& rows) {
     for (const auto& member : row.get_object()) {
       const std::string key(member.key());
       const bool known = std::find(columns.begin(), columns.end(), key) != columns.end();
-      if (columns.size() < kMostColumns && !known && !IsRepeated(key)) columns.push_back(key);
+      if (columns.size() < kMaxColumns && !known && !IsRepeated(key)) columns.push_back(key);
     }
   }
   const std::string heading = Heading(name);
@@ -115,14 +115,14 @@ std::string ListTable(std::string_view name, const json::array& rows) {
   out += "<div class=wide role=region tabindex=0 aria-label=\"" + heading + "\"><table>\n<thead><tr>";
   for (const std::string& column : columns) out += "<th scope=col>" + Heading(column) + "</th>";
   out += "</tr></thead>\n<tbody>\n";
-  for (size_t i = 0; i < std::min(rows.size(), kMostRows); ++i) {
+  for (size_t i = 0; i < std::min(rows.size(), kMaxRows); ++i) {
     out += "<tr>";
     for (const std::string& column : columns) out += Cell(column, rows[i].get_object().if_contains(column));
     out += "</tr>\n";
   }
   out += "</tbody></table></div>\n";
-  if (rows.size() > kMostRows) {
-    out += "<p>The first " + std::to_string(kMostRows) + " rows; /status.json has all.</p>\n";
+  if (rows.size() > kMaxRows) {
+    out += "<p>The first " + std::to_string(kMaxRows) + " rows; /status.json has all.</p>\n";
   }
   return out;
 }

@@ -17,7 +17,7 @@
 namespace tusk::security {
 namespace {
 
-constexpr size_t kMostBytes = 1024;
+constexpr size_t kMaxBytes = 1024;
 constexpr mode_t kOfOthers = 077;
 
 Result<net::WireSecurity::Credentials> ReadCredentials(const config::Config& config) {
@@ -63,7 +63,7 @@ Result<std::string> ReadSecretFile(const SettingInfo& setting, const std::string
     return InvalidArgument(what + " may be used by others than its owner, so it is no secret; `chmod 600 " + path +
                            "`, and make a new one if others may have read it");
   }
-  std::array<char, kMostBytes> text{};
+  std::array<char, kMaxBytes> text{};
   const ssize_t got = ::read(file.fd(), text.data(), text.size());
   if (got < 0) return FromErrno(errno, what + " cannot be read");
   std::string line(text.data(), static_cast<size_t>(got));

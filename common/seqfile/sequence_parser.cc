@@ -9,7 +9,7 @@
 namespace tusk::seqfile {
 namespace {
 
-constexpr size_t kMostHeadBytes = 1 << 20;
+constexpr size_t kMaxHeadBytes = 1 << 20;
 constexpr uint32_t kEscape = UINT32_MAX;  // where a record's size stands: a mark follows
 
 Status BadSequence(const std::string& what) { return Corruption("the sequence file is damaged: " + what); }
@@ -153,7 +153,7 @@ Status SequenceParser::ParseHead(Part& part) {
   for (uint32_t i = 0; i < notes && !part.is_short() && !part.is_too_large(); ++i) part.Sized(), part.Sized();
   head.mark_offset = position() + part.taken();
   head.mark = part.Bytes(kMarkBytes);
-  if (part.is_short()) return in_.size() > kMostHeadBytes ? BadSequence("its head does not end") : OkStatus();
+  if (part.is_short()) return in_.size() > kMaxHeadBytes ? BadSequence("its head does not end") : OkStatus();
   if (part.is_too_large()) return OkStatus();
   head.format = compressed ? compress::FormatOfClass(codec) : nullptr;
   if (compressed && head.format == nullptr) {

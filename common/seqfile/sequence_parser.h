@@ -8,7 +8,7 @@
 // A text or size is a number of variable length (writable.h) and the bytes.
 //
 // Errors: kCorruption when the bytes break the format; kUnimplemented for a codec that is not known here.
-// Memory: a few parts of at most `most_part_bytes`.
+// Memory: a few parts of at most `max_part_bytes`.
 // Thread: one.
 #pragma once
 
@@ -36,7 +36,7 @@ struct SequenceHead {
 
 class SequenceParser {
  public:
-  explicit SequenceParser(size_t most_part_bytes = 64 << 20) : most_(most_part_bytes) {}
+  explicit SequenceParser(size_t max_part_bytes = 64 << 20) : most_(max_part_bytes) {}
 
   void Append(std::span<const std::byte> bytes);
   void End();  // of the file

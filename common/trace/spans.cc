@@ -13,7 +13,7 @@
 namespace tusk::trace {
 namespace {
 
-constexpr size_t kMostSpans = 4096, kMostSlow = 256;
+constexpr size_t kMaxSpans = 4096, kMaxSlowTraces = 256;
 
 struct Spans {
   std::mutex mutex;
@@ -40,8 +40,8 @@ void Record(Span span) {
   }
   Spans& spans = OfProcess();
   std::lock_guard lock(spans.mutex);
-  if (span.trace != 0) Keep(span, kMostSpans, &spans.with_id);
-  if (took >= kSlow) Keep(span, kMostSlow, &spans.slow);
+  if (span.trace != 0) Keep(span, kMaxSpans, &spans.with_id);
+  if (took >= kSlow) Keep(span, kMaxSlowTraces, &spans.slow);
 }
 
 void RecordEnded(uint32_t trace, std::string what, std::string peer, std::chrono::nanoseconds took, std::string failure) {

@@ -23,7 +23,7 @@
 
 #include "common/base/result.h"
 #include "coordination/client/client_channel.h"
-#include "coordination/tree/answers.h"
+#include "coordination/tree/response_cache.h"
 #include "coordination/tree/types.h"
 
 namespace tusk::coordination {

@@ -7,7 +7,7 @@
 #include <string_view>
 
 #include "common/base/result.h"
-#include "coordination/tree/answers.h"
+#include "coordination/tree/response_cache.h"
 #include "coordination/tree/types.h"
 
 namespace tusk::coordination {

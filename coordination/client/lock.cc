@@ -12,7 +12,7 @@
 namespace tusk::coordination {
 namespace {
 
-constexpr std::chrono::milliseconds kMostFollow{20'000};
+constexpr std::chrono::milliseconds kMaxFollowWait{20'000};
 constexpr std::chrono::milliseconds kGlance{300};
 
 }  // namespace
@@ -91,7 +91,7 @@ Status Lock::AwaitTurn(std::chrono::steady_clock::time_point until) {
     const std::string before = path_ + "/" + std::prev(own)->name;
     const auto left = std::chrono::ceil<std::chrono::milliseconds>(until - std::chrono::steady_clock::now());
     if (left.count() <= 0) return DeadlineExceeded("others had the lock " + path_ + " all the time");
-    TUSK_TRY(client_.Await({before, node_}, queue.zxid, std::min(left, kMostFollow)));
+    TUSK_TRY(client_.Await({before, node_}, queue.zxid, std::min(left, kMaxFollowWait)));
   }
 }
 

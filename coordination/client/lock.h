@@ -4,7 +4,7 @@
 //   const Operation both[] = {lock->fence(), ToSet("/report", "done")};
 //   TUSK_TRY(client->Change(both).status());
 //
-// A lock can be lost without its holder's noticing in time: the process stood still, its session expired, another one has the
+// A lock can be lost without its holder's noticing in time: the process was paused, its session expired, another one has the
 // lock. What the coordination service keeps is therefore guarded by the fence, which the service checks itself; others can be
 // told the epoch, which only grows, and refuse a lower one than they have seen. For what can do neither there is the delay: if
 // the holder's session expires, nobody gets the lock for that time. Errors: of Take: kDeadlineExceeded: others had it all the

@@ -14,7 +14,7 @@ namespace tusk::coordination {
 namespace {
 
 constexpr std::chrono::milliseconds kAskAgain{30};
-constexpr std::chrono::milliseconds kMostForOneAnswer{2'000};
+constexpr std::chrono::milliseconds kMaxResponseWait{2'000};
 
 bool IsWorthAnotherTry(Code code) {
   return code == Code::kUnavailable || code == Code::kNotLeader || code == Code::kDeadlineExceeded || code == Code::kAborted;
@@ -140,7 +140,7 @@ Result<rpc::Message<Rep>> CoordinatorClient::Ask(const rpc::Method<Req, Rep>& me
                                                  std::chrono::milliseconds patience, std::chrono::milliseconds wait) {
   const TimePoint give_up = Clock::System().Now() + std::min(patience, link_->options().patience);
   for (;;) {
-    const rpc::CallOptions options{.deadline = wait + std::min(patience, kMostForOneAnswer), .retry = false};
+    const rpc::CallOptions options{.deadline = wait + std::min(patience, kMaxResponseWait), .retry = false};
     Result<rpc::Message<Rep>> reply = link_->calls().CallBlocking(link_->Home(), method, fill, options);
     if (reply.ok() || !IsWorthAnotherTry(reply.status().code()) || Clock::System().Now() >= give_up) return reply;
     link_->Suspect();

@@ -11,9 +11,9 @@ namespace tusk::coordination {
 namespace {
 
 // Some of both, so that a coordinator works on one batch while the next is made and sent.
-constexpr size_t kMostInBatch = 128, kMostBatches = 16;
-constexpr size_t kMostBatchBytes = 4 << 20;  // and under way, or a slow disk would not have them in time
-constexpr size_t kMostPartHead = 32;         // before its bytes
+constexpr size_t kMaxInBatch = 128, kMaxBatches = 16;
+constexpr size_t kMaxBatchBytes = 4 << 20;  // and under way, or a slow disk would not have them in time
+constexpr size_t kMaxPartHead = 32;         // before its bytes
 constexpr std::chrono::milliseconds kFirstPatience{3'000};
 constexpr std::chrono::milliseconds kMovePause{30};
 constexpr std::chrono::milliseconds kClosePatience{1'000};
@@ -25,7 +25,7 @@ Status FailureOf(const std::string& change, const Outcome& outcome) {
   std::vector<Operation> operations;
   Decode(&in, &operations);
   if (!operations.empty() && operations[0].kind == OperationKind::kPart) {
-    return {Code::kResourceExhausted, "the coordinators keep at most " + std::to_string(kMostUnmadeBytes >> 20) +
+    return {Code::kResourceExhausted, "the coordinators keep at most " + std::to_string(kMaxPartialChangeBytes >> 20) +
                                           " MiB of large changes that are under way; try again"};
   }
   return ToStatus(operations, outcome);
@@ -69,9 +69,9 @@ Status NativeLink::Alive() const {
 
 void NativeLink::Submit(Pending pending) {
   const size_t size = pending.change.size(), most = max_change_bytes_;
-  if (size > most && size > static_cast<size_t>(kMostChangeBytes)) {
+  if (size > most && size > static_cast<size_t>(kMaxChangeBytes)) {
     return pending.done(InvalidArgument("a change of " + std::to_string(size) + " bytes is too large; at most " +
-                                        std::to_string(kMostChangeBytes) + " are possible"));
+                                        std::to_string(kMaxChangeBytes) + " are possible"));
   }
   std::vector<Pending> parts;
   if (size > most) parts = Split(std::move(pending), most);
@@ -89,7 +89,7 @@ void NativeLink::Submit(Pending pending) {
   loop_.Post([this] { TakeInbox(); });
 }
 
-std::vector<NativeLink::Pending> NativeLink::Split(Pending pending, size_t most_bytes) {
+std::vector<NativeLink::Pending> NativeLink::Split(Pending pending, size_t max_bytes) {
   const auto whole = std::make_shared<const std::string>(std::move(pending.change));
   const auto failure = std::make_shared<Status>();  // the first part's that was refused: it says why
   std::vector<Pending> parts;
@@ -98,7 +98,7 @@ std::vector<NativeLink::Pending> NativeLink::Split(Pending pending, size_t most_
     part.kind = OperationKind::kPart;
     part.epoch = static_cast<int64_t>(at);
     part.ttl = static_cast<int64_t>(whole->size());
-    part.data = std::string_view(*whole).substr(at, most_bytes - kMostPartHead);
+    part.data = std::string_view(*whole).substr(at, max_bytes - kMaxPartHead);
     at += part.data.size();
     ByteWriter bytes;
     Encode(std::span(&part, 1), &bytes);
@@ -134,9 +134,9 @@ void NativeLink::TakeInbox() {
 }
 
 void NativeLink::Pump() {
-  while (open_ && in_flight_ < kMostBatches && sent_ < pending_.size() && sent_bytes_ < kMostBatchBytes) {
+  while (open_ && in_flight_ < kMaxBatches && sent_ < pending_.size() && sent_bytes_ < kMaxBatchBytes) {
     size_t count = 0, bytes = 0;
-    for (; count < kMostInBatch && sent_ + count < pending_.size() && bytes < kMostBatchBytes; ++count) {
+    for (; count < kMaxInBatch && sent_ + count < pending_.size() && bytes < kMaxBatchBytes; ++count) {
       bytes += pending_[sent_ + count].change.size();
     }
     tasks_.Spawn(SendBatch(first_ + sent_, count));

@@ -52,7 +52,7 @@ class NativeLink {
   static kj::ArrayPtr<const kj::byte> DataOf(const std::string& text) {
     return kj::arrayPtr(reinterpret_cast<const kj::byte*>(text.data()), text.size());
   }
-  static std::vector<Pending> Split(Pending pending, size_t most_bytes);
+  static std::vector<Pending> Split(Pending pending, size_t max_bytes);
   void TakeInbox();
   void Pump();
   Task<void> SendBatch(uint64_t number, size_t count);

@@ -14,8 +14,8 @@
 namespace tusk::coordination {
 namespace {
 
-constexpr int64_t kMostAtOnce = 1000;  // entries that are asked for, or dropped
-constexpr std::chrono::milliseconds kMostLogWait{20'000};
+constexpr int64_t kMaxAtOnce = 1000;  // entries that are asked for, or dropped
+constexpr std::chrono::milliseconds kMaxLogWait{20'000};
 
 std::string EntryPath(const std::string& log, int64_t entry) {
   std::array<char, 24> name{};
@@ -54,7 +54,7 @@ Status Dropped(const std::string& path, int64_t entry) {
 
 Result<SharedLogPart> ReadEntries(NativeClient& client, const std::string& path, int64_t begin, int64_t end) {
   std::vector<std::string> paths;
-  for (int64_t entry = begin; entry < std::min(end, begin + kMostAtOnce); ++entry) paths.push_back(EntryPath(path, entry));
+  for (int64_t entry = begin; entry < std::min(end, begin + kMaxAtOnce); ++entry) paths.push_back(EntryPath(path, entry));
   TUSK_ASSIGN(Moment moment, client.Get(paths));
   SharedLogPart part{begin, {}, end};
   for (Result<Znode>& node : moment.nodes) {
@@ -79,7 +79,7 @@ Result<SharedLogPart> ReadSharedLog(NativeClient& client, const std::string& pat
     if (begin < head.end) return ReadEntries(client, path, begin, head.end);
     const auto left = std::chrono::ceil<std::chrono::milliseconds>(until - std::chrono::steady_clock::now());
     if (left.count() <= 0) return SharedLogPart{begin, {}, head.end};
-    TUSK_TRY(client.Await({path}, moment.zxid, std::min(left, kMostLogWait)));
+    TUSK_TRY(client.Await({path}, moment.zxid, std::min(left, kMaxLogWait)));
   }
 }
 
@@ -125,7 +125,7 @@ Result<int64_t> SharedLogWriter::Append(std::string_view entry) {
 Status SharedLogWriter::DropBefore(int64_t entry) {
   const std::string kept = EntryPath(path_, entry);
   while (first_ < entry) {
-    const int64_t first = std::min(entry, first_ + kMostAtOnce);
+    const int64_t first = std::min(entry, first_ + kMaxAtOnce);
     const std::string head = HeadText(first, lock_);
     std::vector<std::string> paths;
     for (int64_t i = first_; i < first; ++i) paths.push_back(EntryPath(path_, i));

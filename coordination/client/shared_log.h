@@ -6,7 +6,7 @@
 //   TUSK_TRY(log->Append("job 17 has ended").status());
 //
 // The coordination service checks with each append that the lock is still held with the writer's epoch. So whoever gets the lock
-// next has fenced off all before it, also one that stood still and does not know.
+// next has fenced off all before it, also one that was paused and does not know.
 // Invariants: entries are numbered from 0 without a hole, in the order of the calls, and are there once each whatever breaks.
 // Durability: an append that has been answered is on the disks of a majority, as every change of the service.
 // Errors:     kStaleEpoch: another one has the lock, or nobody. kAborted: not appended, because an append before it failed; open

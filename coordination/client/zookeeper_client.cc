@@ -16,8 +16,8 @@
 namespace tusk::coordination {
 namespace {
 
-constexpr size_t kMostZooKeeperBytes = 1'000'000;  // jute.maxbuffer, less what is around the data
-constexpr size_t kMostNodesAtOnce = 64;
+constexpr size_t kMaxZooKeeperBytes = 1'000'000;  // jute.maxbuffer, less what is around the data
+constexpr size_t kMaxNodesAtOnce = 64;
 constexpr std::chrono::milliseconds kResumePause{100};
 
 bool IsBrokenConnection(Code code) {
@@ -162,7 +162,7 @@ Result<Changed> ZooKeeperClient::ChangeNow(std::span<const Operation> operations
     TUSK_ASSIGN(holders[i], FindHolder(std::string(sent[i].path), sent[i].epoch));
     sent[i] = IfVersion(holders[i]);
   }
-  if (bytes > kMostZooKeeperBytes)
+  if (bytes > kMaxZooKeeperBytes)
     return CannotDo("takes at most 1 MiB at once, and this change has " + std::to_string(bytes) + " bytes");
   const auto run = [&](Client& client) { return client.Change(sent); };
   TUSK_ASSIGN(Outcome outcome, With(run, false, options_.patience));
@@ -194,7 +194,7 @@ Result<Moment> ZooKeeperClient::Get(std::span<const std::string> paths) {
     TUSK_TRY(client.Sync());
     Moment moment;
     moment.zxid = client.zxid();
-    for (const std::string& path : paths.subspan(0, std::min(paths.size(), kMostNodesAtOnce))) {
+    for (const std::string& path : paths.subspan(0, std::min(paths.size(), kMaxNodesAtOnce))) {
       Result<Znode> node = client.Get(path);
       if (IsBrokenConnection(node.status().code())) return node.status();
       moment.nodes.push_back(std::move(node));

@@ -54,7 +54,7 @@ Status ReadData(CoordFlags* flags) {
   std::array<char, 64 << 10> piece;  // NOLINT: fread fills it
   while (const size_t size = std::fread(piece.data(), 1, piece.size(), file)) {
     flags->data.append(piece.data(), size);
-    if (flags->data.size() > static_cast<size_t>(kMostChangeBytes)) break;  // the client says that it is too large
+    if (flags->data.size() > static_cast<size_t>(kMaxChangeBytes)) break;  // the client says that it is too large
   }
   const bool failed = std::ferror(file) != 0;
   if (file != stdin) std::fclose(file);

@@ -124,7 +124,7 @@ std::string EndText(const PastHold& hold) {
   return "lost it";
 }
 
-std::string ReasonText(const LeaderNote& note) {
+std::string ReasonText(const ElectionRecord& note) {
   const std::string last = note.previous == note.leader ? "it had led before, and" : note.previous;
   switch (note.reason) {
     case LeaderReason::kFirst: return "it had started, and heard no leader";
@@ -158,7 +158,7 @@ Result<int> RunWhy(Client& client, const std::string& auth, const std::string& p
   }
   if (why.known_since_ms != 0) std::printf("  what was before %s is not known\n", TimeText(why.known_since_ms).c_str());
   if (!why.leaders.empty()) std::printf("coordinators that led:\n");
-  for (const LeaderNote& note : why.leaders) {
+  for (const ElectionRecord& note : why.leaders) {
     std::printf("  %s  %s: %s\n", TimeText(note.time_ms).c_str(), note.leader.c_str(), ReasonText(note).c_str());
   }
   return 0;

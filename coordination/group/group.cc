@@ -12,9 +12,9 @@
 namespace tusk::coordination {
 namespace {
 
-constexpr size_t kSnapshotsToCatchUp = 8;     // for so many the log is kept for a member that is behind
-constexpr size_t kMostReads = 16;             // questions to the leader at a time; each is for all that waited for it
-constexpr size_t kMostEntryBytes = 31 << 20;  // the log takes 32 MiB (log.h)
+constexpr size_t kSnapshotsToCatchUp = 8;    // for so many the log is kept for a member that is behind
+constexpr size_t kMaxReads = 16;             // questions to the leader at a time; each is for all that waited for it
+constexpr size_t kMaxEntryBytes = 31 << 20;  // the log takes 32 MiB (log.h)
 
 Status Stopping() { return Cancelled("this member of the group is stopping"); }
 
@@ -101,12 +101,12 @@ void Group::Step(EventBody body) {
   while (!events_.empty() && !stopped_) {
     const raft::Event event{Now(), std::move(events_.front())};
     events_.pop_front();
-    CarryOut(core_.Step(event));
+    ApplyEffects(core_.Step(event));
   }
   stepping_ = false;
 }
 
-void Group::CarryOut(Effects effects) {
+void Group::ApplyEffects(Effects effects) {
   if (effects.save) log_.Save(*effects.save);
   if (effects.truncate_from) log_.TruncateFrom(*effects.truncate_from);
   if (!effects.append.empty()) log_.Append(effects.append, effects.ticket);
@@ -273,9 +273,9 @@ void Group::SnapshotSaved() {
 
 void Group::Propose(Payload payload, Done done) {
   if (stopped_) return done(Stopping());
-  if (payload->size() > kMostEntryBytes) {
+  if (payload->size() > kMaxEntryBytes) {
     return done(InvalidArgument("a change has " + std::to_string(payload->size()) + " bytes; an entry of the log has at most " +
-                                std::to_string(kMostEntryBytes)));
+                                std::to_string(kMaxEntryBytes)));
   }
   entries_.push_back({.type = EntryType::kData, .payload = std::move(payload)});
   batch_.done.push_back(std::move(done));
@@ -322,7 +322,7 @@ void Group::ReadIndex(Done done) {
 }
 
 void Group::AskForReads() {
-  if (next_reads_.empty() || reads_.size() >= kMostReads) return;
+  if (next_reads_.empty() || reads_.size() >= kMaxReads) return;
   const uint64_t id = next_id_++;
   reads_.emplace(id, std::exchange(next_reads_, {}));
   Step(raft::ReadRequest{id});

@@ -66,7 +66,7 @@ class Group {
   void ReadIndex(Done done);
   Task<Result<LogIndex>> ReadIndex();
   // The first entry of a new group, by one of its members alone; see raft::FoundGroup.
-  void Found(raft::Configuration first) { Step(raft::FoundGroup{std::move(first)}); }
+  void Bootstrap(raft::Configuration first) { Step(raft::FoundGroup{std::move(first)}); }
   // Answered when the change is committed. kUnavailable: another one is under way, or a learner is not caught up; try again.
   // kFailedPrecondition: the members that there would be have no majority that answers.
   Task<Result<LogIndex>> Change(raft::ChangeMember::Kind kind, raft::NodeId node, std::string address);
@@ -118,7 +118,7 @@ class Group {
 
   Task<void> TickForever();
   void Step(raft::EventBody body);
-  void CarryOut(raft::Effects effects);
+  void ApplyEffects(raft::Effects effects);
   void FlushProposals();
   void Send(raft::Message message);
   void SendAppends(raft::Message message);

@@ -16,11 +16,11 @@ struct ReplicaLog::Shared {
   ReplicaLog* owner = nullptr;  // read on the loop only
 };
 
-ReplicaLog::ReplicaLog(asio::io_context& context, Log& log, size_t memory_bytes, Seams seams)
+ReplicaLog::ReplicaLog(asio::io_context& context, Log& log, size_t memory_bytes, Callbacks callbacks)
     : context_(context),
       log_(log),
       memory_bytes_(memory_bytes),
-      seams_(std::move(seams)),
+      callbacks_(std::move(callbacks)),
       shared_(std::make_shared<Shared>()),
       thread_({.name = "raft-disk", .threads = 1, .queue_limit = 1 << 16}) {
   shared_->owner = this;
@@ -57,7 +57,7 @@ void ReplicaLog::Save(const HardState& state) {
   Enqueue([this, &log = log_, state]() -> std::function<void()> {
     const Status saved = log.SetHardState(state);
     if (!saved.ok()) return {};  // the log is being closed
-    return [this, state] { seams_.state_saved(state); };
+    return [this, state] { callbacks_.state_saved(state); };
   });
 }
 
@@ -123,7 +123,7 @@ void ReplicaLog::Drain() {
     ticket = tickets_.front().number;
     tickets_.pop_front();
   }
-  if (ticket != 0) seams_.entries_saved(ticket);
+  if (ticket != 0) callbacks_.entries_saved(ticket);
 }
 
 void ReplicaLog::TrimMemory() {

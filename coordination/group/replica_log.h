@@ -24,13 +24,13 @@ namespace tusk::coordination {
 
 class ReplicaLog {
  public:
-  struct Seams {
+  struct Callbacks {
     std::function<void(const HardState&)> state_saved;
     std::function<void(uint64_t ticket)> entries_saved;
   };
-  ReplicaLog(asio::io_context& context, Log& log, size_t memory_bytes, Seams seams);
+  ReplicaLog(asio::io_context& context, Log& log, size_t memory_bytes, Callbacks callbacks);
   ~ReplicaLog();
-  void Stop();  // waits for what is under way; no seam runs afterwards
+  void Stop();  // waits for what is under way; no callback runs afterwards
 
   void Save(const HardState& state);
   void TruncateFrom(LogIndex from);
@@ -62,7 +62,7 @@ class ReplicaLog {
   asio::io_context& context_;
   Log& log_;
   const size_t memory_bytes_;
-  const Seams seams_;
+  const Callbacks callbacks_;
   std::deque<raft::Entry> memory_;  // a run of entries that ends with the last one
   size_t in_memory_bytes_ = 0;
   std::deque<Ticket> tickets_;  // in the log's queue

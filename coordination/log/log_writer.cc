@@ -12,8 +12,12 @@ constexpr size_t kKeptBufferBytes = 16 << 20;  // a burst's buffer is given back
 
 }  // namespace
 
-LogWriter::LogWriter(Limits limits, Seams seams, LogIndex last_index, Term last_term, bool threaded)
-    : limits_(limits), seams_(std::move(seams)), last_index_(last_index), last_term_(last_term), durable_index_(last_index) {
+LogWriter::LogWriter(Limits limits, Callbacks callbacks, LogIndex last_index, Term last_term, bool threaded)
+    : limits_(limits),
+      callbacks_(std::move(callbacks)),
+      last_index_(last_index),
+      last_term_(last_term),
+      durable_index_(last_index) {
   if (threaded) thread_ = std::thread([this] { Run(); });
 }
 
@@ -118,7 +122,8 @@ void LogWriter::WriteTaken() {
     const size_t begin = taken_.entries[next].offset;
     while (limit < taken_.entries.size() && end_of(limit) - begin <= limits_.batch_bytes) ++limit;
 
-    const auto written = seams_.persist(std::span<const QueuedEntry>(taken_.entries).subspan(next, limit - next), taken_.bytes);
+    const auto written =
+        callbacks_.persist(std::span<const QueuedEntry>(taken_.entries).subspan(next, limit - next), taken_.bytes);
     if (!written.ok()) {
       Fail(written.status());
       return FailRest(next, written.status());
@@ -143,8 +148,8 @@ void LogWriter::WriteTaken() {
     const std::lock_guard lock(mutex_);
     return filling_.entries.empty();
   }();
-  if (!nothing_queued || !seams_.idle) return;
-  if (const Status noted = seams_.idle(); !noted.ok()) Fail(noted);
+  if (!nothing_queued || !callbacks_.idle) return;
+  if (const Status noted = callbacks_.idle(); !noted.ok()) Fail(noted);
 }
 
 void LogWriter::FailRest(size_t from, const Status& status) {
@@ -160,7 +165,7 @@ void LogWriter::FailRest(size_t from, const Status& status) {
 }
 
 void LogWriter::Fail(const Status& status) {
-  seams_.fatal(status);
+  callbacks_.fatal(status);
   {
     const std::lock_guard lock(mutex_);
     if (failure_.ok()) failure_ = status;

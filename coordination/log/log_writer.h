@@ -36,13 +36,13 @@ class LogWriter {
     uint64_t queued_bytes = 0;
     uint64_t entry_bytes = 0;
   };
-  struct Seams {
+  struct Callbacks {
     // Makes a head of the entries durable and answers how many.
     std::function<Result<size_t>(std::span<const QueuedEntry>, std::span<std::byte>)> persist;
     std::function<Status()> idle;              // after a batch that left nothing queued
     std::function<void(const Status&)> fatal;  // a write failed; if it returns, nothing is written any more
   };
-  LogWriter(Limits limits, Seams seams, LogIndex last_index, Term last_term, bool threaded);
+  LogWriter(Limits limits, Callbacks callbacks, LogIndex last_index, Term last_term, bool threaded);
   ~LogWriter();
   LogWriter(const LogWriter&) = delete;
   LogWriter& operator=(const LogWriter&) = delete;
@@ -76,7 +76,7 @@ class LogWriter {
   bool OnWriterThread() const { return std::this_thread::get_id() == thread_.get_id(); }
 
   const Limits limits_;
-  const Seams seams_;
+  const Callbacks callbacks_;
   mutable std::mutex mutex_;
   std::condition_variable work_;     // for the writer
   std::condition_variable room_;     // for appenders

@@ -90,8 +90,8 @@ Status SegmentStore::NoteExtent() {
 
 Status SegmentStore::StartSegment(LogIndex first_index, uint64_t record_bytes) {
   const std::string path = SegmentPath(first_index);
-  const uint64_t least_bytes = kPageBytes + record_bytes;
-  const auto taken = spares_->Take(least_bytes);
+  const uint64_t min_bytes = kPageBytes + record_bytes;
+  const auto taken = spares_->Take(min_bytes);
   if (!taken.ok()) {
     const Status status = taken.status().WithContext("no room for the log's next segment " + path);
     return Status(status.code(), status.message() + "; free space on this disk, then start again: nothing acknowledged is lost");

@@ -33,37 +33,39 @@ Result<std::unique_ptr<Log>> Log::Open(storage::Disk& disk, Options options) {
   return std::unique_ptr<Log>(std::move(log));
 }
 
-Result<std::unique_ptr<SegmentedLog>> SegmentedLog::Open(storage::Disk& disk, Options options, Seams seams) {
+Result<std::unique_ptr<SegmentedLog>> SegmentedLog::Open(storage::Disk& disk, Options options, Callbacks callbacks) {
   TUSK_TRY(CheckOptions(options));
-  TUSK_ASSIGN(auto store, SegmentStore::Open(disk, options, !seams.by_hand));
-  if (!seams.on_fatal) {
-    seams.on_fatal = [directory = options.directory](const Status& status) {
+  TUSK_ASSIGN(auto store, SegmentStore::Open(disk, options, !callbacks.by_hand));
+  if (!callbacks.on_fatal) {
+    callbacks.on_fatal = [directory = options.directory](const Status& status) {
       LOG(FATAL) << "the log in " << directory
                  << " cannot go on, what is on disk is unknown until it is opened again: " << status.message();
     };
   }
-  return std::unique_ptr<SegmentedLog>(new SegmentedLog(options, std::move(seams), std::move(store)));
+  return std::unique_ptr<SegmentedLog>(new SegmentedLog(options, std::move(callbacks), std::move(store)));
 }
 
-SegmentedLog::SegmentedLog(const Options& options, Seams seams, std::unique_ptr<SegmentStore> store) : store_(std::move(store)) {
+SegmentedLog::SegmentedLog(const Options& options, Callbacks callbacks, std::unique_ptr<SegmentStore> store)
+    : store_(std::move(store)) {
   SegmentStore* const segments = store_.get();
-  LogWriter::Seams writer_seams;
-  writer_seams.persist = [segments, tell = options.persisted](std::span<const QueuedEntry> entries, std::span<std::byte> bytes) {
+  LogWriter::Callbacks writer_callbacks;
+  writer_callbacks.persist = [segments, tell = options.persisted](std::span<const QueuedEntry> entries,
+                                                                  std::span<std::byte> bytes) {
     const TimePoint begin = Clock::System().Now();
     auto persisted = segments->Persist(entries, bytes);
     if (tell) tell(Clock::System().Now() - begin);
     return persisted;
   };
-  writer_seams.idle = [segments, by_hand = seams.by_hand] {
+  writer_callbacks.idle = [segments, by_hand = callbacks.by_hand] {
     if (by_hand) segments->MakeSpares();
     return segments->NoteExtent();
   };
-  writer_seams.fatal = std::move(seams.on_fatal);
+  writer_callbacks.fatal = std::move(callbacks.on_fatal);
   const auto extent = store_->durable();
   writer_ = std::make_unique<LogWriter>(LogWriter::Limits{.batch_bytes = options.max_batch_bytes,
                                                           .queued_bytes = options.max_queued_bytes,
                                                           .entry_bytes = options.max_entry_bytes},
-                                        std::move(writer_seams), extent.last, extent.last_term, !seams.by_hand);
+                                        std::move(writer_callbacks), extent.last, extent.last_term, !callbacks.by_hand);
 }
 
 SegmentedLog::~SegmentedLog() {

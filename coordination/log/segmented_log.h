@@ -15,13 +15,13 @@ namespace tusk::coordination {
 class SegmentedLog final : public Log {
  public:
   // What only tests change.
-  struct Seams {
+  struct Callbacks {
     // Called when a write or a sync failed. The default ends the process; one that returns leaves a log that answers the error.
     std::function<void(const Status&)> on_fatal;
     // No threads: entries become durable in Flush or Step, spares are made after each batch. For deterministic crash tests.
     bool by_hand = false;
   };
-  static Result<std::unique_ptr<SegmentedLog>> Open(storage::Disk& disk, Options options, Seams seams);
+  static Result<std::unique_ptr<SegmentedLog>> Open(storage::Disk& disk, Options options, Callbacks callbacks);
   ~SegmentedLog() override;
 
   Result<LogIndex> Append(Term term, EntryType type, std::span<const std::byte> payload, Completion done) override;
@@ -42,7 +42,7 @@ class SegmentedLog final : public Log {
   int spare_count() const { return store_->spare_count(); }
 
  private:
-  SegmentedLog(const Options& options, Seams seams, std::unique_ptr<SegmentStore> store);
+  SegmentedLog(const Options& options, Callbacks callbacks, std::unique_ptr<SegmentStore> store);
   Status CheckIdle(const std::string& what) const;
   // An error of the disk, after which nobody knows what is on it, ends the process; any other is the caller's.
   Status EndOnDiskError(Status status);

@@ -54,13 +54,13 @@ void SpareSegments::Adopt(const std::string& name, uint64_t bytes) {
   spares_.push_back({.path = storage::JoinPath(directory_, name), .bytes = bytes});
 }
 
-Result<std::string> SpareSegments::Take(uint64_t least_bytes) {
+Result<std::string> SpareSegments::Take(uint64_t min_bytes) {
   std::string path;
   {
     const std::lock_guard lock(mutex_);
     gave_up_ = false;
     wake_.notify_one();
-    const auto fit = std::find_if(spares_.begin(), spares_.end(), [&](const Spare& spare) { return spare.bytes >= least_bytes; });
+    const auto fit = std::find_if(spares_.begin(), spares_.end(), [&](const Spare& spare) { return spare.bytes >= min_bytes; });
     if (fit != spares_.end()) {
       path = std::move(fit->path);
       spares_.erase(fit);
@@ -68,7 +68,7 @@ Result<std::string> SpareSegments::Take(uint64_t least_bytes) {
     }
     path = NextPath();
   }
-  TUSK_TRY(MakeSegmentFile(disk_, path, std::max(segment_bytes_, least_bytes)));
+  TUSK_TRY(MakeSegmentFile(disk_, path, std::max(segment_bytes_, min_bytes)));
   return path;
 }
 

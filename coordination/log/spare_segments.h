@@ -36,7 +36,7 @@ class SpareSegments {
   void StartThread();
   void Adopt(const std::string& name, uint64_t bytes);
   // The path of a file of at least this size, now the caller's: a spare, or one made while the caller waits.
-  Result<std::string> Take(uint64_t least_bytes);
+  Result<std::string> Take(uint64_t min_bytes);
   // Renames the file to a spare, or removes it when there are enough or it has an odd size.
   Status Recycle(const std::string& path, uint64_t bytes);
   // Makes spares until there are enough; a full disk is not an error here: it will be one when a segment is needed.

@@ -6,15 +6,15 @@
 namespace tusk::coordination {
 namespace {
 
-constexpr size_t kMostChanges = 100'000;
-constexpr size_t kMostPathBytes = 16 << 20;
+constexpr size_t kMaxChanges = 100'000;
+constexpr size_t kMaxPathBytes = 16 << 20;
 
 bool IsBelow(std::string_view path, std::string_view top) {
   return top == "/" || (path.size() > top.size() && path[top.size()] == '/' && path.starts_with(top));
 }
 
 // As the watches of ZooKeeper's clients: whoever hears of all nodes below needs no word of lists of children.
-bool Concerns(const FeedPlace& place, const ChangeFeed::Change& change) {
+bool Concerns(const FeedPath& place, const ChangeFeed::Change& change) {
   if (change.kind == ChangeKind::kChildrenChanged) return !place.below && change.path == place.path;
   return change.path == place.path || (place.below && IsBelow(change.path, place.path));
 }
@@ -31,14 +31,14 @@ void ChangeFeed::Add(int64_t zxid, ChangeKind kind, std::string_view path, const
   Change& change = changes_.emplace_back(Change{zxid, kind, std::string(path)});
   if (!Allows(acl, {}, kRead)) change.acl = acl;
   text_bytes_ += path.size();
-  while (changes_.size() > kMostChanges || text_bytes_ > kMostPathBytes) {
+  while (changes_.size() > kMaxChanges || text_bytes_ > kMaxPathBytes) {
     since_ = changes_.front().zxid;
     text_bytes_ -= changes_.front().path.size();
     changes_.pop_front();
   }
 }
 
-std::vector<const ChangeFeed::Change*> ChangeFeed::Find(int64_t since, const std::vector<FeedPlace>& places,
+std::vector<const ChangeFeed::Change*> ChangeFeed::Find(int64_t since, const std::vector<FeedPath>& places,
                                                         std::span<const Identity> caller, size_t limit, int64_t* up_to) const {
   std::vector<const Change*> found;
   auto change =
@@ -49,7 +49,7 @@ std::vector<const ChangeFeed::Change*> ChangeFeed::Find(int64_t since, const std
       break;
     }
     const bool concerns =
-        std::any_of(places.begin(), places.end(), [&](const FeedPlace& place) { return Concerns(place, *change); });
+        std::any_of(places.begin(), places.end(), [&](const FeedPath& place) { return Concerns(place, *change); });
     if (concerns && (change->acl.empty() || Allows(change->acl, caller, kRead))) found.push_back(&*change);
   }
   return found;

@@ -17,7 +17,7 @@
 
 namespace tusk::coordination {
 
-struct FeedPlace {
+struct FeedPath {
   std::string path;
   bool below = false;  // and all nodes below it
 };
@@ -36,7 +36,7 @@ class ChangeFeed {
   bool Has(int64_t since) const { return since >= since_; }  // all changes behind this entry
   // What a client may know of these places, in order. At most about `limit`, but entries are not torn: `up_to` is the last one
   // that was looked at whole.
-  std::vector<const Change*> Find(int64_t since, const std::vector<FeedPlace>& places, std::span<const Identity> caller,
+  std::vector<const Change*> Find(int64_t since, const std::vector<FeedPath>& places, std::span<const Identity> caller,
                                   size_t limit, int64_t* up_to) const;
 
  private:

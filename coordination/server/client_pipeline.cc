@@ -105,7 +105,7 @@ bool ClientPipeline::Authenticate(int32_t xid, std::string_view body) {
   in.Int();  // a type that nobody uses
   const std::string_view scheme = in.Text().value_or(""), secret = in.Text().value_or("");
   ZError error = ZError::kOk;
-  if (in.ok() && scheme == "digest" && caller_.size() < kMostIdentities && secret.size() <= kLongestSecret) {
+  if (in.ok() && scheme == "digest" && caller_.size() < kMaxClientIdentities && secret.size() <= kLongestSecret) {
     const auto add = [&](Identity identity) {
       if (std::find(caller_.begin(), caller_.end(), identity) == caller_.end()) caller_.push_back(std::move(identity));
     };
@@ -170,7 +170,7 @@ void ClientPipeline::Answer(int32_t xid, OpCode code, int64_t came_ms, Write wri
 }
 
 void ClientPipeline::AnswerRead(int32_t xid, OpCode code, int64_t came_ms, std::string_view body) {
-  const Reader reader{host_.tree(), host_.watches(), host_.zxid(), id_, session_, caller_, host_.most_bytes()};
+  const Reader reader{host_.tree(), host_.watches(), host_.zxid(), id_, session_, caller_, host_.max_bytes()};
   Answer(xid, code, came_ms, [&] { traffic_.Read(code, coordination::AnswerRead(reader, xid, code, body, &out_)); });
 }
 

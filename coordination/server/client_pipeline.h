@@ -50,10 +50,10 @@ class ClientPipeline {
     virtual void Heard(SessionId session) = 0;
     // While this is true, changes that add data are refused. Deletions and sessions go on, so that locks can be released.
     virtual bool disk_full() const { return false; }
-    virtual const std::string& super_digest() const = 0;    // "super:HASH", or nothing
-    virtual size_t most_bytes() const { return SIZE_MAX; }  // of a node that a client is answered
-    virtual void Answered(int64_t /*wait_ms*/) {}           // a request
-    virtual int64_t now_ms() const { return 0; }            // monotonic; as of when this turn of the loop began
+    virtual const std::string& super_digest() const = 0;   // "super:HASH", or nothing
+    virtual size_t max_bytes() const { return SIZE_MAX; }  // of a node that a client is answered
+    virtual void Answered(int64_t /*wait_ms*/) {}          // a request
+    virtual int64_t now_ms() const { return 0; }           // monotonic; as of when this turn of the loop began
   };
 
   ClientPipeline(Host& host, uint64_t id, std::string address);
@@ -76,9 +76,7 @@ class ClientPipeline {
   bool done() const { return phase_ == Phase::kDone; }
   // Frames had better wait outside: much is under way, or has not left. What is read behind changes cannot wait for room, because
   // it must not show the changes behind it, so few such reads are taken.
-  bool full() const {
-    return waiting_.size() >= kMostWaiting || waiting_reads_ >= kMostWaitingReads || out_.size() >= kEnoughOut;
-  }
+  bool full() const { return waiting_.size() >= kMaxWaiting || waiting_reads_ >= kMaxWaitingReads || out_.size() >= kEnoughOut; }
   uint64_t id() const { return id_; }
   SessionId session() const { return session_; }  // 0: not open yet
   int32_t timeout_ms() const { return timeout_ms_; }
@@ -89,7 +87,7 @@ class ClientPipeline {
   const Traffic& traffic() const { return traffic_; }
 
  private:
-  static constexpr size_t kMostWaiting = 1000, kMostWaitingReads = 100, kEnoughOut = 1 << 20;
+  static constexpr size_t kMaxWaiting = 1000, kMaxWaitingReads = 100, kEnoughOut = 1 << 20;
   enum class Phase { kNew, kOpening, kOpen, kDone };
   struct Request {
     int32_t xid = 0;
@@ -137,7 +135,7 @@ class ClientPipeline {
 };
 
 // Who a client is stands in every one of its commands.
-inline constexpr size_t kMostIdentities = 100, kLongestSecret = 4096;
+inline constexpr size_t kMaxClientIdentities = 100, kLongestSecret = 4096;
 
 // "user:base64(sha1(user:password))" for "user:password".
 std::string DigestId(std::string_view user_and_password);

@@ -29,8 +29,8 @@ constexpr uint64_t kSessionBits = (uint64_t{1} << 56) - 1;  // the byte above te
 
 }  // namespace
 
-ClientService::ClientService(LoopThread& loop, const Clock& clock, const TreeMachine& machine, Group& group, LeaderLink& link,
-                             MemberKeeper& keeper, Options options)
+ClientService::ClientService(LoopThread& loop, const Clock& clock, const TreeMachine& machine, Group& group,
+                             LeaderForwarder& link, MembershipManager& keeper, Options options)
     : clock_(clock),
       machine_(machine),
       group_(group),
@@ -39,24 +39,24 @@ ClientService::ClientService(LoopThread& loop, const Clock& clock, const TreeMac
       options_(std::move(options)),
       server_(SecureRandom64() | 1),
       buffer_(kReadBytes),
-      keeper_(kSessionTick.count()),
+      session_tracker_(kSessionTick.count()),
       lease_(std::chrono::milliseconds(options_.min_timeout_ms)),
       now_(clock.Now()),
       started_(now_),
       loop_(loop),
       tasks_(loop) {
-  seams_.buffer = buffer_;
-  seams_.max_frame_bytes = options_.max_frame_bytes;
-  seams_.answer_word = [this](std::string_view word) -> std::optional<std::string> {
+  dependencies_.buffer = buffer_;
+  dependencies_.max_frame_bytes = options_.max_frame_bytes;
+  dependencies_.answer_word = [this](std::string_view word) -> std::optional<std::string> {
     if (!IsFourLetters(word)) return std::nullopt;
-    return AnswerFourLetters(word, options_.four_letter_words, Facts());
+    return AnswerFourLetters(word, options_.four_letter_words, Stats());
   };
-  seams_.serves = [this] {
+  dependencies_.serves = [this] {
     now_ = clock_.Now();
     return Serves(now_);
   };
   feed_.Begin(zxid());
-  seams_.closed = [this](uint64_t id) {
+  dependencies_.closed = [this](uint64_t id) {
     watches_.Forget(id);
     const auto found = connections_.find(id);
     if (found == connections_.end()) return;
@@ -73,25 +73,25 @@ ClientService::~ClientService() = default;
 Result<uint16_t> ClientService::Listen(const net::Endpoint& local, std::shared_ptr<const net::TlsContext> tls) {
   TUSK_ASSIGN(const net::ListeningSocket listening, net::OpenListeningSocket(local, kBacklog));
   loop_.CallBlocking([&] {
-    if (doors_.empty()) local_ = {local.host, listening.port};
-    Door& door = doors_.emplace_back(Door{boost::asio::ip::tcp::acceptor(loop_.context()), std::move(tls)});
-    door.acceptor.assign(boost::asio::ip::tcp::v4(), listening.fd);
+    if (listeners_.empty()) local_ = {local.host, listening.port};
+    Listener& listener = listeners_.emplace_back(Listener{boost::asio::ip::tcp::acceptor(loop_.context()), std::move(tls)});
+    listener.acceptor.assign(boost::asio::ip::tcp::v4(), listening.fd);
     return true;
   });
   return listening.port;
 }
 
 void ClientService::Start() {
-  for (Door& door : doors_) tasks_.Spawn(AcceptForever(door));
+  for (Listener& listener : listeners_) tasks_.Spawn(AcceptForever(listener));
   tasks_.Spawn(TickForever());
-  tasks_.Spawn(KeepLease());
+  tasks_.Spawn(RenewLease());
 }
 
 void ClientService::Stop() {
   tasks_.CancelAndWait();
   loop_.CallBlocking([this] {
     boost::system::error_code error;
-    for (Door& door : doors_) door.acceptor.close(error);
+    for (Listener& listener : listeners_) listener.acceptor.close(error);
     const auto connections = connections_;
     for (const auto& [id, connection] : connections) connection->Close();
     return true;
@@ -99,10 +99,10 @@ void ClientService::Stop() {
   loop_.CallBlocking([] { return true; });  // behind the handlers of closed sockets
 }
 
-Task<void> ClientService::AcceptForever(Door& door) {
+Task<void> ClientService::AcceptForever(Listener& listener) {
   for (;;) {
-    auto [error, socket] = co_await door.acceptor.async_accept(boost::asio::as_tuple(boost::asio::use_awaitable));
-    if (error == boost::asio::error::operation_aborted || !door.acceptor.is_open()) co_return;
+    auto [error, socket] = co_await listener.acceptor.async_accept(boost::asio::as_tuple(boost::asio::use_awaitable));
+    if (error == boost::asio::error::operation_aborted || !listener.acceptor.is_open()) co_return;
     if (error) {
       LOG(WARNING) << "cannot accept a client of the coordination service: " << error.message();
       const Status slept = co_await SleepFor(std::chrono::milliseconds(100));
@@ -114,7 +114,7 @@ Task<void> ClientService::AcceptForever(Door& door) {
     if (gone || connections_.size() >= options_.max_connections) continue;
     const uint64_t id = next_id_++;
     auto pipeline = std::make_unique<ClientPipeline>(*this, id, peer.address().to_string());
-    const auto connection = std::make_shared<Connection>(std::move(socket), door.tls, std::move(pipeline), seams_);
+    const auto connection = std::make_shared<Connection>(std::move(socket), listener.tls, std::move(pipeline), dependencies_);
     connection->accepted = clock_.Now();
     connection->accepted_ms = clock_.WallMillis();
     connection->peer = peer.address().to_string() + ":" + std::to_string(peer.port());
@@ -207,7 +207,7 @@ void ClientService::OnApplied(const Command& command, const Outcome& outcome) {
   const bool here = command.server == server_;
   if ((command.kind == CommandKind::kOpenSession || command.kind == CommandKind::kAttachSession) &&
       outcome.error == ZError::kOk) {
-    if (leads_) keeper_.Add(command.session, command.timeout_ms);
+    if (leads_) session_tracker_.Add(command.session, command.timeout_ms);
     // A session has one connection: its client has given up the others.
     if (const auto old = by_session_.find(command.session); old != by_session_.end()) {
       CloseSoon(old->second);
@@ -240,7 +240,7 @@ void ClientService::OnChange(ChangeKind kind, std::string_view path, const Acl& 
 }
 
 void ClientService::OnSessionClosed(SessionId session, CloseReason reason) {
-  keeper_.Remove(session);
+  session_tracker_.Remove(session);
   const auto found = by_session_.find(session);
   if (found == by_session_.end()) return;
   // Who closes it itself has an answer to come.
@@ -256,10 +256,10 @@ void ClientService::OnReplaced() {
 void ClientService::OnRole(raft::Role role, Term term, raft::NodeId leader) {
   const bool leads = role == raft::Role::kLeader;
   if (leads && !leads_) {
-    keeper_.Begin(machine_.tree().sessions());
+    session_tracker_.Begin(machine_.tree().sessions());
     leads_since_ = clock_.Now();
   }
-  if (!leads && leads_) keeper_.End();
+  if (!leads && leads_) session_tracker_.End();
   leads_ = leads;
   if (const std::pair now(term, leader); std::exchange(leader_, now) != now) {
     // What the old leader had taken may be lost.
@@ -308,15 +308,15 @@ Task<void> ClientService::TickForever() {
     if (!slept.ok()) co_return;
     const TimePoint now = clock_.Now();
     const auto passed = std::chrono::duration_cast<std::chrono::milliseconds>(now - std::exchange(last, now));
-    if (leads_) CloseSessions(keeper_.Tick(passed.count()));
-    if (leads_) Reap(machine_.tree().Overstayed(GroupTime(), kReapedAtOnce));
+    if (leads_) CloseSessions(session_tracker_.Tick(passed.count()));
+    if (leads_) Reap(machine_.tree().ExpiredLockDelays(GroupTime(), kReapedAtOnce));
     if (leads_ && now - reaped >= options_.reap_interval) {
       const std::vector<std::string> paths = machine_.tree().Reapable(GroupTime(), kReapedAtOnce);
       if (paths.size() < kReapedAtOnce) reaped = now;  // else there may be more, for the next tick
       Reap(paths);
     }
     if (tick % kTicksToGiveUp == 0) CloseStuck();
-    if (!Serves(now)) LetGo();
+    if (!Serves(now)) DisconnectClients();
   }
 }
 
@@ -325,7 +325,7 @@ bool ClientService::Serves(TimePoint now) const {
   return lease_.Holds(now) || (leads_ && group_.configuration().voters.size() == 1);
 }
 
-Task<void> ClientService::KeepLease() {
+Task<void> ClientService::RenewLease() {
   for (;;) {
     const TimePoint asked = clock_.Now();
     const Result<LogIndex> read = co_await group_.ReadIndex();
@@ -336,7 +336,7 @@ Task<void> ClientService::KeepLease() {
 }
 
 // The majority may end their sessions soon, and nobody here would hear of it.
-void ClientService::LetGo() {
+void ClientService::DisconnectClients() {
   for (const auto& [id, connection] : connections_) {
     if (connection->pipeline().session() != 0) CloseSoon(id);
   }

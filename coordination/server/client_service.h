@@ -1,7 +1,7 @@
 // The clients of one server: takes their connections, gives their changes to the log and what the log did with them back, tells
 // them what they watch, and ends sessions that are silent.
 //
-// Thread: the group's loop, but for Start and Stop: from any other. What is told by seams of machine and group comes on the loop.
+// Thread: the group's loop, but for Start and Stop: from any other. What is told by callbacks of machine and group comes on the loop.
 // Owner:  machine, group and link outlive it.
 #pragma once
 
@@ -22,10 +22,10 @@
 #include "coordination/server/connection.h"
 #include "coordination/server/four_letter_words.h"
 #include "coordination/server/group_clock.h"
-#include "coordination/server/leader_link.h"
-#include "coordination/server/member_keeper.h"
+#include "coordination/server/leader_forwarder.h"
+#include "coordination/server/membership_manager.h"
 #include "coordination/server/serving_lease.h"
-#include "coordination/server/session_keeper.h"
+#include "coordination/server/session_tracker.h"
 #include "coordination/server/tree_machine.h"
 
 namespace tusk::coordination {
@@ -44,8 +44,8 @@ class ClientService final : public ClientPipeline::Host, public TreeListener {
     std::function<void(int64_t wait_ms)> answered;
     std::function<bool()> disk_full;
   };
-  ClientService(LoopThread& loop, const Clock& clock, const TreeMachine& machine, Group& group, LeaderLink& link,
-                MemberKeeper& keeper, Options options);
+  ClientService(LoopThread& loop, const Clock& clock, const TreeMachine& machine, Group& group, LeaderForwarder& link,
+                MembershipManager& keeper, Options options);
   ~ClientService() override;
 
   // Clients may connect, and wait. Answers the port; `tls` null: plain.
@@ -53,17 +53,17 @@ class ClientService final : public ClientPipeline::Host, public TreeListener {
   void Start();
   void Stop();
 
-  // Seams of the machine and of the link.
+  // Callbacks of the machine and of the link.
   void OnApplied(const Command& command, const Outcome& outcome);
   void OnReplaced();
   void OnRole(raft::Role role, Term term, raft::NodeId leader);
   void OnLost(uint64_t request);
-  void OnHeard(SessionId session) { keeper_.Heard(session); }
+  void OnHeard(SessionId session) { session_tracker_.Heard(session); }
   int64_t GroupTime();  // for what the leader writes into the log
 
   // Whether a majority was heard lately. Else clients are let go, and come back to no avail until it is.
   bool Serves() const { return Serves(clock_.Now()); }
-  ServerFacts Facts() const;
+  ServerStats Stats() const;
   // What the native API shares with ZooKeeper's clients.
   uint64_t server() const { return server_; }
   const ChangeFeed& feed() const { return feed_; }
@@ -82,7 +82,7 @@ class ClientService final : public ClientPipeline::Host, public TreeListener {
   int32_t ClampTimeout(int32_t asked_ms) const override;
   void Heard(SessionId session) override { link_.Heard(session); }
   const std::string& super_digest() const override { return options_.super_digest; }
-  size_t most_bytes() const override { return options_.max_frame_bytes; }
+  size_t max_bytes() const override { return options_.max_frame_bytes; }
   void Answered(int64_t wait_ms) override {
     if (options_.answered) options_.answered(wait_ms);
   }
@@ -94,21 +94,21 @@ class ClientService final : public ClientPipeline::Host, public TreeListener {
   void OnSessionClosed(SessionId session, CloseReason reason) override;
 
  private:
-  struct Door {
+  struct Listener {
     boost::asio::ip::tcp::acceptor acceptor;
     std::shared_ptr<const net::TlsContext> tls;
   };
-  Task<void> AcceptForever(Door& door);
+  Task<void> AcceptForever(Listener& listener);
   Task<void> ChangeMembers(uint64_t pipeline, MemberChange change);
   Task<void> TickForever();
   bool Serves(TimePoint now) const;
-  Task<void> KeepLease();
-  void LetGo();
+  Task<void> RenewLease();
+  void DisconnectClients();
   void CloseSessions(const std::vector<SessionId>& overdue);
   void Reap(const std::vector<std::string>& paths);
   void NoteLeadership(Term term);
   void CloseStuck();
-  LeaderFacts FactsOfLeader() const;
+  LeaderStats GetLeaderStats() const;
   int64_t MillisSince(TimePoint then) const;
   Connection* Find(uint64_t id) const;
   void FlushSoon(Connection& connection);
@@ -118,22 +118,22 @@ class ClientService final : public ClientPipeline::Host, public TreeListener {
   const Clock& clock_;
   const TreeMachine& machine_;
   Group& group_;
-  LeaderLink& link_;
-  MemberKeeper& members_;
+  LeaderForwarder& link_;
+  MembershipManager& members_;
   const Options options_;
   const uint64_t server_;  // where answers are awaited: this process, this time
   std::vector<char> buffer_;
-  Connection::Seams seams_;
+  Connection::Dependencies dependencies_;
   Watches watches_;
   ChangeFeed feed_;
   std::function<void(WatcherId)> woken_;
-  SessionKeeper keeper_;
+  SessionTracker session_tracker_;
   ServingLease lease_;
   GroupClock time_;
   bool leads_ = false;
   raft::NodeId last_leader_ = raft::kNobody;
   std::pair<Term, raft::NodeId> leader_ = {0, raft::kNobody};  // in each term another one
-  std::list<Door> doors_;
+  std::list<Listener> listeners_;
   net::Endpoint local_;  // of the first
   uint64_t next_id_ = 1;
   std::unordered_map<uint64_t, std::shared_ptr<Connection>> connections_;

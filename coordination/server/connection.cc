@@ -11,8 +11,8 @@ namespace tusk::coordination {
 namespace {
 
 constexpr size_t kFrameLengthBytes = 4;
-constexpr size_t kMostUnsent = 64 << 20;  // of a client that does not read
-constexpr size_t kMostKept = 64 << 10;    // memory that a connection keeps when it has nothing to say
+constexpr size_t kMaxUnsent = 64 << 20;           // of a client that does not read
+constexpr size_t kMaxIdleBufferBytes = 64 << 10;  // memory that a connection keeps when it has nothing to say
 
 using ErrorCode = boost::system::error_code;
 
@@ -29,8 +29,8 @@ boost::asio::socket_base::wait_type TypeOf(net::TlsStream::Wait wait) {
 }  // namespace
 
 Connection::Connection(boost::asio::ip::tcp::socket socket, std::shared_ptr<const net::TlsContext> tls,
-                       std::unique_ptr<ClientPipeline> pipeline, const Seams& seams)
-    : socket_(std::move(socket)), pipeline_(std::move(pipeline)), seams_(seams) {
+                       std::unique_ptr<ClientPipeline> pipeline, const Dependencies& dependencies)
+    : socket_(std::move(socket)), pipeline_(std::move(pipeline)), dependencies_(dependencies) {
   if (tls != nullptr) tls_ = std::make_unique<net::TlsStream>(std::move(tls), socket_.native_handle());
 }
 
@@ -61,7 +61,7 @@ void Connection::Close() {
   ErrorCode error;
   socket_.shutdown(boost::asio::socket_base::shutdown_both, error);
   socket_.close(error);
-  seams_.closed(pipeline_->id());
+  dependencies_.closed(pipeline_->id());
 }
 
 // --- In
@@ -80,14 +80,14 @@ void Connection::WaitToRead() {
 }
 
 void Connection::OnReadable() {
-  const Step step = Read(seams_.buffer);
-  // Looked at with each read: when this process has stood still, what clients have sent meanwhile is read before anything else.
-  const bool is_cut_off = !seams_.serves() && pipeline_->session() != 0;
+  const Step step = Read(dependencies_.buffer);
+  // Looked at with each read: when this process was paused, what clients have sent meanwhile is read before anything else.
+  const bool is_cut_off = !dependencies_.serves() && pipeline_->session() != 0;
   if (step.wait == Wait::kEnd || is_cut_off) return Close();
   read_needs_ = step.wait == Wait::kWritable ? Wait::kWritable : Wait::kReadable;
   if (step.bytes > 0) {
     if (tls_ != nullptr && !std::exchange(known_, true)) pipeline_->Introduce(tls_->PeerName());
-    Take({seams_.buffer.data(), step.bytes});
+    Take({dependencies_.buffer.data(), step.bytes});
   }
   if (closed_) return;
   Flush();
@@ -101,7 +101,7 @@ void Connection::Take(std::string_view bytes) {
     partial_.append(bytes);
     partial_.erase(0, TakeFrames(partial_));
   }
-  if (partial_.empty() && partial_.capacity() > kMostKept) partial_ = {};
+  if (partial_.empty() && partial_.capacity() > kMaxIdleBufferBytes) partial_ = {};
 }
 
 size_t Connection::TakeFrames(std::string_view bytes) {
@@ -109,14 +109,14 @@ size_t Connection::TakeFrames(std::string_view bytes) {
   while (!ending_ && bytes.size() - at >= kFrameLengthBytes && !pipeline_->full()) {
     const std::string_view head = bytes.substr(at, kFrameLengthBytes);
     if (std::exchange(first_, false)) {
-      if (auto answer = seams_.answer_word(head)) {
+      if (auto answer = dependencies_.answer_word(head)) {
         pipeline_->out() += *answer;
         ending_ = true;
         return bytes.size();
       }
     }
     const uint32_t length = BigEndian32(head);
-    if (length > seams_.max_frame_bytes) {  // a negative length, too
+    if (length > dependencies_.max_frame_bytes) {  // a negative length, too
       ending_ = true;
       return bytes.size();
     }
@@ -144,7 +144,7 @@ void Connection::Flush() {
 bool Connection::SendSome() {
   std::string& out = pipeline_->out();
   if (writing_) {
-    if (out.size() - sent_ > kMostUnsent) Close();
+    if (out.size() - sent_ > kMaxUnsent) Close();
     return false;
   }
   while (sent_ < out.size()) {
@@ -163,7 +163,7 @@ bool Connection::SendSome() {
   }
   out.clear();
   sent_ = 0;
-  if (out.capacity() > kMostKept) out.shrink_to_fit();
+  if (out.capacity() > kMaxIdleBufferBytes) out.shrink_to_fit();
   return true;
 }
 

@@ -20,7 +20,7 @@ namespace tusk::coordination {
 
 class Connection : public std::enable_shared_from_this<Connection> {
  public:
-  struct Seams {
+  struct Dependencies {
     std::span<char> buffer;  // shared by all
     size_t max_frame_bytes = 0;
     std::function<std::optional<std::string>(std::string_view)> answer_word;  // four letters in the place of a first frame
@@ -29,7 +29,7 @@ class Connection : public std::enable_shared_from_this<Connection> {
   };
   // `tls`: null: plain.
   Connection(boost::asio::ip::tcp::socket socket, std::shared_ptr<const net::TlsContext> tls,
-             std::unique_ptr<ClientPipeline> pipeline, const Seams& seams);
+             std::unique_ptr<ClientPipeline> pipeline, const Dependencies& dependencies);
 
   void Start();
   // Sends what the pipeline has to say, and goes on reading if it can take more again.
@@ -59,7 +59,7 @@ class Connection : public std::enable_shared_from_this<Connection> {
   boost::asio::ip::tcp::socket socket_;
   std::unique_ptr<net::TlsStream> tls_;  // null: plain
   const std::unique_ptr<ClientPipeline> pipeline_;
-  const Seams& seams_;
+  const Dependencies& dependencies_;
   std::string partial_;  // bytes that are not done with
   size_t sent_ = 0;      // of the pipeline's text
   Wait read_needs_ = Wait::kReadable;

@@ -19,11 +19,11 @@
 #include "coordination/protocol/settings.h"
 #include "coordination/server/backup.h"
 #include "coordination/server/client_service.h"
-#include "coordination/server/member_keeper.h"
+#include "coordination/server/digest_check.h"
+#include "coordination/server/membership_manager.h"
 #include "coordination/server/native_service.h"
 #include "coordination/server/pages.h"
 #include "coordination/server/repair.h"
-#include "coordination/server/state_check.h"
 
 namespace tusk::coordination {
 namespace {
@@ -46,7 +46,7 @@ struct Coordinator::Impl {
         client(loop, {}),
         server(loop, {}),
         http({}),
-        figures(metrics) {}
+        coordinator_metrics(metrics) {}
 
   Status Recover();
   Status LoadIdentity();
@@ -59,7 +59,7 @@ struct Coordinator::Impl {
   void AddPages();
   bool Alone() const;
   Status Ready() const;
-  Task<void> KeepHouse();
+  Task<void> RunHousekeeping();
   void Stop();
 
   const config::Config config;
@@ -75,24 +75,24 @@ struct Coordinator::Impl {
   std::vector<std::string> members;  // coordination.members
   MemberIdentity identity;
   std::shared_ptr<metadata::DirectoryMarker> marker;  // may be null
-  Status may_found;                                   // see MemberKeeper::Options
+  Status may_bootstrap;                               // see MembershipManager::Options
   uint64_t reserve_bytes = 0;
   std::optional<metadata::SpaceWatch> space;
   Log::Options log_options;
   bool repairing = false;  // the folder lacks what the others will send
   std::unique_ptr<Log> log;
   std::unique_ptr<TreeMachine> machine;
-  std::optional<StateCheck> check;
+  std::optional<DigestCheck> check;
   std::unique_ptr<RpcTransport> transport;
   std::unique_ptr<SnapshotReceiver> receiver;
   std::unique_ptr<RpcGroups> groups;
   std::unique_ptr<Group> group;
-  std::unique_ptr<LeaderLink> link;
-  std::unique_ptr<MemberKeeper> keeper;
+  std::unique_ptr<LeaderForwarder> link;
+  std::unique_ptr<MembershipManager> keeper;
   std::unique_ptr<ClientService> service;
   std::unique_ptr<NativeService> native;
   http::HttpServer http;
-  Figures figures;
+  CoordinatorMetrics coordinator_metrics;
   net::Endpoint client_endpoint, http_endpoint;
   std::once_flag stopped;
 };
@@ -128,13 +128,14 @@ Status Coordinator::Impl::LoadIdentity() {
   // A member of a larger group may lose its folder and rejoin. A lone one has nobody to get the state from.
   const bool is_alone = members.size() == 1;
   TUSK_ASSIGN(const bool has_identity, metadata::Contains(disk, directory, "identity"));
-  if (marker) may_found = marker->Check(std::nullopt);
-  const Status lost = FailedPrecondition(may_found.message() + "; to rejoin a group, name its members in coordination.members");
-  if (is_alone && !has_identity && !may_found.ok()) return lost;
+  if (marker) may_bootstrap = marker->Check(std::nullopt);
+  const Status lost =
+      FailedPrecondition(may_bootstrap.message() + "; to rejoin a group, name its members in coordination.members");
+  if (is_alone && !has_identity && !may_bootstrap.ok()) return lost;
   TUSK_ASSIGN(identity, OpenIdentity(disk, directory));
   if (!marker) return OkStatus();
   if (identity.cluster == 0) {
-    if (may_found.ok()) return OkStatus();
+    if (may_bootstrap.ok()) return OkStatus();
     if (is_alone) return lost;
     LOG(WARNING) << directory << " is empty, but a coordinator has run on it before; it gets the state from the other members";
     // The group that it joins may have been restored meanwhile, and then has another id.
@@ -153,7 +154,7 @@ Status Coordinator::Impl::RepairFolder(const Status& damage) {
       machine != nullptr && machine->NewestSnapshot() ? machine->NewestSnapshot()->configuration : identity.first;
   for (const auto& [id, text] : known.addresses) others.push_back(MemberInfoOf(text).address);
   std::erase(others, address);
-  TUSK_TRY(FindHelp(client, identity, others, config.Get(kGroupSecret), damage));
+  TUSK_TRY(FindRepairSource(client, identity, others, config.Get(kGroupSecret), damage));
   const bool snapshots_too = machine == nullptr;
   group.reset();
   machine.reset();
@@ -181,12 +182,12 @@ Status Coordinator::Impl::OpenFolder() {
 void Coordinator::Impl::CompareState(const Command& command) {
   const std::vector<raft::NodeId>& voters = group->configuration().voters;
   if (command.kind == CommandKind::kNoteState) {
-    const StateNote& told = command.state;
-    const StateCheck::Verdict verdict = check->Take(told, voters);
-    if (verdict == StateCheck::Verdict::kDiffers) {
+    const DigestReport& told = command.state;
+    const DigestCheck::Verdict verdict = check->Take(told, voters);
+    if (verdict == DigestCheck::Verdict::kDiffers) {
       LOG(ERROR) << "behind entry " << told.index << " the state of " << MemberInfoOf(group->configuration(), told.member).address
                  << " was another one than that of this member";
-    } else if (verdict == StateCheck::Verdict::kWrong) {
+    } else if (verdict == DigestCheck::Verdict::kWrong) {
       const Status noted = NoteWrongState(disk, directory);
       LOG(FATAL)
           << "behind entry " << told.index
@@ -206,31 +207,32 @@ void Coordinator::Impl::CompareState(const Command& command) {
 void Coordinator::Impl::Connect() {
   check.emplace(identity.self, group->last());
   groups = std::make_unique<RpcGroups>(identity.cluster);
-  link = std::make_unique<LeaderLink>(loop, *group, client, identity.cluster,
-                                      LeaderLink::Seams{.lost =
-                                                            [this](uint64_t request) {
-                                                              service->OnLost(request);
-                                                              native->OnLost(request);
-                                                            },
-                                                        .heard = [this](SessionId session) { service->OnHeard(session); },
-                                                        .time = [this] { return service->GroupTime(); }});
-  keeper = std::make_unique<MemberKeeper>(loop, *group, client, disk, pool,
-                                          MemberKeeper::Options{.directory = directory,
-                                                                .address = address,
-                                                                .members = members,
-                                                                .secret = config.Get(kGroupSecret),
-                                                                .may_found = may_found},
-                                          identity,
-                                          MemberKeeper::Seams{.belongs =
-                                                                  [this](uint64_t cluster) {
-                                                                    transport->set_cluster(cluster);
-                                                                    groups->set_cluster(cluster);
-                                                                    link->set_cluster(cluster);
-                                                                    if (marker)
-                                                                      marker->Record(cluster);  // once in a folder's life
-                                                                  },
-                                                              .removed = [this] { service->OnReplaced(); },
-                                                              .version = [this] { return machine->ConfigurationVersion(); }});
+  link = std::make_unique<LeaderForwarder>(
+      loop, *group, client, identity.cluster,
+      LeaderForwarder::Callbacks{.lost =
+                                     [this](uint64_t request) {
+                                       service->OnLost(request);
+                                       native->OnLost(request);
+                                     },
+                                 .heard = [this](SessionId session) { service->OnHeard(session); },
+                                 .time = [this] { return service->GroupTime(); }});
+  keeper = std::make_unique<MembershipManager>(
+      loop, *group, client, disk, pool,
+      MembershipManager::Options{.directory = directory,
+                                 .address = address,
+                                 .members = members,
+                                 .secret = config.Get(kGroupSecret),
+                                 .may_bootstrap = may_bootstrap},
+      identity,
+      MembershipManager::Callbacks{.belongs =
+                                       [this](uint64_t cluster) {
+                                         transport->set_cluster(cluster);
+                                         groups->set_cluster(cluster);
+                                         link->set_cluster(cluster);
+                                         if (marker) marker->Record(cluster);  // once in a folder's life
+                                       },
+                                   .removed = [this] { service->OnReplaced(); },
+                                   .version = [this] { return machine->ConfigurationVersion(); }});
   ClientService::Options clients;
   clients.min_timeout_ms = static_cast<int32_t>(config.Get(kMinSessionTimeout).count());
   clients.max_timeout_ms = static_cast<int32_t>(config.Get(kMaxSessionTimeout).count());
@@ -241,7 +243,7 @@ void Coordinator::Impl::Connect() {
   clients.super_digest = config.Get(kSuperDigest);
   clients.directory = directory;
   clients.disk_full = [this] { return space->full(); };
-  clients.answered = [this](int64_t wait_ms) { figures.Answered(wait_ms); };
+  clients.answered = [this](int64_t wait_ms) { coordinator_metrics.Answered(wait_ms); };
   service = std::make_unique<ClientService>(loop, clock, *machine, *group, *link, *keeper, clients);
   native = std::make_unique<NativeService>(loop, clock, *group, *link, *service, service->feed(),
                                            NativeService::Options{service->server(), config.Get(kMaxRequest)});
@@ -322,7 +324,7 @@ Status Coordinator::Impl::Listen() {
   AddPages();
   TUSK_TRY(http.Start(http_endpoint).WithContext("coordination.http_address"));
   http_endpoint.port = http.port();
-  tasks.Spawn(KeepHouse());
+  tasks.Spawn(RunHousekeeping());
   return OkStatus();
 }
 
@@ -341,7 +343,7 @@ void Coordinator::Impl::AddPages() {
   pages.metrics = &metrics;
   pages.ready = [this] { return loop.CallBlocking([this] { return Ready(); }); };
   pages.status_json = [this] {
-    return space->AddToStatus(loop.CallBlocking([this] { return StatusJson(service->Facts(), *group); }));
+    return space->AddToStatus(loop.CallBlocking([this] { return StatusJson(service->Stats(), *group); }));
   };
   http::AddDaemonPages(http, std::move(pages));
   http::AddMonitoringTargets(http, [this] {
@@ -349,10 +351,10 @@ void Coordinator::Impl::AddPages() {
   });
 }
 
-Task<void> Coordinator::Impl::KeepHouse() {
+Task<void> Coordinator::Impl::RunHousekeeping() {
   const uint64_t snapshot_every = config.Get(kSnapshotEvery);
   for (;;) {
-    figures.Set(service->Facts(), *group);
+    coordinator_metrics.Set(service->Stats(), *group);
     space->Update();
     if (repairing && !group->recovering()) {
       const Status ended = co_await pool.Run([this] { return EndRepair(disk, directory); });

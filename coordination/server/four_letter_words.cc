@@ -12,7 +12,7 @@ namespace {
 constexpr std::string_view kServesNobody = "This ZooKeeper instance is not currently serving requests\n";
 
 // Clients compare versions: what is spoken here is the protocol of this one.
-std::string VersionText(const ServerFacts& facts) { return "3.8.0-tusk-" + std::string(Version()) + ", built on " + facts.built; }
+std::string VersionText(const ServerStats& stats) { return "3.8.0-tusk-" + std::string(Version()) + ", built on " + stats.built; }
 
 std::string Hex(int64_t value) {
   std::array<char, 24> text{};
@@ -30,7 +30,7 @@ std::string Decimal(double value) {
 
 int64_t OrZero(int64_t value) { return std::max<int64_t>(value, 0); }
 
-std::string ToText(const Extremes& sizes) {
+std::string ToText(const MinMaxLast& sizes) {
   return std::to_string(sizes.last) + "/" + std::to_string(sizes.least) + "/" + std::to_string(sizes.most);
 }
 
@@ -53,21 +53,21 @@ class Lines {
   std::string text_;
 };
 
-std::string Server(const ServerFacts& facts) {
-  const Traffic& traffic = facts.traffic;
+std::string Server(const ServerStats& stats) {
+  const Traffic& traffic = stats.traffic;
   Lines lines;
-  lines.Add("Zookeeper version", ": ", VersionText(facts))
+  lines.Add("Zookeeper version", ": ", VersionText(stats))
       .Add("Latency min/avg/max", ": ",
            std::to_string(OrZero(traffic.wait_ms.least)) + "/" + Decimal(traffic.mean_wait_ms()) + "/" +
                std::to_string(OrZero(traffic.wait_ms.most)))
       .Add("Received", ": ", traffic.received)
       .Add("Sent", ": ", traffic.sent)
-      .Add("Connections", ": ", facts.connections)
-      .Add("Outstanding", ": ", facts.outstanding)
-      .Add("Zxid", ": ", Hex(facts.zxid))
-      .Add("Mode", ": ", facts.mode)
-      .Add("Node count", ": ", facts.nodes);
-  if (facts.leader) lines.Add("Proposal sizes last/min/max", ": ", ToText(facts.leader->proposal_bytes));
+      .Add("Connections", ": ", stats.connections)
+      .Add("Outstanding", ": ", stats.outstanding)
+      .Add("Zxid", ": ", Hex(stats.zxid))
+      .Add("Mode", ": ", stats.mode)
+      .Add("Node count", ": ", stats.nodes);
+  if (stats.leader) lines.Add("Proposal sizes last/min/max", ": ", ToText(stats.leader->proposal_bytes));
   return lines.Take();
 }
 
@@ -106,7 +106,7 @@ std::string_view NameOf(OpCode code) {
   }
 }
 
-std::string SessionOf(const ClientFacts& client) {
+std::string SessionOf(const ConnectionStats& client) {
   const Traffic& traffic = client.traffic;
   std::string text = ",sid=" + Hex(client.session) + ",lop=" + std::string(NameOf(traffic.operation));
   const auto number = [&text](const char* name, int64_t value) { text += name + std::to_string(value); };
@@ -122,9 +122,9 @@ std::string SessionOf(const ClientFacts& client) {
   return text;
 }
 
-std::string Connections(const ServerFacts& facts, bool briefly) {
+std::string Connections(const ServerStats& stats, bool briefly) {
   std::string text;
-  for (const ClientFacts& client : facts.clients()) {
+  for (const ConnectionStats& client : stats.clients()) {
     text += " /" + client.address + "[1](queued=" + std::to_string(client.waiting) +
             ",recved=" + std::to_string(client.traffic.received) + ",sent=" + std::to_string(client.traffic.sent);
     if (!briefly && client.session != 0) text += SessionOf(client);
@@ -133,13 +133,13 @@ std::string Connections(const ServerFacts& facts, bool briefly) {
   return text + "\n";
 }
 
-std::string Monitor(const ServerFacts& facts) {
-  const Traffic& traffic = facts.traffic;
+std::string Monitor(const ServerStats& stats) {
+  const Traffic& traffic = stats.traffic;
   Lines lines;
   const auto add = [&lines](std::string_view name, const auto& value) { lines.Add(name, "\t", value); };
-  add("zk_version", VersionText(facts));
-  add("zk_server_state", facts.mode);
-  add("zk_uptime", facts.uptime_ms);
+  add("zk_version", VersionText(stats));
+  add("zk_server_state", stats.mode);
+  add("zk_uptime", stats.uptime_ms);
   add("zk_avg_latency", Decimal(traffic.mean_wait_ms()));
   add("zk_min_latency", OrZero(traffic.wait_ms.least));
   add("zk_max_latency", OrZero(traffic.wait_ms.most));
@@ -149,20 +149,20 @@ std::string Monitor(const ServerFacts& facts) {
   add("zk_min_client_response_size", traffic.answer_bytes.least);
   add("zk_max_client_response_size", traffic.answer_bytes.most);
   add("zk_auth_failed_count", traffic.refused_users);
-  add("zk_num_alive_connections", facts.connections);
-  add("zk_outstanding_requests", facts.outstanding);
+  add("zk_num_alive_connections", stats.connections);
+  add("zk_outstanding_requests", stats.outstanding);
   add("zk_connection_drop_probability", "0.0");
-  add("zk_znode_count", facts.nodes);
-  add("zk_watch_count", facts.watches);
-  add("zk_ephemerals_count", facts.ephemerals);
-  add("zk_approximate_data_size", facts.data_bytes);
-  add("zk_global_sessions", facts.sessions);
+  add("zk_znode_count", stats.nodes);
+  add("zk_watch_count", stats.watches);
+  add("zk_ephemerals_count", stats.ephemerals);
+  add("zk_approximate_data_size", stats.data_bytes);
+  add("zk_global_sessions", stats.sessions);
   add("zk_local_sessions", 0);
-  add("zk_open_file_descriptor_count", facts.open_files ? facts.open_files() : 0);
-  add("zk_max_file_descriptor_count", facts.most_open_files);
-  if (facts.mode != "standalone") add("zk_quorum_size", facts.members);
-  if (!facts.leader) return lines.Take();
-  const LeaderFacts& leader = *facts.leader;
+  add("zk_open_file_descriptor_count", stats.open_files ? stats.open_files() : 0);
+  add("zk_max_file_descriptor_count", stats.max_open_files);
+  if (stats.mode != "standalone") add("zk_quorum_size", stats.members);
+  if (!stats.leader) return lines.Take();
+  const LeaderStats& leader = *stats.leader;
   add("zk_learners", leader.voters + leader.observers);
   add("zk_synced_followers", leader.voters);
   add("zk_synced_non_voting_followers", 0);
@@ -175,46 +175,46 @@ std::string Monitor(const ServerFacts& facts) {
   return lines.Take();
 }
 
-std::string Configuration(const ServerFacts& facts) {
+std::string Configuration(const ServerStats& stats) {
   return Lines()
-      .Add("clientPortAddress", "=", facts.client_address)
-      .Add("dataDir", "=", facts.directory)
-      .Add("minSessionTimeout", "=", facts.min_timeout_ms)
-      .Add("maxSessionTimeout", "=", facts.max_timeout_ms)
+      .Add("clientPortAddress", "=", stats.client_address)
+      .Add("dataDir", "=", stats.directory)
+      .Add("minSessionTimeout", "=", stats.min_timeout_ms)
+      .Add("maxSessionTimeout", "=", stats.max_timeout_ms)
       .Take();
 }
 
-std::string Environment(const ServerFacts& facts) {
-  return "Environment:\n" + Lines().Add("zookeeper.version", "=", VersionText(facts)).Take();
+std::string Environment(const ServerStats& stats) {
+  return "Environment:\n" + Lines().Add("zookeeper.version", "=", VersionText(stats)).Take();
 }
 
-std::string WatchSummary(const ServerFacts& facts) {
-  return std::to_string(facts.watchers) + " connections watching " + std::to_string(facts.watched_paths) +
-         " paths\nTotal watches:" + std::to_string(facts.watches) + "\n";
+std::string WatchSummary(const ServerStats& stats) {
+  return std::to_string(stats.watchers) + " connections watching " + std::to_string(stats.watched_paths) +
+         " paths\nTotal watches:" + std::to_string(stats.watches) + "\n";
 }
 
 struct Word {
   std::string_view name;
-  std::string (*answer)(const ServerFacts&);
+  std::string (*answer)(const ServerStats&);
   std::string_view when_it_serves_nobody = kServesNobody;
 };
 constexpr Word kWords[] = {
     {"conf", Configuration},
-    {"cons", [](const ServerFacts& facts) { return Connections(facts, false); }},
-    {"dump", [](const ServerFacts& facts) { return facts.dump(); }},
+    {"cons", [](const ServerStats& stats) { return Connections(stats, false); }},
+    {"dump", [](const ServerStats& stats) { return stats.dump(); }},
     {"envi", Environment, ""},  // as ever
-    {"isro", [](const ServerFacts&) { return std::string("rw"); }, "null"},
+    {"isro", [](const ServerStats&) { return std::string("rw"); }, "null"},
     {"mntr", Monitor},
-    {"ruok", [](const ServerFacts&) { return std::string("imok"); }, ""},
+    {"ruok", [](const ServerStats&) { return std::string("imok"); }, ""},
     {"srvr", Server},
     {"stat",
-     [](const ServerFacts& facts) {
-       const std::string server = Server(facts);
+     [](const ServerStats& stats) {
+       const std::string server = Server(stats);
        const size_t first = server.find('\n') + 1;
-       return server.substr(0, first) + "Clients:\n" + Connections(facts, true) + server.substr(first);
+       return server.substr(0, first) + "Clients:\n" + Connections(stats, true) + server.substr(first);
      }},
-    {"wchc", [](const ServerFacts& facts) { return facts.watches_by_session(); }},
-    {"wchp", [](const ServerFacts& facts) { return facts.watches_by_path(); }},
+    {"wchc", [](const ServerStats& stats) { return stats.watches_by_session(); }},
+    {"wchp", [](const ServerStats& stats) { return stats.watches_by_path(); }},
     {"wchs", WatchSummary},
 };
 
@@ -235,12 +235,12 @@ bool IsFourLetters(std::string_view word) {
   return std::any_of(std::begin(kWords), std::end(kWords), [&](const Word& one) { return one.name == word; });
 }
 
-std::optional<std::string> AnswerFourLetters(std::string_view word, std::string_view allowed, const ServerFacts& facts) {
+std::optional<std::string> AnswerFourLetters(std::string_view word, std::string_view allowed, const ServerStats& stats) {
   const auto found = std::find_if(std::begin(kWords), std::end(kWords), [&](const Word& one) { return one.name == word; });
   if (found == std::end(kWords)) return std::nullopt;
   if (!IsAllowedWord(word, allowed)) return std::string(word) + " is not executed because it is not in the whitelist.\n";
-  const std::string_view refusal = facts.mode.empty() ? found->when_it_serves_nobody : "";
-  return refusal.empty() ? found->answer(facts) : std::string(refusal);
+  const std::string_view refusal = stats.mode.empty() ? found->when_it_serves_nobody : "";
+  return refusal.empty() ? found->answer(stats) : std::string(refusal);
 }
 
 }  // namespace tusk::coordination

@@ -16,7 +16,7 @@
 
 namespace tusk::coordination {
 
-struct ClientFacts {
+struct ConnectionStats {
   std::string address;  // and port
   SessionId session = 0;
   int32_t timeout_ms = 0;
@@ -25,14 +25,14 @@ struct ClientFacts {
   Traffic traffic;
 };
 
-struct LeaderFacts {
+struct LeaderStats {
   size_t voters = 0, observers = 0;  // that it hears, without itself
   size_t pending_syncs = 0;
   int64_t leads_ms = 0;  // for how long
-  Extremes proposal_bytes;
+  MinMaxLast proposal_bytes;
 };
 
-struct ServerFacts {
+struct ServerStats {
   std::string mode;  // standalone, leader, follower; empty: it hears no majority, and serves nobody
   std::string built;
   int64_t zxid = 0;
@@ -42,18 +42,18 @@ struct ServerFacts {
   size_t nodes = 0, data_bytes = 0, ephemerals = 0, sessions = 0;
   size_t watches = 0, watched_paths = 0, watchers = 0;
   size_t members = 1;  // that vote
-  std::optional<LeaderFacts> leader;
+  std::optional<LeaderStats> leader;
   std::function<size_t()> open_files;  // asked for when it is printed: it takes as long as there are files
-  uint64_t most_open_files = 0;
+  uint64_t max_open_files = 0;
   std::string client_address, directory;
   int32_t min_timeout_ms = 0, max_timeout_ms = 0;
-  std::function<std::vector<ClientFacts>()> clients = {};
+  std::function<std::vector<ConnectionStats>()> clients = {};
   // What each session owns and watches, as lines.
   std::function<std::string()> dump = {}, watches_by_session = {}, watches_by_path = {};
 };
 
 // Nothing: these are no four letters of ours, but the length of a frame. `allowed`: "ruok,srvr", or "*".
-std::optional<std::string> AnswerFourLetters(std::string_view word, std::string_view allowed, const ServerFacts& facts);
+std::optional<std::string> AnswerFourLetters(std::string_view word, std::string_view allowed, const ServerStats& stats);
 bool IsFourLetters(std::string_view word);
 
 }  // namespace tusk::coordination

@@ -30,11 +30,11 @@ class JuteReader {
     left_.remove_prefix(text.size());
     return text;
   }
-  // How many elements of at least `least_bytes` follow; null counts as none.
-  size_t Count(size_t least_bytes) {
+  // How many elements of at least `min_bytes` follow; null counts as none.
+  size_t Count(size_t min_bytes) {
     const int32_t count = Int();
     if (count == -1) return 0;
-    if (count < 0 || static_cast<size_t>(count) > left_.size() / least_bytes) return Fail(), 0;
+    if (count < 0 || static_cast<size_t>(count) > left_.size() / min_bytes) return Fail(), 0;
     return static_cast<size_t>(count);
   }
   size_t left() const { return left_.size(); }

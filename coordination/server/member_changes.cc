@@ -6,7 +6,7 @@
 
 #include "common/base/try.h"
 #include "common/net/endpoint.h"
-#include "coordination/server/member_keeper.h"
+#include "coordination/server/membership_manager.h"
 
 namespace tusk::coordination {
 namespace {
@@ -56,7 +56,7 @@ ZError ToZError(const Status& changed) {
 }
 
 // Another change may be under way, or a learner almost there.
-Task<Result<LogIndex>> MemberKeeper::Insist(raft::ChangeMember::Kind kind, raft::NodeId node, std::string text) {
+Task<Result<LogIndex>> MembershipManager::ChangeWithRetries(raft::ChangeMember::Kind kind, raft::NodeId node, std::string text) {
   const TimePoint deadline = Clock::System().Now() + kPatience;
   for (;;) {
     auto changed = co_await group_.Change(kind, node, text);
@@ -65,7 +65,7 @@ Task<Result<LogIndex>> MemberKeeper::Insist(raft::ChangeMember::Kind kind, raft:
   }
 }
 
-Task<Result<raft::NodeId>> MemberKeeper::TakeIn(MemberInfo info) {
+Task<Result<raft::NodeId>> MembershipManager::AddMember(MemberInfo info) {
   const Greeting reply = co_await Greet(info.address);
   if (!reply.ok()) {
     co_return FailedPrecondition("no coordinator answers at " + info.address +
@@ -82,12 +82,12 @@ Task<Result<raft::NodeId>> MemberKeeper::TakeIn(MemberInfo info) {
   if (group_.configuration().IsMember(node)) co_return node;
   info.client_address = other.getClientAddress();
   info.number = FreeNumber(group_.configuration(), info.number);
-  TUSK_CO_TRY((co_await Insist(raft::ChangeMember::Kind::kAddLearner, node, ToText(info))).status());
+  TUSK_CO_TRY((co_await ChangeWithRetries(raft::ChangeMember::Kind::kAddLearner, node, ToText(info))).status());
   co_return node;
 }
 
-Task<Result<LogIndex>> MemberKeeper::ApplyAlone(MemberChange change) {
-  if (change.version >= 0 && change.version != seams_.version()) {
+Task<Result<LogIndex>> MembershipManager::ApplyAlone(MemberChange change) {
+  if (change.version >= 0 && change.version != callbacks_.version()) {
     co_return Aborted("the members have changed since version " + std::to_string(change.version) + " of /zookeeper/config");
   }
   std::vector<raft::NodeId> leaving;
@@ -98,7 +98,7 @@ Task<Result<LogIndex>> MemberKeeper::ApplyAlone(MemberChange change) {
   }
   std::vector<raft::NodeId> joining;
   for (MemberInfo& info : change.joining) {
-    TUSK_CO_ASSIGN(const raft::NodeId node, co_await TakeIn(std::move(info)));
+    TUSK_CO_ASSIGN(const raft::NodeId node, co_await AddMember(std::move(info)));
     joining.push_back(node);
   }
   // The keeper makes voters of them as soon as they have caught up.
@@ -115,12 +115,12 @@ Task<Result<LogIndex>> MemberKeeper::ApplyAlone(MemberChange change) {
   std::stable_partition(leaving.begin(), leaving.end(), [&](raft::NodeId node) { return node != identity_.self; });
   LogIndex index = group_.applied();
   for (const raft::NodeId node : leaving) {
-    TUSK_CO_ASSIGN(index, co_await Insist(raft::ChangeMember::Kind::kRemove, node, std::string()));
+    TUSK_CO_ASSIGN(index, co_await ChangeWithRetries(raft::ChangeMember::Kind::kRemove, node, std::string()));
   }
   co_return index;
 }
 
-Task<Result<LogIndex>> MemberKeeper::Apply(MemberChange change) {
+Task<Result<LogIndex>> MembershipManager::Apply(MemberChange change) {
   if (changing_) co_return FailedPrecondition("another change of the members is under way; try again");
   changing_ = true;
   auto changed = co_await ApplyAlone(std::move(change));
@@ -128,7 +128,7 @@ Task<Result<LogIndex>> MemberKeeper::Apply(MemberChange change) {
   co_return changed;
 }
 
-Task<Status> MemberKeeper::Change(MemberChange change) {
+Task<Status> MembershipManager::Change(MemberChange change) {
   if (group_.leads()) co_return (co_await Apply(std::move(change))).status();
   const auto leader = net::ParseEndpoint(group_.leader_address());
   if (!leader.ok()) co_return Unavailable("no majority of the coordinators has elected a leader; nothing can be changed");
@@ -146,7 +146,7 @@ Task<Status> MemberKeeper::Change(MemberChange change) {
   co_return reply.status();
 }
 
-Task<Status> MemberKeeper::OnChange(wire::ChangeMembersRequest::Reader request, wire::ChangeMembersReply::Builder reply) {
+Task<Status> MembershipManager::OnChange(wire::ChangeMembersRequest::Reader request, wire::ChangeMembersReply::Builder reply) {
   if (request.getCluster() != 0 && request.getCluster() != identity_.cluster) {
     co_return InvalidArgument("this coordinator belongs to another group");
   }
@@ -187,7 +187,7 @@ Task<Status> MemberKeeper::OnChange(wire::ChangeMembersRequest::Reader request, 
   co_return OkStatus();
 }
 
-void MemberKeeper::Serve(rpc::Server& server) {
+void MembershipManager::Serve(rpc::Server& server) {
   server.Handle(kGreet,
                 [this](const rpc::CallContext&, auto request, auto reply) -> Task<Status> { co_return OnGreet(request, reply); });
   server.Handle(kChangeMembers, [this](const rpc::CallContext&, auto request, auto reply) -> Task<Status> {

@@ -9,8 +9,8 @@
 namespace tusk::coordination {
 namespace {
 
-constexpr size_t kMostNames = 10'000;
-constexpr size_t kMostNameBytes = 1 << 20, kMostDataBytes = 1 << 20;
+constexpr size_t kMaxNames = 10'000;
+constexpr size_t kMaxChildNameBytes = 1 << 20, kMaxDataBytes = 1 << 20;
 
 using AnswerBuilder = wire::QueryReply::Answer::Builder;
 
@@ -29,13 +29,13 @@ NodeNumber PageBegin(const NodeStore& nodes, NodeNumber parent, wire::Query::Rea
 // Children come in the order of their creation. Those of one entry are not torn apart: so a page can go on at any member,
 // whatever was created or deleted meanwhile, and whoever was there all the time is there once.
 size_t WriteChildren(const NodeStore& nodes, NodeNumber parent, wire::Query::Reader query, AnswerBuilder answer) {
-  const size_t limit = query.getLimit() == 0 ? kMostNames : std::min<size_t>(query.getLimit(), kMostNames);
+  const size_t limit = query.getLimit() == 0 ? kMaxNames : std::min<size_t>(query.getLimit(), kMaxNames);
   ByteWriter names;
   int64_t last = 0;
   NodeNumber next = PageBegin(nodes, parent, query);
   for (size_t count = 0; next != kNoNode; next = nodes[next].next, ++count) {
     const Node& child = nodes[next];
-    if ((count >= limit || names.view().size() >= kMostNameBytes) && child.czxid != last) break;
+    if ((count >= limit || names.view().size() >= kMaxChildNameBytes) && child.czxid != last) break;
     names.Text(child.name());
     names.Signed(child.czxid);
     last = child.czxid;
@@ -49,7 +49,7 @@ size_t WriteNode(const NodeStore& nodes, NodeNumber number, uint64_t offset, Ans
   ByteWriter stat;
   Encode(nodes.StatOf(number), &stat);
   const std::string_view head = stat.view(), whole = nodes[number].data();
-  const std::string_view data = whole.substr(std::min<uint64_t>(offset, whole.size()), kMostDataBytes);
+  const std::string_view data = whole.substr(std::min<uint64_t>(offset, whole.size()), kMaxDataBytes);
   answer.setMore(offset + data.size() < whole.size());
   auto bytes = answer.initData(static_cast<unsigned>(head.size() + data.size()));
   std::memcpy(bytes.begin(), head.data(), head.size());

@@ -11,10 +11,10 @@ namespace {
 
 constexpr std::chrono::milliseconds kFollowTick{200};
 constexpr std::chrono::seconds kEntryPatience{10};  // no entry takes as long, unless it was lost
-constexpr std::chrono::seconds kMostWait{60};
+constexpr std::chrono::seconds kMaxWait{60};
 constexpr int kTicksToForget = 100;
-constexpr size_t kMostPlaces = 1000, kMostFollowed = 10'000;
-constexpr size_t kMostReplyBytes = 8 << 20;
+constexpr size_t kMaxPlaces = 1000, kMaxFollowed = 10'000;
+constexpr size_t kMaxReplyBytes = 8 << 20;
 
 std::string_view BytesIn(capnp::Data::Reader data) { return {reinterpret_cast<const char*>(data.begin()), data.size()}; }
 
@@ -23,8 +23,8 @@ Status OpenAgain(const std::string& why) { return Aborted(why + "; open the sess
 
 }  // namespace
 
-NativeService::NativeService(LoopThread& loop, const Clock& clock, Group& group, LeaderLink& link, ClientPipeline::Host& host,
-                             const ChangeFeed& feed, Options options)
+NativeService::NativeService(LoopThread& loop, const Clock& clock, Group& group, LeaderForwarder& link,
+                             ClientPipeline::Host& host, const ChangeFeed& feed, Options options)
     : loop_(loop), clock_(clock), group_(group), link_(link), host_(host), feed_(feed), options_(options), tasks_(loop) {}
 
 void NativeService::Serve(rpc::Server& server) {
@@ -145,7 +145,7 @@ Task<Status> NativeService::Open(const rpc::CallContext& call, wire::OpenRequest
   Caller caller;
   caller.identities.push_back({"ip", call.peer_host});
   for (const capnp::Text::Reader secret : request.getAuth()) {
-    if (caller.identities.size() >= kMostIdentities || secret.size() > kLongestSecret)
+    if (caller.identities.size() >= kMaxClientIdentities || secret.size() > kLongestSecret)
       co_return InvalidArgument("a session has at most 100 users, each with its password at most 4 KiB");
     std::string id = DigestId({secret.begin(), secret.size()});
     if (id == host_.super_digest()) caller.identities.push_back({"super", ""});
@@ -179,7 +179,7 @@ Task<Status> NativeService::Open(const rpc::CallContext& call, wire::OpenRequest
 
 // All before any: one that cannot be read has no answer, and those behind it no turn.
 Status NativeService::Check(wire::ChangeRequest::Reader request, uint64_t next) {
-  if (request.getFirst() == 0 || request.getChanges().size() > AnswerWindow::kMost)
+  if (request.getFirst() == 0 || request.getChanges().size() > ResponseCache::kMaxResponses)
     return InvalidArgument("changes are numbered from 1, and at most 4096 come at once");
   if (next != 0 && next != request.getFirst()) return OpenAgain("the changes came in another order than they were sent");
   for (const capnp::Data::Reader change : request.getChanges()) {
@@ -245,7 +245,7 @@ Task<Status> NativeService::Query(const rpc::CallContext& call, wire::QueryReque
   const auto queries = request.getQueries();
   auto answers = reply.initAnswers(queries.size());
   unsigned answered = 0;
-  for (size_t bytes = 0; answered < queries.size() && bytes < kMostReplyBytes; ++answered) {
+  for (size_t bytes = 0; answered < queries.size() && bytes < kMaxReplyBytes; ++answered) {
     bytes += AnswerQuery(host_.tree(), *caller, queries[answered], answers[answered]);
   }
   reply.setAnswered(answered);
@@ -253,10 +253,10 @@ Task<Status> NativeService::Query(const rpc::CallContext& call, wire::QueryReque
   co_return OkStatus();
 }
 
-NativeService::Follower::Follower(NativeService& owner, const std::vector<FeedPlace>& places, TimePoint give_up)
+NativeService::Follower::Follower(NativeService& owner, const std::vector<FeedPath>& places, TimePoint give_up)
     : service(owner), id(owner.next_id_++), woken(owner.loop_.context()), until(give_up) {
   service.followers_[id] = this;
-  for (const FeedPlace& place : places) {
+  for (const FeedPath& place : places) {
     service.host_.watches().Add(id, place.path, place.below ? kRecursiveWatch : kPersistentWatch);
   }
 }
@@ -273,10 +273,10 @@ void NativeService::OnWatch(WatcherId follower) {
 
 Task<Status> NativeService::Follow(const rpc::CallContext& call, wire::FollowRequest::Reader request,
                                    wire::FollowReply::Builder reply) {
-  std::vector<FeedPlace> places;
+  std::vector<FeedPath> places;
   for (const auto place : request.getPlaces()) places.push_back({place.getPath(), place.getBelow()});
-  if (places.size() > kMostPlaces) co_return InvalidArgument("at most 1000 places can be followed at once");
-  const TimePoint until = clock_.Now() + std::min<Duration>(std::chrono::milliseconds(request.getWaitMs()), kMostWait);
+  if (places.size() > kMaxPlaces) co_return InvalidArgument("at most 1000 places can be followed at once");
+  const TimePoint until = clock_.Now() + std::min<Duration>(std::chrono::milliseconds(request.getWaitMs()), kMaxWait);
   int64_t since = request.getSince();
   if (since < 0) {
     const Result<LogIndex> now = co_await group_.ReadIndex();
@@ -291,7 +291,7 @@ Task<Status> NativeService::Follow(const rpc::CallContext& call, wire::FollowReq
                                    " is not known here any more; ask another coordinator, or read everything again");
     }
     int64_t up_to = std::max(since, host_.zxid());
-    const auto found = feed_.Find(since, places, *caller, kMostFollowed, &up_to);
+    const auto found = feed_.Find(since, places, *caller, kMaxFollowed, &up_to);
     if (!found.empty() || clock_.Now() >= until) {
       auto changes = reply.initChanges(static_cast<unsigned>(found.size()));
       for (unsigned i = 0; i < found.size(); ++i) {

@@ -22,7 +22,7 @@
 #include "coordination/protocol/native_methods.h"
 #include "coordination/server/change_feed.h"
 #include "coordination/server/client_pipeline.h"
-#include "coordination/server/leader_link.h"
+#include "coordination/server/leader_forwarder.h"
 
 namespace tusk::coordination {
 
@@ -32,14 +32,14 @@ class NativeService {
     uint64_t server = 0;  // as in the commands of this process
     size_t max_change_bytes = 1 << 20;
   };
-  NativeService(LoopThread& loop, const Clock& clock, Group& group, LeaderLink& link, ClientPipeline::Host& host,
+  NativeService(LoopThread& loop, const Clock& clock, Group& group, LeaderForwarder& link, ClientPipeline::Host& host,
                 const ChangeFeed& feed, Options options);
 
   void Serve(rpc::Server& server);  // before its Start
   void Start() { tasks_.Spawn(TickForever()); }
   Task<void> Stop() { return tasks_.CancelAndJoin(); }
 
-  // Seams of machine, link and watches.
+  // Callbacks of machine, link and watches.
   void OnApplied(const Command& command, const Outcome& outcome);
   void OnLost(uint64_t request);
   void OnRole(Term term, raft::NodeId leader);
@@ -67,7 +67,7 @@ class NativeService {
     const TimePoint until;
   };
   struct Follower {  // for a change
-    Follower(NativeService& owner, const std::vector<FeedPlace>& places, TimePoint give_up);
+    Follower(NativeService& owner, const std::vector<FeedPath>& places, TimePoint give_up);
     ~Follower();
     Follower(const Follower&) = delete;
     NativeService& service;
@@ -95,7 +95,7 @@ class NativeService {
   LoopThread& loop_;
   const Clock& clock_;
   Group& group_;
-  LeaderLink& link_;
+  LeaderForwarder& link_;
   ClientPipeline::Host& host_;
   const ChangeFeed& feed_;
   const Options options_;

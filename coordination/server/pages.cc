@@ -5,13 +5,13 @@
 
 namespace tusk::coordination {
 
-std::string StatusJson(const ServerFacts& facts, const Group& group) {
+std::string StatusJson(const ServerStats& stats, const Group& group) {
   return JsonObject([&](JsonWriter& json) {
-    json.Add("service", "coordinator", "mode", facts.mode.empty() ? "leaderelection" : facts.mode);
-    json.Add("leader", group.leader_address(), "client_address", facts.client_address, "term", group.term(), "zxid", facts.zxid);
-    json.Add("znodes", facts.nodes, "data_bytes", facts.data_bytes, "sessions", facts.sessions, "ephemerals", facts.ephemerals);
-    json.Add("connections", facts.connections, "watches", facts.watches, "requests", facts.traffic.received);
-    json.Add("outstanding", facts.outstanding);
+    json.Add("service", "coordinator", "mode", stats.mode.empty() ? "leaderelection" : stats.mode);
+    json.Add("leader", group.leader_address(), "client_address", stats.client_address, "term", group.term(), "zxid", stats.zxid);
+    json.Add("znodes", stats.nodes, "data_bytes", stats.data_bytes, "sessions", stats.sessions, "ephemerals", stats.ephemerals);
+    json.Add("connections", stats.connections, "watches", stats.watches, "requests", stats.traffic.received);
+    json.Add("outstanding", stats.outstanding);
     json.Array("members", [&] {
       for (const auto& [id, note] : group.configuration().addresses) {
         const MemberInfo info = MemberInfoOf(note);
@@ -36,7 +36,7 @@ std::vector<http::MonitoringTarget> CoordinatorsToMonitor(const Group& group, co
   return targets;
 }
 
-Figures::Figures(observe::Metrics& metrics)
+CoordinatorMetrics::CoordinatorMetrics(observe::Metrics& metrics)
     : requests_(metrics.Counter("tusk_coordination_requests_total", "Requests of clients.")),
       hits_(metrics.Counter("tusk_coordination_read_hits_total", "Reads of ZooKeeper's clients that found their znode.")),
       misses_(metrics.Counter("tusk_coordination_read_misses_total", "Reads of ZooKeeper's clients whose znode was not there.")),
@@ -54,22 +54,22 @@ Figures::Figures(observe::Metrics& metrics)
       term_(metrics.Gauge("tusk_coordination_term", "How often a leader was elected.")),
       applied_(metrics.Gauge("tusk_coordination_zxid", "The last entry of the log that the state here has.")) {}
 
-void Figures::Answered(int64_t wait_ms) { request_seconds_.Observe(static_cast<double>(wait_ms) / 1000); }
+void CoordinatorMetrics::Answered(int64_t wait_ms) { request_seconds_.Observe(static_cast<double>(wait_ms) / 1000); }
 
-void Figures::Set(const ServerFacts& facts, const Group& group) {
-  requests_.Increment(static_cast<double>(facts.traffic.received) - requests_.Value());
-  hits_.Increment(static_cast<double>(facts.traffic.hits) - hits_.Value());
-  misses_.Increment(static_cast<double>(facts.traffic.misses) - misses_.Value());
-  connections_.Set(static_cast<double>(facts.connections));
-  sessions_.Set(static_cast<double>(facts.sessions));
-  outstanding_.Set(static_cast<double>(facts.outstanding));
-  znodes_.Set(static_cast<double>(facts.nodes));
-  data_bytes_.Set(static_cast<double>(facts.data_bytes));
-  watches_.Set(static_cast<double>(facts.watches));
+void CoordinatorMetrics::Set(const ServerStats& stats, const Group& group) {
+  requests_.Increment(static_cast<double>(stats.traffic.received) - requests_.Value());
+  hits_.Increment(static_cast<double>(stats.traffic.hits) - hits_.Value());
+  misses_.Increment(static_cast<double>(stats.traffic.misses) - misses_.Value());
+  connections_.Set(static_cast<double>(stats.connections));
+  sessions_.Set(static_cast<double>(stats.sessions));
+  outstanding_.Set(static_cast<double>(stats.outstanding));
+  znodes_.Set(static_cast<double>(stats.nodes));
+  data_bytes_.Set(static_cast<double>(stats.data_bytes));
+  watches_.Set(static_cast<double>(stats.watches));
   leads_.Set(group.leads() ? 1 : 0);
-  serves_.Set(facts.mode.empty() ? 0 : 1);
+  serves_.Set(stats.mode.empty() ? 0 : 1);
   term_.Set(static_cast<double>(group.term()));
-  applied_.Set(static_cast<double>(facts.zxid));
+  applied_.Set(static_cast<double>(stats.zxid));
 }
 
 }  // namespace tusk::coordination

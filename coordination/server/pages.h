@@ -1,4 +1,4 @@
-// A coordinator's figures: /status.json, and gauges for /metrics.
+// A coordinator's metrics: /status.json, and gauges for /metrics.
 //
 // Thread: the loop of what the facts are about.
 #pragma once
@@ -12,15 +12,15 @@
 
 namespace tusk::coordination {
 
-std::string StatusJson(const ServerFacts& facts, const Group& group);
+std::string StatusJson(const ServerStats& stats, const Group& group);
 
 // All members of the group; they serve their pages at one port.
 std::vector<http::MonitoringTarget> CoordinatorsToMonitor(const Group& group, const net::Endpoint& own_pages);
 
-class Figures {
+class CoordinatorMetrics {
  public:
-  explicit Figures(observe::Metrics& metrics);
-  void Set(const ServerFacts& facts, const Group& group);
+  explicit CoordinatorMetrics(observe::Metrics& metrics);
+  void Set(const ServerStats& stats, const Group& group);
   void Answered(int64_t wait_ms);
 
  private:

@@ -11,7 +11,7 @@
 namespace tusk::coordination {
 namespace {
 
-constexpr size_t kLeastTextBytes = 4;
+constexpr size_t kMinTextBytes = 4;
 
 ZError FindReadable(const Reader& reader, std::string_view path, int32_t permissions, NodeNumber* number) {
   *number = reader.tree.Find(path);
@@ -38,7 +38,7 @@ ZError GetData(const Reader& reader, JuteReader* in, JuteWriter* out) {
   NodeNumber number = kNoNode;
   if (const ZError error = FindReadable(reader, path, kRead, &number); error != ZError::kOk) return error;
   const Node& node = reader.tree.nodes()[number];
-  if (node.data_size > reader.most_bytes) return ZError::kMarshalling;
+  if (node.data_size > reader.max_bytes) return ZError::kMarshalling;
   if (watch) reader.watches.Add(reader.watcher, path, kDataWatch);
   if (node.has_data) {
     out->Text(node.data());
@@ -138,7 +138,7 @@ ZError MultiRead(const Reader& reader, JuteReader* in, std::string* out) {
   JuteWriter writer(out);
   const size_t empty = out->size();
   for (;;) {
-    if (out->size() - empty > reader.most_bytes) return ZError::kMarshalling;
+    if (out->size() - empty > reader.max_bytes) return ZError::kMarshalling;
     const auto type = static_cast<OpCode>(in->Int());
     const bool done = in->Bool();
     in->Int();
@@ -173,7 +173,7 @@ ZError SetWatches(const Reader& reader, bool persistent_too, JuteReader* in, std
     WriteEvent(kind, path, out);
   };
   const auto for_each = [&](const auto& visit) {
-    for (size_t left = in->Count(kLeastTextBytes); left > 0; --left) {
+    for (size_t left = in->Count(kMinTextBytes); left > 0; --left) {
       const std::string_view path = in->Text().value_or("");
       if (in->ok()) visit(path, reader.tree.Find(path));
     }

@@ -22,7 +22,7 @@ struct Reader {
   WatcherId watcher = 0;
   SessionId session = 0;
   std::span<const Identity> caller;
-  size_t most_bytes = SIZE_MAX;  // of a node: a longer answer would end the connections of clients that do not take it
+  size_t max_bytes = SIZE_MAX;  // of a node: a longer answer would end the connections of clients that do not take it
 };
 
 // Appends the answer to `out`; that of setWatches comes behind the events that were missed. Tells its error.

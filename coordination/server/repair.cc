@@ -41,8 +41,8 @@ Result<LogIndex> LostUpTo(storage::Disk& disk, const std::string& directory) {
   return lost_up_to;
 }
 
-Status FindHelp(rpc::Client& client, const MemberIdentity& identity, const std::vector<std::string>& others,
-                const std::string& secret, const Status& damage) {
+Status FindRepairSource(rpc::Client& client, const MemberIdentity& identity, const std::vector<std::string>& others,
+                        const std::string& secret, const Status& damage) {
   if (identity.cluster == 0 || others.empty()) return damage;
   LOG(ERROR) << damage << "; looking for another member that has what is missing";
   std::vector<std::string> addresses = others;

@@ -2,7 +2,7 @@
 // then the member has no say in elections, because it may lack entries that it had acknowledged; what it voted it still knows.
 //
 // Recovery: the file "repair" says how much may be missing, from before anything is set aside until EndRepair.
-// Thread:   any; all block on the disk, FindHelp on the others.
+// Thread:   any; all block on the disk, FindRepairSource on the others.
 #pragma once
 
 #include <string>
@@ -19,12 +19,12 @@ namespace tusk::coordination {
 Result<LogIndex> LostUpTo(storage::Disk& disk, const std::string& directory);
 
 // `damage` again, unless at one of these addresses the leader of this member's group answers: nobody else can repair it.
-Status FindHelp(rpc::Client& client, const MemberIdentity& identity, const std::vector<std::string>& others,
-                const std::string& secret, const Status& damage);
+Status FindRepairSource(rpc::Client& client, const MemberIdentity& identity, const std::vector<std::string>& others,
+                        const std::string& secret, const Status& damage);
 
 // No log may be open. The folder then opens as one that lacks much.
 Status BeginRepair(storage::Disk& disk, const std::string& directory, const Log::Options& log, bool snapshots_too);
-// What a member leaves, durably, that has found its state to be another one than the others' (state_check.h), before it ends; and
+// What a member leaves, durably, that has found its state to be another one than the others' (digest_check.h), before it ends; and
 // what its next start finds: kCorruption. BeginRepair clears it.
 Status NoteWrongState(storage::Disk& disk, const std::string& directory);
 Status CheckForWrongState(storage::Disk& disk, const std::string& directory);

@@ -6,11 +6,11 @@
 namespace tusk::coordination {
 namespace {
 
-constexpr size_t kLeastAclBytes = 12;  // permissions and two lengths
+constexpr size_t kMinAclBytes = 12;  // permissions and two lengths
 
 std::string ReadAcl(JuteReader* in) {
   Acl acl;
-  for (size_t left = in->Count(kLeastAclBytes); left > 0 && in->ok(); --left) {
+  for (size_t left = in->Count(kMinAclBytes); left > 0 && in->ok(); --left) {
     const int32_t permissions = in->Int();
     const auto scheme = in->Text(), id = in->Text();
     acl.push_back({permissions, {std::string(scheme.value_or("")), std::string(id.value_or(""))}});

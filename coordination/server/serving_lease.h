@@ -10,7 +10,7 @@
 //   a + T        at the earliest, if it has elected another leader
 //
 // What counts is when it was asked, not when the answer was read: an answer may have lain in a buffer while this process, or the
-// leader, stood still.
+// leader, was paused.
 //
 // Limits: at least a second, in which a group elects a leader; so it keeps its promise for sessions of two seconds and more. At
 //         most five, so that nobody reads an older state than ZooKeeper's defaults allow.

@@ -1,5 +1,5 @@
 @0xb1f0c7a9d2e64835;
-# From the servers of a coordination group to the one that leads it. Number of the method: leader_link.h.
+# From the servers of a coordination group to the one that leads it. Number of the method: leader_forwarder.h.
 using Cxx = import "/capnp/c++.capnp";
 $Cxx.namespace("tusk::coordination::wire");
 

@@ -11,7 +11,7 @@
 
 namespace tusk::coordination {
 
-struct Extremes {
+struct MinMaxLast {
   int64_t last = -1, least = -1, most = -1;  // -1: there was none
 
   void Add(int64_t value) {
@@ -19,7 +19,7 @@ struct Extremes {
     least = least < 0 ? value : std::min(least, value);
     most = std::max(most, value);
   }
-  void Add(const Extremes& other) {
+  void Add(const MinMaxLast& other) {
     if (other.last < 0) return;
     const int64_t newest = other.last;
     Add(other.least);
@@ -35,7 +35,7 @@ struct Traffic {
   int64_t waited_ms = 0;  // all of them together
   uint64_t refused_users = 0;
   uint64_t hits = 0, misses = 0;  // reads of one znode that found it, and that did not
-  Extremes wait_ms, answer_bytes;
+  MinMaxLast wait_ms, answer_bytes;
   // The last answer.
   OpCode operation = OpCode::kPing;
   int32_t xid = -1;

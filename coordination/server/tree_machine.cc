@@ -25,19 +25,20 @@ int64_t VersionOfMembers(const Tree& tree) { return tree.nodes().StatOf(tree.Fin
 Result<Snapshot> LoadTree(storage::Disk& disk, const std::string& path, Tree* tree) {
   SnapshotReader reader(*tree);
   bool has_history = false;
-  TUSK_ASSIGN(
-      Snapshot snapshot, ReadSnapshotFile(disk, path, [&](std::string_view chunk) -> Status {
-        if (chunk.starts_with(kUnmadeChunk)) {
-          return tree->DecodeUnmade(chunk.substr(1)) ? OkStatus()
-                                                     : Corruption(path + " has a part of a change whose session is not there");
-        }
-        const bool is_history = chunk.starts_with(kHistoryChunk);
-        if (!is_history && !chunk.starts_with(kAnswersChunk)) return reader.Take(chunk);
-        has_history |= is_history;
-        chunk.remove_prefix(1);
-        const bool read = is_history ? tree->history().Decode(chunk) : tree->DecodeAnswers(chunk);
-        return read ? OkStatus() : Corruption(path + " has a malformed history, or answers of sessions that are not there");
-      }));
+  TUSK_ASSIGN(Snapshot snapshot, ReadSnapshotFile(disk, path, [&](std::string_view chunk) -> Status {
+                if (chunk.starts_with(kUnmadeChunk)) {
+                  return tree->DecodePartialChanges(chunk.substr(1))
+                             ? OkStatus()
+                             : Corruption(path + " has a part of a change whose session is not there");
+                }
+                const bool is_history = chunk.starts_with(kHistoryChunk);
+                if (!is_history && !chunk.starts_with(kAnswersChunk)) return reader.Take(chunk);
+                has_history |= is_history;
+                chunk.remove_prefix(1);
+                const bool read = is_history ? tree->history().Decode(chunk) : tree->DecodeAnswers(chunk);
+                return read ? OkStatus()
+                            : Corruption(path + " has a malformed history, or answers of sessions that are not there");
+              }));
   TUSK_TRY(reader.Finish().WithContext(path));
   if (!has_history) tree->history().Forget(tree->time_ms());  // of an older version
   const int64_t told = VersionOfMembers(*tree);
@@ -70,9 +71,9 @@ Result<std::unique_ptr<TreeMachine>> TreeMachine::Open(storage::Disk& disk, Work
   return machine;
 }
 
-void TreeMachine::Connect(Seams seams) {
-  seams_ = std::move(seams);
-  tree_->set_listener(seams_.listener);
+void TreeMachine::Connect(Callbacks callbacks) {
+  callbacks_ = std::move(callbacks);
+  tree_->set_listener(callbacks_.listener);
 }
 
 std::string TreeMachine::PathOf(const std::string& directory, LogIndex index) {
@@ -97,7 +98,7 @@ void TreeMachine::Apply(std::span<const raft::Entry> entries) {
       // To go on without it would be another state than that of the others.
       CHECK(tree_->Apply(entry.index, bytes, &outcome_))
           << "entry " << entry.index << " of the coordination log is not a command";
-      if (seams_.applied) seams_.applied(tree_->last_command(), outcome_);
+      if (callbacks_.applied) callbacks_.applied(tree_->last_command(), outcome_);
     }
   }
 }
@@ -105,7 +106,7 @@ void TreeMachine::Apply(std::span<const raft::Entry> entries) {
 int64_t TreeMachine::ConfigurationVersion() const { return VersionOfMembers(*tree_); }
 
 void TreeMachine::OnRole(raft::Role role, Term term, raft::NodeId leader) {
-  if (seams_.role) seams_.role(role, term, leader);
+  if (callbacks_.role) callbacks_.role(role, term, leader);
 }
 
 Task<Status> TreeMachine::Install(Snapshot snapshot) {
@@ -121,13 +122,13 @@ Task<Status> TreeMachine::Install(Snapshot snapshot) {
   snapshot.path = path;
   ++replacements_;  // a snapshot that is being written belongs to the old tree
   tree_ = std::move(tree);
-  tree_->set_listener(seams_.listener);
+  tree_->set_listener(callbacks_.listener);
   applied_ = snapshot.index;
   term_ = snapshot.term;
   configuration_ = snapshot.configuration;
   snapshot_ = std::move(snapshot);
   log_bytes_ = 0;
-  if (seams_.replaced) seams_.replaced();
+  if (callbacks_.replaced) callbacks_.replaced();
   co_return OkStatus();
 }
 
@@ -164,7 +165,7 @@ Task<Status> TreeMachine::Write(Snapshot snapshot) {
   history.Bytes({&kHistoryChunk, 1});
   tree->history().Encode(&history);
   const std::vector<std::string> answers = tree->EncodeAnswers(kChunkBytes);
-  const std::vector<std::string> unmade = tree->EncodeUnmade();
+  const std::vector<std::string> partial_change = tree->EncodePartialChanges();
   std::unique_ptr<SnapshotFileWriter> file;
   std::string chunk;
   const Status created = co_await pool_.Run([&]() -> Status {
@@ -177,13 +178,14 @@ Task<Status> TreeMachine::Write(Snapshot snapshot) {
   }
   if (replacements != replacements_) co_return Aborted("another snapshot took the place of the state that was being written");
   // The disk still has the right state, which the next start finds; with this snapshot it would be gone.
-  CHECK(writer->is_sound()) << "the coordination tree in memory is not what the log has made of it: the memory is damaged, or "
-                               "there is a defect. The process ends; start it again";
+  CHECK(writer->digest_matches())
+      << "the coordination tree in memory is not what the log has made of it: the memory is damaged, or "
+         "there is a defect. The process ends; start it again";
   writer.reset();
   co_return co_await pool_.Run([&]() -> Status {
     TUSK_TRY(file->Append(history.view()));
     for (const std::string& piece : answers) TUSK_TRY(file->Append(kAnswersChunk + piece));
-    for (const std::string& change : unmade) TUSK_TRY(file->Append(kUnmadeChunk + change));
+    for (const std::string& change : partial_change) TUSK_TRY(file->Append(kUnmadeChunk + change));
     return file->Finish();
   });
 }

@@ -21,14 +21,14 @@ namespace tusk::coordination {
 
 class TreeMachine final : public StateMachine {
  public:
-  struct Seams {
+  struct Callbacks {
     std::function<void(const Command&, const Outcome&)> applied = {};  // after each command, before the next
     std::function<void()> replaced = {};                               // the state has jumped: a snapshot took its place
     std::function<void(raft::Role, Term, raft::NodeId)> role = {};
     TreeListener* listener = nullptr;
   };
   static Result<std::unique_ptr<TreeMachine>> Open(storage::Disk& disk, WorkerPool& pool, std::string directory);
-  void Connect(Seams seams);  // before the first entry
+  void Connect(Callbacks callbacks);  // before the first entry
 
   static std::string PathOf(const std::string& directory, LogIndex index);  // of a snapshot
 
@@ -57,7 +57,7 @@ class TreeMachine final : public StateMachine {
   WorkerPool& pool_;
   const std::string directory_;
   std::shared_ptr<Tree> tree_;
-  Seams seams_;
+  Callbacks callbacks_;
   LogIndex applied_ = 0;
   Term term_ = 0;
   raft::Configuration configuration_;

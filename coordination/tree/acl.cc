@@ -93,7 +93,7 @@ ZError ResolveAcl(std::string_view given, std::span<const Identity> caller, std:
   resolved->clear();
   if (given.empty()) return ZError::kOk;
   Acl acl, kept;
-  if (!DecodeAcl(given, &acl) || acl.empty() || acl.size() > kMostAclEntries) return ZError::kInvalidAcl;
+  if (!DecodeAcl(given, &acl) || acl.empty() || acl.size() > kMaxAclEntries) return ZError::kInvalidAcl;
   std::set<std::tuple<int32_t, std::string_view, std::string_view>> seen;
   const auto keep = [&](int32_t permissions, const Identity& who) {
     if (seen.emplace(permissions, who.scheme, who.id).second) kept.push_back({permissions, who});
@@ -112,7 +112,7 @@ ZError ResolveAcl(std::string_view given, std::span<const Identity> caller, std:
     } else {
       return ZError::kInvalidAcl;
     }
-    if (kept.size() > kMostAclEntries) return ZError::kInvalidAcl;
+    if (kept.size() > kMaxAclEntries) return ZError::kInvalidAcl;
   }
   *resolved = EncodeAcl(kept);
   return ZError::kOk;

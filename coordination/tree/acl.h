@@ -29,7 +29,7 @@ std::string EncodeAcl(const Acl& acl);
 bool DecodeAcl(std::string_view bytes, Acl* acl);
 
 // Each is looked at by every member, when it is made and with each request for its node.
-inline constexpr size_t kMostAclEntries = 1000;
+inline constexpr size_t kMaxAclEntries = 1000;
 // What a client gave, made to last: without repetitions, "auth" replaced by the caller's identities. kInvalidAcl: empty, too
 // long, an unknown scheme, a malformed id, or "auth" of a caller who has not said who it is.
 ZError ResolveAcl(std::string_view given, std::span<const Identity> caller, std::string* resolved);

@@ -71,7 +71,7 @@ bool DecodeOperation(ByteReader* in, Operation* operation) {
 
 }  // namespace
 
-void Encode(const LeaderNote& note, ByteWriter* out) {
+void Encode(const ElectionRecord& note, ByteWriter* out) {
   out->Number(note.term);
   out->Text(note.leader);
   out->Text(note.previous);
@@ -79,7 +79,7 @@ void Encode(const LeaderNote& note, ByteWriter* out) {
   out->Signed(note.silent_ms);
 }
 
-bool Decode(ByteReader* in, LeaderNote* note) {
+bool Decode(ByteReader* in, ElectionRecord* note) {
   note->term = in->Number();
   note->leader = in->Text();
   note->previous = in->Text();

@@ -33,21 +33,21 @@ enum class LeaderReason : uint8_t {
   kHandedOver = 2,  // the last one asked it to
   kAlone = 3,       // it is the only voter
 };
-struct LeaderNote {
+struct ElectionRecord {
   uint64_t term = 0;
   std::string leader, previous;  // addresses; of the last one known there, or nothing
   LeaderReason reason = LeaderReason::kFirst;
   int64_t silent_ms = 0;
   int64_t time_ms = 0;  // not in the command, which has a time
-  bool operator==(const LeaderNote&) const = default;
+  bool operator==(const ElectionRecord&) const = default;
 };
 
-struct StateNote {
+struct DigestReport {
   uint64_t version = 0;  // of the digest's rules: others are not to be compared
   uint64_t member = 0;
   LogIndex index = 0;   // behind this entry
   uint64_t digest = 0;  // Tree::digest
-  bool operator==(const StateNote&) const = default;
+  bool operator==(const DigestReport&) const = default;
 };
 
 struct Command {
@@ -59,16 +59,16 @@ struct Command {
   uint64_t request = 0;
   std::vector<Identity> caller;  // of a session: where its client is, if it is known
   std::vector<Operation> operations;
-  uint64_t number = 0, acknowledged = 0;  // of clients that number their changes (answers.h); 0: it does not
+  uint64_t number = 0, acknowledged = 0;  // of clients that number their changes (response_cache.h); 0: it does not
   SessionPassword password = {};
   int32_t timeout_ms = 0;
   CloseReason reason = CloseReason::kByClient;
-  LeaderNote note;
-  StateNote state;
+  ElectionRecord note;
+  DigestReport state;
 };
 
-void Encode(const LeaderNote& note, ByteWriter* out);
-bool Decode(ByteReader* in, LeaderNote* note);
+void Encode(const ElectionRecord& note, ByteWriter* out);
+bool Decode(ByteReader* in, ElectionRecord* note);
 // Their number, then each.
 void Encode(std::span<const Operation> operations, ByteWriter* out);
 bool Decode(ByteReader* in, std::vector<Operation>* operations);

@@ -7,9 +7,9 @@
 namespace tusk::coordination {
 namespace {
 
-constexpr size_t kMostHolds = 10'000;
-constexpr size_t kMostTextBytes = 2 << 20;  // a path may be long
-constexpr size_t kMostLeaders = 100;
+constexpr size_t kMaxHolds = 10'000;
+constexpr size_t kMaxHistoryTextBytes = 2 << 20;  // a path may be long
+constexpr size_t kMaxLeaders = 100;
 
 }  // namespace
 
@@ -47,7 +47,7 @@ std::string History::AddressOf(SessionId session) const {
 void History::Add(PastHold hold) {
   text_bytes_ += hold.path.size() + hold.address.size();
   holds_.push_back(std::move(hold));
-  while (holds_.size() > kMostHolds || (text_bytes_ > kMostTextBytes && holds_.size() > 1)) DropOldest();
+  while (holds_.size() > kMaxHolds || (text_bytes_ > kMaxHistoryTextBytes && holds_.size() > 1)) DropOldest();
 }
 
 void History::DropOldest() {
@@ -62,9 +62,9 @@ void History::Free(std::string_view path, int64_t epoch, int64_t now_ms) {
   if (found != holds_.rend()) found->free_ms = now_ms;
 }
 
-void History::Add(LeaderNote note) {
+void History::Add(ElectionRecord note) {
   leaders_.push_back(std::move(note));
-  if (leaders_.size() > kMostLeaders) leaders_.pop_front();
+  if (leaders_.size() > kMaxLeaders) leaders_.pop_front();
 }
 
 void History::Forget(int64_t now_ms) {
@@ -83,7 +83,7 @@ void History::Encode(ByteWriter* out) const {
   out->Number(holds_.size());
   for (const PastHold& hold : holds_) coordination::Encode(hold, out);
   out->Number(leaders_.size());
-  for (const LeaderNote& note : leaders_) {
+  for (const ElectionRecord& note : leaders_) {
     coordination::Encode(note, out);
     out->Signed(note.time_ms);
   }
@@ -104,7 +104,7 @@ bool History::Decode(std::string_view bytes) {
     Add(std::move(hold));
   }
   for (uint64_t left = in.Number(); left > 0 && in.ok(); --left) {
-    LeaderNote note;
+    ElectionRecord note;
     good &= coordination::Decode(&in, &note);
     note.time_ms = in.Signed();
     Add(std::move(note));

@@ -50,10 +50,10 @@ class History {
 
   void Add(PastHold hold);
   void Free(std::string_view path, int64_t epoch, int64_t now_ms);  // its lock-delay is over
-  void Add(LeaderNote note);
+  void Add(ElectionRecord note);
 
-  const std::deque<PastHold>& holds() const { return holds_; }        // in the order of their ends
-  const std::deque<LeaderNote>& leaders() const { return leaders_; }  // the last one leads
+  const std::deque<PastHold>& holds() const { return holds_; }            // in the order of their ends
+  const std::deque<ElectionRecord>& leaders() const { return leaders_; }  // the last one leads
   int64_t known_since_ms() const { return known_since_ms_; }
   void Forget(int64_t now_ms);  // begins anew: what was before is not known here
 
@@ -67,7 +67,7 @@ class History {
   std::unordered_map<SessionId, std::string> addresses_;  // of living sessions
   std::deque<PastHold> holds_;
   size_t text_bytes_ = 0;  // of holds_
-  std::deque<LeaderNote> leaders_;
+  std::deque<ElectionRecord> leaders_;
   int64_t known_since_ms_ = 0;  // 0: from the beginning
 };
 

@@ -44,7 +44,7 @@ void NodeStore::ForEachChild(NodeNumber parent, const std::function<void(NodeNum
 RareFields& NodeStore::MakeRare(NodeNumber number) {
   Node& node = nodes_[number];
   if (node.rare == 0) {
-    node.rare = rare_.Take();
+    node.rare = rare_.Allocate();
     rare_[node.rare].pzxid = node.czxid;
   }
   return rare_[node.rare];
@@ -80,7 +80,7 @@ void NodeStore::Fill(Node& node, std::string_view name, std::string_view data, b
 }
 
 NodeNumber NodeStore::Make(std::string_view name, std::string_view data, bool has_data) {
-  const NodeNumber number = nodes_.Take();
+  const NodeNumber number = nodes_.Allocate();
   Fill(nodes_[number], name, data, has_data);
   return number;
 }
@@ -138,8 +138,8 @@ void NodeStore::Relink(NodeNumber number) {
 void NodeStore::Free(NodeNumber number) {
   const Node& node = nodes_[number];
   data_bytes_ -= node.name_size + node.data_size;
-  if (node.rare != 0) rare_.Give(node.rare);
-  nodes_.Give(number);
+  if (node.rare != 0) rare_.Release(node.rare);
+  nodes_.Release(number);
 }
 
 void NodeStore::SetData(NodeNumber number, std::string_view data, bool has_data) {
@@ -183,11 +183,11 @@ bool NodeStore::Finish() {
   }
   // The way from each node to earlier and earlier ones ends at the root. Those that were made together may have taken free
   // numbers in any order.
-  return after_parents || AllHangOnTheRoot();
+  return after_parents || AllReachableFromRoot();
 }
 
 // As many nodes are reached from there as there are.
-bool NodeStore::AllHangOnTheRoot() const {
+bool NodeStore::AllReachableFromRoot() const {
   size_t reached = 0;
   for (std::vector<NodeNumber> open = {kRootNode}; !open.empty(); ++reached) {
     const NodeNumber number = open.back();

@@ -87,7 +87,7 @@ class NodeStore {
   };
   void Fill(Node& node, std::string_view name, std::string_view data, bool has_data);
   void AddToParent(NodeNumber number);
-  bool AllHangOnTheRoot() const;
+  bool AllReachableFromRoot() const;
 
   Slab<Node> nodes_;
   Slab<RareFields> rare_;

@@ -10,20 +10,20 @@ namespace tusk::coordination {
 
 void Tree::ApplyPart(Session& session, Outcome* outcome) {
   const Operation part = command_.operations[0];
-  if (part.epoch == 0) TakeUnmade(session);
+  if (part.epoch == 0) TakePartialChange(session);
   const auto size = static_cast<int64_t>(part.data.size());
-  const int64_t here = static_cast<int64_t>(session.unmade.size()) + size;
+  const int64_t here = static_cast<int64_t>(session.partial_change.size()) + size;
   // Behind a part that was refused, the next ones do not fit.
   ZError error = ZError::kOk;
-  if (part.epoch != here - size || part.ttl > kMostChangeBytes || here > part.ttl) error = ZError::kBadArguments;
-  if (unmade_bytes_ + size > kMostUnmadeBytes) error = ZError::kQuotaExceeded;
+  if (part.epoch != here - size || part.ttl > kMaxChangeBytes || here > part.ttl) error = ZError::kBadArguments;
+  if (partial_change_bytes_ + size > kMaxPartialChangeBytes) error = ZError::kQuotaExceeded;
   if (error == ZError::kOk && here < part.ttl) {
-    session.unmade += part.data;
-    unmade_bytes_ += size;
+    session.partial_change += part.data;
+    partial_change_bytes_ += size;
     outcome->results.resize(1);
     return;
   }
-  whole_ = TakeUnmade(session);
+  whole_ = TakePartialChange(session);
   if (error == ZError::kOk) {
     whole_ += part.data;
     ByteReader in(whole_);
@@ -35,29 +35,29 @@ void Tree::ApplyPart(Session& session, Outcome* outcome) {
   outcome->results = {{.error = error, .path = {}}};
 }
 
-std::string Tree::TakeUnmade(Session& session) {
-  unmade_bytes_ -= static_cast<int64_t>(session.unmade.size());
-  return std::exchange(session.unmade, {});
+std::string Tree::TakePartialChange(Session& session) {
+  partial_change_bytes_ -= static_cast<int64_t>(session.partial_change.size());
+  return std::exchange(session.partial_change, {});
 }
 
-std::vector<std::string> Tree::EncodeUnmade() const {
+std::vector<std::string> Tree::EncodePartialChanges() const {
   std::vector<std::string> all;
   for (const auto& [id, session] : sessions_) {
-    if (session.unmade.empty()) continue;
+    if (session.partial_change.empty()) continue;
     ByteWriter out;
     out.Signed(id);
-    out.Bytes(session.unmade);
+    out.Bytes(session.partial_change);
     all.push_back(out.Take());
   }
   return all;
 }
 
-bool Tree::DecodeUnmade(std::string_view bytes) {
+bool Tree::DecodePartialChanges(std::string_view bytes) {
   ByteReader in(bytes);
   const auto session = sessions_.find(in.Signed());
-  if (!in.ok() || session == sessions_.end() || !session->second.unmade.empty()) return false;
-  session->second.unmade = in.Rest();
-  unmade_bytes_ += static_cast<int64_t>(session->second.unmade.size());
+  if (!in.ok() || session == sessions_.end() || !session->second.partial_change.empty()) return false;
+  session->second.partial_change = in.Rest();
+  partial_change_bytes_ += static_cast<int64_t>(session->second.partial_change.size());
   return true;
 }
 

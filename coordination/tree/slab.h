@@ -1,4 +1,4 @@
-// Objects by small numbers, in pieces that never move and are made as they are needed: no doubling of a large table, and four
+// Objects by small numbers, in chunks that never move and are made as they are needed: no doubling of a large table, and four
 // bytes for a reference. Number 0 is nobody's.
 //
 // Thread: its owner's.
@@ -14,10 +14,10 @@ namespace tusk::coordination {
 template <class T>
 class Slab {
  public:
-  T& operator[](uint32_t number) { return (*pieces_[number / kPiece])[number % kPiece]; }
-  const T& operator[](uint32_t number) const { return (*pieces_[number / kPiece])[number % kPiece]; }
+  T& operator[](uint32_t number) { return (*chunks_[number / kChunkSize])[number % kChunkSize]; }
+  const T& operator[](uint32_t number) const { return (*chunks_[number / kChunkSize])[number % kChunkSize]; }
 
-  uint32_t Take() {
+  uint32_t Allocate() {
     if (!free_.empty()) {
       const uint32_t number = free_.back();
       free_.pop_back();
@@ -26,7 +26,7 @@ class Slab {
     Reach(end_);
     return end_++;
   }
-  void Give(uint32_t number) {
+  void Release(uint32_t number) {
     (*this)[number] = T();
     free_.push_back(number);
   }
@@ -39,7 +39,7 @@ class Slab {
     if (number >= end_) end_ = number + 1;
     return (*this)[number];
   }
-  bool Exists(uint32_t number) const { return number < end_ && pieces_[number / kPiece] != nullptr; }
+  bool Exists(uint32_t number) const { return number < end_ && chunks_[number / kChunkSize] != nullptr; }
   template <class IsFree>
   void CollectFree(IsFree is_free) {
     free_.clear();
@@ -50,14 +50,14 @@ class Slab {
   }
 
  private:
-  static constexpr uint32_t kPiece = 128;
+  static constexpr uint32_t kChunkSize = 128;
   void Reach(uint32_t number) {
-    if (pieces_.size() <= number / kPiece) pieces_.resize(number / kPiece + 1);
-    auto& piece = pieces_[number / kPiece];
-    if (piece == nullptr) piece = std::make_unique<std::array<T, kPiece>>();
+    if (chunks_.size() <= number / kChunkSize) chunks_.resize(number / kChunkSize + 1);
+    auto& chunk = chunks_[number / kChunkSize];
+    if (chunk == nullptr) chunk = std::make_unique<std::array<T, kChunkSize>>();
   }
 
-  std::vector<std::unique_ptr<std::array<T, kPiece>>> pieces_;
+  std::vector<std::unique_ptr<std::array<T, kChunkSize>>> chunks_;
   std::vector<uint32_t> free_;
   uint32_t end_ = 1;
 };

@@ -10,7 +10,7 @@ namespace {
 
 constexpr char kHeadChunk = 1;
 constexpr char kNodesChunk = 2;
-constexpr size_t kMostChunkBytes = 8 << 20;  // and one node; a reader takes no block of more than 1 GiB
+constexpr size_t kMaxChunkBytes = 8 << 20;  // and one node; a reader takes no block of more than 1 GiB
 constexpr uint64_t kHasData = 1, kIsRare = 2;
 
 Status Damaged(const std::string& what) { return Corruption("the snapshot of the coordination tree " + what); }
@@ -77,7 +77,7 @@ void SnapshotWriter::WriteNode(NodeNumber number) {
   out.Text(node.data());
   if (out_.empty()) out_.push_back(kNodesChunk);
   out_.append(out.view());
-  if (out_.size() >= kMostChunkBytes) full_.push_back(std::exchange(out_, {}));
+  if (out_.size() >= kMaxChunkBytes) full_.push_back(std::exchange(out_, {}));
 }
 
 bool SnapshotWriter::Next(size_t bytes, std::string* chunk) {

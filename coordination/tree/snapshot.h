@@ -31,7 +31,7 @@ class SnapshotWriter {
   // At least one node, and about `bytes`. False: there was nothing left.
   bool Next(size_t bytes, std::string* chunk);
   // After the last chunk: what was written has the tree's digest. False: the memory was damaged, or is written to by a defect.
-  bool is_sound() const { return written_ == digest_; }
+  bool digest_matches() const { return written_ == digest_; }
 
  private:
   friend class Tree;

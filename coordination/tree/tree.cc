@@ -100,7 +100,7 @@ ZError Tree::CheckSession() const {
 void Tree::ApplyOnce(Outcome* outcome) {
   if (command_.number == 0 || command_.session == 0) return ApplyMulti(outcome);
   Session& session = sessions_.find(command_.session)->second;
-  AnswerWindow& answers = session.answers;
+  ResponseCache& answers = session.answers;
   answers.Acknowledge(command_.acknowledged);
   if (const Outcome* const answered = answers.Find(command_.number)) {
     *outcome = *answered;
@@ -356,8 +356,8 @@ void Tree::Publish() {
 void Tree::Own(NodeNumber number, int64_t owner) {
   if (owner == 0) return;
   if (!IsSessionOwner(owner)) {
-    mortal_.insert(number);
-    if (IsLingering(owner)) lingering_.insert(number);
+    containers_and_ttl_nodes_.insert(number);
+    if (IsInLockDelay(owner)) in_lock_delay_.insert(number);
   } else if (const auto session = sessions_.find(owner); session != sessions_.end()) {
     ephemerals_ += session->second.ephemerals.insert(number).second ? 1 : 0;
   }
@@ -366,8 +366,8 @@ void Tree::Own(NodeNumber number, int64_t owner) {
 void Tree::Disown(NodeNumber number, int64_t owner) {
   if (owner == 0) return;
   if (!IsSessionOwner(owner)) {
-    mortal_.erase(number);
-    if (IsLingering(owner)) lingering_.erase(number);
+    containers_and_ttl_nodes_.erase(number);
+    if (IsInLockDelay(owner)) in_lock_delay_.erase(number);
   } else if (const auto session = sessions_.find(owner); session != sessions_.end()) {
     ephemerals_ -= session->second.ephemerals.erase(number);
   }

@@ -17,11 +17,11 @@
 #include <vector>
 
 #include "coordination/tree/acl.h"
-#include "coordination/tree/answers.h"
 #include "coordination/tree/command.h"
 #include "coordination/tree/history.h"
 #include "coordination/tree/node_store.h"
 #include "coordination/tree/quotas.h"
+#include "coordination/tree/response_cache.h"
 #include "coordination/tree/types.h"
 
 namespace tusk::coordination {
@@ -31,8 +31,8 @@ struct Session {
   int32_t timeout_ms = 0;
   uint64_t server = 0;  // that its client is connected to, or was last
   std::set<NodeNumber> ephemerals;
-  AnswerWindow answers = {};  // of clients that number their changes
-  std::string unmade = {};    // the parts that are here of a change whose last one has not come
+  ResponseCache answers = {};       // of clients that number their changes
+  std::string partial_change = {};  // the parts that are here of a change whose last one has not come
 };
 
 // Hears of changes while a command is applied, after all of its operations have succeeded.
@@ -74,16 +74,16 @@ class Tree {  // a function for each kind of command
   // Paths that a kReap command would delete now, at most `limit`.
   std::vector<std::string> Reapable(int64_t now_ms, size_t limit) const;
   // The same of those only whose session has expired and whose lock-delay is over: few, and others wait for them.
-  std::vector<std::string> Overstayed(int64_t now_ms, size_t limit) const;
-  bool counts_delays() const { return !lingering_.empty(); }
+  std::vector<std::string> ExpiredLockDelays(int64_t now_ms, size_t limit) const;
+  bool counts_delays() const { return !in_lock_delay_.empty(); }
   const History& history() const { return history_; }
   History& history() { return history_; }  // for whoever restores it
   // What sessions have been answered, for a snapshot beside that of the tree: in pieces of about so many bytes.
   std::vector<std::string> EncodeAnswers(size_t piece_bytes = SIZE_MAX) const;
   bool DecodeAnswers(std::string_view bytes);  // when the sessions are there
   // The same of changes that have come in part: a session's id and what is here.
-  std::vector<std::string> EncodeUnmade() const;
-  bool DecodeUnmade(std::string_view bytes);
+  std::vector<std::string> EncodePartialChanges() const;
+  bool DecodePartialChanges(std::string_view bytes);
 
  private:
   friend class SnapshotWriter;
@@ -108,11 +108,11 @@ class Tree {  // a function for each kind of command
   void ApplyOnce(Outcome* outcome);
   void ApplyMulti(Outcome* outcome);
   void ApplyPart(Session& session, Outcome* outcome);  // parts.cc
-  std::string TakeUnmade(Session& session);
+  std::string TakePartialChange(Session& session);
   void OpenSession(Outcome* outcome);
   void AttachSession(Outcome* outcome);
   void CloseSession(Outcome* outcome);
-  void Linger(NodeNumber number, std::string path, int64_t delay_ms);
+  void BeginLockDelay(NodeNumber number, std::string path, int64_t delay_ms);
   void Remember();
   void Reap();
   bool IsReapable(NodeNumber number, int64_t now_ms) const;
@@ -149,12 +149,12 @@ class Tree {  // a function for each kind of command
   NodeStore nodes_;
   AclTable acls_;
   std::unordered_map<SessionId, Session> sessions_;
-  std::set<NodeNumber> mortal_;  // containers, and nodes with a time to live
-  std::set<NodeNumber> lingering_;
+  std::set<NodeNumber> containers_and_ttl_nodes_;  // containers, and nodes with a time to live
+  std::set<NodeNumber> in_lock_delay_;
   History history_;
   Quotas quotas_;
   size_t ephemerals_ = 0;
-  int64_t unmade_bytes_ = 0;  // of all sessions
+  int64_t partial_change_bytes_ = 0;  // of all sessions
   int64_t time_ms_ = 0;
   uint64_t digest_ = 0;
   TreeListener* listener_ = nullptr;

@@ -8,7 +8,7 @@
 namespace tusk::coordination {
 namespace {
 
-constexpr size_t kMostReapedBytes = 1 << 20;  // of paths, which become one entry of the log
+constexpr size_t kMaxReapedBytes = 1 << 20;  // of paths, which become one entry of the log
 
 }  // namespace
 
@@ -53,18 +53,18 @@ void Tree::CloseSession(Outcome* outcome) {
   for (auto& [path, number] : ephemerals) {
     const int32_t delay_ms = command_.reason == CloseReason::kExpired ? nodes_.Rare(number).creates : 0;
     if (delay_ms > 0) {
-      Linger(number, std::move(path), delay_ms);
+      BeginLockDelay(number, std::move(path), delay_ms);
     } else {
       Remove(number, std::move(path));
     }
   }
-  TakeUnmade(session->second);
+  TakePartialChange(session->second);
   Uncount(command_.session, session->second);
   sessions_.erase(session);
 }
 
 // Its client may still be at work on what the lock guards, without knowing that the session is over: nobody else has it yet.
-void Tree::Linger(NodeNumber number, std::string path, int64_t delay_ms) {
+void Tree::BeginLockDelay(NodeNumber number, std::string path, int64_t delay_ms) {
   Touch(number);
   Node& node = nodes_[number];
   RareFields& rare = nodes_.MakeRare(number);
@@ -77,7 +77,7 @@ void Tree::Linger(NodeNumber number, std::string path, int64_t delay_ms) {
                         .end = HoldEnd::kExpired,
                         .silent_ms = command_.timeout_ms});
   Disown(number, rare.owner);
-  rare.owner = static_cast<int64_t>(kTtlOwner) | kLingers | delay_ms;
+  rare.owner = static_cast<int64_t>(kTtlOwner) | kLockDelayBit | delay_ms;
   rare.creates = 0;
   Own(number, rare.owner);
   node.mzxid = zxid_;
@@ -92,7 +92,7 @@ void Tree::Remember() {
     if (change.kind != ChangeKind::kDeleted) continue;
     const NodeNumber number = removed_[next++];
     const int64_t owner = nodes_.Rare(number).owner;
-    if (IsLingering(owner)) history_.Free(change.path, nodes_[number].czxid, time_ms_);
+    if (IsInLockDelay(owner)) history_.Free(change.path, nodes_[number].czxid, time_ms_);
     if (!IsSessionOwner(owner)) continue;
     const bool session_ended = command_.kind == CommandKind::kCloseSession;
     const bool expired = session_ended && command_.reason == CloseReason::kExpired;
@@ -144,14 +144,18 @@ std::vector<std::string> Tree::ReapableOf(const std::set<NodeNumber>& nodes, int
   std::vector<std::string> paths;
   size_t bytes = 0;
   for (const NodeNumber number : nodes) {
-    if (paths.size() == limit || bytes > kMostReapedBytes) break;
+    if (paths.size() == limit || bytes > kMaxReapedBytes) break;
     if (IsReapable(number, now_ms)) bytes += paths.emplace_back(nodes_.PathOf(number)).size();
   }
   return paths;
 }
 
-std::vector<std::string> Tree::Reapable(int64_t now_ms, size_t limit) const { return ReapableOf(mortal_, now_ms, limit); }
-std::vector<std::string> Tree::Overstayed(int64_t now_ms, size_t limit) const { return ReapableOf(lingering_, now_ms, limit); }
+std::vector<std::string> Tree::Reapable(int64_t now_ms, size_t limit) const {
+  return ReapableOf(containers_and_ttl_nodes_, now_ms, limit);
+}
+std::vector<std::string> Tree::ExpiredLockDelays(int64_t now_ms, size_t limit) const {
+  return ReapableOf(in_lock_delay_, now_ms, limit);
+}
 
 void Tree::Reap() {
   const std::vector<Operation> asked = std::move(command_.operations);

@@ -36,7 +36,7 @@ enum class ZError : int32_t {
   kNoWatcher = -121,
   kReconfigDisabled = -123,
   kQuotaExceeded = -125,
-  kOutOfTurn = -1001,  // not ZooKeeper's: a change of this client that came before is missing (answers.h)
+  kOutOfTurn = -1001,  // not ZooKeeper's: a change of this client that came before is missing (response_cache.h)
 };
 
 struct Stat {
@@ -76,9 +76,9 @@ inline constexpr int64_t kContainerOwner = INT64_MIN;
 inline constexpr uint64_t kTtlOwner = 0xff00'0000'0000'0000;
 inline constexpr int64_t kMaxTtlMillis = 0x00ff'ffff'ffff;
 // Of a node whose session has expired and whose lock-delay is not over: a time to live that the service itself began.
-inline constexpr int64_t kLingers = kMaxTtlMillis + 1;
+inline constexpr int64_t kLockDelayBit = kMaxTtlMillis + 1;
 constexpr bool IsTtlOwner(int64_t owner) { return (static_cast<uint64_t>(owner) & kTtlOwner) == kTtlOwner; }
-constexpr bool IsLingering(int64_t owner) { return IsTtlOwner(owner) && (owner & kLingers) != 0; }
+constexpr bool IsInLockDelay(int64_t owner) { return IsTtlOwner(owner) && (owner & kLockDelayBit) != 0; }
 constexpr bool IsSessionOwner(int64_t owner) { return owner != 0 && owner != kContainerOwner && !IsTtlOwner(owner); }
 
 enum class OperationKind : uint8_t {
@@ -92,8 +92,8 @@ enum class OperationKind : uint8_t {
 };
 
 inline constexpr int64_t kMaxLockDelayMillis = 3'600'000;
-inline constexpr int64_t kMostChangeBytes = 17 << 20;   // of a change in parts: a value of 16 MiB, and its path
-inline constexpr int64_t kMostUnmadeBytes = 128 << 20;  // of all changes whose last part has not come
+inline constexpr int64_t kMaxChangeBytes = 17 << 20;          // of a change in parts: a value of 16 MiB, and its path
+inline constexpr int64_t kMaxPartialChangeBytes = 128 << 20;  // of all changes whose last part has not come
 
 // A change that is asked for. The texts belong to the bytes that it was read from.
 struct Operation {

@@ -8,8 +8,8 @@
 namespace tusk::coordination {
 namespace {
 
-constexpr size_t kMostHolders = 100, kMostPast = 10, kMostLeaderNotes = 5;
-constexpr size_t kMostHolderData = 200;
+constexpr size_t kMaxHolders = 100, kMaxPastHolds = 10, kMaxElectionRecords = 5;
+constexpr size_t kMaxHolderData = 200;
 constexpr size_t kSequenceDigits = 10;
 
 bool IsNumbered(std::string_view path) {
@@ -19,15 +19,15 @@ bool IsNumbered(std::string_view path) {
 
 bool IsHeld(const Tree& tree, NodeNumber number) {
   const int64_t owner = tree.nodes().Rare(number).owner;
-  return IsSessionOwner(owner) || IsLingering(owner);
+  return IsSessionOwner(owner) || IsInLockDelay(owner);
 }
 
 Holder ToHolder(const Tree& tree, NodeNumber number, std::span<const Identity> caller) {
   const Node& node = tree.nodes()[number];
   const int64_t owner = tree.nodes().Rare(number).owner;
   Holder holder{.path = tree.nodes().PathOf(number), .epoch = node.czxid, .since_ms = node.ctime};
-  if (Allows(tree.AclOf(number), caller, kRead)) holder.data = node.data().substr(0, kMostHolderData);
-  if (IsLingering(owner)) {
+  if (Allows(tree.AclOf(number), caller, kRead)) holder.data = node.data().substr(0, kMaxHolderData);
+  if (IsInLockDelay(owner)) {
     holder.free_ms = node.mtime + (owner & kMaxTtlMillis);
   } else {
     holder.session = owner;
@@ -53,7 +53,7 @@ Explanation Explain(const Tree& tree, std::string_view path, std::span<const Ide
   const bool one_at_a_time =
       std::all_of(held.begin(), held.end(), [&](NodeNumber number) { return IsNumbered(tree.nodes()[number].name()); });
   for (const NodeNumber number : held) {
-    if (found.holders.size() == (one_at_a_time ? 1 : kMostHolders)) break;
+    if (found.holders.size() == (one_at_a_time ? 1 : kMaxHolders)) break;
     found.holders.push_back(ToHolder(tree, number, caller));
   }
   found.waiting = held.size() - found.holders.size();
@@ -61,7 +61,7 @@ Explanation Explain(const Tree& tree, std::string_view path, std::span<const Ide
   // Whoever came earlier and left later had it; so a node that left while an older one was there had only waited.
   int64_t oldest = held.empty() ? INT64_MAX : tree.nodes()[held.front()].czxid;
   const auto& holds = tree.history().holds();
-  for (auto hold = holds.rbegin(); hold != holds.rend() && found.past.size() <= kMostPast; ++hold) {
+  for (auto hold = holds.rbegin(); hold != holds.rend() && found.past.size() <= kMaxPastHolds; ++hold) {
     if (hold->path != path && ParentOf(hold->path) != path) continue;
     if (IsNumbered(hold->path) && hold->epoch > oldest) continue;
     oldest = std::min(oldest, hold->epoch);
@@ -74,9 +74,10 @@ Explanation Explain(const Tree& tree, std::string_view path, std::span<const Ide
       got = &before.created_ms;
     }
   }
-  found.past.resize(std::min(found.past.size(), kMostPast));
+  found.past.resize(std::min(found.past.size(), kMaxPastHolds));
   const auto& leaders = tree.history().leaders();
-  found.leaders.assign(leaders.rbegin(), leaders.rbegin() + static_cast<ptrdiff_t>(std::min(leaders.size(), kMostLeaderNotes)));
+  found.leaders.assign(leaders.rbegin(),
+                       leaders.rbegin() + static_cast<ptrdiff_t>(std::min(leaders.size(), kMaxElectionRecords)));
   return found;
 }
 
@@ -95,7 +96,7 @@ void Encode(const Explanation& explanation, ByteWriter* out) {
   out->Number(explanation.past.size());
   for (const PastHold& hold : explanation.past) Encode(hold, out);
   out->Number(explanation.leaders.size());
-  for (const LeaderNote& note : explanation.leaders) {
+  for (const ElectionRecord& note : explanation.leaders) {
     Encode(note, out);
     out->Signed(note.time_ms);
   }

@@ -27,9 +27,9 @@ struct Holder {
 struct Explanation {
   std::vector<Holder> holders;
   uint64_t waiting = 0;
-  std::vector<PastHold> past = {};       // the last ones first; created_ms is when each got it
-  std::vector<LeaderNote> leaders = {};  // the last ones first
-  int64_t known_since_ms = 0;            // of `past`; 0: from the beginning
+  std::vector<PastHold> past = {};           // the last ones first; created_ms is when each got it
+  std::vector<ElectionRecord> leaders = {};  // the last ones first
+  int64_t known_since_ms = 0;                // of `past`; 0: from the beginning
 };
 
 Explanation Explain(const Tree& tree, std::string_view path, std::span<const Identity> caller);

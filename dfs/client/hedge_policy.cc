@@ -15,13 +15,13 @@ Duration HedgePolicy::patience() const { return std::max<Duration>(kPatience, 4 
 void HedgePolicy::Answered(Duration waited) {
   std::lock_guard lock(mutex_);
   waited_[count_++ % kSamples] = waited;
-  saved_ = std::min(saved_ + kShare, kMostSaved);
+  saved_ = std::min(saved_ + kShare, kMaxSaved);
   if (count_ < kEnoughSamples || count_ % kEnoughSamples != 0) return;  // sorting at each answer would cost more than it tells
   std::array<Duration, kSamples> sorted = waited_;
   const size_t known = std::min(count_, kSamples);
   const auto p95 = sorted.begin() + static_cast<std::ptrdiff_t>((known - 1) * 95 / 100);
   std::nth_element(sorted.begin(), p95, sorted.begin() + static_cast<std::ptrdiff_t>(known));
-  threshold_ = std::max<Duration>(kLeast, 3 * *p95);
+  threshold_ = std::max<Duration>(kMin, 3 * *p95);
 }
 
 bool HedgePolicy::TakeExtra() {

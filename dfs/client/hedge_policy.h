@@ -20,13 +20,13 @@ namespace tusk::dfs {
 
 class HedgePolicy {
  public:
-  static constexpr std::chrono::milliseconds kLeast{5};
+  static constexpr std::chrono::milliseconds kMin{5};
   static constexpr std::chrono::milliseconds kBeforeMeasured{50};
   static constexpr std::chrono::seconds kPatience{1};
   static constexpr size_t kSamples = 128;
   static constexpr size_t kEnoughSamples = 16;
-  static constexpr double kShare = 0.1;    // of all requests
-  static constexpr double kMostSaved = 8;  // extra requests that may come at once
+  static constexpr double kShare = 0.1;   // of all requests
+  static constexpr double kMaxSaved = 8;  // extra requests that may come at once
   static constexpr std::chrono::seconds kSlowFor{10};
 
   HedgePolicy(bool enabled, const Clock& clock) : enabled_(enabled), clock_(clock) {}
@@ -48,7 +48,7 @@ class HedgePolicy {
   mutable std::mutex mutex_;
   std::array<Duration, kSamples> waited_{};  // a ring
   size_t count_ = 0;
-  double saved_ = kMostSaved;
+  double saved_ = kMaxSaved;
   std::unordered_map<uint64_t, TimePoint> slow_;  // until when
   Duration threshold_{kBeforeMeasured};
 };

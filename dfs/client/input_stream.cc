@@ -27,7 +27,7 @@ constexpr size_t kRunsAhead = 4;  // of a vectored read, asked for at a time
 constexpr uint64_t kAskAheadAt = 1 * kMiB;
 constexpr uint64_t kAskAheadAfter = 8 * kMiB;
 // A stream in full flow may pause for a disk's seek.
-constexpr std::chrono::milliseconds kLeastStall{20};
+constexpr std::chrono::milliseconds kMinStall{20};
 constexpr size_t kLocatedAtOnce = 256;
 
 LocatedFile Located(wire::LocationsReply::Reader reply, const std::string& path) {
@@ -289,7 +289,7 @@ std::unique_ptr<BlockReader> DfsInputStream::AskAnother(Cursor& cursor, const Bl
 void DfsInputStream::Watch(Cursor& cursor, BlockReader& reader) {
   const auto patience = std::chrono::ceil<std::chrono::milliseconds>(context_->hedging().threshold());
   if (patience.count() == 0) return;
-  reader.SetWatch({std::max(patience, kLeastStall), [this, &cursor](BlockReader& stalled) { return OnStall(cursor, stalled); }});
+  reader.SetWatch({std::max(patience, kMinStall), [this, &cursor](BlockReader& stalled) { return OnStall(cursor, stalled); }});
 }
 
 // The bytes of a source that stalled in the middle are read from another replica, unless they come first after all.

@@ -12,7 +12,7 @@ Result<std::shared_ptr<FileSystem>> Users::Find(const std::string& user) {
   auto found = entries_.find(user);
   if (found == entries_.end()) {
     TUSK_ASSIGN(auto fs, connect_(user));
-    if (entries_.size() >= kMost) {
+    if (entries_.size() >= kMax) {
       const auto oldest = std::min_element(entries_.begin(), entries_.end(),
                                            [](const auto& a, const auto& b) { return a.second.used < b.second.used; });
       let_go = std::move(oldest->second.fs);

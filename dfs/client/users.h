@@ -15,7 +15,7 @@ namespace tusk::dfs {
 class Users {
  public:
   using Connect = std::function<Result<std::shared_ptr<FileSystem>>(const std::string& user)>;
-  static constexpr size_t kMost = 64;  // clients that are kept; each has a thread and connections
+  static constexpr size_t kMax = 64;  // clients that are kept; each has a thread and connections
 
   explicit Users(Connect connect) : connect_(std::move(connect)) {}
   // Kept for the next request; at the limit the one that was used longest ago is let go.

@@ -62,9 +62,9 @@ Status FileWriter::Open(const std::string& path, std::optional<uint64_t> offset)
 }
 
 Status FileWriter::WriteZeros(uint64_t count) {
-  if (count > kMostZeros) {
+  if (count > kMaxZeros) {
     return Status(Code::kResourceExhausted, "cannot leave out " + std::to_string(count) +
-                                                " bytes: a hole is stored as zeros, at most " + std::to_string(kMostZeros) +
+                                                " bytes: a hole is stored as zeros, at most " + std::to_string(kMaxZeros) +
                                                 " at a time");
   }
   static const std::vector<std::byte> kZeros(1 << 20);

@@ -25,7 +25,7 @@ Status OtherFile(const std::string& path);
 class FileWriter {
  public:
   // What a program may leave out between the end and its next byte; it is written as zeros.
-  static constexpr uint64_t kMostZeros = 1 << 30;
+  static constexpr uint64_t kMaxZeros = 1 << 30;
 
   // `out`: of a file just created; null: opened at the first write.
   FileWriter(std::shared_ptr<FileSystem> fs, InodeId file, std::unique_ptr<OutputStream> out);

@@ -66,7 +66,7 @@ uint32_t IdNames::Id(const std::string& name) {
 }
 
 void IdNames::ForgetOld() {
-  if (clock_.Now() - since_ < kFreshFor && names_.size() + ids_.size() < kMostKept) return;
+  if (clock_.Now() - since_ < kFreshFor && names_.size() + ids_.size() < kMaxKept) return;
   since_ = clock_.Now();
   names_.clear();
   ids_.clear();

@@ -21,7 +21,7 @@ class IdNames {
   using NameOf = std::function<std::optional<std::string>(uint32_t)>;
   using IdOf = std::function<std::optional<uint32_t>(const std::string&)>;
   static constexpr std::chrono::minutes kFreshFor{5};
-  static constexpr size_t kMostKept = 10'000;
+  static constexpr size_t kMaxKept = 10'000;
   static constexpr uint32_t kNobody = 65534;  // of names that this machine does not know
 
   IdNames(const Clock& clock, NameOf name_of, IdOf id_of)

@@ -7,7 +7,7 @@
 namespace tusk::dfs::mount {
 namespace {
 
-constexpr unsigned kMostThreads = 64;  // operations at a time: those that wait for a NameNode or a DataNode must not stop others
+constexpr unsigned kMaxThreads = 64;  // operations at a time: those that wait for a NameNode or a DataNode must not stop others
 
 void* Begin(fuse_conn_info* connection, fuse_config* config) {
   config->use_ino = 1;
@@ -55,7 +55,7 @@ Status Serve(const ClientOptions& client, const SessionOptions& options) {
   } else {
     if (!options.foreground) options.in_background();
     fuse_loop_config* loop = fuse_loop_cfg_create();
-    fuse_loop_cfg_set_max_threads(loop, kMostThreads);
+    fuse_loop_cfg_set_max_threads(loop, kMaxThreads);
     const int ended = fuse_loop_mt(session.get(), loop);  // 0, or the signal that ended it
     fuse_loop_cfg_destroy(loop);
     if (ended < 0) status = IoError("the mount at " + options.mount_point + " has ended: " + std::strerror(-ended));

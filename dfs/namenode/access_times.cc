@@ -10,7 +10,7 @@ namespace tusk::dfs::namenode {
 namespace {
 
 constexpr size_t kFilesPerEntry = 500;  // less than a millisecond of the loop
-constexpr size_t kMostNoted = 100'000;  // of more, the rest is noted when it is read again
+constexpr size_t kMaxNoted = 100'000;   // of more, the rest is noted when it is read again
 
 }  // namespace
 
@@ -28,7 +28,7 @@ Status Apply(Transaction& tx, const EditContext& context, EditOf<EditKind::SET_A
 void AccessTimes::Note(const Core& core, InodeId file, const Inode& inode) {
   const int64_t precision = core.options.access_time_precision.count();
   if (precision == 0 || core.clock.WallMillis() - inode.accessed_ms <= precision) return;
-  if (core.safe_mode.on() || read_.size() >= kMostNoted) return;
+  if (core.safe_mode.on() || read_.size() >= kMaxNoted) return;
   if (core.state->view().Look(InodeKey(file))) read_.insert(file);  // else it is read in a snapshot
 }
 

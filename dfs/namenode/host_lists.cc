@@ -6,7 +6,7 @@
 namespace tusk::dfs::namenode {
 namespace {
 
-constexpr size_t kMostBytes = 16 << 20;
+constexpr size_t kMaxBytes = 16 << 20;
 
 bool Lists(const std::set<std::string, std::less<>>& names, const DataNodeInfo& node) {
   return names.contains(node.host) || names.contains(node.host + ":" + std::to_string(node.data_port)) ||
@@ -15,7 +15,7 @@ bool Lists(const std::set<std::string, std::less<>>& names, const DataNodeInfo& 
 
 Result<std::set<std::string, std::less<>>> ReadHostList(std::string_view setting, const std::string& file) {
   if (file.empty()) return std::set<std::string, std::less<>>();
-  auto text = storage::ReadFile(storage::Disk::Posix(), file, kMostBytes);
+  auto text = storage::ReadFile(storage::Disk::Posix(), file, kMaxBytes);
   if (text.ok()) return ParseHostList(*text);
   return Status(text.status().code(), std::string(setting) + " names the file " + file + ", which cannot be read: " +
                                           text.status().message() + "; make it, or take the setting away");

@@ -10,7 +10,7 @@
 namespace tusk::dfs::namenode {
 namespace {
 
-constexpr size_t kMostMoving = 1'000;
+constexpr size_t kMaxMoving = 1'000;
 constexpr size_t kNamesPerStep = 2'000;
 constexpr int kMovesPerReplica = 2;
 constexpr std::chrono::minutes kRepairPatience{10};  // a repair that finds no place would keep all others waiting
@@ -36,7 +36,7 @@ size_t PolicySatisfier::LookOn(Core& core) {
   const StoragePolicy& policy = StoragePolicyOrHot(PolicyOf(core, file_));
   const auto blocks = FileBlocks(core.state->view(), file_);
   const size_t first = next_block_;
-  for (; next_block_ < blocks.size() && moving_.size() < kMostMoving; ++next_block_) {
+  for (; next_block_ < blocks.size() && moving_.size() < kMaxMoving; ++next_block_) {
     const BlockRecord& block = blocks[next_block_];
     if (block.under_construction || moving_.contains(block.id)) continue;
     const auto step = core.blocks.moves.Satisfy(block.id, policy);
@@ -69,7 +69,7 @@ void PolicySatisfier::Follow(Core& core) {
 void PolicySatisfier::Walk(Core& core) {
   const View& view = core.state->view();
   size_t names = 0;
-  while ((file_ != InodeId() || !open_.empty()) && names < kNamesPerStep && moving_.size() < kMostMoving) {
+  while ((file_ != InodeId() || !open_.empty()) && names < kNamesPerStep && moving_.size() < kMaxMoving) {
     if (file_ != InodeId()) {
       names += LookOn(core);
       continue;

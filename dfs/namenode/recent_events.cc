@@ -48,7 +48,7 @@ void RecentEvents::LookAt(const Node& node, SeenNode& seen, int64_t now) {
 
 void RecentEvents::Add(int64_t now, std::string text) {
   events_.push_front({now, std::move(text)});
-  if (events_.size() > kMost) events_.pop_back();
+  if (events_.size() > kMax) events_.pop_back();
 }
 
 }  // namespace tusk::dfs::namenode

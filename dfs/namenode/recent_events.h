@@ -15,7 +15,7 @@ namespace tusk::dfs::namenode {
 
 class RecentEvents {
  public:
-  static constexpr size_t kMost = 30;
+  static constexpr size_t kMax = 30;
   struct Event {
     int64_t ms = 0;  // wall clock
     std::string text;

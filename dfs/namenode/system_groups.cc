@@ -9,7 +9,7 @@
 namespace tusk::dfs::namenode {
 namespace {
 
-constexpr int kMostGroups = 1024;
+constexpr int kMaxGroups = 1024;
 constexpr size_t kRecordBytes = 64 << 10;
 
 }  // namespace
@@ -19,10 +19,10 @@ std::vector<std::string> SystemGroupsOf(const std::string& user) {
   passwd record{};
   passwd* found = nullptr;
   if (::getpwnam_r(user.c_str(), &record, memory.data(), memory.size(), &found) != 0 || found == nullptr) return {};
-  std::vector<gid_t> ids(kMostGroups);
-  int count = kMostGroups;
+  std::vector<gid_t> ids(kMaxGroups);
+  int count = kMaxGroups;
   ::getgrouplist(user.c_str(), found->pw_gid, ids.data(), &count);  // of too many: the first
-  ids.resize(static_cast<size_t>(std::min(count, kMostGroups)));
+  ids.resize(static_cast<size_t>(std::min(count, kMaxGroups)));
   std::vector<std::string> names;
   for (const gid_t id : ids) {
     group entry{};

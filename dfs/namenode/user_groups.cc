@@ -3,7 +3,7 @@
 namespace tusk::dfs::namenode {
 
 UserGroups::Groups UserGroups::Find(std::string_view user) {
-  if (entries_.size() >= kMostUsers && !entries_.contains(std::string(user))) entries_.clear();
+  if (entries_.size() >= kMaxUsers && !entries_.contains(std::string(user))) entries_.clear();
   Entry& entry = entries_[std::string(user)];
   const bool stale = entry.groups == nullptr || clock_.Now() - entry.since > kFreshFor;
   if (stale && !entry.asked && look_up_) {

@@ -1,7 +1,7 @@
 // The groups of users, as this machine knows them: remembered, because to ask may take as long as a directory service does.
 //
 // Of a user that nobody has asked for yet nothing is known at first: `on_missing` has the groups looked up elsewhere and put
-// here. What is older than kFreshFor stays in use while it is looked up again. At most kMostUsers are kept.
+// here. What is older than kFreshFor stays in use while it is looked up again. At most kMaxUsers are kept.
 // Thread: namespace loop. Owner: Core.
 #pragma once
 
@@ -20,7 +20,7 @@ namespace tusk::dfs::namenode {
 class UserGroups {
  public:
   static constexpr std::chrono::minutes kFreshFor{5};
-  static constexpr size_t kMostUsers = 10'000;
+  static constexpr size_t kMaxUsers = 10'000;
 
   explicit UserGroups(const Clock& clock) : clock_(clock) {}
   // Called at most once for a user until Put.

@@ -24,7 +24,7 @@ std::string ToBase64(const std::string& value) {
 Result<std::string> FromBase64(std::string_view text) {
   std::string value(text.size() / 4 * 3, '\0');
   const bool padded_inside = text.find('=') < text.size() - std::min<size_t>(text.size(), 2);
-  const int size = padded_inside || text.size() % 4 != 0 || text.size() > 4 * kMostXattrBytes
+  const int size = padded_inside || text.size() % 4 != 0 || text.size() > 4 * kMaxXattrBytes
                        ? -1
                        : EVP_DecodeBlock(reinterpret_cast<unsigned char*>(value.data()),
                                          reinterpret_cast<const unsigned char*>(text.data()), static_cast<int>(text.size()));

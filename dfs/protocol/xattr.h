@@ -11,8 +11,11 @@
 
 namespace tusk::dfs {
 
-inline constexpr size_t kMostXattrs = 32;            // of a file
-inline constexpr size_t kMostXattrBytes = 16 << 10;  // name and value together
+inline constexpr size_t kMaxXattrs = 32;            // of a file
+inline constexpr size_t kMaxXattrBytes = 16 << 10;  // name and value together
+
+// Programs written for earlier releases use this name.
+inline constexpr size_t kMostXattrs = kMaxXattrs, kMostXattrBytes = kMaxXattrBytes;
 
 struct Xattr {
   std::string name;   // with its namespace: "user.colour"

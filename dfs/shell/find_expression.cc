@@ -25,7 +25,7 @@ using NodePtr = std::shared_ptr<const Node>;
 using Print = FindExpression::Print;
 
 constexpr int64_t kDayMs = 24 * 3'600'000;
-constexpr size_t kMostWords = 1000;  // bounds how deep it is
+constexpr size_t kMaxWords = 1000;  // bounds how deep it is
 
 template <class Holds>
 NodePtr MakeNode(Holds holds) {
@@ -213,9 +213,9 @@ class ExpressionParser {
 
 Result<FindExpression> FindExpression::Parse(std::span<const std::string> words, int64_t now_ms) {
   if (words.empty()) return FindExpression(nullptr, false);
-  if (words.size() > kMostWords) {
+  if (words.size() > kMaxWords) {
     return InvalidArgument("the expression has " + std::to_string(words.size()) + " words; write at most " +
-                           std::to_string(kMostWords));
+                           std::to_string(kMaxWords));
   }
   ExpressionParser parser(words, now_ms);
   TUSK_ASSIGN(NodePtr root, parser.Whole());

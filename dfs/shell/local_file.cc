@@ -18,7 +18,7 @@ namespace {
 namespace stdfs = std::filesystem;
 
 constexpr size_t kLocalReadBytes = 1 << 20;
-constexpr int kLookMs = 200, kMostLinks = 40;
+constexpr int kLookMs = 200, kMaxLinks = 40;
 
 // Closes what it has opened.
 class Descriptor {
@@ -67,7 +67,7 @@ Status WriteInOrder(const std::string& path, const std::function<Status(const Si
 // Where symlinks lead, also to what is still to be made.
 std::string BehindLinks(stdfs::path path) {
   std::error_code error;
-  for (int i = 0; i < kMostLinks && stdfs::is_symlink(path, error); ++i) {
+  for (int i = 0; i < kMaxLinks && stdfs::is_symlink(path, error); ++i) {
     path = path.parent_path() / stdfs::read_symlink(path, error);
   }
   return path.string();

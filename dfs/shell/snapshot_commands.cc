@@ -13,7 +13,7 @@ namespace tusk::dfs::shell {
 namespace {
 
 // HDFS has a limit for each directory; here it is one of the whole file system.
-constexpr uint64_t kMostSnapshots = (1u << 20) - 2;
+constexpr uint64_t kMaxSnapshots = (1u << 20) - 2;
 
 std::vector<std::string> SnapshotCells(const FileStatus& status, int64_t time_ms) {
   return {ModeText(status), "0", status.owner, status.group, "0", LocalMinutes(time_ms)};
@@ -26,7 +26,7 @@ Status ListSnapshottable(FileSystem& fs, std::ostream& out) {
                 " ");
   for (const SnapshottableDirectory& directory : directories) {
     std::vector<std::string> cells = SnapshotCells(directory.status, directory.status.modified_ms);
-    cells.insert(cells.end(), {std::to_string(directory.snapshots), std::to_string(kMostSnapshots), directory.status.path});
+    cells.insert(cells.end(), {std::to_string(directory.snapshots), std::to_string(kMaxSnapshots), directory.status.path});
     lines.Add(std::move(cells));
   }
   out << (directories.empty() ? "\n" : lines.Take());

@@ -11,7 +11,7 @@
 namespace tusk::dfs::webhdfs {
 namespace {
 
-constexpr size_t kMostUserBytes = 255;
+constexpr size_t kMaxUserBytes = 255;
 constexpr size_t kShownBytes = 100;
 
 template <class T>
@@ -110,7 +110,7 @@ Result<std::optional<NewMode>> Parameters::Mode(uint16_t otherwise) const {
 Result<std::string> Parameters::User(std::string_view otherwise) const {
   std::string user = Text("user.name", otherwise);
   const auto allowed = [](unsigned char c) { return std::isalnum(c) || c == '_' || c == '.' || c == '-' || c == '$'; };
-  if (user.size() > kMostUserBytes || !std::all_of(user.begin(), user.end(), allowed) || user.starts_with('-') ||
+  if (user.size() > kMaxUserBytes || !std::all_of(user.begin(), user.end(), allowed) || user.starts_with('-') ||
       user.starts_with('.')) {
     return InvalidParameter("user.name", user, "is not a user name");
   }

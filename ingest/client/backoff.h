@@ -23,7 +23,7 @@ class Backoff {
 };
 
 // Waits as `backoff` says, or answers the failure.
-Status AwaitNextTry(const Outcome& failure, Backoff& backoff, IngestService& service);
-Status KeepTrying(Backoff& backoff, IngestService& service, const std::function<Outcome()>& call);
+Status AwaitRetry(const Outcome& failure, Backoff& backoff, IngestService& service);
+Status RetryWithBackoff(Backoff& backoff, IngestService& service, const std::function<Outcome()>& call);
 
 }  // namespace tusk::sql::client

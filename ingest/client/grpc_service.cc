@@ -17,7 +17,7 @@ namespace {
 
 using Stub = api::BigQueryWrite::Stub;
 
-constexpr int kMostAnswerBytes = 64 << 20;
+constexpr int kMaxAnswerBytes = 64 << 20;
 
 // The way to the server, for all calls.
 class Channel {
@@ -35,7 +35,7 @@ class Channel {
     arguments.SetInt(GRPC_ARG_ENABLE_HTTP_PROXY, 0);
     arguments.SetInt(GRPC_ARG_USE_LOCAL_SUBCHANNEL_POOL, 1);
     arguments.SetInt(GRPC_ARG_ENABLE_RETRIES, 0);
-    arguments.SetMaxReceiveMessageSize(kMostAnswerBytes);
+    arguments.SetMaxReceiveMessageSize(kMaxAnswerBytes);
     return stub_ = api::BigQueryWrite::NewStub(grpc::CreateCustomChannel(options_.address.ToString(), credentials, arguments));
   }
 

@@ -11,7 +11,7 @@ namespace {
 Status CallUntil(std::chrono::milliseconds timeout, client::IngestService& service,
                  const std::function<client::Outcome()>& call) {
   client::Backoff backoff(timeout, SecureRandom64());
-  return client::KeepTrying(backoff, service, call);
+  return client::RetryWithBackoff(backoff, service, call);
 }
 
 }  // namespace

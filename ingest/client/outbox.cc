@@ -7,16 +7,16 @@ namespace {
 
 constexpr size_t kRowOverheadBytes = 5;  // in a request
 // The server reads no more from a client that has 32 MiB without answers, and a writer that sends reads none.
-constexpr size_t kMostBytesInFlight = kMostRowBytes;
+constexpr size_t kMaxBytesInFlight = kMaxRowBytes;
 
 int64_t CountOf(const RowBatch& batch) { return static_cast<int64_t>(batch.rows.size()); }
 
 }  // namespace
 
 Outbox::Outbox(const WriterOptions& options, int64_t end)
-    : request_bytes_(std::clamp<size_t>(options.request_bytes, 1, kMostRowBytes)),
+    : request_bytes_(std::clamp<size_t>(options.request_bytes, 1, kMaxRowBytes)),
       widest_window_(
-          std::clamp<size_t>(options.requests_in_flight, 1, std::min<size_t>(kMostBytesInFlight / request_bytes_, 500))),
+          std::clamp<size_t>(options.requests_in_flight, 1, std::min<size_t>(kMaxBytesInFlight / request_bytes_, 500))),
       repeats_(options.from.has_value()),
       next_(options.from.value_or(end)),
       front_(std::max(next_, end)),

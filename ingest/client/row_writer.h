@@ -20,7 +20,10 @@
 
 namespace tusk::sql {
 
-inline constexpr size_t kMostRowBytes = 16 << 20;
+inline constexpr size_t kMaxRowBytes = 16 << 20;
+
+// Programs written for earlier releases use this name.
+inline constexpr size_t kMostRowBytes = kMaxRowBytes;
 
 struct RowError {
   uint64_t tag = 0;  // as given to Add
@@ -43,7 +46,7 @@ struct WriterOptions {
 class RowWriter {
  public:
   virtual ~RowWriter() = default;
-  // Waits while too many requests are on their way. kInvalidArgument for a row beyond kMostRowBytes, and the writer goes on.
+  // Waits while too many requests are on their way. kInvalidArgument for a row beyond kMaxRowBytes, and the writer goes on.
   virtual Status Add(std::string_view row, uint64_t tag = 0) = 0;
   // For the rows from now on: whether a key that is no column is passed over. At first such a row does not fit.
   virtual void IgnoreUnknownFields(bool ignore) = 0;

@@ -15,8 +15,8 @@ StreamWriter::StreamWriter(std::shared_ptr<IngestService> service, const WriteSt
 
 Status StreamWriter::Add(std::string_view row, uint64_t tag) {
   if (!failure_.ok()) return failure_;
-  if (row.size() > kMostRowBytes)
-    return InvalidArgument("the row has " + std::to_string(row.size()) + " bytes, and " + std::to_string(kMostRowBytes) +
+  if (row.size() > kMaxRowBytes)
+    return InvalidArgument("the row has " + std::to_string(row.size()) + " bytes, and " + std::to_string(kMaxRowBytes) +
                            " are allowed");
   if (!outbox_.Add(row, tag, ignores_unknown_fields_)) return OkStatus();
   return failure_ = Send(Until::kSent);
@@ -32,7 +32,7 @@ Result<int64_t> StreamWriter::Finish() {
   TUSK_TRY(Flush());
   call_.reset();
   int64_t rows = 0;
-  TUSK_TRY(KeepTrying(backoff_, *service_, [&] { return service_->Finalize(stream_, &rows); }));
+  TUSK_TRY(RetryWithBackoff(backoff_, *service_, [&] { return service_->Finalize(stream_, &rows); }));
   return rows;
 }
 
@@ -65,9 +65,9 @@ Status StreamWriter::Recover(Outcome failure) {
   for (size_t left = outbox_.in_flight() - 1; left > 0 && call_; --left) {
     if (Outcome later = Receive(); later.ends_call) failure = std::move(later);
   }
-  if (failure.refused.empty()) TUSK_TRY(AwaitNextTry(failure, backoff_, *service_));
+  if (failure.refused.empty()) TUSK_TRY(AwaitRetry(failure, backoff_, *service_));
   WriteStream stream;
-  TUSK_TRY(KeepTrying(backoff_, *service_, [&] { return service_->Get(stream_, &stream); }));
+  TUSK_TRY(RetryWithBackoff(backoff_, *service_, [&] { return service_->Get(stream_, &stream); }));
   TUSK_ASSIGN(const bool has_grown, outbox_.Rewind(stream.rows));
   if (has_grown || !failure.refused.empty()) backoff_.Succeeded();
   // The server looks at rows before it looks at offsets: a table that was altered may refuse rows that it has.

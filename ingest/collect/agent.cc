@@ -80,7 +80,7 @@ class Agent {
       size_t ended = 0;
       for (const auto& flow : flows_) {
         const Flow::Report report = flow->report();
-        if (report.ended && !report.trouble.ok()) return;
+        if (report.ended && !report.blocked_by.ok()) return;
         ended += report.ended;
         sent += report.sent_bytes;
       }
@@ -108,15 +108,15 @@ class Agent {
         std::printf("%s: %" PRIu64 " records, %" PRIu64 " of them unparsed%s%s\n", flow->name().c_str(), report.records,
                     report.unparsed, refused.c_str(), waiting.c_str());
       }
-      if (report.ended && !report.trouble.ok()) code = cli::Fail(kCollect, report.trouble.WithContext(flow->name()));
-      if (code == cli::kExitOk && options_.once && !report.complaint.ok()) code = cli::kExitFailed;  // it was logged
+      if (report.ended && !report.blocked_by.ok()) code = cli::Fail(kCollect, report.blocked_by.WithContext(flow->name()));
+      if (code == cli::kExitOk && options_.once && !report.last_warning.ok()) code = cli::kExitFailed;  // it was logged
     }
     return code;
   }
 
  private:
   Status Trouble() const {
-    for (const auto& flow : flows_) TUSK_TRY(flow->report().trouble.WithContext(flow->name()));
+    for (const auto& flow : flows_) TUSK_TRY(flow->report().blocked_by.WithContext(flow->name()));
     return OkStatus();
   }
 
@@ -125,8 +125,8 @@ class Agent {
       json.Array("flows", flows_, [&](const auto& flow) {
         const Flow::Report report = flow->report();
         json.Object("name", flow->name(), "records", report.records, "unparsed", report.unparsed, "refused", report.refused,
-                    "sent_bytes", report.sent_bytes, "spool_bytes", report.spool_bytes, "trouble", report.trouble.message(),
-                    "last_complaint", report.complaint.message());
+                    "sent_bytes", report.sent_bytes, "spool_bytes", report.spool_bytes, "trouble", report.blocked_by.message(),
+                    "last_complaint", report.last_warning.message());
       });
     });
   }

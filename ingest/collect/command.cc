@@ -26,15 +26,15 @@ Status TryFile(const std::string& path, std::optional<Format> format, std::vecto
     TUSK_TRY(text->Read(0, kGuessBytes, &bytes));
     format = GuessFormat(bytes);
   }
-  RecordCutter cutter(*format, std::move(columns));
+  RecordSplitter splitter(*format, std::move(columns));
   Batch batch;
   Status end;
   for (uint64_t offset = 0, used = 1; used > 0; offset += used) {
-    TUSK_TRY(text->Read(offset, kEnoughToCut, &bytes));
-    const bool is_last = bytes.size() < kEnoughToCut;
+    TUSK_TRY(text->Read(offset, kEnoughToSplit, &bytes));
+    const bool is_last = bytes.size() < kEnoughToSplit;
     if (is_last) end = text->CheckEnd();
     batch.lines.clear();
-    used = cutter.Cut(bytes, is_last && end.ok(), &batch);
+    used = splitter.Cut(bytes, is_last && end.ok(), &batch);
     std::fwrite(batch.lines.data(), 1, batch.lines.size(), stdout);
   }
   std::fflush(stdout);

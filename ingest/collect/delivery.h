@@ -1,4 +1,4 @@
-// Copies the pieces of a spool into the DFS, the oldest first, each byte once; those for a table it passes on.
+// Copies the segments of a spool into the DFS, the oldest first, each byte once; those for a table it passes on.
 //
 // Errors:     of the DFS and the disk; any step may be tried again.
 // Thread:     one.
@@ -20,19 +20,19 @@ class Delivery {
   // `table`: null if the flow has none.
   Delivery(Spool& spool, dfs::FileSystem& files, TableDelivery* table = nullptr) : spool_(spool), files_(files), table_(table) {}
 
-  // Sends what the oldest piece has. False: there is nothing to do now. kLeaseConflict: its file is being recovered.
+  // Sends what the oldest segment has. False: there is nothing to do now. kLeaseConflict: its file is being recovered.
   Result<bool> Step();
   uint64_t sent_bytes() const { return sent_bytes_ + (table_ != nullptr ? table_->sent_bytes() : 0); }
 
  private:
-  Result<bool> Send(const Piece& piece);
-  Status TakeOver(const Piece& piece);
-  Status Copy(const Piece& piece);
+  Result<bool> Send(const Segment& segment);
+  Status TakeOver(const Segment& segment);
+  Status Copy(const Segment& segment);
 
   Spool& spool_;
   dfs::FileSystem& files_;
   TableDelivery* const table_;
-  std::unique_ptr<dfs::OutputStream> out_;  // of the oldest piece
+  std::unique_ptr<dfs::OutputStream> out_;  // of the oldest segment
   std::vector<std::byte> buffer_ = std::vector<std::byte>(256 << 10);
   uint64_t sent_bytes_ = 0;
 };

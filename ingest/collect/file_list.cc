@@ -22,7 +22,7 @@ std::vector<std::string> Glob(const std::string& pattern) {
 }
 
 // What the pattern names, with the files of its folders in their place.
-std::set<std::string> NamedFiles(const std::string& pattern, const Complaint& complain) {
+std::set<std::string> NamedFiles(const std::string& pattern, const WarningHandler& warn) {
   namespace fs = std::filesystem;
   std::set<std::string> paths;
   for (const std::string& path : Glob(pattern)) {
@@ -34,7 +34,7 @@ std::set<std::string> NamedFiles(const std::string& pattern, const Complaint& co
     for (fs::directory_iterator it(path, error); !error && it != fs::directory_iterator(); it.increment(error)) {
       if (!it->path().filename().native().starts_with('.')) paths.insert(it->path());
     }
-    if (error) complain(FromErrno(error.value(), "cannot list " + path));
+    if (error) warn(FromErrno(error.value(), "cannot list " + path));
   }
   return paths;
 }
@@ -76,10 +76,10 @@ std::vector<std::string> PossibleOriginals(const std::string& path) {
   return names;
 }
 
-std::vector<ListedFile> ListFiles(const std::vector<std::string>& patterns, const Complaint& complain) {
+std::vector<ListedFile> ListFiles(const std::vector<std::string>& patterns, const WarningHandler& warn) {
   std::set<std::string> named, rotated;
   for (const std::string& pattern : patterns) {
-    named.merge(NamedFiles(pattern, complain));
+    named.merge(NamedFiles(pattern, warn));
     // Between a rename and the new file there is none of the name itself, so the pattern says what belongs to it.
     const auto is_named = [&](const std::string& name) {
       return named.contains(name) || ::fnmatch(pattern.c_str(), name.c_str(), FNM_PATHNAME) == 0;
@@ -93,7 +93,7 @@ std::vector<ListedFile> ListFiles(const std::vector<std::string>& patterns, cons
   const auto add = [&](const std::string& path, bool is_rotated) {
     struct stat file {};
     if (::stat(path.c_str(), &file) != 0) {
-      if (errno != ENOENT) complain(FromErrno(errno, "cannot look at " + path));
+      if (errno != ENOENT) warn(FromErrno(errno, "cannot look at " + path));
     } else if (S_ISREG(file.st_mode) && seen.insert(FileStamp::Of(file).id).second) {
       files.push_back({path, FileStamp::Of(file), is_rotated});
     }

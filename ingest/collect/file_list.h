@@ -40,6 +40,6 @@ std::string LiveName(const std::string& path);
 std::vector<std::string> PossibleOriginals(const std::string& path);
 
 // Patterns are the shell's; a folder stands for its files, without the hidden ones. Each file once, the oldest first.
-std::vector<ListedFile> ListFiles(const std::vector<std::string>& patterns, const Complaint& complain);
+std::vector<ListedFile> ListFiles(const std::vector<std::string>& patterns, const WarningHandler& warn);
 
 }  // namespace tusk::collect

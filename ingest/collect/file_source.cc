@@ -8,15 +8,15 @@
 #include <map>
 
 #include "common/base/try.h"
-#include "ingest/collect/followed_file.h"
+#include "ingest/collect/tailed_file.h"
 
 namespace tusk::collect {
 namespace {
 
 constexpr std::string_view kFilesMark = "files 1";
 constexpr size_t kProbeBytes = 64 << 10;  // a file that begins as its original does for so long is a copy
-constexpr size_t kMostFiles = 10'000;     // each batch stores the places of all
-constexpr size_t kMostOpen = 256;
+constexpr size_t kMaxFiles = 10'000;      // each batch stores the places of all
+constexpr size_t kMaxOpen = 256;
 constexpr auto kForgetAfter = std::chrono::minutes(10);  // a file that is gone
 
 class FileSource final : public Source {
@@ -34,7 +34,7 @@ class FileSource final : public Source {
   std::string Position() const override {
     ByteWriter out;
     out.Text(kFilesMark);
-    for (const FollowedFile& file : files_) file.Save(out);
+    for (const TailedFile& file : files_) file.Save(out);
     return out.Take();
   }
 
@@ -42,14 +42,13 @@ class FileSource final : public Source {
     look_again_ = false;
     Scan();
     open_ = 0;
-    for (FollowedFile& file : files_) {
+    for (TailedFile& file : files_) {
       Note(file.ReadOn(batch, &buffer_));
       CountOpen(file);
     }
     // After a list that was out of date the copy of a file may still have to find it.
     if (!look_again_)
-      files_.remove_if(
-          [&](const FollowedFile& file) { return !file.is_open() && clock_.Now() - file.last_seen() > kForgetAfter; });
+      files_.remove_if([&](const TailedFile& file) { return !file.is_open() && clock_.Now() - file.last_seen() > kForgetAfter; });
     ended_ = options_.once && !batch->full() && !look_again_;
     return OkStatus();
   }
@@ -61,23 +60,23 @@ class FileSource final : public Source {
     if (status.code() == Code::kAborted) {
       look_again_ = true;
     } else if (!status.ok()) {
-      options_.complain(status);
+      options_.warn(status);
     }
   }
 
   // One that is listed can be opened again.
-  void CountOpen(FollowedFile& file) {
-    if (file.is_open() && ++open_ > kMostOpen && file.is_listed()) file.Close();
+  void CountOpen(TailedFile& file) {
+    if (file.is_open() && ++open_ > kMaxOpen && file.is_listed()) file.Close();
   }
 
   void Scan() {
-    listed_ = ListFiles(options_.flow.files, options_.complain);
+    listed_ = ListFiles(options_.flow.files, options_.warn);
     if (listed_.empty() && files_.empty())
       Note(NotFound("no file that may be read is called " + options_.flow.files[0] + " yet"));
     std::map<FileId, const ListedFile*> unknown;
     for (const ListedFile& listed : listed_) unknown[listed.stamp.id] = &listed;
     open_ = 0;
-    for (FollowedFile& file : files_) {
+    for (TailedFile& file : files_) {
       const auto found = unknown.find(file.id());
       Note(file.Recognise(found == unknown.end() ? nullptr : found->second));
       if (file.is_listed()) unknown.erase(found);
@@ -85,8 +84,8 @@ class FileSource final : public Source {
     }
     // A file that could not be looked at may be gone, and its copy would be taken for a new one.
     if (look_again_) return;
-    if (listed_.size() > kMostFiles) {
-      return Note(ResourceExhausted("no new file is taken while the patterns name over " + std::to_string(kMostFiles) +
+    if (listed_.size() > kMaxFiles) {
+      return Note(ResourceExhausted("no new file is taken while the patterns name over " + std::to_string(kMaxFiles) +
                                     "; move away those that were sent, or divide them among flows"));
     }
     for (const ListedFile& listed : listed_) {
@@ -104,19 +103,19 @@ class FileSource final : public Source {
       TUSK_ASSIGN(const bool is_copy, BeginsAs(*text, origin));
       if (is_copy) return OkStatus();
     }
-    TUSK_ASSIGN(FollowedFile* const original, FindOriginal(*text, head, origins));
-    FollowedFile& file = original != nullptr ? *original : AddFile(listed.path);
+    TUSK_ASSIGN(TailedFile* const original, FindOriginal(*text, head, origins));
+    TailedFile& file = original != nullptr ? *original : AddFile(listed.path);
     file.Become(listed, std::move(text), std::move(head));
     CountOpen(file);
     return OkStatus();
   }
 
   // Who writes CSV does not know that the file was truncated or renamed, and need not write the header again.
-  FollowedFile& AddFile(const std::string& path) {
-    FollowedFile file(options_, clock_);
+  TailedFile& AddFile(const std::string& path) {
+    TailedFile file(options_, clock_);
     if (options_.flow.format == Format::kCsv && options_.flow.columns.empty()) {
       const std::string name = LiveName(path);
-      const auto is_before = [&](const FollowedFile& other) {
+      const auto is_before = [&](const TailedFile& other) {
         return other.path().starts_with(name) && LiveName(other.path()) == name;
       };
       if (const auto before = std::find_if(files_.rbegin(), files_.rend(), is_before); before != files_.rend())
@@ -141,9 +140,9 @@ class FileSource final : public Source {
   }
 
   // The file that is gone and of which `text` is a copy; of several the one of which most was read. Null: none.
-  Result<FollowedFile*> FindOriginal(FileText& text, std::string_view head, const std::vector<std::string>& origins) {
-    FollowedFile *whole = nullptr, *longer = nullptr;
-    for (FollowedFile& file : files_) {
+  Result<TailedFile*> FindOriginal(FileText& text, std::string_view head, const std::vector<std::string>& origins) {
+    TailedFile *whole = nullptr, *longer = nullptr;
+    for (TailedFile& file : files_) {
       if (!file.MayBeginWith(head)) continue;
       const bool is_origin = std::ranges::find(origins, file.path()) != origins.end();
       if (file.is_listed() && is_origin) {  // it may have been truncated or deleted since the list was made
@@ -152,7 +151,7 @@ class FileSource final : public Source {
       }
       if (file.is_listed()) continue;
       if (file.has_more()) return Aborted("the rest of " + file.path() + " comes first, and tells more about it");
-      TUSK_ASSIGN(const bool goes_on, file.GoesOnIn(text));
+      TUSK_ASSIGN(const bool goes_on, file.ContinuesIn(text));
       if (goes_on && (whole == nullptr || file.offset() > whole->offset())) whole = &file;
       if (!goes_on && is_origin) longer = &file;
     }
@@ -163,7 +162,7 @@ class FileSource final : public Source {
 
   const SourceOptions options_;
   const Clock& clock_;
-  std::list<FollowedFile> files_;  // in the order in which they were found, and are read
+  std::list<TailedFile> files_;  // in the order in which they were found, and are read
   std::vector<ListedFile> listed_;
   std::string buffer_;
   size_t open_ = 0;

@@ -35,7 +35,7 @@ Flow::Flow(Options options, std::shared_ptr<dfs::FileSystem> files, observe::Met
 Result<std::unique_ptr<Flow>> Flow::Start(Options options, std::shared_ptr<dfs::FileSystem> files, observe::Metrics& metrics) {
   std::unique_ptr<Flow> flow(new Flow(std::move(options), std::move(files), metrics));
   TUSK_TRY(flow->Open());
-  flow->taker_ = std::thread(&Flow::Take, flow.get());
+  flow->reader_ = std::thread(&Flow::Take, flow.get());
   flow->sender_ = std::thread(&Flow::Send, flow.get());
   return flow;
 }
@@ -43,7 +43,7 @@ Result<std::unique_ptr<Flow>> Flow::Start(Options options, std::shared_ptr<dfs::
 Status Flow::Open() {
   TUSK_ASSIGN(spool_, Spool::Open(storage::Disk::Posix(), options_.folder));
   const SourceOptions source{options_.settings, spool_->position(), options_.once,
-                             [this](const Status& what) { Complain(what); }};
+                             [this](const Status& what) { ReportWarning(what); }};
   using enum FlowSettings::Source;
   const FlowSettings::Source kind = options_.settings.source;
   TUSK_ASSIGN(source_, kind == kFiles     ? OpenFiles(source, Clock::System())
@@ -55,7 +55,7 @@ Status Flow::Open() {
 
 Flow::~Flow() {
   Stop();
-  if (taker_.joinable()) taker_.join();
+  if (reader_.joinable()) reader_.join();
   if (sender_.joinable()) sender_.join();
 }
 
@@ -76,50 +76,50 @@ Flow::Report Flow::report() const {
   // A spool is full because nothing is sent, so that comes first.
   return {count(records_), count(unparsed_),
           count(refused_), count(sent_bytes_),
-          spool_->bytes(), sending_.ok() ? taking_ : sending_,
-          complaint_,      ended_};
+          spool_->bytes(), send_status_.ok() ? read_status_ : send_status_,
+          last_warning_,   ended_};
 }
 
 void Flow::Take() {
-  Intake intake(options_.settings, options_.host, *source_, *spool_, Clock::System());
+  SpoolWriter spool_writer(options_.settings, options_.host, *source_, *spool_, Clock::System());
   TimePoint worked = Clock::System().Now();
   for (bool finishing = false;;) {
     const TimePoint begun = Clock::System().Now();
-    const Result<Intake::Next> next = finishing ? intake.Finish() : intake.Step();
-    records_.Increment(static_cast<double>(intake.records()) - records_.Value());
-    unparsed_.Increment(static_cast<double>(intake.unparsed()) - unparsed_.Value());
+    const Result<SpoolWriter::Next> next = finishing ? spool_writer.Finish() : spool_writer.Step();
+    records_.Increment(static_cast<double>(spool_writer.records()) - records_.Value());
+    unparsed_.Increment(static_cast<double>(spool_writer.unparsed()) - unparsed_.Value());
     spool_bytes_.Set(static_cast<double>(spool_->bytes()));
 
     std::unique_lock lock(mutex_);
-    taking_ = next.status();
-    const std::optional<Piece> oldest = spool_->Oldest();
+    read_status_ = next.status();
+    const std::optional<Segment> oldest = spool_->Oldest();
     const bool room_may_come = oldest && oldest->sealed;
     if (next.ok() || room_may_come) worked = begun;
     const bool gives_up = (options_.once || finishing) && begun - worked > options_.patience;
-    all_taken_ = ended_ || (next.ok() ? finishing : taking_.code() != Code::kNoSpace || gives_up);
+    all_read_ = ended_ || (next.ok() ? finishing : read_status_.code() != Code::kNoSpace || gives_up);
     ++steps_;
     changed_.notify_all();
-    if (all_taken_) return;
-    const bool goes_on = next.ok() && *next != Intake::Next::kLater;
-    if (!next.ok() && (!sending_.ok() || !room_may_come)) Warn(taking_.WithContext("the source waits"));
+    if (all_read_) return;
+    const bool goes_on = next.ok() && *next != SpoolWriter::Next::kLater;
+    if (!next.ok() && (!send_status_.ok() || !room_may_come)) Warn(read_status_.WithContext("the source waits"));
     // Without room: until the sender has made some.
     const uint64_t seen = steps_;
     const auto is_due = [&] { return (stopping_ && !finishing) || (!next.ok() && steps_ != seen); };
     if (!goes_on) changed_.wait_until(lock, begun + kGatherTime, is_due);
-    finishing = finishing || stopping_ || (next.ok() && *next == Intake::Next::kNever);
+    finishing = finishing || stopping_ || (next.ok() && *next == SpoolWriter::Next::kNever);
   }
 }
 
 void Flow::Send() {
   std::optional<TableDelivery> table;
   if (!options_.settings.table.empty())
-    table.emplace(options_.settings, *spool_, *options_.ingest, [this](const Status& what) { Complain(what); });
+    table.emplace(options_.settings, *spool_, *options_.ingest, [this](const Status& what) { ReportWarning(what); });
   Delivery delivery(*spool_, *files_, table ? &*table : nullptr);
   TimePoint worked = Clock::System().Now();
   std::unique_lock lock(mutex_);
   while (!ended_) {
     const uint64_t seen = steps_;
-    const bool was_all_taken = all_taken_;
+    const bool was_all_taken = all_read_;
     lock.unlock();
     const Result<bool> sent = delivery.Step();
     sent_bytes_.Increment(static_cast<double>(delivery.sent_bytes()) - sent_bytes_.Value());
@@ -131,29 +131,30 @@ void Flow::Send() {
       changed_.wait_for(lock, kGatherTime / 4);
       continue;
     }
-    if (sent.ok() && !sending_.ok()) LOG(WARNING) << name() << ": sends again";
-    sending_ = sent.status();
+    if (sent.ok() && !send_status_.ok()) LOG(WARNING) << name() << ": sends again";
+    send_status_ = sent.status();
     if (sent.ok()) worked = Clock::System().Now();
     if (!sent.ok()) {
       failures_.Increment();
-      ended_ = (options_.once || was_all_taken) && (IsLasting(sending_) || Clock::System().Now() - worked > options_.patience);
+      ended_ =
+          (options_.once || was_all_taken) && (IsLasting(send_status_) || Clock::System().Now() - worked > options_.patience);
       if (ended_) break;
-      Warn(sending_.WithContext("records wait in the spool"));
+      Warn(send_status_.WithContext("records wait in the spool"));
       changed_.wait_for(lock, kSendAgainAfter, [] { return false; });
     } else if (*sent) {
       ++steps_;
       changed_.notify_all();
     } else {
-      ended_ = was_all_taken && (!spool_->Oldest() || !taking_.ok());
+      ended_ = was_all_taken && (!spool_->Oldest() || !read_status_.ok());
       if (!ended_) changed_.wait_for(lock, kGatherTime, [&] { return steps_ != seen; });
     }
   }
   changed_.notify_all();
 }
 
-void Flow::Complain(const Status& what) {
+void Flow::ReportWarning(const Status& what) {
   const std::lock_guard lock(mutex_);
-  Warn(complaint_ = what);
+  Warn(last_warning_ = what);
 }
 
 // Under the lock. What lasts would fill the log five times a second.

@@ -12,7 +12,7 @@
 
 #include "common/observe/metrics.h"
 #include "ingest/collect/delivery.h"
-#include "ingest/collect/intake.h"
+#include "ingest/collect/spool_writer.h"
 
 namespace tusk::collect {
 
@@ -35,9 +35,9 @@ class Flow {
   struct Report {
     uint64_t records = 0, unparsed = 0, refused = 0, sent_bytes = 0;  // since the start
     uint64_t spool_bytes = 0;
-    Status trouble{};    // why records wait now
-    Status complaint{};  // the last, about a file, a connection or records that do not fit
-    bool ended = false;  // with `trouble`: in failure
+    Status blocked_by{};    // why records wait now
+    Status last_warning{};  // the last, about a file, a connection or records that do not fit
+    bool ended = false;     // with `blocked_by`: in failure
   };
   Report report() const;
   const std::string& name() const { return options_.settings.name; }
@@ -47,7 +47,7 @@ class Flow {
   Status Open();
   void Take();
   void Send();
-  void Complain(const Status& what);
+  void ReportWarning(const Status& what);
   void Warn(const Status& what);
 
   const Options options_;
@@ -59,11 +59,11 @@ class Flow {
 
   mutable std::mutex mutex_;
   std::condition_variable changed_;
-  bool stopping_ = false, all_taken_ = false, ended_ = false;
+  bool stopping_ = false, all_read_ = false, ended_ = false;
   uint64_t steps_ = 0;  // of both threads: what the other may wait for
-  Status taking_, sending_, complaint_;
+  Status read_status_, send_status_, last_warning_;
   std::map<std::string, TimePoint> warned_;  // of late
-  std::thread taker_, sender_;
+  std::thread reader_, sender_;
 };
 
 }  // namespace tusk::collect

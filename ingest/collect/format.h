@@ -20,7 +20,7 @@ enum class Format { kLines, kJson, kLogfmt, kAccessLog, kCsv, kSyslog };
 Result<Format> FormatNamed(std::string_view name);
 std::string_view NameOf(Format format);
 
-inline constexpr size_t kMostFields = 1000;  // of a row, or pairs of a line
+inline constexpr size_t kMaxFields = 1000;  // of a row, or pairs of a line
 
 Status ConvertJson(std::string_view line, std::string* out);       // an object stays as it is
 Status ConvertLogfmt(std::string_view line, std::string* out);     // level=info msg="it works"

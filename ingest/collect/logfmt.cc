@@ -31,7 +31,7 @@ Status ConvertLogfmt(std::string_view line, std::string* out) {
   std::vector<std::string> keys;
   std::vector<std::optional<std::string>> values;
   for (take_until(std::not_fn(is_blank)); !line.empty(); take_until(std::not_fn(is_blank))) {
-    if (keys.size() == kMostFields) return InvalidArgument("more than " + std::to_string(kMostFields) + " pairs");
+    if (keys.size() == kMaxFields) return InvalidArgument("more than " + std::to_string(kMaxFields) + " pairs");
     const std::string_view key = take_until([&](char c) { return c == '=' || is_blank(c); });
     const bool has_value = line.starts_with('=');
     if (key.empty() || key.find('"') != key.npos || (!has_value && std::isalpha(static_cast<unsigned char>(key[0])) == 0)) {

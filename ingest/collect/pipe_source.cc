@@ -29,7 +29,7 @@ Result<std::optional<std::string_view>> ReadPipe(int fd, TimePoint deadline, std
 
 class PipeSource : public Source {
  public:
-  PipeSource(int fd, const FlowSettings& flow) : fd_(fd), cutter_(flow.format, flow.columns) {}
+  PipeSource(int fd, const FlowSettings& flow) : fd_(fd), splitter_(flow.format, flow.columns) {}
 
   Status Read(Batch* batch) override {
     const TimePoint deadline = Clock::System().Now() + kGatherTime;
@@ -45,10 +45,10 @@ class PipeSource : public Source {
   bool ended() const override { return is_closed_ && text_.empty(); }
 
  protected:
-  virtual size_t Take(std::string_view text, Batch* batch) { return cutter_.Cut(text, is_closed_, batch); }
+  virtual size_t Take(std::string_view text, Batch* batch) { return splitter_.Cut(text, is_closed_, batch); }
 
   const int fd_;
-  RecordCutter cutter_;
+  RecordSplitter splitter_;
   bool is_closed_ = false;
 
  private:
@@ -93,7 +93,7 @@ class JournalSource final : public PipeSource {
     for (size_t end; !batch->full() && (end = text.find('\n', used + searched_)) != text.npos; used = end + 1, searched_ = 0) {
       const std::string_view entry = text.substr(used, end - used), cursor = CursorOf(entry);
       if (cursor.empty() || cursor == cursor_) continue;  // journalctl's remarks; the entry at which it was to begin
-      cutter_.Add(entry, batch);
+      splitter_.Add(entry, batch);
       cursor_ = cursor;
     }
     if (batch->full()) return used;

@@ -145,7 +145,7 @@ class SettingsParser {
       TUSK_ASSIGN(draft->format, FormatNamed(name));
     } else if (key == "columns") {
       TUSK_ASSIGN(const std::vector<std::string> columns, TextsOf(entry));
-      if (columns.size() > kMostFields) return InvalidArgument("wants at most " + std::to_string(kMostFields) + " names");
+      if (columns.size() > kMaxFields) return InvalidArgument("wants at most " + std::to_string(kMaxFields) + " names");
       for (const std::string& column : columns) AddUniqueName(column, &flow.columns);
     } else if (key == "to") {
       TUSK_ASSIGN(flow.to, TargetOf(entry));

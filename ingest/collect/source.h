@@ -1,6 +1,6 @@
 // Where the records of a flow come from.
 //
-// Errors: what Read answers ends the flow; what concerns one file or connection is told to a Complaint, and the rest goes on.
+// Errors: what Read answers ends the flow; what concerns one file or connection is told to a WarningHandler, and the rest goes on.
 // Thread: one.
 #pragma once
 
@@ -10,7 +10,7 @@
 #include <string>
 
 #include "common/base/clock.h"
-#include "ingest/collect/record_cutter.h"
+#include "ingest/collect/record_splitter.h"
 #include "ingest/collect/settings.h"
 
 namespace tusk::collect {
@@ -28,13 +28,13 @@ class Source {
   virtual bool ended() const = 0;
 };
 
-using Complaint = std::function<void(const Status& what)>;
+using WarningHandler = std::function<void(const Status& what)>;
 
 struct SourceOptions {
   FlowSettings flow;
   std::string position;  // empty: the beginning
   bool once = false;     // it ends with what is there
-  Complaint complain;
+  WarningHandler warn;
 };
 
 // kInvalidArgument: the position is one of another kind of source.

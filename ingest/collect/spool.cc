@@ -45,13 +45,13 @@ std::string EncodeSpoolState(const SpoolState& state) {
   out.Number(state.id);
   out.Number(state.next_number);
   out.Text(state.position);
-  out.Number(state.pieces.size());
-  for (const Piece& piece : state.pieces) {
-    out.Number(piece.number);
-    out.Text(piece.target);
-    out.Signed(piece.begun_ms);
-    out.Number(piece.bytes);
-    out.Number(piece.sealed);
+  out.Number(state.segments.size());
+  for (const Segment& segment : state.segments) {
+    out.Number(segment.number);
+    out.Text(segment.target);
+    out.Signed(segment.begun_ms);
+    out.Number(segment.bytes);
+    out.Number(segment.sealed);
   }
   return WithMarkAndChecksum(kSpoolMark, out.view());
 }
@@ -64,7 +64,7 @@ Result<SpoolState> DecodeSpoolState(std::string_view bytes) {
   state.next_number = in.Number();
   state.position = in.Text();
   for (uint64_t left = in.Number(); left > 0 && in.ok(); --left) {
-    state.pieces.push_back({in.Number(), std::string(in.Text()), in.Signed(), in.Number(), in.Number() != 0});
+    state.segments.push_back({in.Number(), std::string(in.Text()), in.Signed(), in.Number(), in.Number() != 0});
   }
   if (!in.AtEnd()) return Corruption("its fields do not add up");
   return state;
@@ -93,29 +93,29 @@ Status Spool::Recover() {
     TUSK_TRY(bytes.status());
     TUSK_ASSIGN(state_, DecodeSpoolState(*bytes));
   }
-  std::deque<Piece> kept;
-  for (const Piece& piece : state_.pieces) {
-    const auto file = disk_.Stat(PathOf(piece));
-    if (file.status().code() == Code::kNotFound && piece.sealed) continue;
+  std::deque<Segment> kept;
+  for (const Segment& segment : state_.segments) {
+    const auto file = disk_.Stat(PathOf(segment));
+    if (file.status().code() == Code::kNotFound && segment.sealed) continue;
     if (!file.ok() && file.status().code() != Code::kNotFound) return file.status();
-    if (!file.ok() || file->size < piece.bytes) return Corruption(PathOf(piece) + " is shorter than it was");
-    kept.push_back(piece);
+    if (!file.ok() || file->size < segment.bytes) return Corruption(PathOf(segment) + " is shorter than it was");
+    kept.push_back(segment);
   }
-  state_.pieces = std::move(kept);
+  state_.segments = std::move(kept);
   TUSK_ASSIGN(const auto files, disk_.List(folder_));
   std::vector<std::string> leftovers;
   for (const storage::FileInfo& file : files) {
-    Piece found;
+    Segment found;
     std::from_chars(file.name.data(), file.name.data() + file.name.size(), found.number);
     const std::string path = storage::JoinPath(folder_, file.name);
-    if (path != PathOf(found) || std::ranges::count(state_.pieces, found.number, &Piece::number) > 0) continue;
-    // A crash leaves at most the next piece uncommitted. A later one has records that a lost or restored state has forgotten.
+    if (path != PathOf(found) || std::ranges::count(state_.segments, found.number, &Segment::number) > 0) continue;
+    // A crash leaves at most the next segment uncommitted. A later one has records that a lost or restored state has forgotten.
     if (is_new || found.number > state_.next_number)
       return Corruption(path + " may have unsent records, but the file `state` is " + (is_new ? "missing" : "older than it"));
     leftovers.push_back(path);
   }
   for (const std::string& path : leftovers) TUSK_TRY(disk_.Remove(path));
-  // The state is stored before the first piece, so that a piece without a state is never the result of a crash.
+  // The state is stored before the first segment, so that a segment without a state is never the result of a crash.
   return is_new ? Store(state_) : OkStatus();
 }
 
@@ -124,18 +124,18 @@ Status Spool::Add(std::string_view lines, const std::string& position, const Nam
   if (lines.empty() && position == next.position) return OkStatus();
   next.position = position;
   if (lines.empty()) return Store(std::move(next));
-  const bool begins = next.pieces.empty() || next.pieces.back().sealed;
+  const bool begins = next.segments.empty() || next.segments.back().sealed;
   if (begins) {
     const uint64_t number = next.next_number++;
-    next.pieces.push_back({.number = number, .target = SpoolTargetOf(naming, next.id, number), .begun_ms = naming.now_ms});
+    next.segments.push_back({.number = number, .target = SpoolTargetOf(naming, next.id, number), .begun_ms = naming.now_ms});
   }
-  const uint64_t end = std::exchange(next.pieces.back().bytes, next.pieces.back().bytes + lines.size());
-  TUSK_ASSIGN(const auto file, disk_.Open(PathOf(next.pieces.back()), storage::OpenMode::kCreate));
+  const uint64_t end = std::exchange(next.segments.back().bytes, next.segments.back().bytes + lines.size());
+  TUSK_ASSIGN(const auto file, disk_.Open(PathOf(next.segments.back()), storage::OpenMode::kCreate));
   Status status = file->WriteAt(end, std::as_bytes(std::span(lines)));
   if (status.ok()) status = file->Sync();
   if (status.ok() && begins) status = disk_.SyncDirectory(folder_);
   if (status.ok()) status = Store(std::move(next));
-  // The room is needed for a state that seals the piece, which can then be sent and dropped.
+  // The room is needed for a state that seals the segment, which can then be sent and dropped.
   if (status.code() == Code::kNoSpace) TUSK_TRY(file->Truncate(end));
   return status;
 }
@@ -143,8 +143,8 @@ Status Spool::Add(std::string_view lines, const std::string& position, const Nam
 Status Spool::Seal() {
   if (!Growing()) return OkStatus();
   SpoolState next = State();
-  DCHECK(!next.pieces.empty() && !next.pieces.back().sealed) << "only the thread that adds records seals a piece";
-  next.pieces.back().sealed = true;
+  DCHECK(!next.segments.empty() && !next.segments.back().sealed) << "only the thread that adds records seals a piece";
+  next.segments.back().sealed = true;
   return Store(std::move(next));
 }
 
@@ -153,42 +153,42 @@ Status Spool::Store(SpoolState next) {
   const std::lock_guard lock(mutex_);
   DCHECK_EQ(next.id, state_.id);
   DCHECK_GE(next.next_number, state_.next_number) << "the number of a piece would be used twice";
-  while (!next.pieces.empty() && next.pieces.front().number <= dropped_) next.pieces.pop_front();
+  while (!next.segments.empty() && next.segments.front().number <= dropped_) next.segments.pop_front();
   state_ = std::move(next);
   return OkStatus();
 }
 
-std::optional<Piece> Spool::Oldest() const {
+std::optional<Segment> Spool::Oldest() const {
   const std::lock_guard lock(mutex_);
-  return state_.pieces.empty() ? std::nullopt : std::optional(state_.pieces.front());
+  return state_.segments.empty() ? std::nullopt : std::optional(state_.segments.front());
 }
 
-std::optional<Piece> Spool::Growing() const {
+std::optional<Segment> Spool::Growing() const {
   const std::lock_guard lock(mutex_);
-  return state_.pieces.empty() || state_.pieces.back().sealed ? std::nullopt : std::optional(state_.pieces.back());
+  return state_.segments.empty() || state_.segments.back().sealed ? std::nullopt : std::optional(state_.segments.back());
 }
 
-Result<std::unique_ptr<storage::File>> Spool::OpenPiece(const Piece& piece) const {
-  return disk_.Open(PathOf(piece), storage::OpenMode::kRead);
+Result<std::unique_ptr<storage::File>> Spool::OpenSegment(const Segment& segment) const {
+  return disk_.Open(PathOf(segment), storage::OpenMode::kRead);
 }
 
-Status Spool::Drop(const Piece& oldest) {
-  const std::optional<Piece> first = Oldest();
+Status Spool::Drop(const Segment& oldest) {
+  const std::optional<Segment> first = Oldest();
   CHECK(first && first->number == oldest.number) << "only the oldest piece of " << folder_ << " can have been sent";
   CHECK(first->sealed && first->bytes == oldest.bytes) << PathOf(oldest) << " may have records that have not been sent";
   TUSK_TRY(storage::RemoveIfThere(disk_, PathOf(oldest)));
-  // From now on the file in the DFS may be moved away, and a piece that came back would be sent again.
+  // From now on the file in the DFS may be moved away, and a segment that came back would be sent again.
   TUSK_TRY(disk_.SyncDirectory(folder_));
   const std::lock_guard lock(mutex_);
   dropped_ = oldest.number;
-  state_.pieces.pop_front();
+  state_.segments.pop_front();
   return OkStatus();
 }
 
 uint64_t Spool::bytes() const {
   const std::lock_guard lock(mutex_);
   uint64_t sum = 0;
-  for (const Piece& piece : state_.pieces) sum += piece.bytes;
+  for (const Segment& segment : state_.segments) sum += segment.bytes;
   return sum;
 }
 
@@ -197,8 +197,8 @@ SpoolState Spool::State() const {
   return state_;
 }
 
-std::string Spool::PathOf(const Piece& piece) const {
-  return storage::JoinPath(folder_, std::to_string(piece.number).append(kPieceExtension));
+std::string Spool::PathOf(const Segment& segment) const {
+  return storage::JoinPath(folder_, std::to_string(segment.number).append(kPieceExtension));
 }
 
 }  // namespace tusk::collect

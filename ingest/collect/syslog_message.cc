@@ -9,7 +9,7 @@
 #include "common/text/calendar.h"
 #include "common/text/utf16.h"
 #include "ingest/collect/format.h"
-#include "ingest/collect/record_cutter.h"
+#include "ingest/collect/record_splitter.h"
 
 namespace tusk::collect {
 namespace {
@@ -106,9 +106,9 @@ Status ConvertSyslog(std::string_view line, std::string* out) {
 std::optional<std::string_view> TakeSyslogMessage(std::string_view* bytes, bool is_end) {
   std::string_view rest = *bytes;
   auto size = TakeNumberBefore(' ', &rest);
-  if (!size || *size > kMostRecordBytes || !rest.starts_with('<')) {
+  if (!size || *size > kMaxRecordBytes || !rest.starts_with('<')) {
     rest = *bytes;
-    size = std::min(rest.find_first_of(std::string_view("\n\0", 2)), kMostRecordBytes - 1) + 1;
+    size = std::min(rest.find_first_of(std::string_view("\n\0", 2)), kMaxRecordBytes - 1) + 1;
   }
   if (rest.empty() || (rest.size() < *size && !is_end)) return std::nullopt;
   const std::string_view message = rest.substr(0, *size);

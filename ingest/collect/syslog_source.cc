@@ -18,14 +18,14 @@ namespace {
 
 namespace ip = boost::asio::ip;
 
-constexpr size_t kMostSenders = 1000;
+constexpr size_t kMaxSenders = 1000;
 constexpr size_t kDatagramBytes = 64 << 10;
 constexpr int kWaitingDatagramBytes = 8 << 20;  // in the kernel while a batch is synced; it grants up to net.core.rmem_max
 
 class SyslogSource final : public Source {
  public:
   explicit SyslogSource(const SourceOptions& options)
-      : format_(options.flow.format), columns_(options.flow.columns), once_(options.once), complain_(options.complain) {}
+      : format_(options.flow.format), columns_(options.flow.columns), once_(options.once), warn_(options.warn) {}
 
   Status Listen(const net::Endpoint& local) {
     try {
@@ -53,11 +53,11 @@ class SyslogSource final : public Source {
 
  private:
   Task<void> TakeDatagrams() {
-    RecordCutter cutter(format_, columns_);
+    RecordSplitter splitter(format_, columns_);
     while (true) {
       boost::system::error_code error;
       const size_t size = co_await datagrams_.async_receive(boost::asio::buffer(datagram_), Or(error));
-      Add({datagram_.data(), size}, cutter);
+      Add({datagram_.data(), size}, splitter);
     }
   }
 
@@ -66,12 +66,12 @@ class SyslogSource final : public Source {
       boost::system::error_code error;
       ip::tcp::socket sender = co_await connections_.async_accept(Or(error));
       if (error) {
-        complain_(IoError("cannot take a connection of syslog: " + error.message()));
+        warn_(IoError("cannot take a connection of syslog: " + error.message()));
         boost::asio::steady_timer pause(loop_, kGatherTime);
         co_await pause.async_wait(Or(error));
-      } else if (senders_ == kMostSenders) {
-        complain_(ResourceExhausted("connections of syslog beyond " + std::to_string(kMostSenders) +
-                                    " are closed; put a relay in front"));
+      } else if (senders_ == kMaxSenders) {
+        warn_(ResourceExhausted("connections of syslog beyond " + std::to_string(kMaxSenders) +
+                                " are closed; put a relay in front"));
       } else {
         ++senders_;
         sender.set_option(ip::tcp::socket::keep_alive(true), error);
@@ -81,21 +81,21 @@ class SyslogSource final : public Source {
   }
 
   Task<void> TakeMessages(ip::tcp::socket sender) {
-    RecordCutter cutter(format_, columns_);
+    RecordSplitter splitter(format_, columns_);
     std::string bytes;
     std::array<char, 16 << 10> room;
     for (boost::system::error_code closed; !closed;) {
       const size_t size = co_await sender.async_read_some(boost::asio::buffer(room), Or(closed));
       std::string_view rest = bytes.append(room.data(), size);
-      while (const auto message = TakeSyslogMessage(&rest, closed.failed())) Add(*message, cutter);
+      while (const auto message = TakeSyslogMessage(&rest, closed.failed())) Add(*message, splitter);
       bytes.erase(0, bytes.size() - rest.size());
     }
     --senders_;
   }
 
-  void Add(std::string_view message, RecordCutter& cutter) {
+  void Add(std::string_view message, RecordSplitter& splitter) {
     if (message.ends_with('\0')) message.remove_suffix(1);  // as Python's handler ends it
-    if (!message.empty()) cutter.Add(message, batch_);
+    if (!message.empty()) splitter.Add(message, batch_);
   }
 
   static boost::asio::redirect_error_t<boost::asio::use_awaitable_t<>> Or(boost::system::error_code& error) {
@@ -105,7 +105,7 @@ class SyslogSource final : public Source {
   const Format format_;
   const std::vector<std::string> columns_;
   const bool once_;
-  const Complaint complain_;
+  const WarningHandler warn_;
   std::vector<char> datagram_ = std::vector<char>(kDatagramBytes);
   size_t senders_ = 0;
   Batch* batch_ = nullptr;

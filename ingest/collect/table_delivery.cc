@@ -23,7 +23,7 @@ std::string_view LineAsRow(std::string_view line, std::string* room) {
 
 }  // namespace
 
-Result<bool> TableDelivery::Step(const Piece& oldest) {
+Result<bool> TableDelivery::Step(const Segment& oldest) {
   auto sent = Send(oldest);
   if (sent.ok()) return sent;
   writer_.reset();
@@ -32,13 +32,13 @@ Result<bool> TableDelivery::Step(const Piece& oldest) {
   return why.WithContext("cannot send to the table " + flow_.table);
 }
 
-Result<bool> TableDelivery::Send(const Piece& piece) {
+Result<bool> TableDelivery::Send(const Segment& segment) {
   if (!place_) TUSK_TRY(Recall());
-  if (place_->piece != piece.target) place_ = {.piece = piece.target, .refused_bytes = place_->refused_bytes};
-  if (place_->byte < piece.bytes) {
+  if (place_->segment != segment.target) place_ = {.segment = segment.target, .refused_bytes = place_->refused_bytes};
+  if (place_->byte < segment.bytes) {
     const bool was_open = writer_ != nullptr;
     if (!was_open) TUSK_TRY(OpenStream());
-    const Status sent = SendLines(piece);
+    const Status sent = SendLines(segment);
     if (was_open && (sent.code() == Code::kNotFound || sent.code() == Code::kFailedPrecondition)) {
       writer_.reset();
       return true;  // OpenStream finds out what has become of it
@@ -46,11 +46,11 @@ Result<bool> TableDelivery::Send(const Piece& piece) {
     TUSK_TRY(sent);
     return true;
   }
-  if (!piece.sealed) return false;
+  if (!segment.sealed) return false;
   writer_.reset();
   // It then counts no more against ingest.max_streams.
   if (const Status ended = client_.Finalize(place_->stream).status(); ended.code() != Code::kNotFound) TUSK_TRY(ended);
-  TUSK_TRY(spool_.Drop(piece));
+  TUSK_TRY(spool_.Drop(segment));
   return true;
 }
 
@@ -60,11 +60,11 @@ Status TableDelivery::Recall() {
   const auto bytes = storage::ReadFile(spool_.disk(), PathOf(kPlaceFile));
   if (bytes.status().code() == Code::kNotFound) {
     TUSK_ASSIGN(const uint64_t refused_bytes, RefusedBytesOnDisk());
-    place_ = TablePlace{.refused_bytes = refused_bytes};
+    place_ = TableProgress{.refused_bytes = refused_bytes};
     return OkStatus();
   }
   TUSK_TRY(bytes.status());
-  auto place = DecodeTablePlace(*bytes);
+  auto place = DecodeTableProgress(*bytes);
   if (!place.ok()) {
     return InvalidArgument(PathOf(kPlaceFile) + " is damaged: " + place.status().message() +
                            "; remove it, which sends the oldest piece of the spool once more");
@@ -87,7 +87,7 @@ Status TableDelivery::OpenStream() {
       stream.status().code() == Code::kNotFound || (!is_of_table && stream.status().code() == Code::kPermissionDenied);
   if (!is_gone) TUSK_TRY(stream.status());
   if (is_gone || !is_of_table || stream->is_finalized) {
-    TablePlace next = *place_;
+    TableProgress next = *place_;
     if (is_gone) {
       next.offset = std::min<int64_t>(next.offset, 0);
     } else if (!next.stream.empty()) {
@@ -101,9 +101,9 @@ Status TableDelivery::OpenStream() {
       return stored;
     }
     if (is_gone) {
-      complain_(NotFound("the stream into " + flow_.table + " has expired, or its table was dropped; a new one goes on at byte " +
-                         std::to_string(place_->byte) +
-                         " of the oldest piece, and records that were on their way then may be there twice"));
+      warn_(NotFound("the stream into " + flow_.table + " has expired, or its table was dropped; a new one goes on at byte " +
+                     std::to_string(place_->byte) +
+                     " of the oldest piece, and records that were on their way then may be there twice"));
     }
   }
   has_unparsed_column_ = std::ranges::count(stream->columns, "unparsed", &sql::StreamColumn::name) > 0;
@@ -112,15 +112,15 @@ Status TableDelivery::OpenStream() {
   return OkStatus();
 }
 
-Status TableDelivery::SendLines(const Piece& piece) {
-  CHECK_EQ(place_->piece, piece.target) << "the position in one piece would be applied to another";
+Status TableDelivery::SendLines(const Segment& segment) {
+  CHECK_EQ(place_->segment, segment.target) << "the position in one piece would be applied to another";
   const uint64_t begin = place_->byte;
-  DCHECK_LT(begin, piece.bytes);
+  DCHECK_LT(begin, segment.bytes);
   DCHECK(writer_ != nullptr);
-  TUSK_ASSIGN(const auto file, spool_.OpenPiece(piece));
-  lines_.resize(std::min(kStepBytes, piece.bytes - begin));
+  TUSK_ASSIGN(const auto file, spool_.OpenSegment(segment));
+  lines_.resize(std::min(kStepBytes, segment.bytes - begin));
   TUSK_TRY(storage::ReadExactly(*file, begin, std::as_writable_bytes(std::span(lines_))));
-  const bool is_json = !piece.target.ends_with(kLinesExtension);
+  const bool is_json = !segment.target.ends_with(kLinesExtension);
   std::string room;
   size_t at = 0;
   for (size_t end; (end = lines_.find('\n', at)) != std::string::npos; at = end + 1) {
@@ -147,11 +147,11 @@ Status TableDelivery::Keep(const std::vector<sql::RowError>& errors) {
   TUSK_ASSIGN(uint64_t bytes, RefusedBytesOnDisk());
   if (bytes >= flow_.spool_bytes) {
     TUSK_TRY(disk.Rename(PathOf(kRefusedFile), PathOf(kOlderRefusedFile)));
-    complain_(ResourceExhausted(PathOf(kRefusedFile) + " has reached spool_bytes, and has taken the place of " +
-                                std::string(kOlderRefusedFile)));
+    warn_(ResourceExhausted(PathOf(kRefusedFile) + " has reached spool_bytes, and has taken the place of " +
+                            std::string(kOlderRefusedFile)));
     bytes = 0;
   }
-  TablePlace next = *place_;
+  TableProgress next = *place_;
   if (std::exchange(next.refused_bytes, bytes) != bytes) TUSK_TRY(Store(next));  // also if the user has taken it away
   std::string rows;
   for (const sql::RowError& error : errors) {
@@ -167,8 +167,8 @@ Status TableDelivery::Keep(const std::vector<sql::RowError>& errors) {
   refused_ += errors.size();
   // What follows the semicolon is of one row, and would make each complaint news for the log.
   const std::string& why = errors[0].message;
-  complain_(InvalidArgument("records that do not fit into " + flow_.table + " are kept in " + PathOf(kRefusedFile) + ": " +
-                            why.substr(0, why.find("; the row has"))));
+  warn_(InvalidArgument("records that do not fit into " + flow_.table + " are kept in " + PathOf(kRefusedFile) + ": " +
+                        why.substr(0, why.find("; the row has"))));
   return OkStatus();
 }
 
@@ -179,8 +179,8 @@ Result<uint64_t> TableDelivery::RefusedBytesOnDisk() const {
   return file->size;
 }
 
-Status TableDelivery::Store(TablePlace next) {
-  TUSK_TRY(storage::WriteFileAtomically(spool_.disk(), PathOf(kPlaceFile), EncodeTablePlace(next)));
+Status TableDelivery::Store(TableProgress next) {
+  TUSK_TRY(storage::WriteFileAtomically(spool_.disk(), PathOf(kPlaceFile), EncodeTableProgress(next)));
   place_ = std::move(next);
   return OkStatus();
 }

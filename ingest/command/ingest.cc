@@ -33,7 +33,7 @@ int ServeIngest(const config::Config& config) {
 Status Retry(const IngestFlags& flags, const config::Config& config) {
   TUSK_ASSIGN(const dfs::ClientOptions options, dfs::ClientOptions::FromConfig(config));
   TUSK_ASSIGN(const auto files, dfs::FileSystem::Connect(options));
-  ingest::Engines engines(config.Get(kWarehouse));
+  ingest::EnginePool engines(config.Get(kWarehouse));
   TUSK_ASSIGN(const ingest::Retried retried, ingest::RetryDeadLetters(engines, files, flags.table));
   if (flags.json) {
     std::cout << JsonObject([&](JsonWriter& json) { json.Add("rows", retried.rows, "left", retried.left); }) << '\n';

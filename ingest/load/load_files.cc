@@ -15,13 +15,13 @@
 #include "common/net/token.h"
 #include "common/text/ascii.h"
 #include "ingest/load/local_text.h"
-#include "ingest/load/row_cutter.h"
+#include "ingest/load/row_splitter.h"
 
 namespace tusk::sql::load {
 namespace {
 
 constexpr int kLineBits = 40;  // of a row's tag; the others are the number of its file
-constexpr size_t kMostBadRows = 20;
+constexpr size_t kMaxBadRows = 20;
 constexpr std::chrono::milliseconds kKeepStates = std::chrono::days(30);
 
 struct Inputs {
@@ -84,13 +84,13 @@ Status AddFile(const WriteStream& table, const LoadOptions& options, uint64_t nu
   const std::string& path = options.files[number];
   ReadOptions read = options.read;
   if (read.format.empty()) read.format = FormatOfName(path);
-  RowCutter cutter(table.columns, read);
+  RowSplitter splitter(table.columns, read);
   return ReadLocalText(path, read.encoding, [&](const TextPiece& piece) {
-    cutter.Append(piece.text, piece.last);
+    splitter.Append(piece.text, piece.last);
     while (true) {
-      const auto row = cutter.Next();
-      const uint64_t tag = number << kLineBits | cutter.line();
-      if (!row.ok() && cutter.line() == 0) return row.status().WithContext(path);
+      const auto row = splitter.Next();
+      const uint64_t tag = number << kLineBits | splitter.line();
+      if (!row.ok() && splitter.line() == 0) return row.status().WithContext(path);
       if (!row.ok()) {
         TUSK_TRY(writer.Flush());  // which may know of bad rows before this one
         return refused({{tag, row.status().message(), ""}});
@@ -121,7 +121,7 @@ Result<LoadResult> LoadFiles(const IngestClient& client, const std::string& tabl
     TUSK_ASSIGN(lock, LockState(disk, steps.state_file));
   }
   steps.refused = [&](const std::vector<RowError>& errors) {
-    for (const RowError& error : std::span(errors).first(std::min(errors.size(), kMostBadRows)))
+    for (const RowError& error : std::span(errors).first(std::min(errors.size(), kMaxBadRows)))
       bad_rows->push_back({options.files[error.tag >> kLineBits], error.tag & ((uint64_t{1} << kLineBits) - 1), error.message});
     return InvalidArgument("nothing was loaded into " + table + ", as rows do not fit; mend those named, and load again");
   };

@@ -8,7 +8,7 @@ namespace {
 
 using Phase = LoadState::Phase;
 
-constexpr uint64_t kMostStateBytes = 64 << 10;
+constexpr uint64_t kMaxStateBytes = 64 << 10;
 
 class Load {
  public:
@@ -38,7 +38,7 @@ class Load {
   // Leaves `state_` empty where the load begins anew.
   Status Recall() {
     if (steps_.state_file.empty()) return OkStatus();
-    const auto text = storage::ReadFile(disk_, steps_.state_file, kMostStateBytes);
+    const auto text = storage::ReadFile(disk_, steps_.state_file, kMaxStateBytes);
     if (text.status().code() == Code::kNotFound || (text.ok() && text->empty())) return OkStatus();
     const auto found = text.ok() ? DecodeLoadState(*text) : text.status();
     TUSK_TRY(found.status().WithContext("cannot use " + steps_.state_file + " for --state"));

@@ -8,9 +8,9 @@
 namespace tusk::sql::ingest {
 namespace {
 
-constexpr uint64_t kMostKeptBytes = 64 * kMiB;  // by a thread's message, each of whose strings stays as large as it ever was
-constexpr size_t kMostUnanswered = 1000;
-constexpr uint64_t kMostUnansweredBytes = 32 * kMiB;
+constexpr uint64_t kMaxKeptBytes = 64 * kMiB;  // by a thread's message, each of whose strings stays as large as it ever was
+constexpr size_t kMaxUnanswered = 1000;
+constexpr uint64_t kMaxUnansweredBytes = 32 * kMiB;
 
 // What the queue gives back for an operation.
 struct Event {
@@ -24,7 +24,7 @@ class AppendCalls::Call : public std::enable_shared_from_this<Call> {
  public:
   explicit Call(AppendCalls& calls) : calls_(calls) {}
   ~Call() {
-    if (connection_) calls_.figures_.connections.Decrement();
+    if (connection_) calls_.metrics_.connections.Decrement();
     connection_.reset();
     const std::lock_guard lock(calls_.mutex_);
     calls_.calls_.erase(this);
@@ -62,7 +62,7 @@ class AppendCalls::Call : public std::enable_shared_from_this<Call> {
     if (!ok) return;
     calls_.Listen();
     auto user = calls_.service_.UserOf(context_);
-    if (calls_.figures_.connections.Value() >= static_cast<double>(calls_.most_calls_))
+    if (calls_.metrics_.connections.Value() >= static_cast<double>(calls_.max_calls_))
       user = Refusal{Refusal::Kind::kResourceExhausted,
                      "The server has as many connections as ingest.max_connections allows; let one serve several tables.",
                      {},
@@ -70,11 +70,11 @@ class AppendCalls::Call : public std::enable_shared_from_this<Call> {
     const std::lock_guard lock(mutex_);
     moved_ = Clock::System().Now();
     if (const auto* refusal = std::get_if<Refusal>(&user)) {
-      calls_.figures_.Refused(refusal->kind);
+      calls_.metrics_.Refused(refusal->kind);
       status_ = ToGrpc(*refusal, "");
     } else {
       connection_.emplace(calls_.tables_, std::get<0>(user));
-      calls_.figures_.connections.Increment();
+      calls_.metrics_.connections.Increment();
     }
     Advance();
   }
@@ -103,14 +103,14 @@ class AppendCalls::Call : public std::enable_shared_from_this<Call> {
       reply(std::move(response), refusal);
       return OnTaken();
     }
-    const bool taken = connection_->TakeAtOnce(request, slot->bytes, reply);
+    const bool taken = connection_->TryTakeWithoutBlocking(request, slot->bytes, reply);
     if (!taken) waiting_request_ = std::make_unique<api::AppendRowsRequest>(std::move(request));
-    if (thread_local uint64_t parsed_bytes = 0; (parsed_bytes += slot->bytes) > kMostKeptBytes) {
+    if (thread_local uint64_t parsed_bytes = 0; (parsed_bytes += slot->bytes) > kMaxKeptBytes) {
       parsed_bytes = 0;
       request = api::AppendRowsRequest();
     }
     if (taken) return OnTaken();
-    calls_.patient_.Submit([self = shared_from_this(), slot, reply] {
+    calls_.blocking_pool_.Submit([self = shared_from_this(), slot, reply] {
       self->connection_->Take(*self->waiting_request_, slot->bytes, reply);
       self->OnTaken();
     });
@@ -125,8 +125,8 @@ class AppendCalls::Call : public std::enable_shared_from_this<Call> {
   }
 
   void OnAnswer(Slot& slot, const api::AppendRowsResponse& response, const std::optional<Refusal>& refusal) {
-    if (refusal) calls_.figures_.Refused(refusal->kind);
-    calls_.figures_.append_seconds.Observe(std::chrono::duration<double>(Clock::System().Now() - slot.arrived).count());
+    if (refusal) calls_.metrics_.Refused(refusal->kind);
+    calls_.metrics_.append_seconds.Observe(std::chrono::duration<double>(Clock::System().Now() - slot.arrived).count());
     const grpc::Slice bytes(response.SerializeAsString());
     const std::lock_guard lock(mutex_);
     if (refusal && refusal->ends_connection()) slot.ends = ToGrpc(*refusal, response.write_stream());
@@ -165,7 +165,7 @@ class AppendCalls::Call : public std::enable_shared_from_this<Call> {
     if (status_ && slots_.empty()) {
       finished_ = true;
       stream_.Finish(*status_, Then(&written_, &Call::OnFinished));
-    } else if (!status_ && !reading_ && slots_.size() < kMostUnanswered && unanswered_bytes_ < kMostUnansweredBytes) {
+    } else if (!status_ && !reading_ && slots_.size() < kMaxUnanswered && unanswered_bytes_ < kMaxUnansweredBytes) {
       reading_ = true;
       stream_.Read(&read_bytes_, Then(&read_, &Call::OnRead));
     }
@@ -189,9 +189,9 @@ class AppendCalls::Call : public std::enable_shared_from_this<Call> {
   TimePoint moved_{};
 };
 
-AppendCalls::AppendCalls(Service& service, grpc::ServerCompletionQueue& queue, Tables& tables, Figures& figures,
-                         size_t most_calls)
-    : service_(service), queue_(queue), tables_(tables), figures_(figures), most_calls_(most_calls) {
+AppendCalls::AppendCalls(Service& service, grpc::ServerCompletionQueue& queue, Tables& tables, IngestMetrics& metrics,
+                         size_t max_calls)
+    : service_(service), queue_(queue), tables_(tables), metrics_(metrics), max_calls_(max_calls) {
   Listen();
   for (unsigned i = 0; i < std::max(2u, std::thread::hardware_concurrency()); ++i) {
     threads_.emplace_back([this] {
@@ -205,7 +205,7 @@ AppendCalls::~AppendCalls() {
   std::unique_lock lock(mutex_);
   ended_.wait(lock, [this] { return calls_.empty(); });
   lock.unlock();
-  patient_.Stop();
+  blocking_pool_.Stop();
   queue_.Shutdown();
   for (std::thread& thread : threads_) thread.join();
 }

@@ -19,7 +19,7 @@ namespace tusk::sql::ingest {
 
 class AppendCalls {
  public:
-  AppendCalls(Service& service, grpc::ServerCompletionQueue& queue, Tables& tables, Figures& figures, size_t most_calls);
+  AppendCalls(Service& service, grpc::ServerCompletionQueue& queue, Tables& tables, IngestMetrics& metrics, size_t max_calls);
   // After the server's Shutdown.
   ~AppendCalls();
 
@@ -34,9 +34,9 @@ class AppendCalls {
   Service& service_;
   grpc::ServerCompletionQueue& queue_;
   Tables& tables_;
-  Figures& figures_;
-  const size_t most_calls_;
-  WorkerPool patient_{{.name = "append", .threads = 16, .queue_limit = 1 << 20}};
+  IngestMetrics& metrics_;
+  const size_t max_calls_;
+  WorkerPool blocking_pool_{{.name = "append", .threads = 16, .queue_limit = 1 << 20}};
   std::mutex mutex_;
   std::condition_variable ended_;
   std::map<const Call*, std::weak_ptr<Call>> calls_;  // with the one that waits for a client

@@ -6,11 +6,11 @@ namespace tusk::sql::ingest {
 namespace {
 
 constexpr std::chrono::seconds kRightsHold{1};
-constexpr size_t kMostTargets = 1000;  // that a connection remembers
+constexpr size_t kMaxTargets = 1000;  // that a connection remembers
 
 }  // namespace
 
-struct Connection::Told {
+struct Connection::ClientSchema {
   std::mutex mutex;
   SchemaPtr schema;
 
@@ -22,21 +22,21 @@ struct Connection::Told {
   }
 };
 
-bool Connection::TakeAtOnce(const api::AppendRowsRequest& request, uint64_t bytes, const Reply& reply) {
+bool Connection::TryTakeWithoutBlocking(const api::AppendRowsRequest& request, uint64_t bytes, const Reply& reply) {
   if (!request.write_stream().empty() && request.write_stream() != stream_name_) {
     stream_name_ = request.write_stream();
     stream_ = ParseStreamPath(stream_name_);
   }
-  doubts_schema_ |= form_.Note(request);
-  return Run(request, bytes, reply, Patience::kNone);
+  schema_may_be_stale_ |= form_.Note(request);
+  return Run(request, bytes, reply, Blocking::kForbidden);
 }
 
 void Connection::Take(const api::AppendRowsRequest& request, uint64_t bytes, const Reply& reply) {
   // Rows are refused only by the table as it is now.
-  while (!Run(request, bytes, reply, Patience::kAny)) continue;
+  while (!Run(request, bytes, reply, Blocking::kAllowed)) continue;
 }
 
-bool Connection::Run(const api::AppendRowsRequest& request, uint64_t bytes, const Reply& reply, Patience patience) {
+bool Connection::Run(const api::AppendRowsRequest& request, uint64_t bytes, const Reply& reply, Blocking blocking) {
   const auto refuse = [&](const Refusal& refusal, const RowErrors& errors = {}) { return Refuse(refusal, errors, reply), true; };
   if (!stream_.ok()) return refuse(RefusalOf(stream_.status()));
   if (!stream_->id) return refuse(NoSuchStream(stream_name_.substr(stream_name_.rfind('/') + 1)));
@@ -44,19 +44,20 @@ bool Connection::Run(const api::AppendRowsRequest& request, uint64_t bytes, cons
     return refuse({.message = "The request has " + std::to_string(bytes) + " bytes, and " + std::to_string(kMaxRequestBytes) +
                               " are allowed; send fewer rows at a time."});
 
-  if (targets_.size() > kMostTargets) targets_.clear();
+  if (targets_.size() > kMaxTargets) targets_.clear();
   Target& target = targets_[stream_->table.whole];
-  const bool is_fresh = doubts_schema_ || !target.table;
+  const bool is_fresh = schema_may_be_stale_ || !target.table;
   if (is_fresh || Clock::System().Now() - target.checked > kRightsHold) {
-    if (patience == Patience::kNone) return false;
+    if (blocking == Blocking::kForbidden) return false;
     if (const auto refusal = LookUp(&target)) return refuse(*refusal);
   }
   const OpenTable::Facts facts = target.table->facts();
-  if (facts.schema->needs_engine && patience == Patience::kNone) return false;
+  if (facts.schema->needs_engine && blocking == Blocking::kForbidden) return false;
 
   auto packed = Pack(request, bytes, *target.table, facts.schema);
   auto* const rows = std::get_if<PackedBatch>(&packed);
-  if (!is_fresh && (rows == nullptr || !rows->errors.empty() || rows->dead_letters > 0)) return doubts_schema_ = true, false;
+  if (!is_fresh && (rows == nullptr || !rows->errors.empty() || rows->dead_letters > 0))
+    return schema_may_be_stale_ = true, false;
   if (rows == nullptr) return refuse(std::get<Refusal>(packed));
   if (!rows->errors.empty())
     return refuse(
@@ -73,14 +74,14 @@ std::optional<Refusal> Connection::LookUp(Target* target) {
   const std::shared_ptr<OpenTable> before = std::exchange(target->table, nullptr);
   auto table = tables_.Find(user_, stream_->table);
   if (!table.ok()) return RefusalOf(table.status());
-  if (doubts_schema_ || *table != before) {
+  if (schema_may_be_stale_ || *table != before) {
     const auto schema = (*table)->ReadSchema();
     if (!schema.ok()) return RefusalOf(schema.status());
-    if (!target->told) (target->told = std::make_shared<Told>())->schema = *schema;
+    if (!target->client_schema) (target->client_schema = std::make_shared<ClientSchema>())->schema = *schema;
   }
   target->table = std::move(*table);
   target->checked = Clock::System().Now();
-  doubts_schema_ = false;
+  schema_may_be_stale_ = false;
   return std::nullopt;
 }
 
@@ -97,7 +98,7 @@ std::variant<PackedBatch, Refusal> Connection::Pack(const api::AppendRowsRequest
 }
 
 void Connection::Submit(const Target& target, Append append, uint64_t bytes, const Reply& reply) {
-  auto done = [&tables = tables_, bytes, reply, told = target.told, name = stream_name_,
+  auto done = [&tables = tables_, bytes, reply, client_schema = target.client_schema, name = stream_name_,
                has_offset = append.stream != rowlog::kDefaultStream,
                dead_letters = append.rows.dead_letters](const Answer& answer) {
     tables.Release(bytes);
@@ -108,7 +109,7 @@ void Connection::Submit(const Target& target, Append append, uint64_t bytes, con
     } else {
       response.mutable_append_result()->set_dead_letters(dead_letters);
       if (has_offset) response.mutable_append_result()->mutable_offset()->set_value(answer.number);
-      if (told->Learn(answer.schema)) *response.mutable_updated_schema() = ToMessage(*answer.schema);
+      if (client_schema->Learn(answer.schema)) *response.mutable_updated_schema() = ToMessage(*answer.schema);
     }
     reply(std::move(response), answer.refusal);
   };

@@ -8,7 +8,7 @@
 #include <memory>
 #include <string>
 
-#include "ingest/write_api/row_form.h"
+#include "ingest/write_api/row_decoder.h"
 #include "ingest/write_api/tables.h"
 
 namespace tusk::sql::ingest {
@@ -22,18 +22,18 @@ class Connection {
   Connection(Tables& tables, std::string user) : tables_(tables), user_(std::move(user)) {}
 
   // Without waiting for the DFS or the engine. False: it needs them, and nothing has happened; Take it on a thread that may wait.
-  bool TakeAtOnce(const api::AppendRowsRequest& request, uint64_t bytes, const Reply& reply);
+  bool TryTakeWithoutBlocking(const api::AppendRowsRequest& request, uint64_t bytes, const Reply& reply);
   void Take(const api::AppendRowsRequest& request, uint64_t bytes, const Reply& reply);
 
  private:
-  struct Told;  // the schema that the client knows
+  struct ClientSchema;  // the schema that the client knows
   struct Target {
     std::shared_ptr<OpenTable> table;
     TimePoint checked{};  // that the user may write it
-    std::shared_ptr<Told> told;
+    std::shared_ptr<ClientSchema> client_schema;
   };
-  enum class Patience { kNone, kAny };
-  bool Run(const api::AppendRowsRequest& request, uint64_t bytes, const Reply& reply, Patience patience);
+  enum class Blocking { kForbidden, kAllowed };
+  bool Run(const api::AppendRowsRequest& request, uint64_t bytes, const Reply& reply, Blocking blocking);
   std::optional<Refusal> LookUp(Target* target);
   std::variant<PackedBatch, Refusal> Pack(const api::AppendRowsRequest& request, uint64_t bytes, const OpenTable& table,
                                           const SchemaPtr& schema);
@@ -44,8 +44,8 @@ class Connection {
   const std::string user_;
   std::string stream_name_;
   Result<StreamPath> stream_ = InvalidArgument("The first request of a connection needs write_stream; name the stream there.");
-  RowForm form_;
-  bool doubts_schema_ = true;              // the table's: it may be newer than its last answer
+  RowDecoder form_;
+  bool schema_may_be_stale_ = true;        // the table's: it may be newer than its last answer
   std::map<std::string, Target> targets_;  // by the table's name
 };
 

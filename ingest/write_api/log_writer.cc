@@ -81,7 +81,7 @@ Status LogWriter::Prepare() {
     const SchemaPtr before = schema_;
     TUSK_TRY(ReadTable());
     const bool own = IsOwnSegment();
-    if (own && schema_ == before && segment_->position() < options_.segment_bytes && streams_.size() < 3 * Streams::kMostEnded &&
+    if (own && schema_ == before && segment_->position() < options_.segment_bytes && streams_.size() < 3 * Streams::kMaxEnded &&
         clock_.Now() - begun_ < std::min<Duration>(kOldestSegment, options_.stream_expiry))
       return OkStatus();
     const bool closed = own && segment_->Close().ok();
@@ -98,7 +98,7 @@ Status LogWriter::Prepare() {
 Status LogWriter::TakeOver(bool* has_log) {
   dfs::FileSystem& files = *options_.files;
   TUSK_TRY(tables::CheckWritable(table_->protocol, table_->metadata, {.adds = true}));
-  streams_ = Streams(options_.most_streams);
+  streams_ = Streams(options_.max_streams);
   shape_ = table_->metadata;
   const auto marks = rowlog::MarksOf(*table_);
   number_ = marks ? marks->segment : rowlog::kNoSegment;
@@ -148,12 +148,12 @@ Status LogWriter::BeginSegment(bool has_log) {
   if (streams_.size() > 0) TUSK_TRY(rowlog::WriteFrame(**file, streams_.All()));
 
   std::vector<tables::Transaction> marks{{rowlog::kSegmentMark, number_}};
-  if (!has_log) marks.push_back({rowlog::kMovedMark, rowlog::PositionOf(number_, (*file)->position())});
+  if (!has_log) marks.push_back({rowlog::kFlushedMark, rowlog::PositionOf(number_, (*file)->position())});
   TUSK_TRY(CommitMarks(std::move(marks)));
   segment_ = std::move(*file);
   begun_ = clock_.Now();
   has_rows_ = false;
-  ++written_bytes_;  // what earlier segments have is to be moved
+  ++written_bytes_;  // what earlier segments have is to be flushed
   return OkStatus();
 }
 
@@ -167,21 +167,21 @@ Status LogWriter::CommitMarks(std::vector<tables::Transaction> marks) {
   return tables::Commit(*options_.files, {change}, std::to_string(SecureRandom64()), options_.owner, options_.format).status();
 }
 
-const MovePlan& LogWriter::PlanMove() {
+const FlushPlan& LogWriter::PlanFlush() {
   if (segment_) plan_ = {options_.folder, shape_.id, rowlog::PositionOf(number_, segment_->position()), streams_.HiddenRows()};
   return plan_;
 }
 
 // What fails here is left to the next writer, who takes the segment over.
-void LogWriter::Rest() {
-  PlanMove();
+void LogWriter::SealLog() {
+  PlanFlush();
   if (has_rows_ && ReadTable().ok() && IsOwnSegment() && segment_->Close().ok()) {
     segment_.reset();
-    if (BeginSegment(true).ok()) PlanMove();
+    if (BeginSegment(true).ok()) PlanFlush();
   }
   if (segment_) (void)segment_->Close();
   segment_.reset();
-  streams_ = Streams(options_.most_streams);
+  streams_ = Streams(options_.max_streams);
 }
 
 }  // namespace tusk::sql::ingest

@@ -20,8 +20,8 @@
 
 namespace tusk::sql::ingest {
 
-// Once the log is moved up to `end`, nobody needs the segments before that of `end`, but for those with these extents.
-struct MovePlan {
+// Once the log is flushed up to `end`, nobody needs the segments before that of `end`, but for those with these extents.
+struct FlushPlan {
   std::string folder, table_id;
   rowlog::Position end = 0;
   std::vector<rowlog::Extent> kept{};
@@ -33,7 +33,7 @@ class LogWriter {
     std::string folder, owner;
     std::shared_ptr<dfs::FileSystem> files;  // with the owner's rights
     tables::CheckpointFormat format{};
-    size_t most_streams = 20'000;
+    size_t max_streams = 20'000;
     std::chrono::milliseconds stream_expiry = std::chrono::hours(72);
     uint64_t segment_bytes = 256 << 20;  // what a restart reads
     // The same object for the same metadata saves comparing them.
@@ -41,14 +41,15 @@ class LogWriter {
       return SchemaOf(table.metadata);
     };
   };
-  LogWriter(Options options, const Clock& clock) : options_(std::move(options)), clock_(clock), streams_(options_.most_streams) {}
+  LogWriter(Options options, const Clock& clock) : options_(std::move(options)), clock_(clock), streams_(options_.max_streams) {}
 
   std::vector<Answer> Run(std::span<const Request> group);
   // Ends with a closed segment without rows, so that all others can be deleted; unless somebody else writes the log by now.
-  void Rest();
-  void Doubt() { segment_.reset(); }  // that the segment is still where readers look for it
+  void SealLog();
+  // Forgets the open segment, so that the next write reads the log again.
+  void InvalidateSegment() { segment_.reset(); }
 
-  const MovePlan& PlanMove();  // up to the last frame that is known to be written; without a table_id: there is none
+  const FlushPlan& PlanFlush();  // up to the last frame that is known to be written; without a table_id: there is none
   uint64_t written_bytes() const { return written_bytes_; }  // ever
   size_t active_streams() const { return streams_.active(); }
 
@@ -73,7 +74,7 @@ class LogWriter {
   TimePoint begun_{};
   bool has_rows_ = false;  // that segment
   uint64_t written_bytes_ = 0;
-  MovePlan plan_;
+  FlushPlan plan_;
 };
 
 }  // namespace tusk::sql::ingest

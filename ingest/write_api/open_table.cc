@@ -7,15 +7,15 @@
 #include "common/base/try.h"
 #include "common/base/units.h"
 #include "common/observe/logging.h"
-#include "ingest/write_api/upkeep.h"
+#include "ingest/write_api/maintenance.h"
 #include "sqlgateway/warehouse/warehouse.h"
 
 namespace tusk::sql::ingest {
 namespace {
 
-constexpr uint64_t kMostGroupBytes = 16 * kMiB;
-constexpr size_t kMostGroupRequests = 10'000;
-constexpr uint64_t kMoveBytes = 64 * kMiB;  // so much is moved without waiting: a reader would have to
+constexpr uint64_t kMaxGroupBytes = 16 * kMiB;
+constexpr size_t kMaxGroupRequests = 10'000;
+constexpr uint64_t kMoveBytes = 64 * kMiB;  // so much is flushed without waiting: a reader would have to
 constexpr std::chrono::seconds kRestAfter{30};
 
 uint64_t BytesOf(const Request& request) {
@@ -25,17 +25,17 @@ uint64_t BytesOf(const Request& request) {
 
 }  // namespace
 
-OpenTable::OpenTable(LogWriter::Options options, const Seams& seams)
+OpenTable::OpenTable(LogWriter::Options options, const Dependencies& dependencies)
     : folder_(options.folder),
       files_(options.files),
-      seams_(seams),
+      dependencies_(dependencies),
       format_(options.format),
       writer_((options.describe = std::bind_front(&OpenTable::Describe, this), std::move(options)), Clock::System()) {}
 
 OpenTable::~OpenTable() {
   Stop();
   Wait();
-  seams_.figures.backlog_bytes.Decrement(static_cast<double>(facts_.backlog_bytes));
+  dependencies_.metrics.backlog_bytes.Decrement(static_cast<double>(facts_.backlog_bytes));
 }
 
 void OpenTable::Stop() {
@@ -83,7 +83,7 @@ Result<SchemaPtr> OpenTable::ReadSchema() {
 
 Result<SchemaPtr> OpenTable::Describe(const tables::Snapshot& table) {
   if (const SchemaPtr known = facts().schema; known && known->metadata == table.metadata) return known;
-  TUSK_ASSIGN(const SchemaPtr schema, seams_.engines.Describe(table.metadata, files_));
+  TUSK_ASSIGN(const SchemaPtr schema, dependencies_.engines.Describe(table.metadata, files_));
   const std::lock_guard lock(mutex_);
   if (facts_.schema && facts_.schema->metadata == table.metadata) return facts_.schema;
   if (facts_.schema && facts_.schema->metadata.id == table.metadata.id && table.version < schema_version_) return schema;
@@ -100,30 +100,30 @@ void OpenTable::Run() {
   Lock lock(mutex_);
   TimePoint used = Clock::System().Now();
   for (bool rested = false;;) {
-    const TimePoint now = Clock::System().Now(), move_at = unplanned_since_ + seams_.move_interval;
-    const bool may_move = !moving_ && !rested && written_bytes_ > planned_bytes_;
+    const TimePoint now = Clock::System().Now(), move_at = unplanned_since_ + dependencies_.flush_interval;
+    const bool may_move = !flushing_ && !rested && written_bytes_ > planned_bytes_;
     if (may_move && (now >= move_at || (written_bytes_ - planned_bytes_ >= kMoveBytes && facts_.problem.empty()))) {
-      BeginMove();
+      BeginFlush();
     } else if (!waiting_.empty()) {
       WriteGroup(lock);
       used = now;
       rested = false;
-    } else if (moving_) {
+    } else if (flushing_) {
       changed_.wait(lock);
     } else if (rested) {
       break;
     } else if (stopping_ || now >= used + kRestAfter) {
       lock.unlock();
-      writer_.Rest();
+      writer_.SealLog();
       lock.lock();
-      BeginMove();
+      BeginFlush();
       rested = true;
     } else {
       changed_.wait_until(lock, may_move ? std::min(move_at, used + kRestAfter) : used + kRestAfter);
     }
   }
-  // What could not be moved is left to readers and the next writer.
-  planned_bytes_ = moved_bytes_ = written_bytes_;
+  // What could not be flushed is left to readers and the next writer.
+  planned_bytes_ = flushed_bytes_ = written_bytes_;
   NoteBacklog();
   facts_.in_use = false;
 }
@@ -132,11 +132,11 @@ void OpenTable::WriteGroup(Lock& lock) {
   std::vector<Request> group;
   std::vector<std::function<void(Answer)>> done;
   uint64_t bytes = 0;
-  for (; !waiting_.empty() && bytes < kMostGroupBytes && group.size() < kMostGroupRequests; waiting_.pop_front()) {
+  for (; !waiting_.empty() && bytes < kMaxGroupBytes && group.size() < kMaxGroupRequests; waiting_.pop_front()) {
     bytes += BytesOf(group.emplace_back(std::move(waiting_.front().first)));
     done.push_back(std::move(waiting_.front().second));
   }
-  if (std::exchange(log_is_missing_, false)) writer_.Doubt();
+  if (std::exchange(log_is_missing_, false)) writer_.InvalidateSegment();
   lock.unlock();
   std::vector<Answer> answers = writer_.Run(group);
   lock.lock();
@@ -146,9 +146,9 @@ void OpenTable::WriteGroup(Lock& lock) {
     const int64_t rows = append->rows.count - append->rows.dead_letters;
     facts_.rows += rows;
     facts_.dead_letters += append->rows.dead_letters;
-    seams_.figures.rows.Increment(static_cast<double>(rows));
-    seams_.figures.dead_letters.Increment(static_cast<double>(append->rows.dead_letters));
-    seams_.figures.bytes.Increment(static_cast<double>(append->rows.entries.size()));
+    dependencies_.metrics.rows.Increment(static_cast<double>(rows));
+    dependencies_.metrics.dead_letters.Increment(static_cast<double>(append->rows.dead_letters));
+    dependencies_.metrics.bytes.Increment(static_cast<double>(append->rows.entries.size()));
   }
   facts_.waiting_bytes -= bytes;
   facts_.streams = writer_.active_streams();
@@ -163,40 +163,40 @@ void OpenTable::WriteGroup(Lock& lock) {
 }
 
 void OpenTable::NoteBacklog() {
-  const uint64_t before = std::exchange(facts_.backlog_bytes, written_bytes_ - moved_bytes_);
-  seams_.figures.backlog_bytes.Increment(static_cast<double>(facts_.backlog_bytes) - static_cast<double>(before));
+  const uint64_t before = std::exchange(facts_.backlog_bytes, written_bytes_ - flushed_bytes_);
+  dependencies_.metrics.backlog_bytes.Increment(static_cast<double>(facts_.backlog_bytes) - static_cast<double>(before));
 }
 
-void OpenTable::BeginMove() {
+void OpenTable::BeginFlush() {
   const TimePoint since = written_bytes_ > planned_bytes_ ? unplanned_since_ : Clock::System().Now();
   planned_bytes_ = written_bytes_ = writer_.written_bytes();
-  const MovePlan& plan = writer_.PlanMove();
-  moving_ =
-      !plan.table_id.empty() && seams_.movers.Submit([this, plan, bytes = planned_bytes_, since] { Move(plan, bytes, since); });
+  const FlushPlan& plan = writer_.PlanFlush();
+  flushing_ = !plan.table_id.empty() && dependencies_.flush_pool.Submit(
+                                            [this, plan, bytes = planned_bytes_, since] { FlushToParquet(plan, bytes, since); });
 }
 
-void OpenTable::Move(const MovePlan& plan, uint64_t bytes, TimePoint since) {
+void OpenTable::FlushToParquet(const FlushPlan& plan, uint64_t bytes, TimePoint since) {
   Status moved;
-  if (const auto warehouse = seams_.engines.Borrow(files_);
-      (moved = warehouse.ok() ? MoveAndTrim(**warehouse, plan) : warehouse.status()).ok()) {
-    seams_.figures.move_seconds.Observe(std::chrono::duration<double>(Clock::System().Now() - since).count());
-    // It gives way to whoever has changed the same files, and is tried again after the next move.
-    const Status joined = seams_.joins_files ? (*warehouse)->Compact(folder_) : OkStatus();
+  if (const auto warehouse = dependencies_.engines.Borrow(files_);
+      (moved = warehouse.ok() ? FlushAndTrim(**warehouse, plan) : warehouse.status()).ok()) {
+    dependencies_.metrics.flush_seconds.Observe(std::chrono::duration<double>(Clock::System().Now() - since).count());
+    // It gives way to whoever has changed the same files, and is tried again after the next flush.
+    const Status joined = dependencies_.compacts_files ? (*warehouse)->Compact(folder_) : OkStatus();
     VLOG_IF(1, !joined.ok()) << observe::kDebug << "small files of " << folder_ << " are not joined: " << joined;
   }
   const std::lock_guard lock(mutex_);
   facts_.problem = moved.ok() ? "" : RefusalOf(moved).message;
   if (moved.ok()) {
-    moved_bytes_ = bytes;
+    flushed_bytes_ = bytes;
   } else {
     LOG(WARNING) << "rows stay in the row log of " << folder_ << ": " << facts_.problem;
-    seams_.figures.failed_moves.Increment();
+    dependencies_.metrics.failed_flushes.Increment();
     log_is_missing_ = moved.code() == Code::kNotFound;
-    planned_bytes_ = moved_bytes_;
+    planned_bytes_ = flushed_bytes_;
     unplanned_since_ = Clock::System().Now();
   }
   NoteBacklog();
-  moving_ = false;
+  flushing_ = false;
   changed_.notify_all();
 }
 

@@ -11,38 +11,38 @@
 #include <thread>
 
 #include "common/runtime/worker_pool.h"
-#include "ingest/write_api/engines.h"
-#include "ingest/write_api/figures.h"
+#include "ingest/write_api/engine_pool.h"
 #include "ingest/write_api/log_writer.h"
+#include "ingest/write_api/metrics.h"
 
 namespace tusk::sql::ingest {
 
 class OpenTable {
  public:
-  struct Seams {
-    Engines& engines;
-    WorkerPool& movers;
-    Figures& figures;
-    std::chrono::milliseconds move_interval;
-    bool joins_files = true;
+  struct Dependencies {
+    EnginePool& engines;
+    WorkerPool& flush_pool;
+    IngestMetrics& metrics;
+    std::chrono::milliseconds flush_interval;
+    bool compacts_files = true;
   };
-  OpenTable(LogWriter::Options options, const Seams& seams);
+  OpenTable(LogWriter::Options options, const Dependencies& dependencies);
   ~OpenTable();
 
   void Submit(Request request, std::function<void(Answer)> done);
   Answer Ask(Request request);
   // As it is now; waits for the DFS, but not for what is being written.
   Result<SchemaPtr> ReadSchema();
-  // Answers what waits, moves what is written, and refuses what comes; Wait until that is done.
+  // Answers what waits, flushes what is written, and refuses what comes; Wait until that is done.
   void Stop();
   void Wait();
 
   struct Facts {
     SchemaPtr schema{};  // the newest that was read
     bool in_use = false;
-    uint64_t waiting_bytes = 0, backlog_bytes = 0;  // for the disks; to be moved
+    uint64_t waiting_bytes = 0, backlog_bytes = 0;  // for the disks; to be flushed
     uint64_t rows = 0, dead_letters = 0, streams = 0;
-    std::string problem{};  // of the last move
+    std::string problem{};  // of the last flush
   };
   Facts facts() const;
   const std::string& folder() const { return folder_; }
@@ -53,13 +53,13 @@ class OpenTable {
   Result<SchemaPtr> Describe(const tables::Snapshot& table);
   void Run();
   void WriteGroup(Lock& lock);
-  void BeginMove();
-  void Move(const MovePlan& plan, uint64_t bytes, TimePoint since);
+  void BeginFlush();
+  void FlushToParquet(const FlushPlan& plan, uint64_t bytes, TimePoint since);
   void NoteBacklog();
 
   const std::string folder_;
   const std::shared_ptr<dfs::FileSystem> files_;
-  const Seams seams_;
+  const Dependencies dependencies_;
   const tables::CheckpointFormat format_;
   LogWriter writer_;  // the thread's
 
@@ -67,11 +67,11 @@ class OpenTable {
   std::condition_variable changed_;
   std::deque<std::pair<Request, std::function<void(Answer)>>> waiting_;
   Facts facts_;
-  int64_t schema_version_ = -1;                                       // of the table
-  tables::SnapshotPtr known_;                                         // to ReadSchema
-  uint64_t written_bytes_ = 0, planned_bytes_ = 0, moved_bytes_ = 0;  // of the writer's count
+  int64_t schema_version_ = -1;                                         // of the table
+  tables::SnapshotPtr known_;                                           // to ReadSchema
+  uint64_t written_bytes_ = 0, planned_bytes_ = 0, flushed_bytes_ = 0;  // of the writer's count
   TimePoint unplanned_since_{};
-  bool moving_ = false, stopping_ = false, log_is_missing_ = false;
+  bool flushing_ = false, stopping_ = false, log_is_missing_ = false;
   std::thread thread_;
 };
 

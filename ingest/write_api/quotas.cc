@@ -10,7 +10,7 @@ constexpr size_t kManyHolders = 10'000;
 
 }  // namespace
 
-Refusal TooMuch(const std::string& why, std::chrono::milliseconds wait) {
+Refusal QuotaExceeded(const std::string& why, std::chrono::milliseconds wait) {
   return {Refusal::Kind::kResourceExhausted,
           "Exceeds 'AppendRows throughput' quota: " + why + "; nothing was written, send the rows again in " +
               FormatDuration(wait) + ".",
@@ -25,7 +25,7 @@ std::optional<Refusal> Quotas::Take(std::span<const Quota> quotas, uint64_t byte
     if (paid == paid_until_.end() || paid->second <= now) continue;
     const auto wait = std::chrono::ceil<std::chrono::milliseconds>(paid->second - now);
     if (!refusal || wait > refusal->wait)
-      refusal = TooMuch(quota.holder + " has " + FormatBytes(quota.bytes_per_second) + " bytes a second", wait);
+      refusal = QuotaExceeded(quota.holder + " has " + FormatBytes(quota.bytes_per_second) + " bytes a second", wait);
   }
   if (refusal) return refusal;
   if (paid_until_.size() > kManyHolders)

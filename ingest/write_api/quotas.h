@@ -29,6 +29,6 @@ class Quotas {
 };
 
 // In the words that Go's client tries again after.
-Refusal TooMuch(const std::string& why, std::chrono::milliseconds wait);
+Refusal QuotaExceeded(const std::string& why, std::chrono::milliseconds wait);
 
 }  // namespace tusk::sql::ingest

@@ -12,9 +12,9 @@ namespace tusk::sql::ingest {
 namespace {
 
 // Sorts dead letters into rows and those that stay.
-class LetterSorter {
+class DeadLetterSorter {
  public:
-  LetterSorter(engine::Rows& letters, SchemaPtr schema, PackOptions options)
+  DeadLetterSorter(engine::Rows& letters, SchemaPtr schema, PackOptions options)
       : letters_(letters), schema_(std::move(schema)), options_(std::move(options)) {}
 
   // For Warehouse::WritePacked.
@@ -64,7 +64,7 @@ class LetterSorter {
 
 }  // namespace
 
-Result<Retried> RetryDeadLetters(Engines& engines, const std::shared_ptr<dfs::FileSystem>& files, const std::string& table) {
+Result<Retried> RetryDeadLetters(EnginePool& engines, const std::shared_ptr<dfs::FileSystem>& files, const std::string& table) {
   TUSK_ASSIGN(const auto reader, engines.Borrow(files));
   TUSK_ASSIGN(const auto writer, engines.Borrow(files));
   TUSK_ASSIGN(warehouse::TableName name, warehouse::ParseTableName(table));
@@ -79,9 +79,9 @@ Result<Retried> RetryDeadLetters(Engines& engines, const std::shared_ptr<dfs::Fi
   TUSK_ASSIGN(const SchemaPtr schema, engines.Describe(target.snapshot->metadata, files));
 
   const std::string id = std::to_string(SecureRandom64());
-  TUSK_ASSIGN(const auto rows, reader->Scan(folder, letters, LetterSorter::kColumns));
-  LetterSorter sorter(*rows, schema,
-                      {.now_ms = Clock::System().WallMillis(), .dead_letters = true, .check = engines.Check(schema, files)});
+  TUSK_ASSIGN(const auto rows, reader->Scan(folder, letters, DeadLetterSorter::kColumns));
+  DeadLetterSorter sorter(*rows, schema,
+                          {.now_ms = Clock::System().WallMillis(), .dead_letters = true, .check = engines.Check(schema, files)});
   TUSK_ASSIGN(auto good, writer->WritePacked(target.relation.folder, target.snapshot, id, [&] { return sorter.NextRows(); }));
   std::string_view rest = sorter.left();
   TUSK_ASSIGN(auto left,

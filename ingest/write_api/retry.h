@@ -6,7 +6,7 @@
 #include <functional>
 #include <string>
 
-#include "ingest/write_api/engines.h"
+#include "ingest/write_api/engine_pool.h"
 
 namespace tusk::sql::ingest {
 
@@ -15,6 +15,6 @@ struct Retried {
 };
 
 // With the rights of these files' user. `table`: SCHEMA.TABLE, or TABLE alone.
-Result<Retried> RetryDeadLetters(Engines& engines, const std::shared_ptr<dfs::FileSystem>& files, const std::string& table);
+Result<Retried> RetryDeadLetters(EnginePool& engines, const std::shared_ptr<dfs::FileSystem>& files, const std::string& table);
 
 }  // namespace tusk::sql::ingest

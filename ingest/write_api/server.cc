@@ -26,7 +26,7 @@
 namespace tusk::sql::ingest {
 namespace {
 
-constexpr int kMostThreads = 512;  // for single calls, which wait for the disks
+constexpr int kMaxThreads = 512;  // for single calls, which wait for the disks
 constexpr std::chrono::seconds kStopPatience{5};
 
 // Where SQL asks who somebody is, so does this.
@@ -65,7 +65,7 @@ class RunningServer final : public Server {
               options.user = user;
               return dfs::FileSystem::Connect(options);
             },
-            figures_),
+            metrics_),
         service_(tables_, secret) {}
 
   ~RunningServer() override {
@@ -89,7 +89,7 @@ class RunningServer final : public Server {
     grpc::ServerBuilder builder;
     builder.AddListeningPort(config_.Get(kIngestAddress), credentials).RegisterService(&service_);
     builder.SetMaxReceiveMessageSize(2 * kMaxRequestBytes);  // so that one that is too large hears how large it may be
-    builder.SetResourceQuota(grpc::ResourceQuota().SetMaxThreads(kMostThreads));
+    builder.SetResourceQuota(grpc::ResourceQuota().SetMaxThreads(kMaxThreads));
     builder.SetSyncServerOption(grpc::ServerBuilder::MAX_POLLERS, 16);
     builder.AddChannelArgument(GRPC_ARG_ALLOW_REUSEPORT, 0);
     builder.AddChannelArgument(GRPC_ARG_KEEPALIVE_PERMIT_WITHOUT_CALLS, 1);
@@ -97,10 +97,10 @@ class RunningServer final : public Server {
     queue_ = builder.AddCompletionQueue();
     server_ = builder.BuildAndStart();
     if (!server_) return InvalidArgument("cannot serve at " + config_.Get(kIngestAddress) + "; gRPC says above why");
-    calls_.emplace(service_, *queue_, tables_, figures_, static_cast<size_t>(config_.Get(kIngestConnections)));
+    calls_.emplace(service_, *queue_, tables_, metrics_, static_cast<size_t>(config_.Get(kIngestConnections)));
     sweeper_ = std::jthread([this](const std::stop_token& stop) { Sweep(stop); });
 
-    http::AddDaemonPagesForUsers(http_, {.title = "Ingest", .metrics = &figures_.metrics},
+    http::AddDaemonPagesForUsers(http_, {.title = "Ingest", .metrics = &metrics_.registry},
                                  [this](const std::string& reader) { return StatusJson(reader); });
     http::AddMonitoringTargets(http_, [this, pages] {
       return std::vector<http::MonitoringTarget>{{.job = "ingest", .pages = {pages.host, http_.port()}}};
@@ -126,10 +126,10 @@ class RunningServer final : public Server {
     const bool sees_all = reader.empty() || reader == LoginName();
     const auto whole = [](const auto& figure) { return static_cast<uint64_t>(figure.Value()); };
     return JsonObject([&](JsonWriter& json) {
-      json.Add("service", "ingest", "address", config_.Get(kIngestAddress), "connections", whole(figures_.connections));
-      json.Add("rows", whole(figures_.rows), "written_bytes", whole(figures_.bytes), "dead_letters",
-               whole(figures_.dead_letters));
-      json.Add("refused_appends", whole(figures_.refused), "backlog_bytes", whole(figures_.backlog_bytes));
+      json.Add("service", "ingest", "address", config_.Get(kIngestAddress), "connections", whole(metrics_.connections));
+      json.Add("rows", whole(metrics_.rows), "written_bytes", whole(metrics_.bytes), "dead_letters",
+               whole(metrics_.dead_letters));
+      json.Add("refused_appends", whole(metrics_.refused), "backlog_bytes", whole(metrics_.backlog_bytes));
       json.Array("tables", [&] {
         for (const auto& [key, table] : tables_.All()) {
           const auto& [folder, owner] = key;
@@ -143,7 +143,7 @@ class RunningServer final : public Server {
   }
 
   const config::Config config_;
-  Figures figures_;
+  IngestMetrics metrics_;
   Tables tables_;
   Service service_;
   std::unique_ptr<grpc::ServerCompletionQueue> queue_;

@@ -8,7 +8,7 @@ namespace tusk::sql::ingest {
 namespace {
 
 constexpr const char* kLocation = "tusk";  // Java's library shares connections by it, and wants one
-constexpr int kMostCommitted = 100'000;
+constexpr int kMaxCommitted = 100'000;
 
 std::string HeaderOf(const grpc::ServerContext& call, const char* name) {
   const auto found = call.client_metadata().find(name);
@@ -119,8 +119,8 @@ grpc::Status Service::FlushRows(grpc::ServerContext* call, const api::FlushRowsR
 
 grpc::Status Service::BatchCommitWriteStreams(grpc::ServerContext* call, const api::BatchCommitWriteStreamsRequest* request,
                                               api::BatchCommitWriteStreamsResponse* reply) {
-  if (request->write_streams().empty() || request->write_streams_size() > kMostCommitted)
-    return ToGrpc({.message = "A commit takes 1 to " + std::to_string(kMostCommitted) + " write_streams."}, request->parent());
+  if (request->write_streams().empty() || request->write_streams_size() > kMaxCommitted)
+    return ToGrpc({.message = "A commit takes 1 to " + std::to_string(kMaxCommitted) + " write_streams."}, request->parent());
   const auto table = ParseTablePath(request->parent());
   Commit commit;
   std::map<StreamId, std::string_view> names;

@@ -15,7 +15,7 @@ using rowlog::Stream;
 
 // An extent may have frames of others in it, which are read in vain, and so stay few.
 constexpr rowlog::Position kWidestGap = 4 * kMiB;
-constexpr size_t kMostExtents = 128;
+constexpr size_t kMaxExtents = 128;
 
 bool IsActive(const Stream& stream) { return stream.type == StreamType::kPending ? stream.committed_ms == 0 : !stream.finalized; }
 
@@ -31,7 +31,7 @@ void NoteFrame(rowlog::Position frame, Stream* stream) {
   auto& extents = stream->extents;
   // One that a flush has reached into grows no more, or each flush would read it from its beginning.
   const bool goes_on = !extents.empty() && frame - extents.back().last <= kWidestGap && extents.back().offset >= stream->visible;
-  if (goes_on || extents.size() >= kMostExtents) {
+  if (goes_on || extents.size() >= kMaxExtents) {
     extents.back().last = frame;
   } else {
     extents.push_back({frame, frame, stream->end});
@@ -69,7 +69,7 @@ Streams::Decision Streams::Decide(const Request& request, int64_t now_ms) const 
 }
 
 Streams::Decision Streams::On(const Create& create, int64_t now_ms) const {
-  if (active_ >= most_active_) {
+  if (active_ >= max_active_) {
     return Refused({Refusal::Kind::kFailedPrecondition,
                     "The table has " + std::to_string(active_) +
                         " active streams, as many as ingest.max_streams allows; commit PENDING ones, finalize others."});
@@ -202,7 +202,7 @@ void Streams::ForgetUnusedSince(int64_t time_ms) {
     if (!IsActive(stream)) ended_ms.push_back(stream.used_ms);
   }
   std::ranges::sort(ended_ms, std::greater());
-  const int64_t too_old_ms = ended_ms.size() > kMostEnded ? ended_ms[kMostEnded] : INT64_MIN;
+  const int64_t too_old_ms = ended_ms.size() > kMaxEnded ? ended_ms[kMaxEnded] : INT64_MIN;
   ForgetIf([&](const Stream& stream) { return stream.used_ms < time_ms || (!IsActive(stream) && stream.used_ms <= too_old_ms); });
 }
 

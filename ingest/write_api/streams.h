@@ -52,9 +52,9 @@ struct Answer {
 
 class Streams {
  public:
-  static constexpr size_t kMostEnded = 100'000;  // that are remembered, for clients that repeat a request
+  static constexpr size_t kMaxEnded = 100'000;  // that are remembered, for clients that repeat a request
 
-  explicit Streams(size_t most_active) : most_active_(most_active) {}
+  explicit Streams(size_t max_active) : max_active_(max_active) {}
 
   struct Decision {
     Answer answer;
@@ -85,7 +85,7 @@ class Streams {
   template <class Condition>
   void ForgetIf(const Condition& condition);
 
-  size_t most_active_;
+  size_t max_active_;
   size_t active_ = 0;
   std::map<StreamId, rowlog::Stream> streams_;
 };

@@ -30,7 +30,7 @@ Result<catalog::Relation> FindTable(const std::shared_ptr<dfs::FileSystem>& file
 
 }  // namespace
 
-Tables::Tables(const config::Config& config, dfs::Users::Connect connect, Figures& figures)
+Tables::Tables(const config::Config& config, dfs::Users::Connect connect, IngestMetrics& metrics)
     : config_(config),
       table_rate_(config.Get(kIngestTableRate)),
       user_rate_(config.Get(kIngestUserRate)),
@@ -38,13 +38,13 @@ Tables::Tables(const config::Config& config, dfs::Users::Connect connect, Figure
       backlog_bytes_(config.Get(kIngestBacklog)),
       users_(std::move(connect)),
       engines_(config.Get(kWarehouse)),
-      movers_({.name = "move", .threads = std::max(2u, std::thread::hardware_concurrency() / 2), .queue_limit = 1 << 20}),
-      seams_{engines_, movers_, figures, config.Get(kIngestMoveInterval), config.Get(kAutovacuum)} {}
+      flush_pool_({.name = "move", .threads = std::max(2u, std::thread::hardware_concurrency() / 2), .queue_limit = 1 << 20}),
+      dependencies_{engines_, flush_pool_, metrics, config.Get(kIngestMoveInterval), config.Get(kAutovacuum)} {}
 
 Tables::~Tables() {
   for (const auto& [key, table] : open_) table->Stop();
   for (const auto& [key, table] : open_) table->Wait();
-  movers_.Stop();
+  flush_pool_.Stop();
 }
 
 Result<std::shared_ptr<OpenTable>> Tables::Find(const std::string& user, const TablePath& path) {
@@ -61,11 +61,13 @@ Result<std::shared_ptr<OpenTable>> Tables::Find(const std::string& user, const T
   std::shared_ptr<OpenTable>& open = open_[{table.folder, table.owner}];
   if (!open) {
     tables::CheckpointFormat format = engines_.Checkpoints(owners);
-    format.later = [this, owners](std::function<void()> work) { movers_.Submit([owners, work = std::move(work)] { work(); }); };
+    format.later = [this, owners](std::function<void()> work) {
+      flush_pool_.Submit([owners, work = std::move(work)] { work(); });
+    };
     open = std::make_shared<OpenTable>(
         LogWriter::Options{table.folder, table.owner, owners, std::move(format), static_cast<size_t>(config_.Get(kIngestStreams)),
                            config_.Get(kIngestStreamExpiry)},
-        seams_);
+        dependencies_);
   }
   return open;
 }
@@ -73,12 +75,12 @@ Result<std::shared_ptr<OpenTable>> Tables::Find(const std::string& user, const T
 std::optional<Refusal> Tables::Admit(const std::string& user, const std::string& folder, const OpenTable::Facts& facts,
                                      uint64_t bytes) {
   if (facts.waiting_bytes > memory_bytes_ / 2 || waiting_bytes_ > memory_bytes_)
-    return TooMuch("as many rows as ingest.memory allows wait for the disks", kMemoryWait);
+    return QuotaExceeded("as many rows as ingest.memory allows wait for the disks", kMemoryWait);
   if (facts.backlog_bytes > backlog_bytes_) {
-    return TooMuch(FormatBytes(facts.backlog_bytes) +
-                       " bytes of the table's rows wait to be moved into Parquet, more than ingest.backlog" +
-                       (facts.problem.empty() ? "" : " (" + facts.problem + ")"),
-                   kBacklogWait);
+    return QuotaExceeded(FormatBytes(facts.backlog_bytes) +
+                             " bytes of the table's rows wait to be moved into Parquet, more than ingest.backlog" +
+                             (facts.problem.empty() ? "" : " (" + facts.problem + ")"),
+                         kBacklogWait);
   }
   if (const uint64_t rate = facts.schema->bytes_per_second > 0 ? facts.schema->bytes_per_second : table_rate_;
       rate > 0 || user_rate_ > 0) {

@@ -17,7 +17,7 @@ namespace tusk::sql::ingest {
 
 class Tables {
  public:
-  Tables(const config::Config& config, dfs::Users::Connect connect, Figures& figures);
+  Tables(const config::Config& config, dfs::Users::Connect connect, IngestMetrics& metrics);
   ~Tables();
 
   // Asks the DFS. kNotFound; kPermissionDenied: the user may not insert into it.
@@ -28,15 +28,15 @@ class Tables {
 
   void ForgetUnused();
   std::map<std::pair<std::string, std::string>, OpenTable::Facts> All();  // by folder and owner
-  Engines& engines() { return engines_; }
+  EnginePool& engines() { return engines_; }
 
  private:
   const config::Config config_;
   const uint64_t table_rate_, user_rate_, memory_bytes_, backlog_bytes_;
   dfs::Users users_;
-  Engines engines_;
-  WorkerPool movers_;
-  const OpenTable::Seams seams_;
+  EnginePool engines_;
+  WorkerPool flush_pool_;
+  const OpenTable::Dependencies dependencies_;
   std::atomic<uint64_t> waiting_bytes_{0};
 
   std::mutex mutex_;

@@ -44,16 +44,16 @@ struct KeyValueInput {
   }
 };
 
-// Each file is one record, of at most kMostBytes: Map(std::string_view path, std::string_view bytes, Out&).
-template <uint64_t kMostBytes = uint64_t{256} << 20>
+// Each file is one record, of at most kMaxBytes: Map(std::string_view path, std::string_view bytes, Out&).
+template <uint64_t kMaxBytes = uint64_t{256} << 20>
 struct WholeFileInput {
-  static_assert(kMostBytes <= uint64_t{1} << 40, "WholeFileInput<bytes of the largest file>: it has to fit into memory");
+  static_assert(kMaxBytes <= uint64_t{1} << 40, "WholeFileInput<bytes of the largest file>: it has to fit into memory");
   using Key = std::string_view;
   static constexpr bool kPairs = true;
   static constexpr InputTraits kTraits{.uncut = true};
   using Reader = WholeFileReader;
   static Reader Make(dfs::FileSystem& fs, const InputSplit& split, TaskProgress& progress) {
-    return {fs, split, progress, kMostBytes};
+    return {fs, split, progress, kMaxBytes};
   }
 };
 

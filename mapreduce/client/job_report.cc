@@ -15,8 +15,8 @@ namespace {
 
 constexpr double kReduceShare = 0.5;  // of the work, of a job with reducers
 constexpr std::chrono::seconds kPaceWindow{20};
-constexpr std::chrono::milliseconds kLeastSeen{500};
-constexpr double kLeastShare = 0.01;  // less says nothing about the rest
+constexpr std::chrono::milliseconds kMinSeen{500};
+constexpr double kMinShare = 0.01;  // less says nothing about the rest
 
 double Overall(const JobStatus& status) {
   if (status.reduces == 0) return status.map_progress;
@@ -40,12 +40,12 @@ Pace PaceMeter::pace() const {
   if (samples_.empty()) return {};
   const Sample &first = samples_.front(), &last = samples_.back();
   const double millis = static_cast<double>((last.at - first.at).count());
-  if (last.at - first.at < kLeastSeen) return {};
+  if (last.at - first.at < kMinSeen) return {};
   Pace pace;
   // An output that was lost takes its map's progress back.
   pace.bytes_per_second = std::max(0.0, (last.bytes - first.bytes) * 1000 / millis);
   const double done = last.share - first.share;
-  if (done >= kLeastShare && last.share < 1) {
+  if (done >= kMinShare && last.share < 1) {
     pace.left = std::chrono::milliseconds(static_cast<int64_t>(millis * (1 - last.share) / done));
   }
   return pace;

@@ -21,14 +21,14 @@ tusk_library(mapreduce_datastream_core
     checkpoint/output_files.cc
     checkpoint/pending_output.cc
     checkpoint/progress_log.cc
-    checkpoint/record_hunt.cc
+    checkpoint/poison_isolation.cc
     checkpoint/savepoint.cc
     checkpoint/snapshot_names.cc
     checkpoint/state_image.cc
     connectors/kafka_message.cc
     connectors/kafka_positions.cc
-    operators/mark_merger.cc
-    operators/own_splits.cc
+    operators/watermark_merger.cc
+    operators/assigned_splits.cc
     operators/program_node.cc
     operators/timers.cc
     operators/window_shape.cc
@@ -48,7 +48,7 @@ if(TARGET PkgConfig::rdkafka)
     list(PREPEND client $<BUILD_INTERFACE:${TUSK_ARCHIVE_rdkafka}> $<BUILD_INTERFACE:${TUSK_SASL}>)
   endif()
   tusk_library(mapreduce_datastream_kafka
-    SOURCES connectors/kafka_client.cc connectors/kafka_partition.cc connectors/kafka_receiver.cc connectors/kafka_source.cc connectors/kafka_writer.cc
+    SOURCES connectors/kafka_client.cc connectors/kafka_partition.cc connectors/kafka_sink.cc connectors/kafka_source.cc connectors/kafka_writer.cc
     DEPS tusk::mapreduce_datastream_core ${client})
 else()
   tusk_library(mapreduce_datastream_kafka SOURCES connectors/kafka_absent.cc DEPS tusk::mapreduce_datastream_core)
@@ -59,7 +59,7 @@ tusk_library(mapreduce_datastream
   SOURCES
     connectors/folder_source.cc
     connectors/program_files.cc
-    connectors/receivers.cc
+    connectors/sinks.cc
     connectors/socket_source.cc
     distributed/background_snapshot.cc
     distributed/cluster_group.cc
@@ -68,7 +68,7 @@ tusk_library(mapreduce_datastream
     distributed/member_link.cc
     distributed/mesh.cc
     distributed/worker.cc
-    program/control.cc
+    program/status_server.cc
     program/main.cc
     program/serve.cc
     program/stream_program.cc

@@ -17,7 +17,7 @@
 
 namespace tusk::stream {
 
-// Results of a function with state, and its further outputs by their type.
+// Results of a function with state, and its side outputs by their type.
 template <class Node>
 class Processed : public Stream<typename Node::Output> {
  public:

@@ -18,15 +18,15 @@
 
 namespace tusk::stream {
 
-class Receiving;  // runtime/driver.h
+class ExternalSink;  // runtime/driver.h
 
 // What is to be done with the bytes; who does it, and what it wants to know: publish/.
 struct OutputSpec {
   std::string kind;  // "files", "http", "kafka", "stdout", "none"
   std::map<std::string, std::string> options{};
-  bool records = false;  // each record counted (varint length before it), for receivers that take them one by one
+  bool records = false;  // each record counted (varint length before it), for sinks that take them one by one
   // Of a kind that not all programs have: who takes it. `stream`: a name that no other stream has.
-  Result<std::unique_ptr<Receiving>> (*make)(const OutputSpec& spec, const std::string& stream) = nullptr;
+  Result<std::unique_ptr<ExternalSink>> (*make)(const OutputSpec& spec, const std::string& stream) = nullptr;
   bool operator==(const OutputSpec&) const = default;
   // An output that keeps more than a record's text has a form of its own, around the program's.
   template <class Append>

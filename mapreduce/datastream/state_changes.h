@@ -1,6 +1,6 @@
 // What a batch has changed in the state of one task, as bytes: the part of a commit by which another task goes on.
 //
-// An entry belongs to an operator, and in it to a section (the start of a window's piece, or 0), a key group and a key. Sections are dropped as a whole.
+// An entry belongs to an operator, and in it to a section (the start of a window's slice, or 0), a key group and a key. Sections are dropped as a whole.
 //   Put      0 node section group key value
 //   Remove   1 node section group key
 //   Drop     2 node section first-group last-group

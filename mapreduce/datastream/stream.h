@@ -3,7 +3,7 @@
 //   void Pipeline(stream::Environment& env) {
 //     auto events = env.From(LinesOf(env, "/logs/events"))
 //                       .FlatMap<Event>(ParseEvent)
-//                       .WithTimestamps([](const Event& event) { return event.at; }, BoundedDisorder{5s});
+//                       .WithTimestamps([](const Event& event) { return event.at; }, BoundedOutOfOrderness{5s});
 //     events.KeyBy([](const Event& event) { return event.user; })
 //         .Window(Tumbling{.size = 1min})
 //         .Aggregate(Count())
@@ -69,7 +69,7 @@ class Stream {
 
   // Event times, and how far the stream is by them.
   template <class F>
-  Stream<T> WithTimestamps(F time_of, BoundedDisorder disorder = {}) const {
+  Stream<T> WithTimestamps(F time_of, BoundedOutOfOrderness disorder = {}) const {
     const Origin<T> end = End();
     if (end.level > 0)
       end.graph->Refuse(

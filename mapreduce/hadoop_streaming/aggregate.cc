@@ -127,7 +127,7 @@ class Histogram final : public Aggregate {
 
 }  // namespace
 
-Result<std::unique_ptr<Aggregate>> Aggregate::Of(std::string_view key, uint64_t most_values) {
+Result<std::unique_ptr<Aggregate>> Aggregate::Of(std::string_view key, uint64_t max_values) {
   using Least = std::numeric_limits<int64_t>;
   using Made = std::unique_ptr<Aggregate>;
   const std::string name = text::ToLower(key.substr(0, std::min(key.find(':'), key.size())));
@@ -138,7 +138,7 @@ Result<std::unique_ptr<Aggregate>> Aggregate::Of(std::string_view key, uint64_t 
     if (name == "longvaluemin") return Made(new FoldedNumber<int64_t, SmallerOf>(Least::max()));
     if (name == "stringvaluemax") return Made(new ExtremeText(true));
     if (name == "stringvaluemin") return Made(new ExtremeText(false));
-    if (name == "uniqvaluecount") return Made(new DifferentValues(most_values));
+    if (name == "uniqvaluecount") return Made(new DifferentValues(max_values));
     if (name == "valuehistogram") return Made(new Histogram());
   }
   return InvalidArgument("the key \"" + std::string(key.substr(0, 100)) +

@@ -21,8 +21,8 @@ namespace tusk::mr {
 
 class Aggregate {
  public:
-  // `most_values`: UniqValueCount counts no further.
-  static Result<std::unique_ptr<Aggregate>> Of(std::string_view key, uint64_t most_values = UINT64_MAX);
+  // `max_values`: UniqValueCount counts no further.
+  static Result<std::unique_ptr<Aggregate>> Of(std::string_view key, uint64_t max_values = UINT64_MAX);
   // `word` of "LongValueSum:word".
   static std::string_view NameOf(std::string_view key) { return key.substr(key.find(':') + 1); }
 

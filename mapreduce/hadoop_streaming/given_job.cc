@@ -41,7 +41,7 @@ constexpr TextOption kSeparators[] = {
 constexpr TextOption kFieldCounts[] = {
     {"stream.num.map.output.key.fields", streaming::kKeyFields},
     {"stream.num.reduce.output.key.fields", streaming::kOutputKeyFields},
-    {"mapreduce.aggregate.max.num.unique.values", streaming::kMostValues},
+    {"mapreduce.aggregate.max.num.unique.values", streaming::kMaxValues},
     {"mapreduce.map.maxattempts", kMapAttemptsArgument},
     {"mapreduce.reduce.maxattempts", kReduceAttemptsArgument},
 };

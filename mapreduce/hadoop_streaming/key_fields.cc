@@ -31,11 +31,11 @@ bool TakeNumber(std::string_view& text, uint32_t least, uint32_t* number) {
 }
 
 // FIELD[.CHARACTER][nr]
-bool TakePosition(std::string_view& text, uint32_t least_char, uint32_t* field, uint32_t* character) {
+bool TakePosition(std::string_view& text, uint32_t min_char, uint32_t* field, uint32_t* character) {
   if (!TakeNumber(text, 1, field)) return false;
   if (!text.starts_with('.')) return true;
   text.remove_prefix(1);
-  return TakeNumber(text, least_char, character);
+  return TakeNumber(text, min_char, character);
 }
 
 void AppendText(std::string_view text, std::string* out) {

@@ -32,7 +32,7 @@ Status Stage::Begin(uint64_t input_length, KeyEnd keys) {
   keys_ = std::move(keys);
   aggregates_ = command == streaming::kAggregate;
   if (aggregates_) {
-    TUSK_ASSIGN(most_values_, context_.GetInteger(streaming::kMostValues, std::numeric_limits<int64_t>::max()));
+    TUSK_ASSIGN(max_values_, context_.GetInteger(streaming::kMaxValues, std::numeric_limits<int64_t>::max()));
     return OkStatus();
   }
   return command.empty() ? OkStatus() : StartProgram(command, input_length);
@@ -75,7 +75,7 @@ Status Stage::AddToAggregate(Line line) {
   const CutLine cut = Cut(line, keys_);
   if (aggregate_ == nullptr || cut.key != key_) {
     TUSK_TRY(EndAggregate());
-    TUSK_ASSIGN(aggregate_, Aggregate::Of(cut.key, static_cast<uint64_t>(most_values_)));
+    TUSK_ASSIGN(aggregate_, Aggregate::Of(cut.key, static_cast<uint64_t>(max_values_)));
     key_ = cut.key;
   }
   return aggregate_->Add(cut.value).WithContext("cannot aggregate the values of " + key_);

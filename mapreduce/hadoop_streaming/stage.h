@@ -43,7 +43,7 @@ class Stage {
   const UseLine use_;
   std::unique_ptr<FilterProcess> process_;
   bool aggregates_ = false;
-  int64_t most_values_ = 0;
+  int64_t max_values_ = 0;
   KeyEnd keys_;
   std::string key_;  // of the aggregate
   std::unique_ptr<Aggregate> aggregate_;

@@ -16,9 +16,9 @@ namespace tusk::mr {
 namespace streaming {
 inline constexpr std::string_view kMapper = "mapper", kReducer = "reducer", kCombiner = "combiner";  // empty: lines as they are
 inline constexpr std::string_view kAggregate = "aggregate";                                          // instead of a program
-inline constexpr std::string_view kMostValues = "most-values";  // that its UniqValueCount counts
-inline constexpr std::string_view kAnyExit = "any-exit";        // "true": a program may end with any exit code
-inline constexpr std::string_view kReportPrefix = "reporter";   // of lines on standard error that are for counters
+inline constexpr std::string_view kMaxValues = "most-values";  // that its UniqValueCount counts
+inline constexpr std::string_view kAnyExit = "any-exit";       // "true": a program may end with any exit code
+inline constexpr std::string_view kReportPrefix = "reporter";  // of lines on standard error that are for counters
 inline constexpr std::string_view kFiles = "files";  // NAME/PATH: the file or directory /PATH of the DFS, brought to each task
 inline constexpr std::string_view kArchives = "archives";                 // the same, unpacked into the directory NAME
 inline constexpr std::string_view kEnvironment = "environment";           // NAME=VALUE

@@ -14,7 +14,7 @@
 namespace tusk::mr {
 namespace {
 
-constexpr size_t kMostReportBytes = 1024;
+constexpr size_t kMaxReportBytes = 1024;
 
 // A handler can use nothing that must be allocated.
 std::array<char, PATH_MAX> crash_path{};
@@ -23,7 +23,7 @@ std::array<char, 64 << 10> handler_stack{};  // of its own: the crash may be a s
 void Report(int) {
   const RecordPlace* place = RecordPlace::current;
   if (place == nullptr) return;
-  std::array<char, kMostReportBytes> text{};
+  std::array<char, kMaxReportBytes> text{};
   place->Write(text.data(), text.size());
   const int fd = ::open(crash_path.data(), O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0644);
   if (fd < 0) return;
@@ -51,7 +51,7 @@ void ReportCrashes(const std::string& directory) {
 
 std::string TakeCrashReport(const std::string& directory) {
   const std::string path = storage::JoinPath(directory, kCrashFile);
-  const auto text = storage::ReadFile(storage::Disk::Posix(), path, kMostReportBytes);
+  const auto text = storage::ReadFile(storage::Disk::Posix(), path, kMaxReportBytes);
   if (!text.ok()) return "";
   ::unlink(path.c_str());
   return *text;

@@ -35,7 +35,7 @@ bool LineReader::PassRecord() {
       cursor_ += end->next;
       return true;
     }
-    cursor_ = filled_ - std::min(text.size(), split_.record_end.most_bytes() - 1);
+    cursor_ = filled_ - std::min(text.size(), split_.record_end.max_bytes() - 1);
     if (at_end_ || OffsetOf(cursor_) >= source_->end()) return false;
     if (!Refill() && !status_.ok()) return false;
   }

@@ -9,7 +9,7 @@
 namespace tusk::mr {
 namespace {
 
-constexpr size_t kMostHosts = 3;  // of a split of files from many
+constexpr size_t kMaxHosts = 3;  // of a split of files from many
 
 uint64_t CostOf(const InputSplit& file) { return file.length + kOpenBytes; }
 
@@ -33,7 +33,7 @@ std::vector<std::string> HostsOf(const Pile& pile, const std::string& host) {
   std::stable_sort(hosts.begin(), hosts.end(), [&](const std::string& a, const std::string& b) {
     return std::pair(bytes[a], a == host) > std::pair(bytes[b], b == host);
   });
-  hosts.resize(std::min(hosts.size(), kMostHosts));
+  hosts.resize(std::min(hosts.size(), kMaxHosts));
   return hosts;
 }
 
@@ -52,13 +52,13 @@ InputSplit SplitOf(const Pile& pile, const std::string& host) {
 
 }  // namespace
 
-std::vector<InputSplit> PackSplits(const std::vector<InputSplit>& files, uint64_t most_bytes) {
+std::vector<InputSplit> PackSplits(const std::vector<InputSplit>& files, uint64_t max_bytes) {
   std::vector<InputSplit> splits;
   std::map<std::string, uint64_t> given;
   std::map<std::string, Pile> piles;
   // A pile that would become too high is a split.
   const auto add = [&](const std::string& host, Pile& pile, const InputSplit& file) {
-    if (!pile.files.empty() && pile.cost + CostOf(file) > most_bytes) {
+    if (!pile.files.empty() && pile.cost + CostOf(file) > max_bytes) {
       splits.push_back(SplitOf(pile, host));
       pile = {};
     }
@@ -74,7 +74,7 @@ std::vector<InputSplit> PackSplits(const std::vector<InputSplit>& files, uint64_
   }
   Pile rest;
   for (const auto& [host, pile] : piles) {
-    if (pile.cost > most_bytes / 2) {
+    if (pile.cost > max_bytes / 2) {
       splits.push_back(SplitOf(pile, host));
     } else {
       for (const InputSplit* file : pile.files) add("", rest, *file);

@@ -14,8 +14,8 @@ namespace tusk::mr {
 // To open a file takes about as long as to read so many bytes.
 inline constexpr uint64_t kOpenBytes = 64 << 10;
 
-// `files`: splits of a whole file each. Splits of at most `most_bytes`, counting kOpenBytes for each file; a larger file is
+// `files`: splits of a whole file each. Splits of at most `max_bytes`, counting kOpenBytes for each file; a larger file is
 // alone.
-std::vector<InputSplit> PackSplits(const std::vector<InputSplit>& files, uint64_t most_bytes);
+std::vector<InputSplit> PackSplits(const std::vector<InputSplit>& files, uint64_t max_bytes);
 
 }  // namespace tusk::mr

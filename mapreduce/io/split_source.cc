@@ -15,7 +15,7 @@ constexpr size_t kTailBytes = 64 << 10;         // read at a time behind the end
 constexpr size_t kCompressedBytes = 256 << 10;  // read at a time
 constexpr uint64_t kExpectedRatio = 8;          // of text to compressed bytes, at most
 constexpr uint64_t kLookBackBytes = 4 << 10;    // at first, for where a delimiter begins
-constexpr uint64_t kMostLookBackBytes = 16 << 20;
+constexpr uint64_t kMaxLookBackBytes = 16 << 20;
 // Reads end at a multiple of this: one that ends within a chunk of the DFS has all of it read and checked, and so has the next.
 constexpr uint64_t kChunkBorder = 16 << 10;
 
@@ -67,7 +67,7 @@ class PlainSource final : public SplitSource {
  private:
   Status GoBackToSafeBegin() {
     std::string text;
-    for (uint64_t before = kLookBackBytes; before <= kMostLookBackBytes; before *= 16) {
+    for (uint64_t before = kLookBackBytes; before <= kMaxLookBackBytes; before *= 16) {
       if (before >= position_) {
         position_ = 0;
         return OkStatus();
@@ -85,7 +85,7 @@ class PlainSource final : public SplitSource {
       }
     }
     return ResourceExhausted("the input " + split_.path + " has nothing but record delimiters in the " +
-                             std::to_string(kMostLookBackBytes) + " bytes before offset " + std::to_string(split_.offset) +
+                             std::to_string(kMaxLookBackBytes) + " bytes before offset " + std::to_string(split_.offset) +
                              ": where one begins cannot be told there; take another delimiter");
   }
 

@@ -18,12 +18,12 @@ Status WholeFileReader::ReadAll() {
   for (size_t size = 0;;) {
     if (progress_.killed()) return Cancelled("the attempt was told to stop");
     // One byte more than the file should have: its end shows without another round.
-    if (size == bytes_.size()) bytes_.resize(std::min(std::max(2 * size, source->expected_bytes() + 1), most_bytes_ + 1));
+    if (size == bytes_.size()) bytes_.resize(std::min(std::max(2 * size, source->expected_bytes() + 1), max_bytes_ + 1));
     TUSK_ASSIGN(const size_t read, source->Read(std::as_writable_bytes(std::span(bytes_).subspan(size))));
     progress_.Set(source->fraction());
     size += read;
-    if (size > most_bytes_) {
-      return ResourceExhausted("the input " + split_.path + " has more than " + std::to_string(most_bytes_) +
+    if (size > max_bytes_) {
+      return ResourceExhausted("the input " + split_.path + " has more than " + std::to_string(max_bytes_) +
                                " bytes, the limit of the job's WholeFileInput for a file that is one record; raise it, or read "
                                "the file in smaller records");
     }

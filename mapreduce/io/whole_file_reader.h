@@ -1,6 +1,6 @@
 // A file as one record: its path and all its bytes, decompressed where its name says that it is compressed.
 //
-// Errors: Next answers false and status() tells: kResourceExhausted for a file of more than `most_bytes`, else as SplitSource.
+// Errors: Next answers false and status() tells: kResourceExhausted for a file of more than `max_bytes`, else as SplitSource.
 // Thread: one.
 #pragma once
 
@@ -14,8 +14,8 @@ namespace tusk::mr {
 
 class WholeFileReader {
  public:
-  WholeFileReader(dfs::FileSystem& fs, const InputSplit& split, TaskProgress& progress, uint64_t most_bytes)
-      : fs_(fs), split_(split), progress_(progress), most_bytes_(most_bytes) {}
+  WholeFileReader(dfs::FileSystem& fs, const InputSplit& split, TaskProgress& progress, uint64_t max_bytes)
+      : fs_(fs), split_(split), progress_(progress), max_bytes_(max_bytes) {}
 
   bool Next();
   // For Map(std::string_view path, std::string_view bytes, Out&).
@@ -33,7 +33,7 @@ class WholeFileReader {
   dfs::FileSystem& fs_;
   const InputSplit split_;
   TaskProgress& progress_;
-  const uint64_t most_bytes_;
+  const uint64_t max_bytes_;
   std::string bytes_;
   uint64_t records_ = 0;
   Status status_;

@@ -63,10 +63,10 @@ class Places {
 // The bytes of a stage's output for each of its partitions; none while maps are missing, or where adding them up would hold up
 // the loop.
 std::vector<uint64_t> BytesOfPartitions(const Job& job, size_t stage) {
-  constexpr size_t kMostSums = 20'000'000;
+  constexpr size_t kMaxSums = 20'000'000;
   const size_t partitions = stage < job.spec.inner_reducers.size() ? job.spec.inner_reducers[stage] : job.spec.reducers;
   const MapRange maps = MapsOfStage(job.spec.splits, stage);
-  if (!job.IsStageDone(stage) || maps.size() * partitions > kMostSums) return {};
+  if (!job.IsStageDone(stage) || maps.size() * partitions > kMaxSums) return {};
   std::vector<uint64_t> bytes(partitions);
   for (uint32_t map = maps.begin; map < maps.end; ++map) {
     const std::vector<uint64_t>& its = job.maps[map].output.partition_bytes;

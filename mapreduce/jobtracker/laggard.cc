@@ -7,7 +7,7 @@ namespace {
 
 constexpr size_t kEnoughDone = 3;
 constexpr int64_t kTimesUsual = 2;
-constexpr int64_t kLeastRunningMs = 3000;  // nobody looks for the reason of less
+constexpr int64_t kMinRunningMs = 3000;  // nobody looks for the reason of less
 
 // 0: unknown.
 int64_t UsualMillis(const std::vector<TaskState>& tasks) {
@@ -33,7 +33,7 @@ std::optional<Laggard> FindLaggard(const Job& job, const RunningAttempts& runnin
     const RunningAttempt& attempt = *running.Find(id);
     const int64_t its_usual = usual[id.task.kind == TaskKind::kMap ? 0 : 1];
     const int64_t running_ms = now_ms - attempt.started_ms;
-    if (its_usual == 0 || running_ms < std::max(kLeastRunningMs, kTimesUsual * its_usual)) continue;
+    if (its_usual == 0 || running_ms < std::max(kMinRunningMs, kTimesUsual * its_usual)) continue;
     // The one that ends last, at the pace it had so far.
     const double progress = std::clamp(static_cast<double>(attempt.progress), 0.001, 1.0);
     const double left = static_cast<double>(running_ms) * (1 - progress) / progress;

@@ -9,7 +9,7 @@
 namespace tusk::mr::jobtracker {
 namespace {
 
-constexpr size_t kMostJobs = 500;  // newest
+constexpr size_t kMaxJobs = 500;  // newest
 
 void AddJob(const Engine& engine, const Job& job, const Viewer& viewer, JsonWriter& json) {
   const auto percent = [&](TaskKind kind) { return static_cast<int64_t>(100 * engine.ProgressOf(job, kind)); };
@@ -38,7 +38,7 @@ std::string StatusJson(const Engine& engine, int64_t wall_ms, const Viewer& view
     json.Add("service", "jobtracker", "epoch", engine.epoch(), "waiting_for_trackers", engine.waiting_for_trackers());
     json.Array("jobs", [&] {
       size_t count = 0;
-      for (auto at = engine.table().by_age().rbegin(); at != engine.table().by_age().rend() && count < kMostJobs; ++at, ++count) {
+      for (auto at = engine.table().by_age().rbegin(); at != engine.table().by_age().rend() && count < kMaxJobs; ++at, ++count) {
         json.Object([&] { AddJob(engine, *at->second, viewer, json); });
       }
     });
@@ -61,7 +61,7 @@ JobListing ListJobs(const Engine& engine, int64_t wall_ms) {
   listing.now_ms = wall_ms;
   listing.waiting_for_trackers = engine.waiting_for_trackers();
   const auto& jobs = engine.table().by_age();
-  for (auto at = jobs.rbegin(); at != jobs.rend() && listing.jobs.size() < kMostJobs; ++at) {
+  for (auto at = jobs.rbegin(); at != jobs.rend() && listing.jobs.size() < kMaxJobs; ++at) {
     const Job& job = *at->second;
     listing.jobs.push_back({SummaryOf(engine, job), engine.ProgressOf(job, TaskKind::kMap),
                             engine.ProgressOf(job, TaskKind::kReduce),

@@ -21,8 +21,8 @@ namespace {
 constexpr uint32_t kLongestWaitMs = 60'000;
 // So many ids are skipped at most when other users have created directories with their names.
 constexpr int kMaxSkippedJobIds = 1000;
-constexpr unsigned kMostEvents = 4096;
-constexpr size_t kMostRecordBytes = 60 << 20;  // of one message, with room for its frame
+constexpr unsigned kMaxEvents = 4096;
+constexpr size_t kMaxRecordMessageBytes = 60 << 20;  // of one message, with room for its frame
 
 TimePoint WaitDeadline(const Clock& clock, uint32_t wait_ms) {
   return clock.Now() + std::chrono::milliseconds(std::min(wait_ms, kLongestWaitMs));
@@ -305,7 +305,7 @@ Task<Status> Service::JobRecord(const rpc::CallContext& call, wire::JobRecordReq
   const history::JobRecord record = RecordOf(shell_.engine(), *job);
   const auto text = co_await pool_.Run([&record]() -> Result<std::string> { return history::RecordText(record); });
   TUSK_CO_TRY(text.status());
-  if (text->size() > kMostRecordBytes) {
+  if (text->size() > kMaxRecordMessageBytes) {
     co_return ResourceExhausted("the record of " + id + " has " + FormatBytes(text->size()) +
                                 ", too much for an answer; the JobTracker's page /jobs/" + id + " shows it");
   }
@@ -395,7 +395,7 @@ Task<Status> Service::MapEvents(wire::MapEventsRequest::Reader request, wire::Ma
   if (job == nullptr) co_return UnknownJob(id);
   if (request.getReducer() < job->reduces.size()) ToWire(job->RangeOf(request.getReducer()), reply);
   if (job->events.size() <= from) co_return OkStatus();
-  auto events = reply.initEvents(std::min(kMostEvents, static_cast<unsigned>(job->events.size() - from)));
+  auto events = reply.initEvents(std::min(kMaxEvents, static_cast<unsigned>(job->events.size() - from)));
   for (unsigned i = 0; i < events.size(); ++i) {
     const MapEvent& event = job->events[from + i];
     events[i].setMap(event.map);

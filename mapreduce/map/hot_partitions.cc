@@ -9,7 +9,7 @@
 namespace tusk::mr {
 namespace {
 
-constexpr uint64_t kLeastBytes = 64 << 10;
+constexpr uint64_t kMinHotPartitionBytes = 64 << 10;
 constexpr size_t kKeys = 16;
 constexpr size_t kLongestKey = 64;
 
@@ -48,7 +48,7 @@ Result<std::vector<HotPartition>> FindHotPartitions(storage::Disk& disk, const s
   std::vector<HotPartition> hot;
   uint64_t sum = 0;
   for (const SegmentInfo& partition : partitions) sum += partition.bytes;
-  const uint64_t least = std::max(kLeastBytes, HotAbove(sum / std::max<size_t>(partitions.size(), 1)));
+  const uint64_t least = std::max(kMinHotPartitionBytes, HotAbove(sum / std::max<size_t>(partitions.size(), 1)));
   std::unique_ptr<storage::File> file;
   for (uint32_t i = 0; i < partitions.size(); ++i) {
     if (partitions[i].bytes < least) continue;

@@ -21,7 +21,7 @@ void PrefetchRecord(const char* record) {
 }  // namespace
 
 Result<storage::File*> MapOutput::NewFile(SpillFile* spill, uint64_t bytes) {
-  if (options_.pack != nullptr && spills_.empty() && bytes <= OutputPack::kMostBytes) {
+  if (options_.pack != nullptr && spills_.empty() && bytes <= OutputPack::kMaxBytes) {
     spill->packed = true;
     spill->path = options_.pack->path();
     spill->begin = options_.pack->end();

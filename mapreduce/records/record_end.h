@@ -23,7 +23,7 @@ struct RecordEnd {
 
   bool is_default() const { return delimiter.empty() && !lone_cr; }
   // Of the longest end, with what tells it from a shorter one.
-  size_t most_bytes() const { return delimiter.empty() ? 2 : delimiter.size(); }
+  size_t max_bytes() const { return delimiter.empty() ? 2 : delimiter.size(); }
   bool OverlapsItself() const;
 
   struct Place {

@@ -11,7 +11,7 @@ namespace tusk::mr {
 namespace {
 
 constexpr size_t kLentBufferBytes = 160 << 10;  // a block, with some room
-constexpr size_t kMostLent = 256;               // each has a descriptor and, while all are merged, a buffer
+constexpr size_t kMaxLent = 256;                // each has a descriptor and, while all are merged, a buffer
 constexpr uint64_t kPieceBytes = 1 << 20;       // read at a time: what came of a piece before the connection broke is lost
 constexpr uint64_t kWorthKeeping = 512 << 10;   // of a segment whose fetch broke off
 
@@ -120,7 +120,7 @@ Status SegmentStore::Put(const MapAttempt& map, const SegmentInfo& info, const S
 Status SegmentStore::PutFile(const MapAttempt& map, const SegmentInfo& info, std::unique_ptr<storage::File> file) {
   if (info.records == 0) return Put(map, info, nullptr);
   const size_t buffers = options_.codec == BlockCodec::kNone ? 1 : 2;
-  const size_t most = std::min<size_t>(kMostLent, options_.memory_bytes / 4 / (buffers * kLentBufferBytes));
+  const size_t most = std::min<size_t>(kMaxLent, options_.memory_bytes / 4 / (buffers * kLentBufferBytes));
   bool lend = false;
   {
     std::lock_guard lock(mutex_);

@@ -26,7 +26,7 @@ namespace {
 
 constexpr uint32_t kMaxMapsPerRequest = 1024;
 constexpr size_t kCachedIndexes = 4096;
-constexpr size_t kMostSmall = 4 << 20;  // bytes of small segments in one reply
+constexpr size_t kMaxSmall = 4 << 20;  // bytes of small segments in one reply
 
 // Where segments lie, and the parts of those that were cut: small, and asked for by every reducer, so the last ones stay in
 // memory. An attempt's output never changes.
@@ -132,7 +132,7 @@ struct ShuffleServer::Impl {
   }
 
   static bool IsSmall(const SegmentInfo& info, uint32_t limit, size_t gathered) {
-    return info.bytes > 0 && info.bytes <= limit && gathered + info.bytes <= kMostSmall;
+    return info.bytes > 0 && info.bytes <= limit && gathered + info.bytes <= kMaxSmall;
   }
   static Status Append(const Found& found, std::vector<char>* to) {
     const size_t before = to->size();

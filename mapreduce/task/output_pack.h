@@ -14,7 +14,7 @@ namespace tusk::mr {
 
 class OutputPack {
  public:
-  static constexpr uint64_t kMostBytes = 1 << 20;  // of an output that belongs here
+  static constexpr uint64_t kMaxBytes = 1 << 20;  // of an output that belongs here
 
   // `number`: by which the TaskTracker finds the file; not 0.
   OutputPack(storage::Disk& disk, std::string path, uint32_t number) : disk_(disk), path_(std::move(path)), number_(number) {}

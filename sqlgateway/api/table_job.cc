@@ -22,7 +22,7 @@ using LineOut = mr::Out<std::string_view, mr::Nothing>;
 
 constexpr size_t kRowBufferBytes = 1 << 20;
 constexpr uint64_t kDefaultSplitBytes = 128ull << 20;
-constexpr uint64_t kMostResultBytes = 1 << 20;
+constexpr uint64_t kMaxResultBytes = 1 << 20;
 
 std::string Argument(const mr::Context& context, std::string_view name) { return context.Get(name); }
 
@@ -176,7 +176,7 @@ Status Prepare(const TableShapes& shapes, const mr::UsageText& usage, mr::Prepar
 
 // What the last reducer has to say.
 Result<int> TellCommit(dfs::FileSystem& fs, const std::string& output) {
-  TUSK_ASSIGN(const std::string told, dfs::ReadWholeFile(fs, output + "/part-r-00000", kMostResultBytes));
+  TUSK_ASSIGN(const std::string told, dfs::ReadWholeFile(fs, output + "/part-r-00000", kMaxResultBytes));
   std::fputs(told.c_str(), stderr);
   return 0;
 }

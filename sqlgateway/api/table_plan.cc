@@ -12,7 +12,7 @@ namespace {
 
 // To open a file takes about as long as to read so many bytes.
 constexpr uint64_t kOpenBytes = 64 << 10;
-constexpr size_t kMostHosts = 3;
+constexpr size_t kMaxHosts = 3;
 
 // Who has most of the bytes [begin, end).
 std::vector<std::string> HostsOf(const dfs::LocatedFile& file, uint64_t begin, uint64_t end) {
@@ -29,7 +29,7 @@ std::vector<std::string> HostsOf(const dfs::LocatedFile& file, uint64_t begin, u
   std::vector<std::string> hosts;
   for (const auto& [host, count] : bytes) hosts.push_back(host);
   std::ranges::stable_sort(hosts, std::greater(), [&](const std::string& host) { return bytes[host]; });
-  hosts.resize(std::min(hosts.size(), kMostHosts));
+  hosts.resize(std::min(hosts.size(), kMaxHosts));
   return hosts;
 }
 
@@ -87,7 +87,7 @@ Result<std::vector<TablePiece>> PiecesOf(warehouse::Warehouse& warehouse, const 
 
 }  // namespace
 
-std::vector<std::vector<TablePiece>> ShareOut(std::vector<TablePiece> pieces, uint64_t most_bytes) {
+std::vector<std::vector<TablePiece>> ShareOut(std::vector<TablePiece> pieces, uint64_t max_bytes) {
   const auto host = [](const TablePiece& piece) { return piece.hosts.empty() ? std::string() : piece.hosts.front(); };
   std::ranges::stable_sort(pieces, {}, host);
   std::vector<std::vector<TablePiece>> shares;
@@ -96,7 +96,7 @@ std::vector<std::vector<TablePiece>> ShareOut(std::vector<TablePiece> pieces, ui
     const uint64_t cost = piece.bytes + kOpenBytes;
     // Rows out of the middle of a file are read by a condition, which is the whole share's.
     const bool alone = piece.rows > 0 || (!shares.empty() && shares.back().back().rows > 0);
-    if (shares.empty() || alone || bytes + cost > most_bytes || host(shares.back().front()) != host(piece)) {
+    if (shares.empty() || alone || bytes + cost > max_bytes || host(shares.back().front()) != host(piece)) {
       shares.emplace_back();
       bytes = 0;
     }

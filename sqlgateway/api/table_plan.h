@@ -28,8 +28,8 @@ struct TablePiece {
   std::vector<std::string> hosts{};  // best first
   bool operator==(const TablePiece&) const = default;
 };
-// Pieces for a map each: small files of one host together, up to `most_bytes`.
-std::vector<std::vector<TablePiece>> ShareOut(std::vector<TablePiece> pieces, uint64_t most_bytes);
+// Pieces for a map each: small files of one host together, up to `max_bytes`.
+std::vector<std::vector<TablePiece>> ShareOut(std::vector<TablePiece> pieces, uint64_t max_bytes);
 
 // The shares of a table, written to `plan`, as splits.
 Result<std::vector<mr::InputSplit>> PlanTable(warehouse::Warehouse& warehouse, const std::string& name,

@@ -8,7 +8,7 @@
 namespace tusk::sql {
 namespace {
 
-constexpr uint64_t kMostPlanBytes = 1ull << 30;
+constexpr uint64_t kMaxPlanBytes = 1ull << 30;
 
 }  // namespace
 
@@ -19,7 +19,7 @@ TableReader::~TableReader() = default;
 std::string TableReader::ColumnName(size_t column) const { return rows_->ColumnName(column); }
 
 Status TableReader::Begin() {
-  TUSK_ASSIGN(const std::string bytes, dfs::ReadWholeFile(fs_, split_.path, kMostPlanBytes));
+  TUSK_ASSIGN(const std::string bytes, dfs::ReadWholeFile(fs_, split_.path, kMaxPlanBytes));
   TUSK_ASSIGN(jobs::BatchPlan plan, jobs::DecodePlan(bytes));
   if (split_.offset >= plan.fragments.size() || !plan.tables.contains(split_.offset))
     return Corruption(split_.path + " has no share " + std::to_string(split_.offset) + " of a table; submit the job again");

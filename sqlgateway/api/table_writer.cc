@@ -8,7 +8,7 @@
 namespace tusk::sql {
 namespace {
 
-constexpr size_t kMostWaiting = 4;  // buffers of a megabyte
+constexpr size_t kMaxWaiting = 4;  // buffers of a megabyte
 
 }  // namespace
 
@@ -41,7 +41,7 @@ std::string TableWriter::Next() {
 Status TableWriter::Drain(std::span<const char> staged, uint64_t) {
   if (staged.empty()) return OkStatus();
   std::unique_lock lock(mutex_);
-  changed_.wait(lock, [this] { return stopped_ || waiting_.size() < kMostWaiting; });
+  changed_.wait(lock, [this] { return stopped_ || waiting_.size() < kMaxWaiting; });
   if (stopped_) return status_.ok() ? Internal("the table has taken no more rows") : status_;
   waiting_.emplace_back(staged.data(), staged.size());
   changed_.notify_all();

@@ -22,18 +22,18 @@ std::string AlterTag(ObjectKind kind) {
   return kind == ObjectKind::kView ? "ALTER VIEW" : kind == ObjectKind::kSchema ? "ALTER SCHEMA" : "ALTER TABLE";
 }
 
-AlterAction ActionOf(const PgQuery__AlterTableCmd& command, Notes* notes) {
+AlterAction ActionOf(const PgQuery__AlterTableCmd& command, TranslationContext* context) {
   AlterAction action{.kind = Kind::kNothing, .column = command.name, .if_exists = command.missing_ok != 0};
   switch (command.subtype) {
     case PG_QUERY__ALTER_TABLE_TYPE__AT_AddColumn: {
       CreateTable constraints;  // of the column; a new one can have a check, which is an action of its own
       action.kind = Kind::kAddColumn;
-      action.added = ColumnOf(*command.def->column_def, &constraints, notes);
+      action.added = ColumnOf(*command.def->column_def, &constraints, context);
       action.column = action.added.name;
       action.if_exists = false;
       action.if_not_exists = command.missing_ok;
       if (!constraints.checks.empty())
-        notes->RefuseFeature("a new column with CHECK is not supported; add the constraint with another ADD");
+        context->RefuseFeature("a new column with CHECK is not supported; add the constraint with another ADD");
       return action;
     }
     case PG_QUERY__ALTER_TABLE_TYPE__AT_DropColumn: action.kind = Kind::kDropColumn; return action;
@@ -42,14 +42,14 @@ AlterAction ActionOf(const PgQuery__AlterTableCmd& command, Notes* notes) {
     case PG_QUERY__ALTER_TABLE_TYPE__AT_DropConstraint: action.kind = Kind::kDropConstraint; return action;
     case PG_QUERY__ALTER_TABLE_TYPE__AT_ColumnDefault:
       action.kind = command.def == nullptr ? Kind::kDropDefault : Kind::kSetDefault;
-      if (command.def != nullptr) action.added.default_sql = DuckExpression(*command.def, notes);
+      if (command.def != nullptr) action.added.default_sql = DuckExpression(*command.def, context);
       return action;
     case PG_QUERY__ALTER_TABLE_TYPE__AT_AlterColumnType: {
       const PgQuery__ColumnDef& definition = *command.def->column_def;
       action.kind = Kind::kSetType;
-      action.added.type = DuckType(*definition.type_name, notes);
+      action.added.type = DuckType(*definition.type_name, context);
       action.added.type_name = ShownTypeName(*definition.type_name);
-      if (definition.raw_default != nullptr) action.using_sql = DuckExpression(*definition.raw_default, notes);
+      if (definition.raw_default != nullptr) action.using_sql = DuckExpression(*definition.raw_default, context);
       return action;
     }
     case PG_QUERY__ALTER_TABLE_TYPE__AT_AddConstraint: {
@@ -57,7 +57,7 @@ AlterAction ActionOf(const PgQuery__AlterTableCmd& command, Notes* notes) {
       action.column = constraint.conname;
       if (constraint.contype == PG_QUERY__CONSTR_TYPE__CONSTR_CHECK) {
         action.kind = Kind::kAddCheck;
-        action.check = CheckOf(constraint, notes);
+        action.check = CheckOf(constraint, context);
       } else if (constraint.contype == PG_QUERY__CONSTR_TYPE__CONSTR_PRIMARY ||
                  constraint.contype == PG_QUERY__CONSTR_TYPE__CONSTR_UNIQUE) {
         action.kind = Kind::kAddKey;
@@ -81,11 +81,11 @@ AlterAction ActionOf(const PgQuery__AlterTableCmd& command, Notes* notes) {
     case PG_QUERY__ALTER_TABLE_TYPE__AT_AttachPartition:
     case PG_QUERY__ALTER_TABLE_TYPE__AT_DetachPartition:
     case PG_QUERY__ALTER_TABLE_TYPE__AT_AddInherit:
-      notes->RefuseFeature("partitions are not attached by hand; a table with PARTITION BY makes them itself");
+      context->RefuseFeature("partitions are not attached by hand; a table with PARTITION BY makes them itself");
       return action;
     case PG_QUERY__ALTER_TABLE_TYPE__AT_EnableRowSecurity:
     case PG_QUERY__ALTER_TABLE_TYPE__AT_ForceRowSecurity:
-      notes->RefuseFeature("ROW LEVEL SECURITY is not supported", -1, "Grant SELECT on a view that has the permitted rows.");
+      context->RefuseFeature("ROW LEVEL SECURITY is not supported", -1, "Grant SELECT on a view that has the permitted rows.");
       return action;
     // Statistics, storage, triggers: nothing that is stored depends on them.
     default: return action;
@@ -100,17 +100,17 @@ AlterTable OneAction(ObjectKind kind, Name name, bool if_exists, AlterAction act
 
 }  // namespace
 
-Understood AlterTableStatement(const PgQuery__AlterTableStmt& statement, Notes* notes) {
+TranslatedStatement AlterTableStatement(const PgQuery__AlterTableStmt& statement, TranslationContext* context) {
   AlterTable alter{
       .kind = AlteredKind(statement.objtype), .name = NameOf(*statement.relation), .if_exists = statement.missing_ok != 0};
   if (statement.objtype == PG_QUERY__OBJECT_TYPE__OBJECT_SEQUENCE) alter.kind = ObjectKind::kSequence;
   if (alter.kind == ObjectKind::kOther) return {"ALTER INDEX", Nothing{kNoIndexes}};
   for (const Node* command : List(statement.n_cmds, statement.cmds))
-    alter.actions.push_back(ActionOf(*command->alter_table_cmd, notes));
+    alter.actions.push_back(ActionOf(*command->alter_table_cmd, context));
   return {AlterTag(alter.kind), std::move(alter)};
 }
 
-Understood RenameStatement(const PgQuery__RenameStmt& statement, Notes* notes) {
+TranslatedStatement RenameStatement(const PgQuery__RenameStmt& statement, TranslationContext* context) {
   if (statement.rename_type == PG_QUERY__OBJECT_TYPE__OBJECT_SCHEMA) {
     return {"ALTER SCHEMA", OneAction(ObjectKind::kSchema, {"", statement.subname}, false,
                                       {.kind = Kind::kRename, .new_name = statement.newname})};
@@ -118,7 +118,7 @@ Understood RenameStatement(const PgQuery__RenameStmt& statement, Notes* notes) {
   const bool column = statement.rename_type == PG_QUERY__OBJECT_TYPE__OBJECT_COLUMN;
   const ObjectKind kind = AlteredKind(column ? statement.relation_type : statement.rename_type);
   if (kind == ObjectKind::kOther || statement.relation == nullptr) {
-    notes->RefuseFeature("only tables, views, schemas and columns can be renamed");
+    context->RefuseFeature("only tables, views, schemas and columns can be renamed");
     return {};
   }
   AlterAction action{.kind = column ? Kind::kRenameColumn : Kind::kRename,
@@ -127,22 +127,22 @@ Understood RenameStatement(const PgQuery__RenameStmt& statement, Notes* notes) {
   return {AlterTag(kind), OneAction(kind, NameOf(*statement.relation), statement.missing_ok, std::move(action))};
 }
 
-Understood SetSchemaStatement(const PgQuery__AlterObjectSchemaStmt& statement, Notes* notes) {
+TranslatedStatement SetSchemaStatement(const PgQuery__AlterObjectSchemaStmt& statement, TranslationContext* context) {
   const ObjectKind kind = AlteredKind(statement.object_type);
   if (kind == ObjectKind::kOther || statement.relation == nullptr) {
-    notes->RefuseFeature("only tables and views can move to another schema");
+    context->RefuseFeature("only tables and views can move to another schema");
     return {};
   }
   return {AlterTag(kind), OneAction(kind, NameOf(*statement.relation), statement.missing_ok,
                                     {.kind = Kind::kSetSchema, .new_name = statement.newschema})};
 }
 
-Understood OwnerStatement(const PgQuery__AlterOwnerStmt& statement, Notes* notes) {
+TranslatedStatement OwnerStatement(const PgQuery__AlterOwnerStmt& statement, TranslationContext* context) {
   const AlterAction action{.kind = Kind::kOwner, .new_name = RoleName(*statement.newowner)};
   if (statement.object_type == PG_QUERY__OBJECT_TYPE__OBJECT_SCHEMA) {
     return {"ALTER SCHEMA", OneAction(ObjectKind::kSchema, {"", std::string(StringOf(statement.object))}, false, action)};
   }
-  notes->RefuseFeature("only tables, views and schemas have owners");
+  context->RefuseFeature("only tables, views and schemas have owners");
   return {};
 }
 

@@ -14,9 +14,10 @@ std::string OnCommitOf(PgQuery__OnCommitAction action) {
                                                                       : "";
 }
 
-void AddConstraint(const PgQuery__Constraint& constraint, const std::string& column, CreateTable* table, Notes* notes) {
+void AddConstraint(const PgQuery__Constraint& constraint, const std::string& column, CreateTable* table,
+                   TranslationContext* context) {
   switch (constraint.contype) {
-    case PG_QUERY__CONSTR_TYPE__CONSTR_CHECK: table->checks.push_back(CheckOf(constraint, notes)); return;
+    case PG_QUERY__CONSTR_TYPE__CONSTR_CHECK: table->checks.push_back(CheckOf(constraint, context)); return;
     case PG_QUERY__CONSTR_TYPE__CONSTR_PRIMARY:
     case PG_QUERY__CONSTR_TYPE__CONSTR_UNIQUE: {
       KeyConstraint key = KeyOf(constraint);
@@ -25,25 +26,25 @@ void AddConstraint(const PgQuery__Constraint& constraint, const std::string& col
       return;
     }
     case PG_QUERY__CONSTR_TYPE__CONSTR_EXCLUSION:
-      return notes->RefuseFeature("EXCLUDE constraints are not supported; check the rows before they are stored",
-                                  constraint.location);
+      return context->RefuseFeature("EXCLUDE constraints are not supported; check the rows before they are stored",
+                                    constraint.location);
     // References are not enforced, and no tool needs them to read the table.
     default: return;
   }
 }
 
-void ReadCreateTable(const PgQuery__CreateStmt& statement, CreateTable* table, Notes* notes) {
+void ReadCreateTable(const PgQuery__CreateStmt& statement, CreateTable* table, TranslationContext* context) {
   table->name = NameOf(*statement.relation);
   table->if_not_exists = statement.if_not_exists;
   table->temporary = std::string_view(statement.relation->relpersistence) == "t";
   table->on_commit = OnCommitOf(statement.oncommit);
   for (const Node* element : List(statement.n_table_elts, statement.table_elts)) {
     if (element->node_case == PG_QUERY__NODE__NODE_COLUMN_DEF) {
-      table->columns.push_back(ColumnOf(*element->column_def, table, notes));
+      table->columns.push_back(ColumnOf(*element->column_def, table, context));
     } else if (element->node_case == PG_QUERY__NODE__NODE_TABLE_LIKE_CLAUSE) {
       table->like.push_back(NameOf(*element->table_like_clause->relation));
     } else if (element->node_case == PG_QUERY__NODE__NODE_CONSTRAINT) {
-      AddConstraint(*element->constraint, "", table, notes);
+      AddConstraint(*element->constraint, "", table, context);
     }
   }
   // Key columns have no NULL in PostgreSQL.
@@ -54,17 +55,17 @@ void ReadCreateTable(const PgQuery__CreateStmt& statement, CreateTable* table, N
     }
   }
   if (statement.n_inh_relations > 0)
-    notes->RefuseFeature("INHERITS and PARTITION OF are not supported; a table with PARTITION BY makes its partitions itself");
-  if (statement.of_typename != nullptr) notes->RefuseFeature("tables of a type are not supported; list the columns");
+    context->RefuseFeature("INHERITS and PARTITION OF are not supported; a table with PARTITION BY makes its partitions itself");
+  if (statement.of_typename != nullptr) context->RefuseFeature("tables of a type are not supported; list the columns");
   if (const PgQuery__PartitionSpec* const partition = statement.partspec; partition != nullptr) {
     if (std::string_view(partition->strategy) == "hash") {
-      notes->RefuseFeature("PARTITION BY HASH is not supported; partition by the values of a column with PARTITION BY LIST",
-                           partition->location);
+      context->RefuseFeature("PARTITION BY HASH is not supported; partition by the values of a column with PARTITION BY LIST",
+                             partition->location);
     }
     for (const Node* part : List(partition->n_part_params, partition->part_params)) {
       if (part->partition_elem->name[0] == '\0') {
-        notes->RefuseFeature("only columns can partition a table; add a column with the value of the expression",
-                             partition->location);
+        context->RefuseFeature("only columns can partition a table; add a column with the value of the expression",
+                               partition->location);
       }
       table->partition_by.emplace_back(part->partition_elem->name);
     }
@@ -94,8 +95,8 @@ std::string ShownTypeName(const PgQuery__TypeName& type) {
   return shown;
 }
 
-CheckConstraint CheckOf(const PgQuery__Constraint& constraint, Notes* notes) {
-  return {constraint.conname, DuckExpression(*constraint.raw_expr, notes), PostgresExpression(*constraint.raw_expr, notes)};
+CheckConstraint CheckOf(const PgQuery__Constraint& constraint, TranslationContext* context) {
+  return {constraint.conname, DuckExpression(*constraint.raw_expr, context), PostgresExpression(*constraint.raw_expr, context)};
 }
 
 KeyConstraint KeyOf(const PgQuery__Constraint& constraint) {
@@ -103,11 +104,11 @@ KeyConstraint KeyOf(const PgQuery__Constraint& constraint) {
           constraint.contype == PG_QUERY__CONSTR_TYPE__CONSTR_PRIMARY};
 }
 
-ColumnDefinition ColumnOf(const PgQuery__ColumnDef& definition, CreateTable* table, Notes* notes) {
+ColumnDefinition ColumnOf(const PgQuery__ColumnDef& definition, CreateTable* table, TranslationContext* context) {
   ColumnDefinition column{.name = definition.colname, .not_null = definition.is_not_null != 0};
   // CREATE TABLE ... (a WITH OPTIONS ...) has columns without a type.
   if (definition.type_name != nullptr) {
-    column.type = DuckType(*definition.type_name, notes);
+    column.type = DuckType(*definition.type_name, context);
     column.type_name = ShownTypeName(*definition.type_name);
   }
   if (column.type_name.find("serial") != std::string::npos) {
@@ -118,7 +119,7 @@ ColumnDefinition ColumnOf(const PgQuery__ColumnDef& definition, CreateTable* tab
     const PgQuery__Constraint& constraint = *node->constraint;
     switch (constraint.contype) {
       case PG_QUERY__CONSTR_TYPE__CONSTR_NOTNULL: column.not_null = true; break;
-      case PG_QUERY__CONSTR_TYPE__CONSTR_DEFAULT: column.default_sql = DuckExpression(*constraint.raw_expr, notes); break;
+      case PG_QUERY__CONSTR_TYPE__CONSTR_DEFAULT: column.default_sql = DuckExpression(*constraint.raw_expr, context); break;
       case PG_QUERY__CONSTR_TYPE__CONSTR_IDENTITY:
         // Numbered rows under another name.
         column.type_name = column.type == "BIGINT" ? "bigserial" : column.type == "SMALLINT" ? "smallserial" : "serial";
@@ -126,35 +127,35 @@ ColumnDefinition ColumnOf(const PgQuery__ColumnDef& definition, CreateTable* tab
         column.numbers = OptionsOf(List(constraint.n_options, constraint.options));
         break;
       case PG_QUERY__CONSTR_TYPE__CONSTR_GENERATED:
-        notes->RefuseFeature("GENERATED columns are not supported; compute the value in a view or while inserting",
-                             constraint.location);
+        context->RefuseFeature("GENERATED columns are not supported; compute the value in a view or while inserting",
+                               constraint.location);
         break;
       case PG_QUERY__CONSTR_TYPE__CONSTR_PRIMARY: column.not_null = true; [[fallthrough]];
       default:
-        if (table != nullptr) AddConstraint(constraint, column.name, table, notes);
+        if (table != nullptr) AddConstraint(constraint, column.name, table, context);
     }
   }
   return column;
 }
 
-Understood CreateTableStatement(const PgQuery__CreateStmt& statement, Notes* notes) {
+TranslatedStatement CreateTableStatement(const PgQuery__CreateStmt& statement, TranslationContext* context) {
   CreateTable table;
-  ReadCreateTable(statement, &table, notes);
+  ReadCreateTable(statement, &table, context);
   return {"CREATE TABLE", std::move(table)};
 }
 
-Understood CreateForeignTableStatement(const PgQuery__CreateForeignTableStmt& statement, Notes* notes) {
+TranslatedStatement CreateForeignTableStatement(const PgQuery__CreateForeignTableStmt& statement, TranslationContext* context) {
   CreateTable table;
-  ReadCreateTable(*statement.base_stmt, &table, notes);
+  ReadCreateTable(*statement.base_stmt, &table, context);
   for (auto& option : OptionsOf(List(statement.n_options, statement.options))) table.options.push_back(std::move(option));
   table.options.emplace_back("server", statement.servername);
   return {"CREATE FOREIGN TABLE", std::move(table)};
 }
 
-Understood CreateTableAsStatement(const PgQuery__CreateTableAsStmt& statement, Notes* notes) {
+TranslatedStatement CreateTableAsStatement(const PgQuery__CreateTableAsStmt& statement, TranslationContext* context) {
   const PgQuery__IntoClause& into = *statement.into;
   if (statement.objtype == PG_QUERY__OBJECT_TYPE__OBJECT_MATVIEW) {
-    notes->RefuseFeature("materialized views are not supported", -1, "Use CREATE TABLE AS, and INSERT what is new.");
+    context->RefuseFeature("materialized views are not supported", -1, "Use CREATE TABLE AS, and INSERT what is new.");
     return {};
   }
   CreateTable table{.name = NameOf(*into.rel),
@@ -163,10 +164,10 @@ Understood CreateTableAsStatement(const PgQuery__CreateTableAsStmt& statement, N
   table.options = OptionsOf(List(into.n_options, into.options));
   if (into.access_method[0] != '\0') table.options.emplace_back("format", into.access_method);
   if (statement.query->node_case == PG_QUERY__NODE__NODE_EXECUTE_STMT) {
-    notes->RefuseFeature("CREATE TABLE AS EXECUTE is not supported; write the query itself");
+    context->RefuseFeature("CREATE TABLE AS EXECUTE is not supported; write the query itself");
     return {};
   }
-  table.source = QueryOf(*statement.query, notes);
+  table.source = QueryOf(*statement.query, context);
   table.source_columns = StringsOf(List(into.n_col_names, into.col_names));
   table.with_data = !into.skip_data;
   table.on_commit = OnCommitOf(into.on_commit);

@@ -4,7 +4,7 @@
 
 namespace tusk::sql::dialect {
 
-std::string FileStandIn(size_t number) { return "\x01" + std::to_string(number); }
+std::string FilePlaceholder(size_t number) { return "\x01" + std::to_string(number); }
 
 bool ReplaceFileName(std::string* text, size_t position, std::vector<std::string>* files) {
   size_t byte = 0;
@@ -27,7 +27,7 @@ bool ReplaceFileName(std::string* text, size_t position, std::vector<std::string
     file += (*text)[i];
   }
   if (i + 1 != token.end) return false;  // no quote ends it, or 'a' goes on in the next line
-  std::string name = "\"" + FileStandIn(files->size()) + "\"";
+  std::string name = "\"" + FilePlaceholder(files->size()) + "\"";
   const size_t length = token.end - byte;
   if (file.empty() || name.size() > length) return false;
   name.resize(length, ' ');

@@ -150,7 +150,7 @@ bool IsNumberFormat(std::string_view format) { return format.find_first_of("90")
 std::optional<std::string> NumberToChar(std::string_view format) {
   const bool fill = !text::StartsWithIgnoreCase(format, "fm");
   if (!fill) format.remove_prefix(2);
-  int digits = 0, least_digits = 0, decimals = 0, least_decimals = 0, separators = 0;
+  int digits = 0, min_digits = 0, decimals = 0, min_decimals = 0, separators = 0;
   bool point = false;
   for (const char c : format) {
     if (c == '.' || c == 'D' || c == 'd') {
@@ -162,15 +162,15 @@ std::optional<std::string> NumberToChar(std::string_view format) {
       return std::nullopt;
     } else if (point) {
       ++decimals;
-      if (c == '0') least_decimals = decimals;
+      if (c == '0') min_decimals = decimals;
     } else {
       ++digits;
       // From the first zero on, all digits are written.
-      if (c == '0' || least_digits > 0) ++least_digits;
+      if (c == '0' || min_digits > 0) ++min_digits;
     }
   }
   const auto argument = [](int number) { return ", " + std::to_string(number); };
-  return "pgc.number_to_char($1" + argument(digits) + argument(least_digits) + argument(decimals) + argument(least_decimals) +
+  return "pgc.number_to_char($1" + argument(digits) + argument(min_digits) + argument(decimals) + argument(min_decimals) +
          argument(separators) + (point ? ", true" : ", false") + (fill ? ", true)" : ", false)");
 }
 

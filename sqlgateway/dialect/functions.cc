@@ -27,7 +27,7 @@ constexpr std::string_view kObjectOfRows =
     "'null'), ','$<)$! || '}' AS JSON)";
 constexpr std::string_view kElements = "json_extract($1, '$$[*]')", kElementTexts = "json_extract_string($1, '$$[*]')";
 
-constexpr auto kFunctionForms = std::to_array<FunctionForm>({
+constexpr auto kFunctionForms = std::to_array<FunctionRewrite>({
     {"date_trunc", 3, "date_trunc($1, $2 AT TIME ZONE $3) AT TIME ZONE $3"},
     {"generate_subscripts", 2, "generate_series(1, len($1))", "*"},
     {"json_agg", 1, "to_json(array_agg($^$1$<)$!)"},
@@ -54,8 +54,8 @@ constexpr auto kFunctionForms = std::to_array<FunctionForm>({
 
 }  // namespace
 
-const FunctionForm* FunctionFormOf(std::string_view name, size_t arguments) {
-  const auto found = std::find_if(kFunctionForms.begin(), kFunctionForms.end(), [&](const FunctionForm& form) {
+const FunctionRewrite* FindFunctionRewrite(std::string_view name, size_t arguments) {
+  const auto found = std::find_if(kFunctionForms.begin(), kFunctionForms.end(), [&](const FunctionRewrite& form) {
     return form.name == name && (form.arguments == kAnyCount ? arguments > 0 : static_cast<size_t>(form.arguments) == arguments);
   });
   return found == kFunctionForms.end() ? nullptr : &*found;

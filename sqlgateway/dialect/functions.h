@@ -1,4 +1,4 @@
-// PostgreSQL's functions in DuckDB's words, as far as their names and arguments tell. What needs more than other words is a macro in functions.sql.
+// PostgreSQL's functions in DuckDB's dialect, as far as their names and arguments tell. What needs more than other words is a macro in functions.sql.
 //
 // Thread: any.
 #pragma once
@@ -8,7 +8,7 @@
 
 namespace tusk::sql::dialect {
 
-struct FunctionForm {
+struct FunctionRewrite {
   std::string_view name;
   int arguments;  // kAnyCount: any
   // $1 ... are the arguments, $* all of them, $^ DISTINCT, $< the ORDER BY among them, $! what follows the parentheses (FILTER, OVER).
@@ -19,7 +19,7 @@ struct FunctionForm {
 inline constexpr int kAnyCount = -1;
 
 // Nothing: a call by its name.
-const FunctionForm* FunctionFormOf(std::string_view name, size_t arguments);
+const FunctionRewrite* FindFunctionRewrite(std::string_view name, size_t arguments);
 // Whether DuckDB has it in FROM; others stand there in a SELECT.
 bool IsTableFunction(std::string_view name);
 // Where only the name differs; the name itself otherwise.

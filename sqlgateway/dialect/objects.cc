@@ -46,43 +46,43 @@ Name NameOfObject(const Node* node) {
 
 }  // namespace
 
-Understood CreateViewStatement(const PgQuery__ViewStmt& statement, Notes* notes) {
+TranslatedStatement CreateViewStatement(const PgQuery__ViewStmt& statement, TranslationContext* context) {
   CreateView view{.name = NameOf(*statement.view),
                   .replace = statement.replace != 0,
                   .temporary = std::string_view(statement.view->relpersistence) == "t"};
   view.columns = StringsOf(List(statement.n_aliases, statement.aliases));
-  view.text = PostgresText(*statement.query, notes);
+  view.text = PostgresText(*statement.query, context);
   // What cannot be run later is refused now.
-  DuckQuery(*statement.query, notes);
-  if (notes->parameters > 0) notes->Refuse(sqlstate::kUndefinedParameter, "a view cannot have parameters; write the values");
+  DuckQuery(*statement.query, context);
+  if (context->parameters > 0) context->Refuse(sqlstate::kUndefinedParameter, "a view cannot have parameters; write the values");
   if (statement.with_check_option > PG_QUERY__VIEW_CHECK_OPTION__NO_CHECK_OPTION)
-    notes->RefuseFeature("WITH CHECK OPTION is not supported: views are for reading");
+    context->RefuseFeature("WITH CHECK OPTION is not supported: views are for reading");
   for (const auto& [name, value] : OptionsOf(List(statement.n_options, statement.options))) {
     if (name.starts_with("security_") && value != "false" && value != "off")
-      notes->RefuseFeature("the view option " + name + " is not supported");
+      context->RefuseFeature("the view option " + name + " is not supported");
   }
   return {"CREATE VIEW", std::move(view)};
 }
 
-Understood CreateSchemaStatement(const PgQuery__CreateSchemaStmt& statement, Notes* notes) {
+TranslatedStatement CreateSchemaStatement(const PgQuery__CreateSchemaStmt& statement, TranslationContext* context) {
   if (statement.n_schema_elts > 0)
-    notes->RefuseFeature("CREATE SCHEMA with tables in it is not supported; create them with statements of their own");
+    context->RefuseFeature("CREATE SCHEMA with tables in it is not supported; create them with statements of their own");
   std::string name = statement.schemaname;
   if (name.empty() && statement.authrole != nullptr) name = RoleName(*statement.authrole);
   return {"CREATE SCHEMA", CreateSchema{std::move(name), statement.if_not_exists != 0,
                                         statement.authrole == nullptr ? "" : RoleName(*statement.authrole)}};
 }
 
-Understood DropStatement(const PgQuery__DropStmt& statement, Notes* notes) {
+TranslatedStatement DropStatement(const PgQuery__DropStmt& statement, TranslationContext* context) {
   if (statement.remove_type == PG_QUERY__OBJECT_TYPE__OBJECT_POLICY)
-    notes->RefuseFeature("DROP POLICY is not supported: there is no row-level security");
+    context->RefuseFeature("DROP POLICY is not supported: there is no row-level security");
   Drop drop{.kind = KindOfObject(statement.remove_type), .if_exists = statement.missing_ok != 0};
   drop.cascade = statement.behavior == PG_QUERY__DROP_BEHAVIOR__DROP_CASCADE;
   for (const Node* object : List(statement.n_objects, statement.objects)) drop.names.push_back(NameOfObject(object));
   return {DropTag(statement.remove_type), std::move(drop)};
 }
 
-Understood CommentStatement(const PgQuery__CommentStmt& statement, Notes*) {
+TranslatedStatement CommentStatement(const PgQuery__CommentStmt& statement, TranslationContext*) {
   Comment comment{.kind = KindOfObject(statement.objtype), .name = NameOfObject(statement.object)};
   if (comment.kind == ObjectKind::kColumn) {
     const PgQuery__List& names = *statement.object->list;
@@ -94,15 +94,15 @@ Understood CommentStatement(const PgQuery__CommentStmt& statement, Notes*) {
   return {"COMMENT", std::move(comment)};
 }
 
-Understood GrantStatement(const PgQuery__GrantStmt& statement, Notes* notes) {
+TranslatedStatement GrantStatement(const PgQuery__GrantStmt& statement, TranslationContext* context) {
   Grant grant{.grant = statement.is_grant != 0, .kind = KindOfObject(statement.objtype)};
   if (grant.kind != ObjectKind::kTable && grant.kind != ObjectKind::kSequence && grant.kind != ObjectKind::kSchema) {
-    notes->RefuseFeature(std::string(statement.is_grant ? "GRANT" : "REVOKE") +
-                         " is supported only on tables, views, sequences and schemas");
+    context->RefuseFeature(std::string(statement.is_grant ? "GRANT" : "REVOKE") +
+                           " is supported only on tables, views, sequences and schemas");
     return {};
   }
   if (statement.grantor != nullptr)
-    notes->RefuseFeature("GRANTED BY is not supported; the owner is the grantor of every privilege");
+    context->RefuseFeature("GRANTED BY is not supported; the owner is the grantor of every privilege");
   grant.all_in_schema = statement.targtype == PG_QUERY__GRANT_TARGET_TYPE__ACL_TARGET_ALL_IN_SCHEMA;
   for (const Node* node : List(statement.n_privileges, statement.privileges)) {
     const PgQuery__AccessPriv& privilege = *node->access_priv;
@@ -112,9 +112,9 @@ Understood GrantStatement(const PgQuery__GrantStmt& statement, Notes* notes) {
   for (const Node* object : List(statement.n_objects, statement.objects)) grant.names.push_back(NameOfObject(object));
   for (const Node* user : List(statement.n_grantees, statement.grantees)) grant.users.push_back(RoleName(*user->role_spec));
   if (statement.grant_option)
-    notes->RefuseFeature("WITH GRANT OPTION is not supported; whoever owns an object grants rights on it");
+    context->RefuseFeature("WITH GRANT OPTION is not supported; whoever owns an object grants rights on it");
   if (grant.kind != ObjectKind::kTable && !grant.columns.empty())
-    notes->Refuse("0LP01", "column privileges are only valid for relations");
+    context->Refuse("0LP01", "column privileges are only valid for relations");
   return {statement.is_grant ? "GRANT" : "REVOKE", std::move(grant)};
 }
 

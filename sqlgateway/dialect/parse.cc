@@ -61,17 +61,17 @@ ParsedStatements StatementsOf(const SyntaxTree& tree, std::string_view text, std
     const size_t begin = static_cast<size_t>(std::max(raw->stmt_location, 0));
     const size_t length = raw->stmt_len > 0 ? static_cast<size_t>(raw->stmt_len) : text.size() - begin;
     const TextRange range = StatementRange(original, begin, begin + length);
-    Notes notes{.source = text, .view = view, .files = files};
-    Understood understood = UnderstandWhole(*raw->stmt, &notes);
-    if (notes.error) return ToStatus(*notes.error);
+    TranslationContext context{.source = text, .view = view, .files = files};
+    TranslatedStatement translated = TranslateTopLevelStatement(*raw->stmt, &context);
+    if (context.error) return ToStatus(*context.error);
     Statement& statement = statements.emplace_back();
     statement.text = original.substr(range.begin, range.end - range.begin);
     statement.position = CountCharacters(original.substr(0, range.begin));
-    statement.tag = std::move(understood.tag);
-    statement.parameters = notes.parameters;
-    statement.relations = std::move(notes.relations);
-    statement.parameter_types = std::move(notes.parameter_types);
-    statement.body = std::move(understood.body);
+    statement.tag = std::move(translated.tag);
+    statement.parameters = context.parameters;
+    statement.relations = std::move(context.relations);
+    statement.parameter_types = std::move(context.parameter_types);
+    statement.body = std::move(translated.body);
     if (auto* prepare = std::get_if<Prepare>(&statement.body)) prepare->text = TextBehindAs(statement.text);
   }
   return statements;

@@ -8,7 +8,7 @@
 namespace tusk::sql::dialect {
 namespace {
 
-constexpr size_t kMostColumns = 1664;  // of a result, in PostgreSQL
+constexpr size_t kMaxColumns = 1664;  // of a result, in PostgreSQL
 
 struct SourceColumn {
   std::string name;
@@ -89,7 +89,7 @@ class Expansion {
     std::vector<SourceColumn> columns;
     for (const ResultTarget& target : result.targets) {
       if (target.all && !AppendAll(result, sources, target.source, &columns)) return std::nullopt;
-      if (columns.size() > kMostColumns) return std::nullopt;  // before others read them twice
+      if (columns.size() > kMaxColumns) return std::nullopt;  // before others read them twice
       if (target.all) continue;
       SourceColumn& column = columns.emplace_back(SourceColumn{target.name, {}});
       for (const KnownSource& source : sources) {

@@ -88,9 +88,9 @@ std::shared_ptr<const ResultColumns> ColumnsIn(const PgQuery__SelectStmt& select
 
 }  // namespace
 
-std::shared_ptr<const ResultColumns> ResultColumnsOf(const PgQuery__SelectStmt& select, const Notes& notes) {
+std::shared_ptr<const ResultColumns> ResultColumnsOf(const PgQuery__SelectStmt& select, const TranslationContext& context) {
   QueriesByName named;
-  for (const auto& [name, gathered] : notes.gathered) named[name] = nullptr;
+  for (const auto& [name, step_results] : context.step_results) named[name] = nullptr;
   return ColumnsIn(select, std::move(named));
 }
 

@@ -11,7 +11,7 @@ bool IsOn(const std::string& value) { return value == "true" || value == "on" ||
 
 }  // namespace
 
-Understood TransactionStatement(const PgQuery__TransactionStmt& statement, Notes* notes) {
+TranslatedStatement TransactionStatement(const PgQuery__TransactionStmt& statement, TranslationContext* context) {
   bool read_only = false;
   for (const auto& [name, value] : OptionsOf(List(statement.n_options, statement.options))) {
     if (name == "transaction_read_only") read_only = value == "1" || value == "true";
@@ -23,7 +23,7 @@ Understood TransactionStatement(const PgQuery__TransactionStmt& statement, Notes
     case PG_QUERY__TRANSACTION_STMT_KIND__TRANS_STMT_START: return {"START TRANSACTION", Transaction{Step::kBegin, read_only}};
     case PG_QUERY__TRANSACTION_STMT_KIND__TRANS_STMT_COMMIT:
     case PG_QUERY__TRANSACTION_STMT_KIND__TRANS_STMT_ROLLBACK: {
-      if (statement.chain) notes->RefuseFeature("AND CHAIN is not supported; send BEGIN after it");
+      if (statement.chain) context->RefuseFeature("AND CHAIN is not supported; send BEGIN after it");
       const bool commit = statement.kind == PG_QUERY__TRANSACTION_STMT_KIND__TRANS_STMT_COMMIT;
       return {commit ? "COMMIT" : "ROLLBACK", Transaction{commit ? Step::kCommit : Step::kRollback}};
     }
@@ -32,11 +32,11 @@ Understood TransactionStatement(const PgQuery__TransactionStmt& statement, Notes
     case PG_QUERY__TRANSACTION_STMT_KIND__TRANS_STMT_RELEASE: return {"RELEASE", Transaction{Step::kRelease, false, savepoint}};
     case PG_QUERY__TRANSACTION_STMT_KIND__TRANS_STMT_ROLLBACK_TO:
       return {"ROLLBACK", Transaction{Step::kRollbackTo, false, savepoint}};
-    default: notes->RefuseFeature("two-phase commit is not supported; use COMMIT"); return {};
+    default: context->RefuseFeature("two-phase commit is not supported; use COMMIT"); return {};
   }
 }
 
-Understood SetStatement(const PgQuery__VariableSetStmt& statement, Notes* notes) {
+TranslatedStatement SetStatement(const PgQuery__VariableSetStmt& statement, TranslationContext* context) {
   Set set{.name = text::ToLower(statement.name), .local = statement.is_local != 0};
   switch (statement.kind) {
     case PG_QUERY__VARIABLE_SET_KIND__VAR_RESET: return {"RESET", std::move(set)};
@@ -45,7 +45,7 @@ Understood SetStatement(const PgQuery__VariableSetStmt& statement, Notes* notes)
     case PG_QUERY__VARIABLE_SET_KIND__VAR_SET_MULTI:
       // SET TRANSACTION ISOLATION LEVEL ..., READ ONLY
       if (set.name == "transaction snapshot") {
-        notes->RefuseFeature("SET TRANSACTION SNAPSHOT is not supported");
+        context->RefuseFeature("SET TRANSACTION SNAPSHOT is not supported");
         return {};
       }
       for (const auto& [name, value] : OptionsOf(List(statement.n_args, statement.args))) {
@@ -72,7 +72,7 @@ Understood SetStatement(const PgQuery__VariableSetStmt& statement, Notes* notes)
   return {"SET", std::move(set)};
 }
 
-Understood ShowStatement(const PgQuery__VariableShowStmt& statement) {
+TranslatedStatement ShowStatement(const PgQuery__VariableShowStmt& statement) {
   // For the grammar SHOW TABLES asks for a setting; whoever comes from another database means the tables.
   const std::string name = text::ToLower(statement.name);
   if (name == "tables") {
@@ -84,29 +84,29 @@ Understood ShowStatement(const PgQuery__VariableShowStmt& statement) {
   return {"SHOW", Show{name}};
 }
 
-Understood PrepareStatement(const PgQuery__PrepareStmt& statement, Notes* notes) {
+TranslatedStatement PrepareStatement(const PgQuery__PrepareStmt& statement, TranslationContext* context) {
   Prepare prepare{.name = statement.name};
   for (const Node* type : List(statement.n_argtypes, statement.argtypes))
-    prepare.types.push_back(DuckType(*type->type_name, notes));
+    prepare.types.push_back(DuckType(*type->type_name, context));
   return {"PREPARE", std::move(prepare)};
 }
 
-Understood ExecuteStatement(const PgQuery__ExecuteStmt& statement, Notes* notes) {
+TranslatedStatement ExecuteStatement(const PgQuery__ExecuteStmt& statement, TranslationContext* context) {
   Execute execute{.name = statement.name};
   for (const Node* argument : List(statement.n_params, statement.params))
-    execute.arguments.push_back(DuckExpression(*argument, notes));
+    execute.arguments.push_back(DuckExpression(*argument, context));
   return {"EXECUTE", std::move(execute)};
 }
 
-Understood DeclareCursorStatement(const PgQuery__DeclareCursorStmt& statement, Notes* notes) {
+TranslatedStatement DeclareCursorStatement(const PgQuery__DeclareCursorStmt& statement, TranslationContext* context) {
   constexpr int kScroll = 0x2, kHold = 0x20;  // CURSOR_OPT_ of PostgreSQL's parsenodes.h
   return {"DECLARE CURSOR", DeclareCursor{.name = statement.portalname,
                                           .hold = (statement.options & kHold) != 0,
                                           .scroll = (statement.options & kScroll) != 0,
-                                          .query = QueryOf(*statement.query, notes)}};
+                                          .query = QueryOf(*statement.query, context)}};
 }
 
-Understood FetchStatement(const PgQuery__FetchStmt& statement) {
+TranslatedStatement FetchStatement(const PgQuery__FetchStmt& statement) {
   Fetch fetch{.name = statement.portalname, .count = statement.how_many, .move = statement.ismove != 0};
   switch (statement.direction) {
     case PG_QUERY__FETCH_DIRECTION__FETCH_BACKWARD: fetch.direction = Fetch::Direction::kBackward; break;
@@ -117,7 +117,7 @@ Understood FetchStatement(const PgQuery__FetchStmt& statement) {
   return {statement.ismove ? "MOVE" : "FETCH", std::move(fetch)};
 }
 
-Understood ExplainStatement(const PgQuery__ExplainStmt& statement, Notes* notes) {
+TranslatedStatement ExplainStatement(const PgQuery__ExplainStmt& statement, TranslationContext* context) {
   auto explain = std::make_shared<Explain>();
   for (const auto& [name, value] : OptionsOf(List(statement.n_options, statement.options))) {
     if (name == "analyze") {
@@ -129,17 +129,17 @@ Understood ExplainStatement(const PgQuery__ExplainStmt& statement, Notes* notes)
     } else if (name == "format") {
       explain->format = text::ToLower(value);
     } else if (name != "buffers" && name != "timing" && name != "summary" && name != "settings" && name != "wal") {
-      notes->Refuse(sqlstate::kSyntaxError, "unrecognized EXPLAIN option \"" + name + "\"");
+      context->Refuse(sqlstate::kSyntaxError, "unrecognized EXPLAIN option \"" + name + "\"");
     }
   }
-  Understood understood = UnderstandWhole(*statement.query, notes);
-  explain->statement.tag = std::move(understood.tag);
-  explain->statement.body = std::move(understood.body);
-  explain->statement.parameters = notes->parameters;
+  TranslatedStatement translated = TranslateTopLevelStatement(*statement.query, context);
+  explain->statement.tag = std::move(translated.tag);
+  explain->statement.body = std::move(translated.body);
+  explain->statement.parameters = context->parameters;
   return {"EXPLAIN", std::shared_ptr<const Explain>(std::move(explain))};
 }
 
-Understood VacuumStatement(const PgQuery__VacuumStmt& statement) {
+TranslatedStatement VacuumStatement(const PgQuery__VacuumStmt& statement) {
   Maintain maintain{.vacuum = statement.is_vacuumcmd != 0,
                     .analyze = statement.is_vacuumcmd == 0,
                     .options = OptionsOf(List(statement.n_options, statement.options))};

@@ -1,5 +1,5 @@
 // A statement of PostgreSQL's language, ready to be carried out: what kind it is, its names and options, and its queries and expressions in
-// DuckDB's words. Thread: values.
+// DuckDB's dialect. Thread: values.
 //
 // Texts called `sql` are DuckDB's; names in them are as the user wrote them (folded as PostgreSQL folds them), so that whoever runs them finds tables
 // through the catalogue. What belongs to pg_catalog or information_schema has become the schema `pgc` or `information_schema_tusk`, see pg_catalog.sql.

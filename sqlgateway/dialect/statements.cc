@@ -6,33 +6,33 @@
 
 namespace tusk::sql::dialect {
 
-std::string DuckQuery(const Node& query, Notes* notes) {
-  Writer writer(Words::kDuck, notes);
+std::string DuckQuery(const Node& query, TranslationContext* context) {
+  Writer writer(Dialect::kDuck, context);
   writer.Query(query);
   return writer.Take();
 }
 
-std::string DuckExpression(const Node& expression, Notes* notes) {
-  Writer writer(Words::kDuck, notes);
+std::string DuckExpression(const Node& expression, TranslationContext* context) {
+  Writer writer(Dialect::kDuck, context);
   writer.Expression(expression);
   return writer.Take();
 }
 
-std::string PostgresExpression(const Node& expression, Notes* notes) {
-  Writer writer(Words::kPostgres, notes);
+std::string PostgresExpression(const Node& expression, TranslationContext* context) {
+  Writer writer(Dialect::kPostgres, context);
   writer.Expression(expression);
   return writer.Take();
 }
 
-std::string PostgresText(const Node& query, Notes* notes) {
-  Writer writer(Words::kPostgres, notes);
+std::string PostgresText(const Node& query, TranslationContext* context) {
+  Writer writer(Dialect::kPostgres, context);
   writer.Query(query);
   return writer.Take();
 }
 
-Query QueryOf(const Node& query, Notes* notes) {
-  Query found{DuckQuery(query, notes)};
-  if (query.node_case == PG_QUERY__NODE__NODE_SELECT_STMT) found.columns = ResultColumnsOf(*query.select_stmt, *notes);
+Query QueryOf(const Node& query, TranslationContext* context) {
+  Query found{DuckQuery(query, context)};
+  if (query.node_case == PG_QUERY__NODE__NODE_SELECT_STMT) found.columns = ResultColumnsOf(*query.select_stmt, *context);
   return found;
 }
 
@@ -84,17 +84,17 @@ std::string RoleName(const PgQuery__RoleSpec& role) {
   }
 }
 
-Understood Understand(const Node& node, Notes* notes) {
+TranslatedStatement TranslateStatement(const Node& node, TranslationContext* context) {
   const auto nothing = [](std::string tag, std::string notice = {}) {
-    return Understood{std::move(tag), Nothing{std::move(notice)}};
+    return TranslatedStatement{std::move(tag), Nothing{std::move(notice)}};
   };
-  const auto refuse = [notes](std::string message, std::string hint = {}) {
-    notes->RefuseFeature(std::move(message), -1, std::move(hint));
-    return Understood{};
+  const auto refuse = [context](std::string message, std::string hint = {}) {
+    context->RefuseFeature(std::move(message), -1, std::move(hint));
+    return TranslatedStatement{};
   };
   switch (node.node_case) {
     case PG_QUERY__NODE__NODE_SELECT_STMT: {
-      Query query = QueryOf(node, notes);
+      Query query = QueryOf(node, context);
       const PgQuery__SelectStmt* select = node.select_stmt;
       while (select->larg != nullptr) select = select->larg;
       if (select->into_clause == nullptr) return {"SELECT", std::move(query)};
@@ -102,11 +102,11 @@ Understood Understand(const Node& node, Notes* notes) {
       query.into_temporary = std::string_view(select->into_clause->rel->relpersistence) == "t";
       return {"SELECT", std::move(query)};
     }
-    case PG_QUERY__NODE__NODE_INSERT_STMT: return InsertStatement(*node.insert_stmt, notes);
-    case PG_QUERY__NODE__NODE_UPDATE_STMT: return UpdateStatement(*node.update_stmt, notes);
-    case PG_QUERY__NODE__NODE_DELETE_STMT: return DeleteStatement(*node.delete_stmt, notes);
-    case PG_QUERY__NODE__NODE_MERGE_STMT: return MergeStatement(*node.merge_stmt, notes);
-    case PG_QUERY__NODE__NODE_COPY_STMT: return CopyStatement(*node.copy_stmt, notes);
+    case PG_QUERY__NODE__NODE_INSERT_STMT: return InsertStatement(*node.insert_stmt, context);
+    case PG_QUERY__NODE__NODE_UPDATE_STMT: return UpdateStatement(*node.update_stmt, context);
+    case PG_QUERY__NODE__NODE_DELETE_STMT: return DeleteStatement(*node.delete_stmt, context);
+    case PG_QUERY__NODE__NODE_MERGE_STMT: return MergeStatement(*node.merge_stmt, context);
+    case PG_QUERY__NODE__NODE_COPY_STMT: return CopyStatement(*node.copy_stmt, context);
     case PG_QUERY__NODE__NODE_TRUNCATE_STMT: {
       Truncate truncate{.restart = node.truncate_stmt->restart_seqs != 0};
       for (const Node* table : List(node.truncate_stmt->n_relations, node.truncate_stmt->relations))
@@ -114,11 +114,11 @@ Understood Understand(const Node& node, Notes* notes) {
       return {"TRUNCATE TABLE", std::move(truncate)};
     }
 
-    case PG_QUERY__NODE__NODE_CREATE_STMT: return CreateTableStatement(*node.create_stmt, notes);
+    case PG_QUERY__NODE__NODE_CREATE_STMT: return CreateTableStatement(*node.create_stmt, context);
     case PG_QUERY__NODE__NODE_CREATE_FOREIGN_TABLE_STMT:
-      return CreateForeignTableStatement(*node.create_foreign_table_stmt, notes);
-    case PG_QUERY__NODE__NODE_CREATE_TABLE_AS_STMT: return CreateTableAsStatement(*node.create_table_as_stmt, notes);
-    case PG_QUERY__NODE__NODE_VIEW_STMT: return CreateViewStatement(*node.view_stmt, notes);
+      return CreateForeignTableStatement(*node.create_foreign_table_stmt, context);
+    case PG_QUERY__NODE__NODE_CREATE_TABLE_AS_STMT: return CreateTableAsStatement(*node.create_table_as_stmt, context);
+    case PG_QUERY__NODE__NODE_VIEW_STMT: return CreateViewStatement(*node.view_stmt, context);
     case PG_QUERY__NODE__NODE_CREATE_SEQ_STMT: {
       const PgQuery__CreateSeqStmt& create = *node.create_seq_stmt;
       return {"CREATE SEQUENCE", CreateSequence{NameOf(*create.sequence), create.if_not_exists != 0,
@@ -130,31 +130,31 @@ Understood Understand(const Node& node, Notes* notes) {
       return {"ALTER SEQUENCE",
               AlterSequence{NameOf(*alter.sequence), alter.missing_ok != 0, OptionsOf(List(alter.n_options, alter.options))}};
     }
-    case PG_QUERY__NODE__NODE_CREATE_SCHEMA_STMT: return CreateSchemaStatement(*node.create_schema_stmt, notes);
-    case PG_QUERY__NODE__NODE_DROP_STMT: return DropStatement(*node.drop_stmt, notes);
-    case PG_QUERY__NODE__NODE_ALTER_TABLE_STMT: return AlterTableStatement(*node.alter_table_stmt, notes);
-    case PG_QUERY__NODE__NODE_RENAME_STMT: return RenameStatement(*node.rename_stmt, notes);
-    case PG_QUERY__NODE__NODE_ALTER_OBJECT_SCHEMA_STMT: return SetSchemaStatement(*node.alter_object_schema_stmt, notes);
-    case PG_QUERY__NODE__NODE_ALTER_OWNER_STMT: return OwnerStatement(*node.alter_owner_stmt, notes);
-    case PG_QUERY__NODE__NODE_COMMENT_STMT: return CommentStatement(*node.comment_stmt, notes);
-    case PG_QUERY__NODE__NODE_GRANT_STMT: return GrantStatement(*node.grant_stmt, notes);
+    case PG_QUERY__NODE__NODE_CREATE_SCHEMA_STMT: return CreateSchemaStatement(*node.create_schema_stmt, context);
+    case PG_QUERY__NODE__NODE_DROP_STMT: return DropStatement(*node.drop_stmt, context);
+    case PG_QUERY__NODE__NODE_ALTER_TABLE_STMT: return AlterTableStatement(*node.alter_table_stmt, context);
+    case PG_QUERY__NODE__NODE_RENAME_STMT: return RenameStatement(*node.rename_stmt, context);
+    case PG_QUERY__NODE__NODE_ALTER_OBJECT_SCHEMA_STMT: return SetSchemaStatement(*node.alter_object_schema_stmt, context);
+    case PG_QUERY__NODE__NODE_ALTER_OWNER_STMT: return OwnerStatement(*node.alter_owner_stmt, context);
+    case PG_QUERY__NODE__NODE_COMMENT_STMT: return CommentStatement(*node.comment_stmt, context);
+    case PG_QUERY__NODE__NODE_GRANT_STMT: return GrantStatement(*node.grant_stmt, context);
 
-    case PG_QUERY__NODE__NODE_TRANSACTION_STMT: return TransactionStatement(*node.transaction_stmt, notes);
-    case PG_QUERY__NODE__NODE_VARIABLE_SET_STMT: return SetStatement(*node.variable_set_stmt, notes);
+    case PG_QUERY__NODE__NODE_TRANSACTION_STMT: return TransactionStatement(*node.transaction_stmt, context);
+    case PG_QUERY__NODE__NODE_VARIABLE_SET_STMT: return SetStatement(*node.variable_set_stmt, context);
     case PG_QUERY__NODE__NODE_VARIABLE_SHOW_STMT: return ShowStatement(*node.variable_show_stmt);
-    case PG_QUERY__NODE__NODE_PREPARE_STMT: return PrepareStatement(*node.prepare_stmt, notes);
-    case PG_QUERY__NODE__NODE_EXECUTE_STMT: return ExecuteStatement(*node.execute_stmt, notes);
+    case PG_QUERY__NODE__NODE_PREPARE_STMT: return PrepareStatement(*node.prepare_stmt, context);
+    case PG_QUERY__NODE__NODE_EXECUTE_STMT: return ExecuteStatement(*node.execute_stmt, context);
     case PG_QUERY__NODE__NODE_DEALLOCATE_STMT: {
       const std::string name = node.deallocate_stmt->name;
       return {name.empty() ? "DEALLOCATE ALL" : "DEALLOCATE", Deallocate{name}};
     }
-    case PG_QUERY__NODE__NODE_DECLARE_CURSOR_STMT: return DeclareCursorStatement(*node.declare_cursor_stmt, notes);
+    case PG_QUERY__NODE__NODE_DECLARE_CURSOR_STMT: return DeclareCursorStatement(*node.declare_cursor_stmt, context);
     case PG_QUERY__NODE__NODE_FETCH_STMT: return FetchStatement(*node.fetch_stmt);
     case PG_QUERY__NODE__NODE_CLOSE_PORTAL_STMT: {
       const std::string name = node.close_portal_stmt->portalname;
       return {name.empty() ? "CLOSE CURSOR ALL" : "CLOSE CURSOR", CloseCursor{name}};
     }
-    case PG_QUERY__NODE__NODE_EXPLAIN_STMT: return ExplainStatement(*node.explain_stmt, notes);
+    case PG_QUERY__NODE__NODE_EXPLAIN_STMT: return ExplainStatement(*node.explain_stmt, context);
     case PG_QUERY__NODE__NODE_VACUUM_STMT: return VacuumStatement(*node.vacuum_stmt);
     case PG_QUERY__NODE__NODE_DISCARD_STMT:
       switch (node.discard_stmt->target) {

@@ -40,11 +40,11 @@ Step StepFor(Body body) {
 }
 
 // A query keeps its own name around it, by which a recursive one calls itself.
-Step QueryStep(Node* table, const PgQuery__WithClause& with, Notes* notes) {
+Step QueryStep(Node* table, const PgQuery__WithClause& with, TranslationContext* context) {
   PgQuery__WithClause alone = with;
   alone.n_ctes = 1;
   alone.ctes = &table;
-  Writer writer(Words::kDuck, notes);
+  Writer writer(Dialect::kDuck, context);
   writer.With(&alone);
   return StepFor(Query{writer.Take() + "SELECT * FROM " + Identifier(table->common_table_expr->ctename)});
 }
@@ -59,26 +59,27 @@ bool HasRows(const Step& step) {
 
 }  // namespace
 
-Understood UnderstandWhole(const Node& statement, Notes* notes) {
+TranslatedStatement TranslateTopLevelStatement(const Node& statement, TranslationContext* context) {
   PgQuery__WithClause** const place = WithOf(statement);
-  if (place == nullptr || *place == nullptr || !HasChanges(**place)) return Understand(statement, notes);
+  if (place == nullptr || *place == nullptr || !HasChanges(**place)) return TranslateStatement(statement, context);
   const PgQuery__WithClause& with = *std::exchange(*place, nullptr);
   std::vector<std::string> names;
   Steps all;
   for (size_t i = 0; i < with.n_ctes; ++i) {
     const PgQuery__CommonTableExpr& table = *with.ctes[i]->common_table_expr;
-    Step step = IsQuery(table) ? QueryStep(with.ctes[i], with, notes) : StepFor(Understand(*table.ctequery, notes).body);
+    Step step =
+        IsQuery(table) ? QueryStep(with.ctes[i], with, context) : StepFor(TranslateStatement(*table.ctequery, context).body);
     if (!IsQuery(table)) step.columns = StringsOf(List(table.n_aliascolnames, table.aliascolnames));
     step.rows = StepRows(i);
     names.emplace_back(table.ctename);
-    if (!notes->gathered.try_emplace(names.back(), Notes::Gathered{step.rows, HasRows(step)}).second)
-      notes->Refuse(kDuplicateAlias, "WITH query name \"" + names.back() + "\" specified more than once", table.location);
+    if (!context->step_results.try_emplace(names.back(), TranslationContext::StepResult{step.rows, HasRows(step)}).second)
+      context->Refuse(kDuplicateAlias, "WITH query name \"" + names.back() + "\" specified more than once", table.location);
     all.steps.push_back(std::move(step));
   }
-  Understood last = Understand(statement, notes);
+  TranslatedStatement last = TranslateStatement(statement, context);
   // Changes are made whether anybody reads their rows or not; a query is there for those who do.
   for (size_t i = names.size(); i-- > 0;) {
-    if (std::holds_alternative<Query>(all.steps[i].body) && !notes->gathered.find(names[i])->second.is_read)
+    if (std::holds_alternative<Query>(all.steps[i].body) && !context->step_results.find(names[i])->second.is_read)
       all.steps.erase(all.steps.begin() + static_cast<std::ptrdiff_t>(i));
   }
   all.steps.push_back(StepFor(std::move(last.body)));

@@ -1,8 +1,8 @@
-// Writes a syntax tree as text: in PostgreSQL's words, for what is stored and shown, or in DuckDB's, for what is run.
+// Writes a syntax tree as text: in PostgreSQL's dialect, for what is stored and shown, or in DuckDB's, for what is run.
 //
 // libpg_query has a deparser of its own; it drops parentheses that matter, (a IS NULL)::text becomes a IS NULL::text, and knows no words but
 // PostgreSQL's. Here every operand that is more than a word gets parentheses, so that no grammar's precedence counts.
-// Errors: the first is kept in the Notes, and writing goes on; whoever has the text looks there.
+// Errors: the first is kept in the TranslationContext, and writing goes on; whoever has the text looks there.
 // Thread: one.
 #pragma once
 
@@ -20,10 +20,10 @@
 
 namespace tusk::sql::dialect {
 
-enum class Words { kPostgres, kDuck };
+enum class Dialect { kPostgres, kDuck };
 
-// What the texts of one statement have in common.
-struct Notes {
+// The state that is shared while one statement is translated: its source text, its parameters and the first error.
+struct TranslationContext {
   std::string_view source;  // the whole text, for positions
   int parameters = 0;       // the highest $N
   std::vector<std::string> parameter_types{};
@@ -31,19 +31,19 @@ struct Notes {
   std::string default_mark{};  // empty: no DEFAULT as a value was met
   std::string view{};          // before the schema of each relation, so that who looks it up knows for which view; empty: no view
   std::vector<Name> relations{};  // in a view
-  struct Gathered {
+  struct StepResult {
     std::string table;  // of the engine
     bool has_rows = true, is_read = false;
   };
-  std::map<std::string, Gathered, std::less<>> gathered{};  // what WITH has called the results of earlier steps
-  std::vector<std::string> files{};  // what FROM 'dfs:///a.csv' names; the tree has a stand-in, see file_names.h
+  std::map<std::string, StepResult, std::less<>> step_results{};  // what WITH has called the results of earlier steps
+  std::vector<std::string> files{};  // what FROM 'dfs:///a.csv' names; the tree has a placeholder, see file_names.h
 
   void Refuse(std::string_view code, std::string message, int location = -1, std::string hint = {});
   void RefuseFeature(std::string message, int location = -1, std::string hint = {}) {
     Refuse(sqlstate::kNotSupported, std::move(message), location, std::move(hint));
   }
   const std::string& DefaultMark();
-  std::string_view FileOf(std::string_view stand_in) const;  // empty: an ordinary name
+  std::string_view FileOf(std::string_view placeholder) const;  // empty: an ordinary name
 };
 
 // In characters from 1; 0 for a negative location.
@@ -55,7 +55,7 @@ std::string Identifier(std::string_view name);       // a, "A", "select"
 // Large because the grammar is: a method for each kind of node, and they call each other.
 class Writer {
  public:
-  Writer(Words words, Notes* notes) : words_(words), notes_(notes) {}
+  Writer(Dialect output_dialect, TranslationContext* context) : dialect_(output_dialect), context_(context) {}
   std::string Take() { return std::exchange(out_, {}); }
 
   void Query(const PgQuery__SelectStmt& select);
@@ -65,7 +65,7 @@ class Writer {
   void Targets(Nodes targets);
   void From(Nodes items);
   void FromItem(const Node& item);
-  bool GatheredRows(const PgQuery__RangeVar& table);
+  bool StepResultRows(const PgQuery__RangeVar& table);
   void Table(const PgQuery__RangeVar& table);
 
   void Expression(const Node& node);
@@ -74,7 +74,7 @@ class Writer {
   void Expressions(Nodes list);
 
  private:
-  bool duck() const { return words_ == Words::kDuck; }
+  bool duck() const { return dialect_ == Dialect::kDuck; }
   Writer& operator<<(std::string_view text) {
     out_ += text;
     return *this;
@@ -149,8 +149,8 @@ class Writer {
   bool RegexFunction(const PgQuery__FuncCall& call, std::string_view name);
   bool JsonSet(const PgQuery__FuncCall& call);
 
-  const Words words_;
-  Notes* const notes_;
+  const Dialect dialect_;
+  TranslationContext* const context_;
   std::string out_;
   bool in_values_of_insert_ = false, function_is_table_ = false;
   // FROM json_array_elements(...) AS e: e alone is the value, not a row, and its column is called otherwise.
@@ -160,8 +160,8 @@ class Writer {
   std::set<std::string, std::less<>> with_names_;  // what WITH has defined where the text is now
 };
 
-// DuckDB's type for PostgreSQL's; notes say what there is none for.
-std::string DuckType(const PgQuery__TypeName& type, Notes* notes);
+// DuckDB's type for PostgreSQL's; the context records an error if there is none.
+std::string DuckType(const PgQuery__TypeName& type, TranslationContext* context);
 // The number in parentheses behind a type; -1: none.
 int TypeModifier(const PgQuery__TypeName& type, size_t index = 0);
 // As PostgreSQL shows it: character varying(10), integer[].

@@ -146,13 +146,13 @@ void Writer::Expression(const Node& node) {
       *this << Identifier(node.named_arg_expr->name) << (duck() ? " := " : " => ");
       return Expression(*node.named_arg_expr->arg);
     case PG_QUERY__NODE__NODE_SET_TO_DEFAULT:
-      return notes_->Refuse(sqlstate::kSyntaxError, "DEFAULT is not allowed in this context", node.set_to_default->location);
+      return context_->Refuse(sqlstate::kSyntaxError, "DEFAULT is not allowed in this context", node.set_to_default->location);
     case PG_QUERY__NODE__NODE_GROUPING_SET: return Group(node);
     case PG_QUERY__NODE__NODE_CURRENT_OF_EXPR:
-      return notes_->RefuseFeature("WHERE CURRENT OF is not supported; name the rows by their key");
+      return context_->RefuseFeature("WHERE CURRENT OF is not supported; name the rows by their key");
     case PG_QUERY__NODE__NODE_XML_EXPR:
-    case PG_QUERY__NODE__NODE_XML_SERIALIZE: return notes_->RefuseFeature("the type xml is not supported; use text or json");
-    default: return notes_->RefuseFeature("this expression is not supported");
+    case PG_QUERY__NODE__NODE_XML_SERIALIZE: return context_->RefuseFeature("the type xml is not supported; use text or json");
+    default: return context_->RefuseFeature("this expression is not supported");
   }
 }
 
@@ -173,7 +173,7 @@ void Writer::Constant(const PgQuery__AConst& constant) {
     }
     case PG_QUERY__A__CONST__VAL_BSVAL: {
       const std::string_view bits = constant.bsval->bsval;
-      if (duck()) notes_->RefuseFeature("the type bit is not supported; use an integer or bytea", constant.location);
+      if (duck()) context_->RefuseFeature("the type bit is not supported; use an integer or bytea", constant.location);
       if (!bits.empty()) *this << bits.substr(0, 1) << Quoted(bits.substr(1));
       return;
     }
@@ -201,15 +201,15 @@ void Writer::Parameter(const PgQuery__ParamRef& parameter, std::string_view type
   // pgjdbc sends up to 65,535.
   constexpr int kMaxParameters = 65535;
   if (parameter.number < 1 || parameter.number > kMaxParameters) {
-    return notes_->Refuse(sqlstate::kUndefinedParameter,
-                          "there is no parameter $" + std::to_string(parameter.number) + "; they go from $1 to $65535",
-                          parameter.location);
+    return context_->Refuse(sqlstate::kUndefinedParameter,
+                            "there is no parameter $" + std::to_string(parameter.number) + "; they go from $1 to $65535",
+                            parameter.location);
   }
-  notes_->parameters = std::max(notes_->parameters, parameter.number);
+  context_->parameters = std::max(context_->parameters, parameter.number);
   if (!type.empty()) {
     const size_t index = static_cast<size_t>(parameter.number) - 1;
-    if (notes_->parameter_types.size() <= index) notes_->parameter_types.resize(index + 1);
-    if (notes_->parameter_types[index].empty()) notes_->parameter_types[index] = type;
+    if (context_->parameter_types.size() <= index) context_->parameter_types.resize(index + 1);
+    if (context_->parameter_types[index].empty()) context_->parameter_types[index] = type;
   }
   *this << "$" << std::to_string(parameter.number);
 }
@@ -303,7 +303,7 @@ void Writer::Collation(const PgQuery__CollateClause& clause) {
   // Strings are compared by their bytes, which is what these say.
   if (name.name == "default" || name.name == "C" || name.name == "POSIX" || name.name == "ucs_basic")
     return Expression(*clause.arg);
-  notes_->RefuseFeature(
+  context_->RefuseFeature(
       "the collation " + std::string(name.name) + " is not supported; strings are compared by their bytes, as with COLLATE \"C\"",
       clause.location);
 }

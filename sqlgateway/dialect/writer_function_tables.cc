@@ -13,13 +13,13 @@ struct FunctionInFrom {
   const Node& function;
   SystemName name{};
   Nodes arguments{};
-  const FunctionForm* form = nullptr;
+  const FunctionRewrite* form = nullptr;
 
   explicit FunctionInFrom(const Node& node) : function(node) {
     if (node.node_case != PG_QUERY__NODE__NODE_FUNC_CALL) return;
     name = SystemNameOf(List(node.func_call->n_funcname, node.func_call->funcname));
     arguments = List(node.func_call->n_args, node.func_call->args);
-    if (name.MayBeBuiltIn()) form = FunctionFormOf(name.name, arguments.size());
+    if (name.MayBeBuiltIn()) form = FindFunctionRewrite(name.name, arguments.size());
   }
   bool IsJson(std::string_view ending) const {
     return name.name.starts_with("json") && name.name.ends_with(ending) && arguments.size() == 1;
@@ -55,7 +55,7 @@ void Writer::FunctionTable(const PgQuery__RangeFunction& range) {
 // DuckDB has fewer functions that are tables, and other names for their columns.
 void Writer::DuckFunctionTable(const PgQuery__RangeFunction& range) {
   if (range.n_functions > 1)
-    return notes_->RefuseFeature("ROWS FROM with several functions is not supported; join them on their ordinality");
+    return context_->RefuseFeature("ROWS FROM with several functions is not supported; join them on their ordinality");
   const FunctionInFrom from(FunctionOf(range));
   const std::string_view name = from.name.name;
   const std::string alias = range.alias != nullptr ? range.alias->aliasname : name.empty() ? "value" : std::string(name);
@@ -68,7 +68,7 @@ void Writer::DuckFunctionTable(const PgQuery__RangeFunction& range) {
     if (!columns.empty()) *this << ")";
   };
   const auto subquery = [&](const std::function<void()>& targets, std::vector<std::string> columns) {
-    if (range.ordinality) notes_->RefuseFeature("WITH ORDINALITY is not supported behind this function; use row_number()");
+    if (range.ordinality) context_->RefuseFeature("WITH ORDINALITY is not supported behind this function; use row_number()");
     *this << "(SELECT ";
     targets();
     *this << ")";
@@ -76,7 +76,7 @@ void Writer::DuckFunctionTable(const PgQuery__RangeFunction& range) {
   };
   if (range.n_coldeflist > 0) {
     if (!from.IsJson("_to_record") && !from.IsJson("_to_recordset")) {
-      return notes_->RefuseFeature(
+      return context_->RefuseFeature(
           "a list of column definitions is supported behind json_to_record() and json_to_recordset() only");
     }
     return subquery([&] { RecordColumns(List(range.n_coldeflist, range.coldeflist), *from.arguments[0], name.ends_with("set")); },
@@ -123,7 +123,7 @@ void Writer::RecordColumns(Nodes definitions, const Node& document, bool several
     const PgQuery__ColumnDef& column = *node.column_def;
     const bool json = SystemNameOf(List(column.type_name->n_names, column.type_name->names)).name.starts_with("json");
     *this << "CAST(k_record " << (json ? "-> " : "->> ") << Quoted(column.colname) << " AS "
-          << DuckType(*column.type_name, notes_) << ") AS " << Identifier(column.colname);
+          << DuckType(*column.type_name, context_) << ") AS " << Identifier(column.colname);
   });
   Pattern(
       several ? " FROM (SELECT unnest(json_extract($1, '$$[*]')) AS k_record)" : " FROM (SELECT CAST($1 AS JSON) AS k_record)",

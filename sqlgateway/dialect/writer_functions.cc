@@ -76,7 +76,7 @@ void Writer::CallTail(const PgQuery__FuncCall& call) {
 
 void Writer::DuckFunction(const PgQuery__FuncCall& call, bool table) {
   const SystemName name = SystemNameOf(List(call.n_funcname, call.funcname));
-  const FunctionForm* const form = name.MayBeBuiltIn() ? FunctionFormOf(name.name, call.n_args) : nullptr;
+  const FunctionRewrite* const form = name.MayBeBuiltIn() ? FindFunctionRewrite(name.name, call.n_args) : nullptr;
   const bool unnested =
       !table && ((form != nullptr && !form->column.empty()) || name.name == "generate_series" || name.name == "_pg_expandarray");
   // DuckDB counts in BIGINT.
@@ -88,7 +88,7 @@ void Writer::DuckFunction(const PgQuery__FuncCall& call, bool table) {
   if (form != nullptr) {
     FunctionPattern(form->pattern, call);
   } else if (!name.MayBeBuiltIn() || !SpecialFunction(call, name.name)) {
-    if (call.func_variadic) notes_->RefuseFeature("VARIADIC is not supported; write the arguments one by one", call.location);
+    if (call.func_variadic) context_->RefuseFeature("VARIADIC is not supported; write the arguments one by one", call.location);
     const std::string system = SystemFunction(name.schema, name.name);
     if (!system.empty()) {
       *this << system;

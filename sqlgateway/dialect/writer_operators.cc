@@ -68,9 +68,9 @@ void Writer::Operator(const PgQuery__AExpr& expression) {
   }
   if (duck()) {
     if (!name.MayBeBuiltIn()) {
-      return notes_->Refuse(sqlstate::kUndefinedFunction,
-                            "operator does not exist: " + std::string(name.schema) + "." + std::string(name.name),
-                            expression.location);
+      return context_->Refuse(sqlstate::kUndefinedFunction,
+                              "operator does not exist: " + std::string(name.schema) + "." + std::string(name.name),
+                              expression.location);
     }
     return DuckOperator(expression, name.name);
   }
@@ -228,7 +228,8 @@ bool Writer::JsonOperator(const PgQuery__AExpr& expression, std::string_view nam
            true;
   }
   if (name == "#-")
-    return notes_->RefuseFeature("removing a path from json is not supported; use - and jsonb_set()", expression.location), true;
+    return context_->RefuseFeature("removing a path from json is not supported; use - and jsonb_set()", expression.location),
+           true;
   return false;
 }
 
@@ -253,7 +254,8 @@ void Writer::Similar(const PgQuery__AExpr& expression, bool negated) {
     return;
   }
   if (!IsText(pattern) || (escape != nullptr && !IsText(escape))) {
-    return notes_->RefuseFeature("SIMILAR TO is supported with a pattern written as text; use ~ for others", expression.location);
+    return context_->RefuseFeature("SIMILAR TO is supported with a pattern written as text; use ~ for others",
+                                   expression.location);
   }
   const std::string_view escaped = escape == nullptr ? "\\" : StringOf(escape);
   if (negated) *this << "NOT ";
@@ -267,11 +269,11 @@ void Writer::AnyOfLiteral(const PgQuery__AExpr& expression, std::string_view nam
   const std::optional<ArrayText> array = ParseArrayText(StringOf(expression.rexpr));
   const bool any = expression.kind == PG_QUERY__A__EXPR__KIND__AEXPR_OP_ANY;
   if (!array) {
-    return notes_->Refuse(sqlstate::kInvalidText, "malformed array literal: \"" + std::string(StringOf(expression.rexpr)) + "\"",
-                          expression.location);
+    return context_->Refuse(sqlstate::kInvalidText,
+                            "malformed array literal: \"" + std::string(StringOf(expression.rexpr)) + "\"", expression.location);
   }
   if (!(any && name == "=") && !(!any && name == "<>")) {
-    return notes_->RefuseFeature("an array written as text needs its type here, such as '{1,2}'::int[]", expression.location);
+    return context_->RefuseFeature("an array written as text needs its type here, such as '{1,2}'::int[]", expression.location);
   }
   if (array->elements.empty()) {
     *this << (any ? "false" : "true");

@@ -22,7 +22,7 @@ std::string_view SetOperationWord(PgQuery__SetOperation operation) {
 
 void Writer::Query(const Node& query) {
   if (query.node_case != PG_QUERY__NODE__NODE_SELECT_STMT) {
-    notes_->RefuseFeature("INSERT, UPDATE, DELETE and MERGE inside another statement are not supported; send them one by one");
+    context_->RefuseFeature("INSERT, UPDATE, DELETE and MERGE inside another statement are not supported; send them one by one");
     return;
   }
   Query(*query.select_stmt);
@@ -62,13 +62,13 @@ void Writer::With(const PgQuery__WithClause* with) {
     if (table.ctequery->node_case == PG_QUERY__NODE__NODE_SELECT_STMT) {
       Query(*table.ctequery);
     } else {
-      notes_->RefuseFeature("WITH clause containing a data-modifying statement must be at the top level", table.location);
+      context_->RefuseFeature("WITH clause containing a data-modifying statement must be at the top level", table.location);
     }
     *this << ")";
     with_names_.insert(table.ctename);  // before that the name is a table's
     if (table.search_clause != nullptr || table.cycle_clause != nullptr) {
-      notes_->RefuseFeature("SEARCH and CYCLE are not supported; keep a path or a depth in a column of the recursive query",
-                            table.location);
+      context_->RefuseFeature("SEARCH and CYCLE are not supported; keep a path or a depth in a column of the recursive query",
+                              table.location);
     }
   });
   *this << " ";
@@ -150,7 +150,8 @@ void Writer::SelectBody(const PgQuery__SelectStmt& select) {
   }
   if (select.n_group_clause > 0) {
     *this << (select.group_distinct ? " GROUP BY DISTINCT " : " GROUP BY ");
-    if (duck() && select.group_distinct) notes_->RefuseFeature("GROUP BY DISTINCT is not supported; list each grouping set once");
+    if (duck() && select.group_distinct)
+      context_->RefuseFeature("GROUP BY DISTINCT is not supported; list each grouping set once");
     ListOf(List(select.n_group_clause, select.group_clause), [this](const Node& item) { Group(item); });
   }
   if (select.having_clause != nullptr) {
@@ -199,7 +200,7 @@ void Writer::Values(const PgQuery__SelectStmt& select) {
     int column = 0;
     ListOf(List(row.list->n_items, row.list->items), [&](const Node& value) {
       if (value.node_case == PG_QUERY__NODE__NODE_SET_TO_DEFAULT && defaults) {
-        *this << "\"" << notes_->DefaultMark() << std::to_string(column) << "\"";
+        *this << "\"" << context_->DefaultMark() << std::to_string(column) << "\"";
       } else {
         Expression(value);
       }
@@ -279,7 +280,7 @@ void Writer::Sort(Nodes items) {
         } else if (name == ">" || name == "<") {
           *this << (name == ">" ? " DESC" : " ASC");
         } else {
-          notes_->RefuseFeature("ORDER BY ... USING is supported with < and > only", sort.location);
+          context_->RefuseFeature("ORDER BY ... USING is supported with < and > only", sort.location);
         }
         break;
       }
@@ -310,7 +311,7 @@ void Writer::Limit(const PgQuery__SelectStmt& select) {
 
 void Writer::Ties(const PgQuery__SelectStmt& select) {
   if (select.op != PG_QUERY__SET_OPERATION__SETOP_NONE || select.n_values_lists > 0 || select.n_distinct_clause > 0) {
-    notes_->RefuseFeature("WITH TIES on UNION, VALUES or DISTINCT is not supported; put the query into FROM (...)");
+    context_->RefuseFeature("WITH TIES on UNION, VALUES or DISTINCT is not supported; put the query into FROM (...)");
     return;
   }
   *this << " QUALIFY rank() OVER (ORDER BY ";

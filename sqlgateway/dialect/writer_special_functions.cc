@@ -69,7 +69,7 @@ bool Writer::SpecialFunction(const PgQuery__FuncCall& call, std::string_view nam
 bool Writer::FormatFunction(const PgQuery__FuncCall& call) {
   const std::optional<std::string_view> format = call.n_args == 0 ? std::nullopt : TextOfConstant(call.args[0]);
   if (!format || call.func_variadic)
-    return notes_->RefuseFeature("format() needs its pattern written as text; use concat()", call.location), true;
+    return context_->RefuseFeature("format() needs its pattern written as text; use concat()", call.location), true;
   *this << "concat(";
   std::string literal;
   size_t next = 1;
@@ -91,10 +91,10 @@ bool Writer::FormatFunction(const PgQuery__FuncCall& call) {
       continue;
     }
     if ((kind != 's' && kind != 'I' && kind != 'L') || next == 0) {
-      return notes_->RefuseFeature("format() is supported with %s, %I, %L and %%, without widths", call.location), true;
+      return context_->RefuseFeature("format() is supported with %s, %I, %L and %%, without widths", call.location), true;
     }
     if (next >= call.n_args)
-      return notes_->Refuse(sqlstate::kInvalidParameter, "too few arguments for format()", call.location), true;
+      return context_->Refuse(sqlstate::kInvalidParameter, "too few arguments for format()", call.location), true;
     *this << Quoted(literal) << ", ";
     literal.clear();
     const Node& argument = *call.args[next];
@@ -141,8 +141,8 @@ bool Writer::RegexFunction(const PgQuery__FuncCall& call, std::string_view name)
            true;
   }
   if (name == "substring" && arguments.size() == 3 && pattern) {
-    return notes_->RefuseFeature("SUBSTRING(... SIMILAR ...) is not supported; use substring(text from 'regular expression')",
-                                 call.location),
+    return context_->RefuseFeature("SUBSTRING(... SIMILAR ...) is not supported; use substring(text from 'regular expression')",
+                                   call.location),
            true;
   }
   if (name == "regexp_replace" && pattern && arguments.size() <= 4) {
@@ -159,8 +159,8 @@ bool Writer::RegexFunction(const PgQuery__FuncCall& call, std::string_view name)
   if (name != "regexp_match" && name != "regexp_matches") return false;
   const std::optional<std::string_view> flags = arguments.size() == 3 ? TextOfConstant(arguments[2]) : std::string_view{};
   if (!pattern || !flags) {
-    notes_->RefuseFeature(std::string(name) + "() needs its pattern written as text; use ~ or regexp_replace() for others",
-                          call.location);
+    context_->RefuseFeature(std::string(name) + "() needs its pattern written as text; use ~ or regexp_replace() for others",
+                            call.location);
     return true;
   }
   const std::string regex = QuotedInPattern(RegexForDuck(*pattern));
@@ -195,8 +195,8 @@ bool Writer::JsonSet(const PgQuery__FuncCall& call) {
   const std::optional<ArrayText> keys = path ? ParseArrayText(*path) : std::nullopt;
   constexpr size_t kMaxLevels = 4;  // the document is written once for each
   if (!keys || keys->elements.empty() || keys->elements.size() > kMaxLevels) {
-    return notes_->RefuseFeature("jsonb_set() is supported with three arguments and a path of up to four keys written as text",
-                                 call.location),
+    return context_->RefuseFeature("jsonb_set() is supported with three arguments and a path of up to four keys written as text",
+                                   call.location),
            true;
   }
   std::string open, document = "$1";

@@ -18,17 +18,17 @@ void Writer::FromItem(const Node& item) {
       Query(*item.range_subselect->subquery);
       *this << ")";
       return Alias(item.range_subselect->alias);
-    default: notes_->RefuseFeature("XMLTABLE is not supported; read the document outside of the database");
+    default: context_->RefuseFeature("XMLTABLE is not supported; read the document outside of the database");
   }
 }
 
 // A name that stands for what an earlier step has given, see Steps.
-bool Writer::GatheredRows(const PgQuery__RangeVar& table) {
-  const auto found = notes_->gathered.find(table.relname);
-  if (!duck() || found == notes_->gathered.end() || table.schemaname[0] != '\0' || with_names_.contains(table.relname))
+bool Writer::StepResultRows(const PgQuery__RangeVar& table) {
+  const auto found = context_->step_results.find(table.relname);
+  if (!duck() || found == context_->step_results.end() || table.schemaname[0] != '\0' || with_names_.contains(table.relname))
     return false;
   if (!found->second.has_rows)
-    notes_->RefuseFeature("WITH query \"" + found->first + "\" does not have a RETURNING clause", table.location);
+    context_->RefuseFeature("WITH query \"" + found->first + "\" does not have a RETURNING clause", table.location);
   found->second.is_read = true;
   *this << found->second.table;
   if (table.alias == nullptr) *this << " AS " << Identifier(table.relname);
@@ -37,17 +37,17 @@ bool Writer::GatheredRows(const PgQuery__RangeVar& table) {
 
 void Writer::Table(const PgQuery__RangeVar& table) {
   if (!table.inh) *this << (duck() ? "" : "ONLY ");
-  if (GatheredRows(table)) {
+  if (StepResultRows(table)) {
     // Written.
-  } else if (const std::string_view file = notes_->FileOf(table.relname); !file.empty()) {
-    *this << (notes_->view.empty() ? Quoted(file) : Identifier(notes_->view) + "." + Identifier(file));
+  } else if (const std::string_view file = context_->FileOf(table.relname); !file.empty()) {
+    *this << (context_->view.empty() ? Quoted(file) : Identifier(context_->view) + "." + Identifier(file));
   } else if (std::string system; duck() && !(system = SystemRelation(table.schemaname, table.relname)).empty()) {
     *this << system;
     // The alias keeps pg_class.oid readable, whatever the schema is called.
     if (table.alias == nullptr) *this << " AS " << Identifier(table.relname);
-  } else if (duck() && !notes_->view.empty() && (table.schemaname[0] != '\0' || !with_names_.contains(table.relname))) {
-    notes_->relations.push_back(NameOf(table));
-    *this << Identifier(notes_->view + table.schemaname) << "." << Identifier(table.relname);
+  } else if (duck() && !context_->view.empty() && (table.schemaname[0] != '\0' || !with_names_.contains(table.relname))) {
+    context_->relations.push_back(NameOf(table));
+    *this << Identifier(context_->view + table.schemaname) << "." << Identifier(table.relname);
   } else {
     if (table.catalogname[0] != '\0') *this << Identifier(table.catalogname) << ".";
     if (table.schemaname[0] != '\0') *this << Identifier(table.schemaname) << ".";
@@ -88,7 +88,7 @@ void Writer::Join(const PgQuery__JoinExpr& join) {
     ListOf(List(join.n_using_clause, join.using_clause), [this](const Node& name) { *this << Identifier(StringOf(&name)); });
     *this << ")";
     if (join.join_using_alias != nullptr) {
-      if (duck()) notes_->RefuseFeature("an alias behind USING (...) is not supported; use the tables' names");
+      if (duck()) context_->RefuseFeature("an alias behind USING (...) is not supported; use the tables' names");
       *this << " AS " << Identifier(join.join_using_alias->aliasname);
     }
   }

@@ -192,12 +192,12 @@ size_t PositionOf(std::string_view source, int location) {
   return 1 + static_cast<size_t>(std::count_if(before.begin(), before.end(), [](char c) { return (c & 0xC0) != 0x80; }));
 }
 
-void Notes::Refuse(std::string_view code, std::string message, int location, std::string hint) {
+void TranslationContext::Refuse(std::string_view code, std::string message, int location, std::string hint) {
   if (error) return;
   error = SqlError{std::string(code), std::move(message), {}, std::move(hint), PositionOf(source, location)};
 }
 
-const std::string& Notes::DefaultMark() {
+const std::string& TranslationContext::DefaultMark() {
   if (default_mark.empty()) {
     default_mark = "default of column ";
     while (source.find(default_mark) != std::string_view::npos) default_mark.insert(default_mark.size() - 1, 1, '_');
@@ -205,9 +205,9 @@ const std::string& Notes::DefaultMark() {
   return default_mark;
 }
 
-std::string_view Notes::FileOf(std::string_view stand_in) const {
+std::string_view TranslationContext::FileOf(std::string_view placeholder) const {
   for (size_t i = 0; i < files.size(); ++i) {
-    if (stand_in == FileStandIn(i)) return files[i];
+    if (placeholder == FilePlaceholder(i)) return files[i];
   }
   return {};
 }

@@ -151,18 +151,18 @@ int TypeModifier(const PgQuery__TypeName& type, size_t index) {
              : -1;
 }
 
-std::string DuckType(const PgQuery__TypeName& type, Notes* notes) {
+std::string DuckType(const PgQuery__TypeName& type, TranslationContext* context) {
   const SystemName name = TypeNameOf(type);
   const KnownType* const known = type.pct_type ? nullptr : FindType(name);
   if (known == nullptr) {
     const bool missing = std::find(kMissingTypes.begin(), kMissingTypes.end(), name.name) != kMissingTypes.end();
     const std::string shown(name.name);
     if (type.pct_type) {
-      notes->RefuseFeature("%TYPE is not supported; write the column's type", type.location);
+      context->RefuseFeature("%TYPE is not supported; write the column's type", type.location);
     } else if (missing && name.MayBeBuiltIn()) {
-      notes->RefuseFeature("the type " + shown + " is not supported; use text, a number or json", type.location);
+      context->RefuseFeature("the type " + shown + " is not supported; use text, a number or json", type.location);
     } else {
-      notes->Refuse(sqlstate::kUndefinedObject, "type \"" + shown + "\" does not exist", type.location);
+      context->Refuse(sqlstate::kUndefinedObject, "type \"" + shown + "\" does not exist", type.location);
     }
     return "VARCHAR";
   }
@@ -173,7 +173,7 @@ std::string DuckType(const PgQuery__TypeName& type, Notes* notes) {
     const int precision = TypeModifier(type), scale = std::max(TypeModifier(type, 1), 0);
     if (precision > kMaxDigits || scale > precision) {
       if (precision > 0)
-        notes->RefuseFeature("numeric has at most 38 digits here; make it smaller or use double precision", type.location);
+        context->RefuseFeature("numeric has at most 38 digits here; make it smaller or use double precision", type.location);
     }
     duck += precision < 0 ? "(38,17)" : "(" + std::to_string(precision) + "," + std::to_string(scale) + ")";
   }
@@ -251,7 +251,7 @@ void Writer::DuckCast(const PgQuery__TypeCast& cast) {
   const PgQuery__TypeName& type = *cast.type_name;
   const std::string_view name = TypeNameOf(type).name;
   const Node& value = *cast.arg;
-  const std::string duck_type = DuckType(type, notes_);
+  const std::string duck_type = DuckType(type, context_);
   const bool scalar = type.n_array_bounds == 0;
   if (ObjectCast(cast, false)) return;
   if (scalar && IsTextType(name) && value.node_case == PG_QUERY__NODE__NODE_TYPE_CAST && ObjectCast(*value.type_cast, true))
@@ -297,10 +297,10 @@ bool Writer::CastText(std::string_view text, const PgQuery__TypeName& type) {
   if (type.n_array_bounds > 0) {
     const std::optional<ArrayText> array = ParseArrayText(text);
     if (!array) {
-      notes_->Refuse(sqlstate::kInvalidText, "malformed array literal: \"" + std::string(text) + "\"", type.location);
+      context_->Refuse(sqlstate::kInvalidText, "malformed array literal: \"" + std::string(text) + "\"", type.location);
       return true;
     }
-    *this << "CAST(" << ArrayForDuck(*array) << " AS " << DuckType(type, notes_) << ")";
+    *this << "CAST(" << ArrayForDuck(*array) << " AS " << DuckType(type, context_) << ")";
     return true;
   }
   const std::optional<std::string> literal = LiteralForDuck(name, text, TypeModifier(type));

@@ -94,7 +94,7 @@ class DfsFiles final : public duckdb::FileSystem {
       if (!out.ok() && out.status().code() == Code::kAlreadyExists && flags.ReturnNullIfExists()) return nullptr;
       handle->out = Take(std::move(out));
     } else {
-      Check(source_->CheckWay(path));
+      Check(source_->CheckSymlinks(path));
       handle->view = path;
       if (info.extended_info) info.extended_info->TryGetOption(kViewOption, handle->view);
       const auto viewed = sql::files::ParseViewUrl(handle->view);
@@ -278,10 +278,10 @@ std::shared_ptr<dfs::FileSystem> FileSource::FilesFor(std::string_view url) cons
   return below && path.find("/..") == path.npos ? loan->second.files : files;
 }
 
-Status FileSource::CheckWay(const std::string& url) const {
-  if (const auto viewed = sql::files::ParseViewUrl(url)) return CheckWay(viewed->url);
+Status FileSource::CheckSymlinks(const std::string& url) const {
+  if (const auto viewed = sql::files::ParseViewUrl(url)) return CheckSymlinks(viewed->url);
   const size_t slash = url.find('/', std::min(kDfsScheme.size(), url.size()));
-  Loan loan;
+  DelegatedAccess loan;
   {
     const std::lock_guard lock(mutex);
     const auto found =

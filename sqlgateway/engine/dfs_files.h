@@ -19,15 +19,15 @@ struct FileSource {
   std::shared_ptr<dfs::FileSystem> files;
 
   // "dfs://NAME/..." is read with the rights of another user, by whom a query was lent it. Nobody can guess the name, and it means nothing after the query.
-  struct Loan {
+  struct DelegatedAccess {
     std::shared_ptr<dfs::FileSystem> files;
     std::string folder;
   };
   mutable std::mutex mutex;
-  std::map<std::string, Loan, std::less<>> loans;  // by name
+  std::map<std::string, DelegatedAccess, std::less<>> loans;  // by name
   std::shared_ptr<dfs::FileSystem> FilesFor(std::string_view url) const;
   // Of a file that was lent: no symlink leads out of the folder. kPermissionDenied.
-  Status CheckWay(const std::string& url) const;
+  Status CheckSymlinks(const std::string& url) const;
 };
 
 inline constexpr std::string_view kDfsScheme = "dfs://";

@@ -20,7 +20,7 @@
 #include "sqlgateway/engine/errors.h"
 #include "sqlgateway/engine/packed_rows.h"
 #include "sqlgateway/engine/parameter_places.h"
-#include "sqlgateway/engine/plans.h"
+#include "sqlgateway/engine/plan_cache.h"
 #include "sqlgateway/engine/table_names.h"
 #include "sqlgateway/engine/types.h"
 #include "sqlgateway/engine/virtual_tables.h"
@@ -51,7 +51,7 @@ class DuckEngine final : public Engine {
     AddCasts(instance);
     AddPackedRows(instance, rows_, [this](uint64_t number) { return names_.FindLentRows(number); });
     connection_ = std::make_unique<Connection>(*database_);
-    plans_ = std::make_unique<Plans>(*connection_);
+    plans_ = std::make_unique<PlanCache>(*connection_);
     if (const Status prepared = Prepare(*connection_); !prepared.ok()) Raise(prepared);
     // The door is closed: no statement reaches local files, the network or further code.
     connection_->Query(AllowDfsOnly())->ThrowIfError();
@@ -123,7 +123,7 @@ class DuckEngine final : public Engine {
       return std::move(*begun);
     });
   }
-  Result<std::unique_ptr<Rows>> RunApart(const std::string& sql, std::span<const Parameter> parameters) override {
+  Result<std::unique_ptr<Rows>> RunOnOwnConnection(const std::string& sql, std::span<const Parameter> parameters) override {
     const auto connection = std::make_shared<Connection>(*database_);
     {
       const std::lock_guard lock(apart_mutex_);
@@ -251,9 +251,9 @@ class DuckEngine final : public Engine {
   std::string time_zone_ = "UTC";
   std::unique_ptr<duckdb::DuckDB> database_;
   std::unique_ptr<Connection> connection_;
-  std::unique_ptr<Plans> plans_;
+  std::unique_ptr<PlanCache> plans_;
   std::mutex apart_mutex_;
-  std::weak_ptr<Connection> apart_;  // the last one of RunApart
+  std::weak_ptr<Connection> apart_;  // the last one of RunOnOwnConnection
 };
 
 }  // namespace

@@ -1,6 +1,6 @@
 // DuckDB behind a door: no other folder includes its headers, which move between versions.
 //
-// An engine runs queries in DuckDB's words. Names that DuckDB does not know it asks a FindTable for; files it reads and writes are those of the DFS, with
+// An engine runs queries in DuckDB's dialect. Names that DuckDB does not know it asks a FindTable for; files it reads and writes are those of the DFS, with
 // the rights of the user at hand; nothing else of the machine is in its reach.
 //
 // Errors: a Status with PostgreSQL's SQLSTATE (protocol/sql_error.h).
@@ -147,7 +147,7 @@ class Engine {
   // The same with all rows made before it answers: no error comes later, and other queries may run.
   virtual Result<std::unique_ptr<Rows>> RunToEnd(const std::string& sql, std::span<const Parameter> parameters) = 0;
   // The same for rows that must outlive other queries: cursors. It does not see temporary tables.
-  virtual Result<std::unique_ptr<Rows>> RunApart(const std::string& sql, std::span<const Parameter> parameters) = 0;
+  virtual Result<std::unique_ptr<Rows>> RunOnOwnConnection(const std::string& sql, std::span<const Parameter> parameters) = 0;
   virtual Status SetTimeZone(const std::string& zone) = 0;
   // Runs to the end and forgets the rows.
   virtual Status Execute(const std::string& sql) = 0;

@@ -18,14 +18,14 @@ using duckdb::ExceptionType;
 constexpr size_t kLongest = 2000;
 constexpr ExceptionType kAny = ExceptionType::INVALID;
 
-struct Wording {
+struct ErrorRewrite {
   ExceptionType type;
   const char* pattern;  // of DuckDB's message
   std::string_view code;
   const char* message;  // $1: what the pattern has caught; empty: DuckDB's own words
 };
 
-const Wording kWordings[] = {
+const ErrorRewrite kWordings[] = {
     {ExceptionType::CATALOG, R"re(^Table with name "?([^"]+?)"? does not exist)re", sqlstate::kUndefinedTable,
      R"(relation "$1" does not exist)"},
     {ExceptionType::CATALOG, R"re(^(?:Scalar |Aggregate |Table )?Function with name "?([^"]+?)"? does not exist)re",
@@ -203,7 +203,7 @@ SqlError ToSqlError(const duckdb::ErrorData& error) {
   if (out.hint.starts_with("Stack Trace")) out.hint.clear();
   // Long texts of users do not go through a regular expression; what follows the first line may be DuckDB's advice.
   const std::string said = raw.size() <= kLongest ? raw : raw.substr(0, raw.find('\n'));
-  for (const Wording& wording : kWordings) {
+  for (const ErrorRewrite& wording : kWordings) {
     if (said.size() > kLongest) break;
     if (wording.type != kAny && wording.type != error.Type()) continue;
     std::smatch match;

@@ -28,8 +28,8 @@ __int128 PowerOfTen(int exponent) {
 void TooLarge() { throw duckdb::OutOfRangeException("value overflows numeric format"); }
 
 hugeint_t Fitting(const Wide& value) {
-  static const Wide kMost = Wide(1) * 10000000000000000000ull * 10000000000000000000ull;
-  if (value >= kMost || value <= -kMost) TooLarge();
+  static const Wide kMax = Wide(1) * 10000000000000000000ull * 10000000000000000000ull;
+  if (value >= kMax || value <= -kMax) TooLarge();
   return Huge(static_cast<__int128>(value));
 }
 

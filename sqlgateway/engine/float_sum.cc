@@ -10,7 +10,7 @@
 namespace tusk::sql::engine {
 namespace {
 
-constexpr int kDigitBits = 64, kFractionBits = 52, kLeastExponent = -1074;
+constexpr int kDigitBits = 64, kFractionBits = 52, kMinExponent = -1074;
 
 void AddDigit(__int128 digit, duckdb::hugeint_t* sum) {
   if (sum != nullptr) *sum = Huge(Native(*sum) + digit);
@@ -76,7 +76,7 @@ double FloatSum::Total() const {
   const bool has_rest = std::any_of(digits.data(), digits.data() + first - 1, [](uint64_t digit) { return digit != 0; });
   const auto leading = (static_cast<unsigned __int128>(digits[first]) << kDigitBits) | digits[first - 1] | (has_rest ? 1u : 0u);
   const int64_t leading_place = place - 3 + static_cast<int64_t>(first);
-  const double size = std::ldexp(static_cast<double>(leading), static_cast<int>(leading_place) * kDigitBits + kLeastExponent);
+  const double size = std::ldexp(static_cast<double>(leading), static_cast<int>(leading_place) * kDigitBits + kMinExponent);
   return is_negative ? -size : size;
 }
 

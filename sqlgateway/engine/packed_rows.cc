@@ -24,7 +24,7 @@ using duckdb::PhysicalType;
 using duckdb::Vector;
 using rowlog::Presence;
 
-constexpr size_t kMostChunkBytes = 16 << 20;  // wide rows come fewer at a time
+constexpr size_t kMaxChunkBytes = 16 << 20;  // wide rows come fewer at a time
 
 [[noreturn]] void RaiseDamaged() {
   Raise(Refuse(sqlstate::kDataCorrupted, "a row in the table's _row_log does not have the table's columns"));
@@ -141,7 +141,7 @@ void ScanPacked(duckdb::ClientContext&, duckdb::TableFunctionInput& input, duckd
   auto& state = input.global_state->Cast<PackedState>();
   const PackedRows& source = state.source;
   idx_t rows = 0;
-  for (size_t bytes = 0; rows < STANDARD_VECTOR_SIZE && bytes < kMostChunkBytes && !state.ended;) {
+  for (size_t bytes = 0; rows < STANDARD_VECTOR_SIZE && bytes < kMaxChunkBytes && !state.ended;) {
     if (state.entries.empty()) {
       state.entries = source.next();
       state.ended = state.entries.empty();

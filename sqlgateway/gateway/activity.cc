@@ -11,14 +11,14 @@ namespace tusk::sql::gateway {
 namespace {
 
 constexpr int64_t kMicros = 1'000'000;
-constexpr size_t kMostCharacterBytes = 4;
+constexpr size_t kMaxCharacterBytes = 4;
 
 std::string_view UntilZero(std::string_view text) { return text.substr(0, text.find('\0')); }
 
 // At most so many characters of UTF-8, none of them in part.
 std::string_view Shorten(std::string_view text) {
   size_t characters = 0;
-  text = text.substr(0, kMaxQueryShown * kMostCharacterBytes);  // whatever its bytes are
+  text = text.substr(0, kMaxQueryShown * kMaxCharacterBytes);  // whatever its bytes are
   for (size_t i = 0; i < text.size(); ++i) {
     const bool begins = (static_cast<uint8_t>(text[i]) & 0xC0) != 0x80;
     if (begins && ++characters > kMaxQueryShown) return text.substr(0, i);
@@ -28,7 +28,7 @@ std::string_view Shorten(std::string_view text) {
 
 }  // namespace
 
-void Activity::Asked(const Message& message, int64_t now) {
+void Activity::OnRequest(const Message& message, int64_t now) {
   std::string_view body = message.body;
   if (message.type == 'Q') {
     query = Shorten(UntilZero(body));
@@ -49,7 +49,7 @@ void Activity::Asked(const Message& message, int64_t now) {
   permille = rows = 0;
 }
 
-void Activity::Answered(char transaction, int64_t now) {
+void Activity::OnResponse(char transaction, int64_t now) {
   state = transaction == 'I' ? "idle" : transaction == 'T' ? "idle in transaction" : "idle in transaction (aborted)";
   state_change = now;
   if (transaction == 'I') transaction_start = 0;
@@ -70,7 +70,7 @@ int64_t MicrosNow() {
   return std::chrono::duration_cast<std::chrono::microseconds>(std::chrono::system_clock::now().time_since_epoch()).count();
 }
 
-std::string MomentWithMicros(int64_t micros) {
+std::string FormatTimestampMicros(int64_t micros) {
   if (micros == 0) return {};
   const std::time_t seconds = micros / kMicros;
   std::tm parts{};
@@ -88,7 +88,7 @@ std::string ActivityJson(const std::vector<Activity>& sessions) {
     for (const Activity& one : sessions) {
       const auto moment = [&json](std::string_view key, int64_t micros) {
         if (micros == 0) return json.Add(key, kJsonNull);
-        json.Add(key, MomentWithMicros(micros));
+        json.Add(key, FormatTimestampMicros(micros));
       };
       json.Object([&] {
         json.Add("pid", one.process, "user_name", one.user, "database", one.database, "application_name", one.application,

@@ -28,13 +28,13 @@ struct Activity {
   uint64_t permille = 0, rows = 0;
   bool failed = false;  // an answer to the query was an error
 
-  void Asked(const Message& message, int64_t now);
-  void Answered(char transaction, int64_t now);  // ReadyForQuery
-  Activity ForOthers() const;                    // what other users may know of it, as in PostgreSQL
+  void OnRequest(const Message& message, int64_t now);
+  void OnResponse(char transaction, int64_t now);  // ReadyForQuery
+  Activity ForOthers() const;                      // what other users may know of it, as in PostgreSQL
 };
 
 int64_t MicrosNow();
-std::string MomentWithMicros(int64_t micros);  // "2026-03-01T12:00:00.123456+00:00"; empty for 0
+std::string FormatTimestampMicros(int64_t micros);  // "2026-03-01T12:00:00.123456+00:00"; empty for 0
 
 // An array of objects with the names of pg_stat_activity's columns.
 std::string ActivityJson(const std::vector<Activity>& sessions);

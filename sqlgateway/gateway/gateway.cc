@@ -19,9 +19,9 @@
 #include "common/runtime/loop_thread.h"
 #include "common/runtime/task_group.h"
 #include "common/text/ascii.h"
+#include "sqlgateway/gateway/compactor.h"
 #include "sqlgateway/gateway/pages.h"
 #include "sqlgateway/gateway/session.h"
-#include "sqlgateway/gateway/upkeep.h"
 #include "sqlgateway/gateway/workers.h"
 #include "sqlgateway/protocol/settings.h"
 #include "sqlgateway/protocol/worker_link.h"
@@ -34,7 +34,7 @@ using std::chrono::seconds;
 
 constexpr int kBacklog = 512;
 constexpr size_t kMoreSockets = 100;  // beyond the most sessions: requests to cancel, and who is to hear that there are too many
-constexpr size_t kLeastWorkers = 4;
+constexpr size_t kMinWorkers = 4;
 constexpr seconds kStopPatience{5};
 constexpr milliseconds kStopPause{10};
 
@@ -48,7 +48,7 @@ Workers::Options WorkerOptions(const config::Config& config, const std::string& 
   Workers::Options options;
   options.program = program;
   options.most = static_cast<size_t>(config.Get(kWorkers));
-  if (options.most == 0) options.most = std::max(kLeastWorkers, processors);
+  if (options.most == 0) options.most = std::max(kMinWorkers, processors);
   options.memory = config.Get(kWorkerMemory);
   options.environment = {"TUSK_SQL_MEMORY=" + std::to_string(options.memory), "TUSK_SQL_THREADS=" + std::to_string(processors)};
   for (const auto& setting : config.Show()) {  // flags of this process are theirs, too
@@ -65,16 +65,16 @@ Workers::Options WorkerOptions(const config::Config& config, const std::string& 
 struct Gateway::Impl {
   Impl(const config::Config& given, const std::string& program)
       : config(given),
-        most_sessions(static_cast<size_t>(config.Get(kMaxConnections))),
+        max_sessions(static_cast<size_t>(config.Get(kMaxConnections))),
         handshake_timeout(config.Get(kHandshakeTimeout)),
         unread_timeout(config.Get(kUnreadTimeout)),
         workers(
             loop, buffer, WorkerOptions(config, program),
             [this](Worker& worker, const Message& question) { return AnswerQuestion(worker, question); },
-            [this](CrowdedTable table) {
-              if (config.Get(kAutovacuum)) upkeep.Note(std::move(table));
+            [this](CompactionCandidate table) {
+              if (config.Get(kAutovacuum)) compactor.Note(std::move(table));
             }),
-        figures(metrics) {}
+        gateway_metrics(metrics) {}
 
   Status Open();
   void Stop();
@@ -94,7 +94,7 @@ struct Gateway::Impl {
   void AddPages();
 
   const config::Config config;
-  const size_t most_sessions;
+  const size_t max_sessions;
   const milliseconds handshake_timeout, unread_timeout;
   LoopThread loop{"sqlgateway"};
   TaskGroup tasks{loop};
@@ -104,18 +104,18 @@ struct Gateway::Impl {
   boost::asio::ip::tcp::acceptor acceptor{loop.context()};
 
   // Loop:
-  PassageBuffer buffer;
+  SharedReadBuffer buffer;
   Workers workers;
-  Upkeep upkeep{workers, [this] { return next_attachment++; }};
-  std::unique_ptr<Session::Seams> seams;
+  Compactor compactor{workers, [this] { return next_attachment++; }};
+  std::unique_ptr<Session::Dependencies> dependencies;
   std::map<int32_t, std::shared_ptr<Session>> sessions;  // and connections that shake hands, by process
   size_t open_sessions = 0;
   int32_t next_process = 1;
   // Different in each run: a worker may look whether an earlier try of the same attachment has committed.
   uint64_t next_attachment = SecureRandom64() >> 1;
   bool stopping = false;
-  Figures figures;
-  PastStatements past;
+  GatewayMetrics gateway_metrics;
+  StatementHistory past;
 
   std::once_flag stopped;
 };
@@ -142,28 +142,28 @@ Status Gateway::Impl::Open() {
     TUSK_ASSIGN(Users users, Users::Read(config.Get(kUsersFile)));
     rules.users = std::make_shared<const Users>(std::move(users));
   } else if (authentication == "trust" && security != nullptr && security->secret()) {
-    rules.judge = [secret = *security->secret()](const std::string& user, const std::string& password) {
+    rules.check_password = [secret = *security->secret()](const std::string& user, const std::string& password) {
       return net::IsTokenOf(user, password, secret);
     };
   } else if (authentication != "trust") {
     return InvalidArgument("sql.authentication is trust or scram-sha-256, not \"" + authentication + "\"");
   }
-  seams = std::make_unique<Session::Seams>(
-      Session::Seams{.buffer = buffer,
-                     .workers = workers,
-                     .rules = std::move(rules),
-                     .tls = std::move(tls),
-                     .superuser = LoginName(),
-                     .next_attachment = [this] { return next_attachment++; },
-                     .cancel = [this](int32_t process, uint32_t secret) { CancelFor(process, secret); },
-                     .admit = [this] { return Admit(); },
-                     .answered =
-                         [this](const Activity& activity) {
-                           figures.Add(activity);
-                           past.Add(activity);
-                           if (IsAtWork(activity)) upkeep.GiveWay();
-                         },
-                     .closed = [this](Session& session) { Forget(session); }});
+  dependencies = std::make_unique<Session::Dependencies>(
+      Session::Dependencies{.buffer = buffer,
+                            .workers = workers,
+                            .rules = std::move(rules),
+                            .tls = std::move(tls),
+                            .superuser = LoginName(),
+                            .next_attachment = [this] { return next_attachment++; },
+                            .cancel = [this](int32_t process, uint32_t secret) { CancelFor(process, secret); },
+                            .admit = [this] { return Admit(); },
+                            .answered =
+                                [this](const Activity& activity) {
+                                  gateway_metrics.Add(activity);
+                                  past.Add(activity);
+                                  if (IsAtWork(activity)) compactor.Yield();
+                                },
+                            .closed = [this](Session& session) { Forget(session); }});
 
   TUSK_ASSIGN(endpoint, net::ParseEndpoint(config.Get(kGatewayAddress)));
   TUSK_ASSIGN(http_endpoint, net::ParseEndpoint(config.Get(kGatewayHttpAddress)));
@@ -201,23 +201,23 @@ Task<void> Gateway::Impl::AcceptForever() {
 }
 
 void Gateway::Impl::Take(boost::asio::ip::tcp::socket socket) {
-  if (sessions.size() >= most_sessions + kMoreSockets) return;
+  if (sessions.size() >= max_sessions + kMoreSockets) return;
   while (next_process <= 0 || sessions.contains(next_process)) next_process = next_process <= 0 ? 1 : next_process + 1;
   const int32_t process = next_process;
   next_process = next_process == INT32_MAX ? 1 : next_process + 1;
   const auto session =
-      std::make_shared<Session>(ClientSocket(std::move(socket)), process, static_cast<uint32_t>(SecureRandom64()), *seams);
+      std::make_shared<Session>(ClientSocket(std::move(socket)), process, static_cast<uint32_t>(SecureRandom64()), *dependencies);
   sessions.emplace(process, session);
   session->Start();
 }
 
 std::optional<SqlError> Gateway::Impl::Admit() {
   if (stopping) return ShuttingDown();
-  if (open_sessions >= most_sessions) {
+  if (open_sessions >= max_sessions) {
     return SqlError{std::string(sqlstate::kTooManyConnections),
                     "sorry, too many clients already",
                     {},
-                    "The setting sql.max_connections is " + std::to_string(most_sessions) + "."};
+                    "The setting sql.max_connections is " + std::to_string(max_sessions) + "."};
   }
   ++open_sessions;
   return std::nullopt;
@@ -236,15 +236,15 @@ void Gateway::Impl::CancelFor(int32_t process, uint32_t key) {
 
 std::string Gateway::Impl::AnswerQuestion(Worker& worker, const Message& question) {
   if (question.type == link::kAskActivity)
-    return worker.customer() == nullptr ? "[]" : ActivityJson(ActivitiesFor(worker.customer()->user()));
+    return worker.worker_client() == nullptr ? "[]" : ActivityJson(ActivitiesFor(worker.worker_client()->user()));
   if (question.type != link::kAskCancel) return {};
   ByteReader in(question.body);
   const auto process = static_cast<int32_t>(in.Number());
   const bool end = in.Number() != 0;
   const auto found = sessions.find(process);
-  if (!in.ok() || found == sessions.end() || !found->second->open() || worker.customer() == nullptr) return "f";
-  const std::string& asks = worker.customer()->user();
-  if (asks != found->second->user() && asks != seams->superuser) return "f";
+  if (!in.ok() || found == sessions.end() || !found->second->open() || worker.worker_client() == nullptr) return "f";
+  const std::string& asks = worker.worker_client()->user();
+  if (asks != found->second->user() && asks != dependencies->superuser) return "f";
   if (!end) return found->second->Cancel() ? "t" : "f";
   // After the answer: it may be the one that asks.
   loop.Post([session = found->second] { session->End(ShuttingDown()); });
@@ -254,7 +254,7 @@ std::string Gateway::Impl::AnswerQuestion(Worker& worker, const Message& questio
 std::vector<Activity> Gateway::Impl::ActivitiesFor(const std::string& user) const {
   std::vector<Activity> all = Activities();
   for (Activity& one : all) {
-    if (user != one.user && user != seams->superuser) one = one.ForOthers();
+    if (user != one.user && user != dependencies->superuser) one = one.ForOthers();
   }
   return all;
 }
@@ -294,8 +294,8 @@ Task<void> Gateway::Impl::CheckForever() {
         std::ranges::find_if(busy, [&](const auto& session) { return session->IsStalledSince(now - unread_timeout); });
     if (stalled != busy.end() && workers.waiting() > 0) (*stalled)->GiveUpWorker();
     workers.Check();
-    upkeep.Check(std::ranges::none_of(Activities(), IsAtWork));
-    figures.Set(open_sessions, workers);
+    compactor.Check(std::ranges::none_of(Activities(), IsAtWork));
+    gateway_metrics.Set(open_sessions, workers);
   }
 }
 
@@ -304,7 +304,7 @@ Status Gateway::Impl::Ready() const { return stopping ? Unavailable("the SQL gat
 std::string Gateway::Impl::StatusJson(const std::string& reader) {
   // On a secured cluster only daemons have no name. Elsewhere nobody logs in, so users with passwords must not be exposed.
   const bool secured = net::WireSecurity::InUse() != nullptr;
-  const bool sees_all = secured ? reader.empty() || reader == seams->superuser : seams->rules.users == nullptr;
+  const bool sees_all = secured ? reader.empty() || reader == dependencies->superuser : dependencies->rules.users == nullptr;
   return gateway::StatusJson({.address = endpoint.ToString(),
                               .sessions = Activities(),
                               .workers = &workers,

@@ -15,16 +15,16 @@ constexpr uint32_t kOk = 0, kPlainPassword = 3, kSasl = 10, kSaslContinue = 11, 
 std::string Authentication(uint32_t kind, std::string_view data = {}) {
   std::string body;
   AppendBigEndian32(kind, &body);
-  return Written('R', body.append(data));
+  return EncodeMessage('R', body.append(data));
 }
 
 // We speak 3.0 and know no options: the client decides whether it goes on.
-std::string Negotiate(const StartPacket& packet) {
+std::string Negotiate(const StartupPacket& packet) {
   std::string body;
   AppendBigEndian32(kVersion, &body);  // both numbers, whatever the documentation says of the minor one alone
   AppendBigEndian32(static_cast<uint32_t>(packet.unknown.size()), &body);
   for (const std::string& option : packet.unknown) body.append(option) += '\0';
-  return Written('v', body);
+  return EncodeMessage('v', body);
 }
 
 // SASLInitialResponse: the mechanism, and the length of what follows.
@@ -48,39 +48,40 @@ Handshake::Next Handshake::Take(const Rules& rules, std::string_view bytes, size
   for (;;) {
     size_t size = 0;
     const std::string_view rest = bytes.substr(*done);
-    const Next next = scram_ == nullptr && !judged_ ? TakeStart(rules, rest, &size, out) : TakePassword(rules, rest, &size, out);
+    const Next next =
+        scram_ == nullptr && !awaits_password_ ? TakeStart(rules, rest, &size, out) : TakePassword(rules, rest, &size, out);
     *done += size;
     if (next != Next::kMore || size == 0) return next;
   }
 }
 
 Handshake::Next Handshake::TakeStart(const Rules& rules, std::string_view bytes, size_t* done, std::string* out) {
-  auto first = ReadStartPacket(bytes);
+  auto first = ReadStartupPacket(bytes);
   if (!first.ok()) return Refuse(sqlstate::kProtocol, first.status().message(), out);
   if (!*first) return Next::kMore;
   *done = (*first)->size;
   packet_ = std::move((*first)->packet);
   switch (packet_.kind) {
-    case StartPacket::Kind::kCancel: return Next::kCancel;
-    case StartPacket::Kind::kTls:
-    case StartPacket::Kind::kGss: {
-      bool& asked = packet_.kind == StartPacket::Kind::kTls ? asked_for_tls_ : asked_for_gss_;
+    case StartupPacket::Kind::kCancel: return Next::kCancel;
+    case StartupPacket::Kind::kTls:
+    case StartupPacket::Kind::kGss: {
+      bool& asked = packet_.kind == StartupPacket::Kind::kTls ? asked_for_tls_ : asked_for_gss_;
       // What came in the same breath was not encrypted, whoever sent it.
       if (std::exchange(asked, true) || *done != bytes.size()) {
         return Refuse(sqlstate::kProtocol, "the client went on before its request for encryption was answered", out);
       }
-      const bool begins = packet_.kind == StartPacket::Kind::kTls && rules.has_tls;
+      const bool begins = packet_.kind == StartupPacket::Kind::kTls && rules.has_tls;
       encrypted_ = encrypted_ || begins;
       *out += begins ? 'S' : 'N';
       return begins ? Next::kTls : Next::kMore;
     }
-    case StartPacket::Kind::kSession: break;
+    case StartupPacket::Kind::kSession: break;
   }
   if (packet_.minor > 0 || !packet_.unknown.empty()) *out += Negotiate(packet_);
-  if (rules.judge) {
+  if (rules.check_password) {
     if (!encrypted_)
       return Refuse(sqlstate::kWrongPassword, "this gateway takes passwords in TLS alone; set sslmode=require", out);
-    judged_ = true;
+    awaits_password_ = true;
     *out += Authentication(kPlainPassword);
     return Next::kMore;
   }
@@ -103,11 +104,11 @@ Handshake::Next Handshake::TakePassword(const Rules& rules, std::string_view byt
   if (bytes.size() < length + 1) return Next::kMore;
   *done = length + 1;
   const std::string_view body = bytes.substr(kHeadBytes, length + 1 - kHeadBytes);
-  if (judged_) {
-    if (!rules.judge(packet_.user, std::string(body.substr(0, body.find('\0')))))
+  if (awaits_password_) {
+    if (!rules.check_password(packet_.user, std::string(body.substr(0, body.find('\0')))))
       return Refuse(sqlstate::kWrongPassword,
                     "the password of \"" + packet_.user + "\" is no token of that user, or has expired or been revoked", out);
-    judged_ = false;
+    awaits_password_ = false;
     token_ = body.substr(0, body.find('\0'));
     *out += Authentication(kOk);
     return Next::kSession;

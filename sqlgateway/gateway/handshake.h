@@ -10,7 +10,7 @@
 #include <string_view>
 
 #include "sqlgateway/gateway/scram.h"
-#include "sqlgateway/gateway/start_packet.h"
+#include "sqlgateway/gateway/startup_packet.h"
 #include "sqlgateway/gateway/users.h"
 
 namespace tusk::sql::gateway {
@@ -20,8 +20,8 @@ class Handshake {
   struct Rules {
     bool has_tls = false;
     std::shared_ptr<const Users> users = nullptr;  // null: everybody is trusted, unless there is
-    // a judge of a password, which the client sends as it is, and therefore in TLS alone.
-    std::function<bool(const std::string& user, const std::string& password)> judge = {};
+    // a function that checks a password, which the client sends as it is, and therefore in TLS alone.
+    std::function<bool(const std::string& user, const std::string& password)> check_password = {};
   };
   enum class Next {
     kMore,    // bytes of the client
@@ -33,17 +33,17 @@ class Handshake {
   // What is to be sent is appended to `out`. `done`: how many bytes this has taken; the rest must come again.
   Next Take(const Rules& rules, std::string_view bytes, size_t* done, std::string* out);
 
-  const StartPacket& packet() const { return packet_; }
-  const std::string& token() const { return token_; }  // the password that the judge has accepted, if any
+  const StartupPacket& packet() const { return packet_; }
+  const std::string& token() const { return token_; }  // the password that the password check has accepted, if any
 
  private:
   Next TakeStart(const Rules& rules, std::string_view bytes, size_t* done, std::string* out);
   Next TakePassword(const Rules& rules, std::string_view bytes, size_t* done, std::string* out);
   Next Refuse(std::string_view code, const std::string& why, std::string* out) const;
 
-  StartPacket packet_;
+  StartupPacket packet_;
   std::string token_;
-  bool encrypted_ = false, judged_ = false;  // judged_: the judge awaits a password
+  bool encrypted_ = false, awaits_password_ = false;  // awaits_password_: a cleartext password is expected
   bool asked_for_tls_ = false, asked_for_gss_ = false;
   std::unique_ptr<ScramServer> scram_;  // while a password is awaited
 };

@@ -17,12 +17,12 @@ std::string Report(char type, std::string_view severity, const SqlError& error) 
   add('D', error.detail);
   add('H', error.hint);
   body += '\0';
-  return Written(type, body);
+  return EncodeMessage(type, body);
 }
 
 }  // namespace
 
-std::string Written(char type, std::string_view body) {
+std::string EncodeMessage(char type, std::string_view body) {
   std::string out(1, type);
   AppendBigEndian32(static_cast<uint32_t>(body.size() + kHeadBytes - 1), &out);
   return out.append(body);
@@ -36,9 +36,9 @@ std::string ParameterMessage(std::string_view name, std::string_view value) {
   std::string body(name);
   body += '\0';
   body.append(value) += '\0';
-  return Written('S', body);
+  return EncodeMessage('S', body);
 }
 
-std::string ReadyMessage(char transaction) { return Written('Z', {&transaction, 1}); }
+std::string ReadyMessage(char transaction) { return EncodeMessage('Z', {&transaction, 1}); }
 
 }  // namespace tusk::sql::gateway

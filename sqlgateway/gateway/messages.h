@@ -28,19 +28,19 @@ struct Message {
 };
 
 // Where a stream of messages is.
-class MessageWalk {
+class MessageScanner {
  public:
   enum class Verdict : uint8_t {
     kPass,  // goes to `pass`, with its neighbours in one piece
     kDrop,
     kTake,  // whole to `take`, whatever its size, when all before it has been passed
-    kWait   // not yet: the walk ends before it
+    kWait   // not yet: the scan ends before it
   };
-  explicit MessageWalk(size_t max_bytes) : max_bytes_(max_bytes) {}
+  explicit MessageScanner(size_t max_bytes) : max_bytes_(max_bytes) {}
 
   // Answers how many of the bytes are done with; the rest must come again, with more behind it. nullopt: these are no messages.
   template <class Look, class Pass, class Take>
-  std::optional<size_t> Over(std::string_view bytes, const Look& look, const Pass& pass, const Take& take) {
+  std::optional<size_t> Scan(std::string_view bytes, const Look& look, const Pass& pass, const Take& take) {
     size_t at = 0, passed = 0;  // what is between them is to be passed in one piece
     const auto flush = [&] {
       if (at > passed) pass(bytes.substr(passed, at - passed));
@@ -85,7 +85,7 @@ class MessageWalk {
   bool dropping_ = false;
 };
 
-std::string Written(char type, std::string_view body);
+std::string EncodeMessage(char type, std::string_view body);
 std::string ErrorMessage(const SqlError& error);    // ends the statement
 std::string FatalMessage(const SqlError& error);    // ends the session
 std::string WarningMessage(const SqlError& error);  // may come at any time

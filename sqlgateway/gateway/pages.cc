@@ -7,7 +7,7 @@
 namespace tusk::sql::gateway {
 namespace {
 
-constexpr size_t kMostPast = 100;
+constexpr size_t kMaxHistoryStatements = 100;
 constexpr int64_t kMicrosInMilli = 1000;
 
 std::string_view NameOf(Worker::Phase phase) {
@@ -26,13 +26,13 @@ int64_t ToMillis(int64_t micros) { return micros / kMicrosInMilli; }
 
 }  // namespace
 
-void PastStatements::Add(const Activity& activity) {
-  if (statements_.size() >= kMostPast) statements_.pop_back();
+void StatementHistory::Add(const Activity& activity) {
+  if (statements_.size() >= kMaxHistoryStatements) statements_.pop_back();
   statements_.push_front({activity.user, activity.query, activity.query_start / kMicrosInMilli,
                           std::max<int64_t>(0, activity.state_change - activity.query_start)});
 }
 
-Figures::Figures(observe::Metrics& metrics)
+GatewayMetrics::GatewayMetrics(observe::Metrics& metrics)
     : seconds_(metrics.Histogram("tusk_sql_statement_seconds",
                                  "How long statements took, from the first message to the last answer.",
                                  observe::LatencyBuckets())),
@@ -45,12 +45,12 @@ Figures::Figures(observe::Metrics& metrics)
                                    "Worker processes replaced because an internal error invalidated their engine.")),
       failed_(metrics.Counter("tusk_sql_failed_statements_total", "Statements answered with an error.")) {}
 
-void Figures::Add(const Activity& activity) {
+void GatewayMetrics::Add(const Activity& activity) {
   seconds_.Observe(static_cast<double>(activity.state_change - activity.query_start) / 1e6);
   if (activity.failed) failed_.Increment();
 }
 
-void Figures::Set(size_t sessions, const Workers& workers) {
+void GatewayMetrics::Set(size_t sessions, const Workers& workers) {
   sessions_.Set(static_cast<double>(sessions));
   waiting_.Set(static_cast<double>(workers.waiting()));
   workers_.Set(static_cast<double>(workers.all().size()));
@@ -80,7 +80,7 @@ std::string StatusJson(const StatusFacts& facts) {
     json.Array("workers", [&] {
       for (const auto& [id, worker] : facts.workers->all()) {
         json.Object("process", worker->pid(), "state", NameOf(worker->phase()), "session",
-                    worker->customer() == nullptr ? 0 : worker->customer()->number());
+                    worker->worker_client() == nullptr ? 0 : worker->worker_client()->number());
       }
     });
     json.Array("open_sessions", [&] {

@@ -15,7 +15,7 @@
 namespace tusk::sql::gateway {
 
 // The statements that ended last.
-class PastStatements {
+class StatementHistory {
  public:
   void Add(const Activity& activity);
   struct Statement {
@@ -28,9 +28,9 @@ class PastStatements {
   std::deque<Statement> statements_;  // newest first
 };
 
-class Figures {
+class GatewayMetrics {
  public:
-  explicit Figures(observe::Metrics& metrics);
+  explicit GatewayMetrics(observe::Metrics& metrics);
   void Add(const Activity& activity);  // whose statement has ended
   void Set(size_t sessions, const Workers& workers);
 
@@ -44,7 +44,7 @@ struct StatusFacts {
   std::string address;
   std::vector<Activity> sessions;
   const Workers* workers = nullptr;
-  const PastStatements* past = nullptr;
+  const StatementHistory* past = nullptr;
   // Whether the reader may see the statements of all users. Otherwise only those of `reader` have their text.
   bool shows_texts = true;
   std::string reader{};

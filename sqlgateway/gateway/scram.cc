@@ -16,7 +16,7 @@ namespace {
 
 constexpr size_t kKeyBytes = SHA256_DIGEST_LENGTH;
 constexpr size_t kNonceBytes = 18;
-constexpr int kMostRounds = 10'000'000;
+constexpr int kMaxRounds = 10'000'000;
 
 const unsigned char* Raw(std::string_view bytes) { return reinterpret_cast<const unsigned char*>(bytes.data()); }
 
@@ -86,7 +86,7 @@ Result<ScramVerifier> ParseVerifier(std::string_view text) {
   const auto salt = FromBase64(text.substr(colon + 1, dollar - colon - 1));
   const auto stored = FromBase64(text.substr(dollar + 1, second - dollar - 1));
   const auto server = FromBase64(text.substr(second + 1));
-  if (error != std::errc() || end != text.data() + colon || verifier.rounds < 1 || verifier.rounds > kMostRounds || !salt ||
+  if (error != std::errc() || end != text.data() + colon || verifier.rounds < 1 || verifier.rounds > kMaxRounds || !salt ||
       !stored || !server || stored->size() != kKeyBytes || server->size() != kKeyBytes) {
     return wrong;
   }

@@ -5,7 +5,7 @@
 
 #include <utility>
 
-#include "sqlgateway/gateway/greeting.h"
+#include "sqlgateway/gateway/startup_response.h"
 #include "sqlgateway/protocol/worker_link.h"
 
 namespace tusk::sql::gateway {
@@ -15,11 +15,11 @@ using Wait = ClientSocket::Wait;
 
 constexpr std::string_view kClientTypes = "QPBDECHSFdcf";
 constexpr std::string_view kMeansNothingAtRest = "dcfH";  // what follows a COPY that has failed, and Flush
-constexpr size_t kMostRepeated = 1 << 20;                 // bytes that are kept for another try
-constexpr int kMostTries = 2;                             // a statement that ends its workers shall not end all of them
-constexpr size_t kMostIdle = 1 << 10;
-constexpr size_t kMostUnheard = 128 << 10;  // bytes of answers to a client that has left
-constexpr size_t kMostUnread = 16 << 20;    // bytes that are kept for a client which gives up its worker
+constexpr size_t kMaxRepeated = 1 << 20;                  // bytes that are kept for another try
+constexpr int kMaxStatementAttempts = 2;                  // a statement that ends its workers shall not end all of them
+constexpr size_t kMaxIdle = 1 << 10;
+constexpr size_t kMaxDiscardedBytes = 128 << 10;  // bytes of answers to a client that has left
+constexpr size_t kMaxUnread = 16 << 20;           // bytes that are kept for a client which gives up its worker
 
 SqlError Crashed() {
   return {std::string(sqlstate::kCrashed),
@@ -39,36 +39,36 @@ SqlError RowsUnread() {
 
 }  // namespace
 
-Session::Session(ClientSocket socket, int32_t process, uint32_t key, const Seams& seams)
+Session::Session(ClientSocket socket, int32_t process, uint32_t key, const Dependencies& dependencies)
     : socket_(std::move(socket)),
       process_(process),
       key_(key),
-      seams_(seams),
+      dependencies_(dependencies),
       began_(Clock::System().Now()),
       handshake_(std::make_unique<Handshake>()),
-      walk_(link::kMaxMessageBytes) {}
+      scanner_(link::kMaxMessageBytes) {}
 
 void Session::Start() { WaitToRead(); }
 
 void Session::Close() {
   if (std::exchange(phase_, Phase::kClosed) == Phase::kClosed) return;
-  if (std::exchange(waiting_, false)) seams_.workers.Forget(*this);
+  if (std::exchange(waiting_, false)) dependencies_.workers.Forget(*this);
   socket_.Close();
   if (const auto worker = std::exchange(worker_, nullptr)) {
-    worker->Clear(sent_, walk_.passing());
+    worker->Clear(sent_, scanner_.passing());
   } else if (const auto state = DecodeSessionState(state_); state.ok() && !state->temporary.empty()) {
-    const auto next = seams_.workers.Ask(*this, last_worker_);
+    const auto next = dependencies_.workers.Acquire(*this, last_worker_);
     if (next == nullptr) return;  // OnWorker follows
-    return TakeLeave(*next);
+    return DetachFromWorker(*next);
   }
-  seams_.closed(*this);
+  dependencies_.closed(*this);
 }
 
 // Of a client that has gone: its temporary tables go, too.
-void Session::TakeLeave(Worker& worker) {
-  worker.Serve(*this, seams_.next_attachment(), state_);
+void Session::DetachFromWorker(Worker& worker) {
+  worker.Serve(*this, dependencies_.next_attachment(), state_);
   worker.Clear(0, false);
-  seams_.closed(*this);
+  dependencies_.closed(*this);
 }
 
 void Session::End(const SqlError& error) {
@@ -77,22 +77,22 @@ void Session::End(const SqlError& error) {
 }
 
 void Session::CheckPeer() {
-  if (!HasSaidGoodbye() && socket_.PeerHasGone()) Close();
+  if (!HasSentTerminate() && socket_.PeerHasGone()) Close();
 }
 
-bool Session::HasSaidGoodbye() const { return leaving_ || (waiting_ && kept_.ends_with(Written(kTerminate, {}))); }
+bool Session::HasSentTerminate() const { return leaving_ || (waiting_ && kept_.ends_with(EncodeMessage(kTerminate, {}))); }
 
 // What was asked before is done, as in PostgreSQL; a client that is gone without this word has its statement cancelled.
-void Session::Leave() {
+void Session::OnTerminate() {
   leaving_ = true;
-  if (!dialogue_.in_round()) Close();
+  if (!protocol_state_.in_round()) Close();
 }
 
 // --- From the client
 
 void Session::WaitToRead() {
-  if (phase_ == Phase::kClosed || reading_ || HasSaidGoodbye()) return;
-  const bool is_held_up = worker_ != nullptr ? worker_->full() : waiting_ && walk_.inside();
+  if (phase_ == Phase::kClosed || reading_ || HasSentTerminate()) return;
+  const bool is_held_up = worker_ != nullptr ? worker_->full() : waiting_ && scanner_.inside();
   if (is_held_up || kept_.size() >= kWholeBytes) return;
   reading_ = true;
   socket_.Await(read_needs_, [self = shared_from_this()](const boost::system::error_code& error) {
@@ -104,33 +104,33 @@ void Session::WaitToRead() {
 }
 
 void Session::OnReadable() {
-  const ClientSocket::Step step = socket_.Read(seams_.buffer.room());
+  const ClientSocket::Step step = socket_.Read(dependencies_.buffer.room());
   if (step.wait == Wait::kEnd) return Close();
   read_needs_ = step.wait == Wait::kWritable ? Wait::kWritable : Wait::kReadable;
   if (step.bytes > 0) {
-    const std::string_view text = seams_.buffer.Join(&kept_, step.bytes);
-    phase_ == Phase::kHandshake ? ShakeHands(text) : Relay(text);
+    const std::string_view text = dependencies_.buffer.Join(&kept_, step.bytes);
+    phase_ == Phase::kHandshake ? ContinueHandshake(text) : ForwardToWorker(text);
   }
   if (std::exchange(cancels_next_, false)) Cancel();
   WaitToRead();
 }
 
-void Session::ShakeHands(std::string_view text) {
+void Session::ContinueHandshake(std::string_view text) {
   size_t done = 0;
   std::string out;
-  const Handshake::Next next = handshake_->Take(seams_.rules, text, &done, &out);
-  PassageBuffer::Keep(text, done, &kept_);
+  const Handshake::Next next = handshake_->Take(dependencies_.rules, text, &done, &out);
+  SharedReadBuffer::Keep(text, done, &kept_);
   if (next == Handshake::Next::kSession) return Open(std::move(out));
   Send(out);
-  if (next == Handshake::Next::kTls) socket_.BeginTls(seams_.tls);
-  if (next == Handshake::Next::kCancel) seams_.cancel(handshake_->packet().process, handshake_->packet().key);
+  if (next == Handshake::Next::kTls) socket_.BeginTls(dependencies_.tls);
+  if (next == Handshake::Next::kCancel) dependencies_.cancel(handshake_->packet().process, handshake_->packet().key);
   if (next == Handshake::Next::kCancel || next == Handshake::Next::kEnd) Close();
 }
 
 void Session::Open(std::string out) {
-  if (const auto refusal = seams_.admit()) return End(*refusal);
+  if (const auto refusal = dependencies_.admit()) return End(*refusal);
   admitted_ = true;
-  const SessionState state = FirstState(handshake_->packet(), socket_.address, process_);
+  const SessionState state = InitialSessionState(handshake_->packet(), socket_.address, process_);
   if (const auto token = net::ParseToken(handshake_->token()); token.ok()) token_ = token->identity;
   handshake_.reset();
   phase_ = Phase::kOpen;
@@ -141,29 +141,29 @@ void Session::Open(std::string out) {
   activity_.address = socket_.address;
   activity_.port = socket_.port;
   activity_.session_start = activity_.state_change = MicrosNow();
-  Send(out + Greeting(state, state.user == seams_.superuser, key_));
-  GoOn();
+  Send(out + StartupResponse(state, state.user == dependencies_.superuser, key_));
+  ProcessBufferedInput();
 }
 
-void Session::GoOn() {
+void Session::ProcessBufferedInput() {
   if (phase_ == Phase::kClosed) return;
-  if (leaving_) return Leave();
+  if (leaving_) return OnTerminate();
   if (kept_.empty()) return;
   const std::string text = std::exchange(kept_, {});
-  Relay(text);
+  ForwardToWorker(text);
 }
 
-void Session::Relay(std::string_view text) {
-  const auto done = walk_.Over(
-      text, [this](const Message& message) { return Judge(message); }, [this](std::string_view bytes) { SendToWorker(bytes); },
-      [this](const Message&) { Leave(); });
+void Session::ForwardToWorker(std::string_view text) {
+  const auto done = scanner_.Scan(
+      text, [this](const Message& message) { return ClassifyMessage(message); },
+      [this](std::string_view bytes) { SendToWorker(bytes); }, [this](const Message&) { OnTerminate(); });
   if (phase_ == Phase::kClosed) return;
   if (!done) return End({std::string(sqlstate::kProtocol), "the client has sent a message of an impossible length"});
-  PassageBuffer::Keep(text, *done, &kept_);
+  SharedReadBuffer::Keep(text, *done, &kept_);
 }
 
-MessageWalk::Verdict Session::Judge(const Message& message) {
-  using Verdict = MessageWalk::Verdict;
+MessageScanner::Verdict Session::ClassifyMessage(const Message& message) {
+  using Verdict = MessageScanner::Verdict;
   if (phase_ == Phase::kClosed || leaving_) return Verdict::kDrop;
   if (message.type == kTerminate && message.whole()) return Verdict::kTake;  // behind what the worker gets
   if (kClientTypes.find(message.type) == kClientTypes.npos) {
@@ -171,25 +171,25 @@ MessageWalk::Verdict Session::Judge(const Message& message) {
          "invalid frontend message type " + std::to_string(static_cast<uint8_t>(message.type))});
     return Verdict::kDrop;
   }
-  if (dialogue_.skipping()) {
-    if (message.type == 'S') Send(dialogue_.EndSkipping());
+  if (protocol_state_.skipping()) {
+    if (message.type == 'S') Send(protocol_state_.EndSkipping());
     return Verdict::kDrop;
   }
   if (worker_ == nullptr) {
     if (waiting_ || full()) return Verdict::kWait;
     if (kMeansNothingAtRest.find(message.type) != kMeansNothingAtRest.npos) return Verdict::kDrop;
-    activity_.Asked(message, MicrosNow());
+    activity_.OnRequest(message, MicrosNow());
     if (refusal_) {
-      dialogue_.Asked(message.type);
+      protocol_state_.OnRequest(message.type);
       Answer(*std::exchange(refusal_, {}));
       return Verdict::kDrop;
     }
-    Attach(seams_.workers.Ask(*this, last_worker_));
+    Attach(dependencies_.workers.Acquire(*this, last_worker_));
     if (worker_ == nullptr) return Verdict::kWait;
   }
   ++sent_;
-  dialogue_.Asked(message.type);
-  activity_.Asked(message, MicrosNow());
+  protocol_state_.OnRequest(message.type);
+  activity_.OnRequest(message, MicrosNow());
   return Verdict::kPass;
 }
 
@@ -200,32 +200,32 @@ void Session::Attach(std::shared_ptr<Worker> worker) {
   if (waiting_) return;
   worker_ = std::move(worker);
   last_worker_ = worker_->id();
-  if (dialogue_.waiting()) {  // another has had these messages, and ended
+  if (protocol_state_.waiting()) {  // another has had these messages, and ended
     worker_->Serve(*this, attachment_, state_);
-    return worker_->Send(again_);
+    return worker_->Send(retry_buffer_);
   }
-  attachment_ = seams_.next_attachment();
+  attachment_ = dependencies_.next_attachment();
   sent_ = 0;
-  tries_ = 1;
-  again_.clear();
-  can_repeat_ = true;
+  attempts_ = 1;
+  retry_buffer_.clear();
+  can_retry_ = true;
   worker_->Serve(*this, attachment_, state_);
 }
 
 void Session::OnWorker(std::shared_ptr<Worker> worker) {
-  if (phase_ == Phase::kClosed) return TakeLeave(*worker);
+  if (phase_ == Phase::kClosed) return DetachFromWorker(*worker);
   Attach(std::move(worker));
-  GoOn();
+  ProcessBufferedInput();
   WaitToRead();
 }
 
 void Session::SendToWorker(std::string_view bytes) {
   if (worker_ == nullptr) return;  // the session has just ended
-  if (can_repeat_ && again_.size() + bytes.size() > kMostRepeated) {
-    can_repeat_ = false;
-    again_ = {};
+  if (can_retry_ && retry_buffer_.size() + bytes.size() > kMaxRepeated) {
+    can_retry_ = false;
+    retry_buffer_ = {};
   }
-  if (can_repeat_) again_.append(bytes);
+  if (can_retry_) retry_buffer_.append(bytes);
   worker_->Send(bytes);
 }
 
@@ -233,27 +233,27 @@ void Session::SendToWorker(std::string_view bytes) {
 
 void Session::OnAnswer(const Message& answer) {
   const char transaction = answer.type == 'Z' && !answer.body.empty() ? answer.body[0] : 'I';
-  dialogue_.Answered(answer.type, transaction);
+  protocol_state_.OnResponse(answer.type, transaction);
   if (answer.type == 'E') activity_.failed = true;
   if (answer.type == 'Z') {
     cancelled_ = committing_ = false;
     EndQuery();
   }
-  if (leaving_) Leave();
+  if (leaving_) OnTerminate();
 }
 
 void Session::OnAnswerBytes(std::string_view bytes) {
-  can_repeat_ = false;
-  again_.clear();
+  can_retry_ = false;
+  retry_buffer_.clear();
   Send(bytes);
 }
 
-bool Session::OnRest(uint64_t consumed, std::string_view state) {
+bool Session::OnSessionIdle(uint64_t consumed, std::string_view state) {
   state_ = state;  // also where more is on its way: the client has heard of this, and the worker may end
   if (consumed != sent_) return false;
   worker_ = nullptr;
   gives_up_ = false;
-  if (again_.capacity() > kMostIdle) again_ = {};
+  if (retry_buffer_.capacity() > kMaxIdle) retry_buffer_ = {};
   WaitToRead();
   return true;
 }
@@ -265,8 +265,8 @@ void Session::OnProgress(uint64_t permille, uint64_t rows) {
 
 void Session::OnCommitting() {
   committing_ = true;
-  can_repeat_ = false;
-  again_.clear();
+  can_retry_ = false;
+  retry_buffer_.clear();
 }
 
 void Session::OnWorkerEnd() {
@@ -278,19 +278,19 @@ void Session::OnWorkerEnd() {
                  << " has had half of a long message when the SQL worker ended: it is cut off";
     return Close();
   }
-  if (dialogue_.waiting() && can_repeat_ && !cancelled_ && tries_ < kMostTries) {
-    ++tries_;
+  if (protocol_state_.waiting() && can_retry_ && !cancelled_ && attempts_ < kMaxStatementAttempts) {
+    ++attempts_;
     LOG(WARNING) << "session " << process_ << ": another SQL worker runs the statement again";
-    Attach(seams_.workers.Ask(*this, 0));
+    Attach(dependencies_.workers.Acquire(*this, 0));
     return WaitToRead();
   }
-  const bool was_idle = !dialogue_.waiting();
+  const bool was_idle = !protocol_state_.waiting();
   Answer(cancelled_ && !committing_ ? CancelledByUser() : Crashed());
   if (was_idle) {  // it is told now; what the client asks next is not to blame
     Send(WarningMessage({std::string(sqlstate::kCrashed), "the process that kept the state of this session has ended",
                          "An open transaction has failed; cursors are gone.", "Roll back, and go on."}));
   }
-  GoOn();
+  ProcessBufferedInput();
   WaitToRead();
 }
 
@@ -298,20 +298,20 @@ void Session::OnWorkerEnd() {
 void Session::Answer(const SqlError& error) {
   cancelled_ = committing_ = false;
   activity_.failed = true;
-  if (walk_.passing()) walk_.DropRest();
-  Send(dialogue_.Fail(ErrorMessage(error)));
-  if (!dialogue_.skipping()) EndQuery();
-  again_ = {};
+  if (scanner_.passing()) scanner_.DropRest();
+  Send(protocol_state_.Fail(ErrorMessage(error)));
+  if (!protocol_state_.skipping()) EndQuery();
+  retry_buffer_ = {};
   auto state = DecodeSessionState(state_);
-  if (!state.ok() || (state->transaction == dialogue_.transaction() && state->changes.empty())) return;
-  state->transaction = dialogue_.transaction();
+  if (!state.ok() || (state->transaction == protocol_state_.transaction() && state->changes.empty())) return;
+  state->transaction = protocol_state_.transaction();
   state->changes.clear();
   state_ = Encode(*state);
 }
 
 void Session::EndQuery() {
-  activity_.Answered(dialogue_.transaction(), MicrosNow());
-  seams_.answered(activity_);
+  activity_.OnResponse(protocol_state_.transaction(), MicrosNow());
+  dependencies_.answered(activity_);
   activity_.failed = false;
 }
 
@@ -323,7 +323,7 @@ bool Session::Cancel() {
   if (worker_ != nullptr) {
     worker_->Cancel();
   } else {
-    seams_.workers.Forget(*this);
+    dependencies_.workers.Forget(*this);
     OnNoWorker(CancelledByUser());
   }
   return true;
@@ -339,14 +339,14 @@ void Session::GiveUpWorker() {
 void Session::CancelAsClient() { cancels_next_ = !Cancel() && reading_ && socket_.HasInput(); }
 
 void Session::OnNoWorker(const SqlError& why) {
-  if (phase_ == Phase::kClosed) return seams_.closed(*this);
+  if (phase_ == Phase::kClosed) return dependencies_.closed(*this);
   waiting_ = cancelled_ = false;
-  if (dialogue_.waiting()) {
+  if (protocol_state_.waiting()) {
     Answer(why);
   } else {
     refusal_ = why;  // of the message that waits in kept_
   }
-  GoOn();
+  ProcessBufferedInput();
   WaitToRead();
 }
 
@@ -368,13 +368,13 @@ Activity Session::activity() const {
 void Session::Send(std::string_view bytes) {
   if (phase_ == Phase::kClosed) return;
   if (leaving_) {
-    unheard_ += bytes.size();
-    if (unheard_ > kMostUnheard) Close();  // as PostgreSQL ends a query when nobody takes its rows
+    discarded_bytes_ += bytes.size();
+    if (discarded_bytes_ > kMaxDiscardedBytes) Close();  // as PostgreSQL ends a query when nobody takes its rows
     return;
   }
   if (writing_) {
     to_client_.append(bytes);
-    if (gives_up_ && to_client_.size() > kMostUnread) Close();
+    if (gives_up_ && to_client_.size() > kMaxUnread) Close();
     return;
   }
   while (!bytes.empty()) {
@@ -400,7 +400,7 @@ void Session::WaitToWrite(Wait wait) {
     if (!self->to_client_.empty()) return;
     self->gives_up_ = false;
     if (self->worker_ != nullptr) self->worker_->Resume();
-    self->GoOn();
+    self->ProcessBufferedInput();
     self->WaitToRead();
   });
 }

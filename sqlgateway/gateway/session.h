@@ -16,20 +16,20 @@
 #include "common/net/token.h"
 #include "sqlgateway/gateway/activity.h"
 #include "sqlgateway/gateway/client_socket.h"
-#include "sqlgateway/gateway/customer.h"
-#include "sqlgateway/gateway/dialogue.h"
 #include "sqlgateway/gateway/handshake.h"
+#include "sqlgateway/gateway/protocol_state.h"
 #include "sqlgateway/gateway/worker.h"
+#include "sqlgateway/gateway/worker_client.h"
 #include "sqlgateway/gateway/workers.h"
 #include "sqlgateway/protocol/session_state.h"
 
 namespace tusk::sql::gateway {
 
 // Large because it is one state machine between two sockets: what either side does decides what is read from the other.
-class Session final : public Customer, public std::enable_shared_from_this<Session> {
+class Session final : public WorkerClient, public std::enable_shared_from_this<Session> {
  public:
-  struct Seams {
-    PassageBuffer& buffer;
+  struct Dependencies {
+    SharedReadBuffer& buffer;
     Workers& workers;
     Handshake::Rules rules;
     std::shared_ptr<const net::TlsContext> tls;  // null: none
@@ -40,12 +40,12 @@ class Session final : public Customer, public std::enable_shared_from_this<Sessi
     std::function<void(const Activity&)> answered;   // a statement has ended
     std::function<void(Session&)> closed;            // last call
   };
-  Session(ClientSocket socket, int32_t process, uint32_t key, const Seams& seams);
+  Session(ClientSocket socket, int32_t process, uint32_t key, const Dependencies& dependencies);
 
   void Start();
   bool open() const { return phase_ == Phase::kOpen; }  // behind the handshake
-  bool admitted() const { return admitted_; }           // as seams.admit has said, once
-  bool busy() const { return open() && (dialogue_.waiting() || waiting_); }
+  bool admitted() const { return admitted_; }           // as dependencies.admit has said, once
+  bool busy() const { return open() && (protocol_state_.waiting() || waiting_); }
   bool Cancel();                    // the statement that runs or waits, if any
   void CancelAsClient();            // the same, or one that has come but was not read yet: its cancel may overtake it
   void End(const SqlError& error);  // tells it the client and closes
@@ -70,7 +70,7 @@ class Session final : public Customer, public std::enable_shared_from_this<Sessi
   void OnAnswer(const Message& answer) override;
   void OnAnswerBytes(std::string_view bytes) override;
   bool full() const override { return !to_client_.empty() && !gives_up_; }
-  bool OnRest(uint64_t consumed, std::string_view state) override;
+  bool OnSessionIdle(uint64_t consumed, std::string_view state) override;
   void OnProgress(uint64_t permille, uint64_t rows) override;
   void OnCommitting() override;
   void OnDrained() override { WaitToRead(); }
@@ -80,15 +80,17 @@ class Session final : public Customer, public std::enable_shared_from_this<Sessi
   enum class Phase { kHandshake, kOpen, kClosed };
   void WaitToRead();
   void OnReadable();
-  void ShakeHands(std::string_view text);
+  void ContinueHandshake(std::string_view text);
   void Open(std::string out);
-  void Relay(std::string_view text);
-  void GoOn();   // with what was kept
-  void Leave();  // the client has said that it goes
-  bool HasSaidGoodbye() const;
-  MessageWalk::Verdict Judge(const Message& message);
+  void ForwardToWorker(std::string_view text);
+  // Processes the client's bytes that were read earlier and kept.
+  void ProcessBufferedInput();
+  // Handles the client's Terminate message.
+  void OnTerminate();
+  bool HasSentTerminate() const;
+  MessageScanner::Verdict ClassifyMessage(const Message& message);
   void Attach(std::shared_ptr<Worker> worker);  // null: it must wait for one
-  void TakeLeave(Worker& worker);
+  void DetachFromWorker(Worker& worker);
   void SendToWorker(std::string_view bytes);
   void Answer(const SqlError& error);
   void EndQuery();
@@ -98,7 +100,7 @@ class Session final : public Customer, public std::enable_shared_from_this<Sessi
   ClientSocket socket_;
   const int32_t process_;
   const uint32_t key_;
-  const Seams& seams_;
+  const Dependencies& dependencies_;
   const TimePoint began_;
   Phase phase_ = Phase::kHandshake;
   bool admitted_ = false;
@@ -107,24 +109,24 @@ class Session final : public Customer, public std::enable_shared_from_this<Sessi
   ClientSocket::Wait read_needs_ = ClientSocket::Wait::kReadable;
   bool reading_ = false, writing_ = false;
 
-  MessageWalk walk_;
+  MessageScanner scanner_;
   std::string kept_;       // of the client, not done with
   std::string to_client_;  // that it does not take yet
   TimePoint full_since_;   // when that began to wait
-  Dialogue dialogue_;
-  std::string state_;  // an encoded SessionState, as of the last kRest
+  ProtocolState protocol_state_;
+  std::string state_;  // an encoded SessionState, as of the last kSessionIdle
   Activity activity_;
 
   std::shared_ptr<Worker> worker_;
   uint64_t last_worker_ = 0;
-  bool waiting_ = false;  // for a worker
-  bool leaving_ = false;  // the client has gone, and what it has asked before is still done
-  size_t unheard_ = 0;    // bytes of answers since then
+  bool waiting_ = false;        // for a worker
+  bool leaving_ = false;        // the client has gone, and what it has asked before is still done
+  size_t discarded_bytes_ = 0;  // bytes of answers since then
   uint64_t attachment_ = 0;
-  uint64_t sent_ = 0;        // messages since it was attached
-  std::string again_;        // those messages, for another worker
-  bool can_repeat_ = false;  // again_ is whole, and the client has seen nothing
-  int tries_ = 0;
+  uint64_t sent_ = 0;         // messages since it was attached
+  std::string retry_buffer_;  // those messages, for another worker
+  bool can_retry_ = false;    // retry_buffer_ is whole, and the client has seen nothing
+  int attempts_ = 0;
   bool cancelled_ = false, cancels_next_ = false;
   bool gives_up_ = false;            // its worker, whose answers are taken though the client reads none
   bool committing_ = false;          // the statement may have changed something

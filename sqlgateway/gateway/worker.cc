@@ -20,12 +20,13 @@ bool WouldWait(int error) { return error == EAGAIN || error == EWOULDBLOCK || er
 
 }  // namespace
 
-Worker::Line::Line(asio::io_context& context, net::Descriptor fd)
-    : socket(context, std::move(fd).Release()), walk(link::kMaxMessageBytes) {}
+Worker::Channel::Channel(asio::io_context& context, net::Descriptor fd)
+    : socket(context, std::move(fd).Release()), scanner(link::kMaxMessageBytes) {}
 
-Worker::Worker(asio::io_context& context, PassageBuffer& buffer, const Seams& seams, uint64_t id, WorkerProcess process)
+Worker::Worker(asio::io_context& context, SharedReadBuffer& buffer, const Dependencies& dependencies, uint64_t id,
+               WorkerProcess process)
     : buffer_(buffer),
-      seams_(seams),
+      dependencies_(dependencies),
       id_(id),
       pid_(process.pid),
       data_(context, std::move(process.data)),
@@ -49,15 +50,15 @@ void Worker::Start() {
   WaitToRead(control_);
 }
 
-void Worker::Serve(Customer& customer, uint64_t attachment, std::string_view state) {
-  DCHECK(customer_ == nullptr) << "a worker serves one session at a time";
+void Worker::Serve(WorkerClient& worker_client, uint64_t attachment, std::string_view state) {
+  DCHECK(worker_client_ == nullptr) << "a worker serves one session at a time";
   Enter(Phase::kServing);
-  customer_ = &customer;
+  worker_client_ = &worker_client;
   attachment_ = attachment;
   ByteWriter body;
   body.Number(attachment);
   body.Bytes(state);
-  data_.out += Written(link::kAttach, body.view());  // leaves with the first message: one write, one awakening
+  data_.out += EncodeMessage(link::kAttach, body.view());  // leaves with the first message: one write, one awakening
 }
 
 void Worker::Send(std::string_view bytes) { Write(data_, bytes); }
@@ -65,7 +66,7 @@ void Worker::Send(std::string_view bytes) { Write(data_, bytes); }
 void Worker::Cancel() {
   ByteWriter body;
   body.Number(attachment_);
-  Write(control_, Written(link::kCancel, body.view()));
+  Write(control_, EncodeMessage(link::kCancel, body.view()));
   if (!cancelled_since_) cancelled_since_ = Clock::System().Now();
   // The first may have overtaken the statement, which comes by the other socket.
   next_cancel_.expires_after(kCancelPause);
@@ -75,13 +76,13 @@ void Worker::Cancel() {
 }
 
 void Worker::Clear(uint64_t sent, bool broken) {
-  customer_ = nullptr;
+  worker_client_ = nullptr;
   if (phase_ != Phase::kServing) return;
-  if (broken) return seams_.ended(*this);
+  if (broken) return dependencies_.ended(*this);
   Enter(Phase::kClearing);
   last_sent_ = sent + 1;
   Cancel();
-  Send(Written(kTerminate, {}));
+  Send(EncodeMessage(kTerminate, {}));
   WaitToRead(data_);
 }
 
@@ -97,42 +98,42 @@ void Worker::End() {
 
 void Worker::Resume() { WaitToRead(data_); }
 
-void Worker::WaitToRead(Line& line) {
-  if (phase_ == Phase::kEnded || std::exchange(line.reading, true)) return;
-  line.socket.async_wait(asio::posix::stream_descriptor::wait_read,
-                         [self = shared_from_this(), &line](const boost::system::error_code& error) {
-                           line.reading = false;
-                           if (!error && self->phase_ != Phase::kEnded) self->OnReadable(line);
-                         });
+void Worker::WaitToRead(Channel& channel) {
+  if (phase_ == Phase::kEnded || std::exchange(channel.reading, true)) return;
+  channel.socket.async_wait(asio::posix::stream_descriptor::wait_read,
+                            [self = shared_from_this(), &channel](const boost::system::error_code& error) {
+                              channel.reading = false;
+                              if (!error && self->phase_ != Phase::kEnded) self->OnReadable(channel);
+                            });
 }
 
-void Worker::OnReadable(Line& line) {
+void Worker::OnReadable(Channel& channel) {
   const auto room = buffer_.room();
-  const ssize_t size = ::recv(line.socket.native_handle(), room.data(), room.size(), 0);
-  if (size < 0 && WouldWait(errno)) return WaitToRead(line);
+  const ssize_t size = ::recv(channel.socket.native_handle(), room.data(), room.size(), 0);
+  if (size < 0 && WouldWait(errno)) return WaitToRead(channel);
   // What it has said last is still in the other socket, and decides what becomes of the statement.
-  if (size <= 0 && &line == &control_) return;
-  if (size <= 0) return seams_.ended(*this);
-  const std::string_view text = buffer_.Join(&line.kept, static_cast<size_t>(size));
-  const auto done = line.walk.Over(
+  if (size <= 0 && &channel == &control_) return;
+  if (size <= 0) return dependencies_.ended(*this);
+  const std::string_view text = buffer_.Join(&channel.kept, static_cast<size_t>(size));
+  const auto done = channel.scanner.Scan(
       text,
       [&](const Message& message) {
-        if (&line == &control_ || IsForGateway(message.type)) return MessageWalk::Verdict::kTake;
+        if (&channel == &control_ || IsForGateway(message.type)) return MessageScanner::Verdict::kTake;
         if (message.type == 'Z' && phase_ == Phase::kServing) ForgetCancel();
-        if (customer_ != nullptr) customer_->OnAnswer(message);
-        return MessageWalk::Verdict::kPass;
+        if (worker_client_ != nullptr) worker_client_->OnAnswer(message);
+        return MessageScanner::Verdict::kPass;
       },
       [&](std::string_view bytes) {
-        if (customer_ != nullptr) customer_->OnAnswerBytes(bytes);
+        if (worker_client_ != nullptr) worker_client_->OnAnswerBytes(bytes);
       },
       [&](const Message& message) { TakeOwn(message); });
   if (phase_ == Phase::kEnded) return;
   if (!done) {
     LOG(ERROR) << "SQL worker " << pid_ << " has sent what is no message of PostgreSQL's protocol";
-    return seams_.ended(*this);
+    return dependencies_.ended(*this);
   }
-  PassageBuffer::Keep(text, *done, &line.kept);
-  if (&line == &control_ || customer_ == nullptr || !customer_->full()) WaitToRead(line);
+  SharedReadBuffer::Keep(text, *done, &channel.kept);
+  if (&channel == &control_ || worker_client_ == nullptr || !worker_client_->full()) WaitToRead(channel);
 }
 
 void Worker::TakeOwn(const Message& message) {
@@ -141,70 +142,71 @@ void Worker::TakeOwn(const Message& message) {
     case link::kReady:
       if (phase_ != Phase::kStarting) return;
       Enter(Phase::kFree);
-      return seams_.free(*this);
-    case link::kRest: return OnRest(in);
+      return dependencies_.free(*this);
+    case link::kSessionIdle: return OnSessionIdle(in);
     case link::kProgress: {
       const uint64_t attachment = in.Number(), permille = in.Number(), rows = in.Number();
-      if (in.ok() && customer_ != nullptr && attachment == attachment_) customer_->OnProgress(permille, rows);
+      if (in.ok() && worker_client_ != nullptr && attachment == attachment_) worker_client_->OnProgress(permille, rows);
       return;
     }
-    case link::kCrowded: {
+    case link::kNeedsCompaction: {
       const std::string schema(in.Text()), table(in.Text()), owner(in.Text());
-      if (in.AtEnd()) seams_.crowded({schema, table, owner});
+      if (in.AtEnd()) dependencies_.needs_compaction({schema, table, owner});
       return;
     }
     case link::kInvalidated: invalidated_ = true; return;
     case link::kCommitting:
-      if (customer_ != nullptr) customer_->OnCommitting();
+      if (worker_client_ != nullptr) worker_client_->OnCommitting();
       return;
-    default: return Write(control_, Written(link::kAnswer, seams_.answer(*this, message)));
+    default: return Write(control_, EncodeMessage(link::kAnswer, dependencies_.answer(*this, message)));
   }
 }
 
-void Worker::OnRest(ByteReader in) {
+void Worker::OnSessionIdle(ByteReader in) {
   const uint64_t attachment = in.Number(), consumed = in.Number();
   if (!in.ok() || attachment != attachment_) return;
-  const bool free =
-      phase_ == Phase::kClearing ? consumed == last_sent_ : customer_ != nullptr && customer_->OnRest(consumed, in.Rest());
+  const bool free = phase_ == Phase::kClearing ? consumed == last_sent_
+                                               : worker_client_ != nullptr && worker_client_->OnSessionIdle(consumed, in.Rest());
   if (!free) return;
-  customer_ = nullptr;
+  worker_client_ = nullptr;
   Enter(Phase::kFree);
-  seams_.free(*this);
+  dependencies_.free(*this);
 }
 
 // --- Out
 
-void Worker::Write(Line& line, std::string_view bytes) {
+void Worker::Write(Channel& channel, std::string_view bytes) {
   if (phase_ == Phase::kEnded) return;
-  const bool direct = line.out.empty();
-  if (!direct) line.out.append(bytes);
-  if (line.writing) return;
-  std::string_view left = direct ? bytes : line.out;
+  const bool direct = channel.out.empty();
+  if (!direct) channel.out.append(bytes);
+  if (channel.writing) return;
+  std::string_view left = direct ? bytes : channel.out;
   while (!left.empty()) {
-    const ssize_t sent = ::send(line.socket.native_handle(), left.data(), left.size(), MSG_NOSIGNAL);
+    const ssize_t sent = ::send(channel.socket.native_handle(), left.data(), left.size(), MSG_NOSIGNAL);
     if (sent < 0 && errno == EINTR) continue;
     if (sent < 0 && WouldWait(errno)) break;
     if (sent < 0) left = {};  // it has ended, as the other direction will say
     if (sent > 0) left.remove_prefix(static_cast<size_t>(sent));
   }
   if (direct) {
-    line.out = left;
+    channel.out = left;
   } else {
-    line.out.erase(0, line.out.size() - left.size());
+    channel.out.erase(0, channel.out.size() - left.size());
   }
-  if (!line.out.empty()) WaitToWrite(line);
+  if (!channel.out.empty()) WaitToWrite(channel);
 }
 
-void Worker::WaitToWrite(Line& line) {
-  DCHECK(!line.writing) << "only one write may be pending on a socket";
-  line.writing = true;
-  line.socket.async_wait(asio::posix::stream_descriptor::wait_write,
-                         [self = shared_from_this(), &line](const boost::system::error_code& error) {
-                           line.writing = false;
-                           if (error || self->phase_ == Phase::kEnded) return;
-                           self->Write(line, {});
-                           if (&line == &self->data_ && !line.writing && self->customer_ != nullptr) self->customer_->OnDrained();
-                         });
+void Worker::WaitToWrite(Channel& channel) {
+  DCHECK(!channel.writing) << "only one write may be pending on a socket";
+  channel.writing = true;
+  channel.socket.async_wait(asio::posix::stream_descriptor::wait_write,
+                            [self = shared_from_this(), &channel](const boost::system::error_code& error) {
+                              channel.writing = false;
+                              if (error || self->phase_ == Phase::kEnded) return;
+                              self->Write(channel, {});
+                              if (&channel == &self->data_ && !channel.writing && self->worker_client_ != nullptr)
+                                self->worker_client_->OnDrained();
+                            });
 }
 
 }  // namespace tusk::sql::gateway

@@ -32,15 +32,15 @@ uint64_t ResidentBytes(pid_t pid) {
 
 }  // namespace
 
-Workers::Workers(LoopThread& loop, PassageBuffer& buffer, Options options, Answer answer,
-                 std::function<void(CrowdedTable)> crowded)
+Workers::Workers(LoopThread& loop, SharedReadBuffer& buffer, Options options, Answer answer,
+                 std::function<void(CompactionCandidate)> needs_compaction)
     : loop_(loop),
       buffer_(buffer),
       options_(std::move(options)),
-      seams_{.free = [this](Worker& worker) { OnFree(worker); },
-             .ended = [this](Worker& worker) { OnEnded(worker); },
-             .answer = std::move(answer),
-             .crowded = std::move(crowded)} {}
+      dependencies_{.free = [this](Worker& worker) { OnFree(worker); },
+                    .ended = [this](Worker& worker) { OnEnded(worker); },
+                    .answer = std::move(answer),
+                    .needs_compaction = std::move(needs_compaction)} {}
 
 Workers::~Workers() { Stop(); }
 
@@ -50,8 +50,9 @@ void Workers::KeepReady() {
   const TimePoint now = Clock::System().Now();
   if (stopping_ || now < next_start_) return;
   size_t busy = 0;
-  for (const auto& [id, worker] : workers_) busy += worker->customer() != nullptr || worker->phase() == Worker::Phase::kClearing;
-  const size_t wanted = std::min(options_.most, busy + line_.size() + 1);
+  for (const auto& [id, worker] : workers_)
+    busy += worker->worker_client() != nullptr || worker->phase() == Worker::Phase::kClearing;
+  const size_t wanted = std::min(options_.most, busy + queue_.size() + 1);
   while (workers_.size() + starting_ < wanted) StartOne();
 }
 
@@ -68,7 +69,7 @@ void Workers::OnStarted(Result<WorkerProcess> process) {
   --starting_;
   if (!process.ok()) return NoteFailure(process.status().message());
   const uint64_t id = next_id_++;
-  const auto worker = std::make_shared<Worker>(loop_.context(), buffer_, seams_, id, std::move(*process));
+  const auto worker = std::make_shared<Worker>(loop_.context(), buffer_, dependencies_, id, std::move(*process));
   workers_.emplace(id, worker);
   worker->Start();
   if (stopping_) OnEnded(*worker);
@@ -81,9 +82,9 @@ void Workers::NoteFailure(const std::string& why) {
   if (++failures_ < kFailuresToTell) return;
   const SqlError error{
       std::string(sqlstate::kStarting), "no SQL worker can start: " + why, {}, "See the log of the SQL gateway."};
-  for (const auto& [number, customer] : std::exchange(customers_, {})) {
-    line_.Remove(number);
-    customer->OnNoWorker(error);
+  for (const auto& [number, worker_client] : std::exchange(waiting_clients_, {})) {
+    queue_.Remove(number);
+    worker_client->OnNoWorker(error);
   }
 }
 
@@ -97,21 +98,21 @@ std::shared_ptr<Worker> Workers::FindFree(uint64_t before) const {
   return found;
 }
 
-std::shared_ptr<Worker> Workers::Ask(Customer& customer, uint64_t before) {
-  auto worker = line_.size() == 0 ? FindFree(before) : nullptr;
+std::shared_ptr<Worker> Workers::Acquire(WorkerClient& worker_client, uint64_t before) {
+  auto worker = queue_.size() == 0 ? FindFree(before) : nullptr;
   if (worker != nullptr) {
     // Once this has been served, so that it waits for no new process.
     loop_.Post([this] { KeepReady(); });
     return worker;
   }
-  customers_.emplace(customer.number(), &customer);
-  line_.Add(customer.number(), customer.user());
+  waiting_clients_.emplace(worker_client.number(), &worker_client);
+  queue_.Add(worker_client.number(), worker_client.user());
   KeepReady();
   return nullptr;
 }
 
-void Workers::Forget(Customer& customer) {
-  if (customers_.erase(customer.number()) > 0) line_.Remove(customer.number());
+void Workers::Forget(WorkerClient& worker_client) {
+  if (waiting_clients_.erase(worker_client.number()) > 0) queue_.Remove(worker_client.number());
 }
 
 void Workers::OnFree(Worker& worker) {
@@ -119,13 +120,13 @@ void Workers::OnFree(Worker& worker) {
   if (worker.invalidated() || IsTooLarge(worker)) return OnEnded(worker);
   std::map<std::string, size_t> serving;
   for (const auto& [id, other] : workers_) {
-    if (other->customer() != nullptr) ++serving[other->customer()->user()];
+    if (other->worker_client() != nullptr) ++serving[other->worker_client()->user()];
   }
-  const auto next = line_.Next(serving);
+  const auto next = queue_.Next(serving);
   if (!next) return;
-  const auto customer = customers_.extract(*next);
-  DCHECK(!customer.empty()) << "every queued session is registered";
-  customer.mapped()->OnWorker(worker.shared_from_this());
+  const auto worker_client = waiting_clients_.extract(*next);
+  DCHECK(!worker_client.empty()) << "every queued session is registered";
+  worker_client.mapped()->OnWorker(worker.shared_from_this());
 }
 
 void Workers::OnEnded(Worker& worker) {
@@ -137,11 +138,11 @@ void Workers::OnEnded(Worker& worker) {
     last_invalidated_ms_ = Clock::System().WallMillis();
   }
   const bool came_up = worker.phase() != Worker::Phase::kStarting;
-  Customer* const customer = worker.customer();
+  WorkerClient* const worker_client = worker.worker_client();
   worker.End();
   Reap(worker.pid(), came_up);
   if (stopping_) return;
-  if (customer != nullptr) customer->OnWorkerEnd();
+  if (worker_client != nullptr) worker_client->OnWorkerEnd();
   KeepReady();
 }
 

@@ -13,7 +13,7 @@
 
 #include "common/runtime/loop_thread.h"
 #include "common/runtime/worker_pool.h"
-#include "sqlgateway/gateway/waiting_line.h"
+#include "sqlgateway/gateway/fair_queue.h"
 #include "sqlgateway/gateway/worker.h"
 
 namespace tusk::sql::gateway {
@@ -27,20 +27,21 @@ class Workers {
     uint64_t memory = 0;  // of one, in bytes
   };
   using Answer = std::function<std::string(Worker&, const Message&)>;
-  Workers(LoopThread& loop, PassageBuffer& buffer, Options options, Answer answer, std::function<void(CrowdedTable)> crowded);
+  Workers(LoopThread& loop, SharedReadBuffer& buffer, Options options, Answer answer,
+          std::function<void(CompactionCandidate)> needs_compaction);
   ~Workers();
 
   void Start();
   // A free one, if there is: the worker `before` if that is free. Else null, and OnWorker or OnNoWorker follows.
-  std::shared_ptr<Worker> Ask(Customer& customer, uint64_t before);
-  void Forget(Customer& customer);  // no longer waits
-  bool has_free() const { return line_.size() == 0 && FindFree(0) != nullptr; }
+  std::shared_ptr<Worker> Acquire(WorkerClient& worker_client, uint64_t before);
+  void Forget(WorkerClient& worker_client);  // no longer waits
+  bool has_free() const { return queue_.size() == 0 && FindFree(0) != nullptr; }
   void Check();  // once a second
   void Stop();   // ends and reaps all
 
   // For pages.
   const std::map<uint64_t, std::shared_ptr<Worker>>& all() const { return workers_; }
-  size_t waiting() const { return line_.size(); }
+  size_t waiting() const { return queue_.size(); }
   uint64_t started() const { return next_id_ - 1; }
   // How many workers were replaced because their engine had failed for good, and the wall time of the last one (0: never).
   uint64_t invalidated() const { return invalidated_; }
@@ -59,13 +60,13 @@ class Workers {
   std::shared_ptr<Worker> FindFree(uint64_t before) const;
 
   LoopThread& loop_;
-  PassageBuffer& buffer_;
+  SharedReadBuffer& buffer_;
   const Options options_;
-  const Worker::Seams seams_;
+  const Worker::Dependencies dependencies_;
   WorkerPool processes_{{.name = "sql-workers", .threads = 1}};
   std::map<uint64_t, std::shared_ptr<Worker>> workers_;
-  std::map<uint64_t, Customer*> customers_;  // who is in line_
-  WaitingLine line_;
+  std::map<uint64_t, WorkerClient*> waiting_clients_;  // who is in queue_
+  FairQueue queue_;
   uint64_t next_id_ = 1;
   size_t starting_ = 0;  // not in workers_ yet
   int failures_ = 0;     // starts in a row that brought no worker up

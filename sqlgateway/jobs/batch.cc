@@ -15,8 +15,8 @@
 #include "sqlgateway/jobs/batch_program.h"
 #include "sqlgateway/jobs/database.h"
 #include "sqlgateway/jobs/exchange.h"
-#include "sqlgateway/jobs/plan_cutter.h"
-#include "sqlgateway/jobs/table_share.h"
+#include "sqlgateway/jobs/plan_fragmenter.h"
+#include "sqlgateway/jobs/table_split.h"
 
 namespace tusk::sql::jobs {
 namespace {
@@ -58,7 +58,7 @@ std::shared_ptr<Database> TakePlanner(std::shared_ptr<dfs::FileSystem> files, co
   database->Begin(std::move(files), {.memory_bytes = options.memory_bytes, .time_zone = options.time_zone});
   if (is_kept) return database;
   if (!options.macros.empty()) database->Do(options.macros);
-  database->Do(std::string("SET disabled_optimizers = '") + kNotForFragments + "'");
+  database->Do(std::string("SET disabled_optimizers = '") + kDisabledOptimizers + "'");
   database->Do("SET integer_division = true");  // in the text; what the plan says is exact
   return database;
 }
@@ -66,7 +66,7 @@ std::shared_ptr<Database> TakePlanner(std::shared_ptr<dfs::FileSystem> files, co
 Result<PlannedBatch> MakePlan(std::shared_ptr<dfs::FileSystem> files, const std::string& sql, engine::FindTable find,
                               const BatchOptions& options) {
   PlannedBatch planned;
-  TUSK_TRY(Unimplemented(Caught([&] {
+  TUSK_TRY(Unimplemented(CatchErrors([&] {
     planned.database = TakePlanner(std::move(files), options);
     Database& database = *planned.database;
     database.find = std::move(find);
@@ -84,14 +84,14 @@ Result<PlannedBatch> MakePlan(std::shared_ptr<dfs::FileSystem> files, const std:
     auto plan = optimizer.Optimize(std::move(planner.plan));
     uint64_t bytes = 0;
     for (const auto& [number, table] : database.tables) bytes += BytesOf(table);
-    planned.plan = CutPlan(
+    planned.plan = FragmentPlan(
         database.context(), std::move(plan), database.tables,
         {.partitions = options.partitions > 0 ? options.partitions : PartitionsFor(bytes, options.partition_bytes, options.slots),
          .small_bytes = options.small_bytes,
-         .copied_bytes = options.copied_bytes,
+         .broadcast_bytes = options.broadcast_bytes,
          .split_bytes = options.split_bytes,
          .large_bytes = options.large_bytes,
-         .most_reads = options.most_reads,
+         .max_read_amplification = options.max_read_amplification,
          .names = planned.names,
          .files = options.files});
     planned.plan.time_zone = options.time_zone;
@@ -101,21 +101,21 @@ Result<PlannedBatch> MakePlan(std::shared_ptr<dfs::FileSystem> files, const std:
     if (options.planner != nullptr) *options.planner = planned.database;
     return OkStatus();
   })));
-  if (planned.plan.levels() <= kMostLevels) return planned;
+  if (planned.plan.levels() <= kMaxPlanLevels) return planned;
   return Status(Code::kUnimplemented, "the query needs " + std::to_string(planned.plan.levels()) +
-                                          " steps, and a job has at most " + std::to_string(kMostLevels) +
+                                          " steps, and a job has at most " + std::to_string(kMaxPlanLevels) +
                                           "; run it in a worker, or in parts");
 }
 
 // So that each of the first tasks can run where most of its bytes lie.
 Status FindHosts(dfs::FileSystem& files, const BatchPlan& plan, mr::JobDescription& job) {
-  constexpr size_t kMostHosts = 3;
+  constexpr size_t kMaxHosts = 3;
   const std::vector<FirstTask> tasks = FirstTasks(plan);
   for (size_t i = 0; i < tasks.size(); ++i) {
     const Fragment& fragment = plan.fragments[tasks[i].fragment];
     std::vector<std::string> paths;
     for (const auto& [table, key] : fragment.divided) {
-      const engine::TableData share = ShareIn(plan, fragment, table, tasks[i].task).table;
+      const engine::TableData share = SplitInFragment(plan, fragment, table, tasks[i].task).table;
       for (const tables::DataFile& file : share.snapshot->files) {
         paths.push_back(file.path.starts_with('/') ? file.path : share.folder + "/" + file.path);
       }
@@ -131,7 +131,7 @@ Status FindHosts(dfs::FileSystem& files, const BatchPlan& plan, mr::JobDescripti
     std::vector<std::string>& hosts = job.splits[i].hosts;
     for (const auto& [host, of_it] : bytes) hosts.push_back(host);
     std::stable_sort(hosts.begin(), hosts.end(), [&](const auto& a, const auto& b) { return bytes[a] > bytes[b]; });
-    hosts.resize(std::min(hosts.size(), kMostHosts));
+    hosts.resize(std::min(hosts.size(), kMaxHosts));
   }
   return OkStatus();
 }
@@ -168,7 +168,7 @@ class BatchRows final : public engine::Rows {
     std::string_view chunk;
     TUSK_ASSIGN(const bool has_types, rows->Take(&chunk));
     if (!has_types) return Corruption("the result of the query has no columns; run it again");
-    TUSK_TRY(Caught([&] {
+    TUSK_TRY(CatchErrors([&] {
       const auto types = DecodeChunk(rows->planned_.database->context(), chunk)->GetTypes();
       const std::vector<std::string>& names = rows->planned_.names;
       for (size_t i = 0; i < types.size(); ++i) {
@@ -215,7 +215,7 @@ class BatchRows final : public engine::Rows {
     TUSK_ASSIGN(const bool more, Take(&chunk));
     if (!more) return size_t{0};
     size_t rows = 0;
-    TUSK_TRY(Caught([&] {
+    TUSK_TRY(CatchErrors([&] {
       auto decoded = DecodeChunk(planned_.database->context(), chunk);
       rows = decoded->size();
       encoder_->Take(planned_.database->context(), std::move(decoded));

@@ -2,7 +2,7 @@
 //
 //   TUSK_ASSIGN(auto rows, jobs::RunBatch(fs, sql, find, options, jobs::OnCluster(client, binary, "a report")));
 //
-// kUnimplemented: the query cannot be cut (plan_cutter.h), or names what only a session has; an engine of its own runs it. Errors of the query are as
+// kUnimplemented: the query cannot be cut (plan_fragmenter.h), or names what only a session has; an engine of its own runs it. Errors of the query are as
 // FromStatus gives them back.
 // Thread: the caller's, which waits.
 #pragma once
@@ -26,9 +26,9 @@ struct BatchOptions {
   uint32_t slots = 3;
   uint64_t partition_bytes = 1ull << 30;        // of the tables, for each of these tasks
   uint64_t small_bytes = 32ull << 20;           // tables up to this size are read whole by each task
-  uint64_t copied_bytes = 256ull << 20;         // as in CutOptions
-  uint64_t large_bytes = 64ull << 20;           // as in CutOptions
-  double most_reads = 1.5;                      // as in CutOptions
+  uint64_t broadcast_bytes = 256ull << 20;      // as in FragmenterOptions
+  uint64_t large_bytes = 64ull << 20;           // as in FragmenterOptions
+  double max_read_amplification = 1.5;          // as in FragmenterOptions
   uint64_t split_bytes = 256ull << 20;          // of one of the first tasks
   uint64_t memory_bytes = 512ull << 20;         // of a task's engine; larger sorts, joins and groups go through files
   std::vector<engine::Parameter> parameters{};  // $1, $2 ...

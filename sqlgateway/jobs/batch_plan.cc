@@ -142,9 +142,9 @@ uint32_t BatchPlan::TasksOf(uint32_t level) const {
 }
 
 uint32_t PartitionsFor(uint64_t bytes, uint64_t partition_bytes, uint32_t slots) {
-  constexpr uint64_t kMost = 256;
+  constexpr uint64_t kMaxShufflePartitions = 256;
   const uint64_t turns = std::max<uint64_t>((bytes / partition_bytes + slots - 1) / slots, 1);
-  return static_cast<uint32_t>(std::min(turns * slots, kMost));
+  return static_cast<uint32_t>(std::min(turns * slots, kMaxShufflePartitions));
 }
 
 std::string EncodePlan(const BatchPlan& plan) {
@@ -155,7 +155,7 @@ std::string EncodePlan(const BatchPlan& plan) {
     out.Text(fragment.sql);
     out.Number(fragment.level);
     out.Number(fragment.tasks);
-    out.Number(static_cast<uint64_t>(fragment.route));
+    out.Number(static_cast<uint64_t>(fragment.exchange_kind));
     out.Number(fragment.inputs.size());
     for (const uint32_t input : fragment.inputs) out.Number(input);
     out.Number(fragment.divided.size());
@@ -184,7 +184,7 @@ Result<BatchPlan> DecodePlan(std::string_view bytes) {
     fragment.sql = in.Text();
     fragment.level = static_cast<uint32_t>(in.Number());
     fragment.tasks = static_cast<uint32_t>(in.Number());
-    fragment.route = static_cast<Route>(in.Number());
+    fragment.exchange_kind = static_cast<ExchangeKind>(in.Number());
     for (uint64_t inputs = in.Number(); inputs > 0 && in.ok(); --inputs) {
       fragment.inputs.push_back(static_cast<uint32_t>(in.Number()));
     }

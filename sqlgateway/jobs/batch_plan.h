@@ -19,10 +19,10 @@
 namespace tusk::sql::jobs {
 
 // Which tasks of its reader get a fragment's rows.
-enum class Route : uint8_t {
-  kFirst,  // the first one: it is alone
-  kByKey,  // the one that the last column names, which is cut off
-  kAll,
+enum class ExchangeKind : uint8_t {
+  kGather,       // the first one: it is alone
+  kRepartition,  // the one that the last column names, which is cut off
+  kBroadcast,
 };
 
 // In that column, for rows of a join with a hot key (hot_keys.h): those of one side go to the tasks in turn, their partners to all of them.
@@ -32,7 +32,7 @@ struct Fragment {
   std::string sql{};
   uint32_t level = 0;
   uint32_t tasks = 1;
-  Route route = Route::kFirst;
+  ExchangeKind exchange_kind = ExchangeKind::kGather;
   std::vector<uint32_t> inputs{};  // fragments
   // Tables that its tasks share out, each task reading all of the others. With a column: by ranges of these keys, where those of the next task begin.
   std::map<uint64_t, std::string> divided{};

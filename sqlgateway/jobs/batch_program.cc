@@ -11,7 +11,7 @@
 #include "common/storage/disk.h"
 #include "sqlgateway/jobs/exchange.h"
 #include "sqlgateway/jobs/fragment_runner.h"
-#include "sqlgateway/jobs/table_share.h"
+#include "sqlgateway/jobs/table_split.h"
 
 namespace tusk::sql::jobs {
 namespace {
@@ -126,7 +126,7 @@ Status BatchProgram::RunReduce(mr::ReduceRun& run) const {
 const std::vector<const mr::JobProgram*>& BatchStages() {
   static const auto programs = [] {
     std::vector<std::unique_ptr<BatchProgram>> made;
-    for (uint32_t stage = 0; stage < kMostLevels; ++stage) made.push_back(std::make_unique<BatchProgram>(stage));
+    for (uint32_t stage = 0; stage < kMaxPlanLevels; ++stage) made.push_back(std::make_unique<BatchProgram>(stage));
     return made;
   }();
   static const auto stages = [] {
@@ -144,7 +144,7 @@ mr::JobDescription DescribeBatch(const BatchPlan& plan, const std::string& plan_
     mr::InputSplit& split = job.splits.emplace_back();
     split.path = plan_path;
     for (const auto& [table, key] : plan.fragments[fragment].divided) {
-      split.length += ShareIn(plan, plan.fragments[fragment], table, task).bytes;
+      split.length += SplitInFragment(plan, plan.fragments[fragment], table, task).bytes;
     }
   }
   job.reducers = plan.TasksOf(plan.levels() - 1);

@@ -20,7 +20,7 @@ inline constexpr std::string_view kPlanArgument = "plan";      // path of the en
 inline constexpr std::string_view kMemoryArgument = "memory";  // bytes that the engine of a task may use
 
 // A deeper query is not run as a job.
-inline constexpr uint32_t kMostLevels = 32;
+inline constexpr uint32_t kMaxPlanLevels = 32;
 
 class BatchProgram final : public mr::JobProgram {
  public:

@@ -76,7 +76,7 @@ duckdb::unique_ptr<duckdb::TableRef> Database::Replace(duckdb::ClientContext& co
                            });
 }
 
-Status Caught(const std::function<Status()>& work) {
+Status CatchErrors(const std::function<Status()>& work) {
   try {
     return work();
   } catch (const std::exception& error) {

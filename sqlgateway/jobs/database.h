@@ -52,6 +52,6 @@ class Database {
 };
 
 // What `work` answers, or what DuckDB has thrown, as FromStatus gives it back.
-Status Caught(const std::function<Status()>& work);
+Status CatchErrors(const std::function<Status()>& work);
 
 }  // namespace tusk::sql::jobs

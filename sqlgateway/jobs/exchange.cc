@@ -59,14 +59,14 @@ Status SendError(const BatchPlan& plan, uint32_t level, uint32_t task, const Sta
 
 ChunkSender::ChunkSender(const BatchPlan& plan, uint32_t fragment, uint32_t task, duckdb::vector<duckdb::LogicalType> types,
                          EmitChunk emit)
-    : route_(plan.fragments[fragment].route),
-      partitions_(route_ == Route::kFirst ? 1 : plan.TasksOf(plan.fragments[fragment].level + 1)),
+    : exchange_kind_(plan.fragments[fragment].exchange_kind),
+      partitions_(exchange_kind_ == ExchangeKind::kGather ? 1 : plan.TasksOf(plan.fragments[fragment].level + 1)),
       fragment_(fragment),
       task_(task),
       emit_(std::move(emit)),
       types_(std::move(types)),
       numbers_(partitions_, 0) {
-  if (route_ == Route::kByKey) {
+  if (exchange_kind_ == ExchangeKind::kRepartition) {
     types_.pop_back();
     waiting_.resize(partitions_);
   }
@@ -88,7 +88,7 @@ void ChunkSender::Flush(uint32_t partition) {
 }
 
 void ChunkSender::Send(DataChunk& chunk) {
-  if (route_ != Route::kByKey) {
+  if (exchange_kind_ != ExchangeKind::kRepartition) {
     const std::string bytes = EncodeChunk(chunk);
     for (uint32_t partition = 0; partition < partitions_; ++partition) SendTo(partition, bytes);
     return;

@@ -39,7 +39,7 @@ Status SendError(const BatchPlan& plan, uint32_t level, uint32_t task, const Sta
 // Sends the rows of a fragment's task to those who read them.
 class ChunkSender {
  public:
-  // `types`: the query's; with Route::kByKey the last column is the partition.
+  // `types`: the query's; with ExchangeKind::kRepartition the last column is the partition.
   ChunkSender(const BatchPlan& plan, uint32_t fragment, uint32_t task, duckdb::vector<duckdb::LogicalType> types, EmitChunk emit);
   void Send(duckdb::DataChunk& chunk);
   void Finish();
@@ -48,14 +48,14 @@ class ChunkSender {
   void SendTo(uint32_t partition, std::string_view chunk);
   void Flush(uint32_t partition);
 
-  const Route route_;
+  const ExchangeKind exchange_kind_;
   const uint32_t partitions_;  // that get rows
   const uint32_t fragment_, task_;
   const EmitChunk emit_;
   duckdb::vector<duckdb::LogicalType> types_;
   uint64_t turn_ = 0;                                        // rows that were for any task
   std::vector<uint32_t> numbers_;                            // of the next chunk for each
-  std::vector<std::unique_ptr<duckdb::DataChunk>> waiting_;  // kByKey: until a chunk is full
+  std::vector<std::unique_ptr<duckdb::DataChunk>> waiting_;  // kRepartition: until a chunk is full
 };
 
 }  // namespace tusk::sql::jobs

@@ -8,14 +8,14 @@
 #include <duckdb/main/query_result_stream.hpp>
 #include "common/base/try.h"
 #include "sqlgateway/jobs/key_ranges.h"
-#include "sqlgateway/jobs/table_share.h"
+#include "sqlgateway/jobs/table_split.h"
 
 namespace tusk::sql::jobs {
 
 // The table function arrivals(): the rows of the fragment whose chunks come now.
-class FragmentRunner::Arrivals {
+class FragmentRunner::ReceivedChunks {
  public:
-  explicit Arrivals(const Next& next) : next_(next) { Advance(); }
+  explicit ReceivedChunks(const Next& next) : next_(next) { Advance(); }
 
   bool more() const { return more_; }
   uint32_t fragment() const { return key_.fragment; }
@@ -24,7 +24,7 @@ class FragmentRunner::Arrivals {
   void Advance() { more_ = next_(&key_, &chunk_); }
   bool has_chunk() const { return more_ && key_.fragment == now_; }
 
-  static void Register(duckdb::DatabaseInstance& instance, std::unique_ptr<Arrivals>* from) {
+  static void Register(duckdb::DatabaseInstance& instance, std::unique_ptr<ReceivedChunks>* from) {
     duckdb::TableFunction function(duckdb::Identifier("arrivals"), duckdb::vector<duckdb::LogicalType>(), Scan, Bind);
     function.function_info = duckdb::make_shared_ptr<Info>(from);
     duckdb::ExtensionLoader(instance, "tusk").RegisterFunction(std::move(function));
@@ -32,24 +32,24 @@ class FragmentRunner::Arrivals {
 
  private:
   struct Info final : duckdb::TableFunctionInfo {
-    explicit Info(std::unique_ptr<Arrivals>* where) : from(where) {}
-    std::unique_ptr<Arrivals>* const from;
+    explicit Info(std::unique_ptr<ReceivedChunks>* where) : from(where) {}
+    std::unique_ptr<ReceivedChunks>* const from;
   };
   struct BindData final : duckdb::TableFunctionData {
-    explicit BindData(Arrivals& its) : arrivals(its) {}
-    Arrivals& arrivals;
+    explicit BindData(ReceivedChunks& its) : arrivals(its) {}
+    ReceivedChunks& arrivals;
   };
 
   static duckdb::unique_ptr<duckdb::FunctionData> Bind(duckdb::ClientContext& context, duckdb::TableFunctionBindInput& input,
                                                        duckdb::vector<duckdb::LogicalType>& types,
                                                        duckdb::vector<duckdb::Identifier>& names) {
-    Arrivals& arrivals = **input.info->Cast<Info>().from;
+    ReceivedChunks& arrivals = **input.info->Cast<Info>().from;
     types = DecodeChunk(context, arrivals.chunk())->GetTypes();
     for (size_t i = 0; i < types.size(); ++i) names.emplace_back("c" + std::to_string(i));
     return duckdb::make_uniq<BindData>(arrivals);
   }
   static void Scan(duckdb::ClientContext& context, duckdb::TableFunctionInput& input, duckdb::DataChunk& output) {
-    Arrivals& arrivals = input.bind_data->Cast<BindData>().arrivals;
+    ReceivedChunks& arrivals = input.bind_data->Cast<BindData>().arrivals;
     while (arrivals.has_chunk()) {
       const auto chunk = DecodeChunk(context, arrivals.chunk());
       arrivals.Advance();
@@ -67,7 +67,7 @@ class FragmentRunner::Arrivals {
 };
 
 struct FragmentRunner::Engine {
-  Engine() { Arrivals::Register(database.instance(), &arrivals); }
+  Engine() { ReceivedChunks::Register(database.instance(), &arrivals); }
 
   // Leaves this one for the next task, and answers the one that was left before; null: none.
   static std::unique_ptr<Engine> Exchange(std::unique_ptr<Engine> engine) {
@@ -76,11 +76,11 @@ struct FragmentRunner::Engine {
   }
 
   Database database;
-  std::unique_ptr<Arrivals> arrivals;
+  std::unique_ptr<ReceivedChunks> arrivals;
 };
 
 void FragmentRunner::Prepare() {
-  static_cast<void>(Caught([] {
+  static_cast<void>(CatchErrors([] {
     auto engine = std::make_unique<Engine>();
     engine->database.Do("SELECT 1");  // the first query makes the parser's tables
     Engine::Exchange(std::move(engine));
@@ -93,9 +93,9 @@ FragmentRunner::FragmentRunner(const BatchPlan& plan, dfs::FileSystem& files, co
     : plan_(plan), files_(files), options_(options), progress_(progress) {}
 
 FragmentRunner::~FragmentRunner() {
-  watch_.reset();
+  reporter_.reset();
   if (!engine_ || has_failed_) return;
-  static_cast<void>(Caught([this] {
+  static_cast<void>(CatchErrors([this] {
     if (!drops_.empty()) engine_->database.Do(drops_);
     Engine::Exchange(std::move(engine_));
     return OkStatus();
@@ -103,7 +103,7 @@ FragmentRunner::~FragmentRunner() {
 }
 
 Status FragmentRunner::Guarded(const std::function<Status()>& work) {
-  Status done = Caught(work);
+  Status done = CatchErrors(work);
   has_failed_ = has_failed_ || !done.ok();
   return done;
 }
@@ -115,8 +115,8 @@ Status FragmentRunner::Receive(const Next& next) {
     auto& [database, arrivals] = *engine_;
     // The file system belongs to the task, which outlives its queries.
     database.Begin(std::shared_ptr<dfs::FileSystem>(std::shared_ptr<void>(), &files_), options_);
-    watch_ = std::make_unique<EngineWatch>(database.connection(), progress_);
-    for (arrivals = std::make_unique<Arrivals>(next); arrivals->more();) {
+    reporter_ = std::make_unique<ProgressReporter>(database.connection(), progress_);
+    for (arrivals = std::make_unique<ReceivedChunks>(next); arrivals->more();) {
       if (arrivals->fragment() == ChunkKey::kError) return Status(Code::kFailedPrecondition, std::string(arrivals->chunk()));
       arrivals->Begin();
       const std::string table = "x" + std::to_string(arrivals->fragment());
@@ -135,7 +135,7 @@ Status FragmentRunner::Run(uint32_t fragment, uint32_t task, const std::string& 
     database.tables = plan_.tables;
     std::string sql = what.sql;
     for (const auto& [number, key] : what.divided) {
-      TableShare share = ShareIn(plan_, what, number, task);
+      TableSplit share = SplitInFragment(plan_, what, number, task);
       if (!what.bounds.empty()) share.condition = IsOfTask(engine::QuoteName(key), what.bounds, task);
       TUSK_ASSIGN(sql, ReadingRows(std::move(sql), number, share.condition));
       database.tables.at(number) = std::move(share.table);

@@ -11,8 +11,8 @@
 
 #include "sqlgateway/jobs/batch_plan.h"
 #include "sqlgateway/jobs/database.h"
-#include "sqlgateway/jobs/engine_watch.h"
 #include "sqlgateway/jobs/exchange.h"
+#include "sqlgateway/jobs/progress_reporter.h"
 
 namespace tusk::sql::jobs {
 
@@ -30,12 +30,12 @@ class FragmentRunner {
   // An error that comes instead of rows is answered.
   Status Receive(const Next& next);
   // What runs from now on is `share` of the task's work, behind `before`.
-  void SetShare(double before, double share) { watch_->SetShare(before, share); }
+  void SetShare(double before, double share) { reporter_->SetShare(before, share); }
   // `attempt`: a name for files that no other attempt has.
   Status Run(uint32_t fragment, uint32_t task, const std::string& attempt, const EmitChunk& emit);
 
  private:
-  class Arrivals;
+  class ReceivedChunks;
   struct Engine;
   Status Guarded(const std::function<Status()>& work);
 
@@ -46,7 +46,7 @@ class FragmentRunner {
   dfs::FileSystem& files_;
   const DatabaseOptions options_;
   mr::TaskProgress& progress_;
-  std::unique_ptr<EngineWatch> watch_;
+  std::unique_ptr<ProgressReporter> reporter_;
 };
 
 }  // namespace tusk::sql::jobs

@@ -16,7 +16,7 @@ inline bool KeepsRight(duckdb::JoinType type) {
 }
 
 // Whether rows of a side, 0 for the left one, that find no partner leave no trace in the result.
-inline bool DropsLonely(duckdb::JoinType type, size_t side) {
+inline bool DropsUnmatchedRows(duckdb::JoinType type, size_t side) {
   using enum duckdb::JoinType;
   if (type == INNER || type == SEMI || type == RIGHT_SEMI) return true;
   return side == 0 ? type == RIGHT || type == RIGHT_ANTI : type == LEFT || type == ANTI || type == SINGLE;

@@ -7,16 +7,17 @@
 namespace tusk::sql::jobs {
 namespace {
 
-uint64_t RowsOf(const KeyPieces& pieces) {
-  return std::accumulate(pieces.begin(), pieces.end(), uint64_t{0}, [](uint64_t sum, const KeyPiece& p) { return sum + p.rows; });
+uint64_t RowsOf(const KeyExtents& extents) {
+  return std::accumulate(extents.begin(), extents.end(), uint64_t{0},
+                         [](uint64_t sum, const KeyExtent& p) { return sum + p.rows; });
 }
 
 // The key that has this share of the piece below it, if its keys are spread evenly.
-int64_t KeyInside(const KeyPiece& piece, double share) {
-  const uint64_t width = static_cast<uint64_t>(piece.high) - static_cast<uint64_t>(piece.low);
+int64_t KeyInside(const KeyExtent& extent, double share) {
+  const uint64_t width = static_cast<uint64_t>(extent.high) - static_cast<uint64_t>(extent.low);
   const double step = share * static_cast<double>(width);
-  if (step >= static_cast<double>(width)) return piece.high;
-  return static_cast<int64_t>(static_cast<uint64_t>(piece.low) + static_cast<uint64_t>(step));
+  if (step >= static_cast<double>(width)) return extent.high;
+  return static_cast<int64_t>(static_cast<uint64_t>(extent.low) + static_cast<uint64_t>(step));
 }
 
 std::string TaskOfKey(const std::string& key, std::span<const int64_t> bounds, size_t first) {
@@ -29,15 +30,15 @@ std::string TaskOfKey(const std::string& key, std::span<const int64_t> bounds, s
 
 }  // namespace
 
-std::vector<int64_t> DivideKeys(KeyPieces pieces, uint32_t tasks) {
-  std::sort(pieces.begin(), pieces.end(), [](const KeyPiece& a, const KeyPiece& b) { return a.low < b.low; });
-  const double each = static_cast<double>(RowsOf(pieces)) / tasks;
+std::vector<int64_t> DivideKeys(KeyExtents extents, uint32_t tasks) {
+  std::sort(extents.begin(), extents.end(), [](const KeyExtent& a, const KeyExtent& b) { return a.low < b.low; });
+  const double each = static_cast<double>(RowsOf(extents)) / tasks;
   std::vector<int64_t> bounds;
   double before = 0;
-  for (const KeyPiece& piece : pieces) {
-    const auto rows = static_cast<double>(piece.rows);
+  for (const KeyExtent& extent : extents) {
+    const auto rows = static_cast<double>(extent.rows);
     while (bounds.size() + 1 < tasks && before + rows > each * static_cast<double>(bounds.size() + 1)) {
-      const int64_t bound = KeyInside(piece, (each * static_cast<double>(bounds.size() + 1) - before) / rows);
+      const int64_t bound = KeyInside(extent, (each * static_cast<double>(bounds.size() + 1) - before) / rows);
       if (!bounds.empty() && bound <= bounds.back()) return {};
       bounds.push_back(bound);
     }
@@ -46,14 +47,14 @@ std::vector<int64_t> DivideKeys(KeyPieces pieces, uint32_t tasks) {
   return bounds.size() + 1 == tasks ? bounds : std::vector<int64_t>();
 }
 
-double ReadsOfBusiest(const std::vector<const KeyPieces*>& tables, const std::vector<int64_t>& bounds) {
+double MaxReadAmplification(const std::vector<const KeyExtents*>& tables, const std::vector<int64_t>& bounds) {
   std::vector<uint64_t> rows(bounds.size() + 1, 0);
   uint64_t all = 0;
   const auto task_of = [&](int64_t key) { return std::upper_bound(bounds.begin(), bounds.end(), key) - bounds.begin(); };
-  for (const KeyPieces* pieces : tables) {
-    all += RowsOf(*pieces);
-    for (const KeyPiece& piece : *pieces) {
-      for (auto task = task_of(piece.low); task <= task_of(piece.high); ++task) rows[static_cast<size_t>(task)] += piece.rows;
+  for (const KeyExtents* extents : tables) {
+    all += RowsOf(*extents);
+    for (const KeyExtent& extent : *extents) {
+      for (auto task = task_of(extent.low); task <= task_of(extent.high); ++task) rows[static_cast<size_t>(task)] += extent.rows;
     }
   }
   if (all == 0) return 1;

@@ -11,17 +11,17 @@
 namespace tusk::sql::jobs {
 
 // What is read as a whole: a file, or a group of rows in it.
-struct KeyPiece {
+struct KeyExtent {
   int64_t low = 0, high = 0;  // no key lies beyond
   uint64_t rows = 0;
 };
-using KeyPieces = std::vector<KeyPiece>;
+using KeyExtents = std::vector<KeyExtent>;
 
 // The lowest key of each task but the first, so that all have about as many rows of the table. Nothing: it has too few keys.
-std::vector<int64_t> DivideKeys(KeyPieces pieces, uint32_t tasks);
+std::vector<int64_t> DivideKeys(KeyExtents extents, uint32_t tasks);
 
 // Rows that the busiest task reads of these tables, for each that it would have if nobody read what belongs to others.
-double ReadsOfBusiest(const std::vector<const KeyPieces*>& tables, const std::vector<int64_t>& bounds);
+double MaxReadAmplification(const std::vector<const KeyExtents*>& tables, const std::vector<int64_t>& bounds);
 
 // SQL: which task has the rows with this key.
 std::string TaskOfKey(const std::string& key, const std::vector<int64_t>& bounds);

@@ -15,7 +15,7 @@ using duckdb::ExpressionClass;
 using duckdb::Identifier;
 using duckdb::ParsedExpression;
 
-bool HasParts(const duckdb::LogicalAggregate& aggregate, std::string* key) {
+bool SupportsPartialAggregation(const duckdb::LogicalAggregate& aggregate, std::string* key) {
   for (const auto& expression : aggregate.expressions) {
     const auto& of = expression->Cast<duckdb::BoundAggregateExpression>();
     if (of.GetOrderBys() || !of.Function().HasGetStateTypeCallback()) return false;
@@ -28,7 +28,7 @@ bool HasParts(const duckdb::LogicalAggregate& aggregate, std::string* key) {
   return true;
 }
 
-std::string LastStep(duckdb::LogicalPlanSQLExportRelation& relation, size_t groups) {
+std::string FinalAggregation(duckdb::LogicalPlanSQLExportRelation& relation, size_t groups) {
   std::string list;
   auto& select = relation.query->Cast<duckdb::SelectNode>().select_list;
   for (size_t i = 0; i < select.size(); ++i) {

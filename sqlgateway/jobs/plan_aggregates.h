@@ -11,9 +11,9 @@
 namespace tusk::sql::jobs {
 
 // Whether each task can do its part of the aggregates. `key`: what those with DISTINCT count, if there are any; its rows must be together then.
-bool HasParts(const duckdb::LogicalAggregate& aggregate, std::string* key);
+bool SupportsPartialAggregation(const duckdb::LogicalAggregate& aggregate, std::string* key);
 
 // Has the aggregates of the exported query give their states, and answers the list that makes values of them.
-std::string LastStep(duckdb::LogicalPlanSQLExportRelation& relation, size_t groups);
+std::string FinalAggregation(duckdb::LogicalPlanSQLExportRelation& relation, size_t groups);
 
 }  // namespace tusk::sql::jobs

@@ -1,4 +1,4 @@
-// What one side of a join makes goes whole to all tasks where that is less to send (IsWorthCopies).
+// What one side of a join makes goes whole to all tasks where that is less to send (IsWorthBroadcasting).
 #include "sqlgateway/jobs/plan_sizes.h"
 
 #include <algorithm>
@@ -7,8 +7,8 @@
 #include <duckdb/planner/filter/expression_filter.hpp>
 #include <duckdb/planner/operator/logical_aggregate.hpp>
 #include <duckdb/planner/operator/logical_cteref.hpp>
-#include "sqlgateway/jobs/key_filter.h"
-#include "sqlgateway/jobs/table_share.h"
+#include "sqlgateway/jobs/runtime_filter.h"
+#include "sqlgateway/jobs/table_split.h"
 #include "sqlgateway/tables/row_count.h"
 
 namespace tusk::sql::jobs {
@@ -50,14 +50,14 @@ const engine::TableData* PlanSizes::TableOf(const duckdb::LogicalGet& get, uint6
   return &tables_.at(*number);
 }
 
-LogicalOperator* PlanSizes::RepeatedBy(const LogicalOperator& op) const {
+LogicalOperator* PlanSizes::InlinedCteOf(const LogicalOperator& op) const {
   if (op.type != LogicalOperatorType::LOGICAL_CTE_REF) return nullptr;
-  const auto found = repeated_.find(op.Cast<duckdb::LogicalCTERef>().cte_index);
-  return found == repeated_.end() ? nullptr : found->second.get();
+  const auto found = inlined_ctes_.find(op.Cast<duckdb::LogicalCTERef>().cte_index);
+  return found == inlined_ctes_.end() ? nullptr : found->second.get();
 }
 
 bool PlanSizes::IsSmall(const LogicalOperator& op) const {
-  if (const LogicalOperator* rows = RepeatedBy(op)) return IsSmall(*rows);
+  if (const LogicalOperator* rows = InlinedCteOf(op)) return IsSmall(*rows);
   if (op.type == LogicalOperatorType::LOGICAL_GET) {
     uint64_t number = 0;
     const engine::TableData* table = TableOf(op.Cast<duckdb::LogicalGet>(), &number);
@@ -68,10 +68,10 @@ bool PlanSizes::IsSmall(const LogicalOperator& op) const {
 
 // The engine takes a fifth for each condition that it knows nothing of, and several of them make a large table look small. What is sent to many tasks had
 // better be small for sure.
-double PlanSizes::LeastRows(const LogicalOperator& op) const {
-  constexpr double kLeastShare = 0.2, kLeastFilteredShare = 0.02;
+double PlanSizes::MinRows(const LogicalOperator& op) const {
+  constexpr double kMinShare = 0.2, kMinFilteredShare = 0.02;
   if (op.type == LogicalOperatorType::LOGICAL_LIMIT || op.type == LogicalOperatorType::LOGICAL_TOP_N || HasOneRow(op)) return 0;
-  if (const LogicalOperator* again = RepeatedBy(op)) return LeastRows(*again);
+  if (const LogicalOperator* again = InlinedCteOf(op)) return MinRows(*again);
   double rows = 0;
   if (op.type == LogicalOperatorType::LOGICAL_GET) {
     const auto& get = op.Cast<duckdb::LogicalGet>();
@@ -79,9 +79,9 @@ double PlanSizes::LeastRows(const LogicalOperator& op) const {
     const engine::TableData* table = TableOf(get, &number);
     if (table == nullptr) return 0;
     for (const tables::DataFile& file : table->snapshot->files) rows += static_cast<double>(tables::RowsOf(file));
-    return rows * (HasConstantFilter(get) ? kLeastFilteredShare : kLeastShare);
+    return rows * (HasConstantFilter(get) ? kMinFilteredShare : kMinShare);
   }
-  for (const auto& child : op.children) rows = std::max(rows, LeastRows(*child));
+  for (const auto& child : op.children) rows = std::max(rows, MinRows(*child));
   return rows;
 }
 
@@ -92,19 +92,19 @@ double PlanSizes::EstimatedBytes(LogicalOperator& op) const {
     const auto physical = type.InternalType();
     row += physical == duckdb::PhysicalType::VARCHAR ? kTextBytes : static_cast<double>(duckdb::GetTypeIdSize(physical));
   }
-  return std::max(static_cast<double>(op.EstimateCardinality(context_)), LeastRows(op)) * row;
+  return std::max(static_cast<double>(op.EstimateCardinality(context_)), MinRows(op)) * row;
 }
 
 // A hash table counts as much as sending its rows. Each task makes a whole one of a copy; of a side that is divided, all together make one.
-bool PlanSizes::IsWorthCopies(LogicalOperator& op, LogicalOperator& other, bool may_stay) const {
+bool PlanSizes::IsWorthBroadcasting(LogicalOperator& op, LogicalOperator& other, bool may_stay) const {
   const double bytes = EstimatedBytes(op), sent = bytes, built = bytes;
-  return bytes <= static_cast<double>(options_.copied_bytes) &&
+  return bytes <= static_cast<double>(options_.broadcast_bytes) &&
          (sent + built) * options_.partitions <= (may_stay ? 0 : sent) + built + EstimatedBytes(other);
 }
 
 bool PlanSizes::IsWorthFilter(LogicalOperator& op, LogicalOperator& sent) const {
   const uint64_t keys = op.EstimateCardinality(context_);
-  return IsPartOfTable(op) && keys <= kMostFilteredKeys && keys <= sent.EstimateCardinality(context_) &&
+  return IsPartOfTable(op) && keys <= kMaxFilteredKeys && keys <= sent.EstimateCardinality(context_) &&
          EstimatedBytes(sent) >= static_cast<double>(options_.large_bytes);
 }
 

@@ -12,7 +12,7 @@
 #include "sqlgateway/engine/file_index.h"
 #include "sqlgateway/jobs/hot_keys.h"
 #include "sqlgateway/jobs/join_sides.h"
-#include "sqlgateway/jobs/table_share.h"
+#include "sqlgateway/jobs/table_split.h"
 #include "sqlgateway/tables/row_count.h"
 #include "sqlgateway/tables/schema_text.h"
 
@@ -23,8 +23,8 @@ using duckdb::Expression;
 using duckdb::LogicalOperator;
 using duckdb::LogicalOperatorType;
 
-constexpr size_t kMostFooters = 16;  // of more files the log knows enough
-constexpr size_t kMostKnown = 64;    // tables whose files' ends, or samples, are kept in memory
+constexpr size_t kMaxFooters = 16;       // of more files the log knows enough
+constexpr size_t kMaxCachedTables = 64;  // tables whose files' ends, or samples, are kept in memory
 
 struct TableColumn {
   const duckdb::LogicalGet* get;
@@ -101,10 +101,10 @@ const tables::Field* StoredField(const engine::TableData& table, const std::stri
   return field == metadata.fields.end() || engine::IsPartitionColumn(metadata, name) ? nullptr : &*field;
 }
 
-using PiecesByColumn = std::map<std::string, KeyPieces>;  // of those that tell of each piece
+using PiecesByColumn = std::map<std::string, KeyExtents>;  // of those that tell of each piece
 
 // Of each group of rows, from the ends of the files. They are read for one column as fast as for all, and never change.
-PiecesByColumn PiecesInFiles(duckdb::ClientContext& context, const engine::TableData& table) {
+PiecesByColumn ExtentsInFiles(duckdb::ClientContext& context, const engine::TableData& table) {
   std::string paths;
   for (const tables::DataFile& file : table.snapshot->files) paths += (paths.empty() ? "" : ", ") + QuotedUrl(table, file);
   static thread_local std::map<std::string, PiecesByColumn> known;
@@ -114,24 +114,24 @@ PiecesByColumn PiecesInFiles(duckdb::ClientContext& context, const engine::Table
       "SELECT path_in_schema, TRY_CAST(stats_min_value AS BIGINT) AS low, TRY_CAST(stats_max_value AS BIGINT) AS high, "
       "row_group_num_rows FROM parquet_metadata([" +
       paths + "]) QUALIFY count(*) FILTER (WHERE low IS NULL OR high IS NULL) OVER (PARTITION BY path_in_schema) = 0");
-  PiecesByColumn pieces;
-  if (groups->HasError()) return pieces;
+  PiecesByColumn extents;
+  if (groups->HasError()) return extents;
   for (const auto& group : *groups) {
-    pieces[group.GetValue<std::string>(0)].push_back(
+    extents[group.GetValue<std::string>(0)].push_back(
         {group.GetValue<int64_t>(1), group.GetValue<int64_t>(2), group.GetValue<uint64_t>(3)});
   }
-  if (known.size() >= kMostKnown) known.clear();
-  return known[paths] = std::move(pieces);
+  if (known.size() >= kMaxCachedTables) known.clear();
+  return known[paths] = std::move(extents);
 }
 
-KeyPieces PiecesInLog(const engine::TableData& table, const std::string& key) {
-  KeyPieces pieces;
+KeyExtents ExtentsInLog(const engine::TableData& table, const std::string& key) {
+  KeyExtents extents;
   for (size_t file = 0; file < table.snapshot->files.size(); ++file) {
     const FileKeys keys = KeysOfFile(table, file, key);
     if (!keys.low || !keys.high) return {};
-    pieces.push_back({*keys.low, *keys.high, tables::RowsOf(table.snapshot->files[file])});
+    extents.push_back({*keys.low, *keys.high, tables::RowsOf(table.snapshot->files[file])});
   }
-  return pieces;
+  return extents;
 }
 
 // `hash`: SQL over the columns of the files. Nothing: one of them cannot be read so.
@@ -157,7 +157,7 @@ KeySample SampleOf(duckdb::ClientContext& context, const engine::TableData& tabl
   if (rows->HasError()) return {};
   KeySample sample(places);
   for (const auto& row : *rows) sample[row.GetValue<uint64_t>(0)].push_back(row.GetValue<uint64_t>(1));
-  if (known.size() >= kMostKnown) known.clear();
+  if (known.size() >= kMaxCachedTables) known.clear();
   return known[sql] = std::move(sample);
 }
 
@@ -181,57 +181,61 @@ std::vector<uint64_t> TableKeys::Hot(const Expressions& keys, LogicalOperator& o
   return HotHashes(SampleOf(context_, *table, HashOf(stored)), options_.partitions);
 }
 
-std::optional<Division> TableKeys::WithKey(const Division& division, const Expression& key, LogicalOperator& op) const {
+std::optional<TablePartitioning> TableKeys::WithKey(const TablePartitioning& partitioning, const Expression& key,
+                                                    LogicalOperator& op) const {
   const auto column = ColumnOf(key, op);
   uint64_t number = 0;
   if (!column || sizes_.TableOf(*column->get, &number) == nullptr) return std::nullopt;
-  const auto divided = division.tables.find(number);
-  if (divided == division.tables.end() || (!division.bounds.empty() && divided->second != column->name)) return std::nullopt;
-  Division by_key = division;
+  const auto divided = partitioning.tables.find(number);
+  if (divided == partitioning.tables.end() || (!partitioning.bounds.empty() && divided->second != column->name))
+    return std::nullopt;
+  TablePartitioning by_key = partitioning;
   by_key.tables[number] = column->name;
   return by_key;
 }
 
-const KeyPieces* TableKeys::PiecesOf(uint64_t table, const std::string& key) {
+const KeyExtents* TableKeys::ExtentsOf(uint64_t table, const std::string& key) {
   const engine::TableData& data = tables_.at(table);
-  const auto [known, is_new] = pieces_.try_emplace({data.folder, key});
+  const auto [known, is_new] = extents_.try_emplace({data.folder, key});
   if (is_new) {
     if (const tables::Field* field = StoredField(data, key); field != nullptr && IsInteger(field->type)) {
-      known->second = data.snapshot->files.size() > kMostFooters ? PiecesInLog(data, key)
-                                                                 : PiecesInFiles(context_, data)[tables::PhysicalName(*field)];
+      known->second = data.snapshot->files.size() > kMaxFooters ? ExtentsInLog(data, key)
+                                                                : ExtentsInFiles(context_, data)[tables::PhysicalName(*field)];
     }
   }
   return known->second.empty() ? nullptr : &known->second;
 }
 
-std::optional<Division> TableKeys::Settled(Division division) {
-  std::vector<const KeyPieces*> tables;
-  const auto rows = [](const KeyPieces* pieces) {
+std::optional<TablePartitioning> TableKeys::Settled(TablePartitioning partitioning) {
+  std::vector<const KeyExtents*> tables;
+  const auto rows = [](const KeyExtents* extents) {
     uint64_t sum = 0;
-    for (const KeyPiece& piece : *pieces) sum += piece.rows;
+    for (const KeyExtent& extent : *extents) sum += extent.rows;
     return sum;
   };
-  for (const auto& [table, key] : division.tables) {
-    tables.push_back(PiecesOf(table, key));
+  for (const auto& [table, key] : partitioning.tables) {
+    tables.push_back(ExtentsOf(table, key));
     if (tables.back() == nullptr) return std::nullopt;
   }
-  if (!division.is_settled) {
+  if (!partitioning.is_settled) {
     const auto largest =
         std::max_element(tables.begin(), tables.end(), [&](const auto* a, const auto* b) { return rows(a) < rows(b); });
-    division.bounds = DivideKeys(**largest, options_.partitions);
+    partitioning.bounds = DivideKeys(**largest, options_.partitions);
   }
-  if (division.bounds.empty() || ReadsOfBusiest(tables, division.bounds) > options_.most_reads) return std::nullopt;
-  return division;
+  if (partitioning.bounds.empty() || MaxReadAmplification(tables, partitioning.bounds) > options_.max_read_amplification)
+    return std::nullopt;
+  return partitioning;
 }
 
-std::optional<Division> TableKeys::ByKey(const Division& division, const Expression& key, LogicalOperator& op) {
-  auto by_key = WithKey(division, key, op);
+std::optional<TablePartitioning> TableKeys::ByKey(const TablePartitioning& partitioning, const Expression& key,
+                                                  LogicalOperator& op) {
+  auto by_key = WithKey(partitioning, key, op);
   return !by_key || !by_key->bounds.empty() ? by_key : Settled(std::move(*by_key));
 }
 
-std::optional<Division> TableKeys::Together(const Side& left, const Side& right) {
-  auto both = WithKey(left.division, left.key, left.op);
-  auto other = WithKey(right.division, right.key, right.op);
+std::optional<TablePartitioning> TableKeys::Colocate(const Side& left, const Side& right) {
+  auto both = WithKey(left.partitioning, left.key, left.op);
+  auto other = WithKey(right.partitioning, right.key, right.op);
   if (!both || !other || (both->is_settled && other->is_settled && both->bounds != other->bounds)) return std::nullopt;
   if (other->is_settled) std::swap(*both, *other);
   for (auto& [table, key] : other->tables) {

@@ -6,14 +6,14 @@
 //   data, gateway -> worker    kAttach {attachment, SessionState}   before the first message of a session that is not attached yet;
 //                              then the client's messages after its start packet, as they are (Q P B D E C H S F d c f)
 //                              X, PostgreSQL's Terminate: the client has gone (a kCancel comes, too). The worker rolls back and forgets the
-//                              session, and answers kRest, in which X counts as consumed; one that does not within 5 s is killed
+//                              session, and answers kSessionIdle, in which X counts as consumed; one that does not within 5 s is killed
 //   data, worker -> gateway    kReady {}                            once: it can be used
 //                              the server's messages, for the client, as they are
-//                              kRest {attachment, consumed, SessionState}
+//                              kSessionIdle {attachment, consumed, SessionState}
 //                                  after a ReadyForQuery, when nothing of the session is in the worker only. `consumed` counts the client's
 //                                  messages since kAttach. If the gateway has sent no more, the worker is free; else it keeps the state, and the
 //                                  worker, which goes on reading, sends another one later.
-//                              kCrowded {schema, table, owner}     the table has many small files now
+//                              kNeedsCompaction {schema, table, owner}     the table has many small files now
 //                              kInvalidated {}                     the engine runs no more statements: the worker ends after this round
 //                              kCommitting {}                      what comes now cannot be undone, so nobody may try it again until the answer
 //   control, gateway -> worker kCancel {attachment}                 ends the statement that runs for it, if it still does; comes again each 20 ms
@@ -40,19 +40,19 @@ inline constexpr int kDataFd = 3, kControlFd = 4;
 enum Type : char {
   kAttach = 1,
   kReady = 2,
-  kRest = 3,
+  kSessionIdle = 3,
   kCancel = 4,
   kAnswer = 5,
   kAskActivity = 6,
   kAskCancel = 7,
   kProgress = 8,
   kCommitting = 9,
-  kCrowded = 10,
+  kNeedsCompaction = 10,
   kInvalidated = 11
 };
 
-// Of a VACUUM that the gateway runs for kCrowded: it joins files where that is worth its cost, and gives way to others.
-inline constexpr std::string_view kUpkeepOption = "upkeep";
+// Of a VACUUM that the gateway runs for kNeedsCompaction: it joins files where that is worth its cost, and gives way to others.
+inline constexpr std::string_view kAutoCompactionOption = "upkeep";
 
 inline constexpr size_t kMaxMessageBytes = 1u << 30;  // of one message; PostgreSQL's own limit for a field
 

@@ -23,7 +23,7 @@ constexpr int kPatientTries = 2000;
 }  // namespace
 
 std::optional<LogMarks> MarksOf(const tables::Snapshot& table) {
-  const auto segment = table.transactions.find(kSegmentMark), moved = table.transactions.find(kMovedMark);
+  const auto segment = table.transactions.find(kSegmentMark), moved = table.transactions.find(kFlushedMark);
   if (segment == table.transactions.end() || moved == table.transactions.end() || segment->second == kNoSegment)
     return std::nullopt;
   return LogMarks{segment->second, moved->second};

@@ -20,7 +20,7 @@
 namespace tusk::sql::rowlog {
 
 inline constexpr const char* kSegmentMark = "tusk.row_log.segment";
-inline constexpr const char* kMovedMark = "tusk.row_log.moved";
+inline constexpr const char* kFlushedMark = "tusk.row_log.moved";
 
 inline constexpr int64_t kNoSegment = 0;  // as that mark: the log is given up
 

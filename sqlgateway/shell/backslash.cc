@@ -28,7 +28,7 @@ struct Call {
   const CopyStreams& streams;
 
   std::string Argument(size_t number) const { return number < words.arguments.size() ? words.arguments[number] : ""; }
-  Next Refuse(const std::string& sentence) const { return Complain(origin, InvalidArgument(sentence)); }
+  Next Refuse(const std::string& sentence) const { return ReportError(origin, InvalidArgument(sentence)); }
 };
 
 // "on", "off", or nothing for the other one.
@@ -37,22 +37,22 @@ Next Switch(const Call& call, size_t argument, bool* value, const std::string& n
   const bool on = word == "on" || word == "true" || word == "1", off = word == "off" || word == "false" || word == "0";
   if (!word.empty() && !on && !off) return call.Refuse("\\" + call.words.name + " wants on or off, not " + word);
   *value = word.empty() ? !*value : on;
-  return call.session.display.quiet ? Next::kOn : Say(call.session, name + (*value ? " is on." : " is off."));
+  return call.session.display.quiet ? Next::kOn : PrintOutput(call.session, name + (*value ? " is on." : " is off."));
 }
 
 Next Quit(const Call&) { return Next::kQuit; }
 
 Next ShowCommandHelp(const Call& call) {
   call.session.output.Begin();
-  const Next next = Say(call.session, CommandHelp());
+  const Next next = PrintOutput(call.session, CommandHelp());
   const Status status = call.session.output.End();
-  return status.ok() || status.code() == Code::kCancelled ? next : Complain(call.origin, status);
+  return status.ok() || status.code() == Code::kCancelled ? next : ReportError(call.origin, status);
 }
 
 Next ShowStatementHelp(const Call& call) {
   const std::string text = StatementHelp(call.words.rest);
   return text.empty() ? call.Refuse("there is no help for " + call.words.rest + "; \\h lists the statements")
-                      : Say(call.session, text);
+                      : PrintOutput(call.session, text);
 }
 
 // Rows of pg_catalog, with a title above and footers below.
@@ -96,7 +96,7 @@ Next Describe(const Call& call) {
                                  return ShowListing(call.session, columns, footers, true);
                                });
   }
-  return status.ok() || status.code() == Code::kCancelled ? Next::kOn : Complain(call.origin, status);
+  return status.ok() || status.code() == Code::kCancelled ? Next::kOn : ReportError(call.origin, status);
 }
 
 Next SetExpanded(const Call& call) {
@@ -104,7 +104,7 @@ Next SetExpanded(const Call& call) {
   const size_t argument = call.words.name == "pset" ? 1 : 0;
   if (call.Argument(argument) == "auto") {
     expanded = Expanded::kAuto;
-    return call.session.display.quiet ? Next::kOn : Say(call.session, "Expanded display is used automatically.");
+    return call.session.display.quiet ? Next::kOn : PrintOutput(call.session, "Expanded display is used automatically.");
   }
   bool on = expanded == Expanded::kOn;
   const Next next = Switch(call, argument, &on, "Expanded display");
@@ -123,7 +123,7 @@ Next SetFormat(const Call& call, const std::string& name) {
   for (const auto& [known, format] : kFormats) {
     if (name != known) continue;
     call.session.display.format.format = format;
-    return call.session.display.quiet ? Next::kOn : Say(call.session, "Output format is " + name + ".");
+    return call.session.display.quiet ? Next::kOn : PrintOutput(call.session, "Output format is " + name + ".");
   }
   return call.Refuse("\\pset format wants aligned, unaligned, csv or json");
 }
@@ -140,7 +140,7 @@ Next SetPrinting(const Call& call) {
   if (name == "null" || name == "fieldsep") {
     (name == "null" ? call.session.display.format.null : call.session.display.format.separator) = value;
     const std::string said = (name == "null" ? "Null display is \"" : "Field separator is \"") + value + "\".";
-    return call.session.display.quiet ? Next::kOn : Say(call.session, said);
+    return call.session.display.quiet ? Next::kOn : PrintOutput(call.session, said);
   }
   if (name == "pager") {
     call.session.output.set_use_pager(value != "off");
@@ -170,7 +170,7 @@ Next Include(const Call& call) {
 Next SendOutput(const Call& call) {
   const std::string target = call.words.rest.starts_with('|') ? call.words.rest : ExpandHome(call.Argument(0));
   const Status status = call.session.output.Redirect(target);
-  return status.ok() ? Next::kOn : Complain(call.origin, status);
+  return status.ok() ? Next::kOn : ReportError(call.origin, status);
 }
 
 // \g: the open statement, or the last one again; its result may go elsewhere this once. \gx: as records.
@@ -186,7 +186,7 @@ Next Execute(const Call& call) {
   const Next next = RunStatement(call.session, sql, open ? Origin{call.origin.file, open->line} : call.origin, call.streams);
   call.session.display.format.expanded = before;
   if (!call.words.rest.empty()) {
-    if (const Status status = call.session.output.Redirect(""); !status.ok()) return Complain(call.origin, status);
+    if (const Status status = call.session.output.Redirect(""); !status.ok()) return ReportError(call.origin, status);
   }
   return next;
 }
@@ -202,11 +202,12 @@ Next Watch(const Call& call) {
   while (true) {
     const int64_t now =
         std::chrono::duration_cast<std::chrono::milliseconds>(std::chrono::system_clock::now().time_since_epoch()).count();
-    Next next = Say(call.session, TimeText(now) + " (every " + (call.Argument(0).empty() ? "2" : call.Argument(0)) + " s)\n");
+    Next next =
+        PrintOutput(call.session, TimeText(now) + " (every " + (call.Argument(0).empty() ? "2" : call.Argument(0)) + " s)\n");
     if (next == Next::kOn) next = RunStatement(call.session, sql, call.origin, call.streams);
     if (next != Next::kOn) return next;
     const bool slept = ::poll(nullptr, 0, static_cast<int>(std::min(seconds, 1e6) * 1000)) == 0;
-    if (TakeInterrupt() || !slept) return Say(call.session, "");  // behind the terminal's ^C
+    if (TakeInterrupt() || !slept) return PrintOutput(call.session, "");  // behind the terminal's ^C
   }
 }
 
@@ -214,9 +215,9 @@ Next CopyData(const Call& call) { return CopyFiles(call.session, call.words.rest
 
 Next ShowConnection(const Call& call) {
   const PGconn* connection = call.session.connection.get();
-  return Say(call.session, std::string("You are connected to database \"") + PQdb(connection) + "\" as user \"" +
-                               PQuser(connection) + "\" on host \"" + PQhost(connection) + "\" at port \"" + PQport(connection) +
-                               "\".");
+  return PrintOutput(call.session, std::string("You are connected to database \"") + PQdb(connection) + "\" as user \"" +
+                                       PQuser(connection) + "\" on host \"" + PQhost(connection) + "\" at port \"" +
+                                       PQport(connection) + "\".");
 }
 
 // \c DATABASE USER HOST PORT, each of which may be "-": as it is.
@@ -242,25 +243,25 @@ Next ConnectAgain(const Call& call) {
   }
   auto connection = Connect(target);
   if (!connection.ok()) {
-    Complain(call.origin, connection.status());
+    ReportError(call.origin, connection.status());
     if (call.session.interactive) std::fputs("the connection stays as it was\n", stderr);
     return call.session.interactive ? Next::kFailed : Next::kDisconnected;
   }
   call.session.connection = std::move(*connection);
   call.session.target = target;
-  return call.session.display.quiet
-             ? Next::kOn
-             : Say(call.session, std::string("You are now connected to database \"") + PQdb(call.session.connection.get()) +
-                                     "\" as user \"" + PQuser(call.session.connection.get()) + "\".");
+  return call.session.display.quiet ? Next::kOn
+                                    : PrintOutput(call.session, std::string("You are now connected to database \"") +
+                                                                    PQdb(call.session.connection.get()) + "\" as user \"" +
+                                                                    PQuser(call.session.connection.get()) + "\".");
 }
 
-Next ShowError(const Call& call) { return Say(call.session, call.session.runner.LastErrorInFull()); }
+Next ShowError(const Call& call) { return PrintOutput(call.session, call.session.runner.LastErrorInFull()); }
 
 Next Echo(const Call& call) {
   std::string text;
   for (const std::string& word : call.words.arguments) text += (text.empty() ? "" : " ") + word;
   if (call.words.name == "warn") return std::fprintf(stderr, "%s\n", text.c_str()), Next::kOn;
-  if (call.words.name == "qecho" || call.session.output.is_standard()) return Say(call.session, text);
+  if (call.words.name == "qecho" || call.session.output.is_standard()) return PrintOutput(call.session, text);
   std::printf("%s\n", text.c_str());
   std::fflush(stdout);
   return Next::kOn;
@@ -274,18 +275,19 @@ Next RunProgram(const Call& call) {
 
 Next SetFolder(const Call& call) {
   const std::string folder = ExpandHome(call.Argument(0).empty() ? "~" : call.Argument(0));
-  return ::chdir(folder.c_str()) == 0 ? Next::kOn : Complain(call.origin, FromErrno(errno, "cannot go to the folder " + folder));
+  return ::chdir(folder.c_str()) == 0 ? Next::kOn
+                                      : ReportError(call.origin, FromErrno(errno, "cannot go to the folder " + folder));
 }
 
 Next ShowOpenStatement(const Call& call) {
   const std::string& open = call.session.script->open();
   const std::string& text = open.empty() ? call.session.last_statement : open;
-  return Say(call.session, text.empty() ? "There is no statement." : text);
+  return PrintOutput(call.session, text.empty() ? "There is no statement." : text);
 }
 
 Next ForgetOpenStatement(const Call& call) {
   call.session.script->TakeOpen();
-  return call.session.display.quiet ? Next::kOn : Say(call.session, "The open statement is forgotten.");
+  return call.session.display.quiet ? Next::kOn : PrintOutput(call.session, "The open statement is forgotten.");
 }
 
 Result<std::string> ReadWhole(const std::string& path) {
@@ -307,7 +309,7 @@ Next WriteStatement(const Call& call) {
   const std::string& open = call.session.script->open();
   if (call.Argument(0).empty()) return call.Refuse("\\w wants a file");
   const Status status = WriteWhole(ExpandHome(call.Argument(0)), (open.empty() ? call.session.last_statement : open) + "\n");
-  return status.ok() ? Next::kOn : Complain(call.origin, status);
+  return status.ok() ? Next::kOn : ReportError(call.origin, status);
 }
 
 Result<std::string> EditText(const std::string& path, const std::string& before) {
@@ -337,7 +339,7 @@ Result<std::string> EditText(const std::string& path, const std::string& before)
 Next Edit(const Call& call) {
   const auto open = call.session.script->TakeOpen();
   const auto text = EditText(ExpandHome(call.Argument(0)), (open ? open->text : call.session.last_statement) + "\n");
-  if (!text.ok()) return Complain(call.origin, text.status());
+  if (!text.ok()) return ReportError(call.origin, text.status());
   call.session.script->Add(*text);
   return Next::kOn;
 }

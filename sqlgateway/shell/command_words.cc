@@ -111,7 +111,7 @@ NamePattern ParseNamePattern(std::string_view text) {
   return pattern;
 }
 
-Result<CopyOrder> ParseCopyOrder(std::string_view arguments) {
+Result<CopyCommand> ParseCopyCommand(std::string_view arguments) {
   static constexpr char kUsage[] =
       "\\copy wants TABLE [(COLUMNS)] FROM FILE, or TABLE or (QUERY) TO FILE, and then options of COPY, such as (format csv, "
       "header)";
@@ -119,7 +119,7 @@ Result<CopyOrder> ParseCopyOrder(std::string_view arguments) {
     arguments.remove_suffix(1);
   std::string_view rest = arguments;
   std::string source;
-  CopyOrder order;
+  CopyCommand order;
   while (true) {
     const std::string_view word = TakeSqlWord(&rest);
     if (word.empty()) return InvalidArgument(kUsage);
@@ -139,10 +139,10 @@ Result<CopyOrder> ParseCopyOrder(std::string_view arguments) {
     SkipBlanks(&rest);
     if (!rest.starts_with('\''))
       return InvalidArgument("\\copy wants the program's command in single quotes: program 'gzip -dc x.gz'");
-    order.place = CopyOrder::Place::kProgram;
+    order.place = CopyCommand::Place::kProgram;
     order.path = take_path();
   } else if (is("stdin") || is("stdout") || is("pstdin") || is("pstdout")) {
-    order.place = CopyOrder::Place::kShell;
+    order.place = CopyCommand::Place::kShell;
     order.path.clear();
   }
   SkipBlanks(&rest);

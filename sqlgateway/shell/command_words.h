@@ -1,4 +1,4 @@
-// The arguments of backslash commands: words with quotes, names of tables with patterns, and \copy's orders.
+// The arguments of backslash commands: words with quotes, names of tables with patterns, and the arguments of \copy.
 //
 // Errors: kInvalidArgument with a sentence for the user. Thread: pure functions.
 #pragma once
@@ -29,15 +29,15 @@ struct NamePattern {
 NamePattern ParseNamePattern(std::string_view text);
 
 // \copy ORDERS: a COPY statement between the server and this side, and what to do with the data here.
-struct CopyOrder {
+struct CopyCommand {
   enum class Place { kFile, kProgram, kShell };  // kShell: standard input or output
   std::string statement;                         // COPY ... FROM STDIN or TO STDOUT
   bool from = false;
   Place place = Place::kFile;
   std::string path;  // or the program's command
-  bool operator==(const CopyOrder&) const = default;
+  bool operator==(const CopyCommand&) const = default;
 };
-Result<CopyOrder> ParseCopyOrder(std::string_view arguments);
+Result<CopyCommand> ParseCopyCommand(std::string_view arguments);
 
 // "~/x" is in the home folder.
 std::string ExpandHome(const std::string& path);

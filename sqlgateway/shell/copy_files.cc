@@ -17,8 +17,8 @@ namespace {
 // A file, or a program's other end.
 class LocalEnd {
  public:
-  static Result<std::unique_ptr<LocalEnd>> Open(const CopyOrder& order) {
-    const bool program = order.place == CopyOrder::Place::kProgram;
+  static Result<std::unique_ptr<LocalEnd>> Open(const CopyCommand& order) {
+    const bool program = order.place == CopyCommand::Place::kProgram;
     const std::string path = program ? order.path : ExpandHome(order.path);
     struct stat status {};
     if (!program && ::stat(path.c_str(), &status) == 0 && S_ISDIR(status.st_mode)) {
@@ -84,18 +84,18 @@ class LocalEnd {
 }  // namespace
 
 Next CopyFiles(Session& session, const std::string& arguments, const Origin& origin, const CopyStreams& streams) {
-  const auto order = ParseCopyOrder(arguments);
-  if (!order.ok()) return Complain(origin, order.status());
+  const auto order = ParseCopyCommand(arguments);
+  if (!order.ok()) return ReportError(origin, order.status());
   const std::string last_statement = session.last_statement;
-  if (order->place == CopyOrder::Place::kShell) return RunStatement(session, order->statement, origin, streams);
+  if (order->place == CopyCommand::Place::kShell) return RunStatement(session, order->statement, origin, streams);
   const auto end = LocalEnd::Open(*order);
-  if (!end.ok()) return Complain(origin, end.status());
+  if (!end.ok()) return ReportError(origin, end.status());
   const CopyStreams files = {.read = [&end] { return (*end)->Read(); },
                              .write = [&end](std::string_view data) { return (*end)->Write(data); }};
   const Next next = RunStatement(session, order->statement, origin, files);
   session.last_statement = last_statement;
   const Status closed = (*end)->Close();
-  return next == Next::kOn && !closed.ok() ? Complain(origin, closed) : next;
+  return next == Next::kOn && !closed.ok() ? ReportError(origin, closed) : next;
 }
 
 }  // namespace tusk::sql::shell

@@ -56,16 +56,16 @@ int ExitCodeOf(const Session& session, Next last) {
   return session.failed ? kExitScript : kExitDone;
 }
 
-Next Complain(const Origin& origin, const Status& status) {
+Next ReportError(const Origin& origin, const Status& status) {
   std::fprintf(stderr, "%s%s\n", origin.file.empty() ? "tusk sql: " : PrefixOf(origin).c_str(), status.message().c_str());
   return Next::kFailed;
 }
 
-Next Say(Session& session, const std::string& text) {
+Next PrintOutput(Session& session, const std::string& text) {
   Status status = session.output.Write(text + "\n");
   if (status.ok()) status = session.output.Flush();
   if (status.ok() || status.code() == Code::kCancelled) return Next::kOn;
-  Complain({}, status);
+  ReportError({}, status);
   return Next::kFatal;
 }
 
@@ -96,7 +96,7 @@ Next RunWholeParts(Session& session, const std::string& file, const CopyStreams&
 
 Next RunScript(Session& session, LineReader& lines) {
   constexpr int kDeepest = 50;
-  if (session.depth == kDeepest) return Complain({lines.name()}, FailedPrecondition("\\i goes around in a circle"));
+  if (session.depth == kDeepest) return ReportError({lines.name()}, FailedPrecondition("\\i goes around in a circle"));
   ScriptScanner script;
   ScriptScanner* const outer = std::exchange(session.script, &script);
   ++session.depth;
@@ -105,7 +105,7 @@ Next RunScript(Session& session, LineReader& lines) {
   while (next == Next::kOn) {
     const auto line = lines.Next();
     if (!line.ok()) {
-      next = Complain({}, line.status());
+      next = ReportError({}, line.status());
     } else if (*line) {
       script.Add(**line, lines.line());
       next = RunWholeParts(session, lines.name(), streams);
@@ -153,7 +153,7 @@ Next RunFile(Session& session, const std::string& path) {
   }
   const int file = ::open(path.c_str(), O_RDONLY | O_CLOEXEC);
   if (file < 0) {
-    Complain({}, FromErrno(errno, "cannot read " + path));
+    ReportError({}, FromErrno(errno, "cannot read " + path));
     return session.depth == 0 && !session.interactive ? Next::kFatal : Next::kFailed;
   }
   LineReader lines(file, path);

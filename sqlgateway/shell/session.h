@@ -51,8 +51,8 @@ Next RunText(Session& session, const std::string& text);
 Next RunFile(Session& session, const std::string& path);  // "-": standard input
 
 // An error of the shell's own.
-Next Complain(const Origin& origin, const Status& status);
+Next ReportError(const Origin& origin, const Status& status);
 // To where results go.
-Next Say(Session& session, const std::string& text);
+Next PrintOutput(Session& session, const std::string& text);
 
 }  // namespace tusk::sql::shell

@@ -190,8 +190,8 @@ int64_t IntervalSetting(const Metadata& metadata, const std::string& key, int64_
   std::string unit = end;
   if (unit.ends_with('s')) unit.pop_back();
   const auto found = kUnits.find(unit);
-  constexpr int64_t kMost = 1'000'000;  // so that the product is a number
-  return found == kUnits.end() || count < 0 || count > kMost || at == end ? kForeverMillis : count * found->second;
+  constexpr int64_t kMax = 1'000'000;  // so that the product is a number
+  return found == kUnits.end() || count < 0 || count > kMax || at == end ? kForeverMillis : count * found->second;
 }
 
 }  // namespace tusk::sql::tables

@@ -13,10 +13,10 @@
 namespace tusk::sql::tables {
 namespace {
 
-constexpr uint64_t kMostVectorBytes = 64 << 20;  // a bit for each of 500 million rows
-constexpr size_t kMostRanges = 32 << 20;         // 512 MiB
+constexpr uint64_t kMaxVectorBytes = 64 << 20;  // a bit for each of 500 million rows
+constexpr size_t kMaxRanges = 32 << 20;         // 512 MiB
 constexpr uint32_t kPortableArray = 1681511377, kNativeArray = 1681511376, kPlainCookie = 12346, kRunCookie = 12347;
-constexpr uint32_t kRowsOfContainer = 1 << 16, kMostInList = 4096, kOffsetsFrom = 4;
+constexpr uint32_t kRowsOfContainer = 1 << 16, kMaxInList = 4096, kOffsetsFrom = 4;
 constexpr size_t kUuidBytes = 16, kUuidText = 20;
 
 Status Damaged(const std::string& what) { return Corruption("a deletion vector " + what); }
@@ -65,7 +65,7 @@ bool AppendContainer(Bytes& in, uint64_t first, uint32_t count, bool has_runs, R
       const uint64_t begin = in.Take<uint16_t>(), end = begin + in.Take<uint16_t>() + 1;
       in_order = end <= kRowsOfContainer && Append(first + begin, first + end, ranges);
     }
-  } else if (count <= kMostInList) {
+  } else if (count <= kMaxInList) {
     for (; count > 0 && in.ok() && in_order; --count) {
       const uint64_t row = first + in.Take<uint16_t>();
       in_order = Append(row, row + 1, ranges);
@@ -97,8 +97,8 @@ Status AppendBitmap(Bytes& in, uint64_t first, RowRanges* ranges) {
     const bool has_runs = !runs.empty() && ((static_cast<uint8_t>(runs[i / 8]) >> (i % 8)) & 1) != 0;
     if (!AppendContainer(in, first + key * kRowsOfContainer, count, has_runs, ranges))
       return Damaged("ends too early, or has its rows in disorder");
-    if (ranges->size() > kMostRanges)
-      return Status(Code::kUnimplemented, "a deletion vector has more than " + std::to_string(kMostRanges) +
+    if (ranges->size() > kMaxRanges)
+      return Status(Code::kUnimplemented, "a deletion vector has more than " + std::to_string(kMaxRanges) +
                                               " separate rows; write the file anew with REORG TABLE ... APPLY (PURGE) in Spark");
   }
   return OkStatus();
@@ -153,8 +153,8 @@ Result<DeletionVector> ParseDeletionVector(std::string_view json) {
     return wrong ? 0 : whole;
   };
   DeletionVector vector{.offset = number("offset"), .size = number("sizeInBytes"), .rows = number("cardinality")};
-  if (vector.size > kMostVectorBytes)
-    return Damaged("has " + std::to_string(vector.size) + " bytes; the limit is " + std::to_string(kMostVectorBytes));
+  if (vector.size > kMaxVectorBytes)
+    return Damaged("has " + std::to_string(vector.size) + " bytes; the limit is " + std::to_string(kMaxVectorBytes));
   const std::string kind = text("storageType"), where = text("pathOrInlineDv");
   if (kind == "i") {
     TUSK_ASSIGN(vector.bytes, DecodeZ85(where));

@@ -22,7 +22,7 @@ catalog::AccessList ListOfUncommitted(const Securable& object, const std::string
   return list;
 }
 
-void ApplyPendingRights(const PrivilegeChange& change, catalog::AccessList* list) {
+void ApplyPendingPrivileges(const PrivilegeChange& change, catalog::AccessList* list) {
   if (change.kind == PrivilegeChange::Kind::kOwner) {
     list->owner = change.user;
     return catalog::SetGranted(change.user, 0, list);
@@ -81,7 +81,7 @@ Result<catalog::AccessList> AccessControl::ListOn(const Securable& object, const
   TUSK_ASSIGN(catalog::AccessList list, StoredList(object, user));
   for (const PrivilegeChange& change : transaction_.rights()) {
     if (change.schema == object.schema && change.name == object.name && change.type == object.type)
-      ApplyPendingRights(change, &list);
+      ApplyPendingPrivileges(change, &list);
   }
   return list;
 }

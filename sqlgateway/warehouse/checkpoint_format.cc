@@ -23,7 +23,7 @@ constexpr std::string_view kColumns = R"({
 std::string Url(const std::string& path) { return engine::QuoteText("dfs://" + path); }
 
 Result<std::string> Lines(engine::Engine& engine, const std::string& sql) {
-  TUSK_ASSIGN(const auto rows, engine.RunApart(sql, {}));
+  TUSK_ASSIGN(const auto rows, engine.RunOnOwnConnection(sql, {}));
   std::string lines;
   while (true) {
     TUSK_ASSIGN(const size_t count, rows->Next());

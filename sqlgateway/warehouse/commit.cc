@@ -30,7 +30,7 @@ Result<Moves> MovesOf(Context& context) {
   for (const NameChange& change : context.transaction.names()) {
     const std::string place = context.catalog.FolderOf(change.schema, change.name);
     const std::string hidden =
-        change.name.empty() ? NewHiddenPath(context.catalog.warehouse()) : context.names.PlaceForNew(change.schema);
+        change.name.empty() ? NewHiddenPath(context.catalog.warehouse()) : context.names.PathForNew(change.schema);
     if (change.kind == Kind::kCreateSchema) {
       TUSK_TRY(context.catalog.files().Mkdirs(hidden, false));
       moves.steps.push_back({hidden, place});
@@ -46,7 +46,7 @@ Result<Moves> MovesOf(Context& context) {
       (change.replace ? moves.replaced : moves.dropped).push_back(moves.steps.back().to);
     }
     if (change.kind == Kind::kDefine) {
-      moves.steps.push_back({context.names.PlaceForNew(change.schema), place});
+      moves.steps.push_back({context.names.PathForNew(change.schema), place});
       // Nobody else writes it, whatever the schema says of what comes into it: see privilege_changes.h.
       TUSK_TRY(dfs::WriteWholeFile(context.catalog.files(), moves.steps.back().from, change.definition,
                                    {.create_parents = false, .durable = true, .mode = dfs::NewMode{0644, 0644}}));

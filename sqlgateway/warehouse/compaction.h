@@ -1,5 +1,5 @@
 // Compacts the small files that small statements leave. Those of one transaction are compacted before its commit, those of a
-// table in the background (gateway/upkeep.h and the ingest server), and all of them by VACUUM.
+// table in the background (gateway/compactor.h and the ingest server), and all of them by VACUUM.
 //
 // Thread: one.
 #pragma once

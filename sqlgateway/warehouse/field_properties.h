@@ -16,7 +16,7 @@ namespace field_property {
 inline constexpr std::string_view kComment = "comment";          // Spark's key
 inline constexpr std::string_view kType = "tusk.type";           // DuckDB's type that users see, if it is not that of the files
 inline constexpr std::string_view kTypeName = "tusk.type_name";  // PostgreSQL's name: varchar(10)
-inline constexpr std::string_view kDefault = "tusk.default";     // an expression in DuckDB's words
+inline constexpr std::string_view kDefault = "tusk.default";     // an expression in DuckDB's dialect
 inline constexpr std::string_view kSequence =
     "tusk.sequence";  // numbers the rows; in the table's schema, and dropped with the column
 }  // namespace field_property

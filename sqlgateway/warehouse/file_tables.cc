@@ -38,7 +38,7 @@ std::string PlainUrl(std::string_view location) {
 
 Result<std::string> RecordsQuery(engine::Engine& engine, dfs::FileSystem& files, const catalog::Definition& definition) {
   const std::string url = PlainUrl(definition.location);
-  TUSK_ASSIGN(const auto found, engine.RunApart("SELECT min(file) FROM glob(" + engine::QuoteText(url) + ")", {}));
+  TUSK_ASSIGN(const auto found, engine.RunOnOwnConnection("SELECT min(file) FROM glob(" + engine::QuoteText(url) + ")", {}));
   TUSK_TRY(found->Next().status());
   const auto first = found->Text(0, 0);
   if (!first) return Refuse(sqlstate::kUndefinedFile, "there are no files " + PathOf(url));

@@ -72,20 +72,20 @@ Result<engine::Found> NameResolver::Look(const std::string& schema, const std::s
   if (const auto marked = marks_.find(name); marked != marks_.end()) return engine::Found(marked->second);
   const size_t end = schema.starts_with(kViewPrefix) ? schema.find('/') : schema.npos;
   const auto view = end == schema.npos ? views_.end() : views_.find(schema.substr(0, end + 1));
-  return view == views_.end() ? Meaning(schema, name) : MeaningInView(view->second, schema.substr(end + 1), name);
+  return view == views_.end() ? Resolve(schema, name) : ResolveInView(view->second, schema.substr(end + 1), name);
 }
 
 // In a view's text names are what they were to its owner, and read with the owner's rights where the user's do not suffice.
-Result<engine::Found> NameResolver::MeaningInView(const View& view, const std::string& schema, const std::string& name) {
+Result<engine::Found> NameResolver::ResolveInView(const View& view, const std::string& schema, const std::string& name) {
   const View* const outer = std::exchange(view_, &view);
-  auto meaning = Meaning(schema, name);
+  auto meaning = Resolve(schema, name);
   if (IsDenied(meaning.status()) && view.owner != reader()) {
     auto files = files_of_(view.owner);
     if (files.ok()) {
       const std::string reader_before = std::exchange(reader_, view.owner);
       const auto files_before = catalog_.shared_files();
       catalog_.UseFiles(std::move(*files));
-      meaning = Meaning(schema, name);
+      meaning = Resolve(schema, name);
       catalog_.UseFiles(files_before);
       reader_ = reader_before;
     }
@@ -105,7 +105,7 @@ Result<std::string> NameResolver::SourceOf(const std::string& folder) {
 
 Result<engine::Found> NameResolver::RowsOf(const catalog::Relation& table) {
   TUSK_TRY(RequireSelect(access_.Of(table)));
-  auto snapshot = SnapshotTogether(table);
+  auto snapshot = ConsistentSnapshot(table);
   if (IsOutOfSpace(snapshot.status())) return RowsWithUnflushed(table, snapshot.status());
   TUSK_TRY(snapshot.status());
   return RowsAt(std::move(*snapshot), table.folder, table.name);
@@ -114,7 +114,7 @@ Result<engine::Found> NameResolver::RowsOf(const catalog::Relation& table) {
 Result<engine::Found> NameResolver::RowsWithUnflushed(const catalog::Relation& table, const Status& no_space) {
   // Marked first, so that a later part of the statement never takes the snapshot for one that has all rows.
   rowlog::Position& end = unflushed_ends_[table.folder];
-  TUSK_ASSIGN(auto snapshot, ReadTogether(table, Ingested::kAsMoved));
+  TUSK_ASSIGN(auto snapshot, ReadConsistently(table, Ingested::kFlushedOnly));
   const auto marks = rowlog::MarksOf(*snapshot);
   // Dead letters wait in the row log of another table.
   if (!marks || rowlog::TableOfDeadLetters(table.folder, snapshot->metadata)) return no_space;
@@ -183,7 +183,7 @@ Result<tables::SnapshotPtr> NameResolver::Described(const catalog::Relation& tab
   return ByColumns<tables::SnapshotPtr>(table, own.status(), [&] { return Committed(table); });
 }
 
-Result<engine::Found> NameResolver::Meaning(const std::string& schema, const std::string& name) {
+Result<engine::Found> NameResolver::Resolve(const std::string& schema, const std::string& name) {
   if (name.starts_with(kDfs)) return ByPath(name);
   TUSK_ASSIGN(const auto found, Find({schema, name}));
   if (!found && name.find('@') != name.npos) return Earlier(schema, name);
@@ -268,7 +268,7 @@ Result<engine::Found> NameResolver::Earlier(const std::string& schema, const std
   if (!when.empty() && when.find_first_not_of("0123456789") == when.npos) {
     snapshot = tables::AtVersion(files, relation.folder, catalog_.format(), std::strtoll(when.c_str(), nullptr, 10));
   } else {
-    const auto rows = engine_.RunApart("SELECT epoch_ms(CAST(" + engine::QuoteText(when) + " AS TIMESTAMPTZ))", {});
+    const auto rows = engine_.RunOnOwnConnection("SELECT epoch_ms(CAST(" + engine::QuoteText(when) + " AS TIMESTAMPTZ))", {});
     TUSK_TRY(rows.status());
     TUSK_TRY((*rows)->Next().status());
     snapshot = tables::AtTime(files, relation.folder, catalog_.format(),

@@ -153,7 +153,7 @@ Result<catalog::Relation> NameResolver::GetTable(const dialect::Name& name) {
   return relation;
 }
 
-std::string NameResolver::PlaceForNew(const std::string& schema) const {
+std::string NameResolver::PathForNew(const std::string& schema) const {
   return NewHiddenPath(transaction_.HasSchema(schema) ? catalog_.warehouse() : catalog_.FolderOf(schema));
 }
 
@@ -204,7 +204,7 @@ Result<tables::SnapshotPtr> NameResolver::Committed(const catalog::Relation& rel
 }
 
 Result<tables::SnapshotPtr> NameResolver::Snapshot(const catalog::Relation& relation) {
-  return InTransaction(relation, Ingested::kAsMoved);
+  return InTransaction(relation, Ingested::kFlushedOnly);
 }
 
 Result<tables::SnapshotPtr> NameResolver::InTransaction(const catalog::Relation& relation, Ingested ingested) {
@@ -241,14 +241,14 @@ void NameResolver::ForgetMarks() {
   in_statement_ = keeps_ = false;
 }
 
-Result<tables::SnapshotPtr> NameResolver::SnapshotTogether(const catalog::Relation& relation) {
-  TUSK_ASSIGN(auto snapshot, ReadTogether(relation));
+Result<tables::SnapshotPtr> NameResolver::ConsistentSnapshot(const catalog::Relation& relation) {
+  TUSK_ASSIGN(auto snapshot, ReadConsistently(relation));
   tables::SnapshotPtr& seen = seen_[relation.folder];
   if (!keeps_ || !seen) seen = std::move(snapshot);
   return seen;
 }
 
-Result<tables::SnapshotPtr> NameResolver::ReadTogether(const catalog::Relation& relation, Ingested ingested) {
+Result<tables::SnapshotPtr> NameResolver::ReadConsistently(const catalog::Relation& relation, Ingested ingested) {
   const TableChange* change = transaction_.Find(relation.folder);
   if (!in_statement_ || (change != nullptr && change->base < 0)) return InTransaction(relation, ingested);
   if (ingested == Ingested::kAll && unflushed_ends_.contains(relation.folder))

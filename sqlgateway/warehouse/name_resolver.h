@@ -63,7 +63,7 @@ class NameResolver {
   // which is created on demand. Errors: 3F000.
   Result<std::string> SchemaForNew(const dialect::Name& name, bool temporary = false);
   // Where a relation of the schema lies until it gets its name.
-  std::string PlaceForNew(const std::string& schema) const;
+  std::string PathForNew(const std::string& schema) const;
   std::vector<std::string> Path() const;  // schemas in which names without one are looked up
   // Whether the open transaction has made, renamed or redefined it.
   bool IsChangedHere(const dialect::Name& name) {
@@ -81,9 +81,9 @@ class NameResolver {
   Result<tables::SnapshotPtr> Described(const catalog::Relation& relation);
   // Like Snapshot, but all tables of a statement are read as of one moment. If a table changes before the next one is read, the
   // statement fails and moved() is true. Running it again then succeeds.
-  Result<tables::SnapshotPtr> SnapshotTogether(const catalog::Relation& relation);
+  Result<tables::SnapshotPtr> ConsistentSnapshot(const catalog::Relation& relation);
   void BeginStatement();  // until ForgetMarks
-  // Until it ends, SnapshotTogether gives each table as it was first seen, whatever the statement has changed since.
+  // Until it ends, ConsistentSnapshot gives each table as it was first seen, whatever the statement has changed since.
   void KeepSnapshots() { keeps_ = true; }
   uint64_t statement_number() const { return statement_number_; }
   bool moved() const { return moved_; }
@@ -110,12 +110,12 @@ class NameResolver {
  private:
   std::vector<std::string> CallerPath() const;
   std::optional<catalog::Relation> InTransaction(const std::string& schema, const std::string& name, bool* dropped);
-  enum class Ingested { kAsMoved, kAll };  // rows of the table's row log
-  Result<tables::SnapshotPtr> Committed(const catalog::Relation& relation, Ingested ingested = Ingested::kAsMoved);
+  enum class Ingested { kFlushedOnly, kAll };  // rows of the table's row log
+  Result<tables::SnapshotPtr> Committed(const catalog::Relation& relation, Ingested ingested = Ingested::kFlushedOnly);
   Result<tables::SnapshotPtr> InTransaction(const catalog::Relation& relation, Ingested ingested);
   Result<std::optional<catalog::Relation>> LookUp(const dialect::Name& name);
   bool LacksUsage(const std::string& schema);
-  Result<tables::SnapshotPtr> ReadTogether(const catalog::Relation& relation, Ingested ingested = Ingested::kAll);
+  Result<tables::SnapshotPtr> ReadConsistently(const catalog::Relation& relation, Ingested ingested = Ingested::kAll);
   // These are defined in name_binding.cc.
   Status RequireSelect(const Securable& object) { return access_.Require(object, reader(), catalog::privilege::kSelect); }
   struct View {
@@ -123,9 +123,9 @@ class NameResolver {
     std::vector<std::string> path;  // where names without a schema are looked up
   };
   const std::string& reader() const { return reader_.empty() ? caller_.user : reader_; }
-  Result<engine::Found> Meaning(const std::string& schema, const std::string& name);
+  Result<engine::Found> Resolve(const std::string& schema, const std::string& name);
   Result<engine::Found> Look(const std::string& schema, const std::string& name);
-  Result<engine::Found> MeaningInView(const View& view, const std::string& schema, const std::string& name);
+  Result<engine::Found> ResolveInView(const View& view, const std::string& schema, const std::string& name);
   Result<engine::Found> RowsOf(const catalog::Relation& table);
   // Returns the table's rows including those of its row log, which could not be flushed for the reason `no_space`.
   Result<engine::Found> RowsWithUnflushed(const catalog::Relation& table, const Status& no_space);

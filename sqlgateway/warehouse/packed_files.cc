@@ -14,9 +14,9 @@ namespace {
 
 // The engine holds a whole group of rows before it writes it, and a value takes 16 bytes there that may take one in the log. Rows that it has no room for
 // could never be read; so each of its statements gets a portion.
-class Portions {
+class RowBatches {
  public:
-  Portions(const tables::Metadata& table, const NextPackedRows& next)
+  RowBatches(const tables::Metadata& table, const NextPackedRows& next)
       : next_(next), row_weight_(kValueBytes * table.fields.size()) {
     const auto has_list = [](const tables::Field& field) { return field.type.starts_with('{'); };
     byte_weight_ = std::ranges::any_of(table.fields, has_list) ? kValueBytes / 2 : 1;
@@ -70,7 +70,7 @@ Target UncheckedTarget(Context& context, const std::string& folder, const tables
   return context.catalog.FolderOf(target.relation.schema, target.relation.name) == folder ? WithSequences(target) : target;
 }
 
-Result<Written> WritePortion(Context& context, const Target& target, Portions& portions) {
+Result<Written> WritePortion(Context& context, const Target& target, RowBatches& portions) {
   engine::PackedRows rows;
   std::vector<std::string> values;
   for (const tables::Field& field : target.snapshot->metadata.fields) {
@@ -95,7 +95,7 @@ Result<Written> WritePortion(Context& context, const Target& target, Portions& p
 Result<Written> WritePackedRows(Context& context, const std::string& folder, const tables::SnapshotPtr& table,
                                 const NextPackedRows& next) {
   Written all;
-  for (Portions portions(table->metadata, next);;) {
+  for (RowBatches portions(table->metadata, next);;) {
     TUSK_ASSIGN(const bool more, portions.Begin());
     if (!more) return all;
     TUSK_TRY(CheckExpressions(context.engine, table->metadata));

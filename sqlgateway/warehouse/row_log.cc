@@ -26,7 +26,7 @@ constexpr int kMaxLostRaces = 100;
 constexpr std::chrono::milliseconds kFlushPause{20};
 constexpr int kMaxFlushPauses = 1500;
 
-// The files of one attempt to move rows.
+// The files of one attempt to flush rows.
 class Flush {
  public:
   Flush(Context& context, const std::string& folder, tables::SnapshotPtr table)
@@ -50,7 +50,7 @@ class Flush {
     if (has_dead_) TUSK_TRY(WriteDeadLetters());
     if (bytes_ == 0 && reached_ - from_ < kMinSkippedBytes) return true;
     CHECK_EQ(changes_.front().folder, folder_) << "the flush position must be committed with the rows of its own table";
-    changes_.front().transactions = {{rowlog::kMovedMark, reached_}};
+    changes_.front().transactions = {{rowlog::kFlushedMark, reached_}};
     const Status committed = tables::Commit(files_, changes_, context_.id, context_.user, context_.catalog.format()).status();
     // Unless the commit was refused for certain, the files are the table's, or may be.
     if (committed.code() != Code::kAborted && !IsOutOfSpace(committed)) changes_.clear();
@@ -151,7 +151,7 @@ Result<bool> CatchUp(catalog::Catalog& catalog, const std::string& folder, table
     // One that is dropped, or that this user may not read, is left to others.
     if (const auto other = catalog.Snapshot(*source); other.ok()) TUSK_TRY(CatchUp(catalog, *source, *other, flush).status());
   }
-  // Letters may have been moved by somebody else since their table was read.
+  // Letters may have been flushed by somebody else since their table was read.
   for (bool changed = source.has_value();; changed = true) {
     const auto end = EndOfUnflushed(catalog.files(), folder, *table);
     if (end.ok() && !*end) return changed;
@@ -159,7 +159,7 @@ Result<bool> CatchUp(catalog::Catalog& catalog, const std::string& folder, table
       TUSK_TRY(flush(folder, **end));
       return true;
     }
-    // Segments that were moved since the table was read are deleted.
+    // Segments that were flushed since the table was read are deleted.
     const int64_t version = table->version;
     TUSK_ASSIGN(table, catalog.Snapshot(folder));
     if (table->version == version) return end.status().WithContext("cannot read the ingested rows of " + folder);

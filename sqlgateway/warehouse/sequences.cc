@@ -12,8 +12,8 @@ namespace {
 
 using catalog::SequencePosition;
 
-constexpr uint64_t kMostAtOnce = 1 << 16;
-constexpr int kMostTries = 1000;  // of others being first
+constexpr uint64_t kMaxAtOnce = 1 << 16;
+constexpr int kMaxSequenceAttempts = 1000;  // of others being first
 constexpr std::string_view kNotDefined = "55000", kAtEnd = "2200H";
 
 std::string PlaceOf(const std::string& folder, const SequencePosition& position) {
@@ -32,7 +32,7 @@ Result<SequencePosition> PositionOf(dfs::FileSystem& files, const std::string& f
 
 Status SetPosition(dfs::FileSystem& files, const std::string& folder, const SequencePosition& position) {
   const std::string place = PlaceOf(folder, position);
-  for (int attempt = 0; attempt < kMostTries; ++attempt) {
+  for (int attempt = 0; attempt < kMaxSequenceAttempts; ++attempt) {
     const auto before = PositionOf(files, folder);
     if (before.ok() && *before == position) return OkStatus();
     if (!before.ok() && before.status().code() != Code::kNotFound && before.status().code() != Code::kCorruption)
@@ -109,7 +109,7 @@ Result<int64_t> Sequences::Next(const std::string& name) {
 Status Sequences::Take(const catalog::Relation& sequence, Held* held) {
   const std::string& folder = sequence.definition->location;
   TUSK_ASSIGN(held->rules, catalog::RulesOf(sequence.definition->options));
-  for (int attempt = 0; attempt < kMostTries; ++attempt) {
+  for (int attempt = 0; attempt < kMaxSequenceAttempts; ++attempt) {
     TUSK_ASSIGN(const SequencePosition position, PositionOf(catalog_.files(), folder));
     const auto numbers = catalog::NextNumbers(held->rules, position, held->most);
     if (!numbers) {
@@ -126,7 +126,7 @@ Status Sequences::Take(const catalog::Relation& sequence, Held* held) {
     held->next = numbers->first;
     held->left = numbers->count;
     held->taken = after;
-    held->most = std::min(held->most * 2, kMostAtOnce);
+    held->most = std::min(held->most * 2, kMaxAtOnce);
     return OkStatus();
   }
   return Refuse(sqlstate::kSerialization, "others take numbers of sequence \"" + sequence.name + "\" all the time; try again");

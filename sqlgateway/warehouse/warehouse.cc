@@ -54,7 +54,7 @@ Result<catalog::Relation> Warehouse::Resolve(const dialect::Name& name) { return
 Result<Target> Warehouse::OpenTable(const TableName& name) {
   auto relation = Resolve(name.name);
   if (!relation.ok()) return ToPlainStatus(relation.status());
-  auto snapshot = name.version < 0 ? names_.SnapshotTogether(*relation)
+  auto snapshot = name.version < 0 ? names_.ConsistentSnapshot(*relation)
                                    : tables::AtVersion(catalog_.files(), relation->folder, catalog_.format(), name.version);
   if (!snapshot.ok()) return ToPlainStatus(snapshot.status());
   return Target{std::move(*relation), std::move(*snapshot)};

@@ -57,7 +57,7 @@ std::string StatsOf(uint64_t rows, const boost::json::value& columns, const tabl
 
 Result<Target> OpenTarget(Context& context, const dialect::Name& name) {
   TUSK_ASSIGN(auto relation, context.names.GetTable(name));
-  TUSK_ASSIGN(auto snapshot, context.names.SnapshotTogether(relation));
+  TUSK_ASSIGN(auto snapshot, context.names.ConsistentSnapshot(relation));
   return WithSequences({std::move(relation), std::move(snapshot)});
 }
 
@@ -69,7 +69,7 @@ Result<Target> OpenForWrite(Context& context, const dialect::Name& name, catalog
     if ((needed & one) != 0) TUSK_TRY(access.Require(access.Of(table), context.user, one));
   }
   TUSK_TRY(access.PrepareForWriter(table, context.user));
-  TUSK_ASSIGN(auto snapshot, context.names.SnapshotTogether(table));
+  TUSK_ASSIGN(auto snapshot, context.names.ConsistentSnapshot(table));
   return WithSequences({table, std::move(snapshot)});
 }
 

@@ -18,7 +18,7 @@ bool Channel::Fill(size_t bytes) {
     end_ -= begin_;
     begin_ = 0;
   }
-  if (in_.size() < std::max(bytes, kMuch)) in_.resize(std::max(bytes, kMuch));
+  if (in_.size() < std::max(bytes, kFlushBytes)) in_.resize(std::max(bytes, kFlushBytes));
   while (end_ < bytes) {
     const ssize_t got = ::read(fd_, in_.data() + end_, in_.size() - end_);
     if (got < 0 && errno == EINTR) continue;
@@ -35,7 +35,7 @@ std::optional<Message> Channel::Read() {
   Message message{in_[begin_], std::string(in_, begin_ + 5, length - 4)};
   begin_ += length + 1;
   ++taken_;
-  if (begin_ == end_ && in_.size() > 16 * kMuch) in_ = {}, begin_ = end_ = 0;  // after a very long one
+  if (begin_ == end_ && in_.size() > 16 * kFlushBytes) in_ = {}, begin_ = end_ = 0;  // after a very long one
   return message;
 }
 

@@ -31,15 +31,15 @@ class Channel {
     return std::string_view(in_).substr(begin_, end_ - begin_).starts_with(message);
   }
 
-  void Send(char type, std::string_view body) { AppendMessage(type, body, &out_), FlushIfMuch(); }
+  void Send(char type, std::string_view body) { AppendMessage(type, body, &out_), FlushIfFull(); }
   std::string& out() { return out_; }  // for messages that are written in place
-  void FlushIfMuch() {
-    if (out_.size() >= kMuch) Flush();
+  void FlushIfFull() {
+    if (out_.size() >= kFlushBytes) Flush();
   }
   bool Flush();  // false: nobody takes it
 
  private:
-  static constexpr size_t kMuch = 64 << 10;
+  static constexpr size_t kFlushBytes = 64 << 10;
   bool Fill(size_t bytes);
 
   const int fd_;

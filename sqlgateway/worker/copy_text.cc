@@ -5,7 +5,7 @@
 #include <utility>
 
 namespace tusk::sql::worker {
-CopyTextWriter::CopyTextWriter(CopyForm form) : form_(std::move(form)) {
+CopyTextWriter::CopyTextWriter(CopyFormat form) : form_(std::move(form)) {
   const std::string special =
       form_.csv ? std::string{form_.delimiter, form_.quote, '\n', '\r'} : std::string("\b\f\n\r\t\v\\") + form_.delimiter;
   for (const char c : special) special_[static_cast<uint8_t>(c)] = true;

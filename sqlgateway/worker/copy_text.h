@@ -10,7 +10,7 @@
 
 namespace tusk::sql::worker {
 
-struct CopyForm {
+struct CopyFormat {
   bool csv = false;
   char delimiter = '\t', quote = '"', escape = '"';
   std::string null = "\\N";
@@ -20,7 +20,7 @@ struct CopyForm {
 // Writes rows for the client.
 class CopyTextWriter {
  public:
-  explicit CopyTextWriter(CopyForm form);
+  explicit CopyTextWriter(CopyFormat form);
   // `append` writes the value of a column behind the text, or answers false: it is NULL.
   void AppendRow(size_t columns, const std::function<bool(size_t column, std::string* out)>& append, std::string* out) const;
 
@@ -28,14 +28,14 @@ class CopyTextWriter {
   void Escape(size_t begin, std::string* out) const;
   void Quote(size_t begin, std::string* out) const;
 
-  const CopyForm form_;
+  const CopyFormat form_;
   std::array<bool, 256> special_{};  // bytes for which a value cannot stay as it is
 };
 
 // Turns the text form, which comes in pieces, into the CSV that the engine reads: comma, quotes around each value, nothing for NULL.
 class CopyTextReader {
  public:
-  explicit CopyTextReader(CopyForm form) : form_(std::move(form)) {}
+  explicit CopyTextReader(CopyFormat form) : form_(std::move(form)) {}
   std::string Feed(std::string_view bytes);
   std::string End();  // for a last line without an end
 
@@ -43,7 +43,7 @@ class CopyTextReader {
   void Value(std::string* out);
   void Line(std::string* out);
 
-  const CopyForm form_;
+  const CopyFormat form_;
   std::string raw_, value_;  // of the value at hand, with and without escapes
   size_t values_ = 0;        // of this line
   bool escaped_ = false, ended_ = false;

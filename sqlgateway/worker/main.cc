@@ -175,12 +175,12 @@ int Serve() {
     // The gateway hears this before it hears that the worker is free, so it never gives the worker another session.
     const bool invalidated = engine.IsInvalidated();
     if (invalidated) channel.Send(link::kInvalidated, "");
-    if (session.AtRest()) {
+    if (session.IsIdle()) {
       ByteWriter rest;
       rest.Number(attachment);
       rest.Number(channel.taken() - taken_before);  // with those that a COPY has read itself
       rest.Bytes(Encode(session.state()));
-      channel.Send(link::kRest, rest.view());
+      channel.Send(link::kSessionIdle, rest.view());
     }
     channel.Flush();
     if (invalidated) return 1;

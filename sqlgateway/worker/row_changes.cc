@@ -29,7 +29,7 @@ Result<uint64_t> Gather(Work& work, const warehouse::Target& target, const char*
   const std::string changes(kChanges), file(kFile), row(kRow),
       rows = "SELECT * FROM " + changes + " WHERE " + std::string(kKind) + " <> 'n'";
   auto& tables = work.gathered->tables;
-  const auto same = [&](const GatheredChanges::OfTable& one) { return one.target.relation.folder == target.relation.folder; };
+  const auto same = [&](const PendingChanges::OfTable& one) { return one.target.relation.folder == target.relation.folder; };
   const auto found = std::find_if(tables.begin(), tables.end(), same);
   if (found == tables.end()) {
     tables.push_back({target, GatheredTable(tables.size()), operation, depends_on_all_rows});
@@ -90,8 +90,8 @@ Result<uint64_t> ApplyChanges(Work& work, const warehouse::Target& target, const
   return count;
 }
 
-Status ApplyGathered(Work& work, const GatheredChanges& gathered) {
-  for (const GatheredChanges::OfTable& table : gathered.tables) {
+Status ApplyPendingChanges(Work& work, const PendingChanges& gathered) {
+  for (const PendingChanges::OfTable& table : gathered.tables) {
     TUSK_TRY(warehouse::ReadAllRows(work, "CREATE OR REPLACE TEMP TABLE tusk_changes AS SELECT * FROM " + table.rows).status());
     TUSK_TRY(ApplyChanges(work, table.target, table.operation.c_str(), table.depends_on_all_rows).status());
   }

@@ -26,7 +26,7 @@ std::string PlaceOf(const std::string& alias);
 std::string AsColumn(const tables::Field& field, const std::string& value);
 
 // What the steps of one statement change in a table, to be carried out together. Of a row that two of them change the first has its way, as in PostgreSQL.
-struct GatheredChanges {
+struct PendingChanges {
   struct OfTable {
     warehouse::Target target;
     std::string rows, operation;  // the engine's table, with the columns of `changes`
@@ -34,7 +34,7 @@ struct GatheredChanges {
   };
   std::vector<OfTable> tables{};
 };
-Status ApplyGathered(Work& work, const GatheredChanges& gathered);
+Status ApplyPendingChanges(Work& work, const PendingChanges& gathered);
 
 // Carries out what is in `changes`, or gathers it; answers how many rows that were.
 Result<uint64_t> ApplyChanges(Work& work, const warehouse::Target& target, const char* operation,

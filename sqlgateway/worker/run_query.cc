@@ -10,9 +10,9 @@ namespace tusk::sql::worker {
 namespace {
 
 // Rows of which some have been made: no error can come any more that another way would not have.
-class BegunRows final : public engine::Rows {
+class PrefetchedRows final : public engine::Rows {
  public:
-  BegunRows(std::unique_ptr<engine::Rows> rows, size_t first) : rows_(std::move(rows)), first_(first) {}
+  PrefetchedRows(std::unique_ptr<engine::Rows> rows, size_t first) : rows_(std::move(rows)), first_(first) {}
   const std::vector<engine::Column>& columns() const override { return rows_->columns(); }
   Result<size_t> Next() override {
     if (first_) return *std::exchange(first_, std::nullopt);
@@ -35,7 +35,7 @@ bool HasNoRoom(const SqlError& error) { return error.code == sqlstate::kOutOfMem
 Result<Running> AsStages(Work& work, const std::string& sql, const std::string& files) {
   if (work.stages == nullptr) return Running{};
   auto rows = work.stages->Run(work, sql, files);
-  if (rows.ok()) return Running{std::move(*rows), Way::kStages};
+  if (rows.ok()) return Running{std::move(*rows), ExecutionMode::kStages};
   const Code code = rows.status().code();
   // A job that the JobTracker refuses, for its queue say, shall not get past it in a worker.
   if (code == Code::kCancelled || code == Code::kFailedPrecondition || code == Code::kInvalidArgument) return rows.status();
@@ -45,30 +45,30 @@ Result<Running> AsStages(Work& work, const std::string& sql, const std::string& 
 
 }  // namespace
 
-Way WayOf(const Work& work) {
+ExecutionMode ChooseExecutionMode(const Work& work) {
   const std::string mode = ModeOf(work);
-  const bool large = mode == "auto" && work.stages != nullptr && work.names.bytes() > work.stages->most_interactive_bytes();
-  return mode == "batch" || large ? Way::kStages : Way::kEngine;
+  const bool large = mode == "auto" && work.stages != nullptr && work.names.bytes() > work.stages->max_interactive_bytes();
+  return mode == "batch" || large ? ExecutionMode::kStages : ExecutionMode::kEngine;
 }
 
 Result<Running> RunQuery(Work& work, const std::string& sql, const std::string& files) {
   const bool apart = work.apart && files.empty();
   const auto begin = [&](const std::string& text) {
-    return apart ? work.engine.RunApart(text, work.parameters) : work.engine.Run(text, work.parameters);
+    return apart ? work.engine.RunOnOwnConnection(text, work.parameters) : work.engine.Run(text, work.parameters);
   };
   bool tried = !files.empty() && work.names.bytes() == 0;  // INSERT ... VALUES needs no cluster
   const auto as_stages = [&]() -> Result<Running> {
     if (std::exchange(tried, true)) return Running{};
     return AsStages(work, sql, files);
   };
-  if (WayOf(work) == Way::kStages) {
+  if (ChooseExecutionMode(work) == ExecutionMode::kStages) {
     TUSK_ASSIGN(Running running, as_stages());
     if (running.rows) return running;
   }
   const std::string here = files.empty() ? sql : jobs::CopyText(sql, files, "0");
   TUSK_ASSIGN(auto rows, begin(here));
   // The engine knows the tables now.
-  if (!tried && WayOf(work) == Way::kStages) {
+  if (!tried && ChooseExecutionMode(work) == ExecutionMode::kStages) {
     rows.reset();
     TUSK_ASSIGN(Running running, as_stages());
     if (running.rows) return running;
@@ -83,7 +83,7 @@ Result<Running> RunQuery(Work& work, const std::string& sql, const std::string& 
     }
     return first.status();
   }
-  return Running{std::make_unique<BegunRows>(std::move(rows), *first), Way::kEngine};
+  return Running{std::make_unique<PrefetchedRows>(std::move(rows), *first), ExecutionMode::kEngine};
 }
 
 warehouse::WriteRunner ClusterRunner(Work& work) {

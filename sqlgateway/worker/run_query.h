@@ -12,14 +12,14 @@
 
 namespace tusk::sql::worker {
 
-enum class Way { kEngine, kStages };
+enum class ExecutionMode { kEngine, kStages };
 
 // The way that is tried first. The engine must have met the query's names.
-Way WayOf(const Work& work);
+ExecutionMode ChooseExecutionMode(const Work& work);
 
 struct Running {
   std::unique_ptr<engine::Rows> rows;  // the first ones are there
-  Way way = Way::kEngine;
+  ExecutionMode execution_mode = ExecutionMode::kEngine;
 };
 // `files`: the rows go into files, as in jobs::CopyText, and come back as what DuckDB tells of these. The engine must have met the names then.
 Result<Running> RunQuery(Work& work, const std::string& sql, const std::string& files = "");

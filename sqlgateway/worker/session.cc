@@ -198,7 +198,7 @@ Work Session::NewWork(const std::string& text, std::span<const engine::Parameter
     if (!relation.ok() || !*relation) return;  // somebody has renamed it
     ByteWriter body;
     for (const std::string* part : {&table.schema, &table.name, &(*relation)->owner}) body.Text(*part);
-    channel_.Send(link::kCrowded, body.view());
+    channel_.Send(link::kNeedsCompaction, body.view());
   };
   work.stages = stages_;
   return work;
@@ -315,7 +315,8 @@ Result<Outcome> Session::Execute(const StatementPtr& statement, const std::vecto
     // Who loses a race with one statement need not hear of it.
     const bool race = FromStatus(outcome.status()).code == sqlstate::kSerialization;
     const auto* const maintain = std::get_if<dialect::Maintain>(&statement->body);
-    const bool once = std::holds_alternative<dialect::Copy>(statement->body) || (maintain != nullptr && IsUpkeep(*maintain));
+    const bool once =
+        std::holds_alternative<dialect::Copy>(statement->body) || (maintain != nullptr && IsAutoCompaction(*maintain));
     if (!race || !alone || attempt == kTries || once) return outcome;
     std::this_thread::sleep_for(std::chrono::milliseconds(SecureRandom64() % (5u << std::min(attempt, 7))));
   }
@@ -443,7 +444,7 @@ Result<bool> Session::SendRows(Outcome& outcome, size_t* in_chunk, size_t* at, u
     for (int byte = 0; byte < 4; ++byte)
       out[begin + 1 + static_cast<size_t>(byte)] = static_cast<char>(length >> (24 - 8 * byte));
     ++*sent;
-    channel_.FlushIfMuch();
+    channel_.FlushIfFull();
     if (IsStoppedAtFlush()) {
       all = Cancelled("the rows are stopped");
       break;

@@ -35,7 +35,7 @@ class Session {
   Status DropTemporary();  // tables, views and sequences; also when the client has gone
   void Handle(Message message);
   // Whether all there is of the session is in its state.
-  bool AtRest() const { return !pending_ && cursors_.empty() && portals_.empty() && !skipping_; }
+  bool IsIdle() const { return !pending_ && cursors_.empty() && portals_.empty() && !skipping_; }
   bool in_round() const { return pending_; }  // between the first message and ReadyForQuery
   const SessionState& state() const { return state_; }
 

@@ -187,7 +187,7 @@ Result<Outcome> Session::Declare(Work& work, const dialect::DeclareCursor& decla
     return Refuse(sqlstate::kNoTransaction, "DECLARE CURSOR can only be used in transaction blocks");
   if (cursors_.contains(declare.name))
     return Refuse(sqlstate::kDuplicateCursor, "cursor \"" + declare.name + "\" already exists");
-  TUSK_ASSIGN(auto rows, engine_.RunApart(declare.query.sql, work.parameters));
+  TUSK_ASSIGN(auto rows, engine_.RunOnOwnConnection(declare.query.sql, work.parameters));
   cursors_[declare.name] = {std::move(rows), 0, 0, declare.hold, false, PlacesInTables(names_, declare.query.columns.get())};
   return Outcome{"DECLARE CURSOR"};
 }

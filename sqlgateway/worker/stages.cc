@@ -21,7 +21,7 @@ engine::FindTable FinderFor(Work& work) {
 
 }  // namespace
 
-uint64_t Stages::most_interactive_bytes() const { return config_.Get(kInteractiveBytes); }
+uint64_t Stages::max_interactive_bytes() const { return config_.Get(kInteractiveBytes); }
 
 Status Stages::Connect(const Work& work) {
   if (client_ && user_ == work.state.user) return OkStatus();

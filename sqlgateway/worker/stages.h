@@ -23,7 +23,7 @@ class Stages {
   Result<std::unique_ptr<engine::Rows>> Run(Work& work, const std::string& sql, const std::string& files);
   Result<jobs::BatchPlan> Plan(Work& work, const std::string& sql);
 
-  uint64_t most_interactive_bytes() const;  // of tables, in a query that the session's engine takes
+  uint64_t max_interactive_bytes() const;  // of tables, in a query that the session's engine takes
 
  private:
   Status Connect(const Work& work);

@@ -32,7 +32,7 @@ Result<tables::Change> RemovalOfAllRows(Work& work, const std::string& folder) {
     if (next->has_dead)
       return Refuse(sqlstate::kDiskFull, "the row log of " + folder + " has dead letters, and there is no space to flush them");
   }
-  change.transactions = {{rowlog::kMovedMark, rows.position()}};
+  change.transactions = {{rowlog::kFlushedMark, rows.position()}};
   return change;
 }
 

@@ -19,7 +19,7 @@
 namespace tusk::sql::worker {
 
 class Stages;
-struct GatheredChanges;  // row_changes.h
+struct PendingChanges;  // row_changes.h
 
 struct CopyIn {  // where COPY FROM STDIN gets its data
   // Tells the client to begin, once; each call then gives some bytes, "" at the end. kCancelled: the client has given up.
@@ -37,7 +37,7 @@ struct Work : warehouse::Context {
   Stages* stages = nullptr;  // for large queries; nothing: the engine does them all
   bool apart = false;        // the rows of a query must outlive other statements
   // For a step of several, see dialect::Steps: where its changes of rows wait for those of the others, and the engine's table for what it returns.
-  GatheredChanges* gathered = nullptr;
+  PendingChanges* gathered = nullptr;
   const dialect::Step* step = nullptr;
 };
 

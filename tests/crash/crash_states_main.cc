@@ -34,13 +34,13 @@ sim::Outcome RunCut(const Format& format, uint64_t cut, uint64_t choices, uint64
 // The number of states that lost something.
 int Explore(const Format& format, const Flags& flags, uint64_t* all_states) {
   uint64_t states = 0;
-  uint64_t most_changes = 0;
+  uint64_t max_changes = 0;
   int failures = 0;
   for (uint64_t seed = flags.seed != 0 ? flags.seed : 1; states < flags.states && failures < 3; ++seed) {
     for (uint64_t cut = flags.cut >= 0 ? static_cast<uint64_t>(flags.cut) : 0; failures < 3; ++cut) {
       const sim::Outcome outcome = RunCut(format, cut, flags.choices, seed);
       states += outcome.count;
-      most_changes = std::max(most_changes, cut);
+      max_changes = std::max(max_changes, cut);
       if (outcome.failed) {
         ++failures;
         std::printf("%s, --seed %lu --cut %lu: %s\n", format.name.c_str(), seed, cut, outcome.text);
@@ -49,7 +49,7 @@ int Explore(const Format& format, const Flags& flags, uint64_t* all_states) {
     }
     if (flags.seed != 0) break;
   }
-  std::printf("%-16s %8lu states, power lost at each of up to %lu changes; lost: %d\n", format.name.c_str(), states, most_changes,
+  std::printf("%-16s %8lu states, power lost at each of up to %lu changes; lost: %d\n", format.name.c_str(), states, max_changes,
               failures);
   std::fflush(stdout);
   *all_states += states;

@@ -4,7 +4,7 @@
 #include "common/base/byte_codec.h"
 #include "ingest/write_api/check_rows.h"
 #include "ingest/write_api/names.h"
-#include "ingest/write_api/row_form.h"
+#include "ingest/write_api/row_decoder.h"
 #include "ingest/write_api/rows/json_value.h"
 #include "sqlgateway/rowlog/packed_row.h"
 #include "tests/fuzz/seeds.h"
@@ -43,7 +43,7 @@ extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
   if (!request.ParseFromArray(data, static_cast<int>(size))) return 0;
   if (const auto stream = ParseStreamPath(request.write_stream()); stream.ok() && stream->id)
     CHECK(ParseStreamPath(StreamPathOf(stream->table, *stream->id))->id == stream->id);
-  RowForm form;
+  RowDecoder form;
   form.Note(request);
   const auto rows = form.RowsOf(request, kSchema);
   if (std::holds_alternative<Refusal>(rows)) return 0;

@@ -4,7 +4,7 @@
 
 #include <cmath>
 
-#include "cluster/doctor/judge.h"
+#include "cluster/doctor/diagnose.h"
 #include "cluster/logs/log_reader.h"
 #include "cluster/net/balancer_text.h"
 #include "cluster/net/json_fields.h"
@@ -23,14 +23,14 @@ namespace tusk::fuzz {
 using namespace cluster;  // NOLINT(google-build-using-namespace)
 
 std::vector<std::string> Seeds() {
-  Way way{.to = "node2/datanode", .host = "b", .found_role = "datanode", .found_name = "node2"};
-  way.ports = {{"data", 9866, {ConnectOutcome::Kind::kRefused, "10.0.0.2", "", 0.25}}};
+  Route route{.to = "node2/datanode", .host = "b", .found_role = "datanode", .found_name = "node2"};
+  route.ports = {{"data", 9866, {ConnectOutcome::Kind::kRefused, "10.0.0.2", "", 0.25}}};
   TcpSocket socket;
   socket.state = "ESTABLISHED";
   socket.peer = {"10.0.0.2", 9866};
   const observe::LogRecord record{1'772'366'400'123'456,      "ERROR", "datanode", "node3", "a.cc", 41,
                                   "the disk /data/1 is slow", {}};
-  return {ToJson(std::vector{way}),
+  return {ToJson(std::vector{route}),
           ToJson(GroupSockets({socket}), 10),
           ToJson(HostFacts{.role = "datanode", .name = "node3"}),
           ToJson(std::vector{LogLine{5, 'W', "datanode", "node3", "a.cc:1", "x"}}),
@@ -50,7 +50,7 @@ const config::Config& Settings() {
   return settings;
 }
 
-void JudgeStatus(std::string_view text) {
+void DiagnoseStatus(std::string_view text) {
   ClusterFacts facts;
   const boost::json::value status = ParseJson(text);
   std::vector<Member> members = MastersOf(Settings());
@@ -59,7 +59,7 @@ void JudgeStatus(std::string_view text) {
   facts.metrics["namenode"] = ParseMetricValues(text);
   for (const auto& [name, value] : facts.metrics["namenode"]) CHECK(std::isfinite(value) && text.find(name) != text.npos);
   facts.statuses["sqlgateway"] = facts.statuses["namenode"] = facts.statuses["jobtracker"] = facts.statuses["ingest"] = status;
-  for (const char c : FindingsText(Judge(facts), "")) CHECK(c == '\n' || static_cast<unsigned char>(c) >= ' ');
+  for (const char c : FindingsText(Diagnose(facts), "")) CHECK(c == '\n' || static_cast<unsigned char>(c) >= ' ');
   // A host's name does not bring its own lines.
   for (const std::string& balancer : {HaproxyText(members, {}), NginxText(members, {})}) {
     for (const char c : balancer) CHECK(c == '\n' || (c >= ' ' && c < 0x7f));
@@ -71,8 +71,8 @@ void JudgeStatus(std::string_view text) {
 extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
   using namespace tusk::fuzz;
   const std::string_view text = View(data, size);
-  const std::string ways = ToJson(ParseWays(text)), groups = ToJson(ParseSocketGroups(text), 100);
-  CHECK(ToJson(ParseWays(ways)) == ways);
+  const std::string routes = ToJson(ParseRoutes(text)), groups = ToJson(ParseSocketGroups(text), 100);
+  CHECK(ToJson(ParseRoutes(routes)) == routes);
   CHECK(ToJson(ParseSocketGroups(groups), 100) == groups);
   const std::string states = StatesJson(ParseStates(text));
   CHECK(StatesJson(ParseStates(states)) == states);
@@ -87,6 +87,6 @@ extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
   CHECK(ToJson(ParseSpans(spans)) == spans);
   std::vector<TcpSocket> sockets;
   TakeTcpSockets(Bytes(text), &sockets);
-  JudgeStatus(text);
+  DiagnoseStatus(text);
   return 0;
 }

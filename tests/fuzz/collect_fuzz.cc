@@ -5,7 +5,7 @@
 #include "ingest/collect/source.h"
 #include "ingest/collect/spool.h"
 #include "ingest/collect/syslog_message.h"
-#include "ingest/collect/table_place.h"
+#include "ingest/collect/table_progress.h"
 #include "tests/fuzz/seeds.h"
 
 namespace tusk::fuzz {
@@ -20,16 +20,16 @@ std::vector<std::string> Seeds() {
           "58 <165>1 2026-12-25T18:04:05Z db1 shop 812 - [a k=\"]\"] works<34>Dec  5 22:14:15 db1 su[77]: failed\n",
           "spool = 's'\nhttp = 'a:1'\n[flows.a]\nfiles = ['a']\nformat = 'csv'\ncolumns = ['x']\nto = '/%Y'\nroll_bytes = '1m'\n",
           EncodeSpoolState({7, 3, {{2, "/logs/a.log", 1, 100, false}}, "journal s=1"}),
-          EncodeTablePlace({"table-07-02.log", "t/streams/1", 100, -3, {120, 300}, 40}),
+          EncodeTableProgress({"table-07-02.log", "t/streams/1", 100, -3, {120, 300}, 40}),
           std::string("\7files 1\1a\1\2\3\4\5\1h\6\0\0\0\0", 22)};
 }
 
 // As a source does it: what was not taken comes again with the next bytes.
-std::string CutInPieces(Format format, std::string_view text, size_t piece) {
-  RecordCutter cutter(format);
+std::string CutInPieces(Format format, std::string_view text, size_t segment) {
+  RecordSplitter splitter(format);
   Batch batch;
-  for (size_t used = 0, end = piece; used < text.size(); end += piece) {
-    used += cutter.Cut(text.substr(used, end - used), end > text.size(), &batch);
+  for (size_t used = 0, end = segment; used < text.size(); end += segment) {
+    used += splitter.Cut(text.substr(used, end - used), end > text.size(), &batch);
   }
   CHECK_EQ(batch.records, static_cast<uint64_t>(std::ranges::count(batch.lines, '\n')));
   return batch.lines;
@@ -59,7 +59,8 @@ extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
   CHECK(rest.empty());
 
   if (const auto state = DecodeSpoolState(bytes); state.ok()) CHECK(DecodeSpoolState(EncodeSpoolState(*state)).ok());
-  if (const auto place = DecodeTablePlace(bytes); place.ok()) CHECK(DecodeTablePlace(EncodeTablePlace(*place)).value() == *place);
+  if (const auto place = DecodeTableProgress(bytes); place.ok())
+    CHECK(DecodeTableProgress(EncodeTableProgress(*place)).value() == *place);
   const tusk::SimulatedClock clock;
   if (const auto source = OpenFiles({{}, std::string(bytes), false, {}}, clock); source.ok()) {
     const std::string position = (*source)->Position();

@@ -8,7 +8,7 @@
 namespace tusk::fuzz {
 namespace {
 
-constexpr size_t kMostText = 1 << 20;
+constexpr size_t kMaxText = 1 << 20;
 
 // Text in steps; a decoder that has no more to say must not go on.
 Result<std::string> InSteps(compress::Decoder& decoder, std::string_view bytes, size_t piece) {
@@ -20,7 +20,7 @@ Result<std::string> InSteps(compress::Decoder& decoder, std::string_view bytes, 
     CHECK_LE(step->made, room.size());
     in = in.subspan(step->taken);
     text.append(room, 0, step->made);
-    if (text.size() > kMostText) return ResourceExhausted("enough");
+    if (text.size() > kMaxText) return ResourceExhausted("enough");
     if (step->taken > 0 || step->made > 0) continue;
     CHECK(in.empty()) << "bytes that nobody takes";
     if (Status finished = decoder.Finish(); !finished.ok()) return finished;
@@ -40,7 +40,7 @@ Result<std::string> ByBlocks(std::string_view bytes, uint64_t offset) {
       CHECK_LT((*block)->begin, bytes.size());
       last = (*block)->begin;
       text += (*block)->text;
-      if (text.size() > kMostText) return ResourceExhausted("enough");
+      if (text.size() > kMaxText) return ResourceExhausted("enough");
       continue;
     }
     if (ended) return text;
@@ -60,7 +60,7 @@ std::vector<std::string> Seeds() {
   std::vector<std::string> seeds;
   for (size_t i = 0; i < compress::Formats().size(); ++i) {
     const std::string encoded = compress::EncodeWhole(*compress::Formats()[i].encoder(), text).value();
-    CHECK(compress::DecodeWhole(*compress::Formats()[i].decoder(), encoded, kMostText).value() == text);
+    CHECK(compress::DecodeWhole(*compress::Formats()[i].decoder(), encoded, kMaxText).value() == text);
     seeds.push_back(static_cast<char>(i) + encoded);
     seeds.push_back(static_cast<char>(i) + encoded + encoded);
   }

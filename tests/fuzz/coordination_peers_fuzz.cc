@@ -6,7 +6,7 @@
 
 #include "common/net/endpoint.h"
 #include "coordination/group/rpc_transport.h"
-#include "coordination/server/member_keeper.h"
+#include "coordination/server/membership_manager.h"
 #include "tests/fuzz/capnp_input.h"
 #include "tests/fuzz/seeds.h"
 

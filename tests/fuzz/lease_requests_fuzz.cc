@@ -23,7 +23,7 @@ namespace {
 using namespace dfs;            // NOLINT(google-build-using-namespace)
 using namespace dfs::namenode;  // NOLINT(google-build-using-namespace)
 
-constexpr size_t kMostSteps = 60;
+constexpr size_t kMaxSteps = 60;
 constexpr uint64_t kNodes = 2;
 
 enum class Step : uint8_t {
@@ -303,7 +303,7 @@ extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
   const std::string_view bytes = tusk::fuzz::View(data, size);
   World world;
   world.Raw(bytes);
-  for (size_t step = 0; step < tusk::fuzz::kMostSteps && 3 * step + 2 < bytes.size(); ++step) {
+  for (size_t step = 0; step < tusk::fuzz::kMaxSteps && 3 * step + 2 < bytes.size(); ++step) {
     const auto at = [&](size_t i) { return static_cast<uint8_t>(bytes[3 * step + i]); };
     world.Do(at(0), at(1), at(2));
   }

@@ -3,7 +3,7 @@
 
 #include <boost/json/parse.hpp>
 #include "ingest/load/load_state.h"
-#include "ingest/load/row_cutter.h"
+#include "ingest/load/row_splitter.h"
 #include "tests/fuzz/seeds.h"
 
 namespace tusk::fuzz {
@@ -18,12 +18,12 @@ std::vector<std::string> Seeds() {
 
 std::string LoadedInPieces(std::string_view text, const ReadOptions& options, size_t piece) {
   using enum sql::StreamColumn::Kind;
-  RowCutter cutter({{"a", kText}, {"b", kNumber}, {"c", kDay}, {"d", kOther}}, options, 64);
+  RowSplitter splitter({{"a", kText}, {"b", kNumber}, {"c", kDay}, {"d", kOther}}, options, 64);
   std::string all;
   for (size_t at = 0; at <= text.size(); at += piece) {
-    cutter.Append(text.substr(at, piece), at + piece > text.size());
-    for (auto row = cutter.Next(); !row.ok() || *row; row = cutter.Next()) {
-      all += std::to_string(cutter.line());
+    splitter.Append(text.substr(at, piece), at + piece > text.size());
+    for (auto row = splitter.Next(); !row.ok() || *row; row = splitter.Next()) {
+      all += std::to_string(splitter.line());
       if (!row.ok()) return all + row.status().message();
       all += **row;
       boost::json::error_code error;

@@ -16,7 +16,7 @@ using namespace coordination;  // NOLINT(google-build-using-namespace)
 
 const LogIdentity kIdentity{.cluster_id = 0xC1, .node_id = 7, .group = "main"};
 constexpr LogIndex kFirst = 42;
-constexpr size_t kMostBytes = 32 << 10;
+constexpr size_t kMaxBytes = 32 << 10;
 constexpr size_t kSaltAt = 32 + kMaxGroupBytes + 20;
 
 // Puts the checksums right, record after record as the lengths lead, and the chain if asked.
@@ -144,7 +144,7 @@ std::vector<std::string> Seeds() {
 
 extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
   using namespace tusk::fuzz;
-  auto [seal, bytes] = Order(data, std::min(size, kMostBytes));
+  auto [seal, bytes] = Order(data, std::min(size, kMaxBytes));
   const uint8_t how = size > 0 ? data[0] : 0;
   if (seal) Seal(&bytes, (how & 8) == 0);
   tusk::coordination::ScanRequest request{.identity = kIdentity, .first_index = kFirst};

@@ -20,7 +20,7 @@ using namespace dfs::namenode;  // NOLINT(google-build-using-namespace)
 using coordination::EntryType;
 namespace edit = dfs::edit;
 
-constexpr size_t kMostEdits = 64;
+constexpr size_t kMaxEdits = 64;
 
 std::string_view Text(capnp::Data::Reader data) { return {reinterpret_cast<const char*>(data.begin()), data.size()}; }
 
@@ -85,7 +85,7 @@ bool CouldBeWritten(edit::Edit::Reader edit) {
 
 std::vector<std::string_view> Messages(std::string_view input) {
   std::vector<std::string_view> messages;
-  while (input.size() >= 2 && messages.size() < kMostEdits) {
+  while (input.size() >= 2 && messages.size() < kMaxEdits) {
     const size_t size = std::min<size_t>(GetAt<uint16_t>(input, 0), input.size() - 2);
     messages.push_back(input.substr(2, size));
     input.remove_prefix(2 + size);

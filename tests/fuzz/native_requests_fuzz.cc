@@ -163,7 +163,7 @@ void TakeQueries(wire::QueryRequest::Reader request) {
 }
 
 void TakePlaces(wire::FollowRequest::Reader request) {
-  std::vector<FeedPlace> places;
+  std::vector<FeedPath> places;
   for (const auto place : request.getPlaces()) places.push_back({place.getPath(), place.getBelow()});
   const int64_t last = static_cast<int64_t>(Filled().index());
   int64_t up_to = last;

@@ -7,9 +7,9 @@
 #include <algorithm>
 
 #include "sqlgateway/gateway/activity.h"
-#include "sqlgateway/gateway/dialogue.h"
 #include "sqlgateway/gateway/handshake.h"
 #include "sqlgateway/gateway/messages.h"
+#include "sqlgateway/gateway/protocol_state.h"
 #include "tests/fuzz/seeds.h"
 
 namespace tusk::fuzz {
@@ -22,8 +22,8 @@ constexpr size_t kMaxBytes = 1 << 20;
 struct Connection {
   Handshake handshake;
   Handshake::Next next = Handshake::Next::kMore;
-  MessageWalk walk{kMaxBytes};
-  Dialogue dialogue;
+  MessageScanner scanner{kMaxBytes};
+  ProtocolState protocol_state;
   Activity activity;
   std::string kept, said, passed;
   bool broken = false;
@@ -38,13 +38,13 @@ struct Connection {
       if (next == Handshake::Next::kSession) CHECK(!handshake.packet().user.empty());
     }
     if (next != Handshake::Next::kSession || broken) return;
-    const auto done = walk.Over(
+    const auto done = scanner.Scan(
         kept,
         [this](const Message& message) {
           CHECK(message.whole() || message.body.size() >= kWholeBytes - kHeadBytes);
-          dialogue.Asked(message.type);
-          activity.Asked(message, 1);
-          return MessageWalk::Verdict::kPass;
+          protocol_state.OnRequest(message.type);
+          activity.OnRequest(message, 1);
+          return MessageScanner::Verdict::kPass;
         },
         [this](std::string_view run) { passed += run; }, [](const Message&) { LOG(FATAL) << "nobody has asked for it"; });
     broken = !done;
@@ -67,16 +67,17 @@ std::vector<std::string> Seeds() {
     return text;
   };
   const std::string session = Start(3 << 16, zeros("user|ann|database|x|options|-c a=b||"));
-  const std::string extended =
-      Written('P', zeros("s|select $1|||")) + Written('B', zeros("|s|||||||")) + Written('E', zeros("|||||")) + Written('S', {});
-  return {session + Written('Q', zeros("select 1|")) + Written('X', {}),
-          session + extended + Written('Q', zeros("copy t from stdin|")) + Written('d', "1\n") + Written('c', {}),
-          Start(80877103, {}),
-          Start(80877104, {}),
-          Start(80877102, "12345678"),
-          Start((3 << 16) + 2, zeros("user|ann|_pq_.x|y||")),
-          session + Written('p', zeros("SCRAM-SHA-256||||") + "\x0bn,,n=,r=abc") +
-              Written('p', "c=biws,r=abc,p=AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA=")};
+  const std::string extended = EncodeMessage('P', zeros("s|select $1|||")) + EncodeMessage('B', zeros("|s|||||||")) +
+                               EncodeMessage('E', zeros("|||||")) + EncodeMessage('S', {});
+  return {
+      session + EncodeMessage('Q', zeros("select 1|")) + EncodeMessage('X', {}),
+      session + extended + EncodeMessage('Q', zeros("copy t from stdin|")) + EncodeMessage('d', "1\n") + EncodeMessage('c', {}),
+      Start(80877103, {}),
+      Start(80877104, {}),
+      Start(80877102, "12345678"),
+      Start((3 << 16) + 2, zeros("user|ann|_pq_.x|y||")),
+      session + EncodeMessage('p', zeros("SCRAM-SHA-256||||") + "\x0bn,,n=,r=abc") +
+          EncodeMessage('p', "c=biws,r=abc,p=AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA=")};
 }
 
 }  // namespace tusk::fuzz
@@ -98,8 +99,8 @@ extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
     if (!whole.broken) CHECK_EQ(whole.passed, parts.passed);
     CHECK_EQ(whole.activity.query, parts.activity.query);
   }
-  (void)whole.dialogue.Fail("E");
-  CHECK(!whole.dialogue.waiting());
+  (void)whole.protocol_state.Fail("E");
+  CHECK(!whole.protocol_state.waiting());
   refused.Take(guarded, input);
   CHECK(refused.next != Handshake::Next::kSession) << "nobody has proved anything";
   return 0;

@@ -73,7 +73,7 @@ extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
   const std::string_view text = View(data, size);
   CheckScript(text);
   CheckDecoder(text);
-  (void)ParseCopyOrder(text);
+  (void)ParseCopyCommand(text);
   (void)ParseNamePattern(text);
   (void)FindCompletionPlace(text.substr(0, text.size() / 2), text.substr(text.size() / 2));
   std::string json;

@@ -59,7 +59,7 @@ std::vector<std::string> Seeds() {
   std::string log;
   AppendRecord(LogHead{77, 900, 3, 17, {"/s/state/17.900-0"}, 2, 1, {{0, "source"}, {1, "window"}}, {{2, 5, 100, 7}}}, &log);
   AppendRecord(LogCommit{{18, 1000, 5}, 17, {std::string(changes.view())}, {{2, 3, 5, 100, "a\nb\n"}}}, &log);
-  AppendRecord(LogTry{{Hunt::Phase::kSplit, 2, "it fails", 0, "/logs/a", 16, 4096}, true}, &log);
+  AppendRecord(LogAttempt{{PoisonIsolation::Phase::kSplit, 2, "it fails", 0, "/logs/a", 16, 4096}, true}, &log);
   const RestorePoint restore{18, 17, {"/s/state/17.900-0"}, {"/s/log/3"}, {0, 3, 1}, Graph::kFirstExchange + 1024};
   const link::Join join{7, {{"127.0.0.1", 4000}, {"127.0.0.2", 4001}}};
   MemberResult result{3, true, false, {std::string(changes.view()), {{2, 3, "a\nb\n"}}}, "/s/state/18-1"};

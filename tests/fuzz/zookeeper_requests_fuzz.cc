@@ -222,7 +222,7 @@ extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
   using namespace tusk::coordination;  // NOLINT(google-build-using-namespace)
   std::string_view left = fuzz::View(data, size);
   if (left.size() >= 4) {
-    ServerFacts facts;
+    ServerStats facts;
     facts.mode = "follower";
     const auto answer = AnswerFourLetters(left.substr(0, 4), "ruok,srvr,isro,mntr,conf,envi,wchs", facts);
     CHECK_EQ(answer.has_value(), IsFourLetters(left.substr(0, 4)));

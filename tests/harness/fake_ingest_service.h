@@ -58,7 +58,7 @@ class FakeIngestService final : public sql::client::IngestService {
   uint64_t fails_one_in = 0;    // calls and requests, before or after they have their effect; 0: none
   std::deque<Outcome> answers;  // for the next requests, which then have no effect
   std::string misfit = "bad";
-  size_t rows_sent = 0, most_in_flight = 0;
+  size_t rows_sent = 0, max_in_flight = 0;
   SimulatedClock clock;
 
  private:
@@ -68,7 +68,7 @@ class FakeIngestService final : public sql::client::IngestService {
     void Send(const sql::client::RowBatch& batch, int64_t offset) override {
       if (!outcomes_.empty() && outcomes_.back().ends_call) return;
       outcomes_.push_back(service_.On(name_, [&](Stream& stream) { return service_.Take(batch, offset, stream); }));
-      service_.most_in_flight = std::max(service_.most_in_flight, outcomes_.size());
+      service_.max_in_flight = std::max(service_.max_in_flight, outcomes_.size());
     }
     Outcome Receive() override {
       // A connection that breaks also takes the answers with it that were on their way.

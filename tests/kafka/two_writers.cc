@@ -18,7 +18,7 @@ OutputPart PartOf(uint64_t batch) {
   return part;
 }
 
-Status WriteBatches(Receiving* writer, std::initializer_list<uint64_t> batches) {
+Status WriteBatches(ExternalSink* writer, std::initializer_list<uint64_t> batches) {
   for (const uint64_t batch : batches) TUSK_TRY(writer->Take(batch, PartOf(batch)));
   return writer->Settle();
 }

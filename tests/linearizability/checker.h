@@ -30,8 +30,8 @@
 namespace tusk::linearizability {
 
 inline constexpr int64_t kNever = std::numeric_limits<int64_t>::max();
-inline constexpr size_t kMostOpen = 256;  // operations that overlap
-inline constexpr size_t kMostConfigurations = 3'000'000;
+inline constexpr size_t kMaxOpen = 256;  // operations that overlap
+inline constexpr size_t kMaxConfigurations = 3'000'000;
 
 enum class Outcome { kLinearizable, kNotLinearizable, kUndecided };  // the last: more than the limits allow
 
@@ -82,13 +82,13 @@ class Search {
   // All before `end` have ended and have their places; so have those of `done`, which are still open.
   struct Configuration {
     size_t end = 0;
-    std::bitset<kMostOpen> done;
+    std::bitset<kMaxOpen> done;
     State state{};
     bool operator==(const Configuration&) const = default;
   };
   struct Hash {
     size_t operator()(const Configuration& at) const {
-      size_t hash = Model::Hash(at.state) * 0x9E3779B97F4A7C15 + std::hash<std::bitset<kMostOpen>>()(at.done);
+      size_t hash = Model::Hash(at.state) * 0x9E3779B97F4A7C15 + std::hash<std::bitset<kMaxOpen>>()(at.done);
       return hash * 0x9E3779B97F4A7C15 + at.end;
     }
   };
@@ -110,12 +110,12 @@ class Search {
       return std::tie(a.time, a.ends, a.operation) < std::tie(b.time, b.ends, b.operation);
     });
     std::vector<Place> open;
-    std::bitset<kMostOpen> taken;
+    std::bitset<kMaxOpen> taken;
     for (const Event& event : events) {
       if (!event.ends) {
         size_t slot = 0;
-        while (slot < kMostOpen && taken[slot]) ++slot;
-        if (slot == kMostOpen) {
+        while (slot < kMaxOpen && taken[slot]) ++slot;
+        if (slot == kMaxOpen) {
           too_many_open_ = true;
           return;
         }
@@ -182,7 +182,7 @@ class Search {
 };
 
 template <class Model>
-Verdict<Model> Check(std::span<const typename Model::Operation> operations, size_t limit = kMostConfigurations) {
+Verdict<Model> Check(std::span<const typename Model::Operation> operations, size_t limit = kMaxConfigurations) {
   return Search<Model>(operations, limit).Run();
 }
 

@@ -93,7 +93,7 @@ TEST(Linearizability, NamesTheOperationThatFindsNoPlaceAndTheStateUntilThen) {
 
 TEST(Linearizability, IsUndecidedWhenTooMuchOverlaps) {
   History history;
-  for (size_t i = 0; i <= kMostOpen; ++i) history.push_back(Created({0, 1}, 1));
+  for (size_t i = 0; i <= kMaxOpen; ++i) history.push_back(Created({0, 1}, 1));
   EXPECT_EQ(Check<ZnodeModel>(history).outcome, Outcome::kUndecided);
 }
 

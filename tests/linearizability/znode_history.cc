@@ -10,7 +10,7 @@ namespace {
 
 constexpr std::array<std::string_view, 8> kCallNames = {"create", "delete", "set", "get", "exists", "add", "remove", "list"};
 
-uint64_t ChildBit(const Operation& operation) { return uint64_t{1} << (operation.value % kMostChildren); }
+uint64_t ChildBit(const Operation& operation) { return uint64_t{1} << (operation.value % kMaxChildren); }
 
 bool IsExpected(int32_t expected, int32_t version) { return expected == -1 || expected == version; }
 
@@ -33,7 +33,7 @@ std::string ErrorText(ZError error) {
 
 std::string ChildrenText(uint64_t children) {
   std::string text = "children";
-  for (int64_t i = 0; i < kMostChildren; ++i) {
+  for (int64_t i = 0; i < kMaxChildren; ++i) {
     if ((children >> i & 1) != 0) text += " " + std::to_string(i);
   }
   return children == 0 ? "no children" : text;

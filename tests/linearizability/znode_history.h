@@ -22,7 +22,7 @@ namespace tusk::linearizability {
 using coordination::ZError;
 
 enum class Call : uint8_t { kCreate, kDelete, kSet, kGet, kExists, kAddChild, kRemoveChild, kList };
-inline constexpr int64_t kMostChildren = 64;
+inline constexpr int64_t kMaxChildren = 64;
 
 struct Operation {
   Call call = Call::kGet;
@@ -30,7 +30,7 @@ struct Operation {
   int64_t session = 0;
   int64_t begin = 0, end = kNever;  // nanoseconds of one clock
   std::string znode;
-  int64_t value = 0;     // what create and set write; which child, below kMostChildren
+  int64_t value = 0;     // what create and set write; which child, below kMaxChildren
   int32_t version = -1;  // that delete and set expect; -1: any
   struct Answer {
     ZError error = ZError::kOk;

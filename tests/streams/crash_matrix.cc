@@ -17,7 +17,7 @@
 #include "common/observe/logging.h"
 #include "mapreduce/datastream/checkpoint/dfs_stream_files.h"
 #include "mapreduce/datastream/connectors/generator.h"
-#include "mapreduce/datastream/connectors/receivers.h"
+#include "mapreduce/datastream/connectors/sinks.h"
 #include "mapreduce/datastream/distributed/cluster_group.h"
 #include "mapreduce/datastream/distributed/worker.h"
 #include "mapreduce/datastream/status/stream_folder.h"
@@ -73,8 +73,8 @@ Status Drive(const Words& words, MemberOptions member, CrashPoints* points) {
   const auto file_system = member.file_system;
   StreamFiles* const files = member.files;
   TUSK_ASSIGN(const auto group, ClusterGroup::Make(std::move(member), [] { return false; }));
-  DriverOptions options{.folder = words.folder, .snapshot_bytes = 2000, .make_receiver = MakeReceiverFor("matrix")};
-  options.ready = [&](const LogStand&) {
+  DriverOptions options{.folder = words.folder, .snapshot_bytes = 2000, .make_sink = MakeSinkFactory("matrix")};
+  options.ready = [&](const RecoveredLog&) {
     return WriteDriverAddress(*file_system, words.folder, {group->endpoint(), group->endpoint()});
   };
   // Two snapshots must come before the numbers are over: they are written beside the batches, and take a part of the time that the driver's clock shows.

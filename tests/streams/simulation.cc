@@ -18,7 +18,7 @@ namespace tusk::stream {
 namespace {
 
 constexpr uint64_t kNumbers = 60, kKeys = 5;
-constexpr uint64_t kMostDrivers = 200;  // a stream that needs more does not get on
+constexpr uint64_t kMaxDrivers = 200;  // a stream that needs more does not get on
 
 // Says of each record which one of its key it is: one that is lost or comes twice is seen at once.
 struct RunningCount {
@@ -83,7 +83,7 @@ class Simulation {
 
   std::optional<std::string> Run() {
     for (uint64_t drivers = 0; !ended_ && broken_.empty(); ++drivers) {
-      if (drivers == kMostDrivers) return "the stream does not come to its end";
+      if (drivers == kMaxDrivers) return "the stream does not come to its end";
       RunDriver(UINT64_MAX);
     }
     if (!broken_.empty()) return broken_;
@@ -101,7 +101,7 @@ class Simulation {
 
  private:
   class Group;
-  class Receiver;
+  class SimulatedSink;
 
   // So many times in a thousand, while there are faults left.
   bool Strikes(uint64_t often, uint64_t* count) {
@@ -152,7 +152,7 @@ class Simulation {
   Random random_;
   SimulatedFiles files_;
   SimulationFigures& figures_;
-  std::map<std::pair<uint64_t, uint32_t>, std::string> taken_;  // by the receiver
+  std::map<std::pair<uint64_t, uint32_t>, std::string> taken_;  // by the sink
   std::map<std::string, std::string> seen_;
   std::string broken_;
   uint64_t faults_ = 0, newest_ = 0;
@@ -193,9 +193,9 @@ class Simulation::Group final : public TaskGroup {
 };
 
 // Drops what comes again, by its key.
-class Simulation::Receiver final : public Receiving {
+class Simulation::SimulatedSink final : public ExternalSink {
  public:
-  explicit Receiver(Simulation* all) : all_(*all) {}
+  explicit SimulatedSink(Simulation* all) : all_(*all) {}
   Status Take(uint64_t batch, const OutputPart& part) override {
     all_.Pass();
     const auto [known, added] = all_.taken_.try_emplace({batch, part.node}, part.bytes);
@@ -215,8 +215,8 @@ Status Simulation::Drive(uint64_t steps) {
               LocalGroup::Make(&Define, static_cast<uint32_t>(1 + random_.Below(3)), arguments, &files_, nullptr));
   Group group(this, tasks.get());
   DriverOptions options{
-      .folder = "/stream", .snapshot_bytes = 1500, .roll_bytes = 60, .make_receiver = [this](const OutputSpec&, uint64_t) {
-        return Result<std::unique_ptr<Receiving>>(std::make_unique<Receiver>(this));
+      .folder = "/stream", .snapshot_bytes = 1500, .roll_bytes = 60, .make_sink = [this](const OutputSpec&, uint64_t) {
+        return Result<std::unique_ptr<ExternalSink>>(std::make_unique<SimulatedSink>(this));
       }};
   const Time skew = static_cast<Time>(random_.Below(3000));  // of this machine's clock
   TUSK_ASSIGN(const auto driver, Driver::Begin(&files_, &group, options, clock_ - skew));

@@ -13,9 +13,9 @@ namespace {
 constexpr auto kSaveEvery = std::chrono::minutes(1);
 constexpr auto kAtMostIdle = std::chrono::hours(1);
 constexpr size_t kMaxSuspects = 10'000;
-constexpr size_t kLeastBatch = 1024;
+constexpr size_t kMinBatch = 1024;
 constexpr int kBusyCost = 4;
-constexpr uint64_t kLeastRate = 1 << 20;  // what is asked for by CheckFirst is verified in any case
+constexpr uint64_t kMinRate = 1 << 20;  // what is asked for by CheckFirst is verified in any case
 
 Duration FromMillis(int64_t ms) { return std::chrono::milliseconds(ms); }
 
@@ -28,7 +28,7 @@ Scrubber::Scrubber(DataFolders& folders, size_t index, const Clock& clock, Optio
       index_(index),
       clock_(clock),
       options_(std::move(options)),
-      bucket_(std::max(options_.bytes_per_second, kLeastRate), clock.Now()),
+      bucket_(std::max(options_.bytes_per_second, kMinRate), clock.Now()),
       saved_at_(clock.Now()) {
   cursor_.round_began_ms = clock.WallMillis();
   BlockStore* store = folders.store(index);
@@ -42,7 +42,7 @@ Scrubber::Scrubber(DataFolders& folders, size_t index, const Clock& clock, Optio
 void Scrubber::SetPace(uint64_t bytes_per_second, Duration period) {
   options_.bytes_per_second = bytes_per_second;
   options_.period = period;
-  bucket_.SetRate(std::max(bytes_per_second, kLeastRate));
+  bucket_.SetRate(std::max(bytes_per_second, kMinRate));
 }
 
 void Scrubber::CheckFirst(const Block& block) {
@@ -73,7 +73,7 @@ bool Scrubber::TakeNext(BlockStore& store, Block* block, Duration* idle) {
   }
   if (batch_.empty()) {
     // Few passes over the whole table, however many replicas there are.
-    batch_ = store.FinalizedFrom(cursor_.next, std::max(kLeastBatch, store.finalized_count() / 64));
+    batch_ = store.FinalizedFrom(cursor_.next, std::max(kMinBatch, store.finalized_count() / 64));
     std::reverse(batch_.begin(), batch_.end());
   }
   if (batch_.empty()) {

@@ -14,7 +14,7 @@ namespace tusk::dfs::namenode {
 namespace {
 
 constexpr std::chrono::milliseconds kGather{100};  // one wake-up and one write for what comes within it
-constexpr size_t kMostTextBytes = 32 << 10;        // of one field: paths are shorter, lists of them may not be
+constexpr size_t kMaxTextBytes = 32 << 10;         // of one field: paths are shorter, lists of them may not be
 constexpr size_t kWriteBytes = 1 << 20;            // the file is turned over between writes
 
 // In the buffer: this, then the bytes of the texts. Only this process reads it.
@@ -29,7 +29,7 @@ void Pack(const AuditRecord& record, std::string* out) {
   Packed packed{record, {}};
   size_t total = sizeof packed;
   for (size_t i = 0; i < kTexts.size(); ++i) {
-    packed.bytes[i] = static_cast<uint32_t>(std::min((record.*kTexts[i]).size(), kMostTextBytes));
+    packed.bytes[i] = static_cast<uint32_t>(std::min((record.*kTexts[i]).size(), kMaxTextBytes));
     total += packed.bytes[i];
   }
   const size_t before = out->size();

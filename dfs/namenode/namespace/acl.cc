@@ -115,10 +115,10 @@ class NewAcl {
       }
     }
     for (const AclScope scope : {AclScope::kAccess, AclScope::kDefault}) {
-      if (count[Index(scope)] > kMostAclEntries) {
+      if (count[Index(scope)] > kMaxAclEntries) {
         return InvalidArgument("Invalid ACL: ACL has " + std::to_string(count[Index(scope)]) +
                                (scope == AclScope::kAccess ? " access" : " default") + " entries, which exceeds maximum of " +
-                               std::to_string(kMostAclEntries) + ".");
+                               std::to_string(kMaxAclEntries) + ".");
       }
       for (const AclType type : {AclType::kUser, AclType::kGroup, AclType::kOther}) {
         if ((scope == AclScope::kAccess || count[Index(scope)] > 0) && Find(entries_, {scope, type}) == nullptr) {

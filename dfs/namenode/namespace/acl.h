@@ -10,7 +10,7 @@
 
 namespace tusk::dfs::namenode {
 
-inline constexpr size_t kMostAclEntries = 32;  // of a scope
+inline constexpr size_t kMaxAclEntries = 32;  // of a scope
 
 // As it lies in the inode's record (docs/formats/namespace.md).
 std::string EncodeAcl(const AclEntries& kept);

@@ -41,8 +41,8 @@ void NameFilter::Bits::Add(size_t hash) {
 
 size_t NameFilter::Bits::BytesFor(size_t keys) { return (keys / kKeysPerLine + 1) * sizeof(Line); }
 
-NameFilter::NameFilter(const storage::KeyValueStore& store, bool background, size_t least_keys, size_t max_bytes)
-    : store_(store), background_(background), least_keys_(least_keys), max_bytes_(max_bytes) {
+NameFilter::NameFilter(const storage::KeyValueStore& store, bool background, size_t min_keys, size_t max_bytes)
+    : store_(store), background_(background), min_keys_(min_keys), max_bytes_(max_bytes) {
   Fill();
 }
 
@@ -99,7 +99,7 @@ void NameFilter::Build() {
   };
   built_keys_ = 0;
   if (each([this](std::string_view) { ++built_keys_; })) {
-    const size_t keys = std::max(built_keys_ + built_keys_ / 2, least_keys_);
+    const size_t keys = std::max(built_keys_ + built_keys_ / 2, min_keys_);
     too_many_ = Bits::BytesFor(keys) > max_bytes_;
     auto bits = too_many_ ? nullptr : std::make_unique<Bits>(keys);
     if (bits != nullptr && each([&](std::string_view key) { bits->Add(HashKey(key)); })) built_ = std::move(bits);

@@ -7,7 +7,7 @@
 namespace tusk::dfs::namenode {
 namespace {
 
-constexpr size_t kMostRemembered = 100'000;
+constexpr size_t kMaxRemembered = 100'000;
 
 }  // namespace
 
@@ -102,7 +102,7 @@ const uint64_t* SnapshotTable::Remembered(InodeId inode, uint64_t most) const {
 }
 
 void SnapshotTable::Remember(InodeId inode, uint64_t most, uint64_t cover) const {
-  if (covers_.size() >= kMostRemembered) covers_.clear();
+  if (covers_.size() >= kMaxRemembered) covers_.clear();
   covers_[{inode.value(), most}] = cover;
 }
 

@@ -10,10 +10,10 @@
 namespace tusk::dfs::namenode {
 namespace {
 
-constexpr size_t kLeastFilterBytes = 4 << 20;
+constexpr size_t kMinFilterBytes = 4 << 20;
 constexpr size_t kSmallestEntryBytes = 128;
-constexpr size_t kEvictedPerCall = 32;   // bounds the work of one call
-constexpr size_t kLeastCachedKeys = 64;  // what one operation has looked at stays
+constexpr size_t kEvictedPerCall = 32;  // bounds the work of one call
+constexpr size_t kMinCachedKeys = 64;   // what one operation has looked at stays
 constexpr size_t kTypicalEntryBytes = 192;
 
 // The least key greater than `after`, or the prefix itself when nothing has been seen yet.
@@ -48,7 +48,7 @@ StateStore::StateStore(std::unique_ptr<storage::KeyValueStore> store, Options op
       options_(std::move(options)),
       names_(*store_, options_.background,
              2 * (2 * options_.flush_bytes / kSmallestEntryBytes),  // twice what two full deltas have
-             std::max(options_.cache_bytes / 8, kLeastFilterBytes)),
+             std::max(options_.cache_bytes / 8, kMinFilterBytes)),
       flush_(*store_, options_.background) {
   table_.reserve((options_.cache_bytes + 2 * options_.flush_bytes) / kTypicalEntryBytes);
 }
@@ -260,7 +260,7 @@ void StateStore::RefillNames() {
 }
 
 void StateStore::Evict() const {
-  for (size_t step = 0; step < kEvictedPerCall && clean_.bytes() > options_.cache_bytes && clean_.size() > kLeastCachedKeys;
+  for (size_t step = 0; step < kEvictedPerCall && clean_.bytes() > options_.cache_bytes && clean_.size() > kMinCachedKeys;
        ++step) {
     Entry* const oldest = clean_.front();
     clean_.Remove(oldest);

@@ -17,7 +17,7 @@ namespace {
 
 constexpr std::string_view kSnapshotsPath = "/.snapshot";
 constexpr uint32_t kFewBlocks = 16;  // are looked up one by one: a scan costs as much as several
-constexpr uint16_t kMostLinks = 40;  // on the way of one path, as Linux has it
+constexpr uint16_t kMaxLinks = 40;   // on the way of one path, as Linux has it
 constexpr std::string_view kNowhere = "(deleted)";
 
 // A record that does not decode means that the store's bytes are not what was written.
@@ -171,8 +171,8 @@ std::optional<ClientId> FindHolder(const View& view, InodeId inode) {
 }
 
 Status Walk::Follow(const View& view) {
-  if (++links_ > kMostLinks) {
-    return Status(Code::kInvalidArgument, "the path leads through more than " + std::to_string(kMostLinks) +
+  if (++links_ > kMaxLinks) {
+    return Status(Code::kInvalidArgument, "the path leads through more than " + std::to_string(kMaxLinks) +
                                               " symbolic links, the last is " + std::string(walked()) +
                                               "; look for one that leads back to itself");
   }

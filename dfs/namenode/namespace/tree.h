@@ -192,7 +192,7 @@ InodeId AddFile(Transaction& tx, InodeId parent, std::string_view name, const At
 void AddMissingParents(Transaction& tx, Walk& walk, const Attributes& attributes);
 void AddMissingDirectories(Transaction& tx, Walk& walk, const Attributes& attributes);
 // What is made or moved may lie this deep, as in HDFS: who looks for the way up takes a step for each level.
-inline constexpr size_t kMostLevels = 1000;
+inline constexpr size_t kMaxLevels = 1000;
 // Takes an inode out of its directory and puts it into another (or the same) one.
 void Move(Transaction& tx, InodeId id, InodeId new_parent, std::string_view new_name, int64_t time_ms);
 // Removes the inode with all below it, its blocks and leases (reclaim.cc): at once from sight; of a large tree most is left as

@@ -50,9 +50,9 @@ void PutXattrs(Transaction& tx, InodeId id, Inode& inode, const Xattrs& xattrs) 
 }
 
 Status CheckXattrSize(size_t bytes) {
-  if (bytes <= kMostXattrBytes) return OkStatus();
+  if (bytes <= kMaxXattrBytes) return OkStatus();
   return InvalidArgument("The XAttr is too big. The maximum combined size of the name and value is " +
-                         std::to_string(kMostXattrBytes) + ", but the total size is " + std::to_string(bytes));
+                         std::to_string(kMaxXattrBytes) + ", but the total size is " + std::to_string(bytes));
 }
 
 Status SetXattr(Xattrs& xattrs, Xattr xattr, XattrWrite how) {
@@ -68,8 +68,8 @@ Status SetXattr(Xattrs& xattrs, Xattr xattr, XattrWrite how) {
   if (how == XattrWrite::kReplace) {
     return FailedPrecondition("XAttr: " + xattr.name + " does not exist. The CREATE flag must be specified.");
   }
-  if (xattrs.size() >= kMostXattrs) {
-    return FailedPrecondition("Cannot add additional XAttr to inode, would exceed limit of " + std::to_string(kMostXattrs));
+  if (xattrs.size() >= kMaxXattrs) {
+    return FailedPrecondition("Cannot add additional XAttr to inode, would exceed limit of " + std::to_string(kMaxXattrs));
   }
   xattrs.insert(place, std::move(xattr));
   return OkStatus();

@@ -9,7 +9,7 @@
 namespace tusk::dfs::namenode {
 namespace {
 
-constexpr size_t kMostFiles = 1000;
+constexpr size_t kMaxFiles = 1000;
 constexpr unsigned kLocatedAtOnce = 50;  // before others have their turn
 
 struct Reader {
@@ -54,9 +54,9 @@ Task<Status> Serve(Core& core, const CallContext& call, Request<kLocations> requ
     TUSK_CO_ASSIGN(const std::string path, NormalizePath(ToView(request.getPath())));
     TUSK_CO_TRY(LocateFile(core, reader, path, request.getOffset(), request.getLength(), reply));
   }
-  if (more.size() > kMostFiles) {
+  if (more.size() > kMaxFiles) {
     co_return InvalidArgument("cannot locate " + std::to_string(more.size()) + " files at once; ask for at most " +
-                              std::to_string(kMostFiles));
+                              std::to_string(kMaxFiles));
   }
   auto replies = reply.initMore(more.size());
   for (unsigned i = 0; i < more.size(); ++i) {

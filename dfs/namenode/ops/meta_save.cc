@@ -5,7 +5,7 @@
 namespace tusk::dfs::namenode {
 namespace {
 
-constexpr size_t kMostBlocks = 10'000;  // of each kind
+constexpr size_t kMaxBlocks = 10'000;  // of each kind
 
 class SavedTables {
  public:
@@ -39,7 +39,7 @@ class SavedTables {
     Line(title + ": " + std::to_string(count));
     size_t shown = 0;
     for (const auto& id : ids) {
-      if (shown++ == kMostBlocks) return Line("... and " + std::to_string(count - kMostBlocks) + " more");
+      if (shown++ == kMaxBlocks) return Line("... and " + std::to_string(count - kMaxBlocks) + " more");
       BlockLine(id);
     }
   }

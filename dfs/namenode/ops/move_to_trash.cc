@@ -50,7 +50,7 @@ Status MoveToTrash(Transaction& tx, const EditContext& context, std::string_view
   // A path through a symlink says nothing of where its tree lies.
   if (IsBelow(tx, directory, doomed)) return refusal("it contains the trash");
   const size_t levels = PathComponents(current).size() + PathComponents(path).size() + GetInode(tx, doomed).levels;
-  if (levels > kMostLevels) return refusal("its tree would be " + std::to_string(levels) + " levels deep there");
+  if (levels > kMaxLevels) return refusal("its tree would be " + std::to_string(levels) + " levels deep there");
   std::string name(PathName(path));
   while (FindDirent(tx, directory, name)) name = Numbered(PathName(path), number++);
   Move(tx, doomed, directory, name, context.time_ms);

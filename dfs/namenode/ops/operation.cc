@@ -52,9 +52,9 @@ Status CheckNewPath(const Core& core, std::string_view path, std::string_view ke
                            " bytes; at most " + std::to_string(core.options.max_path_bytes) +
                            " are allowed here (dfs.max_path_length)");
   }
-  if (const auto levels = static_cast<size_t>(std::count(path.begin(), path.end(), '/')); levels > kMostLevels) {
+  if (const auto levels = static_cast<size_t>(std::count(path.begin(), path.end(), '/')); levels > kMaxLevels) {
     return InvalidArgument("cannot make " + std::string(path.substr(0, 80)) + "...: the path has " + std::to_string(levels) +
-                           " levels; at most " + std::to_string(kMostLevels) + " are allowed");
+                           " levels; at most " + std::to_string(kMaxLevels) + " are allowed");
   }
   if (longest >= kMaxNameBytes && all_good) return OkStatus();  // NormalizePath has looked
   auto walk = WalkPath(core.state->view(), path);

@@ -64,9 +64,9 @@ Status ApplyRename(Transaction& tx, const EditContext& context, const Renaming& 
     return InvalidArgument(what() + "the target lies below the source; choose another place");
   if (to.size() > kMaxPathBytes) return InvalidArgument(what() + "the new path would be longer than 8000 bytes");
   const size_t levels = LevelOf(target) + GetInode(tx, source.inode()).levels;
-  if (levels > kMostLevels && LevelOf(target) > LevelOf(source)) {
+  if (levels > kMaxLevels && LevelOf(target) > LevelOf(source)) {
     return InvalidArgument(what() + "its tree would be " + std::to_string(levels) + " levels deep there, and " +
-                           std::to_string(kMostLevels) + " are allowed; choose a shorter path");
+                           std::to_string(kMaxLevels) + " are allowed; choose a shorter path");
   }
   if (target.exists()) {
     if (!renaming.overwrite) return AlreadyExists(what() + to + " exists; delete it first, or overwrite it");

@@ -7,7 +7,7 @@
 namespace tusk::dfs::namenode {
 namespace {
 
-constexpr uint32_t kMostRenames = 1000;  // bounds the work of one entry
+constexpr uint32_t kMaxRenames = 1000;  // bounds the work of one entry
 
 Status CheckStep(const View& view, const Identity& who, std::string_view from, std::string_view to) {
   TUSK_ASSIGN(const Walk source, WalkPath(view, from, AtEnd::kLink));
@@ -51,9 +51,9 @@ Status FillRenameAll(const Core& core, capnp::List<wire::RenameAllRequest::Step>
 
 Task<Status> Serve(Core& core, const CallContext&, Request<kRenameAll> request, Reply<kRenameAll>) {
   const auto wanted = request.getSteps();
-  if (wanted.size() > kMostRenames) {
+  if (wanted.size() > kMaxRenames) {
     co_return InvalidArgument("cannot rename " + std::to_string(wanted.size()) + " things in one step; name at most " +
-                              std::to_string(kMostRenames));
+                              std::to_string(kMaxRenames));
   }
   for (const auto step : wanted) {
     TUSK_CO_ASSIGN(const std::string from, NormalizePath(ToView(step.getFrom())));

@@ -6,7 +6,7 @@
 namespace tusk::dfs::namenode {
 namespace {
 
-constexpr unsigned kMostGiven = 1000;  // entries of a request: bounds the work of one
+constexpr unsigned kMaxGiven = 1000;  // entries of a request: bounds the work of one
 
 AclEntries FromEdit(capnp::List<edit::SetAcl::Entry>::Reader entries) {
   AclEntries given;
@@ -19,7 +19,7 @@ AclEntries FromEdit(capnp::List<edit::SetAcl::Entry>::Reader entries) {
 
 Status FillEntries(wire::SetAclRequest::Reader request, const std::string& path, edit::SetAcl::Builder edit) {
   const auto given = request.getEntries();
-  if (given.size() > kMostGiven) {
+  if (given.size() > kMaxGiven) {
     return InvalidArgument("cannot change the ACL of " + path + ": " + std::to_string(given.size()) +
                            " entries are given; an ACL has at most 32 of a scope");
   }

@@ -6,10 +6,10 @@
 namespace tusk::dfs::namenode {
 
 Status CheckOwnerName(std::string_view what, std::string_view name) {
-  constexpr size_t kMostNameBytes = 255;
-  if (name.size() <= kMostNameBytes && name.find_first_of(":/\n\0", 0, 4) == std::string_view::npos) return OkStatus();
+  constexpr size_t kMaxOwnerNameBytes = 255;
+  if (name.size() <= kMaxOwnerNameBytes && name.find_first_of(":/\n\0", 0, 4) == std::string_view::npos) return OkStatus();
   return InvalidArgument("\"" + std::string(name.substr(0, 80)) + "\" cannot be " + std::string(what) + ": at most " +
-                         std::to_string(kMostNameBytes) + " bytes, without : / and line ends");
+                         std::to_string(kMaxOwnerNameBytes) + " bytes, without : / and line ends");
 }
 
 Status Apply(Transaction& tx, const EditContext& context, EditOf<EditKind::SET_OWNER> entry, Answer&) {

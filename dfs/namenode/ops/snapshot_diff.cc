@@ -16,7 +16,7 @@ namespace {
 using ChangeKind = wire::SnapshotDiffReply::Entry::Kind;
 
 constexpr size_t kDiffStep = 500;  // keys or names that are looked at before others have their turn
-constexpr size_t kMostChanges = 500'000;
+constexpr size_t kMaxChanges = 500'000;
 
 struct DiffChange {
   ChangeKind kind = ChangeKind::MODIFIED;
@@ -121,8 +121,8 @@ bool WasRenamed(InodeId id, const DiffSide& from, const DiffSide& to) {
 }
 
 Status CheckChangesLeft(const Core& core, const CallContext& call, const std::string& path, size_t changes) {
-  if (changes > kMostChanges) {
-    return ResourceExhausted("more than " + std::to_string(kMostChanges) + " files of " + path +
+  if (changes > kMaxChanges) {
+    return ResourceExhausted("more than " + std::to_string(kMaxChanges) + " files of " + path +
                              " have changed; compare snapshots that are nearer to each other");
   }
   if (core.clock.Now() < call.deadline) return OkStatus();

@@ -14,7 +14,7 @@ namespace {
 
 constexpr size_t kVisitedAtOnce = 1000;  // some milliseconds of the loop
 constexpr size_t kNamesOfAScan = 20;     // so many take as long as to begin a scan
-constexpr size_t kMostCountedAtOnce = 100'000;
+constexpr size_t kMaxCountedAtOnce = 100'000;
 
 struct VisitedLevel {
   InodeId directory;
@@ -86,7 +86,7 @@ Task<Status> CheckCountedSoon(Core& core, std::string from, std::string to, std:
   if (QuotasOf(view, source->parent()) == QuotasOf(view, target->inode())) co_return OkStatus();
   size_t steps = 0;
   const auto count = [&](size_t more) {
-    if ((steps += more) <= kMostCountedAtOnce) return OkStatus();
+    if ((steps += more) <= kMaxCountedAtOnce) return OkStatus();
     return FailedPrecondition(from + " is too large a tree to come from under one quota to another at once; " + instead);
   };
   TreeVisitor visitor{[&](InodeId, const Inode& directory) { return count(directory.children == 0 ? 1 : kNamesOfAScan); },

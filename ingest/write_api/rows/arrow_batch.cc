@@ -16,7 +16,7 @@ namespace {
 using ArrowType = ArrowField::Type;
 
 constexpr uint8_t kSchemaMessage = 1, kBatchMessage = 3;
-constexpr size_t kMostArrowFields = 100'000, kLongestArrowName = 1024;
+constexpr size_t kMaxArrowFields = 100'000, kLongestArrowName = 1024;
 
 Status NoArrow(const std::string& what) {
   return InvalidArgument(what + "; send what Arrow's serialize() makes of a schema and of one of its record batches.");
@@ -157,7 +157,7 @@ Result<ArrowField> ReadArrowSchema(std::string_view bytes) {
   ArrowMessage message = SplitMessage(bytes);
   const FlatTable head(message.head), schema = head.Table(2);
   ArrowField root;
-  size_t left = kMostArrowFields;
+  size_t left = kMaxArrowFields;
   const bool is_schema = head.Number<uint8_t>(1) == kSchemaMessage && schema.Number<int16_t>(0) == 0;
   const Status read = is_schema ? ReadChildren(schema, 1, 0, &left, &root) : OkStatus();
   if (!is_schema || message.head.damaged) return NoArrow("serialized_schema is no Arrow schema of a little-endian machine");

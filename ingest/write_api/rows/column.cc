@@ -17,7 +17,7 @@ namespace {
 
 using ColumnKind = Column::Kind;
 
-constexpr int kNumericScale = 9, kNumericWholeDigits = 29, kMostDigits = 38;
+constexpr int kNumericScale = 9, kNumericWholeDigits = 29, kMaxDigits = 38;
 
 struct NamedKind {
   std::string_view name;
@@ -78,7 +78,7 @@ Result<Column> ColumnOf(const tables::Field& field, const std::string& path) {
     column.kind = plain->kind;
     column.bits = plain->bits;
   } else if (std::sscanf(field.type.c_str(), "decimal(%2d,%2d)", &column.precision, &column.scale) == 2 && column.scale >= 0 &&
-             column.scale <= column.precision && column.precision <= kMostDigits) {
+             column.scale <= column.precision && column.precision <= kMaxDigits) {
     column.kind = ColumnKind::kDecimal;
     // Who writes `numeric` means NUMERIC, whatever room it has here.
     column.big_numeric = (column.scale > kNumericScale || column.precision - column.scale > kNumericWholeDigits) &&

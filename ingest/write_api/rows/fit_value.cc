@@ -24,7 +24,7 @@ using Misfit = std::optional<std::string>;  // what the column takes instead
 
 constexpr int64_t kDaysBack = 5 * 365 + 2, kDaysAhead = 366;  // of a time that divides the table
 constexpr size_t kLongestFolderName = 255, kLongestShown = 60, kLongestInterval = 256;
-constexpr int64_t kMostMonths = 120'000, kMostDays = 3'660'000, kMostMicros = kMostDays * text::kDayMicros;  // of an interval
+constexpr int64_t kMaxMonths = 120'000, kMaxDays = 3'660'000, kMaxMicros = kMaxDays * text::kDayMicros;  // of an interval
 
 template <class Number>
 std::string ShortestText(Number number) {
@@ -163,8 +163,7 @@ Misfit FitInterval(const Scalar& value, rowlog::Packer& out) {
                      : IsText(value)                      ? dialect::ParseInterval(value.text, -1)
                                                           : dialect::IntervalParts{.microseconds = value.integer};
   const auto within = [](int64_t part, int64_t most) { return part >= -most && part <= most; };
-  if (!parts || !within(parts->months, kMostMonths) || !within(parts->days, kMostDays) ||
-      !within(parts->microseconds, kMostMicros))
+  if (!parts || !within(parts->months, kMaxMonths) || !within(parts->days, kMaxDays) || !within(parts->microseconds, kMaxMicros))
     return "up to 10,000 years, as a text such as 1-2 3 4:05:06 or P1Y2M3DT4H";
   out.Text(std::to_string(parts->months) + " months " + std::to_string(parts->days) + " days " +
            std::to_string(parts->microseconds) + " microseconds");

@@ -9,7 +9,7 @@
 namespace tusk::sql::ingest {
 namespace {
 
-constexpr size_t kLongestLetter = 32 << 20;  // names of fields are not on the wire, and may be most of it
+constexpr size_t kMaxDeadLetterBytes = 32 << 20;  // names of fields are not on the wire, and may be most of it
 
 class JsonWalk {
  public:
@@ -109,7 +109,7 @@ class JsonSink final : public RowSink {
 
  private:
   std::string& Begin(const Column& column) {
-    if (text_.size() > kLongestLetter) text_ = "{", failed_ = true;
+    if (text_.size() > kMaxDeadLetterBytes) text_ = "{", failed_ = true;
     if (text_.back() != '{' && text_.back() != '[') text_ += ',';
     if (!column.name.empty()) text_ += QuoteJson(column.name) + ":";
     return text_;

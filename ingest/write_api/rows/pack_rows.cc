@@ -12,7 +12,7 @@
 namespace tusk::sql::ingest {
 namespace {
 
-constexpr size_t kMostRows = 1'000'000, kMostElements = 1'000'000;  // of a request; of a row, which the engine must hold whole
+constexpr size_t kMaxRows = 1'000'000, kMaxElements = 1'000'000;  // of a request; of a row, which the engine must hold whole
 
 class PackingSink final : public RowSink {
  public:
@@ -37,8 +37,8 @@ class PackingSink final : public RowSink {
   }
   void BeginList(const Column& column, size_t count) override {
     if (column.is_map) keys_.emplace_back();
-    if ((elements_ += count) > kMostElements)
-      Fail("The row has more than " + std::to_string(kMostElements) + " elements in " + column.path + " and its other arrays.");
+    if ((elements_ += count) > kMaxElements)
+      Fail("The row has more than " + std::to_string(kMaxElements) + " elements in " + column.path + " and its other arrays.");
     out_.Count(count);
   }
   void BeginStruct(const Column& column) override {
@@ -75,7 +75,7 @@ Result<PackedBatch> PackAll(RowSource& rows, const PackOptions& options, const R
   PackedBatch batch{.entries = "", .count = static_cast<int64_t>(rows.size())};
   rowlog::Packer out(options.expected_bytes);
   PackingSink sink(out, options.now_ms);
-  for (size_t row = 0; row < rows.size() && batch.errors.size() < kMostRowErrors; ++row) {
+  for (size_t row = 0; row < rows.size() && batch.errors.size() < kMaxRowErrors; ++row) {
     out.BeginEntry();
     const auto known = refused.find(row);
     known == refused.end() ? rows.Read(row, sink) : sink.Fail(known->second);
@@ -103,8 +103,8 @@ Result<PackedBatch> PackAll(RowSource& rows, const PackOptions& options, const R
 }  // namespace
 
 Result<PackedBatch> PackRows(RowSource& rows, const PackOptions& options) {
-  if (rows.size() > kMostRows)
-    return InvalidArgument("The request has more than " + std::to_string(kMostRows) + " rows; send fewer at a time.");
+  if (rows.size() > kMaxRows)
+    return InvalidArgument("The request has more than " + std::to_string(kMaxRows) + " rows; send fewer at a time.");
   TUSK_ASSIGN(PackedBatch batch, PackAll(rows, options, {}));
   if (!options.check) return batch;
   TUSK_ASSIGN(const RowErrors refused, options.check(batch.entries));

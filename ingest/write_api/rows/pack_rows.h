@@ -12,7 +12,7 @@
 namespace tusk::sql::ingest {
 
 inline constexpr size_t kMaxPackedBytes = 64 << 20;
-inline constexpr size_t kMostRowErrors = 10'000;  // keeps a reply below what clients take
+inline constexpr size_t kMaxRowErrors = 10'000;  // keeps a reply below what clients take
 
 using RowErrors = std::map<size_t, std::string>;  // by the number of the row
 

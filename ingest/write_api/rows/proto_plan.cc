@@ -19,7 +19,7 @@ using google::protobuf::DescriptorProto;
 using ProtoField = google::protobuf::FieldDescriptorProto;
 using Form = FieldPlan::Form;
 
-constexpr size_t kMaxDescriptorBytes = 1 << 20, kMostTypes = 10'000, kLongestName = 1024, kMostEnumValues = 1'000'000;
+constexpr size_t kMaxDescriptorBytes = 1 << 20, kMaxTypes = 10'000, kLongestName = 1024, kMaxEnumValues = 1'000'000;
 constexpr int kColumnNameOption = 454943157;  // for columns whose names are none of fields
 
 std::string ColumnNameOf(const ProtoField& field) {
@@ -84,7 +84,7 @@ std::string DefaultOnWire(const ProtoField& field, const FieldPlan& plan) {
 bool IsModest(const DescriptorProto& type, size_t path_bytes, size_t* types) {
   const auto is_short = [](const auto& named) { return named.name().size() <= kLongestName; };
   path_bytes += type.name().size() + 1;
-  return path_bytes <= kLongestName && (*types += 1 + type.enum_type_size()) <= kMostTypes &&
+  return path_bytes <= kLongestName && (*types += 1 + type.enum_type_size()) <= kMaxTypes &&
          std::ranges::all_of(type.field(),
                              [](const ProtoField& field) { return field.default_value().size() <= kLongestName; }) &&
          std::ranges::all_of(
@@ -163,7 +163,7 @@ class ProtoPlanner {
     if (plan.type != ProtoField::TYPE_MESSAGE) {
       if (!Takes(target, ScalarTypeOf(plan.type)) && plan.type != ProtoField::TYPE_STRING) return mismatch();
       if (names != nullptr) {
-        if ((enum_values_ += names->value_size()) > kMostEnumValues)
+        if ((enum_values_ += names->value_size()) > kMaxEnumValues)
           return InvalidArgument("The fields of the proto descriptor have too many values of enumerations; send texts.");
         for (const auto& value : names->value()) plan.enum_names.emplace(value.number(), value.name());
       }

@@ -82,7 +82,7 @@ void ProtoRows::Read(size_t row, RowSink& sink) {
   sink_ = &sink;
   pieces_.resize(1);
   slots_.clear();
-  TellFields(plan_, schema_.row, Raw(row));
+  EmitFields(plan_, schema_.row, Raw(row));
 }
 
 bool ProtoRows::Sort(const MessagePlan& plan, std::string_view message) {
@@ -120,23 +120,23 @@ bool ProtoRows::Sort(const MessagePlan& plan, std::string_view message) {
   return true;
 }
 
-void ProtoRows::TellFields(const MessagePlan& plan, const Column& owner, std::string_view message) {
+void ProtoRows::EmitFields(const MessagePlan& plan, const Column& owner, std::string_view message) {
   const size_t first_slot = slots_.size(), first_piece = pieces_.size();
   if (Sort(plan, message)) {
     for (size_t i = 0; i < plan.fields.size(); ++i)
-      TellField(plan.fields[i], owner.children[i], slots_[first_slot + i], &plan == &plan_ && defaults_[i]);
+      EmitField(plan.fields[i], owner.children[i], slots_[first_slot + i], &plan == &plan_ && defaults_[i]);
   }
   slots_.resize(first_slot);
   pieces_.resize(first_piece);
 }
 
-void ProtoRows::TellField(const FieldPlan& field, const Column& column, Slot slot, bool missing_means_default) {
+void ProtoRows::EmitField(const FieldPlan& field, const Column& column, Slot slot, bool missing_means_default) {
   if (field.form == FieldPlan::Form::kUnsent || (slot.values == 0 && missing_means_default && !column.default_sql.empty())) {
     sink_->Default(column);
   } else if (field.repeated) {
     sink_->BeginList(column, slot.values);
     for (uint32_t piece = slot.first; piece != 0; piece = pieces_[piece].next) {
-      for (ByteReader wire(pieces_[piece].wire); wire.left() > 0;) TellValue(field, column.children.front(), wire);
+      for (ByteReader wire(pieces_[piece].wire); wire.left() > 0;) EmitValue(field, column.children.front(), wire);
     }
     sink_->End(column);
   } else if (slot.values > 1 && field.type == WireField::TYPE_MESSAGE) {
@@ -145,25 +145,25 @@ void ProtoRows::TellField(const FieldPlan& field, const Column& column, Slot slo
     ByteWriter counted;
     counted.Text(merged);
     ByteReader wire(counted.view());
-    TellValue(field, column, wire);
+    EmitValue(field, column, wire);
   } else if (slot.values > 0 || field.default_value) {
     ByteReader wire(slot.values > 0 ? pieces_[slot.last].wire : *field.default_value);
-    TellValue(field, column, wire);
+    EmitValue(field, column, wire);
   } else {
     sink_->Null(column);
   }
 }
 
-void ProtoRows::TellValue(const FieldPlan& field, const Column& column, ByteReader& wire) {
+void ProtoRows::EmitValue(const FieldPlan& field, const Column& column, ByteReader& wire) {
   if (field.form == FieldPlan::Form::kPlain)
     return column.is_nested() ? ReadJsonText(column, wire.Text(), *sink_) : sink_->Value(column, ScalarOf(field, wire));
-  if (field.form != FieldPlan::Form::kStruct) return TellPlainMessage(field, column, wire.Text());
+  if (field.form != FieldPlan::Form::kStruct) return EmitPlainMessage(field, column, wire.Text());
   sink_->BeginStruct(column);
-  TellFields(field.message.front(), column, wire.Text());
+  EmitFields(field.message.front(), column, wire.Text());
   sink_->End(column);
 }
 
-void ProtoRows::TellPlainMessage(const FieldPlan& field, const Column& column, std::string_view message) {
+void ProtoRows::EmitPlainMessage(const FieldPlan& field, const Column& column, std::string_view message) {
   const MessagePlan& plan = field.message.front();
   const size_t first_slot = slots_.size(), first_piece = pieces_.size();
   const auto part = [&](size_t i) {

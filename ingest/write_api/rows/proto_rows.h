@@ -33,10 +33,10 @@ class ProtoRows final : public RowSource {
     size_t values = 0;
   };
   bool Sort(const MessagePlan& plan, std::string_view message);  // into new slots; false: the sink is told why not
-  void TellFields(const MessagePlan& plan, const Column& owner, std::string_view message);
-  void TellField(const FieldPlan& field, const Column& column, Slot slot, bool missing_means_default);
-  void TellValue(const FieldPlan& field, const Column& column, ByteReader& wire);
-  void TellPlainMessage(const FieldPlan& field, const Column& column, std::string_view message);
+  void EmitFields(const MessagePlan& plan, const Column& owner, std::string_view message);
+  void EmitField(const FieldPlan& field, const Column& column, Slot slot, bool missing_means_default);
+  void EmitValue(const FieldPlan& field, const Column& column, ByteReader& wire);
+  void EmitPlainMessage(const FieldPlan& field, const Column& column, std::string_view message);
 
   const Schema& schema_;
   const MessagePlan& plan_;

@@ -35,13 +35,13 @@ Status StopAtRecord(const LeftOutRecord& record, const std::string& reason, uint
                          "; submit a corrected program, or the same with a larger --skip-bad-records");
 }
 
-Status StopWithoutRecord(const Batch& batch, const Hunt& hunt) {
-  if (hunt.split.empty())
+Status StopWithoutRecord(const Batch& batch, const PoisonIsolation& isolation) {
+  if (isolation.split.empty())
     return InvalidArgument("the program fails each time in batch " + std::to_string(batch.number) +
-                           ", also without a record, so over a timer or a window that ends (" + hunt.reason +
+                           ", also without a record, so over a timer or a window that ends (" + isolation.reason +
                            "); submit a corrected program");
-  return InvalidArgument("the next record of the split " + hunt.split + " cannot be read, and so not be left out (" +
-                         hunt.reason + "); look at the source");
+  return InvalidArgument("the next record of the split " + isolation.split + " cannot be read, and so not be left out (" +
+                         isolation.reason + "); look at the source");
 }
 
 }  // namespace tusk::stream

@@ -5,7 +5,7 @@
 
 #include <string>
 
-#include "mapreduce/datastream/checkpoint/record_hunt.h"
+#include "mapreduce/datastream/checkpoint/poison_isolation.h"
 #include "mapreduce/datastream/output.h"
 
 namespace tusk::stream {
@@ -19,6 +19,6 @@ std::string BadRecordLine(const Batch& batch, const LeftOutRecord& record, const
 
 // kInvalidArgument: the program cannot go on with this input.
 Status StopAtRecord(const LeftOutRecord& record, const std::string& reason, uint64_t left_out_before);
-Status StopWithoutRecord(const Batch& batch, const Hunt& hunt);
+Status StopWithoutRecord(const Batch& batch, const PoisonIsolation& isolation);
 
 }  // namespace tusk::stream

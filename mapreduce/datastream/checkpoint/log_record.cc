@@ -57,11 +57,11 @@ void Encode(const LogCommit& commit, ByteWriter* out) {
   }
 }
 
-void Encode(const LogTry& one, ByteWriter* out) {
+void Encode(const LogAttempt& one, ByteWriter* out) {
   out->Number(static_cast<uint64_t>(RecordKind::kTry));
-  out->Number(one.running ? 1 : 0), out->Number(static_cast<uint64_t>(one.hunt.phase)), out->Number(one.hunt.failures);
-  out->Number(one.hunt.source), out->Number(one.hunt.records), out->Number(one.hunt.ahead);
-  out->Text(one.hunt.split), out->Text(one.hunt.reason);
+  out->Number(one.running ? 1 : 0), out->Number(static_cast<uint64_t>(one.isolation.phase)), out->Number(one.isolation.failures);
+  out->Number(one.isolation.source), out->Number(one.isolation.records), out->Number(one.isolation.ahead);
+  out->Text(one.isolation.split), out->Text(one.isolation.reason);
 }
 
 LogHead DecodeHead(ByteReader* in) {
@@ -112,16 +112,17 @@ LogCommit DecodeCommit(ByteReader* in) {
   return commit;
 }
 
-LogTry DecodeTry(ByteReader* in) {
-  LogTry one;
+LogAttempt DecodeAttempt(ByteReader* in) {
+  LogAttempt one;
   one.running = in->Number() != 0;
-  one.hunt.phase = static_cast<Hunt::Phase>(std::min(in->Number(), static_cast<uint64_t>(Hunt::Phase::kHopeless)));
-  one.hunt.failures = in->Number();
-  one.hunt.source = static_cast<uint32_t>(in->Number());
-  one.hunt.records = in->Number();
-  one.hunt.ahead = in->Number();
-  one.hunt.split = in->Text();
-  one.hunt.reason = in->Text();
+  one.isolation.phase =
+      static_cast<PoisonIsolation::Phase>(std::min(in->Number(), static_cast<uint64_t>(PoisonIsolation::Phase::kExhausted)));
+  one.isolation.failures = in->Number();
+  one.isolation.source = static_cast<uint32_t>(in->Number());
+  one.isolation.records = in->Number();
+  one.isolation.ahead = in->Number();
+  one.isolation.split = in->Text();
+  one.isolation.reason = in->Text();
   return one;
 }
 
@@ -159,7 +160,7 @@ bool LogReader::Next(LogRecord* record) {
   } else if (kind == static_cast<uint64_t>(RecordKind::kCommit)) {
     *record = DecodeCommit(&in);
   } else if (kind == static_cast<uint64_t>(RecordKind::kTry)) {
-    *record = DecodeTry(&in);
+    *record = DecodeAttempt(&in);
   }
   if (in.AtEnd() && kind <= static_cast<uint64_t>(RecordKind::kTry)) return true;
   status_ = Corruption("the progress log of the stream has a record of kind " + std::to_string(kind) +

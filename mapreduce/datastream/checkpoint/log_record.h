@@ -17,7 +17,7 @@
 
 #include "common/base/result.h"
 #include "mapreduce/datastream/checkpoint/operator_names.h"
-#include "mapreduce/datastream/checkpoint/record_hunt.h"
+#include "mapreduce/datastream/checkpoint/poison_isolation.h"
 #include "mapreduce/datastream/graph.h"
 
 namespace tusk::stream {
@@ -61,13 +61,16 @@ struct LogCommit {
 };
 
 // A driver that dies with the program leaves the last one running.
-struct LogTry {
-  Hunt hunt{};
+struct LogAttempt {
+  PoisonIsolation isolation{};
   bool running = false;
-  bool operator==(const LogTry&) const = default;
+  bool operator==(const LogAttempt&) const = default;
 };
 
-using LogRecord = std::variant<LogHead, LogCommit, LogTry>;
+// Programs written for earlier releases use this name.
+using LogTry = LogAttempt;
+
+using LogRecord = std::variant<LogHead, LogCommit, LogAttempt>;
 
 void AppendRecord(const LogRecord& record, std::string* out);
 

@@ -10,7 +10,7 @@ namespace tusk::stream {
 namespace {
 
 // How far around an operator one looks for what tells it from others that are alike.
-constexpr size_t kMostRounds = 8;
+constexpr size_t kMaxRounds = 8;
 
 bool HasState(const OperatorName& one) { return one.name != "steps" && one.name != "each"; }
 
@@ -23,9 +23,9 @@ size_t Mixed(size_t hash, size_t more) { return (hash ^ more) * 0x9e3779b97f4a7c
 enum class Around : uint8_t { kAll, kBehind, kBefore };
 
 // What each operator looks like: in round 0 itself, then with its neighbours, then with theirs. After the colour refinement of Weisfeiler and Leman (1968).
-class Looks {
+class OperatorSignatures {
  public:
-  Looks(const std::vector<OperatorName>& operators, Around around) : neighbours_(operators.size()) {
+  OperatorSignatures(const std::vector<OperatorName>& operators, Around around) : neighbours_(operators.size()) {
     std::map<uint32_t, size_t> places;
     for (size_t i = 0; i < operators.size(); ++i) places[operators[i].number] = i;
     for (size_t i = 0; i < operators.size(); ++i) {
@@ -38,7 +38,7 @@ class Looks {
     std::vector<size_t> looks;
     for (const OperatorName& one : operators) looks.push_back(std::hash<std::string>()(one.name + "\n" + one.type));
     rounds_.push_back(std::move(looks));
-    while (rounds_.size() < kMostRounds) rounds_.push_back(Next(rounds_.back()));
+    while (rounds_.size() < kMaxRounds) rounds_.push_back(Next(rounds_.back()));
   }
   size_t At(size_t round, size_t one) const { return rounds_[round][one]; }
 
@@ -88,10 +88,10 @@ class Matching {
   void Run() {
     // What is the same with all around it is certain; then less and less will do, as long as there is one on each side.
     for (const Around around : {Around::kAll, Around::kBehind, Around::kBefore}) {
-      const Looks before(before_, around), now(now_, around);
-      for (size_t round = kMostRounds; round-- > 1;) MatchAlike(before, now, round, 1);
+      const OperatorSignatures before(before_, around), now(now_, around);
+      for (size_t round = kMaxRounds; round-- > 1;) MatchAlike(before, now, round, 1);
     }
-    const Looks before(before_, Around::kAll), now(now_, Around::kAll);
+    const OperatorSignatures before(before_, Around::kAll), now(now_, Around::kAll);
     MatchAlike(before, now, 0, 1);
     // Several that nothing tells apart keep their order.
     MatchAlike(before, now, 0, before_.size());
@@ -107,7 +107,7 @@ class Matching {
   }
 
  private:
-  void MatchAlike(const Looks& looks_before, const Looks& looks_now, size_t round, size_t most) {
+  void MatchAlike(const OperatorSignatures& looks_before, const OperatorSignatures& looks_now, size_t round, size_t most) {
     std::map<size_t, std::pair<std::vector<size_t>, std::vector<size_t>>> alike;
     for (size_t i = 0; i < before_.size(); ++i) {
       if (!taken_[i]) alike[looks_before.At(round, i)].first.push_back(i);

@@ -8,7 +8,7 @@
 namespace tusk::stream {
 namespace {
 
-constexpr size_t kMostJoined = 1000;  // the DFS takes no more at a time
+constexpr size_t kMaxConcatFiles = 1000;  // the DFS takes no more at a time
 
 }  // namespace
 
@@ -64,13 +64,13 @@ Status OutputFiles::CloseFileOf(uint32_t node) {
   return OkStatus();
 }
 
-void OutputFiles::JoinSmall(const OutputPosition& position, uint64_t full, uint64_t settled) {
+void OutputFiles::CompactSmallFiles(const OutputPosition& position, uint64_t full, uint64_t settled) {
   std::vector<Ended>& ended = ended_[position.node];
   const auto is_over = [&](const Ended& one) { return one.number < position.file && one.batch <= settled; };
   uint64_t bytes = 0;
   size_t count = 0;
-  while (count < std::min(ended.size(), kMostJoined) && is_over(ended[count]) && bytes < full) bytes += ended[count++].length;
-  if (count == 0 || (bytes < full && count < kMostJoined)) return;
+  while (count < std::min(ended.size(), kMaxConcatFiles) && is_over(ended[count]) && bytes < full) bytes += ended[count++].length;
+  if (count == 0 || (bytes < full && count < kMaxConcatFiles)) return;
   std::vector<std::string> paths;
   for (size_t i = 0; i < count; ++i) paths.push_back(PathOf({position.node, 0, ended[i].number}));
   ended.erase(ended.begin(), ended.begin() + static_cast<ptrdiff_t>(count));

@@ -31,7 +31,7 @@ class OutputFiles {
   Status CloseFileOf(uint32_t node);  // nothing more comes into it
   // Small files that are closed become one when they have `full` bytes together, or are very many. Only those that no driver will write again: the output is
   // at a later file, and batches up to `settled` are never given again.
-  void JoinSmall(const OutputPosition& position, uint64_t full, uint64_t settled);
+  void CompactSmallFiles(const OutputPosition& position, uint64_t full, uint64_t settled);
 
  private:
   struct Ended {

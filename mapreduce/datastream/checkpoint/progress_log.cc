@@ -12,10 +12,12 @@
 namespace tusk::stream {
 namespace {
 
-constexpr uint32_t kMostExchanges = 1024;  // of a program
+constexpr uint32_t kMaxExchanges = 1024;  // of a program
 
 // What holds when its batch is committed: a record is left out once.
-LogTry Behind(const LogTry& one) { return {one.hunt.phase == Hunt::Phase::kLeaveOut ? Hunt{} : one.hunt, false}; }
+LogAttempt Behind(const LogAttempt& one) {
+  return {one.isolation.phase == PoisonIsolation::Phase::kSkipRecord ? PoisonIsolation{} : one.isolation, false};
+}
 
 }  // namespace
 
@@ -55,15 +57,15 @@ Result<std::unique_ptr<ProgressLog>> ProgressLog::Open(StreamFiles* files, std::
   for (const uint64_t number : numbers) TUSK_TRY(files->TakeOver(log->PathOf(number)).status());
   TUSK_TRY(log->Read(own));
   // Before the new program's names are written down.
-  const auto match = MatchOperators(log->stand_.operators, operators, log->head_.next_operator, lost);
+  const auto match = MatchOperators(log->recovered_.operators, operators, log->head_.next_operator, lost);
   if (!match.ok()) {
     static_cast<void>(files->Delete(log->PathOf(own)));
     return match.status();
   }
-  if (log->stand_.stream == 0) log->stand_.stream = SecureRandom64() | 1;
-  log->head_.stream = log->stand_.stream;
+  if (log->recovered_.stream == 0) log->recovered_.stream = SecureRandom64() | 1;
+  log->head_.stream = log->recovered_.stream;
   log->head_.number = own;
-  log->head_.starts = log->stand_.starts;
+  log->head_.starts = log->recovered_.starts;
   log->TakeProgram(operators, *match);
   if (log->head_.first_log == 0) log->head_.first_log = own;
   TUSK_TRY(log->Begin(numbers));
@@ -74,9 +76,9 @@ Result<std::unique_ptr<ProgressLog>> ProgressLog::Open(StreamFiles* files, std::
 // slowly.
 Status ProgressLog::Begin(const std::vector<uint64_t>& before) {
   TUSK_TRY(Write(head_));
-  if (stand_.last_try != LogTry{}) TUSK_TRY(Write(stand_.last_try));
+  if (recovered_.last_attempt != LogAttempt{}) TUSK_TRY(Write(recovered_.last_attempt));
   TUSK_TRY(file_->Sync());
-  logs_ = stand_.from.logs;
+  logs_ = recovered_.from.logs;
   for (const uint64_t number : before) {
     const std::string path = PathOf(number);
     if (std::find(logs_.begin(), logs_.end(), path) == logs_.end()) TUSK_TRY(files_.Delete(path));
@@ -90,54 +92,54 @@ void ProgressLog::TakeProgram(const std::vector<OperatorName>& operators, const 
   head_.operators = Renumbered(operators, numbers_);
   for (const OperatorName& one : head_.operators) head_.next_operator = std::max(head_.next_operator, one.number + 1);
   // What exchanges know, how far each task is, is told again in the first batch. That of another program would be taken for theirs.
-  if (!match.same_program) head_.first_exchange += kMostExchanges;
-  stand_.operators = head_.operators;
-  stand_.from.numbers = numbers_;
-  stand_.from.first_exchange = head_.first_exchange;
+  if (!match.same_program) head_.first_exchange += kMaxExchanges;
+  recovered_.operators = head_.operators;
+  recovered_.from.numbers = numbers_;
+  recovered_.from.first_exchange = head_.first_exchange;
 }
 
 Status ProgressLog::Read(uint64_t own) {
   TUSK_ASSIGN(const LogFiles all, FindLogFiles(&files_, folder_, own));
   head_ = all.head;
-  stand_.from = {head_.snapshot_batch, head_.snapshot_batch, head_.snapshots, {}, {}, head_.first_exchange};
-  stand_.positions = head_.positions;
-  stand_.operators = head_.operators;
-  stand_.stream = head_.stream;
-  stand_.clock = head_.clock;
-  stand_.starts = 0;
+  recovered_.from = {head_.snapshot_batch, head_.snapshot_batch, head_.snapshots, {}, {}, head_.first_exchange};
+  recovered_.positions = head_.positions;
+  recovered_.operators = head_.operators;
+  recovered_.stream = head_.stream;
+  recovered_.clock = head_.clock;
+  recovered_.starts = 0;
   for (const std::string& path : all.paths) {
-    const uint64_t batch_before = stand_.from.batch;
+    const uint64_t batch_before = recovered_.from.batch;
     const auto take = [&](LogRecord& record) {
-      if (const auto* head = std::get_if<LogHead>(&record)) stand_.starts = head->starts;
-      if (const auto* one = std::get_if<LogTry>(&record)) stand_.last_try = *one;
+      if (const auto* head = std::get_if<LogHead>(&record)) recovered_.starts = head->starts;
+      if (const auto* one = std::get_if<LogAttempt>(&record)) recovered_.last_attempt = *one;
       auto* const commit = std::get_if<LogCommit>(&record);
       return commit == nullptr ? OkStatus() : Follow(std::move(*commit), path);
     };
     TUSK_ASSIGN(const uint64_t bytes, ReadLog(&files_, path, take));
-    if (stand_.from.batch == batch_before) continue;
-    stand_.from.logs.push_back(path);
+    if (recovered_.from.batch == batch_before) continue;
+    recovered_.from.logs.push_back(path);
     bytes_ += bytes;
   }
-  ++stand_.starts;
-  try_ = stand_.last_try;
-  last_ = stand_.from.batch;
+  ++recovered_.starts;
+  attempt_ = recovered_.last_attempt;
+  last_ = recovered_.from.batch;
   return OkStatus();
 }
 
 Status ProgressLog::Follow(LogCommit commit, const std::string& path) {
-  if (commit.batch.number <= stand_.from.batch) return OkStatus();
-  if (commit.batch.number != stand_.from.batch + 1) {
+  if (commit.batch.number <= recovered_.from.batch) return OkStatus();
+  if (commit.batch.number != recovered_.from.batch + 1) {
     return Corruption("the progress log " + path + " goes on with batch " + std::to_string(commit.batch.number) +
-                      " behind batch " + std::to_string(stand_.from.batch) + "; a file of the log is missing");
+                      " behind batch " + std::to_string(recovered_.from.batch) + "; a file of the log is missing");
   }
-  stand_.from.batch = commit.batch.number;
-  stand_.clock = commit.batch.clock;
-  stand_.starts = 0;
-  stand_.last_try = Behind(stand_.last_try);
-  FollowOutputs(commit, &stand_.positions);
+  recovered_.from.batch = commit.batch.number;
+  recovered_.clock = commit.batch.clock;
+  recovered_.starts = 0;
+  recovered_.last_attempt = Behind(recovered_.last_attempt);
+  FollowOutputs(commit, &recovered_.positions);
   const uint64_t published = commit.published;
   commit.changes.clear();
-  std::vector<LogCommit>& open = stand_.unpublished;
+  std::vector<LogCommit>& open = recovered_.unpublished;
   open.push_back(std::move(commit));
   const auto arrived = [published](const LogCommit& one) { return one.batch.number <= published; };
   open.erase(open.begin(), std::partition_point(open.begin(), open.end(), arrived));
@@ -157,12 +159,12 @@ Status ProgressLog::Commit(const LogCommit& commit) {
   TUSK_TRY(Write(commit));
   TUSK_TRY(file_->Sync());
   last_ = commit.batch.number;
-  try_ = Behind(try_);
+  attempt_ = Behind(attempt_);
   return OkStatus();
 }
 
-Status ProgressLog::Note(const LogTry& one) {
-  try_ = one;
+Status ProgressLog::Note(const LogAttempt& one) {
+  attempt_ = one;
   TUSK_TRY(Write(one));
   return file_->Sync();
 }
@@ -189,9 +191,9 @@ Status ProgressLog::NextFile(LogHead head) {
 
 Status ProgressLog::BeginSnapshot() {
   // Snapshots that fail again and again leave a file each. Without a new one a restart only reads more.
-  constexpr size_t kMostFiles = 32;
+  constexpr size_t kMaxFiles = 32;
   bytes_before_snapshot_ = bytes_;
-  return logs_.size() > kMostFiles ? OkStatus() : NextFile(head_);
+  return logs_.size() > kMaxFiles ? OkStatus() : NextFile(head_);
 }
 
 Status ProgressLog::TurnSnapshot(uint64_t batch, Time clock, std::vector<std::string> snapshots,
@@ -213,7 +215,7 @@ Status ProgressLog::TurnSnapshot(uint64_t batch, Time clock, std::vector<std::st
   for (uint64_t number = oldest; number < head_.first_log; ++number) TUSK_TRY(files_.Delete(PathOf(number)));
   // Also those that a driver began and did not end. A later driver may have a newer one.
   TUSK_ASSIGN(const auto names, files_.Names(folder_ + "/state"));
-  for (const std::string& name : NeedlessSnapshots(names, batch, clock)) TUSK_TRY(files_.Delete(folder_ + "/state/" + name));
+  for (const std::string& name : ObsoleteSnapshots(names, batch, clock)) TUSK_TRY(files_.Delete(folder_ + "/state/" + name));
   return OkStatus();
 }
 

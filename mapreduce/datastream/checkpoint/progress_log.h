@@ -38,17 +38,20 @@ struct RestorePoint {
   uint32_t first_exchange = Graph::kFirstExchange;
 };
 
-// What a driver finds when it begins.
-struct LogStand {
+// What a driver recovers from the log when it starts.
+struct RecoveredLog {
   RestorePoint from{};
   uint64_t stream = 0;
   Time clock = 0;  // of the last batch
   uint64_t starts = 1;
-  LogTry last_try{};  // since the last commit, running; else what is to be tried next
+  LogAttempt last_attempt{};  // since the last commit, running; else what is to be tried next
   std::vector<OperatorName> operators{};
   std::vector<OutputPosition> positions{};  // behind the last commit
   std::vector<LogCommit> unpublished{};     // whose outputs may not have arrived
 };
+
+// Programs written for earlier releases use this name.
+using LogStand = RecoveredLog;
 
 class ProgressLog {
  public:
@@ -56,13 +59,13 @@ class ProgressLog {
                                                    const std::vector<OperatorName>& operators,
                                                    LostState lost = LostState::kRefused);
 
-  const LogStand& stand() const { return stand_; }
+  const RecoveredLog& recovered() const { return recovered_; }
   // Behind the last commit.
   RestorePoint point() const;
   Status Commit(const LogCommit& commit);
-  Status Note(const LogTry& one);
+  Status Note(const LogAttempt& one);
   // Whether the log is still this driver's: writes again what was noted last.
-  Status Check() { return Note(try_); }
+  Status Check() { return Note(attempt_); }
   Status Close() { return file_->Close(); }
   // Bytes and files behind the last snapshot: what a start has to read.
   uint64_t bytes() const { return bytes_; }
@@ -88,9 +91,9 @@ class ProgressLog {
   LogHead head_{};
   std::vector<std::string> logs_;  // with commits behind the snapshot; numbers may be missing between them
   std::vector<uint32_t> numbers_;  // of the program's operators
-  LogStand stand_{};
-  LogTry try_{};       // the last one that holds
-  uint64_t last_ = 0;  // committed
+  RecoveredLog recovered_{};
+  LogAttempt attempt_{};  // the last one that holds
+  uint64_t last_ = 0;     // committed
   uint64_t bytes_ = 0;
   uint64_t bytes_before_snapshot_ = 0;  // of these, when the last one began
 };

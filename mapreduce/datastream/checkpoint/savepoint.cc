@@ -137,7 +137,7 @@ Result<uint64_t> WriteSavepoint(StreamFiles* files, const std::string& stream_fo
   return batch;
 }
 
-Result<bool> GaveAllOut(StreamFiles* files, const std::string& stream_folder) {
+Result<bool> IsAllOutputDelivered(StreamFiles* files, const std::string& stream_folder) {
   TUSK_ASSIGN(const LogFiles log, FindLogFiles(files, stream_folder));
   TUSK_ASSIGN(const auto sink, FindPendingSink(files, stream_folder, log, UINT64_MAX));
   return !sink;
@@ -154,7 +154,7 @@ Status BeginFromSavepoint(StreamFiles* files, const std::string& path, const std
   const std::vector<uint64_t> numbers = LogNumbers(logs);
   copy.head.number = copy.head.first_log = numbers.empty() ? 1 : numbers.back() + 1;
   copy.head.starts = 0;
-  // Batches get numbers that others have had: receivers must not take them for those.
+  // Batches get numbers that others have had: sinks must not take them for those.
   copy.head.stream = SecureRandom64() | 1;
   // The savepoint may be deleted while the stream runs.
   const std::string state =

@@ -21,7 +21,7 @@ Result<uint64_t> WriteSavepoint(StreamFiles* files, const std::string& stream_fo
                                 const std::function<bool()>& wait = nullptr);
 
 // Returns whether the sinks have taken all that the stream has committed.
-Result<bool> GaveAllOut(StreamFiles* files, const std::string& stream_folder);
+Result<bool> IsAllOutputDelivered(StreamFiles* files, const std::string& stream_folder);
 
 // The stream in this folder, which does not run, goes on from there. What it had is gone.
 Status BeginFromSavepoint(StreamFiles* files, const std::string& path, const std::string& stream_folder,

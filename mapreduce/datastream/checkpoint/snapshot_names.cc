@@ -49,7 +49,7 @@ std::string HoldName(uint64_t batch, Time clock, uint64_t number) {
 
 bool IsSnapshotName(const std::string& name) { return ParseSnapshotName(name).has_value(); }
 
-std::vector<std::string> NeedlessSnapshots(const std::vector<std::string>& names, uint64_t batch, Time clock) {
+std::vector<std::string> ObsoleteSnapshots(const std::vector<std::string>& names, uint64_t batch, Time clock) {
   const auto holds = [clock](const SnapshotName& name) { return name.is_hold && name.clock > clock - kLongestHold; };
   std::set<uint64_t> held;
   for (const std::string& text : names) {

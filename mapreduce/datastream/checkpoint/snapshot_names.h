@@ -18,7 +18,7 @@ namespace tusk::stream {
 std::string HoldName(uint64_t batch, Time clock, uint64_t number);
 
 // Those that nobody needs when the snapshots of `batch` are complete.
-std::vector<std::string> NeedlessSnapshots(const std::vector<std::string>& names, uint64_t batch, Time clock);
+std::vector<std::string> ObsoleteSnapshots(const std::vector<std::string>& names, uint64_t batch, Time clock);
 
 // Whether a stream gives this name to a snapshot or a hold. Files with other names are never deleted.
 bool IsSnapshotName(const std::string& name);

@@ -148,7 +148,7 @@ int Again(Streams& streams, const StreamFlags& flags) {
 int AskWhyStuck(Streams& streams, const StreamFlags& flags) {
   const auto facts = streams.Look(flags.name);
   if (!facts.ok()) return cli::Fail(kStreamProgram, facts.status());
-  const stream::Hindrance why = streams.WhyStuck(*facts);
+  const stream::StallCause why = streams.WhyStuck(*facts);
   std::printf("%s\n", flags.json ? stream::ToJson(why).c_str() : why.sentence.c_str());
   return cli::kExitOk;
 }

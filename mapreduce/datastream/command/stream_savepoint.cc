@@ -37,7 +37,7 @@ Result<SavedState> SaveState(Streams& streams, const StreamFacts& facts, const s
                               " was not stopped behind a batch, and may have output to give; submit it again, and save it then");
   stream::DfsStreamFiles files(streams.shared_files());
   if (!facts.runs()) {
-    TUSK_ASSIGN(const bool all, stream::GaveAllOut(&files, facts.folder));
+    TUSK_ASSIGN(const bool all, stream::IsAllOutputDelivered(&files, facts.folder));
     if (!all)
       return FailedPrecondition("the stream " + facts.name +
                                 " was stopped while one of its outputs took nothing, and has records for it; submit it again "

@@ -93,14 +93,14 @@ std::string Streams::LastFailure(const std::string& job) {
   return message;
 }
 
-stream::Hindrance Streams::WhyStuck(const StreamFacts& facts) {
-  using stream::Hindrance;
+stream::StallCause Streams::WhyStuck(const StreamFacts& facts) {
+  using stream::StallCause;
   if (!facts.runs()) {
-    return {Hindrance::Kind::kRestarts,
+    return {StallCause::Kind::kRestarts,
             "the stream does not run (" + facts.state + ")" + (facts.failure.empty() ? "" : ": " + facts.failure)};
   }
-  Hindrance why = facts.status ? stream::WhyStuck(*facts.status) : Hindrance{Hindrance::Kind::kRestarts};
-  const std::string last = why.kind == Hindrance::Kind::kRestarts ? LastFailure(facts.job) : "";
+  StallCause why = facts.status ? stream::WhyStuck(*facts.status) : StallCause{StallCause::Kind::kRestarts};
+  const std::string last = why.kind == StallCause::Kind::kRestarts ? LastFailure(facts.job) : "";
   if (!facts.status) {
     why.sentence =
         "the driver of the stream does not answer: " + (last.empty() ? "it is just starting, or waits for a slot" : last);

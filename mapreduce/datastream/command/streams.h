@@ -49,7 +49,7 @@ class Streams {
   // What ended the last attempt that failed; empty: none has.
   std::string LastFailure(const std::string& job);
   // What holds it up, from its driver or, where that does not answer, from the ends of its attempts.
-  stream::Hindrance WhyStuck(const StreamFacts& facts);
+  stream::StallCause WhyStuck(const StreamFacts& facts);
 
  private:
   Streams(std::shared_ptr<dfs::FileSystem> files, std::unique_ptr<JobClient> jobs, std::chrono::milliseconds patience)

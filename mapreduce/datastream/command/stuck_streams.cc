@@ -30,7 +30,7 @@ Result<std::vector<StuckStream>> FindStuckStreams(const config::Config& config, 
     const auto facts = streams.Look(folder);
     if (!facts.ok()) stuck.push_back({name, facts.status().message(), false});
     if (!facts.ok() || !facts->runs()) continue;
-    const stream::Hindrance why = streams.WhyStuck(*facts);
+    const stream::StallCause why = streams.WhyStuck(*facts);
     if (why.stuck()) stuck.push_back({name, why.sentence});
   }
   return stuck;

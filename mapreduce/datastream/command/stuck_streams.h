@@ -13,8 +13,8 @@
 namespace tusk::mr {
 
 struct StuckStream {
-  std::string name;       // as `tusk stream` takes it: the name of one of the caller's streams, or else the folder
-  std::string hindrance;  // if `checked` is false, the reason why the stream could not be examined
+  std::string name;         // as `tusk stream` takes it: the name of one of the caller's streams, or else the folder
+  std::string stall_cause;  // if `checked` is false, the reason why the stream could not be examined
   bool checked = true;
 };
 

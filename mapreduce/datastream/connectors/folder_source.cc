@@ -6,7 +6,7 @@
 #include <functional>
 
 #include "common/base/try.h"
-#include "mapreduce/datastream/connectors/line_cutter.h"
+#include "mapreduce/datastream/connectors/line_splitter.h"
 
 namespace tusk::stream {
 namespace {
@@ -91,7 +91,7 @@ class FileLines final : public SplitReader<std::string_view> {
   uint64_t position_, read_;  // lines given; bytes fetched
   const bool follow_;
   std::unique_ptr<dfs::InputStream> in_;
-  LineCutter lines_;
+  LineSplitter lines_;
   std::chrono::milliseconds wait_ = kFirstLook;
   SteadyClock::time_point look_at_{};
 };

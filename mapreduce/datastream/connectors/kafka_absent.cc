@@ -24,7 +24,7 @@ std::shared_ptr<Source<KafkaRecord>> RecordsOf(Environment& env, KafkaTopics) {
 }
 
 KafkaTopicOutput KafkaTopic(std::string, std::string, KafkaProperties) {
-  const auto make = [](const OutputSpec&, const std::string&) -> Result<std::unique_ptr<Receiving>> { return Absent(); };
+  const auto make = [](const OutputSpec&, const std::string&) -> Result<std::unique_ptr<ExternalSink>> { return Absent(); };
   return {{"kafka", {}, true, make}};
 }
 

@@ -31,7 +31,7 @@ bool Decode(std::string_view bytes, StoredKafkaMessage* message);
 
 // What librdkafka's documentation asks for behind an error of a transaction.
 enum class KafkaStep : uint8_t { kCallAgain, kAbort, kNewProducer };
-constexpr KafkaStep StepBehind(bool fatal, bool requires_abort, bool retriable) {
+constexpr KafkaStep StepAfterError(bool fatal, bool requires_abort, bool retriable) {
   if (fatal) return KafkaStep::kNewProducer;
   if (requires_abort) return KafkaStep::kAbort;
   return retriable ? KafkaStep::kCallAgain : KafkaStep::kNewProducer;

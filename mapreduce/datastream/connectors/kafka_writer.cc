@@ -174,8 +174,8 @@ Status KafkaWriter::Call(const std::string& what, const std::function<rd_kafka_e
       why = IoError("the brokers at " + servers_ + " do not answer");
     if (why.code() == Code::kNotFound) why = NotFound("there is no such topic; create it");
     const KafkaStep step =
-        StepBehind(rd_kafka_error_is_fatal(error.get()) != 0, rd_kafka_error_txn_requires_abort(error.get()) != 0,
-                   rd_kafka_error_is_retriable(error.get()) != 0);
+        StepAfterError(rd_kafka_error_is_fatal(error.get()) != 0, rd_kafka_error_txn_requires_abort(error.get()) != 0,
+                       rd_kafka_error_is_retriable(error.get()) != 0);
     if (step == KafkaStep::kCallAgain && !GivesUp()) {
       Tell(why);
       std::this_thread::sleep_for(kPause);

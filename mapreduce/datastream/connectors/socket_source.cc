@@ -4,7 +4,7 @@
 
 #include "common/base/try.h"
 #include "common/net/socket.h"
-#include "mapreduce/datastream/connectors/line_cutter.h"
+#include "mapreduce/datastream/connectors/line_splitter.h"
 
 namespace tusk::stream {
 namespace {
@@ -42,7 +42,7 @@ class SocketLines final : public SplitReader<std::string_view> {
  private:
   net::Socket socket_;
   const std::string server_;
-  LineCutter lines_;
+  LineSplitter lines_;
 };
 
 }  // namespace

@@ -23,7 +23,7 @@ Result<std::unique_ptr<ClusterGroup>> ClusterGroup::Make(MemberOptions options, 
   group->generation_ = SecureRandom64() >> 16 << 8;
   if (group->tasks_ == 1) return group;
   TUSK_ASSIGN(group->listener_, net::Listener::Listen({group->host_, 0}));
-  group->caller_ = std::thread([all = group.get()] { all->TakeCalls(); });
+  group->caller_ = std::thread([all = group.get()] { all->AcceptConnections(); });
   return group;
 }
 
@@ -32,7 +32,7 @@ ClusterGroup::~ClusterGroup() {
   if (caller_.joinable()) caller_.join();
 }
 
-void ClusterGroup::TakeCalls() {
+void ClusterGroup::AcceptConnections() {
   while (true) {
     auto socket = listener_.Accept();
     if (socket.status().code() == Code::kCancelled) return;
@@ -62,7 +62,7 @@ Status ClusterGroup::AwaitOthers() {
 
 void ClusterGroup::Lose(uint32_t task) { others_.erase(task); }
 
-Status ClusterGroup::TellAll(uint8_t kind, const std::string& payload) {
+Status ClusterGroup::Broadcast(uint8_t kind, const std::string& payload) {
   Status status;
   for (uint32_t task = 1; task < tasks_ && status.ok(); ++task) {
     const auto other = others_.find(task);
@@ -74,15 +74,15 @@ Status ClusterGroup::TellAll(uint8_t kind, const std::string& payload) {
   return status;
 }
 
-Status ClusterGroup::HearAll(Status own) {
+Status ClusterGroup::ReceiveAllStatuses(Status own) {
   for (uint32_t task = 1; task < tasks_; ++task) {
-    const Status heard = HearStatus(task);
+    const Status heard = ReceiveStatus(task);
     if (own.ok() || own.code() == Code::kUnavailable) own = heard.ok() ? own : heard;
   }
   return own;
 }
 
-Status ClusterGroup::HearStatus(uint32_t task) {
+Status ClusterGroup::ReceiveStatus(uint32_t task) {
   const auto other = others_.find(task);
   if (other == others_.end()) return Unavailable("task " + std::to_string(task) + " of the stream is gone");
   const auto frame = ReceiveFrame(other->second.socket);
@@ -93,12 +93,12 @@ Status ClusterGroup::HearStatus(uint32_t task) {
 }
 
 Status ClusterGroup::RestoreOnce(const RestorePoint& from) {
-  TUSK_TRY(TellAll(link::kRestore, link::Encode(from)));
-  TUSK_TRY(HearAll(own_->Restore(from)));
+  TUSK_TRY(Broadcast(link::kRestore, link::Encode(from)));
+  TUSK_TRY(ReceiveAllStatuses(own_->Restore(from)));
   link::Join join{++generation_, {own_->endpoint()}};
   for (const auto& [task, other] : others_) join.addresses.push_back(other.address);
-  TUSK_TRY(TellAll(link::kJoin, link::Encode(join)));
-  return HearAll(own_->Join(join.generation, join.addresses));
+  TUSK_TRY(Broadcast(link::kJoin, link::Encode(join)));
+  return ReceiveAllStatuses(own_->Join(join.generation, join.addresses));
 }
 
 Status ClusterGroup::Restore(const RestorePoint& from) {
@@ -112,9 +112,9 @@ Status ClusterGroup::Restore(const RestorePoint& from) {
 
 Result<GroupResult> ClusterGroup::Run(const Batch& batch, const ReadLimits& limits) {
   const auto left = std::chrono::duration_cast<std::chrono::milliseconds>(limits.until - std::chrono::steady_clock::now());
-  TUSK_TRY(
-      TellAll(link::kRun, link::Encode(link::Run{batch, limits.records, static_cast<uint64_t>(std::max<int64_t>(0, left.count())),
-                                                 limits.report, limits.only})));
+  TUSK_TRY(Broadcast(link::kRun,
+                     link::Encode(link::Run{batch, limits.records, static_cast<uint64_t>(std::max<int64_t>(0, left.count())),
+                                            limits.report, limits.only})));
   auto own = own_->Run(batch, limits);
   Status status = own.status();
   std::vector<MemberResult> results;
@@ -157,8 +157,8 @@ Result<GroupResult> ClusterGroup::Run(const Batch& batch, const ReadLimits& limi
 Status ClusterGroup::BeginSnapshot(const std::string& path) {
   snapshots_.clear();
   snapshot_failed_ = false;
-  TUSK_TRY(TellAll(link::kSnapshot, path));
-  return HearAll(own_->BeginSnapshot(path + "-0"));
+  TUSK_TRY(Broadcast(link::kSnapshot, path));
+  return ReceiveAllStatuses(own_->BeginSnapshot(path + "-0"));
 }
 
 Result<std::vector<std::string>> ClusterGroup::EndedSnapshot() {
@@ -167,6 +167,6 @@ Result<std::vector<std::string>> ClusterGroup::EndedSnapshot() {
   return std::exchange(snapshots_, {});
 }
 
-void ClusterGroup::End() { static_cast<void>(TellAll(link::kEnd, "")); }
+void ClusterGroup::End() { static_cast<void>(Broadcast(link::kEnd, "")); }
 
 }  // namespace tusk::stream

@@ -40,11 +40,11 @@ class ClusterGroup final : public TaskGroup {
   };
   ClusterGroup(uint32_t tasks, std::string host, std::function<bool()> give_up)
       : tasks_(tasks), host_(std::move(host)), give_up_(std::move(give_up)) {}
-  void TakeCalls();
+  void AcceptConnections();
   Status AwaitOthers();
-  Status TellAll(uint8_t kind, const std::string& payload);
-  Status HearStatus(uint32_t task);
-  Status HearAll(Status own);  // what went wrong, if anything did
+  Status Broadcast(uint8_t kind, const std::string& payload);
+  Status ReceiveStatus(uint32_t task);
+  Status ReceiveAllStatuses(Status own);  // what went wrong, if anything did
   Status RestoreOnce(const RestorePoint& from);
   void Lose(uint32_t task);
 

@@ -15,7 +15,7 @@ namespace tusk::stream {
 namespace {
 
 constexpr size_t kHeadBytes = 5;
-constexpr uint32_t kMostBytes = 1u << 30;
+constexpr uint32_t kMaxBytes = 1u << 30;
 
 }  // namespace
 
@@ -35,7 +35,7 @@ Status WatchPeer(const net::Socket& socket) {
 }
 
 Status SendFrame(net::Socket& socket, uint8_t kind, std::string_view payload) {
-  if (payload.size() > kMostBytes)
+  if (payload.size() > kMaxBytes)
     return ResourceExhausted("a batch has more than 1 GiB for one task; give the stream more tasks, or shorter batches");
   std::array<char, kHeadBytes> head;
   const auto length = static_cast<uint32_t>(payload.size());
@@ -50,7 +50,7 @@ Result<Frame> ReceiveFrame(net::Socket& socket) {
   TUSK_TRY(socket.ReadFully(std::as_writable_bytes(std::span(head))));
   uint32_t length = 0;
   std::memcpy(&length, head.data(), sizeof length);
-  if (length > kMostBytes)
+  if (length > kMaxBytes)
     return Corruption("a message between two tasks of a stream says that it has " + std::to_string(length) + " bytes");
   Frame frame{static_cast<uint8_t>(head[4]), std::string(length, '\0')};
   TUSK_TRY(socket.ReadFully(std::as_writable_bytes(std::span(frame.payload))));

@@ -22,7 +22,7 @@ Result<net::Socket> Call(const Member& member, uint32_t task, const net::Endpoin
 
 Status Answer(net::Socket& socket, const Status& status) { return SendFrame(socket, link::kStatus, link::Encode(status)); }
 
-Status Obey(const Frame& frame, uint32_t task, Member* member, net::Socket* driver) {
+Status ExecuteCommand(const Frame& frame, uint32_t task, Member* member, net::Socket* driver) {
   const Status strange = Corruption("the driver of the stream speaks another language");
   if (frame.kind == link::kRestore) {
     RestorePoint from;
@@ -52,7 +52,7 @@ Status RunWorker(MemberOptions options, const std::function<Result<net::Endpoint
     while (driver.ok() && !killed()) {
       const auto frame = ReceiveFrame(*driver);
       if (frame.ok() && frame->kind == link::kEnd) return OkStatus();
-      if (!frame.ok() || !Obey(*frame, task, member.get(), &*driver).ok()) break;
+      if (!frame.ok() || !ExecuteCommand(*frame, task, member.get(), &*driver).ok()) break;
     }
     member->DropState();
     std::this_thread::sleep_for(kCallAgain);

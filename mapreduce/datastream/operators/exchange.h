@@ -15,7 +15,7 @@
 
 #include "mapreduce/datastream/graph.h"
 #include "mapreduce/datastream/keys.h"
-#include "mapreduce/datastream/operators/mark_merger.h"
+#include "mapreduce/datastream/operators/watermark_merger.h"
 #include "mapreduce/datastream/value_bytes.h"
 
 namespace tusk::stream {
@@ -116,7 +116,7 @@ class TypedInlet final : public Inlet {
     }
     return true;
   }
-  MarkMerger merger_;
+  WatermarkMerger merger_;
 };
 
 }  // namespace tusk::stream

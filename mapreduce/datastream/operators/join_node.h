@@ -8,8 +8,8 @@
 
 #include "mapreduce/datastream/graph.h"
 #include "mapreduce/datastream/operators/keyed_state.h"
-#include "mapreduce/datastream/operators/mark_merger.h"
-#include "mapreduce/datastream/operators/window_pieces.h"
+#include "mapreduce/datastream/operators/watermark_merger.h"
+#include "mapreduce/datastream/operators/window_slices.h"
 
 namespace tusk::stream {
 
@@ -40,21 +40,21 @@ class WindowJoinNode final : public Node {
   using Accumulator = typename BothSides<L, R>::Accumulator;
 
   WindowJoinNode(KeyOfL left_key, KeyOfR right_key, WindowShape shape, F f)
-      : left_(this, std::move(left_key)), right_(this, std::move(right_key)), f_(std::move(f)), merger_(2), pieces_(shape, {}) {}
+      : left_(this, std::move(left_key)), right_(this, std::move(right_key)), f_(std::move(f)), merger_(2), slices_(shape, {}) {}
   Emitter<Output> out;
   Emitter<L> late_left;
   Emitter<R> late_right;
   Receiver<L>* left() { return &left_; }
   Receiver<R>* right() { return &right_; }
 
-  void SaveChanges(StateChanges* changes) override { merger_.Save(changes), pieces_.SaveChanges(true, changes); }
-  void ChangeAll() override { merger_.ChangeAll(), pieces_.ChangeAll(); }
+  void SaveChanges(StateChanges* changes) override { merger_.Save(changes), slices_.SaveChanges(true, changes); }
+  void ChangeAll() override { merger_.ChangeAll(), slices_.ChangeAll(); }
   bool Load(const StateEntry& entry) override {
-    // The watermark of the pieces is the merged one.
-    if (entry.group != kAllTasks) return pieces_.Load(entry);
-    return entry.key.empty() ? merger_.Load(entry) : pieces_.Load(entry);
+    // The watermark of the slices is the merged one.
+    if (entry.group != kAllTasks) return slices_.Load(entry);
+    return entry.key.empty() ? merger_.Load(entry) : slices_.Load(entry);
   }
-  void EndLoad() override { pieces_.EndLoad(); }
+  void EndLoad() override { slices_.EndLoad(); }
 
  private:
   template <class T, class KeyOf, std::vector<T> Accumulator::*kSide, size_t kInput>
@@ -64,7 +64,7 @@ class WindowJoinNode final : public Node {
     KeyOf key_of;
     void Take(const T& value, Time time) override {
       const auto add = [&](Accumulator& sides) { (sides.*kSide).push_back(value); };
-      if (node->pieces_.Take(key_of(value), time, add, node->Give())) return;
+      if (node->slices_.Take(key_of(value), time, add, node->Give())) return;
       if constexpr (kInput == 0) {
         node->late_left(value, time);
       } else {
@@ -74,7 +74,7 @@ class WindowJoinNode final : public Node {
     void Advance(Mark mark) override {
       const auto merged = node->merger_.Take(kInput, mark);
       if (!merged) return;
-      node->pieces_.Advance(merged->watermark, node->Give());
+      node->slices_.Advance(merged->watermark, node->Give());
       node->out.Advance(*merged);
       node->late_left.Advance(*merged);
       node->late_right.Advance(*merged);
@@ -91,8 +91,8 @@ class WindowJoinNode final : public Node {
   Port<L, KeyOfL, &Accumulator::left, 0> left_;
   Port<R, KeyOfR, &Accumulator::right, 1> right_;
   const F f_;
-  MarkMerger merger_;
-  WindowPieces<K, BothSides<L, R>> pieces_;
+  WatermarkMerger merger_;
+  WindowSlices<K, BothSides<L, R>> slices_;
 };
 
 // For each pair with right.time - left.time from `lower` to `upper`, both included: f(left, right), at the later time of the two. A function for

@@ -39,7 +39,7 @@ class KeyedCells<Key, std::tuple<State&...>> {
   // What has expired goes, a bounded part of it in each batch: as much as the batch had to do, and a little more.
   void Sweep() {
     uint32_t place = 0;
-    uint64_t left = kLeastSwept + 2 * std::exchange(turns_, 0);
+    uint64_t left = kMinSwept + 2 * std::exchange(turns_, 0);
     ReturnEnded(ColdState::By::kClock, times_.clock, left);
     ReturnEnded(ColdState::By::kEvents, times_.watermark, left);
     for (; left > 0; --left) {
@@ -167,7 +167,7 @@ class KeyedCells<Key, std::tuple<State&...>> {
     return head.size();
   }
 
-  static constexpr uint64_t kLeastSwept = 1000;  // keys in a batch
+  static constexpr uint64_t kMinSwept = 1000;  // keys in a batch
 
   const Node& node_;
   std::tuple<State&...> states_;

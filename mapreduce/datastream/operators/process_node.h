@@ -2,7 +2,7 @@
 //
 //   struct Logins {
 //     using Output = Alert;
-//     using Sides = std::tuple<Rejected>;                      // optional: further outputs, by type
+//     using Sides = std::tuple<Rejected>;                      // optional: side outputs, by type
 //     ValueState<uint64_t> failures;                           // keyed_state.h
 //     template <class Self> static auto States(Self& self) { return std::tie(self.failures); }   // optional, as they are
 //     void Process(const Event& event, auto& context);         // one for each type of input
@@ -21,8 +21,8 @@
 #include "mapreduce/datastream/graph.h"
 #include "mapreduce/datastream/operators/keyed_cells.h"
 #include "mapreduce/datastream/operators/keyed_state.h"
-#include "mapreduce/datastream/operators/mark_merger.h"
 #include "mapreduce/datastream/operators/timers.h"
+#include "mapreduce/datastream/operators/watermark_merger.h"
 
 namespace tusk::stream {
 
@@ -193,7 +193,7 @@ class ProcessNode final : public Node {
 
   const Graph& graph_;
   P function_;
-  MarkMerger merger_;
+  WatermarkMerger merger_;
   std::tuple<Port<Inputs>...> ports_;
   Time time_ = 0;
   StateTimes times_;

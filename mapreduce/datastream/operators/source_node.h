@@ -1,6 +1,6 @@
 // Reads the splits of a source that are this task's, each in its turn.
 //
-// State: as own_splits.h.
+// State: as assigned_splits.h.
 // Thread: the task's.
 #pragma once
 
@@ -13,7 +13,7 @@
 #include <utility>
 
 #include "common/base/try.h"
-#include "mapreduce/datastream/operators/own_splits.h"
+#include "mapreduce/datastream/operators/assigned_splits.h"
 #include "mapreduce/datastream/source.h"
 #include "mapreduce/datastream/task_report.h"
 #include "mapreduce/datastream/value_bytes.h"
@@ -68,7 +68,7 @@ class SourceNode final : public AnySource, private Receiver<T> {
 
  private:
   static constexpr auto kWithoutEnd = std::chrono::steady_clock::time_point::max();
-  static constexpr uint64_t kMostRecords = 256;  // between two looks at the watch
+  static constexpr uint64_t kMaxRecords = 256;  // between two looks at the watch
 
   // What an earlier run of the batch had: the same records, and then what it judged of the split.
   Result<uint64_t> ReadAgain(const BatchInput& input) {
@@ -80,10 +80,10 @@ class SourceNode final : public AnySource, private Receiver<T> {
       TUSK_ASSIGN(const uint64_t read, ReadSplitAgain(name, split, then->second));
       records += read;
     }
-    splits_.ForgetIf([&](const std::string& name, const OwnSplit&) { return input.forgotten.contains({number(), name}); });
+    splits_.ForgetIf([&](const std::string& name, const AssignedSplit&) { return input.forgotten.contains({number(), name}); });
     return records;
   }
-  Result<uint64_t> ReadSplitAgain(const std::string& name, OwnSplit& split, const SplitState& then) {
+  Result<uint64_t> ReadSplitAgain(const std::string& name, AssignedSplit& split, const SplitState& then) {
     uint64_t read = 0;
     present_ = &split;
     if (!then.begin.empty()) split.position = split.begin = then.begin;
@@ -99,7 +99,7 @@ class SourceNode final : public AnySource, private Receiver<T> {
     return read;
   }
 
-  Result<SplitReader<T>*> Open(const std::string& name, OwnSplit& split) {
+  Result<SplitReader<T>*> Open(const std::string& name, AssignedSplit& split) {
     if (!split.reader) {
       graph_.new_source = split.begins;
       TUSK_ASSIGN(split.reader, source_->Open(name, split.position));
@@ -108,7 +108,7 @@ class SourceNode final : public AnySource, private Receiver<T> {
     return static_cast<SplitReader<T>*>(split.reader.get());
   }
   // The next record, without the program.
-  Result<uint64_t> LeaveOut(const std::string& name, OwnSplit& split) {
+  Result<uint64_t> LeaveOut(const std::string& name, AssignedSplit& split) {
     TUSK_ASSIGN(SplitReader<T>* const reader, Open(name, split));
     RecordKeeper keeper(this);
     const std::string position = reader->position();
@@ -133,7 +133,7 @@ class SourceNode final : public AnySource, private Receiver<T> {
     void Advance(Mark mark) override { node.Advance(mark); }
   };
 
-  Result<uint64_t> ReadSplit(const std::string& name, OwnSplit& split, uint64_t records,
+  Result<uint64_t> ReadSplit(const std::string& name, AssignedSplit& split, uint64_t records,
                              std::chrono::steady_clock::time_point until, Receiver<T>& to) {
     TUSK_ASSIGN(SplitReader<T>* const reader, Open(name, split));
     present_ = &split;
@@ -144,11 +144,11 @@ class SourceNode final : public AnySource, private Receiver<T> {
     while (end == ReadEnd::kMore && split.records - before < records) {
       TUSK_ASSIGN(end, reader->Read(std::min(records - (split.records - before), slice), graph_.batch.clock, to));
       if (std::chrono::steady_clock::now() >= until) break;
-      slice = std::min(slice * 2, kMostRecords);
+      slice = std::min(slice * 2, kMaxRecords);
     }
     const uint64_t read = split.records - before;
     waiting_ = waiting_ && end != ReadEnd::kMore;
-    splits_.Judge(&split, end, read);
+    splits_.UpdateSplitState(&split, end, read);
     return read;
   }
 
@@ -160,8 +160,8 @@ class SourceNode final : public AnySource, private Receiver<T> {
 
   Graph& graph_;
   const std::shared_ptr<Source<T>> source_;
-  OwnSplits splits_;
-  OwnSplit* present_ = nullptr;
+  AssignedSplits splits_;
+  AssignedSplit* present_ = nullptr;
   std::optional<LeftOutRecord> left_out_;
   bool waiting_ = false, told_ = false;
 };

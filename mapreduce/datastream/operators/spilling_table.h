@@ -48,7 +48,7 @@ class SpillingTable : public KeyTable<K, V> {
     cold_ = cold;
     node_ = node;
     const uint64_t goal = bytes_ - std::min(bytes, bytes_);
-    for (uint64_t looks = kLeastLooks + kLooksForEach * bytes / kPlaceBytes; looks > 0 && bytes_ > goal; --looks) {
+    for (uint64_t looks = kMinLooks + kLooksForEach * bytes / kPlaceBytes; looks > 0 && bytes_ > goal; --looks) {
       if (++hand_ >= this->places()) hand_ = 0;
       Entry& entry = (*this)[hand_];
       if (!entry.lives || std::exchange(entry.warm, false)) continue;
@@ -64,7 +64,7 @@ class SpillingTable : public KeyTable<K, V> {
  private:
   using Entry = typename KeyTable<K, V>::Entry;
   static constexpr size_t kPlaceBytes = sizeof(Entry) + 2 * sizeof(uint32_t);  // with its part of the index
-  static constexpr uint64_t kLeastLooks = 10'000, kLooksForEach = 16;
+  static constexpr uint64_t kMinLooks = 10'000, kLooksForEach = 16;
 
   ColdState* cold_ = nullptr;  // since the first key went there
   uint32_t node_ = 0, hand_ = 0;

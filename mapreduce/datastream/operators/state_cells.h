@@ -54,7 +54,7 @@ struct ValueCell {
 
 template <class T>
 struct ListCell {
-  static constexpr uint64_t kMostElements = 1u << 28;
+  static constexpr uint64_t kMaxElements = 1u << 28;
   std::deque<T> values;
   uint64_t first = 0;                   // the number of the first one; numbers never come again while the list has elements
   uint64_t saved = 0, saved_first = 0;  // up to where, and from where on, the elements are stored
@@ -94,7 +94,7 @@ struct ListCell {
     written = values.empty() ? at : std::max(written, at);
     if (values.empty()) first = number;
     const uint64_t begin = std::min(first, number), end = std::max(first + values.size(), number + 1);
-    if (end - begin > kMostElements) return false;
+    if (end - begin > kMaxElements) return false;
     values.insert(values.begin(), first - begin, T{});
     values.resize(end - begin);
     first = saved_first = begin;

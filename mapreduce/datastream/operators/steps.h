@@ -8,7 +8,7 @@
 #include <utility>
 
 #include "mapreduce/datastream/graph.h"
-#include "mapreduce/datastream/operators/mark_merger.h"
+#include "mapreduce/datastream/operators/watermark_merger.h"
 
 namespace tusk::stream {
 
@@ -106,7 +106,7 @@ class UnionNode final : public Node {
       if (const auto merged = all->merger_.Take(input, mark)) all->out.Advance(*merged);
     }
   };
-  MarkMerger merger_;
+  WatermarkMerger merger_;
   std::vector<Port> ports_;
 };
 

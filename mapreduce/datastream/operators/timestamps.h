@@ -11,23 +11,26 @@
 #include <vector>
 
 #include "mapreduce/datastream/graph.h"
-#include "mapreduce/datastream/operators/mark_merger.h"
+#include "mapreduce/datastream/operators/watermark_merger.h"
 #include "mapreduce/datastream/task_report.h"
 
 namespace tusk::stream {
 
-// Records come at most so much later than others with a later time.
-struct BoundedDisorder {
+// Generates watermarks for records that arrive out of order by at most a fixed time, like Flink's forBoundedOutOfOrderness.
+struct BoundedOutOfOrderness {
   std::chrono::milliseconds most{0};  // 0: their times ascend
   // A record whose time is so far ahead of the machine's clock, as one of a broken device, does not make the others late.
   std::chrono::milliseconds ahead = std::chrono::milliseconds::max();
 };
 
+// Programs written for earlier releases use this name.
+using BoundedDisorder = BoundedOutOfOrderness;
+
 template <class T, class TimeOf>
 class TimestampNode final : public Node, public Receiver<T> {
  public:
   // `sources`: bits of those that records come from.
-  TimestampNode(const Graph& graph, uint64_t sources, TimeOf time_of, BoundedDisorder disorder)
+  TimestampNode(const Graph& graph, uint64_t sources, TimeOf time_of, BoundedOutOfOrderness disorder)
       : graph_(graph),
         sources_(sources),
         time_of_(std::move(time_of)),
@@ -120,7 +123,7 @@ class TimestampNode final : public Node, public Receiver<T> {
   const uint64_t sources_;
   const TimeOf time_of_;
   const Time behind_, ahead_;
-  MarkMerger merger_;
+  WatermarkMerger merger_;
   std::vector<Progress> splits_;  // by their number in the graph
   std::map<std::string, Time> loaded_;
   bool told_ = false;  // while the state is loaded nobody listens; the first batch begins with where the splits are

@@ -98,7 +98,7 @@ struct TriggeredWindows {
       Pane& pane = panes.Edit(*id);
       Keep(*id, &pane, value, time);
       TriggerContext asked(pane.window, time, context.watermark(), context.clock(), &pane.timers);
-      Obey(trigger.OnElement(value, pane.trigger, asked), *id, time, context);
+      ExecuteCommand(trigger.OnElement(value, pane.trigger, asked), *id, time, context);
     });
     if (late && !taken) context.Side(value);
   }
@@ -178,7 +178,7 @@ struct TriggeredWindows {
     }
   }
 
-  void Obey(TriggerResult result, Time id, Time time, auto& context) {
+  void ExecuteCommand(TriggerResult result, Time id, Time time, auto& context) {
     if (result == TriggerResult::kFire || result == TriggerResult::kFireAndPurge) Fire(id, time, context);
     if (result == TriggerResult::kPurge || result == TriggerResult::kFireAndPurge) Purge(id);
     Rest(id, context);
@@ -254,7 +254,7 @@ struct TriggeredWindows {
     } else {
       if constexpr (requires { trigger.OnClockTimer(pane.trigger, asked); }) result = trigger.OnClockTimer(pane.trigger, asked);
     }
-    Obey(result, id, due, context);
+    ExecuteCommand(result, id, due, context);
     return true;
   }
   // Until its next timer or its end; a window that is over, or has nothing left to tell, goes.

@@ -1,6 +1,6 @@
 // Windows of time over keyed records: tumbling and sliding ones.
 //
-// State: as window_pieces.h.
+// State: as window_slices.h.
 // Thread: the task's.
 #pragma once
 
@@ -10,8 +10,8 @@
 
 #include "mapreduce/datastream/graph.h"
 #include "mapreduce/datastream/operators/aggregates.h"
-#include "mapreduce/datastream/operators/window_pieces.h"
 #include "mapreduce/datastream/operators/window_shape.h"
+#include "mapreduce/datastream/operators/window_slices.h"
 
 namespace tusk::stream {
 
@@ -33,7 +33,7 @@ class WindowNode final : public Node, public Receiver<T> {
   using K = std::remove_cvref_t<std::invoke_result_t<const KeyOf&, const T&>>;
   using Output = WindowResult<K, ResultType<A>>;
   WindowNode(const Graph* graph, Clock clock, KeyOf key_of, WindowShape shape, A aggregate)
-      : graph_(*graph), clock_(clock), key_of_(std::move(key_of)), aggregate_(aggregate), pieces_(shape, std::move(aggregate)) {}
+      : graph_(*graph), clock_(clock), key_of_(std::move(key_of)), aggregate_(aggregate), slices_(shape, std::move(aggregate)) {}
 
   Emitter<Output> out;
   Emitter<T> late;
@@ -41,21 +41,21 @@ class WindowNode final : public Node, public Receiver<T> {
   void Take(const T& value, Time time) override {
     if (clock_ == Clock::kProcessing) time = graph_.batch.clock;
     const auto add = [&](auto& accumulator) { aggregate_.Add(accumulator, value); };
-    if (!pieces_.Take(key_of_(value), time, add, Give())) late(value, time);
+    if (!slices_.Take(key_of_(value), time, add, Give())) late(value, time);
   }
   void Advance(Mark mark) override {
-    if (clock_ == Clock::kEvents) pieces_.Advance(mark.watermark, Give());
+    if (clock_ == Clock::kEvents) slices_.Advance(mark.watermark, Give());
     out.Advance(mark);
     late.Advance(mark);
   }
   void TurnClock() override {
     // The present moment may still get records.
-    if (clock_ == Clock::kProcessing) pieces_.Advance(graph_.batch.clock - 1, Give());
+    if (clock_ == Clock::kProcessing) slices_.Advance(graph_.batch.clock - 1, Give());
   }
-  void SaveChanges(StateChanges* changes) override { pieces_.SaveChanges(clock_ == Clock::kEvents, changes); }
-  void ChangeAll() override { pieces_.ChangeAll(); }
-  bool Load(const StateEntry& entry) override { return pieces_.Load(entry); }
-  void EndLoad() override { pieces_.EndLoad(); }
+  void SaveChanges(StateChanges* changes) override { slices_.SaveChanges(clock_ == Clock::kEvents, changes); }
+  void ChangeAll() override { slices_.ChangeAll(); }
+  bool Load(const StateEntry& entry) override { return slices_.Load(entry); }
+  void EndLoad() override { slices_.EndLoad(); }
 
  private:
   auto Give() const {
@@ -68,7 +68,7 @@ class WindowNode final : public Node, public Receiver<T> {
   const Clock clock_;
   const KeyOf key_of_;
   const A aggregate_;
-  WindowPieces<K, A> pieces_;
+  WindowSlices<K, A> slices_;
 };
 
 }  // namespace tusk::stream

@@ -25,7 +25,7 @@ Status WindowShape::Check() const {
   return OkStatus();
 }
 
-Time WindowShape::piece() const { return std::gcd(size, slide); }
+Time WindowShape::slice() const { return std::gcd(size, slide); }
 
 std::optional<std::pair<Time, Time>> WindowShape::StartsAround(Time time) const {
   const Time last = StartOf(time, slide, offset);

@@ -1,4 +1,4 @@
-// Windows of one length that begin at regular times, and the pieces that they share.
+// Windows of one length that begin at regular times, and the slices that they share.
 //
 // Tumbling windows have slide == size. A window is kept for `lateness` behind its end, so that late records correct it; then it is gone, and a record is
 // late if all its windows are.
@@ -19,8 +19,8 @@ struct WindowShape {
   Time size = 0, slide = 0, offset = 0, lateness = 0;
 
   Status Check() const;
-  Time piece() const;
-  Time PieceOf(Time time) const { return StartOf(time, piece(), offset); }
+  Time slice() const;
+  Time SliceOf(Time time) const { return StartOf(time, slice(), offset); }
   // The windows that have this time, first and last; none: it lies between two.
   std::optional<std::pair<Time, Time>> StartsAround(Time time) const;
   Window WindowAt(Time start) const { return {start, Later(start, size)}; }

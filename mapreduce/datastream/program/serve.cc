@@ -11,9 +11,9 @@
 #include "common/base/try.h"
 #include "common/net/wire_security.h"
 #include "mapreduce/datastream/distributed/cluster_group.h"
-#include "mapreduce/datastream/program/control.h"
+#include "mapreduce/datastream/program/status_server.h"
 #include "mapreduce/datastream/runtime/batch_size.h"
-#include "mapreduce/datastream/status/orders.h"
+#include "mapreduce/datastream/status/stop_signal.h"
 #include "mapreduce/datastream/status/stream_folder.h"
 
 namespace tusk::stream {
@@ -25,18 +25,19 @@ constexpr std::chrono::microseconds kShortestWait{200}, kLongestWait{10'000};  /
 
 // What fails each time is not tried a thousand times a second, and what failed over something outside has a while to get well. At most 1.6 s: a driver that
 // is killed while it waits counts as one more failure, and longer waits would let kills that come again and again stop the stream for good.
-void PauseBehindFailures(uint64_t failures, Orders* orders) {
-  constexpr uint64_t kMostDoublings = 4;
+void PauseBehindFailures(uint64_t failures, StopSignal* stop_signal) {
+  constexpr uint64_t kMaxDoublings = 4;
   if (failures == 0) return;
-  const auto until = SteadyClock::now() + std::chrono::milliseconds(100) * (1 << std::min(failures - 1, kMostDoublings));
-  while (SteadyClock::now() < until && !orders->Stop()) std::this_thread::sleep_for(std::chrono::milliseconds(50));
+  const auto until = SteadyClock::now() + std::chrono::milliseconds(100) * (1 << std::min(failures - 1, kMaxDoublings));
+  while (SteadyClock::now() < until && !stop_signal->Stop()) std::this_thread::sleep_for(std::chrono::milliseconds(50));
 }
 
 // Drivers that died with the program count by what they tried: smaller batches are new attempts.
-uint64_t FailuresBefore(const LogStand& stand) {
+uint64_t FailuresBefore(const RecoveredLog& recovered) {
   constexpr uint64_t kAtOnce = 3;
-  if (stand.last_try.running || stand.last_try.hunt != Hunt{}) return stand.last_try.hunt.failures;
-  return stand.starts - std::min(stand.starts, kAtOnce);
+  if (recovered.last_attempt.running || recovered.last_attempt.isolation != PoisonIsolation{})
+    return recovered.last_attempt.isolation.failures;
+  return recovered.starts - std::min(recovered.starts, kAtOnce);
 }
 
 uint64_t StateBytes(dfs::FileSystem& files, const std::string& folder) {
@@ -49,30 +50,30 @@ uint64_t StateBytes(dfs::FileSystem& files, const std::string& folder) {
 }
 
 // Until the sources have ended, or somebody says stop.
-Status RunBatches(Driver* driver, const ServeOptions& options, Orders* orders, Control* control) {
+Status RunBatches(Driver* driver, const ServeOptions& options, StopSignal* stop_signal, StatusServer* control) {
   auto wait = kShortestWait;
   uint64_t records = ReadLimits{}.records, splits = 0;
   SteadyClock::time_point report_at{}, look_at{};
-  while (!orders->Stop()) {
+  while (!stop_signal->Stop()) {
     const auto begin = SteadyClock::now();
     const bool report = begin >= report_at;
     if (report) report_at = begin + kBetweenReports;
     if (begin >= look_at) {
       look_at = begin + kBetweenSizes;
-      control->TellState(StateBytes(*options.member.file_system, options.folder));
+      control->SetStateBytes(StateBytes(*options.member.file_system, options.folder));
     }
-    control->TellBegin();
+    control->OnBatchBegin();
     TUSK_ASSIGN(const DriverStep step,
                 driver->Run(tusk::Clock::System().WallMillis(),
                             {.records = records, .until = begin + options.longest_batch, .report = report}));
-    control->TellEnd(step, std::chrono::duration<double>(SteadyClock::now() - begin).count());
+    control->OnBatchEnd(step, std::chrono::duration<double>(SteadyClock::now() - begin).count());
     if (step.ended) return OkStatus();
     if (!step.reports.empty()) splits = 0;
     for (const TaskReport& task : step.reports) splits += task.splits.size();
     // Behind a pause or a failure most is waiting, so the limit stays.
     if (step.records > 0) records = RecordsOfNextBatch(step.records, step.change_bytes, splits);
     if (step.failed) std::fprintf(stderr, "batch %" PRIu64 " failed: %s\n", step.batch + 1, step.failure.c_str());
-    PauseBehindFailures(step.failures, orders);
+    PauseBehindFailures(step.failures, stop_signal);
     if (step.waiting) std::this_thread::sleep_for(wait);
     wait = step.waiting ? std::min(wait * 2, kLongestWait) : kShortestWait;
   }
@@ -84,37 +85,37 @@ Status RunBatches(Driver* driver, const ServeOptions& options, Orders* orders, C
 Status Serve(ServeOptions options, const std::function<bool()>& killed) {
   const std::shared_ptr<dfs::FileSystem> file_system = options.member.file_system;
   StreamFiles* const files = options.member.files;
-  Orders orders(file_system.get(), {StopOrder(options.folder), EndMark(options.folder)}, killed);
-  Control control(options.name, options.member.place.tasks);
+  StopSignal stop_signal(file_system.get(), {StopOrder(options.folder), EndMark(options.folder)}, killed);
+  StatusServer control(options.name, options.member.place.tasks);
   const bool is_secured = net::WireSecurity::InUse() != nullptr;
   const std::string page_key = is_secured ? std::to_string(SecureRandom64()) + std::to_string(SecureRandom64()) : "";
   TUSK_TRY(control.Start(options.member.host, page_key));
   TUSK_ASSIGN(const auto group, ClusterGroup::Make(options.member, [&] {
-                control.TellAwaiting();
-                return orders.Stop();
+                control.OnAwaitingTasks();
+                return stop_signal.Stop();
               }));
   DriverOptions driving{.folder = options.folder,
-                        .make_receiver = options.make_receiver,
+                        .make_sink = options.make_sink,
                         .lost_state = options.lost_state,
                         .attempts = options.attempts,
                         .skip_bad_records = options.skip_bad_records};
-  driving.ready = [&](const LogStand& stand) -> Status {
-    PauseBehindFailures(FailuresBefore(stand), &orders);
-    if (orders.Stop()) return Cancelled("the stream was told to stop");
-    control.TellStart(stand);
+  driving.ready = [&](const RecoveredLog& recovered) -> Status {
+    PauseBehindFailures(FailuresBefore(recovered), &stop_signal);
+    if (stop_signal.Stop()) return Cancelled("the stream was told to stop");
+    control.OnStart(recovered);
     if (is_secured) TUSK_TRY(WritePageKey(*file_system, options.folder, page_key));
     // The log is this driver's: so the other tasks may call it.
     return WriteDriverAddress(*file_system, options.folder, {group->endpoint(), control.endpoint()});
   };
-  driving.tell_output = [&control](const OutputOf& output, const Status& why) { control.TellOutput(output, why); };
+  driving.tell_output = [&control](const OutputOf& output, const Status& why) { control.OnSinkStatus(output, why); };
   const auto driver = Driver::Begin(files, group.get(), driving, tusk::Clock::System().WallMillis());
   if (driver.ok()) {
-    TUSK_TRY(RunBatches(driver->get(), options, &orders, &control));
+    TUSK_TRY(RunBatches(driver->get(), options, &stop_signal, &control));
     TUSK_TRY((*driver)->Close());
-  } else if (!orders.Stop()) {
+  } else if (!stop_signal.Stop()) {
     return driver.status();
   }
-  if (orders.killed()) return OkStatus();
+  if (stop_signal.killed()) return OkStatus();
   // From now on a task that begins again has nothing to do.
   TUSK_TRY(ReplaceFile(*file_system, EndMark(options.folder), ""));
   group->End();

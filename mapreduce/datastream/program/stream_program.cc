@@ -5,10 +5,10 @@
 #include "common/base/try.h"
 #include "common/net/socket.h"
 #include "mapreduce/datastream/checkpoint/dfs_stream_files.h"
-#include "mapreduce/datastream/connectors/receivers.h"
+#include "mapreduce/datastream/connectors/sinks.h"
 #include "mapreduce/datastream/distributed/worker.h"
 #include "mapreduce/datastream/program/serve.h"
-#include "mapreduce/datastream/status/orders.h"
+#include "mapreduce/datastream/status/stop_signal.h"
 #include "mapreduce/datastream/status/stream_folder.h"
 #include "mapreduce/hadoop_streaming/task_setup.h"
 #include "mapreduce/protocol/ids.h"
@@ -61,7 +61,7 @@ Status StreamProgram::RunMap(mr::MapRun& run) const {
   options.folder = run.context.Get(kFolderArgument);
   options.longest_batch = std::chrono::milliseconds(interval);
   TUSK_TRY(TakeStateOptions(run.context, &options));
-  options.make_receiver = MakeReceiverFor(options.name);
+  options.make_sink = MakeSinkFactory(options.name);
   const auto killed = [&run] {
     run.progress.Beat();
     return run.progress.killed();
@@ -71,12 +71,12 @@ Status StreamProgram::RunMap(mr::MapRun& run) const {
     return served.code() == Code::kInvalidArgument ? Status(served.code(), std::string(mr::kCannotGoOn) + served.message())
                                                    : served;
   }
-  Orders orders(&run.fs, {EndMark(options.folder)}, killed);
+  StopSignal stop_signal(&run.fs, {EndMark(options.folder)}, killed);
   const auto find_driver = [&, folder = options.folder]() -> Result<net::Endpoint> {
     TUSK_ASSIGN(const DriverAddress driver, ReadDriverAddress(run.fs, folder));
     return driver.tasks;
   };
-  return RunWorker(std::move(options.member), find_driver, [&orders] { return orders.Stop(); });
+  return RunWorker(std::move(options.member), find_driver, [&stop_signal] { return stop_signal.Stop(); });
 }
 
 }  // namespace tusk::stream

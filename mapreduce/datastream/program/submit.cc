@@ -20,7 +20,7 @@
 #include "mapreduce/datastream/checkpoint/dfs_stream_files.h"
 #include "mapreduce/datastream/checkpoint/savepoint.h"
 #include "mapreduce/datastream/connectors/program_files.h"
-#include "mapreduce/datastream/connectors/receivers.h"
+#include "mapreduce/datastream/connectors/sinks.h"
 #include "mapreduce/datastream/program/serve.h"
 #include "mapreduce/datastream/program/stream_program.h"
 #include "mapreduce/datastream/runtime/replay_batch.h"
@@ -108,7 +108,7 @@ Arguments ArgumentsOf(const Flags& flags) {
 std::atomic<bool> interrupted{false};
 
 // What an earlier run was told.
-Status ForgetOrders(dfs::FileSystem& files, const std::string& folder) {
+Status ClearStopSignal(dfs::FileSystem& files, const std::string& folder) {
   for (const std::string& path : {StopOrder(folder), EndMark(folder)})
     TUSK_TRY(files.Delete(path, false, dfs::Trash::kSkip).status());
   return OkStatus();
@@ -121,7 +121,7 @@ Status PrepareState(const std::shared_ptr<dfs::FileSystem>& file_system, const F
   DfsStreamFiles files(file_system);
   TUSK_TRY(flags.savepoint.empty() ? CheckProgram(&files, flags.folder, operators, flags.lost_state())
                                    : BeginFromSavepoint(&files, flags.savepoint, flags.folder, operators, flags.lost_state()));
-  return ForgetOrders(*file_system, flags.folder);
+  return ClearStopSignal(*file_system, flags.folder);
 }
 
 // Of tasks in this process.
@@ -143,7 +143,7 @@ Status RunHere(const Define& define, const Flags& flags, const Arguments& argume
   options.folder = flags.folder;
   options.longest_batch = std::chrono::milliseconds(flags.interval_ms);
   TUSK_TRY(TakeStateOptions(context, &options));
-  options.make_receiver = MakeReceiverFor(flags.name);
+  options.make_sink = MakeSinkFactory(flags.name);
   return Serve(std::move(options), [] { return interrupted.load(); });
 }
 
@@ -185,7 +185,7 @@ Status KeepProgram(dfs::FileSystem& files, const Flags& flags, const config::Con
                    const std::vector<std::string>& words, const SentFiles& sent) {
   TUSK_ASSIGN(const auto uploaded, mr::UploadBinary(files, binary, config.Get(mr::kStagingDir)));
   SubmittedProgram program{std::filesystem::path(binary).filename(), uploaded.path,
-                           WithoutOptions(WordsToRepeat(words), {"--name", "--folder"}), sent};
+                           WithoutOptions(ArgumentsForRestart(words), {"--name", "--folder"}), sent};
   program.words.insert(program.words.end(), {"--name", flags.name, "--folder", flags.folder});
   return ReplaceFile(files, ProgramFile(flags.folder), ToJson(program));
 }

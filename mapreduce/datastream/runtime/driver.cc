@@ -15,7 +15,7 @@ constexpr Time kSyncOutputsEvery = 1000;  // ms
 // Snapshots of a large state take at most this part of the time, less one. A restart reads the log that grows meanwhile, in each task.
 constexpr Time kSnapshotShare = 4;
 constexpr Time kSnapshotAgain = 10'000;  // ms behind one that could not be written
-constexpr size_t kMostLogs = 16;         // each driver begins a file
+constexpr size_t kMaxLogs = 16;          // each driver begins a file
 
 uint64_t SeedOf(uint64_t batch) {
   // SplitMix64, by Sebastiano Vigna (public domain).
@@ -30,10 +30,10 @@ uint64_t SeedOf(uint64_t batch) {
 Result<std::unique_ptr<Driver>> Driver::Begin(StreamFiles* files, TaskGroup* tasks, DriverOptions options, Time clock) {
   std::unique_ptr<Driver> driver(new Driver(tasks, std::move(options)));
   TUSK_ASSIGN(driver->log_, ProgressLog::Open(files, driver->options_.folder, tasks->operators(), driver->options_.lost_state));
-  const LogStand& stand = driver->log_->stand();
-  if (driver->options_.ready != nullptr) TUSK_TRY(driver->options_.ready(stand));
+  const RecoveredLog& recovered = driver->log_->recovered();
+  if (driver->options_.ready != nullptr) TUSK_TRY(driver->options_.ready(recovered));
   std::vector<OutputOf> outputs = tasks->outputs();
-  for (OutputOf& output : outputs) output.node = stand.from.numbers.at(output.node);
+  for (OutputOf& output : outputs) output.node = recovered.from.numbers.at(output.node);
   outputs.push_back({kBadRecordsOutput, BadRecords(driver->options_.folder)});
   for (const OutputOf& output : outputs) {
     driver->specs_[output.node] = output.spec;
@@ -41,28 +41,28 @@ Result<std::unique_ptr<Driver>> Driver::Begin(StreamFiles* files, TaskGroup* tas
       const std::string& folder = output.spec.options.at("folder");
       driver->folders_.try_emplace(folder, files, folder, [log = driver->log_.get()] { return log->Check(); });
     } else if (output.spec.kind != "none") {
-      if (driver->options_.make_receiver == nullptr)
+      if (driver->options_.make_sink == nullptr)
         return InvalidArgument("nobody here takes outputs of the kind " + output.spec.kind);
-      TUSK_ASSIGN(auto receiver, driver->options_.make_receiver(output.spec, stand.stream));
-      receiver->tell_waiting = [tell = driver->options_.tell_output, output](const Status& why) { tell(output, why); };
-      driver->receivers_[output.node] = std::move(receiver);
+      TUSK_ASSIGN(auto sink, driver->options_.make_sink(output.spec, recovered.stream));
+      sink->tell_waiting = [tell = driver->options_.tell_output, output](const Status& why) { tell(output, why); };
+      driver->sinks_[output.node] = std::move(sink);
     }
   }
-  driver->positions_ = stand.positions;
-  driver->last_ = stand.from.batch;
-  driver->clock_ = std::max(clock, stand.clock);
-  driver->noted_ = stand.unpublished.empty();
-  for (const LogCommit& commit : stand.unpublished) TUSK_TRY(driver->Publish(commit));
+  driver->positions_ = recovered.positions;
+  driver->last_ = recovered.from.batch;
+  driver->clock_ = std::max(clock, recovered.clock);
+  driver->noted_ = recovered.unpublished.empty();
+  for (const LogCommit& commit : recovered.unpublished) TUSK_TRY(driver->Publish(commit));
   TUSK_TRY(driver->Sync());
   TUSK_TRY(driver->PlaceOutputs());
-  driver->hunt_ = stand.last_try.hunt;
-  if (stand.last_try.running) {
-    driver->hunt_ = AfterFailure(std::move(driver->hunt_), driver->options_.attempts, "the process that ran it ended");
-    if (driver->hunt_.phase == Hunt::Phase::kHopeless)
-      return driver->GiveUp(StopWithoutRecord({stand.from.batch + 1, driver->clock_, 0}, driver->hunt_));
+  driver->isolation_ = recovered.last_attempt.isolation;
+  if (recovered.last_attempt.running) {
+    driver->isolation_ = AfterFailure(std::move(driver->isolation_), driver->options_.attempts, "the process that ran it ended");
+    if (driver->isolation_.phase == PoisonIsolation::Phase::kExhausted)
+      return driver->GiveUp(StopWithoutRecord({recovered.from.batch + 1, driver->clock_, 0}, driver->isolation_));
   }
-  driver->wary_ = stand.starts > 1 || driver->hunt_.phase != Hunt::Phase::kWhole;
-  TUSK_TRY(tasks->Restore(stand.from));
+  driver->isolating_failure_ = recovered.starts > 1 || driver->isolation_.phase != PoisonIsolation::Phase::kNormal;
+  TUSK_TRY(tasks->Restore(recovered.from));
   return driver;
 }
 
@@ -70,18 +70,18 @@ Result<DriverStep> Driver::Run(Time clock, const ReadLimits& limits) {
   clock_ = std::max(clock_, clock);
   TUSK_TRY(CloseFullFiles());
   const Batch batch{last_ + 1, clock_, SeedOf(last_ + 1)};
-  if (wary_) TUSK_TRY(log_->Note({hunt_, true}));
-  auto ran = tasks_.Run(batch, LimitsOf(hunt_, limits));
+  if (isolating_failure_) TUSK_TRY(log_->Note({isolation_, true}));
+  auto ran = tasks_.Run(batch, LimitsOf(isolation_, limits));
   if (!ran.ok()) return Fail(batch, ran.status());
   GroupResult result = std::move(*ran);
   LogCommit commit{batch, synced_, {}, {}};
-  if (hunt_.phase == Hunt::Phase::kLeaveOut) TUSK_TRY(LeaveOut(result, &commit));
+  if (isolation_.phase == PoisonIsolation::Phase::kSkipRecord) TUSK_TRY(LeaveOut(result, &commit));
   const bool changed = Collect(&result, &commit) || result.records > 0;
   if (!changed) {
     TUSK_TRY(Pass(result));
-    if (!wary_ && clock - synced_at_ >= kSyncOutputsEvery) TUSK_TRY(NoteOutputs());
+    if (!isolating_failure_ && clock - synced_at_ >= kSyncOutputsEvery) TUSK_TRY(NoteOutputs());
     DriverStep step = StepOf(&result);
-    step.waiting = !wary_;
+    step.waiting = !isolating_failure_;
     return step;
   }
   for (OutputPart& part : commit.outputs) Place(&part);
@@ -116,25 +116,28 @@ bool Driver::Collect(GroupResult* result, LogCommit* commit) const {
 
 Result<DriverStep> Driver::Fail(const Batch& batch, const Status& why) {
   const bool of_program = why.code() == Code::kUnavailable || why.code() == Code::kAborted;
-  if (of_program) hunt_ = AfterFailure(std::move(hunt_), options_.attempts, why.message());
-  if (hunt_.phase == Hunt::Phase::kHopeless) return GiveUp(StopWithoutRecord(batch, hunt_));
-  if (wary_) TUSK_TRY(log_->Note({hunt_, false}));
+  if (of_program) isolation_ = AfterFailure(std::move(isolation_), options_.attempts, why.message());
+  if (isolation_.phase == PoisonIsolation::Phase::kExhausted) return GiveUp(StopWithoutRecord(batch, isolation_));
+  if (isolating_failure_) TUSK_TRY(log_->Note({isolation_, false}));
   if (!of_program) return why;
-  wary_ = true;
+  isolating_failure_ = true;
   // The log is whole, so only the tasks begin anew.
   TUSK_TRY(tasks_.Restore(log_->point()));
   snapshot_batch_ = 0;
-  return DriverStep{
-      .batch = last_, .failed = true, .failures = hunt_.failures, .failure = hunt_.reason, .bad_records = bad_records()};
+  return DriverStep{.batch = last_,
+                    .failed = true,
+                    .failures = isolation_.failures,
+                    .failure = isolation_.reason,
+                    .bad_records = bad_records()};
 }
 
 Status Driver::Pass(const GroupResult& result) {
-  if (!wary_) return OkStatus();
+  if (!isolating_failure_) return OkStatus();
   std::vector<SplitReport> splits;
   for (const TaskReport& task : result.reports) splits.insert(splits.end(), task.splits.begin(), task.splits.end());
-  hunt_ = AfterBatch(std::move(hunt_), result.records, std::move(splits));
-  wary_ = hunt_.phase != Hunt::Phase::kWhole;
-  return log_->Note({hunt_, false});
+  isolation_ = AfterBatch(std::move(isolation_), result.records, std::move(splits));
+  isolating_failure_ = isolation_.phase != PoisonIsolation::Phase::kNormal;
+  return log_->Note({isolation_, false});
 }
 
 Status Driver::LeaveOut(const GroupResult& result, LogCommit* commit) {
@@ -142,8 +145,8 @@ Status Driver::LeaveOut(const GroupResult& result, LogCommit* commit) {
                                  [](const TaskReport& report) { return report.left_out.has_value(); });
   if (task == result.reports.end()) return OkStatus();  // the split has no such record any more
   const uint64_t before = bad_records();
-  if (before >= options_.skip_bad_records) return GiveUp(StopAtRecord(*task->left_out, hunt_.reason, before));
-  commit->outputs.push_back({kBadRecordsOutput, 1, 0, 0, BadRecordLine(commit->batch, *task->left_out, hunt_.reason)});
+  if (before >= options_.skip_bad_records) return GiveUp(StopAtRecord(*task->left_out, isolation_.reason, before));
+  commit->outputs.push_back({kBadRecordsOutput, 1, 0, 0, BadRecordLine(commit->batch, *task->left_out, isolation_.reason)});
   return OkStatus();
 }
 
@@ -154,7 +157,7 @@ uint64_t Driver::bad_records() const {
 }
 
 DriverStep Driver::StepOf(GroupResult* result) const {
-  return {last_, result->records, result->ended, false, false, 0, hunt_.reason, bad_records(), std::move(result->reports)};
+  return {last_, result->records, result->ended, false, false, 0, isolation_.reason, bad_records(), std::move(result->reports)};
 }
 
 // The next driver, which may have a corrected program, begins with whole batches.
@@ -209,7 +212,7 @@ Status Driver::CloseFullFiles() {
     if (spec == specs_.end() || spec->second.kind != "files") continue;
     OutputFiles& folder = folders_.at(spec->second.options.at("folder"));
     if (IsFull(position)) TUSK_TRY(folder.CloseFileOf(position.node));
-    if (spec->second.options.contains("join")) folder.JoinSmall(position, FullBytes(spec->second), settled_);
+    if (spec->second.options.contains("join")) folder.CompactSmallFiles(position, FullBytes(spec->second), settled_);
   }
   return OkStatus();
 }
@@ -221,8 +224,8 @@ Status Driver::Publish(const LogCommit& commit) {
     const OutputSpec& spec = known->second;
     if (spec.kind == "files") {
       TUSK_TRY(folders_.at(spec.options.at("folder")).Take(commit.batch.number, part));
-    } else if (const auto receiver = receivers_.find(part.node); receiver != receivers_.end()) {
-      TUSK_TRY(receiver->second->Take(commit.batch.number, part));
+    } else if (const auto sink = sinks_.find(part.node); sink != sinks_.end()) {
+      TUSK_TRY(sink->second->Take(commit.batch.number, part));
     }
   }
   for (auto& [path, folder] : folders_) TUSK_TRY(folder.Flush());
@@ -231,14 +234,14 @@ Status Driver::Publish(const LogCommit& commit) {
 
 Status Driver::Sync() {
   for (auto& [path, folder] : folders_) TUSK_TRY(folder.Sync());
-  for (auto& [node, receiver] : receivers_) TUSK_TRY(receiver->Settle());
+  for (auto& [node, sink] : sinks_) TUSK_TRY(sink->Settle());
   synced_ = last_;
   return OkStatus();
 }
 
-// A driver that begins much later need not give them again, when receivers may have forgotten what they took. Files show it themselves.
+// A driver that begins much later need not give them again, when sinks may have forgotten what they took. Files show it themselves.
 Status Driver::NoteOutputs() {
-  if (std::exchange(noted_, true) || receivers_.empty()) return OkStatus();
+  if (std::exchange(noted_, true) || sinks_.empty()) return OkStatus();
   TUSK_TRY(Sync());
   ++last_;
   return log_->Commit({{last_, clock_, SeedOf(last_)}, synced_, {}, {}});
@@ -246,7 +249,7 @@ Status Driver::NoteOutputs() {
 
 Status Driver::Snapshot() {
   if (snapshot_batch_ == 0) {
-    if ((log_->bytes() < options_.snapshot_bytes && log_->files() <= kMostLogs) || clock_ < next_snapshot_) return OkStatus();
+    if ((log_->bytes() < options_.snapshot_bytes && log_->files() <= kMaxLogs) || clock_ < next_snapshot_) return OkStatus();
     snapshot_begun_ = clock_;
     snapshot_batch_ = last_;
     snapshot_positions_ = positions_;

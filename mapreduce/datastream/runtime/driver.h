@@ -20,19 +20,25 @@
 
 namespace tusk::stream {
 
-// A receiver outside the DFS. Gets each committed part until it answers ok once, maybe again after a failure: with (batch, output) as the key by which it
-// can tell.
-class Receiving {
+// A sink outside the DFS. It gets each committed part until it returns ok, and may get the part again after a failure. It can
+// recognize such a duplicate by the pair (batch, output).
+class ExternalSink {
  public:
-  virtual ~Receiving() = default;
+  virtual ~ExternalSink() = default;
   virtual Status Take(uint64_t batch, const OutputPart& part) = 0;
   // Of those that work beside the stream: until all that they took has arrived.
   virtual Status Settle() { return OkStatus(); }
   // Whoever tries again says why, so that `tusk stream why-stuck` can, and ok when it is over. From any thread.
   std::function<void(const Status& why)> tell_waiting = [](const Status&) {};
 };
+
+// Programs written for earlier releases use this name.
+using Receiving = ExternalSink;
 // `stream`: a number that no other stream has.
-using MakeReceiver = std::function<Result<std::unique_ptr<Receiving>>(const OutputSpec& spec, uint64_t stream)>;
+using SinkFactory = std::function<Result<std::unique_ptr<ExternalSink>>(const OutputSpec& spec, uint64_t stream)>;
+
+// Programs written for earlier releases use this name.
+using MakeReceiver = SinkFactory;
 
 struct DriverOptions {
   std::string folder{};  // of the stream: log and snapshots
@@ -40,12 +46,12 @@ struct DriverOptions {
       64 << 20;                     // a new snapshot after so many bytes of changes; large ones take at most a fifth of the time
   uint64_t roll_bytes = 128 << 20;  // output files end there
   Time roll_interval = 24 * 3600'000;  // or after so long
-  MakeReceiver make_receiver = nullptr;
+  SinkFactory make_sink = nullptr;
   LostState lost_state = LostState::kRefused;  // that of operators which the program no longer has
-  uint64_t attempts = 4;          // of a batch over which the program fails, until its record is looked for (record_hunt.h)
+  uint64_t attempts = 4;          // of a batch over which the program fails, until its record is looked for (poison_isolation.h)
   uint64_t skip_bad_records = 0;  // as many may be left out in all
   // Called when the log is this driver's and before anything is done.
-  std::function<Status(const LogStand& stand)> ready = nullptr;
+  std::function<Status(const RecoveredLog& recovered)> ready = nullptr;
   // An output does not take what it is given, or, ok, has taken it.
   std::function<void(const OutputOf& output, const Status& why)> tell_output = [](const OutputOf&, const Status&) {};
 };
@@ -92,11 +98,12 @@ class Driver {
   const DriverOptions options_;
   std::unique_ptr<ProgressLog> log_;
   std::map<std::string, OutputFiles> folders_;
-  std::map<uint32_t, std::unique_ptr<Receiving>> receivers_;
+  std::map<uint32_t, std::unique_ptr<ExternalSink>> sinks_;
   std::map<uint32_t, OutputSpec> specs_;
   std::vector<OutputPosition> positions_, snapshot_positions_;
-  Hunt hunt_{};
-  bool wary_ = false;     // the program may end this process: what is tried is written down before
+  PoisonIsolation isolation_{};
+  // Whether the program may crash this process. Each attempt is then written to the log before it runs.
+  bool isolating_failure_ = false;
   uint64_t last_ = 0;     // committed
   uint64_t synced_ = 0;   // outputs up to this batch are on disk
   uint64_t settled_ = 0;  // and the log knows that they are

@@ -9,7 +9,7 @@
 namespace tusk::stream {
 namespace {
 
-constexpr uint64_t kMostBytes = 4096;
+constexpr uint64_t kMaxBytes = 4096;
 
 }  // namespace
 
@@ -42,7 +42,7 @@ Status WritePageKey(dfs::FileSystem& files, const std::string& folder, const std
 
 Result<std::string> StatusUrl(dfs::FileSystem& files, const std::string& folder, const net::Endpoint& pages) {
   const std::string url = "http://" + pages.ToString() + "/status.json";
-  const auto key = dfs::ReadWholeFile(files, folder + "/page-key", kMostBytes);
+  const auto key = dfs::ReadWholeFile(files, folder + "/page-key", kMaxBytes);
   if (key.status().code() == Code::kNotFound) return url;
   TUSK_TRY(key.status());
   // The JobTracker sends this text in a request, and the stream's owner can write anything into the file.
@@ -57,7 +57,7 @@ Status WriteDriverAddress(dfs::FileSystem& files, const std::string& folder, con
 }
 
 Result<DriverAddress> ReadDriverAddress(dfs::FileSystem& files, const std::string& folder) {
-  TUSK_ASSIGN(const std::string text, dfs::ReadWholeFile(files, folder + "/driver", kMostBytes));
+  TUSK_ASSIGN(const std::string text, dfs::ReadWholeFile(files, folder + "/driver", kMaxBytes));
   const size_t line = text.find('\n');
   if (line == text.npos || text.back() != '\n') return Unavailable("the driver of the stream " + folder + " is just starting");
   DriverAddress address;

@@ -45,7 +45,7 @@ std::vector<std::string> WithoutOptions(const std::vector<std::string>& words, c
   return left;
 }
 
-std::vector<std::string> WordsToRepeat(const std::vector<std::string>& words) {
+std::vector<std::string> ArgumentsForRestart(const std::vector<std::string>& words) {
   std::vector<std::string> left = WithoutOptions(words, {"--conf", "--set", "--from-savepoint"});
   std::erase_if(left, [](const std::string& word) { return word == "--json" || word == "--wait" || word == kFilesAsSent; });
   return left;

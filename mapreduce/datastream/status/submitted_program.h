@@ -30,6 +30,6 @@ Result<SubmittedProgram> ParseSubmittedProgram(std::string_view json);
 // Without these options and their values, however they are written.
 std::vector<std::string> WithoutOptions(const std::vector<std::string>& words, const std::vector<std::string>& options);
 // What held for one submission only: the way to the cluster, the savepoint, what was to be printed.
-std::vector<std::string> WordsToRepeat(const std::vector<std::string>& words);
+std::vector<std::string> ArgumentsForRestart(const std::vector<std::string>& words);
 
 }  // namespace tusk::stream

@@ -10,7 +10,7 @@
 namespace tusk::stream {
 namespace {
 
-using Kind = Hindrance::Kind;
+using Kind = StallCause::Kind;
 
 constexpr int64_t kLongMs = 10'000;  // an idle split counts no more after half of it
 constexpr double kBusy = 0.8;        // of its time
@@ -26,12 +26,12 @@ const StreamStatus::Load* Busiest(const StreamStatus& status) {
   return busiest == status.loads.end() ? nullptr : &*busiest;
 }
 
-std::optional<Hindrance> SlowOperator(const StreamStatus& status) {
+std::optional<StallCause> SlowOperator(const StreamStatus& status) {
   const StreamStatus::Load* const load = Busiest(status);
   const bool long_batch = status.batch_since_ms > 0 && status.now_ms - status.batch_since_ms >= kLongMs;
   const bool busy = load != nullptr && load->busy >= kBusy;
   if (!long_batch && !busy) return std::nullopt;
-  Hindrance slow{Kind::kSlow, "", long_batch ? status.batch_since_ms : 0};
+  StallCause slow{Kind::kSlow, "", long_batch ? status.batch_since_ms : 0};
   if (long_batch) slow.sentence = "batch " + std::to_string(status.batch + 1) + " runs " + Since(status, status.batch_since_ms);
   if (load == nullptr) return slow;
   slow.task = load->task;
@@ -50,19 +50,19 @@ std::optional<Hindrance> SlowOperator(const StreamStatus& status) {
   return slow;
 }
 
-std::optional<Hindrance> UnreadableSplit(const StreamStatus& status) {
+std::optional<StallCause> UnreadableSplit(const StreamStatus& status) {
   const auto split =
       std::find_if(status.splits.begin(), status.splits.end(), [](const StreamStatus::Split& one) { return !one.error.empty(); });
   if (split == status.splits.end()) return std::nullopt;
-  return Hindrance{Kind::kSource,
-                   "the source " + std::to_string(split->source) + " waits for " + split->place + ": " + split->error,
-                   0,
-                   split->source,
-                   std::nullopt,
-                   split->place};
+  return StallCause{Kind::kSource,
+                    "the source " + std::to_string(split->source) + " waits for " + split->place + ": " + split->error,
+                    0,
+                    split->source,
+                    std::nullopt,
+                    split->place};
 }
 
-std::optional<Hindrance> HeldWatermark(const StreamStatus& status) {
+std::optional<StallCause> HeldWatermark(const StreamStatus& status) {
   const StreamStatus::Split* lowest = nullptr;
   std::optional<int64_t> highest;
   for (const StreamStatus::Split& split : status.splits) {
@@ -78,13 +78,13 @@ std::optional<Hindrance> HeldWatermark(const StreamStatus& status) {
       lowest->watermark_ms
           ? "is " + FormatDuration(std::chrono::milliseconds(*highest - *lowest->watermark_ms)) + " behind the others"
           : "has given no event time yet";
-  return Hindrance{Kind::kWatermark,
-                   "the split " + lowest->place + " holds the watermark " + Since(status, lowest->watermark_since_ms) + ": it " +
-                       behind + ", at position " + lowest->position,
-                   lowest->watermark_since_ms,
-                   lowest->source,
-                   std::nullopt,
-                   lowest->place};
+  return StallCause{Kind::kWatermark,
+                    "the split " + lowest->place + " holds the watermark " + Since(status, lowest->watermark_since_ms) + ": it " +
+                        behind + ", at position " + lowest->position,
+                    lowest->watermark_since_ms,
+                    lowest->source,
+                    std::nullopt,
+                    lowest->place};
 }
 
 std::string_view KindName(Kind kind) {
@@ -113,7 +113,7 @@ std::string OperatorsOn(const StreamStatus& status, uint32_t level) {
   return names.empty() ? "its outputs" : names;
 }
 
-Hindrance WhyStuck(const StreamStatus& status) {
+StallCause WhyStuck(const StreamStatus& status) {
   if (status.awaits_tasks_since_ms > 0) {
     return {Kind::kTasks,
             "not all " + std::to_string(status.tasks) + " tasks of the stream run, " +
@@ -152,12 +152,12 @@ Hindrance WhyStuck(const StreamStatus& status) {
               FormatDuration(std::chrono::milliseconds(std::max<int64_t>(0, status.now_ms - status.last_batch_ms))) + " ago"};
 }
 
-std::string ToJson(const Hindrance& hindrance) {
+std::string ToJson(const StallCause& stall_cause) {
   return JsonObject([&](JsonWriter& json) {
-    json.Add("stuck", hindrance.stuck(), "kind", KindName(hindrance.kind), "why", hindrance.sentence);
-    json.AddUnlessEmpty("since_ms", hindrance.since_ms, "split", hindrance.split);
-    if (hindrance.operator_number) json.Add("operator", *hindrance.operator_number);
-    if (hindrance.task) json.Add("task", *hindrance.task);
+    json.Add("stuck", stall_cause.stuck(), "kind", KindName(stall_cause.kind), "why", stall_cause.sentence);
+    json.AddUnlessEmpty("since_ms", stall_cause.since_ms, "split", stall_cause.split);
+    if (stall_cause.operator_number) json.Add("operator", *stall_cause.operator_number);
+    if (stall_cause.task) json.Add("task", *stall_cause.task);
   });
 }
 

@@ -11,7 +11,7 @@
 
 namespace tusk::stream {
 
-struct Hindrance {
+struct StallCause {
   // What is worst comes first.
   enum class Kind : uint8_t { kTasks, kOutput, kProgram, kRestarts, kSource, kSlow, kWatermark, kNothing, kNoInput };
   Kind kind = Kind::kNothing;
@@ -22,8 +22,8 @@ struct Hindrance {
   bool stuck() const { return kind != Kind::kNothing && kind != Kind::kNoInput; }
 };
 
-Hindrance WhyStuck(const StreamStatus& status);
-std::string ToJson(const Hindrance& hindrance);
+StallCause WhyStuck(const StreamStatus& status);
+std::string ToJson(const StallCause& stall_cause);
 
 // "source 0, timestamps 1": what a task runs in one go, from one exchange to the next.
 std::string OperatorsOn(const StreamStatus& status, uint32_t level);

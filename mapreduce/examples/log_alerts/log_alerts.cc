@@ -33,7 +33,7 @@ struct Alert {
   }
 };
 
-constexpr size_t kMostFailures = 5;
+constexpr size_t kMaxFailures = 5;
 constexpr Time kFailuresWithin = 5 * 60'000, kLoginHolds = 24 * 3600'000;
 
 // Events come up to some seconds out of order, and who logged in between two failures matters: so they wait for the watermark, and are looked at by time.
@@ -67,8 +67,8 @@ struct Suspicions {
     if (event.failed) {
       while (!failures.Get().empty() && failures.Get().front() <= event.at - kFailuresWithin) failures.RemoveFirst();
       failures.Add(event.at);
-      if (failures.Get().size() < kMostFailures) return;
-      context({event.user, std::to_string(kMostFailures) + " failed logins within 5 minutes", event.at});
+      if (failures.Get().size() < kMaxFailures) return;
+      context({event.user, std::to_string(kMaxFailures) + " failed logins within 5 minutes", event.at});
       failures.Clear();
     } else if (event.is_login()) {
       failures.Clear();
@@ -158,7 +158,7 @@ void Define(Environment& env) {
       .To(TextFiles(out + "/rejected"));
   const auto events = lines.Filter([](const Line& line) { return line.wrong.empty(); })
                           .Map([](const Line& line) { return line.event; })
-                          .WithTimestamps([](const Event& event) { return event.at; }, BoundedDisorder{5s, 24h});
+                          .WithTimestamps([](const Event& event) { return event.at; }, BoundedOutOfOrderness{5s, 24h});
 
   const auto by_user = events.KeyBy([](const Event& event) { return std::string_view(event.user); });
   by_user.Process(Suspicions{})

@@ -8,7 +8,7 @@
 namespace tusk::mr::jobtracker {
 namespace {
 
-constexpr uint64_t kMostParts = 64;
+constexpr uint64_t kMaxPartitionParts = 64;
 
 // Bytes of map output that begin about at a key.
 using Weights = std::map<std::string_view, uint64_t>;
@@ -18,7 +18,7 @@ std::vector<std::string> ChooseCuts(const Weights& weights, uint64_t target) {
   std::vector<std::string> cuts;
   uint64_t part = 0;
   for (const auto& [key, bytes] : weights) {
-    if (part > 0 && part >= target / 4 && part + bytes / 2 > target && cuts.size() + 1 < kMostParts) {
+    if (part > 0 && part >= target / 4 && part + bytes / 2 > target && cuts.size() + 1 < kMaxPartitionParts) {
       cuts.emplace_back(key);
       part = 0;
     }

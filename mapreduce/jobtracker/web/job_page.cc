@@ -20,7 +20,7 @@ using history::Outcome;
 using history::TaskRecord;
 using http::EscapeHtml;
 
-constexpr size_t kMostAttempts = 500;
+constexpr size_t kMaxShownAttempts = 500;
 
 size_t CountRunning(const JobRecord& record, TaskKind kind) {
   size_t running = 0;
@@ -134,10 +134,10 @@ std::string AttemptsHtml(const JobRecord& record, int64_t now_ms) {
       "<div class=wide role=region tabindex=0 aria-label=Attempts><table>\n<thead><tr><th scope=col>attempt</th>"
       "<th scope=col>outcome</th><th scope=col>tracker</th><th scope=col class=n>began after</th><th scope=col class=n>took</th>"
       "<th scope=col>input in its</th><th scope=col>printed</th><th scope=col>why</th></tr></thead>\n<tbody>\n";
-  for (size_t i = 0; i < std::min(attempts.size(), kMostAttempts); ++i) html += AttemptRow(record, attempts[i], now_ms);
+  for (size_t i = 0; i < std::min(attempts.size(), kMaxShownAttempts); ++i) html += AttemptRow(record, attempts[i], now_ms);
   html += "</tbody></table></div>\n";
-  if (attempts.size() > kMostAttempts) {
-    html += "<p class=muted>The first " + std::to_string(kMostAttempts) + "; <a href=\"/jobs/" + record.job.id +
+  if (attempts.size() > kMaxShownAttempts) {
+    html += "<p class=muted>The first " + std::to_string(kMaxShownAttempts) + "; <a href=\"/jobs/" + record.job.id +
             ".json\">JSON</a> has all.</p>\n";
   }
   return html;

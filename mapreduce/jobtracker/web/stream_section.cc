@@ -18,7 +18,7 @@ namespace {
 using http::EscapeHtml;
 using stream::StreamStatus;
 
-constexpr size_t kMostSplits = 200;
+constexpr size_t kMaxShownSplits = 200;
 // Of the picture, in pixels.
 constexpr size_t kBoxWidth = 150, kBoxHeight = 44, kColumnWidth = 190, kRowHeight = 58;
 
@@ -84,10 +84,11 @@ std::string SplitsHtml(const StreamStatus& status) {
       "scope=col>state</th>"
       "<th scope=col>position</th><th scope=col class=n>records</th><th scope=col>watermark</th><th scope=col class=n>behind the "
       "clock</th></tr></thead>\n<tbody>\n";
-  for (size_t i = 0; i < std::min(status.splits.size(), kMostSplits); ++i) html += SplitRow(status, status.splits[i]);
+  for (size_t i = 0; i < std::min(status.splits.size(), kMaxShownSplits); ++i) html += SplitRow(status, status.splits[i]);
   html += "</tbody></table></div>\n";
-  if (status.splits.size() > kMostSplits)
-    html += "<p class=muted>The first " + std::to_string(kMostSplits) + "; <code>tusk stream status --json</code> has all.</p>\n";
+  if (status.splits.size() > kMaxShownSplits)
+    html +=
+        "<p class=muted>The first " + std::to_string(kMaxShownSplits) + "; <code>tusk stream status --json</code> has all.</p>\n";
   return html;
 }
 
@@ -135,7 +136,7 @@ std::vector<OperatorSpot> LayOutOperators(const std::vector<StreamStatus::Operat
 }
 
 std::string StreamSection(const StreamStatus& status) {
-  const stream::Hindrance why = WhyStuck(status);
+  const stream::StallCause why = WhyStuck(status);
   return HealthNote(why.stuck() ? "warn" : "good", why.stuck() ? "Held up:" : "Flows:", EscapeHtml(why.sentence)) +
          FiguresHtml(status) + GraphHtml(status.operators) + SplitsHtml(status) + LoadsHtml(status);
 }

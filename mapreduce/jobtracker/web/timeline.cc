@@ -9,7 +9,7 @@
 namespace tusk::mr::jobtracker {
 namespace {
 
-constexpr size_t kMostBars = 2000;
+constexpr size_t kMaxBars = 2000;
 constexpr int kLaneHeight = 12, kBarHeight = 10;
 constexpr double kThinnest = 0.0015;  // of the width: seen, however short it was
 constexpr int kTicks = 4;
@@ -46,7 +46,7 @@ std::string BarHtml(const TimelineBar& bar, double whole) {
 
 }  // namespace
 
-std::vector<TimelineRow> LayOut(const history::JobRecord& record, int64_t end_ms, size_t most_bars) {
+std::vector<TimelineRow> LayOut(const history::JobRecord& record, int64_t end_ms, size_t max_bars) {
   std::vector<TimelineBar> bars;
   for (const history::TaskRecord& task : record.tasks) {
     for (const history::AttemptRecord& attempt : task.attempts) {
@@ -56,10 +56,10 @@ std::vector<TimelineRow> LayOut(const history::JobRecord& record, int64_t end_ms
       bars.push_back({&task, &attempt, begin, std::max(begin, end - record.job.submitted_ms), 0});
     }
   }
-  if (bars.size() > most_bars) {
+  if (bars.size() > max_bars) {
     const auto longer = [](const TimelineBar& a, const TimelineBar& b) { return a.end - a.begin > b.end - b.begin; };
-    std::nth_element(bars.begin(), bars.begin() + static_cast<ptrdiff_t>(most_bars), bars.end(), longer);
-    bars.resize(most_bars);
+    std::nth_element(bars.begin(), bars.begin() + static_cast<ptrdiff_t>(max_bars), bars.end(), longer);
+    bars.resize(max_bars);
   }
   std::stable_sort(bars.begin(), bars.end(), [](const TimelineBar& a, const TimelineBar& b) { return a.begin < b.begin; });
   std::map<std::string, TimelineRow> rows;
@@ -84,7 +84,7 @@ std::vector<TimelineRow> LayOut(const history::JobRecord& record, int64_t end_ms
 }
 
 std::string TimelineHtml(const history::JobRecord& record, int64_t end_ms) {
-  const std::vector<TimelineRow> rows = LayOut(record, end_ms, kMostBars);
+  const std::vector<TimelineRow> rows = LayOut(record, end_ms, kMaxBars);
   if (rows.empty()) return "<p>No attempt has begun.</p>\n";
   size_t shown = 0, all = 0;
   for (const TimelineRow& row : rows) shown += row.bars.size();

@@ -23,8 +23,8 @@ struct TimelineRow {
   std::vector<TimelineBar> bars;  // by begin
   size_t lanes = 0;
 };
-// By name. `end_ms`: of attempts that run. Of more than `most_bars` attempts the longest are shown.
-std::vector<TimelineRow> LayOut(const history::JobRecord& record, int64_t end_ms, size_t most_bars);
+// By name. `end_ms`: of attempts that run. Of more than `max_bars` attempts the longest are shown.
+std::vector<TimelineRow> LayOut(const history::JobRecord& record, int64_t end_ms, size_t max_bars);
 
 std::string TimelineHtml(const history::JobRecord& record, int64_t end_ms);
 

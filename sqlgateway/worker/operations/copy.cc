@@ -15,7 +15,7 @@ bool IsTrue(const std::string& value) {
 }
 
 struct CopyOptions {
-  CopyForm form;
+  CopyFormat form;
   std::string format = "text";
   bool header_given = false;
   bool shape_given = false;  // separator and quotes
@@ -67,7 +67,7 @@ std::string ReadingOf(const warehouse::Target& target, const std::vector<size_t>
                                 : warehouse::TextPlace(copy.location, options.encoding, options.form.csv && !options.shape_given);
   if (options.format == "json") return "read_json(" + engine::QuoteText(place) + ")";
   // The text form comes here as CSV already.
-  const CopyForm& form = options.form;
+  const CopyFormat& form = options.form;
   const warehouse::CsvOptions csv =
       form.csv ? warehouse::CsvOptions{form.delimiter, form.quote, form.escape, form.null, form.header} : warehouse::CsvOptions{};
   return warehouse::CsvSource(place, csv, target.snapshot->metadata, places);

@@ -312,7 +312,7 @@ Result<Outcome> Run(Work& work, const dialect::CreateTable& create) {
   if (!create.on_commit.empty()) metadata.configuration[warehouse::kOnCommit] = create.on_commit;
   if (!create.keys.empty()) work.Notice("keys of \"" + create.name.name + "\" are noted for tools, and not enforced");
 
-  const std::string folder = location.empty() ? work.names.PlaceForNew(schema) : location;
+  const std::string folder = location.empty() ? work.names.PathForNew(schema) : location;
   warehouse::TableChange& change = work.transaction.Change(schema, create.name.name, folder, nullptr);
   change.metadata = metadata;
   change.protocol = protocol;

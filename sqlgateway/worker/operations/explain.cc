@@ -129,7 +129,7 @@ std::string QueryOf(const dialect::Body& body) {
 
 // Lines about the stages that the query will run as, the first of which says so; none: the engine of this worker takes it.
 std::vector<std::string> StagesOf(Work& work, const std::string& sql) {
-  if (WayOf(work) == Way::kEngine || work.stages == nullptr) return {};
+  if (ChooseExecutionMode(work) == ExecutionMode::kEngine || work.stages == nullptr) return {};
   const auto plan = work.stages->Plan(work, sql);
   if (!plan.ok()) {
     work.Notice("the query runs in one worker: " + FromStatus(plan.status()).message);

@@ -28,7 +28,7 @@ Status JoinSmallFiles(Work& work, const warehouse::Target& target) {
   return OkStatus();
 }
 
-Status CompactCrowdedFiles(Work& work, const dialect::Name& name) {
+Status CompactGroupsOfSmallFiles(Work& work, const dialect::Name& name) {
   TUSK_ASSIGN(const warehouse::Target target, warehouse::OpenTarget(work, name));
   for (const auto& files : warehouse::CompactionCandidates(*target.snapshot))
     TUSK_TRY(warehouse::CompactFiles(work, target, files, "OPTIMIZE"));
@@ -94,8 +94,8 @@ Status DeleteHiddenPlaces(Work& work) {
 
 }  // namespace
 
-bool IsUpkeep(const dialect::Maintain& maintain) {
-  return std::ranges::any_of(maintain.options, [](const auto& option) { return option.first == link::kUpkeepOption; });
+bool IsAutoCompaction(const dialect::Maintain& maintain) {
+  return std::ranges::any_of(maintain.options, [](const auto& option) { return option.first == link::kAutoCompactionOption; });
 }
 
 // Statistics are written with each file, so ANALYZE finds its work done.
@@ -115,7 +115,7 @@ Result<Outcome> Run(Work& work, const dialect::Maintain& maintain) {
   }
   TUSK_TRY(KeepOwnTables(work, &names));
   for (const dialect::Name& name : names) {
-    const Status done = IsUpkeep(maintain) ? CompactCrowdedFiles(work, name) : VacuumTable(work, name);
+    const Status done = IsAutoCompaction(maintain) ? CompactGroupsOfSmallFiles(work, name) : VacuumTable(work, name);
     if (done.ok()) continue;
     // Without a list of tables, VACUUM skips directories that are no tables and tables that it cannot clean.
     const SqlError error = FromStatus(done);

@@ -26,7 +26,7 @@ Result<Outcome> Run(Work& work, const dialect::Copy& copy);
 Result<Outcome> Run(Work& work, const dialect::Explain& explain);
 Result<Outcome> Run(Work& work, const dialect::Maintain& maintain);
 // The gateway's own VACUUM, which gives way to everybody.
-bool IsUpkeep(const dialect::Maintain& maintain);
+bool IsAutoCompaction(const dialect::Maintain& maintain);
 
 // Gives a relation, or without one the schema, to `owner` when the transaction commits. Fails with 42501 if the user may not.
 Status ChangeOwnerLater(Work& work, const std::string& schema, const catalog::Relation* relation, const std::string& owner);

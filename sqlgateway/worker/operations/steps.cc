@@ -25,7 +25,7 @@ Result<Outcome> RunStep(Work& work, const Change& change) {
 }  // namespace
 
 Result<Outcome> Run(Work& work, const dialect::Steps& steps) {
-  GatheredChanges gathered;
+  PendingChanges gathered;
   work.names.KeepSnapshots();
   work.stages = nullptr;  // what a step gives is in this worker alone
   work.gathered = &gathered;
@@ -35,7 +35,7 @@ Result<Outcome> Run(Work& work, const dialect::Steps& steps) {
     TUSK_ASSIGN(last, std::visit([&work](const auto& body) { return RunStep(work, body); }, step.body));
   }
   work.gathered = nullptr;
-  TUSK_TRY(ApplyGathered(work, gathered));
+  TUSK_TRY(ApplyPendingChanges(work, gathered));
   return last;
 }
 

@@ -79,7 +79,7 @@ void DefineNexmark(Environment& env) {
   const auto of = [](Kind kind) { return [kind](const Event& event) { return event.kind == kind; }; };
   const auto bids = events.Filter(of(Kind::kBid));
   const auto timed = [](const auto& stream) {
-    return stream.WithTimestamps([](const Event& event) { return event.at; }, BoundedDisorder{4s});
+    return stream.WithTimestamps([](const Event& event) { return event.at; }, BoundedOutOfOrderness{4s});
   };
   const auto bidder = [](const Event& event) { return event.b; };
   if (query == "q0") {

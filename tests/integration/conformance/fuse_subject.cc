@@ -198,7 +198,7 @@ class FuseSubject final : public Subject {
   }
   Result<std::string> GetXattr(const std::string& path, const std::string& name) override {
     const ActingAs acting(user_);
-    std::string value(dfs::kMostXattrBytes, '\0');
+    std::string value(dfs::kMaxXattrBytes, '\0');
     const ssize_t size = ::getxattr(Local(path).c_str(), name.c_str(), value.data(), value.size());
     TUSK_TRY(Called(size >= 0));
     value.resize(static_cast<size_t>(size));

@@ -10,7 +10,7 @@
 #include "coordination/client/client_channel.h"
 #include "coordination/client/native_client.h"
 #include "coordination/server/backup.h"
-#include "coordination/server/state_check.h"
+#include "coordination/server/digest_check.h"
 #include "tests/harness/eventually.h"
 #include "tests/harness/loopback.h"
 #include "tests/harness/temporary_folder.h"
@@ -148,7 +148,7 @@ TEST_F(CoordinatorProcesses, AMemberWithAnotherStateThanTheOthersEndsAndTakesThe
   Start(2);
   auto client = NativeClient::Connect({.members = Host(0) + ":2888"});
   ASSERT_TRUE(client.ok()) << client.status();
-  constexpr int kWrites = 2 * StateCheck::kInterval;
+  constexpr int kWrites = 2 * DigestCheck::kInterval;
   std::atomic<int> done = 0;
   for (int i = 0; i < kWrites; ++i) {
     const std::string data = std::to_string(i);
@@ -186,7 +186,7 @@ TEST_F(CoordinatorProcesses, AServerThatHearsNoMajorityLetsItsClientsGoAndServes
   EXPECT_NE(Say(0, 2181, "srvr").find("\nMode: "), std::string::npos);
 }
 
-TEST_F(CoordinatorProcesses, AServerThatStoodStillAnswersNothingFromBefore) {
+TEST_F(CoordinatorProcesses, APausedServerServesNoStaleReads) {
   shortest_session_ = "2s";
   for (int i = 0; i < kCount; ++i) Start(i);
   for (int i = 0; i < kCount; ++i) ASSERT_TRUE(Create(i, "/n"));

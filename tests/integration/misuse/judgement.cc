@@ -9,7 +9,7 @@
 namespace tusk::testing {
 namespace {
 
-constexpr size_t kMostBytes = 30'000;  // of which arguments of several thousand bytes are a part
+constexpr size_t kMaxBytes = 30'000;  // of which arguments of several thousand bytes are a part
 // Hadoop's own sentences: scripts know them, and they say enough.
 constexpr std::array<std::string_view, 16> kPlain = {"No such file or directory",
                                                      "File exists",
@@ -81,7 +81,7 @@ std::string WhatIsMissing(const std::vector<std::string>& command, const Command
   if (outcome.exit_code == 3) return "takes the NameNode for dead";
   const bool answers = command.size() > 1 && command[1] == "-test" && outcome.exit_code == 1;
   if (outcome.err.empty()) return answers || outcome.exit_code == 4 ? "" : "no message";
-  if (outcome.err.size() > kMostBytes) return "a message that nobody reads to its end";
+  if (outcome.err.size() > kMaxBytes) return "a message that nobody reads to its end";
   if (outcome.err.back() != '\n') return "a line that does not end";
   const bool about_absence =
       HasAny(outcome.err, std::array{"missing", "Not enough arguments", "needs ", "wants ", "required", "Usage: ", "Must specify",

@@ -30,9 +30,9 @@
 namespace tusk::sql {
 namespace {
 
+using gateway::EncodeMessage;
 using gateway::ErrorMessage;
 using gateway::ReadyMessage;
-using gateway::Written;
 
 struct Received {
   char type = 0;
@@ -66,7 +66,7 @@ void Tell(int fd, std::string_view bytes) {
 class FakeWorker {
  public:
   [[noreturn]] void Run() {
-    Tell(link::kDataFd, Written(link::kReady, {}));
+    Tell(link::kDataFd, EncodeMessage(link::kReady, {}));
     for (;;) Take(Receive(link::kDataFd));
   }
 
@@ -91,14 +91,14 @@ class FakeWorker {
       case 'P': {
         const std::string name = body.c_str(), text = body.c_str() + name.size() + 1;
         state_.statements[name] = {text, {}};
-        return Say(Written('1', {}));
+        return Say(EncodeMessage('1', {}));
       }
       case 'B': {
         const std::string portal = body.c_str(), name = body.c_str() + portal.size() + 1;
         bound_ = state_.statements[name].sql;
-        return Say(Written('2', {}));
+        return Say(EncodeMessage('2', {}));
       }
-      case 'D': return HasRows(bound_) ? Columns() : Say(Written('n', {}));
+      case 'D': return HasRows(bound_) ? Columns() : Say(EncodeMessage('n', {}));
       case 'E':
         describes_ = false;
         if (!skipping_) Answer(bound_);
@@ -132,7 +132,7 @@ class FakeWorker {
     body.Number(attachment_);
     body.Number(consumed_);
     body.Bytes(Encode(state_));
-    out_ += Written(link::kRest, body.view());
+    out_ += EncodeMessage(link::kSessionIdle, body.view());
     Flush();
   }
 
@@ -140,14 +140,14 @@ class FakeWorker {
     std::string body;
     body.append({'\0', '\1'});
     AppendBigEndian32(static_cast<uint32_t>(value.size()), &body);
-    Say(Written('D', body.append(value)));
+    Say(EncodeMessage('D', body.append(value)));
   }
   void Columns() {
     std::string body{'\0', '\1'};
     body.append("value").append(10, '\0').append({25, '\xff', '\xff', '\xff', '\xff', '\xff', '\xff', '\0', '\0'});  // text
-    Say(Written('T', body));
+    Say(EncodeMessage('T', body));
   }
-  void Done(const std::string& tag) { Say(Written('C', tag + '\0')); }
+  void Done(const std::string& tag) { Say(EncodeMessage('C', tag + '\0')); }
   static bool HasRows(const std::string& text) {
     const std::string word = text.substr(0, text.find(' '));
     return std::string("one pid rows show die activity cancel terminate").find(word) != std::string::npos;
@@ -165,7 +165,7 @@ class FakeWorker {
 
   // The text of an answer to a question.
   std::string Ask(char type, std::string_view body) {
-    Tell(link::kControlFd, Written(type, body));
+    Tell(link::kControlFd, EncodeMessage(type, body));
     for (;;) {
       const Received answer = Receive(link::kControlFd);
       if (answer.type == link::kAnswer) return answer.body;
@@ -182,7 +182,7 @@ class FakeWorker {
   }
 
   void Copy() {
-    Say(Written('G', std::string_view("\0\0\1\0\0", 5)));
+    Say(EncodeMessage('G', std::string_view("\0\0\1\0\0", 5)));
     Flush();
     for (size_t bytes = 0;;) {
       const Received message = Receive(link::kDataFd);
@@ -235,7 +235,7 @@ class FakeWorker {
     if (word == "copy") return Copy();
     if (word == "die") {
       words >> name >> value;
-      if (name == "late") Tell(link::kDataFd, Written(link::kCommitting, {}));
+      if (name == "late") Tell(link::kDataFd, EncodeMessage(link::kCommitting, {}));
       if (name.empty() || ::open(value.c_str(), O_CREAT | O_EXCL | O_WRONLY, 0600) >= 0) std::_Exit(3);
       return Value("alive");
     }
@@ -258,7 +258,7 @@ class FakeWorker {
       words >> name;
       ByteWriter body;
       for (const std::string& part : {std::string("public"), name, std::string("owner")}) body.Text(part);
-      Say(Written(link::kCrowded, body.view()));
+      Say(EncodeMessage(link::kNeedsCompaction, body.view()));
       return Done("SELECT 0");
     }
     if (word == "VACUUM") {

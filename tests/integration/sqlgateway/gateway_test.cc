@@ -47,10 +47,10 @@ TEST_F(SqlGateway, GreetsLikePostgresAndAnswersStatements) {
 TEST_F(SqlGateway, AnswersWithoutASyncWhenAskedTo) {
   Start();
   PgClient client = Connect();
-  client.Say(PgClient::Extended("one") + PgClient::Extended("one") + Written('H', {}));
+  client.Say(PgClient::Extended("one") + PgClient::Extended("one") + EncodeMessage('H', {}));
   EXPECT_EQ(client.Hear('C').types, "12DC");
   EXPECT_EQ(client.Hear('C').types, "12DC");
-  EXPECT_EQ(client.Hear(Written('S', {})).types, "Z");
+  EXPECT_EQ(client.Hear(EncodeMessage('S', {})).types, "Z");
 }
 
 TEST_F(SqlGateway, KeepsTheStateOfASessionWhateverWorkerServesIt) {
@@ -68,7 +68,7 @@ TEST_F(SqlGateway, LetsAStatementWaitForAFreeWorker) {
   Start({{"sql.workers", "1"}});
   PgClient holder = Connect(), waiting = Connect();
   EXPECT_EQ(holder.Ask("begin").transaction, 'T');
-  waiting.Say(Written('Q', std::string("one\0", 4)));
+  waiting.Say(EncodeMessage('Q', std::string("one\0", 4)));
   EXPECT_EQ(holder.Ask("commit").transaction, 'I');
   EXPECT_EQ(waiting.Hear().rows, std::vector<std::string>{"1"});
 }
@@ -76,8 +76,8 @@ TEST_F(SqlGateway, LetsAStatementWaitForAFreeWorker) {
 TEST_F(SqlGateway, EndsAStatementThatIsCancelled) {
   Start({{"sql.workers", "1"}});
   PgClient client = Connect(), waiting = Connect();
-  client.Say(Written('Q', std::string("sleep 15000\0", 12)));
-  waiting.Say(PgClient::Extended("one") + Written('S', {}));
+  client.Say(EncodeMessage('Q', std::string("sleep 15000\0", 12)));
+  waiting.Say(PgClient::Extended("one") + EncodeMessage('S', {}));
   ASSERT_TRUE(Eventually([&] {
     waiting.Cancel(gateway_->endpoint());
     client.Cancel(gateway_->endpoint());
@@ -109,7 +109,7 @@ TEST_F(SqlGateway, RunsNothingAgainThatMayHaveCommitted) {
 TEST_F(SqlGateway, KeepsWhatWasAnsweredBeforeTheStatementWhoseWorkerDied) {
   Start();
   PgClient client = Connect();
-  EXPECT_EQ(client.Hear(Written('Q', std::string("set v 7\0", 8)) + Written('Q', std::string("die\0", 4))).error, "");
+  EXPECT_EQ(client.Hear(EncodeMessage('Q', std::string("set v 7\0", 8)) + EncodeMessage('Q', std::string("die\0", 4))).error, "");
   EXPECT_EQ(client.Hear().error, "57P02");
   EXPECT_EQ(client.Ask("show v").rows, std::vector<std::string>{"7"});
 }
@@ -120,11 +120,11 @@ TEST_F(SqlGateway, TellsWhoseStatementEndsEveryWorkerAndGoesOn) {
   const auto simple = client.Ask("die");
   EXPECT_EQ(simple.types, "EZ");
   EXPECT_EQ(simple.error, "57P02");
-  const auto extended = client.Hear(PgClient::Extended("die") + PgClient::Extended("one") + Written('S', {}));
+  const auto extended = client.Hear(PgClient::Extended("die") + PgClient::Extended("one") + EncodeMessage('S', {}));
   EXPECT_EQ(extended.types, "EZ") << "all up to the Sync is skipped";
   client.Say(PgClient::Extended("die"));
   EXPECT_EQ(client.Hear('E').error, "57P02");
-  EXPECT_EQ(client.Hear(PgClient::Extended("one") + Written('S', {})).types, "Z");
+  EXPECT_EQ(client.Hear(PgClient::Extended("one") + EncodeMessage('S', {})).types, "Z");
   EXPECT_EQ(client.Ask("one").rows, std::vector<std::string>{"1"});
 }
 
@@ -145,7 +145,7 @@ TEST_F(SqlGateway, FreesTheWorkerOfAClientThatHasGone) {
   const std::string worker = in_transaction.Ask("pid").rows.at(0);
   in_transaction.Leave();
   EXPECT_EQ(client.Ask("pid").rows, std::vector{worker}) << "it need not be replaced";
-  asleep.Say(Written('Q', std::string("sleep 15000\0", 12)));
+  asleep.Say(EncodeMessage('Q', std::string("sleep 15000\0", 12)));
   asleep.Leave();
   EXPECT_EQ(client.Ask("pid").rows, std::vector{worker});
 }
@@ -153,7 +153,7 @@ TEST_F(SqlGateway, FreesTheWorkerOfAClientThatHasGone) {
 TEST_F(SqlGateway, TakesTheWorkerFromAClientThatReadsNothingWhenAnotherWaits) {
   Start({{"sql.workers", "1"}, {"sql.unread_timeout", "100ms"}});
   PgClient deaf = Connect(), client = Connect();
-  deaf.Say(Written('Q', std::string("rows 2000000 300\0", 17)));
+  deaf.Say(EncodeMessage('Q', std::string("rows 2000000 300\0", 17)));
   ASSERT_EQ(deaf.Hear('D').error, "") << "it has the worker";
   EXPECT_EQ(client.Ask("one").rows, std::vector<std::string>{"1"});
   const auto rest = deaf.Hear();
@@ -165,11 +165,13 @@ TEST_F(SqlGateway, TakesTheWorkerFromAClientThatReadsNothingWhenAnotherWaits) {
 TEST_F(SqlGateway, RunsWhatAClientAsksBeforeItsGoodbye) {
   Start({{"sql.workers", "1"}});
   const testing::TemporaryFolder folder;
-  const std::string goodbye = Written('X', {});
+  const std::string goodbye = EncodeMessage('X', {});
   PgClient holder = Connect(), waiting = Connect(), client = Connect();
-  const auto asks_for = [&](const std::string& name) { return Written('Q', "die once " + folder.path() + "/" + name + '\0'); };
+  const auto asks_for = [&](const std::string& name) {
+    return EncodeMessage('Q', "die once " + folder.path() + "/" + name + '\0');
+  };
   PgClient leaving = Connect();
-  leaving.Say(Written('Q', std::string("sleep 1500\0", 11)) + asks_for("a") + goodbye);
+  leaving.Say(EncodeMessage('Q', std::string("sleep 1500\0", 11)) + asks_for("a") + goodbye);
   leaving.Leave();
   EXPECT_TRUE(Eventually([&] { return std::filesystem::exists(folder.path() + "/a"); }));
 
@@ -187,7 +189,7 @@ TEST_F(SqlGateway, FreesTheWorkerOfAClientThatSaysGoodbyeWithItsQuery) {
   PgClient client = Connect();
   for (const std::string text : {"one", "rows 100000 500", "begin", "copy"}) {
     PgClient leaving = Connect();
-    leaving.Say(Written('Q', text + '\0') + Written('X', {}));
+    leaving.Say(EncodeMessage('Q', text + '\0') + EncodeMessage('X', {}));
     EXPECT_EQ(leaving.Hear('?').transaction, 0);
   }
   EXPECT_EQ(client.Ask("one").rows, std::vector<std::string>{"1"});
@@ -198,9 +200,9 @@ TEST_F(SqlGateway, OutlivesAClientThatGoesWhenItsTurnComes) {
   PgClient holder = Connect(), waiting = Connect();
   EXPECT_EQ(holder.Ask("begin").transaction, 'T');
   // So much that no more is read from it before it has a worker.
-  const std::string goodbye = Written('X', {}), empty = Written('P', std::string(4, '\0'));
+  const std::string goodbye = EncodeMessage('X', {}), empty = EncodeMessage('P', std::string(4, '\0'));
   const std::string text(kWholeBytes - empty.size() - goodbye.size(), 'x');
-  waiting.Say(Written('P', '\0' + text + std::string(3, '\0')) + goodbye);
+  waiting.Say(EncodeMessage('P', '\0' + text + std::string(3, '\0')) + goodbye);
   ASSERT_TRUE(Eventually([&] { return holder.Ask("activity").rows.at(0).find("xxx") != std::string::npos; }));
   EXPECT_EQ(holder.Ask("commit").transaction, 'I');
   EXPECT_EQ(holder.Ask("one").rows, std::vector<std::string>{"1"});
@@ -214,25 +216,25 @@ TEST_F(SqlGateway, CarriesLargeResultsAndCopies) {
   const auto wide = client.Ask("rows 20 3000000");
   EXPECT_EQ(wide.bytes, 20u * 3'000'006);
 
-  client.Say(Written('Q', std::string("copy\0", 5)));
+  client.Say(EncodeMessage('Q', std::string("copy\0", 5)));
   EXPECT_EQ(client.Hear('G').types, "G");
-  const std::string piece = Written('d', std::string(100'000, 'x'));
+  const std::string piece = EncodeMessage('d', std::string(100'000, 'x'));
   for (int i = 0; i < 500; ++i) client.Say(piece);
-  EXPECT_EQ(client.Hear(Written('c', {})).types, "CZ");
+  EXPECT_EQ(client.Hear(EncodeMessage('c', {})).types, "CZ");
 }
 
 TEST_F(SqlGateway, IgnoresTheDataOfACopyThatHasFailed) {
   Start();
   const testing::TemporaryFolder folder;
   PgClient client = Connect();
-  const auto answer = client.Hear(Written('d', "x") + Written('c', {}) + Written('Q', std::string("one\0", 4)));
+  const auto answer = client.Hear(EncodeMessage('d', "x") + EncodeMessage('c', {}) + EncodeMessage('Q', std::string("one\0", 4)));
   EXPECT_EQ(answer.types, "TDCZ");
 }
 
 TEST_F(SqlGateway, TellsWhatRunsAndEndsItWhenAskedBySql) {
   Start();
   PgClient client = Connect(), other = Connect(), stranger = Connect("eve");
-  other.Say(Written('Q', std::string("sleep 15000\0", 12)));
+  other.Say(EncodeMessage('Q', std::string("sleep 15000\0", 12)));
   ASSERT_TRUE(Eventually([&] { return client.Ask("activity").rows.at(0).find("sleep 15000") != std::string::npos; }));
   const std::string process = std::to_string(other.process());
   const std::string seen = stranger.Ask("activity").rows.at(0);
@@ -267,7 +269,7 @@ TEST_F(SqlGateway, ReplacesAWorkerThatHasGrown) {
   EXPECT_TRUE(Eventually([&] { return client.Ask("pid").rows.at(0) != before; }));
 }
 
-TEST_F(SqlGateway, HasSmallFilesJoinedAsTheirOwnerAndGivesWay) {
+TEST_F(SqlGateway, CompactsSmallFilesAsTheirOwnerAndYieldsToSessions) {
   const testing::TemporaryFolder folder;
   const std::string file = folder.path() + "/table";
   const auto told = [&file] {
@@ -287,10 +289,10 @@ TEST(SqlGatewayPages, KeepTheTextsOfStatementsWhereUsersHavePasswords) {
   Activity running;
   running.state = "active";
   running.query = "SELECT 'secret'";
-  PastStatements past;
+  StatementHistory past;
   past.Add(running);
   LoopThread loop("test");
-  PassageBuffer buffer;
+  SharedReadBuffer buffer;
   const Workers workers(loop, buffer, {}, {}, {});
   StatusFacts facts{.address = "", .sessions = {running}, .workers = &workers, .past = &past};
   EXPECT_NE(StatusJson(facts).find("secret"), std::string::npos);
@@ -303,7 +305,7 @@ TEST(SqlGatewayPages, KeepTheTextsOfStatementsWhereUsersHavePasswords) {
 TEST_F(SqlGateway, SaysGoodbyeWhenItStops) {
   Start();
   PgClient idle = Connect(), busy = Connect();
-  busy.Say(Written('Q', std::string("sleep 300\0", 10)));
+  busy.Say(EncodeMessage('Q', std::string("sleep 300\0", 10)));
   ASSERT_TRUE(Eventually([&] { return idle.Ask("activity").rows.at(0).find("sleep 300") != std::string::npos; }));
   gateway_->Stop();
   EXPECT_EQ(idle.Hear().error, "57P01");

@@ -28,10 +28,10 @@ class PgClient {
     if (!socket.ok()) return;
     socket_ = std::move(*socket);
     (void)socket_.SetTimeout(std::chrono::seconds(20));
-    greeting = Hear(StartPacket(3 << 16, "user" + std::string(1, '\0') + user + std::string(2, '\0')));
+    greeting = Hear(StartupPacket(3 << 16, "user" + std::string(1, '\0') + user + std::string(2, '\0')));
   }
 
-  static std::string StartPacket(uint32_t code, std::string_view rest) {
+  static std::string StartupPacket(uint32_t code, std::string_view rest) {
     std::string out;
     AppendBigEndian32(static_cast<uint32_t>(rest.size() + 8), &out);
     AppendBigEndian32(code, &out);
@@ -43,13 +43,13 @@ class PgClient {
     Say(bytes);
     return Hear();
   }
-  Answer Ask(const std::string& text) { return Hear(sql::gateway::Written('Q', text + '\0')); }
+  Answer Ask(const std::string& text) { return Hear(sql::gateway::EncodeMessage('Q', text + '\0')); }
   // As drivers do, in one round.
-  Answer AskExtended(const std::string& text) { return Hear(Extended(text) + sql::gateway::Written('S', {})); }
+  Answer AskExtended(const std::string& text) { return Hear(Extended(text) + sql::gateway::EncodeMessage('S', {})); }
   static std::string Extended(const std::string& text) {
-    using sql::gateway::Written;
-    return Written('P', std::string(1, '\0') + text + std::string(3, '\0')) + Written('B', std::string(8, '\0')) +
-           Written('E', std::string(5, '\0'));
+    using sql::gateway::EncodeMessage;
+    return EncodeMessage('P', std::string(1, '\0') + text + std::string(3, '\0')) + EncodeMessage('B', std::string(8, '\0')) +
+           EncodeMessage('E', std::string(5, '\0'));
   }
 
   Answer Hear(char until = 'Z') {
@@ -78,7 +78,7 @@ class PgClient {
   int process() const { return static_cast<int>(BigEndian32(key)); }
   void Cancel(const net::Endpoint& gateway) const {
     auto socket = net::Socket::Connect(gateway, std::chrono::seconds(5));
-    const std::string request = StartPacket(80877102, key);
+    const std::string request = StartupPacket(80877102, key);
     if (socket.ok()) (void)socket->WriteFully(std::as_bytes(std::span(request)));
   }
   void Leave() { socket_ = {}; }

@@ -30,7 +30,7 @@ class RestlessClient {
     EXPECT_EQ(client_->greeting.transaction, 'I') << client_->greeting.error;
   }
   PgClient::Answer Ask(const std::string& text) { return random_.OneIn(2) ? client_->Ask(text) : client_->AskExtended(text); }
-  void Say(const std::string& text) { client_->Say(Written('Q', text + '\0')); }
+  void Say(const std::string& text) { client_->Say(EncodeMessage('Q', text + '\0')); }
 
   void Step() {
     switch (random_.Below(8)) {
@@ -73,8 +73,8 @@ class RestlessClient {
         Say("copy");
         EXPECT_EQ(client_->Hear('G').types, "G");
         const size_t pieces = random_.Below(20);
-        for (size_t i = 0; i < pieces; ++i) client_->Say(Written('d', std::string(random_.Below(100'000), 'x')));
-        EXPECT_EQ(client_->Hear(Written('c', {})).types, "CZ");
+        for (size_t i = 0; i < pieces; ++i) client_->Say(EncodeMessage('d', std::string(random_.Below(100'000), 'x')));
+        EXPECT_EQ(client_->Hear(EncodeMessage('c', {})).types, "CZ");
         return;
       }
       default: EXPECT_EQ(Ask("show v").rows, std::vector{value_});

@@ -21,7 +21,7 @@
 namespace tusk::sql::jobs {
 namespace {
 
-constexpr uint32_t kMostPartitions = 5;
+constexpr uint32_t kMaxPartitions = 5;
 
 std::string BytesOfFile(const std::filesystem::path& path) {
   std::ostringstream bytes;
@@ -71,8 +71,8 @@ class Ways {
     BatchOptions options;
     options.partitions = way.partitions;
     options.small_bytes = way.small_tables ? kSmallBytes : 0;
-    if (!way.copies) options.copied_bytes = 0;
-    if (way.by_ranges) options.most_reads = kAnyOrder;
+    if (!way.copies) options.broadcast_bytes = 0;
+    if (way.by_ranges) options.max_read_amplification = kAnyOrder;
     if (way.all_large) options.large_bytes = 0;
     options.planner = &planner_;
     options.split_bytes = 1;
@@ -158,8 +158,8 @@ int RunAll(int argc, char** argv) {
   for (size_t i = 0; i < queries.size(); ++i) {
     std::string sql = BytesOfFile(queries[i]);
     sql.resize(sql.find_last_not_of("; \n") + 1);
-    for (uint32_t partitions = 1; partitions <= kMostPartitions; ++partitions) {
-      const bool is_chosen = given == 0 ? partitions == 1 + i % kMostPartitions : given > kMostPartitions || partitions == given;
+    for (uint32_t partitions = 1; partitions <= kMaxPartitions; ++partitions) {
+      const bool is_chosen = given == 0 ? partitions == 1 + i % kMaxPartitions : given > kMaxPartitions || partitions == given;
       if (!is_chosen) continue;
       const Way way{.partitions = partitions,
                     .small_tables = i % 3 == 0,

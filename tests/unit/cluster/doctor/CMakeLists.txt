@@ -1,1 +1,1 @@
-tusk_test(cluster_doctor_test SOURCES judge_test.cc DEPS tusk::cluster_doctor)
+tusk_test(cluster_doctor_test SOURCES diagnose_test.cc DEPS tusk::cluster_doctor)

@@ -6,22 +6,22 @@ namespace tusk::cluster {
 namespace {
 
 TEST(Reach, WaysAreReadAsTheyWereWritten) {
-  Way way{.to = "node2/datanode", .host = "b", .found_role = "datanode", .found_name = "node3"};
-  way.ports = {{"data", 9866, {ConnectOutcome::Kind::kFailed, "10.0.0.2", "Network is unreachable", 0.25}}};
-  way.median_ms = 0.5;
-  way.stalled = true;
-  const std::vector<Way> read = ParseWays(ToJson(std::vector{way}));
+  Route route{.to = "node2/datanode", .host = "b", .found_role = "datanode", .found_name = "node3"};
+  route.ports = {{"data", 9866, {ConnectOutcome::Kind::kFailed, "10.0.0.2", "Network is unreachable", 0.25}}};
+  route.median_ms = 0.5;
+  route.stalled = true;
+  const std::vector<Route> read = ParseRoutes(ToJson(std::vector{route}));
   ASSERT_EQ(read.size(), 1u);
   EXPECT_EQ(read[0].found_name, "node3");
   EXPECT_EQ(read[0].median_ms, 0.5);
   EXPECT_TRUE(read[0].stalled);
   ASSERT_EQ(read[0].ports.size(), 1u);
-  EXPECT_EQ(read[0].ports[0].outcome, way.ports[0].outcome);
+  EXPECT_EQ(read[0].ports[0].outcome, route.ports[0].outcome);
 }
 
-TEST(Reach, AnotherServersAnswerHasNoWays) {
-  for (const char* text : {"", "5", "{}", R"({"ways": 1})"}) EXPECT_TRUE(ParseWays(text).empty()) << text;
-  EXPECT_EQ(ParseWays(R"({"ways": [{"ports": [{"state": "?", "number": 99999999}]}]})").size(), 1u);
+TEST(Reach, AnotherServersAnswerHasNoRoutes) {
+  for (const char* text : {"", "5", "{}", R"({"ways": 1})"}) EXPECT_TRUE(ParseRoutes(text).empty()) << text;
+  EXPECT_EQ(ParseRoutes(R"({"ways": [{"ports": [{"state": "?", "number": 99999999}]}]})").size(), 1u);
 }
 
 TEST(Reach, OneSlowRequestOfAHundredIsNotThe99thPercentile) {

@@ -20,8 +20,8 @@ struct ReadRecords {
 };
 
 inline ReadRecords ReadSplit(std::string_view file, size_t piece, uint64_t begin = 0, uint64_t end = UINT64_MAX,
-                             size_t most_part_bytes = 1 << 20) {
-  SequenceParser parser(most_part_bytes);
+                             size_t max_part_bytes = 1 << 20) {
+  SequenceParser parser(max_part_bytes);
   ReadRecords result;
   uint64_t at = 0;
   const auto feed = [&] {

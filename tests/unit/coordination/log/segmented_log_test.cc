@@ -18,10 +18,10 @@ class SegmentedLogTest : public ::testing::Test {
  protected:
   void Open(Log::Options options = SmallOptions(), bool by_hand = true) {
     log_.reset();
-    SegmentedLog::Seams seams;
-    seams.by_hand = by_hand;
-    seams.on_fatal = [this](const Status& status) { fatal_.push_back(status); };
-    auto opened = SegmentedLog::Open(disk_, std::move(options), std::move(seams));
+    SegmentedLog::Callbacks callbacks;
+    callbacks.by_hand = by_hand;
+    callbacks.on_fatal = [this](const Status& status) { fatal_.push_back(status); };
+    auto opened = SegmentedLog::Open(disk_, std::move(options), std::move(callbacks));
     ASSERT_TRUE(opened.ok()) << opened.status();
     log_ = std::move(opened).value();
   }

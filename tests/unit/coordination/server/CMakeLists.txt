@@ -1,2 +1,2 @@
-tusk_test(coordination_protocol_test SOURCES four_letter_words_test.cc group_clock_test.cc pipeline_test.cc serving_lease_test.cc session_keeper_test.cc DEPS tusk::coordination_protocol)
-tusk_test(coordination_members_test SOURCES membership_test.cc native_queries_test.cc snapshot_file_test.cc state_check_test.cc DEPS tusk::coordination_server)
+tusk_test(coordination_protocol_test SOURCES four_letter_words_test.cc group_clock_test.cc pipeline_test.cc serving_lease_test.cc session_tracker_test.cc DEPS tusk::coordination_protocol)
+tusk_test(coordination_members_test SOURCES membership_test.cc native_queries_test.cc snapshot_file_test.cc digest_check_test.cc DEPS tusk::coordination_server)

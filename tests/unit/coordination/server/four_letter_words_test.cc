@@ -17,19 +17,19 @@ class FourLetters : public ::testing::Test {
     facts_.traffic.Answer(10, 15, 100);
     facts_.traffic.Answer(10, 12, 50);
     facts_.clients = [] {
-      ClientFacts client{.address = "10.0.0.7:4711", .session = 0x1ab, .timeout_ms = 4000, .connected_ms = 99, .traffic = {}};
+      ConnectionStats client{.address = "10.0.0.7:4711", .session = 0x1ab, .timeout_ms = 4000, .connected_ms = 99, .traffic = {}};
       client.traffic.received = 3;
       client.traffic.Answer(10, 15, 100);
       client.traffic.operation = OpCode::kGetData;
       client.traffic.xid = 18;
       client.traffic.zxid = 254;
-      return std::vector<ClientFacts>{client, {.address = "10.0.0.8:1", .traffic = {}}};
+      return std::vector<ConnectionStats>{client, {.address = "10.0.0.8:1", .traffic = {}}};
     };
   }
   std::string Ask(std::string_view word) { return AnswerFourLetters(word, "*", facts_).value_or("nothing"); }
   bool Has(std::string_view word, const std::string& pattern) { return std::regex_search(Ask(word), std::regex(pattern)); }
 
-  ServerFacts facts_;
+  ServerStats facts_;
 };
 
 TEST_F(FourLetters, AnswerWhatIsAllowed) {
@@ -60,7 +60,7 @@ TEST_F(FourLetters, TellOfALeaderWhatOnlyItKnows) {
       Has("mntr", "\nzk_last_client_response_size\t50\nzk_min_client_response_size\t16\nzk_max_client_response_size\t100\n"));
   facts_.mode = "leader";
   facts_.members = 3;
-  facts_.leader = LeaderFacts{.voters = 2, .observers = 1, .proposal_bytes = {}};
+  facts_.leader = LeaderStats{.voters = 2, .observers = 1, .proposal_bytes = {}};
   EXPECT_TRUE(Has("mntr", "\nzk_quorum_size\t3\nzk_learners\t3\nzk_synced_followers\t2\n")) << Ask("mntr");
   EXPECT_TRUE(Has("srvr", "\nProposal sizes last/min/max: -1/-1/-1\n$")) << Ask("srvr");
 }

@@ -65,7 +65,7 @@ class LockDelayTest : public TreeTest {
     end.reason = CloseReason::kExpired;
     Apply(end);
     int64_t passed = 0;
-    for (; tree_.Overstayed(time_ms_, 1).empty() && passed < 10 * kHour; passed += 100) Tick(wall_ms(passed));
+    for (; tree_.ExpiredLockDelays(time_ms_, 1).empty() && passed < 10 * kHour; passed += 100) Tick(wall_ms(passed));
     return passed;
   }
 

@@ -102,7 +102,7 @@ TEST(ChangeFeed, TellsWhatChangedBehindAnEntryToWhoMayKnow) {
   feed.Add(7, ChangeKind::kCreated, "/a/b", secret);
   feed.Add(7, ChangeKind::kChildrenChanged, "/a", open);
   feed.Add(8, ChangeKind::kDataChanged, "/ab", open);
-  const auto find = [&](int64_t since, const FeedPlace& place, std::vector<Identity> caller = {}, size_t limit = 100) {
+  const auto find = [&](int64_t since, const FeedPath& place, std::vector<Identity> caller = {}, size_t limit = 100) {
     Strings found;
     int64_t up_to = 8;
     for (const auto* change : feed.Find(since, {place}, caller, limit, &up_to))

@@ -2,7 +2,7 @@
 
 #include <gtest/gtest.h>
 
-#include "coordination/server/session_keeper.h"
+#include "coordination/server/session_tracker.h"
 
 namespace tusk::coordination {
 namespace {
@@ -22,7 +22,7 @@ TEST(ServingLease, HoldsOnlyBehindAnAnswer) {
   EXPECT_FALSE(lease.Holds(At(3000)));
 }
 
-// Its process, or the leader, stood still: the answer lay in a buffer and says nothing about now.
+// Its process, or the leader, was paused: the answer lay in a buffer and says nothing about now.
 TEST(ServingLease, CountsFromTheQuestionAndNotFromTheAnswer) {
   ServingLease lease(milliseconds(4000));
   lease.Confirm(At(5000));
@@ -38,7 +38,7 @@ TEST(ServingLease, OutlivesAnElectionAndNoStateThatIsTooOld) {
 
 // When the majority ends the session of a client that pings as ZooKeeper's clients do, at a server that is cut off at `cut`.
 int64_t EndOfSession(int32_t timeout, int64_t cut, bool elects) {
-  SessionKeeper keeper(kTick);
+  SessionTracker keeper(kTick);
   keeper.Add(1, timeout);
   const int64_t elected = elects ? cut + kElection / kTick * kTick : -1;
   for (int64_t now = kTick;; now += kTick) {

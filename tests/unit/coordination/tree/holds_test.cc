@@ -29,7 +29,7 @@ class HoldTest : public TreeTest {
     Command command;
     command.time_ms = time_ms_;
     command.kind = CommandKind::kReap;
-    const Strings paths = tree_.Overstayed(time_ms_, 100);
+    const Strings paths = tree_.ExpiredLockDelays(time_ms_, 100);
     for (const std::string& path : paths) command.operations.push_back(DeleteNode(path));
     Apply(command);
   }

@@ -50,7 +50,7 @@ TEST_F(SnapshotTest, IsTheStateOfItsMomentWhateverChangesMeanwhile) {
         for (uint64_t i = random.Below(6); i > 0; --i) Step(&random);
         if (random.OneIn(100)) (void)OnSession(CommandKind::kCloseSession, 5);
       }
-      EXPECT_TRUE(writer.is_sound());
+      EXPECT_TRUE(writer.digest_matches());
     }
     Tree copy;
     SnapshotReader reader(copy);

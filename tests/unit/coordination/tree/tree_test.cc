@@ -187,7 +187,7 @@ TEST_F(TreeTest, AsksForPermissions) {
   EXPECT_EQ(StatOf("/a").aversion, 1);
 }
 
-TEST_F(TreeTest, HardQuotasRefuseWhatGoesBeyondAndFiguresAreKept) {
+TEST_F(TreeTest, HardQuotasRejectWritesOverTheLimitAndUsageIsTracked) {
   ASSERT_EQ(Do(CreateNode("/a", "12")), ZError::kOk);
   ASSERT_EQ(Do(CreateNode("/zookeeper/quota/a")), ZError::kOk);
   ASSERT_EQ(Do(CreateNode("/zookeeper/quota/a/zookeeper_limits", "count=-1,bytes=-1=;byteHardLimit=5;countHardLimit=3")),

@@ -22,7 +22,7 @@ TEST_F(HedgePolicyTest, IsPatientUntilItHasMeasured) {
 
 TEST_F(HedgePolicyTest, TheThresholdIsThreeTimesThe95thPercentileButNotBelowTheLeast) {
   for (size_t i = 0; i < HedgePolicy::kSamples; ++i) policy_.Answered(microseconds(100));
-  EXPECT_EQ(policy_.threshold(), HedgePolicy::kLeast);
+  EXPECT_EQ(policy_.threshold(), HedgePolicy::kMin);
   // 4 % of slow answers do not count, 10 % do.
   for (size_t i = 0; i < HedgePolicy::kSamples; ++i) policy_.Answered(i % 25 == 0 ? milliseconds(40) : milliseconds(4));
   EXPECT_EQ(policy_.threshold(), milliseconds(12));
@@ -36,7 +36,7 @@ TEST_F(HedgePolicyTest, ExtraRequestsAreATenthOfAll) {
     policy_.Answered(milliseconds(1));
     if (policy_.TakeExtra()) ++extra;
   }
-  EXPECT_LE(extra, 1'000 + static_cast<int>(HedgePolicy::kMostSaved));
+  EXPECT_LE(extra, 1'000 + static_cast<int>(HedgePolicy::kMaxSaved));
   EXPECT_GE(extra, 990);
 }
 
@@ -44,7 +44,7 @@ TEST_F(HedgePolicyTest, UnusedExtraRequestsAreSavedOnlyUpToALimit) {
   for (int i = 0; i < 10'000; ++i) policy_.Answered(milliseconds(1));
   int extra = 0;
   while (policy_.TakeExtra()) ++extra;
-  EXPECT_EQ(extra, static_cast<int>(HedgePolicy::kMostSaved));
+  EXPECT_EQ(extra, static_cast<int>(HedgePolicy::kMaxSaved));
 }
 
 TEST_F(HedgePolicyTest, PatienceIsASecondAndLongerThanTheThresholdWhereAnswersAreSlow) {

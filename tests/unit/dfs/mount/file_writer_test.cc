@@ -43,7 +43,7 @@ TEST_F(Writing, WhatIsLeftOutIsZeros) {
   ASSERT_TRUE(writer_.Write("/a", 5, Bytes("x")).ok());
   ASSERT_TRUE(writer_.Close().ok());
   EXPECT_EQ(fs_->Get("/a"), std::string("abc\0\0x", 6));
-  EXPECT_EQ(writer_.Write("/a", FileWriter::kMostZeros + 7, Bytes("x")).code(), Code::kResourceExhausted);
+  EXPECT_EQ(writer_.Write("/a", FileWriter::kMaxZeros + 7, Bytes("x")).code(), Code::kResourceExhausted);
 }
 
 TEST_F(Writing, TruncatingCutsOrAddsZeros) {

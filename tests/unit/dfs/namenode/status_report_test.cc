@@ -50,13 +50,13 @@ TEST_F(StatusReportTest, TellsOfMissingBlocksAndSafeModeWhenTheyChange) {
 }
 
 TEST_F(StatusReportTest, ForgetsTheOldest) {
-  for (size_t i = 0; i < RecentEvents::kMost; ++i) {
+  for (size_t i = 0; i < RecentEvents::kMax; ++i) {
     core->safe_mode.Enter();
     events.Look(*core);
     core->safe_mode.Leave();
     events.Look(*core);
   }
-  EXPECT_EQ(events.newest_first().size(), RecentEvents::kMost);
+  EXPECT_EQ(events.newest_first().size(), RecentEvents::kMax);
   EXPECT_EQ(events.newest_first().front().text, "Safe mode is off.");
 }
 

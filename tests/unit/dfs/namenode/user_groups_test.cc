@@ -40,7 +40,7 @@ TEST_F(UserGroupsTest, OldOnesServeUntilNewOnesCome) {
 }
 
 TEST_F(UserGroupsTest, OfManyUsersAreForgotten) {
-  for (size_t i = 0; i <= UserGroups::kMostUsers; ++i) groups_.Put(std::to_string(i), {});
+  for (size_t i = 0; i <= UserGroups::kMaxUsers; ++i) groups_.Put(std::to_string(i), {});
   EXPECT_EQ(groups_.Find("another"), nullptr);
   EXPECT_EQ(groups_.Find("0"), nullptr);
 }

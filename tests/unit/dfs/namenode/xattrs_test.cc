@@ -126,10 +126,10 @@ TEST_F(Attributed, WhatIsNotObeyedIsRefused) {
 }
 
 TEST_F(Attributed, TheyHaveLimits) {
-  for (size_t i = 0; i < kMostXattrs; ++i) ASSERT_TRUE(Set("/d", "user." + std::to_string(i), "").ok());
+  for (size_t i = 0; i < kMaxXattrs; ++i) ASSERT_TRUE(Set("/d", "user." + std::to_string(i), "").ok());
   EXPECT_THAT(Set("/d", "user.more", "").message(), HasSubstr("would exceed limit of 32"));
-  EXPECT_EQ(Set("/d", "user.0", std::string(kMostXattrBytes - 6, 'x')).code(), Code::kOk);
-  EXPECT_THAT(Set("/d", "user.0", std::string(kMostXattrBytes - 5, 'x')).message(), HasSubstr("The XAttr is too big"));
+  EXPECT_EQ(Set("/d", "user.0", std::string(kMaxXattrBytes - 6, 'x')).code(), Code::kOk);
+  EXPECT_THAT(Set("/d", "user.0", std::string(kMaxXattrBytes - 5, 'x')).message(), HasSubstr("The XAttr is too big"));
   EXPECT_EQ(Set("/d", "colour", "red").code(), Code::kInvalidArgument);
 }
 

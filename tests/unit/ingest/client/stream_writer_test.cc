@@ -53,7 +53,7 @@ TEST(RowWriter, WritesEachGoodRowOnceAndTellsOfEachBadOneOnceWhateverFails) {
 TEST(RowWriter, KeepsAsManyRequestsInFlightAsItIsTold) {
   Writing writing;
   ASSERT_TRUE(AddAll(*writing.Writer({.request_bytes = 1, .requests_in_flight = 3}), std::vector<std::string>(9, "a")).ok());
-  EXPECT_EQ(writing.server->most_in_flight, 3u);
+  EXPECT_EQ(writing.server->max_in_flight, 3u);
   EXPECT_EQ(writing.server->rows_sent, 9u);
 }
 
@@ -120,7 +120,7 @@ TEST(RowWriter, WritesNothingBehindABadRowIfItsOwnerObjects) {
 TEST(RowWriter, GoesOnBehindARowThatIsTooLong) {
   Writing writing;
   const auto writer = writing.Writer();
-  EXPECT_EQ(writer->Add(std::string(kMostRowBytes + 1, 'x')).code(), Code::kInvalidArgument);
+  EXPECT_EQ(writer->Add(std::string(kMaxRowBytes + 1, 'x')).code(), Code::kInvalidArgument);
   EXPECT_TRUE(AddAll(*writer, {"a"}).ok());
 }
 

@@ -6,7 +6,7 @@
 
 #include "common/base/random.h"
 #include "common/storage/memory_disk.h"
-#include "ingest/collect/intake.h"
+#include "ingest/collect/spool_writer.h"
 #include "tests/harness/fake_file_system.h"
 #include "tests/harness/fake_ingest_service.h"
 #include "tests/harness/sanitizers.h"
@@ -19,7 +19,7 @@ class Numbers final : public Source {
  public:
   Numbers(const std::string& position, int end) : next_(position.empty() ? 0 : std::stoi(position)), end_(end) {}
   Status Read(Batch* batch) override {
-    for (int i = 0; i < 5 && next_ < end_; ++i) RecordCutter(Format::kLines).Add(std::to_string(next_++), batch);
+    for (int i = 0; i < 5 && next_ < end_; ++i) RecordSplitter(Format::kLines).Add(std::to_string(next_++), batch);
     return OkStatus();
   }
   std::string Position() const override { return std::to_string(next_); }
@@ -53,7 +53,7 @@ struct World {
   }
   storage::ForgetfulDisk disk;
   std::shared_ptr<testing::FakeIngestService> server;
-  std::string complaints;
+  std::string warnings;
   testing::FakeFileSystem dfs;
   SimulatedClock clock;
   FlowSettings flow;
@@ -63,22 +63,22 @@ struct Collector {
   Collector(World& world, int end)
       : spool(Spool::Open(world.disk, "/spool").value()),
         source(spool->position(), end),
-        intake(world.flow, "host", source, *spool, world.clock),
+        spool_writer(world.flow, "host", source, *spool, world.clock),
         table(world.flow, *spool, sql::IngestClient(world.server, std::chrono::milliseconds(-1)),
-              [&world](const Status& what) { world.complaints += what.message(); }),
+              [&world](const Status& what) { world.warnings += what.message(); }),
         delivery(*spool, world.dfs, world.flow.table.empty() ? nullptr : &table) {}
   void SendAll() {
     while (delivery.Step().value()) {
     }
   }
   void RunToEnd() {
-    for (auto next = intake.Step(); !next.ok() || *next != Intake::Next::kNever; next = intake.Step()) SendAll();
-    ASSERT_TRUE(intake.Finish().ok());
+    for (auto next = spool_writer.Step(); !next.ok() || *next != SpoolWriter::Next::kNever; next = spool_writer.Step()) SendAll();
+    ASSERT_TRUE(spool_writer.Finish().ok());
     SendAll();
   }
   const std::unique_ptr<Spool> spool;
   Numbers source;
-  Intake intake;
+  SpoolWriter spool_writer;
   TableDelivery table;
   Delivery delivery;
 };
@@ -89,7 +89,7 @@ void LiveAndDie(World& world, Random& random) {
     for (uint64_t steps = random.Below(20); steps > 0; --steps) {
       world.disk.SetCapacity(random.OneIn(5) ? random.Below(600) : 1 << 30);
       if (random.OneIn(15)) world.disk.FailNextSyncs(1);
-      const Status step = random.OneIn(2) ? collector.intake.Step().status() : collector.delivery.Step().status();
+      const Status step = random.OneIn(2) ? collector.spool_writer.Step().status() : collector.delivery.Step().status();
       world.disk.FailNextSyncs(0);
       if (step.code() == Code::kIoError) break;
       ASSERT_TRUE(step.ok() || step.code() == Code::kNoSpace || step.code() == Code::kUnavailable) << step;
@@ -120,7 +120,7 @@ TEST(Collector, CompletesALineOfWhichAHalfHasArrived) {
   std::string target;
   {
     Collector collector(world, 20);
-    for (int i = 0; i < 3; ++i) ASSERT_TRUE(collector.intake.Step().ok());
+    for (int i = 0; i < 3; ++i) ASSERT_TRUE(collector.spool_writer.Step().ok());
     target = collector.spool->Oldest()->target;
   }
   world.dfs.Put(target, NumbersBelow(10) + "1");
@@ -131,7 +131,7 @@ TEST(Collector, CompletesALineOfWhichAHalfHasArrived) {
 TEST(Collector, RefusesToGoOnInAFileToWhichOthersHaveWritten) {
   World world;
   Collector collector(world, 5);
-  ASSERT_TRUE(collector.intake.Step().ok());
+  ASSERT_TRUE(collector.spool_writer.Step().ok());
   world.dfs.Put(collector.spool->Oldest()->target, NumbersBelow(6));
   EXPECT_THAT(collector.delivery.Step().status().message(), ::testing::HasSubstr("somebody else has written to it"));
 }
@@ -140,11 +140,11 @@ TEST(Collector, ReadsNoMoreWhileTheSpoolIsFull) {
   World world;
   world.flow.spool_bytes = 10;
   Collector collector(world, 100);
-  ASSERT_TRUE(collector.intake.Step().ok());
-  EXPECT_EQ(collector.intake.Step().status().code(), Code::kNoSpace);
+  ASSERT_TRUE(collector.spool_writer.Step().ok());
+  EXPECT_EQ(collector.spool_writer.Step().status().code(), Code::kNoSpace);
   EXPECT_EQ(collector.source.Position(), "5");
   collector.SendAll();
-  EXPECT_TRUE(collector.intake.Step().ok());
+  EXPECT_TRUE(collector.spool_writer.Step().ok());
 }
 
 TEST(Collector, ClosesAFileWhenItIsOldOrItsFolderIsOver) {
@@ -154,7 +154,7 @@ TEST(Collector, ClosesAFileWhenItIsOldOrItsFolderIsOver) {
   Collector collector(world, 20);
   for (const int minutes : {0, 1, 30, 20, 30}) {
     world.clock.Advance(std::chrono::minutes(minutes));
-    ASSERT_TRUE(collector.intake.Step().ok());
+    ASSERT_TRUE(collector.spool_writer.Step().ok());
     collector.SendAll();
   }
   using ::testing::MatchesRegex;
@@ -196,12 +196,12 @@ TEST(Collector, GoesOnInANewStreamWhenItsOwnHasExpiredOrWasFinalized) {
     World world;
     world.flow.table = "t";
     Collector collector(world, 15);
-    ASSERT_TRUE(collector.intake.Step().ok());
+    ASSERT_TRUE(collector.spool_writer.Step().ok());
     collector.SendAll();
     (expires ? world.server->streams[0].expired : world.server->streams[0].finalized) = true;
     collector.RunToEnd();
     EXPECT_EQ(world.server->Rows(), RowsBelow(15));
-    EXPECT_EQ(world.complaints.find("has expired") != std::string::npos, expires);
+    EXPECT_EQ(world.warnings.find("has expired") != std::string::npos, expires);
     EXPECT_TRUE(world.server->streams.back().finalized);
   }
 }
@@ -213,25 +213,25 @@ TEST(Collector, KeepsNoMoreRefusedRecordsThanTwiceItsSpool) {
   world.server->misfit = "line";
   Collector(world, 400).RunToEnd();
   EXPECT_LT(world.disk.Stat("/spool/refused.jsonl")->size + world.disk.Stat("/spool/refused.1.jsonl")->size, 1500u);
-  EXPECT_THAT(world.complaints, ::testing::HasSubstr("has reached spool_bytes"));
+  EXPECT_THAT(world.warnings, ::testing::HasSubstr("has reached spool_bytes"));
 }
 
 TEST(Collector, SendsWhatWaitsForTheDfsThereWhenTheFlowHasGotATable) {
   World world;
-  ASSERT_TRUE(Collector(world, 5).intake.Step().ok());
+  ASSERT_TRUE(Collector(world, 5).spool_writer.Step().ok());
   world.flow.table = "t";
   Collector(world, 6).RunToEnd();
   EXPECT_EQ(world.Arrived(), NumbersBelow(5));
   EXPECT_THAT(world.server->Rows(), ::testing::ElementsAre(R"({"line":"5"})"));
 }
 
-TEST(Spool, KeepsUnsentPiecesWhenItsStateIsMissingOrOlder) {
+TEST(Spool, KeepsUnsentSegmentsWhenItsStateIsMissingOrOlder) {
   World world;
   ASSERT_TRUE(Spool::Open(world.disk, "/spool").ok());
   const std::string older = storage::ReadFile(world.disk, "/spool/state").value();
   for (const int end : {5, 10}) {
     Collector collector(world, end);
-    ASSERT_TRUE(collector.intake.Step().ok());
+    ASSERT_TRUE(collector.spool_writer.Step().ok());
     ASSERT_TRUE(collector.spool->Seal().ok());
   }
   ASSERT_TRUE(world.disk.Remove("/spool/state").ok());
@@ -244,7 +244,7 @@ TEST(Spool, KeepsUnsentPiecesWhenItsStateIsMissingOrOlder) {
 
 TEST(Spool, NamesItselfWhenItIsDamaged) {
   World world;
-  ASSERT_TRUE(Collector(world, 5).intake.Step().ok());
+  ASSERT_TRUE(Collector(world, 5).spool_writer.Step().ok());
   ASSERT_TRUE(world.disk.Open("/spool/1.piece", storage::OpenMode::kReadWrite).value()->Truncate(3).ok());
   EXPECT_THAT(Spool::Open(world.disk, "/spool").status().message(),
               ::testing::HasSubstr("/spool/1.piece is shorter than it was"));

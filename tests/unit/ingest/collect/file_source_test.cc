@@ -50,8 +50,8 @@ class Logs {
 
   // What has come since the last time, once the source has nothing left to look at.
   std::string Read() {
-    const auto complain = [this](const Status& what) { complaint = what.message(); };
-    if (source_ == nullptr) source_ = OpenFiles({flow, position_, false, complain}, clock).value();
+    const auto warn = [this](const Status& what) { last_warning = what.message(); };
+    if (source_ == nullptr) source_ = OpenFiles({flow, position_, false, warn}, clock).value();
     Batch batch;
     for (int i = 0; i < 3; ++i) CHECK(source_->Read(&batch).ok());
     position_ = source_->Position();
@@ -61,7 +61,7 @@ class Logs {
 
   SimulatedClock clock;
   FlowSettings flow;
-  std::string complaint;
+  std::string last_warning;
 
  private:
   void Touch(const std::string& name) {
@@ -201,7 +201,7 @@ TEST(FileSource, NamesACompressedFileThatEndsTooEarlyAndGoesOnWhenTheRestComes) 
   logs.Append("a.gz", packed.substr(0, packed.size() - 4));
   logs.clock.Advance(std::chrono::seconds(5));
   EXPECT_EQ(logs.Read(), "one\n");
-  EXPECT_THAT(logs.complaint, HasSubstr("cannot decompress all of " + logs.Path("a.gz")));
+  EXPECT_THAT(logs.last_warning, HasSubstr("cannot decompress all of " + logs.Path("a.gz")));
   logs.Append("a.gz", packed.substr(packed.size() - 4));
   logs.clock.Advance(std::chrono::seconds(5));
   EXPECT_EQ(logs.Read(), "two\n");

@@ -1,1 +1,1 @@
-tusk_test(ingest_load_test SOURCES load_once_test.cc row_cutter_test.cc DEPS tusk::ingest_load)
+tusk_test(ingest_load_test SOURCES load_once_test.cc row_splitter_test.cc DEPS tusk::ingest_load)

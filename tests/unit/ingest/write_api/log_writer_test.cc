@@ -6,7 +6,7 @@
 #include <set>
 
 #include "common/base/random.h"
-#include "ingest/write_api/upkeep.h"
+#include "ingest/write_api/maintenance.h"
 #include "sqlgateway/warehouse/row_log.h"
 #include "tests/unit/ingest/write_api/samples.h"
 #include "tests/unit/ingest/write_api/warehouse.h"
@@ -73,11 +73,11 @@ TEST_F(RowLog, SegmentsGoOnceTheyAreMovedUnlessAPendingStreamHasRowsInThem) {
   LogWriter writer = house_.NewWriter(1);  // a segment for each group
   writer.Run(std::vector<Request>{Create{kOne, StreamType::kPending}, Rows(kOne, 0, {1})});
   for (const int64_t number : {2, 3, 4}) Warehouse::Ask(writer, Rows({}, {}, {number}));
-  ASSERT_TRUE(MoveAndTrim(*house_.warehouse, writer.PlanMove()).ok());
+  ASSERT_TRUE(FlushAndTrim(*house_.warehouse, writer.PlanFlush()).ok());
   EXPECT_EQ(Segments(), 2);
   writer.Run(std::vector<Request>{Finalize{kOne}, Commit{{kOne}}});
-  writer.Rest();
-  ASSERT_TRUE(MoveAndTrim(*house_.warehouse, writer.PlanMove()).ok());
+  writer.SealLog();
+  ASSERT_TRUE(FlushAndTrim(*house_.warehouse, writer.PlanFlush()).ok());
   EXPECT_EQ(Segments(), 1);
   EXPECT_EQ(All(), "1|2|3|4");
 }
@@ -89,7 +89,7 @@ TEST_F(RowLog, OfTwoThatMoveTheSameRowsOneCommits) {
   bool overtaken = false;
   house_.files->SetFault([&](std::string_view operation, const std::string& path) {
     if (operation == "create" && path.find("_delta_log") != path.npos && !std::exchange(overtaken, true))
-      return MoveAndTrim(*other, writer.PlanMove());
+      return FlushAndTrim(*other, writer.PlanFlush());
     return OkStatus();
   });
   EXPECT_EQ(All(), "1");
@@ -220,8 +220,8 @@ TEST_F(RowLog, EachRowIsInTheTableOnceFromWhenItsAppendFlushOrCommitIsAnswered) 
       if (type == StreamType::kPending) insist(Commit{{client.id}}), show(client.sent.size());
       client = {};
     }
-    if (random.Below(40) == 0) writer->Rest();
-    if (random.Below(10) == 0) with_faults([&] { (void)MoveAndTrim(*house_.warehouse, writer->PlanMove()); });
+    if (random.Below(40) == 0) writer->SealLog();
+    if (random.Below(10) == 0) with_faults([&] { (void)FlushAndTrim(*house_.warehouse, writer->PlanFlush()); });
     if (step % 20 != 0) continue;
     std::string rows;
     for (const int64_t shown : expected) rows += (rows.empty() ? "" : "|") + std::to_string(shown);

@@ -4,9 +4,9 @@
 #include <gtest/gtest.h>
 
 #include "common/base/try.h"
-#include "ingest/write_api/engines.h"
+#include "ingest/write_api/engine_pool.h"
 #include "ingest/write_api/log_writer.h"
-#include "ingest/write_api/row_form.h"
+#include "ingest/write_api/row_decoder.h"
 #include "sqlgateway/warehouse/warehouse.h"
 #include "tests/harness/fake_file_system.h"
 
@@ -31,7 +31,7 @@ class Warehouse {
   std::variant<Append, Refusal> Pack(const api::AppendRowsRequest& request, StreamId stream = {},
                                      std::optional<int64_t> offset = {}) {
     const SchemaPtr schema = *engines.Describe(Table()->metadata, files);
-    RowForm form;
+    RowDecoder form;
     form.Note(request);
     auto rows = form.RowsOf(request, schema);
     if (const auto* refusal = std::get_if<Refusal>(&rows)) return *refusal;
@@ -66,7 +66,7 @@ class Warehouse {
 
   const std::shared_ptr<testing::FakeFileSystem> files = std::make_shared<testing::FakeFileSystem>();
   SimulatedClock clock;
-  Engines engines{"/w"};
+  EnginePool engines{"/w"};
   const std::shared_ptr<warehouse::Warehouse> warehouse = *engines.Borrow(files);
 
  private:

@@ -1,5 +1,5 @@
 tusk_test(mapreduce_datastream_test
-  SOURCES cold_state_test.cc driver_test.cc expiry_test.cc forms_test.cc kafka_test.cc process_test.cc record_hunt_test.cc replay_batch_test.cc rescale_test.cc savepoint_test.cc sources_test.cc sessions_test.cc sliding_sums_test.cc submitted_program_test.cc triggers_test.cc watermarks_test.cc why_stuck_test.cc windows_test.cc
+  SOURCES cold_state_test.cc driver_test.cc expiry_test.cc forms_test.cc kafka_test.cc process_test.cc poison_isolation_test.cc replay_batch_test.cc rescale_test.cc savepoint_test.cc sources_test.cc sessions_test.cc sliding_sums_test.cc submitted_program_test.cc triggers_test.cc watermarks_test.cc why_stuck_test.cc windows_test.cc
   DEPS tusk::mapreduce_datastream_core)
 # With what lies outside of the tasks: other programs, files of other streams.
 tusk_test(mapreduce_datastream_outside_test

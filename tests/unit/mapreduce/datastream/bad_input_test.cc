@@ -40,7 +40,7 @@ TEST(BadTimes, FarAheadDoNotMakeTheOthersLate) {
         [&](Environment& environment) {
           const auto windows = environment.From(source)
                                    .WithTimestamps([](const auto& event) { return event.second; },
-                                                   BoundedDisorder{milliseconds(5), std::chrono::hours(24)})
+                                                   BoundedOutOfOrderness{milliseconds(5), std::chrono::hours(24)})
                                    .KeyBy(&KeyOf)
                                    .Window(Tumbling{milliseconds(10)})
                                    .Aggregate(Count());

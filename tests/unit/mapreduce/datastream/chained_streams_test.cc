@@ -7,7 +7,7 @@
 #include "mapreduce/datastream/checkpoint/dfs_stream_files.h"
 #include "mapreduce/datastream/connectors/folder_source.h"
 #include "mapreduce/datastream/connectors/generator.h"
-#include "mapreduce/datastream/connectors/receivers.h"
+#include "mapreduce/datastream/connectors/sinks.h"
 #include "mapreduce/datastream/runtime/local_group.h"
 #include "tests/harness/fake_file_system.h"
 #include "tests/unit/mapreduce/datastream/stream_run.h"

@@ -35,7 +35,7 @@ struct Store {
   uint64_t repeats = 0;
   std::function<void()> has_committed = [] {};
 };
-class ToStore final : public Receiving {
+class ToStore final : public ExternalSink {
  public:
   explicit ToStore(Store* store) : store_(*store) {}
   Status Take(uint64_t batch, const OutputPart& part) override {
@@ -92,10 +92,10 @@ struct CrashingStream {
     const auto group = LocalGroup::Make(Program(&points), tasks, NoArguments(), &stopping, nullptr);
     ASSERT_TRUE(group.ok()) << group.status();
     const auto make_store = [this](const OutputSpec&, uint64_t) {
-      return Result<std::unique_ptr<Receiving>>(std::make_unique<ToStore>(&store));
+      return Result<std::unique_ptr<ExternalSink>>(std::make_unique<ToStore>(&store));
     };
     const auto driver =
-        Driver::Begin(&stopping, group->get(), {.folder = "/stream", .snapshot_bytes = 2000, .make_receiver = make_store}, 1);
+        Driver::Begin(&stopping, group->get(), {.folder = "/stream", .snapshot_bytes = 2000, .make_sink = make_store}, 1);
     ASSERT_TRUE(driver.ok()) << driver.status();
     for (bool ended = false; !ended;) {
       points.BeginBatch();

@@ -45,7 +45,7 @@ struct Program {
 };
 
 // Drops what comes again, by the key of the part.
-struct Deduplicating : Receiving {
+struct Deduplicating : ExternalSink {
   explicit Deduplicating(std::map<std::pair<uint64_t, uint32_t>, std::string>* taken_by) : taken(*taken_by) {}
   std::map<std::pair<uint64_t, uint32_t>, std::string>& taken;
   Status Take(uint64_t batch, const OutputPart& part) override {
@@ -73,8 +73,8 @@ void RunProcess(const Program& program, World* world) {
   const auto group = LocalGroup::Make(program.define(), program.tasks, NoArguments(), &world->files, nullptr);
   ASSERT_TRUE(group.ok()) << group.status().message();
   DriverOptions options{
-      .folder = "/stream", .snapshot_bytes = 2000, .roll_bytes = 600, .make_receiver = [&](const OutputSpec&, uint64_t) {
-        return Result<std::unique_ptr<Receiving>>(std::make_unique<Deduplicating>(&world->received));
+      .folder = "/stream", .snapshot_bytes = 2000, .roll_bytes = 600, .make_sink = [&](const OutputSpec&, uint64_t) {
+        return Result<std::unique_ptr<ExternalSink>>(std::make_unique<Deduplicating>(&world->received));
       }};
   const auto driver = Driver::Begin(&world->files, group->get(), options, world->clock);
   ASSERT_TRUE(driver.ok()) << driver.status().message();
@@ -169,9 +169,9 @@ TEST(Driver, ThatWasReplacedFindsOutAtItsNextCommit) {
     *group = std::move(*LocalGroup::Make(program.define(), 1, NoArguments(), &world.files, nullptr));
     return std::move(*Driver::Begin(&world.files, group->get(),
                                     {.folder = "/stream",
-                                     .make_receiver =
+                                     .make_sink =
                                          [&](const OutputSpec&, uint64_t) {
-                                           return Result<std::unique_ptr<Receiving>>(
+                                           return Result<std::unique_ptr<ExternalSink>>(
                                                std::make_unique<Deduplicating>(&world.received));
                                          }},
                                     1));

@@ -1,7 +1,7 @@
 #include <gmock/gmock.h>
 
 #include "common/seqfile/sequence_parser.h"
-#include "mapreduce/datastream/connectors/receivers.h"
+#include "mapreduce/datastream/connectors/sinks.h"
 #include "mapreduce/datastream/record_files.h"
 #include "mapreduce/datastream/runtime/local_group.h"
 #include "tests/unit/mapreduce/datastream/simulated_files.h"

@@ -90,11 +90,11 @@ TEST(KafkaOutputs, DoNotShowTheirPasswords) {
 }
 
 TEST(KafkaErrors, AreHandledByTheirKind) {
-  EXPECT_EQ(StepBehind(false, false, true), KafkaStep::kCallAgain);
-  EXPECT_EQ(StepBehind(false, true, false), KafkaStep::kAbort);
-  EXPECT_EQ(StepBehind(false, true, true), KafkaStep::kAbort) << "calling again would not end the transaction";
-  EXPECT_EQ(StepBehind(true, true, true), KafkaStep::kNewProducer);
-  EXPECT_EQ(StepBehind(false, false, false), KafkaStep::kNewProducer) << "one that is of no kind counts as fatal";
+  EXPECT_EQ(StepAfterError(false, false, true), KafkaStep::kCallAgain);
+  EXPECT_EQ(StepAfterError(false, true, false), KafkaStep::kAbort);
+  EXPECT_EQ(StepAfterError(false, true, true), KafkaStep::kAbort) << "calling again would not end the transaction";
+  EXPECT_EQ(StepAfterError(true, true, true), KafkaStep::kNewProducer);
+  EXPECT_EQ(StepAfterError(false, false, false), KafkaStep::kNewProducer) << "one that is of no kind counts as fatal";
 }
 
 }  // namespace

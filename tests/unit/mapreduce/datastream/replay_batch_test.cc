@@ -32,7 +32,7 @@ void DefineDice(Environment& environment, uint64_t factor) {
       Generated<uint64_t>([](uint64_t number) { return number; }, {.count = 400, .rate = 1000, .splits = 3}), milliseconds(20));
   numbers.Map([factor](uint64_t number) { return number * factor; }).To({"files", {{"folder", "/ids"}}});
   const auto timed =
-      numbers.WithTimestamps([](uint64_t number) { return static_cast<Time>(number); }, BoundedDisorder{milliseconds(5)});
+      numbers.WithTimestamps([](uint64_t number) { return static_cast<Time>(number); }, BoundedOutOfOrderness{milliseconds(5)});
   timed.KeyBy([](uint64_t number) { return number % 7; })
       .Window(Tumbling{milliseconds(20)})
       .Aggregate(Count())

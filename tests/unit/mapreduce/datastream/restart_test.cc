@@ -111,7 +111,7 @@ TEST(BatchSize, ShrinksWhenRecordsChangeMuchAndLeavesEachSplitARecord) {
   EXPECT_EQ(RecordsOfNextBatch(50'000, 50'000 * 1024, 2), 4096u);
   EXPECT_EQ(RecordsOfNextBatch(50'000, 50'000, 2), most);
   EXPECT_EQ(RecordsOfNextBatch(0, 1 << 30, 2), most);
-  EXPECT_EQ(RecordsOfNextBatch(1, 1 << 30, 2), kLeastBatchRecords);
+  EXPECT_EQ(RecordsOfNextBatch(1, 1 << 30, 2), kMinBatchRecords);
   EXPECT_EQ(RecordsOfNextBatch(1, 1 << 30, 5000), 5000u);
 }
 

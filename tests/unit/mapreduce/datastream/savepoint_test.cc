@@ -244,18 +244,18 @@ TEST(Savepoint, ThatWasKilledHoldsItsSnapshotsForADay) {
   constexpr Time kDay = 24 * 3'600'000;
   const std::string hold = HoldName(7, 1000, 1);
   const Lines names = {"5.800-0", "7.900-0", "7.900-1", hold, "9.2000-0"};
-  EXPECT_EQ(NeedlessSnapshots(names, 9, 999 + kDay), Lines{"5.800-0"});
-  EXPECT_EQ(NeedlessSnapshots(names, 9, 1000 + kDay), (Lines{"5.800-0", "7.900-0", "7.900-1", hold}));
+  EXPECT_EQ(ObsoleteSnapshots(names, 9, 999 + kDay), Lines{"5.800-0"});
+  EXPECT_EQ(ObsoleteSnapshots(names, 9, 1000 + kDay), (Lines{"5.800-0", "7.900-0", "7.900-1", hold}));
 }
 
-// A stream with a receiver outside the DFS, which may be away.
+// A stream with a sink outside the DFS, which may be away.
 struct Delivering {
   SimulatedFiles files{1};
-  std::vector<uint64_t> streams{};  // as receivers were told, one for each driver
+  std::vector<uint64_t> streams{};  // as sinks were told, one for each driver
   std::vector<OperatorName> operators{};
   bool away = false;
 
-  struct Receiver final : Receiving {
+  struct Receiver final : ExternalSink {
     explicit Receiver(const bool* is_away) : away(*is_away) {}
     const bool& away;
     Status Take(uint64_t, const OutputPart&) override { return OkStatus(); }
@@ -270,9 +270,9 @@ struct Delivering {
     TUSK_ASSIGN(const auto group, LocalGroup::Make(define, 1, NoArguments(), &files, nullptr));
     operators = group->operators();
     DriverOptions options{.folder = "/stream"};
-    options.make_receiver = [this](const OutputSpec&, uint64_t stream) {
+    options.make_sink = [this](const OutputSpec&, uint64_t stream) {
       streams.push_back(stream);
-      return Result<std::unique_ptr<Receiving>>(std::make_unique<Receiver>(&away));
+      return Result<std::unique_ptr<ExternalSink>>(std::make_unique<Receiver>(&away));
     };
     TUSK_ASSIGN(const auto driver, Driver::Begin(&files, group.get(), options, 1000));
     away = goes_away;
@@ -281,7 +281,7 @@ struct Delivering {
   }
 };
 
-TEST(Savepoint, MakesAnotherStreamOfWhatReceiversKnow) {
+TEST(Savepoint, GivesARestoredStreamANewIdentityAtItsSinks) {
   Delivering stream;
   ASSERT_TRUE(stream.Run().ok());
   ASSERT_TRUE(WriteSavepoint(&stream.files, "/stream", "/kept").ok());
@@ -292,14 +292,14 @@ TEST(Savepoint, MakesAnotherStreamOfWhatReceiversKnow) {
   EXPECT_NE(stream.streams[2], stream.streams[0]) << "its batches would count as those that have arrived";
 }
 
-TEST(Savepoint, NeedsReceiversThatHaveAll) {
+TEST(Savepoint, RequiresSinksToHaveAllCommittedRecords) {
   Delivering stream;
   ASSERT_TRUE(stream.Run().ok());
-  EXPECT_TRUE(*GaveAllOut(&stream.files, "/stream"));
+  EXPECT_TRUE(*IsAllOutputDelivered(&stream.files, "/stream"));
   EXPECT_FALSE(stream.Run(true).ok());
-  EXPECT_FALSE(*GaveAllOut(&stream.files, "/stream"));
+  EXPECT_FALSE(*IsAllOutputDelivered(&stream.files, "/stream"));
   ASSERT_TRUE(stream.Run().ok());
-  EXPECT_TRUE(*GaveAllOut(&stream.files, "/stream"));
+  EXPECT_TRUE(*IsAllOutputDelivered(&stream.files, "/stream"));
 }
 
 TEST(Savepoint, IsRefusedWhileASinkLacksRecordsAndWaitsForIt) {
@@ -347,7 +347,7 @@ TEST(Savepoint, ReplacesOnlyFilesThatTheStreamHasWritten) {
   ASSERT_TRUE(RunSums({}, &files).ok());
   EXPECT_TRUE(files.Read("/stream/log/notes.txt").ok());
   EXPECT_TRUE(files.Read("/stream/state/kept/_metadata").ok());
-  EXPECT_EQ(NeedlessSnapshots({"notes", "1.txt", "1.5-0.bak", "1.18446744073709551615-0"}, 9, 0),
+  EXPECT_EQ(ObsoleteSnapshots({"notes", "1.txt", "1.5-0.bak", "1.18446744073709551615-0"}, 9, 0),
             Lines{"1.18446744073709551615-0"});
 }
 

@@ -71,7 +71,7 @@ Lines Slid(const Cut& cut, const std::vector<Events::Item>& items, Sliding shape
   return lines;
 }
 
-TEST(SlidingSums, GiveWhatAllPiecesOfEachWindowGiveInTheSameOrder) {
+TEST(SlidingSums, MatchMergingAllSlicesOfEachWindow) {
   const uint32_t seed = std::random_device()();
   SCOPED_TRACE("seed " + std::to_string(seed));
   std::mt19937 random(seed);
@@ -97,7 +97,7 @@ TEST(SlidingSums, OfFloatingPointNumbersHaveTheSameBitsWhereverTheStreamBeganAga
   for (const uint64_t records : {3, 17}) EXPECT_EQ(Slid({records, {1, 1}}, items, shape, 10, SumOfInverses{}), undisturbed);
 }
 
-TEST(SlidingSums, NeedAFewMergesForEachResultHoweverManyPiecesAWindowHas) {
+TEST(SlidingSums, NeedAFewMergesForEachResultHoweverManySlicesAWindowHas) {
   std::vector<Events::Item> items;
   for (Time now = 0; now < 3000; ++now) items.insert(items.end(), {At(now), At(now - 2), W(now)});
   for (const Time pieces : {10, 100, 1000}) {

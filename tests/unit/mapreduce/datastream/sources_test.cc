@@ -1,7 +1,7 @@
 #include <gmock/gmock.h>
 
 #include "mapreduce/datastream/connectors/generator.h"
-#include "mapreduce/datastream/connectors/line_cutter.h"
+#include "mapreduce/datastream/connectors/line_splitter.h"
 #include "tests/unit/mapreduce/datastream/stream_run.h"
 
 namespace tusk::stream {
@@ -204,19 +204,19 @@ TEST(Generator, GivesItsNumbersAtItsRateOverRestarts) {
   }
 }
 
-TEST(LineCutter, CutsWhereverThePiecesEnd) {
+TEST(LineSplitter, CutsWhereverThePiecesEnd) {
   const std::string text = "one\r\n\ntwo\nthree";
   for (size_t piece = 1; piece <= text.size(); ++piece) {
-    LineCutter cutter;
+    LineSplitter splitter;
     Lines lines;
     std::string_view line;
     for (size_t at = 0; at < text.size(); at += piece) {
       const std::string_view bytes = std::string_view(text).substr(at, piece);
-      std::copy(bytes.begin(), bytes.end(), cutter.Room(bytes.size()));
-      cutter.Filled(bytes.size());
-      while (cutter.Next(&line)) lines.emplace_back(line);
+      std::copy(bytes.begin(), bytes.end(), splitter.Room(bytes.size()));
+      splitter.Filled(bytes.size());
+      while (splitter.Next(&line)) lines.emplace_back(line);
     }
-    lines.emplace_back(cutter.Rest());
+    lines.emplace_back(splitter.Rest());
     EXPECT_THAT(lines, ElementsAre("one", "", "two", "three")) << piece << " bytes at a time";
   }
 }

@@ -22,8 +22,8 @@ TEST(SubmittedProgram, SurvivesItsText) {
 }
 
 TEST(SubmittedProgram, RepeatsWhatIsTheStreams) {
-  EXPECT_EQ(WordsToRepeat({"--set", "dfs.x=1", "/logs", "--wait", "--from-savepoint=/kept", "--rate", "5", "--json",
-                           "--files-as-sent", "--conf", "c"}),
+  EXPECT_EQ(ArgumentsForRestart({"--set", "dfs.x=1", "/logs", "--wait", "--from-savepoint=/kept", "--rate", "5", "--json",
+                                 "--files-as-sent", "--conf", "c"}),
             (Words{"/logs", "--rate", "5"}));
   EXPECT_EQ(WithoutOptions({"a", "--parallelism", "2", "--parallelism=3", "b"}, {"--parallelism"}), (Words{"a", "b"}));
 }

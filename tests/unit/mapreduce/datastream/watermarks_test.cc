@@ -1,6 +1,6 @@
 #include <gmock/gmock.h>
 
-#include "mapreduce/datastream/operators/mark_merger.h"
+#include "mapreduce/datastream/operators/watermark_merger.h"
 #include "tests/unit/mapreduce/datastream/stream_run.h"
 
 namespace tusk::stream {
@@ -8,8 +8,8 @@ namespace {
 
 using testing::ElementsAre;
 
-TEST(MarkMerger, GivesTheLowestOfTheInputsThatAreNotIdle) {
-  MarkMerger merger(2);
+TEST(WatermarkMerger, GivesTheLowestOfTheInputsThatAreNotIdle) {
+  WatermarkMerger merger(2);
   const std::optional<Mark> none;
   EXPECT_EQ(merger.Take(0, {10000, false}), none);
   EXPECT_EQ(merger.Take(1, {4000, false}), (Mark{4000, false}));
@@ -20,8 +20,8 @@ TEST(MarkMerger, GivesTheLowestOfTheInputsThatAreNotIdle) {
   EXPECT_EQ(merger.Take(1, {13000, false}), none);
 }
 
-TEST(MarkMerger, GivesTheHighestWhenAllAreIdle) {
-  MarkMerger merger(2);
+TEST(WatermarkMerger, GivesTheHighestWhenAllAreIdle) {
+  WatermarkMerger merger(2);
   merger.Take(0, {5, false});
   merger.Take(1, {9, false});
   EXPECT_EQ(merger.Take(0, {5, true}), (Mark{9, false}));
@@ -57,12 +57,12 @@ TEST(Timestamps, FollowTheRecordsAtTheirDistance) {
         std::vector<Events::Item>{At(0, 100), At(0, 103), At(0, 101), At(0, 110), At(0, 104), At(0, 100)});
     RunToEnd(
         [&](Environment& environment) {
-          const auto windows =
-              environment.From(source)
-                  .WithTimestamps([](const auto& event) { return event.second; }, BoundedDisorder{std::chrono::milliseconds(5)})
-                  .KeyBy(&KeyOf)
-                  .Window(Tumbling{std::chrono::milliseconds(5)})
-                  .Aggregate(Count());
+          const auto windows = environment.From(source)
+                                   .WithTimestamps([](const auto& event) { return event.second; },
+                                                   BoundedOutOfOrderness{std::chrono::milliseconds(5)})
+                                   .KeyBy(&KeyOf)
+                                   .Window(Tumbling{std::chrono::milliseconds(5)})
+                                   .Aggregate(Count());
           windows.Each([&](const auto& result, Time) { lines.push_back(Text(result)); });
           windows.Late().Each([&](const auto&, Time time) { lines.push_back("late " + std::to_string(time)); });
         },

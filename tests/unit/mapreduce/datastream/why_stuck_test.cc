@@ -7,7 +7,7 @@ namespace tusk::stream {
 namespace {
 
 using ::testing::HasSubstr;
-using Kind = Hindrance::Kind;
+using Kind = StallCause::Kind;
 
 constexpr int64_t kNow = 1'800'000'000'000;
 
@@ -33,7 +33,7 @@ TEST(WhyStuck, SaysThatTheSourcesGiveNothing) {
   StreamStatus status = Running();
   status.last_batch_ms = kNow - 60'000;
   status.splits[0].state = status.splits[1].state = "idle";
-  const Hindrance why = WhyStuck(status);
+  const StallCause why = WhyStuck(status);
   EXPECT_EQ(why.kind, Kind::kNoInput);
   EXPECT_FALSE(why.stuck());
   EXPECT_EQ(why.sentence, "nothing is stuck: the sources give nothing for 1:00");
@@ -42,7 +42,7 @@ TEST(WhyStuck, SaysThatTheSourcesGiveNothing) {
 TEST(WhyStuck, NamesTheSplitThatHoldsTheWatermark) {
   StreamStatus status = Running();
   status.splits[0].watermark_since_ms = kNow - 30'000;
-  const Hindrance why = WhyStuck(status);
+  const StallCause why = WhyStuck(status);
   EXPECT_EQ(why.kind, Kind::kWatermark);
   EXPECT_EQ(why.split, "/logs/a");
   EXPECT_EQ(why.sentence, "the split /logs/a holds the watermark for 30.0 s: it is 3.0 s behind the others, at position 100");
@@ -56,7 +56,7 @@ TEST(WhyStuck, NamesTheSplitThatHoldsTheWatermark) {
 TEST(WhyStuck, NamesTheSplitThatCannotBeRead) {
   StreamStatus status = Running();
   status.splits[1].error = "no broker answers";
-  const Hindrance why = WhyStuck(status);
+  const StallCause why = WhyStuck(status);
   EXPECT_EQ(why.kind, Kind::kSource);
   EXPECT_EQ(why.split, "/logs/b");
   EXPECT_EQ(why.sentence, "the source 0 waits for /logs/b: no broker answers");
@@ -65,7 +65,7 @@ TEST(WhyStuck, NamesTheSplitThatCannotBeRead) {
 TEST(WhyStuck, NamesTheTaskAndTheOperatorsThatAreSlow) {
   StreamStatus status = Running();
   status.loads[3].busy = 0.97;
-  Hindrance why = WhyStuck(status);
+  StallCause why = WhyStuck(status);
   EXPECT_EQ(why.kind, Kind::kSlow);
   EXPECT_EQ(why.task, 1u);
   EXPECT_EQ(why.sentence, "task 1 worked 97 % of its time on window 2, the others 30 %: few keys or splits have most records");
@@ -82,7 +82,7 @@ TEST(WhyStuck, NamesTheOutputThatRefusesBeforeAnythingElse) {
   StreamStatus status = Running();
   status.loads[3].busy = 1;
   status.waiting = {{7, "http http://a/b", "HTTP status 503", kNow - 5000}};
-  const Hindrance why = WhyStuck(status);
+  const StallCause why = WhyStuck(status);
   EXPECT_EQ(why.kind, Kind::kOutput);
   EXPECT_EQ(why.operator_number, 7u);
   EXPECT_EQ(why.sentence, "the output 7 (http http://a/b) takes nothing for 5.0 s: HTTP status 503");

@@ -29,7 +29,7 @@ TEST(Windows, TumblingOnesBeginAtTheirOffset) {
   EXPECT_THAT(StartsOf(before, 4900), ElementsAre(4900));
 }
 
-TEST(Windows, OfManyPiecesHaveTheTotalsOfTheirRecords) {
+TEST(Windows, OfManySlicesHaveTheTotalsOfTheirRecords) {
   constexpr Time kSize = 100, kLateness = 50;
   const uint32_t seed = std::random_device()();
   SCOPED_TRACE("seed " + std::to_string(seed));

@@ -44,8 +44,8 @@ struct MostFirst {
 
 const JobProgramOf<CountAll> kCountAll;
 const JobProgramOf<CountCounts> kCountCounts;
-const JobProgramOf<MostFirst> kMostFirst;
-const std::vector<const JobProgram*> kBinary{&kCountAll, &kCountCounts, &kMostFirst};
+const JobProgramOf<MostFirst> kMaxFirst;
+const std::vector<const JobProgram*> kBinary{&kCountAll, &kCountCounts, &kMaxFirst};
 
 TEST(JobStages, GiveTheSameResultAsJobsOneAfterTheOther) {
   std::string text;
@@ -64,7 +64,7 @@ TEST(JobStages, GiveTheSameResultAsJobsOneAfterTheOther) {
   CommandLine line;
   line.reducers = 3;
   const auto job =
-      PlanJob(kCountAll, {}, line, {.inputs = {"/in"}, .output = "/out", .then = {&kCountCounts, &kMostFirst}}, *local.fs);
+      PlanJob(kCountAll, {}, line, {.inputs = {"/in"}, .output = "/out", .then = {&kCountCounts, &kMaxFirst}}, *local.fs);
   ASSERT_TRUE(job.ok()) << job.status();
   EXPECT_EQ(job->inner_reducers, (std::vector<uint32_t>{3, 3}));
   EXPECT_EQ(job->reducers, 1u);
@@ -119,7 +119,7 @@ TEST(JobStages, ThatCannotReadWhatTheOneBeforeWritesAreNamedBeforeTheStart) {
   EXPECT_EQ(misfit(kCountCounts, kCountAll),
             "stage 2 of the job reads lines, but gets files of records, with keys of tusk.Key:u4 and values of tusk.Value:u4, "
             "from stage 1; make the Input of the one fit the Output of the other");
-  EXPECT_NE(misfit(kCountAll, kMostFirst).find("stage 2 of the job reads files of records, but gets text"), std::string::npos);
+  EXPECT_NE(misfit(kCountAll, kMaxFirst).find("stage 2 of the job reads files of records, but gets text"), std::string::npos);
   struct OtherTypes {
     using Input = RecordInput<uint32_t, std::string_view>;
     void Map(uint32_t, std::string_view, Out<uint32_t, uint32_t>&) {}
@@ -138,7 +138,7 @@ TEST(JobStages, ReadTheirOwnTextWhateverEndsTheRecordsOfTheInput) {
   line.reducers = 2;
   line.record_end.delimiter = ";";
   const auto job =
-      PlanJob(kCountAll, {}, line, {.inputs = {"/in"}, .output = "/out", .then = {&kCountCounts, &kMostFirst}}, *local.fs);
+      PlanJob(kCountAll, {}, line, {.inputs = {"/in"}, .output = "/out", .then = {&kCountCounts, &kMaxFirst}}, *local.fs);
   ASSERT_TRUE(job.ok()) << job.status();
   const auto counters = RunLocally(*JobStages::Of(*job, kBinary), *job, local.options);
   ASSERT_TRUE(counters.ok()) << counters.status();

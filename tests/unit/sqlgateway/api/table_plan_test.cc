@@ -8,9 +8,9 @@ namespace {
 constexpr uint64_t kMega = 1 << 20;
 
 // The files of each share.
-std::vector<std::vector<size_t>> Files(std::vector<TablePiece> pieces, uint64_t most_bytes) {
+std::vector<std::vector<size_t>> Files(std::vector<TablePiece> pieces, uint64_t max_bytes) {
   std::vector<std::vector<size_t>> files;
-  for (const auto& share : ShareOut(std::move(pieces), most_bytes)) {
+  for (const auto& share : ShareOut(std::move(pieces), max_bytes)) {
     auto& of_share = files.emplace_back();
     for (const TablePiece& piece : share) of_share.push_back(piece.file);
   }

@@ -171,7 +171,7 @@ TEST(ObjectStatements, NameWhatTheyAreAbout) {
   EXPECT_TRUE(BodyIn<Grant>("REVOKE ALL ON ALL TABLES IN SCHEMA s FROM joe").all_in_schema);
 }
 
-TEST(SessionStatements, AreUnderstood) {
+TEST(SessionStatements, AreTranslated) {
   EXPECT_EQ(BodyIn<Set>("SET LOCAL Search_Path = a, \"B\"").value, "a, \"B\"");
   EXPECT_EQ(BodyIn<Set>("SET TIME ZONE 'UTC'").name, "timezone");
   EXPECT_EQ(BodyIn<Set>("SET x TO DEFAULT").value, std::nullopt);

@@ -22,7 +22,7 @@ void ExpectWords(const std::vector<std::pair<std::string, std::string>>& cases) 
   for (const auto& [text, words] : cases) EXPECT_EQ(Translated("SELECT " + text), "SELECT " + words) << text;
 }
 
-TEST(Words, KeepOperatorsApartByParentheses) {
+TEST(Dialect, ParenthesizesOperands) {
   ExpectWords({{"(a IS NULL)::text AS x", "CAST(a IS NULL AS VARCHAR) AS x"},
                {"a + b * c AS x", "a + (b * c) AS x"},
                {"(a + b) * c AS x", "(a + b) * c AS x"},
@@ -30,7 +30,7 @@ TEST(Words, KeepOperatorsApartByParentheses) {
                {"- (-a) AS x", "- (- a) AS x"}});
 }
 
-TEST(Words, OfPatternsAreDucks) {
+TEST(Dialect, TranslatesPatternsForDuckDb) {
   ExpectWords({{"a ~ 'x' AS x", "regexp_matches(a, 'x') AS x"},
                {"a !~* 'x.' AS x", "NOT regexp_matches(a, 'x.', 'is') AS x"},
                {"a OPERATOR(pg_catalog.~) '^(t)$' COLLATE pg_catalog.default AS x", "regexp_matches(a, '^(t)$') AS x"},
@@ -39,7 +39,7 @@ TEST(Words, OfPatternsAreDucks) {
                {"a LIKE 'a%' AS x", "a LIKE 'a%' AS x"}});
 }
 
-TEST(Words, OfFunctionsAreDucks) {
+TEST(Dialect, TranslatesFunctionsForDuckDb) {
   ExpectWords({{"to_char(d, 'YYYY-MM') AS x", "(strftime(d, '%Y-%m')) AS x"},
                {"generate_series(1, 3) AS x", "CAST(unnest(generate_series(1, 3)) AS INTEGER) AS x"},
                {"jsonb_agg(a ORDER BY b) AS x", "to_json(array_agg(a ORDER BY b)) AS x"},
@@ -49,7 +49,7 @@ TEST(Words, OfFunctionsAreDucks) {
             "SELECT e.value ->> 'a' AS x FROM unnest(json_extract(j, '$[*]')) AS e(value)");
 }
 
-TEST(Words, GiveColumnsPostgresNames) {
+TEST(Dialect, NamesColumnsAsPostgresDoes) {
   ExpectWords({{"1", "1 AS \"?column?\""},
                {"count(*)", "count(*) AS count"},
                {"a::text", "CAST(a AS VARCHAR) AS a"},
@@ -57,14 +57,14 @@ TEST(Words, GiveColumnsPostgresNames) {
                {"(SELECT max(x) FROM t)", "(SELECT max(x) AS max FROM t) AS max"}});
 }
 
-TEST(Words, FollowWhatAnExpressionSaysOfItsType) {
+TEST(Dialect, ChoosesOperatorsByTheTypeOfAnExpression) {
   ExpectWords({{"concat(a > 1, 'x') AS x", "concat(left(CAST((a > 1) AS VARCHAR), 1), 'x') AS x"},
                {"i.indkey[0] AS x", "(i.indkey)[0 + 1] AS x"},
                {"i.other[1] AS x", "(i.other)[1] AS x"}});
   EXPECT_EQ(Translated("SELECT * FROM a JOIN b USING (c)"), "SELECT c, * EXCLUDE (c) FROM a JOIN b USING (c)");
 }
 
-TEST(Words, OfTheCatalogueHaveItsSchema) {
+TEST(Dialect, QualifiesSystemCatalogNames) {
   EXPECT_EQ(Translated("SELECT c.oid FROM pg_class c, pg_catalog.pg_namespace, information_schema.tables"),
             "SELECT c.oid FROM pgc.\"pg_class\" AS c, pgc.\"pg_namespace\" AS pg_namespace, information_schema_tusk.\"tables\" "
             "AS tables");
@@ -75,7 +75,7 @@ TEST(Words, OfTheCatalogueHaveItsSchema) {
                {"oid::regclass::text AS x", "pgc.regclass_text(CAST(oid AS UINTEGER)) AS x"}});
 }
 
-TEST(Words, RefuseWhatHasNoMeaningHere) {
+TEST(Dialect, RejectsUnsupportedSyntax) {
   for (const std::string text : {"SELECT B'101'", "SELECT '1'::money", "SELECT '::1'::inet",
                                  "SELECT * FROM (WITH x AS (DELETE FROM t RETURNING *) SELECT * FROM x) AS s"}) {
     EXPECT_EQ(Translated(text).substr(0, 5), "0A000") << text;

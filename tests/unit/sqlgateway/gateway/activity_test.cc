@@ -9,18 +9,18 @@ Message Says(char type, std::string_view body) { return {type, body.size(), body
 
 TEST(Activity, FollowsAStatementAndItsTransaction) {
   Activity activity;
-  activity.Asked(Says('Q', std::string_view("begin\0", 6)), 10);
+  activity.OnRequest(Says('Q', std::string_view("begin\0", 6)), 10);
   EXPECT_EQ(activity.state, "active");
-  activity.Answered('T', 12);
+  activity.OnResponse('T', 12);
   EXPECT_EQ(activity.state, "idle in transaction");
-  activity.Asked(Says('P', std::string_view("name\0select 1\0\0\0", 16)), 20);
-  activity.Asked(Says('S', {}), 21);
+  activity.OnRequest(Says('P', std::string_view("name\0select 1\0\0\0", 16)), 20);
+  activity.OnRequest(Says('S', {}), 21);
   EXPECT_EQ(activity.query, "select 1");
   EXPECT_EQ(activity.transaction_start, 10);
   EXPECT_EQ(activity.query_start, 20);
-  activity.Answered('E', 22);
+  activity.OnResponse('E', 22);
   EXPECT_EQ(activity.state, "idle in transaction (aborted)");
-  activity.Answered('I', 23);
+  activity.OnResponse('I', 23);
   EXPECT_EQ(activity.transaction_start, 0);
   EXPECT_EQ(activity.query, "select 1") << "the last one, as PostgreSQL shows it";
 }
@@ -29,7 +29,7 @@ TEST(Activity, ShowsTheBeginningOfALongStatementInWholeCharacters) {
   std::string text;
   for (int i = 0; i < 2000; ++i) text += "é";
   Activity activity;
-  activity.Asked(Says('Q', text), 1);
+  activity.OnRequest(Says('Q', text), 1);
   EXPECT_EQ(activity.query, text.substr(0, 2 * kMaxQueryShown));
 }
 
@@ -38,7 +38,7 @@ TEST(Activity, KeepsItsStatementFromOtherUsers) {
   activity.process = 7;
   activity.user = "ann";
   activity.address = "127.0.0.1";
-  activity.Asked(Says('Q', "select 'secret'"), 1);
+  activity.OnRequest(Says('Q', "select 'secret'"), 1);
   const Activity shown = activity.ForOthers();
   EXPECT_EQ(shown.process, 7);
   EXPECT_EQ(shown.user, "ann");

@@ -27,7 +27,7 @@ struct Client {
   }
 };
 
-std::string Accepted() { return Written('R', std::string(4, '\0')); }
+std::string Accepted() { return EncodeMessage('R', std::string(4, '\0')); }
 
 TEST(Handshake, TrustsWhoeverComes) {
   Client client;
@@ -62,7 +62,7 @@ TEST(Handshake, RefusesBytesThatCameBeforeTheEncryptionTheyAskFor) {
 TEST(Handshake, OffersItsVersionToANewerClient) {
   Client client;
   EXPECT_EQ(client.Say(Packet((3 << 16) + 2, std::string_view("user\0ann\0_pq_.x\0y\0\0", 19))), Next::kSession);
-  EXPECT_EQ(client.heard, Written('v', std::string_view("\0\3\0\0\0\0\0\1_pq_.x\0", 15)) + Accepted());
+  EXPECT_EQ(client.heard, EncodeMessage('v', std::string_view("\0\3\0\0\0\0\0\1_pq_.x\0", 15)) + Accepted());
 }
 
 TEST(Handshake, PassesOnARequestToCancel) {
@@ -77,21 +77,21 @@ TEST(Handshake, WantsAPasswordByScram) {
   ASSERT_TRUE(users.ok());
   Client client(false, std::make_shared<const Users>(*users));
   EXPECT_EQ(client.Say(kAnn), Next::kMore);
-  EXPECT_EQ(client.heard, Written('R', std::string_view("\0\0\0\12SCRAM-SHA-256\0\0", 19)));
+  EXPECT_EQ(client.heard, EncodeMessage('R', std::string_view("\0\0\0\12SCRAM-SHA-256\0\0", 19)));
   const std::string first = "n,,n=,r=abc";
   std::string initial("SCRAM-SHA-256");
   initial += '\0';
   AppendBigEndian32(static_cast<uint32_t>(first.size()), &initial);
-  EXPECT_EQ(client.Say(Written('p', initial + first)), Next::kMore);
+  EXPECT_EQ(client.Say(EncodeMessage('p', initial + first)), Next::kMore);
   EXPECT_NE(client.heard.find("r=abc"), std::string::npos);
   const std::string nonce = client.heard.substr(client.heard.find("r="), client.heard.find(",s=") - client.heard.find("r="));
   const std::string no_proof(44, 'A');
-  EXPECT_EQ(client.Say(Written('p', "c=biws," + nonce + ",p=" + no_proof.substr(0, 43) + "=")), Next::kEnd);
+  EXPECT_EQ(client.Say(EncodeMessage('p', "c=biws," + nonce + ",p=" + no_proof.substr(0, 43) + "=")), Next::kEnd);
   EXPECT_NE(client.heard.find("28P01"), std::string::npos);
 
   Client impatient(false, client.rules.users);
   EXPECT_EQ(impatient.Say(kAnn), Next::kMore);
-  EXPECT_EQ(impatient.Say(Written('Q', "select 1")), Next::kEnd);
+  EXPECT_EQ(impatient.Say(EncodeMessage('Q', "select 1")), Next::kEnd);
 }
 
 }  // namespace

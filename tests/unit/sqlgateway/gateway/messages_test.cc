@@ -19,19 +19,19 @@ struct Heard {
 // Q passes, T is taken, D is dropped; in pieces of random length.
 Heard WalkInPieces(std::string_view stream, uint64_t seed) {
   Random random(seed);
-  MessageWalk walk(kMaxBytes);
+  MessageScanner scanner(kMaxBytes);
   Heard heard;
   std::string kept;
   while (!stream.empty()) {
     const size_t size = std::min<size_t>(stream.size(), 1 + random.Below(random.OneIn(4) ? 200'000 : 20));
     kept += stream.substr(0, size);
     stream.remove_prefix(size);
-    const auto done = walk.Over(
+    const auto done = scanner.Scan(
         kept,
         [&heard](const Message& message) {
-          if (message.type == 'T') return MessageWalk::Verdict::kTake;
+          if (message.type == 'T') return MessageScanner::Verdict::kTake;
           ++heard.begun;
-          return message.type == 'Q' ? MessageWalk::Verdict::kPass : MessageWalk::Verdict::kDrop;
+          return message.type == 'Q' ? MessageScanner::Verdict::kPass : MessageScanner::Verdict::kDrop;
         },
         [&heard](std::string_view bytes) {
           heard.passed += bytes;
@@ -47,10 +47,10 @@ Heard WalkInPieces(std::string_view stream, uint64_t seed) {
   return heard;
 }
 
-TEST(MessageWalk, GivesEachMessageToWhomItBelongsHoweverItComes) {
-  const std::string small = Written('Q', "select 1"), large = Written('Q', std::string(300'000, 'x'));
-  const std::string stream = small + Written('T', "own") + Written('D', std::string(100'000, 'd')) + large + Written('D', "") +
-                             small + Written('T', std::string(100'000, 't'));
+TEST(MessageScanner, GivesEachMessageToWhomItBelongsHoweverItComes) {
+  const std::string small = EncodeMessage('Q', "select 1"), large = EncodeMessage('Q', std::string(300'000, 'x'));
+  const std::string stream = small + EncodeMessage('T', "own") + EncodeMessage('D', std::string(100'000, 'd')) + large +
+                             EncodeMessage('D', "") + small + EncodeMessage('T', std::string(100'000, 't'));
   for (uint64_t seed = 1; seed <= 200; ++seed) {
     const Heard heard = WalkInPieces(stream, seed);
     EXPECT_TRUE(heard.passed == small + large + small) << "seed " << seed;
@@ -59,28 +59,28 @@ TEST(MessageWalk, GivesEachMessageToWhomItBelongsHoweverItComes) {
   }
 }
 
-TEST(MessageWalk, PassesNeighboursInOnePiece) {
-  MessageWalk walk(kMaxBytes);
-  const std::string three = Written('P', "a") + Written('B', "b") + Written('S', "");
+TEST(MessageScanner, PassesNeighboursInOnePiece) {
+  MessageScanner scanner(kMaxBytes);
+  const std::string three = EncodeMessage('P', "a") + EncodeMessage('B', "b") + EncodeMessage('S', "");
   std::vector<std::string> runs;
-  const auto done = walk.Over(
-      three + "Q", [](const Message&) { return MessageWalk::Verdict::kPass; },
+  const auto done = scanner.Scan(
+      three + "Q", [](const Message&) { return MessageScanner::Verdict::kPass; },
       [&runs](std::string_view bytes) { runs.emplace_back(bytes); }, [](const Message&) {});
   EXPECT_EQ(done, three.size());
   EXPECT_EQ(runs, std::vector{three});
 }
 
-TEST(MessageWalk, PassesNoPartOfAShortMessage) {
-  const std::string message = Written('Q', std::string(1000, 'x'));
-  MessageWalk walk(kMaxBytes);
-  const auto done = walk.Over(
-      std::string_view(message).substr(0, message.size() - 1), [](const Message&) { return MessageWalk::Verdict::kPass; },
+TEST(MessageScanner, PassesNoPartOfAShortMessage) {
+  const std::string message = EncodeMessage('Q', std::string(1000, 'x'));
+  MessageScanner scanner(kMaxBytes);
+  const auto done = scanner.Scan(
+      std::string_view(message).substr(0, message.size() - 1), [](const Message&) { return MessageScanner::Verdict::kPass; },
       [](std::string_view) { FAIL(); }, [](const Message&) {});
   EXPECT_EQ(done, 0u);
-  EXPECT_FALSE(walk.inside());
+  EXPECT_FALSE(scanner.inside());
 }
 
-TEST(MessageWalk, RefusesImpossibleLengths) {
+TEST(MessageScanner, RefusesImpossibleLengths) {
   EXPECT_TRUE(WalkInPieces(std::string("Q\0\0\0\3", 5), 1).broken);
   EXPECT_TRUE(WalkInPieces(std::string("Q\xff\xff\xff\xff", 5), 1).broken);
 }

@@ -58,9 +58,13 @@ TEST(CopyText, GivesEachAttemptFilesOfItsOwn) {
 TEST(BatchPlanBytes, GiveThePlanBack) {
   BatchPlan plan;
   plan.time_zone = "Europe/Berlin";
-  plan.fragments = {
-      {.sql = "SELECT 1", .tasks = 2, .route = Route::kByKey, .divided = {{7, "id"}}, .bounds = {-5, 70}, .files = " TO 'x'"},
-      {.sql = "SELECT * FROM x0", .inputs = {0}}};
+  plan.fragments = {{.sql = "SELECT 1",
+                     .tasks = 2,
+                     .exchange_kind = ExchangeKind::kRepartition,
+                     .divided = {{7, "id"}},
+                     .bounds = {-5, 70},
+                     .files = " TO 'x'"},
+                    {.sql = "SELECT * FROM x0", .inputs = {0}}};
   SetLevels(plan.fragments);
   plan.tables.emplace(7, TableOf({1, 2}));
   const std::string bytes = EncodePlan(plan);

@@ -26,8 +26,8 @@ class Batches : public ::testing::Test {
     BatchOptions options;
     options.partitions = partitions;
     options.small_bytes = 0;
-    options.copied_bytes = copied_bytes_;
-    options.most_reads = most_reads_;
+    options.broadcast_bytes = copied_bytes_;
+    options.max_read_amplification = max_reads_;
     options.split_bytes = 1;
     options.folder = "/staging/" + std::to_string(++queries_);
     options.parameters = parameters_;
@@ -52,12 +52,12 @@ class Batches : public ::testing::Test {
     const Lines expected = tables_.Plain(sql, in_order, parameters_);
     constexpr uint32_t kCopied = 1 << 20;
     struct Way {
-      uint32_t copied_bytes, partitions;
-      double most_reads;
+      uint32_t broadcast_bytes, partitions;
+      double max_read_amplification;
     };
     for (const Way& way : {Way{0, 1, 0}, Way{0, 3, 0}, Way{kCopied, 3, 0}, Way{0, 3, kAnyOrder}, Way{kCopied, 3, kAnyOrder}}) {
-      copied_bytes_ = way.copied_bytes;
-      most_reads_ = way.most_reads;
+      copied_bytes_ = way.broadcast_bytes;
+      max_reads_ = way.max_read_amplification;
       EXPECT_EQ(Batch(sql, way.partitions, in_order), expected) << sql << "\n" << Explain(sql, way.partitions);
     }
   }
@@ -69,14 +69,14 @@ class Batches : public ::testing::Test {
   uint64_t copied_bytes_ = 0, large_bytes_ = UINT64_MAX;
   std::shared_ptr<Database> planner_;
   static constexpr double kAnyOrder = 1e9;  // of files: tables are shared out by keys wherever that is possible
-  double most_reads_ = 0;
+  double max_reads_ = 0;
   std::vector<engine::Parameter> parameters_;
 };
 
 TEST_F(Batches, ReadEachLargeTableOnceInManyTasks) {
   const auto plan =
       PlanBatch(fs_, "SELECT name, sum(price) FROM sales s JOIN customers c ON s.customer = c.id GROUP BY name ORDER BY name",
-                tables_.find(), {.partitions = 3, .small_bytes = 0, .copied_bytes = copied_bytes_, .split_bytes = 1});
+                tables_.find(), {.partitions = 3, .small_bytes = 0, .broadcast_bytes = copied_bytes_, .split_bytes = 1});
   ASSERT_TRUE(plan.ok()) << plan.status();
   std::vector<std::string> shape;
   for (const Fragment& fragment : plan->fragments) {
@@ -142,7 +142,7 @@ TEST_F(Batches, ShareOutTablesThatAreInTheOrderOfAKey) {
   tables_.Make("items",
                {"SELECT i // 2 AS order_id, i % 7 AS amount, i * 7919 % 400000 AS other_id FROM range(500000) t(i)",
                 "SELECT i // 2 AS order_id, i % 7 AS amount, i * 7919 % 400000 AS other_id FROM range(500000, 800000) t(i)"});
-  most_reads_ = 2;  // groups of rows are few here
+  max_reads_ = 2;  // groups of rows are few here
   const std::string sums = "SELECT order_id, sum(amount) AS total FROM items GROUP BY order_id";
   const std::string joined = "SELECT day, max(total) FROM orders JOIN (" + sums + ") s ON id = order_id GROUP BY day";
   const std::string plan = Explain(joined, 3);
@@ -257,7 +257,7 @@ TEST_F(Batches, AnswerWhatStandsInOneTask) {
 
 TEST_F(Batches, WriteFilesWhereTheirRowsAre) {
   BatchOptions options{
-      .partitions = 3, .small_bytes = 0, .copied_bytes = copied_bytes_, .split_bytes = 1, .folder = "/staging/files"};
+      .partitions = 3, .small_bytes = 0, .broadcast_bytes = copied_bytes_, .split_bytes = 1, .folder = "/staging/files"};
   options.files = " TO 'dfs:///made/{attempt}.parquet' (FORMAT parquet, RETURN_STATS true)";
   auto told = RunBatch(fs_, "SELECT id, upper(item) AS \"An item\" FROM sales", tables_.find(), options, std::ref(job_));
   ASSERT_TRUE(told.ok()) << told.status();

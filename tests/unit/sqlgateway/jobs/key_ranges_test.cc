@@ -21,18 +21,18 @@ TEST(DivideKeys, GivesUpWhereKeysAreTooFew) {
 }
 
 TEST(DivideKeys, KnowsAllIntegers) {
-  constexpr int64_t kLeast = std::numeric_limits<int64_t>::min(), kMost = std::numeric_limits<int64_t>::max();
-  EXPECT_EQ(DivideKeys({{kLeast, kMost, 100}}, 2), Bounds{0});
-  EXPECT_EQ(DivideKeys({{kLeast, kLeast, 100}, {kMost, kMost, 100}}, 2), Bounds{kMost});
+  constexpr int64_t kMin = std::numeric_limits<int64_t>::min(), kMax = std::numeric_limits<int64_t>::max();
+  EXPECT_EQ(DivideKeys({{kMin, kMax, 100}}, 2), Bounds{0});
+  EXPECT_EQ(DivideKeys({{kMin, kMin, 100}, {kMax, kMax, 100}}, 2), Bounds{kMax});
 }
 
-TEST(ReadsOfBusiest, TellWhetherTheFilesAreInTheOrderOfTheKey) {
-  const KeyPieces in_order{{0, 9, 10}, {10, 19, 10}, {20, 29, 10}, {30, 39, 10}}, mixed{{0, 39, 10}, {1, 38, 10}};
-  EXPECT_EQ(ReadsOfBusiest({&in_order}, {20}), 1);
-  EXPECT_EQ(ReadsOfBusiest({&in_order}, {15}), 1.5) << "both tasks read the second piece";
-  EXPECT_EQ(ReadsOfBusiest({&mixed}, {20}), 2);
-  EXPECT_EQ(ReadsOfBusiest({&in_order, &mixed}, {20}), 80. / 60) << "a small table may be in any order";
-  EXPECT_EQ(ReadsOfBusiest({}, {20}), 1);
+TEST(MaxReadAmplification, TellWhetherTheFilesAreInTheOrderOfTheKey) {
+  const KeyExtents in_order{{0, 9, 10}, {10, 19, 10}, {20, 29, 10}, {30, 39, 10}}, mixed{{0, 39, 10}, {1, 38, 10}};
+  EXPECT_EQ(MaxReadAmplification({&in_order}, {20}), 1);
+  EXPECT_EQ(MaxReadAmplification({&in_order}, {15}), 1.5) << "both tasks read the second piece";
+  EXPECT_EQ(MaxReadAmplification({&mixed}, {20}), 2);
+  EXPECT_EQ(MaxReadAmplification({&in_order, &mixed}, {20}), 80. / 60) << "a small table may be in any order";
+  EXPECT_EQ(MaxReadAmplification({}, {20}), 1);
 }
 
 TEST(KeyRanges, SendEachRowToTheTaskThatReadsItsKey) {

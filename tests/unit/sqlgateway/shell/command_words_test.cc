@@ -21,21 +21,21 @@ TEST(CommandWords, TurnsNamesIntoPatternsOfLike) {
   EXPECT_EQ(ParseNamePattern("s."), (NamePattern{"s", ""}));
 }
 
-TEST(CopyOrder, KnowsFilesProgramsAndTheShellItself) {
-  using Place = CopyOrder::Place;
-  const auto order = [](std::string_view text) { return ParseCopyOrder(text).value(); };
+TEST(CopyCommand, KnowsFilesProgramsAndTheShellItself) {
+  using Place = CopyCommand::Place;
+  const auto order = [](std::string_view text) { return ParseCopyCommand(text).value(); };
   EXPECT_EQ(order("t from 'a b.csv' (format csv, header)"),
-            (CopyOrder{"COPY t FROM STDIN (format csv, header)", true, Place::kFile, "a b.csv"}));
-  EXPECT_EQ(order("s.t (a, b) FROM x.csv csv;"), (CopyOrder{"COPY s.t (a, b) FROM STDIN csv", true, Place::kFile, "x.csv"}));
+            (CopyCommand{"COPY t FROM STDIN (format csv, header)", true, Place::kFile, "a b.csv"}));
+  EXPECT_EQ(order("s.t (a, b) FROM x.csv csv;"), (CopyCommand{"COPY s.t (a, b) FROM STDIN csv", true, Place::kFile, "x.csv"}));
   EXPECT_EQ(order("(select ' to ' from t) to program 'gzip >x.gz' csv"),
-            (CopyOrder{"COPY (select ' to ' from t) TO STDOUT csv", false, Place::kProgram, "gzip >x.gz"}));
-  EXPECT_EQ(order("t to stdout"), (CopyOrder{"COPY t TO STDOUT", false, Place::kShell, ""}));
-  EXPECT_EQ(order("t to 'stdout'"), (CopyOrder{"COPY t TO STDOUT", false, Place::kFile, "stdout"}));
+            (CopyCommand{"COPY (select ' to ' from t) TO STDOUT csv", false, Place::kProgram, "gzip >x.gz"}));
+  EXPECT_EQ(order("t to stdout"), (CopyCommand{"COPY t TO STDOUT", false, Place::kShell, ""}));
+  EXPECT_EQ(order("t to 'stdout'"), (CopyCommand{"COPY t TO STDOUT", false, Place::kFile, "stdout"}));
 }
 
-TEST(CopyOrder, SaysHowItIsWrittenWhenSomethingIsMissing) {
+TEST(CopyCommand, SaysHowItIsWrittenWhenSomethingIsMissing) {
   for (const char* text : {"", "t", "t from", "from x", "t to program ls"}) {
-    EXPECT_EQ(ParseCopyOrder(text).status().code(), Code::kInvalidArgument) << text;
+    EXPECT_EQ(ParseCopyCommand(text).status().code(), Code::kInvalidArgument) << text;
   }
 }
 

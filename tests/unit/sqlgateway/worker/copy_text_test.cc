@@ -10,7 +10,7 @@ namespace {
 
 using Values = std::vector<std::optional<std::string>>;
 
-std::string Row(const CopyForm& form, const Values& values) {
+std::string Row(const CopyFormat& form, const Values& values) {
   std::string out;
   const auto append = [&](size_t column, std::string* text) {
     *text += values[column].value_or("");
@@ -39,7 +39,7 @@ TEST(CopyText, KeepsWhatSeparatesValuesBehindABackslash) {
 }
 
 TEST(CopyText, QuotesCsvOnlyWhereItMust) {
-  const CopyForm csv{.csv = true, .delimiter = ',', .null = ""};
+  const CopyFormat csv{.csv = true, .delimiter = ',', .null = ""};
   EXPECT_EQ(Row(csv, {"a b", "a,b", "say \"x\"", std::nullopt, ""}), "a b,\"a,b\",\"say \"\"x\"\"\",,\"\"\n");
   EXPECT_EQ(Row(csv, {"\\."}), "\"\\.\"\n");
 }

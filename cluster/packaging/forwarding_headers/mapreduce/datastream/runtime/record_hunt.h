@@ -1,4 +1,4 @@
 // This header has moved. Its old path keeps working.
 #pragma once
 
-#include "mapreduce/datastream/checkpoint/record_hunt.h"
+#include "mapreduce/datastream/checkpoint/poison_isolation.h"

@@ -1,0 +1,83 @@
+#include "cluster/cli/hadoop_commands.h"
+
+#include <algorithm>
+
+#include "cluster/cli/hadoop_jar.h"
+#include "common/base/try.h"
+
+namespace tusk::cluster {
+namespace {
+
+struct Missing {
+  std::string_view command, instead;
+};
+constexpr Missing kMissing[] = {
+    {"distcp",
+     "within this cluster use `hadoop fs -cp`; to and from another one run its own distcp, with webhdfs://HOST:PORT of this "
+     "NameNode"},
+    {"archive",
+     "small files cost little here, and no job reads har://; to pack them for keeping, use tar and `hadoop fs -put -`"},
+    {"cacheadmin", "what is read often stays in the memory of the DataNodes' machines by itself"},
+    {"crypto", "there are no encryption zones; use disks that encrypt"},
+    {"ec", "there is no erasure coding; `hdfs dfs -setrep` says how many replicas a file has"},
+    {"haadmin", "there is no standby NameNode to switch to"},
+    {"mover", "replicas move to the storage of their policy by themselves"},
+    {"diskbalancer", "replicas move between the disks of a DataNode by themselves (dfs.folder_balance_rate)"},
+    {"oiv", "`hdfs dfs -ls -R` shows the namespace"},
+    {"oev", "the NameNode's audit log tells who changed what"},
+    {"fetchdt", "there are no delegation tokens"},
+    {"pipes", "a job in C++ is a program of its own: docs/jobs.md"},
+    {"queue", "the queues are in the setting mapreduce.queues, and `mapred job -list` shows each job's"},
+    {"historyserver", "the JobTracker keeps the history, and `mapred job -history JOB` shows it"},
+    {"credential", "there is no store of credentials"},
+    {"key", "there is no store of keys"},
+    {"trace", "see the metrics and logs in docs/operations.md"},
+};
+
+// --config DIR and the options that concern Hadoop's Java and its scripts for many machines.
+Result<std::string> TakeShellOptions(std::vector<std::string>& arguments) {
+  std::string configuration;
+  size_t at = 0;
+  for (; at < arguments.size(); ++at) {
+    const std::string& option = arguments[at];
+    if (option == "--debug" || option == "--buildpaths") continue;
+    if (option != "--config" && option != "--loglevel") break;
+    if (at + 1 == arguments.size()) return InvalidArgument(option + " wants a value");
+    ++at;
+    if (option == "--config") configuration = arguments[at];
+  }
+  arguments.erase(arguments.begin(), arguments.begin() + static_cast<ptrdiff_t>(at));
+  return configuration;
+}
+
+}  // namespace
+
+bool IsHadoopName(std::string_view program) { return program == "hadoop" || program == "hdfs" || program == "mapred"; }
+
+Result<HadoopCall> TranslateHadoopCommand(std::string_view program, std::vector<std::string> arguments,
+                                          const std::string& examples) {
+  HadoopCall call;
+  TUSK_ASSIGN(call.configuration, TakeShellOptions(arguments));
+  if (arguments.empty()) return call;
+  const std::string command = arguments.front();
+  const auto missing =
+      std::find_if(std::begin(kMissing), std::end(kMissing), [&](const Missing& row) { return row.command == command; });
+  if (missing != std::end(kMissing)) {
+    return Status(Code::kUnimplemented,
+                  "there is no `" + std::string(program) + " " + command + "` here: " + std::string(missing->instead));
+  }
+  if (command == "namenode" && arguments.size() > 1 && arguments[1] == "-format") {
+    return Status(Code::kUnimplemented,
+                  "nothing has to be formatted: a NameNode makes what it needs in dfs.namenode_dir when it starts there first");
+  }
+  if (command == "jar") {
+    TUSK_ASSIGN(call.words, TranslateJarCommand({arguments.begin() + 1, arguments.end()}, examples));
+    return call;
+  }
+  if (command == "streaming") arguments.insert(arguments.begin(), "job");
+  if (command == "-version" || command == "--version") arguments.front() = "version";
+  call.words = std::move(arguments);
+  return call;
+}
+
+}  // namespace tusk::cluster

@@ -1,0 +1,102 @@
+#include "cluster/doctor/diagnose.h"
+
+#include <algorithm>
+#include <set>
+
+#include "cluster/net/json_fields.h"
+
+namespace tusk::cluster {
+namespace {
+
+using Severity = Finding::Severity;
+
+bool IsOfANode(const Member& member) { return member.role == "datanode" || member.role == "tasktracker"; }
+
+std::string WhatStopsWithout(const std::string& role) {
+  if (role == "namenode") return "no file can be read or written";
+  if (role == "jobtracker") return "no job or stream goes on";
+  if (role == "coordinator") return "locks and configuration may not be had";
+  if (role == "ingest") return "no rows are taken from producers";
+  return "no SQL client is answered";
+}
+
+void DiagnoseSilence(const DaemonFacts& daemon, const ClusterFacts& facts, std::vector<Finding>* findings) {
+  const Member& member = daemon.member;
+  Finding finding{.severity = IsOfANode(member) ? Severity::kWarning : Severity::kCritical,
+                  .kind = "daemon-down",
+                  .subject = member.name,
+                  .problem = IsOfANode(member) ? "does not answer" : "does not answer: " + WhatStopsWithout(member.role),
+                  .cause = daemon.ended.empty() ? daemon.silence : "its process has ended: " + daemon.ended,
+                  .command = RestartCommand(member, facts.local)};
+  findings->push_back(std::move(finding));
+}
+
+}  // namespace
+
+const boost::json::object& ClusterFacts::StatusOf(const std::string& role) const {
+  const auto found = statuses.find(role);
+  return ObjectOf(found == statuses.end() ? nullptr : &found->second);
+}
+
+std::optional<double> ClusterFacts::Metric(const std::string& daemon, std::string_view name) const {
+  const auto values = metrics.find(daemon);
+  if (values == metrics.end()) return std::nullopt;
+  const auto value = values->second.find(name);
+  return value == values->second.end() ? std::nullopt : std::optional(value->second);
+}
+
+void DiagnoseDaemons(const ClusterFacts& facts, std::vector<Finding>* findings) {
+  const auto silent = [&](const std::string& role) {
+    return std::ranges::any_of(facts.daemons, [&](const DaemonFacts& one) { return one.member.role == role && !one.answers(); });
+  };
+  // What waits for a master that is down is named with that master, not once more for each node.
+  const bool no_namenode = silent("namenode"), no_jobtracker = silent("jobtracker");
+  std::set<std::string> versions;
+  for (const DaemonFacts& daemon : facts.daemons) {
+    if (!daemon.answers()) {
+      DiagnoseSilence(daemon, facts, findings);
+      continue;
+    }
+    if (daemon.host) versions.insert(daemon.host->version);
+    if (daemon.not_ready.empty()) continue;
+    const std::string& role = daemon.member.role;
+    if ((no_namenode && role != "coordinator") || (no_jobtracker && role == "tasktracker")) continue;
+    // These two causes have findings of their own.
+    const boost::json::object& status = facts.StatusOf(daemon.member.name);
+    if (FlagOf(status, "metadata_disk_full") || FlagOf(status, "awaits_confirmation")) continue;
+    const bool safe_mode = role == "namenode" && daemon.not_ready.find("safe mode") != std::string::npos;
+    findings->push_back({.severity = IsOfANode(daemon.member) ? Severity::kWarning : Severity::kCritical,
+                         .kind = safe_mode ? "safe-mode" : "not-ready",
+                         .subject = daemon.member.name,
+                         .problem = safe_mode ? "is in safe mode: files can be read, not changed" : "runs, but is not ready",
+                         .cause = daemon.not_ready,
+                         .command = safe_mode     ? "tusk dfsadmin -report"
+                                    : facts.local ? "tusk cluster logs " + daemon.member.name
+                                                  : "tusk net check"});
+  }
+  if (versions.size() > 1) {
+    std::string all;
+    for (const std::string& version : versions) all += (all.empty() ? "" : ", ") + version;
+    findings->push_back({Severity::kAdvice, "versions", "the cluster", "runs several versions: " + all,
+                         "an upgrade that has not ended", "tusk dfsadmin -report"});
+  }
+}
+
+std::vector<Finding> Diagnose(const ClusterFacts& facts) {
+  std::vector<Finding> findings;
+  if (!facts.start.empty() && std::ranges::none_of(facts.daemons, &DaemonFacts::answers)) {
+    return {
+        {Severity::kCritical, "stopped", "the local cluster", "does not run", "it was stopped, or its machine was", facts.start}};
+  }
+  DiagnoseDaemons(facts, &findings);
+  DiagnoseCoverage(facts, &findings);
+  DiagnoseServices(facts, &findings);
+  DiagnoseFiles(facts, &findings);
+  DiagnoseJobs(facts, &findings);
+  DiagnoseIngest(facts, &findings);
+  DiagnoseMachines(facts.here, facts.daemons, &findings);
+  SortFindings(&findings);
+  return findings;
+}
+
+}  // namespace tusk::cluster

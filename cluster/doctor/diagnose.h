@@ -1,0 +1,51 @@
+// Diagnoses a cluster from the facts that were gathered before.
+//
+// Thread: pure functions.
+#pragma once
+
+#include <boost/json.hpp>
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "cluster/doctor/metric_values.h"
+#include "cluster/net/daemon_facts.h"
+
+namespace tusk::cluster {
+
+struct ClusterFacts {
+  std::vector<DaemonFacts> daemons;
+  std::map<std::string, boost::json::value> statuses;  // /status.json of the masters, by role
+  struct Stream {
+    std::string name, stall_cause;
+  };
+  std::vector<Stream> streams;                  // those that are stuck
+  std::map<std::string, MetricValues> metrics;  // by the name of the daemon
+  // A part of the cluster whose state could not be read.
+  struct Unchecked {
+    std::string subject, cause;
+  };
+  std::vector<Unchecked> unchecked;
+  HostFacts here;
+  bool local = false;  // `tusk cluster` runs it, on this machine
+  std::string start;   // the command for a local cluster that does not run at present
+  int64_t now_ms = 0;
+
+  // Returns the /status.json of a master, or an empty object if it could not be read.
+  const boost::json::object& StatusOf(const std::string& role) const;
+  std::optional<double> Metric(const std::string& daemon, std::string_view name) const;
+};
+
+// Sorted: worst first.
+std::vector<Finding> Diagnose(const ClusterFacts& facts);
+
+// Its parts.
+void DiagnoseDaemons(const ClusterFacts& facts, std::vector<Finding>* findings);
+void DiagnoseCoverage(const ClusterFacts& facts, std::vector<Finding>* findings);
+void DiagnoseServices(const ClusterFacts& facts, std::vector<Finding>* findings);
+void DiagnoseFiles(const ClusterFacts& facts, std::vector<Finding>* findings);
+void DiagnoseJobs(const ClusterFacts& facts, std::vector<Finding>* findings);
+void DiagnoseIngest(const ClusterFacts& facts, std::vector<Finding>* findings);
+
+}  // namespace tusk::cluster

@@ -1,0 +1,155 @@
+#include <algorithm>
+
+#include "cluster/doctor/diagnose.h"
+#include "cluster/net/json_fields.h"
+#include "common/base/units.h"
+
+namespace tusk::cluster {
+namespace {
+
+using Severity = Finding::Severity;
+
+constexpr double kLittleSpace = 0.20, kNoSpaceLeft = 0.05;  // of the capacity
+
+uint64_t Blocks(const boost::json::object& status, const char* field) {
+  return static_cast<uint64_t>(std::max<int64_t>(0, WholeOf(status, field)));
+}
+
+std::string DeadNodes(const boost::json::object& status) {
+  std::string names;
+  for (const auto& entry : ListOf(status, "nodes")) {
+    const auto& node = ObjectOf(&entry);
+    if (!FlagOf(node, "live")) names += (names.empty() ? "" : ", ") + TextOf(node, "name");
+  }
+  return names;
+}
+
+void DiagnoseBlocks(const boost::json::object& status, std::vector<Finding>* findings) {
+  const std::string dead = DeadNodes(status);
+  const bool several = dead.find(',') != std::string::npos;
+  const std::string because =
+      dead.empty() ? "" : (several ? "the DataNodes " : "the DataNode ") + dead + (several ? " are gone" : " is gone");
+  const uint64_t missing = Blocks(status, "missing"), few = Blocks(status, "under_replicated");
+  if (missing > 0) {
+    findings->push_back({Severity::kCritical, "blocks-missing", Count(missing, "block"),
+                         std::string(missing == 1 ? "has" : "have") + " no live replica: their files cannot be read",
+                         because.empty() ? "all replicas are damaged, or on folders that have failed" : because,
+                         "tusk fsck /    (names the files)"});
+  }
+  if (few > missing) {
+    const uint64_t copied = Blocks(status, "pending_replication");
+    findings->push_back({Severity::kWarning, "blocks-under-replicated", Count(few - missing, "block"),
+                         std::string(few - missing == 1 ? "has" : "have") + " fewer replicas than wanted; " +
+                             std::to_string(copied) + " are being copied",
+                         because.empty() ? "a node has gone, or there are fewer nodes than replicas are wanted" : because,
+                         "tusk dfsadmin -report"});
+  }
+  if (const uint64_t corrupt = Blocks(status, "corrupt_replicas"); corrupt > 0) {
+    findings->push_back({Severity::kWarning, "replicas-corrupt", Count(corrupt, "replica"),
+                         std::string(corrupt == 1 ? "is" : "are") + " damaged", "a disk gives back other bytes than it got",
+                         "tusk fsck /    (names the nodes)"});
+  }
+}
+
+// What is neither used nor remaining is others': it counts as full.
+double FreeShare(const boost::json::object& of) {
+  const double capacity = NumberOf(of, "capacity_bytes");
+  return capacity > 0 ? NumberOf(of, "remaining_bytes") / capacity : 1;
+}
+
+std::string FreeText(const boost::json::object& of) {
+  return FormatBytes(Blocks(of, "remaining_bytes")) + " of " + FormatBytes(Blocks(of, "capacity_bytes")) + " are free";
+}
+
+void DiagnoseSpace(const boost::json::object& status, std::vector<Finding>* findings) {
+  const double free = FreeShare(status);
+  if (free < kLittleSpace) {
+    findings->push_back({free < kNoSpaceLeft ? Severity::kCritical : Severity::kWarning, "space", "the DFS",
+                         (free < kNoSpaceLeft ? "is full: " : "has little room left: ") + FreeText(status),
+                         "data has grown, or other programs fill the same disks",
+                         "tusk dfs -du -h /    (then delete, or add DataNodes)"});
+    return;
+  }
+  for (const auto& entry : ListOf(status, "nodes")) {
+    const auto& node = ObjectOf(&entry);
+    if (!FlagOf(node, "live") || FreeShare(node) >= kNoSpaceLeft) continue;
+    findings->push_back({Severity::kWarning, "node-full", TextOf(node, "name"), "is full, others are not: " + FreeText(node),
+                         "data lies unevenly", "tusk balancer start"});
+  }
+}
+
+// Reports the guards against a wrong directory, which wait for a decision of the operator.
+void DiagnoseDirectories(const boost::json::object& status, std::vector<Finding>* findings) {
+  const bool older = FlagOf(status, "awaits_confirmation");
+  if (older) {
+    findings->push_back({Severity::kCritical, "older-directory", "namenode",
+                         "runs on a directory that is older than the cluster, and stays in safe mode until an operator decides",
+                         TextOf(status, "safe_mode_reason"), "tusk dfsadmin -safemode get"});
+  }
+  if (const uint64_t unknown = Blocks(status, "unknown_replicas"); unknown > 0 && !older) {
+    findings->push_back({Severity::kAdvice, "replicas-unknown", Count(unknown, "replica"),
+                         "of no known file will be deleted after dfs.unknown_block_grace",
+                         "the NameNode was started on an older directory or restored from a backup",
+                         "tusk config dfs.unknown_block_grace"});
+  }
+  for (const auto& entry : ListOf(status, "refused_datanodes")) {
+    const auto& node = ObjectOf(&entry);
+    findings->push_back({Severity::kWarning, "datanode-refused",
+                         "the DataNode " + TextOf(node, "name") + " at " + TextOf(node, "host"), "is refused by the NameNode",
+                         TextOf(node, "reason"), "tusk logs namenode --level warning"});
+  }
+}
+
+void DiagnoseNode(const boost::json::object& node, const ClusterFacts& facts, std::vector<Finding>* findings) {
+  const std::string name = TextOf(node, "name");
+  const auto daemon =
+      std::ranges::find(facts.daemons, name + "/datanode", [](const DaemonFacts& one) { return one.member.name; });
+  const bool answers_us = daemon != facts.daemons.end() && daemon->answers();
+  if (!FlagOf(node, "live") && answers_us) {
+    findings->push_back(
+        {Severity::kWarning, "node-unheard", name + "/datanode", "answers here, but the NameNode does not hear it",
+         daemon->not_ready.empty() ? "the way from it to the NameNode is broken" : daemon->not_ready, "tusk net check"});
+  }
+  for (const auto& entry : ListOf(node, "failed_folders")) {
+    const auto& folder = ObjectOf(&entry);
+    findings->push_back({Severity::kWarning, "folder-failed", name, "has lost the data folder " + TextOf(folder, "path"),
+                         TextOf(folder, "reason"), "tusk dfsadmin -report    (then replace the disk)"});
+  }
+  if (const uint64_t lost = Blocks(node, "lost_replicas"); lost > 0) {
+    findings->push_back({Severity::kWarning, "replicas-lost", name,
+                         "came back without " + Count(lost, "replica") + " that it had",
+                         "its data directory is an older copy, or a disk is missing; or the NameNode was restored, and those "
+                         "files have since been deleted",
+                         "tusk fsck /    (then check its disks)"});
+  }
+  if (!answers_us) return;
+  if (FlagOf(node, "slow")) {
+    findings->push_back({Severity::kWarning, "node-slow", name, "is slow: its peers wait for it much longer than for others",
+                         "its disk, processor or network", "tusk net matrix"});
+  } else if (FlagOf(node, "live") && FlagOf(node, "silent")) {
+    findings->push_back({Severity::kWarning, "node-silent", name, "sends its heartbeats late",
+                         "it is overloaded, or packets are lost", "tusk net check"});
+  }
+}
+
+}  // namespace
+
+void DiagnoseFiles(const ClusterFacts& facts, std::vector<Finding>* findings) {
+  const auto found = facts.statuses.find("namenode");
+  if (found == facts.statuses.end()) return;
+  const auto& status = ObjectOf(&found->second);
+  DiagnoseDirectories(status, findings);
+  const auto& nodes = ListOf(status, "nodes");
+  if (std::ranges::none_of(nodes, [](const auto& node) { return FlagOf(ObjectOf(&node), "live"); })) {
+    findings->push_back({Severity::kCritical, "no-datanode", "the DFS", "has no live DataNode: nothing can be stored",
+                         nodes.empty() ? "none has registered yet" : "all have gone",
+                         facts.local ? "tusk cluster restart down" : "tusk net check"});
+    return;
+  }
+  // In safe mode DataNodes are still expected back.
+  if (!FlagOf(status, "safe_mode")) DiagnoseBlocks(status, findings);
+  DiagnoseSpace(status, findings);
+  for (const auto& node : nodes) DiagnoseNode(ObjectOf(&node), facts, findings);
+}
+
+}  // namespace tusk::cluster

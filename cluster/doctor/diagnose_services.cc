@@ -1,0 +1,56 @@
+// Judges conditions that daemons report about themselves: certificates, metadata disks and SQL workers.
+#include <algorithm>
+
+#include "cluster/doctor/diagnose.h"
+#include "cluster/net/json_fields.h"
+#include "common/base/time_text.h"
+
+namespace tusk::cluster {
+namespace {
+
+// The alert CertificateExpires has the same two limits.
+constexpr int64_t kCertificateWarningMs = int64_t{30} * 24 * 3'600'000, kCertificateCriticalMs = int64_t{7} * 24 * 3'600'000;
+constexpr int64_t kRecentInvalidationMs = 3'600'000;
+
+// Daemons often share one certificate, so those with the same expiry time get one finding.
+void DiagnoseCertificates(const ClusterFacts& facts, std::vector<Finding>* findings) {
+  std::map<int64_t, std::vector<std::string>> daemons_by_expiry_ms;
+  for (const DaemonFacts& daemon : facts.daemons) {
+    const std::optional<double> seconds = facts.Metric(daemon.member.name, kCertificateExpiryMetric);
+    if (!seconds || *seconds <= 0 || *seconds * 1000 >= static_cast<double>(facts.now_ms + kCertificateWarningMs)) continue;
+    daemons_by_expiry_ms[static_cast<int64_t>(*seconds * 1000)].push_back(daemon.member.name);
+  }
+  for (const auto& [expiry_ms, names] : daemons_by_expiry_ms) {
+    const int64_t left_ms = expiry_ms - facts.now_ms;
+    findings->push_back({left_ms < kCertificateCriticalMs ? Finding::Severity::kCritical : Finding::Severity::kWarning,
+                         "certificate-expires", "a certificate of " + FirstAndOthers(names),
+                         (left_ms > 0 ? "expires at " : "expired at ") + TimeText(expiry_ms, "%Y-%m-%d %H:%M UTC", true),
+                         "peers and clients refuse an expired certificate", "tusk security renew"});
+  }
+}
+
+void DiagnoseMetadataDisks(const ClusterFacts& facts, std::vector<Finding>* findings) {
+  for (const auto& [role, status] : facts.statuses) {
+    if (!FlagOf(ObjectOf(&status), "metadata_disk_full")) continue;
+    findings->push_back({Finding::Severity::kCritical, "metadata-disk-full", role, "has a full metadata disk",
+                         TextOf(ObjectOf(&status), "metadata_disk_reason"), "df -h    (on its machine; then free space there)"});
+  }
+}
+
+void DiagnoseSqlWorkers(const ClusterFacts& facts, std::vector<Finding>* findings) {
+  const int64_t last_ms = WholeOf(facts.StatusOf("sqlgateway"), "last_worker_invalidated_ms");
+  if (last_ms <= 0 || last_ms < facts.now_ms - kRecentInvalidationMs) return;
+  findings->push_back({Finding::Severity::kWarning, "sql-worker-invalidated", "a SQL worker",
+                       "became unusable within the last hour, and was replaced",
+                       "a statement caused an internal error in the SQL engine", "tusk logs sqlgateway --level warning"});
+}
+
+}  // namespace
+
+void DiagnoseServices(const ClusterFacts& facts, std::vector<Finding>* findings) {
+  DiagnoseCertificates(facts, findings);
+  DiagnoseMetadataDisks(facts, findings);
+  DiagnoseSqlWorkers(facts, findings);
+}
+
+}  // namespace tusk::cluster

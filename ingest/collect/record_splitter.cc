@@ -1,0 +1,239 @@
+#include "ingest/collect/record_splitter.h"
+
+#include <algorithm>
+
+#include "common/base/utf8.h"
+#include "common/text/ascii.h"
+#include "common/text/csv_dialect.h"
+#include "common/text/encoding.h"
+#include "common/text/utf16.h"
+
+namespace tusk::collect {
+namespace {
+
+constexpr size_t kLongestColumnName = 200;
+// This limit keeps one stray quote from swallowing the rest of a file.
+constexpr std::ptrdiff_t kMaxLinesPerRow = 1000;
+constexpr char kTitle[] = "a title above the header, or a file of one column, which needs `columns`";
+
+std::string_view WithoutLineEnd(std::string_view line) {
+  while (line.ends_with('\n') || line.ends_with('\r')) line.remove_suffix(1);
+  return line;
+}
+
+std::string_view Trimmed(std::string_view line) { return text::Trim(line, " \t"); }
+
+// Offsets and records must not depend on whether the LF after a CR has been written yet, so only LF ends a row.
+text::CsvDialect DialectWith(char delimiter) { return {.delimiter = delimiter, .cr_ends_record = false}; }
+
+// A file that still grows may have only one line, so the first line alone decides.
+text::CsvDialect SniffFirstLine(std::string_view row) {
+  const auto sniffed = text::SniffCsv(row.substr(0, row.find('\n')), /*is_truncated=*/true);
+  return DialectWith(sniffed ? sniffed->dialect.delimiter : ',');
+}
+
+// Leaves out empty fields at the end of the row.
+Result<std::vector<std::string>> SplitRow(std::string_view row, text::CsvDialect dialect) {
+  text::CsvRecord record;
+  record.reserve(16);
+  const text::CsvParse parse = text::ParseCsvRecord(row, dialect, &record);
+  if (!parse.ok()) return InvalidArgument(parse.error());
+  if (parse.bytes < row.size()) return InvalidArgument("the message has several rows; send each row as a message of its own");
+  while (!record.empty() && record.back().text.empty()) record.pop_back();
+  std::vector<std::string> fields;
+  fields.reserve(record.size());
+  for (const text::CsvField& field : record) fields.push_back(field.Unescaped());
+  return fields;
+}
+
+// Zeros stand where a file was truncated under a writer that keeps its offset, and where a machine lost its power.
+size_t FillerBytes(std::string_view text) {
+  size_t filler = 0;
+  while (true) {
+    filler = std::min(text.find_first_not_of('\0', filler), text.size());
+    if (!text.substr(filler).starts_with(text::kUtf8ByteOrderMark)) return filler;
+    filler += text::kUtf8ByteOrderMark.size();
+  }
+}
+
+// Of a line that is too long: as much as a record may have, without half a letter.
+size_t PieceBytes(std::string_view text) {
+  size_t size = kMaxRecordBytes;
+  while (size > kMaxRecordBytes - 3 && (text[size] & 0xc0) == 0x80) --size;
+  return size;
+}
+
+void AppendUnparsed(std::string_view text, std::string_view why, Batch* batch) {
+  JsonWriter(&batch->lines).Object("unparsed", text, "error", why);
+  ++batch->unparsed;
+}
+
+void EndRecord(Batch* batch) {
+  batch->lines += '\n';
+  ++batch->records;
+}
+
+}  // namespace
+
+size_t RecordSplitter::Cut(std::string_view text, bool is_end, Batch* batch) {
+  std::string_view rest = text;
+  while (!batch->full()) {
+    if (!in_long_line_) rest.remove_prefix(FillerBytes(rest));
+    const size_t size = RecordBytes(rest, is_end);
+    if (size == 0 && rest.size() <= kMaxRecordBytes) break;
+    const std::string_view record = rest.substr(0, size > 0 ? size : PieceBytes(rest));
+    size == 0 || in_long_line_ ? AddPiece(record, batch) : Add(record, batch);
+    in_long_line_ = size == 0;
+    rest.remove_prefix(record.size());
+  }
+  return text.size() - rest.size();
+}
+
+size_t RecordSplitter::RecordBytes(std::string_view text, bool is_end) const {
+  const bool is_too_long = text.size() > kMaxRecordBytes;
+  text = text.substr(0, kMaxRecordBytes + 1);
+  const size_t line = text.find('\n');
+  if (line == text.npos) return is_end && !is_too_long ? text.size() : 0;
+  if (format_ != Format::kCsv || in_long_line_) return line + 1;
+  if (text.substr(0, line).find('"') == text.npos) return line + 1;
+  text::CsvRecord fields;
+  const text::CsvParse parse = text::ParseCsvRecord(text, DialectOf(text), &fields);
+  // A malformed row extends to the end of the line on which the error is.
+  const bool is_unclosed = parse.end == text::CsvEnd::kUnclosedQuote;
+  const size_t end = is_unclosed ? text.npos : text.find('\n', parse.bytes - 1);
+  if (end != line && std::ranges::count(text.substr(0, end), '\n') >= kMaxLinesPerRow) return line + 1;
+  if (end != text.npos) return end + 1;
+  if (is_too_long) return line + 1;
+  if (!is_end) return 0;
+  return is_unclosed ? line + 1 : text.size();
+}
+
+text::CsvDialect RecordSplitter::DialectOf(std::string_view row) const {
+  return separator_ != 0 ? DialectWith(separator_) : SniffFirstLine(row);
+}
+
+void RecordSplitter::AddPiece(std::string_view piece, Batch* batch) const {
+  if (piece.ends_with('\n')) piece.remove_suffix(1);
+  format_ == Format::kLines ? void(batch->lines += piece)
+                            : AppendUnparsed(text::RepairUtf8(piece), "a part of a line of over 1 MiB", batch);
+  EndRecord(batch);
+}
+
+void RecordSplitter::Add(std::string_view record, Batch* batch) {
+  if (format_ == Format::kLines) {
+    batch->lines += record.substr(0, record.size() - record.ends_with('\n'));
+    return EndRecord(batch);
+  }
+  record = WithoutLineEnd(record);
+  if (Trimmed(record).empty()) return;
+  std::string recoded;
+  if (!IsUtf8(record)) record = recoded = text::RepairUtf8(record);
+  const size_t before = batch->lines.size();
+  if (const Status converted = Convert(record, &batch->lines); !converted.ok())
+    AppendUnparsed(record, converted.message(), batch);
+  // Only JSON, which is sent as it came, can have line ends in it: between its values, where they mean nothing.
+  for (size_t at = before; (at = batch->lines.find('\n', at)) != std::string::npos;) batch->lines[at] = ' ';
+  if (batch->lines.size() > before) EndRecord(batch);
+}
+
+Status RecordSplitter::Convert(std::string_view record, std::string* out) {
+  switch (format_) {
+    case Format::kJson: return ConvertJson(Trimmed(record), out);
+    case Format::kLogfmt: return ConvertLogfmt(record, out);
+    case Format::kAccessLog: return ConvertAccessLog(Trimmed(record), out);
+    case Format::kSyslog: return ConvertSyslog(record, out);
+    case Format::kCsv: return ConvertRow(record, out);
+    case Format::kLines: break;
+  }
+  return Internal("lines are not converted");
+}
+
+// The header and empty rows become no record.
+Status RecordSplitter::ConvertRow(std::string_view row, std::string* out) {
+  if (has_old_columns_ && IsNewHeader(row)) {
+    columns_.clear();
+    separator_ = 0;
+    has_old_columns_ = false;
+  }
+  if (const auto declared = text::ParseSepLine(row); declared && columns_.empty() && declared->sep_line_bytes == row.size()) {
+    separator_ = declared->dialect.delimiter;
+    return OkStatus();
+  }
+  if (columns_.empty() && row.find('\r') != row.npos && row.find('\n') == row.npos)
+    return InvalidArgument("lines end with CR alone; save the file with LF or CRLF");
+  const text::CsvDialect dialect = DialectOf(row);
+  auto fields = SplitRow(row, dialect);
+  if (!fields.ok()) return fields.status();
+  if (fields->empty()) return OkStatus();
+  if (fields->size() > kMaxFields) return InvalidArgument("more than " + std::to_string(kMaxFields) + " fields");
+  if (columns_.empty()) {
+    if (fields->size() < 2) return InvalidArgument(kTitle);
+    if (std::ranges::max(*fields, {}, &std::string::size).size() > kLongestColumnName) {
+      return InvalidArgument("no header: a field has over " + std::to_string(kLongestColumnName) + " bytes; name the `columns`");
+    }
+    for (const std::string& field : *fields) {
+      AddUniqueName(Trimmed(field).empty() ? "column" + std::to_string(columns_.size() + 1) : Trimmed(field), &columns_);
+    }
+    separator_ = dialect.delimiter;
+    return OkStatus();
+  }
+  if (fields->size() > 1) {
+    separator_ = dialect.delimiter;
+    has_old_columns_ = false;
+  }
+  if (has_old_columns_) return InvalidArgument(kTitle);
+  if (*fields == columns_) return OkStatus();  // of a program that was started again
+  if (fields->size() > columns_.size()) {
+    return InvalidArgument(std::to_string(fields->size()) + " fields for " + std::to_string(columns_.size()) + " columns");
+  }
+  fields->resize(columns_.size());
+  JsonWriter(out).Object([&](JsonWriter& json) {
+    for (size_t i = 0; i < columns_.size(); ++i) {
+      json.Add(columns_[i], (*fields)[i].empty() ? JsonValue(kJsonNull) : JsonValue((*fields)[i]));
+    }
+  });
+  return OkStatus();
+}
+
+bool RecordSplitter::IsNewHeader(std::string_view row) const {
+  const auto fields = SplitRow(row, SniffFirstLine(row));
+  if (row.starts_with("sep=")) return true;
+  return fields.ok() && std::ranges::any_of(*fields, [this](const std::string& field) {
+           return std::ranges::count(columns_, Trimmed(field)) > 0;
+         });
+}
+
+RecordSplitter RecordSplitter::Successor() const {
+  RecordSplitter next(format_, columns_);
+  next.separator_ = columns_.empty() ? 0 : separator_;
+  next.has_old_columns_ = !columns_.empty();
+  return next;
+}
+
+void RecordSplitter::Save(ByteWriter& out) const {
+  out.Number(in_long_line_);
+  out.Number(has_old_columns_);
+  out.Number(static_cast<unsigned char>(separator_));
+  out.Number(columns_.size());
+  for (const std::string& column : columns_) out.Text(column);
+}
+
+void RecordSplitter::Load(ByteReader& in) {
+  in_long_line_ = in.Number() != 0;
+  has_old_columns_ = in.Number() != 0;
+  separator_ = static_cast<char>(in.Number());
+  columns_.clear();
+  for (uint64_t left = in.Number(); left > 0 && in.ok(); --left) columns_.emplace_back(in.Text());
+}
+
+Format GuessFormat(std::string_view text) {
+  // CSV is last: many lines of prose have a comma.
+  for (const Format format : {Format::kJson, Format::kAccessLog, Format::kSyslog, Format::kLogfmt, Format::kCsv}) {
+    Batch batch;
+    RecordSplitter(format).Cut(text, true, &batch);
+    if (2 * batch.unparsed < batch.records) return format;
+  }
+  return Format::kLines;
+}
+
+}  // namespace tusk::collect

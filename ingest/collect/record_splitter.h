@@ -1,0 +1,68 @@
+// Splits the text of one file or pipe into records, and converts each record to the line that is sent.
+//
+// Invariants: the lines do not depend on the pieces in which the text comes. Nothing that a person wrote is left out: what is not of
+//             the format becomes {"unparsed": TEXT, "error": WHY}, and a line beyond kMaxRecordBytes several such records.
+// Thread:     one.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "common/base/byte_codec.h"
+#include "common/text/csv_record.h"
+#include "ingest/collect/format.h"
+
+namespace tusk::collect {
+
+inline constexpr size_t kMaxRecordBytes = 1 << 20;
+inline constexpr size_t kEnoughToSplit = 2 * kMaxRecordBytes;  // of so much text a splitter always takes some
+
+// Records that become durable together.
+struct Batch {
+  static constexpr size_t kFullBytes = 8 << 20;
+  std::string lines;
+  uint64_t records = 0;
+  uint64_t unparsed = 0;  // of those
+  bool full() const { return lines.size() >= kFullBytes; }
+  void Clear() { lines.clear(), records = unparsed = 0; }
+};
+
+class RecordSplitter {
+ public:
+  // `columns`: of CSV that has no header.
+  explicit RecordSplitter(Format format, std::vector<std::string> columns = {}) : format_(format), columns_(std::move(columns)) {}
+
+  // Takes whole records from the front of `text` until the batch is full, and answers how many bytes they had. `is_end`: no more
+  // will come, so the last needs no line end.
+  size_t Cut(std::string_view text, bool is_end, Batch* batch);
+  // One record, whatever line ends it has inside.
+  void Add(std::string_view record, Batch* batch);
+
+  // For a file that follows this one: it has the same columns, unless its first row names one of them, and so is a header.
+  RecordSplitter Successor() const;
+
+  // What it has learnt of the text so far, for a splitter that goes on there.
+  void Save(ByteWriter& out) const;
+  void Load(ByteReader& in);
+
+ private:
+  size_t RecordBytes(std::string_view text, bool is_end) const;  // with its line end; 0: it is not whole yet
+  text::CsvDialect DialectOf(std::string_view row) const;
+  bool IsNewHeader(std::string_view row) const;
+  void AddPiece(std::string_view piece, Batch* batch) const;
+  Status Convert(std::string_view record, std::string* out);
+  Status ConvertRow(std::string_view row, std::string* out);
+
+  Format format_;
+  std::vector<std::string> columns_;
+  char separator_ = 0;  // 0: not known yet
+  bool in_long_line_ = false;
+  bool has_old_columns_ = false;  // of the file before, and no row yet
+};
+
+// The format of which most lines of this text are.
+Format GuessFormat(std::string_view text);
+
+}  // namespace tusk::collect

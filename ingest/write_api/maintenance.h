@@ -1,0 +1,17 @@
+// Background maintenance of a table: flushes its row log to Parquet, deletes the flushed segments, and compacts the small files
+// that flushing leaves.
+//
+// Thread: the caller's.
+#pragma once
+
+#include "ingest/write_api/log_writer.h"
+
+namespace tusk::sql::warehouse {
+class Warehouse;
+}  // namespace tusk::sql::warehouse
+
+namespace tusk::sql::ingest {
+
+Status FlushAndTrim(warehouse::Warehouse& warehouse, const FlushPlan& plan);
+
+}  // namespace tusk::sql::ingest

@@ -1,0 +1,90 @@
+// The splits of a source that are assigned to this task, with the position of each and whether it holds back the watermark.
+//
+// State: for each split its position, and how many records came from it; the watermark, of sources that give one.
+// Thread: the task's.
+#pragma once
+
+#include <functional>
+#include <map>
+#include <memory>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "mapreduce/datastream/operators/watermark_merger.h"
+#include "mapreduce/datastream/source.h"
+#include "mapreduce/datastream/task_report.h"
+
+namespace tusk::stream {
+
+struct AssignedSplit {
+  uint32_t number = 0;  // among the task's
+  size_t input = 0;     // of the merger
+  std::unique_ptr<AnySplitReader> reader{};
+  std::string position{}, begin{};  // the position holds while there is no reader
+  uint64_t records = 0;
+  Time empty_since = kMaxTime;
+  bool ended = false, changed = false;
+  bool begins = false;  // it was there when the stream began with the source
+};
+
+// Programs written for earlier releases use this name.
+using OwnSplit = AssignedSplit;
+
+class AssignedSplits {
+ public:
+  // The graph, the source's operator and the source outlive it. `advance` gets how far all splits are together.
+  AssignedSplits(Graph* graph, const Node* node, SplitList* source, Time idle_after, std::function<void(Mark)> advance);
+
+  uint64_t bit() const { return bit_; }
+  std::map<std::string, AssignedSplit>& all() { return mine_; }
+  size_t unended() const;
+  bool ended() const { return source_.bounded() && found_ && unended() == 0; }
+  Mark mark() const { return merger_.merged(); }
+
+  // Asks the source from time to time which there are.
+  Status Find();
+  // Those that an earlier run of the batch had.
+  Status FindAgain(const BatchInput& input);
+  void ForgetIf(const std::function<bool(const std::string& name, const AssignedSplit& split)>& gone);
+
+  // Before a record of the split is given on.
+  void Count(AssignedSplit* split) {
+    ++split->records;
+    if (graph_.splits[split->number].state == Split::State::kIdle) Turn(split, Split::State::kActive);
+  }
+  void Advance(const AssignedSplit& split, Mark mark);
+  // Its reader has given so many records and stopped: whether others wait for the split.
+  void UpdateSplitState(AssignedSplit* split, ReadEnd end, uint64_t read);
+  void Rest(AssignedSplit* split);
+
+  // As those of Node.
+  void SaveChanges(StateChanges* changes);
+  void ChangeAll();
+  bool Load(const StateEntry& entry);
+  void EndLoad() { merger_.Settle(); }
+  void Report(TaskReport* report) const;
+
+ private:
+  void Add(const SplitName& name, const SplitState& from, bool is_new);
+  void Turn(AssignedSplit* split, Split::State state);
+  void Tell(uint32_t number);
+
+  Graph& graph_;
+  const Node& node_;
+  SplitList& source_;
+  const uint64_t bit_;
+  const Time idle_after_;
+  const std::function<void(Mark)> advance_;
+  WatermarkMerger merger_;
+  std::map<std::string, AssignedSplit> mine_;
+  Time looked_ = 0;
+  std::vector<std::pair<std::string, uint32_t>> forgotten_;  // names and groups, still in the stored state
+  bool found_ = false, told_idle_ = false;
+  bool begins_ = false;  // the last look was the first one in this stream
+};
+
+// Programs written for earlier releases use this name.
+using OwnSplits = AssignedSplits;
+
+}  // namespace tusk::stream

@@ -1,0 +1,50 @@
+// Merges the watermarks of several inputs. The result is the lowest watermark of the inputs that are not idle.
+//
+// An input that was idle counts again when its own watermark has reached what was given out meanwhile. When all are idle, the highest holds.
+// Thread: a value.
+#pragma once
+
+#include <algorithm>
+#include <cstddef>
+#include <optional>
+#include <vector>
+
+#include "mapreduce/datastream/state_changes.h"
+#include "mapreduce/datastream/time.h"
+
+namespace tusk::stream {
+
+class WatermarkMerger {
+ public:
+  explicit WatermarkMerger(size_t inputs) : inputs_(inputs) {}
+
+  // The mark of all, if it is another one now.
+  std::optional<Mark> Take(size_t input, Mark mark);
+  size_t Add(Mark mark);       // a further input
+  std::optional<Mark> Look();  // behind Add: as Take
+  void Settle();               // after the first inputs were added as they stood before: they stand together again
+  Mark merged() const { return merged_; }
+  Mark input(size_t number) const { return inputs_[number].mark; }
+
+  // As state of all tasks, if it has changed. After a start with another number of inputs, all stand where they stood together.
+  void Save(StateChanges* changes);
+  void ChangeAll() { changed_ = true; }
+  bool Load(const StateEntry& entry);
+
+ private:
+  Mark Lowest() const;
+  struct Input {
+    Mark mark{};
+    bool counts = true;
+  };
+  static Input Fresh(Mark mark) { return {mark, !mark.idle}; }
+
+  std::vector<Input> inputs_;
+  Mark merged_{};
+  bool changed_ = false;
+};
+
+// Programs written for earlier releases use this name.
+using MarkMerger = WatermarkMerger;
+
+}  // namespace tusk::stream

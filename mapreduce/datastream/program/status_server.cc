@@ -1,0 +1,240 @@
+#include "mapreduce/datastream/program/status_server.h"
+
+#include <algorithm>
+#include <optional>
+
+#include "common/base/clock.h"
+
+namespace tusk::stream {
+namespace {
+
+// Files come and go, and a metric stays for as long as its driver.
+constexpr size_t kMaxSplitMetrics = 100;
+
+std::string_view StateName(Split::State state) {
+  switch (state) {
+    case Split::State::kActive: return "active";
+    case Split::State::kIdle: return "idle";
+    case Split::State::kEnded: return "ended";
+  }
+  return "";
+}
+
+// Of a counter that begins anew with its task.
+uint64_t Grown(uint64_t before, uint64_t now) { return now >= before ? now - before : now; }
+
+// Takes the same time wherever the keys differ.
+bool IsSamePageKey(const std::string& given, const std::string& key) {
+  if (given.size() != key.size()) return false;
+  int difference = 0;
+  for (size_t i = 0; i < key.size(); ++i) difference |= given[i] ^ key[i];
+  return difference == 0;
+}
+
+double ToSeconds(int64_t ms) { return static_cast<double>(ms) / 1000; }
+
+}  // namespace
+
+StatusServer::StatusServer(std::string name, uint32_t tasks)
+    : batches_total_(metrics_.Counter("tusk_stream_batches_total", "Batches committed by this driver.")),
+      records_total_(metrics_.Counter("tusk_stream_records_total", "Records that came from the sources.")),
+      failures_total_(metrics_.Counter("tusk_stream_failures_total", "Batches over which the program failed.")),
+      batch_seconds_(metrics_.Histogram("tusk_stream_batch_seconds", "From the begin of a batch until its output could be read.",
+                                        observe::LatencyBuckets())),
+      bad_records_(metrics_.Gauge("tusk_stream_bad_records", "Records left out since the stream began.")),
+      waiting_outputs_(metrics_.Gauge("tusk_stream_waiting_outputs", "Outputs that do not take what they are given.")),
+      state_bytes_(metrics_.Gauge("tusk_stream_state_bytes", "Snapshots and log in the DFS.")),
+      watermark_lag_(
+          metrics_.Gauge("tusk_stream_watermark_lag_seconds", "The clock less the lowest watermark of an active split.")),
+      watermark_(metrics_.Gauge("tusk_stream_watermark_timestamp_seconds",
+                                "The lowest watermark of an active split, since 1970; 0: none.")),
+      last_batch_(metrics_.Gauge("tusk_stream_last_batch_timestamp_seconds", "When the last batch was committed, since 1970.")),
+      at_work_since_(metrics_.Gauge("tusk_stream_at_work_since_timestamp_seconds",
+                                    "Begin of the batch under way, or of the wait for tasks to run it; 0: neither.")),
+      server_({.name = "stream", .threads = 1}) {
+  status_.name = std::move(name);
+  status_.tasks = tasks;
+}
+
+StatusServer::~StatusServer() { server_.Stop(); }
+
+Status StatusServer::Start(const std::string& host, const std::string& key) {
+  host_ = host;
+  is_private_ = !key.empty();
+  http::DaemonPages pages{.title = "Stream " + status_.name, .metrics = &metrics_};
+  if (!is_private_) pages.status_json = [this] { return StatusJson(); };
+  http::AddDaemonPages(server_, std::move(pages));
+  const auto serve_with_key = [this, key](const http::Request& request) {
+    const auto given = request.query.find("key");
+    if (given == request.query.end() || !IsSamePageKey(given->second, key)) {
+      return http::Response::Error(403,
+                                   "Permission denied: only the stream's owner and administrators may see this page; "
+                                   "use `tusk stream status`, or the job's page at the JobTracker");
+    }
+    http::Response response = http::Response::Json(StatusJson());
+    response.headers["Cache-Control"] = "no-store";
+    return response;
+  };
+  if (is_private_) {
+    server_.Route("GET", "/", serve_with_key);
+    server_.Route("GET", "/status.json", serve_with_key);
+  }
+  return server_.Start({host, 0});
+}
+
+void StatusServer::OnStart(const RecoveredLog& recovered) {
+  std::lock_guard lock(mutex_);
+  status_.starts = recovered.starts;
+  status_.batch = recovered.from.batch;
+  status_.failure = recovered.last_attempt.isolation.reason;
+  status_.running_since_ms = tusk::Clock::System().WallMillis();
+  status_.last_batch_ms = recovered.clock > 0 ? recovered.clock : status_.running_since_ms;
+  last_batch_.Set(ToSeconds(status_.last_batch_ms));
+  status_.operators.clear();
+  for (const OperatorName& one : recovered.operators)
+    status_.operators.push_back({one.number, one.level, one.name, one.type, one.inputs, 0, 0});
+}
+
+void StatusServer::OnAwaitingTasks() {
+  std::lock_guard lock(mutex_);
+  if (status_.awaits_tasks_since_ms == 0) status_.awaits_tasks_since_ms = tusk::Clock::System().WallMillis();
+  at_work_since_.Set(ToSeconds(status_.awaits_tasks_since_ms));
+}
+
+void StatusServer::OnBatchBegin() {
+  std::lock_guard lock(mutex_);
+  status_.awaits_tasks_since_ms = 0;
+  status_.batch_since_ms = tusk::Clock::System().WallMillis();
+  at_work_since_.Set(ToSeconds(status_.batch_since_ms));
+}
+
+void StatusServer::OnBatchEnd(const DriverStep& step, double seconds) {
+  std::lock_guard lock(mutex_);
+  const int64_t now_ms = tusk::Clock::System().WallMillis();
+  status_.batch_since_ms = status_.awaits_tasks_since_ms = 0;
+  at_work_since_.Set(0);
+  status_.failures = step.failures;
+  status_.failure = step.failure;
+  status_.bad_records = step.bad_records;
+  bad_records_.Set(static_cast<double>(step.bad_records));
+  if (step.failed) failures_total_.Increment();
+  if (!step.reports.empty()) Take(step.reports, now_ms);
+  if (step.batch == status_.batch) return;
+  batches_total_.Increment();
+  records_total_.Increment(static_cast<double>(step.records));
+  batch_seconds_.Observe(seconds);
+  status_.batch = step.batch;
+  status_.starts = 0;
+  status_.records += step.records;
+  status_.last_batch_ms = now_ms;
+  last_batch_.Set(ToSeconds(now_ms));
+  seconds_[told_++ % kRecent] = seconds;
+}
+
+void StatusServer::OnSinkStatus(const OutputOf& output, const Status& why) {
+  std::lock_guard lock(mutex_);
+  auto& waiting = status_.waiting;
+  const auto known = std::find_if(waiting.begin(), waiting.end(), [&](const auto& one) { return one.output == output.node; });
+  if (why.ok()) {
+    if (known != waiting.end()) waiting.erase(known);
+  } else if (known != waiting.end()) {
+    known->error = why.message();
+  } else {
+    waiting.push_back({output.node, TextOf(output.spec), why.message(), tusk::Clock::System().WallMillis()});
+  }
+  waiting_outputs_.Set(static_cast<double>(waiting.size()));
+}
+
+void StatusServer::SetStateBytes(uint64_t bytes) {
+  std::lock_guard lock(mutex_);
+  status_.state_bytes = bytes;
+  state_bytes_.Set(static_cast<double>(bytes));
+}
+
+void StatusServer::Take(const std::vector<TaskReport>& reports, int64_t now_ms) {
+  const double passed_ms = static_cast<double>(std::max<int64_t>(1, now_ms - reported_ms_));
+  reports_.resize(reports.size());
+  for (StreamStatus::Operator& one : status_.operators) one.per_second = 0;
+  std::vector<StreamStatus::Split> splits;
+  status_.loads.clear();
+  for (uint32_t task = 0; task < reports.size(); ++task) {
+    const TaskReport& now = reports[task];
+    TaskReport& before = reports_[task];
+    before.operators.resize(now.operators.size());
+    before.busy_us.resize(now.busy_us.size());
+    for (size_t i = 0; i < now.operators.size() && i < status_.operators.size(); ++i) {
+      const uint64_t given = Grown(before.operators[i].records, now.operators[i].records);
+      StreamStatus::Operator& one = status_.operators[i];
+      one.records += given;
+      if (reported_ms_ > 0) one.per_second += static_cast<double>(given) * 1000 / passed_ms;
+      metrics_
+          .Counter("tusk_stream_operator_records_total", "Records that an operator gave on.",
+                   {{"operator", std::to_string(one.number)}, {"name", one.name}})
+          .Increment(static_cast<double>(given));
+    }
+    for (uint32_t level = 0; level < now.busy_us.size() && reported_ms_ > 0; ++level) {
+      const double busy = static_cast<double>(Grown(before.busy_us[level], now.busy_us[level])) / 1000 / passed_ms;
+      status_.loads.push_back({task, level, std::min(1.0, busy)});
+    }
+    TakeSplits(now, now_ms, &splits);
+  }
+  status_.splits = std::move(splits);
+  CountSplits(now_ms);
+  reports_ = reports;
+  reported_ms_ = now_ms;
+}
+
+void StatusServer::TakeSplits(const TaskReport& report, int64_t now_ms, std::vector<StreamStatus::Split>* splits) const {
+  for (const SplitReport& split : report.splits) {
+    if (split.name.empty()) continue;
+    StreamStatus::Split& one = splits->emplace_back();
+    one = {split.source,  split.place,  split.position, std::string(StateName(split.state)),
+           split.records, std::nullopt, now_ms,         split.error};
+    if (split.watermark != kMinTime && split.watermark != kMaxTime) one.watermark_ms = split.watermark;
+    const auto before = std::find_if(status_.splits.begin(), status_.splits.end(), [&](const StreamStatus::Split& old) {
+      return old.source == one.source && old.place == one.place;
+    });
+    if (before != status_.splits.end() && before->watermark_ms == one.watermark_ms)
+      one.watermark_since_ms = before->watermark_since_ms;
+  }
+}
+
+void StatusServer::CountSplits(int64_t now_ms) {
+  double most = 0;
+  std::optional<int64_t> lowest;
+  for (size_t i = 0; i < status_.splits.size(); ++i) {
+    const StreamStatus::Split& split = status_.splits[i];
+    if (!split.watermark_ms) continue;
+    const double lag = ToSeconds(now_ms - *split.watermark_ms);
+    if (split.state == "active") {
+      most = std::max(most, lag);
+      lowest = std::min(lowest.value_or(*split.watermark_ms), *split.watermark_ms);
+    }
+    if (i < kMaxSplitMetrics) {
+      metrics_
+          .Gauge("tusk_stream_split_lag_seconds", "The clock less the watermark of a split.",
+                 {{"source", std::to_string(split.source)}, {"split", is_private_ ? std::to_string(i) : split.place}})
+          .Set(lag);
+    }
+  }
+  watermark_lag_.Set(most);
+  watermark_.Set(lowest ? ToSeconds(*lowest) : 0);
+}
+
+std::string StatusServer::StatusJson() const {
+  std::lock_guard lock(mutex_);
+  std::vector<double> recent(seconds_.begin(), seconds_.begin() + static_cast<ptrdiff_t>(std::min<uint64_t>(told_, kRecent)));
+  std::sort(recent.begin(), recent.end());
+  const auto at = [&recent](double share) {
+    return recent.empty()
+               ? 0.0
+               : recent[std::min(recent.size() - 1, static_cast<size_t>(share * static_cast<double>(recent.size())))] * 1000;
+  };
+  StreamStatus status = status_;
+  status.now_ms = tusk::Clock::System().WallMillis();
+  status.p50_ms = at(0.5);
+  status.p99_ms = at(0.99);
+  return ToJson(status);
+}
+
+}  // namespace tusk::stream

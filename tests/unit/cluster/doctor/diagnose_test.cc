@@ -1,0 +1,259 @@
+#include "cluster/doctor/diagnose.h"
+
+#include <gtest/gtest.h>
+
+#include <algorithm>
+
+namespace tusk::cluster {
+namespace {
+
+// Three nodes and both masters, all well.
+class Doctor : public ::testing::Test {
+ protected:
+  Doctor() {
+    facts_.local = true;
+    facts_.now_ms = 10'000'000'000;
+    for (const char* role : {"namenode", "jobtracker"}) Add(role, role, role);
+    for (const char* node : {"node1", "node2", "node3"}) {
+      for (const char* role : {"datanode", "tasktracker"}) Add(std::string(node) + "/" + role, node, role);
+    }
+    facts_.statuses["namenode"] = boost::json::parse(R"({"capacity_bytes": 1000, "remaining_bytes": 900, "safe_mode": false,
+      "missing": 0, "under_replicated": 0, "corrupt_replicas": 0, "pending_replication": 0, "nodes": [
+      {"name": "node1", "live": true, "capacity_bytes": 300, "remaining_bytes": 300, "failed_folders": []},
+      {"name": "node2", "live": true, "capacity_bytes": 300, "remaining_bytes": 300, "failed_folders": []},
+      {"name": "node3", "live": true, "capacity_bytes": 300, "remaining_bytes": 300, "failed_folders": []}]})");
+    facts_.statuses["jobtracker"] = boost::json::parse(R"({"jobs": [], "trackers": [
+      {"name": "node1", "state": "alive"}, {"name": "node2", "state": "alive"}, {"name": "node3", "state": "alive"}]})");
+  }
+
+  void Add(const std::string& name, const std::string& node, const std::string& role) {
+    facts_.daemons.push_back({.member = {.name = name, .node = node, .role = role, .host = node}});
+    facts_.daemons.back().host = HostFacts{.role = role, .name = node, .version = "1"};
+  }
+  DaemonFacts& Daemon(const std::string& name) {
+    return *std::ranges::find(facts_.daemons, name, [](const DaemonFacts& one) { return one.member.name; });
+  }
+  boost::json::object& NameNode() { return facts_.statuses["namenode"].get_object(); }
+  boost::json::object& Node(size_t number) { return NameNode()["nodes"].get_array()[number].get_object(); }
+  std::vector<std::string> Kinds() const {
+    std::vector<std::string> kinds;
+    for (const Finding& finding : Diagnose(facts_)) kinds.push_back(finding.kind + " " + finding.subject);
+    return kinds;
+  }
+  using Strings = std::vector<std::string>;
+
+  ClusterFacts facts_;
+};
+
+TEST_F(Doctor, FindsNothingWhereAllIsWell) { EXPECT_EQ(Kinds(), Strings{}); }
+
+TEST_F(Doctor, ReportsRefusedCredentialsOnceForAllDaemons) {
+  facts_.statuses.clear();
+  for (DaemonFacts& daemon : facts_.daemons) {
+    daemon.host.reset();
+    daemon.host_failure = Status(Code::kPermissionDenied, "the token has expired");
+  }
+  ASSERT_EQ(Kinds(), Strings{"access-refused namenode and 7 other daemons"});
+  EXPECT_EQ(Diagnose(facts_)[0].cause, "the token has expired");
+  EXPECT_TRUE(AnyWrong(Diagnose(facts_)));
+  Daemon("namenode").not_ready = "in safe mode";
+  EXPECT_EQ(Kinds().back(), "safe-mode namenode");
+}
+
+TEST_F(Doctor, IsNotHealthyIfAnySingleFactIsMissing) {
+  const ClusterFacts complete = facts_;
+  for (const auto& [role, status] : complete.statuses) {
+    facts_ = complete;
+    facts_.statuses.erase(role);
+    EXPECT_TRUE(AnyWrong(Diagnose(facts_))) << role;
+    EXPECT_EQ(Diagnose(facts_).at(0).kind, "not-checked") << role;
+  }
+  for (const DaemonFacts& daemon : complete.daemons) {
+    facts_ = complete;
+    Daemon(daemon.member.name).host.reset();
+    EXPECT_EQ(Kinds(), Strings{"not-checked the clock and limits of " + daemon.member.name});
+  }
+  facts_ = complete;
+  facts_.unchecked = {{"the stream alerts", "HTTP status 403"}};
+  EXPECT_EQ(Kinds(), Strings{"not-checked the stream alerts"});
+}
+
+TEST_F(Doctor, WarnsThirtyDaysBeforeACertificateExpiresAndIsCriticalAtSeven) {
+  const auto expire_in_days = [&](int64_t days) {
+    const std::string seconds = std::to_string(facts_.now_ms / 1000 + days * 86'400);
+    facts_.metrics["namenode"] = facts_.metrics["node1/datanode"] = ParseMetricValues(
+        "# HELP tusk_certificate_expiry_timestamp_seconds In 1\ntusk_certificate_expiry_timestamp_seconds{of=\"a b\"} " +
+        seconds + "\ntusk_certificate_expiry_timestamp_seconds{of=\"authority\"} 9e+09\n");
+    return Diagnose(facts_);
+  };
+  EXPECT_TRUE(expire_in_days(30).empty());
+  EXPECT_EQ(expire_in_days(29).at(0).severity, Finding::Severity::kWarning);
+  EXPECT_EQ(Kinds(), Strings{"certificate-expires a certificate of namenode and 1 other daemon"});
+  EXPECT_EQ(expire_in_days(6).at(0).severity, Finding::Severity::kCritical);
+  EXPECT_EQ(expire_in_days(-1).at(0).problem, "expired at 1970-04-25 17:46 UTC");
+}
+
+TEST_F(Doctor, ReportsAFullMetadataDiskInsteadOfTheSafeModeThatItCauses) {
+  NameNode()["safe_mode"] = NameNode()["metadata_disk_full"] = true;
+  NameNode()["metadata_disk_reason"] = "/name has 1 M left";
+  Daemon("namenode").not_ready = "in safe mode: /name has 1 M left";
+  ASSERT_EQ(Kinds(), Strings{"metadata-disk-full namenode"});
+  EXPECT_EQ(Diagnose(facts_)[0].cause, "/name has 1 M left");
+}
+
+TEST_F(Doctor, ReportsAnInvalidatedSqlWorkerForAnHour) {
+  facts_.statuses["sqlgateway"] = boost::json::object{{"last_worker_invalidated_ms", facts_.now_ms - 3'599'000}};
+  EXPECT_EQ(Kinds(), Strings{"sql-worker-invalidated a SQL worker"});
+  facts_.now_ms += 2'000;
+  EXPECT_EQ(Kinds(), Strings{});
+}
+
+TEST_F(Doctor, NamesADaemonThatWasKilledAndHowToStartIt) {
+  Daemon("node2/datanode").silence = "nothing listens there";
+  Daemon("node2/datanode").ended = "killed by signal 9 (Killed)";
+  const auto findings = Diagnose(facts_);
+  ASSERT_EQ(findings.size(), 1u);
+  EXPECT_EQ(findings[0].cause, "its process has ended: killed by signal 9 (Killed)");
+  EXPECT_EQ(findings[0].command, "tusk cluster restart node2/datanode");
+  facts_.local = false;
+  EXPECT_EQ(Diagnose(facts_)[0].command, "systemctl restart tusk-datanode    (on node2)");
+}
+
+TEST_F(Doctor, SaysWhatStopsWithoutTheIngestServer) {
+  Add("ingest", "ingest", "ingest");
+  Daemon("ingest").silence = "nothing listens there";
+  ASSERT_EQ(Kinds(), Strings{"daemon-down ingest"});
+  EXPECT_EQ(Diagnose(facts_)[0].problem, "does not answer: no rows are taken from producers");
+}
+
+TEST_F(Doctor, NamesATableWhoseRowsCannotBeMovedUnlessTheNameNodeExplainsIt) {
+  facts_.statuses["ingest"] = boost::json::parse(
+      R"({"tables": [{"table": "/w/well", "problem": ""}, {"table": "/w/full", "problem": "the quota is used up"}]})");
+  ASSERT_EQ(Kinds(), Strings{"rows-not-moved the table /w/full"});
+  EXPECT_EQ(Diagnose(facts_)[0].cause, "the quota is used up");
+  Daemon("namenode").silence = "nothing listens there";
+  facts_.statuses.erase("namenode");
+  EXPECT_EQ(Kinds(), Strings{"daemon-down namenode"});
+}
+
+TEST_F(Doctor, SaysHowToStartALocalClusterThatWasStopped) {
+  facts_.start = "tusk cluster start --dir /tmp/tusk";
+  EXPECT_EQ(Kinds(), Strings{});  // whatever lies there: all answer
+  for (DaemonFacts& daemon : facts_.daemons) daemon.silence = "nothing listens there";
+  ASSERT_EQ(Diagnose(facts_).size(), 1u);
+  EXPECT_EQ(Diagnose(facts_)[0].command, "tusk cluster start --dir /tmp/tusk");
+}
+
+TEST_F(Doctor, BlamesTheNameNodeAloneForWhatWaitsForIt) {
+  Daemon("namenode").silence = "nothing listens there";
+  facts_.statuses.erase("namenode");
+  for (const char* name : {"node1/datanode", "node2/datanode", "jobtracker"})
+    Daemon(name).not_ready = "the NameNode does not answer";
+  EXPECT_EQ(Kinds(), Strings{"daemon-down namenode"});
+}
+
+TEST_F(Doctor, PutsLostBlocksBeforeMissingReplicas) {
+  NameNode()["missing"] = 2;
+  NameNode()["under_replicated"] = 5;
+  Node(2)["live"] = false;
+  Daemon("node3/datanode").silence = "no answer";
+  const auto findings = Diagnose(facts_);
+  ASSERT_EQ(findings.size(), 3u);
+  EXPECT_EQ(findings[0].subject + " " + findings[0].problem, "2 blocks have no live replica: their files cannot be read");
+  EXPECT_EQ(findings[0].cause, "the DataNode node3 is gone");
+  EXPECT_EQ(findings[1].subject, "3 blocks");
+  EXPECT_EQ(findings[2].kind, "daemon-down");
+}
+
+TEST_F(Doctor, ExplainsSafeMode) {
+  NameNode()["safe_mode"] = true;
+  NameNode()["missing"] = 7;  // their DataNodes are still expected
+  Daemon("namenode").not_ready = "in safe mode: 3 of 10 blocks are reported";
+  const auto findings = Diagnose(facts_);
+  ASSERT_EQ(findings.size(), 1u);
+  EXPECT_EQ(findings[0].kind, "safe-mode");
+  EXPECT_EQ(findings[0].cause, "in safe mode: 3 of 10 blocks are reported");
+}
+
+TEST_F(Doctor, ReportsSafeModeThatWaitsForAnOperator) {
+  NameNode()["safe_mode"] = NameNode()["awaits_confirmation"] = true;
+  NameNode()["unknown_replicas"] = 6;
+  NameNode()["safe_mode_reason"] = "put the current directory back, or run forceExit";
+  Daemon("namenode").not_ready = "in safe mode";
+  ASSERT_EQ(Kinds(), Strings{"older-directory namenode"});
+  EXPECT_EQ(Diagnose(facts_)[0].cause, "put the current directory back, or run forceExit");
+  NameNode()["safe_mode"] = NameNode()["awaits_confirmation"] = false;
+  Daemon("namenode").not_ready = "";
+  EXPECT_EQ(Kinds(), Strings{"replicas-unknown 6 replicas"});
+  EXPECT_FALSE(AnyWrong(Diagnose(facts_)));
+}
+
+TEST_F(Doctor, ReportsClonedAndEmptiedDataNodes) {
+  NameNode()["refused_datanodes"] = boost::json::parse(R"([{"name": "node4", "host": "d", "reason": "it is a copy of node1"}])");
+  Node(1)["lost_replicas"] = 12;
+  ASSERT_EQ(Kinds(), (Strings{"datanode-refused the DataNode node4 at d", "replicas-lost node2"}));
+  EXPECT_EQ(Diagnose(facts_)[0].cause, "it is a copy of node1");
+}
+
+TEST_F(Doctor, TellsADeadNodeFromOneThatOnlyTheNameNodeDoesNotHear) {
+  Node(0)["live"] = false;
+  EXPECT_EQ(Kinds(), Strings{"node-unheard node1/datanode"});
+}
+
+TEST_F(Doctor, LooksAtSpaceAsAWholeThenAtNodes) {
+  Node(1)["remaining_bytes"] = 3;
+  EXPECT_EQ(Kinds(), Strings{"node-full node2"});
+  NameNode()["remaining_bytes"] = 150;
+  EXPECT_EQ(Kinds(), Strings{"space the DFS"});
+}
+
+TEST_F(Doctor, NamesAFailedDiskWithItsReason) {
+  Node(1)["failed_folders"] = boost::json::parse(R"([{"path": "/data/2", "reason": "Input/output error"}])");
+  const auto findings = Diagnose(facts_);
+  ASSERT_EQ(findings.size(), 1u);
+  EXPECT_EQ(findings[0].problem + ": " + findings[0].cause, "has lost the data folder /data/2: Input/output error");
+}
+
+TEST_F(Doctor, NamesJobsThatFailedLately) {
+  auto& jobs = facts_.statuses["jobtracker"].get_object()["jobs"].get_array();
+  for (int i = 0; i < 5; ++i) {
+    jobs.push_back(
+        {{"id", "job_" + std::to_string(i)}, {"name", "sort"}, {"state", "FAILED"}, {"finished_ms", facts_.now_ms - 1000}});
+  }
+  jobs.push_back({{"id", "job_old"}, {"name", "sort"}, {"state", "FAILED"}, {"finished_ms", 5}});
+  const auto findings = Diagnose(facts_);
+  ASSERT_EQ(findings.size(), 4u);
+  EXPECT_EQ(findings[0].command, "tusk job diagnose job_0");
+  EXPECT_EQ(findings[3].subject, "2 more jobs");
+}
+
+TEST_F(Doctor, SaysWhenNobodyRunsTasks) {
+  for (auto& tracker : facts_.statuses["jobtracker"].get_object()["trackers"].get_array()) tracker.get_object()["state"] = "dead";
+  EXPECT_EQ(Kinds(), Strings{"no-tasktracker the JobTracker"});
+}
+
+TEST_F(Doctor, NamesStreamsThatStandStill) {
+  facts_.streams = {{"alerts", "the output /alerts cannot be written"}};
+  EXPECT_EQ(Diagnose(facts_).at(0).command, "tusk stream why-stuck alerts");
+}
+
+TEST_F(Doctor, WarnsOfManySocketsInTimeWait) {
+  facts_.here.port_first = 32768;
+  facts_.here.port_last = 60999;
+  facts_.here.time_wait = 10'000;
+  EXPECT_EQ(Kinds(), Strings{});
+  ++facts_.here.time_wait;
+  EXPECT_EQ(Kinds(), Strings{"time-wait this machine"});
+}
+
+TEST_F(Doctor, LooksAtLimitsOfProcesses) {
+  Daemon("node1/datanode").host->file_limit = 1024;
+  Daemon("node1/datanode").host->open_files = 100;
+  EXPECT_FALSE(AnyWrong(Diagnose(facts_)));
+  EXPECT_EQ(Kinds(), Strings{"file-limit node1/datanode"});
+  Daemon("node1/datanode").host->open_files = 1000;
+  EXPECT_EQ(Diagnose(facts_).at(0).severity, Finding::Severity::kCritical);
+}
+
+}  // namespace
+}  // namespace tusk::cluster
