@@ -64,7 +64,7 @@ void RemovePadding(CsvTable* table) {
 
 // Chooses the format of each column. The other columns decide for one that is ambiguous.
 Result<std::vector<ValueFormat>> ChooseFormats(const CsvTable& table, char delimiter, std::string_view text,
-                                               const OptionAdvice& advice) {
+                                               const OptionAdvice& advice, std::span<const size_t> text_columns) {
   const auto ambiguous = [&](std::string_view value, const char* kind, const char* readings, std::string_view option) {
     const auto line = 1 + std::count(text.data(), value.data(), '\n');
     return InvalidArgument("line " + std::to_string(line) + " has the " + kind + " " + std::string(value) + ", which may be " +
@@ -72,6 +72,10 @@ Result<std::vector<ValueFormat>> ChooseFormats(const CsvTable& table, char delim
   };
   std::vector<SniffedColumn> columns;
   for (size_t i = 0; i < table.width; ++i) {
+    if (std::ranges::count(text_columns, i) > 0) {
+      columns.emplace_back();
+      continue;
+    }
     const std::vector<std::string_view> values = ColumnValues(table.data(), i);
     if (!values.empty() && std::ranges::all_of(values, HasAmbiguousYear)) {
       const char mark = values[0][2];
@@ -136,7 +140,8 @@ void AppendCsvRecord(const CsvRecord& record, std::span<const ValueFormat> forma
 
 }  // namespace
 
-Result<std::optional<std::string>> NormalizeCsv(std::string_view text, const OptionAdvice& advice) {
+Result<std::optional<std::string>> NormalizeCsv(std::string_view text, const OptionAdvice& advice,
+                                                std::span<const size_t> text_columns) {
   const auto sniffed = SniffCsv(text);
   if (!sniffed) return std::optional<std::string>();
   auto table = ParseTable(text.substr(sniffed->sep_line_bytes), sniffed->dialect);
@@ -149,7 +154,8 @@ Result<std::optional<std::string>> NormalizeCsv(std::string_view text, const Opt
   table->width = MostCommonWidth(table->records).fields;
   if (table->has_header) RemovePadding(&*table);
 
-  TUSK_ASSIGN(const std::vector<ValueFormat> formats, ChooseFormats(*table, sniffed->dialect.delimiter, text, advice));
+  TUSK_ASSIGN(const std::vector<ValueFormat> formats,
+              ChooseFormats(*table, sniffed->dialect.delimiter, text, advice, text_columns));
   const bool changed = table->changed || titles > 0 || sniffed->sep_line_bytes > 0 || sniffed->dialect.delimiter != ',' ||
                        std::ranges::any_of(formats, [](ValueFormat format) { return format != ValueFormat::kVerbatim; });
   if (!changed) return std::optional<std::string>();

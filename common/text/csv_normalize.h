@@ -9,6 +9,7 @@
 
 #include <functional>
 #include <optional>
+#include <span>
 #include <string>
 #include <string_view>
 
@@ -20,6 +21,8 @@ namespace tusk::text {
 using OptionAdvice = std::function<std::string(std::string_view option)>;
 
 // `text` is a whole file in UTF-8. Returns nullopt if it is already plain, or is not CSV.
-Result<std::optional<std::string>> NormalizeCsv(std::string_view text, const OptionAdvice& advice);
+// `text_columns` are the indexes of columns that are declared as text. Their values are never taken for numbers or dates.
+Result<std::optional<std::string>> NormalizeCsv(std::string_view text, const OptionAdvice& advice,
+                                                std::span<const size_t> text_columns = {});
 
 }  // namespace tusk::text

@@ -1,6 +1,7 @@
 #include "sqlgateway/files/view.h"
 
 #include <algorithm>
+#include <charconv>
 #include <cstring>
 #include <utility>
 
@@ -111,13 +112,36 @@ std::string AdviseTableOption(std::string_view option) {
   return "make it a table with " + setting + " (CREATE TABLE t () WITH (format = csv, " + setting + ", location = ...))";
 }
 
+// Returns "1.3=", or nothing if there are no such columns.
+std::string FormatTextColumns(const std::vector<size_t>& columns) {
+  std::string list;
+  for (const size_t column : columns) list += std::to_string(column) + ".";
+  if (!list.empty()) list.back() = '=';
+  return list;
+}
+
+// Removes what FormatTextColumns wrote from the start of `segment`, if it is there.
+std::vector<size_t> TakeTextColumns(std::string_view* segment) {
+  std::vector<size_t> columns;
+  for (std::string_view rest = *segment;;) {
+    const auto [end, error] = std::from_chars(rest.data(), rest.data() + rest.size(), columns.emplace_back());
+    if (error != std::errc() || end == rest.data() + rest.size() || (*end != '.' && *end != '=')) return {};
+    rest.remove_prefix(static_cast<size_t>(end - rest.data()) + 1);
+    if (*end == '=') {
+      *segment = rest;
+      return columns;
+    }
+  }
+}
+
 }  // namespace
 
 std::string UrlOf(const View& view, std::string_view place) {
   if (place.starts_with(kPlainScheme)) place.remove_prefix(kPlainScheme.size());
   const size_t slash = std::min(place.find('/'), place.size());
   return std::string(kViewSchemes[static_cast<size_t>(view.kind)]) + std::string(place.substr(0, slash)) + "/" +
-         (view.encoding.empty() ? std::string(kNoEncoding) : view.encoding) + std::string(place.substr(slash));
+         FormatTextColumns(view.text_columns) + (view.encoding.empty() ? std::string(kNoEncoding) : view.encoding) +
+         std::string(place.substr(slash));
 }
 
 std::optional<ViewedPlace> ParseViewUrl(std::string_view url) {
@@ -126,9 +150,11 @@ std::optional<ViewedPlace> ParseViewUrl(std::string_view url) {
     url.remove_prefix(kViewSchemes[kind].size());
     const size_t begin = std::min(url.find('/'), url.size()), end = std::min(url.find('/', begin + 1), url.size());
     if (end <= begin + 1) return std::nullopt;
-    const std::string_view encoding = url.substr(begin + 1, end - begin - 1);
-    return ViewedPlace{{static_cast<ViewKind>(kind), encoding == kNoEncoding ? "" : std::string(encoding)},
-                       std::string(kPlainScheme) + std::string(url.substr(0, begin)) + std::string(url.substr(end))};
+    std::string_view encoding = url.substr(begin + 1, end - begin - 1);
+    std::vector<size_t> text_columns = TakeTextColumns(&encoding);
+    return ViewedPlace{
+        {static_cast<ViewKind>(kind), encoding == kNoEncoding ? "" : std::string(encoding), std::move(text_columns)},
+        std::string(kPlainScheme) + std::string(url.substr(0, begin)) + std::string(url.substr(end))};
   }
   return std::nullopt;
 }
@@ -149,7 +175,7 @@ Result<ViewedFile> Open(dfs::FileSystem& fs, const std::string& path, const View
     return ViewedFile{std::make_unique<MadeStream>(std::move(in), path, make), false};
   }
   if (view.kind == ViewKind::kCsv) {
-    auto clean = text::NormalizeCsv(text, AdviseTableOption);
+    auto clean = text::NormalizeCsv(text, AdviseTableOption, view.text_columns);
     if (!clean.ok()) return clean.status().WithContext(path);
     if (*clean) return ViewedFile{std::make_unique<WholeStream>(in->file(), std::move(**clean)), true};
   }

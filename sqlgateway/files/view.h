@@ -1,6 +1,7 @@
 // A file of the DFS as text that the engine's readers take: what a path in a query stands for beside its bytes.
 //
 //   dfs+sheet:///-/a/x.csv         dfs:///a/x.csv, a table as people save it, as plain CSV (common/text/csv_normalize.h)
+//   dfs+sheet:///1.3=-/a/x.csv     the same, where columns 1 and 3 (counted from 0) are declared as text
 //   dfs+text:///latin-1/a/x.csv    text in any encoding, as UTF-8 (common/text/encoding.h); with "-" the encoding is found out
 //   dfs+records:///-/a/x.seq       a SequenceFile, as CSV of key and value
 // Files that are plain already, and large ones whose beginning is, are read as they are.
@@ -13,6 +14,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "common/base/result.h"
 #include "dfs/client/file_system.h"
@@ -25,6 +27,7 @@ inline constexpr std::string_view kViewSchemes[] = {"dfs+sheet://", "dfs+text://
 struct View {
   ViewKind kind = ViewKind::kText;
   std::string encoding{};
+  std::vector<size_t> text_columns{};  // only for kCsv
   bool operator==(const View&) const = default;
 };
 

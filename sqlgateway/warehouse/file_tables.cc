@@ -72,9 +72,10 @@ std::string_view FormatOfName(std::string_view path) {
   return found == std::end(kEnds) ? "" : found->second;
 }
 
-std::string TextPlace(std::string_view path, const std::string& encoding, bool as_saved) {
+std::string TextPlace(std::string_view path, const std::string& encoding, bool as_saved, std::vector<size_t> text_columns) {
   if (IsCompressed(path)) return PlainUrl(path);
-  return files::UrlOf({as_saved ? files::ViewKind::kCsv : files::ViewKind::kText, encoding}, path);
+  if (!as_saved) return files::UrlOf({files::ViewKind::kText, encoding}, path);
+  return files::UrlOf({files::ViewKind::kCsv, encoding, std::move(text_columns)}, path);
 }
 
 Result<std::string> QueryOfFiles(engine::Engine& engine, dfs::FileSystem& files, const catalog::Definition& definition) {
@@ -93,9 +94,14 @@ Result<std::string> QueryOfFiles(engine::Engine& engine, dfs::FileSystem& files,
     as_saved = as_saved && std::ranges::find(kShapeless, name) != std::end(kShapeless);
     options += ", " + name + " = " + engine::QuoteText(value);
   }
+  std::vector<size_t> text_columns;
+  for (size_t i = 0; i < columns.size(); ++i) {
+    if (columns[i].type.starts_with("VARCHAR")) text_columns.push_back(i);
+  }
   const auto place = [&](bool is_sheet) {
     const bool plain = leaves_out && encoding.empty();
-    return engine::QuoteText(plain ? PlainUrl(definition.location) : TextPlace(definition.location, encoding, is_sheet));
+    return engine::QuoteText(plain ? PlainUrl(definition.location)
+                                   : TextPlace(definition.location, encoding, is_sheet, text_columns));
   };
   std::string call;
   if (definition.format == "csv") {

@@ -5,6 +5,7 @@
 
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "common/base/result.h"
 #include "sqlgateway/catalog/definition.h"
@@ -15,8 +16,9 @@ namespace tusk::sql::warehouse {
 // "csv", "json", "parquet" or "sequence", by the end of a name, which may be a pattern; "": the name does not tell.
 std::string_view FormatOfName(std::string_view path);
 
-// What the engine reads for a path with text in it: compressed files it opens itself. `as_saved`: of a sheet that nobody has described.
-std::string TextPlace(std::string_view path, const std::string& encoding, bool as_saved);
+// What the engine reads for a path with text in it: compressed files it opens itself. With `as_saved`, the file is CSV whose dialect
+// and value formats are detected, except in `text_columns`.
+std::string TextPlace(std::string_view path, const std::string& encoding, bool as_saved, std::vector<size_t> text_columns);
 
 Result<std::string> QueryOfFiles(engine::Engine& engine, dfs::FileSystem& files, const catalog::Definition& definition);
 

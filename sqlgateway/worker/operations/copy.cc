@@ -62,9 +62,13 @@ Result<CopyOptions> OptionsOf(const dialect::Copy& copy) {
 std::string ReadingOf(const warehouse::Target& target, const std::vector<size_t>& places, const dialect::Copy& copy,
                       const CopyOptions& options) {
   if (options.format == "parquet") return "read_parquet(" + engine::QuoteText(copy.location) + ")";
-  const std::string place = copy.location.empty()
-                                ? std::string(engine::kStream)
-                                : warehouse::TextPlace(copy.location, options.encoding, options.form.csv && !options.shape_given);
+  std::vector<size_t> text_columns;
+  for (size_t i = 0; i < places.size(); ++i) {
+    if (engine::EngineType(target.snapshot->metadata.fields[places[i]].type) == "VARCHAR") text_columns.push_back(i);
+  }
+  const std::string place = copy.location.empty() ? std::string(engine::kStream)
+                                                  : warehouse::TextPlace(copy.location, options.encoding,
+                                                                         options.form.csv && !options.shape_given, text_columns);
   if (options.format == "json") return "read_json(" + engine::QuoteText(place) + ")";
   // The text form comes here as CSV already.
   const CopyFormat& form = options.form;

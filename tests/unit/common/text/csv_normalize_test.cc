@@ -37,6 +37,15 @@ TEST(NormalizeCsv, TellsFromOtherColumnsHowOneIsWritten) {
   EXPECT_EQ(Clean("a,b\n01/02/2026,12/31/2026\n"), "a,b\n2026-01-02,2026-12-31\n");
 }
 
+TEST(NormalizeCsv, NeverRewritesColumnsThatAreDeclaredAsText) {
+  const size_t text_columns[] = {0, 1, 2, 3};
+  const auto clean = NormalizeCsv(
+      "ip;version;part;code;price\n192.168.100.200;1.10.2024;1.500;15.02.26;2,5\n",
+      [](std::string_view option) { return std::string(option); }, text_columns);
+  ASSERT_TRUE(clean.ok()) << clean.status().message();
+  EXPECT_EQ(clean->value_or(""), "ip,version,part,code,price\n192.168.100.200,1.10.2024,1.500,15.02.26,2.5\n");
+}
+
 TEST(NormalizeCsv, SaysWhatIsUnclear) {
   EXPECT_EQ(Clean("id,day\n1,\n2,01/02/2026\n"),
             "error: line 3 has the date 01/02/2026, which may be day/month or month/day; set dateformat = '%d/%m/%Y'");

@@ -46,6 +46,8 @@ TEST_F(Views, HaveUrls) {
   EXPECT_EQ(parsed->view, view);
   EXPECT_EQ(parsed->url, "dfs:///a/*.csv");
   EXPECT_FALSE(ParseViewUrl("dfs:///a"));
+  for (const View& csv : {View{ViewKind::kCsv, "", {0, 12}}, View{ViewKind::kCsv, "1252", {3}}, View{ViewKind::kCsv, "1252"}})
+    EXPECT_EQ(ParseViewUrl(UrlOf(csv, "/a.csv"))->view, csv);
 }
 
 TEST_F(Views, GiveTextInUtf8) {
