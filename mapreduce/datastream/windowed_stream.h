@@ -41,6 +41,8 @@ template <class F>
 struct SessionsBy {
   F gap;
 };
+template <class F>
+SessionsBy(F) -> SessionsBy<F>;
 // So many records of a key.
 struct Counted {
   uint64_t records = 0;

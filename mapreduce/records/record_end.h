@@ -24,6 +24,8 @@ struct RecordEnd {
   bool is_default() const { return delimiter.empty() && !lone_cr; }
   // Of the longest end, with what tells it from a shorter one.
   size_t max_bytes() const { return delimiter.empty() ? 2 : delimiter.size(); }
+  // Programs written for earlier releases use this name.
+  size_t most_bytes() const { return max_bytes(); }
   bool OverlapsItself() const;
 
   struct Place {

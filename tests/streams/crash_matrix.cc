@@ -73,7 +73,7 @@ Status Drive(const Words& words, MemberOptions member, CrashPoints* points) {
   const auto file_system = member.file_system;
   StreamFiles* const files = member.files;
   TUSK_ASSIGN(const auto group, ClusterGroup::Make(std::move(member), [] { return false; }));
-  DriverOptions options{.folder = words.folder, .snapshot_bytes = 2000, .make_sink = MakeSinkFactory("matrix")};
+  DriverOptions options{.folder = words.folder, .snapshot_bytes = 2000, .make_receiver = MakeSinkFactory("matrix")};
   options.ready = [&](const RecoveredLog&) {
     return WriteDriverAddress(*file_system, words.folder, {group->endpoint(), group->endpoint()});
   };

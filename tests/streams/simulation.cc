@@ -215,7 +215,7 @@ Status Simulation::Drive(uint64_t steps) {
               LocalGroup::Make(&Define, static_cast<uint32_t>(1 + random_.Below(3)), arguments, &files_, nullptr));
   Group group(this, tasks.get());
   DriverOptions options{
-      .folder = "/stream", .snapshot_bytes = 1500, .roll_bytes = 60, .make_sink = [this](const OutputSpec&, uint64_t) {
+      .folder = "/stream", .snapshot_bytes = 1500, .roll_bytes = 60, .make_receiver = [this](const OutputSpec&, uint64_t) {
         return Result<std::unique_ptr<ExternalSink>>(std::make_unique<SimulatedSink>(this));
       }};
   const Time skew = static_cast<Time>(random_.Below(3000));  // of this machine's clock

@@ -59,9 +59,9 @@ void Encode(const LogCommit& commit, ByteWriter* out) {
 
 void Encode(const LogAttempt& one, ByteWriter* out) {
   out->Number(static_cast<uint64_t>(RecordKind::kTry));
-  out->Number(one.running ? 1 : 0), out->Number(static_cast<uint64_t>(one.isolation.phase)), out->Number(one.isolation.failures);
-  out->Number(one.isolation.source), out->Number(one.isolation.records), out->Number(one.isolation.ahead);
-  out->Text(one.isolation.split), out->Text(one.isolation.reason);
+  out->Number(one.running ? 1 : 0), out->Number(static_cast<uint64_t>(one.hunt.phase)), out->Number(one.hunt.failures);
+  out->Number(one.hunt.source), out->Number(one.hunt.records), out->Number(one.hunt.ahead);
+  out->Text(one.hunt.split), out->Text(one.hunt.reason);
 }
 
 LogHead DecodeHead(ByteReader* in) {
@@ -115,14 +115,14 @@ LogCommit DecodeCommit(ByteReader* in) {
 LogAttempt DecodeAttempt(ByteReader* in) {
   LogAttempt one;
   one.running = in->Number() != 0;
-  one.isolation.phase =
+  one.hunt.phase =
       static_cast<PoisonIsolation::Phase>(std::min(in->Number(), static_cast<uint64_t>(PoisonIsolation::Phase::kExhausted)));
-  one.isolation.failures = in->Number();
-  one.isolation.source = static_cast<uint32_t>(in->Number());
-  one.isolation.records = in->Number();
-  one.isolation.ahead = in->Number();
-  one.isolation.split = in->Text();
-  one.isolation.reason = in->Text();
+  one.hunt.failures = in->Number();
+  one.hunt.source = static_cast<uint32_t>(in->Number());
+  one.hunt.records = in->Number();
+  one.hunt.ahead = in->Number();
+  one.hunt.split = in->Text();
+  one.hunt.reason = in->Text();
   return one;
 }
 

@@ -62,7 +62,7 @@ struct LogCommit {
 
 // A driver that dies with the program leaves the last one running.
 struct LogAttempt {
-  PoisonIsolation isolation{};
+  PoisonIsolation hunt{};
   bool running = false;
   bool operator==(const LogAttempt&) const = default;
 };

@@ -32,6 +32,8 @@ class OutputFiles {
   // Small files that are closed become one when they have `full` bytes together, or are very many. Only those that no driver will write again: the output is
   // at a later file, and batches up to `settled` are never given again.
   void CompactSmallFiles(const OutputPosition& position, uint64_t full, uint64_t settled);
+  // Programs written for earlier releases use this name.
+  void JoinSmall(const OutputPosition& position, uint64_t full, uint64_t settled) { CompactSmallFiles(position, full, settled); }
 
  private:
   struct Ended {

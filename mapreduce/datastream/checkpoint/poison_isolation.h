@@ -19,7 +19,18 @@
 namespace tusk::stream {
 
 struct PoisonIsolation {
-  enum class Phase : uint8_t { kNormal, kEmptyBatch, kSplit, kSkipRecord, kExhausted };
+  enum class Phase : uint8_t {
+    kNormal,
+    kEmptyBatch,
+    kSplit,
+    kSkipRecord,
+    kExhausted,
+    // Programs written for earlier releases use these names.
+    kWhole = kNormal,
+    kNothing = kEmptyBatch,
+    kLeaveOut = kSkipRecord,
+    kHopeless = kExhausted
+  };
   Phase phase = Phase::kNormal;
   uint64_t failures = 0;  // in a row, of such a batch
   std::string reason{};   // of the last one

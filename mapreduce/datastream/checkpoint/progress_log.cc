@@ -16,7 +16,7 @@ constexpr uint32_t kMaxExchanges = 1024;  // of a program
 
 // What holds when its batch is committed: a record is left out once.
 LogAttempt Behind(const LogAttempt& one) {
-  return {one.isolation.phase == PoisonIsolation::Phase::kSkipRecord ? PoisonIsolation{} : one.isolation, false};
+  return {one.hunt.phase == PoisonIsolation::Phase::kSkipRecord ? PoisonIsolation{} : one.hunt, false};
 }
 
 }  // namespace
@@ -76,7 +76,7 @@ Result<std::unique_ptr<ProgressLog>> ProgressLog::Open(StreamFiles* files, std::
 // slowly.
 Status ProgressLog::Begin(const std::vector<uint64_t>& before) {
   TUSK_TRY(Write(head_));
-  if (recovered_.last_attempt != LogAttempt{}) TUSK_TRY(Write(recovered_.last_attempt));
+  if (recovered_.last_try != LogAttempt{}) TUSK_TRY(Write(recovered_.last_try));
   TUSK_TRY(file_->Sync());
   logs_ = recovered_.from.logs;
   for (const uint64_t number : before) {
@@ -111,7 +111,7 @@ Status ProgressLog::Read(uint64_t own) {
     const uint64_t batch_before = recovered_.from.batch;
     const auto take = [&](LogRecord& record) {
       if (const auto* head = std::get_if<LogHead>(&record)) recovered_.starts = head->starts;
-      if (const auto* one = std::get_if<LogAttempt>(&record)) recovered_.last_attempt = *one;
+      if (const auto* one = std::get_if<LogAttempt>(&record)) recovered_.last_try = *one;
       auto* const commit = std::get_if<LogCommit>(&record);
       return commit == nullptr ? OkStatus() : Follow(std::move(*commit), path);
     };
@@ -121,7 +121,7 @@ Status ProgressLog::Read(uint64_t own) {
     bytes_ += bytes;
   }
   ++recovered_.starts;
-  attempt_ = recovered_.last_attempt;
+  attempt_ = recovered_.last_try;
   last_ = recovered_.from.batch;
   return OkStatus();
 }
@@ -135,7 +135,7 @@ Status ProgressLog::Follow(LogCommit commit, const std::string& path) {
   recovered_.from.batch = commit.batch.number;
   recovered_.clock = commit.batch.clock;
   recovered_.starts = 0;
-  recovered_.last_attempt = Behind(recovered_.last_attempt);
+  recovered_.last_try = Behind(recovered_.last_try);
   FollowOutputs(commit, &recovered_.positions);
   const uint64_t published = commit.published;
   commit.changes.clear();

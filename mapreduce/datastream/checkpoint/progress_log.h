@@ -44,7 +44,7 @@ struct RecoveredLog {
   uint64_t stream = 0;
   Time clock = 0;  // of the last batch
   uint64_t starts = 1;
-  LogAttempt last_attempt{};  // since the last commit, running; else what is to be tried next
+  LogAttempt last_try{};  // since the last commit, running; else what is to be tried next
   std::vector<OperatorName> operators{};
   std::vector<OutputPosition> positions{};  // behind the last commit
   std::vector<LogCommit> unpublished{};     // whose outputs may not have arrived
@@ -60,6 +60,8 @@ class ProgressLog {
                                                    LostState lost = LostState::kRefused);
 
   const RecoveredLog& recovered() const { return recovered_; }
+  // Programs written for earlier releases use this name.
+  const RecoveredLog& stand() const { return recovered_; }
   // Behind the last commit.
   RestorePoint point() const;
   Status Commit(const LogCommit& commit);

@@ -21,6 +21,9 @@ struct WindowShape {
   Status Check() const;
   Time slice() const;
   Time SliceOf(Time time) const { return StartOf(time, slice(), offset); }
+  // Programs written for earlier releases use these names.
+  Time piece() const { return slice(); }
+  Time PieceOf(Time time) const { return SliceOf(time); }
   // The windows that have this time, first and last; none: it lies between two.
   std::optional<std::pair<Time, Time>> StartsAround(Time time) const;
   Window WindowAt(Time start) const { return {start, Later(start, size)}; }

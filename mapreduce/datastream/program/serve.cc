@@ -35,8 +35,7 @@ void PauseBehindFailures(uint64_t failures, StopSignal* stop_signal) {
 // Drivers that died with the program count by what they tried: smaller batches are new attempts.
 uint64_t FailuresBefore(const RecoveredLog& recovered) {
   constexpr uint64_t kAtOnce = 3;
-  if (recovered.last_attempt.running || recovered.last_attempt.isolation != PoisonIsolation{})
-    return recovered.last_attempt.isolation.failures;
+  if (recovered.last_try.running || recovered.last_try.hunt != PoisonIsolation{}) return recovered.last_try.hunt.failures;
   return recovered.starts - std::min(recovered.starts, kAtOnce);
 }
 
@@ -95,7 +94,7 @@ Status Serve(ServeOptions options, const std::function<bool()>& killed) {
                 return stop_signal.Stop();
               }));
   DriverOptions driving{.folder = options.folder,
-                        .make_sink = options.make_sink,
+                        .make_receiver = options.make_receiver,
                         .lost_state = options.lost_state,
                         .attempts = options.attempts,
                         .skip_bad_records = options.skip_bad_records};

@@ -17,7 +17,7 @@ struct ServeOptions {
   std::chrono::milliseconds longest_batch{100};
   uint64_t attempts = 4, skip_bad_records = 0;  // driver.h, also the next
   LostState lost_state = LostState::kRefused;
-  SinkFactory make_sink = nullptr;
+  SinkFactory make_receiver = nullptr;
 };
 
 // Returns when the sources have ended, an order says stop, or `killed` does.

@@ -86,7 +86,7 @@ void StatusServer::OnStart(const RecoveredLog& recovered) {
   std::lock_guard lock(mutex_);
   status_.starts = recovered.starts;
   status_.batch = recovered.from.batch;
-  status_.failure = recovered.last_attempt.isolation.reason;
+  status_.failure = recovered.last_try.hunt.reason;
   status_.running_since_ms = tusk::Clock::System().WallMillis();
   status_.last_batch_ms = recovered.clock > 0 ? recovered.clock : status_.running_since_ms;
   last_batch_.Set(ToSeconds(status_.last_batch_ms));

@@ -61,7 +61,7 @@ Status StreamProgram::RunMap(mr::MapRun& run) const {
   options.folder = run.context.Get(kFolderArgument);
   options.longest_batch = std::chrono::milliseconds(interval);
   TUSK_TRY(TakeStateOptions(run.context, &options));
-  options.make_sink = MakeSinkFactory(options.name);
+  options.make_receiver = MakeSinkFactory(options.name);
   const auto killed = [&run] {
     run.progress.Beat();
     return run.progress.killed();

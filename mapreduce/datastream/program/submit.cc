@@ -143,7 +143,7 @@ Status RunHere(const Define& define, const Flags& flags, const Arguments& argume
   options.folder = flags.folder;
   options.longest_batch = std::chrono::milliseconds(flags.interval_ms);
   TUSK_TRY(TakeStateOptions(context, &options));
-  options.make_sink = MakeSinkFactory(flags.name);
+  options.make_receiver = MakeSinkFactory(flags.name);
   return Serve(std::move(options), [] { return interrupted.load(); });
 }
 

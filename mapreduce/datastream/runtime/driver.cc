@@ -41,9 +41,9 @@ Result<std::unique_ptr<Driver>> Driver::Begin(StreamFiles* files, TaskGroup* tas
       const std::string& folder = output.spec.options.at("folder");
       driver->folders_.try_emplace(folder, files, folder, [log = driver->log_.get()] { return log->Check(); });
     } else if (output.spec.kind != "none") {
-      if (driver->options_.make_sink == nullptr)
+      if (driver->options_.make_receiver == nullptr)
         return InvalidArgument("nobody here takes outputs of the kind " + output.spec.kind);
-      TUSK_ASSIGN(auto sink, driver->options_.make_sink(output.spec, recovered.stream));
+      TUSK_ASSIGN(auto sink, driver->options_.make_receiver(output.spec, recovered.stream));
       sink->tell_waiting = [tell = driver->options_.tell_output, output](const Status& why) { tell(output, why); };
       driver->sinks_[output.node] = std::move(sink);
     }
@@ -55,8 +55,8 @@ Result<std::unique_ptr<Driver>> Driver::Begin(StreamFiles* files, TaskGroup* tas
   for (const LogCommit& commit : recovered.unpublished) TUSK_TRY(driver->Publish(commit));
   TUSK_TRY(driver->Sync());
   TUSK_TRY(driver->PlaceOutputs());
-  driver->isolation_ = recovered.last_attempt.isolation;
-  if (recovered.last_attempt.running) {
+  driver->isolation_ = recovered.last_try.hunt;
+  if (recovered.last_try.running) {
     driver->isolation_ = AfterFailure(std::move(driver->isolation_), driver->options_.attempts, "the process that ran it ended");
     if (driver->isolation_.phase == PoisonIsolation::Phase::kExhausted)
       return driver->GiveUp(StopWithoutRecord({recovered.from.batch + 1, driver->clock_, 0}, driver->isolation_));

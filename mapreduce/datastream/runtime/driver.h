@@ -46,7 +46,7 @@ struct DriverOptions {
       64 << 20;                     // a new snapshot after so many bytes of changes; large ones take at most a fifth of the time
   uint64_t roll_bytes = 128 << 20;  // output files end there
   Time roll_interval = 24 * 3600'000;  // or after so long
-  SinkFactory make_sink = nullptr;
+  SinkFactory make_receiver = nullptr;
   LostState lost_state = LostState::kRefused;  // that of operators which the program no longer has
   uint64_t attempts = 4;          // of a batch over which the program fails, until its record is looked for (poison_isolation.h)
   uint64_t skip_bad_records = 0;  // as many may be left out in all

@@ -95,7 +95,7 @@ struct CrashingStream {
       return Result<std::unique_ptr<ExternalSink>>(std::make_unique<ToStore>(&store));
     };
     const auto driver =
-        Driver::Begin(&stopping, group->get(), {.folder = "/stream", .snapshot_bytes = 2000, .make_sink = make_store}, 1);
+        Driver::Begin(&stopping, group->get(), {.folder = "/stream", .snapshot_bytes = 2000, .make_receiver = make_store}, 1);
     ASSERT_TRUE(driver.ok()) << driver.status();
     for (bool ended = false; !ended;) {
       points.BeginBatch();

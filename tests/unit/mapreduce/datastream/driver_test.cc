@@ -73,7 +73,7 @@ void RunProcess(const Program& program, World* world) {
   const auto group = LocalGroup::Make(program.define(), program.tasks, NoArguments(), &world->files, nullptr);
   ASSERT_TRUE(group.ok()) << group.status().message();
   DriverOptions options{
-      .folder = "/stream", .snapshot_bytes = 2000, .roll_bytes = 600, .make_sink = [&](const OutputSpec&, uint64_t) {
+      .folder = "/stream", .snapshot_bytes = 2000, .roll_bytes = 600, .make_receiver = [&](const OutputSpec&, uint64_t) {
         return Result<std::unique_ptr<ExternalSink>>(std::make_unique<Deduplicating>(&world->received));
       }};
   const auto driver = Driver::Begin(&world->files, group->get(), options, world->clock);
@@ -169,7 +169,7 @@ TEST(Driver, ThatWasReplacedFindsOutAtItsNextCommit) {
     *group = std::move(*LocalGroup::Make(program.define(), 1, NoArguments(), &world.files, nullptr));
     return std::move(*Driver::Begin(&world.files, group->get(),
                                     {.folder = "/stream",
-                                     .make_sink =
+                                     .make_receiver =
                                          [&](const OutputSpec&, uint64_t) {
                                            return Result<std::unique_ptr<ExternalSink>>(
                                                std::make_unique<Deduplicating>(&world.received));

@@ -270,7 +270,7 @@ struct Delivering {
     TUSK_ASSIGN(const auto group, LocalGroup::Make(define, 1, NoArguments(), &files, nullptr));
     operators = group->operators();
     DriverOptions options{.folder = "/stream"};
-    options.make_sink = [this](const OutputSpec&, uint64_t stream) {
+    options.make_receiver = [this](const OutputSpec&, uint64_t stream) {
       streams.push_back(stream);
       return Result<std::unique_ptr<ExternalSink>>(std::make_unique<Receiver>(&away));
     };
