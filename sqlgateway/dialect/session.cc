@@ -17,21 +17,23 @@ TranslatedStatement TransactionStatement(const PgQuery__TransactionStmt& stateme
     if (name == "transaction_read_only") read_only = value == "1" || value == "true";
   }
   const std::string savepoint = statement.savepoint_name;
-  using Step = Transaction::Kind;
+  using TransactionKind = Transaction::Kind;
   switch (statement.kind) {
-    case PG_QUERY__TRANSACTION_STMT_KIND__TRANS_STMT_BEGIN: return {"BEGIN", Transaction{Step::kBegin, read_only}};
-    case PG_QUERY__TRANSACTION_STMT_KIND__TRANS_STMT_START: return {"START TRANSACTION", Transaction{Step::kBegin, read_only}};
+    case PG_QUERY__TRANSACTION_STMT_KIND__TRANS_STMT_BEGIN: return {"BEGIN", Transaction{TransactionKind::kBegin, read_only}};
+    case PG_QUERY__TRANSACTION_STMT_KIND__TRANS_STMT_START:
+      return {"START TRANSACTION", Transaction{TransactionKind::kBegin, read_only}};
     case PG_QUERY__TRANSACTION_STMT_KIND__TRANS_STMT_COMMIT:
     case PG_QUERY__TRANSACTION_STMT_KIND__TRANS_STMT_ROLLBACK: {
       if (statement.chain) context->RefuseFeature("AND CHAIN is not supported; send BEGIN after it");
       const bool commit = statement.kind == PG_QUERY__TRANSACTION_STMT_KIND__TRANS_STMT_COMMIT;
-      return {commit ? "COMMIT" : "ROLLBACK", Transaction{commit ? Step::kCommit : Step::kRollback}};
+      return {commit ? "COMMIT" : "ROLLBACK", Transaction{commit ? TransactionKind::kCommit : TransactionKind::kRollback}};
     }
     case PG_QUERY__TRANSACTION_STMT_KIND__TRANS_STMT_SAVEPOINT:
-      return {"SAVEPOINT", Transaction{Step::kSavepoint, false, savepoint}};
-    case PG_QUERY__TRANSACTION_STMT_KIND__TRANS_STMT_RELEASE: return {"RELEASE", Transaction{Step::kRelease, false, savepoint}};
+      return {"SAVEPOINT", Transaction{TransactionKind::kSavepoint, false, savepoint}};
+    case PG_QUERY__TRANSACTION_STMT_KIND__TRANS_STMT_RELEASE:
+      return {"RELEASE", Transaction{TransactionKind::kRelease, false, savepoint}};
     case PG_QUERY__TRANSACTION_STMT_KIND__TRANS_STMT_ROLLBACK_TO:
-      return {"ROLLBACK", Transaction{Step::kRollbackTo, false, savepoint}};
+      return {"ROLLBACK", Transaction{TransactionKind::kRollbackTo, false, savepoint}};
     default: context->RefuseFeature("two-phase commit is not supported; use COMMIT"); return {};
   }
 }
