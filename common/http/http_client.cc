@@ -12,6 +12,7 @@ namespace {
 
 constexpr size_t kClientBufferBytes = 64 << 10;
 constexpr std::chrono::milliseconds kServerCloseTimeout{100};
+constexpr int kFirstFinalStatus = 200;
 constexpr int kStatusTemporaryRedirect = 307;
 
 }  // namespace
@@ -48,6 +49,8 @@ Result<ClientResponse> ClientConnection::Send(ClientRequest request, const BodyC
     TUSK_TRY(ArmTimeout(request));
     TUSK_ASSIGN(const size_t got, socket_.ReadSome(std::as_writable_bytes(std::span(buffer_))));
     const Status parsed = got == 0 ? parser.Finish() : parser.Add({buffer_.data(), got});
+    if (!parsed.ok() && options_.only_status_matters && response.status >= kFirstFinalStatus)
+      return ClientResponse{response.status, {}};
     if (!parsed.ok()) return parsed.WithContext("http://" + host_ + request.target);
     if (consumer && !response.body.empty()) {
       const bool wants_more = consumer(response.body);

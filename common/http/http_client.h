@@ -31,6 +31,8 @@ struct ClientOptions {
   bool authenticate = false;
   // Sends the calling thread's trace context, if it has one, as the header traceparent.
   bool propagate_trace = false;
+  // For callers that need only the status code: a response is accepted even if what follows its status line is malformed.
+  bool only_status_matters = false;
 };
 
 struct ServerAndTarget {

@@ -70,14 +70,12 @@ Result<std::vector<ValueFormat>> ChooseFormats(const CsvTable& table, char delim
     return InvalidArgument("line " + std::to_string(line) + " has the " + kind + " " + std::string(value) + ", which may be " +
                            readings + "; " + advice(option));
   };
+  // A text column is never rewritten, but it still shows how the other columns of its file are written.
+  const auto is_text = [&text_columns](size_t column) { return std::ranges::count(text_columns, column) > 0; };
   std::vector<SniffedColumn> columns;
   for (size_t i = 0; i < table.width; ++i) {
-    if (std::ranges::count(text_columns, i) > 0) {
-      columns.emplace_back();
-      continue;
-    }
     const std::vector<std::string_view> values = ColumnValues(table.data(), i);
-    if (!values.empty() && std::ranges::all_of(values, HasAmbiguousYear)) {
+    if (!is_text(i) && !values.empty() && std::ranges::all_of(values, HasAmbiguousYear)) {
       const char mark = values[0][2];
       return ambiguous(values[0], "date", "written with the year first or last",
                        std::string("dateformat = '%d") + mark + "%m" + mark + "%y'");
@@ -96,8 +94,8 @@ Result<std::vector<ValueFormat>> ChooseFormats(const CsvTable& table, char delim
   std::vector<ValueFormat> formats;
   for (size_t i = 0; i < table.width; ++i) {
     const SniffedColumn& column = columns[i];
-    ValueFormat& format = formats.emplace_back(column.format);
-    if (!column.ambiguous_value) continue;
+    ValueFormat& format = formats.emplace_back(is_text(i) ? ValueFormat::kVerbatim : column.format);
+    if (is_text(i) || !column.ambiguous_value) continue;
     const auto value = [&] { return ColumnValues(table.data(), i)[*column.ambiguous_value]; };
     // 1.500 is what programs write for one and a half, so only a decimal comma elsewhere in the file puts it in doubt.
     const bool is_plain = format == ValueFormat::kVerbatim;

@@ -21,7 +21,7 @@ namespace tusk::text {
 using OptionAdvice = std::function<std::string(std::string_view option)>;
 
 // `text` is a whole file in UTF-8. Returns nullopt if it is already plain, or is not CSV.
-// `text_columns` are the indexes of columns that are declared as text. Their values are never taken for numbers or dates.
+// `text_columns` are the indexes of columns that are declared as text. Their values are never rewritten.
 Result<std::optional<std::string>> NormalizeCsv(std::string_view text, const OptionAdvice& advice,
                                                 std::span<const size_t> text_columns = {});
 

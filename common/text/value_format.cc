@@ -70,7 +70,8 @@ std::string NormalizeValue(std::string_view value, ValueFormat format) {
 
 bool IsNumberOrDate(std::string_view text) {
   const bool is_iso_date = text.size() >= 10 && text[4] == '-' && text[7] == '-' && IsDigit(text[0]) && IsDigit(text[9]);
-  return is_iso_date || ParseNumericDate(text) || ParseDecimalNumber(text, '.') || ParseDecimalNumber(text, ',');
+  return is_iso_date || ParseNumericDate(text) || HasAmbiguousYear(text) || ParseDecimalNumber(text, '.') ||
+         ParseDecimalNumber(text, ',');
 }
 
 }  // namespace tusk::text

@@ -61,8 +61,10 @@ class LocalEnd {
     progress_.Finish();
     FILE* file = std::exchange(file_, nullptr);
     if (!program_) return std::fclose(file) == 0 ? OkStatus() : FromErrno(errno, "cannot write " + path_);
+    // Closing writes what is still buffered, and the program may have ended already.
+    const bool succeeded = process::CloseShellPipe(file);
     IgnoreClosedPipes(false);
-    return process::CloseShellPipe(file) ? OkStatus() : FailedPrecondition("the program failed: " + path_);
+    return succeeded ? OkStatus() : FailedPrecondition("the program failed: " + path_);
   }
 
  private:

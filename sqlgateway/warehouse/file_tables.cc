@@ -96,7 +96,7 @@ Result<std::string> QueryOfFiles(engine::Engine& engine, dfs::FileSystem& files,
   }
   std::vector<size_t> text_columns;
   for (size_t i = 0; i < columns.size(); ++i) {
-    if (columns[i].type.starts_with("VARCHAR")) text_columns.push_back(i);
+    if (columns[i].type.starts_with("VARCHAR") || columns[i].type == "BLOB") text_columns.push_back(i);
   }
   const auto place = [&](bool is_sheet) {
     const bool plain = leaves_out && encoding.empty();

@@ -40,7 +40,7 @@ class HttpSink final : public ExternalSink {
     TUSK_ASSIGN(const http::ServerAndTarget sink, http::SplitHttpUrl(url_));
     return http::Fetch(sink.server,
                        {.method = "POST", .target = sink.target, .headers = {{"Idempotency-Key", key}}, .body = record},
-                       {.propagate_trace = true});
+                       {.propagate_trace = true, .only_status_matters = true});
   }
 
   // A sink that is gone holds the stream up. After the last try the driver begins anew, and looks whether it is to stop.

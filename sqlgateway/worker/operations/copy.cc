@@ -64,7 +64,8 @@ std::string ReadingOf(const warehouse::Target& target, const std::vector<size_t>
   if (options.format == "parquet") return "read_parquet(" + engine::QuoteText(copy.location) + ")";
   std::vector<size_t> text_columns;
   for (size_t i = 0; i < places.size(); ++i) {
-    if (engine::EngineType(target.snapshot->metadata.fields[places[i]].type) == "VARCHAR") text_columns.push_back(i);
+    const std::string type = engine::EngineType(target.snapshot->metadata.fields[places[i]].type);
+    if (type == "VARCHAR" || type == "BLOB") text_columns.push_back(i);
   }
   const std::string place = copy.location.empty() ? std::string(engine::kStream)
                                                   : warehouse::TextPlace(copy.location, options.encoding,

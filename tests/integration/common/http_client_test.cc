@@ -70,6 +70,17 @@ TEST(HttpClient, RefusesABodyThatIsCutShort) {
   EXPECT_EQ(Fetch(server.endpoint(), {}, {}).status().code(), Code::kCorruption);
 }
 
+TEST(HttpClient, AcceptsMalformedHeadersOnlyIfTheStatusIsAllThatMatters) {
+  for (const char* const headers : {"Content-Length: 5\r\nTransfer-Encoding: chunked", "X Y : 1"}) {
+    const ScriptedServer server([&headers](net::Socket& socket) {
+      ReadUntil(socket);
+      WriteText(socket, std::string("HTTP/1.1 200 OK\r\n") + headers + "\r\n\r\n0\r\n\r\n");
+    });
+    EXPECT_EQ(Fetch(server.endpoint(), {}, {}).status().code(), Code::kCorruption) << headers;
+    EXPECT_EQ(Fetch(server.endpoint(), {}, {.only_status_matters = true}).value().status, 200) << headers;
+  }
+}
+
 TEST(HttpClient, GivesUpOnASilentServer) {
   const ScriptedServer server([](net::Socket& socket) { ReadUntil(socket, "never"); });
   EXPECT_EQ(Fetch(server.endpoint(), {}, {.idle_timeout = 50ms}).status().code(), Code::kDeadlineExceeded);

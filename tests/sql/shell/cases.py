@@ -145,6 +145,7 @@ class Cases:
         same(copy.read_text(), 'a,b\n1,ä\n2,"b,c"\n')
         same(self.run("-c", f"\\copy loaded to program 'wc -l >{copy}'"), "COPY 2\n")
         same(copy.read_text().strip(), "2")
+        self.run("-c", "\\copy (select 1 from pg_sleep(0.2)) to program 'exit 1'", code=3)
         same(self.run("-c", "copy loaded from stdin csv", text="3,d\n"), "COPY 1\n")
         same(self.run("-c", "copy (select a from loaded order by a) to stdout"), "1\n2\n3\n")
         self.run("-c", "\\copy loaded from /nonexistent", code=3)

@@ -46,6 +46,13 @@ TEST(NormalizeCsv, NeverRewritesColumnsThatAreDeclaredAsText) {
   EXPECT_EQ(clean->value_or(""), "ip,version,part,code,price\n192.168.100.200,1.10.2024,1.500,15.02.26,2.5\n");
 }
 
+TEST(NormalizeCsv, LearnsTheFormatOfOtherColumnsFromATextColumn) {
+  const size_t first[] = {0};
+  const auto advice = [](std::string_view option) { return std::string(option); };
+  EXPECT_EQ(NormalizeCsv("price;count\n2,50;1.500\n", advice, first)->value_or(""), "price,count\n\"2,50\",1500\n");
+  EXPECT_EQ(NormalizeCsv("a,b\n31/12/2026,01/02/2026\n", advice, first)->value_or(""), "a,b\n31/12/2026,2026-02-01\n");
+}
+
 TEST(NormalizeCsv, SaysWhatIsUnclear) {
   EXPECT_EQ(Clean("id,day\n1,\n2,01/02/2026\n"),
             "error: line 3 has the date 01/02/2026, which may be day/month or month/day; set dateformat = '%d/%m/%Y'");
@@ -64,6 +71,8 @@ TEST(NormalizeCsv, ReadsAPointAsAGroupSeparatorBesideADecimalComma) {
 }
 
 TEST(NormalizeCsv, RefusesDatesWhoseYearMayBeFirstOrLast) {
+  EXPECT_TRUE(Clean("name;day\nx;01.02.26\n").starts_with("error: line 2 has the date 01.02.26"));
+  EXPECT_TRUE(Clean("name;time\nx;15.02.26 10:00:00\n").starts_with("error: line 2 has the date 15.02.26"));
   EXPECT_EQ(Clean("id;day\n1;15.02.26\n2;31.12.25\n"),
             "error: line 2 has the date 15.02.26, which may be written with the year first or last; set dateformat = '%d.%m.%y'");
   EXPECT_EQ(Clean("id,day\n1,12/31/25\n"), "as it is");
