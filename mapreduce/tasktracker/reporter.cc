@@ -84,7 +84,7 @@ void Reporter::News() {
 
 Task<void> Reporter::RunForever() {
   Status last;
-  for (;;) {
+  while (!stopped_) {
     news_ = false;
     Status status;
     if (registered_) {

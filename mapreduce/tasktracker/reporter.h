@@ -33,6 +33,8 @@ class Reporter {
 
   Task<void> RunForever();
   void News();  // something ended: report now
+  // Begins no further report.
+  void Stop() { stopped_ = true; }
   bool registered() const { return registered_; }
   const Status& contact() const { return contact_; }  // of the last try
 
@@ -48,6 +50,7 @@ class Reporter {
   const Listener listener_;
   Wakeup wakeup_;
   bool news_ = false;
+  bool stopped_ = false;
   bool registered_ = false;
   Status contact_ = Unavailable("not registered yet");
   uint64_t sequence_ = 0;

@@ -292,6 +292,10 @@ Task<void> TaskTracker::Impl::SweepForever() {
 
 void TaskTracker::Impl::Stop() {
   std::call_once(stopped, [this] {
+    // Attempts fail when the server stops. The JobTracker must not hear of that, or it would count against their tasks.
+    loop.CallBlocking([this] {
+      if (reporter != nullptr) reporter->Stop();
+    });
     http.Stop();
     server.Stop();
     tasks.CancelAndWait();
