@@ -137,7 +137,10 @@ void SetQuota(Transaction& tx, InodeId id, Inode& directory, int64_t names, int6
 }
 
 int64_t SpaceOf(const Inode& file, const BlockRecord& block) {
-  const uint64_t bytes = block.under_construction ? std::max(file.block_size, block.length) : block.length;
+  // dfs.block_size has no upper limit. No disk holds a block of this size, and a larger one could overflow the product.
+  constexpr uint64_t kMaxReservedBytes = 1ull << 46;
+  const uint64_t reserved = std::min(file.block_size, kMaxReservedBytes);
+  const uint64_t bytes = block.under_construction ? std::max(reserved, block.length) : block.length;
   return static_cast<int64_t>(bytes) * file.replication;
 }
 

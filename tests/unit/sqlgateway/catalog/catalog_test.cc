@@ -15,7 +15,8 @@ class CatalogTest : public ::testing::Test {
   }
   std::vector<std::string> NamesIn(const std::string& schema) {
     std::vector<std::string> names;
-    for (const Relation& relation : catalog_.Relations(schema).value()) names.push_back(relation.name);
+    const auto relations = catalog_.Relations(schema);
+    for (const Relation& relation : relations.value()) names.push_back(relation.name);
     return names;
   }
 
