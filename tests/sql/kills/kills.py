@@ -13,6 +13,7 @@ from killer import Killer
 from local_cluster import LocalCluster
 from reader import Reader
 from session import Session
+from waiting import wait_until
 from writer import FIRST_AMOUNT, Writer
 
 TABLES = """CREATE TABLE ledger (id bigint, client int, value bigint);
@@ -35,7 +36,9 @@ def prepare(session: Session, clients: int) -> None:
 def compare_with_deltalake(run: Run, cluster: LocalCluster, session: Session) -> None:
     warehouse = cluster.tusk("config", "sql.warehouse").split()[1]
     for table, column in (("ledger", "value"), ("batches", "row"), ("heads", "size"), ("left_side", "amount"), ("right_side", "amount")):
-        cluster.tusk("dfs", "-get", f"{warehouse}/public/{table}", cluster.scratch / table)
+        # The temporary file of a killed writer can vanish between the listing and its copy.
+        get = ("tusk", "dfs", "-get", "-f", f"{warehouse}/public/{table}", cluster.scratch)
+        wait_until(lambda get=get: cluster.run(*get).returncode == 0, f"a copy of the table {table}")
         values = DeltaTable(str(cluster.scratch / table)).to_pyarrow_table(columns=[column], engine="datafusion").column(column).to_pylist()
         found = session.read(f"SELECT count(*), coalesce(sum({column}), 0) FROM {table}")[0]
         if (len(values), sum(values)) != (int(found[0]), int(found[1])):
