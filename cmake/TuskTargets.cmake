@@ -7,6 +7,7 @@
 # Most of a compile is headers, and templates of theirs that each object has again, so sources of one target are compiled in batches. Names in anonymous
 # namespaces are therefore unique in a target, or its bundle (TuskBundles). Larger batches build all sooner, smaller ones a single change: `cmake --preset release -DTUSK_BATCH=1`.
 set(TUSK_BATCH 120 CACHE STRING "Sources that are compiled as one, at most")
+set(TUSK_UNBATCHED "^$" CACHE STRING "Sources whose path in the project matches this expression are compiled alone")
 
 # tusk_batches(OUT target SOURCES ... [ALONE ...]) sets OUT to files that include the sources by their path in the project (the absolute paths of
 # CMake's own unity builds would keep a second clone from using the compiler's cache); those after ALONE, and what is generated, stay as they are.
@@ -22,7 +23,11 @@ function(tusk_batches out target)
     else()
       cmake_path(APPEND folder ${source} OUTPUT_VARIABLE path)
       cmake_path(NORMAL_PATH path)
-      list(APPEND lines "#include \"${path}\"\n")
+      if(path MATCHES "${TUSK_UNBATCHED}")
+        list(APPEND compiled ${CMAKE_SOURCE_DIR}/${path})
+      else()
+        list(APPEND lines "#include \"${path}\"\n")
+      endif()
     endif()
   endforeach()
   # All batches of a target have about the same size, so that processors that share them end together.
