@@ -1,0 +1,22 @@
+"""The causes for which a statement of PostgreSQL's regression files may return another value in Tusk."""
+
+import re
+from pathlib import Path
+
+MANUAL = Path(__file__).resolve().parents[3] / "docs/sql/differences.md"
+
+# Each cause has words that docs/sql/differences.md must contain, a pattern for the names of files, and a pattern for their statements.
+CAUSES: list[tuple[str, str, str]] = []
+
+
+def undocumented_causes() -> list[str]:
+    manual = MANUAL.read_text()
+    return [words for words, _, _ in CAUSES if words not in manual]
+
+
+def documented_cause(file: str, sql: str) -> str:
+    """Returns the manual's words about the statement, or an empty string."""
+    for words, files, statements in CAUSES:
+        if re.fullmatch(files, file) and re.search(statements, sql, re.IGNORECASE | re.DOTALL):
+            return words
+    return ""
