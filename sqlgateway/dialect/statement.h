@@ -14,10 +14,14 @@
 #include <vector>
 
 #include "sqlgateway/dialect/name.h"
+#include "sqlgateway/types/type.h"
+
+struct PgQuery__Node;
 
 namespace tusk::sql::dialect {
 
 struct ResultColumns;  // result_columns.h
+struct Source;         // parse.h
 using Options = std::vector<
     std::pair<std::string, std::string>>;  // names in lower case; a value that is a list has its items with a line feed between
 
@@ -26,7 +30,9 @@ struct Query {
   std::string sql{};
   std::optional<Name> into{};  // SELECT INTO
   bool into_temporary = false;
-  std::shared_ptr<const ResultColumns> columns{};  // null: none is a table's
+  std::shared_ptr<const ResultColumns> columns{};  // null: only the engine knows them
+  // The analyzer fills `sql` and `columns` from this. It is null if only DuckDB's parser has accepted the query.
+  const PgQuery__Node* syntax = nullptr;
 };
 
 struct ColumnDefinition {
@@ -37,6 +43,10 @@ struct ColumnDefinition {
   std::string
       type_name{};  // as PostgreSQL shows it, where DuckDB's type says less: varchar(10), char(3), jsonb, serial; else empty
   std::optional<Options> numbers{};  // serial, identity: the sequence that numbers the rows, as in CreateSequence
+  // The analyzer fills `type`, `type_name` and `resolved` from `declared`, and `default_sql` from `default_text`.
+  std::string declared{};      // the type in PostgreSQL's dialect
+  std::string default_text{};  // in PostgreSQL's dialect
+  types::Type resolved{};
 };
 struct CheckConstraint {
   std::string name{};  // empty: one is made up
@@ -152,6 +162,13 @@ struct Conflict {                         // of new rows with keys that are ther
   std::vector<Assignment> assignments{};  // the new row is called excluded
   std::string where{};
 };
+// A value of INSERT ... VALUES that needs no engine: the input function of its column's type reads it.
+struct PlainValue {
+  enum class Kind { kText, kNull, kDefault, kParameter };
+  Kind kind = Kind::kNull;
+  std::string text{};
+  int parameter = 0;  // from 1; it has the type that the client or the column has given it
+};
 struct Insert {
   Name table{};
   std::string alias{};
@@ -161,6 +178,9 @@ struct Insert {
   std::shared_ptr<const ResultColumns> returned{};
   std::string default_mark{};
   std::optional<Conflict> conflict{};
+  size_t width = 0;  // the number of columns of `sql`; 0: only the engine knows
+  std::vector<PlainValue>
+      plain_row{};  // set as well as `sql` if that is one row of such values, and no column is an enum or a domain
 };
 // WITH, target, further tables and condition as they would stand in a SELECT.
 struct Update {
@@ -221,6 +241,8 @@ struct Copy {
   std::string location{};  // empty: the client's side (STDIN, STDOUT)
   Options options{};       // format, delimiter, null, header, quote, escape, force_quote, force_not_null, force_null, encoding
   std::string where{};
+  const PgQuery__Node* syntax = nullptr;                 // as in Query
+  std::shared_ptr<const ResultColumns> query_columns{};  // as in Query
 };
 
 struct Transaction {
@@ -291,6 +313,8 @@ struct Statement {
   Body body;
   std::vector<Name> relations{};               // those that a view's query names, see ParseView
   std::vector<std::string> parameter_types{};  // DuckDB's, what casts say of $1, $2 ...: INTEGER[] for $1::int[]; empty: unknown
+  const PgQuery__Node* syntax = nullptr;       // null: only DuckDB's parser has accepted it
+  std::shared_ptr<const Source> source{};      // owns the syntax tree
 };
 
 struct Explain {

@@ -37,6 +37,15 @@ std::string TypeName(const tables::Field& field) {
   return name;
 }
 
+types::Type ColumnType(const tables::Field& field) {
+  const std::string shown = ShownType(field);
+  const types::Type stored = types::FromEngineType(shown.empty() ? engine::EngineType(field.type) : shown);
+  std::optional<types::Type> declared = types::ParseTypeText(FieldProperty(field, field_property::kTypeName));
+  if (!declared) return stored;
+  declared->dimensions = stored.dimensions;
+  return *declared;
+}
+
 size_t MaxCharacters(const tables::Field& field) {
   const std::string name = FieldProperty(field, field_property::kTypeName);
   if (name.find("char") == name.npos || name.ends_with(']')) return 0;
