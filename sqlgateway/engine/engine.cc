@@ -18,6 +18,7 @@
 #include "sqlgateway/engine/dfs_files.h"
 #include "sqlgateway/engine/engine_rows.h"
 #include "sqlgateway/engine/errors.h"
+#include "sqlgateway/engine/key_pushdown.h"
 #include "sqlgateway/engine/packed_rows.h"
 #include "sqlgateway/engine/parameter_places.h"
 #include "sqlgateway/engine/plan_cache.h"
@@ -49,6 +50,7 @@ class DuckEngine final : public Engine {
     names_.Serve(instance);
     AddArithmetic(instance);
     AddCasts(instance);
+    AddKeyPushdown(instance);
     AddPackedRows(instance, rows_, [this](uint64_t number) { return names_.FindLentRows(number); });
     connection_ = std::make_unique<Connection>(*database_);
     plans_ = std::make_unique<PlanCache>(*connection_);

@@ -99,10 +99,13 @@ struct TypeFacts {
 
 // A table function of the gateway's own: named columns with DuckDB's types; the rows' values as text.
 using Cell = std::optional<std::string>;
+struct VirtualScan;  // virtual_scan.h
 struct VirtualTable {
   std::string name;
   std::vector<std::pair<std::string, std::string>> columns;
-  std::function<std::vector<std::vector<Cell>>()> rows;
+  std::function<std::vector<std::vector<Cell>>(const VirtualScan& scan)> rows;
+  // The columns by whose values `rows` finds rows without reading all of them.
+  std::vector<std::string> keys{};
 };
 // A function of the session; types are DuckDB's, values text.
 struct VirtualFunction {

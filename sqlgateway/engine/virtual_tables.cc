@@ -3,8 +3,10 @@
 #include <algorithm>
 #include <utility>
 
+#include <duckdb/common/vector_operations/vector_operations.hpp>
 #include <duckdb/function/table_function.hpp>
 #include <duckdb/main/extension/extension_loader.hpp>
+#include <duckdb/planner/binder.hpp>
 #include "sqlgateway/engine/types.h"
 
 namespace tusk::sql::engine {
@@ -16,44 +18,48 @@ using duckdb::LogicalType;
 using duckdb::Value;
 
 struct VirtualInfo final : duckdb::TableFunctionInfo {
-  explicit VirtualInfo(VirtualTable what) : table(std::move(what)) {}
-  VirtualTable table;
-};
-struct VirtualBind final : duckdb::TableFunctionData {
-  duckdb::shared_ptr<duckdb::TableFunctionInfo> info;
-  duckdb::vector<LogicalType> types;
+  explicit VirtualInfo(VirtualTable what) : table(std::make_shared<const VirtualTable>(std::move(what))) {}
+  const std::shared_ptr<const VirtualTable> table;
 };
 struct VirtualState final : duckdb::GlobalTableFunctionState {
-  std::vector<std::vector<Cell>> rows;
+  duckdb::vector<duckdb::column_t> columns;
+  std::shared_ptr<const VirtualRows> rows;
   size_t next = 0;
 };
 
 duckdb::unique_ptr<duckdb::FunctionData> BindVirtual(ClientContext& context, duckdb::TableFunctionBindInput& input,
                                                      duckdb::vector<LogicalType>& types, duckdb::vector<Identifier>& names) {
   auto bind = duckdb::make_uniq<VirtualBind>();
-  bind->info = input.table_function.function_info;
-  for (const auto& [name, type] : bind->info->Cast<VirtualInfo>().table.columns) {
+  bind->table = input.table_function.function_info->Cast<VirtualInfo>().table;
+  for (const auto& [name, type] : bind->table->columns) {
     names.emplace_back(name);
     types.push_back(duckdb::TransformStringToLogicalType(type, context));
   }
-  bind->types = types;
+  // A plan may hold rows.
+  if (input.binder) input.binder->SetAlwaysRequireRebind();
   return bind;
 }
+
 duckdb::unique_ptr<duckdb::GlobalTableFunctionState> BeginVirtual(ClientContext&, duckdb::TableFunctionInitInput& input) {
   auto state = duckdb::make_uniq<VirtualState>();
-  state->rows = input.bind_data->Cast<VirtualBind>().info->Cast<VirtualInfo>().table.rows();
+  state->columns = input.column_ids;
   return state;
 }
+
 void ScanVirtual(ClientContext&, duckdb::TableFunctionInput& input, duckdb::DataChunk& output) {
   const auto& bind = input.bind_data->Cast<VirtualBind>();
   auto& state = input.global_state->Cast<VirtualState>();
-  const size_t count = std::min<size_t>(STANDARD_VECTOR_SIZE, state.rows.size() - state.next);
-  for (size_t row = 0; row < count; ++row) {
-    const std::vector<Cell>& cells = state.rows[state.next + row];
-    for (size_t column = 0; column < cells.size(); ++column) {
-      const Value value = cells[column] ? Value(*cells[column]).DefaultCastAs(bind.types[column]) : Value(bind.types[column]);
-      output.data[column].Append(value);
+  // Rows are not read when the scan begins, because a join with an empty input never asks for them.
+  if (!state.rows) state.rows = bind.rows ? bind.rows : bind.Read(state.columns);
+  const size_t count = std::min<size_t>(STANDARD_VECTOR_SIZE, state.rows->size() - state.next);
+  for (size_t column = 0; column < state.columns.size() && count > 0; ++column) {
+    const duckdb::column_t id = state.columns[column];
+    duckdb::Vector texts(LogicalType::VARCHAR);
+    for (size_t row = 0; row < count; ++row) {
+      const std::vector<Cell>& cells = (*state.rows)[state.next + row];
+      texts.Append(id < cells.size() && cells[id] ? Value(*cells[id]) : Value(LogicalType::VARCHAR));
     }
+    duckdb::VectorOperations::DefaultCast(texts, output.data[column], count);
   }
   state.next += count;
   output.SetChildCardinality(count);
@@ -61,10 +67,24 @@ void ScanVirtual(ClientContext&, duckdb::TableFunctionInput& input, duckdb::Data
 
 }  // namespace
 
+std::shared_ptr<const VirtualRows> VirtualBind::Read(const duckdb::vector<duckdb::column_t>& columns) const {
+  VirtualScan scan{.values = values};
+  for (const duckdb::column_t id : columns) {
+    if (id < table->columns.size()) scan.columns.insert(table->columns[id].first);
+  }
+  return std::make_shared<const VirtualRows>(table->rows(scan));
+}
+
 void AddVirtualTable(ClientContext& context, VirtualTable table) {
   duckdb::TableFunction function(Identifier(table.name), duckdb::vector<LogicalType>(), ScanVirtual, BindVirtual, BeginVirtual);
+  function.projection_pushdown = true;
+  function.verify_serialization = false;
   function.function_info = duckdb::make_shared_ptr<VirtualInfo>(std::move(table));
   duckdb::ExtensionLoader(*context.db, "tusk").RegisterFunction(std::move(function));
+}
+
+VirtualBind* VirtualBindOf(duckdb::LogicalGet& get) {
+  return get.function.function == ScanVirtual ? &get.bind_data->Cast<VirtualBind>() : nullptr;
 }
 
 void AddVirtualFunction(ClientContext& context, VirtualFunction function) {

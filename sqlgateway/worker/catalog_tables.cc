@@ -224,7 +224,7 @@ void AddCatalogTables(engine::Engine& engine, catalog::Catalog& catalog, warehou
   const auto mutex = std::make_shared<std::mutex>();
   AddPrivilegeFunctions(engine, catalog, names, state, mutex, std::move(connect));
   const auto add = [&](std::string name, std::vector<std::pair<std::string, std::string>> columns, std::function<Table()> rows) {
-    engine.Add(engine::VirtualTable{std::move(name), std::move(columns), [mutex, rows = std::move(rows)] {
+    engine.Add(engine::VirtualTable{std::move(name), std::move(columns), [mutex, rows = std::move(rows)](const auto&) {
                                       const std::lock_guard lock(*mutex);
                                       return rows();
                                     }});

@@ -303,7 +303,7 @@ void AddPrivilegeFunctions(engine::Engine& engine, catalog::Catalog& catalog, wa
                                    {"grantee", "VARCHAR"},
                                    {"privilege_type", "VARCHAR"},
                                    {"is_grantable", "VARCHAR"}},
-                                  [=] {
+                                  [=](const engine::VirtualScan&) {
                                     const std::lock_guard lock(*catalog_mutex);
                                     return inquiry->Grants();
                                   }});
