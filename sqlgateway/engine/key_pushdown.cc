@@ -174,7 +174,8 @@ class KeyPushdown {
         return column.table_index == aggregate.group_index && AddValues(*aggregate.groups[index], values);
       }
       case LogicalOperatorType::LOGICAL_UNION:
-        return std::ranges::all_of(op.children, [&](auto& child) { return AddValues(child->GetColumnBindings()[index], values); });
+        return std::ranges::all_of(op.children,
+                                   [&](auto& child) { return AddValues(child->GetColumnBindings()[index], values); });
       case LogicalOperatorType::LOGICAL_DELIM_GET:
         return delim_joins_[&op] != nullptr && AddValues(*delim_joins_[&op]->duplicate_eliminated_columns[index], values);
       case LogicalOperatorType::LOGICAL_CTE_REF: {
