@@ -36,6 +36,11 @@ Status CheckName(const std::string& name) {
   return OkStatus();
 }
 
+bool IsFileOf(std::string_view prefix, const std::string& file_name) {
+  if (prefix.empty()) return CheckName(file_name).ok();
+  return file_name.starts_with(prefix) && CheckName(file_name.substr(1)).ok();
+}
+
 std::string Catalog::FolderOf(const std::string& schema, const std::string& name) const {
   const std::string& folder = schema != kTemporary ? schema : temporary_.empty() ? kNoTemporary : temporary_;
   return warehouse_ + "/" + folder + (name.empty() ? "" : "/" + name);
@@ -118,13 +123,13 @@ Result<Relation> Catalog::FromStatus(const std::string& schema, const dfs::FileS
   return relation;
 }
 
-Result<std::vector<Relation>> Catalog::Relations(const std::string& schema, Unreadable unreadable) {
+Result<std::vector<Relation>> Catalog::Relations(const std::string& schema, Unreadable unreadable, std::string_view prefix) {
   const auto entries = files_->List(FolderOf(schema));
   if (!entries.ok() && entries.status().code() == Code::kNotFound) return std::vector<Relation>();
   TUSK_TRY(entries.status());
   std::vector<Relation> relations;
   for (const dfs::FileStatus& entry : *entries) {
-    if (!CheckName(NameOf(entry)).ok()) continue;
+    if (!IsFileOf(prefix, NameOf(entry))) continue;
     auto relation = FromStatus(schema, entry);
     // kNotFound: it has been dropped since the listing.
     const Code code = relation.status().code();
@@ -139,7 +144,8 @@ Result<std::vector<Relation>> Catalog::Relations(const std::string& schema, Unre
 }
 
 Result<std::optional<Relation>> Catalog::Find(const std::string& schema, const std::string& name) {
-  if (!CheckName(schema).ok() || !CheckName(name).ok()) return std::optional<Relation>();
+  const bool is_object = IsFileOf(kTypeFile, name) || IsFileOf(kFunctionFile, name) || IsFileOf(kDependentFile, name);
+  if (!CheckName(schema).ok() || !(is_object || CheckName(name).ok())) return std::optional<Relation>();
   const auto status = files_->Stat(FolderOf(schema, name));
   if (!status.ok() && status.status().code() == Code::kNotFound) return std::optional<Relation>();
   TUSK_TRY(status.status());

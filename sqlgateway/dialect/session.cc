@@ -12,16 +12,16 @@ bool IsOn(const std::string& value) { return value == "true" || value == "on" ||
 }  // namespace
 
 TranslatedStatement TransactionStatement(const PgQuery__TransactionStmt& statement, TranslationContext* context) {
-  bool read_only = false;
+  Options modes;
   for (const auto& [name, value] : OptionsOf(List(statement.n_options, statement.options))) {
-    if (name == "transaction_read_only") read_only = value == "1" || value == "true";
+    if (name == "transaction_read_only") modes.emplace_back(name, IsOn(value) ? "on" : "off");
   }
   const std::string savepoint = statement.savepoint_name;
   using TransactionKind = Transaction::Kind;
   switch (statement.kind) {
-    case PG_QUERY__TRANSACTION_STMT_KIND__TRANS_STMT_BEGIN: return {"BEGIN", Transaction{TransactionKind::kBegin, read_only}};
+    case PG_QUERY__TRANSACTION_STMT_KIND__TRANS_STMT_BEGIN: return {"BEGIN", Transaction{TransactionKind::kBegin, modes}};
     case PG_QUERY__TRANSACTION_STMT_KIND__TRANS_STMT_START:
-      return {"START TRANSACTION", Transaction{TransactionKind::kBegin, read_only}};
+      return {"START TRANSACTION", Transaction{TransactionKind::kBegin, modes}};
     case PG_QUERY__TRANSACTION_STMT_KIND__TRANS_STMT_COMMIT:
     case PG_QUERY__TRANSACTION_STMT_KIND__TRANS_STMT_ROLLBACK: {
       if (statement.chain) context->RefuseFeature("AND CHAIN is not supported; send BEGIN after it");
@@ -29,11 +29,11 @@ TranslatedStatement TransactionStatement(const PgQuery__TransactionStmt& stateme
       return {commit ? "COMMIT" : "ROLLBACK", Transaction{commit ? TransactionKind::kCommit : TransactionKind::kRollback}};
     }
     case PG_QUERY__TRANSACTION_STMT_KIND__TRANS_STMT_SAVEPOINT:
-      return {"SAVEPOINT", Transaction{TransactionKind::kSavepoint, false, savepoint}};
+      return {"SAVEPOINT", Transaction{TransactionKind::kSavepoint, {}, savepoint}};
     case PG_QUERY__TRANSACTION_STMT_KIND__TRANS_STMT_RELEASE:
-      return {"RELEASE", Transaction{TransactionKind::kRelease, false, savepoint}};
+      return {"RELEASE", Transaction{TransactionKind::kRelease, {}, savepoint}};
     case PG_QUERY__TRANSACTION_STMT_KIND__TRANS_STMT_ROLLBACK_TO:
-      return {"ROLLBACK", Transaction{TransactionKind::kRollbackTo, false, savepoint}};
+      return {"ROLLBACK", Transaction{TransactionKind::kRollbackTo, {}, savepoint}};
     default: context->RefuseFeature("two-phase commit is not supported; use COMMIT"); return {};
   }
 }

@@ -9,6 +9,7 @@ tusk_library(sqlgateway_tables
     conflict.cc
     deletion_vector.cc
     file_stats.cc
+    keys.cc
     log_names.cc
     log_reader.cc
     partition_text.cc

@@ -54,6 +54,8 @@ struct Change {
   bool depends_on_all_rows = false;
   bool rearranges = false;                  // the same rows in other files, as compaction does
   std::vector<Transaction> transactions{};  // what others have committed for the same application is a conflict
+  // If set, this judges the files with new rows of each commit that others have made since `base`. Its error ends the commit.
+  std::function<Status(const std::vector<DataFile>& files)> check_concurrent_rows{};
 };
 
 // All of them or none. Where others have committed since `base`, the change is put on top if it does not touch what they did: rows that are only added

@@ -130,6 +130,21 @@ Result<tables::SnapshotPtr> NameResolver::SnapshotEvenUnreadable(const catalog::
   return snapshot;
 }
 
+Status NameResolver::AsOwnerOf(const std::string& folder, const std::function<Status()>& work) {
+  const auto own = catalog_.shared_files();
+  const auto directory = own->Stat(folder);
+  if (!directory.ok() || directory->owner == caller_.user) return work();
+  // A job has only the privileges of its own user.
+  const auto owners = files_of_(directory->owner);
+  if (!owners.ok()) return work();
+  catalog_.UseFiles(*owners);
+  engine_.UseFiles(*owners);
+  Status done = work();
+  engine_.UseFiles(own);
+  catalog_.UseFiles(own);
+  return done;
+}
+
 Result<catalog::Relation> NameResolver::Get(const dialect::Name& name) {
   TUSK_ASSIGN(auto found, Find(name));
   if (found) return std::move(*found);
@@ -289,9 +304,10 @@ std::vector<catalog::Schema> NameResolver::Schemas() {
   return schemas;
 }
 
-Result<std::vector<catalog::Relation>> NameResolver::Stored(const std::string& schema, catalog::Unreadable unreadable) {
+Result<std::vector<catalog::Relation>> NameResolver::Stored(const std::string& schema, catalog::Unreadable unreadable,
+                                                            std::string_view prefix) {
   if (transaction_.HasSchema(schema)) return std::vector<catalog::Relation>();  // what lies there now is another's
-  TUSK_ASSIGN(auto relations, catalog_.Relations(schema, unreadable));
+  TUSK_ASSIGN(auto relations, catalog_.Relations(schema, unreadable, prefix));
   std::erase_if(relations, [&](const catalog::Relation& relation) {
     bool dropped = false;
     InTransaction(relation.schema, relation.name, &dropped);
@@ -300,17 +316,18 @@ Result<std::vector<catalog::Relation>> NameResolver::Stored(const std::string& s
   return relations;
 }
 
-std::vector<catalog::Relation> NameResolver::All() {
+std::vector<catalog::Relation> NameResolver::All(std::string_view prefix) {
   std::vector<catalog::Relation> all;
   for (const catalog::Schema& schema : Schemas()) {
-    if (const auto relations = Stored(schema.name); relations.ok()) all.insert(all.end(), relations->begin(), relations->end());
+    if (const auto relations = Stored(schema.name, catalog::Unreadable::kLeftOut, prefix); relations.ok())
+      all.insert(all.end(), relations->begin(), relations->end());
   }
   std::set<std::pair<std::string, std::string>> made;
   for (const NameChange& change : transaction_.names()) {
     const std::pair name = change.kind == NameChange::Kind::kRename ? std::pair(change.new_schema, change.new_name)
                                                                     : std::pair(change.schema, change.name);
     const bool gives_name = change.kind == NameChange::Kind::kDefine || change.kind == NameChange::Kind::kRename;
-    if (!gives_name || !made.insert(name).second) continue;
+    if (!gives_name || !catalog::IsFileOf(prefix, name.second) || !made.insert(name).second) continue;
     bool dropped = false;
     auto own = InTransaction(name.first, name.second, &dropped);
     if (!own || own->folder.find("/.") != std::string::npos) continue;
@@ -318,7 +335,7 @@ std::vector<catalog::Relation> NameResolver::All() {
     all.push_back(std::move(*own));
   }
   for (const TableChange& change : transaction_.tables()) {
-    if (change.base < 0) all.push_back({change.schema, change.name, 1, caller_.user, 0755, change.folder});
+    if (change.base < 0 && prefix.empty()) all.push_back({change.schema, change.name, 1, caller_.user, 0755, change.folder});
   }
   return all;
 }

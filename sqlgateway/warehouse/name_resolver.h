@@ -93,13 +93,18 @@ class NameResolver {
     const auto found = varchars_.find(column);
     return found == varchars_.end() ? std::nullopt : std::optional(found->second);
   }
-  uint64_t bytes() const;                // of the tables that the engine has asked for in this statement
-  std::vector<catalog::Relation> All();  // those of all schemas that can be read
+  uint64_t bytes() const;  // of the tables that the engine has asked for in this statement
+  // Returns the relations of all schemas that can be read or, with a prefix of catalog/user_objects.h, the files of such objects.
+  std::vector<catalog::Relation> All(std::string_view prefix = {});
   // Committed, and not dropped by this transaction.
   Result<std::vector<catalog::Relation>> Stored(const std::string& schema,
-                                                catalog::Unreadable unreadable = catalog::Unreadable::kLeftOut);
+                                                catalog::Unreadable unreadable = catalog::Unreadable::kLeftOut,
+                                                std::string_view prefix = {});
   std::vector<catalog::Schema> Schemas();
   std::string CommentOf(const catalog::Schema& schema) { return catalog_.CommentOf(schema); }
+
+  // Runs `work` while the catalog and the engine have the privileges of the owner of a table's directory.
+  Status AsOwnerOf(const std::string& folder, const std::function<Status()>& work);
 
   // Returns a quoted name under which the engine finds these files until ForgetMarks.
   std::string Mark(engine::TableData data);
@@ -113,6 +118,8 @@ class NameResolver {
   enum class Ingested { kFlushedOnly, kAll };  // rows of the table's row log
   Result<tables::SnapshotPtr> Committed(const catalog::Relation& relation, Ingested ingested = Ingested::kFlushedOnly);
   Result<tables::SnapshotPtr> InTransaction(const catalog::Relation& relation, Ingested ingested);
+  // Returns the table as it was when the transaction took its snapshot. This is defined in repeatable_read.cc.
+  Result<tables::SnapshotPtr> AtTransactionSnapshot(const std::string& folder, Ingested ingested);
   Result<std::optional<catalog::Relation>> LookUp(const dialect::Name& name);
   bool LacksUsage(const std::string& schema);
   Result<tables::SnapshotPtr> ReadConsistently(const catalog::Relation& relation, Ingested ingested = Ingested::kAll);
@@ -127,6 +134,7 @@ class NameResolver {
   Result<engine::Found> Look(const std::string& schema, const std::string& name);
   Result<engine::Found> ResolveInView(const View& view, const std::string& schema, const std::string& name);
   Result<engine::Found> RowsOf(const catalog::Relation& table);
+  Result<engine::Found> RowsOfPartitions(const tables::Snapshot& table, const std::string& name);
   // Returns the table's rows including those of its row log, which could not be flushed for the reason `no_space`.
   Result<engine::Found> RowsWithUnflushed(const catalog::Relation& table, const Status& no_space);
   // `more_rows` is a query whose rows are added to those of the data files.
@@ -158,6 +166,9 @@ class NameResolver {
       together_;  // by folder and reader: what the statement at hand sees of others
   // By folder: the end of the row log that the statement at hand reads, for tables whose rows could not be flushed.
   std::map<std::string, rowlog::Position> unflushed_ends_;
+  // By folder: the tables as they were at `pinned_ms_`, the time of a transaction's snapshot.
+  std::map<std::string, tables::SnapshotPtr> pinned_;
+  int64_t pinned_ms_ = 0;
   std::map<std::string, uint64_t> read_;  // by folder: bytes
   bool in_statement_ = false, moved_ = false, keeps_ = false;
   std::map<dialect::Name, catalog::Relation> met_;   // as the statement names them

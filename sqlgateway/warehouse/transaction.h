@@ -34,6 +34,8 @@ struct TableChange {
   std::string operation, statement;
   bool depends_on_all_rows = false;   // as in tables::Change
   tables::SnapshotPtr base_snapshot;  // if this process has read it
+  // The paths in `added` whose keys have been compared with all other rows of the table at `base`. See unique_keys.h.
+  std::vector<std::string> verified{};
 };
 
 // What happens to names when the tables are committed, in this order.
@@ -58,6 +60,27 @@ struct PrivilegeChange {
   catalog::ObjectType type = catalog::ObjectType::kTable;
 };
 
+// A change of a setting, which is undone when its transaction is rolled back or, if it is local, when it ends.
+struct SettingChange {
+  std::string name{};
+  std::optional<std::string> before{};
+  bool is_local = false;
+};
+
+// What a transaction has apart from its changes of tables and names.
+struct TransactionState {
+  // Whether it has run a statement that reads or writes, after which its isolation level cannot change.
+  bool has_queried = false;
+  // With REPEATABLE READ, this is the time of the snapshot by the NameNode's clock. Otherwise it is 0.
+  int64_t snapshot_ms = 0;
+  // Whether the statement at hand has taken the snapshot, so that it may take a later one. This is not encoded.
+  bool may_retake_snapshot = false;
+  // The versions that it has read of tables to which a commit may have been on its way at that time, by folder.
+  std::vector<std::pair<std::string, int64_t>> doubtful_versions{};
+  // In the order of their statements.
+  std::vector<SettingChange> settings{};
+};
+
 class Transaction {
  public:
   static Result<Transaction> Decode(std::string_view bytes);
@@ -79,6 +102,8 @@ class Transaction {
 
   // The table as this transaction sees it. 40001: others have changed its columns or settings since this wrote to it.
   Result<tables::SnapshotPtr> See(const std::string& folder, tables::SnapshotPtr committed);
+  // Clear() leaves this as it is.
+  TransactionState& state() { return state_; }
   void Clear() { tables_.clear(), names_.clear(), rights_.clear(); }
 
   // For statements that are undone alone, and savepoints.
@@ -88,6 +113,7 @@ class Transaction {
   std::vector<TableChange> tables_;
   std::vector<NameChange> names_;
   std::vector<PrivilegeChange> rights_;
+  TransactionState state_;
 };
 
 }  // namespace tusk::sql::warehouse

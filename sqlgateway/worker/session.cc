@@ -359,6 +359,8 @@ Result<Outcome> Session::Dispatch(Work& work, const dialect::Statement& statemen
           return Outcome{body.name.empty() ? "CLOSE CURSOR ALL" : "CLOSE CURSOR"};
         } else if constexpr (std::is_same_v<Body, std::shared_ptr<const dialect::Explain>>) {
           return Run(work, *body);
+        } else if constexpr (std::is_same_v<Body, std::shared_ptr<const dialect::ObjectStatement>>) {
+          return Refuse(sqlstate::kNotSupported, statement.tag + " is not supported");
         } else if constexpr (std::is_same_v<Body, dialect::Discard>) {
           return DiscardStatement(body);
         } else if constexpr (std::is_same_v<Body, dialect::Nothing>) {

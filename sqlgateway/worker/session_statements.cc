@@ -25,7 +25,7 @@ Result<Outcome> Session::TransactionStatement(Work& work, const dialect::Transac
       } else {
         state_.transaction = 'T';
         implicit_ = false;
-        if (change.read_only) state_.settings["transaction_read_only"] = "on";
+        for (const auto& [name, value] : change.modes) state_.settings[name] = value;
       }
       return Outcome{"BEGIN"};
     case Kind::kCommit: {
@@ -50,6 +50,8 @@ Result<Outcome> Session::TransactionStatement(Work& work, const dialect::Transac
       end();
       implicit_ = false;
       return Outcome{"ROLLBACK"};
+    case Kind::kSetModes:
+    case Kind::kSetDefaultModes: break;
     case Kind::kSavepoint:
       if (state_.transaction == 'I') return Refuse(sqlstate::kNoTransaction, "SAVEPOINT can only be used in transaction blocks");
       state_.savepoints.emplace_back(change.savepoint, transaction_.Mark());

@@ -179,7 +179,7 @@ TEST(SessionStatements, AreTranslated) {
   EXPECT_EQ(BodyIn<Set>("SET SESSION CHARACTERISTICS AS TRANSACTION READ ONLY").name, "default_transaction_read_only");
   EXPECT_EQ(BodyIn<Show>("SHOW TRANSACTION ISOLATION LEVEL").name, "transaction_isolation");
   EXPECT_NE(BodyIn<Query>("SHOW TABLES").sql.find("pg_tables"), std::string::npos);
-  EXPECT_TRUE(BodyIn<Transaction>("BEGIN READ ONLY").read_only);
+  EXPECT_EQ(BodyIn<Transaction>("BEGIN READ ONLY").modes, (Options{{"transaction_read_only", "on"}}));
   EXPECT_EQ(BodyIn<Transaction>("ROLLBACK TO SAVEPOINT a").kind, Transaction::Kind::kRollbackTo);
   EXPECT_EQ(BodyIn<Prepare>("PREPARE p (int) AS SELECT $1 + 1").text, "SELECT $1 + 1");
   EXPECT_EQ(BodyIn<Execute>("EXECUTE p (1, 'a')").arguments, (std::vector<std::string>{"1", "'a'"}));
