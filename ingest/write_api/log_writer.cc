@@ -7,6 +7,7 @@
 #include "sqlgateway/rowlog/dead_letters.h"
 #include "sqlgateway/tables/conflict.h"
 #include "sqlgateway/tables/protocol_rules.h"
+#include "sqlgateway/tables/keys.h"
 
 namespace tusk::sql::ingest {
 namespace {
@@ -80,6 +81,11 @@ Status LogWriter::Prepare() {
   for (int tries = 1;; ++tries) {
     const SchemaPtr before = schema_;
     TUSK_TRY(ReadTable());
+    // Rows are acknowledged before they are compared with any other.
+    if (const auto keys = tables::EnforcedKeysOf(table_->metadata); !keys.empty()) {
+      return FailedPrecondition("the ingest server cannot enforce the table's key \"" + keys.front().name +
+                                "\"; load the rows with COPY, or run ALTER TABLE ... SET (enforce_keys = false)");
+    }
     const bool own = IsOwnSegment();
     if (own && schema_ == before && segment_->position() < options_.segment_bytes && streams_.size() < 3 * Streams::kMaxEnded &&
         clock_.Now() - begun_ < std::min<Duration>(kOldestSegment, options_.stream_expiry))

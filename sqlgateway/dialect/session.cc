@@ -9,32 +9,36 @@ namespace {
 
 bool IsOn(const std::string& value) { return value == "true" || value == "on" || value == "1"; }
 
+// DEFERRABLE is left out, because it has no effect below SERIALIZABLE.
+Options TransactionModes(Nodes definitions) {
+  Options modes;
+  for (const auto& [name, value] : OptionsOf(definitions)) {
+    if (name == "transaction_isolation") modes.emplace_back(name, value);
+    if (name == "transaction_read_only") modes.emplace_back(name, IsOn(value) ? "on" : "off");
+  }
+  return modes;
+}
+
 }  // namespace
 
 TranslatedStatement TransactionStatement(const PgQuery__TransactionStmt& statement, TranslationContext* context) {
-  Options modes;
-  for (const auto& [name, value] : OptionsOf(List(statement.n_options, statement.options))) {
-    if (name == "transaction_read_only") modes.emplace_back(name, IsOn(value) ? "on" : "off");
-  }
+  const Options modes = TransactionModes(List(statement.n_options, statement.options));
   const std::string savepoint = statement.savepoint_name;
   using TransactionKind = Transaction::Kind;
   switch (statement.kind) {
     case PG_QUERY__TRANSACTION_STMT_KIND__TRANS_STMT_BEGIN: return {"BEGIN", Transaction{TransactionKind::kBegin, modes}};
-    case PG_QUERY__TRANSACTION_STMT_KIND__TRANS_STMT_START:
-      return {"START TRANSACTION", Transaction{TransactionKind::kBegin, modes}};
+    case PG_QUERY__TRANSACTION_STMT_KIND__TRANS_STMT_START: return {"START TRANSACTION", Transaction{TransactionKind::kBegin, modes}};
     case PG_QUERY__TRANSACTION_STMT_KIND__TRANS_STMT_COMMIT:
-    case PG_QUERY__TRANSACTION_STMT_KIND__TRANS_STMT_ROLLBACK: {
-      if (statement.chain) context->RefuseFeature("AND CHAIN is not supported; send BEGIN after it");
-      const bool commit = statement.kind == PG_QUERY__TRANSACTION_STMT_KIND__TRANS_STMT_COMMIT;
-      return {commit ? "COMMIT" : "ROLLBACK", Transaction{commit ? TransactionKind::kCommit : TransactionKind::kRollback}};
-    }
+      return {"COMMIT", Transaction{.kind = TransactionKind::kCommit, .chain = statement.chain != 0}};
+    case PG_QUERY__TRANSACTION_STMT_KIND__TRANS_STMT_ROLLBACK:
+      return {"ROLLBACK", Transaction{.kind = TransactionKind::kRollback, .chain = statement.chain != 0}};
     case PG_QUERY__TRANSACTION_STMT_KIND__TRANS_STMT_SAVEPOINT:
       return {"SAVEPOINT", Transaction{TransactionKind::kSavepoint, {}, savepoint}};
     case PG_QUERY__TRANSACTION_STMT_KIND__TRANS_STMT_RELEASE:
       return {"RELEASE", Transaction{TransactionKind::kRelease, {}, savepoint}};
     case PG_QUERY__TRANSACTION_STMT_KIND__TRANS_STMT_ROLLBACK_TO:
       return {"ROLLBACK", Transaction{TransactionKind::kRollbackTo, {}, savepoint}};
-    default: context->RefuseFeature("two-phase commit is not supported; use COMMIT"); return {};
+    default: context->RefuseFeature("PREPARE TRANSACTION, COMMIT PREPARED and ROLLBACK PREPARED are not supported; use COMMIT"); return {};
   }
 }
 
@@ -50,16 +54,9 @@ TranslatedStatement SetStatement(const PgQuery__VariableSetStmt& statement, Tran
         context->RefuseFeature("SET TRANSACTION SNAPSHOT is not supported");
         return {};
       }
-      for (const auto& [name, value] : OptionsOf(List(statement.n_args, statement.args))) {
-        const bool session = set.name == "session characteristics";
-        if (name == "transaction_read_only")
-          return {"SET", Set{session ? "default_transaction_read_only" : name, IsOn(value) ? "on" : "off", !session}};
-        if (name == "transaction_isolation") {
-          set = {session ? "default_transaction_isolation" : name, value, !session};
-        }
-      }
-      if (!set.value) return {"SET", Nothing{}};
-      return {"SET", std::move(set)};
+      return {"SET", Transaction{set.name == "session characteristics" ? Transaction::Kind::kSetDefaultModes : Transaction::Kind::kSetModes,
+                                 TransactionModes(List(statement.n_args, statement.args))}};
+    case PG_QUERY__VARIABLE_SET_KIND__VAR_SET_CURRENT: context->RefuseFeature("SET ... FROM CURRENT is not supported"); return {};
     default: break;
   }
   // SET search_path = a, "B": one value, as SHOW gives it back.

@@ -14,6 +14,7 @@ tusk_library(sqlgateway_tables
     log_reader.cc
     partition_text.cc
     path_text.cc
+    point_in_time.cc
     protocol_rules.cc
     read_plan.cc
     replay.cc

@@ -61,6 +61,7 @@ class TableCommit {
     TUSK_ASSIGN(const std::vector<LogFile> files, ListLog(fs_, change_.folder, seen_ < 0 ? "" : VersionPrefix(seen_)));
     uint64_t inode = 0;
     Status verdict;
+    std::vector<DataFile> concurrent;
     for (const LogFile& file : files) {
       if (file.log.kind == LogName::Kind::kCommit && file.log.version == seen_) inode = file.inode.value();
     }
@@ -78,6 +79,7 @@ class TableCommit {
       seen_ = file.log.version;
       seen_inode_ = file.inode.value();
       seen_ms_ = std::max(file.modified_ms, entry.info.in_commit_ms.value_or(0));
+      latest_seen_ms_ = std::max(latest_seen_ms_, file.modified_ms);
       if (entry.info.id == author_.id) {
         found_ = seen_;
         return OkStatus();
@@ -85,9 +87,17 @@ class TableCommit {
       if (!verdict.ok()) continue;
       if (change_.base == nullptr) return AlreadyExists(change_.folder + " is a table already");
       verdict = CheckRebase(change_, entry);
+      NoteConcurrentRows(entry, &concurrent);
     }
-    return verdict;
+    return verdict.ok() && !concurrent.empty() ? change_.check_concurrent_rows(concurrent) : verdict;
   }
+
+  // Returns the latest time of this entry and of those that it is put on top of.
+  Result<int64_t> LatestTime() const {
+    TUSK_ASSIGN(const dfs::FileStatus own, fs_.Stat(Step().from));
+    return std::max(own.modified_ms, latest_seen_ms_);
+  }
+  Status SetTime(int64_t time_ms) const { return fs_.SetTimes(Step().from, time_ms, time_ms); }
 
   // A step that is still on its way finds nothing to rename.
   void Discard() {
@@ -107,6 +117,17 @@ class TableCommit {
   const Change& change() const { return change_; }
 
  private:
+  // The files that a compaction replaces stay in the list, because its own files are not noted.
+  void NoteConcurrentRows(const CommitEntry& entry, std::vector<DataFile>* files) const {
+    if (!change_.check_concurrent_rows) return;
+    for (const Removal& removal : entry.removed) {
+      if (removal.data_change) std::erase_if(*files, [&removal](const DataFile& file) { return file.path == removal.file.path; });
+    }
+    for (const Addition& addition : entry.added) {
+      if (addition.data_change) files->push_back(addition.file);
+    }
+  }
+
   dfs::FileSystem& fs_;
   const Change& change_;
   const Author& author_;
@@ -115,7 +136,7 @@ class TableCommit {
   uint64_t seen_inode_;
   int64_t seen_ms_;
   std::string unfinished_;
-  int64_t written_ms_ = 0;
+  int64_t written_ms_ = 0, latest_seen_ms_ = 0;
   std::optional<int64_t> found_;
 };
 
@@ -149,6 +170,18 @@ Result<bool> CatchUpAll(const TableCommits& tables) {
   return true;
 }
 
+// Readers of a moment must find the commit in all of its tables or in none, see point_in_time.h.
+Status GiveEntriesOneTime(const TableCommits& tables) {
+  if (tables.size() == 1) return OkStatus();
+  int64_t latest_ms = 0;
+  for (const auto& table : tables) {
+    TUSK_ASSIGN(const int64_t time_ms, table->LatestTime());
+    latest_ms = std::max(latest_ms, time_ms);
+  }
+  for (const auto& table : tables) TUSK_TRY(table->SetTime(latest_ms));
+  return OkStatus();
+}
+
 std::vector<int64_t> FoundVersions(const TableCommits& tables) {
   std::vector<int64_t> versions;
   for (const auto& table : tables) versions.push_back(*table->found());
@@ -180,6 +213,7 @@ Result<std::vector<int64_t>> CommitAll(dfs::FileSystem& fs, const TableCommits& 
     }
     steps.insert(steps.end(), moves.begin(), moves.end());
     if (steps == before) return taken;  // nobody has committed since, so it is a name that `moves` gives
+    TUSK_TRY(GiveEntriesOneTime(tables));
     const Status renamed = fs.RenameAll(steps);
     if (renamed.ok()) return NextVersions(tables);
     taken = renamed;

@@ -5,6 +5,7 @@
 #include <string>
 
 #include "sqlgateway/tables/protocol_rules.h"
+#include "sqlgateway/tables/keys.h"
 
 namespace tusk::sql::tables {
 
@@ -20,7 +21,7 @@ std::map<std::string, std::string> WithoutComment(std::map<std::string, std::str
   return notes.erase("comment"), notes;
 }
 
-bool IsConstraint(const std::string& key) { return key.starts_with(kConstraintPrefix); }
+bool IsConstraint(const std::string& key) { return key.starts_with(kConstraintPrefix) || key.starts_with(kRowCheckPrefix); }
 
 }  // namespace
 
@@ -36,6 +37,10 @@ bool TakesRowsOf(const Metadata& older, const Metadata& newer) {
   for (const Field& field : newer.fields) {
     const bool is_new = std::ranges::find(older.fields, field.name, &Field::name) == older.fields.end();
     if (is_new && !field.nullable) return false;
+  }
+  const std::vector<Index> older_keys = EnforcedKeysOf(older);
+  for (const Index& key : EnforcedKeysOf(newer)) {
+    if (std::ranges::count(older_keys, key) == 0) return false;
   }
   return std::ranges::all_of(newer.configuration, [&](const auto& setting) {
     const auto before = older.configuration.find(setting.first);

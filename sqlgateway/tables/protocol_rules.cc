@@ -191,6 +191,7 @@ std::vector<Constraint> Constraints(const Metadata& metadata) {
   std::vector<Constraint> constraints;
   for (const auto& [key, value] : metadata.configuration) {
     if (key.starts_with(kConstraintPrefix)) constraints.push_back({key.substr(kConstraintPrefix.size()), value});
+    if (key.starts_with(kRowCheckPrefix)) constraints.push_back({key.substr(kRowCheckPrefix.size()), value});
   }
   for (const Field& field : metadata.fields) {
     const std::string text = FieldText(field, "delta.invariants");

@@ -31,6 +31,9 @@ bool HasInCommitTimes(const Metadata& metadata);
 // Of the key in Metadata::configuration that has a CHECK constraint, before its name.
 inline constexpr std::string_view kConstraintPrefix = "delta.constraints.";
 
+// The same for a condition that only Tusk's writers check: that of an enum type, a domain, or the bound of a partition.
+inline constexpr std::string_view kRowCheckPrefix = "tusk.row_check.";
+
 // Rows that a writer must refuse: those for which `sql` is false.
 struct Constraint {
   std::string name;

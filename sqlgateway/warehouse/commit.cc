@@ -12,6 +12,7 @@
 #include "sqlgateway/warehouse/privilege_changes.h"
 #include "sqlgateway/warehouse/row_log.h"
 #include "sqlgateway/warehouse/sequences.h"
+#include "sqlgateway/warehouse/unique_keys.h"
 
 namespace tusk::sql::warehouse {
 namespace {
@@ -22,6 +23,14 @@ struct Moves {
   std::vector<dfs::RenameStep> steps;
   std::vector<std::string> dropped, replaced;  // where they lie then
 };
+
+// Returns the path at which the file is stored now that has the path `place` after the moves.
+std::string PathBeforeMoves(const Moves& moves, std::string place) {
+  for (size_t i = moves.steps.size(); i-- > 0;) {
+    if (moves.steps[i].to == place) place = moves.steps[i].from;
+  }
+  return place;
+}
 
 // New tables come last: their names were free when the transaction had done all the rest.
 Result<Moves> MovesOf(Context& context) {
@@ -40,6 +49,7 @@ Result<Moves> MovesOf(Context& context) {
       moves.steps.push_back({place, context.catalog.FolderOf(change.new_schema, change.new_name)});
       continue;
     }
+    const std::string predecessor = change.replace ? PathBeforeMoves(moves, place) : "";
     if (change.kind == Kind::kDrop || change.kind == Kind::kDropSchema || change.replace) {
       // The name at the end lets a user find a dropped table in the trash.
       moves.steps.push_back({place, hidden + "-" + (change.name.empty() ? change.schema : change.name)});
@@ -51,7 +61,7 @@ Result<Moves> MovesOf(Context& context) {
       TUSK_TRY(dfs::WriteWholeFile(context.catalog.files(), moves.steps.back().from, change.definition,
                                    {.create_parents = false, .durable = true, .mode = dfs::NewMode{0644, 0644}}));
       TUSK_TRY(context.catalog.SignDefinition(moves.steps.back().from, context.user));
-      if (change.replace) TUSK_TRY(CopyPrivileges(context.catalog.files(), place, moves.steps.back().from));
+      if (change.replace) TUSK_TRY(CopyPrivileges(context.catalog.files(), predecessor, moves.steps.back().from));
     }
   }
   for (const TableChange& table : context.transaction.tables()) {
@@ -77,6 +87,7 @@ Result<std::vector<tables::Change>> ChangesOf(Context& context) {
       TUSK_ASSIGN(one.base, tables::AtVersion(context.catalog.files(), change.folder, context.catalog.format(), change.base));
     }
     TUSK_TRY(FenceRowLogForAlter(context.catalog.files(), one));
+    GuardKeys(context, &one);
     changes.push_back(std::move(one));
   }
   return changes;
@@ -117,14 +128,13 @@ Result<std::vector<DeferredPrivilegeChange>> ApplyPrivilegesOfNewObjects(Context
   std::vector<DeferredPrivilegeChange> later;
   for (const PrivilegeChange& change : context.transaction.rights()) {
     const std::string place = context.catalog.FolderOf(change.schema, change.name);
-    const auto step = std::find_if(moves.steps.rbegin(), moves.steps.rend(),
-                                   [&](const dfs::RenameStep& one) { return one.to == place && IsHiddenPath(one.from); });
-    if (step == moves.steps.rend()) {
+    const std::string stored = PathBeforeMoves(moves, place);
+    if (!IsHiddenPath(stored)) {
       later.emplace_back(place, change);
     } else {
-      if (context.transaction.Find(step->from) != nullptr) TUSK_TRY(files.Mkdirs(step->from));  // a table without rows yet
+      if (context.transaction.Find(stored) != nullptr) TUSK_TRY(files.Mkdirs(stored));  // a table without rows yet
       if (context.transaction.Find(change.folder) != nullptr) TUSK_TRY(files.Mkdirs(change.folder));
-      TUSK_TRY(ApplyPrivilegeChange(files, step->from, change));
+      TUSK_TRY(ApplyPrivilegeChange(files, stored, change));
     }
   }
   return later;
@@ -165,6 +175,7 @@ Status Commit(Context& context) {
   TUSK_TRY(EndTemporaryRows(context));
   if (transaction.empty()) return OkStatus();
   dfs::FileSystem& files = context.catalog.files();
+  TUSK_TRY(VerifyKeys(context));
   TUSK_ASSIGN(const auto changes, ChangesOf(context));
   TUSK_ASSIGN(const Moves moves, MovesOf(context));
   TUSK_ASSIGN(const std::vector<DeferredPrivilegeChange> later, ApplyPrivilegesOfNewObjects(context, moves));
@@ -178,6 +189,7 @@ Status Commit(Context& context) {
   const Status committed =
       changes.empty() ? (moves.steps.empty() ? OkStatus() : files.RenameAll(moves.steps))
                       : tables::Commit(files, changes, context.id, context.user, context.catalog.format(), moves.steps).status();
+  context.names.ForgetMarks();
   if (!committed.ok()) return CommitError(committed, moves);
   Status incomplete;
   for (const auto& [place, change] : later) {

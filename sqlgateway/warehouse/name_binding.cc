@@ -330,7 +330,7 @@ Result<engine::Found> NameResolver::ByPath(const std::string& path) {
   TUSK_ASSIGN(const bool has_log, catalog_.files().Exists(folder + "/_delta_log"));
   if (has_log) {
     TUSK_TRY(RequireSelect({.name = path, .path = folder}));
-    auto snapshot = catalog_.CaughtUp(folder);
+    auto snapshot = Committed({"", path, 1, "", 0755, folder}, Ingested::kAll);
     if (IsOutOfSpace(snapshot.status())) return RowsWithUnflushed({"", path, 1, "", 0755, folder}, snapshot.status());
     TUSK_TRY(snapshot.status());
     return RowsAt(std::move(*snapshot), folder, path);

@@ -11,11 +11,52 @@
 #include "sqlgateway/warehouse/field_properties.h"
 #include "sqlgateway/warehouse/search_path.h"
 #include "sqlgateway/warehouse/sequences.h"
+#include <span>
+#include <tuple>
 
 namespace tusk::sql::warehouse {
 namespace {
 
 std::string Shown(const dialect::Name& name) { return name.schema.empty() ? name.name : name.schema + "." + name.name; }
+
+// An object has no inode before its transaction commits.
+uint32_t UncommittedOid(const std::string& identity) {
+  return 4'100'000'000u + static_cast<uint32_t>(std::hash<std::string>()(identity) % 100'000'000u);
+}
+
+// Returns what the last of the changes that concern the name has put there. `dropped` is set if what was committed has left it.
+std::optional<catalog::Relation> AfterNameChanges(catalog::Catalog& catalog, std::span<const NameChange> changes,
+                                                  const dialect::Name& name, const std::string& user, bool* dropped) {
+  using Kind = NameChange::Kind;
+  const auto is_from = [&name](const NameChange& change) {
+    return change.schema == name.schema && (change.kind == Kind::kDropSchema || change.name == name.name);
+  };
+  *dropped = std::ranges::any_of(changes, [&](const NameChange& change) { return change.kind != Kind::kDefine && is_from(change); });
+  for (size_t i = changes.size(); i-- > 0;) {
+    const NameChange& change = changes[i];
+    const bool arrives = change.kind == Kind::kRename && change.new_schema == name.schema && change.new_name == name.name;
+    if (!arrives && !is_from(change)) continue;
+    if (!arrives && change.kind != Kind::kDefine) return std::nullopt;
+    std::optional<catalog::Relation> found;
+    if (arrives || change.replace) {
+      bool is_gone = false;
+      found = AfterNameChanges(catalog, changes.first(i), {change.schema, change.name}, user, &is_gone);
+      if (!found && !is_gone) {
+        if (auto stored = catalog.Find(change.schema, change.name); stored.ok()) found = std::move(*stored);
+      }
+    }
+    if (change.kind == Kind::kDefine) {
+      auto definition = catalog::ParseDefinition(change.definition);
+      if (!definition.ok()) return std::nullopt;
+      if (!found) found = catalog::Relation{"", "", UncommittedOid(name.schema + "/" + name.name), user};
+      if (definition->kind == catalog::Definition::Kind::kTable) found->folder = definition->location;
+      found->definition = std::make_shared<const catalog::Definition>(std::move(*definition));
+    }
+    if (found) std::tie(found->schema, found->name) = std::tie(name.schema, name.name);
+    return found;
+  }
+  return std::nullopt;
+}
 
 }  // namespace
 
@@ -24,32 +65,11 @@ Status NoRelation(const dialect::Name& name) {
 }
 
 std::optional<catalog::Relation> NameResolver::InTransaction(const std::string& schema, const std::string& name, bool* dropped) {
-  std::optional<catalog::Relation> found;
-  // Later changes win.
-  for (const NameChange& change : transaction_.names()) {
-    const bool from = change.schema == schema && change.name == name;
-    if (change.kind == NameChange::Kind::kDrop && from) found.reset(), *dropped = true;
-    if (change.kind == NameChange::Kind::kDropSchema && change.schema == schema) found.reset(), *dropped = true;
-    if (change.kind == NameChange::Kind::kRename && from) found.reset(), *dropped = true;
-    if (change.kind == NameChange::Kind::kDefine && from) {
-      auto definition = catalog::ParseDefinition(change.definition);
-      if (definition.ok())
-        found =
-            catalog::Relation{schema, name, 1, caller_.user, 0644, "", std::make_shared<const catalog::Definition>(*definition)};
-    }
-    if (change.kind == NameChange::Kind::kRename && change.new_schema == schema && change.new_name == name) {
-      auto old = catalog_.Find(change.schema, change.name);
-      if (old.ok() && *old) {
-        found = **old;
-        found->schema = schema;
-        found->name = name;
-      }
-    }
-  }
+  std::optional<catalog::Relation> found =
+      AfterNameChanges(catalog_, transaction_.names(), {schema, name}, caller_.user, dropped);
   for (const TableChange& change : transaction_.tables()) {
-    if (change.base < 0 && change.schema == schema && change.name == name) {
-      found = catalog::Relation{schema, name, 1, caller_.user, 0755, change.folder};
-    }
+    if (change.base < 0 && change.schema == schema && change.name == name)
+      found = catalog::Relation{schema, name, UncommittedOid(change.folder), caller_.user, 0755, change.folder};
   }
   return found;
 }
@@ -210,7 +230,7 @@ Result<std::string> NameResolver::SchemaForNew(const dialect::Name& name, bool t
 }
 
 Result<tables::SnapshotPtr> NameResolver::Committed(const catalog::Relation& relation, Ingested ingested) {
-  auto committed = ingested == Ingested::kAll ? catalog_.CaughtUp(relation.folder) : catalog_.Snapshot(relation.folder);
+  auto committed = transaction_.state().snapshot_ms != 0 ? AtTransactionSnapshot(relation.folder, ingested) : ingested == Ingested::kAll ? catalog_.CaughtUp(relation.folder) : catalog_.Snapshot(relation.folder);
   if (!committed.ok() && committed.status().code() == Code::kNotFound) {
     return ToStatus({std::string(sqlstate::kUndefinedTable),
                      "\"" + relation.name + "\" is a folder without a table: " + relation.folder + " has no _delta_log"});
@@ -265,7 +285,7 @@ Result<tables::SnapshotPtr> NameResolver::ConsistentSnapshot(const catalog::Rela
 
 Result<tables::SnapshotPtr> NameResolver::ReadConsistently(const catalog::Relation& relation, Ingested ingested) {
   const TableChange* change = transaction_.Find(relation.folder);
-  if (!in_statement_ || (change != nullptr && change->base < 0)) return InTransaction(relation, ingested);
+  if (!in_statement_ || (change != nullptr && change->base < 0) || transaction_.state().snapshot_ms != 0) return InTransaction(relation, ingested);
   if (ingested == Ingested::kAll && unflushed_ends_.contains(relation.folder))
     return Refuse(sqlstate::kDiskFull, "there is no space to flush the ingested rows of " + relation.folder);
   const std::pair key(relation.folder, reader());
@@ -299,7 +319,7 @@ std::vector<catalog::Schema> NameResolver::Schemas() {
   for (const NameChange& change : transaction_.names()) {
     if (change.kind == NameChange::Kind::kCreateSchema && transaction_.HasSchema(change.schema) == true &&
         made.insert(change.schema).second)
-      schemas.push_back({change.schema, 1, caller_.user});
+      schemas.push_back({change.schema, UncommittedOid(change.schema), caller_.user});
   }
   return schemas;
 }
@@ -330,12 +350,13 @@ std::vector<catalog::Relation> NameResolver::All(std::string_view prefix) {
     if (!gives_name || !catalog::IsFileOf(prefix, name.second) || !made.insert(name).second) continue;
     bool dropped = false;
     auto own = InTransaction(name.first, name.second, &dropped);
-    if (!own || own->folder.find("/.") != std::string::npos) continue;
+    const TableChange* const table = own ? transaction_.Find(own->folder) : nullptr;
+    if (!own || (table != nullptr && table->base < 0)) continue;
     std::erase_if(all, [&](const auto& other) { return other.schema == name.first && other.name == name.second; });
     all.push_back(std::move(*own));
   }
   for (const TableChange& change : transaction_.tables()) {
-    if (change.base < 0 && prefix.empty()) all.push_back({change.schema, change.name, 1, caller_.user, 0755, change.folder});
+    if (change.base < 0 && prefix.empty()) all.push_back({change.schema, change.name, UncommittedOid(change.folder), caller_.user, 0755, change.folder});
   }
   return all;
 }

@@ -98,6 +98,36 @@ void Put(const tables::Protocol& protocol, ByteWriter* out) {
   Put(protocol.writer_features, out);
 }
 
+void Put(const TransactionState& state, ByteWriter* out) {
+  out->Number(state.has_queried ? 1 : 0);
+  out->Signed(state.snapshot_ms);
+  out->Number(state.doubtful_versions.size());
+  for (const auto& [folder, version] : state.doubtful_versions) out->Text(folder), out->Signed(version);
+  out->Number(state.settings.size());
+  for (const SettingChange& change : state.settings) {
+    out->Text(change.name);
+    out->Number(change.is_local ? 1 : 0);
+    out->Number(change.before ? 1 : 0);
+    if (change.before) out->Text(*change.before);
+  }
+}
+TransactionState TakeTransactionState(ByteReader* in) {
+  TransactionState state;
+  state.has_queried = in->Number() == 1;
+  state.snapshot_ms = in->Signed();
+  for (uint64_t left = in->Number(); left > 0 && in->ok(); --left) {
+    std::string folder(in->Text());
+    state.doubtful_versions.emplace_back(std::move(folder), in->Signed());
+  }
+  for (uint64_t left = in->Number(); left > 0 && in->ok(); --left) {
+    SettingChange& change = state.settings.emplace_back();
+    change.name = in->Text();
+    change.is_local = in->Number() == 1;
+    if (in->Number() == 1) change.before = std::string(in->Text());
+  }
+  return state;
+}
+
 // What rows are written for. The default of a numbered column follows the name of its schema, which OpenTarget sees to.
 std::string ShapeOf(const tables::Snapshot& snapshot) {
   tables::Metadata metadata = snapshot.metadata;
@@ -120,8 +150,9 @@ std::string NewHiddenPath(const std::string& schema_folder) {
 bool IsHiddenPath(const std::string& folder) { return folder.find(kHidden) != folder.npos; }
 
 std::string Transaction::Encode() const {
-  if (empty()) return {};
+  if (empty() && !state_.has_queried && state_.settings.empty()) return {};
   ByteWriter out;
+  Put(state_, &out);
   out.Number(tables_.size());
   for (const TableChange& change : tables_) {
     for (const std::string* text :
@@ -132,6 +163,7 @@ std::string Transaction::Encode() const {
     out.Number(change.added.size());
     for (const auto& file : change.added) Put(file, &out);
     Put(change.removed, &out);
+    Put(change.verified, &out);
     out.Number(change.metadata ? 1 : 0);
     if (change.metadata) Put(*change.metadata, &out);
     out.Number(change.protocol ? 1 : 0);
@@ -158,6 +190,7 @@ Result<Transaction> Transaction::Decode(std::string_view bytes) {
   Transaction transaction;
   if (bytes.empty()) return transaction;
   ByteReader in(bytes);
+  transaction.state_ = TakeTransactionState(&in);
   for (uint64_t left = in.Number(); left > 0 && in.ok(); --left) {
     TableChange change;
     for (std::string* text :
@@ -167,6 +200,7 @@ Result<Transaction> Transaction::Decode(std::string_view bytes) {
     change.depends_on_all_rows = in.Number() == 1;
     for (uint64_t files = in.Number(); files > 0 && in.ok(); --files) change.added.push_back(TakeFile(&in));
     Take(&in, &change.removed);
+    Take(&in, &change.verified);
     if (in.Number() == 1) change.metadata = TakeMetadata(&in);
     if (in.Number() == 1) {
       change.protocol.emplace();
@@ -284,6 +318,7 @@ Result<tables::SnapshotPtr> Transaction::See(const std::string& folder, tables::
       !change->depends_on_all_rows) {
     change->base = committed->version;
     change->base_snapshot = committed;
+    change->verified.clear();
   }
   seen->files.insert(seen->files.end(), change->added.begin(), change->added.end());
   std::sort(seen->files.begin(), seen->files.end(), [](const auto& a, const auto& b) { return a.path < b.path; });

@@ -11,6 +11,7 @@
 #include "sqlgateway/warehouse/csv_source.h"
 #include "sqlgateway/warehouse/row_log.h"
 #include "sqlgateway/warehouse/search_path.h"
+#include "sqlgateway/warehouse/unique_keys.h"
 
 namespace tusk::sql::warehouse {
 
@@ -89,7 +90,15 @@ Result<Written> Warehouse::WritePacked(const std::string& folder, const tables::
 }
 
 Result<std::vector<int64_t>> Warehouse::Commit(const std::vector<tables::Change>& changes, const std::string& id) {
-  return tables::Commit(catalog_.files(), changes, id, user_, catalog_.format());
+  Context context = NewContext(id);
+  std::vector<tables::Change> guarded = changes;
+  for (tables::Change& change : guarded) {
+    TUSK_TRY(ToPlainStatus(VerifyKeysOf(context, change)));
+    GuardKeys(context, &change);
+  }
+  auto versions = tables::Commit(catalog_.files(), guarded, id, user_, catalog_.format());
+  names_.ForgetMarks();
+  return versions.ok() ? std::move(versions) : ToPlainStatus(versions.status());
 }
 
 Result<tables::SnapshotPtr> Warehouse::FlushRowLog(const std::string& folder, rowlog::Position end) {

@@ -21,6 +21,8 @@
 #include "sqlgateway/worker/settings.h"
 #include "sqlgateway/worker/truncate_full.h"
 #include "sqlgateway/worker/wire.h"
+#include "sqlgateway/dialect/object_statements.h"
+#include "sqlgateway/warehouse/unique_keys.h"
 
 namespace tusk::sql::worker {
 namespace {
@@ -28,6 +30,7 @@ namespace {
 constexpr uint32_t kText = 25, kVarchar = 1043;  // oids
 constexpr size_t kMaxParsed = 200;
 constexpr size_t kLongToKeep = 4096;
+constexpr int kSnapshotTries = 4;
 constexpr int kTries = 12;  // of a statement that loses a race, and stands alone
 
 // Where the name in quotes of a message stands in the text, in characters from 1; 0: nowhere.
@@ -62,7 +65,30 @@ bool ChangesData(const dialect::Body& body) {
          std::holds_alternative<dialect::CreateSchema>(body) || std::holds_alternative<dialect::Drop>(body) ||
          std::holds_alternative<dialect::AlterTable>(body) || std::holds_alternative<dialect::Comment>(body) ||
          std::holds_alternative<dialect::Grant>(body) ||
-         (std::holds_alternative<dialect::Copy>(body) && std::get<dialect::Copy>(body).from);
+         (std::holds_alternative<dialect::Copy>(body) && std::get<dialect::Copy>(body).from) ||
+         (std::holds_alternative<dialect::Query>(body) && std::get<dialect::Query>(body).into);
+}
+
+bool ChangesObjects(const dialect::Body& body) {
+  if (const auto* explain = std::get_if<std::shared_ptr<const dialect::Explain>>(&body))
+    return (*explain)->analyze && ChangesData((*explain)->statement.body);
+  const auto* object = std::get_if<std::shared_ptr<const dialect::ObjectStatement>>(&body);
+  return object != nullptr && !std::holds_alternative<dialect::LockTables>((*object)->body);
+}
+
+// The others neither read nor write a table, and so do not take the transaction's snapshot.
+bool UsesTables(const dialect::Body& body) {
+  if (std::holds_alternative<std::shared_ptr<const dialect::ObjectStatement>>(body)) return ChangesObjects(body);
+  return !std::holds_alternative<dialect::Transaction>(body) && !std::holds_alternative<dialect::Set>(body) &&
+         !std::holds_alternative<dialect::Show>(body) && !std::holds_alternative<dialect::Fetch>(body) &&
+         !std::holds_alternative<dialect::Deallocate>(body) && !std::holds_alternative<dialect::Discard>(body) &&
+         !std::holds_alternative<dialect::Nothing>(body);
+}
+
+bool EndsFailedTransaction(const dialect::Body& body) {
+  using Kind = dialect::Transaction::Kind;
+  const auto* change = std::get_if<dialect::Transaction>(&body);
+  return change != nullptr && (change->kind == Kind::kCommit || change->kind == Kind::kRollback || change->kind == Kind::kRollbackTo);
 }
 
 }  // namespace
@@ -144,8 +170,10 @@ void Session::Sync() {
   }
   skipping_ = false;
   sequences_.GiveBack();
-  // Portals live as long as their transaction.
-  if (state_.transaction == 'I') portals_.clear();
+  if (state_.transaction == 'I') {
+    EndTransaction(true);
+    portals_.clear();  // They live as long as their transaction.
+  }
   state_.changes = transaction_.Encode();
   AppendReady(state_.transaction, &channel_.out());  // main flushes, with the session's state behind it
   pending_ = false;
@@ -154,8 +182,7 @@ void Session::Sync() {
 void Session::RollBack() {
   // An implicit transaction is gone; one that was begun waits for its end.
   if (implicit_ || state_.transaction == 'I') {
-    transaction_.Clear();
-    implicit_ = false;
+    EndTransaction(false);
   } else {
     state_.transaction = 'E';
   }
@@ -262,13 +289,9 @@ Status Session::Finish(Work& work) {
 Result<Outcome> Session::Execute(const StatementPtr& statement, const std::vector<engine::Parameter>& parameters, bool last,
                                  bool in_parts) {
   const bool ends = std::holds_alternative<dialect::Transaction>(statement->body);
-  if (state_.transaction == 'E' && !ends) {
+  if (state_.transaction == 'E' && !EndsFailedTransaction(statement->body)) {
     return Refuse(sqlstate::kFailedTransaction,
                   "current transaction is aborted, commands ignored until end of transaction block");
-  }
-  if (ChangesData(statement->body) &&
-      (SettingOf(state_, "transaction_read_only") == "on" || SettingOf(state_, "default_transaction_read_only") == "on")) {
-    return Refuse(sqlstate::kReadOnly, "cannot execute " + statement->tag + " in a read-only transaction");
   }
   TUSK_TRY(use_user_(state_.user));
   TUSK_TRY(catalog_.KeepTemporary());
@@ -277,19 +300,25 @@ Result<Outcome> Session::Execute(const StatementPtr& statement, const std::vecto
   if (state_.transaction == 'I' && !ends) implicit_ = true;
   const int64_t timeout = Milliseconds(SettingOf(state_, "statement_timeout").value_or("0")).value_or(0);
   const std::string before = transaction_.Mark();
+  const bool uses_tables = UsesTables(statement->body), is_first_query = !transaction_.state().has_queried;
   has_committed_ = false;
   Result<Outcome> outcome = Outcome();
   for (int attempt = 1;; ++attempt) {
+    // Ingested rows may keep arriving, so the snapshot is not taken again for ever.
+    if (uses_tables) TUSK_TRY(BeginQuery(alone, is_first_query && attempt < kSnapshotTries));
     Work work = NewWork(statement->text, parameters);
     work.apart = in_parts;
     names_.BeginStatement();
     control_.Begin(attachment_, std::chrono::milliseconds(timeout));
     try {
       outcome = Dispatch(work, *statement);
+      const bool may_have_written = uses_tables && (ChangesData(statement->body) || !std::holds_alternative<dialect::Query>(statement->body));
+      if (const Status kept = outcome.ok() && may_have_written ? warehouse::VerifyKeys(work) : OkStatus(); !kept.ok()) outcome = kept;
     } catch (const std::exception& error) {
       outcome = Refuse(sqlstate::kCancelled, error.what());
     }
     names_.ForgetMarks();
+    transaction_.state().may_retake_snapshot = false;
     if (outcome.ok() && alone) {
       if (const Status committed = warehouse::Commit(work); !committed.ok()) outcome = committed;
     }
@@ -309,8 +338,8 @@ Result<Outcome> Session::Execute(const StatementPtr& statement, const std::vecto
       if (alone) implicit_ = false;
       return outcome;
     }
-    auto undone = warehouse::Transaction::Decode(before);
-    if (undone.ok()) transaction_ = std::move(*undone);
+    // A COMMIT that fails has ended its transaction.
+    if (!ends) TUSK_TRY(RestoreChanges(before, false));
     if (names_.moved() && stop == Stop::kNone && attempt < 10 * kTries) continue;
     // Who loses a race with one statement need not hear of it.
     const bool race = FromStatus(outcome.status()).code == sqlstate::kSerialization;
@@ -323,11 +352,17 @@ Result<Outcome> Session::Execute(const StatementPtr& statement, const std::vecto
 }
 
 Result<Outcome> Session::Dispatch(Work& work, const dialect::Statement& statement) {
+  if ((ChangesData(statement.body) || ChangesObjects(statement.body)) && SettingOf(state_, "transaction_read_only") == "on")
+    return Refuse(sqlstate::kReadOnly, "cannot execute " + statement.tag + " in a read-only transaction");
+  if (const auto* set = std::get_if<dialect::Set>(&statement.body); set != nullptr && IsTransactionMode(set->name)) {
+    TUSK_TRY(SetMode(set->name, set->value, set->local));
+    return Outcome{statement.tag};
+  }
   return std::visit(
       [&](const auto& body) -> Result<Outcome> {
         using Body = std::decay_t<decltype(body)>;
         if constexpr (std::is_same_v<Body, dialect::Transaction>) {
-          return TransactionStatement(work, body);
+          return TransactionStatement(work, body, statement.tag);
         } else if constexpr (std::is_same_v<Body, dialect::Set>) {
           return SetStatement(body);
         } else if constexpr (std::is_same_v<Body, dialect::Show>) {

@@ -53,6 +53,8 @@ class Session {
     size_t in_chunk = 0, at = 0;
     bool hold = false, ended = false;
     std::vector<ColumnPlace> places{};
+    // Whether the transaction that declared it has committed.
+    bool is_committed = false;
   };
 
   void SimpleQuery(const std::string& text);
@@ -69,7 +71,6 @@ class Session {
   Result<Outcome> Execute(const StatementPtr& statement, const std::vector<engine::Parameter>& parameters, bool last,
                           bool in_parts = false);
   Result<Outcome> Dispatch(Work& work, const dialect::Statement& statement);
-  Result<Outcome> TransactionStatement(Work& work, const dialect::Transaction& change);
   Result<Outcome> SetStatement(const dialect::Set& set);
   Result<Outcome> DiscardStatement(const dialect::Discard& discard);
   Result<Outcome> Show(const dialect::Show& show);
@@ -83,6 +84,22 @@ class Session {
   Work NewWork(const std::string& text, std::span<const engine::Parameter> parameters);
   Status Finish(Work& work);
   void RollBack();
+
+  // These are defined in transaction_statements.cc.
+  Result<Outcome> TransactionStatement(Work& work, const dialect::Transaction& change, const std::string& tag);
+  Result<Outcome> EndStatement(Work& work, const dialect::Transaction& change);
+  Result<Outcome> SavepointStatement(const dialect::Transaction& change);
+  // Whether the setting is the isolation level or the access mode, or the default of one. SetMode changes those.
+  static bool IsTransactionMode(std::string_view setting);
+  Status SetMode(const std::string& name, const std::optional<std::string>& value, bool is_local);
+  void FixModes();
+  // Precedes a statement that uses tables. It takes the transaction's snapshot if that is due.
+  Status BeginQuery(bool is_alone, bool may_retake_snapshot);
+  // Returns to a Transaction::Mark.
+  Status RestoreChanges(const std::string& mark, bool with_settings);
+  // Undoes the transaction's changes of settings, from the one at index `first`.
+  void UndoSettings(size_t first, bool only_local);
+  void EndTransaction(bool is_committed);
 
   // `places`: as many as columns, or it is not known where these lie.
   void SendColumns(const std::vector<engine::Column>& columns, const std::vector<int16_t>& formats,

@@ -10,84 +10,12 @@
 
 namespace tusk::sql::worker {
 
-Result<Outcome> Session::TransactionStatement(Work& work, const dialect::Transaction& change) {
-  using Kind = dialect::Transaction::Kind;
-  const auto end = [&] {
-    state_.transaction = 'I';
-    state_.settings.erase("transaction_read_only");
-    state_.savepoints.clear();
-    std::erase_if(cursors_, [](const auto& cursor) { return !cursor.second.hold; });
-  };
-  switch (change.kind) {
-    case Kind::kBegin:
-      if (state_.transaction != 'I') {
-        work.notices.push_back({std::string(sqlstate::kActiveTransaction), "there is already a transaction in progress"});
-      } else {
-        state_.transaction = 'T';
-        implicit_ = false;
-        for (const auto& [name, value] : change.modes) state_.settings[name] = value;
-      }
-      return Outcome{"BEGIN"};
-    case Kind::kCommit: {
-      if (state_.transaction == 'E') {
-        transaction_.Clear();
-        end();
-        return Outcome{"ROLLBACK"};
-      }
-      if (state_.transaction == 'I' && !implicit_)
-        work.notices.push_back({std::string(sqlstate::kNoTransaction), "there is no transaction in progress"});
-      const Status committed = Finish(work);
-      if (!committed.ok()) transaction_.Clear();
-      end();
-      implicit_ = false;
-      TUSK_TRY(committed);
-      return Outcome{"COMMIT"};
-    }
-    case Kind::kRollback:
-      if (state_.transaction == 'I' && !implicit_)
-        work.notices.push_back({std::string(sqlstate::kNoTransaction), "there is no transaction in progress"});
-      transaction_.Clear();
-      end();
-      implicit_ = false;
-      return Outcome{"ROLLBACK"};
-    case Kind::kSetModes:
-    case Kind::kSetDefaultModes: break;
-    case Kind::kSavepoint:
-      if (state_.transaction == 'I') return Refuse(sqlstate::kNoTransaction, "SAVEPOINT can only be used in transaction blocks");
-      state_.savepoints.emplace_back(change.savepoint, transaction_.Mark());
-      return Outcome{"SAVEPOINT"};
-    case Kind::kRelease:
-    case Kind::kRollbackTo: {
-      if (state_.transaction == 'I') {
-        return Refuse(sqlstate::kNoTransaction,
-                      std::string(change.kind == Kind::kRelease ? "RELEASE SAVEPOINT" : "ROLLBACK TO SAVEPOINT") +
-                          " can only be used in transaction blocks");
-      }
-      // The newest of the name counts; those made after it end with it.
-      auto& all = state_.savepoints;
-      const auto found =
-          std::find_if(all.rbegin(), all.rend(), [&](const auto& savepoint) { return savepoint.first == change.savepoint; });
-      if (found == all.rend()) return Refuse("3B001", "savepoint \"" + change.savepoint + "\" does not exist");
-      all.erase(found.base(), all.end());
-      if (change.kind == Kind::kRelease) {
-        all.pop_back();
-        return Outcome{"RELEASE"};
-      }
-      TUSK_ASSIGN(transaction_, warehouse::Transaction::Decode(all.back().second));
-      state_.transaction = 'T';
-      return Outcome{"ROLLBACK"};
-    }
-  }
-  return Outcome{};
-}
-
 Result<Outcome> Session::SetStatement(const dialect::Set& set) {
   const char* const tag = set.value ? "SET" : "RESET";
   if (set.name == "all" && !set.value) {
     state_.settings.clear();
     return Outcome{tag};
   }
-  if (set.name == "session characteristics") return Outcome{tag};
   if (set.name == "role" || set.name == "session_authorization") {
     if (!set.value || *set.value == state_.user || (set.name == "role" && *set.value == "none")) return Outcome{tag};
     return Refuse(
@@ -187,6 +115,7 @@ Result<Outcome> Session::ExecutePrepared(Work& work, const dialect::Execute& exe
 Result<Outcome> Session::Declare(Work& work, const dialect::DeclareCursor& declare) {
   if (state_.transaction == 'I' && !declare.hold)
     return Refuse(sqlstate::kNoTransaction, "DECLARE CURSOR can only be used in transaction blocks");
+  if (declare.scroll) work.notices.push_back({"01000", "SCROLL is not supported: cursor \"" + declare.name + "\" can only move forward"});
   if (cursors_.contains(declare.name))
     return Refuse(sqlstate::kDuplicateCursor, "cursor \"" + declare.name + "\" already exists");
   TUSK_ASSIGN(auto rows, engine_.RunOnOwnConnection(declare.query.sql, work.parameters));

@@ -176,7 +176,9 @@ TEST(SessionStatements, AreTranslated) {
   EXPECT_EQ(BodyIn<Set>("SET TIME ZONE 'UTC'").name, "timezone");
   EXPECT_EQ(BodyIn<Set>("SET x TO DEFAULT").value, std::nullopt);
   EXPECT_EQ(BodyIn<Set>("RESET ALL").name, "all");
-  EXPECT_EQ(BodyIn<Set>("SET SESSION CHARACTERISTICS AS TRANSACTION READ ONLY").name, "default_transaction_read_only");
+  EXPECT_EQ(BodyIn<Transaction>("SET SESSION CHARACTERISTICS AS TRANSACTION READ ONLY").kind, Transaction::Kind::kSetDefaultModes);
+  EXPECT_EQ(BodyIn<Transaction>("SET TRANSACTION ISOLATION LEVEL REPEATABLE READ, READ ONLY").modes,
+            (Options{{"transaction_isolation", "repeatable read"}, {"transaction_read_only", "on"}}));
   EXPECT_EQ(BodyIn<Show>("SHOW TRANSACTION ISOLATION LEVEL").name, "transaction_isolation");
   EXPECT_NE(BodyIn<Query>("SHOW TABLES").sql.find("pg_tables"), std::string::npos);
   EXPECT_EQ(BodyIn<Transaction>("BEGIN READ ONLY").modes, (Options{{"transaction_read_only", "on"}}));

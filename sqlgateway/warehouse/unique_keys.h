@@ -1,0 +1,29 @@
+// Enforces primary keys, unique constraints and unique indexes.
+//
+// There is no index. After a statement has written data files, their keys are compared with each other and with those of the
+// table's other files. The commit compares them with the files that other transactions have added in the meantime. So no commit
+// to a table with an enforced key may bypass GuardKeys.
+//
+// Errors: 23505. Thread: that of the operation.
+#pragma once
+
+#include <vector>
+
+#include "sqlgateway/tables/keys.h"
+#include "sqlgateway/warehouse/write_rows.h"
+
+namespace tusk::sql::warehouse {
+
+// Checks the files that the transaction has added since the last call.
+Status VerifyKeys(Context& context);
+// Checks a key that is about to be added to the table.
+Status VerifyNewKey(Context& context, const Target& target, const tables::Index& key);
+// Checks the files of a change that was not made through the context's transaction.
+Status VerifyKeysOf(Context& context, const tables::Change& change);
+// Makes the commit of the change check the rows of concurrent commits. `context` must outlive that commit.
+void GuardKeys(Context& context, tables::Change* change);
+
+// Returns the table as it is with the change, without what others have committed since its base.
+Result<Target> TargetOf(Context& context, TableChange& change);
+
+}  // namespace tusk::sql::warehouse
