@@ -6,8 +6,8 @@
 #include "common/base/try.h"
 #include "sqlgateway/rowlog/dead_letters.h"
 #include "sqlgateway/tables/conflict.h"
-#include "sqlgateway/tables/protocol_rules.h"
 #include "sqlgateway/tables/keys.h"
+#include "sqlgateway/tables/protocol_rules.h"
 
 namespace tusk::sql::ingest {
 namespace {

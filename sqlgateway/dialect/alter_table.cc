@@ -1,5 +1,6 @@
 #include <utility>
 
+#include "sqlgateway/dialect/indexes.h"
 #include "sqlgateway/dialect/statements.h"
 
 namespace tusk::sql::dialect {
@@ -32,8 +33,9 @@ AlterAction ActionOf(const PgQuery__AlterTableCmd& command, TranslationContext* 
       action.column = action.added.name;
       action.if_exists = false;
       action.if_not_exists = command.missing_ok;
-      if (!constraints.checks.empty())
-        context->RefuseFeature("a new column with CHECK is not supported; add the constraint with another ADD");
+      if (!constraints.checks.empty() || !constraints.keys.empty() || !constraints.foreign_keys.empty())
+        context->RefuseFeature(
+            "a new column with CHECK, PRIMARY KEY, UNIQUE or REFERENCES is not supported; add the constraint with another ADD");
       return action;
     }
     case PG_QUERY__ALTER_TABLE_TYPE__AT_DropColumn: action.kind = Kind::kDropColumn; return action;
@@ -62,6 +64,13 @@ AlterAction ActionOf(const PgQuery__AlterTableCmd& command, TranslationContext* 
                  constraint.contype == PG_QUERY__CONSTR_TYPE__CONSTR_UNIQUE) {
         action.kind = Kind::kAddKey;
         action.key = KeyOf(constraint);
+        if (constraint.deferrable || action.key.columns.empty())
+          context->RefuseFeature("DEFERRABLE keys and USING INDEX are not supported", constraint.location);
+      } else if (constraint.contype == PG_QUERY__CONSTR_TYPE__CONSTR_FOREIGN) {
+        action.kind = Kind::kAddForeignKey;
+        action.foreign_key = ForeignKeyOf(constraint, context);
+      } else {
+        context->RefuseFeature("EXCLUDE constraints are not supported", constraint.location);
       }
       return action;
     }
@@ -87,7 +96,16 @@ AlterAction ActionOf(const PgQuery__AlterTableCmd& command, TranslationContext* 
     case PG_QUERY__ALTER_TABLE_TYPE__AT_ForceRowSecurity:
       context->RefuseFeature("ROW LEVEL SECURITY is not supported", -1, "Grant SELECT on a view that has the permitted rows.");
       return action;
-    // Statistics, storage, triggers: nothing that is stored depends on them.
+    case PG_QUERY__ALTER_TABLE_TYPE__AT_AddIdentity:
+    case PG_QUERY__ALTER_TABLE_TYPE__AT_SetIdentity:
+    case PG_QUERY__ALTER_TABLE_TYPE__AT_DropIdentity:
+      context->RefuseFeature("adding, changing or dropping the IDENTITY of a column is not supported");
+      return action;
+    case PG_QUERY__ALTER_TABLE_TYPE__AT_ValidateConstraint:
+    case PG_QUERY__ALTER_TABLE_TYPE__AT_AlterConstraint:
+      context->RefuseFeature("VALIDATE CONSTRAINT and ALTER CONSTRAINT are not supported");
+      return action;
+    // The others tune PostgreSQL's storage, or switch triggers and rules, of which there are none.
     default: return action;
   }
 }
@@ -104,7 +122,10 @@ TranslatedStatement AlterTableStatement(const PgQuery__AlterTableStmt& statement
   AlterTable alter{
       .kind = AlteredKind(statement.objtype), .name = NameOf(*statement.relation), .if_exists = statement.missing_ok != 0};
   if (statement.objtype == PG_QUERY__OBJECT_TYPE__OBJECT_SEQUENCE) alter.kind = ObjectKind::kSequence;
-  if (alter.kind == ObjectKind::kOther) return {"ALTER INDEX", Nothing{kNoIndexes}};
+  if (alter.kind == ObjectKind::kOther) {
+    context->RefuseFeature("ALTER INDEX supports only RENAME, and ALTER TYPE and ALTER MATERIALIZED VIEW are not supported");
+    return {};
+  }
   for (const Node* command : List(statement.n_cmds, statement.cmds))
     alter.actions.push_back(ActionOf(*command->alter_table_cmd, context));
   return {AlterTag(alter.kind), std::move(alter)};
@@ -114,6 +135,11 @@ TranslatedStatement RenameStatement(const PgQuery__RenameStmt& statement, Transl
   if (statement.rename_type == PG_QUERY__OBJECT_TYPE__OBJECT_SCHEMA) {
     return {"ALTER SCHEMA", OneAction(ObjectKind::kSchema, {"", statement.subname}, false,
                                       {.kind = Kind::kRename, .new_name = statement.newname})};
+  }
+  if (statement.rename_type == PG_QUERY__OBJECT_TYPE__OBJECT_INDEX) {
+    return ObjectStatementOf(
+        "ALTER INDEX",
+        AlterObject{.object = {NameOf(*statement.relation)}, .value = statement.newname, .if_exists = statement.missing_ok != 0});
   }
   const bool column = statement.rename_type == PG_QUERY__OBJECT_TYPE__OBJECT_COLUMN;
   const ObjectKind kind = AlteredKind(column ? statement.relation_type : statement.rename_type);

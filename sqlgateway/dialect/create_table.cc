@@ -1,6 +1,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "sqlgateway/dialect/indexes.h"
 #include "sqlgateway/dialect/statements.h"
 
 namespace tusk::sql::dialect {
@@ -20,6 +21,7 @@ void AddConstraint(const PgQuery__Constraint& constraint, const std::string& col
     case PG_QUERY__CONSTR_TYPE__CONSTR_CHECK: table->checks.push_back(CheckOf(constraint, context)); return;
     case PG_QUERY__CONSTR_TYPE__CONSTR_PRIMARY:
     case PG_QUERY__CONSTR_TYPE__CONSTR_UNIQUE: {
+      if (constraint.deferrable) context->RefuseFeature("DEFERRABLE keys are not supported", constraint.location);
       KeyConstraint key = KeyOf(constraint);
       if (key.columns.empty() && !column.empty()) key.columns.push_back(column);
       table->keys.push_back(std::move(key));
@@ -28,7 +30,17 @@ void AddConstraint(const PgQuery__Constraint& constraint, const std::string& col
     case PG_QUERY__CONSTR_TYPE__CONSTR_EXCLUSION:
       return context->RefuseFeature("EXCLUDE constraints are not supported; check the rows before they are stored",
                                     constraint.location);
-    // References are not enforced, and no tool needs them to read the table.
+    case PG_QUERY__CONSTR_TYPE__CONSTR_FOREIGN:
+      table->foreign_keys.push_back(ForeignKeyOf(constraint, context));
+      if (!column.empty()) table->foreign_keys.back().columns = {column};
+      return;
+    case PG_QUERY__CONSTR_TYPE__CONSTR_ATTR_DEFERRED:
+    case PG_QUERY__CONSTR_TYPE__CONSTR_ATTR_DEFERRABLE:
+      if (table->foreign_keys.empty() || table->foreign_keys.back().columns != std::vector{column})
+        return context->RefuseFeature("DEFERRABLE keys are not supported", constraint.location);
+      table->foreign_keys.back().deferrable = true;
+      table->foreign_keys.back().initially_deferred |= constraint.contype == PG_QUERY__CONSTR_TYPE__CONSTR_ATTR_DEFERRED;
+      return;
     default: return;
   }
 }
@@ -101,7 +113,8 @@ CheckConstraint CheckOf(const PgQuery__Constraint& constraint, TranslationContex
 
 KeyConstraint KeyOf(const PgQuery__Constraint& constraint) {
   return {constraint.conname, ColumnNames(List(constraint.n_keys, constraint.keys)),
-          constraint.contype == PG_QUERY__CONSTR_TYPE__CONSTR_PRIMARY};
+          constraint.contype == PG_QUERY__CONSTR_TYPE__CONSTR_PRIMARY,
+          ColumnNames(List(constraint.n_including, constraint.including)), constraint.nulls_not_distinct != 0};
 }
 
 ColumnDefinition ColumnOf(const PgQuery__ColumnDef& definition, CreateTable* table, TranslationContext* context) {
@@ -145,10 +158,16 @@ TranslatedStatement CreateTableStatement(const PgQuery__CreateStmt& statement, T
 }
 
 TranslatedStatement CreateForeignTableStatement(const PgQuery__CreateForeignTableStmt& statement, TranslationContext* context) {
+  const std::string server = statement.servername;
   CreateTable table;
   ReadCreateTable(*statement.base_stmt, &table, context);
   for (auto& option : OptionsOf(List(statement.n_options, statement.options))) table.options.push_back(std::move(option));
-  table.options.emplace_back("server", statement.servername);
+  // There are no foreign servers, so the table must name its files.
+  if (std::ranges::count(table.options, "location", &Options::value_type::first) == 0) {
+    context->Refuse(sqlstate::kUndefinedObject, "server \"" + server + "\" does not exist", -1,
+                    "For files of the DFS, write CREATE TABLE ... WITH (format = ..., location = ...).");
+  }
+  table.options.emplace_back("server", server);
   return {"CREATE FOREIGN TABLE", std::move(table)};
 }
 

@@ -1,5 +1,6 @@
 #include <utility>
 
+#include "sqlgateway/dialect/indexes.h"
 #include "sqlgateway/dialect/statements.h"
 
 namespace tusk::sql::dialect {
@@ -79,7 +80,10 @@ TranslatedStatement DropStatement(const PgQuery__DropStmt& statement, Translatio
   Drop drop{.kind = KindOfObject(statement.remove_type), .if_exists = statement.missing_ok != 0};
   drop.cascade = statement.behavior == PG_QUERY__DROP_BEHAVIOR__DROP_CASCADE;
   for (const Node* object : List(statement.n_objects, statement.objects)) drop.names.push_back(NameOfObject(object));
-  return {DropTag(statement.remove_type), std::move(drop)};
+  if (statement.remove_type != PG_QUERY__OBJECT_TYPE__OBJECT_INDEX) return {DropTag(statement.remove_type), std::move(drop)};
+  DropObjects indexes{.if_exists = drop.if_exists, .cascade = drop.cascade};
+  for (const Name& name : drop.names) indexes.objects.push_back({name});
+  return ObjectStatementOf("DROP INDEX", std::move(indexes));
 }
 
 TranslatedStatement CommentStatement(const PgQuery__CommentStmt& statement, TranslationContext*) {

@@ -27,7 +27,8 @@ TranslatedStatement TransactionStatement(const PgQuery__TransactionStmt& stateme
   using TransactionKind = Transaction::Kind;
   switch (statement.kind) {
     case PG_QUERY__TRANSACTION_STMT_KIND__TRANS_STMT_BEGIN: return {"BEGIN", Transaction{TransactionKind::kBegin, modes}};
-    case PG_QUERY__TRANSACTION_STMT_KIND__TRANS_STMT_START: return {"START TRANSACTION", Transaction{TransactionKind::kBegin, modes}};
+    case PG_QUERY__TRANSACTION_STMT_KIND__TRANS_STMT_START:
+      return {"START TRANSACTION", Transaction{TransactionKind::kBegin, modes}};
     case PG_QUERY__TRANSACTION_STMT_KIND__TRANS_STMT_COMMIT:
       return {"COMMIT", Transaction{.kind = TransactionKind::kCommit, .chain = statement.chain != 0}};
     case PG_QUERY__TRANSACTION_STMT_KIND__TRANS_STMT_ROLLBACK:
@@ -38,7 +39,9 @@ TranslatedStatement TransactionStatement(const PgQuery__TransactionStmt& stateme
       return {"RELEASE", Transaction{TransactionKind::kRelease, {}, savepoint}};
     case PG_QUERY__TRANSACTION_STMT_KIND__TRANS_STMT_ROLLBACK_TO:
       return {"ROLLBACK", Transaction{TransactionKind::kRollbackTo, {}, savepoint}};
-    default: context->RefuseFeature("PREPARE TRANSACTION, COMMIT PREPARED and ROLLBACK PREPARED are not supported; use COMMIT"); return {};
+    default:
+      context->RefuseFeature("PREPARE TRANSACTION, COMMIT PREPARED and ROLLBACK PREPARED are not supported; use COMMIT");
+      return {};
   }
 }
 
@@ -54,7 +57,8 @@ TranslatedStatement SetStatement(const PgQuery__VariableSetStmt& statement, Tran
         context->RefuseFeature("SET TRANSACTION SNAPSHOT is not supported");
         return {};
       }
-      return {"SET", Transaction{set.name == "session characteristics" ? Transaction::Kind::kSetDefaultModes : Transaction::Kind::kSetModes,
+      return {"SET", Transaction{set.name == "session characteristics" ? Transaction::Kind::kSetDefaultModes
+                                                                       : Transaction::Kind::kSetModes,
                                  TransactionModes(List(statement.n_args, statement.args))}};
     case PG_QUERY__VARIABLE_SET_KIND__VAR_SET_CURRENT: context->RefuseFeature("SET ... FROM CURRENT is not supported"); return {};
     default: break;

@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "common/text/ascii.h"
+#include "sqlgateway/dialect/indexes.h"
 
 namespace tusk::sql::dialect {
 
@@ -164,19 +165,18 @@ TranslatedStatement TranslateStatement(const Node& node, TranslationContext* con
         default: return {"DISCARD TEMP", Discard{Discard::What::kTemporary}};
       }
 
-    case PG_QUERY__NODE__NODE_LISTEN_STMT: return nothing("LISTEN", "notifications are not sent here");
+    case PG_QUERY__NODE__NODE_LISTEN_STMT: return refuse("LISTEN is not supported");
     case PG_QUERY__NODE__NODE_UNLISTEN_STMT: return nothing("UNLISTEN");
-    case PG_QUERY__NODE__NODE_NOTIFY_STMT: return nothing("NOTIFY", "notifications are not sent here");
-    case PG_QUERY__NODE__NODE_LOCK_STMT:
-      return nothing("LOCK TABLE", "tables are not locked here: each transaction reads its snapshot");
+    case PG_QUERY__NODE__NODE_NOTIFY_STMT: return refuse("NOTIFY is not supported");
+    case PG_QUERY__NODE__NODE_LOCK_STMT: return LockStatement(*node.lock_stmt, context);
     case PG_QUERY__NODE__NODE_CHECK_POINT_STMT: return nothing("CHECKPOINT");
     case PG_QUERY__NODE__NODE_SEC_LABEL_STMT: return refuse("SECURITY LABEL is not supported");
     case PG_QUERY__NODE__NODE_CONSTRAINTS_SET_STMT: return nothing("SET CONSTRAINTS");
-    case PG_QUERY__NODE__NODE_INDEX_STMT: return nothing("CREATE INDEX", kNoIndexes);
+    case PG_QUERY__NODE__NODE_INDEX_STMT: return CreateIndexStatement(*node.index_stmt, context);
     case PG_QUERY__NODE__NODE_REINDEX_STMT: return nothing("REINDEX");
-    case PG_QUERY__NODE__NODE_CLUSTER_STMT: return nothing("CLUSTER");
-    case PG_QUERY__NODE__NODE_CREATE_EXTENSION_STMT: return nothing("CREATE EXTENSION", "extensions are not loaded here");
-    case PG_QUERY__NODE__NODE_CREATE_STATS_STMT: return nothing("CREATE STATISTICS");
+    case PG_QUERY__NODE__NODE_CLUSTER_STMT: return refuse("CLUSTER is not supported");
+    case PG_QUERY__NODE__NODE_CREATE_EXTENSION_STMT: return refuse("CREATE EXTENSION is not supported");
+    case PG_QUERY__NODE__NODE_CREATE_STATS_STMT: return refuse("CREATE STATISTICS is not supported");
     case PG_QUERY__NODE__NODE_CREATE_ROLE_STMT:
     case PG_QUERY__NODE__NODE_ALTER_ROLE_STMT:
     case PG_QUERY__NODE__NODE_ALTER_ROLE_SET_STMT:

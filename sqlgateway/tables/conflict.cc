@@ -4,8 +4,8 @@
 #include <set>
 #include <string>
 
-#include "sqlgateway/tables/protocol_rules.h"
 #include "sqlgateway/tables/keys.h"
+#include "sqlgateway/tables/protocol_rules.h"
 
 namespace tusk::sql::tables {
 

@@ -4,6 +4,8 @@
 #include <numeric>
 #include <utility>
 
+#include <span>
+#include <tuple>
 #include "common/base/nearest.h"
 #include "common/base/try.h"
 #include "sqlgateway/dialect/parse.h"
@@ -11,8 +13,6 @@
 #include "sqlgateway/warehouse/field_properties.h"
 #include "sqlgateway/warehouse/search_path.h"
 #include "sqlgateway/warehouse/sequences.h"
-#include <span>
-#include <tuple>
 
 namespace tusk::sql::warehouse {
 namespace {
@@ -31,7 +31,8 @@ std::optional<catalog::Relation> AfterNameChanges(catalog::Catalog& catalog, std
   const auto is_from = [&name](const NameChange& change) {
     return change.schema == name.schema && (change.kind == Kind::kDropSchema || change.name == name.name);
   };
-  *dropped = std::ranges::any_of(changes, [&](const NameChange& change) { return change.kind != Kind::kDefine && is_from(change); });
+  *dropped =
+      std::ranges::any_of(changes, [&](const NameChange& change) { return change.kind != Kind::kDefine && is_from(change); });
   for (size_t i = changes.size(); i-- > 0;) {
     const NameChange& change = changes[i];
     const bool arrives = change.kind == Kind::kRename && change.new_schema == name.schema && change.new_name == name.name;
@@ -230,7 +231,9 @@ Result<std::string> NameResolver::SchemaForNew(const dialect::Name& name, bool t
 }
 
 Result<tables::SnapshotPtr> NameResolver::Committed(const catalog::Relation& relation, Ingested ingested) {
-  auto committed = transaction_.state().snapshot_ms != 0 ? AtTransactionSnapshot(relation.folder, ingested) : ingested == Ingested::kAll ? catalog_.CaughtUp(relation.folder) : catalog_.Snapshot(relation.folder);
+  auto committed = transaction_.state().snapshot_ms != 0 ? AtTransactionSnapshot(relation.folder, ingested)
+                   : ingested == Ingested::kAll          ? catalog_.CaughtUp(relation.folder)
+                                                         : catalog_.Snapshot(relation.folder);
   if (!committed.ok() && committed.status().code() == Code::kNotFound) {
     return ToStatus({std::string(sqlstate::kUndefinedTable),
                      "\"" + relation.name + "\" is a folder without a table: " + relation.folder + " has no _delta_log"});
@@ -285,7 +288,8 @@ Result<tables::SnapshotPtr> NameResolver::ConsistentSnapshot(const catalog::Rela
 
 Result<tables::SnapshotPtr> NameResolver::ReadConsistently(const catalog::Relation& relation, Ingested ingested) {
   const TableChange* change = transaction_.Find(relation.folder);
-  if (!in_statement_ || (change != nullptr && change->base < 0) || transaction_.state().snapshot_ms != 0) return InTransaction(relation, ingested);
+  if (!in_statement_ || (change != nullptr && change->base < 0) || transaction_.state().snapshot_ms != 0)
+    return InTransaction(relation, ingested);
   if (ingested == Ingested::kAll && unflushed_ends_.contains(relation.folder))
     return Refuse(sqlstate::kDiskFull, "there is no space to flush the ingested rows of " + relation.folder);
   const std::pair key(relation.folder, reader());
@@ -356,7 +360,8 @@ std::vector<catalog::Relation> NameResolver::All(std::string_view prefix) {
     all.push_back(std::move(*own));
   }
   for (const TableChange& change : transaction_.tables()) {
-    if (change.base < 0 && prefix.empty()) all.push_back({change.schema, change.name, UncommittedOid(change.folder), caller_.user, 0755, change.folder});
+    if (change.base < 0 && prefix.empty())
+      all.push_back({change.schema, change.name, UncommittedOid(change.folder), caller_.user, 0755, change.folder});
   }
   return all;
 }

@@ -62,7 +62,8 @@ IntegerRange RangeOfIntegers(const tables::DataFile& file, const tables::Field& 
 }
 
 // Leaves out files whose statistics show that they have none of the keys of `added`. With ascending ids, that is all of them.
-DataFiles FilesThatMayOverlap(const tables::Metadata& metadata, const tables::Index& key, const DataFiles& added, DataFiles others) {
+DataFiles FilesThatMayOverlap(const tables::Metadata& metadata, const tables::Index& key, const DataFiles& added,
+                              DataFiles others) {
   if (key.nulls_not_distinct) return others;
   for (const tables::Field& field : metadata.fields) {
     const bool is_integer = field.type == "long" || field.type == "integer" || field.type == "short";

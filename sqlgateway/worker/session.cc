@@ -9,20 +9,21 @@
 #include "common/base/byte_codec.h"
 #include "common/base/random.h"
 #include "common/base/try.h"
+#include "sqlgateway/dialect/object_statements.h"
 #include "sqlgateway/dialect/parse.h"
 #include "sqlgateway/protocol/worker_link.h"
 #include "sqlgateway/warehouse/commit.h"
 #include "sqlgateway/warehouse/compaction.h"
 #include "sqlgateway/warehouse/sequences.h"
 #include "sqlgateway/warehouse/unflushed_rows.h"
+#include "sqlgateway/warehouse/unique_keys.h"
 #include "sqlgateway/worker/listed_rows.h"
+#include "sqlgateway/worker/operations/indexes.h"
 #include "sqlgateway/worker/operations/operations.h"
 #include "sqlgateway/worker/row_changes.h"
 #include "sqlgateway/worker/settings.h"
 #include "sqlgateway/worker/truncate_full.h"
 #include "sqlgateway/worker/wire.h"
-#include "sqlgateway/dialect/object_statements.h"
-#include "sqlgateway/warehouse/unique_keys.h"
 
 namespace tusk::sql::worker {
 namespace {
@@ -88,7 +89,8 @@ bool UsesTables(const dialect::Body& body) {
 bool EndsFailedTransaction(const dialect::Body& body) {
   using Kind = dialect::Transaction::Kind;
   const auto* change = std::get_if<dialect::Transaction>(&body);
-  return change != nullptr && (change->kind == Kind::kCommit || change->kind == Kind::kRollback || change->kind == Kind::kRollbackTo);
+  return change != nullptr &&
+         (change->kind == Kind::kCommit || change->kind == Kind::kRollback || change->kind == Kind::kRollbackTo);
 }
 
 }  // namespace
@@ -312,8 +314,10 @@ Result<Outcome> Session::Execute(const StatementPtr& statement, const std::vecto
     control_.Begin(attachment_, std::chrono::milliseconds(timeout));
     try {
       outcome = Dispatch(work, *statement);
-      const bool may_have_written = uses_tables && (ChangesData(statement->body) || !std::holds_alternative<dialect::Query>(statement->body));
-      if (const Status kept = outcome.ok() && may_have_written ? warehouse::VerifyKeys(work) : OkStatus(); !kept.ok()) outcome = kept;
+      const bool may_have_written =
+          uses_tables && (ChangesData(statement->body) || !std::holds_alternative<dialect::Query>(statement->body));
+      if (const Status kept = outcome.ok() && may_have_written ? warehouse::VerifyKeys(work) : OkStatus(); !kept.ok())
+        outcome = kept;
     } catch (const std::exception& error) {
       outcome = Refuse(sqlstate::kCancelled, error.what());
     }
@@ -395,7 +399,7 @@ Result<Outcome> Session::Dispatch(Work& work, const dialect::Statement& statemen
         } else if constexpr (std::is_same_v<Body, std::shared_ptr<const dialect::Explain>>) {
           return Run(work, *body);
         } else if constexpr (std::is_same_v<Body, std::shared_ptr<const dialect::ObjectStatement>>) {
-          return Refuse(sqlstate::kNotSupported, statement.tag + " is not supported");
+          return RunObjectStatement(work, *body, statement.tag);
         } else if constexpr (std::is_same_v<Body, dialect::Discard>) {
           return DiscardStatement(body);
         } else if constexpr (std::is_same_v<Body, dialect::Nothing>) {

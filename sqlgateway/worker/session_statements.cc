@@ -115,7 +115,8 @@ Result<Outcome> Session::ExecutePrepared(Work& work, const dialect::Execute& exe
 Result<Outcome> Session::Declare(Work& work, const dialect::DeclareCursor& declare) {
   if (state_.transaction == 'I' && !declare.hold)
     return Refuse(sqlstate::kNoTransaction, "DECLARE CURSOR can only be used in transaction blocks");
-  if (declare.scroll) work.notices.push_back({"01000", "SCROLL is not supported: cursor \"" + declare.name + "\" can only move forward"});
+  if (declare.scroll)
+    work.notices.push_back({"01000", "SCROLL is not supported: cursor \"" + declare.name + "\" can only move forward"});
   if (cursors_.contains(declare.name))
     return Refuse(sqlstate::kDuplicateCursor, "cursor \"" + declare.name + "\" already exists");
   TUSK_ASSIGN(auto rows, engine_.RunOnOwnConnection(declare.query.sql, work.parameters));

@@ -26,7 +26,6 @@ Status NumberBySequence(Work& work, const std::string& schema, const std::string
                         tables::Field* field);
 // By name: the columns of primary and unique keys.
 std::map<std::string, std::vector<std::string>> NotedKeys(const tables::Metadata& metadata);
-void AddKey(const dialect::KeyConstraint& key, const std::string& table, tables::Metadata* metadata);
 void AddCheck(const dialect::CheckConstraint& check, const std::string& table, tables::Metadata* metadata,
               tables::Protocol* protocol);
 Status SetOption(const std::string& name, const std::string& value, tables::Metadata* metadata);  // "": RESET

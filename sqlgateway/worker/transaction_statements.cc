@@ -34,7 +34,8 @@ bool Session::IsTransactionMode(std::string_view setting) {
 
 // A transaction keeps the modes that it began with, whatever happens to the defaults.
 void Session::FixModes() {
-  for (const char* const name : {kIsolationSetting, kReadOnlySetting}) state_.settings[name] = SettingOf(state_, name).value_or("");
+  for (const char* const name : {kIsolationSetting, kReadOnlySetting})
+    state_.settings[name] = SettingOf(state_, name).value_or("");
 }
 
 Status Session::SetMode(const std::string& name, const std::optional<std::string>& written, bool is_local) {
@@ -137,7 +138,9 @@ Result<Outcome> Session::EndStatement(Work& work, const dialect::Transaction& ch
 Result<Outcome> Session::SavepointStatement(const dialect::Transaction& change) {
   using Kind = dialect::Transaction::Kind;
   if (state_.transaction == 'I') {
-    const std::string statement = change.kind == Kind::kSavepoint ? "" : change.kind == Kind::kRelease ? "RELEASE " : "ROLLBACK TO ";
+    const std::string statement = change.kind == Kind::kSavepoint ? ""
+                                  : change.kind == Kind::kRelease ? "RELEASE "
+                                                                  : "ROLLBACK TO ";
     return Refuse(sqlstate::kNoTransaction, statement + "SAVEPOINT can only be used in transaction blocks");
   }
   auto& all = state_.savepoints;
@@ -146,7 +149,8 @@ Result<Outcome> Session::SavepointStatement(const dialect::Transaction& change) 
     return Outcome{"SAVEPOINT"};
   }
   // The newest of the name counts, and those made after it end with it.
-  const auto found = std::find_if(all.rbegin(), all.rend(), [&](const auto& savepoint) { return savepoint.first == change.savepoint; });
+  const auto found =
+      std::find_if(all.rbegin(), all.rend(), [&](const auto& savepoint) { return savepoint.first == change.savepoint; });
   if (found == all.rend()) return Refuse("3B001", "savepoint \"" + change.savepoint + "\" does not exist");
   all.erase(found.base(), all.end());
   if (change.kind == Kind::kRelease) {

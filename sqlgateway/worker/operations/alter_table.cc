@@ -2,12 +2,14 @@
 
 #include "common/base/try.h"
 #include "sqlgateway/rowlog/dead_letters.h"
+#include "sqlgateway/tables/keys.h"
 #include "sqlgateway/warehouse/column_grants.h"
 #include "sqlgateway/warehouse/field_properties.h"
 #include "sqlgateway/warehouse/row_log.h"
 #include "sqlgateway/warehouse/sequences.h"
 #include "sqlgateway/worker/authorize.h"
 #include "sqlgateway/worker/nested_tables.h"
+#include "sqlgateway/worker/operations/indexes.h"
 #include "sqlgateway/worker/operations/operations.h"
 #include "sqlgateway/worker/row_changes.h"
 #include "sqlgateway/worker/table_parts.h"
@@ -117,14 +119,14 @@ Status Apply(Work& work, const dialect::AlterAction& action, const std::string& 
       shape->check_rows = true;
       return OkStatus();
     case AlterKind::kAddKey:
-      AddKey(action.key, table, &metadata);
-      shape->check_rows = action.key.primary;
-      work.Notice("keys of \"" + table + "\" are noted for tools, and not enforced");
-      return OkStatus();
+      for (const tables::Field& field : metadata.fields)
+        shape->check_rows |= action.key.primary && field.nullable && std::ranges::count(action.key.columns, field.name) > 0;
+      return AddKey(action.key, table, &metadata);
+    case AlterKind::kAddForeignKey: return AddForeignKey(work, action.foreign_key, {schema, table}, &metadata);
     case AlterKind::kDropConstraint: {
       const size_t gone = metadata.configuration.erase(std::string(kCheckPrefix) + action.column) +
                           metadata.configuration.erase(std::string(kKeyPrefix) + action.column);
-      if (gone == 0 && !action.if_exists)
+      if (gone == 0 && !tables::EraseForeignKey(action.column, &metadata) && !action.if_exists)
         return Refuse(sqlstate::kUndefinedObject,
                       "constraint \"" + action.column + "\" of relation \"" + table + "\" does not exist");
       return OkStatus();
@@ -236,6 +238,8 @@ Result<Outcome> Run(Work& work, const dialect::AlterTable& alter) {
     TUSK_ASSIGN(written, warehouse::WriteRows(work, altered, source));
     for (const tables::DataFile& file : target->snapshot->files) removed.push_back(file.path);
   }
+  // Rows that have been written anew are checked when the statement ends.
+  if (removed.empty()) TUSK_TRY(VerifyNewKeys(work, altered, target->snapshot->metadata, shape.metadata));
   warehouse::AddChange(work, *target, std::move(written), std::move(removed), "ALTER TABLE");
   warehouse::TableChange& change = work.transaction.Change(relation.schema, relation.name, relation.folder, target->snapshot);
   change.metadata = shape.metadata;

@@ -1,5 +1,4 @@
 #include <algorithm>
-#include <boost/json.hpp>
 
 #include "common/base/nearest.h"
 #include "common/base/try.h"
@@ -7,9 +6,11 @@
 #include "dfs/protocol/path.h"
 #include "sqlgateway/rowlog/dead_letters.h"
 #include "sqlgateway/tables/checkpoint.h"
+#include "sqlgateway/tables/keys.h"
 #include "sqlgateway/warehouse/commit.h"
 #include "sqlgateway/warehouse/field_properties.h"
 #include "sqlgateway/warehouse/sequences.h"
+#include "sqlgateway/worker/operations/indexes.h"
 #include "sqlgateway/worker/operations/operations.h"
 #include "sqlgateway/worker/row_changes.h"
 #include "sqlgateway/worker/run_query.h"
@@ -142,32 +143,11 @@ Status NumberBySequence(Work& work, const std::string& schema, const std::string
 
 std::map<std::string, std::vector<std::string>> NotedKeys(const tables::Metadata& metadata) {
   std::map<std::string, std::vector<std::string>> keys;
-  for (const auto& [name, value] : metadata.configuration) {
-    if (!name.starts_with(kKeyPrefix)) continue;
-    boost::system::error_code error;
-    const auto json = boost::json::parse(value, error);
-    const auto* columns = !error && json.is_object() ? json.get_object().if_contains("columns") : nullptr;
-    if (columns == nullptr || !columns->is_array()) continue;
-    for (const auto& column : columns->get_array()) {
-      if (column.is_string()) keys[name.substr(kKeyPrefix.size())].emplace_back(column.get_string());
-    }
+  for (const tables::Index& index : tables::IndexesOf(metadata)) {
+    if (!index.IsUnique()) continue;
+    for (const tables::IndexElement& element : index.elements) keys[index.name].push_back(element.column);
   }
   return keys;
-}
-
-void AddKey(const dialect::KeyConstraint& key, const std::string& table, tables::Metadata* metadata) {
-  boost::json::array columns;
-  std::string joined;
-  for (const std::string& column : key.columns) {
-    columns.emplace_back(column);
-    joined += "_" + column;
-    for (tables::Field& field : metadata->fields) {
-      if (key.primary && field.name == column) field.nullable = false;
-    }
-  }
-  const std::string name = !key.name.empty() ? key.name : key.primary ? table + "_pkey" : table + joined + "_key";
-  metadata->configuration[std::string(kKeyPrefix) + name] =
-      boost::json::serialize(boost::json::object{{"primary", key.primary}, {"columns", std::move(columns)}});
 }
 
 void AddCheck(const dialect::CheckConstraint& check, const std::string& table, tables::Metadata* metadata,
@@ -183,6 +163,8 @@ void AddCheck(const dialect::CheckConstraint& check, const std::string& table, t
 
 Status SetOption(const std::string& name, const std::string& value, tables::Metadata* metadata) {
   if (IsDeltaProperty(name)) return SetDeltaProperty(name, value, metadata);
+  if (name == tables::kEnforceKeysOption) return SetKeyEnforcement(value, metadata);
+  if (name.starts_with("tusk.")) return Refuse(sqlstate::kInvalidParameter, "unrecognized parameter \"" + name + "\"");
   TUSK_TRY(CheckOptionName(name));
   if (value.empty()) return metadata->configuration.erase(name), OkStatus();
   if (name == rowlog::kDeadLettersOption && !rowlog::ParseSwitch(value))
@@ -201,15 +183,7 @@ void RenameConstrainedColumn(engine::Engine& engine, const std::string& column, 
     if (!name.starts_with(kCheckPrefix)) continue;
     if (auto renamed = engine.RenameColumn(check, column, new_name)) changed[name] = std::move(*renamed);
   }
-  for (auto& [name, columns] : NotedKeys(*metadata)) {
-    const auto found = std::find(columns.begin(), columns.end(), column);
-    if (found == columns.end()) continue;
-    *found = new_name;
-    const std::string key = std::string(kKeyPrefix) + name;
-    boost::json::object json = boost::json::parse(metadata->configuration[key]).as_object();  // as NotedKeys has found it
-    json["columns"] = boost::json::value_from(columns);
-    changed[key] = boost::json::serialize(json);
-  }
+  RenameIndexedColumn(column, new_name, metadata);
   for (auto& [name, value] : changed) {
     if (new_name.empty()) {
       metadata->configuration.erase(name);
@@ -304,13 +278,14 @@ Result<Outcome> Run(Work& work, const dialect::CreateTable& create) {
   TUSK_TRY(Understand(work, columns, create.checks));
   for (const auto& [name, value] : create.options)
     TUSK_TRY(IsDeltaProperty(name) ? SetDeltaProperty(name, value, &metadata) : CheckOptionName(name));
-  for (const char* const name : {"autovacuum_enabled", rowlog::kDeadLettersOption, rowlog::kRateOption}) {
+  for (const char* const name :
+       {"autovacuum_enabled", tables::kEnforceKeysOption, rowlog::kDeadLettersOption, rowlog::kRateOption}) {
     if (const std::string value = OptionOf(create.options, name); !value.empty()) TUSK_TRY(SetOption(name, value, &metadata));
   }
-  for (const auto& key : create.keys) AddKey(key, create.name.name, &metadata);
+  for (const auto& key : create.keys) TUSK_TRY(AddKey(key, create.name.name, &metadata));
+  for (const auto& key : create.foreign_keys) TUSK_TRY(AddForeignKey(work, key, {schema, create.name.name}, &metadata));
   for (const auto& check : create.checks) AddCheck(check, create.name.name, &metadata, &protocol);
   if (!create.on_commit.empty()) metadata.configuration[warehouse::kOnCommit] = create.on_commit;
-  if (!create.keys.empty()) work.Notice("keys of \"" + create.name.name + "\" are noted for tools, and not enforced");
 
   const std::string folder = location.empty() ? work.names.PathForNew(schema) : location;
   warehouse::TableChange& change = work.transaction.Change(schema, create.name.name, folder, nullptr);

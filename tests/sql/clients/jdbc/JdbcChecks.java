@@ -275,8 +275,8 @@ final class JdbcChecks {
     check("isolation, schema and read-only are session settings", connection -> {
       connection.setSchema(SCHEMA);
       expect("schema", List.of(connection.getSchema(), value(connection, "SELECT count(*) FROM copied")), List.of(SCHEMA, 2L));
-      connection.setTransactionIsolation(Connection.TRANSACTION_SERIALIZABLE);
-      expect("isolation", connection.getTransactionIsolation(), Connection.TRANSACTION_SERIALIZABLE);
+      connection.setTransactionIsolation(Connection.TRANSACTION_REPEATABLE_READ);
+      expect("isolation", connection.getTransactionIsolation(), Connection.TRANSACTION_REPEATABLE_READ);
       connection.setReadOnly(true);
       connection.setAutoCommit(false);
       fails(connection, "INSERT INTO copied VALUES (3, 'three')", "25006");

@@ -176,7 +176,8 @@ TEST(SessionStatements, AreTranslated) {
   EXPECT_EQ(BodyIn<Set>("SET TIME ZONE 'UTC'").name, "timezone");
   EXPECT_EQ(BodyIn<Set>("SET x TO DEFAULT").value, std::nullopt);
   EXPECT_EQ(BodyIn<Set>("RESET ALL").name, "all");
-  EXPECT_EQ(BodyIn<Transaction>("SET SESSION CHARACTERISTICS AS TRANSACTION READ ONLY").kind, Transaction::Kind::kSetDefaultModes);
+  EXPECT_EQ(BodyIn<Transaction>("SET SESSION CHARACTERISTICS AS TRANSACTION READ ONLY").kind,
+            Transaction::Kind::kSetDefaultModes);
   EXPECT_EQ(BodyIn<Transaction>("SET TRANSACTION ISOLATION LEVEL REPEATABLE READ, READ ONLY").modes,
             (Options{{"transaction_isolation", "repeatable read"}, {"transaction_read_only", "on"}}));
   EXPECT_EQ(BodyIn<Show>("SHOW TRANSACTION ISOLATION LEVEL").name, "transaction_isolation");
