@@ -73,7 +73,6 @@ constexpr std::pair<std::string_view, std::string_view> kCatalogColumnTypes[] = 
      " typinput typoutput typreceive typsend typmodin typmodout typanalyze typsubscript prosupport aggfnoid aggtransfn aggfinalfn"
      " aggcombinefn aggserialfn aggdeserialfn aggmtransfn aggminvtransfn aggmfinalfn oprcode oprrest oprjoin amhandler amproc"
      " conproc rngcanonical rngsubdiff trffromsql trftosql prsstart prstoken prsend prsheadline prslextype tmplinit tmpllexize "},
-    {"regtype", " data_type "},
     {"int2vector", " indkey indoption partattrs stxkeys tgattr prattrs "},
     {"oidvector", " proargtypes indcollation indclass partclass partcollation "},
     {"aclitem[]", " relacl typacl nspacl attacl proacl datacl spcacl lanacl fdwacl srvacl lomacl paracl defaclacl initprivs "},

@@ -1,4 +1,5 @@
-// What pg_catalog.sql stands on: the session's view of schemas, relations, columns and itself, as table functions of the engine.
+// Adds everything that dialect/pg_catalog.sql is built on to the engine: the session's own settings, users and activity, and the
+// tables and functions of system/.
 //
 // Thread: one; the functions are called while a statement runs.
 #pragma once
@@ -10,10 +11,7 @@
 
 namespace tusk::sql::worker {
 
-// A user's oid follows from the name.
-uint32_t UserOid(const std::string& name);
-
-// `names` and `state` must outlive the engine. `connect` is for AddPrivilegeFunctions.
+// The references must outlive the engine. `connect` opens a connection of another user that nobody else keeps.
 void AddCatalogTables(engine::Engine& engine, catalog::Catalog& catalog, warehouse::NameResolver& names, SessionState& state,
                       Control& control, warehouse::FilesOfUser connect);
 

@@ -17,6 +17,7 @@ constexpr SessionSetting kSettings[] = {
     {"client_encoding", "UTF8", "string", "Encoding of the client's texts.", true},
     {"client_min_messages", "notice", "enum", "Which messages the client gets."},
     {"datestyle", "ISO, MDY", "string", "How dates are written and read.", true},
+    {"default_table_access_method", "delta", "string", "Not used: all tables are Delta tables."},
     {"default_tablespace", "", "string", "Not used."},
     {"default_transaction_isolation", "read committed", "enum", "Isolation of new transactions."},
     {"default_transaction_read_only", "off", "bool", "Whether new transactions change nothing.", true},
@@ -26,6 +27,7 @@ constexpr SessionSetting kSettings[] = {
     {"integer_datetimes", "on", "bool", "Times are whole microseconds.", true, true},
     {"intervalstyle", "postgres", "enum", "How intervals are written.", true},
     {"is_superuser", "off", "bool", "Whether the user may do everything.", true, true},
+    {"jit", "off", "bool", "Not used."},
     {"lc_collate", "C", "string", "Order of texts.", false, true},
     {"lc_ctype", "C", "string", "Classes of characters.", false, true},
     {"lc_messages", "C", "string", "Language of messages."},
@@ -43,6 +45,7 @@ constexpr SessionSetting kSettings[] = {
     {"session_authorization", "", "string", "The user.", true, true},
     {"standard_conforming_strings", "on", "bool", "Backslashes in '...' are ordinary.", true, true},
     {"statement_timeout", "0", "integer", "Milliseconds that a statement may take; 0: any time."},
+    {"synchronize_seqscans", "on", "bool", "pg_dump turns it off. The catalog then shows tables as PostgreSQL can restore them."},
     {"synchronous_commit", "on", "enum", "What is committed is always on disk."},
     {"timezone", "UTC", "string", "Time zone of times that are shown or read without one.", true},
     {"transaction_isolation", "read committed", "enum", "Isolation of this transaction."},
@@ -98,10 +101,9 @@ Status ChangeSetting(std::string_view name, const std::optional<std::string>& va
     static constexpr std::string_view kIgnored[] = {"enable_",
                                                     "work_mem",
                                                     "maintenance_work_mem",
-                                                    "jit",
+                                                    "jit_",
                                                     "geqo",
                                                     "check_function_bodies",
-                                                    "default_table_access_method",
                                                     "force_parallel",
                                                     "max_parallel",
                                                     "random_page_cost",
@@ -124,6 +126,8 @@ Status ChangeSetting(std::string_view name, const std::optional<std::string>& va
     if (!ignored)
       return ToStatus({std::string(sqlstate::kUndefinedObject), "unrecognized configuration parameter \"" + lower + "\""});
   }
+  // Every dump sets it to the value that it has.
+  if (lower == "standard_conforming_strings" && (!value || SettingTruth(text::ToLower(*value)) == "on")) return OkStatus();
   if (known != nullptr && known->fixed) return ToStatus({"55P02", "parameter \"" + lower + "\" cannot be changed"});
   if (!value) {
     state->settings.erase(lower);

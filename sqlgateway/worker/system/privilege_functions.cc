@@ -1,5 +1,5 @@
-#include "sqlgateway/worker/privilege_functions.h"
-
+// What has_table_privilege() and its relatives, the ACL columns of pg_catalog and the privilege views of information_schema
+// are built on.
 #include <algorithm>
 #include <cctype>
 #include <map>
@@ -12,17 +12,13 @@
 #include "sqlgateway/dialect/system_names.h"
 #include "sqlgateway/warehouse/column_grants.h"
 #include "sqlgateway/warehouse/engine_calls.h"
-#include "sqlgateway/worker/catalog_tables.h"
-#include "sqlgateway/worker/work.h"
+#include "sqlgateway/worker/system/catalog_registry.h"
 
 namespace tusk::sql::worker {
 namespace {
 
 // Nothing stands for NULL, the answer for an oid that does not exist.
 using Verdict = std::optional<bool>;
-
-constexpr uint64_t kFirstUserOid = 16'384;
-constexpr std::string_view kBootstrapSuperuserOid = "10";
 
 // The names that each function accepts, with a space before and after each.
 const std::map<std::string, std::string_view> kAcceptedPrivileges = {
@@ -70,21 +66,18 @@ engine::Cell AclItems(const std::string& owner, const std::vector<std::pair<std:
     const bool plain = std::ranges::all_of(name, [](unsigned char c) { return std::isalnum(c) != 0 || c == '_'; });
     return plain ? name : engine::QuoteName(name);
   };
-  std::string list;
+  std::vector<std::string> items;
   for (const auto& [grantee, privileges] : grants) {
-    const std::string item = (grantee == catalog::kPublicGrantee ? "" : quoted(grantee)) + "=" +
-                             catalog::PrivilegeLetters(privileges) + "/" + quoted(owner);
-    list += list.empty() ? "['" : ", '";
-    for (const char c : item) list += c == '\'' || c == '\\' ? std::string{'\\', c} : std::string{c};
-    list += "'";
+    items.push_back((grantee == catalog::kPublicGrantee ? "" : quoted(grantee)) + "=" + catalog::PrivilegeLetters(privileges) + "/" +
+                    quoted(owner));
   }
-  return list.empty() ? engine::Cell() : engine::Cell(list + "]");
+  return items.empty() ? engine::Cell() : ToCell(items);
 }
 
 class PrivilegeInquiry {
  public:
-  PrivilegeInquiry(catalog::Catalog& catalog, warehouse::NameResolver& names, SessionState& state, warehouse::FilesOfUser connect)
-      : catalog_(catalog), names_(names), state_(state), connect_(std::move(connect)) {}
+  PrivilegeInquiry(SystemCatalog& system, warehouse::FilesOfUser connect)
+      : system_(system), catalog_(system.catalog()), names_(system.names()), state_(system.state()), connect_(std::move(connect)) {}
 
   // `column` is empty for any column, and a number or a name otherwise.
   Result<Verdict> Has(const std::string& kind, const std::string& user_or_oid, const std::string& object,
@@ -102,14 +95,12 @@ class PrivilegeInquiry {
     return OrSuperuser(user, !question.plain_names.empty());
   }
 
-  engine::Cell AclOf(const std::string& oid, const std::string& column) {
-    const Listing& all = Listed();
-    const auto relation = all.relations.find(oid);
-    if (!column.empty()) return relation == all.relations.end() ? engine::Cell() : ColumnAcl(relation->second, column);
-    if (relation == all.relations.end() && !all.schemas.contains(oid)) return {};
-    const auto list = names_.access().ListOn(
-        relation != all.relations.end() ? names_.access().Of(relation->second) : names_.access().OfSchema(all.schemas.at(oid)),
-        state_.user);
+  engine::Cell AclOf(uint32_t oid, const std::string& column) {
+    const std::string schema = column.empty() && oid >= warehouse::kFirstUserOid ? system_.SchemaName(oid) : "";
+    const RelationPtr relation = schema.empty() ? system_.Find(oid) : nullptr;
+    if (schema.empty() && (!relation || relation->source.oid != oid)) return {};
+    if (!column.empty()) return ColumnAcl(*relation, column);
+    const auto list = names_.access().ListOn(relation ? names_.access().Of(relation->source) : names_.access().OfSchema(schema), state_.user);
     // NULL stands for the owner's privileges alone.
     if (!list.ok() || list->granted.empty()) return {};
     std::vector<std::pair<std::string, catalog::Privileges>> grants{{list->owner, catalog::AllPrivileges(list->type)}};
@@ -118,10 +109,11 @@ class PrivilegeInquiry {
   }
 
   // Returns a row for each relation, grantee and privilege that concerns the user.
-  std::vector<std::vector<engine::Cell>> Grants() {
-    std::vector<std::vector<engine::Cell>> rows;
+  CatalogRows Grants(const engine::VirtualScan& scan) {
+    CatalogRows rows;
     const auto superuser = catalog::IsSuperuser(catalog_.files());
-    for (const catalog::Relation& relation : names_.All()) {
+    for (const catalog::Relation& relation : system_.Listed()) {
+      if (!scan.Wants("schema_name", relation.schema) || !scan.Wants("relation_name", relation.name)) continue;
       auto list = names_.access().ListOn(names_.access().Of(relation), state_.user);
       if (!list.ok()) continue;
       list->granted[list->owner] = catalog::AllPrivileges(list->type);
@@ -140,32 +132,7 @@ class PrivilegeInquiry {
   }
 
  private:
-  // The catalog by oid, listed at most once for each statement.
-  struct Listing {
-    std::map<std::string, catalog::Relation> relations;
-    std::map<std::string, std::string> schemas, users;
-  };
-
-  const Listing& Listed() {
-    if (std::exchange(listed_in_, names_.statement_number()) == names_.statement_number() && listing_) return *listing_;
-    Listing& all = listing_.emplace();
-    const auto add_user = [&all](const std::string& user) { all.users[std::to_string(UserOid(user))] = user; };
-    add_user(state_.user);
-    for (const catalog::Schema& schema : names_.Schemas()) {
-      all.schemas[std::to_string(schema.oid)] = schema.name;
-      add_user(schema.owner);
-      if (schema.name == catalog::kPublic) all.users[std::string(kBootstrapSuperuserOid)] = schema.owner;
-    }
-    for (catalog::Relation& relation : names_.All()) {
-      add_user(relation.owner);
-      all.relations[std::to_string(relation.oid)] = relation;
-    }
-    return all;
-  }
-
-  std::string UserNamed(const std::string& text) {
-    return IsOidText(text) && Listed().users.contains(text) ? Listed().users.at(text) : text;
-  }
+  std::string UserNamed(const std::string& text) { return IsOidText(text) ? system_.UserName(ParseOid(text)).value_or(text) : text; }
 
   Result<std::shared_ptr<dfs::FileSystem>> FilesOf(const std::string& user) {
     if (user == state_.user) return catalog_.shared_files();
@@ -197,8 +164,8 @@ class PrivilegeInquiry {
     const bool by_oid = IsOidText(object);
     if (object == "pg_catalog" || object == "information_schema" || object == "11" || object == "13207")
       return OrSuperuser(user, (question.plain & catalog::privilege::kUsage) != 0);
-    if (by_oid && !Listed().schemas.contains(object)) return Verdict();
-    const std::string schema = by_oid ? Listed().schemas.at(object) : object;
+    const std::string schema = by_oid ? system_.SchemaName(ParseOid(object)) : object;
+    if (by_oid && schema.empty()) return Verdict();
     TUSK_ASSIGN(const bool exists, names_.SchemaExists(schema));
     if (!exists) return Refuse(sqlstate::kUndefinedSchema, "schema \"" + schema + "\" does not exist");
     return Decide(names_.access().OfSchema(schema), user, question);
@@ -208,13 +175,13 @@ class PrivilegeInquiry {
                                 const std::string& column, const PrivilegeQuestion& question) {
     const dialect::Name name = warehouse::ParseQualifiedName(object);
     const bool by_oid = IsOidText(object), asks_select = (question.plain & catalog::privilege::kSelect) != 0;
-    const bool is_system = by_oid ? std::strtoull(object.c_str(), nullptr, 10) < kFirstUserOid
+    const bool is_system = by_oid ? ParseOid(object) < warehouse::kFirstUserOid
                                   : !dialect::SystemRelation(name.schema, name.name).empty();
     if (is_system) return OrSuperuser(user, asks_select);
-    if (by_oid && !Listed().relations.contains(object)) return Verdict();
     std::optional<catalog::Relation> relation;
     if (by_oid) {
-      relation = Listed().relations.at(object);
+      relation = system_.Locate(ParseOid(object));
+      if (!relation) return Verdict();
     } else {
       TUSK_ASSIGN(relation, names_.FindEvenUnreadable(name));
       if (!relation) return warehouse::NoRelation(name);
@@ -247,66 +214,53 @@ class PrivilegeInquiry {
     return metadata;
   }
 
-  engine::Cell ColumnAcl(const catalog::Relation& relation, const std::string& column) {
-    if (!relation.is_table()) return {};
-    // pg_attribute asks for each column of a table in turn.
-    if (const std::pair key(names_.statement_number(), relation.folder); key != column_grants_of_) {
-      const auto snapshot = names_.Described(relation);
-      column_grants_ = snapshot.ok() ? warehouse::ColumnGrantsOf((*snapshot)->metadata) : std::vector<warehouse::ColumnGrant>();
-      column_grants_of_ = key;
-    }
+  static engine::Cell ColumnAcl(const RelationDescription& table, const std::string& column) {
+    if (!table.snapshot) return {};
     std::vector<std::pair<std::string, catalog::Privileges>> grants;
-    for (const warehouse::ColumnGrant& grant : column_grants_) {
+    for (const warehouse::ColumnGrant& grant : warehouse::ColumnGrantsOf(table.snapshot->metadata)) {
       if (grant.column == column) grants.emplace_back(grant.user, catalog::privilege::kSelect);
     }
-    return AclItems(relation.owner, grants);
+    return AclItems(table.source.owner, grants);
   }
 
+  SystemCatalog& system_;
   catalog::Catalog& catalog_;
   warehouse::NameResolver& names_;
-  SessionState& state_;
+  const SessionState& state_;
   const warehouse::FilesOfUser connect_;
-  std::optional<Listing> listing_;
-  uint64_t listed_in_ = 0;
-  std::pair<uint64_t, std::string> column_grants_of_;
-  std::vector<warehouse::ColumnGrant> column_grants_;
   std::string other_user_;
   std::shared_ptr<dfs::FileSystem> other_files_;
 };
 
+CatalogRows ColumnGrantRows(SystemCatalog& catalog, const engine::VirtualScan& scan) {
+  CatalogRows rows;
+  for (const RelationPtr& table : RelationsOfScan(catalog, scan, {"relation_oid"})) {
+    if (!table->snapshot) continue;
+    for (const warehouse::ColumnGrant& grant : warehouse::ColumnGrantsOf(table->snapshot->metadata))
+      rows.push_back(MakeRow(table->source.oid, grant.user, grant.column));
+  }
+  return rows;
+}
+
 }  // namespace
 
-void AddPrivilegeFunctions(engine::Engine& engine, catalog::Catalog& catalog, warehouse::NameResolver& names, SessionState& state,
-                           std::shared_ptr<std::mutex> catalog_mutex, warehouse::FilesOfUser connect) {
-  using Cells = std::vector<engine::Cell>;
-  const auto inquiry = std::make_shared<PrivilegeInquiry>(catalog, names, state, std::move(connect));
-  const auto has_null = [](const Cells& given) { return std::ranges::count(given, engine::Cell()) > 0; };
+void AddPrivilegeFunctions(CatalogRegistry& registry, SystemCatalog& catalog, warehouse::FilesOfUser connect) {
+  using Arguments = std::vector<std::string>;
+  const auto inquiry = std::make_shared<PrivilegeInquiry>(catalog, std::move(connect));
   // The arguments are the kind of object, the user, the object, the column and the privileges.
-  engine.Add(engine::VirtualFunction{
-      "tusk_has_privilege", {"VARCHAR", "VARCHAR", "VARCHAR", "VARCHAR", "VARCHAR"}, "BOOLEAN", [=](const Cells& given) {
-        if (has_null(given)) return engine::Cell();
-        const std::lock_guard lock(*catalog_mutex);
-        const Verdict verdict = warehouse::OrThrow(inquiry->Has(*given[0], *given[1], *given[2], *given[3], *given[4]));
-        return verdict ? engine::Cell(*verdict ? "true" : "false") : engine::Cell();
-      }});
+  registry.AddFunction("tusk_has_privilege", {"VARCHAR", "VARCHAR", "VARCHAR", "VARCHAR", "VARCHAR"}, "BOOLEAN",
+                       [inquiry](SystemCatalog&, const Arguments& given) {
+                         return ToCell(warehouse::OrThrow(inquiry->Has(given[0], given[1], given[2], given[3], given[4])));
+                       });
   // The arguments are the oid of a schema or relation, and a column's name or ''.
-  engine.Add(engine::VirtualFunction{"tusk_acl", {"UINTEGER", "VARCHAR"}, "VARCHAR[]", [=](const Cells& given) {
-                                       const std::lock_guard lock(*catalog_mutex);
-                                       return has_null(given) ? engine::Cell() : inquiry->AclOf(*given[0], *given[1]);
-                                     }});
-  engine.Add(engine::VirtualTable{"tusk_grants",
-                                  {{"relation_oid", "UINTEGER"},
-                                   {"schema_name", "VARCHAR"},
-                                   {"relation_name", "VARCHAR"},
-                                   {"is_sequence", "BOOLEAN"},
-                                   {"grantor", "VARCHAR"},
-                                   {"grantee", "VARCHAR"},
-                                   {"privilege_type", "VARCHAR"},
-                                   {"is_grantable", "VARCHAR"}},
-                                  [=](const engine::VirtualScan&) {
-                                    const std::lock_guard lock(*catalog_mutex);
-                                    return inquiry->Grants();
-                                  }});
+  registry.AddFunction("tusk_acl", {"UINTEGER", "VARCHAR"}, "VARCHAR[]",
+                       [inquiry](SystemCatalog&, const Arguments& given) { return inquiry->AclOf(ParseOid(given[0]), given[1]); });
+  registry.AddTable("tusk_grants",
+                    "relation_oid UINTEGER, schema_name VARCHAR, relation_name VARCHAR, is_sequence BOOLEAN, grantor VARCHAR, "
+                    "grantee VARCHAR, privilege_type VARCHAR, is_grantable VARCHAR",
+                    {"relation_name"}, [inquiry](SystemCatalog&, const engine::VirtualScan& scan) { return inquiry->Grants(scan); });
+  registry.AddTable("tusk_column_grants", "relation_oid UINTEGER, user_name VARCHAR, column_name VARCHAR", {"relation_oid"},
+                    ColumnGrantRows);
 }
 
 }  // namespace tusk::sql::worker
