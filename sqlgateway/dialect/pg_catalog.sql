@@ -381,6 +381,7 @@ CREATE VIEW pgc.pg_stat_all_indexes AS
     0::BIGINT AS idx_tup_read, 0::BIGINT AS idx_tup_fetch
   FROM tusk_indexes() AS i JOIN tusk_relations() AS r ON r.oid = i.relation_oid;
 CREATE VIEW pgc.pg_stat_user_indexes AS FROM pgc.pg_stat_all_indexes;
+CREATE MACRO pgc.pg_stat_get_numscans(index_oid) AS 0::BIGINT;
 CREATE VIEW pgc.pg_stat_all_tables AS
   SELECT oid AS relid, schema_name AS schemaname, name AS relname, NULL::BIGINT AS seq_scan, NULL::BIGINT AS seq_tup_read, NULL::BIGINT AS idx_scan,
     NULL::BIGINT AS idx_tup_fetch,

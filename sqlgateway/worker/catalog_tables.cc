@@ -25,7 +25,8 @@ CatalogRows UserRows(SystemCatalog& catalog, const engine::VirtualScan& scan) {
     users = catalog.Users();
   }
   CatalogRows rows;
-  for (const std::string& user : users) rows.push_back(MakeRow(catalog.UserOid(user), user, catalog.UserOid(user) == kSuperuserOid));
+  for (const std::string& user : users)
+    rows.push_back(MakeRow(catalog.UserOid(user), user, catalog.UserOid(user) == kSuperuserOid));
   return rows;
 }
 
@@ -52,8 +53,10 @@ CatalogRows ActivityRows(SystemCatalog& catalog, Control& control) {
       return Cell(value->is_string() ? std::string(value->get_string()) : boost::json::serialize(*value));
     };
     Cells& row = rows.emplace_back(MakeRow(catalog.UserOid(member("user_name").value_or(""))));
-    for (const char* const name : {"user_name", "database", "application_name", "client_addr", "state", "query"}) row.push_back(member(name));
-    for (const char* const name : {"pid", "client_port", "backend_start", "xact_start", "query_start", "state_change", "progress", "rows"})
+    for (const char* const name : {"user_name", "database", "application_name", "client_addr", "state", "query"})
+      row.push_back(member(name));
+    for (const char* const name :
+         {"pid", "client_port", "backend_start", "xact_start", "query_start", "state_change", "progress", "rows"})
       row.push_back(UnlessEmpty(member(name).value_or("")));
   }
   return rows;
@@ -73,8 +76,8 @@ void AddSessionFunctions(engine::Engine& engine, SessionState& state, Control& c
   function("tusk_current_setting", {"VARCHAR", "BOOLEAN"}, "VARCHAR", [&state](const Cells& arguments) {
     const Cell value = arguments[0] ? SettingOf(state, *arguments[0]) : Cell();
     if (value || !arguments[0] || arguments[1] != "false") return value;
-    throw std::runtime_error(
-        EncodeSqlError({std::string(sqlstate::kUndefinedObject), "unrecognized configuration parameter \"" + *arguments[0] + "\""}));
+    throw std::runtime_error(EncodeSqlError(
+        {std::string(sqlstate::kUndefinedObject), "unrecognized configuration parameter \"" + *arguments[0] + "\""}));
   });
   // The functions with effects must not be called while a query is planned.
   const auto set_config = [&state](const Cells& arguments) {
@@ -108,18 +111,22 @@ void AddCatalogTables(engine::Engine& engine, catalog::Catalog& catalog, warehou
   AddPrivilegeFunctions(registry, *system, std::move(connect));
   AddSessionFunctions(engine, state, control);
   registry.AddTable("tusk_users", "oid UINTEGER, name VARCHAR, superuser BOOLEAN", {}, UserRows);
-  registry.AddTable("tusk_settings",
-                    "name VARCHAR, setting VARCHAR, short_desc VARCHAR, context VARCHAR, vartype VARCHAR, boot_val VARCHAR, source VARCHAR", {},
-                    SettingRows);
-  registry.AddTable("tusk_activity",
-                    "user_oid UINTEGER, user_name VARCHAR, database VARCHAR, application_name VARCHAR, client_addr VARCHAR, state VARCHAR, "
-                    "query VARCHAR, pid INTEGER, client_port INTEGER, backend_start TIMESTAMPTZ, xact_start TIMESTAMPTZ, "
-                    "query_start TIMESTAMPTZ, state_change TIMESTAMPTZ, progress DOUBLE, rows BIGINT",
-                    {}, [&control](SystemCatalog& objects, const engine::VirtualScan&) { return ActivityRows(objects, control); });
-  registry.AddFunction("tusk_current_schemas", {"BOOLEAN"}, "VARCHAR[]", [](SystemCatalog& objects, const std::vector<std::string>& given) {
-    return ToCell(objects.SearchedSchemas(given[0] == "true"));
-  });
-  registry.AddFunction("tusk_is_dumping", {}, "BOOLEAN", [](SystemCatalog& objects, const auto&) { return ToCell(objects.IsDumping()); });
+  registry.AddTable(
+      "tusk_settings",
+      "name VARCHAR, setting VARCHAR, short_desc VARCHAR, context VARCHAR, vartype VARCHAR, boot_val VARCHAR, source VARCHAR", {},
+      SettingRows);
+  registry.AddTable(
+      "tusk_activity",
+      "user_oid UINTEGER, user_name VARCHAR, database VARCHAR, application_name VARCHAR, client_addr VARCHAR, state VARCHAR, "
+      "query VARCHAR, pid INTEGER, client_port INTEGER, backend_start TIMESTAMPTZ, xact_start TIMESTAMPTZ, "
+      "query_start TIMESTAMPTZ, state_change TIMESTAMPTZ, progress DOUBLE, rows BIGINT",
+      {}, [&control](SystemCatalog& objects, const engine::VirtualScan&) { return ActivityRows(objects, control); });
+  registry.AddFunction("tusk_current_schemas", {"BOOLEAN"}, "VARCHAR[]",
+                       [](SystemCatalog& objects, const std::vector<std::string>& given) {
+                         return ToCell(objects.SearchedSchemas(given[0] == "true"));
+                       });
+  registry.AddFunction("tusk_is_dumping", {}, "BOOLEAN",
+                       [](SystemCatalog& objects, const auto&) { return ToCell(objects.IsDumping()); });
 }
 
 }  // namespace tusk::sql::worker

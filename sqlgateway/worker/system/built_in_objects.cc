@@ -108,7 +108,8 @@ constexpr const char* kBuiltInFunctionEntries =
     "2644 var_samp 701 a 700;2645 var_samp 701 a 701;2151 variance 701 a 700;2152 variance 701 a 701;89 version 25 f;"
     "320 width_bucket 23 f 701 701 701 23;2170 width_bucket 23 f 1700 1700 1700 23;"
     "750 array_in 2277 f 2275;751 array_out 2275 f 2277;2400 array_recv 2277 f 2281;2401 array_send 17 f 2277;"
-    "6179 array_subscript_handler 2281 f 2281;3506 enum_in 3500 f 2275 26;3507 enum_out 2275 f 3500;3532 enum_recv 3500 f 2281 26;"
+    "6179 array_subscript_handler 2281 f 2281;3506 enum_in 3500 f 2275 26;3507 enum_out 2275 f 3500;3532 enum_recv 3500 f 2281 "
+    "26;"
     "3533 enum_send 17 f 3500;2597 domain_in 2276 f 2275 26 23;2598 domain_recv 2276 f 2281 26 23;";
 
 // Each entry has the oid, the name and the kind.
@@ -143,9 +144,8 @@ constexpr const char* kSystemRelationEntries =
 std::span<const BuiltInTypeRow> BuiltInTypeRows() { return kBuiltInTypeRows; }
 
 const BuiltInTypeRow* FindBuiltInTypeRow(uint32_t oid) {
-  const auto found = std::ranges::find_if(kBuiltInTypeRows, [oid](const BuiltInTypeRow& type) {
-    return type.oid == oid || (oid != 0 && type.array == oid);
-  });
+  const auto found = std::ranges::find_if(
+      kBuiltInTypeRows, [oid](const BuiltInTypeRow& type) { return type.oid == oid || (oid != 0 && type.array == oid); });
   return found == std::end(kBuiltInTypeRows) ? nullptr : found;
 }
 

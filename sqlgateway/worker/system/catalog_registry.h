@@ -24,7 +24,8 @@ using CatalogRows = std::vector<Cells>;
 
 class CatalogRegistry {
  public:
-  CatalogRegistry(engine::Engine& engine, std::shared_ptr<SystemCatalog> catalog) : engine_(engine), catalog_(std::move(catalog)) {}
+  CatalogRegistry(engine::Engine& engine, std::shared_ptr<SystemCatalog> catalog)
+      : engine_(engine), catalog_(std::move(catalog)) {}
 
   // `columns` lists names and engine types, as in "oid UINTEGER, name VARCHAR". For `keys`, see engine::VirtualTable.
   void AddTable(std::string name, std::string_view columns, std::vector<std::string> keys,

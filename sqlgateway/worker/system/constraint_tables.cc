@@ -25,8 +25,8 @@ std::vector<std::string> KeyColumnsOf(const tables::Index& index) {
 // One row of tusk_constraints.
 struct ConstraintRow {
   Cells ToCells() const {
-    return MakeRow(oid, name, schema, kind, relation, domain, index, columns, expression, referenced, referenced_columns, on_update,
-                   on_delete, match, deferrable, deferred, enforced, index_name);
+    return MakeRow(oid, name, schema, kind, relation, domain, index, columns, expression, referenced, referenced_columns,
+                   on_update, on_delete, match, deferrable, deferred, enforced, index_name);
   }
 
   uint32_t oid = 0;
@@ -72,9 +72,11 @@ std::vector<int> ColumnsInCheck(const RelationDescription& table, const std::str
   return numbers;
 }
 
-void AddTableConstraints(SystemCatalog& catalog, const RelationDescription& table, const engine::VirtualScan& scan, CatalogRows* rows) {
+void AddTableConstraints(SystemCatalog& catalog, const RelationDescription& table, const engine::VirtualScan& scan,
+                         CatalogRows* rows) {
   const auto begin = [&](const std::string& name, char kind) {
-    return ConstraintRow{table.PartOid(class_oid::kConstraint, name), name, catalog.SchemaOid(table.source.schema), kind, table.source.oid};
+    return ConstraintRow{table.PartOid(class_oid::kConstraint, name), name, catalog.SchemaOid(table.source.schema), kind,
+                         table.source.oid};
   };
   for (const tables::Index& key : table.indexes) {
     if (!key.IsConstraint()) continue;
@@ -94,7 +96,8 @@ void AddTableConstraints(SystemCatalog& catalog, const RelationDescription& tabl
     ConstraintRow row = begin(check.name, 'c');
     const std::string& stored = check.text.empty() ? check.sql : check.text;
     if (scan.columns.contains("column_numbers")) row.columns = ColumnsInCheck(table, stored);
-    if (scan.columns.contains("expression")) row.expression = "(" + ExpressionText(catalog, table.source.schema, stored).text + ")";
+    if (scan.columns.contains("expression"))
+      row.expression = "(" + ExpressionText(catalog, table.source.schema, stored).text + ")";
     rows->push_back(row.ToCells());
   }
 }
@@ -140,9 +143,9 @@ CatalogRows IndexRows(SystemCatalog& catalog, const engine::VirtualScan& scan) {
         options.push_back(IndexOptionOf(element.ordering));
         if (element.column.empty()) expressions += (expressions.empty() ? "" : ", ") + element.text;
       }
-      rows.push_back(MakeRow(table->PartOid(class_oid::kRelation, index.name), table->source.oid, index.name, index.elements.size(),
-                             index.IsUnique(), index.kind == tables::Index::Kind::kPrimaryKey, index.nulls_not_distinct,
-                             ColumnNumbers(*table, columns), options, UnlessEmpty(expressions),
+      rows.push_back(MakeRow(table->PartOid(class_oid::kRelation, index.name), table->source.oid, index.name,
+                             index.elements.size(), index.IsUnique(), index.kind == tables::Index::Kind::kPrimaryKey,
+                             index.nulls_not_distinct, ColumnNumbers(*table, columns), options, UnlessEmpty(expressions),
                              UnlessEmpty(index.predicate_text.empty() ? "" : "(" + index.predicate_text + ")")));
     }
   }
@@ -152,16 +155,18 @@ CatalogRows IndexRows(SystemCatalog& catalog, const engine::VirtualScan& scan) {
 }  // namespace
 
 void AddConstraintTables(CatalogRegistry& registry) {
-  registry.AddTable("tusk_constraints",
-                    "oid UINTEGER, name VARCHAR, schema_oid UINTEGER, kind VARCHAR, relation_oid UINTEGER, domain_oid UINTEGER, "
-                    "index_oid UINTEGER, column_numbers SMALLINT[], expression VARCHAR, referenced_oid UINTEGER, "
-                    "referenced_numbers SMALLINT[], on_update VARCHAR, on_delete VARCHAR, match_kind VARCHAR, is_deferrable BOOLEAN, "
-                    "is_deferred BOOLEAN, is_enforced BOOLEAN, referenced_key VARCHAR",
-                    {"oid", "relation_oid", "domain_oid"}, ConstraintRows);
-  registry.AddTable("tusk_indexes",
-                    "oid UINTEGER, relation_oid UINTEGER, name VARCHAR, key_count SMALLINT, is_unique BOOLEAN, is_primary BOOLEAN, "
-                    "nulls_not_distinct BOOLEAN, column_numbers SMALLINT[], options SMALLINT[], expressions VARCHAR, predicate VARCHAR",
-                    {"oid", "relation_oid"}, IndexRows);
+  registry.AddTable(
+      "tusk_constraints",
+      "oid UINTEGER, name VARCHAR, schema_oid UINTEGER, kind VARCHAR, relation_oid UINTEGER, domain_oid UINTEGER, "
+      "index_oid UINTEGER, column_numbers SMALLINT[], expression VARCHAR, referenced_oid UINTEGER, "
+      "referenced_numbers SMALLINT[], on_update VARCHAR, on_delete VARCHAR, match_kind VARCHAR, is_deferrable BOOLEAN, "
+      "is_deferred BOOLEAN, is_enforced BOOLEAN, referenced_key VARCHAR",
+      {"oid", "relation_oid", "domain_oid"}, ConstraintRows);
+  registry.AddTable(
+      "tusk_indexes",
+      "oid UINTEGER, relation_oid UINTEGER, name VARCHAR, key_count SMALLINT, is_unique BOOLEAN, is_primary BOOLEAN, "
+      "nulls_not_distinct BOOLEAN, column_numbers SMALLINT[], options SMALLINT[], expressions VARCHAR, predicate VARCHAR",
+      {"oid", "relation_oid"}, IndexRows);
 }
 
 }  // namespace tusk::sql::worker

@@ -4,10 +4,10 @@
 #include <optional>
 #include <utility>
 
-#include "sqlgateway/dialect/writer.h"
 #include "sqlgateway/dialect/output_names.h"
 #include "sqlgateway/dialect/references.h"
 #include "sqlgateway/dialect/scanner.h"
+#include "sqlgateway/dialect/writer.h"
 #include "sqlgateway/warehouse/engine_calls.h"
 #include "sqlgateway/warehouse/user_objects.h"
 #include "sqlgateway/worker/system/built_in_objects.h"
@@ -58,7 +58,9 @@ class NameQualifier {
       Use(class_oid::kRelation, relation->oid);
       return RelationText(catalog_, name);
     }
-    const auto is_named = [&name](const auto& object) { return object.file.schema == name.schema && object.file.name == name.name; };
+    const auto is_named = [&name](const auto& object) {
+      return object.file.schema == name.schema && object.file.name == name.name;
+    };
     if (kind == Reference::Kind::kType && name.schema != kPgCatalog) {
       const auto type = std::ranges::find_if(catalog_.Types(), is_named);
       if (type == catalog_.Types().end()) return std::nullopt;
@@ -191,7 +193,8 @@ std::string IndexDefinition(SystemCatalog& catalog, const RelationDescription& t
   text += ")";
   if (!index.included.empty()) text += " INCLUDE (" + IdentifierList(index.included) + ")";
   if (index.nulls_not_distinct) text += " NULLS NOT DISTINCT";
-  if (!index.predicate_text.empty()) text += " WHERE (" + ExpressionText(catalog, table.source.schema, index.predicate_text).text + ")";
+  if (!index.predicate_text.empty())
+    text += " WHERE (" + ExpressionText(catalog, table.source.schema, index.predicate_text).text + ")";
   return text;
 }
 

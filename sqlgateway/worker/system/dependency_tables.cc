@@ -31,13 +31,15 @@ class DependencyList {
   // Built-in objects are never dropped, so nothing is listed as depending on them.
   void Add(ObjectAddress object, ObjectAddress referenced, char kind) {
     if (referenced.oid < warehouse::kFirstUserOid) return;
-    rows_.push_back(
-        MakeRow(object.catalog_table, object.oid, object.column, referenced.catalog_table, referenced.oid, referenced.column, kind));
+    rows_.push_back(MakeRow(object.catalog_table, object.oid, object.column, referenced.catalog_table, referenced.oid,
+                            referenced.column, kind));
   }
   void AddUses(ObjectAddress object, const ShownText& text) {
     for (const ShownText::Use& use : text.uses) Add(object, {use.catalog_table, use.oid}, 'n');
   }
-  void AddSchema(ObjectAddress object, const std::string& schema) { Add(object, {class_oid::kSchema, catalog_.SchemaOid(schema)}, 'n'); }
+  void AddSchema(ObjectAddress object, const std::string& schema) {
+    Add(object, {class_oid::kSchema, catalog_.SchemaOid(schema)}, 'n');
+  }
   void AddStoredType(ObjectAddress object, const std::string& stored) {
     if (const auto type = FindTypeUse(catalog_, stored)) Add(object, {class_oid::kType, type->oid}, 'n');
   }
@@ -78,15 +80,16 @@ class DependencyList {
       return address;
     };
     for (const tables::Index& index : table.indexes) {
-      Add({class_oid::kRelation, table.PartOid(class_oid::kRelation, index.name)}, index.IsConstraint() ? constraint(index.name) : whole,
-          index.IsConstraint() ? 'i' : 'a');
+      Add({class_oid::kRelation, table.PartOid(class_oid::kRelation, index.name)},
+          index.IsConstraint() ? constraint(index.name) : whole, index.IsConstraint() ? 'i' : 'a');
     }
     for (const tables::ForeignKey& key : table.foreign_keys) {
       const ObjectAddress address = constraint(key.name);
       if (const auto target = catalog_.Locate({key.referenced_schema, key.referenced_table}))
         Add(address, {class_oid::kRelation, target->oid}, 'n');
     }
-    for (const warehouse::Check& check : table.checks) AddUses(constraint(check.name), ExpressionText(catalog_, table.source.schema, check.text));
+    for (const warehouse::Check& check : table.checks)
+      AddUses(constraint(check.name), ExpressionText(catalog_, table.source.schema, check.text));
   }
 
   void AddType(const TypeDescription& type) {
@@ -126,7 +129,8 @@ void AddRelationComments(const RelationDescription& relation, CatalogRows* rows)
   AddComment({class_oid::kRelation, relation.source.oid}, relation.comment, rows);
   for (size_t i = 0; i < relation.columns.size(); ++i)
     AddComment({class_oid::kRelation, relation.source.oid, static_cast<int>(i) + 1}, relation.columns[i].comment, rows);
-  for (const tables::Index& index : relation.indexes) add_part(index.IsConstraint() ? class_oid::kConstraint : class_oid::kRelation, index);
+  for (const tables::Index& index : relation.indexes)
+    add_part(index.IsConstraint() ? class_oid::kConstraint : class_oid::kRelation, index);
   for (const tables::ForeignKey& key : relation.foreign_keys) add_part(class_oid::kConstraint, key);
   for (const warehouse::Check& check : relation.checks) add_part(class_oid::kConstraint, check);
 }
@@ -145,7 +149,8 @@ CatalogRows CommentRows(SystemCatalog& catalog, engine::VirtualScan scan) {
       add({class_oid::kSchema, schema.oid}, [&] { return catalog.names().CommentOf(schema); });
   }
   if (wants_class(class_oid::kType)) {
-    for (const TypeDescription& type : catalog.Types()) add({class_oid::kType, type.oid}, [&] { return type.file.definition->comment; });
+    for (const TypeDescription& type : catalog.Types())
+      add({class_oid::kType, type.oid}, [&] { return type.file.definition->comment; });
   }
   if (wants_class(class_oid::kFunction)) {
     for (const FunctionDescription& function : catalog.Functions())
@@ -174,7 +179,8 @@ void AddDependencyTables(CatalogRegistry& registry) {
                     "classid UINTEGER, objid UINTEGER, objsubid INTEGER, refclassid UINTEGER, refobjid UINTEGER, "
                     "refobjsubid INTEGER, deptype VARCHAR",
                     {}, [](SystemCatalog& catalog, const engine::VirtualScan&) { return DependencyList(catalog).Build(); });
-  registry.AddTable("tusk_comments", "oid UINTEGER, class_oid UINTEGER, number INTEGER, description VARCHAR", {"oid"}, CommentRows);
+  registry.AddTable("tusk_comments", "oid UINTEGER, class_oid UINTEGER, number INTEGER, description VARCHAR", {"oid"},
+                    CommentRows);
   registry.AddFunction("tusk_comment", {"UINTEGER", "UINTEGER", "INTEGER"}, "VARCHAR", CommentOnObject);
 }
 

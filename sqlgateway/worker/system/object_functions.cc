@@ -28,7 +28,8 @@ uint32_t OidOfWrittenName(SystemCatalog& catalog, const std::string& type, const
   // Every name is a user's, because the DFS keeps no list of users.
   if (type == "regrole") return catalog.UserOid(name.name);
   const std::vector<uint32_t> overloads = FindFunctionOids(catalog, written);
-  if (overloads.size() > 1 && must_exist) ThrowSqlError(sqlstate::kAmbiguousFunction, "more than one function named \"" + written + "\"");
+  if (overloads.size() > 1 && must_exist)
+    ThrowSqlError(sqlstate::kAmbiguousFunction, "more than one function named \"" + written + "\"");
   return overloads.size() == 1 ? overloads[0] : 0;
 }
 
@@ -42,7 +43,8 @@ Cell FindObject(SystemCatalog& catalog, const Arguments& arguments) {
   if (!must_exist) return {};
   const dialect::Name name = warehouse::ParseQualifiedName(written);
   if (type == "regclass" && !name.schema.empty()) {
-    if (catalog.SchemaOid(name.schema) == 0) ThrowSqlError(sqlstate::kUndefinedSchema, "schema \"" + name.schema + "\" does not exist");
+    if (catalog.SchemaOid(name.schema) == 0)
+      ThrowSqlError(sqlstate::kUndefinedSchema, "schema \"" + name.schema + "\" does not exist");
     // This says so if the user may not use the schema.
     warehouse::OrThrow(catalog.names().Find(name));
   }
@@ -55,7 +57,8 @@ Cell FindObject(SystemCatalog& catalog, const Arguments& arguments) {
 
 std::string ArgumentTypesText(SystemCatalog& catalog, uint32_t function, const std::string& separator) {
   std::string list;
-  for (const uint32_t type : ArgumentTypesOf(catalog, function)) list += (list.empty() ? "" : separator) + TypeText(catalog, type);
+  for (const uint32_t type : ArgumentTypesOf(catalog, function))
+    list += (list.empty() ? "" : separator) + TypeText(catalog, type);
   return list;
 }
 
@@ -117,7 +120,8 @@ Cell IndexText(SystemCatalog& catalog, const Arguments& arguments) {
   if (!table) return {};
   for (const tables::Index& index : table->indexes) {
     if (table->PartOid(class_oid::kRelation, index.name) != oid) continue;
-    return arguments[1] == "0" ? IndexDefinition(catalog, *table, index) : IndexColumnText(catalog, *table, index, ParseOid(arguments[1]));
+    return arguments[1] == "0" ? IndexDefinition(catalog, *table, index)
+                               : IndexColumnText(catalog, *table, index, ParseOid(arguments[1]));
   }
   return {};
 }
@@ -142,7 +146,8 @@ Cell SerialSequenceOf(SystemCatalog& catalog, const Arguments& arguments) {
   if (!table) return {};
   const int number = table->ColumnNumber(arguments[1]);
   if (number == 0)
-    ThrowSqlError(sqlstate::kUndefinedColumn, "column \"" + arguments[1] + "\" of relation \"" + table->source.name + "\" does not exist");
+    ThrowSqlError(sqlstate::kUndefinedColumn,
+                  "column \"" + arguments[1] + "\" of relation \"" + table->source.name + "\" does not exist");
   const std::vector<std::string>& owned = table->columns[static_cast<size_t>(number) - 1].owned_sequences;
   return owned.empty() ? Cell() : Cell(QuoteQualified({table->source.schema, owned.front()}));
 }
@@ -158,14 +163,16 @@ void AddObjectFunctions(CatalogRegistry& registry) {
   registry.AddFunction("tusk_function_text", {"UINTEGER", "VARCHAR"}, "VARCHAR", FunctionPartText);
   registry.AddFunction("tusk_serial_sequence", {"UINTEGER", "VARCHAR"}, "VARCHAR", SerialSequenceOf);
   // The arguments are the oid, the modifier, and whether there is one.
-  registry.AddFunction("tusk_format_type", {"UINTEGER", "INTEGER", "BOOLEAN"}, "VARCHAR", [](SystemCatalog& catalog, const Arguments& given) {
-    return TypeText(catalog, ParseOid(given[0]), given[2] == "true" ? std::optional(std::stoi(given[1])) : std::nullopt);
-  });
+  registry.AddFunction(
+      "tusk_format_type", {"UINTEGER", "INTEGER", "BOOLEAN"}, "VARCHAR", [](SystemCatalog& catalog, const Arguments& given) {
+        return TypeText(catalog, ParseOid(given[0]), given[2] == "true" ? std::optional(std::stoi(given[1])) : std::nullopt);
+      });
   registry.AddFunction("tusk_user_name", {"UINTEGER"}, "VARCHAR", [](SystemCatalog& catalog, const Arguments& given) {
     return catalog.UserName(ParseOid(given[0])).value_or("unknown (OID=" + given[0] + ")");
   });
-  registry.AddFunction("tusk_schema_name", {"UINTEGER"}, "VARCHAR",
-                       [](SystemCatalog& catalog, const Arguments& given) { return UnlessEmpty(catalog.SchemaName(ParseOid(given[0]))); });
+  registry.AddFunction("tusk_schema_name", {"UINTEGER"}, "VARCHAR", [](SystemCatalog& catalog, const Arguments& given) {
+    return UnlessEmpty(catalog.SchemaName(ParseOid(given[0])));
+  });
   // The argument is the oid of a view or of its rule.
   registry.AddFunction("tusk_view_text", {"UINTEGER"}, "VARCHAR", [](SystemCatalog& catalog, const Arguments& given) {
     const RelationPtr view = catalog.Find(ParseOid(given[0]));

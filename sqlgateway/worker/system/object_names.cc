@@ -15,8 +15,9 @@ namespace tusk::sql::worker {
 namespace {
 
 // The names of the SQL standard that are not the display names of types::BuiltInTypes.
-constexpr std::pair<std::string_view, std::string_view> kTypeSynonyms[] = {
-    {"int", "int4"}, {"float", "float8"}, {"decimal", "numeric"}, {"dec", "numeric"}, {"char", "bpchar"}, {"bit varying", "varbit"}};
+constexpr std::pair<std::string_view, std::string_view> kTypeSynonyms[] = {{"int", "int4"},        {"float", "float8"},
+                                                                           {"decimal", "numeric"}, {"dec", "numeric"},
+                                                                           {"char", "bpchar"},     {"bit varying", "varbit"}};
 
 std::vector<std::string> SchemasToSearch(SystemCatalog& catalog, const dialect::Name& name) {
   return name.schema.empty() ? catalog.SearchedSchemas(true) : std::vector{name.schema};

@@ -68,8 +68,8 @@ engine::Cell AclItems(const std::string& owner, const std::vector<std::pair<std:
   };
   std::vector<std::string> items;
   for (const auto& [grantee, privileges] : grants) {
-    items.push_back((grantee == catalog::kPublicGrantee ? "" : quoted(grantee)) + "=" + catalog::PrivilegeLetters(privileges) + "/" +
-                    quoted(owner));
+    items.push_back((grantee == catalog::kPublicGrantee ? "" : quoted(grantee)) + "=" + catalog::PrivilegeLetters(privileges) +
+                    "/" + quoted(owner));
   }
   return items.empty() ? engine::Cell() : ToCell(items);
 }
@@ -77,7 +77,11 @@ engine::Cell AclItems(const std::string& owner, const std::vector<std::pair<std:
 class PrivilegeInquiry {
  public:
   PrivilegeInquiry(SystemCatalog& system, warehouse::FilesOfUser connect)
-      : system_(system), catalog_(system.catalog()), names_(system.names()), state_(system.state()), connect_(std::move(connect)) {}
+      : system_(system),
+        catalog_(system.catalog()),
+        names_(system.names()),
+        state_(system.state()),
+        connect_(std::move(connect)) {}
 
   // `column` is empty for any column, and a number or a name otherwise.
   Result<Verdict> Has(const std::string& kind, const std::string& user_or_oid, const std::string& object,
@@ -100,7 +104,8 @@ class PrivilegeInquiry {
     const RelationPtr relation = schema.empty() ? system_.Find(oid) : nullptr;
     if (schema.empty() && (!relation || relation->source.oid != oid)) return {};
     if (!column.empty()) return ColumnAcl(*relation, column);
-    const auto list = names_.access().ListOn(relation ? names_.access().Of(relation->source) : names_.access().OfSchema(schema), state_.user);
+    const auto list =
+        names_.access().ListOn(relation ? names_.access().Of(relation->source) : names_.access().OfSchema(schema), state_.user);
     // NULL stands for the owner's privileges alone.
     if (!list.ok() || list->granted.empty()) return {};
     std::vector<std::pair<std::string, catalog::Privileges>> grants{{list->owner, catalog::AllPrivileges(list->type)}};
@@ -132,7 +137,9 @@ class PrivilegeInquiry {
   }
 
  private:
-  std::string UserNamed(const std::string& text) { return IsOidText(text) ? system_.UserName(ParseOid(text)).value_or(text) : text; }
+  std::string UserNamed(const std::string& text) {
+    return IsOidText(text) ? system_.UserName(ParseOid(text)).value_or(text) : text;
+  }
 
   Result<std::shared_ptr<dfs::FileSystem>> FilesOf(const std::string& user) {
     if (user == state_.user) return catalog_.shared_files();
@@ -175,8 +182,8 @@ class PrivilegeInquiry {
                                 const std::string& column, const PrivilegeQuestion& question) {
     const dialect::Name name = warehouse::ParseQualifiedName(object);
     const bool by_oid = IsOidText(object), asks_select = (question.plain & catalog::privilege::kSelect) != 0;
-    const bool is_system = by_oid ? ParseOid(object) < warehouse::kFirstUserOid
-                                  : !dialect::SystemRelation(name.schema, name.name).empty();
+    const bool is_system =
+        by_oid ? ParseOid(object) < warehouse::kFirstUserOid : !dialect::SystemRelation(name.schema, name.name).empty();
     if (is_system) return OrSuperuser(user, asks_select);
     std::optional<catalog::Relation> relation;
     if (by_oid) {
@@ -253,12 +260,14 @@ void AddPrivilegeFunctions(CatalogRegistry& registry, SystemCatalog& catalog, wa
                          return ToCell(warehouse::OrThrow(inquiry->Has(given[0], given[1], given[2], given[3], given[4])));
                        });
   // The arguments are the oid of a schema or relation, and a column's name or ''.
-  registry.AddFunction("tusk_acl", {"UINTEGER", "VARCHAR"}, "VARCHAR[]",
-                       [inquiry](SystemCatalog&, const Arguments& given) { return inquiry->AclOf(ParseOid(given[0]), given[1]); });
+  registry.AddFunction("tusk_acl", {"UINTEGER", "VARCHAR"}, "VARCHAR[]", [inquiry](SystemCatalog&, const Arguments& given) {
+    return inquiry->AclOf(ParseOid(given[0]), given[1]);
+  });
   registry.AddTable("tusk_grants",
                     "relation_oid UINTEGER, schema_name VARCHAR, relation_name VARCHAR, is_sequence BOOLEAN, grantor VARCHAR, "
                     "grantee VARCHAR, privilege_type VARCHAR, is_grantable VARCHAR",
-                    {"relation_name"}, [inquiry](SystemCatalog&, const engine::VirtualScan& scan) { return inquiry->Grants(scan); });
+                    {"relation_name"},
+                    [inquiry](SystemCatalog&, const engine::VirtualScan& scan) { return inquiry->Grants(scan); });
   registry.AddTable("tusk_column_grants", "relation_oid UINTEGER, user_name VARCHAR, column_name VARCHAR", {"relation_oid"},
                     ColumnGrantRows);
 }

@@ -51,7 +51,8 @@ void DescribeTable(const tables::Metadata& metadata, bool for_dump, RelationDesc
     table->query = view->text;
     table->search_path = view->search_path;
     table->is_populated = view->populated;
-  } else if (const auto key = metadata.configuration.find(warehouse::kPartitionKeyProperty); key != metadata.configuration.end()) {
+  } else if (const auto key = metadata.configuration.find(warehouse::kPartitionKeyProperty);
+             key != metadata.configuration.end()) {
     table->kind = 'p';
     table->partition_key = key->second;
   } else if (!metadata.partition_columns.empty() && !for_dump) {

@@ -27,7 +27,8 @@ CatalogRows SchemaRows(SystemCatalog& catalog, const VirtualScan& scan) {
 std::vector<RelationPtr> RelationsByName(SystemCatalog& catalog, const VirtualScan& scan) {
   std::vector<std::string> schemas;
   for (const catalog::Schema& schema : catalog.Schemas()) {
-    if (scan.Wants("schema_name", schema.name) && scan.Wants("schema_oid", std::to_string(schema.oid))) schemas.push_back(schema.name);
+    if (scan.Wants("schema_name", schema.name) && scan.Wants("schema_oid", std::to_string(schema.oid)))
+      schemas.push_back(schema.name);
   }
   const auto all_of_schemas = [&] {
     std::vector<RelationPtr> all;
@@ -63,7 +64,8 @@ Cell PartitionBoundOf(SystemCatalog& catalog, const RelationDescription& table) 
 // Returns the options of an external table, or the directory of another table.
 std::optional<std::vector<std::string>> OptionsOf(SystemCatalog& catalog, const RelationDescription& relation) {
   // PostgreSQL would refuse the option.
-  if (relation.source.is_table()) return catalog.IsDumping() ? std::nullopt : std::optional(std::vector{"location=" + relation.source.folder});
+  if (relation.source.is_table())
+    return catalog.IsDumping() ? std::nullopt : std::optional(std::vector{"location=" + relation.source.folder});
   if (relation.kind != 'f') return std::nullopt;
   const catalog::Definition& files = *relation.source.definition;
   std::vector<std::string> options{"location=" + files.location, "format=" + files.format};
@@ -78,32 +80,35 @@ void AddRelationRows(SystemCatalog& catalog, const RelationDescription& relation
   const bool is_temporary = source.schema == catalog::kTemporary;
   // In PostgreSQL, foreign keys are triggers. Clients ask for them only if a table has some.
   const bool has_triggers = !relation.foreign_keys.empty() || relation.is_referenced;
-  rows->push_back(MakeRow(source.oid, schema, source.schema, source.name, relation.kind, owner, is_temporary, size.rows, size.bytes,
-                          relation.columns.size(), relation.checks.size(), !relation.indexes.empty(), has_triggers,
+  rows->push_back(MakeRow(source.oid, schema, source.schema, source.name, relation.kind, owner, is_temporary, size.rows,
+                          size.bytes, relation.columns.size(), relation.checks.size(), !relation.indexes.empty(), has_triggers,
                           relation.is_populated, !relation.partitions.empty(), relation.PartOid(class_oid::kRule, kViewRule),
                           OptionsOf(catalog, relation), PartitionBoundOf(catalog, relation), relation.partition_columns));
   for (const tables::Index& index : relation.indexes) {
     rows->push_back(MakeRow(relation.PartOid(class_oid::kRelation, index.name), schema, source.schema, index.name, 'i', owner,
-                            is_temporary, size.rows, 0, index.elements.size() + index.included.size(), 0, false, false, true, false));
+                            is_temporary, size.rows, 0, index.elements.size() + index.included.size(), 0, false, false, true,
+                            false));
   }
 }
 
 CatalogRows RelationRows(SystemCatalog& catalog, const VirtualScan& scan) {
   const bool with_size = scan.columns.contains("row_estimate") || scan.columns.contains("bytes");
   CatalogRows rows;
-  for (const RelationPtr& relation : scan.ValuesOf("oid") != nullptr ? RelationsOfScan(catalog, scan, {"oid"}) : RelationsByName(catalog, scan))
+  for (const RelationPtr& relation :
+       scan.ValuesOf("oid") != nullptr ? RelationsOfScan(catalog, scan, {"oid"}) : RelationsByName(catalog, scan))
     AddRelationRows(catalog, *relation, with_size, &rows);
   for (const SystemRelationRow& system : SystemRelationRows()) {
     const uint32_t schema = catalog.SchemaOid(system.schema);
     if (scan.Wants("name", system.name) && scan.Wants("oid", std::to_string(system.oid))) {
-      rows.push_back(
-          MakeRow(system.oid, schema, system.schema, system.name, system.kind, kSuperuserOid, false, 0, 0, 0, 0, false, false, true, false));
+      rows.push_back(MakeRow(system.oid, schema, system.schema, system.name, system.kind, kSuperuserOid, false, 0, 0, 0, 0, false,
+                             false, true, false));
     }
   }
   return rows;
 }
 
-Cells ColumnRow(SystemCatalog& catalog, uint32_t relation, size_t number, const ColumnDescription& column, uint32_t sequence = 0) {
+Cells ColumnRow(SystemCatalog& catalog, uint32_t relation, size_t number, const ColumnDescription& column,
+                uint32_t sequence = 0) {
   const BuiltInTypeRow* const stored = FindBuiltInTypeRow(column.stored_type);
   const TypeDescription* const own = catalog.FindType(column.type.oid);
   const bool is_enum = own != nullptr && own->stored().is_enum, is_plain = stored != nullptr && column.dimensions == 0;
@@ -121,8 +126,10 @@ CatalogRows ColumnRows(SystemCatalog& catalog, const VirtualScan& scan) {
   for (const RelationPtr& relation : RelationsOfScan(catalog, scan, {"relation_oid"})) {
     for (size_t i = 0; i < relation->columns.size(); ++i) {
       const ColumnDescription& column = relation->columns[i];
-      const bool has_sequence = column.identity != '\0' && !column.owned_sequences.empty() && scan.columns.contains("identity_sequence");
-      const auto sequence = has_sequence ? catalog.Locate({relation->source.schema, column.owned_sequences.front()}) : std::nullopt;
+      const bool has_sequence =
+          column.identity != '\0' && !column.owned_sequences.empty() && scan.columns.contains("identity_sequence");
+      const auto sequence =
+          has_sequence ? catalog.Locate({relation->source.schema, column.owned_sequences.front()}) : std::nullopt;
       rows.push_back(ColumnRow(catalog, relation->source.oid, i + 1, column, sequence ? sequence->oid : 0));
     }
     for (const tables::Index& index : relation->indexes) {
@@ -131,7 +138,8 @@ CatalogRows ColumnRows(SystemCatalog& catalog, const VirtualScan& scan) {
       names.insert(names.end(), index.included.begin(), index.included.end());
       for (size_t i = 0; i < names.size(); ++i) {
         const int number = relation->ColumnNumber(names[i]);
-        ColumnDescription column = number == 0 ? ColumnDescription{.name = "expr"} : relation->columns[static_cast<size_t>(number) - 1];
+        ColumnDescription column =
+            number == 0 ? ColumnDescription{.name = "expr"} : relation->columns[static_cast<size_t>(number) - 1];
         column.not_null = false;
         column.default_text.clear();
         column.identity = '\0';
@@ -199,17 +207,19 @@ void AddRelationTables(CatalogRegistry& registry) {
                     "has_index BOOLEAN, has_foreign_keys BOOLEAN, populated BOOLEAN, has_partitions BOOLEAN, rule_oid UINTEGER, "
                     "options VARCHAR[], partition_bound VARCHAR, partition_columns SMALLINT[]",
                     {"oid", "name", "schema_oid", "schema_name"}, RelationRows);
-  registry.AddTable("tusk_columns",
-                    "relation_oid UINTEGER, number SMALLINT, name VARCHAR, type_oid UINTEGER, type_modifier INTEGER, "
-                    "dimensions INTEGER, not_null BOOLEAN, has_default BOOLEAN, identity_kind VARCHAR, type_length SMALLINT, "
-                    "by_value BOOLEAN, alignment VARCHAR, storage_kind VARCHAR, collation_oid UINTEGER, identity_sequence UINTEGER",
-                    {"relation_oid"}, ColumnRows);
+  registry.AddTable(
+      "tusk_columns",
+      "relation_oid UINTEGER, number SMALLINT, name VARCHAR, type_oid UINTEGER, type_modifier INTEGER, "
+      "dimensions INTEGER, not_null BOOLEAN, has_default BOOLEAN, identity_kind VARCHAR, type_length SMALLINT, "
+      "by_value BOOLEAN, alignment VARCHAR, storage_kind VARCHAR, collation_oid UINTEGER, identity_sequence UINTEGER",
+      {"relation_oid"}, ColumnRows);
   registry.AddTable("tusk_defaults", "oid UINTEGER, relation_oid UINTEGER, number SMALLINT, expression VARCHAR", {"relation_oid"},
                     DefaultRows);
-  registry.AddTable("tusk_sequences",
-                    "relation_oid UINTEGER, schema_name VARCHAR, name VARCHAR, owner_oid UINTEGER, type_oid UINTEGER, start BIGINT, "
-                    "increment BIGINT, highest BIGINT, lowest BIGINT, cycles BOOLEAN, last_value BIGINT",
-                    {"relation_oid"}, SequenceRows);
+  registry.AddTable(
+      "tusk_sequences",
+      "relation_oid UINTEGER, schema_name VARCHAR, name VARCHAR, owner_oid UINTEGER, type_oid UINTEGER, start BIGINT, "
+      "increment BIGINT, highest BIGINT, lowest BIGINT, cycles BOOLEAN, last_value BIGINT",
+      {"relation_oid"}, SequenceRows);
   registry.AddTable("tusk_partitions", "relation_oid UINTEGER, parent_oid UINTEGER", {}, PartitionRows);
 }
 

@@ -89,7 +89,8 @@ uint32_t SystemCatalog::UserOid(const std::string& name) {
     superuser = warehouse.ok() ? warehouse->owner : state_.user;
     user_names_[kSuperuserOid] = *superuser;
   }
-  const uint32_t oid = name == *superuser ? kSuperuserOid : warehouse::kFirstUserOid + warehouse::HashOfName(name) % 1'000'000'000u;
+  const uint32_t oid =
+      name == *superuser ? kSuperuserOid : warehouse::kFirstUserOid + warehouse::HashOfName(name) % 1'000'000'000u;
   user_names_[oid] = name;
   return oid;
 }
@@ -244,7 +245,8 @@ const std::vector<FunctionDescription>& SystemCatalog::Functions() {
   for (const catalog::Relation& file : warehouse::AllUserObjects(names_, catalog::kFunctionFile)) {
     for (size_t i = 0; i < file.definition->functions.size(); ++i) {
       std::string signature = file.name;
-      for (const catalog::FunctionParameter& parameter : file.definition->functions[i].parameters) signature += "," + parameter.type;
+      for (const catalog::FunctionParameter& parameter : file.definition->functions[i].parameters)
+        signature += "," + parameter.type;
       functions->push_back({warehouse::OidOfName("function", file.schema, signature), file, i});
     }
   }

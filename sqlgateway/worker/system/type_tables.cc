@@ -14,8 +14,25 @@ constexpr BuiltInTypeRow kEnumTypeRow{0, "", 4, true, 'e', 'E', false, 0, 0, 'i'
 constexpr uint32_t kDomainInput = 2597, kDomainReceive = 2598, kTextOid = 25, kRecordOid = 2249;
 
 BuiltInTypeRow ArrayRowOf(const BuiltInTypeRow& element) {
-  return {element.array, "", -1, false, 'b', 'A', false, element.oid, 0, element.alignment == 'd' ? 'd' : 'i', 'x', element.collation, "",
-          750, 751, 2400, 2401, element.modifier_input, element.modifier_output};
+  return {element.array,
+          "",
+          -1,
+          false,
+          'b',
+          'A',
+          false,
+          element.oid,
+          0,
+          element.alignment == 'd' ? 'd' : 'i',
+          'x',
+          element.collation,
+          "",
+          750,
+          751,
+          2400,
+          2401,
+          element.modifier_input,
+          element.modifier_output};
 }
 
 // Returns the row of the built-in type or the enum type that a domain is based on in the end.
@@ -42,10 +59,10 @@ void AddTypeRows(const BuiltInTypeRow& type, uint32_t schema, uint32_t owner, co
                  const engine::VirtualScan& scan, CatalogRows* rows) {
   const auto add = [&](const BuiltInTypeRow& row, const std::string& name, const DomainFacts& facts) {
     if (!scan.Wants("oid", std::to_string(row.oid)) || !scan.Wants("name", name)) return;
-    rows->push_back(MakeRow(row.oid, name, schema, owner, row.length, row.by_value, row.kind, row.category, row.preferred, row.element,
-                            row.array, row.alignment, row.storage, row.collation, row.input, row.output, row.receive, row.send,
-                            row.modifier_input, row.modifier_output, facts.base.oid, facts.base.modifier, facts.not_null,
-                            facts.default_text));
+    rows->push_back(MakeRow(row.oid, name, schema, owner, row.length, row.by_value, row.kind, row.category, row.preferred,
+                            row.element, row.array, row.alignment, row.storage, row.collation, row.input, row.output, row.receive,
+                            row.send, row.modifier_input, row.modifier_output, facts.base.oid, facts.base.modifier,
+                            facts.not_null, facts.default_text));
   };
   add(type, std::string(type.name), domain);
   if (type.array != 0) add(ArrayRowOf(type), "_" + std::string(type.name), {});
@@ -55,7 +72,8 @@ CatalogRows TypeRows(SystemCatalog& catalog, const engine::VirtualScan& scan) {
   CatalogRows rows;
   for (const BuiltInTypeRow& type : BuiltInTypeRows()) AddTypeRows(type, kPgCatalogOid, kSuperuserOid, {}, scan, &rows);
   const engine::VirtualScan::Values* const oids = scan.ValuesOf("oid");
-  if (oids != nullptr && std::ranges::all_of(*oids, [](const std::string& oid) { return ParseOid(oid) < warehouse::kFirstUserOid; }))
+  if (oids != nullptr &&
+      std::ranges::all_of(*oids, [](const std::string& oid) { return ParseOid(oid) < warehouse::kFirstUserOid; }))
     return rows;
   for (const TypeDescription& type : catalog.Types()) {
     BuiltInTypeRow row = UnderlyingRowOf(catalog, type.oid);
@@ -108,9 +126,9 @@ Cells UserFunctionRow(SystemCatalog& catalog, const FunctionDescription& functio
                           : outputs > 1 ? kRecordOid
                                         : FindTypeUse(catalog, stored.result_type).value_or(TypeUse{kRecordOid}).oid;
   const bool has_names = std::ranges::any_of(names, [](const std::string& name) { return !name.empty(); });
-  return MakeRow(function.oid, function.file.name, catalog.SchemaOid(function.file.schema), catalog.UserOid(function.file.owner), 'f',
-                 result, arguments, true, stored.strict, stored.returns_set, stored.volatility.substr(0, 1), stored.text, defaults,
-                 has_names ? ToCell(names) : engine::Cell(), outputs > 0 ? ToCell(all_types) : engine::Cell(),
+  return MakeRow(function.oid, function.file.name, catalog.SchemaOid(function.file.schema), catalog.UserOid(function.file.owner),
+                 'f', result, arguments, true, stored.strict, stored.returns_set, stored.volatility.substr(0, 1), stored.text,
+                 defaults, has_names ? ToCell(names) : engine::Cell(), outputs > 0 ? ToCell(all_types) : engine::Cell(),
                  outputs > 0 ? ToCell(modes) : engine::Cell());
 }
 
@@ -128,13 +146,14 @@ CatalogRows FunctionRows(SystemCatalog& catalog, const engine::VirtualScan& scan
 }  // namespace
 
 void AddTypeTables(CatalogRegistry& registry) {
-  registry.AddTable("tusk_types",
-                    "oid UINTEGER, name VARCHAR, schema_oid UINTEGER, owner_oid UINTEGER, type_length SMALLINT, by_value BOOLEAN, "
-                    "kind VARCHAR, category VARCHAR, preferred BOOLEAN, element_oid UINTEGER, array_oid UINTEGER, alignment VARCHAR, "
-                    "storage_kind VARCHAR, collation_oid UINTEGER, input_oid UINTEGER, output_oid UINTEGER, receive_oid UINTEGER, "
-                    "send_oid UINTEGER, modifier_input_oid UINTEGER, modifier_output_oid UINTEGER, base_oid UINTEGER, "
-                    "base_modifier INTEGER, not_null BOOLEAN, default_text VARCHAR",
-                    {"oid", "name"}, TypeRows);
+  registry.AddTable(
+      "tusk_types",
+      "oid UINTEGER, name VARCHAR, schema_oid UINTEGER, owner_oid UINTEGER, type_length SMALLINT, by_value BOOLEAN, "
+      "kind VARCHAR, category VARCHAR, preferred BOOLEAN, element_oid UINTEGER, array_oid UINTEGER, alignment VARCHAR, "
+      "storage_kind VARCHAR, collation_oid UINTEGER, input_oid UINTEGER, output_oid UINTEGER, receive_oid UINTEGER, "
+      "send_oid UINTEGER, modifier_input_oid UINTEGER, modifier_output_oid UINTEGER, base_oid UINTEGER, "
+      "base_modifier INTEGER, not_null BOOLEAN, default_text VARCHAR",
+      {"oid", "name"}, TypeRows);
   registry.AddTable("tusk_enum_labels", "oid UINTEGER, type_oid UINTEGER, number FLOAT, label VARCHAR", {}, EnumLabelRows);
   registry.AddTable("tusk_functions",
                     "oid UINTEGER, name VARCHAR, schema_oid UINTEGER, owner_oid UINTEGER, kind VARCHAR, result_oid UINTEGER, "
