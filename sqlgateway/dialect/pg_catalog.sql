@@ -210,7 +210,9 @@ CREATE VIEW pgc.pg_class AS
     0::UINTEGER AS relfrozenxid, 0::UINTEGER AS relminmxid, tusk_acl(oid, '') AS relacl, CASE WHEN kind <> 'f' THEN options END AS reloptions,
     partition_bound AS relpartbound, 1259::UINTEGER AS tableoid, pgc.k_now() AS xmin
   FROM tusk_relations();
-CREATE VIEW pgc.pg_depend AS FROM tusk_dependencies();
+-- dbt takes a view that is listed here for dropped when it renames the view's table and drops that. A view does not follow a table that is
+-- renamed, so only a dump, which needs the order, sees what views read.
+CREATE VIEW pgc.pg_depend AS FROM tusk_dependencies() WHERE tusk_is_dumping() OR classid <> 2618 OR refclassid <> 1259 OR deptype <> 'n';
 
 -- Columns, of indexes too.
 CREATE VIEW pgc.pg_attribute AS
@@ -291,7 +293,8 @@ CREATE VIEW pgc.pg_partitioned_table AS
   FROM tusk_relations() WHERE kind = 'p';
 CREATE VIEW pgc.pg_inherits AS
   SELECT relation_oid AS inhrelid, parent_oid AS inhparent, 1 AS inhseqno, false AS inhdetachpending FROM tusk_partitions();
-CREATE MACRO pgc.pg_partition_ancestors(relation) AS TABLE SELECT relation::UINTEGER AS relid WHERE false;
+-- The engine ignores WITH ORDINALITY after a macro, and psql names that column.
+CREATE MACRO pgc.pg_partition_ancestors(relation) AS TABLE SELECT relation::UINTEGER AS relid, 1::BIGINT AS ordinality WHERE false;
 CREATE MACRO pgc.pg_partition_ancestors(relation) AS unnest([]::UINTEGER[]);
 CREATE MACRO pgc.ts_token_type(parser) AS TABLE SELECT 0::INTEGER AS tokid, ''::VARCHAR AS alias, ''::VARCHAR AS description WHERE false;
 CREATE MACRO pgc.pg_partition_tree(relation) AS TABLE SELECT relation::UINTEGER AS relid, NULL::UINTEGER AS parentrelid, true AS isleaf, 0::INTEGER AS level;

@@ -23,6 +23,9 @@ Result<Outcome> Session::SetStatement(const dialect::Set& set) {
         std::string(set.name == "role" ? "SET ROLE" : "SET SESSION AUTHORIZATION") + " to another user is not supported",
         "Connect as \"" + *set.value + "\".");
   }
+  const auto before = state_.settings.find(set.name);
+  transaction_.state().settings.push_back(
+      {set.name, before == state_.settings.end() ? std::nullopt : std::optional(before->second), set.local});
   TUSK_TRY(ChangeSetting(set.name, set.value, &state_));
   if (set.name == "timezone" || set.name == "time zone") {
     const Status zone_set = engine_.SetTimeZone(SettingOf(state_, "timezone").value_or("UTC"));

@@ -107,8 +107,7 @@ std::vector<RelationPtr> TablesWithConstraints(SystemCatalog& catalog, const eng
     return RelationsOfScan(catalog, scan, {"relation_oid", "oid"});
   // The constraints of tables have the domain 0.
   if (!scan.Wants("domain_oid", "0")) return {};
-  const bool only_foreign_keys = !scan.Wants("kind", "p") && !scan.Wants("kind", "u") && !scan.Wants("kind", "c");
-  return only_foreign_keys ? catalog.DependentTables() : catalog.Relations();
+  return catalog.Relations();
 }
 
 CatalogRows ConstraintRows(SystemCatalog& catalog, const engine::VirtualScan& scan) {

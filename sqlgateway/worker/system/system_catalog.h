@@ -74,7 +74,7 @@ class SystemCatalog {
   RelationPtr Find(uint32_t oid);
   // Returns the relations of one schema, or of all if `schema` is empty.
   std::vector<RelationPtr> Relations(const std::string& schema = {});
-  // Returns the tables that may refer to other objects, such as by foreign keys.
+  // Returns the tables that may refer to other objects, such as to their partitions.
   const std::vector<RelationPtr>& DependentTables();
 
   const std::vector<TypeDescription>& Types();

@@ -38,6 +38,7 @@ CREATE TABLE $schema.customers (id bigint NOT NULL, name varchar(40) NOT NULL, b
   CONSTRAINT customers_pkey PRIMARY KEY (id), CONSTRAINT balance_positive CHECK (balance >= 0));
 COMMENT ON TABLE $schema.customers IS 'who buys';
 COMMENT ON COLUMN $schema.customers.name IS 'as on the card';
+CREATE TABLE $schema.visits (customer bigint CONSTRAINT visitor REFERENCES $schema.customers (id));
 CREATE TABLE $schema.orders (id int, day date) PARTITION BY LIST (day);
 CREATE VIEW $schema.rich AS SELECT id, name FROM $schema.customers WHERE balance > 1000;
 INSERT INTO $schema.customers SELECT n, 'name ' || n, n * 100, '2024-02-29 12:30:00.123+00', ARRAY['a', 'b'] FROM generate_series(1, 20) AS n;
@@ -49,6 +50,9 @@ finds '\dv+ finds views' "\\dv+ $schema.*" "$schema | rich | view |"
 finds '\dt+ shows comments' "\\dt+ $schema.c*" 'who buys'
 finds '\d shows columns and constraints' "\\d $schema.customers" "Table \"$schema.customers\"" 'id | bigint | | not null |' 'name | character varying(40) | | not null |' \
   'balance | numeric(12,2) | | |' 'seen | timestamp(3) with time zone |' 'tags | text[] |' '"customers_pkey" PRIMARY KEY, btree (id)' '"balance_positive" CHECK (balance >= 0'
+finds '\d shows foreign keys' "\\d $schema.visits" "\"visitor\" FOREIGN KEY (customer) REFERENCES $schema.customers(id)"
+answers 'a foreign key is found by the table that it refers to' visitor \
+  -c "SELECT conname FROM pg_constraint WHERE contype = 'f' AND confrelid = '$schema.customers'::regclass"
 finds '\d+ shows comments of columns' "\\d+ $schema.customers" 'as on the card' 'Access method:'
 finds '\d+ shows partition keys' "\\d+ $schema.orders" "Partitioned table \"$schema.orders\"" 'Partition key: LIST (day)'
 finds '\d+ shows the query of a view' "\\d+ $schema.rich" "View \"$schema.rich\"" 'View definition:' 'balance > '
@@ -74,6 +78,9 @@ done
 
 answers 'rows come unaligned' $'1|name 1|100.00|2024-02-29 12:30:00.123+00|{a,b}\n2|name 2|200.00|2024-02-29 12:30:00.123+00|{a,b}' \
   -c 'SET TimeZone = UTC' -c "SELECT * FROM $schema.customers ORDER BY id LIMIT 2" -q
+answers 'SET LOCAL ends with its transaction, and ROLLBACK undoes SET' $'b\na\na' -q -c "SET my.word = a" -c BEGIN -c "SET LOCAL my.word = b" \
+  -c 'SHOW my.word' -c COMMIT -c 'SHOW my.word' -c BEGIN -c "SET my.word = c" -c ROLLBACK -c 'SHOW my.word'
+answers 'an error does not undo an earlier SET' $'ERROR:  division by zero\na' -q -v ON_ERROR_STOP=0 -c "SET my.word = a" -c 'SELECT 1/0' -c 'SHOW my.word'
 answers 'variables are put in quoted' "it's|x" -v "word=it's" -f <(echo "SELECT :'word', 'x';")
 answers 'FETCH_COUNT reads through a cursor' 210 -v FETCH_COUNT=7 -f <(printf 'SELECT sum(n) FROM (SELECT n FROM generate_series(1, 20) AS n) AS s;\n')
 printf '1,one\n2,\n' >"$work/in.csv"
