@@ -24,6 +24,21 @@ constexpr size_t kMaxKept = 10'000;
 uint32_t OidOf(const dfs::FileStatus& status) { return 16'384 + static_cast<uint32_t>(status.inode.value() % 4'000'000'000u); }
 std::string NameOf(const dfs::FileStatus& status) { return status.path.substr(status.path.rfind('/') + 1); }
 
+// Names are listed in the order of their bytes, so this does not read the rest of a large directory.
+Result<std::vector<dfs::FileStatus>> ListWithPrefix(dfs::FileSystem& files, const std::string& folder, std::string_view prefix) {
+  constexpr uint32_t kPageEntries = 32;
+  std::vector<dfs::FileStatus> entries;
+  while (true) {
+    TUSK_ASSIGN(dfs::ListPage page,
+                files.ListFrom(folder, entries.empty() ? std::string(prefix) : NameOf(entries.back()), kPageEntries));
+    for (dfs::FileStatus& entry : page.entries) {
+      if (!NameOf(entry).starts_with(prefix)) return entries;
+      entries.push_back(std::move(entry));
+    }
+    if (!page.more || page.entries.empty()) return entries;
+  }
+}
+
 }  // namespace
 
 Status CheckName(const std::string& name) {
@@ -124,7 +139,7 @@ Result<Relation> Catalog::FromStatus(const std::string& schema, const dfs::FileS
 }
 
 Result<std::vector<Relation>> Catalog::Relations(const std::string& schema, Unreadable unreadable, std::string_view prefix) {
-  const auto entries = files_->List(FolderOf(schema));
+  const auto entries = prefix.empty() ? files_->List(FolderOf(schema)) : ListWithPrefix(*files_, FolderOf(schema), prefix);
   if (!entries.ok() && entries.status().code() == Code::kNotFound) return std::vector<Relation>();
   TUSK_TRY(entries.status());
   std::vector<Relation> relations;

@@ -521,15 +521,15 @@ CREATE TABLE pgc.pg_opfamily(oid UINTEGER, opfmethod UINTEGER, opfname VARCHAR, 
 CREATE TABLE pgc.pg_parameter_acl(oid UINTEGER, parname VARCHAR, paracl VARCHAR[]);
 CREATE TABLE pgc.pg_policies(schemaname VARCHAR, tablename VARCHAR, policyname VARCHAR, permissive VARCHAR, roles VARCHAR[], cmd VARCHAR,
   qual VARCHAR, with_check VARCHAR);
-CREATE TABLE pgc.pg_policy(oid UINTEGER, polname VARCHAR, polrelid UINTEGER, polcmd VARCHAR, polpermissive BOOLEAN, polroles UINTEGER[],
+CREATE TABLE pgc.k_policy(oid UINTEGER, polname VARCHAR, polrelid UINTEGER, polcmd VARCHAR, polpermissive BOOLEAN, polroles UINTEGER[],
   polqual VARCHAR, polwithcheck VARCHAR, tableoid UINTEGER, xmin UINTEGER);
 CREATE TABLE pgc.pg_prepared_statements(name VARCHAR, statement VARCHAR, prepare_time TIMESTAMPTZ, parameter_types UINTEGER[], from_sql BOOLEAN,
   generic_plans BIGINT, custom_plans BIGINT);
 CREATE TABLE pgc.pg_prepared_xacts(transaction UINTEGER, gid VARCHAR, prepared TIMESTAMPTZ, owner VARCHAR, database VARCHAR);
 CREATE TABLE pgc.pg_publication(oid UINTEGER, pubname VARCHAR, pubowner UINTEGER, puballtables BOOLEAN, pubinsert BOOLEAN, pubupdate BOOLEAN,
   pubdelete BOOLEAN, pubtruncate BOOLEAN, pubviaroot BOOLEAN, tableoid UINTEGER, xmin UINTEGER);
-CREATE TABLE pgc.pg_publication_namespace(oid UINTEGER, pnpubid UINTEGER, pnnspid UINTEGER, tableoid UINTEGER);
-CREATE TABLE pgc.pg_publication_rel(oid UINTEGER, prpubid UINTEGER, prrelid UINTEGER, prqual VARCHAR, prattrs SMALLINT[], tableoid UINTEGER);
+CREATE TABLE pgc.k_publication_namespace(oid UINTEGER, pnpubid UINTEGER, pnnspid UINTEGER, tableoid UINTEGER);
+CREATE TABLE pgc.k_publication_rel(oid UINTEGER, prpubid UINTEGER, prrelid UINTEGER, prqual VARCHAR, prattrs SMALLINT[], tableoid UINTEGER);
 CREATE TABLE pgc.pg_publication_tables(pubname VARCHAR, schemaname VARCHAR, tablename VARCHAR, attnames VARCHAR[], rowfilter VARCHAR);
 CREATE TABLE pgc.pg_range(rngtypid UINTEGER, rngsubtype UINTEGER, rngmultitypid UINTEGER, rngcollation UINTEGER, rngsubopc UINTEGER,
   rngcanonical UINTEGER, rngsubdiff UINTEGER);
@@ -560,7 +560,7 @@ CREATE TABLE pgc.pg_subscription(oid UINTEGER, subdbid UINTEGER, subskiplsn VARC
   subbinary BOOLEAN, substream BOOLEAN, subtwophasestate VARCHAR, subdisableonerr BOOLEAN, subconninfo VARCHAR, subslotname VARCHAR,
   subsynccommit VARCHAR, subpublications VARCHAR[], tableoid UINTEGER, xmin UINTEGER);
 CREATE TABLE pgc.pg_transform(oid UINTEGER, trftype UINTEGER, trflang UINTEGER, trffromsql UINTEGER, trftosql UINTEGER, tableoid UINTEGER);
-CREATE TABLE pgc.pg_trigger(oid UINTEGER, tgrelid UINTEGER, tgparentid UINTEGER, tgname VARCHAR, tgfoid UINTEGER, tgtype SMALLINT, tgenabled VARCHAR,
+CREATE TABLE pgc.k_trigger(oid UINTEGER, tgrelid UINTEGER, tgparentid UINTEGER, tgname VARCHAR, tgfoid UINTEGER, tgtype SMALLINT, tgenabled VARCHAR,
   tgisinternal BOOLEAN, tgconstrrelid UINTEGER, tgconstrindid UINTEGER, tgconstraint UINTEGER, tgdeferrable BOOLEAN, tginitdeferred BOOLEAN,
   tgnargs SMALLINT, tgattr SMALLINT[], tgargs BLOB, tgqual VARCHAR, tgoldtable VARCHAR, tgnewtable VARCHAR, tableoid UINTEGER, xmin UINTEGER);
 CREATE TABLE pgc.pg_ts_config(oid UINTEGER, cfgname VARCHAR, cfgnamespace UINTEGER, cfgowner UINTEGER, cfgparser UINTEGER, tableoid UINTEGER, xmin UINTEGER);
@@ -572,6 +572,11 @@ CREATE TABLE pgc.pg_ts_parser(oid UINTEGER, prsname VARCHAR, prsnamespace UINTEG
 CREATE TABLE pgc.pg_ts_template(oid UINTEGER, tmplname VARCHAR, tmplnamespace UINTEGER, tmplinit UINTEGER, tmpllexize UINTEGER, tableoid UINTEGER, xmin UINTEGER);
 CREATE TABLE pgc.pg_user_mapping(oid UINTEGER, umuser UINTEGER, umserver UINTEGER, umoptions VARCHAR[], tableoid UINTEGER);
 CREATE TABLE pgc.pg_user_mappings(umid UINTEGER, srvid UINTEGER, srvname VARCHAR, umuser UINTEGER, usename VARCHAR, umoptions VARCHAR[]);
+-- Describing a table joins these with pg_class. The planner drops such a join only if it can see that they are empty.
+CREATE VIEW pgc.pg_policy AS FROM pgc.k_policy WHERE false;
+CREATE VIEW pgc.pg_publication_namespace AS FROM pgc.k_publication_namespace WHERE false;
+CREATE VIEW pgc.pg_publication_rel AS FROM pgc.k_publication_rel WHERE false;
+CREATE VIEW pgc.pg_trigger AS FROM pgc.k_trigger WHERE false;
 
 -- information_schema.
 CREATE VIEW information_schema_tusk.information_schema_catalog_name AS SELECT tusk_database() AS catalog_name;

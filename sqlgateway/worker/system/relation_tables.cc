@@ -220,7 +220,8 @@ void AddRelationTables(CatalogRegistry& registry) {
       "relation_oid UINTEGER, schema_name VARCHAR, name VARCHAR, owner_oid UINTEGER, type_oid UINTEGER, start BIGINT, "
       "increment BIGINT, highest BIGINT, lowest BIGINT, cycles BOOLEAN, last_value BIGINT",
       {"relation_oid"}, SequenceRows);
-  registry.AddTable("tusk_partitions", "relation_oid UINTEGER, parent_oid UINTEGER", {}, PartitionRows);
+  registry.AddTable("tusk_partitions", "relation_oid UINTEGER, parent_oid UINTEGER", {"relation_oid", "parent_oid"},
+                    PartitionRows);
 }
 
 }  // namespace tusk::sql::worker
