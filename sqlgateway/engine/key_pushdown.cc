@@ -91,6 +91,9 @@ class KeyPushdown {
  private:
   void Index(LogicalOperator& op, duckdb::LogicalComparisonJoin* delim_join) {
     for (const duckdb::TableIndex index : op.GetTableIndex()) producers_[index] = &op;
+    if (op.type == LogicalOperatorType::LOGICAL_EMPTY_RESULT) {
+      for (const ColumnBinding column : op.GetColumnBindings()) producers_[column.table_index] = &op;
+    }
     if (op.type == LogicalOperatorType::LOGICAL_FILTER) filters_.push_back(&op);
     if (op.type == LogicalOperatorType::LOGICAL_DELIM_GET) delim_joins_[&op] = delim_join;
     if (IsComparisonJoin(op)) joins_.push_back(&op.Cast<duckdb::LogicalComparisonJoin>());
@@ -183,6 +186,7 @@ class KeyPushdown {
         return cte != producers_.end() && cte->second->type == LogicalOperatorType::LOGICAL_MATERIALIZED_CTE &&
                AddValues(cte->second->children[0]->GetColumnBindings()[index], values);
       }
+      case LogicalOperatorType::LOGICAL_EMPTY_RESULT: return true;
       case LogicalOperatorType::LOGICAL_GET: return AddScanned(op.Cast<duckdb::LogicalGet>(), column, values);
       default: return false;
     }
