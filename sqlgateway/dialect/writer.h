@@ -152,7 +152,7 @@ class Writer {
   const Dialect dialect_;
   TranslationContext* const context_;
   std::string out_;
-  bool in_values_of_insert_ = false, function_is_table_ = false;
+  bool in_values_of_insert_ = false, function_is_table_ = false, in_select_list_ = false;
   // FROM json_array_elements(...) AS e: e alone is the value, not a row, and its column is called otherwise.
   std::map<std::string, std::string, std::less<>> value_aliases_;
   // Columns of WITH whose first query says that they are arrays: path || id appends there.

@@ -129,21 +129,22 @@ void Writer::FunctionPattern(std::string_view pattern, const PgQuery__FuncCall& 
 }
 
 void Writer::SessionValue(const PgQuery__SQLValueFunction& value) {
-  const auto digits = [&](std::string_view word) {
-    *this << word;
+  const auto digits = [&](std::string_view word, std::string_view function) {
+    // In a select list, DuckDB would take the keyword for the output column of the same name.
+    *this << (duck() && in_select_list_ ? function : word);
     if (!duck() && value.typmod >= 0) *this << "(" << std::to_string(value.typmod) << ")";
   };
   const auto either = [&](std::string_view postgres, std::string_view ours) { *this << (duck() ? ours : postgres); };
   switch (value.op) {
-    case PG_QUERY__SQLVALUE_FUNCTION_OP__SVFOP_CURRENT_DATE: return digits("CURRENT_DATE");
+    case PG_QUERY__SQLVALUE_FUNCTION_OP__SVFOP_CURRENT_DATE: return digits("CURRENT_DATE", "today()");
     case PG_QUERY__SQLVALUE_FUNCTION_OP__SVFOP_CURRENT_TIME:
-    case PG_QUERY__SQLVALUE_FUNCTION_OP__SVFOP_CURRENT_TIME_N: return digits("CURRENT_TIME");
+    case PG_QUERY__SQLVALUE_FUNCTION_OP__SVFOP_CURRENT_TIME_N: return digits("CURRENT_TIME", "get_current_time()");
     case PG_QUERY__SQLVALUE_FUNCTION_OP__SVFOP_CURRENT_TIMESTAMP:
-    case PG_QUERY__SQLVALUE_FUNCTION_OP__SVFOP_CURRENT_TIMESTAMP_N: return digits("CURRENT_TIMESTAMP");
+    case PG_QUERY__SQLVALUE_FUNCTION_OP__SVFOP_CURRENT_TIMESTAMP_N: return digits("CURRENT_TIMESTAMP", "now()");
     case PG_QUERY__SQLVALUE_FUNCTION_OP__SVFOP_LOCALTIME:
-    case PG_QUERY__SQLVALUE_FUNCTION_OP__SVFOP_LOCALTIME_N: return digits("LOCALTIME");
+    case PG_QUERY__SQLVALUE_FUNCTION_OP__SVFOP_LOCALTIME_N: return digits("LOCALTIME", "current_localtime()");
     case PG_QUERY__SQLVALUE_FUNCTION_OP__SVFOP_LOCALTIMESTAMP:
-    case PG_QUERY__SQLVALUE_FUNCTION_OP__SVFOP_LOCALTIMESTAMP_N: return digits("LOCALTIMESTAMP");
+    case PG_QUERY__SQLVALUE_FUNCTION_OP__SVFOP_LOCALTIMESTAMP_N: return digits("LOCALTIMESTAMP", "current_localtimestamp()");
     case PG_QUERY__SQLVALUE_FUNCTION_OP__SVFOP_CURRENT_CATALOG: return either("CURRENT_CATALOG", "tusk_database()");
     case PG_QUERY__SQLVALUE_FUNCTION_OP__SVFOP_CURRENT_SCHEMA: return either("CURRENT_SCHEMA", "pgc.current_schema()");
     case PG_QUERY__SQLVALUE_FUNCTION_OP__SVFOP_SESSION_USER: return either("SESSION_USER", "tusk_session_user()");

@@ -223,7 +223,9 @@ void Writer::Targets(Nodes targets) {
 void Writer::Target(const PgQuery__ResTarget& target) {
   if (duck() && ExpandedFunction(target)) return;
   const bool cast = duck() && target.val->node_case == PG_QUERY__NODE__NODE_TYPE_CAST;
+  const bool in_outer_list = std::exchange(in_select_list_, true);
   if (!cast || !ObjectCast(*target.val->type_cast, true)) Expression(*target.val);
+  in_select_list_ = in_outer_list;
   if (target.name[0] != '\0') {
     *this << " AS " << Identifier(target.name);
   } else if (duck() && target.val->node_case != PG_QUERY__NODE__NODE_COLUMN_REF) {

@@ -237,9 +237,11 @@ class DuckEngine final : public Engine {
       }
       const bool plain = values.empty() && &connection == connection_.get();
       duckdb::PreparedStatement* const plan = plain ? plans_->Find(sql) : nullptr;
+      const uint64_t lookups = names_.lookups();
       auto result = plan != nullptr ? plan->Submit() : values.empty() ? connection.Submit(sql) : connection.Submit(sql, values);
       result->ThrowIfError();
-      if (plain && plan == nullptr) plans_->Note(sql, *result);
+      // DuckDB does not know that a view's text may change.
+      if (plain && plan == nullptr && names_.lookups() == lookups) plans_->Note(sql, *result);
       return std::make_unique<EngineRows>(*connection.context, std::move(result),
                                           std::vector<std::shared_ptr<void>>{scope, std::move(kept)});
     });

@@ -97,6 +97,7 @@ duckdb::unique_ptr<duckdb::TableRef> TableNames::Replace(duckdb::ClientContext& 
                                                          duckdb::optional_ptr<duckdb::ReplacementScanData> data) {
   TableNames& names = *data->Cast<Link>().names;
   if (!names.find_ || names.scope_ == nullptr) return nullptr;
+  ++names.lookups_;
   return Reference(context, names.find_(input.schema_name, input.table_name), input.table_name, [&](TableData table) {
     const uint64_t number = SecureRandom64();  // tusk_scan() is a function that anybody may call
     names.scope_->numbers_.push_back(number);
