@@ -1,5 +1,6 @@
 
 #include "common/base/try.h"
+#include "common/text/ascii.h"
 #include "sqlgateway/warehouse/csv_source.h"
 #include "sqlgateway/warehouse/file_tables.h"
 #include "sqlgateway/worker/authorize.h"
@@ -38,15 +39,19 @@ Result<CopyOptions> OptionsOf(const dialect::Copy& copy) {
       options.shape_given = true;
     } else if (name == "null") {
       options.form.null = value;
+    } else if (name == "force_null" || name == "force_not_null") {
+      return Refuse(sqlstate::kNotSupported, "the COPY option " + name + " is not supported",
+                    "Copy into a temporary table, and insert from it with nullif() or coalesce().");
     } else if (name == "header") {
+      if (text::EqualsIgnoreCase(value, "match"))
+        return Refuse(sqlstate::kNotSupported, "COPY with HEADER MATCH is not supported", "Use HEADER, and list the columns.");
       options.form.header = IsTrue(value);
       options.header_given = true;
     } else if (name == "encoding") {
       options.encoding = value;
       if ((copy.location.empty() || !copy.from) && value != "utf8" && value != "UTF8" && value != "utf-8" && value != "UTF-8")
         return Refuse(sqlstate::kNotSupported, "COPY from the client, and into files, has UTF8, not " + value);
-    } else if (name != "format" && name != "freeze" && name != "force_quote" && name != "force_not_null" &&
-               name != "force_null") {
+    } else if (name != "format" && name != "freeze" && name != "force_quote") {
       return Refuse(sqlstate::kSyntaxError, "option \"" + name + "\" not recognized");
     }
   }
