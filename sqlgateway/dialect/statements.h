@@ -21,8 +21,6 @@ TranslatedStatement TranslateTopLevelStatement(
     const Node& statement,
     TranslationContext* context);  // steps.cc: at the top level, where queries of WITH may change data
 
-inline constexpr const char* kNoIndexes = "indexes are not needed here: parts of files are skipped by their statistics";
-
 // SELECT in DuckDB's dialect, and in PostgreSQL's.
 std::string DuckQuery(const Node& query, TranslationContext* context);
 std::string PostgresText(const Node& query, TranslationContext* context);

@@ -13,7 +13,7 @@
 
 namespace tusk::sql::tables {
 
-// The table option that decides whether keys which are added later are enforced. Without it, they are.
+// The table option that decides whether keys which are added later are enforced. Without it, the session's setting tusk.enforce_keys decides.
 inline constexpr const char* kEnforceKeysOption = "enforce_keys";
 
 struct IndexElement {

@@ -121,7 +121,7 @@ Status Apply(Work& work, const dialect::AlterAction& action, const std::string& 
     case AlterKind::kAddKey:
       for (const tables::Field& field : metadata.fields)
         shape->check_rows |= action.key.primary && field.nullable && std::ranges::count(action.key.columns, field.name) > 0;
-      return AddKey(action.key, table, &metadata);
+      return AddKey(work, action.key, table, &metadata);
     case AlterKind::kAddForeignKey: return AddForeignKey(work, action.foreign_key, {schema, table}, &metadata);
     case AlterKind::kDropConstraint: {
       const size_t gone = metadata.configuration.erase(std::string(kCheckPrefix) + action.column) +

@@ -236,8 +236,8 @@ Result<Outcome> Run(Work& work, const dialect::CreateTable& create) {
   tables::Metadata metadata;
   metadata.name = create.name.name;
   tables::Protocol protocol;
-  for (const dialect::LikeClause& like : create.like) {
-    TUSK_ASSIGN(const warehouse::Target other, warehouse::OpenTarget(work, like.table));
+  for (const dialect::Name& like : create.like) {
+    TUSK_ASSIGN(const warehouse::Target other, warehouse::OpenTarget(work, like));
     TUSK_TRY(work.names.access().Require(work.names.access().Of(other.relation), work.state.user, catalog::privilege::kSelect));
     for (tables::Field field : other.snapshot->metadata.fields) {
       if (!warehouse::FieldProperty(field, warehouse::field_property::kSequence)
@@ -282,7 +282,7 @@ Result<Outcome> Run(Work& work, const dialect::CreateTable& create) {
        {"autovacuum_enabled", tables::kEnforceKeysOption, rowlog::kDeadLettersOption, rowlog::kRateOption}) {
     if (const std::string value = OptionOf(create.options, name); !value.empty()) TUSK_TRY(SetOption(name, value, &metadata));
   }
-  for (const auto& key : create.keys) TUSK_TRY(AddKey(key, create.name.name, &metadata));
+  for (const auto& key : create.keys) TUSK_TRY(AddKey(work, key, create.name.name, &metadata));
   for (const auto& key : create.foreign_keys) TUSK_TRY(AddForeignKey(work, key, {schema, create.name.name}, &metadata));
   for (const auto& check : create.checks) AddCheck(check, create.name.name, &metadata, &protocol);
   if (!create.on_commit.empty()) metadata.configuration[warehouse::kOnCommit] = create.on_commit;

@@ -10,6 +10,7 @@
 #include "sqlgateway/tables/keys.h"
 #include "sqlgateway/warehouse/unique_keys.h"
 #include "sqlgateway/worker/authorize.h"
+#include "sqlgateway/worker/settings.h"
 
 namespace tusk::sql::worker {
 namespace {
@@ -27,7 +28,7 @@ Status IndexExists(const std::string& name) {
   return Refuse(sqlstate::kDuplicateTable, "relation \"" + name + "\" already exists");
 }
 
-Status AddIndex(tables::Index index, const std::string& table, tables::Metadata* metadata) {
+Status AddIndex(Work& work, tables::Index index, const std::string& table, tables::Metadata* metadata) {
   std::string stem = table;
   for (const tables::IndexElement& element : index.elements) {
     if (!element.column.empty()) TUSK_TRY(warehouse::ColumnNumber(*metadata, table, element.column).status());
@@ -39,7 +40,12 @@ Status AddIndex(tables::Index index, const std::string& table, tables::Metadata*
   for (int number = 0; index.name.empty() || IndexNamed(*metadata, index.name); ++number)
     index.name = stem + (number == 0 ? "" : std::to_string(number));
   const auto option = metadata->configuration.find(tables::kEnforceKeysOption);
-  index.enforced = index.IsUnique() && (option == metadata->configuration.end() || option->second != "false");
+  const bool has_option = option != metadata->configuration.end();
+  const std::string enforces = has_option ? option->second : SettingOf(work.state, "tusk.enforce_keys").value_or("off");
+  index.enforced = index.IsUnique() && rowlog::ParseSwitch(enforces).value_or(false);
+  const std::string notice = "keys of \"" + table + "\" are noted for tools, and not enforced";
+  if (index.IsUnique() && !index.enforced && !has_option && std::ranges::count(work.notices, notice, &SqlError::message) == 0)
+    work.Notice(notice);
   tables::PutIndex(index, metadata);
   return OkStatus();
 }
@@ -85,7 +91,7 @@ Status CreateIndex(Work& work, const dialect::CreateIndex& create) {
   for (const dialect::IndexElement& element : create.elements)
     index.elements.push_back({element.column, element.text, "", element.ordering});
   tables::Metadata metadata = target.snapshot->metadata;
-  TUSK_TRY(AddIndex(std::move(index), target.relation.name, &metadata));
+  TUSK_TRY(AddIndex(work, std::move(index), target.relation.name, &metadata));
   TUSK_TRY(VerifyNewKeys(work, target, target.snapshot->metadata, metadata));
   warehouse::ChangeMetadata(work, target, std::move(metadata), "CREATE INDEX");
   return OkStatus();
@@ -121,21 +127,19 @@ Status RenameOrDropIndex(Work& work, const dialect::Name& name, const std::strin
 Result<Outcome> RunObjectStatement(Work& work, const dialect::ObjectStatement& statement, const std::string& tag) {
   if (const auto* create = std::get_if<dialect::CreateIndex>(&statement.body)) {
     TUSK_TRY(CreateIndex(work, *create));
-  } else if (const auto* drop = std::get_if<dialect::DropObjects>(&statement.body)) {
-    for (const dialect::ObjectName& index : drop->objects) TUSK_TRY(RenameOrDropIndex(work, index.name, "", drop->if_exists));
-  } else if (const auto* alter = std::get_if<dialect::AlterObject>(&statement.body)) {
-    TUSK_TRY(RenameOrDropIndex(work, alter->object.name, alter->value, alter->if_exists));
+  } else if (const auto* drop = std::get_if<dialect::DropIndexes>(&statement.body)) {
+    for (const dialect::Name& index : drop->names) TUSK_TRY(RenameOrDropIndex(work, index, "", drop->if_exists));
+  } else if (const auto* rename = std::get_if<dialect::RenameIndex>(&statement.body)) {
+    TUSK_TRY(RenameOrDropIndex(work, rename->name, rename->new_name, rename->if_exists));
   } else if (const auto* lock = std::get_if<dialect::LockTables>(&statement.body)) {
     if (work.state.transaction == 'I')
       return Refuse(sqlstate::kNoTransaction, "LOCK TABLE can only be used in transaction blocks");
     for (const dialect::Name& table : lock->tables) TUSK_TRY(work.names.Get(table).status());
-  } else {
-    return Refuse(sqlstate::kNotSupported, tag + " is not supported");
   }
   return Outcome{tag};
 }
 
-Status AddKey(const dialect::KeyConstraint& key, const std::string& table, tables::Metadata* metadata) {
+Status AddKey(Work& work, const dialect::KeyConstraint& key, const std::string& table, tables::Metadata* metadata) {
   if (key.primary && std::ranges::count(tables::IndexesOf(*metadata), IndexKind::kPrimaryKey, &tables::Index::kind) > 0)
     return Refuse(sqlstate::kInvalidTableDefinition, "multiple primary keys for table \"" + table + "\" are not allowed");
   tables::Index index{.name = key.name,
@@ -146,7 +150,7 @@ Status AddKey(const dialect::KeyConstraint& key, const std::string& table, table
   for (tables::Field& field : metadata->fields) {
     if (key.primary && std::ranges::count(key.columns, field.name) > 0) field.nullable = false;
   }
-  return AddIndex(std::move(index), table, metadata);
+  return AddIndex(work, std::move(index), table, metadata);
 }
 
 Status AddForeignKey(Work& work, const dialect::ForeignKeyConstraint& key, const dialect::Name& table,
@@ -188,7 +192,7 @@ Status AddForeignKey(Work& work, const dialect::ForeignKeyConstraint& key, const
 }
 
 Status SetKeyEnforcement(const std::string& value, tables::Metadata* metadata) {
-  const auto enforces = rowlog::ParseSwitch(value.empty() ? "true" : value);
+  const auto enforces = rowlog::ParseSwitch(value.empty() ? "false" : value);
   if (!enforces) return Refuse(sqlstate::kInvalidParameter, "invalid value for enforce_keys: " + value, "Write true or false.");
   metadata->configuration[tables::kEnforceKeysOption] = *enforces ? "true" : "false";
   for (tables::Index& index : tables::IndexesOf(*metadata)) {

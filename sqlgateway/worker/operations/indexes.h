@@ -12,7 +12,7 @@ namespace tusk::sql::worker {
 // Runs CREATE INDEX, DROP INDEX, ALTER INDEX ... RENAME and LOCK TABLE.
 Result<Outcome> RunObjectStatement(Work& work, const dialect::ObjectStatement& statement, const std::string& tag);
 
-Status AddKey(const dialect::KeyConstraint& key, const std::string& table, tables::Metadata* metadata);
+Status AddKey(Work& work, const dialect::KeyConstraint& key, const std::string& table, tables::Metadata* metadata);
 // Records the key, and warns that it is not checked.
 Status AddForeignKey(Work& work, const dialect::ForeignKeyConstraint& key, const dialect::Name& table,
                      tables::Metadata* metadata);

@@ -80,7 +80,7 @@ TEST_F(EngineTest, ReachesNothingOfTheMachine) {
 
 TEST_F(EngineTest, AnswersATextAnewEachTimeItComes) {
   int calls = 0;
-  engine_->Add(VirtualTable{.name = "counted", .columns = {{"n", "INTEGER"}}, .rows = [&calls] {
+  engine_->Add(VirtualTable{.name = "counted", .columns = {{"n", "INTEGER"}}, .rows = [&calls](const VirtualScan&) {
                               return std::vector<std::vector<Cell>>{{std::to_string(++calls)}};
                             }});
   const std::string moment = "SELECT TIMESTAMPTZ '2026-01-01 00:00:00+00'";

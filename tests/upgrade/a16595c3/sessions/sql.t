@@ -1,7 +1,5 @@
 A SQL session, with what the release printed.
 
-Corrected: the release printed a notice that the primary key is not enforced. The key of a new table is now enforced.
-
   $ tusk sql <<'SQL'
   > CREATE SCHEMA session;
   > SET search_path = session;
@@ -30,6 +28,7 @@ Corrected: the release printed a notice that the primary key is not enforced. Th
   > SQL
   CREATE SCHEMA
   SET
+  tusk sql:<stdin>:3: NOTICE:  keys of "items" are noted for tools, and not enforced
   CREATE TABLE
   INSERT 0 3
    id | name  | price 
