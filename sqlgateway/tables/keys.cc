@@ -72,7 +72,7 @@ Index ReadIndex(const std::string& name, Index::Kind kind, const boost::json::ob
   return index;
 }
 
-char ReadAction(const boost::json::object& json, std::string_view key) {
+char ReadReferentialAction(const boost::json::object& json, std::string_view key) {
   const std::string action = MemberText(json, key);
   return action.size() == 1 && std::string_view("arcnd").find(action[0]) != std::string_view::npos ? action[0] : 'a';
 }
@@ -140,8 +140,8 @@ std::vector<ForeignKey> ForeignKeysOf(const Metadata& metadata) {
                    MemberText(json, "referenced_schema"),
                    MemberText(json, "referenced_table"),
                    MemberNames(json, "referenced_columns"),
-                   ReadAction(json, "on_update"),
-                   ReadAction(json, "on_delete"),
+                   ReadReferentialAction(json, "on_update"),
+                   ReadReferentialAction(json, "on_delete"),
                    MemberFlag(json, "match_full"),
                    MemberFlag(json, "deferrable"),
                    MemberFlag(json, "initially_deferred"),

@@ -52,7 +52,7 @@ std::vector<RelationPtr> RelationsByName(SystemCatalog& catalog, const VirtualSc
 }
 
 // Returns the options of an external table, or the directory of another table.
-std::optional<std::vector<std::string>> OptionsOf(SystemCatalog& catalog, const RelationDescription& relation) {
+std::optional<std::vector<std::string>> RelationOptionsOf(SystemCatalog& catalog, const RelationDescription& relation) {
   // PostgreSQL would refuse the option.
   if (relation.source.is_table())
     return catalog.IsDumping() ? std::nullopt : std::optional(std::vector{"location=" + relation.source.folder});
@@ -72,8 +72,8 @@ void AddRelationRows(SystemCatalog& catalog, const RelationDescription& relation
   const bool has_triggers = !relation.foreign_keys.empty();
   rows->push_back(MakeRow(source.oid, schema, source.schema, source.name, relation.kind, owner, is_temporary, size.rows,
                           size.bytes, relation.columns.size(), relation.checks.size(), !relation.indexes.empty(), has_triggers,
-                          true, false, relation.PartOid(class_oid::kRule, kViewRule), OptionsOf(catalog, relation), Cell(),
-                          relation.partition_columns));
+                          true, false, relation.PartOid(class_oid::kRule, kViewRule), RelationOptionsOf(catalog, relation),
+                          Cell(), relation.partition_columns));
   for (const tables::Index& index : relation.indexes) {
     rows->push_back(MakeRow(relation.PartOid(class_oid::kRelation, index.name), schema, source.schema, index.name, 'i', owner,
                             is_temporary, size.rows, 0, index.elements.size() + index.included.size(), 0, false, false, true,
