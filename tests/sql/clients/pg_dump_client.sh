@@ -42,7 +42,7 @@ SELECT * FROM dumped.orders ORDER BY customer;
 SELECT who FROM dumped.buyers ORDER BY who;
 SELECT last_value FROM dumped."Customers_id_seq";
 SELECT obj_description('dumped."Customers"'::regclass, 'pg_class');
-SELECT table_name, column_name, data_type, is_nullable, column_default FROM information_schema.columns
+SELECT table_name, column_name, data_type, is_nullable, column_default FROM information_schema.columns JOIN information_schema.tables USING (table_schema, table_name)
   WHERE table_schema = 'dumped' AND table_name <> 'buyers' ORDER BY 1, ordinal_position;
 SELECT conname, contype FROM pg_constraint WHERE conrelid = 'dumped."Customers"'::regclass ORDER BY 1;
 SQL
