@@ -151,21 +151,6 @@ Result<tables::SnapshotPtr> NameResolver::SnapshotEvenUnreadable(const catalog::
   return snapshot;
 }
 
-Status NameResolver::AsOwnerOf(const std::string& folder, const std::function<Status()>& work) {
-  const auto own = catalog_.shared_files();
-  const auto directory = own->Stat(folder);
-  if (!directory.ok() || directory->owner == caller_.user) return work();
-  // A job has only the privileges of its own user.
-  const auto owners = files_of_(directory->owner);
-  if (!owners.ok()) return work();
-  catalog_.UseFiles(*owners);
-  engine_.UseFiles(*owners);
-  Status done = work();
-  engine_.UseFiles(own);
-  catalog_.UseFiles(own);
-  return done;
-}
-
 Result<catalog::Relation> NameResolver::Get(const dialect::Name& name) {
   TUSK_ASSIGN(auto found, Find(name));
   if (found) return std::move(*found);

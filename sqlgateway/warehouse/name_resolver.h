@@ -102,9 +102,6 @@ class NameResolver {
   std::vector<catalog::Schema> Schemas();
   std::string CommentOf(const catalog::Schema& schema) { return catalog_.CommentOf(schema); }
 
-  // Runs `work` while the catalog and the engine have the privileges of the owner of a table's directory.
-  Status AsOwnerOf(const std::string& folder, const std::function<Status()>& work);
-
   // Returns a quoted name under which the engine finds these files until ForgetMarks.
   std::string Mark(engine::TableData data);
   void ForgetMarks();

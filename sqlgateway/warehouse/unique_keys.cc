@@ -21,34 +21,27 @@ std::string KeyColumn(size_t index) { return "k" + std::to_string(index); }
 
 // Returns a FROM item with the columns k0, k1 and so on, for the rows of `files` that have a key.
 std::string KeysIn(Context& context, const Target& target, const tables::Index& key, const DataFiles& files) {
-  std::string list, condition = key.predicate_sql.empty() ? "true" : "(" + key.predicate_sql + ")";
+  std::string list, condition = "true";
   for (size_t i = 0; i < key.elements.size(); ++i) {
-    const tables::IndexElement& element = key.elements[i];
-    const std::string value = element.column.empty() ? "(" + element.sql + ")" : engine::QuoteName(element.column);
+    const std::string value = engine::QuoteName(key.elements[i].column);
     list += (i == 0 ? "" : ", ") + value + " AS " + KeyColumn(i);
     if (!key.nulls_not_distinct) condition += " AND " + value + " IS NOT NULL";
   }
   return "(SELECT " + list + " FROM " + RowSource(context, target, &files) + " WHERE " + condition + ")";
 }
 
-// The files are read with the owner's privileges, since a user may be allowed to insert but not to select.
-Result<KeyValues> FirstKeyOf(Context& context, const Target& target, const std::string& query) {
-  KeyValues values;
-  TUSK_TRY(context.names.AsOwnerOf(target.relation.folder, [&]() -> Status {
-    TUSK_ASSIGN(auto rows, ReadAllRows(context, query + " LIMIT 1"));
-    if (!rows.empty()) values = std::move(rows.front());
-    return OkStatus();
-  }));
-  return values;
+// This runs with the user's own privileges, because whoever may write a table decides which files its log names.
+Result<KeyValues> FirstKeyOf(Context& context, const std::string& query) {
+  TUSK_ASSIGN(auto rows, ReadAllRows(context, query + " LIMIT 1"));
+  return rows.empty() ? KeyValues() : KeyValues(std::move(rows.front()));
 }
 
 Result<KeyValues> FindRepeatedKey(Context& context, const Target& target, const tables::Index& key, const DataFiles& files) {
   if (files.empty() || (files.size() == 1 && tables::ReadStats(files.front(), {}).rows == 1)) return KeyValues();
   std::string columns;
   for (size_t i = 0; i < key.elements.size(); ++i) columns += (i == 0 ? "" : ", ") + KeyColumn(i);
-  return FirstKeyOf(
-      context, target,
-      "SELECT " + columns + " FROM " + KeysIn(context, target, key, files) + " GROUP BY " + columns + " HAVING count(*) > 1");
+  return FirstKeyOf(context, "SELECT " + columns + " FROM " + KeysIn(context, target, key, files) + " GROUP BY " + columns +
+                                 " HAVING count(*) > 1");
 }
 
 struct IntegerRange {
@@ -90,9 +83,8 @@ Result<KeyValues> FindCommonKey(Context& context, const Target& target, const ta
     condition += (i == 0 ? "stored." : " AND stored.") + KeyColumn(i) +
                  (key.nulls_not_distinct ? " IS NOT DISTINCT FROM added." : " = added.") + KeyColumn(i);
   }
-  return FirstKeyOf(context, target,
-                    "SELECT * FROM " + KeysIn(context, target, key, others) + " AS stored SEMI JOIN " +
-                        KeysIn(context, target, key, added) + " AS added ON " + condition);
+  return FirstKeyOf(context, "SELECT * FROM " + KeysIn(context, target, key, others) + " AS stored SEMI JOIN " +
+                                 KeysIn(context, target, key, added) + " AS added ON " + condition);
 }
 
 // Returns "Key (a, b)=(1, 2)" and `ending`, or nothing for a user who may not read the table.
