@@ -57,7 +57,10 @@ cd "$work" || exit 2
 "${as_server[@]}" "$server/initdb" -N -A trust -U "$PGUSER" -E UTF8 --locale C -D "$work/data" >/dev/null || exit 2
 "${as_server[@]}" "$server/pg_ctl" -s -w -D "$work/data" -l "$work/log" -o "-F -h '' -k $work -p 5432" start || exit 2
 peer=(-h "$work" -p 5432)
-has_same_contents() { diff <(ask -f "$work/contents.sql") <(ask "${peer[@]}" -d "$1" -f "$work/contents.sql"); }
+has_same_contents() {
+  ask -f "$work/contents.sql" >"$work/dumped" && ask "${peer[@]}" -d "$1" -f "$work/contents.sql" >"$work/restored" &&
+    [ -s "$work/dumped" ] && diff "$work/dumped" "$work/restored"
+}
 ask "${peer[@]}" -d postgres -c 'CREATE DATABASE plain' -c 'CREATE DATABASE custom'
 check 'psql restores the plain dump into PostgreSQL' ask "${peer[@]}" -d plain -f "$work/plain.sql"
 check 'the plain dump has the same contents' has_same_contents plain
