@@ -24,6 +24,21 @@ constexpr size_t kMaxKept = 10'000;
 uint32_t OidOf(const dfs::FileStatus& status) { return 16'384 + static_cast<uint32_t>(status.inode.value() % 4'000'000'000u); }
 std::string NameOf(const dfs::FileStatus& status) { return status.path.substr(status.path.rfind('/') + 1); }
 
+// Names are listed in the order of their bytes, so this does not read the rest of a large directory.
+Result<std::vector<dfs::FileStatus>> ListWithPrefix(dfs::FileSystem& files, const std::string& folder, std::string_view prefix) {
+  constexpr uint32_t kPageEntries = 32;
+  std::vector<dfs::FileStatus> entries;
+  while (true) {
+    TUSK_ASSIGN(dfs::ListPage page,
+                files.ListFrom(folder, entries.empty() ? std::string(prefix) : NameOf(entries.back()), kPageEntries));
+    for (dfs::FileStatus& entry : page.entries) {
+      if (!NameOf(entry).starts_with(prefix)) return entries;
+      entries.push_back(std::move(entry));
+    }
+    if (!page.more || page.entries.empty()) return entries;
+  }
+}
+
 }  // namespace
 
 Status CheckName(const std::string& name) {
@@ -34,6 +49,11 @@ Status CheckName(const std::string& name) {
                            "or _, and have at most 255 bytes");
   }
   return OkStatus();
+}
+
+bool IsFileOf(std::string_view prefix, const std::string& file_name) {
+  if (prefix.empty()) return CheckName(file_name).ok();
+  return file_name.starts_with(prefix) && CheckName(file_name.substr(1)).ok();
 }
 
 std::string Catalog::FolderOf(const std::string& schema, const std::string& name) const {
@@ -118,13 +138,13 @@ Result<Relation> Catalog::FromStatus(const std::string& schema, const dfs::FileS
   return relation;
 }
 
-Result<std::vector<Relation>> Catalog::Relations(const std::string& schema, Unreadable unreadable) {
-  const auto entries = files_->List(FolderOf(schema));
+Result<std::vector<Relation>> Catalog::Relations(const std::string& schema, Unreadable unreadable, std::string_view prefix) {
+  const auto entries = prefix.empty() ? files_->List(FolderOf(schema)) : ListWithPrefix(*files_, FolderOf(schema), prefix);
   if (!entries.ok() && entries.status().code() == Code::kNotFound) return std::vector<Relation>();
   TUSK_TRY(entries.status());
   std::vector<Relation> relations;
   for (const dfs::FileStatus& entry : *entries) {
-    if (!CheckName(NameOf(entry)).ok()) continue;
+    if (!IsFileOf(prefix, NameOf(entry))) continue;
     auto relation = FromStatus(schema, entry);
     // kNotFound: it has been dropped since the listing.
     const Code code = relation.status().code();
@@ -139,7 +159,8 @@ Result<std::vector<Relation>> Catalog::Relations(const std::string& schema, Unre
 }
 
 Result<std::optional<Relation>> Catalog::Find(const std::string& schema, const std::string& name) {
-  if (!CheckName(schema).ok() || !CheckName(name).ok()) return std::optional<Relation>();
+  const bool is_object = IsFileOf(kTypeFile, name) || IsFileOf(kFunctionFile, name) || IsFileOf(kDependentFile, name);
+  if (!CheckName(schema).ok() || !(is_object || CheckName(name).ok())) return std::optional<Relation>();
   const auto status = files_->Stat(FolderOf(schema, name));
   if (!status.ok() && status.status().code() == Code::kNotFound) return std::optional<Relation>();
   TUSK_TRY(status.status());

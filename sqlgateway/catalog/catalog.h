@@ -65,7 +65,9 @@ class Catalog {
   const std::string& warehouse() const { return warehouse_; }
   std::string FolderOf(const std::string& schema, const std::string& name = {}) const;
   Result<std::vector<Schema>> Schemas();
-  Result<std::vector<Relation>> Relations(const std::string& schema, Unreadable unreadable = Unreadable::kLeftOut);
+  // With a prefix of user_objects.h, this lists the files of such objects instead.
+  Result<std::vector<Relation>> Relations(const std::string& schema, Unreadable unreadable = Unreadable::kLeftOut,
+                                          std::string_view prefix = {});
   Result<std::optional<Relation>> Find(const std::string& schema, const std::string& name);
 
   // As it is now; kept, so that nothing is read twice.
@@ -109,5 +111,7 @@ bool IsLeftOver(const dfs::FileStatus& folder, const std::set<std::string>& sequ
 
 // A name as a part of a path. kInvalidArgument: it cannot be one.
 Status CheckName(const std::string& name);
+// Whether the file is that of a relation or, with a prefix of user_objects.h, that of such an object.
+bool IsFileOf(std::string_view prefix, const std::string& file_name);
 
 }  // namespace tusk::sql::catalog

@@ -7,11 +7,77 @@
 namespace tusk::sql::catalog {
 namespace {
 
-constexpr std::string_view kKinds[] = {"view", "files", "table", "sequence"};
+constexpr std::string_view kKinds[] = {"view", "files", "table", "sequence", "type", "functions", "marker"};
 
 std::string TextOf(const boost::json::object& object, std::string_view key) {
   const auto* value = object.if_contains(key);
   return value != nullptr && value->is_string() ? std::string(value->get_string()) : "";
+}
+
+bool FlagOf(const boost::json::object& object, std::string_view key) {
+  const auto* value = object.if_contains(key);
+  return value != nullptr && value->is_bool() && value->get_bool();
+}
+
+const boost::json::array& ItemsOf(const boost::json::object& object, std::string_view key) {
+  static const boost::json::array kNone;
+  const auto* value = object.if_contains(key);
+  return value != nullptr && value->is_array() ? value->get_array() : kNone;
+}
+
+void WriteUserType(const UserType& type, JsonWriter& json) {
+  if (type.is_enum) {
+    json.Array("labels", type.labels);
+    return;
+  }
+  json.Add("base_type", type.base_type, "default", type.default_text, "not_null", type.not_null);
+  json.Array("checks", type.checks, [&](const DomainCheck& check) { json.Object("name", check.name, "text", check.text); });
+}
+
+UserType ReadUserType(const boost::json::object& object) {
+  UserType type{.is_enum = object.contains("labels"),
+                .base_type = TextOf(object, "base_type"),
+                .default_text = TextOf(object, "default"),
+                .not_null = FlagOf(object, "not_null")};
+  for (const auto& label : ItemsOf(object, "labels")) {
+    if (label.is_string()) type.labels.emplace_back(label.get_string());
+  }
+  for (const auto& check : ItemsOf(object, "checks")) {
+    if (check.is_object()) type.checks.push_back({TextOf(check.get_object(), "name"), TextOf(check.get_object(), "text")});
+  }
+  return type;
+}
+
+void WriteUserFunction(const UserFunction& function, JsonWriter& json) {
+  const auto write_parameter = [&json](const FunctionParameter& parameter) {
+    json.Object("name", parameter.name, "type", parameter.type, "default", parameter.default_text);
+  };
+  json.Object([&] {
+    json.Array("parameters", function.parameters, write_parameter);
+    json.Array("result_columns", function.result_columns, write_parameter);
+    json.Add("result_type", function.result_type, "returns_set", function.returns_set, "strict", function.strict, "volatility",
+             function.volatility, "text", function.text, "comment", function.comment);
+  });
+}
+
+std::vector<FunctionParameter> ReadFunctionParameters(const boost::json::array& list) {
+  std::vector<FunctionParameter> parameters;
+  for (const auto& item : list) {
+    if (const auto* object = item.if_object())
+      parameters.push_back({TextOf(*object, "name"), TextOf(*object, "type"), TextOf(*object, "default")});
+  }
+  return parameters;
+}
+
+UserFunction ReadUserFunction(const boost::json::object& object) {
+  return {.parameters = ReadFunctionParameters(ItemsOf(object, "parameters")),
+          .result_type = TextOf(object, "result_type"),
+          .result_columns = ReadFunctionParameters(ItemsOf(object, "result_columns")),
+          .returns_set = FlagOf(object, "returns_set"),
+          .strict = FlagOf(object, "strict"),
+          .volatility = TextOf(object, "volatility"),
+          .text = TextOf(object, "text"),
+          .comment = TextOf(object, "comment")};
 }
 
 }  // namespace
@@ -21,6 +87,9 @@ std::string ToJson(const Definition& definition) {
     json.Add("kind", kKinds[static_cast<size_t>(definition.kind)]);
     json.AddUnlessEmpty("text", definition.text, "search_path", definition.search_path, "location", definition.location, "format",
                         definition.format, "comment", definition.comment);
+    if (definition.kind == Definition::Kind::kType) WriteUserType(definition.type, json);
+    if (definition.kind == Definition::Kind::kFunctions)
+      json.Array("functions", definition.functions, [&](const UserFunction& function) { WriteUserFunction(function, json); });
     json.Object("options", [&] {
       for (const auto& [name, value] : definition.options) json.Add(name, value);
     });
@@ -47,6 +116,12 @@ Result<Definition> ParseDefinition(std::string_view text) {
   definition.location = TextOf(*object, "location");
   definition.format = TextOf(*object, "format");
   definition.comment = TextOf(*object, "comment");
+  if (definition.kind == Definition::Kind::kType) definition.type = ReadUserType(*object);
+  if (definition.kind == Definition::Kind::kFunctions) {
+    for (const auto& function : ItemsOf(*object, "functions")) {
+      if (function.is_object()) definition.functions.push_back(ReadUserFunction(function.get_object()));
+    }
+  }
   if (const auto* options = object->if_contains("options"); options != nullptr && options->is_object()) {
     for (const auto& option : options->get_object())
       definition.options.emplace_back(option.key(), TextOf(options->get_object(), option.key()));

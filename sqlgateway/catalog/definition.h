@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "common/base/result.h"
+#include "sqlgateway/catalog/user_objects.h"
 
 namespace tusk::sql::catalog {
 
@@ -20,7 +21,8 @@ struct DefinedColumn {
 };
 
 struct Definition {
-  enum class Kind { kView, kFiles, kTable, kSequence };
+  // The last three are no relations: see user_objects.h.
+  enum class Kind { kView, kFiles, kTable, kSequence, kType, kFunctions, kMarker };
   Kind kind = Kind::kView;
   std::string text{};                                          // kView: the query as PostgreSQL writes it
   std::string search_path{};                                   // kView: where its names are looked up
@@ -29,6 +31,8 @@ struct Definition {
   std::vector<std::pair<std::string, std::string>> options{};  // kSequence: see sequence.h
   std::vector<DefinedColumn> columns{};
   std::string comment{};
+  UserType type{};
+  std::vector<UserFunction> functions{};
   bool operator==(const Definition&) const = default;
 };
 

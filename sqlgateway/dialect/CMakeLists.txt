@@ -10,7 +10,7 @@ tusk_library(sqlgateway_dialect
     value_rows.cc writer_expressions.cc writer_function_tables.cc writer_functions.cc writer_operators.cc writer_queries.cc
     writer_special_functions.cc writer_tables.cc writer_text.cc writer_types.cc
     output_names.cc
-  DEPS tusk::common_text tusk::sqlgateway_protocol ${TUSK_PG_QUERY} -Wl,--exclude-libs,libpg_query.a)
+  DEPS tusk::common_text tusk::sqlgateway_protocol tusk::sqlgateway_types ${TUSK_PG_QUERY} -Wl,--exclude-libs,libpg_query.a)
 
 file(GLOB sql_files CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*.sql)
 set(embedded ${CMAKE_CURRENT_BINARY_DIR}/embedded_sql.cc)

@@ -137,8 +137,9 @@ TranslatedStatement RenameStatement(const PgQuery__RenameStmt& statement, Transl
                                       {.kind = Kind::kRename, .new_name = statement.newname})};
   }
   if (statement.rename_type == PG_QUERY__OBJECT_TYPE__OBJECT_INDEX) {
-    return ObjectStatementOf("ALTER INDEX",
-                             RenameIndex{NameOf(*statement.relation), statement.newname, statement.missing_ok != 0});
+    return ObjectStatementOf(
+        "ALTER INDEX",
+        AlterObject{.object = {NameOf(*statement.relation)}, .value = statement.newname, .if_exists = statement.missing_ok != 0});
   }
   const bool column = statement.rename_type == PG_QUERY__OBJECT_TYPE__OBJECT_COLUMN;
   const ObjectKind kind = AlteredKind(column ? statement.relation_type : statement.rename_type);

@@ -54,7 +54,7 @@ void ReadCreateTable(const PgQuery__CreateStmt& statement, CreateTable* table, T
     if (element->node_case == PG_QUERY__NODE__NODE_COLUMN_DEF) {
       table->columns.push_back(ColumnOf(*element->column_def, table, context));
     } else if (element->node_case == PG_QUERY__NODE__NODE_TABLE_LIKE_CLAUSE) {
-      table->like.push_back(NameOf(*element->table_like_clause->relation));
+      table->like.push_back({NameOf(*element->table_like_clause->relation)});
     } else if (element->node_case == PG_QUERY__NODE__NODE_CONSTRAINT) {
       AddConstraint(*element->constraint, "", table, context);
     }

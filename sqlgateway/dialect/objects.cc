@@ -81,7 +81,9 @@ TranslatedStatement DropStatement(const PgQuery__DropStmt& statement, Translatio
   drop.cascade = statement.behavior == PG_QUERY__DROP_BEHAVIOR__DROP_CASCADE;
   for (const Node* object : List(statement.n_objects, statement.objects)) drop.names.push_back(NameOfObject(object));
   if (statement.remove_type != PG_QUERY__OBJECT_TYPE__OBJECT_INDEX) return {DropTag(statement.remove_type), std::move(drop)};
-  return ObjectStatementOf("DROP INDEX", DropIndexes{std::move(drop.names), drop.if_exists});
+  DropObjects indexes{.if_exists = drop.if_exists, .cascade = drop.cascade};
+  for (const Name& name : drop.names) indexes.objects.push_back({name});
+  return ObjectStatementOf("DROP INDEX", std::move(indexes));
 }
 
 TranslatedStatement CommentStatement(const PgQuery__CommentStmt& statement, TranslationContext*) {

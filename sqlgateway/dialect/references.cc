@@ -65,29 +65,30 @@ class ReferenceFinder {
   }
 
   void Note(const ProtobufCMessage* message) {
+    using Kind = Reference::Kind;
     const ProtobufCMessageDescriptor* const type = message->descriptor;
     if (type == &pg_query__range_var__descriptor) {
       const auto& table = As<PgQuery__RangeVar>(message);
       const size_t parts = table.catalogname[0] != '\0' ? 3 : table.schemaname[0] != '\0' ? 2 : 1;
       if (parts == 1 && std::ranges::count(with_names_, std::string_view(table.relname)) > 0) return;
-      Add(Reference::Kind::kRelation, NameOf(table), table.location, parts);
+      Add(Kind::kRelation, NameOf(table), table.location, parts);
       if (table.alias != nullptr) found_.back().alias = table.alias->aliasname;
     } else if (type == &pg_query__type_name__descriptor) {
       const auto& name = As<PgQuery__TypeName>(message);
-      AddNamed(Reference::Kind::kType, List(name.n_names, name.names), name.location);
+      AddNamed(Kind::kType, List(name.n_names, name.names), name.location);
     } else if (type == &pg_query__func_call__descriptor) {
       const auto& call = As<PgQuery__FuncCall>(message);
-      AddNamed(Reference::Kind::kFunction, List(call.n_funcname, call.funcname), call.location);
+      AddNamed(Kind::kFunction, List(call.n_funcname, call.funcname), call.location);
     } else if (type == &pg_query__column_ref__descriptor) {
       const auto& column = As<PgQuery__ColumnRef>(message);
       const Nodes fields = List(column.n_fields, column.fields);
       const bool is_star = fields.back()->node_case == PG_QUERY__NODE__NODE_A_STAR;
-      Add(is_star ? Reference::Kind::kAllColumns : Reference::Kind::kColumn, LastTwo(fields), column.location, fields.size());
+      Add(is_star ? Kind::kAllColumns : Kind::kColumn, LastTwo(fields), column.location, fields.size());
     } else if (type == &pg_query__join_expr__descriptor) {
       const auto& join = As<PgQuery__JoinExpr>(message);
-      if (join.is_natural) found_.push_back({.kind = Reference::Kind::kAllColumns});
+      if (join.is_natural) found_.push_back({.kind = Kind::kAllColumns});
       for (const Node* column : List(join.n_using_clause, join.using_clause))
-        found_.push_back({.kind = Reference::Kind::kColumn, .name = {"", std::string(StringOf(column))}});
+        found_.push_back({.kind = Kind::kColumn, .name = {"", std::string(StringOf(column))}});
     }
   }
 

@@ -56,7 +56,49 @@ std::string FindCreated(std::string_view schema, std::string_view name, std::set
   return std::string(here) + ".\"" + std::string(name) + "\"";
 }
 
+// A column's name implies its type throughout pg_catalog. Each name has a space before and after it.
+constexpr std::pair<std::string_view, std::string_view> kCatalogColumnTypes[] = {
+    {"name",
+     " relname typname nspname attname conname proname oprname rolname usename datname spcname amname collname lanname fdwname"
+     " srvname opcname opfname extname rulename tgname polname pubname subname stxname evtname cfgname dictname prsname tmplname"
+     " enumlabel schemaname tablename tableowner tablespace viewname viewowner matviewname matviewowner indexname indexrelname"
+     " sequencename sequenceowner groname policyname slot_name plugin evtevent tgoldtable tgnewtable subslotname "},
+    {"char",
+     " typtype typcategory typdelim typalign typstorage relkind relpersistence relreplident attalign attstorage attcompression"
+     " attidentity attgenerated contype confupdtype confdeltype confmatchtype prokind provolatile proparallel aggkind"
+     " aggfinalmodify aggmfinalmodify oprkind amtype collprovider datlocprovider partstrat deptype castcontext castmethod"
+     " defaclobjtype ev_type ev_enabled tgenabled evtenabled polcmd amoppurpose subtwophasestate privtype "},
+    {"char[]", " proargmodes stxkind "},
+    {"regproc",
+     " typinput typoutput typreceive typsend typmodin typmodout typanalyze typsubscript prosupport aggfnoid aggtransfn aggfinalfn"
+     " aggcombinefn aggserialfn aggdeserialfn aggmtransfn aggminvtransfn aggmfinalfn oprcode oprrest oprjoin amhandler amproc"
+     " conproc rngcanonical rngsubdiff trffromsql trftosql prsstart prstoken prsend prsheadline prslextype tmplinit tmpllexize "},
+    {"int2vector", " indkey indoption partattrs stxkeys tgattr prattrs "},
+    {"oidvector", " proargtypes indcollation indclass partclass partcollation "},
+    {"aclitem[]", " relacl typacl nspacl attacl proacl datacl spcacl lanacl fdwacl srvacl lomacl paracl defaclacl initprivs "},
+    {"pg_node_tree",
+     " adbin conbin indexprs indpred relpartbound partexprs polqual polwithcheck prqual ev_qual ev_action tgqual typdefaultbin"
+     " proargdefaults prosqlbody stxexprs "},
+    {"xid", " xmin relfrozenxid relminmxid datfrozenxid datminmxid backend_xid backend_xmin transactionid catalog_xmin "}};
+
 }  // namespace
+
+std::string_view SystemColumnType(std::string_view relation, std::string_view column) {
+  if (relation.starts_with("information_schema")) {
+    const bool is_identifier = column.ends_with("_name") || column.ends_with("_schema") || column.ends_with("_catalog") ||
+                               column.ends_with("_owner") || column == "grantor" || column == "grantee";
+    return is_identifier ? "name" : "";
+  }
+  const std::string word = " " + std::string(column) + " ";
+  for (const auto& [type, columns] : kCatalogColumnTypes) {
+    if (columns.find(word) != std::string_view::npos) return type;
+  }
+  return {};
+}
+
+bool IsHiddenSystemColumn(std::string_view relation, std::string_view column) {
+  return column == "tableoid" || (column == "xmin" && relation.find("pg_replication_slots") == std::string_view::npos);
+}
 
 std::string SystemRelation(std::string_view schema, std::string_view name) {
   return schema.empty() && !name.starts_with("pg_") ? "" : FindCreated(schema, name, &CreatedNames::relations);

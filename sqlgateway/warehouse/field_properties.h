@@ -26,7 +26,7 @@ std::string FieldProperty(const tables::Field& field, std::string_view key);  //
 void SetFieldProperty(std::string_view key, std::string_view text, tables::Field* field);
 std::string ShownType(const tables::Field& field);
 std::string TypeName(const tables::Field& field);  // as PostgreSQL writes it in full; "" where the type says all
-// Returns the type of the column.
+// Returns the type of the column. An enum or a domain appears as its base type.
 types::Type ColumnType(const tables::Field& field);
 // As clients see it: the note's, or that of the engine's type.
 engine::Type ClientType(const tables::Field& field, engine::Engine& engine);

@@ -313,9 +313,10 @@ std::vector<catalog::Schema> NameResolver::Schemas() {
   return schemas;
 }
 
-Result<std::vector<catalog::Relation>> NameResolver::Stored(const std::string& schema, catalog::Unreadable unreadable) {
+Result<std::vector<catalog::Relation>> NameResolver::Stored(const std::string& schema, catalog::Unreadable unreadable,
+                                                            std::string_view prefix) {
   if (transaction_.HasSchema(schema)) return std::vector<catalog::Relation>();  // what lies there now is another's
-  TUSK_ASSIGN(auto relations, catalog_.Relations(schema, unreadable));
+  TUSK_ASSIGN(auto relations, catalog_.Relations(schema, unreadable, prefix));
   std::erase_if(relations, [&](const catalog::Relation& relation) {
     bool dropped = false;
     InTransaction(relation.schema, relation.name, &dropped);
@@ -324,17 +325,18 @@ Result<std::vector<catalog::Relation>> NameResolver::Stored(const std::string& s
   return relations;
 }
 
-std::vector<catalog::Relation> NameResolver::All() {
+std::vector<catalog::Relation> NameResolver::All(std::string_view prefix) {
   std::vector<catalog::Relation> all;
   for (const catalog::Schema& schema : Schemas()) {
-    if (const auto relations = Stored(schema.name); relations.ok()) all.insert(all.end(), relations->begin(), relations->end());
+    if (const auto relations = Stored(schema.name, catalog::Unreadable::kLeftOut, prefix); relations.ok())
+      all.insert(all.end(), relations->begin(), relations->end());
   }
   std::set<std::pair<std::string, std::string>> made;
   for (const NameChange& change : transaction_.names()) {
     const std::pair name = change.kind == NameChange::Kind::kRename ? std::pair(change.new_schema, change.new_name)
                                                                     : std::pair(change.schema, change.name);
     const bool gives_name = change.kind == NameChange::Kind::kDefine || change.kind == NameChange::Kind::kRename;
-    if (!gives_name || !made.insert(name).second) continue;
+    if (!gives_name || !catalog::IsFileOf(prefix, name.second) || !made.insert(name).second) continue;
     bool dropped = false;
     auto own = InTransaction(name.first, name.second, &dropped);
     const TableChange* const table = own ? transaction_.Find(own->folder) : nullptr;
@@ -343,7 +345,7 @@ std::vector<catalog::Relation> NameResolver::All() {
     all.push_back(std::move(*own));
   }
   for (const TableChange& change : transaction_.tables()) {
-    if (change.base < 0)
+    if (change.base < 0 && prefix.empty())
       all.push_back({change.schema, change.name, UncommittedOid(change.folder), caller_.user, 0755, change.folder});
   }
   return all;

@@ -94,11 +94,12 @@ class NameResolver {
     return found == varchars_.end() ? std::nullopt : std::optional(found->second);
   }
   uint64_t bytes() const;  // of the tables that the engine has asked for in this statement
-  // Returns the relations of all schemas that can be read.
-  std::vector<catalog::Relation> All();
+  // Returns the relations of all schemas that can be read or, with a prefix of catalog/user_objects.h, the files of such objects.
+  std::vector<catalog::Relation> All(std::string_view prefix = {});
   // Committed, and not dropped by this transaction.
   Result<std::vector<catalog::Relation>> Stored(const std::string& schema,
-                                                catalog::Unreadable unreadable = catalog::Unreadable::kLeftOut);
+                                                catalog::Unreadable unreadable = catalog::Unreadable::kLeftOut,
+                                                std::string_view prefix = {});
   std::vector<catalog::Schema> Schemas();
   std::string CommentOf(const catalog::Schema& schema) { return catalog_.CommentOf(schema); }
 
@@ -130,7 +131,7 @@ class NameResolver {
   Result<engine::Found> Look(const std::string& schema, const std::string& name);
   Result<engine::Found> ResolveInView(const View& view, const std::string& schema, const std::string& name);
   Result<engine::Found> RowsOf(const catalog::Relation& table);
-
+  Result<engine::Found> RowsOfPartitions(const tables::Snapshot& table, const std::string& name);
   // Returns the table's rows including those of its row log, which could not be flushed for the reason `no_space`.
   Result<engine::Found> RowsWithUnflushed(const catalog::Relation& table, const Status& no_space);
   // `more_rows` is a query whose rows are added to those of the data files.

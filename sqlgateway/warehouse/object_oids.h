@@ -28,4 +28,7 @@ inline uint32_t OidOfName(std::string_view kind, const std::string& owner, const
 
 inline bool IsOidOfName(uint32_t oid) { return oid >= kFirstOidOfName && oid % 2 == 0; }
 
+// Returns the oid of an enum type or a domain. That of its array type is greater by one.
+inline uint32_t TypeOid(const std::string& schema, const std::string& name) { return OidOfName("type", schema, name); }
+
 }  // namespace tusk::sql::warehouse

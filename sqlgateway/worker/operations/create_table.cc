@@ -236,8 +236,8 @@ Result<Outcome> Run(Work& work, const dialect::CreateTable& create) {
   tables::Metadata metadata;
   metadata.name = create.name.name;
   tables::Protocol protocol;
-  for (const dialect::Name& like : create.like) {
-    TUSK_ASSIGN(const warehouse::Target other, warehouse::OpenTarget(work, like));
+  for (const dialect::LikeClause& like : create.like) {
+    TUSK_ASSIGN(const warehouse::Target other, warehouse::OpenTarget(work, like.table));
     TUSK_TRY(work.names.access().Require(work.names.access().Of(other.relation), work.state.user, catalog::privilege::kSelect));
     for (tables::Field field : other.snapshot->metadata.fields) {
       if (!warehouse::FieldProperty(field, warehouse::field_property::kSequence)

@@ -127,10 +127,10 @@ Status RenameOrDropIndex(Work& work, const dialect::Name& name, const std::strin
 Result<Outcome> RunObjectStatement(Work& work, const dialect::ObjectStatement& statement, const std::string& tag) {
   if (const auto* create = std::get_if<dialect::CreateIndex>(&statement.body)) {
     TUSK_TRY(CreateIndex(work, *create));
-  } else if (const auto* drop = std::get_if<dialect::DropIndexes>(&statement.body)) {
-    for (const dialect::Name& index : drop->names) TUSK_TRY(RenameOrDropIndex(work, index, "", drop->if_exists));
-  } else if (const auto* rename = std::get_if<dialect::RenameIndex>(&statement.body)) {
-    TUSK_TRY(RenameOrDropIndex(work, rename->name, rename->new_name, rename->if_exists));
+  } else if (const auto* drop = std::get_if<dialect::DropObjects>(&statement.body)) {
+    for (const dialect::ObjectName& index : drop->objects) TUSK_TRY(RenameOrDropIndex(work, index.name, "", drop->if_exists));
+  } else if (const auto* alter = std::get_if<dialect::AlterObject>(&statement.body)) {
+    TUSK_TRY(RenameOrDropIndex(work, alter->object.name, alter->value, alter->if_exists));
   } else if (const auto* lock = std::get_if<dialect::LockTables>(&statement.body)) {
     if (work.state.transaction == 'I')
       return Refuse(sqlstate::kNoTransaction, "LOCK TABLE can only be used in transaction blocks");

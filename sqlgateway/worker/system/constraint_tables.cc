@@ -92,9 +92,9 @@ void AddTableConstraints(SystemCatalog& catalog, const RelationDescription& tabl
     if (scan.Wants("kind", "f")) DescribeForeignKey(catalog, key, &row);
     rows->push_back(row.ToCells());
   }
-  for (const CheckDescription& check : table.checks) {
+  for (const warehouse::Check& check : table.checks) {
     ConstraintRow row = begin(check.name, 'c');
-    const std::string& stored = check.sql;
+    const std::string& stored = check.text.empty() ? check.sql : check.text;
     if (scan.columns.contains("column_numbers")) row.columns = ColumnsInCheck(table, stored);
     if (scan.columns.contains("expression"))
       row.expression = "(" + ExpressionText(catalog, table.source.schema, stored).text + ")";
@@ -113,6 +113,14 @@ std::vector<RelationPtr> TablesWithConstraints(SystemCatalog& catalog, const eng
 CatalogRows ConstraintRows(SystemCatalog& catalog, const engine::VirtualScan& scan) {
   CatalogRows rows;
   for (const RelationPtr& table : TablesWithConstraints(catalog, scan)) AddTableConstraints(catalog, *table, scan, &rows);
+  if (!scan.Wants("relation_oid", "0")) return rows;
+  for (const TypeDescription& domain : catalog.Types()) {
+    for (const catalog::DomainCheck& check : domain.stored().checks) {
+      ConstraintRow row{domain.CheckOid(check.name), check.name, catalog.SchemaOid(domain.file.schema), 'c', 0, domain.oid};
+      row.expression = "(" + ExpressionText(catalog, domain.file.schema, check.text).text + ")";
+      rows.push_back(row.ToCells());
+    }
+  }
   return rows;
 }
 

@@ -9,7 +9,7 @@
 #include "sqlgateway/dialect/scanner.h"
 #include "sqlgateway/dialect/writer.h"
 #include "sqlgateway/warehouse/engine_calls.h"
-#include "sqlgateway/warehouse/search_path.h"
+#include "sqlgateway/warehouse/user_objects.h"
 #include "sqlgateway/worker/system/built_in_objects.h"
 #include "sqlgateway/worker/system/object_names.h"
 
@@ -52,10 +52,26 @@ class NameQualifier {
   }
 
   std::optional<std::string> Qualify(Reference::Kind kind, const dialect::Name& name) {
-    const auto relation = kind == Reference::Kind::kRelation ? catalog_.Locate(name) : std::nullopt;
-    if (!relation) return std::nullopt;
-    Use(class_oid::kRelation, relation->oid);
-    return RelationText(catalog_, name);
+    if (kind == Reference::Kind::kRelation) {
+      const auto relation = catalog_.Locate(name);
+      if (!relation) return std::nullopt;
+      Use(class_oid::kRelation, relation->oid);
+      return RelationText(catalog_, name);
+    }
+    const auto is_named = [&name](const auto& object) {
+      return object.file.schema == name.schema && object.file.name == name.name;
+    };
+    if (kind == Reference::Kind::kType && name.schema != kPgCatalog) {
+      const auto type = std::ranges::find_if(catalog_.Types(), is_named);
+      if (type == catalog_.Types().end()) return std::nullopt;
+      Use(class_oid::kType, type->oid);
+      return TypeText(catalog_, type->oid);
+    }
+    if (kind != Reference::Kind::kFunction || std::ranges::none_of(catalog_.Functions(), is_named)) return std::nullopt;
+    for (const FunctionDescription& function : catalog_.Functions()) {
+      if (is_named(function)) Use(class_oid::kFunction, function.oid);
+    }
+    return FunctionText(catalog_, name);
   }
 
   // The name of a sequence is a string, as in nextval('s').
@@ -91,12 +107,22 @@ std::string ReferentialActionText(char action) {
   return action == 'r' ? "RESTRICT" : action == 'c' ? "CASCADE" : action == 'n' ? "SET NULL" : "SET DEFAULT";
 }
 
+std::string StoredTypeText(SystemCatalog& catalog, const std::string& stored) {
+  const auto type = FindTypeUse(catalog, stored);
+  return type ? TypeText(catalog, type->oid) : stored;
+}
+
+std::string ParameterText(SystemCatalog& catalog, const catalog::FunctionParameter& parameter) {
+  return (parameter.name.empty() ? "" : Identifier(parameter.name) + " ") + StoredTypeText(catalog, parameter.type);
+}
+
+// RETURNS TABLE and OUT parameters are stored alike, but only the first returns a set.
+bool HasOutParameters(const catalog::UserFunction& function) { return !function.result_columns.empty() && !function.returns_set; }
+
 }  // namespace
 
 ShownText ViewText(SystemCatalog& catalog, const RelationDescription& view) {
-  std::vector<std::string> path = warehouse::ParseSearchPath(view.search_path, view.source.owner);
-  if (view.source.schema == catalog::kTemporary) path.insert(path.begin(), view.source.schema);
-  NameQualifier qualifier(catalog, std::move(path));
+  NameQualifier qualifier(catalog, warehouse::PathOfStoredQuery(view.source, view.search_path));
   ShownText shown = qualifier.Rewrite(view.query, dialect::ReferencesIn(view.query));
   while (shown.text.ends_with(';') || shown.text.ends_with(' ') || shown.text.ends_with('\n')) shown.text.pop_back();
   std::vector<std::string> columns;
@@ -118,7 +144,7 @@ ShownText ExpressionText(SystemCatalog& catalog, const std::string& schema, cons
 ShownText DefaultText(SystemCatalog& catalog, const RelationDescription& table, const ColumnDescription& column) {
   dialect::Scanner scanner(column.default_text);
   const bool is_string = scanner.Next().kind == dialect::Token::Kind::kText && scanner.Next().kind == dialect::Token::Kind::kEnd;
-  if (is_string) return {column.default_text + "::" + TypeText(column.type.oid, -1)};
+  if (is_string) return {column.default_text + "::" + TypeText(catalog, column.type.oid, -1)};
   return ExpressionText(catalog, table.source.schema, column.default_text);
 }
 
@@ -170,6 +196,42 @@ std::string IndexDefinition(SystemCatalog& catalog, const RelationDescription& t
   if (!index.predicate_text.empty())
     text += " WHERE (" + ExpressionText(catalog, table.source.schema, index.predicate_text).text + ")";
   return text;
+}
+
+std::string FunctionArgumentsText(SystemCatalog& catalog, const FunctionDescription& function, bool with_defaults) {
+  std::string list;
+  for (const catalog::FunctionParameter& parameter : function.stored().parameters) {
+    list += (list.empty() ? "" : ", ") + ParameterText(catalog, parameter);
+    if (with_defaults && !parameter.default_text.empty())
+      list += " DEFAULT " + ExpressionText(catalog, function.file.schema, parameter.default_text).text;
+  }
+  if (!HasOutParameters(function.stored())) return list;
+  for (const catalog::FunctionParameter& column : function.stored().result_columns)
+    list += (list.empty() ? "OUT " : ", OUT ") + ParameterText(catalog, column);
+  return list;
+}
+
+std::string FunctionResultText(SystemCatalog& catalog, const FunctionDescription& function) {
+  const catalog::UserFunction& stored = function.stored();
+  if (stored.result_columns.empty()) return (stored.returns_set ? "SETOF " : "") + StoredTypeText(catalog, stored.result_type);
+  if (HasOutParameters(stored))
+    return stored.result_columns.size() == 1 ? StoredTypeText(catalog, stored.result_columns[0].type) : "record";
+  std::string list;
+  for (const catalog::FunctionParameter& column : stored.result_columns)
+    list += (list.empty() ? "" : ", ") + ParameterText(catalog, column);
+  return "TABLE(" + list + ")";
+}
+
+std::string FunctionDefinition(SystemCatalog& catalog, const FunctionDescription& function) {
+  const catalog::UserFunction& stored = function.stored();
+  std::string quote = "$function";
+  while (stored.text.find(quote) != std::string::npos) quote += "x";
+  quote += "$";
+  std::string traits = stored.volatility == "immutable" ? " IMMUTABLE" : stored.volatility == "stable" ? " STABLE" : "";
+  if (stored.strict) traits += " STRICT";
+  return "CREATE OR REPLACE FUNCTION " + QuoteQualified({function.file.schema, function.file.name}) + "(" +
+         FunctionArgumentsText(catalog, function, true) + ")\n RETURNS " + FunctionResultText(catalog, function) +
+         "\n LANGUAGE sql\n" + (traits.empty() ? "" : traits + "\n") + "AS " + quote + stored.text + quote + "\n";
 }
 
 }  // namespace tusk::sql::worker

@@ -28,7 +28,7 @@ struct ShownText {
 
 // The text has no final semicolon.
 ShownText ViewText(SystemCatalog& catalog, const RelationDescription& view);
-// `schema` is that of the table that the expression belongs to.
+// `schema` is that of the table, the domain or the function that the expression belongs to.
 ShownText ExpressionText(SystemCatalog& catalog, const std::string& schema, const std::string& expression);
 ShownText DefaultText(SystemCatalog& catalog, const RelationDescription& table, const ColumnDescription& column);
 
@@ -38,5 +38,9 @@ std::string ForeignKeyDefinition(SystemCatalog& catalog, const tables::ForeignKe
 std::string IndexDefinition(SystemCatalog& catalog, const RelationDescription& table, const tables::Index& index);
 // Returns a column or an expression of the index. `number` starts at 1, and continues with the included columns.
 std::string IndexColumnText(SystemCatalog& catalog, const RelationDescription& table, const tables::Index& index, size_t number);
+
+std::string FunctionArgumentsText(SystemCatalog& catalog, const FunctionDescription& function, bool with_defaults);
+std::string FunctionResultText(SystemCatalog& catalog, const FunctionDescription& function);
+std::string FunctionDefinition(SystemCatalog& catalog, const FunctionDescription& function);
 
 }  // namespace tusk::sql::worker

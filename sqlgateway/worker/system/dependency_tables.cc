@@ -22,6 +22,8 @@ class DependencyList {
 
   CatalogRows Build() {
     for (const RelationPtr& relation : catalog_.Relations()) AddRelation(*relation);
+    for (const TypeDescription& type : catalog_.Types()) AddType(type);
+    for (const FunctionDescription& function : catalog_.Functions()) AddFunction(function);
     return std::move(rows_);
   }
 
@@ -38,6 +40,9 @@ class DependencyList {
   void AddSchema(ObjectAddress object, const std::string& schema) {
     Add(object, {class_oid::kSchema, catalog_.SchemaOid(schema)}, 'n');
   }
+  void AddStoredType(ObjectAddress object, const std::string& stored) {
+    if (const auto type = FindTypeUse(catalog_, stored)) Add(object, {class_oid::kType, type->oid}, 'n');
+  }
 
   void AddRelation(const RelationDescription& relation) {
     const ObjectAddress whole{class_oid::kRelation, relation.source.oid};
@@ -48,13 +53,19 @@ class DependencyList {
       AddUses(rule, ViewText(catalog_, relation));
     }
     for (size_t i = 0; i < relation.columns.size(); ++i) AddColumn(relation, relation.columns[i], static_cast<int>(i) + 1);
+    for (const warehouse::AttachedPartition& partition : relation.partitions) {
+      if (const auto table = catalog_.Locate(partition.table)) Add({class_oid::kRelation, table->oid}, whole, 'a');
+    }
     AddConstraints(relation);
   }
 
   void AddColumn(const RelationDescription& table, const ColumnDescription& column, int number) {
     const ObjectAddress address{class_oid::kRelation, table.source.oid, number};
-    if (const auto sequence = column.sequence.empty() ? std::nullopt : catalog_.Locate({table.source.schema, column.sequence}))
-      Add({class_oid::kRelation, sequence->oid}, address, 'a');
+    Add(address, {class_oid::kType, column.type.oid}, 'n');
+    for (size_t i = 0; i < column.owned_sequences.size(); ++i) {
+      if (const auto sequence = catalog_.Locate({table.source.schema, column.owned_sequences[i]}))
+        Add({class_oid::kRelation, sequence->oid}, address, i == 0 && column.identity != '\0' ? 'i' : 'a');
+    }
     if (column.default_text.empty()) return;
     const ObjectAddress value{class_oid::kDefault, table.PartOid(class_oid::kDefault, column.name)};
     Add(value, address, 'a');
@@ -77,8 +88,30 @@ class DependencyList {
       if (const auto target = catalog_.Locate({key.referenced_schema, key.referenced_table}))
         Add(address, {class_oid::kRelation, target->oid}, 'n');
     }
-    for (const CheckDescription& check : table.checks)
-      AddUses(constraint(check.name), ExpressionText(catalog_, table.source.schema, check.sql));
+    for (const warehouse::Check& check : table.checks)
+      AddUses(constraint(check.name), ExpressionText(catalog_, table.source.schema, check.text));
+  }
+
+  void AddType(const TypeDescription& type) {
+    const ObjectAddress address{class_oid::kType, type.oid};
+    AddSchema(address, type.file.schema);
+    Add({class_oid::kType, type.oid + 1}, address, 'i');
+    if (type.stored().is_enum) return;
+    AddStoredType(address, type.stored().base_type);
+    AddUses(address, ExpressionText(catalog_, type.file.schema, type.stored().default_text));
+    for (const catalog::DomainCheck& check : type.stored().checks) {
+      const ObjectAddress constraint{class_oid::kConstraint, type.CheckOid(check.name)};
+      Add(constraint, address, 'a');
+      AddUses(constraint, ExpressionText(catalog_, type.file.schema, check.text));
+    }
+  }
+
+  void AddFunction(const FunctionDescription& function) {
+    const ObjectAddress address{class_oid::kFunction, function.oid};
+    AddSchema(address, function.file.schema);
+    AddStoredType(address, function.stored().result_type);
+    for (const catalog::FunctionParameter& parameter : function.stored().parameters) AddStoredType(address, parameter.type);
+    for (const catalog::FunctionParameter& column : function.stored().result_columns) AddStoredType(address, column.type);
   }
 
   SystemCatalog& catalog_;
@@ -99,6 +132,7 @@ void AddRelationComments(const RelationDescription& relation, CatalogRows* rows)
   for (const tables::Index& index : relation.indexes)
     add_part(index.IsConstraint() ? class_oid::kConstraint : class_oid::kRelation, index);
   for (const tables::ForeignKey& key : relation.foreign_keys) add_part(class_oid::kConstraint, key);
+  for (const warehouse::Check& check : relation.checks) add_part(class_oid::kConstraint, check);
 }
 
 CatalogRows CommentRows(SystemCatalog& catalog, engine::VirtualScan scan) {
@@ -113,6 +147,14 @@ CatalogRows CommentRows(SystemCatalog& catalog, engine::VirtualScan scan) {
   if (wants_class(class_oid::kSchema)) {
     for (const catalog::Schema& schema : catalog.Schemas())
       add({class_oid::kSchema, schema.oid}, [&] { return catalog.names().CommentOf(schema); });
+  }
+  if (wants_class(class_oid::kType)) {
+    for (const TypeDescription& type : catalog.Types())
+      add({class_oid::kType, type.oid}, [&] { return type.file.definition->comment; });
+  }
+  if (wants_class(class_oid::kFunction)) {
+    for (const FunctionDescription& function : catalog.Functions())
+      add({class_oid::kFunction, function.oid}, [&] { return function.stored().comment; });
   }
   if (wants_class(class_oid::kRelation) || wants_class(class_oid::kConstraint)) {
     for (const RelationPtr& relation : RelationsOfScan(catalog, scan, {"oid"})) AddRelationComments(*relation, &rows);

@@ -23,7 +23,7 @@ using Arguments = std::vector<std::string>;
 uint32_t OidOfWrittenName(SystemCatalog& catalog, const std::string& type, const std::string& written, bool must_exist) {
   const dialect::Name name = warehouse::ParseQualifiedName(written);
   if (type == "regclass") return FindRelationOid(catalog, written).value_or(0);
-  if (type == "regtype") return FindTypeUse(written).value_or(TypeUse{0}).oid;
+  if (type == "regtype") return FindTypeUse(catalog, written).value_or(TypeUse{0}).oid;
   if (type == "regnamespace") return catalog.SchemaOid(name.name);
   // Every name is a user's, because the DFS keeps no list of users.
   if (type == "regrole") return catalog.UserOid(name.name);
@@ -55,9 +55,10 @@ Cell FindObject(SystemCatalog& catalog, const Arguments& arguments) {
   ThrowSqlError(sqlstate::kUndefinedFunction, "function" + missing);
 }
 
-std::string ArgumentTypesText(uint32_t function, const std::string& separator) {
+std::string ArgumentTypesText(SystemCatalog& catalog, uint32_t function, const std::string& separator) {
   std::string list;
-  for (const uint32_t type : ArgumentTypesOf(function)) list += (list.empty() ? "" : separator) + TypeText(type);
+  for (const uint32_t type : ArgumentTypesOf(catalog, function))
+    list += (list.empty() ? "" : separator) + TypeText(catalog, type);
   return list;
 }
 
@@ -69,13 +70,13 @@ Cell ObjectText(SystemCatalog& catalog, const Arguments& arguments) {
   if (type == "regclass") {
     if (const auto name = RelationNameOf(catalog, oid)) return RelationText(catalog, *name);
   } else if (type == "regtype") {
-    if (const std::string text = TypeText(oid); text != "???") return text;
+    if (const std::string text = TypeText(catalog, oid); text != "???") return text;
   } else if (type == "regnamespace") {
     if (const std::string name = catalog.SchemaName(oid); !name.empty()) return dialect::Identifier(name);
   } else if (type == "regrole") {
     if (const auto name = catalog.UserName(oid)) return dialect::Identifier(*name);
-  } else if (const auto name = FunctionNameOf(oid)) {
-    return FunctionText(catalog, *name) + (type == "regprocedure" ? "(" + ArgumentTypesText(oid, ",") + ")" : "");
+  } else if (const auto name = FunctionNameOf(catalog, oid)) {
+    return FunctionText(catalog, *name) + (type == "regprocedure" ? "(" + ArgumentTypesText(catalog, oid, ",") + ")" : "");
   }
   return arguments[1];
 }
@@ -84,10 +85,11 @@ Cell ObjectText(SystemCatalog& catalog, const Arguments& arguments) {
 Cell IsObjectVisible(SystemCatalog& catalog, const Arguments& arguments) {
   const uint32_t oid = ParseOid(arguments[1]);
   if (arguments[0] == "regtype") {
+    if (const TypeDescription* const type = catalog.FindType(oid)) return ToCell(IsTypeVisible(catalog, *type));
     return FindBuiltInTypeRow(oid) != nullptr ? Cell("true") : Cell();
   }
   const bool is_relation = arguments[0] == "regclass";
-  const auto name = is_relation ? RelationNameOf(catalog, oid) : FunctionNameOf(oid);
+  const auto name = is_relation ? RelationNameOf(catalog, oid) : FunctionNameOf(catalog, oid);
   return name ? ToCell(is_relation ? IsRelationVisible(catalog, *name) : IsFunctionVisible(catalog, *name)) : Cell();
 }
 
@@ -95,13 +97,18 @@ Cell IsObjectVisible(SystemCatalog& catalog, const Arguments& arguments) {
 Cell ConstraintText(SystemCatalog& catalog, const Arguments& arguments) {
   const uint32_t oid = ParseOid(arguments[0]);
   const bool pretty = arguments[1] == "true";
+  for (const TypeDescription& domain : catalog.Types()) {
+    for (const catalog::DomainCheck& check : domain.stored().checks) {
+      if (domain.CheckOid(check.name) == oid) return CheckDefinition(catalog, domain.file.schema, check.text, pretty);
+    }
+  }
   const RelationPtr table = catalog.Find(oid);
   if (!table) return {};
   const auto is_meant = [&](const auto& part) { return table->PartOid(class_oid::kConstraint, part.name) == oid; };
   if (const auto key = std::ranges::find_if(table->foreign_keys, is_meant); key != table->foreign_keys.end())
     return ForeignKeyDefinition(catalog, *key);
   if (const auto check = std::ranges::find_if(table->checks, is_meant); check != table->checks.end())
-    return CheckDefinition(catalog, table->source.schema, check->sql, pretty);
+    return CheckDefinition(catalog, table->source.schema, check->text.empty() ? check->sql : check->text, pretty);
   const auto key = std::ranges::find_if(table->indexes, is_meant);
   return key == table->indexes.end() ? Cell() : Cell(KeyDefinition(*key));
 }
@@ -120,12 +127,17 @@ Cell IndexText(SystemCatalog& catalog, const Arguments& arguments) {
 }
 
 // The arguments are the oid, and "arguments", "identity", "result" or "definition".
-Cell FunctionPartText(SystemCatalog&, const Arguments& arguments) {
+Cell FunctionPartText(SystemCatalog& catalog, const Arguments& arguments) {
   const uint32_t oid = ParseOid(arguments[0]);
   const std::string& part = arguments[1];
+  if (const FunctionDescription* const function = catalog.FindFunction(oid)) {
+    return part == "definition" ? FunctionDefinition(catalog, *function)
+           : part == "result"   ? FunctionResultText(catalog, *function)
+                                : FunctionArgumentsText(catalog, *function, part == "arguments");
+  }
   const auto found = std::ranges::find(BuiltInFunctions(), oid, &BuiltInFunction::oid);
   if (found == BuiltInFunctions().end() || part == "definition") return {};
-  return part == "result" ? TypeText(found->result) : ArgumentTypesText(oid, ", ");
+  return part == "result" ? TypeText(catalog, found->result) : ArgumentTypesText(catalog, oid, ", ");
 }
 
 // The arguments are the oid of a table, and the name of a column.
@@ -136,8 +148,8 @@ Cell SerialSequenceOf(SystemCatalog& catalog, const Arguments& arguments) {
   if (number == 0)
     ThrowSqlError(sqlstate::kUndefinedColumn,
                   "column \"" + arguments[1] + "\" of relation \"" + table->source.name + "\" does not exist");
-  const std::string& sequence = table->columns[static_cast<size_t>(number) - 1].sequence;
-  return sequence.empty() ? Cell() : Cell(QuoteQualified({table->source.schema, sequence}));
+  const std::vector<std::string>& owned = table->columns[static_cast<size_t>(number) - 1].owned_sequences;
+  return owned.empty() ? Cell() : Cell(QuoteQualified({table->source.schema, owned.front()}));
 }
 
 }  // namespace
@@ -152,8 +164,8 @@ void AddObjectFunctions(CatalogRegistry& registry) {
   registry.AddFunction("tusk_serial_sequence", {"UINTEGER", "VARCHAR"}, "VARCHAR", SerialSequenceOf);
   // The arguments are the oid, the modifier, and whether there is one.
   registry.AddFunction(
-      "tusk_format_type", {"UINTEGER", "INTEGER", "BOOLEAN"}, "VARCHAR", [](SystemCatalog&, const Arguments& given) {
-        return TypeText(ParseOid(given[0]), given[2] == "true" ? std::optional(std::stoi(given[1])) : std::nullopt);
+      "tusk_format_type", {"UINTEGER", "INTEGER", "BOOLEAN"}, "VARCHAR", [](SystemCatalog& catalog, const Arguments& given) {
+        return TypeText(catalog, ParseOid(given[0]), given[2] == "true" ? std::optional(std::stoi(given[1])) : std::nullopt);
       });
   registry.AddFunction("tusk_user_name", {"UINTEGER"}, "VARCHAR", [](SystemCatalog& catalog, const Arguments& given) {
     return catalog.UserName(ParseOid(given[0])).value_or("unknown (OID=" + given[0] + ")");

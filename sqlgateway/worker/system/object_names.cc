@@ -45,6 +45,16 @@ std::optional<uint32_t> FindBuiltInTypeOid(std::string name) {
   return std::nullopt;
 }
 
+std::optional<uint32_t> FindUserTypeOid(SystemCatalog& catalog, const dialect::Name& name) {
+  for (const std::string& schema : SchemasToSearch(catalog, name)) {
+    for (const TypeDescription& type : catalog.Types()) {
+      if (type.file.schema == schema && type.file.name == name.name) return type.oid;
+      if (type.file.schema == schema && "_" + type.file.name == name.name) return type.oid + 1;
+    }
+  }
+  return std::nullopt;
+}
+
 std::string TextOfName(const dialect::Name& name, bool is_visible) {
   return is_visible ? dialect::Identifier(name.name) : QuoteQualified(name);
 }
@@ -69,7 +79,7 @@ std::optional<uint32_t> FindRelationOid(SystemCatalog& catalog, const std::strin
   return std::nullopt;
 }
 
-std::optional<TypeUse> FindTypeUse(const std::string& written) {
+std::optional<TypeUse> FindTypeUse(SystemCatalog& catalog, const std::string& written) {
   std::string name(text::TrimSpaces(written)), modifier;
   bool is_array = false;
   for (; name.ends_with(']') && name.find('[') != name.npos; is_array = true) name.resize(name.rfind('['));
@@ -85,7 +95,8 @@ std::optional<TypeUse> FindTypeUse(const std::string& written) {
     const auto modified = types::ParseTypeText(std::string(row->name) + modifier);
     return TypeUse{is_array ? row->array : *oid, modified ? modified->modifier : -1};
   }
-  return std::nullopt;
+  const auto oid = FindUserTypeOid(catalog, warehouse::ParseQualifiedName(name));
+  return oid ? std::optional(TypeUse{is_array ? *oid | 1 : *oid, -1}) : std::nullopt;
 }
 
 std::vector<uint32_t> FindFunctionOids(SystemCatalog& catalog, const std::string& written) {
@@ -96,12 +107,15 @@ std::vector<uint32_t> FindFunctionOids(SystemCatalog& catalog, const std::string
     for (const BuiltInFunction& function : BuiltInFunctions()) {
       if (schema == kPgCatalog && function.name == name.name) oids.push_back(function.oid);
     }
+    for (const FunctionDescription& function : catalog.Functions()) {
+      if (function.file.schema == schema && function.file.name == name.name) oids.push_back(function.oid);
+    }
   }
   if (open == written.npos) return oids;
   std::vector<uint32_t> arguments;
   std::istringstream list(written.substr(open + 1, written.size() - open - 2));
-  for (std::string type; std::getline(list, type, ',');) arguments.push_back(FindTypeUse(type).value_or(TypeUse{0}).oid);
-  const auto found = std::ranges::find_if(oids, [&](uint32_t oid) { return ArgumentTypesOf(oid) == arguments; });
+  for (std::string type; std::getline(list, type, ',');) arguments.push_back(FindTypeUse(catalog, type).value_or(TypeUse{0}).oid);
+  const auto found = std::ranges::find_if(oids, [&](uint32_t oid) { return ArgumentTypesOf(catalog, oid) == arguments; });
   return found == oids.end() ? std::vector<uint32_t>() : std::vector{*found};
 }
 
@@ -117,14 +131,21 @@ std::optional<dialect::Name> RelationNameOf(SystemCatalog& catalog, uint32_t oid
   return relation ? std::optional(dialect::Name{relation->schema, relation->name}) : std::nullopt;
 }
 
-std::optional<dialect::Name> FunctionNameOf(uint32_t oid) {
+std::optional<dialect::Name> FunctionNameOf(SystemCatalog& catalog, uint32_t oid) {
+  if (const FunctionDescription* const own = catalog.FindFunction(oid)) return dialect::Name{own->file.schema, own->file.name};
   const auto found = std::ranges::find(BuiltInFunctions(), oid, &BuiltInFunction::oid);
   return found == BuiltInFunctions().end() ? std::nullopt : std::optional(dialect::Name{kPgCatalog, found->name});
 }
 
-std::vector<uint32_t> ArgumentTypesOf(uint32_t function) {
+std::vector<uint32_t> ArgumentTypesOf(SystemCatalog& catalog, uint32_t function) {
+  std::vector<uint32_t> types;
+  if (const FunctionDescription* const own = catalog.FindFunction(function)) {
+    for (const catalog::FunctionParameter& parameter : own->stored().parameters)
+      types.push_back(FindTypeUse(catalog, parameter.type).value_or(TypeUse{}).oid);
+    return types;
+  }
   const auto found = std::ranges::find(BuiltInFunctions(), function, &BuiltInFunction::oid);
-  return found == BuiltInFunctions().end() ? std::vector<uint32_t>() : found->arguments;
+  return found == BuiltInFunctions().end() ? types : found->arguments;
 }
 
 bool IsRelationVisible(SystemCatalog& catalog, const dialect::Name& name) {
@@ -133,6 +154,10 @@ bool IsRelationVisible(SystemCatalog& catalog, const dialect::Name& name) {
   return own != schemas.end() && std::none_of(schemas.begin(), own, [&](const std::string& earlier) {
            return FindSystemRelationRow(earlier, name.name) != nullptr || catalog.Locate({earlier, name.name});
          });
+}
+
+bool IsTypeVisible(SystemCatalog& catalog, const TypeDescription& type) {
+  return !FindBuiltInTypeOid(type.file.name) && FindUserTypeOid(catalog, {"", type.file.name}) == type.oid;
 }
 
 bool IsFunctionVisible(SystemCatalog& catalog, const dialect::Name& name) {
@@ -147,8 +172,10 @@ std::string FunctionText(SystemCatalog& catalog, const dialect::Name& name) {
   return TextOfName(name, IsFunctionVisible(catalog, name));
 }
 
-std::string TypeText(uint32_t oid, std::optional<int32_t> modifier) {
+std::string TypeText(SystemCatalog& catalog, uint32_t oid, std::optional<int32_t> modifier) {
   if (oid == 0) return "-";
+  if (const TypeDescription* const own = catalog.FindType(oid))
+    return TextOfName({own->file.schema, own->file.name}, IsTypeVisible(catalog, *own)) + (oid == own->oid ? "" : "[]");
   if (auto type = types::TypeOfOid(oid)) {
     type->modifier = modifier.value_or(-1);
     return types::DisplayName(*type, modifier.has_value());

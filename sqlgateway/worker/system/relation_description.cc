@@ -5,7 +5,6 @@
 
 #include "sqlgateway/dialect/writer.h"
 #include "sqlgateway/engine/engine.h"
-#include "sqlgateway/tables/protocol_rules.h"
 #include "sqlgateway/tables/row_count.h"
 #include "sqlgateway/types/type.h"
 #include "sqlgateway/warehouse/field_properties.h"
@@ -16,17 +15,26 @@ namespace {
 
 ColumnDescription ColumnOfType(const std::string& name, const types::Type& type) {
   const uint32_t oid = types::ClientOid(type);
-  return {.name = name, .type = {oid, type.modifier}, .dimensions = type.dimensions};
+  return {.name = name, .type = {oid, type.modifier}, .stored_type = oid, .dimensions = type.dimensions};
 }
 
 ColumnDescription DescribeField(const std::string& schema, const tables::Field& field) {
   namespace property = warehouse::field_property;
   ColumnDescription column = ColumnOfType(field.name, warehouse::ColumnType(field));
+  if (const auto user = warehouse::UserTypeOf(field))
+    column.type = {warehouse::TypeOid(user->name.schema, user->name.name) + (user->is_array ? 1 : 0), -1};
   column.not_null = !field.nullable;
   column.comment = warehouse::FieldProperty(field, property::kComment);
-  column.sequence = warehouse::FieldProperty(field, property::kSequence);
-  column.default_text = column.sequence.empty() ? warehouse::FieldProperty(field, property::kDefault)
-                                                : "nextval(" + engine::QuoteText(QuoteQualified({schema, column.sequence})) + ")";
+  column.identity = warehouse::IdentityOf(field);
+  column.owned_sequences = warehouse::OwnedSequencesOf(field);
+  if (column.identity != '\0') return column;
+  if (const std::string sequence = warehouse::FieldProperty(field, property::kSequence); !sequence.empty()) {
+    column.default_text = "nextval(" + engine::QuoteText(QuoteQualified({schema, sequence})) + ")";
+  } else {
+    column.default_text = warehouse::DefaultTextOf(field);
+    // Earlier releases stored only the engine's dialect.
+    if (column.default_text.empty()) column.default_text = warehouse::FieldProperty(field, property::kDefault);
+  }
   return column;
 }
 
@@ -35,10 +43,19 @@ void DescribeTable(const tables::Metadata& metadata, bool for_dump, RelationDesc
   for (const tables::Field& field : metadata.fields) table->columns.push_back(DescribeField(table->source.schema, field));
   table->indexes = tables::IndexesOf(metadata);
   table->foreign_keys = tables::ForeignKeysOf(metadata);
-  for (const auto& [key, sql] : metadata.configuration) {
-    if (key.starts_with(tables::kConstraintPrefix)) table->checks.push_back({key.substr(tables::kConstraintPrefix.size()), sql});
-  }
-  if (!metadata.partition_columns.empty() && !for_dump) {
+  table->checks = warehouse::ChecksOf(metadata);
+  table->is_referenced = metadata.configuration.contains(warehouse::kReferencedProperty);
+  table->partitions = warehouse::AttachedPartitionsOf(metadata);
+  if (const auto view = warehouse::MaterializedViewOf(metadata)) {
+    table->kind = 'm';
+    table->query = view->text;
+    table->search_path = view->search_path;
+    table->is_populated = view->populated;
+  } else if (const auto key = metadata.configuration.find(warehouse::kPartitionKeyProperty);
+             key != metadata.configuration.end()) {
+    table->kind = 'p';
+    table->partition_key = key->second;
+  } else if (!metadata.partition_columns.empty() && !for_dump) {
     table->kind = 'p';
     std::string list;
     for (const std::string& column : metadata.partition_columns) {

@@ -9,8 +9,8 @@
 #include <vector>
 
 #include "sqlgateway/catalog/catalog.h"
-#include "sqlgateway/dialect/name.h"
 #include "sqlgateway/tables/keys.h"
+#include "sqlgateway/warehouse/table_properties.h"
 
 namespace tusk::sql::worker {
 
@@ -23,19 +23,17 @@ struct TypeUse {
 struct ColumnDescription {
   std::string name{};
   TypeUse type{};
+  // The built-in type that holds the values of an enum type or a domain, and otherwise the same as `type.oid`.
+  uint32_t stored_type = 25;
   int dimensions = 0;
   bool not_null = false;
   // As it is stored. DefaultText (definition_texts.h) returns what users see.
   std::string default_text{};
   std::string comment{};
-  // The sequence of a serial column, in the relation's schema.
-  std::string sequence{};
-};
-
-struct CheckDescription {
-  std::string name{};
-  // In the engine's dialect.
-  std::string sql{};
+  // As in pg_attribute, or 0.
+  char identity = '\0';
+  // These are in the relation's schema.
+  std::vector<std::string> owned_sequences{};
 };
 
 struct RelationDescription {
@@ -52,12 +50,16 @@ struct RelationDescription {
   std::vector<ColumnDescription> columns{};
   std::vector<tables::Index> indexes{};
   std::vector<tables::ForeignKey> foreign_keys{};
-  std::vector<CheckDescription> checks{};
-  // Of a view.
+  std::vector<warehouse::Check> checks{};
+  // Of a view or a materialized view.
   std::string query{}, search_path{};
+  bool is_populated = true;
+  // Whether a foreign key may refer to the table.
+  bool is_referenced = false;
   // Such as "LIST (day)".
   std::string partition_key{};
   std::vector<int> partition_columns{};
+  std::vector<warehouse::AttachedPartition> partitions{};
   // Null unless the relation is a table that can be read.
   tables::SnapshotPtr snapshot{};
 };

@@ -51,6 +51,16 @@ std::vector<RelationPtr> RelationsByName(SystemCatalog& catalog, const VirtualSc
   return relations;
 }
 
+// Returns the bound under which the table is attached to another one.
+Cell PartitionBoundOf(SystemCatalog& catalog, const RelationDescription& table) {
+  for (const RelationPtr& parent : catalog.DependentTables()) {
+    for (const warehouse::AttachedPartition& partition : parent->partitions) {
+      if (partition.table == dialect::Name{table.source.schema, table.source.name}) return partition.bound_text;
+    }
+  }
+  return {};
+}
+
 // Returns the options of an external table, or the directory of another table.
 std::optional<std::vector<std::string>> RelationOptionsOf(SystemCatalog& catalog, const RelationDescription& relation) {
   // PostgreSQL would refuse the option.
@@ -69,11 +79,11 @@ void AddRelationRows(SystemCatalog& catalog, const RelationDescription& relation
   const RelationSize size = with_size ? SizeOf(relation) : RelationSize();
   const bool is_temporary = source.schema == catalog::kTemporary;
   // In PostgreSQL, foreign keys are triggers. Clients ask for them only if a table has some.
-  const bool has_triggers = !relation.foreign_keys.empty();
+  const bool has_triggers = !relation.foreign_keys.empty() || relation.is_referenced;
   rows->push_back(MakeRow(source.oid, schema, source.schema, source.name, relation.kind, owner, is_temporary, size.rows,
                           size.bytes, relation.columns.size(), relation.checks.size(), !relation.indexes.empty(), has_triggers,
-                          true, false, relation.PartOid(class_oid::kRule, kViewRule), RelationOptionsOf(catalog, relation),
-                          Cell(), relation.partition_columns));
+                          relation.is_populated, !relation.partitions.empty(), relation.PartOid(class_oid::kRule, kViewRule),
+                          RelationOptionsOf(catalog, relation), PartitionBoundOf(catalog, relation), relation.partition_columns));
   for (const tables::Index& index : relation.indexes) {
     rows->push_back(MakeRow(relation.PartOid(class_oid::kRelation, index.name), schema, source.schema, index.name, 'i', owner,
                             is_temporary, size.rows, 0, index.elements.size() + index.included.size(), 0, false, false, true,
@@ -97,21 +107,31 @@ CatalogRows RelationRows(SystemCatalog& catalog, const VirtualScan& scan) {
   return rows;
 }
 
-Cells ColumnRow(uint32_t relation, size_t number, const ColumnDescription& column) {
-  const BuiltInTypeRow* const stored = FindBuiltInTypeRow(column.type.oid);
-  const BuiltInTypeRow& layout = stored != nullptr && column.dimensions == 0 ? *stored : *FindBuiltInTypeRow(25);
+Cells ColumnRow(SystemCatalog& catalog, uint32_t relation, size_t number, const ColumnDescription& column,
+                uint32_t sequence = 0) {
+  const BuiltInTypeRow* const stored = FindBuiltInTypeRow(column.stored_type);
+  const TypeDescription* const own = catalog.FindType(column.type.oid);
+  const bool is_enum = own != nullptr && own->stored().is_enum, is_plain = stored != nullptr && column.dimensions == 0;
+  BuiltInTypeRow layout = is_plain ? *stored : *FindBuiltInTypeRow(25);
+  if (is_enum && is_plain) layout = *FindBuiltInTypeRow(26);
   // An array has the collation of its elements.
-  const uint32_t collation = stored == nullptr ? 0 : stored->collation;
+  const uint32_t collation = stored == nullptr || is_enum ? 0 : stored->collation;
   return MakeRow(relation, number, column.name, column.type.oid, column.type.modifier, column.dimensions, column.not_null,
-                 !column.default_text.empty(), '\0', layout.length, layout.by_value, layout.alignment, layout.storage, collation,
-                 0);
+                 !column.default_text.empty(), column.identity, layout.length, layout.by_value, layout.alignment, layout.storage,
+                 collation, sequence);
 }
 
 CatalogRows ColumnRows(SystemCatalog& catalog, const VirtualScan& scan) {
   CatalogRows rows;
   for (const RelationPtr& relation : RelationsOfScan(catalog, scan, {"relation_oid"})) {
-    for (size_t i = 0; i < relation->columns.size(); ++i)
-      rows.push_back(ColumnRow(relation->source.oid, i + 1, relation->columns[i]));
+    for (size_t i = 0; i < relation->columns.size(); ++i) {
+      const ColumnDescription& column = relation->columns[i];
+      const bool has_sequence =
+          column.identity != '\0' && !column.owned_sequences.empty() && scan.columns.contains("identity_sequence");
+      const auto sequence =
+          has_sequence ? catalog.Locate({relation->source.schema, column.owned_sequences.front()}) : std::nullopt;
+      rows.push_back(ColumnRow(catalog, relation->source.oid, i + 1, column, sequence ? sequence->oid : 0));
+    }
     for (const tables::Index& index : relation->indexes) {
       std::vector<std::string> names;
       for (const tables::IndexElement& element : index.elements) names.push_back(element.column);
@@ -122,7 +142,8 @@ CatalogRows ColumnRows(SystemCatalog& catalog, const VirtualScan& scan) {
             number == 0 ? ColumnDescription{.name = "expr"} : relation->columns[static_cast<size_t>(number) - 1];
         column.not_null = false;
         column.default_text.clear();
-        rows.push_back(ColumnRow(relation->PartOid(class_oid::kRelation, index.name), i + 1, column));
+        column.identity = '\0';
+        rows.push_back(ColumnRow(catalog, relation->PartOid(class_oid::kRelation, index.name), i + 1, column));
       }
     }
   }
@@ -166,6 +187,16 @@ CatalogRows SequenceRows(SystemCatalog& catalog, const VirtualScan& scan) {
   return rows;
 }
 
+CatalogRows PartitionRows(SystemCatalog& catalog, const VirtualScan&) {
+  CatalogRows rows;
+  for (const RelationPtr& parent : catalog.DependentTables()) {
+    for (const warehouse::AttachedPartition& partition : parent->partitions) {
+      if (const auto table = catalog.Locate(partition.table)) rows.push_back(MakeRow(table->oid, parent->source.oid));
+    }
+  }
+  return rows;
+}
+
 }  // namespace
 
 void AddRelationTables(CatalogRegistry& registry) {
@@ -189,9 +220,8 @@ void AddRelationTables(CatalogRegistry& registry) {
       "relation_oid UINTEGER, schema_name VARCHAR, name VARCHAR, owner_oid UINTEGER, type_oid UINTEGER, start BIGINT, "
       "increment BIGINT, highest BIGINT, lowest BIGINT, cycles BOOLEAN, last_value BIGINT",
       {"relation_oid"}, SequenceRows);
-  // Partitions are directories, not tables.
-  registry.AddTable("tusk_partitions", "relation_oid UINTEGER, parent_oid UINTEGER", {},
-                    [](SystemCatalog&, const VirtualScan&) { return CatalogRows(); });
+  registry.AddTable("tusk_partitions", "relation_oid UINTEGER, parent_oid UINTEGER", {"relation_oid", "parent_oid"},
+                    PartitionRows);
 }
 
 }  // namespace tusk::sql::worker

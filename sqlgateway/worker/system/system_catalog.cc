@@ -6,6 +6,7 @@
 
 #include "sqlgateway/warehouse/engine_calls.h"
 #include "sqlgateway/warehouse/object_oids.h"
+#include "sqlgateway/warehouse/user_objects.h"
 #include "sqlgateway/worker/settings.h"
 #include "sqlgateway/worker/system/built_in_objects.h"
 
@@ -23,7 +24,7 @@ std::vector<uint32_t> PartOidsOf(const RelationDescription& relation) {
     if (index.IsConstraint()) oids.push_back(relation.PartOid(class_oid::kConstraint, index.name));
   }
   for (const tables::ForeignKey& key : relation.foreign_keys) oids.push_back(relation.PartOid(class_oid::kConstraint, key.name));
-  for (const CheckDescription& check : relation.checks) oids.push_back(relation.PartOid(class_oid::kConstraint, check.name));
+  for (const warehouse::Check& check : relation.checks) oids.push_back(relation.PartOid(class_oid::kConstraint, check.name));
   for (const ColumnDescription& column : relation.columns) {
     if (!column.default_text.empty()) oids.push_back(relation.PartOid(class_oid::kDefault, column.name));
   }
@@ -108,7 +109,8 @@ std::vector<std::string> SystemCatalog::Users() {
   std::set<std::string> users{state_.user, *Cache().superuser};
   for (const catalog::Schema& schema : Schemas()) users.insert(schema.owner);
   for (const catalog::Relation& relation : Listed()) users.insert(relation.owner);
-
+  for (const TypeDescription& type : Types()) users.insert(type.file.owner);
+  for (const FunctionDescription& function : Functions()) users.insert(function.file.owner);
   return {users.begin(), users.end()};
 }
 
@@ -207,6 +209,54 @@ std::vector<RelationPtr> SystemCatalog::Relations(const std::string& schema) {
     if (described) relations.push_back(std::move(described));
   }
   return relations;
+}
+
+const std::vector<RelationPtr>& SystemCatalog::DependentTables() {
+  auto& dependents = Cache().dependents;
+  if (dependents) return *dependents;
+  std::vector<RelationPtr> found;
+  for (const catalog::Relation& marker : warehouse::AllUserObjects(names_, catalog::kDependentFile)) {
+    if (RelationPtr table = Find({marker.schema, marker.name})) found.push_back(std::move(table));
+  }
+  return dependents.emplace(std::move(found));
+}
+
+const std::vector<TypeDescription>& SystemCatalog::Types() {
+  auto& types = Cache().types;
+  if (types) return *types;
+  types.emplace();
+  for (catalog::Relation& file : warehouse::AllUserObjects(names_, catalog::kTypeFile)) {
+    const uint32_t oid = warehouse::TypeOid(file.schema, file.name);
+    types->push_back({oid, std::move(file)});
+  }
+  return *types;
+}
+
+const TypeDescription* SystemCatalog::FindType(uint32_t oid) {
+  if (oid < warehouse::kFirstUserOid) return nullptr;
+  const auto found = std::ranges::find(Types(), oid & ~1u, &TypeDescription::oid);
+  return found == Types().end() ? nullptr : &*found;
+}
+
+const std::vector<FunctionDescription>& SystemCatalog::Functions() {
+  auto& functions = Cache().functions;
+  if (functions) return *functions;
+  functions.emplace();
+  for (const catalog::Relation& file : warehouse::AllUserObjects(names_, catalog::kFunctionFile)) {
+    for (size_t i = 0; i < file.definition->functions.size(); ++i) {
+      std::string signature = file.name;
+      for (const catalog::FunctionParameter& parameter : file.definition->functions[i].parameters)
+        signature += "," + parameter.type;
+      functions->push_back({warehouse::OidOfName("function", file.schema, signature), file, i});
+    }
+  }
+  return *functions;
+}
+
+const FunctionDescription* SystemCatalog::FindFunction(uint32_t oid) {
+  if (oid < warehouse::kFirstUserOid) return nullptr;
+  const auto found = std::ranges::find(Functions(), oid, &FunctionDescription::oid);
+  return found == Functions().end() ? nullptr : &*found;
 }
 
 }  // namespace tusk::sql::worker

@@ -22,6 +22,20 @@
 
 namespace tusk::sql::worker {
 
+struct TypeDescription {
+  uint32_t oid = 0;
+  catalog::Relation file{};
+  const catalog::UserType& stored() const { return file.definition->type; }
+  uint32_t CheckOid(const std::string& name) const { return warehouse::OidOfName("check", std::to_string(oid), name); }
+};
+
+struct FunctionDescription {
+  uint32_t oid = 0;
+  catalog::Relation file{};
+  size_t overload = 0;
+  const catalog::UserFunction& stored() const { return file.definition->functions[overload]; }
+};
+
 // Large because all kinds of objects share one cache, which ends with the statement.
 class SystemCatalog {
  public:
@@ -60,6 +74,14 @@ class SystemCatalog {
   RelationPtr Find(uint32_t oid);
   // Returns the relations of one schema, or of all if `schema` is empty.
   std::vector<RelationPtr> Relations(const std::string& schema = {});
+  // Returns the tables that may refer to other objects, such as to their partitions.
+  const std::vector<RelationPtr>& DependentTables();
+
+  const std::vector<TypeDescription>& Types();
+  // The oid may also be that of the array type. This returns null for a built-in type.
+  const TypeDescription* FindType(uint32_t oid);
+  const std::vector<FunctionDescription>& Functions();
+  const FunctionDescription* FindFunction(uint32_t oid);
 
  private:
   struct StatementCache {
@@ -68,6 +90,9 @@ class SystemCatalog {
     std::optional<std::string> superuser{};
     std::optional<std::vector<catalog::Schema>> schemas{};
     std::optional<std::vector<catalog::Relation>> listed{};
+    std::optional<std::vector<RelationPtr>> dependents{};
+    std::optional<std::vector<TypeDescription>> types{};
+    std::optional<std::vector<FunctionDescription>> functions{};
     std::map<dialect::Name, catalog::Relation> located{};
     std::map<dialect::Name, RelationPtr> described{};
     bool has_described_all = false;

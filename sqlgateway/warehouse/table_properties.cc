@@ -1,0 +1,147 @@
+#include "sqlgateway/warehouse/table_properties.h"
+
+#include <boost/json.hpp>
+#include <utility>
+
+#include "sqlgateway/tables/protocol_rules.h"
+#include "sqlgateway/warehouse/field_properties.h"
+
+namespace tusk::sql::warehouse {
+namespace {
+
+constexpr const char *kMaterializedViewProperty = "tusk.materialized_view", *kCheckNoteProperty = "tusk.check.",
+                     *kPartitionsProperty = "tusk.partitions", *kUserTypeProperty = "tusk.user_type",
+                     *kDefaultTextProperty = "tusk.default_text", *kIdentityProperty = "tusk.identity",
+                     *kOwnedSequencesProperty = "tusk.owned_sequences";
+
+// Returns null if the property is missing or is not JSON.
+boost::json::value JsonProperty(const std::map<std::string, std::string>& properties, const std::string& key) {
+  const auto found = properties.find(key);
+  boost::system::error_code error;
+  return found == properties.end() ? boost::json::value() : boost::json::parse(found->second, error);
+}
+
+std::string PropertyMember(const boost::json::value& json, std::string_view key) {
+  const auto* value = json.is_object() ? json.get_object().if_contains(key) : nullptr;
+  return value != nullptr && value->is_string() ? std::string(value->get_string()) : "";
+}
+
+bool PropertyFlag(const boost::json::value& json, std::string_view key) {
+  const auto* value = json.is_object() ? json.get_object().if_contains(key) : nullptr;
+  return value != nullptr && value->is_bool() && value->get_bool();
+}
+
+std::vector<std::string> SequencesOwnedBy(const tables::Field& field) {
+  std::vector<std::string> names;
+  const boost::json::value json = JsonProperty(field.metadata, kOwnedSequencesProperty);
+  if (!json.is_array()) return names;
+  for (const boost::json::value& name : json.get_array()) {
+    if (name.is_string()) names.emplace_back(name.get_string());
+  }
+  return names;
+}
+
+}  // namespace
+
+std::optional<MaterializedView> MaterializedViewOf(const tables::Metadata& metadata) {
+  const boost::json::value json = JsonProperty(metadata.configuration, kMaterializedViewProperty);
+  if (!json.is_object()) return std::nullopt;
+  return MaterializedView{PropertyMember(json, "text"), PropertyMember(json, "search_path"), PropertyFlag(json, "populated")};
+}
+
+void PutMaterializedView(const MaterializedView& view, tables::Metadata* metadata) {
+  metadata->configuration[kMaterializedViewProperty] = boost::json::serialize(
+      boost::json::object{{"text", view.text}, {"search_path", view.search_path}, {"populated", view.populated}});
+}
+
+std::vector<Check> ChecksOf(const tables::Metadata& metadata) {
+  std::vector<Check> checks;
+  for (const auto& [key, sql] : metadata.configuration) {
+    if (!key.starts_with(tables::kConstraintPrefix)) continue;
+    const std::string name = key.substr(tables::kConstraintPrefix.size());
+    const boost::json::value note = JsonProperty(metadata.configuration, kCheckNoteProperty + name);
+    checks.push_back({name, sql, PropertyMember(note, "text"), PropertyMember(note, "comment")});
+  }
+  return checks;
+}
+
+void PutCheck(const Check& check, tables::Metadata* metadata) {
+  metadata->configuration[std::string(tables::kConstraintPrefix) + check.name] = check.sql;
+  metadata->configuration[kCheckNoteProperty + check.name] =
+      boost::json::serialize(boost::json::object{{"text", check.text}, {"comment", check.comment}});
+}
+
+bool EraseCheck(const std::string& name, tables::Metadata* metadata) {
+  metadata->configuration.erase(kCheckNoteProperty + name);
+  return metadata->configuration.erase(std::string(tables::kConstraintPrefix) + name) > 0;
+}
+
+std::optional<UserTypeUse> UserTypeOf(const tables::Field& field) {
+  const boost::json::value json = JsonProperty(field.metadata, kUserTypeProperty);
+  if (!json.is_object()) return std::nullopt;
+  return UserTypeUse{{PropertyMember(json, "schema"), PropertyMember(json, "name")}, PropertyFlag(json, "array")};
+}
+
+void SetUserType(const std::optional<UserTypeUse>& type, tables::Field* field) {
+  field->metadata.erase(kUserTypeProperty);
+  if (!type) return;
+  field->metadata[kUserTypeProperty] = boost::json::serialize(
+      boost::json::object{{"schema", type->name.schema}, {"name", type->name.name}, {"array", type->is_array}});
+}
+
+std::string DefaultTextOf(const tables::Field& field) { return FieldProperty(field, kDefaultTextProperty); }
+
+void SetDefault(const std::string& sql, const std::string& text, tables::Field* field) {
+  SetFieldProperty(field_property::kDefault, sql, field);
+  SetFieldProperty(kDefaultTextProperty, text, field);
+}
+
+char IdentityOf(const tables::Field& field) {
+  const std::string identity = FieldProperty(field, kIdentityProperty);
+  return identity == "always" ? 'a' : identity == "by default" ? 'd' : '\0';
+}
+
+void SetIdentity(char identity, tables::Field* field) {
+  SetFieldProperty(kIdentityProperty, identity == 'a' ? "always" : identity == 'd' ? "by default" : "", field);
+}
+
+std::vector<std::string> OwnedSequencesOf(const tables::Field& field) {
+  std::vector<std::string> names = SequencesOwnedBy(field);
+  if (std::string own = FieldProperty(field, field_property::kSequence); !own.empty())
+    names.insert(names.begin(), std::move(own));
+  return names;
+}
+
+void SetOwnedBy(const std::string& sequence, bool is_owned, tables::Field* field) {
+  std::vector<std::string> names = SequencesOwnedBy(*field);
+  std::erase(names, sequence);
+  if (is_owned) names.push_back(sequence);
+  field->metadata.erase(kOwnedSequencesProperty);
+  if (!names.empty()) field->metadata[kOwnedSequencesProperty] = boost::json::serialize(boost::json::value_from(names));
+}
+
+std::vector<AttachedPartition> AttachedPartitionsOf(const tables::Metadata& metadata) {
+  std::vector<AttachedPartition> partitions;
+  const boost::json::value json = JsonProperty(metadata.configuration, kPartitionsProperty);
+  if (!json.is_array()) return partitions;
+  for (const boost::json::value& each : json.get_array()) {
+    partitions.push_back({{PropertyMember(each, "schema"), PropertyMember(each, "name")},
+                          PropertyMember(each, "bound_text"),
+                          PropertyMember(each, "condition_sql")});
+  }
+  return partitions;
+}
+
+void SetAttachedPartitions(const std::vector<AttachedPartition>& partitions, tables::Metadata* metadata) {
+  boost::json::array json;
+  for (const AttachedPartition& each : partitions) {
+    json.emplace_back(boost::json::object{{"schema", each.table.schema},
+                                          {"name", each.table.name},
+                                          {"bound_text", each.bound_text},
+                                          {"condition_sql", each.condition_sql}});
+  }
+  metadata->configuration.erase(kPartitionsProperty);
+  if (!json.empty()) metadata->configuration[kPartitionsProperty] = boost::json::serialize(json);
+}
+
+}  // namespace tusk::sql::warehouse
