@@ -54,7 +54,8 @@ std::string OptionValue(const Node* value) {
       }
     case PG_QUERY__NODE__NODE_TYPE_NAME:
       return std::string(SystemNameOf(List(value->type_name->n_names, value->type_name->names)).name);
-    case PG_QUERY__NODE__NODE_TYPE_CAST: return OptionValue(value->type_cast->arg);
+    case PG_QUERY__NODE__NODE_TYPE_CAST:  // Only SET TIME ZONE INTERVAL '...' has a cast.
+      return "INTERVAL '" + OptionValue(value->type_cast->arg) + "'";
     case PG_QUERY__NODE__NODE_A_STAR: return "*";
     case PG_QUERY__NODE__NODE_LIST: {
       std::string lines;

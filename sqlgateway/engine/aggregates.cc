@@ -8,8 +8,10 @@
 #include <duckdb/catalog/catalog_entry/aggregate_function_catalog_entry.hpp>
 #include <duckdb/common/types/decimal.hpp>
 #include <duckdb/common/types/interval.hpp>
+#include <duckdb/main/extension/extension_loader.hpp>
 #include "sqlgateway/engine/exact_numbers.h"
 #include "sqlgateway/engine/float_sum.h"
+#include "sqlgateway/engine/numeric_vectors.h"
 
 namespace tusk::sql::engine {
 namespace {
@@ -31,7 +33,11 @@ struct Totals {
   template <class Input, class State, class Operation_>
   static void Operation(State& state, const Input& input, duckdb::AggregateUnaryInput&) {
     ++state.count;
-    state.sum += hugeint_t(input);
+    if constexpr (std::is_integral_v<Input>) {
+      state.sum = ToHugeint(ToInt128(state.sum) + input);  // cannot overflow, and is much faster than the checked sum
+    } else {
+      state.sum += input;
+    }
   }
   template <class Input, class State, class Operation_>
   static void ConstantOperation(State& state, const Input& input, duckdb::AggregateUnaryInput&, duckdb::idx_t count) {
@@ -134,18 +140,11 @@ struct SumOfFloats {
   static bool IgnoreNull() { return true; }
 };
 
-// A plan that is written as text, for the tasks of a job, names its functions.
-void TellName(const char* name, duckdb::AggregateFunction* function) {
-  function->SetName(Identifier(name));
-  function->SetCatalogName(Identifier::SystemCatalog());
-  function->SetSchemaName(Identifier::DefaultSchema());
-}
-
 template <class Input>
 duckdb::AggregateFunction AverageOf(const LogicalType& type) {
   auto average = duckdb::AggregateFunction::UnaryAggregate<Total, Input, hugeint_t, Average>(
       type, QuotientType(type.id() == LogicalTypeId::BIGINT ? 19 : 10));
-  TellName("avg", &average);
+  NameAggregate("avg", &average);
   return average;
 }
 
@@ -165,39 +164,49 @@ duckdb::unique_ptr<duckdb::FunctionData> BindAverage(duckdb::BindAggregateFuncti
 
 }  // namespace
 
+void NameAggregate(const std::string& name, duckdb::AggregateFunction* function) {
+  function->SetName(Identifier(name));
+  function->SetCatalogName(Identifier::SystemCatalog());
+  function->SetSchemaName(Identifier::DefaultSchema());
+}
+
+void AddAggregate(duckdb::DatabaseInstance& database, const std::string& name, duckdb::AggregateFunction function) {
+  NameAggregate(name, &function);
+  auto transaction = duckdb::CatalogTransaction::GetSystemTransaction(database);
+  auto entry = duckdb::Catalog::GetSystemCatalog(database)
+                   .GetSchema(transaction, Identifier::DefaultSchema())
+                   .GetEntry(transaction, duckdb::CatalogType::AGGREGATE_FUNCTION_ENTRY, Identifier(name));
+  if (!entry) return duckdb::ExtensionLoader(database, "tusk").RegisterFunction(std::move(function));
+  duckdb::AggregateFunctionSet overload((Identifier(name)));
+  overload.AddFunction(std::move(function));
+  entry->Cast<duckdb::AggregateFunctionCatalogEntry>().functions.MergeFunctionSet(overload, true);
+}
+
 void AddAggregates(duckdb::DatabaseInstance& database) {
   using duckdb::AggregateFunction;
-  duckdb::AggregateFunctionSet average(Identifier("avg")), sum(Identifier("sum"));
-  average.AddFunction(AverageOf<int16_t>(LogicalType::SMALLINT));
-  average.AddFunction(AverageOf<int32_t>(LogicalType::INTEGER));
-  average.AddFunction(AverageOf<int64_t>(LogicalType::BIGINT));
-  average.AddFunction(AverageOf<hugeint_t>(LogicalType::HUGEINT));
+  const auto add = [&database](const char* name, AggregateFunction function) {
+    function.SetOrderDependent(duckdb::AggregateOrderDependent::NOT_ORDER_DEPENDENT);
+    function.SetFallible();
+    AddAggregate(database, name, std::move(function));
+  };
+  add("avg", AverageOf<int16_t>(LogicalType::SMALLINT));
+  add("avg", AverageOf<int32_t>(LogicalType::INTEGER));
+  add("avg", AverageOf<int64_t>(LogicalType::BIGINT));
+  add("avg", AverageOf<hugeint_t>(LogicalType::HUGEINT));
   AggregateFunction exact = AverageOf<hugeint_t>(LogicalTypeId::DECIMAL);
   exact.SetReturnType(LogicalTypeId::DECIMAL);
   exact.SetBindCallback(BindAverage);
-  average.AddFunction(std::move(exact));
-  const LogicalType whole = LogicalType::DECIMAL(kExactWidth, 0);
-  sum.AddFunction(AggregateFunction::UnaryAggregate<Total, int16_t, int64_t, Sum>(LogicalType::SMALLINT, LogicalType::BIGINT));
-  sum.AddFunction(AggregateFunction::UnaryAggregate<Total, int32_t, int64_t, Sum>(LogicalType::INTEGER, LogicalType::BIGINT));
-  sum.AddFunction(AggregateFunction::UnaryAggregate<Total, int64_t, hugeint_t, Sum>(LogicalType::BIGINT, whole));
-  sum.AddFunction(AggregateFunction::UnaryAggregate<Spans, duckdb::interval_t, duckdb::interval_t, SumOfSpans>(
-      LogicalType::INTERVAL, LogicalType::INTERVAL));
-  average.AddFunction(
+  add("avg", std::move(exact));
+  add("avg",
       AggregateFunction::UnaryAggregate<Floats, double, double, SumOfFloats<true>>(LogicalType::DOUBLE, LogicalType::DOUBLE));
-  sum.AddFunction(
+  const LogicalType whole = LogicalType::DECIMAL(kExactWidth, 0);
+  add("sum", AggregateFunction::UnaryAggregate<Total, int16_t, int64_t, Sum>(LogicalType::SMALLINT, LogicalType::BIGINT));
+  add("sum", AggregateFunction::UnaryAggregate<Total, int32_t, int64_t, Sum>(LogicalType::INTEGER, LogicalType::BIGINT));
+  add("sum", AggregateFunction::UnaryAggregate<Total, int64_t, hugeint_t, Sum>(LogicalType::BIGINT, whole));
+  add("sum", AggregateFunction::UnaryAggregate<Spans, duckdb::interval_t, duckdb::interval_t, SumOfSpans>(LogicalType::INTERVAL,
+                                                                                                          LogicalType::INTERVAL));
+  add("sum",
       AggregateFunction::UnaryAggregate<Floats, double, double, SumOfFloats<false>>(LogicalType::DOUBLE, LogicalType::DOUBLE));
-  for (auto* set : {&average, &sum}) {
-    set->ApplyToFunctions([&](AggregateFunction& function) {
-      TellName(set == &sum ? "sum" : "avg", &function);
-      function.SetOrderDependent(duckdb::AggregateOrderDependent::NOT_ORDER_DEPENDENT);
-      function.SetFallible();
-    });
-    auto transaction = duckdb::CatalogTransaction::GetSystemTransaction(database);
-    auto& entry = *duckdb::Catalog::GetSystemCatalog(database)
-                       .GetSchema(transaction, Identifier::DefaultSchema())
-                       .GetEntry(transaction, duckdb::CatalogType::AGGREGATE_FUNCTION_ENTRY, set->name);
-    entry.Cast<duckdb::AggregateFunctionCatalogEntry>().functions.MergeFunctionSet(*set, true);
-  }
 }
 
 }  // namespace tusk::sql::engine

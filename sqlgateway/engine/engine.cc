@@ -13,6 +13,7 @@
 #include "common/base/try.h"
 #include "sqlgateway/engine/arithmetic.h"
 #include "sqlgateway/engine/casts.h"
+#include "sqlgateway/engine/codec_functions.h"
 #include "sqlgateway/engine/copy_stream.h"
 #include "sqlgateway/engine/definitions.h"
 #include "sqlgateway/engine/dfs_files.h"
@@ -23,6 +24,7 @@
 #include "sqlgateway/engine/parameter_places.h"
 #include "sqlgateway/engine/plan_cache.h"
 #include "sqlgateway/engine/table_names.h"
+#include "sqlgateway/engine/time_values.h"
 #include "sqlgateway/engine/types.h"
 #include "sqlgateway/engine/virtual_tables.h"
 
@@ -50,6 +52,7 @@ class DuckEngine final : public Engine {
     names_.Serve(instance);
     AddArithmetic(instance);
     AddCasts(instance);
+    AddTypeFunctions(instance);
     AddKeyPushdown(instance);
     AddPackedRows(instance, rows_, [this](uint64_t number) { return names_.FindLentRows(number); });
     connection_ = std::make_unique<Connection>(*database_);
@@ -135,11 +138,10 @@ class DuckEngine final : public Engine {
     return Begin(*connection, sql, parameters, connection);
   }
   Status SetTimeZone(const std::string& zone) override {
-    if (zone == time_zone_) return OkStatus();
-    Status set = Execute("SET TimeZone = " + QuoteText(zone));
-    if (set.ok()) time_zone_ = zone;
-    plans_->Forget();
-    return set;
+    TUSK_ASSIGN(const bool has_changed, UseTimeSettings(*connection_, zone));
+    time_zone_ = zone;
+    if (has_changed) plans_->Forget();
+    return OkStatus();
   }
 
   Status Execute(const std::string& sql) override {
@@ -214,12 +216,11 @@ class DuckEngine final : public Engine {
           // The first makes sums and counts of averages, which have other types then. The second lets a CSV reader skip the
           // declared type of a column that is cast back to text, so that COPY would store a malformed uuid or time.
           std::string("SET disabled_optimizers = 'aggregate_function_rewriter,type_pushdown'"),
-          "SET TimeZone = " + QuoteText(time_zone_), std::string("SET enable_progress_bar = true"),
-          std::string("SET enable_progress_bar_print = false")}) {
+          std::string("SET enable_progress_bar = true"), std::string("SET enable_progress_bar_print = false")}) {
       const auto result = connection.Query(sql);
       if (result->HasError()) return ToStatus(ToSqlError(result->GetErrorObject()));
     }
-    return OkStatus();
+    return UseTimeSettings(connection, time_zone_).status();
   }
 
   Result<std::unique_ptr<Rows>> Begin(Connection& connection, const std::string& sql, std::span<const Parameter> parameters,

@@ -10,10 +10,12 @@
 #include <duckdb/main/extension/extension_loader.hpp>
 #include "sqlgateway/engine/arithmetic.h"
 #include "sqlgateway/engine/casts.h"
+#include "sqlgateway/engine/codec_functions.h"
 #include "sqlgateway/engine/dfs_files.h"
 #include "sqlgateway/engine/errors.h"
 #include "sqlgateway/engine/table_files.h"
 #include "sqlgateway/engine/table_names.h"
+#include "sqlgateway/engine/time_values.h"
 
 namespace tusk::sql::jobs {
 
@@ -43,6 +45,7 @@ Database::Database() : source_(std::make_shared<engine::FileSource>()) {
                             [this](uint64_t number) -> const engine::TableData& { return tables.at(number); }));
   engine::AddArithmetic(instance());
   engine::AddCasts(instance());
+  engine::AddTypeFunctions(instance());
   connection_ = std::make_unique<duckdb::Connection>(*database_);
   Do("SET ieee_floating_point_ops = false; SET default_null_order = 'nulls_last_on_asc_first_on_desc'");
   Do("SET enable_progress_bar = true; SET enable_progress_bar_print = false");
@@ -53,8 +56,8 @@ Database::Database() : source_(std::make_shared<engine::FileSource>()) {
 
 void Database::Begin(std::shared_ptr<dfs::FileSystem> files, const DatabaseOptions& options) {
   source_->files = std::move(files);
-  Do("SET memory_limit = '" + std::to_string(options.memory_bytes >> 20) +
-     "MiB'; SET TimeZone = " + engine::QuoteText(options.time_zone));
+  Do("SET memory_limit = '" + std::to_string(options.memory_bytes >> 20) + "MiB'");
+  if (const auto used = engine::UseTimeSettings(*connection_, options.time_zone); !used.ok()) engine::Raise(used.status());
   if (std::exchange(is_closed_, true)) return;
   Do("SET temp_directory = " + engine::QuoteText(options.spill_folder) + "; " + engine::AllowDfsOnly());
 }

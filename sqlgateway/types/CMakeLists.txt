@@ -1,5 +1,12 @@
 tusk_library(sqlgateway_types
   SOURCES
+    float_math.cc
+    number_format.cc
+    number_pattern.cc
+    number_text.cc
+    numeric.cc
+    numeric_bytes.cc
+    numeric_math.cc
     type.cc
     type_text.cc
   DEPS tusk::common_base tusk::common_text tusk::sqlgateway_protocol)

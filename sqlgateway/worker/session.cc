@@ -1,4 +1,5 @@
 #include "sqlgateway/worker/session.h"
+#include "sqlgateway/engine/rounded_values.h"
 
 #include <algorithm>
 #include <cctype>
@@ -21,6 +22,7 @@
 #include "sqlgateway/worker/operations/indexes.h"
 #include "sqlgateway/worker/operations/operations.h"
 #include "sqlgateway/worker/row_changes.h"
+#include "sqlgateway/worker/session_time.h"
 #include "sqlgateway/worker/settings.h"
 #include "sqlgateway/worker/truncate_full.h"
 #include "sqlgateway/worker/wire.h"
@@ -297,7 +299,8 @@ Result<Outcome> Session::Execute(const StatementPtr& statement, const std::vecto
   }
   TUSK_TRY(use_user_(state_.user));
   TUSK_TRY(catalog_.KeepTemporary());
-  TUSK_TRY(engine_.SetTimeZone(SettingOf(state_, "timezone").value_or("UTC")));
+  NoteStatementStart(state_.transaction == 'I' && !implicit_, &state_);
+  TUSK_TRY(engine_.SetTimeZone(SessionTime(state_)));
   const bool alone = state_.transaction == 'I' && !implicit_ && last && !ends;
   if (state_.transaction == 'I' && !ends) implicit_ = true;
   const int64_t timeout = Milliseconds(SettingOf(state_, "statement_timeout").value_or("0")).value_or(0);
@@ -313,7 +316,10 @@ Result<Outcome> Session::Execute(const StatementPtr& statement, const std::vecto
     names_.BeginStatement();
     control_.Begin(attachment_, std::chrono::milliseconds(timeout));
     try {
+      engine::rounded_value_count = 0;
       outcome = Dispatch(work, *statement);
+      if (outcome.ok() && engine::rounded_value_count > 0)
+        work.Notice("computed values were rounded to the 17 decimals that a numeric column without a precision stores");
       const bool may_have_written =
           uses_tables && (ChangesData(statement->body) || !std::holds_alternative<dialect::Query>(statement->body));
       if (const Status kept = outcome.ok() && may_have_written ? warehouse::VerifyKeys(work) : OkStatus(); !kept.ok())

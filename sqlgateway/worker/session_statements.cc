@@ -6,6 +6,7 @@
 #include "sqlgateway/worker/listed_rows.h"
 #include "sqlgateway/worker/operations/operations.h"
 #include "sqlgateway/worker/session.h"
+#include "sqlgateway/worker/session_time.h"
 #include "sqlgateway/worker/settings.h"
 
 namespace tusk::sql::worker {
@@ -28,10 +29,10 @@ Result<Outcome> Session::SetStatement(const dialect::Set& set) {
       {set.name, before == state_.settings.end() ? std::nullopt : std::optional(before->second), set.local});
   TUSK_TRY(ChangeSetting(set.name, set.value, &state_));
   if (set.name == "timezone" || set.name == "time zone") {
-    const Status zone_set = engine_.SetTimeZone(SettingOf(state_, "timezone").value_or("UTC"));
+    const Status zone_set = engine_.SetTimeZone(SessionTime(state_));
     if (!zone_set.ok()) {
       state_.settings.erase("timezone");
-      return Refuse(sqlstate::kInvalidParameter, "invalid value for parameter \"TimeZone\": \"" + set.value.value_or("") + "\"");
+      return zone_set;
     }
   }
   for (const SessionSetting& known : KnownSettings()) {

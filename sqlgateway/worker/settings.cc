@@ -6,6 +6,7 @@
 #include "common/text/ascii.h"
 #include "sqlgateway/protocol/server_version.h"
 #include "sqlgateway/protocol/sql_error.h"
+#include "sqlgateway/times/settings.h"
 #include "sqlgateway/warehouse/search_path.h"
 
 namespace tusk::sql::worker {
@@ -145,6 +146,10 @@ Status ChangeSetting(std::string_view name, const std::optional<std::string>& va
     if (small != "utf8" && small != "utf-8" && small != "unicode" && small != "sql_ascii")
       return Bad(lower, text, "Texts are UTF8 here.");
     text = "UTF8";
+  } else if (lower == "timezone" || lower == "intervalstyle") {
+    auto canonical = times::CanonicalSetting(lower, text, "");
+    if (!canonical.ok()) return canonical.status();
+    text = std::move(*canonical);
   } else if (lower == "datestyle") {
     const bool day_first = small.find("dmy") != small.npos || small.find("euro") != small.npos,
                year_first = small.find("ymd") != small.npos;

@@ -7,6 +7,7 @@
 #include "common/base/try.h"
 #include "sqlgateway/dialect/system_names.h"
 #include "sqlgateway/protocol/settings.h"
+#include "sqlgateway/worker/session_time.h"
 #include "sqlgateway/worker/settings.h"
 
 namespace tusk::sql::worker {
@@ -44,7 +45,7 @@ Result<jobs::BatchOptions> Stages::OptionsOf(const Work& work) {
   options.parameters.assign(work.parameters.begin(), work.parameters.end());
   options.macros = dialect::FunctionsSql();
   options.folder = work.catalog.FolderOf(".query-" + work.id);
-  options.time_zone = SettingOf(work.state, "timezone").value_or("UTC");
+  options.time_zone = SessionTime(work.state);
   options.queue = SettingOf(work.state, "tusk.queue").value_or("");
   options.is_stopped = [this] { return control_.stop() != Stop::kNone; };
   options.planner = &planner_;

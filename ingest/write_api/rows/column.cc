@@ -95,11 +95,15 @@ bool IsNow(const Column& column) {
   static constexpr std::string_view kClocks[] = {"now()",
                                                  "CURRENT_TIMESTAMP",
                                                  "LOCALTIMESTAMP",
+                                                 "tusk_timestamp(now())",
+                                                 "tusk_clock_timestamp()",
+                                                 "tusk_statement_timestamp()",
                                                  R"(pgc."clock_timestamp"())",
                                                  R"(pgc."statement_timestamp"())",
                                                  R"(pgc."transaction_timestamp"())"};
   const bool is_clock = std::ranges::count(kClocks, column.default_sql) > 0;
-  if (column.kind == ColumnKind::kDate) return is_clock || column.default_sql == "CURRENT_DATE";
+  if (column.kind == ColumnKind::kDate)
+    return is_clock || column.default_sql == "CURRENT_DATE" || column.default_sql == "tusk_date(now())";
   return is_clock && (column.kind == ColumnKind::kTimestamp || column.kind == ColumnKind::kDatetime);
 }
 

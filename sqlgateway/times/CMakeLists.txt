@@ -1,0 +1,21 @@
+tusk_library(sqlgateway_times
+  SOURCES
+    abbreviations.cc
+    arithmetic.cc
+    conversions.cc
+    datetime_input.cc
+    datetime_reader.cc
+    fields.cc
+    from_char.cc
+    interval_input.cc
+    interval_output.cc
+    output.cc
+    patterns.cc
+    settings.cc
+    to_char.cc
+    tokens.cc
+    units.cc
+    values.cc
+    zone.cc
+    zone_database.cc
+  DEPS tusk::common_base tusk::sqlgateway_protocol)
