@@ -35,7 +35,13 @@ if(TUSK_HAS_SQL)
       plan_cache.cc
       row_encoder.cc
       scalar_functions.cc
+      string_aggregate.cc
+      string_calls.cc
       string_codecs.cc
+      string_functions.cc
+      json_functions.cc
+      jsonb_type.cc
+      pattern_functions.cc
       table_files.cc
       table_names.cc
       text_input.cc
@@ -45,5 +51,5 @@ if(TUSK_HAS_SQL)
       types.cc
       value_text.cc
       virtual_tables.cc
-    DEPS tusk::common_base tusk::common_json tusk::dfs_client tusk::sqlgateway_dialect tusk::sqlgateway_files tusk::sqlgateway_protocol tusk::sqlgateway_tables tusk::sqlgateway_times tusk::sqlgateway_types tusk_duckdb)
+    DEPS tusk::common_base tusk::common_json tusk::dfs_client tusk::sqlgateway_dialect tusk::sqlgateway_files tusk::sqlgateway_protocol tusk::sqlgateway_strings tusk::sqlgateway_tables tusk::sqlgateway_times tusk::sqlgateway_types tusk_duckdb)
 endif()

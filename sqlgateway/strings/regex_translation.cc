@@ -4,6 +4,7 @@
 #include <span>
 #include <vector>
 
+#include "common/text/utf16.h"
 #include "sqlgateway/strings/regex_automaton.h"
 #include "sqlgateway/strings/regex_parser.h"
 #include "sqlgateway/strings/text_functions.h"
@@ -18,8 +19,10 @@ using NodeKind = RegexNode::Kind;
 constexpr size_t kMaxRe2States = 2000, kMaxRe2Ranges = 10000;
 
 void AppendRe2Character(char32_t c, std::string* out) {
-  if (c < 0x80 && IsInClass(c, CharacterClass::kAlnum)) {
-    out->push_back(static_cast<char>(c));
+  if (c == ' ' || IsInClass(c, CharacterClass::kWord)) {
+    text::AppendUtf8(c, out);
+  } else if (c > ' ' && c < 0x7F) {
+    out->append({'\\', static_cast<char>(c)});
   } else {
     out->append("\\x{").append(ToHex(c)).append("}");
   }
@@ -67,12 +70,13 @@ bool AppendRe2Node(const RegexTree& tree, const RegexNode& node, std::string* ou
       }
     default: break;
   }
-  out->append(node.kind == NodeKind::kCapture ? "(" : "(?:");
+  const bool is_bare = node.kind == NodeKind::kSequence || (node.kind == NodeKind::kRepeat && node.children[0].kind == NodeKind::kCharacter);
+  if (!is_bare) out->append(node.kind == NodeKind::kCapture ? "(" : "(?:");
   for (const RegexNode& child : node.children) {
     if (node.kind == NodeKind::kAlternatives && &child != node.children.data()) out->push_back('|');
     if (!AppendRe2Node(tree, child, out)) return false;
   }
-  out->push_back(')');
+  if (!is_bare) out->push_back(')');
   if (node.kind != NodeKind::kRepeat) return true;
   const bool is_unbounded = node.max == RegexNode::kUnbounded;
   if (node.min <= 1 && is_unbounded) {
