@@ -22,7 +22,7 @@ tusk_bundle(stream mapreduce_datastream_core mapreduce_stream_status)
 tusk_bundle(trackers
   mapreduce_history mapreduce_history_files mapreduce_jobtracker mapreduce_jobtracker_engine mapreduce_jobtracker_web mapreduce_tasktracker)
 tusk_bundle(tables sqlgateway_batch_plan sqlgateway_catalog sqlgateway_dialect sqlgateway_files sqlgateway_rowlog sqlgateway_tables
-  sqlgateway_times sqlgateway_types)
+  sqlgateway_strings sqlgateway_times sqlgateway_types)
 tusk_bundle(sql sqlgateway_engine sqlgateway_jobs sqlgateway_warehouse sqlgateway_worker)
 tusk_bundle(commands
   cluster_backup
