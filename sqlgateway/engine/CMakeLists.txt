@@ -20,6 +20,8 @@ if(TUSK_HAS_SQL)
       float_functions.cc
       float_statistics.cc
       float_sum.cc
+      json_functions.cc
+      jsonb_type.cc
       key_pushdown.cc
       number_codecs.cc
       numeric_aggregates.cc
@@ -31,6 +33,7 @@ if(TUSK_HAS_SQL)
       parameter.cc
       parameter_places.cc
       partition_filter.cc
+      pattern_functions.cc
       percentiles.cc
       plan_cache.cc
       row_encoder.cc
@@ -39,9 +42,6 @@ if(TUSK_HAS_SQL)
       string_calls.cc
       string_codecs.cc
       string_functions.cc
-      json_functions.cc
-      jsonb_type.cc
-      pattern_functions.cc
       table_files.cc
       table_names.cc
       text_input.cc

@@ -1,5 +1,6 @@
 tusk_library(sqlgateway_types
   SOURCES
+    array_text.cc
     float_math.cc
     number_format.cc
     number_pattern.cc
@@ -7,6 +8,7 @@ tusk_library(sqlgateway_types
     numeric.cc
     numeric_bytes.cc
     numeric_math.cc
+    record_text.cc
     type.cc
     type_text.cc
   DEPS tusk::common_base tusk::common_text tusk::sqlgateway_protocol)
