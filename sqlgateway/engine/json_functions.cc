@@ -39,55 +39,64 @@ void AddJsonPartFunctions(duckdb::DatabaseInstance& database, const std::string&
                         const JsonDocument document = ParseJsonArgument(json);
                         // To this operator, a jsonb scalar is an array with one element.
                         const bool is_itself = is_jsonb && document.root().is_scalar() && (index == 0 || index == -1);
-                        return JsonResultOf(is_itself ? &document.root() : strings::FindJsonElement(document.root(), index), as_text);
+                        return JsonResultOf(is_itself ? &document.root() : strings::FindJsonElement(document.root(), index),
+                                            as_text);
                       });
-  AddRowFunction(database, prefix + "extract_path" + suffix, {type, LogicalType::ANY}, result, [as_text](const CallRow& in, const ValueOut& out) {
-    WriteTextValue(JsonResultOf(strings::FindJsonPath(ParseJsonArgument(in.Text(0)).root(), in.Texts(1)), as_text), out);
-  });
-  AddRowFunction(database, prefix + "array_elements" + suffix, {type}, LogicalType::LIST(result), [as_text](const CallRow& in, const ValueOut& out) {
-    const JsonDocument document = ParseJsonArgument(in.Text(0), as_text ? JsonDocument::Escapes::kValidCharacters : JsonDocument::Escapes::kAny);
-    RaiseIfError(strings::ExpectJsonKind(document.root(), JsonNode::Kind::kArray, "extract elements from"));
-    ValueOut place = WriteListValue(document.root().size, out);
-    for (const JsonNode& element : document.root()) {
-      WriteTextValue(JsonResultOf(&element, as_text), place);
-      ++place.row;
-    }
-  });
+  AddRowFunction(database, prefix + "extract_path" + suffix, {type, LogicalType::ANY}, result,
+                 [as_text](const CallRow& in, const ValueOut& out) {
+                   WriteTextValue(JsonResultOf(strings::FindJsonPath(ParseJsonArgument(in.Text(0)).root(), in.Texts(1)), as_text),
+                                  out);
+                 });
+  AddRowFunction(database, prefix + "array_elements" + suffix, {type}, LogicalType::LIST(result),
+                 [as_text](const CallRow& in, const ValueOut& out) {
+                   const JsonDocument document = ParseJsonArgument(
+                       in.Text(0), as_text ? JsonDocument::Escapes::kValidCharacters : JsonDocument::Escapes::kAny);
+                   RaiseIfError(strings::ExpectJsonKind(document.root(), JsonNode::Kind::kArray, "extract elements from"));
+                   ValueOut place = WriteListValue(document.root().size, out);
+                   for (const JsonNode& element : document.root()) {
+                     WriteTextValue(JsonResultOf(&element, as_text), place);
+                     ++place.row;
+                   }
+                 });
   const LogicalType member = LogicalType::STRUCT({{duckdb::Identifier("key"), text}, {duckdb::Identifier("value"), result}});
-  AddRowFunction(database, prefix + "each" + suffix, {type}, LogicalType::LIST(member), [as_text](const CallRow& in, const ValueOut& out) {
-    const JsonDocument document = ParseJsonArgument(in.Text(0));
-    RaiseIfError(strings::ExpectJsonKind(document.root(), JsonNode::Kind::kObject, "extract members from"));
-    ValueOut place = WriteListValue(document.root().size, out);
-    auto& fields = duckdb::StructVector::GetEntries(place.vector);
-    for (const JsonNode& key : document.root()) {
-      WriteTextValue(key.Content(), ValueOut(fields[0], place.row));
-      WriteTextValue(JsonResultOf(&key.value(), as_text), ValueOut(fields[1], place.row));
-      ++place.row;
-    }
-  });
+  AddRowFunction(database, prefix + "each" + suffix, {type}, LogicalType::LIST(member),
+                 [as_text](const CallRow& in, const ValueOut& out) {
+                   const JsonDocument document = ParseJsonArgument(in.Text(0));
+                   RaiseIfError(strings::ExpectJsonKind(document.root(), JsonNode::Kind::kObject, "extract members from"));
+                   ValueOut place = WriteListValue(document.root().size, out);
+                   auto& fields = duckdb::StructVector::GetEntries(place.vector);
+                   for (const JsonNode& key : document.root()) {
+                     WriteTextValue(key.Content(), ValueOut(fields[0], place.row));
+                     WriteTextValue(JsonResultOf(&key.value(), as_text), ValueOut(fields[1], place.row));
+                     ++place.row;
+                   }
+                 });
 }
 
 void AddCommonJsonFunctions(duckdb::DatabaseInstance& database, const std::string& prefix, const LogicalType& type) {
   for (const bool as_text : {false, true}) AddJsonPartFunctions(database, prefix, type, as_text);
   ScalarFunctions functions(database);
-  functions.AddStrict(prefix + "typeof", {type}, LogicalType::VARCHAR,
-                      [](string_view json) { return strings::JsonTypeName(ParseJsonArgument(json, JsonDocument::Escapes::kAny).root()); });
+  functions.AddStrict(prefix + "typeof", {type}, LogicalType::VARCHAR, [](string_view json) {
+    return strings::JsonTypeName(ParseJsonArgument(json, JsonDocument::Escapes::kAny).root());
+  });
   functions.AddStrict(prefix + "array_length", {type}, LogicalType::INTEGER, [](string_view json) {
     const JsonDocument document = ParseJsonArgument(json, JsonDocument::Escapes::kAny);
     RaiseIfError(strings::ExpectJsonKind(document.root(), JsonNode::Kind::kArray, "get array length of"));
     return static_cast<int32_t>(document.root().size);
   });
-  AddRowFunction(database, prefix + "object_keys", {type}, LogicalType::LIST(LogicalType::VARCHAR), [](const CallRow& in, const ValueOut& out) {
-    const JsonDocument document = ParseJsonArgument(in.Text(0));
-    RaiseIfError(strings::ExpectJsonKind(document.root(), JsonNode::Kind::kObject, "get the keys of"));
-    std::vector<std::string> keys;
-    for (const JsonNode& key : document.root()) keys.push_back(key.Content());
-    WriteTextList(keys, out);
-  });
+  AddRowFunction(database, prefix + "object_keys", {type}, LogicalType::LIST(LogicalType::VARCHAR),
+                 [](const CallRow& in, const ValueOut& out) {
+                   const JsonDocument document = ParseJsonArgument(in.Text(0));
+                   RaiseIfError(strings::ExpectJsonKind(document.root(), JsonNode::Kind::kObject, "get the keys of"));
+                   std::vector<std::string> keys;
+                   for (const JsonNode& key : document.root()) keys.push_back(key.Content());
+                   WriteTextList(keys, out);
+                 });
 }
 
 // Adds a function whose last argument is a constant list of type texts. They are parsed once for each chunk.
-void AddTypedJsonFunction(duckdb::DatabaseInstance& database, const std::string& name, duckdb::vector<LogicalType> arguments, const LogicalType& result,
+void AddTypedJsonFunction(duckdb::DatabaseInstance& database, const std::string& name, duckdb::vector<LogicalType> arguments,
+                          const LogicalType& result,
                           Result<std::string> (*call)(const CallRow& in, std::span<const types::Type> value_types)) {
   const size_t last = arguments.size();
   arguments.push_back(LogicalType::LIST(LogicalType::VARCHAR));
@@ -130,9 +139,11 @@ std::vector<std::optional<string_view>> OneDimensionalTexts(const CallRow& in, s
 
 void AddJsonConstructors(duckdb::DatabaseInstance& database) {
   using Types = std::span<const types::Type>;
-  const LogicalType text = LogicalType::VARCHAR, json = LogicalType::JSON(), flag = LogicalType::BOOLEAN, texts = LogicalType::ANY;
-  AddTypedJsonFunction(database, "tusk_to_json", {text, flag}, json,
-                       [](const CallRow& in, Types of) { return strings::JsonOfValue(in.Text(0), of[0], !in.IsNull(1) && in.Bool(1)); });
+  const LogicalType text = LogicalType::VARCHAR, json = LogicalType::JSON(), flag = LogicalType::BOOLEAN,
+                    texts = LogicalType::ANY;
+  AddTypedJsonFunction(database, "tusk_to_json", {text, flag}, json, [](const CallRow& in, Types of) {
+    return strings::JsonOfValue(in.Text(0), of[0], !in.IsNull(1) && in.Bool(1));
+  });
   AddTypedJsonFunction(database, "tusk_json_build_array", {texts}, json,
                        [](const CallRow& in, Types of) { return strings::JsonArrayOfValues(in.Texts(0), of, false); });
   AddTypedJsonFunction(database, "tusk_json_agg", {texts}, json,
@@ -166,13 +177,15 @@ void SetJsonbLax(const CallRow& in, const ValueOut& out) {
   if (treatment == "delete_key") return WriteChangedJsonb(in, JsonbChange::kDelete, "", out);
   if (treatment == "return_target") return out.SetBytes(in.Text(0));
   if (treatment == "raise_exception") Raise("22004", "JSON value must not be null");
-  Raise(sqlstate::kInvalidParameter, R"(null_value_treatment must be "delete_key", "return_target", "use_json_null", or "raise_exception")");
+  Raise(sqlstate::kInvalidParameter,
+        R"(null_value_treatment must be "delete_key", "return_target", "use_json_null", or "raise_exception")");
 }
 
 // The last argument says whether the first subscript is an integer, which decides what a NULL value becomes.
 void AssignJsonbSubscript(const CallRow& in, const ValueOut& out) {
   const auto path = in.Texts(1);
-  if (std::ranges::any_of(path, [](const auto& step) { return !step; })) Raise("22004", "jsonb subscript in assignment must not be null");
+  if (std::ranges::any_of(path, [](const auto& step) { return !step; }))
+    Raise("22004", "jsonb subscript in assignment must not be null");
   const JsonDocument target = ParseJsonArgument(in.OptionalText(0).value_or(!in.IsNull(3) && in.Bool(3) ? "[]" : "{}"));
   WriteTextValue(strings::ChangeJsonb(target.root(), path, JsonbChange::kAssign, in.OptionalText(2).value_or("null")), out);
 }
@@ -183,17 +196,21 @@ void AddJsonbFunctions(duckdb::DatabaseInstance& database) {
   functions.AddStrict("tusk_jsonb_contains", {jsonb, jsonb}, flag, [](string_view whole, string_view part) {
     return strings::JsonbContains(ParseJsonArgument(whole).root(), ParseJsonArgument(part).root());
   });
-  functions.AddStrict("tusk_jsonb_exists", {jsonb, text}, flag,
-                      [](string_view value, string_view key) { return strings::JsonbHasKey(ParseJsonArgument(value).root(), key); });
+  functions.AddStrict("tusk_jsonb_exists", {jsonb, text}, flag, [](string_view value, string_view key) {
+    return strings::JsonbHasKey(ParseJsonArgument(value).root(), key);
+  });
   for (const bool needs_all : {false, true}) {
     AddRowFunction(database, needs_all ? "tusk_jsonb_exists_all" : "tusk_jsonb_exists_any", {jsonb, texts}, flag,
                    [needs_all](const CallRow& in, const ValueOut& out) {
                      const JsonDocument document = ParseJsonArgument(in.Text(0));
-                     const auto decides = [&](const auto& key) { return key && strings::JsonbHasKey(document.root(), *key) != needs_all; };
+                     const auto decides = [&](const auto& key) {
+                       return key && strings::JsonbHasKey(document.root(), *key) != needs_all;
+                     };
                      out.Set(std::ranges::any_of(in.Texts(1), decides) != needs_all);
                    });
   }
-  functions.AddStrict("tusk_jsonb_pretty", {jsonb}, text, [](string_view value) { return strings::PrettyJsonb(ParseJsonArgument(value).root()); });
+  functions.AddStrict("tusk_jsonb_pretty", {jsonb}, text,
+                      [](string_view value) { return strings::PrettyJsonb(ParseJsonArgument(value).root()); });
   // Returns the text of a number or a boolean, for a cast to the type that is named.
   functions.AddStrict("tusk_jsonb_scalar", {jsonb, text}, text, [](string_view value, string_view target) {
     const JsonDocument document = ParseJsonArgument(value);
@@ -206,8 +223,9 @@ void AddJsonbFunctions(duckdb::DatabaseInstance& database) {
   functions.AddStrict("tusk_jsonb_concat", {jsonb, jsonb}, jsonb, [](string_view left, string_view right) {
     return strings::ConcatJsonb(ParseJsonArgument(left).root(), ParseJsonArgument(right).root());
   });
-  functions.AddStrict("tusk_jsonb_delete_element", {jsonb, LogicalType::INTEGER}, jsonb,
-                      [](string_view value, int32_t index) { return strings::DeleteJsonbElement(ParseJsonArgument(value).root(), index); });
+  functions.AddStrict("tusk_jsonb_delete_element", {jsonb, LogicalType::INTEGER}, jsonb, [](string_view value, int32_t index) {
+    return strings::DeleteJsonbElement(ParseJsonArgument(value).root(), index);
+  });
   AddRowFunction(database, "tusk_jsonb_delete_keys", {jsonb, texts}, jsonb, [](const CallRow& in, const ValueOut& out) {
     WriteTextValue(strings::DeleteJsonbKeys(ParseJsonArgument(in.Text(0)).root(), OneDimensionalTexts(in, 1)), out);
   });

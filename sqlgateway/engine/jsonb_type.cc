@@ -13,23 +13,27 @@ using duckdb::LogicalType;
 
 constexpr const char* kJsonbAlias = "JSONB";
 
-bool IsJsonbType(const LogicalType& type) { return type.id() == duckdb::LogicalTypeId::VARCHAR && type.HasAlias() && type.GetAlias() == kJsonbAlias; }
+bool IsJsonbType(const LogicalType& type) {
+  return type.id() == duckdb::LogicalTypeId::VARCHAR && type.HasAlias() && type.GetAlias() == kJsonbAlias;
+}
 
 bool CastTextToJsonb(duckdb::Vector& source, duckdb::Vector& result, duckdb::idx_t count, duckdb::CastParameters& parameters) {
   bool are_all_valid = true;
-  duckdb::UnaryExecutor::Execute<duckdb::string_t, duckdb::string_t>(source, result, count, [&](duckdb::string_t text) -> duckdb::optional<duckdb::string_t> {
-    const Result<std::string> normal = strings::NormalizeJsonb({text.GetData(), text.GetSize()});
-    if (normal.ok()) return duckdb::StringVector::AddStringOrBlob(result, normal->data(), normal->size());
-    // Only a cast that may fail, such as TRY_CAST, has a place for a message.
-    if (parameters.error_message == nullptr) Raise(normal.status());
-    *parameters.error_message = FromStatus(normal.status()).message;
-    are_all_valid = false;
-    return duckdb::nullopt;
-  });
+  duckdb::UnaryExecutor::Execute<duckdb::string_t, duckdb::string_t>(
+      source, result, count, [&](duckdb::string_t text) -> duckdb::optional<duckdb::string_t> {
+        const Result<std::string> normal = strings::NormalizeJsonb({text.GetData(), text.GetSize()});
+        if (normal.ok()) return duckdb::StringVector::AddStringOrBlob(result, normal->data(), normal->size());
+        // Only a cast that may fail, such as TRY_CAST, has a place for a message.
+        if (parameters.error_message == nullptr) Raise(normal.status());
+        *parameters.error_message = FromStatus(normal.status()).message;
+        are_all_valid = false;
+        return duckdb::nullopt;
+      });
   return are_all_valid;
 }
 
-duckdb::vector<std::string> JsonbCollationFunctions(duckdb::ClientContext& /*context*/, const LogicalType& type, duckdb::CollationType collation_type) {
+duckdb::vector<std::string> JsonbCollationFunctions(duckdb::ClientContext& /*context*/, const LogicalType& type,
+                                                    duckdb::CollationType collation_type) {
   if (!IsJsonbType(type) || collation_type != duckdb::CollationType::ALL_COLLATIONS) return {};
   return {"tusk_jsonb_sort_key"};
 }
@@ -66,11 +70,13 @@ void AddJsonbType(duckdb::DatabaseInstance& database) {
 
   ScalarFunctions functions(database);
   functions.AddStrict("tusk_jsonb_sort_key", {jsonb}, LogicalType::BLOB, &SortKeyOfJsonbText);
-  for (const LogicalType& stored : {text, json, jsonb}) functions.AddStrict("tusk_stored_jsonb", {stored}, jsonb, &NormalizeStoredJsonb);
-  SetCallRewrite(database, "tusk_stored_jsonb", [](duckdb::FunctionBindExpressionInput& call) -> duckdb::unique_ptr<duckdb::Expression> {
-    if (!IsJsonbType(call.children[0]->GetReturnType())) return nullptr;
-    return std::move(call.children[0]);
-  });
+  for (const LogicalType& stored : {text, json, jsonb})
+    functions.AddStrict("tusk_stored_jsonb", {stored}, jsonb, &NormalizeStoredJsonb);
+  SetCallRewrite(database, "tusk_stored_jsonb",
+                 [](duckdb::FunctionBindExpressionInput& call) -> duckdb::unique_ptr<duckdb::Expression> {
+                   if (!IsJsonbType(call.children[0]->GetReturnType())) return nullptr;
+                   return std::move(call.children[0]);
+                 });
 }
 
 }  // namespace tusk::sql::engine

@@ -16,7 +16,8 @@ using std::string_view;
 
 std::optional<std::string> ConstantTextArgument(const duckdb::FunctionBindExpressionInput& call, size_t argument) {
   const std::optional<duckdb::Value> value = ConstantArgument(call, argument);
-  return value && value->type().id() == duckdb::LogicalTypeId::VARCHAR ? std::optional(duckdb::StringValue::Get(*value)) : std::nullopt;
+  return value && value->type().id() == duckdb::LogicalTypeId::VARCHAR ? std::optional(duckdb::StringValue::Get(*value))
+                                                                       : std::nullopt;
 }
 
 // The engine's LIKE has no escape character.
@@ -34,8 +35,10 @@ duckdb::unique_ptr<duckdb::Expression> UseNativeRegexTest(duckdb::FunctionBindEx
 }
 
 duckdb::unique_ptr<duckdb::Expression> UseNativeRegexReplace(duckdb::FunctionBindExpressionInput& call) {
-  const auto pattern = ConstantTextArgument(call, 1), replacement = ConstantTextArgument(call, 2), flags = ConstantTextArgument(call, 3);
-  const auto translated = pattern && replacement && flags ? strings::TranslateRegexReplacement(*pattern, *replacement, *flags) : std::nullopt;
+  const auto pattern = ConstantTextArgument(call, 1), replacement = ConstantTextArgument(call, 2),
+             flags = ConstantTextArgument(call, 3);
+  const auto translated =
+      pattern && replacement && flags ? strings::TranslateRegexReplacement(*pattern, *replacement, *flags) : std::nullopt;
   if (!translated) return nullptr;
   std::vector<duckdb::Value> constants = {duckdb::Value(translated->pattern), duckdb::Value(translated->replacement)};
   if (translated->is_global) constants.emplace_back("g");
@@ -69,27 +72,35 @@ void AddPatternFunctions(duckdb::DatabaseInstance& database) {
   AddLikeFunctions(database);
   ScalarFunctions functions(database);
   functions.AddStrict("tusk_regexp_like", {text, text, text}, LogicalType::BOOLEAN,
-                      [](string_view value, string_view pattern, string_view flags) { return strings::RegexpLike({value, pattern, flags}); });
-  functions.AddStrict("tusk_regexp_substring", {text, text}, text,
-                      [](string_view value, string_view pattern) { return strings::RegexpSubstring({value, pattern}); });
-  functions.AddStrict("tusk_regexp_count", {text, text, integer, text}, integer, [](string_view value, string_view pattern, int32_t start, string_view flags) {
-    return strings::RegexpCount({value, pattern, flags, start});
+                      [](string_view value, string_view pattern, string_view flags) {
+                        return strings::RegexpLike({value, pattern, flags});
+                      });
+  functions.AddStrict("tusk_regexp_substring", {text, text}, text, [](string_view value, string_view pattern) {
+    return strings::RegexpSubstring({value, pattern});
   });
+  functions.AddStrict("tusk_regexp_count", {text, text, integer, text}, integer,
+                      [](string_view value, string_view pattern, int32_t start, string_view flags) {
+                        return strings::RegexpCount({value, pattern, flags, start});
+                      });
   functions.AddStrict("tusk_regexp_instr", {text, text, integer, integer, integer, text, integer}, integer,
-                      [](string_view value, string_view pattern, int32_t start, int32_t occurrence, int32_t end_option, string_view flags, int32_t group) {
+                      [](string_view value, string_view pattern, int32_t start, int32_t occurrence, int32_t end_option,
+                         string_view flags, int32_t group) {
                         return strings::RegexpInstr({value, pattern, flags, start}, occurrence, end_option, group);
                       });
-  functions.AddStrict("tusk_regexp_substr", {text, text, integer, integer, text, integer}, text,
-                      [](string_view value, string_view pattern, int32_t start, int32_t occurrence, string_view flags, int32_t group) {
-                        return strings::RegexpSubstr({value, pattern, flags, start}, occurrence, group);
+  functions.AddStrict(
+      "tusk_regexp_substr", {text, text, integer, integer, text, integer}, text,
+      [](string_view value, string_view pattern, int32_t start, int32_t occurrence, string_view flags, int32_t group) {
+        return strings::RegexpSubstr({value, pattern, flags, start}, occurrence, group);
+      });
+  functions.AddStrict("tusk_regexp_replace", {text, text, text, text}, text,
+                      [](string_view value, string_view pattern, string_view replacement, string_view flags) {
+                        return strings::RegexpReplace({value, pattern, flags}, replacement, std::nullopt);
                       });
-  functions.AddStrict("tusk_regexp_replace", {text, text, text, text}, text, [](string_view value, string_view pattern, string_view replacement, string_view flags) {
-    return strings::RegexpReplace({value, pattern, flags}, replacement, std::nullopt);
-  });
-  functions.AddStrict("tusk_regexp_replace_nth", {text, text, text, integer, integer, text}, text,
-                      [](string_view value, string_view pattern, string_view replacement, int32_t start, int32_t occurrence, string_view flags) {
-                        return strings::RegexpReplace({value, pattern, flags, start}, replacement, occurrence);
-                      });
+  functions.AddStrict(
+      "tusk_regexp_replace_nth", {text, text, text, integer, integer, text}, text,
+      [](string_view value, string_view pattern, string_view replacement, int32_t start, int32_t occurrence, string_view flags) {
+        return strings::RegexpReplace({value, pattern, flags, start}, replacement, occurrence);
+      });
   SetCallRewrite(database, "tusk_regexp_like", UseNativeRegexTest);
   SetCallRewrite(database, "tusk_regexp_replace", UseNativeRegexReplace);
 
@@ -100,14 +111,15 @@ void AddPatternFunctions(duckdb::DatabaseInstance& database) {
     const auto groups = ValueOrRaise(strings::RegexpMatch(RegexSearchOfRow(in)));
     groups ? WriteTextList(*groups, out) : WriteNullValue(out);
   });
-  AddRowFunction(database, "tusk_regexp_matches", {text, text, text}, LogicalType::LIST(texts), [](const CallRow& in, const ValueOut& out) {
-    const auto matches = ValueOrRaise(strings::RegexpMatches(RegexSearchOfRow(in)));
-    ValueOut element = WriteListValue(matches.size(), out);
-    for (const strings::MatchedGroups& groups : matches) {
-      WriteTextList(groups, element);
-      ++element.row;
-    }
-  });
+  AddRowFunction(database, "tusk_regexp_matches", {text, text, text}, LogicalType::LIST(texts),
+                 [](const CallRow& in, const ValueOut& out) {
+                   const auto matches = ValueOrRaise(strings::RegexpMatches(RegexSearchOfRow(in)));
+                   ValueOut element = WriteListValue(matches.size(), out);
+                   for (const strings::MatchedGroups& groups : matches) {
+                     WriteTextList(groups, element);
+                     ++element.row;
+                   }
+                 });
 }
 
 }  // namespace tusk::sql::engine

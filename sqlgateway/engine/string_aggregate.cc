@@ -50,7 +50,8 @@ struct JoinStrings {
   template <class Joined, class State>
   static void Finalize(State& state, Joined& target, duckdb::AggregateFinalizeData& data) {
     if (state.bytes == nullptr) return data.ReturnNull();
-    target = duckdb::StringVector::AddStringOrBlob(data.result, state.bytes + state.first_delimiter_size, state.size - state.first_delimiter_size);
+    target = duckdb::StringVector::AddStringOrBlob(data.result, state.bytes + state.first_delimiter_size,
+                                                   state.size - state.first_delimiter_size);
   }
   static bool IgnoreNull() { return true; }
 };
@@ -61,7 +62,8 @@ void AddStringAggregate(duckdb::DatabaseInstance& database) {
   using duckdb::string_t;
   duckdb::AggregateFunctionSet set(duckdb::Identifier("tusk_string_agg"));
   for (const duckdb::LogicalType type : {duckdb::LogicalType::VARCHAR, duckdb::LogicalType::BLOB}) {
-    auto function = duckdb::AggregateFunction::BinaryAggregate<JoinedStrings, string_t, string_t, string_t, JoinStrings>(type, type, type);
+    auto function =
+        duckdb::AggregateFunction::BinaryAggregate<JoinedStrings, string_t, string_t, string_t, JoinStrings>(type, type, type);
     function.SetFallible();
     set.AddFunction(std::move(function));
   }

@@ -25,7 +25,8 @@ void CollectListTexts(const duckdb::Vector& vector, size_t row, size_t dimension
   } else if (vector.GetType().id() == duckdb::LogicalTypeId::LIST) {
     const auto list = ValueIn(vector, row).Get<duckdb::list_entry_t>();
     if (lengths != nullptr && lengths->size() == dimension) lengths->push_back(list.length);
-    for (size_t i = 0; i < list.length; ++i) CollectListTexts(duckdb::ListVector::GetChild(vector), list.offset + i, dimension + 1, lengths, texts);
+    for (size_t i = 0; i < list.length; ++i)
+      CollectListTexts(duckdb::ListVector::GetChild(vector), list.offset + i, dimension + 1, lengths, texts);
   } else if (vector.GetType().id() == duckdb::LogicalTypeId::VARCHAR) {
     texts->emplace_back(ValueIn(vector, row).Bytes());
   } else {
@@ -47,7 +48,8 @@ void MapCallRows(duckdb::DataChunk& in, duckdb::Vector& out, bool sees_nulls, co
   duckdb::FlatVector::SetSize(out, in.size());
   for (ValueOut result(out); result.row < in.size(); ++result.row) {
     const auto is_null = [&](const duckdb::Vector& argument) { return duckdb::FlatVector::IsNull(argument, result.row); };
-    !sees_nulls && std::any_of(in.data.begin(), in.data.end(), is_null) ? WriteNullValue(result) : call(CallRow(in, result.row), result);
+    !sees_nulls&& std::any_of(in.data.begin(), in.data.end(), is_null) ? WriteNullValue(result)
+                                                                       : call(CallRow(in, result.row), result);
   }
 }
 
@@ -55,7 +57,9 @@ void AddRowFunction(duckdb::DatabaseInstance& database, const std::string& name,
                     const duckdb::LogicalType& result, RowFunction call, bool sees_nulls) {
   ScalarFunctions(database).Add(
       name, std::move(arguments), result,
-      [call = std::move(call), sees_nulls](duckdb::DataChunk& in, duckdb::ExpressionState&, duckdb::Vector& out) { MapCallRows(in, out, sees_nulls, call); },
+      [call = std::move(call), sees_nulls](duckdb::DataChunk& in, duckdb::ExpressionState&, duckdb::Vector& out) {
+        MapCallRows(in, out, sees_nulls, call);
+      },
       {.sees_nulls = sees_nulls});
 }
 
@@ -68,15 +72,16 @@ ValueOut WriteListValue(size_t size, const ValueOut& out) {
 }
 
 void SetCallRewrite(duckdb::DatabaseInstance& database, const std::string& name, duckdb::function_bind_expression_t rewrite) {
-  duckdb::ExtensionLoader(database, "tusk").GetFunction(duckdb::Identifier(name)).functions.ApplyToFunctions(
-      [rewrite](duckdb::ScalarFunction& function) { function.SetBindExpressionCallback(rewrite); });
+  duckdb::ExtensionLoader(database, "tusk")
+      .GetFunction(duckdb::Identifier(name))
+      .functions.ApplyToFunctions([rewrite](duckdb::ScalarFunction& function) { function.SetBindExpressionCallback(rewrite); });
 }
 
 std::optional<duckdb::Value> ConstantArgument(const duckdb::FunctionBindExpressionInput& call, size_t argument) {
   const duckdb::Expression& expression = *call.children[argument];
   duckdb::Value value;
-  if (!expression.IsFoldable() || expression.HasParameter() || !duckdb::ExpressionExecutor::TryEvaluateScalar(call.context, expression, value) ||
-      value.IsNull()) {
+  if (!expression.IsFoldable() || expression.HasParameter() ||
+      !duckdb::ExpressionExecutor::TryEvaluateScalar(call.context, expression, value) || value.IsNull()) {
     return std::nullopt;
   }
   return value;
@@ -86,8 +91,10 @@ duckdb::unique_ptr<duckdb::Expression> RedirectCall(duckdb::FunctionBindExpressi
                                                     const std::vector<duckdb::Value>& constants) {
   duckdb::vector<duckdb::unique_ptr<duckdb::Expression>> arguments;
   arguments.push_back(std::move(call.children[0]));
-  for (const duckdb::Value& constant : constants) arguments.push_back(duckdb::make_uniq<duckdb::BoundConstantExpression>(constant));
-  return duckdb::FunctionBinder(call.context).BindScalarFunction(duckdb::Identifier::DefaultSchema(), duckdb::Identifier(name), std::move(arguments));
+  for (const duckdb::Value& constant : constants)
+    arguments.push_back(duckdb::make_uniq<duckdb::BoundConstantExpression>(constant));
+  return duckdb::FunctionBinder(call.context)
+      .BindScalarFunction(duckdb::Identifier::DefaultSchema(), duckdb::Identifier(name), std::move(arguments));
 }
 
 }  // namespace tusk::sql::engine

@@ -31,7 +31,9 @@ class CallRow {
 
   bool IsNull(size_t argument) const { return duckdb::FlatVector::IsNull(arguments_.data[argument], row_); }
   std::string_view Text(size_t argument) const { return ValueIn(arguments_.data[argument], row_).Bytes(); }
-  std::optional<std::string_view> OptionalText(size_t argument) const { return IsNull(argument) ? std::nullopt : std::optional(Text(argument)); }
+  std::optional<std::string_view> OptionalText(size_t argument) const {
+    return IsNull(argument) ? std::nullopt : std::optional(Text(argument));
+  }
   bool Bool(size_t argument) const { return ValueIn(arguments_.data[argument], row_).Get<bool>(); }
   // Returns the elements of a list of strings. Lists inside it are flattened, and `lengths` gets the length of each dimension.
   std::vector<std::optional<std::string_view>> Texts(size_t argument, std::vector<size_t>* lengths = nullptr) const;

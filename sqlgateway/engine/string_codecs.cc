@@ -36,11 +36,14 @@ class BoundedTextCodec final : public PlainTextCodec {
     is_padded_ ? strings::AppendPadded(value.Bytes(), length_, out) : PlainTextCodec::Output(value, out);
   }
   bool NeedsFit(const duckdb::LogicalType& /*type*/) const override { return length_ >= 0 || is_padded_; }
-  Status Fit(const ValueIn& value, bool is_explicit, const ValueOut& out) override { return FitText(value.Bytes(), is_explicit, out); }
+  Status Fit(const ValueIn& value, bool is_explicit, const ValueOut& out) override {
+    return FitText(value.Bytes(), is_explicit, out);
+  }
 
  private:
   Status FitText(std::string_view text, bool is_explicit, const ValueOut& out) const {
-    TUSK_ASSIGN(const std::string_view fitted, (is_padded_ ? strings::FitBpchar : strings::FitVarchar)(text, length_, is_explicit));
+    TUSK_ASSIGN(const std::string_view fitted,
+                (is_padded_ ? strings::FitBpchar : strings::FitVarchar)(text, length_, is_explicit));
     out.SetBytes(fitted);
     return OkStatus();
   }
@@ -51,7 +54,9 @@ class BoundedTextCodec final : public PlainTextCodec {
 
 class NameCodec final : public PlainTextCodec {
  public:
-  Status Input(std::string_view text, const ValueOut& out) override { return PlainTextCodec::Input(strings::TruncateName(text), out); }
+  Status Input(std::string_view text, const ValueOut& out) override {
+    return PlainTextCodec::Input(strings::TruncateName(text), out);
+  }
   Status Receive(std::string_view bytes, const ValueOut& out) override {
     if (strings::TruncateName(bytes) != bytes) return Refuse("42622", "identifier too long", "A name can have at most 63 bytes.");
     return PlainTextCodec::Receive(bytes, out);
@@ -61,13 +66,17 @@ class NameCodec final : public PlainTextCodec {
 // The codec of the one-byte type "char".
 class SingleByteCodec final : public PlainTextCodec {
  public:
-  Status Input(std::string_view text, const ValueOut& out) override { return PlainTextCodec::Input(strings::ParseChar(text), out); }
+  Status Input(std::string_view text, const ValueOut& out) override {
+    return PlainTextCodec::Input(strings::ParseChar(text), out);
+  }
   Status Receive(std::string_view bytes, const ValueOut& out) override {
     if (bytes.size() != 1) return InvalidBinary("\"char\"");
     return PlainTextCodec::Input(strings::CharFromByte(static_cast<uint8_t>(bytes[0])), out);
   }
   void Output(const ValueIn& value, std::string* out) override { strings::AppendChar(value.Bytes(), out); }
-  void Send(const ValueIn& value, std::string* out) override { out->push_back(static_cast<char>(strings::ByteOfChar(value.Bytes()))); }
+  void Send(const ValueIn& value, std::string* out) override {
+    out->push_back(static_cast<char>(strings::ByteOfChar(value.Bytes())));
+  }
 };
 
 class ByteaCodec final : public Codec {

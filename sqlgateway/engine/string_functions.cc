@@ -30,7 +30,8 @@ void RemoveCharPadding(duckdb::DataChunk& in, duckdb::ExpressionState& /*state*/
 
 // Bounds the unpadded values, so that a filter on a char(n) column still skips row groups. A value can lose only spaces at its end,
 // so it cannot fall below the part of the minimum that precedes the first space or control character.
-duckdb::unique_ptr<duckdb::BaseStatistics> UnpaddedStatistics(duckdb::ClientContext& /*context*/, duckdb::FunctionStatisticsInput& input) {
+duckdb::unique_ptr<duckdb::BaseStatistics> UnpaddedStatistics(duckdb::ClientContext& /*context*/,
+                                                              duckdb::FunctionStatisticsInput& input) {
   using duckdb::StringStats;
   const duckdb::BaseStatistics& padded = input.child_stats[0];
   duckdb::BaseStatistics unpadded = StringStats::CreateUnknown(LogicalType::VARCHAR);
@@ -86,23 +87,27 @@ void AddSlicingFunctions(ScalarFunctions& functions, const LogicalType& type, st
   const LogicalType integer = LogicalType::INTEGER;
   functions.AddStrict("tusk_substring", {type, integer}, type,
                       [unit](string_view text, int32_t start) { return strings::Substring(text, start, std::nullopt, unit); });
-  functions.AddStrict("tusk_substring", {type, integer, integer}, type,
-                      [unit](string_view text, int32_t start, int32_t count) { return strings::Substring(text, start, count, unit); });
+  functions.AddStrict("tusk_substring", {type, integer, integer}, type, [unit](string_view text, int32_t start, int32_t count) {
+    return strings::Substring(text, start, count, unit);
+  });
   functions.AddStrict("tusk_overlay", {type, type, integer}, type, [unit](string_view text, string_view other, int32_t start) {
     return strings::Overlay(text, other, start, std::nullopt, unit);
   });
-  functions.AddStrict("tusk_overlay", {type, type, integer, integer}, type, [unit](string_view text, string_view other, int32_t start, int32_t count) {
-    return strings::Overlay(text, other, start, count, unit);
-  });
+  functions.AddStrict("tusk_overlay", {type, type, integer, integer}, type,
+                      [unit](string_view text, string_view other, int32_t start, int32_t count) {
+                        return strings::Overlay(text, other, start, count, unit);
+                      });
   for (const auto& trim : {std::pair("tusk_ltrim", strings::Side::kLeft), std::pair("tusk_rtrim", strings::Side::kRight),
                            std::pair("tusk_btrim", strings::Side::kBoth)}) {
-    functions.AddStrict(trim.first, {type, type}, type,
-                        [unit, side = trim.second](string_view text, string_view removed) { return strings::Trim(text, removed, side, unit); });
+    functions.AddStrict(trim.first, {type, type}, type, [unit, side = trim.second](string_view text, string_view removed) {
+      return strings::Trim(text, removed, side, unit);
+    });
   }
 }
 
 void AddByteaFunctions(ScalarFunctions& functions) {
-  const LogicalType text = LogicalType::VARCHAR, bytes = LogicalType::BLOB, integer = LogicalType::INTEGER, bigint = LogicalType::BIGINT;
+  const LogicalType text = LogicalType::VARCHAR, bytes = LogicalType::BLOB, integer = LogicalType::INTEGER,
+                    bigint = LogicalType::BIGINT;
   functions.AddStrict("tusk_position", {bytes, bytes}, integer,
                       [](string_view whole, string_view part) { return static_cast<int32_t>(whole.find(part) + 1); });
   functions.AddStrict("tusk_encode", {bytes, text}, text, &strings::Encode);
@@ -114,8 +119,9 @@ void AddByteaFunctions(ScalarFunctions& functions) {
   functions.AddStrict("tusk_set_bit", {bytes, bigint, integer}, bytes, &strings::SetBit);
   functions.AddStrict("tusk_bit_count", {bytes}, bigint, &strings::CountBits);
   functions.AddStrict("tusk_convert", {bytes, text, text}, bytes, &strings::ConvertCharacterSet);
-  functions.AddStrict("tusk_convert_from", {bytes, text}, text,
-                      [](string_view encoded, string_view source) { return strings::ConvertCharacterSet(encoded, source, "UTF8"); });
+  functions.AddStrict("tusk_convert_from", {bytes, text}, text, [](string_view encoded, string_view source) {
+    return strings::ConvertCharacterSet(encoded, source, "UTF8");
+  });
 }
 
 }  // namespace
@@ -131,15 +137,19 @@ void AddTextFunctions(duckdb::DatabaseInstance& database) {
 
   for (const auto& pad : {std::pair("tusk_lpad", strings::Side::kLeft), std::pair("tusk_rpad", strings::Side::kRight)}) {
     functions.AddStrict(pad.first, {text, integer, text}, text,
-                        [side = pad.second](string_view value, int32_t length, string_view fill) { return strings::Pad(value, length, fill, side); });
+                        [side = pad.second](string_view value, int32_t length, string_view fill) {
+                          return strings::Pad(value, length, fill, side);
+                        });
   }
   functions.AddStrict("tusk_repeat", {text, integer}, text, &strings::Repeat);
   functions.AddStrict("tusk_reverse", {text}, text, &strings::Reverse);
   functions.AddStrict("tusk_upper", {text}, text, &strings::Upper);
   functions.AddStrict("tusk_initcap", {text}, text, &strings::Initcap);
   functions.AddStrict("tusk_chr", {integer}, text, &strings::Chr);
-  functions.AddStrict("tusk_to_hex", {integer}, text, [](int32_t number) { return strings::ToHex(static_cast<uint32_t>(number)); });
-  functions.AddStrict("tusk_to_hex", {LogicalType::BIGINT}, text, [](int64_t number) { return strings::ToHex(static_cast<uint64_t>(number)); });
+  functions.AddStrict("tusk_to_hex", {integer}, text,
+                      [](int32_t number) { return strings::ToHex(static_cast<uint32_t>(number)); });
+  functions.AddStrict("tusk_to_hex", {LogicalType::BIGINT}, text,
+                      [](int64_t number) { return strings::ToHex(static_cast<uint64_t>(number)); });
   functions.AddStrict("tusk_split_part", {text, text, integer}, text, &strings::SplitPart);
   functions.AddStrict("tusk_quote_ident", {text}, text, &strings::QuoteIdentifier);
   functions.AddStrict("tusk_quote_literal", {text}, text, &strings::QuoteLiteral);

@@ -104,7 +104,8 @@ Result<std::string> DecodeMimeBase64(std::string_view text) {
     if (text[at] != '=') {
       digit = kBase64Digits.find(text[at]);
       if (digit == text.npos)
-        return Refuse(sqlstate::kInvalidParameter, "invalid symbol " + QuoteCharacterAt(text, at) + " found while decoding base64 sequence");
+        return Refuse(sqlstate::kInvalidParameter,
+                      "invalid symbol " + QuoteCharacterAt(text, at) + " found while decoding base64 sequence");
     } else if (group_bytes == 3) {
       if (digits < 2) return Refuse(sqlstate::kInvalidParameter, "unexpected \"=\" while decoding base64 sequence");
       group_bytes = digits - 1;
@@ -115,7 +116,8 @@ Result<std::string> DecodeMimeBase64(std::string_view text) {
     digits = 0;
   }
   if (digits != 0)
-    return Refuse(sqlstate::kInvalidParameter, "invalid base64 end sequence", "Input data is missing padding, is truncated, or is otherwise corrupted.");
+    return Refuse(sqlstate::kInvalidParameter, "invalid base64 end sequence",
+                  "Input data is missing padding, is truncated, or is otherwise corrupted.");
   return bytes;
 }
 
@@ -125,7 +127,8 @@ Status UnknownBinaryFormat(std::string_view format) {
 
 Status CheckByteaIndex(int64_t index, size_t count) {
   if (index >= 0 && static_cast<size_t>(index) < count) return OkStatus();
-  return Refuse("2202E", "index " + std::to_string(index) + " out of valid range, 0.." + std::to_string(static_cast<int64_t>(count) - 1));
+  return Refuse("2202E",
+                "index " + std::to_string(index) + " out of valid range, 0.." + std::to_string(static_cast<int64_t>(count) - 1));
 }
 
 }  // namespace
@@ -156,7 +159,10 @@ Result<std::string> Decode(std::string_view text, std::string_view format) {
 }
 
 Result<std::string> Sha2(std::string_view bytes, int32_t bits) {
-  const EVP_MD* const method = bits == 224 ? EVP_sha224() : bits == 256 ? EVP_sha256() : bits == 384 ? EVP_sha384() : EVP_sha512();
+  const EVP_MD* const method = bits == 224   ? EVP_sha224()
+                               : bits == 256 ? EVP_sha256()
+                               : bits == 384 ? EVP_sha384()
+                                             : EVP_sha512();
   std::array<unsigned char, EVP_MAX_MD_SIZE> digest{};
   unsigned size = 0;
   if (EVP_Digest(bytes.data(), bytes.size(), digest.data(), &size, method, nullptr) != 1)

@@ -54,7 +54,9 @@ std::string CharFromByte(uint8_t byte) {
 
 uint8_t ByteOfChar(std::string_view value) {
   size_t end = 0;
-  return value.empty() ? 0 : IsHighChar(value) ? static_cast<uint8_t>(ReadCharacter(value, &end)) : static_cast<uint8_t>(value[0]);
+  return value.empty()       ? 0
+         : IsHighChar(value) ? static_cast<uint8_t>(ReadCharacter(value, &end))
+                             : static_cast<uint8_t>(value[0]);
 }
 
 std::string ParseChar(std::string_view text) {

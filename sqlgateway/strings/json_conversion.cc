@@ -31,11 +31,12 @@ std::string XmlSchemaTimestamp(std::string_view iso, bool has_offset) {
   return text;
 }
 
-Status AppendJsonOfValue(std::optional<std::string_view> text, const types::Type& type, std::string_view separator, std::string* out);
+Status AppendJsonOfValue(std::optional<std::string_view> text, const types::Type& type, std::string_view separator,
+                         std::string* out);
 
 // Writes one dimension of an array, and moves `next` past its elements.
-Status AppendJsonOfDimension(const types::ArrayElements& array, size_t dimension, const types::Type& element_type, std::string_view separator,
-                             size_t* next, std::string* out) {
+Status AppendJsonOfDimension(const types::ArrayElements& array, size_t dimension, const types::Type& element_type,
+                             std::string_view separator, size_t* next, std::string* out) {
   if (dimension == array.lengths.size()) return AppendJsonOfValue(array.elements[(*next)++], element_type, ",", out);
   out->push_back('[');
   for (size_t i = 0; i < array.lengths[dimension]; ++i) {
@@ -65,7 +66,8 @@ std::string JsonOfScalar(std::string_view text, const types::Type& type) {
   }
 }
 
-Status AppendJsonOfValue(std::optional<std::string_view> text, const types::Type& type, std::string_view separator, std::string* out) {
+Status AppendJsonOfValue(std::optional<std::string_view> text, const types::Type& type, std::string_view separator,
+                         std::string* out) {
   if (!text) {
     out->append("null");
   } else if (type.is_array()) {
@@ -87,7 +89,8 @@ Status AppendJsonOfValue(std::optional<std::string_view> text, const types::Type
   return OkStatus();
 }
 
-Result<std::optional<std::string>> TextFormOfJson(const JsonNode& node, const types::Type& type, std::optional<std::string_view> base);
+Result<std::optional<std::string>> TextFormOfJson(const JsonNode& node, const types::Type& type,
+                                                  std::optional<std::string_view> base);
 
 // The first element at each level tells the number of dimensions. The input function of the array checks that the others agree.
 Status AppendArrayTextOfJson(const JsonNode& node, size_t dimensions, const types::Type& element_type, std::string* out) {
@@ -108,7 +111,8 @@ Status AppendArrayTextOfJson(const JsonNode& node, size_t dimensions, const type
   return OkStatus();
 }
 
-Result<std::optional<std::string>> TextFormOfJson(const JsonNode& node, const types::Type& type, std::optional<std::string_view> base) {
+Result<std::optional<std::string>> TextFormOfJson(const JsonNode& node, const types::Type& type,
+                                                  std::optional<std::string_view> base) {
   if (node.kind == JsonNode::Kind::kNull) return std::optional<std::string>();
   if (IsJsonType(type)) return std::optional(std::string(node.text));
   if (node.kind == JsonNode::Kind::kString || !(type.is_array() || HasRecordText(type))) return std::optional(node.Content());

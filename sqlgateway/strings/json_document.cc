@@ -17,7 +17,8 @@ constexpr std::string_view kJsonEscapeLetters = "\"\\bfnrt/", kJsonEscapedCharac
 // Reads an escape of the form \uXXXX at the start of the text.
 std::optional<uint32_t> ReadUtf16Escape(std::string_view text) {
   uint32_t unit = 0;
-  if (text.size() < 6 || !text.starts_with("\\u") || std::from_chars(text.data() + 2, text.data() + 6, unit, 16).ptr != text.data() + 6)
+  if (text.size() < 6 || !text.starts_with("\\u") ||
+      std::from_chars(text.data() + 2, text.data() + 6, unit, 16).ptr != text.data() + 6)
     return std::nullopt;
   return unit;
 }
@@ -77,9 +78,7 @@ class JsonTextParser {
         is_valid = Word(Peek() == 't' ? "true" : "false");
         break;
       case 'n': is_valid = Word("null"); break;
-      default:
-        node.kind = JsonNode::Kind::kNumber;
-        is_valid = Number();
+      default: node.kind = JsonNode::Kind::kNumber; is_valid = Number();
     }
     if (!is_valid) return false;
     node.text = text_.substr(begin, at_ - begin);
@@ -136,8 +135,10 @@ class JsonTextParser {
       error_ = ToStatus({"22P05", "unsupported Unicode escape sequence", "\\u0000 cannot be converted to text."});
       return false;
     }
-    if (!IsHighSurrogateUnit(*unit)) return !IsLowSurrogateUnit(*unit) || Fail("Unicode low surrogate must follow a high surrogate.");
-    if (!IsLowSurrogateUnit(ReadUtf16Escape(text_.substr(at_)).value_or(0))) return Fail("Unicode low surrogate must follow a high surrogate.");
+    if (!IsHighSurrogateUnit(*unit))
+      return !IsLowSurrogateUnit(*unit) || Fail("Unicode low surrogate must follow a high surrogate.");
+    if (!IsLowSurrogateUnit(ReadUtf16Escape(text_.substr(at_)).value_or(0)))
+      return Fail("Unicode low surrogate must follow a high surrogate.");
     at_ += 6;
     return true;
   }

@@ -85,8 +85,10 @@ std::string_view JsonTypeName(const JsonNode& node) {
 
 Status ExpectJsonKind(const JsonNode& node, JsonNode::Kind kind, std::string_view action) {
   if (node.kind == kind) return OkStatus();
-  return Refuse(sqlstate::kInvalidParameter,
-                "cannot " + std::string(action) + (node.is_scalar() ? " a scalar" : node.is_array() ? " an array" : " an object"));
+  return Refuse(sqlstate::kInvalidParameter, "cannot " + std::string(action) +
+                                                 (node.is_scalar()  ? " a scalar"
+                                                  : node.is_array() ? " an array"
+                                                                    : " an object"));
 }
 
 std::string StripJsonNulls(const JsonNode& node) {
@@ -100,7 +102,10 @@ Result<std::string> JsonObjectOfTexts(TextElements keys, TextElements values) {
   std::string object = "{";
   for (size_t i = 0; i < keys.size(); ++i) {
     if (!keys[i]) return Refuse("22004", "null value not allowed for object key");
-    object.append(i == 0 ? "" : ", ").append(ToJsonString(*keys[i])).append(" : ").append(values[i] ? ToJsonString(*values[i]) : "null");
+    object.append(i == 0 ? "" : ", ")
+        .append(ToJsonString(*keys[i]))
+        .append(" : ")
+        .append(values[i] ? ToJsonString(*values[i]) : "null");
   }
   return object + "}";
 }

@@ -45,7 +45,8 @@ JsonNumberParts SplitJsonNumber(std::string_view text) {
 }
 
 Status AppendNormalNumber(std::string_view text, std::string* out) {
-  if (text.size() <= kMaxJsonbDecimals && !text.starts_with("-0") && std::ranges::none_of(text, [](char c) { return c == 'e' || c == 'E'; })) {
+  if (text.size() <= kMaxJsonbDecimals && !text.starts_with("-0") &&
+      std::ranges::none_of(text, [](char c) { return c == 'e' || c == 'E'; })) {
     out->append(text);
     return OkStatus();
   }
@@ -64,7 +65,9 @@ Status AppendNormalNumber(std::string_view text, std::string* out) {
 // Returns the keys of an object in their normal order. Of equal keys, only the last one is kept.
 std::vector<const JsonNode*> NormalKeys(const JsonNode& object) {
   const auto precedes = [](const JsonNode* a, const JsonNode* b) {
-    const auto is_less = [](std::string_view x, std::string_view y) { return x.size() != y.size() ? x.size() < y.size() : x < y; };
+    const auto is_less = [](std::string_view x, std::string_view y) {
+      return x.size() != y.size() ? x.size() < y.size() : x < y;
+    };
     return a->has_escapes || b->has_escapes ? is_less(a->Content(), b->Content()) : is_less(a->text, b->text);
   };
   const auto is_not_before = [&](const JsonNode* a, const JsonNode* b) { return !precedes(a, b); };
@@ -72,7 +75,8 @@ std::vector<const JsonNode*> NormalKeys(const JsonNode& object) {
   keys.reserve(object.size);
   for (const JsonNode& key : object) keys.push_back(&key);
   if (std::adjacent_find(keys.begin(), keys.end(), is_not_before) == keys.end()) return keys;
-  std::sort(keys.begin(), keys.end(), [&](const JsonNode* a, const JsonNode* b) { return precedes(a, b) || (!precedes(b, a) && a > b); });
+  std::sort(keys.begin(), keys.end(),
+            [&](const JsonNode* a, const JsonNode* b) { return precedes(a, b) || (!precedes(b, a) && a > b); });
   keys.erase(std::unique(keys.begin(), keys.end(), is_not_before), keys.end());
   return keys;
 }

@@ -47,7 +47,9 @@ class JsonbChanger {
   static std::string StepName(size_t level) { return "path element at position " + std::to_string(level + 1); }
   bool IsLast(size_t level) const { return level + 1 == path_.size(); }
   bool Inserts() const { return change_ == JsonbChange::kInsertBefore || change_ == JsonbChange::kInsertAfter; }
-  bool AddsMissing(size_t level) const { return change_ == JsonbChange::kAssign || (IsLast(level) && (change_ == JsonbChange::kSet || Inserts())); }
+  bool AddsMissing(size_t level) const {
+    return change_ == JsonbChange::kAssign || (IsLast(level) && (change_ == JsonbChange::kSet || Inserts()));
+  }
 
   // Returns the value inside new containers for the steps after `level`.
   Result<std::string> NewValue(size_t level) const {
@@ -77,7 +79,8 @@ class JsonbChanger {
     if (old == nullptr && !AddsMissing(level)) return std::string(object.text);
     if (IsLast(level) && change_ == JsonbChange::kDelete) return JoinJsonChildren(true, members);
     if (IsLast(level) && old != nullptr && Inserts())
-      return Refuse(sqlstate::kInvalidParameter, "cannot replace existing key", "Try using the function jsonb_set to replace key value.");
+      return Refuse(sqlstate::kInvalidParameter, "cannot replace existing key",
+                    "Try using the function jsonb_set to replace key value.");
     TUSK_ASSIGN(const std::string value, old == nullptr || IsLast(level) ? NewValue(level) : Change(*old, level + 1));
     const std::string member = ToJsonString(*path_[level]) + ": " + value;
     members.push_back(member);
@@ -138,7 +141,8 @@ Result<std::string> DeleteJsonbKeys(const JsonNode& root, TextElements keys) {
   if (root.is_scalar()) return Refuse(sqlstate::kInvalidParameter, "cannot delete from scalar");
   std::vector<std::string_view> kept;
   for (const JsonNode& child : root) {
-    if (std::ranges::none_of(keys, [&](const auto& key) { return key && child.IsString(*key); })) kept.push_back(TextOfJsonChild(root, child));
+    if (std::ranges::none_of(keys, [&](const auto& key) { return key && child.IsString(*key); }))
+      kept.push_back(TextOfJsonChild(root, child));
   }
   return JoinJsonChildren(root.is_object(), kept);
 }
@@ -153,8 +157,10 @@ Result<std::string> DeleteJsonbElement(const JsonNode& root, int32_t index) {
 
 Result<std::string> ChangeJsonb(const JsonNode& root, TextElements path, JsonbChange change, std::string_view value) {
   if (root.is_scalar() && change != JsonbChange::kAssign)
-    return Refuse(sqlstate::kInvalidParameter, change == JsonbChange::kDelete ? "cannot delete path in scalar" : "cannot set path in scalar");
-  if (path.empty() || (root.size == 0 && (change == JsonbChange::kDelete || change == JsonbChange::kReplace))) return std::string(root.text);
+    return Refuse(sqlstate::kInvalidParameter,
+                  change == JsonbChange::kDelete ? "cannot delete path in scalar" : "cannot set path in scalar");
+  if (path.empty() || (root.size == 0 && (change == JsonbChange::kDelete || change == JsonbChange::kReplace)))
+    return std::string(root.text);
   TUSK_ASSIGN(const std::string changed, JsonbChanger(path, change, value).Change(root, 0));
   return NormalizeJsonb(changed);
 }

@@ -40,7 +40,8 @@ Result<bool> Like(std::string_view text, std::string_view pattern, Unit unit) {
         at += PatternUnitAt(text, at, unit).size();
         continue;
       }
-      if (pattern[next] == '\\' && ++next == pattern.size()) return Refuse("22025", "LIKE pattern must not end with escape character");
+      if (pattern[next] == '\\' && ++next == pattern.size())
+        return Refuse("22025", "LIKE pattern must not end with escape character");
       if (pattern[next++] == text[at++]) continue;
     }
     if (retry_next == pattern.npos) return false;

@@ -129,14 +129,18 @@ class FormatWriter {
   std::string out_;
 };
 
-bool StartsUnquotedName(char c) { return c == '_' || static_cast<unsigned char>(c) >= 0x80 || (text::ToLower(c) >= 'a' && text::ToLower(c) <= 'z'); }
+bool StartsUnquotedName(char c) {
+  return c == '_' || static_cast<unsigned char>(c) >= 0x80 || (text::ToLower(c) >= 'a' && text::ToLower(c) <= 'z');
+}
 
 // Removes a quoted or an unquoted name from the start of the text. Returns the empty string if there is no valid name.
 std::string TakeNamePart(std::string_view* rest) {
   std::string name;
   if (!rest->starts_with('"')) {
     size_t size = 0;
-    while (size < rest->size() && (StartsUnquotedName((*rest)[size]) || (size > 0 && (text::IsDigit((*rest)[size]) || (*rest)[size] == '$')))) ++size;
+    while (size < rest->size() &&
+           (StartsUnquotedName((*rest)[size]) || (size > 0 && (text::IsDigit((*rest)[size]) || (*rest)[size] == '$'))))
+      ++size;
     name = text::ToLower(rest->substr(0, size));
     rest->remove_prefix(size);
     return name;
@@ -154,7 +158,8 @@ std::string TakeNamePart(std::string_view* rest) {
 }  // namespace
 
 std::string QuoteIdentifier(std::string_view name) {
-  const bool is_plain = !name.empty() && !text::IsDigit(name[0]) && name.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789_") == name.npos;
+  const bool is_plain =
+      !name.empty() && !text::IsDigit(name[0]) && name.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789_") == name.npos;
   if (is_plain && kQuotedKeywords.find(" " + std::string(name) + " ") == name.npos) return std::string(name);
   std::string quoted = "\"";
   for (const char c : name) quoted.append(c == '"' ? 2 : 1, c);
@@ -202,9 +207,11 @@ Result<std::string> Unistr(std::string_view text) {
     text.remove_prefix(form == 'U' || form == '+' || form == 'u' ? 2 : 1);
     uint32_t code = 0;
     if (text.size() < size || std::from_chars(text.data(), text.data() + size, code, 16).ptr != text.data() + size)
-      return Refuse(sqlstate::kSyntaxError, "invalid Unicode escape", "Unicode escapes must be \\XXXX, \\+XXXXXX, \\uXXXX, or \\UXXXXXXXX.");
+      return Refuse(sqlstate::kSyntaxError, "invalid Unicode escape",
+                    "Unicode escapes must be \\XXXX, \\+XXXXXX, \\uXXXX, or \\UXXXXXXXX.");
     text.remove_prefix(size);
-    if (code == 0 || code > kMaxCodePoint) return Refuse(sqlstate::kInvalidParameter, "invalid Unicode code point: " + std::to_string(code));
+    if (code == 0 || code > kMaxCodePoint)
+      return Refuse(sqlstate::kInvalidParameter, "invalid Unicode code point: " + std::to_string(code));
     if ((code >= 0xDC00 && code <= 0xDFFF) != (high_surrogate != 0)) return broken_pair();
     if (high_surrogate != 0) code = 0x10000 + ((high_surrogate & 0x3FF) << 10 | (code & 0x3FF));
     high_surrogate = code >= 0xD800 && code <= 0xDBFF ? code : 0;

@@ -37,7 +37,8 @@ size_t CountLeadingPlainNodes(std::span<const RegexNode> nodes) {
 }
 
 bool PrefersShortestMatch(std::span<const RegexNode> nodes) {
-  const auto first = std::ranges::find_if(nodes, [](const RegexNode& node) { return node.preference != RegexNode::Preference::kNone; });
+  const auto first =
+      std::ranges::find_if(nodes, [](const RegexNode& node) { return node.preference != RegexNode::Preference::kNone; });
   return first != nodes.end() && first->preference == RegexNode::Preference::kShortest;
 }
 
@@ -132,7 +133,8 @@ bool Regex::Assign(const RegexNode& node, Span span) {
         return Matches({&branch, 1}, span) && Assign(branch, span);
       });
     case RegexNode::Kind::kRepeat:
-      if (node.children[0].kind == RegexNode::Kind::kBackReference) return RepeatsGroup(node.children[0].number, span, node.min, node.max);
+      if (node.children[0].kind == RegexNode::Kind::kBackReference)
+        return RepeatsGroup(node.children[0].number, span, node.min, node.max);
       if (node.min == 1 && node.max == 1) return Assign(node.children[0], span);
       return node.min > 0 && !node.has_back_reference ? AssignLastIteration(node, span) : AssignIterations(node, span);
     default: return AssignSequence(node.children, span);
@@ -153,7 +155,8 @@ bool Regex::AssignSequence(Nodes nodes, Span span) {
     } else {
       // The node that ended the plain ones takes its share alone, even if it has no group.
       const Span rest{middle, span.end};
-      for (const size_t end : CommonOffsets(Ends(tail.first(1), rest), Begins(tail.subspan(1), rest), PrefersShortestMatch(tail.first(1)))) {
+      for (const size_t end :
+           CommonOffsets(Ends(tail.first(1), rest), Begins(tail.subspan(1), rest), PrefersShortestMatch(tail.first(1)))) {
         if (steps_left_ >= 0 && Assign(tail[0], {middle, end}) && AssignSequence(tail.subspan(1), {end, span.end})) return true;
       }
     }
@@ -164,8 +167,8 @@ bool Regex::AssignSequence(Nodes nodes, Span span) {
 // The groups report the last iteration, which gets what the earlier ones leave.
 bool Regex::AssignLastIteration(const RegexNode& repeat, Span span) {
   const uint32_t max = repeat.max == RegexNode::kUnbounded ? repeat.max : repeat.max - 1;
-  const std::vector<size_t> middles =
-      CommonOffsets(Ends(repeat.children, span, repeat.min - 1, max), Begins(repeat.children, span), PrefersShortestMatch({&repeat, 1}));
+  const std::vector<size_t> middles = CommonOffsets(Ends(repeat.children, span, repeat.min - 1, max),
+                                                    Begins(repeat.children, span), PrefersShortestMatch({&repeat, 1}));
   return !middles.empty() && Assign(repeat.children[0], {middles[0], span.end});
 }
 

@@ -14,7 +14,8 @@ size_t RegexAutomaton::CountStates(const RegexNode& node, size_t limit) {
   return std::min(count, limit + 1);
 }
 
-RegexAutomaton::RegexAutomaton(const RegexTree& tree, std::span<const RegexNode> nodes, Direction direction, uint32_t min, uint32_t max)
+RegexAutomaton::RegexAutomaton(const RegexTree& tree, std::span<const RegexNode> nodes, Direction direction, uint32_t min,
+                               uint32_t max)
     : tree_(tree), direction_(direction) {
   start_ = CompileRepeat(nodes, min, max, Add({}));
   visited_in_.resize(states_.size());
@@ -27,7 +28,8 @@ uint32_t RegexAutomaton::Add(State state) {
 }
 
 uint32_t RegexAutomaton::CompileSequence(std::span<const RegexNode> nodes, uint32_t next) {
-  for (size_t i = 0; i < nodes.size(); ++i) next = Compile(nodes[direction_ == Direction::kForward ? nodes.size() - 1 - i : i], next);
+  for (size_t i = 0; i < nodes.size(); ++i)
+    next = Compile(nodes[direction_ == Direction::kForward ? nodes.size() - 1 - i : i], next);
   return next;
 }
 
@@ -38,7 +40,8 @@ uint32_t RegexAutomaton::CompileRepeat(std::span<const RegexNode> nodes, uint32_
     const uint32_t body = CompileSequence(nodes, first);
     states_[first].operand = body;
   } else {
-    for (uint32_t i = min; i < max; ++i) first = Add({.kind = State::Kind::kFork, .next = next, .operand = CompileSequence(nodes, first)});
+    for (uint32_t i = min; i < max; ++i)
+      first = Add({.kind = State::Kind::kFork, .next = next, .operand = CompileSequence(nodes, first)});
   }
   for (uint32_t i = 0; i < min; ++i) first = CompileSequence(nodes, first);
   return first;
@@ -67,7 +70,8 @@ uint32_t RegexAutomaton::Compile(const RegexNode& node, uint32_t next) {
   const auto lookaround = static_cast<uint32_t>(lookarounds_.size());
   if (!node.children.empty()) {
     const bool is_ahead = node.constraint == RegexNode::Constraint::kAhead || node.constraint == RegexNode::Constraint::kNotAhead;
-    lookarounds_.push_back(std::make_unique<RegexAutomaton>(tree_, node.children, is_ahead ? Direction::kForward : Direction::kBackward));
+    lookarounds_.push_back(
+        std::make_unique<RegexAutomaton>(tree_, node.children, is_ahead ? Direction::kForward : Direction::kBackward));
   }
   return Add({.kind = State::Kind::kConstraint, .constraint = node.constraint, .next = next, .operand = lookaround});
 }
@@ -98,7 +102,8 @@ void RegexAutomaton::FindFirstBytes() {
 bool RegexAutomaton::Accepts(const State& state, char32_t character) const {
   if (state.kind == State::Kind::kAnyCharacter) return true;
   const CodePointRanges& ranges = tree_.sets[state.operand];
-  const auto found = std::partition_point(ranges.begin(), ranges.end(), [character](const auto& range) { return range.second < character; });
+  const auto found =
+      std::partition_point(ranges.begin(), ranges.end(), [character](const auto& range) { return range.second < character; });
   return found != ranges.end() && found->first <= character;
 }
 

@@ -31,7 +31,8 @@ class RegexAutomaton {
   static size_t CountStates(const RegexNode& node, size_t limit);
 
   // Matches the sequence of `nodes`, repeated between `min` and `max` times. The tree must outlive the automaton.
-  RegexAutomaton(const RegexTree& tree, std::span<const RegexNode> nodes, Direction direction, uint32_t min = 1, uint32_t max = 1);
+  RegexAutomaton(const RegexTree& tree, std::span<const RegexNode> nodes, Direction direction, uint32_t min = 1,
+                 uint32_t max = 1);
 
   // Returns each offset up to `limit` at which a match that starts at `from` can end, the nearest first. A backward automaton
   // starts at the end of a match and returns its beginnings.

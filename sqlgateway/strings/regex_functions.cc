@@ -32,7 +32,8 @@ Result<Regex*> CachedRegex(std::string_view pattern, RegexFlags flags) {
 
 Status CheckRegexParameter(std::string_view name, int32_t value, int32_t min, int32_t max = INT32_MAX) {
   if (value >= min && value <= max) return OkStatus();
-  return Refuse(sqlstate::kInvalidParameter, "invalid value for parameter \"" + std::string(name) + "\": " + std::to_string(value));
+  return Refuse(sqlstate::kInvalidParameter,
+                "invalid value for parameter \"" + std::string(name) + "\": " + std::to_string(value));
 }
 
 // Steps through the matches of a search, which do not overlap.
@@ -81,7 +82,8 @@ class MatchCursor {
   std::optional<std::string_view> GroupText(size_t number) const { return TextOf(regex_->group(number)); }
   MatchedGroups Groups() const {
     MatchedGroups groups;
-    for (size_t number = regex_->group_count() == 0 ? 0 : 1; number <= regex_->group_count(); ++number) groups.push_back(GroupText(number));
+    for (size_t number = regex_->group_count() == 0 ? 0 : 1; number <= regex_->group_count(); ++number)
+      groups.push_back(GroupText(number));
     return groups;
   }
 

@@ -20,8 +20,9 @@ constexpr size_t kMaxRegexBytes = 100000;
 constexpr uint32_t kMaxRegexBound = 255;
 
 // These are in the order of CharacterClass.
-constexpr auto kRegexClassNames = std::to_array<std::string_view>(
-    {"alnum", "alpha", "ascii", "blank", "cntrl", "digit", "graph", "lower", "print", "punct", "space", "upper", "word", "xdigit"});
+constexpr auto kRegexClassNames =
+    std::to_array<std::string_view>({"alnum", "alpha", "ascii", "blank", "cntrl", "digit", "graph", "lower", "print", "punct",
+                                     "space", "upper", "word", "xdigit"});
 
 const CodePointRanges& RangesOfClass(CharacterClass character_class) {
   static std::array<std::once_flag, kRegexClassNames.size()> computed;
@@ -183,7 +184,8 @@ class RegexParser {
   }
 
   RegexNode Set(CodePointRanges ranges) {
-    const auto [entry, is_new] = set_numbers_.try_emplace(MergeRanges(std::move(ranges)), static_cast<uint32_t>(tree_.sets.size()));
+    const auto [entry, is_new] =
+        set_numbers_.try_emplace(MergeRanges(std::move(ranges)), static_cast<uint32_t>(tree_.sets.size()));
     if (is_new) tree_.sets.push_back(entry->first);
     return {.kind = Kind::kCharacter, .number = entry->second};
   }
@@ -193,7 +195,8 @@ class RegexParser {
   }
   void AddCharacter(char32_t c, CodePointRanges* ranges) const {
     if (c > kMaxCodePoint) return;
-    for (const char32_t form : {flags_.ignores_case ? LowerCase(c) : c, flags_.ignores_case ? UpperCase(c) : c}) ranges->emplace_back(form, form);
+    for (const char32_t form : {flags_.ignores_case ? LowerCase(c) : c, flags_.ignores_case ? UpperCase(c) : c})
+      ranges->emplace_back(form, form);
   }
   void AddRange(char32_t first, char32_t last, CodePointRanges* ranges) const {
     constexpr char32_t kLastCased = 0x1E943;
@@ -316,7 +319,9 @@ class RegexParser {
   bool TakeClassEscape(CodePointRanges* ranges) {
     const char letter = rest_.empty() ? '\0' : text::ToLower(rest_[0]);
     if (letter != 'd' && letter != 's' && letter != 'w') return false;
-    CodePointRanges members = RangesOfClass(letter == 'd' ? CharacterClass::kDigit : letter == 's' ? CharacterClass::kSpace : CharacterClass::kWord);
+    CodePointRanges members = RangesOfClass(letter == 'd'   ? CharacterClass::kDigit
+                                            : letter == 's' ? CharacterClass::kSpace
+                                                            : CharacterClass::kWord);
     if (rest_[0] != letter) members = ComplementRanges(members);
     ranges->insert(ranges->end(), members.begin(), members.end());
     rest_.remove_prefix(1);
@@ -351,14 +356,15 @@ class RegexParser {
   }
 
   Result<RegexNode> Escape() {
-    constexpr std::array kEscapedConstraints = {Constraint::kTextStart, Constraint::kTextEnd, Constraint::kWordStart,
-                                                Constraint::kWordEnd, Constraint::kWordBoundary, Constraint::kNoWordBoundary};
+    constexpr std::array kEscapedConstraints = {Constraint::kTextStart, Constraint::kTextEnd,      Constraint::kWordStart,
+                                                Constraint::kWordEnd,   Constraint::kWordBoundary, Constraint::kNoWordBoundary};
     for (size_t i = 0; i < kEscapedConstraints.size(); ++i) {
       if (Take(std::string_view("AZmMyY").substr(i, 1))) return MakeConstraint(kEscapedConstraints[i]);
     }
     if (CodePointRanges ranges; TakeClassEscape(&ranges)) return Set(std::move(ranges));
     if (const std::optional<uint32_t> group = TakeBackReference()) {
-      if (open_lookarounds_ > 0 || *group >= closed_groups_.size() || !closed_groups_[*group]) return InvalidRegex("invalid backreference number");
+      if (open_lookarounds_ > 0 || *group >= closed_groups_.size() || !closed_groups_[*group])
+        return InvalidRegex("invalid backreference number");
       return RegexNode{.kind = Kind::kBackReference, .has_back_reference = true, .number = *group};
     }
     TUSK_ASSIGN(const char32_t character, CharacterEscape());
@@ -378,7 +384,8 @@ class RegexParser {
     size_t size = 0;
     const char32_t character = ReadCharacter(name, &size);
     if (size == name.size()) return character;
-    return Refuse(sqlstate::kNotSupported, "named collating elements in regular expressions are not supported", "Write the character itself.");
+    return Refuse(sqlstate::kNotSupported, "named collating elements in regular expressions are not supported",
+                  "Write the character itself.");
   }
 
   // Reads a member of a bracket expression. Returns its character, or nothing if it was a class, which is added to the ranges.
@@ -401,7 +408,9 @@ class RegexParser {
     const bool is_escape = Take("\\");
     if (is_escape && TakeClassEscape(ranges)) return std::optional<char32_t>();
     if (is_escape && TakeBackReference()) return BadEscape();
-    TUSK_ASSIGN(const char32_t character, is_escape ? CharacterEscape() : Take("[.") ? CollatingElement(".]") : Result<char32_t>(TakeCharacter()));
+    TUSK_ASSIGN(const char32_t character, is_escape    ? CharacterEscape()
+                                          : Take("[.") ? CollatingElement(".]")
+                                                       : Result<char32_t>(TakeCharacter()));
     return std::optional(character);
   }
 
@@ -443,7 +452,8 @@ Result<RegexFlags> ParseRegexFlags(std::string_view letters) {
     flags.is_global |= letters[0] == 'g';
     TUSK_ASSIGN(const bool is_flag, ApplyRegexFlag(letters[0], &flags));
     if (!is_flag && letters[0] != 'g')
-      return Refuse(sqlstate::kInvalidParameter, "invalid regular expression option: " + QuoteForMessage(letters.substr(0, PrefixBytes(letters, 1))));
+      return Refuse(sqlstate::kInvalidParameter,
+                    "invalid regular expression option: " + QuoteForMessage(letters.substr(0, PrefixBytes(letters, 1))));
   }
   return flags;
 }

@@ -37,8 +37,18 @@ using CodePointRanges = std::vector<std::pair<char32_t, char32_t>>;
 struct RegexNode {
   enum class Kind : uint8_t { kCharacter, kSequence, kAlternatives, kRepeat, kCapture, kBackReference, kConstraint };
   enum class Constraint : uint8_t {
-    kTextStart, kTextEnd, kLineStart, kLineEnd, kWordStart, kWordEnd, kWordBoundary, kNoWordBoundary,
-    kAhead, kNotAhead, kBehind, kNotBehind
+    kTextStart,
+    kTextEnd,
+    kLineStart,
+    kLineEnd,
+    kWordStart,
+    kWordEnd,
+    kWordBoundary,
+    kNoWordBoundary,
+    kAhead,
+    kNotAhead,
+    kBehind,
+    kNotBehind
   };
   // The manual calls a node that prefers the longest match greedy, and one that prefers the shortest non-greedy.
   enum class Preference : uint8_t { kNone, kLongest, kShortest };

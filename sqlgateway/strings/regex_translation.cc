@@ -70,7 +70,8 @@ bool AppendRe2Node(const RegexTree& tree, const RegexNode& node, std::string* ou
       }
     default: break;
   }
-  const bool is_bare = node.kind == NodeKind::kSequence || (node.kind == NodeKind::kRepeat && node.children[0].kind == NodeKind::kCharacter);
+  const bool is_bare =
+      node.kind == NodeKind::kSequence || (node.kind == NodeKind::kRepeat && node.children[0].kind == NodeKind::kCharacter);
   if (!is_bare) out->append(node.kind == NodeKind::kCapture ? "(" : "(?:");
   for (const RegexNode& child : node.children) {
     if (node.kind == NodeKind::kAlternatives && &child != node.children.data()) out->push_back('|');
@@ -90,7 +91,8 @@ bool AppendRe2Node(const RegexTree& tree, const RegexNode& node, std::string* ou
 }
 
 std::optional<std::string> Re2Pattern(const RegexTree& tree) {
-  if (RegexAutomaton::CountStates(tree.root, kMaxRe2States) > kMaxRe2States || CountExpandedRanges(tree, tree.root) > kMaxRe2Ranges)
+  if (RegexAutomaton::CountStates(tree.root, kMaxRe2States) > kMaxRe2States ||
+      CountExpandedRanges(tree, tree.root) > kMaxRe2Ranges)
     return std::nullopt;
   std::string pattern;
   return AppendRe2Node(tree, tree.root, &pattern) ? std::optional(pattern) : std::nullopt;
@@ -102,7 +104,8 @@ std::optional<std::string> Re2Pattern(const RegexTree& tree) {
 bool IsRegexChain(const RegexNode& node) {
   switch (node.kind) {
     case NodeKind::kCharacter: return true;
-    case NodeKind::kConstraint: return node.constraint == RegexNode::Constraint::kTextStart || node.constraint == RegexNode::Constraint::kTextEnd;
+    case NodeKind::kConstraint:
+      return node.constraint == RegexNode::Constraint::kTextStart || node.constraint == RegexNode::Constraint::kTextEnd;
     case NodeKind::kRepeat: return !node.has_shortest && node.children[0].kind == NodeKind::kCharacter;
     case NodeKind::kSequence:
     case NodeKind::kCapture: return std::ranges::all_of(node.children, IsRegexChain);
@@ -122,9 +125,12 @@ bool AreDisjointSets(const CodePointRanges& left, const CodePointRanges& right) 
 // rules take the optional word whenever the rest can still match.
 bool IsChainWithOptionalWord(const RegexTree& tree) {
   const std::span<const RegexNode> nodes = tree.root.children;
-  const auto is_anchor = [](const RegexNode& node, RegexNode::Constraint anchor) { return node.kind == NodeKind::kConstraint && node.constraint == anchor; };
+  const auto is_anchor = [](const RegexNode& node, RegexNode::Constraint anchor) {
+    return node.kind == NodeKind::kConstraint && node.constraint == anchor;
+  };
   if (tree.root.kind != NodeKind::kSequence || tree.root.has_shortest || nodes.size() < 4) return false;
-  if (!is_anchor(nodes.front(), RegexNode::Constraint::kTextStart) || !is_anchor(nodes.back(), RegexNode::Constraint::kTextEnd)) return false;
+  if (!is_anchor(nodes.front(), RegexNode::Constraint::kTextStart) || !is_anchor(nodes.back(), RegexNode::Constraint::kTextEnd))
+    return false;
   size_t word = 1;
   for (; word + 2 < nodes.size() && IsRegexChain(nodes[word]); ++word) {
     if (IsSingleCharacter(nodes[word])) continue;
@@ -134,7 +140,8 @@ bool IsChainWithOptionalWord(const RegexTree& tree) {
     }
   }
   const RegexNode& optional = nodes[word];
-  return optional.kind == NodeKind::kRepeat && optional.min == 0 && optional.max == 1 && optional.children[0].kind == NodeKind::kSequence &&
+  return optional.kind == NodeKind::kRepeat && optional.min == 0 && optional.max == 1 &&
+         optional.children[0].kind == NodeKind::kSequence &&
          std::ranges::all_of(optional.children[0].children, IsSingleCharacter) && nodes[word + 1].kind == NodeKind::kCapture &&
          std::ranges::all_of(nodes.subspan(word + 1), IsRegexChain);
 }
@@ -160,13 +167,15 @@ std::optional<std::string> TranslateRegexTest(std::string_view pattern, std::str
   return tree.ok() ? Re2Pattern(*tree) : std::nullopt;
 }
 
-std::optional<Re2Replacement> TranslateRegexReplacement(std::string_view pattern, std::string_view replacement, std::string_view flags) {
+std::optional<Re2Replacement> TranslateRegexReplacement(std::string_view pattern, std::string_view replacement,
+                                                        std::string_view flags) {
   const Result<RegexFlags> parsed_flags = ParseRegexFlags(flags);
   if (!parsed_flags.ok()) return std::nullopt;
   const Result<RegexTree> tree = ParseRegex(pattern, *parsed_flags);
   if (!tree.ok() || !(IsRegexChain(tree->root) || IsChainWithOptionalWord(*tree))) return std::nullopt;
   // RE2 skips an empty match that follows another match. A group with the bound {0} is not in the tree, but has a number.
-  if ((parsed_flags->is_global && CanMatchNothing(tree->root)) || CountCaptureNodes(tree->root) != tree->group_count) return std::nullopt;
+  if ((parsed_flags->is_global && CanMatchNothing(tree->root)) || CountCaptureNodes(tree->root) != tree->group_count)
+    return std::nullopt;
   const std::optional<std::string> translated = Re2Pattern(*tree);
   if (!translated) return std::nullopt;
 

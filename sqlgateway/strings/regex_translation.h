@@ -19,6 +19,7 @@ struct Re2Replacement {
 };
 
 // Returns the arguments with which RE2 replaces the same matches by the same text.
-std::optional<Re2Replacement> TranslateRegexReplacement(std::string_view pattern, std::string_view replacement, std::string_view flags);
+std::optional<Re2Replacement> TranslateRegexReplacement(std::string_view pattern, std::string_view replacement,
+                                                        std::string_view flags);
 
 }  // namespace tusk::sql::strings

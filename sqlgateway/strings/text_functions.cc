@@ -40,10 +40,13 @@ Result<std::string_view> Substring(std::string_view text, int64_t start, std::op
   text.remove_prefix(BytesOfUnits(text, std::max<int64_t>(start, 1) - 1, unit));
   if (!count) return text;
   // The positions before the first character count towards the length.
-  return text.substr(0, start >= 1 ? BytesOfUnits(text, *count, unit) : *count == 0 ? 0 : BytesOfUnits(text, *count - 1 + start, unit));
+  return text.substr(0, start >= 1    ? BytesOfUnits(text, *count, unit)
+                        : *count == 0 ? 0
+                                      : BytesOfUnits(text, *count - 1 + start, unit));
 }
 
-Result<std::string> Overlay(std::string_view text, std::string_view replacement, int32_t start, std::optional<int32_t> count, Unit unit) {
+Result<std::string> Overlay(std::string_view text, std::string_view replacement, int32_t start, std::optional<int32_t> count,
+                            Unit unit) {
   if (start <= 0) return Refuse("22011", "negative substring length not allowed");
   const auto replacement_length = static_cast<int64_t>(unit == Unit::kBytes ? replacement.size() : CountCharacters(replacement));
   const int64_t end = start + (count ? int64_t{*count} : replacement_length);
@@ -117,7 +120,8 @@ Result<std::string> Chr(int32_t code_point) {
   if (code_point < 0) return Refuse(sqlstate::kInvalidParameter, "character number must be positive");
   if (code_point == 0) return Refuse("54000", "null character not permitted");
   const auto character = static_cast<char32_t>(code_point);
-  if (character > kMaxCodePoint) return Refuse("54000", "requested character too large for encoding: " + std::to_string(code_point));
+  if (character > kMaxCodePoint)
+    return Refuse("54000", "requested character too large for encoding: " + std::to_string(code_point));
   if (character >= 0xD800 && character <= 0xDFFF)
     return Refuse("54000", "requested character not valid for encoding: " + std::to_string(code_point));
   std::string encoded;
@@ -140,7 +144,8 @@ std::vector<std::string_view> Split(std::string_view text, std::optional<std::st
     }
     return fields;
   }
-  for (size_t end = 0; !delimiter->empty() && (end = text.find(*delimiter)) != text.npos; text.remove_prefix(end + delimiter->size()))
+  for (size_t end = 0; !delimiter->empty() && (end = text.find(*delimiter)) != text.npos;
+       text.remove_prefix(end + delimiter->size()))
     fields.push_back(text.substr(0, end));
   fields.push_back(text);
   return fields;

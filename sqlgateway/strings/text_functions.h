@@ -20,7 +20,8 @@ enum class Unit { kCharacters, kBytes };
 enum class Side { kLeft, kRight, kBoth };
 
 Result<std::string_view> Substring(std::string_view text, int64_t start, std::optional<int64_t> count, Unit unit);
-Result<std::string> Overlay(std::string_view text, std::string_view replacement, int32_t start, std::optional<int32_t> count, Unit unit);
+Result<std::string> Overlay(std::string_view text, std::string_view replacement, int32_t start, std::optional<int32_t> count,
+                            Unit unit);
 std::string_view Trim(std::string_view text, std::string_view removed, Side side, Unit unit);
 Result<std::string> Pad(std::string_view text, int32_t length, std::string_view fill, Side side);
 Result<std::string> Repeat(std::string_view text, int32_t count);

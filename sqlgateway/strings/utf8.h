@@ -24,7 +24,8 @@ inline char32_t ReadCharacter(std::string_view text, size_t* at) {
   const auto first = static_cast<unsigned char>(text[(*at)++]);
   if (first < 0x80) return first;
   char32_t character = first & (first >= 0xF0 ? 0x07U : first >= 0xE0 ? 0x0FU : 0x1FU);
-  while (*at < text.size() && IsContinuationByte(text[*at])) character = character << 6 | (static_cast<unsigned char>(text[(*at)++]) & 0x3FU);
+  while (*at < text.size() && IsContinuationByte(text[*at]))
+    character = character << 6 | (static_cast<unsigned char>(text[(*at)++]) & 0x3FU);
   return character;
 }
 
@@ -49,7 +50,22 @@ Status CheckValueSize(uint64_t bytes);
 char32_t UpperCase(char32_t character);
 char32_t LowerCase(char32_t character);
 
-enum class CharacterClass { kAlnum, kAlpha, kAscii, kBlank, kCntrl, kDigit, kGraph, kLower, kPrint, kPunct, kSpace, kUpper, kWord, kXdigit };
+enum class CharacterClass {
+  kAlnum,
+  kAlpha,
+  kAscii,
+  kBlank,
+  kCntrl,
+  kDigit,
+  kGraph,
+  kLower,
+  kPrint,
+  kPunct,
+  kSpace,
+  kUpper,
+  kWord,
+  kXdigit
+};
 bool IsInClass(char32_t character, CharacterClass character_class);
 
 }  // namespace tusk::sql::strings
