@@ -84,8 +84,9 @@ struct LikeClause {
 struct PartitionBound {
   // The values of IN.
   std::vector<std::string> listed{};
-  // The bounds of a range. An empty one is MINVALUE or MAXVALUE.
+  // The bounds of a range, which may be MINVALUE and MAXVALUE.
   std::string from{}, to{};
+  bool IsDefault() const { return listed.empty() && from.empty(); }
 };
 struct CreateTable {
   Name name{};

@@ -50,6 +50,13 @@ Result<Moves> MovesOf(Context& context) {
       continue;
     }
     const std::string predecessor = change.replace ? PathBeforeMoves(moves, place) : "";
+    if (change.replaced_oid != 0 && predecessor == place) {
+      TUSK_ASSIGN(const auto stored, context.catalog.Find(change.schema, change.name));
+      if (!stored || stored->oid != change.replaced_oid) {
+        return ToStatus({std::string(sqlstate::kSerialization), "could not serialize access due to concurrent update",
+                         "Another transaction has changed " + place + ".", "Run the transaction again."});
+      }
+    }
     if (change.kind == Kind::kDrop || change.kind == Kind::kDropSchema || change.replace) {
       // The name at the end lets a user find a dropped table in the trash.
       moves.steps.push_back({place, hidden + "-" + (change.name.empty() ? change.schema : change.name)});

@@ -175,6 +175,7 @@ std::string Transaction::Encode() const {
     for (const std::string* text : {&change.schema, &change.name, &change.new_schema, &change.new_name, &change.definition})
       out.Text(*text);
     out.Number(change.replace ? 1 : 0);
+    out.Number(change.replaced_oid);
   }
   out.Number(rights_.size());
   for (const PrivilegeChange& change : rights_) {
@@ -217,6 +218,7 @@ Result<Transaction> Transaction::Decode(std::string_view bytes) {
     for (std::string* text : {&change.schema, &change.name, &change.new_schema, &change.new_name, &change.definition})
       *text = in.Text();
     change.replace = in.Number() == 1;
+    change.replaced_oid = static_cast<uint32_t>(in.Number());
     transaction.names_.push_back(std::move(change));
   }
   for (uint64_t left = in.Number(); left > 0 && in.ok(); --left) {

@@ -46,6 +46,8 @@ struct NameChange {
   std::string new_schema{}, new_name{};
   std::string definition{};  // JSON
   bool replace = false;
+  // If this is not 0, the commit fails with 40001 unless the definition that is replaced still has this oid.
+  uint32_t replaced_oid = 0;
 };
 
 // GRANT, REVOKE and OWNER TO: what happens to files. Those of relations that the transaction makes have it before anybody sees them, others right after.
