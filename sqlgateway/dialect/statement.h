@@ -367,10 +367,19 @@ struct Nothing {  // a statement that is obeyed by doing nothing, such as CHECKP
   std::string notice{};
 };
 
+// A statement that sqlgateway/hive parses and translates when it runs. The analyzer leaves it alone.
+struct Hive {
+  std::string text{};
+  // It is an INSERT OVERWRITE whose query is in PostgreSQL's dialect.
+  bool has_postgres_query = false;
+  // It reads or writes the client's files, and can therefore run only once.
+  bool uses_client_files = false;
+};
+
 using Body = std::variant<Query, CreateTable, CreateView, CreateSequence, AlterSequence, CreateSchema, Drop, AlterTable, Comment,
                           Grant, Insert, Update, Delete, Merge, Steps, Truncate, Copy, Transaction, Set, Show, Prepare, Execute,
                           Deallocate, DeclareCursor, Fetch, CloseCursor, std::shared_ptr<const Explain>, Maintain, Discard,
-                          Nothing, std::shared_ptr<const ObjectStatement>>;
+                          Nothing, std::shared_ptr<const ObjectStatement>, Hive>;
 
 struct Statement {
   std::string text{};   // of this statement alone, as the client wrote it

@@ -406,6 +406,8 @@ Result<Outcome> Session::Dispatch(Work& work, const dialect::Statement& statemen
           return Run(work, *body);
         } else if constexpr (std::is_same_v<Body, std::shared_ptr<const dialect::ObjectStatement>>) {
           return RunObjectStatement(work, *body, statement.tag);
+        } else if constexpr (std::is_same_v<Body, dialect::Hive>) {
+          return Refuse(sqlstate::kNotSupported, "Hive's language is not supported");
         } else if constexpr (std::is_same_v<Body, dialect::Discard>) {
           return DiscardStatement(body);
         } else if constexpr (std::is_same_v<Body, dialect::Nothing>) {
