@@ -28,14 +28,9 @@ Result<bool> FileRows::Next() {
     next_ = 0;
     if (in_chunk_ == 0) return false;
   }
-  ++next_;
-  return true;
-}
-
-std::string_view FileRows::Row() {
   row_.clear();
-  rows_->AppendRow(next_ - 1, &row_);
-  return row_;
+  TUSK_TRY(rows_->AppendRow(next_++, &row_));
+  return true;
 }
 
 std::string FileRows::ColumnName(size_t column) const {

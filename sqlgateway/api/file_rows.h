@@ -21,7 +21,7 @@ class FileRows {
   Status Begin(engine::TableData table, const std::string& sql);
   Result<bool> Next();  // false: there are no more
   // As PostgreSQL's clients get it, binary; until the next call.
-  std::string_view Row();
+  std::string_view Row() const { return row_; }
   std::string ColumnName(size_t column) const;
   bool ends_chunk() const { return next_ == in_chunk_; }  // the next row takes the engine a while
   std::optional<double> Progress() { return engine_->Progress(); }

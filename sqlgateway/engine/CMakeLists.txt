@@ -4,25 +4,35 @@ if(TUSK_HAS_SQL)
     SOURCES
       aggregates.cc
       arithmetic.cc
+      array_builders.cc
+      array_elements.cc
+      array_functions.cc
+      array_searches.cc
+      array_shape.cc
       bytea_concat.cc
       casts.cc
       codec.cc
       codec_functions.cc
+      codecs.cc
+      copy_scan.cc
       copy_stream.cc
       definitions.cc
       deleted_rows.cc
       dfs_files.cc
       engine.cc
       engine_rows.cc
+      engine_type_codec.cc
       errors.cc
       exact_numbers.cc
       file_index.cc
+      fitter.cc
       float_functions.cc
       float_statistics.cc
       float_sum.cc
       json_functions.cc
       jsonb_type.cc
       key_pushdown.cc
+      nested_codecs.cc
       number_codecs.cc
       numeric_aggregates.cc
       numeric_functions.cc

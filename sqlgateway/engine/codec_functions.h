@@ -1,4 +1,10 @@
-// Registers the functions of all families of types. Thread: any, before the first query.
+// The codecs as functions of the engine. TYPE is a constant, as types::TypeText writes it.
+//
+//   tusk_input(text, TYPE)            reads the text form; a constant is read when the query is bound
+//   tusk_output(value, TYPE)          writes the text form
+//   tusk_fit(value, TYPE, explicit)   converts the value to the type, and applies its modifier; see fitter.h
+//
+// Thread: any, before the first query.
 #pragma once
 
 namespace duckdb {
@@ -7,6 +13,7 @@ class DatabaseInstance;
 
 namespace tusk::sql::engine {
 
+// Registers these, and the functions of all families of types.
 void AddTypeFunctions(duckdb::DatabaseInstance& database);
 
 }  // namespace tusk::sql::engine

@@ -14,6 +14,7 @@
 #include "sqlgateway/engine/arithmetic.h"
 #include "sqlgateway/engine/casts.h"
 #include "sqlgateway/engine/codec_functions.h"
+#include "sqlgateway/engine/copy_scan.h"
 #include "sqlgateway/engine/copy_stream.h"
 #include "sqlgateway/engine/definitions.h"
 #include "sqlgateway/engine/dfs_files.h"
@@ -53,6 +54,7 @@ class DuckEngine final : public Engine {
     AddArithmetic(instance);
     AddCasts(instance);
     AddTypeFunctions(instance);
+    AddCopyScan(instance, [this] { return copy_source_; });
     AddKeyPushdown(instance);
     AddPackedRows(instance, rows_, [this](uint64_t number) { return names_.FindLentRows(number); });
     connection_ = std::make_unique<Connection>(*database_);
@@ -79,12 +81,13 @@ class DuckEngine final : public Engine {
     return names_.Lend(std::move(files), std::move(folder));
   }
   void UseTables(FindTable find) override { names_.Use(std::move(find)); }
-  void UseStream(std::function<std::string()> next) override {
+  void UseStream(std::function<std::string()> next) override { stream_->next = std::move(next); }
+  void UseCopySource(std::shared_ptr<const CopySource> source) override {
     // The thread that reads the stream waits for the client, and the one that writes for the DFS: with one more, no processor is idle meanwhile.
     auto& scheduler = duckdb::TaskScheduler::GetScheduler(*database_->instance);
-    scheduler.SetThreads(threads_ + (next ? 1 : 0), 1);
+    scheduler.SetThreads(threads_ + (source ? 1 : 0), 1);
     scheduler.RelaunchThreads();
-    stream_->next = std::move(next);
+    copy_source_ = std::move(source);
   }
   void UseRows(PackedRows rows) override { *rows_ = std::move(rows); }
   std::string LendRows(std::function<PackedRows()> open) override { return names_.LendRows(std::move(open)); }
@@ -230,11 +233,8 @@ class DuckEngine final : public Engine {
       duckdb::identifier_map_t<duckdb::BoundParameterData> values;
       for (size_t i = 0; i < parameters.size(); ++i) {
         if (FindParameter(sql, i + 1) == sql.npos) continue;
-        const LogicalType type = EngineTypeOf(parameters[i].type);
         values.emplace(Identifier(std::to_string(i + 1)),
-                       type.id() == duckdb::LogicalTypeId::UNKNOWN
-                           ? duckdb::BoundParameterData(parameters[i].value ? Value(*parameters[i].value) : Value())
-                           : duckdb::BoundParameterData(FromClient(parameters[i], type)));
+                       duckdb::BoundParameterData(ReadParameter(*connection.context, parameters[i])));
       }
       const bool plain = values.empty() && &connection == connection_.get();
       duckdb::PreparedStatement* const plan = plain ? plans_->Find(sql) : nullptr;
@@ -251,6 +251,7 @@ class DuckEngine final : public Engine {
   const duckdb::idx_t threads_;
   const std::shared_ptr<FileSource> source_ = std::make_shared<FileSource>();
   const std::shared_ptr<StreamSource> stream_ = std::make_shared<StreamSource>();
+  std::shared_ptr<const CopySource> copy_source_;
   const std::shared_ptr<PackedRows> rows_ = std::make_shared<PackedRows>();
   TableNames names_{source_};
   std::string time_zone_ = "UTC";

@@ -22,6 +22,7 @@
 #include "dfs/client/file_system.h"
 #include "sqlgateway/protocol/sql_error.h"
 #include "sqlgateway/tables/snapshot.h"
+#include "sqlgateway/types/type.h"
 
 namespace tusk::sql::engine {
 
@@ -57,6 +58,8 @@ struct Parameter {
   uint32_t type = 0;                 // 0: not said
   bool binary = false;
 };
+// Returns the type of a parameter, which for an array has the dimensions of the value, or nothing if the oid is not built in.
+std::optional<types::Type> ParameterType(const Parameter& parameter);
 
 class Rows {
  public:
@@ -66,9 +69,12 @@ class Rows {
   virtual Result<size_t> Next() = 0;
   // Whether the columns' values are sent as binary (1) or text (0); as many as columns.
   virtual void SetFormats(std::vector<int16_t> formats) = 0;
+  // Sets PostgreSQL's type of each column, which chooses its codec. Until then the engine's types choose them.
+  virtual void SetTypes(const std::vector<types::Type>& /*types*/) {}
   // Appends the row as the body of a DataRow, without the number of its columns: for each a length (-1: NULL) and the value.
-  virtual void AppendRow(size_t row, std::string* out) = 0;
-  // Appends a single value as text; false: it is NULL.
+  // After an error, `out` may end with a part of the row.
+  virtual Status AppendRow(size_t row, std::string* out) = 0;
+  // Appends a single value as text; false: it is NULL. If the value has no text, the next call of Next returns the error.
   virtual bool AppendText(size_t row, size_t column, std::string* out) = 0;
   std::optional<std::string> Text(size_t row, size_t column) {
     std::string text;
@@ -123,6 +129,8 @@ struct PackedRows {
   std::function<std::string_view()> next{};  // each call gives some, until the next one; none at the end
 };
 
+struct CopySource;  // copy_source.h
+
 class Engine {
  public:
   static Result<std::unique_ptr<Engine>> Open(const Options& options);
@@ -136,6 +144,8 @@ class Engine {
   virtual void Add(VirtualFunction function) = 0;
   // Bytes that a query reads from the file `kStream`: each call gives some, "" at the end. Null, once the query is over.
   virtual void UseStream(std::function<std::string()> next) = 0;
+  // Sets the data that a query reads with the table function tusk_copy_rows(). Null, once the query is over.
+  virtual void UseCopySource(std::shared_ptr<const CopySource> source) = 0;
   virtual void UseRows(PackedRows rows) = 0;  // nothing, once the query is over
   // For a FindTable: returns a table function like tusk_packed_rows(), which the query at hand may scan any number of times.
   // Each scan calls `open`, from any thread. Returns an empty text if no query is at hand.

@@ -26,6 +26,7 @@ EngineRows::~EngineRows() { stream_.reset(); }
 
 Result<size_t> EngineRows::Next() {
   return Try<size_t>([&]() -> size_t {
+    if (!encoder_.error().ok()) Raise(encoder_.error());
     auto chunk = ended_ ? nullptr : Fetch();
     if (stream_ && stream_->HasError()) stream_->GetErrorObject().Throw();
     ended_ = !chunk || chunk->size() == 0;

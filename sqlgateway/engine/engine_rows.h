@@ -25,7 +25,8 @@ class EngineRows final : public Rows {
   const std::vector<Column>& columns() const override { return columns_; }
   void SetFormats(std::vector<int16_t> formats) override { encoder_.SetFormats(std::move(formats)); }
   Result<size_t> Next() override;
-  void AppendRow(size_t row, std::string* out) override { encoder_.AppendRow(row, out); }
+  void SetTypes(const std::vector<types::Type>& types) override { encoder_.SetTypes(types, &columns_); }
+  Status AppendRow(size_t row, std::string* out) override { return encoder_.AppendRow(row, out); }
   bool AppendText(size_t row, size_t column, std::string* out) override { return encoder_.AppendText(row, column, out); }
 
  private:
@@ -33,7 +34,7 @@ class EngineRows final : public Rows {
 
   const std::vector<std::shared_ptr<void>> kept_;
   duckdb::ClientContext& context_;
-  const std::vector<Column> columns_;
+  std::vector<Column> columns_;
   RowEncoder encoder_;
   std::unique_ptr<duckdb::QueryResultStream<>> stream_;  // null: all rows are gathered
   std::unique_ptr<duckdb::ColumnDataCollection> gathered_;

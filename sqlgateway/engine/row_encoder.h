@@ -1,4 +1,6 @@
-// Chunks of DuckDB as rows of PostgreSQL's protocol, as text or binary. Thread: one.
+// Encodes chunks of the engine as rows of PostgreSQL's protocol, in text or binary form.
+//
+// Thread: one.
 #pragma once
 
 #include <cstdint>
@@ -7,7 +9,7 @@
 #include <vector>
 
 #include <duckdb/common/types/data_chunk.hpp>
-#include <duckdb/common/vector/unified_vector_format.hpp>
+#include "sqlgateway/engine/engine.h"
 
 namespace duckdb {
 class ClientContext;
@@ -15,24 +17,34 @@ class ClientContext;
 
 namespace tusk::sql::engine {
 
+class CodecContext;
+
 class RowEncoder {
  public:
   explicit RowEncoder(const duckdb::vector<duckdb::LogicalType>& types);
+  ~RowEncoder();
+
+  // These may also be called after the first chunk. SetTypes updates the types in `columns`.
   void SetFormats(std::vector<int16_t> formats);
-  // Rows are of this chunk until the next call.
+  void SetTypes(const std::vector<types::Type>& types, std::vector<Column>* columns);
+
+  // Row numbers refer to this chunk until the next call.
   void Take(duckdb::ClientContext& context, std::unique_ptr<duckdb::DataChunk> chunk);
-  // Lengths and values of all columns.
-  void AppendRow(size_t row, std::string* out) const;
-  // The value alone, as text; false: NULL.
-  bool AppendText(size_t row, size_t column, std::string* out) const;
+  // Appends the lengths and values of all columns.
+  Status AppendRow(size_t row, std::string* out);
+  // Appends one value as text. Returns false for NULL, and also if it fails, which sets error().
+  bool AppendText(size_t row, size_t column, std::string* out);
+  const Status& error() const { return error_; }
 
  private:
-  struct Column;
-  bool AppendValue(const Column& column, size_t row, bool binary, std::string* out) const;
+  struct Encoding;
+  void PrepareChunk();
 
-  std::vector<std::shared_ptr<Column>> columns_;
-  std::vector<int16_t> formats_;
+  std::unique_ptr<CodecContext> context_;
+  std::vector<Encoding> encodings_;
   std::unique_ptr<duckdb::DataChunk> chunk_;
+  bool is_prepared_ = false;
+  Status error_;
 };
 
 }  // namespace tusk::sql::engine

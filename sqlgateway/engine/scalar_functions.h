@@ -32,6 +32,8 @@ struct FunctionOptions {
   duckdb::resolve_scalar_types_t resolve = nullptr;
   duckdb::bind_scalar_function_t bind = nullptr;
   duckdb::init_local_state_t init_local_state = nullptr;
+  // May return an expression that replaces the call, after its arguments have been cast.
+  duckdb::function_bind_expression_t replace = nullptr;
 };
 
 namespace scalar_internal {

@@ -5,21 +5,13 @@
 
 #include <duckdb/common/string_util.hpp>
 #include <duckdb/parser/parser.hpp>
-#include "sqlgateway/engine/exact_numbers.h"
+#include "sqlgateway/engine/codecs.h"
 
 namespace tusk::sql::engine {
 namespace {
 
 using duckdb::LogicalType;
 using duckdb::LogicalTypeId;
-
-struct OidPair {
-  uint32_t element, array;
-};
-constexpr OidPair kArrays[] = {{16, 1000},   {17, 1001},   {18, 1002},   {19, 1003},   {20, 1016},   {21, 1005},
-                               {23, 1007},   {25, 1009},   {26, 1028},   {114, 199},   {700, 1021},  {701, 1022},
-                               {1042, 1014}, {1043, 1015}, {1082, 1182}, {1083, 1183}, {1114, 1115}, {1184, 1185},
-                               {1186, 1187}, {1266, 1270}, {1562, 1563}, {1700, 1231}, {2950, 2951}, {3802, 3807}};
 
 LogicalType FromDeltaJson(const boost::json::value& type);
 
@@ -143,99 +135,9 @@ bool HasNull(const boost::json::value& type) {
 
 }  // namespace
 
-uint32_t ArrayOid(uint32_t element) {
-  for (const OidPair& pair : kArrays) {
-    if (pair.element == element) return pair.array;
-  }
-  return 1009;
-}
+Type ClientTypeOf(const types::Type& type) { return {types::ClientOid(type), types::ClientLength(type), type.modifier}; }
 
-Type ClientTypeOf(const LogicalType& type) {
-  if (type.IsJSONType()) return {114, -1, -1};
-  switch (type.id()) {
-    case LogicalTypeId::BOOLEAN: return {16, 1, -1};
-    case LogicalTypeId::TINYINT:
-    case LogicalTypeId::UTINYINT:
-    case LogicalTypeId::SMALLINT: return {21, 2, -1};
-    case LogicalTypeId::USMALLINT:
-    case LogicalTypeId::INTEGER:
-    case LogicalTypeId::INTEGER_LITERAL: return {23, 4, -1};
-    case LogicalTypeId::UINTEGER: return {26, 4, -1};  // the catalogue's oids; tables cannot have the type
-    case LogicalTypeId::BIGINT: return {20, 8, -1};
-    case LogicalTypeId::UBIGINT:
-    case LogicalTypeId::HUGEINT:
-    case LogicalTypeId::UHUGEINT:
-    case LogicalTypeId::BIGNUM: return {1700, -1, -1};
-    case LogicalTypeId::DECIMAL:
-      if (IsPlainNumeric(type) || IsQuotient(type)) return {1700, -1, -1};
-      return {1700, -1,
-              (static_cast<int32_t>(duckdb::DecimalType::GetWidth(type)) << 16 | duckdb::DecimalType::GetScale(type)) + 4};
-    case LogicalTypeId::FLOAT: return {700, 4, -1};
-    case LogicalTypeId::DOUBLE: return {701, 8, -1};
-    case LogicalTypeId::BLOB: return {17, -1, -1};
-    case LogicalTypeId::DATE: return {1082, 4, -1};
-    case LogicalTypeId::TIME:
-    case LogicalTypeId::TIME_NS: return {1083, 8, -1};
-    case LogicalTypeId::TIME_TZ: return {1266, 12, -1};
-    case LogicalTypeId::TIMESTAMP:
-    case LogicalTypeId::TIMESTAMP_SEC:
-    case LogicalTypeId::TIMESTAMP_MS:
-    case LogicalTypeId::TIMESTAMP_NS: return {1114, 8, -1};
-    case LogicalTypeId::TIMESTAMP_TZ: return {1184, 8, -1};
-    case LogicalTypeId::INTERVAL: return {1186, 16, -1};
-    case LogicalTypeId::UUID: return {2950, 16, -1};
-    case LogicalTypeId::BIT: return {1562, -1, -1};
-    case LogicalTypeId::LIST:
-      // The catalogue's lists of column numbers; tables cannot have the type.
-      if (duckdb::ListType::GetChildType(type).id() == LogicalTypeId::USMALLINT) return {22, -1, -1};
-      return {ArrayOid(ClientTypeOf(duckdb::ListType::GetChildType(type)).oid), -1, -1};
-    case LogicalTypeId::ARRAY: return {ArrayOid(ClientTypeOf(duckdb::ArrayType::GetChildType(type)).oid), -1, -1};
-    case LogicalTypeId::TUPLE:
-    case LogicalTypeId::STRUCT: return {2249, -1, -1};
-    case LogicalTypeId::MAP:
-    case LogicalTypeId::UNION:
-    case LogicalTypeId::VARIANT: return {114, -1, -1};
-    default: return {25, -1, -1};
-  }
-}
-
-LogicalType EngineTypeOf(uint32_t oid) {
-  for (const OidPair& pair : kArrays) {
-    if (pair.array == oid) return LogicalType::LIST(EngineTypeOf(pair.element));
-  }
-  switch (oid) {
-    case 16: return LogicalType::BOOLEAN;
-    case 17: return LogicalType::BLOB;
-    case 18:
-    case 19:
-    case 25:
-    case 1042:
-    case 1043: return LogicalType::VARCHAR;
-    case 20: return LogicalType::BIGINT;
-    case 21: return LogicalType::SMALLINT;
-    case 23: return LogicalType::INTEGER;
-    case 26:
-    case 24:
-    case 28:
-    case 2205:
-    case 2206:
-    case 4089: return LogicalType::UINTEGER;
-    case 114:
-    case 3802: return LogicalType::JSON();
-    case 700: return LogicalType::FLOAT;
-    case 701: return LogicalType::DOUBLE;
-    case 1082: return LogicalType::DATE;
-    case 1083: return LogicalType::TIME;
-    case 1114: return LogicalType::TIMESTAMP;
-    case 1184: return LogicalType::TIMESTAMP_TZ;
-    case 1186: return LogicalType::INTERVAL;
-    case 1266: return LogicalType::TIME_TZ;
-    case 1562: return LogicalType::BIT;
-    case 1700: return LogicalType::DECIMAL(kExactWidth, kPlainDigits);
-    case 2950: return LogicalType::UUID;
-    default: return LogicalType::UNKNOWN;
-  }
-}
+Type ClientTypeOf(const LogicalType& type) { return ClientTypeOf(TypeOfEngine(type)); }
 
 LogicalType FromDelta(const std::string& delta_type) {
   if (!delta_type.starts_with('{')) return FromDeltaName(delta_type);

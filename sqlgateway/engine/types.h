@@ -13,17 +13,14 @@ class ClientContext;
 
 namespace tusk::sql::engine {
 
+Type ClientTypeOf(const types::Type& type);
 Type ClientTypeOf(const duckdb::LogicalType& type);
-// The oid of an array of such elements; text[] where there is none.
-uint32_t ArrayOid(uint32_t element);
-// What a client means by an oid; UNKNOWN: nothing that is known here.
-duckdb::LogicalType EngineTypeOf(uint32_t oid);
 duckdb::LogicalType FromDelta(const std::string& delta_type);
 std::optional<std::string> ToDelta(const duckdb::LogicalType& type);
 // From DuckDB's own words.
 duckdb::LogicalType ParseType(duckdb::ClientContext& context, const std::string& text);
 
-// A value as a client has sent it. Raises 22P02, 22P03.
-duckdb::Value FromClient(const Parameter& parameter, const duckdb::LogicalType& type);
+// Reads a parameter with the codec of its type, and raises the codec's error. One without a known type is text.
+duckdb::Value ReadParameter(duckdb::ClientContext& context, const Parameter& parameter);
 
 }  // namespace tusk::sql::engine

@@ -30,17 +30,14 @@ struct PlannedBatch {
 };
 
 // Of those that the text names.
-duckdb::identifier_map_t<duckdb::BoundParameterData> ValuesOf(const std::vector<engine::Parameter>& parameters,
+duckdb::identifier_map_t<duckdb::BoundParameterData> ValuesOf(duckdb::ClientContext& context,
+                                                              const std::vector<engine::Parameter>& parameters,
                                                               const duckdb::SQLStatement& statement) {
   duckdb::identifier_map_t<duckdb::BoundParameterData> values;
   for (size_t i = 0; i < parameters.size(); ++i) {
     const duckdb::Identifier name(std::to_string(i + 1));
     if (statement.named_param_map.count(name) == 0) continue;
-    const duckdb::LogicalType type = engine::EngineTypeOf(parameters[i].type);
-    const bool is_known = type.id() != duckdb::LogicalTypeId::UNKNOWN;
-    values.emplace(name, duckdb::BoundParameterData(is_known              ? engine::FromClient(parameters[i], type)
-                                                    : parameters[i].value ? duckdb::Value(*parameters[i].value)
-                                                                          : duckdb::Value()));
+    values.emplace(name, duckdb::BoundParameterData(engine::ReadParameter(context, parameters[i])));
   }
   return values;
 }
@@ -77,7 +74,7 @@ Result<PlannedBatch> MakePlan(std::shared_ptr<dfs::FileSystem> files, const std:
     }
     database.connection().BeginTransaction();
     duckdb::Planner planner(database.context());
-    planner.parameter_data = ValuesOf(options.parameters, *statements[0]);
+    planner.parameter_data = ValuesOf(database.context(), options.parameters, *statements[0]);
     planner.CreatePlan(std::move(statements[0]));
     for (const auto& name : planner.names) planned.names.push_back(name.GetIdentifierName());
     duckdb::Optimizer optimizer(*planner.binder, database.context());
@@ -182,10 +179,12 @@ class BatchRows final : public engine::Rows {
 
   const std::vector<engine::Column>& columns() const override { return columns_; }
   void SetFormats(std::vector<int16_t> formats) override { encoder_->SetFormats(std::move(formats)); }
-  void AppendRow(size_t row, std::string* out) override { encoder_->AppendRow(row, out); }
+  void SetTypes(const std::vector<types::Type>& types) override { encoder_->SetTypes(types, &columns_); }
+  Status AppendRow(size_t row, std::string* out) override { return encoder_->AppendRow(row, out); }
   bool AppendText(size_t row, size_t column, std::string* out) override { return encoder_->AppendText(row, column, out); }
 
   Result<size_t> Next() override {
+    TUSK_TRY(encoder_->error());
     auto rows = NextChunk();
     if (rows.ok()) return rows;
     // Like the errors of the engine's own rows, it carries an SQLSTATE.

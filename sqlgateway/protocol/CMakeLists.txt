@@ -1,1 +1,11 @@
-tusk_library(sqlgateway_protocol SOURCES session_state.cc server_messages.cc sql_error.cc DEPS tusk::common_base)
+tusk_library(sqlgateway_protocol
+  SOURCES
+    client_encoding.cc
+    copy_fields.cc
+    copy_format.cc
+    copy_splitter.cc
+    copy_writer.cc
+    server_messages.cc
+    session_state.cc
+    sql_error.cc
+  DEPS tusk::common_base tusk::common_text)

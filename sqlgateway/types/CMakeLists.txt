@@ -11,4 +11,5 @@ tusk_library(sqlgateway_types
     record_text.cc
     type.cc
     type_text.cc
+    uuid_text.cc
   DEPS tusk::common_base tusk::common_text tusk::sqlgateway_protocol)

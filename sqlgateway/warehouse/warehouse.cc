@@ -8,7 +8,7 @@
 #include "sqlgateway/warehouse/checkpoint_format.h"
 #include "sqlgateway/warehouse/commit.h"
 #include "sqlgateway/warehouse/compaction.h"
-#include "sqlgateway/warehouse/csv_source.h"
+#include "sqlgateway/warehouse/copy_rows.h"
 #include "sqlgateway/warehouse/row_log.h"
 #include "sqlgateway/warehouse/search_path.h"
 #include "sqlgateway/warehouse/unique_keys.h"
@@ -73,10 +73,9 @@ Result<Written> Warehouse::WriteCsv(const dialect::Name& name, const std::vector
   TUSK_TRY(names_.Get(name).status());
   TUSK_ASSIGN(const Target target, OpenForWrite(context, name, catalog::privilege::kInsert));
   TUSK_ASSIGN(const std::vector<size_t> places, PlacesOf(target, columns));
-  const std::string source = CsvSource(std::string(engine::kStream), {}, target.snapshot->metadata, places);
-  engine_->UseStream(std::move(next));
-  auto written = WriteRows(context, target, PlanLoad(context, target, places, source).select, kLoadOptions);
-  engine_->UseStream(nullptr);
+  TUSK_ASSIGN(CopyFormat format, CopyFormatFor(target, places, {{"format", "csv"}}));
+  auto written =
+      WriteCopyRows(context, target, places, std::move(format), std::move(next), PlanLoad(context, target, places, kCopyRows));
   sequences_.GiveBack();
   return written;
 }

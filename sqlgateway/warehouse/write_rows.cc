@@ -190,7 +190,8 @@ std::string FittedColumns(const Target& target, const std::vector<std::string>& 
   return list;
 }
 
-LoadQuery PlanLoad(Context& context, const Target& target, const std::vector<size_t>& columns, const std::string& source) {
+LoadQuery PlanLoad(Context& context, const Target& target, const std::vector<size_t>& columns, const std::string& source,
+                   const std::string& where) {
   std::string names;
   std::vector<std::string> values(target.snapshot->metadata.fields.size());
   for (size_t i = 0; i < columns.size(); ++i) {
@@ -198,7 +199,19 @@ LoadQuery PlanLoad(Context& context, const Target& target, const std::vector<siz
     values[columns[i]] = "s.c" + std::to_string(i);
   }
   const bool numbered = FillNumbers(context, target, &values);
-  return {"SELECT " + FittedColumns(target, values) + " FROM " + source + " AS s(" + names + ")", numbered};
+  std::string rows = source + " AS s(" + names + ")";
+  if (!where.empty()) {
+    std::string list;
+    for (size_t i = 0; i < values.size(); ++i) {
+      const tables::Field& field = target.snapshot->metadata.fields[i];
+      const std::string shown = ShownType(field), column = engine::QuoteName(field.name);
+      list += (i == 0 ? "CAST(" : ", CAST(") + (values[i].empty() ? DefaultOf(field) : values[i]) + " AS " +
+              (shown.empty() ? engine::EngineType(field.type) : shown) + ") AS " + column;
+      values[i] = engine::QuoteName(target.relation.name) + "." + column;
+    }
+    rows = "(SELECT " + list + " FROM " + rows + ") AS " + engine::QuoteName(target.relation.name) + " WHERE " + where;
+  }
+  return {"SELECT " + FittedColumns(target, values) + " FROM " + rows, numbered};
 }
 
 namespace {

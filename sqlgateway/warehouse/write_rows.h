@@ -44,13 +44,15 @@ bool FillNumbers(Context& context, const Target& target, std::vector<std::string
 bool IsSerial(const tables::Field& field);
 
 struct LoadQuery {
-  // The query for WriteRows. A WHERE clause may be appended.
+  // The query for WriteRows.
   std::string select;
   // This is passed to AddChange.
   bool depends_on_all_rows = false;
 };
 // Plans a load from the FROM item `source`, whose column i goes into the column `columns[i]`. Other columns get their defaults.
-LoadQuery PlanLoad(Context& context, const Target& target, const std::vector<size_t>& columns, const std::string& source);
+// If there is a condition `where` on the table's columns, only the rows that meet it are loaded.
+LoadQuery PlanLoad(Context& context, const Target& target, const std::vector<size_t>& columns, const std::string& source,
+                   const std::string& where = {});
 
 struct Written {
   std::vector<tables::DataFile> files;

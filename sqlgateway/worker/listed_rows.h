@@ -19,11 +19,12 @@ class ListedRows final : public engine::Rows {
   const std::vector<engine::Column>& columns() const override { return columns_; }
   Result<size_t> Next() override { return std::exchange(given_, true) ? 0 : rows_.size(); }
   void SetFormats(std::vector<int16_t>) override {}  // a text is the same in both
-  void AppendRow(size_t row, std::string* out) override {
+  Status AppendRow(size_t row, std::string* out) override {
     for (const std::string& value : rows_[row]) {
       AppendBigEndian32(static_cast<uint32_t>(value.size()), out);
       *out += value;
     }
+    return OkStatus();
   }
   bool AppendText(size_t row, size_t column, std::string* out) override {
     *out += rows_[row][column];

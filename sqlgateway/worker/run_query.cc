@@ -19,7 +19,8 @@ class PrefetchedRows final : public engine::Rows {
     return rows_->Next();
   }
   void SetFormats(std::vector<int16_t> formats) override { rows_->SetFormats(std::move(formats)); }
-  void AppendRow(size_t row, std::string* out) override { rows_->AppendRow(row, out); }
+  void SetTypes(const std::vector<types::Type>& types) override { rows_->SetTypes(types); }
+  Status AppendRow(size_t row, std::string* out) override { return rows_->AppendRow(row, out); }
   bool AppendText(size_t row, size_t column, std::string* out) override { return rows_->AppendText(row, column, out); }
 
  private:

@@ -95,6 +95,14 @@ bool EndsFailedTransaction(const dialect::Body& body) {
          (change->kind == Kind::kCommit || change->kind == Kind::kRollback || change->kind == Kind::kRollbackTo);
 }
 
+// Returns the body of CopyInResponse or CopyOutResponse.
+std::string CopyResponse(size_t columns, bool is_binary) {
+  std::string body(1, static_cast<char>(is_binary));
+  PutShort(static_cast<int>(columns), &body);
+  for (size_t i = 0; i < columns; ++i) PutShort(is_binary, &body);
+  return body;
+}
+
 }  // namespace
 
 Session::Session(engine::Engine& engine, catalog::Catalog& catalog, warehouse::NameResolver& names, SessionState& state,
@@ -208,11 +216,8 @@ Result<std::vector<StatementPtr>> Session::Parse(const std::string& text) {
 Work Session::NewWork(const std::string& text, std::span<const engine::Parameter> parameters) {
   Work work{{engine_, catalog_, names_, transaction_, state_.user, std::to_string(SecureRandom64()), parameters}, state_, text};
   work.copy_in = CopyFromClient();
-  work.begin_copy_out = [this](size_t columns) {
-    std::string body(1, '\0');
-    PutShort(static_cast<int>(columns), &body);
-    for (size_t i = 0; i < columns; ++i) PutShort(0, &body);
-    channel_.Send('H', body);
+  work.begin_copy_out = [this](size_t columns, bool is_binary) {
+    channel_.Send('H', CopyResponse(columns, is_binary));
     copying_out_ = true;
   };
   work.copy_out = [this](std::string_view bytes) {
@@ -236,11 +241,8 @@ Work Session::NewWork(const std::string& text, std::span<const engine::Parameter
 }
 
 CopyIn Session::CopyFromClient() {
-  return {[this](size_t columns) {
-            std::string body(1, '\0');
-            PutShort(static_cast<int>(columns), &body);
-            for (size_t i = 0; i < columns; ++i) PutShort(0, &body);
-            channel_.Send('G', body);
+  return {[this](size_t columns, bool is_binary) {
+            channel_.Send('G', CopyResponse(columns, is_binary));
             channel_.Flush();
             copying_ = true;
           },
@@ -488,7 +490,11 @@ Result<bool> Session::SendRows(Outcome& outcome, size_t* in_chunk, size_t* at, u
     const size_t begin = out.size();
     out.append("D\0\0\0\0", 5);
     PutShort(columns, &out);
-    outcome.rows->AppendRow((*at)++, &out);
+    if (Status appended = outcome.rows->AppendRow((*at)++, &out); !appended.ok()) {
+      out.resize(begin);
+      all = std::move(appended);
+      break;
+    }
     const auto length = static_cast<uint32_t>(out.size() - begin - 1);
     for (int byte = 0; byte < 4; ++byte)
       out[begin + 1 + static_cast<size_t>(byte)] = static_cast<char>(length >> (24 - 8 * byte));

@@ -154,7 +154,7 @@ Result<Outcome> Session::FetchRows(const dialect::Fetch& fetch) {
       return count;
     }
     void SetFormats(std::vector<int16_t> formats) override { cursor_.rows->SetFormats(std::move(formats)); }
-    void AppendRow(size_t row, std::string* out) override { cursor_.rows->AppendRow(first_ + row, out); }
+    Status AppendRow(size_t row, std::string* out) override { return cursor_.rows->AppendRow(first_ + row, out); }
     bool AppendText(size_t row, size_t column, std::string* out) override {
       return cursor_.rows->AppendText(first_ + row, column, out);
     }

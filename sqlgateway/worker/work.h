@@ -23,7 +23,7 @@ struct PendingChanges;  // row_changes.h
 
 struct CopyIn {  // where COPY FROM STDIN gets its data
   // Tells the client to begin, once; each call then gives some bytes, "" at the end. kCancelled: the client has given up.
-  std::function<void(size_t columns)> begin;
+  std::function<void(size_t columns, bool is_binary)> begin;
   std::function<std::string()> next;
 };
 using CopyOut = std::function<void(std::string_view bytes)>;
@@ -32,7 +32,7 @@ struct Work : warehouse::Context {
   SessionState& state;
   const std::string& text;  // of the statement
   CopyIn copy_in{};
-  std::function<void(size_t columns)> begin_copy_out{};
+  std::function<void(size_t columns, bool is_binary)> begin_copy_out{};
   CopyOut copy_out{};
   Stages* stages = nullptr;  // for large queries; nothing: the engine does them all
   bool apart = false;        // the rows of a query must outlive other statements
