@@ -10,7 +10,7 @@ from contextlib import ExitStack, contextmanager
 import psycopg
 from checks import database, expect, run
 
-TUSK = "build/release/bin/tusk"
+TUSK = os.environ.get("TUSK_BIN", "build/release/bin") + "/tusk"
 SCHEMA = "bad_input"
 FOLDER = f"/user/tusk/warehouse/{SCHEMA}"
 

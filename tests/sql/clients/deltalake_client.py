@@ -5,6 +5,7 @@ No program of Python writes deletion vectors, so these are made here as the Delt
 from __future__ import annotations
 
 import json
+import os
 import struct
 import subprocess
 import tempfile
@@ -19,7 +20,7 @@ import pyarrow.parquet as pq
 from checks import database, expect, run
 from deltalake import DeltaTable
 
-TUSK = "build/release/bin/tusk"
+TUSK = os.environ.get("TUSK_BIN", "build/release/bin") + "/tusk"
 ROWS = 300_000  # so many that several tasks share a file
 DIGITS = "0123456789abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ.-:+=^!/*?&<>()[]{}@%$#"
 # As lists, as bits and as runs, in both parts of the file.
