@@ -5,6 +5,7 @@
 #include "sqlgateway/strings/character_types.h"
 #include "sqlgateway/strings/json_document.h"
 #include "sqlgateway/strings/jsonb.h"
+#include "sqlgateway/types/tsvector_text.h"
 #include "sqlgateway/types/type.h"
 
 namespace tusk::sql::engine {
@@ -125,6 +126,21 @@ class JsonbCodec final : public PlainTextCodec {
   static constexpr char kVersion = 1;
 };
 
+class TsVectorCodec final : public PlainTextCodec {
+ public:
+  Status Input(std::string_view text, const ValueOut& out) override {
+    TUSK_ASSIGN(const types::TsVector vector, types::ParseTsVector(text));
+    return PlainTextCodec::Input(types::TsVectorText(vector), out);
+  }
+  Status Receive(std::string_view bytes, const ValueOut& out) override {
+    TUSK_ASSIGN(const types::TsVector vector, types::DecodeTsVector(bytes));
+    return PlainTextCodec::Receive(types::TsVectorText(vector), out);
+  }
+  void Send(const ValueIn& value, std::string* out) override {
+    out->append(types::EncodeTsVector(ValueOrRaise(types::ParseTsVector(value.Bytes()))));
+  }
+};
+
 }  // namespace
 
 std::unique_ptr<Codec> MakeStringCodec(uint32_t oid, int32_t modifier, const CodecContext& /*context*/) {
@@ -137,6 +153,7 @@ std::unique_ptr<Codec> MakeStringCodec(uint32_t oid, int32_t modifier, const Cod
     case types::oid::kBytea: return std::make_unique<ByteaCodec>();
     case types::oid::kJson: return std::make_unique<JsonCodec>();
     case types::oid::kJsonb: return std::make_unique<JsonbCodec>();
+    case types::kTsVectorOid: return std::make_unique<TsVectorCodec>();
     default: return nullptr;
   }
 }

@@ -9,6 +9,7 @@ tusk_library(sqlgateway_types
     numeric_bytes.cc
     numeric_math.cc
     record_text.cc
+    tsvector_text.cc
     type.cc
     type_text.cc
     uuid_text.cc

@@ -4,6 +4,8 @@
 #include <array>
 #include <utility>
 
+#include "sqlgateway/types/tsvector_text.h"
+
 namespace tusk::sql::types {
 namespace {
 
@@ -31,6 +33,7 @@ constexpr auto kBuiltInTypes = std::to_array<BuiltInType>({
     {oid::kUuid, 2951, "uuid", "uuid", "UUID", 16, 'U'},
     {oid::kJson, 199, "json", "json", "JSON", -1, 'U'},
     {oid::kJsonb, 3807, "jsonb", "jsonb", "JSONB", -1, 'U'},
+    {kTsVectorOid, 3643, "tsvector", "tsvector", "VARCHAR", -1, 'U'},
     {oid::kOid, 1028, "oid", "oid", "UINTEGER", 4, 'N', true},
     {oid::kRecord, 2287, "record", "record", "", -1, 'P'},
     {oid::kVoid, 0, "void", "void", "VARCHAR", 4, 'P'},

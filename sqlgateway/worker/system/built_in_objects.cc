@@ -58,6 +58,7 @@ constexpr BuiltInTypeRow kBuiltInTypeRows[] = {
     {2776, "anynonarray", 4, true, 'p', 'P', false, 0, 0, 'i', 'p', 0, "anynonarray_", 2777, 2778, 0, 0, 0, 0},
     {2950, "uuid", 16, false, 'b', 'U', false, 0, 2951, 'c', 'p', 0, "uuid_", 2952, 2953, 2961, 2962, 0, 0},
     {3500, "anyenum", 4, true, 'p', 'P', false, 0, 0, 'i', 'p', 0, "anyenum_", 3504, 3505, 0, 0, 0, 0},
+    {3614, "tsvector", -1, false, 'b', 'U', false, 0, 3643, 'i', 'x', 0, "tsvector", 3610, 3611, 3639, 3638, 0, 0},
     {3802, "jsonb", -1, false, 'b', 'U', false, 0, 3807, 'i', 'x', 0, "jsonb_", 3806, 3804, 3805, 3803, 0, 0},
     {3831, "anyrange", -1, false, 'p', 'P', false, 0, 0, 'd', 'x', 0, "anyrange_", 3832, 3833, 0, 0, 0, 0},
     {3838, "event_trigger", 4, true, 'p', 'P', false, 0, 0, 'i', 'p', 0, "event_trigger_", 3594, 3595, 0, 0, 0, 0},

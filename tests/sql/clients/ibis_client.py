@@ -35,7 +35,7 @@ def the_schema_of_a_query_is_found():
 
 def groups_joins_and_windows_are_computed():
     many = table("many").filter(_.n <= 40)
-    groups = many.group_by("digit").agg(rows=_.count(), mean=_.n.mean(), median=_.n.median(), large=_.n.sum(where=_.n > 20), words=_.word.nunique())
+    groups = many.group_by("digit").agg(rows=_.count(), mean=_.n.cast("float64").mean(), median=_.n.median(), large=_.n.sum(where=_.n > 20), words=_.word.nunique())
     expect("groups", rows_of(groups.order_by("digit").limit(2)), [(0, 4, 25.0, 25.0, 70, 4), (1, 4, 16.0, 16.0, 52, 4)])
     window = ibis.window(group_by="digit", order_by="n")
     ranked = many.mutate(rank=ibis.row_number().over(window), before=_.n.lag().over(window), total=_.n.cumsum(group_by="digit", order_by="n"))

@@ -20,7 +20,7 @@ SUITE = {
     "dbt_show.test_dbt_show": "ShowLimit",
     "empty.test_empty": "TestEmpty",
     "grants.test_model_grants": "ModelGrants",
-    "hooks.test_model_hooks": "PrePostModelHooks",
+    "hooks.test_model_hooks": "PrePostModelHooksOnSeeds",
     "incremental.test_incremental_merge_exclude_columns": "MergeExcludeColumns",
     "incremental.test_incremental_microbatch": "Microbatch",
     "incremental.test_incremental_on_schema_change": "IncrementalOnSchemaChange",
