@@ -5,13 +5,16 @@
 #include <tuple>
 #include <vector>
 
+#include "common/text/ascii.h"
+#include "common/text/value_format.h"
+
 namespace tusk::text {
 namespace {
 
 constexpr size_t kSniffedRecords = 200;
 
 // Returns no records if one of them is malformed.
-std::vector<CsvRecord> ParseSample(std::string_view sample, CsvDialect dialect, bool is_truncated) {
+std::vector<CsvRecord> ParseSample(std::string_view sample, const CsvDialect& dialect, bool is_truncated) {
   std::vector<CsvRecord> records;
   while (!sample.empty() && records.size() < kSniffedRecords) {
     const CsvParse parse = ParseCsvRecord(sample, dialect, &records.emplace_back());
@@ -29,6 +32,13 @@ bool HasStrayQuote(const CsvRecord& record) {
                              [](const CsvField& field) { return !field.quoted && field.text.find('"') != field.text.npos; });
 }
 
+// Whether each comma stands in a number. A comma that delimits fields would hardly do so in every record.
+bool HasOnlyDecimalCommas(const CsvRecord& record) {
+  return std::ranges::all_of(record, [](const CsvField& field) {
+    return field.text.find(',') == field.text.npos || field.quoted || IsNumberOrDate(TrimSpaces(field.text));
+  });
+}
+
 }  // namespace
 
 std::optional<SniffedCsv> ParseSepLine(std::string_view text) {
@@ -40,17 +50,19 @@ std::optional<SniffedCsv> ParseSepLine(std::string_view text) {
   return SniffedCsv{{text[kPrefix.size()]}, kPrefix.size() + 1 + line_end};
 }
 
-std::optional<SniffedCsv> SniffCsv(std::string_view sample, bool is_truncated) {
+std::optional<SniffedCsv> SniffCsv(std::string_view sample, bool is_truncated, CsvDialect dialect) {
   if (const auto declared = ParseSepLine(sample)) return declared;
   std::optional<SniffedCsv> best;
-  std::tuple<size_t, bool, size_t> best_score{};
+  std::tuple<size_t, bool, bool, size_t> best_score{};
   for (const char delimiter : kCsvDelimiters) {
     if (sample.find(delimiter) == sample.npos) continue;
-    const std::vector<CsvRecord> records = ParseSample(sample, {delimiter}, is_truncated);
+    dialect.delimiter = delimiter;
+    const std::vector<CsvRecord> records = ParseSample(sample, dialect, is_truncated);
     const CsvWidth width = MostCommonWidth(records);
-    const std::tuple<size_t, bool, size_t> score(width.records, std::ranges::none_of(records, HasStrayQuote), width.fields);
+    const bool beats_comma = delimiter == '\x01' || (delimiter != ',' && std::ranges::all_of(records, HasOnlyDecimalCommas));
+    const std::tuple score(width.records, std::ranges::none_of(records, HasStrayQuote), beats_comma, width.fields);
     if (width.fields < 2 || width.records * 2 <= records.size() || score <= best_score) continue;
-    best = SniffedCsv{{delimiter}};
+    best = SniffedCsv{dialect};
     best_score = score;
   }
   return best;

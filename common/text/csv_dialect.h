@@ -12,7 +12,7 @@
 namespace tusk::text {
 
 // The delimiters that detection tries. The earlier one wins a tie.
-inline constexpr std::string_view kCsvDelimiters = ",;\t|";
+inline constexpr std::string_view kCsvDelimiters = ",;\t|\x01";
 
 struct SniffedCsv {
   CsvDialect dialect{};
@@ -26,7 +26,8 @@ std::optional<SniffedCsv> ParseSepLine(std::string_view text);
 // Uses the "sep=" line if there is one. Otherwise it chooses the delimiter that gives the most of the first 200 records the same
 // number of fields. Returns nullopt if no delimiter gives a majority of them two fields or more.
 // A delimiter that leads to a malformed record is ruled out, but if `is_truncated`, the sample may end inside a quoted field.
-std::optional<SniffedCsv> SniffCsv(std::string_view sample, bool is_truncated = false);
+// `dialect` gives the quote and the escape character.
+std::optional<SniffedCsv> SniffCsv(std::string_view sample, bool is_truncated = false, CsvDialect dialect = {});
 
 struct CsvWidth {
   size_t fields = 0, records = 0;

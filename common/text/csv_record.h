@@ -15,15 +15,27 @@ struct CsvDialect {
   char delimiter = ',';
   // If this is false, only LF ends a record, and a CR is data.
   bool cr_ends_record = true;
+  // If this is 0, no field is quoted.
+  char quote = '"';
+  // In a quoted field, this character can precede a quote or itself. In a dialect without quotes it can precede any character
+  // except a line ending, and "n" and "r" after it stand for LF and CR, as in Hive. If it is 0, there is none.
+  char escape = 0;
+  // The bytes that follow `delimiter`, if the delimiter has several.
+  std::string delimiter_tail{};
 };
+
+// The delimiter of a file with one column.
+inline constexpr char kNoDelimiter = '\0';
 
 struct CsvField {
   // The text without the enclosing quotes. Quotes inside a quoted field are still doubled.
   std::string_view text;
   bool quoted = false;
+  // The text differs from Unescaped().
+  bool has_escapes = false;
 
   bool IsMissing() const { return !quoted && text.empty(); }
-  std::string Unescaped() const;
+  std::string Unescaped(const CsvDialect& dialect = {}) const;
 };
 using CsvRecord = std::vector<CsvField>;
 
@@ -40,7 +52,6 @@ struct CsvParse {
   CsvEnd end = CsvEnd::kEndOfText;
   // The bytes that were consumed, including the line ending. If that is all of the text, more input can change the result.
   size_t bytes = 0;
-  bool has_space_before_quote = false;
 
   bool ok() const { return end != CsvEnd::kUnclosedQuote && end != CsvEnd::kTextAfterQuote; }
   // The message for a record that is not ok().
@@ -48,7 +59,14 @@ struct CsvParse {
 };
 
 // Appends the fields of the first record of `text`.
-CsvParse ParseCsvRecord(std::string_view text, CsvDialect dialect, CsvRecord* record);
+CsvParse ParseCsvRecord(std::string_view text, const CsvDialect& dialect, CsvRecord* record);
+
+// Returns the length of the complete records with which `text` begins, assuming that more text follows. It is much faster than
+// parsing them.
+size_t CompleteCsvBytes(std::string_view text, const CsvDialect& dialect);
+
+// Returns the number of line endings, each of which is LF, CRLF or CR.
+size_t CountLineEndings(std::string_view text);
 
 // Whether the record has only unquoted fields of spaces.
 bool IsBlankRecord(const CsvRecord& record);

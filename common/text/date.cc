@@ -43,10 +43,11 @@ std::optional<NumericDate> ParseNumericDate(std::string_view text) {
   return low >= 1 && low <= 12 && high <= 31 ? date : std::nullopt;
 }
 
-bool HasAmbiguousYear(std::string_view text) {
-  const auto date = ScanDateFields(text, 2, 2);
-  if (!date || !DaysFromCivil(2000 + date->first, date->second, date->year)) return false;
-  return DaysFromCivil(2000 + date->year, date->second, date->first).has_value();
+bool HasTwoDigitYear(std::string_view text) {
+  const auto date = ScanDateFields(text, 1, 2);
+  return date && (DaysFromCivil(2000 + date->first, date->second, date->year) ||
+                  DaysFromCivil(2000 + date->year, date->second, date->first) ||
+                  DaysFromCivil(2000 + date->year, date->first, date->second));
 }
 
 std::optional<std::string> NormalizeUnambiguousDate(std::string_view text) {

@@ -25,8 +25,8 @@ struct NumericDate {
 // The year must have four digits.
 std::optional<NumericDate> ParseNumericDate(std::string_view text);
 
-// Whether the text is a date such as 15.02.26, in which the year can be the first field as well as the last.
-bool HasAmbiguousYear(std::string_view text);
+// Whether the text is a date such as 15.02.26 or 12/31/25, which tells neither its century nor which field is the year.
+bool HasTwoDigitYear(std::string_view text);
 
 // Rewrites 2026/12/31, 2026.12.31, 31 Dec 2026, 31-DEC-2026 and December 31, 2026 as 2026-12-31, and keeps a time that follows.
 // Returns nullopt for any other text.

@@ -1,5 +1,6 @@
 #include "common/text/value_format.h"
 
+#include "common/base/json_text.h"
 #include "common/text/ascii.h"
 #include "common/text/date.h"
 #include "common/text/number.h"
@@ -7,71 +8,103 @@
 namespace tusk::text {
 namespace {
 
-std::optional<SniffedColumn> SniffDates(std::span<const std::string_view> values) {
-  bool day_first = true, month_first = true;
-  std::optional<size_t> ambiguous;
-  for (size_t i = 0; i < values.size(); ++i) {
-    const auto date = ParseNumericDate(values[i]);
-    if (!date) return std::nullopt;
-    day_first = day_first && date->CanBeDayFirst();
-    month_first = month_first && date->CanBeMonthFirst();
-    if (!ambiguous && date->first != date->second) ambiguous = i;
+// The shape of nearly all numbers in files: an optional minus, digits, and at most one point between them.
+enum class PlainNumber : uint8_t { kNo, kInteger, kFraction, kFractionOrThousands };
+
+PlainNumber ScanPlainNumber(std::string_view value) {
+  if (value.starts_with('-')) value.remove_prefix(1);
+  size_t point = value.npos;
+  for (size_t at = 0; at < value.size(); ++at) {
+    if (IsDigit(value[at])) continue;
+    if (value[at] != '.' || point != value.npos || at == 0 || at + 1 == value.size()) return PlainNumber::kNo;
+    point = at;
   }
-  if (day_first && month_first) return SniffedColumn{ValueFormat::kDayFirst, ambiguous, ValueFormat::kMonthFirst};
-  return SniffedColumn{day_first ? ValueFormat::kDayFirst : month_first ? ValueFormat::kMonthFirst : ValueFormat::kVerbatim};
+  if (point == value.npos) return value.empty() ? PlainNumber::kNo : PlainNumber::kInteger;
+  return point <= 3 && value.size() == point + 4 && value[0] != '0' ? PlainNumber::kFractionOrThousands : PlainNumber::kFraction;
 }
 
-// How well one decimal separator explains all values of a column.
-struct NumberFit {
-  bool fits = true, is_plain = true, has_fraction = false;
-};
+bool HasIsoDatePrefix(std::string_view text) {
+  return text.size() >= 10 && text[4] == '-' && text[7] == '-' && IsDigit(text[0]) && IsDigit(text[3]) && IsDigit(text[9]);
+}
 
-NumberFit FitNumbers(std::span<const std::string_view> values, char decimal_separator) {
-  NumberFit fit;
-  bool has_spaces = false;
-  for (const std::string_view value : values) {
-    const auto number = ParseDecimalNumber(value, decimal_separator);
-    if (!number) return {.fits = false};
-    fit.is_plain = fit.is_plain && number->has_plain_sign && number->group_separator.empty();
-    fit.has_fraction = fit.has_fraction || !number->fraction.empty();
-    has_spaces = has_spaces || number->group_separator == " ";
-  }
-  // Groups of digits without any fraction may be telephone numbers.
-  fit.fits = !has_spaces || fit.has_fraction;
-  return fit;
+Status SpellingError(std::string_view value, std::string_view problem, std::string_view advice) {
+  return InvalidArgument(QuoteValue(value).append(" ").append(problem).append("; ").append(advice));
 }
 
 }  // namespace
 
-SniffedColumn SniffColumn(std::span<const std::string_view> values) {
-  if (values.empty()) return {};
-  if (const auto dates = SniffDates(values)) return *dates;
-  const NumberFit point = FitNumbers(values, '.'), comma = FitNumbers(values, ',');
-  if (!point.fits && !comma.fits) return {};
-  if (!point.fits) return {.format = ValueFormat::kDecimalComma, .proven_decimal_separator = comma.has_fraction ? ',' : '\0'};
-  const ValueFormat format = point.is_plain ? ValueFormat::kVerbatim : ValueFormat::kDecimalPoint;
-  if (!comma.fits) return {.format = format, .proven_decimal_separator = point.has_fraction ? '.' : '\0'};
-  for (size_t i = 0; i < values.size(); ++i) {
-    if (NormalizeValue(values[i], ValueFormat::kDecimalPoint) != NormalizeValue(values[i], ValueFormat::kDecimalComma))
-      return {format, i, ValueFormat::kDecimalComma};
-  }
-  return {format, std::nullopt, ValueFormat::kDecimalComma};
+std::string_view WithoutExponent(std::string_view number) {
+  size_t end = number.size();
+  while (end > 0 && IsDigit(number[end - 1])) --end;
+  if (end == number.size()) return number;
+  if (end > 0 && (number[end - 1] == '-' || number[end - 1] == '+')) --end;
+  return end > 1 && ToLower(number[end - 1]) == 'e' ? number.substr(0, end - 1) : number;
 }
 
-std::string NormalizeValue(std::string_view value, ValueFormat format) {
-  if (IsDateFormat(format)) {
-    if (const auto date = ParseNumericDate(value)) return date->ToIso(format == ValueFormat::kDayFirst);
-  } else if (format != ValueFormat::kVerbatim) {
-    if (const auto number = ParseDecimalNumber(value, format == ValueFormat::kDecimalPoint ? '.' : ','))
-      return number->ToString();
+DecimalMark ProvenDecimalMark(std::string_view value) {
+  if (const PlainNumber plain = ScanPlainNumber(value); plain != PlainNumber::kNo)
+    return plain == PlainNumber::kFraction ? DecimalMark::kPoint : DecimalMark::kUnknown;
+  value = WithoutExponent(value);
+  const bool fits_point = ParseDecimalNumber(value, '.').has_value(), fits_comma = ParseDecimalNumber(value, ',').has_value();
+  return fits_point == fits_comma ? DecimalMark::kUnknown : fits_point ? DecimalMark::kPoint : DecimalMark::kComma;
+}
+
+DateOrder ProvenDateOrder(std::string_view value) {
+  const auto date = ParseNumericDate(value);
+  if (!date || date->CanBeDayFirst() == date->CanBeMonthFirst()) return DateOrder::kUnknown;
+  return date->CanBeDayFirst() ? DateOrder::kDayFirst : DateOrder::kMonthFirst;
+}
+
+Result<std::string_view> RespellNumber(std::string_view value, DecimalMark mark, const SpellingAdvice& advice,
+                                       std::string* buffer) {
+  const bool wants_point = mark == DecimalMark::kPoint || mark == DecimalMark::kAssumedPoint;
+  const PlainNumber plain = ScanPlainNumber(value);
+  if (plain == PlainNumber::kInteger || (plain != PlainNumber::kNo && wants_point)) return value;
+  const std::string_view digits = WithoutExponent(value);
+  const auto point = ParseDecimalNumber(digits, '.'), comma = ParseDecimalNumber(digits, ',');
+  if (!point && !comma) return value;
+  if (wants_point && !point) return SpellingError(value, "contradicts the decimal point of its column", advice.decimal_mark);
+  if (mark == DecimalMark::kComma && !comma)
+    return SpellingError(value, "contradicts the decimal comma of its column", advice.decimal_mark);
+  const bool is_open = mark == DecimalMark::kUnknown || (mark == DecimalMark::kAssumedPoint && digits.find(',') != digits.npos);
+  if (is_open && point && comma && point->ToString() != comma->ToString())
+    return SpellingError(value, "may have thousands or a fraction", advice.decimal_mark);
+  *buffer = (mark == DecimalMark::kComma || !point ? comma : point)->ToString();
+  buffer->append(value.substr(digits.size()));
+  return std::string_view(*buffer);
+}
+
+Result<std::string_view> RespellDate(std::string_view value, DateOrder order, const SpellingAdvice& advice, std::string* buffer) {
+  if (HasIsoDatePrefix(value)) return value;
+  if (auto iso = NormalizeUnambiguousDate(value)) return std::string_view(*buffer = std::move(*iso));
+  if (HasTwoDigitYear(value)) return SpellingError(value, "has a year of two digits", advice.two_digit_year);
+  const auto date = ParseNumericDate(value);
+  if (!date) return value;
+  if (order == DateOrder::kUnknown) {
+    if (date->CanBeDayFirst() && date->CanBeMonthFirst() && date->first != date->second)
+      return SpellingError(value, "may be day/month or month/day", advice.date_order);
+    order = date->CanBeDayFirst() ? DateOrder::kDayFirst : DateOrder::kMonthFirst;
   }
-  return std::string(value);
+  const bool day_first = order == DateOrder::kDayFirst;
+  if ((day_first ? date->second : date->first) > 12) {
+    return SpellingError(
+        value, day_first ? "contradicts the order day/month of its column" : "contradicts the order month/day of its column",
+        advice.date_order);
+  }
+  return std::string_view(*buffer = date->ToIso(day_first));
 }
 
 bool IsNumberOrDate(std::string_view text) {
-  const bool is_iso_date = text.size() >= 10 && text[4] == '-' && text[7] == '-' && IsDigit(text[0]) && IsDigit(text[9]);
-  return is_iso_date || ParseNumericDate(text) || HasAmbiguousYear(text) || ParseDecimalNumber(text, '.') ||
-         ParseDecimalNumber(text, ',');
+  if (ScanPlainNumber(text) != PlainNumber::kNo || HasIsoDatePrefix(text)) return true;
+  const std::string_view digits = WithoutExponent(text);
+  return ParseDecimalNumber(digits, '.') || ParseDecimalNumber(digits, ',') || ParseNumericDate(text) || HasTwoDigitYear(text) ||
+         NormalizeUnambiguousDate(text);
+}
+
+std::string QuoteValue(std::string_view value) {
+  size_t shown = 60;
+  while (shown < value.size() && (value[shown] & 0xC0) == 0x80) ++shown;
+  return QuoteJson(value.substr(0, shown));
 }
 
 }  // namespace tusk::text

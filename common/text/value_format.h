@@ -1,45 +1,58 @@
-// Detects how the numbers or dates of a column are written, and rewrites them as SQL reads them.
-// Detection reports an ambiguity and never resolves it: the caller uses other columns or an option, or fails.
+// How the numbers and dates of a column are written, and their conversion to the forms that SQL reads.
+// A value that has two meanings, or that contradicts the spelling of its column, is an error and never a guess.
 //
 // Thread: pure functions.
 #pragma once
 
 #include <cstdint>
-#include <optional>
-#include <span>
 #include <string>
 #include <string_view>
 
+#include "common/base/result.h"
+
 namespace tusk::text {
 
-enum class ValueFormat : uint8_t {
-  kVerbatim,      // text, or values that need no rewriting
-  kDecimalPoint,  // 1,234.5
-  kDecimalComma,  // 1.234,5
-  kDayFirst,      // 31.12.2026, 31/12/2026
-  kMonthFirst,    // 12/31/2026
+// What the type of a column means for its spelling. Only numbers and dates, which include timestamps, are ever rewritten.
+enum class ValueKind : uint8_t { kText, kNumber, kDate, kOther };
+
+enum class DecimalMark : uint8_t {
+  kUnknown,       // Each value must be unambiguous.
+  kAssumedPoint,  // 1.500 is a fraction, as programs write it, but nothing shows that the comma in 1,500 groups digits.
+  kPoint,         // 1,234.5
+  kComma,         // 1.234,5
 };
 
-constexpr bool IsDateFormat(ValueFormat format) { return format == ValueFormat::kDayFirst || format == ValueFormat::kMonthFirst; }
+enum class DateOrder : uint8_t { kUnknown, kDayFirst, kMonthFirst };
 
-struct SniffedColumn {
-  ValueFormat format = ValueFormat::kVerbatim;
-  // The index of the first value that has a different meaning in `alternative`.
-  std::optional<size_t> ambiguous_value{};
-  // Another format that fits all values, or kVerbatim. If there is one, the column proves nothing about the rest of its file.
-  ValueFormat alternative = ValueFormat::kVerbatim;
-  // The '.' or ',' before a fraction, if the values allow no other reading. Otherwise it is 0.
-  char proven_decimal_separator = 0;
+struct Spelling {
+  DecimalMark decimal_mark = DecimalMark::kUnknown;
+  DateOrder date_order = DateOrder::kUnknown;
+  bool operator==(const Spelling&) const = default;
 };
 
-// `values` are trimmed and not empty. A format is chosen only if it fits all of them.
-SniffedColumn SniffColumn(std::span<const std::string_view> values);
-inline SniffedColumn SniffValue(std::string_view value) { return SniffColumn({&value, 1}); }
+// The ends of error messages, which tell the user how to state a spelling.
+struct SpellingAdvice {
+  std::string_view decimal_mark, date_order, two_digit_year;
+};
 
-// A value that does not fit the format is returned unchanged.
-std::string NormalizeValue(std::string_view value, ValueFormat format);
+// These return the spelling that a value proves, or kUnknown if it fits both spellings or neither.
+DecimalMark ProvenDecimalMark(std::string_view value);
+DateOrder ProvenDateOrder(std::string_view value);
 
-// Whether the text is a number or a date in any format, and therefore not the name of a column.
+// These take a trimmed value, and return it as SQL reads it. The result points into `value` or `buffer`. Text that is not a number
+// or date of any known spelling is returned unchanged, for the input function of the column's type to judge.
+// Errors: kInvalidArgument, with the value and the advice.
+Result<std::string_view> RespellNumber(std::string_view value, DecimalMark mark, const SpellingAdvice& advice,
+                                       std::string* buffer);
+Result<std::string_view> RespellDate(std::string_view value, DateOrder order, const SpellingAdvice& advice, std::string* buffer);
+
+// Returns the number without an exponent such as E-03 at its end.
+std::string_view WithoutExponent(std::string_view number);
+
+// Whether the text is a number or a date in any spelling, and therefore not the name of a column.
 bool IsNumberOrDate(std::string_view text);
+
+// Quotes the beginning of a value for a message.
+std::string QuoteValue(std::string_view value);
 
 }  // namespace tusk::text

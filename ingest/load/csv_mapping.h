@@ -5,9 +5,10 @@
 // Thread: pure functions.
 #pragma once
 
-#include <optional>
+#include <string>
+#include <vector>
 
-#include "common/text/csv_record.h"
+#include "common/text/csv_layout.h"
 #include "common/text/value_format.h"
 #include "ingest/client/ingest_client.h"
 #include "ingest/load/load_options.h"
@@ -18,12 +19,10 @@ struct CsvMapping {
   struct Column {
     std::string key{};  // of JSON, with quotes and colon; empty: the table has no such column
     StreamColumn::Kind kind = StreamColumn::Kind::kText;
-    std::optional<text::ValueFormat> format{};  // nullopt: each value must be unambiguous
+    text::Spelling spelling{};
   };
-  text::CsvDialect dialect{};
-  size_t head_bytes = 0;  // titles and the header
+  text::CsvLayout layout{};
   std::vector<Column> columns{};
-  bool spaced = false;  // a blank follows each separator
   bool ignores_unknown_fields = false;
 };
 

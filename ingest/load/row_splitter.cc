@@ -34,15 +34,14 @@ Result<std::optional<std::string_view>> RowSplitter::Next() {
 
 Status RowSplitter::Sniff() {
   is_sniffed_ = true;
-  std::string_view head = text_;
-  if (head.size() > sniff_bytes_) head = head.substr(0, std::min(head.find_last_of("\r\n", sniff_bytes_ - 1), sniff_bytes_));
+  const std::string_view head = text::SampleOf(text_, sniff_bytes_);
   const size_t first = head.find_first_not_of(kWhite);
   const bool is_empty = first == head.npos;
   if (options_.format == "csv" ? is_empty && head.size() == text_.size()
                                : !options_.format.empty() || is_empty || head[first] == '{')
     return OkStatus();
   TUSK_ASSIGN(csv_, MapCsvToTable(head, table_, options_));
-  Pass(csv_->head_bytes);
+  Pass(csv_->layout.data_offset);
   return OkStatus();
 }
 
@@ -58,13 +57,11 @@ Result<bool> RowSplitter::TakeLine(std::string_view* row) {
 
 Result<bool> RowSplitter::TakeCsvRow(std::string_view* row) {
   cells_.clear();
-  const text::CsvParse cut = text::ParseCsvRecord(rest(), csv_->dialect, &cells_);
+  const text::CsvParse cut = csv_->layout.Parse(rest(), &cells_);
   if (cut.bytes == rest().size() && !is_whole_) return false;  // also a CR may go on
   if (!cut.ok()) return InvalidArgument(cut.error());
   json_.clear();
-  // Programs that quote everything also do so in an empty row.
-  if (text::CountFilledFields(cells_) > 0 || (cells_.size() == 1 && cells_[0].quoted))
-    TUSK_TRY(AppendAsJson(*csv_, cells_, &json_));
+  if (!csv_->layout.IsSkipped(cells_)) TUSK_TRY(AppendAsJson(*csv_, cells_, &json_));
   *row = json_;
   Pass(cut.bytes);
   return true;

@@ -12,7 +12,7 @@ namespace tusk::sql::load {
 class RowSplitter {
  public:
   // The first `sniff_bytes` tell the format, and how CSV is written.
-  RowSplitter(std::vector<StreamColumn> table, ReadOptions options, size_t sniff_bytes = 4 << 20)
+  RowSplitter(std::vector<StreamColumn> table, ReadOptions options, size_t sniff_bytes = text::kSampleBytes)
       : table_(std::move(table)), options_(std::move(options)), sniff_bytes_(sniff_bytes) {}
 
   void Append(std::string_view text, bool last);  // UTF-8

@@ -54,7 +54,12 @@ if(TUSK_HAS_SQL)
       string_functions.cc
       table_files.cc
       table_names.cc
+      text_export.cc
       text_input.cc
+      text_rows.cc
+      text_scan.cc
+      text_table.cc
+      text_values.cc
       time_codecs.cc
       time_functions.cc
       time_values.cc

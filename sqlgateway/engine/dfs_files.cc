@@ -12,7 +12,6 @@
 #include <duckdb/common/types/timestamp.hpp>
 #include "sqlgateway/engine/engine.h"
 #include "sqlgateway/engine/errors.h"
-#include "sqlgateway/files/view.h"
 
 namespace tusk::sql::engine {
 namespace {
@@ -25,12 +24,8 @@ using duckdb::OpenFileInfo;
 using duckdb::optional_ptr;
 using duckdb::string;
 
-// What OpenFileInfo says of a file that is read as a view: the URL's beginning.
-constexpr const char* kViewOption = "tusk_view";
-
 // dfs:///a/b and dfs://host:port/a/b are both /a/b: there is one DFS here.
 string PathOf(const string& url) {
-  if (const auto viewed = sql::files::ParseViewUrl(url)) return PathOf(viewed->url);
   if (!url.starts_with(kDfsScheme)) return url;
   const size_t slash = url.find('/', kDfsScheme.size());
   return slash == string::npos ? "/" : url.substr(slash);
@@ -54,10 +49,8 @@ class DfsHandle final : public FileHandle {
     if (auto file = std::exchange(out, nullptr)) Check(file->Close());
   }
   const dfs::FileStatus& status() const { return in ? in->file() : out->file(); }
-  bool CanSeek() override { return can_seek; }
+  bool CanSeek() override { return true; }
 
-  bool can_seek = true;
-  string view;  // as kViewOption
   std::unique_ptr<dfs::InputStream> in;
   std::unique_ptr<dfs::OutputStream> out;
   std::atomic<uint64_t> position{0};
@@ -68,9 +61,7 @@ class DfsFiles final : public duckdb::FileSystem {
   explicit DfsFiles(std::shared_ptr<const FileSource> source) : source_(std::move(source)) {}
 
   string GetName() const override { return "TuskFileSystem"; }
-  bool CanHandleFile(const string& path) override {
-    return (path.starts_with(kDfsScheme) && path != kStream) || sql::files::ParseViewUrl(path);
-  }
+  bool CanHandleFile(const string& path) override { return path.starts_with(kDfsScheme) && path != kStream; }
   bool CanSeek() override { return true; }
   bool OnDiskFile(FileHandle&) override { return false; }
   string PathSeparator(const string&) override { return "/"; }
@@ -95,15 +86,9 @@ class DfsFiles final : public duckdb::FileSystem {
       handle->out = Take(std::move(out));
     } else {
       Check(source_->CheckSymlinks(path));
-      handle->view = path;
-      if (info.extended_info) info.extended_info->TryGetOption(kViewOption, handle->view);
-      const auto viewed = sql::files::ParseViewUrl(handle->view);
-      const auto from = files(path);
-      auto opened = viewed ? sql::files::Open(*from, PathOf(path), viewed->view) : OpenPlain(*from, PathOf(path));
+      auto opened = files(path)->Open(PathOf(path));
       if (!opened.ok() && opened.status().code() == Code::kNotFound && flags.ReturnNullIfNotExists()) return nullptr;
-      sql::files::ViewedFile file = Take(std::move(opened));
-      handle->in = std::move(file.in);
-      handle->can_seek = file.can_seek;
+      handle->in = Take(std::move(opened));
     }
     return handle;
   }
@@ -140,8 +125,7 @@ class DfsFiles final : public duckdb::FileSystem {
   // DuckDB keeps contents of files and compares this.
   string GetVersionTag(FileHandle& handle) override {
     const auto& status = handle.Cast<DfsHandle>().status();
-    return std::to_string(status.inode.value()) + "-" + std::to_string(status.length) + "-" + std::to_string(status.modified_ms) +
-           "-" + handle.Cast<DfsHandle>().view;
+    return std::to_string(status.inode.value()) + "-" + std::to_string(status.length) + "-" + std::to_string(status.modified_ms);
   }
   duckdb::FileType GetFileType(FileHandle&) override { return duckdb::FileType::FILE_TYPE_REGULAR; }
   void Seek(FileHandle& handle, idx_t location) override { handle.Cast<DfsHandle>().position = location; }
@@ -187,13 +171,6 @@ class DfsFiles final : public duckdb::FileSystem {
   }
   duckdb::vector<OpenFileInfo> Glob(const string& pattern, FileOpener*) override {
     duckdb::vector<OpenFileInfo> found;
-    if (const auto viewed = sql::files::ParseViewUrl(pattern)) {
-      auto found_below = Glob(viewed->url, nullptr);
-      if (found_below.empty()) Raise(Refuse(sqlstate::kUndefinedFile, "there is no file " + PathOf(viewed->url)));
-      for (OpenFileInfo& file : found_below)
-        file.extended_info->options[kViewOption] = duckdb::Value(sql::files::UrlOf(viewed->view, "/"));
-      return found_below;
-    }
     const string path = PathOf(pattern), host = pattern.substr(0, pattern.size() - path.size());
     if (!HasGlob(path)) {
       // A folder stands for what lies in it, as everywhere in Hadoop's world, or in its partitions.
@@ -214,11 +191,6 @@ class DfsFiles final : public duckdb::FileSystem {
 
  private:
   std::shared_ptr<dfs::FileSystem> files(const string& url) const { return source_->FilesFor(url); }
-  static Result<sql::files::ViewedFile> OpenPlain(dfs::FileSystem& files, const string& path) {
-    auto in = files.Open(path);
-    if (!in.ok()) return in.status();
-    return sql::files::ViewedFile{std::move(in).value(), true};
-  }
   static string NameOf(const dfs::FileStatus& status) { return status.path.substr(status.path.rfind('/') + 1); }
 
   // What the listing knows saves a question for each file.
@@ -264,7 +236,6 @@ class DfsFiles final : public duckdb::FileSystem {
 }  // namespace
 
 std::shared_ptr<dfs::FileSystem> FileSource::FilesFor(std::string_view url) const {
-  if (const auto viewed = sql::files::ParseViewUrl(url)) return FilesFor(viewed->url);
   if (!url.starts_with(kDfsScheme)) return files;
   const std::string_view rest = url.substr(kDfsScheme.size()), name = rest.substr(0, std::min(rest.find('/'), rest.size()));
   if (name.empty()) return files;
@@ -279,7 +250,6 @@ std::shared_ptr<dfs::FileSystem> FileSource::FilesFor(std::string_view url) cons
 }
 
 Status FileSource::CheckSymlinks(const std::string& url) const {
-  if (const auto viewed = sql::files::ParseViewUrl(url)) return CheckSymlinks(viewed->url);
   const size_t slash = url.find('/', std::min(kDfsScheme.size(), url.size()));
   DelegatedAccess loan;
   {
@@ -302,9 +272,7 @@ Status FileSource::CheckSymlinks(const std::string& url) const {
 }
 
 std::string AllowDfsOnly() {
-  string list = "'" + string(kDfsScheme) + "'";
-  for (const std::string_view scheme : sql::files::kViewSchemes) list += ", '" + string(scheme) + "'";
-  return "SET allowed_directories = [" + list + "]; SET enable_external_access = false";
+  return "SET allowed_directories = ['" + string(kDfsScheme) + "']; SET enable_external_access = false";
 }
 
 duckdb::unique_ptr<duckdb::FileSystem> MakeDfsFiles(std::shared_ptr<const FileSource> source) {

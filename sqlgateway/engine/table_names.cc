@@ -15,6 +15,8 @@
 #include "common/base/random.h"
 #include "sqlgateway/engine/errors.h"
 #include "sqlgateway/engine/table_files.h"
+#include "sqlgateway/engine/text_scan.h"
+#include "sqlgateway/engine/text_table.h"
 
 namespace tusk::sql::engine {
 
@@ -24,10 +26,11 @@ duckdb::unique_ptr<duckdb::TableRef> Reference(duckdb::ClientContext& context, R
                                                const std::function<uint64_t(TableData)>& number) {
   if (!found.ok()) Raise(found.status());
   if (auto* table = std::get_if<TableData>(&*found)) {
+    const Identifier function(ScanFunctionOf(*table));
     duckdb::vector<duckdb::unique_ptr<duckdb::ParsedExpression>> arguments;
     arguments.push_back(duckdb::ConstantExpression::FromValue(duckdb::Value(std::to_string(number(std::move(*table))))));
     auto scan = duckdb::make_uniq<duckdb::TableFunctionRef>();
-    scan->function = duckdb::make_uniq<duckdb::FunctionExpression>(Identifier("tusk_scan"), std::move(arguments));
+    scan->function = duckdb::make_uniq<duckdb::FunctionExpression>(function, std::move(arguments));
     scan->alias = Identifier(name);
     return scan;
   }
@@ -79,12 +82,13 @@ struct TableNames::Link final : duckdb::ReplacementScanData {
 
 void TableNames::Serve(duckdb::DatabaseInstance& database) {
   duckdb::ExtensionLoader loader(database, "tusk");
-  loader.RegisterFunction(
-      MakeTableScan(loader.GetTableFunction(Identifier("parquet_scan")).functions, [this](uint64_t number) -> const TableData& {
-        const auto found = tables_.find(number);
-        if (found == tables_.end()) Raise(Refuse(sqlstate::kUndefinedFunction, "function tusk_scan does not exist"));
-        return found->second;
-      }));
+  const TableByNumber find = [this](uint64_t number) -> const TableData& {
+    const auto found = tables_.find(number);
+    if (found == tables_.end()) Raise(Refuse(sqlstate::kUndefinedFunction, "function tusk_scan does not exist"));
+    return found->second;
+  };
+  loader.RegisterFunction(MakeTableScan(loader.GetTableFunction(Identifier("parquet_scan")).functions, find));
+  AddFileScans(database, files_, find);
   // Before DuckDB's own, which go by the ends of names.
   duckdb::ReplacementScanList scans;
   scans.emplace_back(Replace, duckdb::make_uniq<Link>(this));

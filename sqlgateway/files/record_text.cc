@@ -5,7 +5,6 @@
 #include "common/base/try.h"
 #include "common/seqfile/sequence_parser.h"
 #include "common/seqfile/writable.h"
-#include "sqlgateway/files/view.h"
 
 namespace tusk::sql::files {
 namespace {

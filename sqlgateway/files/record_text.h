@@ -9,4 +9,11 @@ namespace tusk::sql::files {
 
 std::unique_ptr<TextSource> MakeRecordText(dfs::InputStream& from);
 
+// The engine's types for the key and the value of a SequenceFile.
+struct RecordTypes {
+  std::string key, value;
+};
+// Errors: kCorruption if the file is no SequenceFile, and kUnimplemented if its records have an unknown class.
+Result<RecordTypes> TypesOfRecords(dfs::FileSystem& fs, const std::string& path);
+
 }  // namespace tusk::sql::files

@@ -15,6 +15,7 @@
 #include "sqlgateway/engine/errors.h"
 #include "sqlgateway/engine/table_files.h"
 #include "sqlgateway/engine/table_names.h"
+#include "sqlgateway/engine/text_scan.h"
 #include "sqlgateway/engine/time_values.h"
 
 namespace tusk::sql::jobs {
@@ -40,9 +41,9 @@ Database::Database() : source_(std::make_shared<engine::FileSource>()) {
   database_ = std::make_unique<duckdb::DuckDB>(nullptr, &config);
   duckdb::FileSystem::GetFileSystem(instance()).RegisterSubSystem(engine::MakeDfsFiles(source_));
   duckdb::ExtensionLoader loader(instance(), "tusk");
-  loader.RegisterFunction(
-      engine::MakeTableScan(loader.GetTableFunction(Identifier("parquet_scan")).functions,
-                            [this](uint64_t number) -> const engine::TableData& { return tables.at(number); }));
+  const engine::TableByNumber by_number = [this](uint64_t number) -> const engine::TableData& { return tables.at(number); };
+  loader.RegisterFunction(engine::MakeTableScan(loader.GetTableFunction(Identifier("parquet_scan")).functions, by_number));
+  engine::AddFileScans(instance(), source_, by_number);
   engine::AddArithmetic(instance());
   engine::AddCasts(instance());
   engine::AddTypeFunctions(instance());

@@ -45,7 +45,9 @@ bool HasOneRow(const LogicalOperator& op) {
 }
 
 const engine::TableData* PlanSizes::TableOf(const duckdb::LogicalGet& get, uint64_t* number) const {
-  if (get.function.GetName() != "tusk_scan" || get.parameters.empty()) return nullptr;
+  // The scans of a TableData are tusk_scan and, for files of other formats than Parquet, tusk_FORMAT_scan.
+  const std::string function = get.function.GetName().GetIdentifierName();
+  if (!function.starts_with("tusk_") || !function.ends_with("_scan") || get.parameters.empty()) return nullptr;
   *number = std::stoull(get.parameters[0].ToString());
   return &tables_.at(*number);
 }

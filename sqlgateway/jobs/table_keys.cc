@@ -10,6 +10,7 @@
 #include <duckdb/planner/operator/logical_comparison_join.hpp>
 #include <duckdb/planner/operator/logical_projection.hpp>
 #include "sqlgateway/engine/file_index.h"
+#include "sqlgateway/engine/text_table.h"
 #include "sqlgateway/jobs/hot_keys.h"
 #include "sqlgateway/jobs/join_sides.h"
 #include "sqlgateway/jobs/table_split.h"
@@ -97,6 +98,8 @@ std::string QuotedUrl(const engine::TableData& table, const tables::DataFile& fi
 // Null: its files have no such column.
 const tables::Field* StoredField(const engine::TableData& table, const std::string& name) {
   const tables::Metadata& metadata = table.snapshot->metadata;
+  // Only Parquet files have statistics, and can be sampled.
+  if (engine::IsTextTable(metadata)) return nullptr;
   const auto field = std::find_if(metadata.fields.begin(), metadata.fields.end(), [&](const auto& f) { return f.name == name; });
   return field == metadata.fields.end() || engine::IsPartitionColumn(metadata, name) ? nullptr : &*field;
 }

@@ -7,6 +7,7 @@
 #include <utility>
 #include <vector>
 
+#include "sqlgateway/engine/text_table.h"
 #include "sqlgateway/tables/file_stats.h"
 #include "sqlgateway/tables/row_count.h"
 
@@ -48,6 +49,16 @@ TableSplit WholeFiles(const engine::TableData& table, uint32_t task, uint32_t ta
   return share;
 }
 
+TableSplit ByteRanges(const engine::TableData& table, uint32_t task, uint32_t tasks) {
+  auto snapshot = std::make_shared<tables::Snapshot>();
+  snapshot->metadata = table.snapshot->metadata;
+  snapshot->files = engine::SplitTextFiles(table.snapshot->files, task, tasks);
+  TableSplit share{.table = table};
+  share.table.snapshot = std::move(snapshot);
+  share.bytes = BytesOf(share.table);
+  return share;
+}
+
 // Among how many tasks each file is divided: those with the largest parts get one more, until all tasks have one.
 std::vector<uint32_t> PartsOf(const Files& files, uint32_t tasks) {
   std::vector<uint32_t> parts(files.size(), 1);
@@ -76,6 +87,7 @@ uint64_t MaxSplits(const engine::TableData& table) {
 }
 
 TableSplit SplitOf(const engine::TableData& table, uint32_t task, uint32_t tasks) {
+  if (engine::IsTextTable(table.snapshot->metadata)) return ByteRanges(table, task, tasks);
   const Files& files = table.snapshot->files;
   if (files.empty() || tasks <= files.size()) return WholeFiles(table, task, tasks);
   const std::vector<uint32_t> parts = PartsOf(files, tasks);

@@ -1,5 +1,5 @@
 // The split of a table that one task reads: whole files, a range of rows of one file if there are fewer files than tasks, or a
-// range of keys.
+// range of keys. Text files are split into ranges of bytes.
 //
 // Thread: values, pure functions.
 #pragma once

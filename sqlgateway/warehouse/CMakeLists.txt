@@ -1,6 +1,6 @@
 if(TUSK_HAS_SQL)
   tusk_library(sqlgateway_warehouse
-    SOURCES access_control.cc checkpoint_format.cc column_grants.cc commit.cc compaction.cc csv_source.cc field_properties.cc file_tables.cc name_binding.cc
+    SOURCES access_control.cc checkpoint_format.cc column_grants.cc commit.cc compaction.cc field_properties.cc file_tables.cc name_binding.cc
       name_resolver.cc packed_files.cc privilege_changes.cc repeatable_read.cc row_log.cc search_path.cc sequences.cc table_lookup.cc table_name.cc transaction.cc unflushed_rows.cc unique_keys.cc warehouse.cc write_rows.cc
       copy_rows.cc
       table_properties.cc user_objects.cc

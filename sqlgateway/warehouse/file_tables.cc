@@ -1,127 +1,345 @@
 #include "sqlgateway/warehouse/file_tables.h"
 
 #include <algorithm>
-#include <iterator>
+#include <memory>
 #include <utility>
 
 #include "common/base/try.h"
-#include "sqlgateway/files/view.h"
+#include "common/text/ascii.h"
+#include "sqlgateway/files/file_columns.h"
+#include "sqlgateway/files/record_text.h"
 #include "sqlgateway/protocol/sql_error.h"
 
 namespace tusk::sql::warehouse {
 namespace {
 
+using engine::TextColumn;
+using files::FileFormat;
+
 constexpr std::string_view kDfsUrl = "dfs://";
-// Options of read_csv that say nothing about how values and rows are written.
-constexpr std::string_view kShapeless[] = {"header",      "ignore_errors", "nullstr",      "sample_size",
-                                           "all_varchar", "filename",      "store_rejects"};
+constexpr const char* kFileNameColumn = "filename";
+// Columns are inferred from the samples of the first files, up to this many bytes.
+constexpr uint64_t kInferenceBytes = 128 << 20;
 
-bool IsCompressed(std::string_view path) { return path.ends_with(".gz") || path.ends_with(".zst"); }
-
-// "['a', 'b']"
-template <class Text>
-std::string ListOf(const std::vector<catalog::DefinedColumn>& columns, const Text& text) {
-  std::string list;
-  for (const catalog::DefinedColumn& column : columns) list += (list.empty() ? "" : ", ") + text(column);
-  return list;
-}
-
-// The path in a URL.
-std::string PathOf(std::string_view location) {
-  if (!location.starts_with(kDfsUrl)) return std::string(location);
-  const size_t slash = location.find('/', kDfsUrl.size());
-  return std::string(slash == location.npos ? "/" : location.substr(slash));
-}
-std::string PlainUrl(std::string_view location) {
-  return (location.starts_with(kDfsUrl) ? "" : std::string(kDfsUrl)) + std::string(location);
-}
-
-Result<std::string> RecordsQuery(engine::Engine& engine, dfs::FileSystem& files, const catalog::Definition& definition) {
-  const std::string url = PlainUrl(definition.location);
-  TUSK_ASSIGN(const auto found, engine.RunOnOwnConnection("SELECT min(file) FROM glob(" + engine::QuoteText(url) + ")", {}));
-  TUSK_TRY(found->Next().status());
-  const auto first = found->Text(0, 0);
-  if (!first) return Refuse(sqlstate::kUndefinedFile, "there are no files " + PathOf(url));
-  TUSK_ASSIGN(const files::RecordTypes types, files::TypesOfRecords(files, PathOf(*first)));
-  if (definition.columns.size() > 2)
-    return Refuse(sqlstate::kInvalidTableDefinition, "a SequenceFile has two columns, key and value");
-  constexpr const char* kNames[] = {"key", "value"};
-  std::string list;
-  for (size_t i = 0; i < definition.columns.size(); ++i) {
-    const catalog::DefinedColumn& column = definition.columns[i];
-    list +=
-        (i == 0 ? "CAST(" : ", CAST(") + std::string(kNames[i]) + " AS " + column.type + ") AS " + engine::QuoteName(column.name);
+const std::optional<std::string>* FindPartitionValue(const files::ListedFile& file, std::string_view key) {
+  for (const auto& [name, value] : file.partition) {
+    if (text::EqualsIgnoreCase(name, key)) return &value;
   }
-  return "SELECT " + (list.empty() ? "*" : list) + " FROM read_csv(" +
-         engine::QuoteText(files::UrlOf({files::ViewKind::kRecords}, url)) + ", auto_detect = false, columns = {'key': '" +
-         types.key + "', 'value': '" + types.value +
-         "'}, header = false, delim = ',', quote = '\"', escape = '\"', nullstr = '', allow_quoted_nulls = false, "
-         "max_line_size = 16000000, buffer_size = 32000000)";
+  return nullptr;
 }
+
+template <class Columns>
+bool HasColumnNamed(const Columns& columns, std::string_view name) {
+  return std::ranges::any_of(columns, [name](const auto& column) { return text::EqualsIgnoreCase(column.name, name); });
+}
+
+// Converts a value of a Parquet file to the declared type by the rules for text, so that 19.99 is no integer.
+std::string ConvertedValue(const std::string& value, const types::Type& from, const types::Type& declared) {
+  const std::string type_text = types::TypeText(declared);
+  const types::Type to = types::ParseTypeText(type_text).value_or(declared);
+  const auto is_integer = [](const types::Type& type) {
+    return type.Is(types::oid::kInt2) || type.Is(types::oid::kInt4) || type.Is(types::oid::kInt8);
+  };
+  const auto input = [&type_text](const std::string& text) {
+    return "tusk_input(" + text + ", " + engine::QuoteText(type_text) + ")";
+  };
+  const std::string cast = "CAST(" + value + " AS " + types::EngineTypeOf(to) + ")";
+  const std::string by_text = input("tusk_output(" + value + ", " + engine::QuoteText(types::TypeText(from)) + ")");
+  if (from.Is(types::oid::kText)) return to.Is(types::oid::kText) || to.oid == types::oid::kEngine ? cast : input(value);
+  const text::ValueKind from_kind = engine::ValueKindOf(from), to_kind = engine::ValueKindOf(to);
+  if (from_kind == text::ValueKind::kNumber && is_integer(to) && !is_integer(from))
+    return "CASE WHEN " + value + " = " + cast + " THEN " + cast + " ELSE " + by_text + " END";
+  return from_kind == text::ValueKind::kDate && to_kind == from_kind && from.oid != to.oid ? by_text : cast;
+}
+
+class FileQueryPlanner {
+ public:
+  FileQueryPlanner(engine::Engine& engine, dfs::FileSystem& fs, const FileQuery& query, const MarkTable& mark)
+      : engine_(engine), fs_(fs), query_(query), mark_(mark) {}
+
+  Result<PlannedFileQuery> Plan() {
+    TUSK_ASSIGN(options_, files::ParseFileOptions(query_.format, query_.options));
+    TUSK_TRY(List());
+    TUSK_TRY(FindPathColumns());
+    for (const TextColumn& column : query_.columns) {
+      if (!HasColumnNamed(path_columns_, column.name)) stored_.push_back(column);
+    }
+    TUSK_TRY(Describe());
+    TUSK_TRY(PreferStoredColumns());
+    TUSK_ASSIGN(const std::string rows, found_.format == FileFormat::kParquet ? ParquetRows() : TextRows());
+
+    PlannedFileQuery planned{};
+    std::vector<TextColumn> shown = query_.columns;
+    if (!is_declared()) {
+      shown = stored_;
+      shown.insert(shown.end(), path_columns_.begin(), path_columns_.end());
+    }
+    for (size_t i = 0; i < shown.size(); ++i) {
+      const auto& [name, type, is_required] = shown[i];
+      const bool is_in_path = HasColumnNamed(path_columns_, name);
+      if (!is_in_path && !HasColumnNamed(stored_, name)) continue;
+      std::string value = engine::QuoteName(name);
+      if (is_in_path && !type.Is(types::oid::kText)) {
+        value = "tusk_input(" + value + ", " + engine::QuoteText(types::TypeText(type)) + ")";
+      } else if (!is_in_path && found_.format == FileFormat::kParquet && is_declared()) {
+        value = ConvertedValue(value, ParquetTypeOf(shown[i]), type);
+      }
+      planned.sql += (planned.sql.empty() ? "SELECT " : ", ") + value + " AS " + engine::QuoteName(name);
+      if (is_declared()) planned.columns.push_back(i);
+    }
+    planned.sql += " FROM " + rows;
+    return planned;
+  }
+
+ private:
+  bool is_declared() const { return !query_.columns.empty(); }
+
+  types::Type ParquetTypeOf(const TextColumn& column) const {
+    const auto found =
+        std::ranges::find_if(parquet_columns_, [&](const TextColumn& c) { return text::EqualsIgnoreCase(c.name, column.name); });
+    return found == parquet_columns_.end() ? column.type : found->type;
+  }
+
+  Status List() {
+    // With the rights of a view's owner, a link could lead anywhere.
+    TUSK_ASSIGN(files_, files::ListDataFiles(fs_, query_.path, /*follow_symlinks=*/query_.source == kDfsUrl));
+    if (!files_.empty()) return OkStatus();
+    const auto status = fs_.Stat(query_.path);
+    const bool may_be_empty = is_declared() && !query_.is_load && query_.format != FileFormat::kUnknown &&
+                              (options_.lenient || options_.partition_columns || status.ok());
+    if (may_be_empty) return OkStatus();
+    return Refuse(sqlstate::kUndefinedFile,
+                  status.ok() ? "the directory " + query_.path + " has no files" : "there is no file " + query_.path,
+                  status.ok() ? "To read its subdirectories, add /** to the path." : "");
+  }
+
+  // Finds the columns whose values the paths have.
+  Status FindPathColumns() {
+    std::vector<std::string> keys = options_.partition_columns.value_or(std::vector<std::string>());
+    if (!options_.partition_columns && !files_.empty()) {
+      for (const auto& [key, value] : files_[0].partition) keys.push_back(key);
+    }
+    for (const std::string& key : keys) {
+      const auto lacking =
+          std::ranges::find_if(files_, [&key](const auto& file) { return FindPartitionValue(file, key) == nullptr; });
+      const auto declared =
+          std::ranges::find_if(query_.columns, [&key](const TextColumn& c) { return text::EqualsIgnoreCase(c.name, key); });
+      if (options_.partition_columns && lacking != files_.end())
+        return Refuse(sqlstate::kBadCopyFormat,
+                      lacking->status.path + " is not in a directory of the partition column \"" + key + "\"");
+      if (options_.partition_columns && is_declared() && declared == query_.columns.end())
+        return Refuse(sqlstate::kUndefinedColumn, "the partition column \"" + key + "\" is not declared");
+      if (lacking != files_.end() || (is_declared() && declared == query_.columns.end())) continue;
+      path_columns_.push_back(is_declared() ? *declared : TextColumn{key, InferPartitionType(key)});
+    }
+    if (options_.filename && (!is_declared() || HasColumnNamed(query_.columns, kFileNameColumn)))
+      path_columns_.push_back({kFileNameColumn, types::Type{types::oid::kText}});
+    return OkStatus();
+  }
+
+  // A partition value gets a type only if that type writes it in the same way, so 01 and 1.50 stay text.
+  types::Type InferPartitionType(const std::string& key) const {
+    files::Shape shape{.kind = files::Shape::Kind::kScalar};
+    for (const files::ListedFile& file : files_) {
+      const std::string value = FindPartitionValue(file, key)->value_or("");
+      const text::ValueType type = text::TypeOfValue(value, {}).type;
+      const bool is_integer = type == text::ValueType::kInteger && std::to_string(std::atoll(value.c_str())) == value;
+      const bool is_date = type == text::ValueType::kDate && value.size() == 10 && value[4] == '-' && value[7] == '-';
+      if (FindPartitionValue(file, key)->has_value())
+        shape.scalar.Add({is_integer || is_date ? type : text::ValueType::kText, true});
+    }
+    return types::FromEngineType(options_.all_text ? "VARCHAR" : shape.EngineType());
+  }
+
+  Status Describe() {
+    const bool needs_all_names = !is_declared() || query_.is_load;
+    TUSK_ASSIGN(found_, files::DescribeFiles(fs_, files_, query_.format, query_.options, engine::DeclaredColumnsOf(stored_),
+                                             needs_all_names ? kInferenceBytes : 0));
+    if (found_.format == FileFormat::kUnknown) found_.format = FileFormat::kCsv;
+    TUSK_TRY(files::ParseFileOptions(found_.format, query_.options).status());
+    std::erase_if(files_, [this](const auto& file) { return found_.format == FileFormat::kParquet && file.status.length == 0; });
+    // If the partition columns are declared, a query opens only the files of the partitions that it needs.
+    if (found_.format != FileFormat::kParquet || files_.empty() || (options_.partition_columns && !needs_all_names))
+      return OkStatus();
+    TUSK_ASSIGN(const auto rows, engine_.RunOnOwnConnection("SELECT * FROM " + ReadParquet(false) + " LIMIT 0", {}));
+    found_.has_names = true;
+    for (const engine::Column& column : rows->columns()) {
+      found_.row.parts.push_back({.name = column.name});
+      parquet_columns_.push_back({column.name, types::FromEngineType(column.engine_type)});
+    }
+    return OkStatus();
+  }
+
+  // A directory such as id=5 does not replace the values of a column that the files have themselves.
+  Status PreferStoredColumns() {
+    if (options_.partition_columns || path_columns_.empty()) return OkStatus();
+    const bool has_all_fields = is_declared() && found_.format == FileFormat::kCsv &&
+                                found_.row.parts.size() == query_.columns.size() && !found_.has_names;
+    std::erase_if(path_columns_,
+                  [&](const TextColumn& column) { return has_all_fields || HasColumnNamed(found_.row.parts, column.name); });
+    stored_ = query_.columns;
+    std::erase_if(stored_, [this](const TextColumn& column) { return HasColumnNamed(path_columns_, column.name); });
+    return OkStatus();
+  }
+
+  std::string MarkFiles(tables::Metadata metadata, bool has_ranges) const {
+    auto snapshot = std::make_shared<tables::Snapshot>();
+    snapshot->metadata = std::move(metadata);
+    for (const files::ListedFile& listed : files_) {
+      tables::DataFile& file = snapshot->files.emplace_back();
+      file.path = listed.status.path;
+      file.size = listed.status.length;
+      file.modified_ms = listed.status.modified_ms;
+      if (has_ranges) engine::SetRange({.inode = listed.status.inode.value()}, &file);
+      for (const TextColumn& column : path_columns_) {
+        const auto* const value = FindPartitionValue(listed, column.name);
+        file.partition[column.name] = value != nullptr ? *value : std::string(kDfsUrl) + file.path;
+      }
+    }
+    return mark_({std::move(snapshot), query_.path, false, query_.source});
+  }
+
+  Status InferSequenceColumns() {
+    if (stored_.size() > 2) return Refuse(sqlstate::kInvalidTableDefinition, "a SequenceFile has two columns, key and value");
+    if (is_declared()) return OkStatus();
+    const auto first = std::ranges::find_if(files_, [](const auto& file) { return file.status.length > 0; });
+    if (first == files_.end()) return OkStatus();
+    TUSK_ASSIGN(const files::RecordTypes record, files::TypesOfRecords(fs_, first->status.path));
+    stored_ = {{"key", types::FromEngineType(record.key)}, {"value", types::FromEngineType(record.value)}};
+    return OkStatus();
+  }
+
+  Result<std::string> TextRows() {
+    engine::TextTable table{found_.format, query_.options,
+                            query_.is_load ? engine::ColumnOrigin::kLoadedTable : engine::ColumnOrigin::kExternalTable};
+    if (found_.format == FileFormat::kSequence) {
+      TUSK_TRY(InferSequenceColumns());
+    } else if (found_.format == FileFormat::kLines && stored_.size() > 1) {
+      return Refuse(sqlstate::kInvalidTableDefinition, "the format text has one column, which holds the line",
+                    "For delimited fields, use format = csv.");
+    } else if (!is_declared()) {
+      table.origin = engine::ColumnOrigin::kInferred;
+      for (const files::Shape& column : found_.row.parts) {
+        if (column.name.empty())
+          return Refuse(sqlstate::kBadCopyFormat, query_.path + " has an empty key", "Declare the columns in an external table.");
+        if (!HasColumnNamed(path_columns_, column.name))
+          stored_.push_back({column.name, types::FromEngineType(column.EngineType())});
+      }
+    } else if (query_.is_load) {
+      LeaveOutAbsentColumns();
+    }
+    if (stored_.empty() && !is_declared())
+      return Refuse(sqlstate::kBadCopyFormat, "cannot infer columns from " + query_.path + ", which has no rows",
+                    "Declare the columns in an external table.");
+    table.columns = stored_;
+    for (const TextColumn& column : path_columns_) table.partition_columns.push_back(column.name);
+    return MarkFiles(engine::ToMetadata(table), /*has_ranges=*/true);
+  }
+
+  // If a name in the files is no column, fields are matched by position or the scan fails, and all columns stay.
+  void LeaveOutAbsentColumns() {
+    const auto is_column = [this](const files::Shape& field) { return HasColumnNamed(query_.columns, field.name); };
+    if (!found_.has_names || found_.row.parts.empty() || options_.match == files::ColumnMatch::kByPosition ||
+        !std::ranges::all_of(found_.row.parts, is_column))
+      return;
+    // A text scan gives NULL for an absent column itself, and rows beyond the samples may still have it.
+    std::erase_if(stored_, [this](const TextColumn& column) {
+      return (column.is_required || files::IsEngineFormat(found_.format)) && !HasColumnNamed(found_.row.parts, column.name);
+    });
+  }
+
+  std::string ReadParquet(bool with_path_columns) const {
+    std::string list;
+    for (const files::ListedFile& file : files_)
+      list += (list.empty() ? "" : ", ") + engine::QuoteText(query_.source + file.status.path);
+    return "read_parquet([" + list + "], union_by_name = true, " +
+           (options_.binary_as_string ? "binary_as_string = true, " : "") +
+           (with_path_columns ? std::string("hive_partitioning = true, hive_types_autocast = false, filename = ") +
+                                    (options_.filename ? "true" : "false")
+                              : "hive_partitioning = false") +
+           ")";
+  }
+
+  // A load matches by position only if no name contradicts that, as with CSV.
+  Result<std::string> LoadedParquetRows() {
+    LeaveOutAbsentColumns();
+    const auto unknown =
+        std::ranges::find_if(parquet_columns_, [this](const TextColumn& c) { return !HasColumnNamed(query_.columns, c.name); });
+    const std::string rows = ReadParquet(!path_columns_.empty());
+    if (unknown == parquet_columns_.end()) return rows;
+    std::string names;
+    bool is_aligned = stored_.size() == parquet_columns_.size();
+    for (size_t i = 0; is_aligned && i < stored_.size(); ++i) {
+      const std::string& name = parquet_columns_[i].name;
+      is_aligned = text::EqualsIgnoreCase(name, stored_[i].name) || !HasColumnNamed(query_.columns, name);
+      names += (i == 0 ? "" : ", ") + engine::QuoteName(stored_[i].name);
+    }
+    for (size_t i = 0; is_aligned && i < stored_.size(); ++i) parquet_columns_[i].name = stored_[i].name;
+    if (is_aligned) return rows + " AS renamed(" + names + ")";
+    return Refuse(sqlstate::kBadCopyFormat, query_.path + ": there is no column for \"" + unknown->name + "\"",
+                  "Add the column, or select the columns that you need with INSERT ... SELECT.");
+  }
+
+  // Partitioned files are read like those of a Delta table, which prunes partitions and divides them among tasks.
+  Result<std::string> ParquetRows() {
+    if (query_.is_load && !files_.empty()) return LoadedParquetRows();
+    if (!is_declared()) {
+      for (const TextColumn& column : parquet_columns_) {
+        if (!HasColumnNamed(path_columns_, column.name)) stored_.push_back(column);
+      }
+    }
+    // A misspelled column must not silently be NULL.
+    for (const TextColumn& column : stored_) {
+      if (found_.has_names && !options_.lenient && !HasColumnNamed(parquet_columns_, column.name))
+        return Refuse(sqlstate::kUndefinedColumn, "the files in " + query_.path + " have no column \"" + column.name + "\"");
+    }
+    const auto is_in_files = [this](const TextColumn& column) { return HasColumnNamed(parquet_columns_, column.name); };
+    if (path_columns_.empty() && !files_.empty() && std::ranges::all_of(stored_, is_in_files)) return ReadParquet(false);
+    tables::Metadata metadata;
+    for (const TextColumn& column : stored_) {
+      TUSK_ASSIGN(const engine::TypeFacts facts, engine_.Facts(types::EngineTypeOf(ParquetTypeOf(column))));
+      const bool is_exact = !facts.delta.empty() && engine::EngineType(facts.delta) == facts.name;
+      if (!is_exact && !files_.empty() && (facts.delta.empty() || !options_.partition_columns)) return ReadParquet(true);
+      metadata.fields.push_back({column.name, facts.delta.empty() ? "string" : facts.delta});
+    }
+    for (const TextColumn& column : path_columns_) {
+      metadata.fields.push_back({column.name, "string"});
+      metadata.partition_columns.push_back(column.name);
+    }
+    return MarkFiles(std::move(metadata), /*has_ranges=*/false);
+  }
+
+  engine::Engine& engine_;
+  dfs::FileSystem& fs_;
+  const FileQuery& query_;
+  const MarkTable& mark_;
+  files::FileOptions options_;
+  std::vector<files::ListedFile> files_;
+  files::FileColumns found_;
+  // The columns whose values are in the files, and those whose values are in their paths.
+  std::vector<TextColumn> stored_, path_columns_;
+  std::vector<TextColumn> parquet_columns_;
+};
 
 }  // namespace
 
-std::string_view FormatOfName(std::string_view path) {
-  constexpr std::pair<std::string_view, std::string_view> kEnds[] = {
-      {".csv", "csv"},     {".tsv", "csv"},         {".json", "json"},    {".jsonl", "json"},
-      {".ndjson", "json"}, {".parquet", "parquet"}, {".seq", "sequence"}, {".sequence", "sequence"}};
-  for (const std::string_view packed : {".gz", ".zst"}) {
-    if (path.ends_with(packed)) path.remove_suffix(packed.size());
-  }
-  const auto* const found = std::ranges::find_if(kEnds, [path](const auto& end) { return path.ends_with(end.first); });
-  return found == std::end(kEnds) ? "" : found->second;
+std::string PathOfDfsUrl(std::string_view url) {
+  if (url.starts_with(kDfsUrl)) url.remove_prefix(std::min(url.find('/', kDfsUrl.size()), url.size()));
+  while (url.size() > 1 && url.ends_with('/')) url.remove_suffix(1);
+  return url.empty() ? "/" : std::string(url);
 }
 
-std::string TextPlace(std::string_view path, const std::string& encoding, bool as_saved, std::vector<size_t> text_columns) {
-  if (IsCompressed(path)) return PlainUrl(path);
-  if (!as_saved) return files::UrlOf({files::ViewKind::kText, encoding}, path);
-  return files::UrlOf({files::ViewKind::kCsv, encoding, std::move(text_columns)}, path);
+FileQuery FileQueryOf(const catalog::Definition& definition, const std::string& url) {
+  FileQuery query{PathOfDfsUrl(url), url.substr(0, url.find('/', kDfsUrl.size())), files::FormatNamed(definition.format),
+                  definition.options};
+  for (const catalog::DefinedColumn& column : definition.columns)
+    query.columns.push_back({column.name, types::FromEngineType(column.type)});
+  return query;
 }
 
-Result<std::string> QueryOfFiles(engine::Engine& engine, dfs::FileSystem& files, const catalog::Definition& definition) {
-  if (definition.format == "sequence") return RecordsQuery(engine, files, definition);
-  const auto& columns = definition.columns;
-  const bool is_compressed = IsCompressed(definition.location);
-  std::string options, encoding;
-  bool as_saved = true, leaves_out = false;
-  for (const auto& [name, value] : definition.options) {
-    if (name == "encoding" && !is_compressed) {
-      encoding = value;
-      continue;
-    }
-    // Lines that are no UTF-8 are the engine's to leave out.
-    leaves_out = leaves_out || (name == "ignore_errors" && value != "false");
-    as_saved = as_saved && std::ranges::find(kShapeless, name) != std::end(kShapeless);
-    options += ", " + name + " = " + engine::QuoteText(value);
-  }
-  std::vector<size_t> text_columns;
-  for (size_t i = 0; i < columns.size(); ++i) {
-    if (columns[i].type.starts_with("VARCHAR") || columns[i].type == "BLOB") text_columns.push_back(i);
-  }
-  const auto place = [&](bool is_sheet) {
-    const bool plain = leaves_out && encoding.empty();
-    return engine::QuoteText(plain ? PlainUrl(definition.location)
-                                   : TextPlace(definition.location, encoding, is_sheet, text_columns));
-  };
-  std::string call;
-  if (definition.format == "csv") {
-    if (!columns.empty()) {
-      options += ", names = [" + ListOf(columns, [](const auto& column) { return engine::QuoteText(column.name); }) +
-                 "], types = [" + ListOf(columns, [](const auto& column) { return engine::QuoteText(column.type); }) + "]";
-    }
-    call = "read_csv(" + place(as_saved) + options + ", union_by_name = " + (columns.empty() ? "true" : "false") + ")";
-  } else if (definition.format == "json") {
-    call = "read_json(" + place(false) + options + ", union_by_name = true)";
-  } else if (definition.format == "text") {
-    call = "read_csv(" + place(false) +
-           ", columns = {'line': 'VARCHAR'}, header = false, delim = '\\x01', quote = '', escape = '', auto_detect = false)";
-  } else {
-    call = "read_parquet(" + engine::QuoteText(PlainUrl(definition.location)) + options + ", union_by_name = true)";
-  }
-  const std::string list = ListOf(columns, [](const auto& column) {
-    return "CAST(" + engine::QuoteName(column.name) + " AS " + column.type + ") AS " + engine::QuoteName(column.name);
-  });
-  return "SELECT " + (list.empty() || definition.format == "text" ? "*" : list) + " FROM " + call;
+Result<PlannedFileQuery> PlanFileQuery(engine::Engine& engine, dfs::FileSystem& fs, const FileQuery& query,
+                                       const MarkTable& mark) {
+  return FileQueryPlanner(engine, fs, query, mark).Plan();
 }
 
 }  // namespace tusk::sql::warehouse

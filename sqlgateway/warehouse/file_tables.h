@@ -1,25 +1,49 @@
-// Files that are there already, as a query of the engine: external tables, and paths in FROM.
+// Turns files that are there already into a query of the engine, for external tables, paths in FROM, and COPY.
 //
-// Errors: SqlErrors as Status. Thread: one.
+// Errors: SQL errors.
+// Thread: one.
 #pragma once
 
+#include <functional>
 #include <string>
-#include <string_view>
 #include <vector>
 
 #include "common/base/result.h"
 #include "sqlgateway/catalog/definition.h"
 #include "sqlgateway/engine/engine.h"
+#include "sqlgateway/engine/text_table.h"
 
 namespace tusk::sql::warehouse {
 
-// "csv", "json", "parquet" or "sequence", by the end of a name, which may be a pattern; "": the name does not tell.
-std::string_view FormatOfName(std::string_view path);
+struct FileQuery {
+  // A path or a glob pattern, and what stands before paths in the engine's URLs (engine::TableData::source).
+  std::string path;
+  std::string source = "dfs://";
+  // The files' content decides if this is kUnknown.
+  files::FileFormat format = files::FileFormat::kUnknown;
+  files::OptionList options{};
+  // They are inferred if there are none.
+  std::vector<engine::TextColumn> columns{};
+  // The rows go into a table. The query then leaves out the columns that the files do not have, so that they get their defaults.
+  bool is_load = false;
+};
 
-// What the engine reads for a path with text in it: compressed files it opens itself. With `as_saved`, the file is CSV whose dialect
-// and value formats are detected, except in `text_columns`.
-std::string TextPlace(std::string_view path, const std::string& encoding, bool as_saved, std::vector<size_t> text_columns);
+struct PlannedFileQuery {
+  std::string sql;
+  // For each column of `sql`, its index in FileQuery::columns. It is empty if the columns were inferred.
+  std::vector<size_t> columns{};
+};
 
-Result<std::string> QueryOfFiles(engine::Engine& engine, dfs::FileSystem& files, const catalog::Definition& definition);
+// Returns a quoted name for the data, which queries can use as that of a table.
+using MarkTable = std::function<std::string(engine::TableData data)>;
+
+Result<PlannedFileQuery> PlanFileQuery(engine::Engine& engine, dfs::FileSystem& fs, const FileQuery& query,
+                                       const MarkTable& mark);
+
+// `url` is the definition's location with the source that it is read from.
+FileQuery FileQueryOf(const catalog::Definition& definition, const std::string& url);
+
+// Returns the path of dfs:///path or dfs://host/path, without trailing slashes.
+std::string PathOfDfsUrl(std::string_view url);
 
 }  // namespace tusk::sql::warehouse

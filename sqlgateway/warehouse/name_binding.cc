@@ -33,23 +33,6 @@ std::string DeniedColumn(const std::string& table, const std::string& type) {
   return "CAST(error(" + Escaped(EncodeSqlError(error)) + ") AS " + type + ")";
 }
 
-// The name of a file in the folder or, if it has none, in its partitions (day=2026-05-01): all are of its format. "": there is none.
-Result<std::string> FirstFile(dfs::FileSystem& files, const std::string& folder) {
-  TUSK_ASSIGN(const auto entries, files.List(folder));
-  std::vector<std::string> partitions;
-  for (const dfs::FileStatus& entry : entries) {
-    std::string name = entry.path.substr(entry.path.rfind('/') + 1);
-    if (name.starts_with('_') || name.starts_with('.')) continue;
-    if (!entry.is_directory) return name;
-    if (name.find('=') != name.npos) partitions.push_back(entry.path);
-  }
-  for (const std::string& partition : partitions) {
-    TUSK_ASSIGN(std::string name, FirstFile(files, partition));
-    if (!name.empty()) return name;
-  }
-  return std::string();
-}
-
 }  // namespace
 
 // Names and numbers that stand for data with the rights of others are such as nobody can guess.
@@ -294,29 +277,21 @@ Result<std::string> NameResolver::UrlOf(const std::string& location) {
 }
 
 Result<engine::Found> NameResolver::RowsInFile(const std::string& path) {
-  const std::string_view format = FormatOfName(path);
-  if (!format.empty() && format != "parquet") {
-    TUSK_ASSIGN(auto found,
-                FilesOf({.kind = catalog::Definition::Kind::kFiles, .location = path, .format = std::string(format)}));
-    const std::string name = path.substr(path.rfind('/') + 1);
-    std::get<engine::SubQuery>(found).alias = name.substr(0, name.find('.'));
-    return found;
-  }
-  // DuckDB knows it by its name; in the text of a view that stands behind a mark.
-  if (view_ == nullptr) return engine::Found();
-  TUSK_ASSIGN(const std::string url, UrlOf(path));
-  return engine::Found(engine::SubQuery{"SELECT * FROM " + Escaped(url)});
+  TUSK_ASSIGN(auto found, FilesOf({.kind = catalog::Definition::Kind::kFiles, .location = path}));
+  const std::string name = path.substr(path.rfind('/') + 1);
+  std::get<engine::SubQuery>(found).alias = name.substr(0, name.find('.'));
+  return found;
 }
 
 Result<engine::Found> NameResolver::FilesOf(const catalog::Definition& definition) {
-  catalog::Definition placed = definition;
-  TUSK_ASSIGN(placed.location, UrlOf(definition.location));
-  TUSK_ASSIGN(std::string query, QueryOfFiles(engine_, catalog_.files(), placed));
-  return engine::Found(engine::SubQuery{std::move(query)});
+  TUSK_ASSIGN(const std::string url, UrlOf(definition.location));
+  const MarkTable mark = [this](engine::TableData data) { return Mark(std::move(data)); };
+  TUSK_ASSIGN(PlannedFileQuery planned, PlanFileQuery(engine_, catalog_.files(), FileQueryOf(definition, url), mark));
+  return engine::Found(engine::SubQuery{std::move(planned.sql)});
 }
 
 Result<engine::Found> NameResolver::ByPath(const std::string& path) {
-  // A folder with a table's log is that table; all else DuckDB knows by the names of files.
+  // A folder with a table's log is that table.
   const size_t slash = path.find('/', kDfs.size());
   std::string folder = slash == path.npos ? "/" : path.substr(slash);
   if (lent_.contains(path.substr(0, slash))) return engine::Found();
@@ -335,11 +310,7 @@ Result<engine::Found> NameResolver::ByPath(const std::string& path) {
     TUSK_TRY(snapshot.status());
     return RowsAt(std::move(*snapshot), folder, path);
   }
-  TUSK_ASSIGN(const std::string name, FirstFile(catalog_.files(), folder));
-  if (name.empty()) return ToStatus({std::string(sqlstate::kUndefinedFile), "cannot read " + path + ": the folder has no files"});
-  const std::string_view format = FormatOfName(name);
-  return FilesOf(
-      {.kind = catalog::Definition::Kind::kFiles, .location = folder, .format = format.empty() ? "csv" : std::string(format)});
+  return FilesOf({.kind = catalog::Definition::Kind::kFiles, .location = folder});
 }
 
 }  // namespace tusk::sql::warehouse

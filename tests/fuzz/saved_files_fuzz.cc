@@ -2,11 +2,15 @@
 #include <glog/logging.h>
 
 #include "common/base/json_text.h"
-#include "common/text/csv_normalize.h"
+#include "common/text/csv_spelling.h"
+#include "common/text/csv_writer.h"
 #include "common/text/date.h"
+#include "common/text/date_pattern.h"
 #include "common/text/encoding.h"
+#include "common/text/json_record.h"
 #include "common/text/lenient_decoder.h"
 #include "common/text/number.h"
+#include "common/text/value_type.h"
 #include "tests/fuzz/seeds.h"
 
 namespace tusk::fuzz {
@@ -22,6 +26,8 @@ std::vector<std::string> Seeds() {
           "(1.234,50)",
           "31.12.2026 12:30",
           "December 31, 2026",
+          "id,name\n1,\"a \\\"b\\\"\"\n",
+          R"({"a": [1.5e3, null, true], "b\n": {"c": "\ud83d\ude00"}})",
           wide};
 }
 
@@ -45,10 +51,6 @@ bool IsUtf8(std::string_view text) {
   return true;
 }
 
-Result<std::optional<std::string>> Normalized(std::string_view csv) {
-  return text::NormalizeCsv(csv, [](std::string_view option) { return std::string(option); });
-}
-
 // Where both decoders convert UTF-16 that has a mark, they agree.
 void CheckLenientDecoder(std::string_view bytes, const std::string& expected) {
   if (text::ByteOrderMarkBytes(bytes) != 2) return;
@@ -70,6 +72,73 @@ void CheckValue(std::string_view value) {
     CHECK(text::NormalizeUnambiguousDate(*iso) == iso) << value;
 }
 
+// Returns the rows up to the first malformed one. Blocks end only where rows do.
+std::vector<std::vector<std::string>> ReadRows(std::string_view csv, const text::CsvLayout& layout) {
+  std::vector<std::vector<std::string>> rows;
+  csv.remove_prefix(layout.data_offset);
+  const size_t block = text::CompleteCsvBytes(csv.substr(0, csv.size() / 2), layout.dialect);
+  for (size_t at = 0; at < csv.size();) {
+    text::CsvRecord record;
+    const text::CsvParse parse = layout.Parse(csv.substr(at), &record);
+    if (!parse.ok()) break;
+    CHECK(at >= block || at + parse.bytes <= block) << "a block ends inside a row";
+    at += parse.bytes;
+    auto& row = rows.emplace_back();
+    for (const text::CsvField& field : record) row.push_back(field.Unescaped(layout.dialect));
+  }
+  return rows;
+}
+
+// A value of an inferred type is ambiguous, or is respelled so that it needs no further change.
+void CheckSpelling(std::string_view value, text::Spelling spelling) {
+  const text::ValueType type = text::TypeOfValue(value, spelling).Decide();
+  std::string buffer, second;
+  if (type < text::ValueType::kInteger || type > text::ValueType::kNumeric) return;
+  const auto plain = text::RespellNumber(value, spelling.decimal_mark, {}, &buffer);
+  if (plain.ok()) CHECK_EQ(text::RespellNumber(*plain, text::DecimalMark::kPoint, {}, &second).value(), *plain);
+}
+
+// Whatever is read can be exported, and the export is read as the same rows although its layout is detected again.
+void CheckCsv(std::string_view csv) {
+  const auto layout = text::DetectCsvLayout(csv, {}, {});
+  if (!layout.ok()) return;
+  const auto spellings = text::DetectSpellings(csv, *layout, std::vector<std::optional<text::ValueKind>>(layout->width), {});
+  auto rows = ReadRows(csv, *layout);
+  std::erase_if(rows, [&](const auto& row) { return row.size() != layout->width; });
+  std::string exported;
+  for (const auto& row : rows) {
+    for (size_t i = 0; i < row.size(); ++i) {
+      CheckSpelling(row[i], spellings[i]);
+      CHECK(text::AppendCsvField(row[i], {}, "", false, &exported));
+      exported += i + 1 < row.size() ? ',' : '\n';
+    }
+  }
+  const std::vector<text::DeclaredColumn> columns(layout->width);
+  const auto again = text::DetectCsvLayout(exported, {.header = false}, columns);
+  CHECK(again.ok()) << again.status();
+  CHECK(ReadRows(exported, *again) == rows) << exported;
+}
+
+// The parts of a value are values, and a string survives quoting.
+void CheckJson(std::string_view json) {
+  std::vector<text::JsonMember> members;
+  if (!text::ParseJsonValue(json, &members).ok()) members.clear();
+  for (const text::JsonMember& member : members)
+    CHECK_EQ(text::ParseJsonValue(member.value.text).value().text, member.value.text);
+  const std::string quoted = QuoteJson(json);
+  std::string buffer;
+  CHECK_EQ(text::JsonContent(text::ParseJsonValue(quoted).value(), &buffer).value(), json);
+}
+
+void CheckPattern(std::string_view input) {
+  const std::string_view pattern = input.substr(0, input.size() / 2), value = input.substr(pattern.size());
+  for (const std::string_view tried : {pattern, std::string_view("%d.%m.%Y %H:%M")}) {
+    const auto iso =
+        text::CheckDatePattern(tried).ok() ? text::ParseByDatePattern(tried == pattern ? value : input, tried) : std::nullopt;
+    CHECK(!iso || text::IsNumberOrDate(*iso)) << *iso;
+  }
+}
+
 }  // namespace tusk::fuzz
 
 extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
@@ -80,12 +149,8 @@ extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
   CHECK(IsUtf8(*text));
   CheckLenientDecoder(View(data, size), *text);
   CheckValue(*text);
-  const auto clean = Normalized(*text);
-  if (!clean.ok() || !*clean) return 0;
-  CHECK(IsUtf8(**clean));
-  CHECK_EQ((*clean)->back(), '\n');
-  // What is clean has commas, and no form that has to be understood.
-  const auto again = Normalized(**clean);
-  CHECK(again.ok()) << again.status();
+  CheckCsv(*text);
+  CheckJson(*text);
+  CheckPattern(*text);
   return 0;
 }

@@ -225,7 +225,7 @@ Result<Outcome> Run(Work& work, const dialect::CreateTable& create) {
                     "\"" + property->first + "\" cannot be set while naming the existing data in " + location,
                     "Create the table without it. For a Delta table, then use ALTER TABLE ... SET.");
     }
-    if (!has_log && has_files && !create.source) return DefineFiles(work, create, schema, "parquet");
+    if (!has_log && has_files && !create.source) return DefineFiles(work, create, schema, format.empty() ? "" : "parquet");
     if (!has_log && has_files) TUSK_TRY(CheckLocationIsEmpty(work, location));
     work.transaction.Add({warehouse::NameChange::Kind::kDefine, schema, create.name.name, "", "",
                           catalog::ToJson({.kind = catalog::Definition::Kind::kTable, .location = location}), false});

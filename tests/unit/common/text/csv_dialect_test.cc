@@ -2,8 +2,6 @@
 
 #include <gtest/gtest.h>
 
-#include "common/text/csv_header.h"
-
 namespace tusk::text {
 namespace {
 
@@ -50,17 +48,6 @@ TEST(SniffCsv, ChoosesTheDelimiterOnWhichMostRecordsAgree) {
 TEST(SniffCsv, AcceptsAnUnclosedQuoteOnlyInATruncatedSample) {
   EXPECT_EQ(DelimiterOf("1|\"a"), '?');
   EXPECT_EQ(DelimiterOf("1|\"a", true), '|');
-}
-
-TEST(FindHeaderByNames, SkipsTitlesButNoData) {
-  const auto is_column = [](std::string_view name) { return name == "id" || name == "name"; };
-  const auto header = FindHeaderByNames("Sales\nid; name\n1; x\n", is_column);
-  ASSERT_TRUE(header);
-  EXPECT_EQ(header->dialect.delimiter, ';');
-  EXPECT_EQ(header->end, 15u);
-  EXPECT_EQ(header->names, (std::vector<std::string>{"id", "name"}));
-  EXPECT_TRUE(header->has_space_after_delimiter);
-  EXPECT_FALSE(FindHeaderByNames("1,x\nid,name\n", is_column));
 }
 
 }  // namespace

@@ -3,6 +3,7 @@
 #include <gtest/gtest.h>
 
 #include "common/text/date.h"
+#include "common/text/date_pattern.h"
 #include "common/text/number.h"
 
 namespace tusk::text {
@@ -23,13 +24,12 @@ TEST(Date, IsNormalizedWithoutItsColumnOnlyIfItIsUnambiguous) {
     EXPECT_FALSE(ParseNumericDate(invalid)) << invalid;
 }
 
-TEST(SniffColumn, ReportsTheFirstAmbiguousValue) {
-  const std::string_view days[] = {"02/02/2026", "01/02/2026", "01/13/2026"};
-  const SniffedColumn two = SniffColumn(std::span(days).first(2)), three = SniffColumn(days);
-  EXPECT_EQ(two.ambiguous_value, 1u);
-  EXPECT_EQ(two.alternative, ValueFormat::kMonthFirst);
-  EXPECT_FALSE(three.ambiguous_value);
-  EXPECT_EQ(NormalizeValue(days[1], three.format), "2026-01-02");
+TEST(DatePattern, ReadsOnlyValidDatesOfItsForm) {
+  EXPECT_EQ(ParseByDatePattern("31.12.25", "%d.%m.%y"), "2025-12-31");
+  EXPECT_EQ(ParseByDatePattern("1/2/69", "%m/%d/%y"), "1969-01-02");
+  for (const char* invalid : {"30.02.25", "31.12.2025", "31/12/25"})
+    EXPECT_FALSE(ParseByDatePattern(invalid, "%d.%m.%y")) << invalid;
+  EXPECT_FALSE(CheckDatePattern("%d.%m.").ok());
 }
 
 }  // namespace

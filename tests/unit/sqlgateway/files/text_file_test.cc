@@ -1,0 +1,161 @@
+#include "sqlgateway/files/text_file.h"
+
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include "common/base/try.h"
+#include "common/seqfile/sequence_writer.h"
+#include "common/seqfile/writable.h"
+#include "sqlgateway/files/file_listing.h"
+#include "sqlgateway/files/record_text.h"
+#include "sqlgateway/protocol/sql_error.h"
+#include "tests/harness/fake_file_system.h"
+
+namespace tusk::sql::files {
+namespace {
+
+using ::testing::HasSubstr;
+
+class TextFiles : public ::testing::Test {
+ protected:
+  void Write(const std::string& path, std::string_view bytes) {
+    const Status written = dfs::WriteWholeFile(fs_, path, bytes, {.overwrite = true, .create_parents = true});
+    ASSERT_TRUE(written.ok()) << written;
+  }
+
+  // Returns the records that begin in the range, or the error.
+  std::string Read(const std::string& path, const FileOptions& options = {}, uint64_t begin = 0, uint64_t end = UINT64_MAX) {
+    const auto text = [&]() -> Result<std::string> {
+      TUSK_ASSIGN(auto in, fs_.Open(path));
+      TUSK_ASSIGN(const auto file, TextFile::Open(std::move(in), path, options, {}));
+      TUSK_TRY(file->Restrict(begin, end));
+      std::string all;
+      for (TextBlock block;; all += block.text) {
+        TUSK_ASSIGN(const bool has_block, file->NextBlock(&block));
+        if (!has_block) return all;
+      }
+    }();
+    return text.ok() ? *text : "error: " + FromStatus(text.status()).message;
+  }
+
+  std::string Listed(const std::string& location) {
+    const auto files = ListDataFiles(fs_, location);
+    if (!files.ok()) return FromStatus(files.status()).message;
+    std::string all;
+    for (const ListedFile& file : *files) {
+      all += file.status.path;
+      for (const auto& [key, value] : file.partition) all += " " + key + ":" + value.value_or("NULL");
+      all += ";";
+    }
+    return all;
+  }
+
+  testing::FakeFileSystem fs_;
+};
+
+TEST_F(TextFiles, AreDecompressedAndDecodedByContent) {
+  for (const char* name : {"gzip", "bzip2", "zstd"}) {
+    Write("/000000_0", compress::EncodeWhole(*compress::FormatNamed(name)->encoder(), "a;b\n1;M\xFC\n").value());
+    EXPECT_EQ(Read("/000000_0"), "1;M\u00FC\n") << name;
+  }
+  Write("/plain.csv.gz", "a,b\n1,2\n");
+  EXPECT_EQ(Read("/plain.csv.gz"), "1,2\n");
+  Write("/sheet.csv", std::string_view("PK\x03\x04\x14\0", 6));
+  EXPECT_THAT(Read("/sheet.csv"), HasSubstr("a ZIP archive or a spreadsheet"));
+}
+
+TEST_F(TextFiles, AreDecodedBeyondTheSample) {
+  std::string latin, utf;
+  while (latin.size() < 2 * text::kSampleBytes) {
+    latin += "1, M\xFCller and a line of text\n";
+    utf += "1, M\u00FCller and a line of text\n";
+  }
+  Write("/large", latin);
+  EXPECT_TRUE(Read("/large") == utf);
+}
+
+TEST_F(TextFiles, YieldEachRecordOnceWhereverTheyAreSplit) {
+  const std::string header = "\xEF\xBB\xBFid,note\r\n",
+                    rows = "1,\"two\nlines, 2\"\r\n2,\"\"\"\n\"\"\"\r\n3,5\" disk\r\n4,x\r\n5,y";
+  Write("/a.csv", header + rows);
+  for (uint64_t cut = 1; cut < header.size() + rows.size(); ++cut) {
+    const std::string first = Read("/a.csv", {}, 0, cut);
+    EXPECT_EQ(first + Read("/a.csv", {}, cut), rows) << cut;
+  }
+}
+
+TEST_F(TextFiles, LoseTheirFooter) {
+  Write("/a.csv", "a,b\r\n1,2\r\n\r\nTotal,2\r\n\r\n");
+  EXPECT_EQ(Read("/a.csv", {.skip_footer = 1}), "1,2\r\n\r\n");
+  EXPECT_EQ(Read("/a.csv", {.skip_footer = 2}), "1,2\r\n");
+  EXPECT_EQ(Read("/a.csv", {.skip_footer = 9}), "");
+}
+
+TEST_F(TextFiles, MayHoldAJsonArray) {
+  Write("/a", "[{\"a\":1},\n{\"a\":2}]");
+  EXPECT_EQ(Read("/a"), " {\"a\":1} \n{\"a\":2} ");
+  Write("/a", "[{\"a\":1},\n{\"a\":2}");
+  EXPECT_EQ(Read("/a"), "error: /a, line 2: the JSON array is not closed");
+}
+
+TEST_F(TextFiles, AreListedWithTheirPartitions) {
+  for (const char* path :
+       {"/t/_SUCCESS", "/t/_temporary/0", "/t/k=01/.0.crc", "/t/k=01/0", "/t/k=a%2Fb/0", "/t/k=__HIVE_DEFAULT_PARTITION__/0"})
+    Write(path, "x");
+  EXPECT_EQ(Listed("/t"), "/t/k=01/0 k:01;/t/k=__HIVE_DEFAULT_PARTITION__/0 k:NULL;/t/k=a%2Fb/0 k:a/b;");
+}
+
+TEST_F(TextFiles, AreNotListedWhereMetadataDecidesWhichCount) {
+  for (const char* path :
+       {"/ice/data/0", "/ice/metadata/v1.metadata.json", "/acid/k=1/delta_0000001_0000001/bucket_00000", "/hudi/.hoodie/x"})
+    Write(path, "x");
+  for (const char* location : {"/ice", "/ice/data", "/ice/data/*", "/ice/data/*.parquet", "/ice/**"})
+    EXPECT_THAT(Listed(location), HasSubstr("an Iceberg table")) << location;
+  EXPECT_THAT(Listed("/acid"), HasSubstr("a Hive ACID table"));
+  EXPECT_THAT(Listed("/acid/*/*/bucket_*"), HasSubstr("a Hive ACID table"));
+  EXPECT_THAT(Listed("/hudi"), HasSubstr("a Hudi table"));
+}
+
+class SequenceFiles : public TextFiles {
+ protected:
+  // Of a Text and a LongWritable each.
+  void WriteRecords(const std::string& path, const std::string& key_class,
+                    const std::vector<std::pair<std::string, int8_t>>& records) {
+    seqfile::SequenceWriter writer({.key_class = "org.apache.hadoop.io." + key_class,
+                                    .value_class = "org.apache.hadoop.io.LongWritable",
+                                    .mark = "0123456789abcdef"});
+    std::string bytes;
+    const auto sink = [&bytes](std::span<const std::byte> piece) {
+      bytes.append(reinterpret_cast<const char*>(piece.data()), piece.size());
+      return OkStatus();
+    };
+    for (const auto& [key, value] : records) {
+      std::string size;
+      seqfile::AppendVariable(static_cast<int64_t>(key.size()), &size);
+      ASSERT_TRUE(writer.Add(size + key, std::string(7, '\0') + static_cast<char>(value), sink).ok());
+    }
+    ASSERT_TRUE(writer.Finish(sink).ok());
+    Write(path, bytes);
+  }
+};
+
+TEST_F(SequenceFiles, AreLinesOfKeyAndValue) {
+  WriteRecords("/a.seq", "Text", {{"x", 1}, {"say \"hi\"", 2}, {"", 3}});
+  EXPECT_EQ(Read("/a.seq"), "\"x\",1\n\"say \"\"hi\"\"\",2\n\"\",3\n");
+  const auto types = TypesOfRecords(fs_, "/a.seq");
+  ASSERT_TRUE(types.ok()) << types.status();
+  EXPECT_EQ(types->key, "VARCHAR");
+  EXPECT_EQ(types->value, "BIGINT");
+}
+
+TEST_F(SequenceFiles, SayWhatTheyCannotRead) {
+  WriteRecords("/a.seq", "ArrayWritable", {{"x", 1}});
+  EXPECT_EQ(TypesOfRecords(fs_, "/a.seq").status().message(),
+            "/a.seq: there are records of the class org.apache.hadoop.io.ArrayWritable, which is not known here");
+  Write("/b.seq", "no such file");
+  EXPECT_EQ(TypesOfRecords(fs_, "/b.seq").status().code(), Code::kCorruption);
+  EXPECT_NE(Read("/b.seq").find("error: /b.seq"), std::string::npos);
+}
+
+}  // namespace
+}  // namespace tusk::sql::files
