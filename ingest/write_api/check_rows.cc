@@ -28,8 +28,7 @@ std::string CheckQuery(const tables::Metadata& table) {
       stored = field.metadata.contains(std::string(warehouse::field_property::kDefault))
                    ? "CASE WHEN d" + std::to_string(i) + " THEN " + stored + " ELSE " + as_stored(sent) + " END"
                    : as_stored(sent);
-    if (const int digits = warehouse::SecondDigits(field); digits < 6)
-      stored = "pgc.round_seconds(" + stored + ", " + std::to_string(digits) + ")";
+    if (warehouse::SecondDigits(field) < 6) stored = warehouse::FitCall(stored, warehouse::ColumnType(field));
     columns += ", " + stored + " AS " + name;
     if (shown.empty()) continue;
     misfits += " WHEN " + sent + " IS NOT NULL AND " + as_stored(sent) + " IS NULL THEN " +

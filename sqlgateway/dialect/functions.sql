@@ -139,7 +139,3 @@ CREATE MACRO pgc.jsonb_without(document, removed) AS CASE json_type(document) WH
   ELSE to_json(list_filter(json_extract(document, '$[*]'), lambda k_element: NOT list_contains(removed, k_element ->> '$'))) END;
 CREATE MACRO pgc.jsonb_put(document, key, value) AS pgc.jsonb_concat(document, json_object(key, CAST(value AS JSON)));
 CREATE MACRO pgc.jsonb_exists(document, key) AS list_contains(json_keys(document), key);
-
--- timestamp(digits)
-CREATE MACRO pgc.round_seconds(value, digits) AS
-  value + to_microseconds(CAST(round(epoch_us(value) / power(10, 6 - digits)) * power(10, 6 - digits) AS BIGINT) - epoch_us(value));

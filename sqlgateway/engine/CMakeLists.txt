@@ -4,6 +4,7 @@ if(TUSK_HAS_SQL)
     SOURCES
       aggregates.cc
       arithmetic.cc
+      array_assignment.cc
       array_builders.cc
       array_elements.cc
       array_functions.cc

@@ -17,8 +17,6 @@ using duckdb::Vector;
 using ResolveInput = duckdb::ResolveScalarFunctionTypesInput;
 
 constexpr std::string_view kArraySubscriptError = "2202E", kNullNotAllowed = "22004";
-// PostgreSQL's limit.
-constexpr size_t kMaxArrayElements = 134'217'727;
 
 size_t ArgumentLevels(ResolveInput& input, size_t index) { return ListLevels(input.GetBoundFunction().GetArguments()[index]); }
 
@@ -197,7 +195,7 @@ void FillArrays(DataChunk& in, ExpressionState&, Vector& out) {
     size_t count = 1;
     for (const int32_t length : FillArgument(in.data[1], row)) {
       count *= lengths.emplace_back(static_cast<size_t>(length));
-      if (length < 0 || count > kMaxArrayElements) Raise("54000", "array size exceeds the maximum allowed (134217727)");
+      RaiseIfError(CheckArraySize(length < 0 ? SIZE_MAX : count));
     }
     if (lengths.empty()) count = 0;
     if (in.ColumnCount() > 2) {

@@ -120,6 +120,7 @@ void JoinElements(DataChunk& in, ExpressionState& state, Vector& out) {
 void AddArrayFunctions(duckdb::DatabaseInstance& database) {
   ScalarFunctions functions(database);
   AddArrayBuilders(functions);
+  AddArrayAssignments(functions);
   AddArraySearches(functions);
   const LogicalType any = LogicalType::ANY, integer = LogicalType::INTEGER, text = LogicalType::VARCHAR;
   const FunctionOptions one_array{.sees_nulls = true,

@@ -13,8 +13,9 @@ class ScalarFunctions;
 
 void AddArrayFunctions(duckdb::DatabaseInstance& database);
 
-// The parts of AddArrayFunctions: the functions that build arrays, and those that compare their elements.
+// The parts of AddArrayFunctions: the functions that build arrays, that assign to their parts, and that compare their elements.
 void AddArrayBuilders(ScalarFunctions& functions);
+void AddArrayAssignments(ScalarFunctions& functions);
 void AddArraySearches(ScalarFunctions& functions);
 
 }  // namespace tusk::sql::engine

@@ -76,6 +76,11 @@ Status WrongDimensions(size_t found, size_t expected) {
                 "Write the type with a pair of brackets for each dimension, as in integer[][].");
 }
 
+Status CheckArraySize(size_t elements) {
+  // This is PostgreSQL's limit.
+  return elements <= 134'217'727 ? OkStatus() : Refuse("54000", "array size exceeds the maximum allowed (134217727)");
+}
+
 Status RaggedArray() { return Refuse("2202E", "multidimensional arrays must have array expressions with matching dimensions"); }
 
 }  // namespace tusk::sql::engine

@@ -37,6 +37,8 @@ duckdb::LogicalType NestedListType(duckdb::LogicalType element, size_t levels);
 
 // Returns 0A000, the error for an array in a place whose engine type has another number of dimensions.
 Status WrongDimensions(size_t found, size_t expected);
+// Returns 54000 if an array cannot have so many elements.
+Status CheckArraySize(size_t elements);
 // Returns 2202E, the error for a ragged value in a place that needs the lengths of the dimensions.
 Status RaggedArray();
 

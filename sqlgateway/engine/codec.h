@@ -110,11 +110,6 @@ class Codec {
 
   // For a type with several representations: returns the best one for a constant that Input has read.
   virtual duckdb::Value Constant(duckdb::Value value) const { return value; }
-  // Returns the expression that converts `value`, an expression that has been fitted, to the type of a table's data files.
-  // It must raise an error for a value that would be rounded, or that could not be read back.
-  virtual std::string StoreSql(const std::string& value, const duckdb::LogicalType& stored) const {
-    return "CAST(" + value + " AS " + stored.ToString() + ")";
-  }
 };
 
 // Returns 22P03, the error for a binary form of the wrong size or content.

@@ -71,19 +71,6 @@ class ArrayCodec : public Codec {
     }
   }
 
-  // Only a codec that converts with a plain cast can leave the whole list to that cast.
-  std::string StoreSql(const std::string& value, const LogicalType& stored) const override {
-    const LogicalType& stored_element = InnermostType(stored);
-    const std::string lists = "tusk_array_dimensions(" + value + ", " + std::to_string(dimensions_) + ")";
-    std::string sql = element_->StoreSql("k_0", stored_element);
-    if (sql == Codec::StoreSql("k_0", stored_element)) return Codec::StoreSql(lists, stored);
-    for (size_t level = 1; level <= dimensions_; ++level) {
-      sql = "list_transform(" + (level == dimensions_ ? lists : "k_" + std::to_string(level)) + ", lambda k_" +
-            std::to_string(level - 1) + ": " + sql + ")";
-    }
-    return sql;
-  }
-
  protected:
   Status Read(const types::ArrayElements& array, CodecReader read, const ValueOut& out) {
     if (array.elements.empty()) return AppendArray(out, std::vector<size_t>{0}), OkStatus();

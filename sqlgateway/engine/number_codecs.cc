@@ -97,9 +97,6 @@ class NumericCodec final : public Codec {
   duckdb::Value Constant(duckdb::Value value) const override {
     return precision_ != 0 || value.IsNull() ? std::move(value) : NarrowestValue(NumericOfValue(value));
   }
-  std::string StoreSql(const std::string& value, const LogicalType& stored) const override {
-    return IsStoredNumeric(stored) ? "tusk_store_numeric(" + value + ")" : Codec::StoreSql(value, stored);
-  }
 
  private:
   Numeric Read(const ValueIn& value) const {

@@ -102,11 +102,6 @@ class JsonCodec final : public PlainTextCodec {
     TUSK_TRY(strings::JsonDocument::Parse(text, strings::JsonDocument::Escapes::kAny));
     return PlainTextCodec::Input(text, out);
   }
-  // A table's column is read with a cast to the engine's JSON, which accepts less than PostgreSQL: no unpaired surrogates, for example.
-  // The same cast here keeps such a value out of the table.
-  std::string StoreSql(const std::string& value, const duckdb::LogicalType& stored) const override {
-    return Codec::StoreSql("CAST(CAST(" + value + " AS VARCHAR) AS JSON)", stored);
-  }
 };
 
 // The binary form of jsonb is a version number, followed by the text form.

@@ -46,6 +46,10 @@ types::Type ColumnType(const tables::Field& field) {
   return *declared;
 }
 
+std::string FitCall(const std::string& value, const types::Type& type) {
+  return "tusk_fit(" + value + ", " + engine::QuoteText(types::TypeText(type)) + ", false)";
+}
+
 size_t MaxCharacters(const tables::Field& field) {
   const std::string name = FieldProperty(field, field_property::kTypeName);
   if (name.find("char") == name.npos || name.ends_with(']')) return 0;

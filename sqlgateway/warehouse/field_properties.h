@@ -28,6 +28,8 @@ std::string ShownType(const tables::Field& field);
 std::string TypeName(const tables::Field& field);  // as PostgreSQL writes it in full; "" where the type says all
 // Returns the type of the column. An enum or a domain appears as its base type.
 types::Type ColumnType(const tables::Field& field);
+// Returns the engine's expression that converts `value` to the type, and applies its modifier as an assignment does.
+std::string FitCall(const std::string& value, const types::Type& type);
 // As clients see it: the note's, or that of the engine's type.
 engine::Type ClientType(const tables::Field& field, engine::Engine& engine);
 // Digits behind the seconds of timestamp(N); 6: all.

@@ -25,6 +25,15 @@ std::string Fail(const SqlError& error, const std::string& type) {
   return "CAST(error(" + engine::QuoteText(EncodeSqlError(error)) + ") AS " + type + ")";
 }
 
+// Converts a value of any type as an assignment does. It is an error if the column would have to round it.
+std::string LoadedValue(const std::string& value, const types::Type& type) {
+  std::string fitted = FitCall(value, type);
+  if (type.is_array() && type.oid != types::oid::kEngine)
+    fitted = "tusk_array_dimensions(" + fitted + ", " + std::to_string(type.dimensions) + ")";
+  const bool is_bare_numeric = type.oid == types::oid::kNumeric && type.modifier < 0 && type.engine_type.empty();
+  return is_bare_numeric ? "tusk_store_numeric(" + fitted + ")" : fitted;
+}
+
 // Delta Lake's log writes an empty text or bytea as it writes NULL.
 bool IsPartitionText(const tables::Metadata& metadata, const tables::Field& field) {
   const auto& columns = metadata.partition_columns;
@@ -164,9 +173,12 @@ std::string FittedColumns(const Target& target, const std::vector<std::string>& 
     const std::string type = engine::EngineType(field.type), shown = ShownType(field), column = engine::QuoteName(field.name);
     std::string value =
         "CAST(" + (values[i].empty() ? DefaultOf(field) : values[i]) + " AS " + (shown.empty() ? type : shown) + ")";
+    // A column is read with the engine's cast to JSON, which refuses unpaired surrogates. Such a value must not be stored.
+    if (shown.starts_with("JSON")) value = "CAST(CAST(" + value + " AS " + type + ") AS " + shown + ")";
     if (!shown.empty()) value = "CAST(" + value + " AS " + type + ")";
-    if (const int digits = SecondDigits(field); digits < 6)
-      value = "pgc.round_seconds(" + value + ", " + std::to_string(digits) + ")";
+    if (SecondDigits(field) < 6) value = FitCall(value, ColumnType(field));
+    if (const auto most = static_cast<int>(MaxCharacters(field)); most > 0)
+      value = FitCall(value, {types::oid::kVarchar, types::LengthModifier(most)});
     const bool empty_is_null = IsPartitionText(metadata, field);
     if (empty_is_null) value = "nullif(" + value + ", '')";
     if (!field.nullable) {
@@ -177,13 +189,6 @@ std::string FittedColumns(const Target& target, const std::vector<std::string>& 
                     empty_is_null ? "An empty text is NULL in a column that divides the table." : ""},
                    type) +
               ")";
-    }
-    if (const size_t most = MaxCharacters(field); most > 0) {
-      // Blanks behind the last character that fits go without a word.
-      value = "(SELECT CASE WHEN length(v) <= " + std::to_string(most) + " THEN v WHEN length(rtrim(v, ' ')) > " +
-              std::to_string(most) + " THEN " +
-              Fail({std::string(sqlstate::kStringTooLong), "value too long for type " + TypeName(field)}, type) +
-              " ELSE left(v, " + std::to_string(most) + ") END FROM (SELECT " + value + " AS v))";
     }
     list += (i == 0 ? "" : ", ") + value + " AS " + column;
   }
@@ -196,7 +201,7 @@ LoadQuery PlanLoad(Context& context, const Target& target, const std::vector<siz
   std::vector<std::string> values(target.snapshot->metadata.fields.size());
   for (size_t i = 0; i < columns.size(); ++i) {
     names += (i == 0 ? "c" : ", c") + std::to_string(i);
-    values[columns[i]] = "s.c" + std::to_string(i);
+    values[columns[i]] = LoadedValue("s.c" + std::to_string(i), ColumnType(target.snapshot->metadata.fields[columns[i]]));
   }
   const bool numbered = FillNumbers(context, target, &values);
   std::string rows = source + " AS s(" + names + ")";
