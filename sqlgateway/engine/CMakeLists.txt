@@ -43,6 +43,7 @@ if(TUSK_HAS_SQL)
       packed_rows.cc
       parameter.cc
       parameter_places.cc
+      parquet_columns.cc
       partition_filter.cc
       pattern_functions.cc
       percentiles.cc

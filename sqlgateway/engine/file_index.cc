@@ -10,10 +10,8 @@
 namespace tusk::sql::engine {
 namespace {
 
-const std::optional<std::string>* PartitionText(const tables::DataFile& file, const std::string& name,
-                                                const std::string& physical) {
-  auto found = file.partition.find(name);
-  if (found == file.partition.end()) found = file.partition.find(physical);
+const std::optional<std::string>* PartitionText(const tables::DataFile& file, const std::string& physical_name) {
+  const auto found = file.partition.find(physical_name);
   return found == file.partition.end() || !found->second ? nullptr : &found->second;
 }
 
@@ -25,7 +23,7 @@ bool IsPartitionColumn(const tables::Metadata& metadata, const std::string& name
 }
 
 duckdb::Value PartitionValue(const tables::DataFile& file, const tables::Field& field, const duckdb::LogicalType& type) {
-  const auto* text = PartitionText(file, field.name, PhysicalName(field));
+  const auto* text = PartitionText(file, PhysicalName(field));
   return text == nullptr ? duckdb::Value(type) : duckdb::Value(**text).DefaultCastAs(type);
 }
 
@@ -44,7 +42,7 @@ const FileIndex::Values& FileIndex::ValuesOf(const tables::Snapshot& snapshot, c
     duckdb::FlatVector::SetSize(texts, count);
     auto* const strings = duckdb::FlatVector::GetDataMutable<duckdb::string_t>(texts);
     for (size_t i = 0; i < count; ++i) {
-      const auto* text = PartitionText(snapshot.files[begin + i], field.name, physical);
+      const auto* text = PartitionText(snapshot.files[begin + i], physical);
       if (text == nullptr) {
         duckdb::FlatVector::SetNull(texts, i, true);
       } else {

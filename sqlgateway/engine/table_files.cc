@@ -1,16 +1,20 @@
 #include "sqlgateway/engine/table_files.h"
 
+#include <optional>
 #include <utility>
 
+#include <duckdb/common/type_visitor.hpp>
 #include <duckdb/common/types/timestamp.hpp>
-#include <duckdb/parser/expression/constant_expression.hpp>
+#include <duckdb/main/connection.hpp>
 #include <duckdb/storage/statistics/node_statistics.hpp>
 #include "sqlgateway/engine/deleted_rows.h"
 #include "sqlgateway/engine/dfs_files.h"
 #include "sqlgateway/engine/errors.h"
 #include "sqlgateway/engine/file_index.h"
+#include "sqlgateway/engine/parquet_columns.h"
 #include "sqlgateway/engine/partition_filter.h"
 #include "sqlgateway/engine/types.h"
+#include "sqlgateway/tables/path_text.h"
 #include "sqlgateway/tables/row_count.h"
 
 namespace tusk::sql::engine {
@@ -31,6 +35,7 @@ struct TableScanInfo final : duckdb::TableFunctionInfo {
   explicit TableScanInfo(TableByNumber by_number) : find(std::move(by_number)) {}
   const TableByNumber find;
   FileIndexes indexes;
+  duckdb::table_function_bind_t bind_parquet = nullptr;
 };
 
 class TableFiles final : public MultiFileList {
@@ -75,7 +80,7 @@ class TableFiles final : public MultiFileList {
   OpenFileInfo GetFile(idx_t i) const override {
     if (i >= size()) return OpenFileInfo("");
     const tables::DataFile& data = snapshot().files[place(i)];
-    OpenFileInfo info(table_.source + (data.path.starts_with('/') ? data.path : table_.folder + "/" + data.path));
+    OpenFileInfo info(table_.source + tables::AbsolutePath(table_.folder, data.path));
     info.extended_info = duckdb::make_shared_ptr<duckdb::ExtendedOpenFileInfo>();
     info.extended_info->options["file_size"] = Value::UBIGINT(data.size);
     info.extended_info->options["last_modified"] = Value::TIMESTAMP(duckdb::Timestamp::FromEpochMs(data.modified_ms));
@@ -88,13 +93,6 @@ class TableFiles final : public MultiFileList {
   const std::shared_ptr<const FileIndex> index_;
   const Choice chosen_;
 };
-
-// CreateNested gives a map one child, as Parquet has it; the mapping of columns wants key and value themselves.
-void OpenMaps(MultiFileColumnDefinition* column) {
-  if (column->type.id() == duckdb::LogicalTypeId::MAP && column->children.size() == 1)
-    column->children = std::exchange(column->children.front().children, {});
-  for (MultiFileColumnDefinition& child : column->children) OpenMaps(&child);
-}
 
 class TableReader final : public duckdb::MultiFileReader {
  public:
@@ -117,14 +115,9 @@ class TableReader final : public duckdb::MultiFileReader {
         Raise(Refuse(sqlstate::kNotSupported, "column \"" + field.name + "\" of the table in " + table_.folder +
                                                   " has the type " + field.type + ", which cannot be read"));
       }
-      auto column = MultiFileColumnDefinition::CreateNested(Identifier(field.name), type);
-      OpenMaps(&column);
-      column.identifier = Value(PhysicalName(field));
-      // A file from before the column was added.
-      column.default_expression = duckdb::ConstantExpression::FromValue(Value(type));
       names.emplace_back(field.name);
       types.push_back(type);
-      bind.schema.push_back(std::move(column));
+      bind.schema.push_back(DefinitionOfColumn(field, type));
     }
     bind.mapping = duckdb::MultiFileColumnMappingMode::BY_NAME;
     options.auto_detect_hive_partitioning = false;
@@ -155,6 +148,23 @@ class TableReader final : public duckdb::MultiFileReader {
     }
   }
 
+  using MultiFileReader::CreateMapping;
+  duckdb::ReaderInitializeType CreateMapping(ClientContext& context, duckdb::MultiFileReaderData& reader, const ColumnDefinitions& columns,
+                                             const duckdb::vector<duckdb::ColumnIndex>& column_ids,
+                                             duckdb::optional_ptr<duckdb::TableFilterSet> filters, MultiFileList& list,
+                                             const duckdb::MultiFileReaderBindData& bind, const duckdb::virtual_column_map_t& virtual_columns,
+                                             duckdb::MultiFileColumnMappingMode mode) override {
+    const FileMatch match = MatchFileColumns(table_.snapshot->metadata, columns, *reader.reader);
+    // A cast keeps the time zone of the connection that binds it.
+    std::optional<duckdb::Connection> in_utc;
+    if (match.converts_timestamps) {
+      in_utc.emplace(*context.db).Query("SET TimeZone = 'UTC'")->ThrowIfError();
+      in_utc->BeginTransaction();
+    }
+    return MultiFileReader::CreateMapping(in_utc ? *in_utc->context : context, reader, match.columns, column_ids, filters, list, bind,
+                                          virtual_columns, mode);
+  }
+
   // Files whose partition no row can match are left out, before anybody asks the DFS for them.
   duckdb::unique_ptr<MultiFileList> ComplexFilterPushdown(ClientContext& context, MultiFileList& list, const MultiFileOptions&,
                                                           duckdb::MultiFilePushdownInfo& info,
@@ -174,6 +184,24 @@ duckdb::unique_ptr<duckdb::MultiFileReader> MakeReader(const duckdb::BoundTableF
   return duckdb::make_uniq<TableReader>(function.function_info);
 }
 
+// Other writers leave NaN out of the bounds of a row group, so that it must not be skipped by its largest value.
+duckdb::unique_ptr<duckdb::FunctionData> BindTableScan(ClientContext& context, duckdb::TableFunctionBindInput& input,
+                                                       duckdb::vector<LogicalType>& types, duckdb::vector<Identifier>& names) {
+  // The option is not kept, because a job finds the scan in its plan by its text.
+  const duckdb::named_argument_map_t given = input.named_parameters;
+  input.named_parameters[Identifier("can_have_nan")] = Value::BOOLEAN(true);
+  auto bound = input.info->Cast<TableScanInfo>().bind_parquet(context, input, types, names);
+  input.named_parameters = given;
+  return bound;
+}
+
+// A field that is read by itself would be converted in the session's time zone, see CreateMapping.
+bool CanReadFieldAlone(const duckdb::FunctionData& bound, const duckdb::LogicalIndex& column) {
+  const LogicalType& type = bound.Cast<duckdb::MultiFileBindData>().columns[column.index].type;
+  return type.id() == duckdb::LogicalTypeId::STRUCT && !duckdb::TypeVisitor::Contains(type, duckdb::LogicalTypeId::TIMESTAMP_TZ) &&
+         !duckdb::TypeVisitor::Contains(type, duckdb::LogicalTypeId::TIMESTAMP);
+}
+
 }  // namespace
 
 duckdb::TableFunctionSet MakeTableScan(const duckdb::TableFunctionSet& scan, TableByNumber find) {
@@ -184,8 +212,11 @@ duckdb::TableFunctionSet MakeTableScan(const duckdb::TableFunctionSet& scan, Tab
     function.SetName(Identifier("tusk_scan"));
     function.get_multi_file_reader = MakeReader;
     function.function_info = info;
+    info->bind_parquet = std::exchange(function.bind, BindTableScan);
+    function.supports_pushdown_extract = CanReadFieldAlone;
     // What DuckDB would learn from the first file does not hold for the table.
     function.statistics = nullptr;
+    function.get_partition_stats = nullptr;
     function.serialize = nullptr;
     function.deserialize = nullptr;
   });

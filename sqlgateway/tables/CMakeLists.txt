@@ -3,11 +3,14 @@ tusk_library(sqlgateway_tables
     action_read.cc
     action_write.cc
     checkpoint.cc
+    checks.cc
+    column_mapping.cc
     commit.cc
     commit_text.cc
     compact.cc
     conflict.cc
     deletion_vector.cc
+    deletion_vector_writer.cc
     file_stats.cc
     keys.cc
     log_names.cc
@@ -20,6 +23,8 @@ tusk_library(sqlgateway_tables
     replay.cc
     row_count.cc
     schema_text.cc
+    spark_expression.cc
     table_log.cc
+    uuid.cc
     vacuum.cc
   DEPS tusk::common_base tusk::common_json tusk::common_text tusk::dfs_client tusk::dfs_protocol)

@@ -28,6 +28,11 @@ struct Removal {
   bool data_change = true;
   bool operator==(const Removal&) const = default;
 };
+// A file of the change data feed. If a version has any, they hold all of its changes of rows.
+struct ChangeFile {
+  DataFile file;
+  bool operator==(const ChangeFile&) const = default;
+};
 struct Transaction {
   std::string application;
   int64_t version = 0;
@@ -49,10 +54,10 @@ struct DomainMetadata {
   bool removed = false;
   bool operator==(const DomainMetadata&) const = default;
 };
-struct OtherAction {  // says nothing about which rows the table has, such as cdc, or is not known
+struct OtherAction {  // says nothing about which rows the table has, or is not known
   bool operator==(const OtherAction&) const = default;
 };
-using Action = std::variant<OtherAction, Addition, Removal, Metadata, Protocol, Transaction, CommitInfo, Sidecar, DomainMetadata>;
+using Action = std::variant<OtherAction, Addition, Removal, Metadata, Protocol, Transaction, CommitInfo, Sidecar, DomainMetadata, ChangeFile>;
 
 // Parses many lines with the same memory.
 class LineReader {
@@ -69,6 +74,7 @@ class LineReader {
 // With a line feed. Not for those that are only read: DomainMetadata, Sidecar and OtherAction.
 void AppendLine(const Addition& addition, std::string* lines);
 void AppendLine(const Removal& removal, std::string* lines);
+void AppendLine(const ChangeFile& change, std::string* lines);
 void AppendLine(const Metadata& metadata, std::string* lines);
 void AppendLine(const Protocol& protocol, std::string* lines);
 void AppendLine(const Transaction& transaction, std::string* lines);

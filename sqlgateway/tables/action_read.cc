@@ -1,4 +1,5 @@
 #include <boost/json.hpp>
+#include <utility>
 
 #include "common/base/try.h"
 #include "sqlgateway/tables/action.h"
@@ -82,7 +83,10 @@ Status ReadStatistics(const json::object& object, std::string* stats) {
 Status ReadFile(const json::object& object, DataFile* file) {
   TUSK_TRY(ReadMember(object, "path", &file->path));
   if (file->path.empty()) return Corruption("a data file has no path");
-  if (file->path.find('%') != file->path.npos) file->path = DecodePath(file->path);
+  if (!IsPlainPath(file->path)) {
+    file->logged_path = std::exchange(file->path, DecodePath(file->path));
+    if (EncodePath(file->path) == file->logged_path) file->logged_path.clear();
+  }
   TUSK_TRY(ReadMember(object, "partitionValues", &file->partition));
   TUSK_TRY(ReadMember(object, "size", &file->size));
   if (const json::value* vector = Member(object, "deletionVector")) {
@@ -107,6 +111,12 @@ Result<Action> ReadRemoval(const json::object& object) {
   TUSK_TRY(ReadMember(object, "deletionTimestamp", &removal.deleted_ms));
   TUSK_TRY(ReadMember(object, "dataChange", &removal.data_change));
   return Action(std::move(removal));
+}
+
+Result<Action> ReadChangeFile(const json::object& object) {
+  ChangeFile change;
+  TUSK_TRY(ReadFile(object, &change.file));
+  return Action(std::move(change));
 }
 
 Result<Action> ReadMetadata(const json::object& object) {
@@ -192,6 +202,7 @@ Result<Action> ReadDomain(const json::object& object) {
 Result<Action> ReadAction(std::string_view kind, const json::object& object) {
   if (kind == "add") return ReadAddition(object);
   if (kind == "remove") return ReadRemoval(object);
+  if (kind == "cdc") return ReadChangeFile(object);
   if (kind == "metaData") return ReadMetadata(object);
   if (kind == "protocol") return ReadProtocol(object);
   if (kind == "txn") return ReadTransaction(object);

@@ -17,6 +17,8 @@ void AppendAction(std::string_view kind, std::string* lines, const std::function
   lines->push_back('\n');
 }
 
+std::string LoggedPath(const DataFile& file) { return file.logged_path.empty() ? EncodePath(file.path) : file.logged_path; }
+
 void AddPartition(JsonWriter& json, const DataFile& file) {
   json.Object("partitionValues", [&] {
     for (const auto& [column, value] : file.partition) {
@@ -34,7 +36,7 @@ void AddPartition(JsonWriter& json, const DataFile& file) {
 void AppendLine(const Addition& addition, std::string* lines) {
   const DataFile& file = addition.file;
   AppendAction("add", lines, [&](JsonWriter& json) {
-    json.Add("path", EncodePath(file.path));
+    json.Add("path", LoggedPath(file));
     AddPartition(json, file);
     json.Add("size", file.size, "modificationTime", file.modified_ms, "dataChange", addition.data_change);
     if (!file.stats.empty()) json.Add("stats", file.stats);
@@ -45,11 +47,19 @@ void AppendLine(const Addition& addition, std::string* lines) {
 void AppendLine(const Removal& removal, std::string* lines) {
   const DataFile& file = removal.file;
   AppendAction("remove", lines, [&](JsonWriter& json) {
-    json.Add("path", EncodePath(file.path), "deletionTimestamp", removal.deleted_ms, "dataChange", removal.data_change);
+    json.Add("path", LoggedPath(file), "deletionTimestamp", removal.deleted_ms, "dataChange", removal.data_change);
     json.Add("extendedFileMetadata", true);
     AddPartition(json, file);
     json.Add("size", file.size);
     if (!file.deletion_vector.empty()) json.Add("deletionVector", RawJson{file.deletion_vector});
+  });
+}
+
+void AppendLine(const ChangeFile& change, std::string* lines) {
+  AppendAction("cdc", lines, [&](JsonWriter& json) {
+    json.Add("path", LoggedPath(change.file));
+    AddPartition(json, change.file);
+    json.Add("size", change.file.size, "dataChange", false);
   });
 }
 

@@ -1,27 +1,17 @@
 #include "sqlgateway/tables/commit_text.h"
 
 #include <algorithm>
-#include <cstdio>
 
-#include "common/base/random.h"
 #include "common/base/try.h"
 #include "sqlgateway/tables/action.h"
 #include "sqlgateway/tables/partition_text.h"
 #include "sqlgateway/tables/protocol_rules.h"
 #include "sqlgateway/tables/schema_text.h"
+#include "sqlgateway/tables/uuid.h"
 
 namespace tusk::sql::tables {
 
 namespace {
-
-std::string NewTableId() {  // a random UUID, which is what other programs expect
-  const uint64_t high = SecureRandom64(), low = SecureRandom64();
-  char text[40];
-  std::snprintf(text, sizeof text, "%08x-%04x-4%03x-%04x-%012llx", static_cast<unsigned>(high >> 32),
-                static_cast<unsigned>(high >> 16) & 0xffff, static_cast<unsigned>(high) & 0xfff,
-                0x8000 | (static_cast<unsigned>(low >> 48) & 0x3fff), static_cast<unsigned long long>(low & 0xffffffffffff));
-  return text;
-}
 
 // The file with a value for each column that divides the table, by the names that the log has for them.
 Result<DataFile> WithPartition(const DataFile& file, const Metadata& metadata) {
@@ -54,18 +44,23 @@ Result<Removal> RemovalOf(const std::string& path, const Change& change, int64_t
 
 }  // namespace
 
+Protocol ProtocolAfter(const Change& change) {
+  const Protocol given = change.protocol.value_or(change.base == nullptr ? Protocol() : change.base->protocol);
+  return change.metadata ? NeededProtocol(*change.metadata, given) : given;
+}
+
 Result<std::string> CommitText(const Change& change, const Author& author, int64_t now_ms) {
   const bool is_new = change.base == nullptr;
   if (is_new && (!change.metadata || change.metadata->fields.empty())) return InvalidArgument("a new table needs columns");
   if (is_new && !change.removed.empty()) return InvalidArgument("a new table has no files to remove");
   Metadata metadata = change.metadata ? *change.metadata : change.base->metadata;
-  if (metadata.id.empty()) metadata.id = NewTableId();
+  if (metadata.id.empty()) metadata.id = UuidText(RandomUuid());
   if (metadata.created_ms == 0) metadata.created_ms = now_ms;
   if (!is_new && HasInCommitTimes(metadata) && !HasInCommitTimes(change.base->metadata)) {
     return Status(Code::kUnimplemented, "delta.enableInCommitTimestamps can only be set when a table is made");
   }
   const Protocol before = is_new ? Protocol() : change.base->protocol;
-  const Protocol protocol = NeededProtocol(metadata, change.protocol.value_or(before));
+  const Protocol protocol = ProtocolAfter(change);
   TUSK_TRY(CheckWritable(protocol, metadata,
                          {.adds = !change.added.empty(), .removes = !change.removed.empty(), .rearranges = change.rearranges}));
 
@@ -84,6 +79,11 @@ Result<std::string> CommitText(const Change& change, const Author& author, int64
   for (const DataFile& file : change.added) {
     TUSK_ASSIGN(DataFile named, WithPartition(file, metadata));
     AppendLine(Addition{.file = std::move(named), .data_change = !change.rearranges}, &lines);
+  }
+  for (const DataFile& file : change.readded) AppendLine(Addition{.file = file, .data_change = !change.rearranges}, &lines);
+  for (const DataFile& file : change.change_files) {
+    TUSK_ASSIGN(DataFile named, WithPartition(file, metadata));
+    AppendLine(ChangeFile{std::move(named)}, &lines);
   }
   return lines;
 }

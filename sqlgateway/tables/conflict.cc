@@ -21,8 +21,6 @@ std::map<std::string, std::string> WithoutComment(std::map<std::string, std::str
   return notes.erase("comment"), notes;
 }
 
-bool IsConstraint(const std::string& key) { return key.starts_with(kConstraintPrefix) || key.starts_with(kRowCheckPrefix); }
-
 }  // namespace
 
 bool TakesRowsOf(const Metadata& older, const Metadata& newer) {
@@ -42,10 +40,8 @@ bool TakesRowsOf(const Metadata& older, const Metadata& newer) {
   for (const Index& key : EnforcedKeysOf(newer)) {
     if (std::ranges::count(older_keys, key) == 0) return false;
   }
-  return std::ranges::all_of(newer.configuration, [&](const auto& setting) {
-    const auto before = older.configuration.find(setting.first);
-    return !IsConstraint(setting.first) || (before != older.configuration.end() && before->second == setting.second);
-  });
+  const std::vector<Constraint> older_checks = Constraints(older);
+  return std::ranges::all_of(Constraints(newer), [&](const Constraint& check) { return std::ranges::count(older_checks, check) > 0; });
 }
 
 bool ReadsRowsOf(const Metadata& older, const Metadata& newer) {

@@ -1,13 +1,12 @@
 #include "sqlgateway/tables/deletion_vector.h"
 
-#include <array>
 #include <bit>
 #include <boost/crc.hpp>
 #include <boost/endian/conversion.hpp>
 #include <boost/json.hpp>
-#include <cstdio>
 
 #include "common/base/try.h"
+#include "sqlgateway/tables/deletion_vector_format.h"
 #include "sqlgateway/tables/path_text.h"
 
 namespace tusk::sql::tables {
@@ -15,9 +14,7 @@ namespace {
 
 constexpr uint64_t kMaxVectorBytes = 64 << 20;  // a bit for each of 500 million rows
 constexpr size_t kMaxRanges = 32 << 20;         // 512 MiB
-constexpr uint32_t kPortableArray = 1681511377, kNativeArray = 1681511376, kPlainCookie = 12346, kRunCookie = 12347;
-constexpr uint32_t kRowsOfContainer = 1 << 16, kMaxInList = 4096, kOffsetsFrom = 4;
-constexpr size_t kUuidBytes = 16, kUuidText = 20;
+constexpr size_t kUuidText = 20;
 
 Status Damaged(const std::string& what) { return Corruption("a deletion vector " + what); }
 
@@ -106,15 +103,14 @@ Status AppendBitmap(Bytes& in, uint64_t first, RowRanges* ranges) {
 
 // Z85: four bytes in five characters.
 Result<std::string> DecodeZ85(std::string_view text) {
-  constexpr std::string_view kDigits = "0123456789abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ.-:+=^!/*?&<>()[]{}@%$#";
   if (text.size() % 5 != 0) return Damaged("has a text whose length cannot be");
   std::string bytes;
   for (size_t at = 0; at < text.size(); at += 5) {
     uint64_t value = 0;
     for (const char c : text.substr(at, 5)) {
-      const size_t digit = kDigits.find(c);
-      if (digit == kDigits.npos) return Damaged("has a text with the character " + std::string(1, c));
-      value = value * kDigits.size() + digit;
+      const size_t digit = kZ85Digits.find(c);
+      if (digit == kZ85Digits.npos) return Damaged("has a text with the character " + std::string(1, c));
+      value = value * kZ85Digits.size() + digit;
     }
     if (value > UINT32_MAX) return Damaged("has a text that stands for no bytes");
     for (int shift = 24; shift >= 0; shift -= 8) bytes.push_back(static_cast<char>(value >> shift));
@@ -127,13 +123,7 @@ Result<std::string> PathOfUuid(std::string_view text) {
   if (text.size() < kUuidText) return Damaged("names no file");
   const std::string_view folder = text.substr(0, text.size() - kUuidText);
   TUSK_ASSIGN(const std::string uuid, DecodeZ85(text.substr(folder.size())));
-  std::string path = std::string(folder) + (folder.empty() ? "" : "/") + "deletion_vector_";
-  for (size_t i = 0; i < kUuidBytes; ++i) {
-    std::array<char, 3> hex{};
-    std::snprintf(hex.data(), hex.size(), "%02x", static_cast<unsigned>(static_cast<uint8_t>(uuid[i])));
-    path += (i == 4 || i == 6 || i == 8 || i == 10 ? "-" : "") + std::string(hex.data());
-  }
-  return path + ".bin";
+  return std::string(folder) + (folder.empty() ? "" : "/") + DeletionVectorFileName(uuid);
 }
 
 }  // namespace
@@ -168,6 +158,12 @@ Result<DeletionVector> ParseDeletionVector(std::string_view json) {
     return Damaged("is stored in a way that is not known: \"" + kind + "\"");
   }
   return vector;
+}
+
+uint64_t CountRows(const RowRanges& ranges) {
+  uint64_t rows = 0;
+  for (const RowRange& range : ranges) rows += range.end - range.begin;
+  return rows;
 }
 
 Result<RowRanges> ParseDeletedRows(std::string_view bytes) {
@@ -209,8 +205,7 @@ Result<RowRanges> ReadDeletedRows(const DeletionVector& vector, const ReadBytes&
     if (number_at(kAround + vector.size) != checksum.checksum()) return Damaged("does not have its checksum");
   }
   TUSK_ASSIGN(RowRanges ranges, ParseDeletedRows(bytes));
-  uint64_t rows = 0;
-  for (const RowRange& range : ranges) rows += range.end - range.begin;
+  const uint64_t rows = CountRows(ranges);
   if (rows != vector.rows)
     return Damaged("has " + std::to_string(rows) + " rows, but the log says " + std::to_string(vector.rows));
   return ranges;

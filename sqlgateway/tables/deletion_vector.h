@@ -28,6 +28,7 @@ struct RowRange {
   bool operator==(const RowRange&) const = default;
 };
 using RowRanges = std::vector<RowRange>;  // in order, with other rows between them
+uint64_t CountRows(const RowRanges& ranges);
 
 using ReadBytes = std::function<Result<std::string>(const std::string& path, uint64_t offset, uint64_t size)>;
 Result<RowRanges> ReadDeletedRows(const DeletionVector& vector, const ReadBytes& read);

@@ -12,6 +12,9 @@ namespace tusk::sql::tables {
 
 namespace {
 
+// Other readers understand only the form 2026-05-01, and neither infinity nor BC.
+constexpr size_t kDateLength = 10;
+
 // Takes the values as they are written: a decimal has more digits than a double.
 class StatsHandler {
  public:
@@ -114,7 +117,7 @@ std::string StatsText(const FileStats& stats, const std::vector<Field>& columns)
         if (!value) continue;
         if (IsNumber(columns[i], *value)) {
           json.Add(PhysicalName(columns[i]), RawJson{*value});  // with all its digits
-        } else if (columns[i].type == "string" || columns[i].type == "date") {
+        } else if (columns[i].type == "string" || (columns[i].type == "date" && value->size() == kDateLength)) {
           json.Add(PhysicalName(columns[i]), *value);
         }
       }
@@ -122,6 +125,7 @@ std::string StatsText(const FileStats& stats, const std::vector<Field>& columns)
   };
   json.Object([&] {
     json.Add("numRecords", stats.rows.value_or(0));
+    if (stats.has_wide_bounds) json.Add("tightBounds", false);
     add_bounds("minValues", &ColumnStats::low);
     add_bounds("maxValues", &ColumnStats::high);
     json.Object("nullCount", [&] {

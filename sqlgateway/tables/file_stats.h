@@ -20,6 +20,8 @@ struct ColumnStats {
 struct FileStats {
   std::optional<uint64_t> rows;  // of the file, with those that a deletion vector hides
   std::vector<ColumnStats> columns;
+  // Whether the bounds may be those of deleted rows.
+  bool has_wide_bounds = false;
 };
 
 // Of these columns, in their order; what is not known is left out, damaged statistics say nothing. Columns that lie in others have none.

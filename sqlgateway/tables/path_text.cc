@@ -12,6 +12,7 @@ namespace {
 constexpr std::string_view kPathHexDigits = "0123456789ABCDEF";
 
 bool IsLetterOrDigit(char c) { return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9'); }
+bool NeedsNoEscape(char c) { return IsLetterOrDigit(c) || std::string_view("/=-_.~").find(c) != std::string_view::npos; }
 
 // The length of "scheme:" before a slash, which an escaped colon would make part of a name; 0: a path without one.
 size_t SchemeLength(std::string_view path) {
@@ -22,8 +23,9 @@ size_t SchemeLength(std::string_view path) {
 
 }  // namespace
 
+bool IsPlainPath(std::string_view path) { return std::ranges::all_of(path, NeedsNoEscape); }
+
 std::string EncodePath(std::string_view path) {
-  constexpr std::string_view kPlain = "/=-_.~";
   const size_t scheme = SchemeLength(path);
   std::string text(path.substr(0, scheme));
   text.reserve(path.size());
@@ -31,7 +33,7 @@ std::string EncodePath(std::string_view path) {
   for (size_t at = scheme; at < path.size(); ++at) {
     const char c = path[at];
     if (host && c == '/' && at > scheme + 1) host = false;
-    if (IsLetterOrDigit(c) || kPlain.find(c) != kPlain.npos || (host && c == ':')) {
+    if (NeedsNoEscape(c) || (host && c == ':')) {
       text.push_back(c);
     } else {
       const auto byte = static_cast<unsigned char>(c);

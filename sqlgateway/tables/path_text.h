@@ -6,6 +6,8 @@
 
 namespace tusk::sql::tables {
 
+// Whether neither EncodePath nor DecodePath can change the text.
+bool IsPlainPath(std::string_view path);
 // "p=a b/x" -> "p=a%20b/x". Any bytes: what comes out is ASCII.
 std::string EncodePath(std::string_view path);
 // A percent sign that begins no escape stays, as other readers have it.

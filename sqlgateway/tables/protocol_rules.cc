@@ -5,7 +5,11 @@
 
 #include "common/base/json_writer.h"
 #include "common/base/try.h"
+#include "common/text/ascii.h"
+#include "sqlgateway/tables/checks.h"
+#include "sqlgateway/tables/column_mapping.h"
 #include "sqlgateway/tables/schema_text.h"
+#include "sqlgateway/tables/spark_expression.h"
 
 namespace tusk::sql::tables {
 
@@ -31,6 +35,8 @@ constexpr Feature kKnownFeatures[] = {
     {"inCommitTimestamp", 0, kFeatureWriter},
     {"deletionVectors", kFeatureReader, kFeatureWriter},
     {"timestampNtz", kFeatureReader, kFeatureWriter},
+    {"typeWidening", kFeatureReader, kFeatureWriter},
+    {"typeWidening-preview", kFeatureReader, kFeatureWriter},
     {"v2Checkpoint", kFeatureReader, kFeatureWriter},
     {"vacuumProtocolCheck", kFeatureReader, kFeatureWriter},
 };
@@ -51,29 +57,13 @@ std::string Setting(const Metadata& metadata, const std::string& key) {
   return found == metadata.configuration.end() ? "" : found->second;
 }
 
+bool IsSwitchedOn(const Metadata& metadata, const std::string& key) { return text::EqualsIgnoreCase(Setting(metadata, key), "true"); }
+
 // In a column, or in one that lies in it.
 bool AnyFieldHas(const Metadata& metadata, const std::string& key) {
   return std::ranges::any_of(metadata.fields, [&](const Field& field) {
     return field.metadata.contains(key) || field.type.find("\"" + key + "\"") != std::string::npos;
   });
-}
-
-// Whether a column that lies in this one has another name in the files.
-bool HasOtherNameWithin(const boost::json::value& type) {
-  if (const auto* list = type.if_array())
-    return std::ranges::any_of(*list, [](const auto& each) { return HasOtherNameWithin(each); });
-  const auto* object = type.if_object();
-  if (object == nullptr) return false;
-  boost::json::error_code error;
-  const auto* name = object->if_contains("name");
-  const auto* physical = type.find_pointer("/metadata/delta.columnMapping.physicalName", error);
-  if (name != nullptr && physical != nullptr && *physical != *name) return true;
-  return std::ranges::any_of(*object, [](const auto& member) { return HasOtherNameWithin(member.value()); });
-}
-bool HasOtherNameWithin(const Field& field) {
-  if (!field.type.starts_with('{')) return false;
-  boost::json::error_code error;
-  return HasOtherNameWithin(boost::json::parse(field.type, error, {}, {.max_depth = kMaxJsonDepth}));
 }
 
 bool IsOn(const Protocol& protocol, std::string_view feature) {
@@ -89,16 +79,22 @@ std::vector<std::string_view> FeaturesInUse(const Metadata& metadata) {
   };
   add("checkConstraints",
       std::ranges::any_of(metadata.configuration, [](const auto& each) { return each.first.starts_with(kConstraintPrefix); }));
-  const std::string mapping = Setting(metadata, "delta.columnMapping.mode");
-  add("columnMapping", !mapping.empty() && mapping != "none");
-  add("changeDataFeed", Setting(metadata, "delta.enableChangeDataFeed") == "true");
+  add("columnMapping", HasColumnMapping(metadata));
+  add("changeDataFeed", IsSwitchedOn(metadata, "delta.enableChangeDataFeed"));
+  add("appendOnly", IsSwitchedOn(metadata, "delta.appendOnly"));
   add("inCommitTimestamp", HasInCommitTimes(metadata));
-  add("deletionVectors", Setting(metadata, "delta.enableDeletionVectors") == "true");
+  add("deletionVectors", IsSwitchedOn(metadata, "delta.enableDeletionVectors"));
   add("v2Checkpoint", Setting(metadata, "delta.checkpointPolicy") == "v2");
   add("timestampNtz", std::ranges::any_of(metadata.fields, [](const Field& field) {
         return field.type == "timestamp_ntz" || field.type.find("\"timestamp_ntz\"") != std::string::npos;
       }));
   return used;
+}
+
+Constraint ConstraintOfOtherWriter(const std::string& name, const std::string& condition, const Metadata& metadata) {
+  const Result<std::string> sql = SparkToEngineSql(condition, metadata.fields);
+  if (sql.ok()) return {name, *sql, true};
+  return {name, "false /* Tusk cannot evaluate this check */", true, sql.status().message()};
 }
 
 }  // namespace
@@ -113,9 +109,8 @@ Status CheckReadable(const Protocol& protocol, const Metadata& metadata) {
       if (!IsKnownFeature(feature)) return UnknownFeature(feature, "read it");
     }
   }
-  if (Setting(metadata, "delta.columnMapping.mode") == "id") return UnknownFeature("columnMapping by id", "read it");
-  if (std::ranges::any_of(metadata.fields, [](const Field& field) { return HasOtherNameWithin(field); }))
-    return UnknownFeature("columnMapping in columns of columns", "read it");
+  if (!AnyFieldHas(metadata, "delta.typeChanges")) return OkStatus();
+  if (const auto change = FindUnknownTypeChange(metadata)) return UnknownFeature("typeWidening from " + *change, "read it");
   return OkStatus();
 }
 
@@ -133,14 +128,8 @@ Status CheckWritable(const Protocol& protocol, const Metadata& metadata, ChangeK
   // Known, but what they ask of a writer is not done here; a table that does not use them can be written.
   if (AnyFieldHas(metadata, "delta.generationExpression")) return UnknownFeature("generatedColumns", "write to it");
   if (AnyFieldHas(metadata, "delta.identity.start")) return UnknownFeature("identityColumns", "write to it");
-  if (Setting(metadata, "delta.columnMapping.mode") == "name") {
-    // Rows are written by the names that users see; and a column that was added here has no other.
-    for (const Field& field : metadata.fields) {
-      const std::string physical = FieldText(field, "delta.columnMapping.physicalName");
-      if (physical.empty() || (change.adds && physical != field.name))
-        return UnknownFeature("columnMapping", change.adds ? "add rows to it" : "write to it");
-    }
-  }
+  if (HasColumnMapping(metadata) && !IsCompletelyMapped(metadata))
+    return UnknownFeature("columnMapping with a column that has no id or physical name", "write to it");
   const auto has_inner_invariant = [](const Field& field) {
     return field.type.find("\"delta.invariants\"") != std::string::npos;
   };
@@ -148,12 +137,8 @@ Status CheckWritable(const Protocol& protocol, const Metadata& metadata, ChangeK
     return UnknownFeature("invariants in columns of columns", "add rows to it");
   if (change.rearranges) return OkStatus();
   if (change.adds && AnyFieldHas(metadata, "CURRENT_DEFAULT")) return UnknownFeature("allowColumnDefaults", "add rows to it");
-  if (change.removes && IsOn(protocol, "appendOnly") && Setting(metadata, "delta.appendOnly") == "true") {
+  if (change.removes && IsOn(protocol, "appendOnly") && IsSwitchedOn(metadata, "delta.appendOnly")) {
     return FailedPrecondition("rows can only be added to the table, since delta.appendOnly is set; take it away first");
-  }
-  if (change.removes && change.adds && IsOn(protocol, "changeDataFeed") &&
-      Setting(metadata, "delta.enableChangeDataFeed") == "true") {
-    return UnknownFeature("changeDataFeed", "change rows in it");
   }
   return OkStatus();
 }
@@ -185,12 +170,26 @@ Protocol NeededProtocol(const Metadata& metadata, const Protocol& has) {
   return needs;
 }
 
+bool WritesDeletionVectors(const Protocol& protocol, const Metadata& metadata) {
+  return IsOn(protocol, "deletionVectors") && IsSwitchedOn(metadata, "delta.enableDeletionVectors");
+}
+
+bool HasChangeDataFeed(const Protocol& protocol, const Metadata& metadata) {
+  return IsOn(protocol, "changeDataFeed") && IsSwitchedOn(metadata, "delta.enableChangeDataFeed");
+}
+
 bool HasInCommitTimes(const Metadata& metadata) { return Setting(metadata, "delta.enableInCommitTimestamps") == "true"; }
 
 std::vector<Constraint> Constraints(const Metadata& metadata) {
   std::vector<Constraint> constraints;
+  for (const StoredCheck& check : StoredChecksOf(metadata)) {
+    switch (check.origin) {
+      case StoredCheck::Origin::kSql: constraints.push_back({check.name, check.sql}); break;
+      case StoredCheck::Origin::kEarlierRelease: constraints.push_back({check.name, check.condition}); break;
+      case StoredCheck::Origin::kOtherWriter: constraints.push_back(ConstraintOfOtherWriter(check.name, check.condition, metadata));
+    }
+  }
   for (const auto& [key, value] : metadata.configuration) {
-    if (key.starts_with(kConstraintPrefix)) constraints.push_back({key.substr(kConstraintPrefix.size()), value});
     if (key.starts_with(kRowCheckPrefix)) constraints.push_back({key.substr(kRowCheckPrefix.size()), value});
   }
   for (const Field& field : metadata.fields) {
@@ -200,7 +199,7 @@ std::vector<Constraint> Constraints(const Metadata& metadata) {
     const boost::json::value value = boost::json::parse(text, error);
     const boost::json::value* expression = error ? nullptr : value.find_pointer("/expression/expression", error);
     if (expression != nullptr && expression->is_string()) {
-      constraints.push_back({field.name, std::string(expression->get_string()), true});
+      constraints.push_back(ConstraintOfOtherWriter(field.name, std::string(expression->get_string()), metadata));
     }
   }
   return constraints;

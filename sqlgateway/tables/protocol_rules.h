@@ -25,6 +25,10 @@ Status CheckWritable(const Protocol& protocol, const Metadata& metadata, ChangeK
 // `has` and what else a table with this metadata needs: versions 1 and 2 as long as they do, since every reader knows them.
 Protocol NeededProtocol(const Metadata& metadata, const Protocol& has);
 
+// Whether the protocol has the feature, and the table's property switches it on.
+bool WritesDeletionVectors(const Protocol& protocol, const Metadata& metadata);
+bool HasChangeDataFeed(const Protocol& protocol, const Metadata& metadata);
+
 // Whether the versions of the table tell their time, each one later than that of the version before.
 bool HasInCommitTimes(const Metadata& metadata);
 
@@ -37,8 +41,10 @@ inline constexpr std::string_view kRowCheckPrefix = "tusk.row_check.";
 // Rows that a writer must refuse: those for which `sql` is false.
 struct Constraint {
   std::string name;
-  std::string sql;            // as the table has it, in the words of whoever made it
+  std::string sql;            // in the engine's dialect
   bool refuses_null = false;  // those for which it is NULL, too
+  // The part of another writer's condition that Tusk cannot evaluate. If there is one, `sql` refuses every row.
+  std::string unsupported{};
   bool operator==(const Constraint&) const = default;
 };
 // CHECK constraints and invariants of columns. Columns that are not nullable are not among them.

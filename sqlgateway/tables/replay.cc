@@ -54,6 +54,7 @@ Result<CommitEntry> ReadCommit(std::string_view lines, const std::string& file) 
           using Kind = std::remove_cvref_t<Each>;
           if constexpr (std::is_same_v<Kind, Addition>) entry.added.push_back(std::move(each));
           if constexpr (std::is_same_v<Kind, Removal>) entry.removed.push_back(std::move(each));
+          if constexpr (std::is_same_v<Kind, ChangeFile>) entry.change_files.push_back(std::move(each));
           if constexpr (std::is_same_v<Kind, Transaction>) entry.transactions.push_back(std::move(each));
           if constexpr (std::is_same_v<Kind, DomainMetadata>) entry.domains.push_back(std::move(each));
           if constexpr (std::is_same_v<Kind, Sidecar>) entry.sidecars.push_back(std::move(each));

@@ -32,6 +32,7 @@ struct CommitEntry {
   std::vector<Transaction> transactions;
   std::vector<DomainMetadata> domains;
   std::vector<Sidecar> sidecars;  // of a checkpoint
+  std::vector<ChangeFile> change_files{};
 };
 Result<CommitEntry> ReadCommit(std::string_view lines, const std::string& file);
 

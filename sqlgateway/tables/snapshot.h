@@ -43,6 +43,8 @@ struct DataFile {
   int64_t modified_ms = 0;
   std::string stats{};            // JSON as in the log: numRecords, minValues, maxValues, nullCount; may be empty
   std::string deletion_vector{};  // JSON as in the log; empty: none
+  // The path as the log spells it, if EncodePath spells it otherwise. Other readers match add and remove actions by this text.
+  std::string logged_path{};
   bool operator==(const DataFile&) const = default;
 };
 

@@ -13,6 +13,7 @@
 #include <memory>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "common/base/result.h"
@@ -31,6 +32,9 @@ struct CheckpointFormat {
   // Does work that nobody waits for: checkpoints after a commit. The FileSystem must outlive it. Nothing: Commit does it before it answers.
   std::function<void(std::function<void()> work)> later{};
 };
+
+// The directory of a table that holds the files of its change data feed.
+inline constexpr std::string_view kChangeDataDirectory = "_change_data";
 
 using SnapshotPtr = std::shared_ptr<const Snapshot>;
 
@@ -56,6 +60,10 @@ struct Change {
   std::vector<Transaction> transactions{};  // what others have committed for the same application is a conflict
   // If set, this judges the files with new rows of each commit that others have made since `base`. Its error ends the commit.
   std::function<Status(const std::vector<DataFile>& files)> check_concurrent_rows{};
+  // The files among `removed` that stay in the table with a new deletion vector.
+  std::vector<DataFile> readded{};
+  // The files of the change data feed, which hold all changes of rows. Without them, its readers use `added` and `removed`.
+  std::vector<DataFile> change_files{};
 };
 
 // All of them or none. Where others have committed since `base`, the change is put on top if it does not touch what they did: rows that are only added

@@ -1,6 +1,7 @@
 // A file is deleted only if all of this is proven:
 //  - It is a closed, regular file in a directory of this table, and that directory is not the root of another table.
 //  - It is a data file: the log has removed it, or its name is that of a Parquet file or a deletion vector.
+//    In _change_data, its name is that of a Parquet file.
 //  - No version within the retention period refers to it. Files are compared by inode, since a file has many spellings.
 // Any failure to list a directory, read the log or find a live file ends the run before the first deletion.
 #include "sqlgateway/tables/vacuum.h"
@@ -32,6 +33,7 @@ struct LoggedPaths {
   std::set<std::string> live;
   std::set<std::string> retained;  // removed within the retention period
   std::set<std::string> expired;   // removed before it
+  bool covers_change_files = false;
 };
 
 std::string LexicalPath(const std::string& folder, std::string_view path) {
@@ -44,6 +46,20 @@ Status AddLoggedPaths(const std::string& folder, const DataFile& file, std::set<
   const auto vector = ParseDeletionVector(file.deletion_vector);
   if (!vector.ok()) return vector.status().WithContext("cannot tell which deletion vector " + file.path + " has");
   if (!vector->path.empty()) paths->insert(LexicalPath(folder, vector->path));
+  return OkStatus();
+}
+
+// A change file belongs to one version, and no checkpoint names it. So all versions within the retention period are read.
+Status AddChangeFiles(dfs::FileSystem& fs, const std::string& folder, int64_t retained_since_ms, LoggedPaths* paths) {
+  TUSK_ASSIGN(const bool has_change_files, fs.Exists(folder + "/" + std::string(kChangeDataDirectory)));
+  if (!has_change_files && !paths->metadata.configuration.contains("delta.enableChangeDataFeed")) return OkStatus();
+  TUSK_ASSIGN(const std::vector<LogFile> log, ListLog(fs, folder, ""));
+  for (const VersionTime& version : CommitTimes(log)) {
+    if (version.time_ms < retained_since_ms) continue;
+    TUSK_ASSIGN(const CommitEntry entry, ReadCommitFile(fs, folder, CommitName(version.version)));
+    for (const ChangeFile& change : entry.change_files) TUSK_TRY(AddLoggedPaths(folder, change.file, &paths->retained));
+  }
+  paths->covers_change_files = true;
   return OkStatus();
 }
 
@@ -69,10 +85,11 @@ Result<LoggedPaths> ReadLoggedPaths(dfs::FileSystem& fs, const std::string& fold
     TUSK_ASSIGN(const CommitEntry entry, ReadCommitFile(fs, folder, commit.name));
     TUSK_TRY(take(entry));
   }
+  TUSK_TRY(AddChangeFiles(fs, folder, retained_since_ms, &paths));
   return paths;
 }
 
-// "_delta_log", "_change_data" and what is not finished; a partition may be "_column=value".
+// "_delta_log" and what is not finished; a partition may be "_column=value".
 bool IsHidden(std::string_view name) { return (name.starts_with('_') || name.starts_with('.')) && name.find('=') == name.npos; }
 
 bool HasDataFileName(std::string_view name) {
@@ -101,10 +118,11 @@ Status ListTableFiles(dfs::FileSystem& fs, const std::string& directory, bool is
   const auto is_log = [](const dfs::FileStatus& child) { return dfs::PathName(child.path) == "_delta_log"; };
   if (!is_root && std::ranges::any_of(children, is_log)) return OkStatus();
   for (const dfs::FileStatus& child : children) {
-    if (IsHidden(dfs::PathName(child.path)) || !child.symlink.empty()) continue;
+    const bool has_changes = is_root && logged.covers_change_files && child.is_directory && dfs::PathName(child.path) == kChangeDataDirectory;
+    if ((IsHidden(dfs::PathName(child.path)) && !has_changes) || !child.symlink.empty()) continue;
     if (!child.is_directory) {
       files->emplace(child.path, child);
-    } else if (IsDirectoryOfTable(child.path, logged)) {
+    } else if (has_changes || IsDirectoryOfTable(child.path, logged)) {
       TUSK_TRY(ListTableFiles(fs, child.path, false, logged, files));
     }
   }

@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "common/base/try.h"
+#include "sqlgateway/warehouse/changed_rows.h"
 #include "sqlgateway/warehouse/compaction.h"
 #include "sqlgateway/warehouse/privilege_changes.h"
 #include "sqlgateway/warehouse/row_log.h"
@@ -90,10 +91,13 @@ Result<std::vector<tables::Change>> ChangesOf(Context& context) {
                        change.statement,
                        change.depends_on_all_rows,
                        change.operation == "OPTIMIZE"};
+    one.readded = change.readded;
+    one.change_files = change.change_files;
     if (!one.base && change.base >= 0) {
       TUSK_ASSIGN(one.base, tables::AtVersion(context.catalog.files(), change.folder, context.catalog.format(), change.base));
     }
     TUSK_TRY(FenceRowLogForAlter(context.catalog.files(), one));
+    TUSK_TRY(CompleteChangeFeed(context, &one));
     GuardKeys(context, &one);
     changes.push_back(std::move(one));
   }

@@ -6,6 +6,7 @@
 
 #include "common/base/try.h"
 #include "sqlgateway/tables/compact.h"
+#include "sqlgateway/warehouse/data_files.h"
 
 namespace tusk::sql::warehouse {
 namespace {
@@ -21,13 +22,15 @@ constexpr std::string_view kAutovacuumProperty = "autovacuum_enabled";  // Postg
 Status CompactFiles(Context& context, const Target& target, const std::vector<tables::DataFile>& files,
                     const std::string& operation) {
   DCHECK(!files.empty());
-  std::vector<std::string> values, gone;
-  for (const tables::Field& field : target.snapshot->metadata.fields) values.push_back("r." + engine::QuoteName(field.name));
+  std::vector<std::string> gone;
   for (const tables::DataFile& file : files) gone.push_back(file.path);
   TUSK_ASSIGN(Written compacted,
-              WriteRows(context, target,
-                        "SELECT " + FittedColumns(target, values) + " FROM " + RowSource(context, target, &files) + " AS r"));
+              WriteDataFiles(context, target, "SELECT " + ColumnList(target.snapshot->metadata) + " FROM " + StoredRows(context, target, files)));
+  // The rows stay as they are, and so do the change files that describe them.
+  const TableChange* before = context.transaction.Find(target.relation.folder);
+  std::vector<tables::DataFile> change_files = before == nullptr ? std::vector<tables::DataFile>() : before->change_files;
   AddChange(context, target, std::move(compacted), std::move(gone), operation.c_str());
+  context.transaction.Find(target.relation.folder)->change_files = std::move(change_files);
   return OkStatus();
 }
 

@@ -3,13 +3,12 @@
 #include <boost/json.hpp>
 #include <utility>
 
-#include "sqlgateway/tables/protocol_rules.h"
 #include "sqlgateway/warehouse/field_properties.h"
 
 namespace tusk::sql::warehouse {
 namespace {
 
-constexpr const char *kMaterializedViewProperty = "tusk.materialized_view", *kCheckNoteProperty = "tusk.check.",
+constexpr const char *kMaterializedViewProperty = "tusk.materialized_view",
                      *kPartitionsProperty = "tusk.partitions", *kUserTypeProperty = "tusk.user_type",
                      *kDefaultTextProperty = "tusk.default_text", *kIdentityProperty = "tusk.identity",
                      *kOwnedSequencesProperty = "tusk.owned_sequences";
@@ -52,28 +51,6 @@ std::optional<MaterializedView> MaterializedViewOf(const tables::Metadata& metad
 void PutMaterializedView(const MaterializedView& view, tables::Metadata* metadata) {
   metadata->configuration[kMaterializedViewProperty] = boost::json::serialize(
       boost::json::object{{"text", view.text}, {"search_path", view.search_path}, {"populated", view.populated}});
-}
-
-std::vector<Check> ChecksOf(const tables::Metadata& metadata) {
-  std::vector<Check> checks;
-  for (const auto& [key, sql] : metadata.configuration) {
-    if (!key.starts_with(tables::kConstraintPrefix)) continue;
-    const std::string name = key.substr(tables::kConstraintPrefix.size());
-    const boost::json::value note = JsonProperty(metadata.configuration, kCheckNoteProperty + name);
-    checks.push_back({name, sql, PropertyMember(note, "text"), PropertyMember(note, "comment")});
-  }
-  return checks;
-}
-
-void PutCheck(const Check& check, tables::Metadata* metadata) {
-  metadata->configuration[std::string(tables::kConstraintPrefix) + check.name] = check.sql;
-  metadata->configuration[kCheckNoteProperty + check.name] =
-      boost::json::serialize(boost::json::object{{"text", check.text}, {"comment", check.comment}});
-}
-
-bool EraseCheck(const std::string& name, tables::Metadata* metadata) {
-  metadata->configuration.erase(kCheckNoteProperty + name);
-  return metadata->configuration.erase(std::string(tables::kConstraintPrefix) + name) > 0;
 }
 
 std::optional<UserTypeUse> UserTypeOf(const tables::Field& field) {

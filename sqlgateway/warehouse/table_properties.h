@@ -12,6 +12,10 @@
 #include "sqlgateway/dialect/name.h"
 #include "sqlgateway/tables/snapshot.h"
 
+namespace tusk::sql::engine {
+class Engine;
+}  // namespace tusk::sql::engine
+
 namespace tusk::sql::warehouse {
 
 // A materialized view is a table that only REFRESH changes.
@@ -29,11 +33,15 @@ struct Check {
   // Checks that earlier releases or other engines have stored have no text.
   std::string text{};
   std::string comment{};
+  // The stored condition of such a check, which PutCheck keeps as it is.
+  std::string foreign_condition{};
 };
 std::vector<Check> ChecksOf(const tables::Metadata& metadata);
 void PutCheck(const Check& check, tables::Metadata* metadata);
 // Returns whether there was one.
 bool EraseCheck(const std::string& name, tables::Metadata* metadata);
+// Changes the name of a column in all checks. With an empty `new_name`, it drops the checks that use the column.
+void RenameColumnInChecks(engine::Engine& engine, const std::string& column, const std::string& new_name, tables::Metadata* metadata);
 
 // The enum type or domain of a column. The field's own type is text for an enum, and the base type for a domain.
 struct UserTypeUse {

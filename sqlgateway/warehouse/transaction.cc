@@ -44,6 +44,7 @@ void Put(const tables::DataFile& file, ByteWriter* out) {
   out->Signed(file.modified_ms);
   out->Text(file.stats);
   out->Text(file.deletion_vector);
+  out->Text(file.logged_path);
 }
 tables::DataFile TakeFile(ByteReader* in) {
   tables::DataFile file;
@@ -58,6 +59,7 @@ tables::DataFile TakeFile(ByteReader* in) {
   file.modified_ms = in->Signed();
   file.stats = in->Text();
   file.deletion_vector = in->Text();
+  file.logged_path = in->Text();
   return file;
 }
 
@@ -160,8 +162,11 @@ std::string Transaction::Encode() const {
       out.Text(*text);
     out.Signed(change.base);
     out.Number(change.depends_on_all_rows ? 1 : 0);
-    out.Number(change.added.size());
-    for (const auto& file : change.added) Put(file, &out);
+    for (const auto* files : {&change.added, &change.readded, &change.change_files}) {
+      out.Number(files->size());
+      for (const auto& file : *files) Put(file, &out);
+    }
+    Put(change.removed_vectors, &out);
     Put(change.removed, &out);
     Put(change.verified, &out);
     out.Number(change.metadata ? 1 : 0);
@@ -199,7 +204,10 @@ Result<Transaction> Transaction::Decode(std::string_view bytes) {
       *text = in.Text();
     change.base = in.Signed();
     change.depends_on_all_rows = in.Number() == 1;
-    for (uint64_t files = in.Number(); files > 0 && in.ok(); --files) change.added.push_back(TakeFile(&in));
+    for (auto* files : {&change.added, &change.readded, &change.change_files}) {
+      for (uint64_t count = in.Number(); count > 0 && in.ok(); --count) files->push_back(TakeFile(&in));
+    }
+    Take(&in, &change.removed_vectors);
     Take(&in, &change.removed);
     Take(&in, &change.verified);
     if (in.Number() == 1) change.metadata = TakeMetadata(&in);
@@ -307,11 +315,12 @@ Result<tables::SnapshotPtr> Transaction::See(const std::string& folder, tables::
   if (change->metadata) seen->metadata = *change->metadata;
   if (change->protocol) seen->protocol = *change->protocol;
   const std::set<std::string> removed(change->removed.begin(), change->removed.end());
-  // A file that has a deletion vector may have got another one since: the same path, but other rows.
+  // A file may have got another deletion vector since: the same path, but other rows.
   bool same_rows = true;
   const size_t found = std::erase_if(seen->files, [&](const tables::DataFile& file) {
     if (!removed.contains(file.path)) return false;
-    same_rows = same_rows && file.deletion_vector.empty();
+    const auto vector = change->removed_vectors.find(file.path);
+    same_rows = same_rows && tables::DeletionVectorId(file.deletion_vector) == (vector == change->removed_vectors.end() ? "" : vector->second);
     return true;
   });
   // The statement at hand sees what others have committed since, and its changes stand on that. Not if they have changed the same rows: then the old
@@ -323,6 +332,7 @@ Result<tables::SnapshotPtr> Transaction::See(const std::string& folder, tables::
     change->verified.clear();
   }
   seen->files.insert(seen->files.end(), change->added.begin(), change->added.end());
+  seen->files.insert(seen->files.end(), change->readded.begin(), change->readded.end());
   std::sort(seen->files.begin(), seen->files.end(), [](const auto& a, const auto& b) { return a.path < b.path; });
   return tables::SnapshotPtr(std::move(seen));
 }

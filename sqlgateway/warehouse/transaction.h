@@ -6,6 +6,7 @@
 // Thread: one.
 #pragma once
 
+#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -36,6 +37,10 @@ struct TableChange {
   tables::SnapshotPtr base_snapshot;  // if this process has read it
   // The paths in `added` whose keys have been compared with all other rows of the table at `base`. See unique_keys.h.
   std::vector<std::string> verified{};
+  // As in tables::Change.
+  std::vector<tables::DataFile> readded{}, change_files{};
+  // The ids of the deletion vectors that the files in `removed` had, by path.
+  std::map<std::string, std::string> removed_vectors{};
 };
 
 // What happens to names when the tables are committed, in this order.

@@ -3,22 +3,17 @@
 #include <glog/logging.h>
 
 #include <algorithm>
-#include <atomic>
-#include <boost/json.hpp>
-#include <chrono>
+#include <set>
 
 #include "common/base/nearest.h"
 #include "common/base/try.h"
-#include "sqlgateway/jobs/batch_plan.h"
-#include "sqlgateway/tables/file_stats.h"
 #include "sqlgateway/tables/protocol_rules.h"
+#include "sqlgateway/warehouse/data_files.h"
 #include "sqlgateway/warehouse/field_properties.h"
 #include "sqlgateway/warehouse/sequences.h"
 
 namespace tusk::sql::warehouse {
 namespace {
-
-constexpr size_t kLongestBound = 64;  // of a text in the log's statistics
 
 // An expression that ends the statement with this error, in a place where a value of the type is wanted.
 std::string Fail(const SqlError& error, const std::string& type) {
@@ -38,28 +33,6 @@ std::string LoadedValue(const std::string& value, const types::Type& type) {
 bool IsPartitionText(const tables::Metadata& metadata, const tables::Field& field) {
   const auto& columns = metadata.partition_columns;
   return (field.type == "string" || field.type == "binary") && std::ranges::count(columns, field.name) > 0;
-}
-
-// DuckDB's statistics of a file, by quoted column, as the log has them.
-std::string StatsOf(uint64_t rows, const boost::json::value& columns, const tables::Metadata& metadata) {
-  tables::FileStats all{.rows = rows, .columns = std::vector<tables::ColumnStats>(metadata.fields.size())};
-  for (size_t i = 0; i < metadata.fields.size(); ++i) {
-    const auto* found =
-        columns.is_object() ? columns.get_object().if_contains(engine::QuoteName(metadata.fields[i].name)) : nullptr;
-    if (found == nullptr || !found->is_object()) continue;
-    const auto& stats = found->get_object();
-    const auto text = [&](std::string_view key) -> std::string {
-      const auto* value = stats.if_contains(key);
-      return value != nullptr && value->is_string() ? std::string(value->get_string()) : "";
-    };
-    if (const std::string count = text("null_count"); !count.empty())
-      all.columns[i].nulls = std::strtoull(count.c_str(), nullptr, 10);
-    const std::string low = text("min"), high = text("max");
-    if (low.empty() || high.empty() || low.size() > kLongestBound || high.size() > kLongestBound) continue;
-    all.columns[i].low = low;
-    all.columns[i].high = high;
-  }
-  return tables::StatsText(all, metadata.fields);
 }
 
 }  // namespace
@@ -83,19 +56,13 @@ Result<Target> OpenForWrite(Context& context, const dialect::Name& name, catalog
 }
 
 std::string RowSource(Context& context, const Target& target, const std::vector<tables::DataFile>* files) {
-  tables::SnapshotPtr snapshot = target.snapshot;
-  if (files != nullptr) {
-    auto part = std::make_shared<tables::Snapshot>();
-    part->metadata = snapshot->metadata;
-    part->files = *files;
-    snapshot = std::move(part);
-  }
+  const std::string stored = files != nullptr ? StoredRows(context, target, *files) : context.names.Mark({target.snapshot, target.relation.folder, true});
   std::string list;
   for (const tables::Field& field : target.snapshot->metadata.fields) {
     const std::string column = engine::QuoteName(field.name), shown = ShownType(field);
     list += (shown.empty() ? column : "CAST(" + column + " AS " + shown + ") AS " + column) + ", ";
   }
-  return "(SELECT " + list + "tusk_file, file_row_number FROM " + context.names.Mark({snapshot, target.relation.folder, true}) +
+  return "(SELECT " + list + "tusk_file, file_row_number FROM " + stored +
          ")";
 }
 
@@ -219,87 +186,27 @@ LoadQuery PlanLoad(Context& context, const Target& target, const std::vector<siz
   return {"SELECT " + FittedColumns(target, values) + " FROM " + rows, numbered};
 }
 
-namespace {
-
-// `source`: what stands before the folder's path for the engine.
-Result<Written> WriteFiles(Context& context, const Target& target, const std::string& select, std::string_view more_options,
-                           const WriteRunner& runner, std::string_view source) {
-  const tables::Metadata& metadata = target.snapshot->metadata;
-  // Before the work; the commit knows what kind of change it is, and asks again.
-  TUSK_TRY(tables::CheckWritable(target.snapshot->protocol, metadata, {.adds = true, .rearranges = true}));
+Result<std::string> CheckedRows(Context& /*context*/, const Target& target, const std::string& select) {
   std::string checked = select;
-  for (const auto& [name, expression, refuses_null] : tables::Constraints(metadata)) {
-    const SqlError error{std::string(sqlstate::kCheck),
-                         "new row for relation \"" + target.relation.name + "\" violates check constraint \"" + name + "\""};
-    checked = "SELECT * FROM (" + checked + ") AS checked WHERE CASE WHEN (" + expression +
-              (refuses_null ? ") IS NOT TRUE THEN " : ") IS FALSE THEN ") + Fail(error, "BOOLEAN") + " ELSE true END";
-  }
-  const std::string folder = std::string(source) + target.relation.folder;
-  std::string options = "FORMAT parquet, COMPRESSION snappy, RETURN_STATS true" + std::string(more_options);
-  std::string to = folder;
-  static std::atomic<uint64_t> number = 0;
-  CHECK(!context.id.empty()) << "without an id, the data files of two writers could get the same name";
-  const std::string unique = context.id + "-" + std::to_string(++number) + "-{attempt}";
-  if (metadata.partition_columns.empty()) {
-    to += "/part-" + unique + ".parquet";
-  } else {
-    std::string columns;
-    for (const std::string& column : metadata.partition_columns)
-      columns += (columns.empty() ? "" : ", ") + engine::QuoteName(column);
-    options += ", PARTITION_BY (" + columns + "), OVERWRITE_OR_IGNORE true, FILENAME_PATTERN 'part-" + unique + "-{uuid}'";
-  }
-  const std::string files = " TO " + engine::QuoteText(to) + " (" + options + ")";
-  std::unique_ptr<engine::Rows> rows;
-  if (runner) {
-    TUSK_ASSIGN(rows, runner(checked, files));
-  } else {
-    TUSK_ASSIGN(rows, context.engine.Run(jobs::CopyText(checked, files, "0"), context.parameters));
-  }
-  Written written;
-  const int64_t now =
-      std::chrono::duration_cast<std::chrono::milliseconds>(std::chrono::system_clock::now().time_since_epoch()).count();
-  while (true) {
-    TUSK_ASSIGN(const size_t count, rows->Next());
-    if (count == 0) break;
-    for (size_t row = 0; row < count; ++row) {
-      tables::DataFile file;
-      const std::string path = rows->Text(row, 0).value_or("");
-      const uint64_t records = std::strtoull(rows->Text(row, 1).value_or("0").c_str(), nullptr, 10);
-      if (records == 0) {
-        (void)context.catalog.files()
-            .Delete(path.substr(source.size()), false, dfs::Trash::kSkip)
-            .ok();  // a leftover harms nobody
-        continue;
-      }
-      file.path = path.substr(folder.size() + 1);
-      file.size = std::strtoull(rows->Text(row, 2).value_or("0").c_str(), nullptr, 10);
-      file.modified_ms = now;
-      boost::system::error_code error;
-      file.stats = StatsOf(records, boost::json::parse(rows->Text(row, 4).value_or("{}"), error), metadata);
-      const auto keys = boost::json::parse(rows->Text(row, 5).value_or("{}"), error);
-      for (const std::string& column : metadata.partition_columns) {
-        const auto* value = !error && keys.is_object() ? keys.get_object().if_contains(column) : nullptr;
-        const bool there = value != nullptr && value->is_string() && value->get_string() != "__HIVE_DEFAULT_PARTITION__";
-        file.partition[column] = there ? std::optional(std::string(value->get_string())) : std::nullopt;
-      }
-      written.rows += records;
-      written.files.push_back(std::move(file));
+  for (const tables::Constraint& check : tables::Constraints(target.snapshot->metadata)) {
+    if (!check.unsupported.empty()) {
+      return Refuse(sqlstate::kNotSupported,
+                    "cannot add rows to \"" + target.relation.name + "\": another engine has written its check constraint \"" +
+                        check.name + "\", in which " + check.unsupported + " is not supported",
+                    "Drop the constraint, and add it again in Tusk.");
     }
+    const SqlError error{std::string(sqlstate::kCheck),
+                         "new row for relation \"" + target.relation.name + "\" violates check constraint \"" + check.name + "\""};
+    checked = "SELECT * FROM (" + checked + ") AS checked WHERE CASE WHEN (" + check.sql +
+              (check.refuses_null ? ") IS NOT TRUE THEN " : ") IS FALSE THEN ") + Fail(error, "BOOLEAN") + " ELSE true END";
   }
-  return written;
+  return checked;
 }
-
-}  // namespace
 
 Result<Written> WriteRows(Context& context, const Target& target, const std::string& select, std::string_view more_options,
                           const WriteRunner& runner) {
-  const std::string& folder = target.relation.folder;
-  if (const TableChange* change = context.transaction.Find(folder); change != nullptr && change->base < 0)
-    return WriteFiles(context, target, select, more_options, runner, "dfs://");
-  auto written = WriteFiles(context, target, select, more_options, runner, engine::kInTable);
-  if (written.ok() || context.catalog.files().Stat(folder).status().code() != Code::kNotFound) return written;
-  return ToStatus({std::string(sqlstate::kSerialization), "could not serialize access due to concurrent update",
-                   folder + " is no table any more", "Run the transaction again."});
+  TUSK_ASSIGN(const std::string checked, CheckedRows(context, target, select));
+  return WriteDataFiles(context, target, checked, more_options, runner);
 }
 
 void AddChange(Context& context, const Target& target, Written written, std::vector<std::string> removed, const char* operation,
@@ -309,11 +216,21 @@ void AddChange(Context& context, const Target& target, Written written, std::vec
       context.transaction.Change(target.relation.schema, target.relation.name, target.relation.folder, target.snapshot);
   change.operation = operation;
   change.depends_on_all_rows |= depends;
-  for (const std::string& path : removed) {
-    // One that this transaction has written itself was never in the log.
-    if (std::erase_if(change.added, [&](const tables::DataFile& file) { return file.path == path; }) == 0)
-      change.removed.push_back(path);
+  // Change files describe a commit only if they describe all of it.
+  change.change_files.clear();
+  if (change.added.empty() && change.removed.empty()) change.change_files = std::move(written.change_files);
+  const std::vector<tables::DataFile>& files = target.snapshot->files;
+  std::set<std::string> of_base(removed.begin(), removed.end());
+  // A file that this transaction has written was never in the log, and one that it has re-added is already among the removed.
+  for (std::vector<tables::DataFile>* own : {&change.added, &change.readded})
+    std::erase_if(*own, [&of_base](const tables::DataFile& file) { return of_base.erase(file.path) > 0; });
+  for (const std::string& path : of_base) {
+    change.removed.push_back(path);
+    const auto file = std::ranges::lower_bound(files, path, {}, &tables::DataFile::path);
+    if (file != files.end() && file->path == path && !file->deletion_vector.empty())
+      change.removed_vectors[path] = tables::DeletionVectorId(file->deletion_vector);
   }
+  std::ranges::move(written.readded, std::back_inserter(change.readded));
   change.added.insert(change.added.end(), std::make_move_iterator(written.files.begin()),
                       std::make_move_iterator(written.files.end()));
 }

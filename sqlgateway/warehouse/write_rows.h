@@ -57,6 +57,8 @@ LoadQuery PlanLoad(Context& context, const Target& target, const std::vector<siz
 struct Written {
   std::vector<tables::DataFile> files;
   uint64_t rows = 0;
+  // These are set only by changed_rows.h. They are as in tables::Change.
+  std::vector<tables::DataFile> readded{}, change_files{};
 };
 // Runs a query whose rows go into files, as jobs::CopyText describes, and returns the engine's report on those files.
 using WriteRunner = std::function<Result<std::unique_ptr<engine::Rows>>(const std::string& select, const std::string& files)>;
@@ -67,6 +69,9 @@ inline constexpr std::string_view kLoadOptions = ", DICTIONARY_SIZE_LIMIT 4096";
 // `more_options` are options of DuckDB's Parquet writer, each after a comma. Without a `runner`, the context's engine writes.
 Result<Written> WriteRows(Context& context, const Target& target, const std::string& select, std::string_view more_options = "",
                           const WriteRunner& runner = {});
+
+// Returns the query with a filter that fails on the first row that violates a check of the table.
+Result<std::string> CheckedRows(Context& context, const Target& target, const std::string& select);
 
 // Records the added and removed files in the transaction.
 void AddChange(Context& context, const Target& target, Written written, std::vector<std::string> removed, const char* operation,

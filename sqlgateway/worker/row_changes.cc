@@ -1,26 +1,15 @@
 #include "sqlgateway/worker/row_changes.h"
 
 #include <algorithm>
-#include <memory>
-#include <set>
+#include <cstdlib>
 
 #include "common/base/try.h"
 #include "sqlgateway/warehouse/field_properties.h"
+#include "sqlgateway/worker/run_query.h"
+#include "sqlgateway/worker/staged_changes.h"
 
 namespace tusk::sql::worker {
 namespace {
-
-constexpr std::string_view kScheme = "dfs://";
-
-std::string ColumnList(const tables::Metadata& metadata) {
-  std::string list;
-  for (const tables::Field& field : metadata.fields) list += (list.empty() ? "" : ", ") + engine::QuoteName(field.name);
-  return list;
-}
-
-std::string UrlOf(const warehouse::Target& target, const tables::DataFile& file) {
-  return std::string(kScheme) + (file.path.starts_with('/') ? file.path : target.relation.folder + "/" + file.path);
-}
 
 std::string GatheredTable(size_t number) { return "temp.main.tusk_gathered_" + std::to_string(number); }
 
@@ -45,6 +34,34 @@ Result<uint64_t> Gather(Work& work, const warehouse::Target& target, const char*
   return std::strtoull(counted.at(0).at(0).value_or("0").c_str(), nullptr, 10);
 }
 
+Result<uint64_t> CarryOutChanges(Work& work, const warehouse::Target& target, const warehouse::ChangedRows& changes) {
+  TUSK_ASSIGN(const uint64_t count, warehouse::StoreChangedRows(work, target, changes));
+  return count;
+}
+
+Status RefuseRepeatedRows(Work& work, const std::string& rows, bool may_run_as_job) {
+  const std::string query = "SELECT 1 FROM " + rows + " WHERE " + std::string(kKind) + " IN ('u', 'd') GROUP BY " + std::string(kFile) +
+                            ", " + std::string(kRow) + " HAVING count(*) > 1 LIMIT 1";
+  std::unique_ptr<engine::Rows> repeated;
+  if (may_run_as_job) {
+    TUSK_ASSIGN(Running running, RunQuery(work, query));
+    repeated = std::move(running.rows);
+  } else {
+    TUSK_ASSIGN(repeated, work.engine.Run(query));
+  }
+  TUSK_ASSIGN(const size_t count, repeated->Next());
+  if (count == 0) return OkStatus();
+  return Refuse(sqlstate::kCardinality, "MERGE command cannot affect row a second time",
+                "Ensure that not more than one source row matches any one target row.");
+}
+
+Result<uint64_t> ChangeRowsInJobs(Work& work, const warehouse::Target& target, const std::string& select, const RowChangeOptions& options) {
+  StagedChanges staged(work);
+  TUSK_ASSIGN(const std::string rows, staged.Stage(target, select));
+  if (options.may_repeat_rows) TUSK_TRY(RefuseRepeatedRows(work, rows, true));
+  return CarryOutChanges(work, target, {rows, options.operation, options.depends_on_all_rows, ClusterRunner(work)});
+}
+
 }  // namespace
 
 std::string PlaceOf(const std::string& alias) {
@@ -59,35 +76,19 @@ std::string AsColumn(const tables::Field& field, const std::string& value) {
 
 Result<uint64_t> ApplyChanges(Work& work, const warehouse::Target& target, const char* operation, bool depends_on_all_rows) {
   if (work.gathered != nullptr) return Gather(work, target, operation, depends_on_all_rows);
-  const std::string changes(kChanges), file(kFile), row(kRow), kind(kKind);
-  TUSK_ASSIGN(const auto counted, warehouse::ReadAllRows(work, "SELECT count(*) FROM " + changes + " WHERE " + kind + " <> 'n'"));
-  const uint64_t count = std::strtoull(counted.at(0).at(0).value_or("0").c_str(), nullptr, 10);
-  if (count == 0) return 0;
-  TUSK_ASSIGN(const auto touched, warehouse::ReadAllRows(work, "SELECT DISTINCT " + file + " FROM " + changes + " WHERE " + file +
-                                                                   " IS NOT NULL AND " + kind + " <> 'n'"));
-  std::set<std::string> urls;
-  for (const auto& cells : touched) urls.insert(cells[0].value_or(""));
-  std::vector<tables::DataFile> old;
-  std::vector<std::string> removed;
-  for (const tables::DataFile& data : target.snapshot->files) {
-    if (!urls.contains(UrlOf(target, data))) continue;
-    old.push_back(data);
-    removed.push_back(data.path);
-  }
-  const std::string columns = ColumnList(target.snapshot->metadata);
-  std::string rows = "SELECT " + columns + " FROM " + changes + " WHERE " + kind + " IN ('u', 'i')";
-  if (!old.empty()) {
-    rows += " UNION ALL SELECT " + columns + " FROM " + warehouse::RowSource(work, target, &old) +
-            " AS old ANTI JOIN (SELECT * FROM " + changes + " WHERE " + kind + " <> 'n') AS new ON old.tusk_file = new." + file +
-            " AND old.file_row_number = new." + row;
-  }
-  std::vector<std::string> values;
-  for (const tables::Field& field : target.snapshot->metadata.fields) values.push_back("r." + engine::QuoteName(field.name));
-  TUSK_ASSIGN(
-      warehouse::Written written,
-      warehouse::WriteRows(work, target, "SELECT " + warehouse::FittedColumns(target, values) + " FROM (" + rows + ") AS r"));
-  warehouse::AddChange(work, target, std::move(written), std::move(removed), operation, depends_on_all_rows);
-  return count;
+  const std::string rows = "(SELECT * FROM " + std::string(kChanges) + " WHERE " + std::string(kKind) + " <> 'n')";
+  return CarryOutChanges(work, target, {rows, operation, depends_on_all_rows});
+}
+
+Result<uint64_t> ChangeRows(Work& work, const warehouse::Target& target, const std::string& select, const RowChangeOptions& options) {
+  const bool may_use_jobs = work.stages != nullptr && work.gathered == nullptr && !options.needs_this_worker;
+  // The engine learns the sizes of the tables when it binds the query. An error is reported when the query runs.
+  if (may_use_jobs && work.engine.Describe(select).ok() && ChooseExecutionMode(work) == ExecutionMode::kStages)
+    return ChangeRowsInJobs(work, target, select, options);
+  const Status found = warehouse::ReadAllRows(work, "CREATE OR REPLACE TEMP TABLE tusk_changes AS " + select).status();
+  if (!found.ok()) return may_use_jobs && MayRetryAsStages(work, found) ? ChangeRowsInJobs(work, target, select, options) : found;
+  if (options.may_repeat_rows) TUSK_TRY(RefuseRepeatedRows(work, std::string(kChanges), false));
+  return ApplyChanges(work, target, options.operation, options.depends_on_all_rows);
 }
 
 Status ApplyPendingChanges(Work& work, const PendingChanges& gathered) {

@@ -1,7 +1,7 @@
-// UPDATE, DELETE and MERGE: Parquet files do not change, so those with rows that do are written anew, and the others stay.
+// Finds the rows that UPDATE, DELETE and MERGE change, and has warehouse/changed_rows.h store them.
 //
-// What changes is first gathered in the engine's temporary table `changes`: the place of the old row (kFile, kRow; NULL: there was none), kKind, and the
-// table's columns as they will be.
+// The changes are first gathered in the engine's temporary table `changes` or, by a job, in files. They have the place of the old
+// row (kFile and kRow, which are NULL if there was none), kKind, and the table's columns as they will be.
 // Thread: one.
 #pragma once
 
@@ -9,13 +9,14 @@
 #include <string_view>
 #include <vector>
 
+#include "sqlgateway/warehouse/changed_rows.h"
 #include "sqlgateway/warehouse/write_rows.h"
 #include "sqlgateway/worker/work.h"
 
 namespace tusk::sql::worker {
 
-inline constexpr std::string_view kChanges = "temp.main.tusk_changes", kFile = "tusk_old_file", kRow = "tusk_old_row",
-                                  kKind = "tusk_kind";
+inline constexpr std::string_view kChanges = "temp.main.tusk_changes", kFile = warehouse::kOldFileColumn, kRow = warehouse::kOldRowColumn,
+                                  kKind = warehouse::kKindColumn;
 inline constexpr std::string_view kExcluded = "temp.main.tusk_excluded";  // the new rows of INSERT ... ON CONFLICT
 inline constexpr char kUpdated = 'u', kDeleted = 'd', kInserted = 'i', kKept = 'n';
 
@@ -39,7 +40,18 @@ Status ApplyPendingChanges(Work& work, const PendingChanges& gathered);
 // Carries out what is in `changes`, or gathers it; answers how many rows that were.
 Result<uint64_t> ApplyChanges(Work& work, const warehouse::Target& target, const char* operation,
                               bool depends_on_all_rows = false);
-// merge.cc; `merge` is about the target.
+struct RowChangeOptions {
+  const char* operation = "";
+  bool depends_on_all_rows = false;
+  // Whether the query reads a temporary table of the engine, or the statement reads `changes` afterwards.
+  bool needs_this_worker = false;
+  // Whether the query may name an old row twice, which is an error.
+  bool may_repeat_rows = false;
+};
+// Runs `select`, which returns the columns of `changes`, and carries the changes out. A large query runs as jobs.
+// Returns the number of changed rows.
+Result<uint64_t> ChangeRows(Work& work, const warehouse::Target& target, const std::string& select, const RowChangeOptions& options);
+// Runs a MERGE into the target in this worker, and leaves its changes in `changes`. This is defined in merge.cc.
 Result<uint64_t> MergeInto(Work& work, const warehouse::Target& target, const dialect::Merge& merge,
                            bool depends_on_all_rows = false);
 // RETURNING, over `changes`; afterwards the table is not needed.

@@ -30,8 +30,6 @@ class PrefetchedRows final : public engine::Rows {
 
 std::string ModeOf(const Work& work) { return SettingOf(work.state, "tusk.mode").value_or("auto"); }
 
-bool HasNoRoom(const SqlError& error) { return error.code == sqlstate::kOutOfMemory || error.code == sqlstate::kDiskFull; }
-
 // No rows: the engine has to do it; it will find what is wrong with the query itself, too.
 Result<Running> AsStages(Work& work, const std::string& sql, const std::string& files) {
   if (work.stages == nullptr) return Running{};
@@ -50,6 +48,11 @@ ExecutionMode ChooseExecutionMode(const Work& work) {
   const std::string mode = ModeOf(work);
   const bool large = mode == "auto" && work.stages != nullptr && work.names.bytes() > work.stages->max_interactive_bytes();
   return mode == "batch" || large ? ExecutionMode::kStages : ExecutionMode::kEngine;
+}
+
+bool MayRetryAsStages(const Work& work, const Status& failed) {
+  const std::string code = FromStatus(failed).code;
+  return ModeOf(work) == "auto" && (code == sqlstate::kOutOfMemory || code == sqlstate::kDiskFull);
 }
 
 Result<Running> RunQuery(Work& work, const std::string& sql, const std::string& files) {
@@ -78,7 +81,7 @@ Result<Running> RunQuery(Work& work, const std::string& sql, const std::string& 
   const auto first = rows->Next();
   if (!first.ok()) {
     rows.reset();
-    if (ModeOf(work) == "auto" && HasNoRoom(FromStatus(first.status()))) {
+    if (MayRetryAsStages(work, first.status())) {
       TUSK_ASSIGN(Running running, as_stages());
       if (running.rows) return running;
     }

@@ -17,6 +17,9 @@ enum class ExecutionMode { kEngine, kStages };
 // The way that is tried first. The engine must have met the query's names.
 ExecutionMode ChooseExecutionMode(const Work& work);
 
+// Whether the error says that the worker has no room for the query, and the session lets the cluster take over.
+bool MayRetryAsStages(const Work& work, const Status& failed);
+
 struct Running {
   std::unique_ptr<engine::Rows> rows;  // the first ones are there
   ExecutionMode execution_mode = ExecutionMode::kEngine;

@@ -4,9 +4,11 @@
 #include "sqlgateway/rowlog/dead_letters.h"
 #include "sqlgateway/tables/keys.h"
 #include "sqlgateway/warehouse/column_grants.h"
+#include "sqlgateway/warehouse/delta_properties.h"
 #include "sqlgateway/warehouse/field_properties.h"
 #include "sqlgateway/warehouse/row_log.h"
 #include "sqlgateway/warehouse/sequences.h"
+#include "sqlgateway/warehouse/table_properties.h"
 #include "sqlgateway/worker/authorize.h"
 #include "sqlgateway/worker/nested_tables.h"
 #include "sqlgateway/worker/operations/indexes.h"
@@ -66,7 +68,8 @@ Status Apply(Work& work, const dialect::AlterAction& action, const std::string& 
       shape->values.erase(shape->values.begin() + static_cast<std::ptrdiff_t>(*found));
       warehouse::RenameGrantedColumn(action.column, "", &metadata);
       RenameConstrainedColumn(work.engine, action.column, "", &metadata);
-      shape->rewrite = true;  // a later column of the same name must not bring the old values back
+      // A later column of the same name must not bring the old values back.
+      shape->rewrite |= !tables::HasColumnMapping(metadata);
       return OkStatus();
     }
     case AlterKind::kRenameColumn: {
@@ -80,7 +83,7 @@ Status Apply(Work& work, const dialect::AlterAction& action, const std::string& 
       metadata.fields[*found].name = action.new_name;
       warehouse::RenameGrantedColumn(action.column, action.new_name, &metadata);
       RenameConstrainedColumn(work.engine, action.column, action.new_name, &metadata);
-      shape->rewrite = true;
+      shape->rewrite |= !tables::HasColumnMapping(metadata);
       return OkStatus();
     }
     case AlterKind::kSetType: {
@@ -124,7 +127,7 @@ Status Apply(Work& work, const dialect::AlterAction& action, const std::string& 
       return AddKey(work, action.key, table, &metadata);
     case AlterKind::kAddForeignKey: return AddForeignKey(work, action.foreign_key, {schema, table}, &metadata);
     case AlterKind::kDropConstraint: {
-      const size_t gone = metadata.configuration.erase(std::string(kCheckPrefix) + action.column) +
+      const size_t gone = size_t{warehouse::EraseCheck(action.column, &metadata)} +
                           metadata.configuration.erase(std::string(kKeyPrefix) + action.column);
       if (gone == 0 && !tables::EraseForeignKey(action.column, &metadata) && !action.if_exists)
         return Refuse(sqlstate::kUndefinedObject,
@@ -224,6 +227,7 @@ Result<Outcome> Run(Work& work, const dialect::AlterTable& alter) {
   if (!target || (shape.metadata == target->snapshot->metadata && shape.protocol == target->snapshot->protocol))
     return Outcome{done.tag};
 
+  TUSK_TRY(warehouse::CompleteMetadata(&target->snapshot->metadata, &shape.metadata));
   warehouse::Target altered = *target;
   auto snapshot = std::make_shared<tables::Snapshot>(*target->snapshot);
   snapshot->metadata = shape.metadata;

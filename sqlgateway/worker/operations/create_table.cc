@@ -5,11 +5,12 @@
 #include "common/base/units.h"
 #include "dfs/protocol/path.h"
 #include "sqlgateway/rowlog/dead_letters.h"
-#include "sqlgateway/tables/checkpoint.h"
 #include "sqlgateway/tables/keys.h"
 #include "sqlgateway/warehouse/commit.h"
+#include "sqlgateway/warehouse/delta_properties.h"
 #include "sqlgateway/warehouse/field_properties.h"
 #include "sqlgateway/warehouse/sequences.h"
+#include "sqlgateway/warehouse/table_properties.h"
 #include "sqlgateway/worker/operations/indexes.h"
 #include "sqlgateway/worker/operations/operations.h"
 #include "sqlgateway/worker/row_changes.h"
@@ -42,27 +43,6 @@ Status CheckOptionName(const std::string& name) {
 }
 
 bool IsDeltaProperty(std::string_view name) { return name.starts_with("delta.") && !name.starts_with(kCheckPrefix); }
-
-// `name` is in lower case, as SQL folds it. Other engines read a property only in the spelling of Delta's specification.
-Status SetDeltaProperty(const std::string& name, const std::string& value, tables::Metadata* metadata) {
-  static const std::map<std::string, std::string> kRetentions = {
-      {"delta.deletedfileretentionduration", "delta.deletedFileRetentionDuration"},
-      {"delta.logretentionduration", "delta.logRetentionDuration"}};
-  const auto retention = kRetentions.find(name);
-  const bool was_folded = metadata->configuration.erase(name) != 0;  // An earlier release stored the folded name.
-  if (retention == kRetentions.end()) {
-    if (value.empty() && was_folded) return OkStatus();
-    return Refuse(
-        sqlstate::kNotSupported, "the table property \"" + name + "\" cannot be changed in Tusk",
-        "Tusk sets delta.deletedFileRetentionDuration and delta.logRetentionDuration. Set others with another Delta engine.");
-  }
-  const std::string& property = retention->second;
-  if (value.empty()) return metadata->configuration.erase(property), OkStatus();
-  metadata->configuration[property] = value;
-  if (tables::IntervalSetting(*metadata, property, 0) != tables::kForeverMillis) return OkStatus();
-  return Refuse(sqlstate::kInvalidParameter, "invalid value for " + property + ": " + value,
-                "Write a number of hours, days or weeks, such as 'interval 30 days'.");
-}
 
 // Files that are there already, under a name.
 Result<Outcome> DefineFiles(Work& work, const dialect::CreateTable& create, const std::string& schema,
@@ -157,12 +137,12 @@ void AddCheck(const dialect::CheckConstraint& check, const std::string& table, t
        ++number) {
     name = table + "_check" + (number == 0 ? "" : std::to_string(number));
   }
-  metadata->configuration[std::string(kCheckPrefix) + name] = check.sql;
+  warehouse::PutCheck({name, check.sql, check.text}, metadata);
   protocol->writer = std::max(protocol->writer, 3);  // the first that knows constraints
 }
 
 Status SetOption(const std::string& name, const std::string& value, tables::Metadata* metadata) {
-  if (IsDeltaProperty(name)) return SetDeltaProperty(name, value, metadata);
+  if (IsDeltaProperty(name)) return warehouse::SetDeltaProperty(name, value, metadata);
   if (name == tables::kEnforceKeysOption) return SetKeyEnforcement(value, metadata);
   if (name.starts_with("tusk.")) return Refuse(sqlstate::kInvalidParameter, "unrecognized parameter \"" + name + "\"");
   TUSK_TRY(CheckOptionName(name));
@@ -178,19 +158,8 @@ Status SetOption(const std::string& name, const std::string& value, tables::Meta
 
 void RenameConstrainedColumn(engine::Engine& engine, const std::string& column, const std::string& new_name,
                              tables::Metadata* metadata) {
-  std::map<std::string, std::string> changed;
-  for (const auto& [name, check] : metadata->configuration) {
-    if (!name.starts_with(kCheckPrefix)) continue;
-    if (auto renamed = engine.RenameColumn(check, column, new_name)) changed[name] = std::move(*renamed);
-  }
+  warehouse::RenameColumnInChecks(engine, column, new_name, metadata);
   RenameIndexedColumn(column, new_name, metadata);
-  for (auto& [name, value] : changed) {
-    if (new_name.empty()) {
-      metadata->configuration.erase(name);
-    } else {
-      metadata->configuration[name] = std::move(value);
-    }
-  }
 }
 
 Result<Outcome> Run(Work& work, const dialect::CreateTable& create) {
@@ -277,7 +246,7 @@ Result<Outcome> Run(Work& work, const dialect::CreateTable& create) {
     return Refuse(sqlstate::kInvalidTableDefinition, "a table cannot be partitioned by all of its columns");
   TUSK_TRY(Understand(work, columns, create.checks));
   for (const auto& [name, value] : create.options)
-    TUSK_TRY(IsDeltaProperty(name) ? SetDeltaProperty(name, value, &metadata) : CheckOptionName(name));
+    TUSK_TRY(IsDeltaProperty(name) ? warehouse::SetDeltaProperty(name, value, &metadata) : CheckOptionName(name));
   for (const char* const name :
        {"autovacuum_enabled", tables::kEnforceKeysOption, rowlog::kDeadLettersOption, rowlog::kRateOption}) {
     if (const std::string value = OptionOf(create.options, name); !value.empty()) TUSK_TRY(SetOption(name, value, &metadata));
@@ -286,6 +255,7 @@ Result<Outcome> Run(Work& work, const dialect::CreateTable& create) {
   for (const auto& key : create.foreign_keys) TUSK_TRY(AddForeignKey(work, key, {schema, create.name.name}, &metadata));
   for (const auto& check : create.checks) AddCheck(check, create.name.name, &metadata, &protocol);
   if (!create.on_commit.empty()) metadata.configuration[warehouse::kOnCommit] = create.on_commit;
+  TUSK_TRY(warehouse::CompleteMetadata(nullptr, &metadata));
 
   const std::string folder = location.empty() ? work.names.PathForNew(schema) : location;
   warehouse::TableChange& change = work.transaction.Change(schema, create.name.name, folder, nullptr);

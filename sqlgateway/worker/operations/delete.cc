@@ -9,14 +9,15 @@ namespace tusk::sql::worker {
 Result<Outcome> Run(Work& work, const dialect::Delete& erase) {
   TUSK_ASSIGN(const warehouse::Target target, OpenForChange(work, erase));
   const std::string name = erase.alias.empty() ? erase.table.name : erase.alias, alias = engine::QuoteName(name);
-  std::string list =
-      "DISTINCT ON (" + alias + ".tusk_file, " + alias + ".file_row_number) " + PlaceOf(alias) + ", 'd' AS " + std::string(kKind);
-  for (const tables::Field& field : target.snapshot->metadata.fields) list += ", " + alias + "." + engine::QuoteName(field.name);
+  std::string list = PlaceOf(alias) + ", 'd' AS " + std::string(kKind);
+  if (!erase.using_tables.empty()) list = "DISTINCT ON (" + alias + ".tusk_file, " + alias + ".file_row_number) " + list;
+  // Only RETURNING needs the values of the rows.
+  for (const tables::Field& field : target.snapshot->metadata.fields)
+    list += ", " + (erase.returning.empty() ? AsColumn(field, "NULL") : alias + "." + engine::QuoteName(field.name));
   std::string select = erase.with + " SELECT " + list + " FROM " + warehouse::RowSource(work, target) + " AS " + alias;
   if (!erase.using_tables.empty()) select += ", " + erase.using_tables;
   if (!erase.where.empty()) select += " WHERE " + erase.where;
-  TUSK_TRY(warehouse::ReadAllRows(work, "CREATE OR REPLACE TEMP TABLE tusk_changes AS " + select).status());
-  TUSK_ASSIGN(const uint64_t count, ApplyChanges(work, target, "DELETE"));
+  TUSK_ASSIGN(const uint64_t count, ChangeRows(work, target, select, {.operation = "DELETE", .needs_this_worker = !erase.returning.empty()}));
   return Returning(work, erase.returning, name, "DELETE", count);
 }
 

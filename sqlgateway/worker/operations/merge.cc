@@ -18,9 +18,7 @@ std::string Choose(const std::vector<const dialect::MergeAction*>& actions,
   return actions.empty() ? otherwise : text + " ELSE " + otherwise + " END";
 }
 
-}  // namespace
-
-Result<uint64_t> MergeInto(Work& work, const warehouse::Target& target, const dialect::Merge& merge, bool depends_on_all_rows) {
+Result<std::string> QueryOfMerge(Work& work, const warehouse::Target& target, const dialect::Merge& merge) {
   const auto& fields = target.snapshot->metadata.fields;
   const std::string alias = engine::QuoteName(merge.alias.empty() ? merge.table.name : merge.alias);
   std::vector<dialect::MergeAction> actions = merge.actions;
@@ -67,21 +65,20 @@ Result<uint64_t> MergeInto(Work& work, const warehouse::Target& target, const di
   if (!unmatched.empty())
     select += " UNION ALL SELECT " + added + " FROM " + merge.source + " WHERE NOT EXISTS (SELECT 1 FROM " + rows + " WHERE " +
               merge.condition + ")";
-  TUSK_TRY(warehouse::ReadAllRows(work, "CREATE OR REPLACE TEMP TABLE tusk_changes AS " + select).status());
-  TUSK_ASSIGN(const auto twice,
-              warehouse::ReadAllRows(work, "SELECT 1 FROM " + std::string(kChanges) + " WHERE " + std::string(kKind) +
-                                               " IN ('u', 'd') GROUP BY " + std::string(kFile) + ", " + std::string(kRow) +
-                                               " HAVING count(*) > 1 LIMIT 1"));
-  if (!twice.empty()) {
-    return Refuse(sqlstate::kCardinality, "MERGE command cannot affect row a second time",
-                  "Ensure that not more than one source row matches any one target row.");
-  }
-  return ApplyChanges(work, target, "MERGE", depends_on_all_rows);
+  return select;
+}
+
+}  // namespace
+
+Result<uint64_t> MergeInto(Work& work, const warehouse::Target& target, const dialect::Merge& merge, bool depends_on_all_rows) {
+  TUSK_ASSIGN(const std::string select, QueryOfMerge(work, target, merge));
+  return ChangeRows(work, target, select, {"MERGE", depends_on_all_rows, true, true});
 }
 
 Result<Outcome> Run(Work& work, const dialect::Merge& merge) {
   TUSK_ASSIGN(const warehouse::Target target, OpenForChange(work, merge));
-  TUSK_ASSIGN(const uint64_t count, MergeInto(work, target, merge));
+  TUSK_ASSIGN(const std::string select, QueryOfMerge(work, target, merge));
+  TUSK_ASSIGN(const uint64_t count, ChangeRows(work, target, select, {.operation = "MERGE", .may_repeat_rows = true}));
   return Returning(work, "", merge.table.name, "MERGE", count);
 }
 

@@ -34,8 +34,7 @@ Result<Outcome> Run(Work& work, const dialect::Update& update) {
   // Where several rows of the others match, one of them counts.
   if (!update.from.empty())
     select += " QUALIFY row_number() OVER (PARTITION BY " + alias + ".tusk_file, " + alias + ".file_row_number) = 1";
-  TUSK_TRY(warehouse::ReadAllRows(work, "CREATE OR REPLACE TEMP TABLE tusk_changes AS " + select).status());
-  TUSK_ASSIGN(const uint64_t count, ApplyChanges(work, target, "UPDATE"));
+  TUSK_ASSIGN(const uint64_t count, ChangeRows(work, target, select, {.operation = "UPDATE", .needs_this_worker = !update.returning.empty()}));
   return Returning(work, update.returning, name, "UPDATE", count);
 }
 
