@@ -20,12 +20,15 @@ void UsePhysicalNames(const tables::MappedColumn& mapped, MultiFileColumnDefinit
   if (column->type.id() == LogicalTypeId::MAP && column->children.size() == 1)
     column->children = std::exchange(column->children.front().children, {});
   for (size_t i = 0; i < std::min(mapped.children.size(), column->children.size()); ++i) {
-    if (column->type.id() == LogicalTypeId::STRUCT) column->children[i].identifier = duckdb::Value(mapped.children[i].physical_name);
+    if (column->type.id() == LogicalTypeId::STRUCT)
+      column->children[i].identifier = duckdb::Value(mapped.children[i].physical_name);
     UsePhysicalNames(mapped.children[i], &column->children[i]);
   }
 }
 
-bool HasFieldId(const MultiFileColumnDefinition& stored) { return stored.identifier.type().id() == LogicalTypeId::INTEGER && !stored.identifier.IsNull(); }
+bool HasFieldId(const MultiFileColumnDefinition& stored) {
+  return stored.identifier.type().id() == LogicalTypeId::INTEGER && !stored.identifier.IsNull();
+}
 
 class ColumnMatcher {
  public:
@@ -51,7 +54,9 @@ class ColumnMatcher {
       converts_timestamps_ |= declared == LogicalTypeId::TIMESTAMP_TZ || found == LogicalTypeId::TIMESTAMP_TZ;
       return;
     }
-    const auto part = [&mapped](size_t i) -> const tables::MappedColumn& { return i < mapped.children.size() ? mapped.children[i] : mapped; };
+    const auto part = [&mapped](size_t i) -> const tables::MappedColumn& {
+      return i < mapped.children.size() ? mapped.children[i] : mapped;
+    };
     if (declared == LogicalTypeId::STRUCT) {
       for (size_t i = 0; i < column.children.size(); ++i) MatchField(part(i), column.children[i], stored.children);
     } else if (declared == LogicalTypeId::LIST) {
@@ -72,9 +77,12 @@ class ColumnMatcher {
     const std::string group = stored.name.GetIdentifierName();
     if (element.type.id() != LogicalTypeId::STRUCT || element.children.size() != 1) return;
     if (group != "array" && !group.ends_with("_tuple")) return;
-    const auto is_field = [&](const MultiFileColumnDefinition& one) { return one.name == element.children[0].GetIdentifierName(); };
+    const auto is_field = [&](const MultiFileColumnDefinition& one) {
+      return one.name == element.children[0].GetIdentifierName();
+    };
     if (stored.type.id() == LogicalTypeId::STRUCT && std::ranges::any_of(stored.children, is_field)) return;
-    Raise(Refuse(sqlstate::kNotSupported, "cannot read " + path_ + ": it has a list of structs with one field in Parquet's legacy form",
+    Raise(Refuse(sqlstate::kNotSupported,
+                 "cannot read " + path_ + ": it has a list of structs with one field in Parquet's legacy form",
                  "Write the table again with spark.sql.parquet.writeLegacyFormat = false."));
   }
 

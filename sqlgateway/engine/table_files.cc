@@ -149,10 +149,12 @@ class TableReader final : public duckdb::MultiFileReader {
   }
 
   using MultiFileReader::CreateMapping;
-  duckdb::ReaderInitializeType CreateMapping(ClientContext& context, duckdb::MultiFileReaderData& reader, const ColumnDefinitions& columns,
+  duckdb::ReaderInitializeType CreateMapping(ClientContext& context, duckdb::MultiFileReaderData& reader,
+                                             const ColumnDefinitions& columns,
                                              const duckdb::vector<duckdb::ColumnIndex>& column_ids,
                                              duckdb::optional_ptr<duckdb::TableFilterSet> filters, MultiFileList& list,
-                                             const duckdb::MultiFileReaderBindData& bind, const duckdb::virtual_column_map_t& virtual_columns,
+                                             const duckdb::MultiFileReaderBindData& bind,
+                                             const duckdb::virtual_column_map_t& virtual_columns,
                                              duckdb::MultiFileColumnMappingMode mode) override {
     const FileMatch match = MatchFileColumns(table_.snapshot->metadata, columns, *reader.reader);
     // A cast keeps the time zone of the connection that binds it.
@@ -161,8 +163,8 @@ class TableReader final : public duckdb::MultiFileReader {
       in_utc.emplace(*context.db).Query("SET TimeZone = 'UTC'")->ThrowIfError();
       in_utc->BeginTransaction();
     }
-    return MultiFileReader::CreateMapping(in_utc ? *in_utc->context : context, reader, match.columns, column_ids, filters, list, bind,
-                                          virtual_columns, mode);
+    return MultiFileReader::CreateMapping(in_utc ? *in_utc->context : context, reader, match.columns, column_ids, filters, list,
+                                          bind, virtual_columns, mode);
   }
 
   // Files whose partition no row can match are left out, before anybody asks the DFS for them.
@@ -198,7 +200,8 @@ duckdb::unique_ptr<duckdb::FunctionData> BindTableScan(ClientContext& context, d
 // A field that is read by itself would be converted in the session's time zone, see CreateMapping.
 bool CanReadFieldAlone(const duckdb::FunctionData& bound, const duckdb::LogicalIndex& column) {
   const LogicalType& type = bound.Cast<duckdb::MultiFileBindData>().columns[column.index].type;
-  return type.id() == duckdb::LogicalTypeId::STRUCT && !duckdb::TypeVisitor::Contains(type, duckdb::LogicalTypeId::TIMESTAMP_TZ) &&
+  return type.id() == duckdb::LogicalTypeId::STRUCT &&
+         !duckdb::TypeVisitor::Contains(type, duckdb::LogicalTypeId::TIMESTAMP_TZ) &&
          !duckdb::TypeVisitor::Contains(type, duckdb::LogicalTypeId::TIMESTAMP);
 }
 

@@ -57,7 +57,8 @@ struct DomainMetadata {
 struct OtherAction {  // says nothing about which rows the table has, or is not known
   bool operator==(const OtherAction&) const = default;
 };
-using Action = std::variant<OtherAction, Addition, Removal, Metadata, Protocol, Transaction, CommitInfo, Sidecar, DomainMetadata, ChangeFile>;
+using Action = std::variant<OtherAction, Addition, Removal, Metadata, Protocol, Transaction, CommitInfo, Sidecar, DomainMetadata,
+                            ChangeFile>;
 
 // Parses many lines with the same memory.
 class LineReader {

@@ -21,8 +21,9 @@ std::vector<StoredCheck> StoredChecksOf(const Metadata& metadata) {
   std::vector<StoredCheck> checks;
   for (const auto& [key, condition] : metadata.configuration) {
     if (!key.starts_with(kConstraintPrefix)) continue;
-    StoredCheck& check = checks.emplace_back(StoredCheck{key.substr(kConstraintPrefix.size()),
-                                                         IsOfEarlierRelease(metadata) ? Origin::kEarlierRelease : Origin::kOtherWriter, condition});
+    StoredCheck& check = checks.emplace_back(
+        StoredCheck{key.substr(kConstraintPrefix.size()),
+                    IsOfEarlierRelease(metadata) ? Origin::kEarlierRelease : Origin::kOtherWriter, condition});
     const auto stored = metadata.configuration.find(kCheckNotePrefix + check.name);
     if (stored == metadata.configuration.end()) continue;
     boost::json::error_code error;

@@ -112,7 +112,8 @@ bool MapsColumnsById(const Metadata& metadata) { return MappingModeOf(metadata) 
 
 MappedColumn MappedColumnOf(const Field& field) {
   MappedColumn column{.name = field.name, .physical_name = PhysicalName(field)};
-  if (const auto id = field.metadata.find(kColumnIdKey); id != field.metadata.end()) column.id = ColumnIdOf(ParseSchemaJson(id->second));
+  if (const auto id = field.metadata.find(kColumnIdKey); id != field.metadata.end())
+    column.id = ColumnIdOf(ParseSchemaJson(id->second));
   if (field.type.starts_with('{')) AddMappedChildren(ParseSchemaJson(field.type), &column);
   return column;
 }

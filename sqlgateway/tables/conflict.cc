@@ -41,7 +41,8 @@ bool TakesRowsOf(const Metadata& older, const Metadata& newer) {
     if (std::ranges::count(older_keys, key) == 0) return false;
   }
   const std::vector<Constraint> older_checks = Constraints(older);
-  return std::ranges::all_of(Constraints(newer), [&](const Constraint& check) { return std::ranges::count(older_checks, check) > 0; });
+  return std::ranges::all_of(Constraints(newer),
+                             [&](const Constraint& check) { return std::ranges::count(older_checks, check) > 0; });
 }
 
 bool ReadsRowsOf(const Metadata& older, const Metadata& newer) {

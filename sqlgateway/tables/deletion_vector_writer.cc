@@ -131,7 +131,8 @@ std::string SerializeDeletedRows(const RowRanges& ranges) {
   uint64_t count = 0;
   for (auto begin = containers.begin(); begin != containers.end(); ++count) {
     const uint64_t high = begin->key >> 16;
-    const auto end = std::find_if(begin, containers.end(), [high](const RoaringContainer& next) { return next.key >> 16 != high; });
+    const auto end =
+        std::find_if(begin, containers.end(), [high](const RoaringContainer& next) { return next.key >> 16 != high; });
     AppendLittleEndian(high, 4, &bitmaps);
     bitmaps += RoaringBitmapOf({&*begin, static_cast<size_t>(end - begin)});
     begin = end;

@@ -57,7 +57,9 @@ std::string Setting(const Metadata& metadata, const std::string& key) {
   return found == metadata.configuration.end() ? "" : found->second;
 }
 
-bool IsSwitchedOn(const Metadata& metadata, const std::string& key) { return text::EqualsIgnoreCase(Setting(metadata, key), "true"); }
+bool IsSwitchedOn(const Metadata& metadata, const std::string& key) {
+  return text::EqualsIgnoreCase(Setting(metadata, key), "true");
+}
 
 // In a column, or in one that lies in it.
 bool AnyFieldHas(const Metadata& metadata, const std::string& key) {
@@ -186,7 +188,8 @@ std::vector<Constraint> Constraints(const Metadata& metadata) {
     switch (check.origin) {
       case StoredCheck::Origin::kSql: constraints.push_back({check.name, check.sql}); break;
       case StoredCheck::Origin::kEarlierRelease: constraints.push_back({check.name, check.condition}); break;
-      case StoredCheck::Origin::kOtherWriter: constraints.push_back(ConstraintOfOtherWriter(check.name, check.condition, metadata));
+      case StoredCheck::Origin::kOtherWriter:
+        constraints.push_back(ConstraintOfOtherWriter(check.name, check.condition, metadata));
     }
   }
   for (const auto& [key, value] : metadata.configuration) {

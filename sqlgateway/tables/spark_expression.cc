@@ -24,7 +24,8 @@ constexpr std::string_view kSparkKeywords =
     "current_date current_timestamp ";
 // These have the same meaning in both dialects.
 constexpr std::string_view kSharedFunctions =
-    " abs cast ceil ceiling char_length character_length coalesce contains current_date current_timestamp day floor greatest hour "
+    " abs cast ceil ceiling char_length character_length coalesce contains current_date current_timestamp day floor greatest "
+    "hour "
     "ifnull instr isnan least length lower ltrim minute month now nullif quarter replace round rtrim sign sqrt starts_with "
     "substr substring trim upper year ";
 
@@ -112,7 +113,9 @@ std::optional<std::string> EngineTextOf(const std::vector<SparkToken>& tokens, s
       return value;
     case Kind::kWord:
       if (IsSymbolAt(tokens, index - 1, ".")) return InQuotes(value, '"');
-      if (follows(" as ")) return IsAmong(" string int integer bigint smallint double date boolean decimal ", value) ? std::optional(value) : std::nullopt;
+      if (follows(" as "))
+        return IsAmong(" string int integer bigint smallint double date boolean decimal ", value) ? std::optional(value)
+                                                                                                  : std::nullopt;
       if (IsAmong(kSparkKeywords, value) || IsAmong(kSharedFunctions, value)) return value;
       if (IsAmong(" days hours minutes seconds months years ", value)) return value;
       return std::nullopt;
@@ -154,7 +157,8 @@ std::optional<std::string> RenameInSparkSql(std::string_view expression, const s
 
 std::string SparkName(std::string_view name) {
   constexpr std::string_view kReserved =
-      " all any array both by cast check column constraint create cross current_time current_user default div escape except exists "
+      " all any array both by cast check column constraint create cross current_time current_user default div escape except "
+      "exists "
       "fetch filter for full group having inner intersect into join leading left limit map natural offset on order outer regexp "
       "right rlike select session_user some struct table time to top trailing union unique user using values where window with ";
   const bool is_plain = !name.empty() && !IsSparkDigit(name.front()) && std::ranges::all_of(name, IsSparkWordPart) &&

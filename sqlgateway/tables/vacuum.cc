@@ -118,7 +118,8 @@ Status ListTableFiles(dfs::FileSystem& fs, const std::string& directory, bool is
   const auto is_log = [](const dfs::FileStatus& child) { return dfs::PathName(child.path) == "_delta_log"; };
   if (!is_root && std::ranges::any_of(children, is_log)) return OkStatus();
   for (const dfs::FileStatus& child : children) {
-    const bool has_changes = is_root && logged.covers_change_files && child.is_directory && dfs::PathName(child.path) == kChangeDataDirectory;
+    const bool has_changes =
+        is_root && logged.covers_change_files && child.is_directory && dfs::PathName(child.path) == kChangeDataDirectory;
     if ((IsHidden(dfs::PathName(child.path)) && !has_changes) || !child.symlink.empty()) continue;
     if (!child.is_directory) {
       files->emplace(child.path, child);

@@ -10,8 +10,8 @@
 #include "common/base/try.h"
 #include "sqlgateway/tables/commit_text.h"
 #include "sqlgateway/tables/file_stats.h"
-#include "sqlgateway/tables/schema_text.h"
 #include "sqlgateway/tables/protocol_rules.h"
+#include "sqlgateway/tables/schema_text.h"
 #include "sqlgateway/warehouse/data_files.h"
 #include "sqlgateway/warehouse/deletion_vectors.h"
 
@@ -80,8 +80,8 @@ class ChangeWriter {
   }
 
   std::string JoinWithChanges(const std::vector<tables::DataFile>& files, const std::string& join) const {
-    return StoredRows(context_, target_, files) + " AS old " + join + " (SELECT " + file_ + ", " + row_ + ", " + kind_ + " FROM " +
-           changes_.rows + " WHERE " + file_ + " IS NOT NULL) AS new ON old.tusk_file = new." + file_ +
+    return StoredRows(context_, target_, files) + " AS old " + join + " (SELECT " + file_ + ", " + row_ + ", " + kind_ +
+           " FROM " + changes_.rows + " WHERE " + file_ + " IS NOT NULL) AS new ON old.tusk_file = new." + file_ +
            " AND old.file_row_number = new." + row_;
   }
 
@@ -89,8 +89,8 @@ class ChangeWriter {
   std::string NewRows(const std::string& more_columns = "") const {
     std::vector<std::string> values;
     for (const tables::Field& field : table_.metadata.fields) values.push_back("r." + engine::QuoteName(field.name));
-    return "SELECT " + FittedColumns(target_, values) + more_columns + " FROM (SELECT * FROM " + changes_.rows + " WHERE " + kind_ +
-           " <> 'd') AS r";
+    return "SELECT " + FittedColumns(target_, values) + more_columns + " FROM (SELECT * FROM " + changes_.rows + " WHERE " +
+           kind_ + " <> 'd') AS r";
   }
 
   // One query makes fewer files, but a job would shuffle all rows for the union.
@@ -170,16 +170,19 @@ Status CompleteChangeFeed(Context& context, tables::Change* change) {
   after.insert(after.end(), change->readded.begin(), change->readded.end());
   if (!change->change_files.empty() || change->removed.empty() || after.empty()) return OkStatus();
   const std::set<std::string> removed(change->removed.begin(), change->removed.end());
-  std::ranges::copy_if(change->base->files, std::back_inserter(before), [&](const auto& file) { return removed.contains(file.path); });
+  std::ranges::copy_if(change->base->files, std::back_inserter(before),
+                       [&](const auto& file) { return removed.contains(file.path); });
   const Target target{{"", metadata.name, 1, "", 0755, change->folder},
-                      std::make_shared<tables::Snapshot>(tables::Snapshot{.protocol = protocol, .metadata = metadata, .files = {}, .transactions = {}})};
+                      std::make_shared<tables::Snapshot>(
+                          tables::Snapshot{.protocol = protocol, .metadata = metadata, .files = {}, .transactions = {}})};
   const std::string select = "SELECT " + ColumnList(metadata) + " FROM ";
   const std::string old_rows = select + StoredRows(context, target, std::move(before)),
                     new_rows = select + StoredRows(context, target, std::move(after));
-  TUSK_ASSIGN(change->change_files,
-              WriteChangeFiles(context, target,
-                               "SELECT *, 'delete' AS " + std::string(kChangeTypeColumn) + " FROM (" + old_rows + " EXCEPT ALL " +
-                                   new_rows + ") UNION ALL SELECT *, 'insert' FROM (" + new_rows + " EXCEPT ALL " + old_rows + ")"));
+  TUSK_ASSIGN(
+      change->change_files,
+      WriteChangeFiles(context, target,
+                       "SELECT *, 'delete' AS " + std::string(kChangeTypeColumn) + " FROM (" + old_rows + " EXCEPT ALL " +
+                           new_rows + ") UNION ALL SELECT *, 'insert' FROM (" + new_rows + " EXCEPT ALL " + old_rows + ")"));
   change->rearranges = change->change_files.empty();
   return OkStatus();
 }

@@ -26,8 +26,8 @@ constexpr size_t kLongestBound = 64;
 void AppendListed(const std::string& item, std::string* list) { *list += (list->empty() ? "" : ", ") + item; }
 
 bool HasRenamedPart(const MappedColumn& column) {
-  return std::ranges::any_of(column.children,
-                             [](const MappedColumn& child) { return child.name != child.physical_name || HasRenamedPart(child); });
+  return std::ranges::any_of(
+      column.children, [](const MappedColumn& child) { return child.name != child.physical_name || HasRenamedPart(child); });
 }
 
 // Returns the value with the physical names in all of its structs.
@@ -42,7 +42,8 @@ std::string WithPhysicalNames(const MappedColumn& column, const std::string& val
     const std::string part = "struct_extract(" + (is_map ? item : value) + ", " + engine::QuoteText(child.name) + ")";
     AppendListed(engine::QuoteName(child.physical_name) + " := " + WithPhysicalNames(child, part, depth + 1), &fields);
   }
-  if (is_map) return "map_from_entries(list_transform(map_entries(" + value + "), lambda " + item + ": struct_pack(" + fields + ")))";
+  if (is_map)
+    return "map_from_entries(list_transform(map_entries(" + value + "), lambda " + item + ": struct_pack(" + fields + ")))";
   return "CASE WHEN " + value + " IS NOT NULL THEN struct_pack(" + fields + ") END";
 }
 
@@ -65,8 +66,9 @@ FileLayout FileLayoutOf(const tables::Metadata& metadata) {
   if (!tables::HasColumnMapping(metadata)) return layout;
   for (const tables::Field& field : metadata.fields) {
     const MappedColumn column = tables::MappedColumnOf(field);
-    AppendListed(WithPhysicalNames(column, "shown." + engine::QuoteName(field.name)) + " AS " + engine::QuoteName(column.physical_name),
-                 &layout.select_list);
+    AppendListed(
+        WithPhysicalNames(column, "shown." + engine::QuoteName(field.name)) + " AS " + engine::QuoteName(column.physical_name),
+        &layout.select_list);
     const auto partition = std::ranges::find(metadata.partition_columns, field.name);
     if (partition == metadata.partition_columns.end()) {
       AppendFieldIds(column, &layout.field_ids);

@@ -44,13 +44,14 @@ class RowHider {
   Result<tables::RowRanges> HiddenBefore(const tables::DataFile& file) const {
     if (file.deletion_vector.empty()) return tables::RowRanges();
     TUSK_ASSIGN(const tables::DeletionVector vector, tables::ParseDeletionVector(file.deletion_vector));
-    return tables::ReadDeletedRows(vector, [this](const std::string& path, uint64_t offset, uint64_t size) -> Result<std::string> {
-      TUSK_ASSIGN(const auto in, files_.Open(tables::AbsolutePath(target_.relation.folder, path)));
-      std::string bytes(size, '\0');
-      TUSK_ASSIGN(const size_t count, in->ReadAt(offset, std::as_writable_bytes(std::span(bytes))));
-      bytes.resize(count);
-      return bytes;
-    });
+    return tables::ReadDeletedRows(
+        vector, [this](const std::string& path, uint64_t offset, uint64_t size) -> Result<std::string> {
+          TUSK_ASSIGN(const auto in, files_.Open(tables::AbsolutePath(target_.relation.folder, path)));
+          std::string bytes(size, '\0');
+          TUSK_ASSIGN(const size_t count, in->ReadAt(offset, std::as_writable_bytes(std::span(bytes))));
+          bytes.resize(count);
+          return bytes;
+        });
   }
 
   Status Flush() {
@@ -71,8 +72,8 @@ std::string QueryOfOldRows(const Target& target, const std::vector<tables::DataF
   std::string values;
   for (size_t i = 0; i < files.size(); ++i)
     values += (i == 0 ? "(" : ", (") + std::to_string(i) + ", " + engine::QuoteText(UrlOfFile(target, files[i])) + ")";
-  return "SELECT kept.number, changes." + std::string(kOldRowColumn) + " FROM " + changed_rows + " AS changes JOIN (VALUES " + values +
-         ") AS kept(number, url) ON kept.url = changes." + std::string(kOldFileColumn) + " ORDER BY 1, 2";
+  return "SELECT kept.number, changes." + std::string(kOldRowColumn) + " FROM " + changed_rows + " AS changes JOIN (VALUES " +
+         values + ") AS kept(number, url) ON kept.url = changes." + std::string(kOldFileColumn) + " ORDER BY 1, 2";
 }
 
 }  // namespace
@@ -98,7 +99,9 @@ Result<std::vector<tables::DataFile>> HideRows(Context& context, const Target& t
     TUSK_ASSIGN(const size_t count, old_rows->Next());
     if (count == 0) break;
     for (size_t i = 0; i < count; ++i) {
-      const auto number = [&](size_t column) { return std::strtoull(old_rows->Text(i, column).value_or("").c_str(), nullptr, 10); };
+      const auto number = [&](size_t column) {
+        return std::strtoull(old_rows->Text(i, column).value_or("").c_str(), nullptr, 10);
+      };
       if (number(0) != current && !rows.empty()) TUSK_TRY(hider.Hide(files.at(current), std::exchange(rows, {})));
       current = number(0);
       rows.push_back(number(1));

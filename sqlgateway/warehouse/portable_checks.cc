@@ -36,13 +36,16 @@ PortableValue PortableColumn(const tables::Field& field) {
   const types::Type type = ColumnType(field);
   const std::string name = tables::SparkName(field.name);
   // An enum does not sort as its text does.
-  if (type.is_array() || !ShownType(field).empty() || (UserTypeOf(field) && field.type == "string")) return {PortableKind::kOpaque, name};
+  if (type.is_array() || !ShownType(field).empty() || (UserTypeOf(field) && field.type == "string"))
+    return {PortableKind::kOpaque, name};
   switch (type.oid) {
     case oid::kBool: return {PortableKind::kBoolean, name};
     case oid::kInt2:
     case oid::kInt4: return {PortableKind::kExact, name, 10, true};
     case oid::kInt8: return {PortableKind::kExact, name, 20, true};
-    case oid::kNumeric: return {PortableKind::kExact, name, static_cast<int>(std::strtol(field.type.c_str() + field.type.find('(') + 1, nullptr, 10))};
+    case oid::kNumeric:
+      return {PortableKind::kExact, name,
+              static_cast<int>(std::strtol(field.type.c_str() + field.type.find('(') + 1, nullptr, 10))};
     case oid::kFloat4:
     case oid::kFloat8: return {PortableKind::kFloat, name};
     case oid::kText:
@@ -66,7 +69,8 @@ Portable PortableConstant(const PgQuery__AConst& constant) {
   switch (constant.val_case) {
     case PG_QUERY__A__CONST__VAL_IVAL: return PortableNumber(std::to_string(constant.ival->ival));
     case PG_QUERY__A__CONST__VAL_FVAL: return PortableNumber(constant.fval->fval);
-    case PG_QUERY__A__CONST__VAL_BOOLVAL: return PortableValue{PortableKind::kBoolean, constant.boolval->boolval ? "true" : "false"};
+    case PG_QUERY__A__CONST__VAL_BOOLVAL:
+      return PortableValue{PortableKind::kBoolean, constant.boolval->boolval ? "true" : "false"};
     case PG_QUERY__A__CONST__VAL_SVAL:
       // The two engines escape these characters differently, and Spark substitutes ${name}.
       if (std::string_view(constant.sval->sval).find_first_of("'\\{") != std::string_view::npos) return std::nullopt;
@@ -76,7 +80,8 @@ Portable PortableConstant(const PgQuery__AConst& constant) {
 }
 
 bool IsQuotedIsoDate(std::string sql) {
-  std::ranges::replace_if(sql, [](char c) { return c >= '0' && c <= '9'; }, '0');
+  std::ranges::replace_if(
+      sql, [](char c) { return c >= '0' && c <= '9'; }, '0');
   return sql == "'0000-00-00'";
 }
 
@@ -118,7 +123,8 @@ class PortableWriter {
       case PG_QUERY__NODE__NODE_NULL_TEST: {
         const Portable value = Write(node.null_test->arg);
         if (!value || IsStruct(*value)) return std::nullopt;
-        return PortableBoolean(value->sql + (node.null_test->nulltesttype == PG_QUERY__NULL_TEST_TYPE__IS_NULL ? " IS NULL" : " IS NOT NULL"));
+        return PortableBoolean(value->sql +
+                               (node.null_test->nulltesttype == PG_QUERY__NULL_TEST_TYPE__IS_NULL ? " IS NULL" : " IS NOT NULL"));
       }
       case PG_QUERY__NODE__NODE_BOOL_EXPR: return WriteLogic(*node.bool_expr);
       case PG_QUERY__NODE__NODE_TYPE_CAST: return WriteCast(*node.type_cast);
@@ -156,7 +162,8 @@ class PortableWriter {
   Portable WriteCast(const PgQuery__TypeCast& cast) {
     const dialect::SystemName type = dialect::SystemNameOf(dialect::List(cast.type_name->n_names, cast.type_name->names));
     const Portable value = Write(cast.arg);
-    if (!value || !type.MayBeBuiltIn() || cast.type_name->n_typmods > 0 || cast.type_name->n_array_bounds > 0) return std::nullopt;
+    if (!value || !type.MayBeBuiltIn() || cast.type_name->n_typmods > 0 || cast.type_name->n_array_bounds > 0)
+      return std::nullopt;
     if (type.name == "text" || type.name == "varchar") return AsPortableKind(value, PortableKind::kText);
     if (type.name == "date") return AsPortableKind(value, PortableKind::kDate);
     const Portable number = AsPortableKind(value, PortableKind::kExact);
@@ -170,7 +177,8 @@ class PortableWriter {
     const dialect::SystemName function = dialect::SystemNameOf(dialect::List(call.n_funcname, call.funcname));
     const Portable value = call.n_args == 1 && function.MayBeBuiltIn() ? Write(call.args[0]) : std::nullopt;
     if (!value) return std::nullopt;
-    if (value->kind == PortableKind::kText && (function.name == "length" || function.name == "char_length" || function.name == "character_length"))
+    if (value->kind == PortableKind::kText &&
+        (function.name == "length" || function.name == "char_length" || function.name == "character_length"))
       return PortableValue{PortableKind::kExact, "length(" + value->sql + ")", 10, true};
     if (function.name == "abs" && (value->kind == PortableKind::kExact || value->kind == PortableKind::kFloat))
       return PortableValue{value->kind, "abs(" + value->sql + ")", value->digits, value->is_integer};
@@ -184,7 +192,8 @@ class PortableWriter {
       if (dialect::SystemNameOf(dialect::List(type.n_names, type.names)).name == "text") node = node->type_cast->arg;
     }
     if (node->node_case == PG_QUERY__NODE__NODE_LIST) return dialect::List(node->list->n_items, node->list->items);
-    if (node->node_case == PG_QUERY__NODE__NODE_A_ARRAY_EXPR) return dialect::List(node->a_array_expr->n_elements, node->a_array_expr->elements);
+    if (node->node_case == PG_QUERY__NODE__NODE_A_ARRAY_EXPR)
+      return dialect::List(node->a_array_expr->n_elements, node->a_array_expr->elements);
     return {};
   }
 
@@ -214,7 +223,8 @@ class PortableWriter {
     const Portable left = AsPortableKind(first, kind), right = AsPortableKind(second, kind);
     if (!left || !right) return std::nullopt;
     const auto joined = [&](const std::string& word) { return left->sql + " " + word + " " + right->sql; };
-    if (name == "=" || name == "<>" || name == "<" || name == "<=" || name == ">" || name == ">=") return PortableBoolean(joined(name));
+    if (name == "=" || name == "<>" || name == "<" || name == "<=" || name == ">" || name == ">=")
+      return PortableBoolean(joined(name));
     if ((name == "~~" || name == "!~~") && kind == PortableKind::kText && right->sql.starts_with('\''))
       return PortableBoolean(joined(name == "~~" ? "LIKE" : "NOT LIKE"));
     const bool are_integers = left->is_integer && right->is_integer;

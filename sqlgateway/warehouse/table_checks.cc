@@ -18,7 +18,9 @@ std::string RenameInCheckText(const std::string& text, const std::string& column
   const bool is_plain = tables::SparkName(new_name) == new_name;
   return dialect::ReplaceReferences(text, dialect::ReferencesInExpression(text), [&](const dialect::Reference& reference) {
     const bool is_meant = reference.kind == dialect::Reference::Kind::kColumn && reference.name.name == column;
-    return is_meant ? std::optional(is_plain && !dialect::ReferencesInExpression(new_name).empty() ? new_name : engine::QuoteName(new_name)) : std::nullopt;
+    return is_meant ? std::optional(is_plain && !dialect::ReferencesInExpression(new_name).empty() ? new_name
+                                                                                                   : engine::QuoteName(new_name))
+                    : std::nullopt;
   });
 }
 

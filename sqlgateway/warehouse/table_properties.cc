@@ -8,10 +8,9 @@
 namespace tusk::sql::warehouse {
 namespace {
 
-constexpr const char *kMaterializedViewProperty = "tusk.materialized_view",
-                     *kPartitionsProperty = "tusk.partitions", *kUserTypeProperty = "tusk.user_type",
-                     *kDefaultTextProperty = "tusk.default_text", *kIdentityProperty = "tusk.identity",
-                     *kOwnedSequencesProperty = "tusk.owned_sequences";
+constexpr const char *kMaterializedViewProperty = "tusk.materialized_view", *kPartitionsProperty = "tusk.partitions",
+                     *kUserTypeProperty = "tusk.user_type", *kDefaultTextProperty = "tusk.default_text",
+                     *kIdentityProperty = "tusk.identity", *kOwnedSequencesProperty = "tusk.owned_sequences";
 
 // Returns null if the property is missing or is not JSON.
 boost::json::value JsonProperty(const std::map<std::string, std::string>& properties, const std::string& key) {

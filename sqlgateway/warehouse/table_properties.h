@@ -41,7 +41,8 @@ void PutCheck(const Check& check, tables::Metadata* metadata);
 // Returns whether there was one.
 bool EraseCheck(const std::string& name, tables::Metadata* metadata);
 // Changes the name of a column in all checks. With an empty `new_name`, it drops the checks that use the column.
-void RenameColumnInChecks(engine::Engine& engine, const std::string& column, const std::string& new_name, tables::Metadata* metadata);
+void RenameColumnInChecks(engine::Engine& engine, const std::string& column, const std::string& new_name,
+                          tables::Metadata* metadata);
 
 // The enum type or domain of a column. The field's own type is text for an enum, and the base type for a domain.
 struct UserTypeUse {

@@ -320,7 +320,8 @@ Result<tables::SnapshotPtr> Transaction::See(const std::string& folder, tables::
   const size_t found = std::erase_if(seen->files, [&](const tables::DataFile& file) {
     if (!removed.contains(file.path)) return false;
     const auto vector = change->removed_vectors.find(file.path);
-    same_rows = same_rows && tables::DeletionVectorId(file.deletion_vector) == (vector == change->removed_vectors.end() ? "" : vector->second);
+    same_rows = same_rows &&
+                tables::DeletionVectorId(file.deletion_vector) == (vector == change->removed_vectors.end() ? "" : vector->second);
     return true;
   });
   // The statement at hand sees what others have committed since, and its changes stand on that. Not if they have changed the same rows: then the old

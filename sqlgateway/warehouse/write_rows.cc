@@ -56,14 +56,14 @@ Result<Target> OpenForWrite(Context& context, const dialect::Name& name, catalog
 }
 
 std::string RowSource(Context& context, const Target& target, const std::vector<tables::DataFile>* files) {
-  const std::string stored = files != nullptr ? StoredRows(context, target, *files) : context.names.Mark({target.snapshot, target.relation.folder, true});
+  const std::string stored = files != nullptr ? StoredRows(context, target, *files)
+                                              : context.names.Mark({target.snapshot, target.relation.folder, true});
   std::string list;
   for (const tables::Field& field : target.snapshot->metadata.fields) {
     const std::string column = engine::QuoteName(field.name), shown = ShownType(field);
     list += (shown.empty() ? column : "CAST(" + column + " AS " + shown + ") AS " + column) + ", ";
   }
-  return "(SELECT " + list + "tusk_file, file_row_number FROM " + stored +
-         ")";
+  return "(SELECT " + list + "tusk_file, file_row_number FROM " + stored + ")";
 }
 
 Target WithSequences(Target target) {
@@ -195,8 +195,8 @@ Result<std::string> CheckedRows(Context& /*context*/, const Target& target, cons
                         check.name + "\", in which " + check.unsupported + " is not supported",
                     "Drop the constraint, and add it again in Tusk.");
     }
-    const SqlError error{std::string(sqlstate::kCheck),
-                         "new row for relation \"" + target.relation.name + "\" violates check constraint \"" + check.name + "\""};
+    const SqlError error{std::string(sqlstate::kCheck), "new row for relation \"" + target.relation.name +
+                                                            "\" violates check constraint \"" + check.name + "\""};
     checked = "SELECT * FROM (" + checked + ") AS checked WHERE CASE WHEN (" + check.sql +
               (check.refuses_null ? ") IS NOT TRUE THEN " : ") IS FALSE THEN ") + Fail(error, "BOOLEAN") + " ELSE true END";
   }

@@ -40,8 +40,8 @@ Result<uint64_t> CarryOutChanges(Work& work, const warehouse::Target& target, co
 }
 
 Status RefuseRepeatedRows(Work& work, const std::string& rows, bool may_run_as_job) {
-  const std::string query = "SELECT 1 FROM " + rows + " WHERE " + std::string(kKind) + " IN ('u', 'd') GROUP BY " + std::string(kFile) +
-                            ", " + std::string(kRow) + " HAVING count(*) > 1 LIMIT 1";
+  const std::string query = "SELECT 1 FROM " + rows + " WHERE " + std::string(kKind) + " IN ('u', 'd') GROUP BY " +
+                            std::string(kFile) + ", " + std::string(kRow) + " HAVING count(*) > 1 LIMIT 1";
   std::unique_ptr<engine::Rows> repeated;
   if (may_run_as_job) {
     TUSK_ASSIGN(Running running, RunQuery(work, query));
@@ -55,7 +55,8 @@ Status RefuseRepeatedRows(Work& work, const std::string& rows, bool may_run_as_j
                 "Ensure that not more than one source row matches any one target row.");
 }
 
-Result<uint64_t> ChangeRowsInJobs(Work& work, const warehouse::Target& target, const std::string& select, const RowChangeOptions& options) {
+Result<uint64_t> ChangeRowsInJobs(Work& work, const warehouse::Target& target, const std::string& select,
+                                  const RowChangeOptions& options) {
   StagedChanges staged(work);
   TUSK_ASSIGN(const std::string rows, staged.Stage(target, select));
   if (options.may_repeat_rows) TUSK_TRY(RefuseRepeatedRows(work, rows, true));
@@ -80,7 +81,8 @@ Result<uint64_t> ApplyChanges(Work& work, const warehouse::Target& target, const
   return CarryOutChanges(work, target, {rows, operation, depends_on_all_rows});
 }
 
-Result<uint64_t> ChangeRows(Work& work, const warehouse::Target& target, const std::string& select, const RowChangeOptions& options) {
+Result<uint64_t> ChangeRows(Work& work, const warehouse::Target& target, const std::string& select,
+                            const RowChangeOptions& options) {
   const bool may_use_jobs = work.stages != nullptr && work.gathered == nullptr && !options.needs_this_worker;
   // The engine learns the sizes of the tables when it binds the query. An error is reported when the query runs.
   if (may_use_jobs && work.engine.Describe(select).ok() && ChooseExecutionMode(work) == ExecutionMode::kStages)

@@ -15,8 +15,8 @@
 
 namespace tusk::sql::worker {
 
-inline constexpr std::string_view kChanges = "temp.main.tusk_changes", kFile = warehouse::kOldFileColumn, kRow = warehouse::kOldRowColumn,
-                                  kKind = warehouse::kKindColumn;
+inline constexpr std::string_view kChanges = "temp.main.tusk_changes", kFile = warehouse::kOldFileColumn,
+                                  kRow = warehouse::kOldRowColumn, kKind = warehouse::kKindColumn;
 inline constexpr std::string_view kExcluded = "temp.main.tusk_excluded";  // the new rows of INSERT ... ON CONFLICT
 inline constexpr char kUpdated = 'u', kDeleted = 'd', kInserted = 'i', kKept = 'n';
 
@@ -50,7 +50,8 @@ struct RowChangeOptions {
 };
 // Runs `select`, which returns the columns of `changes`, and carries the changes out. A large query runs as jobs.
 // Returns the number of changed rows.
-Result<uint64_t> ChangeRows(Work& work, const warehouse::Target& target, const std::string& select, const RowChangeOptions& options);
+Result<uint64_t> ChangeRows(Work& work, const warehouse::Target& target, const std::string& select,
+                            const RowChangeOptions& options);
 // Runs a MERGE into the target in this worker, and leaves its changes in `changes`. This is defined in merge.cc.
 Result<uint64_t> MergeInto(Work& work, const warehouse::Target& target, const dialect::Merge& merge,
                            bool depends_on_all_rows = false);

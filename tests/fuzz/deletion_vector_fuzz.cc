@@ -2,6 +2,7 @@
 #include <glog/logging.h>
 
 #include "sqlgateway/tables/deletion_vector.h"
+#include "sqlgateway/tables/deletion_vector_writer.h"
 #include "tests/fuzz/seeds.h"
 
 namespace tusk::fuzz {
@@ -46,6 +47,7 @@ extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
     count += range.end - range.begin;
     end = range.end;
   }
+  CHECK(ParseDeletedRows(SerializeDeletedRows(*rows)).value() == *rows);
   DeletionVector vector{.bytes = std::string(bytes), .size = size, .rows = count};
   const auto no_file = [](const std::string& path, uint64_t, uint64_t) -> tusk::Result<std::string> {
     return tusk::NotFound(path);

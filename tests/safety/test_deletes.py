@@ -70,7 +70,7 @@ class Vacuum(unittest.TestCase):
             sql(f"ALTER TABLE {table} RESET (delta.deletedFileRetentionDuration)", f"VACUUM {table}")
             self.assertFalse(exists(orphan))
         self.assertIn("22023", error_of("ALTER TABLE altered SET (delta.logRetentionDuration = 'a while')"))
-        self.assertIn("0A000", error_of("ALTER TABLE altered SET (delta.appendOnly = true)"))
+        self.assertIn("0A000", error_of("ALTER TABLE altered SET (delta.enableRowTracking = true)"))
 
     def test_keeps_the_files_of_tables_in_subdirectories(self):
         sql("CREATE TABLE parent (id int) WITH (location = 'dfs:///lake/parent')",
@@ -236,7 +236,8 @@ class InvalidatedWorker(unittest.TestCase):
             return answer.read().decode()
 
     def test_is_replaced_and_counted(self):
-        # DuckDB has an internal error over a map of lists whose Parquet file has the names of Spark's legacy format.
+        # DuckDB has an internal error when it maps a schema to a map of lists with the names of Spark's legacy format.
+        # Scans of tables avoid that, so the test calls DuckDB's reader.
         sql("CREATE TABLE odd AS SELECT * FROM query('SELECT MAP {1: [1]} AS v')", "CREATE TABLE sound (id int)")
         (file,) = cluster.tusk("dfs", "-ls", "-C", f"{PUBLIC}/odd/*.parquet").split()
         local = cluster.scratch / "odd.parquet"
@@ -247,10 +248,15 @@ class InvalidatedWorker(unittest.TestCase):
         local.write_bytes(data[:start] + footer + len(footer).to_bytes(4, "little") + b"PAR1")
         cluster.tusk("dfs", "-put", "-f", local, file)
         host, port = cluster.setting("sql.address").split(":")
-        script = """SET application_name = kept; BEGIN; INSERT INTO sound VALUES (1); SAVEPOINT s;
-                    SELECT * FROM odd;
+        element = "MAP {'list': {name: 'element', type: 'INTEGER', default_value: NULL}}"
+        entry = f"""MAP {{'key': {{name: 'key', type: 'INTEGER', default_value: NULL, children: NULL}},
+                         'value': {{name: 'value', type: 'INTEGER[]', default_value: NULL, children: {element}}}}}"""
+        schema = f"MAP {{'v': {{name: 'v', type: 'MAP(INTEGER, INTEGER[])', default_value: NULL, children: {entry}}}}}"
+        failing = f"SELECT * FROM query($$SELECT * FROM read_parquet('dfs://{file}', schema = {schema})$$)"
+        script = f"""SET application_name = kept; BEGIN; INSERT INTO sound VALUES (1); SAVEPOINT s;
+                    {failing};
                     ROLLBACK TO s; COMMIT; SHOW application_name;
-                    SELECT * FROM odd;
+                    {failing};
                     SELECT id FROM sound;"""
         done = cluster.run("psql", "-XqAt", "-h", host, "-p", port, "-U", ADMIN, "-d", "tusk", stdin=script)
         self.assertEqual((done.stdout, done.stderr.count("ERROR")), ("kept\n1\n", 2), done.stderr)

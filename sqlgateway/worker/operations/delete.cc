@@ -17,7 +17,8 @@ Result<Outcome> Run(Work& work, const dialect::Delete& erase) {
   std::string select = erase.with + " SELECT " + list + " FROM " + warehouse::RowSource(work, target) + " AS " + alias;
   if (!erase.using_tables.empty()) select += ", " + erase.using_tables;
   if (!erase.where.empty()) select += " WHERE " + erase.where;
-  TUSK_ASSIGN(const uint64_t count, ChangeRows(work, target, select, {.operation = "DELETE", .needs_this_worker = !erase.returning.empty()}));
+  TUSK_ASSIGN(const uint64_t count,
+              ChangeRows(work, target, select, {.operation = "DELETE", .needs_this_worker = !erase.returning.empty()}));
   return Returning(work, erase.returning, name, "DELETE", count);
 }
 

@@ -34,7 +34,8 @@ Result<Outcome> Run(Work& work, const dialect::Update& update) {
   // Where several rows of the others match, one of them counts.
   if (!update.from.empty())
     select += " QUALIFY row_number() OVER (PARTITION BY " + alias + ".tusk_file, " + alias + ".file_row_number) = 1";
-  TUSK_ASSIGN(const uint64_t count, ChangeRows(work, target, select, {.operation = "UPDATE", .needs_this_worker = !update.returning.empty()}));
+  TUSK_ASSIGN(const uint64_t count,
+              ChangeRows(work, target, select, {.operation = "UPDATE", .needs_this_worker = !update.returning.empty()}));
   return Returning(work, update.returning, name, "UPDATE", count);
 }
 

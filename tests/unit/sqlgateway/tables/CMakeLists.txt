@@ -1,6 +1,7 @@
 tusk_test(sqlgateway_tables_test
   SOURCES
     action_test.cc
+    checks_test.cc
     commit_test.cc
     compact_test.cc
     conflict_test.cc

@@ -67,8 +67,17 @@ TEST(Action, AreTheSameAfterTheyWereWritten) {
   ExpectSurvives(metadata);
 }
 
+TEST(Action, KeepsTheSpellingOfAPath) {
+  for (const std::string path : {"d=R&D/a", "d=R%26D/a", "d=%c3%bc/a", "d=%41/a"}) {
+    std::string line;
+    AppendLine(Removal{ReadAs<Addition>(R"({"add":{"path":")" + path + R"("}})").file}, &line);
+    EXPECT_NE(line.find('"' + path + '"'), line.npos) << line;
+  }
+}
+
+TEST(Action, NamesAChangeFile) { EXPECT_EQ(ReadAs<ChangeFile>(R"({"cdc":{"path":"a%20b"}})").file.path, "a b"); }
+
 TEST(Action, OfUnknownKindsAreReadAsSuch) {
-  EXPECT_TRUE(std::holds_alternative<OtherAction>(*LineReader().Read(R"({"cdc":{"path":"x"}})")));
   EXPECT_TRUE(std::holds_alternative<OtherAction>(*LineReader().Read(R"({"somethingNew":{}})")));
   EXPECT_EQ(ReadAs<Transaction>(R"({"add":null,"txn":{"appId":"a","version":3},"remove":null})"), (Transaction{"a", 3}));
 }

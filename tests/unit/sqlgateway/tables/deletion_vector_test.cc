@@ -6,6 +6,7 @@
 #include <boost/endian/conversion.hpp>
 
 #include "common/base/byte_codec.h"
+#include "sqlgateway/tables/deletion_vector_writer.h"
 
 namespace tusk::sql::tables {
 namespace {
@@ -103,6 +104,25 @@ TEST(DeletionVector, IsRefusedWhereItSaysTwoThings) {
   EXPECT_FALSE(ParseDeletionVector(R"({"storageType":"x","pathOrInlineDv":"","sizeInBytes":4})").ok());
   EXPECT_FALSE(ParseDeletionVector(R"({"storageType":"i","pathOrInlineDv":"0000","sizeInBytes":4})").ok());
   EXPECT_FALSE(ParseDeletionVector(R"({"storageType":"u","pathOrInlineDv":"ab","sizeInBytes":4})").ok());
+}
+
+TEST(DeletionVectorWriter, WritesTheExampleOfTheProtocol) {
+  EXPECT_EQ(SerializeDeletedRows(WithRows({{7, 8}, {29, 30}}, {3, 4, 11, 18})), ParseDeletionVector(kPortable)->bytes);
+}
+
+TEST(DeletionVectorWriter, WritesFilesThatReadBack) {
+  RowRanges scattered;
+  for (uint64_t row = 0; row < 100'000; row += 3) scattered.push_back({row, row + 1});
+  const RowRanges runs{{5, 400'000}, {(uint64_t{1} << 32) - 2, (uint64_t{1} << 32) + 9}};
+  DeletionVectorFile file;
+  for (const RowRanges& rows : {kRows, scattered, runs}) {
+    const DeletionVector vector = ParseDeletionVector(file.Add(rows)).value();
+    EXPECT_EQ(vector.path, file.name());
+    const auto read = [&file](const std::string&, uint64_t offset, uint64_t size) -> Result<std::string> {
+      return file.bytes().substr(offset, size);
+    };
+    EXPECT_EQ(ReadDeletedRows(vector, read).value(), rows);
+  }
 }
 
 }  // namespace

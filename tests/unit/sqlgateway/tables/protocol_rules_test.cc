@@ -2,6 +2,7 @@
 
 #include <gtest/gtest.h>
 
+#include "sqlgateway/tables/column_mapping.h"
 #include "tests/unit/sqlgateway/tables/example_table.h"
 
 namespace tusk::sql::tables {
@@ -40,16 +41,12 @@ TEST(ProtocolRules, RefuseWhatIsNotKnownByName) {
   EXPECT_TRUE(CheckReadable({2, 5}, With("delta.columnMapping.mode", "name")).ok());
   EXPECT_TRUE(CheckReadable({3, 7, {"deletionVectors", "v2Checkpoint"}, {"rowTracking"}}, TwoColumns()).ok());
   expect_refused(CheckReadable({4, 7}, TwoColumns()), "version 4");
-  expect_refused(CheckReadable({3, 7, {"typeWidening"}, {}}, TwoColumns()), "typeWidening");
-  expect_refused(CheckReadable({2, 5}, With("delta.columnMapping.mode", "id")), "by id");
+  expect_refused(CheckReadable({3, 7, {"variantType"}, {}}, TwoColumns()), "variantType");
 
   const ChangeKind update{.adds = true, .removes = true};
   EXPECT_TRUE(CheckWritable({1, 6}, TwoColumns(), update).ok());
   expect_refused(CheckWritable({1, 8}, TwoColumns(), update), "version 8");
   expect_refused(CheckWritable({1, 7, {}, {"rowTracking"}}, TwoColumns(), update), "rowTracking");
-  const Metadata feed = With("delta.enableChangeDataFeed", "true");
-  expect_refused(CheckWritable({1, 4}, feed, update), "changeDataFeed");
-  EXPECT_TRUE(CheckWritable({1, 4}, feed, {.adds = true}).ok());
   Metadata generated = TwoColumns();
   generated.fields[0].metadata["delta.generationExpression"] = "\"b + 1\"";
   expect_refused(CheckWritable({1, 4}, generated, {.adds = true}), "generatedColumns");
@@ -60,26 +57,31 @@ TEST(ProtocolRules, RefuseWhatIsNotKnownByName) {
   expect_refused(CheckWritable(with_defaults, defaults, update), "allowColumnDefaults");
 }
 
-TEST(ProtocolRules, RefuseRowsForColumnsWithOtherNamesInTheFiles) {
-  const std::string key = "delta.columnMapping.physicalName";
-  const Protocol mapping{2, 5};
+TEST(ProtocolRules, WantAnIdForEachMappedColumn) {
   Metadata metadata = With("delta.columnMapping.mode", "name");
-  EXPECT_EQ(CheckWritable(mapping, metadata, {}).code(), Code::kUnimplemented) << "a column without such a name";
-  metadata.fields[0].metadata[key] = "\"a\"";
-  metadata.fields[1].metadata[key] = "\"b\"";
-  EXPECT_TRUE(CheckWritable(mapping, metadata, {.adds = true}).ok());
-  metadata.fields[1].metadata[key] = "\"col-7\"";
-  EXPECT_TRUE(CheckWritable(mapping, metadata, {.removes = true}).ok());
-  EXPECT_EQ(CheckWritable(mapping, metadata, {.adds = true}).code(), Code::kUnimplemented);
-  EXPECT_EQ(CheckWritable(mapping, metadata, {.adds = true, .removes = true, .rearranges = true}).code(), Code::kUnimplemented);
-  EXPECT_TRUE(CheckReadable(mapping, metadata).ok());
-  const auto with_inner = [&](const std::string& physical) {
-    metadata.fields[0].type = R"({"type":"struct","fields":[{"name":"x","type":"long","nullable":true,"metadata":{")" + key +
-                              R"(":")" + physical + R"("}}]})";
-    return CheckReadable(mapping, metadata).code();
+  EXPECT_EQ(CheckWritable({2, 5}, metadata, {}).code(), Code::kUnimplemented);
+  MapNewColumns(NewPhysicalNames::kAsShown, &metadata);
+  EXPECT_TRUE(CheckWritable({2, 5}, metadata, {.adds = true}).ok());
+  metadata.fields[1] = {"b", R"({"type":"struct","fields":[{"name":"x","type":"long","nullable":true,"metadata":{}}]})"};
+  EXPECT_EQ(CheckWritable({2, 5}, metadata, {}).code(), Code::kUnimplemented);
+  MapNewColumns(NewPhysicalNames::kRandom, &metadata);
+  const MappedColumn kept = MappedColumnOf(metadata.fields[0]), added = MappedColumnOf(metadata.fields[1]);
+  EXPECT_EQ(kept.physical_name, "a");
+  EXPECT_NE(added.physical_name, "b") << "that is the name of the dropped column";
+  EXPECT_EQ((std::vector{kept.id, added.id, added.children.at(0).id}), (std::vector<std::optional<int32_t>>{1, 3, 4}));
+  EXPECT_EQ(metadata.configuration["delta.columnMapping.maxColumnId"], "4");
+}
+
+TEST(ProtocolRules, ReadOnlyTheTypeChangesOfTheProtocol) {
+  const auto is_read = [](const std::string& from, const std::string& to) {
+    Metadata metadata = TwoColumns();
+    metadata.fields[0].metadata["delta.typeChanges"] = R"([{"fromType":")" + from + R"(","toType":")" + to + R"("}])";
+    return CheckReadable({3, 7, {"typeWidening"}, {"typeWidening"}}, metadata).ok();
   };
-  EXPECT_EQ(with_inner("x"), Code::kOk);
-  EXPECT_EQ(with_inner("col-8"), Code::kUnimplemented);
+  EXPECT_TRUE(is_read("byte", "long") && is_read("integer", "double") && is_read("long", "decimal(22,2)"));
+  EXPECT_TRUE(is_read("decimal(5,2)", "decimal(7,4)") && is_read("date", "timestamp_ntz"));
+  EXPECT_FALSE(is_read("long", "double") || is_read("long", "decimal(21,2)") || is_read("decimal(5,2)", "decimal(6,4)"));
+  EXPECT_FALSE(is_read("date", "timestamp") || is_read("integer", "string"));
 }
 
 TEST(ProtocolRules, RefuseRowsWhoseInnerColumnsHaveInvariants) {
@@ -101,7 +103,7 @@ TEST(ProtocolRules, KeepRowsOfATableThatOnlyGrows) {
 TEST(ProtocolRules, FindConstraintsAndInvariants) {
   Metadata metadata = With("delta.constraints.positive", "a > 0");
   metadata.fields[1].metadata["delta.invariants"] = R"("{\"expression\":{\"expression\":\"b <> ''\"}}")";
-  EXPECT_EQ(Constraints(metadata), (std::vector<Constraint>{{"positive", "a > 0"}, {"b", "b <> ''", true}}));
+  EXPECT_EQ(Constraints(metadata), (std::vector<Constraint>{{"positive", R"("a" > 0)", true}, {"b", R"("b" <> '')", true}}));
 }
 
 }  // namespace

@@ -3,6 +3,7 @@
 #include <gtest/gtest.h>
 
 #include "common/base/clock.h"
+#include "sqlgateway/tables/deletion_vector_writer.h"
 #include "tests/harness/fake_file_system.h"
 #include "tests/unit/sqlgateway/tables/example_table.h"
 
@@ -47,6 +48,34 @@ class VacuumTest : public ::testing::Test {
   const CheckpointFormat format_ = TextCheckpoints(fs_);
   const int64_t now_ms_ = Clock::System().WallMillis();  // removals are stamped with it
 };
+
+TEST_F(VacuumTest, KeepsTheChangeFilesOfRetainedVersions) {
+  Put({"_change_data/b=1/old.parquet", "_change_data/b=1/recent.parquet", "_change_data/notes.txt"});
+  Create(kDusty);
+  for (const std::string name : {"old", "recent"}) {
+    Change change{.folder = kDusty, .base = Latest(fs_, kDusty, format_).value(), .added = {}, .removed = {}};
+    change.change_files = {{.path = "_change_data/b=1/" + name + ".parquet", .partition = {{"b", "1"}}}};
+    ASSERT_TRUE(Commit(fs_, {change}, name, "ann", format_).ok());
+    fs_.SetNow(now_ms_ - kDay);
+  }
+  EXPECT_EQ(Run()->paths, Names{kDusty + "/_change_data/b=1/old.parquet"});
+  EXPECT_EQ(Run(8 * kDay)->paths, Names{kDusty + "/_change_data/b=1/recent.parquet"});
+}
+
+TEST_F(VacuumTest, DeletesAReplacedDeletionVectorButNotItsDataFile) {
+  Put({"used.parquet", kVectorFile});
+  Create(kDusty);
+  Add("used.parquet",
+      R"({"storageType":"u","pathOrInlineDv":"ab^-aqEH.-t@S}K{vb[*k^","offset":4,"sizeInBytes":40,"cardinality":6})");
+  Change change = Removing(kDusty, Latest(fs_, kDusty, format_).value(), "used.parquet");
+  DeletionVectorFile newer;
+  change.readded = change.base->files;
+  change.readded.front().deletion_vector = newer.Add({{0, 30}});
+  Put({newer.name()});
+  ASSERT_TRUE(Commit(fs_, {change}, "hide", "ann", format_).ok());
+  EXPECT_EQ(Run()->paths, Names{});
+  EXPECT_EQ(Run(8 * kDay)->paths, Names{kDusty + "/" + kVectorFile});
+}
 
 TEST_F(VacuumTest, DeletesOldFilesThatNoVersionNeeds) {
   Put({"used", "removed", "orphan.parquet", "b=1/orphan.parquet", "_hidden/x.parquet", "deletion_vector_1.bin", kVectorFile});
