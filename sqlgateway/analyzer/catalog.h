@@ -15,16 +15,27 @@
 
 namespace tusk::sql::analyzer {
 
+struct RelationColumn {
+  std::string name{};
+  types::Type type{};
+  // An expression in the engine's dialect, or empty.
+  std::string default_sql{};
+  // Whether it is GENERATED ALWAYS AS IDENTITY.
+  bool is_always_generated = false;
+};
+
 struct Relation {
-  enum class Kind { kTable, kView, kFiles, kOther };
-  Kind kind = Kind::kOther;
-  std::vector<types::Field> columns{};
-  // A view's query, translated for the engine. The engine finds every other relation by its name.
-  std::string query{};
+  enum class Kind { kTable, kView, kFiles, kSystem };
+  Kind kind = Kind::kTable;
+  // What stands for the relation in the engine's FROM: a name, or a query in parentheses.
+  std::string sql{};
+  std::string schema{};
+  std::vector<RelationColumn> columns{};
   // The oid in pg_class, or 0.
   uint32_t oid = 0;
-  // The columns of the primary key, if no two rows can have the same.
   std::vector<std::string> primary_key{};
+  // Whether its rows are those of attached partitions, which ONLY leaves out.
+  bool has_partitions = false;
 };
 
 struct FunctionArgument {
@@ -53,10 +64,10 @@ class Catalog {
 
   // The name may also be a path of the file system, or have a version, as in orders@17. Errors: 42P01 and 42501.
   virtual Result<Relation> FindRelation(const dialect::Name& name) = 0;
-  // Returns a table whose rows a statement will change. Only privileges to read it are not checked.
+  // Returns a table whose rows a statement will change. The user's privileges are checked when the statement runs.
   virtual Result<Relation> FindTarget(const dialect::Name& name) = 0;
-  // Returns the columns of a query in the engine's dialect.
-  virtual Result<std::vector<types::Field>> Describe(const std::string& engine_query) = 0;
+  // Returns the columns of a query in the engine's dialect. If it reads no table or file, the answer may be kept.
+  virtual Result<std::vector<types::Field>> Describe(const std::string& engine_query, bool reads_data) = 0;
   // Returns null if there is no enum or domain of this name.
   virtual Result<std::shared_ptr<const types::UserType>> FindType(const dialect::Name& name) = 0;
   // Returns all overloads that the name can mean.

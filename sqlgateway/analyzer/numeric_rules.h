@@ -11,15 +11,18 @@
 
 namespace tusk::sql::analyzer {
 
-// Returns a numeric without a modifier. The text has not been checked.
+// Returns a numeric without a modifier. The engine checks the text.
 Value NumericLiteral(std::string_view text);
-// Returns a parameter or another constant without a modifier in its narrowest representation.
-Value NarrowedNumeric(Value value);
+// Returns the number of decimals that all values of the expression have, or -1.
+int ScaleOf(const Value& value);
+// The same for the result of an operator or a function.
+int ScaleOfCall(std::string_view name, std::span<const Value> arguments);
 // Gives numerics, or arrays of them, one representation in which none loses a digit. They are the alternatives of one result.
 void UnifyNumerics(std::span<Value* const> values);
+Value UnboundedNumeric(Value value);
 // Returns a value as a column of numeric without a modifier stores it.
 Value StoredNumeric(Value value);
-// Returns a value as the engine's own functions can read it.
+// Returns a numeric as a DECIMAL, which the engine's own functions can read. The result's type tells the engine type.
 Value NativeNumeric(Value value);
 
 }  // namespace tusk::sql::analyzer

@@ -34,6 +34,19 @@ bool IsOperand(std::string_view sql) {
 
 Value Computed(std::string sql, types::Type type) { return {IsOperand(sql) ? std::move(sql) : "(" + sql + ")", std::move(type)}; }
 
+Value Renamed(const Value& value, std::string sql) {
+  return {.sql = std::move(sql),
+          .type = value.is_unknown() ? types::Type{types::oid::kText} : value.type,
+          .scale = value.scale,
+          .is_file_text = value.is_file_text};
+}
+
+Value FromEngine(std::string sql, types::Type type) {
+  if (type.oid == types::oid::kEngine || type.engine_type.empty()) return Computed(std::move(sql), std::move(type));
+  type.engine_type.clear();
+  return {"CAST(" + sql + " AS " + types::EngineTypeOf(type) + ")", type};
+}
+
 Value BooleanValue(std::string sql) { return Computed(std::move(sql), {types::oid::kBool}); }
 
 Value StringValue(std::string_view text, types::Type type) {
@@ -65,6 +78,7 @@ Value RowOf(std::vector<Value> fields, const std::vector<std::string>& names) {
   for (size_t i = 0; i < fields.size(); ++i) {
     row.type.fields.push_back({i < names.size() ? names[i] : "f" + std::to_string(i + 1),
                                fields[i].is_unknown() ? types::Type{types::oid::kText} : fields[i].type});
+    if (fields[i].is_unknown() && fields[i].form == Value::Form::kNull) fields[i].sql = "CAST(NULL AS VARCHAR)";
     row.sql += (i == 0 ? "" : ", ") + QuotedName(types::EngineFieldName(row.type.fields, i)) + " := " + fields[i].sql;
   }
   row.sql = "struct_pack(" + row.sql + ")";
@@ -72,17 +86,46 @@ Value RowOf(std::vector<Value> fields, const std::vector<std::string>& names) {
   return row;
 }
 
+std::string ComparedText(const Value& value) { return value.form == Value::Form::kInteger ? value.literal : value.sql; }
+
 bool HasFields(const types::Type& type) { return !type.is_array() && !type.fields.empty() && !type.engine_type.starts_with("MAP"); }
 
 Value FieldOf(const Value& record, size_t index) {
   if (record.form == Value::Form::kRow) return record.items[index];
   const std::string name = types::EngineFieldName(record.type.fields, index);
-  return {"struct_extract(" + record.sql + ", " + dialect::Quoted(name) + ")", record.type.fields[index].type};
+  return FromEngine("struct_extract(" + record.sql + ", " + dialect::Quoted(name) + ")", record.type.fields[index].type);
 }
 
 bool IsVolatile(const Value& value) {
-  constexpr auto kNames = std::to_array<std::string_view>({"random", "nextval", "setval", "uuid(", "uuidv", "clock_timestamp"});
+  constexpr auto kNames = std::to_array<std::string_view>(
+      {"random(", "nextval(", "setval(", "uuid(", "uuidv4", "uuidv7", "clock_timestamp("});
   return std::ranges::any_of(kNames, [&](std::string_view name) { return value.sql.find(name) != std::string::npos; });
+}
+
+bool HasSubquery(const Value& value) { return value.sql.find("SELECT ") != std::string::npos; }
+
+Result<Value> Let(std::vector<Value> values, const LetBody& body) {
+  std::string fields;
+  // The name differs from those of the variables that the values use themselves.
+  size_t length = 0;
+  for (const Value& value : values) length += value.sql.size();
+  const std::string variable = "k_let" + std::to_string(length);
+  for (size_t i = 0; i < values.size(); ++i) {
+    if (values[i].is_unknown() || values[i].form == Value::Form::kString || values[i].form == Value::Form::kInteger) continue;
+    const std::string field = "v" + std::to_string(i);
+    fields += (fields.empty() ? "" : ", ") + field + " := " + values[i].sql;
+    values[i] = Renamed(values[i], "struct_extract(" + variable + ", '" + field + "')");
+  }
+  Result<Value> result = body(values);
+  if (!result.ok() || fields.empty()) return result;
+  return Renamed(*result, "list_transform([struct_pack(" + fields + ")], lambda " + variable + ": " + result->sql + ")[1]");
+}
+
+Result<Value> Reusing(std::vector<Value> values, const LetBody& body) {
+  // Without this limit, the text of nested expressions would grow exponentially.
+  constexpr size_t kLongestRepeated = 2000;
+  const auto needs_variable = [](const Value& value) { return IsVolatile(value) || value.sql.size() > kLongestRepeated; };
+  return std::ranges::any_of(values, needs_variable) ? Let(std::move(values), body) : body(values);
 }
 
 Value MapElements(const Value& value, const std::function<Value(const Value&)>& convert) {
@@ -114,6 +157,12 @@ Value SortKeyOf(const Value& value) {
 
 std::string ErrorExpression(std::string_view code, const std::string& message) {
   return "error(" + dialect::Quoted(EncodeSqlError({std::string(code), message})) + ")";
+}
+
+std::string ErrorExpression(std::string_view code, const std::string& before, const std::string& text_sql, const std::string& after) {
+  const std::string encoded = EncodeSqlError({std::string(code), before + '\0' + after});
+  const size_t gap = encoded.find('\0');
+  return "error(concat(" + dialect::Quoted(encoded.substr(0, gap)) + ", " + text_sql + ", " + dialect::Quoted(encoded.substr(gap + 1)) + "))";
 }
 
 std::string QuotedName(std::string_view name) {

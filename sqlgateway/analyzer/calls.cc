@@ -1,0 +1,186 @@
+#include "sqlgateway/analyzer/calls.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "sqlgateway/analyzer/casts.h"
+#include "sqlgateway/analyzer/expressions.h"
+#include "sqlgateway/analyzer/ordering.h"
+#include "sqlgateway/analyzer/sql_functions.h"
+#include "sqlgateway/dialect/writer.h"
+
+namespace tusk::sql::analyzer {
+namespace {
+
+using SignatureKind = functions::Signature::Kind;
+
+std::string ShownCall(const Call& call) {
+  std::vector<std::string> arguments;
+  for (size_t i = 0; i < call.arguments.size(); ++i)
+    arguments.push_back((call.argument_names[i].empty() ? "" : call.argument_names[i] + " => ") + types::DisplayName(call.arguments[i].type));
+  return (call.name.schema.empty() ? "" : std::string(call.name.schema) + ".") + std::string(call.name.name) + "(" + Joined(arguments) + ")";
+}
+
+Status AddArguments(Scope& scope, Call* call) {
+  const PgQuery__FuncCall& syntax = call->syntax;
+  for (const Node* node : List(syntax.n_args, syntax.args)) {
+    const bool is_named = Is(node, PG_QUERY__NODE__NODE_NAMED_ARG_EXPR);
+    if (!is_named && !call->argument_names.empty() && !call->argument_names.back().empty())
+      return Fail(scope, sqlstate::kSyntaxError, "positional argument cannot follow named argument", syntax.location);
+    TUSK_ASSIGN(Value argument, AnalyzeValue(scope, is_named ? *node->named_arg_expr->arg : *node));
+    call->arguments.push_back(std::move(argument));
+    call->argument_names.emplace_back(is_named ? node->named_arg_expr->name : "");
+  }
+  if (!syntax.func_variadic) return OkStatus();
+  if (call->arguments.back().form != Value::Form::kArray)
+    return Unsupported(scope, "VARIADIC is supported only before ARRAY[...]", syntax.location, "Write the arguments one by one.");
+  std::vector<Value> items = std::move(call->arguments.back().items);
+  call->arguments.pop_back();
+  std::ranges::move(items, std::back_inserter(call->arguments));
+  return OkStatus();
+}
+
+Status CheckClauses(Scope& scope, const Call& call, SignatureKind kind) {
+  const PgQuery__FuncCall& syntax = call.syntax;
+  const std::string name(call.name.name);
+  const auto wrong = [&](std::string message) { return Fail(scope, sqlstate::kWrongObjectType, std::move(message), syntax.location); };
+  const bool has_aggregate_clause = syntax.agg_distinct || syntax.n_agg_order > 0 || syntax.agg_filter != nullptr;
+  if ((kind == SignatureKind::kOrderedAggregate) != (syntax.agg_within_group != 0))
+    return wrong(syntax.agg_within_group ? name + " is not an ordered-set aggregate, so it cannot have WITHIN GROUP" : "WITHIN GROUP is required for ordered-set aggregate " + name);
+  switch (kind) {
+    case SignatureKind::kOrderedAggregate:
+      return syntax.over == nullptr ? OkStatus() : Unsupported(scope, "OVER is not supported for ordered-set aggregate " + name, syntax.location);
+    case SignatureKind::kAggregate:
+      return call.arguments.empty() && !syntax.agg_star ? wrong(name + "(*) must be used to call a parameterless aggregate function") : OkStatus();
+    case SignatureKind::kWindow:
+      if (syntax.over == nullptr) return wrong("window function " + name + " requires an OVER clause");
+      return has_aggregate_clause ? Unsupported(scope, "DISTINCT, ORDER BY and FILTER are not supported for the window function " + name, syntax.location) : OkStatus();
+    default:
+      if (syntax.over != nullptr) return wrong("OVER specified, but " + name + " is not a window function nor an aggregate function");
+      return has_aggregate_clause || syntax.agg_star ? wrong("*, DISTINCT, ORDER BY or FILTER specified, but " + name + " is not an aggregate function") : OkStatus();
+  }
+}
+
+// Whether a function of the user could not fit the arguments better.
+bool NeedsNoCast(const Overload& overload, const Call& call) {
+  for (size_t i = 0; i < call.arguments.size(); ++i) {
+    const functions::Parameter& parameter = overload.signature->parameters[overload.parameters[i]];
+    const types::Type& type = call.arguments[i].type;
+    const bool fits = parameter.polymorphism != functions::Polymorphism::kNone || call.arguments[i].is_unknown() ||
+                      types::IsSameType(type, parameter.type) || (IsString(type) && IsString(parameter.type));
+    if (!fits) return false;
+  }
+  return true;
+}
+
+// Counts are int8, and are often passed where a length is expected.
+Result<std::vector<Overload>> OverloadsForNarrowedCounts(Scope& scope, std::span<const functions::Signature> signatures, Call* call) {
+  std::vector<CallArgument> narrowed = call->ArgumentTypes();
+  for (CallArgument& argument : narrowed) {
+    if (argument.type.Is(types::oid::kInt8)) argument.type = {types::oid::kInt4};
+  }
+  std::vector<Overload> overloads = ResolveOverload(signatures, narrowed);
+  if (overloads.size() != 1) return std::vector<Overload>();
+  for (size_t i = 0; i < narrowed.size(); ++i) {
+    if (!call->arguments[i].type.Is(types::oid::kInt8)) continue;
+    const bool takes_int4 = overloads[0].signature->parameters[overloads[0].parameters[i]].type.Is(types::oid::kInt4);
+    TUSK_ASSIGN(call->arguments[i], Coerce(scope, std::move(call->arguments[i]), {takes_int4 ? types::oid::kInt4 : types::oid::kInt8}, CastContext::kAssignment));
+  }
+  return overloads;
+}
+
+Result<CallResult> UndeclaredCall(Scope& scope, const Call& call) {
+  const int location = call.syntax.location;
+  const std::optional<types::Type> type = call.name.MayBeBuiltIn() ? BuiltInTypeNamed(call.name.name) : std::nullopt;
+  if (type && call.arguments.size() == 1 && CanCoerce(call.arguments[0].type, *type, CastContext::kExplicit)) {
+    TUSK_ASSIGN(Value value, Coerce(scope, call.arguments[0], *type, CastContext::kExplicit));
+    return CallResult{std::move(value)};
+  }
+  Result<Value> value = CallEngine(scope, call);
+  if (value.ok()) return CallResult{std::move(*value)};
+  const SqlError error = FromStatus(value.status());
+  const bool is_declared = !functions::BuiltIns().Find(call.name.name).empty();
+  if (error.code != sqlstate::kUndefinedFunction && !is_declared) return value.status();
+  return Fail(scope, sqlstate::kUndefinedFunction, "function " + ShownCall(call) + " does not exist", location,
+              error.hint.starts_with("Perhaps") && !is_declared ? error.hint : "No function matches the given name and argument types. You might need to add explicit type casts.");
+}
+
+}  // namespace
+
+std::vector<CallArgument> Call::ArgumentTypes() const {
+  std::vector<CallArgument> result;
+  for (size_t i = 0; i < arguments.size(); ++i) result.push_back({arguments[i].type, argument_names[i]});
+  return result;
+}
+
+Result<Call> PrepareCall(Scope& scope, const PgQuery__FuncCall& syntax) {
+  Call call{syntax, dialect::SystemNameOf(List(syntax.n_funcname, syntax.funcname))};
+  TUSK_TRY(AddArguments(scope, &call));
+  call.clauses.distinct = syntax.agg_distinct != 0;
+  TUSK_ASSIGN(const std::vector<SortKey> keys, AnalyzeSortKeys(scope, List(syntax.n_agg_order, syntax.agg_order)));
+  call.clauses.order = OrderByText(keys);
+  call.clauses.descending = !keys.empty() && keys[0].is_descending;
+  for (size_t i = 0; syntax.agg_within_group && i < keys.size(); ++i) call.arguments.push_back(keys[i].value);
+  call.argument_names.resize(call.arguments.size());
+  if (syntax.agg_filter != nullptr) {
+    TUSK_ASSIGN(const std::string filter, AnalyzeFilter(scope, syntax.agg_filter, "FILTER"));
+    call.clauses.tail = " FILTER (WHERE " + filter + ")";
+  }
+  if (syntax.over != nullptr) {
+    TUSK_ASSIGN(const std::string window, AnalyzeWindow(scope, *syntax.over));
+    call.clauses.tail += " OVER (" + window + ")";
+  }
+  return call;
+}
+
+Result<CallResult> ResolveCall(Scope& scope, Call call) {
+  const int location = call.syntax.location;
+  const bool may_be_built_in = call.name.MayBeBuiltIn() || call.name.schema == "information_schema";
+  TUSK_ASSIGN(std::optional<Value> special, may_be_built_in ? CallSpecial(scope, call) : std::optional<Value>());
+  if (special) return CallResult{std::move(*special)};
+  const auto signatures = may_be_built_in ? functions::BuiltIns().Find(call.name.name) : std::span<const functions::Signature>();
+  std::vector<Overload> overloads = ResolveOverload(signatures, call.ArgumentTypes());
+  if (call.name.schema != "pg_catalog" && (overloads.size() != 1 || !NeedsNoCast(overloads[0], call))) {
+    TUSK_ASSIGN(std::optional<CallResult> own, CallSqlFunction(scope, call, overloads.size() == 1));
+    if (own) {
+      TUSK_TRY(CheckClauses(scope, call, SignatureKind::kFunction));
+      return std::move(*own);
+    }
+  }
+  if (overloads.empty()) {
+    TUSK_ASSIGN(overloads, OverloadsForNarrowedCounts(scope, signatures, &call));
+  }
+  if (overloads.empty()) return UndeclaredCall(scope, call);
+  if (overloads.size() > 1) {
+    return Fail(scope, sqlstate::kAmbiguousFunction, "function " + ShownCall(call) + " is not unique", location,
+                "Could not choose a best candidate function. You might need to add explicit type casts.");
+  }
+  const functions::Signature& signature = *overloads[0].signature;
+  TUSK_TRY(CheckClauses(scope, call, signature.kind));
+  TUSK_ASSIGN(Value value, ApplyOverload(scope, overloads[0], call.name.name, std::move(call.arguments), call.clauses, location, call.record));
+  return CallResult{std::move(value), signature.kind == SignatureKind::kSet, signature.columns.size() == 1 ? signature.columns[0].name : ""};
+}
+
+Result<Value> AnalyzeCall(Scope& scope, const PgQuery__FuncCall& syntax) {
+  const size_t first_use = scope.uses ? scope.uses->columns.size() : 0;
+  TUSK_ASSIGN(Call call, PrepareCall(scope, syntax));
+  const auto signatures = functions::BuiltIns().Find(call.name.name);
+  // A function that has no signature may be an aggregate of the engine.
+  const bool may_aggregate = signatures.empty() || signatures[0].kind == SignatureKind::kAggregate || signatures[0].kind == SignatureKind::kOrderedAggregate;
+  if (scope.uses && may_aggregate && syntax.over == nullptr) {
+    for (size_t i = first_use; i < scope.uses->columns.size(); ++i) scope.uses->columns[i].clear();
+  }
+  TUSK_ASSIGN(CallResult result, ResolveCall(scope, std::move(call)));
+  if (result.is_set) return Renamed(result.value, "unnest(" + result.value.sql + ")");
+  return std::move(result.value);
+}
+
+Result<Value> CallBuiltIn(Scope& scope, std::string_view name, std::vector<Value> arguments, int location) {
+  std::vector<CallArgument> argument_types;
+  for (const Value& argument : arguments) argument_types.push_back({argument.type});
+  const std::vector<Overload> overloads = ResolveOverload(functions::BuiltIns().Find(name), argument_types);
+  if (overloads.size() != 1) return Fail(scope, sqlstate::kUndefinedFunction, "function " + std::string(name) + " does not exist for these arguments", location);
+  return ApplyOverload(scope, overloads[0], name, std::move(arguments), {}, location);
+}
+
+}  // namespace tusk::sql::analyzer

@@ -1,0 +1,86 @@
+// Prints the call of a chosen signature.
+#include <algorithm>
+#include <utility>
+
+#include "sqlgateway/analyzer/calls.h"
+#include "sqlgateway/analyzer/casts.h"
+#include "sqlgateway/analyzer/numeric_rules.h"
+
+namespace tusk::sql::analyzer {
+namespace {
+
+using functions::Polymorphism;
+
+// Returns the arguments in the order of the parameters, with the defaults of those that the call leaves out.
+std::vector<Value> InParameterOrder(const Overload& overload, std::vector<Value> arguments) {
+  const std::vector<functions::Parameter>& parameters = overload.signature->parameters;
+  if (overload.signature->is_variadic) return arguments;
+  std::vector<Value> ordered;
+  for (const functions::Parameter& parameter : parameters) ordered.push_back({parameter.default_sql, parameter.type});
+  for (size_t i = 0; i < arguments.size(); ++i) ordered[overload.parameters[i]] = std::move(arguments[i]);
+  return ordered;
+}
+
+types::Type ResultTypeOf(const Overload& overload, std::span<const Value> arguments, const types::Type* record) {
+  const functions::Signature& signature = *overload.signature;
+  const auto type_of = [&](const functions::Parameter& declared) {
+    return overload.bindings.TypeOf(declared).value_or(types::Type{types::oid::kText});
+  };
+  types::Type type = type_of(signature.result);
+  if (signature.columns.size() > 1) {
+    for (const functions::Parameter& column : signature.columns) type.fields.push_back({column.name, type_of(column)});
+  }
+  if (record != nullptr && type.Is(types::oid::kRecord) && type.fields.empty()) return *record;
+  type.modifier = -1;
+  for (const Value& argument : arguments) {
+    // The modifier says how a bpchar is padded.
+    if (type.oid == types::oid::kBpchar && argument.type.oid == type.oid) type.modifier = std::max(type.modifier, argument.type.modifier);
+    if (type.is_array() && argument.type.oid == type.oid && signature.result.polymorphism != Polymorphism::kNone) {
+      const bool adds_dimension = signature.kind == functions::Signature::Kind::kAggregate && signature.body.find("array_agg") != std::string::npos;
+      type.dimensions = std::max(type.dimensions, argument.type.dimensions + (adds_dimension ? 1 : 0));
+    }
+  }
+  return type;
+}
+
+}  // namespace
+
+Status CoerceArguments(Scope& scope, const Overload& overload, std::vector<Value>* arguments) {
+  std::vector<Value*> polymorphic;
+  for (size_t i = 0; i < arguments->size(); ++i) {
+    Value& argument = (*arguments)[i];
+    const functions::Parameter& parameter = overload.signature->parameters[overload.parameters[i]];
+    std::optional<types::Type> type = overload.bindings.TypeOf(parameter);
+    if (!type && parameter.polymorphism == Polymorphism::kArray)
+      return Fail(scope, sqlstate::kDatatypeMismatch, "could not determine polymorphic type because input has type unknown", argument.location);
+    if (parameter.polymorphism != Polymorphism::kNone && parameter.polymorphism != Polymorphism::kAny) polymorphic.push_back(&argument);
+    // A signature sees the first subscript of an int2vector in its type.
+    if (parameter.polymorphism == Polymorphism::kArray && VectorAsArray(argument.type).is_array() && !argument.type.is_array()) continue;
+    if (type) type->modifier = -1;
+    TUSK_ASSIGN(argument, type ? Coerce(scope, std::move(argument), *type) : Resolved(scope, std::move(argument)));
+  }
+  if (polymorphic.size() > 1) UnifyNumerics(polymorphic);
+  return OkStatus();
+}
+
+Result<Value> ApplyOverload(Scope& scope, const Overload& overload, std::string_view name, std::vector<Value> arguments,
+                            const CallClauses& clauses, int location, const types::Type* record) {
+  const functions::Signature& signature = *overload.signature;
+  if (!signature.is_supported()) {
+    const bool is_operator = signature.kind == functions::Signature::Kind::kOperator;
+    return Unsupported(scope, (is_operator ? "the operator " : "the function ") + std::string(name) + " is not supported for these arguments", location);
+  }
+  TUSK_TRY(CoerceArguments(scope, overload, &arguments));
+  arguments = InParameterOrder(overload, std::move(arguments));
+  const types::Type type = ResultTypeOf(overload, arguments, record);
+  if (type.Is(types::oid::kRecord) && type.fields.empty())
+    return Fail(scope, sqlstate::kSyntaxError, "a column definition list is required for functions returning \"record\"", location);
+  Value result = Computed(ExpandTemplate(signature, name, arguments, type, clauses), type);
+  result.location = location;
+  if (type.oid == types::oid::kNumeric) result.scale = ScaleOfCall(name, arguments);
+  const bool is_scalar = signature.kind == functions::Signature::Kind::kFunction || signature.kind == functions::Signature::Kind::kOperator;
+  result.is_constant = is_scalar && !arguments.empty() && std::ranges::all_of(arguments, &Value::is_constant) && !IsVolatile(result);
+  return result;
+}
+
+}  // namespace tusk::sql::analyzer

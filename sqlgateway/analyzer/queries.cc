@@ -1,0 +1,183 @@
+#include "sqlgateway/analyzer/queries.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "sqlgateway/analyzer/casts.h"
+#include "sqlgateway/analyzer/expressions.h"
+#include "sqlgateway/analyzer/from_items.h"
+#include "sqlgateway/analyzer/ordering.h"
+#include "sqlgateway/dialect/limits.h"
+#include "sqlgateway/dialect/writer.h"
+
+namespace tusk::sql::analyzer {
+namespace {
+
+Status AddTarget(Scope& scope, const PgQuery__ResTarget& target, std::vector<Column>* columns) {
+  if (IsStar(*target.val)) {
+    TUSK_ASSIGN(std::vector<Column> expanded, ExpandStar(scope, *target.val));
+    std::ranges::move(expanded, std::back_inserter(*columns));
+    return OkStatus();
+  }
+  Column column;
+  if (Is(target.val, PG_QUERY__NODE__NODE_COLUMN_REF)) {
+    TUSK_ASSIGN(column, FindColumn(scope, *target.val->column_ref));
+    column.is_hidden = false;
+  } else {
+    TUSK_ASSIGN(column.value, AnalyzeValue(scope, *target.val));
+    column.name = dialect::ColumnNameOf(*target.val);
+  }
+  if (target.name[0] != '\0') column.name = target.name;
+  columns->push_back(std::move(column));
+  return OkStatus();
+}
+
+Result<std::string> DistinctClause(Scope& scope, const PgQuery__SelectStmt& select, Select* query) {
+  if (select.n_distinct_clause == 0) return std::string();
+  query->has_fixed_targets = true;
+  // DISTINCT without ON is a list of one empty node.
+  if (Is(select.distinct_clause[0], PG_QUERY__NODE__NODE__NOT_SET)) return std::string("DISTINCT ");
+  std::vector<std::string> keys;
+  for (const Node* node : List(select.n_distinct_clause, select.distinct_clause)) {
+    TUSK_ASSIGN(const SortKey key, AnalyzeKey(scope, *node, &query->targets, "DISTINCT ON"));
+    keys.push_back(key.target ? std::to_string(*key.target + 1) : key.value.sql);
+  }
+  return "DISTINCT ON (" + Joined(keys) + ") ";
+}
+
+// No row is locked. Instead, the transaction fails at its commit if another one has changed one of these tables.
+Status NoteLocks(Scope& scope, const PgQuery__SelectStmt& select) {
+  for (const Node* node : List(select.n_locking_clause, select.locking_clause)) {
+    const PgQuery__LockingClause& lock = *node->locking_clause;
+    const Nodes named = List(lock.n_locked_rels, lock.locked_rels);
+    for (const Node* table : named) {
+      if (std::ranges::count(scope.ranges, table->range_var->relname, &Range::alias) > 0) continue;
+      return Fail(scope, sqlstate::kUndefinedTable,
+                  "relation \"" + std::string(table->range_var->relname) + "\" in FOR UPDATE clause not found in FROM clause", table->range_var->location);
+    }
+    for (const Range& range : scope.ranges) {
+      const auto names_range = [&](const Node* table) { return range.alias == table->range_var->relname; };
+      if (range.table && (named.empty() || std::ranges::any_of(named, names_range))) scope.analysis.locked_tables.push_back(*range.table);
+    }
+  }
+  return OkStatus();
+}
+
+Result<Select> AnalyzePlainSelect(Scope& scope, const PgQuery__SelectStmt& select) {
+  TUSK_ASSIGN(const std::string from, AnalyzeFrom(scope, List(select.n_from_clause, select.from_clause)));
+  scope.windows = List(select.n_window_clause, select.window_clause);
+  if (select.n_group_clause > 0 && !std::ranges::all_of(scope.ranges, [](const Range& range) { return range.primary_key.empty(); }))
+    scope.uses.emplace();
+  Select query;
+  scope.outputs = &query.targets;
+  for (const Node* node : List(select.n_target_list, select.target_list)) TUSK_TRY(AddTarget(scope, *node->res_target, &query.targets));
+  // WHERE and GROUP BY see the rows before they are grouped.
+  std::optional<ColumnUses> uses = std::exchange(scope.uses, std::nullopt);
+  TUSK_ASSIGN(const std::string where, AnalyzeFilter(scope, select.where_clause, "WHERE"));
+  TUSK_ASSIGN(Grouping grouping, AnalyzeGrouping(scope, select, &query.targets));
+  scope.uses = std::move(uses);
+  TUSK_ASSIGN(const std::string having, AnalyzeFilter(scope, select.having_clause, "HAVING"));
+  TUSK_ASSIGN(const std::string distinct, DistinctClause(scope, select, &query));
+  TUSK_ASSIGN(const std::string order, AnalyzeOrderAndLimit(scope, select, &query.targets));
+  AddDependentColumns(scope, &grouping);
+  scope.outputs = nullptr;
+  query.head = "SELECT " + distinct;
+  query.has_fixed_targets |= select.n_group_clause > 0;
+  query.tail = (from.empty() ? "" : " FROM " + from) + (where.empty() ? "" : " WHERE " + where) +
+               (grouping.items.empty() ? "" : " GROUP BY " + Joined(grouping.items)) + (having.empty() ? "" : " HAVING " + having) + order;
+  return query;
+}
+
+// ORDER BY and LIMIT of these see only the result's columns.
+Result<Select> AnalyzeCombination(Scope& scope, const PgQuery__SelectStmt& select) {
+  TUSK_ASSIGN(Select query, select.n_values_lists > 0 ? AnalyzeValuesLists(scope, select) : AnalyzeSetOperation(scope, select));
+  if (select.n_locking_clause > 0) return Unsupported(scope, "FOR UPDATE is not allowed with VALUES, UNION, INTERSECT or EXCEPT");
+  scope.ranges.push_back({"", query.targets});
+  TUSK_ASSIGN(const std::string order, AnalyzeOrderAndLimit(scope, select, &query.targets));
+  query.tail += order;
+  return query;
+}
+
+}  // namespace
+
+Result<Select> AnalyzeQuery(Scope& outer, const Node& query, UnknownTypes unknown) {
+  if (Is(&query, PG_QUERY__NODE__NODE_SELECT_STMT)) return AnalyzeSelect(outer, *query.select_stmt, unknown);
+  return Unsupported(outer, "INSERT, UPDATE, DELETE and MERGE inside another statement are not supported", -1, "Send them one by one.");
+}
+
+Result<Select> AnalyzeSelect(Scope& outer, const PgQuery__SelectStmt& select, UnknownTypes unknown) {
+  if (static_cast<size_t>(++outer.analysis.depth) >= dialect::kMaxNesting) return Fail(outer, sqlstate::kTooComplex, "the query is nested too deeply");
+  Scope scope = outer.Nested();
+  TUSK_ASSIGN(const std::string with, AnalyzeWith(scope, select.with_clause));
+  const bool is_plain = select.op == PG_QUERY__SET_OPERATION__SETOP_NONE && select.n_values_lists == 0;
+  TUSK_ASSIGN(Select query, is_plain ? AnalyzePlainSelect(scope, select) : AnalyzeCombination(scope, select));
+  TUSK_TRY(NoteLocks(scope, select));
+  query.head.insert(0, with);
+  query.has_fixed_targets |= select.n_sort_clause > 0;
+  if (unknown == UnknownTypes::kResolve) TUSK_TRY(ResolveUnknownTargets(scope, &query));
+  --outer.analysis.depth;
+  return query;
+}
+
+Result<std::vector<Column>> AnalyzeTargets(Scope& scope, Nodes targets) {
+  Select query;
+  for (const Node* node : targets) TUSK_TRY(AddTarget(scope, *node->res_target, &query.targets));
+  TUSK_TRY(ResolveUnknownTargets(scope, &query));
+  return std::move(query.targets);
+}
+
+Status ResolveUnknownTargets(Scope& scope, Select* query) {
+  for (Column& target : query->targets) {
+    TUSK_ASSIGN(target.value, Resolved(scope, std::move(target.value)));
+  }
+  return OkStatus();
+}
+
+Result<Select> DescribeEngineQuery(Scope& scope, const std::string& sql) {
+  TUSK_ASSIGN(const std::vector<types::Field> fields, scope.analysis.catalog.Describe(sql, true));
+  std::vector<Column> columns;
+  for (const types::Field& field : fields) columns.push_back({field.name, {.type = field.type, .is_file_text = IsString(field.type)}});
+  // The line feed ends a comment.
+  Select query = SelectFrom(scope, sql + "\n", std::move(columns));
+  for (Column& target : query.targets) {
+    const bool is_file_text = target.value.is_file_text;
+    target.value = FromEngine(target.value.sql, target.value.type);
+    target.value.is_file_text = is_file_text;
+  }
+  return query;
+}
+
+std::string PrintTargets(const std::vector<Column>& targets, const std::vector<std::string>& engine_names) {
+  std::string text;
+  for (size_t i = 0; i < targets.size(); ++i) text.append(i == 0 ? "" : ", ").append(targets[i].value.sql).append(" AS ").append(engine_names[i]);
+  // The engine needs a column.
+  return targets.empty() ? "1" : text;
+}
+
+std::string Print(const Select& query) { return query.head + PrintTargets(query.targets, EngineNamesOf(query.targets)) + query.tail; }
+
+Select SelectFrom(Scope& scope, const std::string& rows, std::vector<Column> columns) {
+  const std::string alias = NewEngineAlias(scope, "rows");
+  const std::string names = columns.empty() ? "" : "(" + Joined(EngineNamesOf(columns)) + ")";
+  return {"SELECT ", " FROM (" + rows + ") AS " + alias + names, ColumnsUnder(alias, std::move(columns))};
+}
+
+Select Wrapped(Scope& scope, Select query) {
+  const std::string rows = Print(query);
+  return SelectFrom(scope, rows, std::move(query.targets));
+}
+
+Select WithFreeTargets(Scope& scope, Select query) {
+  if (!query.has_fixed_targets) return query;
+  std::vector<Column> targets = query.targets;
+  for (Column& target : query.targets) {
+    if (target.value.is_unknown()) target.value.sql = "NULL";
+  }
+  Select wrapped = Wrapped(scope, std::move(query));
+  for (size_t i = 0; i < targets.size(); ++i) {
+    if (targets[i].value.is_unknown()) wrapped.targets[i] = std::move(targets[i]);
+  }
+  return wrapped;
+}
+
+}  // namespace tusk::sql::analyzer
