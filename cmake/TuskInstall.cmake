@@ -108,8 +108,8 @@ if(TUSK_HAS_SQL)
   # Where the programs look for it (INSTALL_RPATH), and TaskTrackers for those of jobs.
   install(PROGRAMS ${duckdb_file} DESTINATION lib/tusk RENAME ${duckdb_soname} COMPONENT tusk)
   # Jobs and streams on tables.
-  set(tusk_sql_libraries tusk_bundle_sql tusk_bundle_tables tusk_sqlgateway_api tusk_sqlgateway_batch_plan tusk_sqlgateway_catalog tusk_sqlgateway_dialect
-    tusk_sqlgateway_engine tusk_sqlgateway_files tusk_sqlgateway_jobs tusk_sqlgateway_protocol tusk_sqlgateway_rowlog tusk_sqlgateway_strings tusk_sqlgateway_tables tusk_sqlgateway_times tusk_sqlgateway_types tusk_sqlgateway_warehouse
+  set(tusk_sql_libraries tusk_bundle_sql tusk_bundle_tables tusk_sqlgateway_analyzer tusk_sqlgateway_api tusk_sqlgateway_batch_plan tusk_sqlgateway_catalog tusk_sqlgateway_dialect
+    tusk_sqlgateway_engine tusk_sqlgateway_files tusk_sqlgateway_functions tusk_sqlgateway_jobs tusk_sqlgateway_protocol tusk_sqlgateway_rowlog tusk_sqlgateway_strings tusk_sqlgateway_tables tusk_sqlgateway_times tusk_sqlgateway_types tusk_sqlgateway_warehouse
     tusk_sqlgateway_worker)
   foreach(library ${tusk_sql_libraries})
     string(REPLACE tusk_ "" name ${library})

@@ -3,39 +3,41 @@ if(NOT TUSK_HAS_SQL)
 endif()
 tusk_library(sqlgateway_analyzer
   SOURCES
-    ../functions/signature.cc
     analyzer.cc
     calls.cc
     casts.cc
     coercion.cc
     columns.cc
+    conditionals.cc
+    constructors.cc
     data_changes.cc
+    definitions.cc
     engine_calls.cc
     expressions.cc
     from_functions.cc
     from_items.cc
     grouping.cc
     inserted_rows.cc
+    literal_rows.cc
+    literals.cc
     numeric_rules.cc
     operators.cc
     ordering.cc
+    overload_calls.cc
     overloads.cc
+    quantifiers.cc
     queries.cc
+    results.cc
+    scope.cc
+    set_operations.cc
     special_calls.cc
     sql_functions.cc
+    steps.cc
     subqueries.cc
     subscripts.cc
     templates.cc
-    translator.cc
     type_names.cc
     value.cc
+    windows.cc
     with_queries.cc
-  DEPS tusk::common_base tusk::common_text tusk::sqlgateway_dialect tusk::sqlgateway_protocol tusk::sqlgateway_types)
-
-set(folder ${CMAKE_SOURCE_DIR}/sqlgateway/functions)
-file(GLOB signature_files CONFIGURE_DEPENDS ${folder}/*.sig)
-set(embedded ${CMAKE_CURRENT_BINARY_DIR}/embedded_signatures.cc)
-add_custom_command(OUTPUT ${embedded}
-  COMMAND ${CMAKE_COMMAND} -DOUT=${embedded} -DFOLDER=${folder} -P ${folder}/embed_signatures.cmake
-  DEPENDS ${signature_files} ${folder}/embed_signatures.cmake VERBATIM COMMENT "Signatures of SQL functions")
-tusk_generated(sqlgateway_analyzer ${embedded})
+  DEPS tusk::common_base tusk::common_text tusk::sqlgateway_dialect tusk::sqlgateway_functions tusk::sqlgateway_protocol tusk::sqlgateway_types)

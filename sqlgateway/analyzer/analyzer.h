@@ -29,7 +29,7 @@ struct Options {
 struct Analyzed {
   // Its texts are in the engine's dialect.
   dialect::Statement statement;
-  // The type as which each parameter must be read. None is unknown.
+  // The type as which each parameter must be read. It is unknown only in a query of the engine's dialect.
   std::vector<types::Type> parameters{};
   // The columns of the rows that the statement returns. It is null if there are none, or if only the engine knows them.
   std::shared_ptr<const dialect::ResultColumns> columns{};
@@ -40,8 +40,9 @@ struct Analyzed {
 // Statements without queries or expressions come back as they are.
 Result<Analyzed> Analyze(const dialect::Statement& statement, const Options& options, Catalog& catalog);
 
-// Returns a view's query as a relation of kind kView, whose columns keep their types, enums and domains included.
-Result<Relation> AnalyzeView(const dialect::Statement& statement, const Options& options, Catalog& catalog);
+// Returns a view's query as a relation of kind kView. With `names`, it has only that many columns, under these names.
+Result<Relation> AnalyzeView(const dialect::Statement& statement, const std::vector<std::string>& names, const Options& options,
+                             Catalog& catalog);
 
 struct Expression {
   std::string sql{};
@@ -56,6 +57,6 @@ Result<Expression> AnalyzeExpression(const std::string& text, const std::vector<
 Result<types::Type> ResolveTypeName(const std::string& text, Catalog& catalog);
 
 // Returns the definition of a column with this type: the engine's type and the name that a table stores.
-dialect::ColumnDefinition ColumnDefinitionOf(std::string name, const types::Type& type);
+Result<dialect::ColumnDefinition> ColumnDefinitionOf(std::string name, const types::Type& type);
 
 }  // namespace tusk::sql::analyzer

@@ -17,8 +17,10 @@ using SignatureKind = functions::Signature::Kind;
 std::string ShownCall(const Call& call) {
   std::vector<std::string> arguments;
   for (size_t i = 0; i < call.arguments.size(); ++i)
-    arguments.push_back((call.argument_names[i].empty() ? "" : call.argument_names[i] + " => ") + types::DisplayName(call.arguments[i].type));
-  return (call.name.schema.empty() ? "" : std::string(call.name.schema) + ".") + std::string(call.name.name) + "(" + Joined(arguments) + ")";
+    arguments.push_back((call.argument_names[i].empty() ? "" : call.argument_names[i] + " => ") +
+                        types::DisplayName(call.arguments[i].type));
+  return (call.name.schema.empty() ? "" : std::string(call.name.schema) + ".") + std::string(call.name.name) + "(" +
+         Joined(arguments) + ")";
 }
 
 Status AddArguments(Scope& scope, Call* call) {
@@ -43,21 +45,34 @@ Status AddArguments(Scope& scope, Call* call) {
 Status CheckClauses(Scope& scope, const Call& call, SignatureKind kind) {
   const PgQuery__FuncCall& syntax = call.syntax;
   const std::string name(call.name.name);
-  const auto wrong = [&](std::string message) { return Fail(scope, sqlstate::kWrongObjectType, std::move(message), syntax.location); };
+  const auto wrong = [&](std::string message) {
+    return Fail(scope, sqlstate::kWrongObjectType, std::move(message), syntax.location);
+  };
   const bool has_aggregate_clause = syntax.agg_distinct || syntax.n_agg_order > 0 || syntax.agg_filter != nullptr;
   if ((kind == SignatureKind::kOrderedAggregate) != (syntax.agg_within_group != 0))
-    return wrong(syntax.agg_within_group ? name + " is not an ordered-set aggregate, so it cannot have WITHIN GROUP" : "WITHIN GROUP is required for ordered-set aggregate " + name);
+    return wrong(syntax.agg_within_group ? name + " is not an ordered-set aggregate, so it cannot have WITHIN GROUP"
+                                         : "WITHIN GROUP is required for ordered-set aggregate " + name);
   switch (kind) {
     case SignatureKind::kOrderedAggregate:
-      return syntax.over == nullptr ? OkStatus() : Unsupported(scope, "OVER is not supported for ordered-set aggregate " + name, syntax.location);
+      return syntax.over == nullptr
+                 ? OkStatus()
+                 : Unsupported(scope, "OVER is not supported for ordered-set aggregate " + name, syntax.location);
     case SignatureKind::kAggregate:
-      return call.arguments.empty() && !syntax.agg_star ? wrong(name + "(*) must be used to call a parameterless aggregate function") : OkStatus();
+      return call.arguments.empty() && !syntax.agg_star
+                 ? wrong(name + "(*) must be used to call a parameterless aggregate function")
+                 : OkStatus();
     case SignatureKind::kWindow:
       if (syntax.over == nullptr) return wrong("window function " + name + " requires an OVER clause");
-      return has_aggregate_clause ? Unsupported(scope, "DISTINCT, ORDER BY and FILTER are not supported for the window function " + name, syntax.location) : OkStatus();
+      return has_aggregate_clause
+                 ? Unsupported(scope, "DISTINCT, ORDER BY and FILTER are not supported for the window function " + name,
+                               syntax.location)
+                 : OkStatus();
     default:
-      if (syntax.over != nullptr) return wrong("OVER specified, but " + name + " is not a window function nor an aggregate function");
-      return has_aggregate_clause || syntax.agg_star ? wrong("*, DISTINCT, ORDER BY or FILTER specified, but " + name + " is not an aggregate function") : OkStatus();
+      if (syntax.over != nullptr)
+        return wrong("OVER specified, but " + name + " is not a window function nor an aggregate function");
+      return has_aggregate_clause || syntax.agg_star
+                 ? wrong("*, DISTINCT, ORDER BY or FILTER specified, but " + name + " is not an aggregate function")
+                 : OkStatus();
   }
 }
 
@@ -74,7 +89,8 @@ bool NeedsNoCast(const Overload& overload, const Call& call) {
 }
 
 // Counts are int8, and are often passed where a length is expected.
-Result<std::vector<Overload>> OverloadsForNarrowedCounts(Scope& scope, std::span<const functions::Signature> signatures, Call* call) {
+Result<std::vector<Overload>> OverloadsForNarrowedCounts(Scope& scope, std::span<const functions::Signature> signatures,
+                                                         Call* call) {
   std::vector<CallArgument> narrowed = call->ArgumentTypes();
   for (CallArgument& argument : narrowed) {
     if (argument.type.Is(types::oid::kInt8)) argument.type = {types::oid::kInt4};
@@ -84,7 +100,8 @@ Result<std::vector<Overload>> OverloadsForNarrowedCounts(Scope& scope, std::span
   for (size_t i = 0; i < narrowed.size(); ++i) {
     if (!call->arguments[i].type.Is(types::oid::kInt8)) continue;
     const bool takes_int4 = overloads[0].signature->parameters[overloads[0].parameters[i]].type.Is(types::oid::kInt4);
-    TUSK_ASSIGN(call->arguments[i], Coerce(scope, std::move(call->arguments[i]), {takes_int4 ? types::oid::kInt4 : types::oid::kInt8}, CastContext::kAssignment));
+    TUSK_ASSIGN(call->arguments[i], Coerce(scope, std::move(call->arguments[i]),
+                                           {takes_int4 ? types::oid::kInt4 : types::oid::kInt8}, CastContext::kAssignment));
   }
   return overloads;
 }
@@ -102,7 +119,9 @@ Result<CallResult> UndeclaredCall(Scope& scope, const Call& call) {
   const bool is_declared = !functions::BuiltIns().Find(call.name.name).empty();
   if (error.code != sqlstate::kUndefinedFunction && !is_declared) return value.status();
   return Fail(scope, sqlstate::kUndefinedFunction, "function " + ShownCall(call) + " does not exist", location,
-              error.hint.starts_with("Perhaps") && !is_declared ? error.hint : "No function matches the given name and argument types. You might need to add explicit type casts.");
+              error.hint.starts_with("Perhaps") && !is_declared
+                  ? error.hint
+                  : "No function matches the given name and argument types. You might need to add explicit type casts.");
 }
 
 }  // namespace
@@ -157,8 +176,10 @@ Result<CallResult> ResolveCall(Scope& scope, Call call) {
   }
   const functions::Signature& signature = *overloads[0].signature;
   TUSK_TRY(CheckClauses(scope, call, signature.kind));
-  TUSK_ASSIGN(Value value, ApplyOverload(scope, overloads[0], call.name.name, std::move(call.arguments), call.clauses, location, call.record));
-  return CallResult{std::move(value), signature.kind == SignatureKind::kSet, signature.columns.size() == 1 ? signature.columns[0].name : ""};
+  TUSK_ASSIGN(Value value,
+              ApplyOverload(scope, overloads[0], call.name.name, std::move(call.arguments), call.clauses, location, call.record));
+  return CallResult{std::move(value), signature.kind == SignatureKind::kSet,
+                    signature.columns.size() == 1 ? signature.columns[0].name : ""};
 }
 
 Result<Value> AnalyzeCall(Scope& scope, const PgQuery__FuncCall& syntax) {
@@ -166,7 +187,8 @@ Result<Value> AnalyzeCall(Scope& scope, const PgQuery__FuncCall& syntax) {
   TUSK_ASSIGN(Call call, PrepareCall(scope, syntax));
   const auto signatures = functions::BuiltIns().Find(call.name.name);
   // A function that has no signature may be an aggregate of the engine.
-  const bool may_aggregate = signatures.empty() || signatures[0].kind == SignatureKind::kAggregate || signatures[0].kind == SignatureKind::kOrderedAggregate;
+  const bool may_aggregate = signatures.empty() || signatures[0].kind == SignatureKind::kAggregate ||
+                             signatures[0].kind == SignatureKind::kOrderedAggregate;
   if (scope.uses && may_aggregate && syntax.over == nullptr) {
     for (size_t i = first_use; i < scope.uses->columns.size(); ++i) scope.uses->columns[i].clear();
   }
@@ -179,7 +201,9 @@ Result<Value> CallBuiltIn(Scope& scope, std::string_view name, std::vector<Value
   std::vector<CallArgument> argument_types;
   for (const Value& argument : arguments) argument_types.push_back({argument.type});
   const std::vector<Overload> overloads = ResolveOverload(functions::BuiltIns().Find(name), argument_types);
-  if (overloads.size() != 1) return Fail(scope, sqlstate::kUndefinedFunction, "function " + std::string(name) + " does not exist for these arguments", location);
+  if (overloads.size() != 1)
+    return Fail(scope, sqlstate::kUndefinedFunction, "function " + std::string(name) + " does not exist for these arguments",
+                location);
   return ApplyOverload(scope, overloads[0], name, std::move(arguments), {}, location);
 }
 

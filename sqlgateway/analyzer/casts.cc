@@ -58,13 +58,16 @@ Result<Value> Convert(Scope& scope, Value value, const types::Type& target, Cast
   if (value.form == Value::Form::kTypeName && IsString(bare)) return StringValue(value.literal, bare);
   if (const auto* const cast = value.type.user || bare.user ? nullptr : functions::BuiltIns().FindCast(value.type, bare)) {
     if (!cast->is_supported()) {
-      return Unsupported(scope, "casting " + types::DisplayName(value.type) + " to " + types::DisplayName(bare) + " is not supported", value.location);
+      return Unsupported(scope,
+                         "casting " + types::DisplayName(value.type) + " to " + types::DisplayName(bare) + " is not supported",
+                         value.location);
     }
     Value result = Computed(ExpandTemplate(*cast, "", {&value, 1}, bare), bare);
     result.scale = IsInteger(value.type) ? 0 : -1;
     return result;
   }
-  if (VectorAsArray(value.type).is_array() && bare.is_array()) return ConvertElements(scope, std::move(value), types::ElementOf(bare), context);
+  if (VectorAsArray(value.type).is_array() && bare.is_array())
+    return ConvertElements(scope, std::move(value), types::ElementOf(bare), context);
   if (IsString(bare)) return Convert(scope, OutputOf(value), bare, CastContext::kExplicit);
   if (bare.oid == types::oid::kEngine || value.type.oid == types::oid::kEngine)
     return Value{"CAST(" + value.sql + " AS " + types::EngineTypeOf(bare) + ")", bare};
@@ -101,7 +104,8 @@ Result<Value> CoerceToDomain(Scope& scope, Value value, const types::Type& targe
                 for (const types::DomainCheck& check : domain.checks) {
                   TUSK_ASSIGN(const Value holds, AnalyzeStoredExpression(scope, check.text, {{"value", one[0]}}));
                   cases += " WHEN NOT " + holds.sql + " THEN " +
-                           ErrorExpression(sqlstate::kCheck, "value for domain " + domain.name + " violates check constraint \"" + check.name + "\"");
+                           ErrorExpression(sqlstate::kCheck, "value for domain " + domain.name + " violates check constraint \"" +
+                                                                 check.name + "\"");
                 }
                 return Renamed(one[0], cases.empty() ? one[0].sql : "(CASE" + cases + " ELSE " + one[0].sql + " END)");
               }));
@@ -129,9 +133,11 @@ Result<Value> Coerce(Scope& scope, Value value, const types::Type& target, CastC
   const int location = value.location;
   const bool is_constant = value.is_constant;
   if (!CanCoerce(value.type, target, context)) {
-    return Fail(scope, sqlstate::kCannotCoerce, "cannot cast type " + types::DisplayName(value.type) + " to " + types::DisplayName(target), location);
+    return Fail(scope, sqlstate::kCannotCoerce,
+                "cannot cast type " + types::DisplayName(value.type) + " to " + types::DisplayName(target), location);
   }
-  if (target.user && target.user->kind == types::UserType::Kind::kDomain) return CoerceToDomain(scope, std::move(value), target, context);
+  if (target.user && target.user->kind == types::UserType::Kind::kDomain)
+    return CoerceToDomain(scope, std::move(value), target, context);
   // A type of the engine such as TINYINT limits the values of the PostgreSQL type that stands for it.
   const bool is_narrower = target.oid != types::oid::kEngine && !target.engine_type.empty();
   types::Type wide = target;
@@ -154,22 +160,28 @@ Result<Value> Resolved(Scope& scope, Value value) {
 }
 
 Result<Value> CoerceArgument(Scope& scope, Value value, uint32_t type, std::string_view construct) {
-  if (CanCoerce(value.type, {type}, LoosenedContext(scope, CastContext::kAssignment))) return Assign(scope, std::move(value), {type});
+  if (CanCoerce(value.type, {type}, LoosenedContext(scope, CastContext::kAssignment)))
+    return Assign(scope, std::move(value), {type});
   return Fail(scope, sqlstate::kDatatypeMismatch,
-              "argument of " + std::string(construct) + " must be type " + types::DisplayName({type}) + ", not type " + types::DisplayName(value.type),
+              "argument of " + std::string(construct) + " must be type " + types::DisplayName({type}) + ", not type " +
+                  types::DisplayName(value.type),
               value.location, kLooseTypesHint);
 }
 
 Result<Value> CoerceForColumn(Scope& scope, Value value, const types::Field& column) {
   const int location = value.location;
-  if (!CanCoerce(value.type, column.type, value.is_file_text ? CastContext::kExplicit : LoosenedContext(scope, CastContext::kAssignment))) {
+  if (!CanCoerce(value.type, column.type,
+                 value.is_file_text ? CastContext::kExplicit : LoosenedContext(scope, CastContext::kAssignment))) {
     return Fail(scope, sqlstate::kDatatypeMismatch,
-                "column \"" + column.name + "\" is of type " + types::DisplayName(column.type) + " but expression is of type " + types::DisplayName(value.type),
+                "column \"" + column.name + "\" is of type " + types::DisplayName(column.type) + " but expression is of type " +
+                    types::DisplayName(value.type),
                 location, kLooseTypesHint);
   }
   TUSK_ASSIGN(Value result, Assign(scope, std::move(value), column.type));
   if (result.type.dimensions != column.type.dimensions) {
-    return Unsupported(scope, "column \"" + column.name + "\" holds arrays with " + std::to_string(column.type.dimensions) + " dimensions, but the value has " + std::to_string(result.type.dimensions),
+    return Unsupported(scope,
+                       "column \"" + column.name + "\" holds arrays with " + std::to_string(column.type.dimensions) +
+                           " dimensions, but the value has " + std::to_string(result.type.dimensions),
                        location, "Declare the column with one pair of brackets for each dimension.");
   }
   return column.type.modifier < 0 && column.type.engine_type.empty() ? StoredNumeric(std::move(result)) : result;
@@ -183,7 +195,8 @@ Result<Value> Unify(Scope& scope, std::span<Value* const> values, std::string_vi
     const Value& other = *values[static_cast<size_t>(common.mismatch)];
     if (!scope.analysis.has_loose_types) {
       return Fail(scope, sqlstate::kDatatypeMismatch,
-                  std::string(construct) + " types " + types::DisplayName(common.type) + " and " + types::DisplayName(other.type) + " cannot be matched",
+                  std::string(construct) + " types " + types::DisplayName(common.type) + " and " +
+                      types::DisplayName(other.type) + " cannot be matched",
                   other.location, kLooseTypesHint);
     }
     if (std::ranges::any_of(candidates, IsString)) common.type = {types::oid::kText};
@@ -192,11 +205,14 @@ Result<Value> Unify(Scope& scope, std::span<Value* const> values, std::string_vi
   types::Type target = common.type;
   if (!target.user) target.modifier = -1;
   const auto is_unknown_text = [](const Value* value) { return value->is_unknown() && value->form != Value::Form::kNull; };
-  if (!target.user && target.oid != types::oid::kBpchar && std::ranges::any_of(values, is_unknown_text)) common.type.modifier = -1;
+  if (!target.user && target.oid != types::oid::kBpchar && std::ranges::any_of(values, is_unknown_text))
+    common.type.modifier = -1;
   for (Value* value : values) {
     if (!CanCoerce(value->type, target, LoosenedContext(scope, CastContext::kImplicit))) {
       return Fail(scope, sqlstate::kCannotCoerce,
-                  std::string(construct) + " could not convert type " + types::DisplayName(value->type) + " to " + types::DisplayName(target), value->location);
+                  std::string(construct) + " could not convert type " + types::DisplayName(value->type) + " to " +
+                      types::DisplayName(target),
+                  value->location);
     }
     TUSK_ASSIGN(*value, Assign(scope, std::move(*value), target));
     common.type.dimensions = std::max(common.type.dimensions, value->type.dimensions);

@@ -68,7 +68,8 @@ bool CanCoerce(const types::Type& source_or_domain, const types::Type& target_or
     return cast->context <= context;
   if (VectorAsArray(source).is_array() && target.is_array())
     return CanCoerce(types::ElementOf(VectorAsArray(source)), types::ElementOf(target), context);
-  if (context == CastContext::kImplicit) return source.oid == oid::kEngine && target.oid == oid::kEngine && !source.is_array() && !target.is_array();
+  if (context == CastContext::kImplicit)
+    return source.oid == oid::kEngine && target.oid == oid::kEngine && !source.is_array() && !target.is_array();
   if (IsString(target)) return true;
   if (target.oid == oid::kEngine || source.oid == oid::kEngine) return true;
   return IsString(source) && context == CastContext::kExplicit;

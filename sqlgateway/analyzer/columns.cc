@@ -37,7 +37,8 @@ void AddMatches(const Range& range, std::string_view name, NameMatch match, std:
   for (const Column& column : range.columns) {
     if (NamesMatch(column.name, name, match)) found->push_back(&column);
   }
-  if (found->size() == before && range.ignores_case && match == NameMatch::kExact) AddMatches(range, name, NameMatch::kAnyCase, found);
+  if (found->size() == before && range.ignores_case && match == NameMatch::kExact)
+    AddMatches(range, name, NameMatch::kAnyCase, found);
 }
 
 Column UsedColumn(Scope& owner, const Column& column) {
@@ -101,16 +102,17 @@ Status NoColumn(Scope& scope, const Range* range, const std::string& name, int l
     }
   }
   const std::optional<std::string> nearest = Nearest(name, others);
-  return Fail(scope, sqlstate::kUndefinedColumn, "column " + (range != nullptr ? range->alias + "." + name : "\"" + name + "\"") + " does not exist",
-              location, nearest ? "Perhaps you meant to reference the column \"" + *nearest + "\"." : "");
+  return Fail(scope, sqlstate::kUndefinedColumn,
+              "column " + (range != nullptr ? range->alias + "." + name : "\"" + name + "\"") + " does not exist", location,
+              nearest ? "Perhaps you meant to reference the column \"" + *nearest + "\"." : "");
 }
 
 Status NoRange(Scope& scope, const std::string& alias, int location) {
   for (const Scope* level = &scope; level != nullptr; level = level->VisibleParent()) {
     for (const Range& range : level->ranges) {
       if (!range.table || range.table->name != alias || range.alias == alias) continue;
-      return Fail(scope, sqlstate::kUndefinedTable, "invalid reference to FROM-clause entry for table \"" + alias + "\"", location,
-                  "Perhaps you meant to reference the table alias \"" + range.alias + "\".");
+      return Fail(scope, sqlstate::kUndefinedTable, "invalid reference to FROM-clause entry for table \"" + alias + "\"",
+                  location, "Perhaps you meant to reference the table alias \"" + range.alias + "\".");
     }
   }
   return Fail(scope, sqlstate::kUndefinedTable, "missing FROM-clause entry for table \"" + alias + "\"", location);
@@ -120,7 +122,8 @@ Result<Column> FindByName(Scope& scope, const std::string& name, int location) {
   for (const NameMatch match : {NameMatch::kExact, NameMatch::kAnyCase}) {
     TUSK_ASSIGN(std::optional<Column> column, FindUnqualified(scope, name, match, location));
     if (column) return std::move(*column);
-    if (const FoundRange found = FindRange(scope, "", name); found.range != nullptr && NamesMatch(found.range->alias, name, match))
+    if (const FoundRange found = FindRange(scope, "", name);
+        found.range != nullptr && NamesMatch(found.range->alias, name, match))
       return WholeRow(found);
   }
   for (const Scope* level = &scope; level != nullptr; level = level->VisibleParent()) {
@@ -149,7 +152,8 @@ Result<Column> TakeColumn(Scope& scope, std::span<const std::string>* names, int
     return FindInRange(scope, found, name, location);
   }
   Result<Column> column = FindByName(scope, names->front(), location);
-  if (names->size() > 1 && (!column.ok() || column->value.type.fields.empty())) return NoRange(scope, (*names)[names->size() - 2], location);
+  if (names->size() > 1 && (!column.ok() || column->value.type.fields.empty()))
+    return NoRange(scope, (*names)[names->size() - 2], location);
   *names = names->subspan(1);
   return column;
 }
@@ -170,7 +174,8 @@ FoundRange RangeOfStar(Scope& scope, const std::vector<std::string>& names) {
 
 Result<std::vector<Column>> FieldsOf(Scope& scope, const Value& record) {
   if (!HasFields(record.type))
-    return Fail(scope, sqlstate::kWrongObjectType, "type " + types::DisplayName(record.type) + " is not composite", record.location);
+    return Fail(scope, sqlstate::kWrongObjectType, "type " + types::DisplayName(record.type) + " is not composite",
+                record.location);
   std::vector<Column> columns;
   for (size_t i = 0; i < record.type.fields.size(); ++i) columns.push_back({record.type.fields[i].name, FieldOf(record, i)});
   return columns;
@@ -180,7 +185,8 @@ Result<std::vector<Column>> FieldsOf(Scope& scope, const Value& record) {
 
 Result<Column> FindColumn(Scope& scope, const PgQuery__ColumnRef& reference) {
   std::vector<std::string> names = dialect::StringsOf(List(reference.n_fields, reference.fields));
-  if (!Is(reference.fields[reference.n_fields - 1], PG_QUERY__NODE__NODE_A_STAR)) return FindByNames(scope, names, reference.location);
+  if (!Is(reference.fields[reference.n_fields - 1], PG_QUERY__NODE__NODE_A_STAR))
+    return FindByNames(scope, names, reference.location);
   names.pop_back();
   if (names.empty()) return Fail(scope, sqlstate::kSyntaxError, "* is not allowed here", reference.location);
   const FoundRange found = RangeOfStar(scope, names);
@@ -204,25 +210,29 @@ bool HasColumn(const Scope& scope, std::string_view name) {
 bool IsStar(const Node& node) {
   if (Is(&node, PG_QUERY__NODE__NODE_A_INDIRECTION))
     return Is(node.a_indirection->indirection[node.a_indirection->n_indirection - 1], PG_QUERY__NODE__NODE_A_STAR);
-  return Is(&node, PG_QUERY__NODE__NODE_COLUMN_REF) && Is(node.column_ref->fields[node.column_ref->n_fields - 1], PG_QUERY__NODE__NODE_A_STAR);
+  return Is(&node, PG_QUERY__NODE__NODE_COLUMN_REF) &&
+         Is(node.column_ref->fields[node.column_ref->n_fields - 1], PG_QUERY__NODE__NODE_A_STAR);
 }
 
 Result<std::vector<Column>> ExpandStar(Scope& scope, const Node& node) {
   if (Is(&node, PG_QUERY__NODE__NODE_A_INDIRECTION)) {
     const PgQuery__AIndirection& indirection = *node.a_indirection;
     TUSK_ASSIGN(Value whole, AnalyzeValue(scope, *indirection.arg));
-    TUSK_ASSIGN(const Value record, ApplyIndirection(scope, std::move(whole), List(indirection.n_indirection - 1, indirection.indirection)));
+    TUSK_ASSIGN(const Value record,
+                ApplyIndirection(scope, std::move(whole), List(indirection.n_indirection - 1, indirection.indirection)));
     return FieldsOf(scope, record);
   }
   const PgQuery__ColumnRef& reference = *node.column_ref;
   const std::vector<std::string> names = dialect::StringsOf(List(reference.n_fields - 1, reference.fields));
   if (!names.empty()) {
-    if (const FoundRange found = RangeOfStar(scope, names); found.range != nullptr) return VisibleColumns(*found.scope, *found.range);
+    if (const FoundRange found = RangeOfStar(scope, names); found.range != nullptr)
+      return VisibleColumns(*found.scope, *found.range);
     const Result<Column> record = FindByNames(scope, names, reference.location);
     if (!record.ok() || !HasFields(record->value.type)) return NoRange(scope, names.back(), reference.location);
     return FieldsOf(scope, record->value);
   }
-  if (scope.ranges.empty()) return Fail(scope, sqlstate::kSyntaxError, "SELECT * with no tables specified is not valid", reference.location);
+  if (scope.ranges.empty())
+    return Fail(scope, sqlstate::kSyntaxError, "SELECT * with no tables specified is not valid", reference.location);
   std::vector<Column> columns;
   for (const Range& range : scope.ranges) {
     if (range.shows_columns) std::ranges::move(VisibleColumns(scope, range), std::back_inserter(columns));

@@ -59,7 +59,8 @@ Result<Value> AnalyzeMinMax(Scope& scope, const PgQuery__MinMaxExpr& expression)
     return Renamed(common, (is_greatest ? "greatest(" : "least(") + Joined(values) + ")");
   const auto choose = [&](std::vector<Value>& pair) -> Result<Value> {
     TUSK_ASSIGN(const Value wins, ApplyOperator(scope, is_greatest ? ">" : "<", pair[1], pair[0], expression.location));
-    return Renamed(common, "(CASE WHEN " + pair[0].sql + " IS NULL OR " + wins.sql + " THEN " + pair[1].sql + " ELSE " + pair[0].sql + " END)");
+    return Renamed(common, "(CASE WHEN " + pair[0].sql + " IS NULL OR " + wins.sql + " THEN " + pair[1].sql + " ELSE " +
+                               pair[0].sql + " END)");
   };
   for (size_t i = 1; i < values.size(); ++i) {
     TUSK_ASSIGN(values[0], Reusing({values[0], values[i]}, choose));

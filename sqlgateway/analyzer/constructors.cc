@@ -11,11 +11,13 @@ namespace tusk::sql::analyzer {
 Result<Value> AnalyzeArray(Scope& scope, const PgQuery__AArrayExpr& array, const types::Type* target) {
   std::vector<Value> elements;
   for (const Node* node : List(array.n_elements, array.elements)) {
-    TUSK_ASSIGN(Value element, Is(node, PG_QUERY__NODE__NODE_A_ARRAY_EXPR) ? AnalyzeArray(scope, *node->a_array_expr, target) : AnalyzeValue(scope, *node));
+    TUSK_ASSIGN(Value element, Is(node, PG_QUERY__NODE__NODE_A_ARRAY_EXPR) ? AnalyzeArray(scope, *node->a_array_expr, target)
+                                                                           : AnalyzeValue(scope, *node));
     elements.push_back(std::move(element));
   }
   if (elements.empty()) {
-    if (target != nullptr) return Value{.sql = "CAST([] AS " + types::EngineTypeOf(*target) + ")", .type = *target, .is_constant = true};
+    if (target != nullptr)
+      return Value{.sql = "CAST([] AS " + types::EngineTypeOf(*target) + ")", .type = *target, .is_constant = true};
     return Fail(scope, sqlstate::kIndeterminateDatatype, "cannot determine type of empty array", array.location,
                 "Explicitly cast to the desired type, for example ARRAY[]::integer[].");
   }
@@ -23,7 +25,8 @@ Result<Value> AnalyzeArray(Scope& scope, const PgQuery__AArrayExpr& array, const
   if (target != nullptr) {
     const types::Type element_type = types::ElementOf(*target);
     for (Value& element : elements) {
-      TUSK_ASSIGN(element, Coerce(scope, std::move(element), is_nested ? types::ArrayOf(element_type) : element_type, CastContext::kExplicit));
+      TUSK_ASSIGN(element, Coerce(scope, std::move(element), is_nested ? types::ArrayOf(element_type) : element_type,
+                                  CastContext::kExplicit));
     }
   }
   TUSK_ASSIGN(Value result, Unify(scope, &elements, "ARRAY"));

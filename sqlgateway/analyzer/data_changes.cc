@@ -71,7 +71,9 @@ Result<std::vector<dialect::Assignment>> AnalyzeAssignments(Scope& scope, const 
       value.type = types::BaseOf(value.type);
       TUSK_ASSIGN(value, AssignedValue(scope, std::move(value), *column, false));
     } else {
-      TUSK_ASSIGN(value, Is(target.val, PG_QUERY__NODE__NODE_MULTI_ASSIGN_REF) ? AssignedField(scope, *target.val->multi_assign_ref, *column) : AssignedValue(scope, *target.val, *column, false));
+      TUSK_ASSIGN(value, Is(target.val, PG_QUERY__NODE__NODE_MULTI_ASSIGN_REF)
+                             ? AssignedField(scope, *target.val->multi_assign_ref, *column)
+                             : AssignedValue(scope, *target.val, *column, false));
     }
     (earlier != assignments.end() ? *earlier : assignments.emplace_back()) = {column->name, std::move(value.sql)};
   }
@@ -97,14 +99,17 @@ Result<AnalyzedChange> WithReturning(Scope& outer, const ChangedTable& table, No
 Result<dialect::Conflict> AnalyzeConflict(Scope& outer, const ChangedTable& table, const PgQuery__OnConflictClause& clause) {
   dialect::Conflict conflict{.update = clause.action == PG_QUERY__ON_CONFLICT_ACTION__ONCONFLICT_UPDATE};
   if (conflict.update && clause.infer == nullptr && !outer.analysis.has_loose_types)
-    return Fail(outer, sqlstate::kSyntaxError, "ON CONFLICT DO UPDATE requires inference specification or constraint name", clause.location, "For example, ON CONFLICT (column_name).");
+    return Fail(outer, sqlstate::kSyntaxError, "ON CONFLICT DO UPDATE requires inference specification or constraint name",
+                clause.location, "For example, ON CONFLICT (column_name).");
   if (clause.infer != nullptr) {
     conflict.constraint = clause.infer->conname;
     for (const Node* element : List(clause.infer->n_index_elems, clause.infer->index_elems)) {
-      if (element->index_elem->name[0] == '\0') return Unsupported(outer, "ON CONFLICT takes columns, not expressions", clause.location);
+      if (element->index_elem->name[0] == '\0')
+        return Unsupported(outer, "ON CONFLICT takes columns, not expressions", clause.location);
       conflict.columns.emplace_back(element->index_elem->name);
     }
-    if (clause.infer->where_clause != nullptr) return Unsupported(outer, "ON CONFLICT with a condition on the key is not supported", clause.location);
+    if (clause.infer->where_clause != nullptr)
+      return Unsupported(outer, "ON CONFLICT with a condition on the key is not supported", clause.location);
   }
   Scope scope = outer.Nested();
   NewEngineAlias(scope, table.range.alias);
@@ -114,11 +119,13 @@ Result<dialect::Conflict> AnalyzeConflict(Scope& outer, const ChangedTable& tabl
   return conflict;
 }
 
-Result<AnalyzedChange> AnalyzeInsert(Scope& outer, const PgQuery__InsertStmt& statement, Reader reader, const std::string& engine_rows) {
+Result<AnalyzedChange> AnalyzeInsert(Scope& outer, const PgQuery__InsertStmt& statement, Reader reader,
+                                     const std::string& engine_rows) {
   Scope scope = outer.Nested();
   TUSK_ASSIGN(const ChangedTable table, OpenChangedTable(scope, *statement.relation));
   TUSK_ASSIGN(const std::string with, AnalyzeWith(scope, statement.with_clause));
-  TUSK_ASSIGN(InsertTargets targets, FindInsertTargets(scope, table.relation, table.name.name, List(statement.n_cols, statement.cols), statement.override));
+  TUSK_ASSIGN(InsertTargets targets, FindInsertTargets(scope, table.relation, table.name.name,
+                                                       List(statement.n_cols, statement.cols), statement.override));
   dialect::Insert insert{.table = table.name, .alias = table.alias};
   if (statement.select_stmt != nullptr) {
     TUSK_ASSIGN(insert.sql, AnalyzeInsertedRows(scope, *statement.select_stmt, engine_rows, &targets));
@@ -211,7 +218,8 @@ Result<AnalyzedChange> AnalyzeChange(Scope& outer, const Node& statement, Reader
   TUSK_ASSIGN(Select select, AnalyzeQuery(outer, statement));
   TUSK_ASSIGN(dialect::Query query, FinishQuery(outer, std::move(select), reader));
   AnalyzedChange change;
-  for (const dialect::ResultColumn& column : query.columns->columns) change.columns.push_back({column.name, {.type = column.type}, column.table, column.number});
+  for (const dialect::ResultColumn& column : query.columns->columns)
+    change.columns.push_back({column.name, {.type = column.type}, column.table, column.number});
   change.step.body = std::move(query);
   return change;
 }

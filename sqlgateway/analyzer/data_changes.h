@@ -40,8 +40,10 @@ struct InsertTargets {
   std::vector<const RelationColumn*> columns{};
   bool are_listed = false, overrides_identity = false;
 };
-Result<const RelationColumn*> FindTargetColumn(Scope& scope, const Relation& table, const std::string& table_name, const PgQuery__ResTarget& target);
-Result<InsertTargets> FindInsertTargets(Scope& scope, const Relation& table, const std::string& table_name, Nodes listed, PgQuery__OverridingKind overriding);
+Result<const RelationColumn*> FindTargetColumn(Scope& scope, const Relation& table, const std::string& table_name,
+                                               const PgQuery__ResTarget& target);
+Result<InsertTargets> FindInsertTargets(Scope& scope, const Relation& table, const std::string& table_name, Nodes listed,
+                                        PgQuery__OverridingKind overriding);
 // Converts a value or DEFAULT for the column.
 Result<Value> AssignedValue(Scope& scope, const Node& node, const RelationColumn& column, bool overrides_identity);
 Result<Value> AssignedValue(Scope& scope, Value value, const RelationColumn& column, bool overrides_identity);

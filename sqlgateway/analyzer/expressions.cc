@@ -14,20 +14,11 @@
 namespace tusk::sql::analyzer {
 namespace {
 
-// The grammar passes every number that exceeds 32 bits on as text.
-Value LargeNumber(std::string_view text) {
-  int64_t number = 0;
-  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
-  if (error != std::errc() || end != text.data() + text.size()) return NumericLiteral(text);
-  if (number == static_cast<int32_t>(number)) return IntegerValue(static_cast<int>(number));
-  return {.sql = "CAST(" + std::to_string(number) + " AS BIGINT)", .type = {types::oid::kInt8}, .is_constant = true};
-}
-
 Result<Value> LiteralValue(Scope& scope, const PgQuery__AConst& constant) {
   Value value{.sql = "NULL", .form = Value::Form::kNull, .is_constant = true};
   switch (constant.isnull ? PG_QUERY__A__CONST__VAL__NOT_SET : constant.val_case) {
     case PG_QUERY__A__CONST__VAL_IVAL: value = IntegerValue(constant.ival->ival); break;
-    case PG_QUERY__A__CONST__VAL_FVAL: value = LargeNumber(constant.fval->fval); break;
+    case PG_QUERY__A__CONST__VAL_FVAL: value = NumberValue(constant.fval->fval); break;
     case PG_QUERY__A__CONST__VAL_SVAL: value = StringValue(constant.sval->sval, {}); break;
     case PG_QUERY__A__CONST__VAL_BOOLVAL:
       value = {.sql = constant.boolval->boolval ? "true" : "false", .type = {types::oid::kBool}, .is_constant = true};
@@ -156,10 +147,19 @@ Result<Value> ValueOfNode(Scope& scope, const Node& node, Use use) {
 }
 
 Status TooComplex(const Scope& scope) {
-  return Fail(scope, sqlstate::kTooComplex, "the expression is nested too deeply", -1, "Compute its parts in a subquery or in WITH.");
+  return Fail(scope, sqlstate::kTooComplex, "the expression is nested too deeply", -1,
+              "Compute its parts in a subquery or in WITH.");
 }
 
 }  // namespace
+
+Value NumberValue(std::string_view text) {
+  int64_t number = 0;
+  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
+  if (error != std::errc() || end != text.data() + text.size()) return NumericLiteral(text);
+  if (number == static_cast<int32_t>(number)) return IntegerValue(static_cast<int>(number));
+  return {.sql = "CAST(" + std::to_string(number) + " AS BIGINT)", .type = {types::oid::kInt8}, .is_constant = true};
+}
 
 Result<Value> AnalyzeValue(Scope& scope, const Node& node, Use use) {
   if (static_cast<size_t>(scope.analysis.depth) >= dialect::kMaxNesting) return TooComplex(scope);

@@ -15,6 +15,8 @@ namespace tusk::sql::analyzer {
 // simpler text that this allows for joins, and to skip files.
 enum class Use { kValue, kFilter };
 
+// Returns a literal as the first of int4, int8 and numeric that holds it.
+Value NumberValue(std::string_view text);
 Result<Value> AnalyzeValue(Scope& scope, const Node& node, Use use = Use::kValue);
 Result<std::vector<Value>> AnalyzeValues(Scope& scope, Nodes nodes);
 // Returns the text of a clause such as WHERE, or an empty text if `node` is null.

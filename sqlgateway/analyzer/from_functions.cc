@@ -22,7 +22,8 @@ struct FunctionRows {
 
 bool IsEngineTableFunction(const dialect::SystemName& name) {
   constexpr auto kPrefixes = std::to_array<std::string_view>({"read_", "duckdb_", "pragma_", "parquet_", "tusk_"});
-  constexpr auto kNames = std::to_array<std::string_view>({"range", "glob", "repeat_row", "sniff_csv", "query", "query_table", "json_tree", "summary"});
+  constexpr auto kNames = std::to_array<std::string_view>(
+      {"range", "glob", "repeat_row", "sniff_csv", "query", "query_table", "json_tree", "summary"});
   if (!functions::BuiltIns().Find(name.name).empty()) return false;
   if (!dialect::SystemFunction(name.schema, name.name).empty()) return !dialect::IsScalarSystemFunction(name.schema, name.name);
   const auto is_prefix = [&](std::string_view prefix) { return name.name.starts_with(prefix); };
@@ -31,15 +32,17 @@ bool IsEngineTableFunction(const dialect::SystemName& name) {
 
 // The engine takes both `header => true` and `header = true` for an option.
 std::pair<std::string, const Node*> SplitOption(const Node& argument) {
-  if (Is(&argument, PG_QUERY__NODE__NODE_NAMED_ARG_EXPR)) return {QuotedName(argument.named_arg_expr->name) + " := ", argument.named_arg_expr->arg};
+  if (Is(&argument, PG_QUERY__NODE__NODE_NAMED_ARG_EXPR))
+    return {QuotedName(argument.named_arg_expr->name) + " := ", argument.named_arg_expr->arg};
   const PgQuery__AExpr* const assignment = Is(&argument, PG_QUERY__NODE__NODE_A_EXPR) ? argument.a_expr : nullptr;
-  if (assignment == nullptr || assignment->kind != PG_QUERY__A__EXPR__KIND__AEXPR_OP || dialect::StringOf(assignment->name[0]) != "=" ||
-      !Is(assignment->lexpr, PG_QUERY__NODE__NODE_COLUMN_REF))
+  if (assignment == nullptr || assignment->kind != PG_QUERY__A__EXPR__KIND__AEXPR_OP ||
+      dialect::StringOf(assignment->name[0]) != "=" || !Is(assignment->lexpr, PG_QUERY__NODE__NODE_COLUMN_REF))
     return {"", &argument};
   return {QuotedName(dialect::StringOf(assignment->lexpr->column_ref->fields[0])) + " := ", assignment->rexpr};
 }
 
-Result<FromSource> EngineTableFunction(Scope& scope, const PgQuery__RangeFunction& range, const PgQuery__FuncCall& call, const std::string& alias) {
+Result<FromSource> EngineTableFunction(Scope& scope, const PgQuery__RangeFunction& range, const PgQuery__FuncCall& call,
+                                       const std::string& alias) {
   const dialect::SystemName name = dialect::SystemNameOf(List(call.n_funcname, call.funcname));
   const std::string system = dialect::SystemFunction(name.schema, name.name);
   std::vector<std::string> arguments, stand_ins;
@@ -54,7 +57,8 @@ Result<FromSource> EngineTableFunction(Scope& scope, const PgQuery__RangeFunctio
     stand_ins.push_back(option + (value.is_constant ? value.sql : "CAST(NULL AS " + types::EngineTypeOf(value.type) + ")"));
   }
   const auto print = [&](const std::vector<std::string>& texts) {
-    return (system.empty() ? dialect::Identifier(name.name) : system) + "(" + Joined(texts) + (range.ordinality ? ") WITH ORDINALITY" : ")");
+    return (system.empty() ? dialect::Identifier(name.name) : system) + "(" + Joined(texts) +
+           (range.ordinality ? ") WITH ORDINALITY" : ")");
   };
   TUSK_ASSIGN(const auto fields, scope.analysis.catalog.Describe("SELECT * FROM " + print(stand_ins), system.empty()));
   Relation relation{.kind = system.empty() ? Relation::Kind::kFiles : Relation::Kind::kSystem, .sql = print(arguments)};
@@ -66,7 +70,8 @@ Result<FromSource> EngineTableFunction(Scope& scope, const PgQuery__RangeFunctio
 }
 
 // The engine's table function makes the numbers one by one, where the signature's list would hold them all.
-Result<std::optional<FromSource>> IntegerSeries(Scope& scope, const PgQuery__RangeFunction& range, const Call& call, const std::string& alias) {
+Result<std::optional<FromSource>> IntegerSeries(Scope& scope, const PgQuery__RangeFunction& range, const Call& call,
+                                                const std::string& alias) {
   const std::vector<Overload> overloads = ResolveOverload(functions::BuiltIns().Find("generate_series"), call.ArgumentTypes());
   if (overloads.size() != 1 || !IsInteger(overloads[0].signature->result.type)) return std::optional<FromSource>();
   std::vector<Value> arguments = call.arguments;
@@ -75,10 +80,15 @@ Result<std::optional<FromSource>> IntegerSeries(Scope& scope, const PgQuery__Ran
   const types::Type type = overloads[0].signature->result.type;
   std::vector<Column> columns{{alias, {"CAST(k_number AS " + types::EngineTypeOf(type) + ")", type}}};
   if (range.ordinality) columns.push_back({"ordinality", {"k_ordinality", {types::oid::kInt8}}});
-  const std::string rows = "generate_series(" + Joined(arguments) + (range.ordinality ? ") WITH ORDINALITY AS k_series(k_number, k_ordinality)" : ") AS k_series(k_number)");
+  const std::string rows =
+      "generate_series(" + Joined(arguments) +
+      (range.ordinality ? ") WITH ORDINALITY AS k_series(k_number, k_ordinality)" : ") AS k_series(k_number)");
   const std::string engine_alias = NewEngineAlias(scope, alias);
   const std::string sql = "(SELECT " + PrintTargets(columns, EngineNamesOf(columns)) + " FROM " + rows + ") AS " + engine_alias;
-  return std::optional(FromSource{{.alias = alias, .columns = ColumnsUnder(engine_alias, std::move(columns)), .is_scalar = !range.ordinality}, sql, engine_alias});
+  return std::optional(
+      FromSource{{.alias = alias, .columns = ColumnsUnder(engine_alias, std::move(columns)), .is_scalar = !range.ordinality},
+                 sql,
+                 engine_alias});
 }
 
 Result<std::optional<types::Type>> RecordOfDefinitions(Scope& scope, Nodes definitions) {
@@ -86,7 +96,9 @@ Result<std::optional<types::Type>> RecordOfDefinitions(Scope& scope, Nodes defin
   types::Type record{types::oid::kRecord};
   for (const Node* node : definitions) {
     TUSK_ASSIGN(types::Type type, TypeOfName(scope, *node->column_def->type_name));
-    if (type.user) return Unsupported(scope, "a column definition list cannot have an enum or a domain", node->column_def->location, "Cast the column in the select list.");
+    if (type.user)
+      return Unsupported(scope, "a column definition list cannot have an enum or a domain", node->column_def->location,
+                         "Cast the column in the select list.");
     record.fields.push_back({node->column_def->colname, std::move(type)});
   }
   return std::optional(std::move(record));
@@ -103,7 +115,8 @@ Status AddFunctionRows(Scope& scope, Call call, Nodes definitions, std::vector<F
   if (record) call.record = &*record;
   TUSK_ASSIGN(CallResult result, ResolveCall(scope, std::move(call)));
   if (record && types::TypeText(result.value.type) != types::TypeText(*record))
-    return Fail(scope, sqlstate::kSyntaxError, "a column definition list is only allowed for functions returning \"record\"", location);
+    return Fail(scope, sqlstate::kSyntaxError, "a column definition list is only allowed for functions returning \"record\"",
+                location);
   all->push_back({std::move(result), name});
   return OkStatus();
 }
@@ -127,7 +140,8 @@ FromSource SourceOfFunctions(Scope& scope, const std::vector<FunctionRows>& all,
   }
   const bool is_scalar = all.size() == 1 && !has_ordinality && !all[0].result.value.type.Is(types::oid::kRecord);
   if (has_ordinality) {
-    expanded.push_back("unnest(generate_series(1, greatest(" + Joined(lengths) + "))) AS k_ordinality FROM (SELECT " + Joined(lists) + ")");
+    expanded.push_back("unnest(generate_series(1, greatest(" + Joined(lengths) + "))) AS k_ordinality FROM (SELECT " +
+                       Joined(lists) + ")");
     columns.push_back({"ordinality", {"k_ordinality", {types::oid::kInt8}}});
   }
   const std::vector<std::string> names = EngineNamesOf(columns);
@@ -135,13 +149,16 @@ FromSource SourceOfFunctions(Scope& scope, const std::vector<FunctionRows>& all,
   const std::string& only = all[0].result.value.sql;
   const std::string rows = is_scalar ? (all[0].result.is_set ? "unnest(" + only + ")" : only) + " AS " + names[0]
                                      : PrintTargets(columns, names) + " FROM (SELECT " + Joined(expanded) + ")";
-  return {{.alias = alias, .columns = ColumnsUnder(engine_alias, std::move(columns)), .is_scalar = is_scalar}, "(SELECT " + rows + ") AS " + engine_alias, engine_alias};
+  return {{.alias = alias, .columns = ColumnsUnder(engine_alias, std::move(columns)), .is_scalar = is_scalar},
+          "(SELECT " + rows + ") AS " + engine_alias,
+          engine_alias};
 }
 
 }  // namespace
 
 Result<FromSource> AnalyzeFunctionSource(Scope& scope, const PgQuery__RangeFunction& range) {
-  const std::string alias = range.alias != nullptr ? range.alias->aliasname : dialect::ColumnNameOf(*range.functions[0]->list->items[0]);
+  const std::string alias =
+      range.alias != nullptr ? range.alias->aliasname : dialect::ColumnNameOf(*range.functions[0]->list->items[0]);
   std::vector<FunctionRows> all;
   for (const Node* entry : List(range.n_functions, range.functions)) {
     const Node& function = *entry->list->items[0];
@@ -152,10 +169,12 @@ Result<FromSource> AnalyzeFunctionSource(Scope& scope, const PgQuery__RangeFunct
     }
     const PgQuery__FuncCall& syntax = *function.func_call;
     const Node* const own = entry->list->n_items > 1 ? entry->list->items[1] : nullptr;
-    const Nodes definitions = Is(own, PG_QUERY__NODE__NODE_LIST) ? List(own->list->n_items, own->list->items) : List(range.n_coldeflist, range.coldeflist);
+    const Nodes definitions = Is(own, PG_QUERY__NODE__NODE_LIST) ? List(own->list->n_items, own->list->items)
+                                                                 : List(range.n_coldeflist, range.coldeflist);
     const bool is_alone = range.n_functions == 1 && definitions.empty();
     if (is_alone && IsEngineTableFunction(dialect::SystemNameOf(List(syntax.n_funcname, syntax.funcname)))) {
-      TUSK_ASSIGN(const auto own_functions, scope.analysis.catalog.FindFunctions(dialect::NameOf(List(syntax.n_funcname, syntax.funcname))));
+      TUSK_ASSIGN(const auto own_functions,
+                  scope.analysis.catalog.FindFunctions(dialect::NameOf(List(syntax.n_funcname, syntax.funcname))));
       if (own_functions.empty()) return EngineTableFunction(scope, range, syntax, alias);
     }
     TUSK_ASSIGN(Call call, PrepareCall(scope, syntax));

@@ -33,15 +33,18 @@ Result<FromSource> AnalyzeNamedSource(Scope& scope, const PgQuery__RangeVar& tab
   dialect::Name name = dialect::NameOf(table);
   std::string alias = table.alias != nullptr ? table.alias->aliasname : name.name;
   TUSK_ASSIGN(const WithQuery* const with, FindWithQuery(scope, table));
-  if (with != nullptr) return SourceOfRows(scope, sample.empty() ? with->sql : "(SELECT * FROM " + with->sql + sample + ")", alias, with->columns);
-  if (const std::string_view file = scope.analysis.source != nullptr ? scope.analysis.source->FileOf(name.name) : ""; !file.empty()) {
+  if (with != nullptr)
+    return SourceOfRows(scope, sample.empty() ? with->sql : "(SELECT * FROM " + with->sql + sample + ")", alias, with->columns);
+  if (const std::string_view file = scope.analysis.source != nullptr ? scope.analysis.source->FileOf(name.name) : "";
+      !file.empty()) {
     name.name = file;
     if (table.alias == nullptr) alias = AliasOfPath(name.name);
   }
   Result<Relation> relation = scope.analysis.catalog.FindRelation(name);
   if (!relation.ok()) {
     SqlError error = FromStatus(relation.status());
-    if (error.code == sqlstate::kUndefinedTable && scope.analysis.source != nullptr) error.position = scope.analysis.source->PositionOf(table.location);
+    if (error.code == sqlstate::kUndefinedTable && scope.analysis.source != nullptr)
+      error.position = scope.analysis.source->PositionOf(table.location);
     return error.position > 0 ? ToStatus(error) : relation.status();
   }
   if (!table.inh && relation->has_partitions) relation->sql = "(SELECT * FROM " + relation->sql + " LIMIT 0)";
@@ -72,15 +75,20 @@ Result<FromSource> AnalyzeSubquerySource(Scope& scope, const PgQuery__RangeSubse
   TUSK_ASSIGN(Select query, AnalyzeQuery(scope, *subquery.subquery));
   if (!subquery.lateral) hidden.swap(scope.ranges);
   const std::string rows = "(" + Print(query) + ")";
-  FromSource source = SourceOfRows(scope, rows, subquery.alias != nullptr ? subquery.alias->aliasname : "", std::move(query.targets));
+  FromSource source =
+      SourceOfRows(scope, rows, subquery.alias != nullptr ? subquery.alias->aliasname : "", std::move(query.targets));
   return source;
 }
 
 Result<FromSource> AnalyzeSource(Scope& scope, const Node& item, const PgQuery__Alias** alias) {
   switch (item.node_case) {
     case PG_QUERY__NODE__NODE_RANGE_VAR: *alias = item.range_var->alias; return AnalyzeNamedSource(scope, *item.range_var, "");
-    case PG_QUERY__NODE__NODE_RANGE_SUBSELECT: *alias = item.range_subselect->alias; return AnalyzeSubquerySource(scope, *item.range_subselect);
-    case PG_QUERY__NODE__NODE_RANGE_FUNCTION: *alias = item.range_function->alias; return AnalyzeFunctionSource(scope, *item.range_function);
+    case PG_QUERY__NODE__NODE_RANGE_SUBSELECT:
+      *alias = item.range_subselect->alias;
+      return AnalyzeSubquerySource(scope, *item.range_subselect);
+    case PG_QUERY__NODE__NODE_RANGE_FUNCTION:
+      *alias = item.range_function->alias;
+      return AnalyzeFunctionSource(scope, *item.range_function);
     case PG_QUERY__NODE__NODE_RANGE_TABLE_SAMPLE: {
       const PgQuery__RangeVar& table = *item.range_table_sample->relation->range_var;
       *alias = table.alias;
@@ -121,18 +129,22 @@ std::vector<Column> TakeShownColumns(Scope& scope, size_t first, size_t end, boo
 
 Result<Column> TakeJoinColumn(Scope& scope, const std::string& name, const char* side, std::vector<Column>* columns) {
   auto found = std::ranges::find(*columns, name, &Column::name);
-  if (found == columns->end()) found = std::ranges::find_if(*columns, [&](const Column& one) { return text::EqualsIgnoreCase(one.name, name); });
   if (found == columns->end())
-    return Fail(scope, sqlstate::kUndefinedColumn, "column \"" + name + "\" specified in USING clause does not exist in " + side + " table");
+    found = std::ranges::find_if(*columns, [&](const Column& one) { return text::EqualsIgnoreCase(one.name, name); });
+  if (found == columns->end())
+    return Fail(scope, sqlstate::kUndefinedColumn,
+                "column \"" + name + "\" specified in USING clause does not exist in " + side + " table");
   if (std::ranges::count(*columns, name, &Column::name) > 1)
-    return Fail(scope, sqlstate::kAmbiguousColumn, "common column name \"" + name + "\" appears more than once in " + side + " table");
+    return Fail(scope, sqlstate::kAmbiguousColumn,
+                "common column name \"" + name + "\" appears more than once in " + side + " table");
   Column column = std::move(*found);
   columns->erase(found);
   return column;
 }
 
 // Moves the columns of USING or NATURAL to `merged`, and returns the join's condition.
-Result<std::string> MergeColumns(Scope& scope, const PgQuery__JoinExpr& join, std::vector<Column>* left, std::vector<Column>* right, std::vector<Column>* merged) {
+Result<std::string> MergeColumns(Scope& scope, const PgQuery__JoinExpr& join, std::vector<Column>* left,
+                                 std::vector<Column>* right, std::vector<Column>* merged) {
   std::vector<std::string> names = dialect::StringsOf(List(join.n_using_clause, join.using_clause)), conditions;
   for (const Column& column : *left) {
     if (join.is_natural && std::ranges::count(*right, column.name, &Column::name) > 0) names.push_back(column.name);
@@ -177,19 +189,26 @@ Result<std::string> AnalyzeJoin(Scope& scope, const PgQuery__JoinExpr& join) {
     TUSK_ASSIGN(condition, MergeColumns(scope, join, &left, &right, &range.columns));
   }
   if (join.join_using_alias != nullptr)
-    TUSK_TRY(AddRange(scope, {.alias = join.join_using_alias->aliasname, .columns = range.columns, .shows_columns = false}, nullptr));
+    TUSK_TRY(
+        AddRange(scope, {.alias = join.join_using_alias->aliasname, .columns = range.columns, .shows_columns = false}, nullptr));
   std::ranges::move(left, std::back_inserter(range.columns));
   std::ranges::move(right, std::back_inserter(range.columns));
   // An alias hides the names of the tables.
   if (join.alias != nullptr) scope.ranges.resize(first);
   TUSK_TRY(AddRange(scope, std::move(range), join.alias));
   if (condition.empty() && !is_full && !is_left && !is_right) return left_sql + " CROSS JOIN " + right_sql;
-  return left_sql + (is_full ? " FULL JOIN " : is_left ? " LEFT JOIN " : is_right ? " RIGHT JOIN " : " JOIN ") + right_sql + " ON " + (condition.empty() ? "true" : condition);
+  return left_sql +
+         (is_full    ? " FULL JOIN "
+          : is_left  ? " LEFT JOIN "
+          : is_right ? " RIGHT JOIN "
+                     : " JOIN ") +
+         right_sql + " ON " + (condition.empty() ? "true" : condition);
 }
 
 Result<std::string> AnalyzeFromItem(Scope& scope, const Node& item) {
   if (Is(&item, PG_QUERY__NODE__NODE_JOIN_EXPR)) {
-    if (static_cast<size_t>(++scope.analysis.depth) >= dialect::kMaxNesting) return Fail(scope, sqlstate::kTooComplex, "the query has too many joins");
+    if (static_cast<size_t>(++scope.analysis.depth) >= dialect::kMaxNesting)
+      return Fail(scope, sqlstate::kTooComplex, "the query has too many joins");
     Result<std::string> join = AnalyzeJoin(scope, *item.join_expr);
     --scope.analysis.depth;
     return join;
@@ -217,7 +236,11 @@ Range RangeOfRelation(const Relation& relation, const std::string& alias, const 
   Range range{.alias = alias, .primary_key = relation.primary_key, .ignores_case = relation.kind == Relation::Kind::kFiles};
   for (const RelationColumn& column : relation.columns) {
     const bool is_hidden = relation.kind == Relation::Kind::kSystem && dialect::IsHiddenSystemColumn(relation.sql, column.name);
-    range.columns.push_back({column.name, {.type = column.type}, relation.oid, relation.oid == 0 ? 0 : static_cast<int>(range.columns.size()) + 1, is_hidden});
+    range.columns.push_back({column.name,
+                             {.type = column.type},
+                             relation.oid,
+                             relation.oid == 0 ? 0 : static_cast<int>(range.columns.size()) + 1,
+                             is_hidden});
   }
   range.columns = ColumnsUnder(engine_alias, std::move(range.columns));
   for (Column& column : range.columns) {
@@ -239,7 +262,8 @@ FromSource SourceOfRelation(Scope& scope, const Relation& relation, const std::s
     source.range.columns = ColumnsUnder(engine_alias, std::move(source.range.columns));
   } else if (relation.kind == Relation::Kind::kFiles && std::ranges::count(names, "\"filename\"") == 0) {
     // The engine's scans of files have this column without listing it.
-    source.range.columns.push_back({.name = "filename", .value = {engine_alias + ".filename", {types::oid::kText}}, .is_hidden = true});
+    source.range.columns.push_back(
+        {.name = "filename", .value = {engine_alias + ".filename", {types::oid::kText}}, .is_hidden = true});
   }
   return source;
 }

@@ -18,18 +18,22 @@ Status AddGroupItems(Scope& scope, Nodes nodes, std::vector<Column>* targets, bo
     if (!IsItemList(*node) && !Is(node, PG_QUERY__NODE__NODE_GROUPING_SET)) {
       TUSK_ASSIGN(const SortKey key, AnalyzeKey(scope, *node, targets, "GROUP BY"));
       if (key.value.type.Is(types::oid::kJson) && !scope.analysis.has_loose_types)
-        return Fail(scope, sqlstate::kUndefinedFunction, "could not identify an equality operator for type json", key.value.location, "Cast it to jsonb or text.");
+        return Fail(scope, sqlstate::kUndefinedFunction, "could not identify an equality operator for type json",
+                    key.value.location, "Cast it to jsonb or text.");
       grouping->items.push_back(key.target && key.value.is_constant ? std::to_string(*key.target + 1) : key.value.sql);
     } else if (IsItemList(*node)) {
       Grouping inner;
-      TUSK_TRY(AddGroupItems(scope, List(node->row_expr->n_args, node->row_expr->args), targets, false, is_in_set ? &inner : grouping));
+      TUSK_TRY(AddGroupItems(scope, List(node->row_expr->n_args, node->row_expr->args), targets, false,
+                             is_in_set ? &inner : grouping));
       if (is_in_set) grouping->items.push_back("(" + Joined(inner.items) + ")");
     } else {
       const PgQuery__GroupingSet& set = *node->grouping_set;
       Grouping inner;
       TUSK_TRY(AddGroupItems(scope, List(set.n_content, set.content), targets, true, &inner));
-      const char* const word = set.kind == PG_QUERY__GROUPING_SET_KIND__GROUPING_SET_ROLLUP ? "ROLLUP (" : set.kind == PG_QUERY__GROUPING_SET_KIND__GROUPING_SET_CUBE ? "CUBE ("
-                               : set.kind == PG_QUERY__GROUPING_SET_KIND__GROUPING_SET_SETS ? "GROUPING SETS (" : "(";
+      const char* const word = set.kind == PG_QUERY__GROUPING_SET_KIND__GROUPING_SET_ROLLUP ? "ROLLUP ("
+                               : set.kind == PG_QUERY__GROUPING_SET_KIND__GROUPING_SET_CUBE ? "CUBE ("
+                               : set.kind == PG_QUERY__GROUPING_SET_KIND__GROUPING_SET_SETS ? "GROUPING SETS ("
+                                                                                            : "(";
       grouping->items.push_back(word + Joined(inner.items) + ")");
       grouping->has_sets = true;
     }
@@ -42,7 +46,8 @@ Status AddGroupItems(Scope& scope, Nodes nodes, std::vector<Column>* targets, bo
 Result<Grouping> AnalyzeGrouping(Scope& scope, const PgQuery__SelectStmt& select, std::vector<Column>* targets) {
   Grouping grouping;
   TUSK_TRY(AddGroupItems(scope, List(select.n_group_clause, select.group_clause), targets, false, &grouping));
-  if (select.group_distinct && grouping.has_sets) return Unsupported(scope, "GROUP BY DISTINCT is not supported", -1, "List each grouping set once.");
+  if (select.group_distinct && grouping.has_sets)
+    return Unsupported(scope, "GROUP BY DISTINCT is not supported", -1, "List each grouping set once.");
   return grouping;
 }
 
@@ -62,7 +67,8 @@ void AddDependentColumns(const Scope& scope, Grouping* grouping) {
     };
     if (range.primary_key.empty() || !std::ranges::all_of(range.primary_key, is_grouped_name)) continue;
     for (const Column& column : range.columns) {
-      if (!is_grouped(column.value.sql) && std::ranges::count(used, column.value.sql) > 0) grouping->items.push_back(column.value.sql);
+      if (!is_grouped(column.value.sql) && std::ranges::count(used, column.value.sql) > 0)
+        grouping->items.push_back(column.value.sql);
     }
     if (!range.mark.empty()) grouping->items.push_back(range.mark);
   }

@@ -14,13 +14,14 @@ namespace {
 Result<Value> DefaultValue(Scope& scope, const RelationColumn& column) {
   // An earlier release may have stored the default, in any type.
   types::Type type = types::BaseOf(column.type);
-  const std::string sql = "CAST(" + (column.default_sql.empty() ? "NULL" : column.default_sql) + " AS " + types::EngineTypeOf(type) + ")";
+  const std::string sql =
+      "CAST(" + (column.default_sql.empty() ? "NULL" : column.default_sql) + " AS " + types::EngineTypeOf(type) + ")";
   return CoerceForColumn(scope, {sql, std::move(type)}, {column.name, column.type});
 }
 
 bool IsPlainValues(const PgQuery__SelectStmt& select) {
-  return select.n_values_lists > 0 && select.n_sort_clause == 0 && select.limit_count == nullptr && select.limit_offset == nullptr &&
-         select.n_locking_clause == 0 && select.with_clause == nullptr;
+  return select.n_values_lists > 0 && select.n_sort_clause == 0 && select.limit_count == nullptr &&
+         select.limit_offset == nullptr && select.n_locking_clause == 0 && select.with_clause == nullptr;
 }
 
 // Unlike those of a query, these values need no common type: each is converted for its column.
@@ -45,23 +46,27 @@ Result<std::string> AnalyzeValueRows(Scope& scope, const PgQuery__SelectStmt& se
 
 }  // namespace
 
-Result<const RelationColumn*> FindTargetColumn(Scope& scope, const Relation& table, const std::string& table_name, const PgQuery__ResTarget& target) {
+Result<const RelationColumn*> FindTargetColumn(Scope& scope, const Relation& table, const std::string& table_name,
+                                               const PgQuery__ResTarget& target) {
   const auto column = std::ranges::find(table.columns, target.name, &RelationColumn::name);
   if (column != table.columns.end()) return &*column;
   std::vector<std::string> names;
   for (const RelationColumn& other : table.columns) names.push_back(other.name);
   const std::optional<std::string> nearest = Nearest(target.name, names);
-  return Fail(scope, sqlstate::kUndefinedColumn, "column \"" + std::string(target.name) + "\" of relation \"" + table_name + "\" does not exist",
-              target.location, nearest ? "Perhaps you meant to reference the column \"" + *nearest + "\"." : "");
+  return Fail(scope, sqlstate::kUndefinedColumn,
+              "column \"" + std::string(target.name) + "\" of relation \"" + table_name + "\" does not exist", target.location,
+              nearest ? "Perhaps you meant to reference the column \"" + *nearest + "\"." : "");
 }
 
-Result<InsertTargets> FindInsertTargets(Scope& scope, const Relation& table, const std::string& table_name, Nodes listed, PgQuery__OverridingKind overriding) {
+Result<InsertTargets> FindInsertTargets(Scope& scope, const Relation& table, const std::string& table_name, Nodes listed,
+                                        PgQuery__OverridingKind overriding) {
   if (overriding == PG_QUERY__OVERRIDING_KIND__OVERRIDING_USER_VALUE)
     return Unsupported(scope, "OVERRIDING USER VALUE is not supported", -1, "Leave the identity column out.");
   InsertTargets targets{{}, !listed.empty(), overriding == PG_QUERY__OVERRIDING_KIND__OVERRIDING_SYSTEM_VALUE};
   for (const Node* node : listed) {
     const PgQuery__ResTarget& target = *node->res_target;
-    if (target.n_indirection > 0) return Unsupported(scope, "inserting into a part of a column is not supported", target.location, "Give the whole value.");
+    if (target.n_indirection > 0)
+      return Unsupported(scope, "inserting into a part of a column is not supported", target.location, "Give the whole value.");
     TUSK_ASSIGN(const RelationColumn* const column, FindTargetColumn(scope, table, table_name, target));
     if (std::ranges::count(targets.columns, column) > 0)
       return Fail(scope, sqlstate::kDuplicateColumn, "column \"" + column->name + "\" specified more than once", target.location);
@@ -73,8 +78,8 @@ Result<InsertTargets> FindInsertTargets(Scope& scope, const Relation& table, con
 
 Result<Value> AssignedValue(Scope& scope, Value value, const RelationColumn& column, bool overrides_identity) {
   if (column.is_always_generated && !overrides_identity) {
-    return Fail(scope, "428C9", "column \"" + column.name + "\" is GENERATED ALWAYS AS IDENTITY, and can only be set to DEFAULT", -1,
-                "In an INSERT, use OVERRIDING SYSTEM VALUE to override.");
+    return Fail(scope, "428C9", "column \"" + column.name + "\" is GENERATED ALWAYS AS IDENTITY, and can only be set to DEFAULT",
+                -1, "In an INSERT, use OVERRIDING SYSTEM VALUE to override.");
   }
   return CoerceForColumn(scope, std::move(value), {column.name, column.type});
 }
@@ -82,21 +87,26 @@ Result<Value> AssignedValue(Scope& scope, Value value, const RelationColumn& col
 Result<Value> AssignedValue(Scope& scope, const Node& node, const RelationColumn& column, bool overrides_identity) {
   if (Is(&node, PG_QUERY__NODE__NODE_SET_TO_DEFAULT)) return DefaultValue(scope, column);
   // The column's type reaches the elements, as that of a cast does, so that literals among them need no casts.
-  const bool has_literals = Is(&node, PG_QUERY__NODE__NODE_A_ARRAY_EXPR) && column.type.is_array() && scope.analysis.has_loose_types;
+  const bool has_literals =
+      Is(&node, PG_QUERY__NODE__NODE_A_ARRAY_EXPR) && column.type.is_array() && scope.analysis.has_loose_types;
   TUSK_ASSIGN(Value value, has_literals ? AnalyzeArray(scope, *node.a_array_expr, &column.type) : AnalyzeValue(scope, node));
   return AssignedValue(scope, std::move(value), column, overrides_identity);
 }
 
 Status FitTargetsToWidth(Scope& scope, size_t width, InsertTargets* targets) {
-  if (width > targets->columns.size()) return Fail(scope, sqlstate::kSyntaxError, "INSERT has more expressions than target columns");
-  if (width < targets->columns.size() && targets->are_listed) return Fail(scope, sqlstate::kSyntaxError, "INSERT has more target columns than expressions");
+  if (width > targets->columns.size())
+    return Fail(scope, sqlstate::kSyntaxError, "INSERT has more expressions than target columns");
+  if (width < targets->columns.size() && targets->are_listed)
+    return Fail(scope, sqlstate::kSyntaxError, "INSERT has more target columns than expressions");
   targets->columns.resize(width);
   return OkStatus();
 }
 
-Result<std::string> AnalyzeInsertedRows(Scope& scope, const Node& source, const std::string& engine_rows, InsertTargets* targets) {
+Result<std::string> AnalyzeInsertedRows(Scope& scope, const Node& source, const std::string& engine_rows,
+                                        InsertTargets* targets) {
   if (engine_rows.empty() && IsPlainValues(*source.select_stmt)) return AnalyzeValueRows(scope, *source.select_stmt, targets);
-  TUSK_ASSIGN(Select query, engine_rows.empty() ? AnalyzeQuery(scope, source, UnknownTypes::kKeep) : DescribeEngineQuery(scope, engine_rows));
+  TUSK_ASSIGN(Select query,
+              engine_rows.empty() ? AnalyzeQuery(scope, source, UnknownTypes::kKeep) : DescribeEngineQuery(scope, engine_rows));
   if (query.targets.empty()) return Unsupported(scope, "inserting a result without columns is not supported");
   TUSK_TRY(FitTargetsToWidth(scope, query.targets.size(), targets));
   query = WithFreeTargets(scope, std::move(query));

@@ -29,7 +29,9 @@ Status ForEachLiteral(std::string_view rows, size_t width, const std::function<S
   for (dialect::Token token = scanner.Next(); token.kind != TokenKind::kEnd; token = scanner.Next()) {
     RowLiteral literal{.text = scanner.TextOf(token), .is_negative = std::exchange(is_negative, scanner.TextOf(token) == "-")};
     if (token.kind == TokenKind::kWord) {
-      literal.kind = scanner.Is(token, "null") ? RowLiteral::Kind::kNull : scanner.Is(token, "true") ? RowLiteral::Kind::kTrue : RowLiteral::Kind::kFalse;
+      literal.kind = scanner.Is(token, "null")   ? RowLiteral::Kind::kNull
+                     : scanner.Is(token, "true") ? RowLiteral::Kind::kTrue
+                                                 : RowLiteral::Kind::kFalse;
     } else if (token.kind == TokenKind::kText || token.kind == TokenKind::kNumber) {
       literal.kind = token.kind == TokenKind::kText ? RowLiteral::Kind::kString : RowLiteral::Kind::kNumber;
     } else {
@@ -46,8 +48,10 @@ bool IsReadAsText(const RowLiteral& literal, const types::Type& type) {
   if (literal.kind == RowLiteral::Kind::kString || literal.kind == RowLiteral::Kind::kNull) return true;
   if (literal.kind != RowLiteral::Kind::kNumber) return type.Is(types::oid::kBool);
   if (IsInteger(type)) return literal.text.find_first_not_of("0123456789") == literal.text.npos;
-  const bool may_be_negative_zero = literal.is_negative && literal.text.find_first_of("123456789") >= literal.text.find_first_of("eE");
-  return type.Is(types::oid::kNumeric) || ((type.Is(types::oid::kFloat4) || type.Is(types::oid::kFloat8)) && !may_be_negative_zero);
+  const bool may_be_negative_zero =
+      literal.is_negative && literal.text.find_first_of("123456789") >= literal.text.find_first_of("eE");
+  return type.Is(types::oid::kNumeric) ||
+         ((type.Is(types::oid::kFloat4) || type.Is(types::oid::kFloat8)) && !may_be_negative_zero);
 }
 
 Value ValueOfLiteral(const RowLiteral& literal) {
@@ -73,7 +77,8 @@ Result<std::string> AnalyzeLiteralRows(Scope& scope, std::string_view rows, cons
   TUSK_TRY(ForEachLiteral(rows, width, [&](size_t column, const RowLiteral& literal) -> Status {
     values += column > 0 ? "," : values.ends_with(')') ? ",(" : "(";
     if (!is_text[column]) {
-      TUSK_ASSIGN(const Value value, AssignedValue(scope, ValueOfLiteral(literal), *targets.columns[column], targets.overrides_identity));
+      TUSK_ASSIGN(const Value value,
+                  AssignedValue(scope, ValueOfLiteral(literal), *targets.columns[column], targets.overrides_identity));
       values += value.sql;
     } else if (literal.kind == RowLiteral::Kind::kString || literal.kind == RowLiteral::Kind::kNull) {
       values += literal.text;

@@ -41,7 +41,9 @@ bool NeedsLookup(const types::Type& type) { return types::EnumOf(type) != nullpt
 
 Value LookedUp(const Value& texts, const types::Type& target) {
   const types::Type element = types::ElementOf(target);
-  const auto look_up = [&](const Value& text) { return element.user ? CheckedLabel(text, element) : ObjectOfName(text, element); };
+  const auto look_up = [&](const Value& text) {
+    return element.user ? CheckedLabel(text, element) : ObjectOfName(text, element);
+  };
   if (texts.type.is_array()) return MapElements(texts, look_up);
   return *Reusing({texts}, [&](std::vector<Value>& text) -> Result<Value> { return look_up(text[0]); });
 }
@@ -67,12 +69,14 @@ Result<Value> ReadLiteral(Scope& scope, const Value& value, types::Type target, 
     target.dimensions = static_cast<int>(dimensions);
   if (const types::UserType* const enumeration = types::EnumOf(target); enumeration != nullptr && !target.is_array()) {
     if (std::ranges::count(enumeration->labels, text) > 0) return StringValue(text, target);
-    return Fail(scope, sqlstate::kInvalidText, "invalid input value for enum " + enumeration->name + ": \"" + text + "\"", value.location);
+    return Fail(scope, sqlstate::kInvalidText, "invalid input value for enum " + enumeration->name + ": \"" + text + "\"",
+                value.location);
   }
   if (target.modifier < 0 && (target.Is(types::oid::kText) || target.Is(types::oid::kVarchar))) return StringValue(text, target);
   if (target.modifier < 0 && target.Is(types::oid::kNumeric)) return NumericLiteral(text);
   uint32_t oid = 0;
-  if (IsObjectIdentifier(target) && !text.empty() && std::from_chars(text.data(), text.data() + text.size(), oid).ptr == text.data() + text.size())
+  if (IsObjectIdentifier(target) && !text.empty() &&
+      std::from_chars(text.data(), text.data() + text.size(), oid).ptr == text.data() + text.size())
     return Value{.sql = "CAST(" + text + " AS UINTEGER)", .type = target, .is_constant = true};
   Value read = InputOf(value, target);
   read.is_constant = true;
@@ -96,7 +100,10 @@ Result<Value> ParameterOf(Scope& scope, int number, int location) {
   std::vector<types::Type>& parameters = scope.analysis.parameters;
   parameters.resize(std::max(parameters.size(), static_cast<size_t>(number)));
   const types::Type& type = parameters[static_cast<size_t>(number) - 1];
-  const Value open{.sql = "$" + std::to_string(number), .form = Value::Form::kParameter, .literal = std::to_string(number), .location = location};
+  const Value open{.sql = "$" + std::to_string(number),
+                   .form = Value::Form::kParameter,
+                   .literal = std::to_string(number),
+                   .location = location};
   if (type.Is(types::oid::kUnknown)) return open;
   const Value typed = TypedParameter(open, type);
   return types::EnumOf(type) != nullptr ? LookedUp(typed, type) : typed;

@@ -26,22 +26,28 @@ bool IsComparedWithinType(const Value& left, const Value& right) {
   const types::Type &a = left.is_unknown() ? right.type : left.type, &b = right.is_unknown() ? left.type : right.type;
   if (a.oid == types::oid::kRecord && b.oid == types::oid::kRecord) return a.is_array() == b.is_array();
   if (a.oid == types::oid::kEngine && b.oid == types::oid::kEngine) return true;
-  const bool is_identifier = a.Is(28) || a.Is(29) || a.Is(5069) || a.Is(1033) || a.Is(types::oid::kOidVector) || a.Is(types::oid::kInt2Vector);
+  const bool is_identifier =
+      a.Is(28) || a.Is(29) || a.Is(5069) || a.Is(1033) || a.Is(types::oid::kOidVector) || a.Is(types::oid::kInt2Vector);
   return (types::EnumOf(a) != nullptr || is_identifier) && types::IsSameType(types::BaseOf(a), types::BaseOf(b));
 }
 
-Result<Value> UndeclaredOperator(Scope& scope, std::string_view name, std::vector<Value> operands, bool is_ambiguous, int location) {
+Result<Value> UndeclaredOperator(Scope& scope, std::string_view name, std::vector<Value> operands, bool is_ambiguous,
+                                 int location) {
   const std::string last = types::DisplayName(operands.back().type);
-  const std::string call = (operands.size() == 2 ? types::DisplayName(operands[0].type) + " " : "") + std::string(name) + " " + last;
+  const std::string call =
+      (operands.size() == 2 ? types::DisplayName(operands[0].type) + " " : "") + std::string(name) + " " + last;
   if (is_ambiguous) {
     return Fail(scope, sqlstate::kAmbiguousFunction, "operator is not unique: " + call, location,
                 "Could not choose a best candidate operator. You might need to add explicit type casts.");
   }
   // The engine has operators that PostgreSQL lacks, such as % of floating-point numbers. It would also compare or concatenate
   // anything, so those are left to it only on request.
-  const bool has_engine_type = std::ranges::any_of(operands, [](const Value& operand) { return operand.type.oid == types::oid::kEngine; });
-  const bool is_arithmetic = name.find_first_not_of("+-*/%") == name.npos &&
-                             std::ranges::none_of(operands, [](const Value& operand) { return operand.is_unknown() || operand.type.Is(types::oid::kBool); });
+  const bool has_engine_type =
+      std::ranges::any_of(operands, [](const Value& operand) { return operand.type.oid == types::oid::kEngine; });
+  const bool is_arithmetic =
+      name.find_first_not_of("+-*/%") == name.npos && std::ranges::none_of(operands, [](const Value& operand) {
+        return operand.is_unknown() || operand.type.Is(types::oid::kBool);
+      });
   if (has_engine_type || is_arithmetic || scope.analysis.has_loose_types) {
     const auto print = [name](const std::vector<std::string>& texts) {
       return (texts.size() == 2 ? "(" + texts[0] + ") " : "") + std::string(name) + " (" + texts.back() + ")";
@@ -49,7 +55,9 @@ Result<Value> UndeclaredOperator(Scope& scope, std::string_view name, std::vecto
     if (Result<Value> value = EngineExpression(scope, std::move(operands), print); value.ok()) return value;
   }
   return Fail(scope, sqlstate::kUndefinedFunction, "operator does not exist: " + call, location,
-              IsComparison(name) ? kLooseTypesHint : "No operator matches the given name and argument types. You might need to add explicit type casts.");
+              IsComparison(name)
+                  ? kLooseTypesHint
+                  : "No operator matches the given name and argument types. You might need to add explicit type casts.");
 }
 
 Result<Value> OperatorOn(Scope& scope, std::string_view name, std::vector<Value> operands, int location) {
@@ -66,7 +74,8 @@ Result<Value> CompareRows(Scope& scope, std::string_view name, const Value& left
   TUSK_ASSIGN(Value result, ApplyOperator(scope, name, left.items.back(), right.items.back(), location));
   for (size_t i = left.items.size() - 1; i-- > 0;) {
     const bool is_ordering = name != "=" && name != "<>";
-    TUSK_ASSIGN(const Value here, ApplyOperator(scope, is_ordering ? name.substr(0, 1) : name, left.items[i], right.items[i], location));
+    TUSK_ASSIGN(const Value here,
+                ApplyOperator(scope, is_ordering ? name.substr(0, 1) : name, left.items[i], right.items[i], location));
     if (is_ordering) {
       TUSK_ASSIGN(const Value equal, ApplyOperator(scope, "=", left.items[i], right.items[i], location));
       result = BooleanValue(here.sql + " OR (" + equal.sql + " AND " + result.sql + ")");
@@ -87,10 +96,12 @@ Result<Value> IsDistinct(Scope& scope, Value left, Value right, bool is_negated,
     return BooleanValue(Joined(left.items, is_negated ? " AND " : " OR "));
   }
   TUSK_ASSIGN(const auto native, AsNativeComparison(scope, "=", left, right));
-  if (native) return BooleanValue(native->left.sql + (is_negated ? " IS NOT DISTINCT FROM " : " IS DISTINCT FROM ") + native->right.sql);
+  if (native)
+    return BooleanValue(native->left.sql + (is_negated ? " IS NOT DISTINCT FROM " : " IS DISTINCT FROM ") + native->right.sql);
   return Reusing({std::move(left), std::move(right)}, [&](std::vector<Value>& pair) -> Result<Value> {
     TUSK_ASSIGN(const Value equal, ApplyOperator(scope, "=", pair[0], pair[1], location));
-    return BooleanValue((is_negated ? "coalesce(" : "NOT coalesce(") + equal.sql + ", " + pair[0].sql + " IS NULL AND " + pair[1].sql + " IS NULL)");
+    return BooleanValue((is_negated ? "coalesce(" : "NOT coalesce(") + equal.sql + ", " + pair[0].sql + " IS NULL AND " +
+                        pair[1].sql + " IS NULL)");
   });
 }
 
@@ -109,7 +120,8 @@ Result<Value> AnalyzeBetween(Scope& scope, const PgQuery__AExpr& expression) {
   const Node* const nodes[] = {expression.lexpr, expression.rexpr->list->items[0], expression.rexpr->list->items[1]};
   TUSK_ASSIGN(const std::vector<Value> values, AnalyzeValues(scope, nodes));
   const auto kind = expression.kind;
-  const bool is_symmetric = kind == PG_QUERY__A__EXPR__KIND__AEXPR_BETWEEN_SYM || kind == PG_QUERY__A__EXPR__KIND__AEXPR_NOT_BETWEEN_SYM;
+  const bool is_symmetric =
+      kind == PG_QUERY__A__EXPR__KIND__AEXPR_BETWEEN_SYM || kind == PG_QUERY__A__EXPR__KIND__AEXPR_NOT_BETWEEN_SYM;
   std::vector<std::string> ranges;
   for (size_t low = 1; low <= (is_symmetric ? 2U : 1U); ++low) {
     TUSK_ASSIGN(const Value above, ApplyOperator(scope, ">=", values[0], values[low], expression.location));
@@ -117,7 +129,8 @@ Result<Value> AnalyzeBetween(Scope& scope, const PgQuery__AExpr& expression) {
     ranges.push_back("(" + above.sql + " AND " + below.sql + ")");
   }
   const Value within = BooleanValue(Joined(ranges, " OR "));
-  const bool is_negated = kind == PG_QUERY__A__EXPR__KIND__AEXPR_NOT_BETWEEN || kind == PG_QUERY__A__EXPR__KIND__AEXPR_NOT_BETWEEN_SYM;
+  const bool is_negated =
+      kind == PG_QUERY__A__EXPR__KIND__AEXPR_NOT_BETWEEN || kind == PG_QUERY__A__EXPR__KIND__AEXPR_NOT_BETWEEN_SYM;
   return is_negated ? BooleanValue("NOT " + within.sql) : within;
 }
 
@@ -135,7 +148,8 @@ Result<Value> BinaryConstruct(Scope& scope, const PgQuery__AExpr& expression, st
 
 }  // namespace
 
-Result<std::optional<NativeOperands>> AsNativeComparison(Scope& scope, std::string_view name, const Value& left, const Value& right) {
+Result<std::optional<NativeOperands>> AsNativeComparison(Scope& scope, std::string_view name, const Value& left,
+                                                         const Value& right) {
   if (!IsComparison(name)) return std::optional<NativeOperands>();
   std::vector<Value> operands{left, right};
   const bool is_within_type = IsComparedWithinType(left, right);
@@ -167,7 +181,8 @@ Result<Value> ApplyOperator(Scope& scope, std::string_view name, Value left, Val
 Result<Value> AnalyzeOperator(Scope& scope, const PgQuery__AExpr& expression, Use use) {
   const dialect::SystemName name = dialect::SystemNameOf(List(expression.n_name, expression.name));
   if (!name.MayBeBuiltIn()) {
-    return Fail(scope, sqlstate::kUndefinedFunction, "operator does not exist: " + std::string(name.schema) + "." + std::string(name.name), expression.location);
+    return Fail(scope, sqlstate::kUndefinedFunction,
+                "operator does not exist: " + std::string(name.schema) + "." + std::string(name.name), expression.location);
   }
   switch (expression.kind) {
     case PG_QUERY__A__EXPR__KIND__AEXPR_BETWEEN:
@@ -180,7 +195,8 @@ Result<Value> AnalyzeOperator(Scope& scope, const PgQuery__AExpr& expression, Us
     default: break;
   }
   if (expression.kind == PG_QUERY__A__EXPR__KIND__AEXPR_OP && Is(expression.lexpr, PG_QUERY__NODE__NODE_ROW_EXPR) &&
-      Is(expression.rexpr, PG_QUERY__NODE__NODE_SUB_LINK) && expression.rexpr->sub_link->sub_link_type == PG_QUERY__SUB_LINK_TYPE__EXPR_SUBLINK) {
+      Is(expression.rexpr, PG_QUERY__NODE__NODE_SUB_LINK) &&
+      expression.rexpr->sub_link->sub_link_type == PG_QUERY__SUB_LINK_TYPE__EXPR_SUBLINK) {
     PgQuery__SubLink link = *expression.rexpr->sub_link;
     link.sub_link_type = PG_QUERY__SUB_LINK_TYPE__ROWCOMPARE_SUBLINK;
     link.testexpr = expression.lexpr;

@@ -20,7 +20,8 @@ struct NativeOperands {
   Value left, right;
 };
 // Returns nothing if the operator is not such a comparison.
-Result<std::optional<NativeOperands>> AsNativeComparison(Scope& scope, std::string_view name, const Value& left, const Value& right);
+Result<std::optional<NativeOperands>> AsNativeComparison(Scope& scope, std::string_view name, const Value& left,
+                                                         const Value& right);
 
 // These are defined in quantifiers.cc.
 Result<Value> AnalyzeInList(Scope& scope, const PgQuery__AExpr& expression, std::string_view name);

@@ -11,7 +11,8 @@ namespace {
 
 constexpr std::string_view kInvalidColumnReference = "42P10";
 
-Result<std::optional<size_t>> TargetNamedBy(Scope& scope, const Node& node, const std::vector<Column>& targets, std::string_view clause) {
+Result<std::optional<size_t>> TargetNamedBy(Scope& scope, const Node& node, const std::vector<Column>& targets,
+                                            std::string_view clause) {
   std::optional<size_t> found;
   if (Is(&node, PG_QUERY__NODE__NODE_A_CONST)) {
     const PgQuery__AConst& constant = *node.a_const;
@@ -21,7 +22,8 @@ Result<std::optional<size_t>> TargetNamedBy(Scope& scope, const Node& node, cons
     }
     const int position = constant.ival->ival;
     if (position >= 1 && static_cast<size_t>(position) <= targets.size()) return std::optional(static_cast<size_t>(position) - 1);
-    return Fail(scope, kInvalidColumnReference, std::string(clause) + " position " + std::to_string(position) + " is not in select list", constant.location);
+    return Fail(scope, kInvalidColumnReference,
+                std::string(clause) + " position " + std::to_string(position) + " is not in select list", constant.location);
   }
   if (!Is(&node, PG_QUERY__NODE__NODE_COLUMN_REF) || node.column_ref->n_fields != 1) return found;
   const std::string name(dialect::StringOf(node.column_ref->fields[0]));
@@ -29,7 +31,8 @@ Result<std::optional<size_t>> TargetNamedBy(Scope& scope, const Node& node, cons
   for (size_t i = 0; i < targets.size(); ++i) {
     if (targets[i].name != name) continue;
     if (found && targets[*found].value.sql != targets[i].value.sql)
-      return Fail(scope, sqlstate::kAmbiguousColumn, std::string(clause) + " \"" + name + "\" is ambiguous", node.column_ref->location);
+      return Fail(scope, sqlstate::kAmbiguousColumn, std::string(clause) + " \"" + name + "\" is ambiguous",
+                  node.column_ref->location);
     found = found.value_or(i);
   }
   return found;
@@ -41,7 +44,8 @@ Status ReadDirection(Scope& scope, const PgQuery__SortBy& sort, SortKey* key) {
     const std::string_view name = dialect::SystemNameOf(List(sort.n_use_op, sort.use_op)).name;
     key->is_descending = name == ">" || name == "~>~";
     if (!key->is_descending && name != "<" && name != "~<~")
-      return Fail(scope, sqlstate::kWrongObjectType, "operator " + std::string(name) + " is not a valid ordering operator", sort.location);
+      return Fail(scope, sqlstate::kWrongObjectType, "operator " + std::string(name) + " is not a valid ordering operator",
+                  sort.location);
   }
   key->direction = key->is_descending ? " DESC" : "";
   if (sort.sortby_nulls == PG_QUERY__SORT_BY_NULLS__SORTBY_NULLS_FIRST) key->direction += " NULLS FIRST";
@@ -92,7 +96,8 @@ Result<std::vector<SortKey>> AnalyzeSortKeys(Scope& scope, Nodes items, std::vec
     TUSK_ASSIGN(SortKey key, AnalyzeKey(scope, *item->sort_by->node, targets, "ORDER BY"));
     TUSK_TRY(ReadDirection(scope, *item->sort_by, &key));
     if (key.value.type.Is(types::oid::kJson) && !scope.analysis.has_loose_types)
-      return Fail(scope, sqlstate::kUndefinedFunction, "could not identify an ordering operator for type json", key.value.location, "Cast it to jsonb or text.");
+      return Fail(scope, sqlstate::kUndefinedFunction, "could not identify an ordering operator for type json",
+                  key.value.location, "Cast it to jsonb or text.");
     keys.push_back(std::move(key));
   }
   return keys;
@@ -102,7 +107,8 @@ std::string OrderByText(const std::vector<SortKey>& keys) {
   std::string text;
   for (const SortKey& key : keys) {
     const bool is_position = key.target && types::EnumOf(key.value.type) == nullptr;
-    text += (text.empty() ? " ORDER BY " : ", ") + (is_position ? std::to_string(*key.target + 1) : SortKeyOf(key.value).sql) + key.direction;
+    text += (text.empty() ? " ORDER BY " : ", ") + (is_position ? std::to_string(*key.target + 1) : SortKeyOf(key.value).sql) +
+            key.direction;
   }
   return text;
 }
@@ -112,7 +118,8 @@ Result<std::string> AnalyzeOrderAndLimit(Scope& scope, const PgQuery__SelectStmt
   const bool is_distinct = select.n_distinct_clause > 0 && Is(select.distinct_clause[0], PG_QUERY__NODE__NODE__NOT_SET);
   for (const SortKey& key : keys) {
     if (is_distinct && !key.target && !scope.analysis.has_loose_types)
-      return Fail(scope, kInvalidColumnReference, "for SELECT DISTINCT, ORDER BY expressions must appear in select list", key.value.location);
+      return Fail(scope, kInvalidColumnReference, "for SELECT DISTINCT, ORDER BY expressions must appear in select list",
+                  key.value.location);
   }
   TUSK_ASSIGN(const std::string offset, RowCount(scope, select.limit_offset, "OFFSET"));
   TUSK_ASSIGN(const std::string limit, RowCount(scope, select.limit_count, "LIMIT"));
@@ -120,7 +127,8 @@ Result<std::string> AnalyzeOrderAndLimit(Scope& scope, const PgQuery__SelectStmt
   if (limit.empty()) return order + skip;
   if (select.limit_option != PG_QUERY__LIMIT_OPTION__LIMIT_OPTION_WITH_TIES) return order + " LIMIT " + limit + skip;
   if (select.n_distinct_clause > 0)
-    return Unsupported(scope, "WITH TIES together with DISTINCT is not supported", -1, "Put the query with DISTINCT into FROM (...).");
+    return Unsupported(scope, "WITH TIES together with DISTINCT is not supported", -1,
+                       "Put the query with DISTINCT into FROM (...).");
   // A window knows no positions.
   for (SortKey& key : keys) key.target.reset();
   const std::string last = offset.empty() ? limit : limit + " + coalesce(" + offset + ", 0)";

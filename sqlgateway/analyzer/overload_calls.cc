@@ -34,9 +34,11 @@ types::Type ResultTypeOf(const Overload& overload, std::span<const Value> argume
   type.modifier = -1;
   for (const Value& argument : arguments) {
     // The modifier says how a bpchar is padded.
-    if (type.oid == types::oid::kBpchar && argument.type.oid == type.oid) type.modifier = std::max(type.modifier, argument.type.modifier);
+    if (type.oid == types::oid::kBpchar && argument.type.oid == type.oid)
+      type.modifier = std::max(type.modifier, argument.type.modifier);
     if (type.is_array() && argument.type.oid == type.oid && signature.result.polymorphism != Polymorphism::kNone) {
-      const bool adds_dimension = signature.kind == functions::Signature::Kind::kAggregate && signature.body.find("array_agg") != std::string::npos;
+      const bool adds_dimension =
+          signature.kind == functions::Signature::Kind::kAggregate && signature.body.find("array_agg") != std::string::npos;
       type.dimensions = std::max(type.dimensions, argument.type.dimensions + (adds_dimension ? 1 : 0));
     }
   }
@@ -52,10 +54,13 @@ Status CoerceArguments(Scope& scope, const Overload& overload, std::vector<Value
     const functions::Parameter& parameter = overload.signature->parameters[overload.parameters[i]];
     std::optional<types::Type> type = overload.bindings.TypeOf(parameter);
     if (!type && parameter.polymorphism == Polymorphism::kArray)
-      return Fail(scope, sqlstate::kDatatypeMismatch, "could not determine polymorphic type because input has type unknown", argument.location);
-    if (parameter.polymorphism != Polymorphism::kNone && parameter.polymorphism != Polymorphism::kAny) polymorphic.push_back(&argument);
+      return Fail(scope, sqlstate::kDatatypeMismatch, "could not determine polymorphic type because input has type unknown",
+                  argument.location);
+    if (parameter.polymorphism != Polymorphism::kNone && parameter.polymorphism != Polymorphism::kAny)
+      polymorphic.push_back(&argument);
     // A signature sees the first subscript of an int2vector in its type.
-    if (parameter.polymorphism == Polymorphism::kArray && VectorAsArray(argument.type).is_array() && !argument.type.is_array()) continue;
+    if (parameter.polymorphism == Polymorphism::kArray && VectorAsArray(argument.type).is_array() && !argument.type.is_array())
+      continue;
     if (type) type->modifier = -1;
     TUSK_ASSIGN(argument, type ? Coerce(scope, std::move(argument), *type) : Resolved(scope, std::move(argument)));
   }
@@ -68,18 +73,23 @@ Result<Value> ApplyOverload(Scope& scope, const Overload& overload, std::string_
   const functions::Signature& signature = *overload.signature;
   if (!signature.is_supported()) {
     const bool is_operator = signature.kind == functions::Signature::Kind::kOperator;
-    return Unsupported(scope, (is_operator ? "the operator " : "the function ") + std::string(name) + " is not supported for these arguments", location);
+    return Unsupported(
+        scope, (is_operator ? "the operator " : "the function ") + std::string(name) + " is not supported for these arguments",
+        location);
   }
   TUSK_TRY(CoerceArguments(scope, overload, &arguments));
   arguments = InParameterOrder(overload, std::move(arguments));
   const types::Type type = ResultTypeOf(overload, arguments, record);
   if (type.Is(types::oid::kRecord) && type.fields.empty())
-    return Fail(scope, sqlstate::kSyntaxError, "a column definition list is required for functions returning \"record\"", location);
+    return Fail(scope, sqlstate::kSyntaxError, "a column definition list is required for functions returning \"record\"",
+                location);
   Value result = Computed(ExpandTemplate(signature, name, arguments, type, clauses), type);
   result.location = location;
   if (type.oid == types::oid::kNumeric) result.scale = ScaleOfCall(name, arguments);
-  const bool is_scalar = signature.kind == functions::Signature::Kind::kFunction || signature.kind == functions::Signature::Kind::kOperator;
-  result.is_constant = is_scalar && !arguments.empty() && std::ranges::all_of(arguments, &Value::is_constant) && !IsVolatile(result);
+  const bool is_scalar =
+      signature.kind == functions::Signature::Kind::kFunction || signature.kind == functions::Signature::Kind::kOperator;
+  result.is_constant =
+      is_scalar && !arguments.empty() && std::ranges::all_of(arguments, &Value::is_constant) && !IsVolatile(result);
   return result;
 }
 

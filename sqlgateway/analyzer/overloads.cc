@@ -121,7 +121,9 @@ void KeepCategoriesOfUnknowns(std::span<const types::Type> arguments, std::vecto
       return category_at(overload) == category && IsPreferred(ParameterAt(overload, i).type);
     };
     const bool has_preferred = std::ranges::any_of(*overloads, is_preferred);
-    std::erase_if(kept, [&](const Overload& overload) { return has_preferred ? !is_preferred(overload) : category_at(overload) != category; });
+    std::erase_if(kept, [&](const Overload& overload) {
+      return has_preferred ? !is_preferred(overload) : category_at(overload) != category;
+    });
   }
   if (!kept.empty()) *overloads = std::move(kept);
 }
@@ -143,7 +145,8 @@ void KeepForSameType(std::span<const types::Type> arguments, std::vector<Overloa
 const Signature* FindExactOperator(std::span<const Signature> signatures, std::span<const types::Type> arguments) {
   if (arguments.size() != 2) return nullptr;
   // An unknown operand is assumed to have the type of the other.
-  const types::Type &left = arguments[IsUnknownType(arguments[0]) ? 1 : 0], &right = arguments[IsUnknownType(arguments[1]) ? 0 : 1];
+  const types::Type &left = arguments[IsUnknownType(arguments[0]) ? 1 : 0],
+                    &right = arguments[IsUnknownType(arguments[1]) ? 0 : 1];
   for (const Signature& signature : signatures) {
     if (signature.kind == Signature::Kind::kOperator && signature.parameters.size() == 2 && left.oid != types::oid::kRecord &&
         IsExactly(signature.parameters[0], left) && IsExactly(signature.parameters[1], right))
@@ -197,7 +200,8 @@ std::vector<Overload> ResolveOverload(std::span<const Signature> signatures, std
 
 bool AcceptsCount(std::span<const Signature> signatures, size_t count) {
   const std::vector<CallArgument> arguments(count);
-  return std::ranges::any_of(signatures, [&](const Signature& signature) { return MatchArguments(signature, arguments).has_value(); });
+  return std::ranges::any_of(signatures,
+                             [&](const Signature& signature) { return MatchArguments(signature, arguments).has_value(); });
 }
 
 }  // namespace tusk::sql::analyzer

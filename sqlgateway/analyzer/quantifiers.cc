@@ -9,7 +9,8 @@
 namespace tusk::sql::analyzer {
 namespace {
 
-Result<Value> CompareWithEach(Scope& scope, std::string_view name, const Value& left, std::vector<Value> items, bool is_any, int location) {
+Result<Value> CompareWithEach(Scope& scope, std::string_view name, const Value& left, std::vector<Value> items, bool is_any,
+                              int location) {
   for (Value& item : items) {
     TUSK_ASSIGN(item, ApplyOperator(scope, name, left, std::move(item), location));
   }
@@ -19,7 +20,8 @@ Result<Value> CompareWithEach(Scope& scope, std::string_view name, const Value& 
 // `name` is = for IN, and <> for NOT IN. The items have one type.
 Result<Value> InItems(Scope& scope, std::string_view name, const Value& left, std::vector<Value> items, int location) {
   TUSK_ASSIGN(const auto native, AsNativeComparison(scope, name, left, items[0]));
-  if (!native || left.form == Value::Form::kRow) return CompareWithEach(scope, name, left, std::move(items), name == "=", location);
+  if (!native || left.form == Value::Form::kRow)
+    return CompareWithEach(scope, name, left, std::move(items), name == "=", location);
   types::Type type = native->right.type;
   type.modifier = -1;
   std::string list;
@@ -34,7 +36,8 @@ Result<Value> InItems(Scope& scope, std::string_view name, const Value& left, st
 types::Type RightOperandType(std::string_view name, const types::Type& left) {
   const CallArgument arguments[] = {{left}, {}};
   const std::vector<Overload> overloads = ResolveOverload(functions::BuiltIns().Find(name), arguments);
-  std::optional<types::Type> type = overloads.size() == 1 ? overloads[0].bindings.TypeOf(overloads[0].signature->parameters[1]) : std::nullopt;
+  std::optional<types::Type> type =
+      overloads.size() == 1 ? overloads[0].bindings.TypeOf(overloads[0].signature->parameters[1]) : std::nullopt;
   if (!type) type = left.Is(types::oid::kUnknown) ? types::Type{types::oid::kText} : types::BaseOf(left);
   type->modifier = -1;
   return *type;
@@ -51,22 +54,24 @@ Result<Value> CompareWithElements(Scope& scope, std::string_view name, Value lef
   std::vector<Value> operands{std::move(left), std::move(array)};
   TUSK_ASSIGN(const Value results, needs_variable ? Let(std::move(operands), over_elements) : over_elements(operands));
   const std::string decides = is_any ? "true" : "false";
-  return BooleanValue("list_transform([" + results.sql + "], lambda k_results: CASE WHEN list_contains(k_results, " + decides + ") THEN " + decides +
-                      " WHEN list_count(k_results) = len(k_results) THEN NOT " + decides + " END)[1]");
+  return BooleanValue("list_transform([" + results.sql + "], lambda k_results: CASE WHEN list_contains(k_results, " + decides +
+                      ") THEN " + decides + " WHEN list_count(k_results) = len(k_results) THEN NOT " + decides + " END)[1]");
 }
 
 }  // namespace
 
 Result<Value> AnalyzeInList(Scope& scope, const PgQuery__AExpr& expression, std::string_view name) {
   TUSK_ASSIGN(Value left, AnalyzeValue(scope, *expression.lexpr));
-  TUSK_ASSIGN(std::vector<Value> items, AnalyzeValues(scope, List(expression.rexpr->list->n_items, expression.rexpr->list->items)));
+  TUSK_ASSIGN(std::vector<Value> items,
+              AnalyzeValues(scope, List(expression.rexpr->list->n_items, expression.rexpr->list->items)));
   std::vector<types::Type> candidates{left.type};
   for (const Value& item : items) candidates.push_back(item.type);
   CommonType common = CommonTypeOf(candidates);
   common.type = types::BaseOf(common.type);
   common.type.modifier = -1;
   const auto fits = [&](const types::Type& type) { return CanCoerce(type, common.type, CastContext::kImplicit); };
-  if (items.size() == 1 || common.mismatch >= 0 || common.type.oid == types::oid::kRecord || !std::ranges::all_of(candidates, fits))
+  if (items.size() == 1 || common.mismatch >= 0 || common.type.oid == types::oid::kRecord ||
+      !std::ranges::all_of(candidates, fits))
     return CompareWithEach(scope, name, left, std::move(items), name == "=", expression.location);
   for (Value& item : items) {
     TUSK_ASSIGN(item, Coerce(scope, std::move(item), common.type));
@@ -84,11 +89,13 @@ Result<Value> AnalyzeAnyOrAll(Scope& scope, const PgQuery__AExpr& expression, st
   array.type = VectorAsArray(types::BaseOf(array.type));
   if (!array.type.is_array())
     return Fail(scope, sqlstate::kWrongObjectType, "op ANY/ALL (array) requires array on right side", expression.location);
-  if (array.form == Value::Form::kArray && name == (is_any ? "=" : "<>")) return InItems(scope, name, left, std::move(array.items), expression.location);
+  if (array.form == Value::Form::kArray && name == (is_any ? "=" : "<>"))
+    return InItems(scope, name, left, std::move(array.items), expression.location);
   if (array.type.dimensions > 1) array = {"tusk_array_elements(" + array.sql + ")", types::ArrayOf(types::ElementOf(array.type))};
   if (use == Use::kFilter && is_any && name == "=") {
     TUSK_ASSIGN(const auto native, AsNativeComparison(scope, name, left, {"k_each", types::ElementOf(array.type)}));
-    if (native && native->right.sql == "k_each") return BooleanValue("list_contains(" + array.sql + ", " + native->left.sql + ")");
+    if (native && native->right.sql == "k_each")
+      return BooleanValue("list_contains(" + array.sql + ", " + native->left.sql + ")");
   }
   return CompareWithElements(scope, name, std::move(left), std::move(array), is_any, expression.location);
 }

@@ -53,11 +53,13 @@ Status NoteLocks(Scope& scope, const PgQuery__SelectStmt& select) {
     for (const Node* table : named) {
       if (std::ranges::count(scope.ranges, table->range_var->relname, &Range::alias) > 0) continue;
       return Fail(scope, sqlstate::kUndefinedTable,
-                  "relation \"" + std::string(table->range_var->relname) + "\" in FOR UPDATE clause not found in FROM clause", table->range_var->location);
+                  "relation \"" + std::string(table->range_var->relname) + "\" in FOR UPDATE clause not found in FROM clause",
+                  table->range_var->location);
     }
     for (const Range& range : scope.ranges) {
       const auto names_range = [&](const Node* table) { return range.alias == table->range_var->relname; };
-      if (range.table && (named.empty() || std::ranges::any_of(named, names_range))) scope.analysis.locked_tables.push_back(*range.table);
+      if (range.table && (named.empty() || std::ranges::any_of(named, names_range)))
+        scope.analysis.locked_tables.push_back(*range.table);
     }
   }
   return OkStatus();
@@ -66,11 +68,13 @@ Status NoteLocks(Scope& scope, const PgQuery__SelectStmt& select) {
 Result<Select> AnalyzePlainSelect(Scope& scope, const PgQuery__SelectStmt& select) {
   TUSK_ASSIGN(const std::string from, AnalyzeFrom(scope, List(select.n_from_clause, select.from_clause)));
   scope.windows = List(select.n_window_clause, select.window_clause);
-  if (select.n_group_clause > 0 && !std::ranges::all_of(scope.ranges, [](const Range& range) { return range.primary_key.empty(); }))
+  if (select.n_group_clause > 0 &&
+      !std::ranges::all_of(scope.ranges, [](const Range& range) { return range.primary_key.empty(); }))
     scope.uses.emplace();
   Select query;
   scope.outputs = &query.targets;
-  for (const Node* node : List(select.n_target_list, select.target_list)) TUSK_TRY(AddTarget(scope, *node->res_target, &query.targets));
+  for (const Node* node : List(select.n_target_list, select.target_list))
+    TUSK_TRY(AddTarget(scope, *node->res_target, &query.targets));
   // WHERE and GROUP BY see the rows before they are grouped.
   std::optional<ColumnUses> uses = std::exchange(scope.uses, std::nullopt);
   TUSK_ASSIGN(const std::string where, AnalyzeFilter(scope, select.where_clause, "WHERE"));
@@ -84,7 +88,8 @@ Result<Select> AnalyzePlainSelect(Scope& scope, const PgQuery__SelectStmt& selec
   query.head = "SELECT " + distinct;
   query.has_fixed_targets |= select.n_group_clause > 0;
   query.tail = (from.empty() ? "" : " FROM " + from) + (where.empty() ? "" : " WHERE " + where) +
-               (grouping.items.empty() ? "" : " GROUP BY " + Joined(grouping.items)) + (having.empty() ? "" : " HAVING " + having) + order;
+               (grouping.items.empty() ? "" : " GROUP BY " + Joined(grouping.items)) +
+               (having.empty() ? "" : " HAVING " + having) + order;
   return query;
 }
 
@@ -102,11 +107,13 @@ Result<Select> AnalyzeCombination(Scope& scope, const PgQuery__SelectStmt& selec
 
 Result<Select> AnalyzeQuery(Scope& outer, const Node& query, UnknownTypes unknown) {
   if (Is(&query, PG_QUERY__NODE__NODE_SELECT_STMT)) return AnalyzeSelect(outer, *query.select_stmt, unknown);
-  return Unsupported(outer, "INSERT, UPDATE, DELETE and MERGE inside another statement are not supported", -1, "Send them one by one.");
+  return Unsupported(outer, "INSERT, UPDATE, DELETE and MERGE inside another statement are not supported", -1,
+                     "Send them one by one.");
 }
 
 Result<Select> AnalyzeSelect(Scope& outer, const PgQuery__SelectStmt& select, UnknownTypes unknown) {
-  if (static_cast<size_t>(++outer.analysis.depth) >= dialect::kMaxNesting) return Fail(outer, sqlstate::kTooComplex, "the query is nested too deeply");
+  if (static_cast<size_t>(++outer.analysis.depth) >= dialect::kMaxNesting)
+    return Fail(outer, sqlstate::kTooComplex, "the query is nested too deeply");
   Scope scope = outer.Nested();
   TUSK_ASSIGN(const std::string with, AnalyzeWith(scope, select.with_clause));
   const bool is_plain = select.op == PG_QUERY__SET_OPERATION__SETOP_NONE && select.n_values_lists == 0;
@@ -136,7 +143,8 @@ Status ResolveUnknownTargets(Scope& scope, Select* query) {
 Result<Select> DescribeEngineQuery(Scope& scope, const std::string& sql) {
   TUSK_ASSIGN(const std::vector<types::Field> fields, scope.analysis.catalog.Describe(sql, true));
   std::vector<Column> columns;
-  for (const types::Field& field : fields) columns.push_back({field.name, {.type = field.type, .is_file_text = IsString(field.type)}});
+  for (const types::Field& field : fields)
+    columns.push_back({field.name, {.type = field.type, .is_file_text = IsString(field.type)}});
   // The line feed ends a comment.
   Select query = SelectFrom(scope, sql + "\n", std::move(columns));
   for (Column& target : query.targets) {
@@ -149,12 +157,15 @@ Result<Select> DescribeEngineQuery(Scope& scope, const std::string& sql) {
 
 std::string PrintTargets(const std::vector<Column>& targets, const std::vector<std::string>& engine_names) {
   std::string text;
-  for (size_t i = 0; i < targets.size(); ++i) text.append(i == 0 ? "" : ", ").append(targets[i].value.sql).append(" AS ").append(engine_names[i]);
+  for (size_t i = 0; i < targets.size(); ++i)
+    text.append(i == 0 ? "" : ", ").append(targets[i].value.sql).append(" AS ").append(engine_names[i]);
   // The engine needs a column.
   return targets.empty() ? "1" : text;
 }
 
-std::string Print(const Select& query) { return query.head + PrintTargets(query.targets, EngineNamesOf(query.targets)) + query.tail; }
+std::string Print(const Select& query) {
+  return query.head + PrintTargets(query.targets, EngineNamesOf(query.targets)) + query.tail;
+}
 
 Select SelectFrom(Scope& scope, const std::string& rows, std::vector<Column> columns) {
   const std::string alias = NewEngineAlias(scope, "rows");

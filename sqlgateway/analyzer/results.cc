@@ -37,8 +37,10 @@ std::shared_ptr<const dialect::ResultColumns> ResultColumnsOf(const std::vector<
 Result<dialect::Query> FinishQuery(Scope& scope, Select query, Reader reader) {
   if (query.targets.empty()) return Unsupported(scope, "a result without columns is not supported", -1, "Select a constant.");
   constexpr size_t kMaxResultColumns = 32767;
-  if (query.targets.size() > kMaxResultColumns) return Fail(scope, sqlstate::kTooManyColumns, "a result can have at most 32767 columns");
-  if (reader == Reader::kClient && std::ranges::any_of(query.targets, IsSentAsText)) query = WithFreeTargets(scope, std::move(query));
+  if (query.targets.size() > kMaxResultColumns)
+    return Fail(scope, sqlstate::kTooManyColumns, "a result can have at most 32767 columns");
+  if (reader == Reader::kClient && std::ranges::any_of(query.targets, IsSentAsText))
+    query = WithFreeTargets(scope, std::move(query));
   const std::string list = FinishColumns(&query.targets, reader);
   return dialect::Query{.sql = query.head + list + query.tail, .columns = ResultColumnsOf(query.targets)};
 }

@@ -33,14 +33,20 @@ std::string NewEngineAlias(Scope& scope, std::string_view wanted) {
   return QuotedName(alias);
 }
 
-std::vector<std::string> EngineNamesOf(const std::vector<Column>& columns) {
+std::vector<std::string> UniqueNamesOf(const std::vector<Column>& columns) {
   std::unordered_set<std::string> taken{""};
   std::vector<std::string> names;
   for (const Column& column : columns) {
     std::string name = column.name;
     while (!taken.insert(text::ToLower(name)).second) name += ":" + std::to_string(names.size() + 1);
-    names.push_back(QuotedName(name));
+    names.push_back(std::move(name));
   }
+  return names;
+}
+
+std::vector<std::string> EngineNamesOf(const std::vector<Column>& columns) {
+  std::vector<std::string> names = UniqueNamesOf(columns);
+  for (std::string& name : names) name = QuotedName(name);
   return names;
 }
 

@@ -112,7 +112,9 @@ Status Unsupported(const Scope& scope, std::string message, int location = -1, s
 
 // Returns a quoted alias for the engine, which no relation of this or an enclosing scope has.
 std::string NewEngineAlias(Scope& scope, std::string_view wanted);
-// Returns quoted names for the columns that differ in more than their letter case.
+// Returns names for the columns that differ in more than their letter case.
+std::vector<std::string> UniqueNamesOf(const std::vector<Column>& columns);
+// The same in quotes.
 std::vector<std::string> EngineNamesOf(const std::vector<Column>& columns);
 // Returns the columns as they are seen from outside, under the alias and their engine names.
 std::vector<Column> ColumnsUnder(const std::string& engine_alias, std::vector<Column> columns);

@@ -10,7 +10,9 @@ namespace tusk::sql::analyzer {
 namespace {
 
 std::string SetOperationName(const PgQuery__SelectStmt& select) {
-  return select.op == PG_QUERY__SET_OPERATION__SETOP_INTERSECT ? "INTERSECT" : select.op == PG_QUERY__SET_OPERATION__SETOP_EXCEPT ? "EXCEPT" : "UNION";
+  return select.op == PG_QUERY__SET_OPERATION__SETOP_INTERSECT ? "INTERSECT"
+         : select.op == PG_QUERY__SET_OPERATION__SETOP_EXCEPT  ? "EXCEPT"
+                                                               : "UNION";
 }
 
 bool ContinuesChain(const PgQuery__SelectStmt& part, const PgQuery__SelectStmt& whole) {
@@ -23,7 +25,8 @@ Result<Select> CombineChain(Scope& scope, const PgQuery__SelectStmt& operation, 
   const std::string name = SetOperationName(operation);
   const size_t width = parts[0].targets.size();
   for (Select& part : parts) {
-    if (part.targets.size() != width) return Fail(scope, sqlstate::kSyntaxError, "each " + name + " query must have the same number of columns");
+    if (part.targets.size() != width)
+      return Fail(scope, sqlstate::kSyntaxError, "each " + name + " query must have the same number of columns");
     Scope inner = scope.Nested();
     part = WithFreeTargets(inner, std::move(part));
   }
@@ -35,7 +38,8 @@ Result<Select> CombineChain(Scope& scope, const PgQuery__SelectStmt& operation, 
     columns.push_back({parts[0].targets[i].name, std::move(common)});
   }
   std::string rows;
-  for (const Select& part : parts) rows += (rows.empty() ? "(" : " " + name + (operation.all ? " ALL (" : " (")) + Print(part) + ")";
+  for (const Select& part : parts)
+    rows += (rows.empty() ? "(" : " " + name + (operation.all ? " ALL (" : " (")) + Print(part) + ")";
   return SelectFrom(scope, rows, std::move(columns));
 }
 
@@ -45,7 +49,8 @@ Result<Select> AnalyzeValuesLists(Scope& scope, const PgQuery__SelectStmt& selec
   std::vector<std::vector<Value>> rows;
   for (const Node* node : List(select.n_values_lists, select.values_lists)) {
     TUSK_ASSIGN(std::vector<Value> values, AnalyzeRowFields(scope, List(node->list->n_items, node->list->items)));
-    if (!rows.empty() && values.size() != rows[0].size()) return Fail(scope, sqlstate::kSyntaxError, "VALUES lists must all be the same length");
+    if (!rows.empty() && values.size() != rows[0].size())
+      return Fail(scope, sqlstate::kSyntaxError, "VALUES lists must all be the same length");
     rows.push_back(std::move(values));
   }
   std::vector<Column> columns;

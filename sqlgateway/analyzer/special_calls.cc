@@ -34,11 +34,14 @@ Result<std::optional<Value>> CallOnEnum(Scope& scope, const Call& call, const ty
     TUSK_ASSIGN(argument, Coerce(scope, std::move(argument), type));
   }
   const std::string first = SortKeyOf(arguments.front()).sql, last = SortKeyOf(arguments.back()).sql;
-  if (is_extreme) return std::optional(Value{"list_extract(" + labels + ", " + std::string(name) + "(" + first + ")" + call.clauses.tail + ")", type});
+  if (is_extreme)
+    return std::optional(
+        Value{"list_extract(" + labels + ", " + std::string(name) + "(" + first + ")" + call.clauses.tail + ")", type});
   if (arguments.size() == 1 && (name == "enum_first" || name == "enum_last"))
     return std::optional(Value{"list_extract(" + labels + (name == "enum_first" ? ", 1)" : ", -1)"), type});
   if (name != "enum_range" || arguments.size() > 2) return std::optional<Value>();
-  const std::string range = arguments.size() == 1 ? labels : "list_slice(" + labels + ", coalesce(" + first + ", 1), coalesce(" + last + ", -1))";
+  const std::string range =
+      arguments.size() == 1 ? labels : "list_slice(" + labels + ", coalesce(" + first + ", 1), coalesce(" + last + ", -1))";
   return std::optional(Value{range, types::ArrayOf(type)});
 }
 
@@ -49,7 +52,8 @@ Result<std::optional<Value>> CallSpecial(Scope& scope, const Call& call) {
   const std::vector<Value>& arguments = call.arguments;
   if (arguments.empty()) return std::optional<Value>();
   if (name == "pg_typeof" && arguments.size() == 1) return std::optional(TypeNameValue(arguments[0].type));
-  if (name == "num_nulls" || name == "num_nonnulls") return std::optional(CountOfNulls(arguments, name == "num_nulls" ? " IS NULL" : " IS NOT NULL"));
+  if (name == "num_nulls" || name == "num_nonnulls")
+    return std::optional(CountOfNulls(arguments, name == "num_nulls" ? " IS NULL" : " IS NOT NULL"));
   // With the name itself, a default needs no lookup in the system catalog.
   if ((name == "nextval" || name == "currval" || name == "setval") && arguments[0].type.Is(types::oid::kRegClass) &&
       arguments[0].is_constant && !arguments[0].literal.empty()) {

@@ -15,12 +15,13 @@ namespace {
 using AnalyzeStored = std::function<Result<Value>(Scope& inner, const Node& query)>;
 
 // Calls `analyze` with the parsed query, in a scope that has only the arguments. `name` may qualify them.
-Result<Value> WithStoredQuery(Scope& scope, const std::string& text, const std::string& name, const std::vector<Column>& arguments,
-                              const AnalyzeStored& analyze) {
+Result<Value> WithStoredQuery(Scope& scope, const std::string& text, const std::string& name,
+                              const std::vector<Column>& arguments, const AnalyzeStored& analyze) {
   constexpr int kMaxFunctionDepth = 16;
   Analysis& analysis = scope.analysis;
   if (analysis.function_depth == kMaxFunctionDepth)
-    return Unsupported(scope, "functions that call themselves, or are nested more than 16 deep, are not supported", -1, "Use WITH RECURSIVE.");
+    return Unsupported(scope, "functions that call themselves, or are nested more than 16 deep, are not supported", -1,
+                       "Use WITH RECURSIVE.");
   TUSK_ASSIGN(const std::vector<dialect::Statement> parsed, dialect::Parse(text, {}));
   if (parsed.size() != 1 || !Is(parsed[0].syntax, PG_QUERY__NODE__NODE_SELECT_STMT))
     return Unsupported(scope, "the body of a function must be one query");
@@ -38,7 +39,8 @@ Result<Value> WithStoredQuery(Scope& scope, const std::string& text, const std::
 functions::Signature SignatureOf(const SqlFunction& function) {
   functions::Signature signature;
   for (const FunctionArgument& argument : function.arguments)
-    signature.parameters.push_back({argument.name, functions::Polymorphism::kNone, types::BaseOf(argument.type), argument.default_text});
+    signature.parameters.push_back(
+        {argument.name, functions::Polymorphism::kNone, types::BaseOf(argument.type), argument.default_text});
   return signature;
 }
 
@@ -47,7 +49,8 @@ Result<std::vector<Value>> ArgumentsFor(Scope& scope, const SqlFunction& functio
   for (size_t i = 0; i < function.arguments.size(); ++i) {
     const FunctionArgument& declared = function.arguments[i];
     const auto given = static_cast<size_t>(std::ranges::find(overload.parameters, i) - overload.parameters.begin());
-    TUSK_ASSIGN(Value value, given < call.arguments.size() ? call.arguments[given] : AnalyzeStoredExpression(scope, declared.default_text, {}));
+    TUSK_ASSIGN(Value value, given < call.arguments.size() ? call.arguments[given]
+                                                           : AnalyzeStoredExpression(scope, declared.default_text, {}));
     types::Type type = declared.type;
     if (!type.user) type.modifier = -1;
     TUSK_ASSIGN(value, Coerce(scope, std::move(value), type, CastContext::kAssignment));
@@ -76,15 +79,17 @@ Result<Value> InlinedBody(Scope& scope, const SqlFunction& function, const Node&
   TUSK_ASSIGN(Select query, AnalyzeQuery(scope, body, UnknownTypes::kKeep));
   // Without FROM, a subquery is needed only for what makes or combines rows.
   const auto needs_query = [](const Column& column) {
-    return std::ranges::any_of(std::initializer_list<const char*>{"unnest(", "count(", "sum(", "min(", "max(", "list(", "_agg(", " OVER ("},
-                               [&](const char* word) { return column.value.sql.find(word) != std::string::npos; });
+    return std::ranges::any_of(
+        std::initializer_list<const char*>{"unnest(", "count(", "sum(", "min(", "max(", "list(", "_agg(", " OVER ("},
+        [&](const char* word) { return column.value.sql.find(word) != std::string::npos; });
   };
   if (!function.returns_set && query.head == "SELECT " && query.tail.empty() && std::ranges::none_of(query.targets, needs_query))
     return ResultOfRow(scope, function, query.targets);
   TUSK_TRY(ResolveUnknownTargets(scope, &query));
   const Select rows = Wrapped(scope, std::move(query));
   TUSK_ASSIGN(const Value row, ResultOfRow(scope, function, rows.targets));
-  return Renamed(row, function.returns_set ? "ARRAY(SELECT " + row.sql + rows.tail + ")" : "(SELECT " + row.sql + rows.tail + " LIMIT 1)");
+  return Renamed(
+      row, function.returns_set ? "ARRAY(SELECT " + row.sql + rows.tail + ")" : "(SELECT " + row.sql + rows.tail + " LIMIT 1)");
 }
 
 Result<Value> Inlined(Scope& scope, const SqlFunction& function, const std::vector<Value>& values) {
@@ -94,8 +99,9 @@ Result<Value> Inlined(Scope& scope, const SqlFunction& function, const std::vect
     arguments.push_back({function.arguments[i].name, values[i]});
     null_tests.push_back(values[i].sql + " IS NOT NULL");
   }
-  TUSK_ASSIGN(const Value result, WithStoredQuery(scope, function.body, function.name, arguments,
-                                                  [&](Scope& inner, const Node& body) { return InlinedBody(inner, function, body); }));
+  TUSK_ASSIGN(const Value result,
+              WithStoredQuery(scope, function.body, function.name, arguments,
+                              [&](Scope& inner, const Node& body) { return InlinedBody(inner, function, body); }));
   if (!function.strict || values.empty()) return result;
   return Renamed(result, "(CASE WHEN " + Joined(null_tests, " AND ") + " THEN " + result.sql + " END)");
 }
@@ -105,25 +111,28 @@ Result<Value> Inlined(Scope& scope, const SqlFunction& function, const std::vect
 Result<Value> AnalyzeStoredExpression(Scope& scope, const std::string& text, const std::vector<Column>& arguments) {
   return WithStoredQuery(scope, "SELECT (" + text + "\n)", "", arguments, [](Scope& inner, const Node& query) -> Result<Value> {
     const PgQuery__SelectStmt& select = *query.select_stmt;
-    if (select.n_target_list != 1 || select.n_from_clause > 0) return Fail(inner, sqlstate::kSyntaxError, "a stored expression is not one expression");
+    if (select.n_target_list != 1 || select.n_from_clause > 0)
+      return Fail(inner, sqlstate::kSyntaxError, "a stored expression is not one expression");
     return AnalyzeValue(inner, *select.target_list[0]->res_target->val);
   });
 }
 
 Result<std::optional<CallResult>> CallSqlFunction(Scope& scope, const Call& call, bool must_be_exact) {
-  TUSK_ASSIGN(const std::vector<SqlFunction> found, scope.analysis.catalog.FindFunctions({std::string(call.name.schema), std::string(call.name.name)}));
+  TUSK_ASSIGN(const std::vector<SqlFunction> found,
+              scope.analysis.catalog.FindFunctions({std::string(call.name.schema), std::string(call.name.name)}));
   std::vector<functions::Signature> signatures;
   for (const SqlFunction& function : found) signatures.push_back(SignatureOf(function));
   const std::vector<Overload> overloads = ResolveOverload(signatures, call.ArgumentTypes());
   if (overloads.empty()) return std::optional<CallResult>();
   const Overload& overload = overloads[0];
   for (size_t i = 0; must_be_exact && i < call.arguments.size(); ++i) {
-    if (!call.arguments[i].is_unknown() && !types::IsSameType(types::BaseOf(call.arguments[i].type), overload.signature->parameters[overload.parameters[i]].type))
+    if (!call.arguments[i].is_unknown() &&
+        !types::IsSameType(types::BaseOf(call.arguments[i].type), overload.signature->parameters[overload.parameters[i]].type))
       return std::optional<CallResult>();
   }
   if (overloads.size() > 1) {
-    return Fail(scope, sqlstate::kAmbiguousFunction, "function " + found[0].name + " is not unique for these arguments", call.syntax.location,
-                "You might need to add explicit type casts.");
+    return Fail(scope, sqlstate::kAmbiguousFunction, "function " + found[0].name + " is not unique for these arguments",
+                call.syntax.location, "You might need to add explicit type casts.");
   }
   const SqlFunction& function = found[static_cast<size_t>(overload.signature - signatures.data())];
   TUSK_ASSIGN(std::vector<Value> arguments, ArgumentsFor(scope, function, overload, call));
@@ -134,7 +143,8 @@ Result<std::optional<CallResult>> CallSqlFunction(Scope& scope, const Call& call
   if (function.result.fields.size() == 1) {
     result.column = function.result.fields[0].name;
     const Value field = FieldOf({function.returns_set ? "k_row" : value.sql, value.type}, 0);
-    result.value = Renamed(field, function.returns_set ? "list_transform(" + value.sql + ", lambda k_row: " + field.sql + ")" : field.sql);
+    result.value =
+        Renamed(field, function.returns_set ? "list_transform(" + value.sql + ", lambda k_row: " + field.sql + ")" : field.sql);
   }
   return std::optional(std::move(result));
 }

@@ -16,10 +16,12 @@ Result<dialect::Step> AnalyzeStep(Scope& scope, const PgQuery__CommonTableExpr& 
   if (std::ranges::any_of(scope.with, [&](const WithQuery& other) { return name == other.syntax->ctename; }))
     return Fail(scope, "42712", "WITH query name \"" + name + "\" specified more than once", table.location);
   TUSK_ASSIGN(AnalyzedChange change, AnalyzeChange(scope, *table.ctequery, Reader::kEngine));
-  TUSK_TRY(RenameColumns(scope, "WITH query \"" + name + "\"", List(table.n_aliascolnames, table.aliascolnames), &change.columns));
-  for (const std::string& quoted : EngineNamesOf(change.columns)) change.step.columns.push_back(quoted);
+  TUSK_TRY(
+      RenameColumns(scope, "WITH query \"" + name + "\"", List(table.n_aliascolnames, table.aliascolnames), &change.columns));
+  change.step.columns = UniqueNamesOf(change.columns);
   const bool has_rows = !change.columns.empty();
-  scope.with.push_back({.syntax = &table, .state = WithQuery::State::kDone, .columns = std::move(change.columns), .has_rows = has_rows});
+  scope.with.push_back(
+      {.syntax = &table, .state = WithQuery::State::kDone, .columns = std::move(change.columns), .has_rows = has_rows});
   return std::move(change.step);
 }
 

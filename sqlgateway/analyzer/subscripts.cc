@@ -30,7 +30,8 @@ Result<std::string> ListPosition(Scope& scope, const Node& node, int offset) {
 Result<std::string> SliceBounds(Scope& scope, Nodes subscripts, int offset) {
   std::string bounds;
   for (const Node* node : subscripts) {
-    for (const auto& [bound, otherwise] : {std::pair(node->a_indices->lidx, "1"), std::pair(node->a_indices->uidx, "2147483647")}) {
+    for (const auto& [bound, otherwise] :
+         {std::pair(node->a_indices->lidx, "1"), std::pair(node->a_indices->uidx, "2147483647")}) {
       TUSK_ASSIGN(const Value index, bound != nullptr ? SubscriptOf(scope, *bound, offset) : Value{otherwise});
       bounds += ", " + index.sql;
     }
@@ -68,7 +69,8 @@ Result<JsonPath> JsonPathOf(Scope& scope, Nodes subscripts) {
     TUSK_ASSIGN(Value key, AnalyzeValue(scope, *node->a_indices->uidx));
     TUSK_ASSIGN(key, Resolved(scope, std::move(key)));
     if (!IsString(key.type) && !CanCoerce(key.type, {types::oid::kInt4}, CastContext::kImplicit))
-      return Fail(scope, sqlstate::kDatatypeMismatch, "subscript type " + types::DisplayName(key.type) + " is not supported", key.location);
+      return Fail(scope, sqlstate::kDatatypeMismatch, "subscript type " + types::DisplayName(key.type) + " is not supported",
+                  key.location);
     keys.push_back(std::move(key));
   }
   const bool starts_with_index = !IsString(keys[0].type);
@@ -87,7 +89,8 @@ Result<Value> EnginePart(Scope& scope, Value value, Nodes subscripts) {
       operands.push_back(std::move(index));
     }
     const auto print = [&](const std::vector<std::string>& texts) {
-      return "(" + texts[0] + ")[" + (indices.lidx != nullptr ? texts[1] : "") + (indices.is_slice ? ":" : "") + (indices.uidx != nullptr ? texts.back() : "") + "]";
+      return "(" + texts[0] + ")[" + (indices.lidx != nullptr ? texts[1] : "") + (indices.is_slice ? ":" : "") +
+             (indices.uidx != nullptr ? texts.back() : "") + "]";
     };
     TUSK_ASSIGN(value, EngineExpression(scope, std::move(operands), print));
   }
@@ -104,9 +107,11 @@ Result<Value> Subscripted(Scope& scope, Value value, Nodes subscripts) {
     TUSK_ASSIGN(const std::string position, ListPosition(scope, *subscripts[0]->a_indices->uidx, 1));
     return Value{"substr(" + value.sql + ", " + position + ", 1)", {types::oid::kChar}};
   }
-  if (value.type.Is(types::oid::kEngine) || scope.analysis.has_loose_types) return EnginePart(scope, std::move(value), subscripts);
+  if (value.type.Is(types::oid::kEngine) || scope.analysis.has_loose_types)
+    return EnginePart(scope, std::move(value), subscripts);
   return Fail(scope, sqlstate::kDatatypeMismatch,
-              "cannot subscript type " + types::DisplayName(value.type) + " because it does not support subscripting", value.location);
+              "cannot subscript type " + types::DisplayName(value.type) + " because it does not support subscripting",
+              value.location);
 }
 
 Result<Value> WithElement(Scope& scope, const Value& array, Nodes subscripts, Value element) {
@@ -135,20 +140,26 @@ Result<Value> SelectField(Scope& scope, const Value& record, std::string_view na
   }
   if (!HasFields(record.type)) {
     return Fail(scope, sqlstate::kWrongObjectType,
-                "column notation ." + std::string(name) + " applied to type " + types::DisplayName(record.type) + ", which is not a composite type", record.location);
+                "column notation ." + std::string(name) + " applied to type " + types::DisplayName(record.type) +
+                    ", which is not a composite type",
+                record.location);
   }
   auto field = std::ranges::find(fields, name, &types::Field::name);
-  if (field == fields.end()) field = std::ranges::find_if(fields, [&](const types::Field& one) { return text::EqualsIgnoreCase(one.name, name); });
+  if (field == fields.end())
+    field = std::ranges::find_if(fields, [&](const types::Field& one) { return text::EqualsIgnoreCase(one.name, name); });
   if (field != fields.end()) return FieldOf(record, static_cast<size_t>(field - fields.begin()));
-  return Fail(scope, sqlstate::kUndefinedColumn, "could not identify column \"" + std::string(name) + "\" in record data type", record.location);
+  return Fail(scope, sqlstate::kUndefinedColumn, "could not identify column \"" + std::string(name) + "\" in record data type",
+              record.location);
 }
 
 Result<Value> ApplyIndirection(Scope& scope, Value value, Nodes indirection) {
   while (!indirection.empty()) {
     const auto is_subscript = [](const Node* node) { return Is(node, PG_QUERY__NODE__NODE_A_INDICES); };
     const auto count = static_cast<size_t>(std::ranges::find_if_not(indirection, is_subscript) - indirection.begin());
-    if (Is(indirection[0], PG_QUERY__NODE__NODE_A_STAR)) return Unsupported(scope, "row expansion via \"*\" is not supported here", value.location);
-    TUSK_ASSIGN(value, count > 0 ? Subscripted(scope, std::move(value), indirection.first(count)) : SelectField(scope, value, dialect::StringOf(indirection[0])));
+    if (Is(indirection[0], PG_QUERY__NODE__NODE_A_STAR))
+      return Unsupported(scope, "row expansion via \"*\" is not supported here", value.location);
+    TUSK_ASSIGN(value, count > 0 ? Subscripted(scope, std::move(value), indirection.first(count))
+                                 : SelectField(scope, value, dialect::StringOf(indirection[0])));
     indirection = indirection.subspan(std::max<size_t>(count, 1));
   }
   return value;
@@ -160,7 +171,9 @@ Result<Value> AssignPart(Scope& scope, Value whole, Nodes indirection, Value par
   if (has_only_indexes && whole.type.Is(types::oid::kJsonb)) {
     TUSK_ASSIGN(const JsonPath path, JsonPathOf(scope, indirection));
     TUSK_ASSIGN(part, CoerceArgument(scope, std::move(part), types::oid::kJsonb, "a subscripted assignment"));
-    return Value{"tusk_jsonb_assign(" + whole.sql + ", " + path.sql + ", " + part.sql + (path.starts_with_index ? ", true)" : ", false)"), {types::oid::kJsonb}};
+    return Value{
+        "tusk_jsonb_assign(" + whole.sql + ", " + path.sql + ", " + part.sql + (path.starts_with_index ? ", true)" : ", false)"),
+        {types::oid::kJsonb}};
   }
   if (has_only_indexes && whole.type.is_array()) return WithElement(scope, whole, indirection, std::move(part));
   if (whole.type.dimensions == 1 && indirection.size() == 1 && Is(indirection[0], PG_QUERY__NODE__NODE_A_INDICES))

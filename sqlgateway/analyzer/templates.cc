@@ -13,7 +13,9 @@ std::string ExpandTemplate(const functions::Signature& signature, std::string_vi
   const std::string_view body = signature.body;
   std::string sql;
   const auto append_arguments = [&](char which, const std::function<std::string(const Value&)>& text_of) {
-    const size_t first = which != '*' ? static_cast<size_t>(which - '1') : signature.is_variadic ? signature.parameters.size() - 1 : 0;
+    const size_t first = which != '*'            ? static_cast<size_t>(which - '1')
+                         : signature.is_variadic ? signature.parameters.size() - 1
+                                                 : 0;
     const size_t end = which != '*' ? std::min(first + 1, arguments.size()) : arguments.size();
     for (size_t i = first; i < end; ++i) sql.append(i == first ? "" : ", ").append(text_of(arguments[i]));
   };
@@ -60,7 +62,8 @@ Value OutputOf(const Value& value) {
   if (type.Is(types::oid::kText) || type.Is(types::oid::kVarchar) || type.Is(types::oid::kName) || value.is_unknown())
     return {value.sql, text};
   if (type.Is(types::oid::kInt2Vector) || type.Is(types::oid::kOidVector))
-    return {"coalesce(list_aggregate(" + value.sql + ", 'string_agg', ' '), CASE WHEN " + value.sql + " IS NOT NULL THEN '' END)", text};
+    return {"coalesce(list_aggregate(" + value.sql + ", 'string_agg', ' '), CASE WHEN " + value.sql + " IS NOT NULL THEN '' END)",
+            text};
   const types::Type element = types::ElementOf(type);
   if (const auto* const cast = IsObjectIdentifier(element) ? functions::BuiltIns().FindCast(element, text) : nullptr) {
     const auto name_of = [&](const Value& one) { return Computed(ExpandTemplate(*cast, "", {&one, 1}, text), text); };

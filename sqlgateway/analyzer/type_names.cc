@@ -11,15 +11,27 @@ namespace {
 
 // Other names of PostgreSQL's types, and the engine's types that files can have, as type texts.
 constexpr auto kTypeSynonyms = std::to_array<std::pair<std::string_view, std::string_view>>({
-    {"smallserial", "int2"}, {"serial2", "int2"}, {"serial", "int4"}, {"serial4", "int4"}, {"bigserial", "int8"}, {"serial8", "int8"},
-    {"double", "float8"}, {"string", "text"}, {"blob", "bytea"}, {"datetime", "timestamp"},
-    {"tinyint", "engine(TINYINT)"}, {"utinyint", "engine(UTINYINT)"}, {"usmallint", "engine(USMALLINT)"},
-    {"ubigint", "engine(UBIGINT)"}, {"hugeint", "engine(HUGEINT)"},
+    {"smallserial", "int2"},
+    {"serial2", "int2"},
+    {"serial", "int4"},
+    {"serial4", "int4"},
+    {"bigserial", "int8"},
+    {"serial8", "int8"},
+    {"double", "float8"},
+    {"string", "text"},
+    {"blob", "bytea"},
+    {"datetime", "timestamp"},
+    {"tinyint", "engine(TINYINT)"},
+    {"utinyint", "engine(UTINYINT)"},
+    {"usmallint", "engine(USMALLINT)"},
+    {"ubigint", "engine(UBIGINT)"},
+    {"hugeint", "engine(HUGEINT)"},
 });
 
 // Types of PostgreSQL and its usual extensions that Tusk lacks. Each name has a space before and after it.
 constexpr std::string_view kMissingTypeNames =
-    " bit varbit inet cidr macaddr macaddr8 money xml tsvector tsquery point line lseg box path polygon circle int4range int8range"
+    " bit varbit inet cidr macaddr macaddr8 money xml tsvector tsquery point line lseg box path polygon circle int4range "
+    "int8range"
     " numrange tsrange tstzrange daterange int4multirange int8multirange nummultirange tsmultirange tstzmultirange datemultirange"
     " hstore citext pg_lsn txid_snapshot pg_snapshot jsonpath tid refcursor cstring regconfig regdictionary ";
 
@@ -34,7 +46,9 @@ std::optional<int> ModifierNumber(const Node& node) {
 
 Result<int32_t> ModifierOf(Scope& scope, const types::Type& type, const PgQuery__TypeName& name) {
   constexpr int kMaxLength = 10'485'760, kMaxPrecision = 1000, kMaxSecondDigits = 6, kAllSecondDigits = 0xFFFF;
-  const auto invalid = [&](std::string message) { return Fail(scope, sqlstate::kInvalidParameter, std::move(message), name.location); };
+  const auto invalid = [&](std::string message) {
+    return Fail(scope, sqlstate::kInvalidParameter, std::move(message), name.location);
+  };
   std::vector<int> numbers;
   for (const Node* node : List(name.n_typmods, name.typmods)) {
     const std::optional<int> number = ModifierNumber(*node);
@@ -65,7 +79,8 @@ Result<int32_t> ModifierOf(Scope& scope, const types::Type& type, const PgQuery_
       if (numbers[0] < 0) return invalid("the precision of a time must not be negative");
       return std::min(numbers[0], kMaxSecondDigits);
     default:
-      return Fail(scope, sqlstate::kSyntaxError, "type modifier is not allowed for type \"" + types::DisplayName(type) + "\"", name.location);
+      return Fail(scope, sqlstate::kSyntaxError, "type modifier is not allowed for type \"" + types::DisplayName(type) + "\"",
+                  name.location);
   }
 }
 
@@ -85,7 +100,9 @@ Result<types::Type> ElementTypeOfName(Scope& scope, const PgQuery__TypeName& typ
   const std::string shown(name.name);
   if (name.MayBeBuiltIn() && kMissingTypeNames.find(" " + shown + " ") != std::string_view::npos)
     return Unsupported(scope, "the type " + shown + " is not supported", type.location, "Use text, a number or json.");
-  return Fail(scope, sqlstate::kUndefinedObject, "type \"" + (name.schema.empty() ? shown : std::string(name.schema) + "." + shown) + "\" does not exist", type.location);
+  return Fail(scope, sqlstate::kUndefinedObject,
+              "type \"" + (name.schema.empty() ? shown : std::string(name.schema) + "." + shown) + "\" does not exist",
+              type.location);
 }
 
 }  // namespace

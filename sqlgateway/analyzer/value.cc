@@ -88,7 +88,9 @@ Value RowOf(std::vector<Value> fields, const std::vector<std::string>& names) {
 
 std::string ComparedText(const Value& value) { return value.form == Value::Form::kInteger ? value.literal : value.sql; }
 
-bool HasFields(const types::Type& type) { return !type.is_array() && !type.fields.empty() && !type.engine_type.starts_with("MAP"); }
+bool HasFields(const types::Type& type) {
+  return !type.is_array() && !type.fields.empty() && !type.engine_type.starts_with("MAP");
+}
 
 Value FieldOf(const Value& record, size_t index) {
   if (record.form == Value::Form::kRow) return record.items[index];
@@ -97,8 +99,8 @@ Value FieldOf(const Value& record, size_t index) {
 }
 
 bool IsVolatile(const Value& value) {
-  constexpr auto kNames = std::to_array<std::string_view>(
-      {"random(", "nextval(", "setval(", "uuid(", "uuidv4", "uuidv7", "clock_timestamp("});
+  constexpr auto kNames =
+      std::to_array<std::string_view>({"random(", "nextval(", "setval(", "uuid(", "uuidv4", "uuidv7", "clock_timestamp("});
   return std::ranges::any_of(kNames, [&](std::string_view name) { return value.sql.find(name) != std::string::npos; });
 }
 
@@ -159,10 +161,12 @@ std::string ErrorExpression(std::string_view code, const std::string& message) {
   return "error(" + dialect::Quoted(EncodeSqlError({std::string(code), message})) + ")";
 }
 
-std::string ErrorExpression(std::string_view code, const std::string& before, const std::string& text_sql, const std::string& after) {
+std::string ErrorExpression(std::string_view code, const std::string& before, const std::string& text_sql,
+                            const std::string& after) {
   const std::string encoded = EncodeSqlError({std::string(code), before + '\0' + after});
   const size_t gap = encoded.find('\0');
-  return "error(concat(" + dialect::Quoted(encoded.substr(0, gap)) + ", " + text_sql + ", " + dialect::Quoted(encoded.substr(gap + 1)) + "))";
+  return "error(concat(" + dialect::Quoted(encoded.substr(0, gap)) + ", " + text_sql + ", " +
+         dialect::Quoted(encoded.substr(gap + 1)) + "))";
 }
 
 std::string QuotedName(std::string_view name) {

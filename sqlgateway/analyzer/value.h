@@ -72,7 +72,8 @@ std::string LabelsOf(const types::UserType& enumeration);
 // Returns an expression that fails with this error when it is evaluated.
 std::string ErrorExpression(std::string_view code, const std::string& message);
 // The same with the text of a value between two parts of the message.
-std::string ErrorExpression(std::string_view code, const std::string& before, const std::string& text_sql, const std::string& after);
+std::string ErrorExpression(std::string_view code, const std::string& before, const std::string& text_sql,
+                            const std::string& after);
 std::string QuotedName(std::string_view name);
 std::string Joined(std::span<const std::string> parts, std::string_view separator = ", ");
 std::string Joined(std::span<const Value> values, std::string_view separator = ", ");

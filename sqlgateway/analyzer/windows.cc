@@ -12,7 +12,8 @@ namespace {
 
 // The bits of frame_options. That of a frame's end is the next higher one than that of its start.
 constexpr int kHasFrame = 0x1, kRangeFrame = 0x2, kRowsFrame = 0x4, kUnboundedPreceding = 0x20, kUnboundedFollowing = 0x80,
-              kCurrentRow = 0x200, kPreceding = 0x800, kExcludeCurrentRow = 0x8000, kExcludeGroup = 0x10000, kExcludeTies = 0x20000;
+              kCurrentRow = 0x200, kPreceding = 0x800, kExcludeCurrentRow = 0x8000, kExcludeGroup = 0x10000,
+              kExcludeTies = 0x20000;
 constexpr std::string_view kWindowingError = "42P20";
 
 // Returns the window with the clauses that it takes from the one that it names.
@@ -20,11 +21,14 @@ Result<PgQuery__WindowDef> Inherited(Scope& scope, PgQuery__WindowDef window, No
   const std::string name = is_reference ? window.name : window.refname;
   if (name.empty()) return window;
   const auto found = std::ranges::find_if(defined, [&](const Node* node) { return name == node->window_def->name; });
-  if (found == defined.end()) return Fail(scope, sqlstate::kUndefinedObject, "window \"" + name + "\" does not exist", window.location);
-  TUSK_ASSIGN(const PgQuery__WindowDef base, Inherited(scope, *(*found)->window_def, defined.first(static_cast<size_t>(found - defined.begin())), false));
+  if (found == defined.end())
+    return Fail(scope, sqlstate::kUndefinedObject, "window \"" + name + "\" does not exist", window.location);
+  TUSK_ASSIGN(const PgQuery__WindowDef base,
+              Inherited(scope, *(*found)->window_def, defined.first(static_cast<size_t>(found - defined.begin())), false));
   if (is_reference) return base;
   if (window.n_partition_clause > 0 || (window.n_order_clause > 0 && base.n_order_clause > 0))
-    return Fail(scope, kWindowingError, "cannot override PARTITION BY or ORDER BY clause of window \"" + name + "\"", window.location);
+    return Fail(scope, kWindowingError, "cannot override PARTITION BY or ORDER BY clause of window \"" + name + "\"",
+                window.location);
   if ((base.frame_options & kHasFrame) != 0)
     return Fail(scope, kWindowingError, "cannot copy window \"" + name + "\" because it has a frame clause", window.location);
   window.n_partition_clause = base.n_partition_clause;
@@ -45,11 +49,15 @@ Result<std::string> FrameOffset(Scope& scope, const Node& node, const Value* key
   uint32_t type = types::oid::kInt8;
   if (key != nullptr) {
     const char category = key->type.is_array() ? 'A' : CategoryOf(key->type);
-    type = category == 'D' || category == 'T' ? types::oid::kInterval : IsInteger(key->type) ? types::oid::kInt8
-           : key->type.Is(types::oid::kNumeric) ? types::oid::kNumeric : types::oid::kFloat8;
+    type = category == 'D' || category == 'T'   ? types::oid::kInterval
+           : IsInteger(key->type)               ? types::oid::kInt8
+           : key->type.Is(types::oid::kNumeric) ? types::oid::kNumeric
+                                                : types::oid::kFloat8;
     if ((category != 'N' && type != types::oid::kInterval) || !CanCoerce(offset.type, {type}, CastContext::kImplicit)) {
-      return Unsupported(scope, "RANGE with offset PRECEDING/FOLLOWING is not supported for column type " + types::DisplayName(key->type) +
-                                    " and offset type " + types::DisplayName(offset.type), offset.location);
+      return Unsupported(scope,
+                         "RANGE with offset PRECEDING/FOLLOWING is not supported for column type " +
+                             types::DisplayName(key->type) + " and offset type " + types::DisplayName(offset.type),
+                         offset.location);
     }
   }
   TUSK_ASSIGN(offset, CoerceArgument(scope, std::move(offset), type, "a frame"));
@@ -69,17 +77,21 @@ Result<std::string> FrameOf(Scope& scope, const PgQuery__WindowDef& window, std:
   const int options = window.frame_options;
   if ((options & kHasFrame) == 0) return std::string();
   const bool is_range = (options & kRangeFrame) != 0, is_rows = (options & kRowsFrame) != 0;
-  if (!is_range && !is_rows && keys->empty()) return Fail(scope, kWindowingError, "GROUPS mode requires an ORDER BY clause", window.location);
+  if (!is_range && !is_rows && keys->empty())
+    return Fail(scope, kWindowingError, "GROUPS mode requires an ORDER BY clause", window.location);
   const Value* key = nullptr;
   if (is_range && (window.start_offset != nullptr || window.end_offset != nullptr)) {
     if (keys->size() != 1)
-      return Fail(scope, kWindowingError, "RANGE with offset PRECEDING/FOLLOWING requires exactly one ORDER BY column", window.location);
+      return Fail(scope, kWindowingError, "RANGE with offset PRECEDING/FOLLOWING requires exactly one ORDER BY column",
+                  window.location);
     key = &(keys->front().value = NativeNumeric(std::move(keys->front().value)));
   }
   TUSK_ASSIGN(const std::string start, FrameBound(scope, options, window.start_offset, key));
   TUSK_ASSIGN(const std::string end, FrameBound(scope, options >> 1, window.end_offset, key));
-  const char* const excluded = (options & kExcludeCurrentRow) != 0 ? " EXCLUDE CURRENT ROW" : (options & kExcludeGroup) != 0 ? " EXCLUDE GROUP"
-                               : (options & kExcludeTies) != 0 ? " EXCLUDE TIES" : "";
+  const char* const excluded = (options & kExcludeCurrentRow) != 0 ? " EXCLUDE CURRENT ROW"
+                               : (options & kExcludeGroup) != 0    ? " EXCLUDE GROUP"
+                               : (options & kExcludeTies) != 0     ? " EXCLUDE TIES"
+                                                                   : "";
   return (is_range ? " RANGE BETWEEN " : is_rows ? " ROWS BETWEEN " : " GROUPS BETWEEN ") + start + " AND " + end + excluded;
 }
 

@@ -35,7 +35,8 @@ Select FirstTermOfRecursion(Scope& scope, Select query) {
 }
 
 Status FitRecursiveTerm(Scope& scope, const WithQuery& with, Select* term) {
-  if (term->targets.size() != with.columns.size()) return Fail(scope, sqlstate::kSyntaxError, "each UNION query must have the same number of columns");
+  if (term->targets.size() != with.columns.size())
+    return Fail(scope, sqlstate::kSyntaxError, "each UNION query must have the same number of columns");
   *term = WithFreeTargets(scope, std::move(*term));
   for (size_t i = 0; i < term->targets.size(); ++i) {
     Value& value = term->targets[i].value;
@@ -43,8 +44,8 @@ Status FitRecursiveTerm(Scope& scope, const WithQuery& with, Select* term) {
     const CastContext context = IsInteger(type) && IsInteger(value.type) ? CastContext::kAssignment : CastContext::kImplicit;
     if (!CanCoerce(value.type, type, context)) {
       return Fail(scope, sqlstate::kDatatypeMismatch,
-                  "recursive query \"" + std::string(with.syntax->ctename) + "\" column " + std::to_string(i + 1) + " has type " + types::DisplayName(type) +
-                      " in non-recursive term but type " + types::DisplayName(value.type) + " overall",
+                  "recursive query \"" + std::string(with.syntax->ctename) + "\" column " + std::to_string(i + 1) + " has type " +
+                      types::DisplayName(type) + " in non-recursive term but type " + types::DisplayName(value.type) + " overall",
                   with.syntax->location, "Cast the output of the non-recursive term to the correct type.");
     }
     TUSK_ASSIGN(value, Coerce(scope, std::move(value), type, context));
@@ -78,11 +79,13 @@ Status Define(Scope& scope, bool is_recursive, WithQuery* with) {
   if (!Is(table.ctequery, PG_QUERY__NODE__NODE_SELECT_STMT))
     return Unsupported(scope, "WITH clause containing a data-modifying statement must be at the top level", table.location);
   if (table.search_clause != nullptr || table.cycle_clause != nullptr)
-    return Unsupported(scope, "SEARCH and CYCLE are not supported", table.location, "Keep a path or a depth in a column of the recursive query.");
+    return Unsupported(scope, "SEARCH and CYCLE are not supported", table.location,
+                       "Keep a path or a depth in a column of the recursive query.");
   const PgQuery__SelectStmt& select = *table.ctequery->select_stmt;
   with->state = WithQuery::State::kFirstTerm;
   std::string rows;
-  if (is_recursive && select.op == PG_QUERY__SET_OPERATION__SETOP_UNION && select.n_sort_clause == 0 && select.limit_count == nullptr && select.limit_offset == nullptr) {
+  if (is_recursive && select.op == PG_QUERY__SET_OPERATION__SETOP_UNION && select.n_sort_clause == 0 &&
+      select.limit_count == nullptr && select.limit_offset == nullptr) {
     TUSK_ASSIGN(rows, AnalyzeRecursiveUnion(scope, select, with));
   } else {
     TUSK_ASSIGN(const Select query, AnalyzeSelect(scope, select));
@@ -90,8 +93,9 @@ Status Define(Scope& scope, bool is_recursive, WithQuery* with) {
     rows = Print(query);
   }
   with->state = WithQuery::State::kDone;
-  const char* const materialized = table.ctematerialized == PG_QUERY__CTEMATERIALIZE__CTEMaterializeAlways ? "MATERIALIZED "
-                                   : table.ctematerialized == PG_QUERY__CTEMATERIALIZE__CTEMaterializeNever ? "NOT MATERIALIZED " : "";
+  const char* const materialized = table.ctematerialized == PG_QUERY__CTEMATERIALIZE__CTEMaterializeAlways  ? "MATERIALIZED "
+                                   : table.ctematerialized == PG_QUERY__CTEMATERIALIZE__CTEMaterializeNever ? "NOT MATERIALIZED "
+                                                                                                            : "";
   const std::string names = with->columns.empty() ? "" : "(" + Joined(EngineNamesOf(with->columns)) + ")";
   scope.with_definitions.push_back(with->sql + names + " AS " + materialized + "(" + rows + ")");
   return OkStatus();
@@ -101,7 +105,8 @@ Status Define(Scope& scope, bool is_recursive, WithQuery* with) {
 Status AddWithQuery(Scope& scope, const PgQuery__CommonTableExpr& table, bool is_recursive) {
   const auto has_name = [&](const WithQuery& other) { return std::string_view(other.syntax->ctename) == table.ctename; };
   if (std::ranges::any_of(scope.with, has_name))
-    return Fail(scope, "42712", "WITH query name \"" + std::string(table.ctename) + "\" specified more than once", table.location);
+    return Fail(scope, "42712", "WITH query name \"" + std::string(table.ctename) + "\" specified more than once",
+                table.location);
   WithQuery with{.syntax = &table, .sql = EngineNameOfQuery(scope, table)};
   if (!is_recursive) TUSK_TRY(Define(scope, false, &with));
   scope.with.push_back(std::move(with));
@@ -119,7 +124,8 @@ Result<std::string> FinishWith(Scope& scope, bool is_recursive) {
 
 Result<std::string> AnalyzeWith(Scope& scope, const PgQuery__WithClause* with) {
   if (with == nullptr) return std::string();
-  for (const Node* node : List(with->n_ctes, with->ctes)) TUSK_TRY(AddWithQuery(scope, *node->common_table_expr, with->recursive != 0));
+  for (const Node* node : List(with->n_ctes, with->ctes))
+    TUSK_TRY(AddWithQuery(scope, *node->common_table_expr, with->recursive != 0));
   return FinishWith(scope, with->recursive != 0);
 }
 
@@ -135,11 +141,15 @@ Result<const WithQuery*> FindWithQuery(Scope& scope, const PgQuery__RangeVar& na
       if (query_name != name.relname) continue;
       if (with.state == WithQuery::State::kPending) TUSK_TRY(Define(*level, true, &with));
       if (with.state == WithQuery::State::kFirstTerm) {
-        return Fail(scope, kInvalidRecursion, "recursive query \"" + query_name + "\" does not have the form non-recursive-term UNION [ALL] recursive-term", name.location);
+        return Fail(scope, kInvalidRecursion,
+                    "recursive query \"" + query_name + "\" does not have the form non-recursive-term UNION [ALL] recursive-term",
+                    name.location);
       }
       if (with.state == WithQuery::State::kRecursiveTerm && with.is_read)
-        return Fail(scope, kInvalidRecursion, "recursive reference to query \"" + query_name + "\" must not appear more than once", name.location);
-      if (!with.has_rows) return Unsupported(scope, "WITH query \"" + query_name + "\" does not have a RETURNING clause", name.location);
+        return Fail(scope, kInvalidRecursion,
+                    "recursive reference to query \"" + query_name + "\" must not appear more than once", name.location);
+      if (!with.has_rows)
+        return Unsupported(scope, "WITH query \"" + query_name + "\" does not have a RETURNING clause", name.location);
       with.is_read = true;
       return &std::as_const(with);
     }
@@ -153,7 +163,9 @@ Status RenameColumns(Scope& scope, const std::string& what, Nodes names, std::ve
     if (next < names.size() && !column.is_hidden) column.name = dialect::StringOf(names[next++]);
   }
   if (next == names.size()) return OkStatus();
-  return Fail(scope, "42P10", what + " has " + std::to_string(next) + " columns available but " + std::to_string(names.size()) + " columns specified");
+  return Fail(
+      scope, "42P10",
+      what + " has " + std::to_string(next) + " columns available but " + std::to_string(names.size()) + " columns specified");
 }
 
 }  // namespace tusk::sql::analyzer

@@ -5,11 +5,11 @@ if(NOT TUSK_HAS_PG_QUERY)
 endif()
 tusk_library(sqlgateway_dialect
   SOURCES alter_table.cc array_literal.cc bytea_literal.cc column_names.cc create_table.cc data_changes.cc date_literal.cc duck_queries.cc
-    expression_kinds.cc file_names.cc format_patterns.cc functions.cc indexes.cc interval_literal.cc
-    json_paths.cc limits.cc literals.cc objects.cc parse.cc patterns.cc references.cc result_columns.cc result_sources.cc scanner.cc session.cc statements.cc steps.cc syntax_tree.cc system_names.cc
-    value_rows.cc writer_expressions.cc writer_function_tables.cc writer_functions.cc writer_operators.cc writer_queries.cc
-    writer_special_functions.cc writer_tables.cc writer_text.cc writer_types.cc
-    output_names.cc
+    file_names.cc indexes.cc interval_literal.cc
+    limits.cc literals.cc objects.cc parse.cc references.cc scanner.cc session.cc statements.cc syntax_tree.cc system_names.cc
+    value_rows.cc writer_expressions.cc writer_functions.cc writer_operators.cc writer_queries.cc
+    writer_tables.cc writer_text.cc writer_types.cc
+    output_names.cc source.cc
   DEPS tusk::common_text tusk::sqlgateway_protocol tusk::sqlgateway_types ${TUSK_PG_QUERY} -Wl,--exclude-libs,libpg_query.a)
 
 file(GLOB sql_files CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*.sql)

@@ -44,14 +44,13 @@ AlterAction ActionOf(const PgQuery__AlterTableCmd& command, TranslationContext* 
     case PG_QUERY__ALTER_TABLE_TYPE__AT_DropConstraint: action.kind = Kind::kDropConstraint; return action;
     case PG_QUERY__ALTER_TABLE_TYPE__AT_ColumnDefault:
       action.kind = command.def == nullptr ? Kind::kDropDefault : Kind::kSetDefault;
-      if (command.def != nullptr) action.added.default_sql = DuckExpression(*command.def, context);
+      if (command.def != nullptr) action.added.default_text = PostgresExpression(*command.def, context);
       return action;
     case PG_QUERY__ALTER_TABLE_TYPE__AT_AlterColumnType: {
       const PgQuery__ColumnDef& definition = *command.def->column_def;
       action.kind = Kind::kSetType;
-      action.added.type = DuckType(*definition.type_name, context);
-      action.added.type_name = ShownTypeName(*definition.type_name);
-      if (definition.raw_default != nullptr) action.using_sql = DuckExpression(*definition.raw_default, context);
+      action.added.declared = PostgresType(*definition.type_name);
+      if (definition.raw_default != nullptr) action.using_sql = PostgresExpression(*definition.raw_default, context);
       return action;
     }
     case PG_QUERY__ALTER_TABLE_TYPE__AT_AddConstraint: {

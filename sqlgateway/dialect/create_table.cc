@@ -88,27 +88,8 @@ void ReadCreateTable(const PgQuery__CreateStmt& statement, CreateTable* table, T
 
 }  // namespace
 
-std::string ShownTypeName(const PgQuery__TypeName& type) {
-  const std::string_view name = SystemNameOf(List(type.n_names, type.names)).name;
-  std::string shown;
-  if (name == "varchar" || name == "bpchar") {
-    const int length = TypeModifier(type);
-    if (length >= 0) shown = (name == "varchar" ? "varchar(" : "char(") + std::to_string(length) + ")";
-    if (length < 0 && name == "bpchar") shown = "bpchar";
-  } else if (name.starts_with("timestamp") && type.n_typmods > 0) {
-    shown = std::string(name) + "(" + std::to_string(TypeModifier(type)) + ")";
-  } else if ((name == "numeric" && type.n_typmods == 0) || name == "jsonb" || name == "name" || name == "oid" ||
-             name.starts_with("reg") || name.find("serial") != std::string_view::npos || (name == "char" && type.n_names == 1)) {
-    shown = name == "char" ? "\"char\"" : std::string(name);
-  }
-  if (!shown.empty()) {
-    for (size_t i = 0; i < type.n_array_bounds; ++i) shown += "[]";
-  }
-  return shown;
-}
-
 CheckConstraint CheckOf(const PgQuery__Constraint& constraint, TranslationContext* context) {
-  return {constraint.conname, DuckExpression(*constraint.raw_expr, context), PostgresExpression(*constraint.raw_expr, context)};
+  return {constraint.conname, "", PostgresExpression(*constraint.raw_expr, context)};
 }
 
 KeyConstraint KeyOf(const PgQuery__Constraint& constraint) {
@@ -120,11 +101,8 @@ KeyConstraint KeyOf(const PgQuery__Constraint& constraint) {
 ColumnDefinition ColumnOf(const PgQuery__ColumnDef& definition, CreateTable* table, TranslationContext* context) {
   ColumnDefinition column{.name = definition.colname, .not_null = definition.is_not_null != 0};
   // CREATE TABLE ... (a WITH OPTIONS ...) has columns without a type.
-  if (definition.type_name != nullptr) {
-    column.type = DuckType(*definition.type_name, context);
-    column.type_name = ShownTypeName(*definition.type_name);
-  }
-  if (column.type_name.find("serial") != std::string::npos) {
+  if (definition.type_name != nullptr) column.declared = PostgresType(*definition.type_name);
+  if (column.declared.starts_with("serial") || column.declared == "bigserial" || column.declared == "smallserial") {
     column.not_null = true;
     column.numbers.emplace();
   }
@@ -132,10 +110,8 @@ ColumnDefinition ColumnOf(const PgQuery__ColumnDef& definition, CreateTable* tab
     const PgQuery__Constraint& constraint = *node->constraint;
     switch (constraint.contype) {
       case PG_QUERY__CONSTR_TYPE__CONSTR_NOTNULL: column.not_null = true; break;
-      case PG_QUERY__CONSTR_TYPE__CONSTR_DEFAULT: column.default_sql = DuckExpression(*constraint.raw_expr, context); break;
+      case PG_QUERY__CONSTR_TYPE__CONSTR_DEFAULT: column.default_text = PostgresExpression(*constraint.raw_expr, context); break;
       case PG_QUERY__CONSTR_TYPE__CONSTR_IDENTITY:
-        // Numbered rows under another name.
-        column.type_name = column.type == "BIGINT" ? "bigserial" : column.type == "SMALLINT" ? "smallserial" : "serial";
         column.not_null = true;
         column.numbers = OptionsOf(List(constraint.n_options, constraint.options));
         break;
@@ -186,7 +162,7 @@ TranslatedStatement CreateTableAsStatement(const PgQuery__CreateTableAsStmt& sta
     context->RefuseFeature("CREATE TABLE AS EXECUTE is not supported; write the query itself");
     return {};
   }
-  table.source = QueryOf(*statement.query, context);
+  table.source = QueryOf(*statement.query);
   table.source_columns = StringsOf(List(into.n_col_names, into.col_names));
   table.with_data = !into.skip_data;
   table.on_commit = OnCommitOf(into.on_commit);

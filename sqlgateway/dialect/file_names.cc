@@ -6,6 +6,13 @@ namespace tusk::sql::dialect {
 
 std::string FilePlaceholder(size_t number) { return "\x01" + std::to_string(number); }
 
+std::string_view FileOfPlaceholder(const std::vector<std::string>& files, std::string_view name) {
+  for (size_t i = 0; i < files.size(); ++i) {
+    if (name == FilePlaceholder(i)) return files[i];
+  }
+  return {};
+}
+
 bool ReplaceFileName(std::string* text, size_t position, std::vector<std::string>* files) {
   size_t byte = 0;
   for (size_t character = 1; byte < text->size() && character < position; ++character) {

@@ -53,9 +53,6 @@ TranslatedStatement CreateViewStatement(const PgQuery__ViewStmt& statement, Tran
                   .temporary = std::string_view(statement.view->relpersistence) == "t"};
   view.columns = StringsOf(List(statement.n_aliases, statement.aliases));
   view.text = PostgresText(*statement.query, context);
-  // What cannot be run later is refused now.
-  DuckQuery(*statement.query, context);
-  if (context->parameters > 0) context->Refuse(sqlstate::kUndefinedParameter, "a view cannot have parameters; write the values");
   if (statement.with_check_option > PG_QUERY__VIEW_CHECK_OPTION__NO_CHECK_OPTION)
     context->RefuseFeature("WITH CHECK OPTION is not supported: views are for reading");
   for (const auto& [name, value] : OptionsOf(List(statement.n_options, statement.options))) {

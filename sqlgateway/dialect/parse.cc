@@ -8,6 +8,7 @@
 #include "sqlgateway/dialect/file_names.h"
 #include "sqlgateway/dialect/limits.h"
 #include "sqlgateway/dialect/scanner.h"
+#include "sqlgateway/dialect/source.h"
 #include "sqlgateway/dialect/statements.h"
 #include "sqlgateway/dialect/syntax_tree.h"
 #include "sqlgateway/dialect/value_rows.h"
@@ -54,46 +55,60 @@ std::string TextBehindAs(std::string_view text) {
   return std::string(text.substr(scanner.Next().begin));
 }
 
-ParsedStatements StatementsOf(const SyntaxTree& tree, std::string_view text, std::string_view original,
-                              const std::vector<std::string>& files, const std::string& view) {
+// A parameter within PREPARE or within the definition of a function is not one of the statement itself.
+int ParametersOf(const Statement& statement) {
+  const PgQuery__Node__NodeCase kind = statement.syntax->node_case;
+  if (kind == PG_QUERY__NODE__NODE_PREPARE_STMT || kind == PG_QUERY__NODE__NODE_CREATE_FUNCTION_STMT) return 0;
+  return statement.text.find('$') == std::string::npos ? 0 : HighestParameter(statement.text);
+}
+
+// `text` is what the parser has got.
+ParsedStatements StatementsOf(const std::shared_ptr<const Source>& source, std::string_view text) {
+  const std::string_view original = source->text;
   std::vector<Statement> statements;
-  for (const PgQuery__RawStmt* raw : tree.statements()) {
+  size_t counted_bytes = 0, position = source->offset;
+  for (const PgQuery__RawStmt* raw : source->tree.statements()) {
     const size_t begin = static_cast<size_t>(std::max(raw->stmt_location, 0));
     const size_t length = raw->stmt_len > 0 ? static_cast<size_t>(raw->stmt_len) : text.size() - begin;
     const TextRange range = StatementRange(original, begin, begin + length);
-    TranslationContext context{.source = text, .view = view, .files = files};
+    TranslationContext context{.source = text, .files = source->files};
     TranslatedStatement translated = TranslateTopLevelStatement(*raw->stmt, &context);
     if (context.error) return ToStatus(*context.error);
+    position += CountCharacters(original.substr(counted_bytes, range.begin - counted_bytes));
+    counted_bytes = range.begin;
     Statement& statement = statements.emplace_back();
     statement.text = original.substr(range.begin, range.end - range.begin);
-    statement.position = CountCharacters(original.substr(0, range.begin));
+    statement.position = position;
     statement.tag = std::move(translated.tag);
-    statement.parameters = context.parameters;
-    statement.relations = std::move(context.relations);
-    statement.parameter_types = std::move(context.parameter_types);
     statement.body = std::move(translated.body);
+    statement.syntax = raw->stmt;
+    statement.source = source;
+    statement.parameters = ParametersOf(statement);
     if (auto* prepare = std::get_if<Prepare>(&statement.body)) prepare->text = TextBehindAs(statement.text);
   }
   return statements;
 }
 
-// What PostgreSQL's grammar takes, and names of files where tables stand.
-ParsedStatements ParsePostgres(const std::string& original, const std::string& view = {}) {
-  std::string text = original;
+// What PostgreSQL's grammar takes, and names of files where tables stand. With `rows`, all but the first of these are skipped.
+ParsedStatements ParsePostgres(std::string_view original, size_t offset, const ValueRows& rows = {}) {
+  std::string text(original.substr(0, rows.first_end > 0 ? rows.first_end : original.size()));
   std::vector<std::string> files;
   constexpr size_t kMaxFiles = 100;  // each is another run of the parser
   while (true) {
     Result<SyntaxTree> parsed = SyntaxTree::Parse(text);
-    if (parsed.ok()) return StatementsOf(*parsed, text, original, files, view);
+    if (parsed.ok())
+      return StatementsOf(
+          std::make_shared<const Source>(Source{std::move(*parsed), std::string(original), std::move(files), offset, rows}),
+          text);
     const SqlError error = FromStatus(parsed.status());
     if (files.size() == kMaxFiles || !ReplaceFileName(&text, error.position, &files)) return parsed.status();
   }
 }
 
-ParsedStatements ParseWithRoom(const std::string& text, const std::string& view = {}) {
+ParsedStatements ParseWithRoom(std::string_view text, size_t offset = 0) {
   TUSK_ASSIGN(const size_t depth, DepthOf(text));
   ParsedStatements parsed = std::vector<Statement>();
-  if (!RunWithStackFor(depth, [&] { parsed = ParsePostgres(text, view); })) {
+  if (!RunWithStackFor(depth, [&] { parsed = ParsePostgres(text, offset); })) {
     return ToStatus({std::string(sqlstate::kOutOfMemory),
                      "there is no memory to parse so deep a statement; try again, or send a simpler one"});
   }
@@ -116,15 +131,9 @@ std::vector<TextRange> SplitAtSemicolons(std::string_view text) {
   return ranges;
 }
 
-// All but the first row are passed on as written.
 ParsedStatements ParseInsertOfRows(std::string_view text, const ValueRows& rows) {
-  ParsedStatements parsed = ParsePostgres(std::string(text.substr(0, rows.first_end)));
-  if (!parsed.ok()) return parsed;
-  for (Statement& statement : *parsed) {
-    statement.text = StatementText(text);
-    if (auto* insert = std::get_if<Insert>(&statement.body))
-      insert->sql = "VALUES " + std::string(text.substr(rows.begin, rows.end - rows.begin));
-  }
+  ParsedStatements parsed = ParsePostgres(text, 0, rows);
+  if (parsed.ok() && parsed->size() == 1) parsed->front().text = StatementText(text);
   return parsed;
 }
 
@@ -145,22 +154,16 @@ ParsedStatements ParseWithDuck(const std::string& text, const Status& error, con
 
 }  // namespace
 
-ParsedStatements ParseView(const std::string& text, const std::string& view, const Accepts& accepts) {
-  ParsedStatements parsed = ParseWithRoom(text, view);
-  if (IsSyntaxError(parsed)) return Parse(text, accepts);
-  return parsed;
-}
-
 ParsedStatements Parse(std::string_view text, const Accepts& accepts) {
   if (const std::optional<ValueRows> rows = FindValueRows(text)) return ParseInsertOfRows(text, *rows);
-  ParsedStatements whole = ParseWithRoom(std::string(text));
+  ParsedStatements whole = ParseWithRoom(text);
   if (!IsSyntaxError(whole) || !accepts) return whole;
   // One statement that only DuckDB knows makes PostgreSQL's parser refuse the whole text.
   std::vector<Statement> statements;
   for (const TextRange& range : SplitAtSemicolons(text)) {
     const std::string part(text.substr(range.begin, range.end - range.begin));
     const size_t position = CountCharacters(text.substr(0, range.begin));
-    ParsedStatements parsed = ParseWithRoom(part);
+    ParsedStatements parsed = ParseWithRoom(part, position);
     if (IsSyntaxError(parsed)) parsed = ParseWithDuck(part, parsed.status(), accepts);
     if (!parsed.ok()) {
       SqlError error = FromStatus(parsed.status());
@@ -168,7 +171,7 @@ ParsedStatements Parse(std::string_view text, const Accepts& accepts) {
       return ToStatus(error);
     }
     for (Statement& statement : *parsed) {
-      statement.position += position;
+      statement.position = position;
       statements.push_back(std::move(statement));
     }
   }

@@ -1,4 +1,4 @@
-// From PostgreSQL's language to statements that can be carried out (statement.h).
+// From PostgreSQL's language to statements (statement.h), without any catalog.
 //
 // The parser is PostgreSQL's own (libpg_query). What it refuses and DuckDB's understands (FROM 'dfs:///a/*.csv', QUALIFY, GROUP BY ALL ...) comes back as a
 // Query with the text as it is: `accepts` is asked for that. Bounded: texts of any size and nesting are refused, never a crash (54001).
@@ -20,7 +20,5 @@ namespace tusk::sql::dialect {
 using Accepts = std::function<bool(const std::string& text)>;
 
 Result<std::vector<Statement>> Parse(std::string_view text, const Accepts& accepts);
-// The same for a view's query: `view` stands before the schema of each relation in it, so that whoever looks them up knows on whose behalf.
-Result<std::vector<Statement>> ParseView(const std::string& text, const std::string& view, const Accepts& accepts);
 
 }  // namespace tusk::sql::dialect

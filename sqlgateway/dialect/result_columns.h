@@ -1,50 +1,32 @@
-// Which columns of a result are columns of tables: clients ask for it in each RowDescription, to name a table or to write changed rows back.
+// The columns of the rows that a statement returns, as a RowDescription tells them to a client.
 //
-// A query says where its columns come from; which columns a table has is known only when it runs. As in PostgreSQL, a column stays one through subqueries
-// and WITH, that of a view is the view's, and whatever is computed belongs to none.
-// Thread: values, pure functions.
+// Thread: values.
 #pragma once
 
-#include <functional>
-#include <memory>
-#include <optional>
+#include <cstdint>
 #include <string>
-#include <string_view>
 #include <vector>
 
-#include "sqlgateway/dialect/name.h"
+#include "sqlgateway/types/type.h"
 
 namespace tusk::sql::dialect {
 
-struct ResultColumns;
-struct ResultSource {  // one item of FROM
-  std::string alias{};
-  Name relation{};  // without a name: `query`, or nobody knows
-  std::shared_ptr<const ResultColumns> query{};
-  std::vector<std::string> renamed{};  // AS alias(a, b)
-  std::vector<std::string> joined{};   // by USING: columns that those before it have, too
-  bool natural = false;                // the same for all names that they have in common
-};
-struct ResultTarget {  // one item of the select list
+struct ResultColumn {
   std::string name{};
-  std::string source{};  // the alias in front; empty: any
-  std::string column{};  // empty: computed
-  bool all = false;      // *
-};
-struct ResultColumns {
-  std::vector<ResultSource> sources{};
-  std::vector<ResultTarget> targets{};
-  std::vector<std::string> first{};  // columns that stand in front in *
+  types::Type type{};
+  // The column of a table or view that it shows unchanged, as in pg_attribute. Both are 0 for a computed one.
+  uint32_t table = 0;
+  int number = 0;
 };
 
-struct ColumnOrigin {
-  Name relation{};  // without a name: none
-  std::string column{};
-  bool operator==(const ColumnOrigin&) const = default;
+struct ResultColumns {
+  std::vector<ResultColumn> columns{};
+
+  std::vector<types::Type> Types() const {
+    std::vector<types::Type> all;
+    for (const ResultColumn& column : columns) all.push_back(column.type);
+    return all;
+  }
 };
-// Of a table or view; empty: not known.
-using ColumnsOfRelation = std::function<std::vector<std::string>(const Name& relation)>;
-// For each column of the result; empty: nobody knows how many these are.
-std::vector<ColumnOrigin> OriginsOf(const ResultColumns& result, const ColumnsOfRelation& columns_of);
 
 }  // namespace tusk::sql::dialect

@@ -87,26 +87,25 @@ TranslatedStatement ShowStatement(const PgQuery__VariableShowStmt& statement) {
   return {"SHOW", Show{name}};
 }
 
-TranslatedStatement PrepareStatement(const PgQuery__PrepareStmt& statement, TranslationContext* context) {
+TranslatedStatement PrepareStatement(const PgQuery__PrepareStmt& statement, TranslationContext*) {
   Prepare prepare{.name = statement.name};
-  for (const Node* type : List(statement.n_argtypes, statement.argtypes))
-    prepare.types.push_back(DuckType(*type->type_name, context));
+  for (const Node* type : List(statement.n_argtypes, statement.argtypes)) prepare.types.push_back(PostgresType(*type->type_name));
   return {"PREPARE", std::move(prepare)};
 }
 
 TranslatedStatement ExecuteStatement(const PgQuery__ExecuteStmt& statement, TranslationContext* context) {
   Execute execute{.name = statement.name};
   for (const Node* argument : List(statement.n_params, statement.params))
-    execute.arguments.push_back(DuckExpression(*argument, context));
+    execute.arguments.push_back(PostgresExpression(*argument, context));
   return {"EXECUTE", std::move(execute)};
 }
 
-TranslatedStatement DeclareCursorStatement(const PgQuery__DeclareCursorStmt& statement, TranslationContext* context) {
+TranslatedStatement DeclareCursorStatement(const PgQuery__DeclareCursorStmt& statement, TranslationContext*) {
   constexpr int kScroll = 0x2, kHold = 0x20;  // CURSOR_OPT_ of PostgreSQL's parsenodes.h
   return {"DECLARE CURSOR", DeclareCursor{.name = statement.portalname,
                                           .hold = (statement.options & kHold) != 0,
                                           .scroll = (statement.options & kScroll) != 0,
-                                          .query = QueryOf(*statement.query, context)}};
+                                          .query = QueryOf(*statement.query)}};
 }
 
 TranslatedStatement FetchStatement(const PgQuery__FetchStmt& statement) {
@@ -138,7 +137,6 @@ TranslatedStatement ExplainStatement(const PgQuery__ExplainStmt& statement, Tran
   TranslatedStatement translated = TranslateTopLevelStatement(*statement.query, context);
   explain->statement.tag = std::move(translated.tag);
   explain->statement.body = std::move(translated.body);
-  explain->statement.parameters = context->parameters;
   return {"EXPLAIN", std::shared_ptr<const Explain>(std::move(explain))};
 }
 

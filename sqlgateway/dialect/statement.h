@@ -1,8 +1,9 @@
-// A statement of PostgreSQL's language, ready to be carried out: what kind it is, its names and options, and its queries and expressions in
-// DuckDB's dialect. Thread: values.
+// A statement of PostgreSQL's language: what kind it is, its names and options, and its queries and expressions.
 //
-// Texts called `sql` are DuckDB's; names in them are as the user wrote them (folded as PostgreSQL folds them), so that whoever runs them finds tables
-// through the catalogue. What belongs to pg_catalog or information_schema has become the schema `pgc` or `information_schema_tusk`, see pg_catalog.sql.
+// Parse fills in what needs no catalog. The analyzer (analyzer/analyzer.h) adds the queries and expressions, in DuckDB's dialect.
+// In these, tables have the names that the user wrote, so that whoever runs them finds them through the catalog. What belongs to
+// pg_catalog or information_schema has the schema `pgc` or `information_schema_tusk`, see pg_catalog.sql.
+// Thread: values.
 #pragma once
 
 #include <cstdint>
@@ -21,7 +22,7 @@ struct PgQuery__Node;
 namespace tusk::sql::dialect {
 
 struct ResultColumns;  // result_columns.h
-struct Source;         // parse.h
+struct Source;         // source.h
 using Options = std::vector<
     std::pair<std::string, std::string>>;  // names in lower case; a value that is a list has its items with a line feed between
 
@@ -224,13 +225,6 @@ struct Conflict {                         // of new rows with keys that are ther
   std::vector<Assignment> assignments{};  // the new row is called excluded
   std::string where{};
 };
-// A value of INSERT ... VALUES that needs no engine: the input function of its column's type reads it.
-struct PlainValue {
-  enum class Kind { kText, kNull, kDefault, kParameter };
-  Kind kind = Kind::kNull;
-  std::string text{};
-  int parameter = 0;  // from 1; it has the type that the client or the column has given it
-};
 struct Insert {
   Name table{};
   std::string alias{};
@@ -240,9 +234,6 @@ struct Insert {
   std::shared_ptr<const ResultColumns> returned{};
   std::string default_mark{};
   std::optional<Conflict> conflict{};
-  size_t width = 0;  // the number of columns of `sql`; 0: only the engine knows
-  std::vector<PlainValue>
-      plain_row{};  // set as well as `sql` if that is one row of such values, and no column is an enum or a domain
 };
 // WITH, target, further tables and condition as they would stand in a SELECT.
 struct Update {
@@ -304,7 +295,6 @@ struct Copy {
   std::string location{};  // empty: the client's side (STDIN, STDOUT)
   Options options{};       // format, delimiter, null, header, quote, escape, force_quote, force_not_null, force_null, encoding
   std::string where{};
-  const PgQuery__Node* syntax = nullptr;                 // as in Query
   std::shared_ptr<const ResultColumns> query_columns{};  // as in Query
 };
 
@@ -328,11 +318,11 @@ struct Show {
 struct Prepare {
   std::string name{};
   std::string text{};                // the statement, as the client wrote it
-  std::vector<std::string> types{};  // DuckDB's
+  std::vector<std::string> types{};  // in PostgreSQL's dialect
 };
 struct Execute {
   std::string name{};
-  std::vector<std::string> arguments{};  // expressions
+  std::vector<std::string> arguments{};  // expressions in PostgreSQL's dialect
 };
 struct Deallocate {
   std::string name{};  // empty: all
@@ -387,10 +377,8 @@ struct Statement {
   std::string tag{};    // of CommandComplete, without the count: "SELECT", "CREATE TABLE"
   int parameters = 0;   // the highest $N
   Body body;
-  std::vector<Name> relations{};               // those that a view's query names, see ParseView
-  std::vector<std::string> parameter_types{};  // DuckDB's, what casts say of $1, $2 ...: INTEGER[] for $1::int[]; empty: unknown
-  const PgQuery__Node* syntax = nullptr;       // null: only DuckDB's parser has accepted it
-  std::shared_ptr<const Source> source{};      // owns the syntax tree
+  const PgQuery__Node* syntax = nullptr;   // null: only DuckDB's parser has accepted it
+  std::shared_ptr<const Source> source{};  // owns the syntax tree
 };
 
 struct Explain {

@@ -7,35 +7,19 @@
 
 namespace tusk::sql::dialect {
 
-std::string DuckQuery(const Node& query, TranslationContext* context) {
-  Writer writer(Dialect::kDuck, context);
-  writer.Query(query);
-  return writer.Take();
-}
-
-std::string DuckExpression(const Node& expression, TranslationContext* context) {
-  Writer writer(Dialect::kDuck, context);
-  writer.Expression(expression);
-  return writer.Take();
-}
-
 std::string PostgresExpression(const Node& expression, TranslationContext* context) {
-  Writer writer(Dialect::kPostgres, context);
+  Writer writer(context);
   writer.Expression(expression);
   return writer.Take();
 }
 
 std::string PostgresText(const Node& query, TranslationContext* context) {
-  Writer writer(Dialect::kPostgres, context);
+  Writer writer(context);
   writer.Query(query);
   return writer.Take();
 }
 
-Query QueryOf(const Node& query, TranslationContext* context) {
-  Query found{DuckQuery(query, context)};
-  if (query.node_case == PG_QUERY__NODE__NODE_SELECT_STMT) found.columns = ResultColumnsOf(*query.select_stmt, *context);
-  return found;
-}
+Query QueryOf(const Node& query) { return {.syntax = &query}; }
 
 std::string OptionValue(const Node* value) {
   if (value == nullptr) return "true";
@@ -96,7 +80,7 @@ TranslatedStatement TranslateStatement(const Node& node, TranslationContext* con
   };
   switch (node.node_case) {
     case PG_QUERY__NODE__NODE_SELECT_STMT: {
-      Query query = QueryOf(node, context);
+      Query query = QueryOf(node);
       const PgQuery__SelectStmt* select = node.select_stmt;
       while (select->larg != nullptr) select = select->larg;
       if (select->into_clause == nullptr) return {"SELECT", std::move(query)};
@@ -104,10 +88,10 @@ TranslatedStatement TranslateStatement(const Node& node, TranslationContext* con
       query.into_temporary = std::string_view(select->into_clause->rel->relpersistence) == "t";
       return {"SELECT", std::move(query)};
     }
-    case PG_QUERY__NODE__NODE_INSERT_STMT: return InsertStatement(*node.insert_stmt, context);
-    case PG_QUERY__NODE__NODE_UPDATE_STMT: return UpdateStatement(*node.update_stmt, context);
-    case PG_QUERY__NODE__NODE_DELETE_STMT: return DeleteStatement(*node.delete_stmt, context);
-    case PG_QUERY__NODE__NODE_MERGE_STMT: return MergeStatement(*node.merge_stmt, context);
+    case PG_QUERY__NODE__NODE_INSERT_STMT: return {"INSERT", Insert{.table = NameOf(*node.insert_stmt->relation)}};
+    case PG_QUERY__NODE__NODE_UPDATE_STMT: return {"UPDATE", Update{.table = NameOf(*node.update_stmt->relation)}};
+    case PG_QUERY__NODE__NODE_DELETE_STMT: return {"DELETE", Delete{.table = NameOf(*node.delete_stmt->relation)}};
+    case PG_QUERY__NODE__NODE_MERGE_STMT: return {"MERGE", Merge{.table = NameOf(*node.merge_stmt->relation)}};
     case PG_QUERY__NODE__NODE_COPY_STMT: return CopyStatement(*node.copy_stmt, context);
     case PG_QUERY__NODE__NODE_TRUNCATE_STMT: {
       Truncate truncate{.restart = node.truncate_stmt->restart_seqs != 0};

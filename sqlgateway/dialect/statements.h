@@ -17,22 +17,16 @@ struct TranslatedStatement {
   Body body;
 };
 TranslatedStatement TranslateStatement(const Node& statement, TranslationContext* context);
-TranslatedStatement TranslateTopLevelStatement(
-    const Node& statement,
-    TranslationContext* context);  // steps.cc: at the top level, where queries of WITH may change data
+// The same at the top level, where the queries of WITH may change data.
+TranslatedStatement TranslateTopLevelStatement(const Node& statement, TranslationContext* context);
 
-// SELECT in DuckDB's dialect, and in PostgreSQL's.
-std::string DuckQuery(const Node& query, TranslationContext* context);
 std::string PostgresText(const Node& query, TranslationContext* context);
-std::string DuckExpression(const Node& expression, TranslationContext* context);
 std::string PostgresExpression(const Node& expression, TranslationContext* context);
 // A value of WITH (name = value) and its like as text; lists with a line feed between their items.
 std::string OptionValue(const Node* value);
 Options OptionsOf(Nodes definitions);
-Query QueryOf(const Node& query, TranslationContext* context);
-// result_sources.cc. Null: none is a table's.
-std::shared_ptr<const ResultColumns> ResultColumnsOf(const PgQuery__SelectStmt& select, const TranslationContext& context);
-std::shared_ptr<const ResultColumns> ReturnedColumnsOf(const PgQuery__RangeVar& table, Nodes targets);
+// Returns a query whose text the analyzer will fill in.
+Query QueryOf(const Node& query);
 std::string RoleName(const PgQuery__RoleSpec& role);
 
 // create_table.cc
@@ -42,7 +36,6 @@ TranslatedStatement CreateTableAsStatement(const PgQuery__CreateTableAsStmt& sta
 ColumnDefinition ColumnOf(const PgQuery__ColumnDef& definition, CreateTable* table, TranslationContext* context);
 CheckConstraint CheckOf(const PgQuery__Constraint& constraint, TranslationContext* context);
 KeyConstraint KeyOf(const PgQuery__Constraint& constraint);
-std::string ShownTypeName(const PgQuery__TypeName& type);
 // alter_table.cc
 TranslatedStatement AlterTableStatement(const PgQuery__AlterTableStmt& statement, TranslationContext* context);
 TranslatedStatement RenameStatement(const PgQuery__RenameStmt& statement, TranslationContext* context);
@@ -55,10 +48,6 @@ TranslatedStatement DropStatement(const PgQuery__DropStmt& statement, Translatio
 TranslatedStatement CommentStatement(const PgQuery__CommentStmt& statement, TranslationContext* context);
 TranslatedStatement GrantStatement(const PgQuery__GrantStmt& statement, TranslationContext* context);
 // data_changes.cc
-TranslatedStatement InsertStatement(const PgQuery__InsertStmt& statement, TranslationContext* context);
-TranslatedStatement UpdateStatement(const PgQuery__UpdateStmt& statement, TranslationContext* context);
-TranslatedStatement DeleteStatement(const PgQuery__DeleteStmt& statement, TranslationContext* context);
-TranslatedStatement MergeStatement(const PgQuery__MergeStmt& statement, TranslationContext* context);
 TranslatedStatement CopyStatement(const PgQuery__CopyStmt& statement, TranslationContext* context);
 // session.cc
 TranslatedStatement TransactionStatement(const PgQuery__TransactionStmt& statement, TranslationContext* context);

@@ -96,4 +96,15 @@ SystemName SystemNameOf(Nodes list) {
   return {list.size() > 1 ? StringOf(list[list.size() - 2]) : std::string_view{}, StringOf(list.back())};
 }
 
+const PgQuery__WithClause* WithClauseOf(const Node& statement) {
+  switch (statement.node_case) {
+    case PG_QUERY__NODE__NODE_SELECT_STMT: return statement.select_stmt->with_clause;
+    case PG_QUERY__NODE__NODE_INSERT_STMT: return statement.insert_stmt->with_clause;
+    case PG_QUERY__NODE__NODE_UPDATE_STMT: return statement.update_stmt->with_clause;
+    case PG_QUERY__NODE__NODE_DELETE_STMT: return statement.delete_stmt->with_clause;
+    case PG_QUERY__NODE__NODE_MERGE_STMT: return statement.merge_stmt->with_clause;
+    default: return nullptr;
+  }
+}
+
 }  // namespace tusk::sql::dialect

@@ -51,5 +51,7 @@ struct SystemName {
   bool MayBeBuiltIn() const { return schema.empty() || schema == "pg_catalog"; }
 };
 SystemName SystemNameOf(Nodes list);
+// Returns the WITH clause of a query or of a change of rows, or null.
+const PgQuery__WithClause* WithClauseOf(const Node& statement);
 
 }  // namespace tusk::sql::dialect

@@ -19,7 +19,10 @@ size_t CountValues(Scanner* scanner, Token* token) {
   if (scanner->TextOf(*token) != "(") return 0;
   do {
     *token = scanner->Next();
-    if (scanner->TextOf(*token) == "-") *token = scanner->Next();
+    if (scanner->TextOf(*token) == "-") {
+      *token = scanner->Next();
+      if (token->kind != Token::Kind::kNumber) return 0;
+    }
     const bool text_value = token->kind == Token::Kind::kText && IsPlainText(scanner->TextOf(*token));
     if (!text_value && token->kind != Token::Kind::kNumber && !scanner->Is(*token, "null") && !scanner->Is(*token, "true") &&
         !scanner->Is(*token, "false"))
@@ -41,7 +44,8 @@ std::optional<ValueRows> FindValueRows(std::string_view text) {
   constexpr int kMaxHead = 10'000;  // words up to VALUES: a name and at most 1,600 columns
   for (int i = 0; !scanner.Is(token, "values"); ++i) {
     token = scanner.Next();
-    if (token.kind == Token::Kind::kEnd || i == kMaxHead || scanner.Is(token, "select") || scanner.Is(token, "with"))
+    if (token.kind == Token::Kind::kEnd || i == kMaxHead || scanner.Is(token, "select") || scanner.Is(token, "with") ||
+        scanner.TextOf(token) == ";")
       return std::nullopt;
   }
   token = scanner.Next();

@@ -1,7 +1,7 @@
 // INSERT INTO t VALUES (1, 'a'), (2, 'b'), ... with very many rows.
 //
-// The parser takes a microsecond and a kilobyte for each value. Rows of numbers and texts mean the same to DuckDB, so only the first is parsed, and all are
-// passed on as they were written.
+// The parser takes a microsecond and a kilobyte for each value. So only the first row of numbers and texts is parsed, and the analyzer reads
+// them all from the text.
 // Thread: any.
 #pragma once
 

@@ -1,6 +1,3 @@
-#include <algorithm>
-#include <array>
-
 #include "sqlgateway/dialect/scanner.h"
 #include "sqlgateway/dialect/writer.h"
 
@@ -55,15 +52,6 @@ std::string_view BooleanTestWord(PgQuery__BoolTestType test) {
   }
 }
 
-// Columns of the catalogue with the types int2vector and oidvector.
-bool CountsFromZero(const Node& node) {
-  if (node.node_case != PG_QUERY__NODE__NODE_COLUMN_REF) return false;
-  const std::string_view column = StringOf(node.column_ref->fields[node.column_ref->n_fields - 1]);
-  constexpr auto kVectors = std::to_array<std::string_view>(
-      {"indkey", "indcollation", "indclass", "indoption", "partattrs", "partclass", "partcollation", "proargtypes"});
-  return std::find(kVectors.begin(), kVectors.end(), column) != kVectors.end();
-}
-
 }  // namespace
 
 void Writer::Operand(const Node& node) {
@@ -86,7 +74,7 @@ void Writer::Expression(const Node& node) {
   switch (node.node_case) {
     case PG_QUERY__NODE__NODE_A_CONST: return Constant(*node.a_const);
     case PG_QUERY__NODE__NODE_COLUMN_REF: return Column(*node.column_ref);
-    case PG_QUERY__NODE__NODE_PARAM_REF: return Parameter(*node.param_ref, "");
+    case PG_QUERY__NODE__NODE_PARAM_REF: *this << "$" << std::to_string(node.param_ref->number); return;
     case PG_QUERY__NODE__NODE_A_EXPR: return Operator(*node.a_expr);
     case PG_QUERY__NODE__NODE_FUNC_CALL: return Function(*node.func_call);
     case PG_QUERY__NODE__NODE_TYPE_CAST: return Cast(*node.type_cast);
@@ -95,7 +83,7 @@ void Writer::Expression(const Node& node) {
     case PG_QUERY__NODE__NODE_A_INDIRECTION: return Indirection(*node.a_indirection);
     case PG_QUERY__NODE__NODE_A_ARRAY_EXPR: *this << "ARRAY"; return Array(*node.a_array_expr);
     case PG_QUERY__NODE__NODE_COLLATE_CLAUSE: return Collation(*node.collate_clause);
-    case PG_QUERY__NODE__NODE_SQLVALUE_FUNCTION: return SessionValue(*node.sqlvalue_function);
+    case PG_QUERY__NODE__NODE_SQLVALUE_FUNCTION: return SessionValue(node);
     case PG_QUERY__NODE__NODE_BOOL_EXPR: {
       const PgQuery__BoolExpr& expression = *node.bool_expr;
       if (expression.boolop == PG_QUERY__BOOL_EXPR_TYPE__NOT_EXPR) {
@@ -128,7 +116,7 @@ void Writer::Expression(const Node& node) {
       return;
     case PG_QUERY__NODE__NODE_ROW_EXPR:
       // (a, b) and ROW(a, b) are the same value; the text of a view keeps what was written.
-      *this << (!duck() && node.row_expr->row_format == PG_QUERY__COERCION_FORM__COERCE_IMPLICIT_CAST ? "(" : "ROW(");
+      *this << (node.row_expr->row_format == PG_QUERY__COERCION_FORM__COERCE_IMPLICIT_CAST ? "(" : "ROW(");
       Expressions(List(node.row_expr->n_args, node.row_expr->args));
       *this << ")";
       return;
@@ -143,7 +131,7 @@ void Writer::Expression(const Node& node) {
       *this << ")";
       return;
     case PG_QUERY__NODE__NODE_NAMED_ARG_EXPR:
-      *this << Identifier(node.named_arg_expr->name) << (duck() ? " := " : " => ");
+      *this << Identifier(node.named_arg_expr->name) << " => ";
       return Expression(*node.named_arg_expr->arg);
     case PG_QUERY__NODE__NODE_SET_TO_DEFAULT:
       return context_->Refuse(sqlstate::kSyntaxError, "DEFAULT is not allowed in this context", node.set_to_default->location);
@@ -167,13 +155,11 @@ void Writer::Constant(const PgQuery__AConst& constant) {
     case PG_QUERY__A__CONST__VAL_BOOLVAL: *this << (constant.boolval->boolval ? "true" : "false"); return;
     case PG_QUERY__A__CONST__VAL_SVAL: {
       const std::string_view text = constant.sval->sval;
-      // DuckDB has the same rule as standard_conforming_strings: a backslash is a backslash.
       *this << Quoted(text);
       return;
     }
     case PG_QUERY__A__CONST__VAL_BSVAL: {
       const std::string_view bits = constant.bsval->bsval;
-      if (duck()) context_->RefuseFeature("the type bit is not supported; use an integer or bytea", constant.location);
       if (!bits.empty()) *this << bits.substr(0, 1) << Quoted(bits.substr(1));
       return;
     }
@@ -182,36 +168,10 @@ void Writer::Constant(const PgQuery__AConst& constant) {
 }
 
 void Writer::Column(const PgQuery__ColumnRef& column) {
-  if (column.n_fields == 1 && !value_aliases_.empty()) {
-    const auto alias = value_aliases_.find(StringOf(column.fields[0]));
-    if (alias != value_aliases_.end()) {
-      *this << Identifier(alias->first) << "." << Identifier(alias->second);
-      return;
-    }
-  }
-  // schema.table.column: DuckDB has the table under its name alone, whatever its schema is called there.
-  const size_t begin = duck() && column.n_fields > 2 ? column.n_fields - 2 : 0;
-  for (size_t i = begin; i < column.n_fields; ++i) {
-    if (i > begin) *this << ".";
+  for (size_t i = 0; i < column.n_fields; ++i) {
+    if (i > 0) *this << ".";
     *this << (column.fields[i]->node_case == PG_QUERY__NODE__NODE_A_STAR ? "*" : Identifier(StringOf(column.fields[i])));
   }
-}
-
-void Writer::Parameter(const PgQuery__ParamRef& parameter, std::string_view type) {
-  // pgjdbc sends up to 65,535.
-  constexpr int kMaxParameters = 65535;
-  if (parameter.number < 1 || parameter.number > kMaxParameters) {
-    return context_->Refuse(sqlstate::kUndefinedParameter,
-                            "there is no parameter $" + std::to_string(parameter.number) + "; they go from $1 to $65535",
-                            parameter.location);
-  }
-  context_->parameters = std::max(context_->parameters, parameter.number);
-  if (!type.empty()) {
-    const size_t index = static_cast<size_t>(parameter.number) - 1;
-    if (context_->parameter_types.size() <= index) context_->parameter_types.resize(index + 1);
-    if (context_->parameter_types[index].empty()) context_->parameter_types[index] = type;
-  }
-  *this << "$" << std::to_string(parameter.number);
 }
 
 void Writer::Sublink(const PgQuery__SubLink& link) {
@@ -263,10 +223,10 @@ void Writer::Indirection(const PgQuery__AIndirection& indirection) {
   if (!parameter) *this << "(";
   Expression(*indirection.arg);
   if (!parameter) *this << ")";
-  Subscripts(List(indirection.n_indirection, indirection.indirection), duck() && CountsFromZero(*indirection.arg));
+  Subscripts(List(indirection.n_indirection, indirection.indirection));
 }
 
-void Writer::Subscripts(Nodes indirection, bool from_zero) {
+void Writer::Subscripts(Nodes indirection) {
   for (const Node* node : indirection) {
     if (node->node_case == PG_QUERY__NODE__NODE_A_STAR) {
       *this << ".*";
@@ -278,7 +238,6 @@ void Writer::Subscripts(Nodes indirection, bool from_zero) {
       if (indices.lidx != nullptr) Expression(*indices.lidx);
       if (indices.is_slice) *this << ":";
       if (indices.uidx != nullptr) Expression(*indices.uidx);
-      if (from_zero) *this << " + 1";
       *this << "]";
     }
   }
@@ -295,17 +254,8 @@ void Writer::Array(const PgQuery__AArrayExpr& array) {
 
 void Writer::Collation(const PgQuery__CollateClause& clause) {
   const SystemName name = SystemNameOf(List(clause.n_collname, clause.collname));
-  if (!duck()) {
-    Operand(*clause.arg);
-    *this << " COLLATE " << (name.schema.empty() ? "" : Identifier(name.schema) + ".") << Identifier(name.name);
-    return;
-  }
-  // Strings are compared by their bytes, which is what these say.
-  if (name.name == "default" || name.name == "C" || name.name == "POSIX" || name.name == "ucs_basic")
-    return Expression(*clause.arg);
-  context_->RefuseFeature(
-      "the collation " + std::string(name.name) + " is not supported; strings are compared by their bytes, as with COLLATE \"C\"",
-      clause.location);
+  Operand(*clause.arg);
+  *this << " COLLATE " << (name.schema.empty() ? "" : Identifier(name.schema) + ".") << Identifier(name.name);
 }
 
 }  // namespace tusk::sql::dialect

@@ -1,14 +1,7 @@
-#include <algorithm>
-
-#include "sqlgateway/dialect/expression_kinds.h"
 #include "sqlgateway/dialect/writer.h"
 
 namespace tusk::sql::dialect {
 namespace {
-
-const PgQuery__ResTarget* TargetOf(const Node* node) {
-  return node->node_case == PG_QUERY__NODE__NODE_RES_TARGET ? node->res_target : nullptr;
-}
 
 std::string_view SetOperationWord(PgQuery__SetOperation operation) {
   switch (operation) {
@@ -28,26 +21,11 @@ void Writer::Query(const Node& query) {
   Query(*query.select_stmt);
 }
 
-void Writer::NoteArrayColumns(const PgQuery__CommonTableExpr& table) {
-  if (table.ctequery->node_case != PG_QUERY__NODE__NODE_SELECT_STMT) return;
-  const PgQuery__SelectStmt* first = table.ctequery->select_stmt;
-  while (first->larg != nullptr) first = first->larg;
-  for (size_t i = 0; i < first->n_target_list; ++i) {
-    const PgQuery__ResTarget& target = *first->target_list[i]->res_target;
-    if (!IsArray(*target.val)) continue;
-    array_columns_.emplace(i < table.n_aliascolnames ? StringOf(table.aliascolnames[i]) : std::string_view(target.name));
-  }
-}
-
 void Writer::With(const PgQuery__WithClause* with) {
   if (with == nullptr) return;
   *this << (with->recursive ? "WITH RECURSIVE " : "WITH ");
-  for (const Node* node : List(with->n_ctes, with->ctes)) {
-    if (with->recursive) with_names_.insert(node->common_table_expr->ctename);
-  }
   ListOf(List(with->n_ctes, with->ctes), [this](const Node& node) {
     const PgQuery__CommonTableExpr& table = *node.common_table_expr;
-    if (duck()) NoteArrayColumns(table);
     *this << Identifier(table.ctename);
     if (table.n_aliascolnames > 0) {
       *this << "(";
@@ -65,7 +43,6 @@ void Writer::With(const PgQuery__WithClause* with) {
       context_->RefuseFeature("WITH clause containing a data-modifying statement must be at the top level", table.location);
     }
     *this << ")";
-    with_names_.insert(table.ctename);  // before that the name is a table's
     if (table.search_clause != nullptr || table.cycle_clause != nullptr) {
       context_->RefuseFeature("SEARCH and CYCLE are not supported; keep a path or a depth in a column of the recursive query",
                               table.location);
@@ -75,7 +52,6 @@ void Writer::With(const PgQuery__WithClause* with) {
 }
 
 void Writer::Query(const PgQuery__SelectStmt& select) {
-  const auto outer_names = with_names_;
   With(select.with_clause);
   if (select.op != PG_QUERY__SET_OPERATION__SETOP_NONE) {
     // A side with clauses of its own, or with another operation, stands in parentheses.
@@ -95,15 +71,11 @@ void Writer::Query(const PgQuery__SelectStmt& select) {
   } else {
     SelectBody(select);
   }
-  if (duck() && select.limit_option == PG_QUERY__LIMIT_OPTION__LIMIT_OPTION_WITH_TIES) Ties(select);
   if (select.n_sort_clause > 0) {
     *this << " ORDER BY ";
     Sort(List(select.n_sort_clause, select.sort_clause));
   }
   Limit(select);
-  with_names_ = outer_names;
-  // A snapshot is read and no row is locked: FOR UPDATE has nothing to add.
-  if (duck()) return;
   for (const Node* node : List(select.n_locking_clause, select.locking_clause)) {
     const PgQuery__LockingClause& lock = *node->locking_clause;
     switch (lock.strength) {
@@ -122,8 +94,6 @@ void Writer::Query(const PgQuery__SelectStmt& select) {
 }
 
 void Writer::SelectBody(const PgQuery__SelectStmt& select) {
-  auto outer_aliases = value_aliases_;
-  if (duck()) NoteValueAliases(List(select.n_from_clause, select.from_clause));
   *this << "SELECT";
   if (select.n_distinct_clause > 0) {
     *this << " DISTINCT";
@@ -136,9 +106,7 @@ void Writer::SelectBody(const PgQuery__SelectStmt& select) {
   }
   if (select.n_target_list > 0) {
     *this << " ";
-    if (!duck() || !MergedColumnsFirst(select)) Targets(List(select.n_target_list, select.target_list));
-  } else if (duck()) {
-    *this << " 1";  // EXISTS (SELECT FROM ...) has no columns
+    Targets(List(select.n_target_list, select.target_list));
   }
   if (select.n_from_clause > 0) {
     *this << " FROM ";
@@ -150,8 +118,6 @@ void Writer::SelectBody(const PgQuery__SelectStmt& select) {
   }
   if (select.n_group_clause > 0) {
     *this << (select.group_distinct ? " GROUP BY DISTINCT " : " GROUP BY ");
-    if (duck() && select.group_distinct)
-      context_->RefuseFeature("GROUP BY DISTINCT is not supported; list each grouping set once");
     ListOf(List(select.n_group_clause, select.group_clause), [this](const Node& item) { Group(item); });
   }
   if (select.having_clause != nullptr) {
@@ -165,55 +131,11 @@ void Writer::SelectBody(const PgQuery__SelectStmt& select) {
       WindowSpecification(*window.window_def);
     });
   }
-  value_aliases_ = std::move(outer_aliases);
-}
-
-// SELECT * FROM a JOIN b USING (c): c comes first.
-bool Writer::MergedColumnsFirst(const PgQuery__SelectStmt& select) {
-  if (select.n_target_list != 1 || select.n_from_clause != 1) return false;
-  const Node& target = *select.target_list[0]->res_target->val;
-  const Node& from = *select.from_clause[0];
-  if (target.node_case != PG_QUERY__NODE__NODE_COLUMN_REF || target.column_ref->n_fields != 1 ||
-      target.column_ref->fields[0]->node_case != PG_QUERY__NODE__NODE_A_STAR ||
-      from.node_case != PG_QUERY__NODE__NODE_JOIN_EXPR) {
-    return false;
-  }
-  // In a longer chain the same name may stand for two columns.
-  const PgQuery__JoinExpr& join = *from.join_expr;
-  const auto is_join = [](const Node& side) { return side.node_case == PG_QUERY__NODE__NODE_JOIN_EXPR; };
-  if (join.n_using_clause == 0 || join.alias != nullptr || is_join(*join.larg) || is_join(*join.rarg)) return false;
-  const auto names = [&] {
-    ListOf(List(join.n_using_clause, join.using_clause), [this](const Node& name) { *this << Identifier(StringOf(&name)); });
-  };
-  names();
-  *this << ", * EXCLUDE (";
-  names();
-  *this << ")";
-  return true;
 }
 
 void Writer::Values(const PgQuery__SelectStmt& select) {
   *this << "VALUES ";
-  const bool defaults = std::exchange(in_values_of_insert_, false);
-  ListOf(List(select.n_values_lists, select.values_lists), [&](const Node& row) {
-    *this << "(";
-    int column = 0;
-    ListOf(List(row.list->n_items, row.list->items), [&](const Node& value) {
-      if (value.node_case == PG_QUERY__NODE__NODE_SET_TO_DEFAULT && defaults) {
-        *this << "\"" << context_->DefaultMark() << std::to_string(column) << "\"";
-      } else {
-        Expression(value);
-      }
-      ++column;
-    });
-    *this << ")";
-  });
-}
-
-void Writer::InsertedRows(const Node& query) {
-  in_values_of_insert_ = duck() && query.node_case == PG_QUERY__NODE__NODE_SELECT_STMT && query.select_stmt->n_values_lists > 0;
-  Query(query);
-  in_values_of_insert_ = false;
+  Expressions(List(select.n_values_lists, select.values_lists));
 }
 
 void Writer::Targets(Nodes targets) {
@@ -221,28 +143,8 @@ void Writer::Targets(Nodes targets) {
 }
 
 void Writer::Target(const PgQuery__ResTarget& target) {
-  if (duck() && ExpandedFunction(target)) return;
-  const bool cast = duck() && target.val->node_case == PG_QUERY__NODE__NODE_TYPE_CAST;
-  const bool in_outer_list = std::exchange(in_select_list_, true);
-  if (!cast || !ObjectCast(*target.val->type_cast, true)) Expression(*target.val);
-  in_select_list_ = in_outer_list;
-  if (target.name[0] != '\0') {
-    *this << " AS " << Identifier(target.name);
-  } else if (duck() && target.val->node_case != PG_QUERY__NODE__NODE_COLUMN_REF) {
-    // Programs read results by PostgreSQL's names, and outer queries refer to them.
-    *this << " AS " << Identifier(ColumnNameOf(*target.val));
-  }
-}
-
-// (f(x)).* as columns.
-bool Writer::ExpandedFunction(const PgQuery__ResTarget& target) {
-  if (target.val->node_case != PG_QUERY__NODE__NODE_A_INDIRECTION) return false;
-  const PgQuery__AIndirection& indirection = *target.val->a_indirection;
-  if (indirection.n_indirection != 1 || indirection.indirection[0]->node_case != PG_QUERY__NODE__NODE_A_STAR) return false;
-  *this << "unnest(";
-  Expression(*indirection.arg);
-  *this << ")";
-  return true;
+  Expression(*target.val);
+  if (target.name[0] != '\0') *this << " AS " << Identifier(target.name);
 }
 
 void Writer::Group(const Node& item) {
@@ -255,16 +157,7 @@ void Writer::Group(const Node& item) {
     default: break;
   }
   *this << "(";
-  ListOf(List(set.n_content, set.content), [this](const Node& inner) {
-    // (a, b) inside ROLLUP is a row for the parser, and would be one value for DuckDB.
-    if (inner.node_case == PG_QUERY__NODE__NODE_ROW_EXPR) {
-      *this << "(";
-      Expressions(List(inner.row_expr->n_args, inner.row_expr->args));
-      *this << ")";
-    } else {
-      Group(inner);
-    }
-  });
+  Expressions(List(set.n_content, set.content));
   *this << ")";
 }
 
@@ -275,17 +168,7 @@ void Writer::Sort(Nodes items) {
     switch (sort.sortby_dir) {
       case PG_QUERY__SORT_BY_DIR__SORTBY_ASC: *this << " ASC"; break;
       case PG_QUERY__SORT_BY_DIR__SORTBY_DESC: *this << " DESC"; break;
-      case PG_QUERY__SORT_BY_DIR__SORTBY_USING: {
-        const std::string_view name = SystemNameOf(List(sort.n_use_op, sort.use_op)).name;
-        if (!duck()) {
-          *this << " USING " << name;
-        } else if (name == ">" || name == "<") {
-          *this << (name == ">" ? " DESC" : " ASC");
-        } else {
-          context_->RefuseFeature("ORDER BY ... USING is supported with < and > only", sort.location);
-        }
-        break;
-      }
+      case PG_QUERY__SORT_BY_DIR__SORTBY_USING: *this << " USING " << SystemNameOf(List(sort.n_use_op, sort.use_op)).name; break;
       default: break;
     }
     if (sort.sortby_nulls == PG_QUERY__SORT_BY_NULLS__SORTBY_NULLS_FIRST) *this << " NULLS FIRST";
@@ -304,47 +187,10 @@ void Writer::Limit(const PgQuery__SelectStmt& select) {
   if (!ties) {
     *this << " LIMIT ";
     Operand(*select.limit_count);
-  } else if (!duck()) {
+  } else {
     *this << " FETCH FIRST ";
     Operand(*select.limit_count);
     *this << " ROWS WITH TIES";
-  }
-}
-
-void Writer::Ties(const PgQuery__SelectStmt& select) {
-  if (select.op != PG_QUERY__SET_OPERATION__SETOP_NONE || select.n_values_lists > 0 || select.n_distinct_clause > 0) {
-    context_->RefuseFeature("WITH TIES on UNION, VALUES or DISTINCT is not supported; put the query into FROM (...)");
-    return;
-  }
-  *this << " QUALIFY rank() OVER (ORDER BY ";
-  const Nodes targets = List(select.n_target_list, select.target_list);
-  // A window knows neither the positions nor the names of the select list.
-  const auto meant = [&](const Node& key) -> const Node* {
-    if (key.node_case == PG_QUERY__NODE__NODE_A_CONST && key.a_const->val_case == PG_QUERY__A__CONST__VAL_IVAL) {
-      const int position = key.a_const->ival->ival;
-      if (position >= 1 && static_cast<size_t>(position) <= targets.size()) return TargetOf(targets[position - 1])->val;
-    }
-    if (key.node_case == PG_QUERY__NODE__NODE_COLUMN_REF && key.column_ref->n_fields == 1) {
-      const std::string_view name = StringOf(key.column_ref->fields[0]);
-      for (const Node* target : targets) {
-        if (!name.empty() && TargetOf(target)->name == name) return TargetOf(target)->val;
-      }
-    }
-    return &key;
-  };
-  ListOf(List(select.n_sort_clause, select.sort_clause), [&](const Node& item) {
-    PgQuery__SortBy sort = *item.sort_by;
-    sort.node = const_cast<Node*>(meant(*sort.node));
-    Node holder = item;
-    holder.sort_by = &sort;
-    const Node* const one = &holder;
-    Sort({&one, 1});
-  });
-  *this << ") <= ";
-  Operand(*select.limit_count);
-  if (select.limit_offset != nullptr) {
-    *this << " + ";
-    Operand(*select.limit_offset);
   }
 }
 

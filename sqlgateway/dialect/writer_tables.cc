@@ -1,4 +1,4 @@
-#include "sqlgateway/dialect/system_names.h"
+#include "sqlgateway/dialect/file_names.h"
 #include "sqlgateway/dialect/writer.h"
 
 namespace tusk::sql::dialect {
@@ -22,32 +22,10 @@ void Writer::FromItem(const Node& item) {
   }
 }
 
-// A name that stands for what an earlier step has given, see Steps.
-bool Writer::StepResultRows(const PgQuery__RangeVar& table) {
-  const auto found = context_->step_results.find(table.relname);
-  if (!duck() || found == context_->step_results.end() || table.schemaname[0] != '\0' || with_names_.contains(table.relname))
-    return false;
-  if (!found->second.has_rows)
-    context_->RefuseFeature("WITH query \"" + found->first + "\" does not have a RETURNING clause", table.location);
-  found->second.is_read = true;
-  *this << found->second.table;
-  if (table.alias == nullptr) *this << " AS " << Identifier(table.relname);
-  return true;
-}
-
 void Writer::Table(const PgQuery__RangeVar& table) {
-  if (!table.inh) *this << (duck() ? "" : "ONLY ");
-  if (StepResultRows(table)) {
-    // Written.
-  } else if (const std::string_view file = context_->FileOf(table.relname); !file.empty()) {
-    *this << (context_->view.empty() ? Quoted(file) : Identifier(context_->view) + "." + Identifier(file));
-  } else if (std::string system; duck() && !(system = SystemRelation(table.schemaname, table.relname)).empty()) {
-    *this << system;
-    // The alias keeps pg_class.oid readable, whatever the schema is called.
-    if (table.alias == nullptr) *this << " AS " << Identifier(table.relname);
-  } else if (duck() && !context_->view.empty() && (table.schemaname[0] != '\0' || !with_names_.contains(table.relname))) {
-    context_->relations.push_back(NameOf(table));
-    *this << Identifier(context_->view + table.schemaname) << "." << Identifier(table.relname);
+  if (!table.inh) *this << "ONLY ";
+  if (const std::string_view file = FileOfPlaceholder(context_->files, table.relname); !file.empty()) {
+    *this << Quoted(file);
   } else {
     if (table.catalogname[0] != '\0') *this << Identifier(table.catalogname) << ".";
     if (table.schemaname[0] != '\0') *this << Identifier(table.schemaname) << ".";
@@ -88,7 +66,6 @@ void Writer::Join(const PgQuery__JoinExpr& join) {
     ListOf(List(join.n_using_clause, join.using_clause), [this](const Node& name) { *this << Identifier(StringOf(&name)); });
     *this << ")";
     if (join.join_using_alias != nullptr) {
-      if (duck()) context_->RefuseFeature("an alias behind USING (...) is not supported; use the tables' names");
       *this << " AS " << Identifier(join.join_using_alias->aliasname);
     }
   }
@@ -102,12 +79,34 @@ void Writer::Join(const PgQuery__JoinExpr& join) {
   }
 }
 
+void Writer::FunctionTable(const PgQuery__RangeFunction& range) {
+  const auto columns = [this](Nodes definitions) {
+    *this << "(";
+    ListOf(definitions, [this](const Node& node) {
+      *this << Identifier(node.column_def->colname) << " " << PostgresType(*node.column_def->type_name);
+    });
+    *this << ")";
+  };
+  *this << (range.lateral ? "LATERAL " : "") << (range.is_rowsfrom ? "ROWS FROM (" : "");
+  ListOf(List(range.n_functions, range.functions), [&](const Node& node) {
+    Expression(*node.list->items[0]);
+    if (node.list->n_items < 2 || node.list->items[1]->node_case != PG_QUERY__NODE__NODE_LIST) return;
+    *this << " AS ";
+    columns(List(node.list->items[1]->list->n_items, node.list->items[1]->list->items));
+  });
+  *this << (range.is_rowsfrom ? ")" : "") << (range.ordinality ? " WITH ORDINALITY" : "");
+  if (range.n_coldeflist == 0) return Alias(range.alias);
+  *this << " AS ";
+  if (range.alias != nullptr) *this << Identifier(range.alias->aliasname);
+  columns(List(range.n_coldeflist, range.coldeflist));
+}
+
 void Writer::Sample(const PgQuery__RangeTableSample& sample) {
   FromItem(*sample.relation);
   const std::string_view method = SystemNameOf(List(sample.n_method, sample.method)).name;
   *this << " TABLESAMPLE " << Identifier(method) << "(";
   Expressions(List(sample.n_args, sample.args));
-  *this << (duck() ? "%)" : ")");
+  *this << ")";
   if (sample.repeatable != nullptr) {
     *this << " REPEATABLE (";
     Expression(*sample.repeatable);

@@ -1,7 +1,6 @@
 #include <algorithm>
 #include <array>
 
-#include "sqlgateway/dialect/file_names.h"
 #include "sqlgateway/dialect/writer.h"
 
 namespace tusk::sql::dialect {
@@ -197,21 +196,6 @@ void TranslationContext::Refuse(std::string_view code, std::string message, int 
   error = SqlError{std::string(code), std::move(message), {}, std::move(hint), PositionOf(source, location)};
 }
 
-const std::string& TranslationContext::DefaultMark() {
-  if (default_mark.empty()) {
-    default_mark = "default of column ";
-    while (source.find(default_mark) != std::string_view::npos) default_mark.insert(default_mark.size() - 1, 1, '_');
-  }
-  return default_mark;
-}
-
-std::string_view TranslationContext::FileOf(std::string_view placeholder) const {
-  for (size_t i = 0; i < files.size(); ++i) {
-    if (placeholder == FilePlaceholder(i)) return files[i];
-  }
-  return {};
-}
-
 std::string Quoted(std::string_view text) {
   std::string quoted = "'";
   quoted.reserve(text.size() + 2);
@@ -259,12 +243,6 @@ void Writer::Pattern(std::string_view pattern, std::initializer_list<const Node*
       Operand(*arguments.begin()[number]);
     }
   }
-}
-
-std::string QuotedInPattern(std::string_view text) {
-  std::string quoted;
-  for (const char c : Quoted(text)) quoted.append(c == '$' ? 2 : 1, c);
-  return quoted;
 }
 
 }  // namespace tusk::sql::dialect

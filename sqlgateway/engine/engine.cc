@@ -1,5 +1,6 @@
 #include "sqlgateway/engine/engine.h"
 
+#include <map>
 #include <mutex>
 #include <utility>
 
@@ -65,6 +66,7 @@ class DuckEngine final : public Engine {
   }
   ~DuckEngine() override {
     plans_.reset();
+    describers_.clear();
     connection_.reset();
     database_.reset();
   }
@@ -96,10 +98,30 @@ class DuckEngine final : public Engine {
   void Add(VirtualTable table) override { AddVirtualTable(*connection_->context, std::move(table)); }
   void Add(VirtualFunction function) override { AddVirtualFunction(*connection_->context, std::move(function)); }
 
-  Result<Description> Describe(const std::string& sql) override {
+  Result<Description> Describe(const std::string& sql) override { return DescribeOn(*connection_, sql); }
+  Result<std::vector<Column>> DescribeApart(const std::string& sql, bool may_keep) override {
+    constexpr size_t kMaxKept = 2000, kLongestKept = 4096;
+    if (const auto known = descriptions_.find(sql); known != descriptions_.end()) return known->second;
+    if (describers_.empty()) {
+      auto made = std::make_unique<Connection>(*database_);
+      TUSK_TRY(Prepare(*made));
+      describers_.push_back(std::move(made));
+    }
+    // Binding a view may describe another query, which then needs another connection.
+    std::unique_ptr<Connection> connection = std::move(describers_.back());
+    describers_.pop_back();
+    const Status prepared = UseTimeSettings(*connection, time_zone_).status();
+    Result<Description> description = prepared.ok() ? DescribeOn(*connection, sql) : prepared;
+    describers_.push_back(std::move(connection));
+    TUSK_TRY(description.status());
+    if (descriptions_.size() == kMaxKept) descriptions_.clear();
+    if (may_keep && sql.size() <= kLongestKept) descriptions_[sql] = description->columns;
+    return std::move(description->columns);
+  }
+  Result<Description> DescribeOn(Connection& connection, const std::string& sql) {
     const TableNames::Scope scope(names_);
     return Try<Description>([&] {
-      auto prepared = connection_->Prepare(sql);
+      auto prepared = connection.Prepare(sql);
       if (prepared->HasError()) prepared->GetErrorObject().Throw();
       Description description;
       std::string known = sql;
@@ -112,7 +134,7 @@ class DuckEngine final : public Engine {
       }
       // With a parameter of unknown type DuckDB does not tell the columns either.
       if (!prepared->GetStatementProperties().bound_all_parameters) {
-        prepared = connection_->Prepare(known);
+        prepared = connection.Prepare(known);
         if (prepared->HasError()) prepared->GetErrorObject().Throw();
       }
       description.columns = ColumnsOf(prepared->GetNames(), prepared->GetTypes());
@@ -258,6 +280,9 @@ class DuckEngine final : public Engine {
   std::unique_ptr<duckdb::DuckDB> database_;
   std::unique_ptr<Connection> connection_;
   std::unique_ptr<PlanCache> plans_;
+  // The idle connections of DescribeApart, and the answers that it has kept.
+  std::vector<std::unique_ptr<Connection>> describers_;
+  std::map<std::string, std::vector<Column>> descriptions_;
   std::mutex apart_mutex_;
   std::weak_ptr<Connection> apart_;  // the last one of RunOnOwnConnection
 };

@@ -155,6 +155,9 @@ class Engine {
 
   // What a query will return, without running it.
   virtual Result<Description> Describe(const std::string& sql) = 0;
+  // The same on a connection of its own, so that it may be called while another query is bound or runs. It does not see
+  // temporary tables. With `may_keep`, the answer depends on nothing but the text.
+  virtual Result<std::vector<Column>> DescribeApart(const std::string& sql, bool may_keep) = 0;
   // Begins a query: rows come as they are asked for, until the next one begins. Parameters that the text does not name are left out.
   virtual Result<std::unique_ptr<Rows>> Run(const std::string& sql, std::span<const Parameter> parameters = {}) = 0;
   // The same with all rows made before it answers: no error comes later, and other queries may run.

@@ -190,7 +190,7 @@ std::optional<SqlError> LineError(const std::string& raw) {
 }  // namespace
 
 SqlError ToSqlError(const duckdb::ErrorData& error) {
-  // The place in the text as DuckDB has it is of no use to the client; `position` tells it.
+  // The place in the text as DuckDB has it is of no use to the client.
   const std::string raw = error.RawMessage().substr(0, error.RawMessage().find("\n\nLINE "));
   if (auto own = DecodeSqlError(raw)) {
     own->position = 0;  // It would refer to another text than the client's statement.
@@ -217,9 +217,6 @@ SqlError ToSqlError(const duckdb::ErrorData& error) {
     out.code = wording.code;
     if (*wording.message != 0) out.message = match.format(wording.message);
     break;
-  }
-  if (const auto place = error.ExtraInfo().find("position"); place != error.ExtraInfo().end()) {
-    out.position = std::strtoull(place->second.c_str(), nullptr, 10) + 1;
   }
   return out;
 }

@@ -169,7 +169,8 @@ bool SignatureTable::Add(std::string_view declaration) {
   bool is_new = !names.empty();
   while (!names.empty()) {
     std::vector<Signature>& overloads = by_name_[std::string(TakeUntil(&names, " "))];
-    const bool repeats = std::ranges::any_of(overloads, [&](const Signature& other) { return HaveSameParameters(other, signature); });
+    const bool repeats =
+        std::ranges::any_of(overloads, [&](const Signature& other) { return HaveSameParameters(other, signature); });
     if (!repeats) overloads.push_back(signature);
     is_new = is_new && !repeats;
   }

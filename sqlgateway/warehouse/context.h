@@ -34,6 +34,8 @@ struct Context {
   std::function<void(const TableChange& table)> needs_compaction{};
   // Notices and warnings for the user, which do not fail the operation.
   std::vector<SqlError> notices{};
+  // See analyzer::Options.
+  bool has_loose_types = false;
 
   void Notice(std::string message) { notices.push_back({"00000", std::move(message)}); }
 };

@@ -4,10 +4,11 @@
 
 #include "common/base/random.h"
 #include "common/base/try.h"
-#include "sqlgateway/dialect/parse.h"
+#include "sqlgateway/dialect/references.h"
 #include "sqlgateway/protocol/sql_error.h"
 #include "sqlgateway/rowlog/dead_letters.h"
 #include "sqlgateway/rowlog/segment.h"
+#include "sqlgateway/warehouse/analysis.h"
 #include "sqlgateway/warehouse/column_grants.h"
 #include "sqlgateway/warehouse/field_properties.h"
 #include "sqlgateway/warehouse/file_tables.h"
@@ -54,27 +55,64 @@ Result<engine::Found> NameResolver::ForEngine(const std::string& schema, const s
 Result<engine::Found> NameResolver::Look(const std::string& schema, const std::string& name) {
   if (const auto marked = marks_.find(name); marked != marks_.end()) return engine::Found(marked->second);
   const size_t end = schema.starts_with(kViewPrefix) ? schema.find('/') : schema.npos;
-  const auto view = end == schema.npos ? views_.end() : views_.find(schema.substr(0, end + 1));
-  return view == views_.end() ? Resolve(schema, name) : ResolveInView(view->second, schema.substr(end + 1), name);
+  if (end == schema.npos || !views_.contains(schema.substr(0, end + 1))) return Resolve(schema, name);
+  engine::Found found;
+  TUSK_TRY(InView(schema.substr(0, end + 1), [&]() -> Status {
+    TUSK_ASSIGN(found, Resolve(schema.substr(end + 1), name));
+    return OkStatus();
+  }));
+  return found;
 }
 
-// In a view's text names are what they were to its owner, and read with the owner's rights where the user's do not suffice.
-Result<engine::Found> NameResolver::ResolveInView(const View& view, const std::string& schema, const std::string& name) {
+Status NameResolver::InView(const std::string& mark, const std::function<Status()>& look) {
+  if (mark.empty()) return look();
+  const View& view = views_.at(mark);
   const View* const outer = std::exchange(view_, &view);
-  auto meaning = Resolve(schema, name);
-  if (IsDenied(meaning.status()) && view.owner != reader()) {
+  Status status = look();
+  if (IsDenied(status) && view.owner != reader()) {
     auto files = files_of_(view.owner);
     if (files.ok()) {
       const std::string reader_before = std::exchange(reader_, view.owner);
       const auto files_before = catalog_.shared_files();
       catalog_.UseFiles(std::move(*files));
-      meaning = Resolve(schema, name);
+      status = look();
       catalog_.UseFiles(files_before);
       reader_ = reader_before;
     }
   }
   view_ = outer;
-  return meaning;
+  return status;
+}
+
+std::string NameResolver::MarkView(const catalog::Relation& view) {
+  std::string mark = std::string(kViewPrefix) + std::to_string(SecureRandom64()) + "/";
+  views_[mark] = ViewOf(view);
+  return mark;
+}
+
+void NameResolver::UsePathOfView(const std::string& mark) {
+  const std::vector<std::string>& path = views_.at(mark).path;
+  view_path_.insert(view_path_.end(), path.begin(), path.end());
+}
+
+Result<NameResolver::Shape> NameResolver::ShapeOf(const dialect::Name& name) {
+  if (name.name.starts_with(kDfs)) return Shape();
+  Shape shape;
+  TUSK_ASSIGN(shape.relation, Find(name));
+  if (const size_t at = name.name.rfind('@'); !shape.relation && at != std::string::npos) {
+    TUSK_ASSIGN(shape.relation, GetTable({name.schema, name.name.substr(0, at)}));
+  }
+  if (!shape.relation) return name.schema.empty() ? Get(name).status() : NoRelation(name);
+  const catalog::Relation& table = *shape.relation;
+  if (!table.is_table()) return shape;
+  const Status allowed = RequireSelect(access_.Of(table));
+  auto snapshot = allowed.ok() ? ConsistentSnapshot(table) : allowed;
+  const bool owner_may = view_ != nullptr && reader_.empty() && view_->owner != reader();
+  if (IsOutOfSpace(snapshot.status())) snapshot = Snapshot(table);
+  if (IsDenied(snapshot.status()) && !owner_may)
+    snapshot = ByColumns<tables::SnapshotPtr>(table, snapshot.status(), [&] { return ConsistentSnapshot(table); });
+  TUSK_ASSIGN(shape.snapshot, std::move(snapshot));
+  return shape;
 }
 
 Result<std::string> NameResolver::SourceOf(const std::string& folder) {
@@ -113,11 +151,6 @@ Result<engine::Found> NameResolver::RowsWithUnflushed(const catalog::Relation& t
 // With the types that users see.
 Result<engine::Found> NameResolver::RowsAt(tables::SnapshotPtr snapshot, const std::string& folder, const std::string& name,
                                            const std::string& more_rows) {
-  for (const tables::Field& field : snapshot->metadata.fields) {
-    if (!FieldProperty(field, field_property::kTypeName).starts_with("varchar")) continue;
-    const size_t most = MaxCharacters(field);
-    varchars_[field.name] = most == 0 ? -1 : static_cast<int32_t>(most) + 4;
-  }
   TUSK_ASSIGN(std::string source, SourceOf(folder));
   engine::TableData data{snapshot, folder, false, std::move(source)};
   const auto& fields = snapshot->metadata.fields;
@@ -206,13 +239,11 @@ std::vector<catalog::Relation> NameResolver::ViewsOn(const catalog::Relation& re
   std::vector<catalog::Relation> views;
   for (catalog::Relation& one : All()) {
     if (!one.Is(catalog::Definition::Kind::kView)) continue;
-    const auto parsed = dialect::ParseView(one.definition->text, std::string(kViewPrefix), {});
-    if (!parsed.ok() || parsed->empty()) continue;
     const View view = ViewOf(one);
     const View* const outer = std::exchange(view_, &view);
-    const auto& named = parsed->front().relations;
-    const bool reads = std::any_of(named.begin(), named.end(), [&](const dialect::Name& name) {
-      const auto found = Find(name);
+    const bool reads = std::ranges::any_of(dialect::ReferencesIn(one.definition->text), [&](const dialect::Reference& reference) {
+      if (reference.kind != dialect::Reference::Kind::kRelation) return false;
+      const auto found = Find(reference.name);
       return found.ok() && *found && (*found)->schema == relation.schema && (*found)->name == relation.name;
     });
     view_ = outer;
@@ -222,22 +253,8 @@ std::vector<catalog::Relation> NameResolver::ViewsOn(const catalog::Relation& re
 }
 
 Result<engine::Found> NameResolver::TextOf(const catalog::Relation& found) {
-  const catalog::Definition& definition = *found.definition;
-  const std::string mark = std::string(kViewPrefix) + std::to_string(SecureRandom64()) + "/";
-  auto parsed = dialect::ParseView(definition.text, mark, [this](const std::string& text) { return engine_.IsQuery(text); });
-  if (!parsed.ok()) {
-    const SqlError error = FromStatus(parsed.status());
-    return Refuse(error.code, "view \"" + found.name + "\" cannot be read: " + error.message);
-  }
-  const auto* query = std::get_if<dialect::Query>(&parsed->at(0).body);
-  if (query == nullptr) return ToStatus({std::string(sqlstate::kInternal), "view \"" + found.name + "\" is no query"});
-  const View& view = views_[mark] = ViewOf(found);
-  // Names that PostgreSQL's parser has not seen are looked up as the user's own.
-  if (query->sql.find(mark) == query->sql.npos) view_path_.insert(view_path_.end(), view.path.begin(), view.path.end());
-  std::string columns;
-  for (const catalog::DefinedColumn& column : definition.columns)
-    columns += (columns.empty() ? "" : ", ") + engine::QuoteName(column.name);
-  return engine::Found(engine::SubQuery{"SELECT * FROM (" + query->sql + ") AS view_rows(" + columns + ")"});
+  TUSK_ASSIGN(const analyzer::Relation view, AnalyzeStoredView(*this, found));
+  return engine::Found(engine::SubQuery{"SELECT * FROM " + view.sql});
 }
 
 // "orders@17" is the table at that version, "orders@2026-05-01 12:00" at that time.

@@ -75,31 +75,7 @@ std::optional<catalog::Relation> NameResolver::InTransaction(const std::string& 
   return found;
 }
 
-const catalog::Relation* NameResolver::Met(const dialect::Name& name) const {
-  const auto found = met_.find(name);
-  return found == met_.end() ? nullptr : &found->second;
-}
-
-std::vector<std::string> NameResolver::ColumnsMet(const dialect::Name& name) const {
-  std::vector<std::string> columns;
-  const catalog::Relation* const relation = Met(name);
-  if (relation != nullptr && relation->is_table()) {
-    const auto table = seen_.find(relation->folder);
-    if (table == seen_.end()) return columns;
-    for (const tables::Field& field : table->second->metadata.fields) columns.push_back(field.name);
-  } else if (relation != nullptr) {
-    for (const catalog::DefinedColumn& column : relation->definition->columns) columns.push_back(column.name);
-  }
-  return columns;
-}
-
 Result<std::optional<catalog::Relation>> NameResolver::Find(const dialect::Name& name) {
-  TUSK_ASSIGN(auto found, LookUp(name));
-  if (found && view_ == nullptr) met_.insert_or_assign(name, *found);
-  return found;
-}
-
-Result<std::optional<catalog::Relation>> NameResolver::LookUp(const dialect::Name& name) {
   std::vector<std::string> schemas = name.schema.empty() ? Path() : std::vector{name.schema};
   if (name.schema.empty()) schemas.insert(schemas.end(), view_path_.begin(), view_path_.end());
   for (const std::string& schema : schemas) {
@@ -239,12 +215,10 @@ Result<tables::SnapshotPtr> NameResolver::InTransaction(const catalog::Relation&
 
 void NameResolver::BeginStatement() {
   ++statement_number_;
-  varchars_.clear();
   read_.clear();
   views_.clear();
   lent_.clear();
   view_path_.clear();
-  met_.clear();
   seen_.clear();
   if (!moved_) {
     together_.clear();

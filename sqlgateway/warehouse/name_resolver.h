@@ -46,15 +46,13 @@ class NameResolver {
         access_(catalog, transaction, std::move(files_of)) {}
 
   AccessControl& access() { return access_; }
+  engine::Engine& engine() { return engine_; }
   const std::string& user() const { return caller_.user; }
 
   Result<std::optional<catalog::Relation>> Find(const dialect::Name& name);
   // These two also find what the user can reach but not read. The caller must not reveal more than its kind and column names.
   Result<std::optional<catalog::Relation>> FindEvenUnreadable(const dialect::Name& name);
   Result<tables::SnapshotPtr> SnapshotEvenUnreadable(const catalog::Relation& table);
-  // What a name that was looked up lately stands for; null: nothing here, such as what belongs to pg_catalog.
-  const catalog::Relation* Met(const dialect::Name& name) const;
-  std::vector<std::string> ColumnsMet(const dialect::Name& name) const;
   // 42P01 if there is none, 3F000 if the schema is none.
   Result<catalog::Relation> Get(const dialect::Name& name);
   // The same, and it is a table whose rows can be written, 42809. As in a query, a table in no schema is just no table.
@@ -87,12 +85,6 @@ class NameResolver {
   void KeepSnapshots() { keeps_ = true; }
   uint64_t statement_number() const { return statement_number_; }
   bool moved() const { return moved_; }
-  // A column of this name in what was read lately is a varchar to users; the engine knows texts only.
-  // Nothing: no such column; else what PostgreSQL keeps of its length, -1: any.
-  std::optional<int32_t> VarcharModifier(const std::string& column) const {
-    const auto found = varchars_.find(column);
-    return found == varchars_.end() ? std::nullopt : std::optional(found->second);
-  }
   uint64_t bytes() const;  // of the tables that the engine has asked for in this statement
   // Returns the relations of all schemas that can be read or, with a prefix of catalog/user_objects.h, the files of such objects.
   std::vector<catalog::Relation> All(std::string_view prefix = {});
@@ -107,6 +99,20 @@ class NameResolver {
   std::string Mark(engine::TableData data);
   void ForgetMarks();
 
+  // What the analyzer needs of a name in a query. A path has neither member. An earlier version of a table has the current ones.
+  struct Shape {
+    std::optional<catalog::Relation> relation{};
+    tables::SnapshotPtr snapshot{};
+  };
+  Result<Shape> ShapeOf(const dialect::Name& name);
+  // Returns a mark for this statement. Before the schema of a name, it says that the name stands in the view's query.
+  std::string MarkView(const catalog::Relation& view);
+  // Calls `look` so that it finds names as the marked view does: by its search path and, if the user's rights do not suffice, with
+  // those of its owner. With an empty mark, it just calls it.
+  Status InView(const std::string& mark, const std::function<Status()>& look);
+  // For a query that only the engine's parser accepts, whose names get no mark: they are also looked up in the view's path.
+  void UsePathOfView(const std::string& mark);
+
   Result<engine::Found> ForEngine(const std::string& schema, const std::string& name);
 
  private:
@@ -117,7 +123,6 @@ class NameResolver {
   Result<tables::SnapshotPtr> InTransaction(const catalog::Relation& relation, Ingested ingested);
   // Returns the table as it was when the transaction took its snapshot. This is defined in repeatable_read.cc.
   Result<tables::SnapshotPtr> AtTransactionSnapshot(const std::string& folder, Ingested ingested);
-  Result<std::optional<catalog::Relation>> LookUp(const dialect::Name& name);
   bool LacksUsage(const std::string& schema);
   Result<tables::SnapshotPtr> ReadConsistently(const catalog::Relation& relation, Ingested ingested = Ingested::kAll);
   // These are defined in name_binding.cc.
@@ -129,7 +134,6 @@ class NameResolver {
   const std::string& reader() const { return reader_.empty() ? caller_.user : reader_; }
   Result<engine::Found> Resolve(const std::string& schema, const std::string& name);
   Result<engine::Found> Look(const std::string& schema, const std::string& name);
-  Result<engine::Found> ResolveInView(const View& view, const std::string& schema, const std::string& name);
   Result<engine::Found> RowsOf(const catalog::Relation& table);
   Result<engine::Found> RowsOfPartitions(const tables::Snapshot& table, const std::string& name);
   // Returns the table's rows including those of its row log, which could not be flushed for the reason `no_space`.
@@ -168,9 +172,7 @@ class NameResolver {
   int64_t pinned_ms_ = 0;
   std::map<std::string, uint64_t> read_;  // by folder: bytes
   bool in_statement_ = false, moved_ = false, keeps_ = false;
-  std::map<dialect::Name, catalog::Relation> met_;   // as the statement names them
   std::map<std::string, tables::SnapshotPtr> seen_;  // by folder
-  std::map<std::string, int32_t> varchars_;
   const FilesOfUser files_of_;
   AccessControl access_;
   uint64_t statement_number_ = 0;

@@ -2,7 +2,6 @@
 #include "sqlgateway/engine/rounded_values.h"
 
 #include <algorithm>
-#include <cctype>
 #include <chrono>
 #include <thread>
 #include <utility>
@@ -25,35 +24,16 @@
 #include "sqlgateway/worker/session_time.h"
 #include "sqlgateway/worker/settings.h"
 #include "sqlgateway/worker/truncate_full.h"
+#include "sqlgateway/worker/typed_statement.h"
 #include "sqlgateway/worker/wire.h"
 
 namespace tusk::sql::worker {
 namespace {
 
-constexpr uint32_t kText = 25, kVarchar = 1043;  // oids
 constexpr size_t kMaxParsed = 200;
 constexpr size_t kLongToKeep = 4096;
 constexpr int kSnapshotTries = 4;
 constexpr int kTries = 12;  // of a statement that loses a race, and stands alone
-
-// Where the name in quotes of a message stands in the text, in characters from 1; 0: nowhere.
-size_t PlaceOfName(const std::string& text, const std::string& message, size_t characters_before) {
-  const size_t open = message.find('"'), close = open == message.npos ? open : message.find('"', open + 1);
-  if (close == message.npos) return 0;
-  std::string name = message.substr(open + 1, close - open - 1);
-  const auto in_name = [&text](size_t at) {
-    return at < text.size() && (std::isalnum(static_cast<unsigned char>(text[at])) != 0 || text[at] == '_');
-  };
-  const auto characters = [&text](size_t end) {
-    return static_cast<size_t>(
-        std::count_if(text.begin(), text.begin() + static_cast<std::ptrdiff_t>(end), [](char c) { return (c & 0xC0) != 0x80; }));
-  };
-  for (size_t at = text.find(name); at != text.npos && !name.empty(); at = text.find(name, at + 1)) {
-    if ((at > 0 && in_name(at - 1)) || in_name(at + name.size())) continue;
-    if (const size_t place = characters(at); place >= characters_before) return place + 1;
-  }
-  return 0;
-}
 
 bool ChangesRows(const dialect::Body& body) {
   return std::holds_alternative<dialect::Insert>(body) || std::holds_alternative<dialect::Update>(body) ||
@@ -237,6 +217,7 @@ Work Session::NewWork(const std::string& text, std::span<const engine::Parameter
     channel_.Send(link::kNeedsCompaction, body.view());
   };
   work.stages = stages_;
+  work.has_loose_types = SettingOf(state_, "tusk.loose_types") == "on";
   return work;
 }
 
@@ -262,7 +243,6 @@ CopyIn Session::CopyFromClient() {
 }
 
 void Session::SimpleQuery(const std::string& text) {
-  text_ = text;
   auto statements = Parse(text);
   if (!statements.ok()) return SendError(statements.status()), RollBack();
   if (statements->empty()) return channel_.Send('I', "");
@@ -272,12 +252,12 @@ void Session::SimpleQuery(const std::string& text) {
     uint64_t sent = 0;
     Status status = outcome.status();
     if (outcome.ok() && outcome->rows) {
-      SendColumns(outcome->rows->columns(), {}, PlacesInResult(*statement));
+      SendColumns(ColumnsOf(*outcome->rows, outcome->columns.get()), {});
       size_t in_chunk = 0, at = 0;
       status = SendRows(*outcome, &in_chunk, &at, &sent, UINT64_MAX).status();
     }
     if (!status.ok()) {
-      SendError(status, statement.get());
+      SendError(status);
       return RollBack();
     }
     Complete(*outcome, sent);
@@ -319,7 +299,7 @@ Result<Outcome> Session::Execute(const StatementPtr& statement, const std::vecto
     control_.Begin(attachment_, std::chrono::milliseconds(timeout));
     try {
       engine::rounded_value_count = 0;
-      outcome = Dispatch(work, *statement);
+      outcome = AnalyzeAndRun(work, *statement);
       if (outcome.ok() && engine::rounded_value_count > 0)
         work.Notice("computed values were rounded to the 17 decimals that a numeric column without a precision stores");
       const bool may_have_written =
@@ -363,6 +343,19 @@ Result<Outcome> Session::Execute(const StatementPtr& statement, const std::vecto
   }
 }
 
+Result<Outcome> Session::AnalyzeAndRun(Work& work, const dialect::Statement& statement) {
+  std::vector<engine::Parameter> parameters(work.parameters.begin(), work.parameters.end());
+  if (static_cast<size_t>(statement.parameters) > parameters.size())
+    return Refuse(sqlstate::kUndefinedParameter, "there is no parameter $" + std::to_string(statement.parameters));
+  TUSK_ASSIGN(const analyzer::Analyzed analyzed, AnalyzeWithParameters(work, statement, &parameters));
+  if (state_.transaction != 'I') TUSK_TRY(DependOnTables(work, analyzed.locked_tables));
+  const std::span<const engine::Parameter> given = std::exchange(work.parameters, parameters);
+  Result<Outcome> outcome = Dispatch(work, analyzed.statement);
+  work.parameters = given;
+  if (outcome.ok()) outcome->Describe(analyzed.columns);
+  return outcome;
+}
+
 Result<Outcome> Session::Dispatch(Work& work, const dialect::Statement& statement) {
   if ((ChangesData(statement.body) || ChangesObjects(statement.body)) && SettingOf(state_, "transaction_read_only") == "on")
     return Refuse(sqlstate::kReadOnly, "cannot execute " + statement.tag + " in a read-only transaction");
@@ -380,10 +373,7 @@ Result<Outcome> Session::Dispatch(Work& work, const dialect::Statement& statemen
         } else if constexpr (std::is_same_v<Body, dialect::Show>) {
           return Show(body);
         } else if constexpr (std::is_same_v<Body, dialect::Prepare>) {
-          if (state_.statements.contains(body.name))
-            return Refuse(sqlstate::kDuplicateStatement, "prepared statement \"" + body.name + "\" already exists");
-          state_.statements[body.name] = {body.text, {}};
-          return Outcome{"PREPARE"};
+          return PrepareStatement(work, body);
         } else if constexpr (std::is_same_v<Body, dialect::Execute>) {
           return ExecutePrepared(work, body);
         } else if constexpr (std::is_same_v<Body, dialect::Deallocate>) {
@@ -424,43 +414,32 @@ Result<Outcome> Session::Dispatch(Work& work, const dialect::Statement& statemen
       statement.body);
 }
 
-std::vector<ColumnPlace> Session::PlacesInResult(const dialect::Statement& statement) {
-  const auto of_change = [this](const auto& body) -> std::vector<ColumnPlace> {
-    if constexpr (requires { body.returned; }) return PlacesInTables(names_, body.returned.get());
-    if constexpr (std::is_same_v<std::decay_t<decltype(body)>, dialect::Query>) return PlacesInTables(names_, body.columns.get());
-    return {};
-  };
-  if (const auto* steps = std::get_if<dialect::Steps>(&statement.body)) return std::visit(of_change, steps->steps.back().body);
-  if (const auto* fetch = std::get_if<dialect::Fetch>(&statement.body)) {
-    const auto cursor = cursors_.find(fetch->name);
-    return cursor == cursors_.end() ? std::vector<ColumnPlace>() : cursor->second.places;
-  }
-  if (const auto* execute = std::get_if<dialect::Execute>(&statement.body)) {
-    const auto prepared = state_.statements.find(execute->name);
-    if (prepared == state_.statements.end()) return {};
-    const auto inner = Parse(prepared->second.sql);
-    return !inner.ok() || inner->empty() ? std::vector<ColumnPlace>() : PlacesInResult(*inner->front());
-  }
-  return std::visit(of_change, statement.body);
+dialect::ResultColumns Session::ColumnsOf(const engine::Rows& rows, const dialect::ResultColumns* described) {
+  return described != nullptr ? *described : ColumnsOf(rows.columns());
 }
 
-void Session::SendColumns(const std::vector<engine::Column>& columns, const std::vector<int16_t>& formats,
-                          const std::vector<ColumnPlace>& places) {
+dialect::ResultColumns Session::ColumnsOf(const std::vector<engine::Column>& columns) {
+  dialect::ResultColumns result;
+  for (const engine::Column& column : columns) {
+    result.columns.push_back({column.name, types::TypeOfOid(column.type.oid).value_or(types::Type{types::oid::kText})});
+    result.columns.back().type.modifier = column.type.modifier;
+  }
+  return result;
+}
+
+void Session::SendColumns(const dialect::ResultColumns& result, const std::vector<int16_t>& formats) {
+  if (result.columns.empty()) return channel_.Send('n', "");
   std::string body;
-  PutShort(static_cast<int>(columns.size()), &body);
-  for (size_t i = 0; i < columns.size(); ++i) {
-    body += columns[i].name;
+  PutShort(static_cast<int>(result.columns.size()), &body);
+  for (size_t i = 0; i < result.columns.size(); ++i) {
+    const dialect::ResultColumn& column = result.columns[i];
+    body += column.name;
     body += '\0';
-    const ColumnPlace place = places.size() == columns.size() ? places[i] : ColumnPlace();
-    AppendBigEndian32(place.table, &body);
-    PutShort(place.number, &body);
-    engine::Type type = columns[i].type;
-    if (const auto modifier = names_.VarcharModifier(place.name.empty() ? columns[i].name : place.name);
-        modifier && type.oid == kText)
-      type = {kVarchar, -1, *modifier};
-    AppendBigEndian32(type.oid, &body);
-    PutShort(type.length, &body);
-    AppendBigEndian32(static_cast<uint32_t>(type.modifier), &body);
+    AppendBigEndian32(column.table, &body);
+    PutShort(column.number, &body);
+    AppendBigEndian32(types::ClientOid(column.type), &body);
+    PutShort(types::ClientLength(column.type), &body);
+    AppendBigEndian32(static_cast<uint32_t>(column.type.modifier), &body);
     PutShort(formats.size() == 1 ? formats[0] : i < formats.size() ? formats[i] : 0, &body);
   }
   channel_.Send('T', body);
@@ -529,16 +508,9 @@ void Session::SendNotices(Work& work) {
   }
 }
 
-void Session::SendError(const Status& status, const dialect::Statement* statement) {
+void Session::SendError(const Status& status) {
   copying_out_ = false;
-  SqlError error = FromStatus(status);
-  // The engine counts in its own words, so the name that it complains of is looked for in the client's.
-  if (error.code == sqlstate::kUndefinedColumn || error.code == sqlstate::kUndefinedTable) {
-    error.position = PlaceOfName(text_, error.message, statement == nullptr ? 0 : statement->position);
-  } else if (error.code != sqlstate::kSyntaxError) {
-    error.position = 0;
-  }
-  AppendError(Severity::kError, error, &channel_.out());
+  AppendError(Severity::kError, FromStatus(status), &channel_.out());
 }
 
 }  // namespace tusk::sql::worker

@@ -14,7 +14,6 @@
 #include "sqlgateway/warehouse/name_resolver.h"
 #include "sqlgateway/warehouse/sequences.h"
 #include "sqlgateway/worker/channel.h"
-#include "sqlgateway/worker/column_places.h"
 #include "sqlgateway/worker/control.h"
 #include "sqlgateway/worker/work.h"
 
@@ -52,7 +51,7 @@ class Session {
     std::unique_ptr<engine::Rows> rows;
     size_t in_chunk = 0, at = 0;
     bool hold = false, ended = false;
-    std::vector<ColumnPlace> places{};
+    std::shared_ptr<const dialect::ResultColumns> columns{};
     // Whether the transaction that declared it has committed.
     bool is_committed = false;
   };
@@ -70,6 +69,7 @@ class Session {
   // has had all rows.
   Result<Outcome> Execute(const StatementPtr& statement, const std::vector<engine::Parameter>& parameters, bool last,
                           bool in_parts = false);
+  Result<Outcome> AnalyzeAndRun(Work& work, const dialect::Statement& statement);
   Result<Outcome> Dispatch(Work& work, const dialect::Statement& statement);
   Result<Outcome> SetStatement(const dialect::Set& set);
   Result<Outcome> DiscardStatement(const dialect::Discard& discard);
@@ -77,10 +77,10 @@ class Session {
   Result<Outcome> ExecutePrepared(Work& work, const dialect::Execute& execute);
   Result<Outcome> Declare(Work& work, const dialect::DeclareCursor& declare);
   Result<Outcome> FetchRows(const dialect::Fetch& fetch);
-  Result<std::vector<engine::Column>> ColumnsOf(const dialect::Statement& statement, std::vector<engine::Type>* parameters);
-  Result<std::vector<engine::Column>> ColumnsOfSteps(const dialect::Statement& statement, const dialect::Steps& steps,
-                                                     std::vector<engine::Type>* parameters);
-  Status WrittenTypes(const dialect::Statement& statement, std::vector<engine::Type>* types);
+  // Returns the columns that the statement would return. `parameters` are as for AnalyzeWithParameters.
+  Result<dialect::ResultColumns> DescribeStatement(const dialect::Statement& statement, std::vector<engine::Parameter> parameters,
+                                                   std::vector<types::Type>* parameter_types = nullptr);
+  Result<Outcome> PrepareStatement(Work& work, const dialect::Prepare& prepare);
   Work NewWork(const std::string& text, std::span<const engine::Parameter> parameters);
   Status Finish(Work& work);
   void RollBack();
@@ -101,16 +101,16 @@ class Session {
   void UndoSettings(size_t first, bool only_local);
   void EndTransaction(bool is_committed);
 
-  // `places`: as many as columns, or it is not known where these lie.
-  void SendColumns(const std::vector<engine::Column>& columns, const std::vector<int16_t>& formats,
-                   const std::vector<ColumnPlace>& places);
-  std::vector<ColumnPlace> PlacesInResult(
-      const dialect::Statement& statement);  // of a result, right after it was run or described
+  // Returns the columns of rows that only the engine or the worker has described, unless `described` is set.
+  static dialect::ResultColumns ColumnsOf(const engine::Rows& rows, const dialect::ResultColumns* described);
+  static dialect::ResultColumns ColumnsOf(const std::vector<engine::Column>& columns);
+  // Sends RowDescription, or NoData if there are no columns.
+  void SendColumns(const dialect::ResultColumns& columns, const std::vector<int16_t>& formats);
   // Rows of an outcome, at most `most`; false: more wait.
   Result<bool> SendRows(Outcome& outcome, size_t* in_chunk, size_t* at, uint64_t* sent, uint64_t most);
   bool IsStoppedAtFlush();
   void Complete(const Outcome& outcome, uint64_t sent);
-  void SendError(const Status& status, const dialect::Statement* statement = nullptr);
+  void SendError(const Status& status);
   void SendNotices(Work& work);
   CopyIn CopyFromClient();
 
@@ -126,7 +126,6 @@ class Session {
 
   Stages* stages_ = nullptr;
   uint64_t attachment_ = 0;
-  std::string text_;            // of the whole query at hand, for positions
   bool pending_ = false;        // messages since the last ReadyForQuery
   bool implicit_ = false;       // a transaction that nobody began is open
   bool skipping_ = false;       // until Sync, after an error

@@ -8,6 +8,7 @@
 #include "sqlgateway/worker/session.h"
 #include "sqlgateway/worker/session_time.h"
 #include "sqlgateway/worker/settings.h"
+#include "sqlgateway/worker/typed_statement.h"
 
 namespace tusk::sql::worker {
 
@@ -90,28 +91,30 @@ Result<Outcome> Session::Show(const dialect::Show& show) {
                  std::make_unique<ListedRows>(std::vector<std::string>{name}, std::vector<std::vector<std::string>>{{*value}})};
 }
 
+Result<Outcome> Session::PrepareStatement(Work& work, const dialect::Prepare& prepare) {
+  if (state_.statements.contains(prepare.name))
+    return Refuse(sqlstate::kDuplicateStatement, "prepared statement \"" + prepare.name + "\" already exists");
+  PreparedStatement prepared{prepare.text, {}};
+  for (const std::string& name : prepare.types) {
+    TUSK_ASSIGN(const types::Type type, warehouse::ResolveTypeName(work, name));
+    prepared.parameter_types.push_back(types::ClientOid(type));
+  }
+  state_.statements[prepare.name] = std::move(prepared);
+  return Outcome{"PREPARE"};
+}
+
 Result<Outcome> Session::ExecutePrepared(Work& work, const dialect::Execute& execute) {
   const auto found = state_.statements.find(execute.name);
   if (found == state_.statements.end())
     return Refuse(sqlstate::kUndefinedStatement, "prepared statement \"" + execute.name + "\" does not exist");
   TUSK_ASSIGN(const auto statements, Parse(found->second.sql));
   if (statements.size() != 1) return Refuse(sqlstate::kSyntaxError, "a prepared statement is one statement");
-  if (statements[0]->parameters != static_cast<int>(execute.arguments.size())) {
+  std::vector<engine::Parameter> parameters = DeclaredParameters(found->second, *statements[0]);
+  if (parameters.size() != execute.arguments.size())
     return Refuse(sqlstate::kSyntaxError, "wrong number of parameters for prepared statement \"" + execute.name + "\"");
-  }
-  std::vector<engine::Parameter> parameters;
-  if (!execute.arguments.empty()) {
-    std::string list;
-    for (const std::string& argument : execute.arguments) list += (list.empty() ? "" : ", ") + argument;
-    TUSK_ASSIGN(const auto values, engine_.Run("SELECT " + list));
-    TUSK_TRY(values->Next().status());
-    for (size_t i = 0; i < execute.arguments.size(); ++i) {
-      const uint32_t type = values->columns()[i].type.oid;
-      parameters.push_back({values->Text(0, i), type == 25 ? 0 : type});  // a text may be anything
-    }
-  }
+  if (!parameters.empty()) TUSK_TRY(EvaluateArguments(work, *statements[0], execute.arguments, &parameters));
   Work inner = NewWork(work.text, parameters);
-  auto outcome = Dispatch(inner, *statements[0]);
+  auto outcome = AnalyzeAndRun(inner, *statements[0]);
   work.notices.insert(work.notices.end(), inner.notices.begin(), inner.notices.end());
   return outcome;
 }
@@ -124,7 +127,8 @@ Result<Outcome> Session::Declare(Work& work, const dialect::DeclareCursor& decla
   if (cursors_.contains(declare.name))
     return Refuse(sqlstate::kDuplicateCursor, "cursor \"" + declare.name + "\" already exists");
   TUSK_ASSIGN(auto rows, engine_.RunOnOwnConnection(declare.query.sql, work.parameters));
-  cursors_[declare.name] = {std::move(rows), 0, 0, declare.hold, false, PlacesInTables(names_, declare.query.columns.get())};
+  if (declare.query.columns) rows->SetTypes(declare.query.columns->Types());
+  cursors_[declare.name] = {std::move(rows), 0, 0, declare.hold, false, declare.query.columns};
   return Outcome{"DECLARE CURSOR"};
 }
 
@@ -165,7 +169,7 @@ Result<Outcome> Session::FetchRows(const dialect::Fetch& fetch) {
     size_t first_ = 0;
   };
   auto rows = std::make_unique<Part>(found->second, fetch.count);
-  if (!fetch.move) return Outcome{"FETCH", std::move(rows), true};
+  if (!fetch.move) return Outcome{"FETCH", std::move(rows), true, 0, found->second.columns};
   uint64_t passed = 0;
   while (true) {
     TUSK_ASSIGN(const size_t count, rows->Next());

@@ -52,6 +52,8 @@ constexpr SessionSetting kSettings[] = {
     {"transaction_isolation", "read committed", "enum", "Isolation of this transaction."},
     {"transaction_read_only", "off", "bool", "Whether this transaction changes nothing."},
     {"tusk.enforce_keys", "off", "bool", "Whether new keys are enforced, for tables without the option enforce_keys."},
+    {"tusk.loose_types", "off", "bool",
+     "Whether values are cast where PostgreSQL refuses to compare, combine or assign their types."},
     {"tusk.mode", "auto", "enum", "auto, interactive, or batch: whether queries run as MapReduce stages."},
     {"tusk.queue", "", "string", "The JobTracker's queue in which stages wait for slots; empty: its default."},
     {"xmloption", "content", "enum", "Not used."},

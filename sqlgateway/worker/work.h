@@ -10,6 +10,7 @@
 
 #include "common/base/result.h"
 #include "sqlgateway/catalog/catalog.h"
+#include "sqlgateway/dialect/result_columns.h"
 #include "sqlgateway/dialect/statement.h"
 #include "sqlgateway/engine/engine.h"
 #include "sqlgateway/protocol/session_state.h"
@@ -46,6 +47,15 @@ struct Outcome {
   std::unique_ptr<engine::Rows> rows{};  // nothing: none come back
   bool counted = false;                  // the tag has the number of rows behind it: `count`, or as many as came back
   uint64_t count = 0;
+  // The columns of `rows`. It is null if only the engine knows them.
+  std::shared_ptr<const dialect::ResultColumns> columns{};
+
+  // Tells the rows their types.
+  void Describe(std::shared_ptr<const dialect::ResultColumns> described) {
+    if (!rows || !described) return;
+    rows->SetTypes(described->Types());
+    columns = std::move(described);
+  }
 };
 
 }  // namespace tusk::sql::worker

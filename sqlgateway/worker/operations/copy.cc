@@ -57,13 +57,6 @@ Result<Outcome> CopyToStdout(Work& work, engine::Rows& rows, const CopyFormat& f
   return Outcome{"COPY", nullptr, true, sent};
 }
 
-std::string QueryOfCopiedTable(const dialect::Copy& copy) {
-  std::string list;
-  for (const std::string& column : copy.columns) list += (list.empty() ? "" : ", ") + engine::QuoteName(column);
-  const std::string schema = copy.table->schema.empty() ? "" : engine::QuoteName(copy.table->schema) + ".";
-  return "SELECT " + (list.empty() ? "*" : list) + " FROM " + schema + engine::QuoteName(copy.table->name);
-}
-
 }  // namespace
 
 Result<Outcome> Run(Work& work, const dialect::Copy& copy) {
@@ -72,9 +65,9 @@ Result<Outcome> Run(Work& work, const dialect::Copy& copy) {
                   "For files on your side use COPY FROM STDIN, or \\copy of psql.");
   }
   if (copy.from) return copy.location.empty() ? CopyFromStdin(work, copy) : CopyFromFiles(work, copy);
-  const std::string query = copy.table ? QueryOfCopiedTable(copy) : copy.query;
-  if (!copy.location.empty()) return CopyToFiles(work, query, copy);
-  TUSK_ASSIGN(const auto rows, work.engine.Run(query, work.parameters));
+  if (!copy.location.empty()) return CopyToFiles(work, copy.query, copy);
+  TUSK_ASSIGN(const auto rows, work.engine.Run(copy.query, work.parameters));
+  if (copy.query_columns) rows->SetTypes(copy.query_columns->Types());
   std::vector<std::string> names;
   for (const engine::Column& column : rows->columns()) names.push_back(column.name);
   TUSK_ASSIGN(const CopyFormat format, ParseCopyOptions(copy.options, false, names));

@@ -6,6 +6,7 @@
 #include "dfs/protocol/path.h"
 #include "sqlgateway/rowlog/dead_letters.h"
 #include "sqlgateway/tables/keys.h"
+#include "sqlgateway/warehouse/analysis.h"
 #include "sqlgateway/warehouse/commit.h"
 #include "sqlgateway/warehouse/delta_properties.h"
 #include "sqlgateway/warehouse/field_properties.h"
@@ -220,10 +221,14 @@ Result<Outcome> Run(Work& work, const dialect::CreateTable& create) {
   }
   std::vector<dialect::ColumnDefinition> columns = create.columns;
   if (create.source) {
-    TUSK_ASSIGN(const auto source, work.engine.Describe(create.source->sql));
-    for (size_t i = 0; i < source.columns.size(); ++i) {
-      columns.push_back(
-          {i < create.source_columns.size() ? create.source_columns[i] : source.columns[i].name, source.columns[i].engine_type});
+    const std::vector<dialect::ResultColumn>& source = create.source->columns->columns;
+    if (create.source_columns.size() > source.size())
+      return Refuse(sqlstate::kSyntaxError, "too many column names were specified");
+    for (size_t i = 0; i < source.size(); ++i) {
+      TUSK_ASSIGN(dialect::ColumnDefinition column,
+                  analyzer::ColumnDefinitionOf(i < create.source_columns.size() ? create.source_columns[i] : source[i].name,
+                                               source[i].type));
+      columns.push_back(std::move(column));
     }
   }
   for (const dialect::ColumnDefinition& column : columns) {

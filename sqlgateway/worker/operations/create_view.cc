@@ -1,5 +1,5 @@
 #include "common/base/try.h"
-#include "sqlgateway/dialect/parse.h"
+#include "sqlgateway/warehouse/analysis.h"
 #include "sqlgateway/worker/authorize.h"
 #include "sqlgateway/worker/operations/operations.h"
 #include "sqlgateway/worker/settings.h"
@@ -14,23 +14,18 @@ Result<Outcome> Run(Work& work, const dialect::CreateView& create) {
   if (existing && !(create.replace && is_view))
     return Refuse(sqlstate::kDuplicateTable, "relation \"" + create.name.name + "\" already exists");
   if (existing) TUSK_TRY(RequireOwner(work, *existing));
-  auto parsed = dialect::Parse(create.text, [&](const std::string& text) { return work.engine.IsQuery(text); });
-  TUSK_TRY(parsed.status());
-  const auto* query = std::get_if<dialect::Query>(&parsed->at(0).body);
-  if (query == nullptr) return Refuse(sqlstate::kSyntaxError, "a view is made from a query");
-  TUSK_ASSIGN(const auto source, work.engine.Describe(query->sql));
-  if (!source.parameters.empty()) return Refuse(sqlstate::kInvalidTableDefinition, "views must not contain parameters");
-  if (create.columns.size() > source.columns.size())
+  TUSK_ASSIGN(const std::vector<types::Field> source, warehouse::ColumnsOfView(work, create.text));
+  if (create.columns.size() > source.size())
     return Refuse(sqlstate::kSyntaxError, "CREATE VIEW specifies more column names than columns");
   catalog::Definition definition{.kind = catalog::Definition::Kind::kView,
                                  .text = create.text,
                                  .search_path = SettingOf(work.state, "search_path").value_or("")};
-  for (size_t i = 0; i < source.columns.size(); ++i) {
-    const std::string& name = i < create.columns.size() ? create.columns[i] : source.columns[i].name;
+  for (size_t i = 0; i < source.size(); ++i) {
+    const std::string& name = i < create.columns.size() ? create.columns[i] : source[i].name;
     for (const auto& other : definition.columns) {
       if (other.name == name) return Refuse(sqlstate::kDuplicateColumn, "column \"" + name + "\" specified more than once");
     }
-    definition.columns.push_back({name, source.columns[i].engine_type});
+    definition.columns.push_back({name, types::EngineTypeOf(source[i].type)});
   }
   work.transaction.Add({warehouse::NameChange::Kind::kDefine, schema, create.name.name, "", "", catalog::ToJson(definition),
                         existing.has_value()});

@@ -12,18 +12,6 @@
 namespace tusk::sql::worker {
 namespace {
 
-// DEFAULT as a value: the mark and the number of its column.
-std::string WithDefaults(std::string sql, const std::string& mark, const warehouse::Target& target,
-                         const std::vector<size_t>& places) {
-  if (mark.empty()) return sql;
-  for (size_t i = 0; i < places.size(); ++i) {
-    const std::string word = engine::QuoteName(mark + std::to_string(i)),
-                      value = "(" + warehouse::DefaultOf(target.snapshot->metadata.fields[places[i]]) + ")";
-    for (size_t at = sql.find(word); at != sql.npos; at = sql.find(word, at + value.size())) sql.replace(at, word.size(), value);
-  }
-  return sql;
-}
-
 // The keys that the clause is about. 42P10.
 Result<std::vector<std::vector<std::string>>> KeysOf(const warehouse::Target& target, const dialect::Conflict& conflict) {
   std::vector<std::vector<std::string>> keys;
@@ -140,18 +128,12 @@ Result<Outcome> Run(Work& work, const dialect::Insert& insert) {
   std::vector<std::string> values(fields.size());
   std::string from;
   if (!insert.sql.empty()) {
-    const std::string sql = WithDefaults(insert.sql, insert.default_mark, target, places);
-    TUSK_ASSIGN(const auto source, work.engine.Describe(sql));
-    const size_t given = source.columns.size();
-    if (given > places.size()) return Refuse(sqlstate::kSyntaxError, "INSERT has more expressions than target columns");
-    if (given < places.size() && !insert.columns.empty())
-      return Refuse(sqlstate::kSyntaxError, "INSERT has more target columns than expressions");
     std::string names;
-    for (size_t i = 0; i < given; ++i) {
+    for (size_t i = 0; i < places.size(); ++i) {
       names += (i == 0 ? "c" : ", c") + std::to_string(i);
       values[places[i]] = "s.c" + std::to_string(i);
     }
-    from = " FROM (" + sql + ") AS s(" + names + ")";
+    from = " FROM (" + insert.sql + ") AS s(" + names + ")";
   }
   const bool numbered = warehouse::FillNumbers(work, target, &values);
   const std::string name = insert.alias.empty() ? insert.table.name : insert.alias;

@@ -9,7 +9,7 @@ Result<Outcome> Run(Work& work, const dialect::Query& query) {
     dialect::CreateTable create;
     create.name = *query.into;
     create.temporary = query.into_temporary;
-    create.source = dialect::Query{query.sql};
+    create.source = dialect::Query{.sql = query.sql, .columns = query.columns};
     return Run(work, create);
   }
   TUSK_ASSIGN(Running running, RunQuery(work, query.sql));

@@ -1,0 +1,96 @@
+#include "sqlgateway/worker/typed_statement.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "common/base/try.h"
+#include "sqlgateway/warehouse/write_rows.h"
+#include "sqlgateway/worker/operations/operations.h"
+
+namespace tusk::sql::worker {
+namespace {
+
+// The oids of users' types begin here. Those of enums are left to the statement, and their values are sent as text in both formats.
+constexpr uint32_t kFirstUserOid = 16384;
+
+bool IsDeclaredAsString(const types::Type& type) { return type.Is(types::oid::kText) || type.Is(types::oid::kVarchar); }
+
+bool IsTypeError(const Status& status) {
+  const std::string code = FromStatus(status).code;
+  return code == sqlstate::kUndefinedFunction || code == sqlstate::kDatatypeMismatch || code == sqlstate::kWrongObjectType;
+}
+
+}  // namespace
+
+Result<analyzer::Analyzed> AnalyzeWithParameters(Work& work, const dialect::Statement& statement,
+                                                 std::vector<engine::Parameter>* parameters) {
+  std::vector<types::Type> declared;
+  for (const engine::Parameter& parameter : *parameters) {
+    const std::optional<types::Type> type = parameter.type == 0 ? types::Type() : engine::ParameterType(parameter);
+    if (!type && parameter.binary && parameter.value && parameter.type < kFirstUserOid)
+      return Refuse(sqlstate::kNotSupported,
+                    "parameters of the type with oid " + std::to_string(parameter.type) + " are not supported");
+    declared.push_back(type.value_or(types::Type()));
+  }
+  Result<analyzer::Analyzed> analyzed = warehouse::Analyze(work, statement, declared);
+  // Drivers declare every string as text or varchar, also one that is meant as a date or a number.
+  if (!analyzed.ok() && IsTypeError(analyzed.status()) && std::ranges::any_of(declared, IsDeclaredAsString)) {
+    for (size_t i = 0; i < declared.size(); ++i) {
+      if (!IsDeclaredAsString(declared[i])) continue;
+      declared[i] = {};
+      (*parameters)[i].binary = false;
+    }
+    if (auto opened = warehouse::Analyze(work, statement, declared); opened.ok()) analyzed = std::move(opened);
+  }
+  for (size_t i = 0; analyzed.ok() && i < parameters->size(); ++i) {
+    const types::Type& type = analyzed->parameters[i];
+    (*parameters)[i].type = type.Is(types::oid::kUnknown) ? 0 : types::ClientOid({type.oid, -1, type.dimensions});
+  }
+  return analyzed;
+}
+
+std::vector<engine::Parameter> DeclaredParameters(const PreparedStatement& prepared, const dialect::Statement& statement) {
+  std::vector<engine::Parameter> parameters(std::max(prepared.parameter_types.size(), static_cast<size_t>(statement.parameters)));
+  for (size_t i = 0; i < prepared.parameter_types.size(); ++i) parameters[i].type = prepared.parameter_types[i];
+  return parameters;
+}
+
+Status EvaluateArguments(Work& work, const dialect::Statement& statement, const std::vector<std::string>& arguments,
+                         std::vector<engine::Parameter>* parameters) {
+  std::vector<engine::Parameter> typed = *parameters;
+  TUSK_TRY(AnalyzeWithParameters(work, statement, &typed).status());
+  std::string list;
+  for (size_t i = 0; i < arguments.size(); ++i) {
+    const types::Type type = types::TypeOfOid(typed[i].type).value_or(types::Type{types::oid::kText});
+    list += (i == 0 ? "SELECT CAST(" : ", CAST(") + arguments[i] + " AS " + types::DisplayName(type, true) + ")";
+  }
+  TUSK_ASSIGN(const analyzer::Analyzed values, warehouse::AnalyzeText(work, list));
+  TUSK_ASSIGN(const auto rows, work.engine.RunToEnd(std::get<dialect::Query>(values.statement.body).sql, {}));
+  rows->SetTypes(values.columns->Types());
+  TUSK_ASSIGN(const size_t count, rows->Next());
+  if (count != 1) return Refuse(sqlstate::kNotSupported, "set-returning functions are not allowed in EXECUTE parameters");
+  for (size_t i = 0; i < arguments.size(); ++i) (*parameters)[i].value = rows->Text(0, i);
+  return rows->Next().status();
+}
+
+Result<Outcome> RunText(Work& work, const std::string& text) {
+  TUSK_ASSIGN(const analyzer::Analyzed analyzed, warehouse::AnalyzeText(work, text));
+  const auto run = [&](const auto& body) -> Result<Outcome> {
+    if constexpr (requires { Run(work, body); }) return Run(work, body);
+    return Refuse(sqlstate::kNotSupported, analyzed.statement.tag + " cannot run here");
+  };
+  TUSK_ASSIGN(Outcome outcome, std::visit(run, analyzed.statement.body));
+  outcome.Describe(analyzed.columns);
+  return outcome;
+}
+
+Status DependOnTables(Work& work, std::span<const dialect::Name> tables) {
+  for (const dialect::Name& name : tables) {
+    TUSK_ASSIGN(const warehouse::Target table, warehouse::OpenTarget(work, name));
+    work.transaction.Change(table.relation.schema, table.relation.name, table.relation.folder, table.snapshot)
+        .depends_on_all_rows = true;
+  }
+  return OkStatus();
+}
+
+}  // namespace tusk::sql::worker
