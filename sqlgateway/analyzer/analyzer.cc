@@ -77,9 +77,16 @@ Status AnalyzeCopy(Scope& scope, const PgQuery__CopyStmt& syntax, dialect::Copy*
   return OkStatus();
 }
 
+const PgQuery__SelectStmt& FirstSelectOf(const PgQuery__SelectStmt& select) {
+  const PgQuery__SelectStmt* first = &select;
+  while (first->larg != nullptr) first = first->larg;
+  return *first;
+}
+
 // Returns the columns that the client gets.
 Result<ResultColumnsPtr> AnalyzeBody(Scope& scope, const Node& syntax, dialect::Body* body) {
   if (auto* query = std::get_if<dialect::Query>(body)) {
+    if (query->into && query->syntax != nullptr) scope.analysis.into = FirstSelectOf(*query->syntax->select_stmt).into_clause;
     TUSK_TRY(AnalyzeQueryBody(scope, query, query->into ? Reader::kEngine : Reader::kClient));
     return query->into ? nullptr : query->columns;
   }

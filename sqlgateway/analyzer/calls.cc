@@ -124,6 +124,28 @@ Result<CallResult> UndeclaredCall(Scope& scope, const Call& call) {
                   : "No function matches the given name and argument types. You might need to add explicit type casts.");
 }
 
+// The engine computes an aggregate's arguments also for the rows that its FILTER drops, where they may fail.
+void GuardByFilter(const std::string& filter, Value* value) {
+  const bool is_column = value->sql.find('(') == std::string::npos;
+  if (value->form != Value::Form::kComputed || value->is_constant || is_column || IsVolatile({filter})) return;
+  *value = Renamed(*value, "(CASE WHEN " + filter + " THEN " + value->sql + " END)");
+}
+
+Status CheckDistinctOrder(Scope& scope, const Call& call, const std::vector<SortKey>& keys) {
+  for (const SortKey& key : keys) {
+    if (std::ranges::any_of(call.arguments, [&](const Value& argument) { return argument.sql == key.value.sql; })) continue;
+    return Fail(scope, "42P10", "in an aggregate with DISTINCT, ORDER BY expressions must appear in argument list",
+                key.value.location);
+  }
+  return OkStatus();
+}
+
+size_t ReferencesOutside(const Scope& scope) {
+  size_t count = 0;
+  for (const Scope* level = scope.parent; level != nullptr; level = level->parent) count += level->references;
+  return count;
+}
+
 }  // namespace
 
 std::vector<CallArgument> Call::ArgumentTypes() const {
@@ -136,15 +158,18 @@ Result<Call> PrepareCall(Scope& scope, const PgQuery__FuncCall& syntax) {
   Call call{syntax, dialect::SystemNameOf(List(syntax.n_funcname, syntax.funcname))};
   TUSK_TRY(AddArguments(scope, &call));
   call.clauses.distinct = syntax.agg_distinct != 0;
-  TUSK_ASSIGN(const std::vector<SortKey> keys, AnalyzeSortKeys(scope, List(syntax.n_agg_order, syntax.agg_order)));
+  TUSK_ASSIGN(std::vector<SortKey> keys, AnalyzeSortKeys(scope, List(syntax.n_agg_order, syntax.agg_order)));
+  if (syntax.agg_distinct && !scope.analysis.has_loose_types) TUSK_TRY(CheckDistinctOrder(scope, call, keys));
+  if (syntax.agg_filter != nullptr) {
+    TUSK_ASSIGN(const std::string filter, AnalyzeFilter(scope, syntax.agg_filter, "FILTER"));
+    call.clauses.tail = " FILTER (WHERE " + filter + ")";
+    for (size_t i = 0; !syntax.agg_within_group && i < call.arguments.size(); ++i) GuardByFilter(filter, &call.arguments[i]);
+    for (SortKey& key : keys) GuardByFilter(filter, &key.value);
+  }
   call.clauses.order = OrderByText(keys);
   call.clauses.descending = !keys.empty() && keys[0].is_descending;
   for (size_t i = 0; syntax.agg_within_group && i < keys.size(); ++i) call.arguments.push_back(keys[i].value);
   call.argument_names.resize(call.arguments.size());
-  if (syntax.agg_filter != nullptr) {
-    TUSK_ASSIGN(const std::string filter, AnalyzeFilter(scope, syntax.agg_filter, "FILTER"));
-    call.clauses.tail = " FILTER (WHERE " + filter + ")";
-  }
   if (syntax.over != nullptr) {
     TUSK_ASSIGN(const std::string window, AnalyzeWindow(scope, *syntax.over));
     call.clauses.tail += " OVER (" + window + ")";
@@ -184,12 +209,23 @@ Result<CallResult> ResolveCall(Scope& scope, Call call) {
 
 Result<Value> AnalyzeCall(Scope& scope, const PgQuery__FuncCall& syntax) {
   const size_t first_use = scope.uses ? scope.uses->columns.size() : 0;
+  const size_t own_references = scope.references, outer_references = ReferencesOutside(scope);
   TUSK_ASSIGN(Call call, PrepareCall(scope, syntax));
   const auto signatures = functions::BuiltIns().Find(call.name.name);
+  const bool is_aggregate =
+      !signatures.empty() && syntax.over == nullptr &&
+      (signatures[0].kind == SignatureKind::kAggregate || signatures[0].kind == SignatureKind::kOrderedAggregate);
+  if (syntax.agg_within_group && !signatures.empty() && signatures[0].kind == SignatureKind::kWindow)
+    return Unsupported(scope, "the hypothetical-set aggregate " + std::string(call.name.name) + " is not supported",
+                       syntax.location, "Use count(*) with FILTER, or the window function.");
+  // An aggregate that names only columns of an outer query belongs to that query. The engine does not see those in subqueries.
+  const bool is_outer = scope.references == own_references && ReferencesOutside(scope) > outer_references;
+  if (is_aggregate && is_outer && (std::ranges::any_of(call.arguments, HasSubquery) || HasSubquery({call.clauses.tail})))
+    return Unsupported(scope, "an aggregate of an outer query cannot contain a subquery", syntax.location,
+                       "Compute the aggregate in the outer query.");
+  scope.has_aggregate |= is_aggregate && !is_outer;
   // A function that has no signature may be an aggregate of the engine.
-  const bool may_aggregate = signatures.empty() || signatures[0].kind == SignatureKind::kAggregate ||
-                             signatures[0].kind == SignatureKind::kOrderedAggregate;
-  if (scope.uses && may_aggregate && syntax.over == nullptr) {
+  if (scope.uses && (is_aggregate || (signatures.empty() && syntax.over == nullptr))) {
     for (size_t i = first_use; i < scope.uses->columns.size(); ++i) scope.uses->columns[i].clear();
   }
   TUSK_ASSIGN(CallResult result, ResolveCall(scope, std::move(call)));

@@ -42,6 +42,7 @@ void AddMatches(const Range& range, std::string_view name, NameMatch match, std:
 }
 
 Column UsedColumn(Scope& owner, const Column& column) {
+  ++owner.references;
   if (owner.uses) owner.uses->columns.push_back(column.value.sql);
   return column;
 }

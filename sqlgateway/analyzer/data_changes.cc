@@ -80,12 +80,22 @@ Result<std::vector<dialect::Assignment>> AnalyzeAssignments(Scope& scope, const 
   return assignments;
 }
 
+// RETURNING and ON CONFLICT are separate queries of the engine, so each use of a WITH query there repeats the clause `with`.
+Scope ScopeOfSeparateClause(const Scope& statement, const std::string& with) {
+  Scope scope = statement.parent->Nested();
+  scope.with = statement.with;
+  for (WithQuery& query : scope.with) {
+    query.sql = "(" + with + "SELECT * FROM " + query.sql + ")";
+    query.is_out_of_reach = IsVolatile({with});
+  }
+  return scope;
+}
+
 // RETURNING runs after the change, and sees only the changed rows.
 template <class Statement>
-Result<AnalyzedChange> WithReturning(Scope& outer, const ChangedTable& table, Nodes targets, Reader reader, Statement statement) {
+Result<AnalyzedChange> WithReturning(Scope scope, const ChangedTable& table, Nodes targets, Reader reader, Statement statement) {
   AnalyzedChange change;
   if (!targets.empty()) {
-    Scope scope = outer.Nested();
     NewEngineAlias(scope, table.range.alias);
     scope.ranges = {table.range};
     TUSK_ASSIGN(change.columns, AnalyzeTargets(scope, targets));
@@ -96,22 +106,21 @@ Result<AnalyzedChange> WithReturning(Scope& outer, const ChangedTable& table, No
   return change;
 }
 
-Result<dialect::Conflict> AnalyzeConflict(Scope& outer, const ChangedTable& table, const PgQuery__OnConflictClause& clause) {
+Result<dialect::Conflict> AnalyzeConflict(Scope scope, const ChangedTable& table, const PgQuery__OnConflictClause& clause) {
   dialect::Conflict conflict{.update = clause.action == PG_QUERY__ON_CONFLICT_ACTION__ONCONFLICT_UPDATE};
-  if (conflict.update && clause.infer == nullptr && !outer.analysis.has_loose_types)
-    return Fail(outer, sqlstate::kSyntaxError, "ON CONFLICT DO UPDATE requires inference specification or constraint name",
+  if (conflict.update && clause.infer == nullptr && !scope.analysis.has_loose_types)
+    return Fail(scope, sqlstate::kSyntaxError, "ON CONFLICT DO UPDATE requires inference specification or constraint name",
                 clause.location, "For example, ON CONFLICT (column_name).");
   if (clause.infer != nullptr) {
     conflict.constraint = clause.infer->conname;
     for (const Node* element : List(clause.infer->n_index_elems, clause.infer->index_elems)) {
       if (element->index_elem->name[0] == '\0')
-        return Unsupported(outer, "ON CONFLICT takes columns, not expressions", clause.location);
+        return Unsupported(scope, "ON CONFLICT takes columns, not expressions", clause.location);
       conflict.columns.emplace_back(element->index_elem->name);
     }
     if (clause.infer->where_clause != nullptr)
-      return Unsupported(outer, "ON CONFLICT with a condition on the key is not supported", clause.location);
+      return Unsupported(scope, "ON CONFLICT with a condition on the key is not supported", clause.location);
   }
-  Scope scope = outer.Nested();
   NewEngineAlias(scope, table.range.alias);
   scope.ranges = {table.range, RangeOfRelation(table.relation, "excluded", NewEngineAlias(scope, "excluded"))};
   TUSK_ASSIGN(conflict.assignments, AnalyzeAssignments(scope, table, List(clause.n_target_list, clause.target_list)));
@@ -133,9 +142,9 @@ Result<AnalyzedChange> AnalyzeInsert(Scope& outer, const PgQuery__InsertStmt& st
     for (const RelationColumn* column : targets.columns) insert.columns.push_back(column->name);
   }
   if (statement.on_conflict_clause != nullptr) {
-    TUSK_ASSIGN(insert.conflict, AnalyzeConflict(outer, table, *statement.on_conflict_clause));
+    TUSK_ASSIGN(insert.conflict, AnalyzeConflict(ScopeOfSeparateClause(scope, with), table, *statement.on_conflict_clause));
   }
-  return WithReturning(outer, table, List(statement.n_returning_list, statement.returning_list), reader, std::move(insert));
+  return WithReturning(ScopeOfSeparateClause(scope, with), table, List(statement.n_returning_list, statement.returning_list), reader, std::move(insert));
 }
 
 Result<AnalyzedChange> AnalyzeUpdate(Scope& outer, const PgQuery__UpdateStmt& statement, Reader reader) {
@@ -147,7 +156,8 @@ Result<AnalyzedChange> AnalyzeUpdate(Scope& outer, const PgQuery__UpdateStmt& st
   TUSK_ASSIGN(update.from, AnalyzeFrom(scope, List(statement.n_from_clause, statement.from_clause)));
   TUSK_ASSIGN(update.where, AnalyzeFilter(scope, statement.where_clause, "WHERE"));
   TUSK_ASSIGN(update.assignments, AnalyzeAssignments(scope, table, List(statement.n_target_list, statement.target_list)));
-  return WithReturning(outer, table, List(statement.n_returning_list, statement.returning_list), reader, std::move(update));
+  Scope returning = ScopeOfSeparateClause(scope, update.with);
+  return WithReturning(std::move(returning), table, List(statement.n_returning_list, statement.returning_list), reader, std::move(update));
 }
 
 Result<AnalyzedChange> AnalyzeDelete(Scope& outer, const PgQuery__DeleteStmt& statement, Reader reader) {
@@ -158,7 +168,8 @@ Result<AnalyzedChange> AnalyzeDelete(Scope& outer, const PgQuery__DeleteStmt& st
   scope.ranges = {table.range};
   TUSK_ASSIGN(removal.using_tables, AnalyzeFrom(scope, List(statement.n_using_clause, statement.using_clause)));
   TUSK_ASSIGN(removal.where, AnalyzeFilter(scope, statement.where_clause, "WHERE"));
-  return WithReturning(outer, table, List(statement.n_returning_list, statement.returning_list), reader, std::move(removal));
+  Scope returning = ScopeOfSeparateClause(scope, removal.with);
+  return WithReturning(std::move(returning), table, List(statement.n_returning_list, statement.returning_list), reader, std::move(removal));
 }
 
 Result<dialect::MergeAction> AnalyzeMergeAction(Scope& scope, const ChangedTable& table, const PgQuery__MergeWhenClause& when) {

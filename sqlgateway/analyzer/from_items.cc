@@ -33,8 +33,12 @@ Result<FromSource> AnalyzeNamedSource(Scope& scope, const PgQuery__RangeVar& tab
   dialect::Name name = dialect::NameOf(table);
   std::string alias = table.alias != nullptr ? table.alias->aliasname : name.name;
   TUSK_ASSIGN(const WithQuery* const with, FindWithQuery(scope, table));
-  if (with != nullptr)
-    return SourceOfRows(scope, sample.empty() ? with->sql : "(SELECT * FROM " + with->sql + sample + ")", alias, with->columns);
+  if (with != nullptr) {
+    FromSource source =
+        SourceOfRows(scope, sample.empty() ? with->sql : "(SELECT * FROM " + with->sql + sample + ")", alias, with->columns);
+    source.range.is_recursive_reference = with->state == WithQuery::State::kRecursiveTerm;
+    return source;
+  }
   if (const std::string_view file = scope.analysis.source != nullptr ? scope.analysis.source->FileOf(name.name) : "";
       !file.empty()) {
     name.name = file;

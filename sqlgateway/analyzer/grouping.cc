@@ -13,23 +13,24 @@ bool IsItemList(const Node& node) {
   return Is(&node, PG_QUERY__NODE__NODE_ROW_EXPR) && node.row_expr->row_format == PG_QUERY__COERCION_FORM__COERCE_IMPLICIT_CAST;
 }
 
-Status AddGroupItems(Scope& scope, Nodes nodes, std::vector<Column>* targets, bool is_in_set, Grouping* grouping) {
+Status AddGroupItems(Scope& scope, Nodes nodes, std::vector<Column>* targets, bool is_in_set, Grouping* grouping, std::vector<size_t>* named) {
   for (const Node* node : nodes) {
     if (!IsItemList(*node) && !Is(node, PG_QUERY__NODE__NODE_GROUPING_SET)) {
       TUSK_ASSIGN(const SortKey key, AnalyzeKey(scope, *node, targets, "GROUP BY"));
       if (key.value.type.Is(types::oid::kJson) && !scope.analysis.has_loose_types)
         return Fail(scope, sqlstate::kUndefinedFunction, "could not identify an equality operator for type json",
                     key.value.location, "Cast it to jsonb or text.");
+      if (key.target) named->push_back(*key.target);
       grouping->items.push_back(key.target && key.value.is_constant ? std::to_string(*key.target + 1) : key.value.sql);
     } else if (IsItemList(*node)) {
       Grouping inner;
       TUSK_TRY(AddGroupItems(scope, List(node->row_expr->n_args, node->row_expr->args), targets, false,
-                             is_in_set ? &inner : grouping));
+                             is_in_set ? &inner : grouping, named));
       if (is_in_set) grouping->items.push_back("(" + Joined(inner.items) + ")");
     } else {
       const PgQuery__GroupingSet& set = *node->grouping_set;
       Grouping inner;
-      TUSK_TRY(AddGroupItems(scope, List(set.n_content, set.content), targets, true, &inner));
+      TUSK_TRY(AddGroupItems(scope, List(set.n_content, set.content), targets, true, &inner, named));
       const char* const word = set.kind == PG_QUERY__GROUPING_SET_KIND__GROUPING_SET_ROLLUP ? "ROLLUP ("
                                : set.kind == PG_QUERY__GROUPING_SET_KIND__GROUPING_SET_CUBE ? "CUBE ("
                                : set.kind == PG_QUERY__GROUPING_SET_KIND__GROUPING_SET_SETS ? "GROUPING SETS ("
@@ -41,11 +42,26 @@ Status AddGroupItems(Scope& scope, Nodes nodes, std::vector<Column>* targets, bo
   return OkStatus();
 }
 
+// In PostgreSQL, two names for one expression are two keys of grouping sets. The engine takes them for one.
+Status CheckRepeatedKeys(Scope& scope, const std::vector<Column>& targets, const std::vector<size_t>& named) {
+  for (const size_t a : named) {
+    for (const size_t b : named) {
+      if (a < b && targets[a].value.sql == targets[b].value.sql && !targets[a].value.is_constant)
+        return Unsupported(scope, "grouping sets over \"" + targets[a].name + "\" and \"" + targets[b].name +
+                                      "\", which are the same expression, are not supported",
+                           -1, "Compute both columns in a subquery.");
+    }
+  }
+  return OkStatus();
+}
+
 }  // namespace
 
 Result<Grouping> AnalyzeGrouping(Scope& scope, const PgQuery__SelectStmt& select, std::vector<Column>* targets) {
   Grouping grouping;
-  TUSK_TRY(AddGroupItems(scope, List(select.n_group_clause, select.group_clause), targets, false, &grouping));
+  std::vector<size_t> named;
+  TUSK_TRY(AddGroupItems(scope, List(select.n_group_clause, select.group_clause), targets, false, &grouping, &named));
+  if (grouping.has_sets) TUSK_TRY(CheckRepeatedKeys(scope, *targets, named));
   if (select.group_distinct && grouping.has_sets)
     return Unsupported(scope, "GROUP BY DISTINCT is not supported", -1, "List each grouping set once.");
   return grouping;

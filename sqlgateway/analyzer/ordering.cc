@@ -53,6 +53,23 @@ Status ReadDirection(Scope& scope, const PgQuery__SortBy& sort, SortKey* key) {
   return OkStatus();
 }
 
+// The first row of each group is defined only if the sort keys begin with those of DISTINCT ON, in any order.
+Status CheckDistinctOn(Scope& scope, Nodes distinct, const std::vector<SortKey>& order, std::vector<Column>* targets) {
+  std::vector<std::string> all, unsorted;
+  for (const Node* node : distinct) {
+    TUSK_ASSIGN(const SortKey key, AnalyzeKey(scope, *node, targets, "DISTINCT ON"));
+    all.push_back(key.value.sql);
+  }
+  unsorted = all;
+  for (const SortKey& key : order) {
+    std::erase(unsorted, key.value.sql);
+    if (!unsorted.empty() && std::ranges::count(all, key.value.sql) == 0)
+      return Fail(scope, kInvalidColumnReference, "SELECT DISTINCT ON expressions must match initial ORDER BY expressions",
+                  key.value.location);
+  }
+  return OkStatus();
+}
+
 // Returns an empty text if there is no limit.
 Result<std::string> RowCount(Scope& scope, const Node* node, std::string_view clause) {
   if (node == nullptr) return std::string();
@@ -121,11 +138,15 @@ Result<std::string> AnalyzeOrderAndLimit(Scope& scope, const PgQuery__SelectStmt
       return Fail(scope, kInvalidColumnReference, "for SELECT DISTINCT, ORDER BY expressions must appear in select list",
                   key.value.location);
   }
+  if (select.n_distinct_clause > 0 && !is_distinct && !scope.analysis.has_loose_types)
+    TUSK_TRY(CheckDistinctOn(scope, List(select.n_distinct_clause, select.distinct_clause), keys, targets));
   TUSK_ASSIGN(const std::string offset, RowCount(scope, select.limit_offset, "OFFSET"));
   TUSK_ASSIGN(const std::string limit, RowCount(scope, select.limit_count, "LIMIT"));
   const std::string order = OrderByText(keys), skip = offset.empty() ? "" : " OFFSET " + offset;
+  const bool has_ties = select.limit_option == PG_QUERY__LIMIT_OPTION__LIMIT_OPTION_WITH_TIES;
+  if (limit.empty() && has_ties) return Fail(scope, "2201W", "row count cannot be null in FETCH FIRST ... WITH TIES clause");
   if (limit.empty()) return order + skip;
-  if (select.limit_option != PG_QUERY__LIMIT_OPTION__LIMIT_OPTION_WITH_TIES) return order + " LIMIT " + limit + skip;
+  if (!has_ties) return order + " LIMIT " + limit + skip;
   if (select.n_distinct_clause > 0)
     return Unsupported(scope, "WITH TIES together with DISTINCT is not supported", -1,
                        "Put the query with DISTINCT into FROM (...).");

@@ -45,6 +45,15 @@ types::Type ResultTypeOf(const Overload& overload, std::span<const Value> argume
   return type;
 }
 
+// PostgreSQL finds distinct values by sorting them, and queries rely on array_agg(DISTINCT x) being in order.
+CallClauses WithOrderOfDistinct(CallClauses clauses, const functions::Signature& signature, std::string_view name,
+                                std::span<const Value> arguments) {
+  if (!clauses.distinct || !clauses.order.empty() || !name.ends_with("_agg") || arguments[0].is_constant) return clauses;
+  if (signature.body.find("$^$1") != std::string::npos && clauses.tail.find(" OVER (") == std::string::npos)
+    clauses.order = " ORDER BY " + arguments[0].sql;
+  return clauses;
+}
+
 }  // namespace
 
 Status CoerceArguments(Scope& scope, const Overload& overload, std::vector<Value>* arguments) {
@@ -83,7 +92,7 @@ Result<Value> ApplyOverload(Scope& scope, const Overload& overload, std::string_
   if (type.Is(types::oid::kRecord) && type.fields.empty())
     return Fail(scope, sqlstate::kSyntaxError, "a column definition list is required for functions returning \"record\"",
                 location);
-  Value result = Computed(ExpandTemplate(signature, name, arguments, type, clauses), type);
+  Value result = Computed(ExpandTemplate(signature, name, arguments, type, WithOrderOfDistinct(clauses, signature, name, arguments)), type);
   result.location = location;
   if (type.oid == types::oid::kNumeric) result.scale = ScaleOfCall(name, arguments);
   const bool is_scalar =

@@ -45,6 +45,30 @@ Result<std::string> DistinctClause(Scope& scope, const PgQuery__SelectStmt& sele
   return "DISTINCT ON (" + Joined(keys) + ") ";
 }
 
+Status CheckWindowNames(Scope& scope) {
+  std::vector<std::string_view> names;
+  for (const Node* node : scope.windows) {
+    const PgQuery__WindowDef& window = *node->window_def;
+    if (std::ranges::count(names, window.name) > 0)
+      return Fail(scope, "42P20", "window \"" + std::string(window.name) + "\" is already defined", window.location);
+    names.emplace_back(window.name);
+  }
+  return OkStatus();
+}
+
+// These forms of a recursive term may never end.
+Status CheckRecursiveTerm(Scope& scope, const PgQuery__SelectStmt& select) {
+  for (const Range& range : scope.ranges) {
+    if (!range.is_recursive_reference || scope.analysis.has_loose_types) continue;
+    if (range.is_nullable)
+      return Fail(scope, "42P19", "recursive reference to query \"" + range.alias + "\" must not appear within an outer join");
+    if (scope.has_aggregate)
+      return Fail(scope, "42P19", "aggregate functions are not allowed in a recursive query's recursive term");
+    if (select.n_locking_clause > 0) return Unsupported(scope, "FOR UPDATE/SHARE in a recursive query is not implemented");
+  }
+  return OkStatus();
+}
+
 // No row is locked. Instead, the transaction fails at its commit if another one has changed one of these tables.
 Status NoteLocks(Scope& scope, const PgQuery__SelectStmt& select) {
   for (const Node* node : List(select.n_locking_clause, select.locking_clause)) {
@@ -68,6 +92,7 @@ Status NoteLocks(Scope& scope, const PgQuery__SelectStmt& select) {
 Result<Select> AnalyzePlainSelect(Scope& scope, const PgQuery__SelectStmt& select) {
   TUSK_ASSIGN(const std::string from, AnalyzeFrom(scope, List(select.n_from_clause, select.from_clause)));
   scope.windows = List(select.n_window_clause, select.window_clause);
+  TUSK_TRY(CheckWindowNames(scope));
   if (select.n_group_clause > 0 &&
       !std::ranges::all_of(scope.ranges, [](const Range& range) { return range.primary_key.empty(); }))
     scope.uses.emplace();
@@ -84,6 +109,7 @@ Result<Select> AnalyzePlainSelect(Scope& scope, const PgQuery__SelectStmt& selec
   TUSK_ASSIGN(const std::string distinct, DistinctClause(scope, select, &query));
   TUSK_ASSIGN(const std::string order, AnalyzeOrderAndLimit(scope, select, &query.targets));
   AddDependentColumns(scope, &grouping);
+  TUSK_TRY(CheckRecursiveTerm(scope, select));
   scope.outputs = nullptr;
   query.head = "SELECT " + distinct;
   query.has_fixed_targets |= select.n_group_clause > 0;
@@ -114,6 +140,8 @@ Result<Select> AnalyzeQuery(Scope& outer, const Node& query, UnknownTypes unknow
 Result<Select> AnalyzeSelect(Scope& outer, const PgQuery__SelectStmt& select, UnknownTypes unknown) {
   if (static_cast<size_t>(++outer.analysis.depth) >= dialect::kMaxNesting)
     return Fail(outer, sqlstate::kTooComplex, "the query is nested too deeply");
+  if (select.into_clause != nullptr && select.into_clause != outer.analysis.into)
+    return Fail(outer, sqlstate::kSyntaxError, "SELECT ... INTO is not allowed here", select.into_clause->rel->location);
   Scope scope = outer.Nested();
   TUSK_ASSIGN(const std::string with, AnalyzeWith(scope, select.with_clause));
   const bool is_plain = select.op == PG_QUERY__SET_OPERATION__SETOP_NONE && select.n_values_lists == 0;

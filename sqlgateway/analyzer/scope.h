@@ -34,6 +34,8 @@ struct Analysis {
   bool needs_row_marks = false, marks_rows = false;
   int depth = 0, function_depth = 0;
   std::vector<dialect::Name> locked_tables{};
+  // The INTO clause of the statement itself. No other query may have one.
+  const PgQuery__IntoClause* into = nullptr;
 };
 
 // A column of a relation, or an item of a select list.
@@ -62,6 +64,8 @@ struct Range {
   // Whether its column names come from files, and so match in any letter case.
   bool ignores_case = false;
   bool is_nullable = false;
+  // Whether it is the query of a WITH RECURSIVE, read by its own recursive term.
+  bool is_recursive_reference = false;
   // The column of Analysis::marks_rows.
   std::string mark{};
 };
@@ -74,6 +78,8 @@ struct WithQuery {
   std::string sql{};
   std::vector<Column> columns{};
   bool has_rows = true, is_read = false;
+  // Whether reading it here would compute it a second time, with possibly other rows.
+  bool is_out_of_reach = false;
 };
 
 // The columns that a query uses outside of aggregates. See grouping.h.
@@ -99,6 +105,9 @@ struct Scope {
   // The select list so far. Its names are found if no column has them.
   const std::vector<Column>* outputs = nullptr;
   std::optional<ColumnUses> uses{};
+  // How often expressions have named a column of this level.
+  size_t references = 0;
+  bool has_aggregate = false;
   // Within the body of a function, these are $1, $2 and so on, and the scopes above are not visible.
   const std::vector<Column>* arguments = nullptr;
 

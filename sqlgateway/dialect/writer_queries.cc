@@ -52,6 +52,7 @@ void Writer::With(const PgQuery__WithClause* with) {
 }
 
 void Writer::Query(const PgQuery__SelectStmt& select) {
+  if (select.into_clause != nullptr) context_->RefuseFeature("views must not contain SELECT INTO");
   With(select.with_clause);
   if (select.op != PG_QUERY__SET_OPERATION__SETOP_NONE) {
     // A side with clauses of its own, or with another operation, stands in parentheses.

@@ -136,7 +136,7 @@ Result<Outcome> Session::FetchRows(const dialect::Fetch& fetch) {
   const auto found = cursors_.find(fetch.name);
   if (found == cursors_.end()) return Refuse(sqlstate::kUndefinedCursor, "cursor \"" + fetch.name + "\" does not exist");
   if (fetch.direction != dialect::Fetch::Direction::kForward || fetch.count < 0)
-    return Refuse("55000", "cursor can only scan forward", "Declare it anew to begin again.");
+    return Refuse(sqlstate::kNotSupported, "cursor can only scan forward", "Declare it again to start over.");
   // The rows of one FETCH, out of the cursor's.
   class Part final : public engine::Rows {
    public:

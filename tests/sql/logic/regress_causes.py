@@ -6,7 +6,10 @@ from pathlib import Path
 MANUAL = Path(__file__).resolve().parents[3] / "docs/sql/differences.md"
 
 # Each cause has words that docs/sql/differences.md must contain, a pattern for the names of files, and a pattern for their statements.
-CAUSES: list[tuple[str, str, str]] = []
+CAUSES: list[tuple[str, str, str]] = [
+    ("Rows that tie in the `ORDER BY` of a window", "window", r"\b(row_number|lag|lead|first_value|last_value|nth_value)\("),
+    ("`nextval` in a select list is also called for rows that `LIMIT` drops", "limit", r"currval"),
+]
 
 
 def undocumented_causes() -> list[str]:

@@ -112,6 +112,13 @@ class Judge:
                 self.missing.pop(created[1], None)
             elif outcome in (Outcome.UNSUPPORTED, Outcome.ERROR):
                 self.missing[created[1]] = outcome
+        if statement.code.startswith(("fetch", "move")):
+            # A rollback does not take back the move that PostgreSQL has made.
+            cursor = statement.code.split()[-1].rstrip(";")
+            if outcome == Outcome.UNSUPPORTED:
+                self.missing[cursor] = outcome
+            elif cursor in self.missing and outcome != Outcome.MATCH:
+                return self.missing[cursor], f"depends on a move of {cursor}, which was refused"
         return outcome, reason
 
     def compare(self, statement: Statement, expected: Answer, found: Answer, ask_postgres: Callable[[str], Answer]) -> Verdict:
