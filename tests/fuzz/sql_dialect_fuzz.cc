@@ -1,4 +1,4 @@
-// Statements from any client. Nothing crashes, Tusk's scanner finds the words that PostgreSQL's finds, and a query written anew is the same query.
+// Statements from any client. Neither the parser nor the analyzer crashes, Tusk's scanner finds the words that PostgreSQL's finds, and a query written anew is the same query.
 #include <glog/logging.h>
 #include <pg_query.h>
 #include <pg_query/pg_query.pb-c.h>
@@ -6,9 +6,11 @@
 #include <algorithm>
 #include <optional>
 
+#include "sqlgateway/analyzer/analyzer.h"
 #include "sqlgateway/dialect/parse.h"
 #include "sqlgateway/dialect/scanner.h"
 #include "tests/fuzz/seeds.h"
+#include "tests/unit/sqlgateway/analyzer/example_catalog.h"
 
 namespace tusk::fuzz {
 namespace {
@@ -81,6 +83,10 @@ std::vector<std::string> Seeds() {
       "WITH a (x) AS (DELETE FROM t RETURNING *), b AS (SELECT x FROM a), c AS (UPDATE u SET d = 1) INSERT INTO t SELECT * "
       "FROM b JOIN a USING (x) RETURNING t.*; PREPARE p (int) AS DELETE FROM t WHERE a = $1",
       "COPY t FROM STDIN WITH (FORMAT csv); SET a = 1; BEGIN; SELECT * FROM 'a.csv' GROUP BY ALL -- x\n /* /* */ */",
+      "SELECT t.a + f, e[1:2], b || c, d - 1, t, (u).*, sum(c) OVER w FROM t FULL JOIN u USING (id) WHERE (t.a, b) > (1, 'x') AND "
+      "f = ANY (SELECT a FROM u) WINDOW w AS (ORDER BY d RANGE '1 day' PRECEDING) ORDER BY 1 FETCH FIRST 2 ROWS WITH TIES",
+      "INSERT INTO t (id, e[1]) SELECT x, n FROM unnest(ARRAY[1]) WITH ORDINALITY v(x, n) ON CONFLICT (id) DO UPDATE SET a = "
+      "excluded.a; SELECT percentile_cont(0.5) WITHIN GROUP (ORDER BY f), coalesce(a, $1), greatest(id, 1.5) FROM u GROUP BY 2, 3",
       "a=-1 @-1 1..2 1.5e-3 a::int $1 := => <> U&'x' B'1' ;",
   };
   for (size_t i = 0, queries = 5; i < queries; ++i) seeds.push_back("CREATE VIEW v AS " + seeds[i]);
@@ -101,6 +107,8 @@ extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
   for (const dialect::Statement& statement : *statements) {
     CHECK_NE(text.find(statement.text), std::string::npos);
     CheckWritten(statement);
+    tusk::sql::analyzer::ExampleCatalog catalog;
+    (void)tusk::sql::analyzer::Analyze(statement, {.has_loose_types = size % 2 == 0}, catalog);
   }
   return 0;
 }

@@ -11,7 +11,7 @@
 #include "sqlgateway/protocol/settings.h"
 #include "sqlgateway/warehouse/commit.h"
 #include "sqlgateway/warehouse/warehouse.h"
-#include "sqlgateway/worker/operations/operations.h"
+#include "sqlgateway/worker/typed_statement.h"
 
 namespace tusk::sql {
 
@@ -31,12 +31,7 @@ class TestTables {
     ASSERT_TRUE(parsed.ok()) << FromStatus(parsed.status()).message;
     for (const dialect::Statement& statement : parsed.value()) {
       worker::Work work{warehouse_->NewContext("test-" + std::to_string(++statements_)), state_, statement.text};
-      const auto done = std::visit(
-          [&work](const auto& body) -> Result<worker::Outcome> {
-            if constexpr (requires { worker::Run(work, body); }) return worker::Run(work, body);
-            return Internal("not for this test");
-          },
-          statement.body);
+      const Result<worker::Outcome> done = worker::RunText(work, statement.text);
       ASSERT_TRUE(done.ok()) << FromStatus(done.status()).message;
       const Status committed = warehouse::Commit(work);
       ASSERT_TRUE(committed.ok()) << FromStatus(committed).message;

@@ -5,6 +5,8 @@
 #include <string>
 #include <vector>
 
+#include "sqlgateway/dialect/source.h"
+
 namespace tusk::sql::dialect {
 namespace {
 
@@ -37,13 +39,10 @@ TEST(Parse, DividesATextIntoItsStatements) {
   EXPECT_TRUE(StatementsIn(" ; -- nothing").empty());
 }
 
-TEST(Parse, TellsParametersAndWhatCastsSayOfThem) {
+TEST(Parse, CountsParameters) {
   const std::vector<Statement> statements = StatementsIn("SELECT $2::int[], $1 + $4::text");
   ASSERT_EQ(statements.size(), 1U);
   EXPECT_EQ(statements[0].parameters, 4);
-  EXPECT_EQ(statements[0].parameter_types, (std::vector<std::string>{"", "INTEGER[]", "", "VARCHAR"}));
-  EXPECT_EQ(ErrorOf("SELECT $0").code, "42P02");
-  EXPECT_EQ(ErrorOf("SELECT $99999999").code, "42P02");
 }
 
 TEST(Parse, GivesPostgresErrorWithItsPosition) {
@@ -59,12 +58,10 @@ TEST(Parse, TakesFilesWhereTablesStand) {
   const std::vector<Statement> statements =
       StatementsIn("SELECT * FROM 'dfs:///a/*.csv' AS t JOIN 'it''s.csv' u ON true, 'x.parquet'");
   ASSERT_EQ(statements.size(), 1U);
-  EXPECT_EQ(std::get<Query>(statements[0].body).sql,
-            "SELECT * FROM 'dfs:///a/*.csv' AS t JOIN 'it''s.csv' AS u ON true, 'x.parquet'");
   EXPECT_EQ(statements[0].text, "SELECT * FROM 'dfs:///a/*.csv' AS t JOIN 'it''s.csv' u ON true, 'x.parquet'");
   const std::vector<Statement> insert = StatementsIn("INSERT INTO t SELECT * FROM 'a.csv'");
   ASSERT_EQ(insert.size(), 1U);
-  EXPECT_EQ(std::get<Insert>(insert[0].body).sql, "SELECT * FROM 'a.csv'");
+  EXPECT_EQ(insert[0].text, "INSERT INTO t SELECT * FROM 'a.csv'");
 }
 
 TEST(Parse, TakesNoOpenQuoteForAFile) {
@@ -104,35 +101,16 @@ TEST(Parse, PassesManyRowsAsTheyWereWritten) {
   ASSERT_EQ(statements.size(), 1U);
   const auto& insert = std::get<Insert>(statements[0].body);
   EXPECT_EQ(insert.table.schema, "s");
-  EXPECT_EQ(insert.columns.size(), 2U);
-  EXPECT_EQ(insert.sql, "VALUES " + rows);
+  const Source& source = *statements[0].source;
+  EXPECT_EQ(source.text.substr(source.rows.begin, source.rows.end - source.rows.begin), rows);
   EXPECT_EQ(statements[0].text, "INSERT INTO s.t (a, b) VALUES " + rows);
 }
 
 TEST(Parse, ParsesRowsWithOtherValues) {
   std::string rows = "(1)";
   for (int i = 0; i < 2'000; ++i) rows += ", (DEFAULT)";
-  EXPECT_FALSE(std::get<Insert>(StatementsIn("INSERT INTO t VALUES " + rows)[0].body).default_mark.empty());
+  EXPECT_EQ(StatementsIn("INSERT INTO t VALUES " + rows)[0].source->rows.end, 0U);
   EXPECT_EQ(ErrorOf("INSERT INTO t VALUES " + rows + ", (1").code, "42601");
-}
-
-TEST(ParseView, MarksTheRelationsAndNotWhatWithDefines) {
-  const auto words = [](const std::string& text) {
-    const auto parsed = ParseView(text, "v/", {});
-    const auto* statements = parsed.ok() ? &*parsed : nullptr;
-    return statements == nullptr ? FromStatus(parsed.status()).message : std::get<Query>(statements->at(0).body).sql;
-  };
-  EXPECT_EQ(words("SELECT t.a FROM s.t, u"), "SELECT t.a FROM \"v/s\".t, \"v/\".u");
-  // Inside WITH the name is still the table's, and behind the subquery again.
-  EXPECT_EQ(words("WITH t AS (SELECT a FROM t) SELECT a FROM t"), "WITH t AS (SELECT a FROM \"v/\".t) SELECT a FROM t");
-  EXPECT_EQ(words("SELECT a FROM (WITH t AS (SELECT 1 AS a) SELECT a FROM t) AS x, t"),
-            "SELECT a FROM (WITH t AS (SELECT 1 AS a) SELECT a FROM t) AS x, \"v/\".t");
-  EXPECT_EQ(words("WITH RECURSIVE t AS (SELECT 1 AS a UNION ALL SELECT a FROM t) SELECT a FROM t").find("v/"), std::string::npos);
-}
-
-TEST(ParseView, TellsWhatTheViewReads) {
-  const auto parsed = ParseView("WITH x AS (SELECT a FROM s.t) SELECT a FROM x JOIN u USING (a)", "v/", {});
-  EXPECT_EQ(parsed.value().at(0).relations, (std::vector<Name>{{"s", "t"}, {"", "u"}}));
 }
 
 }  // namespace

@@ -37,13 +37,12 @@ TEST(CreateTableStatement, HasColumnsChecksKeysAndPartitions) {
   EXPECT_EQ(table.name, (Name{"s", "t"}));
   EXPECT_TRUE(table.if_not_exists);
   ASSERT_EQ(table.columns.size(), 4U);
-  EXPECT_EQ(table.columns[0].type, "BIGINT");
+  EXPECT_EQ(table.columns[0].declared, "bigint");
   EXPECT_TRUE(table.columns[0].not_null);
-  EXPECT_EQ(table.columns[1].type, "VARCHAR");
-  EXPECT_EQ(table.columns[1].type_name, "varchar(10)");
-  EXPECT_EQ(table.columns[1].default_sql, "'x'");
-  EXPECT_EQ(table.columns[2].type, "DECIMAL(10,2)");
-  EXPECT_EQ(table.columns[3].type, "VARCHAR[]");
+  EXPECT_EQ(table.columns[1].declared, "character varying(10)");
+  EXPECT_EQ(table.columns[1].default_text, "'x'");
+  EXPECT_EQ(table.columns[2].declared, "numeric(10,2)");
+  EXPECT_EQ(table.columns[3].declared, "text[]");
   ASSERT_EQ(table.checks.size(), 1U);
   EXPECT_EQ(table.checks[0].text, "price > 0");
   ASSERT_EQ(table.keys.size(), 2U);
@@ -58,7 +57,7 @@ TEST(CreateTableStatement, TakesAQueryAsItsSource) {
   EXPECT_EQ(statement.tag, "SELECT");
   const auto& table = std::get<CreateTable>(statement.body);
   ASSERT_TRUE(table.source);
-  EXPECT_EQ(table.source->sql, "SELECT 1 AS \"?column?\"");
+  EXPECT_NE(table.source->syntax, nullptr);
   EXPECT_EQ(table.source_columns, std::vector<std::string>{"a"});
   EXPECT_FALSE(table.with_data);
   EXPECT_EQ(BodyIn<Query>("SELECT 1 AS a INTO t").into, (Name{"", "t"}));
@@ -71,73 +70,12 @@ TEST(CreateViewStatement, KeepsTheNamesAsWritten) {
   EXPECT_EQ(view.text, "SELECT CAST(oid AS text) || 'a' FROM pg_class WHERE relname ~ 'x'");
 }
 
-TEST(InsertStatement, MarksDefaults) {
-  const auto insert = BodyIn<Insert>("INSERT INTO t (a, b) VALUES (1, DEFAULT), (DEFAULT, 2) RETURNING a");
-  ASSERT_FALSE(insert.default_mark.empty());
-  EXPECT_EQ(insert.sql, "VALUES (1, \"" + insert.default_mark + "1\"), (\"" + insert.default_mark + "0\", 2)");
-  EXPECT_EQ(insert.columns, (std::vector<std::string>{"a", "b"}));
-  EXPECT_EQ(insert.returning, "a");
-  EXPECT_EQ(BodyIn<Insert>("INSERT INTO t DEFAULT VALUES").sql, "");
-}
-
-TEST(UpdateStatement, HasItsPartsApart) {
-  const auto update = BodyIn<Update>(
-      "WITH w AS (SELECT 1) UPDATE t AS x SET a = 1, (b, c) = (DEFAULT, x.a) FROM u, w WHERE u.id = x.id RETURNING *");
-  EXPECT_EQ(update.with, "WITH w AS (SELECT 1 AS \"?column?\")");
-  EXPECT_EQ(update.alias, "x");
-  ASSERT_EQ(update.assignments.size(), 3U);
-  EXPECT_EQ(update.assignments[1].sql, "\"" + update.default_mark + "1\"");
-  EXPECT_EQ(update.assignments[2].column, "c");
-  EXPECT_EQ(update.from, "u, w");
-  EXPECT_EQ(update.where, "u.id = x.id");
-  EXPECT_EQ(update.returning, "*");
-}
-
-TEST(DeleteStatement, HasFurtherTables) {
-  const auto removal = BodyIn<Delete>("DELETE FROM t USING u WHERE t.a = u.a");
-  EXPECT_EQ(removal.using_tables, "u");
-  EXPECT_EQ(removal.where, "t.a = u.a");
-}
-
-TEST(Steps, EndWithTheStatementAndKeepWhatOthersRead) {
-  const auto all = BodyIn<Steps>(
-      "WITH unread AS (SELECT 1), n(x) AS (SELECT 2), gone (k) AS (DELETE FROM t RETURNING a), silent AS (UPDATE t SET a = x "
-      "FROM n) "
-      "INSERT INTO u SELECT g.k FROM gone AS g");
-  ASSERT_EQ(all.steps.size(), 4U);
-  EXPECT_EQ(std::get<Query>(all.steps[0].body).sql, "WITH n(x) AS (SELECT 2 AS \"?column?\") SELECT * FROM n");
-  EXPECT_EQ(all.steps[1].columns, std::vector<std::string>{"k"});
-  EXPECT_EQ(std::get<Update>(all.steps[2].body).from, all.steps[0].rows + " AS n");
-  EXPECT_EQ(all.steps[3].rows, "");
-  EXPECT_EQ(std::get<Insert>(all.steps[3].body).sql, "SELECT g.k FROM " + all.steps[1].rows + " AS g");
-}
-
-TEST(Steps, GiveWayToNamesOfTheirOwn) {
-  const auto all = BodyIn<Steps>(
-      "WITH gone AS (DELETE FROM t RETURNING a) SELECT * FROM (WITH gone AS (SELECT 1) SELECT * FROM gone) s, s.gone");
-  EXPECT_EQ(std::get<Query>(all.steps[1].body).sql,
-            "SELECT * FROM (WITH gone AS (SELECT 1 AS \"?column?\") SELECT * FROM gone) AS s, s.gone");
-}
-
-TEST(MergeStatement, HasItsActionsInOrder) {
-  const auto merge = BodyIn<Merge>(
-      "MERGE INTO t USING (SELECT 1 AS a) AS s ON t.a = s.a WHEN MATCHED AND s.a > 1 THEN DELETE WHEN MATCHED THEN UPDATE SET b "
-      "= 2 "
-      "WHEN NOT MATCHED THEN INSERT (a, b) VALUES (s.a, DEFAULT)");
-  EXPECT_EQ(merge.source, "(SELECT 1 AS a) AS s");
-  ASSERT_EQ(merge.actions.size(), 3U);
-  EXPECT_EQ(merge.actions[0].kind, MergeAction::Kind::kDelete);
-  EXPECT_EQ(merge.actions[0].condition, "s.a > 1");
-  EXPECT_EQ(merge.actions[1].assignments[0].sql, "2");
-  EXPECT_EQ(merge.actions[2].assignments[1].sql, "\"" + merge.default_mark + "1\"");
-}
-
 TEST(CopyStatement, HasItsSideAndOptions) {
   const auto copy = BodyIn<Copy>("COPY t (a, b) FROM STDIN WITH (FORMAT csv, HEADER, DELIMITER ';', FORCE_NULL (a, b))");
   EXPECT_TRUE(copy.from);
   EXPECT_EQ(copy.location, "");
   EXPECT_EQ(copy.options, (Options{{"format", "csv"}, {"header", "true"}, {"delimiter", ";"}, {"force_null", "a\nb"}}));
-  EXPECT_EQ(BodyIn<Copy>("COPY (SELECT 1 AS a) TO 'dfs:///x'").query, "SELECT 1 AS a");
+  EXPECT_EQ(BodyIn<Copy>("COPY (SELECT 1 AS a) TO 'dfs:///x'").location, "dfs:///x");
 }
 
 TEST(AlterTableStatement, HasAnActionForEachPart) {
@@ -147,7 +85,7 @@ TEST(AlterTableStatement, HasAnActionForEachPart) {
   EXPECT_TRUE(alter.if_exists);
   ASSERT_EQ(alter.actions.size(), 4U);
   EXPECT_TRUE(alter.actions[0].if_not_exists);
-  EXPECT_EQ(alter.actions[0].added.default_sql, "1");
+  EXPECT_EQ(alter.actions[0].added.default_text, "1");
   EXPECT_EQ(alter.actions[1].kind, AlterAction::Kind::kDropColumn);
   EXPECT_EQ(alter.actions[2].using_sql, "c + 1");
   EXPECT_EQ(alter.actions[3].column, "d");
@@ -181,7 +119,7 @@ TEST(SessionStatements, AreTranslated) {
   EXPECT_EQ(BodyIn<Transaction>("SET TRANSACTION ISOLATION LEVEL REPEATABLE READ, READ ONLY").modes,
             (Options{{"transaction_isolation", "repeatable read"}, {"transaction_read_only", "on"}}));
   EXPECT_EQ(BodyIn<Show>("SHOW TRANSACTION ISOLATION LEVEL").name, "transaction_isolation");
-  EXPECT_NE(BodyIn<Query>("SHOW TABLES").sql.find("pg_tables"), std::string::npos);
+  EXPECT_TRUE(std::holds_alternative<Query>(One("SHOW TABLES").body));
   EXPECT_EQ(BodyIn<Transaction>("BEGIN READ ONLY").modes, (Options{{"transaction_read_only", "on"}}));
   EXPECT_EQ(BodyIn<Transaction>("ROLLBACK TO SAVEPOINT a").kind, Transaction::Kind::kRollbackTo);
   EXPECT_EQ(BodyIn<Prepare>("PREPARE p (int) AS SELECT $1 + 1").text, "SELECT $1 + 1");
