@@ -144,7 +144,8 @@ Result<AnalyzedChange> AnalyzeInsert(Scope& outer, const PgQuery__InsertStmt& st
   if (statement.on_conflict_clause != nullptr) {
     TUSK_ASSIGN(insert.conflict, AnalyzeConflict(ScopeOfSeparateClause(scope, with), table, *statement.on_conflict_clause));
   }
-  return WithReturning(ScopeOfSeparateClause(scope, with), table, List(statement.n_returning_list, statement.returning_list), reader, std::move(insert));
+  return WithReturning(ScopeOfSeparateClause(scope, with), table, List(statement.n_returning_list, statement.returning_list),
+                       reader, std::move(insert));
 }
 
 Result<AnalyzedChange> AnalyzeUpdate(Scope& outer, const PgQuery__UpdateStmt& statement, Reader reader) {
@@ -157,7 +158,8 @@ Result<AnalyzedChange> AnalyzeUpdate(Scope& outer, const PgQuery__UpdateStmt& st
   TUSK_ASSIGN(update.where, AnalyzeFilter(scope, statement.where_clause, "WHERE"));
   TUSK_ASSIGN(update.assignments, AnalyzeAssignments(scope, table, List(statement.n_target_list, statement.target_list)));
   Scope returning = ScopeOfSeparateClause(scope, update.with);
-  return WithReturning(std::move(returning), table, List(statement.n_returning_list, statement.returning_list), reader, std::move(update));
+  return WithReturning(std::move(returning), table, List(statement.n_returning_list, statement.returning_list), reader,
+                       std::move(update));
 }
 
 Result<AnalyzedChange> AnalyzeDelete(Scope& outer, const PgQuery__DeleteStmt& statement, Reader reader) {
@@ -169,7 +171,8 @@ Result<AnalyzedChange> AnalyzeDelete(Scope& outer, const PgQuery__DeleteStmt& st
   TUSK_ASSIGN(removal.using_tables, AnalyzeFrom(scope, List(statement.n_using_clause, statement.using_clause)));
   TUSK_ASSIGN(removal.where, AnalyzeFilter(scope, statement.where_clause, "WHERE"));
   Scope returning = ScopeOfSeparateClause(scope, removal.with);
-  return WithReturning(std::move(returning), table, List(statement.n_returning_list, statement.returning_list), reader, std::move(removal));
+  return WithReturning(std::move(returning), table, List(statement.n_returning_list, statement.returning_list), reader,
+                       std::move(removal));
 }
 
 Result<dialect::MergeAction> AnalyzeMergeAction(Scope& scope, const ChangedTable& table, const PgQuery__MergeWhenClause& when) {

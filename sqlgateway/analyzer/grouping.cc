@@ -13,7 +13,8 @@ bool IsItemList(const Node& node) {
   return Is(&node, PG_QUERY__NODE__NODE_ROW_EXPR) && node.row_expr->row_format == PG_QUERY__COERCION_FORM__COERCE_IMPLICIT_CAST;
 }
 
-Status AddGroupItems(Scope& scope, Nodes nodes, std::vector<Column>* targets, bool is_in_set, Grouping* grouping, std::vector<size_t>* named) {
+Status AddGroupItems(Scope& scope, Nodes nodes, std::vector<Column>* targets, bool is_in_set, Grouping* grouping,
+                     std::vector<size_t>* named) {
   for (const Node* node : nodes) {
     if (!IsItemList(*node) && !Is(node, PG_QUERY__NODE__NODE_GROUPING_SET)) {
       TUSK_ASSIGN(const SortKey key, AnalyzeKey(scope, *node, targets, "GROUP BY"));
@@ -47,8 +48,9 @@ Status CheckRepeatedKeys(Scope& scope, const std::vector<Column>& targets, const
   for (const size_t a : named) {
     for (const size_t b : named) {
       if (a < b && targets[a].value.sql == targets[b].value.sql && !targets[a].value.is_constant)
-        return Unsupported(scope, "grouping sets over \"" + targets[a].name + "\" and \"" + targets[b].name +
-                                      "\", which are the same expression, are not supported",
+        return Unsupported(scope,
+                           "grouping sets over \"" + targets[a].name + "\" and \"" + targets[b].name +
+                               "\", which are the same expression, are not supported",
                            -1, "Compute both columns in a subquery.");
     }
   }

@@ -92,7 +92,8 @@ Result<Value> ApplyOverload(Scope& scope, const Overload& overload, std::string_
   if (type.Is(types::oid::kRecord) && type.fields.empty())
     return Fail(scope, sqlstate::kSyntaxError, "a column definition list is required for functions returning \"record\"",
                 location);
-  Value result = Computed(ExpandTemplate(signature, name, arguments, type, WithOrderOfDistinct(clauses, signature, name, arguments)), type);
+  Value result =
+      Computed(ExpandTemplate(signature, name, arguments, type, WithOrderOfDistinct(clauses, signature, name, arguments)), type);
   result.location = location;
   if (type.oid == types::oid::kNumeric) result.scale = ScaleOfCall(name, arguments);
   const bool is_scalar =

@@ -151,8 +151,10 @@ Result<const WithQuery*> FindWithQuery(Scope& scope, const PgQuery__RangeVar& na
       if (!with.has_rows)
         return Unsupported(scope, "WITH query \"" + query_name + "\" does not have a RETURNING clause", name.location);
       if (with.is_out_of_reach) {
-        return Unsupported(scope, "RETURNING and ON CONFLICT cannot read the WITH query \"" + query_name +
-                                      "\", because the WITH clause has a volatile function", name.location);
+        return Unsupported(scope,
+                           "RETURNING and ON CONFLICT cannot read the WITH query \"" + query_name +
+                               "\", because the WITH clause has a volatile function",
+                           name.location);
       }
       with.is_read = true;
       return &std::as_const(with);

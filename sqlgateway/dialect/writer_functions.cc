@@ -22,8 +22,7 @@ void Writer::Function(const PgQuery__FuncCall& call) {
   for (size_t i = 0; i < call.n_funcname; ++i) {
     const std::string_view part = StringOf(call.funcname[i]);
     // The grammar's own functions are known without their schema.
-    if (i == 0 && grammar && part == "pg_catalog" && name != "overlay" && name != "normalize" && name != "overlaps")
-      continue;
+    if (i == 0 && grammar && part == "pg_catalog" && name != "overlay" && name != "normalize" && name != "overlaps") continue;
     *this << Identifier(part) << (i + 1 < call.n_funcname ? "." : "");
   }
   Arguments(call);

@@ -83,10 +83,12 @@ std::vector<std::string> Seeds() {
       "WITH a (x) AS (DELETE FROM t RETURNING *), b AS (SELECT x FROM a), c AS (UPDATE u SET d = 1) INSERT INTO t SELECT * "
       "FROM b JOIN a USING (x) RETURNING t.*; PREPARE p (int) AS DELETE FROM t WHERE a = $1",
       "COPY t FROM STDIN WITH (FORMAT csv); SET a = 1; BEGIN; SELECT * FROM 'a.csv' GROUP BY ALL -- x\n /* /* */ */",
-      "SELECT t.a + f, e[1:2], b || c, d - 1, t, (u).*, sum(c) OVER w FROM t FULL JOIN u USING (id) WHERE (t.a, b) > (1, 'x') AND "
+      "SELECT t.a + f, e[1:2], b || c, d - 1, t, (u).*, sum(c) OVER w FROM t FULL JOIN u USING (id) WHERE (t.a, b) > (1, 'x') "
+      "AND "
       "f = ANY (SELECT a FROM u) WINDOW w AS (ORDER BY d RANGE '1 day' PRECEDING) ORDER BY 1 FETCH FIRST 2 ROWS WITH TIES",
       "INSERT INTO t (id, e[1]) SELECT x, n FROM unnest(ARRAY[1]) WITH ORDINALITY v(x, n) ON CONFLICT (id) DO UPDATE SET a = "
-      "excluded.a; SELECT percentile_cont(0.5) WITHIN GROUP (ORDER BY f), coalesce(a, $1), greatest(id, 1.5) FROM u GROUP BY 2, 3",
+      "excluded.a; SELECT percentile_cont(0.5) WITHIN GROUP (ORDER BY f), coalesce(a, $1), greatest(id, 1.5) FROM u GROUP BY 2, "
+      "3",
       "a=-1 @-1 1..2 1.5e-3 a::int $1 := => <> U&'x' B'1' ;",
   };
   for (size_t i = 0, queries = 5; i < queries; ++i) seeds.push_back("CREATE VIEW v AS " + seeds[i]);
