@@ -7,6 +7,7 @@
 #include <duckdb/transaction/meta_transaction.hpp>
 #include "common/base/try.h"
 #include "sqlgateway/engine/engine.h"
+#include "sqlgateway/times/output.h"
 
 namespace tusk::sql::engine {
 namespace {
@@ -23,13 +24,18 @@ struct TimeState final : duckdb::ClientContextState {
   times::StartTimes start;
 };
 
-// DuckDB's own functions need the zone too. They know the database's names and offsets of whole hours, but no POSIX rules.
+// DuckDB's own functions need the zone too. They know the database's names and offsets of whole minutes, but no POSIX rules.
 std::string EngineZoneName(const times::Zone& zone) {
   const std::optional<int32_t> offset_s = zone.ConstantOffset();
   if (!offset_s) return zone.name().find(',') == std::string::npos && zone.has_history() ? zone.name() : "";
   if (*offset_s == 0) return "UTC";
-  if (*offset_s % 3600 != 0) return "";
-  return (*offset_s < 0 ? "Etc/GMT+" : "Etc/GMT-") + std::to_string(std::abs(*offset_s) / 3600);
+  const int32_t minutes = std::abs(*offset_s) / 60;
+  if (*offset_s % 60 != 0 || minutes >= 24 * 60) return "";
+  std::string name = *offset_s < 0 ? "GMT-" : "GMT+";
+  times::AppendPadded(minutes / 60, 2, &name);
+  name.push_back(':');
+  times::AppendPadded(minutes % 60, 2, &name);
+  return name;
 }
 
 }  // namespace
@@ -42,7 +48,7 @@ Result<bool> UseTimeSettings(duckdb::Connection& connection, const std::string& 
   const std::string zone = EngineZoneName(*settings.zone.zone);
   if (zone.empty() || connection.Query("SET TimeZone = " + QuoteText(zone))->HasError()) {
     return Refuse(sqlstate::kNotSupported, "\"" + texts.time_zone + "\" is not supported as the time zone of a session",
-                  "Use a name such as Europe/London or an offset of whole hours, or write AT TIME ZONE.");
+                  "Use a name such as Europe/London or an offset of whole minutes, or write AT TIME ZONE.");
   }
   state->texts = texts;
   state->settings = std::move(settings);

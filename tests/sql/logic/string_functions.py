@@ -6,7 +6,8 @@ import re
 import sys
 from contextlib import ExitStack
 
-from servers import Answer, Server, gateway, postgres
+from server_options import add_server_options, open_servers
+from servers import Answer
 
 # Each name in braces is a method of Arguments.
 CALLS = """
@@ -153,18 +154,12 @@ def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--seed", type=int, default=random.randrange(1 << 32))
     parser.add_argument("--calls", type=int, default=50000)
-    parser.add_argument("--subnet", default="127.0.21")
-    parser.add_argument("--tusk", help="HOST:PORT of a running gateway")
-    parser.add_argument("--postgres", help="HOST:PORT of a running PostgreSQL 15 with the locale C.UTF-8")
+    add_server_options(parser, "127.0.21")
     options = parser.parse_args()
     print(f"seed {options.seed}")
     arguments, calls, failed = Arguments(options.seed), re.split(r"; |\n", CALLS.strip()), 0
     with ExitStack() as stack:
-        clients = []
-        for address, start in ((options.tusk, gateway), (options.postgres, postgres)):
-            host, _, port = (address or "").partition(":")
-            server = Server(start.__name__, host, int(port or 5432)) if address else stack.enter_context(start(options.subnet))
-            clients.append(server.connect())
+        clients = [server.connect() for server in open_servers(options, stack)]
         for number in range(options.calls):
             query = make_query(arguments, calls[number % len(calls)])
             ours, theirs = (client.ask(query) for client in clients)
