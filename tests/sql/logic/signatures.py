@@ -57,7 +57,7 @@ class Checker:
         if name.startswith(("record", "numeric", "void")):
             return None
         answer = self.tusk.ask(f"SELECT typeof(CAST(CASE WHEN n < 0 THEN '' END AS {name})) FROM {NUMBERS}")
-        return answer.rows[0][0] if answer.rows else describe(answer)
+        return answer.rows[0][0] if answer.rows else f"that of {name}, which is unknown: {describe(answer)}"
 
     def engine_type_fault(self, signature: Signature, expression: str, oid: int) -> str:
         answer = self.tusk.ask(f"SELECT typeof(value) FROM ({query_of(signature, expression + ' AS value')}) AS result")
