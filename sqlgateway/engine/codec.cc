@@ -37,11 +37,6 @@ Status InvalidUtf8Sequence(std::string_view bytes) {
 
 }  // namespace
 
-std::string CodecContext::TimeZone() const {
-  duckdb::Value zone;
-  return client_ != nullptr && client_->TryGetCurrentSetting(duckdb::Identifier("TimeZone"), zone) ? zone.ToString() : "UTC";
-}
-
 int64_t CodecContext::TransactionMicros() const {
   used_transaction_time_ = true;
   if (client_ == nullptr || !client_->transaction.HasActiveTransaction()) return duckdb::Timestamp::GetCurrentTimestamp().value;

@@ -29,10 +29,11 @@ namespace tusk::sql::engine {
 class CodecContext {
  public:
   // Without a client, the time zone is UTC and the transaction time is the current time.
-  explicit CodecContext(duckdb::ClientContext* client) : client_(client) {}
+  explicit CodecContext(duckdb::ClientContext* client, bool forces_iso_dates = false)
+      : client_(client), forces_iso_dates_(forces_iso_dates) {}
 
-  // The value of the setting TimeZone. A codec looks it up once, when it first needs it.
-  std::string TimeZone() const;
+  // Whether dates are written in the ISO format, whatever DateStyle says.
+  bool forces_iso_dates() const { return forces_iso_dates_; }
   // Microseconds since 1970 in UTC, for 'now' and 'today'. A plan with a constant that has asked for it is not reused.
   int64_t TransactionMicros() const;
   bool used_transaction_time() const { return used_transaction_time_; }
@@ -41,6 +42,7 @@ class CodecContext {
 
  private:
   duckdb::ClientContext* const client_;
+  const bool forces_iso_dates_;
   mutable bool used_transaction_time_ = false;
 };
 

@@ -56,13 +56,19 @@ void SendTime(T value, std::string* out) {
   }
 }
 
+times::Settings TimeSettingsOfCodec(const CodecContext& context) {
+  times::Settings settings = TimeSettingsOf(context.client());
+  if (context.forces_iso_dates()) settings.date_style.format = times::DateStyle::Format::kIso;
+  return settings;
+}
+
 // `kParse` is null for an interval, whose input depends on the modifier.
 template <class T, Result<T> (*kParse)(std::string_view, const times::Settings&, const times::Now&)>
 class TimeCodec final : public Codec {
  public:
   TimeCodec(int32_t modifier, const CodecContext& context)
       : modifier_(modifier),
-        settings_(TimeSettingsOf(context.client())),
+        settings_(TimeSettingsOfCodec(context)),
         now_([&context] { return times::TimestampTz{context.TransactionMicros()}; }) {}
 
   duckdb::LogicalType EngineType() const override { return TimeEngineType<T>(); }

@@ -1,5 +1,6 @@
 #include "sqlgateway/gateway/startup_response.h"
 
+#include "common/text/ascii.h"
 #include "sqlgateway/gateway/messages.h"
 #include "sqlgateway/protocol/server_version.h"
 
@@ -8,10 +9,12 @@ namespace {
 
 // Clients want to hear "ISO, MDY", even if they have asked for "ISO".
 std::string DateStyle(const std::string& asked) {
-  for (const std::string order : {"DMY", "YMD"}) {
-    if (asked.find(order) != asked.npos) return "ISO, " + order;
-  }
-  return "ISO, MDY";
+  const std::string lower = text::ToLower(asked);
+  const auto has = [&lower](std::string_view word) { return lower.find(word) != lower.npos; };
+  const std::string format = has("german") ? "German" : has("postgres") ? "Postgres" : has("sql") ? "SQL" : "ISO";
+  if (has("ymd")) return format + ", YMD";
+  if (has("mdy") || has("us") || has("noneuro")) return format + ", MDY";
+  return format + (has("dmy") || has("euro") || has("german") ? ", DMY" : ", MDY");
 }
 
 }  // namespace

@@ -148,16 +148,10 @@ Status ChangeSetting(std::string_view name, const std::optional<std::string>& va
     if (small != "utf8" && small != "utf-8" && small != "unicode" && small != "sql_ascii")
       return Bad(lower, text, "Texts are UTF8 here.");
     text = "UTF8";
-  } else if (lower == "timezone" || lower == "intervalstyle") {
-    auto canonical = times::CanonicalSetting(lower, text, "");
+  } else if (lower == "timezone" || lower == "datestyle" || lower == "intervalstyle") {
+    auto canonical = times::CanonicalSetting(lower, text, SettingOf(*state, lower).value_or(""));
     if (!canonical.ok()) return canonical.status();
     text = std::move(*canonical);
-  } else if (lower == "datestyle") {
-    const bool day_first = small.find("dmy") != small.npos || small.find("euro") != small.npos,
-               year_first = small.find("ymd") != small.npos;
-    if (small.find("german") != small.npos || small.find("postgres") != small.npos || small.find("sql") != small.npos)
-      return Bad(lower, text, "Dates are always written as ISO says.");
-    text = day_first ? "ISO, DMY" : year_first ? "ISO, YMD" : "ISO, MDY";
   } else if (lower == "statement_timeout") {
     const auto milliseconds = Milliseconds(small);
     if (!milliseconds)
