@@ -7,6 +7,26 @@
 #include "sqlgateway/dialect/writer.h"
 
 namespace tusk::sql::analyzer {
+namespace {
+
+Value OutputBy(const std::string& function, const Value& value) {
+  const types::Type text{types::oid::kText};
+  const types::Type& type = value.type;
+  if (value.form == Value::Form::kTypeName) return StringValue(value.literal, text);
+  if (type.Is(types::oid::kText) || type.Is(types::oid::kVarchar) || type.Is(types::oid::kName) || value.is_unknown())
+    return {value.sql, text};
+  if (type.Is(types::oid::kInt2Vector) || type.Is(types::oid::kOidVector))
+    return {"coalesce(list_aggregate(" + value.sql + ", 'string_agg', ' '), CASE WHEN " + value.sql + " IS NOT NULL THEN '' END)",
+            text};
+  const types::Type element = types::ElementOf(type);
+  if (const auto* const cast = IsObjectIdentifier(element) ? functions::BuiltIns().FindCast(element, text) : nullptr) {
+    const auto name_of = [&](const Value& one) { return Computed(ExpandTemplate(*cast, "", {&one, 1}, text), text); };
+    return OutputBy(function, MapElements(value, name_of));
+  }
+  return {function + "(" + value.sql + ", " + dialect::Quoted(types::TypeText(type)) + ")", text};
+}
+
+}  // namespace
 
 std::string ExpandTemplate(const functions::Signature& signature, std::string_view name, std::span<const Value> arguments,
                            const types::Type& result, const CallClauses& clauses) {
@@ -42,6 +62,10 @@ std::string ExpandTemplate(const functions::Signature& signature, std::string_vi
         append_arguments(next, [](const Value& value) { return OutputOf(value).sql; });
         ++i;
         break;
+      case 'i':
+        append_arguments(next, [](const Value& value) { return OutputBy("tusk_iso_output", value).sql; });
+        ++i;
+        break;
       case 'T':
         if (next == '0') sql += type_text({"", result});
         if (next == '*') sql += '[';
@@ -55,21 +79,6 @@ std::string ExpandTemplate(const functions::Signature& signature, std::string_vi
   return sql;
 }
 
-Value OutputOf(const Value& value) {
-  const types::Type text{types::oid::kText};
-  const types::Type& type = value.type;
-  if (value.form == Value::Form::kTypeName) return StringValue(value.literal, text);
-  if (type.Is(types::oid::kText) || type.Is(types::oid::kVarchar) || type.Is(types::oid::kName) || value.is_unknown())
-    return {value.sql, text};
-  if (type.Is(types::oid::kInt2Vector) || type.Is(types::oid::kOidVector))
-    return {"coalesce(list_aggregate(" + value.sql + ", 'string_agg', ' '), CASE WHEN " + value.sql + " IS NOT NULL THEN '' END)",
-            text};
-  const types::Type element = types::ElementOf(type);
-  if (const auto* const cast = IsObjectIdentifier(element) ? functions::BuiltIns().FindCast(element, text) : nullptr) {
-    const auto name_of = [&](const Value& one) { return Computed(ExpandTemplate(*cast, "", {&one, 1}, text), text); };
-    return OutputOf(MapElements(value, name_of));
-  }
-  return {"tusk_output(" + value.sql + ", " + dialect::Quoted(types::TypeText(type)) + ")", text};
-}
+Value OutputOf(const Value& value) { return OutputBy("tusk_output", value); }
 
 }  // namespace tusk::sql::analyzer

@@ -40,6 +40,7 @@ if(TUSK_HAS_SQL)
       numeric_operators.cc
       numeric_type.cc
       numeric_vectors.cc
+      output_settings.cc
       packed_rows.cc
       parameter.cc
       parameter_places.cc

@@ -8,6 +8,7 @@
 #include "sqlgateway/engine/codec.h"
 #include "sqlgateway/engine/number_functions.h"
 #include "sqlgateway/engine/numeric_vectors.h"
+#include "sqlgateway/engine/output_settings.h"
 #include "sqlgateway/types/number_text.h"
 #include "sqlgateway/types/type.h"
 
@@ -124,15 +125,16 @@ using FloatCodec = FixedWidthCodec<Float, types::ParseFloat<Float>>;
 
 }  // namespace
 
-std::unique_ptr<Codec> MakeNumberCodec(uint32_t oid, int32_t modifier, const CodecContext& /*context*/) {
+std::unique_ptr<Codec> MakeNumberCodec(uint32_t oid, int32_t modifier, const CodecContext& context) {
+  const auto extra_digits = [&context] { return OutputSettingsOf(context.client()).extra_float_digits; };
   switch (oid) {
     case types::oid::kBool: return std::make_unique<FixedWidthCodec<bool, types::ParseBool>>(LogicalTypeId::BOOLEAN, "boolean");
     case types::oid::kInt8: return std::make_unique<IntegerCodec<int64_t>>(LogicalTypeId::BIGINT, "bigint");
     case types::oid::kInt2: return std::make_unique<IntegerCodec<int16_t>>(LogicalTypeId::SMALLINT, "smallint");
     case types::oid::kInt4: return std::make_unique<IntegerCodec<int32_t>>(LogicalTypeId::INTEGER, "integer");
     case types::oid::kOid: return std::make_unique<FixedWidthCodec<uint32_t, types::ParseOid>>(LogicalTypeId::UINTEGER, "oid");
-    case types::oid::kFloat4: return std::make_unique<FloatCodec<float>>(LogicalTypeId::FLOAT, "real");
-    case types::oid::kFloat8: return std::make_unique<FloatCodec<double>>(LogicalTypeId::DOUBLE, "double precision");
+    case types::oid::kFloat4: return std::make_unique<FloatCodec<float>>(LogicalTypeId::FLOAT, "real", extra_digits());
+    case types::oid::kFloat8: return std::make_unique<FloatCodec<double>>(LogicalTypeId::DOUBLE, "double precision", extra_digits());
     case types::oid::kNumeric: return std::make_unique<NumericCodec>(modifier);
     default: return nullptr;
   }

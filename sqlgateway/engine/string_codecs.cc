@@ -1,5 +1,6 @@
 #include "common/base/try.h"
 #include "sqlgateway/engine/codec.h"
+#include "sqlgateway/engine/output_settings.h"
 #include "sqlgateway/engine/string_calls.h"
 #include "sqlgateway/strings/binary_strings.h"
 #include "sqlgateway/strings/character_types.h"
@@ -82,6 +83,8 @@ class SingleByteCodec final : public PlainTextCodec {
 
 class ByteaCodec final : public Codec {
  public:
+  explicit ByteaCodec(bool escapes) : escapes_(escapes) {}
+
   duckdb::LogicalType EngineType() const override { return duckdb::LogicalType::BLOB; }
   Status Input(std::string_view text, const ValueOut& out) override {
     TUSK_ASSIGN(const std::string bytes, strings::ParseBytea(text));
@@ -91,8 +94,11 @@ class ByteaCodec final : public Codec {
     out.SetBytes(bytes);
     return OkStatus();
   }
-  void Output(const ValueIn& value, std::string* out) override { strings::AppendBytea(value.Bytes(), out); }
+  void Output(const ValueIn& value, std::string* out) override { (escapes_ ? strings::AppendEscapedBytea : strings::AppendBytea)(value.Bytes(), out); }
   void Send(const ValueIn& value, std::string* out) override { out->append(value.Bytes()); }
+
+ private:
+  const bool escapes_;
 };
 
 class JsonCodec final : public PlainTextCodec {
@@ -138,14 +144,14 @@ class TsVectorCodec final : public PlainTextCodec {
 
 }  // namespace
 
-std::unique_ptr<Codec> MakeStringCodec(uint32_t oid, int32_t modifier, const CodecContext& /*context*/) {
+std::unique_ptr<Codec> MakeStringCodec(uint32_t oid, int32_t modifier, const CodecContext& context) {
   switch (oid) {
     case types::oid::kText: return std::make_unique<PlainTextCodec>();
     case types::oid::kVarchar: return std::make_unique<BoundedTextCodec>(modifier, false);
     case types::oid::kBpchar: return std::make_unique<BoundedTextCodec>(modifier, true);
     case types::oid::kName: return std::make_unique<NameCodec>();
     case types::oid::kChar: return std::make_unique<SingleByteCodec>();
-    case types::oid::kBytea: return std::make_unique<ByteaCodec>();
+    case types::oid::kBytea: return std::make_unique<ByteaCodec>(OutputSettingsOf(context.client()).escapes_bytea);
     case types::oid::kJson: return std::make_unique<JsonCodec>();
     case types::oid::kJsonb: return std::make_unique<JsonbCodec>();
     case types::kTsVectorOid: return std::make_unique<TsVectorCodec>();

@@ -7,6 +7,7 @@
 #include <duckdb/transaction/meta_transaction.hpp>
 #include "common/base/try.h"
 #include "sqlgateway/engine/engine.h"
+#include "sqlgateway/engine/output_settings.h"
 #include "sqlgateway/times/output.h"
 
 namespace tusk::sql::engine {
@@ -43,7 +44,8 @@ std::string EngineZoneName(const times::Zone& zone) {
 Result<bool> UseTimeSettings(duckdb::Connection& connection, const std::string& encoded) {
   const auto state = connection.context->registered_state->GetOrCreate<TimeState>(kTimeStateKey);
   const times::SettingTexts texts = times::DecodeSession(encoded, &state->start);
-  if (texts == state->texts) return false;
+  const bool has_output_changed = UseOutputSettings(*connection.context, encoded);
+  if (texts == state->texts) return has_output_changed;
   TUSK_ASSIGN(times::Settings settings, times::Settings::Parse(texts));
   const std::string zone = EngineZoneName(*settings.zone.zone);
   if (zone.empty() || connection.Query("SET TimeZone = " + QuoteText(zone))->HasError()) {

@@ -41,25 +41,25 @@ set json_object_keys(json) -> text = tusk_$op($1)
 function json_to_record(json) -> record = tusk_input(tusk_json_record_text($1, NULL, [$T0]), $T0)
 set json_to_recordset(json) -> record =
   list_transform(tusk_json_array_elements($1), lambda k_object: tusk_input(tusk_json_record_text(k_object, NULL, [$T0]), $T0))
-function json_populate_record(anyelement, json) -> anyelement = tusk_input(coalesce(tusk_json_record_text($2, $t1, [$T0]), $t1), $T0)
+function json_populate_record(anyelement, json) -> anyelement = tusk_input(coalesce(tusk_json_record_text($2, $i1, [$T0]), $i1), $T0)
 set json_populate_recordset(anyelement, json) -> anyelement =
-  list_transform(tusk_json_array_elements($2), lambda k_object: tusk_input(tusk_json_record_text(k_object, $t1, [$T0]), $T0))
+  list_transform(tusk_json_array_elements($2), lambda k_object: tusk_input(tusk_json_record_text(k_object, $i1, [$T0]), $T0))
 
 # Constructors of json
-function to_json(anyelement) -> json = tusk_to_json($t1, false, [$T1])
+function to_json(anyelement) -> json = tusk_to_json($i1, false, [$T1])
 function json_build_array() -> json = CAST('[]' AS JSON)
-function json_build_array(variadic any) -> json = tusk_json_build_array([$t*], $T*)
+function json_build_array(variadic any) -> json = tusk_json_build_array([$i*], $T*)
 function json_build_object() -> json = CAST('{}' AS JSON)
-function json_build_object(variadic any) -> json = tusk_json_build_object([$t*], $T*)
+function json_build_object(variadic any) -> json = tusk_json_build_object([$i*], $T*)
 function json_object(text[]) -> json = tusk_json_object($1)
 function json_object(text[], text[]) -> json = tusk_json_object($1, $2)
 function json_strip_nulls(json) -> json = tusk_json_strip_nulls($1)
 aggregate json_agg(anyelement) -> json =
-  tusk_json_agg(list_transform(list($^$1$<)$!, lambda k_value: tusk_output(k_value, $T1)), [$T1])
+  tusk_json_agg(list_transform(list($^$1$<)$!, lambda k_value: tusk_iso_output(k_value, $T1)), [$T1])
 aggregate json_object_agg(any, any) -> json =
-  tusk_json_object_agg(list($^[$t1, $t2]$<)$!, [$T1, $T2])
-function array_to_json(anyarray, bool default false) -> json = tusk_to_json($t1, $2, [$T1])
-function row_to_json(record, bool default false) -> json = tusk_to_json($t1, $2, [$T1])
+  tusk_json_object_agg(list($^[$i1, $i2]$<)$!, [$T1, $T2])
+function array_to_json(anyarray, bool default false) -> json = tusk_to_json($i1, $2, [$T1])
+function row_to_json(record, bool default false) -> json = tusk_to_json($i1, $2, [$T1])
 
 # Parts of a jsonb value
 operator ->(jsonb, text) -> jsonb = tusk_jsonb_object_field($1, $2)
@@ -84,23 +84,23 @@ set jsonb_object_keys(jsonb) -> text = tusk_$op($1)
 function jsonb_to_record(jsonb) -> record = tusk_input(tusk_json_record_text($1, NULL, [$T0]), $T0)
 set jsonb_to_recordset(jsonb) -> record =
   list_transform(tusk_jsonb_array_elements($1), lambda k_object: tusk_input(tusk_json_record_text(k_object, NULL, [$T0]), $T0))
-function jsonb_populate_record(anyelement, jsonb) -> anyelement = tusk_input(coalesce(tusk_json_record_text($2, $t1, [$T0]), $t1), $T0)
+function jsonb_populate_record(anyelement, jsonb) -> anyelement = tusk_input(coalesce(tusk_json_record_text($2, $i1, [$T0]), $i1), $T0)
 set jsonb_populate_recordset(anyelement, jsonb) -> anyelement =
-  list_transform(tusk_jsonb_array_elements($2), lambda k_object: tusk_input(tusk_json_record_text(k_object, $t1, [$T0]), $T0))
+  list_transform(tusk_jsonb_array_elements($2), lambda k_object: tusk_input(tusk_json_record_text(k_object, $i1, [$T0]), $T0))
 
 # Constructors of jsonb
-function to_jsonb(anyelement) -> jsonb = CAST(tusk_to_json($t1, false, [$T1]) AS JSONB)
+function to_jsonb(anyelement) -> jsonb = CAST(tusk_to_json($i1, false, [$T1]) AS JSONB)
 function jsonb_build_array() -> jsonb = CAST('[]' AS JSONB)
-function jsonb_build_array(variadic any) -> jsonb = CAST(tusk_json_build_array([$t*], $T*) AS JSONB)
+function jsonb_build_array(variadic any) -> jsonb = CAST(tusk_json_build_array([$i*], $T*) AS JSONB)
 function jsonb_build_object() -> jsonb = CAST('{}' AS JSONB)
-function jsonb_build_object(variadic any) -> jsonb = CAST(tusk_json_build_object([$t*], $T*) AS JSONB)
+function jsonb_build_object(variadic any) -> jsonb = CAST(tusk_json_build_object([$i*], $T*) AS JSONB)
 function jsonb_object(text[]) -> jsonb = CAST(tusk_json_object($1) AS JSONB)
 function jsonb_object(text[], text[]) -> jsonb = CAST(tusk_json_object($1, $2) AS JSONB)
 function jsonb_strip_nulls(jsonb) -> jsonb = CAST(tusk_json_strip_nulls($1) AS JSONB)
 aggregate jsonb_agg(anyelement) -> jsonb =
-  CAST(tusk_json_agg(list_transform(list($^$1$<)$!, lambda k_value: tusk_output(k_value, $T1)), [$T1]) AS JSONB)
+  CAST(tusk_json_agg(list_transform(list($^$1$<)$!, lambda k_value: tusk_iso_output(k_value, $T1)), [$T1]) AS JSONB)
 aggregate jsonb_object_agg(any, any) -> jsonb =
-  CAST(tusk_json_object_agg(list($^[$t1, $t2]$<)$!, [$T1, $T2]) AS JSONB)
+  CAST(tusk_json_object_agg(list($^[$i1, $i2]$<)$!, [$T1, $T2]) AS JSONB)
 
 # Tests and changes of jsonb
 operator @>(jsonb, jsonb) -> bool = tusk_jsonb_contains($1, $2)

@@ -47,11 +47,11 @@ Result<std::string> DecodeHexDigits(std::string_view text) {
   return bytes;
 }
 
-std::string EncodeByteEscapes(std::string_view bytes) {
+std::string EncodeByteEscapes(std::string_view bytes, bool escapes_controls = false) {
   std::string text;
   for (const char byte : bytes) {
     const auto value = static_cast<unsigned char>(byte);
-    if (value == 0 || value >= 0x80) {
+    if (value == 0 || value >= 0x80 || (escapes_controls && (value < 0x20 || value == 0x7F))) {
       text.push_back('\\');
       for (const int shift : {6, 3, 0}) text.push_back(static_cast<char>('0' + (value >> shift & 7)));
     } else {
@@ -136,6 +136,8 @@ Status CheckByteaIndex(int64_t index, size_t count) {
 Result<std::string> ParseBytea(std::string_view text) {
   return text.starts_with("\\x") ? DecodeHexDigits(text.substr(2)) : DecodeByteEscapes(text);
 }
+
+void AppendEscapedBytea(std::string_view bytes, std::string* out) { out->append(EncodeByteEscapes(bytes, true)); }
 
 void AppendBytea(std::string_view bytes, std::string* out) {
   out->append("\\x");

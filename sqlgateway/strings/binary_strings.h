@@ -14,8 +14,9 @@ namespace tusk::sql::strings {
 
 // Reads the hex format, which starts with \x, or the escape format.
 Result<std::string> ParseBytea(std::string_view text);
-// Writes the hex format.
+// These write the hex format and the escape format.
 void AppendBytea(std::string_view bytes, std::string* out);
+void AppendEscapedBytea(std::string_view bytes, std::string* out);
 
 // The format is base64, escape or hex, in any case.
 Result<std::string> Encode(std::string_view bytes, std::string_view format);

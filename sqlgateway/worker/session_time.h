@@ -1,4 +1,4 @@
-// A session's settings for dates and times, and the time of its transaction, in the form that the engine and jobs take.
+// A session's settings for the text forms of values, and the time of its transaction, in the form that the engine and jobs take.
 //
 // Thread: one.
 #pragma once
@@ -6,6 +6,7 @@
 #include <chrono>
 #include <string>
 
+#include "sqlgateway/engine/output_settings.h"
 #include "sqlgateway/protocol/session_state.h"
 #include "sqlgateway/times/settings.h"
 #include "sqlgateway/times/tokens.h"
@@ -25,7 +26,8 @@ inline void NoteStatementStart(bool begins_transaction, SessionState* state) {
 inline std::string SessionTime(const SessionState& state) {
   const auto setting = [&state](const char* name) { return SettingOf(state, name).value_or(""); };
   return times::EncodeSession({setting("timezone"), setting("datestyle"), setting("intervalstyle")},
-                              {times::NumberOf(setting(kTransactionStart)), times::NumberOf(setting(kStatementStart))});
+                              {times::NumberOf(setting(kTransactionStart)), times::NumberOf(setting(kStatementStart))}) +
+ engine::EncodeOutputSettings(setting("extra_float_digits"), setting("bytea_output"));
 }
 
 }  // namespace tusk::sql::worker

@@ -22,7 +22,7 @@ constexpr SessionSetting kSettings[] = {
     {"default_tablespace", "", "string", "Not used."},
     {"default_transaction_isolation", "read committed", "enum", "Isolation of new transactions."},
     {"default_transaction_read_only", "off", "bool", "Whether new transactions change nothing.", true},
-    {"extra_float_digits", "1", "integer", "Floating-point numbers always have as many digits as they need."},
+    {"extra_float_digits", "1", "integer", "Digits of floating-point numbers; above 0, as many as they need."},
     {"idle_in_transaction_session_timeout", "0", "integer", "Not used."},
     {"in_hot_standby", "off", "bool", "Whether this server only reads.", true, true},
     {"integer_datetimes", "on", "bool", "Times are whole microseconds.", true, true},
@@ -152,6 +152,15 @@ Status ChangeSetting(std::string_view name, const std::optional<std::string>& va
     auto canonical = times::CanonicalSetting(lower, text, SettingOf(*state, lower).value_or(""));
     if (!canonical.ok()) return canonical.status();
     text = std::move(*canonical);
+  } else if (lower == "extra_float_digits") {
+    int digits = 0;
+    const auto [end, error] = std::from_chars(text.data() + text.starts_with('+'), text.data() + text.size(), digits);
+    if (error != std::errc() || end != text.data() + text.size() || digits < -15 || digits > 3)
+      return Bad(lower, text, "Give a whole number from -15 to 3.");
+    text = std::to_string(digits);
+  } else if (lower == "bytea_output") {
+    if (small != "hex" && small != "escape") return Bad(lower, text, "Available values: escape, hex.");
+    text = small;
   } else if (lower == "statement_timeout") {
     const auto milliseconds = Milliseconds(small);
     if (!milliseconds)
