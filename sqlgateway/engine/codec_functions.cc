@@ -110,12 +110,14 @@ duckdb::unique_ptr<duckdb::Expression> SimplifyCodecCall(duckdb::FunctionBindExp
 
 // Each thread has codecs of its own, which it makes when it first needs them.
 struct CodecState final : duckdb::FunctionLocalState {
-  CodecState(duckdb::ClientContext* client, CodecCall bound, bool forces_iso_dates) : context(client, forces_iso_dates), call(std::move(bound)) {}
+  CodecState(duckdb::ClientContext* client, CodecCall bound, bool forces_iso_dates)
+      : context(client, forces_iso_dates), call(std::move(bound)) {}
 
   template <bool kForcesIsoDates>
   static duckdb::unique_ptr<duckdb::FunctionLocalState> Make(ExpressionState& state, const duckdb::BoundFunctionExpression&,
                                                              duckdb::FunctionData* bound) {
-    return duckdb::make_uniq<CodecState>(state.HasContext() ? &state.GetContext() : nullptr, bound->Cast<CodecCall>(), kForcesIsoDates);
+    return duckdb::make_uniq<CodecState>(state.HasContext() ? &state.GetContext() : nullptr, bound->Cast<CodecCall>(),
+                                         kForcesIsoDates);
   }
   static CodecState& Of(ExpressionState& state) {
     return duckdb::ExecuteFunctionState::GetFunctionState(state)->Cast<CodecState>();
@@ -175,8 +177,11 @@ void AddTypeFunctions(duckdb::DatabaseInstance& database) {
   ScalarFunctions functions(database);
   const auto options = [](duckdb::resolve_scalar_types_t resolve, duckdb::bind_scalar_function_t bind) {
     // A NULL constant must get the type of the result, too.
-    return FunctionOptions{
-        .sees_nulls = true, .resolve = resolve, .bind = bind, .init_local_state = CodecState::Make<false>, .replace = SimplifyCodecCall};
+    return FunctionOptions{.sees_nulls = true,
+                           .resolve = resolve,
+                           .bind = bind,
+                           .init_local_state = CodecState::Make<false>,
+                           .replace = SimplifyCodecCall};
   };
   const LogicalType text = LogicalType::VARCHAR, any = LogicalType::ANY;
   functions.Add("tusk_input", {text, text}, any, RunCodecInput, options(ResolveCodecInput, BindCodecInput));

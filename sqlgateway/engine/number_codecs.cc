@@ -134,7 +134,8 @@ std::unique_ptr<Codec> MakeNumberCodec(uint32_t oid, int32_t modifier, const Cod
     case types::oid::kInt4: return std::make_unique<IntegerCodec<int32_t>>(LogicalTypeId::INTEGER, "integer");
     case types::oid::kOid: return std::make_unique<FixedWidthCodec<uint32_t, types::ParseOid>>(LogicalTypeId::UINTEGER, "oid");
     case types::oid::kFloat4: return std::make_unique<FloatCodec<float>>(LogicalTypeId::FLOAT, "real", extra_digits());
-    case types::oid::kFloat8: return std::make_unique<FloatCodec<double>>(LogicalTypeId::DOUBLE, "double precision", extra_digits());
+    case types::oid::kFloat8:
+      return std::make_unique<FloatCodec<double>>(LogicalTypeId::DOUBLE, "double precision", extra_digits());
     case types::oid::kNumeric: return std::make_unique<NumericCodec>(modifier);
     default: return nullptr;
   }

@@ -29,7 +29,8 @@ std::string EncodeOutputSettings(std::string_view extra_float_digits, std::strin
 bool UseOutputSettings(duckdb::ClientContext& client, std::string_view encoded) {
   OutputSettings settings{.escapes_bytea = encoded.ends_with(kEscapesByteaLine)};
   if (const size_t line = encoded.find(kFloatDigitsLine); line != encoded.npos)
-    std::from_chars(encoded.data() + line + kFloatDigitsLine.size(), encoded.data() + encoded.size(), settings.extra_float_digits);
+    std::from_chars(encoded.data() + line + kFloatDigitsLine.size(), encoded.data() + encoded.size(),
+                    settings.extra_float_digits);
   // SET checks the range, but a startup packet may have any value.
   settings.extra_float_digits = std::clamp(settings.extra_float_digits, -15, 3);
   return std::exchange(client.registered_state->GetOrCreate<OutputState>(kOutputStateKey)->settings, settings) != settings;

@@ -94,7 +94,9 @@ class ByteaCodec final : public Codec {
     out.SetBytes(bytes);
     return OkStatus();
   }
-  void Output(const ValueIn& value, std::string* out) override { (escapes_ ? strings::AppendEscapedBytea : strings::AppendBytea)(value.Bytes(), out); }
+  void Output(const ValueIn& value, std::string* out) override {
+    (escapes_ ? strings::AppendEscapedBytea : strings::AppendBytea)(value.Bytes(), out);
+  }
   void Send(const ValueIn& value, std::string* out) override { out->append(value.Bytes()); }
 
  private:

@@ -10,7 +10,7 @@ namespace tusk::sql::engine {
 namespace {
 
 // The binary forms count from the year 2000, and have the extreme numbers for infinity.
-constexpr int64_t kBinaryEpochMicros = times::kDaysBefore2000 * times::kDay;
+constexpr int64_t kBinaryEpochMicros = times::kDaysBefore2000 * times::kMicrosPerDay;
 
 int32_t Int32At(std::string_view bytes, size_t position) { return static_cast<int32_t>(BigEndian32(bytes.substr(position, 4))); }
 
@@ -31,7 +31,7 @@ Result<T> ReceiveTime(std::string_view bytes) {
       TUSK_ASSIGN(const times::Timestamp checked, times::CheckedTimestamp(times::Wide{micros} + kBinaryEpochMicros));
       return T{checked.micros};
     } else {
-      if (micros < 0 || micros > times::kDay) return times::OutOfRange("time");
+      if (micros < 0 || micros > times::kMicrosPerDay) return times::OutOfRange("time");
       if constexpr (std::is_same_v<T, times::TimeTz>) {
         return times::CheckedTimeTz(micros, -int64_t{Int32At(bytes, 8)});
       } else {

@@ -2,6 +2,7 @@
 #include <cmath>
 
 #include <duckdb/common/types/timestamp.hpp>
+#include <duckdb/planner/expression.hpp>
 #include "common/base/try.h"
 #include "sqlgateway/engine/numeric_vectors.h"
 #include "sqlgateway/engine/scalar_functions.h"

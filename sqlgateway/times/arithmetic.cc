@@ -29,7 +29,7 @@ Result<Interval> SpillFractions(double months, double days, double micros) {
   seconds -= days_of_seconds * 86'400;
   return CheckedInterval(static_cast<int64_t>(months),
                          static_cast<int64_t>(std::trunc(days) + std::trunc(days_of_months) + days_of_seconds),
-                         static_cast<Wide>(std::rint(micros + seconds * kSecond)));
+                         static_cast<Wide>(std::rint(micros + seconds * kMicrosPerSecond)));
 }
 
 }  // namespace
@@ -37,7 +37,7 @@ Result<Interval> SpillFractions(double months, double days, double micros) {
 Result<Date> AddDays(Date date, int64_t days) { return date.finite() ? CheckedDate(date.days + days) : date; }
 
 Result<Timestamp> Add(Date date, Time time) {
-  return date.finite() ? CheckedTimestamp(Wide{date.days} * kDay + time.micros) : ToTimestamp(date);
+  return date.finite() ? CheckedTimestamp(Wide{date.days} * kMicrosPerDay + time.micros) : ToTimestamp(date);
 }
 
 Result<TimestampTz> Add(Date date, TimeTz time) {
@@ -45,15 +45,17 @@ Result<TimestampTz> Add(Date date, TimeTz time) {
   return date.finite() ? InstantOf(date.days, time.micros, zone) : ToTimestampTz(date, zone);
 }
 
-Time AddMicros(Time time, Wide micros) { return {FloorModulo(time.micros + static_cast<int64_t>(micros % kDay), kDay)}; }
+Time AddMicros(Time time, Wide micros) {
+  return {FloorModulo(time.micros + static_cast<int64_t>(micros % kMicrosPerDay), kMicrosPerDay)};
+}
 
 Result<Timestamp> Add(Timestamp value, Interval interval) {
   if (!value.finite()) return value;
   if (interval.months != 0) {
     const CivilTime civil = CivilTimeOf(value.micros);
-    TUSK_ASSIGN(value, CheckedTimestamp(Wide{AddMonths(civil.date, interval.months)} * kDay + civil.micros));
+    TUSK_ASSIGN(value, CheckedTimestamp(Wide{AddMonths(civil.date, interval.months)} * kMicrosPerDay + civil.micros));
   }
-  return CheckedTimestamp(Wide{interval.days} * kDay + value.micros + interval.micros);
+  return CheckedTimestamp(Wide{interval.days} * kMicrosPerDay + value.micros + interval.micros);
 }
 
 Result<TimestampTz> Add(TimestampTz value, Interval interval, const ZoneReference& zone) {
@@ -80,7 +82,7 @@ Result<Interval> Subtract(Timestamp a, Timestamp b) {
   if (!a.finite() || !b.finite()) return Refuse(sqlstate::kDatetimeOutOfRange, "cannot subtract infinite timestamps");
   int64_t micros = 0;
   if (__builtin_sub_overflow(a.micros, b.micros, &micros)) return OutOfRange("interval");
-  return CheckedInterval(0, micros / kDay, micros % kDay);
+  return CheckedInterval(0, micros / kMicrosPerDay, micros % kMicrosPerDay);
 }
 
 Result<Interval> Age(TimestampTz a, TimestampTz b, const ZoneReference& zone) {
@@ -88,10 +90,10 @@ Result<Interval> Age(TimestampTz a, TimestampTz b, const ZoneReference& zone) {
   const int sign = a.micros < b.micros ? -1 : 1;
   const CivilTime later = LocalTimeOf(sign < 0 ? b : a, zone), earlier = LocalTimeOf(sign < 0 ? a : b, zone);
   const int64_t micros = later.micros - earlier.micros;
-  int64_t days = later.date.day - earlier.date.day + FloorDivide(micros, kDay);
+  int64_t days = later.date.day - earlier.date.day + FloorDivide(micros, kMicrosPerDay);
   int64_t months = (later.date.year - earlier.date.year) * 12 + later.date.month - earlier.date.month;
   for (; days < 0; --months) days += DaysInMonth(earlier.date.year, earlier.date.month);
-  return CheckedInterval(sign * months, sign * days, sign * FloorModulo(micros, kDay));
+  return CheckedInterval(sign * months, sign * days, sign * FloorModulo(micros, kMicrosPerDay));
 }
 
 Result<Timestamp> DateBin(Interval stride, Timestamp value, Timestamp origin) {
@@ -124,7 +126,7 @@ Result<Interval> Divide(Interval interval, double divisor) {
 
 Result<Interval> JustifyHours(Interval interval) {
   const Wide length = LengthOf({0, interval.days, interval.micros});
-  return CheckedInterval(interval.months, length / kDay, length % kDay);
+  return CheckedInterval(interval.months, length / kMicrosPerDay, length % kMicrosPerDay);
 }
 
 Result<Interval> JustifyDays(Interval interval) {
@@ -134,7 +136,7 @@ Result<Interval> JustifyDays(Interval interval) {
 
 Result<Interval> JustifyInterval(Interval interval) {
   const Wide length = LengthOf(interval);
-  return CheckedInterval(length / kDay / 30, length / kDay % 30, length % kDay);
+  return CheckedInterval(length / kMicrosPerDay / 30, length / kMicrosPerDay % 30, length % kMicrosPerDay);
 }
 
 std::optional<bool> Overlaps(PeriodEnd a_begin, PeriodEnd a_end, PeriodEnd b_begin, PeriodEnd b_end) {

@@ -33,7 +33,9 @@ Result<Interval> JustifyHours(Interval interval);
 Result<Interval> JustifyDays(Interval interval);
 Result<Interval> JustifyInterval(Interval interval);
 // Returns the length by which intervals compare, with months of 30 days and days of 24 hours.
-constexpr Wide LengthOf(Interval interval) { return (Wide{interval.months} * 30 + interval.days) * kDay + interval.micros; }
+constexpr Wide LengthOf(Interval interval) {
+  return (Wide{interval.months} * 30 + interval.days) * kMicrosPerDay + interval.micros;
+}
 
 // The ends of a period for OVERLAPS, in any order. Nothing stands for NULL, also in the result.
 using PeriodEnd = std::optional<int64_t>;

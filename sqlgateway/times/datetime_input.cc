@@ -30,10 +30,10 @@ bool ReadIsoQuickly(std::string_view input, DatetimeFields* fields) {
   const int hour = DigitsAt(input, 11, 2, 23), minute = DigitsAt(input, 14, 2, 59), second = DigitsAt(input, 17, 2, 59);
   if (hour < 0 || minute < 0 || second < 0) return false;
   if ((input[10] != ' ' && input[10] != 'T') || input[13] != ':' || input[16] != ':') return false;
-  fields->micros = hour * kHour + minute * kMinute + second * kSecond;
+  fields->micros = hour * kMicrosPerHour + minute * kMicrosPerMinute + second * kMicrosPerSecond;
   input.remove_prefix(19);
   if (Take(&input, '.')) {
-    int64_t unit = kSecond;
+    int64_t unit = kMicrosPerSecond;
     for (const char digit : TakeDigits(&input)) fields->micros += (digit - '0') * (unit /= 10);
     if (unit == 0) return false;
   }
@@ -79,13 +79,14 @@ Result<TimeTz> ParseTimeTz(std::string_view input, const Settings& settings, con
   const ZoneReference& zone = fields.zone ? *fields.zone : settings.zone;
   if (!zone.zone) return CheckedTimeTz(fields.micros, zone.offset_s);
   const int64_t days = fields.days ? *fields.days : LocalTimeOf(now(), settings.zone).days;
-  return CheckedTimeTz(fields.micros, zone.OffsetOfLocal(days * (kDay / kSecond) + fields.micros / kSecond));
+  return CheckedTimeTz(fields.micros,
+                       zone.OffsetOfLocal(days * (kMicrosPerDay / kMicrosPerSecond) + fields.micros / kMicrosPerSecond));
 }
 
 Result<Timestamp> ParseTimestamp(std::string_view input, const Settings& settings, const Now& now) {
   TUSK_ASSIGN(const DatetimeFields fields, ReadWithDate(input, "timestamp", settings, now));
   if (fields.infinity != 0) return Timestamp{fields.infinity * kInfiniteMicros};
-  return NamingInput(CheckedTimestamp(Wide{*fields.days} * kDay + fields.micros), input);
+  return NamingInput(CheckedTimestamp(Wide{*fields.days} * kMicrosPerDay + fields.micros), input);
 }
 
 Result<TimestampTz> ParseTimestampTz(std::string_view input, const Settings& settings, const Now& now) {

@@ -61,7 +61,7 @@ class DatetimeReader {
     return Claim(kWholeDate);
   }
   bool SetTime(Wide micros) {
-    if (micros > kDay) return Fail(InputFault::kField);
+    if (micros > kMicrosPerDay) return Fail(InputFault::kField);
     result_.micros = static_cast<int64_t>(micros);
     return Claim(kWholeTime);
   }
@@ -168,8 +168,8 @@ class DatetimeReader {
     if (!fraction || (size != 4 && size != 6)) return false;
     const int64_t minute = NumberOf(digits.substr(2, 2)), second = NumberOf(digits.substr(4));
     if (minute > 59 || second > 60) return Fail(InputFault::kField);
-    return SetTime(NumberOf(digits.substr(0, 2)) * kHour + minute * kMinute + second * kSecond +
-                   std::llrint(*fraction * kSecond));
+    return SetTime(NumberOf(digits.substr(0, 2)) * kMicrosPerHour + minute * kMicrosPerMinute + second * kMicrosPerSecond +
+                   std::llrint(*fraction * kMicrosPerSecond));
   }
 
   bool SetYear(std::string_view digits) {
@@ -214,13 +214,16 @@ class DatetimeReader {
     if ((label == 'h' && value > 24) || (label == 'n' && value > 59) || (label == 's' && value > 60))
       return Fail(InputFault::kField);
     switch (label) {
-      case 'j': return SetDays(value - kJulianDayOf1970) && (rest.empty() || SetTime(static_cast<int64_t>(*fraction * kDay)));
+      case 'j':
+        return SetDays(value - kJulianDayOf1970) && (rest.empty() || SetTime(static_cast<int64_t>(*fraction * kMicrosPerDay)));
       case 'y': return Set(kYear, &year_, value);
       case 'm': return Set(kMonth, &month_, value);
       case 'd': return Set(kDayOfMonth, &day_, value);
-      case 'h': return Set(kHours, &result_.micros, result_.micros + value * kHour);
-      case 'n': return Set(kMinutes, &result_.micros, result_.micros + value * kMinute);
-      default: return Set(kSeconds, &result_.micros, result_.micros + value * kSecond + std::llrint(*fraction * kSecond));
+      case 'h': return Set(kHours, &result_.micros, result_.micros + value * kMicrosPerHour);
+      case 'n': return Set(kMinutes, &result_.micros, result_.micros + value * kMicrosPerMinute);
+      default:
+        return Set(kSeconds, &result_.micros,
+                   result_.micros + value * kMicrosPerSecond + std::llrint(*fraction * kMicrosPerSecond));
     }
   }
 
@@ -273,7 +276,7 @@ class DatetimeReader {
 
   CivilTime LocalNow(int32_t* offset_s) const {
     const int64_t micros = now_().micros;
-    *offset_s = settings_.zone.OffsetAt(FloorDivide(micros, kSecond));
+    *offset_s = settings_.zone.OffsetAt(FloorDivide(micros, kMicrosPerSecond));
     return CivilTimeOf(micros, *offset_s);
   }
 
@@ -303,8 +306,8 @@ class DatetimeReader {
     }
     if (label_ != '\0' || !FinishDate() || (time_only_ && !Has(kWholeTime))) return false;
     if (Has(kHalfOfDay)) {
-      if (result_.micros >= 13 * kHour) return Fail(InputFault::kField);
-      result_.micros = result_.micros % (12 * kHour) + half_of_day_ * 12 * kHour;
+      if (result_.micros >= 13 * kMicrosPerHour) return Fail(InputFault::kField);
+      result_.micros = result_.micros % (12 * kMicrosPerHour) + half_of_day_ * 12 * kMicrosPerHour;
     }
     if (daylight_shift_s_ != 0) {
       if (!result_.zone || result_.zone->zone) return false;
@@ -313,7 +316,7 @@ class DatetimeReader {
     // A time without a date cannot tell which of a zone's offsets it has.
     const bool needs_date = result_.zone && result_.zone->zone && result_.zone->abbreviation.empty();
     if (needs_date && !result_.days && !result_.zone->zone->ConstantOffset()) return false;
-    return result_.micros <= kDay || Fail(InputFault::kField);
+    return result_.micros <= kMicrosPerDay || Fail(InputFault::kField);
   }
 
   const bool time_only_;

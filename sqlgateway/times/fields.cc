@@ -25,10 +25,10 @@ FieldValue WholeField(int64_t number) { return {number, 0, static_cast<double>(n
 FieldValue SecondsField(int64_t micros) { return {micros, 6, static_cast<double>(micros) / 1e6}; }
 
 FieldValue ClockField(Unit unit, int64_t micros) {
-  if (unit == Unit::kHour) return WholeField(micros / kHour);
-  if (unit == Unit::kMinute) return WholeField(micros / kMinute % 60);
-  micros %= kMinute;
-  const auto second = static_cast<double>(micros / kSecond), fraction = static_cast<double>(micros % kSecond);
+  if (unit == Unit::kHour) return WholeField(micros / kMicrosPerHour);
+  if (unit == Unit::kMinute) return WholeField(micros / kMicrosPerMinute % 60);
+  micros %= kMicrosPerMinute;
+  const auto second = static_cast<double>(micros / kMicrosPerSecond), fraction = static_cast<double>(micros % kMicrosPerSecond);
   if (unit == Unit::kSecond) return {micros, 6, second + fraction / 1e6};
   return unit == Unit::kMillisecond ? FieldValue{micros, 3, second * 1000 + fraction / 1000} : WholeField(micros);
 }
@@ -56,7 +56,7 @@ int64_t CalendarField(Unit unit, int64_t days) {
     case Unit::kDayOfYear: return DayOfYear(days);
     case Unit::kIsoYear: return OrdinalOfYears(IsoWeekOf(days).year, 1);
     case Unit::kJulian: return days + kJulianDayOf1970;
-    default: return days * (kDay / kSecond);
+    default: return days * (kMicrosPerDay / kMicrosPerSecond);
   }
 }
 
@@ -73,21 +73,22 @@ FieldValue JulianField(int64_t days, int64_t micros) {
   Wide one = 1;
   for (int i = 0; i < scale; ++i) one *= 10;
   days += kJulianDayOf1970;
-  const double seconds = static_cast<double>(micros / kSecond) + static_cast<double>(micros % kSecond) / 1e6;
-  return {days * one + (micros * one + kDay / 2) / kDay, scale, static_cast<double>(days) + seconds / 86'400};
+  const double seconds = static_cast<double>(micros / kMicrosPerSecond) + static_cast<double>(micros % kMicrosPerSecond) / 1e6;
+  return {days * one + (micros * one + kMicrosPerDay / 2) / kMicrosPerDay, scale, static_cast<double>(days) + seconds / 86'400};
 }
 
 FieldValue TimestampField(Unit unit, int64_t micros, int32_t offset_s) {
   if (unit == Unit::kEpoch) return SecondsField(micros);
   if (IsZoneUnit(unit)) return ZoneField(unit, offset_s);
-  const int64_t shifted = FloorModulo(micros, kDay) + offset_s * kSecond, in_day = FloorModulo(shifted, kDay);
+  const int64_t shifted = FloorModulo(micros, kMicrosPerDay) + offset_s * kMicrosPerSecond,
+                in_day = FloorModulo(shifted, kMicrosPerDay);
   if (IsClockUnit(unit)) return ClockField(unit, in_day);
-  const int64_t days = FloorDivide(micros, kDay) + FloorDivide(shifted, kDay);
+  const int64_t days = FloorDivide(micros, kMicrosPerDay) + FloorDivide(shifted, kMicrosPerDay);
   return unit == Unit::kJulian ? JulianField(days, in_day) : WholeField(CalendarField(unit, days));
 }
 
 int64_t MicrosOfClockUnit(Unit unit) {
-  constexpr int64_t kLengths[] = {1, 1000, kSecond, kMinute, kHour};
+  constexpr int64_t kLengths[] = {1, 1000, kMicrosPerSecond, kMicrosPerMinute, kMicrosPerHour};
   return kLengths[static_cast<size_t>(unit)];
 }
 
@@ -145,7 +146,8 @@ Result<FieldValue> Extract(const Field& field, Time value, const ZoneReference& 
 
 Result<FieldValue> Extract(const Field& field, TimeTz value, const ZoneReference& /*zone*/) {
   if (field.unit == Unit::kEpoch)
-    return FieldValue{value.micros - value.offset_s * kSecond, 6, static_cast<double>(value.micros) / 1e6 - value.offset_s};
+    return FieldValue{value.micros - value.offset_s * kMicrosPerSecond, 6,
+                      static_cast<double>(value.micros) / 1e6 - value.offset_s};
   if (IsZoneUnit(field.unit)) return ZoneField(field.unit, value.offset_s);
   if (!IsClockUnit(field.unit)) return UnsupportedUnit(field, "time with time zone");
   return ClockField(field.unit, value.micros);
@@ -159,7 +161,7 @@ Result<FieldValue> Extract(const Field& field, Timestamp value, const ZoneRefere
 
 Result<FieldValue> Extract(const Field& field, TimestampTz value, const ZoneReference& zone) {
   if (!value.finite()) return InfiniteField(field.unit, value.micros < 0);
-  return TimestampField(field.unit, value.micros, zone.OffsetAt(FloorDivide(value.micros, kSecond)));
+  return TimestampField(field.unit, value.micros, zone.OffsetAt(FloorDivide(value.micros, kMicrosPerSecond)));
 }
 
 Result<FieldValue> Extract(const Field& field, Interval value, const ZoneReference& /*zone*/) {
@@ -179,7 +181,7 @@ Result<FieldValue> Extract(const Field& field, Interval value, const ZoneReferen
   // A year has 365.25 days, and a month has 30.
   FieldValue epoch = SecondsField(value.micros);
   for (const int64_t seconds : {years * 31'557'600, months * 2'592'000, int64_t{value.days} * 86'400}) {
-    epoch.digits += Wide{seconds} * kSecond;
+    epoch.digits += Wide{seconds} * kMicrosPerSecond;
     epoch.approximate += static_cast<double>(seconds);
   }
   return epoch;
@@ -190,7 +192,7 @@ Result<Timestamp> Truncate(const Field& field, Timestamp value, const ZoneRefere
   if (!value.finite()) return value;
   if (IsClockUnit(field.unit))
     return CheckedTimestamp(Wide{value.micros} - FloorModulo(value.micros, MicrosOfClockUnit(field.unit)));
-  return CheckedTimestamp(Wide{FirstDayOf(field.unit, FloorDivide(value.micros, kDay))} * kDay);
+  return CheckedTimestamp(Wide{FirstDayOf(field.unit, FloorDivide(value.micros, kMicrosPerDay))} * kMicrosPerDay);
 }
 
 Result<TimestampTz> Truncate(const Field& field, TimestampTz value, const ZoneReference& zone) {

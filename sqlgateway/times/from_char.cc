@@ -62,7 +62,7 @@ class PatternReader {
   }
 
   Result<int64_t> Micros() {
-    const Clock of_day(Value(Kind::kSecondOfDay) * kSecond);
+    const Clock of_day(Value(Kind::kSecondOfDay) * kMicrosPerSecond);
     const auto either = [this](Kind kind, int64_t otherwise) { return Value(kind) != 0 ? Value(kind) : otherwise; };
     int64_t hour = either(Kind::kHour24, of_day.hour);
     const int64_t minute = either(Kind::kMinute, of_day.minute), second = either(Kind::kSecond, of_day.second);
@@ -74,9 +74,9 @@ class PatternReader {
       }
       hour = hour % 12 + 12 * Value(Kind::kHalfOfDay);
     }
-    if (std::min({hour, minute, second, fraction}) < 0 || hour > 23 || minute > 59 || second > 59 || fraction >= kSecond)
+    if (std::min({hour, minute, second, fraction}) < 0 || hour > 23 || minute > 59 || second > 59 || fraction >= kMicrosPerSecond)
       return FieldOutOfRange();
-    return hour * kHour + minute * kMinute + second * kSecond + fraction;
+    return hour * kMicrosPerHour + minute * kMicrosPerMinute + second * kMicrosPerSecond + fraction;
   }
 
   Result<ZoneReference> ZoneOr(const ZoneReference& otherwise) {

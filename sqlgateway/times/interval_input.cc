@@ -24,9 +24,9 @@ class IntervalSum {
     switch (unit) {
       case Unit::kMicrosecond: AddMicros(quantity, 1); break;
       case Unit::kMillisecond: AddMicros(quantity, 1000); break;
-      case Unit::kSecond: AddMicros(quantity, kSecond); break;
-      case Unit::kMinute: AddMicros(quantity, kMinute); break;
-      case Unit::kHour: AddMicros(quantity, kHour); break;
+      case Unit::kSecond: AddMicros(quantity, kMicrosPerSecond); break;
+      case Unit::kMinute: AddMicros(quantity, kMicrosPerMinute); break;
+      case Unit::kHour: AddMicros(quantity, kMicrosPerHour); break;
       case Unit::kDay: AddDays(quantity, 1); break;
       case Unit::kWeek: AddDays(quantity, 7); break;
       case Unit::kMonth:
@@ -69,7 +69,7 @@ class IntervalSum {
     Increase<int32_t>(&days_, quantity.whole * unit);
     const double days = quantity.fraction * unit;
     Increase<int32_t>(&days_, static_cast<int64_t>(days));
-    AddMicros({0, days - std::trunc(days)}, kDay);
+    AddMicros({0, days - std::trunc(days)}, kMicrosPerDay);
   }
   void AddYears(Quantity quantity, int unit) {
     Increase<int32_t>(&years_, quantity.whole * unit);

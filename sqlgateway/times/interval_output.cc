@@ -39,12 +39,12 @@ void AppendVerboseInterval(Interval value, std::string* out) {
   field(value.months / 12, " year");
   field(value.months % 12, " mon");
   field(value.days, " day");
-  field(value.micros / kHour, " hour");
-  field(value.micros / kMinute % 60, " min");
-  if (const int64_t micros = value.micros % kMinute * sign; micros != 0) {
+  field(value.micros / kMicrosPerHour, " hour");
+  field(value.micros / kMicrosPerMinute % 60, " min");
+  if (const int64_t micros = value.micros % kMicrosPerMinute * sign; micros != 0) {
     *out += micros < 0 ? " -" : " ";
     AppendSeconds(micros, 1, out);
-    *out += std::abs(micros) == kSecond ? " sec" : " secs";
+    *out += std::abs(micros) == kMicrosPerSecond ? " sec" : " secs";
   }
   if (sign < 0) *out += " ago";
 }
@@ -78,11 +78,11 @@ void AppendIsoInterval(Interval value, std::string* out) {
   field(value.months % 12, 'M');
   field(value.days, 'D');
   if (value.micros != 0) *out += 'T';
-  field(value.micros / kHour, 'H');
-  field(value.micros / kMinute % 60, 'M');
-  if (value.micros % kMinute == 0) return;
+  field(value.micros / kMicrosPerHour, 'H');
+  field(value.micros / kMicrosPerMinute % 60, 'M');
+  if (value.micros % kMicrosPerMinute == 0) return;
   if (value.micros < 0) *out += '-';
-  AppendSeconds(value.micros % kMinute, 1, out);
+  AppendSeconds(value.micros % kMicrosPerMinute, 1, out);
   *out += 'S';
 }
 

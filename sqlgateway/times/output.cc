@@ -17,7 +17,7 @@ void AppendEra(const CivilDate& date, std::string* out) {
 }
 
 void AppendOffset(int32_t offset_s, bool always_minutes, std::string* out) {
-  const Clock clock(std::abs(offset_s) * kSecond);
+  const Clock clock(std::abs(offset_s) * kMicrosPerSecond);
   *out += offset_s < 0 ? '-' : '+';
   AppendPadded(clock.hour, 2, out);
   if (!always_minutes && clock.minute == 0 && clock.second == 0) return;
@@ -89,19 +89,19 @@ void AppendPadded(int64_t number, size_t digits, std::string* out) {
 }
 
 void AppendSeconds(int64_t micros, size_t digits, std::string* out) {
-  AppendPadded(std::abs(micros / kSecond), digits, out);
-  if (micros % kSecond == 0) return;
+  AppendPadded(std::abs(micros / kMicrosPerSecond), digits, out);
+  if (micros % kMicrosPerSecond == 0) return;
   *out += '.';
-  AppendPadded(std::abs(micros % kSecond), 6, out);
+  AppendPadded(std::abs(micros % kMicrosPerSecond), 6, out);
   while (out->back() == '0') out->pop_back();
 }
 
 void AppendClock(int64_t micros, size_t hour_digits, std::string* out) {
-  AppendPadded(std::abs(micros / kHour), hour_digits, out);
+  AppendPadded(std::abs(micros / kMicrosPerHour), hour_digits, out);
   *out += ':';
-  AppendPadded(std::abs(micros / kMinute % 60), 2, out);
+  AppendPadded(std::abs(micros / kMicrosPerMinute % 60), 2, out);
   *out += ':';
-  AppendSeconds(micros % kMinute, 2, out);
+  AppendSeconds(micros % kMicrosPerMinute, 2, out);
 }
 
 void AppendText(Date value, const Settings& settings, std::string* out) { AppendDate(value, settings.date_style, out); }
@@ -120,7 +120,8 @@ void AppendText(Timestamp value, const Settings& settings, std::string* out) {
 
 void AppendText(TimestampTz value, const Settings& settings, std::string* out) {
   if (!value.finite()) return AppendInfinity(value.micros < 0, out);
-  AppendTimestamp(value.micros, &settings.zone.zone->At(FloorDivide(value.micros, kSecond)), settings.date_style, false, out);
+  AppendTimestamp(value.micros, &settings.zone.zone->At(FloorDivide(value.micros, kMicrosPerSecond)), settings.date_style, false,
+                  out);
 }
 
 void AppendXsd(Date value, std::string* out) { AppendDate(value, {}, out); }
@@ -132,7 +133,7 @@ void AppendXsd(Timestamp value, std::string* out) {
 
 void AppendXsd(TimestampTz value, const ZoneReference& zone, std::string* out) {
   if (!value.finite()) return AppendInfinity(value.micros < 0, out);
-  const Zone::Period period{zone.OffsetAt(FloorDivide(value.micros, kSecond))};
+  const Zone::Period period{zone.OffsetAt(FloorDivide(value.micros, kMicrosPerSecond))};
   AppendTimestamp(value.micros, &period, {}, true, out);
 }
 

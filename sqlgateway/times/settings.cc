@@ -48,7 +48,7 @@ Result<ZonePtr> ParseZoneSetting(std::string_view value) {
     zone = fixed(hours * 3600);
   } else if (text::StartsWithIgnoreCase(value, "interval")) {
     TUSK_ASSIGN(const Interval offset, ParseInterval(text::Trim(value.substr(8), " '")));
-    if (offset.months == 0 && offset.days == 0) zone = fixed(static_cast<double>(offset.micros / kSecond));
+    if (offset.months == 0 && offset.days == 0) zone = fixed(static_cast<double>(offset.micros / kMicrosPerSecond));
   } else {
     zone = FindZone(value);
   }

@@ -53,7 +53,7 @@ std::string WordOfPattern(const PatternItem& item, const PatternSubject& subject
     return InCaseOf(item, item.width == 2 ? std::string{first, second} : std::string{first, '.', second, '.'});
   };
   switch (item.kind) {
-    case Kind::kHalfOfDay: return two_letters(subject.local.micros / kHour % 24 >= 12 ? 'P' : 'A', 'M');
+    case Kind::kHalfOfDay: return two_letters(subject.local.micros / kMicrosPerHour % 24 >= 12 ? 'P' : 'A', 'M');
     case Kind::kEra: return date.year <= 0 ? two_letters('B', 'C') : two_letters('A', 'D');
     case Kind::kMonthName: return CalendarName(item, text::kMonthNames[date.month - 1]);
     case Kind::kWeekdayName: return CalendarName(item, kWeekdayNames[Weekday(subject.local.days)]);
@@ -88,7 +88,7 @@ int64_t NumberOfPattern(const PatternItem& item, const PatternSubject& subject) 
       for (size_t digits = 6; digits > item.width; --digits) fraction /= 10;
       return fraction;
     }
-    case Kind::kSecondOfDay: return subject.local.micros / kSecond;
+    case Kind::kSecondOfDay: return subject.local.micros / kMicrosPerSecond;
     case Kind::kCentury: return subject.is_interval ? date.year / 100 : FloorDivide(date.year - 1, 100) + (date.year > 0);
     case Kind::kQuarter: return (date.month - 1) / 3 + 1;
     case Kind::kJulianDay: return days + kJulianDayOf1970;
@@ -160,7 +160,7 @@ Result<std::optional<std::string>> ToChar(Timestamp value, const Pattern& patter
 
 Result<std::optional<std::string>> ToChar(TimestampTz value, const Pattern& pattern, const Zone& zone) {
   if (!value.finite()) return std::optional<std::string>();
-  const Zone::Period& period = zone.At(FloorDivide(value.micros, kSecond));
+  const Zone::Period& period = zone.At(FloorDivide(value.micros, kMicrosPerSecond));
   return ApplyPattern(pattern, {CivilTimeOf(value.micros, period.offset_s), period});
 }
 

@@ -155,7 +155,8 @@ InputFault ReadClock(std::string_view input, bool prefer_seconds, Wide* micros) 
   const std::optional<double> fraction = input.empty() ? 0 : FractionOf(input);
   if (!fraction) return InputFault::kSyntax;
   if (minute > 59 || second > 60) return InputFault::kField;
-  *micros = Wide{hour} * kHour + minute * kMinute + second * kSecond + std::llrint(*fraction * kSecond);
+  *micros = Wide{hour} * kMicrosPerHour + minute * kMicrosPerMinute + second * kMicrosPerSecond +
+            std::llrint(*fraction * kMicrosPerSecond);
   return InputFault::kNone;
 }
 

@@ -39,9 +39,9 @@ CivilDate CivilDateOf(int64_t days) {
 }
 
 CivilTime CivilTimeOf(int64_t micros, int32_t offset_s) {
-  const int64_t in_day = FloorModulo(micros, kDay) + offset_s * kSecond;
-  const int64_t days = FloorDivide(micros, kDay) + FloorDivide(in_day, kDay);
-  return {CivilDateOf(days), days, FloorModulo(in_day, kDay)};
+  const int64_t in_day = FloorModulo(micros, kMicrosPerDay) + offset_s * kMicrosPerSecond;
+  const int64_t days = FloorDivide(micros, kMicrosPerDay) + FloorDivide(in_day, kMicrosPerDay);
+  return {CivilDateOf(days), days, FloorModulo(in_day, kMicrosPerDay)};
 }
 
 int64_t DayOfYear(int64_t days) { return days - DaysOf({CivilDateOf(days).year, 1, 1}) + 1; }
@@ -64,8 +64,8 @@ Result<Date> CheckedDate(int64_t days) {
 }
 
 Result<Timestamp> CheckedTimestamp(Wide micros) {
-  if (micros >= kFirstDay * kDay && micros < kInfiniteMicros) return Timestamp{static_cast<int64_t>(micros)};
-  if (micros < 0 || micros >= Wide{DaysOf({294'277, 1, 1})} * kDay) return OutOfRange("timestamp");
+  if (micros >= kFirstDay * kMicrosPerDay && micros < kInfiniteMicros) return Timestamp{static_cast<int64_t>(micros)};
+  if (micros < 0 || micros >= Wide{DaysOf({294'277, 1, 1})} * kMicrosPerDay) return OutOfRange("timestamp");
   return Refuse(sqlstate::kNotSupported, "timestamps after 294247-01-10 are not supported", "Use 'infinity' for an open end.");
 }
 
@@ -97,7 +97,7 @@ Result<TimeTz> Fit(TimeTz value, int32_t modifier) {
 Result<Timestamp> Fit(Timestamp value, int32_t modifier) {
   if (modifier < 0 || !value.finite()) return value;
   // PostgreSQL counts from the year 2000, so it rounds earlier halves down.
-  constexpr Wide kYear2000 = kDaysBefore2000 * kDay;
+  constexpr Wide kYear2000 = kDaysBefore2000 * kMicrosPerDay;
   return CheckedTimestamp(RoundToDigits(value.micros - kYear2000, modifier) + kYear2000);
 }
 
@@ -119,8 +119,8 @@ Result<Interval> Fit(Interval value, int32_t modifier) {
     case kYearField: return Interval{value.months / 12 * 12, 0, 0};
     case kMonthField: return Interval{value.months, 0, 0};
     case kDayField: return Interval{value.months, value.days, 0};
-    case kHourField: return Interval{value.months, value.days, value.micros / kHour * kHour};
-    case kMinuteField: return Interval{value.months, value.days, value.micros / kMinute * kMinute};
+    case kHourField: return Interval{value.months, value.days, value.micros / kMicrosPerHour * kMicrosPerHour};
+    case kMinuteField: return Interval{value.months, value.days, value.micros / kMicrosPerMinute * kMicrosPerMinute};
     default: return CheckedInterval(value.months, value.days, RoundToDigits(value.micros, modifier & 0xFFFF));
   }
 }

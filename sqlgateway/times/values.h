@@ -11,7 +11,8 @@
 
 namespace tusk::sql::times {
 
-inline constexpr int64_t kSecond = 1'000'000, kMinute = 60 * kSecond, kHour = 60 * kMinute, kDay = 24 * kHour;
+inline constexpr int64_t kMicrosPerSecond = 1'000'000, kMicrosPerMinute = 60 * kMicrosPerSecond,
+                         kMicrosPerHour = 60 * kMicrosPerMinute, kMicrosPerDay = 24 * kMicrosPerHour;
 inline constexpr int64_t kDaysBefore2000 = 10'957, kJulianDayOf1970 = 2'440'588;
 inline constexpr int64_t kFirstDay = -kJulianDayOf1970, kLastDay = 2'145'042'905;  // 4714-11-24 BC and 5874897-12-31
 inline constexpr int32_t kMaxOffsetSeconds = 16 * 3600 - 1;
@@ -61,7 +62,10 @@ struct CivilTime {
 // The fields of a time of day or a duration. All have the sign of the whole.
 struct Clock {
   explicit constexpr Clock(int64_t all)
-      : hour(all / kHour), minute(all / kMinute % 60), second(all / kSecond % 60), micros(all % kSecond) {}
+      : hour(all / kMicrosPerHour),
+        minute(all / kMicrosPerMinute % 60),
+        second(all / kMicrosPerSecond % 60),
+        micros(all % kMicrosPerSecond) {}
   int64_t hour, minute, second, micros;
 };
 struct IsoWeek {

@@ -105,7 +105,7 @@ ZonePtr Zone::Utc() {
 }
 
 ZonePtr Zone::Fixed(int32_t offset_s) {
-  const Clock clock(std::abs(int64_t{offset_s}) * kSecond);
+  const Clock clock(std::abs(int64_t{offset_s}) * kMicrosPerSecond);
   char digits[40];
   std::snprintf(digits, sizeof digits, "%02d:%02d:%02d", static_cast<int>(clock.hour), static_cast<int>(clock.minute),
                 static_cast<int>(clock.second));

@@ -27,7 +27,7 @@ inline std::string SessionTime(const SessionState& state) {
   const auto setting = [&state](const char* name) { return SettingOf(state, name).value_or(""); };
   return times::EncodeSession({setting("timezone"), setting("datestyle"), setting("intervalstyle")},
                               {times::NumberOf(setting(kTransactionStart)), times::NumberOf(setting(kStatementStart))}) +
- engine::EncodeOutputSettings(setting("extra_float_digits"), setting("bytea_output"));
+         engine::EncodeOutputSettings(setting("extra_float_digits"), setting("bytea_output"));
 }
 
 }  // namespace tusk::sql::worker
