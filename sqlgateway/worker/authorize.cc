@@ -31,10 +31,8 @@ struct TargetReads {
   void Add(const std::string& expression) {
     if (!expression.empty()) expressions.push_back(expression);
   }
-  void Add(const std::vector<dialect::Assignment>& assignments, const std::string& default_mark) {
-    for (const dialect::Assignment& assignment : assignments) {
-      if (default_mark.empty() || assignment.sql.find(default_mark) == std::string::npos) Add(assignment.sql);
-    }
+  void Add(const std::vector<dialect::Assignment>& assignments) {
+    for (const dialect::Assignment& assignment : assignments) Add(assignment.sql);
   }
 };
 
@@ -101,7 +99,7 @@ Result<warehouse::Target> OpenForChange(Work& work, const dialect::Insert& inser
   TargetReads reads{.aliases = {TargetAlias(insert)}, .returning = insert.returning};
   if (insert.conflict) {
     reads.aliases.emplace_back("excluded");
-    reads.Add(insert.conflict->assignments, insert.default_mark);
+    reads.Add(insert.conflict->assignments);
     reads.Add(insert.conflict->where);
     const std::vector<std::string> key = insert.conflict->constraint.empty()
                                              ? insert.conflict->columns
@@ -115,7 +113,7 @@ Result<warehouse::Target> OpenForChange(Work& work, const dialect::Insert& inser
 Result<warehouse::Target> OpenForChange(Work& work, const dialect::Update& update) {
   TUSK_ASSIGN(warehouse::Target target, warehouse::OpenForWrite(work, update.table, privilege::kUpdate));
   TargetReads reads{update.with, {TargetAlias(update)}, update.from, {}, update.returning};
-  reads.Add(update.assignments, update.default_mark);
+  reads.Add(update.assignments);
   reads.Add(update.where);
   TUSK_TRY(RequireReadable(work, target, reads));
   return target;
@@ -139,7 +137,7 @@ Result<warehouse::Target> OpenForChange(Work& work, const dialect::Merge& merge)
     if (action.kind == Kind::kDelete) needed |= privilege::kDelete;
     if (!action.matched) continue;
     reads.Add(action.condition);
-    reads.Add(action.assignments, merge.default_mark);
+    reads.Add(action.assignments);
   }
   TUSK_ASSIGN(warehouse::Target target, warehouse::OpenForWrite(work, merge.table, needed));
   TUSK_TRY(RequireReadable(work, target, reads));

@@ -91,8 +91,7 @@ Result<uint64_t> MergeNewRows(Work& work, const warehouse::Target& target, const
   dialect::Merge merge{.table = insert.table,
                        .alias = name,
                        .source = table + " AS excluded",
-                       .condition = HaveAKeyInCommon(keys, alias, "excluded"),
-                       .default_mark = insert.default_mark};
+                       .condition = HaveAKeyInCommon(keys, alias, "excluded")};
   using Kind = dialect::MergeAction::Kind;
   if (conflict.update) {
     for (const std::vector<std::string>& key : keys) {

@@ -41,13 +41,11 @@ Result<std::string> QueryOfMerge(Work& work, const warehouse::Target& target, co
       default: return "'n'";
     }
   };
-  // A column's value after an action; DEFAULT is the mark, alone.
+  // A column's value after an action.
   const auto value_of = [&](const tables::Field& field, const std::string& otherwise) {
-    return [&merge, &field, otherwise](const dialect::MergeAction& action) {
+    return [&field, otherwise](const dialect::MergeAction& action) {
       for (const auto& [column, sql] : action.assignments) {
-        if (column != field.name) continue;
-        const bool is_default = !merge.default_mark.empty() && sql.find(merge.default_mark) != sql.npos;
-        return "(" + (is_default ? warehouse::DefaultOf(field) : sql) + ")";
+        if (column == field.name) return "(" + sql + ")";
       }
       return action.kind == MergeKind::kInsert ? "(" + warehouse::DefaultOf(field) + ")" : otherwise;
     };

@@ -20,12 +20,7 @@ Result<Outcome> Run(Work& work, const dialect::Update& update) {
       return Refuse(sqlstate::kSyntaxError, "multiple assignments to same column \"" + *column + "\"");
   }
   TUSK_ASSIGN(const std::vector<size_t> places, warehouse::PlacesOf(target, columns));
-  for (size_t i = 0; i < update.assignments.size(); ++i) {
-    const bool is_default =
-        !update.default_mark.empty() &&
-        update.assignments[i].sql.starts_with(engine::QuoteName(update.default_mark).substr(0, update.default_mark.size() + 1));
-    values[places[i]] = is_default ? warehouse::DefaultOf(fields[places[i]]) : update.assignments[i].sql;
-  }
+  for (size_t i = 0; i < update.assignments.size(); ++i) values[places[i]] = update.assignments[i].sql;
   std::string list = PlaceOf(alias) + ", 'u' AS " + std::string(kKind);
   for (size_t i = 0; i < fields.size(); ++i) list += ", " + AsColumn(fields[i], values[i]);
   std::string select = update.with + " SELECT " + list + " FROM " + warehouse::RowSource(work, target) + " AS " + alias;
