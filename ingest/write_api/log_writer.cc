@@ -8,6 +8,7 @@
 #include "sqlgateway/tables/conflict.h"
 #include "sqlgateway/tables/keys.h"
 #include "sqlgateway/tables/protocol_rules.h"
+#include "sqlgateway/warehouse/table_properties.h"
 
 namespace tusk::sql::ingest {
 namespace {
@@ -17,6 +18,14 @@ constexpr std::chrono::hours kOldestSegment{1};  // streams expire when one begi
 
 bool FitsStill(const tables::Metadata& older, const tables::Metadata& newer) {
   return older.id == newer.id && tables::TakesRowsOf(older, newer) && tables::ReadsRowsOf(older, newer);
+}
+
+Status CheckIngestible(const tables::Metadata& table) {
+  std::string why = warehouse::WhyOnlySqlWrites(table);
+  for (const tables::Field& field : table.fields) {
+    if (warehouse::UserTypeOf(field)) why = "has the column \"" + field.name + "\" of an enum type or a domain";
+  }
+  return why.empty() ? OkStatus() : FailedPrecondition("the ingest server cannot add rows to a table that " + why + "; use COPY");
 }
 
 }  // namespace
@@ -86,6 +95,7 @@ Status LogWriter::Prepare() {
       return FailedPrecondition("the ingest server cannot enforce the table's key \"" + keys.front().name +
                                 "\"; load the rows with COPY, or run ALTER TABLE ... SET (enforce_keys = false)");
     }
+    TUSK_TRY(CheckIngestible(table_->metadata));
     const bool own = IsOwnSegment();
     if (own && schema_ == before && segment_->position() < options_.segment_bytes && streams_.size() < 3 * Streams::kMaxEnded &&
         clock_.Now() - begun_ < std::min<Duration>(kOldestSegment, options_.stream_expiry))

@@ -108,9 +108,6 @@ Result<ResultColumnsPtr> AnalyzeBody(Scope& scope, const Node& syntax, dialect::
     TUSK_TRY(AnalyzeQueryBody(scope, &cursor->query, Reader::kClient));
   } else if (auto* create = std::get_if<dialect::CreateTable>(body)) {
     if (create->source) TUSK_TRY(AnalyzeQueryBody(scope, &*create->source, Reader::kEngine));
-    TUSK_TRY(AnalyzeDefinition(scope, create));
-  } else if (auto* alter = std::get_if<dialect::AlterTable>(body)) {
-    TUSK_TRY(AnalyzeDefinition(scope, alter));
   } else if (auto* explain = std::get_if<std::shared_ptr<const dialect::Explain>>(body)) {
     auto analyzed = std::make_shared<dialect::Explain>(**explain);
     TUSK_TRY(AnalyzeBody(scope, *syntax.explain_stmt->query, &analyzed->statement.body).status());

@@ -1,6 +1,5 @@
 #include "sqlgateway/analyzer/definitions.h"
 
-#include <algorithm>
 #include <utility>
 
 #include "sqlgateway/analyzer/analyzer.h"
@@ -18,30 +17,6 @@ types::Type StorageTypeOf(types::Type type) {
     type.modifier = types::NumericModifier(38, 17);
   for (types::Field& field : type.fields) field.type = StorageTypeOf(field.type);
   return type;
-}
-
-Status ResolveColumn(Scope& scope, dialect::ColumnDefinition* column) {
-  if (!column->declared.empty()) {
-    TUSK_ASSIGN(const types::Type type, ResolveTypeName(column->declared, scope.analysis.catalog));
-    TUSK_ASSIGN(dialect::ColumnDefinition resolved, ColumnDefinitionOf(column->name, type));
-    column->type = std::move(resolved.type);
-    column->type_name = !column->numbers             ? std::move(resolved.type_name)
-                        : type.Is(types::oid::kInt8) ? "bigserial"
-                        : type.Is(types::oid::kInt2) ? "smallserial"
-                                                     : "serial";
-    column->resolved = type;
-  }
-  if (column->default_text.empty()) return OkStatus();
-  TUSK_ASSIGN(const Value value, AnalyzeRowExpression(scope, column->default_text, {}, column->resolved));
-  column->default_sql = value.sql;
-  return OkStatus();
-}
-
-Status ResolveCheck(Scope& scope, const std::vector<types::Field>& columns, dialect::CheckConstraint* check) {
-  TUSK_ASSIGN(Value value, AnalyzeRowExpression(scope, check->text, columns, std::nullopt));
-  TUSK_ASSIGN(value, CoerceArgument(scope, std::move(value), types::oid::kBool, "CHECK"));
-  check->sql = std::move(value.sql);
-  return OkStatus();
 }
 
 }  // namespace
@@ -85,44 +60,6 @@ Result<dialect::ColumnDefinition> ColumnDefinitionOf(std::string name, const typ
   if (base.oid == types::oid::kChar) column.type_name.replace(0, 4, "\"char\"");
   if (base.oid == types::oid::kBpchar && base.modifier >= 0) column.type_name.erase(0, 2);
   return column;
-}
-
-Status AnalyzeDefinition(Scope& scope, dialect::CreateTable* table) {
-  std::vector<types::Field> fields;
-  for (dialect::ColumnDefinition& column : table->columns) {
-    TUSK_TRY(ResolveColumn(scope, &column));
-    fields.push_back({column.name, column.resolved});
-  }
-  for (dialect::CheckConstraint& check : table->checks) TUSK_TRY(ResolveCheck(scope, fields, &check));
-  return OkStatus();
-}
-
-Status AnalyzeDefinition(Scope& scope, dialect::AlterTable* alter) {
-  using ActionKind = dialect::AlterAction::Kind;
-  const auto has_expression = [](const dialect::AlterAction& action) {
-    return action.kind == ActionKind::kAddColumn || action.kind == ActionKind::kSetType ||
-           action.kind == ActionKind::kSetDefault || action.kind == ActionKind::kAddCheck;
-  };
-  if (std::ranges::none_of(alter->actions, has_expression)) return OkStatus();
-  // The operation reports a table that it cannot alter.
-  const Result<Relation> table = scope.analysis.catalog.FindTarget(alter->name);
-  if (!table.ok()) return OkStatus();
-  std::vector<types::Field> fields;
-  for (const RelationColumn& column : table->columns) fields.push_back({column.name, column.type});
-  for (dialect::AlterAction& action : alter->actions) {
-    const auto field = std::ranges::find(fields, action.column, &types::Field::name);
-    if (action.kind == ActionKind::kSetDefault && field == fields.end()) continue;
-    if (action.kind == ActionKind::kSetDefault) action.added.resolved = field->type;
-    TUSK_TRY(ResolveColumn(scope, &action.added));
-    if (action.kind == ActionKind::kAddCheck) TUSK_TRY(ResolveCheck(scope, fields, &action.check));
-    if (action.kind == ActionKind::kSetType && field != fields.end()) {
-      const std::string text = action.using_sql.empty() ? QuotedName(action.column) : action.using_sql;
-      TUSK_ASSIGN(const Value value, AnalyzeRowExpression(scope, text, fields, action.added.resolved));
-      action.using_sql = value.sql;
-    }
-    if (action.kind == ActionKind::kAddColumn) fields.push_back({action.added.name, action.added.resolved});
-  }
-  return OkStatus();
 }
 
 }  // namespace tusk::sql::analyzer

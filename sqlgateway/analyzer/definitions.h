@@ -8,15 +8,11 @@
 #include <vector>
 
 #include "sqlgateway/analyzer/scope.h"
-#include "sqlgateway/dialect/statement.h"
 
 namespace tusk::sql::analyzer {
 
 // See AnalyzeExpression in analyzer.h.
 Result<Value> AnalyzeRowExpression(Scope& scope, const std::string& text, const std::vector<types::Field>& columns,
                                    const std::optional<types::Type>& target);
-
-Status AnalyzeDefinition(Scope& scope, dialect::CreateTable* table);
-Status AnalyzeDefinition(Scope& scope, dialect::AlterTable* alter);
 
 }  // namespace tusk::sql::analyzer

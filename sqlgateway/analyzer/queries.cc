@@ -69,7 +69,25 @@ Status CheckRecursiveTerm(Scope& scope, const PgQuery__SelectStmt& select) {
   return OkStatus();
 }
 
-// No row is locked. Instead, the transaction fails at its commit if another one has changed one of these tables.
+// Notes the relations in an item of FROM, also those within its subqueries. `named` is the list after OF.
+void NoteLockedRelations(Scope& scope, const Node& item, Nodes named) {
+  const auto is_meant = [&](const PgQuery__Alias* alias, std::string_view name) {
+    if (alias != nullptr) name = alias->aliasname;
+    return named.empty() || std::ranges::any_of(named, [&](const Node* table) { return name == table->range_var->relname; });
+  };
+  if (Is(&item, PG_QUERY__NODE__NODE_RANGE_VAR) && is_meant(item.range_var->alias, item.range_var->relname)) {
+    scope.analysis.locked_tables.push_back(dialect::NameOf(*item.range_var));
+  } else if (Is(&item, PG_QUERY__NODE__NODE_RANGE_TABLE_SAMPLE)) {
+    NoteLockedRelations(scope, *item.range_table_sample->relation, named);
+  } else if (Is(&item, PG_QUERY__NODE__NODE_JOIN_EXPR)) {
+    for (const Node* side : {item.join_expr->larg, item.join_expr->rarg}) NoteLockedRelations(scope, *side, named);
+  } else if (Is(&item, PG_QUERY__NODE__NODE_RANGE_SUBSELECT) && is_meant(item.range_subselect->alias, "")) {
+    const PgQuery__SelectStmt& inner = *item.range_subselect->subquery->select_stmt;
+    for (const Node* nested : List(inner.n_from_clause, inner.from_clause)) NoteLockedRelations(scope, *nested, {});
+  }
+}
+
+// See warehouse/row_locks.h.
 Status NoteLocks(Scope& scope, const PgQuery__SelectStmt& select) {
   for (const Node* node : List(select.n_locking_clause, select.locking_clause)) {
     const PgQuery__LockingClause& lock = *node->locking_clause;
@@ -80,11 +98,7 @@ Status NoteLocks(Scope& scope, const PgQuery__SelectStmt& select) {
                   "relation \"" + std::string(table->range_var->relname) + "\" in FOR UPDATE clause not found in FROM clause",
                   table->range_var->location);
     }
-    for (const Range& range : scope.ranges) {
-      const auto names_range = [&](const Node* table) { return range.alias == table->range_var->relname; };
-      if (range.table && (named.empty() || std::ranges::any_of(named, names_range)))
-        scope.analysis.locked_tables.push_back(*range.table);
-    }
+    for (const Node* item : List(select.n_from_clause, select.from_clause)) NoteLockedRelations(scope, *item, named);
   }
   return OkStatus();
 }

@@ -13,6 +13,7 @@
 #include "sqlgateway/tables/log_reader.h"
 #include "sqlgateway/tables/path_text.h"
 #include "sqlgateway/warehouse/row_log.h"
+#include "sqlgateway/warehouse/table_properties.h"
 #include "sqlgateway/warehouse/warehouse.h"
 
 namespace tusk::sql {
@@ -45,6 +46,7 @@ Result<OpenedTable> OpenFollowed(const FollowedTable& table) {
   if (found.status().code() == Code::kFailedPrecondition) return InvalidArgument(ToPlainStatus(found.status()).message());
   TUSK_TRY(found.status());
   TUSK_ASSIGN(auto newest, warehouse->catalog().Snapshot(found->folder));
+  TUSK_TRY(ToPlainStatus(warehouse::CheckHasOwnRows(newest->metadata, table.name)));
   if (name.version > newest->version)
     return InvalidArgument("there is no " + table.name + "; the newest version is " + std::to_string(newest->version));
   return OpenedTable{std::move(warehouse), found->folder, std::move(newest), name.version};

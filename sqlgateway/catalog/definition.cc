@@ -56,7 +56,8 @@ void WriteUserFunction(const UserFunction& function, JsonWriter& json) {
     json.Array("parameters", function.parameters, write_parameter);
     json.Array("result_columns", function.result_columns, write_parameter);
     json.Add("result_type", function.result_type, "returns_set", function.returns_set, "strict", function.strict, "volatility",
-             function.volatility, "text", function.text, "comment", function.comment);
+             function.volatility, "text", function.text, "standard_body", function.has_standard_body, "comment",
+             function.comment);
   });
 }
 
@@ -77,6 +78,7 @@ UserFunction ReadUserFunction(const boost::json::object& object) {
           .strict = FlagOf(object, "strict"),
           .volatility = TextOf(object, "volatility"),
           .text = TextOf(object, "text"),
+          .has_standard_body = FlagOf(object, "standard_body"),
           .comment = TextOf(object, "comment")};
 }
 

@@ -51,6 +51,8 @@ struct UserFunction {
   std::string volatility = "volatile";
   // One query, which names the parameters or calls them $1, $2 and so on. Its names are resolved by the caller's search path.
   std::string text{};
+  // A body that was written with RETURN or BEGIN ATOMIC has qualified names, and depends on the objects that it names.
+  bool has_standard_body = false;
   std::string comment{};
   bool operator==(const UserFunction&) const = default;
 };

@@ -49,6 +49,7 @@ void ReplaceQuery(const std::string& query, Statement* statement) {
   statement->parameters = std::max(statement->parameters, HighestParameter(query));
   Body& body = statement->body;
   if (auto* table = std::get_if<CreateTable>(&body)) table->source = Query{query};
+  if (auto* table = std::get_if<CreateTable>(&body); table != nullptr && !table->view_text.empty()) table->view_text = query;
   if (auto* view = std::get_if<CreateView>(&body)) view->text = query;
   if (auto* insert = std::get_if<Insert>(&body)) insert->sql = query;
   if (auto* copy = std::get_if<Copy>(&body)) copy->query = query;

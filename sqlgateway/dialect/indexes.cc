@@ -1,5 +1,9 @@
 #include "sqlgateway/dialect/indexes.h"
 
+#include <algorithm>
+
+#include "sqlgateway/dialect/unsupported.h"
+
 namespace tusk::sql::dialect {
 
 TranslatedStatement CreateIndexStatement(const PgQuery__IndexStmt& statement, TranslationContext* context) {
@@ -9,9 +13,11 @@ TranslatedStatement CreateIndexStatement(const PgQuery__IndexStmt& statement, Tr
                     .unique = statement.unique != 0,
                     .nulls_not_distinct = statement.nulls_not_distinct != 0,
                     .if_not_exists = statement.if_not_exists != 0};
-  if (statement.table_space[0] != '\0') context->RefuseFeature("TABLESPACE is not supported");
+  CheckTablespace(statement.table_space, context);
+  constexpr std::string_view kMethods[] = {"brin", "btree", "gin", "gist", "hash", "spgist"};
+  if (std::ranges::count(kMethods, index.method) == 0)
+    context->Refuse(sqlstate::kUndefinedObject, "access method \"" + index.method + "\" does not exist");
   if (statement.where_clause != nullptr) index.predicate_text = PostgresExpression(*statement.where_clause, context);
-  bool is_on_columns = index.predicate_text.empty();
   for (const Node* node : List(statement.n_index_params, statement.index_params)) {
     const PgQuery__IndexElem& part = *node->index_elem;
     IndexElement& element = index.elements.emplace_back(IndexElement{.column = part.name});
@@ -21,10 +27,8 @@ TranslatedStatement CreateIndexStatement(const PgQuery__IndexStmt& statement, Tr
       if (!element.ordering.empty()) element.ordering += ' ';
       element.ordering += part.nulls_ordering == PG_QUERY__SORT_BY_NULLS__SORTBY_NULLS_FIRST ? "NULLS FIRST" : "NULLS LAST";
     }
-    is_on_columns = is_on_columns && part.expr == nullptr && part.n_collation == 0;
+    if (index.unique) CheckCollation(List(part.n_collation, part.collation), context);
   }
-  if (index.unique && !is_on_columns)
-    context->RefuseFeature("a unique index with an expression, COLLATE or WHERE is not supported; list only columns");
   for (const Node* node : List(statement.n_index_including_params, statement.index_including_params))
     index.included.emplace_back(node->index_elem->name);
   return ObjectStatementOf("CREATE INDEX", std::move(index));
@@ -51,11 +55,7 @@ ForeignKeyConstraint ForeignKeyOf(const PgQuery__Constraint& constraint, Transla
                            constraint.fk_matchtype[0] == 'f',
                            constraint.deferrable != 0,
                            constraint.initdeferred != 0};
-  for (const char action : {key.on_update, key.on_delete}) {
-    if (action == 'a' || action == 'r') continue;
-    context->RefuseFeature("foreign keys with CASCADE, SET NULL or SET DEFAULT are not supported", constraint.location,
-                           "Leave the action out, and change the referencing rows in the same transaction.");
-  }
+  if (constraint.n_fk_del_set_cols > 0) Unsupported("ON DELETE SET NULL or SET DEFAULT with a list of columns", context);
   return key;
 }
 

@@ -27,7 +27,7 @@ struct CreateIndex {
   std::vector<IndexElement> elements{};
   std::vector<std::string> included{};
   std::string predicate_text{};
-  bool unique = false, nulls_not_distinct = false, if_not_exists = false, concurrently = false;
+  bool unique = false, nulls_not_distinct = false, if_not_exists = false;
 };
 
 struct RefreshMaterializedView {
@@ -85,9 +85,11 @@ struct CreateFunction {
   std::string volatility = "volatile";
   // One query.
   std::string text{};
+  // Whether the body was written with RETURN or BEGIN ATOMIC, and not as a string.
+  bool has_standard_body = false;
 };
 
-// An index, a type, a domain, a function or a constraint.
+// An index, a type, a domain or a function.
 struct ObjectName {
   Name name{};
   // The parameter types of a function, unless the statement leaves them out.
@@ -99,7 +101,7 @@ struct DropObjects {
   bool if_exists = false, cascade = false;
 };
 struct AlterObject {
-  enum class Change { kRename, kSetSchema, kOwner, kComment };
+  enum class Change { kRename, kSetSchema, kOwner, kComment, kNothing };
   ObjectKind kind = ObjectKind::kIndex;
   ObjectName object{};
   Change change = Change::kRename;

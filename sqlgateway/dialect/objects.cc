@@ -2,47 +2,16 @@
 
 #include "sqlgateway/dialect/indexes.h"
 #include "sqlgateway/dialect/statements.h"
+#include "sqlgateway/dialect/unsupported.h"
+#include "sqlgateway/dialect/user_objects.h"
 
 namespace tusk::sql::dialect {
+
 namespace {
 
-ObjectKind KindOfObject(PgQuery__ObjectType type) {
-  switch (type) {
-    case PG_QUERY__OBJECT_TYPE__OBJECT_TABLE:
-    case PG_QUERY__OBJECT_TYPE__OBJECT_FOREIGN_TABLE: return ObjectKind::kTable;
-    case PG_QUERY__OBJECT_TYPE__OBJECT_VIEW: return ObjectKind::kView;
-    case PG_QUERY__OBJECT_TYPE__OBJECT_SEQUENCE: return ObjectKind::kSequence;
-    case PG_QUERY__OBJECT_TYPE__OBJECT_SCHEMA: return ObjectKind::kSchema;
-    case PG_QUERY__OBJECT_TYPE__OBJECT_COLUMN: return ObjectKind::kColumn;
-    case PG_QUERY__OBJECT_TYPE__OBJECT_DATABASE: return ObjectKind::kDatabase;
-    default: return ObjectKind::kOther;
-  }
-}
-
-// As pg_command's tags are: what DROP names.
-std::string DropTag(PgQuery__ObjectType type) {
-  switch (type) {
-    case PG_QUERY__OBJECT_TYPE__OBJECT_TABLE: return "DROP TABLE";
-    case PG_QUERY__OBJECT_TYPE__OBJECT_FOREIGN_TABLE: return "DROP FOREIGN TABLE";
-    case PG_QUERY__OBJECT_TYPE__OBJECT_VIEW: return "DROP VIEW";
-    case PG_QUERY__OBJECT_TYPE__OBJECT_MATVIEW: return "DROP MATERIALIZED VIEW";
-    case PG_QUERY__OBJECT_TYPE__OBJECT_SCHEMA: return "DROP SCHEMA";
-    case PG_QUERY__OBJECT_TYPE__OBJECT_INDEX: return "DROP INDEX";
-    case PG_QUERY__OBJECT_TYPE__OBJECT_SEQUENCE: return "DROP SEQUENCE";
-    case PG_QUERY__OBJECT_TYPE__OBJECT_FUNCTION: return "DROP FUNCTION";
-    case PG_QUERY__OBJECT_TYPE__OBJECT_TYPE: return "DROP TYPE";
-    case PG_QUERY__OBJECT_TYPE__OBJECT_EXTENSION: return "DROP EXTENSION";
-    case PG_QUERY__OBJECT_TYPE__OBJECT_TRIGGER: return "DROP TRIGGER";
-    default: return "DROP";
-  }
-}
-
-// A list of strings, a single one, or a RangeVar.
-Name NameOfObject(const Node* node) {
-  if (node == nullptr) return {};
-  if (node->node_case == PG_QUERY__NODE__NODE_LIST) return NameOf(List(node->list->n_items, node->list->items));
-  if (node->node_case == PG_QUERY__NODE__NODE_RANGE_VAR) return NameOf(*node->range_var);
-  return {"", std::string(StringOf(node))};
+// Statements about these are in object_statements.h.
+bool IsNamedByObjectName(ObjectKind kind) {
+  return kind == ObjectKind::kIndex || kind == ObjectKind::kType || kind == ObjectKind::kDomain || kind == ObjectKind::kFunction;
 }
 
 }  // namespace
@@ -56,8 +25,9 @@ TranslatedStatement CreateViewStatement(const PgQuery__ViewStmt& statement, Tran
   if (statement.with_check_option > PG_QUERY__VIEW_CHECK_OPTION__NO_CHECK_OPTION)
     context->RefuseFeature("WITH CHECK OPTION is not supported: views are for reading");
   for (const auto& [name, value] : OptionsOf(List(statement.n_options, statement.options))) {
-    if (name.starts_with("security_") && value != "false" && value != "off")
-      context->RefuseFeature("the view option " + name + " is not supported");
+    if (name != "security_barrier" && name != "security_invoker" && name != "check_option")
+      context->Refuse(sqlstate::kInvalidParameter, "unrecognized parameter \"" + name + "\"");
+    if (value != "false" && value != "off") Unsupported("the view option " + name, context);
   }
   return {"CREATE VIEW", std::move(view)};
 }
@@ -72,21 +42,32 @@ TranslatedStatement CreateSchemaStatement(const PgQuery__CreateSchemaStmt& state
 }
 
 TranslatedStatement DropStatement(const PgQuery__DropStmt& statement, TranslationContext* context) {
-  if (statement.remove_type == PG_QUERY__OBJECT_TYPE__OBJECT_POLICY)
-    context->RefuseFeature("DROP POLICY is not supported: there is no row-level security");
-  Drop drop{.kind = KindOfObject(statement.remove_type), .if_exists = statement.missing_ok != 0};
-  drop.cascade = statement.behavior == PG_QUERY__DROP_BEHAVIOR__DROP_CASCADE;
-  for (const Node* object : List(statement.n_objects, statement.objects)) drop.names.push_back(NameOfObject(object));
-  if (statement.remove_type != PG_QUERY__OBJECT_TYPE__OBJECT_INDEX) return {DropTag(statement.remove_type), std::move(drop)};
-  DropObjects indexes{.if_exists = drop.if_exists, .cascade = drop.cascade};
-  for (const Name& name : drop.names) indexes.objects.push_back({name});
-  return ObjectStatementOf("DROP INDEX", std::move(indexes));
+  const std::string tag = "DROP " + KeywordsOf(statement.remove_type);
+  DropObjects drop{KindOfObject(statement.remove_type),
+                   {},
+                   statement.missing_ok != 0,
+                   statement.behavior == PG_QUERY__DROP_BEHAVIOR__DROP_CASCADE};
+  if (drop.kind == ObjectKind::kOther) return Unsupported(tag, context);
+  for (const Node* object : List(statement.n_objects, statement.objects)) drop.objects.push_back(ObjectNameOf(object));
+  if (IsNamedByObjectName(drop.kind)) return ObjectStatementOf(tag, std::move(drop));
+  Drop relations{drop.kind, {}, drop.if_exists, drop.cascade};
+  for (const ObjectName& object : drop.objects) relations.names.push_back(object.name);
+  return {tag, std::move(relations)};
 }
 
-TranslatedStatement CommentStatement(const PgQuery__CommentStmt& statement, TranslationContext*) {
-  Comment comment{.kind = KindOfObject(statement.objtype), .name = NameOfObject(statement.object)};
-  if (comment.kind == ObjectKind::kColumn) {
+TranslatedStatement CommentStatement(const PgQuery__CommentStmt& statement, TranslationContext* context) {
+  const ObjectKind kind = KindOfObject(statement.objtype);
+  // Dumps have these, and nothing depends on them.
+  if (kind == ObjectKind::kDatabase || statement.objtype == PG_QUERY__OBJECT_TYPE__OBJECT_EXTENSION)
+    return {"COMMENT", Nothing{"COMMENT ON " + KeywordsOf(statement.objtype) + " is not stored"}};
+  if (kind == ObjectKind::kOther) return Unsupported("COMMENT ON " + KeywordsOf(statement.objtype), context);
+  const ObjectName object = ObjectNameOf(statement.object);
+  if (IsNamedByObjectName(kind))
+    return ObjectStatementOf("COMMENT", AlterObject{kind, object, AlterObject::Change::kComment, statement.comment});
+  Comment comment{kind, object.name};
+  if (kind == ObjectKind::kColumn || kind == ObjectKind::kConstraint) {
     const PgQuery__List& names = *statement.object->list;
+    if (names.n_items < 2) context->Refuse(sqlstate::kSyntaxError, "column name must be qualified");
     comment.column = StringOf(names.items[names.n_items - 1]);
     comment.name = NameOf(List(names.n_items - 1, names.items));
   }
@@ -98,9 +79,8 @@ TranslatedStatement CommentStatement(const PgQuery__CommentStmt& statement, Tran
 TranslatedStatement GrantStatement(const PgQuery__GrantStmt& statement, TranslationContext* context) {
   Grant grant{.grant = statement.is_grant != 0, .kind = KindOfObject(statement.objtype)};
   if (grant.kind != ObjectKind::kTable && grant.kind != ObjectKind::kSequence && grant.kind != ObjectKind::kSchema) {
-    context->RefuseFeature(std::string(statement.is_grant ? "GRANT" : "REVOKE") +
-                           " is supported only on tables, views, sequences and schemas");
-    return {};
+    return Unsupported((statement.is_grant ? "GRANT ON " : "REVOKE ON ") + KeywordsOf(statement.objtype), context,
+                       "Privileges are granted on tables, views, sequences and schemas.");
   }
   if (statement.grantor != nullptr)
     context->RefuseFeature("GRANTED BY is not supported; the owner is the grantor of every privilege");
@@ -110,7 +90,7 @@ TranslatedStatement GrantStatement(const PgQuery__GrantStmt& statement, Translat
     if (privilege.priv_name[0] != '\0') grant.privileges.emplace_back(privilege.priv_name);
     for (std::string& column : StringsOf(List(privilege.n_cols, privilege.cols))) grant.columns.push_back(std::move(column));
   }
-  for (const Node* object : List(statement.n_objects, statement.objects)) grant.names.push_back(NameOfObject(object));
+  for (const Node* object : List(statement.n_objects, statement.objects)) grant.names.push_back(ObjectNameOf(object).name);
   for (const Node* user : List(statement.n_grantees, statement.grantees)) grant.users.push_back(RoleName(*user->role_spec));
   if (statement.grant_option)
     context->RefuseFeature("WITH GRANT OPTION is not supported; whoever owns an object grants rights on it");

@@ -1,6 +1,7 @@
 #include "sqlgateway/dialect/references.h"
 
 #include <algorithm>
+#include <map>
 #include <string_view>
 #include <utility>
 
@@ -15,20 +16,75 @@ namespace {
 class ReferenceFinder {
  public:
   explicit ReferenceFinder(std::string_view text) : text_(text) {}
-  std::vector<Reference> Take() { return std::move(found_); }
+  std::vector<Reference> Take() {
+    for (auto& [table, use] : uses_) {
+      if (!use.reference) continue;
+      found_[*use.reference].columns = std::move(use.columns);
+      found_[*use.reference].all_columns = use.all_columns;
+    }
+    return std::move(found_);
+  }
 
   void Visit(const ProtobufCMessage* message) {
     if (message == nullptr) return;
     const ProtobufCMessageDescriptor* const type = message->descriptor;
     if (type == &pg_query__with_clause__descriptor || type == &pg_query__locking_clause__descriptor) return;
     const size_t outer_names = with_names_.size();
-    if (type == &pg_query__select_stmt__descriptor) VisitWith(As<PgQuery__SelectStmt>(message).with_clause);
+    const bool is_select = type == &pg_query__select_stmt__descriptor;
+    if (is_select) {
+      const auto& select = As<PgQuery__SelectStmt>(message);
+      VisitWith(select.with_clause);
+      scopes_.emplace_back();
+      for (const Node* item : List(select.n_from_clause, select.from_clause)) AddToScope(*item, false);
+    }
     Note(message);
     VisitMembers(message);
+    if (is_select) scopes_.pop_back();
     with_names_.resize(outer_names);
   }
 
  private:
+  struct RelationUse {
+    // The index in `found_`. Names that WITH defines have none.
+    std::optional<size_t> reference{};
+    std::set<std::string> columns{};
+    bool all_columns = false;
+  };
+
+  // A natural join, and an alias for a join or for columns, depend on all columns of their relations.
+  void AddToScope(const Node& item, bool all_columns) {
+    if (item.node_case == PG_QUERY__NODE__NODE_RANGE_TABLE_SAMPLE)
+      return AddToScope(*item.range_table_sample->relation, all_columns);
+    if (item.node_case == PG_QUERY__NODE__NODE_JOIN_EXPR) {
+      const PgQuery__JoinExpr& join = *item.join_expr;
+      for (const Node* side : {join.larg, join.rarg}) AddToScope(*side, all_columns || join.is_natural || join.alias != nullptr);
+    }
+    if (item.node_case != PG_QUERY__NODE__NODE_RANGE_VAR) return;
+    const PgQuery__RangeVar* const table = item.range_var;
+    scopes_.back().push_back(table);
+    uses_[table].all_columns = all_columns || (table->alias != nullptr && table->alias->n_colnames > 0);
+  }
+
+  // The name of the column is empty for a star.
+  void NoteColumnUse(const Name& column) {
+    for (size_t depth = scopes_.size(); depth-- > 0;) {
+      for (const PgQuery__RangeVar* table : scopes_[depth]) {
+        const std::string_view visible = table->alias != nullptr ? table->alias->aliasname : table->relname;
+        if (!column.schema.empty() && column.schema != visible) continue;
+        RelationUse& use = uses_[table];
+        use.columns.insert(column.name);
+        use.all_columns |= column.name.empty() || (column.schema.empty() && column.name == visible);
+        if (!column.schema.empty()) return;
+      }
+      if (column == Name()) return;
+    }
+  }
+
+  void NoteSequence(const Node* argument) {
+    if (argument->node_case != PG_QUERY__NODE__NODE_A_CONST || StringOf(argument).empty()) return;
+    Add(Reference::Kind::kSequence, {"", std::string(StringOf(argument))}, argument->a_const->location, 1);
+  }
+
   template <class Message>
   static const Message& As(const ProtobufCMessage* message) {
     return *reinterpret_cast<const Message*>(message);
@@ -72,23 +128,28 @@ class ReferenceFinder {
       const size_t parts = table.catalogname[0] != '\0' ? 3 : table.schemaname[0] != '\0' ? 2 : 1;
       if (parts == 1 && std::ranges::count(with_names_, std::string_view(table.relname)) > 0) return;
       Add(Kind::kRelation, NameOf(table), table.location, parts);
+      uses_[&table].reference = found_.size() - 1;
       if (table.alias != nullptr) found_.back().alias = table.alias->aliasname;
     } else if (type == &pg_query__type_name__descriptor) {
       const auto& name = As<PgQuery__TypeName>(message);
       AddNamed(Kind::kType, List(name.n_names, name.names), name.location);
     } else if (type == &pg_query__func_call__descriptor) {
       const auto& call = As<PgQuery__FuncCall>(message);
-      AddNamed(Kind::kFunction, List(call.n_funcname, call.funcname), call.location);
+      const Nodes names = List(call.n_funcname, call.funcname);
+      if (AddNamed(Kind::kFunction, names, call.location)) found_.back().arguments = call.n_args;
+      const std::string_view function = SystemNameOf(names).name;
+      if (call.n_args > 0 && (function == "nextval" || function == "currval" || function == "setval")) {
+        const Node* const first = call.args[0];
+        NoteSequence(first->node_case == PG_QUERY__NODE__NODE_TYPE_CAST ? first->type_cast->arg : first);
+      }
     } else if (type == &pg_query__column_ref__descriptor) {
       const auto& column = As<PgQuery__ColumnRef>(message);
       const Nodes fields = List(column.n_fields, column.fields);
-      const bool is_star = fields.back()->node_case == PG_QUERY__NODE__NODE_A_STAR;
-      Add(is_star ? Kind::kAllColumns : Kind::kColumn, LastTwo(fields), column.location, fields.size());
+      Add(Kind::kColumn, LastTwo(fields), column.location, fields.size());
+      NoteColumnUse(LastTwo(fields));
     } else if (type == &pg_query__join_expr__descriptor) {
       const auto& join = As<PgQuery__JoinExpr>(message);
-      if (join.is_natural) found_.push_back({.kind = Kind::kAllColumns});
-      for (const Node* column : List(join.n_using_clause, join.using_clause))
-        found_.push_back({.kind = Kind::kColumn, .name = {"", std::string(StringOf(column))}});
+      for (const Node* column : List(join.n_using_clause, join.using_clause)) NoteColumnUse({"", std::string(StringOf(column))});
     }
   }
 
@@ -97,8 +158,10 @@ class ReferenceFinder {
   }
 
   // The grammar puts pg_catalog before what SQL has keywords for, so those names are not in the text.
-  void AddNamed(Reference::Kind kind, Nodes names, int location) {
-    if (!names.empty() && LastTwo(names).schema != "pg_catalog") Add(kind, LastTwo(names), location, names.size());
+  bool AddNamed(Reference::Kind kind, Nodes names, int location) {
+    if (names.empty() || LastTwo(names).schema == "pg_catalog") return false;
+    Add(kind, LastTwo(names), location, names.size());
+    return true;
   }
 
   void Add(Reference::Kind kind, Name name, int location, size_t parts) {
@@ -112,6 +175,9 @@ class ReferenceFinder {
   const std::string_view text_;
   std::vector<std::string> with_names_;
   std::vector<Reference> found_;
+  // The relations in FROM of the queries around the current node.
+  std::vector<std::vector<const PgQuery__RangeVar*>> scopes_;
+  std::map<const PgQuery__RangeVar*, RelationUse> uses_;
 };
 
 }  // namespace
@@ -131,13 +197,12 @@ std::vector<Reference> ReferencesIn(const std::string& query) {
   return references;
 }
 
-std::vector<Reference> ReferencesInExpression(const std::string& expression) {
-  const std::string select = "SELECT ";
-  std::vector<Reference> references = ReferencesIn(select + expression);
+std::vector<Reference> ReferencesAfter(std::string_view prefix, const std::string& text) {
+  std::vector<Reference> references = ReferencesIn(std::string(prefix) + text);
   for (Reference& reference : references) {
     if (reference.end == 0) continue;
-    reference.begin -= select.size();
-    reference.end -= select.size();
+    reference.begin -= prefix.size();
+    reference.end -= prefix.size();
   }
   return references;
 }

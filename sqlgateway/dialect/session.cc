@@ -1,13 +1,17 @@
+#include <algorithm>
 #include <cstdint>
 #include <memory>
 
 #include "common/text/ascii.h"
 #include "sqlgateway/dialect/statements.h"
+#include "sqlgateway/protocol/worker_link.h"
 
 namespace tusk::sql::dialect {
 namespace {
 
-bool IsOn(const std::string& value) { return value == "true" || value == "on" || value == "1"; }
+bool IsOn(const std::string& value) {
+  return text::EqualsIgnoreCase(value, "true") || text::EqualsIgnoreCase(value, "on") || value == "1";
+}
 
 // DEFERRABLE is left out, because it has no effect below SERIALIZABLE.
 Options TransactionModes(Nodes definitions) {
@@ -100,15 +104,19 @@ TranslatedStatement ExecuteStatement(const PgQuery__ExecuteStmt& statement, Tran
   return {"EXECUTE", std::move(execute)};
 }
 
-TranslatedStatement DeclareCursorStatement(const PgQuery__DeclareCursorStmt& statement, TranslationContext*) {
-  constexpr int kScroll = 0x2, kHold = 0x20;  // CURSOR_OPT_ of PostgreSQL's parsenodes.h
+TranslatedStatement DeclareCursorStatement(const PgQuery__DeclareCursorStmt& statement, TranslationContext* context) {
+  constexpr int kBinary = 0x1, kScroll = 0x2, kHold = 0x20;  // CURSOR_OPT_ of PostgreSQL's parsenodes.h
+  if ((statement.options & kBinary) != 0)
+    context->RefuseFeature("BINARY cursors are not supported", -1, "Ask for binary results in the Bind message of FETCH.");
   return {"DECLARE CURSOR", DeclareCursor{.name = statement.portalname,
                                           .hold = (statement.options & kHold) != 0,
                                           .scroll = (statement.options & kScroll) != 0,
                                           .query = QueryOf(*statement.query)}};
 }
 
-TranslatedStatement FetchStatement(const PgQuery__FetchStmt& statement) {
+TranslatedStatement FetchStatement(const PgQuery__FetchStmt& statement, TranslationContext* context) {
+  if (statement.how_many == 0 && !statement.ismove && statement.direction == PG_QUERY__FETCH_DIRECTION__FETCH_FORWARD)
+    context->RefuseFeature("FETCH 0, which reads the current row again, is not supported");
   Fetch fetch{.name = statement.portalname, .count = statement.how_many, .move = statement.ismove != 0};
   switch (statement.direction) {
     case PG_QUERY__FETCH_DIRECTION__FETCH_BACKWARD: fetch.direction = Fetch::Direction::kBackward; break;
@@ -140,12 +148,26 @@ TranslatedStatement ExplainStatement(const PgQuery__ExplainStmt& statement, Tran
   return {"EXPLAIN", std::shared_ptr<const Explain>(std::move(explain))};
 }
 
-TranslatedStatement VacuumStatement(const PgQuery__VacuumStmt& statement) {
+TranslatedStatement VacuumStatement(const PgQuery__VacuumStmt& statement, TranslationContext* context) {
+  // No result depends on PostgreSQL's options: there is one way to vacuum, and statistics are written with each file.
+  constexpr std::string_view kOptions[] = {"analyze",
+                                           "disable_page_skipping",
+                                           "freeze",
+                                           "full",
+                                           "index_cleanup",
+                                           "parallel",
+                                           "process_toast",
+                                           "skip_locked",
+                                           "truncate",
+                                           "verbose",
+                                           link::kAutoCompactionOption};
   Maintain maintain{.vacuum = statement.is_vacuumcmd != 0,
                     .analyze = statement.is_vacuumcmd == 0,
                     .options = OptionsOf(List(statement.n_options, statement.options))};
   for (const auto& [name, value] : maintain.options) {
     if (name == "analyze" && IsOn(value)) maintain.analyze = true;
+    if (std::ranges::count(kOptions, name) == 0)
+      context->Refuse(sqlstate::kSyntaxError, "unrecognized VACUUM option \"" + name + "\"");
   }
   for (const Node* relation : List(statement.n_rels, statement.rels))
     maintain.tables.push_back(NameOf(*relation->vacuum_relation->relation));

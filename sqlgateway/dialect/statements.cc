@@ -4,6 +4,8 @@
 
 #include "common/text/ascii.h"
 #include "sqlgateway/dialect/indexes.h"
+#include "sqlgateway/dialect/unsupported.h"
+#include "sqlgateway/dialect/user_objects.h"
 
 namespace tusk::sql::dialect {
 
@@ -74,10 +76,6 @@ TranslatedStatement TranslateStatement(const Node& node, TranslationContext* con
   const auto nothing = [](std::string tag, std::string notice = {}) {
     return TranslatedStatement{std::move(tag), Nothing{std::move(notice)}};
   };
-  const auto refuse = [context](std::string message, std::string hint = {}) {
-    context->RefuseFeature(std::move(message), -1, std::move(hint));
-    return TranslatedStatement{};
-  };
   switch (node.node_case) {
     case PG_QUERY__NODE__NODE_SELECT_STMT: {
       Query query = QueryOf(node);
@@ -94,7 +92,8 @@ TranslatedStatement TranslateStatement(const Node& node, TranslationContext* con
     case PG_QUERY__NODE__NODE_MERGE_STMT: return {"MERGE", Merge{.table = NameOf(*node.merge_stmt->relation)}};
     case PG_QUERY__NODE__NODE_COPY_STMT: return CopyStatement(*node.copy_stmt, context);
     case PG_QUERY__NODE__NODE_TRUNCATE_STMT: {
-      Truncate truncate{.restart = node.truncate_stmt->restart_seqs != 0};
+      Truncate truncate{.restart = node.truncate_stmt->restart_seqs != 0,
+                        .cascade = node.truncate_stmt->behavior == PG_QUERY__DROP_BEHAVIOR__DROP_CASCADE};
       for (const Node* table : List(node.truncate_stmt->n_relations, node.truncate_stmt->relations))
         truncate.tables.push_back(NameOf(*table->range_var));
       return {"TRUNCATE TABLE", std::move(truncate)};
@@ -135,13 +134,13 @@ TranslatedStatement TranslateStatement(const Node& node, TranslationContext* con
       return {name.empty() ? "DEALLOCATE ALL" : "DEALLOCATE", Deallocate{name}};
     }
     case PG_QUERY__NODE__NODE_DECLARE_CURSOR_STMT: return DeclareCursorStatement(*node.declare_cursor_stmt, context);
-    case PG_QUERY__NODE__NODE_FETCH_STMT: return FetchStatement(*node.fetch_stmt);
+    case PG_QUERY__NODE__NODE_FETCH_STMT: return FetchStatement(*node.fetch_stmt, context);
     case PG_QUERY__NODE__NODE_CLOSE_PORTAL_STMT: {
       const std::string name = node.close_portal_stmt->portalname;
       return {name.empty() ? "CLOSE CURSOR ALL" : "CLOSE CURSOR", CloseCursor{name}};
     }
     case PG_QUERY__NODE__NODE_EXPLAIN_STMT: return ExplainStatement(*node.explain_stmt, context);
-    case PG_QUERY__NODE__NODE_VACUUM_STMT: return VacuumStatement(*node.vacuum_stmt);
+    case PG_QUERY__NODE__NODE_VACUUM_STMT: return VacuumStatement(*node.vacuum_stmt, context);
     case PG_QUERY__NODE__NODE_DISCARD_STMT:
       switch (node.discard_stmt->target) {
         case PG_QUERY__DISCARD_MODE__DISCARD_ALL: return {"DISCARD ALL", Discard{}};
@@ -150,47 +149,26 @@ TranslatedStatement TranslateStatement(const Node& node, TranslationContext* con
         default: return {"DISCARD TEMP", Discard{Discard::What::kTemporary}};
       }
 
-    case PG_QUERY__NODE__NODE_LISTEN_STMT: return refuse("LISTEN is not supported");
-    case PG_QUERY__NODE__NODE_UNLISTEN_STMT: return nothing("UNLISTEN");
-    case PG_QUERY__NODE__NODE_NOTIFY_STMT: return refuse("NOTIFY is not supported");
     case PG_QUERY__NODE__NODE_LOCK_STMT: return LockStatement(*node.lock_stmt, context);
-    case PG_QUERY__NODE__NODE_CHECK_POINT_STMT: return nothing("CHECKPOINT");
-    case PG_QUERY__NODE__NODE_SEC_LABEL_STMT: return refuse("SECURITY LABEL is not supported");
-    case PG_QUERY__NODE__NODE_CONSTRAINTS_SET_STMT: return nothing("SET CONSTRAINTS");
     case PG_QUERY__NODE__NODE_INDEX_STMT: return CreateIndexStatement(*node.index_stmt, context);
+    case PG_QUERY__NODE__NODE_REFRESH_MAT_VIEW_STMT: {
+      const PgQuery__RefreshMatViewStmt& refresh = *node.refresh_mat_view_stmt;
+      return ObjectStatementOf(
+          "REFRESH MATERIALIZED VIEW",
+          RefreshMaterializedView{NameOf(*refresh.relation), refresh.skip_data == 0, refresh.concurrent != 0});
+    }
+    case PG_QUERY__NODE__NODE_CREATE_ENUM_STMT: return CreateEnumStatement(*node.create_enum_stmt);
+    case PG_QUERY__NODE__NODE_ALTER_ENUM_STMT: return AlterEnumStatement(*node.alter_enum_stmt, context);
+    case PG_QUERY__NODE__NODE_CREATE_DOMAIN_STMT: return CreateDomainStatement(*node.create_domain_stmt, context);
+    case PG_QUERY__NODE__NODE_ALTER_DOMAIN_STMT: return AlterDomainStatement(*node.alter_domain_stmt, context);
+    case PG_QUERY__NODE__NODE_CREATE_FUNCTION_STMT: return CreateFunctionStatement(*node.create_function_stmt, context);
+
+    // Nobody listens, commits are on disk, no constraint that is checked can be deferred, and indexes have no data.
+    case PG_QUERY__NODE__NODE_UNLISTEN_STMT: return nothing("UNLISTEN");
+    case PG_QUERY__NODE__NODE_CHECK_POINT_STMT: return nothing("CHECKPOINT");
+    case PG_QUERY__NODE__NODE_CONSTRAINTS_SET_STMT: return nothing("SET CONSTRAINTS");
     case PG_QUERY__NODE__NODE_REINDEX_STMT: return nothing("REINDEX");
-    case PG_QUERY__NODE__NODE_CLUSTER_STMT: return refuse("CLUSTER is not supported");
-    case PG_QUERY__NODE__NODE_CREATE_EXTENSION_STMT: return refuse("CREATE EXTENSION is not supported");
-    case PG_QUERY__NODE__NODE_CREATE_STATS_STMT: return refuse("CREATE STATISTICS is not supported");
-    case PG_QUERY__NODE__NODE_CREATE_ROLE_STMT:
-    case PG_QUERY__NODE__NODE_ALTER_ROLE_STMT:
-    case PG_QUERY__NODE__NODE_ALTER_ROLE_SET_STMT:
-    case PG_QUERY__NODE__NODE_DROP_ROLE_STMT:
-      return refuse("CREATE ROLE, ALTER ROLE and DROP ROLE are not supported: users are not made in SQL",
-                    "See docs/sql-privileges.md for users and passwords.");
-    case PG_QUERY__NODE__NODE_GRANT_ROLE_STMT:
-      return refuse("GRANT and REVOKE of a role are not supported", "Grant the privileges to each user, or to PUBLIC.");
-    case PG_QUERY__NODE__NODE_ALTER_DEFAULT_PRIVILEGES_STMT:
-      return refuse("ALTER DEFAULT PRIVILEGES is not supported", "Use GRANT ... ON ALL TABLES IN SCHEMA after creating tables.");
-    case PG_QUERY__NODE__NODE_CREATE_POLICY_STMT:
-    case PG_QUERY__NODE__NODE_ALTER_POLICY_STMT:
-      return refuse("CREATE POLICY and ALTER POLICY are not supported: there is no row-level security",
-                    "Grant SELECT on a view that has the permitted rows.");
-    case PG_QUERY__NODE__NODE_REASSIGN_OWNED_STMT:
-    case PG_QUERY__NODE__NODE_DROP_OWNED_STMT:
-      return refuse("REASSIGN OWNED and DROP OWNED are not supported", "Alter or drop each object.");
-    case PG_QUERY__NODE__NODE_CREATE_FUNCTION_STMT:
-    case PG_QUERY__NODE__NODE_DO_STMT:
-    case PG_QUERY__NODE__NODE_CALL_STMT:
-      return refuse("functions and procedures of users are not supported", "Put the expression into a view.");
-    case PG_QUERY__NODE__NODE_CREATE_TRIG_STMT:
-    case PG_QUERY__NODE__NODE_RULE_STMT: return refuse("triggers and rules are not supported");
-    case PG_QUERY__NODE__NODE_CREATE_ENUM_STMT:
-    case PG_QUERY__NODE__NODE_CREATE_DOMAIN_STMT:
-    case PG_QUERY__NODE__NODE_COMPOSITE_TYPE_STMT:
-    case PG_QUERY__NODE__NODE_CREATE_RANGE_STMT:
-      return refuse("types of users are not supported", "Use text with a CHECK constraint.");
-    default: return refuse("this statement is not supported");
+    default: return UnsupportedStatement(node, context);
   }
 }
 

@@ -36,6 +36,10 @@ TranslatedStatement CreateTableAsStatement(const PgQuery__CreateTableAsStmt& sta
 ColumnDefinition ColumnOf(const PgQuery__ColumnDef& definition, CreateTable* table, TranslationContext* context);
 CheckConstraint CheckOf(const PgQuery__Constraint& constraint, TranslationContext* context);
 KeyConstraint KeyOf(const PgQuery__Constraint& constraint);
+// Adds a check, a key or a foreign key. `column` is the one that it is written at, if any.
+void AddConstraint(const PgQuery__Constraint& constraint, const std::string& column, CreateTable* table,
+                   TranslationContext* context);
+PartitionBound BoundOf(const PgQuery__PartitionBoundSpec& written, TranslationContext* context);
 // alter_table.cc
 TranslatedStatement AlterTableStatement(const PgQuery__AlterTableStmt& statement, TranslationContext* context);
 TranslatedStatement RenameStatement(const PgQuery__RenameStmt& statement, TranslationContext* context);
@@ -56,8 +60,8 @@ TranslatedStatement ShowStatement(const PgQuery__VariableShowStmt& statement);
 TranslatedStatement PrepareStatement(const PgQuery__PrepareStmt& statement, TranslationContext* context);
 TranslatedStatement ExecuteStatement(const PgQuery__ExecuteStmt& statement, TranslationContext* context);
 TranslatedStatement DeclareCursorStatement(const PgQuery__DeclareCursorStmt& statement, TranslationContext* context);
-TranslatedStatement FetchStatement(const PgQuery__FetchStmt& statement);
+TranslatedStatement FetchStatement(const PgQuery__FetchStmt& statement, TranslationContext* context);
 TranslatedStatement ExplainStatement(const PgQuery__ExplainStmt& statement, TranslationContext* context);
-TranslatedStatement VacuumStatement(const PgQuery__VacuumStmt& statement);
+TranslatedStatement VacuumStatement(const PgQuery__VacuumStmt& statement, TranslationContext* context);
 
 }  // namespace tusk::sql::dialect

@@ -110,10 +110,12 @@ class TableCommit {
     return {LogFolder(change_.folder) + "/" + unfinished_, LogFolder(change_.folder) + "/" + CommitName(seen_ + 1)};
   }
   int64_t Done() {  // the step was taken; which version it is
+    if (change_.only_checks) return Discard(), seen_;
     unfinished_.clear();
     return seen_ + 1;
   }
   std::optional<int64_t> found() const { return found_; }
+  int64_t seen() const { return seen_; }
   const Change& change() const { return change_; }
 
  private:
@@ -163,6 +165,7 @@ Result<bool> CatchUpAll(const TableCommits& tables) {
   }
   if (!found) return verdict.ok() ? Result<bool>(false) : verdict;
   for (const auto& table : tables) {  // one that was looked at before the earlier call ended
+    if (table->change().only_checks) continue;
     if (!table->found()) TUSK_TRY(table->CatchUp());
     if (!table->found())
       return Internal("the commit is in the log of another table, but not in that of " + table->change().folder);
@@ -184,7 +187,7 @@ Status GiveEntriesOneTime(const TableCommits& tables) {
 
 std::vector<int64_t> FoundVersions(const TableCommits& tables) {
   std::vector<int64_t> versions;
-  for (const auto& table : tables) versions.push_back(*table->found());
+  for (const auto& table : tables) versions.push_back(table->found().value_or(table->seen()));
   return versions;
 }
 
@@ -209,7 +212,10 @@ Result<std::vector<int64_t>> CommitAll(dfs::FileSystem& fs, const TableCommits& 
     const std::vector<dfs::RenameStep> before = std::exchange(steps, {});
     for (const auto& table : tables) {
       TUSK_TRY(table->Write());
-      steps.push_back(table->Step());
+      const dfs::RenameStep step = table->Step();
+      steps.push_back(step);
+      // Taking the next version's name and giving it back proves that nobody else has committed, and no reader sees it.
+      if (table->change().only_checks) steps.push_back({step.to, step.from});
     }
     steps.insert(steps.end(), moves.begin(), moves.end());
     if (steps == before) return taken;  // nobody has committed since, so it is a name that `moves` gives
@@ -246,7 +252,7 @@ Result<std::vector<int64_t>> Commit(dfs::FileSystem& fs, const std::vector<Chang
   DCHECK_EQ(versions.size(), changes.size());
   for (size_t i = 0; i < changes.size(); ++i) {
     const Metadata& metadata = changes[i].metadata ? *changes[i].metadata : changes[i].base->metadata;
-    if (!IsCheckpointDue(metadata, versions[i])) continue;
+    if (changes[i].only_checks || !IsCheckpointDue(metadata, versions[i])) continue;
     const auto write = [&fs, folder = changes[i].folder, format, version = versions[i]] {
       const Status status = WriteCheckpoint(fs, folder, format, version);
       if (!status.ok()) LOG(WARNING) << "no checkpoint of " << folder << " at version " << version << ": " << status;

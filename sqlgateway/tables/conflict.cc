@@ -62,7 +62,7 @@ Status CheckRebase(const Change& change, const CommitEntry& since) {
 
   const std::set<std::string_view> removed(change.removed.begin(), change.removed.end());
   for (const Removal& removal : since.removed) {
-    if (removed.contains(removal.file.path))
+    if (removed.contains(removal.file.path) || change.kept.contains(removal.file.path))
       return LostTo(change, since, "changed rows of the same file, " + removal.file.path + ",");
   }
   const bool new_rows = std::ranges::any_of(since.added, &Addition::data_change);

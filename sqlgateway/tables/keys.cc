@@ -58,16 +58,14 @@ Index ReadIndex(const std::string& name, Index::Kind kind, const boost::json::ob
   for (const boost::json::value& element : MemberList(json, "columns")) {
     if (element.is_string()) index.elements.push_back({.column = std::string(element.get_string())});
     if (const auto* parts = element.if_object()) {
-      index.elements.push_back(
-          {MemberText(*parts, "column"), MemberText(*parts, "text"), MemberText(*parts, "sql"), MemberText(*parts, "ordering")});
+      index.elements.push_back({MemberText(*parts, "column"), MemberText(*parts, "text"), MemberText(*parts, "ordering")});
     }
   }
   index.included = MemberNames(json, "included");
   if (const std::string method = MemberText(json, "method"); !method.empty()) index.method = method;
   index.predicate_text = MemberText(json, "predicate_text");
-  index.predicate_sql = MemberText(json, "predicate_sql");
   index.nulls_not_distinct = MemberFlag(json, "nulls_not_distinct");
-  index.enforced = index.IsUnique() && MemberFlag(json, "enforced");
+  index.enforced = index.IsUnique() && index.IsOnColumns() && MemberFlag(json, "enforced");
   index.comment = MemberText(json, "comment");
   return index;
 }
@@ -107,7 +105,6 @@ void PutIndex(const Index& index, Metadata* metadata) {
     boost::json::object parts;
     AddMemberText("column", element.column, &parts);
     AddMemberText("text", element.text, &parts);
-    AddMemberText("sql", element.sql, &parts);
     AddMemberText("ordering", element.ordering, &parts);
     columns.emplace_back(std::move(parts));
   }
@@ -118,7 +115,6 @@ void PutIndex(const Index& index, Metadata* metadata) {
   if (!index.included.empty()) json["included"] = boost::json::value_from(index.included);
   if (index.method != "btree") json["method"] = index.method;
   AddMemberText("predicate_text", index.predicate_text, &json);
-  AddMemberText("predicate_sql", index.predicate_sql, &json);
   AddMemberFlag("nulls_not_distinct", index.nulls_not_distinct, &json);
   AddMemberFlag("enforced", index.enforced, &json);
   AddMemberText("comment", index.comment, &json);

@@ -5,6 +5,7 @@
 // Thread: pure functions.
 #pragma once
 
+#include <algorithm>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -19,8 +20,6 @@ inline constexpr const char* kEnforceKeysOption = "enforce_keys";
 struct IndexElement {
   // Either a column, or an expression in PostgreSQL's dialect.
   std::string column{}, text{};
-  // The expression in the engine's dialect. Only unique indexes have it.
-  std::string sql{};
   // Such as "DESC NULLS LAST".
   std::string ordering{};
   bool operator==(const IndexElement&) const = default;
@@ -34,8 +33,8 @@ struct Index {
   std::vector<IndexElement> elements{};
   std::vector<std::string> included{};
   std::string method = "btree";
-  // The WHERE clause of a partial index, in both dialects.
-  std::string predicate_text{}, predicate_sql{};
+  // The WHERE clause of a partial index, in PostgreSQL's dialect.
+  std::string predicate_text{};
   bool nulls_not_distinct = false;
   // Keys that earlier releases have stored are not enforced.
   bool enforced = false;
@@ -44,6 +43,10 @@ struct Index {
 
   bool IsConstraint() const { return kind == Kind::kPrimaryKey || kind == Kind::kUniqueConstraint; }
   bool IsUnique() const { return kind != Kind::kPlainIndex; }
+  // Whether it lists only columns, and covers all rows. Only such a key can be enforced.
+  bool IsOnColumns() const {
+    return predicate_text.empty() && std::ranges::count(elements, std::string(), &IndexElement::column) == 0;
+  }
 };
 
 std::vector<Index> IndexesOf(const Metadata& metadata);
@@ -53,7 +56,7 @@ void PutIndex(const Index& index, Metadata* metadata);
 // Returns whether there was one.
 bool EraseIndex(const std::string& name, Metadata* metadata);
 
-// Rows are never checked against a foreign key.
+// New rows are not checked against a foreign key, but its actions are carried out.
 struct ForeignKey {
   std::string name{};
   std::vector<std::string> columns{};

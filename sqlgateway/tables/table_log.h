@@ -12,6 +12,7 @@
 #include <functional>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -64,6 +65,10 @@ struct Change {
   std::vector<DataFile> readded{};
   // The files of the change data feed, which hold all changes of rows. Without them, its readers use `added` and `removed`.
   std::vector<DataFile> change_files{};
+  // The paths of files in `base` that no commit since may have removed, or given another deletion vector.
+  std::set<std::string> kept{};
+  // The table gets no new version. It only has to be free of conflicts at the moment when the other tables get theirs.
+  bool only_checks = false;
 };
 
 // All of them or none. Where others have committed since `base`, the change is put on top if it does not touch what they did: rows that are only added

@@ -60,6 +60,9 @@ class StatementCatalog final : public analyzer::Catalog {
   Result<analyzer::Relation> FindTarget(const dialect::Name& name) override {
     if (!dialect::SystemRelation(name.schema, name.name).empty())
       return Refuse(sqlstate::kNoPermission, "permission denied: \"" + name.name + "\" is a system catalog");
+    if (const auto view = names_.Find(name); view.ok() && *view && (*view)->Is(catalog::Definition::Kind::kView))
+      return Refuse(sqlstate::kNotSupported, "changing rows through the view \"" + name.name + "\" is not supported",
+                    "Change its table.");
     TUSK_ASSIGN(const catalog::Relation table, names_.GetTable(name));
     auto snapshot = names_.ConsistentSnapshot(table);
     if (!snapshot.ok() && !names_.moved()) snapshot = names_.SnapshotEvenUnreadable(table);

@@ -93,12 +93,16 @@ Result<std::vector<tables::Change>> ChangesOf(Context& context) {
                        change.operation == "OPTIMIZE"};
     one.readded = change.readded;
     one.change_files = change.change_files;
+    for (const auto& [path, vector] : change.locked) one.kept.insert(path);
+    one.only_checks = change.OnlyLocks();
     if (!one.base && change.base >= 0) {
       TUSK_ASSIGN(one.base, tables::AtVersion(context.catalog.files(), change.folder, context.catalog.format(), change.base));
     }
-    TUSK_TRY(FenceRowLogForAlter(context.catalog.files(), one));
-    TUSK_TRY(CompleteChangeFeed(context, &one));
-    GuardKeys(context, &one);
+    if (!one.only_checks) {
+      TUSK_TRY(FenceRowLogForAlter(context.catalog.files(), one));
+      TUSK_TRY(CompleteChangeFeed(context, &one));
+      GuardKeys(context, &one);
+    }
     changes.push_back(std::move(one));
   }
   return changes;
@@ -184,7 +188,10 @@ Status Commit(Context& context) {
   Transaction& transaction = context.transaction;
   if (transaction.empty()) return OkStatus();
   TUSK_TRY(EndTemporaryRows(context));
-  if (transaction.empty()) return OkStatus();
+  // A transaction that changes nothing has read what was true at its time.
+  if (transaction.names().empty() && transaction.rights().empty() &&
+      std::ranges::all_of(transaction.tables(), &TableChange::OnlyLocks))
+    return transaction.Clear(), OkStatus();
   dfs::FileSystem& files = context.catalog.files();
   TUSK_TRY(VerifyKeys(context));
   TUSK_ASSIGN(const auto changes, ChangesOf(context));

@@ -15,6 +15,7 @@
 #include "sqlgateway/warehouse/name_resolver.h"
 #include "sqlgateway/warehouse/search_path.h"
 #include "sqlgateway/warehouse/sequences.h"
+#include "sqlgateway/warehouse/table_properties.h"
 #include "sqlgateway/warehouse/unflushed_rows.h"
 
 namespace tusk::sql::warehouse {
@@ -129,7 +130,24 @@ Result<engine::Found> NameResolver::RowsOf(const catalog::Relation& table) {
   auto snapshot = ConsistentSnapshot(table);
   if (IsOutOfSpace(snapshot.status())) return RowsWithUnflushed(table, snapshot.status());
   TUSK_TRY(snapshot.status());
+  if (HasAttachedPartitions((*snapshot)->metadata) && !granted_) return RowsOfPartitions(*snapshot, table.folder);
   return RowsAt(std::move(*snapshot), table.folder, table.name);
+}
+
+// The table's own files, of which it has none unless another engine has written some, give the columns their types.
+Result<engine::Found> NameResolver::RowsOfPartitions(const tables::SnapshotPtr& table, const std::string& folder) {
+  std::string columns, converted;
+  for (const tables::Field& field : table->metadata.fields) {
+    const std::string column = engine::QuoteName(field.name), shown = ShownType(field), comma = columns.empty() ? "" : ", ";
+    columns += comma + column;
+    converted += comma + (shown.empty() ? column : "CAST(" + column + " AS " + shown + ") AS " + column);
+  }
+  TUSK_ASSIGN(std::string source, SourceOf(folder));
+  std::string query = "SELECT " + converted + " FROM " + Mark({table, folder, false, std::move(source)});
+  for (const AttachedPartition& partition : AttachedPartitionsOf(table->metadata))
+    query += " UNION ALL SELECT " + columns + " FROM " + engine::QuoteName(partition.table.schema) + "." +
+             engine::QuoteName(partition.table.name);
+  return engine::Found(engine::SubQuery{std::move(query)});
 }
 
 Result<engine::Found> NameResolver::RowsWithUnflushed(const catalog::Relation& table, const Status& no_space) {
@@ -151,6 +169,7 @@ Result<engine::Found> NameResolver::RowsWithUnflushed(const catalog::Relation& t
 // With the types that users see.
 Result<engine::Found> NameResolver::RowsAt(tables::SnapshotPtr snapshot, const std::string& folder, const std::string& name,
                                            const std::string& more_rows) {
+  TUSK_TRY(CheckHasOwnRows(snapshot->metadata, name));
   TUSK_ASSIGN(std::string source, SourceOf(folder));
   engine::TableData data{snapshot, folder, false, std::move(source)};
   const auto& fields = snapshot->metadata.fields;
@@ -233,23 +252,6 @@ NameResolver::View NameResolver::ViewOf(const catalog::Relation& found) const {
   View view{is_word ? found.owner : reader(), ParseSearchPath(found.definition->search_path, found.owner)};
   if (found.schema == catalog::kTemporary) view.path.insert(view.path.begin(), found.schema);
   return view;
-}
-
-std::vector<catalog::Relation> NameResolver::ViewsOn(const catalog::Relation& relation) {
-  std::vector<catalog::Relation> views;
-  for (catalog::Relation& one : All()) {
-    if (!one.Is(catalog::Definition::Kind::kView)) continue;
-    const View view = ViewOf(one);
-    const View* const outer = std::exchange(view_, &view);
-    const bool reads = std::ranges::any_of(dialect::ReferencesIn(one.definition->text), [&](const dialect::Reference& reference) {
-      if (reference.kind != dialect::Reference::Kind::kRelation) return false;
-      const auto found = Find(reference.name);
-      return found.ok() && *found && (*found)->schema == relation.schema && (*found)->name == relation.name;
-    });
-    view_ = outer;
-    if (reads) views.push_back(std::move(one));
-  }
-  return views;
 }
 
 Result<engine::Found> NameResolver::TextOf(const catalog::Relation& found) {

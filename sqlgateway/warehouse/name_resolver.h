@@ -70,9 +70,6 @@ class NameResolver {
   }
   Result<bool> SchemaExists(const std::string& name);
 
-  // Views that read from it.
-  std::vector<catalog::Relation> ViewsOn(const catalog::Relation& relation);
-
   // As this session sees it.
   Result<tables::SnapshotPtr> Snapshot(const catalog::Relation& relation);
   // The same for the catalogue, which shows a table also to who may read some of its columns.
@@ -135,7 +132,7 @@ class NameResolver {
   Result<engine::Found> Resolve(const std::string& schema, const std::string& name);
   Result<engine::Found> Look(const std::string& schema, const std::string& name);
   Result<engine::Found> RowsOf(const catalog::Relation& table);
-  Result<engine::Found> RowsOfPartitions(const tables::Snapshot& table, const std::string& name);
+  Result<engine::Found> RowsOfPartitions(const tables::SnapshotPtr& table, const std::string& folder);
   // Returns the table's rows including those of its row log, which could not be flushed for the reason `no_space`.
   Result<engine::Found> RowsWithUnflushed(const catalog::Relation& table, const Status& no_space);
   // `more_rows` is a query whose rows are added to those of the data files.

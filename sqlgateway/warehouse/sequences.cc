@@ -5,7 +5,7 @@
 #include "common/base/try.h"
 #include "sqlgateway/protocol/sql_error.h"
 #include "sqlgateway/warehouse/engine_calls.h"
-#include "sqlgateway/warehouse/field_properties.h"
+#include "sqlgateway/warehouse/table_properties.h"
 
 namespace tusk::sql::warehouse {
 namespace {
@@ -45,8 +45,7 @@ Status SetPosition(dfs::FileSystem& files, const std::string& folder, const Sequ
 }
 
 void DropSequence(Transaction& transaction, const std::string& schema, const tables::Field& field) {
-  if (const std::string name = FieldProperty(field, field_property::kSequence); !name.empty())
-    transaction.Add({NameChange::Kind::kDrop, schema, name});
+  for (const std::string& name : OwnedSequencesOf(field)) transaction.Add({NameChange::Kind::kDrop, schema, name});
 }
 
 std::string NextValueExpression(const std::string& schema, const std::string& sequence) {

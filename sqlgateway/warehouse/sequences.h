@@ -21,7 +21,7 @@ Status SetPosition(dfs::FileSystem& files, const std::string& folder, const cata
 
 // Returns the default expression of a column that this sequence numbers.
 std::string NextValueExpression(const std::string& schema, const std::string& sequence);
-// Drops the sequence that the column owns, if any, when the transaction commits.
+// Drops the sequences that the column owns when the transaction commits.
 void DropSequence(Transaction& transaction, const std::string& schema, const tables::Field& field);
 
 class Sequences {

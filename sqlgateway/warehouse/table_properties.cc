@@ -3,6 +3,7 @@
 #include <boost/json.hpp>
 #include <utility>
 
+#include "sqlgateway/protocol/sql_error.h"
 #include "sqlgateway/warehouse/field_properties.h"
 
 namespace tusk::sql::warehouse {
@@ -10,7 +11,8 @@ namespace {
 
 constexpr const char *kMaterializedViewProperty = "tusk.materialized_view", *kPartitionsProperty = "tusk.partitions",
                      *kUserTypeProperty = "tusk.user_type", *kDefaultTextProperty = "tusk.default_text",
-                     *kIdentityProperty = "tusk.identity", *kOwnedSequencesProperty = "tusk.owned_sequences";
+                     *kIdentityProperty = "tusk.identity", *kOwnedSequencesProperty = "tusk.owned_sequences",
+                     *kParentProperty = "tusk.partition_of";
 
 // Returns null if the property is missing or is not JSON.
 boost::json::value JsonProperty(const std::map<std::string, std::string>& properties, const std::string& key) {
@@ -29,14 +31,25 @@ bool PropertyFlag(const boost::json::value& json, std::string_view key) {
   return value != nullptr && value->is_bool() && value->get_bool();
 }
 
-std::vector<std::string> SequencesOwnedBy(const tables::Field& field) {
+std::vector<std::string> PropertyTexts(const boost::json::value& json) {
   std::vector<std::string> names;
-  const boost::json::value json = JsonProperty(field.metadata, kOwnedSequencesProperty);
   if (!json.is_array()) return names;
   for (const boost::json::value& name : json.get_array()) {
     if (name.is_string()) names.emplace_back(name.get_string());
   }
   return names;
+}
+
+std::vector<std::string> SequencesOwnedBy(const tables::Field& field) {
+  return PropertyTexts(JsonProperty(field.metadata, kOwnedSequencesProperty));
+}
+
+std::string BoundText(const dialect::PartitionBound& bound) {
+  if (bound.IsDefault()) return "DEFAULT";
+  if (bound.listed.empty()) return "FOR VALUES FROM (" + bound.from + ") TO (" + bound.to + ")";
+  std::string list;
+  for (const std::string& value : bound.listed) list += (list.empty() ? "" : ", ") + value;
+  return "FOR VALUES IN (" + list + ")";
 }
 
 }  // namespace
@@ -101,9 +114,10 @@ std::vector<AttachedPartition> AttachedPartitionsOf(const tables::Metadata& meta
   const boost::json::value json = JsonProperty(metadata.configuration, kPartitionsProperty);
   if (!json.is_array()) return partitions;
   for (const boost::json::value& each : json.get_array()) {
-    partitions.push_back({{PropertyMember(each, "schema"), PropertyMember(each, "name")},
-                          PropertyMember(each, "bound_text"),
-                          PropertyMember(each, "condition_sql")});
+    dialect::PartitionBound bound{{}, PropertyMember(each, "from"), PropertyMember(each, "to")};
+    const auto* const listed = each.is_object() ? each.get_object().if_contains("in") : nullptr;
+    if (listed != nullptr) bound.listed = PropertyTexts(*listed);
+    partitions.push_back({{PropertyMember(each, "schema"), PropertyMember(each, "name")}, bound, BoundText(bound)});
   }
   return partitions;
 }
@@ -113,11 +127,43 @@ void SetAttachedPartitions(const std::vector<AttachedPartition>& partitions, tab
   for (const AttachedPartition& each : partitions) {
     json.emplace_back(boost::json::object{{"schema", each.table.schema},
                                           {"name", each.table.name},
-                                          {"bound_text", each.bound_text},
-                                          {"condition_sql", each.condition_sql}});
+                                          {"in", boost::json::value_from(each.bound.listed)},
+                                          {"from", each.bound.from},
+                                          {"to", each.bound.to}});
   }
   metadata->configuration.erase(kPartitionsProperty);
   if (!json.empty()) metadata->configuration[kPartitionsProperty] = boost::json::serialize(json);
+}
+
+std::optional<dialect::Name> PartitionParentOf(const tables::Metadata& metadata) {
+  const boost::json::value json = JsonProperty(metadata.configuration, kParentProperty);
+  if (!json.is_object()) return std::nullopt;
+  return dialect::Name{PropertyMember(json, "schema"), PropertyMember(json, "name")};
+}
+
+void SetPartitionParent(const std::optional<dialect::Name>& parent, tables::Metadata* metadata) {
+  metadata->configuration.erase(kParentProperty);
+  if (!parent) return;
+  metadata->configuration[kParentProperty] =
+      boost::json::serialize(boost::json::object{{"schema", parent->schema}, {"name", parent->name}});
+}
+
+Status CheckHasOwnRows(const tables::Metadata& metadata, const std::string& name) {
+  if (const auto view = MaterializedViewOf(metadata); view && !view->populated)
+    return Refuse("55000", "materialized view \"" + name + "\" has not been populated",
+                  "Use the REFRESH MATERIALIZED VIEW command.");
+  if (!HasAttachedPartitions(metadata)) return OkStatus();
+  return Refuse(sqlstate::kNotSupported,
+                "\"" + name +
+                    "\" has attached partitions, so it can be read only in SQL, by its name, as it is now, and with SELECT on "
+                    "the whole table",
+                "Read the partitions themselves.");
+}
+
+std::string WhyOnlySqlWrites(const tables::Metadata& metadata) {
+  if (MaterializedViewOf(metadata)) return "is a materialized view";
+  if (HasAttachedPartitions(metadata)) return "has attached partitions";
+  return PartitionParentOf(metadata) ? "is an attached partition" : "";
 }
 
 }  // namespace tusk::sql::warehouse

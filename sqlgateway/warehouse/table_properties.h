@@ -9,7 +9,8 @@
 #include <string>
 #include <vector>
 
-#include "sqlgateway/dialect/name.h"
+#include "common/base/status.h"
+#include "sqlgateway/dialect/statement.h"
 #include "sqlgateway/tables/snapshot.h"
 
 namespace tusk::sql::engine {
@@ -74,14 +75,25 @@ inline constexpr const char* kReferencedProperty = "tusk.referenced";
 // A table that ATTACH PARTITION or PARTITION OF has made part of another.
 struct AttachedPartition {
   dialect::Name table{};
-  // Such as "FOR VALUES FROM (1) TO (10)".
+  // Its values are literals.
+  dialect::PartitionBound bound{};
+  // The same as SQL, such as "FOR VALUES FROM ('1') TO ('10')". It is not stored.
   std::string bound_text{};
-  // The condition for its rows, in the engine's dialect.
-  std::string condition_sql{};
 };
 std::vector<AttachedPartition> AttachedPartitionsOf(const tables::Metadata& metadata);
 void SetAttachedPartitions(const std::vector<AttachedPartition>& partitions, tables::Metadata* metadata);
 // Holds the partition key, such as "RANGE (day)", of a table whose rows are all stored in attached partitions.
 inline constexpr const char* kPartitionKeyProperty = "tusk.partition_key";
+inline bool HasAttachedPartitions(const tables::Metadata& metadata) {
+  return metadata.configuration.contains(kPartitionKeyProperty);
+}
+// The table that a partition is attached to. It is a hint: only that table's own list counts.
+std::optional<dialect::Name> PartitionParentOf(const tables::Metadata& metadata);
+void SetPartitionParent(const std::optional<dialect::Name>& parent, tables::Metadata* metadata);
+
+// Fails if the table's files are not its rows: for a materialized view that is not populated, or a table with attached partitions.
+Status CheckHasOwnRows(const tables::Metadata& metadata, const std::string& name);
+// Returns why only SQL statements may add rows to the table, such as "is a materialized view", or an empty text.
+std::string WhyOnlySqlWrites(const tables::Metadata& metadata);
 
 }  // namespace tusk::sql::warehouse

@@ -143,6 +143,14 @@ std::string ShapeOf(const tables::Snapshot& snapshot) {
   return out.Take();
 }
 
+bool HasLockedFiles(const tables::Snapshot& snapshot, const TableChange& change) {
+  const auto is_locked = [&change](const tables::DataFile& file) {
+    const auto locked = change.locked.find(file.path);
+    return locked != change.locked.end() && locked->second == tables::DeletionVectorId(file.deletion_vector);
+  };
+  return static_cast<size_t>(std::ranges::count_if(snapshot.files, is_locked)) == change.locked.size();
+}
+
 }  // namespace
 
 std::string NewHiddenPath(const std::string& schema_folder) {
@@ -167,6 +175,7 @@ std::string Transaction::Encode() const {
       for (const auto& file : *files) Put(file, &out);
     }
     Put(change.removed_vectors, &out);
+    Put(change.locked, &out);
     Put(change.removed, &out);
     Put(change.verified, &out);
     out.Number(change.metadata ? 1 : 0);
@@ -208,6 +217,7 @@ Result<Transaction> Transaction::Decode(std::string_view bytes) {
       for (uint64_t count = in.Number(); count > 0 && in.ok(); --count) files->push_back(TakeFile(&in));
     }
     Take(&in, &change.removed_vectors);
+    Take(&in, &change.locked);
     Take(&in, &change.removed);
     Take(&in, &change.verified);
     if (in.Number() == 1) change.metadata = TakeMetadata(&in);
@@ -309,6 +319,11 @@ Result<tables::SnapshotPtr> Transaction::See(const std::string& folder, tables::
   if (committed && committed->version > change->base && ShapeOf(*committed) != change->base_shape) {
     return ToStatus({std::string(sqlstate::kSerialization), "could not serialize access due to concurrent update",
                      "Somebody has changed the columns or settings of " + folder + ", for which this transaction has written.",
+                     "Run the transaction again."});
+  }
+  if (committed && committed->version > change->base && !HasLockedFiles(*committed, *change)) {
+    return ToStatus({std::string(sqlstate::kSerialization), "could not serialize access due to concurrent update",
+                     "Somebody has changed rows of " + folder + ", which this transaction has read with FOR UPDATE or FOR SHARE.",
                      "Run the transaction again."});
   }
   auto seen = std::make_shared<tables::Snapshot>(committed ? *committed : tables::Snapshot());

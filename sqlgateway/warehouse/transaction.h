@@ -41,6 +41,11 @@ struct TableChange {
   std::vector<tables::DataFile> readded{}, change_files{};
   // The ids of the deletion vectors that the files in `removed` had, by path.
   std::map<std::string, std::string> removed_vectors{};
+  // The files that no other transaction may change, with the ids of their deletion vectors. See row_locks.h.
+  std::map<std::string, std::string> locked{};
+
+  // Whether the transaction has done nothing else to the table.
+  bool OnlyLocks() const { return !locked.empty() && added.empty() && removed.empty() && !metadata && !protocol; }
 };
 
 // What happens to names when the tables are committed, in this order.

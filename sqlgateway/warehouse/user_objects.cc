@@ -4,8 +4,8 @@
 #include <utility>
 
 #include "common/base/try.h"
-#include "sqlgateway/dialect/references.h"
 #include "sqlgateway/tables/keys.h"
+#include "sqlgateway/warehouse/object_oids.h"
 #include "sqlgateway/warehouse/search_path.h"
 #include "sqlgateway/warehouse/table_properties.h"
 
@@ -41,8 +41,6 @@ Result<std::vector<catalog::Relation>> FindUserFunctions(NameResolver& names, co
   return FindObjectFiles(names, catalog::kFunctionFile, name, path, false);
 }
 
-uint32_t ArrayOidOf(const catalog::Relation& type) { return type.oid ^ 0x4000'0000u; }
-
 Result<std::shared_ptr<const types::UserType>> LoadUserType(NameResolver& names, const dialect::Name& name,
                                                             const ResolveType& resolve) {
   TUSK_ASSIGN(const auto file, FindUserType(names, name));
@@ -51,8 +49,8 @@ Result<std::shared_ptr<const types::UserType>> LoadUserType(NameResolver& names,
   types::UserType type{.kind = stored.is_enum ? types::UserType::Kind::kEnum : types::UserType::Kind::kDomain,
                        .schema = file->schema,
                        .name = file->name,
-                       .oid = file->oid,
-                       .array_oid = ArrayOidOf(*file),
+                       .oid = TypeOid(file->schema, file->name),
+                       .array_oid = TypeOid(file->schema, file->name) + 1,
                        .labels = stored.labels,
                        .not_null = stored.not_null,
                        .default_text = stored.default_text};
@@ -114,21 +112,6 @@ std::optional<catalog::Relation> FindInPath(NameResolver& names, const dialect::
     if (found.ok() && *found) return std::move(*found);
   }
   return std::nullopt;
-}
-
-std::vector<catalog::Relation> RelationsReadBy(NameResolver& names, const catalog::Relation& view, const std::string& text,
-                                               const std::string& search_path) {
-  const std::vector<std::string> path = PathOfStoredQuery(view, search_path);
-  std::vector<catalog::Relation> relations;
-  for (const dialect::Reference& reference : dialect::ReferencesIn(text)) {
-    if (reference.kind != dialect::Reference::Kind::kRelation) continue;
-    auto found = FindInPath(names, reference.name, path);
-    const auto is_same = [&found](const catalog::Relation& other) {
-      return other.schema == found->schema && other.name == found->name;
-    };
-    if (found && std::ranges::none_of(relations, is_same)) relations.push_back(std::move(*found));
-  }
-  return relations;
 }
 
 }  // namespace tusk::sql::warehouse

@@ -1,5 +1,5 @@
 // Finds and lists enum types, domains and SQL functions (catalog/user_objects.h) as the open transaction sees them, and the
-// relations that a view reads.
+// tables that refer to other objects.
 //
 // Errors: those of the file system.
 // Thread: that of the NameResolver.
@@ -29,8 +29,6 @@ Result<std::vector<catalog::Relation>> FindUserFunctions(NameResolver& names, co
 using ResolveType = std::function<Result<types::Type>(const std::string& text)>;
 Result<std::shared_ptr<const types::UserType>> LoadUserType(NameResolver& names, const dialect::Name& name,
                                                             const ResolveType& resolve);
-// The oid of the array type of an enum type or a domain.
-uint32_t ArrayOidOf(const catalog::Relation& type);
 // Returns the objects of all schemas that the user can list. `prefix` is catalog::kTypeFile, kFunctionFile or kDependentFile.
 std::vector<catalog::Relation> AllUserObjects(NameResolver& names, std::string_view prefix);
 
@@ -44,10 +42,6 @@ std::vector<DependentTable> DependentTables(NameResolver& names);
 std::vector<DependentTable> TablesReferringTo(NameResolver& names, const catalog::Relation& table,
                                               const tables::Metadata& metadata);
 
-// Returns the relations that the query of a view or a materialized view names, each once. These are what it depends on.
-// `search_path` is the one that is stored with the query. Relations that cannot be found, such as pg_class, are left out.
-std::vector<catalog::Relation> RelationsReadBy(NameResolver& names, const catalog::Relation& view, const std::string& text,
-                                               const std::string& search_path);
 // Returns the schemas in which the stored query of `view` looks up names.
 std::vector<std::string> PathOfStoredQuery(const catalog::Relation& view, const std::string& search_path);
 std::optional<catalog::Relation> FindInPath(NameResolver& names, const dialect::Name& name, const std::vector<std::string>& path);

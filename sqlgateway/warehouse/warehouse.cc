@@ -11,9 +11,18 @@
 #include "sqlgateway/warehouse/copy_rows.h"
 #include "sqlgateway/warehouse/row_log.h"
 #include "sqlgateway/warehouse/search_path.h"
+#include "sqlgateway/warehouse/table_properties.h"
 #include "sqlgateway/warehouse/unique_keys.h"
 
 namespace tusk::sql::warehouse {
+namespace {
+
+Status CheckTakesRowsOutsideSql(const tables::Metadata& table) {
+  const std::string why = WhyOnlySqlWrites(table);
+  return why.empty() ? OkStatus() : FailedPrecondition("the table " + why + ", so only SQL statements can add rows to it");
+}
+
+}  // namespace
 
 Warehouse::Warehouse(std::unique_ptr<engine::Engine> engine, std::shared_ptr<dfs::FileSystem> files, const std::string& path)
     : engine_(std::move(engine)),
@@ -58,6 +67,7 @@ Result<Target> Warehouse::OpenTable(const TableName& name) {
   auto snapshot = name.version < 0 ? names_.ConsistentSnapshot(*relation)
                                    : tables::AtVersion(catalog_.files(), relation->folder, catalog_.format(), name.version);
   if (!snapshot.ok()) return ToPlainStatus(snapshot.status());
+  TUSK_TRY(ToPlainStatus(CheckHasOwnRows((*snapshot)->metadata, name.name.name)));
   return Target{std::move(*relation), std::move(*snapshot)};
 }
 
@@ -72,6 +82,7 @@ Result<Written> Warehouse::WriteCsv(const dialect::Name& name, const std::vector
   // As in COPY, a missing schema is reported as such.
   TUSK_TRY(names_.Get(name).status());
   TUSK_ASSIGN(const Target target, OpenForWrite(context, name, catalog::privilege::kInsert));
+  TUSK_TRY(CheckTakesRowsOutsideSql(target.snapshot->metadata));
   TUSK_ASSIGN(const std::vector<size_t> places, PlacesOf(target, columns));
   TUSK_ASSIGN(CopyFormat format, CopyFormatFor(target, places, {{"format", "csv"}}));
   auto written =
@@ -83,6 +94,7 @@ Result<Written> Warehouse::WriteCsv(const dialect::Name& name, const std::vector
 Result<Written> Warehouse::WritePacked(const std::string& folder, const tables::SnapshotPtr& snapshot, std::string id,
                                        const NextPackedRows& next) {
   Context context = NewContext(std::move(id));
+  TUSK_TRY(CheckTakesRowsOutsideSql(snapshot->metadata));
   auto written = WritePackedRows(context, folder, snapshot, next);
   sequences_.GiveBack();
   return written;

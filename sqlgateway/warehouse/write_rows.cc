@@ -10,6 +10,8 @@
 #include "sqlgateway/tables/protocol_rules.h"
 #include "sqlgateway/warehouse/data_files.h"
 #include "sqlgateway/warehouse/field_properties.h"
+#include "sqlgateway/warehouse/partitions.h"
+#include "sqlgateway/warehouse/row_conditions.h"
 #include "sqlgateway/warehouse/sequences.h"
 
 namespace tusk::sql::warehouse {
@@ -52,6 +54,9 @@ Result<Target> OpenForWrite(Context& context, const dialect::Name& name, catalog
   }
   TUSK_TRY(access.PrepareForWriter(table, context.user));
   TUSK_ASSIGN(auto snapshot, context.names.ConsistentSnapshot(table));
+  if (needed != 0 && MaterializedViewOf(snapshot->metadata))
+    return Refuse(sqlstate::kWrongObjectType, "cannot change materialized view \"" + table.name + "\"",
+                  "Use REFRESH MATERIALIZED VIEW.");
   return WithSequences({table, std::move(snapshot)});
 }
 
@@ -186,8 +191,10 @@ LoadQuery PlanLoad(Context& context, const Target& target, const std::vector<siz
   return {"SELECT " + FittedColumns(target, values) + " FROM " + rows, numbered};
 }
 
-Result<std::string> CheckedRows(Context& /*context*/, const Target& target, const std::string& select) {
+Result<std::string> CheckedRows(Context& context, const Target& target, const std::string& select) {
   std::string checked = select;
+  TUSK_ASSIGN(const std::vector<std::string> conditions, RowConditionsOf(context, target));
+  for (const std::string& condition : conditions) checked = "SELECT * FROM (" + checked + ") AS checked WHERE " + condition;
   for (const tables::Constraint& check : tables::Constraints(target.snapshot->metadata)) {
     if (!check.unsupported.empty()) {
       return Refuse(sqlstate::kNotSupported,
@@ -206,7 +213,8 @@ Result<std::string> CheckedRows(Context& /*context*/, const Target& target, cons
 Result<Written> WriteRows(Context& context, const Target& target, const std::string& select, std::string_view more_options,
                           const WriteRunner& runner) {
   TUSK_ASSIGN(const std::string checked, CheckedRows(context, target, select));
-  return WriteDataFiles(context, target, checked, more_options, runner);
+  TUSK_ASSIGN(Written written, WriteDataFiles(context, target, checked, more_options, runner));
+  return HasAttachedPartitions(target.snapshot->metadata) ? RouteToPartitions(context, target, written) : std::move(written);
 }
 
 void AddChange(Context& context, const Target& target, Written written, std::vector<std::string> removed, const char* operation,

@@ -3,8 +3,12 @@ if(TUSK_HAS_SQL)
     SOURCES authorize.cc catalog_tables.cc channel.cc control.cc extended_query.cc row_changes.cc run_query.cc session.cc session_statements.cc settings.cc staged_changes.cc stages.cc transaction_statements.cc
       nested_tables.cc truncate_full.cc typed_statement.cc
       operations/copy_files.cc operations/export_files.cc
-      operations/alter_table.cc operations/copy.cc operations/create_sequence.cc operations/create_table.cc operations/create_view.cc operations/delete.cc operations/drop.cc
+      operations/alter_table.cc operations/copy.cc operations/create_table.cc operations/create_view.cc operations/delete.cc operations/drop.cc
       operations/explain.cc operations/grant.cc operations/indexes.cc operations/insert.cc operations/maintain.cc operations/merge.cc operations/query.cc operations/steps.cc operations/update.cc
+      client_messages.cc insert_batch.cc session_batches.cc
+      operations/comment.cc operations/constraints.cc operations/dependents.cc operations/expressions.cc operations/foreign_keys.cc operations/like.cc
+      operations/materialized_views.cc operations/object_statements.cc operations/partitions.cc operations/rename.cc operations/sequences.cc
+      operations/time_literals.cc operations/truncate.cc operations/user_functions.cc operations/user_types.cc
       system/built_in_objects.cc system/catalog_registry.cc system/constraint_tables.cc system/definition_texts.cc system/dependency_tables.cc
       system/object_functions.cc system/object_names.cc system/privilege_functions.cc system/relation_description.cc system/relation_tables.cc
       system/system_catalog.cc system/type_tables.cc

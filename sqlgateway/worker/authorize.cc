@@ -9,6 +9,7 @@
 #include "sqlgateway/dialect/scanner.h"
 #include "sqlgateway/warehouse/column_grants.h"
 #include "sqlgateway/warehouse/field_properties.h"
+#include "sqlgateway/warehouse/table_properties.h"
 #include "sqlgateway/worker/table_parts.h"
 
 namespace tusk::sql::worker {
@@ -90,6 +91,12 @@ Status RequireReadable(Work& work, const warehouse::Target& target, const Target
   return bind(reads.with, list, reads.other_tables.empty() ? from : from + ", " + reads.other_tables);
 }
 
+Status RefuseOnPartitions(const warehouse::Target& target, const std::string& what) {
+  if (!warehouse::HasAttachedPartitions(target.snapshot->metadata)) return OkStatus();
+  return Refuse(sqlstate::kNotSupported, what + " is not supported on a table with attached partitions",
+                "Change the partition itself.");
+}
+
 }  // namespace
 
 Result<warehouse::Target> OpenForChange(Work& work, const dialect::Insert& insert) {
@@ -98,6 +105,7 @@ Result<warehouse::Target> OpenForChange(Work& work, const dialect::Insert& inser
               warehouse::OpenForWrite(work, insert.table, privilege::kInsert | (updates ? privilege::kUpdate : 0)));
   TargetReads reads{.aliases = {TargetAlias(insert)}, .returning = insert.returning};
   if (insert.conflict) {
+    TUSK_TRY(RefuseOnPartitions(target, "ON CONFLICT"));
     reads.aliases.emplace_back("excluded");
     reads.Add(insert.conflict->assignments);
     reads.Add(insert.conflict->where);
@@ -140,6 +148,7 @@ Result<warehouse::Target> OpenForChange(Work& work, const dialect::Merge& merge)
     reads.Add(action.assignments);
   }
   TUSK_ASSIGN(warehouse::Target target, warehouse::OpenForWrite(work, merge.table, needed));
+  TUSK_TRY(RefuseOnPartitions(target, "MERGE"));
   TUSK_TRY(RequireReadable(work, target, reads));
   return target;
 }

@@ -5,6 +5,7 @@
 #include "common/base/byte_codec.h"
 #include "common/base/try.h"
 #include "sqlgateway/dialect/syntax_tree.h"
+#include "sqlgateway/worker/client_messages.h"
 #include "sqlgateway/worker/session.h"
 #include "sqlgateway/worker/session_time.h"
 #include "sqlgateway/worker/typed_statement.h"
@@ -13,21 +14,6 @@
 namespace tusk::sql::worker {
 namespace {
 
-int16_t Short(ByteReader* in) {
-  const std::string_view bytes = in->Rest().substr(0, 2);
-  if (!in->Skip(2)) return 0;
-  return static_cast<int16_t>(static_cast<uint8_t>(bytes[0]) << 8 | static_cast<uint8_t>(bytes[1]));
-}
-int32_t Long(ByteReader* in) {
-  const std::string_view bytes = in->Rest().substr(0, 4);
-  return in->Skip(4) ? static_cast<int32_t>(BigEndian32(bytes)) : 0;
-}
-std::string Text(ByteReader* in) {
-  const size_t end = in->Rest().find('\0');
-  const std::string text(in->Rest().substr(0, end));
-  in->Skip(end == std::string_view::npos ? in->left() + 1 : end + 1);
-  return text;
-}
 Status Malformed() { return Refuse(sqlstate::kProtocol, "invalid message format"); }
 
 // Saves the analysis of a change that has no RETURNING.
@@ -40,11 +26,9 @@ bool MayReturnRows(const dialect::Statement& statement) {
 }  // namespace
 
 Status Session::ParseMessage(std::string_view body) {
-  ByteReader in(body);
-  const std::string name = Text(&in);
-  PreparedStatement statement{Text(&in), {}};
-  for (int left = Short(&in); left > 0 && in.ok(); --left) statement.parameter_types.push_back(static_cast<uint32_t>(Long(&in)));
-  if (!in.AtEnd()) return Malformed();
+  std::optional<ParseRequest> request = DecodeParse(body);
+  if (!request) return Malformed();
+  auto& [name, statement] = *request;
   if (!name.empty() && state_.statements.contains(name))
     return Refuse(sqlstate::kDuplicateStatement, "prepared statement \"" + name + "\" already exists");
   TUSK_ASSIGN(const auto parsed, Parse(statement.sql));
@@ -55,29 +39,19 @@ Status Session::ParseMessage(std::string_view body) {
 }
 
 Status Session::BindMessage(std::string_view body) {
-  ByteReader in(body);
-  const std::string name = Text(&in), from = Text(&in);
+  std::optional<BindRequest> request = DecodeBind(body);
+  if (!request) return Malformed();
+  const std::string &name = request->portal, &from = request->statement;
   const auto found = state_.statements.find(from);
   if (found == state_.statements.end())
     return Refuse(sqlstate::kUndefinedStatement, "prepared statement \"" + from + "\" does not exist");
-  std::vector<int16_t> formats;
-  for (int left = Short(&in); left > 0 && in.ok(); --left) formats.push_back(Short(&in));
   Portal portal;
-  const int count = static_cast<uint16_t>(Short(&in));
-  for (int i = 0; i < count && in.ok(); ++i) {
-    engine::Parameter parameter;
-    const size_t at = static_cast<size_t>(i);
-    parameter.binary = formats.size() == 1 ? formats[0] == 1 : at < formats.size() && formats[at] == 1;
-    if (at < found->second.parameter_types.size()) parameter.type = found->second.parameter_types[at];
-    if (parameter.type == 705) parameter.type = 0;
-    if (const int32_t length = Long(&in); length >= 0) {
-      parameter.value = in.Rest().substr(0, static_cast<size_t>(length));
-      if (!in.Skip(static_cast<size_t>(length))) return Malformed();
-    }
-    portal.parameters.push_back(std::move(parameter));
+  const size_t count = request->values.size();
+  for (size_t i = 0; i < count; ++i) {
+    const uint32_t type = i < found->second.parameter_types.size() ? found->second.parameter_types[i] : 0;
+    portal.parameters.push_back({std::move(request->values[i]), type == types::oid::kUnknown ? 0 : type, request->IsBinary(i)});
   }
-  for (int left = Short(&in); left > 0 && in.ok(); --left) portal.formats.push_back(Short(&in));
-  if (!in.AtEnd()) return Malformed();
+  portal.formats = std::move(request->result_formats);
   TUSK_ASSIGN(const auto parsed, Parse(found->second.sql));
   if (!parsed.empty()) portal.statement = parsed[0];
   const size_t needed =
@@ -135,8 +109,7 @@ Result<dialect::ResultColumns> Session::DescribeStatement(const dialect::Stateme
 
 Status Session::DescribeMessage(std::string_view body) {
   if (body.empty()) return Malformed();
-  ByteReader in(body.substr(1));
-  const std::string name = Text(&in);
+  const std::string name = DecodeTarget(body.substr(1)).name;
   TUSK_TRY(use_user_(state_.user));
   if (body[0] == 'S') {
     const auto found = state_.statements.find(name);
@@ -186,9 +159,7 @@ Status Session::DescribeMessage(std::string_view body) {
 }
 
 Status Session::ExecuteMessage(std::string_view body) {
-  ByteReader in(body);
-  const std::string name = Text(&in);
-  const int32_t most = Long(&in);
+  const auto [name, most] = DecodeTarget(body);
   const auto found = portals_.find(name);
   if (found == portals_.end()) return Refuse(sqlstate::kUndefinedCursor, "portal \"" + name + "\" does not exist");
   Portal& portal = found->second;
@@ -214,8 +185,7 @@ Status Session::ExecuteMessage(std::string_view body) {
 
 void Session::CloseMessage(std::string_view body) {
   if (!body.empty()) {
-    ByteReader in(body.substr(1));
-    const std::string name = Text(&in);
+    const std::string name = DecodeTarget(body.substr(1)).name;
     body[0] == 'S' ? state_.statements.erase(name) : portals_.erase(name);
   }
   channel_.Send('3', "");

@@ -5,6 +5,7 @@
 
 #include "common/base/try.h"
 #include "sqlgateway/warehouse/field_properties.h"
+#include "sqlgateway/worker/operations/foreign_keys.h"
 #include "sqlgateway/worker/run_query.h"
 #include "sqlgateway/worker/staged_changes.h"
 
@@ -36,6 +37,7 @@ Result<uint64_t> Gather(Work& work, const warehouse::Target& target, const char*
 
 Result<uint64_t> CarryOutChanges(Work& work, const warehouse::Target& target, const warehouse::ChangedRows& changes) {
   TUSK_ASSIGN(const uint64_t count, warehouse::StoreChangedRows(work, target, changes));
+  if (count > 0) TUSK_TRY(CarryOutReferentialActions(work, target, changes.rows));
   return count;
 }
 
@@ -125,6 +127,7 @@ Result<Outcome> Returning(Work& work, const std::string& list, const std::string
 }
 
 void ForgetChanges(engine::Engine& engine, size_t steps) {
+  ForgetReferentialActions(engine);
   std::vector<std::string> tables{std::string(kChanges), std::string(kExcluded)};
   for (size_t i = 0; i < steps; ++i) tables.insert(tables.end(), {dialect::StepRows(i), GatheredTable(i)});
   for (const std::string& table : tables) (void)engine.Execute("DROP TABLE IF EXISTS " + table);

@@ -14,11 +14,11 @@
 #include "sqlgateway/protocol/worker_link.h"
 #include "sqlgateway/warehouse/commit.h"
 #include "sqlgateway/warehouse/compaction.h"
+#include "sqlgateway/warehouse/row_locks.h"
 #include "sqlgateway/warehouse/sequences.h"
 #include "sqlgateway/warehouse/unflushed_rows.h"
 #include "sqlgateway/warehouse/unique_keys.h"
 #include "sqlgateway/worker/listed_rows.h"
-#include "sqlgateway/worker/operations/indexes.h"
 #include "sqlgateway/worker/operations/operations.h"
 #include "sqlgateway/worker/row_changes.h"
 #include "sqlgateway/worker/session_time.h"
@@ -104,6 +104,7 @@ void Session::Attach(uint64_t attachment, SessionState state) {
   catalog_.UseTemporary(state_.temporary);
   portals_.clear();
   cursors_.clear();
+  inserts_ = {};
   pending_ = implicit_ = skipping_ = copying_ = false;
   auto changes = warehouse::Transaction::Decode(state_.changes);
   transaction_ = changes.ok() ? std::move(*changes) : warehouse::Transaction();
@@ -120,6 +121,10 @@ Status Session::DropTemporary() {
 
 void Session::Handle(Message message) {
   pending_ = true;
+  if (!HoldForBatch(message)) HandleNow(message);
+}
+
+void Session::HandleNow(const Message& message) {
   if (message.type == 'S') return Sync();
   if (message.type == 'Q') {
     skipping_ = false;
@@ -142,11 +147,13 @@ void Session::Handle(Message message) {
     case 'F': status = Refuse(sqlstate::kNotSupported, "function calls without a statement are not supported; use SELECT"); break;
     default: status = Refuse(sqlstate::kProtocol, std::string("unknown message type ") + std::to_string(message.type)); break;
   }
-  if (!status.ok()) {
-    SendError(status);
-    RollBack();
-    skipping_ = true;
-  }
+  if (!status.ok()) FailUntilSync(status);
+}
+
+void Session::FailUntilSync(const Status& status) {
+  SendError(status);
+  RollBack();
+  skipping_ = true;
 }
 
 void Session::Sync() {
@@ -348,7 +355,11 @@ Result<Outcome> Session::AnalyzeAndRun(Work& work, const dialect::Statement& sta
   if (static_cast<size_t>(statement.parameters) > parameters.size())
     return Refuse(sqlstate::kUndefinedParameter, "there is no parameter $" + std::to_string(statement.parameters));
   TUSK_ASSIGN(const analyzer::Analyzed analyzed, AnalyzeWithParameters(work, statement, &parameters));
-  if (state_.transaction != 'I') TUSK_TRY(DependOnTables(work, analyzed.locked_tables));
+  for (const dialect::Name& table : analyzed.locked_tables) {
+    if (SettingOf(state_, "transaction_read_only") == "on")
+      return Refuse(sqlstate::kReadOnly, "cannot execute SELECT FOR UPDATE in a read-only transaction");
+    if (state_.transaction != 'I') TUSK_TRY(warehouse::LockRows(work, table));
+  }
   const std::span<const engine::Parameter> given = std::exchange(work.parameters, parameters);
   Result<Outcome> outcome = Dispatch(work, analyzed.statement);
   work.parameters = given;
@@ -397,7 +408,9 @@ Result<Outcome> Session::Dispatch(Work& work, const dialect::Statement& statemen
         } else if constexpr (std::is_same_v<Body, std::shared_ptr<const dialect::Explain>>) {
           return Run(work, *body);
         } else if constexpr (std::is_same_v<Body, std::shared_ptr<const dialect::ObjectStatement>>) {
-          return RunObjectStatement(work, *body, statement.tag);
+          const auto* const refresh = std::get_if<dialect::RefreshMaterializedView>(&body->body);
+          return refresh != nullptr ? RefreshAsOwner(work, refresh->name, *body, statement.tag)
+                                    : RunObjectStatement(work, *body, statement.tag);
         } else if constexpr (std::is_same_v<Body, dialect::Hive>) {
           return Refuse(sqlstate::kNotSupported, "Hive's language is not supported");
         } else if constexpr (std::is_same_v<Body, dialect::Discard>) {

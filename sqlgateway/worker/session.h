@@ -15,6 +15,7 @@
 #include "sqlgateway/warehouse/sequences.h"
 #include "sqlgateway/worker/channel.h"
 #include "sqlgateway/worker/control.h"
+#include "sqlgateway/worker/insert_batch.h"
 #include "sqlgateway/worker/work.h"
 
 namespace tusk::sql::worker {
@@ -56,6 +57,13 @@ class Session {
     bool is_committed = false;
   };
 
+  void HandleNow(const Message& message);
+  void FailUntilSync(const Status& status);
+  // These are defined in session_batches.cc. HoldForBatch returns false if the message is to be handled now.
+  bool HoldForBatch(const Message& message);
+  void RunBatch(const InsertBatch& batch, std::span<const InsertBatch::Row> rows);
+  Status InsertTogether(const InsertBatch& batch, std::span<const InsertBatch::Row> rows);
+
   void SimpleQuery(const std::string& text);
   Status ParseMessage(std::string_view body);
   Status BindMessage(std::string_view body);
@@ -71,6 +79,8 @@ class Session {
                           bool in_parts = false);
   Result<Outcome> AnalyzeAndRun(Work& work, const dialect::Statement& statement);
   Result<Outcome> Dispatch(Work& work, const dialect::Statement& statement);
+  Result<Outcome> RefreshAsOwner(Work& work, const dialect::Name& view, const dialect::ObjectStatement& refresh,
+                                 const std::string& tag);
   Result<Outcome> SetStatement(const dialect::Set& set);
   Result<Outcome> DiscardStatement(const dialect::Discard& discard);
   Result<Outcome> Show(const dialect::Show& show);
@@ -134,6 +144,7 @@ class Session {
   bool copying_ = false;        // the client sends data
   bool has_changes_ = false;    // the engine may have rows of a change
   size_t steps_ = 0;            // of the statement that made them
+  InsertBatch inserts_;
   std::map<std::string, Portal> portals_;
   std::map<std::string, Cursor> cursors_;
   std::map<std::string, std::vector<StatementPtr>> parsed_;

@@ -3,6 +3,8 @@
 #include <utility>
 
 #include "common/base/try.h"
+#include "sqlgateway/dialect/object_statements.h"
+#include "sqlgateway/worker/authorize.h"
 #include "sqlgateway/worker/listed_rows.h"
 #include "sqlgateway/worker/operations/operations.h"
 #include "sqlgateway/worker/session.h"
@@ -45,6 +47,28 @@ Result<Outcome> Session::SetStatement(const dialect::Set& set) {
     AppendParameter(shown, SettingOf(state_, set.name).value_or(""), &channel_.out());
   }
   return Outcome{tag};
+}
+
+// The owner has written the query and can read the result, so a superuser must not lend it further privileges.
+Result<Outcome> Session::RefreshAsOwner(Work& work, const dialect::Name& view, const dialect::ObjectStatement& refresh,
+                                        const std::string& tag) {
+  TUSK_ASSIGN(const catalog::Relation relation, names_.Get(view));
+  TUSK_TRY(RequireOwner(work, relation));
+  if (relation.owner == state_.user) return RunObjectStatement(work, refresh, tag);
+  dialect::ObjectStatement qualified = refresh;
+  std::get<dialect::RefreshMaterializedView>(qualified.body).name = {relation.schema, relation.name};
+  struct Restorer {
+    Session& session;
+    const std::string user;
+    ~Restorer() {
+      session.state_.user = user;
+      (void)session.use_user_(user).ok();  // It has succeeded for this user before.
+    }
+  } const restorer{*this, std::exchange(state_.user, relation.owner)};
+  TUSK_TRY(use_user_(state_.user));
+  // A job would be submitted in the owner's name.
+  work.stages = nullptr;
+  return RunObjectStatement(work, qualified, tag);
 }
 
 Result<Outcome> Session::DiscardStatement(const dialect::Discard& discard) {

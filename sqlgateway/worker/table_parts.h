@@ -7,27 +7,38 @@
 #include <vector>
 
 #include "sqlgateway/dialect/statement.h"
-#include "sqlgateway/tables/protocol_rules.h"
+#include "sqlgateway/warehouse/write_rows.h"
 #include "sqlgateway/worker/work.h"
 
 namespace tusk::sql::worker {
 
-// Keys of Metadata::configuration, before the constraint's name.
-inline constexpr std::string_view kCheckPrefix = tables::kConstraintPrefix, kKeyPrefix = "tusk.key.";
-
-// A sequence in this schema, when the transaction commits.
-Status DefineSequence(Work& work, const std::string& schema, const std::string& name, const dialect::Options& options);
-// TABLE_COLUMN_seq, or the next that is free.
-Result<std::string> FreeSequenceName(Work& work, const std::string& schema, const std::string& table, const std::string& column);
-
+// Gives the column the type that it declares. One that declares none is returned as it is.
+Result<dialect::ColumnDefinition> ResolveColumn(Work& work, dialect::ColumnDefinition column);
+// The column gets no default, and no sequence.
 Result<tables::Field> FieldOf(Work& work, const dialect::ColumnDefinition& column);
-// serial, identity: the column gets a sequence of its own.
-Status NumberBySequence(Work& work, const std::string& schema, const std::string& table, const dialect::ColumnDefinition& column,
-                        tables::Field* field);
+// Returns the column with its default, or with the sequence that numbers it.
+Result<tables::Field> DefineColumn(Work& work, const dialect::Name& table, const dialect::ColumnDefinition& written);
+// Writes the rows of an analyzed query, whose first columns are those of the table.
+Result<warehouse::Written> WriteQueryResult(Work& work, const warehouse::Target& target, const dialect::Query& query);
 // By name: the columns of primary and unique keys.
 std::map<std::string, std::vector<std::string>> NotedKeys(const tables::Metadata& metadata);
-void AddCheck(const dialect::CheckConstraint& check, const std::string& table, tables::Metadata* metadata,
-              tables::Protocol* protocol);
+
+// These are defined in operations/expressions.cc.
+struct StoredExpression {
+  // In PostgreSQL's dialect with qualified names, and in the engine's.
+  std::string text{}, sql{};
+};
+// The expression may name `columns`. Its value is converted as for an assignment to `type`.
+Result<StoredExpression> TranslateExpression(Work& work, const std::string& text, const std::vector<types::Field>& columns,
+                                             const types::Type& type);
+Result<StoredExpression> TranslateCondition(Work& work, const std::string& text, const std::vector<types::Field>& columns);
+// With an empty text, the column gets the default of its domain, or none.
+Status SetColumnDefault(Work& work, const std::string& text, tables::Field* field);
+Status AddCheck(Work& work, const dialect::CheckConstraint& check, const std::string& table, tables::Metadata* metadata,
+                tables::Protocol* protocol);
+// Translates all defaults and checks again, after something that they use has changed.
+Status TranslateExpressions(Work& work, tables::Metadata* metadata);
+
 Status SetOption(const std::string& name, const std::string& value, tables::Metadata* metadata);  // "": RESET
 // Checks and keys follow a column to its new name; "": they go with it.
 void RenameConstrainedColumn(engine::Engine& engine, const std::string& column, const std::string& new_name,

@@ -7,6 +7,7 @@
 #include "sqlgateway/rowlog/visible_rows.h"
 #include "sqlgateway/tables/commit_text.h"
 #include "sqlgateway/tables/log_names.h"
+#include "sqlgateway/warehouse/table_properties.h"
 #include "sqlgateway/warehouse/unflushed_rows.h"
 
 namespace tusk::sql::worker {
@@ -78,10 +79,11 @@ Status WithTruncateHint(const Status& no_space) {
 }  // namespace
 
 Result<Outcome> TruncateFullTable(Work& work, const dialect::Truncate& truncate, const Status& no_space) {
-  if (truncate.tables.size() != 1 || truncate.restart) return WithTruncateHint(no_space);
+  if (truncate.tables.size() != 1 || truncate.restart || truncate.cascade) return WithTruncateHint(no_space);
   TUSK_ASSIGN(const catalog::Relation table, work.names.GetTable(truncate.tables.front()));
   if (table.owner != work.state.user) return WithTruncateHint(no_space);
   TUSK_ASSIGN(const tables::Change change, RemovalOfAllRows(work, table.folder));
+  if (warehouse::HasAttachedPartitions(change.base->metadata)) return WithTruncateHint(no_space);
   const std::string staging = warehouse::NewHiddenPath(work.catalog.warehouse());
   const Status committed = CommitByEviction(work, change, staging);
   // After a failure the directory holds the entry alone, unless the step happened and its answer was lost.

@@ -4,7 +4,6 @@
 #include <utility>
 
 #include "common/base/try.h"
-#include "sqlgateway/warehouse/write_rows.h"
 #include "sqlgateway/worker/operations/operations.h"
 
 namespace tusk::sql::worker {
@@ -82,15 +81,6 @@ Result<Outcome> RunText(Work& work, const std::string& text) {
   TUSK_ASSIGN(Outcome outcome, std::visit(run, analyzed.statement.body));
   outcome.Describe(analyzed.columns);
   return outcome;
-}
-
-Status DependOnTables(Work& work, std::span<const dialect::Name> tables) {
-  for (const dialect::Name& name : tables) {
-    TUSK_ASSIGN(const warehouse::Target table, warehouse::OpenTarget(work, name));
-    work.transaction.Change(table.relation.schema, table.relation.name, table.relation.folder, table.snapshot)
-        .depends_on_all_rows = true;
-  }
-  return OkStatus();
 }
 
 }  // namespace tusk::sql::worker

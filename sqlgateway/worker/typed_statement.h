@@ -4,7 +4,6 @@
 #pragma once
 
 #include <cstdint>
-#include <span>
 #include <vector>
 
 #include "sqlgateway/warehouse/analysis.h"
@@ -24,8 +23,5 @@ Status EvaluateArguments(Work& work, const dialect::Statement& statement, const 
 
 // Parses, analyzes and runs one statement in PostgreSQL's dialect that does not concern the session itself.
 Result<Outcome> RunText(Work& work, const std::string& text);
-
-// Makes the transaction's commit fail if another transaction has changed one of the tables in the meantime.
-Status DependOnTables(Work& work, std::span<const dialect::Name> tables);
 
 }  // namespace tusk::sql::worker

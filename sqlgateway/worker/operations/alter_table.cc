@@ -1,18 +1,23 @@
 #include <algorithm>
 
 #include "common/base/try.h"
-#include "sqlgateway/rowlog/dead_letters.h"
+#include "common/text/ascii.h"
+#include "sqlgateway/dialect/writer.h"
 #include "sqlgateway/tables/keys.h"
+#include "sqlgateway/warehouse/analysis.h"
 #include "sqlgateway/warehouse/column_grants.h"
 #include "sqlgateway/warehouse/delta_properties.h"
 #include "sqlgateway/warehouse/field_properties.h"
-#include "sqlgateway/warehouse/row_log.h"
-#include "sqlgateway/warehouse/sequences.h"
 #include "sqlgateway/warehouse/table_properties.h"
 #include "sqlgateway/worker/authorize.h"
-#include "sqlgateway/worker/nested_tables.h"
+#include "sqlgateway/worker/operations/constraints.h"
+#include "sqlgateway/worker/operations/drop.h"
+#include "sqlgateway/worker/operations/foreign_keys.h"
 #include "sqlgateway/worker/operations/indexes.h"
 #include "sqlgateway/worker/operations/operations.h"
+#include "sqlgateway/worker/operations/partitions.h"
+#include "sqlgateway/worker/operations/rename.h"
+#include "sqlgateway/worker/operations/sequences.h"
 #include "sqlgateway/worker/row_changes.h"
 #include "sqlgateway/worker/table_parts.h"
 
@@ -30,9 +35,67 @@ struct NewShape {
   bool check_rows = false;          // the rows must be looked at
 };
 
-Status Apply(Work& work, const dialect::AlterAction& action, const std::string& schema, const std::string& table,
-             NewShape* shape) {
+std::vector<std::string> NamesOfFields(const tables::Metadata& metadata) {
+  std::vector<std::string> names;
+  for (const tables::Field& field : metadata.fields) names.push_back(field.name);
+  return names;
+}
+
+// Drops what depends on the column outside its table, and the sequences that it owns.
+Status ReleaseColumn(Work& work, const catalog::Relation& table, const tables::Field& field, bool cascade) {
+  Dropper dropper(work, cascade);
+  dropper.Expect({table.schema, table.name});
+  TUSK_TRY(
+      dropper.DropDependents(DependentsOfColumn(work, table, field.name), "column " + field.name + " of table " + table.name));
+  for (const std::string& sequence : warehouse::OwnedSequencesOf(field))
+    TUSK_TRY(dropper.DropOwnedSequence({table.schema, sequence}));
+  return OkStatus();
+}
+
+Status ChangeColumnType(Work& work, const catalog::Relation& table, dialect::ColumnDefinition column, tables::Field* field) {
+  for (const warehouse::Dependent& dependent : DependentsOfColumn(work, table, field->name)) {
+    if (dependent.text.role == warehouse::StoredText::Role::kForeignKey) continue;
+    return ToStatus({std::string(sqlstate::kNotSupported), "cannot alter type of a column used by a view or rule",
+                     DescribeDependent(dependent) + " depends on column \"" + field->name + "\""});
+  }
+  column.name = field->name;
+  column.not_null = !field->nullable;
+  TUSK_ASSIGN(tables::Field changed, FieldOf(work, column));
+  // The default of a domain goes with the domain.
+  if (warehouse::UserTypeOf(*field) && warehouse::DefaultTextOf(*field).empty()) warehouse::SetDefault("", "", field);
+  warehouse::SetUserType(std::nullopt, field);
+  for (const auto& [key, value] : field->metadata) {
+    if (key != warehouse::field_property::kType && key != warehouse::field_property::kTypeName && !key.starts_with("delta."))
+      changed.metadata.emplace(key, value);
+  }
+  *field = std::move(changed);
+  return OkStatus();
+}
+
+Result<std::string> ConvertedValue(Work& work, const warehouse::Target& table, const dialect::AlterAction& action,
+                                   const types::Type& type) {
+  TUSK_ASSIGN(const std::vector<types::Field> columns, warehouse::ColumnsOf(work, table.snapshot->metadata));
+  const bool has_using = !action.using_sql.empty();
+  const auto value =
+      warehouse::AnalyzeExpression(work, has_using ? action.using_sql : dialect::Identifier(action.column), columns, type);
+  if (value.ok()) return "(" + value->sql + ")";
+  if (has_using || FromStatus(value.status()).code != sqlstate::kDatatypeMismatch) return value.status();
+  return Refuse(sqlstate::kDatatypeMismatch,
+                "column \"" + action.column + "\" cannot be cast automatically to type " + types::DisplayName(type),
+                "You might need to specify \"USING " + dialect::Identifier(action.column) + "::" + action.added.declared + "\".");
+}
+
+Status CheckIsNoIdentity(const tables::Field& field, const std::string& table) {
+  if (warehouse::IdentityOf(field) == '\0') return OkStatus();
+  return Refuse(sqlstate::kSyntaxError, "column \"" + field.name + "\" of relation \"" + table + "\" is an identity column",
+                "Use ALTER TABLE ... ALTER COLUMN ... DROP IDENTITY first.");
+}
+
+Status Apply(Work& work, const dialect::AlterAction& action, const warehouse::Target& target, NewShape* shape) {
+  const std::string& table = target.relation.name;
+  const dialect::Name table_name{target.relation.schema, table};
   tables::Metadata& metadata = shape->metadata;
+  TUSK_TRY(CheckFitsPartitions(metadata, action));
   const auto found = warehouse::ColumnNumber(metadata, table, action.column);
   const auto is_partition = [&](const std::string& name) {
     return std::find(metadata.partition_columns.begin(), metadata.partition_columns.end(), name) !=
@@ -47,10 +110,10 @@ Status Apply(Work& work, const dialect::AlterAction& action, const std::string& 
         work.Notice("column \"" + action.added.name + "\" of relation \"" + table + "\" already exists, skipping");
         return OkStatus();
       }
-      TUSK_ASSIGN(tables::Field field, FieldOf(work, action.added));
-      if (action.added.numbers) TUSK_TRY(NumberBySequence(work, schema, table, action.added, &field));
+      TUSK_ASSIGN(tables::Field field, DefineColumn(work, table_name, action.added));
       // Old files without the column are read as NULL; a default, or its absence, has to be written.
-      shape->rewrite |= !warehouse::FieldProperty(field, warehouse::field_property::kDefault).empty() || !field.nullable;
+      shape->rewrite |= !warehouse::FieldProperty(field, warehouse::field_property::kDefault).empty() || !field.nullable ||
+                        warehouse::UserTypeOf(field).has_value();
       shape->values.push_back(warehouse::DefaultOf(field));
       metadata.fields.push_back(std::move(field));
       return OkStatus();
@@ -62,8 +125,18 @@ Status Apply(Work& work, const dialect::AlterAction& action, const std::string& 
       if (is_partition(action.column))
         return Refuse(sqlstate::kInvalidTableDefinition,
                       "cannot drop column \"" + action.column + "\" because the table is partitioned by it");
-      if (metadata.fields.size() == 1) return Refuse(sqlstate::kInvalidTableDefinition, "cannot drop the only column of a table");
-      warehouse::DropSequence(work.transaction, schema, metadata.fields[*found]);
+      if (metadata.fields.size() == 1)
+        return Refuse(sqlstate::kNotSupported, "cannot drop the only column, because a table without columns is not supported");
+      TUSK_TRY(ReleaseColumn(work, target.relation, metadata.fields[*found], action.cascade));
+      for (const tables::ForeignKey& key : tables::ForeignKeysOf(metadata)) {
+        if (dialect::Name{key.referenced_schema, key.referenced_table} != table_name ||
+            std::ranges::count(key.referenced_columns, action.column) == 0)
+          continue;
+        if (!action.cascade)
+          return Refuse(sqlstate::kDependentObjects,
+                        "cannot drop column " + action.column + " because constraint " + key.name + " depends on it");
+        tables::EraseForeignKey(key.name, &metadata);
+      }
       metadata.fields.erase(metadata.fields.begin() + static_cast<std::ptrdiff_t>(*found));
       shape->values.erase(shape->values.begin() + static_cast<std::ptrdiff_t>(*found));
       warehouse::RenameGrantedColumn(action.column, "", &metadata);
@@ -88,205 +161,166 @@ Status Apply(Work& work, const dialect::AlterAction& action, const std::string& 
     }
     case AlterKind::kSetType: {
       TUSK_TRY(found.status());
-      dialect::ColumnDefinition column = action.added;
-      column.name = action.column;
-      TUSK_ASSIGN(tables::Field field, FieldOf(work, column));
-      field.nullable = metadata.fields[*found].nullable;
-      warehouse::SetFieldProperty(warehouse::field_property::kDefault,
-                                  warehouse::FieldProperty(metadata.fields[*found], warehouse::field_property::kDefault), &field);
-      warehouse::SetFieldProperty(warehouse::field_property::kComment,
-                                  warehouse::FieldProperty(metadata.fields[*found], warehouse::field_property::kComment), &field);
-      warehouse::SetFieldProperty(warehouse::field_property::kSequence,
-                                  warehouse::FieldProperty(metadata.fields[*found], warehouse::field_property::kSequence),
-                                  &field);
-      if (!action.using_sql.empty()) shape->values[*found] = "(" + action.using_sql + ")";
-      metadata.fields[*found] = std::move(field);
+      // The new values are computed from the rows as they were before the statement.
+      if (shape->values[*found] != "r." + engine::QuoteName(action.column))
+        return Refuse(sqlstate::kNotSupported,
+                      "cannot alter type of column \"" + action.column + "\" in the statement that adds or converts it");
+      TUSK_ASSIGN(const dialect::ColumnDefinition column, ResolveColumn(work, action.added));
+      TUSK_ASSIGN(shape->values[*found], ConvertedValue(work, target, action, column.resolved));
+      TUSK_TRY(ChangeColumnType(work, target.relation, column, &metadata.fields[*found]));
       shape->rewrite = true;
-      return OkStatus();
+      return TranslateExpressions(work, &metadata);
     }
     case AlterKind::kSetNotNull:
       TUSK_TRY(found.status());
       metadata.fields[*found].nullable = false;
       shape->check_rows = true;
       return OkStatus();
-    case AlterKind::kDropNotNull: TUSK_TRY(found.status()); return metadata.fields[*found].nullable = true, OkStatus();
-    case AlterKind::kSetDefault:
+    case AlterKind::kDropNotNull:
       TUSK_TRY(found.status());
-      return warehouse::SetFieldProperty(warehouse::field_property::kDefault, action.added.default_sql, &metadata.fields[*found]),
-             OkStatus();
+      TUSK_TRY(CheckIsNoIdentity(metadata.fields[*found], table));
+      if (IsInPrimaryKey(metadata, action.column))
+        return Refuse(sqlstate::kInvalidTableDefinition, "column \"" + action.column + "\" is in a primary key");
+      return metadata.fields[*found].nullable = true, OkStatus();
+    case AlterKind::kSetDefault:
     case AlterKind::kDropDefault:
       TUSK_TRY(found.status());
-      return warehouse::SetFieldProperty(warehouse::field_property::kDefault, "", &metadata.fields[*found]), OkStatus();
-    case AlterKind::kAddCheck:
-      AddCheck(action.check, table, &metadata, &shape->protocol);
-      shape->check_rows = true;
-      return OkStatus();
-    case AlterKind::kAddKey:
-      for (const tables::Field& field : metadata.fields)
-        shape->check_rows |= action.key.primary && field.nullable && std::ranges::count(action.key.columns, field.name) > 0;
-      return AddKey(work, action.key, table, &metadata);
-    case AlterKind::kAddForeignKey: return AddForeignKey(work, action.foreign_key, {schema, table}, &metadata);
-    case AlterKind::kDropConstraint: {
-      const size_t gone = size_t{warehouse::EraseCheck(action.column, &metadata)} +
-                          metadata.configuration.erase(std::string(kKeyPrefix) + action.column);
-      if (gone == 0 && !tables::EraseForeignKey(action.column, &metadata) && !action.if_exists)
-        return Refuse(sqlstate::kUndefinedObject,
-                      "constraint \"" + action.column + "\" of relation \"" + table + "\" does not exist");
+      TUSK_TRY(CheckIsNoIdentity(metadata.fields[*found], table));
+      return SetColumnDefault(work, action.added.default_text, &metadata.fields[*found]);
+    case AlterKind::kAddIdentity:
+    case AlterKind::kSetIdentity:
+    case AlterKind::kDropIdentity:
+      TUSK_TRY(found.status());
+      return AlterIdentity(work, action, table_name, &metadata.fields[*found]);
+    case AlterKind::kAddCheck: shape->check_rows = true; return AddCheck(work, action.check, table, &metadata, &shape->protocol);
+    case AlterKind::kAddKey: {
+      const std::vector<tables::Field> before = metadata.fields;
+      TUSK_TRY(AddKey(work, action.key, table, &metadata));
+      shape->check_rows |= metadata.fields != before;
       return OkStatus();
     }
+    case AlterKind::kAddForeignKey: return AddForeignKey(work, action.foreign_key, table_name, &metadata);
+    case AlterKind::kDropConstraint: return DropConstraint(work, table, action, &metadata);
+    case AlterKind::kRenameConstraint: return ChangeConstraint(table, action.column, {.name = action.new_name}, &metadata);
+    case AlterKind::kValidateConstraint: return ValidateConstraint(work, target, metadata, action.column);
     case AlterKind::kSetOptions:
       for (const auto& [name, value] : action.options) TUSK_TRY(SetOption(name, value, &metadata));
       return OkStatus();
-    default: return OkStatus();
+    default: return action.column.empty() ? OkStatus() : found.status();
   }
 }
 
-// With what its owner writes when rows are added: its sequences and its dead letters.
-Status GiveAway(Work& work, const catalog::Relation& relation, const std::string& owner) {
-  std::vector<catalog::Relation> relations{relation};
-  if (const auto letters = warehouse::DeadLettersOf(work, relation)) relations.push_back(*letters);
-  if (const auto snapshot = relation.is_table() ? work.names.Snapshot(relation) : NotFound(""); snapshot.ok()) {
-    for (const tables::Field& field : (*snapshot)->metadata.fields) {
-      const std::string sequence = warehouse::FieldProperty(field, warehouse::field_property::kSequence);
-      if (sequence.empty()) continue;
-      TUSK_ASSIGN(const auto numbers, work.names.Find({relation.schema, sequence}));
-      if (numbers) relations.push_back(*numbers);
-    }
+Status StoreShape(Work& work, const warehouse::Target& target, NewShape shape) {
+  if (shape.metadata == target.snapshot->metadata && shape.protocol == target.snapshot->protocol) return OkStatus();
+  TUSK_TRY(warehouse::CompleteMetadata(&target.snapshot->metadata, &shape.metadata));
+  warehouse::Target altered = target;
+  auto snapshot = std::make_shared<tables::Snapshot>(*target.snapshot);
+  snapshot->metadata = shape.metadata;
+  altered.snapshot = std::move(snapshot);
+  warehouse::Written written;
+  std::vector<std::string> removed;
+  const bool has_rows = !target.snapshot->files.empty();
+  if (has_rows && (shape.rewrite || shape.check_rows)) {
+    // Written anew, rows pass all checks. Where only a check is new, that costs more than a look would, and is as sure.
+    const std::string source =
+        "SELECT " + warehouse::FittedColumns(altered, shape.values) + " FROM " + warehouse::RowSource(work, target) + " AS r";
+    TUSK_ASSIGN(written, warehouse::WriteRows(work, altered, source));
+    for (const tables::DataFile& file : target.snapshot->files) removed.push_back(file.path);
   }
-  for (const catalog::Relation& each : relations) TUSK_TRY(ChangeOwnerLater(work, each.schema, &each, owner));
+  // Rows that have been written anew are checked when the statement ends.
+  if (removed.empty()) TUSK_TRY(VerifyNewKeys(work, altered, target.snapshot->metadata, shape.metadata));
+  warehouse::AddChange(work, target, std::move(written), std::move(removed), "ALTER TABLE");
+  warehouse::TableChange& change =
+      work.transaction.Change(target.relation.schema, target.relation.name, target.relation.folder, target.snapshot);
+  change.metadata = shape.metadata;
+  change.depends_on_all_rows |= shape.rewrite;  // files that others add meanwhile would lack a new column's default
+  if (shape.protocol != target.snapshot->protocol) change.protocol = shape.protocol;
+  change.operation = "ALTER TABLE";
+  return MarkIfDependent(work, {target.relation.schema, target.relation.name}, shape.metadata);
+}
+
+Status AlterColumnsAndConstraints(Work& work, const catalog::Relation& relation,
+                                  const std::vector<dialect::AlterAction>& actions) {
+  TUSK_ASSIGN(const warehouse::Target target, OpenAsOwner(work, {relation.schema, relation.name}));
+  NewShape shape{target.snapshot->metadata, target.snapshot->protocol, {}};
+  for (const tables::Field& field : shape.metadata.fields) shape.values.push_back("r." + engine::QuoteName(field.name));
+  std::vector<std::string> kept = NamesOfFields(shape.metadata);
+  for (const dialect::AlterAction& action : actions) {
+    if (warehouse::MaterializedViewOf(shape.metadata) && action.kind != AlterKind::kRenameColumn &&
+        action.kind != AlterKind::kSetOptions && action.kind != AlterKind::kNothing)
+      return Refuse(sqlstate::kWrongObjectType,
+                    "the columns and constraints of materialized view \"" + relation.name + "\" cannot be changed");
+    TUSK_TRY(Apply(work, action, target, &shape));
+    if (action.kind == AlterKind::kDropColumn) std::erase(kept, action.column);
+  }
+  const std::vector<std::string> columns = NamesOfFields(shape.metadata);
+  TUSK_TRY(StoreShape(work, target, std::move(shape)));
+  return FollowColumns(work, relation, kept, columns);
+}
+
+Status RenameViewColumn(Work& work, const catalog::Relation& view, const dialect::AlterAction& action) {
+  catalog::Definition definition = *view.definition;
+  std::vector<std::string> before, after;
+  for (catalog::DefinedColumn& column : definition.columns) {
+    before.push_back(column.name);
+    if (column.name == action.column) column.name = action.new_name;
+    after.push_back(column.name);
+  }
+  if (std::ranges::count(before, action.column) == 0)
+    return Refuse(sqlstate::kUndefinedColumn, "column \"" + action.column + "\" does not exist");
+  if (std::ranges::count(before, action.new_name) > 0)
+    return Refuse(sqlstate::kDuplicateColumn,
+                  "column \"" + action.new_name + "\" of relation \"" + view.name + "\" already exists");
+  TUSK_TRY(RequireMayRewrite(work, {{view}}, "rename the column"));
+  ReplaceDefinition(work, view, definition);
+  return FollowColumns(work, view, before, after);
+}
+
+Status AlterRelation(Work& work, const dialect::AlterTable& alter) {
+  if (alter.if_exists) {
+    TUSK_ASSIGN(const auto found, work.names.Find(alter.name));
+    if (!found) return work.Notice("relation \"" + alter.name.name + "\" does not exist, skipping"), OkStatus();
+  }
+  TUSK_ASSIGN(const auto relation, work.names.Get(alter.name));
+  TUSK_TRY(RequireOwner(work, relation));
+  // ALTER TABLE may name any relation.
+  if (alter.kind != dialect::ObjectKind::kTable) TUSK_TRY(RequireKind(work, relation, alter.kind));
+  const dialect::Name name{relation.schema, relation.name};
+  // The grammar lets these stand only alone.
+  const dialect::AlterAction& first = alter.actions.at(0);
+  switch (first.kind) {
+    case AlterKind::kRename: return RenameRelation(work, relation, {name.schema, first.new_name});
+    case AlterKind::kSetSchema:
+      return first.new_name == name.schema ? OkStatus() : RenameRelation(work, relation, {first.new_name, name.name});
+    case AlterKind::kAttachPartition: return AttachPartition(work, name, first.partition, first.bound);
+    case AlterKind::kDetachPartition: return DetachPartition(work, name, first.partition);
+    default: break;
+  }
+  if (first.kind == AlterKind::kRenameColumn && relation.Is(catalog::Definition::Kind::kView))
+    return RenameViewColumn(work, relation, first);
+  std::vector<dialect::AlterAction> actions = alter.actions;
+  std::erase_if(actions, [](const auto& action) {
+    return action.kind == AlterKind::kOwner || (action.kind == AlterKind::kNothing && action.column.empty());
+  });
+  if (!actions.empty()) TUSK_TRY(AlterColumnsAndConstraints(work, relation, actions));
+  for (const dialect::AlterAction& action : alter.actions) {
+    if (action.kind == AlterKind::kOwner) TUSK_TRY(ChangeRelationOwner(work, relation, action.new_name));
+  }
   return OkStatus();
 }
 
 }  // namespace
 
 Result<Outcome> Run(Work& work, const dialect::AlterTable& alter) {
-  const Outcome done{alter.kind == dialect::ObjectKind::kView       ? "ALTER VIEW"
-                     : alter.kind == dialect::ObjectKind::kSchema   ? "ALTER SCHEMA"
-                     : alter.kind == dialect::ObjectKind::kSequence ? "ALTER SEQUENCE"
-                                                                    : "ALTER TABLE"};
   if (alter.kind == dialect::ObjectKind::kSchema) {
+    const dialect::AlterAction& action = alter.actions.at(0);
     TUSK_TRY(RequireSchemaOwner(work, alter.name.name));
-    for (const auto& action : alter.actions) {
-      const std::string folder = work.catalog.FolderOf(alter.name.name);
-      if (action.kind == AlterKind::kOwner) TUSK_TRY(ChangeOwnerLater(work, alter.name.name, nullptr, action.new_name));
-      if (action.kind != AlterKind::kRename) continue;
-      TUSK_TRY(catalog::CheckName(action.new_name));
-      if (!work.transaction.empty())
-        return Refuse(sqlstate::kActiveTransaction,
-                      "ALTER SCHEMA ... RENAME cannot run in a transaction that has changed something");
-      TUSK_TRY(CheckNoTableIsStoredIn(work, {{warehouse::NameChange::Kind::kRename, alter.name.name, ""}}));
-      TUSK_TRY(work.catalog.files().Rename(folder, work.catalog.FolderOf(action.new_name), dfs::Existing::kRefuse));
-    }
-    return Outcome{done.tag};
-  }
-  if (alter.if_exists) {
-    TUSK_ASSIGN(const auto found, work.names.Find(alter.name));
-    if (!found) return work.Notice("relation \"" + alter.name.name + "\" does not exist, skipping"), Outcome{done.tag};
-  }
-  TUSK_ASSIGN(const auto relation, work.names.Get(alter.name));
-  TUSK_TRY(RequireOwner(work, relation));
-  NewShape shape;
-  std::optional<warehouse::Target> target;
-  for (const dialect::AlterAction& action : alter.actions) {
-    if (action.kind == AlterKind::kRename || action.kind == AlterKind::kSetSchema) {
-      const std::string schema = action.kind == AlterKind::kSetSchema ? action.new_name : relation.schema,
-                        name = action.kind == AlterKind::kRename ? action.new_name : relation.name;
-      TUSK_TRY(catalog::CheckName(name));
-      TUSK_TRY(RequireCreate(work, schema));
-      TUSK_ASSIGN(const auto taken, work.names.Find({schema, name}));
-      if (taken) return Refuse(sqlstate::kDuplicateTable, "relation \"" + name + "\" already exists");
-      if (relation.is_table() && !relation.definition)
-        TUSK_TRY(CheckNoTableIsStoredIn(work, {{warehouse::NameChange::Kind::kRename, relation.schema, relation.name}}));
-      if (const auto letters = warehouse::DeadLettersOf(work, relation))
-        work.transaction.Add({warehouse::NameChange::Kind::kRename, letters->schema, letters->name, schema,
-                              name + std::string(rowlog::kDeadLetterSuffix)});
-      work.transaction.Add({warehouse::NameChange::Kind::kRename, relation.schema, relation.name, schema, name});
-      if (action.kind == AlterKind::kSetSchema && relation.is_table()) {
-        TUSK_ASSIGN(const auto snapshot, work.names.Snapshot(relation));
-        for (const tables::Field& field : snapshot->metadata.fields) {
-          if (const std::string sequence = warehouse::FieldProperty(field, warehouse::field_property::kSequence);
-              !sequence.empty())
-            work.transaction.Add({warehouse::NameChange::Kind::kRename, relation.schema, sequence, schema, sequence});
-        }
-      }
-      continue;
-    }
-    if (action.kind == AlterKind::kOwner) {
-      TUSK_TRY(GiveAway(work, relation, action.new_name));
-      continue;
-    }
-    if (!target) {
-      TUSK_ASSIGN(warehouse::Target opened, OpenAsOwner(work, alter.name));
-      target = std::move(opened);
-      shape.metadata = target->snapshot->metadata;
-      shape.protocol = target->snapshot->protocol;
-      for (const tables::Field& field : shape.metadata.fields) shape.values.push_back("r." + engine::QuoteName(field.name));
-    }
-    TUSK_TRY(Apply(work, action, relation.schema, relation.name, &shape));
-  }
-  if (!target || (shape.metadata == target->snapshot->metadata && shape.protocol == target->snapshot->protocol))
-    return Outcome{done.tag};
-
-  TUSK_TRY(warehouse::CompleteMetadata(&target->snapshot->metadata, &shape.metadata));
-  warehouse::Target altered = *target;
-  auto snapshot = std::make_shared<tables::Snapshot>(*target->snapshot);
-  snapshot->metadata = shape.metadata;
-  altered.snapshot = std::move(snapshot);
-  warehouse::Written written;
-  std::vector<std::string> removed;
-  const bool has_rows = !target->snapshot->files.empty();
-  if (has_rows && (shape.rewrite || shape.check_rows)) {
-    // Written anew, rows pass all checks. Where only a check is new, that costs more than a look would, and is as sure.
-    const std::string source =
-        "SELECT " + warehouse::FittedColumns(altered, shape.values) + " FROM " + warehouse::RowSource(work, *target) + " AS r";
-    TUSK_ASSIGN(written, warehouse::WriteRows(work, altered, source));
-    for (const tables::DataFile& file : target->snapshot->files) removed.push_back(file.path);
-  }
-  // Rows that have been written anew are checked when the statement ends.
-  if (removed.empty()) TUSK_TRY(VerifyNewKeys(work, altered, target->snapshot->metadata, shape.metadata));
-  warehouse::AddChange(work, *target, std::move(written), std::move(removed), "ALTER TABLE");
-  warehouse::TableChange& change = work.transaction.Change(relation.schema, relation.name, relation.folder, target->snapshot);
-  change.metadata = shape.metadata;
-  change.depends_on_all_rows |= shape.rewrite;  // files that others add meanwhile would lack a new column's default
-  if (shape.protocol != target->snapshot->protocol) change.protocol = shape.protocol;
-  change.operation = "ALTER TABLE";
-  return Outcome{done.tag};
-}
-
-Result<Outcome> Run(Work& work, const dialect::Comment& comment) {
-  const std::string text = comment.text.value_or("");
-  if (comment.kind == dialect::ObjectKind::kSchema) {
-    TUSK_TRY(RequireSchemaOwner(work, comment.name.name));
-    TUSK_TRY(work.catalog.CommentOnSchema(comment.name.name, text));
-    return Outcome{"COMMENT"};
-  }
-  if (comment.kind != dialect::ObjectKind::kTable && comment.kind != dialect::ObjectKind::kView &&
-      comment.kind != dialect::ObjectKind::kColumn) {
-    work.Notice("comments are kept for schemas, tables, views and columns only");
-    return Outcome{"COMMENT"};
-  }
-  TUSK_ASSIGN(const auto relation, work.names.Get(comment.name));
-  TUSK_TRY(RequireOwner(work, relation));
-  if (!relation.is_table()) {
-    catalog::Definition definition = *relation.definition;
-    if (comment.column.empty()) definition.comment = text;
-    for (catalog::DefinedColumn& column : definition.columns) {
-      if (column.name == comment.column) column.comment = text;
-    }
-    work.transaction.Add(
-        {warehouse::NameChange::Kind::kDefine, relation.schema, relation.name, "", "", catalog::ToJson(definition), true});
-    return Outcome{"COMMENT"};
-  }
-  TUSK_ASSIGN(const warehouse::Target target, OpenAsOwner(work, comment.name));
-  tables::Metadata metadata = target.snapshot->metadata;
-  if (comment.column.empty()) {
-    metadata.description = text;
+    TUSK_TRY(action.kind == AlterKind::kOwner ? ChangeOwnerLater(work, alter.name.name, nullptr, action.new_name)
+                                              : RenameSchema(work, alter.name.name, action.new_name));
   } else {
-    TUSK_ASSIGN(const size_t column, warehouse::ColumnNumber(metadata, metadata.name, comment.column));
-    warehouse::SetFieldProperty(warehouse::field_property::kComment, text, &metadata.fields[column]);
+    TUSK_TRY(AlterRelation(work, alter));
   }
-  warehouse::ChangeMetadata(work, target, std::move(metadata), "COMMENT");
-  return Outcome{"COMMENT"};
+  return Outcome{"ALTER " + text::ToUpper(NounOf(alter.kind))};
 }
 
 }  // namespace tusk::sql::worker

@@ -1,4 +1,5 @@
 #include <algorithm>
+#include <set>
 
 #include "common/base/nearest.h"
 #include "common/base/try.h"
@@ -6,14 +7,21 @@
 #include "dfs/protocol/path.h"
 #include "sqlgateway/rowlog/dead_letters.h"
 #include "sqlgateway/tables/keys.h"
+#include "sqlgateway/tables/protocol_rules.h"
 #include "sqlgateway/warehouse/analysis.h"
 #include "sqlgateway/warehouse/commit.h"
 #include "sqlgateway/warehouse/delta_properties.h"
 #include "sqlgateway/warehouse/field_properties.h"
-#include "sqlgateway/warehouse/sequences.h"
 #include "sqlgateway/warehouse/table_properties.h"
+#include "sqlgateway/worker/operations/dependents.h"
+#include "sqlgateway/worker/operations/foreign_keys.h"
 #include "sqlgateway/worker/operations/indexes.h"
+#include "sqlgateway/worker/operations/like.h"
+#include "sqlgateway/worker/operations/materialized_views.h"
 #include "sqlgateway/worker/operations/operations.h"
+#include "sqlgateway/worker/operations/partitions.h"
+#include "sqlgateway/worker/operations/sequences.h"
+#include "sqlgateway/worker/operations/user_objects.h"
 #include "sqlgateway/worker/row_changes.h"
 #include "sqlgateway/worker/run_query.h"
 #include "sqlgateway/worker/table_parts.h"
@@ -36,18 +44,32 @@ std::string LocationPath(std::string location) {
 
 // Options of PostgreSQL's storage mean nothing here and pass; one that is nearly ours was meant to do something.
 Status CheckOptionName(const std::string& name) {
-  const std::string ours[] = {rowlog::kDeadLettersOption, rowlog::kRateOption};
+  const std::string ours[] = {rowlog::kDeadLettersOption, rowlog::kRateOption, tables::kEnforceKeysOption};
   const auto nearest = Nearest(name, ours);
   if (!nearest || *nearest == name) return OkStatus();
   return Refuse(sqlstate::kInvalidParameter, "unrecognized parameter \"" + name + "\"",
                 "Perhaps you meant \"" + *nearest + "\".");
 }
 
-bool IsDeltaProperty(std::string_view name) { return name.starts_with("delta.") && !name.starts_with(kCheckPrefix); }
+bool IsDeltaProperty(std::string_view name) { return name.starts_with("delta.") && !name.starts_with(tables::kConstraintPrefix); }
+
+// A table over existing data gets no rows and no constraints from its statement. NOT NULL and keys only describe that data.
+Status CheckOnlyNamesData(const dialect::CreateTable& create) {
+  const char* const clause = create.source                  ? "AS"
+                             : !create.like.empty()         ? "LIKE"
+                             : create.partition_of          ? "PARTITION OF"
+                             : !create.checks.empty()       ? "CHECK"
+                             : !create.foreign_keys.empty() ? "REFERENCES"
+                                                            : nullptr;
+  if (clause == nullptr) return OkStatus();
+  return Refuse(sqlstate::kNotSupported, std::string(clause) + " is not supported for a table over existing files",
+                create.source ? "Write the files with COPY ... TO, and then create the table." : "");
+}
 
 // Files that are there already, under a name.
 Result<Outcome> DefineFiles(Work& work, const dialect::CreateTable& create, const std::string& schema,
                             const std::string& format) {
+  TUSK_TRY(CheckOnlyNamesData(create));
   catalog::Definition definition{.kind = catalog::Definition::Kind::kFiles,
                                  .location = LocationPath(OptionOf(create.options, "location")),
                                  .format = format};
@@ -57,7 +79,10 @@ Result<Outcome> DefineFiles(Work& work, const dialect::CreateTable& create, cons
     if (name != "location" && name != "format")
       definition.options.emplace_back(name == "delimiter" ? "delim" : name == "null" ? "nullstr" : name, value);
   }
-  for (const dialect::ColumnDefinition& column : create.columns) definition.columns.push_back({column.name, column.type});
+  for (const dialect::ColumnDefinition& written : create.columns) {
+    TUSK_ASSIGN(const dialect::ColumnDefinition column, ResolveColumn(work, written));
+    definition.columns.push_back({column.name, column.type});
+  }
   // What cannot be read is said now, and columns that were not given are those of the files.
   work.transaction.Add(
       {warehouse::NameChange::Kind::kDefine, schema, create.name.name, "", "", catalog::ToJson(definition), false});
@@ -80,22 +105,50 @@ Status CheckLocationIsEmpty(Work& work, const std::string& location) {
                 "Choose a new or empty directory.");
 }
 
-// Defaults and checks that cannot be evaluated would be found by the first row only.
-Status Understand(Work& work, const std::vector<dialect::ColumnDefinition>& columns,
-                  const std::vector<dialect::CheckConstraint>& checks) {
-  std::string list, defaults;
-  for (const dialect::ColumnDefinition& column : columns) {
-    list += (list.empty() ? "" : ", ") + ("CAST(NULL AS " + column.type + ") AS ") + engine::QuoteName(column.name);
-    // A number of a sequence is taken by rows only.
-    if (!column.default_sql.empty() && column.default_sql.find("nextval") == std::string::npos)
-      defaults += ", CAST((" + column.default_sql + ") AS " + column.type + ")";
+Status AddColumns(Work& work, const dialect::CreateTable& create, const std::vector<dialect::LikeClause>& likes,
+                  const dialect::Name& table, tables::Metadata* metadata) {
+  std::vector<dialect::ColumnDefinition> columns = create.columns;
+  if (create.source) {
+    const std::vector<dialect::ResultColumn>& source = create.source->columns->columns;
+    if (create.source_columns.size() > source.size())
+      return Refuse(sqlstate::kSyntaxError, "too many column names were specified");
+    for (size_t i = 0; i < source.size(); ++i) {
+      TUSK_ASSIGN(columns.emplace_back(),
+                  analyzer::ColumnDefinitionOf(i < create.source_columns.size() ? create.source_columns[i] : source[i].name,
+                                               source[i].type));
+    }
   }
-  for (const dialect::CheckConstraint& check : checks)
-    TUSK_TRY(work.engine.Describe("SELECT CAST((" + check.sql + ") AS BOOLEAN) FROM (SELECT " + list + ") AS t").status());
-  return defaults.empty() ? OkStatus() : warehouse::ReadAllRows(work, "SELECT 1" + defaults).status();
+  for (size_t i = 0; i <= columns.size(); ++i) {
+    for (const dialect::LikeClause& like : likes) {
+      if (like.position == i) TUSK_TRY(CopyColumnsLike(work, like, table, metadata));
+    }
+    if (i == columns.size()) break;
+    TUSK_ASSIGN(tables::Field field, DefineColumn(work, table, columns[i]));
+    metadata->fields.push_back(std::move(field));
+  }
+  if (metadata->fields.empty()) return Refuse(sqlstate::kNotSupported, "a table without columns is not supported");
+  std::set<std::string> names;
+  for (const tables::Field& field : metadata->fields) {
+    if (!names.insert(field.name).second)
+      return Refuse(sqlstate::kDuplicateColumn, "column \"" + field.name + "\" specified more than once");
+  }
+  return OkStatus();
 }
 
 }  // namespace
+
+Result<dialect::ColumnDefinition> ResolveColumn(Work& work, dialect::ColumnDefinition column) {
+  if (column.declared.empty()) return column;
+  TUSK_ASSIGN(column.resolved, warehouse::ResolveTypeName(work, column.declared));
+  TUSK_ASSIGN(dialect::ColumnDefinition stored, analyzer::ColumnDefinitionOf(column.name, column.resolved));
+  column.type = std::move(stored.type);
+  column.type_name = std::move(stored.type_name);
+  if (column.numbers && column.identity == '\0')
+    column.type_name = column.resolved.Is(types::oid::kInt8)   ? "bigserial"
+                       : column.resolved.Is(types::oid::kInt2) ? "smallserial"
+                                                               : "serial";
+  return column;
+}
 
 Result<tables::Field> FieldOf(Work& work, const dialect::ColumnDefinition& column) {
   TUSK_ASSIGN(const auto facts, work.engine.Facts(column.type));
@@ -106,40 +159,40 @@ Result<tables::Field> FieldOf(Work& work, const dialect::ColumnDefinition& colum
   if (engine::EngineType(facts.delta) != facts.name)
     warehouse::SetFieldProperty(warehouse::field_property::kType, facts.name, &field);
   warehouse::SetFieldProperty(warehouse::field_property::kTypeName, column.type_name, &field);
-  warehouse::SetFieldProperty(warehouse::field_property::kDefault, column.default_sql, &field);
+  if (const auto& user = column.resolved.user)
+    warehouse::SetUserType(warehouse::UserTypeUse{{user->schema, user->name}, StoredTypeName(column.resolved).ends_with(']')},
+                           &field);
   return field;
 }
 
-Status NumberBySequence(Work& work, const std::string& schema, const std::string& table, const dialect::ColumnDefinition& column,
-                        tables::Field* field) {
-  TUSK_ASSIGN(const std::string sequence, FreeSequenceName(work, schema, table, column.name));
-  dialect::Options options = *column.numbers;
-  const std::string type = column.type == "SMALLINT" ? "smallint" : column.type == "BIGINT" ? "bigint" : "integer";
-  options.insert(options.begin(), {"as", type});
-  TUSK_TRY(DefineSequence(work, schema, sequence, options));
-  warehouse::SetFieldProperty(warehouse::field_property::kSequence, sequence, field);
-  warehouse::SetFieldProperty(warehouse::field_property::kDefault, warehouse::NextValueExpression(schema, sequence), field);
-  return OkStatus();
+Result<tables::Field> DefineColumn(Work& work, const dialect::Name& table, const dialect::ColumnDefinition& written) {
+  TUSK_ASSIGN(const dialect::ColumnDefinition column, ResolveColumn(work, written));
+  TUSK_ASSIGN(tables::Field field, FieldOf(work, column));
+  warehouse::SetIdentity(column.identity, &field);
+  TUSK_TRY(column.numbers ? NumberBySequence(work, table, *column.numbers, &field)
+                          : SetColumnDefault(work, column.default_text, &field));
+  return field;
+}
+
+Result<warehouse::Written> WriteQueryResult(Work& work, const warehouse::Target& target, const dialect::Query& query) {
+  std::vector<std::string> values;
+  std::string names;
+  for (size_t i = 0; i < target.snapshot->metadata.fields.size(); ++i) {
+    values.push_back("s.c" + std::to_string(i));
+    names += (i == 0 ? "c" : ", c") + std::to_string(i);
+  }
+  return warehouse::WriteRows(
+      work, target, "SELECT " + warehouse::FittedColumns(target, values) + " FROM (" + query.sql + ") AS s(" + names + ")", "",
+      ClusterRunner(work));
 }
 
 std::map<std::string, std::vector<std::string>> NotedKeys(const tables::Metadata& metadata) {
   std::map<std::string, std::vector<std::string>> keys;
   for (const tables::Index& index : tables::IndexesOf(metadata)) {
-    if (!index.IsUnique()) continue;
+    if (!index.IsUnique() || !index.IsOnColumns()) continue;
     for (const tables::IndexElement& element : index.elements) keys[index.name].push_back(element.column);
   }
   return keys;
-}
-
-void AddCheck(const dialect::CheckConstraint& check, const std::string& table, tables::Metadata* metadata,
-              tables::Protocol* protocol) {
-  std::string name = check.name;
-  for (int number = 0; name.empty() || (check.name.empty() && metadata->configuration.contains(std::string(kCheckPrefix) + name));
-       ++number) {
-    name = table + "_check" + (number == 0 ? "" : std::to_string(number));
-  }
-  warehouse::PutCheck({name, check.sql, check.text}, metadata);
-  protocol->writer = std::max(protocol->writer, 3);  // the first that knows constraints
 }
 
 Status SetOption(const std::string& name, const std::string& value, tables::Metadata* metadata) {
@@ -169,7 +222,9 @@ Result<Outcome> Run(Work& work, const dialect::CreateTable& create) {
   if (!create.on_commit.empty() && schema != catalog::kTemporary)
     return Refuse(sqlstate::kInvalidTableDefinition, "ON COMMIT can only be used on temporary tables");
   TUSK_ASSIGN(const auto existing, work.names.Find({schema, create.name.name}));
-  const char* const tag = create.source ? "CREATE TABLE AS" : "CREATE TABLE";
+  const char* const tag = !create.view_text.empty() ? "CREATE MATERIALIZED VIEW"
+                          : create.source           ? "CREATE TABLE AS"
+                                                    : "CREATE TABLE";
   if (existing) {
     if (!create.if_not_exists) return Refuse(sqlstate::kDuplicateTable, "relation \"" + create.name.name + "\" already exists");
     work.Notice("relation \"" + create.name.name + "\" already exists, skipping");
@@ -196,7 +251,8 @@ Result<Outcome> Run(Work& work, const dialect::CreateTable& create) {
                     "Create the table without it. For a Delta table, then use ALTER TABLE ... SET.");
     }
     if (!has_log && has_files && !create.source) return DefineFiles(work, create, schema, format.empty() ? "" : "parquet");
-    if (!has_log && has_files) TUSK_TRY(CheckLocationIsEmpty(work, location));
+    if (has_files && create.source) TUSK_TRY(CheckLocationIsEmpty(work, location));
+    if (has_log) TUSK_TRY(CheckOnlyNamesData(create));
     work.transaction.Add({warehouse::NameChange::Kind::kDefine, schema, create.name.name, "", "",
                           catalog::ToJson({.kind = catalog::Definition::Kind::kTable, .location = location}), false});
     TUSK_TRY(RestrictNewRelation(work, schema, create.name.name, catalog::ObjectType::kDefinition));
@@ -206,50 +262,25 @@ Result<Outcome> Run(Work& work, const dialect::CreateTable& create) {
   tables::Metadata metadata;
   metadata.name = create.name.name;
   tables::Protocol protocol;
-  for (const dialect::LikeClause& like : create.like) {
-    TUSK_ASSIGN(const warehouse::Target other, warehouse::OpenTarget(work, like.table));
-    TUSK_TRY(work.names.access().Require(work.names.access().Of(other.relation), work.state.user, catalog::privilege::kSelect));
-    for (tables::Field field : other.snapshot->metadata.fields) {
-      if (!warehouse::FieldProperty(field, warehouse::field_property::kSequence)
-               .empty()) {  // which numbers the other table's rows
-        for (const std::string_view key :
-             {warehouse::field_property::kSequence, warehouse::field_property::kDefault, warehouse::field_property::kTypeName})
-          warehouse::SetFieldProperty(key, "", &field);
-      }
-      metadata.fields.push_back(std::move(field));
-    }
-  }
-  std::vector<dialect::ColumnDefinition> columns = create.columns;
-  if (create.source) {
-    const std::vector<dialect::ResultColumn>& source = create.source->columns->columns;
-    if (create.source_columns.size() > source.size())
-      return Refuse(sqlstate::kSyntaxError, "too many column names were specified");
-    for (size_t i = 0; i < source.size(); ++i) {
-      TUSK_ASSIGN(dialect::ColumnDefinition column,
-                  analyzer::ColumnDefinitionOf(i < create.source_columns.size() ? create.source_columns[i] : source[i].name,
-                                               source[i].type));
-      columns.push_back(std::move(column));
-    }
-  }
-  for (const dialect::ColumnDefinition& column : columns) {
-    for (const tables::Field& other : metadata.fields) {
-      if (other.name == column.name)
-        return Refuse(sqlstate::kDuplicateColumn, "column \"" + column.name + "\" specified more than once");
-    }
-    TUSK_ASSIGN(tables::Field field, FieldOf(work, column));
-    if (column.numbers) TUSK_TRY(NumberBySequence(work, schema, create.name.name, column, &field));
-    metadata.fields.push_back(std::move(field));
-  }
-  if (metadata.fields.empty()) return Refuse(sqlstate::kInvalidTableDefinition, "a table needs a column");
+  const dialect::Name table{schema, create.name.name};
+  std::vector<dialect::LikeClause> likes = create.like;
+  if (create.partition_of) likes.push_back({.table = *create.partition_of, .checks = true, .defaults = true});
+  TUSK_TRY(AddColumns(work, create, likes, table, &metadata));
   for (const std::string& column : create.partition_by) {
     const bool known =
         std::any_of(metadata.fields.begin(), metadata.fields.end(), [&](const auto& field) { return field.name == column; });
     if (!known) return Refuse(sqlstate::kUndefinedColumn, "column \"" + column + "\" named in partition key does not exist");
     metadata.partition_columns.push_back(column);
   }
+  // Directories cannot stand for ranges, and the files in them need a column.
+  if (create.is_partitioned_by_range || (metadata.partition_columns.size() == 1 && metadata.fields.size() == 1))
+    UseAttachedPartitions(create.is_partitioned_by_range ? "RANGE" : "LIST", &metadata);
   if (metadata.partition_columns.size() == metadata.fields.size())
-    return Refuse(sqlstate::kInvalidTableDefinition, "a table cannot be partitioned by all of its columns");
-  TUSK_TRY(Understand(work, columns, create.checks));
+    return Refuse(sqlstate::kNotSupported, "a table cannot be partitioned by all of its columns");
+  if (!create.view_text.empty()) {
+    TUSK_ASSIGN(const warehouse::MaterializedView view, DefineMaterializedView(work, create));
+    warehouse::PutMaterializedView(view, &metadata);
+  }
   for (const auto& [name, value] : create.options)
     TUSK_TRY(IsDeltaProperty(name) ? warehouse::SetDeltaProperty(name, value, &metadata) : CheckOptionName(name));
   for (const char* const name :
@@ -257,8 +288,9 @@ Result<Outcome> Run(Work& work, const dialect::CreateTable& create) {
     if (const std::string value = OptionOf(create.options, name); !value.empty()) TUSK_TRY(SetOption(name, value, &metadata));
   }
   for (const auto& key : create.keys) TUSK_TRY(AddKey(work, key, create.name.name, &metadata));
-  for (const auto& key : create.foreign_keys) TUSK_TRY(AddForeignKey(work, key, {schema, create.name.name}, &metadata));
-  for (const auto& check : create.checks) AddCheck(check, create.name.name, &metadata, &protocol);
+  for (const auto& like : likes) TUSK_TRY(CopyConstraintsLike(work, like, table.name, &metadata, &protocol));
+  for (const auto& check : create.checks) TUSK_TRY(AddCheck(work, check, table.name, &metadata, &protocol));
+  for (const auto& key : create.foreign_keys) TUSK_TRY(AddForeignKey(work, key, table, &metadata));
   if (!create.on_commit.empty()) metadata.configuration[warehouse::kOnCommit] = create.on_commit;
   TUSK_TRY(warehouse::CompleteMetadata(nullptr, &metadata));
 
@@ -268,19 +300,12 @@ Result<Outcome> Run(Work& work, const dialect::CreateTable& create) {
   change.protocol = protocol;
   change.operation = create.source ? "CREATE TABLE AS SELECT" : "CREATE TABLE";
   if (location.empty()) TUSK_TRY(RestrictNewRelation(work, schema, create.name.name, catalog::ObjectType::kTable, folder));
+  TUSK_TRY(MarkIfDependent(work, table, metadata));
+  if (create.partition_of) TUSK_TRY(AttachPartition(work, *create.partition_of, table, create.bound));
   if (!create.source || !create.with_data) return Outcome{tag};
   TUSK_ASSIGN(auto made, work.transaction.See(folder, nullptr));
   const warehouse::Target target{{schema, create.name.name, 1, work.state.user, 0755, folder}, std::move(made)};
-  std::vector<std::string> values;
-  std::string names;
-  for (size_t i = 0; i < metadata.fields.size(); ++i) {
-    values.push_back("s.c" + std::to_string(i));
-    names += (i == 0 ? "c" : ", c") + std::to_string(i);
-  }
-  TUSK_ASSIGN(warehouse::Written written, warehouse::WriteRows(work, target,
-                                                               "SELECT " + warehouse::FittedColumns(target, values) + " FROM (" +
-                                                                   create.source->sql + ") AS s(" + names + ")",
-                                                               "", ClusterRunner(work)));
+  TUSK_ASSIGN(warehouse::Written written, WriteQueryResult(work, target, *create.source));
   const uint64_t rows = written.rows;
   warehouse::AddChange(work, target, std::move(written), {}, "CREATE TABLE AS SELECT");
   return Outcome{"SELECT", nullptr, true, rows};

@@ -1,14 +1,44 @@
+#include <algorithm>
+
 #include "common/base/try.h"
 #include "sqlgateway/warehouse/analysis.h"
 #include "sqlgateway/worker/authorize.h"
+#include "sqlgateway/worker/operations/dependents.h"
 #include "sqlgateway/worker/operations/operations.h"
+#include "sqlgateway/worker/operations/time_literals.h"
 #include "sqlgateway/worker/settings.h"
 
 namespace tusk::sql::worker {
+namespace {
+
+Status ReplaceView(Work& work, const catalog::Relation& view, catalog::Definition definition) {
+  const std::vector<catalog::DefinedColumn>& old = view.definition->columns;
+  std::vector<std::string> before, after;
+  for (const catalog::DefinedColumn& column : old) before.push_back(column.name);
+  for (catalog::DefinedColumn& column : definition.columns) {
+    after.push_back(column.name);
+    if (const auto same = std::ranges::find(old, column.name, &catalog::DefinedColumn::name); same != old.end())
+      column.comment = same->comment;
+  }
+  definition.comment = view.definition->comment;
+  const bool keeps_columns = before.size() <= after.size() && std::equal(before.begin(), before.end(), after.begin());
+  if (!keeps_columns &&
+      !warehouse::DependentsOf(work.names, {warehouse::ObjectId::Kind::kRelation, {view.schema, view.name}}).empty())
+    return Refuse(sqlstate::kInvalidTableDefinition, "cannot drop or rename columns of a view on which other objects depend");
+  ReplaceDefinition(work, view, definition);
+  return keeps_columns ? FollowColumns(work, view, before, after) : OkStatus();
+}
+
+}  // namespace
 
 Result<Outcome> Run(Work& work, const dialect::CreateView& create) {
   TUSK_TRY(catalog::CheckName(create.name.name));
-  TUSK_ASSIGN(const std::string schema, work.names.SchemaForNew(create.name, create.temporary));
+  const std::string text = warehouse::QualifyNames(work.names, {.text = create.text}, false);
+  const bool reads_temporary = std::ranges::any_of(dialect::ReferencesIn(text), [](const dialect::Reference& reference) {
+    return reference.kind == dialect::Reference::Kind::kRelation && reference.name.schema == catalog::kTemporary;
+  });
+  if (reads_temporary && !create.temporary) work.Notice("view \"" + create.name.name + "\" will be a temporary view");
+  TUSK_ASSIGN(const std::string schema, work.names.SchemaForNew(create.name, create.temporary || reads_temporary));
   TUSK_ASSIGN(const auto existing, work.names.Find({schema, create.name.name}));
   const bool is_view = existing && existing->definition && existing->definition->kind == catalog::Definition::Kind::kView;
   if (existing && !(create.replace && is_view))
@@ -17,9 +47,9 @@ Result<Outcome> Run(Work& work, const dialect::CreateView& create) {
   TUSK_ASSIGN(const std::vector<types::Field> source, warehouse::ColumnsOfView(work, create.text));
   if (create.columns.size() > source.size())
     return Refuse(sqlstate::kSyntaxError, "CREATE VIEW specifies more column names than columns");
-  catalog::Definition definition{.kind = catalog::Definition::Kind::kView,
-                                 .text = create.text,
-                                 .search_path = SettingOf(work.state, "search_path").value_or("")};
+  TUSK_ASSIGN(const std::string frozen, FreezeTimeLiteralsOfQuery(work, text));
+  catalog::Definition definition{
+      .kind = catalog::Definition::Kind::kView, .text = frozen, .search_path = SettingOf(work.state, "search_path").value_or("")};
   for (size_t i = 0; i < source.size(); ++i) {
     const std::string& name = i < create.columns.size() ? create.columns[i] : source[i].name;
     for (const auto& other : definition.columns) {
@@ -27,9 +57,10 @@ Result<Outcome> Run(Work& work, const dialect::CreateView& create) {
     }
     definition.columns.push_back({name, types::EngineTypeOf(source[i].type)});
   }
-  work.transaction.Add({warehouse::NameChange::Kind::kDefine, schema, create.name.name, "", "", catalog::ToJson(definition),
-                        existing.has_value()});
-  if (!existing) TUSK_TRY(RestrictNewRelation(work, schema, create.name.name, catalog::ObjectType::kDefinition));
+  if (!existing)
+    work.transaction.Add({warehouse::NameChange::Kind::kDefine, schema, create.name.name, "", "", catalog::ToJson(definition)});
+  TUSK_TRY(existing ? ReplaceView(work, *existing, std::move(definition))
+                    : RestrictNewRelation(work, schema, create.name.name, catalog::ObjectType::kDefinition));
   return Outcome{"CREATE VIEW"};
 }
 

@@ -6,10 +6,15 @@
 #include <vector>
 
 #include "common/base/try.h"
+#include "sqlgateway/dialect/references.h"
+#include "sqlgateway/dialect/writer.h"
 #include "sqlgateway/rowlog/dead_letters.h"
 #include "sqlgateway/tables/keys.h"
+#include "sqlgateway/warehouse/table_properties.h"
 #include "sqlgateway/warehouse/unique_keys.h"
 #include "sqlgateway/worker/authorize.h"
+#include "sqlgateway/worker/operations/constraints.h"
+#include "sqlgateway/worker/operations/dependents.h"
 #include "sqlgateway/worker/settings.h"
 
 namespace tusk::sql::worker {
@@ -28,26 +33,13 @@ Status IndexExists(const std::string& name) {
   return Refuse(sqlstate::kDuplicateTable, "relation \"" + name + "\" already exists");
 }
 
-Status AddIndex(Work& work, tables::Index index, const std::string& table, tables::Metadata* metadata) {
-  std::string stem = table;
-  for (const tables::IndexElement& element : index.elements) {
-    if (!element.column.empty()) TUSK_TRY(warehouse::ColumnNumber(*metadata, table, element.column).status());
-    stem += "_" + (element.column.empty() ? "expr" : element.column);
-  }
-  for (const std::string& column : index.included) TUSK_TRY(warehouse::ColumnNumber(*metadata, table, column).status());
-  if (IndexNamed(*metadata, index.name)) return IndexExists(index.name);
-  stem = index.kind == IndexKind::kPrimaryKey ? table + "_pkey" : stem + (index.IsConstraint() ? "_key" : "_idx");
-  for (int number = 0; index.name.empty() || IndexNamed(*metadata, index.name); ++number)
-    index.name = stem + (number == 0 ? "" : std::to_string(number));
-  const auto option = metadata->configuration.find(tables::kEnforceKeysOption);
-  const bool has_option = option != metadata->configuration.end();
-  const std::string enforces = has_option ? option->second : SettingOf(work.state, "tusk.enforce_keys").value_or("off");
-  index.enforced = index.IsUnique() && rowlog::ParseSwitch(enforces).value_or(false);
-  const std::string notice = "keys of \"" + table + "\" are noted for tools, and not enforced";
-  if (index.IsUnique() && !index.enforced && !has_option && std::ranges::count(work.notices, notice, &SqlError::message) == 0)
-    work.Notice(notice);
-  tables::PutIndex(index, metadata);
-  return OkStatus();
+// A key of a table with attached partitions is enforced by the copies that they get when they are attached.
+Status CheckCanEnforce(const tables::Index& key, const tables::Metadata& metadata) {
+  if (!key.IsOnColumns())
+    return Refuse(sqlstate::kNotSupported, "a unique index with an expression or WHERE cannot be enforced; list only columns");
+  if (warehouse::AttachedPartitionsOf(metadata).empty()) return OkStatus();
+  return Refuse(sqlstate::kNotSupported, "enforcing a new key of a table with attached partitions is not supported",
+                "Add the key to each partition.");
 }
 
 struct FoundIndex {
@@ -75,7 +67,68 @@ Result<bool> IsIndexNameTaken(Work& work, const dialect::Name& name) {
   return relation.has_value() || FindIndex(work, name).has_value();
 }
 
-Status CreateIndex(Work& work, const dialect::CreateIndex& create) {
+Status NoIndex(Work& work, const dialect::Name& name, bool if_exists) {
+  const std::string missing = "index \"" + name.name + "\" does not exist";
+  return if_exists ? (work.Notice(missing + ", skipping"), OkStatus()) : Refuse(sqlstate::kUndefinedObject, missing);
+}
+
+// ADD CONSTRAINT ... USING INDEX
+Status AdoptIndex(const dialect::KeyConstraint& key, const std::string& table, tables::Metadata* metadata) {
+  std::optional<tables::Index> index = IndexNamed(*metadata, key.index);
+  if (!index) return Refuse(sqlstate::kUndefinedObject, "index \"" + key.index + "\" does not exist");
+  if (index->kind != IndexKind::kUniqueIndex || !index->IsOnColumns())
+    return Refuse(sqlstate::kWrongObjectType,
+                  "\"" + key.index + "\" is not a unique index on columns that belongs to no constraint");
+  tables::EraseIndex(key.index, metadata);
+  TUSK_ASSIGN(index->name, NameForConstraint(*metadata, table, key.name.empty() ? key.index : key.name, ""));
+  if (IndexNamed(*metadata, index->name)) return IndexExists(index->name);
+  index->kind = key.primary ? IndexKind::kPrimaryKey : IndexKind::kUniqueConstraint;
+  tables::PutIndex(*index, metadata);
+  return OkStatus();
+}
+
+void RenameInExpression(const std::string& column, const std::string& new_name, std::string* text) {
+  *text = dialect::ReplaceReferences(*text, dialect::ReferencesInExpression(*text),
+                                     [&](const dialect::Reference& reference) -> std::optional<std::string> {
+                                       if (reference.kind != dialect::Reference::Kind::kColumn || reference.name.name != column)
+                                         return std::nullopt;
+                                       return dialect::Identifier(new_name);
+                                     });
+}
+
+}  // namespace
+
+std::string FreeIndexName(const tables::Metadata& metadata, const std::string& table, const tables::Index& index) {
+  std::string stem = table;
+  for (const tables::IndexElement& element : index.elements) stem += "_" + (element.column.empty() ? "expr" : element.column);
+  stem = index.kind == IndexKind::kPrimaryKey ? table + "_pkey" : stem + (index.IsConstraint() ? "_key" : "_idx");
+  std::string name = stem;
+  for (int number = 1; IndexNamed(metadata, name) || HasConstraint(metadata, name); ++number)
+    name = stem + std::to_string(number);
+  return name;
+}
+
+Status AddIndex(Work& work, tables::Index index, const std::string& table, tables::Metadata* metadata) {
+  for (const tables::IndexElement& element : index.elements) {
+    if (!element.column.empty()) TUSK_TRY(warehouse::ColumnNumber(*metadata, table, element.column).status());
+  }
+  for (const std::string& column : index.included) TUSK_TRY(warehouse::ColumnNumber(*metadata, table, column).status());
+  if (IndexNamed(*metadata, index.name)) return IndexExists(index.name);
+  if (index.IsConstraint() && !index.name.empty()) TUSK_TRY(NameForConstraint(*metadata, table, index.name, "").status());
+  if (index.name.empty()) index.name = FreeIndexName(*metadata, table, index);
+  const auto option = metadata->configuration.find(tables::kEnforceKeysOption);
+  const bool has_option = option != metadata->configuration.end();
+  const std::string enforces = has_option ? option->second : SettingOf(work.state, "tusk.enforce_keys").value_or("off");
+  index.enforced = index.IsUnique() && rowlog::ParseSwitch(enforces).value_or(false);
+  if (index.enforced) TUSK_TRY(CheckCanEnforce(index, *metadata));
+  const std::string notice = "keys of \"" + table + "\" are noted for tools, and not enforced";
+  if (index.IsUnique() && !index.enforced && !has_option && std::ranges::count(work.notices, notice, &SqlError::message) == 0)
+    work.Notice(notice);
+  tables::PutIndex(index, metadata);
+  return OkStatus();
+}
+
+Status RunCreateIndex(Work& work, const dialect::CreateIndex& create) {
   TUSK_ASSIGN(const warehouse::Target target, OpenAsOwner(work, create.table));
   if (!create.name.empty()) {
     TUSK_ASSIGN(const bool is_taken, IsIndexNameTaken(work, {target.relation.schema, create.name}));
@@ -86,57 +139,53 @@ Status CreateIndex(Work& work, const dialect::CreateIndex& create) {
                       .kind = create.unique ? IndexKind::kUniqueIndex : IndexKind::kPlainIndex,
                       .included = create.included,
                       .method = create.method,
-                      .predicate_text = create.predicate_text,
                       .nulls_not_distinct = create.nulls_not_distinct};
+  const auto qualified = [&work](const std::string& text) {
+    return text.empty() ? text : warehouse::QualifyNames(work.names, {warehouse::StoredText::Role::kIndex, "", text}, true);
+  };
+  index.predicate_text = qualified(create.predicate_text);
   for (const dialect::IndexElement& element : create.elements)
-    index.elements.push_back({element.column, element.text, "", element.ordering});
-  tables::Metadata metadata = target.snapshot->metadata;
-  TUSK_TRY(AddIndex(work, std::move(index), target.relation.name, &metadata));
-  TUSK_TRY(VerifyNewKeys(work, target, target.snapshot->metadata, metadata));
-  warehouse::ChangeMetadata(work, target, std::move(metadata), "CREATE INDEX");
+    index.elements.push_back({element.column, qualified(element.text), element.ordering});
+  return EditTable(work, create.table, "CREATE INDEX", [&](tables::Metadata* metadata) -> Status {
+    TUSK_TRY(AddIndex(work, std::move(index), target.relation.name, metadata));
+    return VerifyNewKeys(work, target, target.snapshot->metadata, *metadata);
+  });
+}
+
+Status DropIndexes(Work& work, const dialect::DropObjects& drop) {
+  for (const dialect::ObjectName& object : drop.objects) {
+    const std::string& name = object.name.name;
+    const std::optional<FoundIndex> found = FindIndex(work, object.name);
+    if (!found) {
+      TUSK_TRY(NoIndex(work, object.name, drop.if_exists));
+      continue;
+    }
+    TUSK_TRY(EditTable(work, found->table, "DROP INDEX", [&](tables::Metadata* metadata) {
+      if (!found->index.IsConstraint()) return tables::EraseIndex(name, metadata), OkStatus();
+      return Refuse(
+          sqlstate::kDependentObjects,
+          "cannot drop index " + name + " because constraint " + name + " on table " + found->table.name + " requires it",
+          "Drop the constraint instead.");
+    }));
+  }
   return OkStatus();
 }
 
-// An empty `new_name` drops the index.
-Status RenameOrDropIndex(Work& work, const dialect::Name& name, const std::string& new_name, bool if_exists) {
-  std::optional<FoundIndex> found = FindIndex(work, name);
-  const std::string shown = "index \"" + name.name + "\" does not exist";
-  if (!found && if_exists) return work.Notice(shown + ", skipping"), OkStatus();
-  if (!found) return Refuse(sqlstate::kUndefinedObject, shown);
-  TUSK_ASSIGN(const warehouse::Target target, OpenAsOwner(work, found->table));
-  if (new_name.empty() && found->index.IsConstraint()) {
-    return Refuse(
-        sqlstate::kDependentObjects,
-        "cannot drop index " + name.name + " because constraint " + name.name + " on table " + found->table.name + " requires it",
-        "Drop the constraint instead.");
+Status AlterIndex(Work& work, const dialect::AlterObject& alter) {
+  using Change = dialect::AlterObject::Change;
+  std::optional<FoundIndex> found = FindIndex(work, alter.object.name);
+  if (!found) return NoIndex(work, alter.object.name, alter.if_exists);
+  if (alter.change == Change::kRename) {
+    TUSK_ASSIGN(const bool is_taken, IsIndexNameTaken(work, {found->table.schema, alter.value}));
+    if (is_taken) return IndexExists(alter.value);
+    found->index.name = alter.value;
   }
-  tables::Metadata metadata = target.snapshot->metadata;
-  tables::EraseIndex(name.name, &metadata);
-  if (!new_name.empty()) {
-    TUSK_ASSIGN(const bool is_taken, IsIndexNameTaken(work, {found->table.schema, new_name}));
-    if (is_taken) return IndexExists(new_name);
-    found->index.name = new_name;
-    tables::PutIndex(found->index, &metadata);
-  }
-  warehouse::ChangeMetadata(work, target, std::move(metadata), new_name.empty() ? "DROP INDEX" : "ALTER INDEX");
-  return OkStatus();
-}
-
-}  // namespace
-
-Result<Outcome> RunObjectStatement(Work& work, const dialect::ObjectStatement& statement, const std::string& tag) {
-  if (const auto* create = std::get_if<dialect::CreateIndex>(&statement.body)) {
-    TUSK_TRY(CreateIndex(work, *create));
-  } else if (const auto* drop = std::get_if<dialect::DropObjects>(&statement.body)) {
-    for (const dialect::ObjectName& index : drop->objects) TUSK_TRY(RenameOrDropIndex(work, index.name, "", drop->if_exists));
-  } else if (const auto* alter = std::get_if<dialect::AlterObject>(&statement.body)) {
-    TUSK_TRY(RenameOrDropIndex(work, alter->object.name, alter->value, alter->if_exists));
-  } else if (const auto* lock = std::get_if<dialect::LockTables>(&statement.body)) {
-    if (work.state.transaction == 'I')
-      return Refuse(sqlstate::kNoTransaction, "LOCK TABLE can only be used in transaction blocks");
-    for (const dialect::Name& table : lock->tables) TUSK_TRY(work.names.Get(table).status());
-  }
-  return Outcome{tag};
+  if (alter.change == Change::kComment) found->index.comment = alter.value;
+  return EditTable(work, found->table, "ALTER INDEX", [&](tables::Metadata* metadata) {
+    tables::EraseIndex(alter.object.name.name, metadata);
+    tables::PutIndex(found->index, metadata);
+    return OkStatus();
+  });
 }
 
 Status AddKey(Work& work, const dialect::KeyConstraint& key, const std::string& table, tables::Metadata* metadata) {
@@ -147,48 +196,15 @@ Status AddKey(Work& work, const dialect::KeyConstraint& key, const std::string& 
                       .included = key.included,
                       .nulls_not_distinct = key.nulls_not_distinct};
   for (const std::string& column : key.columns) index.elements.push_back({.column = column});
-  for (tables::Field& field : metadata->fields) {
-    if (key.primary && std::ranges::count(key.columns, field.name) > 0) field.nullable = false;
-  }
-  return AddIndex(work, std::move(index), table, metadata);
+  TUSK_TRY(key.index.empty() ? AddIndex(work, std::move(index), table, metadata) : AdoptIndex(key, table, metadata));
+  for (tables::Field& field : metadata->fields) field.nullable = field.nullable && !IsInPrimaryKey(*metadata, field.name);
+  return OkStatus();
 }
 
-Status AddForeignKey(Work& work, const dialect::ForeignKeyConstraint& key, const dialect::Name& table,
-                     tables::Metadata* metadata) {
-  dialect::Name referenced = table;
-  tables::Metadata other = *metadata;
-  if (key.table.name != table.name || (!key.table.schema.empty() && key.table.schema != table.schema)) {
-    TUSK_ASSIGN(const catalog::Relation relation, work.names.GetTable(key.table));
-    TUSK_ASSIGN(const auto snapshot, work.names.Snapshot(relation));
-    referenced = {relation.schema, relation.name};
-    other = snapshot->metadata;
-  }
-  tables::ForeignKey stored{key.name,      key.columns,   referenced.schema, referenced.name, key.referenced_columns,
-                            key.on_update, key.on_delete, key.match_full,    key.deferrable,  key.initially_deferred};
-  for (const tables::Index& index : tables::IndexesOf(other)) {
-    if (index.kind != IndexKind::kPrimaryKey || !key.referenced_columns.empty()) continue;
-    for (const tables::IndexElement& element : index.elements) stored.referenced_columns.push_back(element.column);
-  }
-  if (stored.referenced_columns.empty())
-    return Refuse(sqlstate::kUndefinedObject, "there is no primary key for referenced table \"" + referenced.name + "\"");
-  if (stored.columns.size() != stored.referenced_columns.size())
-    return Refuse("42830", "number of referencing and referenced columns for foreign key disagree");
-  std::string stem = table.name;
-  for (size_t i = 0; i < stored.columns.size(); ++i) {
-    TUSK_TRY(warehouse::ColumnNumber(*metadata, table.name, stored.columns[i]).status());
-    TUSK_TRY(warehouse::ColumnNumber(other, referenced.name, stored.referenced_columns[i]).status());
-    stem += "_" + stored.columns[i];
-  }
-  const std::vector<tables::ForeignKey> others = tables::ForeignKeysOf(*metadata);
-  const auto is_taken = [&] { return std::ranges::count(others, stored.name, &tables::ForeignKey::name) > 0; };
-  if (is_taken())
-    return Refuse(sqlstate::kDuplicateObject,
-                  "constraint \"" + key.name + "\" for relation \"" + table.name + "\" already exists");
-  for (int number = 0; stored.name.empty() || is_taken(); ++number)
-    stored.name = stem + "_fkey" + (number == 0 ? "" : std::to_string(number));
-  tables::PutForeignKey(stored, metadata);
-  work.notices.push_back({"01000", "foreign key \"" + stored.name + "\" is recorded, but rows are not checked against it"});
-  return OkStatus();
+bool IsInPrimaryKey(const tables::Metadata& metadata, const std::string& column) {
+  return std::ranges::any_of(tables::IndexesOf(metadata), [&column](const tables::Index& key) {
+    return key.kind == IndexKind::kPrimaryKey && std::ranges::count(key.elements, column, &tables::IndexElement::column) > 0;
+  });
 }
 
 Status SetKeyEnforcement(const std::string& value, tables::Metadata* metadata) {
@@ -196,6 +212,7 @@ Status SetKeyEnforcement(const std::string& value, tables::Metadata* metadata) {
   if (!enforces) return Refuse(sqlstate::kInvalidParameter, "invalid value for enforce_keys: " + value, "Write true or false.");
   metadata->configuration[tables::kEnforceKeysOption] = *enforces ? "true" : "false";
   for (tables::Index& index : tables::IndexesOf(*metadata)) {
+    if (*enforces && index.IsUnique() && !index.enforced) TUSK_TRY(CheckCanEnforce(index, *metadata));
     index.enforced = *enforces && index.IsUnique();
     tables::PutIndex(index, metadata);
   }
@@ -215,7 +232,9 @@ void RenameIndexedColumn(const std::string& column, const std::string& new_name,
     tables::Index renamed = index;
     for (tables::IndexElement& element : renamed.elements) {
       if (element.column == column) element.column = new_name;
+      if (!element.text.empty()) RenameInExpression(column, new_name, &element.text);
     }
+    if (!renamed.predicate_text.empty()) RenameInExpression(column, new_name, &renamed.predicate_text);
     std::ranges::replace(renamed.included, column, new_name);
     if (renamed == index) continue;
     tables::EraseIndex(index.name, metadata);

@@ -1,21 +1,25 @@
-// Keys, indexes and foreign keys of tables. Errors, thread: as in work.h.
+// Keys and indexes of tables. Errors, thread: as in work.h.
 #pragma once
 
 #include <string>
 
 #include "sqlgateway/dialect/object_statements.h"
+#include "sqlgateway/tables/keys.h"
 #include "sqlgateway/warehouse/write_rows.h"
 #include "sqlgateway/worker/work.h"
 
 namespace tusk::sql::worker {
 
-// Runs CREATE INDEX, DROP INDEX, ALTER INDEX ... RENAME and LOCK TABLE.
-Result<Outcome> RunObjectStatement(Work& work, const dialect::ObjectStatement& statement, const std::string& tag);
+Status RunCreateIndex(Work& work, const dialect::CreateIndex& create);
+Status DropIndexes(Work& work, const dialect::DropObjects& drop);
+Status AlterIndex(Work& work, const dialect::AlterObject& alter);
+// Returns the name that PostgreSQL would choose for the index, with a number if the table has that one.
+std::string FreeIndexName(const tables::Metadata& metadata, const std::string& table, const tables::Index& index);
 
+// Chooses a name if the index has none, and decides whether it is enforced.
+Status AddIndex(Work& work, tables::Index index, const std::string& table, tables::Metadata* metadata);
 Status AddKey(Work& work, const dialect::KeyConstraint& key, const std::string& table, tables::Metadata* metadata);
-// Records the key, and warns that it is not checked.
-Status AddForeignKey(Work& work, const dialect::ForeignKeyConstraint& key, const dialect::Name& table,
-                     tables::Metadata* metadata);
+bool IsInPrimaryKey(const tables::Metadata& metadata, const std::string& column);
 // Sets the option enforce_keys for all keys of the table. An empty value resets it.
 Status SetKeyEnforcement(const std::string& value, tables::Metadata* metadata);
 // Checks the table's rows against the keys that are enforced in `after` but not in `before`.

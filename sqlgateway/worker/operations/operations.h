@@ -25,6 +25,7 @@ Result<Outcome> Run(Work& work, const dialect::Truncate& truncate);
 Result<Outcome> Run(Work& work, const dialect::Copy& copy);
 Result<Outcome> Run(Work& work, const dialect::Explain& explain);
 Result<Outcome> Run(Work& work, const dialect::Maintain& maintain);
+Result<Outcome> RunObjectStatement(Work& work, const dialect::ObjectStatement& statement, const std::string& tag);
 // The gateway's own VACUUM, which gives way to everybody.
 bool IsAutoCompaction(const dialect::Maintain& maintain);
 

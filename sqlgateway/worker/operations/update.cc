@@ -1,14 +1,17 @@
 #include <algorithm>
 
 #include "common/base/try.h"
+#include "sqlgateway/warehouse/table_properties.h"
 #include "sqlgateway/worker/authorize.h"
 #include "sqlgateway/worker/operations/operations.h"
+#include "sqlgateway/worker/operations/partitions.h"
 #include "sqlgateway/worker/row_changes.h"
 
 namespace tusk::sql::worker {
 
 Result<Outcome> Run(Work& work, const dialect::Update& update) {
   TUSK_ASSIGN(const warehouse::Target target, OpenForChange(work, update));
+  if (warehouse::HasAttachedPartitions(target.snapshot->metadata)) return RunOnPartitions(work, target, update);
   const auto& fields = target.snapshot->metadata.fields;
   const std::string name = update.alias.empty() ? update.table.name : update.alias, alias = engine::QuoteName(name);
   std::vector<std::string> values;

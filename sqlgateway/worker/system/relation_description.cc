@@ -33,7 +33,8 @@ ColumnDescription DescribeField(const std::string& schema, const tables::Field& 
   } else {
     column.default_text = warehouse::DefaultTextOf(field);
     // Earlier releases stored only the engine's dialect.
-    if (column.default_text.empty()) column.default_text = warehouse::FieldProperty(field, property::kDefault);
+    if (column.default_text.empty() && !warehouse::UserTypeOf(field))
+      column.default_text = warehouse::FieldProperty(field, property::kDefault);
   }
   return column;
 }

@@ -40,6 +40,22 @@ TEST_F(Committing, ChangesSeveralTablesInOneStep) {
   EXPECT_EQ(Paths(*Now(kTwo)), (std::vector<std::string>{"first", "y"}));
 }
 
+TEST_F(Committing, ChecksKeptFilesOfATableWithoutGivingItAVersion) {
+  Must({Creation(kOne), Creation(kTwo)}, "make");
+  Must({Appending(kTwo, Now(kTwo), "f")}, "f");
+  const Change check{.folder = kTwo, .base = Now(kTwo), .added = {}, .removed = {}, .kept = {"f"}, .only_checks = true};
+  Must({Appending(kTwo, Now(kTwo), "g")}, "g");
+  const std::vector<Change> both{Appending(kOne, Now(kOne), "x"), check};
+  EXPECT_EQ(Must(both, "x"), (std::vector<int64_t>{1, 2}));
+  EXPECT_EQ(Must(both, "x"), (std::vector<int64_t>{1, 2}));
+  EXPECT_EQ(Now(kTwo)->version, 2);
+
+  Must({Removing(kTwo, Now(kTwo), "f")}, "remove");
+  EXPECT_EQ(Try({Appending(kOne, Now(kOne), "y"), check}, "y").status().code(), Code::kAborted);
+  EXPECT_EQ(Paths(*Now(kOne)), std::vector<std::string>{"x"});
+  EXPECT_TRUE(LeavesNothingUnfinished());
+}
+
 TEST_F(Committing, ChangesNoTableWhenOneCannotBe) {
   Must({Creation(kOne), Creation(kTwo)}, "make");
   Must({Appending(kTwo, Now(kTwo), "f")}, "f");

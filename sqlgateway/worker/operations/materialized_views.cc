@@ -1,0 +1,56 @@
+#include "sqlgateway/worker/operations/materialized_views.h"
+
+#include <utility>
+
+#include "common/base/try.h"
+#include "sqlgateway/warehouse/analysis.h"
+#include "sqlgateway/warehouse/user_objects.h"
+#include "sqlgateway/worker/authorize.h"
+#include "sqlgateway/worker/operations/dependents.h"
+#include "sqlgateway/worker/operations/time_literals.h"
+#include "sqlgateway/worker/settings.h"
+#include "sqlgateway/worker/table_parts.h"
+
+namespace tusk::sql::worker {
+
+Result<warehouse::MaterializedView> DefineMaterializedView(Work& work, const dialect::CreateTable& create) {
+  TUSK_ASSIGN(const std::string text,
+              FreezeTimeLiteralsOfQuery(work, warehouse::QualifyNames(work.names, {.text = create.view_text}, false)));
+  for (const dialect::Reference& reference : dialect::ReferencesIn(text)) {
+    if (reference.kind == dialect::Reference::Kind::kRelation && reference.name.schema == catalog::kTemporary)
+      return Refuse(sqlstate::kNotSupported, "materialized views must not use temporary tables or views");
+  }
+  return warehouse::MaterializedView{text, SettingOf(work.state, "search_path").value_or(""), create.with_data};
+}
+
+Status Refresh(Work& work, const dialect::RefreshMaterializedView& refresh) {
+  const Status wrong_kind = Refuse(sqlstate::kNotSupported, "\"" + refresh.name.name + "\" is not a materialized view");
+  TUSK_ASSIGN(const catalog::Relation relation, work.names.Get(refresh.name));
+  if (!relation.is_table()) return wrong_kind;
+  TUSK_ASSIGN(const warehouse::Target target, OpenAsOwner(work, refresh.name));
+  tables::Metadata metadata = target.snapshot->metadata;
+  std::optional<warehouse::MaterializedView> view = warehouse::MaterializedViewOf(metadata);
+  if (!view) return wrong_kind;
+  // No refresh keeps readers waiting, so CONCURRENTLY needs no unique index.
+  if (refresh.concurrently && !refresh.with_data)
+    return Refuse(sqlstate::kSyntaxError, "CONCURRENTLY and WITH NO DATA options cannot be used together");
+  if (refresh.concurrently && !view->populated)
+    return Refuse(sqlstate::kNotSupported, "CONCURRENTLY cannot be used when the materialized view is not populated");
+  warehouse::Written written;
+  if (refresh.with_data) {
+    const ScopedSearchPath path(work, warehouse::PathOfStoredQuery(relation, view->search_path));
+    // The values are those that CREATE TABLE AS would store.
+    TUSK_ASSIGN(const analyzer::Analyzed analyzed, warehouse::AnalyzeText(work, "CREATE TABLE refreshed AS " + view->text));
+    TUSK_ASSIGN(written, WriteQueryResult(work, target, std::get<dialect::CreateTable>(analyzed.statement.body).source.value()));
+  }
+  std::vector<std::string> removed;
+  for (const tables::DataFile& file : target.snapshot->files) removed.push_back(file.path);
+  // Two refreshes of an empty view have no file in common, and must conflict nevertheless.
+  warehouse::AddChange(work, target, std::move(written), std::move(removed), "REFRESH", true);
+  if (std::exchange(view->populated, refresh.with_data) == refresh.with_data) return OkStatus();
+  warehouse::PutMaterializedView(*view, &metadata);
+  warehouse::ChangeMetadata(work, target, std::move(metadata), "REFRESH");
+  return OkStatus();
+}
+
+}  // namespace tusk::sql::worker

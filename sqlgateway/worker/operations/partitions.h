@@ -1,0 +1,22 @@
+// ATTACH PARTITION, DETACH PARTITION, and changes to the rows of a table with attached partitions (warehouse/partitions.h).
+// Errors, thread: as in work.h.
+#pragma once
+
+#include "sqlgateway/warehouse/write_rows.h"
+#include "sqlgateway/worker/work.h"
+
+namespace tusk::sql::worker {
+
+// Makes the table's one partition column the key of attached partitions. `strategy` is LIST or RANGE.
+void UseAttachedPartitions(const std::string& strategy, tables::Metadata* metadata);
+Status AttachPartition(Work& work, const dialect::Name& table, const dialect::Name& partition,
+                       const dialect::PartitionBound& bound);
+Status DetachPartition(Work& work, const dialect::Name& table, const dialect::Name& partition);
+// Refuses an action of ALTER TABLE after which a table and its attached partitions would not fit together.
+Status CheckFitsPartitions(const tables::Metadata& metadata, const dialect::AlterAction& action);
+
+// These run the statement on each partition. All of them see the rows as they were before.
+Result<Outcome> RunOnPartitions(Work& work, const warehouse::Target& table, const dialect::Update& update);
+Result<Outcome> RunOnPartitions(Work& work, const warehouse::Target& table, const dialect::Delete& erase);
+
+}  // namespace tusk::sql::worker

@@ -1,0 +1,181 @@
+"""Several sessions at once, with psycopg 3: snapshots, enforced keys and definitions that two sessions change."""
+from __future__ import annotations
+
+import os
+import subprocess
+import threading
+from collections.abc import Callable
+from concurrent.futures import ThreadPoolExecutor
+
+import psycopg
+from checks import database, expect, run
+from psycopg import errors
+
+SCHEMA = "session_checks"
+TUSK = os.environ.get("TUSK_BIN", "build/release/bin") + "/tusk"
+ROUNDS = 8
+
+
+def connect(user: str | None = None) -> psycopg.Connection:
+    connection = psycopg.connect(dbname=database(), user=user, autocommit=True, connect_timeout=20)
+    connection.execute(f"SET search_path = {SCHEMA}")
+    return connection
+
+
+def one(connection: psycopg.Connection, query: str) -> object:
+    return (connection.execute(query).fetchone() or [None])[0]
+
+
+def sqlstate(connection: psycopg.Connection, statement: str) -> str | None:
+    try:
+        connection.execute(statement)
+    except psycopg.Error as error:
+        return error.sqlstate
+    return None
+
+
+def together(*sessions: Callable[[psycopg.Connection], object]) -> list[object]:
+    def start(session: Callable[[psycopg.Connection], object]) -> object:
+        with connect() as connection:
+            return session(connection)
+
+    with ThreadPoolExecutor(len(sessions)) as pool:
+        return list(pool.map(start, sessions))
+
+
+def a_snapshot_holds_while_another_session_moves_amounts() -> None:
+    with connect() as connection:
+        connection.execute(f"DROP SCHEMA IF EXISTS {SCHEMA} CASCADE; CREATE SCHEMA {SCHEMA}")
+        connection.execute("CREATE TABLE giver AS SELECT 100 AS amount; CREATE TABLE taker AS SELECT 100 AS amount")
+    moved = threading.Condition()
+    moves, readers = 0, 2
+
+    def move(connection: psycopg.Connection) -> None:
+        nonlocal moves
+        while readers:
+            with connection.transaction():
+                connection.execute("UPDATE giver SET amount = amount - 1")
+                connection.execute("UPDATE taker SET amount = amount + 1")
+            with moved:
+                moves += 1
+                moved.notify_all()
+
+    def read(connection: psycopg.Connection) -> int:
+        nonlocal readers
+        seen = set()
+        try:
+            for _ in range(ROUNDS):
+                connection.execute("BEGIN ISOLATION LEVEL REPEATABLE READ")
+                given = one(connection, "SELECT amount FROM giver")
+                # The first of the two may have committed before the snapshot.
+                with moved:
+                    wanted = moves + 2
+                    assert moved.wait_for(lambda: moves >= wanted, 20), "the writer has stopped"  # noqa: B023 - it is called at once
+                expect("the total", one(connection, f"SELECT amount + {given} FROM taker"), 200)
+                expect("the second read", one(connection, "SELECT amount FROM giver"), given)
+                connection.execute("COMMIT")
+                seen.add(given)
+        finally:
+            with moved:
+                readers -= 1
+        return len(seen)
+
+    expect("different snapshots", together(move, read, read)[1:], [ROUNDS, ROUNDS])
+
+
+def of_sessions_that_commit_the_same_key_exactly_one_succeeds() -> None:
+    with connect() as connection:
+        connection.execute("CREATE TABLE numbers (id int PRIMARY KEY) WITH (enforce_keys = true)")
+        connection.execute("CREATE TABLE words (word text UNIQUE) WITH (enforce_keys = true)")
+    sessions = 3
+    ready = threading.Barrier(sessions, timeout=20)
+
+    def insert(connection: psycopg.Connection) -> list[str | None]:
+        outcomes = []
+        for number in range(ROUNDS):
+            connection.execute(f"BEGIN; INSERT INTO numbers VALUES ({number}); INSERT INTO words VALUES ('w{number}')")
+            ready.wait()
+            outcomes.append(sqlstate(connection, "COMMIT"))
+        return outcomes
+
+    outcomes = together(*[insert] * sessions)
+    for number, round_outcomes in enumerate(zip(*outcomes, strict=True)):
+        expect(f"round {number}", sorted(round_outcomes, key=str), ["23505"] * (sessions - 1) + [None])
+    with connect() as connection:
+        expect("numbers", one(connection, "SELECT array_agg(id ORDER BY id) FROM numbers"), list(range(ROUNDS)))
+        expect("words", connection.execute("SELECT count(*), count(DISTINCT word) FROM words").fetchone(), (ROUNDS, ROUNDS))
+
+
+def keys_are_checked_with_the_privileges_of_the_writer() -> None:
+    with connect() as owner, connect("ann") as ann:
+        owner.execute(f"GRANT USAGE ON SCHEMA {SCHEMA} TO ann")
+        owner.execute("CREATE TABLE private (word text PRIMARY KEY) WITH (enforce_keys = true)")
+        owner.execute("INSERT INTO private VALUES ('hidden'); REVOKE ALL ON private FROM PUBLIC; GRANT INSERT ON private TO ann")
+        try:
+            ann.execute("INSERT INTO private VALUES ('hidden')")
+            raise AssertionError("a duplicate is accepted")
+        except errors.UniqueViolation as error:
+            expect("the key that a writer without SELECT is told", error.diag.message_detail, None)
+        listed = subprocess.run([TUSK, "dfs", "-ls", "-C", f"/user/tusk/warehouse/{SCHEMA}/private"], check=True, capture_output=True, text=True)
+        files = [path for path in listed.stdout.split() if path.endswith(".parquet")]
+        subprocess.run([TUSK, "dfs", "-chmod", "600", *files], check=True)
+        expect("a writer who cannot read the old rows", sqlstate(ann, "INSERT INTO private VALUES ('new')"), "42501")
+        expect("the owner", sqlstate(owner, "INSERT INTO private VALUES ('new')"), None)
+
+
+def no_label_is_lost_when_two_sessions_add_one() -> None:
+    with connect() as first, connect() as second:
+        first.execute("CREATE TYPE mood AS ENUM ('ok')")
+        first.execute("BEGIN; ALTER TYPE mood ADD VALUE 'first'")
+        second.execute("ALTER TYPE mood ADD VALUE 'second'")
+        expect("the later commit", sqlstate(first, "COMMIT"), "40001")
+        expect("the label", one(first, "SELECT 'second'::mood::text"), "second")
+
+
+def log_of(table: str) -> list[str]:
+    command = [TUSK, "dfs", "-ls", "-C", f"/user/tusk/warehouse/{SCHEMA}/{table}/_delta_log"]
+    return subprocess.run(command, check=True, capture_output=True, text=True).stdout.split()
+
+
+def for_update_fails_a_transaction_whose_rows_another_has_changed() -> None:
+    with connect() as first, connect() as second:
+        first.execute("CREATE TABLE account AS SELECT 1 AS id, 100 AS amount; CREATE TABLE journal (amount int)")
+        for source in ("account", "(SELECT * FROM account) AS nested"):
+            for write in ("UPDATE account SET amount = 0", "INSERT INTO journal VALUES (0)"):
+                first.execute(f"BEGIN; SELECT amount FROM {source} FOR UPDATE")
+                second.execute("UPDATE account SET amount = amount + 1")
+                expect(write, sqlstate(first, f"{write}; COMMIT"), "40001")
+                first.execute("ROLLBACK")
+        expect("the amount", one(first, "SELECT amount FROM account"), 104)
+        expect("the journal", one(first, "SELECT count(*) FROM journal"), 0)
+
+
+def for_update_allows_new_rows_and_writes_no_version() -> None:
+    with connect() as first, connect() as second:
+        before = log_of("account")
+        first.execute("BEGIN; SELECT * FROM account FOR UPDATE; COMMIT")
+        first.execute("BEGIN; SELECT * FROM account FOR SHARE; INSERT INTO journal VALUES (1); COMMIT")
+        expect("the log", log_of("account"), before)
+        for number, write in enumerate(("INSERT INTO journal VALUES (2)", "UPDATE account SET amount = 0")):
+            first.execute("BEGIN; SELECT * FROM account FOR UPDATE")
+            second.execute(f"INSERT INTO account VALUES ({number + 2}, 5)")
+            expect(write, sqlstate(first, f"{write}; COMMIT"), None)
+        expect("amounts", one(first, "SELECT array_agg(amount) FROM account"), [0, 0, 0])
+        expect("the journal", one(first, "SELECT sum(amount) FROM journal"), 3)
+
+
+def two_refreshes_do_not_double_the_rows() -> None:
+    with connect() as first, connect() as second:
+        first.execute("CREATE TABLE source (n int); CREATE MATERIALIZED VIEW copy AS SELECT n FROM source; INSERT INTO source VALUES (1)")
+        first.execute("BEGIN; REFRESH MATERIALIZED VIEW copy")
+        second.execute("REFRESH MATERIALIZED VIEW copy")
+        expect("the later commit", sqlstate(first, "COMMIT"), "40001")
+        expect("rows", one(first, "SELECT count(*) FROM copy"), 1)
+        first.execute(f"DROP SCHEMA {SCHEMA} CASCADE")
+
+
+run("sessions", [
+    a_snapshot_holds_while_another_session_moves_amounts, of_sessions_that_commit_the_same_key_exactly_one_succeeds,
+    keys_are_checked_with_the_privileges_of_the_writer, no_label_is_lost_when_two_sessions_add_one,
+    for_update_fails_a_transaction_whose_rows_another_has_changed, for_update_allows_new_rows_and_writes_no_version, two_refreshes_do_not_double_the_rows,
+])
