@@ -58,7 +58,6 @@ if(TUSK_HAS_SQL)
       table_files.cc
       table_names.cc
       text_export.cc
-      text_input.cc
       text_rows.cc
       text_scan.cc
       text_table.cc
@@ -67,7 +66,6 @@ if(TUSK_HAS_SQL)
       time_functions.cc
       time_values.cc
       types.cc
-      value_text.cc
       virtual_tables.cc
     DEPS tusk::common_base tusk::common_json tusk::dfs_client tusk::sqlgateway_dialect tusk::sqlgateway_files tusk::sqlgateway_protocol tusk::sqlgateway_strings tusk::sqlgateway_tables tusk::sqlgateway_times tusk::sqlgateway_types tusk_duckdb)
 endif()

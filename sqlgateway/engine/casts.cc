@@ -1,21 +1,23 @@
 #include "sqlgateway/engine/casts.h"
 
 #include <algorithm>
-#include <charconv>
 #include <string>
 #include <string_view>
 #include <utility>
-#include <variant>
 
 #include <duckdb/common/vector/string_vector.hpp>
 #include <duckdb/function/cast/cast_function_set.hpp>
 #include <duckdb/function/cast_rules.hpp>
-#include "common/text/ascii.h"
+#include "common/base/try.h"
 #include "sqlgateway/engine/bytea_concat.h"
 #include "sqlgateway/engine/errors.h"
-#include "sqlgateway/engine/exact_numbers.h"
-#include "sqlgateway/engine/text_input.h"
-#include "sqlgateway/engine/value_text.h"
+#include "sqlgateway/engine/numeric_vectors.h"
+#include "sqlgateway/engine/time_values.h"
+#include "sqlgateway/strings/binary_strings.h"
+#include "sqlgateway/times/input.h"
+#include "sqlgateway/times/output.h"
+#include "sqlgateway/types/array_text.h"
+#include "sqlgateway/types/number_text.h"
 
 namespace tusk::sql::engine {
 namespace {
@@ -37,36 +39,46 @@ bool ToText(Vector& source, Vector& result, duckdb::idx_t count, CastParameters&
   return true;
 }
 
-bool NumericToText(Vector& source, Vector& result, duckdb::idx_t count, CastParameters&) {
-  const uint8_t scale = duckdb::DecimalType::GetScale(source.GetType());
-  const bool plain = IsPlainNumeric(source.GetType());
-  UnaryExecutor::Execute<duckdb::hugeint_t, string_t>(source, result, count, [&](duckdb::hugeint_t value) {
-    std::string text;
-    plain ? AppendPlainNumeric(value, &text) : AppendQuotient(value, scale, &text);
-    return duckdb::StringVector::AddString(result, text.data(), text.size());
-  });
-  return true;
-}
-duckdb::BoundCastInfo DecimalToText(duckdb::BindCastInput& input, const LogicalType& source, const LogicalType& target) {
-  return IsQuotient(source) || IsPlainNumeric(source) ? duckdb::BoundCastInfo(NumericToText)
-                                                      : duckdb::DefaultCasts::GetDefaultCastFunction(input, source, target);
+template <class Float>
+void AppendShortestFloat(Float value, std::string* out) {
+  types::AppendFloatText(value, 1, out);
 }
 
-// PostgreSQL's {1,"a b",NULL} as DuckDB's [1,"a b",NULL].
+void AppendByteaText(const string_t& bytes, std::string* out) { strings::AppendBytea({bytes.GetData(), bytes.GetSize()}, out); }
+
+void AppendStoredInterval(const duckdb::interval_t& value, std::string* out) {
+  times::AppendText(FromEngine(value), TimeSettingsOf(nullptr), out);
+}
+
+void AppendStoredNumeric(const duckdb::hugeint_t& value, std::string* out) {
+  static const NumericReader reader(StoredNumeric());
+  types::AppendNumericText(reader.Read(duckdb::const_data_ptr_cast(&value), 0), out);
+}
+
+duckdb::BoundCastInfo DecimalToText(duckdb::BindCastInput& input, const LogicalType& source, const LogicalType& target) {
+  return IsStoredNumeric(source) ? duckdb::BoundCastInfo(ToText<const duckdb::hugeint_t&, AppendStoredNumeric>)
+                                 : duckdb::DefaultCasts::GetDefaultCastFunction(input, source, target);
+}
+
+// Rewrites PostgreSQL's {1,O'Neil,NULL} as DuckDB's ["1","O'Neil",NULL]. Any other text is left to DuckDB.
 std::string WithBrackets(std::string_view text) {
-  std::string list(text);
-  if (const size_t begin = text.find_first_not_of(' '); begin == text.npos || text[begin] != '{') return list;
-  bool quoted = false;
-  for (size_t i = 0; i < list.size(); ++i) {
-    if (list[i] == '\\') {
-      ++i;
-    } else if (list[i] == '"') {
-      quoted = !quoted;
-    } else if (!quoted && (list[i] == '{' || list[i] == '}')) {
-      list[i] = list[i] == '{' ? '[' : ']';
-    }
+  const Result<types::ArrayElements> array = types::ParseArrayText(text);
+  if (!array.ok()) return std::string(text);
+  if (array->elements.empty()) return "[]";
+  const size_t dimensions = array->lengths.size();
+  std::string list(dimensions, '[');
+  for (size_t i = 0; i < array->elements.size(); ++i) {
+    size_t ended = 0;
+    for (size_t rest = i; rest > 0 && rest % array->lengths[dimensions - 1 - ended] == 0; ++ended) rest /= array->lengths[dimensions - 1 - ended];
+    if (i > 0) list.append(ended, ']').append(",").append(ended, '[');
+    const size_t begin = list.size();
+    list += array->elements[i] ? " " + *array->elements[i] : "NULL";
+    if (!array->elements[i]) continue;
+    // The space makes sure that the element gets quotes.
+    types::QuoteArrayElement(begin, &list);
+    list.erase(begin + 1, 1);
   }
-  return list;
+  return list.append(dimensions, ']');
 }
 
 struct ListCast final : duckdb::BoundCastData {
@@ -95,21 +107,6 @@ duckdb::BoundCastInfo BindTextToList(duckdb::BindCastInput& input, const Logical
   return {TextToList, duckdb::make_uniq<ListCast>(std::move(known)), init};
 }
 
-template <class Number>
-constexpr std::string_view kTypeOf = sizeof(Number) == 2   ? "smallint"
-                                     : sizeof(Number) == 4 ? "integer"
-                                                           : "bigint";
-
-// The code of what is wrong with the text, or "".
-template <class Number>
-std::string_view ReadInteger(std::string_view text, Number* number) {
-  text = text::Trim(text);
-  if (text.starts_with('+') && !text.starts_with("+-")) text.remove_prefix(1);
-  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), *number);
-  if (error == std::errc::invalid_argument || end != text.data() + text.size()) return sqlstate::kInvalidText;
-  return error == std::errc::result_out_of_range ? sqlstate::kNumberOutOfRange : "";
-}
-
 // Casts each text with `read`, which returns the value or an error.
 template <class Value, class Read>
 bool CastTexts(Vector& source, Vector& result, duckdb::idx_t count, CastParameters& parameters, const Read& read) {
@@ -127,38 +124,36 @@ bool CastTexts(Vector& source, Vector& result, duckdb::idx_t count, CastParamete
 
 template <class Number>
 bool ToInteger(Vector& source, Vector& result, duckdb::idx_t count, CastParameters& parameters) {
-  return CastTexts<Number>(source, result, count, parameters, [](std::string_view text) -> Result<Number> {
-    Number number = 0;
-    const std::string_view code = ReadInteger(text, &number);
-    if (code.empty()) return number;
-    const std::string quoted = "\"" + std::string(text.substr(0, 200)) + "\"", type(kTypeOf<Number>);
-    return ToStatus({std::string(code), code == sqlstate::kInvalidText
-                                            ? "invalid input syntax for type " + type + ": " + quoted
-                                            : "value " + quoted + " is out of range for type " + type});
-  });
+  return CastTexts<Number>(source, result, count, parameters, types::ParseInteger<Number>);
+}
+
+Result<duckdb::interval_t> ReadStoredInterval(std::string_view text) {
+  // PostgreSQL writes the smallest time, but cannot read it. A table must.
+  const bool is_smallest = text.ends_with("-2562047788:00:54.775808");
+  TUSK_ASSIGN(times::Interval value, is_smallest ? times::ParseInterval(std::string(text.substr(0, text.size() - 1)) + "7") : times::ParseInterval(text));
+  value.micros -= is_smallest;
+  return ToEngine(value);
 }
 
 bool TextToInterval(Vector& source, Vector& result, duckdb::idx_t count, CastParameters& parameters) {
-  return CastTexts<duckdb::interval_t>(source, result, count, parameters, IntervalFromText);
+  return CastTexts<duckdb::interval_t>(source, result, count, parameters, ReadStoredInterval);
 }
 
 bool TextToBytea(Vector& source, Vector& result, duckdb::idx_t count, CastParameters& parameters) {
   return CastTexts<string_t>(source, result, count, parameters, [&result](std::string_view text) -> Result<string_t> {
-    const auto read = ByteaFromText(text);
+    const auto read = strings::ParseBytea(text);
     if (!read.ok()) return read.status();
     return duckdb::StringVector::AddStringOrBlob(result, read->data(), read->size());
   });
 }
 
-void AppendByteaText(const string_t& bytes, std::string* out) { AppendBytes({bytes.GetData(), bytes.GetSize()}, out); }
-
 // DuckDB would rather round 1.5 beside a sum than have fewer digits in front of the point.
 bool AreDecimals(const LogicalType& left, const LogicalType& right) {
   return left.id() == LogicalTypeId::DECIMAL && right.id() == LogicalTypeId::DECIMAL &&
-         std::max(duckdb::DecimalType::GetWidth(left), duckdb::DecimalType::GetWidth(right)) == kExactWidth;
+         std::max(duckdb::DecimalType::GetWidth(left), duckdb::DecimalType::GetWidth(right)) == kMaxDecimalWidth;
 }
 bool KeepDecimals(duckdb::LogicalTypeResolver&, const LogicalType& left, const LogicalType& right, LogicalType& result) {
-  result = LogicalType::DECIMAL(kExactWidth, std::max(duckdb::DecimalType::GetScale(left), duckdb::DecimalType::GetScale(right)));
+  result = LogicalType::DECIMAL(kMaxDecimalWidth, std::max(duckdb::DecimalType::GetScale(left), duckdb::DecimalType::GetScale(right)));
   return true;
 }
 
@@ -171,9 +166,9 @@ void AddCasts(duckdb::DatabaseInstance& database) {
     casts.RegisterCastFunction(source, target, std::move(function), duckdb::CastRules::ImplicitCast(source, target));
   };
   const auto is = [](duckdb::cast_function_t function) { return duckdb::BoundCastInfo(function); };
-  add(LogicalType::DOUBLE, LogicalType::VARCHAR, is(ToText<double, AppendDouble>));
-  add(LogicalType::FLOAT, LogicalType::VARCHAR, is(ToText<float, AppendFloat>));
-  add(LogicalType::INTERVAL, LogicalType::VARCHAR, is(ToText<const duckdb::interval_t&, AppendInterval>));
+  add(LogicalType::DOUBLE, LogicalType::VARCHAR, is(ToText<double, AppendShortestFloat<double>>));
+  add(LogicalType::FLOAT, LogicalType::VARCHAR, is(ToText<float, AppendShortestFloat<float>>));
+  add(LogicalType::INTERVAL, LogicalType::VARCHAR, is(ToText<const duckdb::interval_t&, AppendStoredInterval>));
   add(LogicalType::VARCHAR, LogicalType::INTERVAL, is(TextToInterval));
   add(LogicalType::BLOB, LogicalType::VARCHAR, is(ToText<const string_t&, AppendByteaText>));
   add(LogicalType::VARCHAR, LogicalType::BLOB, is(TextToBytea));

@@ -1,4 +1,7 @@
-// Casts between text and other types as PostgreSQL does them: '1.5' is no integer, and 1e0::float8 is the text 1. Thread: any, before the first query.
+// Replaces some of the engine's own casts from and to text by PostgreSQL's forms. Tables store intervals with these casts, and they
+// serve the defaults, checks and views that are stored in the engine's dialect. Analyzed statements use codecs instead.
+//
+// Thread: any, before the first query.
 #pragma once
 
 #include <duckdb.hpp>

@@ -60,29 +60,6 @@ bool IsQuotient(const LogicalType& type) {
          (DecimalType::GetScale(type) == kQuotientDigits || DecimalType::GetScale(type) == kQuotientDigits - 1);
 }
 
-void AppendQuotient(hugeint_t value, uint8_t scale, std::string* out) {
-  const __int128 native = Native(value), magnitude = native < 0 ? -native : native;
-  // The place of the first of PostgreSQL's digits, which are those to the base of 10,000; 0 is the last one in front of the point.
-  int place = -1;
-  const __int128 one = PowerOfTen(scale);
-  for (__int128 bound = one; bound <= magnitude; bound *= 10000) {
-    if (bound < magnitude) ++place;
-    if (bound > magnitude / 10000) break;
-  }
-  if (magnitude > 0 && magnitude < one) {
-    for (__int128 bound = one / 10000; bound > magnitude; bound /= 10000) --place;
-  }
-  const int decimals = std::clamp(16 - 4 * place, 0, static_cast<int>(scale));
-  *out +=
-      duckdb::Decimal::ToString(Huge(Rounded(native, PowerOfTen(scale - decimals))), kExactWidth, static_cast<uint8_t>(decimals));
-}
-
 bool IsPlainNumeric(const LogicalType& type) { return type == PlainNumeric(); }
-
-void AppendPlainNumeric(hugeint_t value, std::string* out) {
-  *out += duckdb::Decimal::ToString(value, kExactWidth, kPlainDigits);
-  out->resize(out->find_last_not_of('0') + 1);
-  if (out->ends_with('.')) out->pop_back();
-}
 
 }  // namespace tusk::sql::engine

@@ -37,11 +37,9 @@ duckdb::LogicalType QuotientType(int whole_digits);
 
 // Whether values of the type come from a division, so that they have PostgreSQL's number of decimals: 16 to 20 for usual ones.
 bool IsQuotient(const duckdb::LogicalType& type);
-void AppendQuotient(duckdb::hugeint_t value, uint8_t scale, std::string* out);
 
 // PostgreSQL's numeric without a precision, whose values have as many decimals as they were written with: here without zeros at the end.
 duckdb::LogicalType PlainNumeric();
 bool IsPlainNumeric(const duckdb::LogicalType& type);
-void AppendPlainNumeric(duckdb::hugeint_t value, std::string* out);
 
 }  // namespace tusk::sql::engine

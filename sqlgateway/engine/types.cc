@@ -6,6 +6,7 @@
 #include <duckdb/common/string_util.hpp>
 #include <duckdb/parser/parser.hpp>
 #include "sqlgateway/engine/codecs.h"
+#include "sqlgateway/engine/numeric_vectors.h"
 
 namespace tusk::sql::engine {
 namespace {
@@ -86,7 +87,7 @@ boost::json::value ToDeltaJson(const LogicalType& type) {
     case LogicalTypeId::TIME_TZ:
     case LogicalTypeId::SQLNULL:
     case LogicalTypeId::STRING_LITERAL: return "string";
-    case LogicalTypeId::BLOB: return "binary";
+    case LogicalTypeId::BLOB: return IsUnboundedNumeric(type) ? "string" : "binary";
     case LogicalTypeId::DATE: return "date";
     case LogicalTypeId::TIMESTAMP:
     case LogicalTypeId::TIMESTAMP_SEC:

@@ -23,10 +23,10 @@ PUBLIC_PATHS = (
     "mapreduce/records/",
     "mapreduce/datastream/command/",
     "mapreduce/datastream/stream_connector.h",
-    "sqlgateway/dialect/literals.h",
     "sqlgateway/engine/engine.h",
     "sqlgateway/rowlog/",
     "sqlgateway/tables/",
+    "sqlgateway/times/input.h",
     "sqlgateway/warehouse/",
     "ingest/collect/command.h",
 )

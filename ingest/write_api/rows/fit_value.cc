@@ -12,7 +12,7 @@
 #include "ingest/write_api/rows/civil_time.h"
 #include "ingest/write_api/rows/decimal.h"
 #include "ingest/write_api/rows/json_value.h"
-#include "sqlgateway/dialect/literals.h"
+#include "sqlgateway/times/input.h"
 #include "sqlgateway/rowlog/dead_letters.h"
 
 namespace tusk::sql::ingest {
@@ -159,14 +159,17 @@ Misfit FitTime(const Scalar& value, rowlog::Packer& out) {
 }
 
 Misfit FitInterval(const Scalar& value, rowlog::Packer& out) {
-  const auto parts = value.text.size() > kLongestInterval ? std::nullopt
-                     : IsText(value)                      ? dialect::ParseInterval(value.text, -1)
-                                                          : dialect::IntervalParts{.microseconds = value.integer};
+  std::optional<sql::times::Interval> parts;
+  if (!IsText(value)) {
+    parts = sql::times::Interval{.micros = value.integer};
+  } else if (value.text.size() <= kLongestInterval) {
+    if (const auto parsed = sql::times::ParseInterval(value.text); parsed.ok()) parts = *parsed;
+  }
   const auto within = [](int64_t part, int64_t most) { return part >= -most && part <= most; };
-  if (!parts || !within(parts->months, kMaxMonths) || !within(parts->days, kMaxDays) || !within(parts->microseconds, kMaxMicros))
+  if (!parts || !within(parts->months, kMaxMonths) || !within(parts->days, kMaxDays) || !within(parts->micros, kMaxMicros))
     return "up to 10,000 years, as a text such as 1-2 3 4:05:06 or P1Y2M3DT4H";
   out.Text(std::to_string(parts->months) + " months " + std::to_string(parts->days) + " days " +
-           std::to_string(parts->microseconds) + " microseconds");
+           std::to_string(parts->micros) + " microseconds");
   return {};
 }
 

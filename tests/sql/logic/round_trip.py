@@ -142,9 +142,10 @@ class Comparison:
             self.same(f"SELECT id, dense_rank() OVER (ORDER BY c{i}), count(*) OVER (PARTITION BY c{i}) FROM t ORDER BY c{i}, id")
 
     def partitions(self, names: Sequence[str], rows: Sequence[Row]) -> None:
-        # Delta Lake stores an empty partition value as NULL.
-        texts = [execute(self.oracle, f"SELECT ({literal(row[0])}::{names[0]})::text").rows[0][0] for row in rows]
-        self.searches(names, [row if text not in (b"", b"\\x") else [None] for row, text in zip(rows, texts, strict=True)], True)
+        """Delta Lake has no partition for an empty value, and none for a time outside the years 1 to 9999."""
+        texts = [execute(self.oracle, f"SELECT ({literal(row[0])}::{names[0]})::text").rows[0][0] or b"" for row in rows]
+        excluded = re.compile(rb"|\\x|-?infinity|.* BC|(\d{5,}|9999|0001)-.*")
+        self.searches(names, [[None] if excluded.fullmatch(text) else row for row, text in zip(rows, texts, strict=True)], True)
 
     def refusal(self, names: Sequence[str], rows: Sequence[Row]) -> None:
         """A row that PostgreSQL refuses must leave the table empty."""

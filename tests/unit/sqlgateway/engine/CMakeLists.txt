@@ -1,3 +1,3 @@
 if(TUSK_HAS_SQL)
-  tusk_test(sqlgateway_engine_test SOURCES engine_test.cc errors_test.cc float_sum_test.cc value_text_test.cc DEPS tusk::sqlgateway_engine tusk::tests_fake_file_system)
+  tusk_test(sqlgateway_engine_test SOURCES engine_test.cc errors_test.cc float_sum_test.cc DEPS tusk::sqlgateway_engine tusk::tests_fake_file_system)
 endif()
