@@ -37,7 +37,7 @@ void Describe(const Column& column, ApiField* field) {
                   : column.required && column.default_sql.empty() ? ApiField::REQUIRED
                                                                   : ApiField::NULLABLE);
   field->set_description(column.comment);
-  field->set_default_value_expression(column.default_sql);
+  field->set_default_value_expression(column.default_text.empty() ? column.default_sql : column.default_text);
   field->set_max_length(static_cast<int64_t>(column.max_characters));
   if (value.big_numeric || value.scale <= 9) {
     field->set_precision(value.precision);

@@ -27,6 +27,7 @@ PUBLIC_PATHS = (
     "sqlgateway/rowlog/",
     "sqlgateway/tables/",
     "sqlgateway/times/input.h",
+    "sqlgateway/types/uuid_text.h",
     "sqlgateway/warehouse/",
     "ingest/collect/command.h",
 )

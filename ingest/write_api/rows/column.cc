@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <boost/json.hpp>
 #include <cstdio>
+#include <utility>
 
 #include "common/base/try.h"
 #include "common/base/units.h"
@@ -11,6 +12,7 @@
 #include "sqlgateway/tables/protocol_rules.h"
 #include "sqlgateway/tables/schema_text.h"
 #include "sqlgateway/warehouse/field_properties.h"
+#include "sqlgateway/warehouse/table_properties.h"
 
 namespace tusk::sql::ingest {
 namespace {
@@ -91,20 +93,40 @@ Result<Column> ColumnOf(const tables::Field& field, const std::string& path) {
   return column;
 }
 
-bool IsNow(const Column& column) {
+// Returns the argument if the text is a call that starts and ends in this way.
+std::string_view WithoutCall(std::string_view sql, std::string_view start, std::string_view end) {
+  const bool is_call = sql.size() > start.size() + end.size() && sql.starts_with(start) && sql.ends_with(end);
+  return is_call ? sql.substr(start.size(), sql.size() - start.size() - end.size()) : sql;
+}
+
+// Removes the conversions that the analyzer puts around a clock to give it the column's type. The server's time zone is UTC, and
+// the column's precision is applied to every value anyway.
+std::string_view WithoutConversions(std::string_view sql, const types::Type& type) {
+  const std::string fit_end = ", " + engine::QuoteText(types::TypeText(type)) + ", false)";
+  for (std::string_view before; std::exchange(before, sql) != sql;) {
+    sql = WithoutCall(sql, "tusk_fit(", fit_end);
+    sql = WithoutCall(sql, "tusk_timestamp(", ")");
+    sql = WithoutCall(sql, "tusk_timestamptz(", ")");
+    if (type.Is(types::oid::kDate)) sql = WithoutCall(WithoutCall(sql, "tusk_date(", ")"), "CAST(", " AS DATE)");
+  }
+  return sql;
+}
+
+// Recognizes the texts that the analyzer stores, and those of earlier releases.
+bool IsNow(const Column& column, const tables::Field& field) {
   static constexpr std::string_view kClocks[] = {"now()",
                                                  "CURRENT_TIMESTAMP",
                                                  "LOCALTIMESTAMP",
-                                                 "tusk_timestamp(now())",
                                                  "tusk_clock_timestamp()",
                                                  "tusk_statement_timestamp()",
                                                  R"(pgc."clock_timestamp"())",
                                                  R"(pgc."statement_timestamp"())",
                                                  R"(pgc."transaction_timestamp"())"};
-  const bool is_clock = std::ranges::count(kClocks, column.default_sql) > 0;
-  if (column.kind == ColumnKind::kDate)
-    return is_clock || column.default_sql == "CURRENT_DATE" || column.default_sql == "tusk_date(now())";
-  return is_clock && (column.kind == ColumnKind::kTimestamp || column.kind == ColumnKind::kDatetime);
+  const bool is_date = column.kind == ColumnKind::kDate;
+  if (!is_date && column.kind != ColumnKind::kTimestamp && column.kind != ColumnKind::kDatetime) return false;
+  if (is_date && column.default_sql == "CURRENT_DATE") return true;
+  return !column.default_sql.empty() &&
+         std::ranges::count(kClocks, WithoutConversions(column.default_sql, warehouse::ColumnType(field))) > 0;
 }
 
 // False: only the engine knows what fits.
@@ -159,7 +181,8 @@ Result<SchemaPtr> SchemaOf(const tables::Metadata& metadata) {
     if (const std::string shown = warehouse::ShownType(field); !shown.empty() && !UseShownType(shown, &column))
       schema.needs_engine = true;
     column.default_sql = warehouse::FieldProperty(field, warehouse::field_property::kDefault);
-    column.defaults_to_now = IsNow(column);
+    column.default_text = warehouse::DefaultTextOf(field);
+    column.defaults_to_now = IsNow(column, field);
     column.comment = warehouse::FieldProperty(field, warehouse::field_property::kComment);
     column.max_characters = warehouse::MaxCharacters(field);
     column.divides = std::ranges::count(metadata.partition_columns, field.name) > 0;

@@ -35,6 +35,8 @@ struct Column {
   std::string path;  // with the structs around it: address.city
   bool required = false;
   std::string default_sql{}, comment{};
+  // The default as the user wrote it. Earlier releases did not store this.
+  std::string default_text{};
   std::string default_problem{};  // why no row can have the default
   bool defaults_to_now = false;   // then it is worked out when a row comes; others when it is moved
   int bits = 64;                  // kInteger, kReal

@@ -6,7 +6,6 @@
 
 #include "common/base/json_text.h"
 #include "common/base/utf8.h"
-#include "common/text/ascii.h"
 #include "common/text/calendar.h"
 #include "ingest/write_api/rows/base64.h"
 #include "ingest/write_api/rows/civil_time.h"
@@ -14,6 +13,7 @@
 #include "ingest/write_api/rows/json_value.h"
 #include "sqlgateway/times/input.h"
 #include "sqlgateway/rowlog/dead_letters.h"
+#include "sqlgateway/types/uuid_text.h"
 
 namespace tusk::sql::ingest {
 namespace {
@@ -176,9 +176,12 @@ Misfit FitInterval(const Scalar& value, rowlog::Packer& out) {
 Misfit FitUuid(const Column& column, const Scalar& value, rowlog::Packer& out) {
   std::string digits(value.text);
   std::erase(digits, '-');
-  if (digits.size() != 32 || digits.find_first_not_of("0123456789abcdefABCDEF") != digits.npos) return "32 hexadecimal digits";
-  for (char& digit : digits) digit = text::ToLower(digit);  // keys of maps are compared as they are here
-  return FitText(column, {.text = digits}, out);
+  const Result<sql::types::Uuid> uuid = sql::types::ParseUuid(digits);
+  if (!uuid.ok()) return "32 hexadecimal digits";
+  // The keys of a map are compared in this form.
+  std::string canonical;
+  sql::types::AppendUuid(*uuid, &canonical);
+  return FitText(column, {.text = canonical}, out);
 }
 
 Misfit Fit(const Column& column, const Scalar& value, int64_t today, rowlog::Packer& out) {

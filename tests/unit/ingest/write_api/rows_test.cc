@@ -3,6 +3,7 @@
 
 #include "common/base/byte_codec.h"
 #include "ingest/write_api/retry.h"
+#include "sqlgateway/warehouse/field_properties.h"
 #include "tests/unit/ingest/write_api/samples.h"
 #include "tests/unit/ingest/write_api/warehouse.h"
 
@@ -142,6 +143,24 @@ TEST_F(IngestedRows, AMissingValueIsNullUnlessTheWriterDoesNotKnowItsColumnOrAsk
 TEST_F(IngestedRows, ADefaultOfNowIsWhenTheRowHasCome) {
   Alter([](tables::Metadata& table) { table.fields[3].metadata["tusk.default"] = R"j("now()")j"; });
   EXPECT_EQ(Stored(Json({"{}"}), "\"at\""), "2023-11-14 22:13:20+00");
+}
+
+TEST_F(IngestedRows, AClockIsRecognizedInTheTextsOfReleasesAndOfTheAnalyzer) {
+  const auto with_default = [this](const std::string& column, const std::string& type_name, const std::string& sql) {
+    Alter([&](tables::Metadata& table) {
+      tables::Field& field = *std::ranges::find(table.fields, column, &tables::Field::name);
+      warehouse::SetFieldProperty(warehouse::field_property::kTypeName, type_name, &field);
+      warehouse::SetFieldProperty(warehouse::field_property::kDefault, sql, &field);
+    });
+    return Stored(Json({"{}"}), '"' + column + '"');
+  };
+  for (const char* sql : {"CURRENT_DATE", "now()", "tusk_date(now())", "CAST(tusk_timestamp(now()) AS DATE)"})
+    EXPECT_EQ(with_default("day", "", sql), "2023-11-14") << sql;
+  for (const char* sql : {"LOCALTIMESTAMP", "tusk_timestamp(now())", "tusk_timestamp(tusk_clock_timestamp())"})
+    EXPECT_EQ(with_default("civil", "", sql), "2023-11-14 22:13:20") << sql;
+  EXPECT_EQ(with_default("at", "timestamptz(3)", "tusk_fit(now(), 'timestamptz(3)', false)"), "2023-11-14 22:13:20+00");
+  // CURRENT_DATE is midnight, and not the time of the row.
+  EXPECT_THAT(with_default("at", "", "tusk_timestamptz(tusk_date(now()))"), HasSubstr(" 00:00:00+00"));
 }
 
 TEST_F(IngestedRows, ADefaultThatDoesNotFitRefusesTheRowsThatNeedIt) {
