@@ -4,9 +4,9 @@ if(NOT TUSK_HAS_PG_QUERY)
   return()
 endif()
 tusk_library(sqlgateway_dialect
-  SOURCES alter_table.cc array_literal.cc bytea_literal.cc column_names.cc create_table.cc data_changes.cc date_literal.cc duck_queries.cc
-    file_names.cc indexes.cc interval_literal.cc
-    limits.cc literals.cc objects.cc parse.cc references.cc scanner.cc session.cc statements.cc syntax_tree.cc system_names.cc
+  SOURCES alter_table.cc column_names.cc create_table.cc data_changes.cc duck_queries.cc
+    file_names.cc indexes.cc
+    limits.cc objects.cc parse.cc references.cc scanner.cc session.cc statements.cc syntax_tree.cc system_names.cc
     value_rows.cc writer_expressions.cc writer_functions.cc writer_operators.cc writer_queries.cc
     writer_tables.cc writer_text.cc writer_types.cc
     output_names.cc source.cc

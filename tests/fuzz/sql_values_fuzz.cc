@@ -1,43 +1,34 @@
-// Texts of bytea and interval values. A value that is accepted survives being written in canonical form and read again.
+// Texts of bytea and uuid values. A value that is accepted survives being written and read again.
 #include <glog/logging.h>
 
-#include <cstdio>
-
-#include "sqlgateway/dialect/bytea_literal.h"
-#include "sqlgateway/dialect/literals.h"
+#include "sqlgateway/strings/binary_strings.h"
+#include "sqlgateway/types/uuid_text.h"
 #include "tests/fuzz/seeds.h"
 
 namespace tusk::fuzz {
 
 std::vector<std::string> Seeds() {
-  return {"\\xdead beef",
-          "a\\\\b\\000\\377",
-          "-1 years -2 mons +3 days -04:05:06.789",
-          "@ 1.5 weeks, 3 4 hours ago",
-          "P1Y2M3DT4H5M6.5S",
-          "1-2 3 4:05:06",
-          "-2562047788:00:54.775808"};
+  return {"\\xdead beef", "a\\\\b\\000\\377", "a0eebc99-9c0b-4ef8-bb6d-6bb9bd380a11", "{A0EEBC99-9C0B4EF8-BB6D6BB9-BD380A11}"};
 }
 
 }  // namespace tusk::fuzz
 
 extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
-  namespace dialect = tusk::sql::dialect;
+  namespace strings = tusk::sql::strings;
+  namespace types = tusk::sql::types;
   const std::string_view text = tusk::fuzz::View(data, size);
-  if (const auto bytes = dialect::ParseBytea(text)) {
+  if (const auto bytes = strings::ParseBytea(text); bytes.ok()) {
     CHECK_LE(bytes->size(), size);
-    std::string hex = "\\x";
-    for (const char byte : *bytes) {
-      char digits[3];
-      std::snprintf(digits, sizeof digits, "%02x", static_cast<uint8_t>(byte));
-      hex += digits;
-    }
-    CHECK(dialect::ParseBytea(hex) == bytes) << text;
+    std::string written;
+    strings::AppendBytea(*bytes, &written);
+    CHECK(*strings::ParseBytea(written) == *bytes) << text;
+    for (const char* format : {"base64", "escape", "hex"})
+      CHECK(*strings::Decode(*strings::Encode(*bytes, format), format) == *bytes) << text;
   }
-  if (const auto parts = dialect::ParseInterval(text, -1)) {
-    const std::string written = std::to_string(parts->months) + " months " + std::to_string(parts->days) + " days " +
-                                std::to_string(parts->microseconds) + " microseconds";
-    CHECK(dialect::ParseInterval(written, -1) == parts) << text;
+  if (const auto uuid = types::ParseUuid(text); uuid.ok()) {
+    std::string written;
+    types::AppendUuid(*uuid, &written);
+    CHECK(*types::ParseUuid(written) == *uuid) << text;
   }
   return 0;
 }

@@ -1,1 +1,1 @@
-tusk_test(sqlgateway_numbers_test SOURCES numbers_test.cc DEPS tusk::sqlgateway_types)
+tusk_test(sqlgateway_numbers_test SOURCES nested_text_test.cc numbers_test.cc DEPS tusk::sqlgateway_types)
