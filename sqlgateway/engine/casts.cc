@@ -69,7 +69,8 @@ std::string WithBrackets(std::string_view text) {
   std::string list(dimensions, '[');
   for (size_t i = 0; i < array->elements.size(); ++i) {
     size_t ended = 0;
-    for (size_t rest = i; rest > 0 && rest % array->lengths[dimensions - 1 - ended] == 0; ++ended) rest /= array->lengths[dimensions - 1 - ended];
+    for (size_t rest = i; rest > 0 && rest % array->lengths[dimensions - 1 - ended] == 0; ++ended)
+      rest /= array->lengths[dimensions - 1 - ended];
     if (i > 0) list.append(ended, ']').append(",").append(ended, '[');
     const size_t begin = list.size();
     list += array->elements[i] ? " " + *array->elements[i] : "NULL";
@@ -130,7 +131,8 @@ bool ToInteger(Vector& source, Vector& result, duckdb::idx_t count, CastParamete
 Result<duckdb::interval_t> ReadStoredInterval(std::string_view text) {
   // PostgreSQL writes the smallest time, but cannot read it. A table must.
   const bool is_smallest = text.ends_with("-2562047788:00:54.775808");
-  TUSK_ASSIGN(times::Interval value, is_smallest ? times::ParseInterval(std::string(text.substr(0, text.size() - 1)) + "7") : times::ParseInterval(text));
+  TUSK_ASSIGN(times::Interval value, is_smallest ? times::ParseInterval(std::string(text.substr(0, text.size() - 1)) + "7")
+                                                 : times::ParseInterval(text));
   value.micros -= is_smallest;
   return ToEngine(value);
 }
@@ -153,7 +155,8 @@ bool AreDecimals(const LogicalType& left, const LogicalType& right) {
          std::max(duckdb::DecimalType::GetWidth(left), duckdb::DecimalType::GetWidth(right)) == kMaxDecimalWidth;
 }
 bool KeepDecimals(duckdb::LogicalTypeResolver&, const LogicalType& left, const LogicalType& right, LogicalType& result) {
-  result = LogicalType::DECIMAL(kMaxDecimalWidth, std::max(duckdb::DecimalType::GetScale(left), duckdb::DecimalType::GetScale(right)));
+  result =
+      LogicalType::DECIMAL(kMaxDecimalWidth, std::max(duckdb::DecimalType::GetScale(left), duckdb::DecimalType::GetScale(right)));
   return true;
 }
 

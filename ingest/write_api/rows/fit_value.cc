@@ -11,8 +11,8 @@
 #include "ingest/write_api/rows/civil_time.h"
 #include "ingest/write_api/rows/decimal.h"
 #include "ingest/write_api/rows/json_value.h"
-#include "sqlgateway/times/input.h"
 #include "sqlgateway/rowlog/dead_letters.h"
+#include "sqlgateway/times/input.h"
 #include "sqlgateway/types/uuid_text.h"
 
 namespace tusk::sql::ingest {
@@ -168,8 +168,8 @@ Misfit FitInterval(const Scalar& value, rowlog::Packer& out) {
   const auto within = [](int64_t part, int64_t most) { return part >= -most && part <= most; };
   if (!parts || !within(parts->months, kMaxMonths) || !within(parts->days, kMaxDays) || !within(parts->micros, kMaxMicros))
     return "up to 10,000 years, as a text such as 1-2 3 4:05:06 or P1Y2M3DT4H";
-  out.Text(std::to_string(parts->months) + " months " + std::to_string(parts->days) + " days " +
-           std::to_string(parts->micros) + " microseconds");
+  out.Text(std::to_string(parts->months) + " months " + std::to_string(parts->days) + " days " + std::to_string(parts->micros) +
+           " microseconds");
   return {};
 }
 

@@ -3,6 +3,7 @@
 
 #include "common/base/byte_codec.h"
 #include "ingest/write_api/retry.h"
+#include "sqlgateway/tables/checks.h"
 #include "sqlgateway/warehouse/field_properties.h"
 #include "tests/unit/ingest/write_api/samples.h"
 #include "tests/unit/ingest/write_api/warehouse.h"
@@ -189,7 +190,10 @@ TEST_F(IngestedRows, ATimeThatDividesTheTableIsNearToday) {
 }
 
 TEST_F(IngestedRows, ACheckThatFailsOrEndsInAnErrorRefusesItsRowAlone) {
-  Alter([](tables::Metadata& table) { table.configuration["delta.constraints.small"] = "CAST(s AS INTEGER) < 10"; });
+  Alter([](tables::Metadata& table) {
+    const std::string sql = "CAST(s AS INTEGER) < 10";
+    tables::PutStoredCheck({.name = "small", .condition = "s IS NULL OR " + sql, .sql = sql}, &table);
+  });
   const auto packed = house_.Pack(Json({R"({"s":"1"})", R"({"s":"10"})", "[]", R"({"s":null})", "{}"}));
   EXPECT_THAT(std::get<Append>(packed).rows.errors,
               ::testing::ElementsAre(::testing::Pair(1, HasSubstr("check small")), ::testing::Key(2), ::testing::Key(4)));
