@@ -36,6 +36,7 @@ tusk_library(dfs_shell
     shell.cc
     snapshot_commands.cc
     spelling.cc
+    text/avro_file.cc
     text/decompress.cc
     text/sequence_file.cc
     settings_orders.cc
@@ -44,7 +45,7 @@ tusk_library(dfs_shell
     tree.cc
     verb_tree.cc
     ${verbs}
-  DEPS tusk::common_base tusk::common_cli tusk::common_compress tusk::common_config tusk::common_http tusk::common_seqfile tusk::common_storage tusk::dfs_client
+  DEPS tusk::common_avro tusk::common_base tusk::common_cli tusk::common_compress tusk::common_config tusk::common_http tusk::common_seqfile tusk::common_storage tusk::dfs_client
        tusk::dfs_protocol)
 set(verb_list ${CMAKE_BINARY_DIR}/gen/dfs/shell/verb_list.h)
 add_custom_command(OUTPUT ${verb_list}

@@ -44,7 +44,8 @@ Result<std::unique_ptr<OutputFile>> TaskFiles::Create(const std::string& name, c
   to->name = PartName(name, task.kind == TaskKind::kMap, task.index);
   std::unique_ptr<compress::Encoder> encoder;
   if (!output.key_class.empty()) {
-    encoder = MakeSequenceEncoder(output, format);  // the file itself says how it is compressed
+    to->name += output.extension;
+    encoder = MakeRecordEncoder(output, format);  // the file itself says how it is compressed
   } else if (format != nullptr) {
     to->name += format->extension;
     encoder = format->encoder();

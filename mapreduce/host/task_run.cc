@@ -186,7 +186,7 @@ Result<InputSplit> TakeFromStageBefore(const JobStages& stages, const InputSplit
     const OutputTraits output = stages[before].traits().output;
     TUSK_ASSIGN(auto stream, CreateLocal(*env.disk, passed.path));
     return std::make_unique<OutputFile>(std::move(stream), passed.path,
-                                        output.key_class.empty() ? nullptr : MakeSequenceEncoder(output, nullptr));
+                                        output.key_class.empty() ? nullptr : MakeRecordEncoder(output, nullptr));
   };
   progress.SetShare(0, 0.5);
   TUSK_TRY(ReduceStage(stages, before, spec, env, make, progress, counters).status());

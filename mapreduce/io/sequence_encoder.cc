@@ -25,7 +25,8 @@ class SequenceEncoder final : public compress::Encoder {
 
 }  // namespace
 
-std::unique_ptr<compress::Encoder> MakeSequenceEncoder(const OutputTraits& output, const compress::Format* format) {
+std::unique_ptr<compress::Encoder> MakeRecordEncoder(const OutputTraits& output, const compress::Format* format) {
+  if (output.make_encoder != nullptr) return output.make_encoder(format);
   seqfile::SequenceWriter::Options options;
   options.key_class = output.key_class;
   options.value_class = output.value_class;

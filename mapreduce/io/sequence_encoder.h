@@ -8,7 +8,7 @@
 
 namespace tusk::mr {
 
-// `format` nullptr: not compressed.
-std::unique_ptr<compress::Encoder> MakeSequenceEncoder(const OutputTraits& output, const compress::Format* format);
+// Returns the output's own encoder if it has one. `format` nullptr: not compressed.
+std::unique_ptr<compress::Encoder> MakeRecordEncoder(const OutputTraits& output, const compress::Format* format);
 
 }  // namespace tusk::mr

@@ -17,6 +17,11 @@
 #include "mapreduce/records/text_form.h"
 #include "mapreduce/records/writable.h"
 
+namespace tusk::compress {
+class Encoder;
+struct Format;
+}  // namespace tusk::compress
+
 namespace tusk::mr {
 
 enum class Framing : uint8_t {
@@ -29,6 +34,9 @@ enum class Framing : uint8_t {
 struct OutputTraits {
   Framing framing = Framing::kText;
   std::string_view key_class = "", value_class = "";  // of a file of records; empty: there is none around them
+  // For a file of records that is no SequenceFile: its encoder, which takes the staged records, and the end of its name.
+  std::unique_ptr<compress::Encoder> (*make_encoder)(const compress::Format* compression) = nullptr;
+  std::string_view extension = "";
 };
 
 // An Output says how the files of an Out<K, V> look.

@@ -16,7 +16,6 @@
 // Thread: compile time, pure functions.
 #pragma once
 
-#include <array>
 #include <chrono>
 #include <concepts>
 #include <cstdint>
@@ -27,6 +26,7 @@
 #include <vector>
 
 #include "mapreduce/records/codec.h"
+#include "mapreduce/records/columns.h"
 
 namespace tusk::sql {
 
@@ -40,24 +40,10 @@ struct RowField {
   bool operator==(const RowField&) const = default;
 };
 
-// References to the fields, with their columns' names beside them.
-template <class... T>
-struct ColumnTuple : std::tuple<T&...> {
-  using tuple = std::tuple<T&...>;
-  ColumnTuple(const std::array<std::string_view, sizeof...(T)>& column_names, T&... fields)
-      : std::tuple<T&...>(fields...), names(column_names) {}
-  std::array<std::string_view, sizeof...(T)> names;
-};
+using mr::Columns;
+using mr::ColumnTuple;
 
 namespace columns_internal {
-
-template <size_t... kIndex, class... Pair>
-auto Make(std::index_sequence<kIndex...>, std::tuple<Pair&...> pairs) {
-  static_assert((std::convertible_to<decltype(std::get<2 * kIndex>(pairs)), std::string_view> && ...),
-                "Columns takes a name and a field by turns: Columns(\"url\", self.url, \"bytes\", self.bytes).");
-  return ColumnTuple<std::remove_reference_t<std::tuple_element_t<2 * kIndex + 1, std::tuple<Pair&...>>>...>(
-      {std::string_view(std::get<2 * kIndex>(pairs))...}, std::get<2 * kIndex + 1>(pairs)...);
-}
 
 template <class T>
 struct KindOf {
@@ -100,23 +86,10 @@ std::vector<RowField> FieldsOf(const ColumnTuple<T...>& columns) {
   return fields;
 }
 
-template <class T>
-inline constexpr bool kIsColumnTuple = false;
-template <class... T>
-inline constexpr bool kIsColumnTuple<ColumnTuple<T...>> = true;
-
 }  // namespace columns_internal
 
-// Names and fields by turns.
-template <class... Pair>
-auto Columns(Pair&&... pairs) {
-  static_assert(sizeof...(Pair) > 0 && sizeof...(Pair) % 2 == 0, "Columns takes a name for each field.");
-  return columns_internal::Make(std::make_index_sequence<sizeof...(Pair) / 2>(), std::tuple<Pair&...>(pairs...));
-}
-
 template <class T>
-concept TableRow =
-    mr::codec_internal::HasParts<T> && columns_internal::kIsColumnTuple<decltype(T::Parts(std::declval<const T&>()))>;
+concept TableRow = mr::HasColumns<T>;
 
 template <TableRow Row>
 std::vector<RowField> FieldsOf() {
@@ -125,8 +98,3 @@ std::vector<RowField> FieldsOf() {
 }
 
 }  // namespace tusk::sql
-
-template <class... T>
-struct std::tuple_size<tusk::sql::ColumnTuple<T...>> : std::tuple_size<std::tuple<T&...>> {};
-template <size_t kIndex, class... T>
-struct std::tuple_element<kIndex, tusk::sql::ColumnTuple<T...>> : std::tuple_element<kIndex, std::tuple<T&...>> {};

@@ -22,5 +22,7 @@ class Codec {
 
 // Records as "key<tab>value", a line each (sequence_file.cc).
 std::unique_ptr<Codec> MakeSequenceFile();
+// Records in Avro's JSON encoding, a line each (avro_file.cc).
+std::unique_ptr<Codec> MakeAvroFile();
 
 }  // namespace tusk::dfs::shell

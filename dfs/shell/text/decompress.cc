@@ -36,6 +36,7 @@ class CompressedText final : public Codec {
 
 std::unique_ptr<Codec> CodecOf(std::string_view start, std::string_view name) {
   if (start.starts_with("SEQ\x06")) return MakeSequenceFile();
+  if (start.starts_with("Obj\x01")) return MakeAvroFile();
   const compress::Format* format = compress::FormatOfMark(start);
   // These have no mark of their own.
   if (format == nullptr && !start.empty() && !name.ends_with(".gz") && !name.ends_with(".zst"))

@@ -1,4 +1,4 @@
-// -text: files to standard output, decompressed, and sequence files as text.
+// -text: files to standard output, decompressed, and sequence files and Avro files as text.
 #include "dfs/shell/text/decompress.h"
 #include "dfs/shell/transfer.h"
 #include "dfs/shell/verb.h"
@@ -28,7 +28,7 @@ Verb TextVerb() {
           .words = "PATH ...",
           .summary =
               "Writes files to standard output as text: decompressed (gzip, zstd, bzip2, and deflate, snappy and lz4 as Hadoop "
-              "writes them), sequence files as key, tab and value.",
+              "writes them), sequence files as key, tab and value, Avro files as JSON.",
           .examples = "  tusk dfs -text /logs/today.gz | grep ERROR",
           .options = {{"ignoreCrc", "accepted: checksums are always verified", ""}},
           .min_words = 1,

@@ -78,6 +78,15 @@ void OutputFiles::CompactSmallFiles(const OutputPosition& position, uint64_t ful
   if (count > 1) static_cast<void>(files_.Join(paths.front(), {paths.begin() + 1, paths.end()}));
 }
 
+Result<bool> OutputFiles::BeginsWith(const OutputPosition& position, std::string_view head) {
+  bool matches = head.empty();
+  TUSK_TRY(files_.ReadPieces(PathOf({position.node, 0, position.file}), [&](std::string_view piece) -> Result<size_t> {
+    matches = piece.starts_with(head);
+    return piece.size() < head.size() ? 0 : StreamFiles::kEnough;
+  }));
+  return matches;
+}
+
 Result<OutputPosition> OutputFiles::Place(const OutputPosition& left) {
   const std::string prefix = "part-" + std::to_string(left.node) + "-";
   TUSK_ASSIGN(const auto names, files_.Names(folder_));

@@ -25,6 +25,8 @@ class OutputFiles {
   Status Take(uint64_t batch, const OutputPart& part);
   // Where the next bytes of an output go: on in the file that it was at, or into a new one, if that is not as it was left, or another stream's.
   Result<OutputPosition> Place(const OutputPosition& left);
+  // Whether the file at the position, which must exist, begins with these bytes.
+  Result<bool> BeginsWith(const OutputPosition& position, std::string_view head);
   Status Flush();  // readers see it
   Status Sync();   // on disk
   Status Close();

@@ -172,7 +172,15 @@ Status Driver::PlaceOutputs() {
     const auto known =
         std::find_if(positions_.begin(), positions_.end(), [node = node](const auto& one) { return one.node == node; });
     OutputPosition& position = known == positions_.end() ? positions_.emplace_back(OutputPosition{node}) : *known;
-    TUSK_ASSIGN(position, folders_.at(spec.options.at("folder")).Place(position));
+    OutputFiles& folder = folders_.at(spec.options.at("folder"));
+    TUSK_ASSIGN(position, folder.Place(position));
+    const auto head = spec.options.find("head");
+    if (position.offset == 0 || head == spec.options.end()) continue;
+    // The head describes the records. Those of a changed program must not be added to a file that has the old one.
+    TUSK_ASSIGN(const bool has_same_head, folder.BeginsWith(position, head->second));
+    if (has_same_head) continue;
+    TUSK_TRY(folder.CloseFileOf(node));
+    TUSK_ASSIGN(position, folder.Place({node, position.file + 1, 0, 0, position.records}));
   }
   return OkStatus();
 }

@@ -185,6 +185,19 @@ std::string Record(const std::string& key, const std::string& value) {
   return Number(key.size() + value.size()) + Number(key.size()) + key + value;
 }
 
+TEST(AvroFile, ShowsRecordsInTheJsonEncoding) {
+  using namespace std::string_literals;
+  const std::string sync = "0123456789abcdef";
+  const std::string schema = R"({"type":"record","name":"R","fields":[{"name":"a","type":["null","long"]}]})";
+  const std::string file = "Obj\x01\x02\x16"s + "avro.schema" + "\x96\x01" + schema + "\0"s + sync + "\x04\x06\x02\x36\0"s + sync;
+  for (const size_t piece : {1, 7, 1000}) {
+    const Decoded decoded = Decompressed(file, piece);
+    EXPECT_TRUE(decoded.status.ok()) << decoded.status;
+    EXPECT_EQ(decoded.text, "{\"a\":{\"long\":27}}\n{\"a\":null}\n");
+  }
+  EXPECT_EQ(Decompressed(file.substr(0, file.size() - 1), 7).status.code(), Code::kCorruption);
+}
+
 TEST(SequenceFile, ShowsKeysAndValuesAsHadoopDoes) {
   const std::string file = Head("Text", "IntWritable", false, "") + Record(Sized("one"), Number(1)) + "\xff\xff\xff\xff" + kSync +
                            Record(Sized("minus"), "\xff\xff\xff\xfe");

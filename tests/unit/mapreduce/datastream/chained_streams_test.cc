@@ -5,6 +5,7 @@
 #include <sstream>
 
 #include "mapreduce/datastream/checkpoint/dfs_stream_files.h"
+#include "mapreduce/datastream/connectors/avro.h"
 #include "mapreduce/datastream/connectors/folder_source.h"
 #include "mapreduce/datastream/connectors/generator.h"
 #include "mapreduce/datastream/connectors/sinks.h"
@@ -74,6 +75,57 @@ TEST(ChainedStreams, TakeEachLineOfTheOtherOnceThoughBothAreStartedAgain) {
   std::istringstream in(counts());
   for (std::string line; std::getline(in, line);) lines.push_back(line);
   EXPECT_THAT(lines, ::testing::UnorderedElementsAreArray(expected));
+}
+
+struct Numbered {
+  uint64_t number = 0;
+  template <class Self>
+  static auto Parts(Self& self) {
+    return mr::Columns("number", self.number);
+  }
+};
+
+struct Labelled {
+  std::optional<std::string> label{};
+  uint64_t number = 0;
+  template <class Self>
+  static auto Parts(Self& self) {
+    return mr::Columns("label", self.label, "number", self.number);
+  }
+};
+
+template <class Record>
+Define AvroWriterOf(Record (*make)(uint64_t), Rolling rolling = {}) {
+  return [=](Environment& environment) {
+    environment.From(Generated<uint64_t>([](uint64_t number) { return number; }, {.count = 100, .splits = 1}))
+        .Map([make](uint64_t number) { return make(number); })
+        .To(TextFiles("/avro", rolling), AsAvro{});
+  };
+}
+
+TEST(AvroStreams, ReadEachRecordOnceAcrossRestartsAndAChangeOfSchema) {
+  const auto fs = std::make_shared<testing::FakeFileSystem>();
+  Time clock = 1000;
+  const Define before = AvroWriterOf<Numbered>([](uint64_t number) { return Numbered{number}; });
+  const Define after = AvroWriterOf<Labelled>([](uint64_t number) { return Labelled{"new", number}; });
+  for (int restart = 0; restart < 2; ++restart) Running("/writer", before, fs, clock).Run(clock, 20);
+  while (!Running("/writer", after, fs, clock).Run(clock, 20).ended) ++clock;
+  EXPECT_EQ(fs->List("/avro")->size(), 2u);
+
+  Lines lines, expected;
+  const Define reader = [&lines](Environment& environment) {
+    environment.From(AvroRecordsOf<Labelled>(environment, "/avro", {.once = true})).Each([&lines](const Labelled& record, Time) {
+      lines.push_back(record.label.value_or("none") + " " + std::to_string(record.number));
+    });
+  };
+  for (int restart = 0; !Running("/reader", reader, fs, clock).Run(clock, 7).ended; ++restart) ASSERT_LT(restart, 100);
+  for (int number = 0; number < 100; ++number) expected.push_back((number < 40 ? "none " : "new ") + std::to_string(number));
+  EXPECT_THAT(lines, ::testing::UnorderedElementsAreArray(expected));
+}
+
+TEST(AvroStreams, RefuseToJoinFiles) {
+  const Define define = AvroWriterOf<Numbered>([](uint64_t number) { return Numbered{number}; }, {.join = true});
+  EXPECT_THAT(Task::Build(define, {0, 1}, NoArguments(), nullptr).status().message(), ::testing::HasSubstr("cannot be joined"));
 }
 
 TEST(OutputFiles, AreClosedAtTheirTimeThoughNothingComes) {
