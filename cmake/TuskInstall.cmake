@@ -10,7 +10,8 @@ set(tusk_package_dir ${CMAKE_INSTALL_LIBDIR}/cmake/Tusk)
 
 # The public headers, and what they include; tests/package/run compiles each alone.
 set(tusk_headers
-  common/base/byte_codec.h common/base/clock.h common/base/errno_code.h common/base/json_text.h common/base/result.h common/base/status.h common/base/strong_id.h common/base/try.h common/base/units.h
+  common/base/byte_codec.h common/base/clock.h common/base/errno_code.h common/base/json_text.h common/base/result.h common/base/status.h common/base/strong_id.h common/base/try.h common/base/units.h common/base/utf8.h
+  common/avro/datum.h common/avro/datum_json.h common/avro/schema.h
   common/compress/decoder.h common/compress/encoder.h common/compress/format.h
   common/config/config.h common/config/setting.h
   common/net/endpoint.h
@@ -19,6 +20,7 @@ set(tusk_headers
   dfs/client/admin.h dfs/client/atomic_file.h dfs/client/file_system.h
   dfs/protocol/acl.h dfs/protocol/settings.h dfs/protocol/trash.h dfs/protocol/types.h dfs/protocol/xattr.h
   dfs/protocol/storage_policy.h dfs/protocol/storage_type.h
+  mapreduce/api/avro.h mapreduce/io/avro_files.h mapreduce/records/avro_record.h mapreduce/records/columns.h mapreduce/records/field_codecs.h mapreduce/records/vector_codec.h
   mapreduce/api/formats.h mapreduce/api/job.h
   mapreduce/api/job_signature.h mapreduce/api/job_spelling.h
   mapreduce/api/main.h mapreduce/api/values.h mapreduce/api/words.h
@@ -42,7 +44,7 @@ endif()
 # Streams: mapreduce/datastream/main.h, and what it includes.
 file(GLOB tusk_stream_headers RELATIVE ${CMAKE_SOURCE_DIR} mapreduce/datastream/*.h mapreduce/datastream/operators/*.h)
 list(APPEND tusk_headers ${tusk_stream_headers}
-  mapreduce/datastream/connectors/collection.h mapreduce/datastream/connectors/folder_source.h mapreduce/datastream/connectors/generator.h
+  mapreduce/datastream/connectors/avro.h mapreduce/datastream/connectors/collection.h mapreduce/datastream/connectors/folder_source.h mapreduce/datastream/connectors/generator.h
   mapreduce/datastream/connectors/kafka.h mapreduce/datastream/connectors/sinks.h mapreduce/datastream/connectors/socket_source.h
   mapreduce/datastream/runtime/driver.h mapreduce/datastream/checkpoint/log_record.h mapreduce/datastream/checkpoint/match_operators.h
   mapreduce/datastream/checkpoint/operator_names.h mapreduce/datastream/checkpoint/output_files.h mapreduce/datastream/checkpoint/progress_log.h
@@ -69,7 +71,7 @@ install(FILES dfs/capi/hdfs.h DESTINATION ${CMAKE_INSTALL_INCLUDEDIR}/hdfs)
 
 set(tusk_libraries
   tusk_boost tusk_asio tusk_bundle_dfs_client tusk_bundle_formats tusk_bundle_io tusk_bundle_job tusk_bundle_stream
-  tusk_common_base tusk_common_cli tusk_common_compress tusk_common_config tusk_common_http tusk_common_json tusk_common_net tusk_common_observe tusk_common_rpc tusk_common_rpc_schema tusk_common_security_schema tusk_common_security tusk_common_trace
+  tusk_common_avro tusk_common_base tusk_common_cli tusk_common_compress tusk_common_config tusk_common_http tusk_common_json tusk_common_net tusk_common_observe tusk_common_rpc tusk_common_rpc_schema tusk_common_security_schema tusk_common_security tusk_common_trace
   tusk_common_http_client tusk_common_process tusk_common_runtime tusk_common_seqfile tusk_common_storage tusk_common_text
   tusk_dfs_schema tusk_dfs_protocol tusk_dfs_client tusk_dfs_capi
   tusk_mapreduce_schema tusk_mapreduce_protocol tusk_mapreduce_api tusk_mapreduce_io tusk_mapreduce_shuffle tusk_mapreduce_client
@@ -107,6 +109,9 @@ if(TUSK_HAS_SQL)
   install(TARGETS ${tusk_sql_programs} RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR} COMPONENT tusk)
   # Where the programs look for it (INSTALL_RPATH), and TaskTrackers for those of jobs.
   install(PROGRAMS ${duckdb_file} DESTINATION lib/tusk RENAME ${duckdb_soname} COMPONENT tusk)
+  if(TUSK_HAS_ORC)
+    install(PROGRAMS ${orc_file} DESTINATION lib/tusk RENAME liborc.so COMPONENT tusk)
+  endif()
   # Jobs and streams on tables.
   set(tusk_sql_libraries tusk_bundle_sql tusk_bundle_tables tusk_sqlgateway_analyzer tusk_sqlgateway_api tusk_sqlgateway_batch_plan tusk_sqlgateway_catalog tusk_sqlgateway_dialect
     tusk_sqlgateway_engine tusk_sqlgateway_files tusk_sqlgateway_functions tusk_sqlgateway_jobs tusk_sqlgateway_protocol tusk_sqlgateway_rowlog tusk_sqlgateway_strings tusk_sqlgateway_tables tusk_sqlgateway_times tusk_sqlgateway_types tusk_sqlgateway_warehouse

@@ -1,5 +1,11 @@
 # The only place that includes DuckDB.
 if(TUSK_HAS_SQL)
+  set(orc_source orc_absent.cc)
+  set(orc_library "")
+  if(TUSK_HAS_ORC)
+    set(orc_source orc_file.cc)
+    set(orc_library tusk_orc)
+  endif()
   tusk_library(sqlgateway_engine
     SOURCES
       aggregates.cc
@@ -10,6 +16,8 @@ if(TUSK_HAS_SQL)
       array_functions.cc
       array_searches.cc
       array_shape.cc
+      avro_export.cc
+      avro_file.cc
       bytea_concat.cc
       casts.cc
       codec.cc
@@ -25,7 +33,9 @@ if(TUSK_HAS_SQL)
       engine_type_codec.cc
       errors.cc
       exact_numbers.cc
+      field_conversion.cc
       file_index.cc
+      file_scan.cc
       fitter.cc
       float_functions.cc
       float_statistics.cc
@@ -65,7 +75,11 @@ if(TUSK_HAS_SQL)
       time_codecs.cc
       time_functions.cc
       time_values.cc
+      typed_columns.cc
+      typed_file.cc
+      typed_scan.cc
       types.cc
       virtual_tables.cc
-    DEPS tusk::common_base tusk::common_json tusk::dfs_client tusk::sqlgateway_dialect tusk::sqlgateway_files tusk::sqlgateway_protocol tusk::sqlgateway_strings tusk::sqlgateway_tables tusk::sqlgateway_times tusk::sqlgateway_types tusk_duckdb)
+      ${orc_source}
+    DEPS ${orc_library} tusk::common_avro tusk::common_base tusk::common_json tusk::dfs_client tusk::sqlgateway_dialect tusk::sqlgateway_files tusk::sqlgateway_protocol tusk::sqlgateway_strings tusk::sqlgateway_tables tusk::sqlgateway_times tusk::sqlgateway_types tusk_duckdb)
 endif()

@@ -10,38 +10,21 @@
 #include <duckdb/function/table_function.hpp>
 #include <duckdb/main/client_context.hpp>
 #include <duckdb/main/extension/extension_loader.hpp>
-#include <duckdb/planner/operator/logical_get.hpp>
 #include "common/base/try.h"
+#include "sqlgateway/engine/avro_export.h"
 #include "sqlgateway/engine/errors.h"
 #include "sqlgateway/engine/file_index.h"
-#include "sqlgateway/engine/partition_filter.h"
+#include "sqlgateway/engine/file_scan.h"
 #include "sqlgateway/engine/scalar_functions.h"
 #include "sqlgateway/engine/text_export.h"
 #include "sqlgateway/engine/text_rows.h"
-#include "sqlgateway/tables/row_count.h"
+#include "sqlgateway/engine/typed_scan.h"
 
 namespace tusk::sql::engine {
 namespace {
 
 // DuckDB keeps rows in the order of their batch indexes, which must be below 10^13.
 constexpr duckdb::idx_t kMaxBatchIndex = 9'000'000'000'000;
-
-struct TextScanInfo final : duckdb::TableFunctionInfo {
-  std::shared_ptr<const FileSource> source;
-  TableByNumber find;
-};
-
-struct TextScanBind final : duckdb::TableFunctionData {
-  std::shared_ptr<const FileSource> source;
-  TableData table;
-  TextScanSchema schema;
-  // The files that partition pruning has left.
-  std::vector<const tables::DataFile*> files;
-
-  bool SupportStatementCache() const override { return false; }
-  duckdb::unique_ptr<duckdb::FunctionData> Copy() const override { return duckdb::make_uniq<TextScanBind>(*this); }
-  bool Equals(const duckdb::FunctionData& other) const override { return this == &other; }
-};
 
 // A file that one or several threads read. The first of them opens it.
 struct SharedTextFile {
@@ -56,7 +39,7 @@ struct SharedTextFile {
 
 class TextScanState final : public duckdb::GlobalTableFunctionState {
  public:
-  explicit TextScanState(const TextScanBind& bind) : bind_(bind) {
+  explicit TextScanState(const FileScanBind& bind) : bind_(bind) {
     for (const tables::DataFile* file : bind.files) total_bytes_ += file->size;
   }
 
@@ -108,7 +91,7 @@ class TextScanState final : public duckdb::GlobalTableFunctionState {
     return file.scanned->text->NextBlock(block);
   }
 
-  const TextScanBind& bind_;
+  const FileScanBind& bind_;
   uint64_t total_bytes_ = 0;
   std::atomic<uint64_t> read_bytes_ = 0;
   std::mutex mutex_;
@@ -117,11 +100,11 @@ class TextScanState final : public duckdb::GlobalTableFunctionState {
 };
 
 struct TextScanThread final : duckdb::LocalTableFunctionState {
-  TextScanThread(duckdb::ClientContext& client, const TextScanBind& bind, duckdb::vector<duckdb::column_t> ids)
+  TextScanThread(duckdb::ClientContext& client, const FileScanBind& bind, duckdb::vector<duckdb::column_t> ids)
       : column_ids(std::move(ids)), reader(client, bind.schema, StoredColumns(bind)) {}
 
   // The requested columns come first. Whether a row is skipped must not depend on the columns that a query uses.
-  std::vector<size_t> StoredColumns(const TextScanBind& bind) const {
+  std::vector<size_t> StoredColumns(const FileScanBind& bind) const {
     const size_t stored = bind.schema.types.size();
     std::vector<size_t> columns;
     std::ranges::copy_if(column_ids, std::back_inserter(columns), [stored](duckdb::column_t id) { return id < stored; });
@@ -136,41 +119,6 @@ struct TextScanThread final : duckdb::LocalTableFunctionState {
   std::shared_ptr<SharedTextFile> file;
   duckdb::idx_t batch = 0;
 };
-
-duckdb::unique_ptr<duckdb::FunctionData> BindTextScan(duckdb::ClientContext& client, duckdb::TableFunctionBindInput& input,
-                                                      duckdb::vector<duckdb::LogicalType>& types,
-                                                      duckdb::vector<duckdb::Identifier>& names) {
-  const auto& info = input.table_function.function_info->Cast<TextScanInfo>();
-  auto bind = duckdb::make_uniq<TextScanBind>();
-  bind->source = info.source;
-  bind->table = info.find(std::strtoull(input.inputs.at(0).ToString().c_str(), nullptr, 10));
-  const tables::Snapshot& snapshot = *bind->table.snapshot;
-  if (!IsTextTable(snapshot.metadata)) Raise(Refuse(sqlstate::kUndefinedFunction, "function tusk_text_scan does not exist"));
-  TextScanSchema& schema = bind->schema;
-  schema.table = TextTableOf(snapshot.metadata);
-  schema.options = ValueOrRaise(files::ParseFileOptions(schema.table.format, schema.table.options));
-  schema.declared = DeclaredColumnsOf(schema.table.columns);
-  const CodecContext context(&client);
-  for (const TextColumn& column : schema.table.columns) schema.types.push_back(ScanTypeOf(column.type, context));
-  types.assign(schema.types.begin(), schema.types.end());
-  types.resize(snapshot.metadata.fields.size(), duckdb::LogicalType::VARCHAR);
-  for (const tables::Field& field : snapshot.metadata.fields) names.emplace_back(field.name);
-  for (const tables::DataFile& file : snapshot.files) bind->files.push_back(&file);
-  return bind;
-}
-
-// The filters stay in the plan.
-void PruneTextPartitions(duckdb::ClientContext& client, duckdb::LogicalGet& get, duckdb::FunctionData* data,
-                         duckdb::vector<duckdb::unique_ptr<duckdb::Expression>>& filters) {
-  auto& bind = data->Cast<TextScanBind>();
-  const tables::Snapshot& snapshot = *bind.table.snapshot;
-  duckdb::vector<duckdb::column_t> column_ids;
-  for (const duckdb::ColumnIndex& column : get.GetColumnIds()) column_ids.push_back(column.GetPrimaryIndex());
-  const auto matched = MatchPartitions(client, snapshot, FileIndex(snapshot), get.table_index, column_ids, filters);
-  if (!matched) return;
-  std::erase_if(bind.files,
-                [&](const tables::DataFile* file) { return (*matched)[static_cast<size_t>(file - snapshot.files.data())] == 0; });
-}
 
 // Returns false at the end of the scan.
 bool BeginNextTextBlock(TextScanState& state, TextScanThread& thread) {
@@ -187,7 +135,7 @@ bool BeginNextTextBlock(TextScanState& state, TextScanThread& thread) {
 }
 
 void ScanText(duckdb::ClientContext& client, duckdb::TableFunctionInput& input, duckdb::DataChunk& output) {
-  const auto& bind = input.bind_data->Cast<TextScanBind>();
+  const auto& bind = input.bind_data->Cast<FileScanBind>();
   auto& thread = input.local_state->Cast<TextScanThread>();
   size_t count = 0;
   while (thread.file == nullptr || (count = ValueOrRaise(thread.reader.Next())) == 0) {
@@ -212,45 +160,30 @@ void ScanText(duckdb::ClientContext& client, duckdb::TableFunctionInput& input, 
 void AddTextScan(duckdb::DatabaseInstance& database, std::shared_ptr<const FileSource> source, TableByNumber find) {
   using GlobalState = duckdb::unique_ptr<duckdb::GlobalTableFunctionState>;
   using LocalState = duckdb::unique_ptr<duckdb::LocalTableFunctionState>;
-  duckdb::TableFunction function(duckdb::Identifier("tusk_text_scan"), {duckdb::LogicalType::VARCHAR}, ScanText, BindTextScan);
+  duckdb::TableFunction function = MakeFileScan("tusk_text_scan", ScanText, std::move(source), std::move(find));
   function.init_global = [](duckdb::ClientContext&, duckdb::TableFunctionInitInput& input) -> GlobalState {
-    return duckdb::make_uniq<TextScanState>(input.bind_data->Cast<TextScanBind>());
+    return duckdb::make_uniq<TextScanState>(input.bind_data->Cast<FileScanBind>());
   };
   function.init_local = [](duckdb::ExecutionContext& context, duckdb::TableFunctionInitInput& input,
                            duckdb::GlobalTableFunctionState*) -> LocalState {
-    return duckdb::make_uniq<TextScanThread>(context.client, input.bind_data->Cast<TextScanBind>(), input.column_ids);
+    return duckdb::make_uniq<TextScanThread>(context.client, input.bind_data->Cast<FileScanBind>(), input.column_ids);
   };
   function.get_partition_data = [](duckdb::ClientContext&, duckdb::TableFunctionGetPartitionInput& input) {
     return duckdb::OperatorPartitionData(input.local_state->Cast<TextScanThread>().batch);
-  };
-  function.cardinality = [](duckdb::ClientContext&, const duckdb::FunctionData* data) {
-    duckdb::idx_t rows = 1;
-    for (const tables::DataFile* file : data->Cast<TextScanBind>().files) rows += tables::RowsOf(*file);
-    return duckdb::make_uniq<duckdb::NodeStatistics>(rows);
   };
   function.table_scan_progress = [](duckdb::ClientContext&, const duckdb::FunctionData*,
                                     const duckdb::GlobalTableFunctionState* state) {
     return state->Cast<TextScanState>().percent();
   };
-  function.to_string = [](duckdb::TableFunctionToStringInput& input) {
-    duckdb::InsertionOrderPreservingMap<std::string> facts;
-    const auto& bind = input.bind_data->Cast<TextScanBind>();
-    facts["Files"] = std::to_string(bind.files.size()) + " of " + std::to_string(bind.table.snapshot->files.size());
-    return facts;
-  };
-  function.pushdown_complex_filter = PruneTextPartitions;
-  function.projection_pushdown = true;
-  const auto info = duckdb::make_shared_ptr<TextScanInfo>();
-  info->source = std::move(source);
-  info->find = std::move(find);
-  function.function_info = info;
   duckdb::ExtensionLoader(database, "tusk").RegisterFunction(std::move(function));
 }
 
 }  // namespace
 
 void AddFileScans(duckdb::DatabaseInstance& database, std::shared_ptr<const FileSource> source, TableByNumber find) {
-  AddTextScan(database, std::move(source), std::move(find));
+  AddTextScan(database, source, find);
+  AddTypedScan(database, std::move(source), std::move(find));
+  AddAvroExport(database);
   AddTextExport(database);
 }
 

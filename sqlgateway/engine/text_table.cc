@@ -48,7 +48,10 @@ TextTable TextTableOf(const tables::Metadata& metadata) {
 }
 
 const char* ScanFunctionOf(const TableData& table) {
-  return IsTextTable(table.snapshot->metadata) ? "tusk_text_scan" : "tusk_scan";
+  const tables::Metadata& metadata = table.snapshot->metadata;
+  if (!IsTextTable(metadata)) return "tusk_scan";
+  return files::IsEngineFormat(files::FormatNamed(metadata.configuration.at(kTextFormatKey))) ? "tusk_typed_scan"
+                                                                                              : "tusk_text_scan";
 }
 
 text::ValueKind ValueKindOf(const types::Type& type) {

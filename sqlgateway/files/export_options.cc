@@ -13,12 +13,15 @@ namespace {
 Result<FileFormat> ExportFormatOf(const OptionList& list, std::string_view path) {
   const auto given = std::ranges::find(list, "format", &OptionList::value_type::first);
   const FileFormat format = given == list.end() ? FormatOfName(path) : FormatNamed(text::ToLower(given->second));
-  if (format == FileFormat::kCsv || format == FileFormat::kJson || format == FileFormat::kParquet) return format;
+  if (format == FileFormat::kCsv || format == FileFormat::kJson || format == FileFormat::kParquet || format == FileFormat::kAvro)
+    return format;
+  if (format == FileFormat::kOrc)
+    return Refuse(sqlstate::kNotSupported, "ORC files can be read, but not written", "Use FORMAT parquet or avro.");
   const bool is_known = given == list.end() || format != FileFormat::kUnknown || given->second == "binary";
-  return Refuse(
-      is_known ? sqlstate::kNotSupported : sqlstate::kInvalidParameter,
-      is_known ? "COPY to a file needs FORMAT csv, json or parquet" : "COPY format \"" + given->second + "\" not recognized",
-      "For the formats text and binary, use COPY TO STDOUT.");
+  return Refuse(is_known ? sqlstate::kNotSupported : sqlstate::kInvalidParameter,
+                is_known ? "COPY to a file needs FORMAT csv, json, parquet or avro"
+                         : "COPY format \"" + given->second + "\" not recognized",
+                "For the formats text and binary, use COPY TO STDOUT.");
 }
 
 // Returns false if there is no such option.

@@ -11,7 +11,7 @@
 namespace tusk::sql::files {
 namespace {
 
-constexpr std::string_view kFormatNames[] = {"", "csv", "json", "text", "sequence", "parquet"};
+constexpr std::string_view kFormatNames[] = {"", "csv", "json", "text", "sequence", "parquet", "avro", "orc"};
 
 // Text can begin with the same letters as a magic number, but no control character follows them there.
 bool HasMagic(std::string_view head, std::string_view magic) {
@@ -30,8 +30,6 @@ FileFormat FormatNamed(std::string_view name) {
 
 Result<FileFormat> BinaryFormatOf(std::string_view head) {
   constexpr std::pair<std::string_view, std::string_view> kUnsupported[] = {
-      {"ORC", "an ORC file"},
-      {"Obj\x01", "an Avro file"},
       {"RCF\x01", "an RCFile"},
       {"ARROW1", "an Arrow file"},
       {"PARE", "an encrypted Parquet file"},
@@ -41,6 +39,9 @@ Result<FileFormat> BinaryFormatOf(std::string_view head) {
       {"\xFD\x37zXZ", "compressed with xz"},
       {"\x89LZO", "compressed with LZO"}};
   if (HasMagic(head, "PAR1")) return FileFormat::kParquet;
+  // An Avro header can have no other control characters than those that also delimit text.
+  if (head.starts_with("Obj\x01") && (HasMagic(head, "Obj") || head.find("avro.schema") != head.npos)) return FileFormat::kAvro;
+  if (HasMagic(head, "ORC")) return FileFormat::kOrc;
   if (HasMagic(head, "SEQ")) return FileFormat::kSequence;
   for (const auto& [magic, what] : kUnsupported) {
     if (!HasMagic(head, magic)) continue;
@@ -53,8 +54,8 @@ Result<FileFormat> BinaryFormatOf(std::string_view head) {
 FileFormat FormatOfName(std::string_view path) {
   using enum FileFormat;
   constexpr std::pair<std::string_view, FileFormat> kExtensions[] = {
-      {".csv", kCsv},     {".tsv", kCsv},         {".json", kJson},    {".jsonl", kJson},
-      {".ndjson", kJson}, {".parquet", kParquet}, {".seq", kSequence}, {".sequence", kSequence}};
+      {".csv", kCsv},         {".tsv", kCsv},      {".json", kJson},         {".jsonl", kJson}, {".ndjson", kJson},
+      {".parquet", kParquet}, {".seq", kSequence}, {".sequence", kSequence}, {".avro", kAvro},  {".orc", kOrc}};
   if (const compress::Format* const compression = compress::FormatOfFile(path)) path.remove_suffix(compression->extension.size());
   for (const auto& [extension, format] : kExtensions) {
     if (text::EndsWithIgnoreCase(path, extension)) return format;

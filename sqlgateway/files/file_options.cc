@@ -103,6 +103,13 @@ Status SetMatchOption(Name name, Value value, FileOptions& options) {
   return OkStatus();
 }
 
+Status SetAvroSchemaOption(Name name, Value value, FileOptions& options) {
+  if (options.format != FileFormat::kAvro && options.format != FileFormat::kUnknown)
+    return Refuse(sqlstate::kInvalidParameter, "option \"" + name + "\" applies only to the format avro");
+  (name == "avro_schema" ? options.avro_schema : options.avro_defaults) = value;
+  return OkStatus();
+}
+
 Status SetHivePartitioningOption(Name name, Value value, FileOptions& options) {
   TUSK_ASSIGN(const bool is_on, ParseBooleanOption(name, value));
   if (!is_on) options.partition_columns.emplace();
@@ -134,6 +141,8 @@ const std::map<std::string, OptionRule>& OptionRules() {
       {"skip_empty_rows",
        {kCsv, [](Name n, Value v, FileOptions& o) { return AssignOption(ParseBooleanOption(n, v), o.csv.skip_empty_rows); }}},
       {"match_columns", {kCsv, SetMatchOption}},
+      {"avro_schema", {kAll, SetAvroSchemaOption}},
+      {"avro_defaults", {kAll, SetAvroSchemaOption}},
       {"decimal_separator", {kCsv, SetDecimalMarkOption}},
       {"thousands", {kCsv, SetDecimalMarkOption}},
       {"collection_delimiter",
@@ -215,7 +224,7 @@ Result<FileOptions> ParseFileOptions(FileFormat format, const OptionList& list) 
     if (name.starts_with("hive.")) continue;
     const auto rule = OptionRules().find(name);
     if (rule == OptionRules().end()) return UnknownOption(name);
-    if (rule->second.scope < narrowest)
+    if (rule->second.scope < narrowest && !(name == "match_columns" && IsTypedFormat(format)))
       return Refuse(sqlstate::kInvalidParameter,
                     "option \"" + name + "\" does not apply to the format " + std::string(NameOf(format)));
     TUSK_TRY(rule->second.set(name, value, options));

@@ -47,6 +47,9 @@ struct FileOptions {
   size_t skip_footer = 0;
   // There is a column `filename`.
   bool filename = false;
+  // The reader's schema of Avro files, as JSON. Without one, each file is read with its own schema, and `avro_defaults` is a later
+  // schema that supplies the defaults of added fields and the aliases of renamed ones.
+  std::string avro_schema{}, avro_defaults{};
   // If this is nullopt, the partition columns are found in the paths.
   std::optional<std::vector<std::string>> partition_columns{};
 };

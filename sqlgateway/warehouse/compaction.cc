@@ -40,6 +40,8 @@ Result<std::vector<std::string>> CompactAddedFiles(Context& context) {
   std::vector<std::pair<Target, std::vector<tables::DataFile>>> groups;
   for (const TableChange& change : context.transaction.tables()) {
     if (change.added.size() < kMinAddedFiles) continue;
+    // A new table in a directory of the user's may have adopted the files that were there (adopted_files.h). They must stay.
+    if (change.base < 0 && !IsHiddenPath(change.folder)) continue;
     std::map<std::map<std::string, std::optional<std::string>>, std::vector<tables::DataFile>> small;
     for (const tables::DataFile& file : change.added) {
       if (file.size < kSmallFileBytes) small[file.partition].push_back(file);

@@ -6,9 +6,11 @@
 
 #include "common/base/try.h"
 #include "common/text/ascii.h"
+#include "sqlgateway/engine/typed_columns.h"
 #include "sqlgateway/files/file_columns.h"
 #include "sqlgateway/files/record_text.h"
 #include "sqlgateway/protocol/sql_error.h"
+#include "sqlgateway/warehouse/parquet_footers.h"
 
 namespace tusk::sql::warehouse {
 namespace {
@@ -82,12 +84,17 @@ class FileQueryPlanner {
       if (is_in_path && !type.Is(types::oid::kText)) {
         value = "tusk_input(" + value + ", " + engine::QuoteText(types::TypeText(type)) + ")";
       } else if (!is_in_path && found_.format == FileFormat::kParquet && is_declared()) {
-        value = ConvertedValue(value, ParquetTypeOf(shown[i]), type);
+        TUSK_ASSIGN(const bool is_instant, IsInt96Instant(shown[i]));
+        value = is_instant ? "tusk_timezone('UTC', " + value + ")" : ConvertedValue(value, ParquetTypeOf(shown[i]), type);
       }
       planned.sql += (planned.sql.empty() ? "SELECT " : ", ") + value + " AS " + engine::QuoteName(name);
       if (is_declared()) planned.columns.push_back(i);
     }
     planned.sql += " FROM " + rows;
+    planned.shown = std::move(shown);
+    for (const TextColumn& column : path_columns_) planned.path_columns.push_back(column.name);
+    planned.format = found_.format;
+    planned.files = std::move(files_);
     return planned;
   }
 
@@ -98,6 +105,17 @@ class FileQueryPlanner {
     const auto found =
         std::ranges::find_if(parquet_columns_, [&](const TextColumn& c) { return text::EqualsIgnoreCase(c.name, column.name); });
     return found == parquet_columns_.end() ? column.type : found->type;
+  }
+
+  // Hive and Spark store instants as INT96 in UTC, whatever the zone of this session is.
+  Result<bool> IsInt96Instant(const TextColumn& column) {
+    if (!column.type.Is(types::oid::kTimestampTz) || !ParquetTypeOf(column).Is(types::oid::kTimestamp)) return false;
+    if (parquet_schemas_.empty()) {
+      std::vector<std::string> urls;
+      for (const files::ListedFile& file : files_) urls.push_back(query_.source + file.status.path);
+      TUSK_ASSIGN(parquet_schemas_, ReadParquetSchemas(engine_, urls));
+    }
+    return HasInt96Column(parquet_schemas_, column.name);
   }
 
   Status List() {
@@ -159,6 +177,7 @@ class FileQueryPlanner {
     TUSK_TRY(files::ParseFileOptions(found_.format, query_.options).status());
     std::erase_if(files_, [this](const auto& file) { return found_.format == FileFormat::kParquet && file.status.length == 0; });
     // If the partition columns are declared, a query opens only the files of the partitions that it needs.
+    if (files::IsTypedFormat(found_.format)) return DescribeTypedFiles(needs_all_names || !options_.partition_columns);
     if (found_.format != FileFormat::kParquet || files_.empty() || (options_.partition_columns && !needs_all_names))
       return OkStatus();
     TUSK_ASSIGN(const auto rows, engine_.RunOnOwnConnection("SELECT * FROM " + ReadParquet(false) + " LIMIT 0", {}));
@@ -166,6 +185,36 @@ class FileQueryPlanner {
     for (const engine::Column& column : rows->columns()) {
       found_.row.parts.push_back({.name = column.name});
       parquet_columns_.push_back({column.name, types::FromEngineType(column.engine_type)});
+    }
+    return OkStatus();
+  }
+
+  Status DescribeTypedFiles(bool needs_names) {
+    options_.format = found_.format;
+    TUSK_TRY(engine::CompleteAvroOptions(fs_, files_, &options_));
+    if (!needs_names) return OkStatus();
+    TUSK_ASSIGN(typed_, engine::DescribeTypedColumns(fs_, files_, options_, /*needs_types=*/!is_declared()));
+    found_.has_names = typed_.has_names;
+    for (const TextColumn& column : typed_.columns) found_.row.parts.push_back({.name = column.name});
+    return OkStatus();
+  }
+
+  Status ChooseTypedColumns(engine::TextTable* table) {
+    if (!options_.avro_schema.empty()) table->options.emplace_back("avro_schema", options_.avro_schema);
+    if (!options_.avro_defaults.empty()) table->options.emplace_back("avro_defaults", options_.avro_defaults);
+    if (!is_declared()) {
+      table->origin = engine::ColumnOrigin::kInferred;
+      std::ranges::copy_if(typed_.columns, std::back_inserter(stored_),
+                           [this](const TextColumn& column) { return !HasColumnNamed(path_columns_, column.name); });
+    } else if (query_.is_load) {
+      LeaveOutAbsentColumns();
+    }
+    if (query_.is_load || !found_.has_names || options_.lenient || options_.match == files::ColumnMatch::kByPosition)
+      return OkStatus();
+    // A misspelled column must not silently be NULL.
+    for (const TextColumn& column : stored_) {
+      if (!HasColumnNamed(typed_.columns, column.name))
+        return Refuse(sqlstate::kUndefinedColumn, "the files in " + query_.path + " have no column \"" + column.name + "\"");
     }
     return OkStatus();
   }
@@ -214,6 +263,8 @@ class FileQueryPlanner {
                             query_.is_load ? engine::ColumnOrigin::kLoadedTable : engine::ColumnOrigin::kExternalTable};
     if (found_.format == FileFormat::kSequence) {
       TUSK_TRY(InferSequenceColumns());
+    } else if (files::IsTypedFormat(found_.format)) {
+      TUSK_TRY(ChooseTypedColumns(&table));
     } else if (found_.format == FileFormat::kLines && stored_.size() > 1) {
       return Refuse(sqlstate::kInvalidTableDefinition, "the format text has one column, which holds the line",
                     "For delimited fields, use format = csv.");
@@ -316,9 +367,11 @@ class FileQueryPlanner {
   files::FileOptions options_;
   std::vector<files::ListedFile> files_;
   files::FileColumns found_;
+  engine::TypedColumns typed_;
   // The columns whose values are in the files, and those whose values are in their paths.
   std::vector<TextColumn> stored_, path_columns_;
   std::vector<TextColumn> parquet_columns_;
+  std::vector<ParquetSchema> parquet_schemas_;
 };
 
 }  // namespace

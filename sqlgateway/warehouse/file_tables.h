@@ -12,6 +12,7 @@
 #include "sqlgateway/catalog/definition.h"
 #include "sqlgateway/engine/engine.h"
 #include "sqlgateway/engine/text_table.h"
+#include "sqlgateway/files/file_listing.h"
 
 namespace tusk::sql::warehouse {
 
@@ -32,6 +33,11 @@ struct PlannedFileQuery {
   std::string sql;
   // For each column of `sql`, its index in FileQuery::columns. It is empty if the columns were inferred.
   std::vector<size_t> columns{};
+  // What has been found: the declared or inferred columns, the names of those whose values are in the paths, and the files.
+  std::vector<engine::TextColumn> shown{};
+  std::vector<std::string> path_columns{};
+  files::FileFormat format = files::FileFormat::kUnknown;
+  std::vector<files::ListedFile> files{};
 };
 
 // Returns a quoted name for the data, which queries can use as that of a table.

@@ -2,7 +2,7 @@ if(TUSK_HAS_SQL)
   tusk_library(sqlgateway_worker
     SOURCES authorize.cc catalog_tables.cc channel.cc control.cc extended_query.cc row_changes.cc run_query.cc session.cc session_statements.cc settings.cc staged_changes.cc stages.cc transaction_statements.cc
       nested_tables.cc truncate_full.cc typed_statement.cc
-      operations/copy_files.cc operations/export_files.cc
+      operations/convert_files.cc operations/copy_files.cc operations/export_files.cc
       operations/alter_table.cc operations/copy.cc operations/create_table.cc operations/create_view.cc operations/delete.cc operations/drop.cc
       operations/explain.cc operations/grant.cc operations/indexes.cc operations/insert.cc operations/maintain.cc operations/merge.cc operations/query.cc operations/steps.cc operations/update.cc
       client_messages.cc insert_batch.cc session_batches.cc

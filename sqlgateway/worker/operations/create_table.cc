@@ -13,6 +13,7 @@
 #include "sqlgateway/warehouse/delta_properties.h"
 #include "sqlgateway/warehouse/field_properties.h"
 #include "sqlgateway/warehouse/table_properties.h"
+#include "sqlgateway/worker/operations/convert_files.h"
 #include "sqlgateway/worker/operations/dependents.h"
 #include "sqlgateway/worker/operations/foreign_keys.h"
 #include "sqlgateway/worker/operations/indexes.h"
@@ -44,6 +45,8 @@ std::string LocationPath(std::string location) {
 
 // Options of PostgreSQL's storage mean nothing here and pass; one that is nearly ours was meant to do something.
 Status CheckOptionName(const std::string& name) {
+  if (name == kConvertFromOption || name == "in_place")
+    return Refuse(sqlstate::kInvalidParameter, "\"" + name + "\" applies only to CREATE TABLE with a directory in convert_from");
   const std::string ours[] = {rowlog::kDeadLettersOption, rowlog::kRateOption, tables::kEnforceKeysOption};
   const auto nearest = Nearest(name, ours);
   if (!nearest || *nearest == name) return OkStatus();
@@ -217,6 +220,10 @@ void RenameConstrainedColumn(engine::Engine& engine, const std::string& column, 
 }
 
 Result<Outcome> Run(Work& work, const dialect::CreateTable& create) {
+  return OptionOf(create.options, kConvertFromOption).empty() ? CreateRelation(work, create, false) : ConvertFiles(work, create);
+}
+
+Result<Outcome> CreateRelation(Work& work, const dialect::CreateTable& create, bool ignores_files) {
   TUSK_TRY(catalog::CheckName(create.name.name));
   TUSK_ASSIGN(const std::string schema, work.names.SchemaForNew(create.name, create.temporary));
   if (!create.on_commit.empty() && schema != catalog::kTemporary)
@@ -233,17 +240,17 @@ Result<Outcome> Run(Work& work, const dialect::CreateTable& create) {
   std::string format = OptionOf(create.options, "format");
   if (format == "tsv") format = "csv";
   if (format == "sequencefile") format = "sequence";
-  if (format == "csv" || format == "json" || format == "text" || format == "sequence")
+  if (format == "csv" || format == "json" || format == "text" || format == "sequence" || format == "avro" || format == "orc")
     return DefineFiles(work, create, schema, format);
   if (!format.empty() && format != "parquet" && format != "delta" && format != "heap") {
     return Refuse(sqlstate::kUndefinedObject, "there is no table format \"" + format + "\"",
-                  "Available formats: delta, parquet, csv, json, text, sequencefile.");
+                  "Available formats: delta, parquet, avro, orc, csv, json, text, sequencefile.");
   }
   std::string location = LocationPath(OptionOf(create.options, "location"));
   if (!location.empty()) {
     TUSK_ASSIGN(location, dfs::NormalizePath(location));
     TUSK_ASSIGN(const bool has_log, work.catalog.files().Exists(location + "/_delta_log"));
-    TUSK_ASSIGN(const bool has_files, work.catalog.files().Exists(location));
+    TUSK_ASSIGN(const bool has_files, ignores_files ? false : work.catalog.files().Exists(location));
     const auto property = std::ranges::find_if(create.options, [](const auto& option) { return IsDeltaProperty(option.first); });
     if (property != create.options.end() && (has_log || (has_files && !create.source))) {
       return Refuse(sqlstate::kInvalidParameter,
