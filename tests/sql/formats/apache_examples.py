@@ -1,0 +1,67 @@
+"""The example files of Apache Avro and Apache ORC. Their values come from fastavro, and from the JSON that ORC has beside them."""
+import gzip
+import json
+import math
+from datetime import date, datetime
+from decimal import Decimal
+
+import fastavro
+import pyarrow.orc
+from format_site import equal
+
+REFUSED_ORC = {"version1999.orc": "version", "sample1.orc": "encrypted", "sample2.orc": "encrypted"}
+
+
+def matches(actual, expected):
+    """Compares a value with ORC's JSON for it."""
+    if isinstance(actual, dict) and isinstance(expected, dict):
+        if expected.keys() == {"tag", "value"}:
+            expected = dict.fromkeys(actual) | {f"member{expected['tag']}": expected["value"]}
+        return actual.keys() == expected.keys() and all(matches(actual[key], expected[key]) for key in actual)
+    if isinstance(actual, tuple):
+        return matches(list(actual), [expected["key"], expected["value"]])
+    if isinstance(actual, list | bytes):
+        return expected is not None and len(actual) == len(expected) and all(map(matches, actual, expected))
+    if isinstance(actual, date) and expected is not None:
+        return actual == (datetime.fromisoformat(expected[:26]) if isinstance(actual, datetime) else date.fromisoformat(expected))
+    if isinstance(actual, float) and expected is not None:
+        return math.isclose(actual, expected, rel_tol=1e-6)
+    return actual == expected
+
+
+def check_orc(site, file):
+    name = site.put(f"/examples/{file.name}", file.read_bytes())
+    expected = file.parent / "expected" / file.with_suffix(".jsn.gz").name
+    if file.name in REFUSED_ORC:
+        site.fails(f"SELECT * FROM {name}", REFUSED_ORC[file.name])
+    elif file.name.startswith("demo-"):
+        equal(site.sql(f"SELECT count(*), sum(_col0), count(DISTINCT _col3) FROM {name}"), [(1_920_800, 1_920_800 * 1_920_801 // 2, 7)])
+    elif expected.exists():
+        lines, rows = gzip.decompress(expected.read_bytes()).splitlines(), site.rows(f"SELECT * FROM {name}")
+        equal(len(rows), len(lines))
+        for row, line in zip(rows, lines, strict=True):
+            value = json.loads(line, parse_float=Decimal)
+            assert matches(row, value if isinstance(value, dict) else {"value": value}), f"{row} is not {value}"
+    else:
+        equal(site.rows(f"SELECT * FROM {name}"), pyarrow.orc.read_table(file).to_pylist())
+
+
+def check_avro(site, file):
+    name = site.put(f"/examples/{file.parent.name}-{file.name}", file.read_bytes())
+    with file.open("rb") as content:
+        expected = list(fastavro.reader(content))
+    rows = site.rows(f"SELECT * FROM {name}")
+    if file.parent.name == "withUnion":
+        rows = [{key: next((one for one in value.values() if one is not None), None) if isinstance(value, dict) else value
+                 for key, value in row.items()} for row in rows]
+    equal(rows, expected)
+    if file.name.startswith("weather") and "sorted" not in file.name:
+        equal(rows, [json.loads(line) for line in file.with_name("weather.json").read_text().splitlines()])
+
+
+def cases(root):
+    """The deliberately corrupt files of ORC, and the empty one, are left out."""
+    avro, orc = sorted((root / "avro/share/test/data").rglob("*.avro")), sorted((root / "orc/examples").rglob("*.orc"))
+    assert avro and orc, f"{root} does not have the checkouts avro and orc"
+    return ([(f"example {file.parent.name}/{file.name}", check_avro, file) for file in avro] +
+            [(f"example {file.name}", check_orc, file) for file in orc if file.parent.name != "corrupt" and file.stat().st_size > 0])
