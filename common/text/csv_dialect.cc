@@ -53,14 +53,15 @@ std::optional<SniffedCsv> ParseSepLine(std::string_view text) {
 std::optional<SniffedCsv> SniffCsv(std::string_view sample, bool is_truncated, CsvDialect dialect) {
   if (const auto declared = ParseSepLine(sample)) return declared;
   std::optional<SniffedCsv> best;
-  std::tuple<size_t, bool, bool, size_t> best_score{};
+  std::tuple<bool, size_t, bool, size_t> best_score{};
   for (const char delimiter : kCsvDelimiters) {
     if (sample.find(delimiter) == sample.npos) continue;
     dialect.delimiter = delimiter;
     const std::vector<CsvRecord> records = ParseSample(sample, dialect, is_truncated);
     const CsvWidth width = MostCommonWidth(records);
-    const bool beats_comma = delimiter == '\x01' || (delimiter != ',' && std::ranges::all_of(records, HasOnlyDecimalCommas));
-    const std::tuple score(width.records, std::ranges::none_of(records, HasStrayQuote), beats_comma, width.fields);
+    const bool beats_comma = delimiter == kHiveDelimiter || (delimiter != ',' && std::ranges::all_of(records, HasOnlyDecimalCommas));
+    // Quotes count first, because the wrong delimiter also takes each line of a quoted field for a record.
+    const std::tuple score(std::ranges::none_of(records, HasStrayQuote), width.records, beats_comma, width.fields);
     if (width.fields < 2 || width.records * 2 <= records.size() || score <= best_score) continue;
     best = SniffedCsv{dialect};
     best_score = score;

@@ -13,6 +13,9 @@ namespace tusk::text {
 
 // The delimiters that detection tries. The earlier one wins a tie.
 inline constexpr std::string_view kCsvDelimiters = ",;\t|\x01";
+// Hive's files have this delimiter, this text for NULL, and no quotes.
+inline constexpr char kHiveDelimiter = '\x01';
+inline constexpr std::string_view kHiveNull = "\\N";
 
 struct SniffedCsv {
   CsvDialect dialect{};

@@ -10,7 +10,6 @@ namespace tusk::text {
 namespace {
 
 constexpr size_t kMaxTitleRecords = 20, kLayoutRecords = 200;
-constexpr char kHiveDelimiter = '\x01';
 
 // The first records of a sample, without blank ones.
 struct HeadRecords {
@@ -113,7 +112,7 @@ void SetDelimiter(std::string_view delimiter, const CsvOptions& options, CsvLayo
   const bool is_hive = dialect.delimiter == kHiveDelimiter;
   dialect.quote = options.quote.value_or(is_hive ? '\0' : '"');
   dialect.escape = options.escape == dialect.quote ? '\0' : options.escape.value_or('\0');
-  layout->null = options.null.value_or(is_hive ? "\\N" : "");
+  layout->null = options.null.value_or(std::string(is_hive ? kHiveNull : ""));
 }
 
 // Returns an empty text if the file has one column.
@@ -170,13 +169,6 @@ std::optional<size_t> FindHeader(const HeadRecords& head, const CsvOptions& opti
   return has_typed_column && !HasValues(records[0]) && CountLabeledColumns(records) > 0 ? std::optional(titles) : std::nullopt;
 }
 
-bool HasSpaceAfterDelimiters(const CsvRecord& record) {
-  const auto is_bare = [](const CsvField& field) { return !field.quoted && !field.text.empty(); };
-  const auto fields = std::span(record).subspan(1);
-  return std::ranges::any_of(fields, is_bare) &&
-         std::ranges::all_of(fields, [&](const CsvField& field) { return !is_bare(field) || field.text.starts_with(' '); });
-}
-
 // `records` begins with the header.
 void ReadHeader(std::span<const CsvRecord> records, CsvLayout* layout) {
   for (const CsvField& field : records[0]) layout->names.emplace_back(TrimSpaces(field.Unescaped(layout->dialect)));
@@ -220,6 +212,24 @@ bool CsvLayout::IsSkipped(const CsvRecord& record) const {
   return skips_empty_rows && CountFilledFields(record) == 0;
 }
 
+bool CsvLayout::IsDoubtfulTotal(const CsvRecord& last_record) const {
+  constexpr std::string_view kLabels[] = {"total", "totals", "grand total", "sum", "summe", "gesamt", "gesamtergebnis", "totaal", "totale"};
+  size_t filled = 0;
+  for (const CsvField& field : last_record) {
+    const std::string_view value = Trim(field.text, " :");
+    if (value.empty()) continue;
+    const auto is_label = [value](std::string_view label) { return EqualsIgnoreCase(value, label); };
+    if (filled++ == 0 ? std::ranges::none_of(kLabels, is_label) : !IsNumberOrDate(value)) return false;
+  }
+  return doubts_totals && filled > 1;
+}
+
+std::string_view CsvLayout::WithoutEmptyEnd(std::string_view text) const {
+  constexpr size_t kMaxEmptyBytes = 64 << 10;
+  const std::string_view end = text.substr(text.size() - std::min(text.size(), kMaxEmptyBytes));
+  return text.substr(0, text.size() - end.size() + (end.find_last_not_of(std::string{' ', '\r', '\n', dialect.delimiter}) + 1));
+}
+
 Result<CsvLayout> DetectCsvLayout(std::string_view sample, const CsvOptions& options, std::span<const DeclaredColumn> declared) {
   CsvLayout layout;
   layout.comment = options.comment;
@@ -258,7 +268,17 @@ Result<CsvLayout> DetectCsvLayout(std::string_view sample, const CsvOptions& opt
   const bool has_crlf = body.substr(0, LineBytes(body)).ends_with("\r\n");
   const bool is_sheet = !options.delimiter && (sep_line || header > size_t{0} || has_crlf || layout.dialect.delimiter == ';');
   layout.skips_empty_rows = options.skip_empty_rows.value_or(is_sheet);
+  const bool is_detected = !options.header && !options.delimiter && layout.dialect.delimiter != kHiveDelimiter;
+  layout.doubts_empty_rows = is_detected && !is_sheet && !options.skip_empty_rows && layout.width > 1;
+  layout.doubts_totals = is_detected && header && !options.has_known_footer;
   return layout;
+}
+
+bool HasSpaceAfterDelimiters(const CsvRecord& record) {
+  const auto is_bare = [](const CsvField& field) { return !field.quoted && !field.text.empty(); };
+  const auto fields = std::span(record).subspan(1);
+  return std::ranges::any_of(fields, is_bare) &&
+         std::ranges::all_of(fields, [&](const CsvField& field) { return !is_bare(field) || field.text.starts_with(' '); });
 }
 
 Status CheckCsvWidth(const CsvRecord& record, size_t width) {

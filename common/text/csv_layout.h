@@ -5,6 +5,7 @@
 // Thread: pure functions.
 #pragma once
 
+#include <algorithm>
 #include <optional>
 #include <span>
 #include <string>
@@ -35,6 +36,8 @@ struct CsvOptions {
   // Lines that begin with this character are skipped. 0 stands for none.
   char comment = 0;
   std::optional<bool> skip_empty_rows{};
+  // The user has said how many lines at the end of the file are no data.
+  bool has_known_footer = false;
 };
 
 struct DeclaredColumn {
@@ -58,9 +61,18 @@ struct CsvLayout {
   bool trims_spaces = false;
   // A row whose fields are all empty is no data. Unless an option decides, this holds for files that a spreadsheet has saved.
   bool skips_empty_rows = false;
+  // Nothing that the user has stated tells whether an empty row, or a last row of totals, is data.
+  bool doubts_empty_rows = false, doubts_totals = false;
 
   // Whether the record is a comment or an empty line, or is an empty row that is skipped.
   bool IsSkipped(const CsvRecord& record) const;
+  // These are for a record that is not skipped. The reader refuses it, and names the option that decides.
+  bool IsDoubtfulEmptyRow(const CsvRecord& record) const {
+    return doubts_empty_rows && std::ranges::all_of(record, &CsvField::IsMissing);
+  }
+  bool IsDoubtfulTotal(const CsvRecord& last_record) const;
+  // Returns the text without the empty rows at its end.
+  std::string_view WithoutEmptyEnd(std::string_view text) const;
   // Returns the text of the field, which may still have escapes, or nullopt for NULL.
   std::optional<std::string_view> ValueOf(const CsvField& field) const {
     if (field.quoted) return field.text;
@@ -76,6 +88,9 @@ struct CsvLayout {
 
 // `declared` may be empty. It helps to find the delimiter and the header, and changes nothing else.
 Result<CsvLayout> DetectCsvLayout(std::string_view sample, const CsvOptions& options, std::span<const DeclaredColumn> declared);
+
+// Whether a header, which is not empty, shows that spaces around unquoted fields are padding.
+bool HasSpaceAfterDelimiters(const CsvRecord& record);
 
 // Fails unless the record has `width` fields, apart from empty ones after trailing delimiters.
 Status CheckCsvWidth(const CsvRecord& record, size_t width);

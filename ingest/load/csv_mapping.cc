@@ -65,7 +65,10 @@ Result<CsvMapping> MapCsvToTable(std::string_view text, const std::vector<Stream
   const bool has_header = options.has_header && listed.empty();
   if (listed.empty()) listed = declared;
   CsvMapping mapping{.ignores_unknown_fields = options.ignores_unknown_fields};
-  TUSK_ASSIGN(mapping.layout, text::DetectCsvLayout(text, {.header = has_header}, listed));
+  text::CsvOptions stated{.has_known_footer = options.totals == "keep"};
+  if (!has_header) stated.header = false;
+  if (!options.empty_rows.empty()) stated.skip_empty_rows = options.empty_rows == "skip";
+  TUSK_ASSIGN(mapping.layout, text::DetectCsvLayout(text, stated, listed));
   std::vector<std::string> names = mapping.layout.names;
   for (size_t i = 0; !has_header && i < listed.size(); ++i) names.push_back(listed[i].name);
   if (has_header &&

@@ -40,6 +40,7 @@ Result<Inputs> LookAt(const WriteStream& table, const LoadOptions& options) {
   facts.Signed(table.created_ms);
   facts.Number(read.columns.size() << 2 | read.has_header << 1 | read.ignores_unknown_fields);
   for (const std::string& column : read.columns) facts.Text(column);
+  if (!read.empty_rows.empty() || !read.totals.empty()) facts.Text(read.empty_rows + "," + read.totals);
   for (const std::string& path : options.files) {
     struct stat file {};
     if (path != kStandardInput && ::stat(path.c_str(), &file) != 0) return FromErrno(errno, "cannot open " + path);

@@ -15,6 +15,7 @@ struct ReadOptions {
   std::vector<std::string> columns{};  // without a header; none: those of the table
   std::string decimal{};               // "point", "comma"
   std::string dates{};                 // "dmy", "mdy"
+  std::string empty_rows{}, totals{};  // "skip", "keep"
 };
 
 struct LoadOptions {

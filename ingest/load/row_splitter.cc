@@ -60,8 +60,17 @@ Result<bool> RowSplitter::TakeCsvRow(std::string_view* row) {
   const text::CsvParse cut = csv_->layout.Parse(rest(), &cells_);
   if (cut.bytes == rest().size() && !is_whole_) return false;  // also a CR may go on
   if (!cut.ok()) return InvalidArgument(cut.error());
+  const text::CsvLayout& layout = csv_->layout;
+  bool is_data = !layout.IsSkipped(cells_);
+  if (is_data && layout.IsDoubtfulEmptyRow(cells_))
+    return InvalidArgument("all fields of the row are empty; say --empty-rows skip, or --empty-rows keep for a row of NULLs");
+  if (is_data && layout.IsDoubtfulTotal(cells_) && layout.WithoutEmptyEnd(rest()).size() <= cut.bytes) {
+    if (!is_whole_) return false;
+    if (options_.totals.empty()) return InvalidArgument("the last row looks like the totals of the others; say --totals skip or --totals keep");
+    is_data = false;
+  }
   json_.clear();
-  if (!csv_->layout.IsSkipped(cells_)) TUSK_TRY(AppendAsJson(*csv_, cells_, &json_));
+  if (is_data) TUSK_TRY(AppendAsJson(*csv_, cells_, &json_));
   *row = json_;
   Pass(cut.bytes);
   return true;

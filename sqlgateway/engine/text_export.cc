@@ -73,7 +73,7 @@ class ExportedColumn {
   }
 
   bool IsNull(size_t row) const { return duckdb::FlatVector::IsNull(*values_, row); }
-  bool can_be_formula() const { return kind_ != text::ValueKind::kNumber && kind_ != text::ValueKind::kDate; }
+  bool can_be_formula() const { return kind_ != text::ValueKind::kNumber; }
 
   std::string_view Text(size_t row) {
     const ValueIn value(*values_, row);

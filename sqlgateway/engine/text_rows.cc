@@ -1,7 +1,6 @@
 #include "sqlgateway/engine/text_rows.h"
 
 #include <algorithm>
-#include <cstring>
 #include <utility>
 
 #include "common/base/try.h"
@@ -12,17 +11,6 @@
 
 namespace tusk::sql::engine {
 namespace {
-
-// Returns the length of a prefix that has only the bytes 1 to 127. It looks at eight bytes at a time.
-size_t AsciiPrefixBytes(std::string_view text) {
-  constexpr uint64_t kOnes = 0x0101010101010101, kHighBits = 0x8080808080808080;
-  size_t at = 0;
-  for (uint64_t word = 0; at + sizeof word <= text.size(); at += sizeof word) {
-    std::memcpy(&word, text.data() + at, sizeof word);
-    if (((word | (word - kOnes)) & kHighBits) != 0) break;
-  }
-  return at;
-}
 
 Status FieldWithoutColumn(std::string_view name, ColumnOrigin origin) {
   if (origin == ColumnOrigin::kInferred) {
@@ -106,9 +94,14 @@ TextRowReader::TextRowReader(duckdb::ClientContext& client, const TextScanSchema
 void TextRowReader::Begin(const ScannedFile& file) {
   file_ = &file;
   at_ = 0;
-  const auto is_utf8 = [this] { return CheckUtf8(std::string_view(block_.text).substr(AsciiPrefixBytes(block_.text))).ok(); };
+  CheckBlockEncoding();
+  last_row_end_ = block_.ends_file ? file.layout.WithoutEmptyEnd(block_.text).size() : SIZE_MAX;
+}
+
+void TextRowReader::CheckBlockEncoding() {
+  const auto is_utf8 = [this] { return CheckUtf8(block_.text).ok(); };
   is_valid_utf8_ = is_utf8();
-  if (is_valid_utf8_ || !(file.text->may_be_latin() || schema_.options.lenient)) return;
+  if (is_valid_utf8_ || !(file_->text->may_be_latin() || schema_.options.lenient)) return;
   block_.text = text::RepairUtf8(block_.text);
   is_valid_utf8_ = is_utf8();
 }
@@ -179,6 +172,14 @@ Result<bool> TextRowReader::ReadCsvRow(size_t row) {
   }
   at_ += parse.bytes;
   if (layout.IsSkipped(record_)) return false;
+  if (layout.IsDoubtfulEmptyRow(record_)) {
+    return Refuse(sqlstate::kBadCopyFormat, "all fields of the row are empty, so it may be a gap or a row of NULLs",
+                  "Set skip_empty_rows = true or false in an external table or COPY.");
+  }
+  if (at_ >= last_row_end_ && layout.IsDoubtfulTotal(record_)) {
+    return Refuse(sqlstate::kBadCopyFormat, "the last row looks like the totals of the others",
+                  "Set skip_footer = 1 in an external table or COPY, or skip_footer = 0 if the row is data.");
+  }
   if (!is_valid_utf8_) TUSK_TRY(CheckEncoding(rest.substr(0, parse.bytes)));
   const files::FileOptions& options = schema_.options;
   if (record_.size() != layout.width && !options.lenient && !(options.null_padding && record_.size() < layout.width)) {

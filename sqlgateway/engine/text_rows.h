@@ -50,6 +50,7 @@ class TextRowReader {
   duckdb::DataChunk& rows() { return rows_; }
 
  private:
+  void CheckBlockEncoding();
   void ResetRows();
   // These consume a record, and return false if it is no row.
   Result<bool> ReadCsvRow(size_t row);
@@ -70,6 +71,8 @@ class TextRowReader {
   files::TextBlock block_;
   // The position of the next record in the block, and that of the record that is being read.
   size_t at_ = 0, record_at_ = 0;
+  // A row that reaches this position is the last one of its file.
+  size_t last_row_end_ = SIZE_MAX;
   bool is_valid_utf8_ = true;
   // The error cannot be skipped, because it is unknown where the next record begins.
   bool is_fatal_ = false;

@@ -13,6 +13,7 @@
 #include "sqlgateway/engine/errors.h"
 #include "sqlgateway/engine/text_table.h"
 #include "sqlgateway/engine/types.h"
+#include "sqlgateway/types/number_text.h"
 
 namespace tusk::sql::engine {
 namespace {
@@ -61,6 +62,19 @@ std::vector<std::string_view> SplitAtDelimiter(std::string_view text, char delim
 char DelimiterOfLevel(size_t level, const files::FileOptions& options) {
   if (level == 0) return options.collection_delimiter;
   return level == 1 && options.map_key_delimiter != 0 ? options.map_key_delimiter : static_cast<char>(level + 2);
+}
+
+// Programs write 7.0 or 7e+03 for the integers of a column that has NULLs. Any other text is returned unchanged.
+std::string_view AsWholeNumber(std::string_view value, bool is_mark_certain, std::string* buffer) {
+  constexpr size_t kMaxBytes = 40;
+  if (value.find_first_of(".eE") == value.npos || value.size() > kMaxBytes || value.size() - text::WithoutExponent(value).size() > 4) return value;
+  // 7.000 may mean seven thousand, unless the file shows otherwise.
+  if (!is_mark_certain && value.ends_with(".000")) return value;
+  const auto number = types::ParseNumeric(value);
+  if (!number.ok()) return value;
+  const types::Numeric whole = types::Rescale(*number, 0);
+  if (types::Compare(whole, *number) != 0) return value;
+  return *buffer = types::NumericToText(whole);
 }
 
 Status RepeatedMapKey(std::string_view key) {
@@ -200,6 +214,10 @@ Status ColumnReader::ReadText(std::string_view value, text::Spelling spelling, c
   if (trimmed.empty()) return WriteNull(out);
   if (kind_ != text::ValueKind::kOther) {
     TUSK_ASSIGN(value, Respell(trimmed, spelling));
+  }
+  if (engine_type_.IsIntegral() && !is_inferred_) {
+    const text::DecimalMark mark = spelling.decimal_mark;
+    value = AsWholeNumber(value, mark == text::DecimalMark::kPoint || options_.spelling.decimal_mark != text::DecimalMark::kUnknown, &respelled_);
   }
   if (inferred_type_ != text::ValueType::kText &&
       !text::FitsInferredType(kind_ == text::ValueKind::kDate ? value : trimmed, spelling, inferred_type_)) {

@@ -77,8 +77,6 @@ class FileLister {
     if (!status.ok()) return status.status().code() == Code::kNotFound ? OkStatus() : status.status();
     status->path = path;
     if (!status->is_directory) return AddFile(std::move(*status));
-    // Iceberg keeps its files in `data`, beside `metadata`.
-    if (BaseNameOf(path) == "data") TUSK_TRY(RefuseIceberg(path.substr(0, path.rfind('/'))));
     return AddDirectory(path, /*in_partition=*/false, 0);
   }
 
@@ -130,6 +128,8 @@ class FileLister {
     auto entries = fs_.List(directory.empty() ? "/" : directory);
     if (entries.status().code() == Code::kNotFound) return Entries();
     TUSK_TRY(entries.status());
+    // Iceberg keeps its files in `data`, beside `metadata`.
+    if (BaseNameOf(directory) == "data") TUSK_TRY(RefuseIceberg(directory.substr(0, directory.rfind('/'))));
     if (checks_layout) TUSK_TRY(RefuseTableFormats(directory, *entries));
     std::erase_if(*entries, IsHiddenEntry);
     for (dfs::FileStatus& entry : *entries) {

@@ -54,7 +54,9 @@ Status SetSkipOption(Name name, Value value, FileOptions& options) {
   const auto [end, error] = std::from_chars(value.data(), value.data() + value.size(), lines);
   if (error != std::errc() || end != value.data() + value.size() || lines > kMaxSkippedLines)
     return InvalidOptionValue(name, value, "Write a number of lines from 0 to " + std::to_string(kMaxSkippedLines) + ".");
-  name == "skip" ? void(options.csv.skip = lines) : void(options.skip_footer = lines);
+  if (name == "skip") return options.csv.skip = lines, OkStatus();
+  options.skip_footer = lines;
+  options.csv.has_known_footer = true;
   return OkStatus();
 }
 

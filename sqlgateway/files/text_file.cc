@@ -161,7 +161,10 @@ Status TextFile::Detect(const FileOptions& options, std::span<const text::Declar
                     "State the options header, skip and quote, or declare the columns.");
     layout_ = std::move(*layout);
     if (options.normalize_names) std::ranges::transform(layout_.names, layout_.names.begin(), NormalizedName);
-    if (options.lenient) layout_.skips_empty_rows = options.csv.skip_empty_rows.value_or(false);
+    if (options.lenient) {
+      layout_.skips_empty_rows = options.csv.skip_empty_rows.value_or(false);
+      layout_.doubts_empty_rows = layout_.doubts_totals = false;
+    }
   } else {
     layout_ = FixedLayout(format_, options, sample());
   }
@@ -248,7 +251,8 @@ Result<bool> TextFile::NextBlock(TextBlock* block) {
     if (format_ == FileFormat::kJson) {
       TUSK_ASSIGN(complete, CompleteJsonBytes());
     } else {
-      complete = has_ended_ ? pending_.size() : text::CompleteCsvBytes(pending_, layout_.dialect);
+      // The last row that has been read may be the last of the file, and then belongs to the last block.
+      complete = has_ended_ ? pending_.size() : text::CompleteCsvBytes(layout_.WithoutEmptyEnd(pending_), layout_.dialect);
     }
     if (pending_.empty()) return false;
     if (complete == 0 && pending_.size() > kMaxRecordBytes) {
@@ -262,6 +266,7 @@ Result<bool> TextFile::NextBlock(TextBlock* block) {
   block->text.swap(pending_);
   block->text.resize(complete);
   block->offset = std::exchange(offset_, offset_ + complete);
+  block->ends_file = !ends_before_file_ && has_ended_ && pending_.empty();
   block->ends_range = ends_before_file_ && has_ended_ && pending_.empty();
   return true;
 }

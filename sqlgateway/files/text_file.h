@@ -31,6 +31,7 @@ struct TextBlock {
   uint64_t offset = 0;
   // The block ends a range, and the file continues.
   bool ends_range = false;
+  bool ends_file = false;
 };
 
 class TextFile {

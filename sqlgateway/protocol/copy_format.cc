@@ -15,7 +15,7 @@ using CopyOptionMap = std::map<std::string_view, std::string_view>;
 
 Result<CopyOptionMap> IndexCopyOptions(const CopyOptions& options) {
   constexpr std::string_view kKnown[] = {"format", "freeze",      "delimiter",      "null",       "header",  "quote",
-                                         "escape", "force_quote", "force_not_null", "force_null", "encoding"};
+                                         "escape", "force_quote", "force_not_null", "force_null", "encoding", "escape_formulas"};
   CopyOptionMap given;
   for (const auto& [name, value] : options) {
     if (std::ranges::count(kKnown, name) == 0) return Refuse(sqlstate::kSyntaxError, "option \"" + name + "\" not recognized");
@@ -48,7 +48,7 @@ Status ReadCopyKind(const CopyOptionMap& given, CopyFormat* format) {
     if (kind == "binary" && given.contains(name))
       return Refuse(sqlstate::kSyntaxError, "cannot specify " + text::ToUpper(name) + " in BINARY mode");
   }
-  for (std::string name : {"quote", "escape", "force_quote", "force_not_null", "force_null"}) {
+  for (std::string name : {"quote", "escape", "force_quote", "force_not_null", "force_null", "escape_formulas"}) {
     if (kind == "csv" || !given.contains(name)) continue;
     std::ranges::replace(name, '_', ' ');
     return Refuse(sqlstate::kNotSupported, "COPY " + name + " available only in CSV mode");
@@ -145,6 +145,12 @@ Result<CopyFormat> ParseCopyOptions(const CopyOptions& options, bool is_copy_fro
     if (!freeze) return Refuse(sqlstate::kSyntaxError, "freeze requires a Boolean value");
     if (*freeze && !is_copy_from) return Refuse(sqlstate::kNotSupported, "COPY freeze only available using COPY FROM");
     format.freeze = *freeze;
+  }
+  if (given.contains("escape_formulas")) {
+    const auto escapes = CopyBoolean(given.at("escape_formulas"));
+    if (!escapes) return Refuse(sqlstate::kSyntaxError, "escape_formulas requires a Boolean value");
+    if (*escapes && is_copy_from) return Refuse(sqlstate::kNotSupported, "COPY escape_formulas only available using COPY TO");
+    format.escape_formulas = *escapes;
   }
   for (const std::string& name : columns) format.columns.push_back({.name = name});
   const std::pair<std::string, bool CopyColumn::*> lists[] = {{"force_quote", &CopyColumn::force_quote},

@@ -21,6 +21,8 @@ inline constexpr std::string_view kBinaryCopySignature("PGCOPY\n\xFF\r\n\0", 11)
 struct CopyColumn {
   std::string name{};
   bool force_quote = false, force_not_null = false, force_null = false;
+  // A number such as -5 needs no protection from spreadsheets.
+  bool is_number = false;
 };
 
 struct CopyFormat {
@@ -35,6 +37,8 @@ struct CopyFormat {
   // The encoding of the data, or null for UTF-8.
   std::shared_ptr<const ClientEncoding> encoding{};
   bool freeze = false;
+  // Values that a spreadsheet would run as formulas are written after an apostrophe.
+  bool escape_formulas = false;
   // The columns that are copied, in the order of the data.
   std::vector<CopyColumn> columns{};
 };

@@ -4,6 +4,7 @@
 #include <optional>
 #include <utility>
 
+#include "common/text/csv_writer.h"
 #include "sqlgateway/protocol/value_bytes.h"
 
 namespace tusk::sql {
@@ -22,7 +23,7 @@ void CopyWriter::AppendHeader(std::string* out) const {
   if (format_.header == CopyFormat::Header::kNone) return;
   for (size_t i = 0; i < format_.columns.size(); ++i) {
     if (i > 0) *out += format_.delimiter;
-    AppendField(format_.columns[i].name, false, out);
+    AppendField(format_.columns[i].name, {}, out);
   }
   *out += '\n';
 }
@@ -41,16 +42,18 @@ void CopyWriter::AppendRow(std::string_view values, std::string* out) const {
   std::optional<std::string_view> value;
   for (size_t i = 0; i < count && TakeValue(&values, &value); ++i) {
     if (i > 0) *out += format_.delimiter;
-    value ? AppendField(*value, format_.columns[i].force_quote, out) : void(*out += format_.null);
+    value ? AppendField(*value, format_.columns[i], out) : void(*out += format_.null);
   }
   *out += '\n';
 }
 
-void CopyWriter::AppendField(std::string_view value, bool force_quote, std::string* out) const {
+void CopyWriter::AppendField(std::string_view value, const CopyColumn& column, std::string* out) const {
+  if (format_.escape_formulas && !column.is_number && text::LooksLikeFormula(value))
+    return AppendQuoted(std::string(1, text::kFormulaEscape).append(value), out);
   const bool has_special = std::ranges::any_of(value, [this](char c) { return is_special_[static_cast<uint8_t>(c)]; });
   if (format_.kind == CopyFormat::Kind::kText) return has_special ? AppendEscaped(value, out) : void(*out += value);
   const bool is_end_marker = format_.columns.size() == 1 && value == "\\.";
-  force_quote || has_special || is_end_marker || value == format_.null ? AppendQuoted(value, out) : void(*out += value);
+  column.force_quote || has_special || is_end_marker || value == format_.null ? AppendQuoted(value, out) : void(*out += value);
 }
 
 void CopyWriter::AppendEscaped(std::string_view value, std::string* out) const {

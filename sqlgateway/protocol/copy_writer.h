@@ -23,7 +23,7 @@ class CopyWriter {
   void AppendRow(std::string_view values, std::string* out) const;
 
  private:
-  void AppendField(std::string_view value, bool force_quote, std::string* out) const;
+  void AppendField(std::string_view value, const CopyColumn& column, std::string* out) const;
   void AppendEscaped(std::string_view value, std::string* out) const;
   void AppendQuoted(std::string_view value, std::string* out) const;
 

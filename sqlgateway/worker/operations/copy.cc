@@ -2,6 +2,7 @@
 #include <utility>
 
 #include "common/base/try.h"
+#include "sqlgateway/engine/text_table.h"
 #include "sqlgateway/protocol/copy_writer.h"
 #include "sqlgateway/warehouse/copy_rows.h"
 #include "sqlgateway/worker/operations/copy_files.h"
@@ -70,7 +71,9 @@ Result<Outcome> Run(Work& work, const dialect::Copy& copy) {
   if (copy.query_columns) rows->SetTypes(copy.query_columns->Types());
   std::vector<std::string> names;
   for (const engine::Column& column : rows->columns()) names.push_back(column.name);
-  TUSK_ASSIGN(const CopyFormat format, ParseCopyOptions(copy.options, false, names));
+  TUSK_ASSIGN(CopyFormat format, ParseCopyOptions(copy.options, false, names));
+  for (size_t i = 0; i < names.size(); ++i)
+    format.columns[i].is_number = engine::ValueKindOf(types::FromEngineType(rows->columns()[i].engine_type)) == text::ValueKind::kNumber;
   return CopyToStdout(work, *rows, format);
 }
 

@@ -9,6 +9,7 @@
 #include "common/base/random.h"
 #include "common/base/try.h"
 #include "common/text/ascii.h"
+#include "sqlgateway/dialect/result_columns.h"
 #include "sqlgateway/files/export_options.h"
 #include "sqlgateway/jobs/batch_plan.h"
 #include "sqlgateway/warehouse/file_tables.h"
@@ -79,7 +80,8 @@ Result<ExportPlan> PlanExport(Work& work, const std::string& query, const dialec
     std::string value = "c" + std::to_string(i);
     aliases += (i == 0 ? "" : ", ") + value;
     if (std::ranges::count(options.partition_by, column.name) == 0) {
-      type_texts.push_back(types::TypeText(type));
+      // The engine's type does not tell, for example, how far a char(n) is padded.
+      type_texts.push_back(types::TypeText(copy.query_columns ? copy.query_columns->columns.at(i).type : type));
       if (options.format == files::FileFormat::kParquet) value = ParquetExportSql(value, type, column.engine_type);
     } else if (engine::ValueKindOf(type) != text::ValueKind::kDate && !type.Is(types::oid::kBool)) {
       value = OutputSql(value, type);

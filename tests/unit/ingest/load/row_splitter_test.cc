@@ -82,6 +82,15 @@ TEST(RowSplitter, LeavesNothingOutUnlessItIsTold) {
   EXPECT_THAT(RowsOf("name,sum\na,1\n\"b,2\n"), HasSubstr("3 a quote is not closed"));
 }
 
+TEST(RowSplitter, AsksWhetherEmptyRowsAndTotalsAreData) {
+  EXPECT_THAT(RowsOf("name,sum\n,\n"), HasSubstr("2 all fields of the row are empty; say --empty-rows"));
+  EXPECT_EQ(RowsOf("name,sum\n,\n", {.empty_rows = "skip"}), "");
+  EXPECT_EQ(RowsOf("name,sum\n,\n", {.empty_rows = "keep"}), "2 {'name':null,'sum':null}\n");
+  EXPECT_THAT(RowsOf("name,sum\na,1\nTotal:,1\n\n", {}, 12), HasSubstr("3 the last row looks like the totals"));
+  EXPECT_EQ(RowsOf("name,sum\ntotal,1\nTotal,1\n\n", {.totals = "skip"}, 12), "2 {'name':'total','sum':'1'}\n");
+  EXPECT_EQ(RowsOf("name,sum\nTotal,1\n", {.totals = "keep"}), "2 {'name':'Total','sum':'1'}\n");
+}
+
 TEST(RowSplitter, KeepsNoMoreOfALineThanARowMayHave) {
   RowSplitter splitter({}, {.format = "jsonl"});
   splitter.Append(std::string(kMaxRowBytes + 1, 'x'), false);
