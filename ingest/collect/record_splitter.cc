@@ -5,6 +5,7 @@
 #include "common/base/utf8.h"
 #include "common/text/ascii.h"
 #include "common/text/csv_dialect.h"
+#include "common/text/csv_layout.h"
 #include "common/text/encoding.h"
 #include "common/text/utf16.h"
 
@@ -14,6 +15,8 @@ namespace {
 constexpr size_t kLongestColumnName = 200;
 // This limit keeps one stray quote from swallowing the rest of a file.
 constexpr std::ptrdiff_t kMaxLinesPerRow = 1000;
+// It is saved in the same number as the separator.
+constexpr uint64_t kTrimsSpacesBit = 0x100;
 constexpr char kTitle[] = "a title above the header, or a file of one column, which needs `columns`";
 
 std::string_view WithoutLineEnd(std::string_view line) {
@@ -24,7 +27,9 @@ std::string_view WithoutLineEnd(std::string_view line) {
 std::string_view Trimmed(std::string_view line) { return text::Trim(line, " \t"); }
 
 // Offsets and records must not depend on whether the LF after a CR has been written yet, so only LF ends a row.
-text::CsvDialect DialectWith(char delimiter) { return {.delimiter = delimiter, .cr_ends_record = false}; }
+text::CsvDialect DialectWith(char delimiter) {
+  return {.delimiter = delimiter, .cr_ends_record = false, .quote = delimiter == text::kHiveDelimiter ? '\0' : '"'};
+}
 
 // A file that still grows may have only one line, so the first line alone decides.
 text::CsvDialect SniffFirstLine(std::string_view row) {
@@ -32,18 +37,20 @@ text::CsvDialect SniffFirstLine(std::string_view row) {
   return DialectWith(sniffed ? sniffed->dialect.delimiter : ',');
 }
 
-// Leaves out empty fields at the end of the row.
-Result<std::vector<std::string>> SplitRow(std::string_view row, text::CsvDialect dialect) {
+// Leaves out the NULL fields at the end of the row. A row without any value has no fields.
+Result<text::CsvRecord> SplitRow(std::string_view row, const text::CsvDialect& dialect) {
   text::CsvRecord record;
   record.reserve(16);
   const text::CsvParse parse = text::ParseCsvRecord(row, dialect, &record);
   if (!parse.ok()) return InvalidArgument(parse.error());
   if (parse.bytes < row.size()) return InvalidArgument("the message has several rows; send each row as a message of its own");
-  while (!record.empty() && record.back().text.empty()) record.pop_back();
-  std::vector<std::string> fields;
-  fields.reserve(record.size());
-  for (const text::CsvField& field : record) fields.push_back(field.Unescaped());
-  return fields;
+  if (text::CountFilledFields(record) == 0) record.clear();
+  while (!record.empty() && record.back().IsMissing() && dialect.quote != 0) record.pop_back();
+  return record;
+}
+
+bool IsHeaderAgain(const text::CsvRecord& record, const std::vector<std::string>& columns) {
+  return std::ranges::equal(record, columns, {}, [](const text::CsvField& field) { return Trimmed(field.text); });
 }
 
 // Zeros stand where a file was truncated under a writer that keeps its offset, and where a machine lost its power.
@@ -129,8 +136,11 @@ void RecordSplitter::Add(std::string_view record, Batch* batch) {
   std::string recoded;
   if (!IsUtf8(record)) record = recoded = text::RepairUtf8(record);
   const size_t before = batch->lines.size();
-  if (const Status converted = Convert(record, &batch->lines); !converted.ok())
+  if (const Status converted = Convert(record, &batch->lines); !converted.ok()) {
     AppendUnparsed(record, converted.message(), batch);
+  } else if (batch->marks_csv_rows && format_ == Format::kCsv && batch->lines.size() > before) {
+    batch->lines += separator_ == ';' ? kSemicolonRowMark : kCsvRowMark;
+  }
   // Only JSON, which is sent as it came, can have line ends in it: between its values, where they mean nothing.
   for (size_t at = before; (at = batch->lines.find('\n', at)) != std::string::npos;) batch->lines[at] = ' ';
   if (batch->lines.size() > before) EndRecord(batch);
@@ -164,14 +174,17 @@ Status RecordSplitter::ConvertRow(std::string_view row, std::string* out) {
   const text::CsvDialect dialect = DialectOf(row);
   auto fields = SplitRow(row, dialect);
   if (!fields.ok()) return fields.status();
+  while (fields->size() > columns_.size() && Trimmed(fields->back().text).empty()) fields->pop_back();
   if (fields->empty()) return OkStatus();
   if (fields->size() > kMaxFields) return InvalidArgument("more than " + std::to_string(kMaxFields) + " fields");
   if (columns_.empty()) {
     if (fields->size() < 2) return InvalidArgument(kTitle);
-    if (std::ranges::max(*fields, {}, &std::string::size).size() > kLongestColumnName) {
+    if (std::ranges::any_of(*fields, [](const text::CsvField& field) { return field.text.size() > kLongestColumnName; })) {
       return InvalidArgument("no header: a field has over " + std::to_string(kLongestColumnName) + " bytes; name the `columns`");
     }
-    for (const std::string& field : *fields) {
+    trims_spaces_ = text::HasSpaceAfterDelimiters(*fields);
+    for (const text::CsvField& quoted : *fields) {
+      const std::string field = quoted.Unescaped();
       AddUniqueName(Trimmed(field).empty() ? "column" + std::to_string(columns_.size() + 1) : Trimmed(field), &columns_);
     }
     separator_ = dialect.delimiter;
@@ -182,14 +195,19 @@ Status RecordSplitter::ConvertRow(std::string_view row, std::string* out) {
     has_old_columns_ = false;
   }
   if (has_old_columns_) return InvalidArgument(kTitle);
-  if (*fields == columns_) return OkStatus();  // of a program that was started again
+  if (IsHeaderAgain(*fields, columns_)) return OkStatus();  // of a program that was started again
   if (fields->size() > columns_.size()) {
     return InvalidArgument(std::to_string(fields->size()) + " fields for " + std::to_string(columns_.size()) + " columns");
   }
+  const size_t present = fields->size();
   fields->resize(columns_.size());
   JsonWriter(out).Object([&](JsonWriter& json) {
     for (size_t i = 0; i < columns_.size(); ++i) {
-      json.Add(columns_[i], (*fields)[i].empty() ? JsonValue(kJsonNull) : JsonValue((*fields)[i]));
+      text::CsvField& field = (*fields)[i];
+      if (trims_spaces_ && !field.quoted) field.text = text::TrimSpaces(field.text);
+      const std::string value = field.Unescaped();
+      const bool is_null = i >= present || (dialect.quote == 0 ? value == text::kHiveNull : field.IsMissing());
+      json.Add(columns_[i], is_null ? JsonValue(kJsonNull) : JsonValue(value));
     }
   });
   return OkStatus();
@@ -198,14 +216,15 @@ Status RecordSplitter::ConvertRow(std::string_view row, std::string* out) {
 bool RecordSplitter::IsNewHeader(std::string_view row) const {
   const auto fields = SplitRow(row, SniffFirstLine(row));
   if (row.starts_with("sep=")) return true;
-  return fields.ok() && std::ranges::any_of(*fields, [this](const std::string& field) {
-           return std::ranges::count(columns_, Trimmed(field)) > 0;
+  return fields.ok() && std::ranges::any_of(*fields, [this](const text::CsvField& field) {
+           return std::ranges::count(columns_, Trimmed(field.Unescaped())) > 0;
          });
 }
 
 RecordSplitter RecordSplitter::Successor() const {
   RecordSplitter next(format_, columns_);
   next.separator_ = columns_.empty() ? 0 : separator_;
+  next.trims_spaces_ = trims_spaces_;
   next.has_old_columns_ = !columns_.empty();
   return next;
 }
@@ -213,7 +232,7 @@ RecordSplitter RecordSplitter::Successor() const {
 void RecordSplitter::Save(ByteWriter& out) const {
   out.Number(in_long_line_);
   out.Number(has_old_columns_);
-  out.Number(static_cast<unsigned char>(separator_));
+  out.Number(static_cast<unsigned char>(separator_) | (trims_spaces_ ? kTrimsSpacesBit : 0));
   out.Number(columns_.size());
   for (const std::string& column : columns_) out.Text(column);
 }
@@ -221,7 +240,9 @@ void RecordSplitter::Save(ByteWriter& out) const {
 void RecordSplitter::Load(ByteReader& in) {
   in_long_line_ = in.Number() != 0;
   has_old_columns_ = in.Number() != 0;
-  separator_ = static_cast<char>(in.Number());
+  const uint64_t dialect = in.Number();
+  separator_ = static_cast<char>(dialect);
+  trims_spaces_ = (dialect & kTrimsSpacesBit) != 0;
   columns_.clear();
   for (uint64_t left = in.Number(); left > 0 && in.ok(); --left) columns_.emplace_back(in.Text());
 }

@@ -19,12 +19,17 @@ namespace tusk::collect {
 inline constexpr size_t kMaxRecordBytes = 1 << 20;
 inline constexpr size_t kEnoughToSplit = 2 * kMaxRecordBytes;  // of so much text a splitter always takes some
 
+// In the spool of a flow into a table, one of these ends each record from CSV. The second says that its file has semicolons, between
+// which 1.500 may mean 1500.
+inline constexpr char kCsvRowMark = ' ', kSemicolonRowMark = '\t';
+
 // Records that become durable together.
 struct Batch {
   static constexpr size_t kFullBytes = 8 << 20;
   std::string lines;
   uint64_t records = 0;
   uint64_t unparsed = 0;  // of those
+  bool marks_csv_rows = false;
   bool full() const { return lines.size() >= kFullBytes; }
   void Clear() { lines.clear(), records = unparsed = 0; }
 };
@@ -58,6 +63,7 @@ class RecordSplitter {
   Format format_;
   std::vector<std::string> columns_;
   char separator_ = 0;  // 0: not known yet
+  bool trims_spaces_ = false;  // The header has a space after each separator.
   bool in_long_line_ = false;
   bool has_old_columns_ = false;  // of the file before, and no row yet
 };

@@ -147,6 +147,14 @@ class SettingsParser {
       TUSK_ASSIGN(const std::vector<std::string> columns, TextsOf(entry));
       if (columns.size() > kMaxFields) return InvalidArgument("wants at most " + std::to_string(kMaxFields) + " names");
       for (const std::string& column : columns) AddUniqueName(column, &flow.columns);
+    } else if (key == "decimal") {
+      TUSK_ASSIGN(const std::string mark, TextOf(entry));
+      if (mark != "point" && mark != "comma") return InvalidArgument(R"(wants "point" or "comma")");
+      flow.spelling.decimal_mark = mark == "point" ? text::DecimalMark::kPoint : text::DecimalMark::kComma;
+    } else if (key == "dates") {
+      TUSK_ASSIGN(const std::string order, TextOf(entry));
+      if (order != "dmy" && order != "mdy") return InvalidArgument(R"(wants "dmy" or "mdy")");
+      flow.spelling.date_order = order == "dmy" ? text::DateOrder::kDayFirst : text::DateOrder::kMonthFirst;
     } else if (key == "to") {
       TUSK_ASSIGN(flow.to, TargetOf(entry));
       draft->has_target = true;
@@ -163,7 +171,7 @@ class SettingsParser {
     } else if (key == "spool_bytes") {
       TUSK_ASSIGN(flow.spool_bytes, BytesOf(entry));
     } else {
-      return Unknown(key, {"files", "journal", "syslog", "stdin", "whole_files", "format", "columns", "to", "table",
+      return Unknown(key, {"files", "journal", "syslog", "stdin", "whole_files", "format", "columns", "decimal", "dates", "to", "table",
                            "ignore_unknown_fields", "roll_bytes", "roll_interval", "spool_bytes"});
     }
     return OkStatus();
@@ -184,6 +192,8 @@ class SettingsParser {
     if (flow.source == kJournal && flow.format != Format::kJson)
       return InvalidArgument("reads the journal, whose format is json");
     if (!flow.columns.empty() && flow.format != Format::kCsv) return InvalidArgument("has columns, which need format = \"csv\"");
+    if (flow.spelling != text::Spelling{} && (flow.format != Format::kCsv || flow.table.empty()))
+      return InvalidArgument("has decimal or dates, which need format = \"csv\" and a table");
     if (flow.whole_files && flow.source != kFiles) return InvalidArgument("has whole_files, but reads no files");
     return OkStatus();
   }

@@ -10,6 +10,7 @@
 
 #include "common/config/toml_file.h"
 #include "common/net/endpoint.h"
+#include "common/text/value_format.h"
 #include "ingest/collect/format.h"
 
 namespace tusk::collect {
@@ -24,6 +25,7 @@ struct FlowSettings {
   net::Endpoint syslog;
   Format format = Format::kLines;
   std::vector<std::string> columns;
+  text::Spelling spelling{};  // of the numbers and dates of CSV that goes into a table
   std::string to;     // a folder of the DFS, with %Y, %m, %d, %H, %M
   std::string table;  // instead
   bool ignore_unknown_fields = false;

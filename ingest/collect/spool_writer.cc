@@ -23,6 +23,7 @@ Result<SpoolWriter::Next> SpoolWriter::Step() {
       return Status(Code::kNoSpace, "the spool has reached spool_bytes, " + FormatBytes(flow_.spool_bytes));
     }
     batch_.Clear();
+    batch_.marks_csv_rows = !flow_.table.empty();
     TUSK_TRY(source_.Read(&batch_));
     waits_ = true;
   }

@@ -8,6 +8,8 @@
 #include "common/base/try.h"
 #include "common/base/utf8.h"
 #include "common/text/encoding.h"
+#include "ingest/collect/csv_values.h"
+#include "ingest/collect/record_splitter.h"
 
 namespace tusk::collect {
 namespace {
@@ -106,6 +108,8 @@ Status TableDelivery::OpenStream() {
                      " of the oldest piece, and records that were on their way then may be there twice"));
     }
   }
+  columns_ = stream->columns;
+  stored_rows_ = stream->rows;
   has_unparsed_column_ = std::ranges::count(stream->columns, "unparsed", &sql::StreamColumn::name) > 0;
   const auto keep = [this](const std::vector<sql::RowError>& errors) { return Keep(errors); };
   TUSK_ASSIGN(writer_, client_.WriteJson(place_->stream, {.from = place_->offset, .on_refused = keep}));
@@ -121,11 +125,16 @@ Status TableDelivery::SendLines(const Segment& segment) {
   lines_.resize(std::min(kStepBytes, segment.bytes - begin));
   TUSK_TRY(storage::ReadExactly(*file, begin, std::as_writable_bytes(std::span(lines_))));
   const bool is_json = !segment.target.ends_with(kLinesExtension);
+  std::map<uint64_t, std::string> respelled;
+  if (is_json) {
+    TUSK_ASSIGN(respelled, RespellCsvLines());
+  }
   std::string room;
   size_t at = 0;
   for (size_t end; (end = lines_.find('\n', at)) != std::string::npos; at = end + 1) {
     if (place_->refused.contains(begin + at)) continue;
-    const std::string_view line = std::string_view(lines_).substr(at, end - at);
+    const auto csv_row = respelled.find(begin + at);
+    const std::string_view line = csv_row != respelled.end() ? csv_row->second : std::string_view(lines_).substr(at, end - at);
     // Without its only fields it would be a row of NULLs, and gone.
     const bool needs_fields = !is_json || (!has_unparsed_column_ && line.starts_with(R"({"unparsed":)"));
     writer_->IgnoreUnknownFields(flow_.ignore_unknown_fields && !needs_fields);
@@ -140,6 +149,28 @@ Status TableDelivery::SendLines(const Segment& segment) {
   // The older note holds, too, as long as the stream does; and on a full disk it is sending that makes room.
   const Status stored = Store(*place_);
   return stored.code() == Code::kNoSpace ? OkStatus() : stored;
+}
+
+Result<std::map<uint64_t, std::string>> TableDelivery::RespellCsvLines() {
+  std::map<uint64_t, std::string> rows;
+  std::vector<sql::RowError> errors;
+  int64_t row_offset = place_->offset;
+  for (size_t at = 0, end; (end = lines_.find('\n', at)) != std::string::npos; at = end + 1) {
+    const std::string_view line = std::string_view(lines_).substr(at, end - at);
+    const uint64_t offset = place_->byte + at;
+    if (place_->refused.contains(offset)) continue;
+    // If the settings have changed since a row was stored, refusing it now would let a later row take its offset, and be skipped.
+    const bool is_stored = row_offset++ < stored_rows_;
+    if (!line.ends_with(kCsvRowMark) && !line.ends_with(kSemicolonRowMark)) continue;
+    auto row = RespellCsvRecord(line, columns_, flow_.spelling);
+    if (row.ok()) {
+      rows.emplace_hint(rows.end(), offset, std::move(*row));
+    } else if (!is_stored) {
+      errors.push_back({offset, row.status().message(), std::string(line.substr(0, line.size() - 1))});
+    }
+  }
+  if (!errors.empty()) TUSK_TRY(Keep(errors));
+  return rows;
 }
 
 Status TableDelivery::Keep(const std::vector<sql::RowError>& errors) {

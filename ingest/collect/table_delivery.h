@@ -6,6 +6,7 @@
 // Recovery:   the stream says how many rows it has (table_progress.h). If it has expired, what was not noted as sent is sent again.
 #pragma once
 
+#include <map>
 #include <optional>
 
 #include "ingest/client/ingest_client.h"
@@ -30,6 +31,8 @@ class TableDelivery {
   Status Recall();
   Status OpenStream();
   Status SendLines(const Segment& segment);
+  // Returns the rows for the marked lines of CSV in `lines_`, by their offsets in the segment. It keeps the other ones as refused.
+  Result<std::map<uint64_t, std::string>> RespellCsvLines();
   Status Keep(const std::vector<sql::RowError>& errors);
   Result<uint64_t> RefusedBytesOnDisk() const;
   Status Store(TableProgress next);
@@ -41,6 +44,9 @@ class TableDelivery {
   const WarningHandler warn_;
   std::optional<TableProgress> place_;
   std::unique_ptr<sql::RowWriter> writer_;  // at that place
+  // The columns of the stream, and the number of rows that it had when it was opened.
+  std::vector<sql::StreamColumn> columns_;
+  int64_t stored_rows_ = 0;
   bool has_unparsed_column_ = false;
   std::string lines_;
   uint64_t sent_bytes_ = 0, refused_ = 0;

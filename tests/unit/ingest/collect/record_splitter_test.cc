@@ -118,6 +118,15 @@ TEST(Csv, GivesTheSameRecordsHoweverItWasSaved) {
   EXPECT_EQ(Sent(Format::kCsv, "1\t\"a;b,\"\"c\"\"\nd\"\n2\t\n", {"id", "name"}), clean);
 }
 
+TEST(Csv, HasEmptyTextsAndPaddingAsLoadsAndSqlDo) {
+  EXPECT_EQ(Sent(Format::kCsv, "a,b\n,\"\"\n 1, x\n"), "{\"a\":\" 1\",\"b\":\" x\"}\n");
+  EXPECT_EQ(Sent(Format::kCsv, "a, b, c\n1 , , \"\"\n"), "{\"a\":\"1\",\"b\":null,\"c\":\"\"}\n");
+}
+
+TEST(Csv, ReadsTheFilesOfHive) {
+  EXPECT_EQ(Sent(Format::kCsv, "\"x\"\001\\N\001\n", {"a", "b", "c"}), R"({"a":"\"x\"","b":null,"c":""})" + std::string("\n"));
+}
+
 TEST(Csv, NamesWhatIsNoRow) {
   const std::string sent = Sent(Format::kCsv, "Sales of May\nid,,id\n1,5\",3,4\n\"open,2\n7,8,9\n");
   EXPECT_THAT(sent, HasSubstr(R"({"unparsed":"Sales of May","error":"a title above the header)"));
