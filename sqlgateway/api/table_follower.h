@@ -48,4 +48,28 @@ class TableFollower {
   virtual std::string position() const = 0;
 };
 
+// Reads one file of an external table.
+class FileReader {
+ public:
+  // kLater means that other files must be read first.
+  enum class End { kMore, kLater, kEnded };
+  virtual ~FileReader() = default;
+  virtual Result<End> Read(uint64_t rows, const TableFollower::Take& take) = 0;
+  virtual std::string position() const = 0;
+};
+
+// Finds the files of an external table as they appear.
+class FileFollower {
+ public:
+  // The clock outlives the follower.
+  static std::unique_ptr<FileFollower> Make(FollowedTable table, const Clock& clock);
+  virtual ~FileFollower() = default;
+
+  // Returns an id for each file that its writer has closed. A file keeps its id when it is renamed.
+  virtual Result<std::vector<std::string>> Files() = 0;
+  virtual std::string PathOf(const std::string& id) const = 0;
+  // `position` is empty at the beginning. Errors: kNotFound if the file is gone.
+  virtual Result<std::unique_ptr<FileReader>> Open(const std::string& id, const std::string& position) = 0;
+};
+
 }  // namespace tusk::sql

@@ -4,7 +4,9 @@
 #include <map>
 
 #include "common/base/try.h"
+#include "sqlgateway/api/external_table.h"
 #include "sqlgateway/api/field_fit.h"
+#include "sqlgateway/engine/text_table.h"
 #include "sqlgateway/jobs/batch_plan.h"
 
 namespace tusk::sql {
@@ -85,6 +87,32 @@ Result<std::vector<TablePiece>> PiecesOf(warehouse::Warehouse& warehouse, const 
   return pieces;
 }
 
+// Each map gets the same number of bytes, and reads the records that begin in them.
+Result<std::vector<mr::InputSplit>> PlanByteRanges(dfs::FileSystem& fs, const ExternalRows& rows, uint64_t split_bytes,
+                                                   const std::string& plan_path) {
+  const std::vector<tables::DataFile>& files = rows.files.snapshot->files;
+  uint64_t bytes = 0;
+  for (const tables::DataFile& file : files) bytes += std::max<uint64_t>(file.size, 1);
+  const auto maps = static_cast<uint32_t>((bytes + split_bytes - 1) / split_bytes);
+  std::vector<mr::InputSplit> splits;
+  jobs::BatchPlan plan;
+  for (uint32_t map = 0; map < maps; ++map) {
+    std::vector<tables::DataFile> share = engine::SplitTextFiles(files, map, maps);
+    if (share.empty()) continue;
+    mr::InputSplit& split = splits.emplace_back();
+    split.path = plan_path;
+    split.offset = plan.fragments.size();
+    for (const tables::DataFile& file : share) split.length += file.size;
+    const tables::DataFile& largest = *std::ranges::max_element(share, {}, &tables::DataFile::size);
+    TUSK_ASSIGN(const auto located, fs.LocateAll({largest.path}));
+    split.hosts = HostsOf(located.at(0), engine::RangeOf(largest).begin, engine::RangeOf(largest).end);
+    plan.fragments.push_back({.sql = rows.sql});
+    plan.tables.emplace(split.offset, rows.Only(std::move(share)));
+  }
+  if (!splits.empty()) TUSK_TRY(dfs::WriteWholeFile(fs, plan_path, jobs::EncodePlan(plan), {}));
+  return splits;
+}
+
 }  // namespace
 
 std::vector<std::vector<TablePiece>> ShareOut(std::vector<TablePiece> pieces, uint64_t max_bytes) {
@@ -109,6 +137,8 @@ std::vector<std::vector<TablePiece>> ShareOut(std::vector<TablePiece> pieces, ui
 Result<std::vector<mr::InputSplit>> PlanTable(warehouse::Warehouse& warehouse, const std::string& name,
                                               const std::vector<RowField>& fields, uint64_t split_bytes,
                                               const std::string& plan_path) {
+  TUSK_ASSIGN(const auto external, PlanExternalRows(warehouse, name, fields, /*is_followed=*/false));
+  if (external) return PlanByteRanges(warehouse.catalog().files(), *external, split_bytes, plan_path);
   TUSK_ASSIGN(const warehouse::TableName parsed, warehouse::ParseTableName(name));
   TUSK_ASSIGN(const warehouse::Target table, warehouse.OpenTable(parsed));
   TUSK_ASSIGN(const std::string list, ReadList(name, table.snapshot->metadata, fields));

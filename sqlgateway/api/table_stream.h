@@ -32,6 +32,19 @@ namespace table_stream_internal {
 
 // Refuses the program, before it is submitted, if the table does not fit.
 FollowedTable Describe(stream::Environment& env, std::string name, std::vector<RowField> fields, FollowOptions options);
+std::unique_ptr<FileFollower> FollowFiles(stream::Environment& env, std::string name, std::vector<RowField> fields);
+Result<std::vector<stream::SplitName>> SplitsOfFiles(FileFollower& follower);
+
+// Decodes a row into `row`, and emits it.
+template <TableRow Row>
+TableFollower::Take EmitRows(Row& row, stream::Time clock, stream::Receiver<Row>& out) {
+  return [&row, clock, &out](std::string_view bytes, size_t* column) {
+    row_internal::Taken taken{};
+    *column = row_internal::TakeRow(bytes, &row, &taken);
+    if (taken == row_internal::Taken::kValue) out.Take(row, clock);
+    return taken;
+  };
+}
 
 template <TableRow Row>
 class Reader final : public stream::SplitReader<Row> {
@@ -39,19 +52,30 @@ class Reader final : public stream::SplitReader<Row> {
   explicit Reader(std::unique_ptr<TableFollower> follower) : follower_(std::move(follower)) {}
 
   Result<stream::ReadEnd> Read(uint64_t records, stream::Time clock, stream::Receiver<Row>& out) override {
-    const auto take = [&](std::string_view bytes, size_t* column) {
-      row_internal::Taken taken{};
-      *column = row_internal::TakeRow(bytes, &row_, &taken);
-      if (taken == row_internal::Taken::kValue) out.Take(row_, clock);
-      return taken;
-    };
-    TUSK_ASSIGN(const bool more, follower_->Read(records, take));
+    TUSK_ASSIGN(const bool more, follower_->Read(records, EmitRows(row_, clock, out)));
     return more ? stream::ReadEnd::kMore : stream::ReadEnd::kWaiting;
   }
   std::string position() const override { return follower_->position(); }
 
  private:
   const std::unique_ptr<TableFollower> follower_;
+  Row row_{};
+};
+
+template <TableRow Row>
+class FileSplitReader final : public stream::SplitReader<Row> {
+ public:
+  explicit FileSplitReader(std::unique_ptr<FileReader> file) : file_(std::move(file)) {}
+
+  Result<stream::ReadEnd> Read(uint64_t records, stream::Time clock, stream::Receiver<Row>& out) override {
+    TUSK_ASSIGN(const FileReader::End end, file_->Read(records, EmitRows(row_, clock, out)));
+    if (end == FileReader::End::kEnded) return stream::ReadEnd::kEnded;
+    return end == FileReader::End::kMore ? stream::ReadEnd::kMore : stream::ReadEnd::kComing;
+  }
+  std::string position() const override { return file_->position(); }
+
+ private:
+  const std::unique_ptr<FileReader> file_;
   Row row_{};
 };
 
@@ -78,6 +102,28 @@ class TableSource final : public stream::Source<Row> {
 template <TableRow Row>
 std::shared_ptr<TableSource<Row>> RowsOf(stream::Environment& env, std::string table, FollowOptions options = {}) {
   return std::make_shared<TableSource<Row>>(table_stream_internal::Describe(env, std::move(table), FieldsOf<Row>(), options));
+}
+
+template <TableRow Row>
+class ExternalTableSource final : public stream::Source<Row> {
+ public:
+  explicit ExternalTableSource(std::unique_ptr<FileFollower> follower) : follower_(std::move(follower)) {}
+
+  Result<std::vector<stream::SplitName>> Splits() override { return table_stream_internal::SplitsOfFiles(*follower_); }
+  std::string PlaceOf(const std::string& split) const override { return follower_->PathOf(split); }
+  Result<std::unique_ptr<stream::SplitReader<Row>>> Open(const std::string& split, const std::string& position) override {
+    TUSK_ASSIGN(auto file, follower_->Open(split, position));
+    return std::unique_ptr<stream::SplitReader<Row>>(std::make_unique<table_stream_internal::FileSplitReader<Row>>(std::move(file)));
+  }
+
+ private:
+  const std::unique_ptr<FileFollower> follower_;
+};
+
+// Delivers the rows of each file of an external table once, when the file has been closed, and keeps watching for new files.
+template <TableRow Row>
+std::shared_ptr<ExternalTableSource<Row>> RowsOfFiles(stream::Environment& env, std::string table) {
+  return std::make_shared<ExternalTableSource<Row>>(table_stream_internal::FollowFiles(env, std::move(table), FieldsOf<Row>()));
 }
 
 }  // namespace tusk::sql

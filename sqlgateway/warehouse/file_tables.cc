@@ -121,7 +121,8 @@ class FileQueryPlanner {
   Status List() {
     // With the rights of a view's owner, a link could lead anywhere.
     TUSK_ASSIGN(files_, files::ListDataFiles(fs_, query_.path, /*follow_symlinks=*/query_.source == kDfsUrl));
-    if (!files_.empty()) return OkStatus();
+    if (query_.is_followed) std::erase_if(files_, [](const auto& file) { return file.status.under_construction; });
+    if (!files_.empty() || query_.is_followed) return OkStatus();
     const auto status = fs_.Stat(query_.path);
     const bool may_be_empty = is_declared() && !query_.is_load && query_.format != FileFormat::kUnknown &&
                               (options_.lenient || options_.partition_columns || status.ok());

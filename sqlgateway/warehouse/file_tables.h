@@ -27,6 +27,8 @@ struct FileQuery {
   std::vector<engine::TextColumn> columns{};
   // The rows go into a table. The query then leaves out the columns that the files do not have, so that they get their defaults.
   bool is_load = false;
+  // A stream watches the location. It may not exist yet, and files that are still being written are left out.
+  bool is_followed = false;
 };
 
 struct PlannedFileQuery {

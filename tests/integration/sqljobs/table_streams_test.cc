@@ -38,6 +38,24 @@ TEST_F(TableStreams, GiveEachRowOnceThroughAKillAStopAndAReplay) {
   EXPECT_TRUE(LinesIn("/out/counts") == Once(120'004));
 }
 
+TEST_F(TableStreams, GiveEachRowOfAnExternalTableOnceThroughAKill) {
+  Do("CREATE TABLE t (id bigint, note text, day date) WITH (format = csv, location = 'dfs:///in', partition_columns = '')");
+  const auto write = [this](int file) {
+    std::string text = "note;id;day\n";
+    for (int id = file * 20'000 + 1; id <= (file + 1) * 20'000; ++id) text += (id == 110'000 ? "kill;" : ";") + std::to_string(id) + ";31.12.2026\n";
+    ASSERT_TRUE(dfs::WriteWholeFile(cluster_.fs(), "/in/" + std::to_string(file), text, {.create_parents = true}).ok());
+  };
+  for (int file = 0; file < 6; ++file) write(file);
+  auto stream = cluster_.Begin(TUSK_FOLLOW_ROWS, "t /out --files --wait");
+  EXPECT_TRUE(Gets("/out/counts", 120'000));
+  write(6);
+  EXPECT_TRUE(Gets("/out/counts", 140'000));
+  EXPECT_GE(cluster_.Newest().failed_attempts, 1u);
+  ASSERT_TRUE(dfs::WriteWholeFile(cluster_.fs(), "/in/bad", "id;note\n1,5;x\n", {}).ok());
+  EXPECT_THAT(EndOf(std::move(stream)).text, ::testing::HasSubstr("/in/bad, line 2"));
+  EXPECT_TRUE(LinesIn("/out/counts") == Once(140'000));
+}
+
 TEST_F(TableStreams, FindTheWarehouseOfTheirSettingsAndWriteRowsAsJson) {
   TestTables elsewhere(cluster_.fs(), "/elsewhere");
   elsewhere.Do(
