@@ -223,7 +223,7 @@ Result<FileOptions> ParseFileOptions(FileFormat format, const OptionList& list) 
                                 : format == FileFormat::kJson ? OptionScope::kText
                                                               : OptionScope::kCsv;
   for (const auto& [name, value] : list) {
-    if (name.starts_with("hive.")) continue;
+    if (name.starts_with("hive.") || name.starts_with(kColumnTypePrefix)) continue;
     const auto rule = OptionRules().find(name);
     if (rule == OptionRules().end()) return UnknownOption(name);
     if (rule->second.scope < narrowest && !(name == "match_columns" && IsTypedFormat(format)))

@@ -15,6 +15,9 @@
 
 namespace tusk::sql::files {
 
+// An option whose name has this prefix holds the type of a column, and is not for the reader.
+inline constexpr std::string_view kColumnTypePrefix = "tusk.type.";
+
 using OptionList = std::vector<std::pair<std::string, std::string>>;
 
 enum class ColumnMatch : uint8_t { kDetected, kByName, kByPosition };

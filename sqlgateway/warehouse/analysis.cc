@@ -9,6 +9,7 @@
 #include "sqlgateway/dialect/system_names.h"
 #include "sqlgateway/tables/keys.h"
 #include "sqlgateway/warehouse/field_properties.h"
+#include "sqlgateway/warehouse/file_tables.h"
 #include "sqlgateway/warehouse/table_properties.h"
 #include "sqlgateway/warehouse/user_objects.h"
 #include "sqlgateway/warehouse/write_rows.h"
@@ -183,6 +184,13 @@ class StatementCatalog final : public analyzer::Catalog {
       relation.oid = shape.relation->oid;
     }
     for (const types::Field& field : fields) relation.columns.push_back({field.name, field.type});
+    if (shape.relation && shape.relation->Is(catalog::Definition::Kind::kFiles)) {
+      const catalog::Definition& definition = *shape.relation->definition;
+      for (size_t i = 0; i < std::min(definition.columns.size(), relation.columns.size()); ++i) {
+        const types::Type declared = TypeOfDefinedColumn(definition, definition.columns[i]);
+        if (declared.modifier >= 0 || declared.oid == types::oid::kBpchar) relation.columns[i].type = declared;
+      }
+    }
     for (size_t i = 0; shape.snapshot && i < shape.snapshot->metadata.fields.size(); ++i) {
       const tables::Field& field = shape.snapshot->metadata.fields[i];
       const std::string shown = ShownType(field), stored = shown.empty() ? engine::EngineType(field.type) : shown;

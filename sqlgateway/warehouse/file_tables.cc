@@ -51,7 +51,9 @@ std::string ConvertedValue(const std::string& value, const types::Type& from, co
   const text::ValueKind from_kind = engine::ValueKindOf(from), to_kind = engine::ValueKindOf(to);
   if (from_kind == text::ValueKind::kNumber && is_integer(to) && !is_integer(from))
     return "CASE WHEN " + value + " = " + cast + " THEN " + cast + " ELSE " + by_text + " END";
-  return from_kind == text::ValueKind::kDate && to_kind == from_kind && from.oid != to.oid ? by_text : cast;
+  const bool has_other_times = from_kind == text::ValueKind::kDate && to_kind == from_kind && from.oid != to.oid;
+  // A cast would not apply a length or the precision of a time.
+  return has_other_times || (to.modifier >= 0 && to.oid != types::oid::kNumeric) ? by_text : cast;
 }
 
 class FileQueryPlanner {
@@ -383,11 +385,28 @@ std::string PathOfDfsUrl(std::string_view url) {
   return url.empty() ? "/" : std::string(url);
 }
 
+void DeclareFileColumn(const std::string& name, const std::string& engine_type, const types::Type& type,
+                       catalog::Definition* definition) {
+  definition->columns.push_back({name, engine_type});
+  const std::string type_text = types::TypeText(type);
+  const bool has_modifier = type.modifier >= 0 || type.oid == types::oid::kBpchar;
+  if (has_modifier && type_text != types::TypeText(types::FromEngineType(engine_type)))
+    definition->options.emplace_back(std::string(files::kColumnTypePrefix) + name, type_text);
+}
+
+types::Type TypeOfDefinedColumn(const catalog::Definition& definition, const catalog::DefinedColumn& column) {
+  const std::string key = std::string(files::kColumnTypePrefix) + column.name;
+  for (const auto& [name, value] : definition.options) {
+    if (const auto type = name == key ? types::ParseTypeText(value) : std::nullopt) return *type;
+  }
+  return types::FromEngineType(column.type);
+}
+
 FileQuery FileQueryOf(const catalog::Definition& definition, const std::string& url) {
   FileQuery query{PathOfDfsUrl(url), url.substr(0, url.find('/', kDfsUrl.size())), files::FormatNamed(definition.format),
                   definition.options};
   for (const catalog::DefinedColumn& column : definition.columns)
-    query.columns.push_back({column.name, types::FromEngineType(column.type)});
+    query.columns.push_back({column.name, TypeOfDefinedColumn(definition, column)});
   return query;
 }
 

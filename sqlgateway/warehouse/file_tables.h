@@ -48,6 +48,11 @@ using MarkTable = std::function<std::string(engine::TableData data)>;
 Result<PlannedFileQuery> PlanFileQuery(engine::Engine& engine, dfs::FileSystem& fs, const FileQuery& query,
                                        const MarkTable& mark);
 
+// Adds a column to the definition of an external table. An option keeps what the engine's type cannot say, such as a length.
+void DeclareFileColumn(const std::string& name, const std::string& engine_type, const types::Type& type,
+                       catalog::Definition* definition);
+types::Type TypeOfDefinedColumn(const catalog::Definition& definition, const catalog::DefinedColumn& column);
+
 // `url` is the definition's location with the source that it is read from.
 FileQuery FileQueryOf(const catalog::Definition& definition, const std::string& url);
 

@@ -12,6 +12,7 @@
 #include "sqlgateway/warehouse/commit.h"
 #include "sqlgateway/warehouse/delta_properties.h"
 #include "sqlgateway/warehouse/field_properties.h"
+#include "sqlgateway/warehouse/file_tables.h"
 #include "sqlgateway/warehouse/table_properties.h"
 #include "sqlgateway/worker/operations/convert_files.h"
 #include "sqlgateway/worker/operations/dependents.h"
@@ -84,7 +85,7 @@ Result<Outcome> DefineFiles(Work& work, const dialect::CreateTable& create, cons
   }
   for (const dialect::ColumnDefinition& written : create.columns) {
     TUSK_ASSIGN(const dialect::ColumnDefinition column, ResolveColumn(work, written));
-    definition.columns.push_back({column.name, column.type});
+    warehouse::DeclareFileColumn(column.name, column.type, column.resolved, &definition);
   }
   // What cannot be read is said now, and columns that were not given are those of the files.
   work.transaction.Add(

@@ -8,6 +8,7 @@
 #include "sqlgateway/tables/row_count.h"
 #include "sqlgateway/types/type.h"
 #include "sqlgateway/warehouse/field_properties.h"
+#include "sqlgateway/warehouse/file_tables.h"
 #include "sqlgateway/warehouse/object_oids.h"
 
 namespace tusk::sql::worker {
@@ -74,7 +75,7 @@ void DescribeDefinition(const catalog::Definition& definition, RelationDescripti
   relation->query = definition.text;
   relation->search_path = definition.search_path;
   for (const catalog::DefinedColumn& column : definition.columns) {
-    relation->columns.push_back(ColumnOfType(column.name, types::FromEngineType(column.type)));
+    relation->columns.push_back(ColumnOfType(column.name, warehouse::TypeOfDefinedColumn(definition, column)));
     relation->columns.back().comment = column.comment;
   }
 }
