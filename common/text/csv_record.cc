@@ -1,6 +1,8 @@
 #include "common/text/csv_record.h"
 
 #include <algorithm>
+#include <bit>
+#include <cstring>
 
 #include "common/text/ascii.h"
 
@@ -28,10 +30,25 @@ bool IsDelimiterAt(std::string_view text, size_t at, const CsvDialect& dialect) 
          (dialect.delimiter_tail.empty() || text.substr(at + 1).starts_with(dialect.delimiter_tail));
 }
 
+// Skips eight bytes at a time, up to the first byte that is the delimiter or is not above CR, or nearly to the end of the text.
+size_t SkipOrdinaryBytes(std::string_view text, size_t at, char delimiter) {
+  static_assert(std::endian::native == std::endian::little);
+  constexpr uint64_t kOnes = 0x0101010101010101, kHighBits = kOnes << 7;
+  for (uint64_t word = 0; at + sizeof word <= text.size(); at += sizeof word) {
+    std::memcpy(&word, text.data() + at, sizeof word);
+    const uint64_t others = word ^ (kOnes * static_cast<unsigned char>(delimiter));
+    // A subtraction borrows first at the lowest byte that is too small.
+    const uint64_t found = (((others - kOnes) & ~others) | ((word - kOnes * ('\r' + 1)) & ~word)) & kHighBits;
+    if (found != 0) return at + static_cast<size_t>(std::countr_zero(found)) / 8;
+  }
+  return at;
+}
+
 // Returns the position of the delimiter or line ending after an unquoted field, or the size of the text.
 size_t FindFieldEnd(std::string_view text, size_t at, const CsvDialect& dialect, bool* has_escapes) {
   const char delimiter = dialect.delimiter, escape = dialect.quote == 0 && dialect.escape != 0 ? dialect.escape : delimiter;
   const char* const bytes = text.data();
+  if (escape == delimiter) at = SkipOrdinaryBytes(text, at, delimiter);
   for (const size_t size = text.size(); at < size; ++at) {
     const char c = bytes[at];
     if (c != delimiter && c != escape && static_cast<unsigned char>(c) > '\r') continue;

@@ -44,13 +44,14 @@ std::string_view WithoutExponent(std::string_view number) {
 DecimalMark ProvenDecimalMark(std::string_view value) {
   if (const PlainNumber plain = ScanPlainNumber(value); plain != PlainNumber::kNo)
     return plain == PlainNumber::kFraction ? DecimalMark::kPoint : DecimalMark::kUnknown;
+  if (HasIsoDatePrefix(value)) return DecimalMark::kUnknown;
   value = WithoutExponent(value);
   const bool fits_point = ParseDecimalNumber(value, '.').has_value(), fits_comma = ParseDecimalNumber(value, ',').has_value();
   return fits_point == fits_comma ? DecimalMark::kUnknown : fits_point ? DecimalMark::kPoint : DecimalMark::kComma;
 }
 
 DateOrder ProvenDateOrder(std::string_view value) {
-  const auto date = ParseNumericDate(value);
+  const auto date = HasIsoDatePrefix(value) ? std::nullopt : ParseNumericDate(value);
   if (!date || date->CanBeDayFirst() == date->CanBeMonthFirst()) return DateOrder::kUnknown;
   return date->CanBeDayFirst() ? DateOrder::kDayFirst : DateOrder::kMonthFirst;
 }

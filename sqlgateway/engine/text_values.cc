@@ -8,6 +8,7 @@
 #include <duckdb/common/vector/struct_vector.hpp>
 #include "common/base/try.h"
 #include "common/text/ascii.h"
+#include "common/text/calendar.h"
 #include "common/text/date_pattern.h"
 #include "sqlgateway/engine/codecs.h"
 #include "sqlgateway/engine/errors.h"
@@ -192,6 +193,26 @@ bool ColumnReader::ReadShortNumber(std::string_view value, text::DecimalMark mar
   return out.Set(static_cast<int32_t>(is_negative ? -digits : digits)), true;
 }
 
+// Likewise, most dates and timestamps have the form 2026-12-31 or 2026-12-31 23:59:59.
+bool ColumnReader::ReadIsoDate(std::string_view value, const ValueOut& out) const {
+  constexpr size_t kDateBytes = 10, kTimestampBytes = 19;
+  const bool is_date = engine_type_.id() == duckdb::LogicalTypeId::DATE;
+  if (!is_date && engine_type_.id() != duckdb::LogicalTypeId::TIMESTAMP) return false;
+  if (value.size() != (is_date ? kDateBytes : kTimestampBytes) || value[4] != '-' || value[7] != '-') return false;
+  if (!options_.date_format.empty() || !options_.timestamp_format.empty()) return false;
+  const auto pair_at = [value](size_t at) -> int64_t {
+    return text::IsDigit(value[at]) && text::IsDigit(value[at + 1]) ? (value[at] - '0') * 10 + (value[at + 1] - '0') : -1;
+  };
+  const int64_t century = pair_at(0), year = pair_at(2);
+  const auto days = century > 0 && year >= 0 ? text::DaysFromCivil(century * 100 + year, pair_at(5), pair_at(8)) : std::nullopt;
+  if (!days) return false;
+  if (is_date) return out.Set(duckdb::date_t(static_cast<int32_t>(*days))), true;
+  if ((value[10] != ' ' && value[10] != 'T') || value[13] != ':' || value[16] != ':') return false;
+  const auto micros = text::MicrosOfDay(pair_at(11), pair_at(14), pair_at(17), 0);
+  if (micros) out.Set(duckdb::timestamp_t(*days * text::kDayMicros + *micros));
+  return micros.has_value();
+}
+
 Result<std::string_view> ColumnReader::Respell(std::string_view value, text::Spelling spelling) {
   if (kind_ == text::ValueKind::kNumber) {
     if (!options_.lenient || options_.spelling.decimal_mark != text::DecimalMark::kUnknown)
@@ -210,6 +231,7 @@ Result<std::string_view> ColumnReader::Respell(std::string_view value, text::Spe
 Status ColumnReader::ReadText(std::string_view value, text::Spelling spelling, const ValueOut& out) {
   if (kind_ == text::ValueKind::kText) return Input(value, out);
   if (kind_ == text::ValueKind::kNumber && ReadShortNumber(value, spelling.decimal_mark, out)) return OkStatus();
+  if (kind_ == text::ValueKind::kDate && ReadIsoDate(value, out)) return OkStatus();
   const std::string_view trimmed = text::TrimSpaces(value);
   if (trimmed.empty()) return WriteNull(out);
   if (kind_ != text::ValueKind::kOther) {

@@ -36,6 +36,7 @@ class ColumnReader {
  private:
   Status ReadText(std::string_view value, text::Spelling spelling, const ValueOut& out);
   bool ReadShortNumber(std::string_view value, text::DecimalMark mark, const ValueOut& out) const;
+  bool ReadIsoDate(std::string_view value, const ValueOut& out) const;
   Result<std::string_view> Respell(std::string_view value, text::Spelling spelling);
   Status Input(std::string_view value, const ValueOut& out);
   Status Cast(const duckdb::Value& value, const ValueOut& out) const;
