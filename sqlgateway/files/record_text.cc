@@ -55,10 +55,11 @@ class RecordText final : public TextSource {
   explicit RecordText(dfs::InputStream& from) : from_(from), piece_(kRecordPieceBytes) {}
 
   Result<bool> Next(std::string* text) override {
-    while (text->size() < kRecordPieceBytes) {
+    const size_t before = text->size();
+    while (text->size() - before < kRecordPieceBytes) {
       TUSK_ASSIGN(const bool found, parser_.Next());
       if (!found) {
-        if (parser_.done()) return !text->empty();
+        if (parser_.done()) return text->size() > before;
         TUSK_TRY(ReadMore());
         continue;
       }
