@@ -59,7 +59,8 @@ std::optional<SniffedCsv> SniffCsv(std::string_view sample, bool is_truncated, C
     dialect.delimiter = delimiter;
     const std::vector<CsvRecord> records = ParseSample(sample, dialect, is_truncated);
     const CsvWidth width = MostCommonWidth(records);
-    const bool beats_comma = delimiter == kHiveDelimiter || (delimiter != ',' && std::ranges::all_of(records, HasOnlyDecimalCommas));
+    const bool beats_comma =
+        delimiter == kHiveDelimiter || (delimiter != ',' && std::ranges::all_of(records, HasOnlyDecimalCommas));
     // Quotes count first, because the wrong delimiter also takes each line of a quoted field for a record.
     const std::tuple score(std::ranges::none_of(records, HasStrayQuote), width.records, beats_comma, width.fields);
     if (width.fields < 2 || width.records * 2 <= records.size() || score <= best_score) continue;

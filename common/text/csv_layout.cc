@@ -213,7 +213,8 @@ bool CsvLayout::IsSkipped(const CsvRecord& record) const {
 }
 
 bool CsvLayout::IsDoubtfulTotal(const CsvRecord& last_record) const {
-  constexpr std::string_view kLabels[] = {"total", "totals", "grand total", "sum", "summe", "gesamt", "gesamtergebnis", "totaal", "totale"};
+  constexpr std::string_view kLabels[] = {"total",  "totals",         "grand total", "sum",   "summe",
+                                          "gesamt", "gesamtergebnis", "totaal",      "totale"};
   size_t filled = 0;
   for (const CsvField& field : last_record) {
     const std::string_view value = Trim(field.text, " :");

@@ -13,8 +13,8 @@ namespace {
 
 using Kind = sql::StreamColumn::Kind;
 
-constexpr text::SpellingAdvice kFlowAdvice{R"(set decimal = "point" or "comma" in the flow)", R"(set dates = "dmy" or "mdy" in the flow)",
-                                           "write four digits"};
+constexpr text::SpellingAdvice kFlowAdvice{R"(set decimal = "point" or "comma" in the flow)",
+                                           R"(set dates = "dmy" or "mdy" in the flow)", "write four digits"};
 
 Kind KindOfColumn(const std::vector<sql::StreamColumn>& columns, std::string_view name) {
   auto found = std::ranges::find(columns, name, &sql::StreamColumn::name);
@@ -25,7 +25,8 @@ Kind KindOfColumn(const std::vector<sql::StreamColumn>& columns, std::string_vie
 
 }  // namespace
 
-Result<std::string> RespellCsvRecord(std::string_view line, const std::vector<sql::StreamColumn>& columns, text::Spelling stated) {
+Result<std::string> RespellCsvRecord(std::string_view line, const std::vector<sql::StreamColumn>& columns,
+                                     text::Spelling stated) {
   if (stated.decimal_mark == text::DecimalMark::kUnknown && !line.ends_with(kSemicolonRowMark))
     stated.decimal_mark = text::DecimalMark::kAssumedPoint;
   std::vector<text::JsonMember> members;

@@ -62,7 +62,7 @@ class RecordSplitter {
 
   Format format_;
   std::vector<std::string> columns_;
-  char separator_ = 0;  // 0: not known yet
+  char separator_ = 0;         // 0: not known yet
   bool trims_spaces_ = false;  // The header has a space after each separator.
   bool in_long_line_ = false;
   bool has_old_columns_ = false;  // of the file before, and no row yet

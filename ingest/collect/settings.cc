@@ -171,8 +171,8 @@ class SettingsParser {
     } else if (key == "spool_bytes") {
       TUSK_ASSIGN(flow.spool_bytes, BytesOf(entry));
     } else {
-      return Unknown(key, {"files", "journal", "syslog", "stdin", "whole_files", "format", "columns", "decimal", "dates", "to", "table",
-                           "ignore_unknown_fields", "roll_bytes", "roll_interval", "spool_bytes"});
+      return Unknown(key, {"files", "journal", "syslog", "stdin", "whole_files", "format", "columns", "decimal", "dates", "to",
+                           "table", "ignore_unknown_fields", "roll_bytes", "roll_interval", "spool_bytes"});
     }
     return OkStatus();
   }

@@ -26,8 +26,8 @@ struct FlowSettings {
   Format format = Format::kLines;
   std::vector<std::string> columns;
   text::Spelling spelling{};  // of the numbers and dates of CSV that goes into a table
-  std::string to;     // a folder of the DFS, with %Y, %m, %d, %H, %M
-  std::string table;  // instead
+  std::string to;             // a folder of the DFS, with %Y, %m, %d, %H, %M
+  std::string table;          // instead
   bool ignore_unknown_fields = false;
   uint64_t roll_bytes = 100 << 20;  // with a batch beyond it still one block
   std::chrono::milliseconds roll_interval = std::chrono::hours(1);

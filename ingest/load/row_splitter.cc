@@ -66,7 +66,8 @@ Result<bool> RowSplitter::TakeCsvRow(std::string_view* row) {
     return InvalidArgument("all fields of the row are empty; say --empty-rows skip, or --empty-rows keep for a row of NULLs");
   if (is_data && layout.IsDoubtfulTotal(cells_) && layout.WithoutEmptyEnd(rest()).size() <= cut.bytes) {
     if (!is_whole_) return false;
-    if (options_.totals.empty()) return InvalidArgument("the last row looks like the totals of the others; say --totals skip or --totals keep");
+    if (options_.totals.empty())
+      return InvalidArgument("the last row looks like the totals of the others; say --totals skip or --totals keep");
     is_data = false;
   }
   json_.clear();

@@ -40,10 +40,11 @@ Result<std::optional<ExternalRows>> PlanExternalRows(warehouse::Warehouse& wareh
   query.is_followed = is_followed;
 
   ExternalRows rows;
-  const auto planned = warehouse::PlanFileQuery(warehouse.engine(), warehouse.catalog().files(), query, [&rows](engine::TableData data) {
-    rows.files = std::move(data);
-    return std::string("share");
-  });
+  const auto planned =
+      warehouse::PlanFileQuery(warehouse.engine(), warehouse.catalog().files(), query, [&rows](engine::TableData data) {
+        rows.files = std::move(data);
+        return std::string("share");
+      });
   if (!planned.ok()) return ToPlainStatus(planned.status());
   if (rows.files.snapshot == nullptr || !engine::IsTextTable(rows.files.snapshot->metadata))
     return InvalidArgument("cannot read the Parquet files of the external table " + name + "; make them a Delta table first");

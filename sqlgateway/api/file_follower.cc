@@ -61,7 +61,8 @@ class ExternalFileReader final : public FileReader {
       if (taken == row_internal::Taken::kValue) continue;
       const std::string what = "column \"" + rows_->ColumnName(column) + "\" of " + path();
       if (taken == row_internal::Taken::kDamaged) return Corruption(what + " is not what its type says");
-      return InvalidArgument(what + " has a NULL, but the stream's field cannot hold it; make it a std::optional and submit it again");
+      return InvalidArgument(what +
+                             " has a NULL, but the stream's field cannot hold it; make it a std::optional and submit it again");
     }
     return End::kMore;
   }
@@ -119,7 +120,8 @@ class ExternalFileFollower final : public FileFollower {
     engine::SetRange({.inode = engine::RangeOf(file).inode, .end = file.size}, &file);
     uint64_t row = 0;
     std::from_chars(position.data(), position.data() + position.size(), row);
-    return std::unique_ptr<FileReader>(std::make_unique<ExternalFileReader>(engines_, rows_.Only({std::move(file)}), rows_.sql, row));
+    return std::unique_ptr<FileReader>(
+        std::make_unique<ExternalFileReader>(engines_, rows_.Only({std::move(file)}), rows_.sql, row));
   }
 
  private:
@@ -128,7 +130,8 @@ class ExternalFileFollower final : public FileFollower {
       TUSK_ASSIGN(warehouse_, warehouse::Warehouse::Open(table_.files, table_.warehouse, ""));
     }
     auto found = PlanExternalRows(*warehouse_, table_.name, table_.fields, /*is_followed=*/true);
-    if (!found.ok()) return found.status().code() == Code::kFailedPrecondition ? InvalidArgument(found.status().message()) : found.status();
+    if (!found.ok())
+      return found.status().code() == Code::kFailedPrecondition ? InvalidArgument(found.status().message()) : found.status();
     if (!*found) return InvalidArgument("there is no external table " + table_.name + "; RowsOf reads other tables");
     rows_ = std::move(**found);
     listed_.clear();

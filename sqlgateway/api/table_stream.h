@@ -113,7 +113,8 @@ class ExternalTableSource final : public stream::Source<Row> {
   std::string PlaceOf(const std::string& split) const override { return follower_->PathOf(split); }
   Result<std::unique_ptr<stream::SplitReader<Row>>> Open(const std::string& split, const std::string& position) override {
     TUSK_ASSIGN(auto file, follower_->Open(split, position));
-    return std::unique_ptr<stream::SplitReader<Row>>(std::make_unique<table_stream_internal::FileSplitReader<Row>>(std::move(file)));
+    return std::unique_ptr<stream::SplitReader<Row>>(
+        std::make_unique<table_stream_internal::FileSplitReader<Row>>(std::move(file)));
   }
 
  private:

@@ -68,7 +68,9 @@ char DelimiterOfLevel(size_t level, const files::FileOptions& options) {
 // Programs write 7.0 or 7e+03 for the integers of a column that has NULLs. Any other text is returned unchanged.
 std::string_view AsWholeNumber(std::string_view value, bool is_mark_certain, std::string* buffer) {
   constexpr size_t kMaxBytes = 40;
-  if (value.find_first_of(".eE") == value.npos || value.size() > kMaxBytes || value.size() - text::WithoutExponent(value).size() > 4) return value;
+  if (value.find_first_of(".eE") == value.npos || value.size() > kMaxBytes ||
+      value.size() - text::WithoutExponent(value).size() > 4)
+    return value;
   // 7.000 may mean seven thousand, unless the file shows otherwise.
   if (!is_mark_certain && value.ends_with(".000")) return value;
   const auto number = types::ParseNumeric(value);
@@ -239,7 +241,8 @@ Status ColumnReader::ReadText(std::string_view value, text::Spelling spelling, c
   }
   if (engine_type_.IsIntegral() && !is_inferred_) {
     const text::DecimalMark mark = spelling.decimal_mark;
-    value = AsWholeNumber(value, mark == text::DecimalMark::kPoint || options_.spelling.decimal_mark != text::DecimalMark::kUnknown, &respelled_);
+    value = AsWholeNumber(
+        value, mark == text::DecimalMark::kPoint || options_.spelling.decimal_mark != text::DecimalMark::kUnknown, &respelled_);
   }
   if (inferred_type_ != text::ValueType::kText &&
       !text::FitsInferredType(kind_ == text::ValueKind::kDate ? value : trimmed, spelling, inferred_type_)) {

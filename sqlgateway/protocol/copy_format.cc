@@ -14,7 +14,7 @@ namespace {
 using CopyOptionMap = std::map<std::string_view, std::string_view>;
 
 Result<CopyOptionMap> IndexCopyOptions(const CopyOptions& options) {
-  constexpr std::string_view kKnown[] = {"format", "freeze",      "delimiter",      "null",       "header",  "quote",
+  constexpr std::string_view kKnown[] = {"format", "freeze",      "delimiter",      "null",       "header",   "quote",
                                          "escape", "force_quote", "force_not_null", "force_null", "encoding", "escape_formulas"};
   CopyOptionMap given;
   for (const auto& [name, value] : options) {

@@ -73,7 +73,8 @@ Result<Outcome> Run(Work& work, const dialect::Copy& copy) {
   for (const engine::Column& column : rows->columns()) names.push_back(column.name);
   TUSK_ASSIGN(CopyFormat format, ParseCopyOptions(copy.options, false, names));
   for (size_t i = 0; i < names.size(); ++i)
-    format.columns[i].is_number = engine::ValueKindOf(types::FromEngineType(rows->columns()[i].engine_type)) == text::ValueKind::kNumber;
+    format.columns[i].is_number =
+        engine::ValueKindOf(types::FromEngineType(rows->columns()[i].engine_type)) == text::ValueKind::kNumber;
   return CopyToStdout(work, *rows, format);
 }
 

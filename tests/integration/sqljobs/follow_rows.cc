@@ -20,8 +20,9 @@ void FollowRows(Environment& env) {
   const std::string out = arguments.Get("OUT");
   const bool is_first_attempt = arguments.task().attempt.ends_with("_0");
   const auto rows =
-      arguments.Find("files") ? env.From(tusk::sql::RowsOfFiles<Row>(env, arguments.Get("TABLE"))) :
-      env.From(tusk::sql::RowsOf<Row>(env, arguments.Get("TABLE"), {.skip_changes = arguments.Find("skip").has_value()}));
+      arguments.Find("files")
+          ? env.From(tusk::sql::RowsOfFiles<Row>(env, arguments.Get("TABLE")))
+          : env.From(tusk::sql::RowsOf<Row>(env, arguments.Get("TABLE"), {.skip_changes = arguments.Find("skip").has_value()}));
   rows.To(TextFiles(out + "/rows"), AsJson{"id", "note", "day"});
   // That it can be linked is the test: Kafka's client and PostgreSQL's parser have functions of the same names.
   if (const std::string servers = arguments.Get("kafka"); !servers.empty()) rows.To(KafkaTopic(servers, "rows"));

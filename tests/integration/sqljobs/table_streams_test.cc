@@ -42,7 +42,8 @@ TEST_F(TableStreams, GiveEachRowOfAnExternalTableOnceThroughAKill) {
   Do("CREATE TABLE t (id bigint, note text, day date) WITH (format = csv, location = 'dfs:///in', partition_columns = '')");
   const auto write = [this](int file) {
     std::string text = "note;id;day\n";
-    for (int id = file * 20'000 + 1; id <= (file + 1) * 20'000; ++id) text += (id == 110'000 ? "kill;" : ";") + std::to_string(id) + ";31.12.2026\n";
+    for (int id = file * 20'000 + 1; id <= (file + 1) * 20'000; ++id)
+      text += (id == 110'000 ? "kill;" : ";") + std::to_string(id) + ";31.12.2026\n";
     ASSERT_TRUE(dfs::WriteWholeFile(cluster_.fs(), "/in/" + std::to_string(file), text, {.create_parents = true}).ok());
   };
   for (int file = 0; file < 6; ++file) write(file);

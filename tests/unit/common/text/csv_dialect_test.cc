@@ -45,9 +45,7 @@ TEST(SniffCsv, ChoosesTheDelimiterOnWhichMostRecordsAgree) {
   EXPECT_EQ(DelimiterOf("a\nb\nc,d\n"), '?');
 }
 
-TEST(SniffCsv, DoesNotTakeTheLinesOfAQuotedFieldForRecords) {
-  EXPECT_EQ(DelimiterOf("id,note\n1,\"a;b\nc;d\ne;f\"\n"), ',');
-}
+TEST(SniffCsv, DoesNotTakeTheLinesOfAQuotedFieldForRecords) { EXPECT_EQ(DelimiterOf("id,note\n1,\"a;b\nc;d\ne;f\"\n"), ','); }
 
 TEST(SniffCsv, AcceptsAnUnclosedQuoteOnlyInATruncatedSample) {
   EXPECT_EQ(DelimiterOf("1|\"a"), '?');

@@ -20,7 +20,9 @@ struct FileSale {
 class ExternalTables : public Following {
  protected:
   ExternalTables() {
-    tables_.Do("CREATE TABLE sales (id int, price numeric, shop text) WITH (format = csv, location = 'dfs:///in', partition_columns = 'shop')");
+    tables_.Do(
+        "CREATE TABLE sales (id int, price numeric, shop text) WITH (format = csv, location = 'dfs:///in', partition_columns = "
+        "'shop')");
   }
   void Write(const std::string& path, const std::string& text) {
     ASSERT_TRUE(dfs::WriteWholeFile(*files_, path, text, {.create_parents = true}).ok());
@@ -30,7 +32,8 @@ class ExternalTables : public Following {
       FileSale sale;
       row_internal::Taken taken{};
       *column = row_internal::TakeRow(bytes, &sale, &taken);
-      if (taken == row_internal::Taken::kValue) read_ += std::to_string(sale.id) + ":" + std::to_string(sale.price).substr(0, 6) + ":" + sale.shop + " ";
+      if (taken == row_internal::Taken::kValue)
+        read_ += std::to_string(sale.id) + ":" + std::to_string(sale.price).substr(0, 6) + ":" + sale.shop + " ";
       return taken;
     });
   }
@@ -49,7 +52,8 @@ TEST_F(ExternalTables, AreSplitAmongTheMapsOfAJob) {
     mr::TaskProgress progress;
     TableRows<FileSale> rows(*files_, split, progress);
     while (rows.Next()) {
-      rows.Apply([&id](const FileSale& sale) { EXPECT_EQ(std::tie(sale.id, sale.price, sale.shop), std::tuple(++id, 1000.5, "01")); });
+      rows.Apply(
+          [&id](const FileSale& sale) { EXPECT_EQ(std::tie(sale.id, sale.price, sale.shop), std::tuple(++id, 1000.5, "01")); });
     }
     EXPECT_TRUE(rows.status().ok()) << rows.status();
     EXPECT_GT(rows.records(), 50u);
