@@ -18,8 +18,8 @@ struct AnalyzedChange {
   // The columns of RETURNING or of the query.
   std::vector<Column> columns{};
 };
-// Who reads the rows that a statement returns. A client gets object identifiers as names.
-enum class Reader { kClient, kEngine };
+// Who reads the rows that a statement returns. Files get object identifiers as text.
+enum class Reader { kClient, kFile, kEngine };
 
 // `statement` may also be a query. `engine_rows` is the source of an INSERT if only the engine's parser has accepted it.
 Result<AnalyzedChange> AnalyzeChange(Scope& outer, const Node& statement, Reader reader, const std::string& engine_rows = "");

@@ -32,7 +32,7 @@ Value CheckedLabel(const Value& text, const types::Type& enumeration) {
 // The value is the name of an object, or its oid in digits.
 Value ObjectOfName(const Value& text, const types::Type& target) {
   const functions::Signature* const cast = functions::BuiltIns().FindCast({types::oid::kText}, target);
-  if (cast == nullptr) return {"CAST(" + text.sql + " AS UINTEGER)", target};
+  if (cast == nullptr || !cast->is_supported()) return {"CAST(" + text.sql + " AS UINTEGER)", target};
   return Computed(ExpandTemplate(*cast, "", {&text, 1}, target), target);
 }
 

@@ -2,18 +2,13 @@
 #include <algorithm>
 #include <utility>
 
-#include "sqlgateway/analyzer/coercion.h"
 #include "sqlgateway/analyzer/data_changes.h"
 #include "sqlgateway/analyzer/templates.h"
 
 namespace tusk::sql::analyzer {
 namespace {
 
-// The text of these needs the system catalog, or differs from that of their engine type.
-bool IsSentAsText(const Column& column) {
-  const types::Type& type = column.value.type;
-  return IsObjectIdentifier(types::ElementOf(type)) || type.Is(types::oid::kInt2Vector) || type.Is(types::oid::kOidVector);
-}
+bool NeedsObjectNames(const Column& column) { return HasObjectIdentifiers(column.value.type); }
 
 }  // namespace
 
@@ -21,7 +16,7 @@ std::string FinishColumns(std::vector<Column>* columns, Reader reader) {
   if (reader == Reader::kEngine) return PrintTargets(*columns, EngineNamesOf(*columns));
   std::vector<std::string> names;
   for (Column& column : *columns) {
-    if (IsSentAsText(column)) column.value = OutputOf(column.value);
+    if (NeedsObjectNames(column)) column.value = reader == Reader::kFile ? OutputOf(column.value) : WithObjectNames(column.value);
     names.push_back(QuotedName(column.name.empty() ? "?column?" : column.name));
   }
   return PrintTargets(*columns, names);
@@ -39,7 +34,7 @@ Result<dialect::Query> FinishQuery(Scope& scope, Select query, Reader reader) {
   constexpr size_t kMaxResultColumns = 32767;
   if (query.targets.size() > kMaxResultColumns)
     return Fail(scope, sqlstate::kTooManyColumns, "a result can have at most 32767 columns");
-  if (reader == Reader::kClient && std::ranges::any_of(query.targets, IsSentAsText))
+  if (reader != Reader::kEngine && std::ranges::any_of(query.targets, NeedsObjectNames))
     query = WithFreeTargets(scope, std::move(query));
   const std::string list = FinishColumns(&query.targets, reader);
   return dialect::Query{.sql = query.head + list + query.tail, .columns = ResultColumnsOf(query.targets)};

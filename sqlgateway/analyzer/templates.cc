@@ -1,6 +1,8 @@
 #include "sqlgateway/analyzer/templates.h"
 
+#include <algorithm>
 #include <functional>
+#include <utility>
 #include <vector>
 
 #include "sqlgateway/analyzer/coercion.h"
@@ -18,12 +20,10 @@ Value OutputBy(const std::string& function, const Value& value) {
   if (type.Is(types::oid::kInt2Vector) || type.Is(types::oid::kOidVector))
     return {"coalesce(list_aggregate(" + value.sql + ", 'string_agg', ' '), CASE WHEN " + value.sql + " IS NOT NULL THEN '' END)",
             text};
-  const types::Type element = types::ElementOf(type);
-  if (const auto* const cast = IsObjectIdentifier(element) ? functions::BuiltIns().FindCast(element, text) : nullptr) {
-    const auto name_of = [&](const Value& one) { return Computed(ExpandTemplate(*cast, "", {&one, 1}, text), text); };
-    return OutputBy(function, MapElements(value, name_of));
-  }
-  return {function + "(" + value.sql + ", " + dialect::Quoted(types::TypeText(type)) + ")", text};
+  if (const auto* const cast = IsObjectIdentifier(type) ? functions::BuiltIns().FindCast(type, text) : nullptr)
+    return Computed(ExpandTemplate(*cast, "", {&value, 1}, text), text);
+  const std::string sql = IsObjectIdentifier(type) ? value.sql : WithObjectNames(value).sql;
+  return {function + "(" + sql + ", " + dialect::Quoted(types::TypeText(type)) + ")", text};
 }
 
 }  // namespace
@@ -66,6 +66,10 @@ std::string ExpandTemplate(const functions::Signature& signature, std::string_vi
         append_arguments(next, [](const Value& value) { return OutputBy("tusk_iso_output", value).sql; });
         ++i;
         break;
+      case 'n':
+        append_arguments(next, [](const Value& value) { return WithObjectNames(value).sql; });
+        ++i;
+        break;
       case 'T':
         if (next == '0') sql += type_text({"", result});
         if (next == '*') sql += '[';
@@ -80,5 +84,23 @@ std::string ExpandTemplate(const functions::Signature& signature, std::string_vi
 }
 
 Value OutputOf(const Value& value) { return OutputBy("tusk_output", value); }
+
+bool HasObjectIdentifiers(const types::Type& type) {
+  return IsObjectIdentifier(types::ElementOf(type)) ||
+         std::ranges::any_of(type.fields, [](const types::Field& field) { return HasObjectIdentifiers(field.type); });
+}
+
+Value WithObjectNames(const Value& value) {
+  if (!HasObjectIdentifiers(value.type)) return value;
+  if (value.type.is_array()) return MapElements(value, WithObjectNames);
+  const auto add_names = [](std::vector<Value>& reused) -> Result<Value> {
+    const Value& one = reused[0];
+    if (IsObjectIdentifier(one.type)) return Computed("CAST(" + one.sql + " AS VARCHAR) || ' ' || " + OutputOf(one).sql, one.type);
+    std::vector<Value> fields;
+    for (size_t i = 0; i < one.type.fields.size(); ++i) fields.push_back(WithObjectNames(FieldOf(one, i)));
+    return Computed("CASE WHEN " + one.sql + " IS NOT NULL THEN " + RowOf(std::move(fields)).sql + " END", one.type);
+  };
+  return *Reusing({value}, add_names);
+}
 
 }  // namespace tusk::sql::analyzer

@@ -27,4 +27,9 @@ std::string ExpandTemplate(const functions::Signature& signature, std::string_vi
 // Returns the value as text, written by the output function of its type.
 Value OutputOf(const Value& value);
 
+// Whether the type is regclass or the like, or an array or a record that contains one.
+bool HasObjectIdentifiers(const types::Type& type);
+// Replaces each object identifier by a string with its oid, a space and its name, which only an output codec can read.
+Value WithObjectNames(const Value& value);
+
 }  // namespace tusk::sql::analyzer

@@ -1,5 +1,6 @@
 #include "sqlgateway/engine/codecs.h"
 
+#include <charconv>
 #include <utility>
 
 #include <duckdb/common/types/uuid.hpp>
@@ -46,6 +47,27 @@ class UuidCodec final : public Codec {
     return uuid;
   }
 };
+
+// Writes a value of regclass or the like, which the analyzer has turned into its oid, a space and its name.
+class NamedObjectCodec final : public Codec {
+ public:
+  LogicalType EngineType() const override { return LogicalType::VARCHAR; }
+
+  Status Input(std::string_view, const ValueOut&) override { return InvalidBinary("oid"); }
+  Status Receive(std::string_view, const ValueOut&) override { return InvalidBinary("oid"); }
+  void Output(const ValueIn& value, std::string* out) override { out->append(value.Bytes().substr(value.Bytes().find(' ') + 1)); }
+  void Send(const ValueIn& value, std::string* out) override {
+    const std::string_view text = value.Bytes();
+    uint32_t oid = 0;
+    std::from_chars(text.data(), text.data() + text.size(), oid);
+    for (int shift = 24; shift >= 0; shift -= 8) out->push_back(static_cast<char>(oid >> shift));
+  }
+};
+
+bool IsNamedObject(const types::Type& type, const LogicalType& actual) {
+  const types::BuiltInType* const known = types::FindBuiltInType(type.oid);
+  return actual.id() == LogicalTypeId::VARCHAR && known != nullptr && known->name.starts_with("reg") && !type.is_array();
+}
 
 bool IsCatalogVector(const types::Type& type) {
   return type.oid == types::oid::kInt2Vector || type.oid == types::oid::kOidVector;
@@ -129,6 +151,7 @@ OutputCodec MakeOutputCodec(const types::Type& type, const LogicalType& actual, 
     if (found.Is(types::oid::kEngine)) return {MakeEngineTypeCodec(actual, context), actual};
     return MakeOutputCodec(found, actual, context);
   }
+  if (IsNamedObject(type, actual)) return {std::make_unique<NamedObjectCodec>(), actual};
   std::unique_ptr<Codec> codec = MakeCodec(type, context);
   LogicalType readable = codec->Reads(actual) ? actual : codec->EngineType();
   return {std::move(codec), std::move(readable)};

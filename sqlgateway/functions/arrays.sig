@@ -35,8 +35,8 @@ function array_position(anycompatiblearray, anycompatible, int4) -> int4 =
 function array_positions(anycompatiblearray, anycompatible) -> int4[] = tusk_array_positions($1, $2)
 function width_bucket(anycompatible, anycompatiblearray) -> int4 = tusk_array_bucket($2, $1)
 
-function array_to_string(anyarray, text) -> text = tusk_array_to_string($1, $T1, $2, NULL)
-function array_to_string(anyarray, text, text) -> text = tusk_array_to_string($1, $T1, $2, $3)
+function array_to_string(anyarray, text) -> text = tusk_array_to_string($n1, $T1, $2, NULL)
+function array_to_string(anyarray, text, text) -> text = tusk_array_to_string($n1, $T1, $2, $3)
 set unnest(anyarray) -> anyelement = tusk_array_elements($1)
 aggregate array_agg(anynonarray) -> anyarray = array_agg($^$1$<)$!
 aggregate array_agg(anyarray) -> anyarray = tusk_array_accumulate(array_agg($^$1$<)$!)
