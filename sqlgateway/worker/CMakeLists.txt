@@ -1,7 +1,7 @@
 if(TUSK_HAS_SQL)
   tusk_library(sqlgateway_worker
     SOURCES authorize.cc catalog_tables.cc channel.cc control.cc extended_query.cc row_changes.cc run_query.cc session.cc session_statements.cc settings.cc staged_changes.cc stages.cc transaction_statements.cc
-      nested_tables.cc truncate_full.cc typed_statement.cc
+      inert_settings.cc nested_tables.cc truncate_full.cc typed_statement.cc
       operations/convert_files.cc operations/copy_files.cc operations/export_files.cc
       operations/alter_table.cc operations/copy.cc operations/create_table.cc operations/create_view.cc operations/delete.cc operations/drop.cc
       operations/explain.cc operations/grant.cc operations/indexes.cc operations/insert.cc operations/maintain.cc operations/merge.cc operations/query.cc operations/steps.cc operations/update.cc
@@ -11,7 +11,7 @@ if(TUSK_HAS_SQL)
       operations/time_literals.cc operations/truncate.cc operations/user_functions.cc operations/user_types.cc
       system/built_in_objects.cc system/catalog_registry.cc system/constraint_tables.cc system/definition_texts.cc system/dependency_tables.cc
       system/object_functions.cc system/object_names.cc system/privilege_functions.cc system/relation_description.cc system/relation_tables.cc
-      system/system_catalog.cc system/type_tables.cc
+      system/system_catalog.cc system/type_tables.cc system/view_columns.cc
     DEPS tusk::common_base tusk::common_config tusk::common_json tusk::common_security tusk::dfs_client tusk::sqlgateway_catalog tusk::sqlgateway_dialect tusk::sqlgateway_engine tusk::sqlgateway_files tusk::sqlgateway_jobs tusk::mapreduce_client tusk::sqlgateway_protocol
          tusk::sqlgateway_rowlog tusk::sqlgateway_tables tusk::sqlgateway_warehouse)
   tusk_binary(tusk_sqlworker SHARED SOURCES main.cc DEPS tusk::sqlgateway_worker)

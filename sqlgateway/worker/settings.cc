@@ -3,11 +3,13 @@
 #include <algorithm>
 #include <charconv>
 
+#include "common/base/try.h"
 #include "common/text/ascii.h"
 #include "sqlgateway/protocol/server_version.h"
 #include "sqlgateway/protocol/sql_error.h"
 #include "sqlgateway/times/settings.h"
 #include "sqlgateway/warehouse/search_path.h"
+#include "sqlgateway/worker/inert_settings.h"
 
 namespace tusk::sql::worker {
 namespace {
@@ -60,10 +62,8 @@ constexpr SessionSetting kSettings[] = {
 };
 
 const SessionSetting* Known(const std::string& name) {
-  for (const SessionSetting& setting : kSettings) {
-    if (setting.name == name) return &setting;
-  }
-  return nullptr;
+  const auto found = std::ranges::lower_bound(KnownSettings(), std::string_view(name), {}, &SessionSetting::name);
+  return found != KnownSettings().end() && found->name == name ? &*found : nullptr;
 }
 
 std::optional<std::string> SettingTruth(const std::string& text) {
@@ -84,7 +84,15 @@ Status Bad(std::string_view name, std::string_view value, std::string hint = {})
 
 }  // namespace
 
-std::span<const SessionSetting> KnownSettings() { return kSettings; }
+std::span<const SessionSetting> KnownSettings() {
+  static const std::vector<SessionSetting> kAll = [] {
+    std::vector<SessionSetting> all = InertSettings();
+    all.insert(all.end(), std::begin(kSettings), std::end(kSettings));
+    std::ranges::sort(all, {}, &SessionSetting::name);
+    return all;
+  }();
+  return kAll;
+}
 
 std::optional<std::string> SettingOf(const SessionState& state, std::string_view name) {
   std::string lower = text::ToLower(name);
@@ -100,36 +108,8 @@ std::optional<std::string> SettingOf(const SessionState& state, std::string_view
 Status ChangeSetting(std::string_view name, const std::optional<std::string>& value, SessionState* state) {
   const std::string lower = text::ToLower(name);
   const SessionSetting* known = Known(lower);
-  if (known == nullptr && lower.find('.') == lower.npos) {
-    // Settings that PostgreSQL has and that mean nothing here are taken, so that tools go on; others would hide a slip of the pen.
-    static constexpr std::string_view kIgnored[] = {"enable_",
-                                                    "work_mem",
-                                                    "maintenance_work_mem",
-                                                    "jit_",
-                                                    "geqo",
-                                                    "check_function_bodies",
-                                                    "force_parallel",
-                                                    "max_parallel",
-                                                    "random_page_cost",
-                                                    "seq_page_cost",
-                                                    "effective_",
-                                                    "constraint_exclusion",
-                                                    "escape_string_warning",
-                                                    "quote_all_identifiers",
-                                                    "backslash_quote",
-                                                    "array_nulls",
-                                                    "log_",
-                                                    "tcp_",
-                                                    "vacuum_",
-                                                    "temp_",
-                                                    "idle_session_timeout",
-                                                    "default_with_oids",
-                                                    "cursor_tuple_fraction"};
-    const bool ignored =
-        std::any_of(std::begin(kIgnored), std::end(kIgnored), [&](std::string_view begin) { return lower.starts_with(begin); });
-    if (!ignored)
-      return ToStatus({std::string(sqlstate::kUndefinedObject), "unrecognized configuration parameter \"" + lower + "\""});
-  }
+  if (known == nullptr && lower.find('.') == lower.npos && !IsOfInertFamily(lower))
+    return ToStatus({std::string(sqlstate::kUndefinedObject), "unrecognized configuration parameter \"" + lower + "\""});
   // Every dump sets it to the value that it has.
   if (lower == "standard_conforming_strings" && (!value || SettingTruth(text::ToLower(*value)) == "on")) return OkStatus();
   if (known != nullptr && known->fixed) return ToStatus({"55P02", "parameter \"" + lower + "\" cannot be changed"});
@@ -169,6 +149,7 @@ Status ChangeSetting(std::string_view name, const std::optional<std::string>& va
   } else if (lower == "tusk.mode" && small != "auto" && small != "interactive" && small != "batch") {
     return Bad(lower, text, "Available values: auto, interactive, batch.");
   }
+  if (known != nullptr) TUSK_TRY(CheckInertValue(*known, text));
   state->settings[lower] = std::move(text);
   return OkStatus();
 }

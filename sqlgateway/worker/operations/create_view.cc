@@ -7,6 +7,7 @@
 #include "sqlgateway/worker/operations/operations.h"
 #include "sqlgateway/worker/operations/time_literals.h"
 #include "sqlgateway/worker/settings.h"
+#include "sqlgateway/worker/system/view_columns.h"
 
 namespace tusk::sql::worker {
 namespace {
@@ -55,7 +56,7 @@ Result<Outcome> Run(Work& work, const dialect::CreateView& create) {
     for (const auto& other : definition.columns) {
       if (other.name == name) return Refuse(sqlstate::kDuplicateColumn, "column \"" + name + "\" specified more than once");
     }
-    definition.columns.push_back({name, types::EngineTypeOf(source[i].type)});
+    AddViewColumn(name, source[i].type, &definition);
   }
   if (!existing)
     work.transaction.Add({warehouse::NameChange::Kind::kDefine, schema, create.name.name, "", "", catalog::ToJson(definition)});

@@ -8,8 +8,8 @@
 #include "sqlgateway/tables/row_count.h"
 #include "sqlgateway/types/type.h"
 #include "sqlgateway/warehouse/field_properties.h"
-#include "sqlgateway/warehouse/file_tables.h"
 #include "sqlgateway/warehouse/object_oids.h"
+#include "sqlgateway/worker/system/view_columns.h"
 
 namespace tusk::sql::worker {
 namespace {
@@ -74,9 +74,10 @@ void DescribeDefinition(const catalog::Definition& definition, RelationDescripti
   relation->comment = definition.comment;
   relation->query = definition.text;
   relation->search_path = definition.search_path;
-  for (const catalog::DefinedColumn& column : definition.columns) {
-    relation->columns.push_back(ColumnOfType(column.name, warehouse::TypeOfDefinedColumn(definition, column)));
-    relation->columns.back().comment = column.comment;
+  for (size_t i = 0; i < definition.columns.size(); ++i) {
+    ColumnDescription& column = relation->columns.emplace_back(ColumnOfType(definition.columns[i].name, DefinedColumnType(definition, i)));
+    if (const auto oid = DefinedUserTypeOid(definition, i)) column.type = {*oid, -1};
+    column.comment = definition.columns[i].comment;
   }
 }
 

@@ -2,6 +2,8 @@
 
 #include <gtest/gtest.h>
 
+#include <algorithm>
+
 #include "sqlgateway/protocol/sql_error.h"
 
 namespace tusk::sql::worker {
@@ -22,6 +24,28 @@ TEST(Settings, RefuseWhatNobodyKnows) {
   EXPECT_EQ(FromStatus(ChangeSetting("client_encoding", "LATIN1", &state)).code, "22023");
   EXPECT_TRUE(ChangeSetting("work_mem", "1GB", &state).ok());
   EXPECT_TRUE(ChangeSetting("myapp.user", "7", &state).ok());
+}
+
+TEST(Settings, OfPostgresPlannerAreCheckedAndKept) {
+  SessionState state;
+  EXPECT_EQ(SettingOf(state, "hash_mem_multiplier"), "2");
+  ASSERT_TRUE(ChangeSetting("enable_seqscan", "false", &state).ok());
+  EXPECT_EQ(SettingOf(state, "enable_seqscan"), "off");
+  EXPECT_TRUE(ChangeSetting("parallel_setup_cost", "0", &state).ok());
+  EXPECT_TRUE(ChangeSetting("enable_presorted_aggregate", "off", &state).ok());
+  EXPECT_EQ(FromStatus(ChangeSetting("cpu_tuple_cost", "cheap", &state)).code, "22023");
+  EXPECT_EQ(FromStatus(ChangeSetting("work_mem", "4 pages", &state)).code, "22023");
+}
+
+TEST(Settings, ThatWouldChangeResultsTakeOnlyTheirDefault) {
+  SessionState state;
+  EXPECT_TRUE(ChangeSetting("default_with_oids", "false", &state).ok());
+  EXPECT_EQ(FromStatus(ChangeSetting("array_nulls", "off", &state)).code, "0A000");
+  EXPECT_EQ(FromStatus(ChangeSetting("transform_null_equals", "on", &state)).code, "0A000");
+}
+
+TEST(Settings, AreListedOnce) {
+  EXPECT_EQ(std::ranges::adjacent_find(KnownSettings(), {}, &SessionSetting::name), KnownSettings().end());
 }
 
 TEST(Settings, ReadTimesWithTheirUnits) {
