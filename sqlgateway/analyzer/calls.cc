@@ -119,7 +119,7 @@ Result<CallResult> UndeclaredCall(Scope& scope, const Call& call) {
   const bool is_declared = !functions::BuiltIns().Find(call.name.name).empty();
   if (error.code != sqlstate::kUndefinedFunction && !is_declared) return value.status();
   return Fail(scope, sqlstate::kUndefinedFunction, "function " + ShownCall(call) + " does not exist", location,
-              error.hint.starts_with("Perhaps") && !is_declared
+              (error.hint.starts_with("Perhaps") || error.hint.starts_with("Did you mean")) && !is_declared
                   ? error.hint
                   : "No function matches the given name and argument types. You might need to add explicit type casts.");
 }

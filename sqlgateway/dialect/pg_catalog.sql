@@ -188,6 +188,13 @@ CREATE MACRO pgc.regnamespace_text(object) AS tusk_object_text('regnamespace', o
 CREATE MACRO pgc.regrole(written) AS tusk_find_object('regrole', written::VARCHAR, true);
 CREATE MACRO pgc.to_regrole(written) AS tusk_find_object('regrole', written::VARCHAR, false);
 CREATE MACRO pgc.regrole_text(object) AS tusk_object_text('regrole', object::UINTEGER);
+CREATE MACRO pgc.k_operator_text(object, with_types) AS CASE WHEN object = 0 THEN '-' ELSE coalesce(
+  (SELECT k_name || CASE WHEN with_types THEN '(' || pgc.regtype_text(k_left) || ',' || pgc.regtype_text(k_right) || ')' ELSE '' END
+   FROM (SELECT oid, oprname, oprleft, oprright FROM pgc.pg_operator) AS k(k_operator, k_name, k_left, k_right) WHERE k_operator = object),
+  object::VARCHAR) END;
+CREATE MACRO pgc.regoper_text(object) AS CASE WHEN regexp_full_match(pgc.k_operator_text(object, false), '[0-9]+') OR object = 0 THEN ''
+  ELSE 'pg_catalog.' END || pgc.k_operator_text(object, false);
+CREATE MACRO pgc.regoperator_text(object) AS pgc.k_operator_text(object, true);
 CREATE MACRO pgc.pg_table_is_visible(object) AS tusk_is_visible('regclass', object::UINTEGER);
 CREATE MACRO pgc.pg_type_is_visible(object) AS tusk_is_visible('regtype', object::UINTEGER);
 CREATE MACRO pgc.pg_function_is_visible(object) AS tusk_is_visible('regproc', object::UINTEGER);
@@ -248,8 +255,8 @@ CREATE MACRO pgc.pg_get_constraintdef(constraint_oid, pretty := false) AS tusk_c
 CREATE VIEW pgc.pg_index AS
   SELECT oid AS indexrelid, relation_oid AS indrelid, len(column_numbers)::SMALLINT AS indnatts, key_count AS indnkeyatts, is_unique AS indisunique,
     nulls_not_distinct AS indnullsnotdistinct, is_primary AS indisprimary, false AS indisexclusion, true AS indimmediate, false AS indisclustered,
-    true AS indisvalid, false AS indcheckxmin, true AS indisready, true AS indislive, false AS indisreplident, column_numbers::USMALLINT[] AS indkey,
-    list_transform(options, lambda k_n: 0::UINTEGER) AS indcollation, list_transform(options, lambda k_n: 0::UINTEGER) AS indclass, options::USMALLINT[] AS indoption,
+    true AS indisvalid, false AS indcheckxmin, true AS indisready, true AS indislive, false AS indisreplident, column_numbers AS indkey,
+    list_transform(options, lambda k_n: 0::UINTEGER) AS indcollation, list_transform(options, lambda k_n: 0::UINTEGER) AS indclass, options AS indoption,
     expressions AS indexprs, predicate AS indpred, 2610::UINTEGER AS tableoid, pgc.k_now() AS xmin
   FROM tusk_indexes();
 CREATE MACRO pgc.pg_get_indexdef(index_oid) AS tusk_index_text(index_oid::UINTEGER, 0),

@@ -186,10 +186,25 @@ class KeyPushdown {
         return cte != producers_.end() && cte->second->type == LogicalOperatorType::LOGICAL_MATERIALIZED_CTE &&
                AddValues(cte->second->children[0]->GetColumnBindings()[index], values);
       }
+      case LogicalOperatorType::LOGICAL_EXPRESSION_GET:
+        return std::ranges::all_of(op.Cast<duckdb::LogicalExpressionGet>().expressions, [&](auto& row) { return AddValues(*row[index], values); });
+      case LogicalOperatorType::LOGICAL_UNNEST: return AddElements(*op.expressions[index]->Cast<duckdb::BoundUnnestExpression>().Child(), values);
       case LogicalOperatorType::LOGICAL_EMPTY_RESULT: return true;
       case LogicalOperatorType::LOGICAL_GET: return AddScanned(op.Cast<duckdb::LogicalGet>(), column, values);
       default: return false;
     }
+  }
+
+  static bool AddElements(const Expression& list, KeyValues* values) {
+    if (list.GetExpressionClass() != ExpressionClass::BOUND_CONSTANT || list.GetReturnType().id() != duckdb::LogicalTypeId::LIST ||
+        !IsKeyType(duckdb::ListType::GetChildType(list.GetReturnType())))
+      return false;
+    const duckdb::Value& constant = list.Cast<duckdb::BoundConstantExpression>().GetValue();
+    if (constant.IsNull()) return true;
+    for (const duckdb::Value& element : duckdb::ListValue::GetChildren(constant)) {
+      if (!element.IsNull()) values->insert(element.ToString());
+    }
+    return true;
   }
 
   static bool AddScanned(duckdb::LogicalGet& get, ColumnBinding column, KeyValues* values) {

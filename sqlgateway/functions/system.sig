@@ -74,6 +74,16 @@ cast assignment(regrole) -> int4 = pgc.k_signed($1)
 cast assignment(regrole) -> int8 = CAST($1 AS BIGINT)
 function to_regrole(text) -> regrole = pgc.to_regrole($1)
 
+# No name can be read as one of these two.
+cast implicit(oid) -> regoper = $1
+cast implicit(regoper) -> oid = $1
+cast explicit(text) -> regoper = unsupported
+cast assignment(regoper) -> text = pgc.regoper_text($1)
+cast implicit(oid) -> regoperator = $1
+cast implicit(regoperator) -> oid = $1
+cast explicit(text) -> regoperator = unsupported
+cast assignment(regoperator) -> text = pgc.regoperator_text($1)
+
 cast implicit(regproc) -> regprocedure = $1
 cast implicit(regprocedure) -> regproc = $1
 
@@ -175,7 +185,7 @@ function pg_get_viewdef(text, bool) -> text = pgc.pg_get_viewdef(pgc.regclass($1
 function pg_get_indexdef(oid, int4, bool) -> text = pgc.pg_get_indexdef($1, $2, $3)
 function pg_get_function_arg_default col_description(oid, int4) -> text = pgc.$op($1, $2)
 function obj_description shobj_description(oid, name) -> text = pgc.$op($1, $2)
-function pg_describe_object(oid, oid, int4) -> text = unsupported
+function pg_describe_object(oid, oid, int4) -> text = tusk_describe_object($1, $2, $3)
 function pg_relation_is_publishable(regclass) -> bool = false
 function pg_index_column_has_property(regclass, int4, text) -> bool = pgc.pg_index_column_has_property($1, $2, $3)
 function pg_indexam_has_property(oid, text) -> bool = pgc.pg_indexam_has_property($1, $2)
@@ -191,6 +201,9 @@ set pg_show_all_settings() -> (name text, setting text, unit text, category text
     sourceline int4, pending_restart bool) = (SELECT list(k_setting) FROM pgc.pg_settings AS k_setting)
 set ts_token_type(oid) -> (tokid int4, alias text, description text)
     = CAST([] AS STRUCT(tokid INTEGER, alias VARCHAR, description VARCHAR)[])
+
+# A tsvector is held as its canonical text, which does not sort as PostgreSQL's values do.
+operator = <>(tsvector, tsvector) -> bool = $1 $op $2
 
 # Sizes.
 function pg_table_size pg_relation_size pg_total_relation_size pg_indexes_size(regclass) -> int8 = pgc.$op($1)

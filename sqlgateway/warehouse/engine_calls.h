@@ -15,6 +15,12 @@
 
 namespace tusk::sql::warehouse {
 
+// Whether only spaces separate this place from a dot or from an end of the text.
+inline bool IsAroundNamePart(const std::string& written, size_t place) {
+  const size_t before = written.find_last_not_of(' ', place), after = written.find_first_not_of(' ', place);
+  return before == written.npos || after == written.npos || written[before] == '.' || written[after] == '.';
+}
+
 // Reads a text such as a."B" as a statement would read that name.
 inline dialect::Name ParseQualifiedName(const std::string& written) {
   std::vector<std::string> parts(1);
@@ -27,6 +33,8 @@ inline dialect::Name ParseQualifiedName(const std::string& written) {
       quoted = !quoted;
     } else if (c == '.' && !quoted) {
       parts.emplace_back();
+    } else if (c == ' ' && !quoted && IsAroundNamePart(written, i)) {
+      continue;
     } else {
       parts.back() += quoted ? c : text::ToLower(c);
     }

@@ -62,6 +62,7 @@ constexpr BuiltInTypeRow kBuiltInTypeRows[] = {
     {3802, "jsonb", -1, false, 'b', 'U', false, 0, 3807, 'i', 'x', 0, "jsonb_", 3806, 3804, 3805, 3803, 0, 0},
     {3831, "anyrange", -1, false, 'p', 'P', false, 0, 0, 'd', 'x', 0, "anyrange_", 3832, 3833, 0, 0, 0, 0},
     {3838, "event_trigger", 4, true, 'p', 'P', false, 0, 0, 'i', 'p', 0, "event_trigger_", 3594, 3595, 0, 0, 0, 0},
+    {3904, "int4range", -1, false, 'r', 'R', false, 0, 3905, 'i', 'x', 0, "range_", 3834, 3835, 3836, 3837, 0, 0},
     {4089, "regnamespace", 4, true, 'b', 'N', false, 0, 4090, 'i', 'p', 0, "regnamespace", 4084, 4085, 4087, 4088, 0, 0},
     {4096, "regrole", 4, true, 'b', 'N', false, 0, 4097, 'i', 'p', 0, "regrole", 4098, 4092, 4094, 4095, 0, 0},
 };

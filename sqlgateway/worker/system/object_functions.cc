@@ -152,9 +152,58 @@ Cell SerialSequenceOf(SystemCatalog& catalog, const Arguments& arguments) {
   return owned.empty() ? Cell() : Cell(QuoteQualified({table->source.schema, owned.front()}));
 }
 
+std::string RelationWithKind(SystemCatalog& catalog, const RelationDescription& relation) {
+  const char kind = relation.kind;
+  const std::string noun = kind == 'v' ? "view " : kind == 'm' ? "materialized view " : kind == 'S' ? "sequence " : kind == 'f' ? "foreign table " : "table ";
+  return noun + RelationText(catalog, {relation.source.schema, relation.source.name});
+}
+
+// The oid is that of the relation, or of an index, a constraint, a default or the rule that belongs to it.
+Cell DescribeRelationPart(SystemCatalog& catalog, const RelationDescription& relation, uint32_t oid, size_t column) {
+  const std::string whole = RelationWithKind(catalog, relation);
+  if (oid == relation.source.oid) {
+    if (column > relation.columns.size()) return {};
+    return column == 0 ? whole : "column " + relation.columns[column - 1].name + " of " + whole;
+  }
+  std::vector<std::string> constraints;
+  for (const tables::Index& index : relation.indexes) {
+    if (relation.PartOid(class_oid::kRelation, index.name) == oid) return "index " + RelationText(catalog, {relation.source.schema, index.name});
+    constraints.push_back(index.name);
+  }
+  for (const auto& key : relation.foreign_keys) constraints.push_back(key.name);
+  for (const auto& check : relation.checks) constraints.push_back(check.name);
+  for (const std::string& name : constraints) {
+    if (relation.PartOid(class_oid::kConstraint, name) == oid) return "constraint " + name + " on " + whole;
+  }
+  for (const ColumnDescription& each : relation.columns) {
+    if (relation.PartOid(class_oid::kDefault, each.name) == oid) return "default value for column " + each.name + " of " + whole;
+  }
+  return "rule _RETURN on " + whole;
+}
+
+// The arguments are the oid of a catalog table, that of an object in it, and the number of a column or 0.
+Cell DescribeObject(SystemCatalog& catalog, const Arguments& arguments) {
+  const uint32_t catalog_table = ParseOid(arguments[0]), oid = ParseOid(arguments[1]);
+  const auto named = [&](const std::string& noun, const std::string& type) {
+    const Cell name = ObjectText(catalog, {type, arguments[1]});
+    return name == arguments[1] || oid == 0 ? Cell() : Cell(noun + *name);
+  };
+  if (catalog_table == class_oid::kSchema) return named("schema ", "regnamespace");
+  if (catalog_table == class_oid::kType) return named("type ", "regtype");
+  if (catalog_table == class_oid::kFunction) return named("function ", "regprocedure");
+  if (const RelationPtr relation = catalog.Find(oid)) return DescribeRelationPart(catalog, *relation, oid, ParseOid(arguments[2]));
+  for (const TypeDescription& domain : catalog.Types()) {
+    for (const catalog::DomainCheck& check : domain.stored().checks) {
+      if (domain.CheckOid(check.name) == oid) return "constraint " + check.name;
+    }
+  }
+  return catalog_table == class_oid::kRelation ? named("table ", "regclass") : Cell();
+}
+
 }  // namespace
 
 void AddObjectFunctions(CatalogRegistry& registry) {
+  registry.AddFunction("tusk_describe_object", {"UINTEGER", "UINTEGER", "INTEGER"}, "VARCHAR", DescribeObject);
   registry.AddFunction("tusk_find_object", {"VARCHAR", "VARCHAR", "BOOLEAN"}, "UINTEGER", FindObject);
   registry.AddFunction("tusk_object_text", {"VARCHAR", "UINTEGER"}, "VARCHAR", ObjectText);
   registry.AddFunction("tusk_is_visible", {"VARCHAR", "UINTEGER"}, "BOOLEAN", IsObjectVisible);

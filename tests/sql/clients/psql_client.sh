@@ -70,7 +70,8 @@ errors=
 for form in d da dA dAc dAf dAo dAp db dc dC dconfig dd ddp dD des det deu dew df dF dFd dFp dFt dg di dl dL dm dn do dO dp dP drds dRp dRs ds dt dT du dv dx dX dy dE l z; do
   for name in '' ' c*'; do
     for plus in '' +; do
-      answer=$(timeout 60 psql -X -c "\\$form$plus$name" 2>&1 >/dev/null | grep -A2 'ERROR:\|server\|connection' | tr '\n' ' ') && errors+="\\$form$plus$name: $answer"$'\n'
+      answer=$(timeout 60 psql -X -c "\\$form$plus$name" 2>&1 >/dev/null | grep -A2 'ERROR:\|server\|connection' | tr '\n' ' ')
+      [ -z "$answer" ] || errors+="\\$form$plus$name: $answer"$'\n'
     done
   done
 done
