@@ -71,7 +71,8 @@ Status AnalyzeCopy(Scope& scope, const PgQuery__CopyStmt& syntax, dialect::Copy*
   }
   if (!copy->query.empty()) return OkStatus();
   TUSK_ASSIGN(Select select, copy->table ? QueryOfCopiedTable(scope, *copy) : AnalyzeQuery(scope, *syntax.query));
-  TUSK_ASSIGN(dialect::Query query, FinishQuery(scope, std::move(select), copy->location.empty() ? Reader::kClient : Reader::kFile));
+  TUSK_ASSIGN(dialect::Query query,
+              FinishQuery(scope, std::move(select), copy->location.empty() ? Reader::kClient : Reader::kFile));
   copy->query = std::move(query.sql);
   copy->query_columns = std::move(query.columns);
   return OkStatus();

@@ -95,7 +95,8 @@ Value WithObjectNames(const Value& value) {
   if (value.type.is_array()) return MapElements(value, WithObjectNames);
   const auto add_names = [](std::vector<Value>& reused) -> Result<Value> {
     const Value& one = reused[0];
-    if (IsObjectIdentifier(one.type)) return Computed("CAST(" + one.sql + " AS VARCHAR) || ' ' || " + OutputOf(one).sql, one.type);
+    if (IsObjectIdentifier(one.type))
+      return Computed("CAST(" + one.sql + " AS VARCHAR) || ' ' || " + OutputOf(one).sql, one.type);
     std::vector<Value> fields;
     for (size_t i = 0; i < one.type.fields.size(); ++i) fields.push_back(WithObjectNames(FieldOf(one, i)));
     return Computed("CASE WHEN " + one.sql + " IS NOT NULL THEN " + RowOf(std::move(fields)).sql + " END", one.type);

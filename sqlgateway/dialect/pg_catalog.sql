@@ -217,9 +217,7 @@ CREATE VIEW pgc.pg_class AS
     0::UINTEGER AS relfrozenxid, 0::UINTEGER AS relminmxid, tusk_acl(oid, '') AS relacl, CASE WHEN kind <> 'f' THEN options END AS reloptions,
     partition_bound AS relpartbound, 1259::UINTEGER AS tableoid, pgc.k_now() AS xmin
   FROM tusk_relations();
--- dbt takes a view that is listed here for dropped when it renames the view's table and drops that. A view does not follow a table that is
--- renamed, so only a dump, which needs the order, sees what views read.
-CREATE VIEW pgc.pg_depend AS FROM tusk_dependencies() WHERE tusk_is_dumping() OR classid <> 2618 OR refclassid <> 1259 OR deptype <> 'n';
+CREATE VIEW pgc.pg_depend AS FROM tusk_dependencies();
 
 -- Columns, of indexes too.
 CREATE VIEW pgc.pg_attribute AS
@@ -603,9 +601,15 @@ CREATE VIEW information_schema_tusk.views AS
     'NO' AS is_updatable, 'NO' AS is_insertable_into, 'NO' AS is_trigger_updatable, 'NO' AS is_trigger_deletable, 'NO' AS is_trigger_insertable_into
   FROM tusk_relations() WHERE kind = 'v' AND oid >= 16384;
 CREATE VIEW information_schema_tusk.view_table_usage AS
-  SELECT tusk_database() AS view_catalog, v.schema_name AS view_schema, v.name AS view_name, tusk_database() AS table_catalog,
+  SELECT DISTINCT tusk_database() AS view_catalog, v.schema_name AS view_schema, v.name AS view_name, tusk_database() AS table_catalog,
     t.schema_name AS table_schema, t.name AS table_name
   FROM tusk_relations() AS v JOIN tusk_dependencies() AS d ON d.objid = v.rule_oid AND d.deptype = 'n' JOIN tusk_relations() AS t ON t.oid = d.refobjid
+  WHERE v.kind = 'v' AND t.kind IN ('r', 'p', 'v', 'f');
+CREATE VIEW information_schema_tusk.view_column_usage AS
+  SELECT tusk_database() AS view_catalog, v.schema_name AS view_schema, v.name AS view_name, tusk_database() AS table_catalog,
+    t.schema_name AS table_schema, t.name AS table_name, c.name AS column_name
+  FROM tusk_relations() AS v JOIN tusk_dependencies() AS d ON d.objid = v.rule_oid AND d.deptype = 'n' JOIN tusk_relations() AS t ON t.oid = d.refobjid
+    JOIN tusk_columns() AS c ON c.relation_oid = t.oid AND c.number = d.refobjsubid
   WHERE v.kind = 'v' AND t.kind IN ('r', 'p', 'v', 'f');
 CREATE VIEW information_schema_tusk.foreign_tables AS
   SELECT tusk_database() AS foreign_table_catalog, schema_name AS foreign_table_schema, name AS foreign_table_name,

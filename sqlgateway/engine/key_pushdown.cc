@@ -187,8 +187,10 @@ class KeyPushdown {
                AddValues(cte->second->children[0]->GetColumnBindings()[index], values);
       }
       case LogicalOperatorType::LOGICAL_EXPRESSION_GET:
-        return std::ranges::all_of(op.Cast<duckdb::LogicalExpressionGet>().expressions, [&](auto& row) { return AddValues(*row[index], values); });
-      case LogicalOperatorType::LOGICAL_UNNEST: return AddElements(*op.expressions[index]->Cast<duckdb::BoundUnnestExpression>().Child(), values);
+        return std::ranges::all_of(op.Cast<duckdb::LogicalExpressionGet>().expressions,
+                                   [&](auto& row) { return AddValues(*row[index], values); });
+      case LogicalOperatorType::LOGICAL_UNNEST:
+        return AddElements(*op.expressions[index]->Cast<duckdb::BoundUnnestExpression>().Child(), values);
       case LogicalOperatorType::LOGICAL_EMPTY_RESULT: return true;
       case LogicalOperatorType::LOGICAL_GET: return AddScanned(op.Cast<duckdb::LogicalGet>(), column, values);
       default: return false;
@@ -196,7 +198,8 @@ class KeyPushdown {
   }
 
   static bool AddElements(const Expression& list, KeyValues* values) {
-    if (list.GetExpressionClass() != ExpressionClass::BOUND_CONSTANT || list.GetReturnType().id() != duckdb::LogicalTypeId::LIST ||
+    if (list.GetExpressionClass() != ExpressionClass::BOUND_CONSTANT ||
+        list.GetReturnType().id() != duckdb::LogicalTypeId::LIST ||
         !IsKeyType(duckdb::ListType::GetChildType(list.GetReturnType())))
       return false;
     const duckdb::Value& constant = list.Cast<duckdb::BoundConstantExpression>().GetValue();

@@ -190,9 +190,8 @@ function pg_relation_is_publishable(regclass) -> bool = false
 function pg_index_column_has_property(regclass, int4, text) -> bool = pgc.pg_index_column_has_property($1, $2, $3)
 function pg_indexam_has_property(oid, text) -> bool = pgc.pg_indexam_has_property($1, $2)
 function pg_stat_get_numscans(oid) -> int8 = CAST(0 AS BIGINT)
-set pg_partition_ancestors(regclass) -> (relid regclass) = CAST([] AS UINTEGER[])
-set pg_partition_tree(regclass) -> (relid regclass, parentrelid regclass, isleaf bool, level int4)
-    = [{'relid': $1, 'parentrelid': CAST(NULL AS UINTEGER), 'isleaf': true, 'level': 0}]
+set pg_partition_ancestors(regclass) -> (relid regclass) = tusk_partition_ancestors($1)
+set pg_partition_tree(regclass) -> (relid regclass, parentrelid regclass, isleaf bool, level int4) = tusk_partition_tree($1)
 set pg_options_to_table(text[]) -> (option_name text, option_value text) = pgc.k_options($1)
 set pg_get_keywords() -> (word text, catcode char, barelabel bool, catdesc text, baredesc text)
     = (SELECT list(k_keyword ORDER BY word) FROM pgc.pg_get_keywords() AS k_keyword)

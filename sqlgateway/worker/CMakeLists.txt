@@ -11,7 +11,7 @@ if(TUSK_HAS_SQL)
       operations/time_literals.cc operations/truncate.cc operations/user_functions.cc operations/user_types.cc
       system/built_in_objects.cc system/catalog_registry.cc system/constraint_tables.cc system/definition_texts.cc system/dependency_tables.cc
       system/object_functions.cc system/object_names.cc system/privilege_functions.cc system/relation_description.cc system/relation_tables.cc
-      system/system_catalog.cc system/type_tables.cc system/view_columns.cc
+      system/partition_tables.cc system/system_catalog.cc system/type_tables.cc system/view_columns.cc
     DEPS tusk::common_base tusk::common_config tusk::common_json tusk::common_security tusk::dfs_client tusk::sqlgateway_catalog tusk::sqlgateway_dialect tusk::sqlgateway_engine tusk::sqlgateway_files tusk::sqlgateway_jobs tusk::mapreduce_client tusk::sqlgateway_protocol
          tusk::sqlgateway_rowlog tusk::sqlgateway_tables tusk::sqlgateway_warehouse)
   tusk_binary(tusk_sqlworker SHARED SOURCES main.cc DEPS tusk::sqlgateway_worker)

@@ -105,6 +105,7 @@ void AddCatalogTables(engine::Engine& engine, catalog::Catalog& catalog, warehou
   CatalogRegistry registry(engine, system);
   AddRelationTables(registry);
   AddConstraintTables(registry);
+  AddPartitionTables(registry);
   AddTypeTables(registry);
   AddDependencyTables(registry);
   AddObjectFunctions(registry);

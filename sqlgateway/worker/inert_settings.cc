@@ -45,7 +45,8 @@ constexpr InertGroup kInertGroups[] = {
     {"integer", kDefaultOnlyHelp, "transaction_timeout=0 "},
 };
 
-constexpr std::string_view kInertFamilies[] = {"debug_", "effective_", "enable_", "geqo_", "jit_", "log_", "max_parallel_", "tcp_", "temp_", "track_", "vacuum_"};
+constexpr std::string_view kInertFamilies[] = {"debug_",        "effective_", "enable_", "geqo_",  "jit_",   "log_",
+                                               "max_parallel_", "tcp_",       "temp_",   "track_", "vacuum_"};
 
 bool IsNumberWithUnit(std::string_view value) {
   constexpr std::string_view kUnits[] = {"", "B", "kB", "MB", "GB", "TB", "us", "ms", "s", "min", "h", "d"};
@@ -53,7 +54,8 @@ bool IsNumberWithUnit(std::string_view value) {
   if (value.starts_with('+')) value.remove_prefix(1);
   double number = 0;
   const auto [end, error] = std::from_chars(value.data(), value.data() + value.size(), number);
-  return error == std::errc() && std::ranges::count(kUnits, text::TrimSpaces(value.substr(static_cast<size_t>(end - value.data())))) > 0;
+  return error == std::errc() &&
+         std::ranges::count(kUnits, text::TrimSpaces(value.substr(static_cast<size_t>(end - value.data())))) > 0;
 }
 
 }  // namespace

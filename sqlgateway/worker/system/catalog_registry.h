@@ -42,6 +42,7 @@ class CatalogRegistry {
 // These are defined in the files of the same names.
 void AddRelationTables(CatalogRegistry& registry);
 void AddConstraintTables(CatalogRegistry& registry);
+void AddPartitionTables(CatalogRegistry& registry);
 void AddTypeTables(CatalogRegistry& registry);
 void AddDependencyTables(CatalogRegistry& registry);
 void AddObjectFunctions(CatalogRegistry& registry);

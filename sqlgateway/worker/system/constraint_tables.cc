@@ -107,7 +107,14 @@ std::vector<RelationPtr> TablesWithConstraints(SystemCatalog& catalog, const eng
     return RelationsOfScan(catalog, scan, {"relation_oid", "oid"});
   // The constraints of tables have the domain 0.
   if (!scan.Wants("domain_oid", "0")) return {};
-  return catalog.Relations();
+  // The rows of other constraints than foreign keys refer to the table 0.
+  const bool wants_others =
+      scan.Wants("referenced_oid", "0") && (scan.Wants("kind", "p") || scan.Wants("kind", "u") || scan.Wants("kind", "c"));
+  if (wants_others) return catalog.Relations();
+  if (!scan.Wants("referenced_oid", "0") &&
+      std::ranges::none_of(RelationsOfScan(catalog, scan, {"referenced_oid"}), &RelationDescription::is_referenced))
+    return {};
+  return catalog.DependentTables();
 }
 
 CatalogRows ConstraintRows(SystemCatalog& catalog, const engine::VirtualScan& scan) {
@@ -160,7 +167,7 @@ void AddConstraintTables(CatalogRegistry& registry) {
       "index_oid UINTEGER, column_numbers SMALLINT[], expression VARCHAR, referenced_oid UINTEGER, "
       "referenced_numbers SMALLINT[], on_update VARCHAR, on_delete VARCHAR, match_kind VARCHAR, is_deferrable BOOLEAN, "
       "is_deferred BOOLEAN, is_enforced BOOLEAN, referenced_key VARCHAR",
-      {"oid", "relation_oid", "domain_oid"}, ConstraintRows);
+      {"oid", "relation_oid", "domain_oid", "referenced_oid"}, ConstraintRows);
   registry.AddTable(
       "tusk_indexes",
       "oid UINTEGER, relation_oid UINTEGER, name VARCHAR, key_count SMALLINT, is_unique BOOLEAN, is_primary BOOLEAN, "

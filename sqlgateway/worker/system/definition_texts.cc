@@ -31,31 +31,37 @@ class NameQualifier {
   NameQualifier(SystemCatalog& catalog, std::vector<std::string> path) : catalog_(catalog), path_(std::move(path)) {}
 
   ShownText Rewrite(const std::string& text, const std::vector<Reference>& references) {
-    const auto replace = [this](const Reference& reference) -> std::optional<std::string> {
-      for (const std::string& schema : SchemasOf(reference.name)) {
-        if (auto written = Qualify(reference.kind, {schema, reference.name.name})) return written;
+    const auto replace = [&](const Reference& reference) -> std::optional<std::string> {
+      const bool is_sequence = reference.kind == Reference::Kind::kSequence;
+      const dialect::Name name = is_sequence ? warehouse::ParseQualifiedName(reference.name.name) : reference.name;
+      for (const std::string& schema : name.schema.empty() ? path_ : std::vector{name.schema}) {
+        const auto written = Qualify(reference, {schema, name.name});
+        if (!written) continue;
+        if (!is_sequence) return written;
+        const bool has_cast = text.compare(reference.end, 2, "::") == 0;
+        return engine::QuoteText(*written) + (has_cast ? "" : "::regclass");
       }
       return std::nullopt;
     };
-    std::string rewritten = RewriteSequences(dialect::ReplaceReferences(text, references, replace));
+    std::string rewritten = dialect::ReplaceReferences(text, references, replace);
     return {std::move(rewritten), std::move(uses_)};
   }
 
  private:
-  std::vector<std::string> SchemasOf(const dialect::Name& name) const {
-    return name.schema.empty() ? path_ : std::vector{name.schema};
+  ShownText::Use& Use(uint32_t catalog_table, uint32_t oid) {
+    const auto known =
+        std::ranges::find_if(uses_, [&](const auto& use) { return use.catalog_table == catalog_table && use.oid == oid; });
+    return known != uses_.end() ? *known : uses_.emplace_back(ShownText::Use{catalog_table, oid});
   }
 
-  void Use(uint32_t catalog_table, uint32_t oid) {
-    const ShownText::Use use{catalog_table, oid};
-    if (std::ranges::count(uses_, use) == 0) uses_.push_back(use);
-  }
-
-  std::optional<std::string> Qualify(Reference::Kind kind, const dialect::Name& name) {
-    if (kind == Reference::Kind::kRelation) {
+  std::optional<std::string> Qualify(const Reference& reference, const dialect::Name& name) {
+    const Reference::Kind kind = reference.kind;
+    if (kind == Reference::Kind::kRelation || kind == Reference::Kind::kSequence) {
       const auto relation = catalog_.Locate(name);
       if (!relation) return std::nullopt;
-      Use(class_oid::kRelation, relation->oid);
+      ShownText::Use& use = Use(class_oid::kRelation, relation->oid);
+      use.columns.insert(reference.columns.begin(), reference.columns.end());
+      use.all_columns = use.all_columns || reference.all_columns;
       return RelationText(catalog_, name);
     }
     const auto is_named = [&name](const auto& object) {
@@ -72,30 +78,6 @@ class NameQualifier {
       if (is_named(function)) Use(class_oid::kFunction, function.oid);
     }
     return FunctionText(catalog_, name);
-  }
-
-  // The name of a sequence is a string, as in nextval('s').
-  std::string RewriteSequences(const std::string& text) {
-    dialect::Scanner scanner(text);
-    std::string rewritten;
-    size_t copied = 0;
-    for (dialect::Token word = scanner.Next(); word.kind != dialect::Token::Kind::kEnd; word = scanner.Next()) {
-      if (!scanner.Is(word, "nextval") && !scanner.Is(word, "currval")) continue;
-      if (scanner.TextOf(scanner.Next()) != "(") continue;
-      const dialect::Token argument = scanner.Next();
-      const std::string_view literal = scanner.TextOf(argument);
-      if (!literal.starts_with('\'') || literal.find('\'', 1) != literal.size() - 1) continue;
-      const dialect::Name name = warehouse::ParseQualifiedName(std::string(literal.substr(1, literal.size() - 2)));
-      for (const std::string& schema : SchemasOf(name)) {
-        const auto shown = Qualify(Reference::Kind::kRelation, {schema, name.name});
-        if (!shown) continue;
-        rewritten += text.substr(copied, argument.begin - copied) + engine::QuoteText(*shown);
-        if (text.compare(argument.end, 1, ")") == 0) rewritten += "::regclass";
-        copied = argument.end;
-        break;
-      }
-    }
-    return rewritten + text.substr(copied);
   }
 
   SystemCatalog& catalog_;

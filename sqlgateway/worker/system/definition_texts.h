@@ -7,6 +7,7 @@
 #pragma once
 
 #include <cstdint>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -20,7 +21,9 @@ struct ShownText {
     // A class_oid (built_in_objects.h).
     uint32_t catalog_table = 0;
     uint32_t oid = 0;
-    bool operator==(const Use&) const = default;
+    // The columns of a relation that the text may read, as in dialect::Reference.
+    std::set<std::string> columns{};
+    bool all_columns = false;
   };
   std::string text{};
   std::vector<Use> uses{};

@@ -35,7 +35,15 @@ class DependencyList {
                             referenced.column, kind));
   }
   void AddUses(ObjectAddress object, const ShownText& text) {
-    for (const ShownText::Use& use : text.uses) Add(object, {use.catalog_table, use.oid}, 'n');
+    for (const ShownText::Use& use : text.uses) {
+      const size_t before = rows_.size();
+      const RelationPtr read = use.catalog_table == class_oid::kRelation ? catalog_.Find(use.oid) : nullptr;
+      for (size_t i = 0; read && i < read->columns.size(); ++i) {
+        if (use.all_columns || use.columns.contains(read->columns[i].name))
+          Add(object, {use.catalog_table, use.oid, static_cast<int>(i) + 1}, 'n');
+      }
+      if (rows_.size() == before) Add(object, {use.catalog_table, use.oid}, 'n');
+    }
   }
   void AddSchema(ObjectAddress object, const std::string& schema) {
     Add(object, {class_oid::kSchema, catalog_.SchemaOid(schema)}, 'n');

@@ -154,7 +154,11 @@ Cell SerialSequenceOf(SystemCatalog& catalog, const Arguments& arguments) {
 
 std::string RelationWithKind(SystemCatalog& catalog, const RelationDescription& relation) {
   const char kind = relation.kind;
-  const std::string noun = kind == 'v' ? "view " : kind == 'm' ? "materialized view " : kind == 'S' ? "sequence " : kind == 'f' ? "foreign table " : "table ";
+  const std::string noun = kind == 'v'   ? "view "
+                           : kind == 'm' ? "materialized view "
+                           : kind == 'S' ? "sequence "
+                           : kind == 'f' ? "foreign table "
+                                         : "table ";
   return noun + RelationText(catalog, {relation.source.schema, relation.source.name});
 }
 
@@ -167,7 +171,8 @@ Cell DescribeRelationPart(SystemCatalog& catalog, const RelationDescription& rel
   }
   std::vector<std::string> constraints;
   for (const tables::Index& index : relation.indexes) {
-    if (relation.PartOid(class_oid::kRelation, index.name) == oid) return "index " + RelationText(catalog, {relation.source.schema, index.name});
+    if (relation.PartOid(class_oid::kRelation, index.name) == oid)
+      return "index " + RelationText(catalog, {relation.source.schema, index.name});
     constraints.push_back(index.name);
   }
   for (const auto& key : relation.foreign_keys) constraints.push_back(key.name);
@@ -191,7 +196,8 @@ Cell DescribeObject(SystemCatalog& catalog, const Arguments& arguments) {
   if (catalog_table == class_oid::kSchema) return named("schema ", "regnamespace");
   if (catalog_table == class_oid::kType) return named("type ", "regtype");
   if (catalog_table == class_oid::kFunction) return named("function ", "regprocedure");
-  if (const RelationPtr relation = catalog.Find(oid)) return DescribeRelationPart(catalog, *relation, oid, ParseOid(arguments[2]));
+  if (const RelationPtr relation = catalog.Find(oid))
+    return DescribeRelationPart(catalog, *relation, oid, ParseOid(arguments[2]));
   for (const TypeDescription& domain : catalog.Types()) {
     for (const catalog::DomainCheck& check : domain.stored().checks) {
       if (domain.CheckOid(check.name) == oid) return "constraint " + check.name;

@@ -48,6 +48,7 @@ void DescribeTable(const tables::Metadata& metadata, bool for_dump, RelationDesc
   table->checks = warehouse::ChecksOf(metadata);
   table->is_referenced = metadata.configuration.contains(warehouse::kReferencedProperty);
   table->partitions = warehouse::AttachedPartitionsOf(metadata);
+  table->parent_hint = warehouse::PartitionParentOf(metadata);
   if (const auto view = warehouse::MaterializedViewOf(metadata)) {
     table->kind = 'm';
     table->query = view->text;
@@ -75,7 +76,8 @@ void DescribeDefinition(const catalog::Definition& definition, RelationDescripti
   relation->query = definition.text;
   relation->search_path = definition.search_path;
   for (size_t i = 0; i < definition.columns.size(); ++i) {
-    ColumnDescription& column = relation->columns.emplace_back(ColumnOfType(definition.columns[i].name, DefinedColumnType(definition, i)));
+    ColumnDescription& column =
+        relation->columns.emplace_back(ColumnOfType(definition.columns[i].name, DefinedColumnType(definition, i)));
     if (const auto oid = DefinedUserTypeOid(definition, i)) column.type = {*oid, -1};
     column.comment = definition.columns[i].comment;
   }
@@ -90,6 +92,12 @@ std::string QuoteQualified(const dialect::Name& name) {
 int RelationDescription::ColumnNumber(const std::string& column) const {
   const auto found = std::ranges::find(columns, column, &ColumnDescription::name);
   return found == columns.end() ? 0 : static_cast<int>(found - columns.begin()) + 1;
+}
+
+const warehouse::AttachedPartition* RelationDescription::FindPartition(const RelationDescription& table) const {
+  const auto found =
+      std::ranges::find(partitions, dialect::Name{table.source.schema, table.source.name}, &warehouse::AttachedPartition::table);
+  return found == partitions.end() ? nullptr : &*found;
 }
 
 uint32_t RelationDescription::PartOid(uint32_t catalog_table, const std::string& part) const {

@@ -5,6 +5,7 @@
 
 #include <cstdint>
 #include <memory>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -39,6 +40,8 @@ struct ColumnDescription {
 struct RelationDescription {
   // Returns the number of a column, from 1, or 0 if there is none.
   int ColumnNumber(const std::string& column) const;
+  // Returns null unless `table` is attached to this table.
+  const warehouse::AttachedPartition* FindPartition(const RelationDescription& table) const;
   // Returns the oid of an index, a constraint, a default or a rule. `catalog_table` is a class_oid (built_in_objects.h).
   uint32_t PartOid(uint32_t catalog_table, const std::string& part) const;
 
@@ -60,6 +63,8 @@ struct RelationDescription {
   std::string partition_key{};
   std::vector<int> partition_columns{};
   std::vector<warehouse::AttachedPartition> partitions{};
+  // It counts only if that table lists this one. See SystemCatalog::ParentOf.
+  std::optional<dialect::Name> parent_hint{};
   // Null unless the relation is a table that can be read.
   tables::SnapshotPtr snapshot{};
 };

@@ -1,4 +1,4 @@
-// The rows behind pg_namespace, pg_class, pg_attribute, pg_attrdef, pg_sequence and pg_inherits.
+// The rows behind pg_namespace, pg_class, pg_attribute, pg_attrdef and pg_sequence.
 #include <algorithm>
 
 #include "sqlgateway/warehouse/sequences.h"
@@ -53,12 +53,8 @@ std::vector<RelationPtr> RelationsByName(SystemCatalog& catalog, const VirtualSc
 
 // Returns the bound under which the table is attached to another one.
 Cell PartitionBoundOf(SystemCatalog& catalog, const RelationDescription& table) {
-  for (const RelationPtr& parent : catalog.DependentTables()) {
-    for (const warehouse::AttachedPartition& partition : parent->partitions) {
-      if (partition.table == dialect::Name{table.source.schema, table.source.name}) return partition.bound_text;
-    }
-  }
-  return {};
+  const RelationPtr parent = catalog.ParentOf(table);
+  return parent ? Cell(parent->FindPartition(table)->bound_text) : Cell();
 }
 
 // Returns the options of an external table, or the directory of another table.
@@ -187,16 +183,6 @@ CatalogRows SequenceRows(SystemCatalog& catalog, const VirtualScan& scan) {
   return rows;
 }
 
-CatalogRows PartitionRows(SystemCatalog& catalog, const VirtualScan&) {
-  CatalogRows rows;
-  for (const RelationPtr& parent : catalog.DependentTables()) {
-    for (const warehouse::AttachedPartition& partition : parent->partitions) {
-      if (const auto table = catalog.Locate(partition.table)) rows.push_back(MakeRow(table->oid, parent->source.oid));
-    }
-  }
-  return rows;
-}
-
 }  // namespace
 
 void AddRelationTables(CatalogRegistry& registry) {
@@ -220,8 +206,6 @@ void AddRelationTables(CatalogRegistry& registry) {
       "relation_oid UINTEGER, schema_name VARCHAR, name VARCHAR, owner_oid UINTEGER, type_oid UINTEGER, start BIGINT, "
       "increment BIGINT, highest BIGINT, lowest BIGINT, cycles BOOLEAN, last_value BIGINT",
       {"relation_oid"}, SequenceRows);
-  registry.AddTable("tusk_partitions", "relation_oid UINTEGER, parent_oid UINTEGER", {"relation_oid", "parent_oid"},
-                    PartitionRows);
 }
 
 }  // namespace tusk::sql::worker

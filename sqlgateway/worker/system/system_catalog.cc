@@ -221,6 +221,11 @@ const std::vector<RelationPtr>& SystemCatalog::DependentTables() {
   return dependents.emplace(std::move(found));
 }
 
+RelationPtr SystemCatalog::ParentOf(const RelationDescription& table) {
+  RelationPtr parent = table.parent_hint ? Find(*table.parent_hint) : nullptr;
+  return parent && parent->FindPartition(table) != nullptr ? parent : nullptr;
+}
+
 const std::vector<TypeDescription>& SystemCatalog::Types() {
   auto& types = Cache().types;
   if (types) return *types;

@@ -76,6 +76,8 @@ class SystemCatalog {
   std::vector<RelationPtr> Relations(const std::string& schema = {});
   // Returns the tables that may refer to other objects, such as to their partitions.
   const std::vector<RelationPtr>& DependentTables();
+  // Returns the table that this one is a partition of, or null.
+  RelationPtr ParentOf(const RelationDescription& table);
 
   const std::vector<TypeDescription>& Types();
   // The oid may also be that of the array type. This returns null for a built-in type.

@@ -27,7 +27,8 @@ void AddViewColumn(const std::string& name, const types::Type& type, catalog::De
   if (text != types::TypeText(DefinedColumnType(*view, index))) view->options.emplace_back(ColumnOptionName("type", index), text);
   if (!type.user) return;
   const bool is_array = type.dimensions > types::TypeOf(type.user).dimensions;
-  view->options.emplace_back(ColumnOptionName("user_type", index), std::to_string(is_array ? type.user->array_oid : type.user->oid));
+  view->options.emplace_back(ColumnOptionName("user_type", index),
+                             std::to_string(is_array ? type.user->array_oid : type.user->oid));
 }
 
 types::Type DefinedColumnType(const catalog::Definition& definition, size_t index) {
