@@ -142,7 +142,9 @@ Status CheckDistinctOrder(Scope& scope, const Call& call, const std::vector<Sort
 
 size_t ReferencesOutside(const Scope& scope) {
   size_t count = 0;
-  for (const Scope* level = scope.parent; level != nullptr; level = level->parent) count += level->references;
+  // The arguments of a function are no columns of an outer query.
+  for (const Scope* level = scope.parent; level != nullptr && level->arguments == nullptr; level = level->parent)
+    count += level->references;
   return count;
 }
 
@@ -224,6 +226,8 @@ Result<Value> AnalyzeCall(Scope& scope, const PgQuery__FuncCall& syntax) {
     return Unsupported(scope, "an aggregate of an outer query cannot contain a subquery", syntax.location,
                        "Compute the aggregate in the outer query.");
   scope.has_aggregate |= is_aggregate && !is_outer;
+  for (Scope* level = &scope; level != nullptr; level = level->VisibleParent())
+    level->has_aggregate |= is_aggregate && level->arguments != nullptr;
   // A function that has no signature may be an aggregate of the engine.
   if (scope.uses && (is_aggregate || (signatures.empty() && syntax.over == nullptr))) {
     for (size_t i = first_use; i < scope.uses->columns.size(); ++i) scope.uses->columns[i].clear();

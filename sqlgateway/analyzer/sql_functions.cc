@@ -75,13 +75,29 @@ Result<Value> ResultOfRow(Scope& scope, const SqlFunction& function, const std::
   return Coerce(scope, std::move(row), type, CastContext::kAssignment);
 }
 
+// Returns what the body of a function has added to the text, apart from its arguments.
+std::string WithoutArguments(std::string sql, const std::vector<Column>& arguments) {
+  for (const Column& argument : arguments) {
+    const std::string& text = argument.value.sql;
+    if (text.find('(') == std::string::npos) continue;
+    for (size_t at = sql.find(text); at != std::string::npos; at = sql.find(text, at)) sql.erase(at, text.size());
+  }
+  return sql;
+}
+
+// Whether the value would be computed over other rows if it were moved into a subquery.
+bool BelongsToItsQuery(const Scope& scope, const Value& value) {
+  if (value.is_constant || HasSubquery(value)) return false;
+  const auto has = [&value](const char* word) { return value.sql.find(word) != std::string::npos; };
+  return has(" OVER ") || has("unnest(") || has("count(*)") || (scope.has_aggregate && !has("\"") && !has("$"));
+}
+
 Result<Value> InlinedBody(Scope& scope, const SqlFunction& function, const Node& body) {
   TUSK_ASSIGN(Select query, AnalyzeQuery(scope, body, UnknownTypes::kKeep));
   // Without FROM, a subquery is needed only for what makes or combines rows.
-  const auto needs_query = [](const Column& column) {
-    return std::ranges::any_of(
-        std::initializer_list<const char*>{"unnest(", "count(", "sum(", "min(", "max(", "list(", "_agg(", " OVER ("},
-        [&](const char* word) { return column.value.sql.find(word) != std::string::npos; });
+  const auto needs_query = [&scope](const Column& column) {
+    const std::string own = WithoutArguments(column.value.sql, *scope.arguments);
+    return scope.has_aggregate || own.find("unnest(") != std::string::npos || own.find(" OVER ") != std::string::npos;
   };
   if (!function.returns_set && query.head == "SELECT " && query.tail.empty() && std::ranges::none_of(query.targets, needs_query))
     return ResultOfRow(scope, function, query.targets);
@@ -99,9 +115,27 @@ Result<Value> Inlined(Scope& scope, const SqlFunction& function, const std::vect
     arguments.push_back({function.arguments[i].name, values[i]});
     null_tests.push_back(values[i].sql + " IS NOT NULL");
   }
-  TUSK_ASSIGN(const Value result,
-              WithStoredQuery(scope, function.body, function.name, arguments,
-                              [&](Scope& inner, const Node& body) { return InlinedBody(inner, function, body); }));
+  bool has_aggregate = false;
+  const AnalyzeStored analyze = [&](Scope& inner, const Node& body) {
+    Result<Value> value = InlinedBody(inner, function, body);
+    has_aggregate = inner.has_aggregate;
+    return value;
+  };
+  TUSK_ASSIGN(Value result, WithStoredQuery(scope, function.body, function.name, arguments, analyze));
+  if (HasSubquery({WithoutArguments(result.sql, arguments)}) &&
+      std::ranges::any_of(values, [&scope](const Value& value) { return BelongsToItsQuery(scope, value); })) {
+    return Unsupported(
+        scope, "function " + function.name + " runs a query, so this aggregate, window function or set cannot be its argument",
+        -1, "Compute the argument in a subquery in FROM.");
+  }
+  if (has_aggregate && !std::ranges::all_of(values, &Value::is_constant)) {
+    // The engine would give an aggregate that names only the caller's columns to the caller's query.
+    for (Column& argument : arguments) {
+      if (!argument.value.is_constant && argument.value.form != Value::Form::kParameter)
+        argument.value = Renamed(argument.value, "(SELECT " + argument.value.sql + ")");
+    }
+    TUSK_ASSIGN(result, WithStoredQuery(scope, function.body, function.name, arguments, analyze));
+  }
   if (!function.strict || values.empty()) return result;
   return Renamed(result, "(CASE WHEN " + Joined(null_tests, " AND ") + " THEN " + result.sql + " END)");
 }
@@ -136,8 +170,14 @@ Result<std::optional<CallResult>> CallSqlFunction(Scope& scope, const Call& call
   }
   const SqlFunction& function = found[static_cast<size_t>(overload.signature - signatures.data())];
   TUSK_ASSIGN(std::vector<Value> arguments, ArgumentsFor(scope, function, overload, call));
-  const auto inline_body = [&](std::vector<Value>& values) { return Inlined(scope, function, values); };
-  TUSK_ASSIGN(Value value, std::ranges::any_of(arguments, IsVolatile) ? Let(arguments, inline_body) : inline_body(arguments));
+  const bool has_volatile_argument = std::ranges::any_of(arguments, IsVolatile);
+  const auto inline_body = [&](std::vector<Value>& values) -> Result<Value> {
+    TUSK_ASSIGN(Value body, Inlined(scope, function, values));
+    if (!has_volatile_argument || !HasSubquery(body)) return body;
+    return Unsupported(scope, "function " + function.name + " runs a query, so its arguments cannot be volatile",
+                       call.syntax.location, "Compute the argument in a subquery in FROM.");
+  };
+  TUSK_ASSIGN(Value value, has_volatile_argument ? Let(arguments, inline_body) : inline_body(arguments));
   CallResult result{Renamed(value, value.sql), function.returns_set};
   // A function with one OUT parameter returns its type, not a record.
   if (function.result.fields.size() == 1) {
