@@ -84,6 +84,16 @@ const PgQuery__SelectStmt& FirstSelectOf(const PgQuery__SelectStmt& select) {
   return *first;
 }
 
+Status CheckTruncatedTables(Scope& scope, const PgQuery__TruncateStmt& syntax) {
+  for (const Node* node : List(syntax.n_relations, syntax.relations)) {
+    if (node->range_var->inh) continue;
+    const Result<Relation> table = scope.analysis.catalog.FindTarget(dialect::NameOf(*node->range_var));
+    if (table.ok() && table->has_partitions)
+      return Fail(scope, sqlstate::kWrongObjectType, "cannot truncate only a partitioned table");
+  }
+  return OkStatus();
+}
+
 // Returns the columns that the client gets.
 Result<ResultColumnsPtr> AnalyzeBody(Scope& scope, const Node& syntax, dialect::Body* body) {
   if (auto* query = std::get_if<dialect::Query>(body)) {
@@ -109,6 +119,8 @@ Result<ResultColumnsPtr> AnalyzeBody(Scope& scope, const Node& syntax, dialect::
     TUSK_TRY(AnalyzeQueryBody(scope, &cursor->query, Reader::kClient));
   } else if (auto* create = std::get_if<dialect::CreateTable>(body)) {
     if (create->source) TUSK_TRY(AnalyzeQueryBody(scope, &*create->source, Reader::kEngine));
+  } else if (std::holds_alternative<dialect::Truncate>(*body)) {
+    TUSK_TRY(CheckTruncatedTables(scope, *syntax.truncate_stmt));
   } else if (auto* explain = std::get_if<std::shared_ptr<const dialect::Explain>>(body)) {
     auto analyzed = std::make_shared<dialect::Explain>(**explain);
     TUSK_TRY(AnalyzeBody(scope, *syntax.explain_stmt->query, &analyzed->statement.body).status());

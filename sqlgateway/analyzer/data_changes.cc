@@ -23,6 +23,9 @@ struct ChangedTable {
 Result<ChangedTable> OpenChangedTable(Scope& scope, const PgQuery__RangeVar& table) {
   ChangedTable changed{dialect::NameOf(table), table.alias != nullptr ? table.alias->aliasname : ""};
   TUSK_ASSIGN(changed.relation, scope.analysis.catalog.FindTarget(changed.name));
+  if (!table.inh && changed.relation.has_partitions)
+    return Unsupported(scope, "changing ONLY a table with attached partitions is not supported", table.location,
+                       "It has no rows of its own.");
   const std::string& alias = changed.alias.empty() ? changed.name.name : changed.alias;
   NewEngineAlias(scope, alias);
   changed.range = RangeOfRelation(changed.relation, alias, QuotedName(alias));

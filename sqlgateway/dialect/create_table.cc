@@ -154,6 +154,9 @@ ColumnDefinition ColumnOf(const PgQuery__ColumnDef& definition, CreateTable* tab
   ColumnDefinition column{.name = definition.colname, .not_null = definition.is_not_null != 0};
   // CREATE TABLE ... (a WITH OPTIONS ...) has columns without a type.
   if (definition.type_name != nullptr) column.declared = PostgresType(*definition.type_name);
+  if (const size_t bounds = column.declared.find('[');
+      bounds != std::string::npos && IsSerialType(column.declared.substr(0, bounds)))
+    Unsupported("an array of serial", context);
   if (IsSerialType(column.declared)) {
     column.not_null = true;
     column.numbers.emplace();

@@ -13,6 +13,10 @@ bool IsOn(const std::string& value) {
   return text::EqualsIgnoreCase(value, "true") || text::EqualsIgnoreCase(value, "on") || value == "1";
 }
 
+bool IsOff(const std::string& value) {
+  return text::EqualsIgnoreCase(value, "false") || text::EqualsIgnoreCase(value, "off") || value == "0";
+}
+
 // DEFERRABLE is left out, because it has no effect below SERIALIZABLE.
 Options TransactionModes(Nodes definitions) {
   Options modes;
@@ -130,6 +134,8 @@ TranslatedStatement FetchStatement(const PgQuery__FetchStmt& statement, Translat
 TranslatedStatement ExplainStatement(const PgQuery__ExplainStmt& statement, TranslationContext* context) {
   auto explain = std::make_shared<Explain>();
   for (const auto& [name, value] : OptionsOf(List(statement.n_options, statement.options))) {
+    if (name != "format" && !IsOn(value) && !IsOff(value))
+      context->Refuse(sqlstate::kSyntaxError, name + " requires a Boolean value");
     if (name == "analyze") {
       explain->analyze = IsOn(value);
     } else if (name == "verbose") {

@@ -14,6 +14,7 @@
 #include "sqlgateway/tables/schema_text.h"
 #include "sqlgateway/warehouse/data_files.h"
 #include "sqlgateway/warehouse/deletion_vectors.h"
+#include "sqlgateway/warehouse/table_properties.h"
 
 namespace tusk::sql::warehouse {
 namespace {
@@ -100,6 +101,9 @@ class ChangeWriter {
   }
 
   Result<Written> WriteNewAndRemainingRows() {
+    // The new rows go to the partitions, and such a table has no old ones.
+    if (HasAttachedPartitions(table_.metadata) && touched_.empty())
+      return WriteRows(context_, target_, NewRows(), "", changes_.runner);
     std::vector<std::string> parts;
     if (has_new_rows_) {
       TUSK_ASSIGN(parts.emplace_back(), CheckedRows(context_, target_, NewRows()));

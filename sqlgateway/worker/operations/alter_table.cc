@@ -126,7 +126,8 @@ Status Apply(Work& work, const dialect::AlterAction& action, const warehouse::Ta
         return Refuse(sqlstate::kInvalidTableDefinition,
                       "cannot drop column \"" + action.column + "\" because the table is partitioned by it");
       if (metadata.fields.size() == 1)
-        return Refuse(sqlstate::kNotSupported, "cannot drop the only column, because a table without columns is not supported");
+        return Refuse(sqlstate::kNotSupported,
+                      "cannot drop the only column of \"" + table + "\", because a table without columns is not supported");
       TUSK_TRY(ReleaseColumn(work, target.relation, metadata.fields[*found], action.cascade));
       for (const tables::ForeignKey& key : tables::ForeignKeysOf(metadata)) {
         if (dialect::Name{key.referenced_schema, key.referenced_table} != table_name ||

@@ -109,6 +109,19 @@ Status CheckLocationIsEmpty(Work& work, const std::string& location) {
                 "Choose a new or empty directory.");
 }
 
+Status SetOptionsOfNewTable(Work& work, const dialect::Options& options, tables::Metadata* metadata) {
+  for (const auto& [name, value] : options) {
+    if (IsDeltaProperty(name) || name == "autovacuum_enabled" || name == tables::kEnforceKeysOption ||
+        name == rowlog::kDeadLettersOption || name == rowlog::kRateOption) {
+      TUSK_TRY(SetOption(name, value, metadata));
+    } else if (name != "format" && name != "location") {
+      TUSK_TRY(CheckOptionName(name));
+      work.Notice("the storage parameter \"" + name + "\" has no effect");
+    }
+  }
+  return OkStatus();
+}
+
 Status AddColumns(Work& work, const dialect::CreateTable& create, const std::vector<dialect::LikeClause>& likes,
                   const dialect::Name& table, tables::Metadata* metadata) {
   std::vector<dialect::ColumnDefinition> columns = create.columns;
@@ -289,12 +302,7 @@ Result<Outcome> CreateRelation(Work& work, const dialect::CreateTable& create, b
     TUSK_ASSIGN(const warehouse::MaterializedView view, DefineMaterializedView(work, create));
     warehouse::PutMaterializedView(view, &metadata);
   }
-  for (const auto& [name, value] : create.options)
-    TUSK_TRY(IsDeltaProperty(name) ? warehouse::SetDeltaProperty(name, value, &metadata) : CheckOptionName(name));
-  for (const char* const name :
-       {"autovacuum_enabled", tables::kEnforceKeysOption, rowlog::kDeadLettersOption, rowlog::kRateOption}) {
-    if (const std::string value = OptionOf(create.options, name); !value.empty()) TUSK_TRY(SetOption(name, value, &metadata));
-  }
+  TUSK_TRY(SetOptionsOfNewTable(work, create.options, &metadata));
   for (const auto& key : create.keys) TUSK_TRY(AddKey(work, key, create.name.name, &metadata));
   for (const auto& like : likes) TUSK_TRY(CopyConstraintsLike(work, like, table.name, &metadata, &protocol));
   for (const auto& check : create.checks) TUSK_TRY(AddCheck(work, check, table.name, &metadata, &protocol));

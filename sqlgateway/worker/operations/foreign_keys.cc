@@ -34,6 +34,20 @@ bool HasAction(const tables::ForeignKey& key) {
   return ChangesReferringRows(key.on_update) || ChangesReferringRows(key.on_delete);
 }
 
+// Actions compare the values of the two columns as they are, and must not round a key that they copy.
+bool CanFollowKey(const types::Type& referring, const types::Type& referenced, bool copies_values) {
+  namespace oid = types::oid;
+  const auto is_integer = [](const types::Type& type) {
+    return type.Is(oid::kInt2) || type.Is(oid::kInt4) || type.Is(oid::kInt8);
+  };
+  const auto is_string = [](const types::Type& type) {
+    return type.Is(oid::kText) || type.Is(oid::kVarchar) || type.Is(oid::kBpchar);
+  };
+  if (is_string(referring)) return is_string(referenced);
+  if (is_integer(referring)) return is_integer(referenced) || (referenced.Is(oid::kNumeric) && !copies_values);
+  return referring.oid == referenced.oid && (!copies_values || referring.modifier == referenced.modifier);
+}
+
 struct ActiveKey {
   dialect::Name table;
   tables::ForeignKey key;
@@ -148,6 +162,11 @@ Status AddForeignKey(Work& work, const dialect::ForeignKeyConstraint& key, const
     if (HasAction(stored) && !TranslateCondition(work, "a = b", pair).ok())
       return Refuse(sqlstate::kDatatypeMismatch, "key columns \"" + stored.columns[i] + "\" and \"" +
                                                      stored.referenced_columns[i] + "\" are of incompatible types");
+    if (HasAction(stored) && !CanFollowKey(pair[0].type, pair[1].type, stored.on_update == 'c'))
+      return Refuse(sqlstate::kNotSupported,
+                    "CASCADE, SET NULL and SET DEFAULT are not supported between the types " +
+                        types::DisplayName(pair[0].type, true) + " and " + types::DisplayName(pair[1].type, true),
+                    "Give column \"" + stored.columns[i] + "\" the type of the column that it refers to.");
     stem += "_" + stored.columns[i];
   }
   TUSK_ASSIGN(stored.name, NameForConstraint(*metadata, table.name, key.name, stem + "_fkey"));

@@ -174,7 +174,9 @@ Status DropIndexes(Work& work, const dialect::DropObjects& drop) {
 Status AlterIndex(Work& work, const dialect::AlterObject& alter) {
   using Change = dialect::AlterObject::Change;
   std::optional<FoundIndex> found = FindIndex(work, alter.object.name);
-  if (!found) return NoIndex(work, alter.object.name, alter.if_exists);
+  if (!found && !alter.if_exists)
+    return Refuse(sqlstate::kUndefinedTable, "relation \"" + alter.object.name.name + "\" does not exist");
+  if (!found) return NoIndex(work, alter.object.name, true);
   if (alter.change == Change::kRename) {
     TUSK_ASSIGN(const bool is_taken, IsIndexNameTaken(work, {found->table.schema, alter.value}));
     if (is_taken) return IndexExists(alter.value);
@@ -195,7 +197,12 @@ Status AddKey(Work& work, const dialect::KeyConstraint& key, const std::string& 
                       .kind = key.primary ? IndexKind::kPrimaryKey : IndexKind::kUniqueConstraint,
                       .included = key.included,
                       .nulls_not_distinct = key.nulls_not_distinct};
-  for (const std::string& column : key.columns) index.elements.push_back({.column = column});
+  for (const std::string& column : key.columns) {
+    if (std::ranges::count(key.columns, column) > 1)
+      return Refuse(sqlstate::kDuplicateColumn,
+                    "column \"" + column + "\" appears twice in " + (key.primary ? "primary key" : "unique") + " constraint");
+    index.elements.push_back({.column = column});
+  }
   TUSK_TRY(key.index.empty() ? AddIndex(work, std::move(index), table, metadata) : AdoptIndex(key, table, metadata));
   for (tables::Field& field : metadata->fields) field.nullable = field.nullable && !IsInPrimaryKey(*metadata, field.name);
   return OkStatus();

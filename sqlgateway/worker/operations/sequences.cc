@@ -99,6 +99,13 @@ Result<std::string> FreeSequenceName(Work& work, const std::string& schema, cons
   }
 }
 
+Status CheckCanBeNumbered(const tables::Field& field) {
+  const types::Type type = warehouse::ColumnType(field);
+  if (!warehouse::UserTypeOf(field) && (type.Is(types::oid::kInt2) || type.Is(types::oid::kInt4) || type.Is(types::oid::kInt8)))
+    return OkStatus();
+  return Refuse(sqlstate::kInvalidParameter, "identity column type must be smallint, integer, or bigint");
+}
+
 }  // namespace
 
 std::optional<SequenceOwner> FindSequenceOwner(Work& work, const catalog::Relation& sequence) {
@@ -127,9 +134,8 @@ Status EditColumn(Work& work, const dialect::Name& table, const std::string& col
 }
 
 Status NumberBySequence(Work& work, const dialect::Name& table, dialect::Options options, tables::Field* field) {
+  TUSK_TRY(CheckCanBeNumbered(*field));
   const types::Type type = warehouse::ColumnType(*field);
-  if (warehouse::UserTypeOf(*field) || !(type.Is(types::oid::kInt2) || type.Is(types::oid::kInt4) || type.Is(types::oid::kInt8)))
-    return Refuse(sqlstate::kInvalidParameter, "identity column type must be smallint, integer, or bigint");
   TUSK_ASSIGN(std::string sequence, FreeSequenceName(work, table.schema, table.name, field->name));
   if (const auto named = std::ranges::find(options, "sequence_name", &dialect::Options::value_type::first);
       named != options.end()) {
@@ -155,6 +161,7 @@ Status AlterIdentity(Work& work, const dialect::AlterAction& action, const diale
   const auto wrong_state = [&column](const std::string& what) { return Refuse("55000", column + what); };
   const bool is_identity = warehouse::IdentityOf(*field) != '\0';
   if (action.kind == Kind::kAddIdentity) {
+    TUSK_TRY(CheckCanBeNumbered(*field));
     if (field->nullable) return wrong_state(" must be declared NOT NULL before identity can be added");
     if (is_identity) return wrong_state(" is already an identity column");
     if (warehouse::DefaultOf(*field) != "NULL") return wrong_state(" already has a default value");

@@ -66,7 +66,8 @@ Status SetDomainDefault(Work& work, const std::string& text, catalog::UserType* 
   TUSK_ASSIGN(const types::Type base, warehouse::ResolveTypeName(work, domain->base_type));
   TUSK_ASSIGN(const StoredExpression value, TranslateExpression(work, text, {}, base));
   domain->default_text = value.text;
-  return OkStatus();
+  // The engine reads literals when it binds them.
+  return work.engine.Describe("SELECT " + value.sql).status();
 }
 
 Status AddDomainCheck(Work& work, const std::string& name, const dialect::CheckConstraint& check, catalog::UserType* domain) {
