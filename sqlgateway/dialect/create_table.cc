@@ -119,8 +119,6 @@ void ReadCreateTable(const PgQuery__CreateStmt& statement, CreateTable* table, T
     } else if (strategy != "range" && strategy != "list") {
       context->Refuse(sqlstate::kInvalidParameter, "unrecognized partitioning strategy \"" + strategy + "\"");
     }
-    if (table->is_partitioned_by_range && partition->n_part_params > 1)
-      Unsupported("PARTITION BY RANGE with several columns", context, "PARTITION BY LIST makes a directory for each value.");
     for (const Node* part : List(partition->n_part_params, partition->part_params)) {
       if (part->partition_elem->name[0] == '\0') {
         context->RefuseFeature("only columns can partition a table; add a column with the value of the expression",

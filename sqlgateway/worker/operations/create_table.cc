@@ -293,9 +293,9 @@ Result<Outcome> CreateRelation(Work& work, const dialect::CreateTable& create, b
     if (!known) return Refuse(sqlstate::kUndefinedColumn, "column \"" + column + "\" named in partition key does not exist");
     metadata.partition_columns.push_back(column);
   }
-  // Directories cannot stand for ranges, and the files in them need a column.
-  if (create.is_partitioned_by_range || (metadata.partition_columns.size() == 1 && metadata.fields.size() == 1))
-    UseAttachedPartitions(create.is_partitioned_by_range ? "RANGE" : "LIST", &metadata);
+  if (create.is_partitioned_by_range) metadata.configuration[kRangeProperty] = "true";
+  // The files in a directory for each value would have no column.
+  if (metadata.partition_columns.size() == 1 && metadata.fields.size() == 1) UseAttachedPartitions(&metadata);
   if (metadata.partition_columns.size() == metadata.fields.size())
     return Refuse(sqlstate::kNotSupported, "a table cannot be partitioned by all of its columns");
   if (!create.view_text.empty()) {

@@ -36,7 +36,7 @@ Status PrepareForPartitions(Work& work, const warehouse::Target& table, tables::
   if (!table.snapshot->files.empty()) return refuse("which has rows in partitions that were created automatically");
   if (warehouse::PartitionParentOf(*metadata)) return refuse("which is a partition itself");
   if (HasReferentialActions(work, table)) return refuse("to which a foreign key with CASCADE, SET NULL or SET DEFAULT refers");
-  UseAttachedPartitions("LIST", metadata);
+  UseAttachedPartitions(metadata);
   return OkStatus();
 }
 
@@ -175,7 +175,8 @@ Result<Outcome> ChangeEachPartition(Work& work, const warehouse::Target& table, 
 
 }  // namespace
 
-void UseAttachedPartitions(const std::string& strategy, tables::Metadata* metadata) {
+void UseAttachedPartitions(tables::Metadata* metadata) {
+  const std::string strategy = metadata->configuration.erase(kRangeProperty) > 0 ? "RANGE" : "LIST";
   metadata->configuration[warehouse::kPartitionKeyProperty] =
       strategy + " (" + dialect::Identifier(metadata->partition_columns.at(0)) + ")";
   metadata->partition_columns.clear();

@@ -7,8 +7,11 @@
 
 namespace tusk::sql::worker {
 
-// Makes the table's one partition column the key of attached partitions. `strategy` is LIST or RANGE.
-void UseAttachedPartitions(const std::string& strategy, tables::Metadata* metadata);
+// A table that was created with PARTITION BY RANGE has this property until it gets attached partitions.
+inline constexpr const char* kRangeProperty = "tusk.partitioned_by_range";
+
+// Makes the table's one partition column the key of attached partitions.
+void UseAttachedPartitions(tables::Metadata* metadata);
 Status AttachPartition(Work& work, const dialect::Name& table, const dialect::Name& partition,
                        const dialect::PartitionBound& bound);
 Status DetachPartition(Work& work, const dialect::Name& table, const dialect::Name& partition);

@@ -259,7 +259,6 @@ constexpr StatementSample kStatementSamples[] = {
     {"COMMIT PREPARED 'a'", "COMMIT PREPARED"},
     {"CREATE TABLE t (a int, EXCLUDE USING gist (a WITH =) WHERE (a > 0))", "EXCLUDE"},
     {"CREATE TABLE t PARTITION OF u FOR VALUES WITH (MODULUS 2, REMAINDER 1)", "MODULUS"},
-    {"CREATE TABLE t (a int, b int) PARTITION BY RANGE (a, b)", "several columns"},
     {"ALTER TABLE t OF u", "OF"},
     {"ALTER TABLE t FORCE ROW LEVEL SECURITY", "ROW LEVEL SECURITY"},
     {"ALTER FOREIGN TABLE t ALTER a OPTIONS (b 'c')", "OPTIONS"},
