@@ -81,11 +81,8 @@ Result<Written> RouteToPartitions(Context& context, const Target& table, const W
   for (const tables::DataFile& file : written.files)
     (void)context.catalog.files().Delete(table.relation.folder + "/" + file.path, false, dfs::Trash::kSkip).ok();
   if (routed != written.rows)
-    return Refuse(
-        sqlstate::kCheck, "no partition of relation \"" + table.relation.name + "\" found for row",
-        partitions.empty()
-            ? "Add partitions with CREATE TABLE ... PARTITION OF. PARTITION BY LIST needs none if the table has other columns."
-            : "");
+    return Refuse(sqlstate::kCheck, "no partition of relation \"" + table.relation.name + "\" found for row",
+                  "Add a partition with CREATE TABLE ... PARTITION OF.");
   return Written{{}, routed};
 }
 
