@@ -8,6 +8,7 @@
 #include "sqlgateway/api/field_fit.h"
 #include "sqlgateway/engine/text_table.h"
 #include "sqlgateway/jobs/batch_plan.h"
+#include "sqlgateway/tables/path_text.h"
 
 namespace tusk::sql {
 namespace {
@@ -71,7 +72,7 @@ Result<std::vector<TablePiece>> PiecesOf(warehouse::Warehouse& warehouse, const 
   const auto& files = table.snapshot->files;
   std::vector<std::string> paths;
   for (const tables::DataFile& file : files)
-    paths.push_back(file.path.starts_with('/') ? file.path : table.relation.folder + "/" + file.path);
+    paths.push_back(tables::AbsolutePath(table.relation.folder, file.path));
   TUSK_ASSIGN(const auto located, warehouse.catalog().files().LocateAll(paths));
   std::vector<TablePiece> pieces;
   for (size_t i = 0; i < files.size(); ++i) {

@@ -20,13 +20,16 @@ class DeletedRows final : public duckdb::DeleteFilter {
   duckdb::idx_t Filter(duckdb::row_t first, duckdb::idx_t count, duckdb::SelectionVector& stay) override {
     stay.Initialize(STANDARD_VECTOR_SIZE);
     const auto begin = static_cast<uint64_t>(first);
+    const uint64_t end = begin + count;
+    duckdb::sel_t* next = stay.data();
     auto range = std::ranges::upper_bound(ranges_, begin, {}, &tables::RowRange::end);
-    duckdb::idx_t left = 0;
-    for (duckdb::idx_t i = 0; i < count; ++i) {
-      while (range != ranges_.end() && range->end <= begin + i) ++range;
-      if (range == ranges_.end() || begin + i < range->begin) stay.set_index(left++, i);
+    // Each turn keeps the rows up to the next deleted range.
+    for (uint64_t row = begin; row < end; row = range++->end) {
+      const uint64_t kept_until = range == ranges_.end() ? end : std::min(range->begin, end);
+      for (; row < kept_until; ++row) *next++ = static_cast<duckdb::sel_t>(row - begin);
+      if (range == ranges_.end()) break;
     }
-    return left;
+    return static_cast<duckdb::idx_t>(next - stay.data());
   }
 
  private:

@@ -17,6 +17,7 @@
 #include "sqlgateway/jobs/exchange.h"
 #include "sqlgateway/jobs/plan_fragmenter.h"
 #include "sqlgateway/jobs/table_split.h"
+#include "sqlgateway/tables/path_text.h"
 
 namespace tusk::sql::jobs {
 namespace {
@@ -114,7 +115,7 @@ Status FindHosts(dfs::FileSystem& files, const BatchPlan& plan, mr::JobDescripti
     for (const auto& [table, key] : fragment.divided) {
       const engine::TableData share = SplitInFragment(plan, fragment, table, tasks[i].task).table;
       for (const tables::DataFile& file : share.snapshot->files) {
-        paths.push_back(file.path.starts_with('/') ? file.path : share.folder + "/" + file.path);
+        paths.push_back(tables::AbsolutePath(share.folder, file.path));
       }
     }
     if (paths.empty()) continue;

@@ -16,6 +16,7 @@
 #include "sqlgateway/jobs/table_split.h"
 #include "sqlgateway/tables/row_count.h"
 #include "sqlgateway/tables/schema_text.h"
+#include "sqlgateway/tables/path_text.h"
 
 namespace tusk::sql::jobs {
 namespace {
@@ -92,7 +93,7 @@ std::optional<TableColumn> ColumnOf(const Expression& key, const LogicalOperator
 }
 
 std::string QuotedUrl(const engine::TableData& table, const tables::DataFile& file) {
-  return engine::QuoteText(table.source + (file.path.starts_with('/') ? file.path : table.folder + "/" + file.path));
+  return engine::QuoteText(table.source + tables::AbsolutePath(table.folder, file.path));
 }
 
 // Null: its files have no such column.

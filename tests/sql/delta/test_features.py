@@ -24,7 +24,7 @@ def connect():
 
 def setUpModule():
     global cluster, session
-    cluster = unittest.enterModuleContext(LocalCluster(nodes=1))
+    cluster = unittest.enterModuleContext(LocalCluster("--ingest", nodes=1))
     cluster.tusk("dfs", "-mkdir", "/lake")
     session = unittest.enterModuleContext(connect())
     sql("SET timezone = 'America/New_York'")
@@ -308,6 +308,36 @@ class ChangeDataFeed(Case):
         sql("VACUUM swept")
         self.assertEqual([file.name for file in (download("swept") / "_change_data").iterdir()], [last_commit("swept", "cdc")[0]["path"].split("/")[1]])
         self.assertEqual([sql("SELECT min(id) FROM swept"), sql('SELECT min(id) FROM "swept@2"')], [[(3,)], [(2,)]])
+
+
+class OtherWriters(Case):
+    def test_ingest_follows_all_features(self):
+        def ingest(*rows):
+            cluster.tusk("ingest", "load", "ingested", "-", stdin="".join(json.dumps(row) + "\n" for row in rows))
+
+        create("ingested", "id int, old int, p text", VECTORS, FEED, MAPPING, clause="PARTITION BY LIST (p)")
+        ingest(*({"id": key, "old": 1, "p": "a"} for key in range(10)))
+        sql("DELETE FROM ingested WHERE id = 0", "ALTER TABLE ingested DROP old", "ALTER TABLE ingested ADD old int", "ALTER TABLE ingested RENAME p TO q")
+        ingest({"id": 10, "old": 2, "q": "b"})
+        query = "SELECT q, count(*), sum(old) FROM ingested GROUP BY q ORDER BY q"
+        self.assertEqual([sql(query), theirs("ingested", query)], [[("a", 9, None), ("b", 1, 2)]] * 2)
+
+    def test_compaction_keeps_rows_hidden_and_adds_nothing_to_the_feed(self):
+        create("compacted", "id int, n int", VECTORS, FEED)
+        for first in (1, 11, 21):
+            sql(f"INSERT INTO compacted SELECT g, 0 FROM generate_series({first}, {first + 9}) AS g")
+        sql("DELETE FROM compacted WHERE id % 10 = 0", "VACUUM compacted")
+        self.assertEqual([(action["dataChange"], "deletionVector" in action) for action in last_commit("compacted", "add")], [(False, False)])
+        self.assertEqual([theirs("compacted", "SELECT count(*) FROM compacted"), feed("compacted")], [[(27,)], []])
+
+
+class Properties(Case):
+    def test_keep_their_spelling(self):
+        create("spelling", "id int", "delta.appendonly = on")
+        sql("""ALTER TABLE spelling SET ("myApp.Owner" = 'ann')""", "INSERT INTO spelling VALUES (1)")
+        self.assertLessEqual({("delta.appendOnly", "true"), ("myApp.Owner", "ann")}, DeltaTable(download("spelling")).metadata().configuration.items())
+        self.assertRaisesRegex(psycopg.Error, "appendOnly", sql, "DELETE FROM spelling")
+        self.refused("0A000", """ALTER TABLE spelling SET ("delta.constraints.c" = 'id < 0')""")
 
 
 class Jobs(Case):
