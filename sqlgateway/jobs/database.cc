@@ -17,6 +17,7 @@
 #include "sqlgateway/engine/table_names.h"
 #include "sqlgateway/engine/text_scan.h"
 #include "sqlgateway/engine/time_values.h"
+#include "sqlgateway/jobs/plan_keys.h"
 
 namespace tusk::sql::jobs {
 
@@ -47,6 +48,7 @@ Database::Database() : source_(std::make_shared<engine::FileSource>()) {
   engine::AddArithmetic(instance());
   engine::AddCasts(instance());
   engine::AddTypeFunctions(instance());
+  AddKeyFunction(instance());
   connection_ = std::make_unique<duckdb::Connection>(*database_);
   Do("SET ieee_floating_point_ops = false; SET default_null_order = 'nulls_last_on_asc_first_on_desc'");
   Do("SET enable_progress_bar = true; SET enable_progress_bar_print = false");

@@ -2,9 +2,12 @@
 
 #include <algorithm>
 
+#include <duckdb/planner/bound_expression_sql_exporter.hpp>
 #include <duckdb/planner/expression/bound_cast_expression.hpp>
 #include <duckdb/planner/expression/bound_columnref_expression.hpp>
 #include <duckdb/planner/expression/bound_function_expression.hpp>
+#include <duckdb/planner/expression_binder.hpp>
+#include "sqlgateway/engine/scalar_functions.h"
 
 namespace tusk::sql::jobs {
 
@@ -16,10 +19,19 @@ std::string KeyOf(const Expression& key, LogicalOperator& child) {
     const std::string inner = KeyOf(duckdb::BoundCastExpression::Child(key.Cast<duckdb::BoundFunctionExpression>()), child);
     return inner.empty() ? "" : "CAST(" + inner + " AS " + key.GetReturnType().ToString() + ")";
   }
-  if (key.GetExpressionClass() != duckdb::ExpressionClass::BOUND_COLUMN_REF) return "";
   const auto bindings = child.GetColumnBindings();
-  const auto found = std::find(bindings.begin(), bindings.end(), key.Cast<duckdb::BoundColumnRefExpression>().Binding());
-  return found == bindings.end() ? "" : "c" + std::to_string(found - bindings.begin());
+  duckdb::BoundExpressionSQLExportContext context;
+  context.resolve_binding = [&](const duckdb::ColumnBinding& binding) -> duckdb::optional<duckdb::ResolvedSQLColumnReference> {
+    const auto index = static_cast<size_t>(std::find(bindings.begin(), bindings.end(), binding) - bindings.begin());
+    if (index == bindings.size()) return {};
+    return duckdb::ResolvedSQLColumnReference{{duckdb::Identifier("c" + std::to_string(index))}, child.types[index]};
+  };
+  if (key.GetExpressionClass() == duckdb::ExpressionClass::BOUND_COLUMN_REF) {
+    const auto column = context.resolve_binding(key.Cast<duckdb::BoundColumnRefExpression>().Binding());
+    return column ? column->names[0].GetIdentifierName() : "";
+  }
+  const auto exported = duckdb::BoundExpressionSQLExporter::Export(key, context);
+  return exported.IsSuccess() ? "(" + exported.GetValue()->ToString() + ")" : "";
 }
 
 Expressions PointersTo(const duckdb::vector<duckdb::unique_ptr<Expression>>& expressions) {
@@ -55,6 +67,25 @@ std::string Joined(const Keys& keys) {
   return list;
 }
 
-std::string HashOf(const Keys& keys) { return "hash(" + Joined(keys) + ")"; }
+std::string HashOf(const Keys& keys) {
+  Keys compared;
+  for (const std::string& key : keys) compared.push_back("tusk_key(" + key + ")");
+  return "hash(" + Joined(compared) + ")";
+}
+
+void AddKeyFunction(duckdb::DatabaseInstance& database) {
+  const auto collate = [](duckdb::FunctionBindExpressionInput& call) {
+    duckdb::unique_ptr<Expression> key = std::move(call.children[0]);
+    const duckdb::LogicalType type = key->GetReturnType();
+    duckdb::ExpressionBinder::PushCollation(call.context, key, type);
+    return key;
+  };
+  const auto keep_type = [](duckdb::ResolveScalarFunctionTypesInput& call) {
+    call.GetBoundFunction().SetReturnType(call.GetArguments()[0]->GetReturnType());
+  };
+  engine::ScalarFunctions(database).Add("tusk_key", {duckdb::LogicalType::ANY}, duckdb::LogicalType::ANY,
+                                        duckdb::ScalarFunction::NopFunction,
+                                        {.sees_nulls = true, .resolve = keep_type, .replace = collate});
+}
 
 }  // namespace tusk::sql::jobs

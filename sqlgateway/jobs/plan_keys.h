@@ -16,14 +16,18 @@ using Expressions = std::vector<const duckdb::Expression*>;
 
 Expressions PointersTo(const duckdb::vector<duckdb::unique_ptr<duckdb::Expression>>& expressions);
 
-// Over what `child` makes; empty: it is more than a column.
+// Returns the key as SQL over the columns of `child`, or an empty text if it has no such form.
 std::string KeyOf(const duckdb::Expression& key, duckdb::LogicalOperator& child);
-// Of all of them; nothing if one is more than a column, or there are none.
+// Returns all keys, or none if one of them has no SQL.
 Keys KeysOf(const Expressions& expressions, duckdb::LogicalOperator& child);
 
 Keys AllColumns(size_t count);
 std::string Joined(const Keys& keys);  // "c0, c1"
+// Equal keys have equal hashes, even if their bytes differ, as those of the numbers 1.0 and 1.00 do.
 std::string HashOf(const Keys& keys);
 std::string ColumnList(size_t count);  // the same for all; never empty, as a relation without columns has one that nobody reads
+
+// Adds tusk_key(value), which HashOf calls. It returns the form in which the engine compares the value.
+void AddKeyFunction(duckdb::DatabaseInstance& database);
 
 }  // namespace tusk::sql::jobs
