@@ -71,8 +71,7 @@ Result<std::vector<TablePiece>> Cut(warehouse::Warehouse& warehouse, size_t numb
 Result<std::vector<TablePiece>> PiecesOf(warehouse::Warehouse& warehouse, const warehouse::Target& table, uint64_t split_bytes) {
   const auto& files = table.snapshot->files;
   std::vector<std::string> paths;
-  for (const tables::DataFile& file : files)
-    paths.push_back(tables::AbsolutePath(table.relation.folder, file.path));
+  for (const tables::DataFile& file : files) paths.push_back(tables::AbsolutePath(table.relation.folder, file.path));
   TUSK_ASSIGN(const auto located, warehouse.catalog().files().LocateAll(paths));
   std::vector<TablePiece> pieces;
   for (size_t i = 0; i < files.size(); ++i) {

@@ -14,9 +14,9 @@
 #include "sqlgateway/jobs/hot_keys.h"
 #include "sqlgateway/jobs/join_sides.h"
 #include "sqlgateway/jobs/table_split.h"
+#include "sqlgateway/tables/path_text.h"
 #include "sqlgateway/tables/row_count.h"
 #include "sqlgateway/tables/schema_text.h"
-#include "sqlgateway/tables/path_text.h"
 
 namespace tusk::sql::jobs {
 namespace {

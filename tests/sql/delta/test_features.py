@@ -362,6 +362,19 @@ class Jobs(Case):
         self.assertEqual(notices, [], "no statement falls back to one worker")
         self.assertNotIn(".transaction-", cluster.tusk("dfs", "-ls", "/user/tusk/warehouse"))
 
+    def test_store_the_same_values_of_each_type_as_one_worker(self):
+        notices, results = [], []
+        session.add_notice_handler(lambda notice: notices.append(notice.message_primary))
+        for mode in ("interactive", "batch"):
+            create(mode, "id int, n numeric DEFAULT 1.5, c char(3), j jsonb, t time, z timestamptz, a text[], u uuid, day date", FEED, clause="PARTITION BY LIST (day)")
+            sql(f"""INSERT INTO {mode} SELECT g, g / 8.0, 'a', '{{"k": 1.0}}', '10:00', '2026-11-01 01:30', '{{it''s,NULL}}', md5(g::text)::uuid,
+                    date '2026-01-01' + g % 2 FROM generate_series(1, 6) AS g""", f"SET tusk.mode = {mode}")
+            sql(f"""UPDATE {mode} SET n = n * 1.25, c = c || 'b', j = j || '{{"a": 2}}', t = t + '1 hour', z = z + '1 day', a[3] = 'x', day = day + 1 WHERE id > 3""",
+                f"""MERGE INTO {mode} AS t USING (SELECT id + 1 AS id, j, n FROM {mode}) AS s ON t.id = s.id WHEN MATCHED AND t.j = s.j THEN UPDATE SET n = DEFAULT
+                    WHEN MATCHED THEN DELETE WHEN NOT MATCHED THEN INSERT (id, j, z) VALUES (s.id, s.j, '2026-06-01')""", "RESET tusk.mode")
+            results.append(sql(f"SELECT {mode}::text FROM {mode} ORDER BY id"))
+        self.assertEqual([results[1], len(results[1]), notices], [results[0], 6, []])
+
 
 if __name__ == "__main__":
     unittest.main()

@@ -1,5 +1,5 @@
 if(TUSK_HAS_SQL)
-  add_executable(sql_ways plain_engine.cc ways.cc)
+  add_executable(sql_ways plain_engine.cc translation.cc ways.cc)
   tusk_apply_common(sql_ways)
-  target_link_libraries(sql_ways PRIVATE tusk::common_storage tusk::mapreduce_task tusk::sqlgateway_jobs tusk::tests_fake_file_system GTest::gtest)
+  target_link_libraries(sql_ways PRIVATE tusk::common_storage tusk::mapreduce_task tusk::sqlgateway_analyzer tusk::sqlgateway_jobs tusk::tests_fake_file_system GTest::gtest)
 endif()

@@ -63,6 +63,30 @@ def large_tables_go_to_the_cluster(made: LocalCluster, session: psycopg.Connecti
     assert jobs(made) == before + 2, "EXPLAIN ANALYZE runs the query in its way"
 
 
+def stages_have_the_types_and_the_time_of_their_session(made: LocalCluster, session: psycopg.Connection) -> None:
+    notices: list[str | None] = []
+    session.add_notice_handler(lambda notice: notices.append(notice.message_primary))
+    session.execute("SET timezone = 'America/St_Johns'; SET IntervalStyle = iso_8601")
+    session.execute("CREATE TABLE typed (n numeric, c char(3), j jsonb, u uuid, i interval, t time, z timestamptz, a numeric[], b bytea)")
+    values = """SELECT id / 4.0, chr(97 + id % 2), jsonb_build_object('k', id % 3), md5(id::text)::uuid, id * interval '13 hours',
+                time '10:00' + id * interval '1 min', timestamptz '2026-11-01' + id * interval '1 hour', ARRAY[id, 0.5], int4(id)::text::bytea FROM small"""
+    session.execute("CREATE VIEW keyed AS SELECT x.c, y.j, x.n * y.n AS product FROM typed x JOIN typed y USING (c, j, n, i)")
+    queries = ["SELECT typed::text, z::date, extract(hour FROM z), c || '|', j -> 'k' FROM typed ORDER BY n, u",
+               "SELECT c, j, avg(product), sum(product / 3) FROM keyed GROUP BY c, j ORDER BY c, j",
+               "SELECT now(), current_date, localtime, age(z)::text, 'today'::timestamptz, %s + n, c = ANY (%s) FROM typed ORDER BY n"]  # fmt: skip
+    session.execute("SET tusk.mode = batch")
+    before = jobs(made)
+    session.execute(f"INSERT INTO typed {values}".encode())
+    with session.transaction():
+        for query in queries:
+            results = []
+            for mode in ("batch", "interactive"):
+                session.execute(f"SET tusk.mode = {mode}".encode())
+                results.append(session.execute(query.encode(), (1, ["a"]) if "%s" in query else None).fetchall())
+            assert results[0] and results[0] == results[1], (query, results)
+    assert (notices, jobs(made)) == ([], before + 1 + len(queries)), notices
+
+
 def jobs(made: LocalCluster, having: str = '"id"') -> int:
     return made.tusk("job", "list", "--all", "--json").count(having)
 
@@ -171,7 +195,8 @@ def a_table_that_is_dropped_under_a_writer_stays_away(made: LocalCluster, sessio
             assert f"{WAREHOUSE}/public/gone" not in made.tusk("dfs", "-ls", "-C", f"{WAREHOUSE}/public").split(), partitions
 
 
-CASES = [large_tables_go_to_the_cluster, stages_wait_in_the_queue_of_their_session, tables_are_filled_by_tasks, what_has_no_room_goes_on_as_stages,
+CASES = [large_tables_go_to_the_cluster, stages_have_the_types_and_the_time_of_their_session, stages_wait_in_the_queue_of_their_session,
+         tables_are_filled_by_tasks, what_has_no_room_goes_on_as_stages,
          progress_is_shown_and_a_cancel_heard, lost_tasks_run_again, a_schema_that_cannot_be_listed_is_not_taken_for_empty,
          a_table_that_is_dropped_under_a_writer_stays_away]  # fmt: skip
 

@@ -1,4 +1,6 @@
-"""Random queries in DuckDB's words over random tables: the same seed and number give the same query.
+"""Random queries over random tables: the same seed and number give the same query.
+
+They are valid in DuckDB's dialect and, unless they have a SEMI JOIN or an ANTI JOIN, in PostgreSQL's.
 
 Their answers do not depend on who computes them: sums of floats are exact, as all are small multiples of 1/8, and where rows are numbered or cut off they are in an
 order that only equal rows share.
@@ -6,11 +8,11 @@ order that only equal rows share.
 import random
 from dataclasses import dataclass
 
-KINDS = {"id": "BIGINT", "k": "INTEGER", "g": "INTEGER", "x": "DECIMAL(9,2)", "f": "DOUBLE", "s": "VARCHAR", "d": "DATE", "b": "BOOLEAN"}
+KINDS = {"id": "BIGINT", "k": "INTEGER", "g": "INTEGER", "x": "DECIMAL(9,2)", "f": "FLOAT8", "s": "VARCHAR", "d": "DATE", "b": "BOOLEAN"}
 TEXTS = ["", "a", "A", "abc", "b c", "ä", "zz top", "12", "O'Hara"]
 SIZES = {"zero": 0, "one": 1, "few": 9, "dozens": 120, "hundreds": 900, "thousands": 5000}  # rows of each table; a chunk of the engine has 2,048
 MOST_ROWS = 20_000  # of a result, about
-NUMBERS = ("BIGINT", "INTEGER", "DECIMAL(9,2)", "DOUBLE")
+NUMBERS = ("BIGINT", "INTEGER", "DECIMAL(9,2)", "FLOAT8")
 
 
 @dataclass
@@ -143,7 +145,7 @@ class Queries:
         forms = [("count(*)", "BIGINT"), (f"count({column.name})", "BIGINT"), (f"count(DISTINCT {column.name})", "BIGINT"),
                  (f"min({column.name})", column.kind), (f"max({column.name})", column.kind)]  # fmt: skip
         if column.kind in NUMBERS:
-            total = "DOUBLE" if column.kind == "DOUBLE" else "DECIMAL(38,2)"
+            total = "FLOAT8" if column.kind == "FLOAT8" else "DECIMAL(38,2)"
             # Cast, as PostgreSQL's types of sums are not plain DuckDB's.
             forms += [(f"sum({column.name})::{total}", total), (f"sum(DISTINCT {column.name})::{total}", total),
                       (f"floor(avg({column.name}) * 64)::BIGINT", "BIGINT")]  # fmt: skip

@@ -2,7 +2,9 @@
 //
 // usage: sql_ways FOLDER [--partitions 0] [--gtest_filter=*q07*]     --partitions: tasks behind each shuffle; 0: 1 to 5, by turns; 6: each of them
 // FOLDER has TABLE.parquet or TABLE/*.parquet, and NAME.sql. A query whose first line is "-- in order" answers in an order that only equal rows share. A file
-// TABLE/columns.parquet has no rows, but tells the columns of a table that may have no files.
+// TABLE/columns.parquet has no rows, but tells the columns of a table that may have no files. A query whose first line is "-- typed" must succeed, and
+// is not given to plain DuckDB. The other two ways get the analyzer's translation of each query.
+#include <glog/logging.h>
 #include <gtest/gtest.h>
 
 #include <algorithm>
@@ -13,8 +15,10 @@
 #include <fstream>
 #include <sstream>
 
+#include "sqlgateway/dialect/system_names.h"
 #include "tests/harness/fake_file_system.h"
 #include "tests/sql/ways/plain_engine.h"
+#include "tests/sql/ways/translation.h"
 #include "tests/unit/sqlgateway/jobs/local_job.h"
 #include "tests/unit/sqlgateway/jobs/query_tables.h"
 
@@ -50,6 +54,7 @@ struct Way {
 class Ways {
  public:
   explicit Ways(const std::filesystem::path& folder) {
+    CHECK(tables_.engine().Define(std::string(dialect::FunctionsSql())).ok());
     for (const auto& entry : std::filesystem::directory_iterator(folder)) {
       if (entry.path().extension() == ".sql") continue;
       const std::string table = entry.path().stem();
@@ -65,8 +70,11 @@ class Ways {
     }
   }
 
-  void Compare(const std::string& sql, const Way& way) {
-    const bool in_order = sql.starts_with("-- in order");
+  void Compare(const std::string& query, const Way& way) {
+    const bool in_order = query.starts_with("-- in order");
+    const Result<std::string> translated = TranslateQuery(tables_.engine(), query);
+    ASSERT_TRUE(translated.ok()) << FromStatus(translated.status()).message << "\n" << query;
+    const std::string& sql = *translated;
     const Lines interactive = tables_.Plain(sql, in_order);
     BatchOptions options;
     options.partitions = way.partitions;
@@ -74,14 +82,19 @@ class Ways {
     if (!way.copies) options.broadcast_bytes = 0;
     if (way.by_ranges) options.max_read_amplification = kAnyOrder;
     if (way.all_large) options.large_bytes = 0;
+    options.macros = dialect::FunctionsSql();
     options.planner = &planner_;
     options.split_bytes = 1;
     options.folder = "/staging/query";
     LocalJob job(fs_);
     auto rows = RunBatch(fs_, sql, tables_.find(), options, std::ref(job));
     const Lines stages = rows.ok() ? QueryTables::TextOf(**rows, in_order) : Lines{"error: " + FromStatus(rows.status()).message};
-    EXPECT_EQ(Difference(interactive, stages), "") << "one engine | stages\n" << sql << "\n" << Explain(sql, options);
-    ExpectAsPlain(sql, in_order, interactive);
+    EXPECT_EQ(Difference(interactive, stages), "") << "one engine | stages\n"
+                                                   << query << "\n"
+                                                   << sql << "\n"
+                                                   << Explain(sql, options);
+    if (!query.starts_with("-- typed")) return ExpectAsPlain(query, in_order, interactive);
+    EXPECT_FALSE(interactive[0].starts_with("error: ")) << interactive[0] << "\n" << query;
   }
 
  private:

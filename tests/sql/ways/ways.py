@@ -12,6 +12,7 @@ import time
 import duckdb
 import random_queries
 import star_schema
+import typed_queries
 
 ROOT = pathlib.Path(__file__).resolve().parents[3]
 PROGRAM = ROOT / "build/release/bin/sql_ways"
@@ -42,6 +43,17 @@ def write_random(folder: pathlib.Path, seed: int, numbers: list[int]) -> None:
         write_files(database, name, folder / name, files if random_queries.SIZES[name] > 0 else 0)
     for number in numbers:
         (folder / f"q{number:05}.sql").write_text(random_queries.Queries(seed, number).query())
+
+
+def write_typed(folder: pathlib.Path, seed: int, count: int | None) -> None:
+    """Writes a random choice of so many queries, or all of them."""
+    database = duckdb.connect()
+    (folder / "typed").mkdir(parents=True)
+    database.execute(f"CREATE TABLE typed AS {typed_queries.table()}")
+    write_files(database, "typed", folder / "typed", 5)
+    queries = list(typed_queries.queries().items())
+    for name, sql in queries if count is None else random.Random(seed).sample(queries, min(count, len(queries))):
+        (folder / f"{name}.sql").write_text(sql)
 
 
 def write_files(database: duckdb.DuckDBPyConnection, table: str, folder: pathlib.Path, files: int) -> None:
@@ -87,10 +99,12 @@ def main() -> int:
         write_random(folders[0], given.seed, list(range(given.queries)) if given.query is None else [given.query])
         if given.query is None:
             folders.append(work / "star_schema")
-            write_star_schema(folders[1], given.seed)
+            write_star_schema(folders[-1], given.seed)
+            folders.append(work / "typed")
+            write_typed(folders[-1], given.seed, None if given.thorough else given.queries)
         if given.query is None and given.thorough:
             folders.append(work / "tpch")
-            subprocess.run([ROOT / "tests/bench/sql/data", TPCH_SCALE, folders[2]], check=True)
+            subprocess.run([ROOT / "tests/bench/sql/data", TPCH_SCALE, folders[-1]], check=True)
         results = [compare(folder, partitions) for folder in folders]
     passed, failed = (sum(result[i] for result in results) for i in (0, 1))
     print(", ".join(f"{folder.name}: {sum(result)}" for folder, result in zip(folders, results, strict=True)))

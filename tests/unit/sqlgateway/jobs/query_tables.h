@@ -29,6 +29,7 @@ class QueryTables {
     engine_->UseTables(find());
   }
 
+  engine::Engine& engine() { return *engine_; }
   engine::FindTable find() {
     return [this](const std::string&, const std::string& name) -> engine::Found {
       const auto found = tables_.find(name);
