@@ -30,6 +30,7 @@ FileFormat FormatNamed(std::string_view name) {
 
 Result<FileFormat> BinaryFormatOf(std::string_view head) {
   constexpr std::pair<std::string_view, std::string_view> kUnsupported[] = {
+      {{"Obj\0", 4}, "in the format of Avro before version 1.3"},
       {"RCF\x01", "an RCFile"},
       {"ARROW1", "an Arrow file"},
       {"PARE", "an encrypted Parquet file"},

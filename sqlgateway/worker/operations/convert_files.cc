@@ -14,6 +14,7 @@
 #include "sqlgateway/warehouse/file_tables.h"
 #include "sqlgateway/warehouse/parquet_footers.h"
 #include "sqlgateway/worker/run_query.h"
+#include "sqlgateway/worker/table_parts.h"
 
 namespace tusk::sql::worker {
 namespace {
@@ -102,7 +103,8 @@ class FileConversion {
   Status PlanRows() {
     query_.is_load = !table_.columns.empty();
     if (!query_.is_load) TUSK_TRY(InferColumns());
-    for (const dialect::ColumnDefinition& column : table_.columns) {
+    for (dialect::ColumnDefinition& column : table_.columns) {
+      TUSK_ASSIGN(column, ResolveColumn(work_, column));
       types::Type type = types::BaseOf(column.resolved);
       type.user = nullptr;
       query_.columns.push_back({column.name, std::move(type), !column.default_text.empty() || column.numbers.has_value()});
@@ -114,13 +116,17 @@ class FileConversion {
                   "Stop the programs that write to the directory, and run the statement again.");
   }
 
-  Status InferColumns() {
-    TUSK_TRY(Plan());
+  Result<std::vector<warehouse::ParquetSchema>> ReadSchemas() const {
     std::vector<std::string> urls;
     for (const files::ListedFile& file : rows_.files) {
       if (rows_.format == files::FileFormat::kParquet) urls.push_back(query_.source + file.status.path);
     }
-    TUSK_ASSIGN(const auto schemas, warehouse::ReadParquetSchemas(work_.engine, urls));
+    return warehouse::ReadParquetSchemas(work_.engine, urls);
+  }
+
+  Status InferColumns() {
+    TUSK_TRY(Plan());
+    TUSK_ASSIGN(const auto schemas, ReadSchemas());
     for (const engine::TextColumn& column : rows_.shown) {
       const bool is_instant = column.type.Is(types::oid::kTimestamp) && warehouse::HasInt96Column(schemas, column.name);
       TUSK_ASSIGN(table_.columns.emplace_back(),
@@ -186,7 +192,23 @@ class FileConversion {
                   "Choose a new or empty directory outside of it.");
   }
 
+  // The engine would combine INT96 values with other timestamps in the session's time zone.
+  Status CheckTimestampEncodings() const {
+    TUSK_ASSIGN(const auto schemas, ReadSchemas());
+    for (const warehouse::ParquetSchema& schema : schemas) {
+      for (const engine::Column& column : schema.columns) {
+        if (schema.int96_columns.contains(column.name) || !warehouse::HasInt96Column(schemas, column.name)) continue;
+        return Refuse(sqlstate::kDatatypeMismatch,
+                      "the column \"" + column.name + "\" has INT96 timestamps in some files, but not in " +
+                          warehouse::PathOfDfsUrl(schema.url),
+                      "Convert the directory in place, or load the two kinds of files with a COPY for each.");
+      }
+    }
+    return OkStatus();
+  }
+
   Result<warehouse::Written> CopyRows(const warehouse::Target& target) {
+    TUSK_TRY(CheckTimestampEncodings());
     const warehouse::LoadQuery load = warehouse::PlanLoad(work_, target, rows_.columns, "(" + rows_.sql + ")");
     // This tells the runner how large the files are.
     TUSK_TRY(work_.engine.Describe(rows_.sql).status());

@@ -1,5 +1,6 @@
 """The example files of Apache Avro and Apache ORC. Their values come from fastavro, and from the JSON that ORC has beside them."""
 import gzip
+import io
 import json
 import math
 from datetime import date, datetime
@@ -36,6 +37,9 @@ def check_orc(site, file):
         site.fails(f"SELECT * FROM {name}", REFUSED_ORC[file.name])
     elif file.name.startswith("demo-"):
         equal(site.sql(f"SELECT count(*), sum(_col0), count(DISTINCT _col3) FROM {name}"), [(1_920_800, 1_920_800 * 1_920_801 // 2, 7)])
+    elif file.name == "TestOrcFile.testWithoutCompressionBlockSize.orc":
+        # pyarrow reads no file whose rows are numbers. These are the values that ORC's own test expects.
+        equal(site.sql(f"SELECT value FROM {name}"), [(number,) for number in range(1, 101)])
     elif expected.exists():
         lines, rows = gzip.decompress(expected.read_bytes()).splitlines(), site.rows(f"SELECT * FROM {name}")
         equal(len(rows), len(lines))
@@ -46,14 +50,27 @@ def check_orc(site, file):
         equal(site.rows(f"SELECT * FROM {name}"), pyarrow.orc.read_table(file).to_pylist())
 
 
+def without_unions(value):
+    """Replaces the struct that stands for a union, whose members are named after their types, by its value."""
+    if not isinstance(value, dict):
+        return value
+    if "string" in value:
+        return without_unions(next(member for member in value.values() if member is not None))
+    return {key: without_unions(field) for key, field in value.items()}
+
+
 def check_avro(site, file):
     name = site.put(f"/examples/{file.parent.name}-{file.name}", file.read_bytes())
-    with file.open("rb") as content:
-        expected = list(fastavro.reader(content))
     rows = site.rows(f"SELECT * FROM {name}")
+    if file.name == "syncInMeta.avro":
+        # fastavro refuses a header that is not UTF-8. The key "avro.sync" has the marker, which is replaced by text there.
+        content = file.read_bytes()
+        content = content.replace(content[-16:], b"x" * 16, 1)
+    else:
+        content = file.read_bytes()
+    expected = list(fastavro.reader(io.BytesIO(content)))
     if file.parent.name == "withUnion":
-        rows = [{key: next((one for one in value.values() if one is not None), None) if isinstance(value, dict) else value
-                 for key, value in row.items()} for row in rows]
+        rows = [without_unions(row) for row in rows]
     equal(rows, expected)
     if file.name.startswith("weather") and "sorted" not in file.name:
         equal(rows, [json.loads(line) for line in file.with_name("weather.json").read_text().splitlines()])

@@ -131,17 +131,26 @@ def test_avro_exports_are_read_by_fastavro(site):
     equal(list(fastavro.reader(io.BytesIO(site.get("/more.avro")))), [{"span": timedelta(2, milliseconds=3), "doc": '{"a": 1}'}])
     site.sql(f"COPY (SELECT i, e FROM {file}) TO 'dfs:///parts/' (FORMAT avro, PARTITION_BY 'e')")
     equal(site.sql("SELECT i, e FROM \"dfs:///parts\" WHERE e = 'RED'"), [(2**31 - 1, "RED")])
-    assert "Files: 1 of 3" in site.plan("SELECT i FROM \"dfs:///parts\" WHERE e = 'RED'")
+    assert "Foreign Scan" in site.plan("SELECT i FROM \"dfs:///parts\" WHERE e = 'RED'")
     for value, word in [('1 AS "a b"', "not a valid name"), ("date 'infinity' AS a", "infinite"), ("interval '-1 day' AS a", "negative")]:
         site.fails(f"COPY (SELECT {value}) TO 'dfs:///refused.avro'", word)
     site.fails("COPY (SELECT 1 AS a) TO 'dfs:///refused.avro' (COMPRESSION lz4)", '"lz4" is not supported')
     site.fails("COPY (SELECT 1 AS a) TO 'dfs:///refused' (FORMAT orc)", "ORC files can be read, but not written")
 
 
+def test_avro_partitions_are_pruned(site):
+    whole = avro_bytes(record({"a": "int"}), [{"a": 1}])
+    site.put("/pruned/day=01/0", whole)
+    site.put("/pruned/day=02/0", whole[:-1])
+    equal(site.sql("SELECT a, day FROM 'dfs:///pruned' WHERE day = '01'"), [(1, "01")])
+    site.fails("SELECT a FROM 'dfs:///pruned'", "day=02")
+
+
 def test_avro_damage_is_an_error(site):
     whole = avro_bytes(record({"s": "string"}), [{"s": "some text"}] * 100, codec="snappy")
     site.fails("SELECT count(*) FROM " + site.put("/cut.avro", whole[:-1]), "/cut.avro", "ends within a block")
     site.fails("SELECT count(*) FROM " + site.put("/changed.avro", whole.replace(b"some", b"same")), "checksum")
+    site.fails("SELECT * FROM " + site.put("/ancient", b"Obj\0" + whole[4:]), "Avro before version 1.3")
     site.fails("SELECT * FROM " + site.put("/far.avro", avro_bytes(logical("long", "timestamp-millis"), [2**62])), "out of range")
 
 

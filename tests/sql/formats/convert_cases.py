@@ -1,5 +1,5 @@
 """Hive directories become Delta tables, which deltalake reads too."""
-from datetime import UTC, datetime
+from datetime import UTC, date, datetime
 from decimal import Decimal
 
 import deltalake
@@ -105,6 +105,22 @@ def test_convert_keeps_the_instants_and_typed_partitions_of_hive(site):
     for number, options in enumerate([", in_place = false", ""]):
         site.sql(f"CREATE TABLE instants{number} () WITH (convert_from = 'dfs:///instants'{options})")
         equal(site.sql(f"SELECT at FROM instants{number}"), [(noon,)])
+
+
+def test_convert_mixed_timestamps_only_in_place(site):
+    noon = datetime(2026, 7, 1, 12, tzinfo=UTC)
+    for is_int96 in (True, False):
+        site.put(f"/mixed/{is_int96}", parquet_bytes(pa.table({"at": [noon]}), use_deprecated_int96_timestamps=is_int96, store_schema=False))
+    site.fails("CREATE TABLE mixed () WITH (convert_from = 'dfs:///mixed', in_place = false)", "INT96", "/mixed/False")
+    site.sql("CREATE TABLE mixed () WITH (convert_from = 'dfs:///mixed')")
+    equal(site.sql("SELECT * FROM mixed"), [(noon,), (noon,)])
+
+
+def test_convert_reads_values_as_their_declared_types(site):
+    site.put("/prices/0.csv", b"item;price;day\n007;1.210,50;31.12.2026\n")
+    site.sql("CREATE TABLE prices (item text, price numeric(6,2), day date) WITH (convert_from = 'dfs:///prices')")
+    equal(site.sql("SELECT * FROM prices"), [("007", Decimal("1210.50"), date(2026, 12, 31))])
+    site.fails("CREATE TABLE rounded (item text, price integer, day date) WITH (convert_from = 'dfs:///prices')", "1.210,50")
 
 
 def test_convert_refuses_what_it_cannot_do_in_place(site):

@@ -48,7 +48,7 @@ class Site:
         (self.cluster.scratch / "upload").write_bytes(content)
         self.cluster.tusk("dfs", "-mkdir", "-p", path.rsplit("/", 1)[0] or "/")
         self.cluster.tusk("dfs", "-put", "-f", "upload", path)
-        return f'"dfs://{path}"'
+        return f"'dfs://{path}'"
 
     def get(self, path):
         self.cluster.tusk("dfs", "-get", "-f", path, "download")

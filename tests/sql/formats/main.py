@@ -40,7 +40,7 @@ def main():
         for name, case in cases:
             try:
                 case(site)
-            except (AssertionError, ValueError, psycopg.Error):
+            except (AssertionError, ValueError, NotImplementedError, psycopg.Error):
                 failed += 1
                 print(f"FAILED: {name}\n{traceback.format_exc(limit=2)}", flush=True)
     print(f"{len(cases) - failed} passed, {failed} failed")
