@@ -4,7 +4,7 @@ import io
 import json
 import math
 from datetime import date, datetime
-from decimal import Decimal
+from decimal import ROUND_DOWN, Decimal
 
 import fastavro
 import pyarrow.orc
@@ -45,6 +45,9 @@ def check_orc(site, file):
         equal(len(rows), len(lines))
         for row, line in zip(rows, lines, strict=True):
             value = json.loads(line, parse_float=Decimal)
+            if file.name == "orc-file-11-format.orc":
+                # Its decimals have no declared scale, and the tool that wrote the JSON has cut them to six digits.
+                row["decimal1"] = row["decimal1"].quantize(Decimal("0.000001"), ROUND_DOWN)
             assert matches(row, value if isinstance(value, dict) else {"value": value}), f"{row} is not {value}"
     else:
         equal(site.rows(f"SELECT * FROM {name}"), pyarrow.orc.read_table(file).to_pylist())

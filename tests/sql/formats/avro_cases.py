@@ -138,6 +138,16 @@ def test_avro_exports_are_read_by_fastavro(site):
     site.fails("COPY (SELECT 1 AS a) TO 'dfs:///refused' (FORMAT orc)", "ORC files can be read, but not written")
 
 
+def test_avro_exports_of_a_table_are_read_back(site):
+    site.sql("CREATE TABLE typed (n numeric, ns numeric[], c char(3), j jsonb, t timetz, a integer[], o oid, at timestamp(3), i interval)")
+    site.sql("""INSERT INTO typed VALUES (1.5, '{2.25}', 'a', '{"a": 1}', '10:00+02', '{1,NULL}', 5, '2026-01-01 10:00:00.123', '1 mon 00:00:01')""")
+    site.sql("COPY typed TO 'dfs:///typed.avro'")
+    site.sql("CREATE TABLE typed_again (LIKE typed)")
+    site.sql("COPY typed_again FROM 'dfs:///typed.avro'")
+    equal(site.sql("SELECT whole::text FROM typed_again AS whole"), site.sql("SELECT whole::text FROM typed AS whole"))
+    equal(site.sql("SELECT n + 1, ns FROM 'dfs:///typed.avro'"), [(Decimal("2.5"), [Decimal("2.25")])])
+
+
 def test_avro_partitions_are_pruned(site):
     whole = avro_bytes(record({"a": "int"}), [{"a": 1}])
     site.put("/pruned/day=01/0", whole)
