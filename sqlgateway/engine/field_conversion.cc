@@ -92,7 +92,8 @@ Result<FieldConversion> FieldConversion::Make(const LogicalType& from, const typ
   if (from.id() == LogicalTypeId::SQLNULL) return conversion;
   const bool has_same_shape = from.IsNested() && from.id() == to.id();
   // The decimal in which tables store a numeric without a precision is inferred as that type, which holds every decimal.
-  const bool takes_any_decimal = from.id() == LogicalTypeId::DECIMAL && declared.Is(types::oid::kNumeric) && declared.modifier < 0;
+  const bool takes_any_decimal =
+      from.id() == LogicalTypeId::DECIMAL && declared.Is(types::oid::kNumeric) && declared.modifier < 0;
   if (!has_same_shape && !takes_any_decimal && rules.origin == ColumnOrigin::kInferred && CommonFieldType(from, to) != to)
     return FieldTypeMismatch(from, to, "The type was inferred from other files. Declare the columns in an external table.");
   if (!from.IsNested()) {

@@ -32,7 +32,8 @@ size_t FindTypedField(const TypedFields& fields, std::string_view name) {
 
 Status AddTypedField(const std::string& name, const duckdb::LogicalType& type, TypedFields* fields) {
   if (name.empty()) return Refuse(sqlstate::kDuplicateColumn, "a field has no name");
-  if (!IsUtf8(name) || name.find('\0') != name.npos) return Refuse(sqlstate::kBadEncoding, "the name of a field is not valid UTF-8");
+  if (!IsUtf8(name) || name.find('\0') != name.npos)
+    return Refuse(sqlstate::kBadEncoding, "the name of a field is not valid UTF-8");
   if (FindTypedField(*fields, name) < fields->size())
     return Refuse(sqlstate::kDuplicateColumn, "several fields have the name \"" + name + "\", apart from its letter case");
   fields->emplace_back(duckdb::Identifier(name), type);

@@ -50,8 +50,8 @@ class FileConversion {
     TUSK_ASSIGN(const warehouse::Target target, warehouse::OpenTarget(work_, {schema, create_.name.name}));
     TUSK_ASSIGN(warehouse::Written written,
                 is_in_place ? warehouse::AdoptParquetFiles(work_, target, rows_.files) : CopyRows(target));
-    work_.Notice((is_in_place ? "converted " : "copied ") + std::to_string(written.rows) + (written.rows == 1 ? " row of " : " rows of ") +
-                 query_.path + (is_in_place ? " in place" : ""));
+    work_.Notice((is_in_place ? "converted " : "copied ") + std::to_string(written.rows) +
+                 (written.rows == 1 ? " row of " : " rows of ") + query_.path + (is_in_place ? " in place" : ""));
     warehouse::AddChange(work_, target, std::move(written), {}, is_in_place ? "CONVERT" : "CREATE TABLE AS SELECT");
     return Outcome{"CREATE TABLE"};
   }
