@@ -50,9 +50,11 @@ std::string FinalAggregation(duckdb::LogicalPlanSQLExportRelation& relation, siz
     }
     duckdb::unique_ptr<ParsedExpression> state = std::move(*call);
     auto& function = state->Cast<duckdb::FunctionExpression>();
-    // Tasks with other values each: what they count adds up.
-    const std::string whole =
-        function.Distinct() ? "CAST(sum(" + column + ") AS BIGINT)" : "finalize(combine_aggr(" + column + "))";
+    std::string whole = "combine_aggr(" + column + ")";
+    // An aggregate that the optimizer has pushed below a join yields a state, which is finalized above the join.
+    if (!function.ExportState()) whole = "finalize(" + whole + ")";
+    // Each task has other values, so their counts add up.
+    if (function.Distinct()) whole = "CAST(sum(" + column + ") AS BIGINT)";
     function.ExportStateMutable() = !function.Distinct();
     state->SetAlias(Identifier(column));
     select[i] = std::move(state);

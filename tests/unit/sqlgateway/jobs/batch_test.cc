@@ -117,6 +117,18 @@ TEST_F(Batches, AggregateInTwoSteps) {
   ExpectSame("SELECT customer, 2 * avg(id), 2 * avg(price) FROM sales GROUP BY ROLLUP (customer)");
 }
 
+TEST_F(Batches, KeepTheStateOfAnAggregateThatWasPushedBelowAJoin) {
+  tables_.Make("stock", {"SELECT i % 9 AS customer, i AS amount FROM range(300000) t(i)"});
+  ExpectSame("SELECT name, sum(amount), count(*) FROM stock JOIN customers c ON customer = c.id GROUP BY name");
+  ExpectSame("SELECT name, sum(amount) FROM stock JOIN customers c ON customer = c.id GROUP BY ROLLUP (name)");
+}
+
+TEST_F(Batches, ShuffleByComputedKeys) {
+  const std::string sql = "SELECT count(*) FROM sales a JOIN sales b ON lower(a.item) || a.id = lower(b.item) || b.id";
+  EXPECT_NE(Explain(sql, 3).find("level 1, 3 tasks"), std::string::npos) << Explain(sql, 3);
+  ExpectSame(sql);
+}
+
 TEST_F(Batches, SortAndLimit) {
   ExpectSame("SELECT id, price FROM sales ORDER BY price DESC", true);
   ExpectSame("SELECT id, item FROM sales ORDER BY item NULLS FIRST, id DESC LIMIT 10", true);
