@@ -55,6 +55,8 @@ class StatementCatalog final : public analyzer::Catalog {
     const bool is_current_table = shape.snapshot && shape.relation->name == name.name;
     TUSK_ASSIGN(analyzer::Relation relation, is_current_table ? Table({*shape.relation, shape.snapshot}) : Described(sql, shape));
     relation.sql = sql;
+    // The sizes of the partitions, which decide whether the statement runs as stages, are known once the engine has met them.
+    if (relation.has_partitions) TUSK_TRY(Describe("SELECT * FROM " + sql, true).status());
     return relation;
   }
 

@@ -113,6 +113,9 @@ Result<NameResolver::Shape> NameResolver::ShapeOf(const dialect::Name& name) {
   if (IsDenied(snapshot.status()) && !owner_may)
     snapshot = ByColumns<tables::SnapshotPtr>(table, snapshot.status(), [&] { return ConsistentSnapshot(table); });
   TUSK_ASSIGN(shape.snapshot, std::move(snapshot));
+  // A statement that writes must choose between stages and the worker before the engine has seen its query.
+  uint64_t& bytes = read_[table.folder] = 0;
+  for (const tables::DataFile& file : shape.snapshot->files) bytes += file.size;
   return shape;
 }
 
