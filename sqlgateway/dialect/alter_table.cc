@@ -78,8 +78,12 @@ AlterAction ActionOf(const PgQuery__AlterTableCmd& command, TranslationContext* 
     case PG_QUERY__ALTER_TABLE_TYPE__AT_SetRelOptions:
       action.kind = Kind::kSetOptions;
       action.options = OptionsOf(List(command.def->list->n_items, command.def->list->items));
-      if (command.subtype == PG_QUERY__ALTER_TABLE_TYPE__AT_ResetRelOptions) {
-        for (auto& [name, value] : action.options) value.clear();
+      // Other engines read a table's properties, so their names stay as they were written.
+      for (size_t i = 0; i < action.options.size(); ++i) {
+        const PgQuery__DefElem& written = *command.def->list->items[i]->def_elem;
+        const std::string prefix = written.defnamespace;
+        action.options[i].first = (prefix.empty() || prefix == "tusk" ? "" : prefix + ".") + written.defname;
+        if (command.subtype == PG_QUERY__ALTER_TABLE_TYPE__AT_ResetRelOptions) action.options[i].second.clear();
       }
       return action;
     case PG_QUERY__ALTER_TABLE_TYPE__AT_AttachPartition:

@@ -66,7 +66,8 @@ struct JoinStrings {
     char* out = target.GetDataWriteable();
     // Append never divides its bytes, so the first delimiter is in the first piece.
     for (JoinedPiece* piece = state.first; piece != nullptr; piece = piece->next)
-      out = std::copy(piece->bytes() + (piece == state.first ? state.first_delimiter_size : 0), piece->bytes() + piece->size, out);
+      out =
+          std::copy(piece->bytes() + (piece == state.first ? state.first_delimiter_size : 0), piece->bytes() + piece->size, out);
     target.Finalize();
   }
   static bool IgnoreNull() { return true; }

@@ -4,6 +4,7 @@
 #include "common/text/ascii.h"
 #include "sqlgateway/dialect/writer.h"
 #include "sqlgateway/tables/keys.h"
+#include "sqlgateway/tables/protocol_rules.h"
 #include "sqlgateway/warehouse/analysis.h"
 #include "sqlgateway/warehouse/column_grants.h"
 #include "sqlgateway/warehouse/delta_properties.h"
@@ -205,7 +206,18 @@ Status Apply(Work& work, const dialect::AlterAction& action, const warehouse::Ta
     case AlterKind::kRenameConstraint: return ChangeConstraint(table, action.column, {.name = action.new_name}, &metadata);
     case AlterKind::kValidateConstraint: return ValidateConstraint(work, target, metadata, action.column);
     case AlterKind::kSetOptions:
-      for (const auto& [name, value] : action.options) TUSK_TRY(SetOption(name, value, &metadata));
+      for (const auto& [name, value] : action.options) {
+        if (!name.starts_with(tables::kConstraintPrefix)) {
+          TUSK_TRY(SetOption(name, value, &metadata));
+          continue;
+        }
+        // The protocol allows a new constraint only if all rows satisfy it.
+        const std::string check = name.substr(tables::kConstraintPrefix.size());
+        warehouse::EraseCheck(check, &metadata);
+        if (value.empty()) continue;
+        shape->check_rows = true;
+        TUSK_TRY(AddCheck(work, {check, value}, table, &metadata, &shape->protocol));
+      }
       return OkStatus();
     default: return action.column.empty() ? OkStatus() : found.status();
   }

@@ -4,6 +4,7 @@
 #include "common/base/nearest.h"
 #include "common/base/try.h"
 #include "common/base/units.h"
+#include "common/text/ascii.h"
 #include "dfs/protocol/path.h"
 #include "sqlgateway/rowlog/dead_letters.h"
 #include "sqlgateway/tables/keys.h"
@@ -55,7 +56,10 @@ Status CheckOptionName(const std::string& name) {
                 "Perhaps you meant \"" + *nearest + "\".");
 }
 
-bool IsDeltaProperty(std::string_view name) { return name.starts_with("delta.") && !name.starts_with(tables::kConstraintPrefix); }
+bool IsOwnOption(std::string_view name) {
+  return name == "autovacuum_enabled" || name == tables::kEnforceKeysOption || name == rowlog::kDeadLettersOption ||
+         name == rowlog::kRateOption;
+}
 
 // A table over existing data gets no rows and no constraints from its statement. NOT NULL and keys only describe that data.
 Status CheckOnlyNamesData(const dialect::CreateTable& create) {
@@ -111,8 +115,7 @@ Status CheckLocationIsEmpty(Work& work, const std::string& location) {
 
 Status SetOptionsOfNewTable(Work& work, const dialect::Options& options, tables::Metadata* metadata) {
   for (const auto& [name, value] : options) {
-    if (IsDeltaProperty(name) || name == "autovacuum_enabled" || name == tables::kEnforceKeysOption ||
-        name == rowlog::kDeadLettersOption || name == rowlog::kRateOption) {
+    if (name.starts_with("delta.") || IsOwnOption(name)) {
       TUSK_TRY(SetOption(name, value, metadata));
     } else if (name != "format" && name != "location") {
       TUSK_TRY(CheckOptionName(name));
@@ -212,18 +215,21 @@ std::map<std::string, std::vector<std::string>> NotedKeys(const tables::Metadata
   return keys;
 }
 
-Status SetOption(const std::string& name, const std::string& value, tables::Metadata* metadata) {
-  if (IsDeltaProperty(name)) return warehouse::SetDeltaProperty(name, value, metadata);
+Status SetOption(const std::string& spelled, const std::string& value, tables::Metadata* metadata) {
+  const std::string name = text::ToLower(spelled);
+  if (name.starts_with("delta.")) return warehouse::SetDeltaProperty(spelled, value, metadata);
   if (name == tables::kEnforceKeysOption) return SetKeyEnforcement(value, metadata);
   if (name.starts_with("tusk.")) return Refuse(sqlstate::kInvalidParameter, "unrecognized parameter \"" + name + "\"");
   TUSK_TRY(CheckOptionName(name));
-  if (value.empty()) return metadata->configuration.erase(name), OkStatus();
+  // Earlier releases stored all names in lower case.
+  if (metadata->configuration.erase(spelled) == 0 || IsOwnOption(name)) metadata->configuration.erase(name);
+  if (value.empty()) return OkStatus();
   if (name == rowlog::kDeadLettersOption && !rowlog::ParseSwitch(value))
     return Refuse(sqlstate::kInvalidParameter, "invalid value for " + name + ": " + value, "Write true or false.");
   if (name == rowlog::kRateOption && !ParseBytes(value).ok())
     return Refuse(sqlstate::kInvalidParameter, "invalid value for " + name + ": " + value,
                   "Write bytes a second, such as '10m'.");
-  metadata->configuration[name] = value;
+  metadata->configuration[IsOwnOption(name) ? name : spelled] = value;
   return OkStatus();
 }
 
@@ -265,7 +271,8 @@ Result<Outcome> CreateRelation(Work& work, const dialect::CreateTable& create, b
     TUSK_ASSIGN(location, dfs::NormalizePath(location));
     TUSK_ASSIGN(const bool has_log, work.catalog.files().Exists(location + "/_delta_log"));
     TUSK_ASSIGN(const bool has_files, ignores_files ? false : work.catalog.files().Exists(location));
-    const auto property = std::ranges::find_if(create.options, [](const auto& option) { return IsDeltaProperty(option.first); });
+    const auto property =
+        std::ranges::find_if(create.options, [](const auto& option) { return option.first.starts_with("delta."); });
     if (property != create.options.end() && (has_log || (has_files && !create.source))) {
       return Refuse(sqlstate::kInvalidParameter,
                     "\"" + property->first + "\" cannot be set while naming the existing data in " + location,

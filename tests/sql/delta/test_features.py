@@ -132,7 +132,7 @@ class FilesOfOtherEngines(Case):
         map_type = {"type": "map", "keyType": "long", "valueType": array("long"), "valueContainsNull": True}
         foreign("legacy", [column("l", array("long")), column("ll", array(array("long"))), column("m", map_type)], rows,
                 edit_footer=lambda footer: footer.replace(b"\x07element", b"\x05array").replace(b"\x04list", b"\x03bag"))
-        self.assertEqual(sql("SELECT l, ll, (map_values(m))[1] FROM legacy"), [([1, None], [[2], [3]], [4])])
+        self.assertEqual(sql("SELECT l, ll, map_values(m) FROM legacy"), [([1, None], [[2], [3]], [[4]])])
 
     def test_nan_is_found_whatever_the_statistics_say(self):
         foreign("nan_read", [column("f", "double")], pa.table({"f": [1.0, float("nan")]}))
@@ -334,10 +334,17 @@ class OtherWriters(Case):
 class Properties(Case):
     def test_keep_their_spelling(self):
         create("spelling", "id int", "delta.appendonly = on")
-        sql("""ALTER TABLE spelling SET ("myApp.Owner" = 'ann')""", "INSERT INTO spelling VALUES (1)")
-        self.assertLessEqual({("delta.appendOnly", "true"), ("myApp.Owner", "ann")}, DeltaTable(download("spelling")).metadata().configuration.items())
+        sql("""ALTER TABLE spelling SET ("myApp.Owner" = 'ann', etl.step = 2)""", "INSERT INTO spelling VALUES (1)")
+        self.assertLessEqual({("delta.appendOnly", "true"), ("myApp.Owner", "ann"), ("etl.step", "2")}, DeltaTable(download("spelling")).metadata().configuration.items())
         self.assertRaisesRegex(psycopg.Error, "appendOnly", sql, "DELETE FROM spelling")
-        self.refused("0A000", """ALTER TABLE spelling SET ("delta.constraints.c" = 'id < 0')""")
+
+    def test_of_constraints_are_checks(self):
+        create("constrained", "id int")
+        sql("INSERT INTO constrained VALUES (1)")
+        self.refused("23514", """ALTER TABLE constrained SET ("delta.constraints.c" = 'id < 0')""")
+        sql("""ALTER TABLE constrained SET ("delta.constraints.c" = 'id > 0')""")
+        self.refused("23514", "INSERT INTO constrained VALUES (0)")
+        sql("""ALTER TABLE constrained RESET ("delta.constraints.c")""", "INSERT INTO constrained VALUES (0)")
 
 
 class Jobs(Case):
