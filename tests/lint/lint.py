@@ -94,7 +94,7 @@ class Lint:
             define = re.match(r"\s*#\s*define\s+(\w+)", line)
             allowed = MACROS | LIBHDFS_MACROS if path == "dfs/capi/hdfs.h" else MACROS
             if define and define.group(1) not in allowed and not define.group(1).endswith("_") and not re.match(r"[A-Z]+_[A-Z_]*VERSION", define.group(1)):
-                if path.split("/")[0] != "tests" and not define.group(1).startswith(("BOOST_", "TOML_")):
+                if path.split("/")[0] != "tests" and not define.group(1).startswith(("BOOST_", "PCRE2_", "TOML_")):
                     self.say(path, number, f"macro {define.group(1)}: the code base has five ({', '.join(sorted(MACROS))})")
             if path.endswith((".cc", ".h")) and re.search(r"\b(if|while|for) ?\([^;]*\bco_await\b[^;]*\)\s*(\{|co_return|return|break|continue|;|$)", line) \
                     and not re.search(r"\b(if|while|for) ?\([^()]*(\([^()]*\)[^()]*)*\)\s*[^{;]*co_await", line):
