@@ -40,6 +40,8 @@ if(TUSK_HAS_SQL)
       float_functions.cc
       float_statistics.cc
       float_sum.cc
+      hive_collections.cc
+      hive_functions.cc
       json_functions.cc
       jsonb_type.cc
       key_pushdown.cc
@@ -81,5 +83,5 @@ if(TUSK_HAS_SQL)
       types.cc
       virtual_tables.cc
       ${orc_source}
-    DEPS ${orc_library} tusk::common_avro tusk::common_base tusk::common_json tusk::dfs_client tusk::sqlgateway_dialect tusk::sqlgateway_files tusk::sqlgateway_protocol tusk::sqlgateway_strings tusk::sqlgateway_tables tusk::sqlgateway_times tusk::sqlgateway_types tusk_duckdb)
+    DEPS ${orc_library} tusk::common_avro tusk::common_base tusk::common_json tusk::dfs_client tusk::sqlgateway_dialect tusk::sqlgateway_files tusk::sqlgateway_hive_functions PkgConfig::zlib tusk::sqlgateway_protocol tusk::sqlgateway_strings tusk::sqlgateway_tables tusk::sqlgateway_times tusk::sqlgateway_types tusk_duckdb)
 endif()

@@ -10,6 +10,7 @@
 #include "sqlgateway/engine/array_functions.h"
 #include "sqlgateway/engine/codecs.h"
 #include "sqlgateway/engine/fitter.h"
+#include "sqlgateway/engine/hive_functions.h"
 #include "sqlgateway/engine/scalar_functions.h"
 
 namespace tusk::sql::engine {
@@ -174,6 +175,8 @@ void AddTypeFunctions(duckdb::DatabaseInstance& database) {
   AddTimeFunctions(database);
   AddStringFunctions(database);
   AddArrayFunctions(database);
+  AddHiveFunctions(database);
+  AddHiveCollectionFunctions(database);
   ScalarFunctions functions(database);
   const auto options = [](duckdb::resolve_scalar_types_t resolve, duckdb::bind_scalar_function_t bind) {
     // A NULL constant must get the type of the result, too.

@@ -1,6 +1,7 @@
 #include "sqlgateway/engine/text_values.h"
 
 #include <algorithm>
+#include <functional>
 #include <set>
 #include <utility>
 
@@ -14,6 +15,9 @@
 #include "sqlgateway/engine/errors.h"
 #include "sqlgateway/engine/text_table.h"
 #include "sqlgateway/engine/types.h"
+#include "sqlgateway/hive/field_text.h"
+#include "sqlgateway/hive/number_functions.h"
+#include "sqlgateway/hive/time_text.h"
 #include "sqlgateway/types/number_text.h"
 
 namespace tusk::sql::engine {
@@ -78,6 +82,43 @@ std::string_view AsWholeNumber(std::string_view value, bool is_mark_certain, std
   const types::Numeric whole = types::Rescale(*number, 0);
   if (types::Compare(whole, *number) != 0) return value;
   return *buffer = types::NumericToText(whole);
+}
+
+// Lenient reading with Hive's delimiters is that of Hive's own text files, unless the table declares other spellings.
+bool HasHiveSpellings(const files::FileOptions& options) {
+  return options.lenient && options.collection_delimiter != 0 && options.date_format.empty() &&
+         options.timestamp_format.empty() && options.spelling == text::Spelling();
+}
+
+// Reads the types of which Hive knows other spellings than PostgreSQL. Returns false for the rest.
+bool ReadAsHive(std::string_view value, const ValueOut& out) {
+  using Id = duckdb::LogicalTypeId;
+  const auto set = [&out](const auto& read, const auto& convert) {
+    read ? out.Set(convert(*read)) : duckdb::FlatVector::SetNull(out.vector, out.row, true);
+    return true;
+  };
+  const auto set_integer = [&]<class Integer>(Integer) {
+    const auto number = hive::IntegerOfField(value);
+    return set(number && std::in_range<Integer>(*number) ? number : std::nullopt,
+               [](int64_t n) { return static_cast<Integer>(n); });
+  };
+  if (out.type().HasAlias()) return false;
+  switch (out.type().id()) {
+    case Id::TINYINT: return set_integer(int8_t{});
+    case Id::SMALLINT: return set_integer(int16_t{});
+    case Id::INTEGER: return set_integer(int32_t{});
+    case Id::BIGINT: return set_integer(int64_t{});
+    case Id::FLOAT: return set(hive::ParseDouble(value), [](double number) { return static_cast<float>(number); });
+    case Id::DOUBLE: return set(hive::ParseDouble(value), std::identity());
+    case Id::BOOLEAN: return set(hive::BooleanOfField(value), std::identity());
+    case Id::DATE:
+      return set(hive::ParseTimestamp(value),
+                 [](int64_t micros) { return duckdb::date_t(static_cast<int32_t>(text::DayOf(micros))); });
+    case Id::TIMESTAMP:
+      return set(hive::ParseCompleteTimestamp(value), [](int64_t micros) { return duckdb::timestamp_t(micros); });
+    case Id::BLOB: return out.SetBytes(hive::BytesOfField(value)), true;
+    default: return false;
+  }
 }
 
 Status RepeatedMapKey(std::string_view key) {
@@ -231,6 +272,7 @@ Result<std::string_view> ColumnReader::Respell(std::string_view value, text::Spe
 }
 
 Status ColumnReader::ReadText(std::string_view value, text::Spelling spelling, const ValueOut& out) {
+  if (HasHiveSpellings(options_) && !is_inferred_ && type_.modifier < 0 && ReadAsHive(value, out)) return OkStatus();
   if (kind_ == text::ValueKind::kText) return Input(value, out);
   if (kind_ == text::ValueKind::kNumber && ReadShortNumber(value, spelling.decimal_mark, out)) return OkStatus();
   if (kind_ == text::ValueKind::kDate && ReadIsoDate(value, out)) return OkStatus();

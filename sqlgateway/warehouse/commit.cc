@@ -184,18 +184,19 @@ Status CommitError(const Status& status, const Moves& moves) {
 
 }  // namespace
 
-Status Commit(Context& context) {
+Status Commit(Context& context, const std::vector<dfs::RenameStep>& file_moves) {
   Transaction& transaction = context.transaction;
-  if (transaction.empty()) return OkStatus();
+  if (transaction.empty() && file_moves.empty()) return OkStatus();
   TUSK_TRY(EndTemporaryRows(context));
   // A transaction that changes nothing has read what was true at its time.
-  if (transaction.names().empty() && transaction.rights().empty() &&
+  if (file_moves.empty() && transaction.names().empty() && transaction.rights().empty() &&
       std::ranges::all_of(transaction.tables(), &TableChange::OnlyLocks))
     return transaction.Clear(), OkStatus();
   dfs::FileSystem& files = context.catalog.files();
   TUSK_TRY(VerifyKeys(context));
   TUSK_ASSIGN(const auto changes, ChangesOf(context));
-  TUSK_ASSIGN(const Moves moves, MovesOf(context));
+  TUSK_ASSIGN(Moves moves, MovesOf(context));
+  moves.steps.insert(moves.steps.end(), file_moves.begin(), file_moves.end());
   TUSK_ASSIGN(const std::vector<DeferredPrivilegeChange> later, ApplyPrivilegesOfNewObjects(context, moves));
   if (context.committing) context.committing();
   if (changes.empty() && moves.steps.size() == 1 && moves.dropped.size() == 1 && later.empty()) {
@@ -208,6 +209,10 @@ Status Commit(Context& context) {
       changes.empty() ? (moves.steps.empty() ? OkStatus() : files.RenameAll(moves.steps))
                       : tables::Commit(files, changes, context.id, context.user, context.catalog.format(), moves.steps).status();
   context.names.ForgetMarks();
+  const auto is_taken = [&](const dfs::RenameStep& step) {
+    return committed.message().find(step.to + " exists") != std::string::npos;
+  };
+  if (std::ranges::any_of(file_moves, is_taken)) return CommitError(Aborted(committed.message()), moves);
   if (!committed.ok()) return CommitError(committed, moves);
   Status incomplete;
   for (const auto& [place, change] : later) {

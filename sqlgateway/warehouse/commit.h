@@ -12,6 +12,7 @@ namespace tusk::sql::warehouse {
 inline constexpr const char* kOnCommit = "tusk.on_commit";
 
 // Makes all changes of the transaction visible, or none. `context.id` identifies the commit, as in tables::Commit.
-Status Commit(Context& context);
+// `file_moves` are renames of files outside of the warehouse, which happen in the same step.
+Status Commit(Context& context, const std::vector<dfs::RenameStep>& file_moves = {});
 
 }  // namespace tusk::sql::warehouse

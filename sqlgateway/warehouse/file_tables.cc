@@ -8,6 +8,7 @@
 #include "common/text/ascii.h"
 #include "sqlgateway/engine/typed_columns.h"
 #include "sqlgateway/files/file_columns.h"
+#include "sqlgateway/files/hive_table.h"
 #include "sqlgateway/files/record_text.h"
 #include "sqlgateway/protocol/sql_error.h"
 #include "sqlgateway/warehouse/parquet_footers.h"
@@ -122,7 +123,15 @@ class FileQueryPlanner {
 
   Status List() {
     // With the rights of a view's owner, a link could lead anywhere.
-    TUSK_ASSIGN(files_, files::ListDataFiles(fs_, query_.path, /*follow_symlinks=*/query_.source == kDfsUrl));
+    const bool follow_symlinks = query_.source == kDfsUrl;
+    if (!query_.listed.empty()) {
+      files_ = query_.listed;
+    } else if (files::IsHiveTable(query_.options)) {
+      const auto columns = options_.partition_columns.value_or(std::vector<std::string>());
+      TUSK_ASSIGN(files_, files::ListHiveTable(fs_, query_.path, query_.options, columns, follow_symlinks));
+    } else {
+      TUSK_ASSIGN(files_, files::ListDataFiles(fs_, query_.path, follow_symlinks));
+    }
     if (query_.is_followed) std::erase_if(files_, [](const auto& file) { return file.status.under_construction; });
     if (!files_.empty() || query_.is_followed) return OkStatus();
     const auto status = fs_.Stat(query_.path);

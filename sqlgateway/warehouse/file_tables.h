@@ -29,6 +29,8 @@ struct FileQuery {
   bool is_load = false;
   // A stream watches the location. It may not exist yet, and files that are still being written are left out.
   bool is_followed = false;
+  // If there are any, these files are read instead of those that `path` names.
+  std::vector<files::ListedFile> listed{};
 };
 
 struct PlannedFileQuery {

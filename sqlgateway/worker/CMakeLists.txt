@@ -4,6 +4,8 @@ if(TUSK_HAS_SQL)
       inert_settings.cc nested_tables.cc truncate_full.cc typed_statement.cc
       operations/convert_files.cc operations/copy_files.cc operations/export_files.cc
       operations/alter_table.cc operations/copy.cc operations/create_table.cc operations/create_view.cc operations/delete.cc operations/drop.cc
+      hive/alter.cc hive/create_and_drop.cc hive/external_partitions.cc hive/file_changes.cc hive/file_writer.cc hive/hive.cc hive/hive_table.cc
+      hive/insert_rows.cc hive/load.cc hive/partitions.cc hive/plain_overwrite.cc hive/show.cc
       operations/explain.cc operations/grant.cc operations/indexes.cc operations/insert.cc operations/maintain.cc operations/merge.cc operations/query.cc operations/steps.cc operations/update.cc
       client_messages.cc insert_batch.cc session_batches.cc
       operations/comment.cc operations/constraints.cc operations/dependents.cc operations/expressions.cc operations/foreign_keys.cc operations/like.cc
@@ -13,7 +15,7 @@ if(TUSK_HAS_SQL)
       system/object_functions.cc system/object_names.cc system/privilege_functions.cc system/relation_description.cc system/relation_tables.cc
       system/partition_tables.cc system/system_catalog.cc system/type_tables.cc system/view_columns.cc
     DEPS tusk::common_base tusk::common_config tusk::common_json tusk::common_security tusk::dfs_client tusk::sqlgateway_catalog tusk::sqlgateway_dialect tusk::sqlgateway_engine tusk::sqlgateway_files tusk::sqlgateway_jobs tusk::mapreduce_client tusk::sqlgateway_protocol
-         tusk::sqlgateway_rowlog tusk::sqlgateway_tables tusk::sqlgateway_warehouse)
+         tusk::sqlgateway_hive_functions tusk::sqlgateway_rowlog tusk::sqlgateway_tables tusk::sqlgateway_warehouse)
   tusk_binary(tusk_sqlworker SHARED SOURCES main.cc DEPS tusk::sqlgateway_worker)
   set_target_properties(tusk_sqlworker PROPERTIES INSTALL_RPATH "$ORIGIN/../lib/tusk")
 endif()

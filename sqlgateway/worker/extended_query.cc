@@ -6,6 +6,7 @@
 #include "common/base/try.h"
 #include "sqlgateway/dialect/syntax_tree.h"
 #include "sqlgateway/worker/client_messages.h"
+#include "sqlgateway/worker/hive/hive.h"
 #include "sqlgateway/worker/session.h"
 #include "sqlgateway/worker/session_time.h"
 #include "sqlgateway/worker/typed_statement.h"
@@ -90,6 +91,12 @@ Result<dialect::ResultColumns> Session::DescribeStatement(const dialect::Stateme
   const bool is_explain = std::holds_alternative<std::shared_ptr<const dialect::Explain>>(statement.body);
   TUSK_TRY(engine_.SetTimeZone(SessionTime(state_)));
   Work work = NewWork("", {});
+  if (const auto* hive = std::get_if<dialect::Hive>(&statement.body)) {
+    const auto columns = DescribeHive(work, *hive, std::move(parameters), parameter_types);
+    names_.ForgetMarks();
+    TUSK_TRY(columns.status());
+    return ColumnsOf(*columns);
+  }
   const Result<analyzer::Analyzed> analyzed = AnalyzeWithParameters(work, statement, &parameters);
   names_.ForgetMarks();
   TUSK_TRY(analyzed.status());

@@ -5,7 +5,15 @@
 namespace tusk::sql::worker {
 namespace {
 
-// Returns the path without symlinks and doubled slashes. Components that cannot be looked up stay as they are.
+// A pattern, partition or data file directly below a table is only another view of that table's own files.
+bool IsNestedLocation(const std::string& location, const std::string& directory, bool is_delta_table) {
+  if (!location.starts_with(directory + "/")) return is_delta_table && location == directory;
+  const std::string_view first = dfs::PathComponents(std::string_view(location).substr(directory.size())).front();
+  return is_delta_table || (first.find_first_of("*?[=") == first.npos && !first.starts_with("part-") && !first.starts_with('_'));
+}
+
+}  // namespace
+
 std::string ResolveSymlinks(dfs::FileSystem& files, const std::string& spelled) {
   constexpr int kMaxLinks = 40;
   std::string path = dfs::FollowLink("/", spelled, "");
@@ -21,15 +29,6 @@ std::string ResolveSymlinks(dfs::FileSystem& files, const std::string& spelled) 
   }
   return path;
 }
-
-// A pattern, partition or data file directly below a table is only another view of that table's own files.
-bool IsNestedLocation(const std::string& location, const std::string& directory, bool is_delta_table) {
-  if (!location.starts_with(directory + "/")) return is_delta_table && location == directory;
-  const std::string_view first = dfs::PathComponents(std::string_view(location).substr(directory.size())).front();
-  return is_delta_table || (first.find_first_of("*?[=") == first.npos && !first.starts_with("part-") && !first.starts_with('_'));
-}
-
-}  // namespace
 
 Status CheckNoTableIsStoredIn(Work& work, const std::vector<warehouse::NameChange>& changes) {
   using Kind = catalog::Definition::Kind;

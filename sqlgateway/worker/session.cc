@@ -18,6 +18,7 @@
 #include "sqlgateway/warehouse/sequences.h"
 #include "sqlgateway/warehouse/unflushed_rows.h"
 #include "sqlgateway/warehouse/unique_keys.h"
+#include "sqlgateway/worker/hive/hive.h"
 #include "sqlgateway/worker/listed_rows.h"
 #include "sqlgateway/worker/operations/operations.h"
 #include "sqlgateway/worker/row_changes.h"
@@ -189,14 +190,16 @@ void Session::RollBack() {
 }
 
 Result<std::vector<StatementPtr>> Session::Parse(const std::string& text) {
-  if (const auto known = parsed_.find(text); known != parsed_.end()) return known->second;
-  auto parsed = dialect::Parse(text, [this](const std::string& words) { return engine_.IsQuery(words); });
-  TUSK_TRY(parsed.status());
+  const bool is_hive = IsHiveSession(state_);
+  if (const auto known = parsed_.find(text); known != parsed_.end() && !is_hive) return known->second;
+  auto parsed = is_hive ? ParseHiveScript(text)
+                        : ParseWithOverwrite(text, [this](const std::string& words) { return engine_.IsQuery(words); });
+  if (!parsed.ok()) return is_hive ? parsed.status() : WithHiveHint(text, parsed.status());
   std::vector<StatementPtr> statements;
   for (dialect::Statement& statement : *parsed)
     statements.push_back(std::make_shared<const dialect::Statement>(std::move(statement)));
   if (parsed_.size() >= kMaxParsed) parsed_.clear();
-  if (text.size() <= kLongToKeep) parsed_[text] = statements;
+  if (text.size() <= kLongToKeep && !is_hive) parsed_[text] = statements;
   return statements;
 }
 
@@ -339,6 +342,9 @@ Result<Outcome> Session::Execute(const StatementPtr& statement, const std::vecto
     }
     // A COMMIT that fails has ended its transaction.
     if (!ends) TUSK_TRY(RestoreChanges(before, false));
+    const auto* const hive = std::get_if<dialect::Hive>(&statement->body);
+    if (hive != nullptr && hive->uses_client_files) return outcome;
+    if (hive == nullptr) outcome = WithHiveHint(statement->text, outcome.status());
     if (names_.moved() && stop == Stop::kNone && attempt < 10 * kTries) continue;
     // Who loses a race with one statement need not hear of it.
     const bool race = FromStatus(outcome.status()).code == sqlstate::kSerialization;
@@ -354,6 +360,7 @@ Result<Outcome> Session::AnalyzeAndRun(Work& work, const dialect::Statement& sta
   std::vector<engine::Parameter> parameters(work.parameters.begin(), work.parameters.end());
   if (static_cast<size_t>(statement.parameters) > parameters.size())
     return Refuse(sqlstate::kUndefinedParameter, "there is no parameter $" + std::to_string(statement.parameters));
+  if (std::holds_alternative<dialect::Hive>(statement.body)) return Dispatch(work, statement);
   TUSK_ASSIGN(const analyzer::Analyzed analyzed, AnalyzeWithParameters(work, statement, &parameters));
   for (const dialect::Name& table : analyzed.locked_tables) {
     if (SettingOf(state_, "transaction_read_only") == "on")
@@ -412,7 +419,8 @@ Result<Outcome> Session::Dispatch(Work& work, const dialect::Statement& statemen
           return refresh != nullptr ? RefreshAsOwner(work, refresh->name, *body, statement.tag)
                                     : RunObjectStatement(work, *body, statement.tag);
         } else if constexpr (std::is_same_v<Body, dialect::Hive>) {
-          return Refuse(sqlstate::kNotSupported, "Hive's language is not supported");
+          has_changes_ = has_changes_ || body.has_postgres_query;
+          return RunHive(work, body);
         } else if constexpr (std::is_same_v<Body, dialect::Discard>) {
           return DiscardStatement(body);
         } else if constexpr (std::is_same_v<Body, dialect::Nothing>) {

@@ -53,6 +53,7 @@ constexpr SessionSetting kSettings[] = {
     {"timezone", "UTC", "string", "Time zone of times that are shown or read without one.", true},
     {"transaction_isolation", "read committed", "enum", "Isolation of this transaction."},
     {"transaction_read_only", "off", "bool", "Whether this transaction changes nothing."},
+    {"tusk.dialect", "postgres", "enum", "postgres or hive: the language of the session's statements."},
     {"tusk.enforce_keys", "off", "bool", "Whether new keys are enforced, for tables without the option enforce_keys."},
     {"tusk.loose_types", "off", "bool",
      "Whether values are cast where PostgreSQL refuses to compare, combine or assign their types."},
@@ -113,6 +114,8 @@ Status ChangeSetting(std::string_view name, const std::optional<std::string>& va
   // Every dump sets it to the value that it has.
   if (lower == "standard_conforming_strings" && (!value || SettingTruth(text::ToLower(*value)) == "on")) return OkStatus();
   if (known != nullptr && known->fixed) return ToStatus({"55P02", "parameter \"" + lower + "\" cannot be changed"});
+  // A prepared statement is kept as text, which the other language would read differently.
+  if (lower == "tusk.dialect" && text::ToLower(value.value_or("postgres")) != SettingOf(*state, lower)) state->statements.clear();
   if (!value) {
     state->settings.erase(lower);
     return OkStatus();
@@ -148,6 +151,9 @@ Status ChangeSetting(std::string_view name, const std::optional<std::string>& va
     text = std::to_string(*milliseconds);
   } else if (lower == "tusk.mode" && small != "auto" && small != "interactive" && small != "batch") {
     return Bad(lower, text, "Available values: auto, interactive, batch.");
+  } else if (lower == "tusk.dialect") {
+    if (small != "postgres" && small != "hive") return Bad(lower, text, "Available values: postgres, hive.");
+    text = small;
   }
   if (known != nullptr) TUSK_TRY(CheckInertValue(*known, text));
   state->settings[lower] = std::move(text);
