@@ -4,6 +4,7 @@
 
 #include "cluster/cli/hadoop_jar.h"
 #include "common/base/try.h"
+#include "sqlgateway/shell/hive_flags.h"
 
 namespace tusk::cluster {
 namespace {
@@ -52,11 +53,26 @@ Result<std::string> TakeShellOptions(std::vector<std::string>& arguments) {
 
 }  // namespace
 
-bool IsHadoopName(std::string_view program) { return program == "hadoop" || program == "hdfs" || program == "mapred"; }
+bool IsHadoopName(std::string_view program) {
+  return program == "hadoop" || program == "hdfs" || program == "mapred" || program == "hive" || program == "beeline";
+}
 
 Result<HadoopCall> TranslateHadoopCommand(std::string_view program, std::vector<std::string> arguments,
                                           const std::string& examples) {
   HadoopCall call;
+  if (program == "hive" || program == "beeline") {
+    if (arguments.size() >= 2 && arguments[0] == "--service") {
+      if (arguments[1] != "beeline" && arguments[1] != "cli")
+        return Status(Code::kUnimplemented,
+                      "there is no Hive service " + arguments[1] + " here; `tusk sqlgateway` runs Hive's statements");
+      program = arguments[1] == "cli" ? "hive" : "beeline";
+      arguments.erase(arguments.begin(), arguments.begin() + 2);
+    }
+    call.words = {"hive"};
+    if (program == "beeline") call.words.emplace_back(sql::shell::kBeelineFlag);
+    call.words.insert(call.words.end(), arguments.begin(), arguments.end());
+    return call;
+  }
   TUSK_ASSIGN(call.configuration, TakeShellOptions(arguments));
   if (arguments.empty()) return call;
   const std::string command = arguments.front();

@@ -1,4 +1,4 @@
-// `hadoop`, `hdfs` and `mapred`: this program under other names, for scripts and tools that were written for Hadoop.
+// `hadoop`, `hdfs`, `mapred`, `hive` and `beeline`: this program under other names, for scripts and tools that were written for Hadoop.
 #pragma once
 
 #include <string>

@@ -18,6 +18,7 @@
 #include "common/cli/exit_code.h"
 #include "common/config/usual_file.h"
 #include "sqlgateway/shell/flags.h"
+#include "sqlgateway/shell/hive_flags.h"
 
 namespace tusk::cluster {
 namespace {
@@ -32,6 +33,9 @@ cli::CommandTree TreeOfCommand(const Command& command) {
       RunCluster({}, "");
     } else if (command.name == "sql") {
       sql::shell::ParseSqlFlags({}, &sql);
+    } else if (command.name == "hive") {
+      sql::shell::HiveFlags hive;
+      sql::shell::ParseHiveFlags({}, &hive);
     } else if (command.run) {
       command.run({}, config::Config::Defaults(AllSettings()));
     }
@@ -74,7 +78,7 @@ int ShowCompletions(const std::vector<Command>& commands, Arguments words) {
     cli::CommandTree& command = program.commands[i];
     command = TreeOfCommand(commands[i]);
     command.name = commands[i].name;
-    const bool has_generic_flags = commands[i].daemon || command.name == "sql";  // of its own
+    const bool has_generic_flags = commands[i].daemon || command.name == "sql" || command.name == "hive";  // of its own
     if (!has_generic_flags) command.flags.insert(command.flags.end(), program.flags.begin(), program.flags.end());
     const Arguments behind(options.rest.begin() + 1, options.rest.end());
     options = take(behind, options.config_file.c_str());

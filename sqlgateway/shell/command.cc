@@ -23,20 +23,6 @@ namespace {
 
 constexpr char kProgram[] = "tusk sql";
 
-// Where the gateway is, and what it takes for a password.
-Status FindGateway(const SqlFlags& flags, Target* target) {
-  config::Config::Sources sources{.file = flags.conf.empty() ? config::UsualFile() : flags.conf, .allow_unknown_sections = true};
-  for (const std::string& setting : flags.settings) {
-    const size_t equals = setting.find('=');
-    if (equals == std::string::npos) return InvalidArgument("--set wants section.key=value, not \"" + setting + "\"");
-    sources.flags.emplace_back(setting.substr(0, equals), setting.substr(equals + 1));
-  }
-  TUSK_ASSIGN(const auto config, security::LoadAndUse({kSqlSettings}, sources));
-  target->address = config.Get(kGatewayAddress);
-  TUSK_ASSIGN(target->token, security::TokenFor(target->user.empty() ? LoginName() : target->user, config));
-  return OkStatus();
-}
-
 Display DisplayOf(const SqlFlags& flags, bool interactive) {
   Display display;
   display.format.format = flags.json        ? Format::kJson
@@ -61,6 +47,19 @@ Next RunOrders(Session& session, const SqlFlags& flags) {
 }
 
 }  // namespace
+
+Status FindGateway(const SqlFlags& flags, Target* target) {
+  config::Config::Sources sources{.file = flags.conf.empty() ? config::UsualFile() : flags.conf, .allow_unknown_sections = true};
+  for (const std::string& setting : flags.settings) {
+    const size_t equals = setting.find('=');
+    if (equals == std::string::npos) return InvalidArgument("--set wants section.key=value, not \"" + setting + "\"");
+    sources.flags.emplace_back(setting.substr(0, equals), setting.substr(equals + 1));
+  }
+  TUSK_ASSIGN(const auto config, security::LoadAndUse({kSqlSettings}, sources));
+  target->address = config.Get(kGatewayAddress);
+  TUSK_ASSIGN(target->token, security::TokenFor(target->user.empty() ? LoginName() : target->user, config));
+  return OkStatus();
+}
 
 int RunSql(std::vector<std::string> arguments) {
   std::setlocale(LC_CTYPE, "");

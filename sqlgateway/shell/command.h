@@ -7,8 +7,16 @@
 #include <string>
 #include <vector>
 
+#include "common/base/status.h"
+#include "sqlgateway/shell/flags.h"
+
 namespace tusk::sql::shell {
 
 int RunSql(std::vector<std::string> arguments);
+// `tusk hive`, whose exit codes are beeline's: 1 if it cannot start, and 2 without a connection or after a statement has failed.
+int RunHiveShell(std::vector<std::string> arguments);
+
+// Finds out where the gateway is, and what it takes for a password.
+Status FindGateway(const SqlFlags& flags, Target* target);
 
 }  // namespace tusk::sql::shell

@@ -78,6 +78,8 @@ Parameters ParametersOf(const Target& target) {
   }
   const bool elsewhere = !target.host.empty() || IsSet("PGHOST") || IsSet("PGHOSTADDR") || IsSet("PGSERVICE") ||
                          target.database.find_first_of("=:") != std::string::npos;
+  if (!target.password.empty()) parameters.emplace_back("password", target.password);
+  if (target.requires_tls && !IsSet("PGSSLMODE")) parameters.emplace_back("sslmode", "require");
   if (!target.token.empty() && !elsewhere) {
     parameters.emplace_back("password", target.token);
     parameters.emplace_back("sslmode", "require");

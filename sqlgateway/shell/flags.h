@@ -14,6 +14,8 @@ struct Target {
   std::string address = {};   // HOST:PORT of the configuration
   std::string token = {};     // the password at that address, and at no other
   bool ask_password = false;
+  std::string password = {};
+  bool requires_tls = false;
 };
 
 struct SqlFlags {
