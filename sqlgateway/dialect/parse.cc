@@ -18,8 +18,11 @@ namespace {
 
 using ParsedStatements = Result<std::vector<Statement>>;
 
-bool IsSyntaxError(const ParsedStatements& parsed) {
-  return !parsed.ok() && FromStatus(parsed.status()).code == sqlstate::kSyntaxError;
+bool MayBeDuckSyntax(const ParsedStatements& parsed) {
+  if (parsed.ok()) return false;
+  // DuckDB would take a string with an invalid Unicode escape, and give it another meaning.
+  const SqlError error = FromStatus(parsed.status());
+  return error.code == sqlstate::kSyntaxError && !error.message.starts_with("invalid Unicode");
 }
 
 size_t CountCharacters(std::string_view text) {
@@ -157,14 +160,14 @@ ParsedStatements ParseWithDuck(const std::string& text, const Status& error, con
 ParsedStatements Parse(std::string_view text, const Accepts& accepts) {
   if (const std::optional<ValueRows> rows = FindValueRows(text)) return ParseInsertOfRows(text, *rows);
   ParsedStatements whole = ParseWithRoom(text);
-  if (!IsSyntaxError(whole) || !accepts) return whole;
+  if (!MayBeDuckSyntax(whole) || !accepts) return whole;
   // One statement that only DuckDB knows makes PostgreSQL's parser refuse the whole text.
   std::vector<Statement> statements;
   for (const TextRange& range : SplitAtSemicolons(text)) {
     const std::string part(text.substr(range.begin, range.end - range.begin));
     const size_t position = CountCharacters(text.substr(0, range.begin));
     ParsedStatements parsed = ParseWithRoom(part, position);
-    if (IsSyntaxError(parsed)) parsed = ParseWithDuck(part, parsed.status(), accepts);
+    if (MayBeDuckSyntax(parsed)) parsed = ParseWithDuck(part, parsed.status(), accepts);
     if (!parsed.ok()) {
       SqlError error = FromStatus(parsed.status());
       if (error.position > 0) error.position += position;

@@ -113,6 +113,9 @@ Status ChangeSetting(std::string_view name, const std::optional<std::string>& va
     return ToStatus({std::string(sqlstate::kUndefinedObject), "unrecognized configuration parameter \"" + lower + "\""});
   // Every dump sets it to the value that it has.
   if (lower == "standard_conforming_strings" && (!value || SettingTruth(text::ToLower(*value)) == "on")) return OkStatus();
+  if (lower == "standard_conforming_strings")
+    return Refuse(sqlstate::kNotSupported, "standard_conforming_strings cannot be turned off",
+                  "Write E'...' for a string with escapes.");
   if (known != nullptr && known->fixed) return ToStatus({"55P02", "parameter \"" + lower + "\" cannot be changed"});
   // A prepared statement is kept as text, which the other language would read differently.
   if (lower == "tusk.dialect" && text::ToLower(value.value_or("postgres")) != SettingOf(*state, lower)) state->statements.clear();
