@@ -1,12 +1,11 @@
--- PostgreSQL's functions that DuckDB lacks, or has with another meaning, as far as DuckDB's SQL can say them. A worker runs this after pg_catalog.sql,
--- a job alone.
--- The parser writes pgc.NAME for each NAME that is defined here; functions whose call needs no macro are in functions.cc.
+-- The macros that defaults and checks may name if an earlier release has stored them. Those releases wrote pgc.NAME for each function
+-- that is defined here, so none can be removed or changed. The analyzer calls one only for arguments that no signature in
+-- sqlgateway/functions takes. A worker runs this file after pg_catalog.sql, and a job runs it alone.
 --
 -- Form: as in pg_catalog.sql, a statement begins in the first column with CREATE. An argument is put into the text as it is, so none is used twice where
 -- it could be random() or a subquery of some size, unless there is no other way, and a lambda's names begin with k_, which no column's does.
 
 CREATE SCHEMA IF NOT EXISTS pgc;
-CREATE SCHEMA IF NOT EXISTS information_schema_tusk;
 
 -- Numbers
 CREATE MACRO pgc.div(a, b) AS trunc(CAST(a AS DOUBLE) / b)::BIGINT;
@@ -115,7 +114,6 @@ CREATE MACRO pgc.array_text(list) AS '{' || system.main.array_to_string(list_tra
   ELSE CAST(k_x AS VARCHAR) END), ',') || '}';
 CREATE MACRO pgc.string_to_array(words, separator) AS CASE WHEN words = '' THEN [] WHEN separator IS NULL THEN string_split(words, '') ELSE string_split(words, separator) END,
   (words, separator, missing) AS list_transform(string_split(words, separator), lambda k_word: nullif(k_word, missing));
-CREATE MACRO information_schema_tusk._pg_expandarray(list) AS list_transform(list, lambda k_x, k_i: {'x': k_x, 'n': k_i});
 
 CREATE MACRO pgc.pg_typeof(value) AS regexp_replace(CASE regexp_replace(typeof(value), '\[.*|[(].*', '')
   WHEN 'VARCHAR' THEN 'text' WHEN 'DECIMAL' THEN 'numeric' WHEN 'DOUBLE' THEN 'double precision' WHEN 'FLOAT' THEN 'real' WHEN 'BLOB' THEN 'bytea'
