@@ -23,6 +23,32 @@ std::string ShownCall(const Call& call) {
          Joined(arguments) + ")";
 }
 
+// The signatures named tusk_variadic_NAME take the variadic arguments of NAME as one array.
+Status ChooseVariadicForm(Scope& scope, Call* call) {
+  constexpr std::string_view kPrefix = "tusk_variadic_";
+  constexpr std::string_view kForms[] = {"tusk_variadic_concat",
+                                         "tusk_variadic_concat_ws",
+                                         "tusk_variadic_format",
+                                         "tusk_variadic_json_build_array",
+                                         "tusk_variadic_json_build_object",
+                                         "tusk_variadic_json_extract_path",
+                                         "tusk_variadic_json_extract_path_text",
+                                         "tusk_variadic_jsonb_build_array",
+                                         "tusk_variadic_jsonb_build_object",
+                                         "tusk_variadic_jsonb_extract_path",
+                                         "tusk_variadic_jsonb_extract_path_text"};
+  const Value& array = call->arguments.back();
+  if (!array.is_unknown() && !array.type.is_array())
+    return Fail(scope, sqlstate::kDatatypeMismatch, "VARIADIC argument must be an array", array.location);
+  for (const std::string_view form : kForms) {
+    if (!call->name.MayBeBuiltIn() || form.substr(kPrefix.size()) != call->name.name) continue;
+    call->name.name = form;
+    return OkStatus();
+  }
+  return Unsupported(scope, "VARIADIC is supported for " + std::string(call->name.name) + " only before ARRAY[...]",
+                     call->syntax.location, "Write the arguments one by one.");
+}
+
 Status AddArguments(Scope& scope, Call* call) {
   const PgQuery__FuncCall& syntax = call->syntax;
   for (const Node* node : List(syntax.n_args, syntax.args)) {
@@ -34,8 +60,7 @@ Status AddArguments(Scope& scope, Call* call) {
     call->argument_names.emplace_back(is_named ? node->named_arg_expr->name : "");
   }
   if (!syntax.func_variadic) return OkStatus();
-  if (call->arguments.back().form != Value::Form::kArray)
-    return Unsupported(scope, "VARIADIC is supported only before ARRAY[...]", syntax.location, "Write the arguments one by one.");
+  if (call->arguments.back().form != Value::Form::kArray) return ChooseVariadicForm(scope, call);
   std::vector<Value> items = std::move(call->arguments.back().items);
   call->arguments.pop_back();
   std::ranges::move(items, std::back_inserter(call->arguments));

@@ -31,8 +31,26 @@ Result<Value> LiteralValue(Scope& scope, const PgQuery__AConst& constant) {
   return value;
 }
 
+// The name of a table or view also stands for the type of its rows. `no_such_type` is the error if the name is neither.
+Result<Value> CastToRowType(Scope& scope, const PgQuery__TypeCast& cast, const Status& no_such_type) {
+  const PgQuery__TypeName& type = *cast.type_name;
+  const dialect::SystemName name = dialect::SystemNameOf(List(type.n_names, type.names));
+  if (type.n_typmods > 0 || type.n_array_bounds > 0 || name.name.find_first_of("/@") != name.name.npos) return no_such_type;
+  const Result<Relation> relation = scope.analysis.catalog.FindRelation({std::string(name.schema), std::string(name.name)});
+  if (!relation.ok()) return FromStatus(relation.status()).code == sqlstate::kUndefinedTable ? no_such_type : relation.status();
+  types::Type row{types::oid::kRecord};
+  for (const RelationColumn& column : relation->columns) row.fields.push_back({column.name, column.type});
+  TUSK_ASSIGN(Value value, AnalyzeValue(scope, *cast.arg));
+  if (value.form != Value::Form::kNull && !HasFields(value.type))
+    return Unsupported(scope, "only NULL and rows can be cast to the row type of a table", cast.location, "Write ROW(...).");
+  return Coerce(scope, std::move(value), row, CastContext::kExplicit);
+}
+
 Result<Value> CastValue(Scope& scope, const PgQuery__TypeCast& cast) {
-  TUSK_ASSIGN(const types::Type target, TypeOfName(scope, *cast.type_name));
+  Result<types::Type> named = TypeOfName(scope, *cast.type_name);
+  if (!named.ok() && FromStatus(named.status()).code == sqlstate::kUndefinedObject)
+    return CastToRowType(scope, cast, named.status());
+  TUSK_ASSIGN(const types::Type target, std::move(named));
   const bool is_array = Is(cast.arg, PG_QUERY__NODE__NODE_A_ARRAY_EXPR) && target.is_array();
   TUSK_ASSIGN(Value value, is_array ? AnalyzeArray(scope, *cast.arg->a_array_expr, &target) : AnalyzeValue(scope, *cast.arg));
   if (!value.is_unknown()) value.location = cast.location;

@@ -54,6 +54,10 @@ CallClauses WithOrderOfDistinct(CallClauses clauses, const functions::Signature&
   return clauses;
 }
 
+bool HoldsUserType(const types::Type& type) {
+  return type.user || std::ranges::any_of(type.fields, [](const types::Field& field) { return HoldsUserType(field.type); });
+}
+
 }  // namespace
 
 Status CoerceArguments(Scope& scope, const Overload& overload, std::vector<Value>* arguments) {
@@ -92,6 +96,11 @@ Result<Value> ApplyOverload(Scope& scope, const Overload& overload, std::string_
   if (type.Is(types::oid::kRecord) && type.fields.empty())
     return Fail(scope, sqlstate::kSyntaxError, "a column definition list is required for functions returning \"record\"",
                 location);
+  // An input function knows only the base types, so it would let any value pass.
+  if (signature.body.find("tusk_json_record_text") != std::string::npos && HoldsUserType(type)) {
+    return Unsupported(scope, std::string(name) + " cannot return a field whose type is an enum or a domain", location,
+                       "Declare the field with its base type, and cast it.");
+  }
   Value result =
       Computed(ExpandTemplate(signature, name, arguments, type, WithOrderOfDistinct(clauses, signature, name, arguments)), type);
   result.location = location;

@@ -99,11 +99,12 @@ void AddTypedJsonFunction(duckdb::DatabaseInstance& database, const std::string&
                           const LogicalType& result,
                           Result<std::string> (*call)(const CallRow& in, std::span<const types::Type> value_types)) {
   const size_t last = arguments.size();
+  const bool ends_with_flag = arguments.back() == LogicalType::BOOLEAN;
   arguments.push_back(LogicalType::LIST(LogicalType::VARCHAR));
-  const auto on_chunk = [call, last](duckdb::DataChunk& in, duckdb::ExpressionState&, duckdb::Vector& out) {
+  const auto on_chunk = [call, last, ends_with_flag](duckdb::DataChunk& in, duckdb::ExpressionState&, duckdb::Vector& out) {
     std::vector<types::Type> value_types;
     MapCallRows(in, out, true, [&](const CallRow& row, const ValueOut& value) {
-      if (row.IsNull(0)) return WriteNullValue(value);
+      if (row.IsNull(0) || (ends_with_flag && row.IsNull(last - 1))) return WriteNullValue(value);
       if (value_types.empty()) {
         for (const auto& text : row.Texts(last)) {
           const std::optional<types::Type> type = types::ParseTypeText(text.value_or(""));
@@ -141,9 +142,8 @@ void AddJsonConstructors(duckdb::DatabaseInstance& database) {
   using Types = std::span<const types::Type>;
   const LogicalType text = LogicalType::VARCHAR, json = LogicalType::JSON(), flag = LogicalType::BOOLEAN,
                     texts = LogicalType::ANY;
-  AddTypedJsonFunction(database, "tusk_to_json", {text, flag}, json, [](const CallRow& in, Types of) {
-    return strings::JsonOfValue(in.Text(0), of[0], !in.IsNull(1) && in.Bool(1));
-  });
+  AddTypedJsonFunction(database, "tusk_to_json", {text, flag}, json,
+                       [](const CallRow& in, Types of) { return strings::JsonOfValue(in.Text(0), of[0], in.Bool(1)); });
   AddTypedJsonFunction(database, "tusk_json_build_array", {texts}, json,
                        [](const CallRow& in, Types of) { return strings::JsonArrayOfValues(in.Texts(0), of, false); });
   AddTypedJsonFunction(database, "tusk_json_agg", {texts}, json,

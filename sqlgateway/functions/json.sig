@@ -55,7 +55,7 @@ function json_object(text[]) -> json = tusk_json_object($1)
 function json_object(text[], text[]) -> json = tusk_json_object($1, $2)
 function json_strip_nulls(json) -> json = tusk_json_strip_nulls($1)
 aggregate json_agg(anyelement) -> json =
-  tusk_json_agg(list_transform(list($^$1$<)$!, lambda k_value: tusk_iso_output(k_value, $T1)), [$T1])
+  tusk_json_agg(list_transform(list($^$n1$<)$!, lambda k_value: tusk_iso_output(k_value, $T1)), [$T1])
 aggregate json_object_agg(any, any) -> json =
   tusk_json_object_agg(list($^[$i1, $i2]$<)$!, [$T1, $T2])
 function array_to_json(anyarray, bool default false) -> json = tusk_to_json($i1, $2, [$T1])
@@ -98,7 +98,7 @@ function jsonb_object(text[]) -> jsonb = CAST(tusk_json_object($1) AS JSONB)
 function jsonb_object(text[], text[]) -> jsonb = CAST(tusk_json_object($1, $2) AS JSONB)
 function jsonb_strip_nulls(jsonb) -> jsonb = CAST(tusk_json_strip_nulls($1) AS JSONB)
 aggregate jsonb_agg(anyelement) -> jsonb =
-  CAST(tusk_json_agg(list_transform(list($^$1$<)$!, lambda k_value: tusk_iso_output(k_value, $T1)), [$T1]) AS JSONB)
+  CAST(tusk_json_agg(list_transform(list($^$n1$<)$!, lambda k_value: tusk_iso_output(k_value, $T1)), [$T1]) AS JSONB)
 aggregate jsonb_object_agg(any, any) -> jsonb =
   CAST(tusk_json_object_agg(list($^[$i1, $i2]$<)$!, [$T1, $T2]) AS JSONB)
 
@@ -128,6 +128,18 @@ function jsonb_set_lax(jsonb_in jsonb, path text[], replacement jsonb, create_if
 function jsonb_insert(jsonb_in jsonb, path text[], replacement jsonb, insert_after bool default false) -> jsonb =
   tusk_jsonb_insert($1, $2, $3, $4)
 function jsonb_pretty(jsonb) -> text = tusk_jsonb_pretty($1)
+
+# Calls with VARIADIC before an array
+function tusk_variadic_json_extract_path(json, text[]) -> json = tusk_json_extract_path($1, $2)
+function tusk_variadic_json_extract_path_text(json, text[]) -> text = tusk_json_extract_path_text($1, $2)
+function tusk_variadic_jsonb_extract_path(jsonb, text[]) -> jsonb = tusk_jsonb_extract_path($1, $2)
+function tusk_variadic_jsonb_extract_path_text(jsonb, text[]) -> text = tusk_jsonb_extract_path_text($1, $2)
+function tusk_variadic_json_build_array(anyarray) -> json = tusk_json_build_array(tusk_input($i1, 'text[]'), [rtrim($T1, '[]')])
+function tusk_variadic_json_build_object(anyarray) -> json = tusk_json_build_object(tusk_input($i1, 'text[]'), [rtrim($T1, '[]')])
+function tusk_variadic_jsonb_build_array(anyarray) -> jsonb =
+  CAST(tusk_json_build_array(tusk_input($i1, 'text[]'), [rtrim($T1, '[]')]) AS JSONB)
+function tusk_variadic_jsonb_build_object(anyarray) -> jsonb =
+  CAST(tusk_json_build_object(tusk_input($i1, 'text[]'), [rtrim($T1, '[]')]) AS JSONB)
 
 # There is no type jsonpath. These take text in its place, so that they are refused by name.
 operator @? @@(jsonb, text) -> bool = unsupported

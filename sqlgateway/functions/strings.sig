@@ -185,6 +185,15 @@ set regexp_matches(text, text, text default '') -> text[] = tusk_regexp_matches(
 function regexp_split_to_array(text, text, text default '') -> text[] = tusk_regexp_split($1, $2, $3)
 set regexp_split_to_table(text, text, text default '') -> text = tusk_regexp_split($1, $2, $3)
 
+# Calls with VARIADIC before an array
+function tusk_variadic_concat(anyarray) -> text = tusk_array_to_string($n1, $T1, '', NULL)
+function tusk_variadic_concat_ws(text, anyarray) -> text = tusk_array_to_string($n2, $T2, $1, NULL)
+function tusk_variadic_format(text, anyarray) -> text = tusk_format($1, tusk_input(coalesce($t2, '{}'), 'text[]'))
+
+# There is no full-text search.
+function to_tsvector json_to_tsvector jsonb_to_tsvector tsquery to_tsquery plainto_tsquery phraseto_tsquery websearch_to_tsquery
+  ts_headline ts_rank ts_rank_cd setweight(variadic any) -> text = unsupported
+
 # PostgreSQL lacks these forms, which earlier releases accepted.
 aggregate string_agg(anynonarray, text) -> text = tusk_string_agg($^$t1, coalesce($2, '')$<)$!
 aggregate string_agg(text) -> text = tusk_string_agg($^$1, ','$<)$!
