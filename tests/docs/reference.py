@@ -73,28 +73,45 @@ def commands(tusk: Path) -> str:
         return "".join(command(page.read_text(encoding="utf-8")) for page in pages if page.stem != "tusk-fs")
 
 
-# A function of the schema pgc is called in place of DuckDB's function of the same name.
-FUNCTIONS = r"""
-SELECT function_name, schema_name, function_type, array_to_string(parameters, ', '), CAST(varargs IS NOT NULL AS integer) FROM duckdb_functions()
-WHERE schema_name IN ('main', 'pgc', 'pg_catalog') AND function_type IN ('scalar', 'macro', 'aggregate', 'window')
-  AND function_name ~ '^[a-z][a-z0-9_]*$' AND function_name !~ '^(icu_|collate_|k_|tusk_|duckdb_|map_.*_oid)|^(reg|array|interval)[a-z]*_text$'
+ENGINE_FUNCTIONS = r"""
+SELECT function_name, function_type, array_to_string(parameters, ', '), CAST(varargs IS NOT NULL AS integer) FROM duckdb_functions()
+WHERE schema_name = 'main' AND function_type IN ('scalar', 'macro', 'aggregate', 'window')
+  AND function_name ~ '^[a-z][a-z0-9_]*$' AND function_name !~ '^(icu_|collate_|k_|tusk_|duckdb_|map_.*_oid)'
 """
+DECLARATION = re.compile(r"^(?:function|aggregate|ordered|window|set) ([^(]*)\(([^)]*)\) -> (\([^)]*\)|\S+) = (.*)", re.MULTILINE)
+FAMILIES = {"core": "General functions", "numbers": "Numbers", "strings": "Strings", "times": "Dates and times", "arrays": "Arrays", "json": "JSON",
+            "system": "System information"}
+
+
+def declared_functions() -> tuple[str, set[str]]:
+    """Returns the tables of the signature files, and all names that they declare, including those that are refused."""
+    text, names = "", set()
+    for path in sorted((ROOT / "sqlgateway/functions").glob("*.sig")):
+        forms: dict[str, list[str]] = {}
+        for declared, parameters, result, body in DECLARATION.findall(re.sub(r"\n[ \t]+", " ", path.read_text(encoding="utf-8"))):
+            names.update(declared.split())
+            for name in declared.split():
+                if body != "unsupported" and not name.startswith("tusk_"):
+                    forms.setdefault(name, []).append(f"`({parameters.removeprefix('; ')}) -> {result}`")
+        rows = [[f"`{name}`", ", ".join(calls)] for name, calls in sorted(forms.items())]
+        text += f"## {FAMILIES.get(path.stem, path.stem.capitalize())}\n\n" + table(["Function", "Arguments and result"], rows) if rows else ""
+    return text, names
 
 
 def sql_functions(tusk: Path, subnet: str) -> str:
+    text, declared = declared_functions()
     with LocalCluster(nodes=1, subnet=subnet, binaries=tusk.parent) as cluster:
-        rows = sorted(line.split("\t") for line in cluster.tusk("sql", "-At", "-F", "\t", "-c", FUNCTIONS).splitlines())
-    groups: dict[str, list[list[str]]] = {"Aggregate functions": [], "Window functions": [], "Scalar functions": []}
-    for name, found in itertools.groupby(rows, lambda row: row[0]):
+        rows = sorted(line.split("\t") for line in cluster.tusk("sql", "-At", "-F", "\t", "-c", ENGINE_FUNCTIONS).splitlines())
+    groups: dict[str, list[list[str]]] = {"aggregate": [], "window": [], "scalar": []}
+    for name, found in itertools.groupby((row for row in rows if row[0] not in declared), lambda row: row[0]):
         overloads = list(found)
-        own = [row for row in overloads if row[1] == "pgc"]
         # One signature for each number of arguments. DuckDB calls a parameter without a name col0, col1, and so on.
-        signatures = {len(row[3].split()): re.sub(r"\bcol(\d+)", lambda n: f"arg{int(n[1]) + 1}", row[3]) + (", ..." if row[4] == "1" else "")
-                      for row in own or overloads}
-        kind = next((kind for kind in ("aggregate", "window") if any(row[2] == kind for row in own or overloads)), "scalar")
+        signatures = {len(row[2].split()): re.sub(r"\bcol(\d+)", lambda n: f"arg{int(n[1]) + 1}", row[2]) + (", ..." if row[3] == "1" else "")
+                      for row in overloads}
+        kind = next((kind for kind in ("aggregate", "window") if any(row[1] == kind for row in overloads)), "scalar")
         calls = " ".join(f"`({arguments.removeprefix(', ')})`" for _, arguments in sorted(signatures.items()))
-        groups[f"{kind.capitalize()} functions"].append([f"`{name}`", calls, "Tusk" if own else "DuckDB"])
-    return "".join(f"## {title}\n\n" + table(["Function", "Arguments", "Defined by"], members) for title, members in groups.items())
+        groups[kind].append([f"`{name}`", calls])
+    return text + "".join(f"## DuckDB's {kind} functions\n\n" + table(["Function", "Arguments"], members) for kind, members in groups.items() if members)
 
 
 def main() -> int:
