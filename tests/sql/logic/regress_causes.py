@@ -9,6 +9,8 @@ MANUAL = Path(__file__).resolve().parents[3] / "docs/sql/differences.md"
 CAUSES: list[tuple[str, str, str]] = [
     ("Rows that tie in the `ORDER BY` of a window", "window", r"\b(row_number|lag|lead|first_value|last_value|nth_value)\("),
     ("`nextval` in a select list is also called for rows that `LIMIT` drops", "limit", r"currval"),
+    ("An aggregate without `ORDER BY`", "jsonb?", r"(array|jsonb?)_agg\(q\).*generate_series|json_object_agg\(.*FROM foo"),
+    ("A back reference to a group that has matched an empty string", "regex", r"\$\(\)\|\^"),
 ]
 
 

@@ -114,17 +114,19 @@ class CallWriter:
     def choose(self, choices: list[str]) -> str:
         return self.random.choice(choices) if self.round_number > 1 else choices[0]
 
-    def sample(self, type_name: str, row: int = 0) -> str | None:
+    def sample(self, type_name: str, row: int = 0, has_modifier: bool = False) -> str | None:
         samples = SAMPLES.get(type_name, [])
         if type_name.endswith("[]") and not samples and type_name[:-2] in SAMPLES:
             elements = [self.sample(type_name[:-2], index) for index in range(2)]
             samples = ["{" + ",".join("NULL" if text is None else '"' + re.sub(r'["\\]', r"\\\g<0>", text) + '"' for text in elements) + "}"]
+        if self.signature.name in ("sum", "avg"):
+            samples = [text for text in samples if text != "-0"]  # Their results are never negative zero.
         if not samples or self.round_number == 1 or (self.round_number > 1 and self.random.random() < 0.1):
             return None
         if self.round_number == 0:
             return samples[row % len(samples)]
         is_size = self.signature.kind in ("function", "set", "window")
-        return self.random.choice(samples + ([] if is_size else LARGE_SAMPLES.get(type_name, [])))
+        return self.random.choice(samples + ([] if is_size or has_modifier else LARGE_SAMPLES.get(type_name, [])))
 
     def argument(self, declared: str, varies: bool, is_constant: bool = False) -> str:
         if declared == "record":
@@ -134,10 +136,11 @@ class CallWriter:
             type_name = self.element + ("[]" if declared.endswith("array") and declared != "anynonarray" else "")
         # Values with a modifier have representations of their own.
         target = self.choose([sql_type(type_name), *{"numeric": ["numeric(12,3)"], "bpchar": ["char(5)"]}.get(type_name, [])])
+        has_modifier = "(" in target
         if varies:
-            cases = " ".join(f"WHEN {row + 1} THEN {quoted(self.sample(type_name, row))}" for row in range(ROWS))
+            cases = " ".join(f"WHEN {row + 1} THEN {quoted(self.sample(type_name, row, has_modifier))}" for row in range(ROWS))
             return f"CAST(CASE n {cases} END AS {target})"
-        value = quoted(self.sample(type_name))
+        value = quoted(self.sample(type_name, 0, has_modifier))
         if is_constant or self.round_number == 1 or self.choose(["column", "constant"]) == "constant":
             return f"CAST({value} AS {target})"
         return f"CAST(CASE WHEN n > 0 THEN {value} END AS {target})"

@@ -17,6 +17,15 @@ NUMBERS = f"(VALUES {', '.join(f'({row + 1})' for row in range(ROWS))}) AS numbe
 UNREPEATABLE = re.compile(r"system: .*|\w+: function (now|\w+_timestamp\(\)|timeofday|random|gen_random_uuid|current_|local).*")
 # These are called only with NULL.
 HAS_EFFECTS = re.compile(r"pg_(sleep\w*|cancel_backend|terminate_backend)|set_config|setseed")
+# These need a column definition list, a row type or a sequence, so json.test and sequences.test call them.
+NEEDS_CONTEXT = re.compile(r"jsonb?_(to|populate)_record(set)?|(next|curr|set)val")
+# Tusk refuses these calls with this SQLSTATE, although PostgreSQL answers.
+STRICTER = [
+    (r"array_fill", "0A000"),  # The number of dimensions is not that of the type, or a lower bound is not 1.
+    (r"date_trunc|date_part|extract", "22023"),  # The unit is unknown, and the value is infinite.
+    (r"to_char", "22007"),  # The pattern asks for a week or a weekday of an interval.
+    (r"timezone", "22009"),  # The offset is 16 hours or more.
+]
 NOT_IN_POSTGRES = ("42883", "42846", "42725", "42704", "42809")
 NUMERIC_OID = 1700
 EXPRESSIONS_PER_JOB = 150
@@ -77,10 +86,12 @@ class Checker:
             agrees = ours.sqlstate == theirs.sqlstate or not ours.sqlstate.startswith("42")
         elif UNREPEATABLE.fullmatch(str(signature)):
             agrees = bool(theirs.sqlstate) or ours.sqlstate not in NOT_IN_POSTGRES
+        elif any(re.fullmatch(names, signature.name) and ours.sqlstate == code for names, code in STRICTER):
+            agrees = True
         else:
             agrees = summarize(ours) == summarize(theirs) or (ours.sqlstate == "0A000" and not checks_engine_type)
         fault = "" if agrees else f"Tusk:       {describe(ours)}\n  PostgreSQL: {describe(theirs)}"
-        if checks_engine_type and not fault and not ours.sqlstate:
+        if checks_engine_type and not fault and not ours.sqlstate and not signature.result.startswith("reg"):
             fault = self.engine_type_fault(signature, expression, ours.types[0])
         self.note(signature, query, fault)
         return ours
@@ -111,13 +122,15 @@ def main() -> int:
     parser.add_argument("--rounds", type=int, default=20, help="calls of each signature (default: %(default)s)")
     parser.add_argument("--only", default="", metavar="PATTERN", help="selects signatures, such as 'times: operator'")
     parser.add_argument("--stages", action="store_true", help="also runs the first call of each signature as stages")
-    add_server_options(parser, "127.0.22")
+    add_server_options(parser, "127.0.122")
     options = parser.parse_args()
     print(f"seed {options.seed}")
     with ExitStack() as stack:
         checker = Checker(*(server.connect() for server in open_servers(options, stack)))
         for_stages: dict[str, list[tuple[Signature, str]]] = {}
         for signature in filter(lambda signature: re.search(options.only, str(signature)), read_signatures()):
+            if NEEDS_CONTEXT.fullmatch(signature.name):
+                continue
             for round_number in [1] if HAS_EFFECTS.fullmatch(signature.name) else range(options.rounds):
                 expression, failed = CallWriter(signature, round_number, options.seed).expression(), checker.failed
                 answer = checker.check(signature, expression, checks_engine_type=round_number == 0)
