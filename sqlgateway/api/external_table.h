@@ -23,7 +23,7 @@ struct ExternalRows {
 };
 
 // Returns nullopt if the name is not that of an external table. If `is_followed`, there may be no files yet, and those that are
-// still being written are left out.
+// still being written have a range that ends at 0.
 Result<std::optional<ExternalRows>> PlanExternalRows(warehouse::Warehouse& warehouse, const std::string& name,
                                                      const std::vector<RowField>& fields, bool is_followed);
 

@@ -15,6 +15,7 @@ namespace {
 constexpr std::chrono::milliseconds kListFilesEvery{500};
 // A stream reads all of its splits in turn, and each file that is being read takes an engine with its buffers.
 constexpr size_t kMaxOpenFiles = 4;
+constexpr const char* kUnfinishedFile = "unfinished";
 
 struct FileEngines {
   std::shared_ptr<dfs::FileSystem> files;
@@ -31,15 +32,56 @@ Status FileErrorForStream(const Status& status) {
   return FromStatus(status).code.starts_with("22") ? InvalidArgument(message) : IoError(message);
 }
 
+// The files of the table by their ids, as of a moment ago.
+class FollowedFiles {
+ public:
+  FollowedFiles(FollowedTable table, const Clock& clock) : table_(std::move(table)), clock_(clock) {}
+
+  const std::string& table_name() const { return table_.name; }
+  const ExternalRows& rows() const { return rows_; }
+  const std::map<std::string, tables::DataFile>& listed() const { return listed_; }
+
+  Status Refresh() {
+    if (clock_.Now() < list_at_) return OkStatus();
+    if (warehouse_ == nullptr) {
+      TUSK_ASSIGN(warehouse_, warehouse::Warehouse::Open(table_.files, table_.warehouse, ""));
+    }
+    auto found = PlanExternalRows(*warehouse_, table_.name, table_.fields, /*is_followed=*/true);
+    if (!found.ok())
+      return found.status().code() == Code::kFailedPrecondition ? InvalidArgument(found.status().message()) : found.status();
+    if (!*found) return InvalidArgument("there is no external table " + table_.name + "; RowsOf reads other tables");
+    rows_ = std::move(**found);
+    listed_.clear();
+    for (const tables::DataFile& file : rows_.files.snapshot->files) listed_[std::to_string(engine::RangeOf(file).inode)] = file;
+    list_at_ = clock_.Now() + kListFilesEvery;
+    return OkStatus();
+  }
+
+ private:
+  const FollowedTable table_;
+  const Clock& clock_;
+  std::unique_ptr<warehouse::Warehouse> warehouse_;
+  ExternalRows rows_;
+  std::map<std::string, tables::DataFile> listed_;
+  TimePoint list_at_{};
+};
+
 class ExternalFileReader final : public FileReader {
  public:
-  ExternalFileReader(std::shared_ptr<FileEngines> engines, engine::TableData file, std::string sql, uint64_t row)
-      : engines_(std::move(engines)), file_(std::move(file)), sql_(std::move(sql)), row_(row) {}
+  ExternalFileReader(std::shared_ptr<FileEngines> engines, std::shared_ptr<FollowedFiles> files, std::string id,
+                     const std::string& position)
+      : engines_(std::move(engines)), files_(std::move(files)), id_(std::move(id)), is_unfinished_(position == kUnfinishedFile) {
+    std::from_chars(position.data(), position.data() + position.size(), row_);
+  }
   ExternalFileReader(const ExternalFileReader&) = delete;
   ~ExternalFileReader() override { Close(); }
 
   Result<End> Read(uint64_t rows, const TableFollower::Take& take) override {
     if (rows == 0) return End::kMore;
+    if (rows_ == nullptr) {
+      TUSK_ASSIGN(const End found, FindFile());
+      if (found != End::kMore) return found;
+    }
     // It waits for an engine only while other files make progress.
     if (rows_ == nullptr && engines_->busy >= kMaxOpenFiles && std::exchange(waited_at_, engines_->reads) != engines_->reads)
       return End::kLater;
@@ -48,9 +90,26 @@ class ExternalFileReader final : public FileReader {
     if (!end.ok() || *end == End::kEnded) Close();
     return end.ok() ? end : FileErrorForStream(end.status());
   }
-  std::string position() const override { return std::to_string(row_); }
+  std::string position() const override { return is_unfinished_ ? kUnfinishedFile : std::to_string(row_); }
 
  private:
+  // Returns kMore if the file can be read now.
+  Result<End> FindFile() {
+    TUSK_TRY(files_->Refresh());
+    const auto found = files_->listed().find(id_);
+    // A writer may give up its file.
+    if (found == files_->listed().end() && is_unfinished_) return End::kEnded;
+    if (found == files_->listed().end())
+      return InvalidArgument("a file of " + files_->table_name() + " was removed before the stream had read all of it");
+    const engine::FileRange range = engine::RangeOf(found->second);
+    is_unfinished_ = range.end == 0 && row_ == 0;
+    if (range.end == 0) return End::kUnfinished;
+    file_ = found->second;
+    // With an end, the scan refuses another file that has taken this path.
+    engine::SetRange({.inode = range.inode, .end = file_.size}, &file_);
+    return End::kMore;
+  }
+
   Result<End> Give(uint64_t rows, const TableFollower::Take& take) {
     if (rows_ == nullptr) TUSK_TRY(Open());
     for (; rows > 0; --rows, ++row_) {
@@ -75,7 +134,7 @@ class ExternalFileReader final : public FileReader {
       engines_->idle.pop_back();
     }
     ++engines_->busy;
-    TUSK_TRY(rows_->Begin(file_, sql_));
+    TUSK_TRY(rows_->Begin(files_->rows().Only({file_}), files_->rows().sql));
     for (uint64_t row = 0; row < row_; ++row) {
       TUSK_ASSIGN(const bool has_row, rows_->Next());
       if (!has_row) return InvalidArgument(path() + " has fewer rows than the stream has read of it");
@@ -89,64 +148,42 @@ class ExternalFileReader final : public FileReader {
     engines_->idle.push_back(std::move(rows_));
   }
 
-  const std::string& path() const { return file_.snapshot->files[0].path; }
+  const std::string& path() const { return file_.path; }
 
   const std::shared_ptr<FileEngines> engines_;
-  const engine::TableData file_;
-  const std::string sql_;
-  uint64_t row_, waited_at_ = UINT64_MAX;
+  const std::shared_ptr<FollowedFiles> files_;
+  const std::string id_;
+  // The file has not been seen closed yet.
+  bool is_unfinished_;
+  tables::DataFile file_;
+  uint64_t row_ = 0, waited_at_ = UINT64_MAX;
   std::unique_ptr<FileRows> rows_;
 };
 
 class ExternalFileFollower final : public FileFollower {
  public:
   ExternalFileFollower(FollowedTable table, const Clock& clock)
-      : table_(std::move(table)), clock_(clock), engines_(std::make_shared<FileEngines>(FileEngines{table_.files})) {}
+      : engines_(std::make_shared<FileEngines>(FileEngines{table.files})),
+        files_(std::make_shared<FollowedFiles>(std::move(table), clock)) {}
 
   Result<std::vector<std::string>> Files() override {
-    if (clock_.Now() >= list_at_) TUSK_TRY(List());
+    TUSK_TRY(files_->Refresh());
     std::vector<std::string> ids;
-    for (const auto& [id, file] : listed_) ids.push_back(id);
+    for (const auto& [id, file] : files_->listed()) ids.push_back(id);
     return ids;
   }
 
-  std::string PathOf(const std::string& id) const override { return listed_.contains(id) ? listed_.at(id).path : table_.name; }
+  std::string PathOf(const std::string& id) const override {
+    return files_->listed().contains(id) ? files_->listed().at(id).path : files_->table_name();
+  }
 
   Result<std::unique_ptr<FileReader>> Open(const std::string& id, const std::string& position) override {
-    TUSK_TRY(Files().status());
-    if (!listed_.contains(id)) return NotFound("a file of " + table_.name + " was deleted before the stream had read all of it");
-    tables::DataFile file = listed_.at(id);
-    // With an end, the scan refuses another file that has taken this path.
-    engine::SetRange({.inode = engine::RangeOf(file).inode, .end = file.size}, &file);
-    uint64_t row = 0;
-    std::from_chars(position.data(), position.data() + position.size(), row);
-    return std::unique_ptr<FileReader>(
-        std::make_unique<ExternalFileReader>(engines_, rows_.Only({std::move(file)}), rows_.sql, row));
+    return std::unique_ptr<FileReader>(std::make_unique<ExternalFileReader>(engines_, files_, id, position));
   }
 
  private:
-  Status List() {
-    if (warehouse_ == nullptr) {
-      TUSK_ASSIGN(warehouse_, warehouse::Warehouse::Open(table_.files, table_.warehouse, ""));
-    }
-    auto found = PlanExternalRows(*warehouse_, table_.name, table_.fields, /*is_followed=*/true);
-    if (!found.ok())
-      return found.status().code() == Code::kFailedPrecondition ? InvalidArgument(found.status().message()) : found.status();
-    if (!*found) return InvalidArgument("there is no external table " + table_.name + "; RowsOf reads other tables");
-    rows_ = std::move(**found);
-    listed_.clear();
-    for (const tables::DataFile& file : rows_.files.snapshot->files) listed_[std::to_string(engine::RangeOf(file).inode)] = file;
-    list_at_ = clock_.Now() + kListFilesEvery;
-    return OkStatus();
-  }
-
-  const FollowedTable table_;
-  const Clock& clock_;
   const std::shared_ptr<FileEngines> engines_;
-  std::unique_ptr<warehouse::Warehouse> warehouse_;
-  ExternalRows rows_;
-  std::map<std::string, tables::DataFile> listed_;
-  TimePoint list_at_{};
+  const std::shared_ptr<FollowedFiles> files_;
 };
 
 }  // namespace

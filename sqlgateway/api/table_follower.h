@@ -51,8 +51,8 @@ class TableFollower {
 // Reads one file of an external table.
 class FileReader {
  public:
-  // kLater means that other files must be read first.
-  enum class End { kMore, kLater, kEnded };
+  // kLater means that other files must be read first, and kUnfinished that the file's writer has not closed it.
+  enum class End { kMore, kLater, kUnfinished, kEnded };
   virtual ~FileReader() = default;
   virtual Result<End> Read(uint64_t rows, const TableFollower::Take& take) = 0;
   virtual std::string position() const = 0;
@@ -65,10 +65,11 @@ class FileFollower {
   static std::unique_ptr<FileFollower> Make(FollowedTable table, const Clock& clock);
   virtual ~FileFollower() = default;
 
-  // Returns an id for each file that its writer has closed. A file keeps its id when it is renamed.
+  // Returns an id for each file. A file keeps its id when it is renamed. Files that are being written are included, because a stream
+  // forgets the files that are not, and would read one again after somebody has appended to it.
   virtual Result<std::vector<std::string>> Files() = 0;
   virtual std::string PathOf(const std::string& id) const = 0;
-  // `position` is empty at the beginning. Errors: kNotFound if the file is gone.
+  // `position` is empty at the beginning.
   virtual Result<std::unique_ptr<FileReader>> Open(const std::string& id, const std::string& position) = 0;
 };
 

@@ -70,6 +70,7 @@ class FileSplitReader final : public stream::SplitReader<Row> {
   Result<stream::ReadEnd> Read(uint64_t records, stream::Time clock, stream::Receiver<Row>& out) override {
     TUSK_ASSIGN(const FileReader::End end, file_->Read(records, EmitRows(row_, clock, out)));
     if (end == FileReader::End::kEnded) return stream::ReadEnd::kEnded;
+    if (end == FileReader::End::kUnfinished) return stream::ReadEnd::kResting;
     return end == FileReader::End::kMore ? stream::ReadEnd::kMore : stream::ReadEnd::kComing;
   }
   std::string position() const override { return file_->position(); }

@@ -132,7 +132,11 @@ class FileQueryPlanner {
     } else {
       TUSK_ASSIGN(files_, files::ListDataFiles(fs_, query_.path, follow_symlinks));
     }
-    if (query_.is_followed) std::erase_if(files_, [](const auto& file) { return file.status.under_construction; });
+    if (query_.is_followed) {
+      const auto is_unfinished = [](const auto& file) { return file.status.under_construction; };
+      std::ranges::copy_if(files_, std::back_inserter(unfinished_), is_unfinished);
+      std::erase_if(files_, is_unfinished);
+    }
     if (!files_.empty() || query_.is_followed) return OkStatus();
     const auto status = fs_.Stat(query_.path);
     const bool may_be_empty = is_declared() && !query_.is_load && query_.format != FileFormat::kUnknown &&
@@ -257,6 +261,12 @@ class FileQueryPlanner {
         file.partition[column.name] = value != nullptr ? *value : std::string(kDfsUrl) + file.path;
       }
     }
+    // A stream must know of these files, but none of their bytes can be read yet.
+    for (const files::ListedFile& listed : unfinished_) {
+      tables::DataFile& file = snapshot->files.emplace_back();
+      file.path = listed.status.path;
+      engine::SetRange({.inode = listed.status.inode.value(), .end = 0}, &file);
+    }
     return mark_({std::move(snapshot), query_.path, false, query_.source});
   }
 
@@ -377,7 +387,7 @@ class FileQueryPlanner {
   const FileQuery& query_;
   const MarkTable& mark_;
   files::FileOptions options_;
-  std::vector<files::ListedFile> files_;
+  std::vector<files::ListedFile> files_, unfinished_;
   files::FileColumns found_;
   engine::TypedColumns typed_;
   // The columns whose values are in the files, and those whose values are in their paths.

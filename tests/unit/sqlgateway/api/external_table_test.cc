@@ -65,7 +65,6 @@ TEST_F(ExternalTables, GiveAStreamEachClosedFileFromAnyPosition) {
   const auto follower = FileFollower::Make(Described<FileSale>("sales"), clock_);
   EXPECT_TRUE(follower->Files().value().empty());
   Write("/in/shop=01/a", "id;price\n1;2,50\n2;1.500\n");
-  const auto unfinished = files_->Create("/in/shop=01/b", {}).value();
   clock_.Advance(std::chrono::seconds(1));
   const std::vector<std::string> ids = follower->Files().value();
   ASSERT_EQ(ids.size(), 1u);
@@ -73,6 +72,22 @@ TEST_F(ExternalTables, GiveAStreamEachClosedFileFromAnyPosition) {
   EXPECT_EQ(ReadRows(*first, 1).value(), FileReader::End::kMore);
   EXPECT_EQ(ReadRows(*follower->Open(ids[0], first->position()).value(), 9).value(), FileReader::End::kEnded);
   EXPECT_EQ(read_, "1:2.5000:01 2:1500.0:01 ");
+}
+
+TEST_F(ExternalTables, StayKnownToAStreamWhileAFileIsWritten) {
+  const auto writer = files_->Create("/in/shop=01/a", {.create_parents = true}).value();
+  const std::string text = "id,price\n1,2\n";
+  ASSERT_TRUE(writer->Write(std::as_bytes(std::span(text))).ok());
+  const auto follower = FileFollower::Make(Described<FileSale>("sales"), clock_);
+  const auto reader = follower->Open(follower->Files().value().at(0), "").value();
+  EXPECT_EQ(ReadRows(*reader, 9).value(), FileReader::End::kUnfinished);
+  // A file that is gone is no loss if it was never finished.
+  EXPECT_EQ(ReadRows(*follower->Open("0", reader->position()).value(), 9).value(), FileReader::End::kEnded);
+  EXPECT_THAT(ReadRows(*follower->Open("0", "0").value(), 9).status().message(), HasSubstr("was removed"));
+  ASSERT_TRUE(writer->Close().ok());
+  clock_.Advance(std::chrono::seconds(1));
+  EXPECT_EQ(ReadRows(*reader, 9).value(), FileReader::End::kEnded);
+  EXPECT_EQ(read_, "1:2.0000:01 ");
 }
 
 TEST_F(ExternalTables, StopAStreamAtARowThatDoesNotFit) {
