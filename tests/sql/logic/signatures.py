@@ -23,6 +23,7 @@ NEEDS_CONTEXT = re.compile(r"jsonb?_(to|populate)_record(set)?|(next|curr|set)va
 STRICTER = [
     (r"array_fill", "0A000"),  # The number of dimensions is not that of the type, or a lower bound is not 1.
     (r"date_trunc|date_part|extract", "22023"),  # The unit is unknown, and the value is infinite.
+    (r"jsonb?_object_agg", "42601"),  # It has both DISTINCT and ORDER BY.
     (r"to_char", "22007"),  # The pattern asks for a week or a weekday of an interval.
     (r"timezone", "22009"),  # The offset is 16 hours or more.
 ]
