@@ -158,6 +158,11 @@ def every_export_reads_back_equal(site: Site) -> None:
     assert sorted(value or "" for value in peer) == sorted(row["c0"] or "" for row in rows), text
 
 
+def formulas_are_escaped_for_the_client(site: Site) -> None:
+    got = site.sql("""COPY (SELECT '=1+1' AS "@a", -5 AS b, '-x' AS c) TO STDOUT (FORMAT csv, HEADER, ESCAPE_FORMULAS)""")
+    assert list(csv.reader(io.StringIO(got))) == [["'@a", "b", "c"], ["'=1+1", "-5", "'-x"]], got
+
+
 def a_large_file_is_split_among_tasks_and_exported_by_them(site: Site) -> None:
     note, count, table = "x" * 150 + '\n"", 1,' + "y" * 150, 330_000, site.new_name()
     (site.cluster.scratch / table).write_text("id,note\n" + "".join(f'{i},"{note}"\n' for i in range(count)))
@@ -177,7 +182,8 @@ def main() -> int:
     parser.add_argument("--bin", type=Path, default="build/release/bin")
     given = parser.parse_args()
     cases = [all_ways_in_give_the_saved_rows, all_ways_in_name_the_line_of_a_bad_row, every_export_reads_back_equal,
-             every_export_reads_back_equal] * given.rounds + [a_large_file_is_split_among_tasks_and_exported_by_them] * given.large
+             every_export_reads_back_equal] * given.rounds
+    cases += [formulas_are_escaped_for_the_client] + [a_large_file_is_split_among_tasks_and_exported_by_them] * given.large
     failed = 0
     with LocalCluster("--ingest", nodes=1, subnet=given.subnet, binaries=given.bin) as cluster:
         cluster.env = {"XDG_STATE_HOME": str(cluster.scratch / "state")}
