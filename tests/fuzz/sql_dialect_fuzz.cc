@@ -7,7 +7,9 @@
 #include <optional>
 
 #include "sqlgateway/analyzer/analyzer.h"
+#include "sqlgateway/dialect/parameter_row.h"
 #include "sqlgateway/dialect/parse.h"
+#include "sqlgateway/dialect/references.h"
 #include "sqlgateway/dialect/scanner.h"
 #include "tests/fuzz/seeds.h"
 #include "tests/unit/sqlgateway/analyzer/example_catalog.h"
@@ -62,6 +64,21 @@ void CheckWritten(const dialect::Statement& statement) {
   CHECK_EQ(std::get<dialect::CreateView>(statements->front().body).text, view->text);
 }
 
+// Renames replace these parts of stored texts.
+void CheckReferences(const std::string& text) {
+  for (const dialect::Reference& reference : dialect::ReferencesIn(text)) {
+    CHECK_LE(reference.begin, reference.end) << text;
+    CHECK_LE(reference.end, text.size()) << text;
+  }
+}
+
+void CheckParameterRow(const std::string& text) {
+  const std::optional<dialect::ParameterRow> row = dialect::FindParameterRow(text);
+  if (!row) return;
+  CHECK(text.starts_with(row->head)) << text;
+  CHECK_GT(row->parameters, 0U) << text;
+}
+
 }  // namespace
 
 std::vector<std::string> Seeds() {
@@ -89,6 +106,7 @@ std::vector<std::string> Seeds() {
       "INSERT INTO t (id, e[1]) SELECT x, n FROM unnest(ARRAY[1]) WITH ORDINALITY v(x, n) ON CONFLICT (id) DO UPDATE SET a = "
       "excluded.a; SELECT percentile_cont(0.5) WITHIN GROUP (ORDER BY f), coalesce(a, $1), greatest(id, 1.5) FROM u GROUP BY 2, "
       "3",
+      "INSERT INTO s.t (a, b) VALUES ($1::numeric(5,2), 'x', $2, NULL)",
       "a=-1 @-1 1..2 1.5e-3 a::int $1 := => <> U&'x' B'1' ;",
   };
   for (size_t i = 0, queries = 5; i < queries; ++i) seeds.push_back("CREATE VIEW v AS " + seeds[i]);
@@ -102,6 +120,8 @@ extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
   std::string text(reinterpret_cast<const char*>(data), size);
   std::replace(text.begin(), text.end(), '\0', ' ');  // the protocol ends a text there
   CheckScanner(text);
+  CheckReferences(text);
+  CheckParameterRow(text);
   (void)dialect::Parse(text, [](const std::string& query) { return query.size() % 2 == 0; });
   const auto parsed = dialect::Parse(text, {});
   const auto* const statements = parsed.ok() ? &*parsed : nullptr;
