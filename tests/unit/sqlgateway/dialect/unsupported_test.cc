@@ -376,6 +376,7 @@ TEST(Statements, WithEveryOptionThatTheParserHasAreAmongTheSamples) {
                                        "AlterOwnerStmt.relation",
                                        "AlterSeqStmt.for_identity",
                                        "AlterTableCmd.recurse",
+                                       "CollateClause.arg",
                                        "ColumnDef.coll_oid",
                                        "ColumnDef.cooked_default",
                                        "ColumnDef.generated",
