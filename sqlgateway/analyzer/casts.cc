@@ -55,7 +55,7 @@ Result<Value> Convert(Scope& scope, Value value, const types::Type& target, Cast
   if (value.form == Value::Form::kInteger && bare.Is(types::oid::kNumeric)) return NumericLiteral(value.literal);
   if (value.form == Value::Form::kInteger && (bare.Is(types::oid::kInt8) || bare.Is(types::oid::kFloat8)))
     return Value{"CAST(" + value.literal + " AS " + types::EngineTypeOf(bare) + ")", bare};
-  if (value.form == Value::Form::kTypeName && IsString(bare)) return StringValue(value.literal, bare);
+  if (value.form == Value::Form::kTypeName && IsString(bare)) return Convert(scope, OutputOf(value), bare, CastContext::kExplicit);
   if (const auto* const cast = value.type.user || bare.user ? nullptr : functions::BuiltIns().FindCast(value.type, bare)) {
     if (!cast->is_supported()) {
       return Unsupported(scope,
@@ -127,6 +127,23 @@ Result<Value> Assign(Scope& scope, Value value, const types::Type& target) {
   return Coerce(scope, std::move(value), target, CastContext::kAssignment);
 }
 
+// A NULL in a row constructor takes the type of the other rows' field.
+types::Type CandidateTypeOf(const Value& value) {
+  types::Type type = value.type;
+  for (size_t i = 0; value.form == Value::Form::kRow && i < value.items.size(); ++i) {
+    if (value.items[i].form == Value::Form::kNull || value.items[i].form == Value::Form::kRow)
+      type.fields[i].type = CandidateTypeOf(value.items[i]);
+  }
+  return type;
+}
+
+// The engine has a type for each number of dimensions. Only NULL and the empty array are in all of them, and others fail.
+Value WithDimensions(Value array, int dimensions) {
+  if (!array.type.is_array() || array.type.dimensions == dimensions) return array;
+  array.type.dimensions = dimensions;
+  return Renamed(array, "tusk_array_dimensions(" + array.sql + ", " + std::to_string(dimensions) + ")");
+}
+
 }  // namespace
 
 Result<Value> Coerce(Scope& scope, Value value, const types::Type& target, CastContext context) {
@@ -177,7 +194,9 @@ Result<Value> CoerceForColumn(Scope& scope, Value value, const types::Field& col
                     types::DisplayName(value.type),
                 location, kLooseTypesHint);
   }
+  const bool is_parameter = value.form == Value::Form::kParameter;
   TUSK_ASSIGN(Value result, Assign(scope, std::move(value), column.type));
+  if (is_parameter) result = WithDimensions(std::move(result), column.type.dimensions);
   if (result.type.dimensions != column.type.dimensions) {
     return Unsupported(scope,
                        "column \"" + column.name + "\" holds arrays with " + std::to_string(column.type.dimensions) +
@@ -189,7 +208,7 @@ Result<Value> CoerceForColumn(Scope& scope, Value value, const types::Field& col
 
 Result<Value> Unify(Scope& scope, std::span<Value* const> values, std::string_view construct) {
   std::vector<types::Type> candidates;
-  for (const Value* value : values) candidates.push_back(value->type);
+  for (const Value* value : values) candidates.push_back(CandidateTypeOf(*value));
   CommonType common = CommonTypeOf(candidates);
   if (common.mismatch >= 0) {
     const Value& other = *values[static_cast<size_t>(common.mismatch)];
@@ -208,7 +227,7 @@ Result<Value> Unify(Scope& scope, std::span<Value* const> values, std::string_vi
   if (!target.user && target.oid != types::oid::kBpchar && std::ranges::any_of(values, is_unknown_text))
     common.type.modifier = -1;
   for (Value* value : values) {
-    if (!CanCoerce(value->type, target, LoosenedContext(scope, CastContext::kImplicit))) {
+    if (!CanCoerce(CandidateTypeOf(*value), target, LoosenedContext(scope, CastContext::kImplicit))) {
       return Fail(scope, sqlstate::kCannotCoerce,
                   std::string(construct) + " could not convert type " + types::DisplayName(value->type) + " to " +
                       types::DisplayName(target),
@@ -217,6 +236,7 @@ Result<Value> Unify(Scope& scope, std::span<Value* const> values, std::string_vi
     TUSK_ASSIGN(*value, Assign(scope, std::move(*value), target));
     common.type.dimensions = std::max(common.type.dimensions, value->type.dimensions);
   }
+  for (Value* value : values) *value = WithDimensions(std::move(*value), common.type.dimensions);
   UnifyNumerics(values);
   Value result{.type = std::move(common.type), .scale = values.empty() ? -1 : values[0]->scale};
   if (result.type.oid == types::oid::kNumeric && result.scale < 0 && !result.type.user) result.type.modifier = -1;

@@ -18,6 +18,8 @@ namespace {
 struct FunctionRows {
   CallResult result{};
   std::string name{};
+  // The column definition list, if there is one.
+  std::vector<types::Field> defined{};
 };
 
 bool IsEngineTableFunction(const dialect::SystemName& name) {
@@ -114,10 +116,15 @@ Status AddFunctionRows(Scope& scope, Call call, Nodes definitions, std::vector<F
   TUSK_ASSIGN(const std::optional<types::Type> record, RecordOfDefinitions(scope, definitions));
   if (record) call.record = &*record;
   TUSK_ASSIGN(CallResult result, ResolveCall(scope, std::move(call)));
-  if (record && types::TypeText(result.value.type) != types::TypeText(*record))
+  const auto has_same_type = [](const types::Field& a, const types::Field& b) {
+    return types::IsSameType(a.type, b.type) && (b.type.modifier < 0 || a.type.modifier == b.type.modifier);
+  };
+  if (record && result.value.type.Is(types::oid::kRecord) && !std::ranges::equal(result.value.type.fields, record->fields, has_same_type))
+    return Fail(scope, sqlstate::kDatatypeMismatch, "function return row and query-specified return row do not match", location);
+  if (record && !result.value.type.Is(types::oid::kRecord))
     return Fail(scope, sqlstate::kSyntaxError, "a column definition list is only allowed for functions returning \"record\"",
                 location);
-  all->push_back({std::move(result), name});
+  all->push_back({std::move(result), name, record ? record->fields : std::vector<types::Field>()});
   return OkStatus();
 }
 
@@ -133,7 +140,8 @@ FromSource SourceOfFunctions(Scope& scope, const std::vector<FunctionRows>& all,
     expanded.push_back("unnest(" + (has_ordinality ? list : text) + ") AS " + element);
     const Value value = Renamed(rows.result.value, element);
     if (value.type.Is(types::oid::kRecord)) {
-      for (size_t i = 0; i < value.type.fields.size(); ++i) columns.push_back({value.type.fields[i].name, FieldOf(value, i)});
+      const std::vector<types::Field>& fields = rows.defined.empty() ? value.type.fields : rows.defined;
+      for (size_t i = 0; i < fields.size(); ++i) columns.push_back({fields[i].name, FieldOf(value, i)});
     } else {
       columns.push_back({!rows.result.column.empty() ? rows.result.column : all.size() == 1 ? alias : rows.name, value});
     }

@@ -156,6 +156,8 @@ Result<std::optional<NativeOperands>> AsNativeComparison(Scope& scope, std::stri
   const std::vector<Overload> overloads = is_within_type ? std::vector<Overload>() : OperatorOverloads(name, operands);
   if (overloads.size() == 1 && overloads[0].signature->is_native_comparison) {
     TUSK_TRY(CoerceArguments(scope, overloads[0], &operands));
+    if (operands[0].type.is_array() && operands[1].type.is_array() && operands[0].type.dimensions != operands[1].type.dimensions)
+      TUSK_TRY(Unify(scope, &operands, "the compared").status());
   } else if (is_within_type && left.type.oid != types::oid::kEngine) {
     TUSK_TRY(Unify(scope, &operands, "the compared").status());
     if (name != "=" && name != "<>") operands = {SortKeyOf(operands[0]), SortKeyOf(operands[1])};

@@ -123,8 +123,9 @@ Result<std::vector<SortKey>> AnalyzeSortKeys(Scope& scope, Nodes items, std::vec
 std::string OrderByText(const std::vector<SortKey>& keys) {
   std::string text;
   for (const SortKey& key : keys) {
-    const bool is_position = key.target && types::EnumOf(key.value.type) == nullptr;
-    text += (text.empty() ? " ORDER BY " : ", ") + (is_position ? std::to_string(*key.target + 1) : SortKeyOf(key.value).sql) +
+    const std::string sorted = SortKeyOf(key.value).sql;
+    const bool is_position = key.target && sorted == key.value.sql;
+    text += (text.empty() ? " ORDER BY " : ", ") + (is_position ? std::to_string(*key.target + 1) : sorted) +
             key.direction;
   }
   return text;

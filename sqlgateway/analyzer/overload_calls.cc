@@ -50,7 +50,7 @@ CallClauses WithOrderOfDistinct(CallClauses clauses, const functions::Signature&
                                 std::span<const Value> arguments) {
   if (!clauses.distinct || !clauses.order.empty() || !name.ends_with("_agg") || arguments[0].is_constant) return clauses;
   if (signature.body.find("$^$1") != std::string::npos && clauses.tail.find(" OVER (") == std::string::npos)
-    clauses.order = " ORDER BY " + arguments[0].sql;
+    clauses.order = " ORDER BY " + SortKeyOf(arguments[0]).sql;
   return clauses;
 }
 

@@ -7,6 +7,7 @@
 #include "sqlgateway/analyzer/casts.h"
 #include "sqlgateway/analyzer/expressions.h"
 #include "sqlgateway/analyzer/templates.h"
+#include "sqlgateway/types/array_text.h"
 
 namespace tusk::sql::analyzer {
 namespace {
@@ -40,6 +41,7 @@ Result<std::string> SliceBounds(Scope& scope, Nodes subscripts, int offset) {
 }
 
 Result<Value> ArrayPart(Scope& scope, const Value& array, Nodes subscripts) {
+  if (subscripts.size() > types::kMaxArrayDimensions) return types::TooManyDimensions(subscripts.size());
   const int offset = array.type.is_array() ? 0 : 1;
   const types::Type type = VectorAsArray(types::BaseOf(array.type));
   const auto dimensions = static_cast<size_t>(type.dimensions);

@@ -33,7 +33,8 @@ constexpr std::string_view kMissingTypeNames =
     " bit varbit inet cidr macaddr macaddr8 money xml tsvector tsquery point line lseg box path polygon circle int4range "
     "int8range"
     " numrange tsrange tstzrange daterange int4multirange int8multirange nummultirange tsmultirange tstzmultirange datemultirange"
-    " hstore citext pg_lsn txid_snapshot pg_snapshot jsonpath tid refcursor cstring regconfig regdictionary ";
+    " hstore citext pg_lsn txid_snapshot pg_snapshot jsonpath tid refcursor cstring regconfig regdictionary"
+    " anyelement anyarray anynonarray anyenum anyrange anycompatible anycompatiblearray anycompatiblenonarray ";
 
 std::optional<int> ModifierNumber(const Node& node) {
   if (!Is(&node, PG_QUERY__NODE__NODE_A_CONST)) return std::nullopt;
@@ -100,6 +101,9 @@ Result<types::Type> ElementTypeOfName(Scope& scope, const PgQuery__TypeName& typ
   const std::string shown(name.name);
   if (name.MayBeBuiltIn() && kMissingTypeNames.find(" " + shown + " ") != std::string_view::npos)
     return Unsupported(scope, "the type " + shown + " is not supported", type.location, "Use text, a number or json.");
+  if (scope.analysis.catalog.FindTarget({std::string(name.schema), shown}).ok())
+    return Unsupported(scope, "the row type of the table " + shown + " is not supported as a type", type.location,
+                       "Use its columns, or jsonb.");
   return Fail(scope, sqlstate::kUndefinedObject,
               "type \"" + (name.schema.empty() ? shown : std::string(name.schema) + "." + shown) + "\" does not exist",
               type.location);

@@ -30,6 +30,11 @@ bool IsOperand(std::string_view sql) {
   return true;
 }
 
+bool HasEnumInside(const types::Type& type) {
+  return types::EnumOf(type) != nullptr ||
+         std::ranges::any_of(type.fields, [](const types::Field& field) { return HasEnumInside(field.type); });
+}
+
 }  // namespace
 
 Value Computed(std::string sql, types::Type type) { return {IsOperand(sql) ? std::move(sql) : "(" + sql + ")", std::move(type)}; }
@@ -150,11 +155,14 @@ std::string LabelsOf(const types::UserType& enumeration) {
 }
 
 Value SortKeyOf(const Value& value) {
-  const types::UserType* const enumeration = types::EnumOf(value.type);
-  if (enumeration == nullptr) return value;
-  return MapElements(value, [&](const Value& label) {
-    return Value{"list_position(" + LabelsOf(*enumeration) + ", " + label.sql + ")", {types::oid::kInt4}};
-  });
+  if (!HasEnumInside(value.type)) return value;
+  if (value.type.is_array()) return MapElements(value, SortKeyOf);
+  if (const types::UserType* const enumeration = types::EnumOf(value.type))
+    return {"list_position(" + LabelsOf(*enumeration) + ", " + value.sql + ")", {types::oid::kInt4}};
+  std::vector<Value> fields;
+  for (size_t i = 0; i < value.type.fields.size(); ++i) fields.push_back(SortKeyOf(FieldOf(value, i)));
+  const Value row = RowOf(std::move(fields));
+  return Computed(value.form == Value::Form::kRow ? row.sql : "CASE WHEN " + value.sql + " IS NOT NULL THEN " + row.sql + " END", row.type);
 }
 
 std::string ErrorExpression(std::string_view code, const std::string& message) {

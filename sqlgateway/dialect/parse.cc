@@ -140,8 +140,15 @@ ParsedStatements ParseInsertOfRows(std::string_view text, const ValueRows& rows)
   return parsed;
 }
 
+// DuckDB would read 0x10 as the number 0 with the alias x10. It reads 1_000 as one number.
+bool HasLettersAfterNumber(const Status& error) {
+  const std::string message = FromStatus(error).message;
+  return message.starts_with("trailing junk after numeric literal") && message.find('_') == std::string::npos;
+}
+
 // One statement that PostgreSQL's parser has refused.
 ParsedStatements ParseWithDuck(const std::string& text, const Status& error, const Accepts& accepts) {
+  if (HasLettersAfterNumber(error)) return error;
   if (accepts(text)) return std::vector<Statement>{{text, 0, "SELECT", HighestParameter(text), Query{text}}};
   const std::optional<EmbeddedQuery> place = FindEmbeddedQuery(text);
   if (!place) return error;

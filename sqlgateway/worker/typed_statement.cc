@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "common/base/try.h"
+#include "sqlgateway/types/array_text.h"
 #include "sqlgateway/worker/operations/operations.h"
 
 namespace tusk::sql::worker {
@@ -17,6 +18,23 @@ bool IsDeclaredAsString(const types::Type& type) { return type.Is(types::oid::kT
 bool IsTypeError(const Status& status) {
   const std::string code = FromStatus(status).code;
   return code == sqlstate::kUndefinedFunction || code == sqlstate::kDatatypeMismatch || code == sqlstate::kWrongObjectType;
+}
+
+// Gives each array parameter that the client has left open the dimensions of its value, if the analyzer has assumed others.
+// Returns whether any has changed.
+bool DeclareDimensions(const std::vector<engine::Parameter>& parameters, const std::vector<types::Type>& inferred,
+                       std::vector<types::Type>* declared) {
+  bool has_changed = false;
+  for (size_t i = 0; i < parameters.size(); ++i) {
+    const engine::Parameter& parameter = parameters[i];
+    if (!parameter.value || !inferred[i].is_array() || !(*declared)[i].Is(types::oid::kUnknown)) continue;
+    const size_t dimensions = parameter.binary ? types::BinaryArrayDimensions(*parameter.value) : types::ArrayDimensions(*parameter.value);
+    if (dimensions == 0 || dimensions > types::kMaxArrayDimensions || std::cmp_equal(dimensions, inferred[i].dimensions)) continue;
+    (*declared)[i] = inferred[i];
+    (*declared)[i].dimensions = static_cast<int>(dimensions);
+    has_changed = true;
+  }
+  return has_changed;
 }
 
 }  // namespace
@@ -41,6 +59,8 @@ Result<analyzer::Analyzed> AnalyzeWithParameters(Work& work, const dialect::Stat
     }
     if (auto opened = warehouse::Analyze(work, statement, declared); opened.ok()) analyzed = std::move(opened);
   }
+  if (analyzed.ok() && DeclareDimensions(*parameters, analyzed->parameters, &declared))
+    analyzed = warehouse::Analyze(work, statement, declared);
   for (size_t i = 0; analyzed.ok() && i < parameters->size(); ++i) {
     const types::Type& type = analyzed->parameters[i];
     (*parameters)[i].type = type.Is(types::oid::kUnknown) ? 0 : types::ClientOid({type.oid, -1, type.dimensions});
