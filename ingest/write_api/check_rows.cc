@@ -21,7 +21,9 @@ std::string CheckQuery(const tables::Metadata& table) {
     if (TakesNumbers(field)) warehouse::SetFieldProperty(warehouse::field_property::kDefault, "", &field);
     const std::string shown = warehouse::ShownType(field), sent = "v" + std::to_string(i), name = engine::QuoteName(field.name);
     const auto as_stored = [&](const std::string& value) {
-      return "try(CAST(CAST(" + value + " AS " + shown + ") AS " + engine::EngineType(field.type) + "))";
+      const types::Type type = warehouse::ColumnType(field);
+      const std::string typed = "CAST(" + value + " AS " + shown + ")";
+      return "try(CAST(" + (type.modifier < 0 ? typed : warehouse::FitCall(typed, type)) + " AS " + engine::EngineType(field.type) + "))";
     };
     std::string stored = warehouse::PackedValue(field, i);
     if (!shown.empty())
@@ -32,7 +34,7 @@ std::string CheckQuery(const tables::Metadata& table) {
     columns += ", " + stored + " AS " + name;
     if (shown.empty()) continue;
     misfits += " WHEN " + sent + " IS NOT NULL AND " + as_stored(sent) + " IS NULL THEN " +
-               engine::QuoteText("The field " + field.name + " is " + shown + ", and the row has a value that is none.");
+               engine::QuoteText("The field " + field.name + " is " + (shown.starts_with("TUSK_") ? warehouse::TypeName(field) : shown) + ", and the row has a value that is none.");
   }
   for (const tables::Constraint& check : tables::Constraints(table)) {
     broken += " WHEN try((" + check.sql + (check.refuses_null ? ") IS TRUE" : ") IS NOT FALSE") + ") IS NOT TRUE THEN " +

@@ -28,7 +28,8 @@ Result<Value> AnalyzeRowExpression(Scope& scope, const std::string& text, const 
     // Files hold values of these types as strings, and the expression may be evaluated on those.
     const char category = CategoryOf(types::ElementOf(column.type));
     const bool is_stored_as_string = (category == 'U' && column.type.oid != types::oid::kBytea) || category == 'T' ||
-                                     column.type.oid == types::oid::kTime || column.type.oid == types::oid::kTimeTz;
+                                     column.type.oid == types::oid::kTime || column.type.oid == types::oid::kTimeTz ||
+                                     types::EngineTypeOf(StorageTypeOf(column.type)).starts_with("TUSK_NUMERIC");
     const std::string name = QuotedName(column.name);
     values.push_back(
         {column.name,
@@ -45,12 +46,6 @@ Result<dialect::ColumnDefinition> ColumnDefinitionOf(std::string name, const typ
   types::Type base = types::BaseOf(type);
   base.user = nullptr;
   dialect::ColumnDefinition column{.name = std::move(name), .type = types::EngineTypeOf(StorageTypeOf(base)), .resolved = type};
-  if (column.type.starts_with("TUSK_NUMERIC")) {
-    return Refuse(sqlstate::kNotSupported,
-                  "column \"" + column.name + "\" has the type " + types::DisplayName(type, true) +
-                      ", but a numeric column can have at most 38 digits, with a scale from 0 to its precision",
-                  "Use a smaller precision, or double precision.");
-  }
   const bool is_implied = base.oid == types::oid::kRecord || !base.engine_type.empty() ||
                           (base.oid != types::oid::kOid && !(base.oid == types::oid::kNumeric && base.modifier < 0) &&
                            types::TypeText(types::FromEngineType(column.type)) == types::TypeText(base));

@@ -150,13 +150,14 @@ void RunCodecInput(DataChunk& in, ExpressionState& expression, Vector& out) {
       in, out, [&](const ValueIn& text, const ValueOut& result) { RaiseIfError(state.codec->Input(text.Bytes(), result)); });
 }
 
+template <void (Codec::*kWrite)(const ValueIn&, std::string*)>
 void RunCodecOutput(DataChunk& in, ExpressionState& expression, Vector& out) {
   CodecState& state = CodecState::Of(expression);
   if (!state.codec) state.codec = MakeOutputCodec(state.call.type, in.data[0].GetType(), state.context).codec;
   std::string text;
   ConvertCodecArgument(in, out, [&](const ValueIn& value, const ValueOut& result) {
     text.clear();
-    state.codec->Output(value, &text);
+    (*state.codec.*kWrite)(value, &text);
     result.SetBytes(text);
   });
 }
@@ -188,10 +189,13 @@ void AddTypeFunctions(duckdb::DatabaseInstance& database) {
   };
   const LogicalType text = LogicalType::VARCHAR, any = LogicalType::ANY;
   functions.Add("tusk_input", {text, text}, any, RunCodecInput, options(ResolveCodecInput, BindCodecInput));
-  functions.Add("tusk_output", {any, text}, text, RunCodecOutput, options(ResolveCodecOutput, BindCodecOutput));
+  functions.Add("tusk_output", {any, text}, text, RunCodecOutput<&Codec::Output>, options(ResolveCodecOutput, BindCodecOutput));
   FunctionOptions iso_output = options(ResolveCodecOutput, BindCodecOutput);
   iso_output.init_local_state = CodecState::Make<true>;
-  functions.Add("tusk_iso_output", {any, text}, text, RunCodecOutput, iso_output);
+  functions.Add("tusk_iso_output", {any, text}, text, RunCodecOutput<&Codec::Output>, iso_output);
+  FunctionOptions send = options(ResolveCodecOutput, BindCodecOutput);
+  send.replace = nullptr;
+  functions.Add("tusk_send", {any, text}, LogicalType::BLOB, RunCodecOutput<&Codec::Send>, send);
   functions.Add("tusk_fit", {any, text, LogicalType::BOOLEAN}, any, RunCodecFit, options(ResolveCodecFit, BindCodecFit));
 }
 

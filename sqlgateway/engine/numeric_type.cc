@@ -76,10 +76,11 @@ bool NeedsUnboundedForm(const LogicalType& left, const LogicalType& right) {
   if (left.id() != LogicalTypeId::DECIMAL || right.id() != LogicalTypeId::DECIMAL) return false;
   const int scale = std::max(DecimalType::GetScale(left), DecimalType::GetScale(right));
   // Stored expressions in DuckDB's dialect have quotients of up to 20 decimals, and rely on a DECIMAL.
-  if (scale <= kQuotientDigits) return false;
+  if (scale <= kStoredNumericScale || (scale <= kQuotientDigits && (IsQuotient(left) || IsQuotient(right)))) return false;
   const auto overflows = [scale](const LogicalType& type) {
     const int width = DecimalType::GetWidth(type), added = scale - DecimalType::GetScale(type);
-    return width == kMaxDecimalWidth && !IsStoredNumeric(type) ? added > 10 : width + added > kMaxDecimalWidth;
+    const bool may_be_sum = width == kMaxDecimalWidth && DecimalType::GetScale(type) < kStoredNumericScale;
+    return may_be_sum ? added > 10 : width + added > kMaxDecimalWidth;
   };
   return overflows(left) || overflows(right);
 }

@@ -42,4 +42,5 @@ aggregate array_agg(anynonarray) -> anyarray = array_agg($^$1$<)$!
 aggregate array_agg(anyarray) -> anyarray = tusk_array_accumulate(array_agg($^$1$<)$!)
 
 compare (uuid, uuid)
+function uuid_send(uuid) -> bytea = tusk_send($1, $T1)
 function gen_random_uuid() -> uuid = gen_random_uuid()

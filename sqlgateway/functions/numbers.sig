@@ -174,6 +174,18 @@ function pow power(numeric, numeric) -> numeric = tusk_numeric_power($1, $2)
 function scale(numeric) -> int4 = tusk_numeric_scale(CAST($1 AS TUSK_NUMERIC))
 function min_scale(numeric) -> int4 = tusk_numeric_scale(tusk_numeric_trim_scale($1))
 function width_bucket(numeric, numeric, numeric, int4) -> int4 = tusk_numeric_bucket($*)
+function numeric_inc(numeric) -> numeric = tusk_plus($1, tusk_number('1'))
+function pg_lsn(numeric) -> text = unsupported
+
+# Binary forms
+function boolsend(bool) -> bytea = tusk_send($1, $T1)
+function int2send(int2) -> bytea = tusk_send($1, $T1)
+function int4send(int4) -> bytea = tusk_send($1, $T1)
+function int8send(int8) -> bytea = tusk_send($1, $T1)
+function oidsend(oid) -> bytea = tusk_send($1, $T1)
+function float4send(float4) -> bytea = tusk_send($1, $T1)
+function float8send(float8) -> bytea = tusk_send($1, $T1)
+function numeric_send(numeric) -> bytea = tusk_send($1, $T1)
 
 # Formatting
 function to_char(int4, text) -> text = tusk_number_to_char(CAST($1 AS TUSK_NUMERIC), $2)

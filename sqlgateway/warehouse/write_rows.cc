@@ -147,6 +147,8 @@ std::string FittedColumns(const Target& target, const std::vector<std::string>& 
         "CAST(" + (values[i].empty() ? DefaultOf(field) : values[i]) + " AS " + (shown.empty() ? type : shown) + ")";
     // A column is read with the engine's cast to JSON, which refuses unpaired surrogates. Such a value must not be stored.
     if (shown.starts_with("JSON")) value = "CAST(CAST(" + value + " AS " + type + ") AS " + shown + ")";
+    // The row log holds these values as they were sent.
+    if (!shown.empty() && ColumnType(field).modifier >= 0) value = FitCall(value, ColumnType(field));
     if (!shown.empty()) value = "CAST(" + value + " AS " + type + ")";
     if (SecondDigits(field) < 6) value = FitCall(value, ColumnType(field));
     if (const auto most = static_cast<int>(MaxCharacters(field)); most > 0)
