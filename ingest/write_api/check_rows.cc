@@ -23,7 +23,8 @@ std::string CheckQuery(const tables::Metadata& table) {
     const auto as_stored = [&](const std::string& value) {
       const types::Type type = warehouse::ColumnType(field);
       const std::string typed = "CAST(" + value + " AS " + shown + ")";
-      return "try(CAST(" + (type.modifier < 0 ? typed : warehouse::FitCall(typed, type)) + " AS " + engine::EngineType(field.type) + "))";
+      return "try(CAST(" + (type.modifier < 0 ? typed : warehouse::FitCall(typed, type)) + " AS " +
+             engine::EngineType(field.type) + "))";
     };
     std::string stored = warehouse::PackedValue(field, i);
     if (!shown.empty())
@@ -33,8 +34,10 @@ std::string CheckQuery(const tables::Metadata& table) {
     if (warehouse::SecondDigits(field) < 6) stored = warehouse::FitCall(stored, warehouse::ColumnType(field));
     columns += ", " + stored + " AS " + name;
     if (shown.empty()) continue;
-    misfits += " WHEN " + sent + " IS NOT NULL AND " + as_stored(sent) + " IS NULL THEN " +
-               engine::QuoteText("The field " + field.name + " is " + (shown.starts_with("TUSK_") ? warehouse::TypeName(field) : shown) + ", and the row has a value that is none.");
+    misfits +=
+        " WHEN " + sent + " IS NOT NULL AND " + as_stored(sent) + " IS NULL THEN " +
+        engine::QuoteText("The field " + field.name + " is " + (shown.starts_with("TUSK_") ? warehouse::TypeName(field) : shown) +
+                          ", and the row has a value that is none.");
   }
   for (const tables::Constraint& check : tables::Constraints(table)) {
     broken += " WHEN try((" + check.sql + (check.refuses_null ? ") IS TRUE" : ") IS NOT FALSE") + ") IS NOT TRUE THEN " +

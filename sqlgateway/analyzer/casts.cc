@@ -55,7 +55,8 @@ Result<Value> Convert(Scope& scope, Value value, const types::Type& target, Cast
   if (value.form == Value::Form::kInteger && bare.Is(types::oid::kNumeric)) return NumericLiteral(value.literal);
   if (value.form == Value::Form::kInteger && (bare.Is(types::oid::kInt8) || bare.Is(types::oid::kFloat8)))
     return Value{"CAST(" + value.literal + " AS " + types::EngineTypeOf(bare) + ")", bare};
-  if (value.form == Value::Form::kTypeName && IsString(bare)) return Convert(scope, OutputOf(value), bare, CastContext::kExplicit);
+  if (value.form == Value::Form::kTypeName && IsString(bare))
+    return Convert(scope, OutputOf(value), bare, CastContext::kExplicit);
   if (const auto* const cast = value.type.user || bare.user ? nullptr : functions::BuiltIns().FindCast(value.type, bare)) {
     if (!cast->is_supported()) {
       return Unsupported(scope,

@@ -119,7 +119,8 @@ Status AddFunctionRows(Scope& scope, Call call, Nodes definitions, std::vector<F
   const auto has_same_type = [](const types::Field& a, const types::Field& b) {
     return types::IsSameType(a.type, b.type) && (b.type.modifier < 0 || a.type.modifier == b.type.modifier);
   };
-  if (record && result.value.type.Is(types::oid::kRecord) && !std::ranges::equal(result.value.type.fields, record->fields, has_same_type))
+  if (record && result.value.type.Is(types::oid::kRecord) &&
+      !std::ranges::equal(result.value.type.fields, record->fields, has_same_type))
     return Fail(scope, sqlstate::kDatatypeMismatch, "function return row and query-specified return row do not match", location);
   if (record && !result.value.type.Is(types::oid::kRecord))
     return Fail(scope, sqlstate::kSyntaxError, "a column definition list is only allowed for functions returning \"record\"",

@@ -125,8 +125,7 @@ std::string OrderByText(const std::vector<SortKey>& keys) {
   for (const SortKey& key : keys) {
     const std::string sorted = SortKeyOf(key.value).sql;
     const bool is_position = key.target && sorted == key.value.sql;
-    text += (text.empty() ? " ORDER BY " : ", ") + (is_position ? std::to_string(*key.target + 1) : sorted) +
-            key.direction;
+    text += (text.empty() ? " ORDER BY " : ", ") + (is_position ? std::to_string(*key.target + 1) : sorted) + key.direction;
   }
   return text;
 }

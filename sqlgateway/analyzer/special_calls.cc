@@ -82,7 +82,8 @@ Result<std::optional<Value>> CallSpecial(Scope& scope, const Call& call) {
   }
   if ((name == "min" || name == "max") && arguments.size() == 1 && arguments[0].type.is_array()) {
     if (const std::string key = SortKeyOf(arguments[0]).sql; key != arguments[0].sql)
-      return std::optional(Renamed(arguments[0], "arg_" + std::string(name) + "(" + arguments[0].sql + ", " + key + ")" + call.clauses.tail));
+      return std::optional(
+          Renamed(arguments[0], "arg_" + std::string(name) + "(" + arguments[0].sql + ", " + key + ")" + call.clauses.tail));
   }
   const Value& typed = arguments[0].is_unknown() ? arguments.back() : arguments[0];
   if (types::EnumOf(typed.type) != nullptr && !typed.type.is_array()) return CallOnEnum(scope, call, types::BaseOf(typed.type));

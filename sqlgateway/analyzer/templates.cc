@@ -15,8 +15,9 @@ Value OutputBy(const std::string& function, const Value& value) {
   const types::Type text{types::oid::kText};
   const types::Type& type = value.type;
   if (value.form == Value::Form::kTypeName) {
-    return value.is_constant ? StringValue(value.literal, text)
-                             : Computed("CASE WHEN " + value.sql + " IS NOT NULL THEN " + dialect::Quoted(value.literal) + " END", text);
+    return value.is_constant
+               ? StringValue(value.literal, text)
+               : Computed("CASE WHEN " + value.sql + " IS NOT NULL THEN " + dialect::Quoted(value.literal) + " END", text);
   }
   if (type.Is(types::oid::kText) || type.Is(types::oid::kVarchar) || type.Is(types::oid::kName) || value.is_unknown())
     return {value.sql, text};

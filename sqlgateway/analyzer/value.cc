@@ -162,7 +162,8 @@ Value SortKeyOf(const Value& value) {
   std::vector<Value> fields;
   for (size_t i = 0; i < value.type.fields.size(); ++i) fields.push_back(SortKeyOf(FieldOf(value, i)));
   const Value row = RowOf(std::move(fields));
-  return Computed(value.form == Value::Form::kRow ? row.sql : "CASE WHEN " + value.sql + " IS NOT NULL THEN " + row.sql + " END", row.type);
+  return Computed(value.form == Value::Form::kRow ? row.sql : "CASE WHEN " + value.sql + " IS NOT NULL THEN " + row.sql + " END",
+                  row.type);
 }
 
 std::string ErrorExpression(std::string_view code, const std::string& message) {

@@ -28,8 +28,10 @@ bool DeclareDimensions(const std::vector<engine::Parameter>& parameters, const s
   for (size_t i = 0; i < parameters.size(); ++i) {
     const engine::Parameter& parameter = parameters[i];
     if (!parameter.value || !inferred[i].is_array() || !(*declared)[i].Is(types::oid::kUnknown)) continue;
-    const size_t dimensions = parameter.binary ? types::BinaryArrayDimensions(*parameter.value) : types::ArrayDimensions(*parameter.value);
-    if (dimensions == 0 || dimensions > types::kMaxArrayDimensions || std::cmp_equal(dimensions, inferred[i].dimensions)) continue;
+    const size_t dimensions =
+        parameter.binary ? types::BinaryArrayDimensions(*parameter.value) : types::ArrayDimensions(*parameter.value);
+    if (dimensions == 0 || dimensions > types::kMaxArrayDimensions || std::cmp_equal(dimensions, inferred[i].dimensions))
+      continue;
     (*declared)[i] = inferred[i];
     (*declared)[i].dimensions = static_cast<int>(dimensions);
     has_changed = true;
