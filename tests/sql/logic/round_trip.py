@@ -14,6 +14,8 @@ from servers import Client, Server, gateway, postgres
 
 Row = Sequence[str | None]
 TEXT, BINARY = 0, 1
+# A damaged date can have both a wrong format and a field out of range. The servers need not find the same fault first.
+EQUIVALENT_SQLSTATES = {"22008": "22007"}
 
 
 @dataclass
@@ -38,7 +40,8 @@ def execute(client: Client, sql: str, parameters: Sequence[bytes | None] = (), s
             rows.append([bytes(piece[1])])
         result = client.last_result()
     if result.status == pq.ExecStatus.FATAL_ERROR:
-        return Outcome((result.error_field(pq.DiagnosticField.SQLSTATE) or b"08006").decode(), message=result.error_message.decode(errors="replace"))
+        sqlstate = (result.error_field(pq.DiagnosticField.SQLSTATE) or b"08006").decode()
+        return Outcome(EQUIVALENT_SQLSTATES.get(sqlstate, sqlstate), message=result.error_message.decode(errors="replace"))
     columns = range(result.nfields)
     rows += [[result.get_value(row, column) for column in columns] for row in range(result.ntuples)]
     return Outcome("", [result.ftype(column) for column in columns], rows)
