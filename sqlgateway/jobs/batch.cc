@@ -10,6 +10,7 @@
 #include <duckdb/planner/planner.hpp>
 #include "common/base/try.h"
 #include "sqlgateway/engine/errors.h"
+#include "sqlgateway/engine/rounded_values.h"
 #include "sqlgateway/engine/row_encoder.h"
 #include "sqlgateway/engine/types.h"
 #include "sqlgateway/jobs/batch_program.h"
@@ -261,6 +262,8 @@ RunJob OnCluster(mr::JobClient& client, std::string binary, std::string name, st
       break;
     }
     TUSK_ASSIGN(const mr::JobStatus status, end.get());
+    if (const auto rounded = status.counters.find(kRoundedValuesCounter); rounded != status.counters.end())
+      engine::rounded_value_count += static_cast<uint64_t>(rounded->second);
     if (status.state == mr::JobState::kSucceeded) return OkStatus();
     if (status.state == mr::JobState::kKilled) return Status(Code::kCancelled, id + ", which ran the query, was killed");
     return Aborted(id + ", which ran the query, failed: " + status.failure);

@@ -9,6 +9,7 @@
 #include "common/base/byte_codec.h"
 #include "common/base/try.h"
 #include "common/storage/disk.h"
+#include "sqlgateway/engine/rounded_values.h"
 #include "sqlgateway/jobs/exchange.h"
 #include "sqlgateway/jobs/fragment_runner.h"
 #include "sqlgateway/jobs/table_split.h"
@@ -34,6 +35,11 @@ Result<DatabaseOptions> OptionsOf(const mr::Context& context, const BatchPlan& p
       context.task().directory + ".spill";  // beside the task's own, as later tasks use it; it goes with the job's
   options.time_zone = plan.time_zone;
   return options;
+}
+
+void CountRoundedValues(mr::Context& context) {
+  const uint64_t count = engine::rounded_value_count.exchange(0);
+  if (count > 0) context.Count(kRoundedValuesCounter, static_cast<int64_t>(count));
 }
 
 // What a reducer made for the map behind it.
@@ -87,6 +93,7 @@ Status BatchProgram::RunMap(mr::MapRun& run) const {
   runner.SetShare(0, 1);
   const EmitChunk emit = [&](const ChunkKey& key, std::string_view chunk) { out(key.Encode(), chunk); };
   TUSK_TRY(SendError(plan, 0, run.context.task().index, runner.Run(fragment, task, run.context.task().attempt, emit), emit));
+  CountRoundedValues(run.context);
   return run.emitter.status();
 }
 
@@ -120,6 +127,7 @@ Status BatchProgram::RunReduce(mr::ReduceRun& run) const {
     done = runner.Run(mine[i], task, run.context.task().attempt, emit);
   }
   TUSK_TRY(SendError(plan, stage_ + 1, task, done, emit));
+  CountRoundedValues(run.context);
   return run.emitter.status();
 }
 

@@ -15,6 +15,9 @@
 
 namespace tusk::sql::jobs {
 
+// The job's counter for what its tasks add to engine::rounded_value_count.
+inline constexpr char kRoundedValuesCounter[] = "ROUNDED_VALUES";
+
 // Names of the job's arguments.
 inline constexpr std::string_view kPlanArgument = "plan";      // path of the encoded BatchPlan in the DFS
 inline constexpr std::string_view kMemoryArgument = "memory";  // bytes that the engine of a task may use

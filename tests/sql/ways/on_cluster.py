@@ -85,6 +85,9 @@ def stages_have_the_types_and_the_time_of_their_session(made: LocalCluster, sess
                 results.append(session.execute(query.encode(), (1, ["a"]) if "%s" in query else None).fetchall())
             assert results[0] and results[0] == results[1], (query, results)
     assert (notices, jobs(made)) == ([], before + 1 + len(queries)), notices
+    session.execute("SET tusk.mode = batch")
+    session.execute("UPDATE typed SET n = n / 7")
+    assert len(notices) == 1 and "rounded" in str(notices[0]), notices
 
 
 def jobs(made: LocalCluster, having: str = '"id"') -> int:
