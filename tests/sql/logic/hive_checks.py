@@ -96,6 +96,7 @@ def hive_and_beeline_are_programs(hive: Hive) -> None:
 def failed_overwrite_changes_nothing(hive: Hive) -> None:
     hive("""CREATE TABLE managed (s STRING) PARTITIONED BY (p INT) STORED AS ORC;
             CREATE EXTERNAL TABLE parts (s STRING) PARTITIONED BY (p INT) STORED AS PARQUET LOCATION '${dir}/parts';
+            CREATE TABLE other (s STRING, p INT);
             CREATE EXTERNAL TABLE flat (s STRING, p INT) LOCATION '${dir}/flat'""")
     targets = ["TABLE managed PARTITION (p)", "TABLE parts PARTITION (p)", "TABLE flat", "DIRECTORY '${dir}/out'"]
     everywhere = "FROM numbers " + " ".join(f"INSERT OVERWRITE {target} SELECT 'VALUE', n" for target in targets)
@@ -104,7 +105,7 @@ def failed_overwrite_changes_nothing(hive: Hive) -> None:
     paths = hive.paths()
     for target in targets:
         hive.refuses(f"INSERT OVERWRITE {target} SELECT {FAILING}, n FROM numbers", "no group 9")
-    hive.refuses(everywhere.replace("VALUE", "new") + f" INSERT INTO flat SELECT {FAILING}, n", "no group 9")
+    hive.refuses(everywhere.replace("VALUE", "new") + f" INSERT INTO other SELECT {FAILING}, n", "no group 9")
     hive.refuses("INSERT OVERWRITE TABLE flat SELECT 'a\\nb', 1", "line break")
     hive.refuses("INSERT OVERWRITE TABLE flat SELECT 'a\\001b', 1", "delimiter")
     hive.refuses("INSERT OVERWRITE TABLE parts PARTITION (p = 'x') SELECT 'a'", "invalid value")
@@ -202,6 +203,15 @@ def written_files_are_read_back(hive: Hive) -> None:
     assert hive(csv + "; SELECT * FROM csv") == ['a,"b\\ 7']
 
 
+def avro_files_are_read_and_loaded(hive: Hive) -> None:
+    hive.connect().execute(f"COPY (SELECT 7 AS n, ARRAY['a'] AS l) TO 'dfs:///{hive.name}/t/p=01/a.avro' (FORMAT avro)")
+    hive("CREATE EXTERNAL TABLE t (n BIGINT, l ARRAY<STRING>) PARTITIONED BY (p STRING) STORED AS AVRO LOCATION '${dir}/t'")
+    assert hive("SELECT * FROM t") == ['7 ["a"] 01']
+    hive.refuses("INSERT OVERWRITE TABLE t SELECT * FROM t", "writing AVRO")
+    load = "CREATE TABLE managed LIKE t; LOAD DATA INPATH '${dir}/t/p=01' INTO TABLE managed PARTITION (p = 'x')"
+    assert hive(load + "; SELECT * FROM managed; SELECT * FROM t") == ['7 ["a"] x']
+
+
 def tables_and_views_change(hive: Hive) -> None:
     hive("""CREATE TABLE t (a INT COMMENT 'first', v VARCHAR(2)) COMMENT 'about' PARTITIONED BY (p STRING) TBLPROPERTIES ('k' = 'v');
             INSERT INTO t PARTITION (p = 'x') VALUES (1, 'abc'); CREATE VIEW v AS SELECT a + 1 AS b, split(p, '') AS l FROM t;
@@ -297,5 +307,5 @@ def jobs_give_the_same_rows(hive: Hive) -> None:
 
 QUICK = [scripts_have_variables_and_commands, hive_and_beeline_are_programs, failed_overwrite_changes_nothing, overwrite_replaces_only_its_partitions,
          others_files_are_kept, load_moves_its_files, local_directory_gets_the_result, written_files_are_read_back, tables_and_views_change,
-         plain_sessions_overwrite, plain_sessions_get_a_hint]
+         avro_files_are_read_and_loaded, plain_sessions_overwrite, plain_sessions_get_a_hint]
 SLOW = [concurrent_statements_lose_nothing, too_many_renames_change_nothing, jobs_give_the_same_rows]
