@@ -611,6 +611,11 @@ CREATE VIEW information_schema_tusk.view_column_usage AS
   FROM tusk_relations() AS v JOIN tusk_dependencies() AS d ON d.objid = v.rule_oid AND d.deptype = 'n' JOIN tusk_relations() AS t ON t.oid = d.refobjid
     JOIN tusk_columns() AS c ON c.relation_oid = t.oid AND c.number = d.refobjsubid
   WHERE v.kind = 'v' AND t.kind IN ('r', 'p', 'v', 'f');
+CREATE VIEW information_schema_tusk.column_udt_usage AS
+  SELECT udt_catalog, udt_schema, udt_name, table_catalog, table_schema, table_name, column_name FROM information_schema_tusk.columns;
+CREATE VIEW information_schema_tusk.column_domain_usage AS
+  SELECT domain_catalog, domain_schema, domain_name, table_catalog, table_schema, table_name, column_name FROM information_schema_tusk.columns
+  WHERE domain_name IS NOT NULL;
 CREATE VIEW information_schema_tusk.foreign_tables AS
   SELECT tusk_database() AS foreign_table_catalog, schema_name AS foreign_table_schema, name AS foreign_table_name,
     tusk_database() AS foreign_server_catalog, 'dfs' AS foreign_server_name

@@ -51,6 +51,7 @@ finds '\dt+ shows comments' "\\dt+ $schema.c*" 'who buys'
 finds '\d shows columns and constraints' "\\d $schema.customers" "Table \"$schema.customers\"" 'id | bigint | | not null |' 'name | character varying(40) | | not null |' \
   'balance | numeric(12,2) | | |' 'seen | timestamp(3) with time zone |' 'tags | text[] |' '"customers_pkey" PRIMARY KEY, btree (id)' '"balance_positive" CHECK (balance >= 0'
 finds '\d shows foreign keys' "\\d $schema.visits" "\"visitor\" FOREIGN KEY (customer) REFERENCES $schema.customers(id)"
+finds '\d shows the tables that refer to a table' "\\d $schema.customers" 'Referenced by:' "TABLE \"$schema.visits\" CONSTRAINT \"visitor\""
 answers 'a foreign key is found by the table that it refers to' visitor \
   -c "SELECT conname FROM pg_constraint WHERE contype = 'f' AND confrelid = '$schema.customers'::regclass"
 finds '\d+ shows comments of columns' "\\d+ $schema.customers" 'as on the card' 'Access method:'

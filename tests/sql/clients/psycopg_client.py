@@ -40,6 +40,16 @@ def a_table_takes_and_gives_every_type() -> None:
             expect(f"values, binary {binary}", list(cursor.fetchone() or ()), ROW)
 
 
+def object_identifiers_are_names_in_text_and_oids_in_binary() -> None:
+    query = "SELECT 'pg_class'::regclass, pg_typeof(1), ARRAY['text'::regtype], NULL::regproc, 'pg_catalog'::regnamespace"
+    with connected() as connection:
+        for binary, expected in ((False, [b"pg_class", b"integer", b"{text}", None]), (True, [(1259).to_bytes(4), (23).to_bytes(4)])):
+            result = connection.cursor(binary=binary).execute(query).pgresult
+            assert result is not None
+            expect("types", [result.ftype(i) for i in range(5)], [2205, 2206, 2211, 24, 4089])
+            expect(f"values, binary {binary}", [result.get_value(0, i) for i in range(len(expected))], expected)
+
+
 def a_statement_runs_ten_times_prepared() -> None:
     with connected() as connection:
         for number in range(10):
@@ -220,7 +230,7 @@ def all_is_removed() -> None:
 
 
 run("psycopg", [
-    a_table_takes_and_gives_every_type, a_statement_runs_ten_times_prepared, nulls_come_back_as_none, rows_are_updated_and_deleted, a_result_tells_where_its_columns_lie,
+    a_table_takes_and_gives_every_type, object_identifiers_are_names_in_text_and_oids_in_binary, a_statement_runs_ten_times_prepared, nulls_come_back_as_none, rows_are_updated_and_deleted, a_result_tells_where_its_columns_lie,
     a_rolled_back_transaction_leaves_nothing, errors_have_their_codes_and_the_session_goes_on, an_error_in_a_transaction_holds_until_its_end, a_named_cursor_gives_rows_in_slices, copy_goes_in_and_out,
     a_broken_copy_says_where_and_changes_nothing, a_pipeline_sends_before_it_reads, types_are_found_by_name, a_query_is_cancelled, settings_are_set_and_shown, all_is_removed,
 ])
