@@ -101,6 +101,20 @@ std::string ParameterText(SystemCatalog& catalog, const catalog::FunctionParamet
 // RETURNS TABLE and OUT parameters are stored alike, but only the first returns a set.
 bool HasOutParameters(const catalog::UserFunction& function) { return !function.result_columns.empty() && !function.returns_set; }
 
+std::string IndexBody(SystemCatalog& catalog, const RelationDescription& table, const tables::Index& index) {
+  std::string text = "USING " + index.method + " (";
+  for (size_t i = 0; i < index.elements.size(); ++i) {
+    text += (i == 0 ? "" : ", ") + IndexColumnText(catalog, table, index, i + 1);
+    if (!index.elements[i].ordering.empty()) text += " " + index.elements[i].ordering;
+  }
+  text += ")";
+  if (!index.included.empty()) text += " INCLUDE (" + IdentifierList(index.included) + ")";
+  if (index.nulls_not_distinct) text += " NULLS NOT DISTINCT";
+  if (!index.predicate_text.empty())
+    text += " WHERE (" + ExpressionText(catalog, table.source.schema, index.predicate_text).text + ")";
+  return text;
+}
+
 }  // namespace
 
 ShownText ViewText(SystemCatalog& catalog, const RelationDescription& view) {
@@ -165,19 +179,32 @@ std::string IndexColumnText(SystemCatalog& catalog, const RelationDescription& t
   return "(" + ExpressionText(catalog, table.source.schema, element.text).text + ")";
 }
 
-std::string IndexDefinition(SystemCatalog& catalog, const RelationDescription& table, const tables::Index& index) {
-  std::string text = std::string("CREATE ") + (index.IsUnique() ? "UNIQUE " : "") + "INDEX " + Identifier(index.name) + " ON " +
-                     QuoteQualified({table.source.schema, table.source.name}) + " USING " + index.method + " (";
-  for (size_t i = 0; i < index.elements.size(); ++i) {
-    text += (i == 0 ? "" : ", ") + IndexColumnText(catalog, table, index, i + 1);
-    if (!index.elements[i].ordering.empty()) text += " " + index.elements[i].ordering;
+std::vector<uint32_t> IndexesOfPartitions(SystemCatalog& catalog, const RelationDescription& table, const tables::Index& index) {
+  const auto is_alike = [&](const RelationDescription& owner, const tables::Index& other) {
+    return other.kind == index.kind && IndexBody(catalog, owner, other) == IndexBody(catalog, table, index);
+  };
+  // Equal indexes of one table are paired in their order.
+  const auto self = std::ranges::find(table.indexes, index.name, &tables::Index::name);
+  const auto rank = std::count_if(table.indexes.begin(), self, [&](const tables::Index& other) { return is_alike(table, other); });
+  std::vector<uint32_t> oids;
+  for (const warehouse::AttachedPartition& attached : table.partitions) {
+    const RelationPtr partition = catalog.Find(attached.table);
+    if (!partition) return {};
+    std::vector<uint32_t> alike;
+    for (const tables::Index& other : partition->indexes) {
+      if (is_alike(*partition, other)) alike.push_back(partition->PartOid(class_oid::kRelation, other.name));
+    }
+    if (std::ssize(alike) <= rank) return {};
+    oids.push_back(alike[static_cast<size_t>(rank)]);
   }
-  text += ")";
-  if (!index.included.empty()) text += " INCLUDE (" + IdentifierList(index.included) + ")";
-  if (index.nulls_not_distinct) text += " NULLS NOT DISTINCT";
-  if (!index.predicate_text.empty())
-    text += " WHERE (" + ExpressionText(catalog, table.source.schema, index.predicate_text).text + ")";
-  return text;
+  return oids;
+}
+
+std::string IndexDefinition(SystemCatalog& catalog, const RelationDescription& table, const tables::Index& index) {
+  // In a dump, ONLY leaves the index invalid until one of each partition has been attached.
+  const bool is_only = table.kind == 'p' && (!catalog.IsDumping() || !IndexesOfPartitions(catalog, table, index).empty());
+  return std::string("CREATE ") + (index.IsUnique() ? "UNIQUE " : "") + "INDEX " + Identifier(index.name) + (is_only ? " ON ONLY " : " ON ") +
+         QuoteQualified({table.source.schema, table.source.name}) + " " + IndexBody(catalog, table, index);
 }
 
 std::string FunctionArgumentsText(SystemCatalog& catalog, const FunctionDescription& function, bool with_defaults) {

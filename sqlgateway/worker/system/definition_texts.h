@@ -38,6 +38,8 @@ ShownText DefaultText(SystemCatalog& catalog, const RelationDescription& table, 
 std::string CheckDefinition(SystemCatalog& catalog, const std::string& schema, const std::string& expression, bool pretty);
 std::string KeyDefinition(const tables::Index& key);
 std::string ForeignKeyDefinition(SystemCatalog& catalog, const tables::ForeignKey& key);
+// Returns the oid of an equal index in each of the table's partitions, or nothing if one of them lacks it.
+std::vector<uint32_t> IndexesOfPartitions(SystemCatalog& catalog, const RelationDescription& table, const tables::Index& index);
 std::string IndexDefinition(SystemCatalog& catalog, const RelationDescription& table, const tables::Index& index);
 // Returns a column or an expression of the index. `number` starts at 1, and continues with the included columns.
 std::string IndexColumnText(SystemCatalog& catalog, const RelationDescription& table, const tables::Index& index, size_t number);

@@ -2,12 +2,20 @@
 #include <algorithm>
 
 #include "sqlgateway/worker/system/catalog_registry.h"
+#include "sqlgateway/worker/system/built_in_objects.h"
+#include "sqlgateway/worker/system/definition_texts.h"
 
 namespace tusk::sql::worker {
 namespace {
 
 CatalogRows PartitionRows(SystemCatalog& catalog, const engine::VirtualScan& scan) {
   CatalogRows rows;
+  // A dump attaches the indexes of partitions to those of their table. Finding them reads every partition.
+  for (const RelationPtr& parent : catalog.IsDumping() ? catalog.DependentTables() : std::vector<RelationPtr>()) {
+    for (const tables::Index& index : parent->indexes) {
+      for (const uint32_t oid : IndexesOfPartitions(catalog, *parent, index)) rows.push_back(MakeRow(oid, parent->PartOid(class_oid::kRelation, index.name)));
+    }
+  }
   if (scan.ValuesOf("relation_oid") != nullptr) {
     for (const RelationPtr& table : RelationsOfScan(catalog, scan, {"relation_oid"})) {
       if (const RelationPtr parent = catalog.ParentOf(*table)) rows.push_back(MakeRow(table->source.oid, parent->source.oid));

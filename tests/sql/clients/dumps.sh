@@ -39,7 +39,7 @@ SELECT 'relation', relname, replace(relkind::text, 'p', 'r'), relispopulated, ob
 SELECT 'column', relname, attnum, attname, format_type(atttypid, atttypmod), attnotnull, attidentity, pg_get_expr(adbin, adrelid), col_description(attrelid, attnum)
   FROM :relations JOIN pg_attribute ON attrelid = r.oid AND attnum > 0 LEFT JOIN pg_attrdef ON adrelid = attrelid AND adnum = attnum;
 SELECT 'constraint', relname, conname, contype, CASE WHEN contype <> 'c' THEN pg_get_constraintdef(c.oid) END FROM :relations JOIN pg_constraint c ON conrelid = r.oid;
-SELECT 'index', pg_get_indexdef(indexrelid) FROM :relations JOIN pg_index ON indrelid = r.oid;
+SELECT 'index', pg_get_indexdef(indexrelid), indisvalid FROM :relations JOIN pg_index ON indrelid = r.oid;
 SELECT 'partition', inhparent::regclass, relname FROM :relations JOIN pg_inherits ON inhrelid = r.oid;
 SELECT 'sequence', sequencename, data_type, increment_by, last_value FROM pg_sequences WHERE schemaname = :'schema';
 SELECT 'enum', typname, array_agg(enumlabel::text ORDER BY enumsortorder) FROM pg_type t JOIN pg_enum ON enumtypid = t.oid WHERE typnamespace = :namespace GROUP BY 2;

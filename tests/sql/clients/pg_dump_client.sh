@@ -21,6 +21,9 @@ COMMENT ON COLUMN "Customers".name IS 'as on the card';
 CREATE INDEX by_name ON "Customers" (name DESC, seen);
 CREATE TABLE visits (id bigint GENERATED ALWAYS AS IDENTITY, customer int REFERENCES "Customers" ON DELETE RESTRICT, code uuid UNIQUE, moods mood[]);
 CREATE TABLE orders (customer int, day date) PARTITION BY LIST (day);
+CREATE TABLE payments (day date, id int, note text, PRIMARY KEY (day, id)) PARTITION BY RANGE (day);
+CREATE TABLE payments_2026 PARTITION OF payments FOR VALUES FROM ('2026-01-01') TO ('2027-01-01');
+INSERT INTO payments VALUES ('2026-05-01', 1, 'cash');
 CREATE VIEW buyers (who) AS SELECT name FROM "Customers" c JOIN orders o ON o.customer = c.id;
 INSERT INTO "Customers" (name, balance, seen, tags, photo, mood, discount, country, notes, waited, words) VALUES
   (E'a\tb\\', 12.30, '2024-02-29 12:30:00.123+00', ARRAY['x y', NULL], '\x00ff', 'it''s fine', 12.5, 'de', '{"b": 1, "a": [1.50]}', '1 month 2 hours', 'b:2 a:1A'),

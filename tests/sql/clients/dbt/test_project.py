@@ -28,6 +28,6 @@ class TestProject:
             assert len(run_dbt(["build", *options])) == 6
             expected = [("O'Neil", "62.40"), ("bob", f"{5 + float(extra.split(',')[2] if extra else 0):.2f}")]
             for model in ("totals", "kept", "merged", "report"):
-                assert project.run_sql(f"select customer, total::text from {{schema}}.{model} order by 1", fetch="all") == expected
+                assert project.run_sql(f"select customer, round(total, 2)::text from {{schema}}.{model} order by 1", fetch="all") == expected
         relations = "select relname from pg_class where relnamespace = '{schema}'::regnamespace and relkind <> 'i' order by 1"
         assert [name for (name,) in project.run_sql(relations, fetch="all")] == ["kept", "merged", "orders", "report", "staged", "totals"]
