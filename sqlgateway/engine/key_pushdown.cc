@@ -78,6 +78,7 @@ class KeyPushdown {
  public:
   void Run(LogicalOperator& plan) {
     Index(plan, nullptr);
+    SkipScansBesideEmptyInputs(plan);
     for (LogicalOperator* filter : filters_) {
       for (const auto& condition : filter->expressions) PushCondition(*filter->children[0], *condition);
     }
@@ -100,6 +101,36 @@ class KeyPushdown {
     auto* const own = op.type == LogicalOperatorType::LOGICAL_DELIM_JOIN ? joins_.back() : nullptr;
     for (size_t i = 0; i < op.children.size(); ++i)
       Index(*op.children[i], own != nullptr && i == (own->delim_flipped ? 0u : 1u) ? own : delim_join);
+  }
+
+  // The engine's optimizer does not see that a correlated subquery of an empty relation has no arguments.
+  bool IsEmpty(LogicalOperator& op) {
+    switch (op.type) {
+      case LogicalOperatorType::LOGICAL_EMPTY_RESULT: return true;
+      case LogicalOperatorType::LOGICAL_PROJECTION:
+      case LogicalOperatorType::LOGICAL_FILTER: return IsEmpty(*op.children[0]);
+      case LogicalOperatorType::LOGICAL_AGGREGATE_AND_GROUP_BY: {
+        const auto& aggregate = op.Cast<duckdb::LogicalAggregate>();
+        const bool has_total = aggregate.groups.empty() || std::ranges::any_of(aggregate.grouping_sets, [](auto& set) { return set.empty(); });
+        return !has_total && IsEmpty(*op.children[0]);
+      }
+      case LogicalOperatorType::LOGICAL_CTE_REF: {
+        const auto cte = producers_.find(op.Cast<duckdb::LogicalCTERef>().cte_index);
+        return cte != producers_.end() && cte->second->type == LogicalOperatorType::LOGICAL_MATERIALIZED_CTE && IsEmpty(*cte->second->children[0]);
+      }
+      default: return false;
+    }
+  }
+
+  void SkipScansBesideEmptyInputs(LogicalOperator& op, bool is_unneeded = false) {
+    VirtualBind* const scan = op.type == LogicalOperatorType::LOGICAL_GET ? VirtualBindOf(op.Cast<duckdb::LogicalGet>()) : nullptr;
+    if (scan != nullptr && is_unneeded) scan->rows = std::make_shared<const VirtualRows>();
+    const bool is_join = IsComparisonJoin(op) || op.type == LogicalOperatorType::LOGICAL_ANY_JOIN;
+    for (size_t side = 0; side < op.children.size(); ++side) {
+      const bool needs_partner = op.type == LogicalOperatorType::LOGICAL_CROSS_PRODUCT ||
+                                 (is_join && IgnoresUnmatched(op.Cast<duckdb::LogicalJoin>().join_type, side));
+      SkipScansBesideEmptyInputs(*op.children[side], is_unneeded || (needs_partner && IsEmpty(*op.children[1 - side])));
+    }
   }
 
   void PushCondition(LogicalOperator& input, const Expression& condition) {
