@@ -2,6 +2,9 @@
 Python models, those that send no SQL of their own, and most variants of the tests below."""
 import importlib
 
+import pytest
+from dbt.tests.adapter.grants import test_model_grants
+
 # For each module of dbt.tests.adapter, the names of its classes without the prefix Base.
 SUITE = {
     "basic.test_adapter_methods": "AdapterMethod",
@@ -19,7 +22,6 @@ SUITE = {
     "constraints.test_constraints": "TableConstraintsColumnsEqual ConstraintsRollback ModelConstraintsRuntimeEnforcement",
     "dbt_show.test_dbt_show": "ShowLimit",
     "empty.test_empty": "TestEmpty",
-    "grants.test_model_grants": "ModelGrants",
     "hooks.test_model_hooks": "PrePostModelHooksOnSeeds",
     "incremental.test_incremental_merge_exclude_columns": "MergeExcludeColumns",
     "incremental.test_incremental_microbatch": "Microbatch",
@@ -52,3 +54,10 @@ SUITE = {
 for module, names in SUITE.items():
     for name in names.split():
         globals()[f"Test{name}"] = type(f"Test{name}", (getattr(importlib.import_module(f"dbt.tests.adapter.{module}"), f"Base{name}"),), {})
+
+
+class TestModelGrants(test_model_grants.BaseModelGrants):
+    @pytest.fixture(scope="class", autouse=True)
+    def closed_schema(self, project):
+        """In Tusk, everybody may read a new relation unless its schema is closed (docs/sql-privileges.md)."""
+        project.run_sql("revoke all on schema {schema} from public")
