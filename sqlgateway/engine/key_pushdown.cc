@@ -111,19 +111,22 @@ class KeyPushdown {
       case LogicalOperatorType::LOGICAL_FILTER: return IsEmpty(*op.children[0]);
       case LogicalOperatorType::LOGICAL_AGGREGATE_AND_GROUP_BY: {
         const auto& aggregate = op.Cast<duckdb::LogicalAggregate>();
-        const bool has_total = aggregate.groups.empty() || std::ranges::any_of(aggregate.grouping_sets, [](auto& set) { return set.empty(); });
+        const bool has_total =
+            aggregate.groups.empty() || std::ranges::any_of(aggregate.grouping_sets, [](auto& set) { return set.empty(); });
         return !has_total && IsEmpty(*op.children[0]);
       }
       case LogicalOperatorType::LOGICAL_CTE_REF: {
         const auto cte = producers_.find(op.Cast<duckdb::LogicalCTERef>().cte_index);
-        return cte != producers_.end() && cte->second->type == LogicalOperatorType::LOGICAL_MATERIALIZED_CTE && IsEmpty(*cte->second->children[0]);
+        return cte != producers_.end() && cte->second->type == LogicalOperatorType::LOGICAL_MATERIALIZED_CTE &&
+               IsEmpty(*cte->second->children[0]);
       }
       default: return false;
     }
   }
 
   void SkipScansBesideEmptyInputs(LogicalOperator& op, bool is_unneeded = false) {
-    VirtualBind* const scan = op.type == LogicalOperatorType::LOGICAL_GET ? VirtualBindOf(op.Cast<duckdb::LogicalGet>()) : nullptr;
+    VirtualBind* const scan =
+        op.type == LogicalOperatorType::LOGICAL_GET ? VirtualBindOf(op.Cast<duckdb::LogicalGet>()) : nullptr;
     if (scan != nullptr && is_unneeded) scan->rows = std::make_shared<const VirtualRows>();
     const bool is_join = IsComparisonJoin(op) || op.type == LogicalOperatorType::LOGICAL_ANY_JOIN;
     for (size_t side = 0; side < op.children.size(); ++side) {

@@ -185,7 +185,8 @@ std::vector<uint32_t> IndexesOfPartitions(SystemCatalog& catalog, const Relation
   };
   // Equal indexes of one table are paired in their order.
   const auto self = std::ranges::find(table.indexes, index.name, &tables::Index::name);
-  const auto rank = std::count_if(table.indexes.begin(), self, [&](const tables::Index& other) { return is_alike(table, other); });
+  const auto rank =
+      std::count_if(table.indexes.begin(), self, [&](const tables::Index& other) { return is_alike(table, other); });
   std::vector<uint32_t> oids;
   for (const warehouse::AttachedPartition& attached : table.partitions) {
     const RelationPtr partition = catalog.Find(attached.table);
@@ -203,8 +204,9 @@ std::vector<uint32_t> IndexesOfPartitions(SystemCatalog& catalog, const Relation
 std::string IndexDefinition(SystemCatalog& catalog, const RelationDescription& table, const tables::Index& index) {
   // In a dump, ONLY leaves the index invalid until one of each partition has been attached.
   const bool is_only = table.kind == 'p' && (!catalog.IsDumping() || !IndexesOfPartitions(catalog, table, index).empty());
-  return std::string("CREATE ") + (index.IsUnique() ? "UNIQUE " : "") + "INDEX " + Identifier(index.name) + (is_only ? " ON ONLY " : " ON ") +
-         QuoteQualified({table.source.schema, table.source.name}) + " " + IndexBody(catalog, table, index);
+  return std::string("CREATE ") + (index.IsUnique() ? "UNIQUE " : "") + "INDEX " + Identifier(index.name) +
+         (is_only ? " ON ONLY " : " ON ") + QuoteQualified({table.source.schema, table.source.name}) + " " +
+         IndexBody(catalog, table, index);
 }
 
 std::string FunctionArgumentsText(SystemCatalog& catalog, const FunctionDescription& function, bool with_defaults) {

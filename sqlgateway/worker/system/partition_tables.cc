@@ -1,8 +1,8 @@
 // The rows behind pg_inherits, pg_partition_ancestors and pg_partition_tree.
 #include <algorithm>
 
-#include "sqlgateway/worker/system/catalog_registry.h"
 #include "sqlgateway/worker/system/built_in_objects.h"
+#include "sqlgateway/worker/system/catalog_registry.h"
 #include "sqlgateway/worker/system/definition_texts.h"
 
 namespace tusk::sql::worker {
@@ -13,7 +13,8 @@ CatalogRows PartitionRows(SystemCatalog& catalog, const engine::VirtualScan& sca
   // A dump attaches the indexes of partitions to those of their table. Finding them reads every partition.
   for (const RelationPtr& parent : catalog.IsDumping() ? catalog.DependentTables() : std::vector<RelationPtr>()) {
     for (const tables::Index& index : parent->indexes) {
-      for (const uint32_t oid : IndexesOfPartitions(catalog, *parent, index)) rows.push_back(MakeRow(oid, parent->PartOid(class_oid::kRelation, index.name)));
+      for (const uint32_t oid : IndexesOfPartitions(catalog, *parent, index))
+        rows.push_back(MakeRow(oid, parent->PartOid(class_oid::kRelation, index.name)));
     }
   }
   if (scan.ValuesOf("relation_oid") != nullptr) {
