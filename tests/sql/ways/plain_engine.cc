@@ -1,6 +1,7 @@
 #include "tests/sql/ways/plain_engine.h"
 
 #include <duckdb.hpp>
+#include <duckdb/common/vector_operations/vector_operations.hpp>
 #include "sqlgateway/engine/engine.h"
 #include "sqlgateway/engine/row_encoder.h"
 
@@ -27,12 +28,22 @@ PlainEngine::Answer PlainEngine::Run(const std::string& sql) {
   const auto result = database_->connection.Query(sql);
   if (result->HasError()) return {{}, result->GetError()};
   const size_t columns = result->GetTypes().size();
-  engine::RowEncoder encoder(result->GetTypes());
+  // The encoder needs casts of Tusk's engine for a sum of integers, so DuckDB prints that itself.
+  duckdb::vector<duckdb::LogicalType> types = result->GetTypes();
+  for (duckdb::LogicalType& type : types) {
+    if (type.id() == duckdb::LogicalTypeId::HUGEINT) type = duckdb::LogicalType::VARCHAR;
+  }
+  engine::RowEncoder encoder(types);
   Answer answer;
   while (auto chunk = result->Fetch()) {
     const size_t rows = chunk->size();
     if (rows == 0) break;
-    encoder.Take(*database_->connection.context, std::unique_ptr<duckdb::DataChunk>(chunk.release()));
+    auto cast = std::make_unique<duckdb::DataChunk>();
+    cast->Initialize(duckdb::Allocator::DefaultAllocator(), types);
+    for (size_t column = 0; column < columns; ++column)
+      duckdb::VectorOperations::DefaultCast(chunk->data[column], cast->data[column], rows);
+    cast->SetChildCardinality(rows);
+    encoder.Take(*database_->connection.context, std::move(cast));
     for (size_t row = 0; row < rows; ++row) {
       auto& values = answer.rows.emplace_back(columns);
       for (size_t column = 0; column < columns; ++column) {
