@@ -120,7 +120,7 @@ def test_convert_reads_values_as_their_declared_types(site):
     site.put("/prices/0.csv", b"item;price;day\n007;1.210,50;31.12.2026\n")
     site.sql("CREATE TABLE prices (item text, price numeric(6,2), day date) WITH (convert_from = 'dfs:///prices')")
     equal(site.sql("SELECT * FROM prices"), [("007", Decimal("1210.50"), date(2026, 12, 31))])
-    site.fails("CREATE TABLE rounded (item text, price integer, day date) WITH (convert_from = 'dfs:///prices')", "1.210,50")
+    site.fails("CREATE TABLE rounded (item text, price integer, day date) WITH (convert_from = 'dfs:///prices')", 'line 2: column "price"')
 
 
 def test_convert_refuses_what_it_cannot_do_in_place(site):

@@ -4,7 +4,7 @@ from datetime import UTC, date, datetime
 from decimal import Decimal
 
 import pyarrow as pa
-from format_site import equal, orc_bytes
+from format_site import avro_bytes, equal, orc_bytes, record
 
 SCALARS = pa.table({
     "b": [True, False, None], "tiny": pa.array([-128, 127, None], pa.int8()), "small": pa.array([-2**15, 1, None], pa.int16()),
@@ -43,6 +43,18 @@ def test_orc_files_of_old_hive_versions_are_matched_by_position(site):
     site.put("/visits/day=03/000000_0", orc_bytes(pa.table({"other": [1]})))
     site.fails("SELECT * FROM visits", "day=03", 'no column for its field "other"')
     equal(site.sql("SELECT url FROM visits WHERE day = '02'"), [("b",)])
+
+
+def test_orc_and_avro_tables_are_declared_in_the_language_of_hive(site):
+    site.put("/hive_orc/dt=01/000000_0", orc_bytes(pa.table({"_col0": ["a"], "_col1": [[1, 2]]})))
+    site.put("/hive_avro/dt=01/000000_0", avro_bytes(record({"ids": {"type": "array", "items": "int"}, "url": "string"}), [{"url": "a", "ids": [1, 2]}]))
+    site.sql("SET tusk.dialect = hive")
+    try:
+        for name in ("orc", "avro"):
+            site.sql(f"CREATE EXTERNAL TABLE hive_{name} (url STRING, ids ARRAY<INT>) PARTITIONED BY (dt STRING) STORED AS {name} LOCATION '/hive_{name}'")
+            equal(site.sql(f"SELECT url, ids[1], dt FROM hive_{name}"), [("a", 2, "01")])
+    finally:
+        site.sql("SET tusk.dialect = postgres")
 
 
 def test_orc_that_cannot_be_read_is_an_error(site):
