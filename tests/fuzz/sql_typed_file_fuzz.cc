@@ -1,4 +1,5 @@
 // Avro and ORC files as the engine's vectors: a field has the same values whether it is read alone or with all others.
+// The seed for ORC is corpus/sql_typed_file/types.orc, which pyarrow has written without compression.
 #include <glog/logging.h>
 
 #include <numeric>
