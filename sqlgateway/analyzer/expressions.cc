@@ -48,8 +48,8 @@ Result<Value> CastToRowType(Scope& scope, const PgQuery__TypeCast& cast, const S
 
 Result<Value> CastValue(Scope& scope, const PgQuery__TypeCast& cast) {
   Result<types::Type> named = TypeOfName(scope, *cast.type_name);
-  if (!named.ok() && FromStatus(named.status()).code == sqlstate::kUndefinedObject)
-    return CastToRowType(scope, cast, named.status());
+  const std::string code = named.ok() ? "" : FromStatus(named.status()).code;
+  if (code == sqlstate::kUndefinedObject || code == sqlstate::kNotSupported) return CastToRowType(scope, cast, named.status());
   TUSK_ASSIGN(const types::Type target, std::move(named));
   const bool is_array = Is(cast.arg, PG_QUERY__NODE__NODE_A_ARRAY_EXPR) && target.is_array();
   TUSK_ASSIGN(Value value, is_array ? AnalyzeArray(scope, *cast.arg->a_array_expr, &target) : AnalyzeValue(scope, *cast.arg));

@@ -49,7 +49,9 @@ types::Type ResultTypeOf(const Overload& overload, std::span<const Value> argume
 CallClauses WithOrderOfDistinct(CallClauses clauses, const functions::Signature& signature, std::string_view name,
                                 std::span<const Value> arguments) {
   if (!clauses.distinct || !clauses.order.empty() || !name.ends_with("_agg") || arguments[0].is_constant) return clauses;
-  if (signature.body.find("$^$1") != std::string::npos && clauses.tail.find(" OVER (") == std::string::npos)
+  const bool collects_argument =
+      signature.body.find("$^$1") != std::string::npos || signature.body.find("$^$n1") != std::string::npos;
+  if (collects_argument && clauses.tail.find(" OVER (") == std::string::npos)
     clauses.order = " ORDER BY " + SortKeyOf(arguments[0]).sql;
   return clauses;
 }
@@ -101,6 +103,9 @@ Result<Value> ApplyOverload(Scope& scope, const Overload& overload, std::string_
     return Unsupported(scope, std::string(name) + " cannot return a field whose type is an enum or a domain", location,
                        "Declare the field with its base type, and cast it.");
   }
+  // The elements of an array of int2vector are lists themselves, which the signature would flatten.
+  if (name == "unnest" && arguments[0].type.dimensions == 1 && VectorAsArray(type).is_array())
+    return Computed(arguments[0].sql, type);
   Value result =
       Computed(ExpandTemplate(signature, name, arguments, type, WithOrderOfDistinct(clauses, signature, name, arguments)), type);
   result.location = location;

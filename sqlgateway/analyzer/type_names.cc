@@ -102,8 +102,8 @@ Result<types::Type> ElementTypeOfName(Scope& scope, const PgQuery__TypeName& typ
   if (name.MayBeBuiltIn() && kMissingTypeNames.find(" " + shown + " ") != std::string_view::npos)
     return Unsupported(scope, "the type " + shown + " is not supported", type.location, "Use text, a number or json.");
   if (scope.analysis.catalog.FindTarget({std::string(name.schema), shown}).ok())
-    return Unsupported(scope, "the row type of the table " + shown + " is not supported as a type", type.location,
-                       "Use its columns, or jsonb.");
+    return Unsupported(scope, "the row type of the table " + shown + " is supported only in a cast of NULL or a row",
+                       type.location, "Use its columns, or jsonb.");
   return Fail(scope, sqlstate::kUndefinedObject,
               "type \"" + (name.schema.empty() ? shown : std::string(name.schema) + "." + shown) + "\" does not exist",
               type.location);
