@@ -108,8 +108,25 @@ ParsedStatements ParsePostgres(std::string_view original, size_t offset, const V
   }
 }
 
+// The parser cuts a name to 63 bytes. What is left of a path, or of a table's version, could name other rows.
+Status CheckLongNames(std::string_view text) {
+  constexpr size_t kMaxQuotedBytes = 63 + 2;
+  if (text.find('"') == std::string_view::npos) return OkStatus();
+  Scanner scanner(text);
+  for (Token before, token = scanner.Next(); token.kind != Token::Kind::kEnd; before = token, token = scanner.Next()) {
+    const std::string_view name = scanner.TextOf(token);
+    if (token.kind != Token::Kind::kQuotedName || name.size() <= kMaxQuotedBytes || scanner.Is(before, "as")) continue;
+    if (name.starts_with("\"dfs:") || name.starts_with("\"/") || name.find('@') != std::string_view::npos) {
+      return Refuse("42622", "the name " + std::string(name.substr(0, kMaxQuotedBytes)) + "...\" has more than 63 bytes",
+                    "Write a path, or a table with its version, in single quotes.");
+    }
+  }
+  return OkStatus();
+}
+
 ParsedStatements ParseWithRoom(std::string_view text, size_t offset = 0) {
   TUSK_ASSIGN(const size_t depth, DepthOf(text));
+  TUSK_TRY(CheckLongNames(text));
   ParsedStatements parsed = std::vector<Statement>();
   if (!RunWithStackFor(depth, [&] { parsed = ParsePostgres(text, offset); })) {
     return ToStatus({std::string(sqlstate::kOutOfMemory),

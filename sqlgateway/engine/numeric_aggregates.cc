@@ -147,8 +147,8 @@ struct ExactStatisticOf : CollectMoments {
 
 template <ExactStatistic kStatistic, class Input>
 AggregateFunction ExactAggregate(const LogicalType& type) {
-  using Total = std::conditional_t<std::is_integral_v<Input>, IntegerTotal, UnboundedTotal>;
-  using State = std::conditional_t<NeedsSquares(kStatistic), SecondMoment<Total>, FirstMoment<Total>>;
+  using Summed = std::conditional_t<std::is_integral_v<Input>, IntegerTotal, UnboundedTotal>;
+  using State = std::conditional_t<NeedsSquares(kStatistic), SecondMoment<Summed>, FirstMoment<Summed>>;
   // The statistics that have the same state share the code that collects it.
   using Shared = ExactStatisticOf<NeedsSquares(kStatistic) ? ExactStatistic::kSampleVariance : ExactStatistic::kAverage>;
   auto function = AggregateFunction::UnaryAggregate<State, Input, duckdb::string_t, Shared>(type, UnboundedNumeric());

@@ -68,7 +68,7 @@ void AddConnectionFlags(CLI::App& app, HiveFlags* flags, std::string* url) {
   } else {
     app.add_option("-h", target.host, "The gateway's host; default: sql.address of the configuration")->type_name("HOST");
     app.add_option("-p", target.port, "Its port")->type_name("PORT");
-    app.add_flag(kBeelineFlag, "As the first argument: beeline's output, and -p for the password");
+    app.add_flag(kBeelineFlag)->description("As the first argument: beeline's output, and -p for the password");
   }
   app.add_option("--conf", flags->connection.conf, "The cluster's configuration; default: the environment variable TUSK_CONF")
       ->type_name("FILE");

@@ -203,11 +203,12 @@ Status AttachPartition(Work& work, const dialect::Name& table_name, const dialec
   for (const warehouse::AttachedPartition& each : partitions) {
     if (each.table == child || each.bound.IsDefault()) TUSK_TRY(VerifyRowsOf(work, metadata, each.table));
   }
-  TUSK_TRY(EditTable(work, child, "ALTER TABLE", [&](tables::Metadata* edited) -> Status {
+  const auto make_partition = [&](tables::Metadata* edited) -> Status {
     warehouse::SetPartitionParent(parent, edited);
     TUSK_TRY(CopyKeys(work, metadata, child.name, edited));
     return VerifyNewKeys(work, partition, partition.snapshot->metadata, *edited);
-  }));
+  };
+  TUSK_TRY(EditTable(work, child, "ALTER TABLE", make_partition));
   TUSK_TRY(
       EditTable(work, parent, "ALTER TABLE", [&metadata](tables::Metadata* edited) { return *edited = metadata, OkStatus(); }));
   work.transaction.Find(table.relation.folder)->depends_on_all_rows = true;

@@ -62,12 +62,13 @@ Status SetSequenceOwner(Work& work, const dialect::Name& name, const dialect::Op
   if (const auto owner = is_new ? std::nullopt : FindSequenceOwner(work, sequence)) {
     if (warehouse::IdentityOf(owner->field) != '\0' && warehouse::OwnedSequencesOf(owner->field).front() == name.name)
       return Refuse(sqlstate::kNotSupported, "cannot change ownership of identity sequence");
-    TUSK_TRY(EditColumn(work, owner->table, owner->field.name, [&](tables::Field* field) {
+    const auto disown = [&](tables::Field* field) -> Status {
       if (warehouse::FieldProperty(*field, warehouse::field_property::kSequence) == name.name)
         TUSK_TRY(SetColumnDefault(work, "nextval(" + engine::QuoteText(warehouse::QualifiedName(name)) + ")", field));
       warehouse::SetOwnedBy(name.name, false, field);
       return OkStatus();
-    }));
+    };
+    TUSK_TRY(EditColumn(work, owner->table, owner->field.name, disown));
   }
   if (parts.size() == 1) return OkStatus();
   const size_t last = parts.size() - 1;

@@ -64,6 +64,13 @@ TEST(Parse, TakesFilesWhereTablesStand) {
   EXPECT_EQ(insert[0].text, "INSERT INTO t SELECT * FROM 'a.csv'");
 }
 
+TEST(Parse, RefusesAPathThatItWouldCut) {
+  const std::string path = "dfs:///" + std::string(57, 'a');
+  EXPECT_EQ(ErrorOf("SELECT * FROM \"" + path + "\"").code, "42622");
+  EXPECT_EQ(StatementsIn("SELECT * FROM \"" + path.substr(0, 63) + "\"").size(), 1U);
+  EXPECT_EQ(StatementsIn("SELECT * FROM '" + path + "'").size(), 1U);
+}
+
 TEST(Parse, TakesNoOpenQuoteForAFile) {
   EXPECT_EQ(ErrorOf("SELECT 1, 'a FROM t").code, "42601");
   EXPECT_EQ(ErrorOf("SELECT * FROM 'a").code, "42601");
