@@ -276,10 +276,10 @@ CREATE VIEW pgc.pg_sequences AS
     lowest AS min_value, highest AS max_value, increment AS increment_by, cycles AS cycle, 1::BIGINT AS cache_size, last_value
   FROM tusk_sequences();
 CREATE MACRO pgc.pg_get_serial_sequence(table_name, column_name) AS tusk_serial_sequence(pgc.regclass(table_name), column_name);
-CREATE MACRO pgc.nextval(sequence) AS tusk_nextval(sequence::VARCHAR);
+CREATE MACRO pgc.nextval(sequence) AS tusk_nextval(tusk_writable_sequence('nextval', sequence::VARCHAR));
 CREATE MACRO pgc.currval(sequence) AS tusk_currval(sequence::VARCHAR);
 CREATE MACRO pgc.lastval() AS tusk_lastval();
-CREATE MACRO pgc.setval(sequence, value) AS tusk_setval(sequence::VARCHAR, value, true), (sequence, value, given) AS tusk_setval(sequence::VARCHAR, value, given);
+CREATE MACRO pgc.setval(sequence, value) AS tusk_setval(tusk_writable_sequence('setval', sequence::VARCHAR), value, true), (sequence, value, given) AS tusk_setval(tusk_writable_sequence('setval', sequence::VARCHAR), value, given);
 
 -- Views, partitioned and external tables.
 CREATE MACRO pgc.pg_get_viewdef(view_oid, pretty := false) AS tusk_view_text(view_oid::UINTEGER);

@@ -9,6 +9,7 @@
 
 #include "common/base/clock.h"
 #include "common/base/try.h"
+#include "common/text/ascii.h"
 #include "sqlgateway/jobs/batch_plan.h"
 #include "sqlgateway/tables/column_mapping.h"
 #include "sqlgateway/tables/file_stats.h"
@@ -196,11 +197,19 @@ class FileWriter {
 
 }  // namespace
 
+const tables::Field* ColumnHidingRowPlaces(const tables::Metadata& metadata) {
+  for (const tables::Field& field : metadata.fields) {
+    if (text::EqualsIgnoreCase(field.name, "tusk_file") || text::EqualsIgnoreCase(field.name, "file_row_number")) return &field;
+  }
+  return nullptr;
+}
+
 std::string StoredRows(Context& context, const Target& target, std::vector<tables::DataFile> files) {
   auto part = std::make_shared<tables::Snapshot>();
   part->metadata = target.snapshot->metadata;
   part->files = std::move(files);
-  return context.names.Mark({std::move(part), target.relation.folder, true});
+  return context.names.Mark(
+      {std::move(part), target.relation.folder, ColumnHidingRowPlaces(target.snapshot->metadata) == nullptr});
 }
 
 std::string ColumnList(const tables::Metadata& metadata) {

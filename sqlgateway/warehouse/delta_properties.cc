@@ -1,6 +1,7 @@
 #include "sqlgateway/warehouse/delta_properties.h"
 
 #include <algorithm>
+#include <map>
 #include <string_view>
 
 #include "common/base/try.h"
@@ -72,7 +73,26 @@ Status CheckColumnsOfFeed(const tables::Metadata& metadata) {
   return OkStatus();
 }
 
+std::vector<std::string> ColumnNamesOf(const tables::Metadata& metadata) {
+  std::vector<std::string> names;
+  for (const tables::Field& field : metadata.fields) names.push_back(field.name);
+  return names;
+}
+
 }  // namespace
+
+Status CheckColumnNames(const std::vector<std::string>& names) {
+  std::map<std::string, std::string> spellings;
+  for (const std::string& name : names) {
+    const std::string& first = spellings.emplace(text::ToLower(name), name).first->second;
+    if (first == name) continue;
+    return Refuse(
+        sqlstate::kNotSupported,
+        "the names of columns \"" + first + "\" and \"" + name + "\" differ only in letter case, which is not supported",
+        "Give one of the columns another name.");
+  }
+  return OkStatus();
+}
 
 Status SetDeltaProperty(const std::string& name, const std::string& value, tables::Metadata* metadata) {
   // An earlier release stored names in lower case.
@@ -92,6 +112,8 @@ Status SetDeltaProperty(const std::string& name, const std::string& value, table
 }
 
 Status CompleteMetadata(const tables::Metadata* before, tables::Metadata* metadata) {
+  // A table that an earlier release has given such names can still be changed in other ways.
+  if (before == nullptr || CheckColumnNames(ColumnNamesOf(*before)).ok()) TUSK_TRY(CheckColumnNames(ColumnNamesOf(*metadata)));
   if (before == nullptr) {
     metadata->configuration[tables::kChecksHaveNotesProperty] = "true";
     // LIKE may have copied the columns from a table with column mapping.

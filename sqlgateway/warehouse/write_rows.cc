@@ -61,14 +61,15 @@ Result<Target> OpenForWrite(Context& context, const dialect::Name& name, catalog
 }
 
 std::string RowSource(Context& context, const Target& target, const std::vector<tables::DataFile>* files) {
+  const bool has_places = ColumnHidingRowPlaces(target.snapshot->metadata) == nullptr;
   const std::string stored = files != nullptr ? StoredRows(context, target, *files)
-                                              : context.names.Mark({target.snapshot, target.relation.folder, true});
+                                              : context.names.Mark({target.snapshot, target.relation.folder, has_places});
   std::string list;
   for (const tables::Field& field : target.snapshot->metadata.fields) {
     const std::string column = engine::QuoteName(field.name), shown = ShownType(field);
-    list += (shown.empty() ? column : "CAST(" + column + " AS " + shown + ") AS " + column) + ", ";
+    list += (list.empty() ? "" : ", ") + (shown.empty() ? column : "CAST(" + column + " AS " + shown + ") AS " + column);
   }
-  return "(SELECT " + list + "tusk_file, file_row_number FROM " + stored + ")";
+  return "(SELECT " + list + (has_places ? ", tusk_file, file_row_number" : "") + " FROM " + stored + ")";
 }
 
 Target WithSequences(Target target) {

@@ -1,11 +1,16 @@
 #include "sqlgateway/worker/catalog_tables.h"
 
+#include <algorithm>
 #include <boost/json.hpp>
+#include <mutex>
 #include <stdexcept>
 #include <string>
 
 #include "common/base/byte_codec.h"
+#include "common/base/try.h"
+#include "common/text/ascii.h"
 #include "sqlgateway/protocol/worker_link.h"
+#include "sqlgateway/warehouse/engine_calls.h"
 #include "sqlgateway/worker/settings.h"
 #include "sqlgateway/worker/system/built_in_objects.h"
 #include "sqlgateway/worker/system/catalog_registry.h"
@@ -62,7 +67,35 @@ CatalogRows ActivityRows(SystemCatalog& catalog, Control& control) {
   return rows;
 }
 
-void AddSessionFunctions(engine::Engine& engine, SessionState& state, Control& control) {
+// Changes a setting as SET or SET LOCAL does, so that the end of the transaction can undo it.
+Status SetConfig(const std::string& name, const Cell& value, bool is_local, SessionState* state,
+                 std::vector<warehouse::SettingChange>* changes) {
+  const Cell shown = SettingOf(*state, name);
+  const auto stored = state->settings.find(name);
+  warehouse::SettingChange change{name, stored == state->settings.end() ? Cell() : Cell(stored->second), is_local};
+  TUSK_TRY(ChangeSetting(name, value, state));
+  // A query may call this for each of its rows.
+  const auto last = std::find_if(changes->rbegin(), changes->rend(), [&name](const auto& other) { return other.name == name; });
+  if (last == changes->rend() || last->is_local != is_local || !state->savepoints.empty()) changes->push_back(std::move(change));
+  if (SettingOf(*state, name) == shown) return OkStatus();
+  if (name == "transaction_isolation")
+    return Refuse(sqlstate::kActiveTransaction, "SET TRANSACTION ISOLATION LEVEL must be called before any query");
+  if (name == "transaction_read_only" && shown == "on")
+    return Refuse(sqlstate::kActiveTransaction, "transaction read-write mode must be set before any query");
+  return OkStatus();
+}
+
+// A read-only transaction may change only temporary sequences.
+Status CheckMayChangeSequence(warehouse::NameResolver& names, const SessionState& state, const std::string& function,
+                              const std::string& sequence) {
+  if (SettingOf(state, "transaction_read_only") != "on") return OkStatus();
+  const auto found = names.Get(warehouse::ParseQualifiedName(sequence));
+  if (found.ok() && found->schema == catalog::kTemporary) return OkStatus();
+  return Refuse(sqlstate::kReadOnly, "cannot execute " + function + "() in a read-only transaction");
+}
+
+void AddSessionFunctions(engine::Engine& engine, warehouse::NameResolver& names, SessionState& state,
+                         warehouse::Transaction& transaction, Control& control) {
   const auto function = [&](std::string name, std::vector<std::string> arguments, std::string result,
                             std::function<Cell(const Cells&)> call, bool each_time = false) {
     engine.Add(engine::VirtualFunction{std::move(name), std::move(arguments), std::move(result), std::move(call), each_time});
@@ -80,13 +113,25 @@ void AddSessionFunctions(engine::Engine& engine, SessionState& state, Control& c
         {std::string(sqlstate::kUndefinedObject), "unrecognized configuration parameter \"" + *arguments[0] + "\""}));
   });
   // The functions with effects must not be called while a query is planned.
-  const auto set_config = [&state](const Cells& arguments) {
+  const auto mutex = std::make_shared<std::mutex>();
+  const auto set_config = [&state, &transaction, mutex](const Cells& arguments) {
     if (!arguments[0]) return Cell();
-    const Status changed = ChangeSetting(*arguments[0], arguments[1], &state);
+    const std::lock_guard lock(*mutex);
+    const Status changed =
+        SetConfig(text::ToLower(*arguments[0]), arguments[1], arguments[2] == "true", &state, &transaction.state().settings);
     if (!changed.ok()) throw std::runtime_error(EncodeSqlError(FromStatus(changed)));
     return SettingOf(state, *arguments[0]);
   };
   function("tusk_set_config", {"VARCHAR", "VARCHAR", "BOOLEAN"}, "VARCHAR", set_config, true);
+  // It takes the names of a function and of a sequence, and returns the latter.
+  const auto writable_sequence = [&names, &state, mutex](const Cells& arguments) {
+    if (!arguments[0] || !arguments[1]) return Cell();
+    const std::lock_guard lock(*mutex);
+    const Status allowed = CheckMayChangeSequence(names, state, *arguments[0], *arguments[1]);
+    if (!allowed.ok()) throw std::runtime_error(EncodeSqlError(FromStatus(allowed)));
+    return arguments[1];
+  };
+  function("tusk_writable_sequence", {"VARCHAR", "VARCHAR"}, "VARCHAR", writable_sequence, true);
   const auto cancel = [&control](const Cells& arguments) {
     if (!arguments[0]) return Cell();
     ByteWriter body;
@@ -100,7 +145,7 @@ void AddSessionFunctions(engine::Engine& engine, SessionState& state, Control& c
 }  // namespace
 
 void AddCatalogTables(engine::Engine& engine, catalog::Catalog& catalog, warehouse::NameResolver& names, SessionState& state,
-                      Control& control, warehouse::FilesOfUser connect) {
+                      warehouse::Transaction& transaction, Control& control, warehouse::FilesOfUser connect) {
   const auto system = std::make_shared<SystemCatalog>(catalog, names, state);
   CatalogRegistry registry(engine, system);
   AddRelationTables(registry);
@@ -110,7 +155,7 @@ void AddCatalogTables(engine::Engine& engine, catalog::Catalog& catalog, warehou
   AddDependencyTables(registry);
   AddObjectFunctions(registry);
   AddPrivilegeFunctions(registry, *system, std::move(connect));
-  AddSessionFunctions(engine, state, control);
+  AddSessionFunctions(engine, names, state, transaction, control);
   registry.AddTable("tusk_users", "oid UINTEGER, name VARCHAR, superuser BOOLEAN", {}, UserRows);
   registry.AddTable(
       "tusk_settings",

@@ -13,6 +13,6 @@ namespace tusk::sql::worker {
 
 // The references must outlive the engine. `connect` opens a connection of another user that nobody else keeps.
 void AddCatalogTables(engine::Engine& engine, catalog::Catalog& catalog, warehouse::NameResolver& names, SessionState& state,
-                      Control& control, warehouse::FilesOfUser connect);
+                      warehouse::Transaction& transaction, Control& control, warehouse::FilesOfUser connect);
 
 }  // namespace tusk::sql::worker

@@ -124,7 +124,7 @@ int Serve() {
       link::kControlFd, [&engine] { engine.Interrupt(); }, [&engine] { return engine.Progress(); });
   Channel channel(link::kDataFd);
   engine.UseTables([&names](const std::string& schema, const std::string& name) { return names.ForEngine(schema, name); });
-  AddCatalogTables(engine, catalog, names, state, control, connect);
+  AddCatalogTables(engine, catalog, names, state, transaction, control, connect);
   warehouse::Sequences sequences(engine, catalog, names, {state.sequences, state.last_sequence});
   // DuckDB has a function of this name for its own settings, which are nobody's affair.
   constexpr std::string_view kFirst = "CREATE MACRO current_setting(name) AS tusk_setting(name);";

@@ -4,6 +4,8 @@
 #include <cstdlib>
 
 #include "common/base/try.h"
+#include "common/text/ascii.h"
+#include "sqlgateway/warehouse/data_files.h"
 #include "sqlgateway/warehouse/field_properties.h"
 #include "sqlgateway/worker/operations/foreign_keys.h"
 #include "sqlgateway/worker/run_query.h"
@@ -13,6 +15,23 @@ namespace tusk::sql::worker {
 namespace {
 
 std::string GatheredTable(size_t number) { return "temp.main.tusk_gathered_" + std::to_string(number); }
+
+Status RefuseInternalName(const warehouse::Target& target, const tables::Field& field) {
+  return Refuse(sqlstate::kNotSupported,
+                "cannot change rows of \"" + target.relation.name + "\", because the name of its column \"" + field.name +
+                    "\" is used internally",
+                "Rename the column with ALTER TABLE ... RENAME COLUMN.");
+}
+
+// The changed rows have these columns beside those of the table.
+Status CheckNamesOfChangedColumns(const warehouse::Target& target) {
+  for (const tables::Field& field : target.snapshot->metadata.fields) {
+    for (const std::string_view internal : {kFile, kRow, kKind}) {
+      if (text::EqualsIgnoreCase(field.name, internal)) return RefuseInternalName(target, field);
+    }
+  }
+  return OkStatus();
+}
 
 // Answers how many rows these are.
 Result<uint64_t> Gather(Work& work, const warehouse::Target& target, const char* operation, bool depends_on_all_rows) {
@@ -78,6 +97,7 @@ std::string AsColumn(const tables::Field& field, const std::string& value) {
 }
 
 Result<uint64_t> ApplyChanges(Work& work, const warehouse::Target& target, const char* operation, bool depends_on_all_rows) {
+  TUSK_TRY(CheckNamesOfChangedColumns(target));
   if (work.gathered != nullptr) return Gather(work, target, operation, depends_on_all_rows);
   const std::string rows = "(SELECT * FROM " + std::string(kChanges) + " WHERE " + std::string(kKind) + " <> 'n')";
   return CarryOutChanges(work, target, {rows, operation, depends_on_all_rows});
@@ -85,6 +105,8 @@ Result<uint64_t> ApplyChanges(Work& work, const warehouse::Target& target, const
 
 Result<uint64_t> ChangeRows(Work& work, const warehouse::Target& target, const std::string& select,
                             const RowChangeOptions& options) {
+  if (const auto* field = warehouse::ColumnHidingRowPlaces(target.snapshot->metadata)) return RefuseInternalName(target, *field);
+  TUSK_TRY(CheckNamesOfChangedColumns(target));
   const bool may_use_jobs = work.stages != nullptr && work.gathered == nullptr && !options.needs_this_worker;
   // The engine learns the sizes of the tables when it binds the query. An error is reported when the query runs.
   if (may_use_jobs && work.engine.Describe(select).ok() && ChooseExecutionMode(work) == ExecutionMode::kStages)

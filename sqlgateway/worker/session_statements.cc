@@ -17,7 +17,18 @@ namespace tusk::sql::worker {
 Result<Outcome> Session::SetStatement(const dialect::Set& set) {
   const char* const tag = set.value ? "SET" : "RESET";
   if (set.name == "all" && !set.value) {
-    state_.settings.clear();
+    FixModes();
+    std::vector<warehouse::SettingChange>& changes = transaction_.state().settings;
+    // A setting that SET LOCAL has reset must not come back at the commit.
+    std::map<std::string, std::optional<std::string>> values(state_.settings.begin(), state_.settings.end());
+    for (const warehouse::SettingChange& change : changes) values.try_emplace(change.name);
+    for (const auto& [name, value] : values) {
+      if (name == kTransactionStart || name == kStatementStart || name == "transaction_isolation" ||
+          name == "transaction_read_only")
+        continue;
+      changes.push_back({name, value, false});
+      state_.settings.erase(name);
+    }
     return Outcome{tag};
   }
   if (set.name == "role" || set.name == "session_authorization") {

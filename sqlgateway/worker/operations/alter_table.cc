@@ -1,4 +1,5 @@
 #include <algorithm>
+#include <set>
 
 #include "common/base/try.h"
 #include "common/text/ascii.h"
@@ -223,6 +224,25 @@ Status Apply(Work& work, const dialect::AlterAction& action, const warehouse::Ta
   }
 }
 
+// Earlier releases accepted names that differ only in letter case. Only the first such column can be read, so the others must go.
+Result<warehouse::Target> WithReadableColumns(warehouse::Target target, const NewShape& shape) {
+  auto readable = std::make_shared<tables::Snapshot>(*target.snapshot);
+  readable->metadata.fields.clear();
+  std::set<std::string> names;
+  for (const tables::Field& field : target.snapshot->metadata.fields) {
+    if (names.insert(text::ToLower(field.name)).second) {
+      readable->metadata.fields.push_back(field);
+    } else if (warehouse::ColumnNumber(shape.metadata, target.relation.name, field.name).ok() ||
+               std::ranges::count(shape.values, "r." + engine::QuoteName(field.name)) > 0) {
+      return Refuse(sqlstate::kNotSupported,
+                    "cannot read column \"" + field.name + "\", because an earlier column has its name in another letter case",
+                    "Drop the column to make the table readable.");
+    }
+  }
+  target.snapshot = std::move(readable);
+  return target;
+}
+
 Status StoreShape(Work& work, const warehouse::Target& target, NewShape shape) {
   if (shape.metadata == target.snapshot->metadata && shape.protocol == target.snapshot->protocol) return OkStatus();
   TUSK_TRY(warehouse::CompleteMetadata(&target.snapshot->metadata, &shape.metadata));
@@ -234,9 +254,10 @@ Status StoreShape(Work& work, const warehouse::Target& target, NewShape shape) {
   std::vector<std::string> removed;
   const bool has_rows = !target.snapshot->files.empty();
   if (has_rows && (shape.rewrite || shape.check_rows)) {
+    TUSK_ASSIGN(const warehouse::Target old, WithReadableColumns(target, shape));
     // Written anew, rows pass all checks. Where only a check is new, that costs more than a look would, and is as sure.
     const std::string source =
-        "SELECT " + warehouse::FittedColumns(altered, shape.values) + " FROM " + warehouse::RowSource(work, target) + " AS r";
+        "SELECT " + warehouse::FittedColumns(altered, shape.values) + " FROM " + warehouse::RowSource(work, old) + " AS r";
     TUSK_ASSIGN(written, warehouse::WriteRows(work, altered, source));
     for (const tables::DataFile& file : target.snapshot->files) removed.push_back(file.path);
   }

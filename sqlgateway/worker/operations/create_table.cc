@@ -87,6 +87,9 @@ Result<Outcome> DefineFiles(Work& work, const dialect::CreateTable& create, cons
     if (name != "location" && name != "format")
       definition.options.emplace_back(name == "delimiter" ? "delim" : name == "null" ? "nullstr" : name, value);
   }
+  std::vector<std::string> names;
+  for (const dialect::ColumnDefinition& written : create.columns) names.push_back(written.name);
+  TUSK_TRY(warehouse::CheckColumnNames(names));
   for (const dialect::ColumnDefinition& written : create.columns) {
     TUSK_ASSIGN(const dialect::ColumnDefinition column, ResolveColumn(work, written));
     warehouse::DeclareFileColumn(column.name, column.type, column.resolved, &definition);
