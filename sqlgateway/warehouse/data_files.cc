@@ -21,9 +21,6 @@ namespace {
 
 using tables::MappedColumn;
 
-// The log's statistics have no longer text.
-constexpr size_t kLongestBound = 64;
-
 void AppendListed(const std::string& item, std::string* list) { *list += (list->empty() ? "" : ", ") + item; }
 
 bool HasRenamedPart(const MappedColumn& column) {
@@ -94,8 +91,8 @@ std::string StatsOf(uint64_t rows, const boost::json::value& columns, const tabl
     if (const auto count = ReportedText(*stats, "null_count")) all.columns[i].nulls = std::strtoull(count->c_str(), nullptr, 10);
     // The engine's bounds leave out NaN, which is the largest value, and JSON has no number for it.
     if (ReportedText(*stats, "has_nan") == "true") continue;
-    const std::string low = ReportedText(*stats, "min").value_or(""), high = ReportedText(*stats, "max").value_or("");
-    if (low.empty() || high.empty() || low.size() > kLongestBound || high.size() > kLongestBound) continue;
+    const auto low = ReportedText(*stats, "min"), high = ReportedText(*stats, "max");
+    if (!low || !high || (high->empty() && !low->empty())) continue;
     all.columns[i].low = low;
     all.columns[i].high = high;
   }

@@ -142,6 +142,32 @@ class FilesOfOtherEngines(Case):
         self.assertEqual(json.loads(last_commit("nan_written", "add")[0]["stats"])["maxValues"], {})
         self.assertEqual(theirs("nan_written", "SELECT count(*) FROM nan_written WHERE f > 5"), [(1,)])
 
+    def test_filters_find_every_value_within_the_bounds(self):
+        times = [dt.datetime(2026, 1, 1, 10), dt.datetime(2026, 1, 1, 10, 0, 0, 80758), dt.datetime(1969, 12, 31, 23, 59, 59, 999500), dt.datetime.min, dt.datetime.max]
+        texts = ["", "a" * 70, "a" * 63 + "é", "b" * 64 + "\U0010ffffz", "c" * 1000]
+        cases = {"timestamp": times, "timestamptz": [time.replace(tzinfo=dt.UTC) for time in times], "boolean": [True, False], "text": texts}
+        for kind, values in cases.items():
+            name = f"bounds_{kind}"
+            create(name, f"v {kind}")
+            for value in values:
+                session.execute(f"INSERT INTO {name} VALUES (%s)", [value])
+            session.execute(f"INSERT INTO {name} VALUES (NULL){', (%s)' * len(values)}", values)
+            table = DeltaTable(download(name))
+            for value in values:
+                with self.subTest(kind=kind, value=value):
+                    self.assertEqual(table.to_pyarrow_table(filters=[("v", "=", value)]).num_rows, 2)
+                    self.assertEqual(session.execute(f"SELECT count(*) FROM {name} WHERE v = %s", [value]).fetchall(), [(2,)])
+
+    def test_widened_bounds_are_not_taken_for_values(self):
+        create("widened_bounds", "id int, t timestamp, s text", VECTORS)
+        time, text = dt.datetime(2026, 1, 1, 10, 0, 0, 80758), "a" * 70
+        session.execute("INSERT INTO widened_bounds SELECT g, %s, %s FROM generate_series(1, 9) AS g", [time, text])
+        extremes = "SELECT min(t), max(t), min(s), max(s) FROM widened_bounds"
+        self.assertEqual(sql(extremes), [(time, time, text, text)])
+        self.assertEqual(theirs("widened_bounds", extremes), [(time, time, text, text)])
+        sql("DELETE FROM widened_bounds WHERE id = 1")
+        self.assertEqual(theirs("widened_bounds", f"SELECT count(*) FROM widened_bounds WHERE t = '{time}' AND s = '{text}'"), [(8,)])
+
     def test_a_partition_may_be_called_as_hives_default(self):
         create("named", "id int, p text", clause="PARTITION BY LIST (p)")
         sql("INSERT INTO named VALUES (1, '__HIVE_DEFAULT_PARTITION__'), (2, NULL)")

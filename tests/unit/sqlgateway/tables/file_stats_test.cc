@@ -38,6 +38,55 @@ TEST(FileStats, AreWrittenWithAllDigits) {
             R"("maxValues":{"d":12345678901234567890123456789012345.67,"f":1e+20,"s":"x\"y"},"nullCount":{"d":0,"f":1,"s":2}})");
 }
 
+// Returns the JSON of the lower and the upper bound of a file that has this one value; each is empty if it is left out.
+std::pair<std::string, std::string> WrittenBounds(const std::string& type, const std::string& value) {
+  const std::string text = StatsText({.rows = 1, .columns = {{value, value, 0}}}, {{.name = "x", .type = type}});
+  const auto bound = [&](const std::string& group) {
+    const std::string start = "\"" + group + R"(":{"x":)";
+    const size_t at = text.find(start);
+    return at == text.npos ? "" : text.substr(at + start.size(), text.find('}', at) - at - start.size());
+  };
+  return {bound("minValues"), bound("maxValues")};
+}
+
+std::pair<std::string, std::string> QuotedBounds(const std::string& low, const std::string& high) {
+  return {'"' + low + '"', '"' + high + '"'};
+}
+
+TEST(FileStats, RoundTimestampsOutwardToMilliseconds) {
+  EXPECT_EQ(WrittenBounds("timestamp_ntz", "2026-01-01 10:00:00"),
+            QuotedBounds("2026-01-01T10:00:00.000", "2026-01-01T10:00:00.000"));
+  EXPECT_EQ(WrittenBounds("timestamp", "1969-12-31 23:59:59.9995+00"),
+            QuotedBounds("1969-12-31T23:59:59.999Z", "1970-01-01T00:00:00.000Z"));
+  EXPECT_EQ(WrittenBounds("timestamp", "2024-02-29T22:00:00.5-03:30"),
+            QuotedBounds("2024-03-01T01:30:00.500Z", "2024-03-01T01:30:00.500Z"));
+  EXPECT_EQ(WrittenBounds("timestamp_ntz", "9999-12-31 23:59:59.9991"),
+            QuotedBounds("9999-12-31T23:59:59.999", "9999-12-31T23:59:59.999999"));
+}
+
+TEST(FileStats, LeaveOutTimestampsThatOthersCouldMisread) {
+  for (const std::string value :
+       {"", "infinity", "-infinity", "0044-03-15 (BC) 12:00:00+00", "10000-01-01 00:00:00+00", "2026-01-01 10:00:00",
+        "2026-02-30 10:00:00Z", "0001-01-01 00:00:00+01", "1800-01-01 00:00:00-04:56:02"}) {
+    EXPECT_EQ(WrittenBounds("timestamp", value), (std::pair<std::string, std::string>())) << value;
+  }
+}
+
+TEST(FileStats, TruncateLongTextsBetweenCharacters) {
+  const std::string last = "\U0010FFFF", start(63, 'a');
+  EXPECT_EQ(WrittenBounds("string", ""), QuotedBounds("", ""));
+  EXPECT_EQ(WrittenBounds("string", start + "b"), QuotedBounds(start + "b", start + "b"));
+  EXPECT_EQ(WrittenBounds("string", start + "bc"), QuotedBounds(start + "b", start + "b" + last));
+  EXPECT_EQ(WrittenBounds("string", start + "\u00e9"), QuotedBounds(start, start + last));
+  EXPECT_EQ(WrittenBounds("string", start + last + "z"), QuotedBounds(start, start + last + last));
+  EXPECT_EQ(WrittenBounds("string", start + last), QuotedBounds(start, start + last));
+}
+
+TEST(FileStats, WriteBooleansAsSuch) {
+  for (const std::string value : {"1", "true"}) EXPECT_EQ(WrittenBounds("boolean", value).first, "true");
+  for (const std::string value : {"0", "false"}) EXPECT_EQ(WrittenBounds("boolean", value).second, "false");
+}
+
 TEST(FileStats, KnowNothingOfNoneAndOfDamagedOnes) {
   for (const std::string stats : {"", "{", "[1]", "3", R"({"numRecords":-1})", R"({"minValues":{"x":1)"}) {
     EXPECT_EQ(StatsOfType("long", stats), ColumnStats{}) << stats;
