@@ -33,7 +33,7 @@ if(TUSK_HAS_SQL)
       engine_type_codec.cc
       errors.cc
       exact_numbers.cc
-      field_conversion.cc
+      field_conversion.cc file_values.cc
       file_index.cc
       file_scan.cc
       fitter.cc

@@ -9,6 +9,7 @@
 #include <duckdb/planner/expression/bound_function_expression.hpp>
 #include "sqlgateway/engine/array_functions.h"
 #include "sqlgateway/engine/codecs.h"
+#include "sqlgateway/engine/file_values.h"
 #include "sqlgateway/engine/fitter.h"
 #include "sqlgateway/engine/hive_functions.h"
 #include "sqlgateway/engine/scalar_functions.h"
@@ -176,6 +177,7 @@ void AddTypeFunctions(duckdb::DatabaseInstance& database) {
   AddTimeFunctions(database);
   AddStringFunctions(database);
   AddArrayFunctions(database);
+  AddFileFunctions(database);
   AddHiveFunctions(database);
   AddHiveCollectionFunctions(database);
   ScalarFunctions functions(database);

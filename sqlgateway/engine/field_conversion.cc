@@ -7,6 +7,7 @@
 #include <duckdb/common/vector_operations/vector_operations.hpp>
 #include "common/base/try.h"
 #include "common/base/utf8.h"
+#include "sqlgateway/engine/file_values.h"
 #include "sqlgateway/engine/typed_file.h"
 
 namespace tusk::sql::engine {
@@ -203,14 +204,16 @@ Result<duckdb::Vector> FieldConversion::ConvertThroughText(duckdb::Vector& value
       method_ == Method::kInput ? duckdb::Vector::Ref(values) : output_.Prepare(rules_.context, values, count);
   duckdb::Vector read(input_->EngineType(), count);
   duckdb::FlatVector::SetSize(read, count);
+  const bool reads_dates = method_ == Method::kInput && ValueKindOf(TypeOfEngine(to_)) == text::ValueKind::kDate;
   std::string buffer;
   for (ValueIn value(readable); value.row < count; ++value.row) {
     if (!duckdb::FlatVector::IsNull(readable, value.row)) {
       buffer.clear();
       if (method_ == Method::kOutputInput) output_.codec->Output(value, &buffer);
-      const std::string_view text = method_ == Method::kInput ? value.Bytes() : buffer;
-      Status converted = CheckUtf8(text);
-      if (converted.ok()) converted = input_->Input(text, ValueOut(read, value.row));
+      Result<std::string_view> given = method_ == Method::kInput ? value.Bytes() : std::string_view(buffer);
+      Status converted = CheckUtf8(*given);
+      if (converted.ok() && reads_dates) given = RespellFileDate(*given, &buffer);
+      if (converted.ok()) converted = given.ok() ? input_->Input(*given, ValueOut(read, value.row)) : given.status();
       if (converted.ok()) continue;
       if (!rules_.lenient) return converted;
     }

@@ -7,7 +7,9 @@
 #include <duckdb/parser/expression/constant_expression.hpp>
 #include "common/text/ascii.h"
 #include "sqlgateway/engine/errors.h"
+#include "sqlgateway/engine/file_values.h"
 #include "sqlgateway/tables/column_mapping.h"
+#include "sqlgateway/types/type.h"
 
 namespace tusk::sql::engine {
 namespace {
@@ -30,9 +32,24 @@ bool HasFieldId(const MultiFileColumnDefinition& stored) {
   return stored.identifier.type().id() == LogicalTypeId::INTEGER && !stored.identifier.IsNull();
 }
 
+// Whether the engine's cast between different types gives what the value's text would give, or an error.
+bool CastsLikeText(const duckdb::LogicalType& stored, const duckdb::LogicalType& declared) {
+  const auto is_day_or_timestamp = [](const duckdb::LogicalType& type) {
+    return type.id() == LogicalTypeId::DATE || type.ToString().starts_with("TIMESTAMP");
+  };
+  if (stored.id() == LogicalTypeId::SQLNULL) return true;
+  // The engine also presents a decimal of more than 38 digits as a double.
+  if (stored.IsFloating()) return declared.IsFloating();
+  if (declared.id() == LogicalTypeId::VARCHAR) return !stored.IsNested() && stored.id() != LogicalTypeId::BLOB;
+  if (stored.id() == LogicalTypeId::DECIMAL && duckdb::DecimalType::GetScale(stored) > 0) return declared.IsFloating();
+  if (stored.IsNumeric()) return declared.IsNumeric();
+  return is_day_or_timestamp(stored) && is_day_or_timestamp(declared);
+}
+
 class ColumnMatcher {
  public:
-  ColumnMatcher(const std::string& path, bool by_id) : path_(path), by_id_(by_id) {}
+  ColumnMatcher(const std::string& path, bool by_id, bool checks_casts)
+      : path_(path), by_id_(by_id), checks_casts_(checks_casts) {}
   bool converts_timestamps() const { return converts_timestamps_; }
 
   // `stored` are the columns of the file, or the fields of one of its structs. `mapped` is needed only to match by id.
@@ -51,6 +68,13 @@ class ColumnMatcher {
   void MatchValue(const tables::MappedColumn& mapped, MultiFileColumnDefinition& column, MultiFileColumnDefinition& stored) {
     const LogicalTypeId declared = column.type.id(), found = stored.type.id();
     if (declared != found) {
+      if (checks_casts_ && !CastsLikeText(stored.type, column.type)) {
+        Raise(Refuse(sqlstate::kDatatypeMismatch,
+                     "cannot read " + path_ + ": \"" + stored.name.GetIdentifierName() + "\" has the type " +
+                         types::DisplayName(types::FromEngineType(stored.type.ToString()), true) +
+                         ", which is not the declared one",
+                     "Declare the column with the file's type, and convert it in the query."));
+      }
       converts_timestamps_ |= declared == LogicalTypeId::TIMESTAMP_TZ || found == LogicalTypeId::TIMESTAMP_TZ;
       return;
     }
@@ -87,7 +111,7 @@ class ColumnMatcher {
   }
 
   const std::string& path_;
-  const bool by_id_;
+  const bool by_id_, checks_casts_;
   bool converts_timestamps_ = false;
 };
 
@@ -108,10 +132,13 @@ FileMatch MatchFileColumns(const tables::Metadata& table, const ColumnDefinition
   if (by_id && std::ranges::none_of(file.columns, HasFieldId))
     Raise(Corruption("cannot read " + file.GetFileName() + ": its table maps columns by id, and the file has no field ids"));
   FileMatch match{columns};
-  ColumnMatcher matcher(file.GetFileName(), by_id);
+  // Unlike a Delta table's files, plain ones can have any types.
+  const bool is_plain = table.id.empty() && table.configuration.contains(kPlainParquetKey);
+  ColumnMatcher matcher(file.GetFileName(), by_id, is_plain);
   for (size_t i = 0; i < table.fields.size(); ++i) {
+    if (is_plain && std::ranges::count(table.partition_columns, table.fields[i].name) > 0) continue;
     // Most columns need no look at the file.
-    if (!by_id && match.columns[i].children.empty() && !table.fields[i].type.starts_with("timestamp")) continue;
+    if (!by_id && !is_plain && match.columns[i].children.empty() && !table.fields[i].type.starts_with("timestamp")) continue;
     matcher.MatchField(by_id ? tables::MappedColumnOf(table.fields[i]) : tables::MappedColumn(), match.columns[i], file.columns);
   }
   match.converts_timestamps = matcher.converts_timestamps();

@@ -11,6 +11,7 @@
 #include "sqlgateway/engine/dfs_files.h"
 #include "sqlgateway/engine/errors.h"
 #include "sqlgateway/engine/file_index.h"
+#include "sqlgateway/engine/file_values.h"
 #include "sqlgateway/engine/parquet_columns.h"
 #include "sqlgateway/engine/partition_filter.h"
 #include "sqlgateway/engine/types.h"
@@ -192,7 +193,13 @@ duckdb::unique_ptr<duckdb::FunctionData> BindTableScan(ClientContext& context, d
   // The option is not kept, because a job finds the scan in its plan by its text.
   const duckdb::named_argument_map_t given = input.named_parameters;
   input.named_parameters[Identifier("can_have_nan")] = Value::BOOLEAN(true);
-  auto bound = input.info->Cast<TableScanInfo>().bind_parquet(context, input, types, names);
+  const auto& info = input.info->Cast<TableScanInfo>();
+  const TableData table = info.find(std::strtoull(input.inputs.at(0).ToString().c_str(), nullptr, 10));
+  const tables::Metadata& metadata = table.snapshot->metadata;
+  if (const auto plain = metadata.configuration.find(kPlainParquetKey);
+      metadata.id.empty() && plain != metadata.configuration.end())
+    input.named_parameters[Identifier("binary_as_string")] = Value::BOOLEAN(plain->second == "true");
+  auto bound = info.bind_parquet(context, input, types, names);
   input.named_parameters = given;
   return bound;
 }

@@ -93,7 +93,8 @@ boost::json::value ToDeltaJson(const LogicalType& type) {
     case LogicalTypeId::TIMESTAMP_SEC:
     case LogicalTypeId::TIMESTAMP_MS:
     case LogicalTypeId::TIMESTAMP_NS: return "timestamp_ntz";
-    case LogicalTypeId::TIMESTAMP_TZ: return "timestamp";
+    case LogicalTypeId::TIMESTAMP_TZ:
+    case LogicalTypeId::TIMESTAMP_TZ_NS: return "timestamp";
     case LogicalTypeId::LIST:
     case LogicalTypeId::ARRAY: {
       const auto& element =

@@ -31,6 +31,8 @@ Status CheckAdoptedColumn(Context& context, const tables::Metadata& metadata, co
   if (field == metadata.fields.end())
     return RefuseInPlace(has_column + ", and the table has none that is spelled so", "Declare the column with that name");
   if (IsPartitionField(metadata, *field)) return RefuseInPlace(has_column + ", which is also a partition column");
+  if (schema.wide_decimal_columns.contains(column.name))
+    return Refuse(sqlstate::kNotSupported, has_column + " with decimals of more than 38 digits, which Delta Lake does not have");
   const bool is_int96 = schema.int96_columns.contains(column.name);
   if (is_int96 && column.engine_type != "TIMESTAMP") return RefuseInPlace(has_column + " with a nested INT96 timestamp");
   TUSK_ASSIGN(const engine::TypeFacts facts, context.engine.Facts(is_int96 ? "TIMESTAMPTZ" : column.engine_type));

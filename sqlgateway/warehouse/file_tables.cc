@@ -1,17 +1,20 @@
 #include "sqlgateway/warehouse/file_tables.h"
 
 #include <algorithm>
+#include <map>
 #include <memory>
 #include <utility>
 
 #include "common/base/try.h"
 #include "common/text/ascii.h"
+#include "sqlgateway/engine/file_values.h"
 #include "sqlgateway/engine/typed_columns.h"
 #include "sqlgateway/files/file_columns.h"
 #include "sqlgateway/files/hive_table.h"
 #include "sqlgateway/files/record_text.h"
 #include "sqlgateway/protocol/sql_error.h"
 #include "sqlgateway/warehouse/parquet_footers.h"
+#include "sqlgateway/warehouse/parquet_values.h"
 
 namespace tusk::sql::warehouse {
 namespace {
@@ -36,25 +39,11 @@ bool HasColumnNamed(const Columns& columns, std::string_view name) {
   return std::ranges::any_of(columns, [name](const auto& column) { return text::EqualsIgnoreCase(column.name, name); });
 }
 
-// Converts a value of a Parquet file to the declared type by the rules for text, so that 19.99 is no integer.
-std::string ConvertedValue(const std::string& value, const types::Type& from, const types::Type& declared) {
-  const std::string type_text = types::TypeText(declared);
-  const types::Type to = types::ParseTypeText(type_text).value_or(declared);
-  const auto is_integer = [](const types::Type& type) {
-    return type.Is(types::oid::kInt2) || type.Is(types::oid::kInt4) || type.Is(types::oid::kInt8);
-  };
-  const auto input = [&type_text](const std::string& text) {
-    return "tusk_input(" + text + ", " + engine::QuoteText(type_text) + ")";
-  };
-  const std::string cast = "CAST(" + value + " AS " + types::EngineTypeOf(to) + ")";
-  const std::string by_text = input("tusk_output(" + value + ", " + engine::QuoteText(types::TypeText(from)) + ")");
-  if (from.Is(types::oid::kText)) return to.Is(types::oid::kText) || to.oid == types::oid::kEngine ? cast : input(value);
-  const text::ValueKind from_kind = engine::ValueKindOf(from), to_kind = engine::ValueKindOf(to);
-  if (from_kind == text::ValueKind::kNumber && is_integer(to) && !is_integer(from))
-    return "CASE WHEN " + value + " = " + cast + " THEN " + cast + " ELSE " + by_text + " END";
-  const bool has_other_times = from_kind == text::ValueKind::kDate && to_kind == from_kind && from.oid != to.oid;
-  // A cast would not apply a length or the precision of a time.
-  return has_other_times || (to.modifier >= 0 && to.oid != types::oid::kNumeric) ? by_text : cast;
+// Only a query that uses the column fails, so the other columns stay readable, and the files can be converted in place.
+std::string UnreadableColumn(const types::Type& type, std::string_view code, const std::string& message,
+                             const std::string& hint) {
+  return "CAST(tusk_unreadable(" + engine::QuoteText(std::string(code)) + ", " + engine::QuoteText(message) + ", " +
+         engine::QuoteText(hint) + ") AS " + types::EngineTypeOf(type) + ")";
 }
 
 class FileQueryPlanner {
@@ -86,9 +75,8 @@ class FileQueryPlanner {
       std::string value = engine::QuoteName(name);
       if (is_in_path && !type.Is(types::oid::kText)) {
         value = "tusk_input(" + value + ", " + engine::QuoteText(types::TypeText(type)) + ")";
-      } else if (!is_in_path && found_.format == FileFormat::kParquet && is_declared()) {
-        TUSK_ASSIGN(const bool is_instant, IsInt96Instant(shown[i]));
-        value = is_instant ? "tusk_timezone('UTC', " + value + ")" : ConvertedValue(value, ParquetTypeOf(shown[i]), type);
+      } else if (!is_in_path && found_.format == FileFormat::kParquet) {
+        value = ParquetValue(shown[i]);
       }
       planned.sql += (planned.sql.empty() ? "SELECT " : ", ") + value + " AS " + engine::QuoteName(name);
       if (is_declared()) planned.columns.push_back(i);
@@ -110,15 +98,44 @@ class FileQueryPlanner {
     return found == parquet_columns_.end() ? column.type : found->type;
   }
 
-  // Hive and Spark store instants as INT96 in UTC, whatever the zone of this session is.
-  Result<bool> IsInt96Instant(const TextColumn& column) {
-    if (!column.type.Is(types::oid::kTimestampTz) || !ParquetTypeOf(column).Is(types::oid::kTimestamp)) return false;
-    if (parquet_schemas_.empty()) {
-      std::vector<std::string> urls;
-      for (const files::ListedFile& file : files_) urls.push_back(query_.source + file.status.path);
-      TUSK_ASSIGN(parquet_schemas_, ReadParquetSchemas(engine_, urls));
+  // Old versions of Hive and Impala do not annotate their strings. The engine's option for them applies to all columns.
+  bool ReadsBinaryAsString() const {
+    const auto takes_bytes = [](const TextColumn& column) {
+      return ContainsType(column.type, types::oid::kBytea) || ContainsType(column.type, types::oid::kUuid);
+    };
+    return options_.binary_as_string || (is_declared() && std::ranges::none_of(query_.columns, takes_bytes));
+  }
+
+  // Returns a schema whose column has decimals of more than 38 digits, or null.
+  const ParquetSchema* FindWideDecimals(const std::string& name) const {
+    const auto is_column = [&name](const std::string& other) { return text::EqualsIgnoreCase(other, name); };
+    const auto found = std::ranges::find_if(parquet_schemas_, [&](const ParquetSchema& schema) {
+      return std::ranges::any_of(schema.wide_decimal_columns, is_column);
+    });
+    return found == parquet_schemas_.end() ? nullptr : &*found;
+  }
+
+  std::string ParquetValue(const TextColumn& column) const {
+    const auto renamed = names_in_files_.find(column.name);
+    const std::string& name = renamed == names_in_files_.end() ? column.name : renamed->second;
+    const types::Type from = ParquetTypeOf(column);
+    if (const ParquetSchema* const wide = FindWideDecimals(name); wide != nullptr && column.type.oid != types::oid::kFloat8) {
+      return UnreadableColumn(column.type, sqlstate::kNotSupported,
+                              PathOfDfsUrl(wide->url) + " has decimals of more than 38 digits in the column \"" + name + "\"",
+                              "Write them as strings, or declare the column as double precision to read them approximately.");
     }
-    return HasInt96Column(parquet_schemas_, column.name);
+    if (const auto conflict = FindTypeConflict(parquet_schemas_, name, from, column.type, is_scanned_as_table_)) {
+      return UnreadableColumn(column.type, sqlstate::kDatatypeMismatch, *conflict,
+                              "Read the two kinds of files separately, for example with a COPY for each.");
+    }
+    if (!is_declared()) return engine::QuoteName(column.name);
+    const ParquetConversion rules{.is_int96 = HasInt96Column(parquet_schemas_, name), .may_drop_fields = !query_.is_load};
+    if (auto converted = ConvertParquetValue(engine::QuoteName(column.name), from, column.type, rules))
+      return std::move(*converted);
+    return UnreadableColumn(column.type, sqlstate::kDatatypeMismatch,
+                            query_.path + ": the column \"" + name + "\" of the type " + types::DisplayName(from, true) +
+                                " cannot be read as " + types::DisplayName(column.type, true),
+                            "Declare the column with the file's type, and convert it in the query.");
   }
 
   Status List() {
@@ -202,6 +219,9 @@ class FileQueryPlanner {
       found_.row.parts.push_back({.name = column.name});
       parquet_columns_.push_back({column.name, types::FromEngineType(column.engine_type)});
     }
+    std::vector<std::string> urls;
+    for (const files::ListedFile& file : files_) urls.push_back(query_.source + file.status.path);
+    TUSK_ASSIGN(parquet_schemas_, ReadParquetSchemas(engine_, urls, ReadsBinaryAsString()));
     return OkStatus();
   }
 
@@ -325,8 +345,9 @@ class FileQueryPlanner {
     std::string list;
     for (const files::ListedFile& file : files_)
       list += (list.empty() ? "" : ", ") + engine::QuoteText(query_.source + file.status.path);
-    return "read_parquet([" + list + "], union_by_name = true, " +
-           (options_.binary_as_string ? "binary_as_string = true, " : "") +
+    // Other writers leave NaN out of the bounds of a row group.
+    return "read_parquet([" + list + "], union_by_name = true, can_have_nan = true, " +
+           (ReadsBinaryAsString() ? "binary_as_string = true, " : "") +
            (with_path_columns ? std::string("hive_partitioning = true, hive_types_autocast = false, filename = ") +
                                     (options_.filename ? "true" : "false")
                               : "hive_partitioning = false") +
@@ -347,7 +368,8 @@ class FileQueryPlanner {
       is_aligned = text::EqualsIgnoreCase(name, stored_[i].name) || !HasColumnNamed(query_.columns, name);
       names += (i == 0 ? "" : ", ") + engine::QuoteName(stored_[i].name);
     }
-    for (size_t i = 0; is_aligned && i < stored_.size(); ++i) parquet_columns_[i].name = stored_[i].name;
+    for (size_t i = 0; is_aligned && i < stored_.size(); ++i)
+      names_in_files_[stored_[i].name] = std::exchange(parquet_columns_[i].name, stored_[i].name);
     if (is_aligned) return rows + " AS renamed(" + names + ")";
     return Refuse(sqlstate::kBadCopyFormat, query_.path + ": there is no column for \"" + unknown->name + "\"",
                   "Add the column, or select the columns that you need with INSERT ... SELECT.");
@@ -358,7 +380,10 @@ class FileQueryPlanner {
     if (query_.is_load && !files_.empty()) return LoadedParquetRows();
     if (!is_declared()) {
       for (const TextColumn& column : parquet_columns_) {
-        if (!HasColumnNamed(path_columns_, column.name)) stored_.push_back(column);
+        if (HasColumnNamed(path_columns_, column.name)) continue;
+        // A table with inferred columns must not take wide decimals for doubles, as the engine does.
+        stored_.push_back(
+            {column.name, FindWideDecimals(column.name) != nullptr ? types::Type{types::oid::kNumeric} : column.type});
       }
     }
     // A misspelled column must not silently be NULL.
@@ -379,6 +404,8 @@ class FileQueryPlanner {
       metadata.fields.push_back({column.name, "string"});
       metadata.partition_columns.push_back(column.name);
     }
+    metadata.configuration[engine::kPlainParquetKey] = ReadsBinaryAsString() ? "true" : "false";
+    is_scanned_as_table_ = true;
     return MarkFiles(std::move(metadata), /*has_ranges=*/false);
   }
 
@@ -394,6 +421,9 @@ class FileQueryPlanner {
   std::vector<TextColumn> stored_, path_columns_;
   std::vector<TextColumn> parquet_columns_;
   std::vector<ParquetSchema> parquet_schemas_;
+  // If a load matches Parquet's columns by position, this has their own names by the declared ones.
+  std::map<std::string, std::string> names_in_files_;
+  bool is_scanned_as_table_ = false;
 };
 
 }  // namespace

@@ -29,13 +29,15 @@ Result<std::vector<std::vector<std::string>>> QueryFooters(engine::Engine& engin
   }
 }
 
-Result<ParquetSchema> ReadParquetSchema(engine::Engine& engine, const std::string& url) {
+Result<ParquetSchema> ReadParquetSchema(engine::Engine& engine, const std::string& url, bool binary_as_string) {
   const std::string file = engine::QuoteText(url);
-  TUSK_ASSIGN(const auto rows,
-              engine.RunOnOwnConnection("SELECT * FROM read_parquet(" + file + ", hive_partitioning = false) LIMIT 0", {}));
+  TUSK_ASSIGN(const auto rows, engine.RunOnOwnConnection("SELECT * FROM read_parquet(" + file +
+                                                             ", hive_partitioning = false, binary_as_string = " +
+                                                             (binary_as_string ? "true" : "false") + ") LIMIT 0",
+                                                         {}));
   ParquetSchema schema{url, rows->columns()};
   // The elements of the tree come in preorder, and the root is left out.
-  TUSK_ASSIGN(const auto elements, QueryFooters(engine, "SELECT name, type, num_children FROM parquet_schema(" + file +
+  TUSK_ASSIGN(const auto elements, QueryFooters(engine, "SELECT name, type, num_children, precision FROM parquet_schema(" + file +
                                                             ") ORDER BY column_id OFFSET 1"));
   std::string column;
   uint64_t descendants_left = 0;
@@ -47,15 +49,20 @@ Result<ParquetSchema> ReadParquetSchema(engine::Engine& engine, const std::strin
     }
     descendants_left += std::strtoull(element[2].c_str(), nullptr, 10);
     if (element[1] == "INT96") schema.int96_columns.insert(column);
+    if (std::strtoull(element[3].c_str(), nullptr, 10) > 38) schema.wide_decimal_columns.insert(column);
   }
   return schema;
 }
 
 }  // namespace
 
-Result<std::vector<ParquetSchema>> ReadParquetSchemas(engine::Engine& engine, const std::vector<std::string>& urls) {
+Result<std::vector<ParquetSchema>> ReadParquetSchemas(engine::Engine& engine, const std::vector<std::string>& urls,
+                                                      bool binary_as_string) {
   std::vector<ParquetSchema> schemas;
-  if (urls.empty()) return schemas;
+  if (urls.size() == 1) {
+    TUSK_ASSIGN(schemas.emplace_back(), ReadParquetSchema(engine, urls[0], binary_as_string));
+  }
+  if (urls.size() <= 1) return schemas;
   TUSK_ASSIGN(const auto examples,
               QueryFooters(engine,
                            "SELECT min(file_name) FROM (SELECT file_name, md5(string_agg(concat_ws(',', name, type, type_length, "
@@ -63,7 +70,7 @@ Result<std::vector<ParquetSchema>> ReadParquetSchemas(engine::Engine& engine, co
                            "column_id)) AS digest FROM parquet_schema(" +
                                ListOfUrls(urls) + ") GROUP BY file_name) GROUP BY digest ORDER BY 1"));
   for (const std::vector<std::string>& example : examples) {
-    TUSK_ASSIGN(schemas.emplace_back(), ReadParquetSchema(engine, example[0]));
+    TUSK_ASSIGN(schemas.emplace_back(), ReadParquetSchema(engine, example[0], binary_as_string));
   }
   return schemas;
 }

@@ -192,23 +192,7 @@ class FileConversion {
                   "Choose a new or empty directory outside of it.");
   }
 
-  // The engine would combine INT96 values with other timestamps in the session's time zone.
-  Status CheckTimestampEncodings() const {
-    TUSK_ASSIGN(const auto schemas, ReadSchemas());
-    for (const warehouse::ParquetSchema& schema : schemas) {
-      for (const engine::Column& column : schema.columns) {
-        if (schema.int96_columns.contains(column.name) || !warehouse::HasInt96Column(schemas, column.name)) continue;
-        return Refuse(sqlstate::kDatatypeMismatch,
-                      "the column \"" + column.name + "\" has INT96 timestamps in some files, but not in " +
-                          warehouse::PathOfDfsUrl(schema.url),
-                      "Convert the directory in place, or load the two kinds of files with a COPY for each.");
-      }
-    }
-    return OkStatus();
-  }
-
   Result<warehouse::Written> CopyRows(const warehouse::Target& target) {
-    TUSK_TRY(CheckTimestampEncodings());
     const warehouse::LoadQuery load = warehouse::PlanLoad(work_, target, rows_.columns, "(" + rows_.sql + ")");
     // This tells the runner how large the files are.
     TUSK_TRY(work_.engine.Describe(rows_.sql).status());

@@ -10,6 +10,7 @@ import apache_examples
 import avro_cases
 import convert_cases
 import orc_cases
+import parquet_cases
 import psycopg
 from format_site import Site
 from local_cluster import LocalCluster
@@ -30,7 +31,7 @@ def main():
     failed = 0
     with LocalCluster(nodes=1, subnet=given.subnet, binaries=given.bin) as cluster:
         site = Site(cluster, getpass.getuser())
-        cases = [case for module in (avro_cases, orc_cases, convert_cases) for case in cases_of(module, given.large)]
+        cases = [case for module in (avro_cases, orc_cases, parquet_cases, convert_cases) for case in cases_of(module, given.large)]
         if given.examples:
             cases += [(name, partial(case, file=file)) for name, case, file in apache_examples.cases(given.examples.resolve())]
         if not site.has_orc():
