@@ -23,6 +23,13 @@ const Format* FindFormat(Matches matches) {
   return found == kFormats.end() ? nullptr : &*found;
 }
 
+// Text can begin with the whole mark of bzip2, and shows itself if the caller has more bytes. After the mark and a checksum, a block
+// has a flag and a position below 900,000 in 24 bits, so that its next byte is no character of text.
+bool ContinuesAsText(std::string_view start) {
+  constexpr size_t kPositionOffset = kMarkBytes + 4;
+  return start.size() > kPositionOffset ? (start[kPositionOffset] & 0x7F) > (900'000 >> 17) : start.ends_with('\n');
+}
+
 }  // namespace
 
 std::span<const Format> Formats() { return kFormats; }
@@ -48,7 +55,7 @@ const Format* FormatOfMark(std::string_view start) {
   if (start.starts_with("\x04\x22\x4d\x18")) return FormatNamed("lz4");
   // "BZh", the size of its blocks, and pi: a text may begin with the first three.
   const bool is_bzip2 = start.starts_with("BZh") && start.substr(std::min<size_t>(4, start.size())).starts_with("1AY&SY");
-  return is_bzip2 ? FormatNamed("bzip2") : nullptr;
+  return is_bzip2 && !ContinuesAsText(start) ? FormatNamed("bzip2") : nullptr;
 }
 
 }  // namespace tusk::compress

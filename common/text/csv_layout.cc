@@ -1,8 +1,10 @@
 #include "common/text/csv_layout.h"
 
 #include <algorithm>
+#include <set>
 #include <utility>
 
+#include "common/base/try.h"
 #include "common/text/ascii.h"
 #include "common/text/csv_dialect.h"
 
@@ -55,9 +57,16 @@ bool HasValues(const CsvRecord& record) {
   return std::ranges::any_of(record, [](const CsvField& field) { return IsNumberOrDate(TrimSpaces(field.text)); });
 }
 
-// Counts the columns in which the first record has a word, and all records below it have numbers or dates.
-size_t CountLabeledColumns(std::span<const CsvRecord> records) {
-  size_t labeled = 0;
+// Whether the word commonly stands in a column of numbers or dates, in place of a value.
+bool IsPlaceholder(std::string_view word) {
+  constexpr std::string_view kPlaceholders[] = {"na",  "n/a", "#n/a", "<na>", "nan", "nat", "null", "none",     "nil",
+                                                "\\N", "-",   "--",   "?",    ".",   "inf", "-inf", "infinity", "-infinity"};
+  return std::ranges::any_of(kPlaceholders, [word](std::string_view known) { return EqualsIgnoreCase(word, known); });
+}
+
+// Returns the words of the first record below which all records have numbers or dates.
+std::vector<std::string_view> WordsAboveValues(std::span<const CsvRecord> records) {
+  std::vector<std::string_view> words;
   for (size_t column = 0; column < records[0].size(); ++column) {
     size_t filled = 0, typed = 0;
     for (const CsvRecord& record : records.subspan(1)) {
@@ -66,9 +75,14 @@ size_t CountLabeledColumns(std::span<const CsvRecord> records) {
       typed += IsNumberOrDate(value);
     }
     const std::string_view label = TrimSpaces(records[0][column].text);
-    labeled += filled > 0 && typed == filled && !label.empty() && !IsNumberOrDate(label);
+    if (filled > 0 && typed == filled && !label.empty() && !IsNumberOrDate(label)) words.push_back(label);
   }
-  return labeled;
+  return words;
+}
+
+size_t CountLabeledColumns(std::span<const CsvRecord> records) {
+  const std::vector<std::string_view> words = WordsAboveValues(records);
+  return words.size() - static_cast<size_t>(std::ranges::count_if(words, IsPlaceholder));
 }
 
 struct NamedHeader {
@@ -87,7 +101,8 @@ NamedHeader FindHeaderByNames(const HeadRecords& head, const CsvLayout& layout, 
     }));
     const size_t filled = CountFilledFields(record);
     // A row of data can contain the name of a column by chance.
-    const bool is_plausible = matches > 1 || (matches == 1 && !HasValues(record) && (i == 0 || filled > 1));
+    const bool may_follow_title = filled > 1 && std::min(filled, declared.size()) <= 2;
+    const bool is_plausible = matches > 1 || (matches == 1 && !HasValues(record) && (i == 0 || may_follow_title));
     if (is_plausible && matches > best.matches && widest_title < std::max<size_t>(filled, 2)) best = {i, matches};
     widest_title = std::max(widest_title, filled);
   }
@@ -167,6 +182,30 @@ std::optional<size_t> FindHeader(const HeadRecords& head, const CsvOptions& opti
   for (size_t i = 0; i < std::min(declared.size(), records[0].size()); ++i)
     has_typed_column = has_typed_column || declared[i].kind == ValueKind::kNumber || declared[i].kind == ValueKind::kDate;
   return has_typed_column && !HasValues(records[0]) && CountLabeledColumns(records) > 0 ? std::optional(titles) : std::nullopt;
+}
+
+// Fails if a record that would be skipped, as a title or as a header that names no declared column, may as well be data.
+Status CheckGuessedHeader(std::string_view sample, const HeadRecords& head, size_t header, const CsvOptions& options,
+                          const CsvLayout& layout) {
+  const auto records = std::span(head.records).subspan(header);
+  const std::vector<std::string_view> words = WordsAboveValues(records);
+  std::set<std::string_view> labels(words.begin(), words.end());
+  std::erase_if(labels, IsPlaceholder);
+  const std::string first = QuoteValue(Trim(sample.substr(layout.data_offset, head.ends[0] - layout.data_offset)));
+  if (header == 0) {
+    if (options.header || !labels.empty() || words.empty()) return OkStatus();
+    return InvalidArgument("its first row, " + first + ", may be a header or data; set header = true or header = false");
+  }
+  CsvRecord below_titles;
+  layout.Parse(sample.substr(head.ends[header - 1]), &below_titles);
+  const auto is_narrow = [records](const CsvRecord& title) { return title.size() < records[0].size(); };
+  const bool is_set_apart =
+      CountFilledFields(below_titles) == 0 || std::ranges::all_of(std::span(head.records).first(header), is_narrow);
+  // A spreadsheet pads its title to the width of a row. Then a single word above numbers may be a bad value in a row of data.
+  if (labels.size() >= (is_set_apart ? 1U : 2U)) return OkStatus();
+  return InvalidArgument("its first row, " + first +
+                         ", may be a title, a header or data; set skip to the number of lines above the header, which may be 0, "
+                         "or set header = false");
 }
 
 // `records` begins with the header.
@@ -257,6 +296,9 @@ Result<CsvLayout> DetectCsvLayout(std::string_view sample, const CsvOptions& opt
     return InvalidArgument(std::string("in its first row, ") + head.failure->error());
   const std::optional<size_t> header = FindHeader(head, options, layout, declared, max_titles);
   if (header) {
+    // A reader with declared columns decides for itself about a header that it did not expect and that names none of them.
+    if (declared.empty() || (options.header && FindHeaderByNames(head, layout, declared, max_titles).matches == 0))
+      TUSK_TRY(CheckGuessedHeader(sample, head, *header, options, layout));
     const auto records = std::span(head.records).subspan(*header);
     ReadHeader(records, &layout);
     layout.data_offset = head.ends[*header];

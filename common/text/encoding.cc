@@ -22,6 +22,24 @@ void AppendWindows1252(unsigned char byte, std::string* out) {
   AppendUtf8(byte < 0xA0 ? kFrom0x80[byte - 0x80] : char32_t{byte}, out);
 }
 
+// Whether text that begins with a byte beyond ASCII makes no sense in Windows-1252. It looks at kMaxUtf8SequenceBytes bytes.
+bool IsImplausibleAsWestern(std::string_view text) {
+  constexpr std::string_view kUndefined = "\x81\x8D\x8F\x90\x9D";
+  // These are rare in Western text, and begin the kana and many kanji of Shift JIS.
+  constexpr std::string_view kLeadBytes = "\x82\x83\x88\x89\x8B\x8C\x98";
+  // Quotation marks, dashes, the ellipsis, the bullet, the no-break space and the signs for the euro and degrees.
+  constexpr std::string_view kPunctuation = "\x80\x84\x85\x91\x92\x93\x94\x95\x96\x97\xA0\xAB\xB0\xBB";
+  const auto is_in = [](std::string_view set, char c) { return set.find(c) != set.npos; };
+  if (is_in(kUndefined, text[0])) return true;
+  if (text.size() < 3) return false;
+  if (is_in(kLeadBytes, text[0]) && is_in(kLeadBytes, text[2])) return true;
+  // Other scripts have whole words beyond ASCII. A Western word has three such letters in a row at most, and then goes on in ASCII.
+  const auto is_letter_or_symbol = [&](char c) { return static_cast<unsigned char>(c) >= 0x80 && !is_in(kPunctuation, c); };
+  const bool is_repeated = text[0] == text[1] && text[1] == text[2];
+  const bool goes_on_in_ascii = text.size() > 3 && ToLower(text[3]) >= 'a' && ToLower(text[3]) <= 'z';
+  return std::ranges::all_of(text.substr(0, 3), is_letter_or_symbol) && !is_repeated && !goes_on_in_ascii;
+}
+
 // Turns "ISO_8859-1" into "iso88591".
 std::string CanonicalEncodingName(std::string_view name) {
   std::string canonical = ToLower(name);
@@ -92,7 +110,8 @@ Status TextDecoder::DecodeUtf8(bool last, std::string* out) {
       continue;
     }
     if (const size_t length = Utf8SequenceLength(input.substr(at)); length > 0) {
-      may_become_latin_ = false;
+      // Once the text has been taken for Windows-1252, the flag remains to show that this is a guess.
+      may_become_latin_ = may_become_latin_ && is_latin_;
       at += length;
       continue;
     }
@@ -102,6 +121,10 @@ Status TextDecoder::DecodeUtf8(bool last, std::string* out) {
     if (!is_latin_)
       return InvalidArgument("the text is UTF-8, but not at byte " + std::to_string(offset_ + at) +
                              "; if it is of several encodings, say encoding = 'latin-1'");
+    if (may_become_latin_ && IsImplausibleAsWestern(input.substr(at)))
+      return InvalidArgument("the text is not UTF-8, and does not look like Windows-1252 at byte " +
+                             std::to_string(offset_ + at) +
+                             "; name its encoding, such as encoding = 'shift_jis', 'windows-1251' or 'windows-1252'");
     out->append(input.substr(written, at - written));
     AppendWindows1252(byte, out);
     written = ++at;

@@ -4,6 +4,7 @@
 #include "common/text/ascii.h"
 #include "common/text/date.h"
 #include "common/text/number.h"
+#include "common/text/scanner.h"
 
 namespace tusk::text {
 namespace {
@@ -25,6 +26,35 @@ PlainNumber ScanPlainNumber(std::string_view value) {
 
 bool HasIsoDatePrefix(std::string_view text) {
   return text.size() >= 10 && text[4] == '-' && text[7] == '-' && IsDigit(text[0]) && IsDigit(text[3]) && IsDigit(text[9]);
+}
+
+// Whether the numbers before any time of day are a date without a century, as in 05-Jan-26, Jan 5, 26, 1/2/3 and 260105.
+bool LacksCentury(std::string_view value) {
+  constexpr std::string_view kDigits = "0123456789";
+  size_t numbers = 0;
+  for (size_t at = value.find_first_of(kDigits); at != value.npos && numbers < 3; at = value.find_first_of(kDigits, at)) {
+    const size_t digits = Scanner(value.substr(at)).TakeDigits().size();
+    at += digits;
+    if (value.substr(at).starts_with(':')) break;
+    if (digits > 2) return digits == 6 && numbers == 0;
+    ++numbers;
+  }
+  return numbers >= 2;
+}
+
+// Rewrites a time such as 1:05 PM at the end of a date as 13:05, which every reader of timestamps knows.
+std::string_view WithHoursOfDay(std::string_view value, std::string* buffer) {
+  const bool is_pm = EndsWithIgnoreCase(value, "pm");
+  if (!is_pm && !EndsWithIgnoreCase(value, "am")) return value;
+  const size_t space = value.find(' ');
+  if (space == value.npos) return value;
+  Scanner time(TrimSpaces(value.substr(space, value.size() - space - 2)));
+  const int64_t hour = time.TakeNumber(1, 2);
+  if (hour < 1 || hour > 12 || !time.rest().starts_with(':') || !IsDigit(time.rest().back())) return value;
+  const int64_t hour_of_day = hour % 12 + (is_pm ? 12 : 0);
+  std::string rewritten(value.substr(0, space));
+  rewritten.append(hour_of_day < 10 ? " 0" : " ").append(std::to_string(hour_of_day)).append(time.rest());
+  return *buffer = std::move(rewritten);
 }
 
 Status SpellingError(std::string_view value, std::string_view problem, std::string_view advice) {
@@ -76,9 +106,9 @@ Result<std::string_view> RespellNumber(std::string_view value, DecimalMark mark,
 }
 
 Result<std::string_view> RespellDate(std::string_view value, DateOrder order, const SpellingAdvice& advice, std::string* buffer) {
-  if (HasIsoDatePrefix(value)) return value;
-  if (auto iso = NormalizeUnambiguousDate(value)) return std::string_view(*buffer = std::move(*iso));
-  if (HasTwoDigitYear(value)) return SpellingError(value, "has a year of two digits", advice.two_digit_year);
+  if (HasIsoDatePrefix(value)) return WithHoursOfDay(value, buffer);
+  if (const auto iso = NormalizeUnambiguousDate(value)) return WithHoursOfDay(*buffer = *iso, buffer);
+  if (LacksCentury(value)) return SpellingError(value, "has a year of two digits", advice.two_digit_year);
   const auto date = ParseNumericDate(value);
   if (!date) return value;
   if (order == DateOrder::kUnknown) {
@@ -92,7 +122,7 @@ Result<std::string_view> RespellDate(std::string_view value, DateOrder order, co
         value, day_first ? "contradicts the order day/month of its column" : "contradicts the order month/day of its column",
         advice.date_order);
   }
-  return std::string_view(*buffer = date->ToIso(day_first));
+  return WithHoursOfDay(*buffer = date->ToIso(day_first), buffer);
 }
 
 bool IsNumberOrDate(std::string_view text) {

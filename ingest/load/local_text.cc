@@ -33,7 +33,7 @@ Status ReadPlainBytes(const std::string& path, const std::function<Status(std::s
   if (!file.valid()) return FromErrno(errno, "cannot open it");
   std::string in(kPieceBytes, '\0'), out(kPieceBytes, '\0');
   TUSK_ASSIGN(std::string_view bytes, Fill(file.fd(), &in));
-  const compress::Format* format = compress::FormatOfMark(bytes.substr(0, compress::kMarkBytes));
+  const compress::Format* format = compress::FormatOfMark(bytes);
   if (format == nullptr) format = compress::FormatOfFile(path);
   const auto decoder = format == nullptr ? nullptr : format->decoder();
   while (!bytes.empty()) {

@@ -33,6 +33,13 @@ bool IsPartitionField(const TextTable& table, std::string_view name) {
                              [name](const std::string& key) { return text::EqualsIgnoreCase(key, name); });
 }
 
+// Applies the test that the beginning of a file must pass to be read as Windows-1252.
+bool LooksWestern(std::string_view bytes) {
+  auto decoder = text::TextDecoder::Make("");
+  std::string decoded;
+  return decoder.ok() && decoder->Decode(bytes, /*last=*/true, &decoded).ok();
+}
+
 Status MatchCsvFile(const TextScanSchema& schema, ScannedFile* file) {
   const TextTable& table = schema.table;
   const bool is_inferred = table.origin == ColumnOrigin::kInferred && table.format == files::FileFormat::kCsv;
@@ -101,7 +108,7 @@ void TextRowReader::Begin(const ScannedFile& file) {
 void TextRowReader::CheckBlockEncoding() {
   const auto is_utf8 = [this] { return CheckUtf8(block_.text).ok(); };
   is_valid_utf8_ = is_utf8();
-  if (is_valid_utf8_ || !(file_->text->may_be_latin() || schema_.options.lenient)) return;
+  if (is_valid_utf8_ || !(schema_.options.lenient || (file_->text->may_be_latin() && LooksWestern(block_.text)))) return;
   block_.text = text::RepairUtf8(block_.text);
   is_valid_utf8_ = is_utf8();
 }

@@ -3,6 +3,7 @@
 #include <fnmatch.h>
 
 #include <algorithm>
+#include <set>
 #include <span>
 
 #include "common/base/try.h"
@@ -128,9 +129,10 @@ class FileLister {
     auto entries = fs_.List(directory.empty() ? "/" : directory);
     if (entries.status().code() == Code::kNotFound) return Entries();
     TUSK_TRY(entries.status());
-    // Iceberg keeps its files in `data`, beside `metadata`.
-    if (BaseNameOf(directory) == "data") TUSK_TRY(RefuseIceberg(directory.substr(0, directory.rfind('/'))));
     if (checks_layout) TUSK_TRY(RefuseTableFormats(directory, *entries));
+    // A directory whose entries have passed needs no further look.
+    if (checks_layout) checked_.insert(directory);
+    TUSK_TRY(RefuseEnclosingTables(directory));
     std::erase_if(*entries, IsHiddenEntry);
     for (dfs::FileStatus& entry : *entries) {
       if (entry.symlink.empty()) continue;
@@ -146,6 +148,37 @@ class FileLister {
   static Status UnsupportedLayout(const std::string& directory, const std::string& what) {
     return Refuse(sqlstate::kNotSupported, directory + " is " + what + ", which is not supported",
                   "Its files can contain rows that were replaced or deleted. Export it to Parquet or Delta Lake first.");
+  }
+
+  static Status PartOfDeltaTable(const std::string& root) {
+    return Refuse(sqlstate::kWrongObjectType, root + " is a Delta table, whose log decides which files count",
+                  "Name the table's directory itself, without a format or a pattern, and select partitions with WHERE.");
+  }
+
+  Result<bool> HasDirectory(const std::string& parent, const char* name) {
+    const auto status = fs_.Stat(parent + "/" + name);
+    if (status.status().code() == Code::kNotFound) return false;
+    TUSK_TRY(status.status());
+    return status->is_directory;
+  }
+
+  // Looks for a table's root from the directory upward. A hidden directory, such as _delta_log, holds none of the table's data.
+  Status RefuseEnclosingTables(std::string directory) {
+    while (!directory.empty()) {
+      if (checked_.insert(directory).second) {
+        TUSK_ASSIGN(const bool is_delta, HasDirectory(directory, "_delta_log"));
+        if (is_delta) return PartOfDeltaTable(directory);
+        TUSK_ASSIGN(const bool is_hudi, HasDirectory(directory, ".hoodie"));
+        if (is_hudi) return UnsupportedLayout(directory, "a Hudi table");
+      }
+      const std::string name(BaseNameOf(directory));
+      if (name.starts_with('.') || (name.starts_with('_') && !IsPartitionName(name))) break;
+      directory.resize(directory.size() - std::min(name.size() + 1, directory.size()));
+      if (IsAcidDirectoryName(name)) return UnsupportedLayout(directory, "a Hive ACID table");
+      // Iceberg keeps its files in `data`, beside `metadata`.
+      if (name == "data" && checked_for_iceberg_.insert(directory).second) TUSK_TRY(RefuseIceberg(directory));
+    }
+    return OkStatus();
   }
 
   Status RefuseIceberg(const std::string& directory) {
@@ -167,10 +200,7 @@ class FileLister {
       if (IsAcidDirectoryName(name)) return UnsupportedLayout(directory, "a Hive ACID table");
       paimon_directories += name == "snapshot" || name == "manifest" || name == "schema";
       if (paimon_directories == 3) return UnsupportedLayout(directory, "a Paimon table");
-      if (name == "_delta_log") {
-        return Refuse(sqlstate::kWrongObjectType, directory + " is a Delta table, whose log decides which files count",
-                      "Name the table's directory itself, without a format or a pattern.");
-      }
+      if (name == "_delta_log") return PartOfDeltaTable(directory);
     }
     return OkStatus();
   }
@@ -178,6 +208,7 @@ class FileLister {
   dfs::FileSystem& fs_;
   const bool follow_symlinks_;
   std::vector<ListedFile> files_;
+  std::set<std::string> checked_, checked_for_iceberg_;
 };
 
 }  // namespace

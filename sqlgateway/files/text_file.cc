@@ -8,6 +8,7 @@
 #include "common/text/ascii.h"
 #include "common/text/json_record.h"
 #include "common/text/utf16.h"
+#include "sqlgateway/files/column_match.h"
 #include "sqlgateway/files/record_text.h"
 #include "sqlgateway/protocol/sql_error.h"
 
@@ -56,6 +57,18 @@ std::string NormalizedName(std::string_view name) {
   return std::string(text::Trim(normalized, "_"));
 }
 
+// Words above numbers may be a header with other names, or a row of data with a bad value.
+Status CheckHeaderNamesAColumn(const text::CsvLayout& layout, std::span<const text::DeclaredColumn> declared) {
+  const auto is_declared = [declared](const std::string& name) { return text::FindDeclaredColumn(declared, name).has_value(); };
+  if (declared.empty() || layout.names.empty() || std::ranges::any_of(FieldNames(layout), is_declared)) return OkStatus();
+  std::string row;
+  for (const std::string& name : layout.names) row.append(name).push_back(layout.dialect.delimiter);
+  row.pop_back();
+  return Refuse(sqlstate::kBadCopyFormat,
+                "the row " + text::QuoteValue(row) +
+                    " names no column, so it may be a header or data; set header = true or header = false");
+}
+
 }  // namespace
 
 Status WithFileName(const std::string& path, const Status& error) {
@@ -95,8 +108,7 @@ Status TextFile::OpenText(const FileOptions& options) {
     source_ = MakeRecordText(*in_);
     return OkStatus();
   }
-  compression_ = options.compression.empty() ? compress::FormatOfMark({head, std::min(got, compress::kMarkBytes)})
-                                             : compress::FormatNamed(options.compression);
+  compression_ = options.compression.empty() ? compress::FormatOfMark({head, got}) : compress::FormatNamed(options.compression);
   // Only formats without a mark go by the extension, since a download may have been decompressed on its way.
   const compress::Format* const named = compress::FormatOfFile(path_);
   if (options.compression.empty() && compression_ == nullptr && named != nullptr && got > 0 &&
@@ -161,6 +173,7 @@ Status TextFile::Detect(const FileOptions& options, std::span<const text::Declar
                     "State the options header, skip and quote, or declare the columns.");
     layout_ = std::move(*layout);
     if (options.normalize_names) std::ranges::transform(layout_.names, layout_.names.begin(), NormalizedName);
+    if (!options.csv.header) TUSK_TRY(CheckHeaderNamesAColumn(layout_, declared));
     if (options.lenient) {
       layout_.skips_empty_rows = options.csv.skip_empty_rows.value_or(false);
       layout_.doubts_empty_rows = layout_.doubts_totals = false;

@@ -77,7 +77,7 @@ class Vacuum(unittest.TestCase):
             "CREATE TABLE child WITH (location = 'dfs:///lake/parent/child') AS SELECT 7 AS id",
             "COPY child TO 'dfs:///lake/parent/export/a.parquet'")
         age("/lake/parent/*/*.parquet")
-        self.assertEqual(sql("VACUUM parent", "SELECT id FROM child", "SELECT id FROM 'dfs:///lake/parent/export'"), "7\n7")
+        self.assertEqual(sql("VACUUM parent", "SELECT id FROM child", "SELECT id FROM 'dfs:///lake/parent/export/a.parquet'"), "7\n7")
 
     def test_a_table_is_not_created_among_other_files(self):
         sql("COPY (SELECT 1 AS id) TO 'dfs:///lake/taken/a.parquet'")

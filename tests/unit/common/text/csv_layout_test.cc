@@ -69,6 +69,20 @@ TEST(CsvLayout, SkipsTitlesAndEmptyRowsButNoData) {
   EXPECT_THAT(TableOf("length,mass\nm,kg\n1,2\n3,4\n"), HasSubstr("a row of units"));
 }
 
+TEST(CsvLayout, AsksBeforeItSkipsWhatMayBeData) {
+  for (const char* csv : {"name\nSmith, John\nDoe, Jane\n", "ann,,\nbob,rome,it\ncy,oslo,no\n", "name,,\nann,,\nbob,rome,it\n",
+                          "ann,\nbob,unknown\ncy,3\n", "ann\nbob,NA\ncy,3\n"}) {
+    EXPECT_THAT(TableOf(csv), HasSubstr("may be a title, a header or data; set skip")) << csv;
+    EXPECT_THAT(TableOf(csv, {.header = true}, {{"x"}, {"y"}}), HasSubstr("set skip")) << csv;
+  }
+  EXPECT_THAT(TableOf("ann,NA\nbob,2\ncy,3\n"), HasSubstr("\"ann,NA\", may be a header or data"));
+  EXPECT_EQ(TableOf("ann,NA\nbob,2\n", {}, {{"s"}, {"a", ValueKind::kNumber}}), "/ann|NA/bob|2");
+  EXPECT_EQ(TableOf("game,NA,EU\nx,1,2\n"), "game|NA|EU/x|1|2");
+  EXPECT_EQ(TableOf("Sales\nid,name\n1,x\n"), "id|name/1|x");
+  EXPECT_EQ(TableOf("People,\nname,city\nann,rome\n", {.skip = 1}), "name|city/ann|rome");
+  EXPECT_EQ(TableOf("ann,\nbob,rome\n", {.header = false}), "/ann|NULL/bob|rome");
+}
+
 TEST(CsvLayout, IsFoundWithTheDeclaredColumns) {
   const std::vector<DeclaredColumn> columns = {{"id"}, {"name"}};
   EXPECT_EQ(TableOf("Sales\nid; name\n1; x\n", {}, columns), "id|name/1|x");

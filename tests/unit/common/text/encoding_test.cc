@@ -43,6 +43,19 @@ TEST(Encoding, OfAFileWithBothFormsHasToBeSaid) {
   EXPECT_EQ(Decode("latin-1", both), "M\u00FCller, M\u00FCller");
 }
 
+TEST(Encoding, IsNotTakenForWesternIfThatMakesNoSense) {
+  // Tokyo, Osaka and "test" in Shift JIS, Moscow and Ufa in Windows-1251, and Beijing in GBK.
+  for (const std::string word : {"\x93\x8C\x8B\x9E", "\x91\xE5\x8D\xE3", "\x83\x65\x83\x58\x83\x67", "\xCC\xEE\xF1\xEA\xE2\xE0",
+                                 "\xD3\xF4\xE0", "\xB1\xB1\xBE\xA9"}) {
+    EXPECT_NE(Decode("", "1,M\xFCller\n2," + word + "\n").find("name its encoding"), std::string::npos) << word;
+    EXPECT_TRUE(Decode("windows-1252", "1," + word).starts_with("1,")) << word;
+  }
+  EXPECT_EQ(Decode("shift_jis", "\x93\x8C\x8B\x9E"), "\u6771\u4EAC");
+  for (const std::string western :
+       {"a\xE7\xE3o", "\xFE\xFD\xF0ing", "\xAB\xA0\xE9t\xE9 cr\xE9\xE9\xA0\xBB", "\xA3\xA3\xA3", "Gr\xF6\xDF"})
+    EXPECT_EQ(Decode("", "1," + western), RepairUtf8("1," + western));
+}
+
 TEST(Encoding, RefusesInvalidUtf16WithItsOffset) {
   const std::string high("\x3D\xD8", 2), low("\x18\xDC", 2);
   EXPECT_EQ(Decode("", "\xFF\xFE" + high + low), "\U0001F418");

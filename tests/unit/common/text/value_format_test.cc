@@ -24,6 +24,27 @@ TEST(Date, IsNormalizedWithoutItsColumnOnlyIfItIsUnambiguous) {
     EXPECT_FALSE(ParseNumericDate(invalid)) << invalid;
 }
 
+std::string Respelled(std::string_view date) {
+  std::string buffer;
+  const auto respelled = RespellDate(date, DateOrder::kUnknown, {}, &buffer);
+  return respelled.ok() ? std::string(*respelled) : respelled.status().message();
+}
+
+TEST(Date, NeedsItsCentury) {
+  for (const char* date : {"05-Jan-26", "Jan 5, 26", "05JAN26", "5 January 26 10:00:00.123+0100", "1/2/3", "15.02.26", "260105"})
+    EXPECT_NE(Respelled(date).find("has a year of two digits"), std::string::npos) << date;
+  for (const char* date : {"20260105", "05JAN2026", "Mon Jan 5 10:00:00 2026", "infinity", "0044-03-15 BC"})
+    EXPECT_EQ(Respelled(date), date);
+  EXPECT_EQ(ParseByDatePattern("05-Jan-26", "%d-%b-%y"), "2026-01-05");
+}
+
+TEST(Date, MayHaveATimeOfTwelveHours) {
+  EXPECT_EQ(Respelled("12/31/2026 1:05 PM"), "2026-12-31 13:05");
+  EXPECT_EQ(Respelled("31 Dec 2026 12:05:09am"), "2026-12-31 00:05:09");
+  EXPECT_EQ(Respelled("2026-12-31 12:05 PM"), "2026-12-31 12:05");
+  EXPECT_EQ(Respelled("2026-12-31 12:05 Europe/Amsterdam"), "2026-12-31 12:05 Europe/Amsterdam");
+}
+
 TEST(DatePattern, ReadsOnlyValidDatesOfItsForm) {
   EXPECT_EQ(ParseByDatePattern("31.12.25", "%d.%m.%y"), "2025-12-31");
   EXPECT_EQ(ParseByDatePattern("1/2/69", "%m/%d/%y"), "1969-01-02");

@@ -116,6 +116,39 @@ TEST_F(TextFiles, AreNotListedWhereMetadataDecidesWhichCount) {
   EXPECT_THAT(Listed("/hudi"), HasSubstr("a Hudi table"));
 }
 
+TEST_F(TextFiles, AreNotListedInsideATable) {
+  for (const char* path : {"/d/t/_delta_log/0.json", "/d/t/0.parquet", "/d/t/p=a/q=b/0.parquet", "/d/other/0", "/hudi/.hoodie/x",
+                           "/hudi/p=a/0", "/ice/data/p=a/0", "/ice/metadata/v1.metadata.json", "/acid/base_0000001/0"})
+    Write(path, "x");
+  for (const char* location : {"/d/t/p=a", "/d/t/p=a/q=b", "/d/t/*.parquet", "/d/t/p=*", "/d/t/p=a/**", "/d/*/p=a/q=b/0.parquet"})
+    EXPECT_THAT(Listed(location), HasSubstr("/d/t is a Delta table")) << location;
+  EXPECT_THAT(Listed("/hudi/p=a"), HasSubstr("a Hudi table"));
+  EXPECT_THAT(Listed("/ice/data/p=a"), HasSubstr("an Iceberg table"));
+  EXPECT_THAT(Listed("/acid/base_0000001"), HasSubstr("a Hive ACID table"));
+  EXPECT_EQ(Listed("/d/t/0.parquet"), "/d/t/0.parquet;");
+  EXPECT_EQ(Listed("/d/t/_delta_log/*.json"), "/d/t/_delta_log/0.json;");
+  EXPECT_EQ(Listed("/d/other"), "/d/other/0;");
+}
+
+TEST_F(TextFiles, HaveNoGuessedHeaderThatNamesNoColumn) {
+  Write("/a.csv", "ann,unknown\nbob,2\n");
+  const std::vector<text::DeclaredColumn> declared = {{"s"}, {"a", text::ValueKind::kNumber}};
+  const auto open = [&](const FileOptions& options) {
+    return TextFile::Open(fs_.Open("/a.csv").value(), "/a.csv", options, declared).status();
+  };
+  EXPECT_THAT(FromStatus(open({})).message, HasSubstr("\"ann,unknown\" names no column"));
+  FileOptions stated;
+  stated.csv.header = true;
+  EXPECT_TRUE(open(stated).ok());
+}
+
+TEST_F(TextFiles, MayBeginWithTheMarkOfBzip2) {
+  for (const std::string rows : {"", "1\n2\n3\n"}) {
+    Write("/a.csv", "BZh91AY&SY\n" + rows);
+    EXPECT_EQ(Read("/a.csv"), rows);
+  }
+}
+
 class SequenceFiles : public TextFiles {
  protected:
   // Of a Text and a LongWritable each.
