@@ -18,6 +18,7 @@ tusk_library(sqlgateway_analyzer
     from_items.cc
     grouping.cc
     inserted_rows.cc
+    late_targets.cc
     literal_rows.cc
     literals.cc
     numeric_rules.cc
@@ -29,6 +30,7 @@ tusk_library(sqlgateway_analyzer
     queries.cc
     results.cc
     scope.cc
+    sequence_calls.cc
     set_operations.cc
     special_calls.cc
     sql_functions.cc

@@ -8,6 +8,7 @@
 #include "sqlgateway/analyzer/definitions.h"
 #include "sqlgateway/analyzer/expressions.h"
 #include "sqlgateway/analyzer/from_items.h"
+#include "sqlgateway/analyzer/sequence_calls.h"
 #include "sqlgateway/analyzer/sql_functions.h"
 #include "sqlgateway/dialect/parse.h"
 #include "sqlgateway/dialect/source.h"
@@ -62,8 +63,14 @@ Result<Select> QueryOfCopiedTable(Scope& scope, const dialect::Copy& copy) {
 
 Status AnalyzeCopy(Scope& scope, const PgQuery__CopyStmt& syntax, dialect::Copy* copy) {
   if (copy->from) {
-    if (syntax.where_clause == nullptr) return OkStatus();
+    if (syntax.where_clause == nullptr && copy->columns.empty()) return OkStatus();
     TUSK_ASSIGN(const Relation table, scope.analysis.catalog.FindTarget(*copy->table));
+    std::string defaults;
+    for (const RelationColumn& column : table.columns) {
+      if (!copy->columns.empty() && std::ranges::count(copy->columns, column.name) == 0) defaults += " " + column.default_sql;
+    }
+    TUSK_TRY(CheckSequenceCalls(scope, defaults, defaults));
+    if (syntax.where_clause == nullptr) return OkStatus();
     scope.ranges = {RangeOfRelation(table, copy->table->name, NewEngineAlias(scope, copy->table->name))};
     scope.analysis.allows_subqueries = false;
     TUSK_ASSIGN(copy->where, AnalyzeFilter(scope, syntax.where_clause, "WHERE"));

@@ -55,7 +55,9 @@ Result<Value> AnalyzeMinMax(Scope& scope, const PgQuery__MinMaxExpr& expression)
   TUSK_ASSIGN(const Value common, Unify(scope, &values, is_greatest ? "GREATEST" : "LEAST"));
   // The engine's own functions order these types in another way than its operators do.
   const char category = CategoryOf(common.type);
-  if (category != 'E' && category != 'T' && category != 'U' && !common.type.Is(types::oid::kTimeTz))
+  // Of equal numerics with different scales, the first one wins.
+  const bool has_mixed_scales = common.type.oid == types::oid::kNumeric && common.scale < 0;
+  if (!has_mixed_scales && category != 'E' && category != 'T' && category != 'U' && !common.type.Is(types::oid::kTimeTz))
     return Renamed(common, (is_greatest ? "greatest(" : "least(") + Joined(values) + ")");
   const auto choose = [&](std::vector<Value>& pair) -> Result<Value> {
     TUSK_ASSIGN(const Value wins, ApplyOperator(scope, is_greatest ? ">" : "<", pair[1], pair[0], expression.location));

@@ -6,6 +6,7 @@
 #include "sqlgateway/analyzer/casts.h"
 #include "sqlgateway/analyzer/expressions.h"
 #include "sqlgateway/analyzer/from_items.h"
+#include "sqlgateway/analyzer/sequence_calls.h"
 
 namespace tusk::sql::analyzer {
 namespace {
@@ -56,6 +57,11 @@ Result<Value> AssignedField(Scope& scope, const PgQuery__MultiAssignRef& several
   return AssignedValue(scope, Renamed(value, "(SELECT " + value.sql + rows.tail + ")"), column, false);
 }
 
+Status CheckSequenceCallsOfRow(Scope& scope, const std::vector<dialect::Assignment>& assignments, std::string sql = {}) {
+  for (const dialect::Assignment& assignment : assignments) sql += " " + assignment.sql;
+  return CheckSequenceCalls(scope, sql, sql);
+}
+
 Result<std::vector<dialect::Assignment>> AnalyzeAssignments(Scope& scope, const ChangedTable& table, Nodes targets) {
   std::vector<dialect::Assignment> assignments;
   for (const Node* node : targets) {
@@ -80,6 +86,7 @@ Result<std::vector<dialect::Assignment>> AnalyzeAssignments(Scope& scope, const 
     }
     (earlier != assignments.end() ? *earlier : assignments.emplace_back()) = {column->name, std::move(value.sql)};
   }
+  TUSK_TRY(CheckSequenceCallsOfRow(scope, assignments));
   return assignments;
 }
 
@@ -131,6 +138,27 @@ Result<dialect::Conflict> AnalyzeConflict(Scope scope, const ChangedTable& table
   return conflict;
 }
 
+// Returns the defaults of the columns that get no value. With `end`, it looks only at the columns before that one.
+std::string DefaultsBeside(const Relation& table, const InsertTargets& targets, const RelationColumn* end = nullptr) {
+  std::string sql;
+  for (const RelationColumn& column : table.columns) {
+    if (&column == end) break;
+    if (std::ranges::count(targets.columns, &column) == 0) sql += " " + column.default_sql;
+  }
+  return sql;
+}
+
+// The engine evaluates the given values first, then the defaults, and then RETURNING.
+Status CheckSequenceCallsOfInsert(Scope& scope, const Node* source, const Relation& table, const InsertTargets& targets,
+                                  const dialect::Insert& insert) {
+  if (source == nullptr || targets.columns.empty()) return OkStatus();
+  if (source->select_stmt->n_values_lists == 1)
+    return CheckSequenceCalls(scope, DefaultsBeside(table, targets, std::ranges::max(targets.columns)), insert.sql);
+  const std::string later = DefaultsBeside(table, targets) + " " + insert.returning;
+  TUSK_TRY(CheckSequenceCalls(scope, later, insert.sql));
+  return ReadsLastNumber(later) ? CheckSequenceCalls(scope, insert.sql + later, later) : OkStatus();
+}
+
 Result<AnalyzedChange> AnalyzeInsert(Scope& outer, const PgQuery__InsertStmt& statement, Reader reader,
                                      const std::string& engine_rows) {
   Scope scope = outer.Nested();
@@ -147,8 +175,12 @@ Result<AnalyzedChange> AnalyzeInsert(Scope& outer, const PgQuery__InsertStmt& st
   if (statement.on_conflict_clause != nullptr) {
     TUSK_ASSIGN(insert.conflict, AnalyzeConflict(ScopeOfSeparateClause(scope, with), table, *statement.on_conflict_clause));
   }
-  return WithReturning(ScopeOfSeparateClause(scope, with), table, List(statement.n_returning_list, statement.returning_list),
-                       reader, std::move(insert));
+  TUSK_ASSIGN(AnalyzedChange change,
+              WithReturning(ScopeOfSeparateClause(scope, with), table, List(statement.n_returning_list, statement.returning_list),
+                            reader, std::move(insert)));
+  TUSK_TRY(CheckSequenceCallsOfInsert(scope, statement.select_stmt, table.relation, targets,
+                                      std::get<dialect::Insert>(change.step.body)));
+  return change;
 }
 
 Result<AnalyzedChange> AnalyzeUpdate(Scope& outer, const PgQuery__UpdateStmt& statement, Reader reader) {
@@ -196,6 +228,7 @@ Result<dialect::MergeAction> AnalyzeMergeAction(Scope& scope, const ChangedTable
     TUSK_ASSIGN(Value value, AssignedValue(scope, *when.values[i], *targets.columns[i], targets.overrides_identity));
     action.assignments.push_back({targets.columns[i]->name, std::move(value.sql)});
   }
+  TUSK_TRY(CheckSequenceCallsOfRow(scope, action.assignments, DefaultsBeside(table.relation, targets)));
   return action;
 }
 

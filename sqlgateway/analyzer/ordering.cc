@@ -130,7 +130,7 @@ std::string OrderByText(const std::vector<SortKey>& keys) {
   return text;
 }
 
-Result<std::string> AnalyzeOrderAndLimit(Scope& scope, const PgQuery__SelectStmt& select, std::vector<Column>* targets) {
+Result<Ordering> AnalyzeOrderAndLimit(Scope& scope, const PgQuery__SelectStmt& select, std::vector<Column>* targets) {
   TUSK_ASSIGN(std::vector<SortKey> keys, AnalyzeSortKeys(scope, List(select.n_sort_clause, select.sort_clause), targets));
   const bool is_distinct = select.n_distinct_clause > 0 && Is(select.distinct_clause[0], PG_QUERY__NODE__NODE__NOT_SET);
   for (const SortKey& key : keys) {
@@ -145,15 +145,17 @@ Result<std::string> AnalyzeOrderAndLimit(Scope& scope, const PgQuery__SelectStmt
   const std::string order = OrderByText(keys), skip = offset.empty() ? "" : " OFFSET " + offset;
   const bool has_ties = select.limit_option == PG_QUERY__LIMIT_OPTION__LIMIT_OPTION_WITH_TIES;
   if (limit.empty() && has_ties) return Fail(scope, "2201W", "row count cannot be null in FETCH FIRST ... WITH TIES clause");
-  if (limit.empty()) return order + skip;
-  if (!has_ties) return order + " LIMIT " + limit + skip;
+  if (limit.empty()) return Ordering{std::move(keys), order + skip, order, skip};
+  const std::string last = offset.empty() ? limit : limit + " + coalesce(CAST(" + offset + " AS BIGINT), 0)";
+  if (!has_ties) return Ordering{std::move(keys), order + " LIMIT " + limit + skip, order + " LIMIT " + last, skip};
   if (select.n_distinct_clause > 0)
     return Unsupported(scope, "WITH TIES together with DISTINCT is not supported", -1,
                        "Put the query with DISTINCT into FROM (...).");
   // A window knows no positions.
-  for (SortKey& key : keys) key.target.reset();
-  const std::string last = offset.empty() ? limit : limit + " + coalesce(" + offset + ", 0)";
-  return " QUALIFY " + limit + " > 0 AND rank() OVER (" + OrderByText(keys) + ") <= " + last + order + skip;
+  std::vector<SortKey> values = keys;
+  for (SortKey& key : values) key.target.reset();
+  const std::string ranked = " QUALIFY " + limit + " > 0 AND rank() OVER (" + OrderByText(values) + ") <= " + last + order;
+  return Ordering{std::move(keys), ranked + skip, ranked, skip};
 }
 
 }  // namespace tusk::sql::analyzer

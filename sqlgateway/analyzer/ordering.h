@@ -27,8 +27,14 @@ Result<std::vector<SortKey>> AnalyzeSortKeys(Scope& scope, Nodes items, std::vec
 std::string OrderByText(const std::vector<SortKey>& keys);
 // Returns the key that an item of ORDER BY, DISTINCT ON or GROUP BY means. In GROUP BY, a name means an input column first.
 Result<SortKey> AnalyzeKey(Scope& scope, const Node& node, std::vector<Column>* targets, std::string_view clause);
-// Returns the text of ORDER BY, LIMIT and OFFSET.
-Result<std::string> AnalyzeOrderAndLimit(Scope& scope, const PgQuery__SelectStmt& select, std::vector<Column>* targets);
+struct Ordering {
+  std::vector<SortKey> keys{};
+  // The text of ORDER BY, LIMIT and OFFSET.
+  std::string sql{};
+  // The same in two steps. The first keeps the rows that the second skips.
+  std::string with_skipped_rows{}, offset{};
+};
+Result<Ordering> AnalyzeOrderAndLimit(Scope& scope, const PgQuery__SelectStmt& select, std::vector<Column>* targets);
 
 // This is defined in windows.cc. It returns what stands between the parentheses of OVER.
 Result<std::string> AnalyzeWindow(Scope& scope, const PgQuery__WindowDef& window);

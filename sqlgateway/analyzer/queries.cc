@@ -6,7 +6,9 @@
 #include "sqlgateway/analyzer/casts.h"
 #include "sqlgateway/analyzer/expressions.h"
 #include "sqlgateway/analyzer/from_items.h"
+#include "sqlgateway/analyzer/late_targets.h"
 #include "sqlgateway/analyzer/ordering.h"
+#include "sqlgateway/analyzer/sequence_calls.h"
 #include "sqlgateway/dialect/limits.h"
 #include "sqlgateway/dialect/writer.h"
 
@@ -32,14 +34,20 @@ Status AddTarget(Scope& scope, const PgQuery__ResTarget& target, std::vector<Col
   return OkStatus();
 }
 
-Result<std::string> DistinctClause(Scope& scope, const PgQuery__SelectStmt& select, Select* query) {
+// Clears the items of `movable` whose targets are compared.
+Result<std::string> DistinctClause(Scope& scope, const PgQuery__SelectStmt& select, Select* query,
+                                   std::vector<const Node*>* movable) {
   if (select.n_distinct_clause == 0) return std::string();
   query->has_fixed_targets = true;
   // DISTINCT without ON is a list of one empty node.
-  if (Is(select.distinct_clause[0], PG_QUERY__NODE__NODE__NOT_SET)) return std::string("DISTINCT ");
+  if (Is(select.distinct_clause[0], PG_QUERY__NODE__NODE__NOT_SET)) {
+    std::ranges::fill(*movable, nullptr);
+    return std::string("DISTINCT ");
+  }
   std::vector<std::string> keys;
   for (const Node* node : List(select.n_distinct_clause, select.distinct_clause)) {
     TUSK_ASSIGN(const SortKey key, AnalyzeKey(scope, *node, &query->targets, "DISTINCT ON"));
+    if (key.target) (*movable)[*key.target] = nullptr;
     keys.push_back(key.target ? std::to_string(*key.target + 1) : key.value.sql);
   }
   return "DISTINCT ON (" + Joined(keys) + ") ";
@@ -112,16 +120,19 @@ Result<Select> AnalyzePlainSelect(Scope& scope, const PgQuery__SelectStmt& selec
     scope.uses.emplace();
   Select query;
   scope.outputs = &query.targets;
-  for (const Node* node : List(select.n_target_list, select.target_list))
+  std::vector<const Node*> movable;
+  for (const Node* node : List(select.n_target_list, select.target_list)) {
     TUSK_TRY(AddTarget(scope, *node->res_target, &query.targets));
+    movable.resize(query.targets.size(), IsStar(*node->res_target->val) ? nullptr : node->res_target->val);
+  }
   // WHERE and GROUP BY see the rows before they are grouped.
   std::optional<ColumnUses> uses = std::exchange(scope.uses, std::nullopt);
   TUSK_ASSIGN(const std::string where, AnalyzeFilter(scope, select.where_clause, "WHERE"));
   TUSK_ASSIGN(Grouping grouping, AnalyzeGrouping(scope, select, &query.targets));
   scope.uses = std::move(uses);
   TUSK_ASSIGN(const std::string having, AnalyzeFilter(scope, select.having_clause, "HAVING"));
-  TUSK_ASSIGN(const std::string distinct, DistinctClause(scope, select, &query));
-  TUSK_ASSIGN(const std::string order, AnalyzeOrderAndLimit(scope, select, &query.targets));
+  TUSK_ASSIGN(const std::string distinct, DistinctClause(scope, select, &query, &movable));
+  TUSK_ASSIGN(const Ordering ordering, AnalyzeOrderAndLimit(scope, select, &query.targets));
   AddDependentColumns(scope, &grouping);
   TUSK_TRY(CheckRecursiveTerm(scope, select));
   scope.outputs = nullptr;
@@ -129,8 +140,18 @@ Result<Select> AnalyzePlainSelect(Scope& scope, const PgQuery__SelectStmt& selec
   query.has_fixed_targets |= select.n_group_clause > 0;
   query.tail = (from.empty() ? "" : " FROM " + from) + (where.empty() ? "" : " WHERE " + where) +
                (grouping.items.empty() ? "" : " GROUP BY " + Joined(grouping.items)) +
-               (having.empty() ? "" : " HAVING " + having) + order;
+               (having.empty() ? "" : " HAVING " + having);
+  if (std::optional<Select> outer = WithLateTargets(scope, query, movable, ordering, grouping.items)) return std::move(*outer);
+  query.tail += ordering.sql;
   return query;
+}
+
+Status CheckSequenceCallsOfQuery(Scope& scope, const PgQuery__SelectStmt& select, const Select& query) {
+  const auto reads = [](const Column& target) { return ReadsLastNumber(target.value.sql); };
+  if (!ReadsLastNumber(query.tail) && std::ranges::none_of(query.targets, reads)) return OkStatus();
+  const std::string sql = Print(query);
+  const bool has_one_row = select.n_from_clause == 0 && sql.find("unnest(") == std::string::npos;
+  return has_one_row ? OkStatus() : CheckSequenceCalls(scope, sql, sql);
 }
 
 // ORDER BY and LIMIT of these see only the result's columns.
@@ -138,8 +159,8 @@ Result<Select> AnalyzeCombination(Scope& scope, const PgQuery__SelectStmt& selec
   TUSK_ASSIGN(Select query, select.n_values_lists > 0 ? AnalyzeValuesLists(scope, select) : AnalyzeSetOperation(scope, select));
   if (select.n_locking_clause > 0) return Unsupported(scope, "FOR UPDATE is not allowed with VALUES, UNION, INTERSECT or EXCEPT");
   scope.ranges.push_back({"", query.targets});
-  TUSK_ASSIGN(const std::string order, AnalyzeOrderAndLimit(scope, select, &query.targets));
-  query.tail += order;
+  TUSK_ASSIGN(const Ordering ordering, AnalyzeOrderAndLimit(scope, select, &query.targets));
+  query.tail += ordering.sql;
   return query;
 }
 
@@ -162,6 +183,7 @@ Result<Select> AnalyzeSelect(Scope& outer, const PgQuery__SelectStmt& select, Un
   TUSK_ASSIGN(Select query, is_plain ? AnalyzePlainSelect(scope, select) : AnalyzeCombination(scope, select));
   TUSK_TRY(NoteLocks(scope, select));
   query.head.insert(0, with);
+  if (is_plain) TUSK_TRY(CheckSequenceCallsOfQuery(scope, select, query));
   query.has_fixed_targets |= select.n_sort_clause > 0;
   if (unknown == UnknownTypes::kResolve) TUSK_TRY(ResolveUnknownTargets(scope, &query));
   --outer.analysis.depth;

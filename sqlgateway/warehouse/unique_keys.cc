@@ -9,7 +9,9 @@
 #include <utility>
 
 #include "common/base/try.h"
+#include "sqlgateway/analyzer/from_items.h"
 #include "sqlgateway/tables/file_stats.h"
+#include "sqlgateway/warehouse/field_properties.h"
 
 namespace tusk::sql::warehouse {
 namespace {
@@ -23,7 +25,7 @@ std::string KeyColumn(size_t index) { return "k" + std::to_string(index); }
 std::string KeysIn(Context& context, const Target& target, const tables::Index& key, const DataFiles& files) {
   std::string list, condition = "true";
   for (size_t i = 0; i < key.elements.size(); ++i) {
-    const std::string value = engine::QuoteName(key.elements[i].column);
+    const std::string value = ComparedColumn(target.snapshot->metadata, key.elements[i].column);
     list += (i == 0 ? "" : ", ") + value + " AS " + KeyColumn(i);
     if (!key.nulls_not_distinct) condition += " AND " + value + " IS NOT NULL";
   }
@@ -136,6 +138,12 @@ bool AddsKeyedRows(const tables::Change& change) {
 }
 
 }  // namespace
+
+std::string ComparedColumn(const tables::Metadata& metadata, const std::string& column, std::string sql) {
+  if (sql.empty()) sql = engine::QuoteName(column);
+  const auto field = std::ranges::find(metadata.fields, column, &tables::Field::name);
+  return field == metadata.fields.end() ? sql : analyzer::ReadStored(sql, ColumnType(*field)).sql;
+}
 
 Result<Target> TargetOf(Context& context, TableChange& change) {
   if (!change.base_snapshot && change.base >= 0) {

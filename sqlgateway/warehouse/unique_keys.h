@@ -7,12 +7,17 @@
 // Errors: 23505. Thread: that of the operation.
 #pragma once
 
+#include <string>
 #include <vector>
 
 #include "sqlgateway/tables/keys.h"
 #include "sqlgateway/warehouse/write_rows.h"
 
 namespace tusk::sql::warehouse {
+
+// Returns the column of RowSource, or the expression `sql` for it, in the form in which queries compare it. For example, the
+// stored texts of equal jsonb values may differ.
+std::string ComparedColumn(const tables::Metadata& metadata, const std::string& column, std::string sql = {});
 
 // Checks the files that the transaction has added since the last call.
 Status VerifyKeys(Context& context);

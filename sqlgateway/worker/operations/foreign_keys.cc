@@ -9,6 +9,7 @@
 #include "sqlgateway/warehouse/analysis.h"
 #include "sqlgateway/warehouse/field_properties.h"
 #include "sqlgateway/warehouse/table_properties.h"
+#include "sqlgateway/warehouse/unique_keys.h"
 #include "sqlgateway/warehouse/user_objects.h"
 #include "sqlgateway/worker/authorize.h"
 #include "sqlgateway/worker/operations/constraints.h"
@@ -101,23 +102,30 @@ std::string QueryOfVanishedKeys(Work& work, const warehouse::Target& target, con
   std::string list, differs;
   for (size_t i = 0; i < columns.size(); ++i) {
     const std::string column = engine::QuoteName(columns[i]), number = std::to_string(i);
-    list += (i == 0 ? "old." : ", old.") + column + " AS old_" + number;
-    if (vanished.is_update) list += ", new." + column + " AS new_" + number;
-    differs += (i == 0 ? "old." : " OR old.") + column + " IS DISTINCT FROM new." + column;
+    const std::string before = warehouse::ComparedColumn(target.snapshot->metadata, columns[i], "old." + column),
+                      after = warehouse::ComparedColumn(target.snapshot->metadata, columns[i], "new." + column);
+    list += (i == 0 ? "" : ", ") + before + " AS old_" + number;
+    if (vanished.is_update) list += ", " + after + " AS new_" + number;
+    // As in PostgreSQL, a key has changed even if the new value is equal and only looks different.
+    differs += (i == 0 ? "CAST(" : " OR CAST(") + before + " AS VARCHAR) IS DISTINCT FROM CAST(" + after + " AS VARCHAR)";
   }
   return "SELECT " + list + " FROM " + warehouse::RowSource(work, target) + " AS old JOIN " + changes +
          " AS new ON old.tusk_file = new." + std::string(kFile) + " AND old.file_row_number = new." + std::string(kRow) +
          " WHERE new." + std::string(kKind) + (vanished.is_update ? " = 'u' AND (" + differs + ")" : " = 'd'");
 }
 
-Status ChangeReferringRows(Work& work, const VanishedKeys& vanished) {
+Status ChangeReferringRows(Work& work, const tables::Metadata& referenced, const VanishedKeys& vanished) {
   const auto& [table, key] = *vanished.referring;
   const char action = vanished.is_update ? key.on_update : key.on_delete;
   TUSK_ASSIGN(const warehouse::Target target, warehouse::OpenTarget(work, table));
   dialect::Update update{.table = table, .alias = "referring", .from = vanished.table + " AS vanished"};
   for (size_t i = 0; i < key.columns.size(); ++i) {
     const std::string number = std::to_string(i);
-    update.where += (i == 0 ? "referring." : " AND referring.") + engine::QuoteName(key.columns[i]) + " = vanished.old_" + number;
+    // The comparison is that of the referenced column's type.
+    const std::string own =
+        warehouse::ComparedColumn(target.snapshot->metadata, key.columns[i], "referring." + engine::QuoteName(key.columns[i]));
+    update.where += (i == 0 ? "" : " AND ") + warehouse::ComparedColumn(referenced, key.referenced_columns[i], own) +
+                    " = vanished.old_" + number;
     TUSK_ASSIGN(const size_t column, warehouse::ColumnNumber(target.snapshot->metadata, table.name, key.columns[i]));
     update.assignments.push_back({key.columns[i], action == 'c'   ? "vanished.new_" + number
                                                   : action == 'd' ? warehouse::DefaultOf(target.snapshot->metadata.fields[column])
@@ -235,7 +243,7 @@ Status CarryOutReferentialActions(Work& work, const warehouse::Target& target, c
   work.stages = nullptr;
   Status changed;
   ++cascade_depth;
-  for (size_t i = 0; i < all.size() && changed.ok(); ++i) changed = ChangeReferringRows(work, all[i]);
+  for (size_t i = 0; i < all.size() && changed.ok(); ++i) changed = ChangeReferringRows(work, target.snapshot->metadata, all[i]);
   --cascade_depth;
   if (!changed.ok() || saved.empty()) return changed;
   return warehouse::ReadAllRows(work, "CREATE OR REPLACE TEMP TABLE " + std::string(kChanges) + " AS SELECT * FROM " + saved)

@@ -1,7 +1,9 @@
 #include <algorithm>
 
 #include "common/base/try.h"
+#include "sqlgateway/analyzer/value.h"
 #include "sqlgateway/warehouse/field_properties.h"
+#include "sqlgateway/warehouse/unique_keys.h"
 #include "sqlgateway/warehouse/write_rows.h"
 #include "sqlgateway/worker/authorize.h"
 #include "sqlgateway/worker/operations/operations.h"
@@ -39,47 +41,86 @@ std::string Joined(const std::vector<std::string>& parts, const std::string& wor
 using Keys = std::vector<std::vector<std::string>>;
 
 // Whether the rows `left` and `right` have a key in common; NULL is like no other.
-std::string HaveAKeyInCommon(const Keys& keys, const std::string& left, const std::string& right) {
+std::string HaveAKeyInCommon(const tables::Metadata& metadata, const Keys& keys, const std::string& left,
+                             const std::string& right) {
   std::vector<std::string> any;
   for (const std::vector<std::string>& key : keys) {
     std::vector<std::string> all;
     for (const std::string& column : key) {
       const std::string name = "." + engine::QuoteName(column);
-      all.push_back(left + name + " = " + right + name);
+      all.push_back(warehouse::ComparedColumn(metadata, column, left + name) + " = " +
+                    warehouse::ComparedColumn(metadata, column, right + name));
     }
     any.push_back("(" + Joined(all, " AND ") + ")");
   }
   return any.empty() ? "false" : Joined(any, " OR ");
 }
 
-std::string ColumnsOfKey(const std::vector<std::string>& key, const std::string& ending) {
+std::string ColumnsOfKey(const tables::Metadata& metadata, const std::vector<std::string>& key, const std::string& ending) {
   std::vector<std::string> names;
-  for (const std::string& column : key) names.push_back(engine::QuoteName(column) + ending);
+  for (const std::string& column : key) names.push_back(warehouse::ComparedColumn(metadata, column) + ending);
   return Joined(names, ending.empty() ? ", " : " OR ");
 }
 
 // DO NOTHING among the new rows: as if they came one after the other. In each round those stay that nobody before them can stand against, and those go
 // that have a key of theirs.
-Status KeepFirstOfEachKey(Work& work, const Keys& keys) {
+Status KeepFirstOfEachKey(Work& work, const tables::Metadata& metadata, const Keys& keys) {
   const std::string table(kExcluded);
   std::string first;
   for (const std::vector<std::string>& key : keys) {
-    first += (first.empty() ? " QUALIFY (" : " AND (") + ColumnsOfKey(key, " IS NULL") + " OR row_number() OVER (PARTITION BY " +
-             ColumnsOfKey(key, "") + " ORDER BY rowid) = 1)";
+    first += (first.empty() ? " QUALIFY (" : " AND (") + ColumnsOfKey(metadata, key, " IS NULL") +
+             " OR row_number() OVER (PARTITION BY " + ColumnsOfKey(metadata, key, "") + " ORDER BY tusk_position) = 1)";
   }
   TUSK_TRY(warehouse::ReadAllRows(work, "ALTER TABLE " + table + " ADD COLUMN tusk_stays BOOLEAN").status());
   while (true) {
     TUSK_ASSIGN(const auto open, warehouse::ReadAllRows(work, "SELECT 1 FROM " + table + " WHERE tusk_stays IS NULL LIMIT 1"));
     if (open.empty()) break;
-    TUSK_TRY(warehouse::ReadAllRows(work, "UPDATE " + table + " SET tusk_stays = true WHERE rowid IN (SELECT rowid FROM " +
+    TUSK_TRY(warehouse::ReadAllRows(work, "UPDATE " + table +
+                                              " SET tusk_stays = true WHERE tusk_position IN (SELECT tusk_position FROM " +
                                               table + " WHERE tusk_stays IS NULL" + first + ")")
                  .status());
     TUSK_TRY(warehouse::ReadAllRows(
                  work, "DELETE FROM " + table + " AS later WHERE tusk_stays IS NULL AND EXISTS (SELECT 1 FROM " + table +
-                           " AS stays WHERE stays.tusk_stays AND (" + HaveAKeyInCommon(keys, "stays", "later") + "))")
+                           " AS stays WHERE stays.tusk_stays AND (" + HaveAKeyInCommon(metadata, keys, "stays", "later") + "))")
                  .status());
   }
   return warehouse::ReadAllRows(work, "ALTER TABLE " + table + " DROP COLUMN tusk_stays").status();
+}
+
+// NOT NULL and CHECK apply to each proposed row, even if a conflict keeps it from being inserted.
+Status CheckProposedRows(Work& work, const warehouse::Target& target) {
+  std::vector<std::string> values;
+  for (const tables::Field& field : target.snapshot->metadata.fields)
+    values.push_back("excluded." + engine::QuoteName(field.name));
+  TUSK_ASSIGN(const std::string checked, warehouse::CheckedRows(work, target,
+                                                                "SELECT " + warehouse::FittedColumns(target, values) + " FROM " +
+                                                                    std::string(kExcluded) + " AS excluded"));
+  // The engine evaluates only the columns that are used.
+  return warehouse::ReadAllRows(work, "SELECT max(hash(COLUMNS(*))) FROM (" + checked + ")").status();
+}
+
+Result<bool> HasRepeatedKey(Work& work, const tables::Metadata& metadata, const Keys& keys) {
+  for (const std::vector<std::string>& key : keys) {
+    TUSK_ASSIGN(const auto twice,
+                warehouse::ReadAllRows(work, "SELECT 1 FROM " + std::string(kExcluded) + " WHERE NOT (" +
+                                                 ColumnsOfKey(metadata, key, " IS NULL") + ") GROUP BY " +
+                                                 ColumnsOfKey(metadata, key, "") + " HAVING count(*) > 1 LIMIT 1"));
+    if (!twice.empty()) return true;
+  }
+  return false;
+}
+
+// A proposed row has no effect if it fails the WHERE clause of DO UPDATE, unless an earlier one has updated the same row.
+Status DropRowsWithoutEffect(Work& work, const warehouse::Target& target, const dialect::Merge& merge, const std::string& where) {
+  const std::string alias = engine::QuoteName(merge.alias);
+  const std::string matches = "SELECT excluded.tusk_position, bool_or((" + where + ") IS TRUE) OVER (PARTITION BY " + alias +
+                              ".tusk_file, " + alias + ".file_row_number ORDER BY excluded.tusk_position) AS is_updated FROM " +
+                              warehouse::RowSource(work, target) + " AS " + alias + " JOIN " + merge.source + " ON " +
+                              merge.condition;
+  return warehouse::ReadAllRows(work, "DELETE FROM " + std::string(kExcluded) +
+                                          " WHERE tusk_position IN (SELECT tusk_position FROM (" + matches +
+                                          ") GROUP BY tusk_position HAVING NOT bool_or(is_updated))")
+      .status();
 }
 
 // ON CONFLICT, as a MERGE of the new rows in kExcluded.
@@ -87,18 +128,21 @@ Result<uint64_t> MergeNewRows(Work& work, const warehouse::Target& target, const
                               const std::string& name) {
   const dialect::Conflict& conflict = *insert.conflict;
   TUSK_ASSIGN(const Keys keys, KeysOf(target, conflict));
+  TUSK_TRY(CheckProposedRows(work, target));
+  const tables::Metadata& metadata = target.snapshot->metadata;
   const std::string alias = engine::QuoteName(name), table(kExcluded);
   dialect::Merge merge{.table = insert.table,
                        .alias = name,
                        .source = table + " AS excluded",
-                       .condition = HaveAKeyInCommon(keys, alias, "excluded")};
+                       .condition = HaveAKeyInCommon(metadata, keys, alias, "excluded")};
   using Kind = dialect::MergeAction::Kind;
   if (conflict.update) {
-    for (const std::vector<std::string>& key : keys) {
-      TUSK_ASSIGN(const auto twice,
-                  warehouse::ReadAllRows(work, "SELECT 1 FROM " + table + " WHERE NOT (" + ColumnsOfKey(key, " IS NULL") +
-                                                   ") GROUP BY " + ColumnsOfKey(key, "") + " HAVING count(*) > 1 LIMIT 1"));
-      if (twice.empty()) continue;
+    TUSK_ASSIGN(bool has_repeated_key, HasRepeatedKey(work, metadata, keys));
+    if (has_repeated_key && !conflict.where.empty() && !analyzer::IsVolatile({conflict.where})) {
+      TUSK_TRY(DropRowsWithoutEffect(work, target, merge, conflict.where));
+      TUSK_ASSIGN(has_repeated_key, HasRepeatedKey(work, metadata, keys));
+    }
+    if (has_repeated_key) {
       return Refuse(sqlstate::kCardinality, "ON CONFLICT DO UPDATE command cannot affect row a second time",
                     "Ensure that no rows proposed for insertion within the same command have duplicate constrained values.");
     }
@@ -108,7 +152,7 @@ Result<uint64_t> MergeNewRows(Work& work, const warehouse::Target& target, const
                                               warehouse::RowSource(work, target) + " AS " + alias + " WHERE " + merge.condition +
                                               ")")
                  .status());
-    TUSK_TRY(KeepFirstOfEachKey(work, keys));
+    TUSK_TRY(KeepFirstOfEachKey(work, metadata, keys));
   }
   dialect::MergeAction& added = merge.actions.emplace_back();
   added.kind = Kind::kInsert;
@@ -148,8 +192,9 @@ Result<Outcome> Run(Work& work, const dialect::Insert& insert) {
   for (size_t i = 0; i < fields.size(); ++i)
     list += ", " + AsColumn(fields[i], values[i].empty() ? warehouse::DefaultOf(fields[i]) : values[i]);
   if (insert.conflict) {
-    TUSK_TRY(
-        warehouse::ReadAllRows(work, "CREATE OR REPLACE TEMP TABLE tusk_excluded AS SELECT " + list.substr(2) + from).status());
+    TUSK_TRY(warehouse::ReadAllRows(
+                 work, "CREATE OR REPLACE TEMP TABLE tusk_excluded AS SELECT row_number() OVER () AS tusk_position" + list + from)
+                 .status());
     TUSK_ASSIGN(const uint64_t changed, MergeNewRows(work, target, insert, name));
     return Returning(work, insert.returning, name, "INSERT 0", changed);
   }

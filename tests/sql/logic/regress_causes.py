@@ -11,7 +11,6 @@ CAUSES: list[tuple[str, str, str]] = [
     ("A column of type `numeric` without a precision does not keep trailing zeros", "numeric", r"FROM (ceil_floor_round|num_input_test)"),
     ("`pg_enum.enumsortorder` is the position of a label", "enum", r"enumsortorder"),
     ("The fields of a table's row have the names that its alias gives them", "rowtypes", r"row_to_json\(i\) from int8_tbl i\(x,y\)"),
-    ("`nextval` in a select list is also called for rows that `LIMIT` drops", "limit", r"currval"),
     ("An aggregate without `ORDER BY`", "jsonb?", r"(array|jsonb?)_agg\(q\).*generate_series|json_object_agg\(.*FROM foo"),
     ("A back reference to a group that has matched an empty string", "regex", r"\$\(\)\|\^"),
 ]
