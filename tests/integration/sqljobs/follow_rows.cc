@@ -20,7 +20,7 @@ void FollowRows(Environment& env) {
   const std::string out = arguments.Get("OUT");
   const bool is_first_attempt = arguments.task().attempt.ends_with("_0");
   const auto rows =
-      arguments.Find("files")
+      arguments.Find("external")
           ? env.From(tusk::sql::RowsOfFiles<Row>(env, arguments.Get("TABLE")))
           : env.From(tusk::sql::RowsOf<Row>(env, arguments.Get("TABLE"), {.skip_changes = arguments.Find("skip").has_value()}));
   rows.To(TextFiles(out + "/rows"), AsJson{"id", "note", "day"});
@@ -39,7 +39,7 @@ int main(int argc, char** argv) {
   tusk::mr::UsageText usage = StreamUsage("Follows a table; the first driver is killed at a row with the note \"kill\".");
   usage.positionals = {{"TABLE", "to follow", "shop.visits"}, {"OUT", "folder", "/out"}};
   usage.options = {{.name = "skip", .help = "pass over changes", .flag = true},
-                   {.name = "files", .help = "the table is an external one", .flag = true},
+                   {.name = "external", .help = "the table is an external one", .flag = true},
                    {.name = "kafka", .help = "brokers that get the rows, too"}};
   return tusk::sql::Main(argc, argv, FollowRows, usage);
 }

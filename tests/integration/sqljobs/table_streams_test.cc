@@ -47,7 +47,7 @@ TEST_F(TableStreams, GiveEachRowOfAnExternalTableOnceThroughAKill) {
     ASSERT_TRUE(dfs::WriteWholeFile(cluster_.fs(), "/in/" + std::to_string(file), text, {.create_parents = true}).ok());
   };
   for (int file = 0; file < 6; ++file) write(file);
-  auto stream = cluster_.Begin(TUSK_FOLLOW_ROWS, "t /out --files --wait");
+  auto stream = cluster_.Begin(TUSK_FOLLOW_ROWS, "t /out --external --wait");
   EXPECT_TRUE(Gets("/out/counts", 120'000));
   write(6);
   EXPECT_TRUE(Gets("/out/counts", 140'000));
