@@ -35,7 +35,7 @@ Result<Value> ConvertElements(Scope& scope, Value array, const types::Type& elem
   Value converted = MapElements(array, [&](const Value& one) {
     Result<Value> result = Coerce(scope, one, element, context);
     if (!result.ok()) status = result.status();
-    return result.ok() ? std::move(*result) : one;
+    return result.ok() ? *result : one;
   });
   TUSK_TRY(status);
   return converted;

@@ -10,7 +10,8 @@ namespace tusk::sql::analyzer {
 namespace {
 
 // A name that matches nothing exactly may match in another letter case, as the names in files need to.
-enum class NameMatch { kExact, kAnyCase };
+// A hidden column, such as filename, is found without a qualifier only if nothing else has its name.
+enum class NameMatch { kExact, kAnyCase, kHidden };
 
 struct FoundRange {
   Scope* scope = nullptr;
@@ -18,7 +19,7 @@ struct FoundRange {
 };
 
 bool NamesMatch(std::string_view a, std::string_view b, NameMatch match) {
-  return match == NameMatch::kExact ? a == b : text::EqualsIgnoreCase(a, b);
+  return match == NameMatch::kAnyCase ? text::EqualsIgnoreCase(a, b) : a == b;
 }
 
 FoundRange FindRange(Scope& scope, std::string_view schema, std::string_view alias) {
@@ -35,7 +36,7 @@ FoundRange FindRange(Scope& scope, std::string_view schema, std::string_view ali
 void AddMatches(const Range& range, std::string_view name, NameMatch match, std::vector<const Column*>* found) {
   const size_t before = found->size();
   for (const Column& column : range.columns) {
-    if (NamesMatch(column.name, name, match)) found->push_back(&column);
+    if (column.is_hidden == (match == NameMatch::kHidden) && NamesMatch(column.name, name, match)) found->push_back(&column);
   }
   if (found->size() == before && range.ignores_case && match == NameMatch::kExact)
     AddMatches(range, name, NameMatch::kAnyCase, found);
@@ -132,6 +133,8 @@ Result<Column> FindByName(Scope& scope, const std::string& name, int location) {
     const auto output = std::ranges::find(*level->outputs, name, &Column::name);
     if (output != level->outputs->end()) return *output;
   }
+  TUSK_ASSIGN(std::optional<Column> hidden, FindUnqualified(scope, name, NameMatch::kHidden, location));
+  if (hidden) return std::move(*hidden);
   return NoColumn(scope, nullptr, name, location);
 }
 
@@ -139,6 +142,7 @@ Result<Column> FindInRange(Scope& scope, const FoundRange& found, const std::str
   std::vector<const Column*> columns;
   AddMatches(*found.range, name, NameMatch::kExact, &columns);
   if (columns.empty()) AddMatches(*found.range, name, NameMatch::kAnyCase, &columns);
+  if (columns.empty()) AddMatches(*found.range, name, NameMatch::kHidden, &columns);
   return columns.empty() ? NoColumn(scope, found.range, name, location) : OnlyMatch(scope, *found.scope, columns, location);
 }
 

@@ -264,7 +264,8 @@ FromSource SourceOfRelation(Scope& scope, const Relation& relation, const std::s
     // The engine drops the columns that are not used, and GROUP BY sees plain columns.
     source.sql = "(SELECT " + PrintTargets(source.range.columns, names) + " FROM " + source.sql + ") AS " + engine_alias;
     source.range.columns = ColumnsUnder(engine_alias, std::move(source.range.columns));
-  } else if (relation.kind == Relation::Kind::kFiles && std::ranges::count(names, "\"filename\"") == 0) {
+  } else if ((relation.kind == Relation::Kind::kFiles || relation.kind == Relation::Kind::kTable) &&
+             std::ranges::count(names, "\"filename\"") == 0) {
     // The engine's scans of files have this column without listing it.
     source.range.columns.push_back(
         {.name = "filename", .value = {engine_alias + ".filename", {types::oid::kText}}, .is_hidden = true});

@@ -145,7 +145,7 @@ Value MapElements(const Value& value, const std::function<Value(const Value&)>& 
     mapped.sql = "list_transform(" + list + ", lambda " + variable(level) + ": " + mapped.sql + ")";
   }
   mapped.type.dimensions += value.type.dimensions;
-  return {is_unchanged ? value.sql : std::move(mapped.sql), std::move(mapped.type)};
+  return {is_unchanged ? value.sql : mapped.sql, std::move(mapped.type)};
 }
 
 std::string LabelsOf(const types::UserType& enumeration) {

@@ -3,6 +3,7 @@
 #include <utility>
 
 #include <duckdb/common/vector/list_vector.hpp>
+#include <duckdb/planner/expression.hpp>
 #include "sqlgateway/engine/array_elements.h"
 #include "sqlgateway/engine/array_functions.h"
 #include "sqlgateway/engine/codecs.h"

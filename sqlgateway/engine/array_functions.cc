@@ -64,8 +64,8 @@ void DescribeDimensions(DataChunk& in, ExpressionState&, Vector& out) {
   DescribeShapes(in, out, [&in](const ArrayShape& shape, const ValueOut& result) {
     const int64_t lower = IntegerAt(in, 1, result.row);
     std::string text;
-    for (int32_t dimension = 1; const int32_t length = DimensionLength(shape, dimension); ++dimension)
-      text += "[" + std::to_string(lower) + ":" + std::to_string(lower + length - 1) + "]";
+    for (int32_t dimension = 1; DimensionLength(shape, dimension) != 0; ++dimension)
+      text += "[" + std::to_string(lower) + ":" + std::to_string(lower + DimensionLength(shape, dimension) - 1) + "]";
     result.SetBytes(text);
     return !text.empty();
   });

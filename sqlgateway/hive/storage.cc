@@ -43,7 +43,8 @@ Status UnsupportedStorage(const std::string& what, std::string hint = {}) {
 
 std::string PropertyOr(const Properties& properties, const std::string& name, std::string fallback) {
   const auto found = properties.find(name);
-  return found == properties.end() ? std::move(fallback) : found->second;
+  if (found == properties.end()) return fallback;
+  return found->second;
 }
 
 // Hive takes a number for the code of a byte, and otherwise only the first character.
