@@ -18,9 +18,6 @@ Status AddGroupItems(Scope& scope, Nodes nodes, std::vector<Column>* targets, bo
   for (const Node* node : nodes) {
     if (!IsItemList(*node) && !Is(node, PG_QUERY__NODE__NODE_GROUPING_SET)) {
       TUSK_ASSIGN(const SortKey key, AnalyzeKey(scope, *node, targets, "GROUP BY"));
-      if (key.value.type.Is(types::oid::kJson) && !scope.analysis.has_loose_types)
-        return Fail(scope, sqlstate::kUndefinedFunction, "could not identify an equality operator for type json",
-                    key.value.location, "Cast it to jsonb or text.");
       if (key.target) named->push_back(*key.target);
       grouping->items.push_back(key.target && key.value.is_constant ? std::to_string(*key.target + 1) : key.value.sql);
     } else if (IsItemList(*node)) {

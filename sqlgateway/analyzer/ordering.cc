@@ -112,9 +112,6 @@ Result<std::vector<SortKey>> AnalyzeSortKeys(Scope& scope, Nodes items, std::vec
   for (const Node* item : items) {
     TUSK_ASSIGN(SortKey key, AnalyzeKey(scope, *item->sort_by->node, targets, "ORDER BY"));
     TUSK_TRY(ReadDirection(scope, *item->sort_by, &key));
-    if (key.value.type.Is(types::oid::kJson) && !scope.analysis.has_loose_types)
-      return Fail(scope, sqlstate::kUndefinedFunction, "could not identify an ordering operator for type json",
-                  key.value.location, "Cast it to jsonb or text.");
     keys.push_back(std::move(key));
   }
   return keys;

@@ -12,6 +12,7 @@ CAUSES: list[tuple[str, str, str]] = [
     ("`pg_enum.enumsortorder` is the position of a label", "enum", r"enumsortorder"),
     ("The fields of a table's row have the names that its alias gives them", "rowtypes", r"row_to_json\(i\) from int8_tbl i\(x,y\)"),
     ("An aggregate without `ORDER BY`", "jsonb?", r"(array|jsonb?)_agg\(q\).*generate_series|json_object_agg\(.*FROM foo"),
+    ("An aggregate without `ORDER BY`", "aggregates", r"string_agg\(v, .*from bytea_test_table"),
     ("A back reference to a group that has matched an empty string", "regex", r"\$\(\)\|\^"),
 ]
 
