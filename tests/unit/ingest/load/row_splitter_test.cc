@@ -58,8 +58,9 @@ TEST(RowSplitter, AsksWhereAValueCanBeReadInTwoWays) {
 TEST(RowSplitter, ReadsDatesWithTheYearInFrontOrTheNameOfAMonth) {
   for (const std::string day : {"2026/12/31", "31 Dec 2026", "31-DEC-2026", "December 31, 2026"})
     EXPECT_EQ(RowsOf("day\n" + day + " 10:30\n"), "2 {'day':'2026-12-31 10:30'}\n");
-  for (const std::string day : {"2026-12-31T10:30:00.5-01:00", "2026-12-31 10:30:00-01", "31 Ma 2026", "31 Dec 26"})
+  for (const std::string day : {"2026-12-31T10:30:00.5-01:00", "2026-12-31 10:30:00-01", "31 Ma 2026"})
     EXPECT_EQ(RowsOf("day\n" + day + "\n"), "2 {'day':'" + day + "'}\n");
+  EXPECT_THAT(RowsOf("day\n31 Dec 26\n"), HasSubstr("2 '31 Dec 26' has a year of two digits"));
 }
 
 TEST(RowSplitter, DoesNotGuessAfterTheSniffedText) {
