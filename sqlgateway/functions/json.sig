@@ -147,3 +147,6 @@ function jsonb_path_exists jsonb_path_exists_tz jsonb_path_match jsonb_path_matc
   vars jsonb default NULL, silent bool default false) -> bool = unsupported
 function jsonb_path_query jsonb_path_query_tz jsonb_path_query_array jsonb_path_query_array_tz jsonb_path_query_first
   jsonb_path_query_first_tz(target jsonb, path text, vars jsonb default NULL, silent bool default false) -> jsonb = unsupported
+
+# PostgreSQL needs an explicit cast. Scripts for the releases repair dead letters with SET data = replace(data, ...).
+cast assignment(text) -> json = tusk_input($1, 'json')

@@ -144,7 +144,7 @@ class SqlPrivileges(unittest.TestCase):
             "CREATE POLICY p ON r USING (a > 0)": "CREATE POLICY", "DROP POLICY p ON r": "DROP POLICY",
             "ALTER DEFAULT PRIVILEGES GRANT SELECT ON TABLES TO bob": "DEFAULT PRIVILEGES", "CREATE ROLE x": "CREATE ROLE",
             "GRANT SELECT ON r TO bob WITH GRANT OPTION": "GRANT OPTION", "GRANT SELECT ON r TO bob GRANTED BY ann": "GRANTED BY",
-            "GRANT ann TO bob": "of a role", "REVOKE CONNECT ON DATABASE r FROM bob": "only on tables", "DROP OWNED BY ann": "DROP OWNED",
+            "GRANT ann TO bob": "of a role", "REVOKE CONNECT ON DATABASE r FROM bob": "REVOKE ON DATABASE", "DROP OWNED BY ann": "DROP OWNED",
             "CREATE VIEW rv WITH (security_invoker) AS SELECT 1": "security_invoker", "SECURITY LABEL ON TABLE r IS 'x'": "SECURITY LABEL",
         }.items():
             self.assert_refused("ann", statement, "0A000", words)
