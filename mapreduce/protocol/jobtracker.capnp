@@ -92,11 +92,16 @@ struct TrackerRegisterRequest {
   running @9 :List(Job.AttemptId);
   finishedMaps @10 :List(Job.AttemptId);
   memory @11 :UInt64;               # bytes for all tasks together; 0: not known, no limit
+  runningMs @12 :List(UInt64);      # for how long each attempt of `running` has been there
+  jobs @13 :List(Text);             # all jobs of which the tracker has something
+  epoch @14 :UInt64;                # the highest that the tracker had seen when it made these lists
+  knowsStandbys @15 :Bool;          # false: a tracker of an earlier release, which a standby refuses with notLeader
 }
 struct TrackerRegisterReply {
   epoch @0 :UInt64;
   heartbeatMs @1 :UInt32;
   forgetJobs @2 :List(Text);        # jobs whose local files may go
+  standby @3 :Bool;                 # this master does not lead: it has noted the tracker, and ignored the lists
 }
 
 struct TrackerHeartbeatRequest {
@@ -112,14 +117,21 @@ struct TrackerHeartbeatRequest {
   instance @1 :UInt64;
   sequence @2 :UInt64;              # of this report; the tracker repeats it until answered
   updates @3 :List(Update);         # sent at once when an attempt ends, else with the next heartbeat
+  epoch @4 :UInt64;                 # the highest that the tracker has seen
+  knowsStandbys @5 :Bool;
 }
 struct TrackerHeartbeatReply {
   epoch @0 :UInt64;
   register @1 :Bool;                # the JobTracker does not know this tracker: register again
+  standby @2 :Bool;                 # this master does not lead, and has ignored the updates
+  masters @3 :List(Text);           # from the leader of a group that has more than one member: the addresses of all
 }
 
 struct CanCommitRequest { attempt @0 :Job.AttemptId; }
-struct CanCommitReply { granted @0 :Bool; }    # the first attempt of a task to ask wins; false: stop, another attempt has it
+struct CanCommitReply {
+  granted @0 :Bool;                 # the first attempt of a task to ask wins; false: stop, another attempt has it
+  epoch @1 :UInt64;                 # a TaskTracker that has seen a higher one asks again; 0: from an earlier release
+}
 
 struct MapEventsRequest {
   job @0 :Text;

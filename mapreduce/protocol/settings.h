@@ -10,8 +10,9 @@ using config::Millis;
 using config::Setting;
 using config::SettingInfo;
 
-inline constexpr Setting<std::string> kJobTrackerAddress{"mapreduce.jobtracker_address", "127.0.0.1:8021",
-                                                         "Where the JobTracker listens for requests."};
+inline constexpr Setting<std::string> kJobTrackerAddress{
+    "mapreduce.jobtracker_address", "127.0.0.1:8021",
+    "Where the JobTracker listens for requests; with standbys, the addresses of all JobTrackers, separated by commas."};
 inline constexpr Setting<std::string> kJobTrackerHttpAddress{"mapreduce.jobtracker_http_address", "127.0.0.1:50030",
                                                              "Where the JobTracker serves its pages."};
 inline constexpr Setting<std::string> kJobTrackerDir{"mapreduce.jobtracker_dir", "", "Folder of the JobTracker's journal."};
