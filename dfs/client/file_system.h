@@ -55,7 +55,14 @@ struct ClientOptions {
   std::chrono::milliseconds lease_renewal{20'000};  // while files are open for writing
   bool durable_close = true;                        // dfs.durable_close, of files that do not say
   bool wait_out_safe_mode = true;                   // false: kSafeMode at once, as the shell wants
+  // All NameNodes of a group. The list is ignored unless it contains `namenode`, so that setting `namenode` alone is enough to
+  // reach another cluster.
+  std::vector<net::Endpoint> namenodes{};
+  std::string nameservice{};   // the NAME of hdfs://NAME; empty: none
+  bool standby_reads = false;  // dfs.standby_reads
   static Result<ClientOptions> FromConfig(const config::Config& config);
+  // The addresses that the client tries.
+  std::vector<net::Endpoint> NameNodes() const;
 };
 
 struct NewMode {  // permission bits of what is made
@@ -214,8 +221,11 @@ class FileSystem {  // as many functions as HDFS has operations
   virtual ~FileSystem() = default;
   static Result<std::shared_ptr<FileSystem>> Connect(ClientOptions options);
 
-  // "hdfs://host:port" of the NameNode, and "/user/NAME" of the caller: where relative paths of tools begin. No request.
+  // "hdfs://NAME", or "hdfs://host:port" of the first NameNode if the file system has no name, and "/user/NAME" of the caller:
+  // where relative paths of tools begin. No request.
   virtual std::string Uri() const = 0;
+  // The addresses that the client was given. A path may name any of them instead of Uri().
+  virtual std::vector<net::Endpoint> NameNodes() const { return {}; }
   virtual std::string HomeDirectory() const = 0;
   virtual Result<FsStats> Stats() = 0;
 

@@ -1,4 +1,5 @@
 // Where a client's options come from: the configuration, and the login name.
+#include <algorithm>
 #include <charconv>
 
 #include "common/base/login_name.h"
@@ -19,6 +20,11 @@ Result<uint16_t> ParseUmask(const std::string& text) {
 }
 
 }  // namespace
+
+std::vector<net::Endpoint> ClientOptions::NameNodes() const {
+  if (std::find(namenodes.begin(), namenodes.end(), namenode) != namenodes.end()) return namenodes;
+  return {namenode};
+}
 
 Result<ClientOptions> ClientOptions::FromConfig(const config::Config& config) {
   ClientOptions options;

@@ -45,6 +45,7 @@ tusk_library(dfs_namenode
     blocks/copies_under_way.cc
     blocks/generation_history.cc
     blocks/inventory.cc
+    blocks/leadership.cc
     blocks/node_admin.cc
     blocks/node_admission.cc
     blocks/node_orders.cc

@@ -43,10 +43,11 @@ void TokenKeys::Rotate(int64_t now) {
   std::erase_if(keys_, [&](const Key& key) { return key.key.expires_ms < now; });
 }
 
-std::string TokenKeys::Mint(BlockId block, uint8_t modes, std::string_view user) {
+std::string TokenKeys::Mint(BlockId block, uint8_t modes, std::string_view user, uint64_t epoch) {
   const int64_t now = clock_.WallMillis();
   Rotate(now);
-  const BlockToken token{.expires_ms = now + interval_ms_, .block = block, .modes = modes, .user = std::string(user)};
+  const BlockToken token{
+      .expires_ms = now + interval_ms_, .block = block, .modes = modes, .user = std::string(user), .epoch = epoch};
   return MintToken(token, keys_[keys_.size() - 2].key);
 }
 

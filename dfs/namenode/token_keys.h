@@ -2,7 +2,8 @@
 //
 // A key is handed out one interval before it signs, signs for one interval, and is valid for two intervals from then on: a token
 // lives for one interval, and every DataNode that heartbeats knows the key of each token it is shown.
-// Recovery: none is kept; a restarted NameNode makes new ones (DataNodes keep the old ones until they expire).
+// Recovery: none is kept; a restarted NameNode makes new ones (DataNodes keep the old ones until they expire). Each member of
+//           a group has keys of its own, and DataNodes hold those of all members.
 // Thread: namespace loop.
 #pragma once
 
@@ -21,7 +22,8 @@ class TokenKeys {
  public:
   TokenKeys(const Clock& clock, std::chrono::milliseconds interval);
 
-  std::string Mint(BlockId block, uint8_t modes, std::string_view user);
+  // An epoch of 0 gives the form of token that released DataNodes can read.
+  std::string Mint(BlockId block, uint8_t modes, std::string_view user, uint64_t epoch = 0);
   uint32_t newest();                   // id of the key that signs next
   std::vector<dfs::BlockKey> valid();  // oldest first
 

@@ -13,7 +13,8 @@
 namespace tusk::dfs {
 namespace {
 
-constexpr uint8_t kVersion = 1;
+constexpr uint8_t kVersionWithoutEpoch = 1;
+constexpr uint8_t kVersionWithEpoch = 2;
 constexpr size_t kFixedBytes = 24;
 constexpr size_t kMacBytes = 32;
 
@@ -76,13 +77,14 @@ std::string Modes(uint8_t modes) {
 std::string MintToken(const BlockToken& token, const BlockKey& key) {
   const std::string_view user = std::string_view(token.user).substr(0, kMaxTokenUserBytes);
   std::string bytes;
-  bytes.reserve(kFixedBytes + user.size() + kMacBytes);
-  PutTokenField(bytes, kVersion);
+  bytes.reserve(kFixedBytes + sizeof token.epoch + user.size() + kMacBytes);
+  PutTokenField(bytes, token.epoch == 0 ? kVersionWithoutEpoch : kVersionWithEpoch);
   PutTokenField(bytes, token.modes);
   PutTokenField(bytes, static_cast<uint16_t>(user.size()));
   PutTokenField(bytes, key.id);
   PutTokenField(bytes, token.expires_ms);
   PutTokenField(bytes, token.block.value());
+  if (token.epoch != 0) PutTokenField(bytes, token.epoch);
   bytes += user;
   const auto mac = Mac(bytes, key.secret);
   bytes.append(reinterpret_cast<const char*>(mac.data()), mac.size());
@@ -93,9 +95,12 @@ Result<BlockToken> DecodeToken(std::string_view bytes) {
   if (bytes.empty()) return Refused("the request carries no block token; ask the NameNode for the block's locations");
   if (bytes.size() < kFixedBytes + kMacBytes) return Refused("the block token is cut off");
   const auto version = GetTokenField<uint8_t>(bytes, 0);
-  if (version != kVersion) return Refused("the block token has version " + std::to_string(version) + "; this DataNode knows 1");
+  if (version != kVersionWithoutEpoch && version != kVersionWithEpoch) {
+    return Refused("the block token has version " + std::to_string(version) + "; this DataNode knows 1 and 2");
+  }
+  const size_t user_at = kFixedBytes + (version == kVersionWithEpoch ? sizeof(uint64_t) : 0);
   const auto user_bytes = GetTokenField<uint16_t>(bytes, 2);
-  if (user_bytes > kMaxTokenUserBytes || bytes.size() != kFixedBytes + user_bytes + kMacBytes) {
+  if (user_bytes > kMaxTokenUserBytes || bytes.size() != user_at + user_bytes + kMacBytes) {
     return Refused("the block token of " + std::to_string(bytes.size()) + " bytes does not have the length it announces");
   }
   BlockToken token;
@@ -103,7 +108,11 @@ Result<BlockToken> DecodeToken(std::string_view bytes) {
   token.key = GetTokenField<uint32_t>(bytes, 4);
   token.expires_ms = GetTokenField<int64_t>(bytes, 8);
   token.block = BlockId(GetTokenField<uint64_t>(bytes, 16));
-  token.user = bytes.substr(kFixedBytes, user_bytes);
+  token.user = bytes.substr(user_at, user_bytes);
+  if (version == kVersionWithEpoch) {
+    token.epoch = GetTokenField<uint64_t>(bytes, kFixedBytes);
+    if (token.epoch == 0) return Refused("the block token has version 2, but no epoch");
+  }
   return token;
 }
 

@@ -1,8 +1,9 @@
 // Block tokens: the right, given by the NameNode, to use one block at its DataNodes for some hours.
 //
 // Little endian:
-//   0 u8 version (1)   1 u8 modes (BlockAccess)   2 u16 user bytes   4 u32 key id   8 i64 expires, ms since 1970 UTC
+//   0 u8 version       1 u8 modes (BlockAccess)   2 u16 user bytes   4 u32 key id   8 i64 expires, ms since 1970 UTC
 //  16 u64 block id    24 user                     then 32 bytes HMAC-SHA256 of all before it, with the key's secret
+// Version 1 has no epoch. Version 2, which only a group of several NameNodes issues, has u64 epoch at 24 and the user at 32.
 // Protects blocks from whoever reaches a data port without having asked the NameNode. Not from somebody who can listen: without
 // security a token is sent in clear, and whoever holds it may use it until it expires. Thread: pure functions.
 #pragma once
@@ -39,7 +40,8 @@ struct BlockToken {
   int64_t expires_ms = 0;
   BlockId block;
   uint8_t modes = 0;
-  std::string user;  // for logs; cut to kMaxTokenUserBytes
+  std::string user;    // for logs; cut to kMaxTokenUserBytes
+  uint64_t epoch = 0;  // of the leader that issued it; 0: none
   bool operator==(const BlockToken&) const = default;
 };
 

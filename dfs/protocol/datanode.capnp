@@ -1,6 +1,7 @@
 @0x8a621c7beffb1da3;
 # What DataNodes tell the NameNode, and the commands that come back. All may be repeated.
 # Fencing: each reply carries the NameNode's epoch. A DataNode persists the highest it has seen before it obeys a command, and refuses lower ones.
+# A DataNode talks to every NameNode of a group. A standby answers with epoch 0, and its only commands ask for reports or hand out keys.
 using Cxx = import "/capnp/c++.capnp";
 $Cxx.namespace("tusk::dfs::wire");
 using Types = import "types.capnp";
@@ -17,6 +18,7 @@ struct RegisterRequest {  # errors: failedPrecondition (a directory of another c
   highest @8 :Types.Block;  # the highest block id that it has held, and the highest generation that it has held or heard of
   directory @9 :Text;       # absolute path of its first data directory
   declaredNew @10 :Bool;    # an operator has said that its empty directory is a new disk
+  reportsToAll @11 :Bool;   # the node talks to all NameNodes of a group, and sets HeartbeatRequest.settledEpoch
 }
 struct RegisterReply {
   clusterId @0 :UInt64;
@@ -25,6 +27,7 @@ struct RegisterReply {
   keys @3 :List(BlockKey);
   reportBuckets @4 :List(UInt16);  # buckets whose digest differs from what the NameNode holds: report these
   reportAll @5 :Bool;              # report everything (no digest was sent, or the NameNode knows nothing of this node)
+  address @6 :Text;                # the NameNode's own, as its group knows it: two names of one NameNode must not get two conversations
 }
 
 struct BlockKey {           # signs block tokens (dfs/protocol/block_token.h)
@@ -99,6 +102,8 @@ struct HeartbeatRequest {
   peers @8 :List(PeerView);
   newestKey @9 :UInt32;    # id of the newest block key it holds; 0: none
   settings @10 :UInt64;    # version of the live settings that it goes by; 0: none
+  settledEpoch @11 :UInt64;  # no order of a lower epoch is under way, and this NameNode has been told all that such orders changed; 0: not yet
+  leaderStarted @12 :Bool;   # a leader has told the node that it has left the safe mode of its start
 }
 struct HeartbeatReply {
   struct Setting { name @0 :Text; value @1 :Text; }
@@ -107,6 +112,8 @@ struct HeartbeatReply {
   settingsVersion @2 :UInt64;      # of the live settings, which come along when the node has others
   settings @3 :List(Setting);
   lastGeneration @4 :UInt64;       # the last one that the NameNode has issued, for RegisterRequest.highest; 0: not told
+  namenodes @5 :List(Text);        # the addresses of all members of a group of several; a leader's list is complete
+  started @6 :Bool;                # the NameNode has left the safe mode of its start
 }
 
 struct BlockReportRequest {  # every finalized replica (of some buckets), in pages; a page replaces nothing until the last one has come

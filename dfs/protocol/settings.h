@@ -10,8 +10,15 @@ using config::Millis;
 using config::Setting;
 using config::SettingInfo;
 
-inline constexpr Setting<std::string> kNameNodeAddress{"dfs.namenode_address", "127.0.0.1:8020",
-                                                       "Where the NameNode listens for requests."};
+inline constexpr Setting<std::string> kNameNodeAddress{
+    "dfs.namenode_address", "127.0.0.1:8020", "Where the NameNode listens for requests; several are separated by commas."};
+inline constexpr Setting<std::string> kNameNodeOwnAddress{
+    "dfs.namenode_own_address", "",
+    "Which address of dfs.namenode_address is this NameNode's; empty: the only one that belongs to this machine."};
+inline constexpr Setting<std::string> kNameService{
+    "dfs.nameservice", "", "A name for the file system, so that hdfs://NAME/PATH works whichever NameNode leads; empty: none."};
+inline constexpr Setting<bool> kStandbyReads{"dfs.standby_reads", false,
+                                             "A client spreads its metadata reads over all NameNodes, not only the leader."};
 inline constexpr Setting<std::string> kNameNodeHttpAddress{"dfs.namenode_http_address", "127.0.0.1:9870",
                                                            "Where the NameNode serves its pages."};
 inline constexpr Setting<std::string> kNameNodeDir{"dfs.namenode_dir", "", "Folder of the NameNode's log and applied state."};
@@ -149,6 +156,9 @@ inline constexpr Setting<Millis> kPeerSilence{
     "A DataNode in a write pipeline has failed if it sends no keepalive for this long; it sends four in this time.", 20};
 
 inline constexpr const SettingInfo* kDfsSettings[] = {&kNameNodeAddress,
+                                                      &kNameNodeOwnAddress,
+                                                      &kNameService,
+                                                      &kStandbyReads,
                                                       &kNameNodeHttpAddress,
                                                       &kNameNodeDir,
                                                       &kHosts,

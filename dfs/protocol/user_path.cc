@@ -34,7 +34,8 @@ std::string_view SchemeOf(std::string_view word) {
   return colon < word.find('/') && word.substr(colon + 1).starts_with('/') ? word.substr(0, colon) : std::string_view();
 }
 
-Result<std::string> AbsolutePath(std::string_view uri, std::string_view directory, std::string_view word) {
+Result<std::string> AbsolutePath(std::string_view uri, std::string_view directory, std::string_view word,
+                                 std::span<const net::Endpoint> namenodes) {
   if (word.empty()) return InvalidArgument("the path is empty; name a file or directory");
   const std::string_view scheme = SchemeOf(word);
   std::string_view path = word;
@@ -49,7 +50,10 @@ Result<std::string> AbsolutePath(std::string_view uri, std::string_view director
       const size_t slash = std::min(path.find('/', 2), path.size());
       const std::string authority(path.substr(2, slash - 2));
       const std::string named = "hdfs://" + authority;
-      if (!authority.empty() && named != uri && named + std::string(kPort) != uri) {
+      const bool is_member = std::any_of(namenodes.begin(), namenodes.end(), [&](const net::Endpoint& namenode) {
+        return namenode.ToString() == authority || namenode.ToString() == authority + std::string(kPort);
+      });
+      if (!authority.empty() && !is_member && named != uri && named + std::string(kPort) != uri) {
         return InvalidArgument("`" + std::string(word) + "' is of another cluster" + speaks +
                                "; write --set dfs.namenode_address=" + authority + " before the verb's command");
       }

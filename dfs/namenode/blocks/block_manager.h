@@ -3,7 +3,7 @@
 //
 // It keeps the table of blocks and takes reports; each other duty is an object of its own, which it wires and drives: orders,
 // copies, moves, what nodes may do, where writers write, where readers read. block_manager.cc follows the namespace,
-// block_reports.cc the DataNodes, replication.cc decides what is repaired.
+// block_reports.cc the DataNodes, replication.cc decides what is repaired, and leadership.cc what differs on a standby.
 //
 // Invariants: see block_table.h. A replica that was told to be deleted does not count from that moment.
 // Thread:     namespace loop.
@@ -12,6 +12,7 @@
 #pragma once
 
 #include <functional>
+#include <optional>
 #include <string_view>
 #include <vector>
 
@@ -120,6 +121,23 @@ class BlockManager {
   // them, and replicas of nodes that are gone may still be counted.
   uint64_t SafeBlocks() const;
 
+  // --- Leader and standby (leadership.cc). A new BlockManager leads.
+  // From now on it keeps the block map, but plans and orders nothing.
+  void StepDown();
+  // `has_peers`: another NameNode may have led before, whose orders DataNodes may still be carrying out.
+  void BecomeLeader(bool has_peers);
+  bool leads() const { return leads_; }
+  // After Register, of a node that will say when it has settled (Node::settled).
+  void AwaitSettling(DataNodeId id);
+  void SetSettled(DataNodeId id, bool settled);
+  // Whether the node has to register again although it is in contact: its program knows only one NameNode.
+  bool MustRegisterAgain(DataNodeId id) const;
+  // A DataNode has heard that the group's leader has left the safe mode of its start.
+  void NoteLeaderStarted() { leader_started_ = true; }
+  // Whether the safe mode of this member's start may end below the threshold: a leader has left it, and all DataNodes that are
+  // alive have reported here.
+  bool MayFollowLeaderOutOfSafeMode() const;
+
   // --- Decisions (replication.cc)
   // Notices dead nodes and late copies and, unless `hold`, plans.
   void Tick(bool hold);
@@ -145,7 +163,13 @@ class BlockManager {
   void FindDead();
   bool Settled(const BlockEntry& entry) const;
   void Plan();
+  void DropOrders();
+  bool IsTakingOver();
 
+  bool leads_ = true;
+  bool leader_started_ = false;
+  const TimePoint created_ = clock_.Now();
+  std::optional<TimePoint> taking_over_since_;
   std::function<void(BlockId)> on_replica_;
 };
 

@@ -56,6 +56,8 @@ Result<ReportRequest> BlockManager::Register(const DataNodeInfo& info, uint64_t 
   node.instance = instance;
   node.live = true;
   node.awaited = false;
+  node.reports_to_all = false;
+  node.settled = true;
   node.last_message = message;
   node.last_contact = clock_.Now();
   node.report.reset();
@@ -318,7 +320,10 @@ void BlockManager::AddReplica(NodeIndex index, const Block& replica, bool from_e
 std::vector<NodeCommand> BlockManager::TakeCommands(DataNodeId id, bool act) {
   const auto index = nodes_.Find(id);
   if (!index) return {};
-  NodeOrders::Taken taken = orders.Take(*index, act);
+  NodeOrders::Taken taken = orders.Take(*index, act && (!leads_ || nodes_[*index].settled));
+  // A standby goes through its deletions as the leader does, so that it forgets those of replicas that never existed.
+  if (!leads_)
+    std::erase_if(taken.commands, [](const NodeCommand& order) { return order.kind != NodeCommand::Kind::kReportAll; });
   for (const Block& replica : taken.spared) AddReplica(*index, replica, false);
   return std::move(taken.commands);
 }

@@ -16,8 +16,12 @@ void NodeOrders::Give(DataNodeId id, NodeCommand command) {
 }
 
 void NodeOrders::Give(NodeIndex index, NodeCommand command) {
+  nodes_[index].orders.push_back(std::move(command));
+  Summon(index);
+}
+
+void NodeOrders::Summon(NodeIndex index) {
   Node& node = nodes_[index];
-  node.orders.push_back(std::move(command));
   ++node.orders_given;
   if (on_order_) on_order_(node.info.id);
 }
@@ -83,8 +87,9 @@ bool NodeOrders::IsNeeded(NodeIndex index, const Block& replica) const {
   // While a block is written, its pipeline has what older generations have, and more.
   if (replica.generation < entry->generation && entry->state == BlockState::kOpen) return false;
   const uint16_t bucket = InventoryDigest::BucketOf(replica.id);
-  return std::none_of(entry->replicas.begin(), entry->replicas.end(),
-                      [&](NodeIndex other) { return other != index && nodes_[other].live && !nodes_[other].unreported[bucket]; });
+  return std::none_of(entry->replicas.begin(), entry->replicas.end(), [&](NodeIndex other) {
+    return other != index && nodes_[other].live && nodes_[other].settled && !nodes_[other].unreported[bucket];
+  });
 }
 
 NodeOrders::Taken NodeOrders::Take(NodeIndex index, bool act) {

@@ -31,6 +31,8 @@ class NodeOrders {
   void Give(DataNodeId id, NodeCommand command);  // nothing for a node that is not live
   void Give(NodeIndex node, NodeCommand command);
   uint64_t Given(DataNodeId id) const;  // since the start, without deletions, which can wait
+  // Makes the node send its next heartbeat at once.
+  void Summon(NodeIndex node);
   // Runs after each order but deletions.
   void OnOrder(std::function<void(DataNodeId)> hook) { on_order_ = std::move(hook); }
   // An order to recover a block is given to several nodes. The first that takes it is the primary, and the others never see it.

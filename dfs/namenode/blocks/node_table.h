@@ -96,6 +96,10 @@ struct Node {
   int64_t started_ms = 0;  // wall clock
   uint64_t instance = 0;
   bool live = false;
+  bool reports_to_all = false;  // its program knows groups of NameNodes
+  // No order of an earlier leader is under way at the node, and it has reported all that such orders changed. Until then it may
+  // hold fewer replicas than are counted here, so it gets no deletion and its replicas justify none.
+  bool settled = true;
   TimePoint last_contact;
   NodeFigures figures;
   NodeStorage storage;  // of the figures

@@ -29,7 +29,7 @@ void BlockManager::Tick(bool hold) {
   copies.EndLate();
   standing.Tick();
   table_.Refill(kRefilledPerTick);
-  if (!hold && table_.queues_started()) Plan();
+  if (leads_ && !IsTakingOver() && !hold && table_.queues_started()) Plan();
   store_.SoftDone();
 }
 
@@ -70,8 +70,10 @@ void BlockManager::FindDead() {
 
 // Whether all nodes that hold this block have said what they hold: else nothing of it is deleted.
 bool BlockManager::Settled(const BlockEntry& entry) const {
-  return std::all_of(entry.replicas.begin(), entry.replicas.end(),
-                     [&](NodeIndex node) { return !nodes_[node].unreported[InventoryDigest::BucketOf(entry.id)]; });
+  return std::all_of(entry.replicas.begin(), entry.replicas.end(), [&](NodeIndex index) {
+    const Node& node = nodes_[index];
+    return (node.settled || !node.live) && !node.unreported[InventoryDigest::BucketOf(entry.id)];
+  });
 }
 
 void BlockManager::Plan() {

@@ -37,6 +37,9 @@ class SafeMode {
   bool disk_full() const { return !disk_full_.empty(); }
   // Enters safe mode until an operator leaves it. Later calls do nothing, so that the operator's decision stands.
   void EnterOnce(std::string reason);
+  // Ends the safe mode of the start below the threshold, and no other kind.
+  void EndStart() { starting_ = false; }
+  bool starting() const { return starting_; }
   void Enter();
   void Leave();
   // Keeps safe mode on, whatever Leave says, until this is called with an empty reason.
