@@ -90,6 +90,8 @@ class Client {
   struct Impl;  // client_impl.h
 
  private:
+  friend class LeaderClient;
+
   // Most requests fit into this; the builder's own first segment would be 8 KiB of zeroed heap for each call.
   // Words, not aligned bytes: g++ 12 forgets the alignment of a coroutine's local variables.
   struct Scratch {

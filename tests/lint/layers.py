@@ -19,6 +19,7 @@ STREAM_PARTS = ["status", "checkpoint", "runtime", "distributed", "program", "co
 PUBLIC_MODULES = {"protocol", "client", "api", "command", "shell"}
 PUBLIC_PATHS = (
     "coordination/log/",
+    "coordination/master/",
     "coordination/raft/",
     "mapreduce/records/",
     "mapreduce/datastream/command/",
