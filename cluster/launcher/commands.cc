@@ -5,14 +5,17 @@
 #include <signal.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <cstdio>
 #include <cstdlib>
 #include <filesystem>
 #include <iostream>
+#include <optional>
 #include <thread>
 
 #include "cluster/launcher/control_client.h"
 #include "cluster/launcher/layout.h"
+#include "cluster/launcher/master_changes.h"
 #include "cluster/launcher/monitoring.h"
 #include "cluster/launcher/process.h"
 #include "cluster/launcher/supervisor.h"
@@ -33,6 +36,7 @@ constexpr std::string_view kProgram = "tusk cluster";
 struct Flags {
   std::string directory;
   int nodes = 3;
+  int masters = 0;  // 0 means as many as the directory has, or one.
   int racks = 1;
   int folders = 1;
   std::string subnet = "127.0.1";
@@ -52,6 +56,7 @@ struct Flags {
 Result<ClusterOptions> ToOptions(const Flags& flags) {
   ClusterOptions options;
   options.nodes = flags.nodes;
+  TUSK_TRY(ChooseMasters(flags.directory, flags.masters, &options));
   options.racks = flags.racks;
   options.folders = flags.folders;
   options.directory = flags.directory;
@@ -67,7 +72,10 @@ Result<ClusterOptions> ToOptions(const Flags& flags) {
   // A cluster that is started again keeps its files, and the tokens that were given out.
   const std::string folder = flags.directory + "/security";
   // Browsers, curl and gRPC's clients compare the address of a daemon with its certificate.
-  TUSK_ASSIGN(const Layout layout, PlanCluster(options));
+  // It also names the masters that the cluster may get while it runs.
+  ClusterOptions largest = options;
+  if (options.nodes <= kMaxNodesWithSeveralMasters) largest.masters = kMaxMasters;
+  TUSK_ASSIGN(const Layout layout, PlanCluster(largest));
   std::vector<std::string> hosts = {"localhost", flags.subnet + ".254"};
   for (const ProcessSpec& process : layout.processes) {
     if (std::find(hosts.begin(), hosts.end(), process.address) == hosts.end()) hosts.push_back(process.address);
@@ -117,10 +125,16 @@ void PrintStarted(const Flags& flags, const Layout& layout) {
   std::printf("cluster of %d nodes in %d rack%s is ready in %s\n", flags.nodes, flags.racks, flags.racks == 1 ? "" : "s",
               flags.directory.c_str());
   for (const ProcessSpec& process : layout.processes) {
-    if (process.node == process.role) std::printf("  %-12s http://%s\n", process.name.c_str(), process.pages.ToString().c_str());
+    if (process.node == process.name) std::printf("  %-12s http://%s\n", process.name.c_str(), process.pages.ToString().c_str());
   }
   std::printf("export TUSK_CONF=%s\n", layout.config_file.c_str());
   std::fflush(stdout);
+}
+
+Result<Layout> PlanWithMonitoring(const ClusterOptions& options, const std::optional<Monitoring>& monitoring) {
+  TUSK_ASSIGN(Layout layout, PlanCluster(options));
+  if (monitoring) TUSK_TRY(AddMonitoring(*monitoring, options.directory, &layout));
+  return layout;
 }
 
 // The supervisor is a grandchild in a session of its own; it tells through a pipe when the cluster is ready, or why it is not.
@@ -137,20 +151,26 @@ int Start(const Flags& flags) {
                                                   "; build it: cluster/build release tusk_ingest"));
   }
   options->sql = CanHaveSqlGateway(binary, flags.subnet);
-  if (options->sql) layout = PlanCluster(*options);
+  std::optional<Monitoring> monitoring;
   if (flags.monitoring || !flags.alerts_to.empty()) {
     const char* const path = std::getenv("PATH");
-    auto monitoring = FindMonitoring(path == nullptr ? "/usr/bin" : path);
-    if (!monitoring.ok()) return cli::Fail(kProgram, monitoring.status());
+    auto found = FindMonitoring(path == nullptr ? "/usr/bin" : path);
+    if (!found.ok()) return cli::Fail(kProgram, found.status());
+    monitoring = *std::move(found);
     monitoring->alerts_to = flags.alerts_to;
     monitoring->prometheus_port = FreePort(flags.subnet, monitoring->prometheus_port);
     monitoring->alertmanager_port = FreePort(flags.subnet, monitoring->alertmanager_port);
-    const Status added = AddMonitoring(*monitoring, flags.directory, &*layout);
-    if (!added.ok()) return cli::Fail(kProgram, added);
   }
+  layout = PlanWithMonitoring(*options, monitoring);
+  if (!layout.ok()) return cli::Fail(kProgram, layout.status());
   std::filesystem::create_directories(flags.directory, error);
   if (error) return cli::Fail(kProgram, IoError("cannot make the folder " + flags.directory + ": " + error.message()));
-  const SupervisorOptions supervisor{binary, flags.directory, std::chrono::seconds(flags.ready_timeout_s)};
+  const auto plan_growth = [&](int masters) {
+    ClusterOptions grown = *options;
+    grown.masters = masters;
+    return PlanWithMonitoring(grown, monitoring);
+  };
+  const SupervisorOptions supervisor{binary, flags.directory, std::chrono::seconds(flags.ready_timeout_s), plan_growth};
 
   if (flags.foreground) {
     const Status status = RunSupervisor(supervisor, *layout, [&](const Status& ready) {
@@ -236,7 +256,8 @@ int Logs(const Flags& flags) {
   std::vector<std::string> files;
   if (processes.ok()) {
     for (const ProcessStatus& p : *processes) {
-      if (p.node == flags.name || p.name == flags.name) files.push_back(p.log);
+      const bool all_of_kind = !p.master_address.empty() && p.role == flags.name;
+      if (all_of_kind || p.node == flags.name || p.name == flags.name) files.push_back(p.log);
     }
   } else {  // the logs of a cluster that has stopped
     std::string stem = flags.name;
@@ -244,8 +265,10 @@ int Logs(const Flags& flags) {
     std::error_code error;
     for (const auto& entry : std::filesystem::directory_iterator(flags.directory + "/logs", error)) {
       const std::string file = entry.path().stem().string();
-      if (file == stem || file.starts_with(stem + "-")) files.push_back(entry.path().string());
+      const bool all_of_kind = (stem == "namenode" || stem == "jobtracker") && file.starts_with(stem);
+      if (all_of_kind || file == stem || file.starts_with(stem + "-")) files.push_back(entry.path().string());
     }
+    std::ranges::sort(files);
   }
   if (files.empty()) {
     return cli::Fail(kProgram, NotFound("there are no logs of \"" + flags.name + "\" in " + flags.directory +
@@ -285,12 +308,15 @@ int RunCluster(const std::vector<std::string>& arguments, const std::string& con
   const auto with_name = [&](CLI::App* command) {
     with_directory(command)
         ->add_option("NODE", flags.name,
-                     "node1, namenode, jobtracker, one process (node1/datanode), or all; restart also knows down")
+                     "node1, namenode2, namenode or jobtracker (all of them), one process (node1/datanode), or all; restart also "
+                     "knows down")
         ->required();
     return command;
   };
   CLI::App* start = with_directory(app.add_subcommand("start", "Start a cluster, wait until it is ready, print how to reach it"));
   start->add_option("--nodes", flags.nodes, "Nodes with a DataNode and a TaskTracker each")->capture_default_str();
+  start->add_option("--masters", flags.masters, "NameNodes, and JobTrackers: 1, 3 or 5; default: as many as DIR has, or 1")
+      ->check(CLI::PositiveNumber);
   start->add_option("--racks", flags.racks, "Racks the nodes are spread over")->capture_default_str();
   start->add_option("--folders", flags.folders, "Data folders of each DataNode")->capture_default_str();
   start->add_option("--subnet", flags.subnet, "First three numbers of the loopback addresses")->capture_default_str();
@@ -309,13 +335,21 @@ int RunCluster(const std::vector<std::string>& arguments, const std::string& con
   CLI::App* restart = with_name(app.add_subcommand("restart", "Start a node or process again, killing it first if it runs"));
   CLI::App* pause = with_name(app.add_subcommand("pause", "SIGSTOP: a process that hangs"));
   CLI::App* resume = with_name(app.add_subcommand("resume", "SIGCONT"));
+  CLI::App* grow = with_directory(app.add_subcommand("grow", "Add NameNodes and JobTrackers while the cluster runs"));
+  grow->add_option("--masters", flags.masters, "How many of each there shall be: 3 or 5")
+      ->required()
+      ->check(CLI::IsMember({3, 5}));
+  CLI::App* replace = with_directory(app.add_subcommand("replace", "Replace a master with an empty one that copies the others"));
+  replace->add_option("MASTER", flags.name, "namenode2, jobtracker3 ...; its old directory is set aside")->required();
   CLI::App* logs = with_name(app.add_subcommand("logs", "Show the end of a node's logs"));
   logs->add_flag("-f,--follow", flags.follow, "Go on showing new lines");
   logs->add_option("-n,--lines", flags.lines, "Lines of each log")->capture_default_str();
 
   start->footer(
       "Examples:\n  tusk cluster start --nodes 5 --racks 2 --dir /tmp/tusk\n  tusk cluster start --dir /tmp/tusk --set "
-      "dfs.replication=2\n  tusk cluster start --dir /tmp/tusk --monitoring");
+      "dfs.replication=2\n  tusk cluster start --dir /tmp/tusk --monitoring\n  tusk cluster start --dir /tmp/tusk --masters 3");
+  grow->footer("Example: tusk cluster grow --masters 3");
+  replace->footer("Example: tusk cluster replace namenode2");
   status->footer("Example: tusk cluster status --dir /tmp/tusk");
   stop->footer("Example: tusk cluster stop --dir /tmp/tusk");
   kill->footer("Examples:\n  tusk cluster kill node3\n  tusk cluster kill node3/datanode");
@@ -340,6 +374,11 @@ int RunCluster(const std::vector<std::string>& arguments, const std::string& con
   if (restart->parsed()) return Ask(flags, Control::kRestart, "%s is running again\n");
   if (pause->parsed()) return Ask(flags, Control::kPause, "paused %s\n");
   if (resume->parsed()) return Ask(flags, Control::kResume, "resumed %s\n");
+  if (grow->parsed() || replace->parsed()) {
+    const Status changed =
+        grow->parsed() ? GrowMasters(flags.directory, flags.masters) : ReplaceMaster(flags.directory, flags.name);
+    return changed.ok() ? cli::kExitOk : cli::Fail(kProgram, changed);
+  }
   if (logs->parsed()) return Logs(flags);
   return cli::kExitUsage;
 }

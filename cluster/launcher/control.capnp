@@ -11,6 +11,8 @@ struct ControlRequest {
     stop @3 :Void;      # ends all processes; answered just before the supervisor ends
     pause @4 :Text;     # SIGSTOP
     resume @5 :Text;    # SIGCONT
+    grow @6 :UInt8;     # rewrites tusk.toml for this many masters and starts the new ones, which are not members yet
+    launch @7 :Text;    # starts those that do not run, and does not wait until they are ready
   }
 }
 
@@ -25,6 +27,8 @@ struct ControlReply {
     url @6 :Text;       # its pages
     log @7 :Text;       # path of its log file
     ended @8 :Text;     # how it ended, if it is not running: "killed by signal 9"
+    directory @9 :Text;       # of its data
+    masterAddress @10 :Text;  # "127.0.1.251:8020"; empty unless it is a NameNode or JobTracker
   }
   code @0 :UInt16;      # tusk::Code
   message @1 :Text;

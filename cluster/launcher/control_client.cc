@@ -4,6 +4,7 @@
 #include <sys/un.h>
 
 #include <cerrno>
+#include <cstdlib>
 #include <cstring>
 
 #include "cluster/launcher/control.capnp.h"
@@ -43,6 +44,8 @@ Result<std::vector<ProcessStatus>> AskSupervisor(const std::string& directory, C
     case Control::kStop: request.setStop(); break;
     case Control::kPause: request.setPause(name); break;
     case Control::kResume: request.setResume(name); break;
+    case Control::kGrow: request.setGrow(static_cast<uint8_t>(std::strtoul(name.c_str(), nullptr, 10))); break;
+    case Control::kLaunch: request.setLaunch(name); break;
   }
   TUSK_TRY(net::WriteMessage(socket, message));
   TUSK_ASSIGN(auto received, net::ReadMessage(socket));
@@ -51,7 +54,8 @@ Result<std::vector<ProcessStatus>> AskSupervisor(const std::string& directory, C
   std::vector<ProcessStatus> processes;
   for (const auto process : reply.getProcesses()) {
     processes.push_back({process.getName(), process.getNode(), process.getRole(), process.getAddress(), process.getUrl(),
-                         process.getLog(), process.getEnded(), process.getPid(), process.getRunning()});
+                         process.getLog(), process.getEnded(), process.getPid(), process.getRunning(), process.getDirectory(),
+                         process.getMasterAddress()});
   }
   return processes;
 }

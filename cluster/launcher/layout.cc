@@ -17,6 +17,18 @@ constexpr uint16_t kIngestPort = 9060, kIngestHttp = 9061;
 constexpr uint16_t kDataNodePort = 9866, kDataNodeHttp = 9864;
 constexpr uint16_t kTrackerPort = 50050, kTrackerHttp = 50060, kShufflePort = 13562;
 
+struct MasterKind {
+  const char* role;
+  int first_host;
+  int numbered_hosts;  // Master K, from the second on, has this host number plus K.
+  uint16_t port, http;
+  const char* setting_prefix;
+  const char* own_address_setting;
+};
+constexpr MasterKind kMasterKinds[] = {
+    {"namenode", 251, 230, kNameNodePort, kNameNodeHttp, "dfs.namenode_", "dfs.namenode_own_address"},
+    {"jobtracker", 252, 240, kJobTrackerPort, kJobTrackerHttp, "mapreduce.jobtracker_", "jobtracker.own_address"}};
+
 bool IsLoopbackSubnet(const std::string& subnet) {
   if (!subnet.starts_with("127.")) return false;
   int parts = 1, value = 0, digits = 0;
@@ -58,11 +70,20 @@ class LayoutBuilder {
     layout_.config_file = options.directory + "/tusk.toml";
   }
 
-  void Master(const std::string& node, int host, uint16_t port, uint16_t http, const std::string& dir_setting) {
-    const std::string address = options_.subnet + "." + std::to_string(host);
-    ProcessSpec& process = Add(node, node, address, http);
-    process.listens.push_back({address, port});
-    Set(process, dir_setting, process.data_directory);
+  void Master(const MasterKind& kind, int number) {
+    const std::string prefix = kind.setting_prefix;
+    ProcessSpec& process = Add(kind.role, kind.role, MasterHost(kind, number), kind.http);
+    process.listens.push_back({process.address, kind.port});
+    process.master_address = process.listens.back().ToString();
+    if (options_.masters > 1) {
+      process.name = process.node = kind.role + std::to_string(number);
+      process.log_file = options_.directory + "/logs/" + process.name + ".log";
+      if (number > 1 || !options_.grown_roles.contains(kind.role))
+        process.data_directory = options_.directory + "/data/" + process.name;
+      Set(process, kind.own_address_setting, process.master_address);
+      Set(process, prefix + "http_address", process.pages.ToString());
+    }
+    Set(process, prefix + "dir", process.data_directory);
   }
 
   // Nobody waits for it: it comes last.
@@ -135,6 +156,10 @@ class LayoutBuilder {
     return layout_.processes.back();
   }
 
+  std::string MasterHost(const MasterKind& kind, int number) const {
+    return options_.subnet + "." + std::to_string(number == 1 ? kind.first_host : kind.numbered_hosts + number);
+  }
+
   std::string DataFolders(const std::string& directory) const {
     if (options_.folders == 1) return directory;
     std::string list;
@@ -152,11 +177,16 @@ class LayoutBuilder {
   std::string ConfigText() const {
     std::map<std::string, std::string> values;  // "section.key" -> TOML value
     const std::string masters = options_.subnet + ".";
-    values["dfs.namenode_address"] = Quote(masters + "251:" + std::to_string(kNameNodePort));
-    values["dfs.namenode_http_address"] = Quote(masters + "251:" + std::to_string(kNameNodeHttp));
+    for (const MasterKind& kind : kMasterKinds) {
+      const std::string prefix = kind.setting_prefix;
+      std::string addresses;
+      for (int number = 1; number <= options_.masters; ++number) {
+        addresses += (number == 1 ? "" : ",") + MasterHost(kind, number) + ":" + std::to_string(kind.port);
+      }
+      values[prefix + "address"] = Quote(addresses);
+      values[prefix + "http_address"] = Quote(MasterHost(kind, 1) + ":" + std::to_string(kind.http));
+    }
     values["dfs.replication"] = std::to_string(std::min(3, options_.nodes));
-    values["mapreduce.jobtracker_address"] = Quote(masters + "252:" + std::to_string(kJobTrackerPort));
-    values["mapreduce.jobtracker_http_address"] = Quote(masters + "252:" + std::to_string(kJobTrackerHttp));
     values["coordination.client_address"] = Quote(masters + "253:" + std::to_string(kCoordinatorPort));
     values["coordination.address"] = Quote(masters + "253:" + std::to_string(kCoordinatorMembers));
     values["coordination.http_address"] = Quote(masters + "253:" + std::to_string(kCoordinatorHttp));
@@ -198,6 +228,14 @@ Result<Layout> PlanCluster(const ClusterOptions& options) {
     return InvalidArgument("a local cluster has 1 to " + std::to_string(kMaxNodes) + " nodes, not " +
                            std::to_string(options.nodes));
   }
+  if (options.masters < 1 || options.masters > kMaxMasters || options.masters % 2 == 0) {
+    return InvalidArgument("a local cluster has 1, 3 or 5 masters, not " + std::to_string(options.masters) +
+                           "; an even number survives no more failures than the odd number below it");
+  }
+  if (options.masters > 1 && options.nodes > kMaxNodesWithSeveralMasters) {
+    return InvalidArgument("a local cluster with several masters has at most " + std::to_string(kMaxNodesWithSeveralMasters) +
+                           " nodes, not " + std::to_string(options.nodes));
+  }
   if (options.racks < 1 || options.racks > options.nodes) {
     return InvalidArgument("the number of racks must be between 1 and the number of nodes (" + std::to_string(options.nodes) +
                            "), not " + std::to_string(options.racks));
@@ -216,8 +254,9 @@ Result<Layout> PlanCluster(const ClusterOptions& options) {
     }
   }
   LayoutBuilder builder(options);
-  builder.Master("namenode", 251, kNameNodePort, kNameNodeHttp, "dfs.namenode_dir");
-  builder.Master("jobtracker", 252, kJobTrackerPort, kJobTrackerHttp, "mapreduce.jobtracker_dir");
+  for (const MasterKind& kind : kMasterKinds) {
+    for (int number = 1; number <= options.masters; ++number) builder.Master(kind, number);
+  }
   for (int number = 1; number <= options.nodes; ++number) builder.Worker(number);
   builder.Coordinator();
   if (options.sql) builder.SqlGateway();
@@ -239,7 +278,8 @@ Result<std::vector<size_t>> SelectProcesses(const std::vector<ProcessSpec>& proc
   std::vector<size_t> chosen;
   std::string known;
   for (size_t i = 0; i < processes.size(); ++i) {
-    if (name == "all" || processes[i].name == name || processes[i].node == name) chosen.push_back(i);
+    const bool all_of_kind = !processes[i].master_address.empty() && processes[i].role == name;
+    if (name == "all" || all_of_kind || processes[i].name == name || processes[i].node == name) chosen.push_back(i);
     if (known.find(processes[i].node + ",") == std::string::npos) known += processes[i].node + ", ";
   }
   if (!chosen.empty()) return chosen;

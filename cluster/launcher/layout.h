@@ -8,10 +8,13 @@
 //   DIR/monitoring/           what Prometheus and Alertmanager read, if they run beside it (monitoring.h)
 //
 // Each node has a loopback address of its own (SUBNET.N), so ports are the standard ones everywhere: node1 ... nodeN at .1 ...
-// .N, the NameNode at .251, the JobTracker at .252, the coordinator at .253, SQL gateway and ingest server at .254. Thread: pure functions.
+// .N, the NameNode at .251, the JobTracker at .252, the coordinator at .253, SQL gateway and ingest server at .254. With several
+// masters, the first of each kind keeps that address, namenodeK is at .23K and jobtrackerK at .24K.
+// Thread: pure functions.
 #pragma once
 
 #include <cstdint>
+#include <set>
 #include <string>
 #include <utility>
 #include <vector>
@@ -22,6 +25,8 @@
 namespace tusk::cluster {
 
 inline constexpr int kMaxNodes = 250;
+inline constexpr int kMaxNodesWithSeveralMasters = 230;
+inline constexpr int kMaxMasters = 5;
 inline constexpr int kMaxFolders = 64;
 inline constexpr uint16_t kSqlPort = 5432;
 
@@ -35,6 +40,10 @@ struct ClusterOptions {
   bool sql = false;                                           // with an SQL gateway: its workers' program is there
   bool ingest = false;                                        // with `tusk ingest`
   std::vector<std::pair<std::string, std::string>> settings;  // for the file: "dfs.block_size", "64m"
+  // The number of NameNodes, and of JobTrackers.
+  int masters = 1;
+  // Roles whose first master was once alone. It keeps its directory data/ROLE, because a cluster grows while that is in use.
+  std::set<std::string> grown_roles = {};
 };
 
 struct ProcessSpec {
@@ -50,6 +59,8 @@ struct ProcessSpec {
   std::string ready_path = "/readyz";
   std::string program = {};  // empty: this `tusk`
   bool stops_first = false;  // it writes to the DFS as it ends
+  // The address by which the other masters and `tusk haadmin` know it. Other daemons have none.
+  std::string master_address = {};
 };
 
 struct Layout {
@@ -59,13 +70,14 @@ struct Layout {
   std::vector<std::pair<std::string, std::string>> files = {};  // more of them: path and text
 };
 
-// kInvalidArgument: node, rack or folder counts, a subnet that is not a loopback one.
+// kInvalidArgument: node, master, rack or folder counts, a subnet that is not a loopback one.
 Result<Layout> PlanCluster(const ClusterOptions& options);
 
 // {"directory":..., "config":..., "processes":[{"name", "node", "role", "address", "url", "log"}, ...]}, on one line.
 std::string ToJson(const std::string& directory, const Layout& layout);
 
-// The processes that "node3", "namenode", "node3/datanode" or "all" names; kNotFound lists what there is.
+// The processes that "node3", "namenode2", "node3/datanode" or "all" names; "namenode" and "jobtracker" name all of their kind.
+// kNotFound lists what there is.
 Result<std::vector<size_t>> SelectProcesses(const std::vector<ProcessSpec>& processes, const std::string& name);
 
 }  // namespace tusk::cluster

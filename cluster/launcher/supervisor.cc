@@ -11,6 +11,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <cerrno>
 #include <cstdio>
 #include <cstring>
@@ -75,7 +76,12 @@ class Supervisor {
     std::string ended;
   };
 
+  static Status CheckPortsFree(const ProcessSpec& process);
+  static Status WriteFiles(const Layout& layout);
   Status Start(size_t index);
+  Status Launch(const std::vector<size_t>& which);
+  Status Grow(int masters);
+  bool LacksMajority(const ProcessSpec& process) const;
   Status AwaitReady(const std::vector<size_t>& which);
   void Reap();
   // Takes what the signalfd holds: SIGTERM and SIGINT are remembered in end_wanted_, whoever waits at the moment; SIGHUP is
@@ -94,7 +100,7 @@ class Supervisor {
   Status ListenForCommands();
 
   const SupervisorOptions& options_;
-  const Layout& layout_;
+  Layout layout_;
   std::vector<Child> children_;
   bool end_wanted_ = false;  // Serve ends all processes; a start or restart under way gives up
   FileDescriptor lock_, signals_, listener_;
@@ -109,29 +115,37 @@ Status Supervisor::Claim() {
     return AlreadyExists("a cluster is already running in " + options_.directory + "; `tusk cluster stop --dir " +
                          options_.directory + "` ends it, or choose another --dir");
   }
-  for (const ProcessSpec& process : layout_.processes) {
-    for (const net::Endpoint& endpoint : process.listens) {
-      if (const Status free = CheckPortFree(endpoint); !free.ok()) {
-        return Status(
-            free.code(),
-            "cannot start " + process.name + ": " + endpoint.ToString() +
-                " is in use or cannot be bound; another local cluster may be running: stop it, or choose another --subnet "
-                "such as 127.0.2");
-      }
+  for (const ProcessSpec& process : layout_.processes) TUSK_TRY(CheckPortsFree(process));
+  return OkStatus();
+}
+
+Status Supervisor::CheckPortsFree(const ProcessSpec& process) {
+  for (const net::Endpoint& endpoint : process.listens) {
+    if (const Status free = CheckPortFree(endpoint); !free.ok()) {
+      return Status(
+          free.code(),
+          "cannot start " + process.name + ": " + endpoint.ToString() +
+              " is in use or cannot be bound; another local cluster may be running: stop it, or choose another --subnet "
+              "such as 127.0.2");
     }
+  }
+  return OkStatus();
+}
+
+Status Supervisor::WriteFiles(const Layout& layout) {
+  storage::Disk& disk = storage::Disk::Posix();
+  for (const ProcessSpec& process : layout.processes) TUSK_TRY(disk.CreateDirectories(process.data_directory));
+  TUSK_TRY(storage::WriteFileAtomically(disk, layout.config_file, layout.config_text));
+  for (const auto& [path, text] : layout.files) {
+    TUSK_TRY(disk.CreateDirectories(path.substr(0, path.rfind('/'))));
+    TUSK_TRY(storage::WriteFileAtomically(disk, path, text));
   }
   return OkStatus();
 }
 
 Status Supervisor::Prepare() {
   CHECK_GE(lock_.get(), 0) << "without the lock, this would overwrite the files of a running cluster";
-  storage::Disk& disk = storage::Disk::Posix();
-  for (const ProcessSpec& process : layout_.processes) TUSK_TRY(disk.CreateDirectories(process.data_directory));
-  TUSK_TRY(storage::WriteFileAtomically(disk, layout_.config_file, layout_.config_text));
-  for (const auto& [path, text] : layout_.files) {
-    TUSK_TRY(disk.CreateDirectories(path.substr(0, path.rfind('/'))));
-    TUSK_TRY(storage::WriteFileAtomically(disk, path, text));
-  }
+  TUSK_TRY(WriteFiles(layout_));
 
   sigset_t watched;
   sigemptyset(&watched);
@@ -170,6 +184,57 @@ Status Supervisor::Start(size_t index) {
   return OkStatus();
 }
 
+Status Supervisor::Launch(const std::vector<size_t>& which) {
+  Reap();
+  for (const size_t index : which) {
+    if (children_[index].pid == 0) TUSK_TRY(Start(index));
+  }
+  return OkStatus();
+}
+
+// Running processes are left alone. Each is found in the new layout by the address of its pages, because names change.
+Status Supervisor::Grow(int masters) {
+  if (!options_.plan_growth) return Status(Code::kUnimplemented, "this cluster cannot grow");
+  TUSK_ASSIGN(Layout grown, options_.plan_growth(masters));
+  if (grown.processes.size() < layout_.processes.size()) {
+    return InvalidArgument("this cluster has more than " + std::to_string(masters) + " masters already, and it only grows");
+  }
+  const auto former = [this](const ProcessSpec& process) {
+    return static_cast<size_t>(std::ranges::find(layout_.processes, process.pages, &ProcessSpec::pages) -
+                               layout_.processes.begin());
+  };
+  std::vector<size_t> added;
+  for (size_t i = 0; i < grown.processes.size(); ++i) {
+    if (former(grown.processes[i]) < children_.size()) continue;
+    TUSK_TRY(CheckPortsFree(grown.processes[i]));
+    added.push_back(i);
+  }
+  TUSK_TRY(WriteFiles(grown));
+  std::vector<Child> children(grown.processes.size());
+  for (size_t i = 0; i < children.size(); ++i) {
+    const size_t old = former(grown.processes[i]);
+    if (old == children_.size()) continue;
+    children[i] = children_[old];
+    // The process goes on writing to the open file. If the rename fails, its lines stay under the old name until it restarts.
+    (void)std::rename(layout_.processes[old].log_file.c_str(), grown.processes[i].log_file.c_str());
+    if (grown.processes[i].role == "prometheus") Signal(old, SIGHUP);  // It reads its files again.
+  }
+  layout_ = std::move(grown);
+  children_ = std::move(children);
+  return Launch(added);
+}
+
+bool Supervisor::LacksMajority(const ProcessSpec& process) const {
+  if (process.master_address.empty()) return false;
+  size_t all = 0, running = 0;
+  for (size_t i = 0; i < children_.size(); ++i) {
+    if (layout_.processes[i].role != process.role) continue;
+    ++all;
+    if (children_[i].pid != 0) ++running;
+  }
+  return 2 * running <= all;
+}
+
 Status Supervisor::StartAll() {
   std::vector<size_t> all;
   for (size_t i = 0; i < layout_.processes.size(); ++i) {
@@ -195,6 +260,8 @@ Status Supervisor::AwaitReady(const std::vector<size_t>& which) {
       }
       const auto answer = HttpGet(process.pages, process.ready_path, milliseconds(2'000));
       if (answer.ok()) break;
+      // A master cannot become ready before a majority runs, and the command that starts the next one must not wait for that.
+      if (LacksMajority(process) && HttpAsk(process.pages, process.ready_path, milliseconds(2'000)).ok()) break;
       const bool late = steady_clock::now() > deadline;
       // Another process may be waiting for the NameNode, which was ready until the first DataNode registered.
       TUSK_TRY(CheckNeedsNoOperator(late ? HttpGet(layout_.processes.front().pages, "/readyz", milliseconds(2'000)) : answer));
@@ -288,6 +355,8 @@ void Supervisor::FillStatus(wire::ControlReply::Builder reply) {
     out.setUrl("http://" + process.pages.ToString());
     out.setLog(process.log_file);
     out.setEnded(children_[i].ended);
+    out.setDirectory(process.data_directory);
+    out.setMasterAddress(process.master_address);
   }
 }
 
@@ -320,6 +389,10 @@ bool Supervisor::Answer(net::Socket socket) {
       status = request.getRestart() == "down"
                    ? Restart(Down())
                    : each(request.getRestart(), [&](const std::vector<size_t>& which) { return Restart(which); });
+      break;
+    case wire::ControlRequest::GROW: status = Grow(request.getGrow()); break;
+    case wire::ControlRequest::LAUNCH:
+      status = each(request.getLaunch(), [&](const std::vector<size_t>& which) { return Launch(which); });
       break;
     case wire::ControlRequest::STOP:
       StopAll();

@@ -20,6 +20,8 @@ struct SupervisorOptions {
   std::string binary;  // the `tusk` to run
   std::string directory;
   std::chrono::milliseconds ready_timeout{60'000};
+  // Plans the same cluster with more masters, for `tusk cluster grow`.
+  std::function<Result<Layout>(int masters)> plan_growth = {};
 };
 
 // Starts every process and calls `ready` once: with ok when all are ready, or with the reason why the cluster cannot start (all

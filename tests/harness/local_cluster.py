@@ -15,9 +15,12 @@ import subprocess
 import sys
 import tempfile
 import threading
+import urllib.request
 from collections.abc import Mapping
 from pathlib import Path
 from typing import Any, Self
+
+from waiting import wait_until
 
 ROOT = Path(__file__).resolve().parents[2]
 BIN = Path(os.environ.get("TUSK_TEST_BIN", ROOT / "build/release/bin")).resolve()
@@ -35,6 +38,15 @@ def set_flags(settings: Mapping[str, str]) -> list[str]:
     return [word for name, value in settings.items() for word in ("--set", f"{name}={value}")]
 
 
+def is_active(url: str) -> bool:
+    """Whether the NameNode or JobTracker with these pages leads its group."""
+    try:
+        with urllib.request.build_opener(urllib.request.ProxyHandler({})).open(f"{url}/isActive", timeout=0.5):
+            return True
+    except OSError:
+        return False
+
+
 def seeded_random(name: str) -> random.Random:
     """Prints its seed, and takes it back from TUSK_TEST_SEED."""
     seed = int(os.environ.get("TUSK_TEST_SEED") or random.SystemRandom().randrange(2**32))
@@ -49,7 +61,8 @@ class LocalCluster:
     of every command. If the block raises an exception, the daemons' logs are printed. With `keep` set, the files are not removed.
     """
 
-    def __init__(self, *flags: str, nodes: int = 3, subnet: str = SUBNET, binaries: Path = BIN) -> None:
+    def __init__(self, *flags: str, nodes: int = 3, masters: int = 1, subnet: str = SUBNET, binaries: Path = BIN) -> None:
+        flags += ("--masters", str(masters)) if masters > 1 else ()
         self.flags, self.nodes, self.subnet, self.binaries = flags, nodes, subnet, binaries.resolve()
         self.root = Path(tempfile.mkdtemp(prefix="tusk-test-"))
         self.directory, self.scratch = self.root / "cluster", self.root / "scratch"
@@ -109,6 +122,11 @@ class LocalCluster:
     def processes(self) -> dict[str, dict[str, Any]]:
         """What `tusk cluster status` reports for each process, by name. All of them must be running."""
         return {process["name"]: process for process in json.loads(self.tusk("cluster", "status", "--json"))}
+
+    def leader(self, role: str) -> str:
+        """Waits until a `namenode` or `jobtracker` is active, and returns its name, such as `namenode2`."""
+        masters = [process for process in json.loads(self.run("tusk", "cluster", "status", "--json").stdout) if process["role"] == role]
+        return str(wait_until(lambda: next((master["name"] for master in masters if is_active(master["url"])), None), f"an active {role}", interval=0.02))
 
     def environment(self, user: str | None = None) -> dict[str, str]:
         """The environment of a client. On a secured cluster, `user` gets a token; elsewhere the name is enough."""

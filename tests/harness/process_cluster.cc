@@ -7,8 +7,10 @@
 #include <cerrno>
 #include <cstdlib>
 #include <filesystem>
+#include <thread>
 
 #include "cluster/launcher/control_client.h"
+#include "cluster/launcher/readiness.h"
 #include "common/base/try.h"
 #include "common/process/exit_status.h"
 #include "common/process/spawn.h"
@@ -78,6 +80,8 @@ Result<std::unique_ptr<ProcessCluster>> ProcessCluster::Start(Options options) {
     arguments.push_back("--set");
     arguments.push_back(name + "=" + value);
   }
+  // The programs of a release do not know the flag.
+  if (cluster->options_.masters > 1) arguments.insert(arguments.end(), {"--masters", std::to_string(cluster->options_.masters)});
   if (cluster->options_.secure) arguments.push_back("--secure");
   const RunResult started = RunProgram(cluster->BinPath("tusk"), arguments, "");
   if (started.exit_code != 0) return FailedPrecondition("the test cluster did not start: " + started.output);
@@ -111,6 +115,20 @@ Status ProcessCluster::Resume(const std::string& name) {
   return cluster::AskSupervisor(directory_, cluster::Control::kResume, name).status();
 }
 Status ProcessCluster::Stop() { return cluster::AskSupervisor(directory_, cluster::Control::kStop).status(); }
+
+Result<std::string> ProcessCluster::Leader(const std::string& role, std::chrono::milliseconds timeout) const {
+  const auto deadline = std::chrono::steady_clock::now() + timeout;
+  do {
+    TUSK_ASSIGN(const auto processes, cluster::AskSupervisor(directory_, cluster::Control::kStatus));
+    for (const cluster::ProcessStatus& process : processes) {
+      if (process.role != role || !process.running) continue;
+      TUSK_ASSIGN(const net::Endpoint pages, net::ParseEndpoint(process.url.substr(process.url.find("//") + 2)));
+      if (cluster::HttpGet(pages, "/isActive", std::chrono::milliseconds(500)).ok()) return process.name;
+    }
+    std::this_thread::sleep_for(std::chrono::milliseconds(20));
+  } while (std::chrono::steady_clock::now() < deadline);
+  return DeadlineExceeded("no " + role + " is active");
+}
 
 Status ProcessCluster::KillAll() { return Kill("all"); }
 Status ProcessCluster::RestartAll() { return Restart("down"); }

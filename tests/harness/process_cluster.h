@@ -27,6 +27,7 @@ class ProcessCluster {
     std::string binary = {};     // of `tusk`; empty: beside the test program
     std::vector<std::pair<std::string, std::string>> settings = {};
     bool secure = false;  // TLS between all processes
+    int masters = 1;      // With 3 or 5, the processes are namenode1, jobtracker1 and so on.
   };
 
   static Result<std::unique_ptr<ProcessCluster>> Start(Options options);
@@ -46,6 +47,9 @@ class ProcessCluster {
   Status Pause(const std::string& name);
   Status Resume(const std::string& name);
   Status Stop();
+  // Waits until a master of the role "namenode" or "jobtracker" is active, and returns its name, such as "namenode2".
+  Result<std::string> Leader(const std::string& role,
+                             std::chrono::milliseconds timeout = std::chrono::milliseconds(60'000)) const;
 
   // Runs a program of the build's bin folder with TUSK_CONF set; its output and exit code.
   struct RunResult {

@@ -145,5 +145,38 @@ TEST(Layout, TellsProgramsHowToReachTheCluster) {
   EXPECT_EQ(json.find('\n'), std::string::npos);
 }
 
+TEST(Layout, SeveralMastersAreNumberedAndTheFirstKeepsItsAddress) {
+  ClusterOptions options = Options(2, 1);
+  options.masters = 3;
+  const auto layout = PlanCluster(options);
+  ASSERT_TRUE(layout.ok());
+  EXPECT_NE(layout->config_text.find("namenode_address = \"127.0.1.251:8020,127.0.1.232:8020,127.0.1.233:8020\""),
+            std::string::npos);
+  EXPECT_NE(layout->config_text.find("jobtracker_address = \"127.0.1.252:8021,127.0.1.242:8021,127.0.1.243:8021\""),
+            std::string::npos);
+  EXPECT_EQ(layout->processes[1].name, "namenode2");
+  EXPECT_TRUE(Has(layout->processes[1], "dfs.namenode_own_address=127.0.1.232:8020"));
+  EXPECT_EQ(layout->processes[0].data_directory, options.directory + "/data/namenode1");
+  EXPECT_EQ(SelectProcesses(layout->processes, "jobtracker")->size(), 3u);
+  EXPECT_EQ(SelectProcesses(layout->processes, "jobtracker3")->size(), 1u);
+}
+
+TEST(Layout, AMasterThatWasAloneKeepsItsDirectory) {
+  ClusterOptions options = Options(2, 1);
+  const std::string alone = PlanCluster(options)->processes[0].data_directory;
+  options.masters = 5;
+  options.grown_roles = {"namenode"};
+  EXPECT_EQ(PlanCluster(options)->processes[0].data_directory, alone);
+  EXPECT_EQ(PlanCluster(options)->processes[4].data_directory, options.directory + "/data/namenode5");
+}
+
+TEST(Layout, RefusesMastersThatHaveNoAddressOrNoUse) {
+  for (const auto& [nodes, masters] : {std::pair{3, 0}, {3, 2}, {3, 7}, {231, 3}}) {
+    ClusterOptions options = Options(nodes, 1);
+    options.masters = masters;
+    EXPECT_EQ(PlanCluster(options).status().code(), Code::kInvalidArgument) << nodes << " nodes, " << masters << " masters";
+  }
+}
+
 }  // namespace
 }  // namespace tusk::cluster
