@@ -8,6 +8,7 @@
 #include "dfs/protocol/settings.h"
 #include "ingest/protocol/settings.h"
 #include "mapreduce/protocol/isolation_settings.h"
+#include "mapreduce/protocol/jobtracker_settings.h"
 #include "mapreduce/protocol/settings.h"
 #include "mapreduce/protocol/tasktracker_settings.h"
 #include "sqlgateway/protocol/settings.h"
@@ -18,7 +19,7 @@ config::Config::Schema AllSettings() {
   return {dfs::kDfsSettings,        mr::kMapReduceSettings,      coordination::kCoordinationSettings,
           sql::kSqlSettings,        sql::kIngestSettings,        observe::kLogSettings,
           observe::kDaemonSettings, security::kSecuritySettings, mr::kIsolationSettings,
-          mr::kTaskTrackerSettings};
+          mr::kTaskTrackerSettings, mr::kJobTrackerSettings};
 }
 
 std::optional<int> ParseDaemon(const Command& command, const Arguments& arguments) {

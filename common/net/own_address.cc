@@ -10,6 +10,17 @@
 #include "common/net/socket_address.h"
 
 namespace tusk::net {
+namespace {
+
+// The kernel binds a socket only to an address of this machine.
+bool IsLocalHost(const std::string& host) {
+  const auto address = Resolve(Endpoint{host, 0});
+  const Descriptor datagrams(::socket(AF_INET, SOCK_DGRAM | SOCK_CLOEXEC, 0));
+  return address.ok() && datagrams.valid() &&
+         ::bind(datagrams.fd(), reinterpret_cast<const sockaddr*>(&*address), sizeof(sockaddr_in)) == 0;
+}
+
+}  // namespace
 
 Result<std::string> OwnAddressTowards(const Endpoint& peer) {
   TUSK_ASSIGN(const sockaddr_in there, Resolve(peer));
@@ -23,6 +34,25 @@ Result<std::string> OwnAddressTowards(const Endpoint& peer) {
   }
   const std::string text = ToText(here);
   return text.substr(0, text.find(':'));
+}
+
+Result<Endpoint> FindOwnEndpoint(const std::vector<Endpoint>& masters, const std::string& own, std::string_view own_setting) {
+  if (!own.empty()) {
+    auto given = ParseEndpoint(own, masters.front().port);
+    if (!given.ok()) return given.status().WithContext(std::string(own_setting));
+    return given;
+  }
+  if (masters.size() == 1) return masters.front();
+  std::vector<Endpoint> local;
+  std::string all;
+  for (const Endpoint& master : masters) {
+    all += (all.empty() ? "" : ", ") + master.ToString();
+    if (IsLocalHost(master.host)) local.push_back(master);
+  }
+  if (local.size() == 1) return local.front();
+  return InvalidArgument("cannot tell which of the masters " + all +
+                         " this one is: " + (local.empty() ? "none of them is" : "several of them are") +
+                         " on this machine; set " + std::string(own_setting) + " to its address");
 }
 
 }  // namespace tusk::net
