@@ -11,17 +11,20 @@ tusk_library(mapreduce_datastream_core
     python_function.cc
     record_files.cc
     state_changes.cc
+    state_layout.cc
     checkpoint/bad_record.cc
     checkpoint/dfs_stream_files.cc
     checkpoint/load_state.cc
     checkpoint/log_files.cc
     checkpoint/log_record.cc
     checkpoint/match_operators.cc
+    checkpoint/match_states.cc
     checkpoint/operator_names.cc
     checkpoint/output_files.cc
     checkpoint/pending_output.cc
     checkpoint/progress_log.cc
     checkpoint/poison_isolation.cc
+    checkpoint/refused_records.cc
     checkpoint/savepoint.cc
     checkpoint/snapshot_names.cc
     checkpoint/state_image.cc
@@ -29,6 +32,8 @@ tusk_library(mapreduce_datastream_core
     connectors/kafka_positions.cc
     operators/watermark_merger.cc
     operators/assigned_splits.cc
+    operators/async_node.cc
+    operators/broadcast_node.cc
     operators/program_node.cc
     operators/timers.cc
     operators/window_shape.cc

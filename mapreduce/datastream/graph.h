@@ -12,6 +12,7 @@
 #include <functional>
 #include <limits>
 #include <memory>
+#include <optional>
 #include <set>
 #include <string>
 #include <tuple>
@@ -23,6 +24,7 @@
 #include "mapreduce/datastream/cold_state.h"
 #include "mapreduce/datastream/key_group.h"
 #include "mapreduce/datastream/state_changes.h"
+#include "mapreduce/datastream/state_layout.h"
 #include "mapreduce/datastream/time.h"
 
 namespace tusk::stream {
@@ -42,6 +44,19 @@ struct Split {
   uint32_t group = 0;
   uint64_t source = 0;  // a bit of its own for each source
   enum class State : uint8_t { kActive, kIdle, kEnded } state = State::kActive;
+  // While this is set, the split's records do not advance its watermark. They do so all at once when it is cleared.
+  bool holds_watermark = false;
+};
+
+// The earliest window or timer of an operator that waits for the watermark to reach `due`.
+struct PendingTime {
+  Time watermark = kMinTime, due = kMaxTime;
+  bool operator==(const PendingTime&) const = default;
+};
+
+// Records that came after all their windows had been discarded, and those of them that no late output received.
+struct LateCounts {
+  uint64_t records = 0, dropped = 0;
 };
 
 // What is known of an emitter whatever it gives.
@@ -71,6 +86,20 @@ class Node {
   virtual void Spill(uint64_t, ColdState*) {}
   // Between batches, when somebody asks.
   virtual void Report(TaskReport*) {}
+  virtual std::optional<PendingTime> pending() const { return std::nullopt; }
+  // Called before the first Load, when `layout` has got the sections under which its states are stored.
+  virtual void UseLayout() {}
+
+  StateLayout layout{};
+  // Replaces the names of types() in the log, for operators whose record types are known only at run time.
+  std::string type_text{};
+
+  void CountLate(bool is_dropped) {
+    ++late_counts_.records;
+    late_counts_.dropped += is_dropped ? 1 : 0;
+  }
+  // Counts since the task started.
+  const LateCounts& late_counts() const { return late_counts_; }
 
   const std::string& name() const { return name_; }
   uint32_t number() const { return number_; }
@@ -91,6 +120,7 @@ class Node {
   const void *begin_ = nullptr, *end_ = nullptr;  // of the object, which its receivers are parts of
   std::vector<const std::type_info*> types_;
   std::vector<const AnyEmitter*> emitters_;
+  LateCounts late_counts_{};
 };
 
 template <class T>
@@ -99,6 +129,8 @@ class Receiver {
   virtual ~Receiver() = default;
   virtual void Take(const T& value, Time time) = 0;  // the value is gone afterwards
   virtual void Advance(Mark mark) = 0;
+  // The reader of a source calls this after the last record of a group. See SplitList::reads_in_groups.
+  virtual void EndGroup() {}
 };
 
 // Where an operator puts its results: for all that asked for them.
@@ -162,6 +194,10 @@ class Graph {
   std::vector<Split> splits;
   uint32_t split = 0;
   uint32_t sources = 0;
+  // The bits of the sources whose records get event times from WithTimestamps.
+  uint64_t timed_sources = 0;
+  // A source adds the records that it had to pass over, such as those that Kafka deleted before they were read.
+  uint64_t lost_records = 0;
   std::set<uint32_t> restored;  // operators that had state, in whichever task, before this one began
   bool new_source = false;      // the split that is being opened was there when the stream began with its source
   // Of programs beside the task: where they start, and what must lie there.

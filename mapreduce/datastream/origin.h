@@ -19,6 +19,10 @@ struct Origin {
   uint64_t sources = 0;
 };
 
+// Whether a function that is not mutable can be called with such records.
+template <class F, class... T>
+concept TakesRecords = requires(const F& f, const T&... value) { f(value...); };
+
 template <class T, class In = T, class Steps = Pass>
 class Stream;
 

@@ -16,6 +16,10 @@
 #include "mapreduce/datastream/record_forms.h"
 #include "mapreduce/datastream/value_bytes.h"
 
+namespace tusk::dfs {
+class FileSystem;
+}  // namespace tusk::dfs
+
 namespace tusk::stream {
 
 class ExternalSink;  // runtime/driver.h
@@ -27,6 +31,8 @@ struct OutputSpec {
   bool records = false;  // each record counted (varint length before it), for sinks that take them one by one
   // Of a kind that not all programs have: who takes it. `stream`: a name that no other stream has.
   Result<std::unique_ptr<ExternalSink>> (*make)(const OutputSpec& spec, const std::string& stream) = nullptr;
+  // For a sink that writes to the DFS.
+  std::shared_ptr<dfs::FileSystem> files{};
   bool operator==(const OutputSpec&) const = default;
   // An output that keeps more than a record's text has a form of its own, around the program's.
   template <class Append>

@@ -63,6 +63,12 @@ class SplitList {
   virtual std::string Outage() const { return {}; }
   // No further splits will come: when all have ended, so has the stream.
   virtual bool bounded() const { return false; }
+  // True if a split's records come in groups, such as the commits of a table, within which event times have no order. The
+  // split's watermark then advances only when its reader calls Receiver::EndGroup.
+  virtual bool reads_in_groups() const { return false; }
+  // True if splits keep appearing and earlier ones have earlier records, as with log files. Tasks list the splits at slightly
+  // different moments, so a new split then holds its watermark until every task has listed them again.
+  virtual bool discovers_files() const { return false; }
 };
 
 template <class T>
@@ -89,7 +95,9 @@ struct ReadLimits {
 
 class AnySource : public Node {
  public:
-  // Finds splits, and reads from those of this task. Answers how many records came.
+  // Called for all sources before any of them reads, so that the new splits of one hold back the watermark of the others.
+  virtual Status FindSplits(const ReadLimits&) { return OkStatus(); }
+  // Reads from the splits of this task. Answers how many records came.
   virtual Result<uint64_t> Read(const ReadLimits& limits) = 0;
   virtual bool ended() const = 0;
   virtual bool waiting() const = 0;  // the last Read found the end of all splits

@@ -21,10 +21,13 @@ struct SplitState {
   Time watermark = kMinTime;
   std::string position{};
   std::string begin{};  // in the first batch that had the split: where it began, for that may be "the end" at the time
+  // The split was found by the latest listing, and holds its watermark until the next one.
+  bool awaits_listing = false;
 
   std::string Encode() const {
     ByteWriter out;
-    out.Number(records), out.Number((ended ? 1 : 0) + (idle ? 2 : 0)), out.Signed(watermark), out.Text(position);
+    out.Number(records), out.Number((ended ? 1 : 0) + (idle ? 2 : 0) + (awaits_listing ? 4 : 0)), out.Signed(watermark),
+        out.Text(position);
     if (!begin.empty()) out.Text(begin);
     return out.Take();
   }
@@ -34,6 +37,7 @@ struct SplitState {
     const uint64_t flags = in.Number();
     ended = (flags & 1) != 0;
     idle = (flags & 2) != 0;
+    awaits_listing = (flags & 4) != 0;
     watermark = in.Signed();
     position = in.Text();
     if (in.ok() && !in.AtEnd()) begin = in.Text();

@@ -19,11 +19,14 @@
 
 #include <algorithm>
 #include <array>
+#include <concepts>
 #include <memory>
 #include <utility>
 
+#include "mapreduce/datastream/all_windowed_stream.h"
 #include "mapreduce/datastream/environment.h"
 #include "mapreduce/datastream/keyed_stream.h"
+#include "mapreduce/datastream/operators/async_node.h"
 #include "mapreduce/datastream/operators/exchange.h"
 #include "mapreduce/datastream/operators/program_node.h"
 #include "mapreduce/datastream/operators/source_node.h"
@@ -42,11 +45,17 @@ class Stream {
 
   template <class F>
   auto Map(F f) && {
+    static_assert(TakesRecords<F, T>,
+                  "The function of Map must take the stream's record type, as const Record&, and must not be mutable.");
     using To = std::remove_cvref_t<std::invoke_result_t<const F&, const T&>>;
+    static_assert(!std::is_void_v<To>, "The function of Map must return a record. For a function without a result, use Each.");
     return Chained<To>(MapStep<Steps, F>{std::move(steps_), std::move(f)});
   }
   template <class F>
   auto Filter(F f) && {
+    static_assert(
+        requires(const F& keep, const T& value) { static_cast<bool>(keep(value)); },
+        "The function of Filter must take the stream's record type, as const Record&, return a bool, and not be mutable.");
     return Chained<T>(FilterStep<Steps, F>{std::move(steps_), std::move(f)});
   }
   // f(record, out): out(value) for each result.
@@ -70,10 +79,19 @@ class Stream {
   // Event times, and how far the stream is by them.
   template <class F>
   Stream<T> WithTimestamps(F time_of, BoundedOutOfOrderness disorder = {}) const {
+    static_assert(
+        requires(const F& f, const T& value) {
+          { f(value) } -> std::convertible_to<Time>;
+        },
+        "The function of WithTimestamps must take the stream's record type, as const Record&, and return milliseconds as a "
+        "Time.");
     const Origin<T> end = End();
     if (end.level > 0)
       end.graph->Refuse(
           InvalidArgument("event times are taken before the stream is keyed: put WithTimestamps in front of KeyBy"));
+    if (end.sources == 0)
+      end.graph->Refuse(InvalidArgument("put WithTimestamps in front of the Connect with a broadcast stream"));
+    end.graph->timed_sources |= end.sources;
     auto* node = end.graph->template Add<TimestampNode<T, F>>("timestamps", end.level, *end.graph, end.sources,
                                                               std::move(time_of), disorder);
     return After(end, node, &node->out);
@@ -82,6 +100,8 @@ class Stream {
   // Records of one key meet in one task, in the order in which they came from each other task.
   template <class F>
   KeyedStream<T, F> KeyBy(F key_of) const {
+    static_assert(TakesRecords<F, T>,
+                  "The function of KeyBy must take the stream's record type, as const Record&, and must not be mutable.");
     const Origin<T> end = End();
     const uint32_t tasks = end.graph->place().tasks;
     if (tasks == 1) return KeyedStream<T, F>(end, std::move(key_of));
@@ -89,6 +109,44 @@ class Stream {
     end.out->Add(outlet);
     auto* inlet = end.graph->template AddExchange<TypedInlet<T>>("keyed", end.level + 1, outlet, tasks);
     return KeyedStream<T, F>({end.graph, &inlet->out, end.level + 1, end.sources}, std::move(key_of));
+  }
+
+  // Windows over all records, in one task.
+  template <class Shape>
+  auto WindowAll(Shape shape) const {
+    return AllWindowedStream<T, WindowedStream<T, ConstantKey, Shape>>(KeyBy(ConstantKey()).Window(std::move(shape)));
+  }
+
+  // Sends every record to every task, for a process function with a BroadcastState.
+  BroadcastStream<T> Broadcast() const {
+    const Origin<T> end = End();
+    const uint32_t tasks = end.graph->place().tasks;
+    if (tasks == 1) return BroadcastStream<T>(end);
+    auto* outlet = end.graph->template AddExchange<BroadcastOutlet<T>>("exchange", end.level, tasks);
+    end.out->Add(outlet);
+    auto* inlet = end.graph->template AddExchange<TypedInlet<T>>("broadcast", end.level + 1, outlet, tasks);
+    return BroadcastStream<T>({end.graph, &inlet->out, end.level + 1, end.sources});
+  }
+  template <class B>
+  BroadcastConnected<T, NoKey, B> Connect(const BroadcastStream<B>& broadcast) const {
+    return {End(), NoKey(), broadcast.from()};
+  }
+
+  // Like Map, for a function that waits for another service: async_node.h. `f` either blocks, or returns a std::future.
+  // `on_timeout(record)` returns the result for a look-up that takes too long.
+  template <class F, class Fallback = NoTimeoutFallback>
+  auto MapAsync(F f, AsyncOptions options = {}, Fallback on_timeout = {}) const {
+    static_assert(Storable<T> && kOwning<T>,
+                  "The records of MapAsync are kept: Map them to a type without std::string_view first.");
+    static_assert(TakesRecords<F, Owned<T>>,
+                  "The function of MapAsync must take the stream's record type, as const Record&, and must not be mutable.");
+    using Operator = AsyncNode<T, F, Fallback>;
+    const Origin<T> end = End();
+    if (options.capacity == 0 || options.timeout.count() <= 0)
+      end.graph->Refuse(InvalidArgument("MapAsync needs a capacity of at least 1, and a timeout of at least 1 ms"));
+    auto* node = end.graph->template Add<Operator>("async", end.level, end.graph, std::move(f), options, std::move(on_timeout));
+    end.out->Add(node);
+    return Stream<typename Operator::Output>({end.graph, &node->out, end.level, end.sources});
   }
 
   // A program of any language, beside each task: the lines that it answers.

@@ -34,8 +34,24 @@ struct LeftOutRecord {
 struct OperatorReport {
   uint32_t number = 0;
   uint64_t records = 0;  // that it gave on since the task's last start
+  uint64_t late_records = 0;
+  std::optional<PendingTime> pending{};
   bool operator==(const OperatorReport&) const = default;
 };
+
+// The records that a stream has not included in its results, since it first started.
+struct RecordCounts {
+  uint64_t late = 0;
+  // Those of the late records that no late output received.
+  uint64_t dropped_late = 0;
+  // Those that a source had to pass over.
+  uint64_t lost = 0;
+};
+
+// A commit stores these counts as the records of outputs without bytes, so that they are exactly once like all output.
+inline constexpr uint32_t kLateRecordsCounter = Graph::kFirstExchange - 2, kDroppedLateRecordsCounter = Graph::kFirstExchange - 3,
+                          kLostRecordsCounter = Graph::kFirstExchange - 4;
+constexpr bool IsCounter(uint32_t node) { return node >= kLostRecordsCounter && node <= kLateRecordsCounter; }
 
 struct TaskReport {
   std::vector<OperatorReport> operators{};

@@ -90,6 +90,9 @@ class WindowedStream {
   WindowedStream<T, KeyOf, Shape, Other, E> Trigger(Other trigger) const {
     static_assert(WindowTrigger<Other, T>,
                   "A trigger has a State, and an OnElement(record, state, context) that answers a TriggerResult.");
+    static_assert(
+        !HasMisspeltTriggerCallback<Other, TriggerState<Other, T>>,
+        "Declare a trigger's timer callbacks as TriggerResult OnTimer(State&, TriggerContext&) const, and OnClockTimer alike.");
     static_assert(!std::is_same_v<Shape, Counted>, "Counted windows have a trigger; take Window(Global{}) with one of your own.");
     return {from_, key_of_, shape_, lateness_, std::move(trigger), evictor_};
   }

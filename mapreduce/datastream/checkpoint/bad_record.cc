@@ -1,5 +1,6 @@
 #include "mapreduce/datastream/checkpoint/bad_record.h"
 
+#include "common/base/json_text.h"
 #include "common/base/json_writer.h"
 #include "common/base/utf8.h"
 
@@ -33,6 +34,24 @@ Status StopAtRecord(const LeftOutRecord& record, const std::string& reason, uint
   return InvalidArgument("the program fails each time over the record at position " + record.position + " of " + record.place +
                          " (" + reason + ")" + before +
                          "; submit a corrected program, or the same with a larger --skip-bad-records");
+}
+
+std::string RefusedRecordLine(const RefusedRecord& record) {
+  return JsonObject([&](JsonWriter& json) {
+           json.Add("batch", record.batch, "sink", record.sink, "index", record.index, "reason", record.reason, "record",
+                    record.bytes);
+           if (!IsUtf8(record.bytes)) json.Add("record_hex", Hex(record.bytes));
+         }) +
+         "\n";
+}
+
+Status StopAtRefusedRecord(const RefusedRecord& record, uint64_t set_aside_before) {
+  constexpr size_t kQuotedBytes = 200;
+  return InvalidArgument("the sink \"" + record.sink + "\" refuses record " + std::to_string(record.index) + " of batch " +
+                         std::to_string(record.batch) + " (" + record.reason + "): " +
+                         QuoteJson(record.bytes.substr(0, kQuotedBytes)) + (record.bytes.size() > kQuotedBytes ? "..." : "") +
+                         "; make the sink accept it and submit the stream again, or set it aside with --skip-bad-records " +
+                         std::to_string(set_aside_before + 1) + " or more");
 }
 
 Status StopWithoutRecord(const Batch& batch, const PoisonIsolation& isolation) {

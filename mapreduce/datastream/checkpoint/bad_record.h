@@ -21,4 +21,15 @@ std::string BadRecordLine(const Batch& batch, const LeftOutRecord& record, const
 Status StopAtRecord(const LeftOutRecord& record, const std::string& reason, uint64_t left_out_before);
 Status StopWithoutRecord(const Batch& batch, const PoisonIsolation& isolation);
 
+// A committed record that a sink will never take.
+struct RefusedRecord {
+  std::string sink{};
+  uint64_t batch = 0, index = 0;
+  std::string_view bytes{};
+  std::string reason{};
+};
+// One JSON object: batch, sink, index, reason, record, and record_hex as above.
+std::string RefusedRecordLine(const RefusedRecord& record);
+Status StopAtRefusedRecord(const RefusedRecord& record, uint64_t set_aside_before);
+
 }  // namespace tusk::stream

@@ -23,6 +23,14 @@ Status LoadSnapshot(StreamFiles* files, const std::string& path, StateImage* lat
 }  // namespace
 
 Status LoadState(StreamFiles* files, const RestorePoint& from, Graph* graph) {
+  for (const auto& node : graph->nodes()) {
+    if (node->number() >= from.layouts.size()) continue;
+    if (node->layout.states.size() != from.layouts[node->number()].states.size())
+      return FailedPrecondition("the operator " + node->name() +
+                                " has other states in this task; each task must build the same graph");
+    node->layout = from.layouts[node->number()];
+    node->UseLayout();
+  }
   if (!from.numbers.empty()) graph->Renumber(from.numbers, from.first_exchange);
   StateImage later(graph->groups());
   const auto apply = [&](const LogCommit& commit) {

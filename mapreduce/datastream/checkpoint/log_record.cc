@@ -21,7 +21,7 @@ Batch GetBatch(ByteReader* in) {
 }
 
 // A number that a damaged count cannot make large.
-uint64_t Count(ByteReader* in) {
+uint64_t BoundedCount(ByteReader* in) {
   const uint64_t count = in->Number();
   return count <= in->left() ? count : UINT64_MAX;
 }
@@ -43,6 +43,9 @@ void Encode(const LogHead& head, ByteWriter* out) {
     out->Text(one.type), out->Number(one.inputs.size());
     for (const uint32_t input : one.inputs) out->Number(input);
   }
+  // A savepoint of an earlier release's stream stays readable for that release.
+  if (std::ranges::all_of(head.operators, [](const OperatorName& one) { return one.layout == StateLayout{}; })) return;
+  for (const OperatorName& one : head.operators) PutLayout(one.layout, out);
 }
 void Encode(const LogCommit& commit, ByteWriter* out) {
   out->Number(static_cast<uint64_t>(RecordKind::kCommit));
@@ -72,12 +75,12 @@ LogHead DecodeHead(ByteReader* in) {
   head.snapshot_batch = in->Number();
   head.first_log = in->Number();
   head.starts = in->Number();
-  for (uint64_t left = Count(in); left > 0 && in->ok(); --left) head.snapshots.emplace_back(in->Text());
-  for (uint64_t left = Count(in); left > 0 && in->ok(); --left) {
+  for (uint64_t left = BoundedCount(in); left > 0 && in->ok(); --left) head.snapshots.emplace_back(in->Text());
+  for (uint64_t left = BoundedCount(in); left > 0 && in->ok(); --left) {
     const auto number = static_cast<uint32_t>(in->Number());
     head.operators.push_back({number, std::string(in->Text())});
   }
-  for (uint64_t left = Count(in); left > 0 && in->ok(); --left) {
+  for (uint64_t left = BoundedCount(in); left > 0 && in->ok(); --left) {
     OutputPosition one;
     one.node = static_cast<uint32_t>(in->Number());
     one.file = in->Number();
@@ -91,16 +94,19 @@ LogHead DecodeHead(ByteReader* in) {
   for (OutputPosition& one : head.positions) one.records = in->Number();
   for (OperatorName& one : head.operators) {
     one.type = in->Text();
-    for (uint64_t left = Count(in); left > 0 && in->ok(); --left) one.inputs.push_back(static_cast<uint32_t>(in->Number()));
+    for (uint64_t left = BoundedCount(in); left > 0 && in->ok(); --left)
+      one.inputs.push_back(static_cast<uint32_t>(in->Number()));
   }
+  if (in->AtEnd()) return head;
+  for (OperatorName& one : head.operators) one.layout = GetLayout(in);
   return head;
 }
 LogCommit DecodeCommit(ByteReader* in) {
   LogCommit commit;
   commit.batch = GetBatch(in);
   commit.published = in->Number();
-  for (uint64_t left = Count(in); left > 0 && in->ok(); --left) commit.changes.emplace_back(in->Text());
-  for (uint64_t left = Count(in); left > 0 && in->ok(); --left) {
+  for (uint64_t left = BoundedCount(in); left > 0 && in->ok(); --left) commit.changes.emplace_back(in->Text());
+  for (uint64_t left = BoundedCount(in); left > 0 && in->ok(); --left) {
     OutputPart part;
     part.node = static_cast<uint32_t>(in->Number());
     part.records = in->Number();
@@ -133,6 +139,31 @@ uint32_t LittleEndian32(std::string_view bytes) {
 }
 
 }  // namespace
+
+void PutLayout(const StateLayout& layout, ByteWriter* out) {
+  out->Text(layout.key), out->Text(layout.definition), out->Text(layout.accumulator), out->Signed(layout.lateness);
+  out->Signed(layout.next_section), out->Number(layout.states.size());
+  for (const StateDescriptor& state : layout.states)
+    out->Text(state.name), out->Text(state.type), out->Text(state.expiry), out->Number(state.member), out->Signed(state.section);
+}
+
+StateLayout GetLayout(ByteReader* in) {
+  StateLayout layout;
+  layout.key = in->Text();
+  layout.definition = in->Text();
+  layout.accumulator = in->Text();
+  layout.lateness = in->Signed();
+  layout.next_section = in->Signed();
+  for (uint64_t left = BoundedCount(in); left > 0 && in->ok(); --left) {
+    StateDescriptor& state = layout.states.emplace_back();
+    state.name = in->Text();
+    state.type = in->Text();
+    state.expiry = in->Text();
+    state.member = static_cast<uint32_t>(in->Number());
+    state.section = in->Signed();
+  }
+  return layout;
+}
 
 void AppendRecord(const LogRecord& record, std::string* out) {
   ByteWriter payload;

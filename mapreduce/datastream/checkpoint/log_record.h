@@ -15,6 +15,7 @@
 #include <variant>
 #include <vector>
 
+#include "common/base/byte_codec.h"
 #include "common/base/result.h"
 #include "mapreduce/datastream/checkpoint/operator_names.h"
 #include "mapreduce/datastream/checkpoint/poison_isolation.h"
@@ -73,6 +74,10 @@ using LogTry = LogAttempt;
 using LogRecord = std::variant<LogHead, LogCommit, LogAttempt>;
 
 void AppendRecord(const LogRecord& record, std::string* out);
+
+// The form of a layout in a head, and in the messages between tasks.
+void PutLayout(const StateLayout& layout, ByteWriter* out);
+StateLayout GetLayout(ByteReader* in);
 
 class LogReader {
  public:

@@ -6,13 +6,15 @@
 #include <optional>
 #include <string>
 
+#include "mapreduce/datastream/checkpoint/match_states.h"
+
 namespace tusk::stream {
 namespace {
 
 // How far around an operator one looks for what tells it from others that are alike.
 constexpr size_t kMaxRounds = 8;
 
-bool HasState(const OperatorName& one) { return one.name != "steps" && one.name != "each"; }
+bool HasState(const OperatorName& one) { return one.name != "steps" && one.name != "each" && one.name != "async"; }
 
 std::string Text(const OperatorName& one) {
   return one.name + " " + std::to_string(one.number) + (one.type.empty() ? "" : " (" + one.type + ")");
@@ -178,7 +180,10 @@ Result<OperatorMatch> MatchOperators(const std::vector<OperatorName>& before, co
   const bool known = std::any_of(before.begin(), before.end(), [](const OperatorName& one) { return !one.type.empty(); });
   if (!known) {
     if (const Status places = CheckPlaces(before, now); !places.ok()) return places;
-    for (const OperatorName& one : now) match.numbers.push_back(one.number);
+    for (const OperatorName& one : now) {
+      match.numbers.push_back(one.number);
+      match.layouts.push_back(one.layout);
+    }
     return match;
   }
   Matching matching(before, now);
@@ -186,7 +191,15 @@ Result<OperatorMatch> MatchOperators(const std::vector<OperatorName>& before, co
   if (const Status found = matching.CheckAllFound(); !found.ok() && lost == LostState::kRefused) return found;
   match.same_program = before.size() == now.size();
   for (size_t i = 0; i < now.size(); ++i) {
-    const auto old = matching.old_of()[i];
+    std::optional<size_t> old = matching.old_of()[i];
+    const Result<StateLayout> layout = MatchStates(old ? before[*old].layout : StateLayout{}, now[i].layout, lost);
+    if (!layout.ok() && lost == LostState::kRefused) {
+      return FailedPrecondition("the program cannot use the state of the operator " + Text(before[*old]) + ": " +
+                                layout.status().message() +
+                                "; undo the change, begin a new stream, or drop that state with --allow-non-restored-state");
+    }
+    if (!layout.ok()) old.reset();
+    match.layouts.push_back(layout.ok() ? *layout : now[i].layout);
     match.same_program = match.same_program && old == i;
     match.numbers.push_back(old ? before[*old].number : next++);
   }

@@ -2,7 +2,8 @@
 //
 // Operators are told apart by their kind, by the types of their key and results, and, where several are alike, by what they get their records from and give
 // them to. So others may be added or taken away before them, and nobody has to give them ids.
-// Errors: kFailedPrecondition names the operator whose state no operator of the program, or no certain one, would have.
+// Errors: kFailedPrecondition names the operator whose state no operator of the program, or no certain one, would have, or whose
+//         state the program would misread (match_states.h).
 // Thread: pure functions.
 #pragma once
 
@@ -18,6 +19,8 @@ struct OperatorMatch {
   // By the place of an operator in the program: the number that it has in the log for good.
   std::vector<uint32_t> numbers{};
   bool same_program = true;
+  // Also by the place of an operator: its layout, with the sections that its states have in the log.
+  std::vector<StateLayout> layouts{};
 };
 
 enum class LostState : uint8_t { kRefused, kDropped };

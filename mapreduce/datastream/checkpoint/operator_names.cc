@@ -1,37 +1,17 @@
 #include "mapreduce/datastream/checkpoint/operator_names.h"
 
-#include <cxxabi.h>
-
 #include <algorithm>
-#include <cstdlib>
-#include <memory>
 
 #include "mapreduce/datastream/operators/exchange.h"
 
 namespace tusk::stream {
 namespace {
 
-void Replace(std::string_view what, std::string_view by, std::string* text) {
-  for (size_t at = 0; (at = text->find(what, at)) != text->npos; at += by.size()) text->replace(at, what.size(), by);
-}
-
-// As the program writes it. A view and the string that is kept of it are the same type here.
-std::string TextOfType(const std::type_info& type) {
-  int status = 0;
-  const std::unique_ptr<char, decltype(&std::free)> name(abi::__cxa_demangle(type.name(), nullptr, nullptr, &status), &std::free);
-  std::string text = status == 0 ? name.get() : type.name();
-  Replace("std::__cxx11::basic_string<char, std::char_traits<char>, std::allocator<char> >", "std::string", &text);
-  Replace("std::basic_string_view<char, std::char_traits<char> >", "std::string", &text);
-  Replace("tusk::stream::", "", &text);
-  Replace("(anonymous namespace)::", "", &text);
-  Replace(" >", ">", &text);
-  return text;
-}
-
 std::string TypeOf(const Node& node) {
   if (const auto* output = dynamic_cast<const AnyOutput*>(&node)) return TextOf(output->spec());
+  if (!node.type_text.empty()) return node.type_text;
   std::string text;
-  for (const std::type_info* type : node.types()) text += (text.empty() ? "" : " -> ") + TextOfType(*type);
+  for (const std::type_info* type : node.types()) text += (text.empty() ? "" : " -> ") + TypeName(*type);
   return text;
 }
 
@@ -57,7 +37,8 @@ std::vector<OperatorName> OperatorsOf(const Graph& graph) {
   std::vector<OperatorName> all;
   for (const auto& node : graph.nodes()) {
     if (node->number() >= Graph::kFirstExchange) continue;
-    OperatorName& one = all.emplace_back(OperatorName{node->number(), node->name(), TypeOf(*node), {}, node->level()});
+    OperatorName& one =
+        all.emplace_back(OperatorName{node->number(), node->name(), TypeOf(*node), {}, node->level(), node->layout});
     AddInputs(graph, *node, &one.inputs);
   }
   return all;

@@ -17,6 +17,7 @@ struct OperatorName {
   std::string type{};              // of its key and its results: "std::string -> Alert"; of outputs where they go
   std::vector<uint32_t> inputs{};  // the operators that its records come from
   uint32_t level = 0;
+  StateLayout layout{};
   bool operator==(const OperatorName&) const = default;
 };
 

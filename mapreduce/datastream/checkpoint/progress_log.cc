@@ -90,11 +90,13 @@ Status ProgressLog::Begin(const std::vector<uint64_t>& before) {
 void ProgressLog::TakeProgram(const std::vector<OperatorName>& operators, const OperatorMatch& match) {
   numbers_ = match.numbers;
   head_.operators = Renumbered(operators, numbers_);
+  for (size_t i = 0; i < head_.operators.size(); ++i) head_.operators[i].layout = match.layouts[i];
   for (const OperatorName& one : head_.operators) head_.next_operator = std::max(head_.next_operator, one.number + 1);
   // What exchanges know, how far each task is, is told again in the first batch. That of another program would be taken for theirs.
   if (!match.same_program) head_.first_exchange += kMaxExchanges;
   recovered_.operators = head_.operators;
   recovered_.from.numbers = numbers_;
+  recovered_.from.layouts = match.layouts;
   recovered_.from.first_exchange = head_.first_exchange;
 }
 
@@ -170,7 +172,8 @@ Status ProgressLog::Note(const LogAttempt& one) {
 }
 
 RestorePoint ProgressLog::point() const {
-  RestorePoint point{last_, head_.snapshot_batch, head_.snapshots, logs_, numbers_, head_.first_exchange};
+  RestorePoint point{last_,    head_.snapshot_batch, head_.snapshots,        logs_,
+                     numbers_, head_.first_exchange, recovered_.from.layouts};
   return point;
 }
 

@@ -36,6 +36,8 @@ struct RestorePoint {
   // Of the program's operators, by the place of each in it, and of the first exchange.
   std::vector<uint32_t> numbers{};
   uint32_t first_exchange = Graph::kFirstExchange;
+  // By the place of each operator in the program. Tasks take the sections of their states from it.
+  std::vector<StateLayout> layouts{};
 };
 
 // What a driver recovers from the log when it starts.

@@ -1,9 +1,10 @@
-// Lines of the files in a folder of the DFS: each file is taken once, new ones as they appear; files that grow are followed.
+// Lines of the files below a folder of the DFS, or of those that match a pattern: each file is taken once, new ones as they appear; files that grow are followed.
 //
 //   env.From(LinesOf(env, "/logs/events"));                                    // new files, when they are closed
 //   env.From(LinesOf(env, "/logs/events", {.follow = true}));                  // and lines as they are written
 //   env.From(LinesOf(env, "/logs/events", {.once = true}));                    // what is there now; then the stream ends
 //
+// Compressed files are decompressed, and UTF-16 is converted to UTF-8.
 // A file is known by its inode, so one that is renamed (rotated) goes on where it was. Names that begin with `_` or `.` are left out. Lines come without
 // their LF or CR LF; bytes behind the last LF wait until the file is closed and not followed.
 // Errors: kNotFound: a file vanished before it was read; kCorruption: it has become shorter; kResourceExhausted: a line is longer than 16 MiB.
@@ -23,12 +24,14 @@ namespace tusk::stream {
 struct FolderOptions {
   bool follow = false;
   bool once = false;
+  // The name of the files' encoding, such as "latin-1". Without it, UTF-16 is detected, and all other bytes pass unchanged.
+  std::string encoding{};
 };
 
 class FolderSource final : public Source<std::string_view> {
  public:
   FolderSource(std::shared_ptr<dfs::FileSystem> files, std::string folder, FolderOptions options)
-      : files_(std::move(files)), folder_(std::move(folder)), options_(options) {}
+      : files_(std::move(files)), folder_(std::move(folder)), options_(std::move(options)) {}
   Result<std::vector<SplitName>> Splits() override;
   Result<std::unique_ptr<SplitReader<std::string_view>>> Open(const std::string& split, const std::string& position) override;
   std::string PlaceOf(const std::string& split) const override {
@@ -36,6 +39,7 @@ class FolderSource final : public Source<std::string_view> {
     return file == known_.end() ? split : file->second.path;
   }
   bool bounded() const override { return options_.once; }
+  bool discovers_files() const override { return true; }
 
  private:
   const std::shared_ptr<dfs::FileSystem> files_;

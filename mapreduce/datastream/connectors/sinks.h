@@ -4,13 +4,14 @@
 //   stream.To(TextFiles("/clicks", {.interval = 1min, .join = true}));   // each minute a whole file, and no million of them in two years
 //   stream.To(StandardOutput());                                   // of the driver's attempt: tusk stream logs
 //   stream.To(Nowhere());                                          // counts them, for measurements
-//   stream.To(HttpPost("http://127.0.0.1:9000/alerts"));
+//   stream.To(HttpPost("https://alerts.example.com/new", {.headers = {{"Authorization", "Bearer ..."}}}));
 // An HTTP sink gets each record as the body of a POST with the header Idempotency-Key: STREAM/OUTPUT/BATCH/NUMBER, until it answers 2xx; after a
-// failure the same record comes again under the same key.
+// failure the same record comes again under the same key. A record that gets a status such as 400 is rejected (ExternalSink::reject).
 // Thread: the driver's.
 #pragma once
 
 #include <chrono>
+#include <map>
 #include <string>
 
 #include "mapreduce/datastream/output.h"
@@ -37,7 +38,15 @@ inline OutputSpec TextFiles(std::string folder, Rolling rolling) {
 inline OutputSpec TextFiles(std::string folder) { return {"files", {{"folder", std::move(folder)}}}; }
 inline OutputSpec StandardOutput() { return {"stdout"}; }
 inline OutputSpec Nowhere() { return {"none"}; }
+
+struct HttpOptions {
+  // Sent with each request. They appear neither in the stream's log nor in its status.
+  std::map<std::string, std::string> headers{};
+  // For https: a PEM file, on the machines of the cluster, with the certificates to trust instead of the system's.
+  std::string ca_file{};
+};
 inline OutputSpec HttpPost(std::string url) { return {"http", {{"url", std::move(url)}}, true}; }
+OutputSpec HttpPost(std::string url, const HttpOptions& options);
 
 SinkFactory MakeSinkFactory(std::string stream);
 

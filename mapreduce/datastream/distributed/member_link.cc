@@ -30,7 +30,10 @@ void Put(const TaskReport& report, ByteWriter* out) {
     out->Text(split.error);
   }
   out->Number(report.operators.size());
-  for (const OperatorReport& one : report.operators) out->Number(one.number), out->Number(one.records);
+  for (const OperatorReport& one : report.operators) {
+    out->Number(one.number), out->Number(one.records), out->Number(one.late_records), out->Number(one.pending ? 1 : 0);
+    if (one.pending) out->Signed(one.pending->watermark), out->Signed(one.pending->due);
+  }
   out->Number(report.busy_us.size());
   for (const uint64_t busy : report.busy_us) out->Number(busy);
   out->Number(report.left_out ? 1 : 0);
@@ -50,8 +53,13 @@ TaskReport GetReport(ByteReader* in) {
     split.error = in->Text();
   }
   for (uint64_t left = in->Number(); left > 0 && in->ok() && left <= in->left(); --left) {
-    const auto number = static_cast<uint32_t>(in->Number());
-    report.operators.push_back({number, in->Number()});
+    OperatorReport& one = report.operators.emplace_back();
+    one.number = static_cast<uint32_t>(in->Number());
+    one.records = in->Number();
+    one.late_records = in->Number();
+    if (in->Number() == 0) continue;
+    const Time watermark = in->Signed();
+    one.pending = PendingTime{watermark, in->Signed()};
   }
   for (uint64_t left = in->Number(); left > 0 && in->ok() && left <= in->left(); --left) report.busy_us.push_back(in->Number());
   if (in->Number() == 0) return report;
@@ -80,7 +88,8 @@ std::string Encode(const RestorePoint& from) {
   ByteWriter out;
   out.Number(from.batch), out.Number(from.snapshot_batch);
   Put(from.snapshots, &out), Put(from.logs, &out);
-  out.Number(from.first_exchange);
+  out.Number(from.first_exchange), out.Number(from.layouts.size());
+  for (const StateLayout& layout : from.layouts) PutLayout(layout, &out);
   for (const uint32_t number : from.numbers) out.Number(number);
   return out.Take();
 }
@@ -91,6 +100,7 @@ bool Decode(std::string_view bytes, RestorePoint* from) {
   from->snapshots = GetTexts(&in);
   from->logs = GetTexts(&in);
   from->first_exchange = static_cast<uint32_t>(in.Number());
+  for (uint64_t left = in.Number(); left > 0 && in.ok(); --left) from->layouts.push_back(GetLayout(&in));
   while (in.ok() && !in.AtEnd()) from->numbers.push_back(static_cast<uint32_t>(in.Number()));
   return in.ok();
 }

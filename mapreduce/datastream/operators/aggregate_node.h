@@ -29,7 +29,10 @@ class AggregateNode final : public Node, public Receiver<T> {
   using K = std::remove_cvref_t<std::invoke_result_t<const KeyOf&, const T&>>;
   using Output = KeyResult<K, ResultType<A>>;
   AggregateNode(KeyOf key_of, A aggregate, uint64_t each)
-      : key_of_(std::move(key_of)), aggregate_(std::move(aggregate)), each_(each) {}
+      : key_of_(std::move(key_of)), aggregate_(std::move(aggregate)), each_(each) {
+    layout = {StoredType<Owned<K>>(), each == 0 ? "" : "windows of " + std::to_string(each) + " records",
+              StoredType<typename A::Accumulator>()};
+  }
   Emitter<Output> out;
 
   void Take(const T& value, Time time) override {

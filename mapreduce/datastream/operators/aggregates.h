@@ -30,6 +30,10 @@ decltype(auto) ResultOf(const A& aggregate, const typename A::Accumulator& accum
   if constexpr (requires { aggregate.Result(accumulator); }) {
     return aggregate.Result(accumulator);
   } else {
+    static_assert(
+        !requires { aggregate.result(accumulator); } && !requires { aggregate.GetResult(accumulator); } &&
+            !requires { aggregate.getResult(accumulator); } && !requires { &A::Result; },
+        "The result of an aggregate must be declared as: R Result(const Accumulator&) const.");
     return (accumulator);
   }
 }
@@ -59,6 +63,9 @@ struct SumOf {
 template <class T, class F>
 struct Folded {
   static_assert(kOwning<T>, "Records that are kept cannot have std::string_view in them; use std::string.");
+  static_assert(
+      requires(const F& f, const Owned<T>& sum, const T& value) { f(sum, value); },
+      "The function of Reduce must take two records, as (const Record&, const Record&), and must not be mutable.");
   struct Accumulator {
     bool any = false;
     Owned<T> value{};

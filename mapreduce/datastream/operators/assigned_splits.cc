@@ -35,11 +35,17 @@ Status AssignedSplits::Find() {
   begins_ = !found_ && !graph_.restored.contains(node_.number());
   found_ = true;
   looked_ = graph_.batch.clock;
+  for (auto& [name, split] : mine_) {
+    if (!std::exchange(split.awaits_listing, false)) continue;
+    split.changed = true;
+    listed_again_.push_back(split.number);
+  }
+  const SplitState fresh{.awaits_listing = source_.discovers_files() && !source_.bounded() && graph_.place().tasks > 1};
   std::set<std::string_view> listed;
   for (const SplitName& one : all) {
     if (!graph_.groups().Has(one.group)) continue;
     listed.insert(one.name);
-    if (!mine_.contains(one.name)) Add(one, {}, true);
+    if (!mine_.contains(one.name)) Add(one, fresh, true);
   }
   // Files that were read to their end and are gone, so that a stream does not remember all that there ever were.
   if (!source_.bounded())
@@ -52,11 +58,33 @@ Status AssignedSplits::Find() {
 
 Status AssignedSplits::FindAgain(const BatchInput& input) {
   TUSK_ASSIGN(const auto all, source_.Splits());
+  for (auto& [name, split] : mine_) {
+    const auto then = input.behind.find({node_.number(), name});
+    const bool was_listed =
+        then == input.behind.end() ? input.forgotten.contains({node_.number(), name}) : !then->second.awaits_listing;
+    if (was_listed && std::exchange(split.awaits_listing, false)) listed_again_.push_back(split.number);
+  }
   for (const SplitName& one : all) {
-    if (graph_.groups().Has(one.group) && !mine_.contains(one.name) && input.behind.contains({node_.number(), one.name}))
-      Add(one, {}, true);
+    const auto then = input.behind.find({node_.number(), one.name});
+    if (graph_.groups().Has(one.group) && !mine_.contains(one.name) && then != input.behind.end())
+      Add(one, {.awaits_listing = then->second.awaits_listing}, true);
   }
   return OkStatus();
+}
+
+void AssignedSplits::ReleaseListedSplits() {
+  for (const uint32_t number : std::exchange(listed_again_, {})) {
+    graph_.splits[number].holds_watermark = source_.reads_in_groups();
+    Tell(number);
+  }
+}
+
+void AssignedSplits::EndGroup(const AssignedSplit& split) {
+  if (!source_.reads_in_groups()) return;
+  for (const bool holds : {false, true}) {
+    graph_.splits[split.number].holds_watermark = holds;
+    Tell(split.number);
+  }
 }
 
 void AssignedSplits::ForgetIf(const std::function<bool(const std::string& name, const AssignedSplit& split)>& gone) {
@@ -74,13 +102,14 @@ void AssignedSplits::Add(const SplitName& name, const SplitState& from, bool is_
   const auto number = static_cast<uint32_t>(graph_.splits.size());
   const bool rests = from.idle || (from.ended && !source_.bounded());
   const auto state = rests ? Split::State::kIdle : from.ended ? Split::State::kEnded : Split::State::kActive;
-  graph_.splits.push_back({name.name, name.group, bit_, state});
+  graph_.splits.push_back({name.name, name.group, bit_, state, from.awaits_listing || source_.reads_in_groups()});
   AssignedSplit& split = mine_[name.name];
   split.number = number;
   split.input = merger_.Add({from.watermark, rests});
   split.position = from.position;
   split.records = from.records;
   split.ended = from.ended;
+  split.awaits_listing = from.awaits_listing;
   split.begins = is_new && begins_;
   split.changed = is_new;  // where it begins is known behind the first look, also without a record
   Tell(number);
@@ -140,7 +169,8 @@ void AssignedSplits::SaveChanges(StateChanges* changes) {
                            graph_.splits[split.number].state == Split::State::kIdle,
                            merger_.input(split.input).watermark,
                            PositionOf(split),
-                           std::exchange(split.begin, {})};
+                           std::exchange(split.begin, {}),
+                           split.awaits_listing};
     changes->Put(0, graph_.splits[split.number].group, name, state.Encode());
   }
 }

@@ -24,7 +24,7 @@ struct AssignedSplit {
   std::string position{}, begin{};  // the position holds while there is no reader
   uint64_t records = 0;
   Time empty_since = kMaxTime;
-  bool ended = false, changed = false;
+  bool ended = false, changed = false, awaits_listing = false;
   bool begins = false;  // it was there when the stream began with the source
 };
 
@@ -46,6 +46,8 @@ class AssignedSplits {
   Status Find();
   // Those that an earlier run of the batch had.
   Status FindAgain(const BatchInput& input);
+  // Lets the watermark follow the splits that the listing before the latest one found.
+  void ReleaseListedSplits();
   void ForgetIf(const std::function<bool(const std::string& name, const AssignedSplit& split)>& gone);
 
   // Before a record of the split is given on.
@@ -57,6 +59,7 @@ class AssignedSplits {
   // Its reader has given so many records and stopped: whether others wait for the split.
   void UpdateSplitState(AssignedSplit* split, ReadEnd end, uint64_t read);
   void Rest(AssignedSplit* split);
+  void EndGroup(const AssignedSplit& split);
 
   // As those of Node.
   void SaveChanges(StateChanges* changes);
@@ -79,6 +82,8 @@ class AssignedSplits {
   WatermarkMerger merger_;
   std::map<std::string, AssignedSplit> mine_;
   Time looked_ = 0;
+  // The numbers of the splits whose wait for the next listing is over.
+  std::vector<uint32_t> listed_again_;
   std::vector<std::pair<std::string, uint32_t>> forgotten_;  // names and groups, still in the stored state
   bool found_ = false, told_idle_ = false;
   bool begins_ = false;  // the last look was the first one in this stream

@@ -64,6 +64,22 @@ class KeyedOutlet final : public Outlet, public Receiver<T> {
   KeyBytes key_bytes_;
 };
 
+// Sends every record to every task. All inlets get the same buffers, so they all see the records in the same order.
+template <Storable T>
+class BroadcastOutlet final : public Outlet, public Receiver<T> {
+ public:
+  explicit BroadcastOutlet(uint32_t tasks) : Outlet(tasks) {}
+  void Take(const T& value, Time time) override {
+    for (std::string& buffer : buffers_) {
+      AppendHead(0, time, &buffer);
+      AppendValue(value, &buffer);
+    }
+  }
+  void Advance(Mark mark) override {
+    for (std::string& buffer : buffers_) AppendHead(mark.idle ? 2 : 1, mark.watermark, &buffer);
+  }
+};
+
 template <Storable T>
 class TypedInlet final : public Inlet {
  public:

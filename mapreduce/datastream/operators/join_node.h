@@ -40,7 +40,9 @@ class WindowJoinNode final : public Node {
   using Accumulator = typename BothSides<L, R>::Accumulator;
 
   WindowJoinNode(KeyOfL left_key, KeyOfR right_key, WindowShape shape, F f)
-      : left_(this, std::move(left_key)), right_(this, std::move(right_key)), f_(std::move(f)), merger_(2), slices_(shape, {}) {}
+      : left_(this, std::move(left_key)), right_(this, std::move(right_key)), f_(std::move(f)), merger_(2), slices_(shape, {}) {
+    layout = slices_.Layout(Clock::kEvents);
+  }
   Emitter<Output> out;
   Emitter<L> late_left;
   Emitter<R> late_right;
@@ -55,6 +57,7 @@ class WindowJoinNode final : public Node {
     return entry.key.empty() ? merger_.Load(entry) : slices_.Load(entry);
   }
   void EndLoad() override { slices_.EndLoad(); }
+  std::optional<PendingTime> pending() const override { return slices_.pending(); }
 
  private:
   template <class T, class KeyOf, std::vector<T> Accumulator::*kSide, size_t kInput>
@@ -65,6 +68,7 @@ class WindowJoinNode final : public Node {
     void Take(const T& value, Time time) override {
       const auto add = [&](Accumulator& sides) { (sides.*kSide).push_back(value); };
       if (node->slices_.Take(key_of(value), time, add, node->Give())) return;
+      node->CountLate(kInput == 0 ? node->late_left.to.empty() : node->late_right.to.empty());
       if constexpr (kInput == 0) {
         node->late_left(value, time);
       } else {
@@ -115,9 +119,13 @@ struct IntervalJoin {
     return std::tie(self.lefts, self.rights, self.count);
   }
 
+  void DescribeWindows(StateLayout* layout) const {
+    layout->definition = "an interval join from " + std::to_string(lower) + " to " + std::to_string(upper) + " ms";
+  }
+
   void Process(const L& left, auto& context) {
     const Time time = context.time();
-    if (Later(time, std::max<Time>(0, upper)) <= context.watermark()) return;
+    if (Later(time, std::max<Time>(0, upper)) <= context.watermark()) return context.DropLate();
     Keep(lefts, left, time, Later(time, std::max<Time>(0, upper)), context);
     rights.EachFrom({Later(time, lower), 0}, [&](const At& at, const R& right) {
       if (at.first > Later(time, upper)) return false;
@@ -127,7 +135,7 @@ struct IntervalJoin {
   }
   void Process(const R& right, auto& context) {
     const Time time = context.time();
-    if (Later(time, std::max<Time>(0, -lower)) <= context.watermark()) return;
+    if (Later(time, std::max<Time>(0, -lower)) <= context.watermark()) return context.DropLate();
     Keep(rights, right, time, Later(time, std::max<Time>(0, -lower)), context);
     lefts.EachFrom({Earlier(time, upper), 0}, [&](const At& at, const L& left) {
       if (at.first > Earlier(time, lower)) return false;

@@ -1,10 +1,12 @@
 // The states of a function (keyed_state.h) for all keys of a task: where they lie, when they expire, and how they are stored.
 //
-// State: sections by the number of the state.
+// State: a section for each state, as the operator's layout says; without a layout, the position of the state.
 // Thread: the task's.
 #pragma once
 
 #include <algorithm>
+#include <array>
+#include <numeric>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -26,7 +28,14 @@ class KeyedCells<Key, std::tuple<State&...>> {
  public:
   // The operator, its function's states and its times outlive it.
   KeyedCells(const Node* node, std::tuple<State&...> states, const StateTimes* times)
-      : node_(*node), states_(states), times_(*times) {}
+      : node_(*node), states_(states), times_(*times) {
+    std::iota(sections_.begin(), sections_.end(), 0);
+  }
+  // The layout must describe the same states in the same order.
+  void UseSections(const StateLayout& layout) {
+    for (size_t i = 0; i < sections_.size(); ++i) sections_[i] = layout.states.at(i).section;
+    next_section_ = layout.next_section;
+  }
 
   // The states become those of this key.
   template <class Q>
@@ -69,6 +78,9 @@ class KeyedCells<Key, std::tuple<State&...>> {
     });
   }
   bool Load(const StateEntry& entry) {
+    // The log has the entries of a dropped state until the next snapshot.
+    if (std::find(sections_.begin(), sections_.end(), entry.section) == sections_.end())
+      return entry.section >= 0 && entry.section < next_section_;
     Key key{};
     mr::DecodeScratch scratch;
     const char* at = entry.key.data();
@@ -77,11 +89,11 @@ class KeyedCells<Key, std::tuple<State&...>> {
     const uint32_t place = PlaceOf(key);
     auto& cells = keys_[place].value;
     ValueReader value(entry.value);
-    int64_t section = 0;
+    [[maybe_unused]] size_t state = 0;
     bool loaded = false;
     std::apply(
         [&](auto&... cell) {
-          ((section++ == entry.section && (loaded = cell.Load({at, static_cast<size_t>(end - at)}, value))), ...);
+          ((sections_[state++] == entry.section && (loaded = cell.Load({at, static_cast<size_t>(end - at)}, value))), ...);
         },
         cells);
     keys_.Weigh(place, entry.key.size() + HeapBytes(place));
@@ -155,13 +167,13 @@ class KeyedCells<Key, std::tuple<State&...>> {
     const uint32_t group = KeyGroupOf(key_bytes_.Of(key));
     std::string head(mr::KeyCodec<Key>::MaxBytes(key), '\0');
     head.resize(static_cast<size_t>(mr::KeyCodec<Key>::template Put<false>(key, head.data()) - head.data()));
-    int64_t section = 0;
+    size_t state = 0;
     const auto save = [&](auto& cell) {
+      const int64_t section = sections_[state++];
       cell.Save([&](std::string_view part, std::optional<std::string_view> value) {
         const std::string whole = head + std::string(part);
         value ? changes->Put(section, group, whole, *value) : changes->Remove(section, group, whole);
       });
-      ++section;
     };
     std::apply([&](auto&... cell) { (save(cell), ...); }, keys_[place].value);
     return head.size();
@@ -172,6 +184,8 @@ class KeyedCells<Key, std::tuple<State&...>> {
   const Node& node_;
   std::tuple<State&...> states_;
   const StateTimes& times_;
+  std::array<int64_t, sizeof...(State)> sections_{};
+  int64_t next_section_ = 0;
   SpillingTable<Key, std::tuple<typename State::Cell...>> keys_;
   ColdState* cold_ = nullptr;  // since the first key went there
   uint32_t place_ = 0;

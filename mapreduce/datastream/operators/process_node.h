@@ -21,37 +21,19 @@
 #include "mapreduce/datastream/graph.h"
 #include "mapreduce/datastream/operators/keyed_cells.h"
 #include "mapreduce/datastream/operators/keyed_state.h"
+#include "mapreduce/datastream/operators/process_function.h"
 #include "mapreduce/datastream/operators/timers.h"
 #include "mapreduce/datastream/operators/watermark_merger.h"
 
 namespace tusk::stream {
 
-namespace process_internal {
-template <class P>
-struct SidesOf {
-  using Emitters = std::tuple<>;
-};
-template <class... T>
-struct EmittersOf;
-template <class... T>
-struct EmittersOf<std::tuple<T...>> {
-  using Type = std::tuple<Emitter<T>...>;
-};
-template <class P>
-  requires requires { typename P::Sides; }
-struct SidesOf<P> {
-  using Emitters = typename EmittersOf<typename P::Sides>::Type;
-};
-
-template <class P>
-auto StatesOf(P& function) {
-  if constexpr (requires { P::States(function); }) {
-    return P::States(function);
-  } else {
-    return std::tuple<>();
+// The key function of a stream that is not keyed. Each task then has its own part of the records, and its own watermark.
+struct NoKey {
+  template <class T>
+  uint8_t operator()(const T&) const {
+    return 0;
   }
-}
-}  // namespace process_internal
+};
 
 template <class T, class KeyOf>
 struct KeyedInput {
@@ -65,34 +47,62 @@ class ProcessNode final : public Node {
   using First = std::tuple_element_t<0, std::tuple<Inputs...>>;
   using K = std::remove_cvref_t<std::invoke_result_t<const decltype(First::key_of)&, const typename First::Type&>>;
   using Output = typename P::Output;
+  static constexpr bool kIsKeyed = !std::is_same_v<decltype(First::key_of), NoKey>;
 
-  // What the function gets beside the record.
-  class Context {
+  // What the function gets beside a broadcast record, which has no key.
+  class BroadcastContext {
    public:
-    explicit Context(ProcessNode* node) : node_(*node) {}
-    K key() const { return K(node_.cells_.key()); }
+    explicit BroadcastContext(ProcessNode* node) : node_(*node) {}
     Time time() const { return node_.time_; }  // of the record, or of the timer
     Time watermark() const { return node_.times_.watermark; }
     // The batch's, so that a batch that runs again gives the same results.
     Time clock() const { return node_.graph_.batch.clock; }
-    uint64_t Random() { return node_.random_(); }
 
     void operator()(const Output& value) { node_.out(value, node_.time_); }
     // Results with another time: context.At(time)(value).
-    auto At(Time time) {
-      return [this, time](const Output& value) { node_.out(value, time); };
+    auto At(Time at) {
+      return [this, at](const Output& value) { node_.out(value, at); };
     }
     template <class T>
     void Side(const T& value) {
       std::get<Emitter<T>>(node_.sides)(value, node_.time_);
     }
-    void SetTimer(Time time) { node_.event_timers_.Set(time, node_.PresentKey()); }
-    void RemoveTimer(Time time) { node_.event_timers_.Remove(time, node_.PresentKey()); }
-    void SetClockTimer(Time time) { node_.clock_timers_.Set(time, node_.PresentKey()); }
-    void RemoveClockTimer(Time time) { node_.clock_timers_.Remove(time, node_.PresentKey()); }
 
-   private:
+   protected:
     ProcessNode& node_;
+  };
+
+  // What the function gets beside any other record.
+  class Context : public BroadcastContext {
+   public:
+    using BroadcastContext::BroadcastContext;
+    K key() const {
+      static_assert(kIsKeyed, "context.key() needs a keyed stream: put KeyBy before Connect.");
+      return K(this->node_.cells_.key());
+    }
+    uint64_t Random() { return this->node_.random_(); }
+
+    // These count the current record as late in the stream's status. The second one also emits it to a side output.
+    void DropLate() { this->node_.CountLate(true); }
+    template <class T>
+    void SideLate(const T& value) {
+      this->node_.CountLate(std::get<Emitter<T>>(this->node_.sides).to.empty());
+      this->Side(value);
+    }
+
+    void SetTimer(Time at) {
+      static_assert(process_internal::HasOnTimer<P, Context>,
+                    "The function calls SetTimer, but has no void OnTimer(Time time, auto& context). Check its spelling.");
+      this->node_.event_timers_.Set(at, this->node_.PresentKey());
+    }
+    void RemoveTimer(Time at) { this->node_.event_timers_.Remove(at, this->node_.PresentKey()); }
+    void SetClockTimer(Time at) {
+      static_assert(
+          process_internal::HasOnClockTimer<P, Context>,
+          "The function calls SetClockTimer, but has no void OnClockTimer(Time time, auto& context). Check its spelling.");
+      this->node_.clock_timers_.Set(at, this->node_.PresentKey());
+    }
+    void RemoveClockTimer(Time at) { this->node_.clock_timers_.Remove(at, this->node_.PresentKey()); }
   };
 
   ProcessNode(const Graph* graph, P function, Inputs... inputs)
@@ -101,8 +111,23 @@ class ProcessNode final : public Node {
         merger_(sizeof...(Inputs)),
         ports_(Port<Inputs>{this, std::move(inputs)}...),
         cells_(this, process_internal::StatesOf(function_), &times_) {
+    static_assert(!process_internal::HasMisspeltOnTimer<P, Context>,
+                  "The timer callback is misspelt. Declare it as void OnTimer(Time time, auto& context).");
     size_t number = 0;
     std::apply([&](auto&... port) { ((port.number = number++), ...); }, ports_);
+    layout.key = StoredType<Owned<K>>();
+    DescribeStates(process_internal::StatesOf(function_), &layout);
+    if constexpr (requires { function_.DescribeWindows(&layout); }) function_.DescribeWindows(&layout);
+  }
+  P& function() { return function_; }
+  template <class B>
+  void TakeBroadcast(const B& value, Time time) {
+    time_ = time;
+    BroadcastContext context(this);
+    static_assert(
+        requires { function_.ProcessBroadcast(value, context); },
+        "The function needs void ProcessBroadcast(const Record& record, auto& context) for the broadcast stream's records.");
+    function_.ProcessBroadcast(value, context);
   }
   Emitter<Output> out;
   typename process_internal::SidesOf<P>::Emitters sides;
@@ -120,7 +145,7 @@ class ProcessNode final : public Node {
   }
   void EndLevel() override { cells_.Sweep(); }
   void SaveChanges(StateChanges* changes) override {
-    merger_.Save(changes);
+    if constexpr (kIsKeyed) merger_.Save(changes);
     event_timers_.SaveChanges(changes);
     clock_timers_.SaveChanges(changes);
     cells_.SaveChanges(changes);
@@ -144,6 +169,11 @@ class ProcessNode final : public Node {
     return cells_.Load(entry);
   }
   void EndLoad() override { cells_.EndLoad(); }
+  void UseLayout() override { cells_.UseSections(layout); }
+  std::optional<PendingTime> pending() const override {
+    const std::optional<Time> due = event_timers_.first();
+    return due ? std::optional(PendingTime{times_.watermark, *due}) : std::nullopt;
+  }
 
  private:
   static constexpr int64_t kEventTimers = -1, kClockTimers = -2;
@@ -159,6 +189,9 @@ class ProcessNode final : public Node {
       node->time_ = node->times_.record = time;
       node->cells_.Turn(input.key_of(value));
       Context context(node);
+      static_assert(
+          requires { node->function_.Process(value, context); },
+          "The function needs void Process(const Record& record, auto& context), where Record is the stream's record type.");
       node->function_.Process(value, context);
     }
     void Advance(Mark mark) override {
@@ -189,7 +222,10 @@ class ProcessNode final : public Node {
       call(context);
     }
   }
-  std::string_view PresentKey() { return key_bytes_.Of(cells_.key()); }
+  std::string_view PresentKey() {
+    static_assert(kIsKeyed, "Timers need a keyed stream: put KeyBy before Connect.");
+    return key_bytes_.Of(cells_.key());
+  }
 
   const Graph& graph_;
   P function_;

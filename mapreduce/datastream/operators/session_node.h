@@ -42,7 +42,10 @@ class SessionNode final : public Node, public Receiver<T> {
   using Output = WindowResult<K, ResultType<A>>;
 
   SessionNode(KeyOf key_of, SessionShape shape, GapOf gap_of, A aggregate)
-      : key_of_(std::move(key_of)), shape_(shape), gap_of_(std::move(gap_of)), aggregate_(std::move(aggregate)) {}
+      : key_of_(std::move(key_of)), shape_(shape), gap_of_(std::move(gap_of)), aggregate_(std::move(aggregate)) {
+    // A session stores its own bounds, so the gap may change.
+    layout = {StoredType<Owned<K>>(), "sessions", StoredType<Accumulator>(), shape.lateness};
+  }
   Emitter<Output> out;
   Emitter<T> late;
 
@@ -51,7 +54,7 @@ class SessionNode final : public Node, public Receiver<T> {
     const K key = key_of_(value);
     uint32_t place = keys_.Find(key);
     if (place == Table::kNone) {
-      if (Later(own.last(), shape_.lateness) <= watermark_) return late(value, time);
+      if (Later(own.last(), shape_.lateness) <= watermark_) return TakeLate(value, time);
       place = keys_.Add(Owned<K>(key));
     }
     // In the order in which they began. The first that meets the record's window takes in the others, which meet it no more than they meet each other.
@@ -60,7 +63,7 @@ class SessionNode final : public Node, public Receiver<T> {
     const auto first = std::find_if(sessions.begin(), sessions.end(), meets);
     const size_t into = static_cast<size_t>(first - sessions.begin());
     if (first == sessions.end()) {
-      if (Later(own.last(), shape_.lateness) <= watermark_) return late(value, time);
+      if (Later(own.last(), shape_.lateness) <= watermark_) return TakeLate(value, time);
       sessions.push_back({own, next_number_++, kMinTime, {}, false});
     }
     for (size_t i = sessions.size() - 1; i > into; --i) {
@@ -152,6 +155,9 @@ class SessionNode final : public Node, public Receiver<T> {
       }
     }
   }
+  std::optional<PendingTime> pending() const override {
+    return wakes_.empty() ? std::nullopt : std::optional(PendingTime{watermark_, wakes_.top().time});
+  }
 
  private:
   struct Session {
@@ -169,6 +175,10 @@ class SessionNode final : public Node, public Receiver<T> {
   };
   using Table = KeyTable<Owned<K>, std::vector<Session>>;
 
+  void TakeLate(const T& value, Time time) {
+    CountLate(late.to.empty());
+    late(value, time);
+  }
   // A session that grows is not scheduled anew each time: when it is looked at, it says when again.
   void Schedule(uint32_t place, Session* one, Time time) {
     if (one->wake != kMinTime && one->wake <= time) return;

@@ -33,9 +33,12 @@ class SourceNode final : public AnySource, private Receiver<T> {
   void TurnClock() override {
     if (!std::exchange(told_, true)) out.Advance(splits_.mark());
   }
+  Status FindSplits(const ReadLimits& limits) override {
+    return limits.again != nullptr ? splits_.FindAgain(*limits.again) : splits_.Find();
+  }
   Result<uint64_t> Read(const ReadLimits& limits) override {
+    splits_.ReleaseListedSplits();
     if (limits.again != nullptr) return ReadAgain(*limits.again);
-    TUSK_TRY(splits_.Find());
     uint64_t all = 0;
     waiting_ = true;
     uint64_t left = limits.records;
@@ -72,7 +75,6 @@ class SourceNode final : public AnySource, private Receiver<T> {
 
   // What an earlier run of the batch had: the same records, and then what it judged of the split.
   Result<uint64_t> ReadAgain(const BatchInput& input) {
-    TUSK_TRY(splits_.FindAgain(input));
     uint64_t records = 0;
     for (auto& [name, split] : splits_.all()) {
       const auto then = input.behind.find({number(), name});
@@ -131,6 +133,7 @@ class SourceNode final : public AnySource, private Receiver<T> {
       }
     }
     void Advance(Mark mark) override { node.Advance(mark); }
+    void EndGroup() override { node.EndGroup(); }
   };
 
   Result<uint64_t> ReadSplit(const std::string& name, AssignedSplit& split, uint64_t records,
@@ -157,6 +160,7 @@ class SourceNode final : public AnySource, private Receiver<T> {
     out(value, time);
   }
   void Advance(Mark mark) override { splits_.Advance(*present_, mark); }
+  void EndGroup() override { splits_.EndGroup(*present_); }
 
   Graph& graph_;
   const std::shared_ptr<Source<T>> source_;

@@ -59,7 +59,13 @@ struct FlatMapStep {
   F f;
   template <class In, class Next>
   void operator()(const In& value, Time time, const Next& next) const {
-    before(value, time, [&](const auto& one, Time at) { f(one, FlatMapOut<T, Next>(next, at)); });
+    before(value, time, [&](const auto& one, Time at) {
+      static_assert(
+          requires { f(one, FlatMapOut<T, Next>(next, at)); },
+          "The function of FlatMap must take (const Record&, auto out), where Record is the stream's record type, and "
+          "must not be mutable.");
+      f(one, FlatMapOut<T, Next>(next, at));
+    });
   }
 };
 

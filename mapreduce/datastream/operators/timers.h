@@ -5,6 +5,7 @@
 #pragma once
 
 #include <map>
+#include <optional>
 #include <set>
 #include <string>
 #include <string_view>
@@ -25,6 +26,7 @@ class Timers {
   void Remove(Time time, std::string_view key);
   // The first at or before `time` is gone then.
   bool TakeDue(Time time, Time* due, std::string* key);
+  std::optional<Time> first() const { return waiting_.empty() ? std::nullopt : std::optional(waiting_.begin()->first); }
   size_t size() const { return waiting_.size(); }
 
   void SaveChanges(StateChanges* changes);

@@ -1,12 +1,13 @@
 // Event times: taken out of the records, with a watermark for each split that they came from.
 //
-// State: how far each split is.
+// State: the highest time of each split, and the time that its watermark follows if that is lower.
 // Thread: the task's.
 #pragma once
 
 #include <map>
 #include <optional>
 #include <string>
+#include <tuple>
 #include <utility>
 #include <vector>
 
@@ -48,6 +49,8 @@ class TimestampNode final : public Node, public Receiver<T> {
     if (time <= split.highest || time > Later(graph_.batch.clock, ahead_)) return;
     split.highest = time;
     split.changed = true;
+    if (split.holds) return;
+    split.released = time;
     Advance(split, {Earlier(time, behind_), false});
   }
   void TurnClock() override {
@@ -55,6 +58,7 @@ class TimestampNode final : public Node, public Receiver<T> {
   }
   // Of the source's own marks only the end means something here.
   void Advance(Mark mark) override {
+    if (splits_.empty()) is_idle_without_splits_ = mark.idle;
     if (mark.watermark == kMaxTime || splits_.empty()) out.Advance(mark);
   }
   void TurnSplit(uint32_t number) override {
@@ -63,11 +67,13 @@ class TimestampNode final : public Node, public Receiver<T> {
     if (splits_.size() <= number) splits_.resize(number + 1);
     Progress& progress = splits_[number];
     if (progress.input == kNone) {
-      if (const auto known = loaded_.find(split.name); known != loaded_.end()) progress.highest = known->second;
+      if (const auto known = loaded_.find(split.name); known != loaded_.end()) progress.Restore(known->second);
       progress.input = merger_.Add({progress.watermark(behind_), false});
     }
-    // Who was idle says so before the first record.
+    // A task that was idle says that it is back before its first record, so that the others wait for it.
     Tell(merger_.Look());
+    if (std::exchange(is_idle_without_splits_, false)) Tell(merger_.merged());
+    progress.SetHold(split.holds_watermark);
     Advance(progress, MarkOf(number));
   }
 
@@ -76,6 +82,7 @@ class TimestampNode final : public Node, public Receiver<T> {
       if (!std::exchange(splits_[i].changed, false)) continue;
       ByteWriter value;
       value.Signed(splits_[i].highest);
+      if (splits_[i].released != splits_[i].highest) value.Signed(splits_[i].released);
       changes->Put(0, graph_.splits[i].group, graph_.splits[i].name, value.view());
     }
   }
@@ -84,14 +91,16 @@ class TimestampNode final : public Node, public Receiver<T> {
   }
   bool Load(const StateEntry& entry) override {
     ByteReader value(entry.value);
-    loaded_[std::string(entry.key)] = value.Signed();
+    const Time highest = value.Signed();
+    loaded_[std::string(entry.key)] = {highest, value.AtEnd() ? highest : value.Signed()};
     return value.ok();
   }
   void EndLoad() override {
     for (uint32_t i = 0; i < splits_.size(); ++i) {
       const auto known = splits_[i].input == kNone ? loaded_.end() : loaded_.find(graph_.splits[i].name);
       if (known == loaded_.end()) continue;
-      splits_[i].highest = known->second;
+      splits_[i].Restore(known->second);
+      splits_[i].SetHold(graph_.splits[i].holds_watermark);
       merger_.Take(splits_[i].input, MarkOf(i));
     }
     merger_.Settle();
@@ -106,9 +115,15 @@ class TimestampNode final : public Node, public Receiver<T> {
   static constexpr size_t kNone = static_cast<size_t>(-1);
   struct Progress {
     size_t input = kNone;  // of the merger
-    Time highest = kMinTime;
-    bool changed = false;
-    Time watermark(Time behind) const { return Earlier(highest, behind); }
+    // The watermark follows `released`, which stays behind `highest` while the split holds it.
+    Time highest = kMinTime, released = kMinTime;
+    bool changed = false, holds = false;
+    Time watermark(Time behind) const { return Earlier(released, behind); }
+    void Restore(std::pair<Time, Time> stored) { std::tie(highest, released) = stored; }
+    void SetHold(bool hold) {
+      holds = hold;
+      if (!holds && std::exchange(released, highest) != highest) changed = true;
+    }
   };
   Mark MarkOf(uint32_t number) const {
     const Split::State state = graph_.splits[number].state;
@@ -125,7 +140,8 @@ class TimestampNode final : public Node, public Receiver<T> {
   const Time behind_, ahead_;
   WatermarkMerger merger_;
   std::vector<Progress> splits_;  // by their number in the graph
-  std::map<std::string, Time> loaded_;
+  std::map<std::string, std::pair<Time, Time>> loaded_;
+  bool is_idle_without_splits_ = false;
   bool told_ = false;  // while the state is loaded nobody listens; the first batch begins with where the splits are
 };
 

@@ -17,12 +17,14 @@
 #include <algorithm>
 #include <chrono>
 #include <concepts>
+#include <string>
 #include <tuple>
 #include <utility>
 #include <vector>
 
 #include "common/base/status.h"
 #include "mapreduce/datastream/keys.h"
+#include "mapreduce/datastream/state_layout.h"
 #include "mapreduce/datastream/time.h"
 #include "mapreduce/datastream/value_bytes.h"
 
@@ -80,6 +82,27 @@ concept WindowTrigger = Storable<TriggerState<X, T>> &&
                         requires(const X& trigger, const T& value, TriggerState<X, T>& state, TriggerContext& context) {
                           { trigger.OnElement(value, state, context) } -> std::same_as<TriggerResult>;
                         };
+
+// Returns the name of the trigger's type without template arguments, which can be lambdas whose names differ between builds.
+template <class X>
+std::string TriggerName(const X& trigger) {
+  const std::string name = TypeName(typeid(X));
+  if constexpr (requires { trigger.trigger; }) return name.substr(0, name.find('<')) + " of " + TriggerName(trigger.trigger);
+  return name.substr(0, name.find('<'));
+}
+
+// True if the trigger has a timer callback under a name that Flink or another style would give it, and not under Tusk's.
+template <class X, class State>
+concept HasMisspeltTriggerCallback = (!requires(const X& x, State& s, TriggerContext& c) { x.OnTimer(s, c); } &&
+                                      (
+                                          requires { &X::onTimer; } || requires { &X::on_timer; } ||
+                                          requires { &X::OnEventTime; } || requires { &X::onEventTime; } ||
+                                          requires { &X::OnTimer; })) ||
+                                     (!requires(const X& x, State& s, TriggerContext& c) { x.OnClockTimer(s, c); } &&
+                                      (
+                                          requires { &X::onClockTimer; } || requires { &X::on_clock_timer; } ||
+                                          requires { &X::OnProcessingTime; } || requires { &X::onProcessingTime; } ||
+                                          requires { &X::OnClockTimer; }));
 
 // What is wrong with its settings, if it says so.
 template <class X>

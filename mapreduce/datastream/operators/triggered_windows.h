@@ -88,6 +88,11 @@ struct TriggeredWindows {
     return std::tie(self.panes, self.records);
   }
 
+  void DescribeWindows(StateLayout* layout) const {
+    layout->definition = windows.Describe(clock) + " with the trigger " + TriggerName(trigger);
+    layout->lateness = lateness;
+  }
+
   void Process(const T& value, auto& context) {
     const Time time = clock == Clock::kProcessing ? context.clock() : context.time();
     bool taken = false, late = false;
@@ -100,7 +105,7 @@ struct TriggeredWindows {
       TriggerContext asked(pane.window, time, context.watermark(), context.clock(), &pane.timers);
       ExecuteCommand(trigger.OnElement(value, pane.trigger, asked), *id, time, context);
     });
-    if (late && !taken) context.Side(value);
+    if (late && !taken) context.SideLate(value);
   }
   void OnTimer(Time time, auto& context) {
     for (const Time id : Waking(&Pane::wake, time)) {
@@ -198,6 +203,9 @@ struct TriggeredWindows {
         return at.first == id;
       });
       Evict(false, &all);
+      static_assert(
+          requires { function.f(context.key(), pane.window, std::as_const(all), out); },
+          "The function of a window's Process must take (key, Window window, const auto& records, auto out).");
       if (!all.empty()) function.f(context.key(), pane.window, std::as_const(all), out);
       Evict(true, &all);
       if (all.removed().empty()) return;
@@ -261,7 +269,8 @@ struct TriggeredWindows {
   void Rest(Time id, auto& context) {
     if (panes.Find(id) == nullptr) return;
     Pane& pane = panes.Edit(id);
-    const bool forgets = pane.records == 0 && pane.timers.events.empty() && pane.timers.clock.empty() &&
+    // An empty session keeps its bounds, because later records still merge with it.
+    const bool forgets = !Windows::kMerge && pane.records == 0 && pane.timers.events.empty() && pane.timers.clock.empty() &&
                          mr::Encode<mr::ValueCodec>(pane.trigger) == mr::Encode<mr::ValueCodec>(TriggerState<Trigger, T>{});
     if (forgets || IsOver(pane.window, context)) return Drop(id);
     const Time end = EndOfLife(pane.window);

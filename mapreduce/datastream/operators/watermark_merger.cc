@@ -11,7 +11,8 @@ std::optional<Mark> WatermarkMerger::Take(size_t input, Mark mark) {
   Input& changed = inputs_[input];
   const Input before = changed;
   changed.mark = {std::max(before.mark.watermark, mark.watermark), mark.idle};
-  changed.counts = !mark.idle && (before.counts || changed.mark.watermark >= merged_.watermark);
+  const bool announces_return = before.mark.idle && changed.mark.watermark == before.mark.watermark;
+  changed.counts = !mark.idle && (before.counts || announces_return || changed.mark.watermark >= merged_.watermark);
   if (changed.mark == before.mark && changed.counts == before.counts) return std::nullopt;
   changed_ = true;
   // Of many inputs most are ahead of the lowest, which alone decides.

@@ -1,6 +1,8 @@
 // Merges the watermarks of several inputs. The result is the lowest watermark of the inputs that are not idle.
 //
-// An input that was idle counts again when its own watermark has reached what was given out meanwhile. When all are idle, the highest holds.
+// An idle input that announces its return before it makes progress, as splits and tasks do, counts again at once. The result then
+// stands still until that input has caught up, so that its backlog is not late. Any other input counts again when its watermark
+// has reached the result. When all inputs are idle, the highest watermark holds.
 // Thread: a value.
 #pragma once
 

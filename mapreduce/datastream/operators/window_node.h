@@ -33,7 +33,9 @@ class WindowNode final : public Node, public Receiver<T> {
   using K = std::remove_cvref_t<std::invoke_result_t<const KeyOf&, const T&>>;
   using Output = WindowResult<K, ResultType<A>>;
   WindowNode(const Graph* graph, Clock clock, KeyOf key_of, WindowShape shape, A aggregate)
-      : graph_(*graph), clock_(clock), key_of_(std::move(key_of)), aggregate_(aggregate), slices_(shape, std::move(aggregate)) {}
+      : graph_(*graph), clock_(clock), key_of_(std::move(key_of)), aggregate_(aggregate), slices_(shape, std::move(aggregate)) {
+    layout = slices_.Layout(clock);
+  }
 
   Emitter<Output> out;
   Emitter<T> late;
@@ -41,7 +43,9 @@ class WindowNode final : public Node, public Receiver<T> {
   void Take(const T& value, Time time) override {
     if (clock_ == Clock::kProcessing) time = graph_.batch.clock;
     const auto add = [&](auto& accumulator) { aggregate_.Add(accumulator, value); };
-    if (!slices_.Take(key_of_(value), time, add, Give())) late(value, time);
+    if (slices_.Take(key_of_(value), time, add, Give())) return;
+    CountLate(late.to.empty());
+    late(value, time);
   }
   void Advance(Mark mark) override {
     if (clock_ == Clock::kEvents) slices_.Advance(mark.watermark, Give());
@@ -56,6 +60,7 @@ class WindowNode final : public Node, public Receiver<T> {
   void ChangeAll() override { slices_.ChangeAll(); }
   bool Load(const StateEntry& entry) override { return slices_.Load(entry); }
   void EndLoad() override { slices_.EndLoad(); }
+  std::optional<PendingTime> pending() const override { return clock_ == Clock::kEvents ? slices_.pending() : std::nullopt; }
 
  private:
   auto Give() const {

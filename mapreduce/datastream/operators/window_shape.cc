@@ -25,6 +25,13 @@ Status WindowShape::Check() const {
   return OkStatus();
 }
 
+std::string WindowShape::Describe(Clock clock) const {
+  std::string text = std::string(slide == size ? "tumbling" : "sliding") + " windows of " + std::to_string(size) + " ms";
+  if (slide != size) text += " every " + std::to_string(slide) + " ms";
+  if (offset != 0) text += " with an offset of " + std::to_string(offset) + " ms";
+  return clock == Clock::kProcessing ? text + " in processing time" : text;
+}
+
 Time WindowShape::slice() const { return std::gcd(size, slide); }
 
 std::optional<std::pair<Time, Time>> WindowShape::StartsAround(Time time) const {

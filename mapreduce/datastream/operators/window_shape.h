@@ -6,6 +6,7 @@
 #pragma once
 
 #include <optional>
+#include <string>
 
 #include "common/base/status.h"
 #include "mapreduce/datastream/time.h"
@@ -19,6 +20,8 @@ struct WindowShape {
   Time size = 0, slide = 0, offset = 0, lateness = 0;
 
   Status Check() const;
+  // For example "tumbling windows of 60000 ms". The lateness is not part of it.
+  std::string Describe(Clock clock) const;
   Time slice() const;
   Time SliceOf(Time time) const { return StartOf(time, slice(), offset); }
   // Programs written for earlier releases use these names.

@@ -15,6 +15,7 @@
 #include <utility>
 #include <vector>
 
+#include "mapreduce/datastream/graph.h"
 #include "mapreduce/datastream/operators/key_table.h"
 #include "mapreduce/datastream/operators/sliding_sums.h"
 #include "mapreduce/datastream/operators/window_shape.h"
@@ -76,6 +77,14 @@ class WindowSlices {
       if (const auto then = NextToFire()) wake_ = std::min(wake_, then->last());
     }
     watermark_ = std::max(watermark_, watermark);
+  }
+
+  std::optional<PendingTime> pending() const {
+    const std::optional<Window> next = NextToFire();
+    return next ? std::optional(PendingTime{watermark_, next->last()}) : std::nullopt;
+  }
+  StateLayout Layout(Clock clock) const {
+    return {StoredType<Owned<K>>(), shape_.Describe(clock), StoredType<Accumulator>(), shape_.lateness};
   }
 
   // `alone`: a watermark that has moved is a change by itself. That of the clock moves always.

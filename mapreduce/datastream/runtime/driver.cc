@@ -6,6 +6,7 @@
 
 #include "common/base/try.h"
 #include "mapreduce/datastream/checkpoint/bad_record.h"
+#include "mapreduce/datastream/checkpoint/refused_records.h"
 
 namespace tusk::stream {
 namespace {
@@ -27,6 +28,25 @@ uint64_t SeedOf(uint64_t batch) {
 
 }  // namespace
 
+Driver::Driver(TaskGroup* tasks, DriverOptions options) : tasks_(*tasks), options_(std::move(options)) {}
+Driver::~Driver() = default;
+
+Status Driver::AddSink(StreamFiles* files, const OutputOf& output) {
+  if (options_.make_receiver == nullptr) return InvalidArgument("nobody here takes outputs of the kind " + output.spec.kind);
+  const uint64_t stream = log_->recovered().stream;
+  if (!refused_) {
+    TUSK_ASSIGN(refused_, RefusedRecords::Open(files, options_.folder, stream, options_.skip_bad_records));
+  }
+  TUSK_ASSIGN(auto sink, options_.make_receiver(output.spec, stream));
+  sink->tell_waiting = [tell = options_.tell_output, output](const Status& why) { tell(output, why); };
+  sink->reject = [refused = refused_.get(), output](uint64_t batch, uint64_t index, std::string_view record,
+                                                    const std::string& reason) {
+    return refused->Add(output, batch, index, record, reason);
+  };
+  sinks_[output.node] = std::move(sink);
+  return OkStatus();
+}
+
 Result<std::unique_ptr<Driver>> Driver::Begin(StreamFiles* files, TaskGroup* tasks, DriverOptions options, Time clock) {
   std::unique_ptr<Driver> driver(new Driver(tasks, std::move(options)));
   TUSK_ASSIGN(driver->log_, ProgressLog::Open(files, driver->options_.folder, tasks->operators(), driver->options_.lost_state));
@@ -41,11 +61,7 @@ Result<std::unique_ptr<Driver>> Driver::Begin(StreamFiles* files, TaskGroup* tas
       const std::string& folder = output.spec.options.at("folder");
       driver->folders_.try_emplace(folder, files, folder, [log = driver->log_.get()] { return log->Check(); });
     } else if (output.spec.kind != "none") {
-      if (driver->options_.make_receiver == nullptr)
-        return InvalidArgument("nobody here takes outputs of the kind " + output.spec.kind);
-      TUSK_ASSIGN(auto sink, driver->options_.make_receiver(output.spec, recovered.stream));
-      sink->tell_waiting = [tell = driver->options_.tell_output, output](const Status& why) { tell(output, why); };
-      driver->sinks_[output.node] = std::move(sink);
+      TUSK_TRY(driver->AddSink(files, output));
     }
   }
   driver->positions_ = recovered.positions;
@@ -108,7 +124,7 @@ bool Driver::Collect(GroupResult* result, LogCommit* commit) const {
   bool changed = false;
   for (const BatchResult& one : result->results) changed = changed || !one.changes.empty() || !one.outputs.empty();
   for (OutputPart& part : JoinOutputs(&result->results)) {
-    if (specs_.at(part.node).kind != "none") commit->outputs.push_back(std::move(part));
+    if (IsCounter(part.node) || specs_.at(part.node).kind != "none") commit->outputs.push_back(std::move(part));
   }
   for (BatchResult& one : result->results) commit->changes.push_back(std::move(one.changes));
   return changed;
@@ -128,7 +144,8 @@ Result<DriverStep> Driver::Fail(const Batch& batch, const Status& why) {
                     .failed = true,
                     .failures = isolation_.failures,
                     .failure = isolation_.reason,
-                    .bad_records = bad_records()};
+                    .bad_records = bad_records(),
+                    .counts = counts()};
 }
 
 Status Driver::Pass(const GroupResult& result) {
@@ -150,14 +167,26 @@ Status Driver::LeaveOut(const GroupResult& result, LogCommit* commit) {
   return OkStatus();
 }
 
-uint64_t Driver::bad_records() const {
-  const auto position =
-      std::find_if(positions_.begin(), positions_.end(), [](const OutputPosition& one) { return one.node == kBadRecordsOutput; });
+uint64_t Driver::RecordsOfOutput(uint32_t node) const {
+  const auto position = std::ranges::find(positions_, node, &OutputPosition::node);
   return position == positions_.end() ? 0 : position->records;
 }
 
+uint64_t Driver::bad_records() const { return RecordsOfOutput(kBadRecordsOutput) + (refused_ ? refused_->count() : 0); }
+
+RecordCounts Driver::counts() const {
+  return {RecordsOfOutput(kLateRecordsCounter), RecordsOfOutput(kDroppedLateRecordsCounter),
+          RecordsOfOutput(kLostRecordsCounter)};
+}
+
 DriverStep Driver::StepOf(GroupResult* result) const {
-  return {last_, result->records, result->ended, false, false, 0, isolation_.reason, bad_records(), std::move(result->reports)};
+  return {.batch = last_,
+          .records = result->records,
+          .ended = result->ended,
+          .failure = isolation_.reason,
+          .bad_records = bad_records(),
+          .reports = std::move(result->reports),
+          .counts = counts()};
 }
 
 // The next driver, which may have a corrected program, begins with whole batches.
@@ -201,6 +230,7 @@ bool Driver::IsFull(const OutputPosition& position) const {
 }
 
 void Driver::Place(OutputPart* part) {
+  if (IsCounter(part->node)) return;
   const OutputSpec& spec = specs_.at(part->node);
   if (spec.kind != "files") return;
   const auto position =
@@ -226,6 +256,7 @@ Status Driver::CloseFullFiles() {
 }
 
 Status Driver::Publish(const LogCommit& commit) {
+  if (refused_) refused_->set_skipped_input(RecordsOfOutput(kBadRecordsOutput));
   for (const OutputPart& part : commit.outputs) {
     const auto known = specs_.find(part.node);
     if (known == specs_.end()) continue;  // the program no longer has it, and its state may be lost

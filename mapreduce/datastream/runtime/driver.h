@@ -20,6 +20,8 @@
 
 namespace tusk::stream {
 
+class RefusedRecords;  // checkpoint/refused_records.h
+
 // A sink outside the DFS. It gets each committed part until it returns ok, and may get the part again after a failure. It can
 // recognize such a duplicate by the pair (batch, output).
 class ExternalSink {
@@ -30,6 +32,11 @@ class ExternalSink {
   virtual Status Settle() { return OkStatus(); }
   // Whoever tries again says why, so that `tusk stream why-stuck` can, and ok when it is over. From any thread.
   std::function<void(const Status& why)> tell_waiting = [](const Status&) {};
+  // A sink calls this for a record that it will never take, from any thread. `index` is the record's position in its part. If
+  // the result is ok, the record is durably among the stream's bad records, and the sink goes on without it. Otherwise the sink
+  // returns the error, which stops the stream.
+  using Reject = std::function<Status(uint64_t batch, uint64_t index, std::string_view record, const std::string& reason)>;
+  Reject reject = [](uint64_t, uint64_t, std::string_view, const std::string& reason) { return InvalidArgument(reason); };
 };
 
 // Programs written for earlier releases use this name.
@@ -66,23 +73,28 @@ struct DriverStep {
   uint64_t bad_records = 0;           // left out so far
   std::vector<TaskReport> reports{};  // if the limits asked for them
   uint64_t change_bytes = 0;          // of state, in its commit
+  RecordCounts counts{};
 };
 
 class Driver {
  public:
   static Result<std::unique_ptr<Driver>> Begin(StreamFiles* files, TaskGroup* tasks, DriverOptions options, Time clock);
   Result<DriverStep> Run(Time clock, const ReadLimits& limits);
+  ~Driver();
   uint64_t batch() const { return last_; }
+  RecordCounts counts() const;
+  uint64_t bad_records() const;
   Status Close();  // output files and log are complete
 
  private:
-  Driver(TaskGroup* tasks, DriverOptions options) : tasks_(*tasks), options_(std::move(options)) {}
+  Driver(TaskGroup* tasks, DriverOptions options);
+  Status AddSink(StreamFiles* files, const OutputOf& output);
+  uint64_t RecordsOfOutput(uint32_t node) const;
   Result<DriverStep> Fail(const Batch& batch, const Status& why);
   Status Pass(const GroupResult& result);
   bool Collect(GroupResult* result, LogCommit* commit) const;  // false: the tasks have made nothing
   Status LeaveOut(const GroupResult& result, LogCommit* commit);
   Status GiveUp(const Status& why);
-  uint64_t bad_records() const;
   DriverStep StepOf(GroupResult* result) const;
   Status Publish(const LogCommit& commit);
   Status Sync();         // of the outputs
@@ -98,6 +110,8 @@ class Driver {
   const DriverOptions options_;
   std::unique_ptr<ProgressLog> log_;
   std::map<std::string, OutputFiles> folders_;
+  // The threads of the sinks use it, so it must outlive them. It is null without sinks.
+  std::unique_ptr<RefusedRecords> refused_;
   std::map<uint32_t, std::unique_ptr<ExternalSink>> sinks_;
   std::map<uint32_t, OutputSpec> specs_;
   std::vector<OutputPosition> positions_, snapshot_positions_;

@@ -104,8 +104,8 @@ Result<Replay> ReplayBatch(StreamFiles* files, const ReplayOptions& options) {
   TUSK_ASSIGN(const auto tasks, LocalGroup::Make(options.define, count, *options.arguments, files, options.file_system));
   TUSK_ASSIGN(const OperatorMatch match,
               MatchOperators(log.head.operators, tasks->operators(), log.head.next_operator, LostState::kDropped));
-  const RestorePoint before{options.batch - 1, log.head.snapshot_batch, log.head.snapshots,
-                            log.paths,         match.numbers,           log.head.first_exchange};
+  const RestorePoint before{options.batch - 1, log.head.snapshot_batch, log.head.snapshots, log.paths,
+                            match.numbers,     log.head.first_exchange, match.layouts};
   TUSK_TRY(tasks->Restore(before));
   TUSK_ASSIGN(GroupResult result, tasks->Run(commit.batch, {.again = &input}));
   Replay replay{.records = result.records};

@@ -16,6 +16,20 @@ namespace {
 
 Status Thrown(const std::exception& error) { return Aborted(std::string("the program failed: ") + error.what()); }
 
+// The driver takes kUnavailable for a lost task.
+Status AsErrorOfSource(const Status& status) { return status.code() == Code::kUnavailable ? IoError(status.message()) : status; }
+
+Status CheckStateNames(const Node& node) {
+  const std::vector<StateDescriptor>& states = node.layout.states;
+  for (const StateDescriptor& state : states) {
+    if (!state.name.empty() && std::ranges::count(states, state.name, &StateDescriptor::name) > 1)
+      return InvalidArgument("two states of one function have the name \"" + state.name + "\"; give each its own");
+    if (state.name.empty() && std::ranges::count(states, state.member, &StateDescriptor::member) > 1)
+      return InvalidArgument("the States of a function lists the same " + state.type + " twice; list each state member once");
+  }
+  return OkStatus();
+}
+
 // Adds the time of its own life.
 class Stopwatch {
  public:
@@ -56,6 +70,7 @@ Result<std::unique_ptr<Task>> Task::Build(const Define& define, Place place, con
     return Thrown(error);
   }
   TUSK_TRY(task->graph_.status());
+  for (const auto& node : task->graph_.nodes()) TUSK_TRY(CheckStateNames(*node));
   task->sources_ = task->All<AnySource>();
   task->outputs_ = task->All<AnyOutput>();
   task->inlets_ = task->All<Inlet>();
@@ -71,12 +86,11 @@ Result<uint64_t> Task::Begin(const Batch& batch, const ReadLimits& limits) {
   const Stopwatch watch(&busy_us_[0]);
   try {
     for (const auto& node : graph_.nodes()) node->TurnClock();
+    for (AnySource* source : sources_) TUSK_TRY(AsErrorOfSource(source->FindSplits(limits)));
     uint64_t records = 0;
     for (AnySource* source : sources_) {
       const Result<uint64_t> from_one = source->Read(limits);
-      // "Unavailable" is what a lost task is.
-      if (from_one.status().code() == Code::kUnavailable) return IoError(from_one.status().message());
-      TUSK_TRY(from_one.status());
+      TUSK_TRY(AsErrorOfSource(from_one.status()));
       records += *from_one;
     }
     EndLevel(0);
@@ -145,7 +159,23 @@ BatchResult Task::End() {
     if (output->records() > 0) result.outputs.push_back({output->number(), output->records(), output->bytes()});
     output->Clear();
   }
+  AddCounters(&result);
   return result;
+}
+
+void Task::AddCounters(BatchResult* result) {
+  RecordCounts now{.lost = graph_.lost_records};
+  for (const auto& node : graph_.nodes()) {
+    now.late += node->late_counts().records;
+    now.dropped_late += node->late_counts().dropped;
+  }
+  const auto add = [result](uint32_t counter, uint64_t records) {
+    if (records > 0) result->outputs.push_back({counter, records, ""});
+  };
+  add(kLateRecordsCounter, now.late - counted_.late);
+  add(kDroppedLateRecordsCounter, now.dropped_late - counted_.dropped_late);
+  add(kLostRecordsCounter, now.lost - counted_.lost);
+  counted_ = now;
 }
 
 TaskReport Task::Report() const {
@@ -155,7 +185,8 @@ TaskReport Task::Report() const {
   for (const auto& node : graph_.nodes()) {
     node->Report(&report);
     if (node->number() >= Graph::kFirstExchange) continue;
-    OperatorReport& one = report.operators.emplace_back(OperatorReport{node->number()});
+    OperatorReport& one =
+        report.operators.emplace_back(OperatorReport{node->number(), 0, node->late_counts().records, node->pending()});
     for (const AnyEmitter* emitter : node->emitters()) one.records += emitter->records;
   }
   for (const AnyOutput* output : outputs_) {

@@ -24,6 +24,7 @@
 #include "mapreduce/datastream/operators/exchange.h"
 #include "mapreduce/datastream/output.h"
 #include "mapreduce/datastream/source.h"
+#include "mapreduce/datastream/task_report.h"
 
 namespace tusk::stream {
 
@@ -69,6 +70,7 @@ class Task {
  private:
   explicit Task(Place place) : graph_(place) {}
   void EndLevel(uint32_t level);
+  void AddCounters(BatchResult* result);
   template <class Kind>
   std::vector<Kind*> All() const;
 
@@ -77,6 +79,8 @@ class Task {
   std::vector<AnyOutput*> outputs_;
   std::vector<Inlet*> inlets_;
   std::vector<uint64_t> busy_us_;  // for each level
+  // What earlier batches of this task have reported.
+  RecordCounts counted_{};
 };
 
 }  // namespace tusk::stream

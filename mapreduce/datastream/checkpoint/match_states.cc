@@ -1,0 +1,116 @@
+#include "mapreduce/datastream/checkpoint/match_states.h"
+
+#include <algorithm>
+#include <string>
+#include <vector>
+
+#include "common/base/try.h"
+
+namespace tusk::stream {
+namespace {
+
+constexpr int64_t kNoSection = -1;
+
+std::string NameOfState(const StateDescriptor& state) {
+  return state.name.empty() ? "an unnamed " + state.type : "the state \"" + state.name + "\"";
+}
+
+Status CheckSameDefinition(const StateLayout& before, const StateLayout& now) {
+  const auto changed = [](const std::string& what, const std::string& old_text, const std::string& new_text) {
+    return FailedPrecondition(what + old_text + ", and the program now has " + new_text);
+  };
+  if (before.key != now.key) return changed("its keys are stored as ", before.key, now.key);
+  if (before.definition != now.definition) {
+    return changed("its state is that of ", before.definition.empty() ? "another kind of operator" : before.definition,
+                   now.definition.empty() ? "another kind of operator" : now.definition);
+  }
+  if (before.accumulator != now.accumulator)
+    return changed("its windows or keys each store ", before.accumulator, now.accumulator);
+  if (now.lateness > before.lateness) {
+    return changed("it has discarded windows after an allowed lateness of ", std::to_string(before.lateness) + " ms",
+                   std::to_string(now.lateness) + " ms, which would open them again without their records");
+  }
+  return OkStatus();
+}
+
+Status CheckSameState(const StateDescriptor& before, const StateDescriptor& now) {
+  if (before.type != now.type) {
+    return FailedPrecondition((before.name.empty() ? "an unnamed state" : NameOfState(before)) + " is stored as " + before.type +
+                              ", and the program now has " + now.type);
+  }
+  if (!now.expiry.empty() && now.expiry != before.expiry) {
+    return FailedPrecondition(NameOfState(before) + " is now to expire by " + now.expiry +
+                              ", but its stored values have no such time and would expire at once");
+  }
+  return OkStatus();
+}
+
+Status MatchNamedState(const StateDescriptor& before, std::vector<StateDescriptor>* now) {
+  const auto same = std::ranges::find(*now, before.name, &StateDescriptor::name);
+  if (same == now->end()) return FailedPrecondition("the program no longer has " + NameOfState(before));
+  TUSK_TRY(CheckSameState(before, *same));
+  same->section = before.section;
+  return OkStatus();
+}
+
+// Returns the states that can continue the unnamed ones: the unnamed ones again, or all new ones if the program has named them.
+std::vector<StateDescriptor*> SuccessorsOfUnnamed(size_t unnamed, const StateLayout& before, std::vector<StateDescriptor>* now) {
+  std::vector<StateDescriptor*> still_unnamed, all_new;
+  for (StateDescriptor& state : *now) {
+    if (state.name.empty()) still_unnamed.push_back(&state);
+    if (state.name.empty() || std::ranges::count(before.states, state.name, &StateDescriptor::name) == 0)
+      all_new.push_back(&state);
+  }
+  return all_new.size() == unnamed ? all_new : still_unnamed;
+}
+
+Status MatchUnnamedStates(const StateLayout& before, std::vector<StateDescriptor>* now) {
+  std::vector<const StateDescriptor*> old;
+  for (const StateDescriptor& state : before.states) {
+    if (state.name.empty()) old.push_back(&state);
+  }
+  if (old.empty()) return OkStatus();
+  const std::vector<StateDescriptor*> next = SuccessorsOfUnnamed(old.size(), before, now);
+  const Status unclear = FailedPrecondition(
+      "its unnamed states were added to, removed or reordered, so it is not clear which is which. Keep them as they were and "
+      "give "
+      "each new state a name, as in ValueState<int> count{\"count\"}");
+  if (next.size() < old.size()) return unclear;
+  // An added state with the type of the last old one could as well have been put before it.
+  for (size_t i = old.size(); i < next.size(); ++i) {
+    if (next[i]->type == old.back()->type) return unclear;
+  }
+  for (size_t i = 0; i < old.size(); ++i) {
+    if (next.size() > old.size() && old[i]->type != next[i]->type) return unclear;
+    TUSK_TRY(CheckSameState(*old[i], *next[i]));
+    for (size_t j = 0; j < i; ++j) {
+      if (old[i]->type == old[j]->type && (old[i]->member < old[j]->member) != (next[i]->member < next[j]->member))
+        return unclear;
+    }
+  }
+  for (size_t i = 0; i < old.size(); ++i) next[i]->section = old[i]->section;
+  return OkStatus();
+}
+
+}  // namespace
+
+Result<StateLayout> MatchStates(const StateLayout& before, const StateLayout& now, LostState lost) {
+  if (before.empty()) return now;
+  TUSK_TRY(CheckSameDefinition(before, now));
+  StateLayout matched = now;
+  for (StateDescriptor& state : matched.states) state.section = kNoSection;
+  // The states of a window or a join only make sense together.
+  const bool may_drop = lost == LostState::kDropped && now.definition.empty();
+  for (const StateDescriptor& state : before.states) {
+    if (state.name.empty()) continue;
+    if (const Status kept = MatchNamedState(state, &matched.states); !kept.ok() && !may_drop) return kept;
+  }
+  if (const Status kept = MatchUnnamedStates(before, &matched.states); !kept.ok() && !may_drop) return kept;
+  matched.next_section = before.next_section;
+  for (StateDescriptor& state : matched.states) {
+    if (state.section == kNoSection) state.section = matched.next_section++;
+  }
+  return matched;
+}
+
+}  // namespace tusk::stream
