@@ -113,7 +113,9 @@ Task<Result<RawMessage>> Client::Impl::Run(std::shared_ptr<Impl> self, CallSpec 
       }
     }
 
+    if (spec.delivery != nullptr) *spec.delivery = {.sent = ever_sent, .answered = failed.answered};
     if (client.shut) co_return Cancelled("the client \"" + client.options.name + "\" has stopped");
+    if (spec.delivery != nullptr && failure.code() == Code::kNotLeader) co_return failure;
     if (!failed.answered && failure.code() == Code::kDeadlineExceeded) co_return TimeRanOut(spec, ever_sent, last_failure);
     failed.code = failure.code();
     failed.attempt = attempt;

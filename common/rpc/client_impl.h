@@ -26,6 +26,12 @@ class OpenCall;
 
 using AutoUnlinkHook = boost::intrusive::list_member_hook<boost::intrusive::link_mode<boost::intrusive::auto_unlink>>;
 
+// What became of a request whose call has failed.
+struct Delivery {
+  bool sent = false;      // It may have left this process.
+  bool answered = false;  // The failure is the service's answer.
+};
+
 // What a call asks for; a value in the frame of the coroutine that runs it.
 struct CallSpec {
   net::Endpoint peer;
@@ -34,6 +40,8 @@ struct CallSpec {
   Repeat repeat = Repeat::kUnsafe;
   capnp::MessageBuilder* request = nullptr;  // in the caller's frame
   CallOptions options;
+  // Set by LeaderClient, which is told the outcome here, and handles kNotLeader itself.
+  Delivery* delivery = nullptr;
 };
 
 // A call from its first attempt to its end. It waits for one thing at a time: a connection, a reply, or the end of a back-off.

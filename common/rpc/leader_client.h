@@ -7,7 +7,8 @@
 // A call goes to the master that answered last. It moves on when that one answers kNotLeader or cannot be reached, to the address
 // that the refusal names (also one that is not in the list), and pauses for 10 to 200 ms after each round. When a master stops
 // answering, the others are asked who leads, so calls leave a frozen master as soon as it has a successor, however long their
-// deadlines are. With one address, a call behaves as Client::Call does until that master answers kNotLeader.
+// deadlines are. With one address, a call behaves as Client::Call does until that master answers kNotLeader. A client in use asks
+// for the group's members every 10 seconds, so it also finds masters that were added later.
 //
 // Retries: a master answers kNotLeader only if it has done nothing, so any request is sent again after that. A request that may
 //          have been executed is sent again only if its method is Repeat::kSafe and options.retry is set.
@@ -63,6 +64,10 @@ class LeaderClient {
                                    CallOptions options) const;
   Result<RawMessage> CallRawBlocking(uint16_t method, std::string_view name, Repeat repeat, capnp::MessageBuilder& request,
                                      CallOptions options) const;
+
+  // Adds masters that the caller has heard of elsewhere. Prefer also makes the next call go to that one.
+  void Learn(const std::vector<net::Endpoint>& masters) const;
+  void Prefer(const net::Endpoint& leader) const;
 
   // The master that the next call tries first.
   net::Endpoint current() const;

@@ -25,6 +25,8 @@ void Server::HandleRaw(uint16_t method, std::string name, RawHandler handler, Ca
   CHECK(fresh) << "method " << method << " (" << name << ") is registered twice";
 }
 
+void Server::HandleOthers(Status refusal) { impl_->refusal_of_others = std::move(refusal); }
+
 Status Server::Start(const net::Endpoint& local) {
   constexpr int kBacklog = 512;
   TUSK_ASSIGN(const net::ListeningSocket listening, net::OpenListeningSocket(local, kBacklog));

@@ -60,6 +60,8 @@ class Server {
         method.callers);
   }
   void HandleRaw(uint16_t method, std::string name, RawHandler handler, Callers callers = Callers::kUsers);
+  // Answers every method that has no handler with `refusal`, instead of kUnimplemented.
+  void HandleOthers(Status refusal);
 
   // Port 0 takes a free one. kAlreadyExists: the address is in use.
   Status Start(const net::Endpoint& local);

@@ -102,8 +102,10 @@ void Server::Impl::Dispatch(const std::shared_ptr<ServerConnection>& connection,
   const auto method = methods.find(header.method);
   if (method == methods.end()) {
     ReplyError(*connection, header,
-               Status(Code::kUnimplemented, options.name + " at port " + std::to_string(port) + " has no method " +
-                                                std::to_string(header.method) + "; is it the right service and version?"));
+               !refusal_of_others.ok()
+                   ? refusal_of_others
+                   : Status(Code::kUnimplemented, options.name + " at port " + std::to_string(port) + " has no method " +
+                                                      std::to_string(header.method) + "; is it the right service and version?"));
     return connection->RequestEnded();
   }
   const net::Identity* const identity = connection->identity();

@@ -61,6 +61,7 @@ struct Server::Impl : std::enable_shared_from_this<Server::Impl> {
   TaskGroup tasks;
   uint16_t port = 0;  // set before Start returns
   bool started = false;
+  Status refusal_of_others;
   bool shutting = false;
   asio::basic_socket_acceptor<asio::ip::tcp, asio::io_context::executor_type> acceptor;
   asio::steady_timer sweep;

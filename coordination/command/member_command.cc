@@ -7,7 +7,7 @@
 
 #include "common/base/try.h"
 #include "common/rpc/client.h"
-#include "coordination/server/member_methods.h"
+#include "coordination/group/member_methods.h"
 #include "coordination/server/membership.h"
 #include "coordination/tree/path.h"
 

@@ -16,6 +16,14 @@ constexpr size_t kSnapshotsToCatchUp = 8;    // for so many the log is kept for 
 constexpr size_t kMaxReads = 16;             // questions to the leader at a time; each is for all that waited for it
 constexpr size_t kMaxEntryBytes = 31 << 20;  // the log takes 32 MiB (log.h)
 
+raft::Millis MillisOf(const Clock& clock) {
+  return static_cast<raft::Millis>(std::chrono::duration_cast<std::chrono::milliseconds>(clock.Now().time_since_epoch()).count());
+}
+
+std::string EntryTooLarge(size_t bytes) {
+  return "a change has " + std::to_string(bytes) + " bytes; an entry of the log has at most " + std::to_string(kMaxEntryBytes);
+}
+
 Status Stopping() { return Cancelled("this member of the group is stopping"); }
 
 Group::Done Set(OneShot<Result<LogIndex>> answer) {
@@ -44,8 +52,7 @@ Result<std::unique_ptr<Group>> Group::Open(LoopThread& loop, const Clock& clock,
   }
   TUSK_ASSIGN(raft::Raft::Start start, FindStart(log, machine));
   start.lost_up_to = options.lost_up_to;
-  start.now =
-      static_cast<raft::Millis>(std::chrono::duration_cast<std::chrono::milliseconds>(clock.Now().time_since_epoch()).count());
+  start.now = MillisOf(clock);
   return std::unique_ptr<Group>(new Group(loop, clock, log, machine, transport, options, start));
 }
 
@@ -65,6 +72,7 @@ Group::Group(LoopThread& loop, const Clock& clock, Log& log, StateMachine& machi
       log_(loop.context(), log, options.memory_bytes,
            {.state_saved = [this](const HardState& state) { Step(raft::StateSaved{state}); },
             .entries_saved = [this](uint64_t ticket) { Step(raft::EntriesSaved{ticket}); }}),
+      last_tick_(start.now),
       next_id_(random_() >> 1 | 1),
       applied_(machine.applied()),
       context_(loop.context()),
@@ -82,12 +90,15 @@ Task<void> Group::Stop() {
 }
 
 raft::Millis Group::Now() const {
-  return static_cast<raft::Millis>(
-      std::chrono::duration_cast<std::chrono::milliseconds>(clock_.Now().time_since_epoch()).count());
+  const raft::Millis now = MillisOf(clock_) - stalled_;
+  const auto max_gap = static_cast<raft::Millis>(options_.max_tick_gap.count());
+  return max_gap == 0 ? now : std::min(now, last_tick_ + max_gap);
 }
 
 Task<void> Group::TickForever() {
   while (!stopped_) {
+    last_tick_ = Now();
+    if (options_.max_tick_gap.count() != 0) stalled_ = MillisOf(clock_) - last_tick_;
     Step(raft::Tick{random_()});
     const Status slept = co_await SleepFor(options_.tick);
     if (!slept.ok()) co_return;
@@ -96,9 +107,22 @@ Task<void> Group::TickForever() {
 
 void Group::Step(EventBody body) {
   events_.push_back(std::move(body));
+  StepAll();
+}
+
+void Group::StepAll() {
   if (stepping_) return;
   stepping_ = true;
-  while (!events_.empty() && !stopped_) {
+  while (!stopped_ && (!events_.empty() || !appended_.empty())) {
+    if (!appended_.empty()) {
+      const size_t count = appended_.size();
+      appended_bytes_ = 0;
+      Effects effects = core_.Step({Now(), raft::Propose{std::exchange(appended_, {}), 0}});
+      CHECK_EQ(effects.append.size(), count) << "the core has refused entries whose indexes were promised";
+      appended_.reserve(count);
+      ApplyEffects(std::move(effects));
+      continue;
+    }
     const raft::Event event{Now(), std::move(events_.front())};
     events_.pop_front();
     ApplyEffects(core_.Step(event));
@@ -109,7 +133,7 @@ void Group::Step(EventBody body) {
 void Group::ApplyEffects(Effects effects) {
   if (effects.save) log_.Save(*effects.save);
   if (effects.truncate_from) log_.TruncateFrom(*effects.truncate_from);
-  if (!effects.append.empty()) log_.Append(effects.append, effects.ticket);
+  if (!effects.append.empty()) log_.Append(std::move(effects.append), effects.ticket);
   for (Message& message : effects.send) {
     if (message.kind == MessageKind::kAppend) {
       SendAppends(std::move(message));
@@ -213,14 +237,18 @@ void Group::EndIfDamaged(const Status& read) {
 }
 
 Task<void> Group::SendSnapshot(NodeId to) {
-  const auto snapshot = machine_.NewestSnapshot();
-  bool ok = false;
-  if (snapshot) {
-    const Status sent = co_await transport_.SendSnapshot(AddressOf(to), to, *snapshot);
-    ok = sent.ok();
-    LOG_IF(WARNING, !ok) << "the snapshot " << snapshot->path << " did not reach member " << to << ": " << sent;
+  const Term term = core_.term();
+  const Result<Snapshot> snapshot = co_await machine_.SnapshotToSend(core_.base());
+  Status sent = snapshot.status();
+  const std::string address = AddressOf(to);
+  if (sent.ok()) sent = co_await transport_.SendSnapshot(address, to, *snapshot);
+  if (!sent.ok() && !stopped_) {
+    LOG(WARNING) << "no snapshot has reached member " << to << " at " << address << ": " << sent;
+    // The next attempt may have to write the snapshot again.
+    const Status slept = co_await SleepFor(std::chrono::milliseconds(options_.raft.election_min));
+    if (!slept.ok()) co_return;
   }
-  Step(raft::SnapshotSent{to, ok});
+  if (core_.term() == term) Step(raft::SnapshotSent{to, sent.ok()});
 }
 
 void Group::Deliver(Message message) {
@@ -259,24 +287,28 @@ void Group::SnapshotSaved() {
   snapshots_.push_back(snapshot->index);
   if (snapshots_.size() > kSnapshotsToCatchUp) snapshots_.pop_front();
   if (snapshot->index <= options_.trailing_entries) return;
-  LogIndex keep = snapshot->index - options_.trailing_entries + 1;
+  DropLogBefore(FirstNeeded(snapshot->index - options_.trailing_entries + 1, snapshots_.front() + 1));
+}
+
+LogIndex Group::FirstNeeded(LogIndex keep_from, LogIndex floor) const {
   // A member that is catching up would need this snapshot, too, and then the next one.
   for (const auto& [peer, progress] : core_.progress()) {
     if (!leads() || Now() - progress.contact > options_.raft.election_min) continue;
     const bool takes_snapshot = progress.state == raft::Progress::State::kSnapshot;
-    keep = std::min(keep, std::max(takes_snapshot ? progress.snapshot : progress.match, snapshots_.front()) + 1);
+    keep_from = std::min(keep_from, std::max((takes_snapshot ? progress.snapshot : progress.match) + 1, floor));
   }
-  log_.DropPrefix(keep, [this](LogIndex first) { Step(raft::SnapshotTaken{first + 1}); });
+  return keep_from;
+}
+
+void Group::DropLogBefore(LogIndex keep_from) {
+  log_.DropPrefix(keep_from, [this](LogIndex first) { Step(raft::SnapshotTaken{first + 1}); });
 }
 
 // --- Proposals and reads
 
 void Group::Propose(Payload payload, Done done) {
   if (stopped_) return done(Stopping());
-  if (payload->size() > kMaxEntryBytes) {
-    return done(InvalidArgument("a change has " + std::to_string(payload->size()) + " bytes; an entry of the log has at most " +
-                                std::to_string(kMaxEntryBytes)));
-  }
+  if (payload->size() > kMaxEntryBytes) return done(InvalidArgument(EntryTooLarge(payload->size())));
   entries_.push_back({.type = EntryType::kData, .payload = std::move(payload)});
   batch_.done.push_back(std::move(done));
   // All of one turn of the loop go through the core together.
@@ -285,6 +317,23 @@ void Group::Propose(Payload payload, Done done) {
     group.FlushProposals();
     co_return;
   }(*this));
+}
+
+Result<LogIndex> Group::Append(Payload payload) {
+  if (stopped_ || !leads() || core_.transferring()) return NotLeader();
+  const size_t bytes = payload->size();
+  if (bytes > kMaxEntryBytes) return ResourceExhausted(EntryTooLarge(bytes));
+  if (core_.uncommitted_bytes() + appended_bytes_ + bytes > options_.raft.max_uncommitted_bytes) {
+    return ResourceExhausted("too much waits for being replicated; try again");
+  }
+  if (appended_.empty() && !stepping_) {
+    asio::post(context_, [handle = std::weak_ptr(handle_)] {
+      if (const auto group = handle.lock()) (*group)->StepAll();
+    });
+  }
+  appended_.push_back({.type = EntryType::kData, .payload = std::move(payload)});
+  appended_bytes_ += bytes;
+  return last_appended();
 }
 
 void Group::FlushProposals() {
@@ -434,7 +483,7 @@ void Group::FailWaiters(const Status& status) {
 // --- Applying
 
 void Group::Apply() {
-  if (applying_from_disk_ || installing_ || applied_ >= committed_ || stopped_) return;
+  if (applying_ || applying_from_disk_ || installing_ || applied_ >= committed_ || stopped_) return;
   if (!log_.InMemory(applied_ + 1)) {
     applying_from_disk_ = true;
     tasks_.Spawn(ApplyFromDisk());
@@ -444,9 +493,14 @@ void Group::Apply() {
 }
 
 void Group::ApplyEntries(const std::vector<Entry>& entries) {
+  applying_ = true;
   machine_.Apply(entries);
+  applying_ = false;
   applied_ = entries.back().index;
+  // Without peers nobody needs them again, and memory that is reused at once is still in the processor's cache.
+  if (leads() && core_.progress().empty()) log_.ForgetUpTo(applied_);
   for (const Entry& entry : entries) {
+    if (waiting_.empty()) break;
     const auto found = waiting_.find(entry.index);
     if (found == waiting_.end()) continue;
     Waiter waiter = std::move(found->second);

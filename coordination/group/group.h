@@ -45,6 +45,9 @@ class Group {
     LogIndex trailing_entries = 10'000;  // kept behind a snapshot, for members that are only a little late
     uint64_t seed = 0;                   // of the election timeouts; 0: random
     LogIndex lost_up_to = 0;             // raft::Raft::Start::lost_up_to
+    // Of a longer gap between two ticks, only this much counts for timeouts: a member that was stalled itself could not have heard
+    // the others. 0: all of it counts.
+    std::chrono::milliseconds max_tick_gap{0};
   };
   // `first`: the members when the group is new (log and machine are empty); empty for one that waits to be added.
   // kCorruption: log and snapshot do not fit together.
@@ -62,6 +65,9 @@ class Group {
   // Answered as soon as all of them are in this leader's log, one behind the other, or refused, and none is there. Whether they
   // are committed shows when they are applied.
   Task<Status> Submit(std::vector<Payload> payloads);
+  // The cheapest proposal: returns the entry's index at once, and no answer follows. The entry is committed if the machine is
+  // given that index while this member still leads in the same term. After an error nothing was appended.
+  Result<LogIndex> Append(Payload payload);
   // Linearizable reads, on any member: waits until what was acknowledged before is applied here.
   void ReadIndex(Done done);
   Task<Result<LogIndex>> ReadIndex();
@@ -77,6 +83,14 @@ class Group {
   Task<void> HandOver();
   // The machine's newest snapshot has changed: the log before it may go.
   void SnapshotSaved();
+  // Returns `keep_from`, or the first entry that a member which is catching up needs, but no less than `floor`.
+  LogIndex FirstNeeded(LogIndex keep_from, LogIndex floor) const;
+  // The machine has made sure that it can send a snapshot in place of the entries before `keep_from`.
+  void DropLogBefore(LogIndex keep_from);
+  // The events of coordination/raft/interventions.cc.
+  void Intervene(raft::EventBody event) { Step(std::move(event)); }
+  // As a follower: for how long the leader has not been heard.
+  raft::Millis LeaderSilence() const { return Now() - core_.leader_contact(); }
 
   // As the leader: up to which committed entry this member has said that it has them on disk. 0: not known.
   LogIndex AcknowledgedBy(raft::NodeId node) const;
@@ -101,6 +115,7 @@ class Group {
   LogIndex commit() const { return core_.commit(); }
   LogIndex applied() const { return applied_; }
   LogIndex last() const { return core_.last(); }
+  LogIndex last_appended() const { return core_.last() + appended_.size(); }
   bool recovering() const { return core_.recovering(); }  // it lacks entries that it had acknowledged, and has no say meanwhile
   const raft::Configuration& configuration() const { return core_.configuration(); }
 
@@ -118,6 +133,7 @@ class Group {
 
   Task<void> TickForever();
   void Step(raft::EventBody body);
+  void StepAll();
   void ApplyEffects(raft::Effects effects);
   void FlushProposals();
   void Send(raft::Message message);
@@ -148,6 +164,13 @@ class Group {
   bool stepping_ = false;
   std::deque<raft::EventBody> events_;  // that came up while a step was carried out
 
+  std::vector<raft::Entry> appended_;  // by Append; the core gets them before any other event, so that their indexes hold
+  size_t appended_bytes_ = 0;
+  // A posted handler may run after the group is gone.
+  const std::shared_ptr<Group*> handle_ = std::make_shared<Group*>(this);
+  raft::Millis stalled_ = 0;  // the time that max_tick_gap has left out
+  raft::Millis last_tick_ = 0;
+
   uint64_t next_id_;                  // from anywhere on: an answer for an earlier process must fit no question of this one
   std::vector<raft::Entry> entries_;  // proposals of this turn of the loop
   Batch batch_;                       // of them
@@ -161,6 +184,7 @@ class Group {
 
   LogIndex applied_ = 0;
   LogIndex committed_ = 0;  // what the core last said
+  bool applying_ = false;
   bool applying_from_disk_ = false;
   bool installing_ = false;
   std::map<raft::NodeId, std::string> heard_from_;

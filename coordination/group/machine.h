@@ -33,6 +33,8 @@ class StateMachine {
 
   // The newest whole snapshot on disk.
   virtual std::optional<Snapshot> NewestSnapshot() const = 0;
+  // Returns a snapshot, of at least `min_index`, for a member that is behind the log. By default that is the newest one.
+  virtual Task<Result<Snapshot>> SnapshotToSend(LogIndex min_index);
   // The file at snapshot.path has come from the leader and is synced. After ok it is the newest snapshot, durably, and its state
   // has replaced this one. kCorruption: it is not what it should be; the state is as before and the file may be removed.
   virtual Task<Status> Install(Snapshot snapshot) = 0;

@@ -76,26 +76,33 @@ void ReplicaLog::TruncateFrom(LogIndex from) {
   });
 }
 
-void ReplicaLog::Append(const std::vector<Entry>& entries, uint64_t ticket) {
-  for (const Entry& entry : entries) {
-    // Behind a gap nothing of before is of use.
-    if (!memory_.empty() && memory_.back().index + 1 != entry.index) memory_.clear(), in_memory_bytes_ = 0;
-    memory_.push_back(entry);
-    in_memory_bytes_ += entry.bytes();
-  }
-  TrimMemory();
+void ReplicaLog::Append(std::vector<Entry> entries, uint64_t ticket) {
   const Ticket mine{ticket, entries.back().index};
   if (jobs_ == 0) {
     AppendNow(entries);
     tickets_.push_back(mine);
-    return;
+  } else {
+    Enqueue([this, entries, mine, truncations = truncations_]() -> std::function<void()> {
+      AppendNow(entries);
+      return [this, mine, truncations] {
+        if (truncations == truncations_) Appended(mine);
+      };
+    });
   }
-  Enqueue([this, entries, mine, truncations = truncations_]() -> std::function<void()> {
-    AppendNow(entries);
-    return [this, mine, truncations] {
-      if (truncations == truncations_) Appended(mine);
-    };
-  });
+  // Behind a gap nothing of before is of use.
+  if (!memory_.empty() && memory_.back().index + 1 != entries.front().index) ForgetUpTo(memory_.back().index);
+  for (Entry& entry : entries) {
+    in_memory_bytes_ += entry.bytes();
+    memory_.push_back(std::move(entry));
+  }
+  TrimMemory();
+}
+
+void ReplicaLog::ForgetUpTo(LogIndex last) {
+  while (!memory_.empty() && memory_.front().index <= last) {
+    in_memory_bytes_ -= memory_.front().bytes();
+    memory_.pop_front();
+  }
 }
 
 void ReplicaLog::AppendNow(const std::vector<Entry>& entries) const {
@@ -127,7 +134,10 @@ void ReplicaLog::Drain() {
 }
 
 void ReplicaLog::TrimMemory() {
-  while (memory_.size() > 1 && in_memory_bytes_ > memory_bytes_) {
+  if (in_memory_bytes_ <= memory_bytes_) return;
+  // The disk cannot give back what it does not have yet, and the peers must not wait for a slow one.
+  const LogIndex durable = log_.durable_index();
+  while (memory_.size() > 1 && in_memory_bytes_ > memory_bytes_ && memory_.front().index <= durable) {
     in_memory_bytes_ -= memory_.front().bytes();
     memory_.pop_front();
   }

@@ -34,13 +34,16 @@ class ReplicaLog {
 
   void Save(const HardState& state);
   void TruncateFrom(LogIndex from);
-  void Append(const std::vector<raft::Entry>& entries, uint64_t ticket);
+  void Append(std::vector<raft::Entry> entries, uint64_t ticket);
   // Everything behind a snapshot that was received; `done` on the loop when it is on disk.
   void Reset(LogIndex first, Term previous_term, std::function<void()> done);
   // Entries below may go: answers the first that is left.
   void DropPrefix(LogIndex keep_from, std::function<void(LogIndex first)> done);
 
-  // Entries [first, last] if they are all in memory; the last few always are.
+  // Frees the memory of entries that are on disk.
+  void ForgetUpTo(LogIndex last);
+
+  // Entries [first, last] if they are all in memory.
   bool InMemory(LogIndex first) const { return !memory_.empty() && first >= memory_.front().index; }
   std::vector<raft::Entry> FromMemory(LogIndex first, LogIndex last) const;
   // From the disk: at least one entry, at most max_bytes of payload. kNotFound: dropped meanwhile. kAborted: not there any more.

@@ -124,7 +124,9 @@ Task<Status> RpcTransport::SendSnapshot(std::string address, raft::NodeId to, Sn
   TUSK_CO_ASSIGN(const net::Endpoint peer, net::ParseEndpoint(address));
   TUSK_CO_ASSIGN(auto file, co_await pool_.Run([&] { return disk_.Open(snapshot.path, storage::OpenMode::kRead); }));
   TUSK_CO_ASSIGN(const uint64_t bytes, file->Size());
-  const std::vector<std::byte> configuration = raft::Encode(snapshot.configuration);
+  // A member that joined later may not know who the members were before the first change that its log has.
+  const auto configuration =
+      snapshot.configuration.voters.empty() ? std::vector<std::byte>() : raft::Encode(snapshot.configuration);
   LOG(INFO) << "sending the snapshot " << snapshot.path << " of " << bytes << " bytes to member " << to << " at " << address;
   uint64_t offset = 0;
   bool asked = false;  // how much of it is there already
@@ -213,7 +215,7 @@ Task<Status> RpcGroups::TakeChunk(wire::SnapshotChunkRequest::Reader request, wi
                                 .offset = request.getOffset(),
                                 .data = Copy(request.getData())};
   const std::vector<std::byte> encoded = Copy(request.getConfiguration());
-  auto configuration = raft::DecodeConfiguration(encoded);
+  auto configuration = encoded.empty() ? std::optional(raft::Configuration()) : raft::DecodeConfiguration(encoded);
   if (!configuration) co_return InvalidArgument("a chunk of a snapshot comes without the members of its group");
   chunk.configuration = std::move(*configuration);
   TUSK_CO_ASSIGN(auto progress, co_await target.receiver->Take(std::move(chunk)));

@@ -33,6 +33,7 @@ class RpcTransport final : public Transport {
   void Send(const std::string& address, raft::Message message) override;
   Task<Status> SendSnapshot(std::string address, raft::NodeId to, Snapshot snapshot) override;
   void set_cluster(uint64_t id) { cluster_id_ = id; }
+  void set_address(std::string address) { options_.address = std::move(address); }
   Task<void> Stop() { return tasks_.CancelAndJoin(); }
 
  private:
@@ -41,7 +42,7 @@ class RpcTransport final : public Transport {
   rpc::Client& client_;
   storage::Disk& disk_;
   WorkerPool& pool_;
-  const Options options_;
+  Options options_;
   uint64_t cluster_id_;
   std::map<std::string, size_t> in_flight_;
   TaskGroup tasks_;

@@ -23,7 +23,9 @@ namespace {
 constexpr std::string_view kMetaName = "meta";
 
 // The JobTracker's log is its whole directory, which also has these.
-bool IsOwnersFile(std::string_view name) { return name == "identity" || name == "restore-unfinished" || name == "lost+found"; }
+bool IsOwnersFile(std::string_view name) {
+  return name == "identity" || name == "group" || name == "restore-unfinished" || name == "lost+found";
+}
 
 }  // namespace
 

@@ -69,6 +69,14 @@ class Raft {  // many small rules over one state, which no two parts could share
   Term TermAt(LogIndex index) const { return log_.TermAt(index); }
   bool Knows(LogIndex index) const { return log_.Has(index); }
   const Configuration& configuration() const { return configurations_.rbegin()->second; }
+  // `index` is not below base().
+  const Configuration& ConfigurationAt(LogIndex index) const { return std::prev(configurations_.upper_bound(index))->second; }
+  bool IsSoleVoter() const { return configuration().voters.size() == 1 && IsVoter(); }
+  // The entry up to which the log may be gone.
+  LogIndex base() const { return log_.base(); }
+  Millis leader_contact() const { return leader_contact_; }
+  bool transferring() const { return transfer_to_ != kNobody; }
+  size_t uncommitted_bytes() const { return uncommitted_bytes_; }
   // Whether a received snapshot up to this entry is news. The driver asks at the moment it would replace its log: a snapshot that
   // comes late must not take entries with it that were acknowledged since.
   bool Wants(LogIndex index, Term term) const {
@@ -138,6 +146,11 @@ class Raft {  // many small rules over one state, which no two parts could share
   void AdoptConfiguration(LogIndex index, const Configuration& configuration);
   void UpdateProgress();
   void TryTransfer();
+  // interventions.cc
+  void On(const LeaderGone& gone);
+  void On(const RaiseTerm& raise);
+  void On(const Resign& resign);
+  void On(const ForceSoleVoter& force);
   // reads.cc
   void On(const ReadRequest& request);
   void OnRead(const Message& message);

@@ -129,8 +129,24 @@ struct ChangeMember {
   uint64_t id = 0;
   std::string address = {};  // of a new learner, or of a member that has moved
 };
+// The leader of `term` is known to have stopped, so the election need not wait for the timeout.
+struct LeaderGone {
+  Term term = 0;
+};
+// Somebody outside the group has seen this term.
+struct RaiseTerm {
+  Term term = 0;
+};
+// The leader ends its term, and campaigns for the next one.
+struct Resign {};
+// After a majority is lost for good: this member becomes the only one, in at least `term`. Entries that it lacks are lost, even if
+// they were committed. It is ignored if the log has an entry of that term already.
+struct ForceSoleVoter {
+  Term term = 0;
+  std::string address = {};
+};
 using EventBody = std::variant<Tick, Receive, Propose, StateSaved, EntriesSaved, SnapshotTaken, SnapshotInstalled, SnapshotSent,
-                               ReadRequest, Transfer, FoundGroup, ChangeMember>;
+                               ReadRequest, Transfer, FoundGroup, ChangeMember, LeaderGone, RaiseTerm, Resign, ForceSoleVoter>;
 struct Event {
   Millis now = 0;
   EventBody body;

@@ -14,6 +14,7 @@
 #include "common/base/try.h"
 #include "common/net/socket_address.h"
 #include "coordination/server/membership.h"
+#include "coordination/server/reconfig.h"
 
 namespace tusk::coordination {
 namespace {

@@ -14,13 +14,13 @@
 #include "common/rpc/server.h"
 #include "common/runtime/task_group.h"
 #include "common/runtime/worker_pool.h"
+#include "coordination/group/membership_manager.h"
 #include "coordination/group/rpc_transport.h"
 #include "coordination/log/log_metrics.h"
 #include "coordination/protocol/settings.h"
 #include "coordination/server/backup.h"
 #include "coordination/server/client_service.h"
 #include "coordination/server/digest_check.h"
-#include "coordination/server/membership_manager.h"
 #include "coordination/server/native_service.h"
 #include "coordination/server/pages.h"
 #include "coordination/server/repair.h"
@@ -217,14 +217,15 @@ void Coordinator::Impl::Connect() {
                                  .heard = [this](SessionId session) { service->OnHeard(session); },
                                  .time = [this] { return service->GroupTime(); }});
   keeper = std::make_unique<MembershipManager>(
-      loop, *group, client, disk, pool,
+      loop, *group, client, pool,
       MembershipManager::Options{.directory = directory,
                                  .address = address,
                                  .members = members,
                                  .secret = config.Get(kGroupSecret),
                                  .may_bootstrap = may_bootstrap},
       identity,
-      MembershipManager::Callbacks{.belongs =
+      MembershipManager::Callbacks{.save = [this](const MemberIdentity& next) { return SaveIdentity(disk, directory, next); },
+                                   .belongs =
                                        [this](uint64_t cluster) {
                                          transport->set_cluster(cluster);
                                          groups->set_cluster(cluster);

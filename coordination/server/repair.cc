@@ -11,8 +11,8 @@
 #include "common/base/clock.h"
 #include "common/base/try.h"
 #include "common/net/endpoint.h"
+#include "coordination/group/member_methods.h"
 #include "coordination/log/set_aside.h"
-#include "coordination/server/member_methods.h"
 
 namespace tusk::coordination {
 namespace {

@@ -6,7 +6,8 @@
 
 #include "common/net/endpoint.h"
 #include "coordination/group/rpc_transport.h"
-#include "coordination/server/membership_manager.h"
+#include "coordination/server/membership.h"
+#include "coordination/server/reconfig.h"
 #include "tests/fuzz/capnp_input.h"
 #include "tests/fuzz/seeds.h"
 

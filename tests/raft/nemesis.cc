@@ -53,7 +53,7 @@ void Simulation::Wipe(Member& member) {
   successors_[old] = next_id_++;
 }
 
-// What the driver of a group does as its leader (coordination/server/membership_manager.h).
+// What the driver of a group does as its leader (coordination/group/membership_manager.h).
 void Simulation::KeepMembers() {
   At(100 * kMilli, [this] { KeepMembers(); });
   const NodeId leader = LeaderNow();

@@ -5,8 +5,8 @@
 
 #include "common/rpc/client.h"
 #include "coordination/client/client_channel.h"
+#include "coordination/group/member_methods.h"
 #include "coordination/server/backup.h"
-#include "coordination/server/member_methods.h"
 #include "coordination/server/membership.h"
 #include "coordination/server/replies.h"
 #include "coordination/tree/path.h"

@@ -3,7 +3,7 @@
 #include <gtest/gtest.h>
 
 #include "common/storage/memory_disk.h"
-#include "coordination/server/membership_manager.h"
+#include "coordination/server/reconfig.h"
 
 namespace tusk::coordination {
 namespace {

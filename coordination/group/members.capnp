@@ -1,5 +1,5 @@
 @0xe2c95a17f08b3d64;
-# Coordinators about who belongs to their group. Numbers of the methods: member_methods.h.
+# Coordinators, or masters, about who belongs to their group. Numbers of the methods: member_methods.h.
 using Cxx = import "/capnp/c++.capnp";
 $Cxx.namespace("tusk::coordination::wire");
 
@@ -9,6 +9,7 @@ struct GreetRequest {          # Repeatable. The caller says who it is; a leader
   address @2 :Text;
   clientAddress @3 :Text;
   secret @4 :Text;             # coordination.secret
+  logIsEmpty @5 :Bool;         # so it has never been a member
 }
 struct GreetReply {            # The same of who answers, and
   cluster @0 :UInt64;

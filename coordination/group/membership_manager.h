@@ -1,5 +1,5 @@
-// Manages the membership of the Raft group. On a new directory it finds the existing group, or bootstraps one with the other
-// coordinators. On the leader it adds and removes members, and replaces those whose directories were lost.
+// Manages the members of a group of coordinators or masters. On a new directory it finds the existing group, or bootstraps one with the other
+// members. On the leader it adds and removes members, and replaces those whose directories were lost.
 //
 //   this folder      the others                                  what happens
 //   new              all are new, and this address is the first  the group begins, with all of them as voters
@@ -16,6 +16,7 @@
 
 #include <functional>
 #include <map>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -24,9 +25,8 @@
 #include "common/runtime/task_group.h"
 #include "common/runtime/worker_pool.h"
 #include "coordination/group/group.h"
-#include "coordination/server/member_methods.h"
-#include "coordination/server/membership.h"
-#include "coordination/server/requests.h"
+#include "coordination/group/member_methods.h"
+#include "coordination/group/members.h"
 
 namespace tusk::coordination {
 
@@ -36,10 +36,6 @@ struct MemberChange {
   int64_t version = -1;              // of /zookeeper/config; -1: any
 };
 
-// What ZooKeeper's reconfig asks for; nothing for what is malformed. Who has left already may be told to leave.
-std::optional<MemberChange> ToMemberChange(const ReconfigRequest& request, const raft::Configuration& configuration);
-ZError ToZError(const Status& changed);
-
 class MembershipManager {
  public:
   struct Options {
@@ -48,13 +44,18 @@ class MembershipManager {
     std::vector<std::string> members;  // ParseMembers
     std::string secret;                // coordination.secret
     Status may_bootstrap = {};         // an error: the folder's state was lost, so it may only join a group that still exists
+    MemberWords words = {};
+    // The leader adds a member with an empty log by itself if `members` has its address.
+    bool admit_listed = false;
+    bool logs_waiting = true;  // each change of waits_for()
   };
   struct Callbacks {
-    std::function<void(uint64_t cluster)> belongs;  // the group has been found
-    std::function<void()> removed;                  // the group goes on without this member
-    std::function<int64_t()> version;               // of /zookeeper/config here
+    std::function<Status(const MemberIdentity&)> save;  // on the pool; durable on return
+    std::function<void(uint64_t cluster)> belongs;      // the group has been found
+    std::function<void()> removed;                      // the group goes on without this member
+    std::function<int64_t()> version;                   // of /zookeeper/config here
   };
-  MembershipManager(LoopThread& loop, Group& group, rpc::Client& client, storage::Disk& disk, WorkerPool& pool, Options options,
+  MembershipManager(LoopThread& loop, Group& group, rpc::Client& client, WorkerPool& pool, Options options,
                     MemberIdentity identity, Callbacks callbacks);
 
   // Before the group starts: whether the others know more of this member than its own folder. Blocks for a moment.
@@ -65,6 +66,10 @@ class MembershipManager {
 
   // At any member. Answered when it is committed and new members vote, or are slow to catch up.
   Task<Status> Change(MemberChange change);
+  // A forced recovery has given the group another id.
+  void set_cluster(uint64_t id) { identity_.cluster = id; }
+  // Before Start, if the port was not known at first.
+  void set_address(std::string address) { self_.address = std::move(address); }
   // Why there is no leader yet, as far as it is known; or nothing.
   const std::string& waits_for() const { return waits_for_; }
 
@@ -88,11 +93,11 @@ class MembershipManager {
   Status OnGreet(wire::GreetRequest::Reader request, wire::GreetReply::Builder reply);
   Task<Status> OnChange(wire::ChangeMembersRequest::Reader request, wire::ChangeMembersReply::Builder reply);
   bool IsAsNoted(raft::NodeId node, const MemberInfo& info) const;
+  const std::string& noun() const { return options_.words.noun; }
   void WaitFor(std::string what);
 
   Group& group_;
   rpc::Client& client_;
-  storage::Disk& disk_;
   WorkerPool& pool_;
   const Options options_;
   const std::string members_text_;
@@ -101,6 +106,7 @@ class MembershipManager {
   MemberInfo self_;
   std::string waits_for_;
   std::map<raft::NodeId, MemberInfo> reported_;  // to the leader, since it last looked
+  std::set<raft::NodeId> admitted_;              // those among them that admit_listed lets in
   bool changing_ = false;
   bool removed_ = false;
   TaskGroup tasks_;

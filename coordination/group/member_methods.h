@@ -1,8 +1,8 @@
-// Between coordinators, and from `tusk coord member` to one: numbers on the wire, names in logs and metrics. Append only.
+// Between members, and from the operator's commands to one: numbers on the wire, names in logs and metrics. Append only.
 #pragma once
 
 #include "common/rpc/method.h"
-#include "coordination/server/members.capnp.h"
+#include "coordination/group/members.capnp.h"
 
 namespace tusk::coordination {
 

@@ -1,6 +1,6 @@
 // One member founds a new group, for which all must be up once. To begin without them would need ids that follow from addresses,
 // or trust in a majority that may have forgotten.
-#include "coordination/server/membership_manager.h"
+#include "coordination/group/membership_manager.h"
 
 #include <glog/logging.h>
 
@@ -28,11 +28,10 @@ std::string Joined(const std::vector<std::string>& texts) {
 
 }  // namespace
 
-MembershipManager::MembershipManager(LoopThread& loop, Group& group, rpc::Client& client, storage::Disk& disk, WorkerPool& pool,
-                                     Options options, MemberIdentity identity, Callbacks callbacks)
+MembershipManager::MembershipManager(LoopThread& loop, Group& group, rpc::Client& client, WorkerPool& pool, Options options,
+                                     MemberIdentity identity, Callbacks callbacks)
     : group_(group),
       client_(client),
-      disk_(disk),
       pool_(pool),
       options_(std::move(options)),
       members_text_(Joined(options_.members)),
@@ -64,7 +63,7 @@ Task<void> MembershipManager::ReconcileForever() {
 void MembershipManager::WaitFor(std::string what) {
   if (what == waits_for_) return;
   waits_for_ = std::move(what);
-  LOG_IF(WARNING, !waits_for_.empty()) << waits_for_;
+  LOG_IF(WARNING, options_.logs_waiting && !waits_for_.empty()) << waits_for_;
 }
 
 void MembershipManager::FillGreeting(wire::GreetRequest::Builder request) const {
@@ -73,6 +72,7 @@ void MembershipManager::FillGreeting(wire::GreetRequest::Builder request) const 
   request.setAddress(self_.address);
   request.setClientAddress(self_.client_address);
   request.setSecret(options_.secret);
+  request.setLogIsEmpty(group_.last() == 0);
 }
 
 Task<MembershipManager::Greeting> MembershipManager::Greet(std::string address) {
@@ -110,15 +110,15 @@ Status MembershipManager::CheckFolder() {
     const auto reply = client_.CallBlocking(*peer, kGreet, ask, kShortly);
     if (!reply.ok()) continue;
     if ((*reply)->getMember() == identity_.self) {
-      return FailedPrecondition(
-          options_.directory + " is a copy of the directory of the coordinator that runs at " + address +
-          ", and two members must not share an id; empty the copy, and this coordinator starts as a new member");
+      return FailedPrecondition(options_.directory + " is a copy of the directory of the " + noun() + " that runs at " + address +
+                                ", and two members must not share an id; empty the copy, and this " + noun() +
+                                " starts as a new member");
     }
     if (group_.recovering() || (*reply)->getAcknowledged() <= group_.last()) continue;
     return FailedPrecondition(options_.directory + " is an old copy: it ends at entry " + std::to_string(group_.last()) +
                               ", but this member has told the leader at " + address + " that it has entry " +
-                              std::to_string((*reply)->getAcknowledged()) +
-                              "; empty the folder, and the coordinator comes back as a new member");
+                              std::to_string((*reply)->getAcknowledged()) + "; empty the folder, and the " + noun() +
+                              " comes back as a new member");
   }
   return OkStatus();
 }
@@ -135,20 +135,20 @@ Task<void> MembershipManager::FindGroup() {
       const Greeting reply = co_await Greet(address);
       if (!reply.ok()) {
         const bool refuses = reply.status().code() == Code::kPermissionDenied;
-        missing = refuses ? address + " refuses: " + reply.status().message() : "no coordinator answers at " + address;
+        missing = refuses ? address + " refuses: " + reply.status().message() : "no " + noun() + " answers at " + address;
         continue;
       }
       const wire::GreetReply::Reader other = **reply;
       if (other.getCluster() != 0) co_return co_await JoinGroup(other.getCluster(), raft::Configuration());
       if (members_text_ != std::string(other.getMembers())) {
-        missing = "the coordinator at " + address + " was started with other coordination.members (" +
+        missing = "the " + noun() + " at " + address + " was started with other " + options_.words.members_setting + " (" +
                   std::string(other.getMembers()) + ") than this one (" + members_text_ + ")";
       }
       id = other.getMember();
       info = {.address = address, .client_address = other.getClientAddress()};
     }
     if (std::find(first.voters.begin(), first.voters.end(), id) != first.voters.end()) {
-      missing = "two coordinators have the same id: a folder is the copy of another one; empty the copy";
+      missing = "two " + noun() + "s have the same id: a folder is the copy of another one; empty the copy";
     }
     info.number = first.voters.size() + 1;
     first.voters.push_back(id);
@@ -165,8 +165,8 @@ Task<void> MembershipManager::JoinGroup(uint64_t cluster, raft::Configuration fi
   MemberIdentity next = identity_;
   next.cluster = cluster;
   next.first = std::move(first);
-  const Status saved = co_await pool_.Run([&] { return SaveIdentity(disk_, options_.directory, next); });
-  if (!saved.ok()) co_return WaitFor("cannot note which group this coordinator belongs to: " + saved.message());
+  const Status saved = co_await pool_.Run([&] { return callbacks_.save(next); });
+  if (!saved.ok()) co_return WaitFor("cannot note which group this " + noun() + " belongs to: " + saved.message());
   identity_ = std::move(next);
   callbacks_.belongs(cluster);
   if (!identity_.first.voters.empty()) group_.Bootstrap(identity_.first);
@@ -189,15 +189,16 @@ Task<void> MembershipManager::Report() {
     const Greeting reply = co_await Greet(address);
     if (!reply.ok()) continue;
     if ((*reply)->getCluster() != identity_.cluster && (*reply)->getCluster() != 0) {
-      WaitFor("the coordinator at " + address + " belongs to another group; to bring the two together, empty the folder of one");
+      WaitFor("the " + noun() + " at " + address +
+              " belongs to another group; to bring the two together, empty the folder of one");
       continue;
     }
     // All may have moved: then nobody could ask for a vote.
     if ((*reply)->getCluster() == identity_.cluster) group_.Learn((*reply)->getMember(), address);
     if (!(*reply)->getLeads()) continue;
     if ((*reply)->getIsMember()) co_return WaitFor("");
-    WaitFor("the group at " + address + " does not know this coordinator; take it in with: tusk coord member add " +
-            self_.address);
+    WaitFor("the group at " + address + " does not know this " + noun() + "; take it in with: " + options_.words.command +
+            " member add " + self_.address);
     // What is here will not change any more: no client should believe it.
     if (group_.configuration().IsMember(identity_.self) && !std::exchange(removed_, true)) callbacks_.removed();
     co_return;
@@ -219,6 +220,8 @@ Status MembershipManager::OnGreet(wire::GreetRequest::Reader request, wire::Gree
   if (of_this_group && request.getAddress().size() > 0) group_.Learn(node, request.getAddress());
   if (of_this_group && group_.leads() && node != identity_.self && request.getAddress().size() > 0) {
     reported_[node] = {.address = request.getAddress(), .client_address = request.getClientAddress()};
+    const bool listed = std::count(options_.members.begin(), options_.members.end(), reported_[node].address) != 0;
+    if (options_.admit_listed && listed && request.getLogIsEmpty()) admitted_.insert(node);
   }
   return OkStatus();
 }
@@ -236,6 +239,7 @@ Task<void> MembershipManager::ReconcileMembers() {
 
 // A member that says where it is now; or that has a new folder, and so is another one than the member that had its address.
 Task<void> MembershipManager::ReplaceMember(raft::NodeId node, MemberInfo info) {
+  const bool admitted = admitted_.erase(node) != 0;
   if (IsAsNoted(node, info)) co_return;
   const raft::Configuration configuration = group_.configuration();
   if (configuration.IsMember(node)) {
@@ -245,12 +249,15 @@ Task<void> MembershipManager::ReplaceMember(raft::NodeId node, MemberInfo info) 
     co_return;
   }
   const auto old = FindMember(configuration, info.address);
-  if (!old) co_return;
+  if (!old && !admitted) co_return;
   // Whoever has the address answers there.
   const Greeting reply = co_await Greet(info.address);
   if (!reply.ok() || (*reply)->getMember() != node) co_return;
-  LOG(WARNING) << "the coordinator at " << info.address << " has a new folder: it comes in for member " << std::hex << *old;
-  info.number = MemberInfoOf(configuration, *old).number;
+  if (old) {
+    LOG(WARNING) << "the " << noun() << " at " << info.address << " has a new folder: it comes in for member " << std::hex
+                 << *old;
+  }
+  info.number = old ? MemberInfoOf(configuration, *old).number : FreeNumber(configuration, 0);
   (void)co_await group_.Change(Kind::kAddLearner, node, ToText(info));
 }
 

@@ -1,4 +1,4 @@
-// Changes of the members that somebody asks for: `tusk coord member`, or ZooKeeper's reconfig.
+// Changes of the members that somebody asks for: `tusk coord member`, `tusk haadmin member`, or ZooKeeper's reconfig.
 #include <glog/logging.h>
 
 #include <algorithm>
@@ -6,7 +6,7 @@
 
 #include "common/base/try.h"
 #include "common/net/endpoint.h"
-#include "coordination/server/membership_manager.h"
+#include "coordination/group/membership_manager.h"
 
 namespace tusk::coordination {
 namespace {
@@ -23,38 +23,6 @@ std::string AddressesOf(const raft::Configuration& configuration) {
 
 }  // namespace
 
-std::optional<MemberChange> ToMemberChange(const ReconfigRequest& request, const raft::Configuration& configuration) {
-  MemberChange change{.joining = {}, .leaving = {}, .version = request.version};
-  const std::string& joining = request.all.empty() ? request.joining : request.all;
-  for (const std::string_view text : Split(joining, ',')) {
-    if (text.empty()) continue;
-    auto info = ParseServer(text);
-    if (!info) return std::nullopt;
-    change.joining.push_back(std::move(*info));
-  }
-  for (const std::string_view name : Split(request.leaving, ',')) {
-    if (!name.empty() && FindMember(configuration, name)) change.leaving.emplace_back(name);
-  }
-  if (request.all.empty()) return change;
-  for (const auto& [id, text] : configuration.addresses) {
-    const std::string address = MemberInfoOf(text).address;
-    const bool stays = std::any_of(change.joining.begin(), change.joining.end(),
-                                   [&](const MemberInfo& info) { return info.address == address; });
-    if (!stays) change.leaving.push_back(address);
-  }
-  return change;
-}
-
-ZError ToZError(const Status& changed) {
-  switch (changed.code()) {
-    case Code::kOk: return ZError::kOk;
-    case Code::kInvalidArgument:
-    case Code::kNotFound: return ZError::kBadArguments;
-    case Code::kAborted: return ZError::kBadVersion;
-    default: return ZError::kNewConfigNoQuorum;
-  }
-}
-
 // Another change may be under way, or a learner almost there.
 Task<Result<LogIndex>> MembershipManager::ChangeWithRetries(raft::ChangeMember::Kind kind, raft::NodeId node, std::string text) {
   const TimePoint deadline = Clock::System().Now() + kPatience;
@@ -68,16 +36,16 @@ Task<Result<LogIndex>> MembershipManager::ChangeWithRetries(raft::ChangeMember::
 Task<Result<raft::NodeId>> MembershipManager::AddMember(MemberInfo info) {
   const Greeting reply = co_await Greet(info.address);
   if (!reply.ok()) {
-    co_return FailedPrecondition("no coordinator answers at " + info.address +
-                                 "; start it first, with coordination.members = \"" + self_.address + "," + info.address +
-                                 "\" (" + reply.status().message() + ")");
+    co_return FailedPrecondition("no " + noun() + " answers at " + info.address + "; start it first, with " +
+                                 options_.words.members_setting + " = \"" + self_.address + "," + info.address + "\" (" +
+                                 reply.status().message() + ")");
   }
   const wire::GreetReply::Reader other = **reply;
   const raft::NodeId node = other.getMember();
   if (other.getCluster() != 0 && other.getCluster() != identity_.cluster) {
-    co_return FailedPrecondition("the coordinator at " + info.address +
-                                 " belongs to another group; to take it in, stop it and start it with an empty folder and "
-                                 "coordination.members that name one of this group");
+    co_return FailedPrecondition("the " + noun() + " at " + info.address +
+                                 " belongs to another group; to take it in, stop it and start it with an empty folder and " +
+                                 options_.words.members_setting + " that name one of this group");
   }
   if (group_.configuration().IsMember(node)) co_return node;
   info.client_address = other.getClientAddress();
@@ -131,7 +99,7 @@ Task<Result<LogIndex>> MembershipManager::Apply(MemberChange change) {
 Task<Status> MembershipManager::Change(MemberChange change) {
   if (group_.leads()) co_return (co_await Apply(std::move(change))).status();
   const auto leader = net::ParseEndpoint(group_.leader_address());
-  if (!leader.ok()) co_return Unavailable("no majority of the coordinators has elected a leader; nothing can be changed");
+  if (!leader.ok()) co_return Unavailable("no majority of the " + noun() + "s has elected a leader; nothing can be changed");
   const auto reply = co_await client_.Call(
       *leader, kChangeMembers,
       [&](wire::ChangeMembersRequest::Builder request) {
@@ -148,15 +116,15 @@ Task<Status> MembershipManager::Change(MemberChange change) {
 
 Task<Status> MembershipManager::OnChange(wire::ChangeMembersRequest::Reader request, wire::ChangeMembersReply::Builder reply) {
   if (request.getCluster() != 0 && request.getCluster() != identity_.cluster) {
-    co_return InvalidArgument("this coordinator belongs to another group");
+    co_return InvalidArgument("this " + noun() + " belongs to another group");
   }
   const bool changes = request.getJoining().size() > 0 || request.getLeaving().size() > 0;
   if (changes && request.getCluster() == 0) TUSK_CO_TRY(CheckSecret(std::string(request.getSecret()), options_.secret));
   if (!group_.leads()) {
     const std::string leader = group_.leader_address();
-    co_return Status(Code::kNotLeader, leader.empty() ? "no majority of the coordinators has elected a leader" +
+    co_return Status(Code::kNotLeader, leader.empty() ? "no majority of the " + noun() + "s has elected a leader" +
                                                             (waits_for_.empty() ? std::string() : ": " + waits_for_)
-                                                      : "the coordinator at " + leader + " leads the group; ask that one");
+                                                      : "the " + noun() + " at " + leader + " leads the group; ask that one");
   }
   MemberChange change{.joining = {}, .leaving = {}, .version = request.getVersion()};
   for (const auto text : request.getJoining()) {
