@@ -115,6 +115,7 @@ Result<std::vector<std::string>> WithPropertiesOfFiles(const std::vector<std::st
 Result<HadoopFileSettings> ReadHadoopFile(const std::string& path) {
   TUSK_ASSIGN(const NamedTexts properties, ReadProperties(path));
   HadoopFileSettings found;
+  found.properties = properties;
   for (const auto& [name, value] : properties) {
     const auto meaning = dfs::FromHadoopProperty(name, value);
     if (!meaning.ok()) {

@@ -17,6 +17,7 @@ Result<NamedTexts> ParseHadoopXml(std::string_view text);
 Result<std::vector<std::string>> WithPropertiesOfFiles(const std::vector<std::string>& words);
 
 struct HadoopFileSettings {
+  NamedTexts properties;  // all, as they are written
   NamedTexts settings;
   std::vector<std::string> refused;  // a sentence for each property that cannot be obeyed
 };

@@ -4,6 +4,8 @@
 
 #include "common/base/try.h"
 #include "common/net/own_address.h"
+#include "common/rpc/leader_client.h"
+#include "dfs/protocol/nameservice.h"
 #include "dfs/protocol/settings.h"
 #include "mapreduce/protocol/settings.h"
 
@@ -17,9 +19,12 @@ Status FindOwnAddresses(config::Config* config) {
   const std::array<Host, 2> hosts{{{dfs::kDataNodeHost, dfs::kNameNodeAddress}, {mr::kTrackerHost, mr::kJobTrackerAddress}}};
   for (const Host& host : hosts) {
     if (config->Get(host.own) != "auto") continue;
-    TUSK_ASSIGN(const net::Endpoint master, net::ParseEndpoint(config->Get(host.master)));
-    TUSK_ASSIGN(const std::string address, net::OwnAddressTowards(master));
-    TUSK_TRY(config->Set(host.own.name, address));
+    // The port does not matter to the route.
+    TUSK_ASSIGN(const auto masters, rpc::ParseAddressList(config->Get(host.master), dfs::kNameNodePort));
+    Result<std::string> address = net::OwnAddressTowards(masters.front());
+    for (size_t i = 1; i < masters.size() && !address.ok(); ++i) address = net::OwnAddressTowards(masters[i]);
+    TUSK_TRY(address.status());
+    TUSK_TRY(config->Set(host.own.name, *address));
   }
   return OkStatus();
 }

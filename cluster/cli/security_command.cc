@@ -57,12 +57,12 @@ int GiveToken(const SecurityFlags& flags, const config::Config& config) {
 }
 
 // Connections are secured from here on.
-Result<net::Endpoint> TokenRegistryOf(const config::Config& config) {
+Result<std::vector<net::Endpoint>> TokenRegistryOf(const config::Config& config) {
   TUSK_TRY(security::Use(config));
   if (net::WireSecurity::InUse() == nullptr)
     return FailedPrecondition("this cluster is not secured, so it has no tokens; use a configuration with security.secret_file");
   TUSK_ASSIGN(const auto dfs, dfs::ClientOptions::FromConfig(config));
-  return dfs.namenode;
+  return dfs.NameNodes();
 }
 
 Result<net::Identity> TokenToRevoke(const SecurityFlags& flags) {
@@ -79,8 +79,8 @@ Result<net::Identity> TokenToRevoke(const SecurityFlags& flags) {
 
 Status RevokeNamedToken(const SecurityFlags& flags, const config::Config& config) {
   TUSK_ASSIGN(const net::Identity token, TokenToRevoke(flags));
-  TUSK_ASSIGN(const net::Endpoint namenode, TokenRegistryOf(config));
-  TUSK_TRY(security::RevokeToken(namenode, token).WithContext("cannot revoke " + net::ToText(token)));
+  TUSK_ASSIGN(const auto namenodes, TokenRegistryOf(config));
+  TUSK_TRY(security::RevokeToken(namenodes, token).WithContext("cannot revoke " + net::ToText(token)));
   std::printf("revoked %s\n", net::ToText(token).c_str());
   return OkStatus();
 }
@@ -94,8 +94,8 @@ std::string TokenExpiryText(const net::Identity& token) {
 }
 
 Status ListTokens(const std::string& directory, const config::Config& config) {
-  TUSK_ASSIGN(const net::Endpoint namenode, TokenRegistryOf(config));
-  TUSK_ASSIGN(const net::TokenState state, security::FetchTokenState(namenode));
+  TUSK_ASSIGN(const auto namenodes, TokenRegistryOf(config));
+  TUSK_ASSIGN(const net::TokenState state, security::FetchTokenState(namenodes));
   TUSK_ASSIGN(auto tokens, security::ReadIssuedTokens(directory));
   std::set<std::string> issued_elsewhere = state.revoked;
   for (const net::Identity& token : tokens) issued_elsewhere.erase(net::ToText(token));

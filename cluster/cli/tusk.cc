@@ -228,7 +228,7 @@ Result<std::unique_ptr<security::TokenFollower>> FollowRevokedTokens(const Comma
   if (!command.daemon || net::WireSecurity::InUse() == nullptr || command.name == "namenode" || command.name == "jobtracker")
     return std::unique_ptr<security::TokenFollower>();
   TUSK_ASSIGN(const auto dfs, dfs::ClientOptions::FromConfig(config));
-  return security::TokenFollower::Start({.namenode = dfs.namenode, .needs_namenode = command.name != "coordinator"});
+  return security::TokenFollower::Start({.namenodes = dfs.NameNodes(), .needs_namenode = command.name != "coordinator"});
 }
 
 int Run(Command command, GenericOptions options, const std::vector<std::string>& hadoop_files) {

@@ -3,7 +3,7 @@
 #include <thread>
 
 #include "common/base/try.h"
-#include "common/rpc/client.h"
+#include "common/rpc/leader_client.h"
 #include "common/runtime/loop_thread.h"
 
 namespace tusk::metadata {
@@ -13,9 +13,10 @@ namespace {
 constexpr std::chrono::minutes kTransferPatience{30};
 constexpr std::chrono::milliseconds kTransferPause{200};
 
-Result<Downloaded> DownloadOnce(rpc::Client& client, const net::Endpoint& master, TransferMethod method, const std::string& user,
+Result<Downloaded> DownloadOnce(const rpc::LeaderClient& client, TransferMethod method, const std::string& user,
                                 storage::File& file) {
   Downloaded result;
+  net::Endpoint master;
   uint64_t position = 0, offset = 0;
   do {
     const auto fill = [&](wire::ChunkRequest::Builder request) {
@@ -23,7 +24,10 @@ Result<Downloaded> DownloadOnce(rpc::Client& client, const net::Endpoint& master
       request.setPosition(position);
       request.setUser(user);
     };
-    TUSK_ASSIGN(const auto reply, client.CallBlocking(master, method, fill, {.deadline = kTransferPatience}));
+    TUSK_ASSIGN(const auto reply, client.CallBlocking(method, fill, {.deadline = kTransferPatience}));
+    // The files of two masters differ even at the same index.
+    if (position == 0) master = client.current();
+    if (master != client.current()) return Aborted(client.current().ToString() + " has taken over from " + master.ToString());
     if (position != 0 && (reply->getIndex() != result.index || (reply->getNext() != 0 && reply->getNext() <= position))) {
       return Corruption(master.ToString() + " sent a chunk that does not continue the previous one");
     }
@@ -42,16 +46,17 @@ Result<Downloaded> DownloadOnce(rpc::Client& client, const net::Endpoint& master
 
 }  // namespace
 
-Result<Downloaded> Download(const net::Endpoint& master, TransferMethod method, const std::string& user, storage::Disk& disk,
+Result<Downloaded> Download(const std::vector<net::Endpoint>& masters, TransferMethod method, const std::string& user, storage::Disk& disk,
                             const std::string& path) {
   LoopThread loop("backup");
   rpc::Client client(loop, {});
+  const rpc::LeaderClient leader(client, masters);
   const auto deadline = std::chrono::steady_clock::now() + kTransferPatience;
   while (true) {
     TUSK_ASSIGN(const auto file, disk.Open(path, storage::OpenMode::kTruncate));
-    auto result = DownloadOnce(client, master, method, user, *file);
+    auto result = DownloadOnce(leader, method, user, *file);
     if (result.status().code() == Code::kUnimplemented) {
-      return result.status().WithContext(master.ToString() + " runs a version without online backups; upgrade it first");
+      return result.status().WithContext(leader.current().ToString() + " runs a version without online backups; upgrade it first");
     }
     if (result.status().code() != Code::kAborted || std::chrono::steady_clock::now() > deadline) return result;
     std::this_thread::sleep_for(kTransferPause);

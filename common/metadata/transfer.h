@@ -23,7 +23,8 @@ struct Downloaded {
   uint64_t index = 0;
   SmallFiles small_files;
 };
-Result<Downloaded> Download(const net::Endpoint& master, TransferMethod method, const std::string& user, storage::Disk& disk,
+// Downloads from whichever of `masters` answers, and starts again if another one takes over meanwhile.
+Result<Downloaded> Download(const std::vector<net::Endpoint>& masters, TransferMethod method, const std::string& user, storage::Disk& disk,
                             const std::string& path);
 
 }  // namespace tusk::metadata

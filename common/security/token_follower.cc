@@ -9,7 +9,7 @@
 
 #include "common/base/try.h"
 #include "common/net/wire_security.h"
-#include "common/rpc/client.h"
+#include "common/rpc/leader_client.h"
 #include "common/security/token_methods.h"
 
 namespace tusk::security {
@@ -20,6 +20,7 @@ constexpr rpc::CallOptions kTokenSyncCall{.deadline = std::chrono::seconds(2), .
 constexpr rpc::CallOptions kTokenCommandCall{.deadline = std::chrono::seconds(10)};
 
 struct RegistryConnection {
+  explicit RegistryConnection(std::vector<net::Endpoint> namenodes) : leader(client, std::move(namenodes)) {}
   // The follower sets the pace of retries, so the client adds no pauses of its own.
   static rpc::Client::Options ClientOptions() {
     rpc::Client::Options options;
@@ -33,17 +34,18 @@ struct RegistryConnection {
   }
   LoopThread loop{"tokens"};
   rpc::Client client{loop, ClientOptions()};
+  rpc::LeaderClient leader;
 };
 
 }  // namespace
 
 struct TokenFollower::Impl {
-  explicit Impl(Options given) : options(std::move(given)) {}
+  explicit Impl(Options given) : options(std::move(given)), connection(options.namenodes) {}
 
   Status Sync() {
     const net::RunningJobs jobs = options.running_jobs ? options.running_jobs() : net::RunningJobs{};
-    const auto reply = connection.client.CallBlocking(
-        options.namenode, kSyncTokens,
+    const auto reply = connection.leader.CallBlocking(
+        kSyncTokens,
         [&](auto request) {
           request.setVersion(version);
           request.setNewestJob(jobs.newest);
@@ -99,16 +101,16 @@ std::unique_ptr<TokenFollower> TokenFollower::Start(Options options) {
   return std::unique_ptr<TokenFollower>(new TokenFollower(std::move(impl)));
 }
 
-Status RevokeToken(const net::Endpoint& namenode, const net::Identity& token) {
-  RegistryConnection connection;
+Status RevokeToken(const std::vector<net::Endpoint>& namenodes, const net::Identity& token) {
+  RegistryConnection connection(namenodes);
   const auto fill = [&token](auto request) { request.setId(net::ToText(token)); };
-  return connection.client.CallBlocking(namenode, kRevokeToken, fill, kTokenCommandCall).status();
+  return connection.leader.CallBlocking(kRevokeToken, fill, kTokenCommandCall).status();
 }
 
-Result<net::TokenState> FetchTokenState(const net::Endpoint& namenode) {
-  RegistryConnection connection;
+Result<net::TokenState> FetchTokenState(const std::vector<net::Endpoint>& namenodes) {
+  RegistryConnection connection(namenodes);
   const auto fill = [](auto) {};
-  TUSK_ASSIGN(const auto reply, connection.client.CallBlocking(namenode, kSyncTokens, fill, kTokenCommandCall));
+  TUSK_ASSIGN(const auto reply, connection.leader.CallBlocking(kSyncTokens, fill, kTokenCommandCall));
   return net::ParseTokenState(reply->getState().cStr());
 }
 

@@ -6,6 +6,7 @@
 #include <functional>
 #include <memory>
 #include <string>
+#include <vector>
 
 #include "common/net/endpoint.h"
 #include "common/net/token_state.h"
@@ -16,7 +17,7 @@ namespace tusk::security {
 class TokenFollower {
  public:
   struct Options {
-    net::Endpoint namenode;
+    std::vector<net::Endpoint> namenodes;
     // Whether tokens are refused until the first copy has arrived. Coordinators may run without any NameNode.
     bool needs_namenode = true;
     // The JobTracker reports its running jobs with each request.
@@ -33,7 +34,7 @@ class TokenFollower {
 };
 
 // Returns when the revocation is on the NameNode's disk.
-Status RevokeToken(const net::Endpoint& namenode, const net::Identity& token);
-Result<net::TokenState> FetchTokenState(const net::Endpoint& namenode);
+Status RevokeToken(const std::vector<net::Endpoint>& namenodes, const net::Identity& token);
+Result<net::TokenState> FetchTokenState(const std::vector<net::Endpoint>& namenodes);
 
 }  // namespace tusk::security

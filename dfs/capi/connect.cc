@@ -5,7 +5,9 @@
 #include <map>
 
 #include "common/base/try.h"
+#include "common/rpc/leader_client.h"
 #include "dfs/capi/handles.h"
+#include "dfs/client/uri.h"
 #include "dfs/protocol/settings.h"
 
 namespace tusk::dfs::capi {
@@ -40,7 +42,7 @@ SharedFileSystems& Shared() {
 
 // A name for everything that two connections must have in common; no part of it can hold a NUL.
 std::string KeyOf(const ConnectRequest& request, const ClientOptions& options) {
-  std::string key = options.namenode.ToString() + '\0' + options.user;
+  std::string key = UriOf(options) + '\0' + rpc::AddressListText(options.NameNodes()) + '\0' + options.user;
   for (const auto& [name, value] : request.settings) key += '\0' + name + '\0' + value;
   return key;
 }

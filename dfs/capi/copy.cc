@@ -74,10 +74,16 @@ bool SameCluster(const FileSystem& a, const FileSystem& b) {
   return a.Uri() == b.Uri() && a.HomeDirectory() == b.HomeDirectory();
 }
 
+// Two connections may reach one cluster by the addresses of different NameNodes. A move onto itself would delete the file.
+bool HasSameFile(FileSystem& other, const FileStatus& file) {
+  const auto found = other.Stat(file.path);
+  return found.ok() && found->inode == file.inode && found->modified_ms == file.modified_ms && found->length == file.length;
+}
+
 Result<std::vector<std::string>> CopyAll(const Place& from, const Place& target) {
   TUSK_ASSIGN(const FileStatus source, from.fs.Stat(from.path));
   TUSK_ASSIGN(const Place to, Destination(source, target));
-  if (from.fs.Uri() == to.fs.Uri()) {
+  if (from.fs.Uri() == to.fs.Uri() || HasSameFile(to.fs, source)) {
     if (to.path == source.path) return InvalidArgument("cannot copy " + source.path + " onto itself");
     if (source.is_directory && (to.path + "/").starts_with(source.path == "/" ? "/" : source.path + "/")) {
       return InvalidArgument("cannot copy " + source.path + " to " + to.path + ", which lies below it");

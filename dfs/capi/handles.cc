@@ -9,7 +9,7 @@ tusk::Result<std::string> hdfs_internal::Path(const char* word) {
     std::lock_guard lock(mutex);
     directory = working_directory;
   }
-  auto path = tusk::dfs::AbsolutePath(fs->Uri(), directory, word);
+  auto path = tusk::dfs::AbsolutePath(fs->Uri(), directory, word, fs->NameNodes());
   if (path.ok() && path->size() > 1 && path->ends_with('/')) path->pop_back();
   return path;
 }

@@ -3,6 +3,7 @@
 #include "common/base/try.h"
 #include "common/config/usual_file.h"
 #include "common/security/use_security.h"
+#include "dfs/protocol/nameservice.h"
 #include "dfs/protocol/settings.h"
 
 namespace tusk::dfs::capi {
@@ -11,7 +12,9 @@ Result<config::Config> LoadSettings(const NamedTexts& program) {
   config::Config::Sources sources;
   sources.file = config::UsualFile();
   sources.allow_unknown_sections = true;
-  TUSK_ASSIGN(sources.flags, SettingsOfProperties(program, {kDfsSettings}));
+  TUSK_ASSIGN(const NamedTexts settings, SettingsOfProperties(program, {kDfsSettings}));
+  TUSK_ASSIGN(sources.flags, ResolveHadoopNames(settings, program));
+  TUSK_TRY(ResolveOwnName(&sources));
   return security::LoadAndUse({kDfsSettings}, sources);
 }
 

@@ -21,6 +21,11 @@ constexpr uint32_t kMaxRestarts = 6;
 constexpr std::chrono::seconds kIdleBeforeSignOfLife{60};
 constexpr std::chrono::milliseconds kPauseWhenNoNodeIsFree{200};
 constexpr int kMaxReplacementTries = 3;
+// Each renewal of a block token follows another change of leader.
+constexpr int kMaxTokenRenewals = 10;
+
+// The DataNode that refuses such a token is healthy, so it stays in the pipeline.
+bool IsOfFormerLeader(const Status& refusal) { return refusal.code() == Code::kStaleEpoch; }
 
 std::string BlockText(const Block& block) {
   return "block " + std::to_string(block.id.value()) + " (generation " + std::to_string(block.generation.value()) + ")";
@@ -168,6 +173,7 @@ std::optional<BlockWriter::Failure> BlockWriter::Note(Pipeline::Answer answer) {
 }
 
 Status BlockWriter::AllocatePipeline(PacketBuffer* whole) {
+  int renewals = 0;
   while (true) {
     TUSK_ASSIGN(const LocatedBlock located, AddBlock());
     block_ = Block{.id = located.block.id, .generation = located.block.generation, .length = block_.length};
@@ -183,6 +189,10 @@ Status BlockWriter::AllocatePipeline(PacketBuffer* whole) {
       return OkStatus();
     }
     const Failure& failure = std::get<Failure>(opened);
+    if (IsOfFormerLeader(failure.status) && ++renewals <= kMaxTokenRenewals) {
+      TUSK_TRY(Abandon());
+      continue;
+    }
     const DataNodeInfo& node = nodes_[failure.node < nodes_.size() ? failure.node : 0];
     LOG(WARNING) << path_ << ": cannot set up the pipeline of " << BlockText(block_) << " through " << BlockText(node) << ": "
                  << failure.status << "; trying other DataNodes";
@@ -225,6 +235,13 @@ Status BlockWriter::Recover(Failure failure) {
 Result<std::optional<Pipeline::Failure>> BlockWriter::Resume(std::vector<DataNodeInfo> nodes,
                                                              std::optional<Generation> generation) {
   nodes_ = std::move(nodes);
+  for (int renewals = 0;; ++renewals) {
+    TUSK_ASSIGN(std::optional<Failure> failure, ResumeOnce(std::exchange(generation, std::nullopt)));
+    if (!failure || !IsOfFormerLeader(failure->status) || renewals == kMaxTokenRenewals) return failure;
+  }
+}
+
+Result<std::optional<Pipeline::Failure>> BlockWriter::ResumeOnce(std::optional<Generation> generation) {
   NameNodeLink& namenode = context_->namenode();
   if (!generation) {
     auto bumped = namenode.Change(
@@ -274,8 +291,10 @@ void BlockWriter::Replace(std::vector<DataNodeInfo>& nodes) {
       LOG(WARNING) << path_ << ": " << BlockText(block_) << " goes on with " << nodes.size() << " DataNodes: " << node.status();
       return;
     }
+    Status copied;
     for (const DataNodeInfo& from : nodes) {
-      const Status copied = CopyTo(from, *node);
+      copied = CopyTo(from, *node);
+      if (IsOfFormerLeader(copied)) break;
       if (copied.ok()) {
         LOG(INFO) << path_ << ": " << BlockText(*node) << " takes part in " << BlockText(block_) << " now, with "
                   << window_.acked_bytes() << " bytes from " << BlockText(from);
@@ -285,7 +304,7 @@ void BlockWriter::Replace(std::vector<DataNodeInfo>& nodes) {
       LOG(WARNING) << path_ << ": cannot copy " << BlockText(block_) << " from " << BlockText(from) << " to " << BlockText(*node)
                    << ": " << copied;
     }
-    excluded_.insert(node->id.value());
+    if (!IsOfFormerLeader(copied)) excluded_.insert(node->id.value());
   }
 }
 

@@ -72,6 +72,8 @@ class BlockWriter {
   Status Recover(Failure failure);
   // Re-opens the current block on `nodes` under a generation that was handed out (none: asks for one); nullopt: done.
   Result<std::optional<Failure>> Resume(std::vector<DataNodeInfo> nodes, std::optional<Generation> generation);
+  // One attempt, which fails if the block token is of a former leader.
+  Result<std::optional<Failure>> ResumeOnce(std::optional<Generation> generation);
   // Adds another node, with a copy of what is acknowledged. Without one the write goes on with those it has.
   void Replace(std::vector<DataNodeInfo>& nodes);
   Result<DataNodeInfo> AskForNode(const std::vector<DataNodeInfo>& nodes);

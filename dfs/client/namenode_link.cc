@@ -2,6 +2,9 @@
 
 #include <glog/logging.h>
 
+#include <algorithm>
+#include <array>
+
 #include "common/base/random.h"
 #include "dfs/client/on_behalf_of.h"
 
@@ -9,6 +12,10 @@ namespace tusk::dfs {
 namespace {
 
 constexpr std::chrono::seconds kGiveUpWithin{2};
+// A client whose reads were sent on to the leader returns to a standby after this long.
+constexpr std::chrono::seconds kReaderKeptFor{10};
+constexpr std::array kStandbyMethods{kStat.id,   kList.id,      kLocations.id,     kContentSummary.id, kCheckAccess.id,
+                                     kGetAcl.id, kGetXattrs.id, kListSnapshots.id, kSnapshotDiff.id,   kUserQuotas.id};
 
 }  // namespace
 
@@ -16,19 +23,38 @@ NameNodeLink::NameNodeLink(ClientOptions options) : options_(std::move(options))
 
 NameNodeLink::~NameNodeLink() {
   if (client_) client_->Stop();
+  reader_.reset();
+  leader_.reset();
   client_.reset();
   if (loop_) loop_->Stop();
 }
 
-rpc::Client& NameNodeLink::Started() {
+const rpc::LeaderClient& NameNodeLink::Started() {
   std::call_once(start_, [this] {
     loop_ = std::make_unique<LoopThread>("dfs-client");
     rpc::Client::Options rpc_options;
     rpc_options.name = "dfs-client";
     client_ = std::make_unique<rpc::Client>(*loop_, std::move(rpc_options));
+    leader_.emplace(*client_, options_.NameNodes());
   });
-  return *client_;
+  return *leader_;
 }
+
+rpc::LeaderClient NameNodeLink::ClientFor(uint16_t method) {
+  const rpc::LeaderClient& leader = Started();
+  if (!options_.standby_reads || std::ranges::find(kStandbyMethods, method) == kStandbyMethods.end()) return leader;
+  const auto now = std::chrono::steady_clock::now();
+  std::lock_guard lock(reader_mutex_);
+  if (!reader_ || now >= choose_reader_at_) {
+    std::vector<net::Endpoint> namenodes = options_.NameNodes();
+    std::swap(namenodes.front(), namenodes[SecureRandom64() % namenodes.size()]);
+    reader_.emplace(*client_, std::move(namenodes));
+    choose_reader_at_ = now + kReaderKeptFor;
+  }
+  return *reader_;
+}
+
+std::string NameNodeLink::Addresses() const { return rpc::AddressListText(options_.NameNodes()); }
 
 LoopThread& NameNodeLink::loop() {
   Started();
@@ -50,7 +76,7 @@ void NameNodeLink::GiveUp(InodeId file) {
   call.deadline = std::min<std::chrono::milliseconds>(call.deadline, kGiveUpWithin);
   const RequestIds::Ticket ticket = ids_.Begin();
   const auto reply = Started().CallBlocking(
-      options_.namenode, kRecoverLease,
+      kRecoverLease,
       [&](auto request) {
         FillCaller(request.initCaller(), ticket);
         request.setInode(file.value());
@@ -61,9 +87,14 @@ void NameNodeLink::GiveUp(InodeId file) {
 }
 
 Status NameNodeLink::Explained(Status status) const {
+  // Callers know kUnavailable as the error after which a change may or may not have happened.
+  if (status.code() == Code::kNotLeader) {
+    return Unavailable("no NameNode of " + Addresses() + " leads (" + status.message() +
+                       "); `tusk haadmin -getAllServiceState` shows which of them run");
+  }
   const bool silent = status.code() == Code::kUnavailable || status.code() == Code::kDeadlineExceeded;
   if (!silent || answered_.load(std::memory_order_relaxed)) return status;
-  return Unavailable("the NameNode at " + options_.namenode.ToString() + " cannot be reached (" + status.message() +
+  return Unavailable("the NameNode at " + Addresses() + " cannot be reached (" + status.message() +
                      "); check that the cluster runs and that dfs.namenode_address is right");
 }
 
@@ -84,8 +115,8 @@ void NameNodeLink::FillCaller(wire::CallerId::Builder caller, const RequestIds::
 Task<Status> NameNodeLink::RenewLease() {
   rpc::CallOptions call;
   call.deadline = options_.lease_renewal;
-  auto reply = co_await client_->Call(
-      options_.namenode, kRenewLease, [this](auto request) { FillPlace(request.initCaller()); }, call);
+  auto reply = co_await leader_->Call(
+      kRenewLease, [this](auto request) { FillPlace(request.initCaller()); }, call);
   co_return reply.ok() ? OkStatus() : std::move(reply).status();
 }
 

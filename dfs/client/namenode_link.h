@@ -1,17 +1,19 @@
-// Requests to the NameNode, for blocking callers: one loop thread and one multiplexed connection, started at the first request (a
-// process may fork before). Mutations carry a CallerId, so that a repeated request executes once.
+// Requests to the NameNode, for blocking callers: one loop thread and one multiplexed connection to each NameNode in use, started at
+// the first request (a process may fork before). Requests follow the leader of a group. Mutations carry a CallerId, so that a
+// repeated request executes once, also when another NameNode gets the repetition.
 //
-// Errors: the NameNode's own; kUnavailable when it cannot be reached within the timeout; kCorruption for a reply that does not
+// Errors: the NameNode's own; kUnavailable when no leader can be reached within the timeout; kCorruption for a reply that does not
 // decode. Thread: any but its own loop. Owner: ClientContext.
 #pragma once
 
 #include <memory>
 #include <mutex>
+#include <optional>
 #include <string>
 #include <type_traits>
 #include <variant>
 
-#include "common/rpc/client.h"
+#include "common/rpc/leader_client.h"
 #include "common/runtime/task_group.h"
 #include "dfs/client/file_system.h"
 #include "dfs/client/request_ids.h"
@@ -77,17 +79,19 @@ class NameNodeLink {
   auto Send(const rpc::Method<Req, Rep>& method, Fill fill, Decode decode, SafeMode safe_mode)
       -> Result<std::invoke_result_t<Decode, typename Rep::Reader>> {
     try {
-      auto reply = Started().CallBlocking(options_.namenode, method, std::move(fill), CallOptionsNow(safe_mode));
+      auto reply = ClientFor(method.id).CallBlocking(method, std::move(fill), CallOptionsNow(safe_mode));
       if (!reply.ok()) return Explained(std::move(reply).status());
       answered_.store(true, std::memory_order_relaxed);
       return decode(**reply);
     } catch (const std::exception& e) {  // Cap'n Proto refuses a malformed message by throwing
-      return Corruption("the reply of the NameNode at " + options_.namenode.ToString() + " to " + std::string(method.name) +
+      return Corruption("the reply of the NameNode at " + Addresses() + " to " + std::string(method.name) +
                         " cannot be decoded: " + e.what());
     }
   }
 
-  rpc::Client& Started();
+  const rpc::LeaderClient& Started();
+  rpc::LeaderClient ClientFor(uint16_t method);
+  std::string Addresses() const;
   rpc::CallOptions CallOptionsNow(SafeMode safe_mode) const;
   Status Explained(Status status) const;  // adds the address to "cannot be reached"
   void FillCaller(wire::CallerId::Builder caller, const RequestIds::Ticket& ticket) const;
@@ -98,6 +102,11 @@ class NameNodeLink {
   std::once_flag start_;
   std::unique_ptr<LoopThread> loop_;
   std::unique_ptr<rpc::Client> client_;
+  std::optional<rpc::LeaderClient> leader_;
+  // With dfs.standby_reads, reads go to a NameNode that is chosen at random, and anew at intervals.
+  std::mutex reader_mutex_;
+  std::optional<rpc::LeaderClient> reader_;
+  std::chrono::steady_clock::time_point choose_reader_at_;
 };
 
 }  // namespace tusk::dfs

@@ -4,7 +4,10 @@
 
 #include "common/base/login_name.h"
 #include "common/base/try.h"
+#include "common/rpc/leader_client.h"
 #include "dfs/client/file_system.h"
+#include "dfs/client/uri.h"
+#include "dfs/protocol/nameservice.h"
 #include "dfs/protocol/settings.h"
 
 namespace tusk::dfs {
@@ -26,9 +29,20 @@ std::vector<net::Endpoint> ClientOptions::NameNodes() const {
   return {namenode};
 }
 
+std::string UriOf(const ClientOptions& options) {
+  const bool named = !options.nameservice.empty() && (options.namenodes.empty() || options.NameNodes() == options.namenodes);
+  return "hdfs://" + (named ? options.nameservice : options.namenode.ToString());
+}
+
 Result<ClientOptions> ClientOptions::FromConfig(const config::Config& config) {
   ClientOptions options;
-  TUSK_ASSIGN(options.namenode, net::ParseEndpoint(config.Get(kNameNodeAddress), 8020));
+  const auto namenodes = rpc::ParseAddressList(config.Get(kNameNodeAddress), kNameNodePort);
+  if (!namenodes.ok()) return namenodes.status().WithContext(std::string(kNameNodeAddress.name));
+  options.namenodes = *namenodes;
+  options.namenode = namenodes->front();
+  options.nameservice = config.Get(kNameService);
+  TUSK_TRY(CheckNameServiceName(options.nameservice));
+  options.standby_reads = config.Get(kStandbyReads);
   options.user = config.Get(kClientUser);
   if (options.user.empty()) options.user = LoginName();
   TUSK_ASSIGN(options.umask, ParseUmask(config.Get(kUmask)));

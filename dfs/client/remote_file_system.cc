@@ -6,6 +6,7 @@
 #include "dfs/client/block_checksum.h"
 #include "dfs/client/input_stream.h"
 #include "dfs/client/output_stream.h"
+#include "dfs/client/uri.h"
 #include "dfs/protocol/convert.h"
 #include "dfs/protocol/path.h"
 
@@ -25,7 +26,8 @@ Result<std::shared_ptr<FileSystem>> FileSystem::Connect(ClientOptions options) {
   return std::shared_ptr<FileSystem>(std::make_shared<RemoteFileSystem>(std::move(options)));
 }
 
-std::string RemoteFileSystem::Uri() const { return "hdfs://" + context_->options().namenode.ToString(); }
+std::string RemoteFileSystem::Uri() const { return UriOf(context_->options()); }
+std::vector<net::Endpoint> RemoteFileSystem::NameNodes() const { return context_->options().NameNodes(); }
 
 std::string RemoteFileSystem::HomeDirectory() const { return "/user/" + context_->options().user; }
 

@@ -16,6 +16,7 @@ class RemoteFileSystem final : public FileSystem {  // one for each of its funct
   explicit RemoteFileSystem(ClientOptions options) : context_(std::make_shared<ClientContext>(std::move(options))) {}
 
   std::string Uri() const override;
+  std::vector<net::Endpoint> NameNodes() const override;
   std::string HomeDirectory() const override;
   Result<FsStats> Stats() override;
   Result<FileStatus> Stat(const std::string& path) override;

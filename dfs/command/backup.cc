@@ -11,7 +11,7 @@ namespace tusk::dfs {
 Result<metadata::SmallFiles> BackUpNameNode(const config::Config& config, const std::string& image) {
   TUSK_ASSIGN(const ClientOptions client, ClientOptions::FromConfig(config));
   TUSK_ASSIGN(metadata::Downloaded downloaded,
-              metadata::Download(client.namenode, namenode::kBackUpNamespace, client.user, storage::Disk::Posix(), image));
+              metadata::Download(client.NameNodes(), namenode::kBackUpNamespace, client.user, storage::Disk::Posix(), image));
   metadata::SmallFiles known;
   for (const char* name : namenode::kBackedUpFiles) known.insert(downloaded.small_files.extract(name));
   return known;

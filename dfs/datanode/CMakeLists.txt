@@ -12,6 +12,7 @@ tusk_library(dfs_datanode
     event_queue.cc
     folder_care.cc
     namenode_link.cc
+    namenode_links.cc
     report_parts.cc
     recovery_decision.cc
     open_folders.cc

@@ -5,13 +5,14 @@
 
 namespace tusk::dfs::datanode {
 
-void BlockKeys::Learn(capnp::List<wire::BlockKey>::Reader keys) {
+uint32_t BlockKeys::Learn(capnp::List<wire::BlockKey>::Reader keys) {
   std::vector<BlockKey> learnt;
   for (const auto key : keys) {
     if (key.getId() == 0 || key.getSecret().size() != kBlockSecretBytes) continue;  // signs nothing
     learnt.push_back({key.getId(), std::string(AsView(key.getSecret())), key.getExpiresMs()});
   }
   Learn(learnt);
+  return learnt.empty() ? 0 : learnt.back().id;
 }
 
 void BlockKeys::Learn(const std::vector<BlockKey>& keys) {
@@ -55,7 +56,12 @@ Status BlockKeys::Check(std::string_view token, BlockId block, uint8_t modes) co
     }
     key = found->second;
   }
-  return VerifyToken(token, decoded, key, block, modes, clock_.WallMillis());
+  TUSK_TRY(VerifyToken(token, decoded, key, block, modes, clock_.WallMillis()));
+  if (decoded.epoch == 0 || (modes & kReadAccess) != 0 || !fence_) return OkStatus();
+  const Status current = fence_(decoded.epoch);
+  if (current.code() != Code::kStaleEpoch) return current;
+  return Status(Code::kStaleEpoch, "the token of block " + std::to_string(block.value()) + " is of epoch " +
+                                       std::to_string(decoded.epoch) + ", and another NameNode has taken over since; ask it for a new one");
 }
 
 }  // namespace tusk::dfs::datanode

@@ -1,11 +1,15 @@
-// The keys this DataNode verifies block tokens with, as the NameNode hands them out.
+// The keys this DataNode verifies block tokens with, as the NameNodes hand them out.
 //
 // In memory only: a new process gets them when it registers. A request that comes before that waits a moment. Keys of a former
-// NameNode process stay until they expire, so that its clients read on. Thread: any.
+// NameNode process stay until they expire, so that its clients read on.
+// Fencing: a token that carries an epoch allows changes only while that epoch is the highest. It still allows reading, which can
+//          harm nothing, so that readers do not notice a failover.
+// Thread:  any.
 #pragma once
 
 #include <chrono>
 #include <condition_variable>
+#include <functional>
 #include <mutex>
 #include <string_view>
 #include <unordered_map>
@@ -21,18 +25,21 @@ class BlockKeys {
  public:
   explicit BlockKeys(const Clock& clock = Clock::System()) : clock_(clock) {}
 
-  // The keys now valid; `newest` is the last of them.
-  void Learn(capnp::List<wire::BlockKey>::Reader keys);
+  // `fence` returns kStaleEpoch for an epoch that is over, and may block. Call this before the first Check.
+  void SetFence(std::function<Status(uint64_t epoch)> fence) { fence_ = std::move(fence); }
+  // The keys of one NameNode that are now valid; `newest` is the last of them. Returns its id, or 0.
+  uint32_t Learn(capnp::List<wire::BlockKey>::Reader keys);
   void Learn(const std::vector<BlockKey>& keys);
   uint32_t newest() const;  // 0: none yet
   // Returns when there are keys, after `patience`, or after Close.
   void AwaitFirst(std::chrono::milliseconds patience) const;
   void Close();  // nobody waits any more
-  // kPermissionDenied unless the token allows one of `modes` (BlockAccess) for the block.
+  // kPermissionDenied unless the token allows one of `modes` (BlockAccess) for the block. kStaleEpoch: see above.
   Status Check(std::string_view token, BlockId block, uint8_t modes) const;
 
  private:
   const Clock& clock_;
+  std::function<Status(uint64_t)> fence_;
   mutable std::mutex mutex_;
   mutable std::condition_variable learnt_;
   bool closed_ = false;

@@ -110,9 +110,10 @@ void BlockRecovery::Forget(BlockId block, Generation generation) {
   if (latest != under_way_.end() && latest->second.generation == generation) under_way_.erase(latest);
 }
 
-RecoveryAnswer BlockRecovery::Ask(const RecoveryOrder& order, const DataNodeInfo& node) {
+Result<RecoveryAnswer> BlockRecovery::Ask(const RecoveryOrder& order, const DataNodeInfo& node) {
   const Block wanted{order.block.id, order.new_generation, 0};
   const auto answer = node.id == context_.self ? context_.store.PrepareRecovery(wanted) : Query(order, node, Action::PREPARE, 0);
+  if (answer.status().code() == Code::kStaleEpoch) return answer.status();
   RecoveryAnswer result;
   if (!answer.ok()) {
     LOG(INFO) << "recovery " << order.new_generation << " of block " << order.block.id << ": " << node.name
@@ -140,7 +141,16 @@ Status BlockRecovery::CommitAt(const RecoveryOrder& order, const DataNodeInfo& n
 
 Status BlockRecovery::Run(const RecoveryOrder& order) {
   RecoveryQuestion question{order.block, order.truncate_to, {}, order.give_up_absent};
-  for (const DataNodeInfo& node : order.nodes) question.answers.push_back(Ask(order, node));
+  const auto check_epoch = [&]() -> Status {
+    if (order.epoch >= context_.store.identity().epoch()) return OkStatus();
+    return Status(Code::kStaleEpoch, "another NameNode has taken over since it was ordered");
+  };
+  TUSK_TRY(check_epoch());
+  for (const DataNodeInfo& node : order.nodes) {
+    TUSK_ASSIGN(const RecoveryAnswer answer, Ask(order, node));
+    question.answers.push_back(answer);
+  }
+  TUSK_TRY(check_epoch());
   if (IsSuperseded(order)) return Aborted("a later recovery has begun");
   const RecoveryDecision decision = DecideRecovery(question);
   LOG(INFO) << "recovery " << order.new_generation << " of block " << order.block.id << ": " << decision.reason;
@@ -151,6 +161,7 @@ Status BlockRecovery::Run(const RecoveryOrder& order) {
     Status last;
     for (const size_t i : decision.participants) {
       const Status committed = CommitAt(order, order.nodes[i], decision.length);
+      if (committed.code() == Code::kStaleEpoch) return committed;
       if (committed.ok()) {
         result.nodes.push_back(order.nodes[i].id);
       } else {

@@ -2,7 +2,8 @@
 // replica, decides (recovery_decision.h), has it cut and finished everywhere, and tells the NameNode.
 //
 // An order that fails is dropped: the NameNode gives another one, under a higher generation, to this node or another. Orders may
-// be repeated. A later order for the same block ends the earlier one, also while that waits for a node that hangs.
+// be repeated. A later order for the same block ends the earlier one, also while that waits for a node that hangs. An
+// order whose epoch is over, here or at a node that is asked, is dropped: the new leader gives its own.
 // Durability: the NameNode is told after every participant has its replica on disk. Thread: any; Submit does not
 // block. Owner: DataNode; the context outlives it.
 #pragma once
@@ -29,6 +30,7 @@ struct RecoveryOrder {
   std::string token;
   bool give_up_absent = false;
   std::vector<DataNodeId> dead{};  // those of `nodes` that are not asked
+  uint64_t epoch = 0;              // of the NameNode that gave the order
 };
 
 struct RecoveryResult {
@@ -59,7 +61,8 @@ class BlockRecovery {
   Status Run(const RecoveryOrder& order);
   Result<BlockStore::Participant> Query(const RecoveryOrder& order, const DataNodeInfo& node, wire::ReplicaQuery::Action action,
                                         uint64_t length);
-  RecoveryAnswer Ask(const RecoveryOrder& order, const DataNodeInfo& node);
+  // Fails only with kStaleEpoch.
+  Result<RecoveryAnswer> Ask(const RecoveryOrder& order, const DataNodeInfo& node);
   Status CommitAt(const RecoveryOrder& order, const DataNodeInfo& node, uint64_t length);
 
   PipelineContext& context_;

@@ -21,21 +21,22 @@ CommandRunner::CommandRunner(PipelineContext& context, size_t copy_streams, std:
       moves_({.name = "dn-move", .threads = kMoves, .queue_limit = 1'000}),
       deletions_({.name = "dn-delete", .threads = 1, .queue_limit = 10'000}) {}
 
-void CommandRunner::Copy(const Block& block, std::vector<DataNodeInfo> targets, std::string token, const CopyRate& rate) {
+bool CommandRunner::IsOver(uint64_t epoch) const { return context_.sockets.stopped() || epoch < context_.store.identity().epoch(); }
+
+void CommandRunner::Copy(const Block& block, std::vector<DataNodeInfo> targets, std::string token, const CopyRate& rate, uint64_t epoch) {
   {
     std::lock_guard lock(mutex_);
     if (!copying_.insert(block.id).second) return;
   }
   WorkerPool& pool = rate.move ? moves_ : copies_;
-  const bool queued = pool.TrySubmit([this, block, rate, targets = std::move(targets), token = std::move(token)] {
+  const bool queued = pool.TrySubmit([this, block, rate, epoch, targets = std::move(targets), token = std::move(token)] {
     GoToBackground();
+    if (IsOver(epoch)) return EndCopy(block, false);
     Status copied;
-    if (!context_.sockets.stopped()) {
-      try {
-        copied = CopyBlock(context_, block, targets, token, rate);
-      } catch (const kj::Exception& error) {  // a malformed reply of the target
-        copied = Corruption(error.getDescription().cStr());
-      }
+    try {
+      copied = CopyBlock(context_, block, targets, token, rate);
+    } catch (const kj::Exception& error) {  // a malformed reply of the target
+      copied = Corruption(error.getDescription().cStr());
     }
     if (!copied.ok() && !context_.sockets.stopped()) {
       context_.metrics.copies_failed.Increment();
@@ -48,9 +49,10 @@ void CommandRunner::Copy(const Block& block, std::vector<DataNodeInfo> targets, 
   EndCopy(block, false);
 }
 
-void CommandRunner::Relocate(const Block& block, StorageType storage, uint64_t bytes_per_second) {
+void CommandRunner::Relocate(const Block& block, StorageType storage, uint64_t bytes_per_second, uint64_t epoch) {
   const CopyRate rate{bytes_per_second, true};
-  const bool queued = moves_.TrySubmit([this, block, storage, rate] {
+  const bool queued = moves_.TrySubmit([this, block, storage, rate, epoch] {
+    if (IsOver(epoch)) return;
     GoToBackground();
     const Status moved = context_.store.Relocate(block, storage, [&](uint64_t bytes) {
       if (context_.sockets.stopped()) return Cancelled("the DataNode stops");
@@ -72,24 +74,37 @@ void CommandRunner::EndCopy(const Block& block, bool made) {
   if (!made && failed_ && !context_.sockets.stopped()) failed_(block);
 }
 
-void CommandRunner::Invalidate(std::vector<Block> blocks) {
+void CommandRunner::Invalidate(std::vector<Block> blocks, uint64_t epoch) {
   const size_t count = blocks.size();
-  const bool queued = deletions_.TrySubmit([this, blocks = std::move(blocks)] {
-    for (std::span<const Block> left(blocks); !left.empty(); left = left.subspan(std::min(kDeletedAtOnce, left.size()))) {
-      if (context_.sockets.stopped()) return;
-      Delete(left.first(std::min(kDeletedAtOnce, left.size())));
+  const bool queued = deletions_.TrySubmit([this, epoch, blocks = std::move(blocks)] {
+    {
+      std::lock_guard lock(mutex_);
+      deleting_epoch_ = epoch;
     }
+    for (std::span<const Block> left(blocks); !left.empty() && !IsOver(epoch);
+         left = left.subspan(std::min(kDeletedAtOnce, left.size()))) {
+      Delete(left.first(std::min(kDeletedAtOnce, left.size())), epoch);
+    }
+    std::lock_guard lock(mutex_);
+    deleting_epoch_.reset();
+    deleted_.notify_all();
   });
   if (!queued) LOG(WARNING) << "too many deletions are waiting; an order to delete " << count << " replicas is dropped";
 }
 
-void CommandRunner::Delete(std::span<const Block> blocks) {
+void CommandRunner::AwaitStaleDeletions() {
+  const uint64_t epoch = context_.store.identity().epoch();
+  std::unique_lock lock(mutex_);
+  deleted_.wait(lock, [&] { return !deleting_epoch_ || *deleting_epoch_ >= epoch; });
+}
+
+void CommandRunner::Delete(std::span<const Block> blocks, uint64_t epoch) {
   const auto note = [](const Status& deleted) {
     if (!deleted.ok()) LOG(WARNING) << "not deleted: " << deleted.message();
   };
   note(context_.store.InvalidatePacked(blocks));
   for (const Block& block : blocks) {  // what is left of them
-    if (context_.sockets.stopped()) return;
+    if (IsOver(epoch)) return;
     note(context_.store.Invalidate(block));
   }
 }

@@ -12,13 +12,14 @@
 #include "common/net/data_server.h"
 #include "common/observe/logging.h"
 #include "common/observe/settings.h"
-#include "common/runtime/task_group.h"
+#include "common/rpc/leader_client.h"
 #include "dfs/datanode/block_recovery.h"
 #include "dfs/datanode/folder_care.h"
-#include "dfs/datanode/namenode_link.h"
+#include "dfs/datanode/namenode_links.h"
 #include "dfs/datanode/open_folders.h"
 #include "dfs/datanode/pipeline/data_service.h"
 #include "dfs/protocol/convert.h"
+#include "dfs/protocol/nameservice.h"
 #include "dfs/protocol/settings.h"
 
 namespace tusk::dfs {
@@ -28,6 +29,8 @@ using namespace datanode;  // NOLINT(google-build-using-namespace): the parts of
 namespace {
 
 constexpr size_t kIdleBuffers = 32;
+// A full report for one NameNode must not hold up the epoch of another.
+constexpr size_t kDiskThreads = 3;
 
 }  // namespace
 
@@ -36,8 +39,12 @@ struct DataNode::Impl {
   explicit Impl(const config::Config& given) : config(given), counts(metrics), buffers(kPacketBufferBytes, kIdleBuffers) {}
 
   Status Start() {
-    TUSK_ASSIGN(const auto namenode, net::ParseEndpoint(config.Get(kNameNodeAddress), 8020));
+    TUSK_ASSIGN(const auto namenodes, rpc::ParseAddressList(config.Get(kNameNodeAddress), kNameNodePort));
     TUSK_TRY(OpenStore());
+    keys.SetFence([this](uint64_t epoch) {
+      NodeIdentity& identity = store->identity();
+      return epoch == identity.epoch() ? OkStatus() : identity.Obey(epoch);
+    });
     self.id = store->identity().node();
     self.host = config.Get(kDataNodeHost);
     self.rack = config.Get(kRack);
@@ -47,14 +54,11 @@ struct DataNode::Impl {
     TUSK_TRY(StartHttp());
 
     commands = std::make_unique<CommandRunner>(*context, static_cast<size_t>(config.Get(kReplicationStreams)),
-                                               [this](const Block& block) {
-                                                 if (link) link->CopyFailed(block);
-                                               });
-    pool.emplace(WorkerPool::Options{.name = "dn-disk", .threads = 1, .queue_limit = 64});
+[this](const Block& block) { links.CopyFailed(block); });
+    pool.emplace(WorkerPool::Options{.name = "dn-disk", .threads = kDiskThreads, .queue_limit = 64});
     loop.emplace("datanode");
     client = std::make_unique<rpc::Client>(*loop, rpc::Client::Options{});
     NameNodeLink::Options options;
-    options.namenode = namenode;
     options.self = self;
     options.instance = SecureRandom64();
     options.started_ms = Clock::System().WallMillis();
@@ -63,22 +67,13 @@ struct DataNode::Impl {
     options.full_report = config.Get(kFullReportInterval);
     options.peer_latencies = [this] { return latencies.Take(); };
     recoveries =
-        std::make_unique<BlockRecovery>(*context, [this, namenode, instance = options.instance](const RecoveryResult& result) {
-          return CommitRecovery(namenode, instance, result);
+        std::make_unique<BlockRecovery>(*context, [this, instance = options.instance](const RecoveryResult& result) {
+          return CommitRecovery(instance, result);
         });
     options.settings = [this](const auto& settings) { TakeSettings(settings); };
     options.recover = [this](RecoveryOrder order) { recoveries->Submit(std::move(order)); };
     options.open_connections = [this] { return static_cast<uint32_t>(data_server->connections()); };
-    auto made =
-        std::make_unique<NameNodeLink>(*loop, *client, *pool, *store, events, *commands, keys, counts, std::move(options));
-    {
-      std::lock_guard guard(link_mutex);
-      link = std::move(made);
-    }
-    events.SetWake([this] { link->Wake(); });
-    tasks.emplace(*loop);
-    tasks->Spawn(link->Run());
-    tasks->Spawn(link->WatchOrders());
+    links.Start({*loop, *client, *pool, *store, *commands, keys, counts}, std::move(options), namenodes);
     LOG(INFO) << "DataNode " << self.name << " serves " << store->finalized_count() << " replicas of " << config.Get(kDataNodeDir)
               << " at " << self.host << ":" << self.data_port << ", pages at http://" << self.host << ":" << self.http_port
               << "/";
@@ -86,9 +81,9 @@ struct DataNode::Impl {
   }
 
   // The reply's epoch is not looked at: nothing is obeyed here.
-  Status CommitRecovery(const net::Endpoint& namenode, uint64_t instance, const RecoveryResult& result) {
-    return client
-        ->CallBlocking(namenode, kCommitRecovery,
+  Status CommitRecovery(uint64_t instance, const RecoveryResult& result) {
+    return rpc::LeaderClient(*client, links.Endpoints())
+        .CallBlocking(kCommitRecovery,
                        [&](wire::CommitRecoveryRequest::Builder request) {
                          request.setNode(self.id.value());
                          request.setInstance(instance);
@@ -106,7 +101,7 @@ struct DataNode::Impl {
       if (change == ReplicaChange::kReceived) counts.blocks_received.Increment();
       if (change == ReplicaChange::kDeleted) counts.blocks_deleted.Increment();
       if (change == ReplicaChange::kCorrupt) counts.corrupt_replicas.Increment();
-      events.Add({change, block});
+      links.AddEvent({change, block});
     };
     hooks.synced = [this](Duration took) { counts.sync_seconds.Observe(std::chrono::duration<double>(took).count()); };
     hooks.trouble = [this](const std::string& directory) {
@@ -177,15 +172,11 @@ struct DataNode::Impl {
     pages.status_json = [this] { return StatusJson(); };
     http::AddDaemonPages(*http, std::move(pages));
     TUSK_TRY(http->Start({self.host, static_cast<uint16_t>(config.Get(kDataNodeHttpPort))}));
-    std::lock_guard guard(link_mutex);
     self.http_port = http->port();
     return OkStatus();
   }
 
-  Status Ready() const {
-    std::lock_guard guard(link_mutex);
-    return link ? link->ready() : Unavailable("starting");
-  }
+  Status Ready() const { return links.ready(); }
 
   std::string StatusJson() const {
     const Status ready = Ready();
@@ -195,7 +186,8 @@ struct DataNode::Impl {
       json.Add("id", std::to_string(self.id.value()), "cluster", std::to_string(store->identity().cluster()));
       json.Add("epoch", store->identity().epoch(), "data_port", self.data_port, "blocks", store->finalized_count());
       json.Add("unfinished_blocks", store->unfinished_count(), "connections", data_server->connections());
-      json.Add("undelivered_events", events.size());
+      json.Add("undelivered_events", links.undelivered_events());
+      links.ToJson(json);
       if (space.ok()) {
         json.Add("capacity_bytes", space->capacity, "used_bytes", space->used, "remaining_bytes", space->remaining);
       }
@@ -208,9 +200,7 @@ struct DataNode::Impl {
   void Stop() {
     if (stopped) return;
     stopped = true;
-    if (link) link->Stop();
-    if (tasks) tasks->CancelAndWait();
-    events.SetWake(nullptr);
+    links.Stop();
     if (http) http->Stop();
     keys.Close();
     sockets.ShutdownAll();  // first, so that no thread below waits for a peer
@@ -234,7 +224,6 @@ struct DataNode::Impl {
   CopyPacer pacer{Clock::System()};
   PeerLatencies latencies;
   SignsOfLife signs{config.Get(kPeerSilence)};
-  EventQueue events;
   std::vector<FolderLock> locks;
   DataNodeInfo self;
   std::unique_ptr<DataFolders> store;
@@ -248,9 +237,7 @@ struct DataNode::Impl {
   std::optional<WorkerPool> pool;
   std::optional<LoopThread> loop;
   std::unique_ptr<rpc::Client> client;
-  mutable std::mutex link_mutex;  // the pages are up before the link is
-  std::unique_ptr<NameNodeLink> link;
-  std::optional<TaskGroup> tasks;
+  NameNodeLinks links;
   bool stopped = false;
 };
 

@@ -1,4 +1,4 @@
-// A DataNode: keeps replicas of blocks in its data folders, serves them on its data port, and follows the NameNode.
+// A DataNode: keeps replicas of blocks in its data folders, serves them on its data port, and follows the leading NameNode.
 //
 // Recovery:   the folder is all there is; Start scans it (store/startup_scan.h) and reports to the NameNode, which need not be
 //             up.
@@ -30,7 +30,7 @@ class DataNode {
   ~DataNode();  // Stop()
 
   DataNodeInfo info() const;  // with the ports that were really taken
-  Status ready() const;       // ok: registered, reported, in service
+  Status ready() const;       // ok: registered, reported and in service at the leader
   uint64_t cluster_id() const;
   observe::Metrics& metrics();
   datanode::DataFolders& store();  // for tests

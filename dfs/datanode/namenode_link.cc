@@ -29,6 +29,10 @@ wire::BlockEventsRequest::Event::Kind WireEvent(ReplicaChange change) {
   return wire::BlockEventsRequest::Event::Kind::CORRUPT;
 }
 
+bool MayComeFromStandby(wire::Command::Reader command) {
+  return command.isRegister() || command.isReportAll() || command.isReportBuckets() || command.isKeys();
+}
+
 void SetStorages(std::span<const Block> replicas, wire::BlockReportRequest::Builder request) {
   const auto on_disk = [](const Block& replica) { return replica.storage == StorageType::kDisk; };
   if (std::all_of(replicas.begin(), replicas.end(), on_disk)) return;
@@ -38,21 +42,24 @@ void SetStorages(std::span<const Block> replicas, wire::BlockReportRequest::Buil
 
 }  // namespace
 
-NameNodeLink::NameNodeLink(LoopThread& loop, rpc::Client& client, WorkerPool& pool, DataFolders& store, EventQueue& events,
-                           CommandRunner& commands, BlockKeys& keys, DataNodeMetrics& metrics, Options options)
-    : loop_(loop),
-      client_(client),
-      pool_(pool),
-      store_(store),
-      events_(events),
-      commands_(commands),
-      keys_(keys),
-      metrics_(metrics),
-      options_(std::move(options)),
-      timer_(loop.context()),
+NameNodeLink::NameNodeLink(const Parts& parts, Group& group, net::Endpoint namenode, const Options& options)
+    : loop_(parts.loop),
+      client_(parts.client),
+      pool_(parts.pool),
+      store_(parts.store),
+      commands_(parts.commands),
+      keys_(parts.keys),
+      metrics_(parts.metrics),
+      group_(group),
+      namenode_(std::move(namenode)),
+      options_(options),
+      timer_(loop_.context()),
+      address_(namenode_.ToString()),
       next_report_id_(options_.instance),
       heartbeat_(options_.heartbeat),
-      state_(Unavailable("not registered yet at the NameNode " + options_.namenode.ToString())) {}
+      state_{.status = Unavailable("not registered yet at the NameNode " + address_)} {
+  events_.SetWake([this] { Wake(); });
+}
 
 rpc::CallOptions NameNodeLink::call_options() const {
   rpc::CallOptions options;
@@ -83,25 +90,27 @@ void NameNodeLink::CopyFailed(const Block& block) {
   Wake();
 }
 
-Status NameNodeLink::ready() const {
+NameNodeLink::State NameNodeLink::state() const {
   std::lock_guard lock(state_mutex_);
   return state_;
 }
 
 void NameNodeLink::SetState(Status state) {
   std::lock_guard lock(state_mutex_);
-  if (state == state_) return;
+  state_.epoch = epoch_;
+  state_.started = started_;
+  if (state == state_.status) return;
   if (state.ok()) {
-    LOG(INFO) << "in service at the NameNode " << options_.namenode.ToString() << " with " << store_.finalized_count()
-              << " replicas";
+    LOG(INFO) << "in service at the NameNode " << namenode_.ToString() << " with " << store_.finalized_count() << " replicas";
   } else {
     LOG(WARNING) << "not in service: " << state.message();
   }
-  state_ = std::move(state);
+  state_.status = std::move(state);
 }
 
 Task<void> NameNodeLink::Run() {
   while (!stopping_) {
+    summoned_ = false;
     Status done = co_await Step();
     if (stopping_) break;
     if (done.ok()) {
@@ -109,13 +118,13 @@ Task<void> NameNodeLink::Run() {
       co_await WaitForWork();
       continue;
     }
-    const bool refused = done.code() == Code::kFailedPrecondition || done.code() == Code::kStaleEpoch;
+    const bool refused = done.code() == Code::kFailedPrecondition;
     if (done.code() == Code::kUnavailable && !registered_) {
       done = Unavailable(done.message() + "; this DataNode keeps trying: start the NameNode or correct dfs.namenode_address");
     }
-    SetState(done.WithContext("the NameNode " + options_.namenode.ToString()));
+    SetState(done.WithContext("the NameNode " + namenode_.ToString()));
     timer_.expires_after(refused ? kRefusedPause : kRetryPause);
-    while (!stopping_) {  // events wake, but do not shorten the pause
+    while (!stopping_ && !summoned_) {  // events wake, but do not shorten the pause
       const auto [error] = co_await timer_.async_wait(asio::as_tuple(asio::use_awaitable));
       if (!error) break;
     }
@@ -131,13 +140,29 @@ Task<Status> NameNodeLink::Step() {
   if (events_.overflowed() || Now() >= next_full_report_) report_due_ = true;
   if (report_due_) TUSK_CO_TRY(co_await Report({}));
   if (!buckets_due_.empty()) TUSK_CO_TRY(co_await Report({buckets_due_.begin(), buckets_due_.end()}));
+  if (MustSettle()) TUSK_CO_TRY(co_await Settle());
   if (Now() >= next_heartbeat_) TUSK_CO_TRY(co_await Heartbeat());
   TUSK_CO_TRY(co_await SendEvents());
   co_return OkStatus();
 }
 
+// A new leader deletes nothing until it knows what its predecessor's orders have done here (dfs/namenode/blocks/leadership.cc).
+Task<Status> NameNodeLink::Settle() {
+  const uint64_t epoch = epoch_;
+  Status ended = co_await pool_.Run([this] {
+    commands_.AwaitStaleDeletions();
+    return OkStatus();
+  });
+  TUSK_CO_TRY(std::move(ended));
+  TUSK_CO_TRY(co_await SendEvents());
+  if (!registered_ || report_due_ || !buckets_due_.empty() || events_.overflowed()) co_return OkStatus();
+  settled_epoch_ = epoch;
+  next_heartbeat_ = Now();
+  co_return OkStatus();
+}
+
 Task<void> NameNodeLink::WaitForWork() {
-  if (!registered_ || report_due_ || !buckets_due_.empty() || work_waiting_) {
+  if (!registered_ || report_due_ || MustSettle() || !buckets_due_.empty() || work_waiting_) {
     work_waiting_ = false;
     co_return;
   }
@@ -148,10 +173,13 @@ Task<void> NameNodeLink::WaitForWork() {
 
 Task<Status> NameNodeLink::Obey(uint64_t epoch) {
   NodeIdentity& identity = store_.identity();
-  if (epoch == identity.epoch()) co_return OkStatus();
-  Status obeyed = co_await pool_.Run([&identity, epoch] { return identity.Obey(epoch); });
+  Status obeyed;
+  if (epoch != 0 && epoch != identity.epoch()) obeyed = co_await pool_.Run([&identity, epoch] { return identity.Obey(epoch); });
   if (obeyed.code() == Code::kStaleEpoch) registered_ = false;
-  co_return obeyed;
+  if (!obeyed.ok()) co_return obeyed;
+  if (epoch != epoch_) settings_version_ = 0;  // another leader may have given the node other settings meanwhile
+  epoch_ = epoch;
+  co_return OkStatus();
 }
 
 Task<Status> NameNodeLink::Register() {
@@ -169,6 +197,7 @@ Task<Status> NameNodeLink::Register() {
     ToWire(store_.Highest(), request.initHighest());
     request.setDirectory(std::filesystem::absolute(store_.directory(0)).string());
     request.setDeclaredNew(declared_new);
+    request.setReportsToAll(true);
     ToWire(options_.self, request.initNode());
     request.setClusterId(identity.cluster());
     request.setVersion(std::string(Version()));
@@ -180,7 +209,7 @@ Task<Status> NameNodeLink::Register() {
     auto list = request.initDigest(static_cast<uint32_t>(buckets.size()));
     for (uint32_t i = 0; i < buckets.size(); ++i) list.set(i, buckets[i]);
   };
-  auto called = co_await client_.Call(options_.namenode, kRegister, fill, call_options());
+  auto called = co_await client_.Call(namenode_, kRegister, fill, call_options());
   TUSK_CO_ASSIGN(auto reply, std::move(called));
   const uint64_t cluster = reply->getClusterId();
   if (cluster == 0) co_return FailedPrecondition("it answers the registration without a cluster id; it is of another version");
@@ -191,11 +220,15 @@ Task<Status> NameNodeLink::Register() {
   });
   TUSK_CO_TRY(std::move(bound));
   // Before anything that waits: from now on the NameNode sends clients here, with tokens of these keys.
-  if (reply->getEpoch() >= identity.epoch()) keys_.Learn(reply->getKeys());
+  if (reply->getEpoch() == 0 || reply->getEpoch() >= identity.epoch()) newest_key_ = keys_.Learn(reply->getKeys());
+  if (reply->hasAddress()) address_ = reply->getAddress().cStr();
+  if (!group_.Claim(*this)) co_return Cancelled("another address names the same NameNode");
+  has_registered_ = true;
   Status obeyed = co_await Obey(reply->getEpoch());
   TUSK_CO_TRY(std::move(obeyed));
   if (reply->getHeartbeatMs() != 0) heartbeat_ = std::chrono::milliseconds(reply->getHeartbeatMs());
   registered_ = true;
+  settled_epoch_ = 0;
   next_registration_ = Now() + kRetryPause;
   report_due_ = reply->getReportAll();
   buckets_due_.clear();
@@ -267,7 +300,7 @@ Task<Status> NameNodeLink::SendPart(const ReportPart& part, std::span<const Bloc
       auto rest = request.initUnfinished(static_cast<uint32_t>(unfinished.size()));
       for (uint32_t i = 0; i < unfinished.size(); ++i) ToWire(unfinished[i], rest[i]);
     };
-    auto called = co_await client_.Call(options_.namenode, kBlockReport, fill, call_options());
+    auto called = co_await client_.Call(namenode_, kBlockReport, fill, call_options());
     TUSK_CO_ASSIGN(auto reply, std::move(called));
     Status obeyed = co_await Obey(reply->getEpoch());
     TUSK_CO_TRY(std::move(obeyed));
@@ -290,14 +323,16 @@ Task<Status> NameNodeLink::Heartbeat() {
   metrics_.remaining_bytes.Set(static_cast<double>(space.remaining));
   metrics_.connections.Set(static_cast<double>(options_.open_connections ? options_.open_connections() : 0));
   metrics_.machine.Update();
-  const auto peers = options_.peer_latencies ? options_.peer_latencies() : std::vector<PeerLatency>();
+  const auto peers = options_.peer_latencies && epoch_ != 0 ? options_.peer_latencies() : std::vector<PeerLatency>();
   auto fill = [&](wire::HeartbeatRequest::Builder request) {
     request.setNode(options_.self.id.value());
     request.setCapacity(space.capacity);
     request.setUsed(space.used);
     request.setRemaining(space.remaining);
     request.setBlocks(blocks);
-    request.setNewestKey(keys_.newest());
+    request.setNewestKey(newest_key_);
+    request.setSettledEpoch(settled_epoch_);
+    request.setLeaderStarted(group_.HasStartedLeader());
     request.setSettings(settings_version_);
     auto folders = request.initFolders(static_cast<uint32_t>(figures.size()));
     for (uint32_t i = 0; i < figures.size(); ++i) {
@@ -318,13 +353,20 @@ Task<Status> NameNodeLink::Heartbeat() {
       seen[i].setMedianMicros(peers[i].median_micros);
     }
   };
-  auto called = co_await client_.Call(options_.namenode, kHeartbeat, fill, call_options());
+  auto called = co_await client_.Call(namenode_, kHeartbeat, fill, call_options());
   TUSK_CO_ASSIGN(auto reply, std::move(called));
   Status obeyed = co_await Obey(reply->getEpoch());
   TUSK_CO_TRY(std::move(obeyed));
-  store_.identity().HearOfGeneration(reply->getLastGeneration());
-  TakeSettings(*reply);
+  started_ = reply->getStarted();
+  if (epoch_ != 0) {
+    store_.identity().HearOfGeneration(reply->getLastGeneration());
+    TakeSettings(*reply);
+  }
   Execute(reply->getCommands());
+  if (!registered_) co_return OkStatus();
+  std::vector<std::string> members;
+  for (const auto member : reply->getNamenodes()) members.emplace_back(member.cStr());
+  group_.TakeMembers(*this, epoch_ != 0, members);
   co_return OkStatus();
 }
 
@@ -349,6 +391,7 @@ Task<void> NameNodeLink::WatchOrders() {
     }
     if (*given == seen) continue;
     seen = *given;
+    summoned_ = true;
     next_heartbeat_ = Now();
     Wake();
   }
@@ -361,7 +404,7 @@ Task<std::optional<uint64_t>> NameNodeLink::AwaitOrders(uint64_t seen) {
     request.setNode(options_.self.id.value());
     request.setSeen(seen);
   };
-  auto called = co_await client_.Call(options_.namenode, kAwaitOrders, fill, call_options());
+  auto called = co_await client_.Call(namenode_, kAwaitOrders, fill, call_options());
   if (!called.ok()) co_return std::nullopt;
   co_return (*called)->getGiven();
 }
@@ -388,7 +431,7 @@ Task<Status> NameNodeLink::SendEvents() {
       auto failed = request.initFailedCopies(static_cast<uint32_t>(failed_copies.size()));
       for (uint32_t i = 0; i < failed_copies.size(); ++i) ToWire(failed_copies[i], failed[i]);
     };
-    auto called = co_await client_.Call(options_.namenode, kBlockEvents, fill, call_options());
+    auto called = co_await client_.Call(namenode_, kBlockEvents, fill, call_options());
     Status obeyed = called.status();
     if (called.ok()) obeyed = co_await Obey((*called)->getEpoch());
     if (!obeyed.ok()) {
@@ -397,30 +440,34 @@ Task<Status> NameNodeLink::SendEvents() {
     }
     events_.Delivered();
     Execute((*called)->getCommands());
+    // Events that have come since wait for the next step, so that a busy node still sends heartbeats.
+    if (batch.size() < options_.event_batch) break;
   }
   co_return OkStatus();
 }
 
 void NameNodeLink::Execute(capnp::List<wire::Command>::Reader commands) {
+  const bool leads = epoch_ != 0 && epoch_ >= store_.identity().epoch();
   for (const auto command : commands) {
+    if (!leads && !MayComeFromStandby(command)) continue;
     switch (command.which()) {
       case wire::Command::TRANSFER: {
         std::vector<DataNodeInfo> targets;
         for (const auto target : command.getTransfer().getTargets()) targets.push_back(FromWire(target));
         commands_.Copy(FromWire(command.getTransfer().getBlock()), std::move(targets),
                        std::string(AsView(command.getTransfer().getToken())),
-                       {command.getTransfer().getBytesPerSecond(), command.getTransfer().getMove()});
+                       {command.getTransfer().getBytesPerSecond(), command.getTransfer().getMove()}, epoch_);
         break;
       }
       case wire::Command::RELOCATE: {
         const auto relocate = command.getRelocate();
-        commands_.Relocate(FromWire(relocate.getBlock()), StorageTypeOf(relocate.getStorage()), relocate.getBytesPerSecond());
+        commands_.Relocate(FromWire(relocate.getBlock()), StorageTypeOf(relocate.getStorage()), relocate.getBytesPerSecond(), epoch_);
         break;
       }
       case wire::Command::INVALIDATE: {
         std::vector<Block> blocks;
         for (const auto block : command.getInvalidate()) blocks.push_back(FromWire(block));
-        commands_.Invalidate(std::move(blocks));
+        commands_.Invalidate(std::move(blocks), epoch_);
         break;
       }
       case wire::Command::RECOVER: {
@@ -429,6 +476,7 @@ void NameNodeLink::Execute(capnp::List<wire::Command>::Reader commands) {
         for (const auto node : recover.getNodes()) order.nodes.push_back(FromWire(node));
         if (recover.getTruncate()) order.truncate_to = recover.getTruncateTo();
         order.token = AsView(recover.getToken());
+        order.epoch = epoch_;
         order.give_up_absent = recover.getGiveUpAbsent();
         for (const uint64_t node : recover.getDead()) order.dead.emplace_back(node);
         if (options_.recover) options_.recover(std::move(order));
@@ -446,7 +494,7 @@ void NameNodeLink::Execute(capnp::List<wire::Command>::Reader commands) {
         LOG(INFO) << "an operator has ordered this DataNode to shut down";
         if (options_.shutdown) options_.shutdown();
         break;
-      case wire::Command::KEYS: keys_.Learn(command.getKeys()); break;
+      case wire::Command::KEYS: newest_key_ = keys_.Learn(command.getKeys()); break;
       default: LOG(WARNING) << "ignoring an order that this DataNode does not know; the NameNode is newer"; break;
     }
   }

@@ -2,6 +2,7 @@
 
 #include <cstring>
 
+#include "dfs/client/uri.h"
 #include "dfs/mount/mount.h"
 
 namespace tusk::dfs::mount {
@@ -38,7 +39,7 @@ Status Refused(const std::string& what) { return FailedPrecondition(what + "; th
 
 Status Serve(const ClientOptions& client, const SessionOptions& options) {
   Mount mount(client);
-  std::vector<std::string> words = {"tusk mount", "-o", "subtype=tusk,fsname=hdfs://" + client.namenode.ToString()};
+  std::vector<std::string> words = {"tusk mount", "-o", "subtype=tusk,fsname=" + UriOf(client)};
   for (const std::string& option : options.options) words.insert(words.end(), {"-o", option});
   std::vector<char*> arguments;
   for (std::string& word : words) arguments.push_back(word.data());

@@ -70,8 +70,6 @@ struct NotObeyed {
   std::string_view instead;
 };
 constexpr NotObeyed kRefused[] = {
-    {"dfs.nameservices", "",
-     "names of whole clusters are not resolved; write the NameNode's address: fs.defaultFS=hdfs://HOST:PORT"},
     {"fs.trash.interval", "0|0.0", "the NameNode keeps the trash; set its interval with: tusk config set dfs.trash_interval 24h"},
     {"dfs.user.home.dir.prefix", "/user|/user/", "relative paths begin in /user/NAME; write whole paths"},
     {"dfs.checksum.type", "CRC32C", "every block has checksums of the type CRC32C"},

@@ -4,7 +4,9 @@
 
 #include "common/base/try.h"
 #include "common/base/units.h"
+#include "common/text/ascii.h"
 #include "dfs/protocol/hadoop_settings.h"
+#include "dfs/protocol/nameservice.h"
 #include "dfs/protocol/settings.h"
 
 namespace tusk::dfs {
@@ -16,6 +18,12 @@ bool LooksLikeOurs(const std::string& name, const config::Config::Schema& schema
   if (dot == std::string::npos || name.find_first_of(".-", dot + 1) != std::string::npos) return false;
   const std::string_view section = std::string_view(name).substr(0, dot + 1);
   return std::any_of(schema.begin(), schema.end(), [&](const auto& part) { return part.front()->name.starts_with(section); });
+}
+
+std::string DefaultFileSystem(const config::Config& config) {
+  const std::string name = config.Get(kNameService);
+  const std::string addresses = config.Get(kNameNodeAddress);
+  return "hdfs://" + (name.empty() ? std::string(text::Trim(std::string_view(addresses).substr(0, addresses.find(',')))) : name);
 }
 
 }  // namespace
@@ -33,7 +41,7 @@ Result<NamedTexts> SettingsOfProperties(const NamedTexts& properties, const conf
     TUSK_ASSIGN(const HadoopMeaning meaning, FromHadoopProperty(address ? "fs.defaultFS" : name, value));
     if (meaning) {
       if (known.InfoOf(meaning->name) != nullptr) settings.emplace_back(meaning->name, meaning->value);
-    } else if (LooksLikeOurs(name, schema)) {
+    } else if (name != "dfs.nameservices" && LooksLikeOurs(name, schema)) {
       settings.emplace_back(name, value);
     }
   }
@@ -41,6 +49,7 @@ Result<NamedTexts> SettingsOfProperties(const NamedTexts& properties, const conf
 }
 
 std::optional<std::string> PropertyValue(const config::Config& config, std::string_view name) {
+  if (auto value = NameServiceProperty(config, name)) return value;
   const std::optional<HadoopSetting> hadoop = SettingOfHadoop(name);
   const SettingInfo* info = config.InfoOf(hadoop ? hadoop->setting : name);
   if (info == nullptr) return std::nullopt;
@@ -56,7 +65,7 @@ std::optional<std::string> PropertyValue(const config::Config& config, std::stri
     }
     case config::Kind::kText: {
       const std::string text = config.Get(static_cast<const Setting<std::string>&>(*info));
-      return hadoop && hadoop->property == "fs.defaultFS" ? "hdfs://" + text : text;
+      return hadoop && hadoop->property == "fs.defaultFS" ? DefaultFileSystem(config) : text;
     }
   }
   return std::nullopt;

@@ -18,6 +18,7 @@ using NamedTexts = std::vector<std::pair<std::string, std::string>>;
 
 // The settings of `schema` that the properties stand for: its own names for themselves, others as hadoop_settings.h has them; what
 // cannot change a result is left out. A name that looks like a setting of ours stays, so that Config::Load says what was meant.
+// The name of a file system stays as it is, for nameservice.h to resolve.
 Result<NamedTexts> SettingsOfProperties(const NamedTexts& properties, const config::Config::Schema& schema);
 
 // The value under either name, as Hadoop writes it: sizes in bytes, "hdfs://h:8020" for fs.defaultFS, times in the unit of the

@@ -57,7 +57,7 @@ Result<std::string> AbsoluteWord(const FileSystem& fs, const std::string& word) 
     return InvalidArgument("`" + word + "' is a file of this machine, and here a path of the DFS is meant; -put and -get copy " +
                            "between them");
   }
-  return AbsolutePath(fs.Uri(), fs.HomeDirectory(), word);
+  return AbsolutePath(fs.Uri(), fs.HomeDirectory(), word, fs.NameNodes());
 }
 
 std::string Shell::Shown(std::string_view path) const { return cli::ListedName(spelling.Of(path)); }

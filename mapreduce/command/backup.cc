@@ -17,7 +17,7 @@ Result<std::string> ReadJournalCopy(const std::string& file) {
 
 Status BackUpJobTracker(const config::Config& config, const std::string& file) {
   TUSK_ASSIGN(const net::Endpoint address, net::ParseEndpoint(config.Get(kJobTrackerAddress)));
-  return metadata::Download(address, jobtracker::kBackUpJournal, "", storage::Disk::Posix(), file).status();
+  return metadata::Download({address}, jobtracker::kBackUpJournal, "", storage::Disk::Posix(), file).status();
 }
 
 Result<std::string> DescribeJobTrackerBackup(const std::string& file) {

@@ -7,6 +7,7 @@
 #include "common/config/config.h"
 #include "common/text/ascii.h"
 #include "dfs/protocol/hadoop_settings.h"
+#include "dfs/protocol/nameservice.h"
 #include "dfs/protocol/settings.h"
 #include "mapreduce/protocol/settings.h"
 
@@ -136,11 +137,12 @@ Result<std::optional<bool>> JobProperties::TakeSwitch(std::string_view name) {
 }
 
 Result<std::vector<std::string>> JobProperties::Rest(std::vector<std::string>* ignored) const {
-  std::vector<std::string> settings;
+  dfs::NamedTexts settings, properties;
   const config::Config ours = config::Config::Defaults({dfs::kDfsSettings, kMapReduceSettings});
   for (const auto& [today, given] : left_) {
+    properties.emplace_back(given.name, given.value);
     if (ours.InfoOf(given.name) != nullptr) {
-      settings.push_back(given.name + "=" + given.value);
+      settings.emplace_back(given.name, given.value);
       continue;
     }
     for (const Refused& row : kRefused) {
@@ -148,12 +150,15 @@ Result<std::vector<std::string>> JobProperties::Rest(std::vector<std::string>* i
       return InvalidArgument("the property " + given.name + " cannot be obeyed here; " + std::string(row.instead));
     }
     TUSK_ASSIGN(const dfs::HadoopMeaning meaning, dfs::FromHadoopProperty(given.name, given.value));
-    if (meaning) settings.push_back(meaning->name + "=" + meaning->value);
+    if (meaning) settings.emplace_back(meaning->name, meaning->value);
     if (!meaning && (today.starts_with("mapreduce.") || today.starts_with("mapred.") || today.starts_with("stream."))) {
       ignored->push_back(given.name);
     }
   }
-  return settings;
+  TUSK_ASSIGN(const dfs::NamedTexts resolved, dfs::ResolveHadoopNames(settings, properties));
+  std::vector<std::string> assignments;
+  for (const auto& [name, value] : resolved) assignments.push_back(name + "=" + value);
+  return assignments;
 }
 
 Result<uint32_t> WholeNumber(std::string_view what, std::string_view text, uint32_t least) {

@@ -7,6 +7,7 @@
 #include "common/config/usual_file.h"
 #include "common/observe/settings.h"
 #include "common/security/use_security.h"
+#include "dfs/protocol/nameservice.h"
 #include "dfs/protocol/settings.h"
 #include "mapreduce/hadoop_streaming/send_files.h"
 #include "mapreduce/hadoop_streaming/streaming_command.h"
@@ -33,6 +34,7 @@ Result<std::shared_ptr<dfs::FileSystem>> Connect(const StreamingCommand& command
     sources.flags.emplace_back(value.substr(0, equals), value.substr(equals + 1));
   }
   sources.allow_unknown_sections = true;
+  TUSK_TRY(dfs::ResolveOwnName(&sources));
   TUSK_ASSIGN(const auto config, security::LoadAndUse({dfs::kDfsSettings, kMapReduceSettings, observe::kLogSettings}, sources));
   TUSK_ASSIGN(const auto options, dfs::ClientOptions::FromConfig(config));
   *staging = config.Get(kStagingDir);

@@ -236,7 +236,7 @@ Status JobTracker::Impl::Listen(const config::Config& config) {
   if (!surroundings.file_system) {
     TUSK_ASSIGN(namenode, net::ParseEndpoint(config.Get(dfs::kNameNodeAddress), kNameNodePort));
     token_follower = security::TokenFollower::Start(
-        {.namenode = *namenode, .running_jobs = [this] { return loop.CallBlocking([this] { return JobsWithTokens(); }); }});
+        {.namenodes = {*namenode}, .running_jobs = [this] { return loop.CallBlocking([this] { return JobsWithTokens(); }); }});
   }
   Service::Options options{config.Get(kHeartbeatInterval), static_cast<uint32_t>(config.Get(kMaxAttempts)), staging,
                            [this] { return RepairStaging(); }};

@@ -6,6 +6,7 @@
 #include "common/config/usual_file.h"
 #include "common/observe/settings.h"
 #include "common/security/use_security.h"
+#include "dfs/protocol/nameservice.h"
 #include "dfs/protocol/settings.h"
 #include "mapreduce/protocol/settings.h"
 
@@ -26,6 +27,10 @@ std::optional<config::Config> LoadClientConfig(const std::string& program, const
   }
   // The cluster's file also has sections of daemons that a client does not know.
   sources.allow_unknown_sections = true;
+  if (const Status resolved = dfs::ResolveOwnName(&sources); !resolved.ok()) {
+    cli::Fail(program, resolved);
+    return std::nullopt;
+  }
   auto config = security::LoadAndUse({dfs::kDfsSettings, kMapReduceSettings, observe::kLogSettings, more}, sources);
   if (config.ok()) return std::move(config).value();
   cli::Fail(program, config.status());

@@ -186,7 +186,7 @@ class Session {
     for (const std::string& name : names) {
       const auto path = flags_.line.values.find(name);
       if (path == flags_.line.values.end()) continue;
-      TUSK_ASSIGN(path->second, dfs::AbsolutePath(fs_->Uri(), fs_->HomeDirectory(), path->second));
+      TUSK_ASSIGN(path->second, dfs::AbsolutePath(fs_->Uri(), fs_->HomeDirectory(), path->second, fs_->NameNodes()));
     }
     return OkStatus();
   }

@@ -2,6 +2,7 @@
 
 #include <glog/logging.h>
 
+#include <array>
 #include <optional>
 
 #include "common/base/clock.h"
@@ -23,6 +24,7 @@ constexpr auto kIdleConnection = std::chrono::minutes(2);
 // faster to wait for that than to send them elsewhere. Less than what a reader waits before it asks another replica and gives up.
 constexpr std::chrono::milliseconds kPatienceForKeys{2'000};
 constexpr size_t kMaxRequestBytes = 256 << 10;  // a pipeline of 512 nodes fits
+constexpr size_t kDrainBytes = 16 << 10;
 
 struct Wanted {
   BlockId block;
@@ -67,7 +69,12 @@ Status ServeRequest(PipelineContext& context, net::Socket& socket, wire::DataReq
   context.keys.AwaitFirst(kPatienceForKeys);
   if (Status allowed = context.keys.Check(token, wanted.block, wanted.modes); !allowed.ok()) {
     context.metrics.refused.Increment();
-    return WriteErrorReply(socket, allowed, context.self.value());
+    TUSK_TRY(WriteErrorReply(socket, allowed, context.self.value()));
+    if (!request.isWrite() || !request.getWrite().getWhole()) return OkStatus();
+    // A packet follows the request. Closing before it is read would reset the connection, and the writer would miss the reply.
+    std::array<std::byte, kDrainBytes> scratch;
+    EndAfterError(socket, scratch);
+    return allowed;
   }
   const bool copy =
       request.which() == wire::DataRequest::WRITE && request.getWrite().getStage() == wire::WriteBlock::Stage::TRANSFER;

@@ -1,5 +1,7 @@
 #include "dfs/datanode/store/node_identity.h"
 
+#include <glog/logging.h>
+
 #include <algorithm>
 
 #include "common/base/try.h"
@@ -51,17 +53,19 @@ Status NodeIdentity::InEachFolder(const F& change) {
 }
 
 Status NodeIdentity::BindCluster(uint64_t cluster) {
+  std::lock_guard lock(change_mutex_);
   return InEachFolder([&](FolderIdentity& folder) { return folder.BindCluster(cluster); });
 }
 
 Status NodeIdentity::Obey(uint64_t epoch) {
+  std::lock_guard lock(change_mutex_);
   if (epoch < epoch_) {
     return Status(Code::kStaleEpoch, "a NameNode of epoch " + std::to_string(epoch) + " gave an order, but epoch " +
                                          std::to_string(epoch_) + " has been obeyed already; the order is ignored");
   }
   TUSK_TRY(InEachFolder([&](FolderIdentity& folder) { return folder.Obey(epoch); }));
-  uint64_t known = epoch_;
-  while (known < epoch && !epoch_.compare_exchange_weak(known, epoch)) continue;
+  LOG_IF(INFO, epoch > epoch_) << "this DataNode obeys epoch " << epoch << " from now on";
+  epoch_ = epoch;
   return OkStatus();
 }
 

@@ -7,6 +7,7 @@
 
 #include <atomic>
 #include <functional>
+#include <mutex>
 #include <vector>
 
 #include "dfs/datanode/store/folder_identity.h"
@@ -38,6 +39,7 @@ class NodeIdentity {
   const std::function<bool(size_t)> in_use_;
   const std::function<void(size_t, const Status&)> failed_;
   DataNodeId node_;
+  std::mutex change_mutex_;  // several NameNodes may answer at once
   std::atomic<uint64_t> epoch_{0};
   std::atomic<uint64_t> last_generation_{0};
 };

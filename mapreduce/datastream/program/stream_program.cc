@@ -18,12 +18,19 @@ namespace {
 
 constexpr std::chrono::seconds kNameNodePatience{10};
 
-// The address by which other machines of the cluster reach this one: that of its way to the NameNode.
+// The address by which other machines of the cluster reach this one: that of its way to a NameNode.
 Result<std::string> OwnHost(const dfs::FileSystem& files) {
-  const std::string uri = files.Uri();
-  TUSK_ASSIGN(const auto namenode, net::ParseEndpoint(uri.substr(uri.find("//") + 2)));
-  TUSK_ASSIGN(const net::Socket socket, net::Socket::Connect(namenode, kNameNodePatience, {.foreign = true}));
-  return socket.LocalAddress();
+  const std::vector<net::Endpoint> namenodes = files.NameNodes();
+  Status failure = Unavailable("the address of the NameNode of " + files.Uri() + " is not known");
+  // A machine that is down must not delay a start while another NameNode answers, so each gets a short try first.
+  for (const std::chrono::seconds patience : {std::chrono::seconds(1), kNameNodePatience}) {
+    for (const net::Endpoint& namenode : namenodes) {
+      const auto socket = net::Socket::Connect(namenode, patience, {.foreign = true});
+      if (socket.ok()) return socket->LocalAddress();
+      failure = socket.status();
+    }
+  }
+  return failure;
 }
 
 }  // namespace
