@@ -7,6 +7,7 @@
 #include <atomic>
 #include <chrono>
 #include <functional>
+#include <future>
 #include <map>
 #include <mutex>
 #include <set>
@@ -47,7 +48,7 @@ class FakeNameNode {
       co_return Register(request, reply);
     });
     server_.Handle(kHeartbeat, [this](const rpc::CallContext&, auto request, auto reply) -> Task<Status> {
-      co_return Answer(request, reply, [] {});
+      co_return Answer(request, reply, [&] { Heartbeat(request, reply); });
     });
     server_.Handle(kBlockReport, [this](const rpc::CallContext&, auto request, auto reply) -> Task<Status> {
       co_return Answer(request, reply, [&] { Report(request); });
@@ -59,12 +60,34 @@ class FakeNameNode {
     if (!started.ok()) LOG(FATAL) << started;
   }
   ~FakeNameNode() {
+    Thaw();
     server_.Stop();
     loop_.Stop();
   }
 
   uint16_t port() const { return server_.port(); }
-  void SetEpoch(uint64_t epoch) { epoch_ = epoch; }
+  void SetEpoch(uint64_t epoch) { epoch_ = epoch; }  // 0: it is a standby
+  void SetMembers(std::vector<std::string> addresses) {
+    std::lock_guard lock(mutex_);
+    members_ = std::move(addresses);
+  }
+  // Stops its loop, as SIGSTOP would: connections stay open, and nothing is answered.
+  void Freeze() {
+    frozen_ = true;
+    std::promise<void> stopped;
+    auto done = stopped.get_future();
+    loop_.Post([this, promise = std::make_shared<std::promise<void>>(std::move(stopped))] {
+      promise->set_value();
+      frozen_.wait(true);
+    });
+    done.wait();
+  }
+  void Thaw() {
+    frozen_ = false;
+    frozen_.notify_all();
+  }
+  int calls() const { return calls_; }  // without registrations
+  uint64_t settled_epoch() const { return settled_epoch_; }
   // From now on a node that registers is asked only for the buckets in which its digest differs.
   void CompareDigests() { compare_digests_ = true; }
   void Forget(DataNodeId node, const Block& block) {
@@ -124,6 +147,7 @@ class FakeNameNode {
     reply.setClusterId(cluster_);
     reply.setEpoch(epoch_);
     reply.setHeartbeatMs(20);
+    reply.setAddress("127.0.0.1:" + std::to_string(port()));
     reply.setReportAll(!compare_digests_);
     if (compare_digests_) {
       InventoryDigest known;
@@ -145,6 +169,7 @@ class FakeNameNode {
   Status Answer(Request request, Reply reply, F take) {
     std::lock_guard lock(mutex_);
     reply.setEpoch(epoch_);
+    ++calls_;
     if (!known_.contains(request.getNode())) {
       reply.initCommands(1)[0].setRegister();
       return OkStatus();
@@ -154,6 +179,12 @@ class FakeNameNode {
     auto commands = reply.initCommands(static_cast<uint32_t>(orders.size()));
     for (uint32_t i = 0; i < orders.size(); ++i) orders[i](commands[i]);
     return OkStatus();
+  }
+
+  void Heartbeat(wire::HeartbeatRequest::Reader request, wire::HeartbeatReply::Builder reply) {
+    settled_epoch_ = request.getSettledEpoch();
+    auto members = reply.initNamenodes(static_cast<uint32_t>(members_.size()));
+    for (uint32_t i = 0; i < members.size(); ++i) members.set(i, members_[i]);
   }
 
   void Report(wire::BlockReportRequest::Reader request) {
@@ -187,7 +218,11 @@ class FakeNameNode {
 
   const uint64_t cluster_;
   std::atomic<uint64_t> epoch_;
+  std::atomic<uint64_t> settled_epoch_{0};
+  std::atomic<int> calls_{0};
+  std::atomic<bool> frozen_{false};
   mutable std::mutex mutex_;
+  std::vector<std::string> members_;
   std::map<uint64_t, std::vector<Order>> orders_;
   std::map<uint64_t, int> registrations_;
   std::set<uint64_t> known_;

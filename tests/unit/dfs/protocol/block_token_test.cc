@@ -45,6 +45,18 @@ TEST(BlockTokenTest, HasTheBytesOfItsFormat) {
       "0101030003000000502be6cf8b0100004d00000000000000616e6e777a0a9c56fd248f256e3b5710c4ac418fabb252c5821bcfcb09ad5282055cf7");
 }
 
+// As above, with struct.pack('<BBHIqQQ', 2, 1, 3, 3, 1700000050000, 77, 9).
+TEST(BlockTokenTest, CarriesASignedEpochInVersionTwo) {
+  BlockToken token = Token();
+  token.epoch = 9;
+  std::string bytes = MintToken(token, Key());
+  EXPECT_EQ(Hex(bytes), "0201030003000000502be6cf8b0100004d000000000000000900000000000000616e6e"
+                        "fa65d607d4e9a79707d01e85e3f9b92d4d8abc6a47df9c87d03c5daea93ada87");
+  EXPECT_EQ(*DecodeToken(bytes), token);
+  bytes[24] = 10;
+  EXPECT_EQ(Verify(bytes, 77, kReadAccess, kNow).code(), Code::kPermissionDenied);
+}
+
 TEST(BlockTokenTest, IsRefusedForAnotherBlockOrAnotherUse) {
   const std::string bytes = MintToken(Token(), Key());
   EXPECT_EQ(Verify(bytes, 78, kReadAccess, kNow).code(), Code::kPermissionDenied);
