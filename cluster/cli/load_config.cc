@@ -13,7 +13,7 @@ namespace {
 void AppendTo(NamedTexts& all, const NamedTexts& more) { all.insert(all.end(), more.begin(), more.end()); }
 
 Result<NamedTexts> SettingsOfFiles(const std::vector<std::string>& paths, const std::string& command, bool tell,
- NamedTexts* properties) {
+                                   NamedTexts* properties) {
   NamedTexts settings;
   for (const std::string& path : paths) {
     TUSK_ASSIGN(const HadoopFileSettings file, ReadHadoopFile(path));

@@ -46,8 +46,8 @@ Result<Downloaded> DownloadOnce(const rpc::LeaderClient& client, TransferMethod 
 
 }  // namespace
 
-Result<Downloaded> Download(const std::vector<net::Endpoint>& masters, TransferMethod method, const std::string& user, storage::Disk& disk,
-                            const std::string& path) {
+Result<Downloaded> Download(const std::vector<net::Endpoint>& masters, TransferMethod method, const std::string& user,
+                            storage::Disk& disk, const std::string& path) {
   LoopThread loop("backup");
   rpc::Client client(loop, {});
   const rpc::LeaderClient leader(client, masters);
@@ -56,7 +56,8 @@ Result<Downloaded> Download(const std::vector<net::Endpoint>& masters, TransferM
     TUSK_ASSIGN(const auto file, disk.Open(path, storage::OpenMode::kTruncate));
     auto result = DownloadOnce(leader, method, user, *file);
     if (result.status().code() == Code::kUnimplemented) {
-      return result.status().WithContext(leader.current().ToString() + " runs a version without online backups; upgrade it first");
+      return result.status().WithContext(leader.current().ToString() +
+                                         " runs a version without online backups; upgrade it first");
     }
     if (result.status().code() != Code::kAborted || std::chrono::steady_clock::now() > deadline) return result;
     std::this_thread::sleep_for(kTransferPause);

@@ -24,7 +24,7 @@ struct Downloaded {
   SmallFiles small_files;
 };
 // Downloads from whichever of `masters` answers, and starts again if another one takes over meanwhile.
-Result<Downloaded> Download(const std::vector<net::Endpoint>& masters, TransferMethod method, const std::string& user, storage::Disk& disk,
-                            const std::string& path);
+Result<Downloaded> Download(const std::vector<net::Endpoint>& masters, TransferMethod method, const std::string& user,
+                            storage::Disk& disk, const std::string& path);
 
 }  // namespace tusk::metadata

@@ -4,6 +4,23 @@
 #include "dfs/protocol/convert.h"
 
 namespace tusk::dfs::datanode {
+namespace {
+
+// Shorter than a writer waits for a silent DataNode (dfs.peer_silence).
+constexpr std::chrono::milliseconds kPatienceForExpectedKey{500};
+
+}  // namespace
+
+BlockKeys::Expected::Expected(BlockKeys& keys) : keys_(keys) {
+  std::lock_guard lock(keys_.mutex_);
+  ++keys_.expected_;
+}
+
+BlockKeys::Expected::~Expected() {
+  std::lock_guard lock(keys_.mutex_);
+  --keys_.expected_;
+  keys_.learnt_.notify_all();
+}
 
 uint32_t BlockKeys::Learn(capnp::List<wire::BlockKey>::Reader keys) {
   std::vector<BlockKey> learnt;
@@ -45,7 +62,8 @@ Status BlockKeys::Check(std::string_view token, BlockId block, uint8_t modes) co
   TUSK_ASSIGN(const BlockToken decoded, DecodeToken(token));
   BlockKey key;
   {
-    std::lock_guard lock(mutex_);
+    std::unique_lock lock(mutex_);
+    learnt_.wait_for(lock, kPatienceForExpectedKey, [&] { return keys_.contains(decoded.key) || expected_ == 0 || closed_; });
     const auto found = keys_.find(decoded.key);
     if (found == keys_.end()) {
       return Status(Code::kPermissionDenied,
@@ -61,7 +79,8 @@ Status BlockKeys::Check(std::string_view token, BlockId block, uint8_t modes) co
   const Status current = fence_(decoded.epoch);
   if (current.code() != Code::kStaleEpoch) return current;
   return Status(Code::kStaleEpoch, "the token of block " + std::to_string(block.value()) + " is of epoch " +
-                                       std::to_string(decoded.epoch) + ", and another NameNode has taken over since; ask it for a new one");
+                                       std::to_string(decoded.epoch) +
+                                       ", and another NameNode has taken over since; ask it for a new one");
 }
 
 }  // namespace tusk::dfs::datanode

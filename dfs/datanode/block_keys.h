@@ -23,6 +23,18 @@ namespace tusk::dfs::datanode {
 
 class BlockKeys {
  public:
+  // Exists while the node registers with a NameNode, which may send clients here before its keys have arrived. Check then waits a
+  // moment for a key that it does not know.
+  class Expected {
+   public:
+    explicit Expected(BlockKeys& keys);
+    ~Expected();
+    Expected(const Expected&) = delete;
+
+   private:
+    BlockKeys& keys_;
+  };
+
   explicit BlockKeys(const Clock& clock = Clock::System()) : clock_(clock) {}
 
   // `fence` returns kStaleEpoch for an epoch that is over, and may block. Call this before the first Check.
@@ -43,6 +55,7 @@ class BlockKeys {
   mutable std::mutex mutex_;
   mutable std::condition_variable learnt_;
   bool closed_ = false;
+  int expected_ = 0;
   std::unordered_map<uint32_t, BlockKey> keys_;
   uint32_t newest_ = 0;
 };

@@ -21,9 +21,12 @@ CommandRunner::CommandRunner(PipelineContext& context, size_t copy_streams, std:
       moves_({.name = "dn-move", .threads = kMoves, .queue_limit = 1'000}),
       deletions_({.name = "dn-delete", .threads = 1, .queue_limit = 10'000}) {}
 
-bool CommandRunner::IsOver(uint64_t epoch) const { return context_.sockets.stopped() || epoch < context_.store.identity().epoch(); }
+bool CommandRunner::IsOver(uint64_t epoch) const {
+  return context_.sockets.stopped() || epoch < context_.store.identity().epoch();
+}
 
-void CommandRunner::Copy(const Block& block, std::vector<DataNodeInfo> targets, std::string token, const CopyRate& rate, uint64_t epoch) {
+void CommandRunner::Copy(const Block& block, std::vector<DataNodeInfo> targets, std::string token, const CopyRate& rate,
+                         uint64_t epoch) {
   {
     std::lock_guard lock(mutex_);
     if (!copying_.insert(block.id).second) return;

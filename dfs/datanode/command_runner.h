@@ -42,7 +42,7 @@ class CommandRunner {
   std::mutex mutex_;
   std::condition_variable deleted_;
   std::optional<uint64_t> deleting_epoch_;  // of the deletion that is running
-  std::set<BlockId> copying_;  // under way or waiting
+  std::set<BlockId> copying_;               // under way or waiting
   WorkerPool copies_;
   WorkerPool moves_;
   WorkerPool deletions_;

@@ -54,7 +54,7 @@ struct DataNode::Impl {
     TUSK_TRY(StartHttp());
 
     commands = std::make_unique<CommandRunner>(*context, static_cast<size_t>(config.Get(kReplicationStreams)),
-[this](const Block& block) { links.CopyFailed(block); });
+                                               [this](const Block& block) { links.CopyFailed(block); });
     pool.emplace(WorkerPool::Options{.name = "dn-disk", .threads = kDiskThreads, .queue_limit = 64});
     loop.emplace("datanode");
     client = std::make_unique<rpc::Client>(*loop, rpc::Client::Options{});
@@ -66,10 +66,8 @@ struct DataNode::Impl {
     options.heartbeat = config.Get(kHeartbeatInterval);
     options.full_report = config.Get(kFullReportInterval);
     options.peer_latencies = [this] { return latencies.Take(); };
-    recoveries =
-        std::make_unique<BlockRecovery>(*context, [this, instance = options.instance](const RecoveryResult& result) {
-          return CommitRecovery(instance, result);
-        });
+    recoveries = std::make_unique<BlockRecovery>(
+        *context, [this, instance = options.instance](const RecoveryResult& result) { return CommitRecovery(instance, result); });
     options.settings = [this](const auto& settings) { TakeSettings(settings); };
     options.recover = [this](RecoveryOrder order) { recoveries->Submit(std::move(order)); };
     options.open_connections = [this] { return static_cast<uint32_t>(data_server->connections()); };
@@ -84,14 +82,14 @@ struct DataNode::Impl {
   Status CommitRecovery(uint64_t instance, const RecoveryResult& result) {
     return rpc::LeaderClient(*client, links.Endpoints())
         .CallBlocking(kCommitRecovery,
-                       [&](wire::CommitRecoveryRequest::Builder request) {
-                         request.setNode(self.id.value());
-                         request.setInstance(instance);
-                         ToWire(result.block, request.initBlock());
-                         request.setOldGeneration(result.old_generation.value());
-                         auto nodes = request.initNodes(static_cast<uint32_t>(result.nodes.size()));
-                         for (uint32_t i = 0; i < nodes.size(); ++i) nodes.set(i, result.nodes[i].value());
-                       })
+                      [&](wire::CommitRecoveryRequest::Builder request) {
+                        request.setNode(self.id.value());
+                        request.setInstance(instance);
+                        ToWire(result.block, request.initBlock());
+                        request.setOldGeneration(result.old_generation.value());
+                        auto nodes = request.initNodes(static_cast<uint32_t>(result.nodes.size()));
+                        for (uint32_t i = 0; i < nodes.size(); ++i) nodes.set(i, result.nodes[i].value());
+                      })
         .status();
   }
 

@@ -209,6 +209,7 @@ Task<Status> NameNodeLink::Register() {
     auto list = request.initDigest(static_cast<uint32_t>(buckets.size()));
     for (uint32_t i = 0; i < buckets.size(); ++i) list.set(i, buckets[i]);
   };
+  const BlockKeys::Expected expected(keys_);
   auto called = co_await client_.Call(namenode_, kRegister, fill, call_options());
   TUSK_CO_ASSIGN(auto reply, std::move(called));
   const uint64_t cluster = reply->getClusterId();
@@ -461,7 +462,8 @@ void NameNodeLink::Execute(capnp::List<wire::Command>::Reader commands) {
       }
       case wire::Command::RELOCATE: {
         const auto relocate = command.getRelocate();
-        commands_.Relocate(FromWire(relocate.getBlock()), StorageTypeOf(relocate.getStorage()), relocate.getBytesPerSecond(), epoch_);
+        commands_.Relocate(FromWire(relocate.getBlock()), StorageTypeOf(relocate.getStorage()), relocate.getBytesPerSecond(),
+                           epoch_);
         break;
       }
       case wire::Command::INVALIDATE: {

@@ -132,7 +132,7 @@ class NameNodeLink {
   uint64_t epoch_ = 0;          // of the last reply
   uint64_t settled_epoch_ = 0;  // HeartbeatRequest.settledEpoch
   uint32_t newest_key_ = 0;     // of this NameNode
-  bool report_due_ = false;  // of all
+  bool report_due_ = false;     // of all
   std::set<uint16_t> buckets_due_;
   uint64_t next_message_ = 1;
   bool work_waiting_ = false;

@@ -81,7 +81,9 @@ void NameNodeLinks::TakeMembers(const NameNodeLink& from, bool from_leader, cons
   if (!from_leader && Leader() != nullptr) return;
   const std::vector<NameNodeLink*> active = Active();
   for (const std::string& address : addresses) {
-    const auto is_it = [&](const NameNodeLink* link) { return link->address() == address || link->endpoint().ToString() == address; };
+    const auto is_it = [&](const NameNodeLink* link) {
+      return link->address() == address || link->endpoint().ToString() == address;
+    };
     const auto endpoint = net::ParseEndpoint(address);
     if (!endpoint.ok() || std::ranges::any_of(active, is_it)) continue;
     LOG(INFO) << "the NameNode " << from.address() << " names another member of its group, " << address;
@@ -132,7 +134,8 @@ Status NameNodeLinks::ready() const {
 std::vector<net::Endpoint> NameNodeLinks::Endpoints() const {
   const NameNodeLink* leader = Leader();
   std::vector<net::Endpoint> endpoints;
-  for (const NameNodeLink* link : Active()) endpoints.insert(link == leader ? endpoints.begin() : endpoints.end(), link->endpoint());
+  for (const NameNodeLink* link : Active())
+    endpoints.insert(link == leader ? endpoints.begin() : endpoints.end(), link->endpoint());
   return endpoints;
 }
 
@@ -146,8 +149,8 @@ void NameNodeLinks::ToJson(JsonWriter& json) const {
   const NameNodeLink* leader = Leader();
   json.Array("namenodes", Active(), [&](NameNodeLink* link) {
     const Status status = link->state().status;
-    json.Object("address", link->endpoint().ToString(), "leads", link == leader, "undelivered_events", link->events().size(), "state",
-                status.ok() ? "in service" : status.message());
+    json.Object("address", link->endpoint().ToString(), "leads", link == leader, "undelivered_events", link->events().size(),
+                "state", status.ok() ? "in service" : status.message());
   });
 }
 

@@ -102,7 +102,8 @@ NamedTexts ResolveOwnName(const NamedTexts& flags, std::string name, std::string
   bool has_address_flag = false;
   for (const auto& [setting, value] : flags) {
     if (setting == kNameService.name) {
-      if (std::exchange(name, value) != value && !has_address_flag) addresses.clear();  // It names the addresses that follow, if there are any.
+      if (std::exchange(name, value) != value && !has_address_flag)
+        addresses.clear();  // It names the addresses that follow, if there are any.
     } else if (setting == kNameNodeAddress.name) {
       // A name may also be the host name of the only NameNode. An address that follows the name's flag is therefore kept.
       if (IsAddressOfName(value, name) && !addresses.empty()) continue;
@@ -141,7 +142,8 @@ std::optional<std::string> NameServiceProperty(const config::Config& config, std
     const net::Endpoint& namenode = (*namenodes)[i];
     const std::string id = "nn" + std::to_string(i + 1);
     if (property == kRpcAddressPrefix + name + "." + id) return namenode.ToString();
-    if (property == kHttpAddressPrefix + name + "." + id && pages.ok()) return net::Endpoint{namenode.host, pages->port}.ToString();
+    if (property == kHttpAddressPrefix + name + "." + id && pages.ok())
+      return net::Endpoint{namenode.host, pages->port}.ToString();
     ids += (ids.empty() ? "" : ",") + id;
   }
   if (property == kNameNodeIdsPrefix + name) return ids;

@@ -64,8 +64,8 @@ Result<std::string> Upload(dfs::FileSystem& fs, const std::string& staging, Sent
 Status SendFiles(dfs::FileSystem& fs, const std::string& staging, StreamingCommand* command) {
   std::string files, archives;
   for (SentFile& file : command->files) {
-    TUSK_ASSIGN(const std::string path,
-                file.in_dfs ? dfs::AbsolutePath(fs.Uri(), fs.HomeDirectory(), file.path, fs.NameNodes()) : Upload(fs, staging, &file));
+    TUSK_ASSIGN(const std::string path, file.in_dfs ? dfs::AbsolutePath(fs.Uri(), fs.HomeDirectory(), file.path, fs.NameNodes())
+                                                    : Upload(fs, staging, &file));
     AppendEntry(file.name + path, file.archive ? &archives : &files);
   }
   if (!files.empty()) command->options.emplace_back(streaming::kFiles, std::move(files));

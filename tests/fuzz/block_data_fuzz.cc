@@ -161,9 +161,9 @@ std::vector<std::string> Seeds() {
   EncodeAck({.sequence = 9, .code = Code::kNoSpace, .failed = 1}, ack);
   AddOrdered(Text(ack), &seeds);
   for (const uint64_t epoch : {0, 9}) {
-  AddOrdered(MintToken({.expires_ms = 900, .block = BlockId(5), .modes = kReadAccess, .user = "ann", .epoch = epoch},
-                       {.id = 7, .secret = std::string(kBlockSecretBytes, 'k'), .expires_ms = 1'000}),
-             &seeds);
+    AddOrdered(MintToken({.expires_ms = 900, .block = BlockId(5), .modes = kReadAccess, .user = "ann", .epoch = epoch},
+                         {.id = 7, .secret = std::string(kBlockSecretBytes, 'k'), .expires_ms = 1'000}),
+               &seeds);
   }
   std::array<std::byte, datanode::kMetaHeaderBytes> meta{};
   datanode::EncodeMetaHeader({.block = BlockId(1 << 30), .length = 123456, .chunk_bytes = 16384}, meta);

@@ -8,6 +8,7 @@
 #include "common/config/toml_file.h"
 #include "common/config/value_text.h"
 #include "dfs/protocol/hadoop_settings.h"
+#include "dfs/protocol/nameservice.h"
 #include "tests/fuzz/seeds.h"
 
 namespace tusk::fuzz {
@@ -84,6 +85,9 @@ void CheckHadoopXml(std::string_view text) {
     return;
   }
   CHECK_LE(properties->size(), text.size());
+  const auto resolved = dfs::ResolveHadoopNames({{"dfs.namenode_address", "x"}}, *properties);
+  CHECK(resolved.ok() || resolved.status().code() == Code::kInvalidArgument) << resolved.status();
+  if (resolved.ok()) CHECK(!resolved->front().second.empty());
   for (const auto& [name, value] : *properties) {
     CHECK(!name.empty());
     const auto meaning = dfs::FromHadoopProperty(name, value);
@@ -97,6 +101,9 @@ std::vector<std::string> Seeds() {
   return {
       "<?xml version=\"1.0\"?>\n<configuration><property><name>dfs.blocksize</name><value>1&#109;</value><final>true</final>"
       "</property><property><name>fs.defaultFS</name><value>hdfs://h:1/</value></property></configuration>",
+      "<configuration><property><name>dfs.nameservices</name><value>x,y</value></property>"
+      "<property><name>dfs.ha.namenodes.x</name><value>a</value></property>"
+      "<property><name>dfs.namenode.rpc-address.x.a</name><value>h:1</value></property></configuration>",
       "[fuzz]\nflag = true\ncount = 12\nratio = 0.25\nname = \"data\"\nsize = \"128m\"\ntime = \"10s\"\n",
       "# a comment\n[dfs]\nblock_size = \"64m\"\nreplication = 3\n\n[mapreduce]\nsort_bytes = 104857600\n",
       "[a.b]\nc.d = 1\ne = { f = [1, 2, 3], g = \"\\u00e9\" }\nh = 1979-05-27T07:32:00Z\ni = '''\nlong\n'''\n[[x]]\ny = 0xff\n",

@@ -50,8 +50,9 @@ TEST(BlockTokenTest, CarriesASignedEpochInVersionTwo) {
   BlockToken token = Token();
   token.epoch = 9;
   std::string bytes = MintToken(token, Key());
-  EXPECT_EQ(Hex(bytes), "0201030003000000502be6cf8b0100004d000000000000000900000000000000616e6e"
-                        "fa65d607d4e9a79707d01e85e3f9b92d4d8abc6a47df9c87d03c5daea93ada87");
+  EXPECT_EQ(Hex(bytes),
+            "0201030003000000502be6cf8b0100004d000000000000000900000000000000616e6e"
+            "fa65d607d4e9a79707d01e85e3f9b92d4d8abc6a47df9c87d03c5daea93ada87");
   EXPECT_EQ(*DecodeToken(bytes), token);
   bytes[24] = 10;
   EXPECT_EQ(Verify(bytes, 77, kReadAccess, kNow).code(), Code::kPermissionDenied);
