@@ -27,7 +27,7 @@ tusk_bundle(tables sqlgateway_batch_plan sqlgateway_catalog sqlgateway_dialect s
 tusk_bundle(sql sqlgateway_analyzer sqlgateway_engine sqlgateway_functions sqlgateway_jobs sqlgateway_warehouse sqlgateway_worker)
 tusk_bundle(commands
   cluster_backup
-  cluster_cli ingest_collect_command cluster_doctor cluster_launcher cluster_logs cluster_net cluster_net_commands cluster_options cluster_trace
+  cluster_cli ingest_collect_command cluster_doctor cluster_haadmin cluster_launcher cluster_logs cluster_net cluster_net_commands cluster_options cluster_trace
   coordination_command dfs_command dfs_pages dfs_shell mapreduce_command mapreduce_commands mapreduce_stream_commands
   sqlgateway_gateway sqlgateway_handshake ingest_flags)
 

@@ -21,7 +21,8 @@ constexpr Missing kMissing[] = {
     {"cacheadmin", "what is read often stays in the memory of the DataNodes' machines by itself"},
     {"crypto", "there are no encryption zones; use disks that encrypt"},
     {"ec", "there is no erasure coding; `hdfs dfs -setrep` says how many replicas a file has"},
-    {"haadmin", "there is no standby NameNode to switch to"},
+    {"zkfc", "the NameNodes elect the active one themselves; `hdfs haadmin -getAllServiceState` shows it"},
+    {"journalnode", "the NameNodes replicate their log themselves: docs/high-availability.md"},
     {"mover", "replicas move to the storage of their policy by themselves"},
     {"diskbalancer", "replicas move between the disks of a DataNode by themselves (dfs.folder_balance_rate)"},
     {"oiv", "`hdfs dfs -ls -R` shows the namespace"},
@@ -85,6 +86,12 @@ Result<HadoopCall> TranslateHadoopCommand(std::string_view program, std::vector<
   if (command == "namenode" && arguments.size() > 1 && arguments[1] == "-format") {
     return Status(Code::kUnimplemented,
                   "nothing has to be formatted: a NameNode makes what it needs in dfs.namenode_dir when it starts there first");
+  }
+  if (command == "namenode" && arguments.size() > 1 &&
+      (arguments[1] == "-bootstrapStandby" || arguments[1] == "-initializeSharedEdits")) {
+    return Status(Code::kUnimplemented, arguments[1] +
+                                            " is not needed: a NameNode that starts with an empty directory copies the "
+                                            "state of the others in dfs.namenode_address; see docs/high-availability.md");
   }
   if (command == "jar") {
     TUSK_ASSIGN(call.words, TranslateJarCommand({arguments.begin() + 1, arguments.end()}, examples));

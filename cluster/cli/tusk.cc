@@ -16,6 +16,7 @@
 #include "cluster/cli/generic_options.h"
 #include "cluster/cli/getconf.h"
 #include "cluster/cli/hadoop_files.h"
+#include "cluster/cli/hadoop_service_ids.h"
 #include "cluster/cli/load_config.h"
 #include "cluster/cli/own_address.h"
 #include "cluster/cli/security_command.h"
@@ -23,6 +24,7 @@
 #include "cluster/doctor/command.h"
 #include "cluster/doctor/health.h"
 #include "cluster/doctor/support_bundle.h"
+#include "cluster/haadmin/command.h"
 #include "cluster/launcher/commands.h"
 #include "cluster/logs/commands.h"
 #include "cluster/logs/page.h"
@@ -50,6 +52,7 @@
 #include "coordination/command/commands.h"
 #include "dfs/client/file_system.h"
 #include "dfs/command/commands.h"
+#include "dfs/protocol/settings.h"
 #include "dfs/shell/commands.h"
 #include "ingest/collect/command.h"
 #include "mapreduce/client/commands.h"
@@ -129,6 +132,7 @@ std::vector<Command> Commands(const Arguments& all_words, const IngestParts& par
       {"dfs", "Files: -ls -put -get -cat -mkdir -rm ... (as `hdfs dfs`)", dfs::RunDfs},
       {"fs", "The same (as `hadoop fs`)", dfs::RunDfs},
       {"dfsadmin", "The state of the DFS and of its nodes: -report, -safemode, -decommission ...", dfs::RunDfsAdmin},
+      {"haadmin", "Standby NameNodes and JobTrackers: status, -failover, member add ... (as `hdfs haadmin`)", RunHaAdmin},
       {"balancer", "Moves replicas from full DataNodes to empty ones: status, start, pause", dfs::RunBalancer},
       {"storagepolicies", "Which files are stored on SSD, disk or archive: -setStoragePolicy ...", dfs::RunStoragePolicies},
       {"fsck", "Whether every block has its replicas", dfs::RunFsck},
@@ -144,7 +148,7 @@ std::vector<Command> Commands(const Arguments& all_words, const IngestParts& par
       {"sql", "SQL statements, as psql", nullptr},
       {"hive", "Statements and scripts in Hive's language, as hive and beeline", nullptr},
       {"sqlpassword", "A line for the users' file of the SQL gateway", sql::RunSqlPassword},
-      {"cluster", "A local cluster: start, status, stop, kill, restart, logs", nullptr},
+      {"cluster", "A local cluster: start, status, stop, kill, restart, grow, logs", nullptr},
       {"backup", "Copies the metadata of the running NameNode, JobTracker and coordinators into a directory", RunBackup},
       {"restore", "Verifies a backup and builds the directories of stopped masters from it", RunRestore},
       {"doctor", "Everything that is wrong with the cluster, each with its cause and the command to run", RunDoctor},
@@ -262,6 +266,10 @@ int Run(Command command, GenericOptions options, const std::vector<std::string>&
   }
   const auto follower = FollowRevokedTokens(command, *config);
   if (!follower.ok()) return cli::Fail("tusk " + command.name, follower.status());
+  if (command.name == "haadmin") {
+    options.hadoop_files.insert(options.hadoop_files.begin(), hadoop_files.begin(), hadoop_files.end());
+    options.rest = WithAddressesOfServiceIds(std::move(options.rest), config->Get(dfs::kNameService), options.hadoop_files);
+  }
   return command.run(options.rest, *config);
 }
 

@@ -186,6 +186,7 @@ class LayoutBuilder {
       values[prefix + "address"] = Quote(addresses);
       values[prefix + "http_address"] = Quote(MasterHost(kind, 1) + ":" + std::to_string(kind.http));
     }
+    if (options_.masters > 1) values["dfs.nameservice"] = Quote("tusk");
     values["dfs.replication"] = std::to_string(std::min(3, options_.nodes));
     values["coordination.client_address"] = Quote(masters + "253:" + std::to_string(kCoordinatorPort));
     values["coordination.address"] = Quote(masters + "253:" + std::to_string(kCoordinatorMembers));
