@@ -39,7 +39,7 @@ int RunDoctor(const std::vector<std::string>& arguments, const config::Config& c
   } else {
     const std::string all =
         std::to_string(answering) + " of " + Count(facts.daemons.size(), "daemon") + " answered in " + FormatDuration(took);
-    std::printf("%s\n%s.\n", FindingsText(findings, "Nothing is wrong.").c_str(), all.c_str());
+    std::printf("%s\n%s%s.\n", FindingsText(findings, "Nothing is wrong.").c_str(), DescribeLeaders(facts).c_str(), all.c_str());
   }
   if (answering == 0) return cli::kExitUnreachable;
   return AnyWrong(findings) ? cli::kExitFindings : cli::kExitOk;

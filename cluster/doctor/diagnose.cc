@@ -12,6 +12,8 @@ using Severity = Finding::Severity;
 
 bool IsOfANode(const Member& member) { return member.role == "datanode" || member.role == "tasktracker"; }
 
+bool IsReplicatedMaster(const Member& member) { return member.role == "namenode" || member.role == "jobtracker"; }
+
 std::string WhatStopsWithout(const std::string& role) {
   if (role == "namenode") return "no file can be read or written";
   if (role == "jobtracker") return "no job or stream goes on";
@@ -22,10 +24,12 @@ std::string WhatStopsWithout(const std::string& role) {
 
 void DiagnoseSilence(const DaemonFacts& daemon, const ClusterFacts& facts, std::vector<Finding>* findings) {
   const Member& member = daemon.member;
-  Finding finding{.severity = IsOfANode(member) ? Severity::kWarning : Severity::kCritical,
+  // Whether a group of masters still serves is a finding of its own.
+  const bool has_peers = IsOfANode(member) || (IsReplicatedMaster(member) && facts.CountOf(member.role) > 1);
+  Finding finding{.severity = has_peers ? Severity::kWarning : Severity::kCritical,
                   .kind = "daemon-down",
                   .subject = member.name,
-                  .problem = IsOfANode(member) ? "does not answer" : "does not answer: " + WhatStopsWithout(member.role),
+                  .problem = has_peers ? "does not answer" : "does not answer: " + WhatStopsWithout(member.role),
                   .cause = daemon.ended.empty() ? daemon.silence : "its process has ended: " + daemon.ended,
                   .command = RestartCommand(member, facts.local)};
   findings->push_back(std::move(finding));
@@ -38,6 +42,19 @@ const boost::json::object& ClusterFacts::StatusOf(const std::string& role) const
   return ObjectOf(found == statuses.end() ? nullptr : &found->second);
 }
 
+const boost::json::object& ClusterFacts::GroupOf(const std::string& name) const {
+  return ObjectOf(StatusOf(name).if_contains("group"));
+}
+
+size_t ClusterFacts::CountOf(const std::string& role) const {
+  return static_cast<size_t>(std::ranges::count_if(daemons, [&](const DaemonFacts& one) { return one.member.role == role; }));
+}
+
+bool ClusterFacts::IsServed(const std::string& role) const {
+  if (CountOf(role) > 1) return statuses.contains(role);
+  return std::ranges::none_of(daemons, [&](const DaemonFacts& one) { return one.member.role == role && !one.answers(); });
+}
+
 std::optional<double> ClusterFacts::Metric(const std::string& daemon, std::string_view name) const {
   const auto values = metrics.find(daemon);
   if (values == metrics.end()) return std::nullopt;
@@ -46,11 +63,8 @@ std::optional<double> ClusterFacts::Metric(const std::string& daemon, std::strin
 }
 
 void DiagnoseDaemons(const ClusterFacts& facts, std::vector<Finding>* findings) {
-  const auto silent = [&](const std::string& role) {
-    return std::ranges::any_of(facts.daemons, [&](const DaemonFacts& one) { return one.member.role == role && !one.answers(); });
-  };
   // What waits for a master that is down is named with that master, not once more for each node.
-  const bool no_namenode = silent("namenode"), no_jobtracker = silent("jobtracker");
+  const bool no_namenode = !facts.IsServed("namenode"), no_jobtracker = !facts.IsServed("jobtracker");
   std::set<std::string> versions;
   for (const DaemonFacts& daemon : facts.daemons) {
     if (!daemon.answers()) {
@@ -60,12 +74,15 @@ void DiagnoseDaemons(const ClusterFacts& facts, std::vector<Finding>* findings) 
     if (daemon.host) versions.insert(daemon.host->version);
     if (daemon.not_ready.empty()) continue;
     const std::string& role = daemon.member.role;
-    if ((no_namenode && role != "coordinator") || (no_jobtracker && role == "tasktracker")) continue;
+    if ((no_namenode && role != "coordinator") || (no_jobtracker && (role == "tasktracker" || role == "jobtracker"))) continue;
     // These two causes have findings of their own.
     const boost::json::object& status = facts.StatusOf(daemon.member.name);
     if (FlagOf(status, "metadata_disk_full") || FlagOf(status, "awaits_confirmation")) continue;
+    // A standby that is not ready stops nothing.
+    const bool spare = IsOfANode(daemon.member) || (facts.CountOf(role) > 1 && IsReplicatedMaster(daemon.member) &&
+                                                    TextOf(facts.GroupOf(daemon.member.name), "role") != "active");
     const bool safe_mode = role == "namenode" && daemon.not_ready.find("safe mode") != std::string::npos;
-    findings->push_back({.severity = IsOfANode(daemon.member) ? Severity::kWarning : Severity::kCritical,
+    findings->push_back({.severity = spare ? Severity::kWarning : Severity::kCritical,
                          .kind = safe_mode ? "safe-mode" : "not-ready",
                          .subject = daemon.member.name,
                          .problem = safe_mode ? "is in safe mode: files can be read, not changed" : "runs, but is not ready",
@@ -89,6 +106,7 @@ std::vector<Finding> Diagnose(const ClusterFacts& facts) {
         {Severity::kCritical, "stopped", "the local cluster", "does not run", "it was stopped, or its machine was", facts.start}};
   }
   DiagnoseDaemons(facts, &findings);
+  DiagnoseMasters(facts, &findings);
   DiagnoseCoverage(facts, &findings);
   DiagnoseServices(facts, &findings);
   DiagnoseFiles(facts, &findings);

@@ -16,7 +16,8 @@ namespace tusk::cluster {
 
 struct ClusterFacts {
   std::vector<DaemonFacts> daemons;
-  std::map<std::string, boost::json::value> statuses;  // /status.json of the masters, by role
+  // The /status.json of the masters, by name. That of the active NameNode or JobTracker is also there under its role.
+  std::map<std::string, boost::json::value> statuses;
   struct Stream {
     std::string name, stall_cause;
   };
@@ -34,14 +35,23 @@ struct ClusterFacts {
 
   // Returns the /status.json of a master, or an empty object if it could not be read.
   const boost::json::object& StatusOf(const std::string& role) const;
+  // Returns the object "group" in that status, which is empty if there is none.
+  const boost::json::object& GroupOf(const std::string& name) const;
+  size_t CountOf(const std::string& role) const;
+  // Whether a NameNode or JobTracker is active and answers.
+  bool IsServed(const std::string& role) const;
   std::optional<double> Metric(const std::string& daemon, std::string_view name) const;
 };
 
 // Sorted: worst first.
 std::vector<Finding> Diagnose(const ClusterFacts& facts);
 
-// Its parts.
+// Returns a line for each group of several masters that says who is active, since when and why.
+std::string DescribeLeaders(const ClusterFacts& facts);
+
+// The parts of Diagnose.
 void DiagnoseDaemons(const ClusterFacts& facts, std::vector<Finding>* findings);
+void DiagnoseMasters(const ClusterFacts& facts, std::vector<Finding>* findings);
 void DiagnoseCoverage(const ClusterFacts& facts, std::vector<Finding>* findings);
 void DiagnoseServices(const ClusterFacts& facts, std::vector<Finding>* findings);
 void DiagnoseFiles(const ClusterFacts& facts, std::vector<Finding>* findings);

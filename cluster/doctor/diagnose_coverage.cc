@@ -25,7 +25,8 @@ void DiagnoseCoverage(const ClusterFacts& facts, std::vector<Finding>* findings)
     // A daemon that is down or refuses access has a finding that says so.
     if (!daemon.answers() || daemon.refuses_access()) continue;
     const Member& member = daemon.member;
-    if (member.name == member.role && !facts.statuses.contains(member.role)) {
+    const bool has_status = member.name == member.role || member.role == "namenode" || member.role == "jobtracker";
+    if (has_status && !facts.statuses.contains(member.name)) {
       AddUnchecked(ChecksThatNeedStatusOf(member.role), member.name + " answers, but its /status.json could not be read",
                    findings);
     }

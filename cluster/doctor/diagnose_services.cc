@@ -31,7 +31,8 @@ void DiagnoseCertificates(const ClusterFacts& facts, std::vector<Finding>* findi
 
 void DiagnoseMetadataDisks(const ClusterFacts& facts, std::vector<Finding>* findings) {
   for (const auto& [role, status] : facts.statuses) {
-    if (!FlagOf(ObjectOf(&status), "metadata_disk_full")) continue;
+    const bool repeats_active_master = facts.CountOf(role) > 1 && !facts.GroupOf(role).empty();
+    if (repeats_active_master || !FlagOf(ObjectOf(&status), "metadata_disk_full")) continue;
     findings->push_back({Finding::Severity::kCritical, "metadata-disk-full", role, "has a full metadata disk",
                          TextOf(ObjectOf(&status), "metadata_disk_reason"), "df -h    (on its machine; then free space there)"});
   }

@@ -26,7 +26,10 @@ void GatherMetrics(std::chrono::milliseconds timeout, ClusterFacts* facts) {
 }
 
 void GatherStreams(const config::Config& config, std::chrono::milliseconds timeout, ClusterFacts* facts) {
-  if (facts->Metric("jobtracker", kRunningStreamsMetric) == 0.0) return;
+  std::vector<Member> members;
+  for (const DaemonFacts& daemon : facts->daemons) members.push_back(daemon.member);
+  const std::string active = ActiveMaster("jobtracker", members, facts->statuses);
+  if (facts->Metric(active.empty() ? "jobtracker" : active, kRunningStreamsMetric) == 0.0) return;
   const auto streams = mr::FindStuckStreams(config, timeout);
   if (!streams.ok()) return facts->unchecked.push_back({"the streams", streams.status().message()});
   for (const mr::StuckStream& stream : *streams) {

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 #include <cstdio>
+#include <set>
 
 #include "cluster/doctor/probes.h"
 #include "cluster/net/ask.h"
@@ -46,6 +47,19 @@ std::string ProbesJson(const std::vector<Probe>& probes) {
   });
 }
 
+// Returns one master of each service. Of several NameNodes or JobTrackers that is the active one, or else the first.
+std::vector<Member> FindMastersToProbe(const config::Config& config) {
+  std::map<std::string, boost::json::value> statuses;
+  std::vector<Member> members = FindMembers(config, kAnswerTimeout, &statuses);
+  std::set<std::string> active;
+  for (const std::string role : {"namenode", "jobtracker"}) {
+    const std::string name = ActiveMaster(role, members, statuses);
+    active.insert(name.empty() ? role + "1" : name);
+  }
+  std::erase_if(members, [&](const Member& member) { return member.name != member.role && !active.contains(member.name); });
+  return members;
+}
+
 }  // namespace
 
 int RunHealth(const std::vector<std::string>& arguments, const config::Config& config) {
@@ -63,8 +77,7 @@ int RunHealth(const std::vector<std::string>& arguments, const config::Config& c
   if (const auto code = cli::Parse(app, arguments)) return *code;
   // The shell would prefer these to the cluster's gateway.
   for (const char* name : {"PGHOST", "PGHOSTADDR", "PGPORT", "PGSERVICE"}) ::unsetenv(name);
-  std::vector<Member> masters = FindMembers(config, kAnswerTimeout);
-  std::erase_if(masters, [](const Member& member) { return member.name != member.role; });
+  const std::vector<Member> masters = FindMastersToProbe(config);
   std::vector<Probe> probes(masters.size());
   ParallelFor(masters.size(),
               [&](size_t i) { probes[i] = ProbeService(masters[i], config, std::chrono::milliseconds(patience_ms)); });

@@ -54,7 +54,9 @@ std::string ProblemOfMaster(const MasterService& service, const MasterAnswer& an
 
 const MasterStatus* GroupReport::Active() const {
   const auto rank = [this](const MasterStatus& status) {
-    const auto in_its_group = [&](const MasterAnswer& other) { return other.status && other.status->group_id == status.group_id; };
+    const auto in_its_group = [&](const MasterAnswer& other) {
+      return other.status && other.status->group_id == status.group_id;
+    };
     return std::pair(std::ranges::count_if(answers, in_its_group), status.term);
   };
   const MasterStatus* active = nullptr;

@@ -174,8 +174,10 @@ int RunLogs(const std::vector<std::string>& arguments, const config::Config& con
   std::vector<Member> members = FindMembers(config, kAnswerTimeout);
   if (!flags.daemons.empty()) {
     std::erase_if(members, [&](const Member& member) {
-      return std::ranges::none_of(flags.daemons,
-                                  [&](const std::string& name) { return name == member.name || name == member.node; });
+      return std::ranges::none_of(flags.daemons, [&](const std::string& name) {
+        // "namenode" also stands for namenode1, namenode2 and so on.
+        return name == member.name || name == member.node || (member.name == member.node && name == member.role);
+      });
     });
     if (members.empty())
       return cli::Fail(kLogs, NotFound("this cluster has no daemon " + flags.daemons[0] + "; `tusk doctor` asks all"));

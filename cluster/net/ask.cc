@@ -60,14 +60,19 @@ std::vector<Member> FindMembers(const config::Config& config, std::chrono::milli
   std::erase_if(members, [&, i = size_t{0}](const Member& master) mutable {
     const Reply& reply = replies[i++];
     boost::json::value status = reply.good() ? ParseJson(reply.answer.body) : boost::json::value();
-    if (status.is_object()) found[master.role] = std::move(status);
+    if (status.is_object()) found[master.name] = std::move(status);
     // A master that hangs or refuses the credentials exists, even if the configuration does not mention it.
     const Code code = reply.status.code();
     return master.optional && code != Code::kOk && code != Code::kPermissionDenied && code != Code::kDeadlineExceeded;
   });
-  const auto status_of = [&](const char* role) {
-    const auto status = found.find(role);
-    return status == found.end() ? boost::json::value() : status->second;
+  for (const std::string role : {"namenode", "jobtracker"}) {
+    if (const std::string active = ActiveMaster(role, members, found); !active.empty() && active != role)
+      found[role] = found[active];
+  }
+  // Nodes report to standbys too, so any master knows them while none is active.
+  const auto status_of = [&](const std::string& role) {
+    const auto status = found.lower_bound(role);
+    return status == found.end() || !status->first.starts_with(role) ? boost::json::value() : status->second;
   };
   AddNodes(status_of("namenode"), status_of("jobtracker"), status_of("coordinator"), config, &members);
   if (statuses != nullptr) *statuses = std::move(found);

@@ -80,7 +80,7 @@ backend ROLE
     balance roundrobin
     option forwardfor
     option httpchk
-    http-check send meth GET uri /readyz ver HTTP/1.1 hdr Host check
+    http-check send meth GET uri READY_PATH ver HTTP/1.1 hdr Host check
     http-check expect status 200
     # What was asked for without a change may be asked for again at another daemon.
     http-request disable-l7-retry unless METH_GET
@@ -95,7 +95,7 @@ listen ROLE
     bind BIND:PORT
     balance roundrobin
     option httpchk
-    http-check send meth GET uri /readyz ver HTTP/1.1 hdr Host check
+    http-check send meth GET uri READY_PATH ver HTTP/1.1 hdr Host check
     http-check expect status 200
 )";
 
@@ -177,7 +177,9 @@ std::string NginxHttps(const BalancerOptions& options) {
 std::string Filled(std::string_view text, const Service& service, const BalancerOptions& options,
                    const std::string& servers = "") {
   const uint16_t port = service.role == "namenode" && options.namenode_port != 0 ? options.namenode_port : service.port;
-  const std::pair<std::string_view, std::string> words[] = {{"ADMIN_SOCKET", options.admin_socket},
+  const bool has_standbys = service.servers.size() > 1 && (service.role == "namenode" || service.role == "jobtracker");
+  const std::pair<std::string_view, std::string> words[] = {{"READY_PATH", has_standbys ? "/isActive" : "/readyz"},
+                                                            {"ADMIN_SOCKET", options.admin_socket},
                                                             {"CONNECTIONS", std::to_string(kConnections)},
                                                             {"IDLE_SECONDS", std::to_string(kIdleSeconds)},
                                                             {"ROLE", service.role},

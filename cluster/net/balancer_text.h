@@ -19,8 +19,8 @@ struct BalancerOptions {
   bool secured = false;                    // HAProxy: the daemons speak TLS themselves
 };
 
-// Daemons that may stand in for each other are one backend: all coordinators, all SQL gateways. Nodes have pages of their own, and
-// are left out.
+// Daemons that may stand in for each other are one backend: all coordinators, all SQL gateways. Of NameNodes and JobTrackers only
+// the active one gets requests. Nodes have pages of their own, and are left out.
 std::string HaproxyText(const std::vector<Member>& members, const BalancerOptions& options);
 // For the inside of nginx's http block: /etc/nginx/conf.d/tusk.conf.
 std::string NginxText(const std::vector<Member>& members, const BalancerOptions& options);

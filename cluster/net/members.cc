@@ -4,6 +4,7 @@
 #include <map>
 
 #include "cluster/net/json_fields.h"
+#include "common/rpc/leader_client.h"
 #include "coordination/protocol/settings.h"
 #include "dfs/protocol/settings.h"
 #include "ingest/protocol/settings.h"
@@ -39,6 +40,18 @@ Member Master(const std::string& role, const std::string& use, const std::string
   return member;
 }
 
+// With several addresses, master K is named ROLEK. Its pages are on its own host, at the port of `pages`.
+void AddMasters(const std::string& role, const std::string& addresses, const std::string& pages, std::vector<Member>* members) {
+  const auto list = rpc::ParseAddressList(addresses, 1);
+  if (!list.ok() || list->size() == 1) return members->push_back(Master(role, "requests", addresses, pages));
+  for (size_t i = 0; i < list->size(); ++i) {
+    Member member = Master(role, "requests", (*list)[i].ToString(), pages);
+    member.name = member.node = role + std::to_string(i + 1);
+    member.host = (*list)[i].host;
+    members->push_back(std::move(member));
+  }
+}
+
 Member OfNode(const std::string& node, const std::string& role, const std::string& host, std::vector<MemberPort> ports) {
   std::erase_if(ports, [](const MemberPort& port) { return port.number == 0; });
   Member member{.name = node + "/" + role, .node = node, .role = role, .host = host, .ports = std::move(ports)};
@@ -56,8 +69,8 @@ uint16_t Port(const config::Config& config, const config::Setting<int64_t>& sett
 
 std::vector<Member> MastersOf(const config::Config& config) {
   std::vector<Member> masters;
-  masters.push_back(Master("namenode", "requests", config.Get(dfs::kNameNodeAddress), config.Get(dfs::kNameNodeHttpAddress)));
-  masters.push_back(Master("jobtracker", "requests", config.Get(mr::kJobTrackerAddress), config.Get(mr::kJobTrackerHttpAddress)));
+  AddMasters("namenode", config.Get(dfs::kNameNodeAddress), config.Get(dfs::kNameNodeHttpAddress), &masters);
+  AddMasters("jobtracker", config.Get(mr::kJobTrackerAddress), config.Get(mr::kJobTrackerHttpAddress), &masters);
   masters.back().optional = IsDefault(config, mr::kJobTrackerAddress.name);
   Member coordinator = Master("coordinator", "clients", config.Get(coordination::kClientAddress),
                               config.Get(coordination::kCoordinatorHttpAddress));
@@ -71,6 +84,22 @@ std::vector<Member> MastersOf(const config::Config& config) {
   // Most clusters have none: what answers at the default address is this one's only if its NameNode is there, too.
   if (!ingest.optional || ingest.host == masters.front().host) masters.push_back(std::move(ingest));
   return masters;
+}
+
+std::string ActiveMaster(const std::string& role, const std::vector<Member>& members,
+                         const std::map<std::string, boost::json::value>& statuses) {
+  std::string active;
+  std::pair<size_t, int64_t> highest{0, -1};
+  for (const Member& member : members) {
+    const auto status = statuses.find(member.name);
+    if (member.role != role || status == statuses.end()) continue;
+    const auto& group = ObjectOf(ObjectOf(&status->second).if_contains("group"));
+    const std::pair rank(ListOf(group, "members").size(), WholeOf(group, "term"));
+    if (TextOf(group, "role") != "active" || rank <= highest) continue;
+    highest = rank;
+    active = member.name;
+  }
+  return active;
 }
 
 void AddNodes(const boost::json::value& namenode, const boost::json::value& jobtracker, const boost::json::value& coordinator,

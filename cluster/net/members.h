@@ -5,6 +5,7 @@
 #pragma once
 
 #include <boost/json.hpp>
+#include <map>
 #include <string>
 #include <vector>
 
@@ -31,8 +32,13 @@ struct Member {
   net::Endpoint PagesEndpoint() const { return {host, pages}; }
 };
 
-// NameNode, JobTracker, coordinators, SQL gateway, and the ingest server if this cluster may have one.
+// NameNodes, JobTrackers, coordinators, SQL gateway, and the ingest server if this cluster may have one.
 std::vector<Member> MastersOf(const config::Config& config);
+
+// Returns the name of the active NameNode or JobTracker, or an empty string. `statuses` has the /status.json of masters by name. Of
+// several that claim the role, the one with the larger group counts, and then the one with the higher term.
+std::string ActiveMaster(const std::string& role, const std::vector<Member>& members,
+                         const std::map<std::string, boost::json::value>& statuses);
 
 // Adds the nodes that the masters' /status.json name, and coordinators beyond the configured one. Documents may be null: then what
 // the other master says of a node's machine is taken, with the ports of this configuration.

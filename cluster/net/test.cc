@@ -31,7 +31,7 @@ Result<net::Endpoint> FindTarget(const config::Config& config, const std::string
   if (target.find(':') != std::string::npos) return net::ParseEndpoint(target);
   std::string names;
   for (const Member& member : FindMembers(config, kAnswerTimeout)) {
-    if (member.name == target) return member.PagesEndpoint();
+    if (member.name == target || (member.name == member.node && member.role == target)) return member.PagesEndpoint();
     names += (names.empty() ? "" : ", ") + member.name;
   }
   return NotFound("this cluster has no daemon \"" + target + "\"; it has " + names + "; or write HOST:PORT");

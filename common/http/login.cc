@@ -15,7 +15,8 @@ constexpr size_t kMaxBase64 = 1024;  // a name and a token have a quarter of it
 }  // namespace
 
 bool IsOpenToAll(std::string_view path) {
-  return path == "/healthz" || path == "/readyz" || path == "/metrics" || path == "/monitoring/targets.json";
+  return path == "/healthz" || path == "/readyz" || path == "/isActive" || path == "/metrics" ||
+         path == "/monitoring/targets.json";
 }
 
 std::optional<NameAndPassword> ParseBasic(std::string_view authorization) {

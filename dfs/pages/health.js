@@ -14,6 +14,7 @@ export function findings(status) {
   const found = [];
   const say = (level, what, todo) => found.push({ level, what, todo });
 
+  for (const problem of status.group?.problems ?? []) say(status.group.leader ? 'warn' : 'bad', 'The group of NameNodes has a problem.', sentence(problem));
   if (status.missing > 0) {
     say('bad', `${many(status.missing, 'block')} ${status.missing === 1 ? 'is' : 'are'} missing: no live node has a replica, and the files cannot be read.`,
       (dead.length > 0 ? `Start the dead nodes again: ${names(dead)}. ` : '') + '`tusk fsck / -list-corruptfileblocks` names the files.');

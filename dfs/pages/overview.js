@@ -74,6 +74,28 @@ function nodes(list) {
   ];
 }
 
+function masters(group) {
+  if (!group || group.members.length < 2) return null;
+  const head = (text, kind) => h('th', { scope: 'col', class: kind }, text);
+  // Only the active NameNode knows whether the others answer, and how far they are behind.
+  const knows = group.role === 'active';
+  const row = (member) => {
+    const silent = knows && !member.leads && !member.answers;
+    const state = silent ? 'does not answer' : member.leads ? 'active' : member.votes ? 'standby' : 'learner';
+    const pages = `http://${member.address.replace(/:\d+$/, '')}:${member.http_address.split(':').pop()}/`;
+    return h('tr', null,
+      h('th', { scope: 'row' }, member.http_address ? h('a', { href: pages }, member.address) : member.address, member.address === group.address && h('small', null, 'this one')),
+      h('td', { class: silent ? 'bad' : member.votes ? 'good' : 'warn' }, state),
+      h('td', { class: 'n' }, knows ? count(member.lag_entries) : ''));
+  };
+  return [
+    h('h2', { id: 'masters' }, 'NameNodes'),
+    h('p', null, group.leader ? `${group.leader} is active in term ${group.term}, since ${time(group.change_time_ms)}: ${group.change_reason}` : 'No NameNode is active.'),
+    h('div', { class: 'wide', role: 'region', 'aria-labelledby': 'masters', tabindex: '0' },
+      h('table', null, h('thead', null, h('tr', null, head('NameNode'), head('State'), head('Entries behind', 'n'))), h('tbody', null, group.members.map(row)))),
+  ];
+}
+
 function events(list) {
   if (list.length === 0) return null;
   return [
@@ -88,7 +110,7 @@ function draw(status, silentSince) {
   if (silentSince) {
     found.unshift({ level: 'bad', what: `The NameNode has not answered since ${time(silentSince)}.`, todo: 'The figures below are from then. Look at its log, and start it again if it has ended.' });
   }
-  morph(view, h('div', null, notes(found), space(status), figures(status), nodes(status.nodes), events(status.events),
+  morph(view, h('div', null, notes(found), space(status), figures(status), masters(status.group), nodes(status.nodes), events(status.events),
     h('p', null, h('small', null, `Cluster ${status.cluster}, version ${status.version}, started ${time(status.startedMs)}.`))));
   const worst = found[0].level === 'good' ? '' : '! ';
   document.title = `${worst}Tusk NameNode`;

@@ -12,7 +12,7 @@
 #include "common/cli/flags.h"
 #include "common/config/config.h"
 #include "common/observe/logging.h"
-#include "common/rpc/client.h"
+#include "common/rpc/leader_client.h"
 #include "common/runtime/task_group.h"
 #include "dfs/protocol/methods.h"
 #include "dfs/protocol/settings.h"
@@ -24,13 +24,13 @@ using Clock = std::chrono::steady_clock;
 
 class Bench {
  public:
-  Bench(net::Endpoint namenode, uint64_t operations, int in_flight)
-      : namenode_(std::move(namenode)),
-        operations_(operations),
+  Bench(std::vector<net::Endpoint> namenodes, uint64_t operations, int in_flight)
+      : operations_(operations),
         in_flight_(in_flight),
         user_(LoginName()),
         loop_("bench"),
-        client_(loop_, rpc::Client::Options()) {}
+        client_(loop_, rpc::Client::Options()),
+        namenode_(client_, std::move(namenodes)) {}
   ~Bench() { client_.Stop(); }
 
   // `call(n)` performs operation n; the time of each is kept for the percentiles.
@@ -83,11 +83,11 @@ class Bench {
     };
     // What a call costs that asks for nothing: the channel's share of the others.
     Measure("empty", [&, this](uint64_t) -> Task<Status> {
-      auto reply = co_await client_.Call(namenode_, dfs::kServerDefaults, [](auto) {});
+      auto reply = co_await namenode_.Call(dfs::kServerDefaults, [](auto) {});
       co_return reply.status();
     });
     Measure("mkdirs", [&, this](uint64_t n) -> Task<Status> {
-      auto reply = co_await client_.Call(namenode_, dfs::kMkdirs, [&](auto request) {
+      auto reply = co_await namenode_.Call(dfs::kMkdirs, [&](auto request) {
         identify(request.initCaller());
         request.setPath(path("d", n));
         request.setParents(true);
@@ -96,14 +96,14 @@ class Bench {
     });
     MeasureCreate([path](uint64_t n) { return path("f", n); });
     Measure("stat", [&, this](uint64_t n) -> Task<Status> {
-      auto reply = co_await client_.Call(namenode_, dfs::kStat, [&](auto request) {
+      auto reply = co_await namenode_.Call(dfs::kStat, [&](auto request) {
         request.initCaller().setUser(user_);
         request.setPath(path("f", n));
       });
       co_return reply.status();
     });
     Measure("locations", [&, this](uint64_t n) -> Task<Status> {
-      auto reply = co_await client_.Call(namenode_, dfs::kLocations, [&](auto request) {
+      auto reply = co_await namenode_.Call(dfs::kLocations, [&](auto request) {
         request.initCaller().setUser(user_);
         request.setPath(path("f", n));
         request.setLength(1);
@@ -111,7 +111,7 @@ class Bench {
       co_return reply.status();
     });
     Measure("rename", [&, this](uint64_t n) -> Task<Status> {
-      auto reply = co_await client_.Call(namenode_, dfs::kRename, [&](auto request) {
+      auto reply = co_await namenode_.Call(dfs::kRename, [&](auto request) {
         identify(request.initCaller());
         request.setFrom(path("f", n));
         request.setTo(path("f", n) + "r");
@@ -119,13 +119,13 @@ class Bench {
       co_return reply.status();
     });
     Measure("delete", [&, this](uint64_t n) -> Task<Status> {
-      auto reply = co_await client_.Call(namenode_, dfs::kDelete, [&](auto request) {
+      auto reply = co_await namenode_.Call(dfs::kDelete, [&](auto request) {
         identify(request.initCaller());
         request.setPath(path("f", n) + "r");
       });
       co_return reply.status();
     });
-    (void)client_.CallBlocking(namenode_, dfs::kDelete, [&](auto request) {
+    (void)namenode_.CallBlocking(dfs::kDelete, [&](auto request) {
       identify(request.initCaller());
       request.setPath(root);
       request.setRecursive(true);
@@ -148,13 +148,13 @@ class Bench {
   template <class PathOf>
   void MeasureCreate(PathOf path_of) {
     Measure("create", [path_of, this](uint64_t n) -> Task<Status> {
-      auto created = co_await client_.Call(namenode_, dfs::kCreate, [&](auto request) {
+      auto created = co_await namenode_.Call(dfs::kCreate, [&](auto request) {
         Identify(request.initCaller());
         request.setPath(path_of(n));
       });
       if (!created.ok()) co_return created.status();
       const uint64_t inode = (*created)->getStatus().getInode();
-      auto closed = co_await client_.Call(namenode_, dfs::kComplete, [&](auto request) {
+      auto closed = co_await namenode_.Call(dfs::kComplete, [&](auto request) {
         Identify(request.initCaller());
         request.setInode(inode);
       });
@@ -162,7 +162,6 @@ class Bench {
     });
   }
 
-  net::Endpoint namenode_;
   uint64_t operations_;
   uint64_t failed_ = 0;  // of all kinds
   int in_flight_;
@@ -171,6 +170,7 @@ class Bench {
   uint64_t sequence_ = 0;
   LoopThread loop_;
   rpc::Client client_;
+  const rpc::LeaderClient namenode_;
 };
 
 }  // namespace
@@ -190,7 +190,7 @@ int main(int argc, char** argv) {
   const char* file = std::getenv("TUSK_CONF");
   auto config = config::Config::Load({dfs::kDfsSettings}, {.file = file != nullptr ? file : "", .allow_unknown_sections = true});
   if (!config.ok()) return cli::Fail("namenode_bench", config.status());
-  auto namenode = net::ParseEndpoint(config->Get(dfs::kNameNodeAddress), 8020);
+  auto namenode = rpc::ParseAddressList(config->Get(dfs::kNameNodeAddress), 8020);
   if (!namenode.ok()) return cli::Fail("namenode_bench", namenode.status());
   std::printf("%llu operations of each kind, %d in flight\n", static_cast<unsigned long long>(operations), in_flight);
   bench::Bench bench(*namenode, operations, in_flight);

@@ -47,6 +47,47 @@ class Doctor : public ::testing::Test {
 
 TEST_F(Doctor, FindsNothingWhereAllIsWell) { EXPECT_EQ(Kinds(), Strings{}); }
 
+// The NameNode is namenode2 of three.
+class DoctorOfThreeMasters : public Doctor {
+ protected:
+  DoctorOfThreeMasters() {
+    std::erase_if(facts_.daemons, [](const DaemonFacts& daemon) { return daemon.member.role == "namenode"; });
+    NameNode()["group"] = boost::json::parse(R"({"role": "active", "address": "b:1", "change_reason": "a:1 handed over",
+      "change_time_ms": 0, "problems": [], "members": [{"votes": true}, {"votes": true}, {"votes": true}]})");
+    for (const std::string name : {"namenode1", "namenode2", "namenode3"}) {
+      Add(name, name, "namenode");
+      facts_.statuses[name] = NameNode();
+      if (name != "namenode2") facts_.statuses[name].at("group").at("role") = "standby";
+    }
+  }
+  void Lose(const std::string& name) {
+    Daemon(name).silence = "connection refused";
+    facts_.statuses.erase(name);
+  }
+};
+
+TEST_F(DoctorOfThreeMasters, SaysWhoIsActiveAndWhy) {
+  EXPECT_EQ(Kinds(), Strings{});
+  EXPECT_EQ(DescribeLeaders(facts_), "The active NameNode is b:1, since 1970-01-01 00:00:00 UTC: a:1 handed over\n");
+}
+
+TEST_F(DoctorOfThreeMasters, ALostStandbyIsAWarningAndALostMajorityIsCritical) {
+  Lose("namenode1");
+  ASSERT_EQ(Kinds(), Strings{"daemon-down namenode1"});
+  EXPECT_EQ(Diagnose(facts_)[0].severity, Finding::Severity::kWarning);
+  Lose("namenode2");
+  facts_.statuses.erase("namenode");
+  Daemon("node1/datanode").not_ready = "no NameNode is active";
+  ASSERT_EQ(Kinds(), (Strings{"no-active-master the NameNodes", "daemon-down namenode1", "daemon-down namenode2"}));
+  EXPECT_NE(Diagnose(facts_)[0].command.find("-forceRecovery namenode3"), std::string::npos);
+}
+
+TEST_F(DoctorOfThreeMasters, ReportsAProblemThatSeveralMastersSeeOnce) {
+  for (const char* name : {"namenode1", "namenode3"})
+    facts_.statuses[name].at("group").at("problems") = boost::json::array{"a clock"};
+  EXPECT_EQ(Kinds(), Strings{"master-group namenode1"});
+}
+
 TEST_F(Doctor, ReportsRefusedCredentialsOnceForAllDaemons) {
   facts_.statuses.clear();
   for (DaemonFacts& daemon : facts_.daemons) {

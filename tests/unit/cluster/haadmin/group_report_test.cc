@@ -35,14 +35,16 @@ TEST(MasterService, FindsAMasterByNameOrByAHostThatHasOnlyOne) {
 TEST(GroupReport, TheHigherTermDecidesBetweenTwoThatClaimToBeActive) {
   GroupReport report = HealthyReport();
   EXPECT_THAT(report.Problems(), ElementsAre());
-  *report.answers[0].status = {.group = "namenode", .group_id = 7, .address = "a:1", .role = MasterRole::kActive, .term = 4, .leader = "a:1"};
+  *report.answers[0].status = {
+      .group = "namenode", .group_id = 7, .address = "a:1", .role = MasterRole::kActive, .term = 4, .leader = "a:1"};
   EXPECT_EQ(report.Active()->address, "b:1");
   EXPECT_THAT(report.Problems(), ElementsAre(HasSubstr("namenode1 (a:1) does not follow")));
 }
 
 TEST(GroupReport, TheMasterOfAnotherClusterIsNotTakenForTheActiveOneWhateverItsTerm) {
   GroupReport report = HealthyReport();
-  *report.answers[0].status = {.group = "namenode", .group_id = 8, .address = "a:1", .role = MasterRole::kActive, .term = 9, .leader = "a:1"};
+  *report.answers[0].status = {
+      .group = "namenode", .group_id = 8, .address = "a:1", .role = MasterRole::kActive, .term = 9, .leader = "a:1"};
   EXPECT_EQ(report.Active()->address, "b:1");
   EXPECT_THAT(report.Problems(), ElementsAre(HasSubstr("namenode1 (a:1) belongs to another group")));
 }
