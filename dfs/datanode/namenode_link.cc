@@ -6,6 +6,7 @@
 #include <boost/asio/as_tuple.hpp>
 #include <boost/system/system_error.hpp>
 #include <filesystem>
+#include <utility>
 
 #include "common/base/try.h"
 #include "common/base/version.h"
@@ -133,6 +134,7 @@ Task<void> NameNodeLink::Run() {
 
 // Tells whatever is due, in order. An error: the pause, then again.
 Task<Status> NameNodeLink::Step() {
+  if (std::exchange(must_register_again_, false)) registered_ = false;
   if (!registered_) {
     if (Now() < next_registration_) co_return Unavailable("asks this DataNode to register again and again");
     TUSK_CO_TRY(co_await Register());

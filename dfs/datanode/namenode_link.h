@@ -83,7 +83,7 @@ class NameNodeLink {
   void Wake();  // there is something to tell
   // A copy that was ordered was not made. Told once: if that is lost, the NameNode finds out by the time it takes.
   void CopyFailed(const Block& block);
-  void RegisterAgain() { registered_ = false; }
+  void RegisterAgain() { must_register_again_ = true; }  // at the next step, also if it is registering now
   State state() const;
   EventQueue& events() { return events_; }
   const net::Endpoint& endpoint() const { return namenode_; }
@@ -127,6 +127,7 @@ class NameNodeLink {
   std::string address_;
   bool registered_ = false;
   bool has_registered_ = false;
+  bool must_register_again_ = false;
   bool summoned_ = false;  // the NameNode has orders, or has just become the leader
   bool started_ = false;
   uint64_t epoch_ = 0;          // of the last reply
