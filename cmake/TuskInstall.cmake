@@ -36,7 +36,7 @@ set(tusk_headers
   mapreduce/task/merge.h)
 if(TUSK_HAS_SQL)
   list(APPEND tusk_headers sqlgateway/api/columns.h sqlgateway/api/row_codec.h sqlgateway/api/table_job.h sqlgateway/api/table_reader.h
-    sqlgateway/api/table_follower.h sqlgateway/api/table_stream.h)
+    sqlgateway/api/table_follower.h sqlgateway/api/table_sink.h sqlgateway/api/table_stream.h)
 endif()
 if(TUSK_HAS_INGEST)
   list(APPEND tusk_headers ingest/client/ingest_client.h ingest/client/proto_row.h ingest/client/row_writer.h)

@@ -1,6 +1,7 @@
 #include "ingest/write_api/check_rows.h"
 
 #include "common/base/try.h"
+#include "sqlgateway/rowlog/packed_row.h"
 #include "sqlgateway/tables/protocol_rules.h"
 #include "sqlgateway/warehouse/field_properties.h"
 #include "sqlgateway/warehouse/packed_files.h"
@@ -46,8 +47,9 @@ std::string CheckQuery(const tables::Metadata& table) {
   const auto first_of = [](const std::string& cases) {
     return cases.empty() ? "CAST(NULL AS VARCHAR)" : "CASE" + cases + " END";
   };
-  return "SELECT * FROM (SELECT tusk_entry, coalesce(tusk_misfit, " + first_of(broken) +
-         ") AS problem FROM (SELECT n AS tusk_entry, " + first_of(misfits) + " AS tusk_misfit" + columns +
+  return "SELECT * FROM (SELECT tusk_entry, coalesce(tusk_misfit, CASE WHEN NOT tusk_deletes THEN " + first_of(broken) +
+         " END) AS problem FROM (SELECT n AS tusk_entry, change = " + std::to_string(static_cast<int>(rowlog::RowChange::kDelete)) +
+         " AS tusk_deletes, " + first_of(misfits) + " AS tusk_misfit" + columns +
          " FROM tusk_packed_rows())) WHERE problem IS NOT NULL";
 }
 

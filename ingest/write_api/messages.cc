@@ -58,7 +58,9 @@ std::string Shortened(const std::string& message) {
 
 api::TableSchema ToMessage(const Schema& schema) {
   api::TableSchema message;
-  for (const Column& column : schema.row.children) Describe(column, message.add_fields());
+  for (const Column& column : schema.row.children) {
+    if (!column.is_change_type) Describe(column, message.add_fields());
+  }
   return message;
 }
 

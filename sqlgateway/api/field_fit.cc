@@ -104,4 +104,16 @@ Status CheckWritable(const std::string& table, const tables::Metadata& metadata,
   return OkStatus();
 }
 
+Result<std::vector<RowField>> FieldsOfColumns(const std::string& table, const tables::Metadata& metadata) {
+  std::vector<RowField> fields;
+  for (const tables::Field& column : metadata.fields) {
+    // Only text keeps all digits of a decimal.
+    const std::string_view type = PlainType(column) == "decimal" ? "string" : PlainType(column);
+    const auto* const kind = std::ranges::find_if(kKinds, [&](const KindNames& one) { return Has(one.reads, type); });
+    if (kind == std::end(kKinds)) return Misfit(table, column, {column.name});
+    fields.push_back({column.name, static_cast<FieldKind>(kind - std::begin(kKinds))});
+  }
+  return fields;
+}
+
 }  // namespace tusk::sql

@@ -16,6 +16,9 @@ namespace tusk::sql {
 // The expressions of a SELECT that gives the columns in the order and the types of `fields`. A number may become a larger one.
 Result<std::string> ReadList(const std::string& table, const tables::Metadata& metadata, const std::vector<RowField>& fields);
 
+// Returns the field that reads each column best.
+Result<std::vector<RowField>> FieldsOfColumns(const std::string& table, const tables::Metadata& metadata);
+
 // Values may be written into a larger type. All columns without a field have to take NULL or have a default.
 Status CheckWritable(const std::string& table, const tables::Metadata& metadata, const std::vector<RowField>& fields);
 

@@ -12,6 +12,8 @@
 #include "sqlgateway/tables/log_names.h"
 #include "sqlgateway/tables/log_reader.h"
 #include "sqlgateway/tables/path_text.h"
+#include "sqlgateway/tables/protocol_rules.h"
+#include "sqlgateway/warehouse/change_feed.h"
 #include "sqlgateway/warehouse/row_log.h"
 #include "sqlgateway/warehouse/table_properties.h"
 #include "sqlgateway/warehouse/warehouse.h"
@@ -50,6 +52,10 @@ Result<OpenedTable> OpenFollowed(const FollowedTable& table) {
   if (name.version > newest->version)
     return InvalidArgument("there is no " + table.name + "; the newest version is " + std::to_string(newest->version));
   return OpenedTable{std::move(warehouse), found->folder, std::move(newest), name.version};
+}
+
+Result<std::string> ListOfFields(const FollowedTable& table, const std::string& name, const tables::Metadata& metadata) {
+  return ReadList(name, table.options.change_feed ? warehouse::WithChangeFeedColumns(metadata) : metadata, table.fields);
 }
 
 class LogFollower final : public TableFollower {
@@ -122,6 +128,7 @@ class LogFollower final : public TableFollower {
   void NextVersion() {
     next_ = {.version = next_.version + 1};
     files_.clear();
+    end_version();
   }
 
   Result<bool> FindFile() {
@@ -140,18 +147,25 @@ class LogFollower final : public TableFollower {
     if (next_.whole) {
       TUSK_ASSIGN(const tables::SnapshotPtr then, AtNextVersion());
       columns_ = then->metadata;
-      files_ = OldestFirst(then->files);
+      commit_ms_ = then->time_ms;
+      for (tables::DataFile& file : OldestFirst(then->files)) files_.push_back({std::move(file)});
       return OkStatus();
     }
     TUSK_ASSIGN(const tables::CommitEntry commit,
                 tables::ReadCommitFile(*table_.files, folder_, tables::CommitName(next_.version)));
-    if (ChangesRows(commit) && !table_.options.skip_changes) {
+    if (ChangesRows(commit) && !table_.options.skip_changes && !table_.options.change_feed) {
       return InvalidArgument("version " + std::to_string(next_.version) + " of " + name_ + " has changed or deleted rows" +
                              (commit.info.operation.empty() ? "" : " (" + commit.info.operation + ")") +
                              ", and a stream can only follow rows that are added; to pass over such commits, give RowsOf "
-                             "{.skip_changes = true} and submit it again");
+                             "{.skip_changes = true} and submit it again, or read its change feed");
     }
-    std::vector<tables::DataFile> files = FilesWithNewRows(commit);
+    std::vector<warehouse::ChangedFile> files;
+    if (table_.options.change_feed) {
+      files = warehouse::ChangeFeedOf(commit);
+    } else {
+      for (tables::DataFile& file : FilesWithNewRows(commit)) files.push_back({std::move(file)});
+    }
+    commit_ms_ = commit.info.in_commit_ms.value_or(commit.info.time_ms);
     if (commit.metadata) columns_ = commit.metadata;
     if (!columns_ && !files.empty()) {
       TUSK_ASSIGN(const tables::SnapshotPtr then, AtNextVersion());
@@ -168,16 +182,19 @@ class LogFollower final : public TableFollower {
   Status OpenFile() {
     auto share = std::make_shared<tables::Snapshot>();
     share->metadata = WithLaterColumns(*columns_, newest_->metadata);
-    share->files = {files_[next_.file]};
-    TUSK_ASSIGN(const std::string list, ReadList(name_ + "@" + std::to_string(next_.version), share->metadata, table_.fields));
+    const warehouse::ChangedFile& file = files_[next_.file];
+    share->files = {file.file};
+    TUSK_ASSIGN(const std::string list, ListOfFields(table_, name_ + "@" + std::to_string(next_.version), share->metadata));
+    const std::string from =
+        table_.options.change_feed ? warehouse::RowsOfChangeFeed(file, next_.version, commit_ms_, "share", &share->metadata) : "share";
     const std::string path = tables::AbsolutePath(folder_, share->files.front().path);
-    const Status opened = ReadUpToNextRow({std::move(share), folder_}, list);
+    const Status opened = ReadUpToNextRow({std::move(share), folder_}, "SELECT " + list + " FROM " + from);
     if (opened.ok()) return opened;
     TUSK_ASSIGN(const bool is_there, table_.files->Exists(path));
     return is_there ? opened : Gone(path + " has been vacuumed or deleted");
   }
-  Status ReadUpToNextRow(engine::TableData file, const std::string& list) {
-    TUSK_TRY(rows_->Begin(std::move(file), "SELECT " + list + " FROM share"));
+  Status ReadUpToNextRow(engine::TableData file, const std::string& query) {
+    TUSK_TRY(rows_->Begin(std::move(file), query));
     for (uint64_t row = 0; row < next_.row; ++row) {
       TUSK_ASSIGN(const bool has_row, rows_->Next());
       if (!has_row) return Corruption("a file has fewer rows than the stream has read of it");
@@ -238,8 +255,9 @@ class LogFollower final : public TableFollower {
 
   TablePosition told_;                       // behind the last row that was given
   RowPlace next_;                            // also behind the versions without rows that have come since
-  std::vector<tables::DataFile> files_;      // of that version; none: they are not known yet
+  std::vector<warehouse::ChangedFile> files_;           // of that version; none: they are not known yet
   std::optional<tables::Metadata> columns_;  // the same
+  int64_t commit_ms_ = 0;                    // the same
   bool has_row_ = false;                     // `rows_` is at `next_`
   bool has_given_ = false;                   // since Read last said false
 };
@@ -262,8 +280,18 @@ Result<std::unique_ptr<TableFollower>> OpenFollower(FollowedTable table, const s
 
 Status CheckFollowed(const FollowedTable& table) {
   const auto opened = OpenFollowed(table);
-  return opened.ok() ? ReadList(table.name, opened->newest->metadata, table.fields).status()
-                     : ForStream(opened.status(), table.name);
+  if (!opened.ok()) return ForStream(opened.status(), table.name);
+  const tables::Snapshot& newest = *opened->newest;
+  if (table.options.change_feed && table.options.skip_changes)
+    return InvalidArgument("change_feed and skip_changes contradict each other; choose one for " + table.name);
+  if (table.options.change_feed && !tables::HasChangeDataFeed(newest.protocol, newest.metadata))
+    return InvalidArgument(table.name + " has no change data feed; run ALTER TABLE ... SET (delta.enableChangeDataFeed = true)");
+  return ListOfFields(table, table.name, newest.metadata).status();
+}
+
+Result<std::vector<RowField>> FieldsOfFollowed(const FollowedTable& table) {
+  const auto opened = OpenFollowed(table);
+  return opened.ok() ? FieldsOfColumns(table.name, opened->newest->metadata) : ForStream(opened.status(), table.name);
 }
 
 Result<std::unique_ptr<TableFollower>> TableFollower::Open(FollowedTable table, const std::string& position, const Clock& clock) {

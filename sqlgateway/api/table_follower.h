@@ -23,6 +23,9 @@ namespace tusk::sql {
 struct FollowOptions {
   bool only_new = false;      // without the rows that the table has when the stream begins with it
   bool skip_changes = false;  // commits that change or delete rows give nothing, instead of stopping the stream
+  // Reads the table's change data feed, so the fields may also be _change_type, _commit_version and _commit_timestamp. Of each
+  // version, the rows that it removes come before those that it adds.
+  bool change_feed = false;
 };
 
 struct FollowedTable {
@@ -34,6 +37,8 @@ struct FollowedTable {
 
 // Whether there is such a table, with columns for the fields.
 Status CheckFollowed(const FollowedTable& table);
+// Returns a field for each column of the table. `table.fields` is not used.
+Result<std::vector<RowField>> FieldsOfFollowed(const FollowedTable& table);
 
 class TableFollower {
  public:
@@ -46,6 +51,8 @@ class TableFollower {
   // At most so many rows. True: there may be more at once. A kInvalidArgument comes behind a false, so that the rows before it are committed.
   virtual Result<bool> Read(uint64_t rows, const Take& take) = 0;
   virtual std::string position() const = 0;
+  // It is called after the last row of each version. The rows of one version have no order of time.
+  std::function<void()> end_version = [] {};
 };
 
 // Reads one file of an external table.

@@ -10,15 +10,26 @@ namespace {
 
 constexpr std::string_view kWarehouseArgument = "tusk.stream.warehouse";
 
-// Returns whether the table can be checked here. Of the cluster's tasks, only those that read start an engine.
-bool ChecksTableHere(stream::Environment& env, const FollowedTable& table) {
-  if (!table.warehouse.empty()) return env.arguments().task().job.empty();
+}  // namespace
+
+std::string table_stream_internal::WarehouseOf(const stream::Environment& env) { return env.arguments().Get(kWarehouseArgument); }
+
+bool table_stream_internal::ChecksTableHere(stream::Environment& env, const std::string& table) {
+  if (!WarehouseOf(env).empty()) return env.arguments().task().job.empty();
   env.graph().Refuse(InvalidArgument(
-      "cannot find " + table.name + " without the settings of SQL; let main call tusk::sql::Main instead of tusk::stream::Main"));
+      "cannot find " + table + " without the settings of SQL; let main call tusk::sql::Main instead of tusk::stream::Main"));
   return false;
 }
 
-}  // namespace
+Result<std::vector<RowField>> FieldsOfTable(stream::Environment& env, std::string table) {
+  return FieldsOfFollowed({env.files(), table_stream_internal::WarehouseOf(env), std::move(table), {}});
+}
+
+std::shared_ptr<stream::Source<std::string_view>> RawRowsOf(stream::Environment& env, std::string table,
+                                                            std::vector<RowField> fields, FollowOptions options) {
+  return std::make_shared<TableSource<std::string_view>>(
+      table_stream_internal::Describe(env, std::move(table), std::move(fields), options));
+}
 
 int Main(int argc, char** argv, stream::Define define, mr::UsageText usage) {
   const auto arguments = [](const config::Config& config) {
@@ -29,16 +40,16 @@ int Main(int argc, char** argv, stream::Define define, mr::UsageText usage) {
 
 FollowedTable table_stream_internal::Describe(stream::Environment& env, std::string name, std::vector<RowField> fields,
                                               FollowOptions options) {
-  FollowedTable table{env.files(), env.arguments().Get(kWarehouseArgument), std::move(name), std::move(fields), options};
-  if (ChecksTableHere(env, table)) env.graph().Refuse(CheckFollowed(table));
+  FollowedTable table{env.files(), WarehouseOf(env), std::move(name), std::move(fields), options};
+  if (ChecksTableHere(env, table.name)) env.graph().Refuse(CheckFollowed(table));
   return table;
 }
 
 std::unique_ptr<FileFollower> table_stream_internal::FollowFiles(stream::Environment& env, std::string name,
                                                                  std::vector<RowField> fields) {
-  const FollowedTable table{env.files(), env.arguments().Get(kWarehouseArgument), std::move(name), std::move(fields)};
+  const FollowedTable table{env.files(), WarehouseOf(env), std::move(name), std::move(fields)};
   auto follower = FileFollower::Make(table, Clock::System());
-  if (ChecksTableHere(env, table)) env.graph().Refuse(follower->Files().status());
+  if (ChecksTableHere(env, table.name)) env.graph().Refuse(follower->Files().status());
   return follower;
 }
 

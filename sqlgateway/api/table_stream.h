@@ -1,4 +1,4 @@
-// Tables of the SQL gateway as sources of streams.
+// Tables of the SQL gateway as sources of streams. For sinks, see table_sink.h.
 //
 //   void Visits(tusk::stream::Environment& env) {
 //     env.From(tusk::sql::RowsOf<Visit>(env, "shop.visits"))   // rows as structs: sqlgateway/api/columns.h
@@ -18,6 +18,7 @@
 #include "common/base/try.h"
 #include "mapreduce/datastream/stream_connector.h"
 #include "sqlgateway/api/table_follower.h"
+#include "sqlgateway/api/table_sink.h"
 
 // AsCsv and AsJson see the columns of a row.
 template <class... T>
@@ -28,7 +29,17 @@ namespace tusk::sql {
 // As tusk::stream::Main, and with the settings of SQL.
 int Main(int argc, char** argv, stream::Define define, mr::UsageText usage = stream::StreamUsage("A stream."));
 
+// Returns a field for each column, for programs that learn their columns at run time.
+Result<std::vector<RowField>> FieldsOfTable(stream::Environment& env, std::string table);
+// Like RowsOf, but each record is the bytes of a row, which row_internal::TakeField reads.
+std::shared_ptr<stream::Source<std::string_view>> RawRowsOf(stream::Environment& env, std::string table,
+                                                            std::vector<RowField> fields, FollowOptions options = {});
+
 namespace table_stream_internal {
+
+std::string WarehouseOf(const stream::Environment& env);
+// Returns whether the table can be checked here. Of the cluster's tasks, only those that read or write start an engine.
+bool ChecksTableHere(stream::Environment& env, const std::string& table);
 
 // Refuses the program, before it is submitted, if the table does not fit.
 FollowedTable Describe(stream::Environment& env, std::string name, std::vector<RowField> fields, FollowOptions options);
@@ -46,12 +57,20 @@ TableFollower::Take EmitRows(Row& row, stream::Time clock, stream::Receiver<Row>
   };
 }
 
-template <TableRow Row>
+inline TableFollower::Take EmitRows(std::string_view& /*row*/, stream::Time clock, stream::Receiver<std::string_view>& out) {
+  return [clock, &out](std::string_view bytes, size_t* /*column*/) {
+    out.Take(bytes, clock);
+    return row_internal::Taken::kValue;
+  };
+}
+
+template <class Row>
 class Reader final : public stream::SplitReader<Row> {
  public:
   explicit Reader(std::unique_ptr<TableFollower> follower) : follower_(std::move(follower)) {}
 
   Result<stream::ReadEnd> Read(uint64_t records, stream::Time clock, stream::Receiver<Row>& out) override {
+    follower_->end_version = [&out] { out.EndGroup(); };
     TUSK_ASSIGN(const bool more, follower_->Read(records, EmitRows(row_, clock, out)));
     return more ? stream::ReadEnd::kMore : stream::ReadEnd::kWaiting;
   }
@@ -82,7 +101,7 @@ class FileSplitReader final : public stream::SplitReader<Row> {
 
 }  // namespace table_stream_internal
 
-template <TableRow Row>
+template <class Row>
 class TableSource final : public stream::Source<Row> {
  public:
   explicit TableSource(FollowedTable table) : table_(std::move(table)) {}
@@ -90,6 +109,7 @@ class TableSource final : public stream::Source<Row> {
   // Not by the table's name, which may change under a stream that is stopped.
   Result<std::vector<stream::SplitName>> Splits() override { return std::vector<stream::SplitName>{{"rows", 0}}; }
   std::string PlaceOf(const std::string&) const override { return table_.name; }
+  bool reads_in_groups() const override { return true; }
   Result<std::unique_ptr<stream::SplitReader<Row>>> Open(const std::string&, const std::string& position) override {
     TUSK_ASSIGN(auto follower, TableFollower::Open(table_, position, tusk::Clock::System()));
     return std::unique_ptr<stream::SplitReader<Row>>(std::make_unique<table_stream_internal::Reader<Row>>(std::move(follower)));
@@ -105,6 +125,13 @@ std::shared_ptr<TableSource<Row>> RowsOf(stream::Environment& env, std::string t
   return std::make_shared<TableSource<Row>>(table_stream_internal::Describe(env, std::move(table), FieldsOf<Row>(), options));
 }
 
+// Delivers the table's change data feed: its rows as inserts, and then each insert, update and delete.
+template <TableRow Row>
+std::shared_ptr<TableSource<Row>> ChangesOf(stream::Environment& env, std::string table, FollowOptions options = {}) {
+  options.change_feed = true;
+  return RowsOf<Row>(env, std::move(table), options);
+}
+
 template <TableRow Row>
 class ExternalTableSource final : public stream::Source<Row> {
  public:
@@ -112,6 +139,7 @@ class ExternalTableSource final : public stream::Source<Row> {
 
   Result<std::vector<stream::SplitName>> Splits() override { return table_stream_internal::SplitsOfFiles(*follower_); }
   std::string PlaceOf(const std::string& split) const override { return follower_->PathOf(split); }
+  bool discovers_files() const override { return true; }
   Result<std::unique_ptr<stream::SplitReader<Row>>> Open(const std::string& split, const std::string& position) override {
     TUSK_ASSIGN(auto file, follower_->Open(split, position));
     return std::unique_ptr<stream::SplitReader<Row>>(

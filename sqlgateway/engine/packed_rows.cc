@@ -126,6 +126,8 @@ duckdb::unique_ptr<duckdb::FunctionData> BindPacked(duckdb::ClientContext&, duck
     names.emplace_back("d" + std::to_string(i));
     types.emplace_back(duckdb::LogicalType::BOOLEAN);
   }
+  names.emplace_back("change");
+  types.emplace_back(duckdb::LogicalType::UTINYINT);
   names.emplace_back("n");
   types.emplace_back(duckdb::LogicalType::BIGINT);
   return bind;
@@ -155,6 +157,7 @@ void ScanPacked(duckdb::ClientContext&, duckdb::TableFunctionInput& input, duckd
     for (size_t i = 0; i < source.types.size(); ++i)
       Store<bool>(output.data[2 * i + 1], rows, ReadValue(in, output.data[2 * i], rows) == Presence::kDefault);
     if (!in.AtEnd()) RaiseDamaged();
+    Store<uint8_t>(output.data[2 * source.types.size()], rows, static_cast<uint8_t>(entry->change));
     Store<int64_t>(output.data.back(), rows++, number);
     bytes += entry->row.size();
   }

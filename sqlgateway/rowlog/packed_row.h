@@ -16,26 +16,38 @@ namespace tusk::sql::rowlog {
 
 enum class Presence : uint8_t { kNull, kValue, kDefault };  // before each value
 
+// What a row does to the rows that have its primary key.
+enum class RowChange : uint8_t { kInsert, kUpsert, kDelete };
+
 // What takes one offset of a stream: a row, or a dead letter, which is a row of two texts: the reason, and the refused row as JSON.
 struct Entry {
   bool dead = false;
   std::string_view row;
   std::string_view whole;  // with its head
+  RowChange change = RowChange::kInsert;
 };
 
 inline constexpr size_t kEntryHeadBytes = 4;
-inline constexpr uint32_t kDeadBit = 1u << 31;
+inline constexpr uint32_t kDeadBit = 1u << 31, kChangeShift = 29, kLengthMask = (1u << kChangeShift) - 1;
 
 // Takes the first one off. Nothing: there is no whole one.
 inline std::optional<Entry> TakeEntry(std::string_view* entries) {
   uint32_t head = 0;
   if (entries->size() < sizeof head) return std::nullopt;
   std::memcpy(&head, entries->data(), sizeof head);
-  const size_t bytes = sizeof head + (head & ~kDeadBit);
-  if (bytes > entries->size()) return std::nullopt;
-  const Entry entry{(head & kDeadBit) != 0, entries->substr(sizeof head, bytes - sizeof head), entries->substr(0, bytes)};
+  const size_t bytes = sizeof head + (head & kLengthMask);
+  const auto change = static_cast<RowChange>((head & ~kDeadBit) >> kChangeShift);
+  if (bytes > entries->size() || change > RowChange::kDelete) return std::nullopt;
+  const Entry entry{(head & kDeadBit) != 0, entries->substr(sizeof head, bytes - sizeof head), entries->substr(0, bytes), change};
   entries->remove_prefix(bytes);
   return entry;
+}
+
+inline bool HasUpsertsOrDeletes(std::string_view entries) {
+  while (const auto entry = TakeEntry(&entries)) {
+    if (entry->change != RowChange::kInsert) return true;
+  }
+  return false;
 }
 
 // Writes entries one behind the other, in the encodings of ByteReader. Unlike ByteWriter it can take a row back, and gives its bytes away.
@@ -48,8 +60,9 @@ class Packer {
     Room(kEntryHeadBytes);
     size_ += kEntryHeadBytes;
   }
-  void EndEntry(bool dead = false) {
-    const uint32_t head = static_cast<uint32_t>(size_ - begin_ - kEntryHeadBytes) | (dead ? kDeadBit : 0);
+  void EndEntry(bool dead = false, RowChange change = RowChange::kInsert) {
+    const uint32_t head = static_cast<uint32_t>(size_ - begin_ - kEntryHeadBytes) |
+                          (dead ? kDeadBit : static_cast<uint32_t>(change) << kChangeShift);
     std::memcpy(bytes_.data() + begin_, &head, sizeof head);
   }
   void DropEntry() { size_ = begin_; }

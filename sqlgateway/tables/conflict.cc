@@ -36,6 +36,7 @@ bool TakesRowsOf(const Metadata& older, const Metadata& newer) {
     const bool is_new = std::ranges::find(older.fields, field.name, &Field::name) == older.fields.end();
     if (is_new && !field.nullable) return false;
   }
+  if (const std::vector<std::string> key = UpsertKeyOf(older); !key.empty() && key != UpsertKeyOf(newer)) return false;
   const std::vector<Index> older_keys = EnforcedKeysOf(older);
   for (const Index& key : EnforcedKeysOf(newer)) {
     if (std::ranges::count(older_keys, key) == 0) return false;

@@ -4,6 +4,8 @@
 #include <boost/json.hpp>
 #include <utility>
 
+#include "sqlgateway/tables/protocol_rules.h"
+
 namespace tusk::sql::tables {
 namespace {
 
@@ -164,6 +166,16 @@ void PutForeignKey(const ForeignKey& key, Metadata* metadata) {
 
 bool EraseForeignKey(const std::string& name, Metadata* metadata) {
   return metadata->configuration.erase(std::string(kForeignKeyProperty) + name) > 0;
+}
+
+std::vector<std::string> UpsertKeyOf(const Metadata& metadata) {
+  std::vector<std::string> columns;
+  if (!CheckWritable(NeededProtocol(metadata, {}), metadata, {.adds = true, .removes = true}).ok()) return columns;
+  for (const Index& index : IndexesOf(metadata)) {
+    if (index.kind != Index::Kind::kPrimaryKey) continue;
+    for (const IndexElement& element : index.elements) columns.push_back(element.column);
+  }
+  return columns;
 }
 
 }  // namespace tusk::sql::tables

@@ -51,6 +51,8 @@ struct Index {
 
 std::vector<Index> IndexesOf(const Metadata& metadata);
 std::vector<Index> EnforcedKeysOf(const Metadata& metadata);
+// Returns the columns of the primary key, by which ingested rows replace others. A table that only grows has none.
+std::vector<std::string> UpsertKeyOf(const Metadata& metadata);
 // Adds the index, or replaces the one of the same name.
 void PutIndex(const Index& index, Metadata* metadata);
 // Returns whether there was one.

@@ -241,4 +241,15 @@ Status Commit(Context& context, const std::vector<dfs::RenameStep>& file_moves) 
   return OkStatus();
 }
 
+Result<std::vector<tables::Change>> ChangesWithMark(Context& context, const Target& marked, tables::Transaction mark) {
+  TUSK_TRY(VerifyKeys(context));
+  TUSK_ASSIGN(std::vector<tables::Change> changes, ChangesOf(context));
+  const std::string& folder = marked.relation.folder;
+  if (std::ranges::count(changes, folder, &tables::Change::folder) == 0)
+    changes.push_back({.folder = folder, .base = marked.snapshot, .added = {}, .removed = {}, .operation = "STREAMING UPDATE"});
+  std::iter_swap(changes.begin(), std::ranges::find(changes, folder, &tables::Change::folder));
+  changes.front().transactions = {std::move(mark)};
+  return changes;
+}
+
 }  // namespace tusk::sql::warehouse

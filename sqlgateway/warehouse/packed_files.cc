@@ -6,8 +6,10 @@
 #include "common/base/try.h"
 #include "common/base/units.h"
 #include "sqlgateway/rowlog/packed_row.h"
+#include "sqlgateway/tables/keys.h"
 #include "sqlgateway/tables/protocol_rules.h"
 #include "sqlgateway/warehouse/field_properties.h"
+#include "sqlgateway/warehouse/upsert.h"
 
 namespace tusk::sql::warehouse {
 namespace {
@@ -70,7 +72,9 @@ Target UncheckedTarget(Context& context, const std::string& folder, const tables
   return context.catalog.FolderOf(target.relation.schema, target.relation.name) == folder ? WithSequences(target) : target;
 }
 
-Result<Written> WritePortion(Context& context, const Target& target, RowBatches& portions) {
+// Calls `run` with an expression for each column, while tusk_packed_rows() returns the next portion.
+Status WithPortion(Context& context, const Target& target, RowBatches& portions,
+                   const std::function<Status(std::vector<std::string> values)>& run) {
   engine::PackedRows rows;
   std::vector<std::string> values;
   for (const tables::Field& field : target.snapshot->metadata.fields) {
@@ -84,10 +88,9 @@ Result<Written> WritePortion(Context& context, const Target& target, RowBatches&
     return *more;
   };
   context.engine.UseRows(std::move(rows));
-  auto written = WriteRows(context, target, "SELECT " + FittedColumns(target, values) + " FROM tusk_packed_rows()", kLoadOptions);
+  const Status done = run(std::move(values));
   context.engine.UseRows({});
-  TUSK_TRY(read);
-  return written;
+  return read.ok() ? done : read;
 }
 
 }  // namespace
@@ -99,9 +102,35 @@ Result<Written> WritePackedRows(Context& context, const std::string& folder, con
     TUSK_ASSIGN(const bool more, portions.Begin());
     if (!more) return all;
     TUSK_TRY(CheckExpressions(context.engine, table->metadata));
-    TUSK_ASSIGN(Written written, WritePortion(context, UncheckedTarget(context, folder, *table), portions));
-    all.rows += written.rows;
-    std::ranges::move(written.files, std::back_inserter(all.files));
+    const Target target = UncheckedTarget(context, folder, *table);
+    const auto write = [&](const std::vector<std::string>& values) -> Status {
+      const std::string select = "SELECT " + FittedColumns(target, values) + " FROM tusk_packed_rows()";
+      TUSK_ASSIGN(Written written, WriteRows(context, target, select, kLoadOptions));
+      all.rows += written.rows;
+      std::ranges::move(written.files, std::back_inserter(all.files));
+      return OkStatus();
+    };
+    TUSK_TRY(WithPortion(context, target, portions, write));
+  }
+}
+
+Status UpsertPackedRows(Context& context, const std::string& folder, const tables::SnapshotPtr& table, const NextPackedRows& next) {
+  const std::vector<std::string> key = tables::UpsertKeyOf(table->metadata);
+  TUSK_TRY(CheckExpressions(context.engine, table->metadata));
+  Target target = UncheckedTarget(context, folder, *table);
+  context.transaction.Change(target.relation.schema, target.relation.name, folder, table).operation = "STREAMING UPDATE";
+  for (RowBatches portions(table->metadata, next);;) {
+    TUSK_ASSIGN(const bool more, portions.Begin());
+    if (!more) return OkStatus();
+    TUSK_ASSIGN(const tables::SnapshotPtr changed, context.transaction.See(folder, table));
+    auto unchecked = std::make_shared<tables::Snapshot>(*changed);
+    unchecked->metadata = target.snapshot->metadata;
+    target.snapshot = std::move(unchecked);
+    const auto upsert = [&](std::vector<std::string> values) {
+      values.insert(values.end(), {"n", "['i', 'u', 'd'][change + 1]"});
+      return UpsertRows(context, target, "SELECT " + FittedColumns(ShapeOfUpserts(target), values) + " FROM tusk_packed_rows()", key);
+    };
+    TUSK_TRY(WithPortion(context, target, portions, upsert));
   }
 }
 

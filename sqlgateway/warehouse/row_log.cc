@@ -9,8 +9,11 @@
 #include "common/base/try.h"
 #include "common/base/units.h"
 #include "sqlgateway/rowlog/dead_letters.h"
+#include "sqlgateway/rowlog/packed_row.h"
 #include "sqlgateway/rowlog/visible_rows.h"
 #include "sqlgateway/tables/conflict.h"
+#include "sqlgateway/tables/keys.h"
+#include "sqlgateway/warehouse/commit.h"
 #include "sqlgateway/warehouse/packed_files.h"
 #include "sqlgateway/warehouse/unflushed_rows.h"
 
@@ -60,15 +63,43 @@ class Flush {
 
  private:
   Status WriteLiveRows(Position end) {
+    const bool has_key = !tables::UpsertKeyOf(table_->metadata).empty();
+    TUSK_ASSIGN(const bool upserts, has_key ? HasUpserts(end) : false);
     rowlog::VisibleRows rows(files_, log_, table_->metadata, from_, end);
-    TUSK_TRY(Write(folder_, table_, [&]() -> Result<std::string_view> {
+    const NextPackedRows next_rows = [&]() -> Result<std::string_view> {
       TUSK_ASSIGN(const auto next, rows.Next());
       if (!next) return std::string_view();
+      if (!upserts && rowlog::HasUpsertsOrDeletes(next->entries))
+        return FailedPrecondition("the row log has upserts, but another program has removed the table's primary key");
       has_dead_ |= next->has_dead;
       if ((bytes_ += next->entries.size()) >= kMaxFlushBytes) rows.EndSoon();
       return next->entries;
-    }));
+    };
+    TUSK_TRY(upserts ? Upsert(next_rows) : Write(folder_, table_, next_rows));
     reached_ = rows.position();
+    return OkStatus();
+  }
+
+  // It looks at the rows that one commit takes.
+  Result<bool> HasUpserts(Position end) const {
+    rowlog::VisibleRows rows(files_, log_, table_->metadata, from_, end);
+    for (uint64_t bytes = 0;;) {
+      TUSK_ASSIGN(const auto next, rows.Next());
+      if (!next || rowlog::HasUpsertsOrDeletes(next->entries)) return next.has_value();
+      if ((bytes += next->entries.size()) >= kMaxFlushBytes) rows.EndSoon();
+    }
+  }
+
+  // The caller's transaction may have changes of its own, which this commit must not take.
+  Status Upsert(const NextPackedRows& next) {
+    Transaction transaction;
+    Context own{context_.engine, context_.catalog, context_.names, transaction, context_.user, context_.id};
+    TUSK_TRY(UpsertPackedRows(own, folder_, table_, next));
+    TUSK_ASSIGN(changes_, ChangesWithMark(own, {{"", "", 1, "", 0755, folder_}, table_}, {}));
+    // Ingested tables have no enforced keys, so nothing needs the context that ends here.
+    changes_.front().check_concurrent_rows = nullptr;
+    // A delete that has found no row must still come after the rows that others add meanwhile.
+    changes_.front().depends_on_all_rows = true;
     return OkStatus();
   }
 

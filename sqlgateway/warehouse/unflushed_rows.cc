@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "common/base/try.h"
+#include "sqlgateway/rowlog/packed_row.h"
 #include "sqlgateway/rowlog/visible_rows.h"
 #include "sqlgateway/warehouse/field_properties.h"
 #include "sqlgateway/warehouse/packed_files.h"
@@ -44,6 +45,10 @@ Result<std::string> QueryOfUnflushedRows(engine::Engine& engine, std::shared_ptr
     engine::PackedRows packed{.next = [rows, files, table] {
       const auto next = rows->Next();
       if (!next.ok()) throw std::runtime_error(next.status().message());
+      if (*next && rowlog::HasUpsertsOrDeletes((*next)->entries)) {
+        throw std::runtime_error(EncodeSqlError({std::string(sqlstate::kDiskFull), "there is no space to apply ingested upserts",
+                                                 "", "Raise the quota of the table's directory."}));
+      }
       return *next ? (*next)->entries : std::string_view();
     }};
     for (const tables::Field& field : table->metadata.fields) packed.types.push_back(field.type);

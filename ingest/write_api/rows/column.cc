@@ -9,6 +9,7 @@
 #include "common/base/units.h"
 #include "common/text/ascii.h"
 #include "sqlgateway/rowlog/dead_letters.h"
+#include "sqlgateway/tables/keys.h"
 #include "sqlgateway/tables/protocol_rules.h"
 #include "sqlgateway/tables/schema_text.h"
 #include "sqlgateway/warehouse/field_properties.h"
@@ -19,6 +20,7 @@ namespace {
 
 using ColumnKind = Column::Kind;
 
+constexpr const char* kChangeTypeField = "_CHANGE_TYPE";
 constexpr int kNumericScale = 9, kNumericWholeDigits = 29, kMaxDigits = 38;
 
 struct NamedKind {
@@ -176,6 +178,7 @@ Result<SchemaPtr> SchemaOf(const tables::Metadata& metadata) {
                 .row = {.kind = ColumnKind::kStruct, .name = "", .path = ""},
                 .needs_engine = !tables::Constraints(metadata).empty(),
                 .keeps_dead_letters = rowlog::KeepsDeadLetters(metadata)};
+  const std::vector<std::string> upsert_key = tables::UpsertKeyOf(metadata);
   for (const tables::Field& field : metadata.fields) {
     TUSK_ASSIGN(Column column, ColumnOf(field, field.name));
     if (const std::string shown = warehouse::ShownType(field); !shown.empty() && !UseShownType(shown, &column))
@@ -189,8 +192,11 @@ Result<SchemaPtr> SchemaOf(const tables::Metadata& metadata) {
     if (column.divides && column.is_nested())
       return Status(Code::kUnimplemented,
                     "cannot ingest into a table that is partitioned by " + column.path + ", an array or a struct");
+    column.is_upsert_key = std::ranges::count(upsert_key, field.name) > 0;
     schema.row.children.push_back(std::move(column));
   }
+  if (!upsert_key.empty() && schema.row.PlaceOf(kChangeTypeField) < 0)
+    schema.row.children.push_back({.name = kChangeTypeField, .path = kChangeTypeField, .is_change_type = true});
   if (const auto rate = metadata.configuration.find(rowlog::kRateOption); rate != metadata.configuration.end()) {
     TUSK_ASSIGN(schema.bytes_per_second, ParseBytes(rate->second));
   }

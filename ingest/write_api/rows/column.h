@@ -44,6 +44,10 @@ struct Column {
   bool big_numeric = false;       // kDecimal: as bytes it has 38 decimals, not 9
   size_t max_characters = 0;      // kText; 0: any
   bool divides = false;           // the table into partitions
+  // A column of the primary key, which is all that a delete needs.
+  bool is_upsert_key = false;
+  // The pseudo-column _CHANGE_TYPE, which follows the columns of a table with a primary key.
+  bool is_change_type = false;
   // kStruct: its fields; kList: its element. A map is a list of structs of key and value.
   std::vector<Column> children{};
   bool is_map = false, is_entry = false, is_key = false;

@@ -5,6 +5,7 @@
 
 #include "common/base/try.h"
 #include "common/base/units.h"
+#include "common/text/ascii.h"
 #include "common/text/calendar.h"
 #include "ingest/write_api/rows/fit_value.h"
 #include "ingest/write_api/rows/json_rows.h"
@@ -19,7 +20,9 @@ class PackingSink final : public RowSink {
   PackingSink(rowlog::Packer& out, int64_t now_ms) : out_(out), now_us_(1000 * now_ms), today_(text::DayOf(now_us_)) {}
 
   void Null(const Column& column) override {
-    if (column.required) Fail("The field " + column.path + " is REQUIRED, and the row has no value for it.");
+    if (column.is_change_type) return;
+    if (column.required && !problem_ && (column.is_upsert_key || !missing_))
+      (column.is_upsert_key ? problem_ : missing_) = "The field " + column.path + " is REQUIRED, and the row has no value for it.";
     out_.Absent(rowlog::Presence::kNull);
   }
   void Default(const Column& column) override {
@@ -30,6 +33,7 @@ class PackingSink final : public RowSink {
   void Value(const Column& column, const Scalar& value) override {
     if (too_large()) Fail("");
     if (problem_) return;
+    if (column.is_change_type) return SetChange(value);
     const size_t begin = out_.size();
     if (auto misfit = FitValue(column, value, today_, out_)) return Fail(std::move(*misfit));
     if (column.is_key && !keys_.back().emplace(out_.view().substr(begin)).second)
@@ -58,13 +62,33 @@ class PackingSink final : public RowSink {
   }
 
   // Of the row that was told last.
-  std::optional<std::string> TakeProblem() { return keys_.clear(), elements_ = 0, std::exchange(problem_, std::nullopt); }
+  std::optional<std::string> TakeProblem() {
+    if (missing_ && change_ != rowlog::RowChange::kDelete) problem_ = std::move(missing_);
+    missing_.reset();
+    keys_.clear();
+    elements_ = 0;
+    return std::exchange(problem_, std::nullopt);
+  }
+  rowlog::RowChange TakeChange() { return std::exchange(change_, rowlog::RowChange::kInsert); }
   bool too_large() const { return too_large_ || out_.size() > kMaxPackedBytes; }
 
  private:
+  void SetChange(const Scalar& value) {
+    if (text::EqualsIgnoreCase(value.text, "UPSERT")) {
+      change_ = rowlog::RowChange::kUpsert;
+    } else if (text::EqualsIgnoreCase(value.text, "DELETE")) {
+      change_ = rowlog::RowChange::kDelete;
+    } else if (!text::EqualsIgnoreCase(value.text, "INSERT")) {
+      Fail("The field _CHANGE_TYPE takes UPSERT, DELETE or INSERT.");
+    }
+  }
+
   rowlog::Packer& out_;
   const int64_t now_us_, today_;
   std::optional<std::string> problem_;
+  // The first required value that the row lacks. The last field tells whether the row is a delete, which needs only its key.
+  std::optional<std::string> missing_;
+  rowlog::RowChange change_ = rowlog::RowChange::kInsert;
   std::vector<std::set<std::string, std::less<>>> keys_;  // of the maps at hand
   size_t elements_ = 0;                                   // of the row
   bool too_large_ = false;
@@ -94,7 +118,7 @@ Result<PackedBatch> PackAll(RowSource& rows, const PackOptions& options, const R
         batch.errors.emplace(row, std::move(*problem));
       }
     }
-    out.EndEntry(problem.has_value());
+    out.EndEntry(problem.has_value(), sink.TakeChange());
   }
   batch.entries = out.Take();
   return batch;

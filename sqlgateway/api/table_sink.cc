@@ -1,0 +1,130 @@
+#include "sqlgateway/api/table_sink.h"
+
+#include <glog/logging.h>
+
+#include <chrono>
+#include <map>
+#include <memory>
+
+#include "common/base/try.h"
+#include "sqlgateway/api/field_fit.h"
+#include "sqlgateway/api/table_loader.h"
+#include "sqlgateway/api/table_stream.h"
+#include "sqlgateway/warehouse/data_files.h"
+
+namespace tusk::sql {
+namespace {
+
+// Each commit makes a version and a file, so batches are gathered. The driver settles its sinks at least once a second.
+constexpr size_t kMaxGatheredBytes = 32 << 20;
+constexpr int kMaxLoadAttempts = 20;
+
+void PutNames(const std::string& prefix, const std::vector<std::string>& names, stream::OutputSpec* spec) {
+  for (size_t i = 0; i < names.size(); ++i) spec->options[prefix + std::to_string(i)] = names[i];
+}
+
+std::vector<std::string> NamesIn(const stream::OutputSpec& spec, const std::string& prefix) {
+  std::vector<std::string> names;
+  while (spec.options.contains(prefix + std::to_string(names.size())))
+    names.push_back(spec.options.at(prefix + std::to_string(names.size())));
+  return names;
+}
+
+Result<LoadedTable> LoadedTableOf(const stream::OutputSpec& spec) {
+  const std::string& table = spec.options.at("table");
+  TUSK_ASSIGN(const warehouse::TableName name, warehouse::ParseTableName(table));
+  if (name.version >= 0) return InvalidArgument("cannot write to " + table + ", which is an earlier version of a table");
+  return LoadedTable{name.name, NamesIn(spec, "column "), NamesIn(spec, "key ")};
+}
+
+// An error in the data, in a constraint or in a name will come again, so it stops the stream.
+Status SinkError(const Status& status, const std::string& table) {
+  if (status.ok()) return status;
+  const std::string code = FromStatus(status).code, message = "cannot write to " + table + ": " + ToPlainStatus(status).message();
+  const bool is_final = code.starts_with("22") || code.starts_with("23") || code.starts_with("42") || code.starts_with("0A");
+  return is_final ? InvalidArgument(message) : IoError(message);
+}
+
+class TableSink final : public stream::ExternalSink {
+ public:
+  TableSink(std::string name, LoadedTable table, std::unique_ptr<warehouse::Warehouse> warehouse, std::string stream)
+      : name_(std::move(name)), table_(std::move(table)), warehouse_(std::move(warehouse)), stream_(std::move(stream)) {}
+
+  Status Take(uint64_t batch, const stream::OutputPart& part) override {
+    writer_ = "tusk.stream." + stream_ + "." + std::to_string(part.node);
+    batches_[static_cast<int64_t>(batch)] = part.bytes;
+    bytes_ += part.bytes.size();
+    return bytes_ < kMaxGatheredBytes ? OkStatus() : Settle();
+  }
+
+  Status Settle() override {
+    if (batches_.empty()) return OkStatus();
+    Status loaded;
+    for (int attempt = 0; attempt < kMaxLoadAttempts; ++attempt) {
+      loaded = LoadBatches(*warehouse_, table_, writer_, batches_);
+      if (loaded.ok() || FromStatus(loaded).code != sqlstate::kSerialization) break;
+    }
+    TUSK_TRY(SinkError(loaded, name_));
+    batches_.clear();
+    bytes_ = 0;
+    const auto relation = warehouse_->Resolve(table_.name);
+    const Status compacted = relation.ok() ? warehouse_->Compact(relation->folder) : relation.status();
+    LOG_IF(INFO, !compacted.ok()) << "the small files of " << name_ << " stay for now: " << ToPlainStatus(compacted);
+    return OkStatus();
+  }
+
+ private:
+  const std::string name_;
+  const LoadedTable table_;
+  const std::unique_ptr<warehouse::Warehouse> warehouse_;
+  const std::string stream_;
+  std::string writer_;
+  std::map<int64_t, std::string> batches_;
+  size_t bytes_ = 0;
+};
+
+Result<std::unique_ptr<stream::ExternalSink>> MakeTableSink(const stream::OutputSpec& spec, const std::string& stream) {
+  TUSK_ASSIGN(LoadedTable table, LoadedTableOf(spec));
+  TUSK_ASSIGN(auto warehouse, warehouse::Warehouse::Open(spec.files, spec.options.at("warehouse"), ""));
+  return std::unique_ptr<stream::ExternalSink>(
+      std::make_unique<TableSink>(spec.options.at("table"), std::move(table), std::move(warehouse), stream));
+}
+
+Status CheckSink(const stream::OutputSpec& spec, std::vector<RowField> fields) {
+  const std::string& name = spec.options.at("table");
+  TUSK_ASSIGN(const LoadedTable table, LoadedTableOf(spec));
+  TUSK_ASSIGN(const auto warehouse, warehouse::Warehouse::Open(spec.files, spec.options.at("warehouse"), ""));
+  warehouse::Context context = warehouse->NewContext("");
+  const Result<warehouse::Target> target = OpenLoadedTable(context, table);
+  TUSK_TRY(SinkError(target.status(), name));
+  if (!table.upsert_key.empty()) std::erase(fields, RowField{warehouse::kChangeTypeColumn, FieldKind::kText});
+  return fields.empty() ? OkStatus() : CheckWritable(name, target->snapshot->metadata, fields);
+}
+
+stream::OutputSpec CheckedSinkSpec(stream::Environment& env, const std::string& table, const std::vector<std::string>& columns,
+                                   const TableSinkOptions& options, const std::vector<RowField>& fields) {
+  stream::OutputSpec spec{"table", {{"table", table}, {"warehouse", table_stream_internal::WarehouseOf(env)}}};
+  PutNames("column ", columns, &spec);
+  PutNames("key ", options.upsert_key, &spec);
+  spec.make = MakeTableSink;
+  spec.files = env.files();
+  if (table_stream_internal::ChecksTableHere(env, table)) env.graph().Refuse(CheckSink(spec, fields));
+  return spec;
+}
+
+}  // namespace
+
+stream::OutputSpec TableSinkSpec(stream::Environment& env, std::string table, std::vector<std::string> columns,
+                                 TableSinkOptions options) {
+  return CheckedSinkSpec(env, table, columns, options, {});
+}
+
+stream::OutputSpec TypedTableSinkSpec(stream::Environment& env, std::string table, const std::vector<RowField>& fields,
+                                      TableSinkOptions options) {
+  std::vector<std::string> columns;
+  columns.reserve(fields.size());
+  for (const RowField& field : fields) columns.push_back(field.name);
+  return CheckedSinkSpec(env, table, columns, options, fields);
+}
+
+}  // namespace tusk::sql
