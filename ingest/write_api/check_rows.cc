@@ -48,9 +48,9 @@ std::string CheckQuery(const tables::Metadata& table) {
     return cases.empty() ? "CAST(NULL AS VARCHAR)" : "CASE" + cases + " END";
   };
   return "SELECT * FROM (SELECT tusk_entry, coalesce(tusk_misfit, CASE WHEN NOT tusk_deletes THEN " + first_of(broken) +
-         " END) AS problem FROM (SELECT n AS tusk_entry, change = " + std::to_string(static_cast<int>(rowlog::RowChange::kDelete)) +
-         " AS tusk_deletes, " + first_of(misfits) + " AS tusk_misfit" + columns +
-         " FROM tusk_packed_rows())) WHERE problem IS NOT NULL";
+         " END) AS problem FROM (SELECT n AS tusk_entry, change = " +
+         std::to_string(static_cast<int>(rowlog::RowChange::kDelete)) + " AS tusk_deletes, " + first_of(misfits) +
+         " AS tusk_misfit" + columns + " FROM tusk_packed_rows())) WHERE problem IS NOT NULL";
 }
 
 Result<RowErrors> ReadProblems(engine::Engine& engine, const std::string& query) {

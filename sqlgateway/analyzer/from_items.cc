@@ -10,8 +10,11 @@
 #include "sqlgateway/analyzer/queries.h"
 #include "sqlgateway/analyzer/templates.h"
 #include "sqlgateway/dialect/limits.h"
+#include "sqlgateway/dialect/parse.h"
 #include "sqlgateway/dialect/source.h"
 #include "sqlgateway/dialect/system_names.h"
+#include "sqlgateway/dialect/window_calls.h"
+#include "sqlgateway/dialect/writer.h"
 
 namespace tusk::sql::analyzer {
 namespace {
@@ -84,6 +87,20 @@ Result<FromSource> AnalyzeSubquerySource(Scope& scope, const PgQuery__RangeSubse
   return source;
 }
 
+Result<FromSource> AnalyzeWindowSource(Scope& scope, const PgQuery__FuncCall& call, const PgQuery__Alias* alias) {
+  TUSK_ASSIGN(const dialect::WindowCall window, dialect::ReadWindowCall(call));
+  const std::string name = dialect::Identifier(alias != nullptr ? alias->aliasname : dialect::StringOf(call.funcname[0]));
+  TUSK_ASSIGN(const auto parsed, dialect::Parse("SELECT FROM (" + dialect::WindowQuery(window) + ") AS " + name, {}));
+  // Positions in that text mean nothing to the client.
+  const dialect::Source* const statement = std::exchange(scope.analysis.source, nullptr);
+  Result<FromSource> source = AnalyzeSubquerySource(scope, *parsed.front().syntax->select_stmt->from_clause[0]->range_subselect);
+  scope.analysis.source = statement;
+  if (source.ok())
+    std::erase_if(source->range.columns,
+                  [](const Column& column) { return column.name.starts_with(dialect::kWindowHelperPrefix); });
+  return source;
+}
+
 Result<FromSource> AnalyzeSource(Scope& scope, const Node& item, const PgQuery__Alias** alias) {
   switch (item.node_case) {
     case PG_QUERY__NODE__NODE_RANGE_VAR: *alias = item.range_var->alias; return AnalyzeNamedSource(scope, *item.range_var, "");
@@ -92,6 +109,8 @@ Result<FromSource> AnalyzeSource(Scope& scope, const Node& item, const PgQuery__
       return AnalyzeSubquerySource(scope, *item.range_subselect);
     case PG_QUERY__NODE__NODE_RANGE_FUNCTION:
       *alias = item.range_function->alias;
+      if (const auto* const call = dialect::FindWindowCall(*item.range_function))
+        return AnalyzeWindowSource(scope, *call, *alias);
       return AnalyzeFunctionSource(scope, *item.range_function);
     case PG_QUERY__NODE__NODE_RANGE_TABLE_SAMPLE: {
       const PgQuery__RangeVar& table = *item.range_table_sample->relation->range_var;

@@ -185,8 +185,9 @@ class LogFollower final : public TableFollower {
     const warehouse::ChangedFile& file = files_[next_.file];
     share->files = {file.file};
     TUSK_ASSIGN(const std::string list, ListOfFields(table_, name_ + "@" + std::to_string(next_.version), share->metadata));
-    const std::string from =
-        table_.options.change_feed ? warehouse::RowsOfChangeFeed(file, next_.version, commit_ms_, "share", &share->metadata) : "share";
+    const std::string from = table_.options.change_feed
+                                 ? warehouse::RowsOfChangeFeed(file, next_.version, commit_ms_, "share", &share->metadata)
+                                 : "share";
     const std::string path = tables::AbsolutePath(folder_, share->files.front().path);
     const Status opened = ReadUpToNextRow({std::move(share), folder_}, "SELECT " + list + " FROM " + from);
     if (opened.ok()) return opened;
@@ -253,13 +254,13 @@ class LogFollower final : public TableFollower {
   tables::SnapshotPtr newest_;
   TimePoint look_at_{}, move_at_{};
 
-  TablePosition told_;                       // behind the last row that was given
-  RowPlace next_;                            // also behind the versions without rows that have come since
-  std::vector<warehouse::ChangedFile> files_;           // of that version; none: they are not known yet
-  std::optional<tables::Metadata> columns_;  // the same
-  int64_t commit_ms_ = 0;                    // the same
-  bool has_row_ = false;                     // `rows_` is at `next_`
-  bool has_given_ = false;                   // since Read last said false
+  TablePosition told_;                         // behind the last row that was given
+  RowPlace next_;                              // also behind the versions without rows that have come since
+  std::vector<warehouse::ChangedFile> files_;  // of that version; none: they are not known yet
+  std::optional<tables::Metadata> columns_;    // the same
+  int64_t commit_ms_ = 0;                      // the same
+  bool has_row_ = false;                       // `rows_` is at `next_`
+  bool has_given_ = false;                     // since Read last said false
 };
 
 Result<std::unique_ptr<TableFollower>> OpenFollower(FollowedTable table, const std::string& position, const Clock& clock) {

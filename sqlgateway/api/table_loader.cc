@@ -77,7 +77,8 @@ Status LoadNewBatches(warehouse::Context& context, const LoadedTable& table, con
   if (csv.empty()) return OkStatus();
   TUSK_TRY(table.upsert_key.empty() ? AppendCsv(context, target, table, std::move(csv)) : UpsertCsv(context, target, table, csv));
   TUSK_ASSIGN(const auto changes, warehouse::ChangesWithMark(context, target, {writer, batches.rbegin()->first}));
-  const Status status = tables::Commit(context.catalog.files(), changes, context.id, context.user, context.catalog.format()).status();
+  const Status status =
+      tables::Commit(context.catalog.files(), changes, context.id, context.user, context.catalog.format()).status();
   return status.code() == Code::kAborted ? Refuse(sqlstate::kSerialization, status.message()) : status;
 }
 
@@ -86,7 +87,8 @@ Status LoadNewBatches(warehouse::Context& context, const LoadedTable& table, con
 Result<warehouse::Target> OpenLoadedTable(warehouse::Context& context, const LoadedTable& table) {
   namespace privilege = catalog::privilege;
   const bool upserts = !table.upsert_key.empty();
-  const auto needed = static_cast<catalog::Privileges>(privilege::kInsert | (upserts ? privilege::kUpdate | privilege::kDelete : 0));
+  const auto needed =
+      static_cast<catalog::Privileges>(privilege::kInsert | (upserts ? privilege::kUpdate | privilege::kDelete : 0));
   TUSK_ASSIGN(warehouse::Target target, warehouse::OpenForWrite(context, table.name, needed));
   const tables::Snapshot& snapshot = *target.snapshot;
   if (const std::string why = warehouse::WhyOnlySqlWrites(snapshot.metadata); !why.empty())

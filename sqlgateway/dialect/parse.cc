@@ -12,6 +12,7 @@
 #include "sqlgateway/dialect/statements.h"
 #include "sqlgateway/dialect/syntax_tree.h"
 #include "sqlgateway/dialect/value_rows.h"
+#include "sqlgateway/dialect/window_calls.h"
 
 namespace tusk::sql::dialect {
 namespace {
@@ -104,6 +105,7 @@ ParsedStatements ParsePostgres(std::string_view original, size_t offset, const V
           std::make_shared<const Source>(Source{std::move(*parsed), std::string(original), std::move(files), offset, rows}),
           text);
     const SqlError error = FromStatus(parsed.status());
+    if (files.empty() && RespellWindowCalls(&text)) continue;
     if (files.size() == kMaxFiles || !ReplaceFileName(&text, error.position, &files)) return parsed.status();
   }
 }

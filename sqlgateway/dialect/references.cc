@@ -8,6 +8,7 @@
 #include "sqlgateway/dialect/limits.h"
 #include "sqlgateway/dialect/scanner.h"
 #include "sqlgateway/dialect/syntax_tree.h"
+#include "sqlgateway/dialect/window_calls.h"
 
 namespace tusk::sql::dialect {
 namespace {
@@ -85,6 +86,17 @@ class ReferenceFinder {
     Add(Reference::Kind::kSequence, {"", std::string(StringOf(argument))}, argument->a_const->location, 1);
   }
 
+  // The grammar takes the table of a windowing function for a column. It can get no alias there, so it counts as having one.
+  void NoteWindowTable(const PgQuery__FuncCall* call) {
+    if (call == nullptr || call->args[0]->node_case != PG_QUERY__NODE__NODE_COLUMN_REF) return;
+    const PgQuery__ColumnRef& table = *call->args[0]->column_ref;
+    const Name name = LastTwo(List(table.n_fields, table.fields));
+    if (table.n_fields == 1 && std::ranges::count(with_names_, name.name) > 0) return;
+    Add(Reference::Kind::kRelation, name, table.location, table.n_fields);
+    found_.back().alias = name.name;
+    found_.back().all_columns = true;
+  }
+
   template <class Message>
   static const Message& As(const ProtobufCMessage* message) {
     return *reinterpret_cast<const Message*>(message);
@@ -130,6 +142,8 @@ class ReferenceFinder {
       Add(Kind::kRelation, NameOf(table), table.location, parts);
       uses_[&table].reference = found_.size() - 1;
       if (table.alias != nullptr) found_.back().alias = table.alias->aliasname;
+    } else if (type == &pg_query__range_function__descriptor) {
+      NoteWindowTable(FindWindowCall(As<PgQuery__RangeFunction>(message)));
     } else if (type == &pg_query__type_name__descriptor) {
       const auto& name = As<PgQuery__TypeName>(message);
       AddNamed(Kind::kType, List(name.n_names, name.names), name.location);

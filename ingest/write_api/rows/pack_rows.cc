@@ -22,7 +22,8 @@ class PackingSink final : public RowSink {
   void Null(const Column& column) override {
     if (column.is_change_type) return;
     if (column.required && !problem_ && (column.is_upsert_key || !missing_))
-      (column.is_upsert_key ? problem_ : missing_) = "The field " + column.path + " is REQUIRED, and the row has no value for it.";
+      (column.is_upsert_key ? problem_ : missing_) =
+          "The field " + column.path + " is REQUIRED, and the row has no value for it.";
     out_.Absent(rowlog::Presence::kNull);
   }
   void Default(const Column& column) override {
