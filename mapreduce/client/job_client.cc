@@ -7,7 +7,7 @@
 #include "common/base/login_name.h"
 #include "common/base/random.h"
 #include "common/base/try.h"
-#include "common/rpc/client.h"
+#include "common/rpc/leader_client.h"
 #include "common/runtime/loop_thread.h"
 #include "dfs/protocol/settings.h"
 #include "mapreduce/client/upload.h"
@@ -143,15 +143,15 @@ void FillSpec(const JobDescription& job, const UploadedBinary& binary, const std
 
 class RemoteJobClient final : public JobClient {
  public:
-  RemoteJobClient(net::Endpoint jobtracker, std::string staging, std::string user, ClientOverrides overrides,
+  RemoteJobClient(std::vector<net::Endpoint> jobtrackers, std::string staging, std::string user, ClientOverrides overrides,
                   std::shared_ptr<dfs::FileSystem> fs)
-      : jobtracker_(std::move(jobtracker)),
-        staging_(std::move(staging)),
+      : staging_(std::move(staging)),
         user_(std::move(user)),
         overrides_(std::move(overrides)),
         fs_(std::move(fs)),
         loop_("job-client"),
-        client_(loop_, Options()) {}
+        client_(loop_, Options()),
+ leader_(client_, std::move(jobtrackers)) {}
 
   ~RemoteJobClient() override { client_.Stop(); }
 
@@ -161,8 +161,7 @@ class RemoteJobClient final : public JobClient {
     const auto begin = std::chrono::steady_clock::now();
     for (;;) {
       // The token makes it the same submission each time: a JobTracker that restarts costs nobody a job, or a second one.
-      const auto reply = client_.CallBlocking(
-          jobtracker_, kSubmit,
+      const auto reply = leader_.CallBlocking(kSubmit,
           [&](auto request) {
             request.setToken(token);
             FillSpec(job, binary, user_, overrides_, request.initSpec());
@@ -210,8 +209,7 @@ class RemoteJobClient final : public JobClient {
   }
 
   Result<std::vector<JobStatus>> List(bool all) override {
-    const auto reply = client_.CallBlocking(
-        jobtracker_, kListJobs, [all](auto request) { request.setAll(all); }, Within(kDeadline));
+    const auto reply = leader_.CallBlocking(kListJobs, [all](auto request) { request.setAll(all); }, Within(kDeadline));
     if (!reply.ok()) return reply.status();
     std::vector<JobStatus> jobs;
     for (auto job : (*reply)->getJobs()) jobs.push_back(StatusOf(job));
@@ -219,9 +217,7 @@ class RemoteJobClient final : public JobClient {
   }
 
   Status Kill(const std::string& id) override {
-    return client_
-        .CallBlocking(
-            jobtracker_, kKillJob, [&id](auto request) { request.setId(id); }, Within(kDeadline))
+    return leader_.CallBlocking(kKillJob, [&id](auto request) { request.setId(id); }, Within(kDeadline))
         .status();
   }
 
@@ -230,20 +226,18 @@ class RemoteJobClient final : public JobClient {
       request.setId(id);
       request.setPriority(priority);
     };
-    return client_.CallBlocking(jobtracker_, kSetPriority, ask, Within(kDeadline)).status();
+    return leader_.CallBlocking(kSetPriority, ask, Within(kDeadline)).status();
   }
 
   Result<std::string> Record(const std::string& id) override {
-    const auto reply = client_.CallBlocking(
-        jobtracker_, kJobRecord, [&id](auto request) { request.setId(id); }, Within(kDeadline));
+    const auto reply = leader_.CallBlocking(kJobRecord, [&id](auto request) { request.setId(id); }, Within(kDeadline));
     if (!reply.ok()) return reply.status();
     const auto record = (*reply)->getRecord();
     return std::string(record.asChars().begin(), record.size());
   }
 
   Result<std::vector<AttemptInfo>> Attempts(const std::string& id) override {
-    const auto reply = client_.CallBlocking(
-        jobtracker_, kAttempts, [&id](auto request) { request.setId(id); }, Within(kDeadline));
+    const auto reply = leader_.CallBlocking(kAttempts, [&id](auto request) { request.setId(id); }, Within(kDeadline));
     if (!reply.ok()) return reply.status();
     static constexpr std::array<const char*, 5> kNames{"RUNNING", "COMMIT_PENDING", "SUCCEEDED", "FAILED", "KILLED"};
     std::vector<AttemptInfo> attempts;
@@ -262,8 +256,7 @@ class RemoteJobClient final : public JobClient {
   }
 
   Result<std::vector<TrackerStatus>> Trackers() override {
-    const auto reply = client_.CallBlocking(
-        jobtracker_, kClusterStatus, [](auto) {}, Within(kDeadline));
+    const auto reply = leader_.CallBlocking(kClusterStatus, [](auto) {}, Within(kDeadline));
     if (!reply.ok()) return reply.status();
     std::vector<TrackerStatus> trackers;
     for (auto from : (*reply)->getTrackers()) {
@@ -288,8 +281,7 @@ class RemoteJobClient final : public JobClient {
   };
   Result<JobStatus> Ask(const std::string& id, Question question, uint64_t* version, rpc::CallOptions options) {
     const uint64_t known = *version;
-    const auto reply = client_.CallBlocking(
-        jobtracker_, kJobStatus,
+    const auto reply = leader_.CallBlocking(kJobStatus,
         [&id, question, known](auto request) {
           request.setId(id);
           request.setWaitMs(question.wait_ms);
@@ -308,12 +300,12 @@ class RemoteJobClient final : public JobClient {
     return status;
   }
 
-  const net::Endpoint jobtracker_;
   const std::string staging_, user_;
   const ClientOverrides overrides_;
   const std::shared_ptr<dfs::FileSystem> fs_;
   LoopThread loop_;
   rpc::Client client_;
+  const rpc::LeaderClient leader_;
 };
 
 }  // namespace
@@ -330,8 +322,8 @@ std::string_view JobStateName(JobState state) {
 }
 
 Result<std::unique_ptr<JobClient>> JobClient::Connect(const config::Config& config, std::shared_ptr<dfs::FileSystem> fs) {
-  TUSK_ASSIGN(auto jobtracker, net::ParseEndpoint(config.Get(kJobTrackerAddress)));
-  return std::unique_ptr<JobClient>(std::make_unique<RemoteJobClient>(std::move(jobtracker), config.Get(kStagingDir),
+  TUSK_ASSIGN(auto jobtrackers, rpc::ParseAddressList(config.Get(kJobTrackerAddress)));
+  return std::unique_ptr<JobClient>(std::make_unique<RemoteJobClient>(std::move(jobtrackers), config.Get(kStagingDir),
                                                                       UserOf(config), OverridesOf(config), std::move(fs)));
 }
 

@@ -1,6 +1,7 @@
 #include "mapreduce/command/backup.h"
 
 #include "common/base/try.h"
+#include "common/rpc/leader_client.h"
 #include "mapreduce/jobtracker/journal_backup.h"
 #include "mapreduce/protocol/settings.h"
 
@@ -16,8 +17,8 @@ Result<std::string> ReadJournalCopy(const std::string& file) {
 }  // namespace
 
 Status BackUpJobTracker(const config::Config& config, const std::string& file) {
-  TUSK_ASSIGN(const net::Endpoint address, net::ParseEndpoint(config.Get(kJobTrackerAddress)));
-  return metadata::Download({address}, jobtracker::kBackUpJournal, "", storage::Disk::Posix(), file).status();
+  TUSK_ASSIGN(const auto addresses, rpc::ParseAddressList(config.Get(kJobTrackerAddress)));
+  return metadata::Download(addresses, jobtracker::kBackUpJournal, "", storage::Disk::Posix(), file).status();
 }
 
 Result<std::string> DescribeJobTrackerBackup(const std::string& file) {

@@ -1,3 +1,5 @@
+#include <signal.h>
+
 #include <algorithm>
 
 #include "common/base/random.h"
@@ -9,6 +11,7 @@
 #include "common/observe/settings.h"
 #include "mapreduce/command/commands.h"
 #include "mapreduce/jobtracker/job_tracker.h"
+#include "mapreduce/protocol/jobtracker_settings.h"
 #include "mapreduce/protocol/settings.h"
 
 namespace tusk::mr {
@@ -23,11 +26,17 @@ Result<std::optional<uint64_t>> InspectJournalDirectory(storage::Disk& disk, con
   if (has_journal) return std::optional(id.value_or(metadata::kUnknownCluster));
   const auto files = disk.List(directory);
   const auto is_remnant = [](const storage::FileInfo& file) {
-    return file.name == "identity" || file.name.ends_with(".seg") || file.name.ends_with(".spare");
+    return file.name == "identity" || file.name.ends_with(".seg") || file.name.ends_with(".spare") || file.name.ends_with(".snapshot");
   };
   if (!files.ok() || std::ranges::none_of(*files, is_remnant)) return std::optional<uint64_t>();
   return FailedPrecondition(directory + " has lost the file meta of its journal, so it is not a new directory; put the file " +
                             "back, or move the directory aside and run `tusk restore BACKUP jobtracker`");
+}
+
+// A daemon blocks these signals until it has started.
+bool IsStopSignalPending() {
+  sigset_t pending;
+  return ::sigpending(&pending) == 0 && (::sigismember(&pending, SIGTERM) == 1 || ::sigismember(&pending, SIGINT) == 1);
 }
 
 Result<std::unique_ptr<JobTracker>> StartOnKnownDirectory(const config::Config& config) {
@@ -36,8 +45,12 @@ Result<std::unique_ptr<JobTracker>> StartOnKnownDirectory(const config::Config& 
   storage::Disk& disk = storage::Disk::Posix();
   TUSK_ASSIGN(const auto found, InspectJournalDirectory(disk, directory));
   TUSK_ASSIGN(auto marker, metadata::DirectoryMarker::Open(disk, metadata::kJobTrackerRole, directory));
-  TUSK_TRY(marker.Check(found));
   JobTracker::Surroundings surroundings;
+  // An emptied directory can be filled again from the other JobTrackers.
+  surroundings.may_found = marker.Check(found);
+  const bool has_peers = config.Get(kJobTrackerAddress).find(',') != std::string::npos || !config.Get(kJobTrackerOwnAddress).empty();
+  if (found || !has_peers) TUSK_TRY(surroundings.may_found);
+  surroundings.cancelled = IsStopSignalPending;
   surroundings.reserve_bytes = config.Get(observe::kMetadataReserve);
   TUSK_ASSIGN(auto jobtracker, JobTracker::Start(config, std::move(surroundings)));
   uint64_t id = found.value_or(metadata::kUnknownCluster);

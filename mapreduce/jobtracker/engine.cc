@@ -10,63 +10,71 @@
 namespace tusk::mr::jobtracker {
 namespace {
 
-// The job that a fact is about; empty for trackers and terms.
-std::string JobOf(const Fact& fact) {
-  struct Visitor {
-    std::string operator()(const Started&) const { return {}; }
-    std::string operator()(const Submitted& f) const { return f.id; }
-    std::string operator()(const TaskSucceeded& f) const { return f.attempt.task.job; }
-    std::string operator()(const AttemptEnded& f) const { return f.attempt.task.job; }
-    std::string operator()(const CommitGranted& f) const { return f.attempt.task.job; }
-    std::string operator()(const OutputLost& f) const { return f.attempt.task.job; }
-    std::string operator()(const JobKilled& f) const { return f.job; }
-    std::string operator()(const JobCommitted& f) const { return f.job; }
-    std::string operator()(const JobForgotten& f) const { return f.job; }
-    std::string operator()(const TrackerJoined&) const { return {}; }
-    std::string operator()(const TrackerLost&) const { return {}; }
-    std::string operator()(const PriorityChanged& f) const { return f.job; }
-  };
-  return std::visit(Visitor{}, fact);
-}
+constexpr uint32_t kTasksPerSlice = 10'000;
 
 }  // namespace
 
-Engine::Engine(Options options)
-    : options_(std::move(options)), trackers_(TrackerTable::Options{options_.heartbeat, options_.dead_after}) {}
+Engine::Engine(Options options, JobTable& table)
+    : options_(std::move(options)), table_(table), trackers_(TrackerTable::Options{options_.heartbeat, options_.dead_after}) {}
 
 void Engine::Begin(TimePoint now) {
   for (const auto& [index, job] : table_.by_age()) {
-    JobRun& run = runs_[job->id];
-    for (const TaskKind kind : {TaskKind::kMap, TaskKind::kReduce}) {
-      for (const TaskState& task : job->tasks(kind)) {
-        for (const EndedAttempt& attempt : task.ended) {
+    Inherit(*job);
+    if (job->phase == JobPhase::kCommitting) {
+      work_.push_back({JobWork::Kind::kPublish, job->id, {}, true});
+    } else if (job->phase == JobPhase::kFailed || job->phase == JobPhase::kKilled) {
+      // Perhaps the term ended before the staging files were deleted. Trackers are told when they register.
+      work_.push_back({JobWork::Kind::kCleanUp, job->id, {}, true});
+    }
+  }
+  for (const std::string& name : table_.trackers()) awaited_[name] = now + options_.dead_after;
+  next_round_ = {};
+}
+
+// Derives what the leader before knew of the job besides the table.
+void Engine::Inherit(const Job& job) {
+  JobRun& run = runs_[job.id];
+  const bool is_finished = IsFinished(job.phase);
+  if (is_finished && job.failed_attempts == 0) return;
+  for (const TaskKind kind : {TaskKind::kMap, TaskKind::kReduce}) {
+    for (uint32_t index = 0; index < job.tasks(kind).size(); ++index) {
+      const TaskState& task = job.tasks(kind)[index];
+      if (!is_finished && (task.done || task.granted)) {
+        run.holdings[task.done ? task.tracker : task.granted_tracker].emplace_back(kind, index);
+      }
+      for (const EndedAttempt& attempt : task.ended) {
+        if (attempt.phase == AttemptPhase::kFailed && !job.spec.endless()) {
+          ++run.failures[attempt.tracker];
+          trackers_.RecallFailure(attempt.tracker, job.id, attempt.finished_ms);
+        }
+        if (is_finished) continue;
+        if (attempt.phase == AttemptPhase::kSucceeded) {
+          run.NoteFinished(kind, attempt.started_ms, attempt.finished_ms);
+        } else {
           run.trackers.insert(attempt.tracker);
-          if (attempt.phase == AttemptPhase::kFailed && !job->spec.endless()) ++run.failures[attempt.tracker];
-          if (attempt.phase == AttemptPhase::kSucceeded) run.NoteFinished(kind, attempt.started_ms, attempt.finished_ms);
         }
       }
     }
-    switch (job->phase) {
-      case JobPhase::kRunning:
-        for (const TaskKind kind : {TaskKind::kMap, TaskKind::kReduce}) {
-          for (uint32_t i = 0; i < job->tasks(kind).size(); ++i) Wait(*job, {job->id, kind, i});
-        }
-        break;
-      case JobPhase::kCommitting: work_.push_back({JobWork::Kind::kPublish, job->id, {}}); break;
-      case JobPhase::kFailed:
-      case JobPhase::kKilled:
-        // Perhaps the process ended before the staging files were deleted. Trackers are told when they register.
-        work_.push_back({JobWork::Kind::kCleanUp, job->id, {}});
-        break;
-      case JobPhase::kSucceeded: break;
+  }
+  for (const auto& [tracker, tasks] : run.holdings) run.trackers.insert(tracker);
+}
+
+void Engine::QueueSlice(const Job& job) {
+  JobRun& run = runs_[job.id];
+  for (const TaskKind kind : {TaskKind::kMap, TaskKind::kReduce}) {
+    const std::vector<TaskState>& tasks = job.tasks(kind);
+    uint32_t& next = run.queued[static_cast<size_t>(kind)];
+    for (uint32_t added = 0; next < tasks.size() && added < kTasksPerSlice; ++next) {
+      if (tasks[next].done) continue;
+      Wait(job, {job.id, kind, next});
+      ++added;
     }
   }
-  awaited_ = table_.trackers();
-  wait_until_ = now + options_.dead_after;
 }
 
 void Engine::Applied(LogIndex index, Term term, const Entry& entry) {
-  const std::string id = JobOf(entry.fact);
+  const std::string id(JobOf(entry.fact));
+  next_round_ = {};
   const Job* before = id.empty() ? nullptr : table_.Find(id);
   const bool was_finished = before != nullptr && IsFinished(before->phase);
   const bool was_committing = before != nullptr && before->phase == JobPhase::kCommitting;
@@ -91,33 +99,16 @@ void Engine::Applied(LogIndex index, Term term, const Entry& entry) {
 void Engine::React(const Job& job, const Entry& entry) {
   const Fact& fact = entry.fact;
   JobRun& run = runs_[job.id];
-  if (std::holds_alternative<Submitted>(fact)) {
-    for (const TaskKind kind : {TaskKind::kMap, TaskKind::kReduce}) {
-      for (uint32_t i = 0; i < job.tasks(kind).size(); ++i) Wait(job, {job.id, kind, i});
-    }
-  } else if (const auto* succeeded = std::get_if<TaskSucceeded>(&fact)) {
-    const TaskId& task = succeeded->attempt.task;
-    running_.Remove(succeeded->attempt);
-    const TaskState* state = job.Find(task);
-    if (state == nullptr || !state->done) {
-      Wait(job, task);
-      return;
-    }
-    run.pending.Remove(task.kind, task.index);
-    run.NoteFinished(task.kind, succeeded->started_ms, entry.time_ms);
-    for (const AttemptId& other : running_.OfTask(task)) {
-      commands_.push_back({Command::Kind::kKill, running_.Find(other)->tracker, other, "another attempt of the task succeeded"});
-    }
-    if (task.kind == TaskKind::kMap) BeginStageAfter(job, task);
-    // With the last map, partitions may have been divided among further reducers.
-    for (uint32_t i = job.spec.reducers; task.kind == TaskKind::kMap && i < job.reduces.size(); ++i) {
-      Wait(job, {job.id, TaskKind::kReduce, i});
-    }
+  if (const auto* succeeded = std::get_if<TaskSucceeded>(&fact)) {
+    NoteSuccess(job, *succeeded, entry.time_ms);
+  } else if (const auto* granted = std::get_if<CommitGranted>(&fact)) {
+    run.holdings[granted->tracker].emplace_back(granted->attempt.task.kind, granted->attempt.task.index);
   } else if (const auto* ended = std::get_if<AttemptEnded>(&fact)) {
-    running_.Remove(ended->attempt);
+    RemoveRunning(ended->attempt);
     if (ended->failed && !job.spec.endless()) {
       ++run.failures[ended->tracker];
       trackers_.CountFailure(ended->tracker, job.id, entry.time_ms);
+      aside_is_stale_ = true;
     }
     Wait(job, ended->attempt.task);
   } else if (const auto* lost = std::get_if<OutputLost>(&fact)) {
@@ -125,6 +116,35 @@ void Engine::React(const Job& job, const Entry& entry) {
     HoldStageAfter(job, lost->attempt.task);
     Wait(job, lost->attempt.task);
   }
+}
+
+void Engine::NoteSuccess(const Job& job, const TaskSucceeded& fact, int64_t time_ms) {
+  const TaskId& task = fact.attempt.task;
+  RemoveRunning(fact.attempt);
+  const TaskState* state = job.Find(task);
+  if (state == nullptr || !state->done) return Wait(job, task);
+  JobRun& run = runs_[job.id];
+  run.pending.Remove(task.kind, task.index);
+  if (!job.WritesOutput(task.kind)) run.holdings[fact.tracker].emplace_back(task.kind, task.index);
+  const bool had_short_tasks = run.HasShortTasks(task.kind);
+  run.NoteFinished(task.kind, fact.started_ms, time_ms);
+  // Short tasks share slots, so the job's attempts now take more or fewer of them.
+  if (had_short_tasks != run.HasShortTasks(task.kind)) stale_slots_.insert(run.trackers.begin(), run.trackers.end());
+  for (const AttemptId& other : running_.OfTask(task)) {
+    running_.CountProgress(other, 0);
+    commands_.push_back({Command::Kind::kKill, running_.Find(other)->tracker, other, "another attempt of the task succeeded"});
+  }
+  if (task.kind == TaskKind::kMap) BeginStageAfter(job, task);
+}
+
+void Engine::AddRunning(const AttemptId& id, RunningAttempt attempt) {
+  stale_slots_.insert(attempt.tracker);
+  running_.Add(id, std::move(attempt));
+}
+
+void Engine::RemoveRunning(const AttemptId& id) {
+  if (const RunningAttempt* attempt = running_.Find(id)) stale_slots_.insert(attempt->tracker);
+  running_.Remove(id);
 }
 
 void Engine::Wait(const Job& job, const TaskId& id) {
@@ -146,7 +166,8 @@ void Engine::BeginStageAfter(const Job& job, const TaskId& map) {
 // What runs would keep its slots while it waits, perhaps the very ones that the lost map needs.
 void Engine::HoldStageAfter(const Job& job, const TaskId& map) {
   const size_t stage = job.spec.splits[map.index].stage;
-  if (stage + 1 == job.stage_maps.size() || job.IsStageDone(stage)) return;
+  // Only the first loss finds the next stage begun. A lost rack would otherwise cost its maps times those of the next stage.
+  if (stage + 1 == job.stage_maps.size() || job.stage_maps_done[stage] + 1 != job.stage_maps[stage]) return;
   const MapRange next = MapsOfStage(job.spec.splits, stage + 1);
   for (uint32_t i = next.begin; i < next.end; ++i) {
     runs_[job.id].pending.Remove(TaskKind::kMap, i);
@@ -162,6 +183,8 @@ void Engine::Retire(const Job& job) {
   JobRun& run = runs_[job.id];
   run.pending.Clear();
   run.fetch_reports.clear();
+  run.holdings.clear();
+  run.next_attempt.clear();
   for (const AttemptId& id : running_.OfJob(job.id)) {
     const RunningAttempt* attempt = running_.Find(id);
     run.trackers.insert(attempt->tracker);
@@ -189,8 +212,8 @@ std::string Engine::NewJobId() {
 }
 
 std::string Engine::JobWritingTo(std::string_view output) const {
-  for (const auto& [index, job] : table_.by_age()) {
-    if (!IsFinished(job->phase) && job->spec.output == output) return job->id;
+  for (const auto& [index, job] : table_.unfinished()) {
+    if (job->spec.output == output) return job->id;
   }
   return {};
 }
@@ -241,12 +264,7 @@ uint64_t Engine::VersionOf(std::string_view job) const {
 double Engine::ProgressOf(const Job& job, TaskKind kind) const {
   const auto& tasks = job.tasks(kind);
   if (tasks.empty()) return job.phase == JobPhase::kRunning && job.maps_done < job.maps.size() ? 0 : 1;
-  double done = kind == TaskKind::kMap ? job.maps_done : job.reduces_done;
-  for (const AttemptId& id : running_.OfJob(job.id)) {
-    if (id.task.kind == kind && !tasks[id.task.index].done) {
-      done += std::clamp(static_cast<double>(running_.Find(id)->progress), 0.0, 1.0);
-    }
-  }
+  const double done = (kind == TaskKind::kMap ? job.maps_done : job.reduces_done) + running_.ProgressOfJob(job.id, kind);
   return std::min(1.0, done / static_cast<double>(tasks.size()));
 }
 

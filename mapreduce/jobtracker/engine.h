@@ -1,13 +1,13 @@
 // The JobTracker's decisions: what happens when a tracker registers, an attempt ends, a fact becomes durable, time passes.
 //
 // A state machine without clock, disk or socket: requests and time come in; facts to be journaled, commands to trackers and work
-// on the DFS go out and are taken by the shell (job_tracker.cc), which calls Applied() with each fact once it is durable. Nothing
-// is done because of a fact before that.
+// on the DFS go out and are taken by the shell (shell.h). Applied() is called with each fact once it is committed. Nothing is done
+// because of a fact before that. An engine lasts for one term of a leader; the job table outlives it.
 //
 // Invariants: an unfinished task of a running job waits in PendingTasks or has a running attempt (or its ending is on the way
 //             through the journal); a launch command is only given for a running attempt.
-// Restart:    Replay all entries, then Begin. Jobs of earlier terms are given no slots until every tracker that was alive has
-//             registered again (or dead_after has passed), so that nothing still running is started twice.
+// Recovery:   Begin is called when the table has all entries of earlier terms. Their jobs are given no slots until every tracker
+//             that was alive has registered again (or dead_after has passed), so that nothing still running is started twice.
 // Thread:     jobtracker loop.
 #pragma once
 
@@ -42,6 +42,7 @@ struct JobWork {
   enum class Kind : uint8_t { kPublish, kCleanUp } kind = Kind::kPublish;
   std::string job;
   std::vector<std::string> trackers;  // kCleanUp: told to forget the job before anything is deleted
+  bool is_inherited = false;          // an earlier leader has begun it
 };
 
 struct AttemptUpdate {
@@ -51,6 +52,14 @@ struct AttemptUpdate {
   std::string message;
   TaskOutput output;
   Counters counters;
+};
+
+// What TaskTrackers of the releases do not say when they register.
+struct RegistrationDetails {
+  // The age of each running attempt.
+  std::vector<int64_t> running_ms{};
+  // All jobs of which the tracker has something.
+  std::vector<std::string> jobs{};
 };
 
 enum class CommitAnswer : uint8_t { kGranted, kRefused, kAskJournal, kNotYetKnown };
@@ -67,10 +76,9 @@ class Engine {  // a function for each event
     Duration locality_wait{};  // how long a job leaves slots free for closer ones, at each of two steps: its host, its rack
     std::vector<Queue> queues = {Queue{std::string(kDefaultQueue)}};
   };
-  explicit Engine(Options options);
+  Engine(Options options, JobTable& table);
 
   // The journal.
-  void Replay(LogIndex index, Term term, const Entry& entry) { table_.Apply(index, term, entry); }
   void Begin(TimePoint now);
   void Applied(LogIndex index, Term term, const Entry& entry);
 
@@ -86,7 +94,8 @@ class Engine {  // a function for each event
   Status SetPriority(std::string_view job, std::string priority);
   // The jobs whose local files the tracker may delete.
   std::vector<std::string> Register(TrackerInfo info, const std::vector<AttemptId>& running,
-                                    const std::vector<AttemptId>& finished_maps, TimePoint now, int64_t wall_ms);
+                                    const std::vector<AttemptId>& finished_maps, TimePoint now, int64_t wall_ms,
+ const RegistrationDetails& details = {});
   // False: the tracker must register.
   bool Heartbeat(std::string_view tracker, uint64_t instance, const std::vector<AttemptUpdate>& updates, TimePoint now);
   CommitAnswer CanCommit(const AttemptId& attempt);  // kAskJournal: a CommitGranted was proposed; ask again once it is applied
@@ -95,9 +104,16 @@ class Engine {  // a function for each event
 
   // Events.
   void LaunchFailed(std::string_view tracker, const std::vector<AttemptId>& attempts, const Status& why);
+  // A tracker that has not registered in this term refuses connections, so it is not worth the whole wait.
+  void Unreachable(std::string_view tracker, TimePoint now);
   void Published(const std::string& job, const Status& status);
   void Tick(TimePoint now, int64_t wall_ms);
   void AssignSlots(TimePoint now, int64_t wall_ms);
+
+  // The engine of a standby is never begun. It only knows which trackers are there, from these three.
+  void NoteTracker(TrackerInfo info, TimePoint now) { trackers_.Register(std::move(info), now); }
+  bool HearTracker(std::string_view name, uint64_t instance, TimePoint now) { return trackers_.Heard(name, instance, now); }
+  void ExpireTrackers(TimePoint now) { trackers_.TakeDead(now); }
 
   // What the shell must do.
   std::vector<Fact> TakeFacts() { return std::exchange(facts_, {}); }
@@ -122,6 +138,10 @@ class Engine {  // a function for each event
   };
   struct JobRun {  // what is known of an unfinished job besides the journal
     PendingTasks pending;
+    // How many maps and reduces were looked at for `pending`. A large job is queued in slices, so that the loop stays responsive.
+    std::array<uint32_t, 2> queued{};
+    // For each tracker, the tasks whose map output or commit grant it has had. Their state says whether it still has.
+    std::map<std::string, std::vector<std::pair<TaskKind, uint32_t>>> holdings;
     std::map<TaskId, uint32_t> next_attempt;
     std::set<std::string> trackers;            // that have, or had, something of it
     std::map<std::string, uint32_t> failures;  // by tracker
@@ -141,6 +161,8 @@ class Engine {  // a function for each event
   };
 
   void Touch(std::string_view job);
+  void Inherit(const Job& job);
+  void QueueSlice(const Job& job);
   void Wait(const Job& job, const TaskId& task);  // puts an unfinished task among the pending ones unless it runs
   // The stage after this map's: its maps wait for slots once all of its input is there, and are held back when some of it is
   // lost.
@@ -152,6 +174,10 @@ class Engine {  // a function for each event
   void Succeeded(const Job& job, const RunningAttempt& running, const AttemptUpdate& update);
   void LoseTracker(const std::string& name, const std::string& why, const std::set<AttemptId>& still_running,
                    const std::set<AttemptId>& still_finished);
+
+  void AddRunning(const AttemptId& id, RunningAttempt attempt);
+  void RemoveRunning(const AttemptId& id);
+  void NoteSuccess(const Job& job, const TaskSucceeded& fact, int64_t time_ms);
 
   // Who gets a slot (engine_slots.cc).
   struct JobClaims {
@@ -166,7 +192,10 @@ class Engine {  // a function for each event
   Locality FarthestFor(const JobRun& run, TimePoint now) const;
   void NoteLeftFree(std::span<const WaitingJob> jobs, std::span<const Assignment> assignments, uint32_t free_maps, TimePoint now);
   std::set<std::string> Unwanted(const JobRun& run) const;
-  std::vector<TrackerSlots> FreeSlots(int64_t wall_ms) const;
+  // Brings `slots_` up to date for the trackers that have changed.
+  void RefreshSlots(int64_t wall_ms);
+  TrackerSlots FreeSlots(const Tracker& tracker) const;
+  void NoteShares(TaskKind kind, std::span<WaitingJob> jobs) const;
   uint32_t SlotsHeld(std::string_view tracker, TaskKind kind) const;
   uint64_t FreeMemory(const Tracker& tracker) const;
   uint32_t SlotsHeldBy(const Job& job, TaskKind kind) const;
@@ -175,12 +204,18 @@ class Engine {  // a function for each event
   void Preempt(TimePoint now);
 
   const Options options_;
-  JobTable table_;
+  JobTable& table_;
   TrackerTable trackers_;
   RunningAttempts running_;
   std::map<std::string, JobRun, std::less<>> runs_;
-  std::set<std::string> awaited_;  // trackers that were alive before the restart and have not registered
-  std::optional<TimePoint> wait_until_;
+  // The trackers that were alive in the term before and have not registered, and until when each is waited for.
+  std::map<std::string, TimePoint, std::less<>> awaited_;
+  SlotTable slots_;
+  std::set<std::string> stale_slots_;  // trackers whose entry in slots_ is out of date
+  std::set<std::string, std::less<>> aside_;
+  bool aside_is_stale_ = true;
+  // Heartbeats that change nothing cause no scheduling round before this time.
+  TimePoint next_round_{};
   uint64_t next_job_ = 1;
   std::map<std::pair<TaskKind, size_t>, TimePoint> hungry_;  // queues that have less than they are due, since when
 

@@ -21,6 +21,9 @@ constexpr uint32_t kShortTasksPerSlot = 4;
 constexpr int64_t kShortTaskMs = 100;
 constexpr size_t kShortTasksSeen = 8;
 
+// When only time passes, a scheduling round can do no more than end a wait for a closer slot, or for another tracker.
+constexpr std::chrono::milliseconds kIdleRoundInterval{10};
+
 constexpr TaskKind kKinds[] = {TaskKind::kMap, TaskKind::kReduce};
 
 // The maps that reducers read, and how many of them are done: those of the last stage, which come after all others.
@@ -32,10 +35,6 @@ std::pair<uint32_t, uint32_t> MapsBeforeReduces(const Job& job) {
 
 uint64_t MostMemory(const Tracker& tracker) {
   return tracker.memory == 0 ? std::numeric_limits<uint64_t>::max() : tracker.memory;
-}
-
-uint32_t SlotsOf(const Tracker& tracker, TaskKind kind) {
-  return kind == TaskKind::kMap ? tracker.map_slots : tracker.reduce_slots;
 }
 
 }  // namespace
@@ -114,43 +113,51 @@ Status Engine::CheckQueue(std::string_view name) const {
 
 std::set<std::string> Engine::Unwanted(const JobRun& run) const {
   std::set<std::string> unwanted;
-  size_t alive = 0;
-  for (const auto& [name, tracker] : trackers_.all()) {
-    if (!tracker.alive) continue;
-    ++alive;
-    const auto failures = run.failures.find(name);
-    if (failures != run.failures.end() && failures->second >= kJobFailures) unwanted.insert(name);
+  for (const auto& [name, failures] : run.failures) {
+    if (failures >= kJobFailures && trackers_.FindAlive(name) != nullptr) unwanted.insert(name);
   }
   // When most trackers fail the job, the job is to blame, not they.
-  if (2 * unwanted.size() > alive) unwanted.clear();
+  if (2 * unwanted.size() > trackers_.alive()) unwanted.clear();
   return unwanted;
 }
 
-std::vector<TrackerSlots> Engine::FreeSlots(int64_t wall_ms) const {
-  const auto aside = trackers_.SetAside(wall_ms);
-  std::vector<TrackerSlots> slots;
-  for (const auto& [name, tracker] : trackers_.all()) {
-    if (!tracker.alive || tracker.suspect || aside.contains(name)) continue;
-    const uint32_t maps = SlotsHeld(name, TaskKind::kMap);
-    const uint32_t reduces = SlotsHeld(name, TaskKind::kReduce);
-    slots.push_back({name, tracker.host, tracker.rack, tracker.map_slots > maps ? tracker.map_slots - maps : 0,
-                     tracker.reduce_slots > reduces ? tracker.reduce_slots - reduces : 0, FreeMemory(tracker),
-                     tracker.memory_of_slot(), tracker.map_slots, tracker.reduce_slots, MostMemory(tracker)});
-    for (const AttemptId& id : running_.OfTracker(name)) {
-      const Job* job = id.task.kind == TaskKind::kMap ? table_.Find(id.task.job) : nullptr;
-      if (job != nullptr && job->spec.endless()) slots.back().endless_maps += job->spec.task_cpus;
-    }
+TrackerSlots Engine::FreeSlots(const Tracker& tracker) const {
+  TrackerSlots slots{tracker.name,
+                     tracker.host,
+                     tracker.rack,
+                     tracker.map_slots - std::min(tracker.map_slots, SlotsHeld(tracker.name, TaskKind::kMap)),
+                     tracker.reduce_slots - std::min(tracker.reduce_slots, SlotsHeld(tracker.name, TaskKind::kReduce)),
+                     FreeMemory(tracker),
+                     tracker.memory_of_slot(),
+                     tracker.map_slots,
+                     tracker.reduce_slots,
+                     MostMemory(tracker)};
+  for (const AttemptId& id : running_.OfTracker(tracker.name)) {
+    const Job* job = id.task.kind == TaskKind::kMap ? table_.Find(id.task.job) : nullptr;
+    if (job != nullptr && job->spec.endless()) slots.endless_maps += job->spec.task_cpus;
   }
   return slots;
 }
 
+void Engine::RefreshSlots(int64_t wall_ms) {
+  if (std::exchange(aside_is_stale_, false)) {
+    stale_slots_.insert(aside_.begin(), aside_.end());
+    aside_ = trackers_.SetAside(wall_ms);
+    stale_slots_.insert(aside_.begin(), aside_.end());
+  }
+  for (const std::string& name : std::exchange(stale_slots_, {})) {
+    const Tracker* tracker = trackers_.FindAlive(name);
+    if (tracker == nullptr || tracker->suspect || aside_.contains(name)) {
+      slots_.Remove(name);
+    } else {
+      slots_.Set(FreeSlots(*tracker));
+    }
+  }
+}
+
 Engine::JobClaims Engine::ClaimsOf(TaskKind kind) const {
   JobClaims result;
-  uint32_t slots = 0;
-  for (const auto& [name, tracker] : trackers_.all()) {
-    if (tracker.alive) slots += SlotsOf(tracker, kind);
-  }
-  for (const auto& [index, job] : table_.by_age()) {
+  for (const auto& [index, job] : table_.unfinished()) {
     if (job->phase != JobPhase::kRunning) continue;
     const auto run = runs_.find(job->id);
     const auto [maps, done] = MapsBeforeReduces(*job);
@@ -163,7 +170,7 @@ Engine::JobClaims Engine::ClaimsOf(TaskKind kind) const {
     result.claims.push_back({static_cast<size_t>(queue - options_.queues.data()), PriorityWeight(job->spec.priority),
                              SlotsHeldBy(*job, kind), static_cast<uint32_t>(waiting) * job->spec.task_cpus});
   }
-  result.shares = FairShares(slots, options_.queues, result.claims);
+  result.shares = FairShares(trackers_.slots(kind), options_.queues, result.claims);
   return result;
 }
 
@@ -176,10 +183,12 @@ WaitingJob Engine::Waiting(const Job& job, const PendingTasks& tasks, const JobR
 }
 
 void Engine::AssignSlots(TimePoint now, int64_t wall_ms) {
-  const bool waiting = wait_until_ && now < *wait_until_ && !awaited_.empty();
+  if (now < next_round_) return;
+  next_round_ = now + kIdleRoundInterval;
   std::vector<WaitingJob> jobs;
-  for (const auto& [index, job] : table_.by_age()) {
-    if (job->phase != JobPhase::kRunning || (waiting && job->submit_term < options_.epoch)) continue;
+  for (const auto& [index, job] : table_.unfinished()) {
+    if (job->phase != JobPhase::kRunning || (waiting_for_trackers() && job->submit_term < options_.epoch)) continue;
+    QueueSlice(*job);
     const JobRun& run = runs_[job->id];
     if (run.pending.empty(TaskKind::kMap) && run.pending.empty(TaskKind::kReduce)) continue;
     jobs.push_back(Waiting(*job, run.pending, run));
@@ -188,27 +197,30 @@ void Engine::AssignSlots(TimePoint now, int64_t wall_ms) {
       jobs.back().may_use_avoided[static_cast<size_t>(kind)] = HasStalledTooLong(*job, kind, now);
   }
   if (jobs.empty()) return;
-  std::vector<TrackerSlots> slots = FreeSlots(wall_ms);
-  const bool none = std::all_of(slots.begin(), slots.end(),
-                                [](const TrackerSlots& tracker) { return tracker.free_maps + tracker.free_reduces == 0; });
-  if (none) return NoteLeftFree(jobs, {}, 0, now);
-  for (const TaskKind kind : kKinds) {
-    const JobClaims claims = ClaimsOf(kind);
-    for (size_t i = 0; i < claims.jobs.size(); ++i) {
-      const auto job = std::find_if(jobs.begin(), jobs.end(), [&](const WaitingJob& j) { return j.id == claims.jobs[i]->id; });
-      if (job == jobs.end()) continue;
-      const uint32_t running = claims.claims[i].running;
-      const uint32_t due = claims.shares[i] - std::min(claims.shares[i], running);
-      // Rounded up: a task that needs more slots than are due would never run.
-      (kind == TaskKind::kMap ? job->due_maps : job->due_reduces) = (due + job->slots - 1) / job->slots;
-      job->more = options_.queues[claims.claims[i].queue].max_slots == std::numeric_limits<uint32_t>::max();
-    }
+  RefreshSlots(wall_ms);
+  if (slots_.with_free(TaskKind::kMap).empty() && slots_.with_free(TaskKind::kReduce).empty()) {
+    return NoteLeftFree(jobs, {}, 0, now);
   }
-  uint32_t free_maps = 0;
-  for (const TrackerSlots& tracker : slots) free_maps += tracker.free_maps;
-  const std::vector<Assignment> assignments = Schedule(std::move(slots), jobs);
+  for (const TaskKind kind : kKinds) NoteShares(kind, jobs);
+  const std::vector<Assignment> assignments = Schedule(slots_, jobs);
   for (const Assignment& assignment : assignments) Launch(assignment, wall_ms);
-  NoteLeftFree(jobs, assignments, free_maps, now);
+  NoteLeftFree(jobs, assignments, slots_.free_maps(), now);
+  // Short tasks share slots, so another round may find room.
+  if (!assignments.empty()) next_round_ = {};
+}
+
+// Both the claims and `jobs` are ordered by age.
+void Engine::NoteShares(TaskKind kind, std::span<WaitingJob> jobs) const {
+  const JobClaims claims = ClaimsOf(kind);
+  auto job = jobs.begin();
+  for (size_t i = 0; i < claims.jobs.size() && job != jobs.end(); ++i) {
+    if (job->id != claims.jobs[i]->id) continue;
+    const uint32_t due = claims.shares[i] - std::min(claims.shares[i], claims.claims[i].running);
+    // Rounded up: a task that needs more slots than are due would never run.
+    (kind == TaskKind::kMap ? job->due_maps : job->due_reduces) = (due + job->slots - 1) / job->slots;
+    job->more = options_.queues[claims.claims[i].queue].max_slots == std::numeric_limits<uint32_t>::max();
+    ++job;
+  }
 }
 
 bool Engine::HasStalledTooLong(const Job& job, TaskKind kind, TimePoint now) {
@@ -256,7 +268,7 @@ void Engine::Launch(const Assignment& assignment, int64_t wall_ms) {
   run.pending.Remove(attempt.task.kind, attempt.task.index);
   run.stalled_since[static_cast<size_t>(attempt.task.kind)].reset();
   run.trackers.insert(assignment.tracker);
-  running_.Add(attempt, {assignment.tracker, wall_ms, 0, false});
+  AddRunning(attempt, {.tracker = assignment.tracker, .started_ms = wall_ms});
   commands_.push_back({Command::Kind::kLaunch, assignment.tracker, attempt, {}});
   Touch(job.id);
 }
@@ -264,14 +276,16 @@ void Engine::Launch(const Assignment& assignment, int64_t wall_ms) {
 // Only slots that no first attempt waits for.
 void Engine::Speculate(int64_t wall_ms) {
   for (const TaskKind kind : kKinds) {
+    const bool somebody_waits = std::ranges::any_of(table_.unfinished(), [&](const auto& aged) {
+      return aged.second->phase == JobPhase::kRunning && !runs_[aged.second->id].pending.empty(kind);
+    });
+    if (somebody_waits) continue;
     std::deque<PendingTasks> second;  // stays where it is
     std::vector<WaitingJob> jobs;
     std::map<TaskId, std::string> runs_on;
-    bool somebody_waits = false;
-    for (const auto& [age, job] : table_.by_age()) {
+    for (const auto& [age, job] : table_.unfinished()) {
       if (job->phase != JobPhase::kRunning) continue;
       const JobRun& run = runs_[job->id];
-      somebody_waits |= !run.pending.empty(kind);
       if (FindOverride(job->spec.arguments, kNoSpeculationArgument)) continue;
       if (kind == TaskKind::kReduce && job->maps_done < job->maps.size()) continue;
       std::vector<RunningTask> alone;
@@ -281,10 +295,10 @@ void Engine::Speculate(int64_t wall_ms) {
         const RunningAttempt& attempt = *running_.Find(id);
         if (!runs_on.emplace(id.task, attempt.tracker).second) {
           ++doubled;
-          std::erase_if(alone, [&](const RunningTask& task) { return task.index == id.task.index; });
+          if (!alone.empty() && alone.back().index == id.task.index) alone.pop_back();
           continue;
         }
-        if (attempt.commit_pending || job->Find(id.task)->granted) continue;
+        if (attempt.commit_pending || attempt.progress_unknown || job->Find(id.task)->granted) continue;
         alone.push_back({id.task.index, attempt.progress, run.AgeOf(kind, attempt.started_ms, wall_ms)});
       }
       const size_t most = MostSpeculative(job->tasks(kind).size());
@@ -299,8 +313,9 @@ void Engine::Speculate(int64_t wall_ms) {
       }
       jobs.push_back(Waiting(*job, tasks, run));
     }
-    if (somebody_waits || jobs.empty()) continue;
-    for (const Assignment& assignment : Schedule(FreeSlots(wall_ms), jobs)) {
+    if (jobs.empty()) continue;
+    RefreshSlots(wall_ms);
+    for (const Assignment& assignment : Schedule(slots_, jobs)) {
       // Where all trackers are to be avoided the scheduler takes any of them; beside itself a task gains nothing.
       if (assignment.tracker != runs_on.at(assignment.task)) Launch(assignment, wall_ms);
     }

@@ -13,13 +13,25 @@ constexpr size_t kDistinctFetchReporters = 2;  // or from as many reducers
 }  // namespace
 
 std::vector<std::string> Engine::Register(TrackerInfo info, const std::vector<AttemptId>& running,
-                                          const std::vector<AttemptId>& finished_maps, TimePoint now, int64_t wall_ms) {
+                                          const std::vector<AttemptId>& finished_maps, TimePoint now, int64_t wall_ms,
+ const RegistrationDetails& details) {
   const std::string name = info.name;
   const Tracker* known = trackers_.FindAlive(name);
   // The same request once more: its reply was lost. What was launched since is not in its lists.
   const bool repeated = known != nullptr && known->instance == info.instance;
   trackers_.Register(std::move(info), now);
+  stale_slots_.insert(name);
+  next_round_ = {};
+  aside_is_stale_ = true;
   std::set<std::string> forget;
+  for (const std::string& id : details.jobs) {
+    const Job* job = table_.Find(id);
+    if (job == nullptr || IsFinished(job->phase)) {
+      forget.insert(id);
+    } else {
+      runs_[id].trackers.insert(name);
+    }
+  }
   std::set<AttemptId> still_running, still_finished;
   for (const AttemptId& id : finished_maps) {
     const Job* job = table_.Find(id.task.job);
@@ -30,7 +42,8 @@ std::vector<std::string> Engine::Register(TrackerInfo info, const std::vector<At
       runs_[job->id].trackers.insert(name);
     }
   }
-  for (const AttemptId& id : running) {
+  for (size_t i = 0; i < running.size(); ++i) {
+    const AttemptId& id = running[i];
     const Job* job = table_.Find(id.task.job);
     const TaskState* task = job == nullptr ? nullptr : job->Find(id.task);
     if (task == nullptr || IsFinished(job->phase)) {
@@ -41,21 +54,26 @@ std::vector<std::string> Engine::Register(TrackerInfo info, const std::vector<At
     JobRun& run = runs_[job->id];
     run.trackers.insert(name);
     if (task->FindEnded(id.attempt) != nullptr) continue;  // its report was journaled, the answer to it lost
-    if (running_.Find(id) == nullptr) running_.Add(id, {name, wall_ms, 0, false});
+    const int64_t age_ms = i < details.running_ms.size() ? details.running_ms[i] : 0;
+    if (running_.Find(id) == nullptr) AddRunning(id, {.tracker = name, .started_ms = wall_ms - age_ms, .progress_unknown = true});
     run.pending.Remove(id.task.kind, id.task.index);
     uint32_t& next = run.next_attempt[id.task];
     next = std::max(next, id.attempt + 1);
     Touch(job->id);
   }
-  awaited_.erase(name);
+  const bool was_awaited = awaited_.erase(name) > 0;
   if (!repeated) {
     LoseTracker(name, "TaskTracker " + name + " started again without it", still_running, still_finished);
-    facts_.push_back(TrackerJoined{name});
+    if (!was_awaited) facts_.push_back(TrackerJoined{name});
   }
   return {forget.begin(), forget.end()};
 }
 
 bool Engine::Heartbeat(std::string_view tracker, uint64_t instance, const std::vector<AttemptUpdate>& updates, TimePoint now) {
+  if (const Tracker* known = trackers_.Find(tracker); known != nullptr && known->suspect) {
+    stale_slots_.insert(known->name);
+    next_round_ = {};
+  }
   if (!trackers_.Heard(tracker, instance, now)) return false;
   for (const AttemptUpdate& update : updates) Update(tracker, update);
   return true;
@@ -79,6 +97,8 @@ void Engine::Update(std::string_view tracker, const AttemptUpdate& update) {
       if (running->progress != update.progress || running->commit_pending != pending) Touch(job->id);
       running->progress = update.progress;
       running->commit_pending = pending;
+      running->progress_unknown = false;
+      running_.CountProgress(update.attempt, job->Find(update.attempt.task)->done ? 0 : update.progress);
       return;
     }
     case State::kSucceeded: return Succeeded(*job, *running, update);
@@ -149,10 +169,17 @@ void Engine::FetchFailed(const AttemptId& reducer, const AttemptId& map, const s
   FetchReports& reports = runs_[job->id].fetch_reports[map];
   reports.reducers.insert(reducer);
   ++reports.count;
-  size_t readers = 0;
-  for (const AttemptId& id : running_.OfJob(job->id)) readers += job->Reads(id.task, map.task) ? 1 : 0;
-  const size_t needed = std::max<size_t>(1, std::min(kDistinctFetchReporters, readers));
+  // Without stages, the readers are the reducers, which need not be listed.
+  size_t readers = running_.CountOfJob(job->id, TaskKind::kReduce);
+  if (job->stage_maps.size() > 1) {
+    readers = static_cast<size_t>(
+        std::ranges::count_if(running_.OfJob(job->id), [&](const AttemptId& id) { return job->Reads(id.task, map.task); }));
+  }
+  // While trackers are awaited, some readers may not be known yet.
+  const size_t needed = waiting_for_trackers() ? kDistinctFetchReporters : std::clamp<size_t>(readers, 1, kDistinctFetchReporters);
   const Tracker* tracker = trackers_.FindAlive(task->tracker);
+  // A tracker that has not registered with this leader yet is judged when it does, or when the wait for it ends.
+  if (tracker == nullptr && awaited_.contains(task->tracker)) return;
   const bool unreachable = tracker == nullptr || tracker->suspect;
   if (!unreachable && reports.reducers.size() < needed && reports.count < kFetchReports) return;
   facts_.push_back(OutputLost{map, !unreachable, "its output could not be fetched: " + message});
@@ -160,6 +187,7 @@ void Engine::FetchFailed(const AttemptId& reducer, const AttemptId& map, const s
 
 void Engine::LaunchFailed(std::string_view tracker, const std::vector<AttemptId>& attempts, const Status& why) {
   trackers_.Suspect(tracker);
+  stale_slots_.emplace(tracker);
   for (const AttemptId& id : attempts) {
     const RunningAttempt* running = running_.Find(id);
     if (running == nullptr || running->tracker != tracker) continue;
@@ -169,45 +197,58 @@ void Engine::LaunchFailed(std::string_view tracker, const std::vector<AttemptId>
   }
 }
 
+void Engine::Unreachable(std::string_view tracker, TimePoint now) {
+  const auto awaited = awaited_.find(tracker);
+  if (awaited != awaited_.end()) awaited->second = std::min(awaited->second, now + 3 * options_.heartbeat);
+}
+
 void Engine::LoseTracker(const std::string& name, const std::string& why, const std::set<AttemptId>& still_running,
                          const std::set<AttemptId>& still_finished) {
   for (const AttemptId& id : running_.OfTracker(name)) {
     if (still_running.contains(id)) continue;
     facts_.push_back(AttemptEnded{id, name, false, why, running_.Find(id)->started_ms});
   }
-  for (const auto& [index, job] : table_.by_age()) {
+  for (const auto& [age, job] : table_.unfinished()) {
     if (job->phase != JobPhase::kRunning) continue;
-    for (const TaskKind kind : {TaskKind::kMap, TaskKind::kReduce}) {
-      for (uint32_t i = 0; i < job->tasks(kind).size(); ++i) {
-        const TaskState& task = job->tasks(kind)[i];
-        const TaskId id{job->id, kind, i};
-        // A grant of the term before, held by an attempt that no longer runs, would block the task for ever.
-        if (!task.done && task.granted && task.granted_tracker == name && !still_running.contains({id, *task.granted})) {
-          facts_.push_back(AttemptEnded{{id, *task.granted}, name, false, why, 0});
-        }
-        if (kind == TaskKind::kMap && task.done && job->spec.reducers > 0 && task.tracker == name &&
-            !still_finished.contains({id, task.winner})) {
-          facts_.push_back(OutputLost{{id, task.winner}, false, why});
-        }
+    auto& held = runs_[job->id].holdings[name];
+    std::ranges::sort(held);
+    held.erase(std::unique(held.begin(), held.end()), held.end());
+    for (const auto& [kind, index] : held) {
+      const TaskId id{job->id, kind, index};
+      const TaskState& task = job->tasks(kind)[index];
+      // A grant of the term before, held by an attempt that no longer runs, would block the task for ever.
+      if (!task.done && task.granted && task.granted_tracker == name && !still_running.contains({id, *task.granted})) {
+        facts_.push_back(AttemptEnded{{id, *task.granted}, name, false, why, 0});
+      }
+      if (kind == TaskKind::kMap && task.done && job->spec.reducers > 0 && task.tracker == name &&
+          !still_finished.contains({id, task.winner})) {
+        facts_.push_back(OutputLost{{id, task.winner}, false, why});
       }
     }
   }
 }
 
 void Engine::Tick(TimePoint now, int64_t wall_ms) {
+  next_round_ = {};
+  aside_is_stale_ = true;
   for (const std::string& name : trackers_.TakeDead(now)) {
+    stale_slots_.insert(name);
     LoseTracker(name, "TaskTracker " + name + " was lost", {}, {});
     facts_.push_back(TrackerLost{name});
   }
-  if (wait_until_ && (awaited_.empty() || now >= *wait_until_)) {
-    for (const std::string& name : std::exchange(awaited_, {})) {
-      LoseTracker(name, "TaskTracker " + name + " did not come back after a restart of the JobTracker", {}, {});
-      facts_.push_back(TrackerLost{name});
+  for (auto awaited = awaited_.begin(); awaited != awaited_.end();) {
+    if (now < awaited->second) {
+      ++awaited;
+      continue;
     }
-    wait_until_.reset();
+    const std::string& name = awaited->first;
+    LoseTracker(name, "TaskTracker " + name + " did not come back after a restart of the JobTracker", {}, {});
+    facts_.push_back(TrackerLost{name});
+    awaited = awaited_.erase(awaited);
   }
-  Preempt(now);
-  if (options_.speculation) Speculate(wall_ms);
+  // Both judge by what runs, which is not known before all trackers have registered.
+  if (awaited_.empty()) Preempt(now);
+  if (awaited_.empty() && options_.speculation) Speculate(wall_ms);
   for (const auto& [index, job] : table_.by_age()) {
     if (IsFinished(job->phase) && wall_ms - job->finished_ms >= options_.history_ms) facts_.push_back(JobForgotten{job->id});
   }

@@ -2,7 +2,10 @@
 
 #include <algorithm>
 #include <charconv>
+#include <cmath>
+#include <functional>
 #include <queue>
+#include <utility>
 
 #include "common/base/try.h"
 #include "common/text/ascii.h"
@@ -48,35 +51,58 @@ Status SetRule(std::string_view rule, Queue* queue) {
                          "; write weight=NUMBER, min=SLOTS or max=SLOTS, for example prod:weight=3,min=4,max=20");
 }
 
-// Gives slots away one by one; who has the least for its weight comes first.
-class Water {
- public:
-  void Add(size_t who, uint32_t wanted, double weight) {
-    if (wanted > 0) open_.push({0, who, wanted, weight});
-  }
-  bool empty() const { return open_.empty(); }
-  size_t Take() {
-    Cup cup = open_.top();
-    open_.pop();
-    const size_t who = cup.who;
-    ++cup.given;
-    if (cup.given < cup.wanted) open_.push(cup);
-    return who;
-  }
+struct SlotCup {
+  uint32_t given = 0, wanted = 0;
+  double weight = 1;
 
- private:
-  struct Cup {
-    uint32_t given = 0;
-    size_t who = 0;
-    uint32_t wanted = 0;
-    double weight = 1;
-    bool operator<(const Cup& other) const {  // the top of the heap is the largest: the one with the least
-      const double mine = given / weight, theirs = other.given / other.weight;
-      return mine != theirs ? mine > theirs : who > other.who;
-    }
-  };
-  std::priority_queue<Cup> open_;
+  // What it has when every cup is filled until its slots divided by its weight reach `level`.
+  uint32_t At(double level) const {
+    return static_cast<uint32_t>(std::clamp(std::ceil(level * weight), static_cast<double>(given), static_cast<double>(wanted)));
+  }
 };
+
+// Returns a level at which the cups take at most `slots` more, and not many fewer.
+double FindLevel(std::span<const SlotCup> cups, uint64_t slots) {
+  constexpr int kMaxBisections = 64;
+  double low = 0, high = 0;
+  for (const SlotCup& cup : cups) high = std::max(high, cup.wanted / cup.weight);
+  uint64_t taken_at_low = 0;
+  for (int step = 0; step < kMaxBisections && slots - taken_at_low > cups.size(); ++step) {
+    const double level = (low + high) / 2;
+    uint64_t taken = 0;
+    for (const SlotCup& cup : cups) taken += cup.At(level) - cup.given;
+    (taken <= slots ? low : high) = level;
+    if (taken <= slots) taken_at_low = taken;
+  }
+  // Slightly less, so that rounding cannot decide between cups that are equal.
+  return low * (1 - 1e-9);
+}
+
+// Gives slots away as if one by one, each to the first of the cups that have the least for their weight, and returns how many are
+// left. Most are given at once, so the time does not grow with the number of slots.
+uint32_t FillCups(std::span<SlotCup> cups, uint32_t slots) {
+  uint64_t room = 0;
+  for (const SlotCup& cup : cups) room += cup.wanted - cup.given;
+  if (room <= slots) {
+    for (SlotCup& cup : cups) cup.given = cup.wanted;
+    return slots - static_cast<uint32_t>(room);
+  }
+  const double level = FindLevel(cups, slots);
+  using Turn = std::pair<double, size_t>;
+  std::priority_queue<Turn, std::vector<Turn>, std::greater<>> turns;
+  for (size_t i = 0; i < cups.size(); ++i) {
+    const uint32_t filled = cups[i].At(level);
+    slots -= filled - std::exchange(cups[i].given, filled);
+    if (filled < cups[i].wanted) turns.emplace(filled / cups[i].weight, i);
+  }
+  for (; slots > 0; --slots) {
+    const size_t next = turns.top().second;
+    turns.pop();
+    SlotCup& cup = cups[next];
+    if (++cup.given < cup.wanted) turns.emplace(cup.given / cup.weight, next);
+  }
+  return 0;
+}
 
 }  // namespace
 
@@ -121,36 +147,26 @@ double PriorityWeight(std::string_view priority) {
 
 std::vector<uint32_t> FairShares(uint32_t slots, std::span<const Queue> queues, std::span<const Claim> claims) {
   std::vector<uint64_t> wanted(queues.size(), 0);
-  std::vector<Water> jobs(queues.size());
-  for (size_t i = 0; i < claims.size(); ++i) {
-    const uint32_t most = claims[i].running + claims[i].waiting;
-    wanted[claims[i].queue] += most;
-    jobs[claims[i].queue].Add(i, most, claims[i].weight);
+  std::vector<std::vector<SlotCup>> jobs(queues.size());
+  for (const Claim& claim : claims) {
+    const uint32_t most = claim.running + claim.waiting;
+    wanted[claim.queue] += most;
+    jobs[claim.queue].push_back({0, most, claim.weight});
   }
-  Water minima, rest;
+  std::vector<SlotCup> minima, totals;
   for (size_t q = 0; q < queues.size(); ++q) {
     const auto most = static_cast<uint32_t>(std::min<uint64_t>(wanted[q], queues[q].max_slots));
-    const uint32_t least = std::min(most, queues[q].min_slots);
-    minima.Add(q, least, std::max<double>(queues[q].min_slots, 1));
-    rest.Add(q, most, queues[q].weight);
+    minima.push_back({0, std::min(most, queues[q].min_slots), std::max<double>(queues[q].min_slots, 1)});
+    totals.push_back({0, most, queues[q].weight});
   }
-  std::vector<uint32_t> shares(claims.size(), 0), given(queues.size(), 0);
-  uint32_t left = slots;
-  for (; left > 0 && !minima.empty(); --left) {
-    const size_t queue = minima.Take();
-    ++given[queue];
-    ++shares[jobs[queue].Take()];
-  }
-  // From the beginning again, by weight: a queue that has its minimum already gets no more until the others have caught up.
-  while (left > 0 && !rest.empty()) {
-    const size_t queue = rest.Take();
-    if (given[queue] > 0) {
-      --given[queue];
-      continue;
-    }
-    ++shares[jobs[queue].Take()];
-    --left;
-  }
+  const uint32_t left = FillCups(minima, slots);
+  // A queue that has its minimum already gets no more until the others have caught up by weight.
+  for (size_t q = 0; q < queues.size(); ++q) totals[q].given = minima[q].given;
+  FillCups(totals, left);
+  for (size_t q = 0; q < queues.size(); ++q) FillCups(jobs[q], totals[q].given);
+  std::vector<uint32_t> shares;
+  std::vector<size_t> next(queues.size(), 0);
+  for (const Claim& claim : claims) shares.push_back(jobs[claim.queue][next[claim.queue]++].given);
   return shares;
 }
 

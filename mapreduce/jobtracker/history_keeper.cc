@@ -34,12 +34,12 @@ std::vector<std::string> MissingRecords(const std::vector<EndedJob>& ended, cons
   return missing;
 }
 
-HistoryKeeper::HistoryKeeper(Options options, LoopThread& loop, const Clock& clock, WorkerPool& pool, Journal& journal,
+HistoryKeeper::HistoryKeeper(Options options, LoopThread& loop, const Clock& clock, WorkerPool& pool, Shell& shell,
                              JobFinisher::FileSystemSource source, Snapshot snapshot)
     : options_(std::move(options)),
       clock_(clock),
       pool_(pool),
-      journal_(journal),
+      shell_(shell),
       source_(std::move(source)),
       snapshot_(std::move(snapshot)),
       news_(loop.context()) {}
@@ -74,13 +74,10 @@ Task<bool> HistoryKeeper::Prepare(std::vector<EndedJob> ended) {
     const Status slept = co_await SleepFor(pause);
     if (!slept.ok()) co_return false;
   }
-  // A failed or killed job is cleaned up again at each start, and so named again.
-  std::erase_if(waiting_, [&kept](const Waiting& one) {
-    return std::any_of(kept.begin(), kept.end(), [&one](const history::KeptJob& job) { return job.id == one.job; });
-  });
+  std::set<std::string> named;
+  for (const Waiting& one : waiting_) named.insert(one.job);
   for (std::string& job : MissingRecords(ended, kept, options_.limits, clock_.WallMillis())) {
-    const bool named = std::any_of(waiting_.begin(), waiting_.end(), [&job](const Waiting& one) { return one.job == job; });
-    if (!named) waiting_.push_back({std::move(job), 0});
+    if (!named.contains(job)) waiting_.push_back({std::move(job), 0});
   }
   co_return true;
 }
@@ -88,7 +85,7 @@ Task<bool> HistoryKeeper::Prepare(std::vector<EndedJob> ended) {
 // Tries until the DFS has taken it, or refuses it for good.
 Task<bool> HistoryKeeper::WriteFirst() {
   const Waiting first = waiting_.front();
-  const Status applied = co_await journal_.WaitApplied(first.last);
+  const Status applied = co_await shell_.WaitApplied(first.last);
   if (!applied.ok()) co_return false;
   for (auto pause = kFirstHistoryPause;; pause = std::min(pause * 2, kLongestHistoryPause)) {
     const std::optional<history::JobRecord> record = snapshot_(first.job);

@@ -17,7 +17,7 @@
 #include "common/runtime/worker_pool.h"
 #include "mapreduce/history/history_files.h"
 #include "mapreduce/jobtracker/job_finisher.h"
-#include "mapreduce/jobtracker/journal.h"
+#include "mapreduce/jobtracker/shell.h"
 
 namespace tusk::mr::jobtracker {
 
@@ -37,12 +37,12 @@ class HistoryKeeper {
   };
   // nullopt: the job is forgotten.
   using Snapshot = std::function<std::optional<history::JobRecord>(const std::string& job)>;
-  HistoryKeeper(Options options, LoopThread& loop, const Clock& clock, WorkerPool& pool, Journal& journal,
+  HistoryKeeper(Options options, LoopThread& loop, const Clock& clock, WorkerPool& pool, Shell& shell,
                 JobFinisher::FileSystemSource source, Snapshot snapshot);
 
   // The ends of its last attempts are in the journal up to `last`.
   void Ended(const std::string& job, coordination::LogIndex last);
-  // `ended`: the jobs of earlier processes.
+  // `ended`: the jobs that ended in earlier terms.
   Task<void> RunForever(std::vector<EndedJob> ended);
 
  private:
@@ -52,14 +52,14 @@ class HistoryKeeper {
   };
   using Work = std::function<Status(dfs::FileSystem&)>;
   Task<Status> OnDfs(Work work);
-  // These two answer false when this process ends.
+  // These two answer false when the term ends.
   Task<bool> Prepare(std::vector<EndedJob> ended);
   Task<bool> WriteFirst();
 
   const Options options_;
   const Clock& clock_;
   WorkerPool& pool_;
-  Journal& journal_;
+  Shell& shell_;
   const JobFinisher::FileSystemSource source_;
   const Snapshot snapshot_;
   std::deque<Waiting> waiting_;

@@ -22,8 +22,14 @@ Result<bool> WasPublished(dfs::FileSystem& fs, const Publication& publication) {
     TUSK_ASSIGN(const auto entries, fs.List(publication.output));
     return entries.size() == 1;
   }
-  TUSK_ASSIGN(const bool staged, fs.Exists(publication.staging));
-  return !staged;
+  // The staging tree itself does not tell, because an attempt that lost may have created it again.
+  const dfs::PublishMove& first = publication.moves.front();
+  TUSK_ASSIGN(const bool staged, fs.Exists(first.from));
+  return staged ? Result<bool>(false) : fs.Exists(publication.output + "/" + first.name);
+}
+
+bool IsWorthAnotherTry(Code code) {
+  return IsRetryable(code) || code == Code::kDeadlineExceeded || code == Code::kResourceExhausted || code == Code::kCancelled;
 }
 
 // All parts go into the file, or none: when one is left, something else is missing than an earlier try's answer.
@@ -65,35 +71,52 @@ Publication PublicationOf(const Job& job, uint64_t epoch, const std::string& sta
   return publication;
 }
 
-Status PublishOnce(dfs::FileSystem& fs, const Publication& publication) {
+Status PublishOnce(dfs::FileSystem& fs, const Publication& publication, const std::string& fence) {
   for (const Publication::Joined& joined : publication.joined) TUSK_TRY(Join(fs, joined));
-  Status status = fs.Publish(publication.job, publication.epoch, publication.output, publication.moves, {kSuccessMarker},
+  Status status = fs.Publish(fence + publication.job, publication.epoch, publication.output, publication.moves, {kSuccessMarker},
                              publication.staging);
   if (status.code() != Code::kAlreadyExists && status.code() != Code::kNotFound) return status;
   TUSK_ASSIGN(const bool published, WasPublished(fs, publication));
   return published ? OkStatus() : status;
 }
 
-JobFinisher::JobFinisher(TaskGroup& tasks, WorkerPool& pool, TrackerLinks& links, FileSystemSource source, Published published)
-    : tasks_(tasks), pool_(pool), links_(links), source_(std::move(source)), published_(std::move(published)) {}
+JobFinisher::JobFinisher(TaskGroup& tasks, WorkerPool& pool, TrackerLinks& links, FileSystemSource source, Authority authority,
+                         Listener listener)
+    : tasks_(tasks),
+      pool_(pool),
+      links_(links),
+      source_(std::move(source)),
+      fence_("jobtracker:" + std::to_string(authority.cluster_id) + "/"),
+      epoch_(authority.epoch),
+      listener_(std::move(listener)) {}
 
-void JobFinisher::Publish(Publication publication) { tasks_.Spawn(PublishUntilAnswered(std::move(publication))); }
+void JobFinisher::Publish(Publication publication, bool is_inherited) {
+  tasks_.Spawn(PublishUntilAnswered(std::move(publication), is_inherited));
+}
+
+// A NameNode of a release refuses this, and so does any to a JobTracker that is not the superuser. The publication then still fences
+// its own job once it has succeeded.
+Status JobFinisher::RaiseFence() {
+  TUSK_ASSIGN(auto fs, source_(""));
+  const Status raised = fs->Publish(fence_, epoch_, "/", {}, {}, "");
+  return IsWorthAnotherTry(raised.code()) || raised.code() == Code::kStaleEpoch ? raised : OkStatus();
+}
 
 void JobFinisher::CleanUp(std::string job, std::string user, std::vector<net::Endpoint> trackers, std::string delete_tree) {
   tasks_.Spawn(Clean(std::move(job), std::move(user), std::move(trackers), std::move(delete_tree)));
 }
 
-Task<void> JobFinisher::PublishUntilAnswered(Publication publication) {
+Task<void> JobFinisher::PublishUntilAnswered(Publication publication, bool is_inherited) {
   auto pause = kFirstPause;
   for (;;) {
-    const Status status = co_await pool_.Run([this, &publication]() -> Status {
+    const Status status = co_await pool_.Run([this, &publication, is_inherited]() -> Status {
+      if (is_inherited) TUSK_TRY(RaiseFence());
       TUSK_ASSIGN(auto fs, source_(publication.user));
-      return PublishOnce(*fs, publication);
+      return PublishOnce(*fs, publication, fence_);
     });
-    const bool again = IsRetryable(status.code()) || status.code() == Code::kDeadlineExceeded ||
-                       status.code() == Code::kResourceExhausted || status.code() == Code::kCancelled;
-    if (!again) {
-      published_(publication.job, status);
+    const bool is_left_to_next_term = status.code() == Code::kStaleEpoch && listener_.fenced();
+    if (!is_left_to_next_term && !IsWorthAnotherTry(status.code())) {
+      listener_.published(publication.job, status);
       co_return;
     }
     LOG(WARNING) << "publishing the output of " << publication.job << " is tried again: " << status;

@@ -158,4 +158,9 @@ history::JobRecord RecordOf(const Engine& engine, const Job& job) {
   return record;
 }
 
+std::optional<history::JobRecord> RecordOf(const Engine& engine, const std::string& id) {
+  const Job* job = engine.table().Find(id);
+  return job == nullptr ? std::nullopt : std::optional(RecordOf(engine, *job));
+}
+
 }  // namespace tusk::mr::jobtracker

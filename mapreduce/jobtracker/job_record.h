@@ -10,5 +10,7 @@ namespace tusk::mr::jobtracker {
 
 history::JobSummary SummaryOf(const Engine& engine, const Job& job);
 history::JobRecord RecordOf(const Engine& engine, const Job& job);
+// Returns nothing if the job is not known.
+std::optional<history::JobRecord> RecordOf(const Engine& engine, const std::string& id);
 
 }  // namespace tusk::mr::jobtracker

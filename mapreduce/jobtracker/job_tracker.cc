@@ -3,32 +3,23 @@
 #include <glog/logging.h>
 
 #include <algorithm>
-#include <atomic>
 #include <mutex>
 
+#include "common/base/random.h"
 #include "common/base/try.h"
-#include "common/http/http_server.h"
-#include "common/http/monitoring_targets.h"
-#include "common/metadata/space_watch.h"
+#include "common/metadata/directory.h"
+#include "common/net/own_address.h"
 #include "common/net/socket.h"
-#include "common/observe/metrics.h"
-#include "common/rpc/client.h"
-#include "common/rpc/server.h"
-#include "common/runtime/task_group.h"
-#include "common/runtime/worker_pool.h"
+#include "common/rpc/leader_client.h"
 #include "common/security/token_follower.h"
-#include "coordination/log/log_metrics.h"
 #include "dfs/client/users.h"
+#include "dfs/protocol/nameservice.h"
 #include "dfs/protocol/settings.h"
-#include "mapreduce/jobtracker/history_keeper.h"
-#include "mapreduce/jobtracker/job_record.h"
 #include "mapreduce/jobtracker/journal_backup.h"
-#include "mapreduce/jobtracker/pages.h"
-#include "mapreduce/jobtracker/service.h"
+#include "mapreduce/jobtracker/master_pages.h"
+#include "mapreduce/jobtracker/routes.h"
 #include "mapreduce/jobtracker/staging.h"
-#include "mapreduce/jobtracker/stream_driver.h"
-#include "mapreduce/jobtracker/web/job_pages.h"
-#include "mapreduce/jobtracker/web/stream_section.h"
+#include "mapreduce/protocol/jobtracker_settings.h"
 #include "mapreduce/protocol/settings.h"
 
 namespace tusk::mr {
@@ -40,11 +31,7 @@ namespace {
 // The DFS is tried again by whoever needs it; one try must not hold up a stop.
 constexpr std::chrono::milliseconds kDfsPatience{5'000};
 constexpr std::chrono::milliseconds kNameNodePatience{500};  // with it, of who asks whether this JobTracker is ready
-constexpr uint16_t kNameNodePort = 8020;
-constexpr std::chrono::minutes kDropInterval{1};
-constexpr std::chrono::milliseconds kStagingPause{100};  // until the DFS answers
-constexpr std::chrono::milliseconds kRightsPause{1000};  // until somebody has given the right to make the staging folder
-constexpr std::chrono::milliseconds kStagingCheckInterval{5'000};
+constexpr uint64_t kMinJobSegmentBytes = 64 << 10;
 
 JobFinisher::FileSystemSource ConnectLazily(const config::Config& config) {
   const auto connect = [config](const std::string& user) -> Result<std::shared_ptr<dfs::FileSystem>> {
@@ -56,172 +43,173 @@ JobFinisher::FileSystemSource ConnectLazily(const config::Config& config) {
   return [users = std::make_shared<dfs::Users>(connect)](const std::string& user) { return users->Find(user); };
 }
 
-HistoryKeeper::Options HistoryOptions(const config::Config& config) {
-  return {config.Get(kHistoryDir), {static_cast<size_t>(config.Get(kHistoryJobs)), config.Get(kHistoryAge)}};
+// A program that embeds a JobTracker may have loaded the section "mapreduce" alone.
+template <class Setting>
+auto JobTrackerSetting(const config::Config& config, const Setting& setting) {
+  return (config.Has(setting) ? config : config::Config::Defaults({kJobTrackerSettings})).Get(setting);
+}
+
+Status ReachAnyNameNode(const std::vector<net::Endpoint>& namenodes) {
+  Status reached;
+  for (const net::Endpoint& namenode : namenodes) {
+    reached = net::Socket::Connect(namenode, kNameNodePatience).status();
+    if (reached.ok()) break;
+  }
+  return reached;
+}
+
+// All JobTrackers may share one configuration, which then names the host of one of them. Each serves its pages on its own host.
+Result<net::Endpoint> OwnPagesAddress(const config::Config& config, const coordination::MasterGroup::Options& group) {
+  TUSK_ASSIGN(net::Endpoint pages, net::ParseEndpoint(config.Get(kJobTrackerHttpAddress)));
+  const bool is_a_masters = std::ranges::any_of(group.addresses, [&](const auto& master) { return master.host == pages.host; });
+  if (is_a_masters) pages.host = group.self.host;
+  return pages;
 }
 
 }  // namespace
 
 struct JobTracker::Impl {
-  Impl(const config::Config& config, Surroundings given, std::unique_ptr<observe::Metrics> figures_of_log,
-       std::unique_ptr<coordination::Log> log)
-      : surroundings(std::move(given)),
-        clock(*surroundings.clock),
-        staging(config.Get(kStagingDir)),
-        history_folder(config.Get(kHistoryDir)),
-        source(surroundings.file_system ? surroundings.file_system : ConnectLazily(config)),
+  Impl(const config::Config& given, Surroundings around)
+      : config(given),
+        surroundings(std::move(around)),
+        directory(config.Get(kJobTrackerDir)),
         access(config),
-        metrics_owner(std::move(figures_of_log)),
         loop("jobtracker"),
         pool({"jobtracker-dfs", 4, 4096}),
         tasks(loop),
-        client(loop, ClientOptions()),
-        server(loop, ServerOptions()),
-        journal(loop, std::move(log), clock),
-        http(HttpOptions()),
-        figures(metrics),
-        space(*surroundings.disk, config.Get(kJobTrackerDir), surroundings.reserve_bytes, metrics) {}
+        client(loop, Named<rpc::Client::Options>()),
+        server(loop, Named<rpc::Server::Options>()),
+        http(Named<http::HttpServer::Options>()),
+        figures(metrics) {}
 
-  static rpc::Client::Options ClientOptions() {
-    rpc::Client::Options options;
-    options.name = "jobtracker";
-    return options;
-  }
-  static rpc::Server::Options ServerOptions() {
-    rpc::Server::Options options;
-    options.name = "jobtracker";
-    return options;
-  }
-  static http::HttpServer::Options HttpOptions() {
-    http::HttpServer::Options options;
+  template <class Options>
+  static Options Named() {
+    Options options;
     options.name = "jobtracker";
     return options;
   }
 
-  Status Recover(const config::Config& config);
-  Status Listen(const config::Config& config);
-  void KeepHistory(const config::Config& config);
-  Task<void> KeepHistoryForever();
-  std::optional<history::JobRecord> Snapshot(const std::string& id) const;
-  std::vector<EndedJob> EndedJobs() const;
+  Status OpenGroup();
+  Status LoadState();
+  Status Listen();
+  Status RepairStaging() const;
   net::RunningJobs JobsWithTokens();
-  void AddPages();
-  std::vector<http::MonitoringTarget> ToMonitor();
-  Task<Status> SendBackupChunk(metadata::wire::ChunkRequest::Reader request, metadata::wire::ChunkReply::Builder reply);
+  void Tick();
   Task<void> TickForever();
-  Status RepairStaging();
-  Task<void> KeepStagingOpen();
   void Stop();
 
+  const config::Config config;
   const Surroundings surroundings;
-  const Clock& clock;
-  const std::string staging, history_folder;
-  const JobFinisher::FileSystemSource source;
+  const std::string directory;
   JobAccess access;
-  const std::unique_ptr<observe::Metrics> metrics_owner;  // the log counts, too
-  observe::Metrics& metrics = *metrics_owner;
+  observe::Metrics metrics;
   LoopThread loop;
   WorkerPool pool;
   TaskGroup tasks;
   rpc::Client client;
   rpc::Server server;
-  Journal journal;
-  std::unique_ptr<Engine> engine;
-  std::unique_ptr<TrackerLinks> links;
-  std::unique_ptr<JobFinisher> finisher;
-  std::unique_ptr<Shell> shell;
-  std::unique_ptr<HistoryKeeper> keeper;
-  std::unique_ptr<Service> service;
   http::HttpServer http;
   Figures figures;
-  metadata::SpaceWatch space;
+  std::unique_ptr<metadata::SpaceWatch> space;
+  std::unique_ptr<coordination::MasterGroup> group;
+  std::unique_ptr<MasterContext> context;
+  std::unique_ptr<JobMaster> master;
+  std::unique_ptr<TrackerService> trackers;
   net::Endpoint endpoint, http_endpoint;
-  std::optional<net::Endpoint> namenode;  // none where a test brings the file system
-  std::chrono::milliseconds tick{100};
-  coordination::LogIndex dropped_below = 0;
-  TimePoint next_drop{};
-  uint64_t epoch = 0;
+  std::vector<net::Endpoint> namenodes;  // none where a test brings the file system
   int64_t newest_job_serial = 0;
   std::unique_ptr<security::TokenFollower> token_follower;
-  std::atomic<bool> staging_prepared = false;
+  bool is_started = false;
   std::once_flag stopped;
 };
 
-Status JobTracker::Impl::Recover(const config::Config& config) {
-  TUSK_ASSIGN(epoch, journal.BeginTerm());
-  const auto heartbeat = config.Get(kHeartbeatInterval);
-  tick = std::clamp(heartbeat / 2, std::chrono::milliseconds(10), std::chrono::milliseconds(500));
+Status JobTracker::Impl::OpenGroup() {
+  storage::Disk& disk = *surroundings.disk;
+  coordination::MasterGroup::Options options;
+  options.noun = "JobTracker";
+  options.addresses_setting = kJobTrackerAddress.name;
+  options.admin_command = "tusk haadmin --jobtracker";
+  options.name = "jobtracker";
+  options.directory = options.log.directory = directory;
+  options.log.group = kJournalGroup;
+  // Only whole segments are dropped after a snapshot.
+  options.log.segment_bytes =
+      std::clamp<uint64_t>(4 * JobTrackerSetting(config, kJobSnapshotBytes), kMinJobSegmentBytes, options.log.segment_bytes);
+  options.may_found = surroundings.may_found;
+  options.cancelled = surroundings.cancelled;
+  TUSK_ASSIGN(options.addresses, rpc::ParseAddressList(config.Get(kJobTrackerAddress)));
+  TUSK_ASSIGN(options.self, net::FindOwnEndpoint(options.addresses, JobTrackerSetting(config, kJobTrackerOwnAddress),
+                                                 kJobTrackerOwnAddress.name));
+  endpoint = options.self;
+  TUSK_ASSIGN(http_endpoint, OwnPagesAddress(config, options));
+  TUSK_ASSIGN(const bool has_log, metadata::Contains(disk, directory, "meta"));
+  TUSK_ASSIGN(const bool has_group, metadata::Contains(disk, directory, "group"));
+  if (!has_log) options.log.cluster_id = SecureRandom64() | 1;
+  if (has_log && !has_group) TUSK_TRY(AllowLogWithoutPrefix(disk, directory));
+  TUSK_ASSIGN(group, coordination::MasterGroup::Open(loop, *surroundings.clock, disk, metrics, std::move(options)));
+  space = std::make_unique<metadata::SpaceWatch>(disk, directory, surroundings.reserve_bytes, metrics);
+  return OkStatus();
+}
+
+Status JobTracker::Impl::LoadState() {
+  context = std::make_unique<MasterContext>(MasterContext{loop, *surroundings.clock, pool, client, *group, access, figures});
+  context->source = surroundings.file_system ? surroundings.file_system : ConnectLazily(config);
+  if (!surroundings.file_system) {
+    TUSK_ASSIGN(namenodes, rpc::ParseAddressList(config.Get(dfs::kNameNodeAddress), dfs::kNameNodePort));
+  }
+  context->reach_namenode = [this] { return ReachAnyNameNode(namenodes); };
   TUSK_ASSIGN(auto queues, ParseQueues(config.Get(kQueues)));
-  engine =
-      std::make_unique<Engine>(Engine::Options{epoch, heartbeat, config.Get(kTrackerDeadAfter), config.Get(kJobHistory).count(),
-                                               staging, config.Get(kSpeculation), config.Get(kLocalityWait), std::move(queues)});
-  TUSK_TRY(journal.Replay([this](auto index, auto term, const Entry& entry) { engine->Replay(index, term, entry); }));
-  links = std::make_unique<TrackerLinks>(
-      tasks, client, epoch, [this](const std::string& tracker, const std::vector<AttemptId>& attempts, const Status& why) {
-        engine->LaunchFailed(tracker, attempts, why);
-        shell->Pump();
-      });
-  finisher = std::make_unique<JobFinisher>(tasks, pool, *links, source, [this](const std::string& job, const Status& status) {
-    engine->Published(job, status);
-    shell->Pump();
-  });
-  shell = std::make_unique<Shell>(loop, clock, *engine, journal, *links, *finisher, staging);
-  KeepHistory(config);
-  journal.Run([this](auto index, auto term, const Entry& entry) { engine->Applied(index, term, entry); },
-              [this] { shell->Pump(); });
-  // Ids of this term's jobs must differ from all earlier ones, also when the clock went back.
-  const uint64_t now = static_cast<uint64_t>(clock.WallMillis() / 1000);
-  const auto& table = engine->table();
-  Started started{std::max(now, table.identifier() + 1), {table.trackers().begin(), table.trackers().end()}};
-  return loop.RunBlocking([](Impl* self, Started fact) -> Task<Status> {
-    self->engine->Propose(std::move(fact));
-    TUSK_CO_TRY(co_await self->shell->PumpAndWait());
-    self->engine->Begin(self->clock.Now());
-    self->shell->Pump();
-    co_return OkStatus();
-  }(this, std::move(started)));
+  context->engine = {.heartbeat = config.Get(kHeartbeatInterval),
+                     .dead_after = config.Get(kTrackerDeadAfter),
+                     .history_ms = config.Get(kJobHistory).count(),
+                     .staging = config.Get(kStagingDir),
+                     .speculation = config.Get(kSpeculation),
+                     .locality_wait = config.Get(kLocalityWait),
+                     .queues = std::move(queues)};
+  context->service = {config.Get(kHeartbeatInterval), static_cast<uint32_t>(config.Get(kMaxAttempts)), config.Get(kStagingDir),
+                      [this] { return RepairStaging(); },
+                      [this] { return space->CheckRoom().WithContext("the JobTracker accepts no new jobs"); }};
+  context->history = {config.Get(kHistoryDir), {static_cast<size_t>(config.Get(kHistoryJobs)), config.Get(kHistoryAge)}};
+  master = std::make_unique<JobMaster>(*context, *surroundings.disk,
+                                       JobMaster::Options{directory, JobTrackerSetting(config, kJobSnapshotBytes)});
+  trackers = std::make_unique<TrackerService>(*master);
+  const Status loaded = master->Load();
+  if (loaded.code() != Code::kCorruption) return loaded;
+  return Corruption(loaded.message() + "; move " + directory + " aside, and then start this JobTracker again if it has " +
+                    "running peers, and otherwise run `tusk restore BACKUP jobtracker`");
 }
 
-void JobTracker::Impl::KeepHistory(const config::Config& config) {
-  keeper = std::make_unique<HistoryKeeper>(HistoryOptions(config), loop, clock, pool, journal, source,
-                                           [this](const std::string& id) { return Snapshot(id); });
-  shell->OnJobEnded([this](const std::string& job, auto last) {
-    keeper->Ended(job, last);
-    if (const Job* ended = engine->table().Find(job)) figures.Ended(*ended);
-  });
-}
-
-// The history of jobs from before a restart names their TaskTrackers: these register first.
-Task<void> JobTracker::Impl::KeepHistoryForever() {
-  while (engine->waiting_for_trackers()) {
-    const Status slept = co_await SleepFor(std::chrono::milliseconds(100));
-    if (!slept.ok()) co_return;
+Status JobTracker::Impl::Listen() {
+  AddJobTrackerMethods(server, metrics, *master, *trackers);
+  TUSK_TRY(group->Attach(*master, server));
+  if (!namenodes.empty()) {
+    token_follower = security::TokenFollower::Start(
+        {.namenodes = namenodes, .running_jobs = [this] { return loop.CallBlocking([this] { return JobsWithTokens(); }); }});
   }
-  co_await keeper->RunForever(EndedJobs());
+  TUSK_TRY(server.Start(endpoint).WithContext("mapreduce.jobtracker_address"));
+  endpoint.port = server.port();
+  AddJobTrackerPages(http, http_endpoint.host, metrics, *master, *space);
+  TUSK_TRY(http.Start(http_endpoint).WithContext("mapreduce.jobtracker_http_address"));
+  http_endpoint.port = http.port();
+  const net::Endpoint pages{http_endpoint.host == "0.0.0.0" ? endpoint.host : http_endpoint.host, http_endpoint.port};
+  TUSK_TRY(group->Start(endpoint, pages.ToString()));
+  is_started = true;
+  tasks.Spawn(TickForever());
+  return OkStatus();
 }
 
-std::optional<history::JobRecord> JobTracker::Impl::Snapshot(const std::string& id) const {
-  const Job* job = engine->table().Find(id);
-  return job == nullptr ? std::nullopt : std::optional(RecordOf(*engine, *job));
-}
-
-std::vector<EndedJob> JobTracker::Impl::EndedJobs() const {
-  std::vector<EndedJob> ended;
-  for (const auto& [index, job] : engine->table().by_age()) {
-    if (IsFinished(job->phase)) ended.push_back({job->id, job->finished_ms});
-  }
-  return ended;
-}
-
-// The newest serial number is kept, because the table forgets old jobs.
+// Only the leader reports jobs, because a standby's table may be behind. The newest serial number is kept, because the table forgets
+// old jobs.
 net::RunningJobs JobTracker::Impl::JobsWithTokens() {
+  if (master->leadership() == nullptr) return {};
   const auto serial_of = [](const std::string& id) {
     const auto serial = net::JobSerial(id);
     return serial.ok() ? *serial : 0;
   };
+  const JobTable& table = master->engine().table();
   net::RunningJobs jobs;
-  jobs.newest = std::max(newest_job_serial, serial_of("job_" + std::to_string(engine->table().identifier()) + "_0"));
-  for (const auto& [index, job] : engine->table().by_age()) {
+  jobs.newest = std::max(newest_job_serial, serial_of("job_" + std::to_string(table.identifier()) + "_0"));
+  for (const auto& [index, job] : table.by_age()) {
     const int64_t serial = serial_of(job->id);
     jobs.newest = std::max(jobs.newest, serial);
     if (!IsFinished(job->phase)) jobs.serials.insert(serial);
@@ -230,177 +218,52 @@ net::RunningJobs JobTracker::Impl::JobsWithTokens() {
   return jobs;
 }
 
-Status JobTracker::Impl::Listen(const config::Config& config) {
-  TUSK_ASSIGN(endpoint, net::ParseEndpoint(config.Get(kJobTrackerAddress)));
-  TUSK_ASSIGN(http_endpoint, net::ParseEndpoint(config.Get(kJobTrackerHttpAddress)));
-  if (!surroundings.file_system) {
-    TUSK_ASSIGN(namenode, net::ParseEndpoint(config.Get(dfs::kNameNodeAddress), kNameNodePort));
-    token_follower = security::TokenFollower::Start(
-        {.namenodes = {*namenode}, .running_jobs = [this] { return loop.CallBlocking([this] { return JobsWithTokens(); }); }});
-  }
-  Service::Options options{config.Get(kHeartbeatInterval), static_cast<uint32_t>(config.Get(kMaxAttempts)), staging,
-                           [this] { return RepairStaging(); }};
-  options.check_room = [this] { return space.CheckRoom().WithContext("the JobTracker accepts no new jobs"); };
-  service = std::make_unique<Service>(std::move(options), loop, *shell, pool, source, access);
-  server.Handle(kBackUpJournal,
-                [this](const rpc::CallContext&, auto request, auto reply) { return SendBackupChunk(request, reply); });
-  service->AddTo(server, metrics);
-  TUSK_TRY(server.Start(endpoint).WithContext("mapreduce.jobtracker_address"));
-  endpoint.port = server.port();
-  AddPages();
-  TUSK_TRY(http.Start(http_endpoint).WithContext("mapreduce.jobtracker_http_address"));
-  http_endpoint.port = http.port();
-  tasks.Spawn(TickForever());
-  tasks.Spawn(KeepStagingOpen());
-  tasks.Spawn(KeepHistoryForever());
-  return OkStatus();
-}
-
-void JobTracker::Impl::AddPages() {
-  http::DaemonPages pages;
-  pages.title = "JobTracker";
-  pages.metrics = &metrics;
-  const auto ready = [this]() -> Status {
-    TUSK_TRY(space.CheckRoom());
-    if (!staging_prepared) return Unavailable("the DFS has not answered yet: " + staging + " is not ready for jobs");
-    if (!namenode) return OkStatus();
-    return net::Socket::Connect(*namenode, kNameNodePatience)
-        .status()
-        .WithContext("no job can begin or end without the NameNode");
-  };
-  pages.ready = ready;
-  http::AddDaemonPages(http, std::move(pages));
-  http.Route("GET", "/status.json", [this](const http::Request& request) {
-    const Viewer viewer = access.ViewerOf(request.user);
-    std::string status = loop.CallBlocking([&] { return StatusJson(*engine, clock.WallMillis(), viewer); });
-    auto response = http::Response::Json(space.AddToStatus(std::move(status)));
-    response.headers["Cache-Control"] = "no-store";
-    return response;
-  });
-  http::AddMonitoringTargets(http, [this] { return ToMonitor(); });
-  JobPagesSource jobs;
-  jobs.listing = [this, ready] {
-    JobListing listing = loop.CallBlocking([this] { return ListJobs(*engine, clock.WallMillis()); });
-    listing.ready = ready();
-    return listing;
-  };
-  jobs.record = [this](const std::string& id, const std::string& caller) -> Result<history::JobRecord> {
-    auto known = loop.CallBlocking([this, &id] { return Snapshot(id); });
-    if (!known) {
-      TUSK_ASSIGN(const auto fs, source(""));
-      TUSK_ASSIGN(known, history::ReadRecord(*fs, history_folder, id));
-    }
-    TUSK_TRY(access.Check(caller, known->job.user, "see " + id));
-    return *std::move(known);
-  };
-  jobs.now_ms = [this] { return clock.WallMillis(); };
-  jobs.stream = [this](const history::JobRecord& record) -> std::string {
-    if (!IsStream(record.job.arguments) || record.job.outcome != history::Outcome::kRunning) return {};
-    const auto files = source(record.job.user);
-    const auto status = files.ok() ? AskDriver(record, **files) : Result<stream::StreamStatus>(files.status());
-    return status.ok() ? StreamSection(*status) : StreamSection(status.status());
-  };
-  AddJobPages(http, std::move(jobs));
-}
-
-std::vector<http::MonitoringTarget> JobTracker::Impl::ToMonitor() {
-  std::vector<http::MonitoringTarget> targets{{.job = "jobtracker", .pages = {http_endpoint.host, http.port()}}};
-  std::vector<history::JobRecord> streams;
-  loop.CallBlocking([&] {
-    for (const auto& [name, tracker] : engine->trackers().all()) {
-      targets.push_back({.job = "tasktracker", .pages = {tracker.host, tracker.http_port}, .node = name});
-    }
-    for (const auto& [index, job] : engine->table().by_age()) {
-      if (job->phase == JobPhase::kRunning && IsStream(job->spec.arguments)) streams.push_back(RecordOf(*engine, *job));
-    }
-  });
-  for (const history::JobRecord& record : streams) {
-    const auto files = source(record.job.user);
-    const auto driver = files.ok() ? FindDriver(record, **files) : Result<net::Endpoint>(files.status());
-    if (driver.ok()) targets.push_back({.job = "stream", .pages = *driver, .stream = record.job.name});
-    // A DFS that is away is waited for once, not for each stream.
-    if (IsRetryable(driver.status().code()) || driver.status().code() == Code::kDeadlineExceeded) break;
-  }
-  return targets;
-}
-
-Task<Status> JobTracker::Impl::SendBackupChunk(metadata::wire::ChunkRequest::Reader request,
-                                               metadata::wire::ChunkReply::Builder reply) {
-  const bool first = request.getPosition() == 0;
-  const coordination::LogIndex from = first ? engine->table().keep_from() : request.getPosition();
-  const coordination::LogIndex last = first ? journal.applied() : request.getIndex();
-  const Result<JournalChunk> chunk =
-      co_await pool.Run([this, from, last] { return ReadJournalChunk(journal.log(), from, last); });
-  TUSK_CO_TRY(chunk.status());
-  reply.setIndex(last);
-  reply.setData({reinterpret_cast<const kj::byte*>(chunk->data.data()), chunk->data.size()});
-  reply.setNext(chunk->next);
-  co_return OkStatus();
+void JobTracker::Impl::Tick() {
+  master->Tick();
+  figures.Set(master->engine(), group->term());
+  space->Update();
+  group->SetUnfit(space->reason());
+  const coordination::MasterStatus status = group->status();
+  std::vector<std::string> members;
+  for (const coordination::MasterMember& member : status.members) members.push_back(member.address);
+  trackers->SetMasters(std::move(members));
 }
 
 Task<void> JobTracker::Impl::TickForever() {
+  using std::chrono::milliseconds;
+  const milliseconds pause = std::clamp(config.Get(kHeartbeatInterval) / 2, milliseconds(10), milliseconds(500));
   for (;;) {
-    const Status slept = co_await SleepFor(tick);
-    if (!slept.ok()) co_return;
-    engine->Tick(clock.Now(), clock.WallMillis());
-    shell->Pump();
-    figures.Set(*engine);
-    space.Update();
-    const auto keep_from = engine->table().keep_from();
-    if (keep_from > dropped_below && clock.Now() >= next_drop) {
-      dropped_below = keep_from;
-      next_drop = clock.Now() + kDropInterval;
-      (void)pool.TrySubmit([this, keep_from] { journal.DropBelow(keep_from); });
-    }
-  }
-}
-
-Status JobTracker::Impl::RepairStaging() {
-  TUSK_ASSIGN(auto fs, source(""));
-  TUSK_TRY(OpenStagingToAll(*fs, staging));
-  // The history directory is inside by default, and another user must not be the one to create it. The keeper reports errors.
-  if (!history_folder.empty()) (void)history::PrepareFolder(*fs, history_folder);
-  return OkStatus();
-}
-
-Task<void> JobTracker::Impl::KeepStagingOpen() {
-  bool was_open = false, has_warned = false;
-  for (;;) {
-    const Status opened = co_await pool.Run([this, was_open]() -> Status {
-      if (!was_open) return RepairStaging();
-      // A request would wait for a NameNode that is down, and a stop would wait for that request.
-      if (namenode && !net::Socket::Connect(*namenode, kNameNodePatience).ok()) return OkStatus();
-      TUSK_ASSIGN(auto fs, source(""));
-      if (!IsStagingIntact(*fs, staging)) return RepairStaging();
-      DeleteAbandonedJobDirectories(*fs, staging, [this](const std::string& job) {
-        return loop.CallBlocking([&] { return service->IsAbandonedId(job); });
-      });
-      return OkStatus();
-    });
-    const bool away = IsRetryable(opened.code()) || opened.code() == Code::kDeadlineExceeded;
-    if (!away) {
-      staging_prepared = true;
-      was_open = opened.ok();
-      LOG_IF(WARNING, !was_open && !has_warned) << "other users than this JobTracker's may not be able to submit jobs: " << opened
-                                                << "; let the superuser make " << staging << " with mode 1777, or /tmp";
-      has_warned = !was_open;
-    }
-    const auto pause = was_open ? kStagingCheckInterval : away ? kStagingPause : kRightsPause;
     const Status slept = co_await SleepFor(pause);
     if (!slept.ok()) co_return;
+    Tick();
   }
+}
+
+Status JobTracker::Impl::RepairStaging() const {
+  TUSK_ASSIGN(auto fs, context->source(""));
+  TUSK_TRY(OpenStagingToAll(*fs, context->engine.staging));
+  // The history directory is inside by default, and another user must not be the one to create it. The keeper reports errors.
+  if (!context->history.folder.empty()) (void)history::PrepareFolder(*fs, context->history.folder);
+  return OkStatus();
 }
 
 void JobTracker::Impl::Stop() {
   std::call_once(stopped, [this] {
-    if (shell != nullptr) loop.CallBlocking([this] { shell->Stop(); });
+    if (is_started) group->HandOverBeforeStop();
+    tasks.CancelAndWait();
+    // Held requests are answered before their connections close.
+    if (master != nullptr) loop.CallBlocking([this] { master->OnStepDown(); });
     http.Stop();
     server.Stop();
     token_follower.reset();
-    tasks.CancelAndWait();
+    if (group != nullptr) group->Stop();
+    if (master != nullptr) master->Stop();
     client.Stop();
     pool.Stop();
-    journal.Close();
+    // Closes the log, so that another JobTracker can use the directory.
+    trackers.reset();
+    master.reset();
+    group.reset();
     loop.Stop();
   });
 }
@@ -410,25 +273,24 @@ JobTracker::~JobTracker() { Stop(); }
 void JobTracker::Stop() { impl_->Stop(); }
 net::Endpoint JobTracker::endpoint() const { return impl_->endpoint; }
 net::Endpoint JobTracker::http_endpoint() const { return impl_->http_endpoint; }
-uint64_t JobTracker::epoch() const { return impl_->epoch; }
+uint64_t JobTracker::epoch() const {
+  return impl_->group == nullptr ? 0 : impl_->loop.CallBlocking([this] { return impl_->group->term(); });
+}
+bool JobTracker::is_active() const {
+  return impl_->master != nullptr && impl_->loop.CallBlocking([this] { return impl_->master->leadership() != nullptr; });
+}
 
 Result<std::unique_ptr<JobTracker>> JobTracker::Start(const config::Config& config) { return Start(config, Surroundings{}); }
 
 Result<std::unique_ptr<JobTracker>> JobTracker::Start(const config::Config& config, Surroundings surroundings) {
-  coordination::Log::Options options;
-  options.directory = config.Get(kJobTrackerDir);
-  options.group = kJournalGroup;
-  if (options.directory.empty()) {
+  if (config.Get(kJobTrackerDir).empty()) {
     return InvalidArgument("mapreduce.jobtracker_dir is not set; name the folder of the JobTracker's journal");
   }
-  auto metrics = std::make_unique<observe::Metrics>();
-  options.persisted = coordination::CountLogSyncs(*metrics);
-  TUSK_ASSIGN(auto log, coordination::Log::Open(*surroundings.disk, options));
   // Destroyed, and so stopped, on an error below.
-  std::unique_ptr<JobTracker> tracker(
-      new JobTracker(std::make_unique<Impl>(config, std::move(surroundings), std::move(metrics), std::move(log))));
-  TUSK_TRY(tracker->impl_->Recover(config));
-  TUSK_TRY(tracker->impl_->Listen(config));
+  std::unique_ptr<JobTracker> tracker(new JobTracker(std::make_unique<Impl>(config, std::move(surroundings))));
+  TUSK_TRY(tracker->impl_->OpenGroup());
+  TUSK_TRY(tracker->impl_->LoadState());
+  TUSK_TRY(tracker->impl_->Listen());
   LOG(INFO) << "JobTracker answers at " << tracker->endpoint().ToString() << ", pages at " << tracker->http_endpoint().ToString()
             << ", epoch " << tracker->epoch();
   return tracker;

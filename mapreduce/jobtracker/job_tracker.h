@@ -1,13 +1,14 @@
 // The JobTracker: takes jobs, gives their tasks to TaskTrackers, publishes their output. The daemon's and the test cluster's main
 // object; everything else of this folder is its inside.
 //
-// Start neither needs the NameNode nor any TaskTracker: it opens and replays its journal, listens, and answers. What needs the
-// DFS waits, or answers kUnavailable, until it is there.
+// It is a member of a group of one, three or five JobTrackers (coordination/master). Start needs neither the NameNode nor any
+// TaskTracker. What needs the DFS waits, or answers kUnavailable, until it is there. The only JobTracker of a group leads when Start
+// returns; the first start of several waits for the others.
 //
 // Durability: as mapreduce/protocol/jobtracker.capnp says for each method; the journal is in mapreduce.jobtracker_dir.
 // Thread:     Start, Stop and the accessors from any thread but the inner loop's. Inside: one loop for requests, one pool of
 //             blocking threads for the DFS.
-// Recovery:   Start is the recovery: see Engine. Killing the process at any moment loses nothing that was answered.
+// Recovery:   see JobMaster and Engine. Killing the process at any moment loses nothing that was answered.
 // Errors:     kInvalidArgument for a setting; kAlreadyExists when a port, or the journal's folder, is in use; kCorruption for a
 //             damaged journal.
 #pragma once
@@ -33,6 +34,10 @@ class JobTracker {
     storage::Disk* disk = &storage::Disk::Posix();
     const Clock* clock = &Clock::System();
     uint64_t reserve_bytes = 0;  // with less free space on the disk, new jobs are refused
+    // An error says that the directory has lost its state. This JobTracker may then join a group, but not found one.
+    Status may_found = {};
+    // Ends the wait for the other JobTrackers at a first start by returning true. It may be null.
+    std::function<bool()> cancelled = {};
   };
 
   static Result<std::unique_ptr<JobTracker>> Start(const config::Config& config);
@@ -40,11 +45,13 @@ class JobTracker {
   ~JobTracker();  // Stop()
   JobTracker(const JobTracker&) = delete;
 
+  // A leader first hands over to a standby, if there is one.
   void Stop();
 
   net::Endpoint endpoint() const;  // with the port taken when the setting says 0
   net::Endpoint http_endpoint() const;
   uint64_t epoch() const;
+  bool is_active() const;
 
  private:
   struct Impl;

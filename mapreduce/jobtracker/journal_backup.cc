@@ -66,21 +66,14 @@ Status WriteRestoredJournal(coordination::Log& log, std::string_view copy, int64
 
 }  // namespace
 
-Result<JournalChunk> ReadJournalChunk(const coordination::Log& log, LogIndex from, LogIndex last) {
-  if (from == 0 || from > last || last > log.durable_index()) return InvalidArgument("the job journal has no such entries");
+Result<std::string> CopyJournal(const SnapshotStore& snapshots, const SnapshotPlan& plan) {
   ByteWriter out;
-  LogIndex next = from;
-  const Status read = log.Read(from, [&](const coordination::EntryView& entry) {
-    if (entry.type == coordination::EntryType::kData) {
-      out.Number(entry.term);
-      out.Text({reinterpret_cast<const char*>(entry.payload.data()), entry.payload.size()});
-    }
-    next = entry.index + 1;
-    return next > last || out.view().size() >= metadata::kChunkBytes ? Cancelled("the chunk is complete") : OkStatus();
-  });
-  if (read.code() == Code::kNotFound) return Aborted("old entries of the job journal were dropped while it was being copied");
-  if (read.code() != Code::kCancelled) TUSK_TRY(read);
-  return JournalChunk{out.Take(), next > last ? 0 : next};
+  TUSK_TRY(snapshots.VisitNeeded(plan, [&out](LogIndex, Term term, std::span<const std::byte> payload) {
+    out.Number(term);
+    out.Text({reinterpret_cast<const char*>(payload.data()), payload.size()});
+    return OkStatus();
+  }));
+  return out.Take();
 }
 
 Result<JournalSummary> SummarizeJournal(std::string_view copy) {

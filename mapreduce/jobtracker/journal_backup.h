@@ -5,7 +5,7 @@
 //
 // Errors:     kCorruption for a damaged copy; kFailedPrecondition if the directory is not empty.
 // Durability: a JobTracker refuses the directory until all of it is on disk.
-// Thread:     any. RestoreJournal and ReadJournalChunk block on the disk.
+// Thread:     any. RestoreJournal and CopyJournal block on the disk.
 #pragma once
 
 #include <string>
@@ -13,19 +13,14 @@
 #include <vector>
 
 #include "common/metadata/transfer.h"
-#include "coordination/log/log.h"
+#include "mapreduce/jobtracker/job_snapshots.h"
 
 namespace tusk::mr::jobtracker {
 
 inline constexpr auto kBackUpJournal = rpc::ForDaemons(metadata::TransferMethod{119, "backup", rpc::Repeat::kSafe});
 inline constexpr const char* kJournalGroup = "jobs";
 
-struct JournalChunk {
-  std::string data;
-  coordination::LogIndex next = 0;  // 0: the chunk reaches the last entry
-};
-// Encodes the entries from `from` on, up to `last` or about one chunk's size. kAborted: they were dropped meanwhile.
-Result<JournalChunk> ReadJournalChunk(const coordination::Log& log, coordination::LogIndex from, coordination::LogIndex last);
+Result<std::string> CopyJournal(const SnapshotStore& snapshots, const SnapshotPlan& plan);
 
 struct JournalSummary {
   size_t ended_jobs = 0;

@@ -18,7 +18,7 @@ void AddJob(const Engine& engine, const Job& job, const Viewer& viewer, JsonWrit
   json.Add("maps_done", job.maps_done, "reduces", job.reduces.size(), "reduces_done", job.reduces_done);
   json.Add("map_percent", percent(TaskKind::kMap), "reduce_percent", percent(TaskKind::kReduce));
   json.Add("failed_attempts", job.failed_attempts, "killed_attempts", job.killed_attempts);
-  json.Add("running_attempts", engine.running().OfJob(job.id).size());
+  json.Add("running_attempts", engine.running().CountOfJob(job.id));
   const bool is_visible = viewer.MaySee(job.spec.user);
   json.Add("output", is_visible ? job.spec.output : std::string());
   json.Add("submitted_ms", job.submitted_ms, "finished_ms", job.finished_ms);
@@ -32,10 +32,10 @@ observe::Counter& EndedJobs(observe::Metrics& metrics, const char* outcome) {
 
 }  // namespace
 
-std::string StatusJson(const Engine& engine, int64_t wall_ms, const Viewer& viewer) {
+std::string StatusJson(const Engine& engine, uint64_t epoch, int64_t wall_ms, const Viewer& viewer) {
   const auto aside = engine.trackers().SetAside(wall_ms);
   return JsonObject([&](JsonWriter& json) {
-    json.Add("service", "jobtracker", "epoch", engine.epoch(), "waiting_for_trackers", engine.waiting_for_trackers());
+    json.Add("service", "jobtracker", "epoch", epoch, "waiting_for_trackers", engine.waiting_for_trackers());
     json.Array("jobs", [&] {
       size_t count = 0;
       for (auto at = engine.table().by_age().rbegin(); at != engine.table().by_age().rend() && count < kMaxJobs; ++at, ++count) {
@@ -65,7 +65,7 @@ JobListing ListJobs(const Engine& engine, int64_t wall_ms) {
     const Job& job = *at->second;
     listing.jobs.push_back({SummaryOf(engine, job), engine.ProgressOf(job, TaskKind::kMap),
                             engine.ProgressOf(job, TaskKind::kReduce),
-                            static_cast<uint32_t>(engine.running().OfJob(job.id).size())});
+                            engine.running().CountOfJob(job.id)});
   }
   listing.more_jobs = jobs.size() - listing.jobs.size();
   const auto aside = engine.trackers().SetAside(wall_ms);
@@ -88,7 +88,7 @@ Figures::Figures(observe::Metrics& metrics)
       trackers_dead_(metrics.Gauge("tusk_jobtracker_dead_trackers", "TaskTrackers that are silent.")),
       map_slots_(metrics.Gauge("tusk_jobtracker_map_slots", "Map slots of the TaskTrackers alive.")),
       reduce_slots_(metrics.Gauge("tusk_jobtracker_reduce_slots", "Reduce slots of the TaskTrackers alive.")),
-      epoch_(metrics.Gauge("tusk_jobtracker_epoch", "Term of the job journal: grows by one with each start.")),
+      epoch_(metrics.Gauge("tusk_jobtracker_epoch", "Term of the job journal: grows with each start and each change of leader.")),
       succeeded_(EndedJobs(metrics, "succeeded")),
       failed_(EndedJobs(metrics, "failed")),
       killed_(EndedJobs(metrics, "killed")),
@@ -100,10 +100,9 @@ void Figures::Ended(const Job& job) {
   job_seconds_.Observe(static_cast<double>(job.finished_ms - job.submitted_ms) / 1000);
 }
 
-void Figures::Set(const Engine& engine) {
+void Figures::Set(const Engine& engine, uint64_t epoch) {
   double running = 0, streams = 0, left = 0, alive = 0, failures = 0, maps = 0, reduces = 0;
-  for (const auto& [index, job] : engine.table().by_age()) {
-    if (IsFinished(job->phase)) continue;
+  for (const auto& [index, job] : engine.table().unfinished()) {
     running += 1;
     streams += IsStream(job->spec.arguments) ? 1 : 0;
     left += static_cast<double>(job->maps.size() + job->reduces.size() - job->maps_done - job->reduces_done);
@@ -118,14 +117,16 @@ void Figures::Set(const Engine& engine) {
   jobs_running_.Set(running);
   streams_running_.Set(streams);
   tasks_left_.Set(left);
-  attempts_failed_.Increment(std::max(0.0, failures - attempts_failed_.Value()));
+  // Each term counts from 0.
+  if (std::exchange(counted_epoch_, engine.epoch()) != engine.epoch()) counted_failures_ = 0;
+  attempts_failed_.Increment(failures - std::exchange(counted_failures_, failures));
   trackers_dead_.Set(static_cast<double>(engine.trackers().all().size()) - alive);
   jobs_remembered_.Set(static_cast<double>(engine.table().by_age().size()));
   attempts_running_.Set(static_cast<double>(engine.running().size()));
   trackers_alive_.Set(alive);
   map_slots_.Set(maps);
   reduce_slots_.Set(reduces);
-  epoch_.Set(static_cast<double>(engine.epoch()));
+  epoch_.Set(static_cast<double>(epoch));
 }
 
 }  // namespace tusk::mr::jobtracker

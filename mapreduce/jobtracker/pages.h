@@ -12,13 +12,13 @@
 
 namespace tusk::mr::jobtracker {
 
-std::string StatusJson(const Engine& engine, int64_t wall_ms, const Viewer& viewer);
+std::string StatusJson(const Engine& engine, uint64_t epoch, int64_t wall_ms, const Viewer& viewer);
 JobListing ListJobs(const Engine& engine, int64_t wall_ms);
 
 class Figures {
  public:
   explicit Figures(observe::Metrics& metrics);
-  void Set(const Engine& engine);
+  void Set(const Engine& engine, uint64_t epoch);
   void Ended(const Job& job);
 
  private:
@@ -35,6 +35,8 @@ class Figures {
   observe::Gauge& epoch_;
   observe::Counter &succeeded_, &failed_, &killed_;
   observe::Histogram& job_seconds_;
+  uint64_t counted_epoch_ = 0;
+  double counted_failures_ = 0;
 };
 
 }  // namespace tusk::mr::jobtracker

@@ -7,7 +7,7 @@ void PendingTasks::Add(TaskKind kind, uint32_t index, const std::vector<std::str
   if (kind == TaskKind::kMap) {
     maps_.insert(index);
     for (const std::string& host : hosts) by_host_[host].insert(index);
-    map_hosts_[index] = hosts;
+    if (!hosts.empty()) map_hosts_[index] = hosts;
   } else {
     reduces_.insert(index);
   }
@@ -25,7 +25,9 @@ void PendingTasks::Remove(TaskKind kind, uint32_t index) {
   if (found == map_hosts_.end()) return;
   for (const std::string& host : found->second) {
     const auto tasks = by_host_.find(host);
-    if (tasks != by_host_.end()) tasks->second.erase(index);
+    if (tasks == by_host_.end()) continue;
+    tasks->second.erase(index);
+    if (tasks->second.empty()) by_host_.erase(tasks);
   }
   map_hosts_.erase(found);
 }

@@ -29,7 +29,10 @@ class PendingTasks {
   size_t size(TaskKind kind) const { return kind == TaskKind::kMap ? maps_.size() : reduces_.size(); }
   const std::set<uint32_t>& all(TaskKind kind) const { return kind == TaskKind::kMap ? maps_ : reduces_; }
   const std::set<uint32_t>& on_host(const std::string& host) const;
+  // Has only the hosts for which a task waits.
+  const std::unordered_map<std::string, std::set<uint32_t>>& by_host() const { return by_host_; }
   std::span<const std::string> avoids(TaskKind kind, uint32_t index) const;
+  const std::map<std::pair<TaskKind, uint32_t>, std::vector<std::string>>& all_avoids() const { return avoid_; }
 
  private:
   std::set<uint32_t> maps_, reduces_;

@@ -1,11 +1,18 @@
 #include "mapreduce/jobtracker/running_attempts.h"
 
+#include <algorithm>
+
 namespace tusk::mr::jobtracker {
+namespace {
+
+constexpr double kProgressOfTask = 1e6;
+
+}  // namespace
 
 void RunningAttempts::Add(const AttemptId& id, RunningAttempt attempt) {
   Remove(id);
   by_tracker_[attempt.tracker].insert(id);
-  ++counts_[id.task.job][static_cast<size_t>(id.task.kind)];
+  ++counts_[id.task.job][static_cast<size_t>(id.task.kind)].attempts;
   attempts_[id] = std::move(attempt);
 }
 
@@ -16,10 +23,26 @@ bool RunningAttempts::Remove(const AttemptId& id) {
   tracker->second.erase(id);
   if (tracker->second.empty()) by_tracker_.erase(tracker);
   const auto counts = counts_.find(id.task.job);
-  --counts->second[static_cast<size_t>(id.task.kind)];
-  if (counts->second == std::array<uint32_t, 2>{}) counts_.erase(counts);
+  Totals& totals = counts->second[static_cast<size_t>(id.task.kind)];
+  --totals.attempts;
+  totals.progress -= found->second.counted_progress;
+  if (counts->second == std::array<Totals, 2>{}) counts_.erase(counts);
   attempts_.erase(found);
   return true;
+}
+
+void RunningAttempts::CountProgress(const AttemptId& id, float progress) {
+  RunningAttempt& attempt = attempts_.at(id);
+  Totals& totals = counts_.find(id.task.job)->second[static_cast<size_t>(id.task.kind)];
+  totals.progress -= attempt.counted_progress;
+  // The number comes from user code, and may be NaN.
+  attempt.counted_progress = progress > 0 ? static_cast<uint32_t>(static_cast<double>(std::min(progress, 1.0F)) * kProgressOfTask) : 0;
+  totals.progress += attempt.counted_progress;
+}
+
+double RunningAttempts::ProgressOfJob(std::string_view job, TaskKind kind) const {
+  const auto found = counts_.find(job);
+  return found == counts_.end() ? 0 : static_cast<double>(found->second[static_cast<size_t>(kind)].progress) / kProgressOfTask;
 }
 
 RunningAttempt* RunningAttempts::Find(const AttemptId& id) {
@@ -48,15 +71,15 @@ std::vector<AttemptId> RunningAttempts::OfJob(std::string_view job) const {
   return ids;
 }
 
-std::vector<AttemptId> RunningAttempts::OfTracker(std::string_view tracker) const {
+const std::set<AttemptId>& RunningAttempts::OfTracker(std::string_view tracker) const {
+  static const std::set<AttemptId> kNoAttempts;
   const auto found = by_tracker_.find(tracker);
-  if (found == by_tracker_.end()) return {};
-  return {found->second.begin(), found->second.end()};
+  return found == by_tracker_.end() ? kNoAttempts : found->second;
 }
 
 uint32_t RunningAttempts::CountOfJob(std::string_view job, TaskKind kind) const {
   const auto found = counts_.find(job);
-  return found == counts_.end() ? 0 : found->second[static_cast<size_t>(kind)];
+  return found == counts_.end() ? 0 : found->second[static_cast<size_t>(kind)].attempts;
 }
 
 uint32_t RunningAttempts::Count(std::string_view tracker, TaskKind kind) const {

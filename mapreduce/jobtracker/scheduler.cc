@@ -1,15 +1,19 @@
 #include "mapreduce/jobtracker/scheduler.h"
 
 #include <algorithm>
+#include <deque>
+#include <functional>
 #include <map>
 #include <optional>
+#include <unordered_map>
+#include <unordered_set>
 
 namespace tusk::mr::jobtracker {
 namespace {
 
 class Round {
  public:
-  Round(std::vector<TrackerSlots> trackers, std::span<const WaitingJob> jobs) : trackers_(std::move(trackers)), jobs_(jobs) {}
+  Round(const SlotTable& trackers, std::span<const WaitingJob> jobs) : trackers_(trackers), jobs_(jobs) {}
 
   std::vector<Assignment> Run() {
     for (const WaitingJob& job : jobs_) Serve(job, job.due_maps, job.due_reduces, true);
@@ -21,6 +25,19 @@ class Round {
   }
 
  private:
+  // What is left of a tracker in this round.
+  struct Room {
+    std::array<uint32_t, 2> slots{};
+    uint64_t memory = 0;
+    uint32_t& of(TaskKind kind) { return slots[static_cast<size_t>(kind)]; }
+  };
+  // The tasks of one kind that a job was given in this round.
+  struct Taken {
+    std::unordered_set<uint32_t> tasks;
+    // For each list of candidates, the first that is not taken. Without it, filling an idle cluster would take quadratic time.
+    std::unordered_map<const std::set<uint32_t>*, std::set<uint32_t>::const_iterator> first;
+  };
+
   // At most so many more tasks of the job; `due`: it has a right to them.
   void Serve(const WaitingJob& job, uint32_t maps, uint32_t reduces, bool due) {
     const Locality farthest = job.farthest != Locality::kAny && HasNear(job) ? job.farthest : Locality::kAny;
@@ -37,16 +54,16 @@ class Round {
   // For a large task that found no place: of the trackers that could ever hold it, the one that is nearest to it.
   void KeepFree(const WaitingJob& job, TaskKind kind) {
     const bool large = job.slots > 1 || job.memory > 0;
-    if (!large || taken_[{&job, kind}].size() == job.pending->size(kind)) return;
-    TrackerSlots* nearest = nullptr;
-    for (TrackerSlots& tracker : trackers_) {
+    if (!large || taken_[{&job, kind}].tasks.size() == job.pending->size(kind)) return;
+    Room* nearest = nullptr;
+    for (const auto& [name, tracker] : trackers_.all()) {
       if ((kind == TaskKind::kMap ? tracker.maps : tracker.reduces) < job.slots || tracker.memory < job.memory) continue;
-      if (nearest != nullptr &&
-          std::pair(Free(*nearest, kind), nearest->free_memory) >= std::pair(Free(tracker, kind), tracker.free_memory))
-        continue;
-      nearest = &tracker;
+      Room& room = RoomOf(tracker);
+      if (nearest == nullptr || std::pair(nearest->of(kind), nearest->memory) < std::pair(room.of(kind), room.memory)) {
+        nearest = &room;
+      }
     }
-    if (nearest != nullptr) nearest->free_maps = nearest->free_reduces = 0;
+    if (nearest != nullptr) nearest->slots = {};
   }
 
   static uint64_t MemoryOf(const WaitingJob& job, const TrackerSlots& tracker) {
@@ -54,46 +71,47 @@ class Round {
   }
 
   bool HasNear(const WaitingJob& job) const {
-    return std::any_of(trackers_.begin(), trackers_.end(),
-                       [&](const TrackerSlots& t) { return !job.pending->on_host(t.host).empty(); });
+    return std::ranges::any_of(job.pending->by_host(), [this](const auto& tasks) { return trackers_.HasHost(tasks.first); });
   }
 
-  static uint32_t& Free(TrackerSlots& tracker, TaskKind kind) {
-    return kind == TaskKind::kMap ? tracker.free_maps : tracker.free_reduces;
+  Room& RoomOf(const TrackerSlots& tracker) {
+    return rooms_.try_emplace(&tracker, Room{{tracker.free_maps, tracker.free_reduces}, tracker.free_memory}).first->second;
   }
 
   // One task at a time to the tracker with most free slots, until no tracker can take one of this job.
   uint32_t Assign(const WaitingJob& job, TaskKind kind, Locality locality, uint32_t most) {
-    std::set<uint32_t>& taken = taken_[{&job, kind}];
+    Taken& taken = taken_[{&job, kind}];
     uint32_t assigned = 0;
-    std::vector<TrackerSlots*> order;
-    for (TrackerSlots& tracker : trackers_) order.push_back(&tracker);
-    while (assigned < most && taken.size() < job.pending->size(kind) && !order.empty()) {
-      std::stable_sort(order.begin(), order.end(),
-                       [kind](TrackerSlots* a, TrackerSlots* b) { return Free(*a, kind) > Free(*b, kind); });
-      TrackerSlots& tracker = *order.front();
-      const bool fits = Free(tracker, kind) >= job.slots && tracker.free_memory >= MemoryOf(job, tracker);
+    const auto wants_more = [&] { return assigned < most && taken.tasks.size() < job.pending->size(kind); };
+    if (!wants_more() || (locality != Locality::kAny && job.pending->by_host().empty())) return 0;
+    std::map<uint32_t, std::deque<const TrackerSlots*>, std::greater<>> by_free_slots;
+    for (const TrackerSlots* tracker : trackers_.with_free(kind)) by_free_slots[RoomOf(*tracker).of(kind)].push_back(tracker);
+    while (wants_more() && !by_free_slots.empty()) {
+      auto& emptiest = by_free_slots.begin()->second;
+      const TrackerSlots& tracker = *emptiest.front();
+      emptiest.pop_front();
+      if (emptiest.empty()) by_free_slots.erase(by_free_slots.begin());
+      Room& room = RoomOf(tracker);
+      const bool fits = room.of(kind) >= job.slots && room.memory >= MemoryOf(job, tracker);
       const auto index = fits ? Pick(job, kind, locality, tracker) : std::nullopt;
-      if (!index) {
-        order.erase(order.begin());  // nothing for it in this pass
-        continue;
-      }
-      taken.insert(*index);
+      if (!index) continue;  // nothing for it in this pass
+      taken.tasks.insert(*index);
       ++assigned;
-      Free(tracker, kind) -= job.slots;
-      tracker.free_memory -= MemoryOf(job, tracker);
+      room.of(kind) -= job.slots;
+      room.memory -= MemoryOf(job, tracker);
       result_.push_back({{job.id, kind, *index}, tracker.name, locality});
+      if (room.of(kind) > 0) by_free_slots[room.of(kind)].push_front(&tracker);
     }
     return assigned;
   }
 
-  std::optional<uint32_t> Pick(const WaitingJob& job, TaskKind kind, Locality locality, const TrackerSlots& tracker) const {
+  std::optional<uint32_t> Pick(const WaitingJob& job, TaskKind kind, Locality locality, const TrackerSlots& tracker) {
     switch (locality) {
       case Locality::kNode: return First(job, kind, job.pending->on_host(tracker.host), tracker);
       case Locality::kRack:
-        for (const TrackerSlots& other : trackers_) {
-          if (other.rack != tracker.rack || other.host == tracker.host) continue;
-          if (const auto index = First(job, kind, job.pending->on_host(other.host), tracker)) return index;
+        for (const TrackerSlots* other : trackers_.in_rack(tracker.rack)) {
+          if (other->host == tracker.host) continue;
+          if (const auto index = First(job, kind, job.pending->on_host(other->host), tracker)) return index;
         }
         return std::nullopt;
       case Locality::kAny: return First(job, kind, job.pending->all(kind), tracker);
@@ -102,32 +120,44 @@ class Round {
   }
 
   std::optional<uint32_t> First(const WaitingJob& job, TaskKind kind, const std::set<uint32_t>& candidates,
-                                const TrackerSlots& tracker) const {
-    const std::set<uint32_t>& taken = taken_.at({&job, kind});
-    for (const uint32_t index : candidates) {
-      if (!taken.contains(index) && MayRun(job, kind, index, tracker)) return index;
+                                const TrackerSlots& tracker) {
+    if (candidates.empty()) return std::nullopt;
+    Taken& taken = taken_.at({&job, kind});
+    // A tracker that the whole job avoids can take only a task that avoids all others too, so the rest need not be tried.
+    if (job.unwanted.contains(tracker.name) && !MayRun(job, kind, {}, tracker)) {
+      for (const auto& [task, avoid] : job.pending->all_avoids()) {
+        const bool waits = task.first == kind && candidates.contains(task.second) && !taken.tasks.contains(task.second);
+        if (waits && MayRun(job, kind, avoid, tracker)) return task.second;
+      }
+      return std::nullopt;
     }
-    return std::nullopt;
+    auto& first = taken.first.try_emplace(&candidates, candidates.begin()).first->second;
+    while (first != candidates.end() && taken.tasks.contains(*first)) ++first;
+    const auto found = std::find_if(first, candidates.end(), [&](uint32_t index) {
+      return !taken.tasks.contains(index) && MayRun(job, kind, job.pending->avoids(kind, index), tracker);
+    });
+    return found == candidates.end() ? std::nullopt : std::optional(*found);
   }
 
   static bool Unwanted(const WaitingJob& job, std::span<const std::string> avoid, const std::string& tracker) {
     return job.unwanted.contains(tracker) || std::find(avoid.begin(), avoid.end(), tracker) != avoid.end();
   }
 
-  bool MayRun(const WaitingJob& job, TaskKind kind, uint32_t index, const TrackerSlots& tracker) const {
-    const auto avoid = job.pending->avoids(kind, index);
+  bool MayRun(const WaitingJob& job, TaskKind kind, std::span<const std::string> avoid, const TrackerSlots& tracker) const {
     if (!Unwanted(job, avoid, tracker.name)) return true;
     if (job.may_use_avoided[static_cast<size_t>(kind)]) return true;
     // A full tracker is worth waiting for, if it can ever have room for the task.
-    return std::none_of(trackers_.begin(), trackers_.end(), [&](const TrackerSlots& other) {
+    return std::ranges::none_of(trackers_.all(), [&](const auto& named) {
+      const TrackerSlots& other = named.second;
       const uint32_t slots = kind == TaskKind::kMap ? other.maps - std::min(other.maps, other.endless_maps) : other.reduces;
       return !Unwanted(job, avoid, other.name) && slots >= job.slots && other.memory >= job.memory;
     });
   }
 
-  std::vector<TrackerSlots> trackers_;
+  const SlotTable& trackers_;
   std::span<const WaitingJob> jobs_;
-  std::map<std::pair<const WaitingJob*, TaskKind>, std::set<uint32_t>> taken_;
+  std::map<std::pair<const WaitingJob*, TaskKind>, Taken> taken_;
+  std::unordered_map<const TrackerSlots*, Room> rooms_;
   std::vector<Assignment> result_;
 };
 
@@ -139,8 +169,8 @@ std::chrono::seconds RetryPatience(uint32_t failed_attempts) {
 
 bool ReducesMayStart(uint32_t maps, uint32_t maps_done) { return uint64_t{maps_done} >= maps / 20; }
 
-std::vector<Assignment> Schedule(std::vector<TrackerSlots> trackers, std::span<const WaitingJob> jobs) {
-  return Round(std::move(trackers), jobs).Run();
+std::vector<Assignment> Schedule(const SlotTable& trackers, std::span<const WaitingJob> jobs) {
+  return Round(trackers, jobs).Run();
 }
 
 }  // namespace tusk::mr::jobtracker

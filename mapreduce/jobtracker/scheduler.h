@@ -24,23 +24,12 @@
 #include <vector>
 
 #include "mapreduce/jobtracker/pending_tasks.h"
+#include "mapreduce/jobtracker/slot_table.h"
 #include "mapreduce/protocol/ids.h"
 
 namespace tusk::mr::jobtracker {
 
 inline constexpr uint32_t kJobFailures = 3;
-
-struct TrackerSlots {
-  std::string name, host, rack;
-  uint32_t free_maps = 0, free_reduces = 0;
-  uint64_t free_memory = std::numeric_limits<uint64_t>::max();  // bytes
-  uint64_t slot_memory = 0;                                     // what a task takes at least for each of its slots
-  // When nothing runs there.
-  uint32_t maps = std::numeric_limits<uint32_t>::max(), reduces = std::numeric_limits<uint32_t>::max();
-  uint64_t memory = std::numeric_limits<uint64_t>::max();
-  // The map slots that tasks of streams hold. They never become free.
-  uint32_t endless_maps = 0;
-};
 
 enum class Locality : uint8_t { kNode, kRack, kAny };
 
@@ -75,6 +64,6 @@ std::chrono::seconds RetryPatience(uint32_t failed_attempts);
 bool ReducesMayStart(uint32_t maps, uint32_t maps_done);
 
 // `trackers`: all that are alive and may be given work, also those without a free slot. No task is assigned twice.
-std::vector<Assignment> Schedule(std::vector<TrackerSlots> trackers, std::span<const WaitingJob> jobs);
+std::vector<Assignment> Schedule(const SlotTable& trackers, std::span<const WaitingJob> jobs);
 
 }  // namespace tusk::mr::jobtracker

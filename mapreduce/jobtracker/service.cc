@@ -12,7 +12,6 @@
 #include "mapreduce/jobtracker/job_record.h"
 #include "mapreduce/jobtracker/laggard.h"
 #include "mapreduce/jobtracker/stream_driver.h"
-#include "mapreduce/protocol/methods.h"
 
 namespace tusk::mr::jobtracker {
 namespace {
@@ -35,93 +34,51 @@ Status UnknownJob(const std::string& id) {
 // Returns the empty name for a daemon, and for everybody on a cluster without security.
 std::string CallerOf(const rpc::CallContext& call) { return call.identity == nullptr ? std::string() : call.identity->user; }
 
-Result<std::vector<AttemptId>> Ids(capnp::List<wire::AttemptId>::Reader from) {
-  std::vector<AttemptId> ids;
-  ids.reserve(from.size());
-  for (auto id : from) {
-    TUSK_ASSIGN(auto attempt, FromWire(id));
-    ids.push_back(std::move(attempt));
-  }
-  return ids;
-}
-
-AttemptUpdate::State StateOf(wire::AttemptState state) {
-  switch (state) {
-    case wire::AttemptState::RUNNING: return AttemptUpdate::State::kRunning;
-    case wire::AttemptState::COMMIT_PENDING: return AttemptUpdate::State::kCommitPending;
-    case wire::AttemptState::SUCCEEDED: return AttemptUpdate::State::kSucceeded;
-    case wire::AttemptState::FAILED: return AttemptUpdate::State::kFailed;
-    case wire::AttemptState::KILLED: return AttemptUpdate::State::kKilled;
-  }
-  return AttemptUpdate::State::kFailed;
-}
-
 }  // namespace
 
-Service::Service(Options options, LoopThread& loop, Shell& shell, WorkerPool& pool, JobFinisher::FileSystemSource source,
+Service::Service(Options options, uint64_t identifier, LoopThread& loop, Shell& shell, WorkerPool& pool, JobFinisher::FileSystemSource source,
                  JobAccess& access)
     : options_(std::move(options)),
+      identifier_(identifier),
       shell_(shell),
       pool_(pool),
       source_(std::move(source)),
       access_(access),
-      newest_id_("job_" + std::to_string(shell.engine().table().identifier()) + "_0000"),
+      newest_id_("job_" + std::to_string(identifier) + "_0000"),
       id_queue_changed_(loop.context()) {}
 
 bool Service::IsAbandonedId(const std::string& id) const {
+  // Until this term's identifier is committed, and after the term, another leader may give out the id.
+  if (shell_.stopping() || shell_.engine().table().identifier() != identifier_) return false;
   return !history::IsOlder(newest_id_, id) && !reserved_ids_.contains(id) && shell_.engine().table().Find(id) == nullptr;
 }
 
-void Service::AddTo(rpc::Server& server, observe::Metrics& metrics) {
-  using rpc::CallContext;
-  const auto measured = [&](const auto& method, auto handler) {
-    observe::Histogram& seconds = metrics.Histogram("tusk_jobtracker_request_seconds",
-                                                    "Time from a request's arrival to its reply, but for those that wait.",
-                                                    observe::LatencyBuckets(), {{"method", std::string(method.name)}});
-    server.Handle(method, [&seconds, handler](const CallContext& call, auto request, auto reply) -> Task<Status> {
-      const TimePoint begin = Clock::System().Now();
-      Status status = co_await handler(call, request, reply);
-      seconds.Observe(std::chrono::duration<double>(Clock::System().Now() - begin).count());
-      co_return status;
-    });
-  };
-  measured(kSubmit, [this](const CallContext& call, auto request, auto reply) { return Submit(call, request, reply); });
-  server.Handle(kJobStatus,
-                [this](const CallContext& call, auto request, auto reply) { return JobStatus(call, request, reply); });
-  measured(kKillJob, [this](const CallContext& call, auto request, auto) { return KillJob(call, request); });
-  measured(kSetPriority, [this](const CallContext& call, auto request, auto) { return SetPriority(call, request); });
-  measured(kJobRecord, [this](const CallContext& call, auto request, auto reply) { return JobRecord(call, request, reply); });
-  measured(kTrackerRegister, [this](const CallContext&, auto request, auto reply) { return Register(request, reply); });
-  measured(kTrackerHeartbeat, [this](const CallContext&, auto request, auto reply) { return Heartbeat(request, reply); });
-  measured(rpc::ForDaemons(kCanCommit),
-           [this](const CallContext&, auto request, auto reply) { return CanCommit(request, reply); });
-  server.Handle(rpc::ForDaemons(kMapEvents),
-                [this](const CallContext&, auto request, auto reply) { return MapEvents(request, reply); });
-  measured(rpc::ForDaemons(kFetchFailed), [this](const CallContext&, auto request, auto) { return FetchFailed(request); });
-  measured(kListJobs, [this](const CallContext& call, auto request, auto reply) { return ListJobs(call, request, reply); });
-  measured(kAttempts, [this](const CallContext& call, auto request, auto reply) -> Task<Status> {
-    const std::string id = Str(request.getId());
-    const Status allowed = co_await CheckOwner(call, id, "see");
-    TUSK_CO_TRY(allowed);
-    const Job* job = shell_.engine().table().Find(id);
-    if (job == nullptr) co_return UnknownJob(id);
-    FillAttempts(shell_.engine(), *job, reply);
-    co_return OkStatus();
-  });
-  measured(kClusterStatus, [this](const CallContext&, auto, auto reply) -> Task<Status> {
-    FillTrackers(shell_.engine(), shell_.clock().WallMillis(), reply);
-    co_return OkStatus();
-  });
-  measured(kGetJob, [this](const CallContext& call, auto request, auto reply) -> Task<Status> {
-    const std::string id = Str(request.getId());
-    const Status allowed = co_await CheckOwner(call, id, "see");
-    TUSK_CO_TRY(allowed);
-    const Job* job = shell_.engine().table().Find(id);
-    if (job == nullptr) co_return UnknownJob(id);
-    SpecToWire(job->spec, reply.initSpec());
-    reply.setSubmittedMs(job->submitted_ms);
-    co_return OkStatus();
-  });
+Task<Status> Service::Attempts(const rpc::CallContext& call, wire::AttemptsRequest::Reader request,
+                               wire::AttemptsReply::Builder reply) {
+  const std::string id = Str(request.getId());
+  const Status allowed = co_await CheckOwner(call, id, "see");
+  TUSK_CO_TRY(allowed);
+  const Job* job = shell_.engine().table().Find(id);
+  if (job == nullptr) co_return UnknownJob(id);
+  FillAttempts(shell_.engine(), *job, reply);
+  co_return OkStatus();
+}
+
+Task<Status> Service::ClusterStatus(const rpc::CallContext&, wire::ClusterStatusRequest::Reader,
+                                    wire::ClusterStatusReply::Builder reply) {
+  FillTrackers(shell_.engine(), shell_.clock().WallMillis(), reply);
+  co_return OkStatus();
+}
+
+Task<Status> Service::GetJob(const rpc::CallContext& call, wire::GetJobRequest::Reader request, wire::GetJobReply::Builder reply) {
+  const std::string id = Str(request.getId());
+  const Status allowed = co_await CheckOwner(call, id, "see");
+  TUSK_CO_TRY(allowed);
+  const Job* job = shell_.engine().table().Find(id);
+  if (job == nullptr) co_return UnknownJob(id);
+  SpecToWire(job->spec, reply.initSpec());
+  reply.setSubmittedMs(job->submitted_ms);
+  co_return OkStatus();
 }
 
 Task<Status> Service::CheckOwner(const rpc::CallContext& call, std::string id, const char* verb) {
@@ -155,7 +112,13 @@ Task<Status> Service::ListJobs(const rpc::CallContext& call, wire::ListJobsReque
 
 // The path of this directory is compiled into job binaries and can be predicted, so it must exist before the first task does.
 Task<Result<std::string>> Service::ReserveJobId(std::string user) {
+  // The ids contain the identifier of this term's first entry.
+  if (shell_.engine().table().identifier() != identifier_) {
+    const Status started = co_await shell_.PumpAndWait();
+    TUSK_CO_TRY(started);
+  }
   for (int skipped = 0;; ++skipped) {
+    if (shell_.stopping()) co_return TermEnded();
     const std::string id = shell_.engine().NewJobId();
     newest_id_ = id;
     reserved_ids_.insert(id);
@@ -171,7 +134,7 @@ Task<Result<std::string>> Service::ReserveJobId(std::string user) {
     });
     while (created.ok() && id_queue_.front() != id) {
       const bool notified = co_await id_queue_changed_.WaitUntil(TimePoint::max());
-      if (!notified) created = Unavailable("the JobTracker is stopping; try again when it is back");
+      if (!notified) created = TermEnded();
     }
     std::erase(id_queue_, id);
     id_queue_changed_.NotifyAll();
@@ -204,7 +167,8 @@ Task<Status> Service::Submit(const rpc::CallContext& call, wire::SubmitRequest::
     if (const std::string* folder = StreamFolderOf(spec.arguments)) (void)stream::MakeFolderPrivate(*fs, *folder);
     return CheckOutput(*fs, spec.output);
   });
-  TUSK_CO_TRY(free);
+  // A repetition of this request may have been accepted meanwhile, and its job may even have ended.
+  if (engine.table().FindByToken(token) == nullptr) TUSK_CO_TRY(free);
   const auto check_writers = [&engine, &spec]() -> Status {
     const std::string other = engine.JobWritingTo(spec.output);
     if (other.empty()) return OkStatus();
@@ -220,6 +184,9 @@ Task<Status> Service::Submit(const rpc::CallContext& call, wire::SubmitRequest::
     if (!is_repeated && accepted.ok()) {
       engine.Propose(Submitted{*id, token, std::move(spec)});
       accepted = co_await shell_.PumpAndWait();
+      if (accepted.code() == Code::kResourceExhausted) {
+        accepted = accepted.WithContext("cannot store the job; if it has very many input splits, raise mapreduce.split_bytes");
+      }
     }
     reserved_ids_.erase(*id);
     TUSK_CO_TRY(accepted);
@@ -233,7 +200,7 @@ Task<Status> Service::Submit(const rpc::CallContext& call, wire::SubmitRequest::
 Task<Status> Service::JobStatus(const rpc::CallContext& call, wire::JobStatusRequest::Reader request,
                                 wire::JobStatusReply::Builder reply) {
   const std::string id = Str(request.getId());
-  if (shell_.stopping()) co_return Unavailable("the JobTracker is stopping; try again when it is back");
+  if (shell_.stopping()) co_return TermEnded();
   const Status allowed = co_await CheckOwner(call, id, "see");
   TUSK_CO_TRY(allowed);
   const Engine& engine = shell_.engine();
@@ -242,7 +209,7 @@ Task<Status> Service::JobStatus(const rpc::CallContext& call, wire::JobStatusReq
     const bool changed = co_await shell_.WaitForChange(id, deadline);
     if (!changed || shell_.stopping()) break;
   }
-  if (shell_.stopping()) co_return Unavailable("the JobTracker is stopping; try again when it is back");
+  if (shell_.stopping()) co_return TermEnded();
   const Job* job = engine.table().Find(id);
   if (job == nullptr) co_return UnknownJob(id);
   FillStatus(engine, *job, reply.initStatus());
@@ -264,7 +231,7 @@ Task<Status> Service::JobStatus(const rpc::CallContext& call, wire::JobStatusReq
   co_return OkStatus();
 }
 
-Task<Status> Service::KillJob(const rpc::CallContext& call, wire::KillJobRequest::Reader request) {
+Task<Status> Service::KillJob(const rpc::CallContext& call, wire::KillJobRequest::Reader request, wire::KillJobReply::Builder) {
   const std::string id = Str(request.getId());
   const auto attempt = ParseAttemptId(id);
   const std::string job_id = attempt.ok() ? attempt->task.job : id;
@@ -273,7 +240,7 @@ Task<Status> Service::KillJob(const rpc::CallContext& call, wire::KillJobRequest
   if (attempt.ok()) {
     TUSK_CO_TRY(shell_.engine().KillAttempt(*attempt, "killed by a client"));
     shell_.Pump();
-    co_return OkStatus();
+    co_return shell_.stopping() ? TermEnded() : OkStatus();
   }
   const Job* before = shell_.engine().table().Find(id);
   if (before != nullptr && before->phase == JobPhase::kKilled) co_return OkStatus();  // a repeated request
@@ -287,7 +254,7 @@ Task<Status> Service::KillJob(const rpc::CallContext& call, wire::KillJobRequest
   co_return OkStatus();
 }
 
-Task<Status> Service::SetPriority(const rpc::CallContext& call, wire::SetPriorityRequest::Reader request) {
+Task<Status> Service::SetPriority(const rpc::CallContext& call, wire::SetPriorityRequest::Reader request, wire::SetPriorityReply::Builder) {
   const std::string id = Str(request.getId());
   const Status allowed = co_await CheckOwner(call, id, "change");
   if (allowed.code() != Code::kNotFound) TUSK_CO_TRY(allowed);  // The engine words that error.
@@ -313,59 +280,7 @@ Task<Status> Service::JobRecord(const rpc::CallContext& call, wire::JobRecordReq
   co_return OkStatus();
 }
 
-Task<Status> Service::Register(wire::TrackerRegisterRequest::Reader request, wire::TrackerRegisterReply::Builder reply) {
-  TrackerInfo info;
-  info.name = Str(request.getName());
-  info.host = Str(request.getHost());
-  info.rack = Str(request.getRack());
-  info.rpc_port = request.getRpcPort();
-  info.http_port = request.getHttpPort();
-  info.shuffle_port = request.getShufflePort();
-  info.map_slots = request.getMapSlots();
-  info.reduce_slots = request.getReduceSlots();
-  info.instance = request.getInstance();
-  info.memory = request.getMemory();
-  if (info.name.empty() || info.name.size() > 255) co_return InvalidArgument("a TaskTracker needs a name of 1 to 255 bytes");
-  TUSK_CO_ASSIGN(const auto running, Ids(request.getRunning()));
-  TUSK_CO_ASSIGN(const auto finished, Ids(request.getFinishedMaps()));
-  const auto forget = shell_.engine().Register(info, running, finished, shell_.clock().Now(), shell_.clock().WallMillis());
-  reply.setEpoch(shell_.engine().epoch());
-  reply.setHeartbeatMs(static_cast<uint32_t>(options_.heartbeat.count()));
-  auto list = reply.initForgetJobs(static_cast<unsigned>(forget.size()));
-  for (unsigned i = 0; i < list.size(); ++i) list.set(i, forget[i]);
-  shell_.Pump();
-  co_return OkStatus();
-}
-
-Task<Status> Service::Heartbeat(wire::TrackerHeartbeatRequest::Reader request, wire::TrackerHeartbeatReply::Builder reply) {
-  std::vector<AttemptUpdate> updates;
-  updates.reserve(request.getUpdates().size());
-  for (auto from : request.getUpdates()) {
-    AttemptUpdate& update = updates.emplace_back();
-    TUSK_CO_ASSIGN(update.attempt, FromWire(from.getAttempt()));
-    update.state = StateOf(from.getState());
-    update.progress = from.getProgress();
-    update.message = Str(from.getMessage());
-    if (update.state != AttemptUpdate::State::kSucceeded) continue;
-    update.output = OutputFromWire(from.getOutput());
-    update.counters = CountersFromWire(from.getCounters());
-  }
-  const bool known = shell_.engine().Heartbeat(Str(request.getName()), request.getInstance(), updates, shell_.clock().Now());
-  // Answered only when what ended is in the journal: until then the tracker keeps, and repeats, its report.
-  const bool ended = std::any_of(updates.begin(), updates.end(),
-                                 [](const AttemptUpdate& update) { return update.state >= AttemptUpdate::State::kSucceeded; });
-  if (known && ended) {
-    const Status journaled = co_await shell_.PumpAndWait();
-    TUSK_CO_TRY(journaled);
-  } else {
-    shell_.Pump();
-  }
-  reply.setEpoch(shell_.engine().epoch());
-  reply.setRegister(!known);
-  co_return OkStatus();
-}
-
-Task<Status> Service::CanCommit(wire::CanCommitRequest::Reader request, wire::CanCommitReply::Builder reply) {
+Task<Status> Service::CanCommit(const rpc::CallContext&, wire::CanCommitRequest::Reader request, wire::CanCommitReply::Builder reply) {
   TUSK_CO_ASSIGN(const AttemptId attempt, FromWire(request.getAttempt()));
   CommitAnswer answer = shell_.engine().CanCommit(attempt);
   if (answer == CommitAnswer::kAskJournal) {
@@ -374,24 +289,26 @@ Task<Status> Service::CanCommit(wire::CanCommitRequest::Reader request, wire::Ca
     answer = shell_.engine().IsGranted(attempt) ? CommitAnswer::kGranted : CommitAnswer::kRefused;
   }
   if (answer == CommitAnswer::kNotYetKnown) {
-    co_return Unavailable("the JobTracker has started again and does not know " + attempt.ToString() +
+    co_return Unavailable("the JobTracker has begun a new term and does not know " + attempt.ToString() +
                           " yet; its TaskTracker registers shortly");
   }
+  if (shell_.stopping()) co_return TermEnded();
+  reply.setEpoch(shell_.engine().epoch());
   reply.setGranted(answer == CommitAnswer::kGranted);
   co_return OkStatus();
 }
 
-Task<Status> Service::MapEvents(wire::MapEventsRequest::Reader request, wire::MapEventsReply::Builder reply) {
+Task<Status> Service::MapEvents(const rpc::CallContext&, wire::MapEventsRequest::Reader request, wire::MapEventsReply::Builder reply) {
   const std::string id = Str(request.getJob());
   const uint32_t from = request.getFrom();
   const TimePoint deadline = WaitDeadline(shell_.clock(), request.getWaitMs());
   const Job* job = shell_.engine().table().Find(id);
   while (job != nullptr && job->phase == JobPhase::kRunning && job->events.size() <= from) {
-    const bool changed = co_await shell_.WaitForChange(id, deadline);
-    if (!changed || shell_.stopping()) break;
+    const bool changed = co_await shell_.WaitForMapEvents(id, deadline);
     job = shell_.engine().table().Find(id);
+    if (!changed || shell_.stopping()) break;
   }
-  if (shell_.stopping()) co_return Unavailable("the JobTracker is stopping; try again when it is back");
+  if (shell_.stopping()) co_return TermEnded();
   if (job == nullptr) co_return UnknownJob(id);
   if (request.getReducer() < job->reduces.size()) ToWire(job->RangeOf(request.getReducer()), reply);
   if (job->events.size() <= from) co_return OkStatus();
@@ -407,7 +324,7 @@ Task<Status> Service::MapEvents(wire::MapEventsRequest::Reader request, wire::Ma
   co_return OkStatus();
 }
 
-Task<Status> Service::FetchFailed(wire::FetchFailedRequest::Reader request) {
+Task<Status> Service::FetchFailed(const rpc::CallContext&, wire::FetchFailedRequest::Reader request, wire::FetchFailedReply::Builder) {
   TUSK_CO_ASSIGN(const AttemptId reducer, FromWire(request.getReducer()));
   TUSK_CO_ASSIGN(const AttemptId map, FromWire(request.getMap()));
   shell_.engine().FetchFailed(reducer, map, Str(request.getMessage()));

@@ -1,6 +1,6 @@
-// The JobTracker's methods: decode, one call of the engine, encode. Held requests wait for a change, never poll.
+// The leader's methods for clients and tasks: decode, one call of the engine, encode. Held requests wait for a change, never poll.
 //
-// Thread: jobtracker loop. Owner: JobTracker.
+// Thread: jobtracker loop. Owner: Leadership.
 #pragma once
 
 #include <deque>
@@ -9,7 +9,6 @@
 #include <set>
 #include <string>
 
-#include "common/observe/metrics.h"
 #include "common/rpc/server.h"
 #include "common/runtime/wakeup.h"
 #include "common/runtime/worker_pool.h"
@@ -31,11 +30,26 @@ class Service {
     // Refuses new jobs while the journal's disk is full.
     std::function<Status()> check_room{};
   };
-  Service(Options options, LoopThread& loop, Shell& shell, WorkerPool& pool, JobFinisher::FileSystemSource source,
+  // `identifier` is the middle part of the ids of this term's jobs.
+  Service(Options options, uint64_t identifier, LoopThread& loop, Shell& shell, WorkerPool& pool, JobFinisher::FileSystemSource source,
           JobAccess& access);
-  void AddTo(rpc::Server& server, observe::Metrics& metrics);
   // Returns whether no job has this id and none will get it, as after a submission that failed or was cut off by a crash.
   bool IsAbandonedId(const std::string& id) const;
+
+  Task<Status> ListJobs(const rpc::CallContext& call, wire::ListJobsRequest::Reader request, wire::ListJobsReply::Builder reply);
+  Task<Status> Submit(const rpc::CallContext& call, wire::SubmitRequest::Reader request, wire::SubmitReply::Builder reply);
+  Task<Status> JobStatus(const rpc::CallContext& call, wire::JobStatusRequest::Reader request,
+                         wire::JobStatusReply::Builder reply);
+  Task<Status> KillJob(const rpc::CallContext& call, wire::KillJobRequest::Reader request, wire::KillJobReply::Builder);
+  Task<Status> SetPriority(const rpc::CallContext& call, wire::SetPriorityRequest::Reader request, wire::SetPriorityReply::Builder);
+  Task<Status> JobRecord(const rpc::CallContext& call, wire::JobRecordRequest::Reader request,
+                         wire::JobRecordReply::Builder reply);
+  Task<Status> CanCommit(const rpc::CallContext&, wire::CanCommitRequest::Reader request, wire::CanCommitReply::Builder reply);
+  Task<Status> MapEvents(const rpc::CallContext&, wire::MapEventsRequest::Reader request, wire::MapEventsReply::Builder reply);
+  Task<Status> FetchFailed(const rpc::CallContext&, wire::FetchFailedRequest::Reader request, wire::FetchFailedReply::Builder);
+  Task<Status> Attempts(const rpc::CallContext& call, wire::AttemptsRequest::Reader request, wire::AttemptsReply::Builder reply);
+  Task<Status> ClusterStatus(const rpc::CallContext&, wire::ClusterStatusRequest::Reader, wire::ClusterStatusReply::Builder reply);
+  Task<Status> GetJob(const rpc::CallContext& call, wire::GetJobRequest::Reader request, wire::GetJobReply::Builder reply);
 
  private:
   // Refuses a caller who is neither the job's owner nor an administrator. `verb` is "see", "kill" or "change".
@@ -43,21 +57,9 @@ class Service {
   // Takes the next job id and creates that job's private directory for unpublished output. Calls return in the order of
   // their ids, so that jobs enter the journal in that order.
   Task<Result<std::string>> ReserveJobId(std::string user);
-  Task<Status> ListJobs(const rpc::CallContext& call, wire::ListJobsRequest::Reader request, wire::ListJobsReply::Builder reply);
-  Task<Status> Submit(const rpc::CallContext& call, wire::SubmitRequest::Reader request, wire::SubmitReply::Builder reply);
-  Task<Status> JobStatus(const rpc::CallContext& call, wire::JobStatusRequest::Reader request,
-                         wire::JobStatusReply::Builder reply);
-  Task<Status> KillJob(const rpc::CallContext& call, wire::KillJobRequest::Reader request);
-  Task<Status> SetPriority(const rpc::CallContext& call, wire::SetPriorityRequest::Reader request);
-  Task<Status> JobRecord(const rpc::CallContext& call, wire::JobRecordRequest::Reader request,
-                         wire::JobRecordReply::Builder reply);
-  Task<Status> Register(wire::TrackerRegisterRequest::Reader request, wire::TrackerRegisterReply::Builder reply);
-  Task<Status> Heartbeat(wire::TrackerHeartbeatRequest::Reader request, wire::TrackerHeartbeatReply::Builder reply);
-  Task<Status> CanCommit(wire::CanCommitRequest::Reader request, wire::CanCommitReply::Builder reply);
-  Task<Status> MapEvents(wire::MapEventsRequest::Reader request, wire::MapEventsReply::Builder reply);
-  Task<Status> FetchFailed(wire::FetchFailedRequest::Reader request);
 
   const Options options_;
+  const uint64_t identifier_;
   Shell& shell_;
   WorkerPool& pool_;
   JobFinisher::FileSystemSource source_;

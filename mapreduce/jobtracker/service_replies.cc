@@ -47,7 +47,7 @@ void FillListedStatus(const Engine& engine, const Job& job, wire::JobStatus::Bui
   to.setFinishedMs(job.finished_ms);
   to.setFailedAttempts(job.failed_attempts);
   to.setKilledAttempts(job.killed_attempts);
-  to.setRunningAttempts(static_cast<uint32_t>(engine.running().OfJob(job.id).size()));
+  to.setRunningAttempts(engine.running().CountOfJob(job.id));
   to.setQueue(job.spec.queue_name());
   to.setPriority(job.spec.priority_name());
 }
@@ -112,9 +112,7 @@ void FillTrackers(const Engine& engine, int64_t wall_ms, wire::ClusterStatusRepl
     entry.setFailures(tracker.failures);
     entry.setSetAside(aside.contains(name));
   }
-  uint32_t running_jobs = 0;
-  for (const auto& [index, job] : engine.table().by_age()) running_jobs += IsFinished(job->phase) ? 0 : 1;
-  to.setRunningJobs(running_jobs);
+  to.setRunningJobs(static_cast<uint32_t>(engine.table().unfinished().size()));
 }
 
 }  // namespace tusk::mr::jobtracker

@@ -15,7 +15,7 @@ constexpr size_t kOneInTasks = 10;
 size_t MostSpeculative(size_t tasks) { return std::max<size_t>(1, tasks / kOneInTasks); }
 
 std::vector<uint32_t> FindStragglers(std::span<const RunningTask> running, std::vector<int64_t> finished_ms, size_t most) {
-  if (finished_ms.empty()) return {};
+  if (finished_ms.empty() || running.empty()) return {};
   const auto middle = finished_ms.begin() + static_cast<ptrdiff_t>(finished_ms.size() / 2);
   std::nth_element(finished_ms.begin(), middle, finished_ms.end());
   const auto median = static_cast<double>(*middle);

@@ -67,9 +67,20 @@ void DeleteAbandonedJobDirectories(dfs::FileSystem& fs, const std::string& stagi
   if (!entries.ok()) return;
   for (const dfs::FileStatus& entry : *entries) {
     const std::string job(dfs::PathName(entry.path));
-    if (!entry.is_directory || entry.children != 0 || !IsJobId(job) || !is_abandoned(job)) continue;
+    if (!entry.is_directory || !IsJobId(job) || !is_abandoned(job) || entry.children != 0) continue;
     (void)fs.Delete(entry.path, false, dfs::Trash::kSkip);
   }
+}
+
+void DeleteLeftAttempts(dfs::FileSystem& fs, const std::string& staging, const std::string& job) {
+  const std::string directory = staging + "/jobs/" + job;
+  const auto entries = fs.List(directory);
+  if (!entries.ok()) return;
+  const std::string prefix = "attempt" + job.substr(job.find('_')) + "_";
+  for (const dfs::FileStatus& entry : *entries) {
+    if (dfs::PathName(entry.path).starts_with(prefix)) (void)fs.Delete(entry.path, true, dfs::Trash::kSkip);
+  }
+  (void)fs.Delete(directory, false, dfs::Trash::kSkip);
 }
 
 }  // namespace tusk::mr::jobtracker

@@ -17,8 +17,12 @@ Status OpenStagingToAll(dfs::FileSystem& fs, const std::string& staging);
 // Checks with one request that the directory was not deleted since OpenStagingToAll.
 bool IsStagingIntact(dfs::FileSystem& fs, const std::string& staging);
 
-// Deletes the directories of jobs for which `is_abandoned` holds, if they are empty. Failures are left to the next call.
+// Calls `is_abandoned` for the directory of each job, and deletes those for which it holds, if they are empty. Failures are left to the next call.
 void DeleteAbandonedJobDirectories(dfs::FileSystem& fs, const std::string& staging,
                                    const std::function<bool(const std::string& job)>& is_abandoned);
+
+// Deletes the directories of an ended job's attempts, and then the job's directory if it has nothing else. Failures are left to the
+// next call.
+void DeleteLeftAttempts(dfs::FileSystem& fs, const std::string& staging, const std::string& job);
 
 }  // namespace tusk::mr::jobtracker

@@ -77,6 +77,13 @@ Task<void> TrackerLinks::Launch(std::string tracker, net::Endpoint endpoint, std
   launch_failed_(tracker, attempts, reply.status());
 }
 
+Task<Status> TrackerLinks::AnnounceEpoch(net::Endpoint tracker) {
+  const uint64_t epoch = epoch_;
+  const auto reply = co_await client_.Call(
+      tracker, kLaunch, [epoch](auto request) { request.setEpoch(epoch); }, OneTry(kCommandDeadline));
+  co_return reply.status();
+}
+
 Task<Status> TrackerLinks::ForgetJob(net::Endpoint tracker, std::string job) {
   const uint64_t epoch = epoch_;
   const auto reply = co_await client_.Call(

@@ -1,6 +1,6 @@
 // Pushes commands to TaskTrackers the moment they are given: one queue a tracker, launches that wait together leave together.
 //
-// Thread: jobtracker loop. Owner: JobTracker; its TaskGroup owns the sending coroutines.
+// Thread: jobtracker loop. Owner: Leadership; its TaskGroup owns the sending coroutines.
 #pragma once
 
 #include <deque>
@@ -22,6 +22,8 @@ class TrackerLinks {
   TrackerLinks(TaskGroup& tasks, rpc::Client& client, uint64_t epoch, LaunchFailed launch_failed);
 
   void Send(const Command& command, const net::Endpoint& tracker);
+  // Launches nothing. The tracker then refuses earlier leaders, and registers with this one at once.
+  Task<Status> AnnounceEpoch(net::Endpoint tracker);
   // Returns when the tracker has killed what ran of the job and deleted its files.
   Task<Status> ForgetJob(net::Endpoint tracker, std::string job);
 

@@ -12,11 +12,21 @@ constexpr size_t kRememberedFailures = 100;
 }  // namespace
 
 Tracker& TrackerTable::Register(TrackerInfo info, TimePoint now) {
-  Tracker& tracker = trackers_[info.name];
-  const uint32_t failures = tracker.failures;
-  auto recent = std::move(tracker.recent);
-  tracker = Tracker{std::move(info), true, false, now, failures, std::move(recent)};
+  const auto [entry, is_new] = trackers_.try_emplace(info.name);
+  Tracker& tracker = entry->second;
+  if (!is_new && tracker.alive) MarkDead(tracker);
+  tracker = Tracker{std::move(info), true, false, now, tracker.failures};
+  ++alive_;
+  map_slots_ += tracker.map_slots;
+  reduce_slots_ += tracker.reduce_slots;
   return tracker;
+}
+
+void TrackerTable::MarkDead(Tracker& tracker) {
+  tracker.alive = false;
+  --alive_;
+  map_slots_ -= tracker.map_slots;
+  reduce_slots_ -= tracker.reduce_slots;
 }
 
 bool TrackerTable::Heard(std::string_view name, uint64_t instance, TimePoint now) {
@@ -35,24 +45,27 @@ void TrackerTable::Suspect(std::string_view name) {
 void TrackerTable::CountFailure(std::string_view name, const std::string& job, int64_t wall_ms) {
   const auto found = trackers_.find(name);
   if (found == trackers_.end()) return;
-  Tracker& tracker = found->second;
-  ++tracker.failures;
-  tracker.recent.emplace_back(wall_ms, job);
-  if (tracker.recent.size() > kRememberedFailures) tracker.recent.pop_front();
+  ++found->second.failures;
+  RecallFailure(name, job, wall_ms);
+}
+
+void TrackerTable::RecallFailure(std::string_view name, const std::string& job, int64_t wall_ms) {
+  auto& recent = recent_failures_[std::string(name)];
+  recent.emplace(wall_ms, job);
+  if (recent.size() > kRememberedFailures) recent.erase(recent.begin());
 }
 
 std::set<std::string, std::less<>> TrackerTable::SetAside(int64_t wall_ms) const {
   std::vector<std::pair<size_t, std::string_view>> failing;
-  size_t alive = 0, failures = 0;
-  for (const auto& [name, tracker] : trackers_) {
-    if (!tracker.alive) continue;
-    ++alive;
+  const size_t alive = alive_;
+  size_t failures = 0;
+  for (const auto& [name, recent] : recent_failures_) {
+    if (FindAlive(name) == nullptr) continue;
     size_t count = 0;
     std::set<std::string_view> jobs;
-    for (const auto& [time, job] : tracker.recent) {
-      if (wall_ms - time >= kSetAsideForMs) continue;
+    for (auto failure = recent.upper_bound(wall_ms - kSetAsideForMs); failure != recent.end(); ++failure) {
       ++count;
-      jobs.insert(job);
+      jobs.insert(failure->second);
     }
     failures += count;
     if (count >= kFailuresToSetAside && jobs.size() > 1) failing.emplace_back(count, name);
@@ -72,7 +85,7 @@ std::vector<std::string> TrackerTable::TakeDead(TimePoint now) {
   for (auto& [name, tracker] : trackers_) {
     const Duration limit = tracker.suspect ? std::min(options_.dead_after, 3 * options_.heartbeat) : options_.dead_after;
     if (!tracker.alive || now - tracker.heard < limit) continue;
-    tracker.alive = false;
+    MarkDead(tracker);
     dead.push_back(name);
   }
   return dead;

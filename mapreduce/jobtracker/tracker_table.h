@@ -10,7 +10,6 @@
 
 #include <algorithm>
 #include <cstdint>
-#include <deque>
 #include <map>
 #include <set>
 #include <string>
@@ -18,6 +17,7 @@
 #include <vector>
 
 #include "common/base/clock.h"
+#include "mapreduce/protocol/ids.h"
 
 namespace tusk::mr::jobtracker {
 
@@ -36,8 +36,7 @@ struct Tracker : TrackerInfo {
   bool alive = true;
   bool suspect = false;
   TimePoint heard;
-  uint32_t failures = 0;                               // attempts that failed here
-  std::deque<std::pair<int64_t, std::string>> recent;  // failures of the last hour, with their jobs
+  uint32_t failures = 0;  // attempts that failed here
 };
 
 class TrackerTable {
@@ -53,6 +52,8 @@ class TrackerTable {
   bool Heard(std::string_view name, uint64_t instance, TimePoint now);
   void Suspect(std::string_view name);
   void CountFailure(std::string_view name, const std::string& job, int64_t wall_ms);
+  // Remembers a failure that an earlier leader saw. The tracker need not have registered yet.
+  void RecallFailure(std::string_view name, const std::string& job, int64_t wall_ms);
   // Alive, but to be given nothing; never more than half of those that live.
   std::set<std::string, std::less<>> SetAside(int64_t wall_ms) const;
   // Marks them dead and names them.
@@ -61,9 +62,18 @@ class TrackerTable {
   const Tracker* Find(std::string_view name) const;
   const Tracker* FindAlive(std::string_view name) const;
   const std::map<std::string, Tracker, std::less<>>& all() const { return trackers_; }
+  // These two count the trackers that are alive.
+  size_t alive() const { return alive_; }
+  uint32_t slots(TaskKind kind) const { return kind == TaskKind::kMap ? map_slots_ : reduce_slots_; }
 
  private:
+  void MarkDead(Tracker& tracker);
+
   Options options_;
+  size_t alive_ = 0;
+  uint32_t map_slots_ = 0, reduce_slots_ = 0;
+  // The times and the jobs of each tracker's newest failures.
+  std::map<std::string, std::multimap<int64_t, std::string>, std::less<>> recent_failures_;
   std::map<std::string, Tracker, std::less<>> trackers_;
 };
 

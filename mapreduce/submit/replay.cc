@@ -8,7 +8,7 @@
 #include "common/base/random.h"
 #include "common/base/try.h"
 #include "common/cli/command_line.h"
-#include "common/rpc/client.h"
+#include "common/rpc/leader_client.h"
 #include "common/runtime/loop_thread.h"
 #include "mapreduce/client/job_report.h"
 #include "mapreduce/client/staging_layout.h"
@@ -36,13 +36,12 @@ struct ReplayFlags {
 // What the JobTracker knows of the attempt's job.
 class JobQuestions {
  public:
-  JobQuestions(net::Endpoint jobtracker, std::string job)
-      : jobtracker_(std::move(jobtracker)), job_(std::move(job)), loop_("replay"), client_(loop_, Options()) {}
+  JobQuestions(std::vector<net::Endpoint> jobtrackers, std::string job)
+      : job_(std::move(job)), loop_("replay"), client_(loop_, Options()), leader_(client_, std::move(jobtrackers)) {}
   ~JobQuestions() { client_.Stop(); }
 
   Result<JobDescription> Description() {
-    TUSK_ASSIGN(const auto reply, client_.CallBlocking(
-                                      jobtracker_, kGetJob, [this](auto request) { request.setId(job_); }, Patient()));
+    TUSK_ASSIGN(const auto reply, leader_.CallBlocking(kGetJob, [this](auto request) { request.setId(job_); }, Patient()));
     return FromWire(reply->getSpec());
   }
 
@@ -52,15 +51,14 @@ class JobQuestions {
       request.setJob(job_);
       request.setReducer(reducer);
     };
-    TUSK_ASSIGN(const auto reply, client_.CallBlocking(jobtracker_, kMapEvents, ask, Patient()));
+    TUSK_ASSIGN(const auto reply, leader_.CallBlocking(kMapEvents, ask, Patient()));
     if (reply->getPartition() == kNoPartition) return std::optional<KeyRange>();
     return std::optional(KeyRangeFromWire(*reply));
   }
 
   // Of every map that is done, where its output lies; none when the job has ended: its TaskTrackers have forgotten it.
   Result<std::vector<MapEvent>> MapOutput(size_t maps) {
-    TUSK_ASSIGN(const auto status, client_.CallBlocking(
-                                       jobtracker_, kJobStatus, [this](auto request) { request.setId(job_); }, Patient()));
+    TUSK_ASSIGN(const auto status, leader_.CallBlocking(kJobStatus, [this](auto request) { request.setId(job_); }, Patient()));
     if (status->getStatus().getState() != wire::JobState::RUNNING) return std::vector<MapEvent>();
     std::map<uint32_t, MapEvent> newest;
     for (uint32_t from = 0;;) {
@@ -68,7 +66,7 @@ class JobQuestions {
         request.setJob(job_);
         request.setFrom(from);
       };
-      TUSK_ASSIGN(const auto reply, client_.CallBlocking(jobtracker_, kMapEvents, ask, Patient()));
+      TUSK_ASSIGN(const auto reply, leader_.CallBlocking(kMapEvents, ask, Patient()));
       if (reply->getEvents().size() == 0) break;
       from += reply->getEvents().size();
       for (const auto event : reply->getEvents()) {
@@ -97,10 +95,10 @@ class JobQuestions {
     return options;
   }
 
-  const net::Endpoint jobtracker_;
   const std::string job_;
   LoopThread loop_;
   rpc::Client client_;
+  const rpc::LeaderClient leader_;
 };
 
 // Part files of the job's output, which the attempt wrote into a staging folder of its own.
@@ -166,8 +164,8 @@ class Replay {
 
 Status RunAttemptAgain(const MainParts& parts, const ReplayFlags& flags, const config::Config& config) {
   TUSK_ASSIGN(const AttemptId attempt, ParseAttemptId(flags.attempt));
-  TUSK_ASSIGN(const net::Endpoint jobtracker, net::ParseEndpoint(config.Get(kJobTrackerAddress)));
-  JobQuestions questions(jobtracker, attempt.task.job);
+  TUSK_ASSIGN(const auto jobtrackers, rpc::ParseAddressList(config.Get(kJobTrackerAddress)));
+  JobQuestions questions(jobtrackers, attempt.task.job);
   TUSK_ASSIGN(const JobDescription job, questions.Description());
   LocalOptions options;
   if (attempt.task.kind == TaskKind::kReduce) {

@@ -7,7 +7,7 @@ namespace tusk::mr::tasktracker {
 bool AttemptTable::Launch(const AttemptId& id, TimePoint now) {
   const auto [entry, added] = attempts_.try_emplace(id);
   if (!added) return false;
-  entry->second.last_change = now;
+  entry->second.launched = entry->second.last_change = now;
   open_.insert(id);
   return true;
 }
@@ -129,6 +129,14 @@ std::vector<AttemptId> AttemptTable::FinishedMaps() const {
     if (id.task.kind == TaskKind::kMap && attempt.state == AttemptState::kDone) ids.push_back(id);
   }
   return ids;
+}
+
+std::vector<std::string> AttemptTable::Jobs() const {
+  std::vector<std::string> jobs;
+  for (const auto& [id, attempt] : attempts_) {
+    if (jobs.empty() || jobs.back() != id.task.job) jobs.push_back(id.task.job);
+  }
+  return jobs;
 }
 
 void AttemptTable::Acknowledge(const AttemptId& id) {

@@ -45,6 +45,7 @@ struct Attempt {
   Counters counters;
   Output output;
   std::string message;
+  TimePoint launched;
   TimePoint last_change;  // of progress or counters: a task that only says that it lives is stuck
 };
 
@@ -74,6 +75,7 @@ class AttemptTable {
   std::vector<AttemptId> All() const;
   std::vector<AttemptId> Unacknowledged() const;  // run, or their end is not yet known to the JobTracker
   std::vector<AttemptId> FinishedMaps() const;
+  std::vector<std::string> Jobs() const;
   void Acknowledge(const AttemptId& id);
   size_t CountRunning() const;
 

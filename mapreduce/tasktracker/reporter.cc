@@ -5,6 +5,7 @@
 
 #include <algorithm>
 
+#include "common/base/try.h"
 #include "mapreduce/protocol/methods.h"
 
 namespace tusk::mr::tasktracker {
@@ -12,6 +13,7 @@ namespace {
 
 constexpr std::chrono::milliseconds kReportDeadline{5'000};
 constexpr std::chrono::milliseconds kRetryPause{100};
+constexpr size_t kMaxLearnedMasters = 16;
 
 rpc::CallOptions OneTry() {
   rpc::CallOptions options;
@@ -67,100 +69,121 @@ void FillIds(const std::vector<AttemptId>& ids, List list) {
 
 }  // namespace
 
-Reporter::Reporter(Identity identity, net::Endpoint jobtracker, std::chrono::milliseconds heartbeat, LoopThread& loop,
-                   rpc::Client& client, AttemptTable& table, Listener listener)
-    : identity_(std::move(identity)),
-      jobtracker_(std::move(jobtracker)),
-      heartbeat_(heartbeat),
-      client_(client),
-      table_(table),
-      listener_(std::move(listener)),
-      wakeup_(loop.context()) {}
+Reporter::Reporter(const Context& context, net::Endpoint jobtracker)
+    : context_(context), jobtracker_(std::move(jobtracker)), heartbeat_(context.heartbeat), wakeup_(context.loop.context()) {}
 
-void Reporter::News() {
-  news_ = true;
+void Reporter::ReportNow() {
+  is_due_ = true;
   wakeup_.NotifyAll();
 }
 
 Task<void> Reporter::RunForever() {
-  Status last;
+  bool was_in_contact = true;
   while (!stopped_) {
-    news_ = false;
-    Status status;
-    if (registered_) {
-      status = co_await Heartbeat();
-    } else {
-      status = co_await Register();
+    is_due_ = false;
+    contact_ = co_await Heartbeat();
+    if (contact_.code() == Code::kCancelled) co_return;
+    if (std::exchange(was_in_contact, contact_.ok()) != contact_.ok()) {
+      LOG(INFO) << "JobTracker at " << jobtracker_.ToString() << (contact_.ok() ? ": in contact" : ": " + contact_.ToString());
     }
-    if (status.code() == Code::kCancelled) co_return;
-    if (status.ok() != last.ok()) {
-      LOG(INFO) << "JobTracker at " << jobtracker_.ToString() << (status.ok() ? ": in contact" : ": " + status.ToString());
-    }
-    last = status;
-    contact_ = status.ok() && !registered_ ? Unavailable("it asks this TaskTracker to register again") : status;
-    if (status.ok() && (news_ || !registered_)) continue;
-    const auto pause = status.ok() && registered_ ? heartbeat_ : std::min(heartbeat_, kRetryPause);
     // After a failure news wait for the pause too: the JobTracker is away, and hurry would be spinning.
-    if (status.ok()) {
-      (void)co_await wakeup_.WaitUntil(std::chrono::steady_clock::now() + pause);
-    } else {
-      const Status slept = co_await SleepFor(pause);
+    if (!contact_.ok()) {
+      const Status slept = co_await SleepFor(std::min(heartbeat_, kRetryPause));
       if (!slept.ok()) co_return;
+    } else if (!is_due_) {
+      const auto pause = context_.has_leader() ? heartbeat_ : std::min(heartbeat_, kRetryPause);
+      (void)co_await wakeup_.WaitUntil(std::chrono::steady_clock::now() + pause);
     }
   }
-}
-
-Task<Status> Reporter::Register() {
-  const std::vector<AttemptId> running = table_.Unacknowledged();
-  const std::vector<AttemptId> finished = table_.FinishedMaps();
-  const auto reply = co_await client_.Call(
-      jobtracker_, kTrackerRegister,
-      [this, &running, &finished](auto request) {
-        request.setName(identity_.name);
-        request.setHost(identity_.host);
-        request.setRack(identity_.rack);
-        request.setRpcPort(identity_.rpc_port);
-        request.setHttpPort(identity_.http_port);
-        request.setShufflePort(identity_.shuffle_port);
-        request.setMapSlots(identity_.map_slots);
-        request.setReduceSlots(identity_.reduce_slots);
-        request.setInstance(identity_.instance);
-        request.setMemory(identity_.memory);
-        FillIds(running, request.initRunning(static_cast<unsigned>(running.size())));
-        FillIds(finished, request.initFinishedMaps(static_cast<unsigned>(finished.size())));
-      },
-      OneTry());
-  if (!reply.ok()) co_return reply.status();
-  registered_ = true;
-  if ((*reply)->getHeartbeatMs() > 0) heartbeat_ = std::chrono::milliseconds((*reply)->getHeartbeatMs());
-  listener_.registered((*reply)->getEpoch());
-  for (auto job : (*reply)->getForgetJobs()) listener_.forget(std::string(job.cStr(), job.size()));
-  news_ = true;  // ends that happened meanwhile
-  co_return OkStatus();
 }
 
 Task<Status> Reporter::Heartbeat() {
-  const std::vector<AttemptId> reported = table_.Unacknowledged();
+  AttemptTable& table = context_.table;
+  const uint64_t reported_to = reports_to_leader() ? registered_epoch_ : 0;
+  const std::vector<AttemptId> reported = reported_to != 0 ? table.Unacknowledged() : std::vector<AttemptId>();
   std::vector<AttemptId> ended;
   for (const AttemptId& id : reported) {
-    if (HasEnded(table_.Find(id)->state)) ended.push_back(id);
+    if (HasEnded(table.Find(id)->state)) ended.push_back(id);
   }
-  const auto reply = co_await client_.Call(
-      jobtracker_, kTrackerHeartbeat,
-      [this, &reported](auto request) {
-        request.setName(identity_.name);
-        request.setInstance(identity_.instance);
-        request.setSequence(++sequence_);
-        auto updates = request.initUpdates(static_cast<unsigned>(reported.size()));
-        for (unsigned i = 0; i < updates.size(); ++i) Fill(reported[i], *table_.Find(reported[i]), updates[i]);
-      },
-      OneTry());
+  const auto fill = [this, &table, &reported](auto request) {
+    request.setName(context_.identity.name);
+    request.setInstance(context_.identity.instance);
+    request.setSequence(++sequence_);
+    request.setEpoch(context_.fence.highest());
+    request.setKnowsStandbys(true);
+    auto updates = request.initUpdates(static_cast<unsigned>(reported.size()));
+    for (unsigned i = 0; i < updates.size(); ++i) Fill(reported[i], *table.Find(reported[i]), updates[i]);
+  };
+  const auto reply = co_await context_.client.Call(jobtracker_, kTrackerHeartbeat, fill, OneTry());
   if (!reply.ok()) co_return reply.status();
-  if ((*reply)->getRegister()) {
-    registered_ = false;
+  const uint64_t epoch = (*reply)->getEpoch();
+  const bool leads = !(*reply)->getStandby(), is_known = !(*reply)->getRegister();
+  // The list of a standby may be out of date, so it is used only while there is no better one.
+  if (leads ? epoch >= context_.fence.highest() : !context_.has_leader()) LearnMasters(**reply);
+  if (leads && is_known && reported_to != 0 && reported_to == epoch) {
+    for (const AttemptId& id : ended) table.Acknowledge(id);
     co_return OkStatus();
   }
-  for (const AttemptId& id : ended) table_.Acknowledge(id);
+  registered_epoch_ = 0;
+  if (leads) {
+    const Status obeyed = co_await context_.fence.Obey(epoch);
+    TUSK_CO_TRY(obeyed);
+  }
+  if (stopped_ || (!leads && is_known)) co_return OkStatus();
+  co_return co_await Register(leads);
+}
+
+void Reporter::LearnMasters(wire::TrackerHeartbeatReply::Reader reply) const {
+  if (reply.getMasters().size() == 0 || reply.getMasters().size() > kMaxLearnedMasters) return;
+  std::vector<net::Endpoint> members;
+  for (const auto text : reply.getMasters()) {
+    if (auto member = net::ParseEndpoint(text.cStr()); member.ok()) members.push_back(std::move(*member));
+  }
+  context_.learn_masters(members);
+}
+
+void Reporter::FillRegistration(wire::TrackerRegisterRequest::Builder request, bool with_leader) const {
+  const Identity& identity = context_.identity;
+  request.setName(identity.name);
+  request.setHost(identity.host);
+  request.setRack(identity.rack);
+  request.setRpcPort(identity.rpc_port);
+  request.setHttpPort(identity.http_port);
+  request.setShufflePort(identity.shuffle_port);
+  request.setMapSlots(identity.map_slots);
+  request.setReduceSlots(identity.reduce_slots);
+  request.setInstance(identity.instance);
+  request.setMemory(identity.memory);
+  request.setKnowsStandbys(true);
+  // Without the lists the epoch stays 0, so a master that has become the leader meanwhile does not take them for empty.
+  if (!with_leader) return;
+  request.setEpoch(context_.fence.highest());
+  const std::vector<AttemptId> running = context_.table.Unacknowledged();
+  const std::vector<AttemptId> finished = context_.table.FinishedMaps();
+  FillIds(running, request.initRunning(static_cast<unsigned>(running.size())));
+  FillIds(finished, request.initFinishedMaps(static_cast<unsigned>(finished.size())));
+  auto ages = request.initRunningMs(static_cast<unsigned>(running.size()));
+  for (unsigned i = 0; i < ages.size(); ++i) {
+    const Duration age = context_.clock.Now() - context_.table.Find(running[i])->launched;
+    ages.set(i, static_cast<uint64_t>(std::chrono::duration_cast<std::chrono::milliseconds>(age).count()));
+  }
+  const std::vector<std::string> jobs = context_.table.Jobs();
+  auto list = request.initJobs(static_cast<unsigned>(jobs.size()));
+  for (unsigned i = 0; i < list.size(); ++i) list.set(i, jobs[i]);
+}
+
+Task<Status> Reporter::Register(bool with_leader) {
+  const auto fill = [this, with_leader](auto request) { FillRegistration(request, with_leader); };
+  const auto reply = co_await context_.client.Call(jobtracker_, kTrackerRegister, fill, OneTry());
+  if (!reply.ok()) co_return reply.status();
+  if ((*reply)->getHeartbeatMs() > 0) heartbeat_ = std::chrono::milliseconds((*reply)->getHeartbeatMs());
+  if ((*reply)->getStandby()) co_return OkStatus();
+  const Status obeyed = co_await context_.fence.Obey((*reply)->getEpoch());
+  TUSK_CO_TRY(obeyed);
+  registered_epoch_ = (*reply)->getEpoch();
+  context_.found_leader(jobtracker_);
+  for (const auto job : (*reply)->getForgetJobs()) context_.forget(std::string(job.cStr(), job.size()));
+  is_due_ = true;  // ends that happened meanwhile
   co_return OkStatus();
 }
 

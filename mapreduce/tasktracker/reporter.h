@@ -1,17 +1,22 @@
-// Keeps the JobTracker informed: registers, sends heartbeats, and reports an attempt's end at once and until it is acknowledged.
+// Keeps one JobTracker informed: registers, and sends heartbeats. The leader is also told about attempts, and about an attempt's
+// end at once and until it has acknowledged it. A standby only learns that this TaskTracker is alive, and where.
 //
-// Recovery: when the JobTracker does not know this tracker (it was restarted, or gave the tracker up) the reporter registers
-//           again, with everything that runs here and every map output that lies here.
+// Recovery: when the leader does not know this tracker (its term is new, or it gave the tracker up) the reporter registers again,
+//           with everything that runs here and every map output that lies here. It obeys the leader's epoch before it makes these
+//           lists, so that no earlier leader can start an attempt that they lack.
 // Thread:   tasktracker loop.
-// Owner:    TaskTracker.
+// Owner:    JobTrackers.
 #pragma once
 
 #include <functional>
 #include <string>
+#include <vector>
 
 #include "common/rpc/client.h"
 #include "common/runtime/wakeup.h"
+#include "mapreduce/protocol/jobtracker.capnp.h"
 #include "mapreduce/tasktracker/attempt_table.h"
+#include "mapreduce/tasktracker/epoch_fence.h"
 
 namespace tusk::mr::tasktracker {
 
@@ -24,34 +29,44 @@ class Reporter {
     uint64_t instance = 0;
     uint64_t memory = 0;  // bytes for all tasks together
   };
-  struct Listener {
-    std::function<void(uint64_t epoch)> registered;
-    std::function<void(const std::string& job)> forget;
+  // What the reporters of all masters share.
+  struct Context {
+    Identity identity;
+    std::chrono::milliseconds heartbeat;
+    LoopThread& loop;
+    const Clock& clock;
+    rpc::Client& client;
+    AttemptTable& table;
+    EpochFence& fence;
+    std::function<void(const std::string& job)> forget = {};
+    std::function<void(const std::vector<net::Endpoint>& members)> learn_masters = {};
+    std::function<void(const net::Endpoint& leader)> found_leader = {};
+    std::function<bool()> has_leader = {};
   };
-  Reporter(Identity identity, net::Endpoint jobtracker, std::chrono::milliseconds heartbeat, LoopThread& loop,
-           rpc::Client& client, AttemptTable& table, Listener listener);
+  Reporter(const Context& context, net::Endpoint jobtracker);
 
   Task<void> RunForever();
-  void News();  // something ended: report now
+  void ReportNow();
   // Begins no further report.
   void Stop() { stopped_ = true; }
-  bool registered() const { return registered_; }
+  // Whether this tracker has registered with this master as the leader of the highest epoch that it has seen.
+  bool reports_to_leader() const { return registered_epoch_ != 0 && registered_epoch_ == context_.fence.highest(); }
   const Status& contact() const { return contact_; }  // of the last try
 
  private:
-  Task<Status> Register();
   Task<Status> Heartbeat();
+  Task<Status> Register(bool with_leader);
+  void FillRegistration(wire::TrackerRegisterRequest::Builder request, bool with_leader) const;
+  void LearnMasters(wire::TrackerHeartbeatReply::Reader reply) const;
 
-  const Identity identity_;
+  const Context& context_;
   const net::Endpoint jobtracker_;
   std::chrono::milliseconds heartbeat_;
-  rpc::Client& client_;
-  AttemptTable& table_;
-  const Listener listener_;
   Wakeup wakeup_;
-  bool news_ = false;
+  bool is_due_ = false;
   bool stopped_ = false;
-  bool registered_ = false;
+  // The epoch in which this master, as the leader, has taken the lists of attempts; 0: it has not.
+  uint64_t registered_epoch_ = 0;
   Status contact_ = Unavailable("not registered yet");
   uint64_t sequence_ = 0;
 };

@@ -31,13 +31,13 @@ FetchedJob Flatten(wire::JobSpec::Reader spec) {
 
 }  // namespace
 
-Runner::Runner(Options options, LoopThread& loop, TaskGroup& tasks, WorkerPool& pool, rpc::Client& client, JobFiles& files,
+Runner::Runner(Options options, LoopThread& loop, TaskGroup& tasks, WorkerPool& pool, const JobTrackers& jobtrackers, JobFiles& files,
                AttemptTable& table, const Clock& clock, FileSystemSource source, std::function<void()> news)
     : options_(std::move(options)),
       loop_(loop),
       tasks_(tasks),
       pool_(pool),
-      client_(client),
+      jobtrackers_(jobtrackers),
       files_(files),
       table_(table),
       clock_(clock),
@@ -87,8 +87,8 @@ Task<Status> Runner::FetchJob(JobRunPtr run, std::string job) {
   rpc::CallOptions options;
   options.deadline = kGetJobDeadline;
   options.wait_until_ready = true;
-  const auto reply = co_await client_.Call(
-      options_.jobtracker, kGetJob, [&job](auto request) { request.setId(job); }, options);
+  const auto reply = co_await jobtrackers_.leader().Call(
+      kGetJob, [&job](auto request) { request.setId(job); }, options);
   TUSK_CO_TRY(reply.status().WithContext("cannot ask for the specification of " + job));
   const FetchedJob fetched = Flatten((*reply)->getSpec());
   run->user = fetched.user;

@@ -13,13 +13,13 @@
 #include <string>
 #include <vector>
 
-#include "common/rpc/client.h"
 #include "common/runtime/task_group.h"
 #include "common/runtime/wakeup.h"
 #include "common/runtime/worker_pool.h"
 #include "mapreduce/tasktracker/attempt_table.h"
 #include "mapreduce/tasktracker/binary_cache.h"
 #include "mapreduce/tasktracker/job_files.h"
+#include "mapreduce/tasktracker/job_trackers.h"
 #include "mapreduce/tasktracker/task_host.h"
 #include "mapreduce/tasktracker/task_isolation.h"
 
@@ -28,7 +28,6 @@ namespace tusk::mr::tasktracker {
 class Runner {
  public:
   struct Options {
-    net::Endpoint jobtracker;
     std::function<std::vector<std::string>()> host_arguments;  // the same for every job; asked for on the loop
     const TaskIsolation* isolation = nullptr;                  // null on a plain cluster
     std::string log_url;                                       // "http://127.0.1.1:50060/logs/"
@@ -38,7 +37,7 @@ class Runner {
   // Blocks; called on the pool.
   using FileSystemSource = std::function<Result<std::shared_ptr<dfs::FileSystem>>(const std::string& user)>;
 
-  Runner(Options options, LoopThread& loop, TaskGroup& tasks, WorkerPool& pool, rpc::Client& client, JobFiles& files,
+  Runner(Options options, LoopThread& loop, TaskGroup& tasks, WorkerPool& pool, const JobTrackers& jobtrackers, JobFiles& files,
          AttemptTable& table, const Clock& clock, FileSystemSource source, std::function<void()> news);
 
   void Launch(const AttemptId& id);  // one that the table just took
@@ -79,7 +78,7 @@ class Runner {
   LoopThread& loop_;
   TaskGroup& tasks_;
   WorkerPool& pool_;
-  rpc::Client& client_;
+  const JobTrackers& jobtrackers_;
   JobFiles& files_;
   AttemptTable& table_;
   const Clock& clock_;

@@ -33,13 +33,13 @@ Output OutputOf(wire::TaskOutput::Reader from) {
 
 }  // namespace
 
-Service::Service(net::Endpoint jobtracker, AttemptTable& table, JobFiles& files, Runner& runner, rpc::Client& client,
+Service::Service(const JobTrackers& jobtrackers, EpochFence& fence, AttemptTable& table, JobFiles& files, Runner& runner,
                  const Clock& clock, std::function<void()> news)
-    : jobtracker_(std::move(jobtracker)),
+    : jobtrackers_(jobtrackers),
+      fence_(fence),
       table_(table),
       files_(files),
       runner_(runner),
-      client_(client),
       clock_(clock),
       news_(std::move(news)) {}
 
@@ -48,17 +48,10 @@ void Service::AddTo(rpc::Server& server) {
   AddUmbilical(server);
 }
 
-Status Service::Obey(uint64_t epoch) {
-  if (epoch < epoch_) {
-    return {Code::kStaleEpoch, "epoch " + std::to_string(epoch) + " has been replaced by epoch " + std::to_string(epoch_)};
-  }
-  epoch_ = epoch;
-  return OkStatus();
-}
-
 void Service::AddCommands(rpc::Server& server) {
   server.Handle(kLaunch, [this](const rpc::CallContext&, auto request, auto) -> Task<Status> {
-    TUSK_CO_TRY(Obey(request.getEpoch()));
+    const Status obeyed = co_await fence_.Obey(request.getEpoch());
+    TUSK_CO_TRY(obeyed);
     for (auto wire_id : request.getAttempts()) {
       TUSK_CO_ASSIGN(const AttemptId id, FromWire(wire_id));
       if (table_.Launch(id, clock_.Now())) runner_.Launch(id);
@@ -66,13 +59,15 @@ void Service::AddCommands(rpc::Server& server) {
     co_return OkStatus();
   });
   server.Handle(kKillAttempt, [this](const rpc::CallContext&, auto request, auto) -> Task<Status> {
-    TUSK_CO_TRY(Obey(request.getEpoch()));
+    const Status obeyed = co_await fence_.Obey(request.getEpoch());
+    TUSK_CO_TRY(obeyed);
     TUSK_CO_ASSIGN(const AttemptId id, FromWire(request.getAttempt()));
     runner_.Kill(id, Str(request.getReason()));
     co_return OkStatus();
   });
   server.Handle(kForgetJob, [this](const rpc::CallContext&, auto request, auto) -> Task<Status> {
-    TUSK_CO_TRY(Obey(request.getEpoch()));
+    const Status obeyed = co_await fence_.Obey(request.getEpoch());
+    TUSK_CO_TRY(obeyed);
     const std::string job = Str(request.getJob());
     if (!IsJobId(job)) co_return InvalidArgument("\"" + job.substr(0, 100) + "\" is not a job id");
     co_return co_await runner_.Forget(job);
@@ -138,9 +133,14 @@ Task<Status> Service::CanCommit(TimePoint deadline, wire::CanCommitRequest::Read
     co_return OkStatus();
   }
   table_.CommitAsked(id, clock_.Now());
-  const auto answer = co_await client_.Call(
-      jobtracker_, kCanCommit, [&id](auto to) { ToWire(id, to.initAttempt()); }, PassOn(deadline));
+  const auto answer = co_await jobtrackers_.leader().Call(
+      kCanCommit, [&id](auto to) { ToWire(id, to.initAttempt()); }, PassOn(deadline));
   TUSK_CO_TRY(answer.status());
+  if ((*answer)->getEpoch() != 0) {
+    const Status obeyed = co_await fence_.Obey((*answer)->getEpoch());
+    // The task asks again.
+    if (!obeyed.ok()) co_return Unavailable("the JobTracker's answer does not count: " + obeyed.message());
+  }
   attempt = table_.Find(id);
   const bool granted = (*answer)->getGranted() && attempt != nullptr && !HasEnded(attempt->state);
   if (!granted) table_.CommitRefused(id);
@@ -156,8 +156,8 @@ Task<Status> Service::MapEvents(TimePoint deadline, wire::MapEventsRequest::Read
   rpc::CallOptions options = PassOn(deadline);
   // Answered, with nothing, before the task gives up.
   const uint32_t wait = std::min<uint32_t>(request.getWaitMs(), static_cast<uint32_t>(options.deadline.count() / 2));
-  const auto answer = co_await client_.Call(
-      jobtracker_, kMapEvents,
+  const auto answer = co_await jobtrackers_.leader().Call(
+      kMapEvents,
       [&job, from, wait, reducer](auto to) {
         to.setJob(job);
         to.setFrom(from);
@@ -168,7 +168,7 @@ Task<Status> Service::MapEvents(TimePoint deadline, wire::MapEventsRequest::Read
   table_.TouchReduces(job, clock_.Now());
   const Code code = answer.status().code();
   // The JobTracker is away, and was waited for: no events, for now.
-  if (code == Code::kUnavailable || code == Code::kDeadlineExceeded) co_return OkStatus();
+  if (IsRetryable(code) || code == Code::kDeadlineExceeded) co_return OkStatus();
   TUSK_CO_TRY(answer.status());
   reply.setEvents((*answer)->getEvents());
   reply.setPartition((*answer)->getPartition());
@@ -181,8 +181,8 @@ Task<Status> Service::FetchFailed(TimePoint deadline, wire::FetchFailedRequest::
   TUSK_CO_ASSIGN(const AttemptId reducer, FromWire(request.getReducer()));
   TUSK_CO_ASSIGN(const AttemptId map, FromWire(request.getMap()));
   const std::string message = Str(request.getMessage());
-  const auto answer = co_await client_.Call(
-      jobtracker_, kFetchFailed,
+  const auto answer = co_await jobtrackers_.leader().Call(
+      kFetchFailed,
       [&reducer, &map, &message](auto to) {
         ToWire(reducer, to.initReducer());
         ToWire(map, to.initMap());

@@ -1,7 +1,7 @@
 // The TaskTracker's methods: the JobTracker's commands, and the umbilical of the task processes on this node. What tasks ask of
 // the JobTracker is passed on, and waits while the JobTracker is away: tasks live through its restart.
 //
-// Fencing: a command with a lower epoch than one seen before comes from a JobTracker that has been replaced: kStaleEpoch.
+// Fencing: a command with a lower epoch than one seen before is refused with kStaleEpoch, and so is a commit grant.
 // Thread:  tasktracker loop. Owner: TaskTracker.
 #pragma once
 
@@ -17,10 +17,9 @@ namespace tusk::mr::tasktracker {
 
 class Service {
  public:
-  Service(net::Endpoint jobtracker, AttemptTable& table, JobFiles& files, Runner& runner, rpc::Client& client, const Clock& clock,
+  Service(const JobTrackers& jobtrackers, EpochFence& fence, AttemptTable& table, JobFiles& files, Runner& runner, const Clock& clock,
           std::function<void()> news);
   void AddTo(rpc::Server& server);
-  Status Obey(uint64_t epoch);
 
  private:
   void AddCommands(rpc::Server& server);
@@ -31,14 +30,13 @@ class Service {
   Task<Status> FetchFailed(TimePoint deadline, wire::FetchFailedRequest::Reader request);
   rpc::CallOptions PassOn(TimePoint deadline) const;
 
-  const net::Endpoint jobtracker_;
+  const JobTrackers& jobtrackers_;
+  EpochFence& fence_;
   AttemptTable& table_;
   JobFiles& files_;
   Runner& runner_;
-  rpc::Client& client_;
   const Clock& clock_;
   std::function<void()> news_;
-  uint64_t epoch_ = 0;
 };
 
 }  // namespace tusk::mr::tasktracker

@@ -21,8 +21,8 @@
 #include "mapreduce/protocol/settings.h"
 #include "mapreduce/protocol/tasktracker_settings.h"
 #include "mapreduce/shuffle/shuffle_server.h"
+#include "mapreduce/tasktracker/job_trackers.h"
 #include "mapreduce/tasktracker/log_page.h"
-#include "mapreduce/tasktracker/reporter.h"
 #include "mapreduce/tasktracker/runner.h"
 #include "mapreduce/tasktracker/service.h"
 #include "mapreduce/tasktracker/task_isolation.h"
@@ -119,9 +119,10 @@ struct TaskTracker::Impl {
   std::unique_ptr<TaskIsolation> isolation;
   // The attempts whose logs were trimmed after their end.
   std::set<AttemptId> trimmed;
+  std::unique_ptr<EpochFence> fence;
+  std::unique_ptr<JobTrackers> jobtrackers;
   std::unique_ptr<Runner> runner;
   std::unique_ptr<tasktracker::Service> service;
-  std::unique_ptr<Reporter> reporter;
   net::Endpoint endpoint, http_endpoint, shuffle_endpoint;
   std::string name;
   observe::Gauge& running;
@@ -146,7 +147,10 @@ Status TaskTracker::Impl::Start() {
     metrics.Gauge("tusk_tasktracker_isolation_gaps", "Ways in which tasks are not confined; /status.json describes them.")
         .Set(static_cast<double>(isolation->gaps().size()));
   }
-  TUSK_ASSIGN(const net::Endpoint jobtracker, net::ParseEndpoint(config.Get(kJobTrackerAddress)));
+  TUSK_ASSIGN(auto masters, rpc::ParseAddressList(config.Get(kJobTrackerAddress)));
+  jobtrackers = std::make_unique<JobTrackers>(std::move(masters), tasks, client);
+  const auto new_leader = [this] { jobtrackers->ReportToAll(); };
+  TUSK_ASSIGN(fence, EpochFence::Open(storage::Disk::Posix(), config.Get(kTrackerDir) + "/epoch", new_leader));
   const std::string host = config.Get(kTrackerHost);
   shuffle_endpoint = {host, static_cast<uint16_t>(config.Get(kShufflePort))};
   TUSK_TRY(shuffle.Start(shuffle_endpoint).WithContext("mapreduce.shuffle_port"));
@@ -157,17 +161,16 @@ Status TaskTracker::Impl::Start() {
   http_endpoint.port = http.port();
 
   endpoint = {host, static_cast<uint16_t>(config.Get(kTrackerPort))};
-  const auto news = [this] { reporter->News(); };
+  const auto news = [this] { jobtrackers->News(); };
   Runner::Options options;
-  options.jobtracker = jobtracker;
   options.host_arguments = [this] { return HostArguments(config, endpoint); };
   options.isolation = isolation.get();
   options.memory_groups = config.Get(kCgroup);
   options.log_url = "http://" + http_endpoint.ToString() + "/logs/";
   loop.CallBlocking([&] {  // The shuffle server already asks the loop for it.
-    runner = std::make_unique<Runner>(std::move(options), loop, tasks, pool, client, *files, table, clock, source, news);
+    runner = std::make_unique<Runner>(std::move(options), loop, tasks, pool, *jobtrackers, *files, table, clock, source, news);
   });
-  service = std::make_unique<tasktracker::Service>(jobtracker, table, *files, *runner, client, clock, news);
+  service = std::make_unique<tasktracker::Service>(*jobtrackers, *fence, table, *files, *runner, clock, news);
   service->AddTo(server);
   TUSK_TRY(server.Start(endpoint).WithContext("mapreduce.tasktracker_port"));
 
@@ -183,15 +186,11 @@ Status TaskTracker::Impl::Start() {
                               static_cast<uint32_t>(config.Get(kReduceSlots)),
                               SecureRandom64(),
                               config.Get(kTrackerMemory) != 0 ? config.Get(kTrackerMemory) : MachineMemory()};
-  Reporter::Listener listener;
-  listener.registered = [this](uint64_t epoch) { (void)service->Obey(epoch); };
-  listener.forget = [this](const std::string& job) { tasks.Spawn(ForgetQuietly(job)); };
+  const auto forget = [this](const std::string& job) { tasks.Spawn(ForgetQuietly(job)); };
   loop.CallBlocking([&] {
     endpoint.port = port;
-    reporter = std::make_unique<Reporter>(std::move(identity), jobtracker, config.Get(kHeartbeatInterval), loop, client, table,
-                                          std::move(listener));
+    jobtrackers->Start({std::move(identity), config.Get(kHeartbeatInterval), loop, clock, client, table, *fence, forget});
   });
-  tasks.Spawn(reporter->RunForever());
   tasks.Spawn(SweepForever());
   return OkStatus();
 }
@@ -208,7 +207,7 @@ void TaskTracker::Impl::AddPages() {
   pages.metrics = &metrics;
   pages.ready = [this]() -> Status {
     const Status contact =
-        loop.CallBlocking([this] { return reporter == nullptr ? Unavailable("starting") : reporter->contact(); });
+        loop.CallBlocking([this] { return jobtrackers->contact(); });
     return contact.WithContext("no contact with the JobTracker at " + config.Get(kJobTrackerAddress));
   };
   // The front page is made from this, without a look at who asks.
@@ -229,7 +228,7 @@ void TaskTracker::Impl::AddPages() {
 std::string TaskTracker::Impl::StatusJson(const Viewer& viewer) const {
   return JsonObject([&](JsonWriter& json) {
     json.Add("service", "tasktracker", "name", name, "endpoint", endpoint.ToString(), "shuffle", shuffle_endpoint.ToString());
-    json.Add("registered", reporter != nullptr && reporter->registered(), "running", table.CountRunning());
+    json.Add("registered", jobtrackers->registered(), "epoch", fence->highest(), "running", table.CountRunning());
     json.Add("task_hosts", runner == nullptr ? 0 : runner->host_count());
     if (isolation != nullptr) json.Array("isolation_gaps", isolation->gaps());
     json.Array("attempts", [&] {
@@ -275,7 +274,7 @@ Task<void> TaskTracker::Impl::SweepForever() {
       const observe::LogFields fields({{"job", id.task.job}, {"attempt", id.ToString()}});
       LOG(WARNING) << id.ToString() << ": " << table.Find(id)->message;
       runner->KillProcess(id);
-      reporter->News();
+      jobtrackers->News();
     }
     runner->Sweep();
     TrimLogs();
@@ -294,7 +293,7 @@ void TaskTracker::Impl::Stop() {
   std::call_once(stopped, [this] {
     // Attempts fail when the server stops. The JobTracker must not hear of that, or it would count against their tasks.
     loop.CallBlocking([this] {
-      if (reporter != nullptr) reporter->Stop();
+      if (jobtrackers != nullptr) jobtrackers->Stop();
     });
     http.Stop();
     server.Stop();
@@ -310,6 +309,7 @@ void TaskTracker::Impl::Stop() {
     shuffle.Stop();
     client.Stop();
     pool.Stop();
+    if (fence != nullptr) fence->Stop();
     loop.Stop();
     if (runner != nullptr) runner->RemoveOwnMemoryGroups();
   });

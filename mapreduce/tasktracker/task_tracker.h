@@ -4,7 +4,8 @@
 // Start needs neither JobTracker nor NameNode: it registers as soon as the JobTracker can be reached.
 // Stop kills every process that runs for it; so does the kernel when this process dies.
 //
-// Durability: none. Map output and running attempts are lost with the process; the JobTracker runs them again elsewhere.
+// Durability: only the highest epoch that it has obeyed. Map output and running attempts are lost with the process;
+//             the JobTracker runs them again elsewhere.
 // Thread:     Start, Stop and the accessors from any thread but the inner loop's. Inside: one loop, a small pool for files and
 //             downloads, one keeper thread a task host, and the threads of the shuffle server.
 // Errors:     kInvalidArgument for a setting; kAlreadyExists when a port or the folder is in use.

@@ -166,6 +166,22 @@ Result<Fact> GetFact(journal::Entry::Reader from) {
 
 }  // namespace
 
+std::string_view JobOf(const Fact& fact) {
+  return std::visit(
+      [](const auto& f) -> std::string_view {
+        if constexpr (requires { f.attempt; }) {
+          return f.attempt.task.job;
+        } else if constexpr (requires { f.job; }) {
+          return f.job;
+        } else if constexpr (requires { f.id; }) {
+          return f.id;
+        } else {
+          return {};
+        }
+      },
+      fact);
+}
+
 std::vector<std::byte> Encode(const Entry& entry) {
   capnp::MallocMessageBuilder message;
   auto root = message.initRoot<journal::Entry>();

@@ -78,6 +78,9 @@ struct Entry {
   Fact fact;
 };
 
+// Returns the id of the job that a fact is about, or nothing for the facts about trackers and terms.
+std::string_view JobOf(const Fact& fact);
+
 std::vector<std::byte> Encode(const Entry& entry);
 // kCorruption: not an entry, or one of a newer version of this program.
 Result<Entry> Decode(std::span<const std::byte> payload);

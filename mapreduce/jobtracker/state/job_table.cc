@@ -56,10 +56,6 @@ const Job* JobTable::FindByToken(std::string_view token) const {
   return found == tokens_.end() ? nullptr : Find(found->second);
 }
 
-LogIndex JobTable::keep_from() const {
-  return by_age_.empty() ? started_index_ : std::min(started_index_, by_age_.begin()->first);
-}
-
 Job* JobTable::Get(std::string_view id) {
   const auto found = jobs_.find(id);
   return found == jobs_.end() ? nullptr : &found->second;
@@ -75,6 +71,7 @@ void JobTable::Finish(const Entry& entry, Job& job, JobPhase phase, std::string 
   job.phase = phase;
   job.failure = std::move(failure);
   job.finished_ms = entry.time_ms;
+  unfinished_.erase(job.first_index);
 }
 
 void JobTable::CommitWhenAllDone(Job& job) {
@@ -116,7 +113,6 @@ void JobTable::CountFailure(const Entry& entry, Job& job, TaskState& task, const
 bool JobTable::On(const Entry&, const Started& fact) {
   identifier_ = fact.identifier;
   trackers_ = {fact.trackers.begin(), fact.trackers.end()};
-  started_index_ = index_;
   return true;
 }
 
@@ -138,7 +134,7 @@ bool JobTable::On(const Entry& entry, const Submitted& fact) {
   }
   job.stage_maps_done.resize(job.stage_maps.size());
   job.reduces.resize(fact.spec.reducers);
-  by_age_[index_] = &job;
+  by_age_[index_] = unfinished_[index_] = &job;
   if (!fact.token.empty()) tokens_[fact.token] = fact.id;
   CommitWhenAllDone(job);
   return true;

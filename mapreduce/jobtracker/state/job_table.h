@@ -6,7 +6,7 @@
 // Invariants: at most one attempt of a task holds the grant; a task that writes output is done only through the attempt that
 //             holds it; a finished job changes no more, but for how its last attempts ended, until it is forgotten; counters are
 //             the sum over done tasks.
-// Attempts:   launches are not journaled. A task's attempts of a later term are numbered from 1000 times the number of restarts
+// Attempts:   launches are not journaled. A task's attempts of a later term are numbered from 1000 times the number of terms
 //             since the job was submitted, as Hadoop's are, so that an attempt still running somewhere keeps its name for itself.
 // Recovery:   the same Apply replays the journal; entries of jobs whose beginning was dropped are ignored.
 // Thread:     jobtracker loop.
@@ -30,6 +30,10 @@ class JobTable {
  public:
   static constexpr uint32_t kAttemptsPerTerm = 1000;
 
+  JobTable() = default;
+  JobTable(JobTable&&) = default;
+  JobTable& operator=(JobTable&&) = default;
+
   // False: the fact no longer fitted and changed nothing.
   bool Apply(LogIndex index, Term term, const Entry& entry);
 
@@ -37,10 +41,9 @@ class JobTable {
   const Job* FindByToken(std::string_view token) const;
   // Ordered by submission.
   const std::map<uint64_t, Job*>& by_age() const { return by_age_; }
+  const std::map<uint64_t, Job*>& unfinished() const { return unfinished_; }
   const std::set<std::string>& trackers() const { return trackers_; }  // that were alive
   uint64_t identifier() const { return identifier_; }
-  // Entries below are not needed to rebuild this state.
-  LogIndex keep_from() const;
 
  private:
   bool On(const Entry& entry, const Started& fact);
@@ -58,18 +61,18 @@ class JobTable {
 
   Job* Get(std::string_view id);
   static TaskState* GetTask(Job* job, const TaskId& id);
-  static void CountFailure(const Entry& entry, Job& job, TaskState& task, const AttemptId& id, const std::string& tracker,
+  void CountFailure(const Entry& entry, Job& job, TaskState& task, const AttemptId& id, const std::string& tracker,
                            const std::string& message);
-  static void Finish(const Entry& entry, Job& job, JobPhase phase, std::string failure);
+  void Finish(const Entry& entry, Job& job, JobPhase phase, std::string failure);
   static void CommitWhenAllDone(Job& job);
   static void DivideHotPartitions(Job& job);
 
   std::map<std::string, Job, std::less<>> jobs_;
   std::map<std::string, std::string, std::less<>> tokens_;  // token to id
   std::map<uint64_t, Job*> by_age_;                         // by the index of its first entry
+  std::map<uint64_t, Job*> unfinished_;
   std::set<std::string> trackers_;
   uint64_t identifier_ = 0;
-  LogIndex started_index_ = 0;  // of the newest Started
   LogIndex index_ = 0;          // being applied
   Term term_ = 0;
 };

@@ -32,12 +32,15 @@ int HttpStatusOf(Code code) {
 
 void AddJobPages(http::HttpServer& server, JobPagesSource source) {
   http::AddPageFiles(server, http::JobTrackerPageFiles());
-  server.Route("GET", "/", [listing = source.listing](const http::Request& request) {
-    if (request.path == "/") return Html(JobListPage(listing()));
-    return http::Response::Error(404, "there is no page " + request.path + "; / lists what this server has");
+  const auto redirect = [ask = source.redirect](const http::Request& request) { return ask ? ask(request) : std::nullopt; };
+  server.Route("GET", "/", [redirect, listing = source.listing](const http::Request& request) {
+    if (request.path != "/") return http::Response::Error(404, "there is no page " + request.path + "; / lists what this server has");
+    if (auto elsewhere = redirect(request)) return *std::move(elsewhere);
+    return Html(JobListPage(listing()));
   });
   server.Route("GET", "/jobs",
-               [record = source.record, now_ms = source.now_ms, stream = source.stream](const http::Request& request) {
+               [redirect, record = source.record, now_ms = source.now_ms, stream = source.stream](const http::Request& request) {
+                 if (auto elsewhere = redirect(request)) return *std::move(elsewhere);
                  if (request.path.size() <= kJobs.size()) return http::Response::Error(404, "write /jobs/ID; / lists the jobs");
                  std::string id = request.path.substr(kJobs.size());
                  const bool json = id.ends_with(kJson);

@@ -4,6 +4,7 @@
 #pragma once
 
 #include <functional>
+#include <optional>
 #include <string>
 
 #include "common/http/http_server.h"
@@ -12,6 +13,8 @@
 namespace tusk::mr::jobtracker {
 
 struct JobPagesSource {
+  // On a standby, returns the answer that leads to the leader's page. It may be null.
+  std::function<std::optional<http::Response>(const http::Request&)> redirect;
   std::function<JobListing()> listing;
   // Also of jobs that only the history knows. kNotFound, kInvalidArgument; kPermissionDenied if `caller` may not see it.
   std::function<Result<history::JobRecord>(const std::string& id, const std::string& caller)> record;

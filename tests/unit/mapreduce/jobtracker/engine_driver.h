@@ -34,12 +34,14 @@ class EngineDriver {
   // A new process over the same journal. What was proposed and not settled is lost.
   void Start() {
     ++epoch;
+    engine.reset();
+    table = {};
+    for (size_t i = 0; i < journal.size(); ++i) table.Apply(i + 1, journal[i].first, Reread(journal[i].second));
     engine = std::make_unique<Engine>(Engine::Options{epoch, std::chrono::milliseconds(500), std::chrono::seconds(5), 3'600'000,
-                                                      "/staging", true, locality_wait, queues});
-    for (size_t i = 0; i < journal.size(); ++i) engine->Replay(i + 1, journal[i].first, Reread(journal[i].second));
+                                                      "/staging", true, locality_wait, queues}, table);
     engine->Propose(
         Started{engine->table().identifier() + 1, {engine->table().trackers().begin(), engine->table().trackers().end()}});
-    Settle();
+    Commit(engine->TakeFacts());
     engine->Begin(clock.Now());
     Settle();
   }
@@ -52,10 +54,13 @@ class EngineDriver {
       for (auto& command : engine->TakeCommands()) commands.push_back(std::move(command));
       for (auto& item : engine->TakeWork()) work.push_back(std::move(item));
       if (facts.empty()) return;
-      for (Fact& fact : facts) {
-        journal.emplace_back(epoch, Entry{clock.WallMillis(), std::move(fact)});
-        engine->Applied(journal.size(), epoch, Reread(journal.back().second));
-      }
+      Commit(std::move(facts));
+    }
+  }
+  void Commit(std::vector<Fact> facts) {
+    for (Fact& fact : facts) {
+      journal.emplace_back(epoch, Entry{clock.WallMillis(), std::move(fact)});
+      engine->Applied(journal.size(), epoch, Reread(journal.back().second));
     }
   }
 
@@ -134,6 +139,7 @@ class EngineDriver {
   std::vector<Queue> queues = *ParseQueues("");  // from the next Start on
   Duration locality_wait{};
   uint64_t memory = 0;  // of the trackers that register from now on
+  JobTable table;
   std::unique_ptr<Engine> engine;
   std::vector<std::pair<Term, Entry>> journal;
   std::vector<Command> commands;

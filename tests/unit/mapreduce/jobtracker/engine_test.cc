@@ -417,7 +417,7 @@ TEST(Engine, ForgetsFinishedJobsAfterTheHistoryAndTellsTrackersThatStillHaveThem
   d.Settle();
   d.Pass(std::chrono::hours(2));
   EXPECT_EQ(d.engine->table().Find(id), nullptr);
-  EXPECT_GT(d.engine->table().keep_from(), 0u);
+  EXPECT_TRUE(d.table.by_age().empty());
   d.instance_of[0] = 3;
   EXPECT_EQ(d.Register(0, {launch.second}), std::vector<std::string>{id});
 }

@@ -97,10 +97,10 @@ TEST(HotPartitions, AreJoinedOnceHoweverOftenThePublicationIsTried) {
   fs.SetFault([](std::string_view operation, const std::string&) {
     return operation == "publish" ? Unavailable("nobody answers") : OkStatus();
   });
-  EXPECT_EQ(PublishOnce(fs, publication).code(), Code::kUnavailable);
+  EXPECT_EQ(PublishOnce(fs, publication, "").code(), Code::kUnavailable);
   fs.SetFault({});
   for (int i = 0; i < 2; ++i) {  // and again, its answer being lost
-    EXPECT_TRUE(PublishOnce(fs, publication).ok()) << PublishOnce(fs, publication);
+    EXPECT_TRUE(PublishOnce(fs, publication, "").ok()) << PublishOnce(fs, publication, "");
     EXPECT_EQ(fs.Get("/out/part-0"), "abc");
   }
 }
@@ -111,7 +111,7 @@ TEST(HotPartitions, AreNotPublishedWithoutAPart) {
   fs.Put("/staging/jobs/j/c", "c");
   const Publication publication{
       "j", "", "/out", "/staging/jobs/j", 1, {{"/staging/jobs/j/a", {"/staging/jobs/j/b", "/staging/jobs/j/c"}}}, {}};
-  EXPECT_EQ(PublishOnce(fs, publication).code(), Code::kNotFound);
+  EXPECT_EQ(PublishOnce(fs, publication, "").code(), Code::kNotFound);
   EXPECT_FALSE(fs.Has("/out"));
 }
 

@@ -15,7 +15,13 @@ std::vector<TrackerSlots> ThreeNodes(uint32_t maps, uint32_t reduces) {
           {"node2", "host2", "/rack2", maps, reduces}};
 }
 
-WaitingJob JobOf(const PendingTasks& pending, const std::string& id = "job_1_1", uint32_t maps = 3, uint32_t done = 0) {
+std::vector<Assignment> ScheduleOn(const std::vector<TrackerSlots>& trackers, std::span<const WaitingJob> jobs) {
+  SlotTable table;
+  for (const TrackerSlots& tracker : trackers) table.Set(tracker);
+  return Schedule(table, jobs);
+}
+
+WaitingJob WaitingJobOf(const PendingTasks& pending, const std::string& id = "job_1_1", uint32_t maps = 3, uint32_t done = 0) {
   return {id, &pending, maps, done, {}};
 }
 
@@ -24,8 +30,8 @@ TEST(Scheduler, PrefersTheNodeThenTheRackThenAny) {
   pending.Add(TaskKind::kMap, 0, {"host2"}, {});
   pending.Add(TaskKind::kMap, 1, {"host0"}, {});
   pending.Add(TaskKind::kMap, 2, {"host0"}, {});
-  const std::vector<WaitingJob> jobs{JobOf(pending)};
-  const auto result = Schedule(ThreeNodes(1, 0), jobs);
+  const std::vector<WaitingJob> jobs{WaitingJobOf(pending)};
+  const auto result = ScheduleOn(ThreeNodes(1, 0), jobs);
   ASSERT_EQ(result.size(), 3u);
   std::map<uint32_t, Assignment> by_task;
   for (const auto& assignment : result) by_task[assignment.task.index] = assignment;
@@ -36,8 +42,8 @@ TEST(Scheduler, PrefersTheNodeThenTheRackThenAny) {
   EXPECT_EQ(by_task[2].locality, Locality::kRack);
   PendingTasks far;
   far.Add(TaskKind::kMap, 0, {"elsewhere"}, {});
-  const std::vector<WaitingJob> far_jobs{JobOf(far)};
-  EXPECT_EQ(Schedule(ThreeNodes(1, 0), far_jobs).at(0).locality, Locality::kAny);
+  const std::vector<WaitingJob> far_jobs{WaitingJobOf(far)};
+  EXPECT_EQ(ScheduleOn(ThreeNodes(1, 0), far_jobs).at(0).locality, Locality::kAny);
 }
 
 TEST(Scheduler, LeavesSlotsFreeThatAreFartherThanTheJobMayGo) {
@@ -45,64 +51,64 @@ TEST(Scheduler, LeavesSlotsFreeThatAreFartherThanTheJobMayGo) {
   pending.Add(TaskKind::kMap, 0, {"host0"}, {});
   pending.Add(TaskKind::kMap, 1, {"host0"}, {});
   pending.Add(TaskKind::kMap, 2, {"host0"}, {});
-  std::vector<WaitingJob> jobs{JobOf(pending)};
+  std::vector<WaitingJob> jobs{WaitingJobOf(pending)};
   jobs[0].farthest = Locality::kNode;
-  EXPECT_EQ(Schedule(ThreeNodes(1, 0), jobs).size(), 1u);
+  EXPECT_EQ(ScheduleOn(ThreeNodes(1, 0), jobs).size(), 1u);
   jobs[0].farthest = Locality::kRack;
-  EXPECT_EQ(Schedule(ThreeNodes(1, 0), jobs).size(), 2u);
+  EXPECT_EQ(ScheduleOn(ThreeNodes(1, 0), jobs).size(), 2u);
   jobs[0].farthest = Locality::kAny;
-  EXPECT_EQ(Schedule(ThreeNodes(1, 0), jobs).size(), 3u);
+  EXPECT_EQ(ScheduleOn(ThreeNodes(1, 0), jobs).size(), 3u);
 }
 
 TEST(Scheduler, DoesNotLetAJobWaitForInputThatNoTrackerHas) {
   PendingTasks pending;
   pending.Add(TaskKind::kMap, 0, {"elsewhere"}, {});
   pending.Add(TaskKind::kMap, 1, {}, {});
-  std::vector<WaitingJob> jobs{JobOf(pending)};
+  std::vector<WaitingJob> jobs{WaitingJobOf(pending)};
   jobs[0].farthest = Locality::kNode;
-  EXPECT_EQ(Schedule(ThreeNodes(1, 0), jobs).size(), 2u);
+  EXPECT_EQ(ScheduleOn(ThreeNodes(1, 0), jobs).size(), 2u);
 }
 
 TEST(Scheduler, ATaskNeedsAsManyFreeSlotsAsItSays) {
   PendingTasks pending;
   for (uint32_t i = 0; i < 4; ++i) pending.Add(TaskKind::kMap, i, {}, {});
-  std::vector<WaitingJob> jobs{JobOf(pending)};
+  std::vector<WaitingJob> jobs{WaitingJobOf(pending)};
   jobs[0].slots = 2;
-  EXPECT_EQ(Schedule(ThreeNodes(5, 0), jobs).size(), 4u);
-  EXPECT_EQ(Schedule(ThreeNodes(3, 0), jobs).size(), 3u) << "one slot of each node is of no use";
-  EXPECT_EQ(Schedule(ThreeNodes(1, 0), jobs).size(), 0u);
+  EXPECT_EQ(ScheduleOn(ThreeNodes(5, 0), jobs).size(), 4u);
+  EXPECT_EQ(ScheduleOn(ThreeNodes(3, 0), jobs).size(), 3u) << "one slot of each node is of no use";
+  EXPECT_EQ(ScheduleOn(ThreeNodes(1, 0), jobs).size(), 0u);
 }
 
 TEST(Scheduler, ATaskNeedsItsMemory) {
   constexpr uint64_t kGiB = 1 << 30;
   PendingTasks pending;
   for (uint32_t i = 0; i < 9; ++i) pending.Add(TaskKind::kMap, i, {}, {});
-  std::vector<WaitingJob> jobs{JobOf(pending)};
+  std::vector<WaitingJob> jobs{WaitingJobOf(pending)};
   auto trackers = ThreeNodes(4, 0);
   for (TrackerSlots& tracker : trackers) {
     tracker.free_memory = 8 * kGiB;
     tracker.slot_memory = 2 * kGiB;
   }
   jobs[0].memory = 3 * kGiB;
-  EXPECT_EQ(Schedule(trackers, jobs).size(), 6u) << "two of 3 GiB on each node";
+  EXPECT_EQ(ScheduleOn(trackers, jobs).size(), 6u) << "two of 3 GiB on each node";
   jobs[0].memory = kGiB;
-  EXPECT_EQ(Schedule(trackers, jobs).size(), 9u) << "no task takes less than its slot has";
+  EXPECT_EQ(ScheduleOn(trackers, jobs).size(), 9u) << "no task takes less than its slot has";
 }
 
 TEST(Scheduler, KeepsATrackerFreeForALargeTaskThatSmallOnesWouldAlwaysOvertake) {
   PendingTasks large, small;
   large.Add(TaskKind::kMap, 0, {}, {});
   for (uint32_t i = 0; i < 9; ++i) small.Add(TaskKind::kMap, i, {}, {});
-  std::vector<WaitingJob> jobs{JobOf(large, "job_1_1"), JobOf(small, "job_1_2")};
+  std::vector<WaitingJob> jobs{WaitingJobOf(large, "job_1_1"), WaitingJobOf(small, "job_1_2")};
   jobs[0].slots = 4;
   auto trackers = ThreeNodes(1, 0);
   trackers[1].free_maps = 3;
-  for (const auto& assignment : Schedule(trackers, jobs)) {
+  for (const auto& assignment : ScheduleOn(trackers, jobs)) {
     EXPECT_EQ(assignment.task.job, "job_1_2");
     EXPECT_NE(assignment.tracker, "node1");
   }
   trackers[1].free_maps = 4;
-  const auto result = Schedule(trackers, jobs);
+  const auto result = ScheduleOn(trackers, jobs);
   ASSERT_EQ(result.size(), 3u);
   EXPECT_EQ(result[0], (Assignment{{"job_1_1", TaskKind::kMap, 0}, "node1", Locality::kAny}));
 }
@@ -111,13 +117,13 @@ TEST(Scheduler, KeepsNoTrackerFreeThatCouldNeverHoldTheTask) {
   PendingTasks large, small;
   large.Add(TaskKind::kMap, 0, {}, {});
   for (uint32_t i = 0; i < 9; ++i) small.Add(TaskKind::kMap, i, {}, {});
-  std::vector<WaitingJob> jobs{JobOf(large, "job_1_1"), JobOf(small, "job_1_2")};
+  std::vector<WaitingJob> jobs{WaitingJobOf(large, "job_1_1"), WaitingJobOf(small, "job_1_2")};
   jobs[0].slots = 4;
   auto trackers = ThreeNodes(2, 0);
   trackers[0].maps = trackers[1].maps = 2;
   trackers[2].maps = 8;
   trackers[2].free_maps = 1;
-  const auto result = Schedule(trackers, jobs);
+  const auto result = ScheduleOn(trackers, jobs);
   EXPECT_EQ(result.size(), 4u) << "both slots of each small node";
   for (const auto& assignment : result) EXPECT_NE(assignment.tracker, "node2") << "only it has four slots";
 }
@@ -127,8 +133,8 @@ TEST(Scheduler, ServesJobsInOrderAndGivesTheRestToLaterOnes) {
   first.Add(TaskKind::kMap, 0, {}, {});
   first.Add(TaskKind::kMap, 1, {}, {});
   for (uint32_t i = 0; i < 5; ++i) second.Add(TaskKind::kMap, i, {}, {});
-  const std::vector<WaitingJob> jobs{JobOf(first, "job_1_1"), JobOf(second, "job_1_2")};
-  const auto result = Schedule(ThreeNodes(1, 0), jobs);
+  const std::vector<WaitingJob> jobs{WaitingJobOf(first, "job_1_1"), WaitingJobOf(second, "job_1_2")};
+  const auto result = ScheduleOn(ThreeNodes(1, 0), jobs);
   ASSERT_EQ(result.size(), 3u);
   EXPECT_EQ(std::count_if(result.begin(), result.end(), [](const auto& a) { return a.task.job == "job_1_1"; }), 2);
 }
@@ -136,9 +142,9 @@ TEST(Scheduler, ServesJobsInOrderAndGivesTheRestToLaterOnes) {
 TEST(Scheduler, SpreadsTasksOverTrackers) {
   PendingTasks pending;
   for (uint32_t i = 0; i < 3; ++i) pending.Add(TaskKind::kReduce, i, {}, {});
-  const std::vector<WaitingJob> jobs{JobOf(pending, "job_1_1", 0)};
+  const std::vector<WaitingJob> jobs{WaitingJobOf(pending, "job_1_1", 0)};
   std::set<std::string> used;
-  for (const auto& assignment : Schedule(ThreeNodes(0, 4), jobs)) used.insert(assignment.tracker);
+  for (const auto& assignment : ScheduleOn(ThreeNodes(0, 4), jobs)) used.insert(assignment.tracker);
   EXPECT_EQ(used.size(), 3u);
 }
 
@@ -151,31 +157,31 @@ TEST(Scheduler, StartsReducersWhenOneInTwentyMapsIsDone) {
   EXPECT_TRUE(ReducesMayStart(1000, 50));
   PendingTasks pending;
   pending.Add(TaskKind::kReduce, 0, {}, {});
-  const std::vector<WaitingJob> jobs{JobOf(pending, "job_1_1", 100, 4)};
-  EXPECT_TRUE(Schedule(ThreeNodes(1, 1), jobs).empty());
+  const std::vector<WaitingJob> jobs{WaitingJobOf(pending, "job_1_1", 100, 4)};
+  EXPECT_TRUE(ScheduleOn(ThreeNodes(1, 1), jobs).empty());
 }
 
 TEST(Scheduler, AvoidsTrackersOnWhichTheTaskFailedUnlessThereIsNoOther) {
   PendingTasks pending;
   pending.Add(TaskKind::kMap, 0, {"host0"}, {"node0"});
-  const std::vector<WaitingJob> jobs{JobOf(pending)};
-  const auto result = Schedule(ThreeNodes(1, 0), jobs);
+  const std::vector<WaitingJob> jobs{WaitingJobOf(pending)};
+  const auto result = ScheduleOn(ThreeNodes(1, 0), jobs);
   ASSERT_EQ(result.size(), 1u);
   EXPECT_NE(result[0].tracker, "node0");
   // The others are full, but alive: the task waits for them.
   auto full = ThreeNodes(1, 0);
   full[1].free_maps = full[2].free_maps = 0;
-  EXPECT_TRUE(Schedule(full, jobs).empty());
+  EXPECT_TRUE(ScheduleOn(full, jobs).empty());
   // Alone, the tracker that failed is better than none.
-  EXPECT_EQ(Schedule({full[0]}, jobs).size(), 1u);
+  EXPECT_EQ(ScheduleOn({full[0]}, jobs).size(), 1u);
 }
 
 TEST(Scheduler, AvoidsTrackersThatFailTheJob) {
   PendingTasks pending;
   for (uint32_t i = 0; i < 6; ++i) pending.Add(TaskKind::kMap, i, {"host1"}, {});
-  std::vector<WaitingJob> jobs{JobOf(pending)};
+  std::vector<WaitingJob> jobs{WaitingJobOf(pending)};
   jobs[0].unwanted = {"node1"};
-  for (const auto& assignment : Schedule(ThreeNodes(2, 0), jobs)) EXPECT_NE(assignment.tracker, "node1");
+  for (const auto& assignment : ScheduleOn(ThreeNodes(2, 0), jobs)) EXPECT_NE(assignment.tracker, "node1");
 }
 
 // Over random clusters and jobs: no slot twice, no task twice, nothing waits while a slot could take it.
@@ -201,12 +207,12 @@ TEST(Scheduler, KeepsItsRulesOnRandomClusters) {
       }
       const uint64_t reduces = random.Below(4);
       for (uint64_t i = 0; i < reduces; ++i) pending[j].Add(TaskKind::kReduce, static_cast<uint32_t>(i), {}, {});
-      jobs.push_back(JobOf(pending[j], "job_1_" + std::to_string(j), static_cast<uint32_t>(maps)));
+      jobs.push_back(WaitingJobOf(pending[j], "job_1_" + std::to_string(j), static_cast<uint32_t>(maps)));
     }
     std::set<TaskId> seen;
     std::map<std::string, TrackerSlots> left;
     for (const auto& tracker : trackers) left[tracker.name] = tracker;
-    for (const auto& assignment : Schedule(trackers, jobs)) {
+    for (const auto& assignment : ScheduleOn(trackers, jobs)) {
       EXPECT_TRUE(seen.insert(assignment.task).second);
       auto& slots = left.at(assignment.tracker);
       uint32_t& free = assignment.task.kind == TaskKind::kMap ? slots.free_maps : slots.free_reduces;
@@ -229,17 +235,17 @@ TEST(Scheduler, KeepsItsRulesOnRandomClusters) {
 TEST(Scheduler, RetriesOnTheSameTrackerWhenNoOtherCanTakeTheTask) {
   PendingTasks pending;
   pending.Add(TaskKind::kMap, 0, {}, {"node0"});
-  std::vector<WaitingJob> jobs{JobOf(pending)};
+  std::vector<WaitingJob> jobs{WaitingJobOf(pending)};
   auto trackers = ThreeNodes(0, 0);
   for (TrackerSlots& tracker : trackers) tracker.maps = 1;
   trackers[0].free_maps = 1;
   trackers[1].endless_maps = 1;
-  EXPECT_TRUE(Schedule(trackers, jobs).empty()) << "the task on node2 will end";
+  EXPECT_TRUE(ScheduleOn(trackers, jobs).empty()) << "the task on node2 will end";
   jobs[0].may_use_avoided = {true, false};
-  EXPECT_EQ(Schedule(trackers, jobs).at(0).tracker, "node0") << "the job has waited too long";
+  EXPECT_EQ(ScheduleOn(trackers, jobs).at(0).tracker, "node0") << "the job has waited too long";
   jobs[0].may_use_avoided = {};
   trackers[2].endless_maps = 1;
-  EXPECT_EQ(Schedule(trackers, jobs).at(0).tracker, "node0") << "streams hold all other slots";
+  EXPECT_EQ(ScheduleOn(trackers, jobs).at(0).tracker, "node0") << "streams hold all other slots";
 }
 
 }  // namespace

@@ -1,0 +1,72 @@
+#include "mapreduce/tasktracker/epoch_fence.h"
+
+#include <glog/logging.h>
+
+#include <algorithm>
+#include <charconv>
+
+#include "common/base/try.h"
+
+namespace tusk::mr::tasktracker {
+namespace {
+
+constexpr std::string_view kEpochFileHeader = "tusk-epoch 1\n";
+constexpr size_t kEpochDigits = 20;
+constexpr uint64_t kMaxEpochFileBytes = 4096;
+
+}  // namespace
+
+std::string EpochFileText(uint64_t epoch) {
+  const std::string digits = std::to_string(epoch);
+  return std::string(kEpochFileHeader) + std::string(kEpochDigits - digits.size(), '0') + digits + "\n";
+}
+
+Result<uint64_t> ParseEpochFile(std::string_view text) {
+  uint64_t epoch = 0;
+  const std::string_view digits = text.substr(std::min(text.size(), kEpochFileHeader.size()));
+  std::from_chars(digits.data(), digits.data() + digits.size(), epoch);
+  if (text != EpochFileText(epoch)) return Corruption("it does not hold an epoch");
+  return epoch;
+}
+
+EpochFence::EpochFence(std::unique_ptr<storage::File> file, uint64_t epoch, std::function<void()> raised)
+    : file_(std::move(file)), raised_(std::move(raised)), highest_(epoch), durable_(epoch) {}
+
+Result<std::unique_ptr<EpochFence>> EpochFence::Open(storage::Disk& disk, const std::string& path, std::function<void()> raised) {
+  if (disk.Stat(path).status().code() == Code::kNotFound) TUSK_TRY(storage::WriteFileAtomically(disk, path, EpochFileText(0)));
+  TUSK_ASSIGN(const std::string text, storage::ReadFile(disk, path, kMaxEpochFileBytes));
+  const Result<uint64_t> epoch = ParseEpochFile(text);
+  if (!epoch.ok()) return Corruption(path + " is damaged: " + epoch.status().message() + "; delete it, and start again");
+  TUSK_ASSIGN(auto file, disk.Open(path, storage::OpenMode::kReadWrite));
+  // The last process may have ended between its write and its sync.
+  TUSK_TRY(file->Sync());
+  return std::unique_ptr<EpochFence>(new EpochFence(std::move(file), *epoch, std::move(raised)));
+}
+
+Status EpochFence::CheckCurrent(uint64_t epoch) {
+  if (epoch >= highest_) return OkStatus();
+  const bool is_news = std::exchange(last_refused_, epoch) != epoch;
+  LOG_IF(INFO, is_news) << "refuses the JobTracker of epoch " << epoch << ", having seen epoch " << highest_;
+  return {Code::kStaleEpoch, "epoch " + std::to_string(epoch) + " has been replaced by epoch " + std::to_string(highest_)};
+}
+
+Task<Status> EpochFence::Obey(uint64_t epoch) {
+  TUSK_CO_TRY(CheckCurrent(epoch));
+  if (epoch > highest_) {
+    highest_ = epoch;
+    LOG(INFO) << "obeys the JobTracker of epoch " << epoch;
+    raised_();
+  }
+  if (epoch <= durable_) co_return OkStatus();
+  // Writes are queued in the order of their epochs, because only the highest gets here.
+  const Status saved = co_await writer_.Run([this, epoch]() -> Status {
+    const std::string text = EpochFileText(epoch);
+    TUSK_TRY(file_->WriteAt(0, std::as_bytes(std::span(text))));
+    return file_->Sync();
+  });
+  TUSK_CO_TRY(saved.WithContext("cannot store the JobTracker's epoch"));
+  durable_ = std::max(durable_, epoch);
+  co_return CheckCurrent(epoch);
+}
+
+}  // namespace tusk::mr::tasktracker
