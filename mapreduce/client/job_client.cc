@@ -151,7 +151,7 @@ class RemoteJobClient final : public JobClient {
         fs_(std::move(fs)),
         loop_("job-client"),
         client_(loop_, Options()),
- leader_(client_, std::move(jobtrackers)) {}
+        leader_(client_, std::move(jobtrackers)) {}
 
   ~RemoteJobClient() override { client_.Stop(); }
 
@@ -161,7 +161,8 @@ class RemoteJobClient final : public JobClient {
     const auto begin = std::chrono::steady_clock::now();
     for (;;) {
       // The token makes it the same submission each time: a JobTracker that restarts costs nobody a job, or a second one.
-      const auto reply = leader_.CallBlocking(kSubmit,
+      const auto reply = leader_.CallBlocking(
+          kSubmit,
           [&](auto request) {
             request.setToken(token);
             FillSpec(job, binary, user_, overrides_, request.initSpec());
@@ -209,7 +210,8 @@ class RemoteJobClient final : public JobClient {
   }
 
   Result<std::vector<JobStatus>> List(bool all) override {
-    const auto reply = leader_.CallBlocking(kListJobs, [all](auto request) { request.setAll(all); }, Within(kDeadline));
+    const auto reply = leader_.CallBlocking(
+        kListJobs, [all](auto request) { request.setAll(all); }, Within(kDeadline));
     if (!reply.ok()) return reply.status();
     std::vector<JobStatus> jobs;
     for (auto job : (*reply)->getJobs()) jobs.push_back(StatusOf(job));
@@ -217,7 +219,9 @@ class RemoteJobClient final : public JobClient {
   }
 
   Status Kill(const std::string& id) override {
-    return leader_.CallBlocking(kKillJob, [&id](auto request) { request.setId(id); }, Within(kDeadline))
+    return leader_
+        .CallBlocking(
+            kKillJob, [&id](auto request) { request.setId(id); }, Within(kDeadline))
         .status();
   }
 
@@ -230,14 +234,16 @@ class RemoteJobClient final : public JobClient {
   }
 
   Result<std::string> Record(const std::string& id) override {
-    const auto reply = leader_.CallBlocking(kJobRecord, [&id](auto request) { request.setId(id); }, Within(kDeadline));
+    const auto reply = leader_.CallBlocking(
+        kJobRecord, [&id](auto request) { request.setId(id); }, Within(kDeadline));
     if (!reply.ok()) return reply.status();
     const auto record = (*reply)->getRecord();
     return std::string(record.asChars().begin(), record.size());
   }
 
   Result<std::vector<AttemptInfo>> Attempts(const std::string& id) override {
-    const auto reply = leader_.CallBlocking(kAttempts, [&id](auto request) { request.setId(id); }, Within(kDeadline));
+    const auto reply = leader_.CallBlocking(
+        kAttempts, [&id](auto request) { request.setId(id); }, Within(kDeadline));
     if (!reply.ok()) return reply.status();
     static constexpr std::array<const char*, 5> kNames{"RUNNING", "COMMIT_PENDING", "SUCCEEDED", "FAILED", "KILLED"};
     std::vector<AttemptInfo> attempts;
@@ -256,7 +262,8 @@ class RemoteJobClient final : public JobClient {
   }
 
   Result<std::vector<TrackerStatus>> Trackers() override {
-    const auto reply = leader_.CallBlocking(kClusterStatus, [](auto) {}, Within(kDeadline));
+    const auto reply = leader_.CallBlocking(
+        kClusterStatus, [](auto) {}, Within(kDeadline));
     if (!reply.ok()) return reply.status();
     std::vector<TrackerStatus> trackers;
     for (auto from : (*reply)->getTrackers()) {
@@ -281,7 +288,8 @@ class RemoteJobClient final : public JobClient {
   };
   Result<JobStatus> Ask(const std::string& id, Question question, uint64_t* version, rpc::CallOptions options) {
     const uint64_t known = *version;
-    const auto reply = leader_.CallBlocking(kJobStatus,
+    const auto reply = leader_.CallBlocking(
+        kJobStatus,
         [&id, question, known](auto request) {
           request.setId(id);
           request.setWaitMs(question.wait_ms);

@@ -26,7 +26,8 @@ Result<std::optional<uint64_t>> InspectJournalDirectory(storage::Disk& disk, con
   if (has_journal) return std::optional(id.value_or(metadata::kUnknownCluster));
   const auto files = disk.List(directory);
   const auto is_remnant = [](const storage::FileInfo& file) {
-    return file.name == "identity" || file.name.ends_with(".seg") || file.name.ends_with(".spare") || file.name.ends_with(".snapshot");
+    return file.name == "identity" || file.name.ends_with(".seg") || file.name.ends_with(".spare") ||
+           file.name.ends_with(".snapshot");
   };
   if (!files.ok() || std::ranges::none_of(*files, is_remnant)) return std::optional<uint64_t>();
   return FailedPrecondition(directory + " has lost the file meta of its journal, so it is not a new directory; put the file " +
@@ -48,7 +49,8 @@ Result<std::unique_ptr<JobTracker>> StartOnKnownDirectory(const config::Config& 
   JobTracker::Surroundings surroundings;
   // An emptied directory can be filled again from the other JobTrackers.
   surroundings.may_found = marker.Check(found);
-  const bool has_peers = config.Get(kJobTrackerAddress).find(',') != std::string::npos || !config.Get(kJobTrackerOwnAddress).empty();
+  const bool has_peers =
+      config.Get(kJobTrackerAddress).find(',') != std::string::npos || !config.Get(kJobTrackerOwnAddress).empty();
   if (found || !has_peers) TUSK_TRY(surroundings.may_found);
   surroundings.cancelled = IsStopSignalPending;
   surroundings.reserve_bytes = config.Get(observe::kMetadataReserve);

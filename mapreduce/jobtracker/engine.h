@@ -95,7 +95,7 @@ class Engine {  // a function for each event
   // The jobs whose local files the tracker may delete.
   std::vector<std::string> Register(TrackerInfo info, const std::vector<AttemptId>& running,
                                     const std::vector<AttemptId>& finished_maps, TimePoint now, int64_t wall_ms,
- const RegistrationDetails& details = {});
+                                    const RegistrationDetails& details = {});
   // False: the tracker must register.
   bool Heartbeat(std::string_view tracker, uint64_t instance, const std::vector<AttemptUpdate>& updates, TimePoint now);
   CommitAnswer CanCommit(const AttemptId& attempt);  // kAskJournal: a CommitGranted was proposed; ask again once it is applied

@@ -14,7 +14,7 @@ constexpr size_t kDistinctFetchReporters = 2;  // or from as many reducers
 
 std::vector<std::string> Engine::Register(TrackerInfo info, const std::vector<AttemptId>& running,
                                           const std::vector<AttemptId>& finished_maps, TimePoint now, int64_t wall_ms,
- const RegistrationDetails& details) {
+                                          const RegistrationDetails& details) {
   const std::string name = info.name;
   const Tracker* known = trackers_.FindAlive(name);
   // The same request once more: its reply was lost. What was launched since is not in its lists.
@@ -176,7 +176,8 @@ void Engine::FetchFailed(const AttemptId& reducer, const AttemptId& map, const s
         std::ranges::count_if(running_.OfJob(job->id), [&](const AttemptId& id) { return job->Reads(id.task, map.task); }));
   }
   // While trackers are awaited, some readers may not be known yet.
-  const size_t needed = waiting_for_trackers() ? kDistinctFetchReporters : std::clamp<size_t>(readers, 1, kDistinctFetchReporters);
+  const size_t needed =
+      waiting_for_trackers() ? kDistinctFetchReporters : std::clamp<size_t>(readers, 1, kDistinctFetchReporters);
   const Tracker* tracker = trackers_.FindAlive(task->tracker);
   // A tracker that has not registered with this leader yet is judged when it does, or when the wait for it ends.
   if (tracker == nullptr && awaited_.contains(task->tracker)) return;

@@ -145,7 +145,8 @@ Result<LoadedTable> ReadSnapshot(storage::Disk& disk, const std::string& path) {
 Status AllowLogWithoutPrefix(storage::Disk& disk, const std::string& directory) {
   TUSK_ASSIGN(const auto snapshots, ListJobSnapshots(disk, directory));
   if (!snapshots.empty()) return OkStatus();
-  TUSK_ASSIGN(const std::string path, WriteUnfinishedSnapshot(disk, directory, 0, [](const EntryVisitor&) { return OkStatus(); }));
+  TUSK_ASSIGN(const std::string path,
+              WriteUnfinishedSnapshot(disk, directory, 0, [](const EntryVisitor&) { return OkStatus(); }));
   TUSK_TRY(disk.Rename(path, storage::JoinPath(directory, SnapshotName(0))));
   return disk.SyncDirectory(directory);
 }

@@ -116,16 +116,15 @@ Status Leadership::SweepStaging() {
 Task<void> Leadership::KeepStagingOpen() {
   bool was_open = false, has_warned = false;
   for (;;) {
-    const Status opened = co_await context_.pool.Run([this, was_open] {
-      return was_open ? SweepStaging() : context_.service.repair_staging();
-    });
+    const Status opened =
+        co_await context_.pool.Run([this, was_open] { return was_open ? SweepStaging() : context_.service.repair_staging(); });
     const bool away = IsRetryable(opened.code()) || opened.code() == Code::kDeadlineExceeded;
     if (!away) {
       is_staging_prepared_ = true;
       was_open = opened.ok();
-      LOG_IF(WARNING, !was_open && !has_warned) << "other users than this JobTracker's may not be able to submit jobs: " << opened
-                                                << "; let the superuser make " << context_.engine.staging
-                                                << " with mode 1777, or /tmp";
+      LOG_IF(WARNING, !was_open && !has_warned)
+          << "other users than this JobTracker's may not be able to submit jobs: " << opened << "; let the superuser make "
+          << context_.engine.staging << " with mode 1777, or /tmp";
       has_warned = !was_open;
     }
     const auto pause = was_open ? kStagingCheckInterval : away ? kStagingPause : kRightsPause;

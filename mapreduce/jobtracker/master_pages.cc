@@ -34,7 +34,8 @@ std::optional<http::Response> RedirectToLeader(JobMaster& master, const http::Re
     return master.leadership() != nullptr ? std::nullopt : std::optional(context.group.status());
   });
   if (!status) return std::nullopt;
-  const auto leader = std::ranges::find_if(status->members, [&](const auto& member) { return member.leads && member.id != status->id; });
+  const auto leader =
+      std::ranges::find_if(status->members, [&](const auto& member) { return member.leads && member.id != status->id; });
   if (leader == status->members.end() || leader->http_address.empty()) {
     std::string text = "this JobTracker does not lead, and knows no leader; see /status.json";
     for (const std::string& problem : status->problems) text += "\n" + problem;

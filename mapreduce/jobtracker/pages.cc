@@ -64,8 +64,7 @@ JobListing ListJobs(const Engine& engine, int64_t wall_ms) {
   for (auto at = jobs.rbegin(); at != jobs.rend() && listing.jobs.size() < kMaxJobs; ++at) {
     const Job& job = *at->second;
     listing.jobs.push_back({SummaryOf(engine, job), engine.ProgressOf(job, TaskKind::kMap),
-                            engine.ProgressOf(job, TaskKind::kReduce),
-                            engine.running().CountOfJob(job.id)});
+                            engine.ProgressOf(job, TaskKind::kReduce), engine.running().CountOfJob(job.id)});
   }
   listing.more_jobs = jobs.size() - listing.jobs.size();
   const auto aside = engine.trackers().SetAside(wall_ms);

@@ -48,7 +48,8 @@ void AddJobTrackerMethods(rpc::Server& server, observe::Metrics& metrics, JobMas
   measured(kGetJob, OnLeader(master, &Service::GetJob));
   measured(rpc::ForDaemons(kCanCommit), OnLeader(master, &Service::CanCommit));
   measured(rpc::ForDaemons(kFetchFailed), OnLeader(master, &Service::FetchFailed));
-  measured(kTrackerRegister, [&trackers](const CallContext&, auto request, auto reply) { return trackers.Register(request, reply); });
+  measured(kTrackerRegister,
+           [&trackers](const CallContext&, auto request, auto reply) { return trackers.Register(request, reply); });
   measured(kTrackerHeartbeat,
            [&trackers](const CallContext&, auto request, auto reply) { return trackers.Heartbeat(request, reply); });
   server.Handle(kBackUpJournal,

@@ -36,7 +36,8 @@ void RunningAttempts::CountProgress(const AttemptId& id, float progress) {
   Totals& totals = counts_.find(id.task.job)->second[static_cast<size_t>(id.task.kind)];
   totals.progress -= attempt.counted_progress;
   // The number comes from user code, and may be NaN.
-  attempt.counted_progress = progress > 0 ? static_cast<uint32_t>(static_cast<double>(std::min(progress, 1.0F)) * kProgressOfTask) : 0;
+  attempt.counted_progress =
+      progress > 0 ? static_cast<uint32_t>(static_cast<double>(std::min(progress, 1.0F)) * kProgressOfTask) : 0;
   totals.progress += attempt.counted_progress;
 }
 

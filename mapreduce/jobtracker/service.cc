@@ -36,8 +36,8 @@ std::string CallerOf(const rpc::CallContext& call) { return call.identity == nul
 
 }  // namespace
 
-Service::Service(Options options, uint64_t identifier, LoopThread& loop, Shell& shell, WorkerPool& pool, JobFinisher::FileSystemSource source,
-                 JobAccess& access)
+Service::Service(Options options, uint64_t identifier, LoopThread& loop, Shell& shell, WorkerPool& pool,
+                 JobFinisher::FileSystemSource source, JobAccess& access)
     : options_(std::move(options)),
       identifier_(identifier),
       shell_(shell),
@@ -70,7 +70,8 @@ Task<Status> Service::ClusterStatus(const rpc::CallContext&, wire::ClusterStatus
   co_return OkStatus();
 }
 
-Task<Status> Service::GetJob(const rpc::CallContext& call, wire::GetJobRequest::Reader request, wire::GetJobReply::Builder reply) {
+Task<Status> Service::GetJob(const rpc::CallContext& call, wire::GetJobRequest::Reader request,
+                             wire::GetJobReply::Builder reply) {
   const std::string id = Str(request.getId());
   const Status allowed = co_await CheckOwner(call, id, "see");
   TUSK_CO_TRY(allowed);
@@ -254,7 +255,8 @@ Task<Status> Service::KillJob(const rpc::CallContext& call, wire::KillJobRequest
   co_return OkStatus();
 }
 
-Task<Status> Service::SetPriority(const rpc::CallContext& call, wire::SetPriorityRequest::Reader request, wire::SetPriorityReply::Builder) {
+Task<Status> Service::SetPriority(const rpc::CallContext& call, wire::SetPriorityRequest::Reader request,
+                                  wire::SetPriorityReply::Builder) {
   const std::string id = Str(request.getId());
   const Status allowed = co_await CheckOwner(call, id, "change");
   if (allowed.code() != Code::kNotFound) TUSK_CO_TRY(allowed);  // The engine words that error.
@@ -280,7 +282,8 @@ Task<Status> Service::JobRecord(const rpc::CallContext& call, wire::JobRecordReq
   co_return OkStatus();
 }
 
-Task<Status> Service::CanCommit(const rpc::CallContext&, wire::CanCommitRequest::Reader request, wire::CanCommitReply::Builder reply) {
+Task<Status> Service::CanCommit(const rpc::CallContext&, wire::CanCommitRequest::Reader request,
+                                wire::CanCommitReply::Builder reply) {
   TUSK_CO_ASSIGN(const AttemptId attempt, FromWire(request.getAttempt()));
   CommitAnswer answer = shell_.engine().CanCommit(attempt);
   if (answer == CommitAnswer::kAskJournal) {
@@ -298,7 +301,8 @@ Task<Status> Service::CanCommit(const rpc::CallContext&, wire::CanCommitRequest:
   co_return OkStatus();
 }
 
-Task<Status> Service::MapEvents(const rpc::CallContext&, wire::MapEventsRequest::Reader request, wire::MapEventsReply::Builder reply) {
+Task<Status> Service::MapEvents(const rpc::CallContext&, wire::MapEventsRequest::Reader request,
+                                wire::MapEventsReply::Builder reply) {
   const std::string id = Str(request.getJob());
   const uint32_t from = request.getFrom();
   const TimePoint deadline = WaitDeadline(shell_.clock(), request.getWaitMs());
@@ -324,7 +328,8 @@ Task<Status> Service::MapEvents(const rpc::CallContext&, wire::MapEventsRequest:
   co_return OkStatus();
 }
 
-Task<Status> Service::FetchFailed(const rpc::CallContext&, wire::FetchFailedRequest::Reader request, wire::FetchFailedReply::Builder) {
+Task<Status> Service::FetchFailed(const rpc::CallContext&, wire::FetchFailedRequest::Reader request,
+                                  wire::FetchFailedReply::Builder) {
   TUSK_CO_ASSIGN(const AttemptId reducer, FromWire(request.getReducer()));
   TUSK_CO_ASSIGN(const AttemptId map, FromWire(request.getMap()));
   shell_.engine().FetchFailed(reducer, map, Str(request.getMessage()));

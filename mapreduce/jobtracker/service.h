@@ -31,8 +31,8 @@ class Service {
     std::function<Status()> check_room{};
   };
   // `identifier` is the middle part of the ids of this term's jobs.
-  Service(Options options, uint64_t identifier, LoopThread& loop, Shell& shell, WorkerPool& pool, JobFinisher::FileSystemSource source,
-          JobAccess& access);
+  Service(Options options, uint64_t identifier, LoopThread& loop, Shell& shell, WorkerPool& pool,
+          JobFinisher::FileSystemSource source, JobAccess& access);
   // Returns whether no job has this id and none will get it, as after a submission that failed or was cut off by a crash.
   bool IsAbandonedId(const std::string& id) const;
 
@@ -41,14 +41,16 @@ class Service {
   Task<Status> JobStatus(const rpc::CallContext& call, wire::JobStatusRequest::Reader request,
                          wire::JobStatusReply::Builder reply);
   Task<Status> KillJob(const rpc::CallContext& call, wire::KillJobRequest::Reader request, wire::KillJobReply::Builder);
-  Task<Status> SetPriority(const rpc::CallContext& call, wire::SetPriorityRequest::Reader request, wire::SetPriorityReply::Builder);
+  Task<Status> SetPriority(const rpc::CallContext& call, wire::SetPriorityRequest::Reader request,
+                           wire::SetPriorityReply::Builder);
   Task<Status> JobRecord(const rpc::CallContext& call, wire::JobRecordRequest::Reader request,
                          wire::JobRecordReply::Builder reply);
   Task<Status> CanCommit(const rpc::CallContext&, wire::CanCommitRequest::Reader request, wire::CanCommitReply::Builder reply);
   Task<Status> MapEvents(const rpc::CallContext&, wire::MapEventsRequest::Reader request, wire::MapEventsReply::Builder reply);
   Task<Status> FetchFailed(const rpc::CallContext&, wire::FetchFailedRequest::Reader request, wire::FetchFailedReply::Builder);
   Task<Status> Attempts(const rpc::CallContext& call, wire::AttemptsRequest::Reader request, wire::AttemptsReply::Builder reply);
-  Task<Status> ClusterStatus(const rpc::CallContext&, wire::ClusterStatusRequest::Reader, wire::ClusterStatusReply::Builder reply);
+  Task<Status> ClusterStatus(const rpc::CallContext&, wire::ClusterStatusRequest::Reader,
+                             wire::ClusterStatusReply::Builder reply);
   Task<Status> GetJob(const rpc::CallContext& call, wire::GetJobRequest::Reader request, wire::GetJobReply::Builder reply);
 
  private:

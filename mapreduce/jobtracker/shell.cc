@@ -86,7 +86,8 @@ void Shell::Do(const JobWork& work) {
     finisher_.Publish(PublicationOf(*job, engine_.epoch(), staging_), work.is_inherited);
     return;
   }
-  LOG_IF(INFO, !work.is_inherited) << work.job << " has ended: " << JobPhaseName(job->phase) << (job->failure.empty() ? "" : ", " + job->failure);
+  LOG_IF(INFO, !work.is_inherited) << work.job << " has ended: " << JobPhaseName(job->phase)
+                                   << (job->failure.empty() ? "" : ", " + job->failure);
   std::vector<net::Endpoint> trackers;
   for (const std::string& name : work.trackers) {
     const Tracker* tracker = engine_.trackers().FindAlive(name);

@@ -49,7 +49,8 @@ TrackerInfo InfoOf(wire::TrackerRegisterRequest::Reader request) {
 
 RegistrationDetails DetailsOf(wire::TrackerRegisterRequest::Reader request) {
   RegistrationDetails details;
-  for (const uint64_t ms : request.getRunningMs()) details.running_ms.push_back(static_cast<int64_t>(std::min(ms, kMaxAttemptAgeMs)));
+  for (const uint64_t ms : request.getRunningMs())
+    details.running_ms.push_back(static_cast<int64_t>(std::min(ms, kMaxAttemptAgeMs)));
   for (const auto job : request.getJobs()) {
     if (IsJobId(Str(job))) details.jobs.push_back(Str(job));
   }
@@ -98,7 +99,8 @@ Task<Status> TrackerService::Register(wire::TrackerRegisterRequest::Reader reque
     co_return OkStatus();
   }
   Engine& engine = leadership->engine();
-  const auto forget = engine.Register(info, running, finished, context.clock.Now(), context.clock.WallMillis(), DetailsOf(request));
+  const auto forget =
+      engine.Register(info, running, finished, context.clock.Now(), context.clock.WallMillis(), DetailsOf(request));
   reply.setEpoch(engine.epoch());
   auto list = reply.initForgetJobs(static_cast<unsigned>(forget.size()));
   for (unsigned i = 0; i < list.size(); ++i) list.set(i, forget[i]);
@@ -106,7 +108,8 @@ Task<Status> TrackerService::Register(wire::TrackerRegisterRequest::Reader reque
   co_return OkStatus();
 }
 
-Task<Status> TrackerService::Heartbeat(wire::TrackerHeartbeatRequest::Reader request, wire::TrackerHeartbeatReply::Builder reply) {
+Task<Status> TrackerService::Heartbeat(wire::TrackerHeartbeatRequest::Reader request,
+                                       wire::TrackerHeartbeatReply::Builder reply) {
   const MasterContext& context = master_.context();
   const std::string name = Str(request.getName());
   TUSK_CO_ASSIGN(const std::vector<AttemptUpdate> updates, UpdatesOf(request));
@@ -124,8 +127,8 @@ Task<Status> TrackerService::Heartbeat(wire::TrackerHeartbeatRequest::Reader req
   }
   const bool known = leadership->engine().Heartbeat(name, request.getInstance(), updates, context.clock.Now());
   // Answered only when what ended is in the journal: until then the tracker keeps, and repeats, its report.
-  const bool ended = std::ranges::any_of(
-      updates, [](const AttemptUpdate& update) { return update.state >= AttemptUpdate::State::kSucceeded; });
+  const bool ended =
+      std::ranges::any_of(updates, [](const AttemptUpdate& update) { return update.state >= AttemptUpdate::State::kSucceeded; });
   if (known && ended) {
     const Status journaled = co_await leadership->shell().PumpAndWait();
     TUSK_CO_TRY(journaled);

@@ -41,7 +41,8 @@ class JobQuestions {
   ~JobQuestions() { client_.Stop(); }
 
   Result<JobDescription> Description() {
-    TUSK_ASSIGN(const auto reply, leader_.CallBlocking(kGetJob, [this](auto request) { request.setId(job_); }, Patient()));
+    TUSK_ASSIGN(const auto reply, leader_.CallBlocking(
+                                      kGetJob, [this](auto request) { request.setId(job_); }, Patient()));
     return FromWire(reply->getSpec());
   }
 
@@ -58,7 +59,8 @@ class JobQuestions {
 
   // Of every map that is done, where its output lies; none when the job has ended: its TaskTrackers have forgotten it.
   Result<std::vector<MapEvent>> MapOutput(size_t maps) {
-    TUSK_ASSIGN(const auto status, leader_.CallBlocking(kJobStatus, [this](auto request) { request.setId(job_); }, Patient()));
+    TUSK_ASSIGN(const auto status, leader_.CallBlocking(
+                                       kJobStatus, [this](auto request) { request.setId(job_); }, Patient()));
     if (status->getStatus().getState() != wire::JobState::RUNNING) return std::vector<MapEvent>();
     std::map<uint32_t, MapEvent> newest;
     for (uint32_t from = 0;;) {

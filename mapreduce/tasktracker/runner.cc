@@ -31,8 +31,8 @@ FetchedJob Flatten(wire::JobSpec::Reader spec) {
 
 }  // namespace
 
-Runner::Runner(Options options, LoopThread& loop, TaskGroup& tasks, WorkerPool& pool, const JobTrackers& jobtrackers, JobFiles& files,
-               AttemptTable& table, const Clock& clock, FileSystemSource source, std::function<void()> news)
+Runner::Runner(Options options, LoopThread& loop, TaskGroup& tasks, WorkerPool& pool, const JobTrackers& jobtrackers,
+               JobFiles& files, AttemptTable& table, const Clock& clock, FileSystemSource source, std::function<void()> news)
     : options_(std::move(options)),
       loop_(loop),
       tasks_(tasks),

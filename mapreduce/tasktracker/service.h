@@ -17,8 +17,8 @@ namespace tusk::mr::tasktracker {
 
 class Service {
  public:
-  Service(const JobTrackers& jobtrackers, EpochFence& fence, AttemptTable& table, JobFiles& files, Runner& runner, const Clock& clock,
-          std::function<void()> news);
+  Service(const JobTrackers& jobtrackers, EpochFence& fence, AttemptTable& table, JobFiles& files, Runner& runner,
+          const Clock& clock, std::function<void()> news);
   void AddTo(rpc::Server& server);
 
  private:

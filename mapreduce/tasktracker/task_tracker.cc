@@ -206,8 +206,7 @@ void TaskTracker::Impl::AddPages() {
   pages.title = "TaskTracker " + config.Get(dfs::kNodeName);
   pages.metrics = &metrics;
   pages.ready = [this]() -> Status {
-    const Status contact =
-        loop.CallBlocking([this] { return jobtrackers->contact(); });
+    const Status contact = loop.CallBlocking([this] { return jobtrackers->contact(); });
     return contact.WithContext("no contact with the JobTracker at " + config.Get(kJobTrackerAddress));
   };
   // The front page is made from this, without a look at who asks.

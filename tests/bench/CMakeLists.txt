@@ -9,6 +9,7 @@ tusk_binary(namenode_state_bench SOURCES namenode_state_bench.cc
 tusk_binary(block_map_bench SOURCES block_map_bench.cc DEPS tusk::common_cli tusk::dfs_namenode)
 tusk_binary(job_latency_bench SOURCES job_latency_bench.cc
   DEPS tusk::common_cli tusk::common_config tusk::common_observe tusk::common_security tusk::dfs_client tusk::mapreduce_client)
+tusk_binary(jobtracker_scale SOURCES jobtracker_scale.cc DEPS tusk::common_cli tusk::mapreduce_jobtracker_engine)
 tusk_binary(observe_bench SOURCES observe_bench.cc DEPS tusk::common_observe)
 tusk_binary(tight_wordcount SOURCES tight_wordcount.cc)
 tusk_binary(tight_sort SOURCES tight_sort.cc)

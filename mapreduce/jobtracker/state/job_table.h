@@ -62,7 +62,7 @@ class JobTable {
   Job* Get(std::string_view id);
   static TaskState* GetTask(Job* job, const TaskId& id);
   void CountFailure(const Entry& entry, Job& job, TaskState& task, const AttemptId& id, const std::string& tracker,
-                           const std::string& message);
+                    const std::string& message);
   void Finish(const Entry& entry, Job& job, JobPhase phase, std::string failure);
   static void CommitWhenAllDone(Job& job);
   static void DivideHotPartitions(Job& job);
@@ -73,7 +73,7 @@ class JobTable {
   std::map<uint64_t, Job*> unfinished_;
   std::set<std::string> trackers_;
   uint64_t identifier_ = 0;
-  LogIndex index_ = 0;          // being applied
+  LogIndex index_ = 0;  // being applied
   Term term_ = 0;
 };
 

@@ -34,7 +34,8 @@ void AddJobPages(http::HttpServer& server, JobPagesSource source) {
   http::AddPageFiles(server, http::JobTrackerPageFiles());
   const auto redirect = [ask = source.redirect](const http::Request& request) { return ask ? ask(request) : std::nullopt; };
   server.Route("GET", "/", [redirect, listing = source.listing](const http::Request& request) {
-    if (request.path != "/") return http::Response::Error(404, "there is no page " + request.path + "; / lists what this server has");
+    if (request.path != "/")
+      return http::Response::Error(404, "there is no page " + request.path + "; / lists what this server has");
     if (auto elsewhere = redirect(request)) return *std::move(elsewhere);
     return Html(JobListPage(listing()));
   });

@@ -2,7 +2,7 @@ tusk_binary(unruly_job SOURCES unruly_job.cc DEPS tusk::mapreduce)
 tusk_binary(wait_job SOURCES wait_job.cc DEPS tusk::mapreduce)
 tusk_test(mapreduce_sandbox_test SOURCES sandbox_test.cc DEPS tusk::mapreduce_tasktracker LABELS integration)
 tusk_test(mapreduce_integration_test
-  SOURCES examples_test.cc history_test.cc hot_partition_test.cc jobs_test.cc outputs_test.cc same_bytes_test.cc stages_test.cc streaming_job_test.cc unruly_jobs_test.cc
+  SOURCES examples_test.cc failover_test.cc history_test.cc hot_partition_test.cc jobs_test.cc outputs_test.cc same_bytes_test.cc stages_test.cc streaming_job_test.cc unruly_jobs_test.cc
           watch_test.cc
   DEPS tusk::mapreduce_commands tusk::mapreduce_jobtracker tusk::mapreduce_task tusk::mapreduce_tasktracker tusk::tests_mini_cluster
   LABELS integration TIMEOUT 600)

@@ -67,6 +67,15 @@ class JobCluster {
     address_ = jobtracker_->endpoint().ToString();
   }
   void StopJobTracker() { jobtracker_.reset(); }
+  // Restarts the TaskTrackers and the client for JobTrackers that the test runs itself.
+  void UseJobTrackers(std::string addresses) {
+    address_ = std::move(addresses);
+    for (int i = 0; i < static_cast<int>(trackers_.size()); ++i) {
+      StopTracker(i);
+      StartTracker(i);
+    }
+    client_ = std::move(*JobClient::Connect(ConfigOf(0), nullptr));
+  }
   void DeleteJournal() { std::filesystem::remove_all(folder_ + "/jobtracker"); }
   void StartTracker(int index) {
     auto started = TaskTracker::Start(ConfigOf(index));
@@ -134,6 +143,8 @@ class JobCluster {
   }
 
   dfs::FileSystem& fs() { return dfs_->filesystem(); }
+  const std::string& folder() const { return folder_; }
+  TaskTracker& tracker(size_t index) { return *trackers_[index]; }
   JobClient& client() { return *client_; }
   config::Config config() const { return ConfigOf(0); }
   std::string page(const std::string& path) const { return "http://" + jobtracker_->http_endpoint().ToString() + path; }

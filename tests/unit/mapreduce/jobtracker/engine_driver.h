@@ -38,7 +38,8 @@ class EngineDriver {
     table = {};
     for (size_t i = 0; i < journal.size(); ++i) table.Apply(i + 1, journal[i].first, Reread(journal[i].second));
     engine = std::make_unique<Engine>(Engine::Options{epoch, std::chrono::milliseconds(500), std::chrono::seconds(5), 3'600'000,
-                                                      "/staging", true, locality_wait, queues}, table);
+                                                      "/staging", true, locality_wait, queues},
+                                      table);
     engine->Propose(
         Started{engine->table().identifier() + 1, {engine->table().trackers().begin(), engine->table().trackers().end()}});
     Commit(engine->TakeFacts());
