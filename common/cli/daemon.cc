@@ -27,6 +27,11 @@ void Drain(const sigset_t& ends) {
 
 }  // namespace
 
+bool IsAskedToStop() {
+  sigset_t pending;
+  return sigpending(&pending) == 0 && (sigismember(&pending, SIGTERM) == 1 || sigismember(&pending, SIGINT) == 1);
+}
+
 int RunDaemon(std::string_view program, const std::function<Result<std::function<void()>>()>& start) {
   sigset_t ends;
   sigemptyset(&ends);

@@ -15,4 +15,7 @@ namespace tusk::cli {
 // error). systemd is told when it serves, and when it stops (service_manager.h). A second signal during the stop ends the process at once.
 int RunDaemon(std::string_view program, const std::function<Result<std::function<void()>>()>& start);
 
+// For a `start` that waits for long: whether a signal to stop has come.
+bool IsAskedToStop();
+
 }  // namespace tusk::cli

@@ -1,5 +1,5 @@
-// Live settings lie in a file, not in the NameNode's log: they are needed before the log is open, and can be mended while no
-// NameNode runs.
+// Live settings are stored in a file, because they are needed before the NameNode's log is open. A group of NameNodes also
+// replicates the text of that file.
 #include "common/config/live_settings.h"
 
 #include <glog/logging.h>
@@ -176,6 +176,23 @@ Status LiveSettings::Set(const std::string& name, const std::optional<std::strin
     values.erase(name);
   }
   return Store(std::move(values), author);
+}
+
+std::string LiveSettings::Text() const {
+  const std::vector<LiveVersion> versions = Versions();
+  return versions.empty() ? std::string() : ToToml(versions);
+}
+
+Status LiveSettings::Replace(const std::string& text) {
+  const std::lock_guard changing(changing_);
+  TUSK_ASSIGN(std::vector<LiveVersion> versions, ParseLiveVersions(text, path_));
+  {
+    const std::lock_guard lock(mutex_);
+    if (versions == versions_) return OkStatus();
+    versions_ = std::move(versions);
+    Take();
+  }
+  return storage::WriteFileAtomically(disk_, path_, text);
 }
 
 Status LiveSettings::RollBack(uint64_t version, const Author& author) {

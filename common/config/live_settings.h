@@ -53,6 +53,11 @@ class LiveSettings {
   // kNotFound: there is no such version (any more). 0: as configured.
   Status RollBack(uint64_t version, const Author& author);
 
+  // For a daemon with standbys: all versions as the text of the file, which is empty if nothing was ever set.
+  std::string Text() const;
+  // Takes the Text of another daemon. If the file cannot be written, the error says so, and the values are in use nevertheless.
+  Status Replace(const std::string& text);
+
  private:
   LiveSettings(storage::Disk& disk, std::string path, const Config& configured)
       : disk_(disk), path_(std::move(path)), configured_(configured), now_(configured) {}

@@ -33,8 +33,12 @@ int RunNameNode(const config::Config& config) {
     const std::string directory = config.Get(kNameNodeDir);
     TUSK_ASSIGN(const auto found, namenode::StorageFolder::Inspect(storage::Disk::Posix(), directory));
     TUSK_ASSIGN(auto marker, metadata::DirectoryMarker::Open(storage::Disk::Posix(), metadata::kNameNodeRole, directory));
-    TUSK_TRY(marker.Check(found));
-    TUSK_ASSIGN(std::shared_ptr<NameNode> namenode, NameNode::Start(config, add_pages, config.Get(observe::kMetadataReserve)));
+    NameNode::Options options{.more_pages = add_pages, .reserve_bytes = config.Get(observe::kMetadataReserve)};
+    options.may_start_empty = marker.Check(found);
+    options.cancelled = cli::IsAskedToStop;
+    // With peers, a directory that was lost is filled from them.
+    if (found || config.Get(kNameNodeAddress).find(',') == std::string::npos) TUSK_TRY(options.may_start_empty);
+    TUSK_ASSIGN(std::shared_ptr<NameNode> namenode, NameNode::StartWith(config, options));
     marker.Record(namenode->cluster_id());
     return std::function<void()>([namenode, gateway] { namenode->Stop(); });
   });

@@ -1,4 +1,4 @@
-add_subdirectory(journal)
+add_subdirectory(edits)
 add_subdirectory(records)
 find_package(PkgConfig REQUIRED)
 pkg_check_modules(zstd REQUIRED IMPORTED_TARGET libzstd)
@@ -14,7 +14,7 @@ tusk_batches(apart dfs_namenode_planted SOURCES ${planted})
 # Each operation has a file of its own: a new one is built without a word here.
 file(GLOB operations RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} CONFIGURE_DEPENDS ops/*.cc)
 list(REMOVE_ITEM operations ${planted})
-# One library: the folders below are parts of one state machine. namespace/ and journal/ know nothing of the wire; ops/ joins all.
+# One library: the folders below are parts of one state machine. namespace/ and edits/ know nothing of the wire; ops/ joins all.
 tusk_library(dfs_namenode
   SOURCES
     access_times.cc
@@ -24,7 +24,9 @@ tusk_library(dfs_namenode
     host_lists.cc
     lease_table.cc
     live_options.cc
+    member.cc
     namenode.cc
+    operator_state.cc
     recent_events.cc
     policy_satisfier.cc
     reclaimer.cc
@@ -63,13 +65,14 @@ tusk_library(dfs_namenode
     blocks/typed_placement.cc
     blocks/unfinished_replicas.cc
     blocks/write_targets.cc
+    edits/edit_codec.cc
+    edits/proposals.cc
     image/image_folder.cc
     image/image_reader.cc
     image/image_writer.cc
     image/restore.cc
     image/snapshots.cc
     image/state_recovery.cc
-    journal/journal.cc
     namespace/acl.cc
     namespace/delta_keys.cc
     namespace/entry_arena.cc
@@ -91,4 +94,4 @@ tusk_library(dfs_namenode
   DEPS
     tusk::common_base tusk::common_config tusk::common_http tusk::common_metadata tusk::common_observe tusk::common_rpc tusk::common_runtime
     tusk::common_security
-    tusk::common_storage tusk::coordination_log tusk::dfs_namenode_edit tusk::dfs_namenode_records tusk::dfs_protocol PkgConfig::zstd)
+    tusk::common_storage tusk::coordination_log tusk::coordination_master tusk::dfs_namenode_edit tusk::dfs_namenode_records tusk::dfs_protocol PkgConfig::zstd)

@@ -25,11 +25,14 @@ Status Apply(Transaction& tx, const EditContext& context, EditOf<EditKind::SET_A
   return OkStatus();
 }
 
-void AccessTimes::Note(const Core& core, InodeId file, const Inode& inode) {
+Status AccessTimes::Note(const Core& core, InodeId file, const Inode& inode) {
   const int64_t precision = core.options.access_time_precision.count();
-  if (precision == 0 || core.clock.WallMillis() - inode.accessed_ms <= precision) return;
-  if (core.safe_mode.on() || read_.size() >= kMaxNoted) return;
-  if (core.state->view().Look(InodeKey(file))) read_.insert(file);  // else it is read in a snapshot
+  if (precision == 0 || core.clock.WallMillis() - inode.accessed_ms <= precision) return OkStatus();
+  if (core.safe_mode.on() || read_.size() >= kMaxNoted) return OkStatus();
+  if (!core.state->view().Look(InodeKey(file))) return OkStatus();  // It is read in a snapshot.
+  if (!core.leads()) return core.replication.NotLeader();
+  read_.insert(file);
+  return OkStatus();
 }
 
 Task<void> AccessTimes::Write(Core& core) {

@@ -16,8 +16,8 @@ class Core;
 
 class AccessTimes {
  public:
-  // Somebody begins to read this file.
-  void Note(const Core& core, InodeId file, const Inode& inode);
+  // Somebody begins to read this file. kNotLeader: its time is due, and only the leader can record that.
+  Status Note(const Core& core, InodeId file, const Inode& inode);
   // Proposes what is noted, in entries of bounded work. Not in safe mode.
   Task<void> Write(Core& core);
 

@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "dfs/namenode/image/snapshots.h"
+#include "dfs/namenode/member.h"
 #include "dfs/namenode/ops/operation.h"
 #include "dfs/namenode/storage_folder.h"
 
@@ -32,15 +33,9 @@ Task<Status> AdmitBackup(Core& core, const CallContext& call, std::string user) 
 
 // Returns the index of an image that holds everything acknowledged so far.
 Task<Result<coordination::LogIndex>> SaveImageForBackup(Core& core) {
-  const coordination::LogIndex acknowledged = core.state->applied();
-  // An image has only what was flushed, and a flush does not start while the previous one runs. So two may be needed.
-  while (true) {
-    if (core.safe_mode.disk_full()) co_return Status(Code::kNoSpace, "no image can be written: " + core.safe_mode.reason());
-    const Result<SavedImage> saved = co_await core.snapshots->Save();
-    if (saved.status().code() == Code::kUnavailable) co_return Aborted(saved.status().message());
-    if (!saved.ok()) co_return saved.status();
-    if (saved->applied >= acknowledged) co_return saved->applied;
-  }
+  if (core.safe_mode.disk_full()) co_return Status(Code::kNoSpace, "no image can be written: " + core.safe_mode.reason());
+  TUSK_CO_ASSIGN(const SavedImage saved, co_await core.snapshots->SaveAtLeast(core.state->applied()));
+  co_return saved.applied;
 }
 
 struct ImageChunk {
@@ -69,8 +64,14 @@ Result<ImageChunk> ReadImageChunk(const StorageFolder& folder, coordination::Log
   return chunk;
 }
 
-Task<Status> SendImageChunk(Core& core, const StorageFolder& folder, WorkerPool& pool, const CallContext& call,
+Task<Status> SendImageChunk(Member& member, const StorageFolder& folder, WorkerPool& pool, const CallContext& call,
                             BackupRequest request, BackupReply reply) {
+  if (request.getPosition() == 0) {
+    TUSK_CO_TRY(co_await member.ConfirmLead());
+  }
+  if (!member.recovered()) co_return member.NotLeader();
+  const Member::Pin pin(member);
+  Core& core = *member.core();
   const std::string user(ToView(request.getUser()));
   TUSK_CO_TRY(co_await AdmitBackup(core, call, user));
   coordination::LogIndex index = request.getIndex();
@@ -95,9 +96,9 @@ Task<Status> SendImageChunk(Core& core, const StorageFolder& folder, WorkerPool&
 
 }  // namespace
 
-void ServeNamespaceBackups(rpc::Server& server, Core& core, const StorageFolder& folder, WorkerPool& pool) {
-  server.Handle(kBackUpNamespace, [&core, &folder, &pool](const CallContext& call, BackupRequest request, BackupReply reply) {
-    return SendImageChunk(core, folder, pool, call, request, reply);
+void ServeNamespaceBackups(rpc::Server& server, Member& member, const StorageFolder& folder, WorkerPool& pool) {
+  server.Handle(kBackUpNamespace, [&member, &folder, &pool](const CallContext& call, BackupRequest request, BackupReply reply) {
+    return SendImageChunk(member, folder, pool, call, request, reply);
   });
 }
 

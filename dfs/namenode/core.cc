@@ -22,12 +22,12 @@ std::string OlderDirectoryReason(const GenerationHistory::Evidence& evidence) {
 }  // namespace
 
 Core::Core(asio::io_context& io, const Clock& time, const CoreOptions& given, std::unique_ptr<Namespace> applied_state,
-           coordination::Log& entries, BatchHook on_batch)
+           ReplicatedLog& log)
     : context(io),
       clock(time),
       options(given),
       state(std::move(applied_state)),
-      log(entries),
+      replication(log),
       blocks(given.blocks, time, state->store()),
       trash(given.trash_interval, given.trash_checkpoint_interval),
       safe_mode(given.safe_mode_threshold),
@@ -36,29 +36,26 @@ Core::Core(asio::io_context& io, const Clock& time, const CoreOptions& given, st
       group_waiters(io, "the groups of the caller are still being looked up by this machine; ask again"),
       tokens(time, given.block_key_interval),
       groups(time),
-      journal(
-          io, entries, given.epoch,
-          [this](coordination::LogIndex index, edit::Edit::Reader edit) -> const Answer& { return ApplyEntry(index, edit); },
-          std::move(on_batch)),
+      proposals(log),
+      operator_state(*this),
       looked_(time.Now()) {}
 
-Status Core::Recover() {
+Status Core::Load() {
   TUSK_ASSIGN(hosts, ReadHostLists(options.hosts_file, options.hosts_exclude_file));
-  const coordination::LogIndex before = state->applied();
+  loaded_ = state->applied();
   LoadGenerationHistory(*this);
   if (!blocks.Restore()) {
     state->ForEachBlock([this](InodeId inode, const BlockRecord& block) { blocks.Load(inode, block); });
   }
-  TUSK_TRY(Journal::Replay(log, before, [this](coordination::LogIndex index, edit::Edit::Reader edit) {
-    state->Apply(index, edit, applied_);
-    ApplyToBlocks(edit);
-  }));
-  LOG(INFO) << "the namespace is at entry " << state->applied() << " (" << state->applied() - before
+  return OkStatus();
+}
+
+void Core::FinishRecovery() {
+  recovered_ = true;
+  LOG(INFO) << "the namespace is at entry " << state->applied() << " (" << state->applied() - loaded_
             << " replayed): " << state->meta().files << " files, " << state->meta().directories << " directories, "
             << state->meta().blocks << " blocks";
   LoadNodeOrders(*this);
-  reclaimer.Load(state->view());
-  satisfier.Load(state->view());
   blocks.view.OnPolicy([this](InodeId inode) { return PolicyOf(*this, inode); });
   state->ForEachLease([this](InodeId inode, const ClientId& holder) { leases.Add(holder, inode, clock.Now()); });
   blocks.OnReplica([this](BlockId block) { waiters.Changed(block); });
@@ -68,23 +65,72 @@ Status Core::Recover() {
   blocks.Extend(clock.Now() - looked_, clock.Now());  // nobody could be heard while the log was applied
   looked_ = clock.Now();
   if (blocks.blocks().counts().blocks > 0) hold_copies_until_ = clock.Now() + options.blocks.dead_after;
+  blocks.StepDown();
+  operator_state.Recovered();
   UpdateSafeMode();
+}
+
+Status Core::Apply(const coordination::EntryView& entry) {
+  if (entry.type != coordination::EntryType::kData) {
+    state->ApplyGroupEntry(entry);
+    return OkStatus();
+  }
+  const bool is_own = proposals.IsOldest(entry.index);
+  if (is_own && proposals.OldestIsFlat()) {
+    // This process has built the message, so there is nothing to check and no reader to set up.
+    const auto* const words = reinterpret_cast<const capnp::word*>(entry.payload.data());
+    ApplyEdit(entry.index, capnp::readMessageUnchecked<edit::Edit>(words + 1));
+  } else {
+    TUSK_TRY(VisitEdit(entry.index, entry.payload, [&](edit::Edit::Reader edit) { ApplyEdit(entry.index, edit); }));
+  }
+  if (is_own) proposals.AnswerOldest(applied_.answer);
   return OkStatus();
 }
 
-const Answer& Core::ApplyEntry(coordination::LogIndex index, edit::Edit::Reader edit) {
+void Core::ApplyEdit(coordination::LogIndex index, edit::Edit::Reader edit) {
   state->Apply(index, edit, applied_);
-  ApplyToBlocks(edit);
-  if (!applied_.effects.leases.empty()) leases.Apply(applied_.effects, clock.Now());
-  for (const InodeId inode : applied_.effects.garbage) reclaimer.Add(inode);
-  for (const InodeId inode : applied_.effects.unsatisfied) satisfier.Add(inode);
-  return applied_.answer;
-}
-
-void Core::ApplyToBlocks(edit::Edit::Reader edit) {
   if (edit.isSkipStamps()) LoadGenerationHistory(*this);
   blocks.history.SetNextGeneration(state->meta().next_generation);
   blocks.Apply(applied_.effects);
+  if (!recovered_) return;
+  if (!applied_.effects.leases.empty()) leases.Apply(applied_.effects, clock.Now());
+  if (edit.isSetOperatorState()) operator_state.Applied(BytesOf(edit.getSetOperatorState().getName()));
+  if (!leads()) return;
+  for (const InodeId inode : applied_.effects.garbage) reclaimer.Add(inode);
+  for (const InodeId inode : applied_.effects.unsatisfied) satisfier.Add(inode);
+}
+
+void Core::BecomeLeader(coordination::Term term) {
+  CHECK(recovered_ && !leads());
+  options.epoch = term;
+  proposals.Open();
+  blocks.BecomeLeader(replication.has_peers());
+  // Writers have renewed their leases with the previous leader only.
+  leases.RenewAll(clock.Now());
+  reclaimer.Load(state->view());
+  satisfier.Load(state->view());
+  operator_state.BecomeLeader();
+}
+
+void Core::StepDown() {
+  if (!leads()) return;
+  blocks.StepDown();
+  proposals.Close();
+  waiters.FailAll(replication.NotLeader());
+  recoveries = {};
+  reclaimer = {};
+  satisfier = {};
+  access_times = {};
+  operator_state.TakePublished();
+}
+
+void Core::SetHostLists(HostLists lists) {
+  hosts = std::move(lists);
+  const NodeTable& nodes = blocks.nodes();
+  for (size_t i = 0; i < nodes.size(); ++i) {
+    const DataNodeInfo node = nodes[static_cast<NodeIndex>(i)].info;
+    blocks.standing.SetExcluded(node.id, hosts.Excludes(node));
+  }
 }
 
 void Core::UpdateSafeMode() {

@@ -1,10 +1,12 @@
-// What the operations of the NameNode work on: the namespace, the tables beside it, the journal, the settings.
+// What the operations of the NameNode work on: the namespace, the tables beside it, the proposals, the settings.
 //
-// A mutation: an operation checks and stamps an entry, Mutate() (ops/operation.h) proposes it, the journal makes it durable, and
-// ApplyEntry changes the namespace and then the volatile tables from the entry's effects.
+// A mutation: an operation checks and stamps an entry, Mutate() (ops/operation.h) proposes it, the group commits it, and Apply
+// changes the namespace and then the volatile tables from the entry's effects. Every member applies every entry; only the leader
+// proposes any.
 // Thread:   namespace loop, construction too (or before the loop runs).
-// Recovery: Recover() replays the log and fills the tables; after it the core serves.
-// Owner:    NameNode, or a test's fixture. Log, clock and context must outlive it.
+// Recovery: Load() fills the tables from the applied state, Apply() takes the log's tail, and after FinishRecovery() the core
+//           serves as a standby, until BecomeLeader().
+// Owner:    the Member (member.h), or a test's fixture. The replicated log, the clock and the context must outlive it.
 #pragma once
 
 #include <functional>
@@ -15,11 +17,12 @@
 #include "dfs/namenode/blocks/block_manager.h"
 #include "dfs/namenode/blocks/node_admission.h"
 #include "dfs/namenode/blocks/safe_mode.h"
+#include "dfs/namenode/edits/proposals.h"
 #include "dfs/namenode/file_recovery.h"
 #include "dfs/namenode/host_lists.h"
-#include "dfs/namenode/journal/journal.h"
 #include "dfs/namenode/lease_table.h"
 #include "dfs/namenode/namespace/namespace.h"
+#include "dfs/namenode/operator_state.h"
 #include "dfs/namenode/policy_satisfier.h"
 #include "dfs/namenode/reclaimer.h"
 #include "dfs/namenode/token_keys.h"
@@ -63,12 +66,27 @@ struct CoreOptions {
 
 class Core {
  public:
-  using BatchHook = Journal::BatchHook;
   Core(asio::io_context& context, const Clock& clock, const CoreOptions& options, std::unique_ptr<Namespace> state,
-       coordination::Log& log, BatchHook on_batch = {});
+       ReplicatedLog& log);
 
-  // Applies the tail of the log and fills the volatile tables. Once, before anything else.
-  Status Recover();
+  // Reads the host lists and fills the volatile tables from the applied state. Once, before anything else.
+  Status Load();
+  // Applies the next committed entry, and answers the request that waits for it. kCorruption: it is no edit that this program
+  // knows, and the core must not be used any more.
+  // The payload is aligned for Cap'n Proto.
+  Status Apply(const coordination::EntryView& entry);
+  // Once, when the entries that were committed before the start are applied.
+  void FinishRecovery();
+  bool recovered() const { return recovered_; }
+
+  // This member leads in `term`, and has applied an entry of that term, and so all entries of earlier leaders.
+  void BecomeLeader(coordination::Term term);
+  // Requests that wait for their entries are told that the outcome is unknown. Does nothing on a standby.
+  void StepDown();
+  bool leads() const { return proposals.is_open(); }
+
+  // Replaces the lists, and begins or ends the emptying of the DataNodes that they exclude.
+  void SetHostLists(HostLists lists);
 
   // Every dfs.replication_interval: dead nodes, late copies, plans, waiting requests.
   void Tick();
@@ -95,7 +113,7 @@ class Core {
   const Clock& clock;
   CoreOptions options;  // what is live of them changes (live_options.h)
   std::unique_ptr<Namespace> state;
-  coordination::Log& log;
+  ReplicatedLog& replication;
   BlockManager blocks;
   LeaseTable leases;
   FileRecoveries recoveries;
@@ -113,15 +131,18 @@ class Core {
   RefusedNodes refused;
   Snapshots* snapshots = nullptr;       // the NameNode's; none in tests that need no image
   RunningSettings* settings = nullptr;  // as well
-  Journal journal;
+  Proposals proposals;
+  OperatorState operator_state;
 
  private:
-  const Answer& ApplyEntry(coordination::LogIndex index, edit::Edit::Reader edit);
-  void ApplyToBlocks(edit::Edit::Reader edit);
-  Namespace::Applied applied_;   // by the last entry
-  TimePoint looked_;             // when it was last seen that this process runs
-  TimePoint flushed_;            // when the state's delta was last written for its age
-  TimePoint hold_copies_until_;  // after a restart: nodes get the time to come back before their replicas are copied
+  void ApplyEdit(coordination::LogIndex index, edit::Edit::Reader edit);
+
+  bool recovered_ = false;
+  coordination::LogIndex loaded_ = 0;  // the last entry that the state held at the start
+  Namespace::Applied applied_;         // by the last entry
+  TimePoint looked_;                   // when it was last seen that this process runs
+  TimePoint flushed_;                  // when the state's delta was last written for its age
+  TimePoint hold_copies_until_;        // after a restart: nodes get the time to come back before their replicas are copied
 };
 
 }  // namespace tusk::dfs::namenode

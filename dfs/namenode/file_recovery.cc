@@ -100,12 +100,14 @@ bool FileRecoveries::Due(Core& core, InodeId inode) const {
 
 Task<void> FileRecoveries::Drive(Core& core) {
   core.NotePause();
-  if (core.safe_mode.on()) co_return;
+  if (!core.leads() || core.safe_mode.on()) co_return;
   const auto expired = core.leases.Expired(core.clock.Now(), core.options.lease_hard_limit, SIZE_MAX);
   size_t expiries = 0;
   for (const LeaseTable::Held& held : expired) {
     if (IsKeptForNewerDirectory(core, held.inode)) continue;
     if (++expiries > kFilesPerRound) break;
+    // The writer may have been heard, or this member elected again, while the previous file was taken.
+    if (!core.leases.SilentFor(held.holder, core.clock.Now(), core.options.lease_hard_limit)) continue;
     LOG(INFO) << FullPath(core.state->view(), held.inode) << " is taken from its writer, which has been silent for longer than "
               << core.options.lease_hard_limit.count() << " ms";
     const auto taken = co_await TakeFile(core, held.inode, held.holder);
@@ -115,7 +117,7 @@ Task<void> FileRecoveries::Drive(Core& core) {
   std::erase_if(attempts_, [&](const auto& entry) { return !recovering.contains(entry.first); });
   size_t begun = 0;
   for (const InodeId inode : recovering) {
-    if (begun == kFilesPerRound) break;
+    if (begun == kFilesPerRound || !core.leads()) break;
     if (!Due(core, inode)) continue;
     const auto file = FindInode(core.state->view(), inode);
     if (!file || file->block_count == 0) continue;

@@ -7,7 +7,7 @@
 // While no DataNode that may have a replica is alive, nothing is done: the file stays as it is until one comes back.
 // Nodes that are away are waited for only so long: every node of a pipeline had what was acknowledged, so that one is enough.
 // Thread:   namespace loop.
-// Recovery: after a restart of the NameNode each recovery is begun anew.
+// Recovery: a new leader begins each recovery anew.
 #pragma once
 
 #include <chrono>

@@ -42,6 +42,20 @@ std::set<std::string, std::less<>> ParseHostList(std::string_view text) {
   return names;
 }
 
+std::string EncodeHostLists(const HostLists& lists) {
+  std::string text;
+  for (const std::string& name : lists.included) text += "+" + name + "\n";
+  for (const std::string& name : lists.excluded) text += "-" + name + "\n";
+  return text;
+}
+
+HostLists DecodeHostLists(std::string_view text) {
+  HostLists lists;
+  for (const std::string& line : ParseHostList(text))
+    (line.front() == '+' ? lists.included : lists.excluded).insert(line.substr(1));
+  return lists;
+}
+
 Result<HostLists> ReadHostLists(const std::string& hosts, const std::string& hosts_exclude) {
   HostLists lists;
   TUSK_ASSIGN(lists.included, ReadHostList("dfs.hosts", hosts));

@@ -21,6 +21,10 @@ struct HostLists {
   bool Excludes(const DataNodeInfo& node) const;
 };
 
+// One line for each name, after `+` if it is included and after `-` if it is excluded.
+std::string EncodeHostLists(const HostLists& lists);
+HostLists DecodeHostLists(std::string_view text);
+
 std::set<std::string, std::less<>> ParseHostList(std::string_view text);
 // An empty name of a file is an empty list. Errors name the setting and the file.
 Result<HostLists> ReadHostLists(const std::string& hosts, const std::string& hosts_exclude);

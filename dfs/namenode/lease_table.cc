@@ -32,6 +32,10 @@ void LeaseTable::Renew(const ClientId& holder, TimePoint now) {
   if (const auto it = holders_.find(holder); it != holders_.end()) it->second.renewed = now;
 }
 
+void LeaseTable::RenewAll(TimePoint now) {
+  for (auto& [client, holder] : holders_) holder.renewed = now;
+}
+
 void LeaseTable::Extend(Duration by, TimePoint now) {
   for (auto& [client, holder] : holders_) holder.renewed = std::min(now, holder.renewed + by);
 }

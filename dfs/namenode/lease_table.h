@@ -2,7 +2,7 @@
 // not.
 //
 // Thread:   namespace loop.
-// Recovery: holders come from the state; the time counts anew from the start of the NameNode.
+// Recovery: holders come from the state; the time counts anew whenever this NameNode becomes the leader.
 #pragma once
 
 #include <boost/unordered/unordered_flat_map.hpp>
@@ -24,6 +24,7 @@ class LeaseTable {
   void Apply(const Effects& effects, TimePoint now);
   void Add(const ClientId& holder, InodeId inode, TimePoint now);
   void Renew(const ClientId& holder, TimePoint now);  // nothing for a client that writes no file
+  void RenewAll(TimePoint now);
   // Nobody could be heard for that long.
   void Extend(Duration by, TimePoint now);
   // False: surely no writer has been silent for so long, and no file is in recovery. Asked before each file is made.

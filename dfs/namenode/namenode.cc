@@ -1,26 +1,25 @@
 #include "dfs/namenode/namenode.h"
 
 #include <glog/logging.h>
+#include <sys/stat.h>
 
 #include <algorithm>
+#include <atomic>
+#include <boost/asio/post.hpp>
+#include <cerrno>
 #include <optional>
 
-#include "common/base/login_name.h"
-#include "common/base/random.h"
 #include "common/base/try.h"
 #include "common/http/http_server.h"
 #include "common/metadata/space_watch.h"
+#include "common/net/own_address.h"
+#include "common/rpc/leader_client.h"
 #include "common/rpc/server.h"
-#include "common/runtime/task_group.h"
 #include "common/security/token_registry.h"
-#include "coordination/log/log.h"
-#include "coordination/log/log_metrics.h"
+#include "coordination/master/master_group.h"
 #include "dfs/namenode/backup_service.h"
-#include "dfs/namenode/core.h"
-#include "dfs/namenode/image/snapshots.h"
-#include "dfs/namenode/image/state_recovery.h"
 #include "dfs/namenode/live_options.h"
-#include "dfs/namenode/ops/operation.h"
+#include "dfs/namenode/member.h"
 #include "dfs/namenode/service.h"
 #include "dfs/namenode/status_report.h"
 #include "dfs/namenode/storage_folder.h"
@@ -35,159 +34,138 @@ namespace {
 
 constexpr uint16_t kDefaultPort = 8020;
 constexpr uint16_t kDefaultHttpPort = 9870;
-constexpr std::chrono::milliseconds kLeaseCheckInterval{1000};
-constexpr std::chrono::milliseconds kAccessTimesInterval{1000};
-constexpr std::chrono::milliseconds kWorkPause{1};
-constexpr std::chrono::milliseconds kIdlePause{100};
-constexpr std::chrono::milliseconds kSnapshotCheckInterval{1000};
-constexpr std::chrono::milliseconds kTrashCheckInterval{1000};
-
-Task<void> Every(std::chrono::milliseconds interval, std::function<Task<void>()> step) {
-  while (true) {
-    const Status slept = co_await SleepFor(interval);  // a statement of its own: g++ 12 breaks the frame otherwise
-    if (!slept.ok()) co_return;
-    co_await step();
-  }
-}
-
-// Walks over many blocks share the loop with requests: a step, then whoever waits.
-Task<void> WorkOnBlocks(Core& core) {
-  while (true) {
-    const bool more = core.blocks.Work();
-    const Status slept = co_await SleepFor(more ? kWorkPause : kIdlePause);
-    if (!slept.ok()) co_return;
-  }
-}
-
-// Likewise, for what is done by entries of the log: half of the loop's time at most.
-Task<void> StepForever(Core& core, Task<bool> (*step)(Core&)) {
-  while (true) {
-    const TimePoint begun = core.clock.Now();
-    const bool more = co_await step(core);
-    const Status slept = co_await SleepFor(more ? std::max<Duration>(kWorkPause, core.clock.Now() - begun) : kIdlePause);
-    if (!slept.ok()) co_return;
-  }
-}
 
 }  // namespace
 
 // In the order of construction; Stop ends the parts from the outside in.
 struct NameNode::Impl {
-  explicit Impl(const config::Config& configuration) : given(configuration), config(configuration), gauges(metrics) {}
+  explicit Impl(const config::Config& configuration) : given(configuration), config(configuration) {}
 
-  Status Start(const MorePages& more_pages, uint64_t reserve_bytes) {
+  Status Start(const Options& options) {
     TUSK_ASSIGN(folder, StorageFolder::Open(storage::Disk::Posix(), given.Get(kNameNodeDir)));
     TUSK_ASSIGN(settings.live, config::LiveSettings::Open(storage::Disk::Posix(), folder->settings_path(), given));
     config = settings.live->Now();
-    TUSK_ASSIGN(const net::Endpoint address, net::ParseEndpoint(config.Get(kNameNodeAddress), kDefaultPort));
+    TUSK_ASSIGN(addresses, rpc::ParseAddressList(config.Get(kNameNodeAddress), kDefaultPort));
+    TUSK_ASSIGN(self, net::FindOwnEndpoint(addresses, config.Get(kNameNodeOwnAddress), kNameNodeOwnAddress.name));
     TUSK_ASSIGN(const net::Endpoint http_address, net::ParseEndpoint(config.Get(kNameNodeHttpAddress), kDefaultHttpPort));
-    CoreOptions options = OptionsFrom(config);
-    if (options.block_size % 512 != 0) {
-      return InvalidArgument("dfs.block_size is " + std::to_string(options.block_size) + "; it must be a multiple of 512");
+    if (const uint64_t block_size = config.Get(kBlockSize); block_size % 512 != 0) {
+      return InvalidArgument("dfs.block_size is " + std::to_string(block_size) + "; it must be a multiple of 512");
     }
-    TUSK_TRY(OpenLog());
-    cluster_id = options.cluster_id = folder->cluster_id();
-    epoch = options.epoch = log->hard_state().term;
-    options.skip_stamps = options.epoch > 1;
     loop.emplace("namenode");
-    TUSK_TRY(OpenCore(options));
-    space.emplace(storage::Disk::Posix(), given.Get(kNameNodeDir), reserve_bytes, metrics);
-    CheckSpace();
-    system_groups.emplace(
-        *loop, [this](const std::string& user, std::vector<std::string> groups) { core->LearnGroups(user, std::move(groups)); });
-    core->groups.OnMissing([this](const std::string& user) { system_groups->LookUp(user); });
+    TUSK_TRY(OpenGroup(options));
+    space.emplace(storage::Disk::Posix(), given.Get(kNameNodeDir), options.reserve_bytes, metrics);
+    system_groups.emplace(*loop, [this](const std::string& user, std::vector<std::string> groups) {
+      if (Core* const core = member->core()) core->LearnGroups(user, std::move(groups));
+    });
     server = std::make_unique<rpc::Server>(*loop, rpc::Server::Options{.name = "namenode"});
+    TUSK_TRY(OpenTokenRegistry());
+    member.emplace(*loop, *group, *space, metrics, MemberOptions());
+    TUSK_TRY(member->Open());
     TUSK_TRY(OpenAuditLog());
-    BindService(*server, *core, metrics, audit.get());
-    TUSK_ASSIGN(token_registry, security::TokenRegistry::Open(given.Get(kNameNodeDir), *server));
-    ServeNamespaceBackups(*server, *core, *folder, backup_reader);
-    TUSK_TRY(server->Start(address));
-    self = {address.host, server->port()};
-    TUSK_TRY(StartHttp(http_address, more_pages));
-    tasks.emplace(*loop);
-    tasks->Spawn(Every(config.Get(kReplicationInterval), [this]() -> Task<void> {
-      CheckSpace();  // Tick may write the applied state.
-      const size_t live = core->blocks.nodes().live();
-      core->Tick();
-      if (core->blocks.nodes().live() < live) tasks->Spawn(core->CloseExpiredFiles());  // recoveries may wait for the dead
-      gauges.Update(*core);
-      events.Look(*core);
-      co_return;
-    }));
-    tasks->Spawn(WorkOnBlocks(*core));
-    tasks->Spawn(StepForever(*core, [](Core& its) { return its.reclaimer.Step(its); }));
-    tasks->Spawn(StepForever(*core, CountSomeOwners));
-    tasks->Spawn(Every(kLeaseCheckInterval, [this] { return core->CloseExpiredFiles(); }));
-    tasks->Spawn(Every(kTrashCheckInterval, [this] { return core->trash.Step(*core); }));
-    tasks->Spawn(Every(kLeaseCheckInterval, [this] { return core->satisfier.Step(*core); }));
-    tasks->Spawn(Every(kAccessTimesInterval, [this] { return core->access_times.Write(*core); }));
-    tasks->Spawn(Every(kSnapshotCheckInterval, [this]() -> Task<void> {
-      CheckSpace();
-      if (!space->full()) co_await snapshots->SaveIfDue(core->state->applied());
-    }));
-    LOG(INFO) << "NameNode of cluster " << folder->cluster_id() << ", epoch " << options.epoch << ", serves at "
-              << self.ToString() << ", pages at http://" << http_self.ToString() << "/";
+    BindService(*server, *member, metrics, audit.get());
+    ServeNamespaceBackups(*server, *member, *folder, backup_reader);
+    TUSK_TRY(group->Attach(*member, *server));
+    TUSK_TRY(server->Start(self));
+    self.port = server->port();
+    TUSK_TRY(StartHttp(http_address, options.more_pages));
+    TUSK_TRY(group->Start(self, http_self.ToString()));
+    loop->CallBlocking([this] { member->Start(); });
+    started = true;
+    LOG(INFO) << "NameNode of cluster " << cluster_id << ", epoch " << Epoch() << ", serves at " << self.ToString()
+              << ", pages at http://" << http_self.ToString() << "/";
     return OkStatus();
   }
 
-  // A full disk holds the NameNode in safe mode. Entries that are under way still fit, because log segments are preallocated.
-  void CheckSpace() {
-    space->Update();
-    core->safe_mode.SetDiskFull(space->reason());
+  Status OpenGroup(const Options& start) {
+    coordination::MasterGroup::Options options;
+    options.noun = "NameNode";
+    options.addresses_setting = kNameNodeAddress.name;
+    options.admin_command = "tusk haadmin";
+    options.name = "namenode";
+    options.directory = folder->directory();
+    options.log = folder->log_options();
+    options.log.segment_bytes = config.Get(kLogSegmentBytes) / 512 * 512;  // what the log asks for
+    options.addresses = addresses;
+    options.self = self;
+    options.may_found = start.may_start_empty;
+    options.cancelled = start.cancelled;
+    TUSK_ASSIGN(group,
+                coordination::MasterGroup::Open(*loop, Clock::System(), storage::Disk::Posix(), metrics, std::move(options)));
+    cluster_id = group->cluster_id();
+    return folder->SaveIdentity(cluster_id);
   }
 
-  Status OpenLog() {
-    coordination::Log::Options options = folder->log_options();
-    options.segment_bytes = config.Get(kLogSegmentBytes) / 512 * 512;  // what the log asks for
-    options.persisted = coordination::CountLogSyncs(metrics);
-    TUSK_ASSIGN(log, coordination::Log::Open(storage::Disk::Posix(), std::move(options)));
-    TUSK_TRY(folder->SaveIdentity());
-    // The term is the epoch that DataNodes are commanded with: it must grow at each start, and be on disk before the first
-    // command.
-    return log->SetHardState({std::max(log->hard_state().term, log->last_term()) + 1, 0});
+  Status OpenTokenRegistry() {
+    security::TokenRegistry::Replication replication;
+    replication.confirm_lead = [this] { return member->ConfirmLead(); };
+    replication.publish = [this](uint64_t term) { return PublishTokens(term); };
+    TUSK_ASSIGN(token_registry, security::TokenRegistry::Open(folder->directory(), *server, std::move(replication)));
+    // The key that signs the tokens of jobs is replicated, and so it is also in the log, the applied state and the images.
+    if (token_registry && token_registry->holds_key() && ::chmod(folder->directory().c_str(), S_IRWXU) != 0) {
+      return FromErrno(errno, "cannot close " + folder->directory() + " to other users");
+    }
+    return OkStatus();
   }
 
-  Status OpenCore(const CoreOptions& options) {
+  Task<Status> PublishTokens(uint64_t term) {
+    if (!member->leads()) co_return member->NotLeader();
+    const Member::Pin pin(*member);
+    const std::string part = OperatorState::kTokensPart;
+    co_return co_await member->core()->operator_state.Publish(part, term);
+  }
+
+  Member::Options MemberOptions() {
     const uint64_t cache = config.Get(kNameNodeCache);
-    StatePlace place;
-    place.name = folder->state_directory();
-    place.trusted = folder->StateIsTrusted();
-    place.open = [this, cache] {
+    Member::Options options;
+    options.core = OptionsFrom(config);
+    options.core.cluster_id = cluster_id;
+    options.place.name = folder->state_directory();
+    options.place.trusted = folder->StateIsTrusted();
+    options.place.open = [this, cache] {
       storage::KeyValueStore::Options store;
       store.block_cache_bytes = cache / 2;
       return storage::KeyValueStore::Open(folder->state_directory(), store);
     };
-    place.clear = [this]() -> Status {
+    options.place.clear = [this]() -> Status {
       TUSK_TRY(folder->DistrustState());
       return storage::Disk::Posix().RemoveAll(folder->state_directory());
     };
-    place.trust = [this] { return folder->TrustState(); };
-    Namespace::Options state_options;
-    state_options.cache_bytes = cache / 2;
-    state_options.flush_bytes = std::min<uint64_t>(state_options.flush_bytes, cache / 8);
-    state_options.on_broken = [this] {
+    options.place.trust = [this] { return folder->TrustState(); };
+    options.state.cache_bytes = cache / 2;
+    options.state.flush_bytes = std::min<uint64_t>(options.state.flush_bytes, cache / 8);
+    options.state.on_broken = [this] {
       // The process ends next; if even this fails, the start after finds the broken state again and says so.
       const Status distrusted = folder->DistrustState();
       LOG_IF(ERROR, !distrusted.ok()) << distrusted;
     };
-    const ImageFolder images(storage::Disk::Posix(), folder->image_directory());
-    TUSK_ASSIGN(auto state, RecoverState(place, images, folder->cluster_id(), *log, state_options));
-    TUSK_TRY(MakeCore(options, std::move(state)));
-    Snapshots::Options snapshot;
-    snapshot.cluster_id = folder->cluster_id();
-    snapshot.interval_entries = static_cast<uint64_t>(config.Get(kSnapshotEntries));
-    snapshot.interval = config.Get(kSnapshotInterval);
-    snapshots.emplace(Clock::System(), snapshot, core->state->store(), *log, images);
-    core->snapshots = &*snapshots;
-    core->settings = &settings;
-    TakeLiveOptions(config, *core);
-    return OkStatus();
+    options.image_directory = folder->image_directory();
+    options.tick = config.Get(kReplicationInterval);
+    options.lists_peers = addresses.size() > 1;
+    options.connect = [this](Core& core) { Connect(core); };
+    return options;
   }
 
-  Status MakeCore(const CoreOptions& options, std::unique_ptr<Namespace> state) {
-    core = std::make_unique<Core>(loop->context(), Clock::System(), options, std::move(state), *log,
-                                  [this](size_t entries) { gauges.Applied(entries); });
-    return core->Recover();
+  void Connect(Core& core) {
+    core.groups.OnMissing([this](const std::string& user) { system_groups->LookUp(user); });
+    core.settings = &settings;
+    TakeLiveOptions(settings.live->Now(), core);
+    core.operator_state.Add(OperatorState::kSettingsPart, {[this] { return settings.live->Text(); },
+                                                           [this](const std::string& text, bool) { TakeSettings(text); }});
+    if (!token_registry) return;
+    core.operator_state.Add(
+        OperatorState::kTokensPart,
+        {[this] { return token_registry->Text(); }, [this](const std::string& text, bool) { token_registry->Replace(text); }});
+  }
+
+  // Runs on the thread that also makes this member's own changes, so that all keep their order.
+  void TakeSettings(const std::string& text) {
+    settings.worker.Submit([this, text] {
+      const Status replaced = settings.live->Replace(text);
+      LOG_IF(WARNING, !replaced.ok()) << "cannot keep the leader's live settings: " << replaced;
+      asio::post(loop->context(), [this] {
+        if (Core* const core = member->core()) TakeLiveOptions(settings.live->Now(), *core);
+      });
+    });
   }
 
   Status OpenAuditLog() {
@@ -214,12 +192,14 @@ struct NameNode::Impl {
     pages.title = "NameNode";
     pages.metrics = &metrics;
     pages.ready = [this] { return Ready(); };
-    pages.status_json = [this] {
-      return loop->CallBlocking([this] { return space->AddToStatus(StatusJson(*core, events, started_ms)); });
-    };
+    pages.status_json = [this] { return loop->CallBlocking([this] { return space->AddToStatus(StatusText()); }); };
     http::AddDaemonPages(*http, std::move(pages));
+    http->Route("GET", "/isActive", [this](const http::Request&) {
+      return IsActive() ? http::Response{.body = "this NameNode is active\n"}
+                        : http::Response::Error(405, "this NameNode is not active");
+    });
     http::AddMonitoringTargets(*http, [this, host = address.host] {
-      std::vector<http::MonitoringTarget> targets = loop->CallBlocking([this] { return DataNodesToMonitor(*core); });
+      std::vector<http::MonitoringTarget> targets = loop->CallBlocking([this] { return OthersToMonitor(); });
       targets.push_back({.job = "namenode", .pages = {host, http->port()}});
       return targets;
     });
@@ -229,85 +209,106 @@ struct NameNode::Impl {
     return OkStatus();
   }
 
+  std::string StatusText() {
+    const std::string about_group = coordination::ToJson(group->status());
+    const Core* const core = member->core();
+    if (core == nullptr) return InstallingStatusJson(cluster_id, started_ms, about_group);
+    return StatusJson(*core, member->events(), started_ms, about_group);
+  }
+
+  std::vector<http::MonitoringTarget> OthersToMonitor() {
+    std::vector<http::MonitoringTarget> targets;
+    if (member->core() != nullptr) targets = DataNodesToMonitor(*member->core());
+    const coordination::MasterStatus status = group->status();
+    for (const coordination::MasterMember& other : status.members) {
+      const auto pages = net::ParseEndpoint(other.http_address, kDefaultHttpPort);
+      const auto requests = net::ParseEndpoint(other.address, kDefaultPort);
+      if (other.id == status.id || other.http_address.empty() || !pages.ok() || !requests.ok()) continue;
+      targets.push_back({.job = "namenode", .pages = {pages->host == "0.0.0.0" ? requests->host : pages->host, pages->port}});
+    }
+    return targets;
+  }
+
+  bool IsActive() {
+    return !stopped && loop->CallBlocking([this] { return member->leads(); });
+  }
+
+  uint64_t Epoch() {
+    if (!stopped) epoch = loop->CallBlocking([this] { return group->term(); });
+    return epoch;
+  }
+
   Status Ready() {
     if (stopped) return Unavailable("the NameNode has stopped");
     return loop->CallBlocking([this]() -> Status {
-      if (!core->safe_mode.on()) return OkStatus();
-      return Status(Code::kSafeMode, "in safe mode: " + core->safe_mode.reason());
+      TUSK_TRY(group->CheckReady());
+      if (!member->recovered()) return Unavailable("the NameNode is catching up with its log");
+      const SafeMode& safe_mode = member->core()->safe_mode;
+      return safe_mode.on() ? Status(Code::kSafeMode, "in safe mode: " + safe_mode.reason()) : OkStatus();
     });
   }
 
   void Stop() {
     if (stopped) return;
+    if (started) group->HandOverBeforeStop();
     stopped = true;
     if (http) http->Stop();
-    if (tasks) tasks->CancelAndWait();
-    if (core) loop->CallBlocking([this] { core->Stop(); });
+    if (member) member->Stop();
     if (server) server->Stop();  // drops what still waits for the log; such callers ask the next NameNode again
+    if (group) group->Stop();
     token_registry.reset();
-    if (snapshots) snapshots->Stop();
     settings.worker.Stop();
     backup_reader.Stop();
     if (system_groups) system_groups->Stop();
-    if (log) {
-      const Status flushed = log->Flush();  // what is queued; its completions post to the loop
-      LOG_IF(WARNING, !flushed.ok()) << "the NameNode's log was not written to its end: " << flushed;
-    }
-    if (loop) loop->Stop();  // runs these completions, which may still use the log
-    log.reset();
+    if (loop) loop->Stop();
     server.reset();
     audit.reset();
-    snapshots.reset();
-    if (space) space->Update();
-    if (core && !(space && space->full())) core->state->store().FlushAndWait();  // the next start has little to apply
-    core.reset();
+    if (member) member->Close();
+    group.reset();
     folder.reset();  // the lock
   }
 
   const config::Config given;
   config::Config config;  // with what was set while it ran, as of the start
   observe::Metrics metrics;
-  Gauges gauges;
-  RecentEvents events;
   const int64_t started_ms = Clock::System().WallMillis();
   std::unique_ptr<StorageFolder> folder;
   RunningSettings settings;
-  std::unique_ptr<coordination::Log> log;
   std::optional<LoopThread> loop;
-  std::unique_ptr<Core> core;
-  std::optional<Snapshots> snapshots;
+  std::unique_ptr<coordination::MasterGroup> group;
   std::optional<metadata::SpaceWatch> space;
+  std::optional<Member> member;
   WorkerPool backup_reader{{.name = "nn-backup", .threads = 1, .queue_limit = 16}};
   std::optional<SystemGroups> system_groups;
   std::unique_ptr<AuditLog> audit;
   std::unique_ptr<security::TokenRegistry> token_registry;
   std::unique_ptr<rpc::Server> server;
   std::unique_ptr<http::HttpServer> http;
-  std::optional<TaskGroup> tasks;
+  std::vector<net::Endpoint> addresses;
   net::Endpoint self;
   net::Endpoint http_self;
   uint64_t cluster_id = 0;
-  uint64_t epoch = 0;
-  bool stopped = false;
+  std::atomic<uint64_t> epoch = 0;
+  bool started = false;
+  std::atomic<bool> stopped = false;
 };
 
 NameNode::NameNode() = default;
 
 NameNode::~NameNode() { Stop(); }
 
-Result<std::unique_ptr<NameNode>> NameNode::Start(const config::Config& config, const MorePages& more_pages,
-                                                  uint64_t reserve_bytes) {
+Result<std::unique_ptr<NameNode>> NameNode::StartWith(const config::Config& config, const Options& options) {
   std::unique_ptr<NameNode> node(new NameNode());
   node->impl_ = std::make_unique<Impl>(config);
-  if (Status started = node->impl_->Start(more_pages, reserve_bytes); !started.ok())
-    return started.WithContext("cannot start the NameNode");
+  if (Status started = node->impl_->Start(options); !started.ok()) return started.WithContext("cannot start the NameNode");
   return node;
 }
 
 net::Endpoint NameNode::endpoint() const { return impl_->self; }
 net::Endpoint NameNode::http_endpoint() const { return impl_->http_self; }
 uint64_t NameNode::cluster_id() const { return impl_->cluster_id; }
-uint64_t NameNode::epoch() const { return impl_->epoch; }
+uint64_t NameNode::epoch() const { return impl_->Epoch(); }
+bool NameNode::is_active() const { return impl_->IsActive(); }
 Status NameNode::ready() const { return impl_->Ready(); }
 observe::Metrics& NameNode::metrics() { return impl_->metrics; }
 

@@ -94,7 +94,7 @@ void PolicySatisfier::Walk(Core& core) {
 }
 
 Task<void> PolicySatisfier::Step(Core& core) {
-  if (roots_.empty() || core.safe_mode.on() || !core.blocks.nodes().HasHeardAll()) co_return;
+  if (roots_.empty() || !core.leads() || core.safe_mode.on() || !core.blocks.nodes().HasHeardAll()) co_return;
   const InodeId root = roots_.front();
   if (!begun_) {
     begun_ = true;

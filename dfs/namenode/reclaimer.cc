@@ -30,7 +30,7 @@ void Reclaimer::Load(const View& view) {
 
 Task<bool> Reclaimer::Step(Core& core) {
   const std::set<uint64_t>& snapshots = core.state->snapshots().deleted();
-  if ((roots_.empty() && snapshots.empty()) || core.safe_mode.on()) co_return false;
+  if ((roots_.empty() && snapshots.empty()) || !core.leads() || core.safe_mode.on()) co_return false;
   std::vector<InodeId> taken;
   while (!roots_.empty() && taken.size() < kRootsPerEntry) taken.push_back(roots_.extract(roots_.begin()).value());
   const auto answer = co_await ProposeOwn(core, [&](edit::Edit::Builder edit) {
@@ -38,7 +38,7 @@ Task<bool> Reclaimer::Step(Core& core) {
     auto list = edit.initReclaim().initInodes(static_cast<unsigned>(taken.size()));
     for (unsigned i = 0; i < taken.size(); ++i) list.set(i, taken[i].value());
   });
-  if (!answer.ok()) {  // nothing was applied, or the process ends
+  if (!answer.ok()) {  // The entry was refused, or the next leader finds out what is left.
     LOG(WARNING) << "what was deleted is not reclaimed now: " << answer.status();
     roots_.insert(taken.begin(), taken.end());
     co_return false;

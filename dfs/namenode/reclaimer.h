@@ -2,7 +2,7 @@
 // bounded work at a time, so that requests run in between.
 //
 // Thread:   namespace loop.
-// Recovery: the roots come from the state; a restart goes on where the last entry ended.
+// Recovery: the roots come from the state; a new leader goes on where the last entry ended.
 #pragma once
 
 #include <set>

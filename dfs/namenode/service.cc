@@ -7,6 +7,7 @@
 
 #include "common/trace/spans.h"
 #include "dfs/namenode/audit/audited_requests.h"
+#include "dfs/namenode/member.h"
 #include "dfs/namenode/ops/operation.h"
 #include "dfs/protocol/methods.h"
 
@@ -16,6 +17,35 @@ namespace {
 using AnyRequest = capnp::AnyStruct::Reader;
 using AnyReply = capnp::AnyStruct::Builder;
 
+// Which members serve a method, and how they make sure that they do not answer from the past.
+enum class Route {
+  kReport,  // Any member, at once: DataNodes report to all of them.
+  kRead,    // Any member, after it has applied everything that was committed when the request arrived.
+  kChange,  // The leader, at once: the entry's commit proves that it still leads.
+  kLeader,  // The leader, after a majority has confirmed that it still leads.
+};
+
+template <const auto&... methods>
+constexpr bool IsOneOfMethods(uint16_t id) {
+  return ((id == methods.id) || ...);
+}
+
+constexpr Route RouteOf(uint16_t id) {
+  if (IsOneOfMethods<kRegister, kHeartbeat, kBlockReport, kBlockEvents, kAwaitOrders>(id)) return Route::kReport;
+  if (IsOneOfMethods<kStat, kList, kLocations, kContentSummary, kCheckAccess, kGetAcl, kGetXattrs, kListSnapshots, kSnapshotDiff,
+                     kUserQuotas, kServerDefaults>(id)) {
+    return Route::kRead;
+  }
+  // Each of these succeeds only through an entry of the log.
+  if (IsOneOfMethods<kMkdirs, kCreate, kAddBlock, kAbandonBlock, kBumpGeneration, kUpdatePipeline, kComplete, kRename, kDelete,
+                     kSetReplication, kSetTimes, kPublish, kAppend, kTruncate, kConcat, kSetPermission, kSetOwner, kSetAcl,
+                     kSetXattr, kSetQuota, kSnapshot, kSetUserQuota, kSetStoragePolicy, kSatisfyStoragePolicy, kCreateSymlink,
+                     kRenameAll>(id)) {
+    return Route::kChange;
+  }
+  return Route::kLeader;
+}
+
 // What differs between methods. The rest, Measured, is compiled once instead of once for each of them.
 struct BoundMethod {
   observe::Histogram& seconds;
@@ -24,6 +54,7 @@ struct BoundMethod {
   Task<Status> (*serve)(Core& core, const CallContext& call, AnyRequest request, AnyReply reply);
   wire::CallerId::Reader (*caller)(AnyRequest request);  // nullptr: the request does not say who asks
   AuditRecord (*describe)(AnyRequest request);           // nullptr: not in the audit log
+  Route route = Route::kLeader;
 };
 
 // Errors that no other request would have avoided.
@@ -45,27 +76,54 @@ void Audit(AuditLog& log, AuditRecord record, const CallContext& call, wire::Cal
   log.Add(record);
 }
 
-Task<Status> Measured(Core& core, BoundMethod method, AuditLog* audit, const CallContext& call, AnyRequest request,
+Task<Status> AwaitTurn(Member& member, Route route) {
+  if (!member.recovered()) co_return member.NotLeader();
+  if (route == Route::kRead) co_return co_await member.AwaitCurrent();
+  const Result<coordination::Term> confirmed = co_await member.ConfirmLead();
+  co_return confirmed.status();
+}
+
+// Whether a change was refused because of this member's state alone. A leader that has been replaced may be wrong about that.
+bool IsUnconfirmedRefusal(const Core& core, Code code, wire::CallerId::Reader caller) {
+  if (code == Code::kNotLeader || code == Code::kUnavailable || code == Code::kCancelled) return false;
+  return !core.state->HasAnswered(ClientOf(caller), caller.getSequence());
+}
+
+Task<Status> Measured(Member& member, BoundMethod method, AuditLog* audit, const CallContext& call, AnyRequest request,
                       AnyReply reply) {
-  const TimePoint begin = core.clock.Now();
+  const Clock& clock = Clock::System();
+  const TimePoint begin = clock.Now();
   Status status;
   if (method.caller != nullptr) status = rpc::CheckUser(call, ToView(method.caller(request).getUser()));
-  if (status.ok()) status = co_await method.serve(core, call, request, reply);
-  // Who asks for the first time is unknown for as long as a directory service takes.
-  if (status.code() == Code::kUnavailable && method.caller != nullptr) {
+  for (Route route = method.route; status.ok();) {
+    if ((route == Route::kRead || route == Route::kLeader) && !member.IsCurrent()) status = co_await AwaitTurn(member, route);
+    const bool needs_leader = route == Route::kChange || route == Route::kLeader;
+    if (status.ok() && !(needs_leader ? member.leads() : member.recovered())) status = member.NotLeader();
+    if (!status.ok()) break;
+    const Member::Pin pin(member);
+    Core& core = *member.core();
+    status = co_await method.serve(core, call, request, reply);
+    if (status.ok() || method.caller == nullptr) break;
+    // Who asks for the first time is unknown for as long as a directory service takes.
     const std::string user(ToView(method.caller(request).getUser()));
-    if (core.groups.IsLookingUp(user)) {
+    if (status.code() == Code::kUnavailable && core.groups.IsLookingUp(user)) {
       status = co_await AwaitGroups(core, call, user);
-      if (status.ok()) status = co_await method.serve(core, call, request, reply);
+      continue;
     }
+    if (route != Route::kChange || member.IsCurrent() || !IsUnconfirmedRefusal(core, status.code(), method.caller(request)))
+      break;
+    route = Route::kLeader;
+    status = OkStatus();
   }
-  const Duration took = core.clock.Now() - begin;
+  // The member that serves the request counts and audits it.
+  if (status.code() == Code::kNotLeader) co_return status;
+  const Duration took = clock.Now() - begin;
   method.seconds.Observe(std::chrono::duration<double>(took).count());
   if (!status.ok()) method.failed.Increment();
   if (IsFaultOfService(status.code())) method.unserved.Increment();
   if (method.describe != nullptr) {
     if (audit != nullptr) {
-      Audit(*audit, method.describe(request), call, method.caller(request), status.code(), core.clock.WallMillis(), took);
+      Audit(*audit, method.describe(request), call, method.caller(request), status.code(), clock.WallMillis(), took);
     }
     // With an id the request channel keeps it.
     if (took >= trace::kSlow && call.trace == 0) {
@@ -89,10 +147,11 @@ BoundMethod WithMetrics(observe::Metrics& metrics, std::string_view name) {
 }
 
 template <const auto& method>
-void Bind(rpc::Server& server, Core& core, observe::Metrics& metrics, AuditLog* audit) {
+void Bind(rpc::Server& server, Member& member, observe::Metrics& metrics, AuditLog* audit) {
   using RequestType = typename std::remove_cvref_t<decltype(method)>::Request;
   using ReplyType = typename std::remove_cvref_t<decltype(method)>::Reply;
   BoundMethod bound = WithMetrics(metrics, method.name);
+  bound.route = RouteOf(method.id);
   bound.serve = [](Core& at, const CallContext& call, AnyRequest request, AnyReply reply) {
     return Serve(at, call, Request<method>(request.as<RequestType>()), reply.as<ReplyType>());
   };
@@ -102,20 +161,20 @@ void Bind(rpc::Server& server, Core& core, observe::Metrics& metrics, AuditLog* 
   if constexpr (!method.audited.empty()) {
     bound.describe = [](AnyRequest request) { return Describe(method.audited, request.as<RequestType>()); };
   }
-  server.Handle(method, [&core, bound, audit](const CallContext& call, AnyRequest request, AnyReply reply) {
-    return Measured(core, bound, audit, call, request, reply);
+  server.Handle(method, [&member, bound, audit](const CallContext& call, AnyRequest request, AnyReply reply) {
+    return Measured(member, bound, audit, call, request, reply);
   });
 }
 
 template <const auto&... methods>
-void BindAll(MethodList<methods...>, rpc::Server& server, Core& core, observe::Metrics& metrics, AuditLog* audit) {
-  (Bind<methods>(server, core, metrics, audit), ...);
+void BindAll(MethodList<methods...>, rpc::Server& server, Member& member, observe::Metrics& metrics, AuditLog* audit) {
+  (Bind<methods>(server, member, metrics, audit), ...);
 }
 
 }  // namespace
 
-void BindService(rpc::Server& server, Core& core, observe::Metrics& metrics, AuditLog* audit) {
-  BindAll(NameNodeMethods(), server, core, metrics, audit);
+void BindService(rpc::Server& server, Member& member, observe::Metrics& metrics, AuditLog* audit) {
+  BindAll(NameNodeMethods(), server, member, metrics, audit);
 }
 
 }  // namespace tusk::dfs::namenode

@@ -46,7 +46,14 @@ void ToJson(const Core& core, NodeIndex index, JsonWriter& json) {
 
 }  // namespace
 
-std::string StatusJson(const Core& core, const RecentEvents& events, int64_t started_ms) {
+std::string InstallingStatusJson(uint64_t cluster_id, int64_t started_ms, std::string_view group) {
+  return JsonObject(JsonKeys::kAlsoCamelCase, [&](JsonWriter& json) {
+    json.Add("component", "namenode", "cluster", std::to_string(cluster_id), "version", Version(), "started_ms", started_ms);
+    json.Add("active", false, "recovering", true, "group", RawJson{group});
+  });
+}
+
+std::string StatusJson(const Core& core, const RecentEvents& events, int64_t started_ms, std::string_view group) {
   const NodeTable& nodes = core.blocks.nodes();
   const auto& counts = core.blocks.blocks().counts();
   const Meta& meta = core.state->meta();
@@ -54,6 +61,7 @@ std::string StatusJson(const Core& core, const RecentEvents& events, int64_t sta
   return JsonObject(JsonKeys::kAlsoCamelCase, [&](JsonWriter& json) {
     json.Add("component", "namenode", "cluster", std::to_string(core.options.cluster_id), "version", Version());
     json.Add("started_ms", started_ms, "epoch", core.options.epoch, "applied", meta.applied, "live_nodes", nodes.live());
+    json.Add("active", core.leads(), "recovering", !core.recovered(), "group", RawJson{group});
     json.Add("dead_nodes", nodes.size() - nodes.live(), "files", meta.files, "directories", meta.directories);
     json.Add("blocks", meta.blocks, "under_replicated", counts.under, "over_replicated", counts.over, "missing", counts.missing);
     json.Add("corrupt_replicas", core.blocks.blocks().CorruptReplicas());

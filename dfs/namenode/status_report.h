@@ -4,6 +4,7 @@
 #pragma once
 
 #include <string>
+#include <string_view>
 
 #include "common/http/monitoring_targets.h"
 #include "common/observe/metrics.h"
@@ -12,8 +13,10 @@
 
 namespace tusk::dfs::namenode {
 
-// docs/operations.md lists what is in it.
-std::string StatusJson(const Core& core, const RecentEvents& events, int64_t started_ms);
+// docs/operations.md lists what is in it. `group` is the JSON object that describes the Raft group.
+std::string StatusJson(const Core& core, const RecentEvents& events, int64_t started_ms, std::string_view group = "null");
+// What is left of it while the leader's image is being installed.
+std::string InstallingStatusJson(uint64_t cluster_id, int64_t started_ms, std::string_view group);
 
 // Those that should be there: not what was taken out of service and has gone.
 std::vector<http::MonitoringTarget> DataNodesToMonitor(const Core& core);

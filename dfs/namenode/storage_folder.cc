@@ -108,7 +108,8 @@ coordination::Log::Options StorageFolder::log_options() const {
   return options;
 }
 
-Status StorageFolder::SaveIdentity() {
+Status StorageFolder::SaveIdentity(uint64_t cluster_id) {
+  cluster_id_ = cluster_id;
   TUSK_ASSIGN(const bool present, metadata::Contains(disk_, directory_, "identity"));
   if (present) return OkStatus();
   return storage::WriteFileAtomically(disk_, storage::JoinPath(directory_, "identity"),

@@ -3,6 +3,7 @@
 //   lock          held while a NameNode runs
 //   identity      "tusk-namenode 1" newline "cluster <decimal>" newline
 //   log/          coordination/log: the truth
+//   group/        coordination/master: which member of which group this is
 //   state/        LevelDB: applied state, written in synced batches
 //   state.ok      "tusk-state 1" newline "cluster <decimal>" newline: state/ is whole. Without it the state is rebuilt
 //   image/        snapshots of the state (image/image_folder.h)
@@ -45,8 +46,8 @@ class StorageFolder {
   std::string settings_path() const { return storage::JoinPath(directory_, "live.toml"); }
   std::string image_directory() const { return storage::JoinPath(directory_, "image"); }
 
-  // Writes the identity file if it is missing. Call it after the log has been opened.
-  Status SaveIdentity();
+  // Writes the identity file if it is missing. Call it with the id of the log, which a new member has from the others.
+  Status SaveIdentity(uint64_t cluster_id);
 
   bool StateIsTrusted() const;
   // What state/ has now is whole: an image that was loaded, or the beginning.

@@ -44,11 +44,11 @@ bool NextDirectories(const View& view, const std::string& path, std::string* aft
 
 }  // namespace
 
-Task<void> MakeCheckpoint(Core& core, std::string trash, Expunged& done) {
+Task<Status> MakeCheckpoint(Core& core, std::string trash, Expunged& done) {
   const View& view = core.state->view();
   const std::string current = JoinDfsPath(trash, kCurrentTrash);
   const auto directory = FindPlainDirectory(view, trash), inode = FindPlainDirectory(view, current);
-  if (!directory || !inode) co_return;
+  if (!directory || !inode) co_return OkStatus();
   const std::string time = CheckpointName(core.clock.WallMillis());
   std::string name = time;
   for (int attempt = 1; FindDirent(view, *directory, name); ++attempt) name = time + "-" + std::to_string(attempt);
@@ -66,6 +66,8 @@ Task<void> MakeCheckpoint(Core& core, std::string trash, Expunged& done) {
   } else if (renamed.status().code() != Code::kNotFound) {  // else somebody was faster
     LOG(WARNING) << "no checkpoint of " << current << " is made now: " << renamed.status();
   }
+  const Code code = renamed.status().code();
+  co_return code == Code::kNotLeader || code == Code::kUnavailable ? renamed.status() : OkStatus();
 }
 
 Task<Status> DeleteCheckpoints(Core& core, const Identity& who, std::string trash, int64_t before_ms, Expunged& done) {
@@ -113,7 +115,7 @@ void TrashEmptier::SetIntervals(std::chrono::milliseconds interval, std::chrono:
 }
 
 Task<void> TrashEmptier::Step(Core& core) {
-  if (interval_ms_ == 0 || core.safe_mode.on()) co_return;
+  if (interval_ms_ == 0 || !core.leads() || core.safe_mode.on()) co_return;
   const int64_t now = core.clock.WallMillis();
   const int64_t period = now / checkpoint_ms_;
   if (period_ == period) co_return;
@@ -124,11 +126,11 @@ Task<void> TrashEmptier::Step(Core& core) {
   for (bool more = true; more;) {
     more = NextDirectories(core.state->view(), std::string(kHomes), &after, &homes);
     for (const NamedDirectory& home : homes) {
-      if (interval_ms_ == 0) co_return;  // turned off meanwhile: nothing expires any more
+      if (interval_ms_ == 0 || !core.leads()) co_return;  // The trash was turned off, or the lead lost, meanwhile.
       const std::string trash = TrashOf(home.name);
       Expunged done;
       static_cast<void>(co_await DeleteCheckpoints(core, Identity{}, trash, now - interval_ms_, done));  // it has been logged
-      if (!first) co_await MakeCheckpoint(core, trash, done);
+      if (!first) static_cast<void>(co_await MakeCheckpoint(core, trash, done));
     }
     if (more) co_await asio::post(core.context, asio::use_awaitable);
   }

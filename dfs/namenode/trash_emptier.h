@@ -22,8 +22,8 @@ namespace tusk::dfs::namenode {
 class Core;
 struct Identity;
 
-// Current becomes a checkpoint, if there is one.
-Task<void> MakeCheckpoint(Core& core, std::string trash, Expunged& done);
+// Current becomes a checkpoint, if there is one. Fails only if the leader has changed meanwhile.
+Task<Status> MakeCheckpoint(Core& core, std::string trash, Expunged& done);
 // Deletes the checkpoints that are older than this moment, if this user may delete what lies in them: also what somebody else has
 // moved there. The first refusal, after all others are gone.
 Task<Status> DeleteCheckpoints(Core& core, const Identity& who, std::string trash, int64_t before_ms, Expunged& done);

@@ -65,8 +65,11 @@ class Waiters {
   // All waiting requests fail with kUnavailable, and all later ones at once.
   void Stop() {
     stopped_ = true;
+    FailAll(Stopping());
+  }
+  void FailAll(const Status& status) {
     const auto waiters = waiters_;
-    for (const auto& waiter : waiters) End(waiter, Stopping());
+    for (const auto& waiter : waiters) End(waiter, status);
   }
 
   size_t size() const { return waiters_.size(); }

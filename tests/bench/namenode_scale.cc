@@ -19,6 +19,7 @@
 #include "dfs/namenode/core.h"
 #include "dfs/namenode/ops/apply.h"
 #include "dfs/protocol/namenode.capnp.h"
+#include "tests/harness/local_replication.h"
 
 namespace tusk::bench {
 namespace {
@@ -59,8 +60,9 @@ class Node {
     Namespace::Options options;
     options.cache_bytes = 128 << 20;
     TUSK_ASSIGN(auto state, Namespace::Open(std::move(store), options));
-    node->core_ = std::make_unique<Core>(node->context_, Clock::System(), CoreOptions(), std::move(state), *node->log_);
-    TUSK_TRY(node->core_->Recover());
+    node->replication_ = std::make_unique<LocalReplication>(node->context_, *node->log_);
+    node->core_ = std::make_unique<Core>(node->context_, Clock::System(), CoreOptions(), std::move(state), *node->replication_);
+    TUSK_TRY(node->replication_->Start(*node->core_));
     return node;
   }
   ~Node() {
@@ -74,7 +76,7 @@ class Node {
   Result<Answer> Apply(Fill fill) {
     capnp::MallocMessageBuilder message;
     auto edit = message.initRoot<edit::Edit>();
-    edit.setVersion(Journal::kVersion);
+    edit.setVersion(kEditVersion);
     edit.setTimeMs(Clock::System().WallMillis());
     auto caller = edit.initCaller();
     caller.setClientHigh(1);
@@ -137,6 +139,7 @@ class Node {
  private:
   asio::io_context context_{1};
   std::unique_ptr<coordination::Log> log_;
+  std::unique_ptr<LocalReplication> replication_;
   std::unique_ptr<Core> core_;
 };
 

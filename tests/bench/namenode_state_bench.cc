@@ -1,5 +1,5 @@
 // Operations per second of the NameNode's core in one process: the real operations on real requests, the real log with its group
-// commit on disk, the real applied state; no sockets. Many operations are under way at a time, all on one thread. Requests are
+// commit on disk, the real applied state; no sockets and no Raft. Many operations are under way at a time, all on one thread. Requests are
 // built before the time is taken: that is the work of clients.
 //
 // usage: namenode_state_bench --dir DIRECTORY [--operations N] [--in-flight N]
@@ -23,6 +23,7 @@
 #include "coordination/log/log.h"
 #include "dfs/namenode/core.h"
 #include "dfs/namenode/ops/operation.h"
+#include "tests/harness/local_replication.h"
 
 namespace tusk::bench {
 namespace {
@@ -51,8 +52,9 @@ class Bench {
     CoreOptions options;
     options.permissions = true;  // as a NameNode has them by default; the superuser pays what everybody pays
     options.superuser = kUser;
-    core_ = std::make_unique<Core>(context_, Clock::System(), options, std::move(*state), *log_);
-    const Status recovered = core_->Recover();
+    replication_ = std::make_unique<LocalReplication>(context_, *log_);
+    core_ = std::make_unique<Core>(context_, Clock::System(), options, std::move(*state), *replication_);
+    const Status recovered = replication_->Start(*core_);
     if (!recovered.ok()) throw std::runtime_error(recovered.ToString());
     core_->safe_mode.Leave();
     core_->UpdateSafeMode();
@@ -255,6 +257,7 @@ class Bench {
   asio::io_context context_{1};
   rpc::CallContext call_;
   std::unique_ptr<coordination::Log> log_;
+  std::unique_ptr<LocalReplication> replication_;
   std::unique_ptr<Core> core_;
 };
 

@@ -16,6 +16,7 @@
 #include "dfs/protocol/convert.h"
 #include "tests/fuzz/new_namespace.h"
 #include "tests/fuzz/seeds.h"
+#include "tests/harness/local_replication.h"
 
 namespace tusk::fuzz {
 namespace {
@@ -123,7 +124,7 @@ class World {
 
   void CheckReplay() {
     const auto space = NewNamespace();
-    const Status replayed = Journal::Replay(
+    const Status replayed = ReplayEdits(
         *log_, 0, [&](coordination::LogIndex index, edit::Edit::Reader edit) { return space->Apply(index, edit).answer; });
     CHECK(replayed.ok()) << replayed;
     CHECK_EQ(space->Digest(), core_->state->Digest()) << "replay gives another state";
@@ -131,8 +132,10 @@ class World {
 
  private:
   void Start() {
-    core_ = std::make_unique<Core>(context_, clock_, options_, NewNamespace(), *log_);
-    const Status recovered = core_->Recover();
+    core_.reset();
+    replication_ = std::make_unique<LocalReplication>(context_, *log_);
+    core_ = std::make_unique<Core>(context_, clock_, options_, NewNamespace(), *replication_);
+    const Status recovered = replication_->Start(*core_);
     CHECK(recovered.ok()) << recovered;
     call_.deadline = clock_.Now();  // nothing waits
     for (uint64_t node = 1; node <= kNodes; ++node) {
@@ -264,6 +267,7 @@ class World {
   asio::io_context context_;
   CoreOptions options_;
   std::unique_ptr<coordination::Log> log_;
+  std::unique_ptr<LocalReplication> replication_;
   std::unique_ptr<Core> core_;
   rpc::CallContext call_;
   uint64_t sequence_ = 0;

@@ -1,4 +1,4 @@
-// Entries of the NameNode's log: read back by Journal::Replay and applied to a namespace, twice, with the same result.
+// Entries of the NameNode's log: read back by ReplayEdits and applied to a namespace, twice, with the same result.
 //
 // An input is a row of messages, each behind its length. Edits whose paths are not normal are not applied: the service never
 // writes them. All else is: an edit that makes no sense must be answered with a status and change nothing but the kept answer.
@@ -7,11 +7,11 @@
 #include <kj/exception.h>
 
 #include "coordination/log/memory_log.h"
-#include "dfs/namenode/journal/journal.h"
 #include "dfs/namenode/namespace/namespace.h"
 #include "dfs/protocol/path.h"
 #include "tests/fuzz/new_namespace.h"
 #include "tests/fuzz/seeds.h"
+#include "tests/harness/local_replication.h"
 
 namespace tusk::fuzz {
 namespace {
@@ -78,6 +78,8 @@ bool CouldBeWritten(edit::Edit::Reader edit) {
       return IsNormal(concat.getTarget());
     }
     case edit::Edit::SET_USER_QUOTA: return IsName(edit.getSetUserQuota().getUser());
+    case edit::Edit::SET_OPERATOR_STATE:
+    case edit::Edit::RAISE_FENCE:
     case edit::Edit::COUNT_OWNERS: return true;
     default: return edit.which() <= edit::Edit::RECLAIM;
   }
@@ -105,7 +107,7 @@ bool Readable(std::string_view bytes) {
     capnp::FlatArrayMessageReader reader(words, options);
     const auto edit = reader.getRoot<edit::Edit>();
     (void)edit.toString().flatten();
-    return edit.getVersion() == Journal::kVersion && CouldBeWritten(edit);
+    return edit.getVersion() == kEditVersion && CouldBeWritten(edit);
   } catch (const kj::Exception&) {
     return false;
   }
@@ -115,7 +117,7 @@ bool Readable(std::string_view bytes) {
 void CheckReplay(std::string_view bytes) {
   auto log = coordination::OpenMemoryLog();
   CHECK(log->Append(1, EntryType::kData, Bytes(bytes), [](Status) {}).ok());
-  const Status replayed = Journal::Replay(*log, 0, [&](coordination::LogIndex, edit::Edit::Reader edit) {
+  const Status replayed = ReplayEdits(*log, 0, [&](coordination::LogIndex, edit::Edit::Reader edit) {
     (void)edit.getCaller().getUser().size();
     (void)CouldBeWritten(edit);
     return Answer();
@@ -125,7 +127,7 @@ void CheckReplay(std::string_view bytes) {
 
 uint32_t DigestAfter(const coordination::Log& log) {
   const auto space = NewNamespace();
-  const Status replayed = Journal::Replay(
+  const Status replayed = ReplayEdits(
       log, 0, [&](coordination::LogIndex index, edit::Edit::Reader edit) { return space->Apply(index, edit).answer; });
   CHECK(replayed.ok()) << replayed;
   return space->Digest();
@@ -135,7 +137,7 @@ template <class Fill>
 void Add(std::string* row, Fill fill) {
   capnp::MallocMessageBuilder message;
   auto edit = message.initRoot<edit::Edit>();
-  edit.setVersion(Journal::kVersion);
+  edit.setVersion(kEditVersion);
   edit.setTimeMs(1'764'000'000'000);
   auto caller = edit.initCaller();
   caller.setClientHigh(1);
@@ -285,7 +287,7 @@ std::vector<std::string> Seeds() {
       CHECK(log->Append(1, EntryType::kData, Bytes(message), [](Status) {}).ok());
     }
     const auto space = NewNamespace();
-    const Status replayed = Journal::Replay(*log, 0, [&](coordination::LogIndex index, edit::Edit::Reader edit) {
+    const Status replayed = ReplayEdits(*log, 0, [&](coordination::LogIndex index, edit::Edit::Reader edit) {
       Answer answer = space->Apply(index, edit).answer;
       CHECK(answer.status.ok()) << "a seed does nothing: " << answer.status;
       return answer;

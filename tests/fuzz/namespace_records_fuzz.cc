@@ -68,6 +68,7 @@ std::vector<std::string> Seeds() {
           Encode(KeptBlock{2, {}, {}, 3}),
           Encode(KeptBlock{2, InodeId(5), BlockRecord{BlockId(1 << 30), Generation(1001), Generation(0), 100, 3, false, {}, 20}}),
           Encode(StampSkip{1005, 6'000'000'000'000, 1'764'000'000'000}),
+          Encode(LeaderRecord{7, true, 1'764'000'000'000}),
           Encode(retry),
           Encode(created),
           Encode(meta)};
@@ -89,6 +90,7 @@ extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
   Check<SnapshotRecord>(bytes, DecodeSnapshot);
   Check<KeptBlock>(bytes, DecodeKeptBlock);
   Check<StampSkip>(bytes, DecodeStampSkip);
+  Check<LeaderRecord>(bytes, DecodeLeader);
   Check<Meta>(bytes, DecodeMeta);
   return 0;
 }

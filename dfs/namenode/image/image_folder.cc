@@ -51,6 +51,13 @@ Result<std::vector<ImageName>> ImageFolder::List() const {
   return images;
 }
 
+Result<coordination::LogIndex> ImageFolder::NewestWhole(uint64_t cluster_id) const {
+  TUSK_ASSIGN(const auto images, List());
+  if (images.empty()) return NotFound(directory_ + " has no image");
+  TUSK_TRY(VerifyImage(disk_, images.front().path, cluster_id, images.front().applied));
+  return images.front().applied;
+}
+
 Result<coordination::LogIndex> ImageFolder::RemoveOld(uint64_t cluster_id) {
   TUSK_ASSIGN(const auto images, List());
   size_t whole = 0;

@@ -30,6 +30,8 @@ class ImageFolder {
   Status Prepare();
   std::string PathOf(coordination::LogIndex applied) const;
   Result<std::vector<ImageName>> List() const;  // the newest first; no folder: none
+  // Returns the index of the newest image, after reading all of it. kNotFound: there is none.
+  Result<coordination::LogIndex> NewestWhole(uint64_t cluster_id) const;
   // Removes all that are older than the newest kKept whole ones; each is read for that. A damaged one is set aside. Answers the
   // index up to which the log is not needed any more: that of the oldest kept image when all kKept are there, else 0.
   Result<coordination::LogIndex> RemoveOld(uint64_t cluster_id);

@@ -100,16 +100,14 @@ Status ImageReader::ReadTrailer(std::string_view head, uint64_t entries, uint64_
   return OkStatus();
 }
 
-Status VerifyImage(storage::Disk& disk, const std::string& path, uint64_t cluster_id) {
+Status VerifyImage(storage::Disk& disk, const std::string& path, uint64_t cluster_id,
+                   std::optional<coordination::LogIndex> applied) {
   TUSK_ASSIGN(const auto reader, ImageReader::Open(disk, path, cluster_id));
-  std::string meta;
-  TUSK_TRY(reader->Read([&](std::string_view key, std::string_view value) {
-    if (key == kMetaKey) meta = value;
-    return OkStatus();
-  }));
-  const auto decoded = DecodeMeta(meta);
-  if (decoded && decoded->applied == reader->header().applied) return OkStatus();
-  return Corruption("the image " + path + " is damaged: its counters do not belong to its index");
+  if (applied && *applied != reader->header().applied) {
+    return Corruption("the image " + path + " ends at entry " + std::to_string(reader->header().applied) + ", not at entry " +
+                      std::to_string(*applied));
+  }
+  return reader->Read([](std::string_view, std::string_view) { return OkStatus(); });
 }
 
 }  // namespace tusk::dfs::namenode

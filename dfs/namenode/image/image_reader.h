@@ -7,6 +7,7 @@
 
 #include <functional>
 #include <memory>
+#include <optional>
 #include <string>
 #include <string_view>
 
@@ -42,6 +43,8 @@ class ImageReader {
 };
 
 // Reads an image to its end. kCorruption: it is damaged; other codes: it cannot be read, or is of another cluster or format.
-Status VerifyImage(storage::Disk& disk, const std::string& path, uint64_t cluster_id);
+// With `applied`, it must also be the image of that entry.
+Status VerifyImage(storage::Disk& disk, const std::string& path, uint64_t cluster_id,
+                   std::optional<coordination::LogIndex> applied = std::nullopt);
 
 }  // namespace tusk::dfs::namenode

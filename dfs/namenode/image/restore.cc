@@ -70,7 +70,7 @@ Status RestoreFromImage(storage::Disk& disk, const std::string& path, const meta
     if (found != small_files.end())
       TUSK_TRY(storage::WriteFileAtomically(disk, storage::JoinPath(directory, name), found->second));
   }
-  TUSK_TRY(folder->SaveIdentity());
+  TUSK_TRY(folder->SaveIdentity(image.cluster_id));
   return metadata::EndRestore(disk, directory);
 }
 

@@ -12,11 +12,11 @@ namespace tusk::dfs::namenode {
 namespace {
 
 constexpr int kNice = 10;  // requests go first
+constexpr std::chrono::milliseconds kImagePollInterval{50};
 
 }  // namespace
 
-Result<SavedImage> SaveImage(const storage::KeyValueStore& store, coordination::Log& log, ImageFolder& folder,
-                             uint64_t cluster_id) {
+Result<SavedImage> SaveImage(const storage::KeyValueStore& store, ImageFolder& folder, uint64_t cluster_id) {
   storage::KeyIterator iterator = store.NewIterator();  // one moment; flushes go on
   iterator.Seek(kMetaKey);
   const bool found = iterator.Valid() && iterator.key() == kMetaKey;
@@ -30,15 +30,14 @@ Result<SavedImage> SaveImage(const storage::KeyValueStore& store, coordination::
   TUSK_TRY(iterator.status());
   TUSK_ASSIGN(saved.bytes, writer->Finish());
   TUSK_ASSIGN(const coordination::LogIndex unneeded, folder.RemoveOld(cluster_id));
-  if (unneeded > 0) TUSK_TRY(log.TruncatePrefix(unneeded + 1));
+  if (unneeded > 0) saved.keep_log_from = unneeded + 1;
   return saved;
 }
 
-Snapshots::Snapshots(const Clock& clock, Options options, StateStore& store, coordination::Log& log, ImageFolder folder)
+Snapshots::Snapshots(const Clock& clock, Options options, StateStore& store, const coordination::Log& log, ImageFolder folder)
     : clock_(clock),
-      options_(options),
+      options_(std::move(options)),
       store_(store),
-      log_(log),
       folder_(std::move(folder)),
       last_time_(clock.Now()),
       worker_({.name = "nn-image", .threads = 1, .queue_limit = 1}) {
@@ -60,6 +59,19 @@ Task<void> Snapshots::SaveIfDue(coordination::LogIndex applied) {
   if (!saved.ok()) LOG(WARNING) << "no snapshot of the namespace was written: " << saved.status();
 }
 
+// An image has only what was flushed, and a flush does not start while the previous one runs. So two may be needed.
+Task<Result<SavedImage>> Snapshots::SaveAtLeast(coordination::LogIndex index) {
+  while (true) {
+    while (busy_) {
+      TUSK_CO_TRY(co_await SleepFor(kImagePollInterval));
+    }
+    // The last entries may have changed nothing but the applied index, and the store flushes only if a key has changed.
+    store_.PutLate(kMetaKey, store_.Find(kMetaKey).value_or(""));
+    Result<SavedImage> saved = co_await Save();
+    if (!saved.ok() || saved->applied >= index) co_return saved;
+  }
+}
+
 Task<Result<SavedImage>> Snapshots::Save() {
   if (busy_) co_return Unavailable("a snapshot is being written; ask again when it is done");
   busy_ = true;
@@ -68,7 +80,7 @@ Task<Result<SavedImage>> Snapshots::Save() {
   Result<SavedImage> saved = co_await worker_.Run([this]() -> Result<SavedImage> {
     ::setpriority(PRIO_PROCESS, 0, kNice);  // of this thread
     store_.AwaitFlush();
-    Result<SavedImage> written = SaveImage(store_.store(), log_, folder_, options_.cluster_id);
+    Result<SavedImage> written = SaveImage(store_.store(), folder_, options_.cluster_id);
     // A partial image may have taken the last free space of the disk.
     if (!written.ok()) folder_.Prepare().ok();
     return written;
@@ -76,6 +88,7 @@ Task<Result<SavedImage>> Snapshots::Save() {
   busy_ = false;
   if (saved.ok()) {
     last_index_ = saved->applied;
+    if (saved->keep_log_from > 0 && options_.release_log) options_.release_log(saved->keep_log_from);
     LOG(INFO) << "snapshot of the namespace at entry " << saved->applied << ": " << saved->bytes << " bytes";
   }
   co_return saved;

@@ -51,15 +51,28 @@ Result<std::unique_ptr<Namespace>> FromImage(const StatePlace& place, ImageReade
 
 }  // namespace
 
+Result<std::unique_ptr<Namespace>> InstallImage(const StatePlace& place, ImageFolder& images, const std::string& path,
+                                                uint64_t cluster_id, const Namespace::Options& options) {
+  TUSK_ASSIGN(auto reader, ImageReader::Open(images.disk(), path, cluster_id));
+  const std::string kept = images.PathOf(reader->header().applied);
+  // The old state goes first. Otherwise a start could use it, and leave an image in the folder that is ahead of the log.
+  TUSK_TRY(place.clear());
+  TUSK_TRY(images.Prepare());
+  TUSK_TRY(images.disk().Rename(path, kept));
+  TUSK_TRY(images.disk().SyncDirectory(storage::ParentPath(kept)));
+  return FromImage(place, *reader, options);
+}
+
 Result<std::unique_ptr<Namespace>> RecoverState(const StatePlace& place, const ImageFolder& images, uint64_t cluster_id,
-                                                const coordination::Log& log, const Namespace::Options& options) {
+                                                const coordination::Log& log, const Namespace::Options& options,
+                                                coordination::LogIndex installing) {
   std::string tried;
   if (place.trusted) {
     auto store = place.open();
     auto state = store.ok() ? Namespace::Open(std::move(*store), options) : Result<std::unique_ptr<Namespace>>(store.status());
     if (state.ok()) {
       const coordination::LogIndex applied = (*state)->applied();
-      if (applied > log.last_index()) return LogIsTooShort(log, applied, place.name + " and the images");
+      if (applied > log.last_index() && applied != installing) return LogIsTooShort(log, applied, place.name + " and the images");
       if (applied + 1 >= log.first_index()) return state;
       tried = place.name + ": it ends at entry " + std::to_string(applied) + ", before the log begins; ";
     } else {
@@ -78,7 +91,7 @@ Result<std::unique_ptr<Namespace>> RecoverState(const StatePlace& place, const I
     Status status = reader.status();
     if (status.ok()) {
       const coordination::LogIndex applied = (*reader)->header().applied;
-      if (applied > log.last_index()) return LogIsTooShort(log, applied, image.path);
+      if (applied > log.last_index() && applied != installing) return LogIsTooShort(log, applied, image.path);
       if (applied + 1 >= log.first_index()) {
         auto state = FromImage(place, **reader, options);
         if (state.ok()) {

@@ -9,6 +9,11 @@
 #include "dfs/namenode/ops/apply.h"
 
 namespace tusk::dfs::namenode {
+namespace {
+
+constexpr int64_t kToleratedClockJumpMs = 60'000;
+
+}  // namespace
 
 Namespace::Namespace(std::unique_ptr<storage::KeyValueStore> store, Options options)
     : store_(std::move(store), std::move(options)) {
@@ -39,6 +44,11 @@ Result<std::unique_ptr<Namespace>> Namespace::Open(std::unique_ptr<storage::KeyV
   const auto meta = DecodeMeta(**found);
   if (!meta || meta->format != Meta().format) return Corruption("the applied state has a format that this program does not know");
   result->meta_ = *meta;
+  if (const auto bytes = result->store_.Find(kLeaderKey)) {
+    const auto leader = DecodeLeader(*bytes);
+    if (!leader) return Corruption("the applied state's record of the leader is damaged");
+    result->leader_ = *leader;
+  }
   result->retries_.Load(result->store_);
   result->snapshots_.Load(result->store_);
   return result;
@@ -83,11 +93,32 @@ void Namespace::Apply(coordination::LogIndex index, edit::Edit::Reader edit, App
       retries_.Keep(tx, client, sequence, {index, tx.meta.last_time_ms, caller.getAckedUpTo()}, applied.answer);
     }
   }
-  retries_.ForgetOld(tx, tx.meta.last_time_ms);
+  if (leader_.is_new) NoteFirstEditOfLeader(tx);
+  const bool keeps_all = tx.meta.last_time_ms < leader_.keep_answers_until_ms;
+  retries_.ForgetOld(tx, keeps_all ? 0 : tx.meta.last_time_ms);
   tx.meta.applied = index;
   meta_ = tx.meta;  // before Commit, which may begin a flush
   tx.Commit();
   for (const SnapshotChange& change : applied.effects.snapshots) snapshots_.Apply(change);
+}
+
+// If the new leader's clock is ahead, all answers look old at the very moment at which clients repeat their requests.
+void Namespace::NoteFirstEditOfLeader(Transaction& tx) {
+  leader_.is_new = false;
+  if (retries_.size() > 0 && tx.meta.last_time_ms - meta_.last_time_ms > kToleratedClockJumpMs) {
+    leader_.keep_answers_until_ms = tx.meta.last_time_ms + RetryAnswers::kKeepMs;
+  }
+  tx.Changes::Put(kLeaderKey, Encode(leader_));
+}
+
+void Namespace::ApplyGroupEntry(const coordination::EntryView& entry) {
+  CHECK_EQ(entry.index, meta_.applied + 1) << "entries of the NameNode's log must be applied in order";
+  Changes changes(store_);
+  leader_.is_new = leader_.is_new || entry.term != leader_.term;
+  leader_.term = entry.term;
+  changes.Put(kLeaderKey, Encode(leader_));
+  meta_.applied = entry.index;
+  changes.Commit();
 }
 
 void Namespace::ForEachBlock(const std::function<void(InodeId, const BlockRecord&)>& visit) const {

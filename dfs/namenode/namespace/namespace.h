@@ -11,7 +11,7 @@
 
 #include "common/base/result.h"
 #include "coordination/log/log.h"
-#include "dfs/namenode/journal/edit.capnp.h"
+#include "dfs/namenode/edits/edit.capnp.h"
 #include "dfs/namenode/namespace/history.h"
 #include "dfs/namenode/namespace/retry_answers.h"
 #include "dfs/namenode/namespace/tree.h"
@@ -37,6 +37,9 @@ class Namespace {
     return applied;
   }
 
+  // Applies an entry that is not an edit: the first of a term, or a configuration of the group.
+  void ApplyGroupEntry(const coordination::EntryView& entry);
+
   // The answer kept for a repeated request; kAborted for a late duplicate (retry_answers.h).
   Status FindAnswer(ClientId client, uint64_t sequence, std::optional<Answer>& kept) const {
     return retries_.Find(store_, client, sequence, kept);
@@ -51,6 +54,7 @@ class Namespace {
   // For the soft state: PutSoft, DeleteSoft, Find, Scan.
   StateStore& store() { return store_; }
   const Meta& meta() const { return meta_; }
+  const LeaderRecord& leader() const { return leader_; }
   coordination::LogIndex applied() const { return meta_.applied; }
   size_t kept_answers() const { return retries_.size(); }
   size_t remembered_answers() const { return retries_.remembered(); }
@@ -64,8 +68,11 @@ class Namespace {
 
  private:
   Namespace(std::unique_ptr<storage::KeyValueStore> store, Options options);
+  void NoteFirstEditOfLeader(Transaction& tx);
+
   StateStore store_;
   Meta meta_;
+  LeaderRecord leader_;
   RetryAnswers retries_;
   SnapshotTable snapshots_;
   const VisibleView visible_{store_, snapshots_};

@@ -6,7 +6,7 @@
 
 #include <string_view>
 
-#include "dfs/namenode/journal/edit.capnp.h"
+#include "dfs/namenode/edits/edit.capnp.h"
 #include "dfs/namenode/namespace/permission.h"
 #include "dfs/namenode/namespace/tree.h"
 

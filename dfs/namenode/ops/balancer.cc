@@ -1,6 +1,6 @@
 // balancer: starts, pauses or describes the moving of replicas from full nodes to empty ones.
 //
-// Volatile: after a restart the NameNode goes by its settings again.
+// An order holds after a failover. A single NameNode goes by its settings again after a restart.
 #include <cmath>
 
 #include "dfs/namenode/ops/operation.h"
@@ -20,6 +20,9 @@ Task<Status> Serve(Core& core, const CallContext&, Request<kBalancer> request, R
   if (request.getBandwidth() > 0) balancer.bandwidth = request.getBandwidth();
   if (request.getAction() == wire::BalancerRequest::Action::START) balancer.running = true;
   if (request.getAction() == wire::BalancerRequest::Action::PAUSE) balancer.running = false;
+  if (!asks) {
+    TUSK_CO_TRY(co_await core.operator_state.PublishBalancer());
+  }
   reply.setRunning(balancer.running);
   reply.setBandwidth(balancer.bandwidth);
   reply.setThreshold(balancer.threshold);

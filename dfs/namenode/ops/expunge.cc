@@ -16,12 +16,12 @@ Task<Status> Serve(Core& core, const CallContext&, Request<kExpunge> request, Re
   Expunged done;
   Status emptied;
   if (request.getImmediately()) {
-    co_await MakeCheckpoint(core, trash, done);
+    TUSK_CO_TRY(co_await MakeCheckpoint(core, trash, done));
     emptied = co_await DeleteCheckpoints(core, who, trash, std::numeric_limits<int64_t>::max(), done);
   } else {  // in this order: without an interval the new checkpoint would be too old at once
     const int64_t oldest = core.clock.WallMillis() - core.options.trash_interval.count();
     emptied = co_await DeleteCheckpoints(core, who, trash, oldest, done);
-    co_await MakeCheckpoint(core, trash, done);
+    TUSK_CO_TRY(co_await MakeCheckpoint(core, trash, done));
   }
   TUSK_CO_TRY(std::move(emptied));
   reply.setMade(done.made);

@@ -1,5 +1,6 @@
 // locations: the blocks of a file that intersect a range, with their live replicas, and the block being written; and all blocks
 // of further files.
+#include <algorithm>
 #include <boost/asio/post.hpp>
 
 #include "dfs/namenode/ops/operation.h"
@@ -24,8 +25,7 @@ Status LocateFile(Core& core, const Reader& reader, const std::string& path, uin
   if (found.inode.is_directory) {
     return Status(Code::kIsADirectory, "cannot locate the blocks of " + path + ": it is a directory; name a file");
   }
-  TellStatus(core, found.id, found.inode, path, reply.initStatus());
-  if (begin == 0) core.access_times.Note(core, found.id, found.inode);
+  if (begin == 0) TUSK_TRY(core.access_times.Note(core, found.id, found.inode));
   const uint64_t end = length > UINT64_MAX - begin ? UINT64_MAX : begin + length;
   std::vector<LocatedBlock> located;
   uint64_t offset = 0;
@@ -38,6 +38,10 @@ Status LocateFile(Core& core, const Reader& reader, const std::string& path, uin
     if (offset + block.length > begin) located.push_back(core.blocks.locator.Locate(block, offset, reader.host));
     offset += block.length;
   }
+  // The leader may know replicas that have not been reported here yet.
+  const auto is_unlocated = [](const LocatedBlock& block) { return block.locations.empty(); };
+  if (!core.leads() && std::ranges::any_of(located, is_unlocated)) return core.replication.NotLeader();
+  TellStatus(core, found.id, found.inode, path, reply.initStatus());
   for (LocatedBlock& block : located) block.token = ReadToken(core, reader.caller, block.block.id);
   auto blocks = reply.initBlocks(static_cast<unsigned>(located.size()));
   for (unsigned i = 0; i < located.size(); ++i) ToWire(located[i], blocks[i]);

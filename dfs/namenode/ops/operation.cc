@@ -16,6 +16,9 @@ namespace {
 
 constexpr size_t kMaxCallerBytes = 1024;
 
+// A single NameNode leaves the epoch out, because released DataNodes cannot read it.
+uint64_t TokenEpoch(const Core& core) { return core.replication.has_peers() ? core.options.epoch : 0; }
+
 Status CheckCaller(wire::CallerId::Reader caller) {
   const size_t user = caller.getUser().size();
   const size_t host = caller.getHost().size();
@@ -28,6 +31,7 @@ Status CheckCaller(wire::CallerId::Reader caller) {
 }  // namespace
 
 Status Admit(Core& core, wire::CallerId::Reader caller, std::optional<Answer>& kept) {
+  if (!core.leads()) return core.replication.NotLeader();
   TUSK_TRY(CheckCaller(caller));
   const ClientId client = ClientOf(caller);
   core.leases.Renew(client, core.clock.Now());
@@ -123,7 +127,7 @@ Status StampEdit(Core& core, wire::CallerId::Reader caller, edit::Edit::Builder 
 }
 
 std::string WriteToken(Core& core, wire::CallerId::Reader caller, BlockId block) {
-  return core.tokens.Mint(block, kReadAccess | kWriteAccess | kCopyAccess, ToView(caller.getUser()));
+  return core.tokens.Mint(block, kReadAccess | kWriteAccess | kCopyAccess, ToView(caller.getUser()), TokenEpoch(core));
 }
 
 std::string ReadToken(Core& core, wire::CallerId::Reader caller, BlockId block) {
@@ -155,7 +159,7 @@ void FillCommands(Core& core, const std::vector<NodeCommand>& commands, capnp::L
         ToWire(command.block, transfer.initBlock());
         auto targets = transfer.initTargets(static_cast<unsigned>(command.targets.size()));
         for (unsigned t = 0; t < command.targets.size(); ++t) ToWire(command.targets[t], targets[t]);
-        transfer.setToken(AsData(core.tokens.Mint(command.block.id, kCopyAccess, "NameNode")));
+        transfer.setToken(AsData(core.tokens.Mint(command.block.id, kCopyAccess, "NameNode", TokenEpoch(core))));
         break;
       }
       case NodeCommand::Kind::kRelocate: {
@@ -180,7 +184,7 @@ void FillCommands(Core& core, const std::vector<NodeCommand>& commands, capnp::L
         recover.setTruncateTo(command.truncate_to.value_or(0));
         recover.setGiveUpAbsent(command.give_up_absent);
         SetTargets(command.dead, recover.initDead(static_cast<unsigned>(command.dead.size())));
-        recover.setToken(AsData(core.tokens.Mint(command.block.id, kCopyAccess, "NameNode")));
+        recover.setToken(AsData(core.tokens.Mint(command.block.id, kCopyAccess, "NameNode", TokenEpoch(core))));
         break;
       }
       case NodeCommand::Kind::kReportAll: out[i].setReportAll(); break;

@@ -45,7 +45,7 @@ inline void SetEditBlock(const Block& block, edit::Block::Builder out) {
 }
 
 // What a mutation needs before it is proposed: the right to go on, or for a repeated request the kept answer. kSafeMode,
-// kAborted, kInvalidArgument (a caller with a name beyond reason: it is kept with leases).
+// kNotLeader, kAborted, kInvalidArgument (a caller with a name beyond reason: it is kept with leases).
 Status Admit(Core& core, wire::CallerId::Reader caller, std::optional<Answer>& kept);
 // Who asks. kUnavailable: the user's groups are being looked up; AwaitGroups returns when they are known.
 Result<Identity> Identify(Core& core, wire::CallerId::Reader caller);
@@ -68,15 +68,15 @@ Status CheckQuotaLimit(int64_t given, std::string_view what);
 Result<std::string> TrashOfCaller(wire::CallerId::Reader caller);
 Status StampEdit(Core& core, wire::CallerId::Reader caller, edit::Edit::Builder edit);
 
-// Builds the entry and appends it to the journal. Not a coroutine: the message is gone before anything waits.
+// Builds the entry and proposes it. Not a coroutine: the message is gone before anything waits.
 template <class Fill>
 Status AppendEdit(Core& core, wire::CallerId::Reader caller, Fill& fill) {
-  capnp::MallocMessageBuilder message(core.journal.scratch());
+  capnp::MallocMessageBuilder message(core.proposals.scratch());
   auto edit = message.initRoot<edit::Edit>();
-  edit.setVersion(Journal::kVersion);
+  edit.setVersion(kEditVersion);
   TUSK_TRY(StampEdit(core, caller, edit));
   TUSK_TRY(fill(edit));
-  return core.journal.Append(message);
+  return core.proposals.Append(message);
 }
 
 // Proposes one mutation: `fill` checks what can be checked early and fills the entry; it is not called for a repeated request.
@@ -88,10 +88,10 @@ auto Mutate(Core& core, wire::CallerId::Reader caller, Fill fill) {
       [&core, caller, fill = std::move(fill)]<class Handler>(Handler&& handler) mutable {
         std::optional<Answer> kept;
         Status status = Admit(core, caller, kept);
-        if (kept) return Journal::CompleteLater(std::forward<Handler>(handler), std::move(*kept));
+        if (kept) return Proposals::CompleteLater(std::forward<Handler>(handler), std::move(*kept));
         if (status.ok()) status = AppendEdit(core, caller, fill);
-        if (!status.ok()) return Journal::CompleteLater(std::forward<Handler>(handler), AnswerOf(std::move(status)));
-        core.journal.Await(std::forward<Handler>(handler));
+        if (!status.ok()) return Proposals::CompleteLater(std::forward<Handler>(handler), AnswerOf(std::move(status)));
+        core.proposals.Await(std::forward<Handler>(handler));
       },
       asio::deferred);
 }
@@ -103,7 +103,7 @@ Task<Result<Answer>> ProposeOwn(Core& core, Fill fill) {
   auto edit = message.initRoot<edit::Edit>();
   edit.setTimeMs(core.clock.WallMillis());
   fill(edit);
-  co_return co_await core.journal.Propose(message);
+  co_return co_await core.proposals.Propose(message);
 }
 
 // The right of this caller to write the block (and to read it, and to let DataNodes copy it).

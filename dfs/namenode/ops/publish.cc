@@ -7,9 +7,32 @@
 namespace tusk::dfs::namenode {
 namespace {
 
+// A job whose name is `jobtracker:ID/JOB` is also subject to the fence `jobtracker:ID/`, which all jobs of that group share.
+std::string_view GroupFenceOf(std::string_view job) {
+  const size_t slash = job.find('/');
+  return job.starts_with("jobtracker:") && slash != std::string_view::npos ? job.substr(0, slash + 1) : std::string_view();
+}
+
+uint64_t FenceEpoch(const View& view, std::string_view name) {
+  const auto bytes = view.Find(FenceKey(name));
+  return bytes ? ByteReader(*bytes).Number() : 0;
+}
+
+void PutFence(Transaction& tx, std::string_view name, uint64_t epoch) {
+  ByteWriter fence;
+  fence.Number(epoch);
+  tx.Put(FenceKey(name), fence.Take());
+}
+
+Status CheckGroupFence(const View& view, std::string_view fence, uint64_t epoch) {
+  const uint64_t highest = fence.empty() ? 0 : FenceEpoch(view, fence);
+  if (epoch >= highest) return OkStatus();
+  return {Code::kStaleEpoch, "the JobTracker of term " + std::to_string(epoch) + " cannot publish any more: the one of term " +
+                                 std::to_string(highest) + " has taken over"};
+}
+
 Status CheckFence(const View& view, std::string_view job, uint64_t epoch) {
-  const auto bytes = view.Find(FenceKey(job));
-  const uint64_t highest = bytes ? ByteReader(*bytes).Number() : 0;
+  const uint64_t highest = FenceEpoch(view, job);
   if (epoch >= highest) return OkStatus();
   return Status(Code::kStaleEpoch, "job " + std::string(job) + " cannot publish with epoch " + std::to_string(epoch) +
                                        ": epoch " + std::to_string(highest) +
@@ -41,12 +64,21 @@ Status CheckName(std::string_view name) {
 
 }  // namespace
 
+Status Apply(Transaction& tx, const EditContext& context, EditOf<EditKind::RAISE_FENCE> entry, Answer&) {
+  const auto edit = entry.getRaiseFence();
+  TUSK_TRY(CheckSuperuser(context.who, "fence off earlier JobTrackers"));
+  TUSK_TRY(CheckGroupFence(tx, BytesOf(edit.getName()), edit.getEpoch()));
+  PutFence(tx, BytesOf(edit.getName()), edit.getEpoch());
+  return OkStatus();
+}
+
 Status Apply(Transaction& tx, const EditContext& context, EditOf<EditKind::PUBLISH> entry, Answer&) {
   const auto edit = entry.getPublish();
   const std::string_view job = BytesOf(edit.getJob());
   const std::string_view path = BytesOf(edit.getDirectory());
   const std::string_view doomed = BytesOf(edit.getDeleteTree());
   const std::string what = "cannot publish " + std::string(path) + ": ";
+  TUSK_TRY(CheckGroupFence(tx, BytesOf(edit.getFence()), edit.getEpoch()));
   TUSK_TRY(CheckFence(tx, job, edit.getEpoch()));
   TUSK_ASSIGN(Walk walk, WalkPath(tx, path));
   TUSK_TRY(CheckAccess(tx, context.who, path, {.parent = kWrite}));
@@ -76,9 +108,7 @@ Status Apply(Transaction& tx, const EditContext& context, EditOf<EditKind::PUBLI
       RemoveTree(tx, staging.inode(), context.time_ms);
     }
   }
-  ByteWriter fence;
-  fence.Number(edit.getEpoch());
-  tx.Put(FenceKey(job), fence.Take());
+  PutFence(tx, job, edit.getEpoch());
   return OkStatus();
 }
 
@@ -90,6 +120,7 @@ Status FillPublish(const Core& core, wire::PublishRequest::Reader request, edit:
   if (request.getJob().size() == 0) return InvalidArgument("cannot publish " + directory + ": the job has no name");
   edit.setJob(DataOf(ToView(request.getJob())));
   edit.setEpoch(request.getEpoch());
+  edit.setFence(DataOf(GroupFenceOf(ToView(request.getJob()))));
   edit.setDirectory(DataOf(directory));
   auto moves = edit.initMoves(request.getMoves().size());
   for (unsigned i = 0; i < moves.size(); ++i) {
@@ -115,6 +146,19 @@ Status FillPublish(const Core& core, wire::PublishRequest::Reader request, edit:
   return OkStatus();
 }
 
+// A request that names only the fence of a group raises that fence.
+Status FillPublishOrFence(const Core& core, wire::PublishRequest::Reader request, edit::Edit::Builder edit) {
+  const std::string_view job = ToView(request.getJob());
+  if (job.empty() || job != GroupFenceOf(job)) return FillPublish(core, request, edit.initPublish());
+  if (request.getMoves().size() > 0 || request.getMarkers().size() > 0 || request.getDeleteTree().size() > 0) {
+    return InvalidArgument("cannot publish files for " + std::string(job) + ": add the job's name after the slash");
+  }
+  auto fence = edit.initRaiseFence();
+  fence.setName(DataOf(job));
+  fence.setEpoch(request.getEpoch());
+  return OkStatus();
+}
+
 }  // namespace
 
 Task<Status> Serve(Core& core, const CallContext&, Request<kPublish> request, Reply<kPublish>) {
@@ -124,7 +168,7 @@ Task<Status> Serve(Core& core, const CallContext&, Request<kPublish> request, Re
     TUSK_CO_TRY(co_await CheckMayDeleteTree(core, who, doomed));
   }
   TUSK_CO_TRY(co_await Mutate(core, request.getCaller(),
-                              [&](edit::Edit::Builder edit) { return FillPublish(core, request, edit.initPublish()); }));
+                              [&](edit::Edit::Builder edit) { return FillPublishOrFence(core, request, edit); }));
   co_return OkStatus();
 }
 

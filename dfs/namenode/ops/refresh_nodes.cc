@@ -1,6 +1,6 @@
 // refresh_nodes: reads anew which DataNodes may join and which are to be emptied.
 //
-// Not in the log: the files say it again at each start. An order of an operator (node_admin) stands beside them.
+// The leader reads its own files, and the other members get the lists through the log. An order of an operator (node_admin) stands beside them.
 #include "common/runtime/worker_pool.h"
 #include "dfs/namenode/ops/operation.h"
 
@@ -15,14 +15,14 @@ Task<Status> Serve(Core& core, const CallContext&, Request<kRefreshNodes> reques
     return OkStatus();
   });
   TUSK_CO_TRY(std::move(read));
-  core.hosts = std::move(lists);
+  if (!core.leads()) co_return core.replication.NotLeader();
+  core.SetHostLists(std::move(lists));
+  TUSK_CO_TRY(co_await core.operator_state.Publish(OperatorState::kHostsPart, core.options.epoch));
   const NodeTable& nodes = core.blocks.nodes();
   uint32_t refused = 0, excluded = 0;
   for (size_t i = 0; i < nodes.size(); ++i) {
     const DataNodeInfo node = nodes[static_cast<NodeIndex>(i)].info;
-    const bool leaves = core.hosts.Excludes(node);
-    core.blocks.standing.SetExcluded(node.id, leaves);
-    excluded += leaves ? 1 : 0;
+    excluded += core.hosts.Excludes(node) ? 1 : 0;
     refused += core.hosts.Admits(node) ? 0 : 1;  // told at its next heartbeat
   }
   reply.setRefused(refused);

@@ -43,13 +43,13 @@ Status CheckMayJoin(Core& core, const DataNodeInfo& node, wire::RegisterRequest:
 
 // The node has obeyed a later run of another copy of this directory, and would ignore this NameNode. Which copy is the current
 // one is decided by generation stamps, not by who was restarted more often.
-Status OvertakeEpoch(Core& core, const DataNodeInfo& node, uint64_t obeyed) {
-  if (obeyed <= core.options.epoch || obeyed >= kMaxStamp) return OkStatus();
-  TUSK_TRY(core.log.SetHardState({obeyed + 1, 0}));
-  LOG(WARNING) << "DataNode " << node.name << " has obeyed epoch " << obeyed << ", and this NameNode has epoch "
-               << core.options.epoch << ": another copy of its directory was in use; it continues with epoch " << obeyed + 1;
-  core.options.epoch = obeyed + 1;
-  return OkStatus();
+Task<Status> OvertakeEpoch(Core& core, std::string node, uint64_t obeyed) {
+  // A leader that has just been replaced sees a higher epoch too, and must not disturb its successor.
+  TUSK_CO_TRY(co_await core.replication.CatchUp());
+  if (!core.leads() || obeyed <= core.options.epoch) co_return OkStatus();
+  LOG(WARNING) << "DataNode " << node << " has obeyed epoch " << obeyed << ", and this NameNode has epoch " << core.options.epoch
+               << ": another copy of its directory was in use; it continues with epoch " << obeyed + 1;
+  co_return co_await core.replication.RaiseTerm(obeyed);
 }
 
 }  // namespace
@@ -64,7 +64,9 @@ Task<Status> Serve(Core& core, const CallContext&, Request<kRegister> request, R
   if (request.getClusterId() != 0) {
     core.blocks.history.Observe(FromWire(request.getHighest()), node.name);
     core.UpdateSafeMode();
-    TUSK_CO_TRY(OvertakeEpoch(core, node, request.getEpoch()));
+    if (core.leads() && request.getEpoch() > core.options.epoch && request.getEpoch() < kMaxStamp) {
+      TUSK_CO_TRY(co_await OvertakeEpoch(core, node.name, request.getEpoch()));
+    }
   }
   core.blocks.standing.SetExcluded(node.id, core.hosts.Excludes(node));
   std::vector<uint64_t> digest;

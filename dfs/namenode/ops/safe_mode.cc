@@ -10,10 +10,9 @@ Task<Status> Serve(Core& core, const CallContext&, Request<kSafeMode> request, R
     if (!request.getForce()) co_return FailedPrecondition("cannot leave safe mode: " + core.safe_mode.reason());
     TUSK_CO_TRY(co_await ConfirmDirectory(core));
   }
-  switch (request.getAction()) {
-    case wire::SafeModeRequest::Action::GET: break;
-    case wire::SafeModeRequest::Action::ENTER: core.safe_mode.Enter(); break;
-    case wire::SafeModeRequest::Action::LEAVE: core.safe_mode.Leave(); break;
+  const bool enter = request.getAction() == wire::SafeModeRequest::Action::ENTER;
+  if (enter || request.getAction() == wire::SafeModeRequest::Action::LEAVE) {
+    TUSK_CO_TRY(co_await core.operator_state.PublishSafeMode(enter));
   }
   core.UpdateSafeMode();
   reply.setOn(core.safe_mode.on());

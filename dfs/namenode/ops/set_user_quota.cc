@@ -45,7 +45,7 @@ Task<Status> Serve(Core& core, const CallContext&, Request<kSetUserQuota> reques
 Task<bool> CountSomeOwners(Core& core) {
   const Meta& meta = core.state->meta();
   const auto left = [&meta] { return meta.owners_counted != 0 && meta.owners_counted != kAllOwnersCounted; };
-  if (!left() || core.safe_mode.on()) co_return false;
+  if (!left() || !core.leads() || core.safe_mode.on()) co_return false;
   const auto answer = co_await ProposeOwn(
       core, [&](edit::Edit::Builder edit) { edit.initCountOwners().setUpTo(meta.owners_counted + kCountedPerEntry); });
   LOG_IF(WARNING, !answer.ok()) << "what users own is not counted now: " << answer.status();

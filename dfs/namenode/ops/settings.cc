@@ -51,9 +51,15 @@ Task<Status> Serve(Core& core, const CallContext&, Request<kSettings> request, R
   config::LiveSettings& live = *core.settings->live;
   if (request.getAction() != wire::SettingsRequest::Action::SHOW) {
     const config::LiveSettings::Author author{std::string(ToView(request.getCaller().getUser())), core.clock.WallMillis()};
+    const coordination::Term term = core.options.epoch;
     Status changed = co_await core.settings->worker.Run([&] { return ChangeSettings(live, request, author); });
     TUSK_CO_TRY(std::move(changed));
     TakeLiveOptions(live.Now(), core);
+    TUSK_CO_TRY(co_await core.operator_state.Publish(OperatorState::kSettingsPart, term));
+    // The setting may have replaced a part of an earlier order for the balancer.
+    if (core.operator_state.has_balancer_order()) {
+      TUSK_CO_TRY(co_await core.operator_state.PublishBalancer());
+    }
   }
   FillSettings(live.Now(), reply);
   FillVersions(live.Versions(), reply);

@@ -33,17 +33,17 @@ void LoadGenerationHistory(Core& core) {
   core.blocks.history.SetNextGeneration(core.state->meta().next_generation);
 }
 
-// Nobody waits for the entry: whatever depends on it follows it in the log.
+// No request waits for the entry: whatever depends on it follows it in the log.
 Status SkipStampsOnce(Core& core) {
   if (!core.options.skip_stamps) return OkStatus();
   capnp::MallocMessageBuilder message;
   auto edit = message.initRoot<edit::Edit>();
-  edit.setVersion(Journal::kVersion);
+  edit.setVersion(kEditVersion);
   edit.setTimeMs(core.clock.WallMillis());
   auto skip = edit.initSkipStamps();
   skip.setNextBlock(StampFloor(edit.getTimeMs()));
   skip.setNextGeneration(StampFloor(edit.getTimeMs()));
-  TUSK_TRY(core.journal.Append(message));
+  TUSK_TRY(core.proposals.Append(message));
   core.options.skip_stamps = false;
   return OkStatus();
 }

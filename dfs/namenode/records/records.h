@@ -17,6 +17,8 @@
 //   K | be64(block)                           -> KeptBlock: of a block that versions speak of
 //   A | be64(DataNode)                        -> NodeAdminRecord: a node in decommission or maintenance
 //   P | be64(inode)                           -> nothing: below it replicas are to move where policies want them
+//   O | name                                  -> text: a part of what operators have said (operator_state.h)
+//   T                                         -> LeaderRecord: the term of the last entry
 //   M                                         -> Meta: counters and the applied index
 //
 // Thread: pure functions and values. Decode answers nullopt for bytes that break the format.
@@ -29,6 +31,7 @@
 #include "dfs/namenode/records/garbage.h"
 #include "dfs/namenode/records/inode.h"
 #include "dfs/namenode/records/key.h"
+#include "dfs/namenode/records/leader.h"
 #include "dfs/namenode/records/lease.h"
 #include "dfs/namenode/records/meta.h"
 #include "dfs/namenode/records/node_order.h"
@@ -38,6 +41,7 @@
 namespace tusk::dfs::namenode {
 
 inline std::string FenceKey(std::string_view job) { return std::string("J").append(job); }
+inline std::string OperatorKey(std::string_view name) { return std::string("O").append(name); }
 
 inline constexpr std::string_view kSatisfyPrefix = "P";
 inline std::string SatisfyKey(InodeId inode) { return NumberKey('P', inode.value()); }

@@ -9,6 +9,7 @@ tusk_test(dfs_namenode_test
     copies_test.cc
     core_fixture.cc
     directories_test.cc
+    failover_test.cc
     file_recovery_test.cc
     files_test.cc
     image_test.cc

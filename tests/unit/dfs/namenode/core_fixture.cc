@@ -44,8 +44,9 @@ void CoreFixture::Restart(bool keep_state) {
   }
   core.reset();
   if (!state) state = OpenState();
-  core = std::make_unique<Core>(context, clock, options, std::move(state), *log);
-  const Status recovered = core->Recover();
+  replication = std::make_unique<LocalReplication>(context, *log);
+  core = std::make_unique<Core>(context, clock, options, std::move(state), *replication);
+  const Status recovered = replication->Start(*core);
   ASSERT_TRUE(recovered.ok()) << recovered;
   call.peer_host = "10.9.9.9";
   call.deadline = clock.Now() + std::chrono::hours(1);

@@ -20,6 +20,7 @@
 #include "dfs/namenode/core.h"
 #include "dfs/namenode/ops/operation.h"
 #include "dfs/protocol/methods.h"
+#include "tests/harness/local_replication.h"
 
 namespace tusk::dfs::namenode {
 
@@ -50,7 +51,8 @@ class CoreFixture : public ::testing::Test {
 
   // Ends the core and starts another on the same log. Without `keep_state` the applied state is lost too.
   void Restart(bool keep_state = false);
-  CoreOptions options;  // change, then Restart()
+  std::unique_ptr<Namespace> OpenState();  // an empty one
+  CoreOptions options;                     // change, then Restart()
 
   // One operation, to its end.
   template <const auto& method, class Fill>
@@ -105,13 +107,13 @@ class CoreFixture : public ::testing::Test {
   SimulatedClock clock;
   asio::io_context context;
   std::unique_ptr<coordination::Log> log;
+  std::unique_ptr<LocalReplication> replication;
   std::unique_ptr<Core> core;
   CallContext call;
   TestClient client;
   std::vector<uint64_t> beating;  // nodes whose heartbeats Advance sends
 
  private:
-  std::unique_ptr<Namespace> OpenState();
   void Take(uint64_t node, capnp::List<wire::Command>::Reader commands);
   std::map<uint64_t, std::vector<NodeCommand>> taken_;  // orders, by node
 };

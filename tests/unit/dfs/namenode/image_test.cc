@@ -14,8 +14,8 @@
 #include "dfs/namenode/image/image_writer.h"
 #include "dfs/namenode/image/snapshots.h"
 #include "dfs/namenode/image/state_recovery.h"
-#include "dfs/namenode/journal/journal.h"
 #include "dfs/namenode/ops/apply.h"
+#include "tests/harness/local_replication.h"
 
 namespace tusk::dfs::namenode {
 namespace {
@@ -124,7 +124,7 @@ class Recovery : public ::testing::Test {
     options_.background = false;
   }
   // The state is lost each time: its store is a new one.
-  Result<std::unique_ptr<Namespace>> Start() {
+  static StatePlace Place() {
     StatePlace place;
     place.name = "/state";
     place.open = [] {
@@ -134,11 +134,14 @@ class Recovery : public ::testing::Test {
     };
     place.clear = [] { return OkStatus(); };
     place.trust = [] { return OkStatus(); };
-    auto state = RecoverState(place, images_, kCluster, *log_, options_);
+    return place;
+  }
+  Result<std::unique_ptr<Namespace>> Start(coordination::LogIndex installing = 0) {
+    auto state = RecoverState(Place(), images_, kCluster, *log_, options_, installing);
     if (!state.ok()) return state;
-    const Status replayed = Journal::Replay(
-        *log_, (*state)->applied(),
-        [&](coordination::LogIndex index, edit::Edit::Reader edit) { return (*state)->Apply(index, edit).answer; });
+    const Status replayed = ReplayEdits(*log_, (*state)->applied(), [&](coordination::LogIndex index, edit::Edit::Reader edit) {
+      return (*state)->Apply(index, edit).answer;
+    });
     if (!replayed.ok()) return replayed;
     return state;
   }
@@ -154,7 +157,7 @@ class Recovery : public ::testing::Test {
     for (int i = 0; i < count; ++i) {
       capnp::MallocMessageBuilder message;
       auto edit = message.initRoot<edit::Edit>();
-      edit.setVersion(Journal::kVersion);
+      edit.setVersion(kEditVersion);
       auto mkdirs = edit.initMkdirs();
       const std::string path = "/d" + std::to_string(state.applied());
       mkdirs.setPath(DataOf(path));
@@ -168,10 +171,12 @@ class Recovery : public ::testing::Test {
   }
   void Save(Namespace& state) {
     state.store().FlushAndWait();
-    const auto saved = SaveImage(state.store().store(), *log_, images_, kCluster);
+    const auto saved = SaveImage(state.store().store(), images_, kCluster);
     ASSERT_TRUE(saved.ok()) << saved.status();
+    if (saved->keep_log_from > 0) ReleaseLog(saved->keep_log_from);
     EXPECT_EQ(saved->applied, state.applied());
   }
+  void ReleaseLog(coordination::LogIndex keep_from) { ASSERT_TRUE(log_->TruncatePrefix(keep_from).ok()); }
   void Damage(const std::string& path) { disk_.CorruptByte(path, 60, std::byte{1}); }
 
   storage::MemoryDisk disk_;
@@ -226,6 +231,7 @@ TEST_F(Recovery, ADamagedNewestImageIsSetAsideAndAnotherOneIsDue) {
   asio::io_context context;
   Snapshots::Options options;
   options.cluster_id = kCluster;
+  options.release_log = [this](coordination::LogIndex keep_from) { ReleaseLog(keep_from); };
   Snapshots snapshots(clock, options, now.store(), *log_, images_);
   const auto work = asio::make_work_guard(context);
   bool done = false;
@@ -288,6 +294,22 @@ TEST_F(Recovery, RefusesALogThatEndsBeforeTheImage) {
   ASSERT_TRUE(log_->TruncateSuffix(11).ok());
   const auto again = Start();
   EXPECT_EQ(again.status().code(), Code::kCorruption) << again.status();
+}
+
+TEST_F(Recovery, TheLeadersImageReplacesTheStateAndSurvivesACrashBeforeTheLogIsReset) {
+  auto leader = *Start();
+  MakeDirectories(*leader, 20);
+  Save(*leader);
+  ASSERT_TRUE(disk_.Rename(images_.PathOf(20), "/received").ok());
+  ASSERT_TRUE(log_->TruncateSuffix(6).ok());
+  EXPECT_EQ(VerifyImage(disk_, "/received", kCluster, 19).code(), Code::kCorruption);
+
+  const auto installed = InstallImage(Place(), images_, "/received", kCluster, options_);
+  ASSERT_TRUE(installed.ok()) << installed.status();
+  EXPECT_EQ((*installed)->Digest(), leader->Digest());
+  const auto again = Start(20);
+  ASSERT_TRUE(again.ok()) << again.status();
+  EXPECT_EQ((*again)->Digest(), leader->Digest());
 }
 
 TEST_F(Recovery, LeavesNoHalfImageBehind) {

@@ -292,7 +292,7 @@ TEST_F(PowerCuts, LoseNothingThatWasAnswered) {
       }
       disk.PowerCut();
       // The process dies: what was not answered never is.
-      core->journal.Abandon();
+      core->StepDown();
       Poll();
       for (const auto& request : open) EXPECT_FALSE(request->run.done && request->run.status.ok());
     }

@@ -6,7 +6,6 @@
 #include <set>
 
 #include "common/base/random.h"
-#include "dfs/namenode/journal/word_queue.h"
 #include "dfs/namenode/namespace/state_store.h"
 
 namespace tusk::dfs::namenode {
@@ -51,34 +50,6 @@ TEST(EntryArena, GivesPiecesThatDoNotOverlapAndTakesThemBack) {
     order.emplace_back(piece, bytes);
   }
   for (const auto& [piece, bytes] : order) arena.Free(piece, bytes);
-}
-
-TEST(WordQueue, KeepsWhatWasPushedUntilItIsPopped) {
-  WordQueue queue;
-  Random random(5);
-  std::deque<std::pair<kj::ArrayPtr<capnp::word>, uint8_t>> waiting;
-  uint8_t next = 0;
-  for (int i = 0; i < 20'000; ++i) {
-    if (!waiting.empty() && random.Below(100) < 49) {
-      const auto [words, mark] = waiting.front();
-      for (const kj::byte byte : words.asBytes()) {
-        ASSERT_EQ(byte, mark);
-      }
-      waiting.pop_front();
-      queue.Pop(words.size());
-      continue;
-    }
-    const size_t size = 1 + (random.Below(500) == 0 ? 20'000 : random.Below(60));
-    auto words = queue.Push(size);
-    ASSERT_EQ(words.size(), size);
-    if (random.Below(10) == 0) {
-      queue.TakeBack(size);
-      continue;
-    }
-    ++next;
-    for (kj::byte& byte : words.asBytes()) byte = next;
-    waiting.emplace_back(words, next);
-  }
 }
 
 TEST(NameFilter, FindsEachNameOfTheStoreAndFewOthers) {

@@ -49,8 +49,10 @@ struct Edit {
     setAccessed @36 :SetAccessed;
     renameAll @37 :RenameAll;
     skipStamps @38 :SkipStamps;
+    setOperatorState @39 :SetOperatorState;
+    raiseFence @40 :RaiseFence;
   }
-  const kinds :UInt16 = 36;  # members of the union
+  const kinds :UInt16 = 38;  # members of the union
 }
 
 struct Caller {
@@ -222,6 +224,13 @@ struct Publish {
   moves @3 :List(Move);
   markers @4 :List(Data);
   deleteTree @5 :Data;       # empty: none
+  fence @6 :Data;            # the name of a fence that `epoch` must not be below; empty: none
+}
+
+struct RaiseFence {
+  # A JobTracker has become the leader of its group: those of earlier terms cannot publish any more.
+  name @0 :Data;
+  epoch @1 :UInt64;
 }
 
 struct Append {
@@ -266,6 +275,12 @@ struct NodeAdmin {
   node @0 :UInt64;           # DataNode id
   state @1 :UInt8;           # 0 in service, 1 decommission, 2 maintenance
   untilMs @2 :Int64;
+}
+
+struct SetOperatorState {
+  # Replaces one part of what operators have told the leader (operator_state.h).
+  name @0 :Data;
+  text @1 :Data;
 }
 
 struct SkipStamps {

@@ -1,25 +1,20 @@
-// The way of a mutation: proposed on the namespace loop, durable on the log's writer thread, applied on the loop in index order.
+// The edits that this leader has proposed and that are not applied yet, each with the request that waits for its answer.
 //
-// Entries that become durable together are applied together (one wake-up of the loop for a batch).
-// Durability: Applied ends after the entry is durable and applied.
-// Thread:     namespace loop; only the log's completion comes from its writer thread and posts to the loop.
-// Recovery:   Replay() applies what the log has beyond the applied state, with the same function.
-// Owner:      NameNode; the log and whatever `apply` uses must outlive it. Nobody may wait when it is destroyed.
+// An edit is encoded once. The same bytes go to the log and to the other members, and are read in place when they are applied.
+// Thread: namespace loop.
+// Owner:  the core. Nobody may wait when it is destroyed.
 #pragma once
 
 #include <capnp/message.h>
 #include <kj/array.h>
 
 #include <array>
-#include <atomic>
 #include <boost/asio/associated_cancellation_slot.hpp>
 #include <boost/asio/associated_executor.hpp>
 #include <boost/asio/async_result.hpp>
 #include <boost/asio/deferred.hpp>
-#include <boost/asio/io_context.hpp>
 #include <boost/asio/post.hpp>
 #include <deque>
-#include <functional>
 #include <memory>
 #include <optional>
 #include <type_traits>
@@ -27,9 +22,8 @@
 
 #include "common/base/result.h"
 #include "common/runtime/task.h"
-#include "coordination/log/log.h"
-#include "dfs/namenode/journal/edit.capnp.h"
-#include "dfs/namenode/journal/word_queue.h"
+#include "dfs/namenode/edits/edit_codec.h"
+#include "dfs/namenode/edits/replicated_log.h"
 #include "dfs/namenode/records/records.h"
 
 namespace tusk::dfs::namenode {
@@ -48,30 +42,20 @@ class [[nodiscard]] Answered {
   const Answer* answer_;
 };
 
-class Journal {
+class Proposals {
  public:
-  // Applies one entry; the answer for its caller stays until the next call.
-  using ApplyFunction = std::function<const Answer&(coordination::LogIndex index, edit::Edit::Reader edit)>;
-  using ReplayFunction = std::function<void(coordination::LogIndex index, edit::Edit::Reader edit)>;
-  // Runs after each batch with the number of entries applied.
-  using BatchHook = std::function<void(size_t entries)>;
+  explicit Proposals(ReplicatedLog& log) : log_(log) {}
 
-  // Of entries; no other is read.
-  static constexpr uint16_t kVersion = 2;
-
-  Journal(asio::io_context& context, coordination::Log& log, coordination::Term term, ApplyFunction apply, BatchHook on_batch);
-  ~Journal();
-
-  // A mutation is appended, and then waited for, at once: no coroutine of the journal's own stands between, and nothing of the
-  // message is kept but its bytes; its version must be kVersion. kResourceExhausted: the entry is larger than the log takes.
+  // A mutation is appended and then awaited at once, with no coroutine in between. Its version must be kEditVersion.
+  // kNotLeader: this member does not lead. kResourceExhausted: the entry is larger than the log takes.
   Status Append(capnp::MessageBuilder& edit);
-  // `handler`, of void(Answered), gets Apply's answer when the entry that was appended last is durable and applied, and
-  // Stopping() when the NameNode stops before.
+  // `handler`, of void(Answered), gets the answer when the edit that was appended last is committed and applied. It gets
+  // OutcomeUnknown() if this member stops or loses the lead before.
   template <class Handler>
   void Await(Handler&& handler) {
     pending_.back().waiter = std::make_unique<WaiterOf<std::decay_t<Handler>>>(std::forward<Handler>(handler));
   }
-  static Status Stopping();
+  static Status OutcomeUnknown();
   // For what is known at once: a handler that ran inside its own initiation would nest, one operation of a loop in the other.
   template <class Handler>
   static void CompleteLater(Handler handler, Answer answer) {
@@ -84,16 +68,23 @@ class Journal {
   // Zeroed room to build a message in, for one at a time: MallocMessageBuilder leaves it zeroed.
   kj::ArrayPtr<capnp::word> scratch() { return kj::arrayPtr(scratch_.data(), scratch_.size()); }
 
-  // Answers everybody who waits with kUnavailable; their entries may still become durable, and are applied at the next start.
-  void Abandon();
+  // Edits are accepted between Open and Close. Close answers all who wait with OutcomeUnknown(), because the next leader may still
+  // commit their edits.
+  void Open() { open_ = true; }
+  void Close();
+  bool is_open() const { return open_; }
 
-  // Applies the log's entries after `applied`. kCorruption: an entry that is not an edit of a known version.
-  static Status Replay(const coordination::Log& log, coordination::LogIndex applied, const ReplayFunction& apply);
+  // Whether entry `index` is the oldest of these edits.
+  bool IsOldest(coordination::LogIndex index) const { return !pending_.empty() && pending_.front().index == index; }
+  // Whether the oldest edit is a single segment, which needs no checks when it is read.
+  bool OldestIsFlat() const { return pending_.front().one_segment; }
+  // The oldest edit was applied.
+  void AnswerOldest(const Answer& answer);
 
   size_t waiting() const { return pending_.size(); }
 
  private:
-  // A coroutine that waits for its entry. It is resumed at once, in Drain: a post for each would cost more than applying the
+  // A coroutine that waits for its entry. It is resumed at once: a post for each would cost more than applying the
   // entry.
   class Waiter {
    public:
@@ -120,34 +111,21 @@ class Journal {
     // Resumes, later.
     void Cancel() {
       if (!handler_) return;
-      CompleteLater(*std::exchange(handler_, std::nullopt), AnswerOf(Stopping()));
+      CompleteLater(*std::exchange(handler_, std::nullopt), AnswerOf(OutcomeUnknown()));
     }
 
     std::optional<Handler> handler_;  // none: does not wait any more
   };
   struct Pending {
-    coordination::LogIndex index;
-    kj::ArrayPtr<const capnp::word> words;  // the first ones in words_ that were not popped
+    coordination::LogIndex index = 0;
     bool one_segment = true;
-    std::unique_ptr<Waiter> waiter = {};  // none: nobody waits any more
+    std::unique_ptr<Waiter> waiter = {};  // none: nobody waits
   };
-  // Shared with the log's hook, which may run while this object goes away.
-  struct Shared {
-    std::atomic<bool> scheduled{false};
-    std::atomic<bool> failed{false};
-    Journal* owner = nullptr;  // read on the loop only
-  };
-  const Answer& Apply(const Pending& entry);
-  void Drain();
 
-  coordination::Log& log_;
-  const coordination::Term term_;
-  ApplyFunction apply_;
-  BatchHook on_batch_;
+  ReplicatedLog& log_;
+  bool open_ = false;
   std::deque<Pending> pending_;
-  WordQueue words_;
   std::array<capnp::word, 128> scratch_{};  // most entries fit: no allocation
-  std::shared_ptr<Shared> shared_ = std::make_shared<Shared>();
 };
 
 }  // namespace tusk::dfs::namenode
