@@ -141,6 +141,7 @@ void Core::UpdateSafeMode() {
   }
   const auto& counts = blocks.blocks().counts();
   safe_mode.Update(counts.blocks, blocks.SafeBlocks());
+  if (safe_mode.starting() && blocks.MayFollowLeaderOutOfSafeMode()) safe_mode.EndStart();
   if (safe_mode.on()) return;
   if (before) LOG(INFO) << "safe mode is off: " << counts.safe << " of " << counts.blocks << " blocks have a replica";
   blocks.StartReplication();

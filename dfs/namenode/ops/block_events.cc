@@ -1,4 +1,7 @@
 // block_events: what has changed on a DataNode since it last said.
+#include <algorithm>
+
+#include "dfs/namenode/ops/datanode_calls.h"
 #include "dfs/namenode/ops/operation.h"
 #include "dfs/protocol/convert.h"
 
@@ -14,11 +17,21 @@ BlockEventKind KindOf(wire::BlockEventsRequest::Event::Kind kind) {
   return BlockEventKind::kCorrupt;
 }
 
+uint64_t NewestOfEvents(wire::BlockEventsRequest::Reader request) {
+  uint64_t newest = 0;
+  for (const auto event : request.getEvents()) newest = std::max(newest, event.getBlock().getGeneration());
+  return newest;
+}
+
 }  // namespace
 
 Task<Status> Serve(Core& core, const CallContext&, Request<kBlockEvents> request, Reply<kBlockEvents> reply) {
   const DataNodeId node(request.getNode());
-  reply.setEpoch(core.options.epoch);
+  if (IsAheadOfLog(core, NewestOfEvents(request))) {
+    core.blocks.Contact(node, request.getInstance());  // The node is alive, however long this member lags.
+    TUSK_CO_TRY(co_await core.replication.CatchUp());
+  }
+  reply.setEpoch(EpochOfReplies(core));
   if (!core.blocks.Contact(node, request.getInstance())) {
     FillCommands(core, {NodeCommand{}}, reply.initCommands(1));
     co_return OkStatus();

@@ -1,12 +1,29 @@
 // block_report: one page of the replicas of a DataNode, all or those of some buckets.
+#include <algorithm>
+
+#include "dfs/namenode/ops/datanode_calls.h"
 #include "dfs/namenode/ops/operation.h"
 #include "dfs/protocol/convert.h"
 
 namespace tusk::dfs::namenode {
+namespace {
+
+uint64_t NewestOfReport(wire::BlockReportRequest::Reader request) {
+  uint64_t newest = 0;
+  for (const auto replica : request.getReplicas()) newest = std::max(newest, replica.getGeneration());
+  for (const auto replica : request.getUnfinished()) newest = std::max(newest, replica.getGeneration());
+  return newest;
+}
+
+}  // namespace
 
 Task<Status> Serve(Core& core, const CallContext&, Request<kBlockReport> request, Reply<kBlockReport> reply) {
   const DataNodeId node(request.getNode());
-  reply.setEpoch(core.options.epoch);
+  if (IsAheadOfLog(core, NewestOfReport(request))) {
+    core.blocks.Contact(node, request.getInstance());  // The node is alive, however long this member lags.
+    TUSK_CO_TRY(co_await core.replication.CatchUp());
+  }
+  reply.setEpoch(EpochOfReplies(core));
   if (!core.blocks.Contact(node, request.getInstance())) {
     FillCommands(core, {NodeCommand{}}, reply.initCommands(1));
     co_return OkStatus();

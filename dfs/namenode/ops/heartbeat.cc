@@ -1,5 +1,6 @@
 // heartbeat: a DataNode is alive; its orders go back.
 #include "dfs/namenode/live_options.h"
+#include "dfs/namenode/ops/datanode_calls.h"
 #include "dfs/namenode/ops/operation.h"
 
 namespace tusk::dfs::namenode {
@@ -17,14 +18,19 @@ void TellSettings(const config::LiveSettings& live, wire::HeartbeatReply::Builde
   }
 }
 
+void TellMembers(const std::vector<std::string>& addresses, wire::HeartbeatReply::Builder reply) {
+  auto members = reply.initNamenodes(static_cast<unsigned>(addresses.size()));
+  for (unsigned i = 0; i < members.size(); ++i) members.set(i, addresses[i]);
+}
+
 }  // namespace
 
 Task<Status> Serve(Core& core, const CallContext&, Request<kHeartbeat> request, Reply<kHeartbeat> reply) {
   const DataNodeId node(request.getNode());
-  reply.setEpoch(core.options.epoch);
+  reply.setEpoch(EpochOfReplies(core));
   const auto known = core.blocks.nodes().Infos({node});
   const bool refused = !known.empty() && !core.hosts.Admits(known.front());  // since -refreshNodes: registering tells it why
-  if (refused || !core.blocks.Contact(node, request.getInstance())) {
+  if (refused || core.blocks.MustRegisterAgain(node) || !core.blocks.Contact(node, request.getInstance())) {
     FillCommands(core, {NodeCommand{}}, reply.initCommands(1));
     co_return OkStatus();
   }
@@ -35,6 +41,10 @@ Task<Status> Serve(Core& core, const CallContext&, Request<kHeartbeat> request, 
                                folder.getFailed(), folder.getSlow(), StorageTypeOf(folder.getStorage())});
   }
   core.blocks.Heartbeat(node, figures);
+  core.blocks.SetSettled(node, !core.leads() || request.getSettledEpoch() == core.options.epoch);
+  if (!core.leads() && request.getLeaderStarted()) core.blocks.NoteLeaderStarted();
+  reply.setStarted(!core.safe_mode.starting());
+  if (core.replication.has_peers()) TellMembers(core.replication.addresses(), reply);
   for (const auto peer : request.getPeers()) {
     core.blocks.standing.PeerView(DataNodeId(peer.getNode()), peer.getPackets(), peer.getMedianMicros());
   }
@@ -43,7 +53,7 @@ Task<Status> Serve(Core& core, const CallContext&, Request<kHeartbeat> request, 
   auto commands = core.blocks.TakeCommands(node, !core.safe_mode.on());
   if (request.getNewestKey() != core.tokens.newest()) commands.push_back({.kind = NodeCommand::Kind::kKeys});
   FillCommands(core, commands, reply.initCommands(static_cast<unsigned>(commands.size())));
-  if (core.settings != nullptr && core.settings->live->NewestNumber() != request.getSettings())
+  if (core.leads() && core.settings != nullptr && core.settings->live->NewestNumber() != request.getSettings())
     TellSettings(*core.settings->live, reply);
   co_return OkStatus();
 }

@@ -38,8 +38,9 @@ Status LocateFile(Core& core, const Reader& reader, const std::string& path, uin
     if (offset + block.length > begin) located.push_back(core.blocks.locator.Locate(block, offset, reader.host));
     offset += block.length;
   }
-  // The leader may know replicas that have not been reported here yet.
-  const auto is_unlocated = [](const LocatedBlock& block) { return block.locations.empty(); };
+  // The leader may know replicas that have not been reported here yet. The length of an open block comes from its
+  // replicas, so a reader must get all of those.
+  const auto is_unlocated = [](const LocatedBlock& block) { return block.locations.empty() || block.under_construction; };
   if (!core.leads() && std::ranges::any_of(located, is_unlocated)) return core.replication.NotLeader();
   TellStatus(core, found.id, found.inode, path, reply.initStatus());
   for (LocatedBlock& block : located) block.token = ReadToken(core, reader.caller, block.block.id);

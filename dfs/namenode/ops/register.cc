@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "dfs/namenode/ops/datanode_calls.h"
 #include "dfs/namenode/ops/operation.h"
 #include "dfs/protocol/convert.h"
 
@@ -30,6 +31,11 @@ Status CheckMayJoin(Core& core, const DataNodeInfo& node, wire::RegisterRequest:
   if (node.id == DataNodeId() || node.host.empty() || node.data_port == 0) {
     return InvalidArgument("a DataNode without id, host or data port cannot join");
   }
+  if (!core.leads() && !request.getReportsToAll()) {
+    return FailedPrecondition("DataNode " + node.name +
+                              " cannot join: this NameNode is a standby, and the DataNode's program works "
+                              "with a single NameNode only; upgrade the DataNode");
+  }
   if (!core.hosts.Admits(node)) {
     return FailedPrecondition("DataNode " + node.name + " (" + node.host + ":" + std::to_string(node.data_port) +
                               ") may not join: the file of dfs.hosts does not name it; add it there, then run `tusk dfsadmin "
@@ -56,6 +62,15 @@ Task<Status> OvertakeEpoch(Core& core, std::string node, uint64_t obeyed) {
 
 Task<Status> Serve(Core& core, const CallContext&, Request<kRegister> request, Reply<kRegister> reply) {
   const DataNodeInfo node = FromWire(request.getNode());
+  if (request.getClusterId() == core.options.cluster_id && IsAheadOfLog(core, request.getHighest().getGeneration())) {
+    TUSK_CO_TRY(co_await core.replication.CatchUp());
+  }
+  if (!core.leads() && request.getClusterId() == 0 && request.getReportsToAll()) {
+    // Only the leader is sure to know a node whose disk is not mounted, so the node must get its cluster id there.
+    co_return Status(Code::kNotLeader,
+                     "it is a standby, and only the leader admits a DataNode with new directories; if this lasts, "
+                     "list all NameNodes in the DataNode's dfs.namenode_address");
+  }
   if (const Status allowed = CheckMayJoin(core, node, request); !allowed.ok()) {
     if (core.refused.Add(node, allowed.message(), core.clock.Now())) LOG(WARNING) << allowed.message();
     co_return allowed;
@@ -72,13 +87,15 @@ Task<Status> Serve(Core& core, const CallContext&, Request<kRegister> request, R
   std::vector<uint64_t> digest;
   for (const uint64_t bucket : request.getDigest()) digest.push_back(bucket);
   TUSK_CO_ASSIGN(const ReportRequest wanted, core.blocks.Register(node, request.getInstance(), digest, request.getMessage()));
+  if (request.getReportsToAll()) core.blocks.AwaitSettling(node.id);
   core.blocks.DescribeProgram(node.id, request.getVersion(), request.getStartedMs(), request.getDirectory());
   core.UpdateSafeMode();
   reply.setReportAll(wanted.all);
   auto buckets = reply.initReportBuckets(static_cast<unsigned>(wanted.buckets.size()));
   for (unsigned i = 0; i < wanted.buckets.size(); ++i) buckets.set(i, wanted.buckets[i]);
   reply.setClusterId(core.options.cluster_id);
-  reply.setEpoch(core.options.epoch);
+  reply.setEpoch(EpochOfReplies(core));
+  reply.setAddress(core.replication.own_address());
   core.tokens.Fill(reply.initKeys(static_cast<unsigned>(core.tokens.valid().size())));
   reply.setHeartbeatMs(static_cast<uint32_t>(core.options.heartbeat_interval.count()));
   co_return OkStatus();
