@@ -11,6 +11,7 @@ tusk_test(dfs_namenode_test
     directories_test.cc
     failover_test.cc
     file_recovery_test.cc
+    hot_standby_test.cc
     files_test.cc
     image_test.cc
     leases_test.cc
