@@ -5,6 +5,7 @@
 #include <sys/resource.h>
 
 #include "common/base/try.h"
+#include "common/runtime/loop_thread.h"
 #include "dfs/namenode/image/image_writer.h"
 #include "dfs/namenode/records/records.h"
 
