@@ -44,9 +44,9 @@ void CoreFixture::Restart(bool keep_state) {
   }
   core.reset();
   if (!state) state = OpenState();
-  replication = std::make_unique<LocalReplication>(context, *log);
-  core = std::make_unique<Core>(context, clock, options, std::move(state), *replication);
-  const Status recovered = replication->Start(*core);
+  replicated_log = std::make_unique<LocalReplication>(context, *log);
+  core = std::make_unique<Core>(context, clock, options, std::move(state), *replicated_log);
+  const Status recovered = replicated_log->Start(*core);
   ASSERT_TRUE(recovered.ok()) << recovered;
   call.peer_host = "10.9.9.9";
   call.deadline = clock.Now() + std::chrono::hours(1);

@@ -107,7 +107,7 @@ class CoreFixture : public ::testing::Test {
   SimulatedClock clock;
   asio::io_context context;
   std::unique_ptr<coordination::Log> log;
-  std::unique_ptr<LocalReplication> replication;
+  std::unique_ptr<LocalReplication> replicated_log;
   std::unique_ptr<Core> core;
   CallContext call;
   TestClient client;

@@ -15,7 +15,7 @@ using namespace std::chrono_literals;
 class Failover : public CoreFixture {
  protected:
   Failover() {
-    replication->peers = {"10.0.1.2:8020"};
+    replicated_log->peers = {"10.0.1.2:8020"};
     StartOther();
   }
   ~Failover() override {
@@ -26,20 +26,20 @@ class Failover : public CoreFixture {
   void StartOther() {
     other.reset();
     other_replication = std::make_unique<LocalReplication>(context, *log);
-    other_replication->peers = replication->peers;
+    other_replication->peers = replicated_log->peers;
     other = std::make_unique<Core>(context, clock, options, OpenState(), *other_replication);
     ASSERT_TRUE(other_replication->StartAsStandby(*other).ok());
   }
   // From now on the fixture's requests go to the other member.
   void SwitchMembers() {
     std::swap(core, other);
-    std::swap(replication, other_replication);
+    std::swap(replicated_log, other_replication);
   }
   void FailOver() {
     core->StepDown();
     Poll();
     SwitchMembers();
-    ASSERT_TRUE(replication->Elect(++options.epoch).ok());
+    ASSERT_TRUE(replicated_log->Elect(++options.epoch).ok());
     Poll();
   }
   void LetOtherFollow() { ASSERT_TRUE(other_replication->Follow().ok()); }
@@ -133,7 +133,7 @@ TEST_F(Failover, ARepeatedChangeGetsTheFirstAnswerFromTheNewLeader) {
   ASSERT_TRUE(Mkdir("/a").ok());
   ASSERT_TRUE(RenameOnce("/a", "/b", false).ok());
   FailOver();
-  TestClient another{8, 1};
+  TestClient another{8, 1, {}};
   ASSERT_TRUE(CreateFile("/a", another).ok());
   EXPECT_TRUE(RenameOnce("/a", "/b", true).ok());
   EXPECT_TRUE(StatPath("/a").ok()) << "the rename was carried out twice";
@@ -144,7 +144,7 @@ TEST_F(Failover, ALeaderWhoseClockIsAnHourAheadStillKnowsTheAnswers) {
   ASSERT_TRUE(RenameOnce("/a", "/b", false).ok());
   clock.Advance(1h);
   FailOver();
-  TestClient another{8, 1};
+  TestClient another{8, 1, {}};
   ASSERT_TRUE(CreateFile("/a", another).ok());
   EXPECT_TRUE(RenameOnce("/a", "/b", true).ok());
   EXPECT_TRUE(StatPath("/a").ok()) << "the rename was carried out twice";
@@ -186,7 +186,7 @@ TEST_F(Failover, ARestartOfASingleNameNodeEndsManualSafeModeForLaterMembersToo) 
   ASSERT_TRUE(OrderSafeMode(wire::SafeModeRequest::Action::ENTER).ok());
   Restart(true);
   EXPECT_TRUE(Mkdir("/a").ok());
-  replication->peers = {"10.0.1.2:8020"};
+  replicated_log->peers = {"10.0.1.2:8020"};
   StartOther();
   EXPECT_FALSE(other->safe_mode.on());
 }

@@ -18,7 +18,7 @@ class HotStandby : public CoreFixture {
   };
 
   HotStandby() {
-    replication->peers = {"10.0.1.2:8020"};
+    replicated_log->peers = {"10.0.1.2:8020"};
     for (uint64_t node = 1; node <= kNodes; ++node) EXPECT_TRUE(Join(node).ok());
     StartStandby();
   }
@@ -30,7 +30,7 @@ class HotStandby : public CoreFixture {
   void StartStandby() {
     other_.reset();
     other_replication_ = std::make_unique<LocalReplication>(context, *log);
-    other_replication_->peers = replication->peers;
+    other_replication_->peers = replicated_log->peers;
     other_ = std::make_unique<Core>(context, clock, options, OpenState(), *other_replication_);
     ASSERT_TRUE(other_replication_->StartAsStandby(*other_).ok());
     Switch();
@@ -39,14 +39,14 @@ class HotStandby : public CoreFixture {
   }
   void Switch() {
     std::swap(core, other_);
-    std::swap(replication, other_replication_);
+    std::swap(replicated_log, other_replication_);
   }
   // Afterwards `core` is the new leader.
   void FailOver() {
     const uint64_t term = core->options.epoch + 1;
     core->StepDown();
     Switch();
-    ASSERT_TRUE(replication->Elect(term).ok());
+    ASSERT_TRUE(replicated_log->Elect(term).ok());
   }
 
   Status Join(uint64_t node, uint64_t cluster = 42, bool reports_to_all = true, uint64_t highest_generation = 0) {
@@ -145,7 +145,7 @@ TEST_F(HotStandby, OrdersNothingAndNamesNoEpoch) {
   WriteToBoth("/deleted", 3);
   ASSERT_TRUE(DeletePath("/deleted").ok());
   Switch();
-  ASSERT_TRUE(replication->Follow().ok());
+  ASSERT_TRUE(replicated_log->Follow().ok());
   Event(holder, BlockEventKind::kDeleted, lacking);
   const Heard heard = Pass(15);
   EXPECT_EQ(heard.epoch, 0u);
