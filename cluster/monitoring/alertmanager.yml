@@ -23,6 +23,13 @@ inhibit_rules:
     target_matchers: [area=~"jobs|streams", alertname!="JobTrackerDown"]
   - source_matchers: [alertname="NameNodeDown"]
     target_matchers: [area=~"jobs|streams|ingest"]
+  - source_matchers: [alertname="NoActiveMaster", job="namenode"]
+    target_matchers: [area=~"dfs|jobs|streams|ingest"]
+  - source_matchers: [alertname="NoActiveMaster", job="jobtracker"]
+    target_matchers: [area=~"jobs|streams"]
+  - source_matchers: [alertname=~"NoActiveMaster|StandbyMasterDown"]
+    target_matchers: [alertname="MasterGroupProblem"]
+    equal: [job]
   # A dead DataNode explains what its blocks lack, but not blocks that are gone.
   - source_matchers: [alertname="DataNodeDown"]
     target_matchers: [alertname=~"DataNodesSilent|BlocksUnderReplicated"]

@@ -1,5 +1,6 @@
 # Prometheus for a Tusk cluster. Write the hosts of your masters in place of namenode, jobtracker, coordinator, sqlgateway and ingest
 # (drop what you do not run): each master knows the daemons that belong to it, so there is no list of nodes and ports to keep.
+# With several NameNodes and JobTrackers, repeat their lines below for each of them.
 # `tusk cluster start --monitoring` uses this file with its own addresses.
 global:
   scrape_interval: 5s       # an alert within 30 seconds needs both; Grafana's data source has the same interval

@@ -16,6 +16,8 @@ OTHER_DASHBOARDS = {
 }  # fmt: skip
 COLUMNS, PANEL_WIDTH, PANEL_HEIGHT = 24, 8, 7
 METRIC = re.compile(r"(?P<function>\b(?:rate|increase)\()?(?P<name>\b(?:job:)?(?:tusk|process)_\w+(?::\w+)?|\bup\b)(?:\{(?P<labels>[^}]*)\})?(?P<range>\[\w+\])?")
+# Standbys export the same gauges as the active master, so a plain sum would count everything several times.
+MASTER_GAUGE = re.compile(r"sum\((tusk_(?:namenode|jobtracker)_\w+)\)")
 
 
 def query(text: str, one_node: bool) -> str:
@@ -32,7 +34,7 @@ def query(text: str, one_node: bool) -> str:
         interval = match["range"] or ("[$__rate_interval]" if match["function"] else "")
         return f"{match['function'] or ''}{name}{{{','.join(labels)}}}{interval}"
 
-    return METRIC.sub(complete, text)
+    return METRIC.sub(complete, MASTER_GAUGE.sub(r"sum(\1 unless on (instance) tusk_master_active == 0)", text))
 
 
 def panel(number: int, title: str, what: dict[str, Any], one_node: bool) -> dict[str, Any]:

@@ -1,3 +1,4 @@
+# Standby NameNodes export the same gauges as the active one. The rules leave them out, so that each alert fires once.
 groups:
   - name: dfs
     rules:
@@ -23,35 +24,35 @@ groups:
           summary: The NameNode at {{ $labels.instance }} runs on a directory that is older than the cluster, and stays in safe mode.
           action: Put the current directory back, or accept the loss of newer files with tusk dfsadmin -safemode forceExit
       - alert: UnknownReplicasKept
-        expr: tusk_namenode_unknown_replicas > 0 unless tusk_namenode_awaits_confirmation == 1
+        expr: tusk_namenode_unknown_replicas > 0 unless tusk_namenode_awaits_confirmation == 1 unless on (instance) tusk_master_active == 0
         for: 15m
         labels: {severity: warning, area: dfs}
         annotations:
           summary: '{{ $value }} replicas belong to no known file, and will be deleted after dfs.unknown_block_grace.'
           action: If files are missing, start the NameNode on its newest directory before then; otherwise nothing is needed
       - alert: DataNodesRefused
-        expr: tusk_namenode_refused_datanodes > 0
+        expr: tusk_namenode_refused_datanodes > 0 unless on (instance) tusk_master_active == 0
         for: 15s
         labels: {severity: warning, area: dfs}
         annotations:
           summary: The NameNode refuses {{ $value }} DataNodes, such as those with a cloned, emptied or foreign directory.
           action: tusk doctor names each with its cause and remedy
       - alert: BlocksMissing
-        expr: tusk_namenode_missing_blocks > 0 unless tusk_namenode_safe_mode == 1
+        expr: tusk_namenode_missing_blocks > 0 unless tusk_namenode_safe_mode == 1 unless on (instance) tusk_master_active == 0
         for: 15s
         labels: {severity: page, area: dfs}
         annotations:
           summary: '{{ $value }} blocks have no live replica; their files cannot be read.'
           action: tusk fsck / names the files; start the DataNodes that had them (tusk dfsadmin -report -dead)
       - alert: BlocksUnderReplicated
-        expr: tusk_namenode_under_replicated_blocks > 0 and tusk_namenode_under_replicated_blocks >= tusk_namenode_under_replicated_blocks offset 15m
+        expr: tusk_namenode_under_replicated_blocks > 0 and tusk_namenode_under_replicated_blocks >= tusk_namenode_under_replicated_blocks offset 15m unless on (instance) tusk_master_active == 0
         for: 15m
         labels: {severity: warning, area: dfs}
         annotations:
           summary: '{{ $value }} blocks have too few replicas, and no fewer than 15 minutes ago.'
           action: tusk fsck / and tusk dfsadmin -report; too few live nodes or no room, or dfs.repair_bandwidth is too low
       - alert: ReplicasCorrupt
-        expr: tusk_namenode_corrupt_replicas > 0
+        expr: tusk_namenode_corrupt_replicas > 0 unless on (instance) tusk_master_active == 0
         for: 15m
         labels: {severity: warning, area: dfs}
         annotations:
@@ -65,14 +66,14 @@ groups:
           summary: The DataNode {{ $labels.node }} does not answer.
           action: Start it again; if it is gone for good, tusk dfsadmin -decommission {{ $labels.node }}
       - alert: DataNodesSilent
-        expr: tusk_namenode_dead_datanodes > 0
+        expr: tusk_namenode_dead_datanodes > 0 unless on (instance) tusk_master_active == 0
         for: 1m
         labels: {severity: warning, area: dfs}
         annotations:
           summary: The NameNode has not heard {{ $value }} DataNodes for longer than dfs.datanode_dead_after.
           action: tusk dfsadmin -report -dead; if they run, the network between them and the NameNode is broken
       - alert: DataNodeSlow
-        expr: tusk_namenode_slow_datanodes > 0
+        expr: tusk_namenode_slow_datanodes > 0 unless on (instance) tusk_master_active == 0
         for: 5m
         labels: {severity: warning, area: dfs}
         annotations:

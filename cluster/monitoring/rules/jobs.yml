@@ -26,7 +26,7 @@ groups:
           summary: '{{ $value | printf "%.0f" }} jobs have failed in the last hour, more than a quarter of all.'
           action: tusk job list --all, then tusk job diagnose ID; http://{{ $labels.instance }}/ has the same for the eye
       - alert: NoTaskRuns
-        expr: tusk_jobtracker_unfinished_tasks > 0 and tusk_jobtracker_running_attempts == 0
+        expr: tusk_jobtracker_unfinished_tasks > 0 and tusk_jobtracker_running_attempts == 0 unless on (instance) tusk_master_active == 0
         for: 2m
         labels: {severity: page, area: jobs}
         annotations:
