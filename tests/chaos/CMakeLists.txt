@@ -9,3 +9,4 @@ tusk_test(chaos_ledger_test SOURCES judge.cc ledger.cc ledger_test.cc DEPS tusk:
 tusk_test(chaos_nemesis_test SOURCES disk_faults.cc nemesis.cc nemesis_test.cc DEPS tusk::tests_process_cluster)
 add_subdirectory(coordination)
 add_subdirectory(jobs)
+add_subdirectory(masters)

@@ -43,6 +43,17 @@ Status Workload::wrong_read() const {
   return wrong_read_;
 }
 
+Status Workload::first_failure() const {
+  const std::lock_guard lock(wrong_mutex_);
+  return first_failure_;
+}
+
+void Workload::CountFailure(const Status& failure, const std::string& what) {
+  ++counts_.failed;
+  const std::lock_guard lock(wrong_mutex_);
+  if (first_failure_.ok()) first_failure_ = failure.WithContext(what);
+}
+
 void Workload::CreateOne(const std::string& path, Random& random) {
   const Content content{random(), ChooseLength(random)};
   auto out = fs_->Create(path, {});
@@ -54,7 +65,7 @@ void Workload::CreateOne(const std::string& path, Random& random) {
     ++counts_.written;
   } else {
     // Not acknowledged: it may be absent, complete, or still under construction; it owes nothing and is left alone.
-    ++counts_.failed;
+    CountFailure(done, "create " + path);
   }
 }
 
@@ -67,7 +78,7 @@ void Workload::AbandonOne(const std::string& path, Random& random) {
   if (done.ok()) done = WriteContent(**out, synced, 0);
   if (done.ok()) done = (*out)->Sync();
   if (!done.ok()) {
-    ++counts_.failed;
+    CountFailure(done, "sync " + path);
     return;
   }
   (void)WriteContent(**out, written, synced.length);  // the writer dies with these on their way
@@ -84,7 +95,7 @@ void Workload::AppendOne(const Existing& file, Random& random) {
   if (!out.ok()) {
     // It may have been opened, and the answer lost: nothing was written, but the file is perhaps under construction.
     ledger_.Acknowledge(path, content);
-    ++counts_.failed;
+    CountFailure(out.status(), "open " + path + " to append");
     return;
   }
   Status done = WriteContent(**out, longer, content.length);
@@ -94,29 +105,29 @@ void Workload::AppendOne(const Existing& file, Random& random) {
     ++counts_.appended;
   } else {
     ledger_.Acknowledge(path, Content{content.seed, content.length, longer.length});
-    ++counts_.failed;
+    CountFailure(done, "append to " + path);
   }
 }
 
 void Workload::RenameOne(const Existing& file, const std::string& to) {
   const auto& [from, content] = file;
-  if (fs_->Rename(from, to).ok()) {
+  if (const Status renamed = fs_->Rename(from, to); renamed.ok()) {
     ledger_.Acknowledge(to, content);
     ledger_.Acknowledge(from, std::nullopt);
     ++counts_.renamed;
   } else {
     ledger_.DoubtRename(from, to, content);
-    ++counts_.failed;
+    CountFailure(renamed, "rename " + from);
   }
 }
 
 void Workload::DeleteOne(const Existing& file) {
-  if (fs_->Delete(file.first, false).ok()) {
+  if (const auto deleted = fs_->Delete(file.first, false); deleted.ok()) {
     ledger_.Acknowledge(file.first, std::nullopt);
     ++counts_.deleted;
   } else {
     ledger_.Doubt(file.first, std::nullopt);
-    ++counts_.failed;
+    CountFailure(deleted.status(), "delete " + file.first);
   }
 }
 
@@ -131,7 +142,7 @@ void Workload::ReadOne(const Existing& file) {
     const std::lock_guard lock(wrong_mutex_);
     if (wrong_read_.ok()) wrong_read_ = verdict.WithContext("a reader beside the faults, " + file.first);
   } else {
-    ++counts_.failed;
+    CountFailure(verdict, "read " + file.first);
   }
 }
 
@@ -156,6 +167,7 @@ void Workload::Write(uint64_t seed, int writer, const std::atomic<bool>& stop) {
     } else {
       CreateOne(path, random);
     }
+    std::this_thread::sleep_for(pause_);
   }
 }
 
@@ -168,6 +180,7 @@ void Workload::Read(uint64_t seed, const std::atomic<bool>& stop) {
     } else {
       std::this_thread::yield();
     }
+    std::this_thread::sleep_for(pause_);
   }
 }
 

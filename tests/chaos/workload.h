@@ -5,6 +5,7 @@
 #pragma once
 
 #include <atomic>
+#include <chrono>
 #include <cstdint>
 #include <memory>
 #include <mutex>
@@ -22,14 +23,17 @@ struct WorkloadCounts {
 
 class Workload {
  public:
-  Workload(std::shared_ptr<dfs::FileSystem> fs, Ledger& ledger, std::string directory)
-      : fs_(std::move(fs)), ledger_(ledger), directory_(std::move(directory)) {}
+  // Each client waits for `pause` between two operations.
+  Workload(std::shared_ptr<dfs::FileSystem> fs, Ledger& ledger, std::string directory, std::chrono::milliseconds pause = {})
+      : fs_(std::move(fs)), ledger_(ledger), directory_(std::move(directory)), pause_(pause) {}
 
   // Works until `stop`; which files and of which size follows from the seed, how many from the time given.
   void Run(uint64_t seed, int writers, int readers, const std::atomic<bool>& stop);
   const WorkloadCounts& counts() const { return counts_; }
   // The first read that answered wrong bytes; ok if there was none.
   Status wrong_read() const;
+  // The error of the first operation that failed; ok if none did.
+  Status first_failure() const;
 
  private:
   using Existing = std::pair<std::string, Content>;
@@ -42,13 +46,15 @@ class Workload {
   void RenameOne(const Existing& file, const std::string& to);
   void DeleteOne(const Existing& file);
   void ReadOne(const Existing& file);
+  void CountFailure(const Status& failure, const std::string& what);
 
   std::shared_ptr<dfs::FileSystem> fs_;
   Ledger& ledger_;
   std::string directory_;
+  const std::chrono::milliseconds pause_;
   WorkloadCounts counts_;
   mutable std::mutex wrong_mutex_;
-  Status wrong_read_;
+  Status wrong_read_, first_failure_;
 };
 
 }  // namespace tusk::chaos

@@ -13,24 +13,9 @@ from killer import Killer
 from local_cluster import LocalCluster
 from reader import Reader
 from session import Session
+from tables import create_tables
 from waiting import wait_until
-from writer import FIRST_AMOUNT, Writer
-
-TABLES = """CREATE TABLE ledger (id bigint, client int, value bigint);
-CREATE TABLE heads (batch bigint, client int, size bigint);
-CREATE TABLE batches (batch bigint, client int, row bigint);
-CREATE TABLE left_side (client int, amount bigint);
-CREATE TABLE right_side (client int, amount bigint)"""
-
-
-def prepare(session: Session, clients: int) -> None:
-    connection = session.connect()
-    for statement in TABLES.split(";"):
-        connection.execute(statement)
-    for table in ("left_side", "right_side"):
-        connection.execute(f"INSERT INTO {table} SELECT g, {FIRST_AMOUNT} FROM generate_series(0, {clients - 1}) AS s(g)")
-    for client in range(clients):
-        connection.execute(f"CREATE TABLE refreshed_{client} AS SELECT 0 AS version, g AS row FROM generate_series(1, 10) AS s(g)")
+from writer import Writer
 
 
 def compare_with_deltalake(run: Run, cluster: LocalCluster, session: Session) -> None:
@@ -61,7 +46,7 @@ def main() -> None:
     with LocalCluster(subnet=options.subnet, binaries=options.bin) as cluster:
         address, _ = cluster.sql_address()
         session = Session(run, address, "ann")
-        prepare(session, options.clients)
+        create_tables(session, options.clients)
         clients = [Writer(run, address, number, seed) for number in range(options.clients)]
         readers = [Reader(run, address, number, seed, options.clients) for number in range(2)]
         for thread in [*clients, *readers]:

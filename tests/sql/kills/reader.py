@@ -11,10 +11,10 @@ from writer import FIRST_AMOUNT
 
 
 class Reader(threading.Thread):
-    def __init__(self, run: Run, address: str, number: int, seed: int, clients: int) -> None:
+    def __init__(self, run: Run, address: str, number: int, seed: int, clients: int, pause_s: float = 0.1) -> None:
         super().__init__(name=f"reader {number}", daemon=True)
         self.shared, self.random, self.clients = run, random.Random(f"{seed} reader {number}"), clients
-        self.session = Session(run, address, "bob")
+        self.session, self.pause_s = Session(run, address, "bob"), pause_s
 
     def run(self) -> None:
         questions: list[tuple[LiteralString, object]] = [
@@ -25,7 +25,7 @@ class Reader(threading.Thread):
             ("SELECT count(*) - 10 * count(DISTINCT version) FROM refreshed_0", 0),
         ]
         try:
-            while not self.shared.stopping.wait(self.random.random() * 0.1):
+            while not self.shared.stopping.wait(self.random.random() * self.pause_s):
                 question, expected = self.random.choice(questions)
                 answer = self.session.read(question)[0][0]
                 self.shared.count("reads")
