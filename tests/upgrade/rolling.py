@@ -1,0 +1,84 @@
+"""The main program of tests/upgrade/rolling. It follows the steps of docs/high-availability.md."""
+from __future__ import annotations
+
+import argparse
+import random
+import sys
+from pathlib import Path
+
+from findings import Run
+from loads import SERVICES, FileLoad, Loads
+from testbed import MASTER_HOSTS, MASTER_ROLES, PORTS, Testbed
+from waiting import wait_until
+
+
+def await_work(step: str, run: Run, files: FileLoad, loads: Loads) -> None:
+    """Waits until every kind of client has made progress."""
+    jobs, batches, changes = loads.jobs, loads.ingested_batches, run.changes
+    files.await_progress()
+    wait_until(lambda: run.findings or (loads.jobs > jobs and loads.ingested_batches > batches and run.changes > changes), f"work after: {step}", 300)
+    assert not run.findings, f"after: {step}"
+    print(f"ok     {step}", flush=True)
+
+
+def main() -> int:
+    parser = argparse.ArgumentParser(prog="tests/upgrade/rolling")
+    parser.add_argument("--work", type=Path, required=True)
+    parser.add_argument("--release-bin", type=Path, required=True)
+    parser.add_argument("--bin", type=Path, default=Path("build/release/bin"))
+    parser.add_argument("--seed", type=int, default=random.randrange(1 << 32))
+    options = parser.parse_args()
+    print(f"seed {options.seed}", flush=True)
+    first, today = MASTER_HOSTS[0], options.bin.resolve()
+
+    run, testbed = Run(), Testbed(options.release_bin, options.work, [first])
+    testbed.start_all([first], SERVICES["ingest"])
+    assert "group" not in testbed.status(f"{first}/namenode"), "--release-bin has today's programs"
+    stored = "".join(f"line {number}\n" for number in range(300_000))
+    testbed.tusk("dfs", "-put", "-", "/stored", stdin=stored)
+    files, loads = FileLoad(run, today, options.work, options.seed), Loads(run, testbed, options.seed, ["jobs", "sql", "ingest"])
+    await_work("the release serves", run, files, loads)
+
+    masters = [f"{first}/{role}" for role in MASTER_ROLES]
+    others = [name for name in testbed.daemons if name not in masters]
+    testbed.daemon_programs = today
+    for name in masters:
+        testbed.restart(name)
+    await_work("today's masters serve the release's workers and clients", run, files, loads)
+    for name in others:
+        testbed.restart(name)
+    testbed.programs = today
+    await_work("all daemons are upgraded", run, files, loads)
+
+    testbed.configure(MASTER_HOSTS)
+    for host in MASTER_HOSTS[1:]:
+        for role in MASTER_ROLES:
+            testbed.start(f"{host}/{role}")
+            testbed.tusk("haadmin", f"--{role}", "member", "add", f"{host}:{PORTS[role]}")
+    testbed.tusk("haadmin", "status", "--wait", "120")
+    await_work("there are three masters of each kind", run, files, loads)
+    for role in MASTER_ROLES:
+        testbed.tusk("haadmin", "-failover", f"{role}1", f"{role}2")
+    await_work("daemons and clients that were given one address follow a failover", run, files, loads)
+
+    for name in masters + others:
+        testbed.restart(name)
+    files.finish()
+    testbed.tusk("dfs", "-rm", "-r", "-skipTrash", "/files", "/histories")
+    files = FileLoad(run, today, options.work, options.seed + 1)
+    for role in MASTER_ROLES:
+        testbed.tusk("haadmin", "-transitionToActive", f"{role}1")
+    for name in masters:
+        testbed.daemons[name].end()
+    await_work("the first master's machine is lost", run, files, loads)
+
+    loads.finish()
+    files.finish()
+    assert testbed.tusk("dfs", "-cat", "/stored") == stored, "the file that the release stored has changed"
+    assert "is HEALTHY" in testbed.tusk("fsck", "/")
+    print(f"{len(run.findings)} findings, seed {options.seed}")
+    return 1 if run.findings else 0
+
+
+if __name__ == "__main__":
+    sys.exit(main())
