@@ -26,6 +26,8 @@ tusk_binary(dfs_read_bench SOURCES dfs_read_bench.cc
   DEPS tusk::common_cli tusk::common_config tusk::common_observe tusk::common_security tusk::dfs_client)
 tusk_binary(coordination_bench SOURCES coordination_bench.cc DEPS tusk::common_cli tusk::coordination_client)
 tusk_binary(coordination_failover SOURCES coordination_failover.cc DEPS tusk::common_cli tusk::coordination_client)
+tusk_binary(master_failover SOURCES master_failover.cc
+  DEPS tusk::cluster_launcher tusk::common_cli tusk::common_config tusk::common_observe tusk::coordination_master tusk::dfs_client)
 # Built by tests/bench/mapreduce alone: it needs packages that only measuring needs.
 add_custom_target(mrmpi_wordcount
   COMMAND mpicxx -O2 -o ${CMAKE_BINARY_DIR}/bin/mrmpi_wordcount mrmpi_wordcount.cc -lMapReduceMPI
