@@ -88,10 +88,10 @@ def documented(heading: str) -> list[str]:
 
 
 def is_well(site: Site) -> bool:
-    """All ten daemons answer, and nothing is wrong but, perhaps, the room on the disk of the machine that runs this."""
+    """The daemons of all machines and the first one's SQL gateway answer, and nothing is wrong but, perhaps, the room on the disk of the machine that runs this."""
     doctor = json.loads(site.on(FIRST, "tusk doctor --json || true"))
     wrong = [finding for finding in doctor["findings"] if finding["weight"] != "advice" and finding["kind"] not in ("space", "node-full")]
-    assert doctor["answering"] == 10 and not wrong, doctor
+    assert doctor["answering"] == 16 and not wrong, doctor
     return True
 
 
@@ -134,6 +134,15 @@ def main() -> None:
         site.on(SECOND, f"kill -9 {killed}")
         wait_until(lambda: process_of(site, SECOND, "datanode") not in (0, killed) and is_well(site), "systemd has started it again", 90, interval=0.5, retry_on=(AssertionError,))
         site.say("a killed DataNode is back by itself")
+
+        site.on(FIRST, "tusk haadmin -transitionToActive namenode1; tusk haadmin -transitionToActive jobtracker1")
+        here("ip link set machine1 down")
+        site.on(THIRD, f"{AS_ANN} tusk job streaming -input words -output copied -mapper cat")
+        assert site.on(THIRD, f"{AS_ANN} tusk sql -Atqc 'CREATE TABLE t AS SELECT 42 AS n' -c 'SELECT n FROM t'").strip() == "42"
+        site.on(THIRD, "tusk coord create /without_the_first")
+        here("ip link set machine1 up")
+        wait_until(lambda: is_well(site), "the cluster is well", 90, interval=0.5, retry_on=(AssertionError,))
+        site.say("files, jobs, SQL and coordination work without the machine of the active masters")
 
         for address in ADDRESSES:
             old = process_of(site, address, "datanode")
