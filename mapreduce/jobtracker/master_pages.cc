@@ -4,6 +4,7 @@
 
 #include "common/base/try.h"
 #include "common/http/monitoring_targets.h"
+#include "common/http/page_frame.h"
 #include "common/net/wire_security.h"
 #include "mapreduce/jobtracker/job_record.h"
 #include "mapreduce/jobtracker/stream_driver.h"
@@ -85,6 +86,13 @@ JobPagesSource JobPagesOf(JobMaster& master, const std::function<Status()>& read
   jobs.listing = [&master, &context, ready] {
     JobListing listing = context.loop.CallBlocking([&] { return ListJobs(master.engine(), context.clock.WallMillis()); });
     listing.ready = ready();
+    coordination::MasterStatus group = context.loop.CallBlocking([&] { return context.group.status(); });
+    if (group.members.size() > 1 && !group.leader.empty()) {
+      listing.leadership = group.leader + ", one of " + std::to_string(group.members.size()) + ", in term " +
+                           std::to_string(group.term) + " since " + http::MomentText(group.change_time_ms) + ": " +
+                           group.change_reason;
+    }
+    listing.group_problems = std::move(group.problems);
     return listing;
   };
   jobs.record = [&master, &context](const std::string& id, const std::string& caller) -> Result<history::JobRecord> {

@@ -44,7 +44,11 @@ std::string HealthHtml(const JobListing& listing) {
   if (listing.waiting_for_trackers) {
     notes += Note("warn", "Just started:", " jobs from before go on when their TaskTrackers have registered.");
   }
+  for (const std::string& problem : listing.group_problems) {
+    notes += Note("warn", "The group of JobTrackers has a problem:", " " + EscapeHtml(problem));
+  }
   if (notes.empty()) notes = Note("good", "Ready.", " " + std::to_string(alive) + " TaskTrackers are alive.");
+  if (!listing.leadership.empty()) notes += Note("good", "Active JobTracker:", " " + EscapeHtml(listing.leadership));
   return "<ul class=notes aria-label=Health>\n" + notes + "</ul>\n";
 }
 

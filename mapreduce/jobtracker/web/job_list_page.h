@@ -30,6 +30,9 @@ struct JobListing {
   size_t more_jobs = 0;               // that the JobTracker remembers
   std::vector<ListedTracker> trackers;
   int64_t now_ms = 0;
+  // With standbys: who is active, since when and why, and what is wrong with the group.
+  std::string leadership = {};
+  std::vector<std::string> group_problems = {};
 };
 
 std::string JobListPage(const JobListing& listing);
