@@ -14,9 +14,9 @@ from waiting import wait_until
 
 def await_work(step: str, run: Run, files: FileLoad, loads: Loads) -> None:
     """Waits until every kind of client has made progress."""
-    jobs, batches, changes = loads.jobs, loads.ingested_batches, run.changes
+    before = loads.progress()
     files.await_progress()
-    wait_until(lambda: run.findings or (loads.jobs > jobs and loads.ingested_batches > batches and run.changes > changes), f"work after: {step}", 300)
+    wait_until(lambda: run.findings or all(count > before[kind] for kind, count in loads.progress().items()), f"work after: {step}", 300)
     assert not run.findings, f"after: {step}"
     print(f"ok     {step}", flush=True)
 
@@ -27,16 +27,18 @@ def main() -> int:
     parser.add_argument("--release-bin", type=Path, required=True)
     parser.add_argument("--bin", type=Path, default=Path("build/release/bin"))
     parser.add_argument("--seed", type=int, default=random.randrange(1 << 32))
+    parser.add_argument("--loads", default="files,jobs,sql,ingest")
     options = parser.parse_args()
+    kinds = options.loads.split(",")
     print(f"seed {options.seed}", flush=True)
     first, today = MASTER_HOSTS[0], options.bin.resolve()
 
     run, testbed = Run(), Testbed(options.release_bin, options.work, [first])
-    testbed.start_all([first], SERVICES["ingest"])
+    testbed.start_all([first], sorted({name for kind in kinds for name in SERVICES.get(kind, [])}))
     assert "group" not in testbed.status(f"{first}/namenode"), "--release-bin has today's programs"
     stored = "".join(f"line {number}\n" for number in range(300_000))
     testbed.tusk("dfs", "-put", "-", "/stored", stdin=stored)
-    files, loads = FileLoad(run, today, options.work, options.seed), Loads(run, testbed, options.seed, ["jobs", "sql", "ingest"])
+    files, loads = FileLoad(run, today, options.work, options.seed), Loads(run, testbed, options.seed, kinds)
     await_work("the release serves", run, files, loads)
 
     masters = [f"{first}/{role}" for role in MASTER_ROLES]

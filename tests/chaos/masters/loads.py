@@ -59,7 +59,7 @@ class Loads:
 
     def __init__(self, run: Run, testbed: Testbed, seed: int, kinds: list[str]) -> None:
         self.run, self.testbed, self.random = run, testbed, random.Random(f"{seed} jobs")
-        self.session = Session(run, "w1", "ann")
+        self.session, self.kinds = Session(run, "w1", "ann"), kinds
         self.threads: list[threading.Thread] = []
         self.jobs = self.ingested_batches = 0
         self.words: Counter[str] = Counter()
@@ -74,6 +74,11 @@ class Loads:
             self.threads.append(self.repeat(self.ingest_batch, 0.5))
         for thread in self.threads:
             thread.start()
+
+    def progress(self) -> dict[str, int]:
+        """How much each kind of load has had acknowledged."""
+        counts = {"jobs": self.jobs, "sql": self.run.changes, "ingest": self.ingested_batches}
+        return {kind: count for kind, count in counts.items() if kind in self.kinds}
 
     def repeat(self, step: Callable[[], None], pause_s: float) -> threading.Thread:
         def loop() -> None:
