@@ -42,6 +42,8 @@ class Testbed:
     """Daemons are named HOST/ROLE, such as m2/namenode. Commands run from the directory `programs`, and daemons start from `daemon_programs`."""
 
     def __init__(self, programs: Path, work: Path, masters: list[str]) -> None:
+        # The first process of a PID namespace would ignore the signal, and keep the cluster running.
+        signal.signal(signal.SIGTERM, signal.default_int_handler)
         subprocess.run(["ip", "link", "set", "lo", "up"], check=True)
         self.programs = self.daemon_programs = programs.resolve()
         self.work = work
