@@ -65,11 +65,7 @@ Status ApplyAclUpdate(dfs::FileSystem& files, const dfs::FileStatus& file, Objec
 
 Status UpdateAcls(dfs::FileSystem& files, const std::string& path, ObjectType type, const AclUpdate& update) {
   TUSK_ASSIGN(const dfs::FileStatus top, files.Stat(path));
-  const auto apply = [&](const dfs::FileStatus& file) {
-    // The state of a continuous view holds rows of its inputs, which the view's readers need not be allowed to see.
-    const bool is_view_state = file.path.find("/_view_state", top.path.size()) != std::string::npos;
-    return is_view_state ? OkStatus() : ApplyAclUpdate(files, file, type, update);
-  };
+  const auto apply = [&](const dfs::FileStatus& file) { return ApplyAclUpdate(files, file, type, update); };
   return HasOwnFiles(type) ? VisitTree(files, top, apply) : apply(top);
 }
 

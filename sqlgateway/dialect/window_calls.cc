@@ -182,14 +182,6 @@ Result<WindowCall> ReadWindowCall(const PgQuery__FuncCall& call) {
   return window;
 }
 
-std::string WindowCallText(const WindowCall& call, const std::string& table) {
-  std::string text = std::string(kWindowFunctions.at(static_cast<size_t>(call.kind))) + "(" + table;
-  for (const std::string& key : call.keys) text += ", " + Identifier(key);
-  text += ", descriptor(" + Identifier(call.time) + "), ";
-  if (call.kind == WindowCall::Kind::kHop) text += IntervalText(call.slide_us) + ", ";
-  return text + IntervalText(call.size_us) + (call.offset_us == 0 ? "" : ", " + IntervalText(call.offset_us)) + ")";
-}
-
 std::string WindowQuery(const WindowCall& call) {
   const std::string table = (call.table.schema.empty() ? "" : Identifier(call.table.schema) + ".") + Identifier(call.table.name);
   const std::string rows = (call.query.empty() ? table : "(" + call.query + ")") + " AS timed";

@@ -34,8 +34,6 @@ bool RespellWindowCalls(std::string* text);
 const PgQuery__FuncCall* FindWindowCall(const PgQuery__RangeFunction& range);
 Result<WindowCall> ReadWindowCall(const PgQuery__FuncCall& call);
 
-// Returns the call as an item of FROM, for the rows of the relation `table`.
-std::string WindowCallText(const WindowCall& call, const std::string& table);
 // Returns a query without such a call that has its rows. The names of its helper columns begin with kWindowHelperPrefix.
 std::string WindowQuery(const WindowCall& call);
 inline constexpr std::string_view kWindowHelperPrefix = "tusk window ";

@@ -234,8 +234,6 @@ class StatementCatalog final : public analyzer::Catalog {
 
 }  // namespace
 
-std::unique_ptr<analyzer::Catalog> MakeAnalyzerCatalog(NameResolver& names) { return std::make_unique<StatementCatalog>(names); }
-
 Result<analyzer::Analyzed> Analyze(Context& context, const dialect::Statement& statement, std::vector<types::Type> parameters) {
   StatementCatalog catalog(context.names);
   return analyzer::Analyze(statement, {std::move(parameters), context.has_loose_types}, catalog);

@@ -24,14 +24,10 @@ Status CheckTakesRowsOutsideSql(const tables::Metadata& table) {
 
 }  // namespace
 
-Warehouse::Warehouse(std::unique_ptr<engine::Engine> engine, std::shared_ptr<dfs::FileSystem> files, const std::string& path,
-                     bool writes_checkpoints)
+Warehouse::Warehouse(std::unique_ptr<engine::Engine> engine, std::shared_ptr<dfs::FileSystem> files, const std::string& path)
     : engine_(std::move(engine)),
-      catalog_(path, writes_checkpoints
-                         ? MakeCheckpointFormat(*engine_)
-                         : tables::CheckpointFormat{.read = MakeCheckpointFormat(*engine_).read, .write = nullptr}),
-      search_path_(kDefaultSearchPath),
-      names_(*engine_, catalog_, {user_, temporary_directory_, [this] { return search_path_; }}, transaction_,
+      catalog_(path, MakeCheckpointFormat(*engine_)),
+      names_(*engine_, catalog_, {user_, temporary_directory_, [] { return std::string(kDefaultSearchPath); }}, transaction_,
              [](const std::string& other) -> Result<std::shared_ptr<dfs::FileSystem>> {
                return Status(Code::kPermissionDenied, "a job has its own user's rights, not those of " + other);
              }),
@@ -45,10 +41,10 @@ Warehouse::Warehouse(std::unique_ptr<engine::Engine> engine, std::shared_ptr<dfs
 }
 
 Result<std::unique_ptr<Warehouse>> Warehouse::Open(std::shared_ptr<dfs::FileSystem> files, const std::string& path,
-                                                   const std::string& spill_folder, bool writes_checkpoints) {
+                                                   const std::string& spill_folder) {
   // With one thread rows keep their order, so that another attempt writes the same files.
   TUSK_ASSIGN(auto engine, engine::Engine::Open({.memory_bytes = 512ull << 20, .threads = 1, .spill_folder = spill_folder}));
-  std::unique_ptr<Warehouse> opened(new Warehouse(std::move(engine), std::move(files), path, writes_checkpoints));
+  std::unique_ptr<Warehouse> opened(new Warehouse(std::move(engine), std::move(files), path));
   // The defaults and checks of tables call these functions.
   TUSK_TRY(ToPlainStatus(opened->engine().Define(std::string(dialect::FunctionsSql()))));
   return opened;

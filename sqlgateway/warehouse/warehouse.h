@@ -14,7 +14,6 @@
 #include <memory>
 #include <string>
 #include <string_view>
-#include <utility>
 #include <vector>
 
 #include "common/base/result.h"
@@ -30,15 +29,13 @@ namespace tusk::sql::warehouse {
 class Warehouse {
  public:
   // Opens the warehouse in the directory `path`, with the privileges of the user of `files`.
-  // The engine spills to the local directory `spill_folder`, or not at all if that is empty. Without `writes_checkpoints`, its
-  // commits leave the checkpoints of the tables' logs to others.
+  // The engine spills to the local directory `spill_folder`, or not at all if that is empty.
   static Result<std::unique_ptr<Warehouse>> Open(std::shared_ptr<dfs::FileSystem> files, const std::string& path,
-                                                 const std::string& spill_folder, bool writes_checkpoints = true);
+                                                 const std::string& spill_folder);
   Warehouse(const Warehouse&) = delete;
 
   // Later calls have the privileges of the user of `files`.
   void UseFiles(std::shared_ptr<dfs::FileSystem> files);
-  void UseSearchPath(std::string path) { search_path_ = std::move(path); }
   const std::string& user() const { return user_; }
 
   // Finds a table by its name, without reading it.
@@ -70,12 +67,11 @@ class Warehouse {
   Context NewContext(std::string id);
 
  private:
-  Warehouse(std::unique_ptr<engine::Engine> engine, std::shared_ptr<dfs::FileSystem> files, const std::string& path,
-            bool writes_checkpoints);
+  Warehouse(std::unique_ptr<engine::Engine> engine, std::shared_ptr<dfs::FileSystem> files, const std::string& path);
 
   const std::unique_ptr<engine::Engine> engine_;
   catalog::Catalog catalog_;
-  std::string user_, search_path_, temporary_directory_, last_sequence_;
+  std::string user_, temporary_directory_, last_sequence_;
   std::map<std::string, int64_t> last_values_;
   Transaction transaction_;
   NameResolver names_;

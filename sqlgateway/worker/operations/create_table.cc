@@ -49,6 +49,8 @@ std::string LocationPath(std::string location) {
 Status CheckOptionName(const std::string& name) {
   if (name == kConvertFromOption || name == "in_place")
     return Refuse(sqlstate::kInvalidParameter, "\"" + name + "\" applies only to CREATE TABLE with a directory in convert_from");
+  if (name == "refresh")
+    return Refuse(sqlstate::kNotSupported, "the option \"refresh\" is not supported", "Use REFRESH MATERIALIZED VIEW.");
   const std::string ours[] = {rowlog::kDeadLettersOption, rowlog::kRateOption, tables::kEnforceKeysOption};
   const auto nearest = Nearest(name, ours);
   if (!nearest || *nearest == name) return OkStatus();
