@@ -114,7 +114,8 @@ Result<Written> WritePackedRows(Context& context, const std::string& folder, con
   }
 }
 
-Status UpsertPackedRows(Context& context, const std::string& folder, const tables::SnapshotPtr& table, const NextPackedRows& next) {
+Status UpsertPackedRows(Context& context, const std::string& folder, const tables::SnapshotPtr& table,
+                        const NextPackedRows& next) {
   const std::vector<std::string> key = tables::UpsertKeyOf(table->metadata);
   TUSK_TRY(CheckExpressions(context.engine, table->metadata));
   Target target = UncheckedTarget(context, folder, *table);
@@ -128,7 +129,8 @@ Status UpsertPackedRows(Context& context, const std::string& folder, const table
     target.snapshot = std::move(unchecked);
     const auto upsert = [&](std::vector<std::string> values) {
       values.insert(values.end(), {"n", "['i', 'u', 'd'][change + 1]"});
-      return UpsertRows(context, target, "SELECT " + FittedColumns(ShapeOfUpserts(target), values) + " FROM tusk_packed_rows()", key);
+      return UpsertRows(context, target, "SELECT " + FittedColumns(ShapeOfUpserts(target), values) + " FROM tusk_packed_rows()",
+                        key);
     };
     TUSK_TRY(WithPortion(context, target, portions, upsert));
   }

@@ -22,6 +22,7 @@ std::string PackedValue(const tables::Field& field, size_t column);
 Status CheckExpressions(engine::Engine& engine, const tables::Metadata& table);
 
 // Applies entries among which there are upserts or deletes, in their order, and records the result in the transaction.
-Status UpsertPackedRows(Context& context, const std::string& folder, const tables::SnapshotPtr& table, const NextPackedRows& next);
+Status UpsertPackedRows(Context& context, const std::string& folder, const tables::SnapshotPtr& table,
+                        const NextPackedRows& next);
 
 }  // namespace tusk::sql::warehouse

@@ -252,17 +252,17 @@ CatalogRows ColumnGrantRows(SystemCatalog& catalog, const engine::VirtualScan& s
 }  // namespace
 
 void AddPrivilegeFunctions(CatalogRegistry& registry, SystemCatalog& catalog, warehouse::FilesOfUser connect) {
-  using Arguments = std::vector<std::string>;
+  using PrivilegeArguments = std::vector<std::string>;
   const auto inquiry = std::make_shared<PrivilegeInquiry>(catalog, std::move(connect));
   // The arguments are the kind of object, the user, the object, the column and the privileges.
   registry.AddFunction("tusk_has_privilege", {"VARCHAR", "VARCHAR", "VARCHAR", "VARCHAR", "VARCHAR"}, "BOOLEAN",
-                       [inquiry](SystemCatalog&, const Arguments& given) {
+                       [inquiry](SystemCatalog&, const PrivilegeArguments& given) {
                          return ToCell(warehouse::OrThrow(inquiry->Has(given[0], given[1], given[2], given[3], given[4])));
                        });
   // The arguments are the oid of a schema or relation, and a column's name or ''.
-  registry.AddFunction("tusk_acl", {"UINTEGER", "VARCHAR"}, "VARCHAR[]", [inquiry](SystemCatalog&, const Arguments& given) {
-    return inquiry->AclOf(ParseOid(given[0]), given[1]);
-  });
+  registry.AddFunction(
+      "tusk_acl", {"UINTEGER", "VARCHAR"}, "VARCHAR[]",
+      [inquiry](SystemCatalog&, const PrivilegeArguments& given) { return inquiry->AclOf(ParseOid(given[0]), given[1]); });
   registry.AddTable("tusk_grants",
                     "relation_oid UINTEGER, schema_name VARCHAR, relation_name VARCHAR, is_sequence BOOLEAN, grantor VARCHAR, "
                     "grantee VARCHAR, privilege_type VARCHAR, is_grantable VARCHAR",
