@@ -26,7 +26,7 @@ void DiagnoseTrackers(const boost::json::object& status, const ClusterFacts& fac
     if (TextOf(tracker, "state") == "aside") {
       findings->push_back({Severity::kWarning, "tracker-aside", name, "gets no tasks for a while",
                            Count(static_cast<uint64_t>(WholeOf(tracker, "failures")), "task") + " failed there",
-                           "tusk job list -all    (then tusk job diagnose JOB)"});
+                           "tusk job list --all    (then tusk job diagnose JOB)"});
     }
     const auto daemon =
         std::ranges::find(facts.daemons, name + "/tasktracker", [](const DaemonFacts& one) { return one.member.name; });
@@ -60,7 +60,7 @@ void DiagnoseJobs(const ClusterFacts& facts, std::vector<Finding>* findings) {
   }
   if (failed > kMaxJobs) {
     findings->push_back({Severity::kWarning, "jobs-failed", Count(failed - kMaxJobs, "more job"), "failed within the last hour",
-                         "", "tusk job list -all"});
+                         "", "tusk job list --all"});
   }
 }
 

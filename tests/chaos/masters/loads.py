@@ -143,7 +143,7 @@ class Loads:
             self.check_ingested()
         if self.jobs:
             # A job that was submitted twice fails, because its output exists.
-            listed = self.testbed.tusk("job", "list", "-all")
+            listed = self.testbed.tusk("job", "list", "--all")
             assert "FAILED" not in listed, f"a job has failed:\n{listed[-2000:]}"
         for what, count in sorted(self.run.counts.items()):
             print(f"{count:7} {what}")
