@@ -49,6 +49,7 @@ tusk_fuzz(zookeeper_requests SOURCES zookeeper_requests_fuzz.cc RUNS 20000 DEPS 
 tusk_fuzz(coordination_records SOURCES coordination_records_fuzz.cc RUNS 50000 DEPS tusk::coordination_tree)
 tusk_fuzz(coordination_files SOURCES coordination_files_fuzz.cc RUNS 20000 DEPS tusk::common_storage tusk::coordination_server)
 tusk_fuzz(coordination_peers SOURCES coordination_peers_fuzz.cc RUNS 10000 DEPS tusk::common_rpc tusk::coordination_group tusk::coordination_server)
+tusk_fuzz(master_group SOURCES master_group_fuzz.cc RUNS 10000 DEPS tusk::coordination_master)
 tusk_fuzz(native_requests SOURCES native_requests_fuzz.cc RUNS 10000 DEPS tusk::common_rpc tusk::coordination_server)
 tusk_fuzz(compress SOURCES compress_fuzz.cc RUNS 10000 DEPS tusk::common_compress)
 tusk_fuzz(avro SOURCES avro_fuzz.cc RUNS 10000 DEPS tusk::common_avro)
