@@ -65,6 +65,7 @@ extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
   using namespace tusk::fuzz;  // NOLINT(google-build-using-namespace)
   const std::string_view bytes = View(data, size);
   if (bytes.starts_with(kRecordInput)) TakeMemberRecord(std::string(bytes.substr(1)));
-  if (bytes.starts_with(kStatusInput)) ReadMessage<tusk::coordination::wire::MasterStatusReply>(bytes.substr(1), TakeMasterStatus);
+  if (bytes.starts_with(kStatusInput))
+    ReadMessage<tusk::coordination::wire::MasterStatusReply>(bytes.substr(1), TakeMasterStatus);
   return 0;
 }

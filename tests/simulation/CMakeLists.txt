@@ -29,6 +29,26 @@ if(NOT TUSK_SANITIZE AND NOT TUSK_COVERAGE AND CMAKE_SYSTEM_PROCESSOR STREQUAL "
     set_tests_properties(simulation PROPERTIES LABELS simulation TIMEOUT 600)
   endif()
 
+  # The group of the masters once more, with planted bugs that a switch in the program chooses.
+  set(planted ${CMAKE_CURRENT_BINARY_DIR}/planted)
+  set(patterns raft/*.cc raft/*.h group/*.cc group/*.h master/*.cc master/*.h)
+  list(TRANSFORM patterns PREPEND ${CMAKE_SOURCE_DIR}/coordination/)
+  file(GLOB originals CONFIGURE_DEPENDS ${patterns})
+  list(TRANSFORM originals REPLACE "^${CMAKE_SOURCE_DIR}" ${planted} OUTPUT_VARIABLE copies)
+  add_custom_command(
+    OUTPUT ${planted}/planted.cc ${planted}/tests/simulation/master_bugs.h ${copies}
+    COMMAND tests/raft/plant_bugs.py tests/simulation/master_bugs.txt coordination/raft,coordination/group,coordination/master ${planted}
+    WORKING_DIRECTORY ${CMAKE_SOURCE_DIR}
+    DEPENDS ../raft/plant_bugs.py master_bugs.txt ${originals} COMMENT "planting bugs into the group of the masters")
+  tusk_simulated(master_simulation SOURCES master_simulation_main.cc master_world.cc ${planted}/planted.cc
+    DEPS tusk::common_cli tusk::common_observe tusk::common_rpc tusk::coordination_log tusk::group_schema tusk::master_schema
+         OpenSSL::Crypto)
+  target_include_directories(master_simulation BEFORE PRIVATE ${planted})
+  # Without optimization, the linker may take the real disk for a template that it instantiates. The simulated one comes first.
+  target_link_options(master_simulation PRIVATE -Wl,--allow-multiple-definition)
+  add_test(NAME master_simulation COMMAND master_simulation --seeds 10)
+  set_tests_properties(master_simulation PROPERTIES LABELS simulation TIMEOUT 600)
+
   # Each function named here has a wrong body in planted_calls.cc.
   tusk_simulated(mutation_check
     SOURCES bit_rot.cc mutation_check_main.cc nemesis.cc planted_calls.cc verifier.cc workload.cc world.cc

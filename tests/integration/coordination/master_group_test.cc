@@ -49,7 +49,8 @@ class Masters : public ::testing::Test {
   }
   void StartAll(size_t count) {
     std::vector<std::future<Status>> starts;
-    for (size_t i = 0; i < count; ++i) starts.push_back(std::async(std::launch::async, [=, this] { return Start(i, List(count)); }));
+    for (size_t i = 0; i < count; ++i)
+      starts.push_back(std::async(std::launch::async, [=, this] { return Start(i, List(count)); }));
     for (auto& start : starts) ASSERT_EQ(start.get(), OkStatus());
     leader_.emplace(client_, List(count));
   }
