@@ -165,6 +165,29 @@ Status CheckDistinctOrder(Scope& scope, const Call& call, const std::vector<Sort
   return OkStatus();
 }
 
+// Writes sum(c + 1) of a smallint column as sum(c) + 1 * count(c), so that several such sums share their work. Neither can overflow.
+Result<std::optional<Value>> SumOfShiftedColumn(Scope& scope, const Call& call) {
+  constexpr int kMaxShift = 1'000'000;
+  const PgQuery__FuncCall& syntax = call.syntax;
+  const bool is_plain =
+      !call.clauses.distinct && call.clauses.tail.empty() && call.clauses.order.empty() && !syntax.func_variadic;
+  if (call.name.name != "sum" || !call.name.MayBeBuiltIn() || !is_plain || syntax.n_args != 1 ||
+      !Is(syntax.args[0], PG_QUERY__NODE__NODE_A_EXPR))
+    return std::optional<Value>();
+  const PgQuery__AExpr& sum = *syntax.args[0]->a_expr;
+  if (sum.kind != PG_QUERY__A__EXPR__KIND__AEXPR_OP || sum.n_name != 1 || std::string_view(sum.name[0]->string->sval) != "+" ||
+      !Is(sum.lexpr, PG_QUERY__NODE__NODE_COLUMN_REF) || !Is(sum.rexpr, PG_QUERY__NODE__NODE_A_CONST) ||
+      sum.rexpr->a_const->val_case != PG_QUERY__A__CONST__VAL_IVAL)
+    return std::optional<Value>();
+  const int shift = sum.rexpr->a_const->ival->ival;
+  TUSK_ASSIGN(const Value column, AnalyzeValue(scope, *sum.lexpr));
+  if (!column.type.Is(types::oid::kInt2) || column.sql.find('(') != std::string::npos || shift < -kMaxShift || shift > kMaxShift)
+    return std::optional<Value>();
+  return std::optional(
+      Computed("sum(" + column.sql + ") + CAST(" + std::to_string(shift) + " AS BIGINT) * count(" + column.sql + ")",
+               {types::oid::kInt8}));
+}
+
 size_t ReferencesOutside(const Scope& scope) {
   size_t count = 0;
   // The arguments of a function are no columns of an outer query.
@@ -238,6 +261,7 @@ Result<Value> AnalyzeCall(Scope& scope, const PgQuery__FuncCall& syntax) {
   const size_t first_use = scope.uses ? scope.uses->columns.size() : 0;
   const size_t own_references = scope.references, outer_references = ReferencesOutside(scope);
   TUSK_ASSIGN(Call call, PrepareCall(scope, syntax));
+  TUSK_ASSIGN(std::optional<Value> shifted_sum, SumOfShiftedColumn(scope, call));
   const auto signatures = functions::BuiltIns().Find(call.name.name);
   const bool is_aggregate =
       !signatures.empty() && syntax.over == nullptr &&
@@ -257,6 +281,7 @@ Result<Value> AnalyzeCall(Scope& scope, const PgQuery__FuncCall& syntax) {
   if (scope.uses && (is_aggregate || (signatures.empty() && syntax.over == nullptr))) {
     for (size_t i = first_use; i < scope.uses->columns.size(); ++i) scope.uses->columns[i].clear();
   }
+  if (shifted_sum) return std::move(*shifted_sum);
   TUSK_ASSIGN(CallResult result, ResolveCall(scope, std::move(call)));
   if (result.is_set) return Renamed(result.value, "unnest(" + result.value.sql + ")");
   return std::move(result.value);

@@ -23,6 +23,7 @@ if(TUSK_HAS_SQL)
       codec.cc
       codec_functions.cc
       codecs.cc
+      column_statistics.cc
       copy_scan.cc
       copy_stream.cc
       definitions.cc

@@ -56,6 +56,12 @@ const FileIndex::Values& FileIndex::ValuesOf(const tables::Snapshot& snapshot, c
   return values;
 }
 
+duckdb::unique_ptr<duckdb::BaseStatistics> FileIndex::StatisticsOf(const tables::Snapshot& snapshot, size_t field) const {
+  const std::lock_guard lock(mutex_);
+  if (statistics_.empty()) statistics_ = StatisticsOfColumns(snapshot);
+  return field < statistics_.size() && statistics_[field] ? statistics_[field]->ToUnique() : nullptr;
+}
+
 std::shared_ptr<const FileIndex> FileIndexes::Of(const SnapshotPtr& snapshot) {
   const std::lock_guard lock(mutex_);
   std::erase_if(entries_, [](const Entry& entry) { return entry.snapshot.expired(); });

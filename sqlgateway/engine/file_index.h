@@ -12,6 +12,7 @@
 #include <vector>
 
 #include <duckdb/common/types/vector.hpp>
+#include "sqlgateway/engine/column_statistics.h"
 #include "sqlgateway/tables/schema_text.h"
 #include "sqlgateway/tables/snapshot.h"
 
@@ -29,11 +30,14 @@ class FileIndex {
   // The column's value for each file, in vectors of STANDARD_VECTOR_SIZE. They are not to be written to.
   using Values = std::vector<std::unique_ptr<duckdb::Vector>>;
   const Values& ValuesOf(const tables::Snapshot& snapshot, const tables::Field& field, const duckdb::LogicalType& type) const;
+  // Returns null if nothing is known about the field with this index.
+  duckdb::unique_ptr<duckdb::BaseStatistics> StatisticsOf(const tables::Snapshot& snapshot, size_t field) const;
 
  private:
   uint64_t rows_ = 0;
   mutable std::mutex mutex_;
   mutable std::map<std::string, Values> values_;  // by the column's name
+  mutable ColumnStatistics statistics_;
 };
 
 // Those of the snapshots that are in use.

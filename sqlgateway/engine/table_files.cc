@@ -46,6 +46,7 @@ class TableFiles final : public MultiFileList {
       : table_(std::move(table)), index_(std::move(index)), chosen_(std::move(chosen)) {}
 
   const tables::Snapshot& snapshot() const { return *table_.snapshot; }
+  const FileIndex& index() const { return *index_; }
   size_t size() const { return chosen_ ? chosen_->size() : snapshot().files.size(); }
   uint32_t place(idx_t i) const { return chosen_ ? (*chosen_)[i] : static_cast<uint32_t>(i); }
 
@@ -212,9 +213,16 @@ bool CanReadFieldAlone(const duckdb::FunctionData& bound, const duckdb::LogicalI
          !duckdb::TypeVisitor::Contains(type, duckdb::LogicalTypeId::TIMESTAMP);
 }
 
+duckdb::unique_ptr<duckdb::BaseStatistics> StatisticsOfScan(ClientContext&, duckdb::TableFunctionGetStatisticsInput& input) {
+  const duckdb::ColumnIndex& column = input.column_index;
+  const auto* const files = dynamic_cast<const TableFiles*>(input.bind_data->Cast<duckdb::MultiFileBindData>().file_list.get());
+  if (files == nullptr || column.IsVirtualColumn() || column.HasChildren()) return nullptr;
+  return files->index().StatisticsOf(files->snapshot(), column.GetPrimaryIndex());
+}
+
 }  // namespace
 
-duckdb::TableFunctionSet MakeTableScan(const duckdb::TableFunctionSet& scan, TableByNumber find) {
+duckdb::TableFunctionSet MakeTableScan(const duckdb::TableFunctionSet& scan, TableByNumber find, bool with_statistics) {
   duckdb::TableFunctionSet set = scan;
   set.SetName(Identifier("tusk_scan"));
   const auto info = duckdb::make_shared_ptr<TableScanInfo>(std::move(find));
@@ -226,6 +234,7 @@ duckdb::TableFunctionSet MakeTableScan(const duckdb::TableFunctionSet& scan, Tab
     function.supports_pushdown_extract = CanReadFieldAlone;
     // What DuckDB would learn from the first file does not hold for the table.
     function.statistics = nullptr;
+    function.statistics_extended = with_statistics ? StatisticsOfScan : nullptr;
     function.get_partition_stats = nullptr;
     function.serialize = nullptr;
     function.deserialize = nullptr;

@@ -87,7 +87,7 @@ void TableNames::Serve(duckdb::DatabaseInstance& database) {
     if (found == tables_.end()) Raise(Refuse(sqlstate::kUndefinedFunction, "function tusk_scan does not exist"));
     return found->second;
   };
-  loader.RegisterFunction(MakeTableScan(loader.GetTableFunction(Identifier("parquet_scan")).functions, find));
+  loader.RegisterFunction(MakeTableScan(loader.GetTableFunction(Identifier("parquet_scan")).functions, find, true));
   AddFileScans(database, files_, find);
   // Before DuckDB's own, which go by the ends of names.
   duckdb::ReplacementScanList scans;
