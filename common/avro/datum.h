@@ -23,13 +23,15 @@ class Decoder {
   explicit Decoder(std::string_view bytes = {})
       : at_(bytes.data()), end_(at_ + bytes.size()), budget_(kFreeValues + kValuesPerByte * bytes.size()) {}
 
-  int64_t Long() {
+  [[gnu::always_inline]] int64_t Long() {
     uint64_t value = 0;
-    for (int shift = 0; at_ != end_; shift += 7) {
-      const auto byte = static_cast<uint8_t>(*at_++);
+    // A local copy stays in a register.
+    const char* at = at_;
+    for (int shift = 0; at != end_; shift += 7) {
+      const auto byte = static_cast<uint8_t>(*at++);
       if (shift == 63 && byte > 1) return Damaged("a number has more than 64 bits"), 0;
       value |= static_cast<uint64_t>(byte & 0x7F) << shift;
-      if (byte < 0x80) return static_cast<int64_t>(value >> 1) ^ -static_cast<int64_t>(value & 1);
+      if (byte < 0x80) return at_ = at, static_cast<int64_t>(value >> 1) ^ -static_cast<int64_t>(value & 1);
     }
     return EndedEarly(), 0;
   }

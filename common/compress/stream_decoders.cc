@@ -141,11 +141,12 @@ std::unique_ptr<Decoder> MakeBzip2Decoder() { return std::make_unique<Bzip2Decod
 std::unique_ptr<Decoder> MakeLz4FrameDecoder() { return std::make_unique<Lz4FrameDecoder>(); }
 
 Result<std::string> DecodeWhole(Decoder& decoder, std::string_view bytes, size_t most) {
-  constexpr size_t kFirstRoom = 64 << 10;
+  // Most data needs no second, larger buffer then.
+  const size_t first_room = std::clamp<size_t>(4 * bytes.size(), 64 << 10, 1 << 20);
   std::span<const std::byte> in = std::as_bytes(std::span(bytes));
   std::string text;
   for (size_t made = 0;;) {
-    if (made == text.size()) text.resize(std::max(2 * made, kFirstRoom));
+    if (made == text.size()) text.resize(std::max(2 * made, first_room));
     const auto step = decoder.Run(in, std::as_writable_bytes(std::span(text).subspan(made)));
     if (!step.ok()) return step.status();
     in = in.subspan(step->taken);

@@ -129,6 +129,24 @@ class AvroValueReader {
  public:
   AvroValueReader(avro::Decoder& in, bool is_julian) : in_(in), is_julian_(is_julian) {}
 
+  // The usual column, a number or a text that may be NULL, is read here without a further call.
+  [[gnu::always_inline]] void ReadField(const AvroColumn& column, const ValueOut& out) {
+    const AvroColumn* value = &column;
+    if (column.node->kind == avro::Kind::kUnion) {
+      const size_t branch = in_.Index(column.parts.size());
+      if (!in_.ok()) return;
+      value = &column.parts[branch];
+      if (value->member) return ReadBranch(*value, out.vector, out.row);
+    }
+    const avro::Node& node = *value->node;
+    if (node.logical != avro::Logical::kNone) return Check(ReadLogical(node, out));
+    if (node.kind == avro::Kind::kLong) return out.Set(in_.Long());
+    if (node.kind == avro::Kind::kInt) return out.Set(in_.Int());
+    if (node.kind == avro::Kind::kDouble) return out.Set(in_.Raw<double>());
+    if (node.kind == avro::Kind::kString) return out.SetBytes(in_.Bytes());
+    Read(*value, out.vector, out.row);
+  }
+
   void Read(const AvroColumn& column, duckdb::Vector& vector, size_t row) {
     const avro::Node& node = *column.node;
     if (node.logical != avro::Logical::kNone) return Check(ReadLogical(node, ValueOut(vector, row)));
@@ -307,8 +325,8 @@ class AvroFile final : public TypedFile {
   }
 
   Result<size_t> Read(duckdb::DataChunk& rows) override {
-    std::vector<duckdb::Vector*> vectors(columns_.size());
-    for (size_t i = 0; i < selected_.size(); ++i) vectors[selected_[i]] = &rows.data[i];
+    Outputs vectors(columns_.size());
+    for (size_t i = 0; i < selected_.size(); ++i) vectors[selected_[i]].emplace(rows.data[i]);
     size_t count = 0;
     for (size_t bytes = 0; count < STANDARD_VECTOR_SIZE && bytes < kMaxAvroChunkBytes; ++count, --records_left_) {
       while (records_left_ == 0) {
@@ -326,7 +344,10 @@ class AvroFile final : public TypedFile {
   }
 
  private:
-  Status ReadResolvedRow(const std::vector<duckdb::Vector*>& vectors, size_t row) {
+  // For each field of the file; none if it is not selected.
+  using Outputs = std::vector<std::optional<ValueOut>>;
+
+  Status ReadResolvedRow(Outputs& vectors, size_t row) {
     resolved_.clear();
     resolver_->Resolve(records_, &resolved_);
     TUSK_TRY(records_.status());
@@ -334,11 +355,16 @@ class AvroFile final : public TypedFile {
     return ReadRow(in, vectors, row);
   }
 
-  Status ReadRow(avro::Decoder& in, const std::vector<duckdb::Vector*>& vectors, size_t row) const {
+  Status ReadRow(avro::Decoder& in, Outputs& vectors, size_t row) const {
     AvroValueReader reader(in, is_julian_);
     in.BeginRecord(schema_.root(), 0);
     for (size_t i = 0; i < columns_.size(); ++i) {
-      vectors[i] == nullptr ? in.Skip(*columns_[i].node) : reader.Read(columns_[i], *vectors[i], row);
+      if (std::optional<ValueOut>& out = vectors[i]) {
+        out->row = row;
+        reader.ReadField(columns_[i], *out);
+      } else {
+        in.Skip(*columns_[i].node);
+      }
       if (!in.ok()) return WithFieldName(fields_[i].first.GetIdentifierName(), in.status());
     }
     return OkStatus();
