@@ -43,7 +43,10 @@ Result<PgQuery__WindowDef> Inherited(Scope& scope, PgQuery__WindowDef window, No
 // `key` is the sort key of a RANGE frame, and null for others.
 Result<std::string> FrameOffset(Scope& scope, const Node& node, const Value* key) {
   TUSK_ASSIGN(Value offset, AnalyzeValue(scope, node));
-  if (offset.form == Value::Form::kNull) return Fail(scope, "22004", "frame offset must not be null", offset.location);
+  // The arguments of a function are NULL while its definition is checked.
+  const bool is_literal = !Is(&node, PG_QUERY__NODE__NODE_COLUMN_REF) && !Is(&node, PG_QUERY__NODE__NODE_PARAM_REF);
+  if (offset.form == Value::Form::kNull && is_literal)
+    return Fail(scope, "22004", "frame offset must not be null", offset.location);
   if (offset.form == Value::Form::kInteger && offset.literal.starts_with('-'))
     return Fail(scope, "22013", "frame offset must not be negative", offset.location);
   uint32_t type = types::oid::kInt8;
