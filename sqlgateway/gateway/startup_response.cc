@@ -2,6 +2,7 @@
 
 #include "common/text/ascii.h"
 #include "sqlgateway/gateway/messages.h"
+#include "sqlgateway/protocol/initial_settings.h"
 #include "sqlgateway/protocol/server_version.h"
 
 namespace tusk::sql::gateway {
@@ -27,6 +28,7 @@ SessionState InitialSessionState(const StartupPacket& packet, const std::string&
   state.process = process;
   state.settings = packet.settings;
   state.settings["client_encoding"] = "UTF8";  // whatever was asked for: the client hears it, and can go on with it
+  RememberInitialSettings(&state);
   return state;
 }
 

@@ -232,11 +232,35 @@ class StatementCatalog final : public analyzer::Catalog {
   std::map<dialect::Name, std::vector<analyzer::SqlFunction>> functions_;
 };
 
+// Calls `analyze` with a catalog and whether types are loose, and a second time if the session falls back to loose types.
+template <class Function>
+auto WithSessionTypes(Context& context, const Function& analyze) {
+  StatementCatalog catalog(context.names);
+  auto strict = analyze(catalog, context.has_loose_types);
+  if (strict.ok() || context.has_loose_types || !context.falls_back_to_loose_types) return strict;
+  const SqlError refusal = FromStatus(strict.status());
+  if (!refusal.code.starts_with("42")) return strict;
+  auto loose = analyze(catalog, true);
+  if (!loose.ok()) return strict;
+  WarnOfLooseTypes(context, refusal.message);
+  return loose;
+}
+
 }  // namespace
 
+void WarnOfLooseTypes(Context& context, const std::string& refusal) {
+  SqlError warning{"01000", "PostgreSQL would refuse this statement: " + refusal};
+  warning.hint =
+      "Tusk has accepted it, as its earlier releases did. SET tusk.loose_types = off makes this an error, and on ends the "
+      "warning.";
+  if (std::ranges::count(context.notices, warning.message, &SqlError::message) == 0)
+    context.notices.push_back(std::move(warning));
+}
+
 Result<analyzer::Analyzed> Analyze(Context& context, const dialect::Statement& statement, std::vector<types::Type> parameters) {
-  StatementCatalog catalog(context.names);
-  return analyzer::Analyze(statement, {std::move(parameters), context.has_loose_types}, catalog);
+  return WithSessionTypes(context, [&](StatementCatalog& catalog, bool is_loose) {
+    return analyzer::Analyze(statement, {parameters, is_loose}, catalog);
+  });
 }
 
 Result<analyzer::Analyzed> AnalyzeText(Context& context, const std::string& text) {
@@ -252,9 +276,9 @@ Result<std::vector<types::Field>> ColumnsOfView(Context& context, const std::str
   TUSK_ASSIGN(const dialect::Statement statement, ParseOne(context.engine, text));
   if (statement.parameters > 0)
     return Refuse(sqlstate::kUndefinedParameter, "a view cannot have parameters", "Write the values.");
-  StatementCatalog catalog(context.names);
-  const Result<analyzer::Relation> view =
-      analyzer::AnalyzeView(statement, {}, {.has_loose_types = context.has_loose_types}, catalog);
+  const Result<analyzer::Relation> view = WithSessionTypes(context, [&](StatementCatalog& catalog, bool is_loose) {
+    return analyzer::AnalyzeView(statement, {}, {.has_loose_types = is_loose}, catalog);
+  });
   if (!view.ok()) {
     const SqlError error = FromStatus(view.status());
     return error.position == 0 ? view.status() : Refuse(error.code, error.message, error.hint);
@@ -271,8 +295,9 @@ Result<analyzer::Relation> AnalyzeStoredView(NameResolver& names, const catalog:
 Result<analyzer::Expression> AnalyzeExpression(Context& context, const std::string& text,
                                                const std::vector<types::Field>& columns,
                                                const std::optional<types::Type>& target) {
-  StatementCatalog catalog(context.names);
-  return analyzer::AnalyzeExpression(text, columns, target, {.has_loose_types = context.has_loose_types}, catalog);
+  return WithSessionTypes(context, [&](StatementCatalog& catalog, bool is_loose) {
+    return analyzer::AnalyzeExpression(text, columns, target, {.has_loose_types = is_loose}, catalog);
+  });
 }
 
 Result<types::Type> ResolveTypeName(Context& context, const std::string& text) {

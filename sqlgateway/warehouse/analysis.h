@@ -27,6 +27,8 @@ Result<analyzer::Expression> AnalyzeExpression(Context& context, const std::stri
                                                const std::vector<types::Field>& columns = {},
                                                const std::optional<types::Type>& target = std::nullopt);
 Result<types::Type> ResolveTypeName(Context& context, const std::string& text);
+// Tells the user that the statement runs although PostgreSQL answers it with this message.
+void WarnOfLooseTypes(Context& context, const std::string& refusal);
 // Returns the columns of a table with their enum types and domains.
 Result<std::vector<types::Field>> ColumnsOf(Context& context, const tables::Metadata& metadata);
 

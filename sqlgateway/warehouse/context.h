@@ -36,6 +36,8 @@ struct Context {
   std::vector<SqlError> notices{};
   // See analyzer::Options.
   bool has_loose_types = false;
+  // Whether what fails only for want of loose types is analyzed with them, and gets a warning.
+  bool falls_back_to_loose_types = false;
 
   void Notice(std::string message) { notices.push_back({"00000", std::move(message)}); }
 };

@@ -19,9 +19,11 @@ Result<types::Type> DeclaredColumnType(Context& context, const tables::Field& fi
 Result<std::string> AnalyzeCondition(Context& context, const std::string& text, const std::vector<types::Field>& columns) {
   TUSK_ASSIGN(analyzer::Expression condition, AnalyzeExpression(context, text, columns));
   if (condition.type.Is(types::oid::kBool)) return condition.sql;
-  if (!condition.type.Is(types::oid::kUnknown) && !context.has_loose_types)
-    return Refuse(sqlstate::kDatatypeMismatch,
-                  "argument of CHECK must be type boolean, not type " + types::DisplayName(condition.type));
+  if (!condition.type.Is(types::oid::kUnknown) && !context.has_loose_types) {
+    const std::string refusal = "argument of CHECK must be type boolean, not type " + types::DisplayName(condition.type);
+    if (!context.falls_back_to_loose_types) return Refuse(sqlstate::kDatatypeMismatch, refusal);
+    WarnOfLooseTypes(context, refusal);
+  }
   TUSK_ASSIGN(condition, AnalyzeExpression(context, text, columns, types::Type{types::oid::kBool}));
   return condition.sql;
 }

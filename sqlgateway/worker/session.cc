@@ -227,7 +227,9 @@ Work Session::NewWork(const std::string& text, std::span<const engine::Parameter
     channel_.Send(link::kNeedsCompaction, body.view());
   };
   work.stages = stages_;
-  work.has_loose_types = SettingOf(state_, "tusk.loose_types") == "on";
+  const std::optional<std::string> loose_types = SettingOf(state_, "tusk.loose_types");
+  work.has_loose_types = loose_types == "on";
+  work.falls_back_to_loose_types = loose_types == "warn";
   return work;
 }
 

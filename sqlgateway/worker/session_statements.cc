@@ -4,6 +4,7 @@
 
 #include "common/base/try.h"
 #include "sqlgateway/dialect/object_statements.h"
+#include "sqlgateway/protocol/initial_settings.h"
 #include "sqlgateway/worker/authorize.h"
 #include "sqlgateway/worker/listed_rows.h"
 #include "sqlgateway/worker/operations/operations.h"
@@ -24,10 +25,10 @@ Result<Outcome> Session::SetStatement(const dialect::Set& set) {
     for (const warehouse::SettingChange& change : changes) values.try_emplace(change.name);
     for (const auto& [name, value] : values) {
       if (name == kTransactionStart || name == kStatementStart || name == "transaction_isolation" ||
-          name == "transaction_read_only")
+          name == "transaction_read_only" || IsInitialSetting(name))
         continue;
       changes.push_back({name, value, false});
-      state_.settings.erase(name);
+      ResetSetting(name, &state_);
     }
     return Outcome{tag};
   }
@@ -98,7 +99,7 @@ Result<Outcome> Session::DiscardStatement(const dialect::Discard& discard) {
   }
   if (discard.what == What::kAll) {
     state_.statements.clear();
-    state_.settings.clear();
+    ResetAllSettings(&state_);
     cursors_.clear();
   }
   return Outcome{discard.what == What::kAll         ? "DISCARD ALL"

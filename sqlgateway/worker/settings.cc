@@ -5,6 +5,7 @@
 
 #include "common/base/try.h"
 #include "common/text/ascii.h"
+#include "sqlgateway/protocol/initial_settings.h"
 #include "sqlgateway/protocol/server_version.h"
 #include "sqlgateway/protocol/sql_error.h"
 #include "sqlgateway/times/settings.h"
@@ -55,8 +56,8 @@ constexpr SessionSetting kSettings[] = {
     {"transaction_read_only", "off", "bool", "Whether this transaction changes nothing."},
     {"tusk.dialect", "postgres", "enum", "postgres or hive: the language of the session's statements."},
     {"tusk.enforce_keys", "off", "bool", "Whether new keys are enforced, for tables without the option enforce_keys."},
-    {"tusk.loose_types", "off", "bool",
-     "Whether values are cast where PostgreSQL refuses to compare, combine or assign their types."},
+    {"tusk.loose_types", "warn", "enum",
+     "warn, on or off: whether values are cast where PostgreSQL refuses to compare, combine or assign their types."},
     {"tusk.mode", "auto", "enum", "auto, interactive, or batch: whether queries run as MapReduce stages."},
     {"tusk.queue", "", "string", "The JobTracker's queue in which stages wait for slots; empty: its default."},
     {"xmloption", "content", "enum", "Not used."},
@@ -120,7 +121,7 @@ Status ChangeSetting(std::string_view name, const std::optional<std::string>& va
   // A prepared statement is kept as text, which the other language would read differently.
   if (lower == "tusk.dialect" && text::ToLower(value.value_or("postgres")) != SettingOf(*state, lower)) state->statements.clear();
   if (!value) {
-    state->settings.erase(lower);
+    ResetSetting(lower, state);
     return OkStatus();
   }
   std::string text = *value;
@@ -154,6 +155,9 @@ Status ChangeSetting(std::string_view name, const std::optional<std::string>& va
     text = std::to_string(*milliseconds);
   } else if (lower == "tusk.mode" && small != "auto" && small != "interactive" && small != "batch") {
     return Bad(lower, text, "Available values: auto, interactive, batch.");
+  } else if (lower == "tusk.loose_types") {
+    if (small != "warn" && !SettingTruth(small)) return Bad(lower, text, "Available values: warn, on, off.");
+    text = small == "warn" ? small : std::string(*SettingTruth(small));
   } else if (lower == "tusk.dialect") {
     if (small != "postgres" && small != "hive") return Bad(lower, text, "Available values: postgres, hive.");
     text = small;

@@ -51,11 +51,16 @@ Result<analyzer::Analyzed> AnalyzeWithParameters(Work& work, const dialect::Stat
                     "parameters of the type with oid " + std::to_string(parameter.type) + " are not supported");
     declared.push_back(type.value_or(types::Type()));
   }
+  // Loose types are the last resort.
+  const bool falls_back = work.falls_back_to_loose_types;
+  work.falls_back_to_loose_types = falls_back && std::ranges::none_of(declared, IsDeclaredAsString);
   Result<analyzer::Analyzed> analyzed = warehouse::Analyze(work, statement, declared);
+  work.falls_back_to_loose_types = falls_back;
   // Drivers declare every string as text or varchar, also one that is meant as a date or a number.
-  if (!analyzed.ok() && IsTypeError(analyzed.status()) && std::ranges::any_of(declared, IsDeclaredAsString)) {
+  if (!analyzed.ok() && std::ranges::any_of(declared, IsDeclaredAsString)) {
+    const bool is_type_error = IsTypeError(analyzed.status());
     for (size_t i = 0; i < declared.size(); ++i) {
-      if (!IsDeclaredAsString(declared[i])) continue;
+      if (!is_type_error || !IsDeclaredAsString(declared[i])) continue;
       declared[i] = {};
       (*parameters)[i].binary = false;
     }

@@ -223,6 +223,14 @@ def settings_are_set_and_shown() -> None:
         expect("version", connection.info.server_version // 10000, 15)
 
 
+def a_reset_returns_to_the_options_of_the_connection() -> None:
+    with psycopg.connect(dbname=database(), autocommit=True, options="-c TimeZone=Asia/Tokyo") as connection:
+        for reset in (b"RESET TimeZone", b"RESET ALL", b"DISCARD ALL"):
+            connection.execute("SET TimeZone = 'UTC'")
+            connection.execute(reset)
+            expect(reset.decode(), connection.execute("SELECT (timestamptz '2026-01-01 00:00+00')::text").fetchone(), ("2026-01-01 09:00:00+09",))
+
+
 def all_is_removed() -> None:
     with connected() as connection:
         connection.execute(f"DROP SCHEMA {SCHEMA} CASCADE")
@@ -232,5 +240,6 @@ def all_is_removed() -> None:
 run("psycopg", [
     a_table_takes_and_gives_every_type, object_identifiers_are_names_in_text_and_oids_in_binary, a_statement_runs_ten_times_prepared, nulls_come_back_as_none, rows_are_updated_and_deleted, a_result_tells_where_its_columns_lie,
     a_rolled_back_transaction_leaves_nothing, errors_have_their_codes_and_the_session_goes_on, an_error_in_a_transaction_holds_until_its_end, a_named_cursor_gives_rows_in_slices, copy_goes_in_and_out,
-    a_broken_copy_says_where_and_changes_nothing, a_pipeline_sends_before_it_reads, types_are_found_by_name, a_query_is_cancelled, settings_are_set_and_shown, all_is_removed,
+    a_broken_copy_says_where_and_changes_nothing, a_pipeline_sends_before_it_reads, types_are_found_by_name, a_query_is_cancelled, settings_are_set_and_shown,
+    a_reset_returns_to_the_options_of_the_connection, all_is_removed,
 ])

@@ -36,6 +36,8 @@ class Client:
 
     def __init__(self, server: "Server", user: str = USER) -> None:
         conninfo = f"host={server.host} port={server.port} user={user} dbname=postgres connect_timeout=20"
+        # What PostgreSQL refuses for its types must be an error, and not only a warning.
+        conninfo += " options='-c tusk.loose_types=off'"
         self.connection = psycopg.connect(conninfo, autocommit=True)
         self.wire = self.connection.pgconn
 
