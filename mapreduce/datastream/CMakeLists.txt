@@ -62,10 +62,14 @@ endif()
 # What a program with streams links: its command line, and its tasks on the cluster.
 tusk_library(mapreduce_datastream
   SOURCES
+    connectors/file_lines.cc
+    connectors/file_tree.cc
     connectors/folder_source.cc
+    connectors/http_sink.cc
     connectors/program_files.cc
     connectors/sinks.cc
     connectors/socket_source.cc
+    connectors/text_unpacker.cc
     distributed/background_snapshot.cc
     distributed/cluster_group.cc
     distributed/frames.cc
@@ -79,7 +83,7 @@ tusk_library(mapreduce_datastream
     program/stream_program.cc
     program/submit.cc
   DEPS tusk::common_cli tusk::common_http tusk::common_observe tusk::mapreduce tusk::mapreduce_datastream_core
-       tusk::mapreduce_datastream_kafka tusk::mapreduce_streaming tusk::common_http_client)
+       tusk::mapreduce_datastream_kafka tusk::mapreduce_streaming tusk::common_http_client tusk::common_text tusk::common_xz)
 
 # `tusk stream`.
 tusk_library(mapreduce_stream_commands

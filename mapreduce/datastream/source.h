@@ -63,6 +63,8 @@ class SplitList {
   virtual std::string Outage() const { return {}; }
   // No further splits will come: when all have ended, so has the stream.
   virtual bool bounded() const { return false; }
+  // A split that has ended is forgotten when Splits no longer lists it, unless this says that it may be listed again.
+  virtual bool Exists(const std::string&) const { return false; }
   // True if a split's records come in groups, such as the commits of a table, within which event times have no order. The
   // split's watermark then advances only when its reader calls Receiver::EndGroup.
   virtual bool reads_in_groups() const { return false; }

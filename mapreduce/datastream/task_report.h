@@ -21,6 +21,7 @@ struct SplitReport {
   Time watermark = kMinTime;
   Split::State state = Split::State::kActive;
   std::string error{};  // why it cannot be read at present
+  bool is_bounded = false;
   bool operator==(const SplitReport&) const = default;
 };
 

@@ -2,6 +2,8 @@
 //
 //   create TOPIC PARTITIONS                   grow TOPIC PARTITIONS
 //   delete TOPIC                              forget TOPIC PARTITION OFFSET     removes the records before it, as retention does
+//   limited TOPIC BYTES                       creates a topic with that max.message.bytes
+//   transactions PREFIX                       prints the transactional ids that begin so
 //   write TOPIC FIRST COUNT A_SECOND          numbers, with keys; every tenth transaction is aborted
 //   read TOPIC FILE                           with isolation.level=read_committed: a line for each record: PARTITION KEY VALUE, with tabs
 //   settle TOPIC                              waits until no transaction is open
@@ -75,6 +77,15 @@ public class Topics {
     try (var admin = Admin.create(Map.of("bootstrap.servers", servers))) {
       switch (words[0]) {
         case "create" -> admin.createTopics(List.of(new NewTopic(topic, Integer.parseInt(words[2]), (short) 1))).all().get();
+        case "limited" -> {
+          var limited = new NewTopic(topic, 1, (short) 1).configs(Map.of("max.message.bytes", words[2]));
+          admin.createTopics(List.of(limited)).all().get();
+        }
+        case "transactions" -> {
+          for (var listing : admin.listTransactions().all().get()) {
+            if (listing.transactionalId().startsWith(topic)) System.out.println(listing.transactionalId());
+          }
+        }
         case "grow" -> admin.createPartitions(Map.of(topic, NewPartitions.increaseTo(Integer.parseInt(words[2])))).all().get();
         case "delete" -> admin.deleteTopics(List.of(topic)).all().get();
         case "forget" -> {

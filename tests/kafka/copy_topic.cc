@@ -12,18 +12,27 @@ void DefineCopy(Environment& env) {
   if (has("latest")) topics.starting_offsets = Latest{};
   topics.bounded = has("bounded");
   topics.fail_on_data_loss = !has("accept-loss");
+  KafkaProperties properties;
+  if (const std::string password = env.arguments().Get("password"); !password.empty())
+    properties = {{"security.protocol", "SASL_PLAINTEXT"},
+                  {"sasl.mechanism", "PLAIN"},
+                  {"sasl.username", "tusk"},
+                  {"sasl.password", password}};
+  // With --to, only the sinks log in.
+  if (to.empty()) topics.properties = properties;
+  if (const std::string prefix = env.arguments().Get("prefix"); !prefix.empty()) properties["transactional.id.prefix"] = prefix;
   const auto records = env.From(RecordsOf(env, std::move(topics)));
   records
       .Map([](const KafkaRecord& record) {
         return KafkaMessage{
             .key = std::string(record.key.value_or("")), .value = std::string(record.value), .timestamp = record.timestamp};
       })
-      .To(KafkaTopic(receivers, out));
+      .To(KafkaTopic(receivers, out, properties));
   records.Map([](const KafkaRecord& record) { return record.key.value_or(""); })
       .KeyBy([](std::string_view key) { return key; })
       .Aggregate(Count())
       .Map([](const auto& count) { return KafkaMessage{.key = std::string(count.key), .value = std::to_string(count.value)}; })
-      .To(KafkaTopic(receivers, out + "-counts"));
+      .To(KafkaTopic(receivers, out + "-counts", properties));
 }
 
 }  // namespace
@@ -35,6 +44,8 @@ int main(int argc, char** argv) {
   usage.options = {{"bounded", "end behind what is there now", "", true},
                    {"latest", "begin behind what is there now", "", true},
                    {"accept-loss", "go on where records are gone", "", true},
+                   {"password", "of the user tusk, for SASL", ""},
+                   {"prefix", "of the transactional ids", ""},
                    {"to", "HOST:PORT of the Kafka that gets the copy, if it is another one", ""}};
   return tusk::stream::Main(argc, argv, tusk::stream::DefineCopy, usage);
 }

@@ -23,7 +23,10 @@ class Broker:
             "process.roles=broker,controller\n"
             "node.id=1\n"
             f"controller.quorum.voters=1@{host}:9093\n"
-            f"listeners=PLAINTEXT://{host}:9092,CONTROLLER://{host}:9093\n"
+            f"listeners=PLAINTEXT://{host}:9092,CONTROLLER://{host}:9093,SASL_PLAINTEXT://{host}:9094\n"
+            "sasl.enabled.mechanisms=PLAIN\n"
+            "listener.name.sasl_plaintext.plain.sasl.jaas.config="
+            'org.apache.kafka.common.security.plain.PlainLoginModule required user_tusk="right";\n'
             "controller.listener.names=CONTROLLER\n"
             f"log.dirs={work / 'broker'}\n"
             "auto.create.topics.enable=false\n"

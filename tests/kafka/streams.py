@@ -209,9 +209,9 @@ def run_until_copied(world: World, name: str, count: int, *words: str) -> None:
         expect("the stream's exit code", stream.wait(PATIENCE), 0)
 
 
-def refusal(world: World, name: str) -> str:
+def refusal(world: World, name: str, *words: str) -> str:
     """Run the stream, which must fail, and return what it says."""
-    ended = world.cluster.run(*world.copy(name, "--local"), timeout=PATIENCE)
+    ended = world.cluster.run(*world.copy(name, "--local", *words), timeout=PATIENCE)
     expect("the stream's exit code", ended.returncode, 1)
     return ended.stderr
 
@@ -264,6 +264,49 @@ def records_that_are_gone_are_told(world: World) -> None:
     expect(told, f"cannot be written to the topic unknown-copy at {world.servers}: there is no such topic" in told, True)
 
 
+def a_topic_that_was_created_again_and_has_grown_is_noticed(world: World) -> None:
+    """The stream's offset exists in the new topic too."""
+    world.create("again", 1)
+    world.topics.do("write", "again", 0, 20, 50000)
+    run_until_copied(world, "again", 20)
+    world.topics.do("delete", "again")
+    world.topics.do("create", "again", 1)
+    world.topics.do("write", "again", 1000, 100, 50000)
+    told = refusal(world, "again")
+    expect(told, "the topic was deleted and created again" in told, True)
+    run_until_copied(world, "again", 120, "--accept-loss")
+    expect("the copy", [int(value) for _, value in world.topics.read("again-copy")[0]], [*range(20), *range(1000, 1100)])
+
+
+def records_that_are_too_large_stop_the_stream_or_are_set_aside(world: World) -> None:
+    """The broker refuses the first large record, and the client the second."""
+    world.topics.do("limited", "large", 5000000)
+    world.topics.do("limited", "large-copy", 2000)
+    world.topics.do("create", "large-copy-counts", 1)
+    lines = world.work / "large"
+    lines.write_text("\n".join(["one", "b" * 5000, "three", "c" * 1010000, "five"]) + "\n")
+    world.topics.do("send", "large", lines)
+    told = refusal(world, "large")
+    expect(told, "--skip-bad-records 1 or more" in told and "max.message.bytes" in told, True)
+    run_until_copied(world, "large", 3, "--skip-bad-records", "2")
+    expect("the copy", [value for _, value in world.topics.read("large-copy")[0]], ["one", "three", "five"])
+    dead_letters = world.tusk("dfs", "-cat", "/user/*/streams/large/bad-records/*").splitlines()
+    expect("the dead letters", sorted(len(json.loads(line)["record"]) for line in dead_letters), [5000, 1010000])
+
+
+def a_wrong_password_is_named_and_transactional_ids_take_a_prefix(world: World) -> None:
+    """Sources and sinks both say why they cannot log in."""
+    world.create("login", 1)
+    world.topics.do("write", "login", 0, 10, 50000)
+    secured = f"{world.broker.host}:9094"
+    source = world.cluster.run(BIN / "copy_topic", secured, "login", "login-copy", "--name", "login", "--local", "--password", "wrong",
+                               timeout=PATIENCE)
+    for told in (source.stderr, refusal(world, "login", "--to", secured, "--password", "wrong")):
+        expect(told, "authentication with Kafka has failed" in told and "Invalid username or password" in told, True)
+    run_until_copied(world, "login", 10, "--to", secured, "--password", "right", "--prefix", "team-a.")
+    expect("the ids with the prefix", len(world.topics.do("transactions", "team-a.tusk-login-").split()), 2)
+
+
 def log_alerts_finds_in_a_topic_what_it_finds_in_files(world: World) -> None:
     """One of the topic's partitions is empty."""
     events = world.work / "log-events"
@@ -300,6 +343,9 @@ CASES = [
     what_was_aborted_is_left_out,
     partitions_that_are_added_are_read_from_their_first_record,
     records_that_are_gone_are_told,
+    a_topic_that_was_created_again_and_has_grown_is_noticed,
+    records_that_are_too_large_stop_the_stream_or_are_set_aside,
+    a_wrong_password_is_named_and_transactional_ids_take_a_prefix,
     batches_behind_a_savepoint_are_written_again,
     brokers_that_do_not_answer_are_named,
     log_alerts_finds_in_a_topic_what_it_finds_in_files,

@@ -44,3 +44,7 @@ tusk_binary(stream_crash_matrix SOURCES crash_matrix.cc crash_points.cc receiver
 add_dependencies(stream_crash_matrix tusk)
 add_test(NAME stream_crash_matrix COMMAND stream_crash_matrix --slice)
 set_tests_properties(stream_crash_matrix PROPERTIES LABELS chaos TIMEOUT 600)
+
+add_test(NAME stream_compile_errors
+  COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/compile_errors.py ${CMAKE_CXX_COMPILER} -std=c++20 -I${CMAKE_SOURCE_DIR})
+set_tests_properties(stream_compile_errors PROPERTIES LABELS integration TIMEOUT 600)

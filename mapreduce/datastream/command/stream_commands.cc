@@ -45,7 +45,7 @@ std::string Figure(const StreamFacts& facts, const char* name) {
 std::string ToJson(const StreamFacts& facts) {
   return JsonObject([&](JsonWriter& json) {
     json.Add("stream", facts.name, "state", facts.state, "job", facts.job, "folder", facts.folder);
-    json.AddUnlessEmpty("failure", facts.failure);
+    json.AddUnlessEmpty("failure", facts.failure, "warning", facts.warning);
     json.Add("driver", RawJson{facts.status_json.empty() ? "null" : facts.status_json});
   });
 }
@@ -89,8 +89,10 @@ int ShowStreamStatus(Streams& streams, const StreamFlags& flags) {
   std::printf("%s: %s, %s\n  state in %s\n", facts->name.c_str(), facts->state.c_str(), facts->job.c_str(),
               facts->folder.c_str());
   if (!facts->failure.empty()) std::printf("  %s\n", facts->failure.c_str());
-  for (const char* figure : {"tasks", "batch", "records", "batch_p50_milliseconds", "batch_p99_milliseconds",
-                             "starts_since_last_commit", "bad_records", "state_bytes"})
+  if (!facts->warning.empty()) std::printf("  %s\n", facts->warning.c_str());
+  for (const char* figure :
+       {"tasks", "batch", "records", "batch_p50_milliseconds", "batch_p99_milliseconds", "starts_since_last_commit",
+        "bad_records", "late_records", "dropped_late_records", "lost_records", "state_bytes"})
     std::printf("  %-26s %s\n", figure, Figure(*facts, figure).c_str());
   if (facts->status) std::printf("  %s\n", WhyStuck(*facts->status).sentence.c_str());
   return ExitCodeAfterOutput(facts->unknown);

@@ -42,6 +42,7 @@ Result<StreamFacts> Streams::Describe(const std::string& name) {
     return NotFound("there is no stream " + name + " (" + facts.folder + "); `tusk stream list` shows yours");
   TUSK_TRY(job.status());
   facts.job = *job;
+  if (const auto end = dfs::ReadWholeFile(*files_, stream::EndMark(facts.folder), 1024); end.ok()) facts.warning = *end;
   const auto status = jobs_->GetStatus(facts.job);
   if (status.status().code() == Code::kNotFound) return facts;  // It ended so long ago that the JobTracker has forgotten it.
   if (status.ok()) {

@@ -25,6 +25,8 @@ struct StreamFacts {
   std::optional<stream::StreamStatus> status{};
   // Why the JobTracker did not tell the state, which is then UNKNOWN.
   Status unknown{};
+  // Of a stream that has ended: how many records are missing from its results. It is empty if none are.
+  std::string warning{};
   bool runs() const { return state == "RUNNING" || state == "COMMITTING"; }
 };
 

@@ -33,6 +33,7 @@ class AvroFolderSource final : public Source<Record> {
   Result<std::vector<SplitName>> Splits() override { return listing_.Splits(); }
   std::string PlaceOf(const std::string& split) const override { return listing_.PlaceOf(split); }
   bool bounded() const override { return listing_.bounded(); }
+  bool Exists(const std::string& split) const override { return listing_.Exists(split); }
   bool discovers_files() const override { return true; }
 
   Result<std::unique_ptr<SplitReader<Record>>> Open(const std::string& split, const std::string& position) override {

@@ -7,7 +7,8 @@
 // Compressed files are decompressed, and UTF-16 is converted to UTF-8.
 // A file is known by its inode, so one that is renamed (rotated) goes on where it was. Names that begin with `_` or `.` are left out. Lines come without
 // their LF or CR LF; bytes behind the last LF wait until the file is closed and not followed.
-// Errors: kNotFound: a file vanished before it was read; kCorruption: it has become shorter; kResourceExhausted: a line is longer than 16 MiB.
+// Errors: kNotFound: a file vanished before it was read; kCorruption: it has become shorter; kResourceExhausted: a line is longer than 16 MiB;
+//         kInvalidArgument: a file cannot be decompressed or converted.
 // Thread: as source.h.
 #pragma once
 
@@ -20,6 +21,8 @@
 #include "mapreduce/datastream/source.h"
 
 namespace tusk::stream {
+
+class FileTree;
 
 struct FolderOptions {
   bool follow = false;
@@ -40,11 +43,15 @@ class FolderSource final : public Source<std::string_view> {
   }
   bool bounded() const override { return options_.once; }
   bool discovers_files() const override { return true; }
+  bool Exists(const std::string& split) const override { return known_.contains(split); }
 
  private:
+  Status AddListing(std::map<std::string, dfs::FileStatus>* found);
+
   const std::shared_ptr<dfs::FileSystem> files_;
   const std::string folder_;
   const FolderOptions options_;
+  std::shared_ptr<FileTree> tree_;
   std::map<std::string, dfs::FileStatus> known_;  // by split, as of the last listing
 };
 

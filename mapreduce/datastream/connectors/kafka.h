@@ -11,7 +11,8 @@
 // are added later are read from their first record on.
 // The output sends what a batch has committed in one transaction, together with the batch's number: as an offset of the consumer group tusk-STREAM-..., by
 // which a new driver sees what has arrived. Readers with isolation.level=read_committed see each record once, in order within its partition.
-// Errors: kNotFound: there is no such topic; kIoError: no broker answers; kCorruption: records are gone that the stream had not read.
+// The properties "transactional.id.prefix" and "group.id.prefix" put a text before these two names, for clusters with ACLs.
+// Errors: kPermissionDenied: a broker refuses the login; kNotFound: there is no such topic; kIoError: no broker answers; kCorruption: records are gone that the stream had not read.
 // Thread: as source.h and output.h.
 #pragma once
 

@@ -3,7 +3,10 @@
 // Thread: as librdkafka's: any.
 #pragma once
 
+#include <atomic>
+#include <functional>
 #include <memory>
+#include <mutex>
 #include <string>
 
 #include <librdkafka/rdkafka.h>
@@ -27,11 +30,28 @@ struct KafkaDeleter {
 template <class T>
 using KafkaOwned = std::unique_ptr<T, KafkaDeleter>;
 
+// What a client reports through its callbacks, which run while somebody polls it. It must outlive the client.
+class KafkaEvents {
+ public:
+  std::function<void(const rd_kafka_message_t& message)> on_delivery;
+
+  // Runs the callbacks that are due. Returns kPermissionDenied if a broker has refused a login or a certificate since the last
+  // call. librdkafka reports that only here, and lets the request that waits for the broker time out.
+  Status TakeLoginFailure(rd_kafka_t* client);
+  // Grows whenever a connection is lost.
+  uint64_t connection_errors() const { return connection_errors_; }
+  void OnError(rd_kafka_resp_err_t error, const char* reason);
+
+ private:
+  std::atomic<uint64_t> connection_errors_ = 0;
+  std::mutex mutex_;
+  Status login_failure_;
+};
+
 // `fixed` belongs to the stream, and refuses another value among the user's; these stand before `defaults`.
 struct KafkaSettings {
   KafkaProperties fixed{}, defaults{};
-  void (*delivered)(rd_kafka_t*, const rd_kafka_message_t*, void* opaque) = nullptr;
-  void* opaque = nullptr;
+  KafkaEvents* events = nullptr;
 };
 Result<KafkaOwned<rd_kafka_t>> MakeKafkaClient(rd_kafka_type_t type, const KafkaProperties& users, const KafkaSettings& settings);
 

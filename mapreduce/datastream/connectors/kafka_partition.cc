@@ -24,12 +24,25 @@ std::string_view Bytes(const void* at, size_t length) {
   return length == 0 ? std::string_view("") : std::string_view(static_cast<const char*>(at), length);
 }
 
+KafkaFingerprint FingerprintOfMessage(const rd_kafka_message_t& message) {
+  return FingerprintOf(message.offset, rd_kafka_message_timestamp(&message, nullptr), Bytes(message.key, message.key_len),
+                       Bytes(message.payload, message.len));
+}
+
 class PartitionReader final : public SplitReader<KafkaRecord> {
  public:
-  PartitionReader(std::unique_ptr<OpenPartition> partition, KafkaPosition at, bool empty, bool fail_on_data_loss)
-      : partition_(std::move(partition)), at_(at), empty_(empty), fail_on_data_loss_(fail_on_data_loss) {
+  PartitionReader(std::unique_ptr<OpenPartition> partition, KafkaPosition at, bool empty, uint64_t* lost_records)
+      : partition_(std::move(partition)), at_(at), empty_(empty), lost_records_(lost_records) {
     record_.topic = partition_->name().topic;
     record_.partition = partition_->name().number;
+  }
+
+  // Fetches from the last record that was read, if there is one, to see that the topic is still the same.
+  Status Start() {
+    connection_errors_ = partition_->ConnectionErrors();
+    is_verifying_ = at_.last.has_value();
+    was_restarted_ = true;
+    return partition_->Start(is_verifying_ ? at_.last->offset : at_.next);
   }
 
   Result<ReadEnd> Read(uint64_t records, Time clock, Receiver<KafkaRecord>& out) override {
@@ -38,17 +51,28 @@ class PartitionReader final : public SplitReader<KafkaRecord> {
       Messages messages;
       messages.count = partition_->Take(std::span(messages.all).first(std::min<uint64_t>(records, kMessagesAtOnce)));
       if (messages.count == 0) return at_end_ ? (empty_ ? ReadEnd::kResting : ReadEnd::kWaiting) : ReadEnd::kComing;
-      for (size_t i = 0; i < messages.count; ++i) {
+      // The topic may have been replaced while a broker was out of reach.
+      if (at_.last && !is_verifying_ && partition_->ConnectionErrors() != connection_errors_) {
+        at_end_ = false;
+        TUSK_TRY(Start());
+        continue;
+      }
+      was_restarted_ = false;
+      for (size_t i = 0; i < messages.count && !was_restarted_; ++i) {
         const rd_kafka_message_t& message = *messages.all[i];
         if (message.err != RD_KAFKA_RESP_ERR_NO_ERROR) {
           TUSK_TRY(Heed(message));
           continue;
         }
+        if (is_verifying_) TUSK_TRY(Verify(message));
+        if (was_restarted_ || message.offset < at_.next) continue;
         if (at_.end && message.offset >= *at_.end) {
           at_.next = *at_.end;
           break;
         }
         at_.next = message.offset + 1;
+        if (i + 1 == messages.count || messages.all[i + 1]->err != RD_KAFKA_RESP_ERR_NO_ERROR)
+          at_.last = FingerprintOfMessage(message);
         at_end_ = empty_ = false;
         --records;
         Give(message, clock, out);
@@ -84,6 +108,11 @@ class PartitionReader final : public SplitReader<KafkaRecord> {
   Status Heed(const rd_kafka_message_t& message) {
     switch (message.err) {
       case RD_KAFKA_RESP_ERR__PARTITION_EOF:
+        if (is_verifying_ && message.offset < at_.next) {
+          TUSK_ASSIGN(const KafkaExtent extent, partition_->Extent());
+          const Status lost = CheckPosition(partition_->name(), at_.next, extent);
+          return lost.ok() ? lost : StartAfterLoss(lost, extent);
+        }
         // Behind the last record may be marks of transactions, which are no records.
         at_.next = std::max(at_.next, message.offset);
         at_end_ = true;
@@ -102,22 +131,41 @@ class PartitionReader final : public SplitReader<KafkaRecord> {
       default: return OkStatus();
     }
   }
+  Status Verify(const rd_kafka_message_t& message) {
+    is_verifying_ = false;
+    connection_errors_ = partition_->ConnectionErrors();
+    const Status same = CheckSameTopic(partition_->name(), at_, FingerprintOfMessage(message));
+    if (same.ok() || lost_records_ == nullptr) return same;
+    TUSK_ASSIGN(const KafkaExtent extent, partition_->Extent());
+    return StartAfterLoss(same, extent);
+  }
   Status GoOnBehindLoss() {
     TUSK_ASSIGN(const KafkaExtent extent, partition_->Extent());
-    const Status lost = CheckPosition(partition_->name(), at_.next, extent);
-    if (!lost.ok()) {
-      if (fail_on_data_loss_) return lost;
-      std::fprintf(stderr, "%s\n", lost.message().c_str());
-      at_.next = extent.first;
-    }
-    return partition_->Start(at_.next);
+    if (const Status lost = CheckPosition(partition_->name(), at_.next, extent); !lost.ok()) return StartAfterLoss(lost, extent);
+    // Retention has removed the last record that was read, but none that was not.
+    if (at_.last && at_.last->offset < extent.first) at_.last.reset();
+    return Start();
+  }
+  Status StartAfterLoss(const Status& loss, KafkaExtent extent) {
+    if (lost_records_ == nullptr) return loss;
+    std::fprintf(stderr, "%s\n", loss.message().c_str());
+    *lost_records_ += static_cast<uint64_t>(std::max<int64_t>(0, extent.first - at_.next));
+    at_.next = extent.first;
+    at_.last.reset();
+    at_end_ = false;
+    return Start();
   }
 
   const std::unique_ptr<OpenPartition> partition_;
   KafkaPosition at_;
   bool at_end_ = false;  // nobody has written behind what was read
   bool empty_;           // nor before
-  const bool fail_on_data_loss_;
+  uint64_t* const lost_records_;
+  // The next record is expected to be the last one that was read.
+  bool is_verifying_ = false;
+  // The messages in hand are those of an earlier fetch.
+  bool was_restarted_ = false;
+  uint64_t connection_errors_ = 0;
   KafkaRecord record_;
 };
 
@@ -164,9 +212,16 @@ Result<int64_t> OpenPartition::OffsetAt(Time timestamp) {
   return one->offset < 0 ? -1 : one->offset;
 }
 
-std::unique_ptr<SplitReader<KafkaRecord>> ReadPartition(std::unique_ptr<OpenPartition> partition, KafkaPosition at, bool empty,
-                                                        bool fail_on_data_loss) {
-  return std::make_unique<PartitionReader>(std::move(partition), at, empty, fail_on_data_loss);
+uint64_t OpenPartition::ConnectionErrors() {
+  rd_kafka_poll(client_.get(), 0);
+  return static_cast<const KafkaEvents*>(rd_kafka_opaque(client_.get()))->connection_errors();
+}
+
+Result<std::unique_ptr<SplitReader<KafkaRecord>>> ReadPartition(std::unique_ptr<OpenPartition> partition, KafkaPosition at,
+                                                                bool empty, uint64_t* lost_records) {
+  auto reader = std::make_unique<PartitionReader>(std::move(partition), at, empty, lost_records);
+  TUSK_TRY(reader->Start());
+  return std::unique_ptr<SplitReader<KafkaRecord>>(std::move(reader));
 }
 
 }  // namespace tusk::stream

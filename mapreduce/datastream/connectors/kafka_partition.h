@@ -23,6 +23,8 @@ class OpenPartition {
   Result<KafkaExtent> Extent();
   // -1: there is no record with this timestamp or a later one.
   Result<int64_t> OffsetAt(Time timestamp);
+  // Polls the client, which must have KafkaEvents, and returns how often it has lost a connection.
+  uint64_t ConnectionErrors();
   const KafkaPartition& name() const { return name_; }
 
  private:
@@ -35,8 +37,9 @@ class OpenPartition {
   bool started_ = false;
 };
 
-// `empty`: the partition had no records when the stream began with it.
-std::unique_ptr<SplitReader<KafkaRecord>> ReadPartition(std::unique_ptr<OpenPartition> partition, KafkaPosition at, bool empty,
-                                                        bool fail_on_data_loss);
+// Starts to read the partition. `empty`: it had no records when the stream began with it. `lost_records` is null if a loss of
+// data is an error; otherwise it counts the offsets that are passed over.
+Result<std::unique_ptr<SplitReader<KafkaRecord>>> ReadPartition(std::unique_ptr<OpenPartition> partition, KafkaPosition at,
+                                                                bool empty, uint64_t* lost_records);
 
 }  // namespace tusk::stream

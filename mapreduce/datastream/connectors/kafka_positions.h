@@ -13,10 +13,19 @@
 
 namespace tusk::stream {
 
-// As text "NEXT", or "NEXT END" of a bounded source.
+// Identifies a record that the stream has read. A topic that was deleted and created again has another record at its offset.
+struct KafkaFingerprint {
+  int64_t offset = 0;
+  uint32_t hash = 0;
+  bool operator==(const KafkaFingerprint&) const = default;
+};
+KafkaFingerprint FingerprintOf(int64_t offset, Time timestamp, std::string_view key, std::string_view value);
+
+// As text "NEXT", or "NEXT END" of a bounded source, followed by " after OFFSET:HASH" once a record has been read.
 struct KafkaPosition {
   int64_t next = 0;
   std::optional<int64_t> end{};
+  std::optional<KafkaFingerprint> last{};
   bool operator==(const KafkaPosition&) const = default;
 };
 std::string ToText(const KafkaPosition& position);
@@ -40,6 +49,10 @@ struct KafkaExtent {
 
 // kCorruption: what lies at `next` is gone, and why.
 Status CheckPosition(const KafkaPartition& partition, int64_t next, KafkaExtent extent);
+
+// Compares the first record that a fetch from `position.last` has returned with the one that was read there. A record at or after
+// `position.next` passes, because compaction may have removed the other one. kCorruption: it is another topic.
+Status CheckSameTopic(const KafkaPartition& partition, const KafkaPosition& position, const KafkaFingerprint& found);
 
 // The first offset to be read. `since`: that of SinceTimestamp, as the broker has found it; -1: all records are older.
 Result<int64_t> BeginOf(const StartingOffsets& starting, const KafkaPartition& partition, KafkaExtent extent, int64_t since);

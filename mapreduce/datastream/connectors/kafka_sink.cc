@@ -44,7 +44,7 @@ class KafkaSink final : public ExternalSink {
 
  private:
   void Work(const std::string& name) {
-    KafkaWriter writer(spec_, name, &stop_, tell_waiting);
+    KafkaWriter writer(spec_, name, &stop_, tell_waiting, reject);
     std::unique_lock lock(mutex_);
     while (status_.ok()) {
       changed_.wait(lock, [this] { return stop_ || !waiting_.empty(); });

@@ -1,4 +1,5 @@
 // The consumer is used without a group: the stream's commits say where each partition is read on.
+#include <algorithm>
 #include <chrono>
 #include <future>
 
@@ -15,7 +16,7 @@ constexpr int kLookMs = 2'000;       // the same, when it has begun
 
 class KafkaSource final : public Source<KafkaRecord> {
  public:
-  KafkaSource(const Graph* graph, KafkaTopics topics) : graph_(*graph), topics_(std::move(topics)) {}
+  KafkaSource(Graph* graph, KafkaTopics topics) : graph_(*graph), topics_(std::move(topics)) {}
 
   Result<std::vector<SplitName>> Splits() override {
     if (client_ == nullptr) {
@@ -25,7 +26,8 @@ class KafkaSource final : public Source<KafkaRecord> {
       if (look_.wait_for(std::chrono::seconds(0)) != std::future_status::ready) return splits_;
       auto found = look_.get();
       if (found.status().code() == Code::kNotFound) return found;
-      away_ = found.status();
+      // librdkafka does not repeat the same error at once.
+      if (found.ok() || away_.code() != Code::kPermissionDenied) away_ = found.status();
       if (found.ok()) splits_ = std::move(*found);
     } else if (SteadyClock::now() - looked_ >= kLookForPartitions) {
       // Beside the stream's work, for a broker that is away answers late.
@@ -50,8 +52,7 @@ class KafkaSource final : public Source<KafkaRecord> {
       TUSK_ASSIGN(at, ParseKafkaPosition(position));
       empty = at.next == 0;
     }
-    TUSK_TRY(partition->Start(at.next));
-    return ReadPartition(std::move(partition), at, empty, topics_.fail_on_data_loss);
+    return ReadPartition(std::move(partition), at, empty, topics_.fail_on_data_loss ? nullptr : &graph_.lost_records);
   }
   bool bounded() const override { return topics_.bounded; }
   std::string PlaceOf(const std::string& split) const override { return split + " at " + topics_.bootstrap_servers; }
@@ -70,8 +71,32 @@ class KafkaSource final : public Source<KafkaRecord> {
                          {"fetch.error.backoff.ms", "50"},
                          {"reconnect.backoff.max.ms", "1000"},
                          {"client.id", "tusk"}};
-    TUSK_ASSIGN(client_, MakeKafkaClient(RD_KAFKA_CONSUMER, topics_.properties, settings));
+    struct Consumer {
+      KafkaEvents events;
+      KafkaOwned<rd_kafka_t> client;
+    };
+    const auto consumer = std::make_shared<Consumer>();
+    settings.events = &consumer->events;
+    TUSK_ASSIGN(consumer->client, MakeKafkaClient(RD_KAFKA_CONSUMER, topics_.properties, settings));
+    client_ = std::shared_ptr<rd_kafka_t>(consumer, consumer->client.get());
     return OkStatus();
+  }
+
+  // Asks in several attempts, so that a refused login is reported at once and not as a timeout.
+  static Status AskForMetadata(rd_kafka_t* client, rd_kafka_topic_t* topic, int patience_ms, const std::string& what,
+                               const rd_kafka_metadata_t** metadata) {
+    auto* const events = static_cast<KafkaEvents*>(rd_kafka_opaque(client));
+    const auto deadline = SteadyClock::now() + std::chrono::milliseconds(patience_ms);
+    for (int attempt_ms = kLookMs;; attempt_ms *= 2) {
+      const auto left = std::chrono::ceil<std::chrono::milliseconds>(deadline - SteadyClock::now()).count();
+      const rd_kafka_resp_err_t error =
+          rd_kafka_metadata(client, 0, topic, metadata, static_cast<int>(std::clamp<int64_t>(left, 1, attempt_ms)));
+      const Status login = events->TakeLoginFailure(client);
+      if (error == RD_KAFKA_RESP_ERR_NO_ERROR) return OkStatus();
+      if (!login.ok()) return login.WithContext(what);
+      const bool may_pass = error == RD_KAFKA_RESP_ERR__TRANSPORT || error == RD_KAFKA_RESP_ERR__TIMED_OUT;
+      if (!may_pass || left <= attempt_ms) return FromKafka(error, what);
+    }
   }
 
   // All partitions, as the brokers have them.
@@ -81,7 +106,7 @@ class KafkaSource final : public Source<KafkaRecord> {
       const KafkaOwned<rd_kafka_topic_t> topic(rd_kafka_topic_new(client.get(), name.c_str(), nullptr));
       const rd_kafka_metadata_t* metadata = nullptr;
       const std::string what = "cannot read the topic " + name + " at " + topics.bootstrap_servers;
-      TUSK_TRY(FromKafka(rd_kafka_metadata(client.get(), 0, topic.get(), &metadata, patience_ms), what));
+      TUSK_TRY(AskForMetadata(client.get(), topic.get(), patience_ms, what, &metadata));
       const KafkaOwned<const rd_kafka_metadata_t> owned(metadata);
       const Status known = metadata->topic_cnt == 1 ? FromKafka(metadata->topics[0].err, what) : IoError(what);
       if (known.code() == Code::kNotFound)
@@ -108,7 +133,7 @@ class KafkaSource final : public Source<KafkaRecord> {
     return at;
   }
 
-  const Graph& graph_;
+  Graph& graph_;
   const KafkaTopics topics_;
   std::shared_ptr<rd_kafka_t> client_;
   std::vector<SplitName> splits_;

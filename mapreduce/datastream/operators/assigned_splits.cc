@@ -49,7 +49,9 @@ Status AssignedSplits::Find() {
   }
   // Files that were read to their end and are gone, so that a stream does not remember all that there ever were.
   if (!source_.bounded())
-    ForgetIf([&listed](const std::string& name, const AssignedSplit& split) { return split.ended && !listed.contains(name); });
+    ForgetIf([&](const std::string& name, const AssignedSplit& split) {
+      return split.ended && !listed.contains(name) && !source_.Exists(name);
+    });
   // A task without splits holds nobody up.
   if (mine_.empty() && !told_idle_) advance_({kMinTime, true});
   told_idle_ = mine_.empty();
@@ -195,7 +197,8 @@ void AssignedSplits::Report(TaskReport* report) const {
                                     split.records,
                                     merger_.input(split.input).watermark,
                                     graph_.splits[split.number].state,
-                                    source_.Outage()};
+                                    source_.Outage(),
+                                    source_.bounded()};
   }
 }
 

@@ -15,12 +15,13 @@
 #include "mapreduce/datastream/runtime/batch_size.h"
 #include "mapreduce/datastream/status/stop_signal.h"
 #include "mapreduce/datastream/status/stream_folder.h"
+#include "mapreduce/datastream/status/why_stuck.h"
 
 namespace tusk::stream {
 namespace {
 
 using SteadyClock = std::chrono::steady_clock;
-constexpr std::chrono::seconds kBetweenReports{1}, kBetweenSizes{10};
+constexpr std::chrono::seconds kBetweenReports{1}, kBetweenSizes{10}, kBetweenWarnings{60};
 constexpr std::chrono::microseconds kShortestWait{200}, kLongestWait{10'000};  // between two looks at sources that have nothing
 
 // What fails each time is not tried a thousand times a second, and what failed over something outside has a while to get well. At most 1.6 s: a driver that
@@ -48,11 +49,27 @@ uint64_t StateBytes(dfs::FileSystem& files, const std::string& folder) {
   return bytes;
 }
 
+// Writes to the log that records are missing from the results: at once, and then at most once a minute.
+class MissingRecordsWarning {
+ public:
+  void Update(const RecordCounts& counts, bool is_last) {
+    if (counts.dropped_late + counts.lost == warned_of_ || (!is_last && SteadyClock::now() < next_warning_)) return;
+    warned_of_ = counts.dropped_late + counts.lost;
+    next_warning_ = SteadyClock::now() + kBetweenWarnings;
+    std::fprintf(stderr, "warning: %s\n", DescribeMissingRecords(counts.dropped_late, counts.lost).c_str());
+  }
+
+ private:
+  uint64_t warned_of_ = 0;
+  SteadyClock::time_point next_warning_{};
+};
+
 // Until the sources have ended, or somebody says stop.
 Status RunBatches(Driver* driver, const ServeOptions& options, StopSignal* stop_signal, StatusServer* control) {
   auto wait = kShortestWait;
   uint64_t records = ReadLimits{}.records, splits = 0;
   SteadyClock::time_point report_at{}, look_at{};
+  MissingRecordsWarning warning;
   while (!stop_signal->Stop()) {
     const auto begin = SteadyClock::now();
     const bool report = begin >= report_at;
@@ -66,7 +83,8 @@ Status RunBatches(Driver* driver, const ServeOptions& options, StopSignal* stop_
                 driver->Run(tusk::Clock::System().WallMillis(),
                             {.records = records, .until = begin + options.longest_batch, .report = report}));
     control->OnBatchEnd(step, std::chrono::duration<double>(SteadyClock::now() - begin).count());
-    if (step.ended) return OkStatus();
+    if (step.ended) break;
+    warning.Update(step.counts, false);
     if (!step.reports.empty()) splits = 0;
     for (const TaskReport& task : step.reports) splits += task.splits.size();
     // Behind a pause or a failure most is waiting, so the limit stays.
@@ -76,6 +94,7 @@ Status RunBatches(Driver* driver, const ServeOptions& options, StopSignal* stop_
     if (step.waiting) std::this_thread::sleep_for(wait);
     wait = step.waiting ? std::min(wait * 2, kLongestWait) : kShortestWait;
   }
+  warning.Update(driver->counts(), true);
   return OkStatus();
 }
 
@@ -116,7 +135,8 @@ Status Serve(ServeOptions options, const std::function<bool()>& killed) {
   }
   if (stop_signal.killed()) return OkStatus();
   // From now on a task that begins again has nothing to do.
-  TUSK_TRY(ReplaceFile(*file_system, EndMark(options.folder), ""));
+  const RecordCounts counts = driver.ok() ? (*driver)->counts() : RecordCounts{};
+  TUSK_TRY(ReplaceFile(*file_system, EndMark(options.folder), DescribeMissingRecords(counts.dropped_late, counts.lost)));
   group->End();
   return OkStatus();
 }

@@ -31,6 +31,12 @@ bool IsSamePageKey(const std::string& given, const std::string& key) {
   return difference == 0;
 }
 
+void AddPendingTime(const PendingTime& pending, StreamStatus::Operator* to) {
+  const std::optional<int64_t> watermark = pending.watermark == kMinTime ? std::nullopt : std::optional(pending.watermark);
+  if (!to->due_ms || watermark < to->watermark_ms) to->watermark_ms = watermark;
+  to->due_ms = std::min(to->due_ms.value_or(pending.due), pending.due);
+}
+
 double ToSeconds(int64_t ms) { return static_cast<double>(ms) / 1000; }
 
 }  // namespace
@@ -42,6 +48,11 @@ StatusServer::StatusServer(std::string name, uint32_t tasks)
       batch_seconds_(metrics_.Histogram("tusk_stream_batch_seconds", "From the begin of a batch until its output could be read.",
                                         observe::LatencyBuckets())),
       bad_records_(metrics_.Gauge("tusk_stream_bad_records", "Records left out since the stream began.")),
+      late_records_(
+          metrics_.Gauge("tusk_stream_late_records", "Records that were too late for a window or join, since the stream began.")),
+      dropped_late_records_(metrics_.Gauge("tusk_stream_dropped_late_records", "Late records that no late output received.")),
+      lost_records_(
+          metrics_.Gauge("tusk_stream_lost_records", "Records that a source had to pass over, since the stream began.")),
       waiting_outputs_(metrics_.Gauge("tusk_stream_waiting_outputs", "Outputs that do not take what they are given.")),
       state_bytes_(metrics_.Gauge("tusk_stream_state_bytes", "Snapshots and log in the DFS.")),
       watermark_lag_(
@@ -117,6 +128,12 @@ void StatusServer::OnBatchEnd(const DriverStep& step, double seconds) {
   status_.failure = step.failure;
   status_.bad_records = step.bad_records;
   bad_records_.Set(static_cast<double>(step.bad_records));
+  status_.late_records = step.counts.late;
+  status_.dropped_late_records = step.counts.dropped_late;
+  status_.lost_records = step.counts.lost;
+  late_records_.Set(static_cast<double>(step.counts.late));
+  dropped_late_records_.Set(static_cast<double>(step.counts.dropped_late));
+  lost_records_.Set(static_cast<double>(step.counts.lost));
   if (step.failed) failures_total_.Increment();
   if (!step.reports.empty()) Take(step.reports, now_ms);
   if (step.batch == status_.batch) return;
@@ -154,7 +171,10 @@ void StatusServer::SetStateBytes(uint64_t bytes) {
 void StatusServer::Take(const std::vector<TaskReport>& reports, int64_t now_ms) {
   const double passed_ms = static_cast<double>(std::max<int64_t>(1, now_ms - reported_ms_));
   reports_.resize(reports.size());
-  for (StreamStatus::Operator& one : status_.operators) one.per_second = 0;
+  for (StreamStatus::Operator& one : status_.operators) {
+    one.per_second = 0;
+    one.due_ms = one.watermark_ms = std::nullopt;
+  }
   std::vector<StreamStatus::Split> splits;
   status_.loads.clear();
   for (uint32_t task = 0; task < reports.size(); ++task) {
@@ -166,6 +186,8 @@ void StatusServer::Take(const std::vector<TaskReport>& reports, int64_t now_ms) 
       const uint64_t given = Grown(before.operators[i].records, now.operators[i].records);
       StreamStatus::Operator& one = status_.operators[i];
       one.records += given;
+      one.late_records += Grown(before.operators[i].late_records, now.operators[i].late_records);
+      if (now.operators[i].pending) AddPendingTime(*now.operators[i].pending, &one);
       if (reported_ms_ > 0) one.per_second += static_cast<double>(given) * 1000 / passed_ms;
       metrics_
           .Counter("tusk_stream_operator_records_total", "Records that an operator gave on.",
@@ -188,8 +210,8 @@ void StatusServer::TakeSplits(const TaskReport& report, int64_t now_ms, std::vec
   for (const SplitReport& split : report.splits) {
     if (split.name.empty()) continue;
     StreamStatus::Split& one = splits->emplace_back();
-    one = {split.source,  split.place,  split.position, std::string(StateName(split.state)),
-           split.records, std::nullopt, now_ms,         split.error};
+    one = {split.source, split.place, split.position,  std::string(StateName(split.state)), split.records, std::nullopt,
+           now_ms,       split.error, split.is_bounded};
     if (split.watermark != kMinTime && split.watermark != kMaxTime) one.watermark_ms = split.watermark;
     const auto before = std::find_if(status_.splits.begin(), status_.splits.end(), [&](const StreamStatus::Split& old) {
       return old.source == one.source && old.place == one.place;

@@ -53,7 +53,7 @@ class StatusServer {
   observe::Counter& records_total_;
   observe::Counter& failures_total_;
   observe::Histogram& batch_seconds_;
-  observe::Gauge& bad_records_;
+  observe::Gauge &bad_records_, &late_records_, &dropped_late_records_, &lost_records_;
   observe::Gauge& waiting_outputs_;
   observe::Gauge& state_bytes_;
   observe::Gauge &watermark_lag_, &watermark_, &last_batch_, &at_work_since_;

@@ -69,14 +69,14 @@ void AddFlags(CLI::App& app, const mr::UsageText& usage, Flags* flags) {
   app.add_option("--restart-attempts", flags->attempts,
                  "as often a batch over which the program fails is tried, until the record is looked for")
       ->check(CLI::Range(1, 100));
-  app.add_option(
-      "--skip-bad-records", flags->skip_bad_records,
-      "records over which the program fails each time go to bad-records in the stream's folder, up to so many; with one "
-      "more the stream stops");
+  app.add_option("--skip-bad-records", flags->skip_bad_records,
+                 "records on which the program always fails, or that a sink refuses, go to bad-records in the stream's folder, "
+                 "up to so many; "
+                 "with one more the stream stops");
   app.add_option("--from-savepoint", flags->savepoint,
                  "go on from there, a folder that `tusk stream savepoint` made; what the stream has now is gone");
   app.add_flag("--allow-non-restored-state", flags->drop_state,
-               "drop the state of operators that the program no longer has, instead of refusing");
+               "drop state that the program no longer has or would misread, instead of refusing");
   app.add_option("--queue", flags->queue, "the queue that pays for its slots");
   app.add_flag("--local", flags->local, "run in this process until the sources end or Ctrl-C, without JobTracker");
   app.add_option("--replay", flags->replay, "run this committed batch again in this process, and compare; nothing is given out");
@@ -228,6 +228,8 @@ Status Submit(const Flags& flags, Arguments arguments, const SentFiles& sent, co
   if (!flags.wait) return OkStatus();
   TUSK_ASSIGN(const auto end, jobs->Watch(id, nullptr));
   TUSK_TRY(files->Delete(job.output, true, dfs::Trash::kSkip).status());
+  if (const auto missing = dfs::ReadWholeFile(*files, EndMark(flags.folder), 1024); missing.ok() && !missing->empty())
+    std::fprintf(stderr, "warning: %s\n", missing->c_str());
   return end.state == mr::JobState::kSucceeded ? OkStatus() : Aborted("the stream " + flags.name + " ended: " + end.failure);
 }
 

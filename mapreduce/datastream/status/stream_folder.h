@@ -8,7 +8,8 @@
 //   bad-records/      records that were left out (bad_record.h)
 //   savepoints/       unless they are told another folder
 //   orders/stop       made by `tusk stream stop`; whoever may write here may stop the stream
-//   orders/ended      made by the driver behind the last batch, for tasks that begin again meanwhile
+//   orders/ended      made by the driver behind the last batch, for tasks that begin again meanwhile. Its text, if any, says how
+//                     many records are missing from the results
 // Thread: any; functions without a state.
 #pragma once
 

@@ -19,6 +19,8 @@ class Members {
     if (value == nullptr || value->is_null()) return;
     if constexpr (std::is_same_v<T, std::string>) {
       *to = value->as_string().c_str();
+    } else if constexpr (std::is_same_v<T, bool>) {
+      *to = value->as_bool();
     } else {
       *to = value->to_number<T>();
     }
@@ -48,10 +50,14 @@ StreamStatus Read(const json::value& value) {
   all.Get("awaits_tasks_since_ms", &status.awaits_tasks_since_ms);
   all.Get("starts_since_last_commit", &status.starts), all.Get("failures", &status.failures);
   all.Get("failure", &status.failure), all.Get("bad_records", &status.bad_records), all.Get("state_bytes", &status.state_bytes);
+  all.Get("late_records", &status.late_records), all.Get("dropped_late_records", &status.dropped_late_records);
+  all.Get("lost_records", &status.lost_records);
   all.Get("operators", &status.operators, [](const json::value& one, StreamStatus::Operator* to) {
     const Members members(one);
     members.Get("number", &to->number), members.Get("level", &to->level), members.Get("name", &to->name);
     members.Get("type", &to->type), members.Get("records", &to->records), members.Get("per_second", &to->per_second);
+    members.Get("late_records", &to->late_records), members.Get("due_ms", &to->due_ms);
+    members.Get("watermark_ms", &to->watermark_ms);
     members.Get("inputs", &to->inputs, [](const json::value& input, uint32_t* number) { *number = input.to_number<uint32_t>(); });
   });
   all.Get("splits", &status.splits, [](const json::value& one, StreamStatus::Split* to) {
@@ -59,6 +65,7 @@ StreamStatus Read(const json::value& value) {
     members.Get("source", &to->source), members.Get("split", &to->place), members.Get("position", &to->position);
     members.Get("state", &to->state), members.Get("records", &to->records), members.Get("watermark_ms", &to->watermark_ms);
     members.Get("watermark_since_ms", &to->watermark_since_ms), members.Get("error", &to->error);
+    members.Get("bounded", &to->is_bounded);
   });
   all.Get("loads", &status.loads, [](const json::value& one, StreamStatus::Load* to) {
     const Members members(one);
@@ -82,10 +89,15 @@ std::string ToJson(const StreamStatus& status) {
              status.batch_since_ms, "awaits_tasks_since_ms", status.awaits_tasks_since_ms, "starts_since_last_commit",
              status.starts, "failures", status.failures, "failure", status.failure, "bad_records", status.bad_records,
              "state_bytes", status.state_bytes);
+    json.Add("late_records", status.late_records, "dropped_late_records", status.dropped_late_records, "lost_records",
+             status.lost_records);
     json.Array("operators", status.operators, [&](const StreamStatus::Operator& one) {
       json.Object([&] {
         json.Add("number", one.number, "name", one.name, "type", one.type, "level", one.level, "records", one.records,
                  "per_second", one.per_second);
+        json.AddUnlessEmpty("late_records", one.late_records);
+        if (one.due_ms) json.Add("due_ms", *one.due_ms);
+        if (one.watermark_ms) json.Add("watermark_ms", *one.watermark_ms);
         json.Array("inputs", one.inputs);
       });
     });
@@ -93,7 +105,7 @@ std::string ToJson(const StreamStatus& status) {
       json.Object([&] {
         json.Add("source", one.source, "split", one.place, "position", one.position, "state", one.state, "records", one.records);
         one.watermark_ms ? json.Add("watermark_ms", *one.watermark_ms) : json.Add("watermark_ms", kJsonNull);
-        json.Add("watermark_since_ms", one.watermark_since_ms);
+        json.Add("watermark_since_ms", one.watermark_since_ms, "bounded", one.is_bounded);
         json.AddUnlessEmpty("error", one.error);
       });
     });

@@ -28,6 +28,8 @@ struct StreamStatus {
   std::string failure{};              // the last one
   uint64_t bad_records = 0;           // left out so far
   uint64_t state_bytes = 0;           // snapshots and log
+  // These count since the stream first started. See RecordCounts.
+  uint64_t late_records = 0, dropped_late_records = 0, lost_records = 0;
 
   struct Operator {
     uint32_t number = 0, level = 0;
@@ -35,6 +37,10 @@ struct StreamStatus {
     std::vector<uint32_t> inputs{};
     uint64_t records = 0;  // that it gave on
     double per_second = 0;
+    // Since this driver started.
+    uint64_t late_records = 0;
+    // The watermark that its earliest window or timer waits for, and its lowest watermark in the tasks that have one waiting.
+    std::optional<int64_t> due_ms{}, watermark_ms{};
   };
   std::vector<Operator> operators{};
   struct Split {
@@ -44,6 +50,7 @@ struct StreamStatus {
     std::optional<int64_t> watermark_ms{};  // none: no event times yet
     int64_t watermark_since_ms = 0;         // when it got there
     std::string error{};                    // why it cannot be read at present
+    bool is_bounded = false;
   };
   std::vector<Split> splits{};
   // How much of its time a task works on the operators of a level; the rest it waits.

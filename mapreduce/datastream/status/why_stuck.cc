@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <chrono>
 #include <cmath>
+#include <set>
 
 #include "common/base/json_writer.h"
 #include "common/base/units.h"
@@ -87,6 +88,51 @@ std::optional<StallCause> HeldWatermark(const StreamStatus& status) {
                     lowest->place};
 }
 
+const StreamStatus::Operator* FirstWaitingOperator(const StreamStatus& status) {
+  const auto waiting =
+      std::ranges::find_if(status.operators, [](const StreamStatus::Operator& one) { return one.due_ms.has_value(); });
+  return waiting == status.operators.end() ? nullptr : &*waiting;
+}
+
+// The end of a bounded source is a watermark too.
+bool GetsWatermarks(const StreamStatus& status, const StreamStatus::Operator& waiting) {
+  // An operator comes after its inputs, so one pass from the end finds all that are upstream.
+  std::set<uint32_t> upstream = {waiting.number};
+  for (auto one = status.operators.rbegin(); one != status.operators.rend(); ++one) {
+    if (!upstream.contains(one->number)) continue;
+    if (one->name == "timestamps") return true;
+    upstream.insert(one->inputs.begin(), one->inputs.end());
+  }
+  const auto is_upstream = [&](const StreamStatus::Split& split) { return upstream.contains(split.source); };
+  return std::ranges::any_of(status.splits,
+                             [&](const auto& split) { return is_upstream(split) && (split.watermark_ms || split.is_bounded); });
+}
+
+std::optional<StallCause> MissingWatermarks(const StreamStatus& status) {
+  for (const StreamStatus::Operator& one : status.operators) {
+    if (!one.due_ms || one.watermark_ms || GetsWatermarks(status, one)) continue;
+    return StallCause{Kind::kWatermark,
+                      "the operator " + one.name + " " + std::to_string(one.number) +
+                          " waits for event time, but its records have no watermarks, so it never gives a result; "
+                          "add WithTimestamps before KeyBy, or use processing time",
+                      0, one.number};
+  }
+  return std::nullopt;
+}
+
+// Why results may be missing although nothing is stuck.
+std::string ExplainMissingResults(const StreamStatus& status) {
+  std::string text;
+  if (const StreamStatus::Operator* const waiting = FirstWaitingOperator(status)) {
+    text = "; the next result of the operator " + waiting->name + " " + std::to_string(waiting->number) +
+           " is due when the watermark reaches " + std::to_string(*waiting->due_ms) + " ms, and it " +
+           (waiting->watermark_ms ? "is at " + std::to_string(*waiting->watermark_ms) + " ms" : "has no value yet") +
+           "; only records with later event times, or the end of the input, move it";
+  }
+  const std::string missing = DescribeMissingRecords(status.dropped_late_records, status.lost_records);
+  return missing.empty() ? text : text + "; " + missing;
+}
+
 std::string_view KindName(Kind kind) {
   switch (kind) {
     case Kind::kTasks: return "tasks";
@@ -111,6 +157,15 @@ std::string OperatorsOn(const StreamStatus& status, uint32_t level) {
     names += (names.empty() ? "" : ", ") + one.name + " " + std::to_string(one.number);
   }
   return names.empty() ? "its outputs" : names;
+}
+
+std::string DescribeMissingRecords(uint64_t dropped_late, uint64_t lost) {
+  const auto records = [](uint64_t count) { return std::to_string(count) + (count == 1 ? " record was" : " records were"); };
+  std::string text;
+  if (dropped_late > 0)
+    text = records(dropped_late) + " dropped as late (allow more out-of-orderness, or write Late() to a sink)";
+  if (lost > 0) text += (text.empty() ? "" : "; ") + records(lost) + " passed over by a source";
+  return text;
 }
 
 StallCause WhyStuck(const StreamStatus& status) {
@@ -142,14 +197,17 @@ StallCause WhyStuck(const StreamStatus& status) {
   }
   if (auto unreadable = UnreadableSplit(status)) return *unreadable;
   if (auto slow = SlowOperator(status)) return *slow;
+  if (auto untimed = MissingWatermarks(status)) return *untimed;
   if (auto held = HeldWatermark(status)) return *held;
   if (status.now_ms - status.last_batch_ms >= kLongMs) {
-    return {Kind::kNoInput, "nothing is stuck: the sources give nothing " + Since(status, status.last_batch_ms),
+    return {Kind::kNoInput,
+            "nothing is stuck: the sources give nothing " + Since(status, status.last_batch_ms) + ExplainMissingResults(status),
             status.last_batch_ms};
   }
   return {Kind::kNothing,
           "nothing is stuck: the last batch ended " +
-              FormatDuration(std::chrono::milliseconds(std::max<int64_t>(0, status.now_ms - status.last_batch_ms))) + " ago"};
+              FormatDuration(std::chrono::milliseconds(std::max<int64_t>(0, status.now_ms - status.last_batch_ms))) + " ago" +
+              ExplainMissingResults(status)};
 }
 
 std::string ToJson(const StallCause& stall_cause) {

@@ -25,6 +25,9 @@ struct StallCause {
 StallCause WhyStuck(const StreamStatus& status);
 std::string ToJson(const StallCause& stall_cause);
 
+// Says how many records are missing from the results, and what to do about it. It is empty if none are.
+std::string DescribeMissingRecords(uint64_t dropped_late, uint64_t lost);
+
 // "source 0, timestamps 1": what a task runs in one go, from one exchange to the next.
 std::string OperatorsOn(const StreamStatus& status, uint32_t level);
 

@@ -25,7 +25,9 @@ void DefineNumbers(Environment& env) {
       .To(TextFiles(out + "/ids"));
   if (const std::string program = env.arguments().Get("program"); !program.empty())
     numbers.Through(Program{.command = program, .files = {env.arguments().Get("file")}}).To(TextFiles(out + "/answers"));
-  if (const std::string url = env.arguments().Get("post"); !url.empty()) numbers.To(HttpPost(url));
+  HttpOptions http{.ca_file = env.arguments().Get("ca-file")};
+  if (const std::string token = env.arguments().Get("token"); !token.empty()) http.headers["Authorization"] = "Bearer " + token;
+  if (const std::string url = env.arguments().Get("post"); !url.empty()) numbers.To(HttpPost(url, http));
   numbers.KeyBy([](uint64_t number) { return number % 17; })
       .Window(Tumbling{std::chrono::hours(24 * 365 * 100)})
       .Aggregate(Count())
@@ -45,6 +47,8 @@ int main(int argc, char** argv) {
                    {"crash", "the program dies over this number", ""},
                    {"program", "a command", ""},
                    {"file", "that it needs", ""},
-                   {"post", "where numbers go, too", ""}};
+                   {"post", "where numbers go, too", ""},
+                   {"token", "for that server", ""},
+                   {"ca-file", "that vouches for that server", ""}};
   return tusk::stream::Main(argc, argv, tusk::stream::DefineNumbers, usage);
 }

@@ -9,3 +9,7 @@ tusk_test(mapreduce_datastream_outside_test
 tusk_test(mapreduce_datastream_faults_test
   SOURCES bad_input_test.cc crashes_test.cc replay_begin_test.cc restart_test.cc ../../../streams/crash_points.cc ../../../../mapreduce/examples/log_alerts/event.cc
   DEPS tusk::mapreduce_datastream tusk::tests_fake_file_system)
+# Situations in which results could be wrong or missing without a word.
+tusk_test(mapreduce_datastream_results_test
+  SOURCES async_test.cc broadcast_test.cc changed_program_test.cc file_source_test.cc late_records_test.cc refused_records_test.cc
+  DEPS tusk::mapreduce_datastream tusk::tests_fake_file_system)

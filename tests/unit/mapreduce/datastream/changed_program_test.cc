@@ -1,0 +1,162 @@
+// A changed program gets its state right, or is refused.
+#include <gmock/gmock.h>
+
+#include "mapreduce/datastream/checkpoint/match_states.h"
+#include "tests/unit/mapreduce/datastream/driven_stream.h"
+
+namespace tusk::stream {
+namespace {
+
+using ::testing::ElementsAre;
+using ::testing::HasSubstr;
+
+struct Tree {
+  std::string name;
+  std::vector<Tree> children;
+  template <class Self>
+  static auto Parts(Self& self) {
+    return std::tie(self.name, self.children);
+  }
+};
+
+TEST(StoredType, DescribesTheBytesAndNotTheNames) {
+  EXPECT_EQ((StoredType<std::pair<std::string_view, std::vector<Window>>>()), "(string, [(int64, int64)])");
+  EXPECT_EQ((StoredType<std::tuple<uint8_t, float, bool, Clock>>()), "(uint8, float32, bool, uint8)");
+  EXPECT_EQ(StoredType<Tree>(), "(string, [...])");
+}
+
+StateLayout LayoutOf(std::vector<StateDescriptor> states) {
+  StateLayout layout{.key = "string", .states = std::move(states)};
+  std::vector<const void*> addresses;
+  for (const StateDescriptor& state : layout.states) addresses.push_back(&state);
+  NumberStates(addresses, &layout);
+  return layout;
+}
+
+// Returns the sections of the new states, or the reason for the refusal.
+std::string Matched(const StateLayout& before, const StateLayout& now, LostState lost = LostState::kRefused) {
+  const auto matched = MatchStates(before, now, lost);
+  if (!matched.ok()) return matched.status().message();
+  std::string sections;
+  for (const StateDescriptor& state : matched->states) sections += std::to_string(state.section);
+  return sections;
+}
+
+TEST(MatchStates, FindsNamedStatesWhereverTheyAre) {
+  const StateLayout before = LayoutOf({{"a", "int"}, {"b", "int"}});
+  EXPECT_EQ(Matched(before, LayoutOf({{"c", "int"}, {"b", "int"}, {"a", "int"}})), "210");
+  EXPECT_EQ(Matched(before, LayoutOf({{"b", "int"}})), "the program no longer has the state \"a\"");
+  EXPECT_EQ(Matched(before, LayoutOf({{"a", "double"}, {"b", "int"}})),
+            "the state \"a\" is stored as int, and the program now has double");
+  EXPECT_EQ(Matched(before, LayoutOf({{"a", "double"}, {"b", "int"}}), LostState::kDropped), "21");
+}
+
+TEST(MatchStates, KeepsUnnamedStatesOnlyIfNoOtherReadingIsPlausible) {
+  const StateLayout before = LayoutOf({{"", "int"}});
+  EXPECT_EQ(Matched(before, before), "0");
+  EXPECT_EQ(Matched(before, LayoutOf({{"sum", "int"}})), "0");
+  EXPECT_EQ(Matched(before, LayoutOf({{"new", "int"}, {"", "int"}})), "10");
+  EXPECT_EQ(Matched(before, LayoutOf({{"", "int"}, {"", "text"}})), "01");
+  for (const StateLayout& now : {LayoutOf({{"", "int"}, {"", "int"}}), LayoutOf({{"", "text"}, {"", "int"}}), LayoutOf({}),
+                                 LayoutOf({{"a", "int"}, {"b", "int"}})})
+    EXPECT_THAT(Matched(before, now), HasSubstr("not clear which is which"));
+  EXPECT_THAT(Matched(before, LayoutOf({{"", "double"}})), HasSubstr("is stored as int"));
+  StateLayout swapped = LayoutOf({{"", "int"}, {"", "int"}});
+  std::swap(swapped.states[0].member, swapped.states[1].member);
+  EXPECT_THAT(Matched(LayoutOf({{"", "int"}, {"", "int"}}), swapped), HasSubstr("not clear which is which"));
+}
+
+TEST(MatchStates, RefusesATimeToLiveThatWouldClearTheState) {
+  const StateLayout forever = LayoutOf({{"a", "int"}}), expiring = LayoutOf({{"a", "int", "event time"}});
+  EXPECT_THAT(Matched(forever, expiring), HasSubstr("would expire at once"));
+  EXPECT_EQ(Matched(expiring, forever), "0");
+}
+
+TEST(MatchStates, TakesTheStateOfAnEarlierReleaseByPosition) {
+  EXPECT_EQ(Matched({}, LayoutOf({{"a", "int"}, {"", "int"}})), "01");
+}
+
+// The changed version counts the payments in a state that stands before the sum.
+template <bool kChanged>
+struct Balance {
+  using Output = int64_t;
+  ValueState<int64_t> payments, sum;
+  template <class Self>
+  static auto States(Self& self) {
+    if constexpr (kChanged) {
+      return std::tie(self.payments, self.sum);
+    } else {
+      return std::tie(self.sum);
+    }
+  }
+  void Process(int64_t value, auto& context) {
+    if (kChanged || value < 0) payments.Set(payments.Get() + 1);
+    sum.Set(sum.Get() + value);
+    context(1000 * (kChanged ? payments.Get() : 0) + sum.Get());
+  }
+};
+
+template <bool kChanged>
+Define Balances(std::string_view name_of_payments = "") {
+  return [name_of_payments](Environment& env) {
+    NumbersInFiles(env)
+        .KeyBy(&OneKey)
+        .Process(Balance<kChanged>{ValueState<int64_t>(name_of_payments), {}})
+        .To(TextFiles("/out"));
+  };
+}
+
+TEST(ChangedProgram, WithAStateInFrontIsRefusedUnlessThatHasAName) {
+  DrivenStream stream;
+  stream.fs->Put("/in/1", "60\n40\n");
+  ASSERT_TRUE(stream.Run(Balances<false>()).ok());
+  stream.fs->Put("/in/2", "1\n");
+  const Status refused = stream.Run(Balances<true>());
+  EXPECT_EQ(refused.code(), Code::kFailedPrecondition);
+  EXPECT_THAT(refused.message(), HasSubstr("give each new state a name"));
+  ASSERT_TRUE(stream.Run(Balances<true>("payments"), 2).ok());
+  stream.fs->Put("/in/3", "0\n");
+  ASSERT_TRUE(stream.Run(Balances<true>("payments")).ok());
+  EXPECT_THAT(stream.LinesIn(), ElementsAre("60", "100", "1101", "2101"));
+
+  // A state that was dropped does not come back under its old name.
+  stream.options.lost_state = LostState::kDropped;
+  ASSERT_TRUE(stream.Run(Balances<false>()).ok());
+  stream.fs->Put("/in/4", "5\n");
+  ASSERT_TRUE(stream.Run(Balances<true>("payments")).ok());
+  EXPECT_EQ(stream.LinesIn().back(), "1106");
+}
+
+TEST(UnlistedState, FailsWithAMessageWhenItIsUsed) {
+  DrivenStream stream;
+  stream.fs->Put("/in/1", "-1\n");
+  EXPECT_THAT(stream.Run(Balances<false>()).message(), HasSubstr("not listed in the function's States"));
+}
+
+Define CountsIn(Sliding shape, milliseconds lateness = milliseconds(5)) {
+  return [=](Environment& env) {
+    NumbersInFiles(env).WithTimestamps(&Itself).KeyBy(&OneKey).Window(shape).AllowedLateness(lateness).Aggregate(Count()).To(
+        TextFiles("/out"));
+  };
+}
+
+TEST(ChangedProgram, WithOtherWindowsIsRefusedOrStartsThemEmpty) {
+  constexpr milliseconds kHour(3'600'000), kMinute(60'000);
+  DrivenStream stream;
+  stream.fs->Put("/in/1", "1000\n1800000\n");
+  ASSERT_TRUE(stream.Run(CountsIn({kHour, kHour})).ok());
+  EXPECT_THAT(stream.Run(CountsIn({kMinute, kMinute})).message(),
+              HasSubstr("tumbling windows of 3600000 ms, and the program now has tumbling windows of 60000 ms"));
+  for (const Define& changed : {CountsIn({kHour, kMinute}), CountsIn({kHour, kHour, kMinute}),
+                                CountsIn({kHour, kHour, {}, Clock::kProcessing}), CountsIn({kHour, kHour}, kMinute)})
+    EXPECT_EQ(stream.Run(changed).code(), Code::kFailedPrecondition);
+  stream.fs->Put("/in/2", "9000000\n");
+  ASSERT_TRUE(stream.Run(CountsIn({kHour, kHour}, milliseconds(0))).ok());
+  stream.options.lost_state = LostState::kDropped;
+  stream.fs->Put("/in/3", "9000001\n9900000\n");
+  ASSERT_TRUE(stream.Run(CountsIn({kMinute, kMinute})).ok());
+  EXPECT_THAT(stream.LinesIn(), ElementsAre("0\t0\t3600000\t2", "0\t9000000\t9060000\t1"));
+}
+
+}  // namespace
+}  // namespace tusk::stream

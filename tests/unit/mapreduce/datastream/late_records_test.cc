@@ -1,0 +1,219 @@
+// Records that were written in order are not late, and those that are late are counted and explained.
+#include <gmock/gmock.h>
+
+#include "mapreduce/datastream/runtime/replay_batch.h"
+#include "mapreduce/datastream/status/why_stuck.h"
+#include "tests/unit/mapreduce/datastream/driven_stream.h"
+
+namespace tusk::stream {
+namespace {
+
+using ::testing::ElementsAre;
+using ::testing::HasSubstr;
+
+void CountByTens(const Stream<int64_t>& times, bool keeps_late = false) {
+  const auto counts = times.WithTimestamps(&Itself).WindowAll(Tumbling{milliseconds(10)}).Aggregate(Count());
+  counts.To(TextFiles("/out"));
+  if (keeps_late) counts.Late().To(TextFiles("/late"));
+}
+
+int64_t SumOfCounts(const Lines& lines) {
+  int64_t sum = 0;
+  for (const std::string& line : lines) sum += std::stoll(line.substr(line.rfind('\t')));
+  return sum;
+}
+
+std::string NumberLines(int64_t first, int64_t count) {
+  std::string lines;
+  for (int64_t number = first; number < first + count; ++number) lines += std::to_string(number) + "\n";
+  return lines;
+}
+
+TEST(FilesInOrder, AreNotLateWithSeveralTasks) {
+  for (const uint32_t tasks : {1u, 2u, 3u, 8u}) {
+    SCOPED_TRACE(std::to_string(tasks) + " tasks");
+    DrivenStream stream;
+    const Define define = [](Environment& env) { CountByTens(NumbersInFiles(env)); };
+    ASSERT_TRUE(stream.Start(define, tasks).ok() && stream.Step().ok());
+    int64_t written = 0;
+    for (int round = 0; round < 6; ++round) {
+      for (int file = 0; file < 4; ++file, written += 30)
+        stream.fs->Put("/in/" + std::to_string(written), NumberLines(written, 30));
+      ASSERT_TRUE(stream.Step(2, 20).ok());
+      if (round == 3) {
+        ASSERT_TRUE(stream.Start(define, tasks).ok());
+      }
+      ASSERT_TRUE(stream.Step(8, 20).ok());
+    }
+    EXPECT_EQ(stream.last.counts.late, 0u);
+    EXPECT_EQ(SumOfCounts(stream.LinesIn()), written - 10);
+  }
+}
+
+// Shows each task the splits that the test chooses. A split has one record, which is its name.
+class RacingSplits final : public Source<int64_t> {
+ public:
+  explicit RacingSplits(const std::vector<SplitName>* listed) : listed_(*listed) {}
+  Result<std::vector<SplitName>> Splits() override { return listed_; }
+  bool discovers_files() const override { return true; }
+  Result<std::unique_ptr<SplitReader<int64_t>>> Open(const std::string& split, const std::string& position) override {
+    return std::unique_ptr<SplitReader<int64_t>>(std::make_unique<OneRecord>(std::stoll(split), position == "1"));
+  }
+
+ private:
+  struct OneRecord final : SplitReader<int64_t> {
+    OneRecord(int64_t value, bool was_read) : record(value), is_read(was_read) {}
+    int64_t record;
+    bool is_read;
+    Result<ReadEnd> Read(uint64_t records, Time clock, Receiver<int64_t>& out) override {
+      if (records > 0 && !std::exchange(is_read, true)) out.Take(record, clock);
+      return is_read ? ReadEnd::kEnded : ReadEnd::kMore;
+    }
+    std::string position() const override { return is_read ? "1" : "0"; }
+  };
+  const std::vector<SplitName>& listed_;
+};
+
+TEST(FilesInOrder, AreNotLateIfOneTaskListsThemLaterThanAnother) {
+  for (const bool restarts : {false, true}) {
+    DrivenStream stream;
+    std::vector<SplitName> listed;
+    const Define define = [&](Environment& env) { CountByTens(env.From(std::make_shared<RacingSplits>(&listed))); };
+    ASSERT_TRUE(stream.Start(define, 2).ok() && stream.Step().ok());
+    listed = {{"25", kKeyGroups - 1}};
+    ASSERT_TRUE(stream.Step(1).ok());
+    if (restarts) {
+      ASSERT_TRUE(stream.Start(define, 2).ok());
+    }
+    listed.push_back({"5", 0});
+    ASSERT_TRUE(stream.Step().ok());
+    EXPECT_THAT(stream.LinesIn(), ElementsAre("0\t10\t1"));
+    for (uint64_t batch = 2; batch <= stream.last.batch; ++batch) {
+      const auto replay = ReplayBatch(&stream.files, {"/stream", batch, define, &NoArguments(), stream.fs});
+      ASSERT_TRUE(replay.ok()) << replay.status();
+      EXPECT_THAT(replay->differences, ElementsAre()) << "batch " << batch;
+    }
+  }
+}
+
+TEST(FilesInOrder, OfTwoSourcesAreNotLateForEachOther) {
+  DrivenStream stream;
+  const Define define = [](Environment& env) {
+    const auto first = NumbersInFiles(env, "/a").WithTimestamps(&Itself),
+               second = NumbersInFiles(env, "/b").WithTimestamps(&Itself);
+    first.Union(second).WindowAll(Tumbling{milliseconds(10)}).Aggregate(Count()).To(TextFiles("/out"));
+  };
+  ASSERT_TRUE(stream.Start(define).ok() && stream.Step().ok());
+  for (const int64_t first : {0, 100}) {
+    for (const std::string folder : {"/a/", "/b/"}) stream.fs->Put(folder + std::to_string(first), NumberLines(first, 100));
+    ASSERT_TRUE(stream.Step().ok());
+  }
+  EXPECT_EQ(SumOfCounts(stream.LinesIn()), 2 * 190);
+}
+
+// One commit with the times 0 to 39 in four partitions, and a second one with the time 100.
+class PartitionedCommits final : public Source<int64_t> {
+ public:
+  Result<std::vector<SplitName>> Splits() override { return std::vector<SplitName>{{"rows", 0}}; }
+  bool reads_in_groups() const override { return true; }
+  Result<std::unique_ptr<SplitReader<int64_t>>> Open(const std::string&, const std::string& position) override {
+    auto reader = std::make_unique<Rows>();
+    reader->next = position.empty() ? 0 : std::stoll(position);
+    return std::unique_ptr<SplitReader<int64_t>>(std::move(reader));
+  }
+
+ private:
+  struct Rows final : SplitReader<int64_t> {
+    int64_t next = 0;
+    Result<ReadEnd> Read(uint64_t records, Time clock, Receiver<int64_t>& out) override {
+      for (; records > 0 && next <= 40; --records) {
+        out.Take(next == 40 ? 100 : next % 10 * 4 + next / 10, clock);
+        if (++next >= 40) out.EndGroup();
+      }
+      return next <= 40 ? ReadEnd::kMore : ReadEnd::kWaiting;
+    }
+    std::string position() const override { return std::to_string(next); }
+  };
+};
+
+TEST(RecordsOfOneGroup, AreNotLateAcrossBatchesAndRestarts) {
+  DrivenStream stream;
+  const Define define = [](Environment& env) { CountByTens(env.From(std::make_shared<PartitionedCommits>())); };
+  for (uint32_t run = 0; run < 7; ++run) ASSERT_TRUE(stream.Run(define, 1 + run % 2, 1, 7).ok());
+  EXPECT_THAT(stream.LinesIn(), ElementsAre("0\t10\t10", "10\t20\t10", "20\t30\t10", "30\t40\t10"));
+}
+
+TEST(LateRecords, AreCountedOnceAcrossRestartsAndSnapshots) {
+  DrivenStream stream;
+  stream.options.snapshot_bytes = 1;
+  stream.fs->Put("/in/1", "90\n1\n2\n");
+  ASSERT_TRUE(stream.Run([](Environment& env) { CountByTens(NumbersInFiles(env)); }).ok());
+  stream.fs->Put("/in/2", "3\n");
+  ASSERT_TRUE(stream.Run([](Environment& env) { CountByTens(NumbersInFiles(env), true); }, 2).ok());
+  EXPECT_EQ(stream.last.counts.late, 3u);
+  stream.fs->Put("/in/3", "95\n4\n5\n");
+  ASSERT_TRUE(stream.Run([](Environment& env) { CountByTens(NumbersInFiles(env), true); }).ok());
+  EXPECT_EQ(stream.last.counts.late, 5u);
+  EXPECT_EQ(stream.last.counts.dropped_late, 2u);
+  EXPECT_THAT(stream.LinesIn("/late"), ElementsAre("3", "4", "5"));
+}
+
+TEST(LateRecords, AreCountedByEveryKindOfWindowAndJoin) {
+  DrivenStream stream;
+  stream.fs->Put("/in/1", "90\n1\n");
+  const Define define = [](Environment& env) {
+    const auto times = NumbersInFiles(env).WithTimestamps(&Itself);
+    const auto keyed = times.KeyBy(&OneKey);
+    const auto other = times.Map([](int64_t time) { return static_cast<double>(time); }).KeyBy([](double) { return int64_t{0}; });
+    const auto pair = [](int64_t left, double) { return left; };
+    keyed.Window(Tumbling{milliseconds(10)}).Aggregate(Count());
+    keyed.Window(Sessions{milliseconds(10)}).Aggregate(Count());
+    keyed.Window(Tumbling{milliseconds(10)}).Trigger(CountTrigger{2}).Aggregate(Count());
+    keyed.Connect(other).Join(Tumbling{milliseconds(10)}, pair);
+    keyed.Connect(other).Join(milliseconds(0), milliseconds(1), pair);
+  };
+  ASSERT_TRUE(stream.Run(define).ok());
+  EXPECT_EQ(stream.last.counts.dropped_late, 3u + 2 * 2);
+  const auto& operators = stream.last.reports.at(0).operators;
+  const auto window = std::ranges::find_if(operators, [](const OperatorReport& one) { return one.pending.has_value(); });
+  ASSERT_NE(window, operators.end());
+  EXPECT_EQ(*window->pending, (PendingTime{89, 99}));
+}
+
+// The results are those of Flink's testDropDueToLatenessSessionWithLatenessPurgingTrigger.
+TEST(PurgedSessions, KeepTheirBounds) {
+  ForEachCut([](const Cut& cut) {
+    Lines lines;
+    const auto source = std::make_shared<Events>(std::vector{At(11600), W(14600), At(10000), At(14500), W(20000)});
+    const Define define = [&](Environment& env) {
+      env.From(source)
+          .KeyBy(&KeyOf)
+          .Window(Sessions{milliseconds(3000)})
+          .AllowedLateness(milliseconds(10))
+          .Trigger(PurgingTrigger{EventTimeTrigger{}})
+          .Aggregate(Count())
+          .Each([&](const auto& count, Time) { lines.push_back(Text(count)); });
+    };
+    RunToEnd(define, cut);
+    EXPECT_THAT(lines, ElementsAre("[11600,14600)=1", "[10000,14600)=1", "[10000,17500)=1"));
+  });
+}
+
+TEST(WhyStuck, ExplainsWindowsThatCannotCloseAndRecordsThatWereDropped) {
+  StreamStatus status;
+  status.operators = {{0, 0, "source"}, {1, 0, "window", "", {0}}};
+  status.operators[1].due_ms = 999;
+  status.splits = {{0, "/in/1", "20", "idle", 3}};
+  const auto why = [&status] { return WhyStuck(*ParseStreamStatus(ToJson(status))); };
+  EXPECT_EQ(why().kind, StallCause::Kind::kWatermark);
+  EXPECT_THAT(why().sentence, HasSubstr("add WithTimestamps"));
+  status.splits[0].is_bounded = true;
+  EXPECT_FALSE(why().stuck());
+  status.splits[0].watermark_ms = status.operators[1].watermark_ms = 500;
+  status.dropped_late_records = 2;
+  EXPECT_THAT(why().sentence, HasSubstr("window 1 is due when the watermark reaches 999 ms, and it is at 500 ms"));
+  EXPECT_THAT(why().sentence, HasSubstr("2 records were dropped as late"));
+}
+
+}  // namespace
+}  // namespace tusk::stream
