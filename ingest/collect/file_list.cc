@@ -8,7 +8,7 @@
 #include <filesystem>
 #include <set>
 
-#include "common/compress/format.h"
+#include "common/compress/xz.h"
 
 namespace tusk::collect {
 namespace {
@@ -39,6 +39,27 @@ std::set<std::string> NamedFiles(const std::string& pattern, const WarningHandle
   return paths;
 }
 
+// Returns the file that a symbolic link leads to, even if that is missing at present, or the path itself if it is no link.
+std::string TargetOfLink(std::filesystem::path path) {
+  constexpr int kMaxLinks = 40;
+  std::error_code error;
+  for (int links = 0; links < kMaxLinks && std::filesystem::is_symlink(path, error); ++links) {
+    const std::filesystem::path target = std::filesystem::read_symlink(path, error);
+    if (error) break;
+    path = path.parent_path() / target;
+  }
+  return path;
+}
+
+std::string EscapeForGlob(std::string_view path) {
+  std::string pattern;
+  for (const char c : path) {
+    if (std::string_view("*?[]{}\\").find(c) != std::string_view::npos) pattern += '\\';
+    pattern += c;
+  }
+  return pattern;
+}
+
 }  // namespace
 
 FileStamp FileStamp::Of(const struct stat& file) {
@@ -49,7 +70,7 @@ FileStamp FileStamp::Of(const struct stat& file) {
 
 std::vector<std::string> NamesBeforeRotation(std::string_view path) {
   std::vector<std::string> names;
-  if (const compress::Format* format = compress::FormatOfFile(path)) {
+  if (const compress::Format* format = compress::ReadableFormatOfFile(path)) {
     path.remove_suffix(format->extension.size());
     names.emplace_back(path);
   }
@@ -79,7 +100,15 @@ std::vector<std::string> PossibleOriginals(const std::string& path) {
 std::vector<ListedFile> ListFiles(const std::vector<std::string>& patterns, const WarningHandler& warn) {
   std::set<std::string> named, rotated;
   for (const std::string& pattern : patterns) {
-    named.merge(NamedFiles(pattern, warn));
+    for (const std::string& path : NamedFiles(pattern, warn)) {
+      // Rotation happens where a link leads, as with the kubelet's logs, so the file is known by that name.
+      const std::string target = TargetOfLink(path);
+      named.insert(target);
+      if (target == path) continue;
+      for (const std::string& sibling : Glob(EscapeForGlob(target) + "[._-]*")) {
+        if (std::ranges::count(NamesBeforeRotation(sibling), target) > 0) rotated.insert(sibling);
+      }
+    }
     // Between a rename and the new file there is none of the name itself, so the pattern says what belongs to it.
     const auto is_named = [&](const std::string& name) {
       return named.contains(name) || ::fnmatch(pattern.c_str(), name.c_str(), FNM_PATHNAME) == 0;

@@ -4,6 +4,7 @@
 #include <cerrno>
 
 #include "common/base/try.h"
+#include "common/compress/xz.h"
 #include "common/text/utf16.h"
 
 namespace tusk::collect {
@@ -27,15 +28,13 @@ Result<std::unique_ptr<FileText>> FileText::Open(const std::string& path, FileId
   if (stamp.id != id) return gone;
   std::string mark;
   TUSK_TRY(text->ReadBytes(0, compress::kMarkBytes, &mark));
-  if (mark.starts_with("\xFD"
-                       "7zXZ") ||
-      mark.starts_with("PK\x03\x04")) {
+  if (mark.starts_with("PK\x03\x04")) {
     return Status(Code::kUnimplemented,
-                  "cannot read " + path + ", which is packed by xz or zip; have it compressed by gzip, zstd, bzip2 or lz4");
+                  "cannot read " + path + ", which is a zip archive; have it compressed by gzip, zstd, bzip2, lz4 or xz");
   }
-  text->format_ = compress::FormatOfMark(mark);
+  text->format_ = compress::ReadableFormatOfMark(mark);
   // A compressor that has written less than its mark.
-  if (text->format_ == nullptr && mark.size() < compress::kMarkBytes) text->format_ = compress::FormatOfFile(path);
+  if (text->format_ == nullptr && mark.size() < compress::kMarkBytes) text->format_ = compress::ReadableFormatOfFile(path);
   if (text->format_ != nullptr || IsUtf16(mark)) text->decoding_ = Decoding{};
   return text;
 }

@@ -75,6 +75,17 @@ void AppendUnparsed(std::string_view text, std::string_view why, Batch* batch) {
   ++batch->unparsed;
 }
 
+// Almost any line with a comma parses as a row, but a header neither begins with a number nor has a time of day in it.
+bool BeginsWithHeader(std::string_view text) {
+  const std::string_view line = text.substr(FillerBytes(text));
+  const auto is_digit = [](char c) { return c >= '0' && c <= '9'; };
+  const std::string_view first_line = line.substr(0, line.find('\n'));
+  for (size_t at = 1; at + 1 < first_line.size(); ++at) {
+    if (first_line[at] == ':' && is_digit(first_line[at - 1]) && is_digit(first_line[at + 1])) return false;
+  }
+  return !first_line.empty() && !is_digit(first_line[0]);
+}
+
 void EndRecord(Batch* batch) {
   batch->lines += '\n';
   ++batch->records;
@@ -250,6 +261,7 @@ void RecordSplitter::Load(ByteReader& in) {
 Format GuessFormat(std::string_view text) {
   // CSV is last: many lines of prose have a comma.
   for (const Format format : {Format::kJson, Format::kAccessLog, Format::kSyslog, Format::kLogfmt, Format::kCsv}) {
+    if (format == Format::kCsv && !BeginsWithHeader(text)) continue;
     Batch batch;
     RecordSplitter(format).Cut(text, true, &batch);
     if (2 * batch.unparsed < batch.records) return format;

@@ -140,6 +140,34 @@ TEST(FileSource, BeginsWithTheOldestGeneration) {
   EXPECT_EQ(logs.Read(), "one\ntwo\nthree\nfour\n");
 }
 
+TEST(FileSource, FindsWhatWasRotatedBehindALinkWhileItWasStopped) {
+  Logs logs("containers/*.log");
+  for (const char* folder : {"containers", "pods"}) std::filesystem::create_directory(logs.Path(folder));
+  std::filesystem::create_symlink("../pods/0.log", logs.Path("containers/web.log"));
+  logs.Append("pods/0.log", "one\n");
+  EXPECT_EQ(logs.Read(), "one\n");
+  logs.Kill();
+  logs.Append("pods/0.log", "two\n");
+  logs.Rename("pods/0.log", "pods/0.log.20261225-100000");
+  logs.Append("pods/0.log", "three\n");
+  EXPECT_EQ(logs.Read(), "two\nthree\n");
+}
+
+TEST(FileSource, GoesOnInACopyThatXzHasMade) {
+  // The output of xz for "one\ntwo\n".
+  constexpr unsigned char kPacked[] = {253, 55,  122, 88,  90,  0,   0,   4,   230, 214, 180, 70,  2,   0,   33, 1,
+                                       22,  0,   0,   0,   116, 47,  229, 163, 1,   0,   7,   111, 110, 101, 10, 116,
+                                       119, 111, 10,  0,   81,  171, 158, 175, 87,  117, 112, 73,  0,   1,   32, 8,
+                                       187, 25,  217, 187, 31,  182, 243, 125, 1,   0,   0,   0,   0,   4,   89, 90};
+  Logs logs;
+  logs.Append("app.log", "one\n");
+  EXPECT_EQ(logs.Read(), "one\n");
+  logs.Kill();
+  logs.Append("app.log.1.xz", {reinterpret_cast<const char*>(kPacked), sizeof kPacked});
+  logs.Remove("app.log");
+  EXPECT_EQ(logs.Read(), "two\n");
+}
+
 TEST(FileSource, TellsFilesApartThatBeginAlike) {
   Logs logs("*");
   const std::string banner = std::string(2000, '#') + "\n";

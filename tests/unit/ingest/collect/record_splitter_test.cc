@@ -162,6 +162,8 @@ TEST(GuessFormat, TakesTheOneOfMostLines) {
   EXPECT_EQ(GuessFormat("a=1 b=2\n"), Format::kLogfmt);
   EXPECT_EQ(GuessFormat("a,b\n1,2\n"), Format::kCsv);
   EXPECT_EQ(GuessFormat("It was late\nand dark, too\n"), Format::kLines);
+  EXPECT_EQ(GuessFormat("2026-12-25 18:01:10,910 INFO [main] one\n2026-12-25 18:01:11,911 INFO [main] two\n"), Format::kLines);
+  EXPECT_EQ(GuessFormat("INFO 18:01:10,910 one\nINFO 18:01:11,911 two\n"), Format::kLines);
 }
 
 }  // namespace
