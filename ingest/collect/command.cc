@@ -72,8 +72,9 @@ int RunCollect(const std::vector<std::string>& arguments, const config::Config& 
   app.add_flag("--json", options.json, "What was sent, for programs");
   auto* try_option = app.add_option("--try", tried, "Print what would be sent of this file, and send nothing")->type_name("FILE");
   try_option->excludes(settings_option, once);
-  app.add_option("--format", format_name,
-                 "For --try: lines, json, logfmt, nginx, apache, csv or syslog; default: the one that fits")
+  app.add_option(
+         "--format", format_name,
+         "For --try: lines, json, logfmt, nginx, apache, csv, syslog, multiline, cri or docker; default: the one that fits")
       ->needs(try_option);
   app.add_option("--columns", columns, "For --try: of CSV without a header, as a,b,c")->delimiter(',')->needs(try_option);
   app.footer(

@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <cerrno>
 #include <filesystem>
+#include <iterator>
 #include <set>
 
 #include "common/compress/xz.h"
@@ -13,7 +14,39 @@
 namespace tusk::collect {
 namespace {
 
+std::string EscapeForGlob(std::string_view path) {
+  std::string pattern;
+  for (const char c : path) {
+    if (std::string_view("*?[]{}\\").find(c) != std::string_view::npos) pattern += '\\';
+    pattern += c;
+  }
+  return pattern;
+}
+
+std::vector<std::string> Glob(const std::string& pattern);
+
+// The component ** stands for any number of directories that are neither hidden nor links.
+std::vector<std::string> GlobBelow(const std::string& above, const std::string& rest) {
+  namespace fs = std::filesystem;
+  std::vector<std::string> directories = above.empty() ? std::vector<std::string>{""} : Glob(above), paths;
+  while (!directories.empty()) {
+    const std::string directory = std::move(directories.back());
+    directories.pop_back();
+    std::ranges::move(Glob(EscapeForGlob(directory) + rest), std::back_inserter(paths));
+    std::error_code error, entry_error;
+    for (fs::directory_iterator it(directory.empty() ? "." : directory, error); !error && it != fs::directory_iterator();
+         it.increment(error)) {
+      const std::string name = it->path().filename();
+      if (!name.starts_with('.') && it->is_directory(entry_error) && !it->is_symlink(entry_error))
+        directories.push_back(directory + name + "/");
+    }
+  }
+  return paths;
+}
+
 std::vector<std::string> Glob(const std::string& pattern) {
+  if (const size_t at = ("/" + pattern + "/").find("/**/"); at != pattern.npos)
+    return GlobBelow(pattern.substr(0, at), at + 3 < pattern.size() ? pattern.substr(at + 3) : "*");
   glob_t found{};
   ::glob(pattern.c_str(), GLOB_BRACE | GLOB_NOSORT, nullptr, &found);
   std::vector<std::string> paths(found.gl_pathv, found.gl_pathv + found.gl_pathc);
@@ -49,15 +82,6 @@ std::string TargetOfLink(std::filesystem::path path) {
     path = path.parent_path() / target;
   }
   return path;
-}
-
-std::string EscapeForGlob(std::string_view path) {
-  std::string pattern;
-  for (const char c : path) {
-    if (std::string_view("*?[]{}\\").find(c) != std::string_view::npos) pattern += '\\';
-    pattern += c;
-  }
-  return pattern;
 }
 
 }  // namespace
@@ -110,8 +134,10 @@ std::vector<ListedFile> ListFiles(const std::vector<std::string>& patterns, cons
       }
     }
     // Between a rename and the new file there is none of the name itself, so the pattern says what belongs to it.
+    std::string flat = pattern;
+    for (size_t at; (at = flat.find("**/")) != flat.npos;) flat.replace(at, 3, "*");
     const auto is_named = [&](const std::string& name) {
-      return named.contains(name) || ::fnmatch(pattern.c_str(), name.c_str(), FNM_PATHNAME) == 0;
+      return named.contains(name) || ::fnmatch(flat.c_str(), name.c_str(), flat == pattern ? FNM_PATHNAME : 0) == 0;
     };
     for (const std::string& path : Glob(pattern + "[._-]*")) {
       if (std::ranges::any_of(NamesBeforeRotation(path), is_named)) rotated.insert(path);

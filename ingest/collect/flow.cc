@@ -43,7 +43,7 @@ Result<std::unique_ptr<Flow>> Flow::Start(Options options, std::shared_ptr<dfs::
 Status Flow::Open() {
   TUSK_ASSIGN(spool_, Spool::Open(storage::Disk::Posix(), options_.folder));
   const SourceOptions source{options_.settings, spool_->position(), options_.once,
-                             [this](const Status& what) { ReportWarning(what); }};
+                             [this](const Status& what) { ReportWarning(what); }, options_.host};
   using enum FlowSettings::Source;
   const FlowSettings::Source kind = options_.settings.source;
   TUSK_ASSIGN(source_, kind == kFiles     ? OpenFiles(source, Clock::System())

@@ -12,8 +12,9 @@ namespace tusk::collect {
 namespace {
 
 constexpr std::pair<std::string_view, Format> kFormatNames[] = {
-    {"lines", Format::kLines},      {"json", Format::kJson}, {"logfmt", Format::kLogfmt}, {"nginx", Format::kAccessLog},
-    {"apache", Format::kAccessLog}, {"csv", Format::kCsv},   {"syslog", Format::kSyslog}};
+    {"lines", Format::kLines},      {"json", Format::kJson},    {"logfmt", Format::kLogfmt}, {"nginx", Format::kAccessLog},
+    {"apache", Format::kAccessLog}, {"csv", Format::kCsv},      {"syslog", Format::kSyslog}, {"multiline", Format::kMultiline},
+    {"cri", Format::kCri},          {"docker", Format::kDocker}};
 
 }  // namespace
 

@@ -14,7 +14,7 @@
 
 namespace tusk::collect {
 
-enum class Format { kLines, kJson, kLogfmt, kAccessLog, kCsv, kSyslog };
+enum class Format { kLines, kJson, kLogfmt, kAccessLog, kCsv, kSyslog, kMultiline, kCri, kDocker };
 
 // In any case of letters. kInvalidArgument names those that there are.
 Result<Format> FormatNamed(std::string_view name);

@@ -93,11 +93,11 @@ void EndRecord(Batch* batch) {
 
 }  // namespace
 
-size_t RecordSplitter::Cut(std::string_view text, bool is_end, Batch* batch) {
+size_t RecordSplitter::Cut(std::string_view text, bool is_end, Batch* batch, bool is_quiet) {
   std::string_view rest = text;
   while (!batch->full()) {
     if (!in_long_line_) rest.remove_prefix(FillerBytes(rest));
-    const size_t size = RecordBytes(rest, is_end);
+    const size_t size = RecordBytes(rest, is_end, is_quiet);
     if (size == 0 && rest.size() <= kMaxRecordBytes) break;
     const std::string_view record = rest.substr(0, size > 0 ? size : PieceBytes(rest));
     size == 0 || in_long_line_ ? AddPiece(record, batch) : Add(record, batch);
@@ -107,11 +107,12 @@ size_t RecordSplitter::Cut(std::string_view text, bool is_end, Batch* batch) {
   return text.size() - rest.size();
 }
 
-size_t RecordSplitter::RecordBytes(std::string_view text, bool is_end) const {
+size_t RecordSplitter::RecordBytes(std::string_view text, bool is_end, bool is_quiet) const {
   const bool is_too_long = text.size() > kMaxRecordBytes;
   text = text.substr(0, kMaxRecordBytes + 1);
   const size_t line = text.find('\n');
   if (line == text.npos) return is_end && !is_too_long ? text.size() : 0;
+  if (JoinsLines(format_) && !in_long_line_) return JoinedRecordBytes(format_, starts_, text, is_end || is_quiet || is_too_long);
   if (format_ != Format::kCsv || in_long_line_) return line + 1;
   if (text.substr(0, line).find('"') == text.npos) return line + 1;
   text::CsvRecord fields;
@@ -132,9 +133,18 @@ text::CsvDialect RecordSplitter::DialectOf(std::string_view row) const {
 
 void RecordSplitter::AddPiece(std::string_view piece, Batch* batch) const {
   if (piece.ends_with('\n')) piece.remove_suffix(1);
+  const size_t before = batch->lines.size();
   format_ == Format::kLines ? void(batch->lines += piece)
                             : AppendUnparsed(text::RepairUtf8(piece), "a part of a line of over 1 MiB", batch);
+  AddFields(before, batch);
   EndRecord(batch);
+}
+
+void RecordSplitter::AddFields(size_t record_begin, Batch* batch) const {
+  if (added_fields_.empty() || format_ == Format::kLines) return;
+  const size_t inside = batch->lines.find('{', record_begin) + 1;
+  const bool is_empty = batch->lines[batch->lines.find_first_not_of(" \t\r", inside)] == '}';
+  batch->lines.insert(inside, is_empty ? added_fields_ : added_fields_ + ",");
 }
 
 void RecordSplitter::Add(std::string_view record, Batch* batch) {
@@ -154,7 +164,9 @@ void RecordSplitter::Add(std::string_view record, Batch* batch) {
   }
   // Only JSON, which is sent as it came, can have line ends in it: between its values, where they mean nothing.
   for (size_t at = before; (at = batch->lines.find('\n', at)) != std::string::npos;) batch->lines[at] = ' ';
-  if (batch->lines.size() > before) EndRecord(batch);
+  if (batch->lines.size() == before) return;
+  AddFields(before, batch);
+  EndRecord(batch);
 }
 
 Status RecordSplitter::Convert(std::string_view record, std::string* out) {
@@ -164,6 +176,9 @@ Status RecordSplitter::Convert(std::string_view record, std::string* out) {
     case Format::kAccessLog: return ConvertAccessLog(Trimmed(record), out);
     case Format::kSyslog: return ConvertSyslog(record, out);
     case Format::kCsv: return ConvertRow(record, out);
+    case Format::kMultiline:
+    case Format::kCri:
+    case Format::kDocker: return ConvertJoined(format_, record, out);
     case Format::kLines: break;
   }
   return Internal("lines are not converted");
@@ -260,7 +275,8 @@ void RecordSplitter::Load(ByteReader& in) {
 
 Format GuessFormat(std::string_view text) {
   // CSV is last: many lines of prose have a comma.
-  for (const Format format : {Format::kJson, Format::kAccessLog, Format::kSyslog, Format::kLogfmt, Format::kCsv}) {
+  for (const Format format :
+       {Format::kDocker, Format::kCri, Format::kJson, Format::kAccessLog, Format::kSyslog, Format::kLogfmt, Format::kCsv}) {
     if (format == Format::kCsv && !BeginsWithHeader(text)) continue;
     Batch batch;
     RecordSplitter(format).Cut(text, true, &batch);

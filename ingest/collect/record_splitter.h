@@ -13,6 +13,7 @@
 #include "common/base/byte_codec.h"
 #include "common/text/csv_record.h"
 #include "ingest/collect/format.h"
+#include "ingest/collect/joined_lines.h"
 
 namespace tusk::collect {
 
@@ -41,7 +42,11 @@ class RecordSplitter {
 
   // Takes whole records from the front of `text` until the batch is full, and answers how many bytes they had. `is_end`: no more
   // will come, so the last needs no line end.
-  size_t Cut(std::string_view text, bool is_end, Batch* batch);
+  // `is_quiet`: a record of several lines waits for no further line.
+  size_t Cut(std::string_view text, bool is_end, Batch* batch, bool is_quiet = false);
+  void set_record_start(StartsRecord starts) { starts_ = std::move(starts); }
+  // Each record that is an object gets these members, which are JSON text without braces.
+  void set_added_fields(std::string members) { added_fields_ = std::move(members); }
   // One record, whatever line ends it has inside.
   void Add(std::string_view record, Batch* batch);
 
@@ -53,15 +58,18 @@ class RecordSplitter {
   void Load(ByteReader& in);
 
  private:
-  size_t RecordBytes(std::string_view text, bool is_end) const;  // with its line end; 0: it is not whole yet
+  size_t RecordBytes(std::string_view text, bool is_end, bool is_quiet) const;  // with its line end; 0: it is not whole yet
   text::CsvDialect DialectOf(std::string_view row) const;
   bool IsNewHeader(std::string_view row) const;
   void AddPiece(std::string_view piece, Batch* batch) const;
+  void AddFields(size_t record_begin, Batch* batch) const;
   Status Convert(std::string_view record, std::string* out);
   Status ConvertRow(std::string_view row, std::string* out);
 
   Format format_;
   std::vector<std::string> columns_;
+  StartsRecord starts_;
+  std::string added_fields_;
   char separator_ = 0;         // 0: not known yet
   bool trims_spaces_ = false;  // The header has a space after each separator.
   bool in_long_line_ = false;

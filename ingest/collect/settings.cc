@@ -147,6 +147,13 @@ class SettingsParser {
       TUSK_ASSIGN(const std::vector<std::string> columns, TextsOf(entry));
       if (columns.size() > kMaxFields) return InvalidArgument("wants at most " + std::to_string(kMaxFields) + " names");
       for (const std::string& column : columns) AddUniqueName(column, &flow.columns);
+    } else if (key == "record_start") {
+      TUSK_ASSIGN(const std::string pattern, TextOf(entry));
+      TUSK_ASSIGN(flow.record_start, MatchRecordStart(pattern));
+    } else if (key == "file_field") {
+      TUSK_ASSIGN(flow.file_field, TextOf(entry));
+    } else if (key == "host_field") {
+      TUSK_ASSIGN(flow.host_field, TextOf(entry));
     } else if (key == "decimal") {
       TUSK_ASSIGN(const std::string mark, TextOf(entry));
       if (mark != "point" && mark != "comma") return InvalidArgument(R"(wants "point" or "comma")");
@@ -172,7 +179,8 @@ class SettingsParser {
       TUSK_ASSIGN(flow.spool_bytes, BytesOf(entry));
     } else {
       return Unknown(key, {"files", "journal", "syslog", "stdin", "whole_files", "format", "columns", "decimal", "dates", "to",
-                           "table", "ignore_unknown_fields", "roll_bytes", "roll_interval", "spool_bytes"});
+                           "table", "ignore_unknown_fields", "roll_bytes", "roll_interval", "spool_bytes", "record_start",
+                           "file_field", "host_field"});
     }
     return OkStatus();
   }
@@ -194,6 +202,11 @@ class SettingsParser {
     if (!flow.columns.empty() && flow.format != Format::kCsv) return InvalidArgument("has columns, which need format = \"csv\"");
     if (flow.spelling != text::Spelling{} && (flow.format != Format::kCsv || flow.table.empty()))
       return InvalidArgument("has decimal or dates, which need format = \"csv\" and a table");
+    if (flow.record_start && flow.format != Format::kMultiline)
+      return InvalidArgument("has record_start, which needs format = \"multiline\"");
+    if (JoinsLines(flow.format) && flow.source != kFiles) return InvalidArgument("has a format that needs `files` as its source");
+    if ((!flow.file_field.empty() || !flow.host_field.empty()) && (flow.source != kFiles || flow.format == Format::kLines))
+      return InvalidArgument("has file_field or host_field, which need `files` and a format with fields, such as multiline");
     if (flow.whole_files && flow.source != kFiles) return InvalidArgument("has whole_files, but reads no files");
     return OkStatus();
   }

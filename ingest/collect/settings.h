@@ -12,6 +12,7 @@
 #include "common/net/endpoint.h"
 #include "common/text/value_format.h"
 #include "ingest/collect/format.h"
+#include "ingest/collect/joined_lines.h"
 
 namespace tusk::collect {
 
@@ -25,6 +26,9 @@ struct FlowSettings {
   net::Endpoint syslog;
   Format format = Format::kLines;
   std::vector<std::string> columns;
+  StartsRecord record_start{};
+  // The names of the fields that get the path of the file and the name of this machine, if any.
+  std::string file_field{}, host_field{};
   text::Spelling spelling{};  // of the numbers and dates of CSV that goes into a table
   std::string to;             // a folder of the DFS, with %Y, %m, %d, %H, %M
   std::string table;          // instead

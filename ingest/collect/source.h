@@ -35,6 +35,7 @@ struct SourceOptions {
   std::string position;  // empty: the beginning
   bool once = false;     // it ends with what is there
   WarningHandler warn;
+  std::string host{};
 };
 
 // kInvalidArgument: the position is one of another kind of source.

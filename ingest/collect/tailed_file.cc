@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <cstdlib>
 
+#include "common/base/json_text.h"
 #include "common/base/try.h"
 #include "common/storage/crc32c.h"
 
@@ -18,6 +19,13 @@ constexpr std::chrono::milliseconds kLetGoAfter = std::chrono::minutes(1);  // a
 // A time in the future is that of another clock, or of one that was set back.
 int64_t SilentMs(const FileStamp& stamp, const Clock& clock) {
   return std::abs(clock.WallMillis() - stamp.modified_ns / 1'000'000);
+}
+
+std::string AddedFields(const SourceOptions& options, const std::string& path) {
+  std::string members;
+  if (!options.flow.file_field.empty()) members = QuoteJson(options.flow.file_field) + ":" + QuoteJson(path);
+  if (options.flow.host_field.empty()) return members;
+  return members + (members.empty() ? "" : ",") + QuoteJson(options.flow.host_field) + ":" + QuoteJson(options.host);
 }
 
 }  // namespace
@@ -103,6 +111,10 @@ Status TailedFile::ReadOn(Batch* batch, std::string* buffer) {
   TUSK_TRY(Open());
   TUSK_ASSIGN(const FileStamp stamp, text_->Stamp());
   const bool is_finished = IsFinished(stamp);
+  if (stamp != done_) {
+    splitter_.set_record_start(options_.flow.record_start);
+    splitter_.set_added_fields(AddedFields(options_, path_));
+  }
   while (stamp != done_ && !batch->full()) {
     has_more_ = false;
     TUSK_TRY(ReadPart(stamp, is_finished, batch, buffer));
@@ -125,7 +137,8 @@ Status TailedFile::ReadPart(const FileStamp& stamp, bool is_finished, Batch* bat
   const std::string_view text = std::string_view(*buffer).substr(known);
   const bool is_last = text.size() < kEnoughToSplit;
   const Status end = is_last && is_finished ? text_->CheckEnd() : OkStatus();
-  const size_t used = splitter_.Cut(text, is_last && is_finished && end.ok(), batch);
+  const size_t used =
+      splitter_.Cut(text, is_last && is_finished && end.ok(), batch, is_last && (options_.once || IsQuiet(stamp, clock_)));
   offset_ += used;
   tail_crc_ = storage::Crc32c(text.data() + used - tail_bytes(), tail_bytes());
   has_more_ = !is_last || batch->full();

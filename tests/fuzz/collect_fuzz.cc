@@ -19,6 +19,7 @@ std::vector<std::string> Seeds() {
           "\xEF\xBB\xBFTitle\nid;name;id\n1;\"a;\"\"b\"\"\nc\";3\nsep=,\n",
           "58 <165>1 2026-12-25T18:04:05Z db1 shop 812 - [a k=\"]\"] works<34>Dec  5 22:14:15 db1 su[77]: failed\n",
           "spool = 's'\nhttp = 'a:1'\n[flows.a]\nfiles = ['a']\nformat = 'csv'\ncolumns = ['x']\nto = '/%Y'\nroll_bytes = '1m'\n",
+          "1T stdout P a\n2T stdout F b\n\tat c\n{\"log\":\"a\",\"stream\":\"stdout\",\"time\":\"1T\"}\n",
           EncodeSpoolState({7, 3, {{2, "/logs/a.log", 1, 100, false}}, "journal s=1"}),
           EncodeTableProgress({"table-07-02.log", "t/streams/1", 100, -3, {120, 300}, 40}),
           std::string("\7files 1\1a\1\2\3\4\5\1h\6\0\0\0\0", 22)};
@@ -36,8 +37,8 @@ std::string CutInPieces(Format format, std::string_view text, size_t segment) {
 }
 
 void CheckFormats(std::string_view text) {
-  for (const Format format :
-       {Format::kLines, Format::kJson, Format::kLogfmt, Format::kAccessLog, Format::kCsv, Format::kSyslog}) {
+  for (const Format format : {Format::kLines, Format::kJson, Format::kLogfmt, Format::kAccessLog, Format::kCsv, Format::kSyslog,
+                              Format::kMultiline, Format::kCri, Format::kDocker}) {
     const std::string lines = CutInPieces(format, text, text.size() + 1);
     CHECK(lines == CutInPieces(format, text, 7 + text.size() / 16)) << NameOf(format) << " depends on how the bytes arrive";
     for (std::string_view rest = lines; format != Format::kLines && !rest.empty(); rest.remove_prefix(rest.find('\n') + 1)) {

@@ -168,6 +168,23 @@ TEST(FileSource, GoesOnInACopyThatXzHasMade) {
   EXPECT_EQ(logs.Read(), "two\n");
 }
 
+TEST(FileSource, SendsAStackTraceAsOneRecordWithItsFileFromAnyDepth) {
+  Logs logs("**/*.log");
+  logs.flow.format = Format::kMultiline;
+  logs.flow.record_start = *MatchRecordStart("^[0-9]");
+  logs.flow.file_field = "file";
+  std::filesystem::create_directories(logs.Path("a/b"));
+  logs.Append("a/b/app.log", "1 failed\nError: x\n");
+  EXPECT_EQ(logs.Read(), "");
+  logs.Kill();
+  logs.Append("a/b/app.log", "\tat Main\n2 done\n");
+  const std::string file = "{\"file\":\"" + logs.Path("a/b/app.log") + "\",";
+  EXPECT_EQ(logs.Read(), file + R"("message":"1 failed\nError: x\n\tat Main"})"
+                                "\n");
+  logs.clock.Advance(std::chrono::seconds(5));
+  EXPECT_EQ(logs.Read(), file + "\"message\":\"2 done\"}\n");
+}
+
 TEST(FileSource, TellsFilesApartThatBeginAlike) {
   Logs logs("*");
   const std::string banner = std::string(2000, '#') + "\n";

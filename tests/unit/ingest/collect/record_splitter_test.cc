@@ -155,6 +155,18 @@ TEST(Csv, KeepsItsHeaderInAnotherSplitter) {
   EXPECT_EQ(batch.lines, "{\"a\":\"1,5,0\",\"b\":\"2\"}\n");
 }
 
+TEST(RecordSplitter, JoinsThePartialLinesOfContainers) {
+  const std::string joined = R"({"time":"1T","stream":"stdout","message":"one two"})"
+                             "\n";
+  EXPECT_EQ(Sent(Format::kCri, "1T stdout P one \n2T stdout F two\n"), joined);
+  EXPECT_EQ(Sent(Format::kDocker, R"({"log":"one ","stream":"stdout","time":"1T"})"
+                                  "\n"
+                                  R"({"log":"two\n","stream":"stdout","time":"2T"})"
+                                  "\n"),
+            joined);
+  EXPECT_THAT(Sent(Format::kCri, "1T stdout P one\n2T stderr F two\n"), HasSubstr(R"("one","partial":true})"));
+}
+
 TEST(GuessFormat, TakesTheOneOfMostLines) {
   EXPECT_EQ(GuessFormat("{\"a\":1}\n{\"a\":2}\noops\n"), Format::kJson);
   EXPECT_EQ(GuessFormat("a - - [05/Dec/2026:18:04:05 +0100] \"GET /?a=b HTTP/1.1\" 200 1\n"), Format::kAccessLog);
