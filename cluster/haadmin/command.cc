@@ -223,7 +223,7 @@ void AddHaVerbs(CLI::App& app, HaFlags& flags, HaVerb* chosen) {
     return command;
   };
   const auto manual = [](CLI::App* command) {
-    command->add_flag("--forcemanual", "As in HDFS; changes nothing, because a manual transition is always safe");
+    command->add_flag("--forcemanual")->description("As in HDFS; changes nothing, because a manual transition is always safe");
   };
   CLI::App* const status = verb(app, "status", "Who is active, since when and why, and what is wrong; exit code 4 if anything is",
                                 &HaAdmin::ShowStatus);
