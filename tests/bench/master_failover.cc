@@ -36,6 +36,12 @@ void PrintPercentiles(const std::string& what, std::vector<double> millis) {
   std::fflush(stdout);
 }
 
+rpc::Client::Options QuickReconnects() {
+  rpc::Client::Options options;
+  options.backoff_max = options.breaker_open = std::chrono::milliseconds(10);
+  return options;
+}
+
 class FailoverBench {
  public:
   FailoverBench(std::string directory, std::shared_ptr<dfs::FileSystem> fs, std::vector<net::Endpoint> namenodes)
@@ -43,7 +49,7 @@ class FailoverBench {
         fs_(std::move(fs)),
         namenodes_(std::move(namenodes)),
         loop_("bench"),
-        client_(loop_, {.backoff_max = std::chrono::milliseconds(10), .breaker_open = std::chrono::milliseconds(10)}) {}
+        client_(loop_, QuickReconnects()) {}
   ~FailoverBench() { client_.Stop(); }
 
   Status Kill(const std::string& role, int count) {
