@@ -71,6 +71,8 @@ Status AssignedSplits::FindAgain(const BatchInput& input) {
     if (graph_.groups().Has(one.group) && !mine_.contains(one.name) && then != input.behind.end())
       Add(one, {.awaits_listing = then->second.awaits_listing}, true);
   }
+  // As in Find: the other tasks would wait for one without splits.
+  if (mine_.empty()) advance_({kMinTime, true});
   return OkStatus();
 }
 
