@@ -35,7 +35,14 @@ TEST(Jobs, ALostTaskTrackerCostsTimeNotOutput) {
   const auto result = run.get();
   ASSERT_EQ(result.exit_code, 0) << result.text;
   EXPECT_TRUE(CountsThe(cluster.ReadOutput("/out"), 200'000));
-  EXPECT_EQ(cluster.Newest().failed_attempts, 0u);
+  // Reducers may miss a map's output before the JobTracker misses its TaskTracker. No other attempt may count as failed.
+  const auto attempts = cluster.client().Attempts(cluster.Newest().id);
+  ASSERT_TRUE(attempts.ok()) << attempts.status();
+  const auto is_unfetched = [](const AttemptInfo& attempt) {
+    return attempt.state == "FAILED" && attempt.tracker == "tracker1" &&
+           attempt.message.find("could not be fetched") != std::string::npos;
+  };
+  EXPECT_EQ(cluster.Newest().failed_attempts, std::ranges::count_if(*attempts, is_unfetched));
 }
 
 TEST(Jobs, ARestartedJobTrackerRunsNothingTwice) {
