@@ -150,7 +150,7 @@ void NameNodeLinks::ToJson(JsonWriter& json) const {
   json.Array("namenodes", Active(), [&](NameNodeLink* link) {
     const Status status = link->state().status;
     json.Object("address", link->endpoint().ToString(), "leads", link == leader, "undelivered_events", link->events().size(),
-                "state", status.ok() ? "in service" : status.message());
+                "contact", status.ok() ? "ok" : status.message());
   });
 }
 
