@@ -24,6 +24,7 @@ class Broker:
             "node.id=1\n"
             f"controller.quorum.voters=1@{host}:9093\n"
             f"listeners=PLAINTEXT://{host}:9092,CONTROLLER://{host}:9093,SASL_PLAINTEXT://{host}:9094\n"
+            "listener.security.protocol.map=PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT,SASL_PLAINTEXT:SASL_PLAINTEXT\n"
             "sasl.enabled.mechanisms=PLAIN\n"
             "listener.name.sasl_plaintext.plain.sasl.jaas.config="
             'org.apache.kafka.common.security.plain.PlainLoginModule required user_tusk="right";\n'
