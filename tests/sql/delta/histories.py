@@ -14,7 +14,7 @@ COMBINATIONS = ["", "feed", "vectors", "mapping", "vectors,feed", "vectors,feed,
 class History:
     def __init__(self, rng: random.Random, table: Table, features: str, tusk: Tusk, others: list[Deltalake | Spark]):
         self.rng, self.table, self.features, self.tusk, self.others = rng, table, features, tusk, others
-        self.generator = Generator(rng)
+        self.generator = Generator(rng, with_spark=any(isinstance(engine, Spark) for engine in others))
         self.model: Model = {}
         self.log: list[str] = []
 
