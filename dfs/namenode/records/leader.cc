@@ -22,7 +22,7 @@ std::optional<LeaderRecord> DecodeLeader(std::string_view bytes) {
   record.is_new = is_new == 1;
   record.keep_answers_until_ms = in.Signed();
   if (is_new > 1) return std::nullopt;
-  return IfWhole(in, std::move(record));
+  return IfWhole(in, record);
 }
 
 }  // namespace tusk::dfs::namenode
