@@ -58,10 +58,11 @@ class Shell:
     def processes(self) -> list[int]:
         """All that the page has started, which are those in its network namespace."""
         found = []
-        for link in Path("/proc").glob("[0-9]*/ns/net"):
+        # Path.glob would fail on a process that ends meanwhile.
+        for pid in filter(str.isdigit, os.listdir("/proc")):
             with contextlib.suppress(OSError):
-                if os.readlink(link) == self.network:
-                    found.append(int(link.parts[2]))
+                if os.readlink(f"/proc/{pid}/ns/net") == self.network:
+                    found.append(int(pid))
         return found
 
     def close(self) -> None:
