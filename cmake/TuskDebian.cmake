@@ -29,7 +29,7 @@ set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS_PRIVATE_DIRS ${CMAKE_SOURCE_DIR}/build/duckdb
 set(CPACK_DEBIAN_TUSK_PACKAGE_DEPENDS "adduser, tzdata")
 # Loaded if it is there (common/net/wide_aes.h).
 set(CPACK_DEBIAN_TUSK_PACKAGE_RECOMMENDS libipsec-mb1)
-set(CPACK_DEBIAN_TUSK_PACKAGE_SUGGESTS "fuse3, tusk-dev, tusk-hadoop, tusk-monitoring")
+set(CPACK_DEBIAN_TUSK_PACKAGE_SUGGESTS "fuse3, libpq5, tusk-dev, tusk-hadoop, tusk-monitoring")
 set(CPACK_DEBIAN_TUSK_PACKAGE_CONTROL_EXTRA ${debian}/postinst ${debian}/prerm ${debian}/postrm ${debian}/conffiles ${debian}/shlibs ${debian}/triggers)
 set(CPACK_DEBIAN_TUSK_DESCRIPTION "distributed file system, MapReduce, streams, SQL and coordination
 One program with the daemons and the commands of a cluster. It does what

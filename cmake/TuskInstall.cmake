@@ -45,7 +45,7 @@ endif()
 file(GLOB tusk_stream_headers RELATIVE ${CMAKE_SOURCE_DIR} mapreduce/datastream/*.h mapreduce/datastream/operators/*.h)
 list(APPEND tusk_headers ${tusk_stream_headers}
   mapreduce/datastream/connectors/avro.h mapreduce/datastream/connectors/collection.h mapreduce/datastream/connectors/folder_source.h mapreduce/datastream/connectors/generator.h
-  mapreduce/datastream/connectors/kafka.h mapreduce/datastream/connectors/sinks.h mapreduce/datastream/connectors/socket_source.h
+  mapreduce/datastream/connectors/kafka.h mapreduce/datastream/connectors/postgres.h mapreduce/datastream/connectors/sinks.h mapreduce/datastream/connectors/socket_source.h
   mapreduce/datastream/runtime/driver.h mapreduce/datastream/checkpoint/log_record.h mapreduce/datastream/checkpoint/match_operators.h
   mapreduce/datastream/checkpoint/operator_names.h mapreduce/datastream/checkpoint/output_files.h mapreduce/datastream/checkpoint/progress_log.h
   mapreduce/datastream/checkpoint/poison_isolation.h mapreduce/datastream/checkpoint/state_image.h mapreduce/datastream/checkpoint/stream_files.h

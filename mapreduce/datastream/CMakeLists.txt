@@ -66,6 +66,9 @@ tusk_library(mapreduce_datastream
     connectors/file_tree.cc
     connectors/folder_source.cc
     connectors/http_sink.cc
+    connectors/postgres_connection.cc
+    connectors/postgres_sink.cc
+    connectors/postgres_statements.cc
     connectors/program_files.cc
     connectors/sinks.cc
     connectors/socket_source.cc

@@ -13,6 +13,7 @@
 #include "mapreduce/datastream/connectors/folder_source.h"
 #include "mapreduce/datastream/connectors/generator.h"
 #include "mapreduce/datastream/connectors/kafka.h"
+#include "mapreduce/datastream/connectors/postgres.h"
 #include "mapreduce/datastream/connectors/sinks.h"
 #include "mapreduce/datastream/connectors/socket_source.h"
 #include "mapreduce/datastream/python_function.h"

@@ -174,6 +174,7 @@ class Stream {
   template <class Output = OutputSpec, class Append = AsText>
   void To(Output output, Append append = {}) const {
     const Origin<T> end = End();
+    if constexpr (requires { output.template Bind<T>(); }) output.template Bind<T>();
     if constexpr (requires { append.CheckOutput(output); }) end.graph->Refuse(append.CheckOutput(output));
     if constexpr (requires { append.template Head<T>(); }) {
       if (output.kind == "files") output.options["head"] = append.template Head<T>();

@@ -48,3 +48,6 @@ set_tests_properties(stream_crash_matrix PROPERTIES LABELS chaos TIMEOUT 600)
 add_test(NAME stream_compile_errors
   COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/compile_errors.py ${CMAKE_CXX_COMPILER} -std=c++20 -I${CMAKE_SOURCE_DIR})
 set_tests_properties(stream_compile_errors PROPERTIES LABELS integration TIMEOUT 600)
+
+# For tests/stream_sinks/run.
+tusk_binary(stream_postgres_rows SOURCES postgres_rows.cc DEPS tusk::mapreduce_datastream)

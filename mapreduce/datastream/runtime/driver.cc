@@ -70,6 +70,7 @@ Result<std::unique_ptr<Driver>> Driver::Begin(StreamFiles* files, TaskGroup* tas
   driver->noted_ = recovered.unpublished.empty();
   for (const LogCommit& commit : recovered.unpublished) TUSK_TRY(driver->Publish(commit));
   TUSK_TRY(driver->Sync());
+  for (auto& [node, sink] : driver->sinks_) TUSK_TRY(sink->BeginNewBatches(node));
   TUSK_TRY(driver->PlaceOutputs());
   driver->isolation_ = recovered.last_try.hunt;
   if (recovered.last_try.running) {

@@ -30,6 +30,8 @@ class ExternalSink {
   virtual Status Take(uint64_t batch, const OutputPart& part) = 0;
   // Of those that work beside the stream: until all that they took has arrived.
   virtual Status Settle() { return OkStatus(); }
+  // Called once, when the sink has taken all that earlier drivers committed, and before this driver commits a batch.
+  virtual Status BeginNewBatches(uint32_t /*output*/) { return OkStatus(); }
   // Whoever tries again says why, so that `tusk stream why-stuck` can, and ok when it is over. From any thread.
   std::function<void(const Status& why)> tell_waiting = [](const Status&) {};
   // A sink calls this for a record that it will never take, from any thread. `index` is the record's position in its part. If
