@@ -28,6 +28,7 @@ tusk_library(mapreduce_datastream_core
     checkpoint/savepoint.cc
     checkpoint/snapshot_names.cc
     checkpoint/state_image.cc
+    checkpoint/widening.cc
     connectors/kafka_message.cc
     connectors/kafka_positions.cc
     operators/watermark_merger.cc

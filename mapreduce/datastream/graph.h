@@ -91,6 +91,8 @@ class Node {
   virtual void UseLayout() {}
 
   StateLayout layout{};
+  // The bytes that precede the accumulator in the value of a state entry.
+  size_t accumulator_offset = 0;
   // Replaces the names of types() in the log, for operators whose record types are known only at run time.
   std::string type_text{};
 

@@ -5,6 +5,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <tuple>
@@ -33,6 +34,17 @@ struct StateDescriptor {
   bool operator==(const StateDescriptor&) const = default;
 };
 
+// A type with narrower numbers, which a state had before the program was changed: checkpoint/widening.h.
+struct EarlierType {
+  static constexpr int64_t kAccumulator = -1;
+  // The section of the state, or kAccumulator.
+  int64_t section = 0;
+  std::string type{};
+  // The commits and the snapshots up to this batch have the type.
+  uint64_t last_batch = UINT64_MAX;
+  bool operator==(const EarlierType&) const = default;
+};
+
 struct StateLayout {
   std::string key{};
   // What gives the state its meaning, such as "tumbling windows of 60000 ms". It must not change.
@@ -43,6 +55,8 @@ struct StateLayout {
   std::vector<StateDescriptor> states{};
   // No state has ever had this section or a higher one.
   int64_t next_section = 0;
+  // The oldest come first.
+  std::vector<EarlierType> earlier_types{};
 
   // True for operators without state, and for all operators in the logs of earlier releases.
   bool empty() const { return key.empty() && definition.empty() && accumulator.empty() && states.empty(); }
@@ -73,6 +87,10 @@ struct Describe<std::pair<A, B>> : Describe<std::tuple<A, B>> {};
 template <class T>
 struct Describe<std::vector<T>> {
   static std::string Text() { return "[" + StoredType<T>() + "]"; }
+};
+template <class T>
+struct Describe<std::optional<T>> {
+  static std::string Text() { return "optional " + StoredType<T>(); }
 };
 template <class T>
 struct Describe<mr::Descending<T>> {

@@ -22,7 +22,8 @@ void DefinePostgresRows(Environment& env) {
   const GeneratorOptions options{.count = std::stoull(argument("COUNT")), .rate = std::stod(argument("rate")), .splits = 1};
   const auto numbers = env.From(Generated<int64_t>([](uint64_t number) { return static_cast<int64_t>(number); }, options));
   const auto row_of = [nul_at = argument("nul-at")](int64_t id) {
-    const std::optional<std::string> notes[] = {std::nullopt, "", "'); DROP TABLE numbers; --", "a,\"b\"\r\n\\.\n\\N $1", " \u00e9\u4e0a "};
+    const std::optional<std::string> notes[] = {std::nullopt, "", "'); DROP TABLE numbers; --", "a,\"b\"\r\n\\.\n\\N $1",
+                                                " \u00e9\u4e0a "};
     const std::chrono::milliseconds since_1970(id * 1001 - 5000);
     return NumberRow{id, std::to_string(id) == nul_at ? std::string("a\0b", 3) : notes[id % 5], static_cast<double>(id) / 2,
                      id % 2 == 0, decltype(NumberRow::at)(since_1970)};

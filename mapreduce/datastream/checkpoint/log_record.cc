@@ -46,6 +46,8 @@ void Encode(const LogHead& head, ByteWriter* out) {
   // A savepoint of an earlier release's stream stays readable for that release.
   if (std::ranges::all_of(head.operators, [](const OperatorName& one) { return one.layout == StateLayout{}; })) return;
   for (const OperatorName& one : head.operators) PutLayout(one.layout, out);
+  if (std::ranges::all_of(head.operators, [](const OperatorName& one) { return one.layout.earlier_types.empty(); })) return;
+  for (const OperatorName& one : head.operators) PutEarlierTypes(one.layout, out);
 }
 void Encode(const LogCommit& commit, ByteWriter* out) {
   out->Number(static_cast<uint64_t>(RecordKind::kCommit));
@@ -99,6 +101,8 @@ LogHead DecodeHead(ByteReader* in) {
   }
   if (in->AtEnd()) return head;
   for (OperatorName& one : head.operators) one.layout = GetLayout(in);
+  if (in->AtEnd()) return head;
+  for (OperatorName& one : head.operators) GetEarlierTypes(in, &one.layout);
   return head;
 }
 LogCommit DecodeCommit(ByteReader* in) {
@@ -163,6 +167,21 @@ StateLayout GetLayout(ByteReader* in) {
     state.section = in->Signed();
   }
   return layout;
+}
+
+void PutEarlierTypes(const StateLayout& layout, ByteWriter* out) {
+  out->Number(layout.earlier_types.size());
+  for (const EarlierType& earlier : layout.earlier_types)
+    out->Signed(earlier.section), out->Text(earlier.type), out->Number(earlier.last_batch);
+}
+
+void GetEarlierTypes(ByteReader* in, StateLayout* layout) {
+  for (uint64_t left = BoundedCount(in); left > 0 && in->ok(); --left) {
+    EarlierType& earlier = layout->earlier_types.emplace_back();
+    earlier.section = in->Signed();
+    earlier.type = in->Text();
+    earlier.last_batch = in->Number();
+  }
 }
 
 void AppendRecord(const LogRecord& record, std::string* out) {

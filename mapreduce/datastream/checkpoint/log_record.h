@@ -78,6 +78,8 @@ void AppendRecord(const LogRecord& record, std::string* out);
 // The form of a layout in a head, and in the messages between tasks.
 void PutLayout(const StateLayout& layout, ByteWriter* out);
 StateLayout GetLayout(ByteReader* in);
+void PutEarlierTypes(const StateLayout& layout, ByteWriter* out);
+void GetEarlierTypes(ByteReader* in, StateLayout* layout);
 
 class LogReader {
  public:

@@ -4,6 +4,7 @@
 #include <functional>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 
 #include "mapreduce/datastream/checkpoint/match_states.h"
@@ -21,6 +22,31 @@ std::string Text(const OperatorName& one) {
 }
 
 size_t Mixed(size_t hash, size_t more) { return (hash ^ more) * 0x9e3779b97f4a7c15 + (hash >> 29); }
+
+// Returns the name of a type with the same word in place of each number type.
+std::string WithoutNumberTypes(std::string_view type) {
+  static const std::set<std::string_view> kWords = {"signed", "unsigned", "char", "short", "int", "long", "float", "double"};
+  std::string text;
+  while (!type.empty()) {
+    const std::string_view word = type.substr(0, std::max<size_t>(1, type.find_first_of(" ,<>")));
+    if (!kWords.contains(word)) {
+      text += word;
+    } else if (text.ends_with("# ")) {
+      text.pop_back();
+    } else {
+      text += '#';
+    }
+    type.remove_prefix(word.size());
+  }
+  return text;
+}
+
+std::vector<OperatorName> WithoutNumberTypes(std::vector<OperatorName> operators) {
+  for (OperatorName& one : operators) {
+    if (one.name != "output") one.type = WithoutNumberTypes(one.type);
+  }
+  return operators;
+}
 
 enum class Around : uint8_t { kAll, kBehind, kBefore };
 
@@ -97,6 +123,7 @@ class Matching {
     MatchAlike(before, now, 0, 1);
     // Several that nothing tells apart keep their order.
     MatchAlike(before, now, 0, before_.size());
+    MatchOtherNumberTypes();
     // An output that goes elsewhere now.
     MatchOnlyOutput();
   }
@@ -120,6 +147,20 @@ class Matching {
     for (const auto& [look, both] : alike) {
       if (both.first.size() != both.second.size() || both.first.size() > most) continue;
       for (size_t i = 0; i < both.first.size(); ++i) Match(both.first[i], both.second[i]);
+    }
+  }
+  // A wider state usually makes the results wider too. Such an operator is matched only if it can read the state.
+  void MatchOtherNumberTypes() {
+    const std::vector<std::optional<size_t>> certain = old_of_;
+    const OperatorSignatures before(WithoutNumberTypes(before_), Around::kAll), now(WithoutNumberTypes(now_), Around::kAll);
+    for (size_t round = kMaxRounds; round-- > 0;) MatchAlike(before, now, round, 1);
+    for (size_t i = 0; i < now_.size(); ++i) {
+      if (certain[i] || !old_of_[i]) continue;
+      // Earlier releases recorded no layouts, so nothing says what their operators store.
+      const StateLayout& stored = before_[*old_of_[i]].layout;
+      if (stored.empty() ? now_[i].layout.empty() : MatchStates(stored, now_[i].layout, LostState::kRefused).ok()) continue;
+      taken_[*old_of_[i]] = false;
+      old_of_[i].reset();
     }
   }
   void MatchOnlyOutput() {

@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "common/base/try.h"
+#include "mapreduce/datastream/checkpoint/widening.h"
 
 namespace tusk::stream {
 namespace {
@@ -13,6 +14,21 @@ constexpr int64_t kNoSection = -1;
 
 std::string NameOfState(const StateDescriptor& state) {
   return state.name.empty() ? "an unnamed " + state.type : "the state \"" + state.name + "\"";
+}
+
+bool CanRead(const std::string& stored_type, const std::string& type) {
+  return stored_type == type || Widening::Between(stored_type, type).has_value();
+}
+
+// Adds the types that the stored entries have, where these differ from the types of `matched`.
+void AddEarlierTypes(const StateLayout& before, StateLayout* matched) {
+  matched->earlier_types = before.earlier_types;
+  if (before.accumulator != matched->accumulator)
+    matched->earlier_types.push_back({EarlierType::kAccumulator, before.accumulator});
+  for (const StateDescriptor& state : matched->states) {
+    const auto old = std::ranges::find(before.states, state.section, &StateDescriptor::section);
+    if (old != before.states.end() && old->type != state.type) matched->earlier_types.push_back({state.section, old->type});
+  }
 }
 
 Status CheckSameDefinition(const StateLayout& before, const StateLayout& now) {
@@ -24,7 +40,7 @@ Status CheckSameDefinition(const StateLayout& before, const StateLayout& now) {
     return changed("its state is that of ", before.definition.empty() ? "another kind of operator" : before.definition,
                    now.definition.empty() ? "another kind of operator" : now.definition);
   }
-  if (before.accumulator != now.accumulator)
+  if (!CanRead(before.accumulator, now.accumulator))
     return changed("its windows or keys each store ", before.accumulator, now.accumulator);
   if (now.lateness > before.lateness) {
     return changed("it has discarded windows after an allowed lateness of ", std::to_string(before.lateness) + " ms",
@@ -34,7 +50,7 @@ Status CheckSameDefinition(const StateLayout& before, const StateLayout& now) {
 }
 
 Status CheckSameState(const StateDescriptor& before, const StateDescriptor& now) {
-  if (before.type != now.type) {
+  if (!CanRead(before.type, now.type)) {
     return FailedPrecondition((before.name.empty() ? "an unnamed state" : NameOfState(before)) + " is stored as " + before.type +
                               ", and the program now has " + now.type);
   }
@@ -84,8 +100,8 @@ Status MatchUnnamedStates(const StateLayout& before, std::vector<StateDescriptor
     if (next.size() > old.size() && old[i]->type != next[i]->type) return unclear;
     TUSK_TRY(CheckSameState(*old[i], *next[i]));
     for (size_t j = 0; j < i; ++j) {
-      if (old[i]->type == old[j]->type && (old[i]->member < old[j]->member) != (next[i]->member < next[j]->member))
-        return unclear;
+      const bool could_be_swapped = CanRead(old[i]->type, next[j]->type) && CanRead(old[j]->type, next[i]->type);
+      if (could_be_swapped && (old[i]->member < old[j]->member) != (next[i]->member < next[j]->member)) return unclear;
     }
   }
   for (size_t i = 0; i < old.size(); ++i) next[i]->section = old[i]->section;
@@ -110,6 +126,7 @@ Result<StateLayout> MatchStates(const StateLayout& before, const StateLayout& no
   for (StateDescriptor& state : matched.states) {
     if (state.section == kNoSection) state.section = matched.next_section++;
   }
+  AddEarlierTypes(before, &matched);
   return matched;
 }
 

@@ -1,7 +1,7 @@
 // Decides whether an operator of a changed program can use the state of the operator that it replaces.
 //
 // States with a name are matched by their name, and may be added, removed and reordered. Unnamed states are matched by their
-// order, and only if no other reading of the change is plausible.
+// order, and only if no other reading of the change is plausible. A state or an accumulator may get wider numbers (widening.h).
 //
 // Errors: kFailedPrecondition says what has changed, and what to do.
 // Thread: pure functions.

@@ -90,13 +90,21 @@ Status ProgressLog::Begin(const std::vector<uint64_t>& before) {
 void ProgressLog::TakeProgram(const std::vector<OperatorName>& operators, const OperatorMatch& match) {
   numbers_ = match.numbers;
   head_.operators = Renumbered(operators, numbers_);
-  for (size_t i = 0; i < head_.operators.size(); ++i) head_.operators[i].layout = match.layouts[i];
+  std::vector<StateLayout> layouts = match.layouts;
+  for (size_t i = 0; i < head_.operators.size(); ++i) {
+    // All batches from here on have the program's own types. A later snapshot has converted all entries of an earlier type.
+    for (EarlierType& earlier : layouts[i].earlier_types)
+      earlier.last_batch = std::min(earlier.last_batch, recovered_.from.batch);
+    std::erase_if(layouts[i].earlier_types,
+                  [this](const EarlierType& earlier) { return earlier.last_batch < head_.snapshot_batch; });
+    head_.operators[i].layout = layouts[i];
+  }
   for (const OperatorName& one : head_.operators) head_.next_operator = std::max(head_.next_operator, one.number + 1);
   // What exchanges know, how far each task is, is told again in the first batch. That of another program would be taken for theirs.
   if (!match.same_program) head_.first_exchange += kMaxExchanges;
   recovered_.operators = head_.operators;
   recovered_.from.numbers = numbers_;
-  recovered_.from.layouts = match.layouts;
+  recovered_.from.layouts = std::move(layouts);
   recovered_.from.first_exchange = head_.first_exchange;
 }
 

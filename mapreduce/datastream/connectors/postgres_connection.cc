@@ -76,8 +76,14 @@ Result<std::unique_ptr<PostgresConnection>> PostgresConnection::Open(const std::
   }
   pq.conninfo_free(options);
   // The string overrides what stands before dbname. The timeouts end a wait for a machine that has vanished.
-  const char* const keywords[] = {"fallback_application_name", "connect_timeout", "keepalives_idle", "keepalives_interval",
-                                  "keepalives_count",          "tcp_user_timeout", "dbname",         "client_encoding",
+  const char* const keywords[] = {"fallback_application_name",
+                                  "connect_timeout",
+                                  "keepalives_idle",
+                                  "keepalives_interval",
+                                  "keepalives_count",
+                                  "tcp_user_timeout",
+                                  "dbname",
+                                  "client_encoding",
                                   nullptr};
   const char* const values[] = {"tusk stream", "10", "10", "5", "4", "30000", connection.c_str(), "UTF8", nullptr};
   std::unique_ptr<PostgresConnection> opened(new PostgresConnection(pq.connect(keywords, values, /*expand_dbname=*/1)));
@@ -92,8 +98,9 @@ Result<std::vector<std::string>> PostgresConnection::Run(const std::string& sql,
   std::vector<const char*> values;
   for (const PostgresValue& parameter : parameters) values.push_back(parameter ? parameter->c_str() : nullptr);
   const std::unique_ptr<void, void (*)(void*)> result(
-      values.empty() ? pq.exec(handle_, sql.c_str())
-                     : pq.exec_params(handle_, sql.c_str(), static_cast<int>(values.size()), nullptr, values.data(), nullptr, nullptr, 0),
+      values.empty()
+          ? pq.exec(handle_, sql.c_str())
+          : pq.exec_params(handle_, sql.c_str(), static_cast<int>(values.size()), nullptr, values.data(), nullptr, nullptr, 0),
       pq.clear);
   const int status = pq.result_status(result.get());
   if (status == Libpq::kCommandOk || status == Libpq::kTuplesOk) {

@@ -47,7 +47,8 @@ Result<std::string> PrepareProgressTable(PostgresConnection& server, const std::
   const Result<PostgresTableName> found = FindPostgresTable(server, name);
   if (found.ok()) return found->qualified;
   if (found.status().code() != Code::kNotFound) return found.status();
-  TUSK_ASSIGN(const auto quoted, server.Run("SELECT string_agg(quote_ident(part), '.') FROM unnest(parse_ident($1)) AS part", {name}));
+  TUSK_ASSIGN(const auto quoted,
+              server.Run("SELECT string_agg(quote_ident(part), '.') FROM unnest(parse_ident($1)) AS part", {name}));
   const auto created = server.Run("CREATE TABLE IF NOT EXISTS " + quoted.at(0) +
                                   " (sink text PRIMARY KEY, batch bigint NOT NULL, columns text NOT NULL)");
   if (!created.ok())

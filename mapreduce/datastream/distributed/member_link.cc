@@ -90,7 +90,7 @@ std::string Encode(const RestorePoint& from) {
   out.Number(from.batch), out.Number(from.snapshot_batch);
   Put(from.snapshots, &out), Put(from.logs, &out);
   out.Number(from.first_exchange), out.Number(from.layouts.size());
-  for (const StateLayout& layout : from.layouts) PutLayout(layout, &out);
+  for (const StateLayout& layout : from.layouts) PutLayout(layout, &out), PutEarlierTypes(layout, &out);
   for (const uint32_t number : from.numbers) out.Number(number);
   return out.Take();
 }
@@ -101,7 +101,8 @@ bool Decode(std::string_view bytes, RestorePoint* from) {
   from->snapshots = GetTexts(&in);
   from->logs = GetTexts(&in);
   from->first_exchange = static_cast<uint32_t>(in.Number());
-  for (uint64_t left = in.Number(); left > 0 && in.ok(); --left) from->layouts.push_back(GetLayout(&in));
+  for (uint64_t left = in.Number(); left > 0 && in.ok(); --left)
+    GetEarlierTypes(&in, &from->layouts.emplace_back(GetLayout(&in)));
   while (in.ok() && !in.AtEnd()) from->numbers.push_back(static_cast<uint32_t>(in.Number()));
   return in.ok();
 }

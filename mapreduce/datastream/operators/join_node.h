@@ -42,6 +42,7 @@ class WindowJoinNode final : public Node {
   WindowJoinNode(KeyOfL left_key, KeyOfR right_key, WindowShape shape, F f)
       : left_(this, std::move(left_key)), right_(this, std::move(right_key)), f_(std::move(f)), merger_(2), slices_(shape, {}) {
     layout = slices_.Layout(Clock::kEvents);
+    accumulator_offset = slices_.kRankBytes;
   }
   Emitter<Output> out;
   Emitter<L> late_left;

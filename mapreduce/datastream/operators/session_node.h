@@ -45,6 +45,7 @@ class SessionNode final : public Node, public Receiver<T> {
       : key_of_(std::move(key_of)), shape_(shape), gap_of_(std::move(gap_of)), aggregate_(std::move(aggregate)) {
     // A session stores its own bounds, so the gap may change.
     layout = {StoredType<Owned<K>>(), "sessions", StoredType<Accumulator>(), shape.lateness};
+    accumulator_offset = mr::ValueCodec<Window>::kFixedBytes;
   }
   Emitter<Output> out;
   Emitter<T> late;

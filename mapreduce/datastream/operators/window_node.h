@@ -35,6 +35,7 @@ class WindowNode final : public Node, public Receiver<T> {
   WindowNode(const Graph* graph, Clock clock, KeyOf key_of, WindowShape shape, A aggregate)
       : graph_(*graph), clock_(clock), key_of_(std::move(key_of)), aggregate_(aggregate), slices_(shape, std::move(aggregate)) {
     layout = slices_.Layout(clock);
+    accumulator_offset = slices_.kRankBytes;
   }
 
   Emitter<Output> out;

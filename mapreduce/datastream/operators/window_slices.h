@@ -83,6 +83,8 @@ class WindowSlices {
     const std::optional<Window> next = NextToFire();
     return next ? std::optional(PendingTime{watermark_, next->last()}) : std::nullopt;
   }
+  // A stored entry has the rank of its key before the accumulator.
+  static constexpr size_t kRankBytes = sizeof(uint32_t);
   StateLayout Layout(Clock clock) const {
     return {StoredType<Owned<K>>(), shape_.Describe(clock), StoredType<Accumulator>(), shape_.lateness};
   }
