@@ -259,9 +259,11 @@ class DuckEngine final : public Engine {
                        duckdb::BoundParameterData(ReadParameter(*connection.context, parameters[i])));
       }
       const bool plain = values.empty() && &connection == connection_.get();
-      duckdb::PreparedStatement* const plan = plain ? plans_->Find(sql) : nullptr;
+      const PlanCache::Plan* const plan = plain ? plans_->Find(sql) : nullptr;
+      if (plan != nullptr && !plan->constant_row.empty())
+        return std::make_unique<EngineRows>(*connection.context, *plan->statement, plan->constant_row);
       const uint64_t lookups = names_.lookups();
-      auto result = plan != nullptr ? plan->Submit() : values.empty() ? connection.Submit(sql) : connection.Submit(sql, values);
+      auto result = plan != nullptr ? plan->statement->Submit() : values.empty() ? connection.Submit(sql) : connection.Submit(sql, values);
       result->ThrowIfError();
       // DuckDB does not know that a view's text may change.
       if (plain && plan == nullptr && names_.lookups() == lookups) plans_->Note(sql, *result);

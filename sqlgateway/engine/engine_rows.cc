@@ -22,6 +22,17 @@ EngineRows::EngineRows(duckdb::ClientContext& context, duckdb::unique_ptr<duckdb
       encoder_(result->GetTypes()),
       stream_(std::make_unique<duckdb::QueryResultStream<>>(std::move(result))) {}
 
+EngineRows::EngineRows(duckdb::ClientContext& context, duckdb::PreparedStatement& statement,
+                       const duckdb::vector<duckdb::Value>& row)
+    : context_(context),
+      columns_(ColumnsOf(statement.GetNames(), statement.GetTypes())),
+      encoder_(statement.GetTypes()),
+      known_row_(duckdb::make_uniq<duckdb::DataChunk>()) {
+  known_row_->Initialize(context, statement.GetTypes(), 1);
+  for (size_t i = 0; i < row.size(); ++i) known_row_->data[i].Append(row[i]);
+  known_row_->SetChildCardinality(1);
+}
+
 EngineRows::~EngineRows() { stream_.reset(); }
 
 Result<size_t> EngineRows::Next() {
@@ -38,6 +49,7 @@ Result<size_t> EngineRows::Next() {
 }
 
 void EngineRows::Gather() {
+  if (!stream_) return;
   while (const auto chunk = Fetch()) {
     if (!gathered_) gathered_ = std::make_unique<duckdb::ColumnDataCollection>(context_, chunk->GetTypes());
     gathered_->Append(*chunk);
@@ -50,6 +62,7 @@ void EngineRows::Gather() {
 // The stream's own Fetch looks for work without a pause while other threads do the last of it.
 duckdb::unique_ptr<duckdb::DataChunk> EngineRows::Fetch() {
   using State = duckdb::QueryResultState;
+  if (known_row_) return std::move(known_row_);
   if (!stream_) {
     auto chunk = duckdb::make_uniq<duckdb::DataChunk>();
     if (gathered_) gathered_->InitializeScanChunk(*chunk);

@@ -6,6 +6,7 @@
 
 #include <duckdb/common/types/column/column_data_collection.hpp>
 #include <duckdb/main/client_context.hpp>
+#include <duckdb/main/prepared_statement.hpp>
 #include <duckdb/main/query_result_stream.hpp>
 #include "sqlgateway/engine/engine.h"
 #include "sqlgateway/engine/row_encoder.h"
@@ -19,6 +20,8 @@ class EngineRows final : public Rows {
   // `kept`: what must live as long, such as a connection of its own.
   EngineRows(duckdb::ClientContext& context, duckdb::unique_ptr<duckdb::QueryResult> result,
              std::vector<std::shared_ptr<void>> kept);
+  // The only row of a statement, which is known without running it.
+  EngineRows(duckdb::ClientContext& context, duckdb::PreparedStatement& statement, const duckdb::vector<duckdb::Value>& row);
   ~EngineRows() override;
   void Gather();  // all rows, before other queries run; throws their error
 
@@ -39,6 +42,7 @@ class EngineRows final : public Rows {
   std::unique_ptr<duckdb::QueryResultStream<>> stream_;  // null: all rows are gathered
   std::unique_ptr<duckdb::ColumnDataCollection> gathered_;
   duckdb::ColumnDataScanState scan_;
+  duckdb::unique_ptr<duckdb::DataChunk> known_row_;
   bool ended_ = false;
 };
 

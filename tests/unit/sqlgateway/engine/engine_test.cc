@@ -96,6 +96,18 @@ TEST_F(EngineTest, AnswersATextAnewEachTimeItComes) {
   EXPECT_EQ(Ask(moment), "2026-01-01 03:00:00+03|");
 }
 
+TEST_F(EngineTest, RepeatedQueriesOfLiteralsKeepTheirClauses) {
+  for (int i = 0; i < 4; ++i) {
+    EXPECT_EQ(Ask("SELECT CAST(1 AS INTEGER), 'a text of more than twelve bytes', CAST(NULL AS BIGINT)"),
+              "1|a text of more than twelve bytes|NULL|");
+    EXPECT_EQ(Ask("SELECT 1 WHERE 1 = 2"), "");
+    EXPECT_EQ(Ask("SELECT 1 LIMIT 0"), "");
+    EXPECT_EQ(Ask("SELECT 1 FROM range(2)"), "1|1|");
+    EXPECT_EQ(Ask("SELECT 1 UNION ALL SELECT 1"), "1|1|");
+    EXPECT_EQ(Ask("SELECT 'x'::integer"), "22P02 invalid input syntax for type integer: \"x\"");
+  }
+}
+
 TEST_F(EngineTest, ReadsAStreamOfManyPiecesWithAllThreads) {
   std::string lines;
   for (int i = 0; i < 3'000'000; ++i) lines += std::to_string(i % 1000) + ",some text that makes it long\n";
