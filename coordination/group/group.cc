@@ -12,8 +12,9 @@
 namespace tusk::coordination {
 namespace {
 
-constexpr size_t kSnapshotsToCatchUp = 8;    // for so many the log is kept for a member that is behind
-constexpr size_t kMaxReads = 16;             // questions to the leader at a time; each is for all that waited for it
+constexpr size_t kSnapshotsToCatchUp = 8;  // for so many the log is kept for a member that is behind
+constexpr size_t kMaxReads = 16;           // questions to the leader at a time; each is for all that waited for it
+constexpr size_t kEntriesToStartWriting = 8;
 constexpr size_t kMaxEntryBytes = 31 << 20;  // the log takes 32 MiB (log.h)
 
 raft::Millis MillisOf(const Clock& clock) {
@@ -115,12 +116,7 @@ void Group::StepAll() {
   stepping_ = true;
   while (!stopped_ && (!events_.empty() || !appended_.empty())) {
     if (!appended_.empty()) {
-      const size_t count = appended_.size();
-      appended_bytes_ = 0;
-      Effects effects = core_.Step({Now(), raft::Propose{std::exchange(appended_, {}), 0}});
-      CHECK_EQ(effects.append.size(), count) << "the core has refused entries whose indexes were promised";
-      appended_.reserve(count);
-      ApplyEffects(std::move(effects));
+      ApplyEffects(ProposeAppended());
       continue;
     }
     const raft::Event event{Now(), std::move(events_.front())};
@@ -128,6 +124,15 @@ void Group::StepAll() {
     ApplyEffects(core_.Step(event));
   }
   stepping_ = false;
+}
+
+Effects Group::ProposeAppended() {
+  const size_t count = appended_.size();
+  appended_bytes_ = 0;
+  Effects effects = core_.Step({Now(), raft::Propose{std::exchange(appended_, {}), 0}});
+  CHECK_EQ(effects.append.size(), count) << "the core has refused entries whose indexes were promised";
+  appended_.reserve(count);
+  return effects;
 }
 
 void Group::ApplyEffects(Effects effects) {
@@ -333,6 +338,12 @@ Result<LogIndex> Group::Append(Payload payload) {
   }
   appended_.push_back({.type = EntryType::kData, .payload = std::move(payload)});
   appended_bytes_ += bytes;
+  // The disk begins with these while the loop reads further requests. Without peers, that is all that a proposal causes.
+  if (appended_.size() >= kEntriesToStartWriting && core_.progress().empty()) {
+    Effects effects = ProposeAppended();
+    DCHECK(!effects.save && effects.send.empty() && effects.reads.empty() && !effects.role_changed);
+    log_.Append(std::move(effects.append), effects.ticket);
+  }
   return last_appended();
 }
 

@@ -134,6 +134,7 @@ class Group {
   Task<void> TickForever();
   void Step(raft::EventBody body);
   void StepAll();
+  raft::Effects ProposeAppended();
   void ApplyEffects(raft::Effects effects);
   void FlushProposals();
   void Send(raft::Message message);

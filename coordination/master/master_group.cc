@@ -86,7 +86,7 @@ Status MasterGroup::NotLeader() const { return impl_->NotLeader(); }
 
 Result<LogIndex> MasterGroup::Append(std::vector<std::byte> payload) {
   if (!impl_->Serving()) return impl_->NotLeader();
-  return impl_->group->Append(std::make_shared<const std::vector<std::byte>>(std::move(payload)));
+  return impl_->group->Append(impl_->payloads.Keep(std::move(payload)));
 }
 
 bool MasterGroup::IsCurrent() const { return impl_->Serving() && impl_->group->core().IsSoleVoter(); }

@@ -18,6 +18,7 @@
 #include "coordination/master/master_group.h"
 #include "coordination/master/master_methods.h"
 #include "coordination/master/member_record.h"
+#include "coordination/master/payload_pool.h"
 #include "coordination/master/peer.h"
 
 namespace tusk::coordination {
@@ -131,6 +132,7 @@ struct MasterGroup::Impl final : StateMachine {
   std::string unfit;
   TimePoint disk_slow_until = {};
   std::vector<std::string> problems;
+  PayloadPool payloads;
 };
 
 }  // namespace tusk::coordination

@@ -263,7 +263,9 @@ class DuckEngine final : public Engine {
       if (plan != nullptr && !plan->constant_row.empty())
         return std::make_unique<EngineRows>(*connection.context, *plan->statement, plan->constant_row);
       const uint64_t lookups = names_.lookups();
-      auto result = plan != nullptr ? plan->statement->Submit() : values.empty() ? connection.Submit(sql) : connection.Submit(sql, values);
+      auto result = plan != nullptr  ? plan->statement->Submit()
+                    : values.empty() ? connection.Submit(sql)
+                                     : connection.Submit(sql, values);
       result->ThrowIfError();
       // DuckDB does not know that a view's text may change.
       if (plain && plan == nullptr && names_.lookups() == lookups) plans_->Note(sql, *result);
