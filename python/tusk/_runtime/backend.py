@@ -1,0 +1,70 @@
+"""All state of one stateful operator: keyed state, timers and broadcast state."""
+
+from collections.abc import Callable
+from typing import Any
+
+from tusk._runtime import expiry, states
+from tusk._runtime.protocol import Table
+from tusk._runtime.store import EntryChanges, Fetch, Store
+from tusk._runtime.timers import EVENT_TIME, PROCESSING_TIME, TimerQueue
+from tusk.datastream import state
+
+# Begins the names of the operator's own states. No name in UTF-8 has this byte.
+INTERNAL = b"\xff"
+
+
+class Backend:
+    def __init__(self, fetch: Fetch, clock: Callable[[], int]) -> None:
+        self._clock = clock
+        self.keyed = Store(Table.KEYED, fetch)
+        self._shared = Store(Table.SHARED, fetch)
+        self._shared.load([b""])
+        self._shared.select(b"")
+        self.event_timers, self.clock_timers = TimerQueue(EVENT_TIME), TimerQueue(PROCESSING_TIME)
+        for key, cell, _ in fetch(Table.TIMERS, ()):
+            self.event_timers.load(key, cell)
+            self.clock_timers.load(key, cell)
+        self._stored_types = states.Map(self._shared, INTERNAL + b"types")
+        self.declared: dict[str, str] = {}
+        self._handles: dict[tuple[str, bool], tuple[state.StateDescriptor, Any]] = {}
+
+    def _declare(self, descriptor: state.StateDescriptor) -> bytes:
+        """The client checks the states that open() declares. This also catches those that a function first asks for later."""
+        name, stored_as = descriptor.name, descriptor.stored_as()
+        before = self.declared.get(name) or self._stored_types.get(name)
+        if before not in (None, stored_as):
+            raise TypeError(f"the state {name!r} is stored as {before}, but the program asks for {stored_as}; keep the type, or choose a new name")
+        self.declared[name] = stored_as
+        self._stored_types.put(name, stored_as)
+        return name.encode()
+
+    def state(self, descriptor: state.StateDescriptor, namespace: bytes = b"") -> Any:
+        known = self._handles.get((descriptor.name, bool(namespace)))
+        if known is None or known[0] is not descriptor:
+            known = self._handles[descriptor.name, bool(namespace)] = descriptor, self._make(descriptor)
+        known[1].enter(namespace)
+        return known[1]
+
+    def _make(self, descriptor: state.StateDescriptor) -> Any:
+        kind = {state.ListStateDescriptor.kind: states.List, state.MapStateDescriptor.kind: states.Map}.get(descriptor.kind, states.Value)
+        handle: Any = kind(self.keyed, self._declare(descriptor))
+        if descriptor.ttl_config is not None:
+            handle = expiry.WITH_EXPIRY[kind](handle, descriptor.ttl_config, self.clock_timers, self._clock)
+        if isinstance(descriptor, state.ReducingStateDescriptor):
+            function: Any = descriptor.get_reduce_function()
+            return states.Reducing(handle, getattr(function, "reduce", function))
+        if isinstance(descriptor, state.AggregatingStateDescriptor):
+            return states.Aggregating(handle, descriptor.get_agg_function())
+        return handle
+
+    def broadcast_state(self, descriptor: state.MapStateDescriptor) -> states.Map:
+        return states.Map(self._shared, self._declare(descriptor))
+
+    def save(self, operator: str) -> EntryChanges:
+        changes: EntryChanges = []
+        self.keyed.save(changes, operator)
+        self.keyed.evict()
+        self._shared.save(changes, operator)
+        self.event_timers.save(changes)
+        self.clock_timers.save(changes)
+        return changes

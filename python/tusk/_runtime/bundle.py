@@ -1,0 +1,80 @@
+"""Writes the directory that is sent to the tasks: the plan, the functions, and the modules that they need."""
+
+import json
+import linecache
+import pickle
+import subprocess
+import sys
+from pathlib import Path
+
+import cloudpickle
+
+import tusk
+from tusk._runtime import protocol
+from tusk._runtime.plan import Plan
+from tusk._runtime.worker import Program
+from tusk.errors import StreamError
+
+# python/bridge/plan.cc looks for a directory of this name.
+BUNDLE_NAME = "tusk-python"
+
+# Functions are sent as byte code, which only the same minor version of Python can run.
+_START = f"""import sys
+if sys.version_info[:2] != {sys.version_info[:2]}:
+    sys.exit("the stream needs Python {sys.version_info.major}.{sys.version_info.minor}, but " + sys.executable + " is " + sys.version.split()[0])
+sys.path[0] = sys.argv[1] + "/modules"
+__import__("tusk._runtime.worker").__dict__["_runtime"].worker.main(*sys.argv[1:])
+"""
+
+
+def _main_script() -> str | None:
+    return getattr(sys.modules["__main__"], "__file__", None)
+
+
+def _modules_beside_script() -> list[Path]:
+    """Returns the modules and packages that the program has imported from the directory of its script."""
+    script = _main_script()
+    if script is None:
+        return []
+    found = []
+    for name, module in list(sys.modules.items()):
+        spec = getattr(module, "__spec__", None)
+        if "." not in name and name != "__main__" and spec is not None:
+            places = spec.submodule_search_locations or [spec.origin or "/"]
+            found += [Path(place) for place in places if Path(place).exists() and Path(place).resolve().parent == Path(script).resolve().parent]
+    return found
+
+
+def _link(directory: Path, target: Path) -> Path:
+    directory.mkdir(parents=True, exist_ok=True)
+    link = directory / target.name
+    if not link.is_symlink():
+        link.symlink_to(target.resolve())
+    return link
+
+
+def _declared_states(bundle: Path) -> dict[str, dict[str, str]]:
+    """Runs open() in another process, so that it cannot change this one."""
+    result = bundle.parent / "states.json"
+    if subprocess.run([sys.executable, "-c", _START, bundle, "describe", result], stdout=subprocess.DEVNULL, check=False).returncode != 0:
+        raise StreamError("the program's functions cannot be loaded in a new Python process; see the error above, and add_python_file")
+    return json.loads(result.read_text())
+
+
+def write_bundle(parent: Path, plan: Plan, parameters: dict[str, str], python_files: list[Path], python_executable: str | None) -> Path:
+    bundle = parent / BUNDLE_NAME
+    for module in [Path(tusk.__file__).parent, Path(cloudpickle.__file__).parent, *_modules_beside_script()]:
+        _link(bundle / "modules", module)
+    module_paths = []
+    for number, file in enumerate(python_files):
+        link = _link(bundle / "files" / str(number), file)
+        module_paths.append(str((link.parent if file.suffix == ".py" else link).relative_to(bundle)))
+    script = _main_script()
+    sources = {script: "".join(linecache.getlines(script))} if script else {}
+    (bundle / "program.pickle").write_bytes(pickle.dumps(Program(plan.stages, parameters, module_paths, sources)))
+    if any(stage.is_stateful for stage in plan.stages.values()):
+        for number, states in _declared_states(bundle).items():
+            plan.nodes[int(number)]["state"]["states"] = states
+    interpreters = [python_executable] if python_executable else [sys.executable, f"python{sys.version_info.major}.{sys.version_info.minor}", "python3"]
+    (bundle / "plan.json").write_text(json.dumps({"version": protocol.VERSION, "interpreters": interpreters, "start": _START, "nodes": plan.nodes}))
+    return bundle

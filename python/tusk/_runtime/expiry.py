@@ -1,0 +1,125 @@
+"""States with a time to live. Each stored value is a pair of the value and the time at which it expires.
+
+Reads hide what has expired. A processing-time timer removes it later. The timer's namespace names the cell, so it needs no descriptor.
+"""
+
+import pickle
+from collections.abc import Callable, Iterable, Iterator
+from typing import Any
+
+from tusk._runtime import states
+from tusk._runtime.cells import ListCell, MapCell, ValueCell
+from tusk._runtime.store import Store
+from tusk._runtime.timers import TimerQueue
+from tusk.datastream import state
+
+# Begins the namespace of such a timer. A letter for the kind of the cell and the cell's prefix follow.
+SWEEP = b"\xff"
+
+
+def sweep(store: Store, namespace: bytes, now: int) -> None:
+    letter, prefix = namespace[1:2], namespace[2:]
+    if letter == b"v":
+        cell = store.touch(prefix, ValueCell)
+        if cell.value is not None and cell.value[1] <= now:
+            cell.value = None
+    elif letter == b"l":
+        elements = store.touch(prefix, ListCell)
+        alive = [element for element in elements.elements() if pickle.loads(element)[1] > now]
+        elements.clear()
+        elements.added = alive
+    else:
+        entries = store.touch(prefix, MapCell)
+        for suffix in entries.suffixes():
+            if entries.get(suffix)[1] <= now:
+                entries.remove(suffix)
+
+
+class _Expiring:
+    letter = b""
+
+    def __init__(self, plain: Any, config: state.StateTtlConfig, timers: TimerQueue, clock: Callable[[], int]) -> None:
+        self._plain, self._timers, self._clock = plain, timers, clock
+        self._ttl = config.get_ttl().to_milliseconds()
+        self._renews_on_read = config.get_update_type() == state.StateTtlConfig.UpdateType.OnReadAndWrite
+        self.enter = plain.enter
+
+    def clear(self) -> None:
+        self._plain.clear()
+
+    def _stamped(self, value: Any) -> tuple[Any, int]:
+        end = self._clock() + self._ttl
+        # Rounding up leaves at most two timers for a cell, however often it is written.
+        self._timers.add((end - end % self._ttl + self._ttl, self._plain.store.key, SWEEP + self.letter + self._plain.prefix))
+        return value, end
+
+    def _is_alive(self, pair: tuple[Any, int] | None) -> bool:
+        return pair is not None and pair[1] > self._clock()
+
+
+class Value(_Expiring, state.ValueState[Any]):
+    letter = b"v"
+
+    def value(self) -> Any:
+        pair = self._plain.value()
+        if not self._is_alive(pair):
+            return None
+        if self._renews_on_read:
+            self.update(pair[0])
+        return pair[0]
+
+    def update(self, value: Any) -> None:
+        self._plain.update(None if value is None else self._stamped(value))
+
+
+class List(_Expiring, state.ListState[Any]):
+    letter = b"l"
+
+    def get(self) -> list[Any]:
+        values = [pair[0] for pair in self._plain.get() if self._is_alive(pair)]
+        if self._renews_on_read:
+            self.update(values)
+        return values
+
+    def add(self, value: Any) -> None:
+        self._plain.add(self._stamped(value))
+
+    def update(self, values: Iterable[Any]) -> None:
+        self._plain.update(map(self._stamped, values))
+
+
+class Map(_Expiring, state.MapState[Any, Any]):
+    letter = b"m"
+
+    def _read(self, key: Any) -> tuple[Any, int] | None:
+        pair = self._plain.get(key)
+        if not self._is_alive(pair):
+            return None
+        if self._renews_on_read:
+            self.put(key, pair[0])
+        return pair
+
+    def get(self, key: Any) -> Any:
+        pair = self._read(key)
+        return None if pair is None else pair[0]
+
+    def put(self, key: Any, value: Any) -> None:
+        self._plain.put(key, self._stamped(value))
+
+    def remove(self, key: Any) -> None:
+        self._plain.remove(key)
+
+    def contains(self, key: Any) -> bool:
+        return self._read(key) is not None
+
+    def items(self) -> Iterator[tuple[Any, Any]]:
+        return ((key, pair[0]) for key in self._plain if (pair := self._read(key)) is not None)
+
+    def keys(self) -> Iterator[Any]:
+        return (key for key, _ in self.items())
+
+    def is_empty(self) -> bool:
+        return not any(map(self._is_alive, self._plain.values()))
+
+
+WITH_EXPIRY: dict[type, type[_Expiring]] = {states.Value: Value, states.List: List, states.Map: Map}

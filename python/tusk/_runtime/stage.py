@@ -1,0 +1,131 @@
+"""Runs the operators of one stage over the chunks that the task sends."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass, field
+
+from tusk._runtime import expiry, protocol
+from tusk._runtime.backend import Backend
+from tusk._runtime.context import Cursor, Emit, OperatorContext, ProcessContext, TaskInfo
+from tusk._runtime.failures import failure
+from tusk._runtime.heads import Head
+from tusk._runtime.keys import decode_key
+from tusk._runtime.shipping import unpack
+from tusk._runtime.steps import Rows, Writer, fan_out
+from tusk._runtime.store import Fetch
+from tusk._runtime.timers import TimerQueue
+from tusk.common.typeinfo import PICKLED, TypeInformation
+from tusk.datastream._windows import MAX_TIME
+from tusk.datastream.time_domain import TimeDomain
+
+
+@dataclass
+class Link:
+    """An operator in the tree of a stage. `logic` is the packed Head, Step or Writer, and only a writer has an `output`."""
+
+    name: str
+    logic: bytes
+    has_time: bool = False
+    input_type: TypeInformation = PICKLED
+    output: int = 0
+    # By the name of a side output, or None for the main one.
+    consumers: dict[str | None, list[Link]] = field(default_factory=dict)
+
+
+@dataclass
+class StagePlan:
+    head: Link
+    outputs: int = 0
+    is_keyed: bool = False
+    is_stateful: bool = False
+
+
+class Stage:
+    def __init__(self, plan: StagePlan, task: TaskInfo, fetch: Fetch, clock: int = 0) -> None:
+        self._plan, self._task = plan, task
+        self._cursor = Cursor(clock=clock)
+        self._rows: list[Rows] = [[] for _ in range(plan.outputs)]
+        self.backend = Backend(fetch if plan.is_stateful else lambda table, keys: (), lambda: self._cursor.clock)
+        self._head: Head = unpack(plan.head.logic)
+
+    def open(self, with_consumers: bool = True) -> None:
+        head = self._plan.head
+        outputs = self._open_consumers(head) if with_consumers else {}
+        self._ports = self._head.open(self._context(head, outputs, self.backend if self._plan.is_keyed else None), self.backend)
+
+    def _context(self, link: Link, outputs: dict[str | None, Emit], backend: Backend | None = None) -> OperatorContext:
+        return OperatorContext(link.name, self._task, self._cursor, link.input_type, link.has_time, outputs, backend)
+
+    def _open_consumers(self, link: Link) -> dict[str | None, Emit]:
+        return {side: fan_out([self._open(one) for one in links], links[0].input_type) for side, links in link.consumers.items()}
+
+    def _open(self, link: Link) -> Emit:
+        logic, context = unpack(link.logic), self._context(link, self._open_consumers(link))
+        return logic.open(context, self._rows[link.output] if isinstance(logic, Writer) else ProcessContext(context, None))
+
+    def run(self, request: list[bytes]) -> list[bytes]:
+        """Takes the parts of a RUN message, and returns those of the RESULT."""
+        cursor = self._cursor
+        _, _, cursor.clock, cursor.watermark, begins_batch, ends_batch = protocol.read_numbers(request[0])
+        cursor.step = cursor.late_records = cursor.dropped_records = 0
+        watermarks, ports, times, steps = map(protocol.read_numbers, request[1:5])
+        keys, values = protocol.read_column(*request[5:7]), protocol.read_column(*request[7:9])
+        if begins_batch:
+            self._fire(self.backend.clock_timers, cursor.clock, TimeDomain.PROCESSING_TIME)
+        self._head.prepare(values)
+        store, take = self.backend.keyed, self._ports
+        is_keyed = self._plan.is_keyed
+        if is_keyed:
+            store.load(keys)
+        cached = store.cached
+        for port, key, value, time, step in zip(ports, keys, values, times, steps, strict=True):
+            if step != cursor.step:
+                self._advance(watermarks, step)
+            cursor.time = time
+            if is_keyed:
+                store.key, store.cells = key, cached[key]
+            take[port](key, value)
+        if cursor.step != len(watermarks):
+            self._advance(watermarks, len(watermarks))
+        return self._result(bool(ends_batch))
+
+    def _advance(self, watermarks: Sequence[int], step: int) -> None:
+        """The results of timers keep the old step, so that they go out before the watermark that has fired them."""
+        watermark, timers = watermarks[step - 1], self.backend.event_timers
+        if watermark > self._cursor.watermark:
+            self._cursor.watermark = watermark
+            if timers.heap and timers.heap[0][0] <= watermark:
+                self._fire(timers, watermark, TimeDomain.EVENT_TIME)
+            if watermark == MAX_TIME and self._head.fires_clock_timers_at_end():
+                self._fire(self.backend.clock_timers, MAX_TIME, TimeDomain.PROCESSING_TIME)
+        self._cursor.step = step
+
+    def _fire(self, timers: TimerQueue, until: int, domain: TimeDomain) -> None:
+        store = self.backend.keyed
+        while (timer := timers.take_due(until)) is not None:
+            time, key, namespace = timer
+            if key not in store.cached:
+                store.load([key, *timers.keys_due_soon(until)])
+            store.select(key)
+            self._cursor.time = time
+            try:
+                if namespace.startswith(expiry.SWEEP):
+                    expiry.sweep(store, namespace, self._cursor.clock)
+                else:
+                    self._head.on_timer(time, namespace, domain)
+            except Exception as error:
+                raise failure(error, self._plan.head.name, f"on the timer at {time} of the key", decode_key(key)) from None
+
+    def _result(self, ends_batch: bool) -> list[bytes]:
+        changes = self.backend.save(self._plan.head.name) if ends_batch else []
+        due = [self.backend.clock_timers.first_time(), self.backend.event_timers.first_time()]
+        header = [protocol.Kind.RESULT, *(MAX_TIME if time is None else min(time, MAX_TIME) for time in due), self._cursor.late_records,
+                  self._cursor.dropped_records]
+        parts = [protocol.numbers(header), protocol.numbers(changes[0::4])]
+        for field_number in (1, 2, 3):
+            parts += protocol.column(changes[field_number::4])
+        for rows in self._rows:
+            parts += (protocol.numbers(rows[2::4]), protocol.numbers(rows[3::4]), *protocol.column(rows[0::4]), *protocol.column(rows[1::4]))
+            rows.clear()
+        return parts

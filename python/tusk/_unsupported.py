@@ -1,0 +1,83 @@
+"""What PyFlink has and Tusk lacks, with advice. Using one of these names raises UnsupportedError instead of a bare AttributeError."""
+
+import sys
+from collections.abc import Callable
+from typing import Any, NoReturn, TypeVar
+
+from tusk.errors import UnsupportedError
+
+C = TypeVar("C", bound=type)
+
+JAVA = "it needs a JVM, which Tusk does not have"
+CONNECTORS = "there are connectors for files, Kafka, tables, PostgreSQL and HTTP"
+FORMATS = "use text lines or JSON, or read the files through an external table with TableSource.of_files"
+STATE = "state is always kept in the stream's log in the DFS, and spills to local disks (--managed-memory)"
+CHECKPOINTS = "each batch is a checkpoint; enable_checkpointing(interval) sets the longest time of a batch"
+SCHEDULING = "each task runs all operators, with the parallelism of the environment"
+PARTITIONING = "records move between tasks only by key_by and broadcast"
+RESTARTS = "a failed stream always restarts; see --restart-attempts and --skip-bad-records"
+CONFIGURATION = "use the names of the options as strings"
+METRICS = "`tusk stream status` counts the records of each operator; there are no metrics of your own"
+COMMANDS = "use `tusk stream status` and the other subcommands of `tusk stream`"
+
+MODULES = {
+    "tusk.table": "use a continuous materialized view for streaming SQL, or TableSource and TableSink in tusk.datastream.connectors.table",
+    "tusk.java_gateway": JAVA,
+    "tusk.metrics": METRICS,
+    "tusk.common.restart_strategy": RESTARTS,
+    "tusk.common.config_options": CONFIGURATION,
+    "tusk.common.serializer": "records and state are pickled",
+    "tusk.datastream.state_backend": STATE,
+    "tusk.datastream.checkpoint_storage": STATE,
+    "tusk.datastream.checkpoint_config": CHECKPOINTS,
+    "tusk.datastream.externalized_checkpoint_retention": "a stream keeps its state until you delete its folder",
+    "tusk.datastream.slot_sharing_group": SCHEDULING,
+    "tusk.datastream.connectors.jdbc": "use PostgresSink in tusk.datastream.connectors.postgres",
+    **{f"tusk.datastream.connectors.{name}": CONNECTORS
+       for name in ("cassandra", "dynamic_kafka", "elasticsearch", "hybrid_source", "kinesis", "pulsar", "rabbitmq")},
+    **{f"tusk.datastream.formats.{name}": FORMATS for name in ("avro", "csv", "orc", "parquet")},
+}
+
+
+class _ModuleRefuser:
+    @staticmethod
+    def find_spec(name: str, path: Any = None, target: Any = None) -> None:
+        if name in MODULES:
+            raise UnsupportedError(f"The module {name}", MODULES[name])
+
+
+def refuse_modules() -> None:
+    sys.meta_path.append(_ModuleRefuser)
+
+
+def _by_name(groups: dict[str, str]) -> dict[str, str]:
+    return {name: advice for names, advice in groups.items() for name in names.split()}
+
+
+def lacking_names(module: str, groups: dict[str, str]) -> Callable[[str], NoReturn]:
+    """Makes a module's `__getattr__`. Each key of `groups` lists names with spaces between them, and its value is the advice."""
+    advice = _by_name(groups)
+
+    def refuse(name: str) -> NoReturn:
+        if name in advice:
+            raise UnsupportedError(name, advice[name])
+        raise AttributeError(f"module {module!r} has no attribute {name!r}")
+
+    return refuse
+
+
+def lacking_methods(groups: dict[str, str]) -> Callable[[C], C]:
+    """Gives a class methods that refuse to run. Type checkers do not see them, and so report their use too."""
+
+    def refusal(name: str, advice: str) -> Any:
+        def refuse(*args: Any, **kwargs: Any) -> NoReturn:
+            raise UnsupportedError(name, advice)
+
+        return staticmethod(refuse)
+
+    def decorate(cls: C) -> C:
+        for name, advice in _by_name(groups).items():
+            setattr(cls, name, refusal(f"{cls.__name__}.{name}", advice))
+        return cls
+
+    return decorate

@@ -1,0 +1,50 @@
+"""Sources that need no other system. One task reads each of them, in order."""
+
+from __future__ import annotations
+
+import copy
+from collections.abc import Iterable, Sequence
+from typing import TYPE_CHECKING, Any
+
+from tusk.common.typeinfo import TypeInformation, Types
+from tusk.datastream.connectors.base import Source
+
+if TYPE_CHECKING:
+    from tusk._runtime.heads import Decode
+
+
+class _Indexed(Source):
+    """The task counts from 0, and the worker looks up the record of each number."""
+
+    def __init__(self, records: Sequence[Any], count: int, type_info: TypeInformation) -> None:
+        self._records, self._count, self._type = records, count, type_info
+
+    def settings(self) -> list[dict[str, Any]]:
+        return [{"connector": "numbers", "count": self._count}]
+
+    def decoder(self) -> Decode:
+        records = self._records
+        return lambda key, number: (records[int(number)],)
+
+    def produced_type(self) -> TypeInformation:
+        return self._type
+
+
+class NumberSequenceSource(_Indexed):
+    """The numbers from `start` to `end`, both included."""
+
+    def __init__(self, start: int, end: int) -> None:
+        if start > end:
+            raise ValueError(f"a NumberSequenceSource cannot begin at {start} and end at {end}")
+        super().__init__(range(start, end + 1), min(end - start + 1, 2**63 - 1), Types.LONG())
+
+
+class CollectionSource(_Indexed):
+    def __init__(self, records: Iterable[Any], type_info: TypeInformation) -> None:
+        converted = [type_info.convert(record) for record in records]
+        super().__init__(converted, len(converted), type_info)
+
+    def decoder(self) -> Decode:
+        records = self._records
+        # A collection may hold one object several times, and a function may change it.
+        return lambda key, number: (copy.deepcopy(records[int(number)]),)

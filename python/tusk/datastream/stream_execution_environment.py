@@ -1,0 +1,222 @@
+"""Where a program defines its sources, and from where it runs."""
+
+from __future__ import annotations
+
+import json
+import re
+import sys
+import tempfile
+import time
+from collections.abc import Generator, Iterable, Iterator
+from contextlib import contextmanager
+from pathlib import Path
+from typing import Any, Self
+
+from tusk import _unsupported
+from tusk._runtime import launch
+from tusk._runtime.bundle import write_bundle
+from tusk._runtime.graph import Edge, Operation, Role
+from tusk._runtime.heads import SourceHead
+from tusk._runtime.plan import make_plan
+from tusk._runtime.shipping import pack
+from tusk.common import Configuration, ExecutionConfig, JobClient, JobExecutionResult, TypeInformation, WatermarkStrategy
+from tusk.common.typeinfo import checked_type
+from tusk.datastream.checkpointing_mode import CheckpointingMode
+from tusk.datastream.connectors.base import Source
+from tusk.datastream.connectors.number_seq import CollectionSource
+from tusk.datastream.data_stream import DataStream
+from tusk.datastream.execution_mode import RuntimeExecutionMode
+from tusk.errors import StreamError, UnsupportedError
+
+_MILLISECONDS = {"": 1, "ms": 1, "s": 1000, "min": 60_000}
+_NO_NAME = re.compile(r"[^\w.-]+")
+
+
+@_unsupported.lacking_methods({
+    "add_jars add_classpaths add_source create_input": _unsupported.JAVA,
+    "register_slot_sharing_group disable_operator_chaining is_chaining_enabled is_chaining_of_operators_with_different_max_parallelism_enabled "
+    "get_default_local_parallelism set_default_local_parallelism": _unsupported.SCHEDULING,
+    "get_checkpoint_config set_buffer_timeout get_buffer_timeout is_unaligned_checkpoints_enabled is_force_unaligned_checkpoints": _unsupported.CHECKPOINTS,
+    "enable_changelog_state_backend is_changelog_state_backend_enabled set_state_backend": _unsupported.STATE,
+    "set_default_savepoint_directory get_default_savepoint_directory": "name the directory in `tusk stream savepoint`",
+    "set_python_requirements add_python_archive": "install the packages on all machines, or send pure Python packages with add_python_file",
+    "register_cached_file": "send a package that contains the file with add_python_file",
+    "read_text_file": "use from_source with a FileSource",
+})
+class StreamExecutionEnvironment:
+    def __init__(self) -> None:
+        self._config = ExecutionConfig()
+        self._operations: list[Operation] = []
+        self._flags: dict[str, str | None] = {}
+        self._name: str | None = None
+        self._target: str | None = None
+        self._python_files: list[Path] = []
+        self._python_executable: str | None = None
+
+    @staticmethod
+    def get_execution_environment(configuration: Configuration | None = None) -> StreamExecutionEnvironment:
+        environment = StreamExecutionEnvironment()
+        environment.configure(configuration or Configuration())
+        return environment
+
+    def configure(self, configuration: Configuration) -> None:
+        for key, value in configuration.to_dict().items():
+            if key == "parallelism.default":
+                self.set_parallelism(int(value))
+            elif key == "pipeline.name":
+                self._name = value
+            elif key == "execution.target" and value in ("local", "remote"):
+                self._target = value
+            elif key == "execution.runtime-mode" and value.upper() in RuntimeExecutionMode.__members__:
+                self.set_runtime_mode(RuntimeExecutionMode[value.upper()])
+            elif key == "execution.checkpointing.interval" and (length := re.fullmatch(r"(\d+) *(|ms|s|min)", value)):
+                self.enable_checkpointing(int(length[1]) * _MILLISECONDS[length[2]])
+            elif key in ("execution.state-recovery.path", "execution.savepoint.path"):
+                self._flags["--from-savepoint"] = value
+            elif key in ("execution.state-recovery.ignore-unclaimed-state", "execution.savepoint.ignore-unclaimed-state"):
+                self._flags.pop("--allow-non-restored-state", None)
+                if configuration.get_boolean(key, False):
+                    self._flags["--allow-non-restored-state"] = None
+            elif key == "python.executable":
+                self.set_python_executable(value)
+            else:
+                raise UnsupportedError(f"The option {key}={value}", "the manual's page on streams in Python lists the options and their values")
+
+    def get_config(self) -> ExecutionConfig:
+        return self._config
+
+    def set_parallelism(self, parallelism: int) -> Self:
+        self._config.set_parallelism(parallelism)
+        return self
+
+    def get_parallelism(self) -> int:
+        return self._config.get_parallelism()
+
+    def set_max_parallelism(self, max_parallelism: int) -> Self:
+        self._config.set_max_parallelism(max_parallelism)
+        return self
+
+    def get_max_parallelism(self) -> int:
+        return self._config.get_max_parallelism()
+
+    def set_runtime_mode(self, execution_mode: RuntimeExecutionMode) -> Self:
+        if execution_mode != RuntimeExecutionMode.STREAMING:
+            raise UnsupportedError(f"RuntimeExecutionMode.{execution_mode.name}", "bounded input runs in streaming mode too; remove the call")
+        return self
+
+    def enable_checkpointing(self, interval: int, mode: CheckpointingMode | None = None) -> Self:
+        """Every batch is a checkpoint. This sets the longest time of a batch, in milliseconds."""
+        self._flags["--checkpoint-interval"] = str(interval)
+        return self
+
+    def get_checkpoint_interval(self) -> int:
+        return int(self._flags.get("--checkpoint-interval") or 100)
+
+    def get_checkpointing_mode(self) -> CheckpointingMode:
+        return CheckpointingMode.EXACTLY_ONCE
+
+    def get_checkpointing_consistency_mode(self) -> CheckpointingMode:
+        return CheckpointingMode.EXACTLY_ONCE
+
+    def add_python_file(self, file_path: str) -> None:
+        """Sends a module, or a directory or zip file of modules, to the tasks. What the script imports from its own directory is sent anyway."""
+        if not Path(file_path).exists():
+            raise FileNotFoundError(f"add_python_file cannot find {file_path}")
+        self._python_files.append(Path(file_path).resolve())
+
+    def set_python_executable(self, python_exec: str) -> None:
+        """Names the interpreter on the machines of the tasks. It must have the same minor version as this one."""
+        self._python_executable = python_exec
+
+    def from_collection(self, collection: Iterable[Any], type_info: TypeInformation | None = None) -> DataStream:
+        source = CollectionSource(collection, checked_type(type_info, "type_info"))
+        return self.from_source(source, WatermarkStrategy.no_watermarks(), "the collection")
+
+    def from_source(self, source: Source, watermark_strategy: WatermarkStrategy, source_name: str, type_info: TypeInformation | None = None) -> DataStream:
+        if not isinstance(source, Source):
+            raise TypeError(f"from_source takes a Source, such as the result of a builder's build(), but it has got {source!r}")
+        produced = source.produced_type() if type_info is None else checked_type(type_info, "type_info")
+        logic = pack(SourceHead(source.decoder()), f"the source {source_name}")
+        operations = [self._add(Operation(Role.SOURCE, source_name, [], logic, dict(settings), has_time=source.has_timestamps))
+                      for settings in source.settings()]
+        stream = DataStream(self, [Edge(operation, produced) for operation in operations])
+        return stream.assign_timestamps_and_watermarks(watermark_strategy) if watermark_strategy != WatermarkStrategy() else stream
+
+    def _add(self, operation: Operation) -> Operation:
+        self._operations.append(operation)
+        return operation
+
+    def get_execution_plan(self) -> str:
+        """Returns the kinds and inputs of the nodes as JSON. It leaves out their settings, which may contain passwords."""
+        return json.dumps({"nodes": [{"kind": node["kind"], "inputs": node["inputs"]} for node in make_plan(self._operations).nodes]})
+
+    def execute(self, job_name: str | None = None) -> JobExecutionResult:
+        """Runs the stream until its sources end. A stream that has run under this name before goes on from its state."""
+        began = time.monotonic()
+        name = self._run(job_name, waits=True)
+        return JobExecutionResult(name, round((time.monotonic() - began) * 1000))
+
+    def execute_async(self, job_name: str | None = None) -> JobClient:
+        """Submits the stream to the cluster, and returns."""
+        return JobClient(self._run(job_name, waits=False))
+
+    def close(self) -> None:
+        """An environment holds nothing that needs to be released."""
+
+    def _run(self, job_name: str | None, waits: bool) -> str:
+        name = _NO_NAME.sub("_", job_name or self._name or Path(sys.argv[0]).stem.lstrip("-") or "stream")
+        given = launch.command_line or []
+        defaults = {"--name": name, "--parallelism": str(self.get_parallelism()), **self._flags}
+        only_prints = all(one.settings["connector"] == "print" for one in self._operations if one.role == Role.SINK)
+        with self._bundled() as program:
+            if waits and only_prints and not given and self._target is None and "--from-savepoint" not in defaults:
+                launch.Run(self._in_memory(program)).wait()
+                return name
+            if self._target == "local" or "--local" in given:
+                if not waits:
+                    raise UnsupportedError("execute_async for a local stream", "use execute(), or submit the stream to the cluster")
+                defaults |= {"--local": None, "--parallelism": "1"}
+            elif waits and "--detached" not in given:
+                defaults["--wait"] = None
+            launch.Run([program, *launch.with_defaults([flag for flag in given if flag != "--detached"], defaults)]).wait()
+        return name
+
+    def _in_memory(self, program: str) -> list[str]:
+        return ["--in-memory", program, f"--parallelism={self.get_parallelism()}"]
+
+    def _collect(self) -> Generator[Any, None, None]:
+        if any(one.settings["connector"] not in ("print", "collect") for one in self._operations if one.role == Role.SINK):
+            raise StreamError("execute_and_collect runs without checkpoints, so the program must have no sink but print(); use execute()")
+
+        def records() -> Generator[Any, None, None]:
+            with self._bundled() as program:
+                yield None
+                yield from launch.collect(self._in_memory(program))
+
+        started = records()
+        next(started)
+        return started
+
+    @contextmanager
+    def _bundled(self) -> Iterator[str]:
+        """Yields the flag that names the bundle. The environment is empty afterwards, and can define another stream."""
+        operations, self._operations = self._operations, []
+        self._check(operations)
+        with tempfile.TemporaryDirectory(prefix="tusk-python-") as parent:
+            bundle = write_bundle(Path(parent), make_plan(operations), self._config.get_global_job_parameters(), self._python_files,
+                                  self._python_executable)
+            yield f"--program={bundle}"
+
+    def _check(self, operations: list[Operation]) -> None:
+        if not operations:
+            raise StreamError("the program has no stream; begin with from_source or from_collection")
+        known = set(operations)
+        if any(edge.operation not in known for one in operations for source in one.inputs for edge in source.edges):
+            raise StreamError("a stream belongs to another environment, or to an earlier execute(); define it again")
+        uids = [one.uid for one in operations if one.uid is not None]
+        if len(set(uids)) != len(uids):
+            raise StreamError(f"two operators have the uid {next(uid for uid in uids if uids.count(uid) > 1)!r}")
+        for one in operations:
+            is_serial = one.role == Role.SINK or one.settings.get("connector") == "numbers"
+            if one.parallelism not in (None, self.get_parallelism()) and not (is_serial and one.parallelism == 1):
+                raise UnsupportedError(f"set_parallelism({one.parallelism}) for {one.name}", _unsupported.SCHEDULING)
