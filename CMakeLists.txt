@@ -27,6 +27,7 @@ add_subdirectory(dfs)
 add_subdirectory(mapreduce)
 add_subdirectory(sqlgateway)
 add_subdirectory(ingest)
+add_subdirectory(python/bridge)
 add_subdirectory(cluster)
 add_subdirectory(tests)
 

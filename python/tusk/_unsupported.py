@@ -9,8 +9,8 @@ from tusk.errors import UnsupportedError
 C = TypeVar("C", bound=type)
 
 JAVA = "it needs a JVM, which Tusk does not have"
-CONNECTORS = "there are connectors for files, Kafka, tables, PostgreSQL and HTTP"
-FORMATS = "use text lines or JSON, or read the files through an external table with TableSource.of_files"
+CONNECTORS = "there are connectors for files, Kafka and tables"
+FORMATS = "use text lines or JSON, or load the files into a table and use a TableSource"
 STATE = "state is always kept in the stream's log in the DFS, and spills to local disks (--managed-memory)"
 CHECKPOINTS = "each batch is a checkpoint; enable_checkpointing(interval) sets the longest time of a batch"
 SCHEDULING = "each task runs all operators, with the parallelism of the environment"
@@ -32,9 +32,8 @@ MODULES = {
     "tusk.datastream.checkpoint_config": CHECKPOINTS,
     "tusk.datastream.externalized_checkpoint_retention": "a stream keeps its state until you delete its folder",
     "tusk.datastream.slot_sharing_group": SCHEDULING,
-    "tusk.datastream.connectors.jdbc": "use PostgresSink in tusk.datastream.connectors.postgres",
     **{f"tusk.datastream.connectors.{name}": CONNECTORS
-       for name in ("cassandra", "dynamic_kafka", "elasticsearch", "hybrid_source", "kinesis", "pulsar", "rabbitmq")},
+       for name in ("cassandra", "dynamic_kafka", "elasticsearch", "hybrid_source", "jdbc", "kinesis", "pulsar", "rabbitmq")},
     **{f"tusk.datastream.formats.{name}": FORMATS for name in ("avro", "csv", "orc", "parquet")},
 }
 

@@ -31,11 +31,15 @@ std::shared_ptr<stream::Source<std::string_view>> RawRowsOf(stream::Environment&
       table_stream_internal::Describe(env, std::move(table), std::move(fields), options));
 }
 
-int Main(int argc, char** argv, stream::Define define, mr::UsageText usage) {
+stream::MoreSettings StreamSettings() {
   const auto arguments = [](const config::Config& config) {
     return std::vector{std::pair(std::string(kWarehouseArgument), config.Get(kWarehouse))};
   };
-  return stream::Main(argc, argv, std::move(define), std::move(usage), {kSqlSettings, arguments});
+  return {kSqlSettings, arguments};
+}
+
+int Main(int argc, char** argv, stream::Define define, mr::UsageText usage) {
+  return stream::Main(argc, argv, std::move(define), std::move(usage), StreamSettings());
 }
 
 FollowedTable table_stream_internal::Describe(stream::Environment& env, std::string name, std::vector<RowField> fields,

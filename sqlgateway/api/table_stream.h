@@ -29,6 +29,9 @@ namespace tusk::sql {
 // As tusk::stream::Main, and with the settings of SQL.
 int Main(int argc, char** argv, stream::Define define, mr::UsageText usage = stream::StreamUsage("A stream."));
 
+// Returns the settings that Main adds to those of every stream.
+stream::MoreSettings StreamSettings();
+
 // Returns a field for each column, for programs that learn their columns at run time.
 Result<std::vector<RowField>> FieldsOfTable(stream::Environment& env, std::string table);
 // Like RowsOf, but each record is the bytes of a row, which row_internal::TakeField reads.

@@ -1,7 +1,7 @@
 """Which directory may include the headers of which other one. lint.py applies these rules to every #include."""
 
 # A top-level directory may depend only on those before it. tablets and workflow are reserved for services that do not exist yet.
-LAYERS = ["common", "coordination", "dfs", "mapreduce", "tablets", "sqlgateway", "ingest", "workflow", "cluster", "tests"]
+LAYERS = ["common", "coordination", "dfs", "mapreduce", "tablets", "sqlgateway", "ingest", "python", "workflow", "cluster", "tests"]
 
 # Inside these directories, a subdirectory may depend only on those before it.
 MODULES = {
@@ -22,7 +22,10 @@ PUBLIC_PATHS = (
     "coordination/master/",
     "coordination/raft/",
     "mapreduce/records/",
+    "mapreduce/datastream/checkpoint/dfs_stream_files.h",
     "mapreduce/datastream/command/",
+    "mapreduce/datastream/runtime/local_group.h",
+    "mapreduce/submit/client_config.h",
     "mapreduce/datastream/stream_connector.h",
     "sqlgateway/engine/engine.h",
     "sqlgateway/rowlog/",

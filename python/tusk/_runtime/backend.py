@@ -14,7 +14,8 @@ INTERNAL = b"\xff"
 
 
 class Backend:
-    def __init__(self, fetch: Fetch, clock: Callable[[], int]) -> None:
+    def __init__(self, fetch: Fetch, clock: Callable[[], int], checked: dict[str, str]) -> None:
+        """`checked` has the types of the states that the client has compared with those of the stream."""
         self._clock = clock
         self.keyed = Store(Table.KEYED, fetch)
         self._shared = Store(Table.SHARED, fetch)
@@ -25,18 +26,26 @@ class Backend:
             self.event_timers.load(key, cell)
             self.clock_timers.load(key, cell)
         self._stored_types = states.Map(self._shared, INTERNAL + b"types")
+        self._forget_dropped(checked)
+        self._checked = checked
         self.declared: dict[str, str] = {}
         self._handles: dict[tuple[str, bool], tuple[state.StateDescriptor, Any]] = {}
+
+    def _forget_dropped(self, checked: dict[str, str]) -> None:
+        """The client lets a checked state change or go only with --allow-non-restored-state. A new generation hides its old entries."""
+        for name, (stored_as, generation, was_checked) in list(self._stored_types.items()):
+            if was_checked and checked.get(name) != stored_as:
+                self._stored_types.put(name, (None, generation + 1, False))
 
     def _declare(self, descriptor: state.StateDescriptor) -> bytes:
         """The client checks the states that open() declares. This also catches those that a function first asks for later."""
         name, stored_as = descriptor.name, descriptor.stored_as()
-        before = self.declared.get(name) or self._stored_types.get(name)
+        before, generation, _ = self._stored_types.get(name) or (None, 0, False)
         if before not in (None, stored_as):
             raise TypeError(f"the state {name!r} is stored as {before}, but the program asks for {stored_as}; keep the type, or choose a new name")
         self.declared[name] = stored_as
-        self._stored_types.put(name, stored_as)
-        return name.encode()
+        self._stored_types.put(name, (stored_as, generation, name in self._checked))
+        return name.encode() + (INTERNAL + b"%d" % generation if generation else b"")
 
     def state(self, descriptor: state.StateDescriptor, namespace: bytes = b"") -> Any:
         known = self._handles.get((descriptor.name, bool(namespace)))

@@ -39,6 +39,7 @@ class StagePlan:
     outputs: int = 0
     is_keyed: bool = False
     is_stateful: bool = False
+    checked_states: dict[str, str] = field(default_factory=dict)
 
 
 class Stage:
@@ -46,7 +47,7 @@ class Stage:
         self._plan, self._task = plan, task
         self._cursor = Cursor(clock=clock)
         self._rows: list[Rows] = [[] for _ in range(plan.outputs)]
-        self.backend = Backend(fetch if plan.is_stateful else lambda table, keys: (), lambda: self._cursor.clock)
+        self.backend = Backend(fetch if plan.is_stateful else lambda table, keys: (), lambda: self._cursor.clock, plan.checked_states)
         self._head: Head = unpack(plan.head.logic)
 
     def open(self, with_consumers: bool = True) -> None:

@@ -69,7 +69,7 @@ class Encoder:
     def __init__(self, charset: str) -> None:
         self.charset = codecs.lookup(charset).name
         if "\n".encode(self.charset) != b"\n":
-            raise _unsupported.UnsupportedError(f"The charset {charset} of a file sink", "use one that extends ASCII, such as UTF-8")
+            raise _unsupported.UnsupportedError(f"The charset {charset} of a text file", "use one that extends ASCII, such as UTF-8")
 
     @staticmethod
     def simple_string_encoder(charset_name: str = "UTF-8") -> Encoder:

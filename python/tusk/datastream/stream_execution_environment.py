@@ -168,9 +168,10 @@ class StreamExecutionEnvironment:
         given = launch.command_line or []
         defaults = {"--name": name, "--parallelism": str(self.get_parallelism()), **self._flags}
         only_prints = all(one.settings["connector"] == "print" for one in self._operations if one.role == Role.SINK)
+        in_memory = self._in_memory()
         with self._bundled() as program:
             if waits and only_prints and not given and self._target is None and "--from-savepoint" not in defaults:
-                launch.Run(self._in_memory(program)).wait()
+                launch.Run([*in_memory, program]).wait()
                 return name
             if self._target == "local" or "--local" in given:
                 if not waits:
@@ -181,17 +182,19 @@ class StreamExecutionEnvironment:
             launch.Run([program, *launch.with_defaults([flag for flag in given if flag != "--detached"], defaults)]).wait()
         return name
 
-    def _in_memory(self, program: str) -> list[str]:
-        return ["--in-memory", program, f"--parallelism={self.get_parallelism()}"]
+    def _in_memory(self) -> list[str]:
+        reads_dfs = any(one.settings["connector"] in ("files", "table") for one in self._operations if one.role == Role.SOURCE)
+        return ["--in-memory", f"--parallelism={self.get_parallelism()}", *(["--reads-dfs=true"] if reads_dfs else [])]
 
     def _collect(self) -> Generator[Any, None, None]:
         if any(one.settings["connector"] not in ("print", "collect") for one in self._operations if one.role == Role.SINK):
             raise StreamError("execute_and_collect runs without checkpoints, so the program must have no sink but print(); use execute()")
 
         def records() -> Generator[Any, None, None]:
+            in_memory = self._in_memory()
             with self._bundled() as program:
                 yield None
-                yield from launch.collect(self._in_memory(program))
+                yield from launch.collect([*in_memory, program])
 
         started = records()
         next(started)

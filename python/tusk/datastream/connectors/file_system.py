@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import codecs
 import re
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Any, Self
@@ -34,13 +33,13 @@ class StreamFormat:
 
     @staticmethod
     def text_line_format(charset_name: str = "UTF-8") -> StreamFormat:
-        return StreamFormat(charset_name)
+        return StreamFormat(Encoder(charset_name).charset)
 
 
 @_unsupported.lacking_methods({"for_bulk_file_format": _unsupported.FORMATS})
 @dataclass
 class FileSource(Source):
-    """Reads the lines of files, of directories and their subdirectories, or of patterns. Compressed files are decompressed."""
+    """Reads the lines of the files in directories, as LinesOf does in C++."""
 
     paths: list[str]
     charset: str
@@ -54,11 +53,11 @@ class FileSource(Source):
         return FileSourceBuilder(FileSource([*map(_dfs_path, paths)], stream_format.charset))
 
     def settings(self) -> list[dict[str, Any]]:
-        encoding = "" if codecs.lookup(self.charset).name == "utf-8" else self.charset
-        return [{"connector": "files", "path": path, "once": self.once, "follow": self.follow, "encoding": encoding} for path in self.paths]
+        return [{"connector": "files", "path": path, "once": self.once, "follow": self.follow} for path in self.paths]
 
     def decoder(self) -> Decode:
-        return lambda key, line: (line.decode(),)
+        charset = self.charset
+        return lambda key, line: (line.decode(charset),)
 
     def produced_type(self) -> TypeInformation:
         return Types.STRING()

@@ -58,13 +58,6 @@ class TableSource(Source):
         self._node = {"connector": "table", "table": table, "only_new": only_new, "skip_changes": skip_changes, "change_feed": change_feed,
                       "fields": [[name, _FIELDS[type_name][0]] for name, type_name in self._columns.items()]}
 
-    @staticmethod
-    def of_files(table: str, row_type: RowTypeInfo) -> TableSource:
-        """Delivers the rows of each file of an external table, when the file has been closed."""
-        source = TableSource(table, row_type)
-        source._node["connector"] = "external table"
-        return source
-
     def settings(self) -> list[dict[str, Any]]:
         return [self._node]
 
