@@ -252,19 +252,21 @@ int RunStreamClient(const Define& define, const mr::UsageText& usage, const More
     if (flags.folder.empty()) flags.folder = StreamsOf(*files) + "/" + flags.name;
     Arguments arguments = ArgumentsOf(flags);
     if (more.arguments) std::ranges::move(more.arguments(*config), std::back_inserter(arguments));
-    // What is wrong with the program is said here, not by a task.
-    const mr::Context context({}, arguments);
-    TUSK_ASSIGN(const auto task, Task::Build(define, {0, flags.tasks}, context, files));
-    const std::vector<OperatorName> operators = OperatorsOf(task->graph());
-    const std::vector<std::string> needed = task->graph().files;
-    if (flags.local && flags.replay == 0) return RunHere(define, flags, arguments, operators, needed, files);
     SentFiles sent;
     if (flags.files_as_sent) {
       TUSK_ASSIGN(sent, FilesSentBefore(*files, flags.folder));
     }
+    // A program may build its graph from one of these files, as tusk_python does.
+    TUSK_ASSIGN(const LinkedFiles brought, LinkedFiles::Bring(*files, sent));
+    // What is wrong with the program is said here, not by a task.
+    const mr::Context context = ContextHere(brought, arguments);
+    TUSK_ASSIGN(const auto task, Task::Build(define, {0, flags.tasks}, context, files));
+    const std::vector<OperatorName> operators = OperatorsOf(task->graph());
+    const std::vector<std::string> needed = task->graph().files;
+    if (flags.local && flags.replay == 0) return RunHere(define, flags, arguments, operators, needed, files);
     if (flags.replay > 0) {
-      TUSK_ASSIGN(const LinkedFiles linked, flags.files_as_sent ? LinkedFiles::Bring(*files, sent) : LinkedFiles::Make(needed));
-      exit_code = ReplayHere(define, flags, arguments, linked, program, files);
+      TUSK_ASSIGN(const LinkedFiles linked, LinkedFiles::Make(flags.files_as_sent ? std::vector<std::string>() : needed));
+      exit_code = ReplayHere(define, flags, arguments, flags.files_as_sent ? brought : linked, program, files);
       return OkStatus();
     }
     if (!flags.files_as_sent) {

@@ -47,7 +47,7 @@ class Backend:
         self._stored_types.put(name, (stored_as, generation, name in self._checked))
         return name.encode() + (INTERNAL + b"%d" % generation if generation else b"")
 
-    def state(self, descriptor: state.StateDescriptor, namespace: bytes = b"") -> Any:
+    def keyed_state(self, descriptor: state.StateDescriptor, namespace: bytes = b"") -> Any:
         known = self._handles.get((descriptor.name, bool(namespace)))
         if known is None or known[0] is not descriptor:
             known = self._handles[descriptor.name, bool(namespace)] = descriptor, self._make(descriptor)

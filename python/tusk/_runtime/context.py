@@ -67,7 +67,7 @@ class StateStore(KeyedStateStore):
             raise RuntimeError("keyed state is available only in the function that follows key_by")
         if not isinstance(descriptor, kind):
             raise TypeError(f"this method takes a {kind.__name__}, not a {type(descriptor).__name__}")
-        return self._backend.state(descriptor, self._namespace)
+        return self._backend.keyed_state(descriptor, self._namespace)
 
     def get_state(self, state_descriptor: state.ValueStateDescriptor) -> state.ValueState[Any]:
         return self._get(state_descriptor, state.ValueStateDescriptor)

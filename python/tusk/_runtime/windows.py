@@ -102,7 +102,7 @@ class _WindowContext(Trigger.OnMergeContext, functions.ProcessWindowFunction.Con
         self._backend.event_timers.remove(self._timer(time))
 
     def get_partitioned_state(self, state_descriptor: StateDescriptor) -> Any:
-        return self._backend.state(state_descriptor, self.namespace)
+        return self._backend.keyed_state(state_descriptor, self.namespace)
 
     def merge_partitioned_state(self, state_descriptor: StateDescriptor) -> None:
         state = self.get_partitioned_state(state_descriptor)
