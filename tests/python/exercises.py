@@ -6,9 +6,24 @@ from dataclasses import dataclass
 from connectors import write
 from tusk.common import Duration, Time, Types, WatermarkStrategy
 from tusk.common.watermark_strategy import TimestampAssigner
-from tusk.datastream import AggregateFunction, CoFlatMapFunction, KeyedProcessFunction, OutputTag, ProcessWindowFunction, StreamExecutionEnvironment
-from tusk.datastream.state import ListStateDescriptor, MapStateDescriptor, ValueStateDescriptor
-from tusk.datastream.window import EventTimeSessionWindows, SlidingEventTimeWindows, TumblingEventTimeWindows
+from tusk.datastream import (
+    AggregateFunction,
+    CoFlatMapFunction,
+    KeyedProcessFunction,
+    OutputTag,
+    ProcessWindowFunction,
+    StreamExecutionEnvironment,
+)
+from tusk.datastream.state import (
+    ListStateDescriptor,
+    MapStateDescriptor,
+    ValueStateDescriptor,
+)
+from tusk.datastream.window import (
+    EventTimeSessionWindows,
+    SlidingEventTimeWindows,
+    TumblingEventTimeWindows,
+)
 
 TWO_HOURS = 7_200_000
 REPEATS = OutputTag("repeats")

@@ -9,7 +9,12 @@ from pathlib import Path
 from local_cluster import LocalCluster
 from tusk import StreamError, UnsupportedError
 from tusk.common import Time, Types
-from tusk.datastream import AsyncDataStream, AsyncFunction, KeyedBroadcastProcessFunction, StreamExecutionEnvironment
+from tusk.datastream import (
+    AsyncDataStream,
+    AsyncFunction,
+    KeyedBroadcastProcessFunction,
+    StreamExecutionEnvironment,
+)
 from tusk.datastream.state import MapStateDescriptor
 from waiting import wait_until
 

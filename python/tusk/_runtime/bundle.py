@@ -23,6 +23,7 @@ _START = f"""import sys
 if sys.version_info[:2] != {sys.version_info[:2]}:
     sys.exit("the stream needs Python {sys.version_info.major}.{sys.version_info.minor}, but " + sys.executable + " is " + sys.version.split()[0])
 sys.path[0] = sys.argv[1] + "/modules"
+__import__("tusk.datastream")
 __import__("tusk._runtime.worker").__dict__["_runtime"].worker.main(*sys.argv[1:])
 """
 

@@ -15,7 +15,12 @@ from tusk.common.execution_config import KEY_GROUPS
 from tusk.common.typeinfo import TypeInformation
 from tusk.datastream import state
 from tusk.datastream._windows import MAX_TIME, MIN_TIME
-from tusk.datastream.functions import Function, KeyedProcessFunction, KeyedStateStore, RuntimeContext
+from tusk.datastream.functions import (
+    Function,
+    KeyedProcessFunction,
+    KeyedStateStore,
+    RuntimeContext,
+)
 from tusk.datastream.output_tag import OutputTag
 from tusk.datastream.time_domain import TimeDomain
 from tusk.datastream.timerservice import TimerService
@@ -99,7 +104,7 @@ class OperatorContext(StateStore, RuntimeContext):
             try:
                 function.open(self)
             except Exception as error:
-                raise FunctionFailure(f"{self.name} failed in open()\n{traceback_text(error)}\n") from None
+                raise FunctionFailure(f"{self.name} failed in open()\n{traceback_text(error)}\n") from error
             self.task.opened.append(function)
 
     def collector(self) -> Emit:

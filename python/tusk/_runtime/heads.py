@@ -53,7 +53,7 @@ class SourceHead(Head):
                 for value in decode(key, data):
                     emit(value)
             except Exception as error:
-                raise record_failure(error, name, value) from None
+                raise record_failure(error, name, value) from error
 
         return [port]
 
@@ -130,6 +130,6 @@ class ReduceHead(Head):
                 # The next operator gets a copy, so that it cannot change the state.
                 emit(pickle.loads(pickle.dumps(result)))
             except Exception as error:
-                raise record_failure(error, name, pickle.loads(data)) from None
+                raise record_failure(error, name, pickle.loads(data)) from error
 
         return [port]

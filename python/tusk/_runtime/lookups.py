@@ -33,7 +33,7 @@ class LookupHead(Head):
                 for result in self._results.popleft():
                     context.emit(result)
             except Exception as error:
-                raise record_failure(error, self._name, pickle.loads(data)) from None
+                raise record_failure(error, self._name, pickle.loads(data)) from error
 
         return [port]
 

@@ -7,7 +7,13 @@ from dataclasses import dataclass, field
 
 from tusk._runtime import expiry, protocol
 from tusk._runtime.backend import Backend
-from tusk._runtime.context import Cursor, Emit, OperatorContext, ProcessContext, TaskInfo
+from tusk._runtime.context import (
+    Cursor,
+    Emit,
+    OperatorContext,
+    ProcessContext,
+    TaskInfo,
+)
 from tusk._runtime.failures import failure
 from tusk._runtime.heads import Head
 from tusk._runtime.keys import decode_key
@@ -116,7 +122,7 @@ class Stage:
                 else:
                     self._head.on_timer(time, namespace, domain)
             except Exception as error:
-                raise failure(error, self._plan.head.name, f"on the timer at {time} of the key", decode_key(key)) from None
+                raise failure(error, self._plan.head.name, f"on the timer at {time} of the key", decode_key(key)) from error
 
     def _result(self, ends_batch: bool) -> list[bytes]:
         changes = self.backend.save(self._plan.head.name) if ends_batch else []

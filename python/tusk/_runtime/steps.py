@@ -60,7 +60,7 @@ class Map(Step):
             try:
                 emit(function(value))
             except Exception as error:
-                raise record_failure(error, name, value) from None
+                raise record_failure(error, name, value) from error
 
         return take
 
@@ -77,7 +77,7 @@ class Filter(Step):
                 if function(value):
                     emit(value)
             except Exception as error:
-                raise record_failure(error, name, value) from None
+                raise record_failure(error, name, value) from error
 
         return take
 
@@ -93,7 +93,7 @@ class FlatMap(Step):
             try:
                 collect(function(value))
             except Exception as error:
-                raise record_failure(error, name, value) from None
+                raise record_failure(error, name, value) from error
 
         return take
 
@@ -109,7 +109,7 @@ class Process(Step):
             try:
                 collect(function(value, process_context))
             except Exception as error:
-                raise record_failure(error, name, value) from None
+                raise record_failure(error, name, value) from error
 
         return take
 
@@ -167,7 +167,7 @@ class KeyedWriter(Writer):
                 key = select(value)
                 key = encode_key(key if type(key) is key_class else convert_key(key))
             except Exception as error:
-                raise record_failure(error, "the key selector", value) from None
+                raise record_failure(error, "the key selector", value) from error
             rows.extend((key, dumps(value), cursor.time, cursor.step))
 
         return take
@@ -186,7 +186,7 @@ class TimestampWriter(Writer):
             try:
                 time = checked_time(extract(value, cursor.time if has_time else MIN_TIME))
             except Exception as error:
-                raise record_failure(error, "the timestamp assigner", value) from None
+                raise record_failure(error, "the timestamp assigner", value) from error
             rows.extend((b"", pickle.dumps(value), time, cursor.step))
 
         return take
@@ -204,7 +204,7 @@ class SinkWriter(Writer):
             try:
                 key, data = encode(value)
             except Exception as error:
-                raise record_failure(error, name, value) from None
+                raise record_failure(error, name, value) from error
             # A sink needs neither the time of a record nor its place between the watermarks.
             rows.extend((key, data, 0, 0))
 

@@ -82,7 +82,7 @@ class Store:
                 entries = cell.save()
             except Exception as error:
                 state = prefix.partition(b"\0")[0].decode(errors="ignore")
-                raise failure(error, operator, f"while its state {state!r} was saved for the key", decode_key(key)) from None
+                raise failure(error, operator, f"while its state {state!r} was saved for the key", decode_key(key)) from error
             for suffix, value in entries:
                 changes += (self._table, key, prefix + suffix, value)
                 self._bytes += len(value)

@@ -162,7 +162,7 @@ class WindowHead(Head):
             if not is_added and self._by_event_time and time + self.lateness_ms <= self._cursor.watermark:
                 self._take_late(value, time)
         except Exception as error:
-            raise record_failure(error, self._context.name, pickle.loads(data)) from None
+            raise record_failure(error, self._context.name, pickle.loads(data)) from error
 
     def _take_late(self, value: Any, time: int) -> None:
         self._cursor.late_records += 1

@@ -6,7 +6,13 @@ from tusk import _unsupported
 from tusk.common.configuration import Configuration
 from tusk.common.execution_config import ExecutionConfig
 from tusk.common.job_client import JobClient, JobExecutionResult
-from tusk.common.serialization import ByteArraySchema, DeserializationSchema, Encoder, SerializationSchema, SimpleStringSchema
+from tusk.common.serialization import (
+    ByteArraySchema,
+    DeserializationSchema,
+    Encoder,
+    SerializationSchema,
+    SimpleStringSchema,
+)
 from tusk.common.time import Duration, Instant, Time
 from tusk.common.typeinfo import TypeInformation, Types
 from tusk.common.types import Row, RowKind

@@ -44,7 +44,16 @@ from tusk.datastream.output_tag import OutputTag
 from tusk.datastream.stream_execution_environment import StreamExecutionEnvironment
 from tusk.datastream.time_domain import TimeDomain
 from tusk.datastream.timerservice import TimerService
-from tusk.datastream.window import CountWindow, GlobalWindow, MergingWindowAssigner, TimeWindow, Trigger, TriggerResult, Window, WindowAssigner
+from tusk.datastream.window import (
+    CountWindow,
+    GlobalWindow,
+    MergingWindowAssigner,
+    TimeWindow,
+    Trigger,
+    TriggerResult,
+    Window,
+    WindowAssigner,
+)
 
 __all__ = [
     "AggregateFunction", "AllWindowFunction", "AllWindowedStream", "AsyncDataStream", "AsyncFunction", "AsyncRetryPredicate", "AsyncRetryStrategy",

@@ -19,7 +19,14 @@ from tusk._runtime.graph import Edge, Operation, Role
 from tusk._runtime.heads import SourceHead
 from tusk._runtime.plan import make_plan
 from tusk._runtime.shipping import pack
-from tusk.common import Configuration, ExecutionConfig, JobClient, JobExecutionResult, TypeInformation, WatermarkStrategy
+from tusk.common import (
+    Configuration,
+    ExecutionConfig,
+    JobClient,
+    JobExecutionResult,
+    TypeInformation,
+    WatermarkStrategy,
+)
 from tusk.common.typeinfo import checked_type
 from tusk.datastream.checkpointing_mode import CheckpointingMode
 from tusk.datastream.connectors.base import Source

@@ -10,7 +10,14 @@ from typing import Any, Self
 
 from tusk._unsupported import lacking_methods
 from tusk.common.serialization import DeserializationSchema, SerializationSchema
-from tusk.common.typeinfo import BasicTypeInfo, BytesTypeInfo, ListTypeInfo, MapTypeInfo, RowTypeInfo, TypeInformation
+from tusk.common.typeinfo import (
+    BasicTypeInfo,
+    BytesTypeInfo,
+    ListTypeInfo,
+    MapTypeInfo,
+    RowTypeInfo,
+    TypeInformation,
+)
 from tusk.common.types import Row, make_row
 
 _TIMES = (datetime.datetime, datetime.date, datetime.time)
