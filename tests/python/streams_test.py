@@ -51,6 +51,11 @@ class InMemory(unittest.TestCase):
         output = subprocess.check_output([sys.executable, HERE / "exercises.py"], text=True, timeout=120)
         self.assertEqual(sorted(output.splitlines()), peer_results())
 
+    def test_the_example_of_the_manual(self):
+        example = (HERE / "../../docs/streams/python.md").read_text().split("```python")[1].split("```")[0]
+        output = subprocess.check_output([sys.executable, "-c", example], text=True, timeout=120)
+        self.assertEqual(output.splitlines(), ["('to', 1)", "('be', 1)", "('to', 2)"])
+
     def test_an_exception_shows_its_traceback_and_the_record(self):
         with self.assertRaisesRegex(StreamError, r"(?s)on the record \('b', 0\).*streams_test.py.*ZeroDivisionError"):
             list(self.env.from_collection([("a", 1), ("b", 0)]).map(lambda pair: 1 / pair[1]).execute_and_collect())
