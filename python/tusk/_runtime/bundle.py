@@ -74,9 +74,9 @@ def write_bundle(parent: Path, plan: Plan, parameters: dict[str, str], python_fi
     sources = {script: "".join(linecache.getlines(script))} if script else {}
     program = Program(plan.stages, parameters, module_paths, sources)
     (bundle / "program.pickle").write_bytes(pickle.dumps(program))
-    if any(stage.is_stateful for stage in plan.stages.values()):
-        for number, states in _declared_states(bundle).items():
-            plan.nodes[int(number)]["state"]["states"] = plan.stages[int(number)].checked_states = states
+    if any(one.is_stateful for one in plan.stages.values()):
+        for stage, states in _declared_states(bundle).items():
+            plan.nodes[int(stage)]["state"]["states"] = plan.stages[int(stage)].checked_states = states
         (bundle / "program.pickle").write_bytes(pickle.dumps(program))
     interpreters = [python_executable] if python_executable else [sys.executable, f"python{sys.version_info.major}.{sys.version_info.minor}", "python3"]
     (bundle / "plan.json").write_text(json.dumps({"version": protocol.VERSION, "interpreters": interpreters, "start": _START, "nodes": plan.nodes}))
