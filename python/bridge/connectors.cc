@@ -12,13 +12,16 @@ namespace {
 using boost::json::value_to;
 using Texts = std::vector<std::string>;
 
-// The type by which the operators of a changed program are matched is the kind of the source, not its place.
+// The type by which the operators of a changed program are matched is the kind of the source, not its place. A source whose records
+// are part of the program has a definition, because its position means nothing among other records.
 template <class S, class F>
 stream::Origin<Record> Read(stream::Environment& env, const boost::json::value& node, std::shared_ptr<S> source, F record_of) {
   const bool can_be_idle = node.as_object().contains("idle_after_ms");
   const std::chrono::milliseconds idle_after(can_be_idle ? NumberAt(node, "idle_after_ms") : stream::kMaxTime);
   auto records = env.From(std::move(source), idle_after);
-  env.graph().nodes().back()->type_text = TextAt(node, "connector");
+  stream::Node& added = *env.graph().nodes().back();
+  added.type_text = TextAt(node, "connector");
+  if (node.as_object().contains("definition")) added.layout.definition = TextAt(node, "definition");
   return std::move(records).Map(record_of).End();
 }
 
@@ -50,7 +53,8 @@ std::vector<sql::RowField> FieldsOfNode(const boost::json::value& node) {
       {"boolean", kBool},  {"smallint", kInt16}, {"integer", kInt32}, {"bigint", kInt64},       {"real", kFloat},
       {"double", kDouble}, {"text", kText},      {"date", kDate},     {"timestamp", kTimestamp}};
   std::vector<sql::RowField> fields;
-  for (const Texts& field : value_to<std::vector<Texts>>(node.at("fields"))) fields.push_back({field.at(0), kinds.at(field.at(1))});
+  for (const Texts& field : value_to<std::vector<Texts>>(node.at("fields")))
+    fields.push_back({field.at(0), kinds.at(field.at(1))});
   return fields;
 }
 
@@ -75,6 +79,16 @@ stream::OutputSpec SpecOfSink(stream::Environment& env, const boost::json::value
     return stream::KafkaTopic(TextAt(node, "servers"), TextAt(node, "topic"),
                               value_to<stream::KafkaProperties>(node.at("properties")));
   }
+  if (connector == "http") {
+    return stream::HttpPost(TextAt(node, "url"), {.headers = value_to<std::map<std::string, std::string>>(node.at("headers")),
+                                                  .ca_file = TextAt(node, "ca_file")});
+  }
+  if (connector == "postgres") {
+    return stream::PostgresSinkSpec(env, TextAt(node, "connection"), TextAt(node, "table"),
+                                    {.columns = value_to<Texts>(node.at("columns")),
+                                     .upsert_key = value_to<Texts>(node.at("upsert_key")),
+                                     .progress_table = TextAt(node, "progress_table")});
+  }
   if (connector == "table") {
     return sql::TableSinkSpec(env, TextAt(node, "table"), value_to<Texts>(node.at("columns")),
                               {.upsert_key = value_to<Texts>(node.at("upsert_key"))});
@@ -89,12 +103,13 @@ stream::Origin<Record> AddSource(stream::Environment& env, const boost::json::va
   const auto flag = [&node](std::string_view name) { return node.at(name).as_bool(); };
   if (connector == "numbers") return Read(env, node, NumbersUpTo(static_cast<uint64_t>(NumberAt(node, "count"))), &RecordOfBytes);
   if (connector == "files") {
-    const stream::FolderOptions options{.follow = flag("follow"), .once = flag("once")};
+    const stream::FolderOptions options{.follow = flag("follow"), .once = flag("once"), .encoding = TextAt(node, "encoding")};
     return Read(env, node, stream::LinesOf(env, TextAt(node, "path"), options), &RecordOfBytes);
   }
   if (connector == "kafka") {
-    return Read(env, node, stream::RecordsOf(env, TopicsOf(node)),
-                [](const stream::KafkaRecord& record) { return Record{record.tombstone ? "t" : "", record.value, 0}; });
+    return Read(env, node, stream::RecordsOf(env, TopicsOf(node)), [](const stream::KafkaRecord& record) {
+      return Record{record.tombstone ? "t" : "", record.value, 0};
+    });
   }
   if (connector == "table") {
     const sql::FollowOptions options{flag("only_new"), flag("skip_changes"), flag("change_feed")};

@@ -7,6 +7,8 @@
 #include <chrono>
 #include <cinttypes>
 #include <cstdio>
+#include <cstdlib>
+#include <optional>
 #include <thread>
 
 #include "common/base/clock.h"
@@ -68,15 +70,15 @@ int RunInMemory(const std::vector<std::string>& words) {
     if (!word.starts_with("--") || equals == word.npos) return cli::Fail(kProgramName, InvalidArgument("cannot read " + word));
     arguments.emplace_back(word.substr(2, equals - 2), word.substr(equals + 1));
   }
-  const mr::Context context({}, arguments);
   std::optional<config::Config> config;
   const stream::MoreSettings settings = sql::StreamSettings();
-  if (context.Find("reads-dfs")) {
+  if (mr::Context({}, arguments).Find("reads-dfs")) {
     const char* const file = std::getenv("TUSK_CONF");
     config = mr::LoadClientConfig(kProgramName, file == nullptr ? "" : file, {}, settings.known);
     if (!config) return cli::kExitUsage;
     std::ranges::move(settings.arguments(*config), std::back_inserter(arguments));
   }
+  const mr::Context context({}, arguments);
   const auto run = [&]() -> Status {
     if (!config) return RunBatchesInMemory(context, nullptr);
     TUSK_ASSIGN(const auto options, dfs::ClientOptions::FromConfig(*config));

@@ -7,6 +7,7 @@
 #include <stdexcept>
 
 #include "python/bridge/connectors.h"
+#include "python/bridge/union_of_stages.h"
 
 namespace tusk::python {
 namespace {
@@ -48,11 +49,15 @@ void DescribeStage(const boost::json::value& state, stream::Node* stage) {
 Origins AddStage(const boost::json::value& node, size_t number, const Origins& inputs, std::shared_ptr<WorkerProcess> worker) {
   const stream::Origin<Record> joined = Joined(inputs);
   const boost::json::value* const state = node.as_object().if_contains("state");
-  StageOptions options{static_cast<int64_t>(number), inputs.size(), static_cast<size_t>(NumberAt(node, "outputs")),
-                       state != nullptr, node.at("has_broadcast").as_bool()};
+  StageOptions options{.stage = static_cast<int64_t>(number),
+                       .inputs = inputs.size(),
+                       .outputs = static_cast<size_t>(NumberAt(node, "outputs")),
+                       .is_stateful = state != nullptr,
+                       .is_exchanged = node.at("is_exchanged").as_bool(),
+                       .has_broadcast = node.at("has_broadcast").as_bool()};
   options.is_broadcast_timed = options.has_broadcast && (inputs.at(1).sources & joined.graph->timed_sources) != 0;
   // A changed program may add and remove operators that are called "steps".
-  const std::string name = state != nullptr ? TextAt(*state, "kind") : inputs.size() > 1 ? "connected steps" : "steps";
+  const std::string name = state != nullptr ? TextAt(*state, "kind") : options.is_exchanged ? "rebalance" : "steps";
   auto* const stage = joined.graph->Add<StageNode>(name, joined.level, joined.graph, std::move(worker), options);
   stage->type_text = "Python";
   if (state != nullptr) DescribeStage(*state, stage);
@@ -64,7 +69,8 @@ Origins AddStage(const boost::json::value& node, size_t number, const Origins& i
 
 stream::Origin<Record> AddUnion(const Origins& inputs) {
   stream::Origin<Record> joined = Joined(inputs);
-  auto* const node = joined.graph->Add<stream::UnionNode<Record>>("union", joined.level, inputs.size());
+  auto* const node = joined.graph->Add<UnionOfStages>("steps", joined.level, inputs.size());
+  node->type_text = "union";
   for (size_t i = 0; i < inputs.size(); ++i) inputs[i].out->Add(node->port(i));
   joined.out = &node->out;
   return joined;
@@ -84,7 +90,8 @@ stream::Origin<Record> AddPlainNode(stream::Environment& env, const boost::json:
   if (kind == "source") return AddSource(env, node);
   if (kind == "union") return AddUnion(inputs);
   const stream::Stream<Record> input(inputs.at(0));
-  if (kind == "timestamps") return input.WithTimestamps([](const Record& record) { return record.time; }, WatermarksOf(node)).End();
+  if (kind == "timestamps")
+    return input.WithTimestamps([](const Record& record) { return record.time; }, WatermarksOf(node)).End();
   if (kind == "key_by") return input.KeyBy([](const Record& record) { return record.key; }).from();
   if (kind == "broadcast") return input.Broadcast().from();
   throw std::invalid_argument("tusk_python has no node of the kind " + kind);
@@ -113,7 +120,8 @@ void DefineFromPlan(stream::Environment& env) {
       AddSink(env, node, inputs.at(0));
       outputs.emplace_back();
     } else {
-      outputs.push_back(kind == "stage" ? AddStage(node, outputs.size(), inputs, worker) : Origins{AddPlainNode(env, node, inputs)});
+      outputs.push_back(kind == "stage" ? AddStage(node, outputs.size(), inputs, worker)
+                                        : Origins{AddPlainNode(env, node, inputs)});
     }
   }
   for (const auto& node : graph.nodes()) {

@@ -13,7 +13,8 @@ constexpr size_t kResultNumbers = 5, kPartsBeforeOutputs = 8, kPartsOfOutput = 6
 constexpr size_t kMainInput = 0, kBroadcastInput = 1;
 
 void ExpectOfWorker(bool is_as_expected) {
-  if (!is_as_expected) throw std::runtime_error("a message of the Python worker cannot be read; does a function use descriptor 3?");
+  if (!is_as_expected)
+    throw std::runtime_error("a message of the Python worker cannot be read; does a function use descriptor 3?");
 }
 
 }  // namespace
@@ -80,6 +81,8 @@ void StageNode::ReleaseHeld() {
 }
 
 void StageNode::TurnClock() {
+  if (!std::exchange(has_repeated_watermark_, true) && merger_.merged() != stream::Mark{})
+    chunk_.marks.push_back(merger_.merged());
   if (next_clock_timer_ <= graph_.batch.clock) Run(true, false);
 }
 
@@ -156,8 +159,7 @@ void StageNode::Emit(const std::string_view* parts, const Chunk& chunk, const st
 }
 
 void StageNode::SaveChanges(stream::StateChanges* changes) {
-  // Sources repeat their watermarks after a restart, but exchanges and stateful operators do not.
-  if (options_.is_stateful || (ports_.size() > 1 && level() > 0)) merger_.Save(changes);
+  if (options_.is_exchanged || options_.is_broadcast_timed) merger_.Save(changes);
   state_.SaveChanges(changes);
 }
 
@@ -167,7 +169,19 @@ void StageNode::ChangeAll() {
 }
 
 bool StageNode::Load(const stream::StateEntry& entry) {
-  return entry.group == stream::kAllTasks && entry.section == 0 ? merger_.Load(entry) : state_.Load(entry);
+  return entry.group == stream::kAllTasks && entry.section == 0 ? LoadWatermarks(entry) : state_.Load(entry);
+}
+
+bool StageNode::LoadWatermarks(const stream::StateEntry& entry) {
+  stream::WatermarkMerger stored = merger_;
+  if (!stored.Load(entry)) return false;
+  if (options_.is_exchanged) {
+    merger_ = std::move(stored);
+  } else if (options_.is_broadcast_timed) {
+    // The stored mark of the main input may be that of another task.
+    merger_.Take(kBroadcastInput, stored.input(kBroadcastInput));
+  }
+  return true;
 }
 
 void StageNode::EndLoad() {

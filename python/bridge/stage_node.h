@@ -1,7 +1,8 @@
 // An operator that stands for a stage of the Python program: one function that may have state, and the functions chained to it.
 // It collects records and watermarks into chunks, lets the worker run each chunk, and emits the results between the same watermarks.
 //
-// State: as stage_state.h, and the watermarks of its inputs. The worker returns its changes with the last chunk of a batch.
+// State: as stage_state.h; the worker returns its changes with the last chunk of a batch. Also the watermarks that come through an
+//        exchange. Sources and stages repeat their watermarks after a restart, so the others need not be stored.
 // Errors: thrown; the message has Python's traceback and the record.
 // Thread: the task's.
 #pragma once
@@ -33,6 +34,8 @@ struct StageOptions {
   int64_t stage = 0;
   size_t inputs = 1, outputs = 0;
   bool is_stateful = false;
+  // The inputs that are not broadcast come from key_by or rebalance, so that their watermarks are the same in all tasks.
+  bool is_exchanged = false;
   // The second input is a broadcast stream, whose records come first in each batch.
   bool has_broadcast = false;
   // The broadcast stream has event times, and so takes part in the watermark.
@@ -87,6 +90,7 @@ class StageNode final : public stream::Node {
   void Add(size_t input, const Record& record, stream::Time time);
   void Merge(size_t input, stream::Mark mark);
   void ReleaseHeld();
+  bool LoadWatermarks(const stream::StateEntry& entry);
   void Flush();
   void Run(bool begins_batch, bool ends_batch);
   std::string AnswerFetch(const Parts& request, const Numbers& header);
@@ -107,7 +111,7 @@ class StageNode final : public stream::Node {
   stream::Time watermark_ = stream::kMinTime;
   // The first batch always calls the worker, which then loads its timers.
   stream::Time next_clock_timer_ = stream::kMinTime, next_event_timer_ = stream::kMaxTime;
-  bool has_unsaved_state_ = false;
+  bool has_unsaved_state_ = false, has_repeated_watermark_ = false;
 };
 
 }  // namespace tusk::python

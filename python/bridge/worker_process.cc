@@ -21,6 +21,15 @@ constexpr int kWorkerDescriptor = 3;
 constexpr uint64_t kLongestReply = uint64_t{4} << 30;
 constexpr std::chrono::seconds kTimeToClose{5};
 
+// Python gives hash("a") another value in each process unless it has a seed, so that keys made with it would differ between tasks.
+std::vector<std::string> EnvironmentOfWorker() {
+  std::vector<std::string> variables = {"PYTHONHASHSEED=0"};
+  for (char** variable = environ; *variable != nullptr; ++variable) {
+    if (!std::string_view(*variable).starts_with("PYTHONHASHSEED=")) variables.emplace_back(*variable);
+  }
+  return variables;
+}
+
 }  // namespace
 
 WorkerProcess::~WorkerProcess() {
@@ -34,6 +43,7 @@ void WorkerProcess::Start() {
   process::SpawnOptions options;
   options.lookup = process::Lookup::kLikeShell;
   options.directory = directory_;
+  options.environment = EnvironmentOfWorker();
   options.descriptors = {{0, process::kNullInput}, {kWorkerDescriptor, ends[1]}};
   options.close_other_descriptors = options.kill_with_parent = true;
   std::string reasons;

@@ -9,7 +9,7 @@ from tusk.errors import UnsupportedError
 C = TypeVar("C", bound=type)
 
 JAVA = "it needs a JVM, which Tusk does not have"
-CONNECTORS = "there are connectors for files, Kafka and tables"
+CONNECTORS = "there are connectors for files, Kafka, tables, PostgreSQL and HTTP"
 FORMATS = "use text lines or JSON, or load the files into a table and use a TableSource"
 STATE = "state is always kept in the stream's log in the DFS, and spills to local disks (--managed-memory)"
 CHECKPOINTS = "each batch is a checkpoint; enable_checkpointing(interval) sets the longest time of a batch"
@@ -27,6 +27,10 @@ MODULES = {
     "tusk.common.restart_strategy": RESTARTS,
     "tusk.common.config_options": CONFIGURATION,
     "tusk.common.serializer": "records and state are pickled",
+    "tusk.common.job_execution_result": "import JobExecutionResult from tusk.common",
+    **{f"tusk.common.{name}": COMMANDS for name in ("completable_future", "job_id", "job_status")},
+    **{f"tusk.{name}": JAVA for name in ("util", "common.constants", "common.io", "common.utils", "datastream.utils")},
+    "tusk.datastream.async_retry_strategies": "use the static methods of AsyncRetryStrategy",
     "tusk.datastream.state_backend": STATE,
     "tusk.datastream.checkpoint_storage": STATE,
     "tusk.datastream.checkpoint_config": CHECKPOINTS,
@@ -53,16 +57,33 @@ def _by_name(groups: dict[str, str]) -> dict[str, str]:
     return {name: advice for names, advice in groups.items() for name in names.split()}
 
 
-def lacking_names(module: str, groups: dict[str, str]) -> Callable[[str], NoReturn]:
+class _LackingClass:
+    """Stands for a class that can be imported, so that a program which does not come to use it still runs."""
+
+    def __init__(self, name: str, advice: str) -> None:
+        self._name, self._advice = name, advice
+
+    def __call__(self, *args: Any, **kwargs: Any) -> NoReturn:
+        raise UnsupportedError(self._name, self._advice)
+
+    __mro_entries__ = __getitem__ = __call__
+
+    def __getattr__(self, name: str) -> NoReturn:
+        if name.startswith("_"):
+            raise AttributeError(name)
+        self()
+
+
+def lacking_names(module: str, groups: dict[str, str]) -> Callable[[str], Any]:
     """Makes a module's `__getattr__`. Each key of `groups` lists names with spaces between them, and its value is the advice."""
     advice = _by_name(groups)
 
-    def refuse(name: str) -> NoReturn:
-        if name in advice:
-            raise UnsupportedError(name, advice[name])
-        raise AttributeError(f"module {module!r} has no attribute {name!r}")
+    def find(name: str) -> Any:
+        if name not in advice:
+            raise AttributeError(f"module {module!r} has no attribute {name!r}")
+        return _LackingClass(name, advice[name])
 
-    return refuse
+    return find
 
 
 def lacking_methods(groups: dict[str, str]) -> Callable[[C], C]:

@@ -82,6 +82,7 @@ tusk_fuzz(spark_expression SOURCES spark_expression_fuzz.cc RUNS 50000 DEPS tusk
 tusk_fuzz(deletion_vector SOURCES deletion_vector_fuzz.cc RUNS 50000 DEPS tusk::sqlgateway_tables)
 tusk_fuzz(table_position SOURCES table_position_fuzz.cc ../../sqlgateway/api/table_position.cc RUNS 100000 DEPS tusk::common_base)
 tusk_fuzz(cluster_answers SOURCES cluster_answers_fuzz.cc RUNS 2000 DEPS tusk::cluster_doctor tusk::cluster_trace tusk::common_observe tusk::sqlgateway_protocol)
+tusk_fuzz(python_message SOURCES python_message_fuzz.cc RUNS 50000 DEPS tusk::python_message)
 tusk_fuzz(collect SOURCES collect_fuzz.cc RUNS 10000 DEPS tusk::ingest_collect)
 tusk_fuzz(row_log SOURCES row_log_fuzz.cc RUNS 50000 DEPS tusk::sqlgateway_rowlog tusk::tests_fake_file_system)
 if(TUSK_HAS_SQL)

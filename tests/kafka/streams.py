@@ -14,7 +14,7 @@ from collections.abc import Iterator
 from contextlib import closing
 from functools import partial
 
-from local_cluster import BIN, LocalCluster, set_flags
+from local_cluster import BIN, ROOT, LocalCluster, set_flags
 from servers import Broker, Topics
 from waiting import wait_until
 
@@ -324,6 +324,18 @@ def log_alerts_finds_in_a_topic_what_it_finds_in_files(world: World) -> None:
     expect("alerts", len(outputs[0][0]) > 0, True)
 
 
+def a_program_in_python_copies_and_counts(world: World) -> None:
+    """The stream stops in between, and goes on from its offsets and counts."""
+    world.create("python", 3)
+    python = [ROOT / "build/python-streams/bin/python", "-m", "tusk.run", "--detached", "--parallelism", "2", ROOT / "tests/python/copy_topic.py"]
+    for first in (0, 1000):
+        world.topics.do("write", "python", first, 1000, 100000000)
+        world.cluster.expect(*python, world.servers, "python", env={"PYTHONPATH": str(ROOT / "python")})
+        wait_until(lambda end=first + 1000: size(world.topics.read("python-copy-counts")) >= end, "the counts")  # type: ignore[misc]
+        world.tusk("stream", "stop", "copy_topic")
+    expect_copied(world, "python")
+
+
 def measure(world: World) -> None:
     """Print how long a record takes from one topic to the other, and how many go through in a second."""
     world.create("timed", 4)
@@ -349,6 +361,7 @@ CASES = [
     batches_behind_a_savepoint_are_written_again,
     brokers_that_do_not_answer_are_named,
     log_alerts_finds_in_a_topic_what_it_finds_in_files,
+    a_program_in_python_copies_and_counts,
     each_event_is_there_once_whatever_is_killed,
 ]
 

@@ -15,7 +15,6 @@ from tusk._runtime.plan import Plan
 from tusk._runtime.worker import Program
 from tusk.errors import StreamError
 
-# python/bridge/plan.cc looks for a directory of this name.
 BUNDLE_NAME = "tusk-python"
 
 # Functions are sent as byte code, which only the same minor version of Python can run.
@@ -23,8 +22,9 @@ _START = f"""import sys
 if sys.version_info[:2] != {sys.version_info[:2]}:
     sys.exit("the stream needs Python {sys.version_info.major}.{sys.version_info.minor}, but " + sys.executable + " is " + sys.version.split()[0])
 sys.path[0] = sys.argv[1] + "/modules"
-__import__("tusk.datastream")
-__import__("tusk._runtime.worker").__dict__["_runtime"].worker.main(*sys.argv[1:])
+import tusk.datastream
+import tusk._runtime.worker
+tusk._runtime.worker.main(*sys.argv[1:])
 """
 
 

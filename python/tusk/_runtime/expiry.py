@@ -1,6 +1,6 @@
 """States with a time to live. Each stored value is a pair of the value and the time at which it expires.
 
-Reads hide what has expired. A processing-time timer removes it later. The timer's namespace names the cell, so it needs no descriptor.
+Reads remove what has expired, and a processing-time timer removes the rest. The timer's namespace names the cell, so it needs no descriptor.
 """
 
 import pickle
@@ -42,6 +42,7 @@ class _Expiring:
         self._plain, self._timers, self._clock = plain, timers, clock
         self._ttl = config.get_ttl().to_milliseconds()
         self._renews_on_read = config.get_update_type() == state.StateTtlConfig.UpdateType.OnReadAndWrite
+        self._is_swept = config.cleans_in_background
         self.enter = plain.enter
 
     def clear(self) -> None:
@@ -49,8 +50,9 @@ class _Expiring:
 
     def _stamped(self, value: Any) -> tuple[Any, int]:
         end = self._clock() + self._ttl
-        # Rounding up leaves at most two timers for a cell, however often it is written.
-        self._timers.add((end - end % self._ttl + self._ttl, self._plain.store.key, SWEEP + self.letter + self._plain.prefix))
+        if self._is_swept:
+            # Rounding up leaves at most two timers for a cell, however often it is written.
+            self._timers.add((end - end % self._ttl + self._ttl, self._plain.store.key, SWEEP + self.letter + self._plain.prefix))
         return value, end
 
     def _is_alive(self, pair: tuple[Any, int] | None) -> bool:
@@ -63,6 +65,7 @@ class Value(_Expiring, state.ValueState[Any]):
     def value(self) -> Any:
         pair = self._plain.value()
         if not self._is_alive(pair):
+            self.clear()
             return None
         if self._renews_on_read:
             self.update(pair[0])
@@ -76,9 +79,13 @@ class List(_Expiring, state.ListState[Any]):
     letter = b"l"
 
     def get(self) -> list[Any]:
-        values = [pair[0] for pair in self._plain.get() if self._is_alive(pair)]
+        stored = self._plain.get()
+        alive = [pair for pair in stored if self._is_alive(pair)]
+        values = [value for value, _ in alive]
         if self._renews_on_read:
             self.update(values)
+        elif len(alive) < len(stored):
+            self._plain.update(alive)
         return values
 
     def add(self, value: Any) -> None:
@@ -94,6 +101,7 @@ class Map(_Expiring, state.MapState[Any, Any]):
     def _read(self, key: Any) -> tuple[Any, int] | None:
         pair = self._plain.get(key)
         if not self._is_alive(pair):
+            self.remove(key)
             return None
         if self._renews_on_read:
             self.put(key, pair[0])

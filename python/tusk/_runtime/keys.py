@@ -36,6 +36,8 @@ def encode_key(key: Any) -> bytes:
         return b"\xffi%d" % key
     if kind is tuple:
         return b"\xfft" + _join(key)
+    if isinstance(key, str) and not isinstance(key, enum.Enum):
+        return str.encode(key, "utf-8", "surrogatepass")
     return _OTHER + _encode_other(key)
 
 

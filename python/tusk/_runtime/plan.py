@@ -51,7 +51,8 @@ class _Planner:
         return len(self.plan.nodes) - 1, 0
 
     def _begin_stage(self, operation: Operation, inputs: list[Outlet], logic: bytes) -> None:
-        number, _ = self._node("stage", inputs, outputs=0, has_broadcast=any(one.exchange == "broadcast" for one in operation.inputs))
+        exchanges = {one.exchange for one in operation.inputs}
+        number, _ = self._node("stage", inputs, outputs=0, is_exchanged="key_by" in exchanges, has_broadcast="broadcast" in exchanges)
         stage = self.plan.stages[number] = StagePlan(Link(operation.name, logic, operation.has_time))
         if (state := operation.state) is not None:
             stage.is_stateful, stage.is_keyed = True, state.is_keyed

@@ -25,16 +25,18 @@ class DeserializationSchema(ABC):
 
 
 class SimpleStringSchema(SerializationSchema, DeserializationSchema):
-    def __init__(self, charset: str = "UTF-8") -> None:
-        self._charset = codecs.lookup(charset).name
+    def __init__(self, charset: str = "UTF-8", *, errors: str = "strict") -> None:
+        """`errors` means what it does in bytes.decode. PyFlink does not have it, and always replaces."""
+        codecs.lookup_error(errors)
+        self._charset, self._errors = codecs.lookup(charset).name, errors
 
     def serialize(self, element: Any) -> bytes:
         if not isinstance(element, str):
             raise TypeError(f"SimpleStringSchema writes strings, but the record is of type {type(element).__name__}")
-        return element.encode(self._charset)
+        return element.encode(self._charset, self._errors)
 
     def deserialize(self, message: bytes) -> str:
-        return message.decode(self._charset)
+        return message.decode(self._charset, self._errors)
 
     def get_produced_type(self) -> TypeInformation:
         return Types.STRING()

@@ -12,9 +12,9 @@ import math
 import operator
 import struct
 from collections.abc import Callable, Sequence
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
-from tusk._unsupported import JAVA, lacking_methods
+from tusk._unsupported import JAVA, lacking_methods, lacking_names
 from tusk.common.time import Instant
 from tusk.common.types import Row, make_row
 
@@ -292,3 +292,10 @@ class Types:
     @staticmethod
     def MAP(key_type_info: TypeInformation, value_type_info: TypeInformation) -> TypeInformation:
         return MapTypeInfo(key_type_info, value_type_info)
+
+
+if not TYPE_CHECKING:
+    __getattr__ = lacking_names(__name__, {
+        "BasicType InstantTypeInfo SqlTimeTypeInfo PrimitiveArrayTypeInfo BasicArrayTypeInfo ObjectArrayTypeInfo PickledBytesTypeInfo DateTypeInfo "
+        "TimeTypeInfo TimestampTypeInfo LocalTimeTypeInfo ExternalTypeInfo": "use the methods of Types",
+    })

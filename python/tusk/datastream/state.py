@@ -183,10 +183,7 @@ class AggregatingStateDescriptor(StateDescriptor):
         return self._function
 
 
-_CLEANUP = "expired state is always removed in the background, within one more time to live; remove the call"
-
-
-@_unsupported.lacking_methods({"get_cleanup_strategies CleanupStrategies": _CLEANUP})
+@_unsupported.lacking_methods({"get_cleanup_strategies CleanupStrategies": "there is one strategy, which removes expired state within one more time to live"})
 @dataclass(frozen=True)
 class StateTtlConfig:
     """A time to live in processing time. Each element of a list and each entry of a map expires by itself. An expired value is never returned."""
@@ -206,6 +203,7 @@ class StateTtlConfig:
     _ttl: Time
     _update_type: UpdateType = UpdateType.OnCreateAndWrite
     _visibility: StateVisibility = StateVisibility.NeverReturnExpired
+    cleans_in_background: bool = True
 
     @staticmethod
     def new_builder(ttl: Time) -> StateTtlConfig.Builder:
@@ -227,7 +225,7 @@ class StateTtlConfig:
         return self._update_type != StateTtlConfig.UpdateType.Disabled
 
     @_unsupported.lacking_methods({
-        "cleanup_full_snapshot cleanup_incrementally cleanup_in_rocksdb_compact_filter disable_cleanup_in_background": _CLEANUP})
+        "cleanup_full_snapshot cleanup_incrementally cleanup_in_rocksdb_compact_filter": "expired state is removed by timers; remove the call"})
     class Builder:
         def __init__(self, ttl: Time) -> None:
             self._config = StateTtlConfig(ttl)
@@ -260,6 +258,11 @@ class StateTtlConfig:
             return self
 
         def use_processing_time(self) -> Self:
+            return self
+
+        def disable_cleanup_in_background(self) -> Self:
+            """Expired values are then removed only when they are read."""
+            self._config = replace(self._config, cleans_in_background=False)
             return self
 
         def build(self) -> StateTtlConfig:

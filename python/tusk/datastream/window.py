@@ -205,10 +205,13 @@ class CountSlidingWindowAssigner(WindowAssigner[Any, CountWindow]):
         return False
 
 
-class CountTumblingWindowAssigner:
+class CountTumblingWindowAssigner(CountSlidingWindowAssigner):
+    def __init__(self, window_size: int) -> None:
+        super().__init__(window_size, window_size)
+
     @staticmethod
-    def of(window_size: int) -> CountSlidingWindowAssigner:
-        return CountSlidingWindowAssigner(window_size, window_size)
+    def of(window_size: int) -> CountTumblingWindowAssigner:  # type: ignore[override]
+        return CountTumblingWindowAssigner(window_size)
 
 
 class GlobalWindows(WindowAssigner[Any, GlobalWindow]):

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import codecs
 import re
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Any, Self
@@ -30,10 +31,13 @@ def _dfs_path(path: str) -> str:
 @dataclass(frozen=True)
 class StreamFormat:
     charset: str
+    errors: str
 
     @staticmethod
-    def text_line_format(charset_name: str = "UTF-8") -> StreamFormat:
-        return StreamFormat(Encoder(charset_name).charset)
+    def text_line_format(charset_name: str = "UTF-8", *, errors: str = "strict") -> StreamFormat:
+        """`errors` is for lines that are not UTF-8, and means what it does in bytes.decode. PyFlink does not have it, and always replaces."""
+        codecs.lookup_error(errors)
+        return StreamFormat(charset_name, errors)
 
 
 @_unsupported.lacking_methods({"for_bulk_file_format": _unsupported.FORMATS})
@@ -42,7 +46,7 @@ class FileSource(Source):
     """Reads the lines of the files in directories, as LinesOf does in C++."""
 
     paths: list[str]
-    charset: str
+    format: StreamFormat
     once: bool = True
     follow: bool = False
 
@@ -50,14 +54,16 @@ class FileSource(Source):
     def for_record_stream_format(stream_format: StreamFormat, *paths: str) -> FileSourceBuilder:
         if not paths:
             raise ValueError("a FileSource needs a path")
-        return FileSourceBuilder(FileSource([*map(_dfs_path, paths)], stream_format.charset))
+        return FileSourceBuilder(FileSource([*map(_dfs_path, paths)], stream_format))
 
     def settings(self) -> list[dict[str, Any]]:
-        return [{"connector": "files", "path": path, "once": self.once, "follow": self.follow} for path in self.paths]
+        # The task converts other encodings to UTF-8. Without a name, it also detects UTF-16.
+        encoding = "" if self.format.charset.upper() in ("UTF-8", "UTF8") else self.format.charset
+        return [{"connector": "files", "path": path, "once": self.once, "follow": self.follow, "encoding": encoding} for path in self.paths]
 
     def decoder(self) -> Decode:
-        charset = self.charset
-        return lambda key, line: (line.decode(charset),)
+        errors = self.format.errors
+        return lambda key, line: (line.decode("utf-8", errors),)
 
     def produced_type(self) -> TypeInformation:
         return Types.STRING()
@@ -134,8 +140,8 @@ class FileSink(Sink):
         def __init__(self, sink: FileSink) -> None:
             self._sink = sink
 
-        def with_rolling_policy(self, policy: RollingPolicy) -> Self:
-            self._sink.policy = policy
+        def with_rolling_policy(self, rolling_policy: RollingPolicy) -> Self:
+            self._sink.policy = rolling_policy
             return self
 
         def with_bucket_assigner(self, bucket_assigner: BucketAssigner) -> Self:

@@ -1,0 +1,205 @@
+"""Runs Python programs on a cluster: kills, changed programs, bad records, and the connectors that need no Kafka."""
+
+import gzip
+import http.server
+import json
+import os
+import signal
+import sys
+import threading
+import unittest
+from pathlib import Path
+
+import ledger
+from local_cluster import BIN, ROOT, LocalCluster, seeded_random, set_flags
+from memory_test import HERE, example_of_manual, peer_results
+from waiting import wait_until
+
+HEADER = """
+from tusk.common import *
+from tusk.datastream import *
+from tusk.datastream.connectors.file_system import *
+from tusk.datastream.connectors.http import *
+from tusk.datastream.connectors.table import *
+env = StreamExecutionEnvironment.get_execution_environment()
+def lines(path, *format): return env.from_source(FileSource.for_record_stream_format(StreamFormat.text_line_format(*format), path).build(),
+                                                 WatermarkStrategy.no_watermarks(), "lines")
+def files(path): return FileSink.for_row_format(path, Encoder.simple_string_encoder()).build()
+"""
+cluster: LocalCluster
+
+
+def setUpModule():
+    global cluster
+    cluster = unittest.enterModuleContext(LocalCluster(*set_flags({"dfs.replication": "1", "mapreduce.map_slots": "3"}), nodes=1))
+
+
+def run(*words, **options):
+    return cluster.expect(sys.executable, "-m", "tusk.run", *words, **options)
+
+
+def script(name, text):
+    (cluster.scratch / f"{name}.py").write_text(text)
+    return f"{name}.py"
+
+
+def program(name, body):
+    return script(name, f"{HEADER}{body}\nenv.execute()\n")
+
+
+def lines_in(directory):
+    return sorted(cluster.run("tusk", "dfs", "-cat", f"{directory}/*").stdout.splitlines())
+
+
+def put(path, data):
+    (cluster.scratch / "upload").write_bytes(data)
+    cluster.tusk("dfs", "-mkdir", "-p", os.path.dirname(path))
+    cluster.tusk("dfs", "-put", "upload", path)
+
+
+def workers():
+    """Returns the Python workers of this cluster, each with its task."""
+    found = []
+    for pid in filter(str.isdigit, os.listdir("/proc")):
+        try:
+            words, stat = Path(f"/proc/{pid}/cmdline").read_bytes(), Path(f"/proc/{pid}/stat").read_text()
+        except OSError:
+            continue
+        if bytes(cluster.directory) in words and b"\0serve\0" in words:
+            found.append((int(pid), int(stat.rpartition(")")[2].split()[1])))
+    return sorted(found)
+
+
+class Kills(unittest.TestCase):
+    def test_results_are_exactly_once_through_kills_and_rescaling(self):
+        chance, count = seeded_random("kills"), 0
+
+        def append(more):
+            nonlocal count
+            cluster.tusk("dfs", "-appendToFile", "-", "/ledger/in/numbers", stdin="".join(f"{number}\n" for number in range(count, count + more)))
+            count += more
+
+        def wait_for_results():
+            expected = ledger.expected(count)
+            wait_until(lambda: len(lines_in("/ledger/out")) >= len(expected), f"the results of {count} numbers", interval=0.05)
+            self.assertEqual(lines_in("/ledger/out"), expected)
+
+        put("/ledger/in/numbers", b"")
+        run("--detached", "--parallelism", "2", "--checkpoint-interval", "1", "--restart-attempts", "100", HERE / "ledger.py")
+        self.addCleanup(cluster.run, "tusk", "stream", "cancel", "ledger")
+        append(30)
+        wait_for_results()
+        for kill in range(int(os.environ["TUSK_TEST_KILLS"])):
+            append(chance.randrange(1, 600))
+            if kill % 5 == 2:
+                cluster.tusk("stream", "restart", "ledger", "--parallelism", str((1, 3, 2)[kill // 5 % 3]))
+            else:
+                os.kill(chance.choice(wait_until(workers, "a Python worker"))[kill % 2], signal.SIGKILL)
+            append(chance.randrange(1, 50))
+            wait_for_results()
+
+
+class Programs(unittest.TestCase):
+    def test_the_exercises_give_the_results_of_pyflink_and_a_changed_program_is_refused(self):
+        results = {"RESULTS": "/exercises"}
+        run("--parallelism", "2", HERE / "exercises.py", env=results)
+        self.assertEqual(lines_in("/exercises"), peer_results("exercises"))
+        script("connectors", (HERE / "connectors.py").read_text())
+        source = (HERE / "exercises.py").read_text()
+        for old, new, reason in [('"tips", Types.LONG()', '"tips", Types.DOUBLE()', "is stored as ListState[int]"),
+                                 ('"first"', '"earliest"', 'no longer has the state "first"'),
+                                 ("Time.minutes(18)", "Time.minutes(19)", "gap=1140000"),
+                                 ("random.Random(1)", "random.Random(2)", "a collection of")]:
+            self.assertIn(reason, run(script("exercises", source.replace(old, new)), code=1, env=results).stderr)
+
+    def test_state_is_kept_when_states_and_steps_are_added_and_dropped_on_request(self):
+        body = '''
+from tusk.datastream.state import *
+class Count(KeyedProcessFunction):
+    def open(self, context):
+        self.states = [context.get_state(ValueStateDescriptor(name, getattr(Types, kind)())) for name, kind in {states}]
+    def process_element(self, value, ctx):
+        for state in self.states:
+            state.update((state.value() or 0) + 1)
+        yield " ".join([value, *(str(state.value()) for state in self.states)])
+source = FileSource.for_record_stream_format(StreamFormat.text_line_format(), "/changed/in").follow().build()
+env.from_source(source, WatermarkStrategy.no_watermarks(), "in"){steps}.key_by(len).process(Count()).sink_to(files("/changed/out"))'''
+        versions = [("a", [("old", "INT")], "", []), ("b", [("new", "INT"), ("old", "LONG")], ".map(str.upper)", []),
+                    ("c", [("new", "INT"), ("old", "DOUBLE")], "", ["--allow-non-restored-state"])]
+        for number, (line, states, steps, flags) in enumerate(versions, 1):
+            put(f"/changed/in/{line}", f"{line}\n".encode())
+            run("--detached", *flags, program("changed", body.format(states=states, steps=steps)))
+            wait_until(lambda number=number: len(lines_in("/changed/out")) >= number, "a result")
+            cluster.tusk("stream", "stop", "changed")
+        self.assertEqual(lines_in("/changed/out"), ["B 1 2", "a 1", "c 2 1"])
+
+    def test_a_bad_record_stops_the_stream_with_its_traceback_or_is_set_aside(self):
+        put("/bad/in/numbers", b"1\nx\n3\n")
+        bad = program("bad", 'lines("/bad/in").map(lambda line: int(line)).sink_to(files("/bad/out"))')
+        self.assertRegex(run("--restart-attempts", "1", bad, code=1).stderr, r"(?s)on the record 'x'.*bad.py.*int\(line\).*ValueError")
+        run("--restart-attempts", "1", "--skip-bad-records", "1", bad)
+        self.assertEqual(lines_in("/bad/out"), ["1", "3"])
+
+    def test_log_alerts_gives_the_results_of_the_program_in_cpp(self):
+        events = cluster.output(BIN / "log_events", "3000", "0", "1700000000000", "100").splitlines(keepends=True)
+        put("/events/1", "".join([*events, events[0]]).encode())
+        cluster.expect(BIN / "log_alerts", "/events", "/cpp", "--once", "--local", "--name", "cpp")
+        run("--local", ROOT / "python/examples/log_alerts.py", "/events", "/python", "--once")
+        for kind in ("alerts", "minutes", "counts", "late", "rejected"):
+            # The two JSON parsers word their reasons differently.
+            cpp, python = (sorted(json.dumps(json.loads(line) | {"reason": ""}, sort_keys=True) for line in lines_in(f"/{language}/{kind}"))
+                           for language in ("cpp", "python"))
+            self.assertTrue(cpp, kind)
+            self.assertEqual(python, cpp, kind)
+
+
+class Connectors(unittest.TestCase):
+    def test_files_are_decompressed_and_converted(self):
+        put("/encoded/a.gz", gzip.compress("née\n".encode("latin-1")))
+        self.assertEqual(run(program("encoded", 'lines("/encoded", "ISO-8859-1").print()')).stdout, "née\n")
+
+    def test_rows_go_from_a_change_feed_to_an_upserted_table(self):
+        columns = "(id bigint, name text, price numeric(8, 2), at timestamp, weight float8, sold boolean)"
+        cluster.csv_rows(f"CREATE TABLE items {columns} WITH (delta.enableChangeDataFeed = true)")
+        cluster.csv_rows(f"CREATE TABLE copies {columns}")
+        cluster.csv_rows("""INSERT INTO items VALUES (1, 'a,"b"', 1.50, '2026-01-02 03:04:05.678', 0.1, true), (2, '', NULL, NULL, 'NaN', NULL),
+                            (3, NULL, 0, '1969-12-31', -1e300, false)""")
+        run("--detached", program("copy_items", '''
+row = Types.ROW_NAMED(["id", "name", "price", "at", "weight", "sold"],
+                      [Types.LONG(), Types.STRING(), Types.BIG_DEC(), Types.SQL_TIMESTAMP(), Types.DOUBLE(), Types.BOOLEAN()])
+changes = env.from_source(TableSource("items", row, change_feed=True), WatermarkStrategy.no_watermarks(), "items")
+changes.sink_to(TableSink("copies", row.get_field_names(), upsert_key=["id"]))'''))
+        self.addCleanup(cluster.run, "tusk", "stream", "cancel", "copy_items")
+        for statement in ("SELECT 1", "UPDATE items SET price = price + 1 WHERE id = 1", "DELETE FROM items WHERE id = 3"):
+            cluster.csv_rows(statement)
+            rows = cluster.csv_rows("SELECT *, name IS NULL FROM items ORDER BY id")
+            wait_until(lambda rows=rows: cluster.csv_rows("SELECT *, name IS NULL FROM copies ORDER BY id") == rows, f"the copy after {statement}")
+        refused = run(program("no_column", 'env.from_collection([1]).sink_to(TableSink("copies", ["colour"]))'), code=1)
+        self.assertIn("colour", refused.stderr)
+
+    def test_records_are_posted_with_headers(self):
+        received = {}
+
+        class Handler(http.server.BaseHTTPRequestHandler):
+            def do_POST(self):
+                received[self.headers["Idempotency-Key"]] = self.headers["X-Team"], self.rfile.read(int(self.headers["Content-Length"]))
+                self.send_response(204)
+                self.end_headers()
+
+            def log_message(self, *arguments):
+                pass
+
+        with http.server.HTTPServer((f"{cluster.subnet}.250", 0), Handler) as server:
+            threading.Thread(target=server.serve_forever, daemon=True).start()
+            self.addCleanup(server.shutdown)
+            url = f"http://{cluster.subnet}.250:{server.server_port}/alerts"
+            run("--local", program("posted", f'env.from_collection(["a\\nb", ""]).sink_to(HttpSink("{url}", headers={{"X-Team": "ops"}}))'))
+        self.assertEqual(list(received.values()), [("ops", b"a\nb"), ("ops", b"")])
+
+    def test_the_example_of_the_manual_keeps_a_table_of_totals(self):
+        for statement in ("CREATE TABLE sales (item text, amount bigint)", "CREATE TABLE totals (item text, amount bigint)",
+                          "INSERT INTO sales VALUES ('a', 1), ('b', 2), ('a', 4)"):
+            cluster.csv_rows(statement)
+        run("--detached", script("totals", example_of_manual(2)))
+        self.addCleanup(cluster.run, "tusk", "stream", "cancel", "totals")
+        wait_until(lambda: cluster.csv_rows("SELECT * FROM totals ORDER BY item") == ["a,5", "b,2"], "the totals")
