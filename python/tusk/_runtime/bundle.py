@@ -22,7 +22,6 @@ _START = f"""import sys
 if sys.version_info[:2] != {sys.version_info[:2]}:
     sys.exit("the stream needs Python {sys.version_info.major}.{sys.version_info.minor}, but " + sys.executable + " is " + sys.version.split()[0])
 sys.path[0] = sys.argv[1] + "/modules"
-import tusk.datastream
 import tusk._runtime.worker
 tusk._runtime.worker.main(*sys.argv[1:])
 """

@@ -8,16 +8,15 @@ from typing import Any
 
 from tusk._runtime import states
 from tusk._runtime.backend import INTERNAL, Backend
-from tusk._runtime.context import Emit, OperatorContext, ProcessContext
-from tusk._runtime.failures import record_failure
-from tusk._runtime.steps import Call, Process, Step
+from tusk._runtime.context import OperatorContext, ProcessContext
+from tusk._runtime.steps import Call, Process, Step, copy_of
 from tusk.datastream.state import MapStateDescriptor
 from tusk.datastream.time_domain import TimeDomain
 
-# Takes the key and the value of a record. The stage has already selected the key in the store.
-Port = Callable[[bytes, bytes], None]
-# Returns the records for the key and the value that a source has read: one, or none.
-Decode = Callable[[bytes, bytes], Iterable[Any]]
+# Takes a record as Head.read has returned it. The stage has already selected its key in the store.
+Port = Callable[[Any], None]
+# Takes the keys and the values that a source has read, and lazily returns one record for each. Working on whole columns saves a call per record.
+Decode = Callable[[Iterable[bytes], Iterable[bytes]], Iterable[Any]]
 
 
 class Head(ABC):
@@ -28,6 +27,14 @@ class Head(ABC):
     def prepare(self, values: Sequence[bytes]) -> None:
         """Sees a chunk before the ports get its records."""
 
+    def read(self, keys: Iterable[bytes], values: Iterable[bytes]) -> Iterable[Any]:
+        """Lazily turns the bytes of each record into what the ports take."""
+        return map(pickle.loads, values)
+
+    def record_of(self, key: bytes, data: bytes) -> Any:
+        """Returns the record for an error message, as it was before a function could change it."""
+        return pickle.loads(data)
+
     def on_timer(self, time: int, namespace: bytes, domain: TimeDomain) -> None:
         raise NotImplementedError
 
@@ -35,27 +42,24 @@ class Head(ABC):
         return False
 
 
-def _unpickling(take: Emit) -> Port:
-    loads = pickle.loads
-    return lambda key, data: take(loads(data))
+class Skipped:
+    """A source that may skip messages returns this class for one that holds no record."""
 
 
 @dataclass
 class SourceHead(Head):
     decode: Decode
+    may_skip: bool
 
     def open(self, context: OperatorContext, backend: Backend) -> list[Port]:
-        decode, emit, name = self.decode, context.emit, context.name
+        emit = context.emit
+        return [(lambda value: None if value is Skipped else emit(value)) if self.may_skip else emit]
 
-        def port(key: bytes, data: bytes) -> None:
-            value: Any = data
-            try:
-                for value in decode(key, data):
-                    emit(value)
-            except Exception as error:
-                raise record_failure(error, name, value) from error
+    def read(self, keys: Iterable[bytes], values: Iterable[bytes]) -> Iterable[Any]:
+        return self.decode(keys, values)
 
-        return [port]
+    def record_of(self, key: bytes, data: bytes) -> Any:
+        return next(iter(self.decode([key], [data])))
 
 
 @dataclass
@@ -69,7 +73,7 @@ class StepsHead(Head):
     def open(self, context: OperatorContext, backend: Backend) -> list[Port]:
         self._context = self._make_context(context, backend)
         self._collect = context.collector()
-        return [_unpickling(step.open(context, self._context)) for step in self.steps]
+        return [step.open(context, self._context) for step in self.steps]
 
     def _make_context(self, context: OperatorContext, backend: Backend) -> ProcessContext:
         return ProcessContext(context, backend if self.is_keyed else None)
@@ -106,9 +110,9 @@ class BroadcastHead(StepsHead):
         ports = super().open(context, backend)
         take = Process(Call(self._function, "process_broadcast_element")).open(context, _BroadcastContext(context, None, writable))
 
-        def broadcast_port(key: bytes, data: bytes) -> None:
+        def broadcast_port(value: Any) -> None:
             backend.keyed.deselect()
-            take(pickle.loads(data))
+            take(value)
             for view in self._views.values():
                 view.invalidate()
 
@@ -121,15 +125,11 @@ class ReduceHead(Head):
 
     def open(self, context: OperatorContext, backend: Backend) -> list[Port]:
         reduced = states.Reducing(states.Value(backend.keyed, INTERNAL + b"reduced"), self.call.open(context))
-        emit, name = context.emit, context.name
+        emit = context.emit
 
-        def port(key: bytes, data: bytes) -> None:
-            try:
-                reduced.add(pickle.loads(data))
-                result = reduced.get()
-                # The next operator gets a copy, so that it cannot change the state.
-                emit(pickle.loads(pickle.dumps(result)))
-            except Exception as error:
-                raise record_failure(error, name, pickle.loads(data)) from error
+        def port(value: Any) -> None:
+            reduced.add(value)
+            # The next operator gets a copy, so that it cannot change the state.
+            emit(copy_of(reduced.get()))
 
         return [port]

@@ -27,6 +27,9 @@ _FROM_TEXT: dict[bytes, Callable[[str], Any]] = {
     b"h": datetime.time.fromisoformat,
 }
 
+# These do what encode_key does, without a call of Python code.
+PLAIN_ENCODERS: dict[type, Callable[[Any], bytes]] = {str: operator.methodcaller("encode", "utf-8", "surrogatepass"), int: b"\xffi%d".__mod__}
+
 
 def encode_key(key: Any) -> bytes:
     kind = type(key)

@@ -3,7 +3,7 @@
 import asyncio
 import pickle
 from collections import deque
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from typing import Any
 
@@ -28,14 +28,14 @@ class LookupHead(Head):
         self._results: deque[list[Any]] = deque()
         context.open(self.function)
 
-        def port(key: bytes, data: bytes) -> None:
-            try:
-                for result in self._results.popleft():
-                    context.emit(result)
-            except Exception as error:
-                raise record_failure(error, self._name, pickle.loads(data)) from error
+        def port(data: bytes) -> None:
+            for result in self._results.popleft():
+                context.emit(result)
 
         return [port]
+
+    def read(self, keys: Iterable[bytes], values: Iterable[bytes]) -> Iterable[Any]:
+        return values
 
     def prepare(self, values: Sequence[bytes]) -> None:
         results: list[Any] = [None] * len(values)

@@ -2,8 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+import itertools
+import operator
+from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field
+from typing import Any
 
 from tusk._runtime import expiry, protocol
 from tusk._runtime.backend import Backend
@@ -14,7 +17,7 @@ from tusk._runtime.context import (
     ProcessContext,
     TaskInfo,
 )
-from tusk._runtime.failures import failure
+from tusk._runtime.failures import failure, record_failure
 from tusk._runtime.heads import Head
 from tusk._runtime.keys import decode_key
 from tusk._runtime.shipping import unpack
@@ -81,21 +84,32 @@ class Stage:
         if begins_batch:
             self._fire(self.backend.clock_timers, cursor.clock, TimeDomain.PROCESSING_TIME)
         self._head.prepare(values)
-        store, take = self.backend.keyed, self._ports
-        is_keyed = self._plan.is_keyed
-        if is_keyed:
+        store = self.backend.keyed
+        all_cells: Iterable[Any] = itertools.repeat(store.cells, len(keys))
+        if self._plan.is_keyed:
             store.load(keys)
-        cached = store.cached
-        for port, key, value, time, step in zip(ports, keys, values, times, steps, strict=True):
-            if step != cursor.step:
-                self._advance(watermarks, step)
-            cursor.time = time
-            if is_keyed:
-                store.key, store.cells = key, cached[key]
-            take[port](key, value)
+            all_cells = map(store.cached.__getitem__, keys)
+        unread = iter(values)
+        # This loop is where a stream spends its time, so the iterators do what they can.
+        records = zip(self._head.read(keys, unread), map(self._ports.__getitem__, ports), keys, all_cells, times, steps, strict=True)
+        try:
+            for value, take, key, cells, time, step in records:
+                if step != cursor.step:
+                    self._advance(watermarks, step)
+                store.key, store.cells, cursor.time = key, cells, time
+                take(value)
+        except Exception as error:
+            failed = len(values) - operator.length_hint(unread) - 1
+            raise record_failure(error, self._plan.head.name, self._shown(keys[failed], values[failed])) from error
         if cursor.step != len(watermarks):
             self._advance(watermarks, len(watermarks))
         return self._result(bool(ends_batch))
+
+    def _shown(self, key: bytes, data: bytes) -> Any:
+        try:
+            return self._head.record_of(key, data)
+        except Exception:  # noqa: BLE001  Reading the record is what has failed.
+            return data
 
     def _advance(self, watermarks: Sequence[int], step: int) -> None:
         """The results of timers keep the old step, so that they go out before the watermark that has fired them."""

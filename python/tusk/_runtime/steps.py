@@ -9,15 +9,23 @@ from typing import Any
 
 from tusk._runtime.context import Emit, OperatorContext, ProcessContext, checked_time
 from tusk._runtime.failures import record_failure
-from tusk._runtime.keys import encode_key
+from tusk._runtime.keys import PLAIN_ENCODERS, encode_key
 from tusk.common.typeinfo import PICKLED, TypeInformation
 from tusk.common.watermark_strategy import TimestampAssigner
 from tusk.datastream._windows import MIN_TIME
+from tusk.datastream.output_tag import OutputTag
 
 # A flat list of key, value, time and step for each record that leaves the stage.
 Rows = list[Any]
 # Returns the key and the value that a sink gets for a record.
 Encode = Callable[[Any], tuple[bytes, bytes]]
+_IMMUTABLE = frozenset((str, bytes, int, float, bool, type(None)))
+
+
+def copy_of(value: Any) -> Any:
+    if type(value) in _IMMUTABLE or (type(value) is tuple and _IMMUTABLE.issuperset(map(type, value))):
+        return value
+    return pickle.loads(pickle.dumps(value))
 
 
 @dataclass
@@ -103,11 +111,18 @@ class Process(Step):
     call: Call
 
     def open(self, context: OperatorContext, process_context: ProcessContext) -> Emit:
-        function, name, collect = self.call.open(context), context.name, context.collector()
+        function, name, emit, collect = self.call.open(context), context.name, context.emit, context.collector()
 
         def take(value: Any) -> None:
             try:
-                collect(function(value, process_context))
+                results = function(value, process_context)
+                if results is not None:
+                    for result in results:
+                        # Only side outputs take the detour through the collector.
+                        if type(result) is tuple and result and type(result[0]) is OutputTag:
+                            collect((result,))
+                        else:
+                            emit(result)
             except Exception as error:
                 raise record_failure(error, name, value) from error
 
@@ -126,9 +141,8 @@ def fan_out(consumers: list[Emit], type_info: TypeInformation) -> Emit:
 
     def take(value: Any) -> None:
         value = type_info.convert(value)
-        data = None if type(value) in (str, bytes, int) else pickle.dumps(value)
         for consumer in consumers:
-            consumer(value if data is None else pickle.loads(data))
+            consumer(copy_of(value))
 
     return take
 
@@ -159,13 +173,17 @@ class KeyedWriter(Writer):
 
     def open(self, context: OperatorContext, rows: Rows) -> Emit:
         select, convert, cursor, dumps = self.selector.open(context), context.input_type.convert, context.cursor, pickle.dumps
-        key_class, convert_key = self.key_type.exact_class, self.key_type.convert
+        is_typed, value_class, convert_key = context.input_type != PICKLED, context.input_type.exact_class, self.key_type.convert
+        # Keys of these classes need no conversion, and their encoders are built into Python.
+        encoders = {kind: encode for kind, encode in PLAIN_ENCODERS.items() if self.key_type == PICKLED or kind is self.key_type.exact_class}
 
         def take(value: Any) -> None:
-            value = convert(value)
+            if is_typed and type(value) is not value_class:
+                value = convert(value)
             try:
                 key = select(value)
-                key = encode_key(key if type(key) is key_class else convert_key(key))
+                encode = encoders.get(type(key))
+                key = encode_key(convert_key(key)) if encode is None else encode(key)
             except Exception as error:
                 raise record_failure(error, "the key selector", value) from error
             rows.extend((key, dumps(value), cursor.time, cursor.step))

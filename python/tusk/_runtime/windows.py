@@ -8,10 +8,9 @@ from typing import Any
 from tusk._runtime import states
 from tusk._runtime.backend import INTERNAL, Backend
 from tusk._runtime.context import OperatorContext, StateStore, checked_time
-from tusk._runtime.failures import record_failure
 from tusk._runtime.heads import Head, Port
 from tusk._runtime.keys import decode_key
-from tusk._runtime.steps import Call
+from tusk._runtime.steps import Call, copy_of
 from tusk._runtime.timers import Timer
 from tusk.datastream import functions
 from tusk.datastream._windows import MAX_TIME
@@ -152,17 +151,18 @@ class WindowHead(Head):
     def fires_clock_timers_at_end(self) -> bool:
         return isinstance(self.trigger, ProcessingTimeTrigger) and not self._by_event_time
 
-    def _take(self, key: bytes, data: bytes) -> None:
+    def read(self, keys: Iterable[bytes], values: Iterable[bytes]) -> Iterable[Any]:
+        """A window that keeps its records stores their bytes."""
+        return values
+
+    def _take(self, data: bytes) -> None:
         value, time = pickle.loads(data), self._cursor.time
-        try:
-            is_added = False
-            for window in self.assigner.assign_windows(value, time, self._window):
-                # Each window gets its own object, because a reduce function may change it.
-                is_added |= self._add(window, pickle.loads(data) if is_added else value, data, time)
-            if not is_added and self._by_event_time and time + self.lateness_ms <= self._cursor.watermark:
-                self._take_late(value, time)
-        except Exception as error:
-            raise record_failure(error, self._context.name, pickle.loads(data)) from error
+        is_added = False
+        for window in self.assigner.assign_windows(value, time, self._window):
+            # Each window gets its own object, because a reduce function may change it.
+            is_added |= self._add(window, pickle.loads(data) if is_added else value, data, time)
+        if not is_added and self._by_event_time and time + self.lateness_ms <= self._cursor.watermark:
+            self._take_late(value, time)
 
     def _take_late(self, value: Any, time: int) -> None:
         self._cursor.late_records += 1
@@ -238,7 +238,7 @@ class WindowHead(Head):
             if self._contents.has_value() if is_folded else contents:
                 self._cursor.time = self._window.current.max_timestamp()
                 # A window may fire again, so a folded value that later operators can change must be a copy.
-                self._collect(self._apply([pickle.loads(pickle.dumps(contents))] if is_folded else contents))
+                self._collect(self._apply([copy_of(contents)] if is_folded else contents))
         if result.is_purge():
             self._contents.clear()
 

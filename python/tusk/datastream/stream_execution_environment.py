@@ -143,7 +143,7 @@ class StreamExecutionEnvironment:
         if not isinstance(source, Source):
             raise TypeError(f"from_source takes a Source, such as the result of a builder's build(), but it has got {source!r}")
         produced = source.produced_type() if type_info is None else checked_type(type_info, "type_info")
-        logic = pack(SourceHead(source.decoder()), f"the source {source_name}")
+        logic = pack(SourceHead(source.decoder(), source.may_skip), f"the source {source_name}")
         operations = [self._add(Operation(Role.SOURCE, source_name, [], logic, dict(settings), has_time=source.has_timestamps))
                       for settings in source.settings()]
         stream = DataStream(self, [Edge(operation, produced) for operation in operations])

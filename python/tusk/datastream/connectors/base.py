@@ -27,6 +27,8 @@ class DeliveryGuarantee(Enum):
 class Source(ABC):
     # Whether the records come with an event time.
     has_timestamps = False
+    # Whether the decoder can return Skipped.
+    may_skip = False
 
     @abstractmethod
     def settings(self) -> list[dict[str, Any]]:

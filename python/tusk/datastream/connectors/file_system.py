@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import codecs
+import operator
 import re
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Any, Self
@@ -63,7 +64,7 @@ class FileSource(Source):
 
     def decoder(self) -> Decode:
         errors = self.format.errors
-        return lambda key, line: (line.decode("utf-8", errors),)
+        return lambda keys, lines: map(operator.methodcaller("decode", "utf-8", errors), lines)
 
     def produced_type(self) -> TypeInformation:
         return Types.STRING()

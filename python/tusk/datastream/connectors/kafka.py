@@ -8,6 +8,7 @@ from enum import Enum
 from typing import TYPE_CHECKING, Any, Self
 
 from tusk import _unsupported
+from tusk._runtime.heads import Skipped
 from tusk.common.serialization import DeserializationSchema, SerializationSchema
 from tusk.common.typeinfo import TypeInformation
 from tusk.datastream.connectors.base import DeliveryGuarantee, Sink, Source
@@ -72,7 +73,7 @@ def _client_settings(properties: Mapping[str, str], what: str) -> dict[str, Any]
 class KafkaSource(Source):
     """The event time of a record is its timestamp in Kafka. A tombstone, which has no value, arrives as None."""
 
-    has_timestamps = True
+    has_timestamps = may_skip = True
     node: dict[str, Any]
     schema: DeserializationSchema
 
@@ -86,11 +87,11 @@ class KafkaSource(Source):
     def decoder(self) -> Decode:
         schema = self.schema
 
-        def decode(is_tombstone: bytes, value: bytes) -> tuple[Any, ...]:
+        def decode(is_tombstone: bytes, value: bytes) -> Any:
             record = None if is_tombstone else schema.deserialize(value)
-            return (record,) if is_tombstone or record is not None else ()
+            return record if is_tombstone or record is not None else Skipped
 
-        return decode
+        return lambda keys, values: map(decode, keys, values)
 
     def produced_type(self) -> TypeInformation:
         return self.schema.get_produced_type()

@@ -2,12 +2,12 @@
 
 from __future__ import annotations
 
-import copy
 import zlib
 from collections.abc import Iterable, Sequence
 from typing import TYPE_CHECKING, Any
 
 from tusk._runtime.keys import encode_key
+from tusk._runtime.steps import copy_of
 from tusk.common.typeinfo import TypeInformation, Types
 from tusk.datastream.connectors.base import Source
 
@@ -26,7 +26,7 @@ class _Indexed(Source):
 
     def decoder(self) -> Decode:
         records = self._records
-        return lambda key, number: (records[int(number)],)
+        return lambda keys, numbers: map(records.__getitem__, map(int, numbers))
 
     def produced_type(self) -> TypeInformation:
         return self._type
@@ -57,4 +57,4 @@ class CollectionSource(_Indexed):
     def decoder(self) -> Decode:
         records = self._records
         # A collection may hold one object several times, and a function may change it.
-        return lambda key, number: (copy.deepcopy(records[int(number)]),)
+        return lambda keys, numbers: (copy_of(records[int(number)]) for number in numbers)

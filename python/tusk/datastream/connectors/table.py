@@ -9,7 +9,7 @@ from collections.abc import Callable, Sequence
 from typing import TYPE_CHECKING, Any
 
 from tusk.common.typeinfo import RowTypeInfo, TypeInformation
-from tusk.common.types import make_row
+from tusk.common.types import Row, make_row
 from tusk.datastream.connectors._rows import CHANGE_TYPE, CHANGE_TYPES, RowSink
 from tusk.datastream.connectors.base import Source
 from tusk.errors import UnsupportedError
@@ -69,11 +69,11 @@ class TableSource(Source):
         kind_position = list(self._columns).index(CHANGE_TYPE) if self._is_change_feed else None
         kinds = {text: kind.value for kind, text in CHANGE_TYPES.items()}
 
-        def decode(key: bytes, row: bytes) -> tuple[Any, ...]:
+        def decode(row: bytes) -> Row:
             values = _read_fields(type_names, row)
-            return (make_row(names, values[:len(names)], 0 if kind_position is None else kinds[values[kind_position]]),)
+            return make_row(names, values[:len(names)], 0 if kind_position is None else kinds[values[kind_position]])
 
-        return decode
+        return lambda keys, rows: map(decode, rows)
 
 
 def _read_fields(type_names: list[str], row: bytes) -> list[Any]:
