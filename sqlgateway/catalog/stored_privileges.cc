@@ -5,6 +5,7 @@
 
 #include "common/base/try.h"
 #include "dfs/protocol/directory_owner.h"
+#include "sqlgateway/catalog/user_objects.h"
 
 namespace tusk::sql::catalog {
 namespace {
@@ -65,7 +66,11 @@ Status ApplyAclUpdate(dfs::FileSystem& files, const dfs::FileStatus& file, Objec
 
 Status UpdateAcls(dfs::FileSystem& files, const std::string& path, ObjectType type, const AclUpdate& update) {
   TUSK_ASSIGN(const dfs::FileStatus top, files.Stat(path));
-  const auto apply = [&](const dfs::FileStatus& file) { return ApplyAclUpdate(files, file, type, update); };
+  // The state of a continuous view holds rows of its inputs, which the view's readers need not be allowed to see.
+  const std::string view_state = top.path + "/" + std::string(kViewStateDirectory) + "/";
+  const auto apply = [&](const dfs::FileStatus& file) {
+    return (file.path + "/").starts_with(view_state) ? OkStatus() : ApplyAclUpdate(files, file, type, update);
+  };
   return HasOwnFiles(type) ? VisitTree(files, top, apply) : apply(top);
 }
 

@@ -15,6 +15,8 @@ namespace tusk::sql::catalog {
 inline constexpr std::string_view kTypeFile = ".type-", kFunctionFile = ".function-";
 // A table that refers to other objects has such a marker beside it, so that DROP need not read the logs of all tables.
 inline constexpr std::string_view kDependentFile = ".dependent-";
+// A continuous view has this directory in its own. Only its owner may enter it.
+inline constexpr std::string_view kViewStateDirectory = "_view_state";
 
 struct DomainCheck {
   std::string name{};

@@ -23,6 +23,8 @@ struct TranslationContext {
   std::string_view source;  // the whole text, for positions
   std::optional<SqlError> error{};
   std::vector<std::string> files{};  // what FROM 'dfs:///a.csv' names; the tree has a placeholder, see file_names.h
+  // If set, the writer calls this for each expression and subquery, and writes the text that it returns instead of that node.
+  std::function<std::optional<std::string>(const Node&)> replace{};
 
   void Refuse(std::string_view code, std::string message, int location = -1, std::string hint = {});
   void RefuseFeature(std::string message, int location = -1, std::string hint = {}) {
@@ -59,6 +61,8 @@ class Writer {
     out_ += text;
     return *this;
   }
+  // Returns whether TranslationContext::replace has a text for the node, which is then written.
+  bool WriteReplacement(const Node& node);
   void ListOf(Nodes list, const std::function<void(const Node&)>& write);
   // $1, $2 ... in the pattern stand for the arguments, $* for all of them, $$ for a dollar.
   void Pattern(std::string_view pattern, std::initializer_list<const Node*> arguments);

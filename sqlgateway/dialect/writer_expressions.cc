@@ -70,7 +70,14 @@ void Writer::Operand(const Node& node) {
   if (!word) *this << ")";
 }
 
+bool Writer::WriteReplacement(const Node& node) {
+  const std::optional<std::string> text = context_->replace ? context_->replace(node) : std::nullopt;
+  if (text) *this << *text;
+  return text.has_value();
+}
+
 void Writer::Expression(const Node& node) {
+  if (WriteReplacement(node)) return;
   switch (node.node_case) {
     case PG_QUERY__NODE__NODE_A_CONST: return Constant(*node.a_const);
     case PG_QUERY__NODE__NODE_COLUMN_REF: return Column(*node.column_ref);

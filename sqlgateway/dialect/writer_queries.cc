@@ -14,6 +14,7 @@ std::string_view SetOperationWord(PgQuery__SetOperation operation) {
 }  // namespace
 
 void Writer::Query(const Node& query) {
+  if (WriteReplacement(query)) return;
   if (query.node_case != PG_QUERY__NODE__NODE_SELECT_STMT) {
     context_->RefuseFeature("INSERT, UPDATE, DELETE and MERGE inside another statement are not supported; send them one by one");
     return;

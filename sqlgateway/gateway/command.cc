@@ -48,9 +48,10 @@ int RunSqlGateway(const config::Config& config) {
                         .verbose = true});
   observe::SetLogLevel(static_cast<int>(config.Get(observe::kLogLevel)));
   std::error_code no_path;
-  const std::string worker = std::filesystem::read_symlink("/proc/self/exe", no_path).parent_path() / "tusk_sqlworker";
+  const std::filesystem::path programs = std::filesystem::read_symlink("/proc/self/exe", no_path).parent_path();
+  const std::string worker = programs / "tusk_sqlworker", views = programs / "tusk_sqlviews";
   return cli::RunDaemon("tusk sqlgateway", [&]() -> Result<std::function<void()>> {
-    TUSK_ASSIGN(std::shared_ptr<gateway::Gateway> gateway, gateway::Gateway::Start(config, worker));
+    TUSK_ASSIGN(std::shared_ptr<gateway::Gateway> gateway, gateway::Gateway::Start(config, worker, views));
     return std::function<void()>([gateway] { gateway->Stop(); });
   });
 }

@@ -5,6 +5,7 @@
 #include <boost/asio/as_tuple.hpp>
 #include <boost/asio/ip/tcp.hpp>
 #include <mutex>
+#include <optional>
 #include <thread>
 
 #include "common/base/login_name.h"
@@ -22,6 +23,7 @@
 #include "sqlgateway/gateway/compactor.h"
 #include "sqlgateway/gateway/pages.h"
 #include "sqlgateway/gateway/session.h"
+#include "sqlgateway/gateway/view_process.h"
 #include "sqlgateway/gateway/workers.h"
 #include "sqlgateway/protocol/settings.h"
 #include "sqlgateway/protocol/worker_link.h"
@@ -117,6 +119,7 @@ struct Gateway::Impl {
   GatewayMetrics gateway_metrics;
   StatementHistory past;
 
+  std::optional<ViewProcess> views;
   std::once_flag stopped;
 };
 
@@ -344,6 +347,7 @@ void Gateway::Impl::Stop() {
     const TimePoint deadline = Clock::System().Now() + kStopPatience;
     while (!end_idle(false) && Clock::System().Now() < deadline) std::this_thread::sleep_for(kStopPause);
     end_idle(true);
+    views.reset();
     http.Stop();
     tasks.CancelAndWait();
     workers.Stop();
@@ -358,9 +362,12 @@ void Gateway::Stop() { impl_->Stop(); }
 net::Endpoint Gateway::endpoint() const { return impl_->endpoint; }
 net::Endpoint Gateway::http_endpoint() const { return impl_->http_endpoint; }
 
-Result<std::unique_ptr<Gateway>> Gateway::Start(const config::Config& config, const std::string& program) {
+Result<std::unique_ptr<Gateway>> Gateway::Start(const config::Config& config, const std::string& program,
+                                                const std::string& view_program) {
   std::unique_ptr<Gateway> gateway(new Gateway(std::make_unique<Impl>(config, program)));
   TUSK_TRY(gateway->impl_->Open());
+  if (!view_program.empty() && config.Get(kContinuousViews))
+    gateway->impl_->views.emplace(view_program, WorkerOptions(config, program).environment);
   LOG(INFO) << "SQL gateway answers PostgreSQL clients at " << gateway->endpoint().ToString() << ", pages at "
             << gateway->http_endpoint().ToString();
   return gateway;

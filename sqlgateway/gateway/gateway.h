@@ -14,7 +14,9 @@ namespace tusk::sql::gateway {
 class Gateway {
  public:
   // `program`: that of the workers. kAlreadyExists: a port is in use.
-  static Result<std::unique_ptr<Gateway>> Start(const config::Config& config, const std::string& program);
+  // `view_program` is tusk_sqlviews. Without it, the gateway maintains no continuous views.
+  static Result<std::unique_ptr<Gateway>> Start(const config::Config& config, const std::string& program,
+                                                const std::string& view_program = {});
   ~Gateway();  // Stop()
 
   // Statements that run get a few seconds to end; then clients are told 57P01.

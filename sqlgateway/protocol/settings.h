@@ -45,9 +45,13 @@ inline constexpr Setting<Bytes> kInteractiveBytes{
 inline constexpr Setting<bool> kAutovacuum{"sql.autovacuum", true,
                                            "Whether tables with many small files are compacted when the gateway is idle; a table "
                                            "may say WITH (autovacuum_enabled = false)."};
+inline constexpr Setting<bool> kContinuousViews{
+    "sql.continuous_views", true,
+    "Whether this gateway keeps continuous views current. Each view is maintained by one gateway at a time."};
 
 inline constexpr const SettingInfo* kSqlSettings[] = {
-    &kGatewayAddress, &kGatewayHttpAddress, &kWarehouse,     &kAuthentication, &kUsersFile,    &kTlsCertificate,   &kTlsKey,
-    &kMaxConnections, &kHandshakeTimeout,   &kUnreadTimeout, &kWorkers,        &kWorkerMemory, &kInteractiveBytes, &kAutovacuum};
+    &kGatewayAddress,   &kGatewayHttpAddress, &kWarehouse,        &kAuthentication, &kUsersFile, &kTlsCertificate,
+    &kTlsKey,           &kMaxConnections,     &kHandshakeTimeout, &kUnreadTimeout,  &kWorkers,   &kWorkerMemory,
+    &kInteractiveBytes, &kAutovacuum,         &kContinuousViews};
 
 }  // namespace tusk::sql

@@ -248,6 +248,8 @@ auto WithSessionTypes(Context& context, const Function& analyze) {
 
 }  // namespace
 
+std::unique_ptr<analyzer::Catalog> MakeAnalyzerCatalog(NameResolver& names) { return std::make_unique<StatementCatalog>(names); }
+
 void WarnOfLooseTypes(Context& context, const std::string& refusal) {
   SqlError warning{"01000", "PostgreSQL would refuse this statement: " + refusal};
   warning.hint =

@@ -4,6 +4,7 @@
 // Thread: that of the NameResolver.
 #pragma once
 
+#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
@@ -12,6 +13,9 @@
 #include "sqlgateway/warehouse/context.h"
 
 namespace tusk::sql::warehouse {
+
+// Returns the catalog for a caller that runs the analyzer itself. It keeps the types and functions that it has found.
+std::unique_ptr<analyzer::Catalog> MakeAnalyzerCatalog(NameResolver& names);
 
 // `parameters` are the types that the client has declared.
 Result<analyzer::Analyzed> Analyze(Context& context, const dialect::Statement& statement,

@@ -12,6 +12,7 @@
 #include "sqlgateway/warehouse/column_grants.h"
 #include "sqlgateway/warehouse/field_properties.h"
 #include "sqlgateway/warehouse/file_tables.h"
+#include "sqlgateway/warehouse/kafka_tables.h"
 #include "sqlgateway/warehouse/name_resolver.h"
 #include "sqlgateway/warehouse/search_path.h"
 #include "sqlgateway/warehouse/sequences.h"
@@ -306,6 +307,10 @@ Result<engine::Found> NameResolver::RowsInFile(const std::string& path) {
 }
 
 Result<engine::Found> NameResolver::FilesOf(const catalog::Definition& definition) {
+  if (IsKafkaTable(definition)) {
+    TUSK_ASSIGN(std::string query, QueryOfKafkaTable(definition));
+    return engine::Found(engine::SubQuery{std::move(query)});
+  }
   TUSK_ASSIGN(const std::string url, UrlOf(definition.location));
   const MarkTable mark = [this](engine::TableData data) { return Mark(std::move(data)); };
   TUSK_ASSIGN(PlannedFileQuery planned, PlanFileQuery(engine_, catalog_.files(), FileQueryOf(definition, url), mark));

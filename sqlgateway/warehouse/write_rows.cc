@@ -170,6 +170,16 @@ std::string FittedColumns(const Target& target, const std::vector<std::string>& 
   return list;
 }
 
+std::string FittedRows(const Target& target, const std::string& query) {
+  std::vector<std::string> values;
+  std::string names;
+  for (size_t i = 0; i < target.snapshot->metadata.fields.size(); ++i) {
+    values.push_back("s.c" + std::to_string(i));
+    names += (i == 0 ? "c" : ", c") + std::to_string(i);
+  }
+  return "SELECT " + FittedColumns(target, values) + " FROM (" + query + ") AS s(" + names + ")";
+}
+
 LoadQuery PlanLoad(Context& context, const Target& target, const std::vector<size_t>& columns, const std::string& source,
                    const std::string& where) {
   std::string names;

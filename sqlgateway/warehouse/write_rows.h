@@ -35,6 +35,8 @@ std::string RowSource(Context& context, const Target& target, const std::vector<
 // Returns the select list that converts `values` to the stored types and checks them. `values` has an expression for each
 // column, where an empty one stands for the default.
 std::string FittedColumns(const Target& target, const std::vector<std::string>& values);
+// Returns a query with the FittedColumns of `query`, whose first columns are those of the table.
+std::string FittedRows(const Target& target, const std::string& query);
 // Returns the expression of the column's default.
 std::string DefaultOf(const tables::Field& field);
 

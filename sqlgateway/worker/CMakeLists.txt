@@ -11,11 +11,12 @@ if(TUSK_HAS_SQL)
       operations/comment.cc operations/constraints.cc operations/dependents.cc operations/expressions.cc operations/foreign_keys.cc operations/like.cc
       operations/materialized_views.cc operations/object_statements.cc operations/partitions.cc operations/rename.cc operations/sequences.cc
       operations/time_literals.cc operations/truncate.cc operations/user_functions.cc operations/user_types.cc
-      system/built_in_objects.cc system/catalog_registry.cc system/constraint_tables.cc system/definition_texts.cc system/dependency_tables.cc
+      system/built_in_objects.cc system/catalog_registry.cc system/constraint_tables.cc system/continuous_view_table.cc system/definition_texts.cc system/dependency_tables.cc
       system/object_functions.cc system/object_names.cc system/privilege_functions.cc system/relation_description.cc system/relation_tables.cc
       system/partition_tables.cc system/system_catalog.cc system/type_tables.cc system/view_columns.cc
     DEPS tusk::common_base tusk::common_config tusk::common_json tusk::common_security tusk::dfs_client tusk::sqlgateway_catalog tusk::sqlgateway_dialect tusk::sqlgateway_engine tusk::sqlgateway_files tusk::sqlgateway_jobs tusk::mapreduce_client tusk::sqlgateway_protocol
-         tusk::sqlgateway_hive_functions tusk::sqlgateway_rowlog tusk::sqlgateway_tables tusk::sqlgateway_warehouse)
+         tusk::sqlgateway_hive_functions tusk::sqlgateway_rowlog tusk::sqlgateway_tables tusk::sqlgateway_view_plan tusk::sqlgateway_warehouse)
   tusk_binary(tusk_sqlworker SHARED SOURCES main.cc DEPS tusk::sqlgateway_worker)
+  add_dependencies(tusk_sqlworker tusk_sqlviews)  # The gateway starts both.
   set_target_properties(tusk_sqlworker PROPERTIES INSTALL_RPATH "$ORIGIN/../lib/tusk")
 endif()

@@ -153,6 +153,7 @@ void AddCatalogTables(engine::Engine& engine, catalog::Catalog& catalog, warehou
   AddPartitionTables(registry);
   AddTypeTables(registry);
   AddDependencyTables(registry);
+  AddContinuousViewTable(registry);
   AddObjectFunctions(registry);
   AddPrivilegeFunctions(registry, *system, std::move(connect));
   AddSessionFunctions(engine, names, state, transaction, control);

@@ -1,10 +1,6 @@
 // tusk_sqlworker: a process of the SQL gateway that runs statements, one session at a time; see protocol/worker_link.h.
-#include <sys/stat.h>
-#include <unistd.h>
-
 #include <cstdio>
 #include <cstdlib>
-#include <filesystem>
 #include <map>
 #include <string>
 
@@ -21,6 +17,7 @@
 #include "sqlgateway/warehouse/checkpoint_format.h"
 #include "sqlgateway/warehouse/row_log.h"
 #include "sqlgateway/warehouse/sequences.h"
+#include "sqlgateway/warehouse/spill_folder.h"
 #include "sqlgateway/warehouse/warehouse.h"
 #include "sqlgateway/worker/catalog_tables.h"
 #include "sqlgateway/worker/session.h"
@@ -40,35 +37,6 @@ int Fail(const std::string& message) {
   return 1;
 }
 
-// Where large sorts and joins go on. Those of workers that were killed are removed by the next one.
-class SpillFolder {
- public:
-  SpillFolder() {
-    std::error_code error;
-    for (const auto& entry : std::filesystem::directory_iterator("/tmp", error)) {
-      const std::string name = entry.path().filename();
-      if (!name.starts_with(kPrefix)) continue;
-      const std::string process = name.substr(kPrefix.size());
-      if (process.find_first_not_of("0123456789") == process.npos && !std::filesystem::exists("/proc/" + process)) {
-        std::filesystem::remove_all(entry.path(), error);
-      }
-    }
-    path_ = "/tmp/" + std::string(kPrefix) + std::to_string(::getpid());
-    std::filesystem::remove_all(path_, error);  // a dead one may have had this number
-    if (::mkdir(path_.c_str(), 0700) != 0) path_.clear();
-  }
-  ~SpillFolder() {
-    std::error_code error;
-    if (!path_.empty()) std::filesystem::remove_all(path_, error);
-  }
-  SpillFolder(const SpillFolder&) = delete;
-  const std::string& path() const { return path_; }
-
- private:
-  static constexpr std::string_view kPrefix = "tusk-sql-";
-  std::string path_;
-};
-
 int Serve() {
   config::Config::Sources sources;
   if (const char* const file = std::getenv("TUSK_CONF")) sources.file = file;
@@ -78,7 +46,7 @@ int Serve() {
   const auto options = dfs::ClientOptions::FromConfig(*config);
   if (!options.ok()) return Fail(options.status().message());
 
-  const SpillFolder folder;
+  const warehouse::SpillFolder folder;
   if (folder.path().empty()) return Fail("no folder for temporary files can be made in /tmp");
   auto opened = engine::Engine::Open({.memory_bytes = NumberOf("TUSK_SQL_MEMORY", 1ull << 30) * 3 / 4,
                                       .threads = static_cast<int>(NumberOf("TUSK_SQL_THREADS", 1)),

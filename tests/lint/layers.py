@@ -8,7 +8,7 @@ MODULES = {
     "mapreduce": ["protocol", "records", "history", "client", "shuffle", "io", "task", "api", "map", "reduce", "host", "submit",
                   "hadoop_streaming", "datastream", "jobtracker", "tasktracker", "command", "examples"],
     "sqlgateway": ["protocol", "types", "times", "strings", "files", "dialect", "functions", "analyzer", "hive", "tables",
-                   "rowlog", "catalog", "engine", "jobs", "warehouse", "api", "worker", "command", "gateway", "shell", "examples"],
+                   "rowlog", "catalog", "engine", "jobs", "warehouse", "api", "views", "worker", "command", "gateway", "shell", "examples"],
     "ingest": ["protocol", "client", "load", "collect", "write_api", "command", "examples"],
 }
 

@@ -9,6 +9,7 @@
 #include "sqlgateway/rowlog/dead_letters.h"
 #include "sqlgateway/tables/keys.h"
 #include "sqlgateway/tables/protocol_rules.h"
+#include "sqlgateway/views/view_options.h"
 #include "sqlgateway/warehouse/analysis.h"
 #include "sqlgateway/warehouse/commit.h"
 #include "sqlgateway/warehouse/delta_properties.h"
@@ -49,9 +50,10 @@ std::string LocationPath(std::string location) {
 Status CheckOptionName(const std::string& name) {
   if (name == kConvertFromOption || name == "in_place")
     return Refuse(sqlstate::kInvalidParameter, "\"" + name + "\" applies only to CREATE TABLE with a directory in convert_from");
-  if (name == "refresh")
-    return Refuse(sqlstate::kNotSupported, "the option \"refresh\" is not supported", "Use REFRESH MATERIALIZED VIEW.");
-  const std::string ours[] = {rowlog::kDeadLettersOption, rowlog::kRateOption, tables::kEnforceKeysOption};
+  if (views::IsViewOption(name))
+    return Refuse(sqlstate::kInvalidParameter, "\"" + name + "\" applies only to CREATE MATERIALIZED VIEW");
+  const std::string ours[] = {rowlog::kDeadLettersOption, rowlog::kRateOption, tables::kEnforceKeysOption, "refresh",
+                              "refresh_interval",         "watermark"};
   const auto nearest = Nearest(name, ours);
   if (!nearest || *nearest == name) return OkStatus();
   return Refuse(sqlstate::kInvalidParameter, "unrecognized parameter \"" + name + "\"",
@@ -200,15 +202,7 @@ Result<tables::Field> DefineColumn(Work& work, const dialect::Name& table, const
 }
 
 Result<warehouse::Written> WriteQueryResult(Work& work, const warehouse::Target& target, const dialect::Query& query) {
-  std::vector<std::string> values;
-  std::string names;
-  for (size_t i = 0; i < target.snapshot->metadata.fields.size(); ++i) {
-    values.push_back("s.c" + std::to_string(i));
-    names += (i == 0 ? "c" : ", c") + std::to_string(i);
-  }
-  return warehouse::WriteRows(
-      work, target, "SELECT " + warehouse::FittedColumns(target, values) + " FROM (" + query.sql + ") AS s(" + names + ")", "",
-      ClusterRunner(work));
+  return warehouse::WriteRows(work, target, warehouse::FittedRows(target, query.sql), "", ClusterRunner(work));
 }
 
 std::map<std::string, std::vector<std::string>> NotedKeys(const tables::Metadata& metadata) {
@@ -262,6 +256,7 @@ Result<Outcome> CreateRelation(Work& work, const dialect::CreateTable& create, b
     work.Notice("relation \"" + create.name.name + "\" already exists, skipping");
     return Outcome{tag};
   }
+  TUSK_ASSIGN(const std::optional<views::ViewOptions> continuous, ContinuousOptionsOf(create, schema));
   std::string format = OptionOf(create.options, "format");
   if (format == "tsv") format = "csv";
   if (format == "sequencefile") format = "sequence";
@@ -310,11 +305,14 @@ Result<Outcome> CreateRelation(Work& work, const dialect::CreateTable& create, b
   if (metadata.partition_columns.size() == 1 && metadata.fields.size() == 1) UseAttachedPartitions(&metadata);
   if (metadata.partition_columns.size() == metadata.fields.size())
     return Refuse(sqlstate::kNotSupported, "a table cannot be partitioned by all of its columns");
+  dialect::Options options = create.options;
   if (!create.view_text.empty()) {
     TUSK_ASSIGN(const warehouse::MaterializedView view, DefineMaterializedView(work, create));
     warehouse::PutMaterializedView(view, &metadata);
+    std::erase_if(options, [](const auto& option) { return views::IsViewOption(option.first); });
   }
-  TUSK_TRY(SetOptionsOfNewTable(work, create.options, &metadata));
+  if (continuous) views::SetStreamingProperties("interval 1 hours", &metadata);
+  TUSK_TRY(SetOptionsOfNewTable(work, options, &metadata));
   for (const auto& key : create.keys) TUSK_TRY(AddKey(work, key, create.name.name, &metadata));
   for (const auto& like : likes) TUSK_TRY(CopyConstraintsLike(work, like, table.name, &metadata, &protocol));
   for (const auto& check : create.checks) TUSK_TRY(AddCheck(work, check, table.name, &metadata, &protocol));
@@ -323,6 +321,10 @@ Result<Outcome> CreateRelation(Work& work, const dialect::CreateTable& create, b
   TUSK_TRY(warehouse::CompleteMetadata(nullptr, &metadata));
 
   const std::string folder = location.empty() ? work.names.PathForNew(schema) : location;
+  std::optional<dialect::Query> source = create.source;
+  if (continuous) {
+    TUSK_ASSIGN(source, StartGeneration(work, folder, *continuous, &metadata));
+  }
   warehouse::TableChange& change = work.transaction.Change(schema, create.name.name, folder, nullptr);
   change.metadata = metadata;
   change.protocol = protocol;
@@ -333,7 +335,7 @@ Result<Outcome> CreateRelation(Work& work, const dialect::CreateTable& create, b
   if (!create.source || !create.with_data) return Outcome{tag};
   TUSK_ASSIGN(auto made, work.transaction.See(folder, nullptr));
   const warehouse::Target target{{schema, create.name.name, 1, work.state.user, 0755, folder}, std::move(made)};
-  TUSK_ASSIGN(warehouse::Written written, WriteQueryResult(work, target, *create.source));
+  TUSK_ASSIGN(warehouse::Written written, WriteQueryResult(work, target, *source));
   const uint64_t rows = written.rows;
   warehouse::AddChange(work, target, std::move(written), {}, "CREATE TABLE AS SELECT");
   return Outcome{"SELECT", nullptr, true, rows};

@@ -1,9 +1,11 @@
 // A materialized view is a table that remembers its query. Errors, thread: as in work.h.
 #pragma once
 
+#include <optional>
 #include <string>
 
 #include "sqlgateway/dialect/object_statements.h"
+#include "sqlgateway/views/view_options.h"
 #include "sqlgateway/warehouse/table_properties.h"
 #include "sqlgateway/worker/work.h"
 
@@ -11,6 +13,12 @@ namespace tusk::sql::worker {
 
 // Returns the stored form of the query of a new materialized view.
 Result<warehouse::MaterializedView> DefineMaterializedView(Work& work, const dialect::CreateTable& create);
+// Returns nothing unless the statement creates a continuous view.
+Result<std::optional<views::ViewOptions>> ContinuousOptionsOf(const dialect::CreateTable& create, const std::string& schema);
+// Gives the continuous view in `folder` an empty state and the session's settings, so that its job starts from the beginning once
+// `metadata` is committed. Returns the query for the rows that the view has until then.
+Result<dialect::Query> StartGeneration(Work& work, const std::string& folder, views::ViewOptions options,
+                                       tables::Metadata* metadata);
 // The query is run as the user at hand, who must be the view's owner. See Session::RefreshAsOwner.
 Status Refresh(Work& work, const dialect::RefreshMaterializedView& refresh);
 

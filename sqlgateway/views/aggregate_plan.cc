@@ -1,0 +1,281 @@
+// Plans GROUP BY and DISTINCT. The state has a row for each group: its keys k0, k1 ..., its number of rows n, and the partial
+// aggregates a0, a1 ..., whose arguments are the columns v0, v1 ... of the rows.
+#include <algorithm>
+#include <array>
+#include <map>
+#include <utility>
+
+#include "common/base/try.h"
+#include "sqlgateway/dialect/references.h"
+#include "sqlgateway/dialect/writer.h"
+#include "sqlgateway/views/query_shape.h"
+
+namespace tusk::sql::views {
+namespace {
+
+// Each of these, applied to its own results for parts of a group, gives its result for the whole group.
+constexpr auto kSelfMergingAggregates =
+    std::to_array<std::string_view>({"min", "max", "bool_and", "bool_or", "every", "bit_and", "bit_or", "bit_xor"});
+
+struct PartialAggregate {
+  std::string call{};
+  // The function that merges it. The merged value is cast to `type`, unless that is empty.
+  std::string merge{}, type{};
+  // Whether removed rows can be subtracted exactly.
+  bool is_invertible = false;
+};
+
+std::string KeyColumn(size_t index) { return "k" + std::to_string(index); }
+std::string PartialColumn(size_t index) { return "a" + std::to_string(index); }
+
+std::vector<std::string> KeyColumns(size_t count) {
+  std::vector<std::string> keys;
+  while (keys.size() < count) keys.push_back(KeyColumn(keys.size()));
+  return keys;
+}
+
+std::string MergedAggregates(const std::vector<PartialAggregate>& partials) {
+  std::string list = "CAST(sum(n) AS bigint) AS n";
+  for (size_t i = 0; i < partials.size(); ++i) {
+    const std::string merged = partials[i].merge + "(" + PartialColumn(i) + ")";
+    list += ", " + (partials[i].type.empty() ? merged : "CAST(" + merged + " AS " + partials[i].type + ")") + " AS " +
+            PartialColumn(i);
+  }
+  return list;
+}
+
+// Without keys the state has one row, also if there are no rows.
+KeyedPlan PlanGroups(size_t key_count, const std::vector<PartialAggregate>& partials) {
+  KeyedPlan plan{.keys = KeyColumns(key_count)};
+  const std::string select = "SELECT " + (plan.keys.empty() ? "" : CommaList(plan.keys) + ", ");
+  const std::string group_by = plan.keys.empty() ? "" : " GROUP BY " + CommaList(plan.keys);
+  const auto of_rows = [&](const std::string& sign) {
+    std::string text = select + sign + "count(*) AS n";
+    for (size_t i = 0; i < partials.size(); ++i) text += ", " + sign + partials[i].call + " AS " + PartialColumn(i);
+    return text + " FROM " + kRowsName + group_by;
+  };
+  plan.partial = of_rows("");
+  if (std::ranges::all_of(partials, &PartialAggregate::is_invertible)) plan.retraction = of_rows("- ");
+  plan.merge =
+      select + MergedAggregates(partials) + " FROM " + kStatesName + group_by + (plan.keys.empty() ? "" : " HAVING sum(n) > 0");
+  return plan;
+}
+
+bool IsWindowColumn(const std::string& name) { return name == "window_start" || name == "window_end" || name == "window_time"; }
+
+class AggregatePlanner {
+ public:
+  AggregatePlanner(ViewQueries& queries, const Select& select, const dialect::WindowCall* session)
+      : queries_(queries), select_(select), session_(session), from_(FromText(select)) {}
+
+  Result<Stage> Plan(const Calls& calls) {
+    for (const Node* item : dialect::List(select_.n_group_clause, select_.group_clause)) TUSK_TRY(AddKey(*item));
+    for (const Node* call : calls.aggregates) {
+      TUSK_ASSIGN(finals_[call], AddAggregate(*call));
+    }
+    Stage stage{.keyed = PlanGroups(keys_.size(), partials_)};
+    std::vector<std::string> columns{"true AS present"};
+    for (size_t i = 0; i < keys_.size(); ++i) {
+      columns.push_back(TextOf(*keys_[i]) + " AS " + KeyColumn(i));
+      if (ColumnNameIn(*keys_[i]) == "window_start") stage.keyed.window_start = KeyColumn(i);
+      if (ColumnNameIn(*keys_[i]) == "window_end") stage.keyed.window_end = KeyColumn(i);
+    }
+    for (size_t i = 0; i < values_.size(); ++i) columns.push_back(values_[i] + " AS v" + std::to_string(i));
+    if (session_ != nullptr) TUSK_TRY(PlanSessions(&stage.keyed));
+    stage.rows = "SELECT " + CommaList(columns) + (session_ != nullptr ? SessionsOfOneRow() : from_) + WhereText(select_);
+    TUSK_ASSIGN(stage.keyed.result, ResultText());
+    return stage;
+  }
+
+ private:
+  // Two expressions are the same if the analyzer makes the same of them, however their columns are qualified.
+  Result<Relation> AnalyzeExpression(const std::string& text) { return queries_.Analyze("SELECT " + text + " AS e" + from_); }
+
+  Result<types::Type> TypeOfExpression(const std::string& text) {
+    TUSK_ASSIGN(const Relation relation, AnalyzeExpression(text));
+    return relation.columns.front().type;
+  }
+
+  Status AddKey(const Node& item) {
+    if (item.node_case == PG_QUERY__NODE__NODE_GROUPING_SET)
+      return CannotMaintain("it has ROLLUP, CUBE or GROUPING SETS",
+                            "Group by all the columns, and roll up when you query the view.");
+    if (item.node_case == PG_QUERY__NODE__NODE_ROW_EXPR &&
+        item.row_expr->row_format == PG_QUERY__COERCION_FORM__COERCE_IMPLICIT_CAST) {
+      for (const Node* part : dialect::List(item.row_expr->n_args, item.row_expr->args)) TUSK_TRY(AddKey(*part));
+      return OkStatus();
+    }
+    // In GROUP BY, a column of the input hides an output column of the same name.
+    const Node* key = &item;
+    if (item.node_case != PG_QUERY__NODE__NODE_COLUMN_REF || !AnalyzeExpression(TextOf(item)).ok()) {
+      TUSK_ASSIGN(key, OutputExpression(select_, item));
+    }
+    TUSK_ASSIGN(const Relation analyzed, AnalyzeExpression(TextOf(*key)));
+    if (std::ranges::count(analyzed_keys_, analyzed.sql) > 0) return OkStatus();
+    keys_.push_back(key);
+    analyzed_keys_.push_back(analyzed.sql);
+    return OkStatus();
+  }
+
+  std::string AddValue(const std::string& text) {
+    const auto index = static_cast<size_t>(std::ranges::find(values_, text) - values_.begin());
+    if (index == values_.size()) values_.push_back(text);
+    return "v" + std::to_string(index);
+  }
+
+  std::string AddPartial(PartialAggregate partial) {
+    const auto index =
+        static_cast<size_t>(std::ranges::find(partials_, partial.call, &PartialAggregate::call) - partials_.begin());
+    if (index == partials_.size()) partials_.push_back(std::move(partial));
+    return PartialColumn(index);
+  }
+
+  std::string AddCount(const std::string& value) { return AddPartial({"count(" + AddValue(value) + ")", "sum", "bigint", true}); }
+
+  // Returns the expression that computes the aggregate from the state.
+  Result<std::string> AddAggregate(const Node& node) {
+    const PgQuery__FuncCall& call = *node.func_call;
+    const std::string name(dialect::SystemNameOf(dialect::List(call.n_funcname, call.funcname)).name);
+    const bool merges_itself = std::ranges::count(kSelfMergingAggregates, name) > 0;
+    if ((!merges_itself && name != "count" && name != "sum" && name != "avg") || call.n_args > 1 || call.n_agg_order > 0) {
+      return CannotMaintain("the aggregate " + TextOf(node) + " needs all rows of its group",
+                            "Use count, sum, avg, min, max, bool_and, bool_or, bit_and, bit_or or bit_xor, without ORDER BY.");
+    }
+    if (call.agg_distinct && name != "min" && name != "max") {
+      return CannotMaintain("the aggregate " + TextOf(node) + " has DISTINCT",
+                            "Put a SELECT DISTINCT into a continuous view of its own, and aggregate that view.");
+    }
+    if (call.n_args == 0 && call.agg_filter == nullptr) return std::string("n");
+    const std::string argument = call.n_args == 0 ? "true" : TextOf(*call.args[0]);
+    const std::string value =
+        call.agg_filter == nullptr ? argument : "CASE WHEN " + TextOf(*call.agg_filter) + " THEN " + argument + " END";
+    if (merges_itself) return AddPartial({name + "(" + AddValue(value) + ")", name, "", false});
+    if (name == "count") return AddCount(value);
+
+    TUSK_ASSIGN(const types::Type type, TypeOfExpression(argument));
+    // Subtraction would leave rounding errors or NaN in floats, and too many decimals in a numeric without a scale.
+    const bool is_exact =
+        type.Is(types::oid::kInt2) || type.Is(types::oid::kInt4) || type.Is(types::oid::kInt8) ||
+        (type.Is(types::oid::kNumeric) && type.modifier >= 0 && types::EngineTypeOf(type).starts_with("DECIMAL"));
+    const std::string summand = type.Is(types::oid::kFloat4) ? "CAST(" + value + " AS double precision)" : value;
+    TUSK_ASSIGN(const types::Type sum_type, TypeOfExpression("sum(" + summand + ")"));
+    TUSK_ASSIGN(const types::Type result_type, TypeOfExpression(TextOf(node)));
+    const std::string sum = AddPartial({"sum(" + AddValue(summand) + ")", "sum", types::DisplayName(sum_type), is_exact});
+    const std::string count = AddCount(summand);
+    return "CASE WHEN " + count + " > 0 THEN CAST(" + sum + " AS " + types::DisplayName(result_type) + ")" +
+           (name == "avg" ? " / " + count : "") + " END";
+  }
+
+  std::optional<std::string> ReplaceByState(const Node& node, Status* refusal) {
+    if (const auto aggregate = finals_.find(&node); aggregate != finals_.end()) return "(" + aggregate->second + ")";
+    if (node.node_case == PG_QUERY__NODE__NODE_A_CONST || node.node_case == PG_QUERY__NODE__NODE_LIST) return std::nullopt;
+    if (const Result<Relation> analyzed = AnalyzeExpression(TextOf(node)); analyzed.ok()) {
+      const auto key = std::ranges::find(analyzed_keys_, analyzed->sql);
+      if (key != analyzed_keys_.end()) return KeyColumn(static_cast<size_t>(key - analyzed_keys_.begin()));
+    }
+    if (node.node_case == PG_QUERY__NODE__NODE_COLUMN_REF)
+      *refusal = CannotMaintain(TextOf(node) + " is neither in GROUP BY nor in an aggregate", "List each column in GROUP BY.");
+    return std::nullopt;
+  }
+
+  Result<std::string> ResultText() {
+    Status refusal;
+    const Replace replace = [&](const Node& node) { return ReplaceByState(node, &refusal); };
+    std::vector<std::string> columns;
+    for (const Node* node : dialect::List(select_.n_target_list, select_.target_list)) {
+      const PgQuery__ResTarget& target = *node->res_target;
+      const std::string name = target.name[0] != '\0' ? std::string(target.name) : dialect::ColumnNameOf(*target.val);
+      columns.push_back(TextOf(*target.val, replace) + " AS " + dialect::Identifier(name));
+    }
+    const std::string having = select_.having_clause == nullptr ? "" : " WHERE " + TextOf(*select_.having_clause, replace);
+    if (!refusal.ok()) return refusal;
+    return "SELECT " + CommaList(columns) + " FROM " + kStateName + having;
+  }
+
+  // Each row begins as a session of its own.
+  std::string SessionsOfOneRow() const {
+    const PgQuery__Alias* const alias = select_.from_clause[0]->range_function->alias;
+    const std::string time = dialect::Identifier(session_->time);
+    return " FROM (SELECT *, " + time + " AS window_start, " + time + " + " + dialect::IntervalText(session_->size_us) +
+           " AS window_end, " + time + " + " + dialect::IntervalText(session_->size_us - 1000) + " AS window_time FROM " +
+           WindowSourceText(*session_) + " AS timed WHERE " + time + " IS NOT NULL) AS " +
+           dialect::Identifier(alias != nullptr ? alias->aliasname : "session");
+  }
+
+  Status CheckSessions(const KeyedPlan& plan) const {
+    const PgQuery__Alias* const alias = select_.from_clause[0]->range_function->alias;
+    if (alias != nullptr && alias->n_colnames > 0) return CannotMaintain("it renames the columns of SESSION");
+    if (select_.where_clause != nullptr)
+      return CannotMaintain("it has WHERE after SESSION",
+                            "Filter in a subquery that is the first argument of SESSION, or in HAVING.");
+    std::set<std::string> grouped;
+    for (const Node* key : keys_) {
+      if (!IsWindowColumn(ColumnNameIn(*key))) grouped.insert(ColumnNameIn(*key));
+    }
+    if (plan.window_start.empty() || plan.window_end.empty() ||
+        grouped != std::set<std::string>(session_->keys.begin(), session_->keys.end()))
+      return CannotMaintain("it does not group by exactly window_start, window_end and the columns of SESSION's PARTITION BY");
+    for (const std::string& value : values_) {
+      for (const dialect::Reference& reference : dialect::ReferencesInExpression(value)) {
+        if (reference.kind == dialect::Reference::Kind::kColumn && IsWindowColumn(reference.name.name))
+          return CannotMaintain("an aggregate reads " + reference.name.name + ", which changes when sessions merge");
+      }
+    }
+    return OkStatus();
+  }
+
+  // A session begins where no earlier one of its key reaches.
+  Status PlanSessions(KeyedPlan* plan) const {
+    TUSK_TRY(CheckSessions(*plan));
+    plan->has_sessions = true;
+    plan->retraction.clear();
+    plan->keys.clear();
+    std::vector<std::string> columns;
+    for (size_t i = 0; i < keys_.size(); ++i) {
+      const std::string name = ColumnNameIn(*keys_[i]), column = KeyColumn(i);
+      if (!IsWindowColumn(name)) plan->keys.push_back(column);
+      columns.push_back(!IsWindowColumn(name) ? column : (name == "window_start" ? "min(" : "max(") + column + ") AS " + column);
+    }
+    const std::string keys = CommaList(plan->keys);
+    const std::string in_order = " OVER (" + (keys.empty() ? "" : "PARTITION BY " + keys) + " ORDER BY " + plan->window_start;
+    const std::string marked = "SELECT *, " + plan->window_start + " > max(" + plan->window_end + ")" + in_order +
+                               " ROWS BETWEEN UNBOUNDED PRECEDING AND 1 PRECEDING) AS begins FROM " + kStatesName;
+    const std::string numbered =
+        "SELECT *, count(*) FILTER (WHERE begins)" + in_order + ") AS session_number FROM (" + marked + ") AS marked";
+    plan->merge = "SELECT " + CommaList(columns) + ", " + MergedAggregates(partials_) + " FROM (" + numbered +
+                  ") AS numbered GROUP BY " + (keys.empty() ? "" : keys + ", ") + "session_number";
+    return OkStatus();
+  }
+
+  ViewQueries& queries_;
+  const Select& select_;
+  const dialect::WindowCall* const session_;
+  const std::string from_;
+  std::vector<const Node*> keys_;
+  std::vector<std::string> analyzed_keys_, values_;
+  std::vector<PartialAggregate> partials_;
+  std::map<const Node*, std::string> finals_;
+};
+
+}  // namespace
+
+Result<Stage> PlanAggregates(ViewQueries& queries, const Select& select, const Calls& calls, const dialect::WindowCall* session) {
+  return AggregatePlanner(queries, select, session).Plan(calls);
+}
+
+Result<Stage> PlanDistinct(ViewQueries& queries, const Select& select) {
+  Select all = select;
+  all.n_distinct_clause = 0;
+  const std::string text = TextOf(all);
+  TUSK_ASSIGN(const Relation relation, queries.Analyze(text));
+  Stage stage{.keyed = PlanGroups(relation.columns.size(), {})};
+  stage.rows = "SELECT * FROM (" + text + ") AS selected(" + CommaList(stage.keyed.keys) + ")";
+  std::vector<std::string> columns;
+  for (size_t i = 0; i < relation.columns.size(); ++i) {
+    columns.push_back(KeyColumn(i) + " AS " + dialect::Identifier(relation.columns[i].name));
+  }
+  stage.keyed.result = "SELECT " + CommaList(columns) + " FROM " + kStateName;
+  return stage;
+}
+
+}  // namespace tusk::sql::views

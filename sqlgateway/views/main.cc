@@ -1,0 +1,142 @@
+// tusk_sqlviews: the process of the SQL gateway that runs a job for each continuous view. It ends when the gateway kills it.
+#include <glog/logging.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <array>
+#include <chrono>
+#include <cstdio>
+#include <cstdlib>
+#include <map>
+#include <mutex>
+#include <optional>
+#include <thread>
+
+#include "common/base/clock.h"
+#include "common/base/try.h"
+#include "common/config/config.h"
+#include "common/security/use_security.h"
+#include "dfs/protocol/settings.h"
+#include "mapreduce/protocol/settings.h"
+#include "sqlgateway/protocol/settings.h"
+#include "sqlgateway/views/view_job.h"
+#include "sqlgateway/warehouse/spill_folder.h"
+
+namespace tusk::sql::views {
+namespace {
+
+constexpr std::chrono::milliseconds kSupervisionInterval{500};
+
+class ViewSupervisor {
+ public:
+  // `gateway` names this process in the status of its views, also after a restart.
+  ViewSupervisor(dfs::ClientOptions client, std::string warehouse, std::string gateway)
+      : client_(std::move(client)), warehouse_(std::move(warehouse)), gateway_(std::move(gateway)) {}
+
+  Status Supervise() {
+    for (const auto& job : stopping_) job->Stop();
+    std::erase_if(stopping_, [](const auto& job) { return job->has_ended(); });
+    if (!discovery_) {
+      TUSK_ASSIGN(auto files, FilesOf(client_.user));
+      discovery_.emplace(std::move(files), warehouse_);
+    }
+    TUSK_ASSIGN(const std::vector<FoundView> found, discovery_->Find(Clock::System().WallMillis()));
+    for (auto& [view, supervised] : views_) {
+      if (std::ranges::count(found, view) == 0) StopJob(&supervised);
+    }
+    std::erase_if(views_, [&found](const auto& entry) { return std::ranges::count(found, entry.first) == 0; });
+    Status failure;
+    for (const FoundView& view : found) {
+      const Status renewed = RenewStatus(view, &views_[view]);
+      if (!renewed.ok() && renewed.code() != Code::kNotFound) failure = renewed.WithContext(view.folder);
+    }
+    return failure;
+  }
+
+ private:
+  struct Supervised {
+    // It is null while another gateway maintains the view.
+    std::unique_ptr<ViewJob> job{};
+    ViewStatus published{};
+    int64_t looked_ms = 0;
+  };
+
+  Result<std::shared_ptr<dfs::FileSystem>> FilesOf(const std::string& user) {
+    const std::lock_guard lock(mutex_);
+    std::shared_ptr<dfs::FileSystem>& files = files_[user];
+    if (!files) {
+      dfs::ClientOptions options = client_;
+      options.user = user;
+      TUSK_ASSIGN(files, dfs::FileSystem::Connect(options));
+    }
+    return files;
+  }
+
+  void StopJob(Supervised* supervised) {
+    if (!supervised->job) return;
+    supervised->job->Stop();
+    stopping_.push_back(std::move(supervised->job));
+  }
+
+  // Starts or stops the view's job as the lease demands, and publishes its status.
+  Status RenewStatus(const FoundView& view, Supervised* supervised) {
+    const int64_t now_ms = Clock::System().WallMillis();
+    const bool has_news = supervised->job && supervised->job->status() != supervised->published;
+    if (!has_news && std::abs(now_ms - supervised->looked_ms) < kStatusRenewalMillis) return OkStatus();
+    TUSK_ASSIGN(const auto files, FilesOf(view.owner));
+    TUSK_ASSIGN(const std::optional<ViewStatus> stored, ReadViewStatus(*files, view.folder));
+    supervised->looked_ms = now_ms;
+    if (stored && stored->gateway != gateway_ && !stored->IsExpired(now_ms)) return StopJob(supervised), OkStatus();
+    if (!supervised->job) {
+      if (!spill_folder_) spill_folder_.emplace();
+      if (spill_folder_->path().empty()) return IoError("no folder for temporary files can be made in /tmp");
+      supervised->job = std::make_unique<ViewJob>(ViewJob::Options{view, warehouse_,
+                                                                   spill_folder_->path() + "/" + std::to_string(++jobs_started_),
+                                                                   std::bind_front(&ViewSupervisor::FilesOf, this)});
+    }
+    ViewStatus status = supervised->published = supervised->job->status();
+    status.gateway = gateway_;
+    status.renewed_ms = now_ms;
+    if (stored && !status.committed_ms) status.committed_ms = stored->committed_ms;
+    return WriteViewStatus(*files, view.folder, status);
+  }
+
+  const dfs::ClientOptions client_;
+  const std::string warehouse_, gateway_;
+  std::mutex mutex_;
+  // By user. The jobs' threads use it, too.
+  std::map<std::string, std::shared_ptr<dfs::FileSystem>> files_;
+  std::optional<ViewDiscovery> discovery_;
+  std::optional<warehouse::SpillFolder> spill_folder_;
+  uint64_t jobs_started_ = 0;
+  std::map<FoundView, Supervised> views_;
+  std::vector<std::unique_ptr<ViewJob>> stopping_;
+};
+
+Status MaintainViews() {
+  config::Config::Sources sources;
+  if (const char* const file = std::getenv("TUSK_CONF")) sources.file = file;
+  sources.allow_unknown_sections = true;
+  TUSK_ASSIGN(const config::Config config,
+              security::LoadAndUse({dfs::kDfsSettings, mr::kMapReduceSettings, kSqlSettings}, sources));
+  TUSK_ASSIGN(const dfs::ClientOptions client, dfs::ClientOptions::FromConfig(config));
+  std::array<char, 256> host{};
+  ::gethostname(host.data(), host.size() - 1);
+  ViewSupervisor supervisor(client, config.Get(kWarehouse), std::string(host.data()) + " " + config.Get(kGatewayAddress));
+  for (std::string reported;; std::this_thread::sleep_for(kSupervisionInterval)) {
+    const std::string error = supervisor.Supervise().message();
+    if (!error.empty() && error != reported) LOG(WARNING) << "cannot look after the continuous views: " << error;
+    reported = error;
+  }
+}
+
+}  // namespace
+}  // namespace tusk::sql::views
+
+int main(int, char** argv) {
+  // The gateway's log takes the standard error of its processes.
+  FLAGS_logtostderr = true;
+  google::InitGoogleLogging(argv[0]);
+  std::fprintf(stderr, "tusk_sqlviews: %s\n", tusk::sql::views::MaintainViews().message().c_str());
+  return 1;
+}

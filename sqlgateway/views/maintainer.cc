@@ -1,0 +1,243 @@
+#include "sqlgateway/views/maintainer.h"
+
+#include <algorithm>
+#include <charconv>
+#include <utility>
+
+#include "common/base/random.h"
+#include "common/base/try.h"
+#include "dfs/protocol/path.h"
+#include "sqlgateway/engine/output_settings.h"
+#include "sqlgateway/tables/vacuum.h"
+#include "sqlgateway/times/settings.h"
+#include "sqlgateway/views/micro_batch.h"
+#include "sqlgateway/warehouse/commit.h"
+#include "sqlgateway/warehouse/table_properties.h"
+
+namespace tusk::sql::views {
+namespace {
+
+constexpr const char* kBatchMark = "tusk.continuous_view";
+constexpr std::string_view kPositionPrefix = "position-";
+constexpr uint64_t kMaxPositionBytes = 1ull << 30;
+constexpr int kMaxRechecks = 100;
+
+int64_t LastBatchOf(const tables::Snapshot& view) {
+  const auto mark = view.transactions.find(kBatchMark);
+  return mark == view.transactions.end() ? 0 : mark->second;
+}
+
+// Whether the name is the prefix and a number below the limit.
+bool HasNumberBelow(std::string_view name, std::string_view prefix, int64_t limit) {
+  if (!name.starts_with(prefix)) return false;
+  int64_t number = 0;
+  const auto [end, error] = std::from_chars(name.data() + prefix.size(), name.data() + name.size(), number);
+  return error == std::errc() && end == name.data() + name.size() && number < limit;
+}
+
+// A context whose uncommitted changes and marks end with it.
+struct BatchContext {
+  explicit BatchContext(warehouse::Warehouse& warehouse) : context(warehouse.NewContext(std::to_string(SecureRandom64()))) {}
+  ~BatchContext() {
+    context.transaction.Clear();
+    context.names.ForgetMarks();
+  }
+  BatchContext(const BatchContext&) = delete;
+
+  warehouse::Context context;
+};
+
+// Removes the files of a micro-batch that will certainly not be committed, so that a failing view does not fill the disks.
+void DeleteWrittenFiles(warehouse::Context& context) {
+  for (const warehouse::TableChange& change : context.transaction.tables()) {
+    for (const tables::DataFile& file : change.added)
+      (void)context.catalog.files().Delete(change.folder + "/" + file.path, false, dfs::Trash::kSkip).ok();
+  }
+}
+
+}  // namespace
+
+Maintainer::Maintainer(warehouse::Warehouse& warehouse, warehouse::Target view, ViewOptions options)
+    : warehouse_(warehouse),
+      view_(std::move(view)),
+      options_(std::move(options)),
+      directory_(GenerationDirectory(view_.relation.folder, options_.generation)),
+      batch_(LastBatchOf(*view_.snapshot)) {}
+
+Result<std::unique_ptr<Maintainer>> Maintainer::Open(warehouse::Warehouse& warehouse, const dialect::Name& name) {
+  TUSK_ASSIGN(const catalog::Relation relation, warehouse.Resolve(name));
+  TUSK_ASSIGN(const tables::SnapshotPtr snapshot, warehouse.catalog().Snapshot(relation.folder));
+  TUSK_ASSIGN(const std::optional<ViewOptions> options, ViewOptionsOf(snapshot->metadata));
+  const std::optional<warehouse::MaterializedView> view = warehouse::MaterializedViewOf(snapshot->metadata);
+  if (!options || !view) return Refuse(sqlstate::kWrongObjectType, "\"" + name.name + "\" is not a continuous view");
+  std::unique_ptr<Maintainer> maintainer(new Maintainer(warehouse, {relation, snapshot}, *options));
+  maintainer->is_paused_ = !view->populated;
+  if (view->populated) TUSK_TRY(maintainer->Load(view->text));
+  return maintainer;
+}
+
+Status Maintainer::Load(const std::string& text) {
+  TUSK_TRY(warehouse_.engine().SetTimeZone(
+      times::EncodeSession({options_.time_zone, options_.date_style, options_.interval_style}, {}) +
+      engine::EncodeOutputSettings(options_.extra_float_digits, options_.bytea_output)));
+  BatchContext batch(warehouse_);
+  ViewQueries queries(batch.context);
+  TUSK_ASSIGN(plan_, PlanView(queries, text, options_));
+  for (const PlannedInput& input : plan_.inputs) {
+    if (input.kind == PlannedInput::Kind::kTable) {
+      TUSK_ASSIGN(auto table, OpenTableInput(batch.context, input));
+      inputs_.push_back(std::move(table));
+    } else if (input.kind == PlannedInput::Kind::kDirectory) {
+      inputs_.push_back(OpenDirectoryInput(input, plan_.RereadsInputs()));
+    } else {
+      TUSK_ASSIGN(auto topic,
+                  OpenKafkaInput(input, directory_, plan_.RereadsInputs() ? TopicRecordsFolder(directory_, inputs_.size()) : ""));
+      inputs_.push_back(std::move(topic));
+    }
+  }
+  position_.inputs.resize(inputs_.size());
+  const Result<std::string> stored = dfs::ReadWholeFile(warehouse_.catalog().files(), PositionPath(batch_), kMaxPositionBytes);
+  if (stored.status().code() == Code::kNotFound) {
+    // Each commit of a generation deletes the position before it, so only one without a commit has no such file.
+    TUSK_ASSIGN(const std::vector<dfs::FileStatus> entries, warehouse_.catalog().files().List(directory_));
+    const auto is_position = [](const dfs::FileStatus& file) { return dfs::PathName(file.path).starts_with(kPositionPrefix); };
+    return std::ranges::any_of(entries, is_position) ? Aborted("another job has committed to the view") : OkStatus();
+  }
+  if (!stored.ok()) return stored.status();
+  TUSK_ASSIGN(position_, DecodeViewPosition(*stored));
+  if (position_.inputs.size() == inputs_.size()) return OkStatus();
+  return Refuse(sqlstate::kDataCorrupted, "the stored position of the view does not fit its query",
+                "Run REFRESH MATERIALIZED VIEW.");
+}
+
+Result<bool> Maintainer::Step(bool prefers_recomputation) {
+  BatchContext batch(warehouse_);
+  warehouse::Context& context = batch.context;
+  TUSK_ASSIGN(tables::SnapshotPtr newest, context.catalog.Snapshot(view_.relation.folder));
+  if (newest->metadata != view_.snapshot->metadata) return Aborted("the view has been altered or refreshed");
+  if (LastBatchOf(*newest) != batch_) return Aborted("another job has committed to the view");
+  view_.snapshot = std::move(newest);
+  if (is_paused_) return false;
+  TUSK_ASSIGN(ViewPosition next, PollInputs(context));
+  const bool is_first = position_.batches == 0;
+  if (next.inputs == position_.inputs && !is_first) return false;
+
+  const bool forgets_rows = !plan_.RereadsInputs() && plan_.inputs.front().kind == PlannedInput::Kind::kKafka;
+  is_computing_ = true;
+  if (const Status computed = Compute(context, is_first || (prefers_recomputation && !forgets_rows), &next); !computed.ok()) {
+    DeleteWrittenFiles(context);
+    return computed;
+  }
+  is_computing_ = false;
+  ++next.batches;
+  TUSK_TRY(Commit(context, next));
+  (void)context.catalog.files().Delete(PositionPath(batch_++), false, dfs::Trash::kSkip).ok();  // or DeleteUnused does
+  position_ = std::move(next);
+  for (const auto& input : inputs_) input->OnCommitted();
+  return true;
+}
+
+Result<ViewPosition> Maintainer::PollInputs(warehouse::Context& context) {
+  ViewPosition next = position_;
+  for (size_t i = 0; i < inputs_.size(); ++i) {
+    TUSK_ASSIGN(next.inputs[i], inputs_[i]->Poll(context, position_.inputs[i]));
+  }
+  if (std::ranges::count(plan_.inputs, PlannedInput::Kind::kTable, &PlannedInput::kind) < 2) return next;
+  // If no table has changed since it was read, the view sees all of a transaction or nothing of it.
+  for (int round = 0; round < kMaxRechecks; ++round) {
+    bool has_moved = false;
+    for (size_t i = 0; i < inputs_.size(); ++i) {
+      TUSK_ASSIGN(std::optional<InputPosition> moved, inputs_[i]->Recheck(context));
+      has_moved |= moved.has_value();
+      if (moved) next.inputs[i] = std::move(*moved);
+    }
+    if (!has_moved) return next;
+  }
+  return Unavailable("the tables of the view change too often to be read as of one moment");
+}
+
+Result<std::vector<InputRows>> Maintainer::ReadInputs(ViewQueries& queries, bool only_after) {
+  std::vector<InputRows> rows;
+  for (size_t i = 0; i < inputs_.size(); ++i) {
+    TUSK_ASSIGN(rows.emplace_back(), inputs_[i]->Read(queries, position_.inputs[i], only_after));
+  }
+  return rows;
+}
+
+Status Maintainer::Compute(warehouse::Context& context, bool recomputes, ViewPosition* next) {
+  ViewQueries queries(context);
+  // An enum may have got new labels.
+  for (const PlannedInput& input : plan_.inputs) {
+    for (const analyzer::RelationColumn& column : input.relation.columns) {
+      if (!column.type.user) continue;
+      TUSK_ASSIGN(const auto type, queries.stored().FindType({column.type.user->schema, column.type.user->name}));
+      if (!type || type->labels != column.type.user->labels)
+        return Aborted("the type " + column.type.user->name + " has changed");
+    }
+  }
+  TUSK_ASSIGN(std::vector<InputRows> rows, ReadInputs(queries, recomputes));
+  for (size_t i = 0; i < rows.size() && !recomputes; ++i) {
+    const bool has_changed = !rows[i].added.empty() || !rows[i].removed.empty();
+    recomputes = rows[i].needs_recomputation || (has_changed && plan_.inputs[i].is_lookup);
+    if (!recomputes) continue;
+    TUSK_ASSIGN(rows, ReadInputs(queries, true));
+  }
+  std::optional<warehouse::Target> state;
+  if (plan_.keyed) {
+    TUSK_ASSIGN(state, OpenStateTable(context, KeyedStateFolder(directory_)));
+  }
+  next->recomputations += recomputes ? 1 : 0;
+  MicroBatch micro_batch(queries, plan_, std::move(rows), view_, std::move(state), next);
+  return recomputes ? micro_batch.Recompute() : micro_batch.ApplyChanges();
+}
+
+Status Maintainer::Commit(warehouse::Context& context, const ViewPosition& next) {
+  dfs::FileSystem& files = context.catalog.files();
+  const std::string scratch = directory_ + "/" + std::string(kScratchPrefix) + context.id;
+  TUSK_TRY(dfs::WriteWholeFile(files, scratch, EncodeViewPosition(next), {.create_parents = false, .durable = true}));
+  TUSK_ASSIGN(const std::vector<tables::Change> changes, warehouse::ChangesWithMark(context, view_, {kBatchMark, batch_ + 1}));
+  const Status committed =
+      tables::Commit(files, changes, context.id, context.user, context.catalog.format(), {{scratch, PositionPath(batch_ + 1)}})
+          .status();
+  if (committed.code() == Code::kAborted) DeleteWrittenFiles(context);
+  return committed;
+}
+
+std::string Maintainer::PositionPath(int64_t batch) const {
+  return directory_ + "/" + std::string(kPositionPrefix) + std::to_string(batch);
+}
+
+std::vector<std::string> Maintainer::Tables() const {
+  std::vector<std::string> folders{view_.relation.folder};
+  if (plan_.keyed) folders.push_back(KeyedStateFolder(directory_));
+  for (size_t i = 0; i < plan_.inputs.size() && plan_.RereadsInputs(); ++i) {
+    if (plan_.inputs[i].kind == PlannedInput::Kind::kKafka) folders.push_back(TopicRecordsFolder(directory_, i));
+  }
+  return folders;
+}
+
+Status Maintainer::Compact() {
+  for (const std::string& folder : Tables()) TUSK_TRY(warehouse_.Compact(folder));
+  return OkStatus();
+}
+
+Status Maintainer::DeleteUnused() {
+  dfs::FileSystem& files = warehouse_.catalog().files();
+  // A REFRESH that has not committed yet has a higher number than the committed generation, or can no longer commit.
+  TUSK_ASSIGN(const std::vector<dfs::FileStatus> generations, files.List(StateDirectory(view_.relation.folder)));
+  for (const dfs::FileStatus& generation : generations) {
+    if (HasNumberBelow(dfs::PathName(generation.path), "", options_.generation))
+      TUSK_TRY(files.Delete(generation.path, true, dfs::Trash::kSkip).status());
+  }
+  // Another job that loses its scratch file fails to commit, and does no harm.
+  TUSK_ASSIGN(const std::vector<dfs::FileStatus> entries, files.List(directory_));
+  for (const dfs::FileStatus& entry : entries) {
+    const std::string_view name = dfs::PathName(entry.path);
+    if (name.starts_with(kScratchPrefix) || HasNumberBelow(name, kPositionPrefix, batch_))
+      TUSK_TRY(files.Delete(entry.path, false, dfs::Trash::kSkip).status());
+  }
+  for (const std::string& folder : Tables()) TUSK_TRY(tables::Vacuum(files, folder, warehouse_.catalog().format(), {}).status());
+  return OkStatus();
+}
+
+}  // namespace tusk::sql::views

@@ -1,0 +1,147 @@
+// A table as the input of a view. Its changes are read from its log: from the change data feed if it has one, and otherwise as
+// the difference between the files that were added and those that were removed.
+#include <algorithm>
+#include <cstdlib>
+#include <utility>
+
+#include "common/base/try.h"
+#include "sqlgateway/tables/log_names.h"
+#include "sqlgateway/tables/log_reader.h"
+#include "sqlgateway/views/view_input.h"
+#include "sqlgateway/warehouse/change_feed.h"
+#include "sqlgateway/warehouse/data_files.h"
+#include "sqlgateway/warehouse/table_properties.h"
+
+namespace tusk::sql::views {
+namespace {
+
+using DataFiles = std::vector<tables::DataFile>;
+
+struct ChangedFiles {
+  DataFiles added{}, removed{}, of_feed{};
+};
+
+bool HaveSameLayout(const tables::Metadata& a, const tables::Metadata& b) {
+  return a.id == b.id && a.fields == b.fields && a.partition_columns == b.partition_columns;
+}
+
+class TableInput final : public ViewInput {
+ public:
+  TableInput(catalog::Relation table, tables::SnapshotPtr planned) : table_(std::move(table)), after_(std::move(planned)) {}
+
+  Result<InputPosition> Poll(warehouse::Context& context, const InputPosition&) override {
+    TUSK_ASSIGN(tables::SnapshotPtr newest, context.catalog.CaughtUp(table_.folder));
+    return MoveTo(std::move(newest));
+  }
+
+  Result<std::optional<InputPosition>> Recheck(warehouse::Context& context) override {
+    TUSK_ASSIGN(tables::SnapshotPtr newest, context.catalog.Snapshot(table_.folder));
+    if (newest->version == after_->version) return std::optional<InputPosition>();
+    TUSK_ASSIGN(InputPosition position, MoveTo(std::move(newest)));
+    return std::optional(std::move(position));
+  }
+
+  Result<InputRows> Read(ViewQueries& queries, const InputPosition& committed, bool only_after) override {
+    warehouse::Context& context = queries.context();
+    InputRows rows{.after = AllRows(context, after_), .needs_recomputation = true};
+    if (only_after || !committed.contains("id") || !committed.contains("version") || committed.at("id") != after_->metadata.id)
+      return rows;
+    const auto changed = FindChangedFiles(context, std::strtoll(committed.at("version").c_str(), nullptr, 10));
+    // The log no longer reaches back so far.
+    if (changed.status().code() == Code::kNotFound) return rows;
+    if (!changed.ok()) return changed.status();
+    if (!*changed) return rows;
+    rows.needs_recomputation = false;
+    rows.before = AllRows(context, before_);
+    std::string added = StoredRowsOf(context, (*changed)->added, (*changed)->of_feed, false);
+    std::string removed = StoredRowsOf(context, (*changed)->removed, (*changed)->of_feed, true);
+    if (!added.empty() && !removed.empty()) {
+      // Most rows of a rewritten file are in both.
+      TUSK_ASSIGN(const std::string all_added, queries.Keep("SELECT * FROM " + added));
+      TUSK_ASSIGN(const std::string all_removed, queries.Keep("SELECT * FROM " + removed));
+      TUSK_ASSIGN(added, Difference(queries, all_added, all_removed));
+      TUSK_ASSIGN(removed, Difference(queries, all_removed, all_added));
+    }
+    if (!added.empty()) rows.added = ShownRows(after_->metadata, added);
+    if (!removed.empty()) rows.removed = ShownRows(after_->metadata, removed);
+    return rows;
+  }
+
+  void OnCommitted() override { before_ = after_; }
+
+ private:
+  Result<InputPosition> MoveTo(tables::SnapshotPtr newest) {
+    if (!HaveSameLayout(newest->metadata, after_->metadata)) return Aborted("the columns of " + table_.name + " have changed");
+    TUSK_TRY(warehouse::CheckHasOwnRows(newest->metadata, table_.name));
+    after_ = std::move(newest);
+    return InputPosition{{"id", after_->metadata.id}, {"version", std::to_string(after_->version)}};
+  }
+
+  std::string AllRows(warehouse::Context& context, const tables::SnapshotPtr& snapshot) const {
+    return ShownRows(snapshot->metadata, context.names.Mark({snapshot, table_.folder}));
+  }
+
+  // Returns nothing if the rows of the versions cannot be compared.
+  Result<std::optional<ChangedFiles>> FindChangedFiles(warehouse::Context& context, int64_t version) {
+    if (version > after_->version) return std::optional<ChangedFiles>();
+    if (version == after_->version) before_ = after_;
+    if (!before_ || before_->version != version) {
+      TUSK_ASSIGN(before_, tables::AtVersion(context.catalog.files(), table_.folder, context.catalog.format(), version));
+    }
+    if (!HaveSameLayout(before_->metadata, after_->metadata)) return std::optional<ChangedFiles>();
+    ChangedFiles files;
+    while (++version <= after_->version) {
+      TUSK_ASSIGN(const tables::CommitEntry commit,
+                  tables::ReadCommitFile(context.catalog.files(), table_.folder, tables::CommitName(version)));
+      if (commit.metadata && !HaveSameLayout(*commit.metadata, after_->metadata)) return std::optional<ChangedFiles>();
+      for (warehouse::ChangedFile& changed : warehouse::ChangeFeedOf(commit)) {
+        // Other writers may leave the size and the partition out of a removal.
+        if (changed.file.size == 0) return std::optional<ChangedFiles>();
+        if (changed.is_change_file && changed.removes) continue;
+        (changed.is_change_file ? files.of_feed
+         : changed.removes      ? files.removed
+                                : files.added)
+            .push_back(std::move(changed.file));
+      }
+    }
+    return std::optional(std::move(files));
+  }
+
+  // Returns an empty text if there are no files.
+  std::string StoredRowsOf(warehouse::Context& context, const DataFiles& whole, const DataFiles& of_feed, bool removes) const {
+    const auto select = [&](const DataFiles& files, bool is_feed) {
+      auto part = std::make_shared<tables::Snapshot>();
+      part->metadata = after_->metadata;
+      part->files = files;
+      std::ranges::sort(part->files, {}, &tables::DataFile::path);
+      if (is_feed) part->metadata.fields.push_back({warehouse::kChangeTypeColumn, "string"});
+      return "SELECT " + warehouse::ColumnList(after_->metadata) + " FROM " +
+             context.names.Mark({std::move(part), table_.folder}) +
+             (is_feed ? " WHERE " + warehouse::ChangeFileCondition(removes) : "");
+    };
+    std::string query = whole.empty() ? "" : select(whole, false);
+    if (!of_feed.empty()) query += (query.empty() ? "" : " UNION ALL ") + select(of_feed, true);
+    return query.empty() ? "" : "(" + query + ")";
+  }
+
+  static Result<std::string> Difference(ViewQueries& queries, const std::string& rows, const std::string& without) {
+    TUSK_ASSIGN(const std::string table, queries.Keep("SELECT * FROM " + rows + " EXCEPT ALL SELECT * FROM " + without));
+    TUSK_ASSIGN(const uint64_t count, queries.CountRows(table));
+    return count == 0 ? std::string() : table;
+  }
+
+  const catalog::Relation table_;
+  tables::SnapshotPtr before_, after_;
+};
+
+}  // namespace
+
+Result<std::unique_ptr<ViewInput>> OpenTableInput(warehouse::Context& context, const PlannedInput& input) {
+  TUSK_ASSIGN(tables::SnapshotPtr snapshot, context.catalog.Snapshot(input.stored.folder));
+  if (!std::ranges::equal(snapshot->metadata.fields, input.relation.columns, {}, &tables::Field::name,
+                          &analyzer::RelationColumn::name))
+    return Aborted("the columns of " + input.stored.name + " have changed");
+  return std::unique_ptr<ViewInput>(std::make_unique<TableInput>(input.stored, std::move(snapshot)));
+}
+
+}  // namespace tusk::sql::views

@@ -1,0 +1,61 @@
+#include "sqlgateway/views/view_discovery.h"
+
+#include <cstdlib>
+#include <utility>
+
+#include "common/base/try.h"
+#include "dfs/protocol/path.h"
+#include "sqlgateway/catalog/catalog.h"
+#include "sqlgateway/views/view_options.h"
+
+namespace tusk::sql::views {
+namespace {
+
+constexpr int64_t kFullSearchMillis = 30'000;
+constexpr uint32_t kMarkersPerPage = 100;
+
+// Whether the error is about one entry of the warehouse, which then is no view of this gateway.
+bool IsNoView(const Status& status) {
+  return status.code() == Code::kNotFound || status.code() == Code::kPermissionDenied || status.code() == Code::kNotADirectory ||
+         status.code() == Code::kInvalidArgument;
+}
+
+}  // namespace
+
+Result<std::vector<FoundView>> ViewDiscovery::Find(int64_t now_ms) {
+  Result<std::vector<dfs::FileStatus>> schemas = files_->List(warehouse_);
+  if (schemas.status().code() == Code::kNotFound) return std::vector<FoundView>();
+  if (!schemas.ok()) return schemas.status();
+  std::erase_if(*schemas, [](const dfs::FileStatus& schema) {
+    return !catalog::CheckName(std::string(dfs::PathName(schema.path))).ok() || (!schema.is_directory && schema.symlink.empty());
+  });
+  std::string fingerprint;
+  for (const dfs::FileStatus& schema : *schemas)
+    fingerprint += schema.path + " " + std::to_string(schema.modified_ms) + " " + std::to_string(schema.children) + "\n";
+  if (fingerprint == fingerprint_ && std::abs(now_ms - searched_ms_) < kFullSearchMillis) return views_;
+  std::vector<FoundView> views;
+  for (const dfs::FileStatus& schema : *schemas) {
+    if (const Status listed = AddViewsOf(schema.path, &views); !listed.ok() && !IsNoView(listed)) return listed;
+  }
+  fingerprint_ = std::move(fingerprint);
+  searched_ms_ = now_ms;
+  return views_ = std::move(views);
+}
+
+Status ViewDiscovery::AddViewsOf(const std::string& schema_folder, std::vector<FoundView>* views) const {
+  const std::string schema(dfs::PathName(schema_folder));
+  for (std::string last(catalog::kDependentFile);;) {
+    TUSK_ASSIGN(const dfs::ListPage page, files_->ListFrom(schema_folder, last, kMarkersPerPage));
+    for (const dfs::FileStatus& marker : page.entries) {
+      last = dfs::PathName(marker.path);
+      if (!last.starts_with(catalog::kDependentFile)) return OkStatus();
+      const std::string name = last.substr(catalog::kDependentFile.size()), folder = schema_folder + "/" + name;
+      const Result<dfs::FileStatus> state = files_->StatLink(StateDirectory(folder));
+      if (!state.ok() && !IsNoView(state.status())) return state.status();
+      if (state.ok() && state->is_directory) views->push_back({{schema, name}, folder, state->owner, state->inode.value()});
+    }
+    if (!page.more || page.entries.empty()) return OkStatus();
+  }
+}
+
+}  // namespace tusk::sql::views

@@ -1,0 +1,139 @@
+#include "sqlgateway/views/view_queries.h"
+
+#include <atomic>
+#include <cstdlib>
+#include <utility>
+
+#include "common/base/try.h"
+#include "sqlgateway/dialect/parse.h"
+#include "sqlgateway/warehouse/analysis.h"
+#include "sqlgateway/warehouse/field_properties.h"
+
+namespace tusk::sql::views {
+namespace {
+
+Result<dialect::Statement> ParseViewQuery(const std::string& text) {
+  TUSK_ASSIGN(std::vector<dialect::Statement> parsed, dialect::Parse(text, {}));
+  if (parsed.size() != 1) return Refuse(sqlstate::kSyntaxError, "one statement is expected here");
+  return std::move(parsed.front());
+}
+
+// The client has not sent the text that a position would refer to.
+Status WithoutPosition(const Status& status) {
+  SqlError error = FromStatus(status);
+  return std::exchange(error.position, 0) == 0 ? status : ToStatus(error);
+}
+
+}  // namespace
+
+ViewQueries::ViewQueries(warehouse::Context& context)
+    : context_(context), stored_(warehouse::MakeAnalyzerCatalog(context.names)) {}
+
+ViewQueries::~ViewQueries() {
+  // If this fails, the engine is of no further use.
+  for (const std::string& table : temporary_tables_) (void)context_.engine.Execute("DROP TABLE IF EXISTS " + table).ok();
+}
+
+// As with ordinary views, a query that was accepted with loose types needs them again.
+Result<Relation> ViewQueries::Analyze(const std::string& text) {
+  const Result<dialect::Statement> statement = ParseViewQuery(text);
+  if (!statement.ok()) return WithoutPosition(statement.status());
+  Result<Relation> relation = analyzer::AnalyzeView(*statement, {}, {}, *this);
+  if (!relation.ok()) relation = analyzer::AnalyzeView(*statement, {}, {.has_loose_types = true}, *this);
+  if (!relation.ok()) return WithoutPosition(relation.status());
+  return relation;
+}
+
+Result<Relation> ViewQueries::Apply(const std::string& text, const std::string& name, Relation relation) {
+  Bind(name, std::move(relation));
+  return Analyze(text);
+}
+
+Result<Relation> ViewQueries::UnionAll(Relation first, Relation second) {
+  Bind("tusk_first", std::move(first));
+  return Apply("SELECT * FROM tusk_first UNION ALL SELECT * FROM tusk_second", "tusk_second", std::move(second));
+}
+
+Result<Relation> ViewQueries::Materialize(Relation relation) {
+  TUSK_ASSIGN(relation.sql, Keep("SELECT * FROM " + relation.sql));
+  return relation;
+}
+
+Result<std::vector<engine::Cell>> ViewQueries::FirstRow(const std::string& text) {
+  TUSK_ASSIGN(const Relation relation, Analyze(text));
+  TUSK_ASSIGN(auto rows, warehouse::ReadAllRows(context_, "SELECT * FROM " + relation.sql));
+  if (rows.empty()) return Internal("a query of a continuous view has returned no row");
+  return std::move(rows.front());
+}
+
+Result<dialect::Query> ViewQueries::QueryForTable(Relation relation) {
+  Bind("tusk_result", std::move(relation));
+  TUSK_ASSIGN(const dialect::Statement statement, ParseViewQuery("CREATE TABLE refreshed AS SELECT * FROM tusk_result"));
+  TUSK_ASSIGN(const analyzer::Analyzed analyzed, analyzer::Analyze(statement, {}, *this));
+  dialect::Query query = std::get<dialect::CreateTable>(analyzed.statement.body).source.value();
+  query.syntax = nullptr;
+  return query;
+}
+
+Result<std::string> ViewQueries::StoredForm(Relation relation, const warehouse::Target& table) {
+  TUSK_ASSIGN(const dialect::Query query, QueryForTable(std::move(relation)));
+  return warehouse::FittedRows(table, query.sql);
+}
+
+Result<std::string> ViewQueries::Keep(const std::string& select) {
+  static std::atomic<uint64_t> number = 0;
+  const std::string table = "temp.main.tusk_view_rows_" + std::to_string(++number);
+  TUSK_TRY(context_.engine.Execute("CREATE TEMP TABLE " + table + " AS " + select));
+  temporary_tables_.push_back(table);
+  return table;
+}
+
+Result<uint64_t> ViewQueries::CountRows(const std::string& from) {
+  TUSK_ASSIGN(const auto rows, warehouse::ReadAllRows(context_, "SELECT count(*) FROM " + from));
+  return uint64_t{std::strtoull(rows.at(0).at(0).value_or("0").c_str(), nullptr, 10)};
+}
+
+Result<Relation> ViewQueries::FindRelation(const dialect::Name& name) {
+  const auto found = bound_.find(name.name);
+  if (found == bound_.end() || !name.schema.empty()) return warehouse::NoRelation(name);
+  return found->second;
+}
+
+Result<Relation> ViewQueries::FindTarget(const dialect::Name& name) { return warehouse::NoRelation(name); }
+
+Result<std::vector<types::Field>> ViewQueries::Describe(const std::string& engine_query, bool reads_data) {
+  return stored_->Describe(engine_query, reads_data);
+}
+
+Result<std::shared_ptr<const types::UserType>> ViewQueries::FindType(const dialect::Name& name) {
+  return stored_->FindType(name);
+}
+
+// The plan refuses the functions of users, and one that is created later must not change the meaning of a call.
+Result<std::vector<analyzer::SqlFunction>> ViewQueries::FindFunctions(const dialect::Name&) {
+  return std::vector<analyzer::SqlFunction>();
+}
+
+std::string ShownRows(const tables::Metadata& metadata, const std::string& stored) {
+  std::vector<std::string> columns;
+  for (const tables::Field& field : metadata.fields) {
+    const std::string column = engine::QuoteName(field.name), shown = warehouse::ShownType(field);
+    columns.push_back(shown.empty() ? column : "CAST(" + column + " AS " + shown + ") AS " + column);
+  }
+  return "(SELECT " + CommaList(columns) + " FROM " + stored + ")";
+}
+
+std::string NoRowsOf(const catalog::Definition& definition) {
+  std::vector<std::string> columns;
+  for (const catalog::DefinedColumn& column : definition.columns)
+    columns.push_back("CAST(NULL AS " + column.type + ") AS " + engine::QuoteName(column.name));
+  return "(SELECT " + CommaList(columns) + " WHERE false)";
+}
+
+std::string CommaList(const std::vector<std::string>& items) {
+  std::string list;
+  for (const std::string& item : items) list.append(list.empty() ? "" : ", ").append(item);
+  return list;
+}
+
+}  // namespace tusk::sql::views

@@ -1,0 +1,67 @@
+// Analyzes and runs the queries of a continuous view. They are in PostgreSQL's dialect, and read only relations that have been
+// bound to their names, so the same text serves for all rows of an input and for its new ones.
+//
+// A relation is only a text of the engine until it is materialized as a temporary table, which lives as long as this object.
+// Errors: SQL errors. Thread: that of the context.
+#pragma once
+
+#include <map>
+#include <memory>
+#include <string>
+#include <vector>
+
+#include "sqlgateway/analyzer/analyzer.h"
+#include "sqlgateway/warehouse/write_rows.h"
+
+namespace tusk::sql::views {
+
+using analyzer::Relation;
+
+class ViewQueries final : private analyzer::Catalog {
+ public:
+  explicit ViewQueries(warehouse::Context& context);
+  ~ViewQueries() override;
+  ViewQueries(const ViewQueries&) = delete;
+
+  warehouse::Context& context() { return context_; }
+  // Returns the catalog in which the view's inputs are found.
+  analyzer::Catalog& stored() { return *stored_; }
+
+  void Bind(const std::string& name, Relation relation) { bound_[name] = std::move(relation); }
+  Result<Relation> Analyze(const std::string& text);
+  // Binds the relation to the name, and analyzes the text.
+  Result<Relation> Apply(const std::string& text, const std::string& name, Relation relation);
+  Result<Relation> UnionAll(Relation first, Relation second);
+  Result<Relation> Materialize(Relation relation);
+  // Returns the first row of a query that has one.
+  Result<std::vector<engine::Cell>> FirstRow(const std::string& text);
+
+  // Returns the relation's rows as CREATE TABLE AS would store them.
+  Result<dialect::Query> QueryForTable(Relation relation);
+  // Returns a query of the engine with those rows in the stored types of the table.
+  Result<std::string> StoredForm(Relation relation, const warehouse::Target& table);
+
+  // These take texts of the engine. Keep returns the name of a temporary table.
+  Result<std::string> Keep(const std::string& select);
+  Result<uint64_t> CountRows(const std::string& from);
+
+ private:
+  Result<Relation> FindRelation(const dialect::Name& name) override;
+  Result<Relation> FindTarget(const dialect::Name& name) override;
+  Result<std::vector<types::Field>> Describe(const std::string& engine_query, bool reads_data) override;
+  Result<std::shared_ptr<const types::UserType>> FindType(const dialect::Name& name) override;
+  Result<std::vector<analyzer::SqlFunction>> FindFunctions(const dialect::Name& name) override;
+
+  warehouse::Context& context_;
+  const std::unique_ptr<analyzer::Catalog> stored_;
+  std::map<std::string, Relation> bound_;
+  std::vector<std::string> temporary_tables_;
+};
+
+// Returns a FROM item of the engine that has the rows of `stored`, another such item, in the types that users see.
+std::string ShownRows(const tables::Metadata& metadata, const std::string& stored);
+// Returns a FROM item of the engine with the columns of an external table, and no rows.
+std::string NoRowsOf(const catalog::Definition& definition);
+std::string CommaList(const std::vector<std::string>& items);
+
+}  // namespace tusk::sql::views
