@@ -1,0 +1,177 @@
+"""Random continuous views over random histories, while processes are killed.
+
+One client makes all changes, and runs each view's query after each of them. Whenever it reads a view, the rows must be one of
+those results, and none older than the one it saw before. At intervals, every view must reach the newest result.
+"""
+
+import argparse
+import json
+import os
+import random
+import signal
+import time
+from collections import Counter
+from pathlib import Path
+
+import psycopg
+from local_cluster import LocalCluster
+from random_views import Rows, View, definitions, random_view
+from waiting import wait_until
+
+KILLS_PER_ROUND = 25
+CHANGES_PER_KILL = 3
+
+
+class Client:
+    def __init__(self, cluster: LocalCluster) -> None:
+        self.address = cluster.sql_address()
+        self.connection: psycopg.Connection | None = None
+
+    def run(self, statement: str) -> Counter[tuple[object, ...]]:
+        if self.connection is None or self.connection.closed:
+            self.connection = psycopg.connect(host=self.address[0], port=self.address[1], user="root", dbname="tusk", autocommit=True)
+        cursor = self.connection.execute(statement.encode(), prepare=False)
+        return Counter(cursor.fetchall() if cursor.description else [])
+
+    def status(self, view: str) -> tuple[object, ...]:
+        return next(iter(self.run(f"SELECT state, error, recomputations FROM pg_continuous_views WHERE matviewname = '{view}'")))
+
+
+class Round:
+    """Has tables and views of its own, so that the tables stay small."""
+
+    def __init__(self, cluster: LocalCluster, client: Client, chance: random.Random, views: list[View]) -> None:
+        self.cluster, self.client, self.chance, self.rows = cluster, client, chance, Rows(chance)
+        self.views = {f"v{index}": view for index, view in enumerate(views)}
+        self.results: dict[str, list[Counter[tuple[object, ...]]]] = {name: [] for name in self.views}
+        self.files: list[str] = []
+        cluster.tusk("dfs", "-mkdir", "/drops")
+        for statement in [*definitions(chance), self.rows.insert("orders"), "INSERT INTO shops VALUES (1, 'N'), (2, 'S')"]:
+            client.run(statement)
+        for name, view in self.views.items():
+            client.run(f"CREATE MATERIALIZED VIEW {name} WITH (refresh = 'continuous', refresh_interval = '50 ms'{view.options}) "
+                       f"AS {view.query}")
+        self.record()
+
+    def close(self) -> None:
+        self.client.run("DROP TABLE orders, shops, clicks, drops CASCADE")
+        assert not self.client.run("SELECT * FROM pg_continuous_views")
+        self.cluster.tusk("dfs", "-rm", "-r", "-skipTrash", "/drops")
+
+    def record(self) -> None:
+        for name, view in self.views.items():
+            self.results[name].append(self.client.run(view.reference or view.query))
+
+    def change(self) -> None:
+        luck = self.chance.random()
+        if luck < 0.15:
+            # A file appears in one step, as a version of a table does.
+            self.files.append(f"/drops/{self.rows.last_id}.json")
+            self.cluster.tusk("dfs", "-put", "-", "/drop.json", stdin="".join(json.dumps(row) + "\n" for row in self.rows.some()))
+            self.cluster.tusk("dfs", "-mv", "/drop.json", self.files[-1])
+        elif luck < 0.18 and self.files:
+            self.cluster.tusk("dfs", "-rm", "-skipTrash", self.files.pop(self.chance.randrange(len(self.files))))
+        elif luck < 0.22:
+            self.client.run("VACUUM orders")
+        else:
+            # The statements of one query are one transaction, of which no view may show a part.
+            self.client.run("; ".join(self.rows.change() for _ in range(self.chance.choice([1, 1, 3]))))
+
+    def is_current(self, name: str) -> bool:
+        rows, results = self.client.run(f"SELECT * FROM {name}"), self.results[name]
+        assert rows in results, (f"{name} ({self.views[name].query}) equals its query over no version since it was last read; "
+                                 f"it has {rows - results[-1]} instead of {results[-1] - rows}")
+        del results[:results.index(rows)]
+        return rows == results[-1]
+
+    def check(self) -> None:
+        for name in self.views:
+            self.is_current(name)
+
+    def wait_until_current(self) -> None:
+        for name, view in self.views.items():
+            try:
+                wait_until(lambda name=name: self.is_current(name), f"{name} ({view.query}) to be current", interval=0.05)
+            except AssertionError:
+                print(name, self.client.status(name))
+                raise
+            del self.results[name][:-1]
+
+
+def view_process(cluster: LocalCluster) -> int | None:
+    gateway = cluster.processes()["sqlgateway"]["pid"]
+    for children in Path(f"/proc/{gateway}/task").glob("*/children"):
+        for child in children.read_text().split():
+            if Path(f"/proc/{child}/stat").read_text().split()[1:3] in (["(tusk_sqlviews)", state] for state in "RSD"):
+                return int(child)
+    return None
+
+
+def kill_something(cluster: LocalCluster, client: Client, chance: random.Random) -> None:
+    victim = chance.choices(["views", "sqlgateway", "namenode", "node1/datanode"], [16, 2, 1, 1])[0]
+    if victim == "views":
+        os.kill(wait_until(lambda: view_process(cluster), "the process of the views", retry_on=(OSError,)), signal.SIGKILL)
+        return
+    cluster.kill(victim)
+    cluster.restart(victim)
+    wait_until(lambda: client.run("INSERT INTO probes VALUES (1)") is not None, "writes to work again", retry_on=(psycopg.Error,))
+
+
+def test_views_equal_their_queries(cluster: LocalCluster, client: Client, chance: random.Random, kills: int, views: int) -> None:
+    client.run("CREATE TABLE probes (n int)")
+    for number, done in enumerate(range(0, max(kills, 1), KILLS_PER_ROUND)):
+        played = Round(cluster, client, chance, [random_view(chance, number * views + kind) for kind in range(views)])
+        for _ in range(min(KILLS_PER_ROUND, kills - done)):
+            # After this, the jobs run again, so the kill meets them at work.
+            played.change()
+            played.record()
+            played.wait_until_current()
+            for _ in range(CHANGES_PER_KILL - 1):
+                played.change()
+                played.record()
+                played.check()
+            played.change()
+            time.sleep(chance.random() * 0.15)
+            kill_something(cluster, client, chance)
+            played.record()
+            played.check()
+        played.wait_until_current()
+        played.close()
+        print(f"{min(done + KILLS_PER_ROUND, kills)} kills", flush=True)
+
+
+def test_an_error_is_shown_and_passes(client: Client) -> None:
+    client.run("CREATE TABLE parts (n int)")
+    client.run("CREATE MATERIALIZED VIEW shares WITH (refresh = 'continuous') AS SELECT 12 / n AS share FROM parts")
+    wait_until(lambda: client.status("shares")[0] == "running", "the view to run")
+    client.run("INSERT INTO parts VALUES (0), (4)")
+    wait_until(lambda: "division by zero" in str(client.status("shares")[1]), "the error")
+    assert client.status("shares")[0] == "failing"
+    assert not client.run("SELECT * FROM shares")
+    client.run("DELETE FROM parts WHERE n = 0")
+    wait_until(lambda: client.run("SELECT * FROM shares") == Counter([(3,)]), "the row that is left")
+    client.run("ALTER TABLE parts RENAME TO pieces; ALTER MATERIALIZED VIEW shares RENAME TO portions")
+    client.run("INSERT INTO pieces VALUES (6)")
+    wait_until(lambda: client.run("SELECT * FROM portions") == Counter([(3,), (2,)]), "a row after the renames")
+    wait_until(lambda: client.status("portions")[:2] == ("running", None), "the error to be gone")
+    client.run("DROP TABLE pieces CASCADE")
+
+
+def main() -> None:
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("--bin", type=Path, default=Path("build/release/bin"))
+    parser.add_argument("--seed", type=int, default=random.randrange(1 << 32))
+    parser.add_argument("--kills", type=int, default=5)
+    parser.add_argument("--views", type=int, default=8)
+    parser.add_argument("--subnet", default="127.0.188")
+    options = parser.parse_args()
+    print("seed", options.seed, flush=True)
+    with LocalCluster(nodes=1, subnet=options.subnet, binaries=options.bin.resolve()) as cluster:
+        client = Client(cluster)
+        test_an_error_is_shown_and_passes(client)
+        test_views_equal_their_queries(cluster, client, random.Random(options.seed), options.kills, options.views)
+    print("passed")
+
+
+if __name__ == "__main__":
+    main()

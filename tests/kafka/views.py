@@ -1,0 +1,82 @@
+"""Continuous views over Kafka topics of JSON, CSV and Avro, while the gateway is killed."""
+
+import argparse
+import json
+from pathlib import Path
+
+from local_cluster import LocalCluster
+from servers import Broker, Topics
+from waiting import wait_until
+
+AVRO_SCHEMA = {"type": "record", "name": "sale", "fields": [{"name": "shop", "type": "int"}, {"name": "amount", "type": "int"}]}
+# Avro writes a number from 0 to 63 as one byte with twice its value. Those that are used here are printable.
+ENCODERS = {"json": lambda shop, amount: json.dumps({"shop": shop, "amount": amount}),
+            "csv": lambda shop, amount: f"{shop},{amount}",
+            "avro": lambda shop, amount: chr(2 * shop) + chr(2 * amount)}
+
+
+def send(cluster: LocalCluster, topics: Topics, topic: str, values: list[str]) -> None:
+    file = cluster.scratch / "values"
+    file.write_text("".join(value + "\n" for value in values))
+    topics.do("send", topic, file)
+
+
+def expect_rows(cluster: LocalCluster, query: str, rows: str) -> None:
+    wait_until(lambda: cluster.psql("root", query).stdout.split() == rows.split(), f"{query} to return {rows}")
+
+
+def test_each_record_counts_once(cluster: LocalCluster, topics: Topics, address: str) -> None:
+    cluster.sql("root", "CREATE TABLE shops (shop int, region text)", "INSERT INTO shops VALUES (20, 'north')")
+    for name in ENCODERS:
+        topics.do("create", name, 2)
+        schema = f", avro_schema = '{json.dumps(AVRO_SCHEMA)}'" if name == "avro" else ""
+        cluster.sql("root", f"CREATE TABLE {name}_sales (shop int, amount int) "
+                            f"WITH (format = '{name}', location = 'kafka://{address}/{name}'{schema})",
+                    f"CREATE MATERIALIZED VIEW {name}_totals WITH (refresh = 'continuous') AS "
+                    f"SELECT shop, count(*), sum(amount) FROM {name}_sales GROUP BY shop")
+    cluster.sql("root", "CREATE MATERIALIZED VIEW regions WITH (refresh = 'continuous') AS "
+                        "SELECT region, count(*) FROM json_sales JOIN shops USING (shop) GROUP BY region")
+    for sent in (100, 200):
+        for name, encode in ENCODERS.items():
+            send(cluster, topics, name, [encode(20, 30), encode(21, 40)] * 100)
+        for name in ENCODERS:
+            expect_rows(cluster, f"SELECT * FROM {name}_totals ORDER BY shop", f"20|{sent}|{30 * sent} 21|{sent}|{40 * sent}")
+        cluster.kill("sqlgateway")
+        cluster.restart("sqlgateway")
+    expect_rows(cluster, "SELECT * FROM regions", "north|200")
+    # The new shop meets the records that were read before it existed.
+    cluster.sql("root", "INSERT INTO shops VALUES (21, 'south')")
+    expect_rows(cluster, "SELECT * FROM regions ORDER BY region", "north|200 south|200")
+
+
+def test_a_bad_record_stops_the_view(cluster: LocalCluster, topics: Topics) -> None:
+    assert "only a continuous view" in cluster.psql("root", "SELECT * FROM csv_sales").stderr
+    send(cluster, topics, "csv", ["20,many"])
+    expect_rows(cluster, "SELECT state, error LIKE '%offset % of csv-%' FROM pg_continuous_views WHERE matviewname = 'csv_totals'",
+                "failing|t")
+    expect_rows(cluster, "SELECT * FROM csv_totals ORDER BY shop", "20|200|6000 21|200|8000")
+
+
+def main() -> None:
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("--classpath", required=True)
+    parser.add_argument("--subnet", required=True)
+    options = parser.parse_args()
+    with LocalCluster(nodes=1, subnet=options.subnet) as cluster:
+        work = Path(cluster.scratch)
+        broker = Broker(options.classpath, work, f"{options.subnet}.200")
+        try:
+            broker.start()
+            topics = Topics(options.classpath, work, broker.address)
+            try:
+                test_each_record_counts_once(cluster, topics, broker.address)
+                test_a_bad_record_stops_the_view(cluster, topics)
+            finally:
+                topics.close()
+        finally:
+            broker.kill()
+    print("passed")
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,137 @@
+#include "sqlgateway/views/maintainer.h"
+
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include <memory>
+#include <string>
+
+#include "tests/harness/fake_file_system.h"
+#include "tests/unit/sqlgateway/api/test_tables.h"
+
+namespace tusk::sql::views {
+namespace {
+
+class MaintainerTest : public ::testing::Test {
+ protected:
+  void SetUp() override {
+    tables_.Do("CREATE TABLE sales (shop int, amount int, at timestamp); CREATE TABLE shops (shop int, region text)");
+  }
+
+  void Create(const std::string& query, const std::string& options = "") {
+    ASSERT_NO_FATAL_FAILURE(tables_.Do("CREATE MATERIALIZED VIEW v WITH (refresh = 'continuous'" + options + ") AS " + query));
+    ASSERT_NO_FATAL_FAILURE(Reopen());
+    After("");
+  }
+
+  void Reopen() {
+    auto opened = Maintainer::Open(job_.warehouse(), {"public", "v"});
+    ASSERT_TRUE(opened.ok()) << ToPlainStatus(opened.status());
+    maintainer_ = std::move(opened).value();
+  }
+
+  // Runs the statements and one micro-batch, and returns the columns of the view's rows.
+  Lines After(const std::string& statements, const std::string& columns = "*") {
+    if (!statements.empty()) tables_.Do(statements);
+    if (!maintainer_) return {"there is no view"};
+    const Result<bool> stepped = maintainer_->Step();
+    EXPECT_TRUE(stepped.ok()) << ToPlainStatus(stepped.status());
+    return tables_.Rows("SELECT " + columns + " FROM v ORDER BY ALL");
+  }
+
+  static std::string Sale(int shop, int amount, int second = 0) {
+    return "INSERT INTO sales VALUES (" + std::to_string(shop) + ", " + std::to_string(amount) +
+           ", '2026-01-01 00:00:" + std::to_string(second) + "');";
+  }
+
+  std::string RefusalOf(const std::string& query) {
+    warehouse::Context context = tables_.warehouse().NewContext("plan");
+    ViewQueries queries(context);
+    return ToPlainStatus(PlanView(queries, query, {}).status()).message();
+  }
+
+  testing::FakeFileSystem files_;
+  TestTables tables_{files_}, job_{files_};
+  std::unique_ptr<Maintainer> maintainer_;
+};
+
+TEST_F(MaintainerTest, KeepsDuplicateRowsOfAFilter) {
+  Create("SELECT shop FROM sales WHERE amount > 1");
+  EXPECT_EQ(After(Sale(1, 1) + Sale(1, 2) + Sale(1, 3)), (Lines{"1", "1"}));
+  EXPECT_EQ(After("DELETE FROM sales WHERE amount = 3"), Lines{"1"});
+  EXPECT_EQ(maintainer_->position().recomputations, 1);
+}
+
+TEST_F(MaintainerTest, SubtractsRemovedRowsAndDropsEmptyGroups) {
+  Create("SELECT s.shop / 10 AS tens, count(*), sum(amount) FROM sales AS s GROUP BY shop / 10");
+  EXPECT_EQ(After(Sale(11, 5) + Sale(12, 7) + Sale(20, 1)), (Lines{"1|2|12", "2|1|1"}));
+  EXPECT_EQ(After("UPDATE sales SET amount = NULL WHERE shop < 20; DELETE FROM sales WHERE shop = 20"), Lines{"1|2|NULL"});
+  EXPECT_EQ(maintainer_->position().recomputations, 1);
+}
+
+TEST_F(MaintainerTest, FindsTheNextMaximumAfterADelete) {
+  Create("SELECT max(amount), count(*) FROM sales");
+  EXPECT_EQ(After(""), Lines{"NULL|0"});
+  EXPECT_EQ(After(Sale(1, 5) + Sale(1, 9)), Lines{"9|2"});
+  EXPECT_EQ(After("DELETE FROM sales WHERE amount = 9"), Lines{"5|1"});
+}
+
+TEST_F(MaintainerTest, JoinsRowsThatArriveOnBothSidesOnce) {
+  Create("SELECT region, amount FROM sales JOIN shops USING (shop)");
+  EXPECT_EQ(After(Sale(1, 5) + Sale(2, 6) + "INSERT INTO shops VALUES (1, 'north')"), Lines{"north|5"});
+  EXPECT_EQ(After("UPDATE shops SET shop = 2"), Lines{"north|6"});
+}
+
+TEST_F(MaintainerTest, KeepsTheLatestRowOfEachKey) {
+  Create(
+      "SELECT shop, amount FROM (SELECT *, row_number() OVER (PARTITION BY shop ORDER BY at DESC) AS n FROM sales) t WHERE n = "
+      "1");
+  EXPECT_EQ(After(Sale(1, 5, 20)), Lines{"1|5"});
+  EXPECT_EQ(After(Sale(1, 6, 10)), Lines{"1|5"});
+  EXPECT_EQ(After(Sale(1, 7, 30)), Lines{"1|7"});
+}
+
+TEST_F(MaintainerTest, MergesAndSplitsSessions) {
+  Create(
+      "SELECT count(*) FROM TABLE(SESSION(TABLE sales PARTITION BY shop, DESCRIPTOR(at), INTERVAL '10' SECOND)) "
+      "GROUP BY shop, window_start, window_end");
+  EXPECT_EQ(After(Sale(1, 1, 10) + Sale(1, 1, 30)), (Lines{"1", "1"}));
+  EXPECT_EQ(After(Sale(1, 2, 20)), Lines{"3"});
+  EXPECT_EQ(After("DELETE FROM sales WHERE amount = 2"), (Lines{"1", "1"}));
+}
+
+TEST_F(MaintainerTest, ShowsAWindowWhenTheWatermarkClosesItAndCorrectsItForLateRows) {
+  Create(
+      "SELECT window_end, sum(amount) AS total FROM TABLE(TUMBLE(TABLE sales, DESCRIPTOR(at), INTERVAL '20' SECOND)) "
+      "GROUP BY window_start, window_end",
+      ", watermark = '5 seconds'");
+  EXPECT_EQ(After(Sale(1, 1, 10) + Sale(1, 2, 24), "total"), Lines{});
+  EXPECT_EQ(After(Sale(1, 4, 25), "total"), Lines{"1"});
+  EXPECT_EQ(After(Sale(1, 8, 11), "total"), Lines{"9"});
+  EXPECT_EQ(maintainer_->position().late_rows, 1);
+}
+
+TEST_F(MaintainerTest, ContinuesWhereAnotherHasCommittedAndEndsThatOne) {
+  Create("SELECT sum(amount) FROM sales");
+  EXPECT_EQ(After(Sale(1, 5)), Lines{"5"});
+  const std::unique_ptr<Maintainer> earlier = std::move(maintainer_);
+  ASSERT_NO_FATAL_FAILURE(Reopen());
+  EXPECT_EQ(After(Sale(1, 2)), Lines{"7"});
+  EXPECT_EQ(earlier->Step().status().code(), Code::kAborted);
+  EXPECT_EQ(maintainer_->position().recomputations, 1);
+}
+
+TEST_F(MaintainerTest, RefusesQueriesThatItCannotMaintainWithTheReason) {
+  using ::testing::HasSubstr;
+  EXPECT_THAT(RefusalOf("SELECT * FROM sales LIMIT 3"), HasSubstr("LIMIT"));
+  EXPECT_THAT(RefusalOf("SELECT * FROM sales WHERE at > now()"), HasSubstr("clock"));
+  EXPECT_THAT(RefusalOf("SELECT count(DISTINCT shop) FROM sales"), HasSubstr("DISTINCT"));
+  EXPECT_THAT(RefusalOf("SELECT stddev(amount) FROM sales"), HasSubstr("all rows of its group"));
+  EXPECT_THAT(RefusalOf("SELECT median(amount) FROM sales"), HasSubstr("median"));
+  EXPECT_THAT(RefusalOf("SELECT * FROM sales FULL JOIN shops USING (shop)"), HasSubstr("FULL JOIN"));
+  EXPECT_THAT(RefusalOf("SELECT sum(amount) OVER (ORDER BY at) FROM sales"), HasSubstr("window function"));
+  EXPECT_THAT(RefusalOf("SELECT * FROM sales WHERE shop IN (SELECT shop FROM shops)"), HasSubstr("subquery"));
+}
+
+}  // namespace
+}  // namespace tusk::sql::views
