@@ -64,6 +64,7 @@ if(TUSK_HAS_SQL)
       plan_cache.cc
       row_encoder.cc
       scalar_functions.cc
+      sorted_rows.cc
       string_aggregate.cc
       string_calls.cc
       string_codecs.cc

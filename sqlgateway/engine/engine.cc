@@ -25,6 +25,7 @@
 #include "sqlgateway/engine/packed_rows.h"
 #include "sqlgateway/engine/parameter_places.h"
 #include "sqlgateway/engine/plan_cache.h"
+#include "sqlgateway/engine/sorted_rows.h"
 #include "sqlgateway/engine/table_names.h"
 #include "sqlgateway/engine/time_values.h"
 #include "sqlgateway/engine/types.h"
@@ -161,6 +162,10 @@ class DuckEngine final : public Engine {
     }
     TUSK_TRY(Prepare(*connection));
     return Begin(*connection, sql, parameters, connection);
+  }
+  Result<std::unique_ptr<RowIndex>> IndexRows(const std::string& sql) override {
+    TUSK_ASSIGN(const std::unique_ptr<Rows> rows, Run(sql, {}));
+    return Try<std::unique_ptr<RowIndex>>([&] { return IndexSortedRows(*connection_, static_cast<EngineRows&>(*rows)); });
   }
   Status SetTimeZone(const std::string& zone) override {
     TUSK_ASSIGN(const bool has_changed, UseTimeSettings(*connection_, zone));

@@ -130,6 +130,7 @@ struct PackedRows {
 };
 
 struct CopySource;  // copy_source.h
+class RowIndex;     // row_index.h
 
 class Engine {
  public:
@@ -179,6 +180,8 @@ class Engine {
   virtual Result<TypeFacts> Facts(const std::string& engine_type) = 0;
   virtual std::optional<double> Progress() = 0;  // 0 to 1 of what runs now
   virtual void Interrupt() = 0;
+  // Keeps the rows of a query that is ordered by its first column, a UBIGINT hash. Its second is the row's BIGINT number.
+  virtual Result<std::unique_ptr<RowIndex>> IndexRows(const std::string& sql) = 0;
 };
 
 std::string EngineType(const std::string& delta_type);  // DuckDB's

@@ -59,6 +59,11 @@ void EngineRows::Gather() {
   if (gathered_) gathered_->InitializeScan(scan_);
 }
 
+std::unique_ptr<duckdb::ColumnDataCollection> EngineRows::TakeAll() {
+  Gather();
+  return std::move(gathered_);
+}
+
 // The stream's own Fetch looks for work without a pause while other threads do the last of it.
 duckdb::unique_ptr<duckdb::DataChunk> EngineRows::Fetch() {
   using State = duckdb::QueryResultState;

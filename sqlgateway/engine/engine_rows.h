@@ -24,6 +24,8 @@ class EngineRows final : public Rows {
   EngineRows(duckdb::ClientContext& context, duckdb::PreparedStatement& statement, const duckdb::vector<duckdb::Value>& row);
   ~EngineRows() override;
   void Gather();  // all rows, before other queries run; throws their error
+  // Gathers the rows and gives them away. Returns null if there are none.
+  std::unique_ptr<duckdb::ColumnDataCollection> TakeAll();
 
   const std::vector<Column>& columns() const override { return columns_; }
   void SetFormats(std::vector<int16_t> formats) override { encoder_.SetFormats(std::move(formats)); }

@@ -240,6 +240,7 @@ void Gateway::Impl::CancelFor(int32_t process, uint32_t key) {
 std::string Gateway::Impl::AnswerQuestion(Worker& worker, const Message& question) {
   if (question.type == link::kAskActivity)
     return worker.worker_client() == nullptr ? "[]" : ActivityJson(ActivitiesFor(worker.worker_client()->user()));
+  if (question.type == link::kAskViews && views) views->Demand();
   if (question.type != link::kAskCancel) return {};
   ByteReader in(question.body);
   const auto process = static_cast<int32_t>(in.Number());
@@ -347,7 +348,7 @@ void Gateway::Impl::Stop() {
     const TimePoint deadline = Clock::System().Now() + kStopPatience;
     while (!end_idle(false) && Clock::System().Now() < deadline) std::this_thread::sleep_for(kStopPause);
     end_idle(true);
-    views.reset();
+    if (views) views->Stop();
     http.Stop();
     tasks.CancelAndWait();
     workers.Stop();
@@ -365,9 +366,12 @@ net::Endpoint Gateway::http_endpoint() const { return impl_->http_endpoint; }
 Result<std::unique_ptr<Gateway>> Gateway::Start(const config::Config& config, const std::string& program,
                                                 const std::string& view_program) {
   std::unique_ptr<Gateway> gateway(new Gateway(std::make_unique<Impl>(config, program)));
+  if (!view_program.empty() && config.Get(kContinuousViews)) {
+    TUSK_ASSIGN(dfs::ClientOptions client, dfs::ClientOptions::FromConfig(config));
+    gateway->impl_->views.emplace(ViewProcess::Options{view_program, WorkerOptions(config, program).environment, std::move(client), config.Get(kWarehouse)});
+  }
   TUSK_TRY(gateway->impl_->Open());
-  if (!view_program.empty() && config.Get(kContinuousViews))
-    gateway->impl_->views.emplace(view_program, WorkerOptions(config, program).environment);
+  if (gateway->impl_->views) gateway->impl_->views->Start();
   LOG(INFO) << "SQL gateway answers PostgreSQL clients at " << gateway->endpoint().ToString() << ", pages at "
             << gateway->http_endpoint().ToString();
   return gateway;

@@ -4,50 +4,96 @@
 #include <poll.h>
 
 #include <algorithm>
-#include <chrono>
 #include <utility>
 
+#include "common/base/clock.h"
+#include "common/base/try.h"
 #include "sqlgateway/gateway/worker_process.h"
+#include "sqlgateway/protocol/worker_link.h"
 
 namespace tusk::sql::gateway {
 namespace {
 
-constexpr std::chrono::milliseconds kViewProcessTick{100};
-// A process that ends sooner is started again after a growing pause.
+constexpr std::chrono::milliseconds kViewSearchInterval{10'000};
+// A search must not hold up the gateway's stop while the NameNode is down.
+constexpr std::chrono::milliseconds kViewSearchTimeout{500};
+constexpr int kViewProcessPollMillis = 50;
+// A process that fails sooner than this is started again after a growing pause.
 constexpr std::chrono::milliseconds kHealthyViewProcess{300};
-constexpr int kMaxViewProcessPauseTicks = 100;
+constexpr std::chrono::milliseconds kMinViewProcessPause{20}, kMaxViewProcessPause{10'000};
 
 }  // namespace
 
-ViewProcess::ViewProcess(std::string program, std::vector<std::string> environment)
-    : program_(std::move(program)), environment_(std::move(environment)), thread_([this] { Run(); }) {}
+void ViewProcess::Start() {
+  thread_ = std::thread([this] { Run(); });
+}
 
-ViewProcess::~ViewProcess() {
-  is_stopping_ = true;
-  thread_.join();
+void ViewProcess::Demand() {
+  const std::lock_guard lock(mutex_);
+  is_demanded_ = true;
+  signal_.notify_all();
+}
+
+void ViewProcess::Stop() {
+  {
+    const std::lock_guard lock(mutex_);
+    is_stopping_ = true;
+    signal_.notify_all();
+  }
+  if (thread_.joinable()) thread_.join();
 }
 
 void ViewProcess::Run() {
-  for (int pause_ticks = 1; !is_stopping_;) {
+  std::string failure;
+  for (std::chrono::milliseconds pause = kMinViewProcessPause; failure.empty() ? WaitForViews() : Pause(pause);) {
     const auto began = std::chrono::steady_clock::now();
-    const std::string end = RunOnce();
-    if (is_stopping_) return;
-    LOG(WARNING) << "the process of the continuous views " << end;
+    failure = RunOnce(failure);
+    if (!failure.empty()) LOG(WARNING) << "the process of the continuous views " << failure;
     const bool was_healthy = std::chrono::steady_clock::now() - began >= kHealthyViewProcess;
-    pause_ticks = was_healthy ? 1 : std::min(2 * pause_ticks, kMaxViewProcessPauseTicks);
-    for (int tick = 0; tick < pause_ticks && !is_stopping_; ++tick) std::this_thread::sleep_for(kViewProcessTick);
+    pause = was_healthy ? kMinViewProcessPause : std::min(2 * pause, kMaxViewProcessPause);
   }
 }
 
-std::string ViewProcess::RunOnce() {
-  const Result<WorkerProcess> process = StartWorker(program_, environment_);
+bool ViewProcess::Pause(std::chrono::milliseconds time) {
+  std::unique_lock lock(mutex_);
+  return !signal_.wait_for(lock, time, [this] { return is_stopping_; });
+}
+
+bool ViewProcess::WaitForViews() {
+  while (Pause({})) {
+    const Result<bool> found = HasViews();
+    if (found.ok() && *found) return true;
+    std::unique_lock lock(mutex_);
+    signal_.wait_for(lock, found.ok() ? kViewSearchInterval : kViewSearchTimeout, [this] { return is_stopping_ || is_demanded_; });
+    if (std::exchange(is_demanded_, false)) return !is_stopping_;
+  }
+  return false;
+}
+
+Result<bool> ViewProcess::HasViews() {
+  if (!discovery_) {
+    dfs::ClientOptions client = options_.client;
+    client.timeout = client.first_contact = kViewSearchTimeout;
+    TUSK_ASSIGN(auto files, dfs::FileSystem::Connect(std::move(client)));
+    discovery_.emplace(std::move(files), options_.warehouse);
+  }
+  TUSK_ASSIGN(const std::vector<views::FoundView> found, discovery_->Find(Clock::System().WallMillis()));
+  return !found.empty();
+}
+
+std::string ViewProcess::RunOnce(const std::string& last_failure) {
+  std::vector<std::string> environment = options_.environment;
+  environment.push_back(std::string(link::kLastViewProcessEnd) + "=" + last_failure);
+  const Result<WorkerProcess> process = StartWorker(options_.program, environment);
   if (!process.ok()) return "cannot start: " + process.status().message();
   // The process never writes to its socket, which therefore becomes readable when it ends.
   pollfd socket{.fd = process->data.fd(), .events = POLLIN, .revents = 0};
-  while (!is_stopping_ && ::poll(&socket, 1, static_cast<int>(kViewProcessTick.count())) <= 0) {
+  while (Pause({}) && ::poll(&socket, 1, kViewProcessPollMillis) <= 0) {
   }
-  if (is_stopping_) KillWorker(process->pid);
-  return EndWorker(process->pid);
+  const bool is_killed_here = !Pause({});
+  if (is_killed_here) KillWorker(process->pid);
+  const std::string end = EndWorker(process->pid);
+  return is_killed_here || end == "exited with code 0" ? "" : end;
 }
 
 }  // namespace tusk::sql::gateway

@@ -1,31 +1,54 @@
-// Keeps tusk_sqlviews running, the process that maintains the continuous views. It dies with the gateway, and is started again
-// when it ends. Killing it at any moment is safe.
+// Keeps the process tusk_sqlviews running while the warehouse has continuous views, and starts it again if it fails.
 //
-// Thread: it has its own, which the destructor ends together with the process.
+// Without such views there is no process, and one request to the NameNode every few seconds looks for those of other gateways.
+// Thread: it has one of its own, with which the process dies. Demand is for any thread, and Start and Stop for the owner's.
 #pragma once
 
-#include <atomic>
+#include <chrono>
+#include <condition_variable>
+#include <mutex>
+#include <optional>
 #include <string>
 #include <thread>
 #include <vector>
+
+#include "sqlgateway/views/view_discovery.h"
 
 namespace tusk::sql::gateway {
 
 class ViewProcess {
  public:
-  // The arguments are those of StartWorker.
-  ViewProcess(std::string program, std::vector<std::string> environment);
-  ~ViewProcess();
+  struct Options {
+    std::string program{};
+    std::vector<std::string> environment{};
+    dfs::ClientOptions client{};
+    std::string warehouse{};
+  };
+
+  explicit ViewProcess(Options options) : options_(std::move(options)) {}
+  ~ViewProcess() { Stop(); }
   ViewProcess(const ViewProcess&) = delete;
+
+  void Start();
+  // Starts the process without waiting for the next search.
+  void Demand();
+  // Kills the process. A view loses nothing by that.
+  void Stop();
 
  private:
   void Run();
-  // Returns how the process has ended, or why it has not started.
-  std::string RunOnce();
+  // Both return false once the gateway stops.
+  bool WaitForViews();
+  bool Pause(std::chrono::milliseconds time);
+  Result<bool> HasViews();
+  // Returns how the process has failed, or an empty text.
+  std::string RunOnce(const std::string& last_failure);
 
-  const std::string program_;
-  const std::vector<std::string> environment_;
-  std::atomic<bool> is_stopping_ = false;
+  const Options options_;
+  std::optional<views::ViewDiscovery> discovery_;
+  std::mutex mutex_;
+  std::condition_variable signal_;
+  bool is_demanded_ = false, is_stopping_ = false;
   std::thread thread_;
 };
 

@@ -21,6 +21,7 @@
 //                              kAnswer {text}                       to a question, in order
 //   control, worker -> gateway kAskActivity {}                      answer: JSON, a list of sessions (see ActivityJson in the gateway)
 //                              kAskCancel {process, end}            pg_cancel_backend: end 0, pg_terminate_backend: 1; answer: "t" or "f"
+//                              kAskViews {}                        a continuous view is being created, so tusk_sqlviews must run; answer: ""
 //                              kProgress {attachment, permille, rows}   while a statement runs
 // Numbers in braces are those of ByteWriter (common/base/byte_codec.h: Number), a text or state at the end is the message's rest.
 //
@@ -48,8 +49,12 @@ enum Type : char {
   kProgress = 8,
   kCommitting = 9,
   kNeedsCompaction = 10,
-  kInvalidated = 11
+  kInvalidated = 11,
+  kAskViews = 12
 };
+
+// This variable tells tusk_sqlviews how its predecessor has ended, if that was unexpected.
+inline constexpr const char* kLastViewProcessEnd = "TUSK_SQL_LAST_VIEW_PROCESS_END";
 
 // Of a VACUUM that the gateway runs for kNeedsCompaction: it joins files where that is worth its cost, and gives way to others.
 inline constexpr std::string_view kAutoCompactionOption = "upkeep";

@@ -13,16 +13,19 @@
 namespace tusk::sql::views {
 namespace {
 
-// Each of these, applied to its own results for parts of a group, gives its result for the whole group.
-constexpr auto kSelfMergingAggregates =
-    std::to_array<std::string_view>({"min", "max", "bool_and", "bool_or", "every", "bit_and", "bit_or", "bit_xor"});
+constexpr auto kMaintainedAggregates = std::to_array<std::string_view>(
+    {"count", "sum", "avg", "min", "max", "bool_and", "bool_or", "every", "bit_and", "bit_or", "bit_xor"});
+
+// What the removal of a value does to a partial aggregate.
+enum class Removal : uint8_t { kSubtracts, kStaleIfExtreme, kStale };
 
 struct PartialAggregate {
-  std::string call{};
+  std::string function{}, value{};
   // The function that merges it. The merged value is cast to `type`, unless that is empty.
   std::string merge{}, type{};
-  // Whether removed rows can be subtracted exactly.
-  bool is_invertible = false;
+  Removal removal = Removal::kStale;
+
+  std::string call() const { return function + "(" + value + ")"; }
 };
 
 std::string KeyColumn(size_t index) { return "k" + std::to_string(index); }
@@ -49,13 +52,19 @@ KeyedPlan PlanGroups(size_t key_count, const std::vector<PartialAggregate>& part
   KeyedPlan plan{.keys = KeyColumns(key_count)};
   const std::string select = "SELECT " + (plan.keys.empty() ? "" : CommaList(plan.keys) + ", ");
   const std::string group_by = plan.keys.empty() ? "" : " GROUP BY " + CommaList(plan.keys);
-  const auto of_rows = [&](const std::string& sign) {
-    std::string text = select + sign + "count(*) AS n";
-    for (size_t i = 0; i < partials.size(); ++i) text += ", " + sign + partials[i].call + " AS " + PartialColumn(i);
-    return text + " FROM " + kRowsName + group_by;
-  };
-  plan.partial = of_rows("");
-  if (std::ranges::all_of(partials, &PartialAggregate::is_invertible)) plan.retraction = of_rows("- ");
+  plan.partial = select + "count(*) AS n";
+  plan.retraction = select + "- count(*) AS n";
+  for (size_t i = 0; i < partials.size(); ++i) {
+    const PartialAggregate& partial = partials[i];
+    const std::string column = PartialColumn(i);
+    const bool subtracts = partial.removal == Removal::kSubtracts;
+    plan.partial += ", " + partial.call() + " AS " + column;
+    plan.retraction += (subtracts ? ", - " + partial.call() : ", " + partial.call() + " FILTER (WHERE false)") + " AS " + column;
+    if (subtracts) continue;
+    plan.staleness += (plan.staleness.empty() ? "b." : " OR b.") + partial.value +
+                      (partial.removal == Removal::kStaleIfExtreme ? " = a." + column : " IS NOT NULL");
+  }
+  for (std::string* text : {&plan.partial, &plan.retraction}) *text += std::string(" FROM ") + kRowsName + group_by;
   plan.merge =
       select + MergedAggregates(partials) + " FROM " + kStatesName + group_by + (plan.keys.empty() ? "" : " HAVING sum(n) > 0");
   return plan;
@@ -125,19 +134,18 @@ class AggregatePlanner {
 
   std::string AddPartial(PartialAggregate partial) {
     const auto index =
-        static_cast<size_t>(std::ranges::find(partials_, partial.call, &PartialAggregate::call) - partials_.begin());
+        static_cast<size_t>(std::ranges::find(partials_, partial.call(), &PartialAggregate::call) - partials_.begin());
     if (index == partials_.size()) partials_.push_back(std::move(partial));
     return PartialColumn(index);
   }
 
-  std::string AddCount(const std::string& value) { return AddPartial({"count(" + AddValue(value) + ")", "sum", "bigint", true}); }
+  std::string AddCount(const std::string& value) { return AddPartial({"count", AddValue(value), "sum", "bigint", Removal::kSubtracts}); }
 
   // Returns the expression that computes the aggregate from the state.
   Result<std::string> AddAggregate(const Node& node) {
     const PgQuery__FuncCall& call = *node.func_call;
     const std::string name(dialect::SystemNameOf(dialect::List(call.n_funcname, call.funcname)).name);
-    const bool merges_itself = std::ranges::count(kSelfMergingAggregates, name) > 0;
-    if ((!merges_itself && name != "count" && name != "sum" && name != "avg") || call.n_args > 1 || call.n_agg_order > 0) {
+    if (std::ranges::count(kMaintainedAggregates, name) == 0 || call.n_args > 1 || call.n_agg_order > 0) {
       return CannotMaintain("the aggregate " + TextOf(node) + " needs all rows of its group",
                             "Use count, sum, avg, min, max, bool_and, bool_or, bit_and, bit_or or bit_xor, without ORDER BY.");
     }
@@ -149,8 +157,14 @@ class AggregatePlanner {
     const std::string argument = call.n_args == 0 ? "true" : TextOf(*call.args[0]);
     const std::string value =
         call.agg_filter == nullptr ? argument : "CASE WHEN " + TextOf(*call.agg_filter) + " THEN " + argument + " END";
-    if (merges_itself) return AddPartial({name + "(" + AddValue(value) + ")", name, "", false});
+    if (name == "min" || name == "max") return AddPartial({name, AddValue(value), name, "", Removal::kStaleIfExtreme});
+    if (name.starts_with("bit_")) return AddPartial({name, AddValue(value), name, "", Removal::kStale});
     if (name == "count") return AddCount(value);
+    if (name != "sum" && name != "avg") {
+      // The boolean aggregates are kept as counts, from which a removed row can be subtracted.
+      const std::string known = AddCount(value), holding = AddCount("CASE WHEN " + value + " THEN true END");
+      return "CASE WHEN " + known + " > 0 THEN " + holding + (name == "bool_or" ? " > 0" : " = " + known) + " END";
+    }
 
     TUSK_ASSIGN(const types::Type type, TypeOfExpression(argument));
     // Subtraction would leave rounding errors or NaN in floats, and too many decimals in a numeric without a scale.
@@ -160,7 +174,7 @@ class AggregatePlanner {
     const std::string summand = type.Is(types::oid::kFloat4) ? "CAST(" + value + " AS double precision)" : value;
     TUSK_ASSIGN(const types::Type sum_type, TypeOfExpression("sum(" + summand + ")"));
     TUSK_ASSIGN(const types::Type result_type, TypeOfExpression(TextOf(node)));
-    const std::string sum = AddPartial({"sum(" + AddValue(summand) + ")", "sum", types::DisplayName(sum_type), is_exact});
+    const std::string sum = AddPartial({"sum", AddValue(summand), "sum", types::DisplayName(sum_type), is_exact ? Removal::kSubtracts : Removal::kStale});
     const std::string count = AddCount(summand);
     return "CASE WHEN " + count + " > 0 THEN CAST(" + sum + " AS " + types::DisplayName(result_type) + ")" +
            (name == "avg" ? " / " + count : "") + " END";
@@ -229,6 +243,7 @@ class AggregatePlanner {
     TUSK_TRY(CheckSessions(*plan));
     plan->has_sessions = true;
     plan->retraction.clear();
+    plan->staleness = "true";
     plan->keys.clear();
     std::vector<std::string> columns;
     for (size_t i = 0; i < keys_.size(); ++i) {

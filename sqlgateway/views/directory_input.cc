@@ -44,7 +44,7 @@ class DirectoryInput final : public ViewInput {
       rows.needs_recomputation |= now == position_.end() || now->second != value;
     }
     if (rows.needs_recomputation) {
-      TUSK_ASSIGN(rows.after, RowsOfFiles(queries.context(), files_));
+      TUSK_ASSIGN(rows.after.rows, RowsOfFiles(queries.context(), files_));
       return rows;
     }
     std::vector<files::ListedFile> known, fresh;
@@ -54,9 +54,8 @@ class DirectoryInput final : public ViewInput {
     }
     // Planning a scan opens files, and only a join reads the old ones.
     if (!is_joined_) return rows;
-    TUSK_ASSIGN(rows.before, RowsOfFiles(queries.context(), std::move(known)));
-    rows.after =
-        rows.added.empty() ? rows.before : "(SELECT * FROM " + rows.before + " UNION ALL SELECT * FROM " + rows.added + ")";
+    TUSK_ASSIGN(rows.before.rows, RowsOfFiles(queries.context(), std::move(known)));
+    rows.after.rows = UnionOf(rows.before.rows, rows.added);
     return rows;
   }
 

@@ -114,18 +114,19 @@ class KafkaInput final : public ViewInput {
     if (parsed_.empty() && values_->count() > 0) {
       TUSK_ASSIGN(parsed_, Parse(queries));
     }
-    InputRows rows{.before = NoRowsOf(table_.values), .added = parsed_};
+    InputRows rows{.before = {NoRowsOf(table_.values)}, .added = parsed_};
     if (!records_.empty()) {
       if (!kept_) TUSK_TRY(KeepRecords(context, committed.empty()));
-      if (!committed.empty()) rows.before = ShownRows(kept_->metadata, context.names.Mark({kept_, records_}));
+      if (!committed.empty())
+        rows.before = {ShownRows(kept_->snapshot->metadata, context.names.Mark({kept_->snapshot, records_})), kept_};
     }
-    rows.after = parsed_.empty() ? rows.before : "(SELECT * FROM " + rows.before + " UNION ALL SELECT * FROM " + parsed_ + ")";
+    rows.after = {UnionOf(rows.before.rows, parsed_), rows.before.table, parsed_};
     return rows;
   }
 
   void OnCommitted() override {
     parsed_.clear();
-    kept_ = nullptr;
+    kept_.reset();
   }
 
  private:
@@ -168,7 +169,7 @@ class KafkaInput final : public ViewInput {
 
   Status KeepRecords(warehouse::Context& context, bool starts_anew) {
     TUSK_ASSIGN(const warehouse::Target target, OpenStateTable(context, records_));
-    kept_ = target.snapshot;
+    kept_ = target;
     const std::string select =
         warehouse::FittedRows(target, "SELECT * FROM " + (parsed_.empty() ? NoRowsOf(table_.values) : parsed_));
     return starts_anew       ? ReplaceRows(context, target, select)
@@ -186,7 +187,7 @@ class KafkaInput final : public ViewInput {
   // These belong to one micro-batch: its values, their temporary table, and the table of records as it was before.
   std::optional<ValueFile> values_;
   std::string parsed_;
-  tables::SnapshotPtr kept_;
+  std::optional<warehouse::Target> kept_;
 };
 
 }  // namespace

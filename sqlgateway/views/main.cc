@@ -1,4 +1,5 @@
-// tusk_sqlviews: the process of the SQL gateway that runs a job for each continuous view. It ends when the gateway kills it.
+// tusk_sqlviews: the process of the SQL gateway that runs a job for each continuous view. It ends when the gateway kills it, or
+// after some time without views.
 #include <glog/logging.h>
 #include <unistd.h>
 
@@ -19,19 +20,24 @@
 #include "dfs/protocol/settings.h"
 #include "mapreduce/protocol/settings.h"
 #include "sqlgateway/protocol/settings.h"
+#include "sqlgateway/protocol/worker_link.h"
 #include "sqlgateway/views/view_job.h"
 #include "sqlgateway/warehouse/spill_folder.h"
 
 namespace tusk::sql::views {
 namespace {
 
-constexpr std::chrono::milliseconds kSupervisionInterval{500};
+constexpr std::chrono::milliseconds kSupervisionInterval{250};
+constexpr std::chrono::seconds kExitWithoutViews{30};
 
 class ViewSupervisor {
  public:
-  // `gateway` names this process in the status of its views, also after a restart.
-  ViewSupervisor(dfs::ClientOptions client, std::string warehouse, std::string gateway)
-      : client_(std::move(client)), warehouse_(std::move(warehouse)), gateway_(std::move(gateway)) {}
+  // `gateway` names this process in the status of its views, also after a restart. `last_end` tells how the process
+  // before it has ended, if that was unexpected.
+  ViewSupervisor(dfs::ClientOptions client, std::string warehouse, std::string gateway, std::string last_end)
+      : client_(std::move(client)), warehouse_(std::move(warehouse)), gateway_(std::move(gateway)), last_end_(std::move(last_end)) {}
+
+  bool has_views() const { return !views_.empty() || !stopping_.empty(); }
 
   Status Supervise() {
     for (const auto& job : stopping_) job->Stop();
@@ -97,12 +103,13 @@ class ViewSupervisor {
     ViewStatus status = supervised->published = supervised->job->status();
     status.gateway = gateway_;
     status.renewed_ms = now_ms;
+    if (status.state == "starting" && !last_end_.empty()) status.error = "the process tusk_sqlviews " + last_end_;
     if (stored && !status.committed_ms) status.committed_ms = stored->committed_ms;
     return WriteViewStatus(*files, view.folder, status);
   }
 
   const dfs::ClientOptions client_;
-  const std::string warehouse_, gateway_;
+  const std::string warehouse_, gateway_, last_end_;
   std::mutex mutex_;
   // By user. The jobs' threads use it, too.
   std::map<std::string, std::shared_ptr<dfs::FileSystem>> files_;
@@ -122,11 +129,15 @@ Status MaintainViews() {
   TUSK_ASSIGN(const dfs::ClientOptions client, dfs::ClientOptions::FromConfig(config));
   std::array<char, 256> host{};
   ::gethostname(host.data(), host.size() - 1);
-  ViewSupervisor supervisor(client, config.Get(kWarehouse), std::string(host.data()) + " " + config.Get(kGatewayAddress));
+  const char* const last_end = std::getenv(link::kLastViewProcessEnd);
+  ViewSupervisor supervisor(client, config.Get(kWarehouse), std::string(host.data()) + " " + config.Get(kGatewayAddress), last_end != nullptr ? last_end : "");
+  auto needed_at = std::chrono::steady_clock::now();
   for (std::string reported;; std::this_thread::sleep_for(kSupervisionInterval)) {
     const std::string error = supervisor.Supervise().message();
     if (!error.empty() && error != reported) LOG(WARNING) << "cannot look after the continuous views: " << error;
     reported = error;
+    if (supervisor.has_views() || !error.empty()) needed_at = std::chrono::steady_clock::now();
+    if (std::chrono::steady_clock::now() - needed_at > kExitWithoutViews) return OkStatus();
   }
 }
 
@@ -137,6 +148,7 @@ int main(int, char** argv) {
   // The gateway's log takes the standard error of its processes.
   FLAGS_logtostderr = true;
   google::InitGoogleLogging(argv[0]);
-  std::fprintf(stderr, "tusk_sqlviews: %s\n", tusk::sql::views::MaintainViews().message().c_str());
-  return 1;
+  const tusk::Status status = tusk::sql::views::MaintainViews();
+  if (!status.ok()) std::fprintf(stderr, "tusk_sqlviews: %s\n", status.message().c_str());
+  return status.ok() ? 0 : 1;
 }

@@ -57,20 +57,21 @@ void DeleteWrittenFiles(warehouse::Context& context) {
 
 }  // namespace
 
-Maintainer::Maintainer(warehouse::Warehouse& warehouse, warehouse::Target view, ViewOptions options)
+Maintainer::Maintainer(warehouse::Warehouse& warehouse, warehouse::Target view, ViewOptions options, IndexPolicy policy)
     : warehouse_(warehouse),
       view_(std::move(view)),
       options_(std::move(options)),
       directory_(GenerationDirectory(view_.relation.folder, options_.generation)),
+      lookup_(policy),
       batch_(LastBatchOf(*view_.snapshot)) {}
 
-Result<std::unique_ptr<Maintainer>> Maintainer::Open(warehouse::Warehouse& warehouse, const dialect::Name& name) {
+Result<std::unique_ptr<Maintainer>> Maintainer::Open(warehouse::Warehouse& warehouse, const dialect::Name& name, IndexPolicy policy) {
   TUSK_ASSIGN(const catalog::Relation relation, warehouse.Resolve(name));
   TUSK_ASSIGN(const tables::SnapshotPtr snapshot, warehouse.catalog().Snapshot(relation.folder));
   TUSK_ASSIGN(const std::optional<ViewOptions> options, ViewOptionsOf(snapshot->metadata));
   const std::optional<warehouse::MaterializedView> view = warehouse::MaterializedViewOf(snapshot->metadata);
   if (!options || !view) return Refuse(sqlstate::kWrongObjectType, "\"" + name.name + "\" is not a continuous view");
-  std::unique_ptr<Maintainer> maintainer(new Maintainer(warehouse, {relation, snapshot}, *options));
+  std::unique_ptr<Maintainer> maintainer(new Maintainer(warehouse, {relation, snapshot}, *options, policy));
   maintainer->is_paused_ = !view->populated;
   if (view->populated) TUSK_TRY(maintainer->Load(view->text));
   return maintainer;
@@ -85,7 +86,7 @@ Status Maintainer::Load(const std::string& text) {
   TUSK_ASSIGN(plan_, PlanView(queries, text, options_));
   for (const PlannedInput& input : plan_.inputs) {
     if (input.kind == PlannedInput::Kind::kTable) {
-      TUSK_ASSIGN(auto table, OpenTableInput(batch.context, input));
+      TUSK_ASSIGN(auto table, OpenTableInput(batch.context, input, lookup_));
       inputs_.push_back(std::move(table));
     } else if (input.kind == PlannedInput::Kind::kDirectory) {
       inputs_.push_back(OpenDirectoryInput(input, plan_.RereadsInputs()));
@@ -176,9 +177,9 @@ Status Maintainer::Compute(warehouse::Context& context, bool recomputes, ViewPos
     }
   }
   TUSK_ASSIGN(std::vector<InputRows> rows, ReadInputs(queries, recomputes));
-  for (size_t i = 0; i < rows.size() && !recomputes; ++i) {
-    const bool has_changed = !rows[i].added.empty() || !rows[i].removed.empty();
-    recomputes = rows[i].needs_recomputation || (has_changed && plan_.inputs[i].is_lookup);
+  for (size_t i = 0; i < plan_.occurrences.size() && !recomputes; ++i) {
+    const InputRows& input = rows[plan_.occurrences[i]];
+    recomputes = input.needs_recomputation || (input.has_changed() && plan_.nullable.contains(i) && plan_.PathToPreserved(i).empty());
     if (!recomputes) continue;
     TUSK_ASSIGN(rows, ReadInputs(queries, true));
   }
@@ -187,7 +188,7 @@ Status Maintainer::Compute(warehouse::Context& context, bool recomputes, ViewPos
     TUSK_ASSIGN(state, OpenStateTable(context, KeyedStateFolder(directory_)));
   }
   next->recomputations += recomputes ? 1 : 0;
-  MicroBatch micro_batch(queries, plan_, std::move(rows), view_, std::move(state), next);
+  MicroBatch micro_batch(queries, lookup_, plan_, std::move(rows), view_, std::move(state), next);
   return recomputes ? micro_batch.Recompute() : micro_batch.ApplyChanges();
 }
 

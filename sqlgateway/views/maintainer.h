@@ -20,7 +20,7 @@ namespace tusk::sql::views {
 class Maintainer {
  public:
   // The warehouse has the privileges of the view's owner, and outlives the maintainer.
-  static Result<std::unique_ptr<Maintainer>> Open(warehouse::Warehouse& warehouse, const dialect::Name& name);
+  static Result<std::unique_ptr<Maintainer>> Open(warehouse::Warehouse& warehouse, const dialect::Name& name, IndexPolicy policy = {});
 
   // Commits a micro-batch if an input has changed, and returns whether it has. With `prefers_recomputation`, the micro-batch
   // reads all rows of the inputs, provided that they can all be read again.
@@ -35,9 +35,10 @@ class Maintainer {
   bool has_failed_computing() const { return is_computing_; }
   const ViewOptions& options() const { return options_; }
   const ViewPosition& position() const { return position_; }
+  const RowLookup& lookup() const { return lookup_; }
 
  private:
-  Maintainer(warehouse::Warehouse& warehouse, warehouse::Target view, ViewOptions options);
+  Maintainer(warehouse::Warehouse& warehouse, warehouse::Target view, ViewOptions options, IndexPolicy policy);
 
   Status Load(const std::string& text);
   Result<ViewPosition> PollInputs(warehouse::Context& context);
@@ -53,6 +54,7 @@ class Maintainer {
   const std::string directory_;
   bool is_paused_ = false, is_computing_ = false;
   ViewPlan plan_;
+  RowLookup lookup_;
   std::vector<std::unique_ptr<ViewInput>> inputs_;
   // The number of the last micro-batch, which goes on from one generation to the next, and the position after it.
   int64_t batch_ = 0;

@@ -6,22 +6,12 @@
 
 #include "common/base/try.h"
 #include "sqlgateway/views/row_difference.h"
+#include "sqlgateway/warehouse/data_files.h"
 
 namespace tusk::sql::views {
 
-void MicroBatch::BindOccurrence(size_t occurrence, const std::string& rows) {
-  Relation relation = plan_.inputs[plan_.occurrences[occurrence]].relation;
-  relation.sql = rows;
-  queries_.Bind(OccurrenceName(occurrence), std::move(relation));
-}
-
-Result<Relation> MicroBatch::AllRows() {
-  for (size_t i = 0; i < plan_.occurrences.size(); ++i) BindOccurrence(i, inputs_[plan_.occurrences[i]].after);
-  return queries_.Analyze(plan_.rows);
-}
-
 Status MicroBatch::Recompute() {
-  TUSK_ASSIGN(Relation rows, AllRows());
+  TUSK_ASSIGN(Relation rows, rows_.All());
   if (plan_.keyed) {
     TUSK_ASSIGN(position_.watermark_us, AdvanceWatermark(queries_, plan_, position_.watermark_us));
     TUSK_ASSIGN(const Relation computed, StateOfRows(queries_, *plan_.keyed, rows));
@@ -35,40 +25,15 @@ Status MicroBatch::Recompute() {
 }
 
 Status MicroBatch::ApplyChanges() {
-  TUSK_ASSIGN(Difference rows, ChangeOfRows());
+  TUSK_ASSIGN(Difference rows, rows_.Change());
   if (!plan_.keyed) return ApplyToView(rows);
   Watermark watermark = position_.watermark_us;
-  if (const auto& plan = plan_.watermark; plan && !inputs_[plan_.occurrences[plan->occurrence]].added.empty()) {
-    BindOccurrence(plan->occurrence, inputs_[plan_.occurrences[plan->occurrence]].added);
+  if (const auto& plan = plan_.watermark; plan && !rows_.InputOf(plan->occurrence).added.empty()) {
+    rows_.BindOccurrence(plan->occurrence, rows_.InputOf(plan->occurrence).added);
     TUSK_ASSIGN(watermark, AdvanceWatermark(queries_, plan_, watermark));
   }
   TUSK_ASSIGN(rows.removed, UnlessEmpty(rows.removed));
   return rows.added || rows.removed ? ApplyToState(rows, watermark) : OkStatus();
-}
-
-// The occurrences move from their old rows to their new ones in turn, and each step contributes one term.
-Result<MicroBatch::Difference> MicroBatch::ChangeOfRows() {
-  Difference sum;
-  for (size_t i = 0; i < plan_.occurrences.size(); ++i) BindOccurrence(i, inputs_[plan_.occurrences[i]].before);
-  for (size_t i = 0; i < plan_.occurrences.size(); ++i) {
-    const InputRows& input = inputs_[plan_.occurrences[i]];
-    for (const bool adds : {true, false}) {
-      const std::string& rows = adds ? input.added : input.removed;
-      if (rows.empty()) continue;
-      BindOccurrence(i, rows);
-      TUSK_TRY(AddTerm(adds ? &sum.added : &sum.removed));
-    }
-    BindOccurrence(i, input.after);
-  }
-  return sum;
-}
-
-Status MicroBatch::AddTerm(std::optional<Relation>* sum) {
-  TUSK_ASSIGN(Relation term, queries_.Analyze(plan_.rows));
-  // The terms have the same text, and therefore the same columns.
-  if (*sum) term.sql = "(SELECT * FROM " + (*sum)->sql + " UNION ALL SELECT * FROM " + term.sql + ")";
-  *sum = std::move(term);
-  return OkStatus();
 }
 
 Result<std::optional<Relation>> MicroBatch::UnlessEmpty(const std::optional<Relation>& relation) {
@@ -78,87 +43,118 @@ Result<std::optional<Relation>> MicroBatch::UnlessEmpty(const std::optional<Rela
   return count == 0 ? std::optional<Relation>() : std::optional(std::move(kept));
 }
 
-Result<Relation> MicroBatch::WithKeysOf(Relation source, Relation changed) {
+Result<std::optional<Relation>> MicroBatch::PartialStates(const Difference& rows) {
   const KeyedPlan& plan = *plan_.keyed;
-  if (plan.keys.empty()) return source;
-  std::vector<MatchedColumn> columns;
-  for (const std::string& key : plan.keys) {
-    const types::Type& type = std::ranges::find(plan.columns, key, &analyzer::RelationColumn::name)->type;
-    columns.push_back({key, type.is_array() || !type.fields.empty()});
+  std::optional<Relation> states;
+  if (rows.added) {
+    TUSK_ASSIGN(states, queries_.Apply(plan.partial, kRowsName, *rows.added));
   }
-  queries_.Bind("tusk_changed", std::move(changed));
-  TUSK_ASSIGN(const std::vector<engine::Cell> null_counts,
-              queries_.FirstRow("SELECT " + NullCounts(columns) + " FROM tusk_changed"));
-  return queries_.Apply("SELECT a.* FROM tusk_source AS a JOIN (SELECT DISTINCT " + CommaList(plan.keys) +
-                            " FROM tusk_changed) AS b ON " + MatchCondition(columns, null_counts),
-                        "tusk_source", std::move(source));
-}
-
-Result<MicroBatch::StateChange> MicroBatch::MergeChanges(const Difference& rows, const Relation& stored) {
-  const KeyedPlan& plan = *plan_.keyed;
-  TUSK_ASSIGN(Relation partial, rows.added ? queries_.Apply(plan.partial, kRowsName, *rows.added)
-                                           : queries_.Apply(plan.retraction, kRowsName, *rows.removed));
-  if (rows.added && rows.removed) {
+  if (rows.removed && !plan.retraction.empty()) {
     TUSK_ASSIGN(const Relation retracted, queries_.Apply(plan.retraction, kRowsName, *rows.removed));
-    TUSK_ASSIGN(partial, queries_.UnionAll(partial, retracted));
+    TUSK_ASSIGN(states, states ? queries_.UnionAll(*states, retracted) : retracted);
   }
-  TUSK_ASSIGN(const Relation delta, queries_.Materialize(partial));
-  queries_.Bind("tusk_delta", delta);
+  if (!states) return states;
+  TUSK_ASSIGN(states, queries_.Materialize(*states));
   if (plan_.watermark && position_.watermark_us && !rows.removed) {
+    queries_.Bind("tusk_delta", *states);
     TUSK_ASSIGN(const auto late, queries_.FirstRow("SELECT CAST(sum(n) AS bigint) FROM tusk_delta WHERE " +
                                                    ClosedWindows(plan_, position_.watermark_us)));
     position_.late_rows += std::strtoll(late.front().value_or("0").c_str(), nullptr, 10);
   }
-  TUSK_ASSIGN(Relation affected, WithKeysOf(stored, delta));
-  if (plan.has_sessions) {
-    TUSK_ASSIGN(affected, queries_.Apply("SELECT * FROM tusk_sessions WHERE " + plan.window_end + " >= (SELECT min(" +
-                                             plan.window_start + ") FROM tusk_delta)",
-                                         "tusk_sessions", affected));
+  return states;
+}
+
+std::string MicroBatch::SameKeys() const {
+  std::string condition = "true";
+  for (const std::string& key : plan_.keyed->keys) condition += " AND a." + key + " IS NOT DISTINCT FROM b." + key;
+  return condition;
+}
+
+Result<Relation> MicroBatch::AffectedState(const std::optional<Relation>& delta, const std::optional<Relation>& removed) {
+  const KeyedPlan& plan = *plan_.keyed;
+  const std::string select_keys = "SELECT " + CommaList(plan.keys) + " FROM ";
+  std::vector<LookupKey> keys;
+  for (const std::string& name : plan.keys) {
+    if (const auto key = LookupKeyOf(plan.ColumnNamed(name), plan.ColumnNamed(name))) keys.push_back(*key);
   }
-  TUSK_ASSIGN(const Relation before, queries_.Materialize(affected));
-  TUSK_ASSIGN(const Relation states, queries_.UnionAll(before, delta));
-  TUSK_ASSIGN(const Relation merged, queries_.Apply(plan.merge, kStatesName, states));
-  TUSK_ASSIGN(const Relation after, queries_.Materialize(merged));
-  return StateChange{before, after};
+  std::string changed, conditions = "true";
+  if (delta) {
+    queries_.Bind("tusk_delta", *delta);
+    changed = select_keys + "tusk_delta";
+  }
+  if (removed && plan.retraction.empty()) {
+    queries_.Bind("tusk_removed", *removed);
+    changed += (delta ? " UNION ALL " : "") + select_keys + "tusk_removed";
+  }
+  std::string stored = warehouse::StoredRows(queries_.context(), *state_, state_->snapshot->files);
+  if (!keys.empty()) {
+    TUSK_ASSIGN(const Relation values, queries_.Analyze(changed));
+    TUSK_ASSIGN(const Probes probes, ProbesOf(queries_, keys, WithColumnNames(values)));
+    TUSK_ASSIGN(stored, lookup_.Find(queries_, *state_, probes));
+  }
+  if (keys.size() < plan.keys.size()) conditions += " AND EXISTS (SELECT 1 FROM (" + changed + ") AS b WHERE " + SameKeys() + ")";
+  if (plan.has_sessions && !removed)
+    conditions += " AND " + plan.window_end + " >= (SELECT min(" + plan.window_start + ") FROM tusk_delta)";
+  TUSK_ASSIGN(const Relation state, ReadState(queries_, plan, *state_, stored));
+  TUSK_ASSIGN(const Relation affected, queries_.Apply("SELECT * FROM tusk_stored AS a WHERE " + conditions, "tusk_stored", state));
+  return queries_.Materialize(affected);
 }
 
 // The state does not tell what takes the place of a removed minimum or first row, or where a session falls apart.
-Result<MicroBatch::StateChange> MicroBatch::RecomputeKeys(const Difference& rows, const Relation& stored) {
-  Relation changed = *rows.removed;
-  if (rows.added) {
-    changed.sql = "(SELECT * FROM " + changed.sql + " UNION ALL SELECT * FROM " + rows.added->sql + ")";
-    TUSK_ASSIGN(changed, queries_.Materialize(changed));
-  }
-  TUSK_ASSIGN(const Relation affected, WithKeysOf(stored, changed));
-  TUSK_ASSIGN(const Relation before, queries_.Materialize(affected));
-  TUSK_ASSIGN(const Relation all_rows, AllRows());
-  TUSK_ASSIGN(const Relation rows_of_keys, WithKeysOf(all_rows, changed));
-  TUSK_ASSIGN(const Relation computed, StateOfRows(queries_, *plan_.keyed, rows_of_keys));
-  TUSK_ASSIGN(const Relation after, queries_.Materialize(computed));
-  return StateChange{before, after};
+Result<Relation> MicroBatch::RecomputeStaleKeys(Relation merged, Relation removed) {
+  const KeyedPlan& plan = *plan_.keyed;
+  std::vector<std::string> keys;
+  for (const std::string& key : plan.keys) keys.push_back("a." + key);
+  queries_.Bind("tusk_merged", merged);
+  TUSK_ASSIGN(const Relation found,
+              queries_.Apply("SELECT DISTINCT " + (keys.empty() ? "true" : CommaList(keys)) + " FROM tusk_merged AS a JOIN " +
+                                 "tusk_removed AS b ON " + SameKeys() + " WHERE " + plan.staleness,
+                             "tusk_removed", std::move(removed)));
+  TUSK_ASSIGN(const std::optional<Relation> stale, UnlessEmpty(found));
+  if (!stale) return merged;
+  TUSK_ASSIGN(const Relation candidates, rows_.OfKeys(WithColumnNames(*stale)));
+  queries_.Bind("tusk_stale", *stale);
+  const std::string is_stale = "EXISTS (SELECT 1 FROM tusk_stale AS b WHERE " + SameKeys() + ")";
+  TUSK_ASSIGN(const Relation rows,
+              queries_.Apply("SELECT * FROM tusk_candidates AS a WHERE " + is_stale, "tusk_candidates", candidates));
+  TUSK_ASSIGN(const Relation recomputed, StateOfRows(queries_, plan, rows));
+  TUSK_ASSIGN(const Relation others, queries_.Analyze("SELECT * FROM tusk_merged AS a WHERE NOT " + is_stale));
+  TUSK_ASSIGN(const Relation all, queries_.UnionAll(others, recomputed));
+  return queries_.Materialize(all);
 }
 
 Status MicroBatch::ApplyToState(const Difference& rows, Watermark watermark) {
   const KeyedPlan& plan = *plan_.keyed;
-  TUSK_ASSIGN(const Relation stored, ReadState(queries_, plan, *state_));
-  TUSK_ASSIGN(const StateChange change,
-              rows.removed&& plan.retraction.empty() ? RecomputeKeys(rows, stored) : MergeChanges(rows, stored));
-  TUSK_ASSIGN(const std::string added, StoredState(queries_, plan, change.after, *state_));
-  TUSK_ASSIGN(const std::string removed, StoredState(queries_, plan, change.before, *state_));
-  TUSK_TRY(ApplyDifference(queries_, *state_, added, removed));
+  TUSK_ASSIGN(const std::optional<Relation> delta, PartialStates(rows));
+  TUSK_ASSIGN(const Relation affected, AffectedState(delta, rows.removed));
+  TUSK_ASSIGN(const uint64_t affected_count, queries_.CountRows(affected.sql));
+  TUSK_ASSIGN(const Relation before, WithoutPlaces(queries_, plan, affected));
+  TUSK_ASSIGN(const Relation states, delta ? queries_.UnionAll(before, *delta) : before);
+  TUSK_ASSIGN(const Relation merged, queries_.Apply(plan.merge, kStatesName, states));
+  TUSK_ASSIGN(Relation after, queries_.Materialize(merged));
+  if (rows.removed && !plan.staleness.empty()) {
+    TUSK_ASSIGN(after, RecomputeStaleKeys(after, *rows.removed));
+  }
+  TUSK_ASSIGN(const std::string added, StoredState(queries_, plan, after, *state_));
+  TUSK_TRY(affected_count == 0 ? AppendRows(queries_.context(), *state_, added)
+                               : ExchangeRows(queries_.context(), *state_, "SELECT * FROM " + WithColumnNames(affected), added));
 
-  // The windows that close now are added as they were stored. If they have changed, too, `change.before` cancels them.
-  Relation appearing = change.after;
+  // The windows that close now are added as they were stored. If they have changed, too, `before` cancels them.
   if (watermark != position_.watermark_us) {
+    const std::string all = warehouse::StoredRows(queries_.context(), *state_, state_->snapshot->files);
+    TUSK_ASSIGN(const Relation placed, ReadState(queries_, plan, *state_, all));
+    TUSK_ASSIGN(const Relation stored, WithoutPlaces(queries_, plan, placed));
     TUSK_ASSIGN(const Relation open,
                 queries_.Apply("SELECT * FROM tusk_stored WHERE NOT (" + ClosedWindows(plan_, position_.watermark_us) + ")",
                                "tusk_stored", stored));
-    TUSK_ASSIGN(appearing, queries_.UnionAll(appearing, open));
+    TUSK_ASSIGN(after, queries_.UnionAll(after, open));
   }
   position_.watermark_us = watermark;
   Difference result;
-  TUSK_ASSIGN(result.added, ResultOfState(queries_, plan_, appearing, watermark));
-  TUSK_ASSIGN(result.removed, ResultOfState(queries_, plan_, change.before, watermark));
+  TUSK_ASSIGN(result.added, ResultOfState(queries_, plan_, after, watermark));
+  if (affected_count > 0) {
+    TUSK_ASSIGN(result.removed, ResultOfState(queries_, plan_, before, watermark));
+  }
   return ApplyToView(result);
 }
 
@@ -166,9 +162,9 @@ Status MicroBatch::ApplyToView(const Difference& result) {
   if (!result.added && !result.removed) return OkStatus();
   TUSK_ASSIGN(const std::string first, queries_.StoredForm(result.added ? *result.added : *result.removed, view_));
   if (!result.removed) return AppendRows(queries_.context(), view_, first);
-  if (!result.added) return ApplyDifference(queries_, view_, "SELECT * FROM (" + first + ") WHERE false", first);
+  if (!result.added) return ApplyDifference(queries_, lookup_, view_, "SELECT * FROM (" + first + ") WHERE false", first);
   TUSK_ASSIGN(const std::string removed, queries_.StoredForm(*result.removed, view_));
-  return ApplyDifference(queries_, view_, first, removed);
+  return ApplyDifference(queries_, lookup_, view_, first, removed);
 }
 
 }  // namespace tusk::sql::views

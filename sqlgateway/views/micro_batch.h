@@ -7,7 +7,7 @@
 #include <optional>
 #include <vector>
 
-#include "sqlgateway/views/view_input.h"
+#include "sqlgateway/views/joined_rows.h"
 #include "sqlgateway/views/view_state.h"
 
 namespace tusk::sql::views {
@@ -15,37 +15,36 @@ namespace tusk::sql::views {
 class MicroBatch {
  public:
   // `state` is the table of the keyed state, if the plan has one. The watermark and the late rows of `position` are updated.
-  MicroBatch(ViewQueries& queries, const ViewPlan& plan, std::vector<InputRows> inputs, const warehouse::Target& view,
-             std::optional<warehouse::Target> state, ViewPosition* position)
-      : queries_(queries), plan_(plan), inputs_(std::move(inputs)), view_(view), state_(std::move(state)), position_(*position) {}
+  MicroBatch(ViewQueries& queries, RowLookup& lookup, const ViewPlan& plan, std::vector<InputRows> inputs,
+             const warehouse::Target& view, std::optional<warehouse::Target> state, ViewPosition* position)
+      : queries_(queries),
+        lookup_(lookup),
+        plan_(plan),
+        rows_(queries, lookup, plan, std::move(inputs)),
+        view_(view),
+        state_(std::move(state)),
+        position_(*position) {}
 
   // Computes the view from all rows of its inputs.
   Status Recompute();
   Status ApplyChanges();
 
  private:
-  struct Difference {
-    std::optional<Relation> added{}, removed{};
-  };
-  struct StateChange {
-    Relation before{}, after{};
-  };
-
-  void BindOccurrence(size_t occurrence, const std::string& rows);
-  Result<Relation> AllRows();
-  Result<Difference> ChangeOfRows();
-  Status AddTerm(std::optional<Relation>* sum);
   Result<std::optional<Relation>> UnlessEmpty(const std::optional<Relation>& relation);
-  // Returns the rows of `source` whose keys occur in `changed`.
-  Result<Relation> WithKeysOf(Relation source, Relation changed);
-  Result<StateChange> MergeChanges(const Difference& rows, const Relation& stored);
-  Result<StateChange> RecomputeKeys(const Difference& rows, const Relation& stored);
+  // Returns the materialized partial states of the rows, with those of removed rows as retractions if the plan has them.
+  Result<std::optional<Relation>> PartialStates(const Difference& rows);
+  // Returns a condition that holds if the rows `a` and `b` have the same keys.
+  std::string SameKeys() const;
+  // Returns the materialized rows of the state that the change can affect, with their places.
+  Result<Relation> AffectedState(const std::optional<Relation>& delta, const std::optional<Relation>& removed);
+  Result<Relation> RecomputeStaleKeys(Relation merged, Relation removed);
   Status ApplyToState(const Difference& rows, Watermark watermark);
   Status ApplyToView(const Difference& result);
 
   ViewQueries& queries_;
+  RowLookup& lookup_;
   const ViewPlan& plan_;
-  const std::vector<InputRows> inputs_;
+  JoinedRows rows_;
   const warehouse::Target& view_;
   const std::optional<warehouse::Target> state_;
   ViewPosition& position_;

@@ -20,15 +20,6 @@ bool HasDescriptorArgument(const PgQuery__FuncCall& call) {
   });
 }
 
-bool IsStarTarget(const Node* target) {
-  const Node& value = *target->res_target->val;
-  if (value.node_case == PG_QUERY__NODE__NODE_A_INDIRECTION) {
-    const PgQuery__AIndirection& path = *value.a_indirection;
-    return path.indirection[path.n_indirection - 1]->node_case == PG_QUERY__NODE__NODE_A_STAR;
-  }
-  return value.node_case == PG_QUERY__NODE__NODE_COLUMN_REF && ColumnNameIn(value).empty();
-}
-
 }  // namespace
 
 Status CannotMaintain(const std::string& reason, const std::string& hint) {
@@ -63,6 +54,15 @@ std::string WhereText(const Select& select) {
 std::string ColumnNameIn(const Node& node) {
   if (node.node_case != PG_QUERY__NODE__NODE_COLUMN_REF) return {};
   return std::string(dialect::StringOf(node.column_ref->fields[node.column_ref->n_fields - 1]));
+}
+
+bool IsStarTarget(const Node* target) {
+  const Node& value = *target->res_target->val;
+  if (value.node_case == PG_QUERY__NODE__NODE_A_INDIRECTION) {
+    const PgQuery__AIndirection& path = *value.a_indirection;
+    return path.indirection[path.n_indirection - 1]->node_case == PG_QUERY__NODE__NODE_A_STAR;
+  }
+  return value.node_case == PG_QUERY__NODE__NODE_COLUMN_REF && ColumnNameIn(value).empty();
 }
 
 Result<const Node*> OutputExpression(const Select& select, const Node& item) {
@@ -158,26 +158,26 @@ Status QueryShape::CheckFrom(const Select& select, bool may_be_session) {
   return OkStatus();
 }
 
-Status QueryShape::CheckSubquery(const Select& select, bool is_lookup) {
+Status QueryShape::CheckSubquery(const Select& select, bool is_nullable) {
   TUSK_ASSIGN(const Calls calls, CheckClauses(select));
   if (!IsRowwise(select, calls))
     return CannotMaintain("it joins, groups or deduplicates the result of a subquery that groups or deduplicates", kChainHint);
-  for (const Node* item : List(select.n_from_clause, select.from_clause)) TUSK_TRY(CheckFromItem(*item, is_lookup, false));
+  for (const Node* item : List(select.n_from_clause, select.from_clause)) TUSK_TRY(CheckFromItem(*item, is_nullable, false));
   return OkStatus();
 }
 
-Status QueryShape::CheckFromItem(const Node& item, bool is_lookup, bool may_be_session) {
+Status QueryShape::CheckFromItem(const Node& item, bool is_nullable, bool may_be_session) {
   if (item.node_case == PG_QUERY__NODE__NODE_RANGE_VAR) {
-    if (is_lookup) lookups_.insert(item.range_var->relname);
+    if (is_nullable) nullable_.insert(item.range_var->relname);
     return OkStatus();
   }
   if (item.node_case == PG_QUERY__NODE__NODE_RANGE_SUBSELECT)
-    return CheckSubquery(*item.range_subselect->subquery->select_stmt, is_lookup);
+    return CheckSubquery(*item.range_subselect->subquery->select_stmt, is_nullable);
   if (item.node_case == PG_QUERY__NODE__NODE_JOIN_EXPR) {
     const PgQuery__JoinExpr& join = *item.join_expr;
     if (join.jointype == PG_QUERY__JOIN_TYPE__JOIN_FULL) return CannotMaintain("it has a FULL JOIN");
-    TUSK_TRY(CheckFromItem(*join.larg, is_lookup || join.jointype == PG_QUERY__JOIN_TYPE__JOIN_RIGHT, false));
-    return CheckFromItem(*join.rarg, is_lookup || join.jointype == PG_QUERY__JOIN_TYPE__JOIN_LEFT, false);
+    TUSK_TRY(CheckFromItem(*join.larg, is_nullable || join.jointype == PG_QUERY__JOIN_TYPE__JOIN_RIGHT, false));
+    return CheckFromItem(*join.rarg, is_nullable || join.jointype == PG_QUERY__JOIN_TYPE__JOIN_LEFT, false);
   }
   if (item.node_case != PG_QUERY__NODE__NODE_RANGE_FUNCTION) return CannotMaintain("it has TABLESAMPLE");
   const PgQuery__FuncCall* const call = dialect::FindWindowCall(*item.range_function);
@@ -187,8 +187,8 @@ Status QueryShape::CheckFromItem(const Node& item, bool is_lookup, bool may_be_s
     return CannotMaintain("SESSION is not the only item in the FROM of a query that groups its rows",
                           "Join and filter in a subquery that is the first argument of SESSION.");
   windows_.push_back(window);
-  if (!window.query.empty()) return CheckSubquery(*call->args[0]->sub_link->subselect->select_stmt, is_lookup);
-  if (is_lookup) lookups_.insert(window.table.name);
+  if (!window.query.empty()) return CheckSubquery(*call->args[0]->sub_link->subselect->select_stmt, is_nullable);
+  if (is_nullable) nullable_.insert(window.table.name);
   return OkStatus();
 }
 

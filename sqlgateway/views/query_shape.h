@@ -28,6 +28,7 @@ std::string FromText(const Select& select);
 std::string WhereText(const Select& select);
 // Returns the last name of a reference to a column, or an empty text for a star or any other node.
 std::string ColumnNameIn(const Node& node);
+bool IsStarTarget(const Node* target);
 // Returns the expression of the output column that a position or a bare name stands for, or else the item itself.
 Result<const Node*> OutputExpression(const Select& select, const Node& item);
 // Returns the FROM item, without an alias, whose rows a windowing function reads.
@@ -50,17 +51,17 @@ class QueryShape {
   Status CheckFrom(const Select& select, bool may_be_session);
 
   // The names of the occurrences that an outer join may replace by NULLs.
-  const std::set<std::string>& lookups() const { return lookups_; }
+  const std::set<std::string>& nullable() const { return nullable_; }
   const std::vector<dialect::WindowCall>& windows() const { return windows_; }
 
  private:
   Status NoteExpression(const Node& node, Calls* calls);
   Status CheckFunction(const PgQuery__FuncCall& call);
-  Status CheckFromItem(const Node& item, bool is_lookup, bool may_be_session);
-  Status CheckSubquery(const Select& select, bool is_lookup);
+  Status CheckFromItem(const Node& item, bool is_nullable, bool may_be_session);
+  Status CheckSubquery(const Select& select, bool is_nullable);
 
   ViewQueries& queries_;
-  std::set<std::string> lookups_;
+  std::set<std::string> nullable_;
   std::vector<dialect::WindowCall> windows_;
 };
 

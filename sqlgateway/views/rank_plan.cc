@@ -67,9 +67,12 @@ Result<Stage> PlanRanking(ViewQueries& queries, const Select& select, const Rank
     leading += TextOf(*key) + ", ";
   }
   stage.keyed.keys = names;
+  // A removed row matters only if it is among the first ones.
+  stage.keyed.staleness = "true";
   for (const auto& [expression, direction] : ranking.order) {
     names.push_back("s" + std::to_string(order.size()));
     order.push_back(names.back() + direction);
+    stage.keyed.staleness += " AND a." + names.back() + " IS NOT DISTINCT FROM b." + names.back();
     leading += TextOf(*expression) + ", ";
   }
   std::vector<std::string> merged = names;

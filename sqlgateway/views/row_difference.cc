@@ -11,80 +11,90 @@ namespace {
 
 constexpr const char* kViewOperation = "STREAMING UPDATE";
 
-// Returns a query for the places of as many stored copies of each row as `gone` has.
-Result<std::string> PlacesOfRows(warehouse::Context& context, const warehouse::Target& table, const std::string& gone) {
-  std::vector<MatchedColumn> columns;
-  for (const tables::Field& field : table.snapshot->metadata.fields) columns.push_back({field.name, field.type.starts_with('{')});
-  TUSK_ASSIGN(const auto null_counts, warehouse::ReadAllRows(context, "SELECT " + NullCounts(columns) + " FROM " + gone));
-  const std::string list = warehouse::ColumnList(table.snapshot->metadata);
-  const std::string counted = "SELECT " + list + ", count(*) AS tusk_copies FROM " + gone + " GROUP BY " + list;
-  return "SELECT a.tusk_file, a.file_row_number FROM " + warehouse::StoredRows(context, table, table.snapshot->files) +
-         " AS a JOIN (SELECT *, row_number() OVER () AS tusk_value FROM (" + counted + ")) AS b ON " +
-         MatchCondition(columns, null_counts.at(0)) + " QUALIFY row_number() OVER (PARTITION BY b.tusk_value) <= b.tusk_copies";
+// Returns a temporary table with the places of as many stored copies of each row as the change removes.
+Result<std::string> PlacesOfRows(ViewQueries& queries, RowLookup& lookup, const warehouse::Target& table,
+                                 const NetChange& change) {
+  std::vector<LookupKey> keys;
+  for (const tables::Field& field : table.snapshot->metadata.fields) {
+    const std::string column = engine::QuoteName(field.name);
+    keys.push_back({column, "CAST(" + column + " AS " + engine::EngineType(field.type) + ")", field.type.starts_with('{')});
+  }
+  const std::string copies = kCopiesColumn;
+  TUSK_ASSIGN(const Probes probes, ProbesOf(queries, std::move(keys), change.counted + " WHERE " + copies + " < 0",
+                                            ", -" + copies + " AS copies, row_number() OVER () AS number"));
+  TUSK_ASSIGN(const std::string candidates, lookup.Candidates(queries, table, table.snapshot->files, probes));
+  TUSK_ASSIGN(const std::string matches, queries.Keep("SELECT a.tusk_file, a.file_row_number, b.number, b.copies FROM " +
+                                                      candidates + " AS a JOIN " + probes.values + " AS b ON " + probes.Condition()));
+  TUSK_ASSIGN(const std::vector<uint64_t> counts, queries.Numbers("count(*), count(DISTINCT number)", matches));
+  // Usually each row has one copy, and then there is nothing to choose.
+  if (counts[0] == counts[1] && counts[0] == change.removed_count) return matches;
+  TUSK_ASSIGN(const std::string chosen,
+              queries.Keep("SELECT * FROM " + matches + " QUALIFY row_number() OVER (PARTITION BY number) <= copies"));
+  TUSK_ASSIGN(const uint64_t found, queries.CountRows(chosen));
+  if (found == change.removed_count) return chosen;
+  return Refuse(
+      sqlstate::kDataCorrupted,
+      table.relation.folder + " lacks " + std::to_string(change.removed_count - found) + " rows that the view has to remove",
+      "Run REFRESH MATERIALIZED VIEW.");
 }
 
 }  // namespace
 
 Status AppendRows(warehouse::Context& context, const warehouse::Target& table, const std::string& select) {
-  TUSK_ASSIGN(warehouse::Written written, warehouse::WriteRows(context, table, select));
+  TUSK_ASSIGN(warehouse::Written written, warehouse::WriteRows(context, table, select, warehouse::kLoadOptions));
   warehouse::AddChange(context, table, std::move(written), {}, kViewOperation);
   return OkStatus();
 }
 
 Status ReplaceRows(warehouse::Context& context, const warehouse::Target& table, const std::string& select) {
-  TUSK_ASSIGN(warehouse::Written written, warehouse::WriteRows(context, table, select));
+  TUSK_ASSIGN(warehouse::Written written, warehouse::WriteRows(context, table, select, warehouse::kLoadOptions));
   std::vector<std::string> removed;
   for (const tables::DataFile& file : table.snapshot->files) removed.push_back(file.path);
   warehouse::AddChange(context, table, std::move(written), std::move(removed), "REFRESH");
   return OkStatus();
 }
 
-Status ApplyDifference(ViewQueries& queries, const warehouse::Target& table, const std::string& added,
-                       const std::string& removed) {
-  warehouse::Context& context = queries.context();
-  TUSK_ASSIGN(const std::string plus, queries.Keep(added));
-  TUSK_ASSIGN(const std::string minus, queries.Keep(removed));
-  const std::string fresh = "SELECT * FROM " + plus + " EXCEPT ALL SELECT * FROM " + minus;
-  TUSK_ASSIGN(const std::string gone, queries.Keep("SELECT * FROM " + minus + " EXCEPT ALL SELECT * FROM " + plus));
-  TUSK_ASSIGN(const uint64_t wanted, queries.CountRows(gone));
-  if (wanted == 0) {
-    TUSK_ASSIGN(const std::string appended, queries.Keep(fresh));
-    TUSK_ASSIGN(const uint64_t count, queries.CountRows(appended));
-    return count == 0 ? OkStatus() : AppendRows(context, table, "SELECT * FROM " + appended);
-  }
-  TUSK_ASSIGN(const std::string query, PlacesOfRows(context, table, gone));
-  TUSK_ASSIGN(const std::string places, queries.Keep(query));
-  TUSK_ASSIGN(const uint64_t found, queries.CountRows(places));
-  if (found != wanted) {
-    return Refuse(sqlstate::kDataCorrupted,
-                  table.relation.folder + " lacks " + std::to_string(wanted - found) + " rows that the view has to remove",
-                  "Run REFRESH MATERIALIZED VIEW.");
-  }
+Status ExchangeRows(warehouse::Context& context, const warehouse::Target& table, const std::string& places,
+                    const std::string& select) {
   const std::string file(warehouse::kOldFileColumn), row(warehouse::kOldRowColumn), kind(warehouse::kKindColumn);
   std::string nulls;
-  for (size_t i = 0; i < table.snapshot->metadata.fields.size(); ++i) nulls += ", NULL";
-  TUSK_ASSIGN(
-      const std::string changes,
-      queries.Keep("SELECT CAST(NULL AS VARCHAR) AS " + file + ", CAST(NULL AS BIGINT) AS " + row + ", 'i' AS " + kind +
-                   ", * FROM (" + fresh + ") UNION ALL SELECT tusk_file, file_row_number, 'd'" + nulls + " FROM " + places));
-  return warehouse::StoreChangedRows(context, table, {.rows = changes, .operation = kViewOperation}).status();
+  for (const tables::Field& field : table.snapshot->metadata.fields)
+    nulls += ", CAST(NULL AS " + engine::EngineType(field.type) + ") AS " + engine::QuoteName(field.name);
+  std::string changes =
+      "SELECT tusk_file AS " + file + ", file_row_number AS " + row + ", 'd' AS " + kind + nulls + " FROM (" + places + ")";
+  if (!select.empty()) changes += " UNION ALL SELECT NULL, NULL, 'i', * FROM (" + select + ")";
+  return warehouse::StoreChangedRows(context, table, {.rows = "(" + changes + ")", .operation = kViewOperation}).status();
 }
 
-std::string NullCounts(const std::vector<MatchedColumn>& columns) {
-  std::vector<std::string> counts;
-  for (const MatchedColumn& column : columns) counts.push_back("count(*) - count(" + engine::QuoteName(column.name) + ")");
-  return CommaList(counts);
+Status ApplyDifference(ViewQueries& queries, RowLookup& lookup, const warehouse::Target& table, const std::string& added,
+                       const std::string& removed) {
+  TUSK_ASSIGN(const NetChange change, NetChangeOf(queries, table.snapshot->metadata, "(" + added + ")", "(" + removed + ")"));
+  const std::string fresh = change.added.empty() ? "" : "SELECT * FROM " + change.added;
+  if (change.removed.empty()) return fresh.empty() ? OkStatus() : AppendRows(queries.context(), table, fresh);
+  TUSK_ASSIGN(const std::string places, PlacesOfRows(queries, lookup, table, change));
+  return ExchangeRows(queries.context(), table, "SELECT * FROM " + places, fresh);
 }
 
-// With =, the engine skips the row groups of `a` that lie outside the range of `b`.
-std::string MatchCondition(const std::vector<MatchedColumn>& columns, const std::vector<engine::Cell>& null_counts) {
-  std::string condition;
-  for (size_t i = 0; i < columns.size(); ++i) {
-    const std::string name = engine::QuoteName(columns[i].name);
-    const bool may_have_nulls = columns[i].is_nested || null_counts.at(i) != "0";
-    condition += (i == 0 ? "a." : " AND a.") + name + (may_have_nulls ? " IS NOT DISTINCT FROM b." : " = b.") + name;
-  }
-  return condition;
+Result<NetChange> NetChangeOf(ViewQueries& queries, const tables::Metadata& table, const std::string& added,
+                              const std::string& removed) {
+  const std::string columns = warehouse::ColumnList(table), copies = kCopiesColumn;
+  NetChange change;
+  TUSK_ASSIGN(change.counted,
+              queries.Keep("SELECT * FROM (SELECT " + columns + ", CAST(sum(" + copies + ") AS BIGINT) AS " + copies +
+                           " FROM (SELECT " + columns + ", 1 AS " + copies + " FROM " + added + " UNION ALL SELECT " + columns +
+                           ", -1 FROM " + removed + ") GROUP BY " + columns + ") WHERE " + copies + " <> 0"));
+  TUSK_ASSIGN(const std::vector<uint64_t> counts,
+              queries.Numbers("max(greatest(" + copies + ", 0)), max(greatest(-" + copies + ", 0)), sum(greatest(-" + copies + ", 0))",
+                              change.counted));
+  const auto rows = [&](const std::string& signed_copies, uint64_t most_copies) -> std::string {
+    const std::string from = " FROM " + change.counted + " WHERE " + signed_copies + " > 0)";
+    if (most_copies <= 1) return most_copies == 0 ? "" : "(SELECT " + columns + from;
+    return "(SELECT " + columns + " FROM (SELECT " + columns + ", unnest(range(" + signed_copies + "))" + from + ")";
+  };
+  change.added = rows(copies, counts[0]);
+  change.removed = rows("-" + copies, counts[1]);
+  change.removed_count = counts[2];
+  return change;
 }
 
 }  // namespace tusk::sql::views

@@ -7,23 +7,30 @@
 #include <string>
 #include <vector>
 
-#include "sqlgateway/views/view_queries.h"
+#include "sqlgateway/views/row_lookup.h"
 
 namespace tusk::sql::views {
 
 Status AppendRows(warehouse::Context& context, const warehouse::Target& table, const std::string& select);
 Status ReplaceRows(warehouse::Context& context, const warehouse::Target& table, const std::string& select);
+// `places` is a query for tusk_file and file_row_number of the rows that go. `select` may be empty, and is read more than once.
+Status ExchangeRows(warehouse::Context& context, const warehouse::Target& table, const std::string& places,
+                    const std::string& select);
 // Rows that are both added and removed stay where they are. Errors: XX001 if the table lacks a row that is to be removed.
-Status ApplyDifference(ViewQueries& queries, const warehouse::Target& table, const std::string& added,
+Status ApplyDifference(ViewQueries& queries, RowLookup& lookup, const warehouse::Target& table, const std::string& added,
                        const std::string& removed);
 
-// A column by which a large relation `a` is joined with a small one `b`, where NULL matches NULL.
-struct MatchedColumn {
-  std::string name{};
-  bool is_nested = false;
+// What is left of added and removed rows after equal ones have canceled each other.
+struct NetChange {
+  // These are FROM items, or empty if there are no such rows.
+  std::string added{}, removed{};
+  // A temporary table with each distinct row, and in kCopiesColumn the number of its copies, which is negative if it is removed.
+  std::string counted{};
+  uint64_t removed_count = 0;
 };
-// Returns the select list whose values tell MatchCondition which columns of `b` have NULLs. Both texts are valid in either dialect.
-std::string NullCounts(const std::vector<MatchedColumn>& columns);
-std::string MatchCondition(const std::vector<MatchedColumn>& columns, const std::vector<engine::Cell>& null_counts);
+inline constexpr const char* kCopiesColumn = "\"tusk copies\"";
+// `added` and `removed` are FROM items with the columns of the table.
+Result<NetChange> NetChangeOf(ViewQueries& queries, const tables::Metadata& table, const std::string& added,
+                              const std::string& removed);
 
 }  // namespace tusk::sql::views

@@ -2,20 +2,26 @@
 // the difference between the files that were added and those that were removed.
 #include <algorithm>
 #include <cstdlib>
+#include <map>
 #include <utility>
 
 #include "common/base/try.h"
 #include "sqlgateway/tables/log_names.h"
 #include "sqlgateway/tables/log_reader.h"
+#include "sqlgateway/views/row_difference.h"
 #include "sqlgateway/views/view_input.h"
 #include "sqlgateway/warehouse/change_feed.h"
 #include "sqlgateway/warehouse/data_files.h"
+#include "sqlgateway/warehouse/deletion_vectors.h"
 #include "sqlgateway/warehouse/table_properties.h"
 
 namespace tusk::sql::views {
 namespace {
 
 using DataFiles = std::vector<tables::DataFile>;
+
+// If a file loses more rows than this at once, its two versions are compared instead.
+constexpr uint64_t kMaxListedRows = 1'000'000;
 
 struct ChangedFiles {
   DataFiles added{}, removed{}, of_feed{};
@@ -25,9 +31,38 @@ bool HaveSameLayout(const tables::Metadata& a, const tables::Metadata& b) {
   return a.id == b.id && a.fields == b.fields && a.partition_columns == b.partition_columns;
 }
 
+// Drops the files that were both added and removed with the same rows.
+void CancelEqualFiles(ChangedFiles* files) {
+  const auto identity = [](const tables::DataFile& file) {
+    return std::pair(file.path, file.deletion_vector.empty() ? "" : tables::DeletionVectorId(file.deletion_vector));
+  };
+  std::map<std::pair<std::string, std::string>, int> balance;
+  for (const tables::DataFile& file : files->added) ++balance[identity(file)];
+  for (const tables::DataFile& file : files->removed) --balance[identity(file)];
+  for (DataFiles* side : {&files->added, &files->removed})
+    std::erase_if(*side, [&](const tables::DataFile& file) { return balance[identity(file)] == 0; });
+}
+
+// Returns the rows that are in `after` and not in `before`.
+std::vector<uint64_t> NewlyHiddenRows(const tables::RowRanges& before, const tables::RowRanges& after) {
+  std::vector<uint64_t> rows;
+  auto old = before.begin();
+  for (const tables::RowRange& range : after) {
+    for (uint64_t row = range.begin; row < range.end;) {
+      while (old != before.end() && old->end <= row) ++old;
+      if (old != before.end() && old->begin <= row) {
+        row = old->end;
+      } else {
+        rows.push_back(row++);
+      }
+    }
+  }
+  return rows;
+}
+
 class TableInput final : public ViewInput {
  public:
-  TableInput(catalog::Relation table, tables::SnapshotPtr planned) : table_(std::move(table)), after_(std::move(planned)) {}
+  TableInput(catalog::Relation table, tables::SnapshotPtr planned, RowLookup& lookup) : table_(std::move(table)), lookup_(lookup), after_(std::move(planned)) {}
 
   Result<InputPosition> Poll(warehouse::Context& context, const InputPosition&) override {
     TUSK_ASSIGN(tables::SnapshotPtr newest, context.catalog.CaughtUp(table_.folder));
@@ -46,21 +81,23 @@ class TableInput final : public ViewInput {
     InputRows rows{.after = AllRows(context, after_), .needs_recomputation = true};
     if (only_after || !committed.contains("id") || !committed.contains("version") || committed.at("id") != after_->metadata.id)
       return rows;
-    const auto changed = FindChangedFiles(context, std::strtoll(committed.at("version").c_str(), nullptr, 10));
+    auto changed = FindChangedFiles(context, std::strtoll(committed.at("version").c_str(), nullptr, 10));
     // The log no longer reaches back so far.
     if (changed.status().code() == Code::kNotFound) return rows;
     if (!changed.ok()) return changed.status();
     if (!*changed) return rows;
     rows.needs_recomputation = false;
     rows.before = AllRows(context, before_);
-    std::string added = StoredRowsOf(context, (*changed)->added, (*changed)->of_feed, false);
-    std::string removed = StoredRowsOf(context, (*changed)->removed, (*changed)->of_feed, true);
+    ChangedFiles& files = **changed;
+    CancelEqualFiles(&files);
+    TUSK_ASSIGN(const std::string hidden, TakeHiddenRows(queries, &files));
+    std::string added = StoredRowsOf(context, files.added, files.of_feed, false);
+    std::string removed = UnionOf(StoredRowsOf(context, files.removed, files.of_feed, true), hidden);
     if (!added.empty() && !removed.empty()) {
       // Most rows of a rewritten file are in both.
-      TUSK_ASSIGN(const std::string all_added, queries.Keep("SELECT * FROM " + added));
-      TUSK_ASSIGN(const std::string all_removed, queries.Keep("SELECT * FROM " + removed));
-      TUSK_ASSIGN(added, Difference(queries, all_added, all_removed));
-      TUSK_ASSIGN(removed, Difference(queries, all_removed, all_added));
+      TUSK_ASSIGN(const NetChange change, NetChangeOf(queries, after_->metadata, added, removed));
+      added = change.added;
+      removed = change.removed;
     }
     if (!added.empty()) rows.added = ShownRows(after_->metadata, added);
     if (!removed.empty()) rows.removed = ShownRows(after_->metadata, removed);
@@ -77,8 +114,8 @@ class TableInput final : public ViewInput {
     return InputPosition{{"id", after_->metadata.id}, {"version", std::to_string(after_->version)}};
   }
 
-  std::string AllRows(warehouse::Context& context, const tables::SnapshotPtr& snapshot) const {
-    return ShownRows(snapshot->metadata, context.names.Mark({snapshot, table_.folder}));
+  InputVersion AllRows(warehouse::Context& context, const tables::SnapshotPtr& snapshot) const {
+    return {ShownRows(snapshot->metadata, context.names.Mark({snapshot, table_.folder})), warehouse::Target{table_, snapshot}};
   }
 
   // Returns nothing if the rows of the versions cannot be compared.
@@ -124,24 +161,47 @@ class TableInput final : public ViewInput {
     return query.empty() ? "" : "(" + query + ")";
   }
 
-  static Result<std::string> Difference(ViewQueries& queries, const std::string& rows, const std::string& without) {
-    TUSK_ASSIGN(const std::string table, queries.Keep("SELECT * FROM " + rows + " EXCEPT ALL SELECT * FROM " + without));
-    TUSK_ASSIGN(const uint64_t count, queries.CountRows(table));
-    return count == 0 ? std::string() : table;
+  // Takes out the files whose deletion vectors have grown a little. Returns the rows that they have lost, or an empty text.
+  Result<std::string> TakeHiddenRows(ViewQueries& queries, ChangedFiles* files) const {
+    const warehouse::Target table{table_, after_};
+    std::vector<std::string> parts;
+    for (size_t i = files->added.size(); i-- > 0 && warehouse::ColumnHidingRowPlaces(after_->metadata) == nullptr;) {
+      tables::DataFile file = files->added[i];
+      const auto old = std::ranges::find(files->removed, file.path, &tables::DataFile::path);
+      if (old == files->removed.end() || std::ranges::count(files->added, file.path, &tables::DataFile::path) > 1) continue;
+      TUSK_ASSIGN(const tables::RowRanges before, warehouse::ReadHiddenRows(queries.context().catalog.files(), table, *old));
+      TUSK_ASSIGN(const tables::RowRanges after, warehouse::ReadHiddenRows(queries.context().catalog.files(), table, file));
+      const uint64_t growth = tables::CountRows(after) - tables::CountRows(before);
+      if (growth == 0 || growth > kMaxListedRows) continue;
+      const std::vector<uint64_t> lost = NewlyHiddenRows(before, after);
+      if (lost.size() != growth) continue;
+      std::string list;
+      for (const uint64_t row : lost) list += (list.empty() ? "" : ",") + std::to_string(row);
+      const Probes probes{{{"file_row_number", ""}}, "(SELECT CAST(unnest(string_split('" + list + "', ',')) AS BIGINT) AS p0)", growth, {false}};
+      file.deletion_vector.clear();
+      TUSK_ASSIGN(const std::string candidates, lookup_.Candidates(queries, table, {file}, probes));
+      TUSK_ASSIGN(parts.emplace_back(), queries.Keep("SELECT " + warehouse::ColumnList(after_->metadata) + " FROM " + probes.Filter(candidates)));
+      files->removed.erase(old);
+      files->added.erase(files->added.begin() + static_cast<std::ptrdiff_t>(i));
+    }
+    std::string rows;
+    for (const std::string& part : parts) rows += (rows.empty() ? "(SELECT * FROM " : " UNION ALL SELECT * FROM ") + part;
+    return rows.empty() ? rows : rows + ")";
   }
 
   const catalog::Relation table_;
+  RowLookup& lookup_;
   tables::SnapshotPtr before_, after_;
 };
 
 }  // namespace
 
-Result<std::unique_ptr<ViewInput>> OpenTableInput(warehouse::Context& context, const PlannedInput& input) {
+Result<std::unique_ptr<ViewInput>> OpenTableInput(warehouse::Context& context, const PlannedInput& input, RowLookup& lookup) {
   TUSK_ASSIGN(tables::SnapshotPtr snapshot, context.catalog.Snapshot(input.stored.folder));
   if (!std::ranges::equal(snapshot->metadata.fields, input.relation.columns, {}, &tables::Field::name,
                           &analyzer::RelationColumn::name))
     return Aborted("the columns of " + input.stored.name + " have changed");
-  return std::unique_ptr<ViewInput>(std::make_unique<TableInput>(input.stored, std::move(snapshot)));
+  return std::unique_ptr<ViewInput>(std::make_unique<TableInput>(input.stored, std::move(snapshot), lookup));
 }
 
 }  // namespace tusk::sql::views

@@ -5,8 +5,7 @@
 
 #include "common/base/try.h"
 #include "dfs/protocol/path.h"
-#include "sqlgateway/catalog/catalog.h"
-#include "sqlgateway/views/view_options.h"
+#include "sqlgateway/catalog/user_objects.h"
 
 namespace tusk::sql::views {
 namespace {
@@ -27,7 +26,8 @@ Result<std::vector<FoundView>> ViewDiscovery::Find(int64_t now_ms) {
   if (schemas.status().code() == Code::kNotFound) return std::vector<FoundView>();
   if (!schemas.ok()) return schemas.status();
   std::erase_if(*schemas, [](const dfs::FileStatus& schema) {
-    return !catalog::CheckName(std::string(dfs::PathName(schema.path))).ok() || (!schema.is_directory && schema.symlink.empty());
+    const std::string_view name = dfs::PathName(schema.path);
+    return name.starts_with('.') || name.starts_with('_') || (!schema.is_directory && schema.symlink.empty());
   });
   std::string fingerprint;
   for (const dfs::FileStatus& schema : *schemas)
@@ -50,7 +50,7 @@ Status ViewDiscovery::AddViewsOf(const std::string& schema_folder, std::vector<F
       last = dfs::PathName(marker.path);
       if (!last.starts_with(catalog::kDependentFile)) return OkStatus();
       const std::string name = last.substr(catalog::kDependentFile.size()), folder = schema_folder + "/" + name;
-      const Result<dfs::FileStatus> state = files_->StatLink(StateDirectory(folder));
+      const Result<dfs::FileStatus> state = files_->StatLink(folder + "/" + std::string(catalog::kViewStateDirectory));
       if (!state.ok() && !IsNoView(state.status())) return state.status();
       if (state.ok() && state->is_directory) views->push_back({{schema, name}, folder, state->owner, state->inode.value()});
     }

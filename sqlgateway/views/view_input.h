@@ -14,13 +14,23 @@
 
 namespace tusk::sql::views {
 
-// These are FROM items of the engine, with the types that users see. after = before + added - removed.
+// The texts in these two structs are FROM items of the engine, with the types that users see.
+struct InputVersion {
+  std::string rows{};
+  // If this is set, the rows are those of the table together with `unstored`, which may be an empty text.
+  std::optional<warehouse::Target> table{};
+  std::string unstored{};
+};
+
+// after = before + added - removed.
 struct InputRows {
-  std::string before{}, after{};
+  InputVersion before{}, after{};
   // These two are empty if there are no such rows.
   std::string added{}, removed{};
   // The difference cannot be told, so only `after` is set.
   bool needs_recomputation = false;
+
+  bool has_changed() const { return !added.empty() || !removed.empty(); }
 };
 
 class ViewInput {
@@ -39,7 +49,8 @@ class ViewInput {
   virtual void OnCommitted() {}
 };
 
-Result<std::unique_ptr<ViewInput>> OpenTableInput(warehouse::Context& context, const PlannedInput& input);
+// `lookup` outlives the input.
+Result<std::unique_ptr<ViewInput>> OpenTableInput(warehouse::Context& context, const PlannedInput& input, RowLookup& lookup);
 // Without `is_joined`, the rows of a micro-batch that needs no recomputation have neither `before` nor `after`.
 std::unique_ptr<ViewInput> OpenDirectoryInput(const PlannedInput& input, bool is_joined);
 // `directory` takes scratch files. `records` is the folder of the table that keeps all records, or is empty.

@@ -19,6 +19,8 @@ namespace {
 using JobClock = std::chrono::steady_clock;
 
 constexpr std::chrono::milliseconds kFirstRetryPause{100}, kPausedInterval{500};
+constexpr int kPausePerIdleStep = 4;
+constexpr std::chrono::seconds kMaxIdlePause{5};
 constexpr int kMaxRetryDoublings = 6;
 // A conflict, or an input that has been renamed, is over at the next attempt and is not worth reporting.
 constexpr int kQuietConflicts = 3;
@@ -129,6 +131,7 @@ Status ViewJob::Maintain() {
   TUSK_TRY(CheckOnlyOwnerWrites(warehouse_->catalog().files(), options_.view));
   const auto interval = maintainer->is_paused() ? kPausedInterval : std::chrono::milliseconds(maintainer->options().interval_ms);
   const JobClock::time_point opened = JobClock::now();
+  JobClock::time_point next_step;
   do {
     step_began_ = JobClock::now();
     const Result<bool> committed = maintainer->Step(failed_computations_ >= kFailuresBeforeRecomputing);
@@ -141,8 +144,11 @@ Status ViewJob::Maintain() {
       failures_ = failed_computations_ = 0;
       Report(*maintainer, *committed);
     }
+    next_step = step_began_ + interval;
+    // Looking for changes takes long in a large directory, and must not keep the NameNode busy.
+    if (!*committed) next_step = std::max(next_step, step_began_ + std::min<JobClock::duration>(kPausePerIdleStep * (JobClock::now() - step_began_), kMaxIdlePause));
     Tidy(*maintainer, *committed);
-  } while (SleepUntil(step_began_ + interval));
+  } while (SleepUntil(next_step));
   return OkStatus();
 }
 

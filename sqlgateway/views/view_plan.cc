@@ -11,6 +11,7 @@
 #include "sqlgateway/dialect/scanner.h"
 #include "sqlgateway/dialect/writer.h"
 #include "sqlgateway/files/hive_table.h"
+#include "sqlgateway/views/join_keys.h"
 #include "sqlgateway/views/query_shape.h"
 #include "sqlgateway/warehouse/kafka_tables.h"
 
@@ -140,17 +141,32 @@ Result<WatermarkPlan> PlanWatermark(const ViewPlan& plan, const QueryShape& shap
   while (OccurrenceName(watermark.occurrence) != sources.front().name.name) {
     if (++watermark.occurrence == plan.occurrences.size()) return refusal;
   }
-  const types::Type& type = std::ranges::find(plan.keyed->columns, plan.keyed->window_end, &analyzer::RelationColumn::name)->type;
+  const types::Type& type = plan.keyed->ColumnNamed(plan.keyed->window_end).type;
   if (!type.Is(types::oid::kTimestamp) && !type.Is(types::oid::kTimestampTz)) return refusal;
   watermark.type = type.Is(types::oid::kTimestamp) ? "timestamp" : "timestamptz";
   watermark.latest_time = "SELECT CAST(extract(epoch FROM max(CAST(" + dialect::Identifier(window.time) + " AS " +
-                          watermark.type + "))) * 1000000 AS bigint)" + from;
+                          watermark.type + "))) * 1000000 AS bigint)" + from + " WHERE isfinite(" + dialect::Identifier(window.time) + ")";
   return watermark;
 }
 
 }  // namespace
 
 std::string OccurrenceName(size_t occurrence) { return "tusk_input_" + std::to_string(occurrence); }
+
+const analyzer::RelationColumn& KeyedPlan::ColumnNamed(const std::string& name) const {
+  return *std::ranges::find(columns, name, &analyzer::RelationColumn::name);
+}
+
+std::vector<const PlannedJoin*> ViewPlan::PathToPreserved(size_t occurrence) const {
+  std::vector<const PlannedJoin*> path;
+  while (nullable.contains(occurrence)) {
+    const auto next = std::ranges::find_if(joins, [&](const PlannedJoin& join) { return join.is_to_preserved && join.from == occurrence; });
+    if (next == joins.end() || path.size() == joins.size()) return {};
+    path.push_back(&*next);
+    occurrence = next->to;
+  }
+  return path;
+}
 
 Result<ViewPlan> PlanView(ViewQueries& queries, const std::string& text, const ViewOptions& options) {
   TUSK_ASSIGN(const size_t depth, dialect::DepthOf(text));
@@ -166,8 +182,10 @@ Result<ViewPlan> PlanView(ViewQueries& queries, const std::string& text, const V
   TUSK_TRY(PlanSelects(queries, shape, *tree.statements()[0]->stmt, &plan));
   TUSK_ASSIGN(const Relation whole, queries.Analyze(bound));
   TUSK_TRY(CheckIsImmutable(whole.sql));
-  for (size_t i = 0; i < plan.occurrences.size(); ++i)
-    plan.inputs[plan.occurrences[i]].is_lookup |= shape.lookups().contains(OccurrenceName(i));
+  for (size_t i = 0; i < plan.occurrences.size(); ++i) {
+    if (shape.nullable().contains(OccurrenceName(i))) plan.nullable.insert(i);
+  }
+  TUSK_TRY(FindJoinKeys(&plan));
   if (plan.keyed) {
     TUSK_ASSIGN(const Relation rows, queries.Analyze(plan.rows));
     TUSK_ASSIGN(const Relation states, queries.Apply(plan.keyed->partial, kRowsName, rows));

@@ -89,8 +89,15 @@ Result<std::string> ViewQueries::Keep(const std::string& select) {
 }
 
 Result<uint64_t> ViewQueries::CountRows(const std::string& from) {
-  TUSK_ASSIGN(const auto rows, warehouse::ReadAllRows(context_, "SELECT count(*) FROM " + from));
-  return uint64_t{std::strtoull(rows.at(0).at(0).value_or("0").c_str(), nullptr, 10)};
+  TUSK_ASSIGN(const std::vector<uint64_t> counts, Numbers("count(*)", from));
+  return counts.front();
+}
+
+Result<std::vector<uint64_t>> ViewQueries::Numbers(const std::string& aggregates, const std::string& from) {
+  TUSK_ASSIGN(const auto rows, warehouse::ReadAllRows(context_, "SELECT " + aggregates + " FROM " + from));
+  std::vector<uint64_t> numbers;
+  for (const engine::Cell& cell : rows.at(0)) numbers.push_back(std::strtoull(cell.value_or("0").c_str(), nullptr, 10));
+  return numbers;
 }
 
 Result<Relation> ViewQueries::FindRelation(const dialect::Name& name) {
@@ -114,13 +121,24 @@ Result<std::vector<analyzer::SqlFunction>> ViewQueries::FindFunctions(const dial
   return std::vector<analyzer::SqlFunction>();
 }
 
-std::string ShownRows(const tables::Metadata& metadata, const std::string& stored) {
+std::string ShownRows(const tables::Metadata& metadata, const std::string& stored, const std::string& more_columns) {
   std::vector<std::string> columns;
   for (const tables::Field& field : metadata.fields) {
     const std::string column = engine::QuoteName(field.name), shown = warehouse::ShownType(field);
     columns.push_back(shown.empty() ? column : "CAST(" + column + " AS " + shown + ") AS " + column);
   }
-  return "(SELECT " + CommaList(columns) + " FROM " + stored + ")";
+  return "(SELECT " + CommaList(columns) + more_columns + " FROM " + stored + ")";
+}
+
+std::string WithColumnNames(const Relation& relation) {
+  std::vector<std::string> names;
+  for (const analyzer::RelationColumn& column : relation.columns) names.push_back(engine::QuoteName(column.name));
+  return "(SELECT * FROM " + relation.sql + " AS named(" + CommaList(names) + "))";
+}
+
+std::string UnionOf(const std::string& first, const std::string& second) {
+  if (first.empty() || second.empty()) return first + second;
+  return "(SELECT * FROM " + first + " UNION ALL SELECT * FROM " + second + ")";
 }
 
 std::string NoRowsOf(const catalog::Definition& definition) {

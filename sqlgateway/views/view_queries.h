@@ -44,6 +44,8 @@ class ViewQueries final : private analyzer::Catalog {
   // These take texts of the engine. Keep returns the name of a temporary table.
   Result<std::string> Keep(const std::string& select);
   Result<uint64_t> CountRows(const std::string& from);
+  // Returns aggregates that are not negative. NULL counts as 0.
+  Result<std::vector<uint64_t>> Numbers(const std::string& aggregates, const std::string& from);
 
  private:
   Result<Relation> FindRelation(const dialect::Name& name) override;
@@ -59,7 +61,12 @@ class ViewQueries final : private analyzer::Catalog {
 };
 
 // Returns a FROM item of the engine that has the rows of `stored`, another such item, in the types that users see.
-std::string ShownRows(const tables::Metadata& metadata, const std::string& stored);
+// `more_columns` begins with a comma.
+std::string ShownRows(const tables::Metadata& metadata, const std::string& stored, const std::string& more_columns = "");
+// Returns a FROM item of the engine whose columns have the names of the relation's.
+std::string WithColumnNames(const Relation& relation);
+// Returns a FROM item with the rows of both. One of them may be an empty text.
+std::string UnionOf(const std::string& first, const std::string& second);
 // Returns a FROM item of the engine with the columns of an external table, and no rows.
 std::string NoRowsOf(const catalog::Definition& definition);
 std::string CommaList(const std::vector<std::string>& items);

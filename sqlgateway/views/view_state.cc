@@ -14,13 +14,13 @@ namespace {
 // A table would round such a value to 17 decimals, and the errors of a sum would add up.
 bool IsStoredAsText(const types::Type& type) { return type.Is(types::oid::kNumeric) && type.modifier < 0; }
 
-std::string ConvertedState(const KeyedPlan& plan, const std::string& type_of_numerics) {
+std::string ConvertedState(const KeyedPlan& plan, const std::string& type_of_numerics, const std::string& more_columns = "") {
   std::vector<std::string> columns;
   for (const analyzer::RelationColumn& column : plan.columns) {
     const std::string& name = column.name;
     columns.push_back(IsStoredAsText(column.type) ? "CAST(" + name + " AS " + type_of_numerics + ") AS " + name : name);
   }
-  return "SELECT " + CommaList(columns) + " FROM " + kStateName;
+  return "SELECT " + CommaList(columns) + more_columns + " FROM " + kStateName;
 }
 
 Result<tables::Field> FieldOfState(engine::Engine& engine, const std::string& name, const std::string& engine_type) {
@@ -85,7 +85,7 @@ Result<warehouse::Target> OpenStateTable(warehouse::Context& context, const std:
   return warehouse::Target{{"", "state of the view", 1, context.user, 0700, folder}, std::move(snapshot)};
 }
 
-Result<Relation> ReadState(ViewQueries& queries, const KeyedPlan& plan, const warehouse::Target& table) {
+Result<Relation> ReadState(ViewQueries& queries, const KeyedPlan& plan, const warehouse::Target& table, const std::string& stored) {
   const tables::Metadata& metadata = table.snapshot->metadata;
   TUSK_ASSIGN(const std::vector<tables::Field> fields, FieldsOfKeyedState(queries.context().engine, plan));
   const auto is_same = [](const tables::Field& a, const tables::Field& b) {
@@ -94,12 +94,21 @@ Result<Relation> ReadState(ViewQueries& queries, const KeyedPlan& plan, const wa
   if (!std::ranges::equal(fields, metadata.fields, is_same))
     return Refuse(sqlstate::kDatatypeMismatch, "the stored state of the view does not fit its query",
                   "Run REFRESH MATERIALIZED VIEW.");
-  Relation stored{.sql = ShownRows(metadata, queries.context().names.Mark({table.snapshot, table.relation.folder}))};
+  const std::string places = ", tusk_file, file_row_number";
+  Relation state{.sql = ShownRows(metadata, stored, places)};
   for (size_t i = 0; i < fields.size(); ++i) {
-    stored.columns.push_back({fields[i].name, warehouse::ColumnType(fields[i])});
-    if (!IsStoredAsText(plan.columns[i].type)) stored.columns.back().type.user = plan.columns[i].type.user;
+    state.columns.push_back({fields[i].name, warehouse::ColumnType(fields[i])});
+    if (!IsStoredAsText(plan.columns[i].type)) state.columns.back().type.user = plan.columns[i].type.user;
   }
-  return queries.Apply(ConvertedState(plan, "numeric"), kStateName, std::move(stored));
+  state.columns.push_back({"tusk_file", {types::oid::kText}});
+  state.columns.push_back({"file_row_number", {types::oid::kInt8}});
+  return queries.Apply(ConvertedState(plan, "numeric", places), kStateName, std::move(state));
+}
+
+Result<Relation> WithoutPlaces(ViewQueries& queries, const KeyedPlan& plan, Relation state) {
+  std::vector<std::string> names;
+  for (const analyzer::RelationColumn& column : plan.columns) names.push_back(column.name);
+  return queries.Apply("SELECT " + CommaList(names) + " FROM " + kStateName, kStateName, std::move(state));
 }
 
 Result<std::string> StoredState(ViewQueries& queries, const KeyedPlan& plan, Relation state, const warehouse::Target& table) {

@@ -22,8 +22,10 @@ std::string TopicRecordsFolder(const std::string& generation, size_t input);
 Status CreateGeneration(warehouse::Context& context, const ViewPlan& plan, const std::string& view_folder, int64_t generation);
 Result<warehouse::Target> OpenStateTable(warehouse::Context& context, const std::string& folder);
 
-// Returns the rows of the table of keyed state, and a query of the engine that stores `state` there.
-Result<Relation> ReadState(ViewQueries& queries, const KeyedPlan& plan, const warehouse::Target& table);
+// `stored` is a FROM item with rows of the table of keyed state. Their places, tusk_file and file_row_number, stay at the end.
+Result<Relation> ReadState(ViewQueries& queries, const KeyedPlan& plan, const warehouse::Target& table, const std::string& stored);
+Result<Relation> WithoutPlaces(ViewQueries& queries, const KeyedPlan& plan, Relation state);
+// Returns a query of the engine that stores `state` in the table of keyed state.
 Result<std::string> StoredState(ViewQueries& queries, const KeyedPlan& plan, Relation state, const warehouse::Target& table);
 
 Result<Relation> StateOfRows(ViewQueries& queries, const KeyedPlan& plan, Relation rows);

@@ -14,7 +14,7 @@
 
 namespace tusk::sql::views {
 
-inline constexpr int64_t kStatusRenewalMillis = 5'000, kStatusExpiryMillis = 20'000;
+inline constexpr int64_t kStatusRenewalMillis = 3'000, kStatusExpiryMillis = 10'000;
 
 struct ViewStatus {
   // The state is "starting", "running", "paused" or "failing".

@@ -22,7 +22,7 @@ class RowHider {
 
   // `rows` are in ascending order, and the file's vector hides none of them yet.
   Status Hide(tables::DataFile file, const std::vector<uint64_t>& rows) {
-    TUSK_ASSIGN(const tables::RowRanges before, HiddenBefore(file));
+    TUSK_ASSIGN(const tables::RowRanges before, ReadHiddenRows(files_, target_, file));
     const tables::RowRanges hidden = tables::WithRows(before, rows);
     const std::vector<tables::Field>& fields = target_.snapshot->metadata.fields;
     tables::FileStats stats = tables::ReadStats(file, fields);
@@ -41,19 +41,6 @@ class RowHider {
   }
 
  private:
-  Result<tables::RowRanges> HiddenBefore(const tables::DataFile& file) const {
-    if (file.deletion_vector.empty()) return tables::RowRanges();
-    TUSK_ASSIGN(const tables::DeletionVector vector, tables::ParseDeletionVector(file.deletion_vector));
-    return tables::ReadDeletedRows(
-        vector, [this](const std::string& path, uint64_t offset, uint64_t size) -> Result<std::string> {
-          TUSK_ASSIGN(const auto in, files_.Open(tables::AbsolutePath(target_.relation.folder, path)));
-          std::string bytes(size, '\0');
-          TUSK_ASSIGN(const size_t count, in->ReadAt(offset, std::as_writable_bytes(std::span(bytes))));
-          bytes.resize(count);
-          return bytes;
-        });
-  }
-
   Status Flush() {
     if (vectors_.empty()) return OkStatus();
     const tables::DeletionVectorFile full = std::exchange(vectors_, {});
@@ -86,6 +73,18 @@ Result<uint64_t> HiddenRowsOf(const tables::DataFile& file) {
   if (file.deletion_vector.empty()) return 0;
   TUSK_ASSIGN(const tables::DeletionVector vector, tables::ParseDeletionVector(file.deletion_vector));
   return vector.rows;
+}
+
+Result<tables::RowRanges> ReadHiddenRows(dfs::FileSystem& files, const Target& target, const tables::DataFile& file) {
+  if (file.deletion_vector.empty()) return tables::RowRanges();
+  TUSK_ASSIGN(const tables::DeletionVector vector, tables::ParseDeletionVector(file.deletion_vector));
+  return tables::ReadDeletedRows(vector, [&](const std::string& path, uint64_t offset, uint64_t size) -> Result<std::string> {
+    TUSK_ASSIGN(const auto in, files.Open(tables::AbsolutePath(target.relation.folder, path)));
+    std::string bytes(size, '\0');
+    TUSK_ASSIGN(const size_t count, in->ReadAt(offset, std::as_writable_bytes(std::span(bytes))));
+    bytes.resize(count);
+    return bytes;
+  });
 }
 
 Result<std::vector<tables::DataFile>> HideRows(Context& context, const Target& target, const std::vector<tables::DataFile>& files,

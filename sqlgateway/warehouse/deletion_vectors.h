@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "sqlgateway/tables/deletion_vector.h"
 #include "sqlgateway/warehouse/write_rows.h"
 
 namespace tusk::sql::warehouse {
@@ -17,6 +18,7 @@ std::string UrlOfFile(const Target& target, const tables::DataFile& file);
 
 // Returns the number of rows that the file's deletion vector hides.
 Result<uint64_t> HiddenRowsOf(const tables::DataFile& file);
+Result<tables::RowRanges> ReadHiddenRows(dfs::FileSystem& files, const Target& target, const tables::DataFile& file);
 
 // Returns the files with deletion vectors that also hide the old rows of `changed_rows`, a FROM item as in changed_rows.h.
 // The statistics of each file must have its number of rows.

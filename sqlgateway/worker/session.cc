@@ -226,6 +226,7 @@ Work Session::NewWork(const std::string& text, std::span<const engine::Parameter
     for (const std::string* part : {&table.schema, &table.name, &(*relation)->owner}) body.Text(*part);
     channel_.Send(link::kNeedsCompaction, body.view());
   };
+  work.announce_view = [this] { control_.Ask(link::kAskViews, ""); };
   work.stages = stages_;
   const std::optional<std::string> loose_types = SettingOf(state_, "tusk.loose_types");
   work.has_loose_types = loose_types == "on";

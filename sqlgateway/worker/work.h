@@ -40,6 +40,8 @@ struct Work : warehouse::Context {
   // For a step of several, see dialect::Steps: where its changes of rows wait for those of the others, and the engine's table for what it returns.
   PendingChanges* gathered = nullptr;
   const dialect::Step* step = nullptr;
+  // Tells the gateway that there is going to be a continuous view.
+  std::function<void()> announce_view{};
 };
 
 struct Outcome {

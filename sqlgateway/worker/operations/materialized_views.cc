@@ -62,6 +62,7 @@ Result<dialect::Query> StartGeneration(Work& work, const std::string& folder, vi
   if (is_new) TUSK_TRY(work.catalog.files().Mkdirs(folder));
   TUSK_TRY(views::CreateGeneration(work, plan, folder, options.generation));
   views::PutViewOptions(options, metadata);
+  if (work.announce_view) work.announce_view();
   return query;
 }
 
@@ -69,7 +70,7 @@ Status Refresh(Work& work, const dialect::RefreshMaterializedView& refresh) {
   const Status wrong_kind = Refuse(sqlstate::kNotSupported, "\"" + refresh.name.name + "\" is not a materialized view");
   TUSK_ASSIGN(const catalog::Relation relation, work.names.Get(refresh.name));
   if (!relation.is_table()) return wrong_kind;
-  TUSK_ASSIGN(const warehouse::Target target, OpenAsOwner(work, refresh.name));
+  TUSK_ASSIGN(warehouse::Target target, OpenAsOwner(work, refresh.name));
   tables::Metadata metadata = target.snapshot->metadata;
   std::optional<warehouse::MaterializedView> view = warehouse::MaterializedViewOf(metadata);
   if (!view) return wrong_kind;
@@ -88,6 +89,11 @@ Status Refresh(Work& work, const dialect::RefreshMaterializedView& refresh) {
     // The values are those that CREATE TABLE AS would store.
     TUSK_ASSIGN(const analyzer::Analyzed analyzed, warehouse::AnalyzeText(work, "CREATE TABLE refreshed AS " + view->text));
     TUSK_ASSIGN(written, WriteQueryResult(work, target, std::get<dialect::CreateTable>(analyzed.statement.body).source.value()));
+  }
+  if (continuous && work.transaction.Find(relation.folder) == nullptr) {
+    // The view's job has gone on committing. Its rows are replaced as well, or a busy view could never be refreshed.
+    TUSK_ASSIGN(tables::SnapshotPtr newest, work.catalog.Snapshot(relation.folder));
+    if (newest->metadata == target.snapshot->metadata) target.snapshot = std::move(newest);
   }
   std::vector<std::string> removed;
   for (const tables::DataFile& file : target.snapshot->files) removed.push_back(file.path);

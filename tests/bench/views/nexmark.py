@@ -1,14 +1,16 @@
 """Bids per second of processor time in continuous views, for queries in the manner of Nexmark.
 
-The bids are inserted in batches, and each batch is one micro-batch. The time is that of the process tusk_sqlviews, which reads
-the bids as Parquet and commits the view and its state. With --flink, the same queries run in Flink SQL with a parallelism of 1,
-over the same bids as CSV, into the sink `blackhole` and without checkpoints. The time of a run over no bids is subtracted.
+Both systems read the same bids as CSV. In Tusk they are files that appear in a directory, each of which is one micro-batch. The
+time is that of the process tusk_sqlviews, which also commits the view and its state. With --flink, the same queries run in Flink
+SQL with a parallelism of 1, into the sink `blackhole` and without checkpoints. Each follows a run that warms up the JVM, and the
+time of a job over no bids is subtracted.
 """
 
 import argparse
 import json
 import os
 import subprocess
+from contextlib import ExitStack
 from pathlib import Path
 
 from local_cluster import LocalCluster
@@ -27,24 +29,28 @@ QUERIES = {
     "q18": "SELECT auction, bidder, price FROM (SELECT *, row_number() OVER (PARTITION BY bidder, auction ORDER BY bid_time DESC) "
            "AS place FROM bids) AS ranked WHERE place <= 1",
 }
-# As in Nexmark, half of the bids go to a hot auction and three quarters come from a hot bidder. There are 200 bids a millisecond.
+# As in Nexmark, half of the bids go to a hot auction and three quarters come from a hot bidder. There are 10 bids a millisecond.
 BIDS = """SELECT CASE WHEN r % 2 = 0 THEN n / 1500 * 100 ELSE n / 15 + r / 8 % 100 END AS auction,
   CASE WHEN r / 2 % 4 > 0 THEN n / 5000 * 100 ELSE n / 50 + r / 800 % 1000 END AS bidder, 100 + r % 10000000 AS price,
-  timestamp '2026-01-01' + n / 200 * interval '1 millisecond' AS bid_time
+  timestamp '2026-01-01' + n / 10 * interval '1 millisecond' AS bid_time
   FROM (SELECT n, n * 48271 % 2147483647 * 48271 % 2147483647 AS r FROM generate_series({}::bigint, {}) AS n) AS numbers"""
+# It prints the process id of its JVM, and then runs the file and the query of each line of its input.
 FLINK_PROGRAM = """
 import sys
-from pyflink.table import EnvironmentSettings, TableEnvironment
-tables = TableEnvironment.create(EnvironmentSettings.in_streaming_mode())
-tables.get_config().set("parallelism.default", "1")
-tables.get_config().set("pipeline.object-reuse", "true")
-tables.execute_sql("CREATE TABLE bids (auction BIGINT, bidder BIGINT, price BIGINT, bid_time TIMESTAMP(3), WATERMARK FOR bid_time AS "
-                   f"bid_time - INTERVAL '4' SECOND) WITH ('connector' = 'filesystem', 'format' = 'csv', 'path' = '{sys.argv[1]}')")
-tables.execute_sql(f"CREATE TABLE results WITH ('connector' = 'blackhole') AS {sys.argv[2]}").wait()
 from pyflink.java_gateway import get_gateway
-print(get_gateway().jvm.java.lang.management.ManagementFactory.getRuntimeMXBean().getName().split("@")[0], flush=True)
-sys.stdin.read()
+from pyflink.table import EnvironmentSettings, TableEnvironment
+print("pid", get_gateway().jvm.java.lang.management.ManagementFactory.getRuntimeMXBean().getName().split("@")[0], flush=True)
+for line in sys.stdin:
+    path, query = line.split(" ", 1)
+    tables = TableEnvironment.create(EnvironmentSettings.in_streaming_mode())
+    tables.get_config().set("parallelism.default", "1")
+    tables.get_config().set("pipeline.object-reuse", "true")
+    tables.execute_sql("CREATE TABLE bids (auction BIGINT, bidder BIGINT, price BIGINT, bid_time TIMESTAMP(3), WATERMARK FOR bid_time "
+                       f"AS bid_time - INTERVAL '4' SECOND) WITH ('connector' = 'filesystem', 'format' = 'csv', 'path' = '{path}')")
+    tables.execute_sql(f"CREATE TABLE results WITH ('connector' = 'blackhole') AS {query}").wait()
+    print("done", flush=True)
 """
+WARM_UP_BIDS = 100_000
 
 
 def processor_seconds(pid: int) -> float:
@@ -57,31 +63,54 @@ def view_process(cluster: LocalCluster) -> int:
     return next(int(child) for child in children if Path(f"/proc/{child}/comm").read_text() == "tusk_sqlviews\n")
 
 
-def tusk_seconds(cluster: LocalCluster, query: str, bids: int, batch: int) -> float:
+def tusk_seconds(cluster: LocalCluster, query: str, files: int) -> float:
     def batches() -> int:
-        return int(cluster.sql("root", "SELECT batches FROM pg_continuous_views"))
+        state, error, count = cluster.sql("root", "SELECT state, error, batches FROM pg_continuous_views").split("|")
+        assert state != "failing", error
+        return int(count)
 
     watermark = ", watermark = '4 seconds'" if "DESCRIPTOR" in query else ""
-    cluster.sql("root", f"CREATE TABLE bids WITH (autovacuum_enabled = false) AS {BIDS.format(1, 0)}",
+    cluster.sql("root", "CREATE TABLE bids (auction bigint, bidder bigint, price bigint, bid_time timestamp) "
+                        "WITH (format = csv, header = false, location = 'dfs:///bids')",
                 f"CREATE MATERIALIZED VIEW results WITH (refresh = 'continuous'{watermark}) AS {query}")
     wait_until(lambda: batches() == 1, "the view to start")
     pid = view_process(cluster)
     before = processor_seconds(pid)
-    for number, first in enumerate(range(0, bids, batch)):
-        cluster.sql("root", "INSERT INTO bids " + BIDS.format(first, min(first + batch, bids) - 1))
+    for number in range(files):
+        cluster.tusk("dfs", "-mv", f"/waiting/{number}.csv", "/bids")
         wait_until(lambda number=number: batches() == number + 2, "the micro-batch", 600)
     seconds = processor_seconds(pid) - before
-    if not watermark:
-        assert cluster.sql("root", "SELECT count(*) FROM results") == cluster.sql("root", f"SELECT count(*) FROM ({query}) AS q")
+    closed = " WHERE window_end <= (SELECT max(bid_time) FROM bids) - interval '4 seconds'" if watermark else ""
+    assert cluster.sql("root", "SELECT count(*) FROM results") == cluster.sql("root", f"SELECT count(*) FROM ({query}) AS q{closed}")
     assert cluster.sql("root", "SELECT recomputations FROM pg_continuous_views") == "1"
     cluster.sql("root", "DROP TABLE bids CASCADE")
+    cluster.tusk("dfs", "-mv", "/bids/*", "/waiting")
     return seconds
 
 
-def flink_seconds(python: Path, csv: Path, query: str) -> float:
-    with subprocess.Popen([python, "-c", FLINK_PROGRAM, csv, query], stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True) as flink:
-        assert flink.stdout is not None
-        return processor_seconds(int(next(line for line in flink.stdout if line.strip().isdigit())))
+class Flink(subprocess.Popen[str]):
+    def __init__(self, python: Path, csv: Path) -> None:
+        super().__init__([python, "-c", FLINK_PROGRAM], stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True)
+        self.jvm = int(self.line_with("pid").split()[1])
+        self.csv, self.warm_up, empty = csv, csv.with_name("warm_up.csv"), csv.with_name("empty.csv")
+        with csv.open() as lines:
+            self.warm_up.write_text("".join(line for _, line in zip(range(WARM_UP_BIDS), lines, strict=False)))
+        empty.touch()
+        self.overhead = min(self.job_seconds(empty, QUERIES["q17"]) for _ in range(2))
+
+    def line_with(self, word: str) -> str:
+        assert self.stdout is not None
+        return next(line for line in self.stdout if line.startswith(word))
+
+    def job_seconds(self, csv: Path, query: str) -> float:
+        before = processor_seconds(self.jvm)
+        print(csv, query, file=self.stdin, flush=True)
+        self.line_with("done")
+        return processor_seconds(self.jvm) - before
+
+    def seconds(self, query: str) -> float:
+        self.job_seconds(self.warm_up, query)
+        return max(self.job_seconds(self.csv, query) - self.overhead, 0.01)
 
 
 def main() -> None:
@@ -89,21 +118,24 @@ def main() -> None:
     parser.add_argument("queries", nargs="*", default=list(QUERIES))
     parser.add_argument("--bin", type=Path, default=Path("build/release/bin"))
     parser.add_argument("--subnet", default="127.0.189")
-    parser.add_argument("--bids", type=int, default=10_000_000)
-    parser.add_argument("--batch", type=int, default=1_000_000)
+    parser.add_argument("--bids", type=int, default=2_000_000)
+    parser.add_argument("--batch", type=int, default=500_000)
     parser.add_argument("--flink", type=Path, metavar="PYTHON", help="a Python that has the package apache-flink")
     options = parser.parse_args()
-    with LocalCluster(nodes=1, subnet=options.subnet, binaries=options.bin) as cluster:
-        csv, empty = cluster.scratch / "bids.csv", cluster.scratch / "empty.csv"
-        if options.flink:
-            empty.touch()
-            csv.write_text(cluster.sql("root", f"COPY ({BIDS.format(0, options.bids - 1)}) TO STDOUT (FORMAT csv)") + "\n")
+    with LocalCluster(nodes=1, subnet=options.subnet, binaries=options.bin) as cluster, ExitStack() as stack:
+        csv, firsts = cluster.scratch / "bids.csv", range(0, options.bids, options.batch)
+        cluster.tusk("dfs", "-mkdir", "/bids", "/waiting")
+        with csv.open("w") as all_bids:
+            for number, first in enumerate(firsts):
+                bids = BIDS.format(first, min(first + options.batch, options.bids) - 1)
+                text = cluster.sql("root", f"COPY ({bids}) TO STDOUT (FORMAT csv)") + "\n"
+                all_bids.write(text)
+                cluster.tusk("dfs", "-put", "-", f"/waiting/{number}.csv", stdin=text)
+        flink = stack.enter_context(Flink(options.flink, csv)) if options.flink else None
         for name in options.queries:
-            query = QUERIES[name]
-            figures = {"tusk_bids_per_core_second": round(options.bids / tusk_seconds(cluster, query, options.bids, options.batch))}
-            if options.flink:
-                seconds = flink_seconds(options.flink, csv, query) - flink_seconds(options.flink, empty, query)
-                figures["flink_bids_per_core_second"] = round(options.bids / seconds)
+            figures = {"tusk_bids_per_core_second": round(options.bids / tusk_seconds(cluster, QUERIES[name], len(firsts)))}
+            if flink:
+                figures["flink_bids_per_core_second"] = round(options.bids / flink.seconds(QUERIES[name]))
             print(json.dumps({"query": name} | figures), flush=True)
 
 

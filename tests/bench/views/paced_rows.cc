@@ -12,7 +12,8 @@ namespace tusk::sql {
 namespace {
 
 constexpr std::chrono::milliseconds kTick{10};
-constexpr int64_t kDevices = 1000;
+// This prime scatters consecutive rows over the devices.
+constexpr int64_t kStride = 15'485'863;
 
 struct Reading {
   int32_t device = 0;
@@ -23,7 +24,7 @@ struct Reading {
   }
 };
 
-Status SendRows(int64_t ticks, int64_t rows_per_tick) {
+Status SendRows(int64_t ticks, int64_t rows_per_tick, int64_t devices) {
   TUSK_ASSIGN(const IngestOptions options, IngestOptions::FromEnvironment());
   TUSK_ASSIGN(const IngestClient client, IngestClient::Connect(options));
   TUSK_ASSIGN(const WriteStream stream, client.CreateStream("readings", WriteStream::Type::kCommitted));
@@ -34,7 +35,7 @@ Status SendRows(int64_t ticks, int64_t rows_per_tick) {
   for (int64_t tick = 0; tick < ticks; ++tick) {
     std::this_thread::sleep_until(begin + tick * kTick);
     for (int64_t row = tick * rows_per_tick; row < (tick + 1) * rows_per_tick; ++row)
-      TUSK_TRY(writer.Add({static_cast<int32_t>(row % kDevices), row}));
+      TUSK_TRY(writer.Add({static_cast<int32_t>(row * kStride % devices), row}));
     // A writer that has fallen behind sends all rows that are due in one request.
     if (std::chrono::steady_clock::now() < begin + (tick + 1) * kTick) TUSK_TRY(writer.Flush());
   }
@@ -45,8 +46,8 @@ Status SendRows(int64_t ticks, int64_t rows_per_tick) {
 }  // namespace tusk::sql
 
 int main(int argc, char** argv) {
-  const tusk::Status status = argc != 3 ? tusk::InvalidArgument("usage: paced_rows TICKS ROWS_PER_TICK")
-                                        : tusk::sql::SendRows(std::atoll(argv[1]), std::atoll(argv[2]));
+  const tusk::Status status = argc != 4 ? tusk::InvalidArgument("usage: paced_rows TICKS ROWS_PER_TICK DEVICES")
+                                        : tusk::sql::SendRows(std::atoll(argv[1]), std::atoll(argv[2]), std::atoll(argv[3]));
   if (!status.ok()) std::fprintf(stderr, "paced_rows: %s\n", status.message().c_str());
   return status.ok() ? 0 : 1;
 }

@@ -20,7 +20,7 @@ from servers import USER
 
 HERE = Path(__file__).resolve().parent
 MODULES = ("python_library", "appends", "flushes", "commits", "streams", "connections", "conversions", "nested_values", "arrow_rows", "row_errors", "bad_input",
-           "schema_changes", "readers", "limits", "dead_letters", "users", "restarts", "pages", "secure_cluster")
+           "upserts", "schema_changes", "readers", "limits", "dead_letters", "users", "restarts", "pages", "secure_cluster")
 PROGRAMS = {"node": ["node", HERE / "../node/samples.js"], "java": ["java", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Dslf4j.internal.verbosity=ERROR", "Samples"]}
 SETTINGS = {"dfs.heartbeat_interval": "200ms"}  # a NameNode that was killed is soon back
 

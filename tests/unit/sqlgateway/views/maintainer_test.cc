@@ -12,10 +12,11 @@
 namespace tusk::sql::views {
 namespace {
 
-class MaintainerTest : public ::testing::Test {
+// The parameter tells whether every file gets an index as soon as it is searched.
+class MaintainerTest : public ::testing::TestWithParam<bool> {
  protected:
   void SetUp() override {
-    tables_.Do("CREATE TABLE sales (shop int, amount int, at timestamp); CREATE TABLE shops (shop int, region text)");
+    tables_.Do("CREATE TABLE sales (shop int, amount int, at timestamp) WITH (delta.enableDeletionVectors = true); CREATE TABLE shops (shop int, region text)");
   }
 
   void Create(const std::string& query, const std::string& options = "") {
@@ -25,7 +26,7 @@ class MaintainerTest : public ::testing::Test {
   }
 
   void Reopen() {
-    auto opened = Maintainer::Open(job_.warehouse(), {"public", "v"});
+    auto opened = Maintainer::Open(job_.warehouse(), {"public", "v"}, GetParam() ? IndexPolicy{0, 0, 0} : IndexPolicy());
     ASSERT_TRUE(opened.ok()) << ToPlainStatus(opened.status());
     maintainer_ = std::move(opened).value();
   }
@@ -55,34 +56,73 @@ class MaintainerTest : public ::testing::Test {
   std::unique_ptr<Maintainer> maintainer_;
 };
 
-TEST_F(MaintainerTest, KeepsDuplicateRowsOfAFilter) {
+INSTANTIATE_TEST_SUITE_P(ScansAndIndexes, MaintainerTest, ::testing::Bool());
+
+TEST_P(MaintainerTest, KeepsDuplicateRowsOfAFilter) {
   Create("SELECT shop FROM sales WHERE amount > 1");
   EXPECT_EQ(After(Sale(1, 1) + Sale(1, 2) + Sale(1, 3)), (Lines{"1", "1"}));
   EXPECT_EQ(After("DELETE FROM sales WHERE amount = 3"), Lines{"1"});
   EXPECT_EQ(maintainer_->position().recomputations, 1);
 }
 
-TEST_F(MaintainerTest, SubtractsRemovedRowsAndDropsEmptyGroups) {
+TEST_P(MaintainerTest, SubtractsRemovedRowsAndDropsEmptyGroups) {
   Create("SELECT s.shop / 10 AS tens, count(*), sum(amount) FROM sales AS s GROUP BY shop / 10");
   EXPECT_EQ(After(Sale(11, 5) + Sale(12, 7) + Sale(20, 1)), (Lines{"1|2|12", "2|1|1"}));
   EXPECT_EQ(After("UPDATE sales SET amount = NULL WHERE shop < 20; DELETE FROM sales WHERE shop = 20"), Lines{"1|2|NULL"});
   EXPECT_EQ(maintainer_->position().recomputations, 1);
 }
 
-TEST_F(MaintainerTest, FindsTheNextMaximumAfterADelete) {
+TEST_P(MaintainerTest, FindsTheNextMaximumAfterADelete) {
   Create("SELECT max(amount), count(*) FROM sales");
   EXPECT_EQ(After(""), Lines{"NULL|0"});
   EXPECT_EQ(After(Sale(1, 5) + Sale(1, 9)), Lines{"9|2"});
   EXPECT_EQ(After("DELETE FROM sales WHERE amount = 9"), Lines{"5|1"});
 }
 
-TEST_F(MaintainerTest, JoinsRowsThatArriveOnBothSidesOnce) {
+TEST_P(MaintainerTest, JoinsRowsThatArriveOnBothSidesOnce) {
   Create("SELECT region, amount FROM sales JOIN shops USING (shop)");
   EXPECT_EQ(After(Sale(1, 5) + Sale(2, 6) + "INSERT INTO shops VALUES (1, 'north')"), Lines{"north|5"});
   EXPECT_EQ(After("UPDATE shops SET shop = 2"), Lines{"north|6"});
 }
 
-TEST_F(MaintainerTest, KeepsTheLatestRowOfEachKey) {
+TEST_P(MaintainerTest, FollowsTheNullableSidesOfOuterJoinsWithoutRecomputing) {
+  tables_.Do("CREATE TABLE regions (name varchar(9), boss text)");
+  Create("SELECT amount, boss FROM regions RIGHT JOIN (sales AS s LEFT JOIN shops USING (shop)) ON region = regions.name");
+  EXPECT_EQ(After(Sale(1, 5) + Sale(2, 6)), (Lines{"5|NULL", "6|NULL"}));
+  EXPECT_EQ(After("INSERT INTO shops VALUES (1, 'north'); INSERT INTO regions VALUES ('north', 'ann')"), (Lines{"5|ann", "6|NULL"}));
+  EXPECT_EQ(After("INSERT INTO regions VALUES ('north', 'bob')"), (Lines{"5|ann", "5|bob", "6|NULL"}));
+  EXPECT_EQ(After("UPDATE shops SET shop = 2"), (Lines{"5|NULL", "6|ann", "6|bob"}));
+  EXPECT_EQ(After("DELETE FROM regions"), (Lines{"5|NULL", "6|NULL"}));
+  EXPECT_EQ(maintainer_->position().recomputations, 1);
+}
+
+TEST_P(MaintainerTest, RecomputesAnOuterJoinThatHasNoEquality) {
+  Create("SELECT amount, region FROM sales LEFT JOIN shops ON shops.shop < sales.shop");
+  EXPECT_EQ(After(Sale(1, 5) + Sale(2, 6)), (Lines{"5|NULL", "6|NULL"}));
+  EXPECT_EQ(After("INSERT INTO shops VALUES (1, 'north')"), (Lines{"5|NULL", "6|north"}));
+  EXPECT_EQ(maintainer_->position().recomputations, 2);
+}
+
+// The rows of one key span several chunks of an index, and most keys are in none of the searches.
+TEST_P(MaintainerTest, FindsKeysInFilesOfManyChunks) {
+  tables_.Do("INSERT INTO sales SELECT CASE WHEN n <= 5000 THEN 0 ELSE n END, n, NULL FROM generate_series(1, 12000) AS n");
+  Create("SELECT shop, count(*) AS n, max(amount) AS top FROM sales GROUP BY shop");
+  const std::string totals = "count(*), sum(n), sum(top)";
+  EXPECT_EQ(After("", totals), Lines{"7001|12000|59508500"});
+  EXPECT_EQ(After("DELETE FROM sales WHERE amount IN (5000, 12000)", totals), Lines{"7000|11998|59496499"});
+  EXPECT_EQ(After("INSERT INTO sales SELECT n, 0, NULL FROM generate_series(9001, 12000) AS n", totals), Lines{"7001|14998|59496499"});
+  EXPECT_EQ(maintainer_->position().recomputations, 1);
+  EXPECT_EQ(maintainer_->lookup().indexed_searches() > 0, GetParam());
+}
+
+TEST_P(MaintainerTest, GroupsByKeysThatHaveNoIndex) {
+  Create("SELECT ARRAY[shop] AS shops, amount / 4.0 AS part, count(*), bool_or(at IS NULL) FROM sales GROUP BY 1, 2");
+  EXPECT_EQ(After(Sale(1, 1) + Sale(1, 2) + Sale(2, 2), "count, bool_or"), (Lines{"1|f", "1|f", "1|f"}));
+  EXPECT_EQ(After("INSERT INTO sales VALUES (1, 2, NULL)", "count, bool_or"), (Lines{"1|f", "1|f", "2|t"}));
+  EXPECT_EQ(After("DELETE FROM sales WHERE at IS NULL OR shop = 2", "count, bool_or"), (Lines{"1|f", "1|f"}));
+}
+
+TEST_P(MaintainerTest, KeepsTheLatestRowOfEachKey) {
   Create(
       "SELECT shop, amount FROM (SELECT *, row_number() OVER (PARTITION BY shop ORDER BY at DESC) AS n FROM sales) t WHERE n = "
       "1");
@@ -91,7 +131,7 @@ TEST_F(MaintainerTest, KeepsTheLatestRowOfEachKey) {
   EXPECT_EQ(After(Sale(1, 7, 30)), Lines{"1|7"});
 }
 
-TEST_F(MaintainerTest, MergesAndSplitsSessions) {
+TEST_P(MaintainerTest, MergesAndSplitsSessions) {
   Create(
       "SELECT count(*) FROM TABLE(SESSION(TABLE sales PARTITION BY shop, DESCRIPTOR(at), INTERVAL '10' SECOND)) "
       "GROUP BY shop, window_start, window_end");
@@ -100,7 +140,7 @@ TEST_F(MaintainerTest, MergesAndSplitsSessions) {
   EXPECT_EQ(After("DELETE FROM sales WHERE amount = 2"), (Lines{"1", "1"}));
 }
 
-TEST_F(MaintainerTest, ShowsAWindowWhenTheWatermarkClosesItAndCorrectsItForLateRows) {
+TEST_P(MaintainerTest, ShowsAWindowWhenTheWatermarkClosesItAndCorrectsItForLateRows) {
   Create(
       "SELECT window_end, sum(amount) AS total FROM TABLE(TUMBLE(TABLE sales, DESCRIPTOR(at), INTERVAL '20' SECOND)) "
       "GROUP BY window_start, window_end",
@@ -111,7 +151,7 @@ TEST_F(MaintainerTest, ShowsAWindowWhenTheWatermarkClosesItAndCorrectsItForLateR
   EXPECT_EQ(maintainer_->position().late_rows, 1);
 }
 
-TEST_F(MaintainerTest, ContinuesWhereAnotherHasCommittedAndEndsThatOne) {
+TEST_P(MaintainerTest, ContinuesWhereAnotherHasCommittedAndEndsThatOne) {
   Create("SELECT sum(amount) FROM sales");
   EXPECT_EQ(After(Sale(1, 5)), Lines{"5"});
   const std::unique_ptr<Maintainer> earlier = std::move(maintainer_);
@@ -121,7 +161,7 @@ TEST_F(MaintainerTest, ContinuesWhereAnotherHasCommittedAndEndsThatOne) {
   EXPECT_EQ(maintainer_->position().recomputations, 1);
 }
 
-TEST_F(MaintainerTest, RefusesQueriesThatItCannotMaintainWithTheReason) {
+TEST_P(MaintainerTest, RefusesQueriesThatItCannotMaintainWithTheReason) {
   using ::testing::HasSubstr;
   EXPECT_THAT(RefusalOf("SELECT * FROM sales LIMIT 3"), HasSubstr("LIMIT"));
   EXPECT_THAT(RefusalOf("SELECT * FROM sales WHERE at > now()"), HasSubstr("clock"));

@@ -1,0 +1,52 @@
+// Applies the `rows` of a plan to the inputs of one micro-batch. Of a large input, it reads only the rows that can have a partner.
+//
+// Errors: SQL errors. Thread: that of the ViewQueries.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "sqlgateway/views/row_lookup.h"
+#include "sqlgateway/views/view_input.h"
+
+namespace tusk::sql::views {
+
+struct Difference {
+  std::optional<Relation> added{}, removed{};
+};
+
+class JoinedRows {
+ public:
+  JoinedRows(ViewQueries& queries, RowLookup& lookup, const ViewPlan& plan, std::vector<InputRows> inputs)
+      : queries_(queries), lookup_(lookup), plan_(plan), inputs_(std::move(inputs)) {}
+
+  const InputRows& InputOf(size_t occurrence) const { return inputs_[plan_.occurrences[occurrence]]; }
+  void BindOccurrence(size_t occurrence, const std::string& rows);
+
+  Result<Relation> All();
+  // Returns at least the rows that have these keys of the state. `keys` is a FROM item with a column for each of them.
+  Result<Relation> OfKeys(const std::string& keys);
+  Result<Difference> Change();
+
+ private:
+  // For each occurrence, the version of its input, and the part of it that is needed. An empty text stands for all of it.
+  struct Term {
+    std::vector<const InputVersion*> versions{};
+    std::vector<std::string> parts{};
+  };
+
+  // The occurrences before `changed` have their new rows, and the others their old ones.
+  Term TermAt(size_t changed) const;
+  Result<std::string> RowsWithKeys(const InputVersion& version, const std::vector<LookupKey>& keys, const std::string& from);
+  Status NarrowPartners(Term* term);
+  Status AddTerm(Term term, std::optional<Relation>* sum);
+  Status AddTermsOfNullableSide(size_t changed, Difference* sum);
+
+  ViewQueries& queries_;
+  RowLookup& lookup_;
+  const ViewPlan& plan_;
+  const std::vector<InputRows> inputs_;
+};
+
+}  // namespace tusk::sql::views

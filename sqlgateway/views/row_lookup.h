@@ -1,0 +1,90 @@
+// Finds the rows of a table that have given keys, in a time that depends on the number of keys rather than on the table's size.
+//
+// Data files never change, so a large file that is searched again and again gets a local index, which is valid for as long as the
+// file belongs to the table. Other files are scanned. An index is only a cache, and is built again after a restart.
+// Errors: SQL errors. Thread: that of the ViewQueries. Owner: it must not outlive their engine.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "sqlgateway/engine/row_index.h"
+#include "sqlgateway/views/view_queries.h"
+
+namespace tusk::sql::views {
+
+// Two expressions of the engine with the same type: one on the table's columns, and one on those of the probes.
+struct LookupKey {
+  std::string value{}, probe{};
+  bool is_nested = false;
+};
+
+// Returns nothing unless the engine's equality of the two columns is that of SQL.
+std::optional<LookupKey> LookupKeyOf(const analyzer::RelationColumn& column, const analyzer::RelationColumn& probe);
+
+// The keys of the rows that are wanted. NULL matches NULL.
+struct Probes {
+  std::vector<LookupKey> keys{};
+  // A FROM item of the engine with the columns p0, p1 ..., one for each key.
+  std::string values{};
+  uint64_t count = 0;
+  std::vector<bool> has_nulls{};
+
+  // Returns the condition by which rows with the alias `a` are joined with `values`, which have the alias `b`.
+  std::string Condition() const;
+  // Returns a FROM item with those of the rows that match.
+  std::string Filter(const std::string& rows) const;
+};
+// `from` is a FROM item that is cheap to read. `more_columns`, which begins with a comma, is added to the values.
+Result<Probes> ProbesOf(ViewQueries& queries, std::vector<LookupKey> keys, const std::string& from,
+                        const std::string& more_columns = "");
+
+struct IndexPolicy {
+  uint64_t min_rows = 50'000;
+  // For more probes than this allows, a scan is faster than the index.
+  uint64_t min_rows_per_probe = 32;
+  // Building an index costs about as much as this many scans, so a rare search never pays for one.
+  int scans_before_indexing = 8;
+};
+
+class RowLookup {
+ public:
+  explicit RowLookup(IndexPolicy policy) : policy_(policy) {}
+
+  bool HasLargeFile(const tables::Snapshot& table) const;
+  // Returns a FROM item as warehouse::StoredRows does, which has at least the matching rows of these files of the table.
+  Result<std::string> Candidates(ViewQueries& queries, const warehouse::Target& table, const std::vector<tables::DataFile>& files,
+                                 const Probes& probes);
+  // Returns such an item with exactly the matching rows of the table.
+  Result<std::string> Find(ViewQueries& queries, const warehouse::Target& table, const Probes& probes);
+
+  // The number of searches of a file that an index has answered.
+  uint64_t indexed_searches() const { return indexed_searches_; }
+
+ private:
+  struct SearchedFile {
+    // The newest version of the table in which the file was searched.
+    int64_t version = 0;
+    int scans = 0;
+    uint64_t number = 0;
+    std::unique_ptr<engine::RowIndex> index{};
+  };
+  // The outer key is a file's path, and the inner one the expression of its hash.
+  using SearchedFiles = std::map<std::string, std::map<std::string, SearchedFile>>;
+
+  // Returns null if the file is to be scanned.
+  Result<const SearchedFile*> IndexOf(ViewQueries& queries, const warehouse::Target& table, const tables::DataFile& file,
+                                      const Probes& probes);
+  void ForgetRemovedFiles(const warehouse::Target& table);
+
+  const IndexPolicy policy_;
+  // By the folder of the table.
+  std::map<std::string, SearchedFiles> tables_;
+  uint64_t indexes_built_ = 0, indexed_searches_ = 0;
+};
+
+}  // namespace tusk::sql::views
