@@ -368,7 +368,8 @@ Result<std::unique_ptr<Gateway>> Gateway::Start(const config::Config& config, co
   std::unique_ptr<Gateway> gateway(new Gateway(std::make_unique<Impl>(config, program)));
   if (!view_program.empty() && config.Get(kContinuousViews)) {
     TUSK_ASSIGN(dfs::ClientOptions client, dfs::ClientOptions::FromConfig(config));
-    gateway->impl_->views.emplace(ViewProcess::Options{view_program, WorkerOptions(config, program).environment, std::move(client), config.Get(kWarehouse)});
+    gateway->impl_->views.emplace(ViewProcess::Options{view_program, WorkerOptions(config, program).environment,
+                                                       std::move(client), config.Get(kWarehouse)});
   }
   TUSK_TRY(gateway->impl_->Open());
   if (gateway->impl_->views) gateway->impl_->views->Start();

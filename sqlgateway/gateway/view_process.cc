@@ -64,7 +64,8 @@ bool ViewProcess::WaitForViews() {
     const Result<bool> found = HasViews();
     if (found.ok() && *found) return true;
     std::unique_lock lock(mutex_);
-    signal_.wait_for(lock, found.ok() ? kViewSearchInterval : kViewSearchTimeout, [this] { return is_stopping_ || is_demanded_; });
+    signal_.wait_for(lock, found.ok() ? kViewSearchInterval : kViewSearchTimeout,
+                     [this] { return is_stopping_ || is_demanded_; });
     if (std::exchange(is_demanded_, false)) return !is_stopping_;
   }
   return false;

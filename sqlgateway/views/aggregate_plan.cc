@@ -139,7 +139,9 @@ class AggregatePlanner {
     return PartialColumn(index);
   }
 
-  std::string AddCount(const std::string& value) { return AddPartial({"count", AddValue(value), "sum", "bigint", Removal::kSubtracts}); }
+  std::string AddCount(const std::string& value) {
+    return AddPartial({"count", AddValue(value), "sum", "bigint", Removal::kSubtracts});
+  }
 
   // Returns the expression that computes the aggregate from the state.
   Result<std::string> AddAggregate(const Node& node) {
@@ -174,7 +176,8 @@ class AggregatePlanner {
     const std::string summand = type.Is(types::oid::kFloat4) ? "CAST(" + value + " AS double precision)" : value;
     TUSK_ASSIGN(const types::Type sum_type, TypeOfExpression("sum(" + summand + ")"));
     TUSK_ASSIGN(const types::Type result_type, TypeOfExpression(TextOf(node)));
-    const std::string sum = AddPartial({"sum", AddValue(summand), "sum", types::DisplayName(sum_type), is_exact ? Removal::kSubtracts : Removal::kStale});
+    const std::string sum = AddPartial(
+        {"sum", AddValue(summand), "sum", types::DisplayName(sum_type), is_exact ? Removal::kSubtracts : Removal::kStale});
     const std::string count = AddCount(summand);
     return "CASE WHEN " + count + " > 0 THEN CAST(" + sum + " AS " + types::DisplayName(result_type) + ")" +
            (name == "avg" ? " / " + count : "") + " END";

@@ -130,7 +130,8 @@ class JoinKeyFinder {
       if (call == nullptr) return scope;
       const Result<dialect::WindowCall> window = dialect::ReadWindowCall(*call);
       if (!window.ok()) return scope;
-      scope = window->query.empty() ? OfOccurrence(window->table.name) : OfSelect(*call->args[0]->sub_link->subselect->select_stmt);
+      scope =
+          window->query.empty() ? OfOccurrence(window->table.name) : OfSelect(*call->args[0]->sub_link->subselect->select_stmt);
       // The function's own columns take the place of any that have their names.
       std::erase_if(scope.columns, [](const ScopeColumn& column) { return column.name.starts_with("window_"); });
       scope.in_place = 0;
@@ -151,7 +152,8 @@ class JoinKeyFinder {
       // The merged column has the common type of the two, so its values are those of a side only if their types are alike.
       const bool are_alike = a && b && LookupKeyOf(a->column, b->column);
       for (JoinScope* side : {&left, &right}) {
-        for (ScopeColumn& column : side->columns) column.needs_qualifier |= column.name == name && (side == &second || !are_alike);
+        for (ScopeColumn& column : side->columns)
+          column.needs_qualifier |= column.name == name && (side == &second || !are_alike);
       }
     }
     left.Append(right);

@@ -24,7 +24,8 @@ void JoinedRows::BindOccurrence(size_t occurrence, const std::string& rows) {
 
 JoinedRows::Term JoinedRows::TermAt(size_t changed) const {
   Term term{.parts = std::vector<std::string>(plan_.occurrences.size())};
-  for (size_t i = 0; i < plan_.occurrences.size(); ++i) term.versions.push_back(i < changed ? &InputOf(i).after : &InputOf(i).before);
+  for (size_t i = 0; i < plan_.occurrences.size(); ++i)
+    term.versions.push_back(i < changed ? &InputOf(i).after : &InputOf(i).before);
   return term;
 }
 
@@ -109,7 +110,8 @@ Status JoinedRows::NarrowPartners(Term* term) {
   for (size_t i = 0; i < plan_.joins.size() && has_large_input();) {
     const PlannedJoin& join = plan_.joins[i++];
     if (join.is_to_preserved || term->parts[join.from].empty() || !term->parts[join.to].empty()) continue;
-    TUSK_ASSIGN(term->parts[join.to], RowsWithKeys(*term->versions[join.to], join.keys, WithoutNullKeys(term->parts[join.from], join)));
+    TUSK_ASSIGN(term->parts[join.to],
+                RowsWithKeys(*term->versions[join.to], join.keys, WithoutNullKeys(term->parts[join.from], join)));
     i = 0;
   }
   return OkStatus();
@@ -117,7 +119,8 @@ Status JoinedRows::NarrowPartners(Term* term) {
 
 Status JoinedRows::AddTerm(Term term, std::optional<Relation>* sum) {
   TUSK_TRY(NarrowPartners(&term));
-  for (size_t i = 0; i < term.parts.size(); ++i) BindOccurrence(i, term.parts[i].empty() ? term.versions[i]->rows : term.parts[i]);
+  for (size_t i = 0; i < term.parts.size(); ++i)
+    BindOccurrence(i, term.parts[i].empty() ? term.versions[i]->rows : term.parts[i]);
   TUSK_ASSIGN(Relation rows, queries_.Analyze(plan_.rows));
   // The terms have the same text, and therefore the same columns.
   if (*sum) rows.sql = UnionOf((*sum)->sql, rows.sql);

@@ -35,7 +35,10 @@ class ViewSupervisor {
   // `gateway` names this process in the status of its views, also after a restart. `last_end` tells how the process
   // before it has ended, if that was unexpected.
   ViewSupervisor(dfs::ClientOptions client, std::string warehouse, std::string gateway, std::string last_end)
-      : client_(std::move(client)), warehouse_(std::move(warehouse)), gateway_(std::move(gateway)), last_end_(std::move(last_end)) {}
+      : client_(std::move(client)),
+        warehouse_(std::move(warehouse)),
+        gateway_(std::move(gateway)),
+        last_end_(std::move(last_end)) {}
 
   bool has_views() const { return !views_.empty() || !stopping_.empty(); }
 
@@ -130,7 +133,8 @@ Status MaintainViews() {
   std::array<char, 256> host{};
   ::gethostname(host.data(), host.size() - 1);
   const char* const last_end = std::getenv(link::kLastViewProcessEnd);
-  ViewSupervisor supervisor(client, config.Get(kWarehouse), std::string(host.data()) + " " + config.Get(kGatewayAddress), last_end != nullptr ? last_end : "");
+  ViewSupervisor supervisor(client, config.Get(kWarehouse), std::string(host.data()) + " " + config.Get(kGatewayAddress),
+                            last_end != nullptr ? last_end : "");
   auto needed_at = std::chrono::steady_clock::now();
   for (std::string reported;; std::this_thread::sleep_for(kSupervisionInterval)) {
     const std::string error = supervisor.Supervise().message();

@@ -65,7 +65,8 @@ Maintainer::Maintainer(warehouse::Warehouse& warehouse, warehouse::Target view, 
       lookup_(policy),
       batch_(LastBatchOf(*view_.snapshot)) {}
 
-Result<std::unique_ptr<Maintainer>> Maintainer::Open(warehouse::Warehouse& warehouse, const dialect::Name& name, IndexPolicy policy) {
+Result<std::unique_ptr<Maintainer>> Maintainer::Open(warehouse::Warehouse& warehouse, const dialect::Name& name,
+                                                     IndexPolicy policy) {
   TUSK_ASSIGN(const catalog::Relation relation, warehouse.Resolve(name));
   TUSK_ASSIGN(const tables::SnapshotPtr snapshot, warehouse.catalog().Snapshot(relation.folder));
   TUSK_ASSIGN(const std::optional<ViewOptions> options, ViewOptionsOf(snapshot->metadata));
@@ -179,7 +180,8 @@ Status Maintainer::Compute(warehouse::Context& context, bool recomputes, ViewPos
   TUSK_ASSIGN(std::vector<InputRows> rows, ReadInputs(queries, recomputes));
   for (size_t i = 0; i < plan_.occurrences.size() && !recomputes; ++i) {
     const InputRows& input = rows[plan_.occurrences[i]];
-    recomputes = input.needs_recomputation || (input.has_changed() && plan_.nullable.contains(i) && plan_.PathToPreserved(i).empty());
+    recomputes =
+        input.needs_recomputation || (input.has_changed() && plan_.nullable.contains(i) && plan_.PathToPreserved(i).empty());
     if (!recomputes) continue;
     TUSK_ASSIGN(rows, ReadInputs(queries, true));
   }

@@ -20,7 +20,8 @@ namespace tusk::sql::views {
 class Maintainer {
  public:
   // The warehouse has the privileges of the view's owner, and outlives the maintainer.
-  static Result<std::unique_ptr<Maintainer>> Open(warehouse::Warehouse& warehouse, const dialect::Name& name, IndexPolicy policy = {});
+  static Result<std::unique_ptr<Maintainer>> Open(warehouse::Warehouse& warehouse, const dialect::Name& name,
+                                                  IndexPolicy policy = {});
 
   // Commits a micro-batch if an input has changed, and returns whether it has. With `prefers_recomputation`, the micro-batch
   // reads all rows of the inputs, provided that they can all be read again.

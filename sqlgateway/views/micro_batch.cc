@@ -96,7 +96,8 @@ Result<Relation> MicroBatch::AffectedState(const std::optional<Relation>& delta,
   if (plan.has_sessions && !removed)
     conditions += " AND " + plan.window_end + " >= (SELECT min(" + plan.window_start + ") FROM tusk_delta)";
   TUSK_ASSIGN(const Relation state, ReadState(queries_, plan, *state_, stored));
-  TUSK_ASSIGN(const Relation affected, queries_.Apply("SELECT * FROM tusk_stored AS a WHERE " + conditions, "tusk_stored", state));
+  TUSK_ASSIGN(const Relation affected,
+              queries_.Apply("SELECT * FROM tusk_stored AS a WHERE " + conditions, "tusk_stored", state));
   return queries_.Materialize(affected);
 }
 

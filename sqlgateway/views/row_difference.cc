@@ -23,8 +23,9 @@ Result<std::string> PlacesOfRows(ViewQueries& queries, RowLookup& lookup, const 
   TUSK_ASSIGN(const Probes probes, ProbesOf(queries, std::move(keys), change.counted + " WHERE " + copies + " < 0",
                                             ", -" + copies + " AS copies, row_number() OVER () AS number"));
   TUSK_ASSIGN(const std::string candidates, lookup.Candidates(queries, table, table.snapshot->files, probes));
-  TUSK_ASSIGN(const std::string matches, queries.Keep("SELECT a.tusk_file, a.file_row_number, b.number, b.copies FROM " +
-                                                      candidates + " AS a JOIN " + probes.values + " AS b ON " + probes.Condition()));
+  TUSK_ASSIGN(const std::string matches,
+              queries.Keep("SELECT a.tusk_file, a.file_row_number, b.number, b.copies FROM " + candidates + " AS a JOIN " +
+                           probes.values + " AS b ON " + probes.Condition()));
   TUSK_ASSIGN(const std::vector<uint64_t> counts, queries.Numbers("count(*), count(DISTINCT number)", matches));
   // Usually each row has one copy, and then there is nothing to choose.
   if (counts[0] == counts[1] && counts[0] == change.removed_count) return matches;
@@ -83,9 +84,9 @@ Result<NetChange> NetChangeOf(ViewQueries& queries, const tables::Metadata& tabl
               queries.Keep("SELECT * FROM (SELECT " + columns + ", CAST(sum(" + copies + ") AS BIGINT) AS " + copies +
                            " FROM (SELECT " + columns + ", 1 AS " + copies + " FROM " + added + " UNION ALL SELECT " + columns +
                            ", -1 FROM " + removed + ") GROUP BY " + columns + ") WHERE " + copies + " <> 0"));
-  TUSK_ASSIGN(const std::vector<uint64_t> counts,
-              queries.Numbers("max(greatest(" + copies + ", 0)), max(greatest(-" + copies + ", 0)), sum(greatest(-" + copies + ", 0))",
-                              change.counted));
+  TUSK_ASSIGN(const std::vector<uint64_t> counts, queries.Numbers("max(greatest(" + copies + ", 0)), max(greatest(-" + copies +
+                                                                      ", 0)), sum(greatest(-" + copies + ", 0))",
+                                                                  change.counted));
   const auto rows = [&](const std::string& signed_copies, uint64_t most_copies) -> std::string {
     const std::string from = " FROM " + change.counted + " WHERE " + signed_copies + " > 0)";
     if (most_copies <= 1) return most_copies == 0 ? "" : "(SELECT " + columns + from;

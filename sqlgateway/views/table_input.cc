@@ -62,7 +62,8 @@ std::vector<uint64_t> NewlyHiddenRows(const tables::RowRanges& before, const tab
 
 class TableInput final : public ViewInput {
  public:
-  TableInput(catalog::Relation table, tables::SnapshotPtr planned, RowLookup& lookup) : table_(std::move(table)), lookup_(lookup), after_(std::move(planned)) {}
+  TableInput(catalog::Relation table, tables::SnapshotPtr planned, RowLookup& lookup)
+      : table_(std::move(table)), lookup_(lookup), after_(std::move(planned)) {}
 
   Result<InputPosition> Poll(warehouse::Context& context, const InputPosition&) override {
     TUSK_ASSIGN(tables::SnapshotPtr newest, context.catalog.CaughtUp(table_.folder));
@@ -177,10 +178,12 @@ class TableInput final : public ViewInput {
       if (lost.size() != growth) continue;
       std::string list;
       for (const uint64_t row : lost) list += (list.empty() ? "" : ",") + std::to_string(row);
-      const Probes probes{{{"file_row_number", ""}}, "(SELECT CAST(unnest(string_split('" + list + "', ',')) AS BIGINT) AS p0)", growth, {false}};
+      const Probes probes{
+          {{"file_row_number", ""}}, "(SELECT CAST(unnest(string_split('" + list + "', ',')) AS BIGINT) AS p0)", growth, {false}};
       file.deletion_vector.clear();
       TUSK_ASSIGN(const std::string candidates, lookup_.Candidates(queries, table, {file}, probes));
-      TUSK_ASSIGN(parts.emplace_back(), queries.Keep("SELECT " + warehouse::ColumnList(after_->metadata) + " FROM " + probes.Filter(candidates)));
+      TUSK_ASSIGN(parts.emplace_back(),
+                  queries.Keep("SELECT " + warehouse::ColumnList(after_->metadata) + " FROM " + probes.Filter(candidates)));
       files->removed.erase(old);
       files->added.erase(files->added.begin() + static_cast<std::ptrdiff_t>(i));
     }

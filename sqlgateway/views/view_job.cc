@@ -146,7 +146,9 @@ Status ViewJob::Maintain() {
     }
     next_step = step_began_ + interval;
     // Looking for changes takes long in a large directory, and must not keep the NameNode busy.
-    if (!*committed) next_step = std::max(next_step, step_began_ + std::min<JobClock::duration>(kPausePerIdleStep * (JobClock::now() - step_began_), kMaxIdlePause));
+    if (!*committed)
+      next_step = std::max(next_step, step_began_ + std::min<JobClock::duration>(
+                                                        kPausePerIdleStep * (JobClock::now() - step_began_), kMaxIdlePause));
     Tidy(*maintainer, *committed);
   } while (SleepUntil(next_step));
   return OkStatus();

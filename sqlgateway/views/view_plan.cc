@@ -145,7 +145,8 @@ Result<WatermarkPlan> PlanWatermark(const ViewPlan& plan, const QueryShape& shap
   if (!type.Is(types::oid::kTimestamp) && !type.Is(types::oid::kTimestampTz)) return refusal;
   watermark.type = type.Is(types::oid::kTimestamp) ? "timestamp" : "timestamptz";
   watermark.latest_time = "SELECT CAST(extract(epoch FROM max(CAST(" + dialect::Identifier(window.time) + " AS " +
-                          watermark.type + "))) * 1000000 AS bigint)" + from + " WHERE isfinite(" + dialect::Identifier(window.time) + ")";
+                          watermark.type + "))) * 1000000 AS bigint)" + from + " WHERE isfinite(" +
+                          dialect::Identifier(window.time) + ")";
   return watermark;
 }
 
@@ -160,7 +161,8 @@ const analyzer::RelationColumn& KeyedPlan::ColumnNamed(const std::string& name) 
 std::vector<const PlannedJoin*> ViewPlan::PathToPreserved(size_t occurrence) const {
   std::vector<const PlannedJoin*> path;
   while (nullable.contains(occurrence)) {
-    const auto next = std::ranges::find_if(joins, [&](const PlannedJoin& join) { return join.is_to_preserved && join.from == occurrence; });
+    const auto next =
+        std::ranges::find_if(joins, [&](const PlannedJoin& join) { return join.is_to_preserved && join.from == occurrence; });
     if (next == joins.end() || path.size() == joins.size()) return {};
     path.push_back(&*next);
     occurrence = next->to;

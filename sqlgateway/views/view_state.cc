@@ -85,7 +85,8 @@ Result<warehouse::Target> OpenStateTable(warehouse::Context& context, const std:
   return warehouse::Target{{"", "state of the view", 1, context.user, 0700, folder}, std::move(snapshot)};
 }
 
-Result<Relation> ReadState(ViewQueries& queries, const KeyedPlan& plan, const warehouse::Target& table, const std::string& stored) {
+Result<Relation> ReadState(ViewQueries& queries, const KeyedPlan& plan, const warehouse::Target& table,
+                           const std::string& stored) {
   const tables::Metadata& metadata = table.snapshot->metadata;
   TUSK_ASSIGN(const std::vector<tables::Field> fields, FieldsOfKeyedState(queries.context().engine, plan));
   const auto is_same = [](const tables::Field& a, const tables::Field& b) {

@@ -23,7 +23,8 @@ Status CreateGeneration(warehouse::Context& context, const ViewPlan& plan, const
 Result<warehouse::Target> OpenStateTable(warehouse::Context& context, const std::string& folder);
 
 // `stored` is a FROM item with rows of the table of keyed state. Their places, tusk_file and file_row_number, stay at the end.
-Result<Relation> ReadState(ViewQueries& queries, const KeyedPlan& plan, const warehouse::Target& table, const std::string& stored);
+Result<Relation> ReadState(ViewQueries& queries, const KeyedPlan& plan, const warehouse::Target& table,
+                           const std::string& stored);
 Result<Relation> WithoutPlaces(ViewQueries& queries, const KeyedPlan& plan, Relation state);
 // Returns a query of the engine that stores `state` in the table of keyed state.
 Result<std::string> StoredState(ViewQueries& queries, const KeyedPlan& plan, Relation state, const warehouse::Target& table);

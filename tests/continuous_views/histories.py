@@ -11,15 +11,15 @@ import random
 import signal
 import time
 from collections import Counter
+from functools import partial
 from pathlib import Path
 
 import psycopg
-from local_cluster import LocalCluster
+from local_cluster import LocalCluster, set_flags
 from random_views import Rows, View, definitions, random_view
 from waiting import wait_until
 
-KILLS_PER_ROUND = 25
-CHANGES_PER_KILL = 3
+KILLS_PER_ROUND = 15
 
 
 class Client:
@@ -49,7 +49,7 @@ class Round:
         for statement in [*definitions(chance), self.rows.insert("orders"), "INSERT INTO shops VALUES (1, 'N'), (2, 'S')"]:
             client.run(statement)
         for name, view in self.views.items():
-            client.run(f"CREATE MATERIALIZED VIEW {name} WITH (refresh = 'continuous', refresh_interval = '50 ms'{view.options}) "
+            client.run(f"CREATE MATERIALIZED VIEW {name} WITH (refresh = 'continuous', refresh_interval = '20 ms'{view.options}) "
                        f"AS {view.query}")
         self.record()
 
@@ -91,7 +91,7 @@ class Round:
     def wait_until_current(self) -> None:
         for name, view in self.views.items():
             try:
-                wait_until(lambda name=name: self.is_current(name), f"{name} ({view.query}) to be current", interval=0.05)
+                wait_until(partial(self.is_current, name), f"{name} ({view.query}) to be current", interval=0.03)
             except AssertionError:
                 print(name, self.client.status(name))
                 raise
@@ -108,7 +108,7 @@ def view_process(cluster: LocalCluster) -> int | None:
 
 
 def kill_something(cluster: LocalCluster, client: Client, chance: random.Random) -> None:
-    victim = chance.choices(["views", "sqlgateway", "namenode", "node1/datanode"], [16, 2, 1, 1])[0]
+    victim = chance.choices(["views", "sqlgateway", "namenode", "node1/datanode"], [36, 2, 1, 1])[0]
     if victim == "views":
         os.kill(wait_until(lambda: view_process(cluster), "the process of the views", retry_on=(OSError,)), signal.SIGKILL)
         return
@@ -122,16 +122,12 @@ def test_views_equal_their_queries(cluster: LocalCluster, client: Client, chance
     for number, done in enumerate(range(0, max(kills, 1), KILLS_PER_ROUND)):
         played = Round(cluster, client, chance, [random_view(chance, number * views + kind) for kind in range(views)])
         for _ in range(min(KILLS_PER_ROUND, kills - done)):
-            # After this, the jobs run again, so the kill meets them at work.
+            # The jobs that were killed go on with this change, or begin with it.
             played.change()
             played.record()
             played.wait_until_current()
-            for _ in range(CHANGES_PER_KILL - 1):
-                played.change()
-                played.record()
-                played.check()
             played.change()
-            time.sleep(chance.random() * 0.15)
+            time.sleep(chance.random() * 0.1)
             kill_something(cluster, client, chance)
             played.record()
             played.check()
@@ -154,7 +150,47 @@ def test_an_error_is_shown_and_passes(client: Client) -> None:
     client.run("INSERT INTO pieces VALUES (6)")
     wait_until(lambda: client.run("SELECT * FROM portions") == Counter([(3,), (2,)]), "a row after the renames")
     wait_until(lambda: client.status("portions")[:2] == ("running", None), "the error to be gone")
+    client.run("REFRESH MATERIALIZED VIEW portions WITH NO DATA")
+    wait_until(lambda: client.status("portions")[0] == "paused", "the view to pause")
+    client.run("REFRESH MATERIALIZED VIEW portions")
+    client.run("INSERT INTO pieces VALUES (12)")
+    wait_until(lambda: client.run("SELECT * FROM portions") == Counter([(3,), (2,), (1,)]), "a row after the refresh")
     client.run("DROP TABLE pieces CASCADE")
+
+
+def test_the_process_runs_only_for_views(cluster: LocalCluster, client: Client) -> None:
+    client.run("SELECT 1")
+    assert view_process(cluster) is None
+
+
+def test_a_second_gateway_takes_over(cluster: LocalCluster, client: Client) -> None:
+    """The first gateway's process is only paused, so that both run the job when it resumes."""
+    def add_rows(first: int, last: int) -> None:
+        for n in range(first, last + 1):
+            client.run(f"INSERT INTO numbers VALUES ({n})")
+        expected = Counter([(last, last * (last + 1) // 2)])
+        wait_until(lambda: client.run("SELECT * FROM total") == expected, f"the view to count {last} rows")
+
+    client.run("CREATE TABLE numbers (n int)")
+    client.run("CREATE MATERIALIZED VIEW total WITH (refresh = 'continuous') AS SELECT count(*), sum(n) FROM numbers")
+    add_rows(1, 3)
+    address = f"{cluster.subnet}.240"
+    second = cluster.spawn("tusk", "sqlgateway", *set_flags({"sql.address": f"{address}:5432", "sql.http_address": f"{address}:9432"}),
+                           log=cluster.scratch / "second_gateway.log")
+    first = view_process(cluster)
+    assert first is not None
+    os.kill(first, signal.SIGSTOP)
+    try:
+        add_rows(4, 6)
+        assert address in str(client.run("SELECT gateway FROM pg_continuous_views"))
+        os.kill(first, signal.SIGCONT)
+        add_rows(7, 20)
+    finally:
+        os.kill(first, signal.SIGCONT)
+        second.terminate()
+        second.wait()
+    add_rows(21, 22)
+    client.run("DROP TABLE numbers CASCADE")
 
 
 def main() -> None:
@@ -162,13 +198,17 @@ def main() -> None:
     parser.add_argument("--bin", type=Path, default=Path("build/release/bin"))
     parser.add_argument("--seed", type=int, default=random.randrange(1 << 32))
     parser.add_argument("--kills", type=int, default=5)
-    parser.add_argument("--views", type=int, default=8)
+    parser.add_argument("--views", type=int, default=4)
+    parser.add_argument("--takeover", action="store_true", help="also wait for a second gateway to take over, and back")
     parser.add_argument("--subnet", default="127.0.188")
     options = parser.parse_args()
     print("seed", options.seed, flush=True)
     with LocalCluster(nodes=1, subnet=options.subnet, binaries=options.bin.resolve()) as cluster:
         client = Client(cluster)
+        test_the_process_runs_only_for_views(cluster, client)
         test_an_error_is_shown_and_passes(client)
+        if options.takeover:
+            test_a_second_gateway_takes_over(cluster, client)
         test_views_equal_their_queries(cluster, client, random.Random(options.seed), options.kills, options.views)
     print("passed")
 

@@ -63,7 +63,7 @@ class Rows:
 def aggregates(chance: random.Random) -> str:
     invertible = ["count(*)", "count(item)", "sum(amount)", "sum(price)", "round(avg(amount), 6)", "sum(id)",
                   "count(*) FILTER (WHERE amount > 20)", "sum(amount) - count(*)"]
-    others = ["min(amount)", "max(item)", "max(at)", "sum(weight)", "avg(weight)", "bool_or(amount > 40)", "sum(price * amount)"]
+    others = ["min(amount)", "max(item)", "max(at)", "sum(weight)", "avg(weight)", "bool_or(amount > 40)", "bit_or(amount)", "sum(price * amount)"]
     chosen = chance.sample(invertible + (others if chance.random() < 0.6 else []), 3)
     return ", ".join(f"{aggregate} AS a{index}" for index, aggregate in enumerate(chosen))
 
@@ -94,5 +94,7 @@ def random_view(chance: random.Random, kind: int) -> View:
         View(f"SELECT {aggregates(chance)} FROM {table} {where}"),
         View(f"SELECT o.id, s.region FROM orders AS o {join} shops AS s ON s.shop = o.shop {where}"),
         View("SELECT a.shop, count(*) AS pairs FROM orders AS a JOIN orders AS b ON a.amount = b.amount GROUP BY a.shop"),
+        View(f"SELECT c.shop, region, count(o.id) AS n, max(o.price) AS top FROM clicks AS c LEFT JOIN shops AS s USING (shop) "
+             f"{join} orders AS o ON o.shop = s.shop AND o.item = c.item GROUP BY 1, 2"),
     ]
     return views[kind % len(views)]

@@ -61,7 +61,8 @@ def main() -> None:
         host, port = cluster.sql_address()
         with psycopg.connect(host=host, port=port, user="root", dbname="tusk", autocommit=True) as connection:
             for size in options.sizes:
-                print(json.dumps(measure(cluster, connection, *map(int, size.split(":")), options.rate, options.seconds)), flush=True)
+                rows, groups = map(int, size.split(":"))
+                print(json.dumps(measure(cluster, connection, rows, groups, options.rate, options.seconds)), flush=True)
 
 
 if __name__ == "__main__":

@@ -11,6 +11,7 @@ import json
 import os
 import subprocess
 from contextlib import ExitStack
+from functools import partial
 from pathlib import Path
 
 from local_cluster import LocalCluster
@@ -64,21 +65,21 @@ def view_process(cluster: LocalCluster) -> int:
 
 
 def tusk_seconds(cluster: LocalCluster, query: str, files: int) -> float:
-    def batches() -> int:
+    def has_committed(batches: int) -> bool:
         state, error, count = cluster.sql("root", "SELECT state, error, batches FROM pg_continuous_views").split("|")
         assert state != "failing", error
-        return int(count)
+        return int(count) == batches
 
     watermark = ", watermark = '4 seconds'" if "DESCRIPTOR" in query else ""
     cluster.sql("root", "CREATE TABLE bids (auction bigint, bidder bigint, price bigint, bid_time timestamp) "
                         "WITH (format = csv, header = false, location = 'dfs:///bids')",
                 f"CREATE MATERIALIZED VIEW results WITH (refresh = 'continuous'{watermark}) AS {query}")
-    wait_until(lambda: batches() == 1, "the view to start")
+    wait_until(partial(has_committed, 1), "the view to start")
     pid = view_process(cluster)
     before = processor_seconds(pid)
     for number in range(files):
         cluster.tusk("dfs", "-mv", f"/waiting/{number}.csv", "/bids")
-        wait_until(lambda number=number: batches() == number + 2, "the micro-batch", 600)
+        wait_until(partial(has_committed, number + 2), "the micro-batch", 600)
     seconds = processor_seconds(pid) - before
     closed = " WHERE window_end <= (SELECT max(bid_time) FROM bids) - interval '4 seconds'" if watermark else ""
     assert cluster.sql("root", "SELECT count(*) FROM results") == cluster.sql("root", f"SELECT count(*) FROM ({query}) AS q{closed}")

@@ -16,7 +16,9 @@ namespace {
 class MaintainerTest : public ::testing::TestWithParam<bool> {
  protected:
   void SetUp() override {
-    tables_.Do("CREATE TABLE sales (shop int, amount int, at timestamp) WITH (delta.enableDeletionVectors = true); CREATE TABLE shops (shop int, region text)");
+    tables_.Do(
+        "CREATE TABLE sales (shop int, amount int, at timestamp) WITH (delta.enableDeletionVectors = true); CREATE TABLE shops "
+        "(shop int, region text)");
   }
 
   void Create(const std::string& query, const std::string& options = "") {
@@ -89,7 +91,8 @@ TEST_P(MaintainerTest, FollowsTheNullableSidesOfOuterJoinsWithoutRecomputing) {
   tables_.Do("CREATE TABLE regions (name varchar(9), boss text)");
   Create("SELECT amount, boss FROM regions RIGHT JOIN (sales AS s LEFT JOIN shops USING (shop)) ON region = regions.name");
   EXPECT_EQ(After(Sale(1, 5) + Sale(2, 6)), (Lines{"5|NULL", "6|NULL"}));
-  EXPECT_EQ(After("INSERT INTO shops VALUES (1, 'north'); INSERT INTO regions VALUES ('north', 'ann')"), (Lines{"5|ann", "6|NULL"}));
+  EXPECT_EQ(After("INSERT INTO shops VALUES (1, 'north'); INSERT INTO regions VALUES ('north', 'ann')"),
+            (Lines{"5|ann", "6|NULL"}));
   EXPECT_EQ(After("INSERT INTO regions VALUES ('north', 'bob')"), (Lines{"5|ann", "5|bob", "6|NULL"}));
   EXPECT_EQ(After("UPDATE shops SET shop = 2"), (Lines{"5|NULL", "6|ann", "6|bob"}));
   EXPECT_EQ(After("DELETE FROM regions"), (Lines{"5|NULL", "6|NULL"}));
@@ -110,7 +113,8 @@ TEST_P(MaintainerTest, FindsKeysInFilesOfManyChunks) {
   const std::string totals = "count(*), sum(n), sum(top)";
   EXPECT_EQ(After("", totals), Lines{"7001|12000|59508500"});
   EXPECT_EQ(After("DELETE FROM sales WHERE amount IN (5000, 12000)", totals), Lines{"7000|11998|59496499"});
-  EXPECT_EQ(After("INSERT INTO sales SELECT n, 0, NULL FROM generate_series(9001, 12000) AS n", totals), Lines{"7001|14998|59496499"});
+  EXPECT_EQ(After("INSERT INTO sales SELECT n, 0, NULL FROM generate_series(9001, 12000) AS n", totals),
+            Lines{"7001|14998|59496499"});
   EXPECT_EQ(maintainer_->position().recomputations, 1);
   EXPECT_EQ(maintainer_->lookup().indexed_searches() > 0, GetParam());
 }
