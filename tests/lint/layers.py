@@ -25,6 +25,7 @@ PUBLIC_PATHS = (
     "mapreduce/datastream/checkpoint/dfs_stream_files.h",
     "mapreduce/datastream/command/",
     "mapreduce/datastream/runtime/local_group.h",
+    "mapreduce/datastream/status/stream_arguments.h",
     "mapreduce/submit/client_config.h",
     "mapreduce/datastream/stream_connector.h",
     "sqlgateway/engine/engine.h",

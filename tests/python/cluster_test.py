@@ -1,5 +1,6 @@
 """Runs Python programs on a cluster: kills, changed programs, bad records, and the connectors that need no Kafka."""
 
+import contextlib
 import gzip
 import http.server
 import json
@@ -94,7 +95,8 @@ class Kills(unittest.TestCase):
             if kill % 5 == 2:
                 cluster.tusk("stream", "restart", "ledger", "--parallelism", str((1, 3, 2)[kill // 5 % 3]))
             else:
-                os.kill(chance.choice(wait_until(workers, "a Python worker"))[kill % 2], signal.SIGKILL)
+                with contextlib.suppress(ProcessLookupError):
+                    os.kill(chance.choice(wait_until(workers, "a Python worker"))[kill % 2], signal.SIGKILL)
             append(chance.randrange(1, 50))
             wait_for_results()
 
@@ -137,7 +139,7 @@ env.from_source(source, WatermarkStrategy.no_watermarks(), "in"){steps}.key_by(l
         put("/bad/in/numbers", b"1\nx\n3\n")
         bad = program("bad", 'lines("/bad/in").map(lambda line: int(line)).sink_to(files("/bad/out"))')
         self.assertRegex(run("--restart-attempts", "1", bad, code=1).stderr, r"(?s)on the record 'x'.*bad.py.*int\(line\).*ValueError")
-        run("--restart-attempts", "1", "--skip-bad-records", "1", bad)
+        self.assertIn("has run before", run("--restart-attempts", "1", "--skip-bad-records", "1", bad).stderr)
         self.assertEqual(lines_in("/bad/out"), ["1", "3"])
 
     def test_log_alerts_gives_the_results_of_the_program_in_cpp(self):

@@ -58,9 +58,23 @@ class Programs(unittest.TestCase):
         with self.assertRaisesRegex(StreamError, r"(?s)on the record \('b', 0\).*memory_test.py.*1 / pair\[1\].*ZeroDivisionError"):
             list(self.env.from_collection([("a", 1), ("b", 0)]).map(lambda pair: 1 / pair[1]).execute_and_collect())
 
+    def test_a_stream_can_be_used_again_after_an_execution(self):
+        numbers = self.env.from_collection([1, 2]).map(lambda number: number * 10)
+        self.assertEqual([list(numbers.execute_and_collect()), numbers.map(str).execute_and_collect(limit=1)], [[10, 20], ["10"]])
+
     def test_a_worker_that_dies_fails_the_stream(self):
         with self.assertRaisesRegex(StreamError, "the Python worker .*7"):
             list(self.env.from_collection([7]).map(lambda code: os._exit(code)).execute_and_collect())
+
+    def test_the_stream_ends_with_its_script(self):
+        endless = example_of_manual(1).replace('from_collection(["to", "be", "to"])', "from_source(numbers, WatermarkStrategy.no_watermarks(), 'numbers')")
+        header = "from tusk.common import *; from tusk.datastream.connectors import *; numbers = NumberSequenceSource(0, 2**62)"
+        with subprocess.Popen([sys.executable, "-c", header + endless], stdout=subprocess.PIPE) as script:
+            script.stdout.readline()
+            script.terminate()
+            # The output ends only when tusk_python has ended too.
+            script.communicate(timeout=120)
+        self.assertEqual(script.returncode, 143)
 
     def test_every_task_gets_the_broadcast_records(self):
         prices = MapStateDescriptor("prices", Types.STRING(), Types.LONG())

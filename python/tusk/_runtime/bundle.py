@@ -78,5 +78,6 @@ def write_bundle(parent: Path, plan: Plan, parameters: dict[str, str], python_fi
             plan.nodes[int(stage)]["state"]["states"] = plan.stages[int(stage)].checked_states = states
         (bundle / "program.pickle").write_bytes(pickle.dumps(program))
     interpreters = [python_executable] if python_executable else [sys.executable, f"python{sys.version_info.major}.{sys.version_info.minor}", "python3"]
-    (bundle / "plan.json").write_text(json.dumps({"version": protocol.VERSION, "interpreters": interpreters, "start": _START, "nodes": plan.nodes}))
+    (bundle / "plan.json").write_text(json.dumps({"version": protocol.VERSION, "interpreters": interpreters, "start": _START, "nodes": plan.nodes,
+                                                  "warns_of_earlier_run": plan.warns_of_earlier_run}))
     return bundle

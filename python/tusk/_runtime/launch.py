@@ -1,7 +1,9 @@
 """Starts tusk_python, the program that runs or submits a bundle."""
 
+import contextlib
 import os
 import shutil
+import signal
 import subprocess
 import sys
 import threading
@@ -13,6 +15,7 @@ from tusk._runtime.shipping import load_result
 from tusk.errors import StreamError
 
 PROGRAM = "tusk_python"
+_SECONDS_TO_STOP = 10
 
 # The flags that `python -m tusk.run` was given, or None if the script was started directly.
 command_line: list[str] | None = None
@@ -30,6 +33,19 @@ def with_defaults(flags: list[str], defaults: dict[str, str | None]) -> list[str
     """Adds the defaults that `flags` does not have. The value of a switch is None."""
     given = {flag.partition("=")[0] for flag in flags}
     return [*flags, *(name if value is None else f"{name}={value}" for name, value in defaults.items() if name not in given)]
+
+
+@contextlib.contextmanager
+def _exit_on_sigterm() -> Iterator[None]:
+    """Turns SIGTERM into SystemExit, unless the script has a handler of its own."""
+    is_default = threading.current_thread() is threading.main_thread() and signal.getsignal(signal.SIGTERM) == signal.SIG_DFL
+    if is_default:
+        signal.signal(signal.SIGTERM, lambda number, frame: sys.exit(128 + number))
+    try:
+        yield
+    finally:
+        if is_default:
+            signal.signal(signal.SIGTERM, signal.SIG_DFL)
 
 
 class Run:
@@ -52,10 +68,14 @@ class Run:
 
     def wait(self) -> None:
         try:
-            code = self._process.wait()
-        except KeyboardInterrupt:
-            # The program has got the signal too. A local stream commits its batch before it ends.
-            self._process.wait()
+            with _exit_on_sigterm():
+                code = self._process.wait()
+        except BaseException:
+            # The program must not outlive this process. A local stream commits its batch before it ends.
+            self._process.send_signal(signal.SIGINT)
+            with contextlib.suppress(subprocess.TimeoutExpired):
+                self._process.wait(_SECONDS_TO_STOP)
+            self.kill()
             raise
         self._reader.join()
         message = "".join(self._failure).rstrip()

@@ -39,6 +39,10 @@ _MILLISECONDS = {"": 1, "ms": 1, "s": 1000, "min": 60_000}
 _NO_NAME = re.compile(r"[^\w.-]+")
 
 
+def _is_bounded(source: dict[str, Any]) -> bool:
+    return source["connector"] == "numbers" or source.get("once", False) or source.get("bounded", False)
+
+
 @_unsupported.lacking_methods({
     "add_jars add_classpaths add_source create_input": _unsupported.JAVA,
     "register_slot_sharing_group disable_operator_chaining is_chaining_enabled is_chaining_of_operators_with_different_max_parallelism_enabled "
@@ -54,6 +58,8 @@ class StreamExecutionEnvironment:
     def __init__(self) -> None:
         self._config = ExecutionConfig()
         self._operations: list[Operation] = []
+        # So many of the operations had been defined at the last execution.
+        self._executed = 0
         self._flags: dict[str, str | None] = {}
         self._name: str | None = None
         self._target: str | None = None
@@ -153,9 +159,22 @@ class StreamExecutionEnvironment:
         self._operations.append(operation)
         return operation
 
+    def _pending(self) -> list[Operation]:
+        """Returns the operations that were defined since the last execution, and the earlier ones that they read."""
+        needed: set[Operation] = set()
+        for operation in reversed(self._operations[self._executed:]):
+            if operation not in needed:
+                needed |= operation.upstream()
+        if not needed.issubset(self._operations):
+            raise StreamError("the program combines streams of different environments")
+        return [operation for operation in self._operations if operation in needed]
+
+    def _connectors(self, role: Role) -> set[str]:
+        return {operation.settings["connector"] for operation in self._pending() if operation.role == role}
+
     def get_execution_plan(self) -> str:
         """Returns the kinds and inputs of the nodes as JSON. It leaves out their settings, which may contain passwords."""
-        return json.dumps({"nodes": [{"kind": node["kind"], "inputs": node["inputs"]} for node in make_plan(self._operations).nodes]})
+        return json.dumps({"nodes": [{"kind": node["kind"], "inputs": node["inputs"]} for node in make_plan(self._pending()).nodes]})
 
     def execute(self, job_name: str | None = None) -> JobExecutionResult:
         """Runs the stream until its sources end. A stream that has run under this name before goes on from its state."""
@@ -174,10 +193,11 @@ class StreamExecutionEnvironment:
         name = _NO_NAME.sub("_", job_name or self._name or Path(sys.argv[0]).stem.lstrip("-") or "stream")
         given = launch.command_line or []
         defaults = {"--name": name, "--parallelism": str(self.get_parallelism()), **self._flags}
-        only_prints = all(one.settings["connector"] == "print" for one in self._operations if one.role == Role.SINK)
+        only_prints = self._connectors(Role.SINK) <= {"print"}
         in_memory = self._in_memory()
-        with self._bundled() as program:
-            if waits and only_prints and not given and self._target is None and "--from-savepoint" not in defaults:
+        is_restored = any(flag.startswith("--from-savepoint") for flag in (*given, *defaults))
+        with self._bundled(is_restored) as program:
+            if waits and only_prints and not given and self._target is None and not is_restored:
                 launch.Run([*in_memory, program]).wait()
                 return name
             if self._target == "local" or "--local" in given:
@@ -190,11 +210,11 @@ class StreamExecutionEnvironment:
         return name
 
     def _in_memory(self) -> list[str]:
-        reads_dfs = any(one.settings["connector"] in ("files", "table") for one in self._operations if one.role == Role.SOURCE)
+        reads_dfs = self._connectors(Role.SOURCE) & {"files", "table"}
         return ["--in-memory", f"--parallelism={self.get_parallelism()}", *(["--reads-dfs=true"] if reads_dfs else [])]
 
     def _collect(self) -> Generator[Any, None, None]:
-        if any(one.settings["connector"] not in ("print", "collect") for one in self._operations if one.role == Role.SINK):
+        if self._connectors(Role.SINK) - {"print", "collect"}:
             raise StreamError("execute_and_collect runs without checkpoints, so the program must have no sink but print(); use execute()")
 
         def records() -> Generator[Any, None, None]:
@@ -208,21 +228,25 @@ class StreamExecutionEnvironment:
         return started
 
     @contextmanager
-    def _bundled(self) -> Iterator[str]:
-        """Yields the flag that names the bundle. The environment is empty afterwards, and can define another stream."""
-        operations, self._operations = self._operations, []
+    def _bundled(self, is_restored: bool = False) -> Iterator[str]:
+        """Yields the flag that names the bundle. The next execution has only the sinks that are added after this one."""
+        operations, self._executed = self._pending(), len(self._operations)
         self._check(operations)
         with tempfile.TemporaryDirectory(prefix="tusk-python-") as parent:
-            bundle = write_bundle(Path(parent), make_plan(operations), self._config.get_global_job_parameters(), self._python_files,
-                                  self._python_executable)
-            yield f"--program={bundle}"
+            plan = make_plan(operations)
+            plan.warns_of_earlier_run = not is_restored and all(_is_bounded(one.settings) for one in operations if one.role == Role.SOURCE)
+            bundle = write_bundle(Path(parent), plan, self._config.get_global_job_parameters(), self._python_files, self._python_executable)
+            try:
+                yield f"--program={bundle}"
+            except StreamError as error:
+                paths = [one.settings["path"] for one in operations if one.role == Role.SOURCE and "path" in one.settings]
+                if local := next((path for path in paths if f"{path} does not exist" in str(error) and Path(path).exists()), None):
+                    raise StreamError(f"{error} in the DFS; copy the local {local} there with `tusk dfs -put`") from None
+                raise
 
     def _check(self, operations: list[Operation]) -> None:
         if not operations:
-            raise StreamError("the program has no stream; begin with from_source or from_collection")
-        known = set(operations)
-        if any(edge.operation not in known for one in operations for source in one.inputs for edge in source.edges):
-            raise StreamError("a stream belongs to another environment, or to an earlier execute(); define it again")
+            raise StreamError("the program has nothing to execute; begin with from_source or from_collection, and add a sink")
         uids = [one.uid for one in operations if one.uid is not None]
         if len(set(uids)) != len(uids):
             raise StreamError(f"two operators have the uid {next(uid for uid in uids if uids.count(uid) > 1)!r}")
