@@ -18,6 +18,21 @@ constexpr uint64_t kListingsBetweenRefreshes = 50;
 // An entry can vanish between the listing of its parent and its own.
 bool HasVanished(const Status& status) { return status.code() == Code::kNotFound || status.code() == Code::kNotADirectory; }
 
+// Adds all directories below those of `found`, except hidden ones and links. An empty path stands for the root.
+Status AddDescendants(dfs::FileSystem& files, std::vector<dfs::FileStatus>* found) {
+  for (size_t i = 0; i < found->size(); ++i) {
+    const dfs::FileStatus parent = (*found)[i];
+    if (!parent.path.empty() && !parent.is_directory) continue;
+    const auto children = files.List(parent.path.empty() ? "/" : parent.path);
+    if (HasVanished(children.status())) continue;
+    TUSK_TRY(children.status());
+    for (const dfs::FileStatus& child : *children) {
+      if (child.is_directory && !mr::IsHidden(child.path)) found->push_back(child);
+    }
+  }
+  return OkStatus();
+}
+
 }  // namespace
 
 Result<std::vector<dfs::FileStatus>> FileTree::List() {
@@ -50,6 +65,11 @@ Result<std::vector<dfs::FileStatus>> FileTree::Match(const std::string& pattern)
     end = std::min(pattern.find('/', begin), pattern.size());
     const std::string part = pattern.substr(begin, end - begin);
     if (part.empty()) continue;
+    if (part == "**") {
+      // A directory that ends a pattern is read with all below it anyway.
+      if (end < pattern.size()) TUSK_TRY(AddDescendants(files_, &matches));
+      continue;
+    }
     const bool wants_hidden = part[0] == '_' || part[0] == '.';
     for (const dfs::FileStatus& parent : std::exchange(matches, {})) {
       if (!parent.path.empty() && !parent.is_directory && parent.symlink.empty()) continue;

@@ -89,6 +89,8 @@ TEST(FileSource, ReadsSubdirectoriesAndPatterns) {
   EXPECT_THAT(lines_of("/in/*.log"), ElementsAre("a.log"));
   EXPECT_THAT(lines_of("/in/{b*,day=[2-9]}"), UnorderedElementsAre("b.txt", "day=2/deep/d.log"));
   EXPECT_THAT(lines_of("/in/*/c.log"), ElementsAre("day=1/c.log"));
+  EXPECT_THAT(lines_of("/in/**/*.log"), UnorderedElementsAre("a.log", "day=1/c.log", "day=2/deep/d.log"));
+  EXPECT_THAT(lines_of("/in/day=2/**"), ElementsAre("day=2/deep/d.log"));
   EXPECT_THAT(lines_of("/in/*.csv"), ElementsAre("no file matches the pattern /in/*.csv"));
 }
 
