@@ -9,6 +9,9 @@
 
 #include <boost/json/parse.hpp>
 
+#include "common/base/utf8.h"
+#include "common/text/encoding.h"
+
 namespace tusk::collect {
 namespace {
 
@@ -22,9 +25,10 @@ struct ContainerLine {
 
 // For example "2026-12-25T10:00:00.000000000Z stdout F the text". The tag P marks a line that goes on.
 std::optional<ContainerLine> ParseCriLine(std::string_view line) {
+  if (line.ends_with('\r')) line.remove_suffix(1);
   const std::string_view time = TakeWord(&line), stream = TakeWord(&line), tags = TakeWord(&line);
   const std::string_view tag = tags.substr(0, tags.find(':'));
-  if (time.find('T') == time.npos || (stream != "stdout" && stream != "stderr") || (tag != "F" && tag != "P"))
+  if (time.find('T') == time.npos || !IsUtf8(time) || (stream != "stdout" && stream != "stderr") || (tag != "F" && tag != "P"))
     return std::nullopt;
   return ContainerLine{std::string(time), std::string(stream), std::string(line), tag == "P"};
 }
@@ -96,7 +100,9 @@ size_t JoinedRecordBytes(Format format, const StartsRecord& starts, std::string_
 
 Status ConvertJoined(Format format, std::string_view record, std::string* out) {
   if (format == Format::kMultiline) {
-    JsonWriter(out).Object("message", record);
+    std::string message;
+    for (size_t at; (at = record.find("\r\n")) != record.npos; record.remove_prefix(at + 1)) message += record.substr(0, at);
+    JsonWriter(out).Object("message", message.append(record));
     return OkStatus();
   }
   std::optional<ContainerLine> whole;
@@ -113,6 +119,7 @@ Status ConvertJoined(Format format, std::string_view record, std::string* out) {
     }
   }
   if (!whole) return InvalidArgument("an empty record");
+  if (!IsUtf8(whole->message)) whole->message = text::RepairUtf8(whole->message);
   JsonWriter(out).Object([&](JsonWriter& json) {
     json.Add("time", whole->time, "stream", whole->stream, "message", whole->message);
     if (whole->is_partial) json.Add("partial", true);

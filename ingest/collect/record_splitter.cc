@@ -154,10 +154,12 @@ void RecordSplitter::Add(std::string_view record, Batch* batch) {
   }
   record = WithoutLineEnd(record);
   if (Trimmed(record).empty()) return;
+  const std::string_view raw = record;
   std::string recoded;
   if (!IsUtf8(record)) record = recoded = text::RepairUtf8(record);
   const size_t before = batch->lines.size();
-  if (const Status converted = Convert(record, &batch->lines); !converted.ok()) {
+  // A container runtime splits long lines by bytes, also within a character, so its parts are joined before they are repaired.
+  if (const Status converted = Convert(format_ == Format::kCri ? raw : record, &batch->lines); !converted.ok()) {
     AppendUnparsed(record, converted.message(), batch);
   } else if (batch->marks_csv_rows && format_ == Format::kCsv && batch->lines.size() > before) {
     batch->lines += separator_ == ';' ? kSemicolonRowMark : kCsvRowMark;

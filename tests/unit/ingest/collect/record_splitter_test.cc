@@ -167,6 +167,12 @@ TEST(RecordSplitter, JoinsThePartialLinesOfContainers) {
   EXPECT_THAT(Sent(Format::kCri, "1T stdout P one\n2T stderr F two\n"), HasSubstr(R"("one","partial":true})"));
 }
 
+TEST(RecordSplitter, JoinsLinesWithCrLfAndCharactersThatWereSplit) {
+  EXPECT_THAT(Sent(Format::kCri, "1T stdout P M\xC3\r\n2T stdout F \xBCller\r\n"), HasSubstr("\"M\u00fcller\""));
+  EXPECT_THAT(Sent(Format::kCri, "1T stdout F M\xFCller\n"), HasSubstr("\"M\u00fcller\""));
+  EXPECT_EQ(Sent(Format::kMultiline, "failed\r\n\tat a\r\n\tat b\r\n"), "{\"message\":\"failed\\n\\tat a\\n\\tat b\"}\n");
+}
+
 TEST(GuessFormat, TakesTheOneOfMostLines) {
   EXPECT_EQ(GuessFormat("{\"a\":1}\n{\"a\":2}\noops\n"), Format::kJson);
   EXPECT_EQ(GuessFormat("a - - [05/Dec/2026:18:04:05 +0100] \"GET /?a=b HTTP/1.1\" 200 1\n"), Format::kAccessLog);
