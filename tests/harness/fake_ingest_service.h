@@ -32,12 +32,13 @@ class FakeIngestService final : public sql::client::IngestService {
   Outcome Create(const std::string& table_path, sql::WriteStream::Type type, sql::WriteStream* stream) override {
     return Perhaps([&] {
       *stream = {table_path + "/streams/" + std::to_string(streams.size())};
+      stream->columns = columns;
       streams.push_back({.visible = type == sql::WriteStream::Type::kCommitted});
       return Outcome();
     });
   }
   Outcome Get(const std::string& name, sql::WriteStream* out) override {
-    return On(name, [&](Stream& stream) { return *out = {name, std::ssize(stream.rows), 0, stream.finalized}, Outcome(); });
+    return On(name, [&](Stream& stream) { return *out = {name, std::ssize(stream.rows), 0, stream.finalized, columns}, Outcome(); });
   }
   Outcome Finalize(const std::string& name, int64_t* rows) override {
     return On(name, [&](Stream& stream) { return stream.finalized = true, *rows = std::ssize(stream.rows), Outcome(); });
@@ -55,6 +56,7 @@ class FakeIngestService final : public sql::client::IngestService {
   void Pause(std::chrono::milliseconds time) override { clock.Advance(time); }
 
   std::deque<Stream> streams;
+  std::vector<sql::StreamColumn> columns;
   uint64_t fails_one_in = 0;    // calls and requests, before or after they have their effect; 0: none
   std::deque<Outcome> answers;  // for the next requests, which then have no effect
   std::string misfit = "bad";

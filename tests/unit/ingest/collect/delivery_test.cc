@@ -225,6 +225,30 @@ TEST(Collector, SendsWhatWaitsForTheDfsThereWhenTheFlowHasGotATable) {
   EXPECT_THAT(world.server->Rows(), ::testing::ElementsAre(R"({"line":"5"})"));
 }
 
+TEST(Collector, SkipsNoRowWhenNewSettingsWouldRefuseOneThatIsStoredAlready) {
+  World world;
+  world.flow.table = "t";
+  world.flow.spelling.decimal_mark = text::DecimalMark::kComma;
+  world.server->columns = {{"price", sql::StreamColumn::Kind::kNumber}};
+  const auto row = [](const std::string& price) { return R"({"price":")" + price + "\"}"; };
+  const auto send = [&](const std::vector<std::string>& prices) {
+    Collector collector(world, 0);
+    std::string lines;
+    for (const std::string& price : prices) lines += row(price) + kSemicolonRowMark + "\n";
+    ASSERT_TRUE(collector.spool->Add(lines, "0", {"table", std::string(kJsonExtension), world.clock.WallMillis()}).ok());
+    collector.SendAll();
+  };
+  send({"1"});
+  const std::string progress = storage::ReadFile(world.disk, "/spool/stream").value();
+  send({"1.500"});
+  // The agent dies before it has recorded the acknowledgement, and starts again with settings for which 1.500 is ambiguous.
+  ASSERT_TRUE(storage::WriteFileAtomically(world.disk, "/spool/stream", progress).ok());
+  world.flow.spelling = {};
+  send({"3", "2.500", "4"});
+  EXPECT_THAT(world.server->Rows(), ::testing::ElementsAre(row("1"), row("1500"), row("3"), row("4")));
+  EXPECT_EQ(storage::ReadFile(world.disk, "/spool/refused.jsonl").value(), row("2.500") + "\n");
+}
+
 TEST(Spool, KeepsUnsentSegmentsWhenItsStateIsMissingOrOlder) {
   World world;
   ASSERT_TRUE(Spool::Open(world.disk, "/spool").ok());
