@@ -14,17 +14,6 @@
 namespace tusk::collect {
 namespace {
 
-std::string EscapeForGlob(std::string_view path) {
-  std::string pattern;
-  for (const char c : path) {
-    if (std::string_view("*?[]{}\\").find(c) != std::string_view::npos) pattern += '\\';
-    pattern += c;
-  }
-  return pattern;
-}
-
-std::vector<std::string> Glob(const std::string& pattern);
-
 // The component ** stands for any number of directories that are neither hidden nor links.
 std::vector<std::string> GlobBelow(const std::string& above, const std::string& rest) {
   namespace fs = std::filesystem;
@@ -41,16 +30,6 @@ std::vector<std::string> GlobBelow(const std::string& above, const std::string& 
         directories.push_back(directory + name + "/");
     }
   }
-  return paths;
-}
-
-std::vector<std::string> Glob(const std::string& pattern) {
-  if (const size_t at = ("/" + pattern + "/").find("/**/"); at != pattern.npos)
-    return GlobBelow(pattern.substr(0, at), at + 3 < pattern.size() ? pattern.substr(at + 3) : "*");
-  glob_t found{};
-  ::glob(pattern.c_str(), GLOB_BRACE | GLOB_NOSORT, nullptr, &found);
-  std::vector<std::string> paths(found.gl_pathv, found.gl_pathv + found.gl_pathc);
-  ::globfree(&found);
   return paths;
 }
 
@@ -85,6 +64,25 @@ std::string TargetOfLink(std::filesystem::path path) {
 }
 
 }  // namespace
+
+std::string EscapeForGlob(std::string_view path) {
+  std::string pattern;
+  for (const char c : path) {
+    if (std::string_view("*?[]{}\\").find(c) != std::string_view::npos) pattern += '\\';
+    pattern += c;
+  }
+  return pattern;
+}
+
+std::vector<std::string> Glob(const std::string& pattern) {
+  if (const size_t at = ("/" + pattern + "/").find("/**/"); at != pattern.npos)
+    return GlobBelow(pattern.substr(0, at), at + 3 < pattern.size() ? pattern.substr(at + 3) : "*");
+  glob_t found{};
+  ::glob(pattern.c_str(), GLOB_BRACE | GLOB_NOSORT, nullptr, &found);
+  std::vector<std::string> paths(found.gl_pathv, found.gl_pathv + found.gl_pathc);
+  ::globfree(&found);
+  return paths;
+}
 
 FileStamp FileStamp::Of(const struct stat& file) {
   return {{file.st_dev, file.st_ino},
@@ -157,8 +155,12 @@ std::vector<ListedFile> ListFiles(const std::vector<std::string>& patterns, cons
     add(path, std::ranges::any_of(NamesBeforeRotation(path), [&](const std::string& name) { return named.contains(name); }));
   }
   for (const std::string& path : rotated) add(path, true);
-  std::ranges::stable_sort(files, {}, [](const ListedFile& file) { return std::pair(file.stamp.modified_ns, !file.is_rotated); });
+  SortOldestFirst(&files);
   return files;
+}
+
+void SortOldestFirst(std::vector<ListedFile>* files) {
+  std::ranges::stable_sort(*files, {}, [](const ListedFile& file) { return std::pair(file.stamp.modified_ns, !file.is_rotated); });
 }
 
 }  // namespace tusk::collect

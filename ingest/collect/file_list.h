@@ -29,6 +29,8 @@ struct ListedFile {
   std::string path;
   FileStamp stamp;
   bool is_rotated = false;  // no program writes under this name
+  // The log that it was rotated from, if only a scheme of archives.h says so.
+  std::string archive_of{};
 };
 
 // The names of which rotation makes this one, the nearest first: of app.log-20261225.gz, app.log-20261225 and app.log.
@@ -41,5 +43,10 @@ std::vector<std::string> PossibleOriginals(const std::string& path);
 
 // Patterns are the shell's; a folder stands for its files, without the hidden ones. Each file once, the oldest first.
 std::vector<ListedFile> ListFiles(const std::vector<std::string>& patterns, const WarningHandler& warn);
+void SortOldestFirst(std::vector<ListedFile>* files);
+
+// Returns the paths that a pattern matches, in any order.
+std::vector<std::string> Glob(const std::string& pattern);
+std::string EscapeForGlob(std::string_view path);
 
 }  // namespace tusk::collect

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cerrno>
+#include <filesystem>
 
 #include "common/base/try.h"
 #include "common/compress/xz.h"
@@ -77,6 +78,11 @@ Result<FileStamp> FileText::Stamp() const {
 bool FileText::IsDeleted() const {
   struct stat file {};
   return ::fstat(file_->fd(), &file) != 0 || file.st_nlink == 0;
+}
+
+std::string FileText::CurrentPath() const {
+  std::error_code error;
+  return std::filesystem::read_symlink("/proc/self/fd/" + std::to_string(file_->fd()), error);
 }
 
 Status FileText::ReadBytes(uint64_t offset, size_t bytes, std::string* to) const {

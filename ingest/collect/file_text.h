@@ -32,6 +32,8 @@ class FileText {
 
   Result<FileStamp> Stamp() const;
   bool IsDeleted() const;
+  // Returns the path that the open file has now, or nothing if the system does not say.
+  std::string CurrentPath() const;
   bool is_compressed() const { return format_ != nullptr; }
 
  private:

@@ -61,6 +61,15 @@ Status Unknown(const std::string& key, const std::vector<std::string>& known) {
   return InvalidArgument("is no setting; " + (nearest ? "did you mean " + *nearest + "?" : "there are " + all));
 }
 
+bool FormatHasField(Format format, const std::string& name) {
+  std::string fields = " unparsed error ";
+  if (format == Format::kMultiline) fields += "message ";
+  if (format == Format::kCri || format == Format::kDocker) fields += "time stream message partial ";
+  if (format == Format::kSyslog) fields += "time facility severity host app pid message_id data message ";
+  if (format == Format::kAccessLog) fields += "time client user method path protocol status bytes referer user_agent vhost more ";
+  return fields.find(" " + name + " ") != fields.npos;
+}
+
 class SettingsParser {
  public:
   explicit SettingsParser(const std::string& path) : path_(path) {}
@@ -128,6 +137,12 @@ class SettingsParser {
       if (flow.files.empty() || std::ranges::count(flow.files, "") > 0) return InvalidArgument("wants names of files or folders");
       for (std::string& pattern : flow.files) pattern = Local(pattern);
       draft->sources.push_back(kFiles);
+    } else if (key == "archive_dirs") {
+      TUSK_ASSIGN(flow.archive_dirs, TextsOf(entry));
+      for (std::string& directory : flow.archive_dirs) {
+        if (directory.empty() || directory.find_first_of("*?") != directory.npos) return InvalidArgument("wants names of directories, not patterns");
+        directory = Local(directory);
+      }
     } else if (key == "journal") {
       TUSK_ASSIGN(flow.journal, TextsOf(entry));
       draft->sources.push_back(kJournal);
@@ -180,7 +195,7 @@ class SettingsParser {
     } else {
       return Unknown(key, {"files", "journal", "syslog", "stdin", "whole_files", "format", "columns", "decimal", "dates", "to",
                            "table", "ignore_unknown_fields", "roll_bytes", "roll_interval", "spool_bytes", "record_start",
-                           "file_field", "host_field"});
+                           "file_field", "host_field", "archive_dirs"});
     }
     return OkStatus();
   }
@@ -207,6 +222,11 @@ class SettingsParser {
     if (JoinsLines(flow.format) && flow.source != kFiles) return InvalidArgument("has a format that needs `files` as its source");
     if ((!flow.file_field.empty() || !flow.host_field.empty()) && (flow.source != kFiles || flow.format == Format::kLines))
       return InvalidArgument("has file_field or host_field, which need `files` and a format with fields, such as multiline");
+    for (const std::string* name : {&flow.file_field, &flow.host_field}) {
+      if (!name->empty() && (flow.file_field == flow.host_field || FormatHasField(flow.format, *name)))
+        return InvalidArgument("would have the field " + *name + " twice; choose another name for file_field or host_field");
+    }
+    if (!flow.archive_dirs.empty() && flow.source != kFiles) return InvalidArgument("has archive_dirs, but reads no files");
     if (flow.whole_files && flow.source != kFiles) return InvalidArgument("has whole_files, but reads no files");
     return OkStatus();
   }

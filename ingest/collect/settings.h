@@ -21,6 +21,8 @@ struct FlowSettings {
   std::string name;
   Source source = Source::kFiles;
   std::vector<std::string> files;    // patterns of files and folders
+  // Further directories in which to search for a file that was rotated away.
+  std::vector<std::string> archive_dirs{};
   bool whole_files = false;          // files come complete: their last line needs no line end
   std::vector<std::string> journal;  // journalctl's arguments that choose entries
   net::Endpoint syslog;

@@ -43,9 +43,11 @@ void TailedFile::Save(ByteWriter& out) const {
   out.Text(head_);
   out.Number(tail_crc_);
   splitter_.Save(out);
+  out.Text(log_);
+  out.Number(static_cast<uint64_t>(search()));
 }
 
-void TailedFile::Load(ByteReader& in) {
+void TailedFile::Load(ByteReader& in, bool has_log) {
   path_ = in.Text();
   id_ = {in.Number(), in.Number()};
   done_ = {id_, in.Number(), in.Signed()};
@@ -53,16 +55,34 @@ void TailedFile::Load(ByteReader& in) {
   head_ = in.Text();
   tail_crc_ = static_cast<uint32_t>(in.Number());
   splitter_.Load(in);
+  log_ = has_log ? std::string(in.Text()) : path_;
+  const Search of_first_version = LiveName(path_) == path_ && id_ != FileId{} ? Search::kIfGone : Search::kNever;
+  search_ = has_log ? static_cast<Search>(std::min<uint64_t>(in.Number(), 2)) : of_first_version;
+}
+
+TailedFile::Search TailedFile::search() const {
+  if (!listed_) return search_;
+  return listed_->is_rotated && listed_->stamp == done_ ? Search::kNever : Search::kIfGone;
+}
+
+std::optional<ListedFile> TailedFile::CurrentPlace() const {
+  if (!is_open()) return std::nullopt;
+  std::string path = text_->CurrentPath();
+  struct stat file {};
+  if (::lstat(path.c_str(), &file) != 0 || FileStamp::Of(file).id != id_) return std::nullopt;
+  return ListedFile{std::move(path), FileStamp::Of(file)};
 }
 
 Status TailedFile::Recognise(const ListedFile* listed) {
-  listed_.reset();
+  Unlist();
   if (listed == nullptr) return OkStatus();
+  const Search before = search_;
   listed_ = *listed;
   last_seen_ = clock_.Now();
   if (!listed->is_rotated) last_live_ = last_seen_;
   if (listed->stamp != done_) TUSK_TRY(Verify());
-  if (listed_) path_ = listed->path;
+  // The inode may now belong to another file, which says nothing about this one.
+  listed_ ? TakeName(*listed) : set_search(before);
   return OkStatus();
 }
 
@@ -92,7 +112,7 @@ Result<bool> TailedFile::GoBackToEndOf(FileText& text) {
 }
 
 void TailedFile::Become(const ListedFile& listed, std::unique_ptr<FileText> text, std::string head) {
-  path_ = listed.path;
+  TakeName(listed);
   id_ = listed.stamp.id;
   done_ = {};
   head_ = std::move(head);
@@ -168,8 +188,22 @@ Status TailedFile::Open() {
 
 void TailedFile::Lose() {
   id_ = {};
-  listed_.reset();
+  Unlist();
   Close();
+}
+
+void TailedFile::Unlist() {
+  search_ = search();
+  listed_.reset();
+}
+
+void TailedFile::TakeName(const ListedFile& listed) {
+  if (!listed.archive_of.empty()) {
+    log_ = listed.archive_of;
+  } else if (!listed.is_rotated || log_.empty()) {
+    log_ = listed.is_rotated ? LiveName(listed.path) : listed.path;
+  }
+  path_ = listed.path;
 }
 
 size_t TailedFile::tail_bytes() const { return std::min<uint64_t>(offset_, kTailBytes); }

@@ -19,11 +19,19 @@ bool IsQuiet(const FileStamp& stamp, const Clock& clock);
 
 class TailedFile {
  public:
+  // Whether to search for the file when it is no longer listed. These numbers are stored.
+  enum class Search : uint8_t {
+    kNever = 0,    // It was rotated and read to its end.
+    kIfGone = 1,   // It may have lines that were not read.
+    kAtStart = 2,  // One search has been made, and a change of the settings may let the next one succeed.
+  };
+
   // Both outlive it.
   TailedFile(const SourceOptions& options, const Clock& clock);
 
   void Save(ByteWriter& out) const;
-  void Load(ByteReader& in);
+  // `has_log`: the position is of the second version.
+  void Load(ByteReader& in, bool has_log);
 
   // What the newest list says of its inode, which the system may have given to another file; null: nothing.
   Status Recognise(const ListedFile* listed);
@@ -45,6 +53,14 @@ class TailedFile {
   void Close() { text_.reset(); }
 
   const std::string& path() const { return path_; }
+  // The path under which its program wrote it.
+  const std::string& log() const { return log_; }
+  // Its time when it was last read to its end, or 0.
+  int64_t read_modified_ns() const { return done_.modified_ns; }
+  // Returns where the file is now, if it is open and has not been deleted.
+  std::optional<ListedFile> CurrentPlace() const;
+  Search search() const;
+  void set_search(Search search) { search_ = search; }
   FileId id() const { return id_; }
   uint64_t offset() const { return offset_; }
   bool is_listed() const { return listed_.has_value(); }
@@ -56,6 +72,8 @@ class TailedFile {
  private:
   Status Open();
   void Lose();
+  void Unlist();
+  void TakeName(const ListedFile& listed);
   bool IsFinished(const FileStamp& stamp) const;
   Status ReadPart(const FileStamp& stamp, bool is_finished, Batch* batch, std::string* buffer);
   size_t tail_bytes() const;
@@ -65,7 +83,8 @@ class TailedFile {
   const Clock& clock_;
 
   // Stored.
-  std::string path_;
+  std::string path_, log_;
+  Search search_ = Search::kIfGone;
   FileId id_{};     // nothing: its bytes are gone
   FileStamp done_;  // when all of it was read
   uint64_t offset_ = 0;

@@ -15,6 +15,7 @@ from collector import (
 )
 from faults import nothing_is_lost_or_doubled
 from local_cluster import LocalCluster
+from rotations import lines_rotated_during_a_stop_arrive_once
 from waiting import wait_until
 
 ACCESS = '192.0.2.7 - - [25/Dec/2026:18:04:05 +0100] "GET /{} HTTP/1.1" {} 512 "-" "curl"\n'
@@ -165,7 +166,8 @@ def main() -> int:
 
     cases = [lines_can_be_read_while_the_collector_runs_and_sql_reads_what_try_has_shown, the_standard_input_is_sent_to_its_end,
              syslog_waits_in_the_spool_while_the_cluster_is_away, the_journal_goes_on_behind_its_last_entry, a_line_of_any_length_needs_little_memory,
-             a_folder_that_cannot_be_written_is_named, nothing_is_lost_or_doubled_in_files]
+             a_folder_that_cannot_be_written_is_named, lines_rotated_during_a_stop_arrive_once,
+             nothing_is_lost_or_doubled_in_files]
     if (given.bin / "tusk_ingest").exists():
         cases += [what_does_not_fit_its_table_is_a_dead_letter_or_kept_for_a_load, records_wait_for_a_table_that_is_dropped_and_go_into_its_successor,
                   a_line_of_any_length_becomes_rows, nothing_is_lost_or_doubled_in_a_table]

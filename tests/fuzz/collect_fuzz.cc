@@ -2,6 +2,7 @@
 #include <glog/logging.h>
 
 #include <boost/json/parse.hpp>
+#include "ingest/collect/archives.h"
 #include "ingest/collect/source.h"
 #include "ingest/collect/spool.h"
 #include "ingest/collect/syslog_message.h"
@@ -22,7 +23,8 @@ std::vector<std::string> Seeds() {
           "1T stdout P a\n2T stdout F b\n\tat c\n{\"log\":\"a\",\"stream\":\"stdout\",\"time\":\"1T\"}\n",
           EncodeSpoolState({7, 3, {{2, "/logs/a.log", 1, 100, false}}, "journal s=1"}),
           EncodeTableProgress({"table-07-02.log", "t/streams/1", 100, -3, {120, 300}, 40}),
-          std::string("\7files 1\1a\1\2\3\4\5\1h\6\0\0\0\0", 22)};
+          std::string("\7files 1\1a\1\2\3\4\5\1h\6\0\0\0\0", 22),
+          std::string("\7files 2\0\1\1a\4/a\0s\2\1a\1\2\3\4\5\1h\6\0\0\0\0\1a\1", 35)};
 }
 
 // As a source does it: what was not taken comes again with the next bytes.
@@ -54,6 +56,7 @@ extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
   using namespace tusk::fuzz;
   const std::string_view bytes = View(data, size);
   CheckFormats(bytes);
+  HasShape(bytes.substr(0, size / 2), bytes.substr(size / 2));
 
   std::string_view rest = bytes;
   while (const auto message = TakeSyslogMessage(&rest, true)) CHECK(!message->empty());

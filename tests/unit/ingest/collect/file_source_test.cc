@@ -8,6 +8,8 @@
 
 #include "common/base/random.h"
 #include "common/compress/format.h"
+#include "common/storage/crc32c.h"
+#include "ingest/collect/archives.h"
 #include "ingest/collect/file_list.h"
 #include "ingest/collect/source.h"
 #include "tests/harness/sanitizers.h"
@@ -38,6 +40,7 @@ class Logs {
   bool Has(const std::string& name) const { return std::filesystem::exists(Path(name)); }
   std::string Bytes(const std::string& name) const { return (std::ostringstream() << std::ifstream(Path(name)).rdbuf()).str(); }
   void Append(const std::string& name, std::string_view bytes) {
+    std::filesystem::create_directories(std::filesystem::path(Path(name)).parent_path());
     std::ofstream(Path(name), std::ios::app) << bytes;
     Touch(name);
   }
@@ -45,7 +48,10 @@ class Logs {
     std::filesystem::resize_file(Path(name), 0);
     Touch(name);
   }
-  void Rename(const std::string& from, const std::string& to) { std::filesystem::rename(Path(from), Path(to)); }
+  void Rename(const std::string& from, const std::string& to) {
+    std::filesystem::create_directories(std::filesystem::path(Path(to)).parent_path());
+    std::filesystem::rename(Path(from), Path(to));
+  }
   void Remove(const std::string& name) { std::filesystem::remove(Path(name)); }
 
   // What has come since the last time, once the source has nothing left to look at.
@@ -58,6 +64,8 @@ class Logs {
     return batch.lines;
   }
   void Kill() { source_.reset(); }
+  void StartAt(std::string position) { position_ = std::move(position); }
+  const std::string& position() const { return position_; }
 
   SimulatedClock clock;
   FlowSettings flow;
@@ -130,6 +138,158 @@ TEST(FileSource, GivesEachLineOnceWhateverRotationAndKillsDo) {
   }
 }
 
+TEST(ShapeOfArchive, MatchesOtherDatesAndCountersButNoOtherLogs) {
+  const std::string shape = ShapeOfArchive("/srv/7/web-1.log", "/srv/7/host2/2026-12/web-1-2026-12-31T23-9.log.gz");
+  EXPECT_TRUE(HasShape("/srv/7/host2/2027-01/web-1-2027-01-01T00-10.log", shape));
+  for (const char* other : {"/srv/8/host2/2026-12/web-1-2026-12-31T23-9.log", "/srv/7/host3/2026-12/web-1-2026-12-31T23-9.log",
+                            "/srv/7/host2/2026-12/web-2-2026-12-31T23-9.log", "/srv/7/host2/2026-12/web-1-2026-12-31T23-9.log.bak"})
+    EXPECT_FALSE(HasShape(other, shape)) << other;
+  EXPECT_FALSE(HasShape("/l/app-2.log", ShapeOfArchive("/l/app.log", "/l/app-20261225.log")));
+}
+
+TEST(FileSource, GivesEachLineOnceWhereverRotationPutsTheGenerations) {
+  // A # stands for a number that grows, and a @ for one that shifts, with 1 as the newest.
+  const std::vector<std::string> schemes = {"logs/app-#.log",     "logs/app.@.log",     "logs/2026-#/app-12-#-2026-1.log",
+                                            "logs/old/app.log.@", "archive/app.log-#", "logs/#_app.log"};
+  for (uint64_t seed = 1; seed <= sanitizers::StressCount(180); ++seed) {
+    SCOPED_TRACE("seed " + std::to_string(seed));
+    Random random(seed);
+    const std::string& scheme = schemes[seed % schemes.size()];
+    const bool compresses = random.OneIn(2), truncates = random.OneIn(3);
+    const auto archive = [&](int number) {
+      std::string name = scheme;
+      for (size_t at; (at = name.find_first_of("#@")) != name.npos;) name.replace(at, 1, std::to_string(number));
+      return name;
+    };
+    Logs logs(random.OneIn(2) ? "logs/app.log" : "logs/?pp.log");
+    std::vector<std::string> written;
+    std::string sent;
+    const auto write = [&] {
+      for (uint64_t lines = 1 + random.Below(20); lines > 0; --lines)
+        logs.Append("logs/app.log", written.emplace_back("line " + std::to_string(written.size()) + std::string(random.Below(80), '.')) + "\n");
+    };
+    const uint64_t rarely = 2 + random.Below(12);
+    const auto meanwhile = [&] {
+      if (random.OneIn(rarely)) sent += logs.Read();
+      if (random.OneIn(4)) logs.Kill();
+    };
+    const auto copy = [&](const std::string& bytes, const std::string& to) {
+      const size_t half = random.Below(bytes.size() + 1);
+      logs.Append(to, bytes.substr(0, half)), meanwhile();
+      logs.Append(to, bytes.substr(half)), meanwhile();
+    };
+    const bool shifts = scheme.find('@') != scheme.npos;
+    const std::string extension = compresses ? ".gz" : "";
+    logs.Append(archive(1) + extension, compresses ? Packed("older than the flow\n") : "older than the flow\n");
+    write();
+    sent += logs.Read();
+    for (int generation = 2; generation < 8; ++generation) {
+      meanwhile(), write(), meanwhile();
+      for (int old = generation - 1; shifts && old > 0; --old) logs.Rename(archive(old) + extension, archive(old + 1) + extension), meanwhile();
+      const std::string to = archive(shifts ? 1 : generation);
+      truncates ? (copy(logs.Bytes("logs/app.log"), to), logs.Truncate("logs/app.log")) : logs.Rename("logs/app.log", to);
+      meanwhile();
+      if (compresses) copy(Packed(logs.Bytes(to)), to + ".gz"), logs.Remove(to);
+    }
+    write();
+    std::istringstream all(sent + logs.Read());
+    std::vector<std::string> lines;
+    for (std::string line; std::getline(all, line);) lines.push_back(line);
+    std::ranges::sort(lines);
+    std::ranges::sort(written);
+    ASSERT_EQ(lines, written) << scheme << ", compresses " << compresses << ", truncates " << truncates;
+  }
+}
+
+TEST(FileSource, ReadsTheGenerationsOfAnArchiveInOrderAndKeepsTheirColumns) {
+  Logs logs("logs/app.csv");
+  logs.flow.format = Format::kCsv;
+  logs.Append("logs/app.csv", "a,b\n");
+  EXPECT_EQ(logs.Read(), "");
+  logs.Kill();
+  logs.Append("logs/old/app-1.csv.gz", Packed("a,b\n1,x\n"));
+  logs.Append("logs/old/app-2.csv.gz", Packed("2,x\n"));
+  logs.Truncate("logs/app.csv");
+  logs.Append("logs/app.csv", "3,x\n");
+  EXPECT_EQ(logs.Read(), "{\"a\":\"1\",\"b\":\"x\"}\n{\"a\":\"2\",\"b\":\"x\"}\n{\"a\":\"3\",\"b\":\"x\"}\n");
+}
+
+TEST(FileSource, WarnsOfAGenerationThatItCannotFindAndFindsItInArchiveDirs) {
+  Logs logs("a/b/logs/app.log");
+  logs.Append("a/b/logs/app.log", "one\n");
+  EXPECT_EQ(logs.Read(), "one\n");
+  logs.Kill();
+  logs.Append("a/b/logs/app.log", "two\n");
+  logs.Rename("a/b/logs/app.log", "far/app.log.1");
+  logs.Append("a/b/logs/app.log", "three\n");
+  EXPECT_EQ(logs.Read(), "three\n");
+  EXPECT_THAT(logs.last_warning, HasSubstr("any lines after byte 4 are missing"));
+  logs.Kill();
+  logs.flow.archive_dirs = {logs.Path("far")};
+  EXPECT_EQ(logs.Read(), "two\n");
+}
+
+TEST(FileSource, TakesNoFileOfAnotherLogThatBeginsAlike) {
+  Logs logs("one/app.log");
+  logs.Append("one/app.log", "started\n");
+  EXPECT_EQ(logs.Read(), "started\n");
+  logs.Kill();
+  for (const char* other : {"two/app.log", "two/app.log.1", "one/app-debug.log", "one/app-debug.1.log", "one/db.log.1"})
+    logs.Append(other, "started\nnot of this flow\n");
+  logs.Remove("one/app.log");
+  EXPECT_EQ(logs.Read(), "");
+}
+
+TEST(FileSource, LeavesALogAndItsArchivesThatThePatternsNoLongerSelect) {
+  Logs logs("logs/app.log");
+  logs.Append("logs/app.log", "one\n");
+  EXPECT_EQ(logs.Read(), "one\n");
+  logs.Rename("logs/app.log", "old/app.log.1");
+  logs.Append("logs/app.log", "two\n");
+  EXPECT_EQ(logs.Read(), "two\n");
+  logs.Kill();
+  logs.flow.files = {logs.Path("logs/other.log")};
+  logs.Append("logs/app.log", "three\n");
+  logs.Append("old/app.log.2", "four\n");
+  EXPECT_EQ(logs.Read(), "");
+}
+
+TEST(FileSource, RemembersOnlyTheNewestArchivesAndReadsNoneAgain) {
+  Logs logs("logs/app.log");
+  const auto rotate = [&](int number) {
+    logs.Append("logs/app.log", std::to_string(number) + "\n");
+    logs.Rename("logs/app.log", "logs/app-" + std::to_string(number) + ".log");
+  };
+  logs.Append("logs/app.log", "first\n");
+  EXPECT_EQ(logs.Read(), "first\n");
+  logs.Kill();
+  for (int number = 100; number < 400; ++number) rotate(number);
+  logs.Append("logs/app.log", "last\n");
+  EXPECT_EQ(std::ranges::count(logs.Read(), '\n'), 301);
+  const size_t bytes = logs.position().size();
+  for (int i = 0; i < 3; ++i) {
+    logs.clock.Advance(std::chrono::minutes(11));
+    EXPECT_EQ(logs.Read(), "");
+  }
+  EXPECT_LT(logs.position().size(), bytes / 2);
+  logs.Kill();
+  EXPECT_EQ(logs.Read(), "");
+}
+
+TEST(FileSource, ResumesFromAPositionOfTheFirstVersion) {
+  Logs logs("logs/app.log");
+  logs.Append("logs/old/app.log.1.gz", Packed("one\ntwo\n"));
+  logs.Append("logs/app.log", "three\n");
+  // The fields are those of docs/formats/spool.md.
+  ByteWriter position;
+  position.Text("files 1"), position.Text(logs.Path("logs/app.log"));
+  position.Number(1), position.Number(1), position.Number(4), position.Signed(0), position.Number(4);
+  position.Text("one\n"), position.Number(storage::Crc32c("one\n", 4));
+  for (int field = 0; field < 4; ++field) position.Number(0);
+  logs.StartAt(position.Take());
+  EXPECT_EQ(logs.Read(), "two\nthree\n");
+}
+
 TEST(FileSource, BeginsWithTheOldestGeneration) {
   Logs logs;
   logs.Append("app.log.3.zst", Packed("one\n", "zstd"));
@@ -151,6 +311,24 @@ TEST(FileSource, FindsWhatWasRotatedBehindALinkWhileItWasStopped) {
   logs.Rename("pods/0.log", "pods/0.log.20261225-100000");
   logs.Append("pods/0.log", "three\n");
   EXPECT_EQ(logs.Read(), "two\nthree\n");
+}
+
+TEST(FileSource, FollowsALinkThatIsPointedAtNewFiles) {
+  Logs logs("current");
+  const auto turn_to = [&](const std::string& day) {
+    logs.Append("days/app-2026-12-" + day + ".log", day + "\n");
+    logs.Remove("current");
+    std::filesystem::create_symlink("days/app-2026-12-" + day + ".log", logs.Path("current"));
+  };
+  turn_to("24"), turn_to("25");
+  EXPECT_EQ(logs.Read(), "25\n");
+  logs.Kill();
+  logs.Append("days/app-2026-12-25.log", "rest\n");
+  turn_to("26"), turn_to("27");
+  EXPECT_EQ(logs.Read(), "rest\n26\n27\n");
+  logs.Kill();
+  turn_to("28"), turn_to("29");
+  EXPECT_EQ(logs.Read(), "28\n29\n");
 }
 
 TEST(FileSource, GoesOnInACopyThatXzHasMade) {

@@ -37,6 +37,8 @@ TEST(CollectSettings, AreRefusedWithTheLineAndWhatToDo) {
       {"files = 'a'\nstdin = true", "/etc/c.toml:3: the flow a needs just one of files, journal, syslog and stdin"},
       {"files = 'a'\ncolumns = ['x']", "need format = \"csv\""},
       {"files = 'a'\nspool_bytes = 0", "wants more than 0 bytes"},
+      {"files = 'a'\nformat = 'syslog'\nhost_field = 'host'", "would have the field host twice"},
+      {"files = 'a'\narchive_dirs = 'old/*'", "not patterns"},
       {"files = 'a'\n[flows.b]\nto = '/logs/%s'", "knows %Y, %m, %d, %H and %M, not %s"},
       {"files = 'a'\n[flows.b]\nto = '/logs/%'", "knows %Y"},
       {"files = 'a'\ntable = 't'", "has both `to` and `table`"},
