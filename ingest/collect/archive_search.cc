@@ -51,7 +51,8 @@ bool LooksRotated(const std::string& name, const std::string& log_name) {
 bool IsArchiveOfAnotherLog(const std::string& path, const std::string& log) {
   return std::ranges::any_of(PossibleOriginals(path), [&](const std::string& original) {
     std::error_code error;
-    const bool is_uncompressed_form = compress::ReadableFormatOfFile(path) != nullptr && original == path.substr(0, path.rfind('.'));
+    const bool is_uncompressed_form =
+        compress::ReadableFormatOfFile(path) != nullptr && original == path.substr(0, path.rfind('.'));
     return original != log && !is_uncompressed_form && std::filesystem::is_regular_file(original, error);
   });
 }

@@ -121,7 +121,8 @@ void Archives::AddTo(std::vector<ListedFile>* listed) const {
       struct stat file {};
       if (!HasShape(*path, scheme.shape) || ::lstat(path->c_str(), &file) != 0 || !S_ISREG(file.st_mode)) continue;
       const FileStamp stamp = FileStamp::Of(file);
-      if (stamp.modified_ns >= scheme.since_ns && seen.insert(stamp.id).second) listed->push_back({*path, stamp, true, scheme.log});
+      if (stamp.modified_ns >= scheme.since_ns && seen.insert(stamp.id).second)
+        listed->push_back({*path, stamp, true, scheme.log});
     }
   }
   SortOldestFirst(listed);

@@ -160,7 +160,8 @@ std::vector<ListedFile> ListFiles(const std::vector<std::string>& patterns, cons
 }
 
 void SortOldestFirst(std::vector<ListedFile>* files) {
-  std::ranges::stable_sort(*files, {}, [](const ListedFile& file) { return std::pair(file.stamp.modified_ns, !file.is_rotated); });
+  std::ranges::stable_sort(*files, {},
+                           [](const ListedFile& file) { return std::pair(file.stamp.modified_ns, !file.is_rotated); });
 }
 
 }  // namespace tusk::collect

@@ -120,7 +120,8 @@ class FileSource final : public Source {
     using enum TailedFile::Search;
     std::vector<TailedFile*> vanished;
     for (TailedFile& file : files_) {
-      if (!file.is_listed() && (file.search() == kIfGone || (file.search() == kAtStart && is_starting_))) vanished.push_back(&file);
+      if (!file.is_listed() && (file.search() == kIfGone || (file.search() == kAtStart && is_starting_)))
+        vanished.push_back(&file);
     }
     if (vanished.empty()) return false;
     const std::vector<const ListedFile*> new_files = NewLiveFiles(known);
@@ -132,7 +133,8 @@ class FileSource final : public Source {
       const bool is_in_place = IdAtPath(file->path()) == file->id(), has_successor = paths.contains(file->log());
       // While the agent runs, it holds its files open, and has no need to search for each one that is deleted.
       if (!is_starting_ && !is_in_place && !has_successor) continue;
-      auto scheme = is_in_place ? Result<std::optional<ArchiveScheme>>(SchemeOfLinkTargets(file->path(), new_files)) : search.Find(*file);
+      auto scheme =
+          is_in_place ? Result<std::optional<ArchiveScheme>>(SchemeOfLinkTargets(file->path(), new_files)) : search.Find(*file);
       Note(scheme.status());
       if (!scheme.ok()) continue;
       if (*scheme) {
@@ -160,9 +162,12 @@ class FileSource final : public Source {
   }
 
   void WarnOfMissing(const TailedFile& file) const {
-    options_.warn(NotFound(file.path() + " was rotated or replaced while the agent was stopped, and no file nearby has its content, so "
-                           "any lines after byte " + std::to_string(file.offset()) +
-                           " are missing; if it was moved, add that directory to archive_dirs and restart the agent within 10 minutes"));
+    options_.warn(
+        NotFound(file.path() +
+                 " was rotated or replaced while the agent was stopped, and no file nearby has its content, so "
+                 "any lines after byte " +
+                 std::to_string(file.offset()) +
+                 " are missing; if it was moved, add that directory to archive_dirs and restart the agent within 10 minutes"));
   }
 
   void RetireArchives() {

@@ -140,7 +140,8 @@ class SettingsParser {
     } else if (key == "archive_dirs") {
       TUSK_ASSIGN(flow.archive_dirs, TextsOf(entry));
       for (std::string& directory : flow.archive_dirs) {
-        if (directory.empty() || directory.find_first_of("*?") != directory.npos) return InvalidArgument("wants names of directories, not patterns");
+        if (directory.empty() || directory.find_first_of("*?") != directory.npos)
+          return InvalidArgument("wants names of directories, not patterns");
         directory = Local(directory);
       }
     } else if (key == "journal") {

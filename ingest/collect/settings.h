@@ -20,7 +20,7 @@ struct FlowSettings {
   enum class Source { kFiles, kJournal, kSyslog, kStandardInput };
   std::string name;
   Source source = Source::kFiles;
-  std::vector<std::string> files;    // patterns of files and folders
+  std::vector<std::string> files;  // patterns of files and folders
   // Further directories in which to search for a file that was rotated away.
   std::vector<std::string> archive_dirs{};
   bool whole_files = false;          // files come complete: their last line needs no line end

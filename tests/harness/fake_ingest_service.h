@@ -38,7 +38,9 @@ class FakeIngestService final : public sql::client::IngestService {
     });
   }
   Outcome Get(const std::string& name, sql::WriteStream* out) override {
-    return On(name, [&](Stream& stream) { return *out = {name, std::ssize(stream.rows), 0, stream.finalized, columns}, Outcome(); });
+    return On(name, [&](Stream& stream) {
+      return *out = {name, std::ssize(stream.rows), 0, stream.finalized, columns}, Outcome();
+    });
   }
   Outcome Finalize(const std::string& name, int64_t* rows) override {
     return On(name, [&](Stream& stream) { return stream.finalized = true, *rows = std::ssize(stream.rows), Outcome(); });

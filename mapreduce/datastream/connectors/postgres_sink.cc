@@ -65,10 +65,11 @@ class PostgresSink final : public ExternalSink {
     return Retry([&] { return WriteBatch(batch, part); });
   }
   Status BeginNewBatches(uint32_t output) override {
-    TUSK_TRY(Retry([&]() -> Status {
+    const auto record_columns = [&]() -> Status {
       TUSK_ASSIGN(const Progress progress, BeginTransaction(output));
       return Commit(output, {progress.batch, columns_});
-    }));
+    };
+    TUSK_TRY(Retry(record_columns));
     is_recovering_ = false;
     return OkStatus();
   }

@@ -141,15 +141,16 @@ TEST(FileSource, GivesEachLineOnceWhateverRotationAndKillsDo) {
 TEST(ShapeOfArchive, MatchesOtherDatesAndCountersButNoOtherLogs) {
   const std::string shape = ShapeOfArchive("/srv/7/web-1.log", "/srv/7/host2/2026-12/web-1-2026-12-31T23-9.log.gz");
   EXPECT_TRUE(HasShape("/srv/7/host2/2027-01/web-1-2027-01-01T00-10.log", shape));
-  for (const char* other : {"/srv/8/host2/2026-12/web-1-2026-12-31T23-9.log", "/srv/7/host3/2026-12/web-1-2026-12-31T23-9.log",
-                            "/srv/7/host2/2026-12/web-2-2026-12-31T23-9.log", "/srv/7/host2/2026-12/web-1-2026-12-31T23-9.log.bak"})
+  for (const char* other :
+       {"/srv/8/host2/2026-12/web-1-2026-12-31T23-9.log", "/srv/7/host3/2026-12/web-1-2026-12-31T23-9.log",
+        "/srv/7/host2/2026-12/web-2-2026-12-31T23-9.log", "/srv/7/host2/2026-12/web-1-2026-12-31T23-9.log.bak"})
     EXPECT_FALSE(HasShape(other, shape)) << other;
   EXPECT_FALSE(HasShape("/l/app-2.log", ShapeOfArchive("/l/app.log", "/l/app-20261225.log")));
 }
 
 TEST(FileSource, GivesEachLineOnceWhereverRotationPutsTheGenerations) {
   // A # stands for a number that grows, and a @ for one that shifts, with 1 as the newest.
-  const std::vector<std::string> schemes = {"logs/app-#.log",     "logs/app.@.log",     "logs/2026-#/app-12-#-2026-1.log",
+  const std::vector<std::string> schemes = {"logs/app-#.log",     "logs/app.@.log",    "logs/2026-#/app-12-#-2026-1.log",
                                             "logs/old/app.log.@", "archive/app.log-#", "logs/#_app.log"};
   for (uint64_t seed = 1; seed <= sanitizers::StressCount(180); ++seed) {
     SCOPED_TRACE("seed " + std::to_string(seed));
@@ -166,7 +167,8 @@ TEST(FileSource, GivesEachLineOnceWhereverRotationPutsTheGenerations) {
     std::string sent;
     const auto write = [&] {
       for (uint64_t lines = 1 + random.Below(20); lines > 0; --lines)
-        logs.Append("logs/app.log", written.emplace_back("line " + std::to_string(written.size()) + std::string(random.Below(80), '.')) + "\n");
+        logs.Append("logs/app.log",
+                    written.emplace_back("line " + std::to_string(written.size()) + std::string(random.Below(80), '.')) + "\n");
     };
     const uint64_t rarely = 2 + random.Below(12);
     const auto meanwhile = [&] {
@@ -185,7 +187,8 @@ TEST(FileSource, GivesEachLineOnceWhereverRotationPutsTheGenerations) {
     sent += logs.Read();
     for (int generation = 2; generation < 8; ++generation) {
       meanwhile(), write(), meanwhile();
-      for (int old = generation - 1; shifts && old > 0; --old) logs.Rename(archive(old) + extension, archive(old + 1) + extension), meanwhile();
+      for (int old = generation - 1; shifts && old > 0; --old)
+        logs.Rename(archive(old) + extension, archive(old + 1) + extension), meanwhile();
       const std::string to = archive(shifts ? 1 : generation);
       truncates ? (copy(logs.Bytes("logs/app.log"), to), logs.Truncate("logs/app.log")) : logs.Rename("logs/app.log", to);
       meanwhile();
