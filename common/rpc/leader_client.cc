@@ -247,7 +247,7 @@ Task<Result<RawMessage>> LeaderClient::State::Run(std::shared_ptr<State> self, C
       co_return reply;
     }
     const Status failure = reply.status();
-    if (alone && failure.code() != Code::kNotLeader) co_return reply;
+    if (alone && failure.code() != Code::kNotLeader && !(delivery.answered && AsksForRepetition(failure))) co_return reply;
     const LeaderSearch::Next next = search.AfterFailure(failure, delivery.sent, delivery.answered);
     if (next == LeaderSearch::Next::kFail) co_return reply;
 

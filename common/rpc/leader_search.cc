@@ -4,6 +4,10 @@
 
 namespace tusk::rpc {
 
+bool AsksForRepetition(const Status& answer) {
+  return answer.code() == Code::kUnavailable && answer.message().ends_with("ask again");
+}
+
 LeaderSearch::Next LeaderSearch::AfterFailure(const Status& failure, bool sent, bool answered) {
   if (answered || !answered_in_round_) failure_ = failure;
   answered_in_round_ = answered_in_round_ || answered;
@@ -13,6 +17,7 @@ LeaderSearch::Next LeaderSearch::AfterFailure(const Status& failure, bool sent, 
   if (failure.code() == Code::kSafeMode) return wait_until_ready_ ? Next::kSameMaster : Next::kFail;
   may_have_run_ = may_have_run_ || sent;
   if (!answered) return Next::kOtherMaster;
+  if (AsksForRepetition(failure)) return Next::kSameMaster;
   // A master that has lost the lead names its successor at the next attempt.
   return wait_until_ready_ || ++unavailable_answers_ < kMaxAttempts ? Next::kSameMaster : Next::kFail;
 }

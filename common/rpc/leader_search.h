@@ -11,6 +11,10 @@
 
 namespace tusk::rpc {
 
+// Whether a master's answer says that the obstacle passes by itself. A master without peers answers so, and not with kNotLeader,
+// while it starts or begins a new term, because released clients do not know that code.
+bool AsksForRepetition(const Status& answer);
+
 class LeaderSearch {
  public:
   LeaderSearch(Repeat repeat, bool retry, bool wait_until_ready)

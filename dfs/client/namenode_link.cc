@@ -4,14 +4,19 @@
 
 #include <algorithm>
 #include <array>
+#include <thread>
 
 #include "common/base/random.h"
+#include "common/rpc/leader_method.h"
 #include "dfs/client/on_behalf_of.h"
+#include "dfs/protocol/safe_mode_text.h"
 
 namespace tusk::dfs {
 namespace {
 
 constexpr std::chrono::seconds kGiveUpWithin{2};
+constexpr std::chrono::seconds kSignOfLifeWithin{1};
+constexpr std::chrono::milliseconds kBlockReportPause{100}, kBlockReportPatience{5000};
 // A client whose reads were sent on to the leader returns to a standby after this long.
 constexpr std::chrono::seconds kReaderKeptFor{10};
 constexpr std::array kStandbyMethods{kStat.id,   kList.id,      kLocations.id,     kContentSummary.id, kCheckAccess.id,
@@ -69,6 +74,34 @@ rpc::CallOptions NameNodeLink::CallOptionsNow(SafeMode safe_mode) const {
   }
   call.wait_until_ready = safe_mode == SafeMode::kWait || options_.wait_out_safe_mode;
   return call;
+}
+
+bool NameNodeLink::AwaitBlockReports(const Status& failure, std::chrono::steady_clock::time_point begun) const {
+  const auto waited = std::chrono::steady_clock::now() - begun;
+  if (!IsSafeModeOfStart(failure) || waited + kBlockReportPause >= std::min(options_.timeout, kBlockReportPatience)) return false;
+  std::this_thread::sleep_for(kBlockReportPause);
+  return true;
+}
+
+bool NameNodeLink::ExtendFirstContact(const Status& failure, std::chrono::steady_clock::time_point begun,
+                                      rpc::CallOptions* call) {
+  if (failure.code() != Code::kUnavailable && failure.code() != Code::kDeadlineExceeded) return false;
+  // A call gives up shortly before its deadline if another attempt would not fit.
+  const auto waited = std::chrono::ceil<std::chrono::milliseconds>(std::chrono::steady_clock::now() - begun);
+  if (call->deadline != options_.first_contact || call->deadline >= options_.timeout) return false;
+  if (waited < call->deadline * 9 / 10 || waited >= options_.timeout) return false;
+  rpc::CallOptions probe;
+  probe.deadline = std::min<std::chrono::milliseconds>(call->deadline, kSignOfLifeWithin);
+  probe.retry = false;
+  if (!Started()
+           .CallBlocking(
+               rpc::kFindLeader, [](rpc::wire::FindLeaderRequest::Builder) {}, probe)
+           .ok())
+    return false;
+  answered_.store(true, std::memory_order_relaxed);
+  call->deadline = options_.timeout - waited;
+  LOG(WARNING) << failure.message() << "; waiting until dfs.client_timeout has passed";
+  return true;
 }
 
 void NameNodeLink::GiveUp(InodeId file) {

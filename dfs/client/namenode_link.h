@@ -79,7 +79,12 @@ class NameNodeLink {
   auto Send(const rpc::Method<Req, Rep>& method, Fill fill, Decode decode, SafeMode safe_mode)
       -> Result<std::invoke_result_t<Decode, typename Rep::Reader>> {
     try {
-      auto reply = ClientFor(method.id).CallBlocking(method, std::move(fill), CallOptionsNow(safe_mode));
+      rpc::CallOptions call = CallOptionsNow(safe_mode);
+      const auto begun = std::chrono::steady_clock::now();
+      auto reply = ClientFor(method.id).CallBlocking(method, fill, call);
+      while (!reply.ok() && (AwaitBlockReports(reply.status(), begun) || ExtendFirstContact(reply.status(), begun, &call))) {
+        reply = ClientFor(method.id).CallBlocking(method, fill, call);
+      }
       if (!reply.ok()) return Explained(std::move(reply).status());
       answered_.store(true, std::memory_order_relaxed);
       return decode(**reply);
@@ -93,6 +98,12 @@ class NameNodeLink {
   rpc::LeaderClient ClientFor(uint16_t method);
   std::string Addresses() const;
   rpc::CallOptions CallOptionsNow(SafeMode safe_mode) const;
+  // A client that does not wait out safe mode still gives a NameNode that has just started a few seconds. Pauses and returns true
+  // if the request is to be repeated.
+  bool AwaitBlockReports(const Status& failure, std::chrono::steady_clock::time_point begun) const;
+  // The short deadline of a first request is for a NameNode that is not there. If a request has used it up although a NameNode
+  // runs, this gives `call` the rest of the client's timeout, and returns true.
+  bool ExtendFirstContact(const Status& failure, std::chrono::steady_clock::time_point begun, rpc::CallOptions* call);
   Status Explained(Status status) const;  // adds the address to "cannot be reached"
   void FillCaller(wire::CallerId::Builder caller, const RequestIds::Ticket& ticket) const;
 

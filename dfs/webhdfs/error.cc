@@ -1,6 +1,7 @@
 #include "dfs/webhdfs/error.h"
 
 #include "dfs/protocol/new_name.h"
+#include "dfs/protocol/safe_mode_text.h"
 #include "dfs/webhdfs/file_json.h"
 
 namespace tusk::dfs::webhdfs {
@@ -32,7 +33,9 @@ RemoteException ExceptionFor(const Status& status) {
     case Code::kNotADirectory: return {403, "org.apache.hadoop.fs", "ParentNotDirectoryException"};
     case Code::kNotEmpty: return {403, "org.apache.hadoop.fs", "PathIsNotEmptyDirectoryException"};
     case Code::kLeaseConflict: return {403, "org.apache.hadoop.hdfs.protocol", "AlreadyBeingCreatedException"};
-    case Code::kSafeMode: return {403, "org.apache.hadoop.hdfs.server.namenode", "SafeModeException"};
+    case Code::kSafeMode:
+      if (!IsSafeModeOfStart(status)) return {403, "org.apache.hadoop.hdfs.server.namenode", "SafeModeException"};
+      [[fallthrough]];
     case Code::kUnavailable:
     case Code::kDeadlineExceeded: return {403, "org.apache.hadoop.ipc", "RetriableException"};
     case Code::kInternal: return {500, "java.lang", "RuntimeException"};

@@ -3,6 +3,8 @@
 
 #include <cmath>
 
+#include "dfs/protocol/safe_mode_text.h"
+
 namespace tusk::dfs::namenode {
 
 SafeModeDecision DecideSafeMode(const SafeModeInput& input) {
@@ -15,8 +17,8 @@ SafeModeDecision DecideSafeMode(const SafeModeInput& input) {
   } else if (input.starting && !decision.threshold_reached) {
     decision.on = true;
     decision.reason = "the NameNode has started and " + std::to_string(input.safe) + " of " + std::to_string(input.blocks) +
-                      " blocks are reported by DataNodes, " + std::to_string(needed) +
-                      " are needed; it leaves safe mode by itself";
+                      " blocks are reported by DataNodes, " + std::to_string(needed) + " are needed; " +
+                      std::string(kSafeModeOfStartText);
   }
   return decision;
 }
