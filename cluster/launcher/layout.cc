@@ -183,10 +183,12 @@ class LayoutBuilder {
       for (int number = 1; number <= options_.masters; ++number) {
         addresses += (number == 1 ? "" : ",") + MasterHost(kind, number) + ":" + std::to_string(kind.port);
       }
-      values[prefix + "address"] = Quote(addresses);
+      // Job binaries and clients of the releases with one master skip the section [ha].
+      values[prefix + "address"] = Quote(addresses.substr(0, addresses.find(',')));
+      if (options_.masters > 1) values["ha." + std::string(kind.role) + "_address"] = Quote(addresses);
       values[prefix + "http_address"] = Quote(MasterHost(kind, 1) + ":" + std::to_string(kind.http));
     }
-    if (options_.masters > 1) values["dfs.nameservice"] = Quote("tusk");
+    if (options_.masters > 1) values["ha.nameservice"] = Quote("tusk");
     values["dfs.replication"] = std::to_string(std::min(3, options_.nodes));
     values["coordination.client_address"] = Quote(masters + "253:" + std::to_string(kCoordinatorPort));
     values["coordination.address"] = Quote(masters + "253:" + std::to_string(kCoordinatorMembers));
@@ -203,7 +205,11 @@ class LayoutBuilder {
     const int slots = std::max(1, options_.cpus / std::max(1, options_.nodes));
     values["mapreduce.map_slots"] = std::to_string(slots);
     values["mapreduce.reduce_slots"] = std::to_string(slots);
-    for (const auto& [name, value] : options_.settings) values[name] = TomlValue(value);
+    for (const auto& [name, value] : options_.settings) {
+      const std::string in_ha = "ha" + name.substr(std::min(name.find('.'), name.size()));
+      if (name == "dfs.namenode_address" || name == "mapreduce.jobtracker_address") values.erase(in_ha);
+      values[name == "dfs.nameservice" || name == "dfs.standby_reads" ? in_ha : name] = TomlValue(value);
+    }
 
     std::string text = "# Written by `tusk cluster start`; every process and command of this cluster reads it.\n";
     std::string section;

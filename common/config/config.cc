@@ -68,6 +68,31 @@ bool IsInclude(const TomlEntry& entry) {
   return entry.section_line == 0 && entry.name == "include" && entry.type == TomlEntry::Type::kString;
 }
 
+// Programs of the releases with one master refuse these settings, or a list in them, but they skip a section that they do not know.
+constexpr std::string_view kHaSection = "ha";
+constexpr std::string_view kHaSettings[] = {"dfs.namenode_address", "mapreduce.jobtracker_address", "dfs.nameservice",
+                                            "dfs.standby_reads"};
+
+// Returns the setting that an entry of [ha] stands for, or the entry's own name.
+std::string SettingOfEntry(const TomlEntry& entry) {
+  for (const std::string_view setting : kHaSettings) {
+    if (entry.name == std::string(kHaSection).append(setting.substr(setting.find('.')))) return std::string(setting);
+  }
+  return entry.name;
+}
+
+// An entry of [ha] may only add to what the setting's own section says, so that both kinds of program use the same cluster.
+Status CheckHaEntry(const TomlEntry& entry, const std::vector<TomlEntry>& entries) {
+  const std::string setting = SettingOfEntry(entry);
+  const auto plain = std::ranges::find(entries, setting, &TomlEntry::name);
+  if (setting == entry.name || plain == entries.end()) return {};
+  std::string list = "," + entry.text + ",";
+  std::erase(list, ' ');
+  if (list.find("," + plain->text + ",") != std::string::npos && entry.boolean == plain->boolean) return {};
+  return InvalidArgument(entry.name + " contradicts " + setting + " in line " + std::to_string(plain->line) +
+                         "; that must be the same value, or one address of this list");
+}
+
 // The file that this one includes; empty: none. A relative path begins in its folder.
 Result<std::string> IncludedFile(const std::string& file) {
   TUSK_ASSIGN(const std::vector<TomlEntry> entries, ReadTomlFile(file));
@@ -92,12 +117,14 @@ Config Config::Defaults(const Schema& schema) {
 }
 
 Status Config::LoadFile(const std::string& file, bool allow_unknown_sections) {
-  TUSK_ASSIGN(const std::vector<TomlEntry> entries, ReadTomlFile(file));
+  TUSK_ASSIGN(std::vector<TomlEntry> entries, ReadTomlFile(file));
+  std::stable_partition(entries.begin(), entries.end(),
+                        [](const TomlEntry& entry) { return SectionOf(entry.name) != kHaSection; });
   std::set<std::string, std::less<>> sections;
   for (const auto& [name, value] : values_) sections.insert(std::string(SectionOf(name)));
   for (const TomlEntry& entry : entries) {
     if (IsInclude(entry)) continue;  // Load has read it
-    const auto found = values_.find(entry.name);
+    const auto found = values_.find(SettingOfEntry(entry));
     if (found == values_.end()) {
       const std::string section(SectionOf(entry.name));
       const bool in_section = entry.section_line != 0;
@@ -106,6 +133,10 @@ Status Config::LoadFile(const std::string& file, bool allow_unknown_sections) {
                                DidYouMean(entry.name, Names()));
       }
       if (in_section && allow_unknown_sections) continue;
+      if (in_section && section == kHaSection) {
+        return InvalidArgument(file + ":" + std::to_string(entry.line) + ": unknown setting " + entry.name +
+                               "; [ha] takes namenode_address, jobtracker_address, nameservice and standby_reads");
+      }
       if (in_section) {
         return InvalidArgument(file + ":" + std::to_string(entry.section_line) + ": unknown section [" + section + "]" +
                                DidYouMean(section, {sections.begin(), sections.end()}));
@@ -116,6 +147,7 @@ Status Config::LoadFile(const std::string& file, bool allow_unknown_sections) {
     const std::string origin = file + ":" + std::to_string(entry.line);
     Result<Scalar> scalar = ScalarOfEntry(*found->second.info, entry);
     if (!scalar.ok()) return InvalidArgument(origin + ": " + entry.name + " " + scalar.status().message());
+    TUSK_TRY(CheckHaEntry(entry, entries).WithContext(origin));
     found->second = Value{found->second.info, scalar->boolean, scalar->integer, scalar->real, std::move(scalar->text), origin};
   }
   return {};

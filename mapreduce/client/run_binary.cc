@@ -4,6 +4,7 @@
 
 #include "common/cli/exit_code.h"
 #include "common/process/spawn.h"
+#include "mapreduce/client/setting_flags.h"
 
 namespace tusk::mr {
 
@@ -14,10 +15,8 @@ std::vector<std::string> WordsFor(const std::string& binary, const std::vector<s
   auto rest = arguments.begin();
   if (arguments.size() > 1 && arguments.front() == "replay") rest += 2;
   words.insert(words.end(), arguments.begin(), rest);
-  for (const auto& shown : config.Show()) {
-    if (shown.origin == "default" || !(shown.name.starts_with("dfs.") || shown.name.starts_with("mapreduce."))) continue;
-    words.insert(words.end(), {"--set", shown.name + "=" + shown.value});
-  }
+  const std::vector<std::string> settings = SettingFlagsFor(binary, config);
+  words.insert(words.end(), settings.begin(), settings.end());
   words.insert(words.end(), rest, arguments.end());
   return words;
 }

@@ -3,4 +3,4 @@ tusk_library(mapreduce_tasktracker
           sandbox.cc sandbox_policy.cc shared_paths.cc task_isolation.cc
           log_page.cc task_logs.cc
   DEPS tusk::common_config tusk::common_http tusk::common_net tusk::common_observe tusk::common_rpc tusk::common_runtime tusk::common_security
-       tusk::common_storage tusk::dfs_client tusk::mapreduce_access tusk::mapreduce_protocol tusk::mapreduce_shuffle tusk::common_process)
+       tusk::common_storage tusk::dfs_client tusk::mapreduce_access tusk::mapreduce_protocol tusk::mapreduce_setting_flags tusk::mapreduce_shuffle tusk::common_process)

@@ -101,6 +101,7 @@ Task<Status> Runner::FetchJob(JobRunPtr run, std::string job) {
     TUSK_TRY(cache_.With(*fs, fetched.binary, fetched.digest,
                          [&](const std::string& path) { return files_.PrepareJob(job, path, fetched.spec); }));
     TUSK_TRY(files_.logs().RecordOwner(job, fetched.user));
+    run->setting_flags = options_.setting_flags(files_.JobFolder(job) + "/job.bin");
     if (options_.isolation == nullptr) return OkStatus();
     TUSK_ASSIGN(run->isolated, options_.isolation->Prepare(job, fetched.user, files_.JobFolder(job)));
     return OkStatus();
@@ -114,6 +115,7 @@ TaskHost& Runner::HostOf(const JobRunPtr& run, const std::string& job) {
   spec.binary = spec.directory + "/job.bin";
   spec.log = files_.HostLog(job);
   spec.arguments = options_.host_arguments();
+  spec.arguments.insert(spec.arguments.end(), run->setting_flags.begin(), run->setting_flags.end());
   spec.environment = run->isolated.environment;
   spec.sandbox = run->isolated.sandbox;
   for (const std::string& setting : run->isolated.settings) spec.arguments.insert(spec.arguments.end(), {"--set", setting});

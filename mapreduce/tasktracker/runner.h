@@ -33,6 +33,8 @@ class Runner {
     std::string log_url;                                       // "http://127.0.1.1:50060/logs/"
     std::string memory_groups;                                 // mapreduce.cgroup
     Duration host_patience = std::chrono::seconds(30);         // a host that is not ready by then is no job binary
+    // Returns the flags that pass the settings to this job binary. It blocks, and is called on the pool.
+    std::function<std::vector<std::string>(const std::string& binary)> setting_flags;
   };
   // Blocks; called on the pool.
   using FileSystemSource = std::function<Result<std::shared_ptr<dfs::FileSystem>>(const std::string& user)>;
@@ -59,6 +61,7 @@ class Runner {
     std::shared_ptr<TaskHost> host;
     TimePoint host_started;
     std::string user;
+    std::vector<std::string> setting_flags;
     IsolatedJob isolated;
     std::set<AttemptId> on_host;  // sent to it, not reported as exited
     int users = 0;                // coroutines that prepare something

@@ -18,6 +18,7 @@
 #include "common/runtime/loop_thread.h"
 #include "dfs/client/users.h"
 #include "dfs/protocol/settings.h"
+#include "mapreduce/client/setting_flags.h"
 #include "mapreduce/protocol/settings.h"
 #include "mapreduce/protocol/tasktracker_settings.h"
 #include "mapreduce/shuffle/shuffle_server.h"
@@ -51,13 +52,8 @@ Runner::FileSystemSource ConnectForTasks(const config::Config& config) {
   return [users = std::make_shared<dfs::Users>(connect)](const std::string& user) { return users->Find(user); };
 }
 
-// Tasks get every setting that differs from its default, so that they need not find the file it came from.
 std::vector<std::string> HostArguments(const config::Config& config, const net::Endpoint& tracker) {
   std::vector<std::string> arguments{"--tusk-task-host"};
-  for (const auto& shown : config.Show()) {
-    if (shown.origin == "default" || !(shown.name.starts_with("dfs.") || shown.name.starts_with("mapreduce."))) continue;
-    arguments.insert(arguments.end(), {"--set", shown.name + "=" + shown.value});
-  }
   arguments.insert(arguments.end(), {"--tracker", tracker.ToString(), "--host", tracker.host, "--rack", config.Get(dfs::kRack)});
   return arguments;
 }
@@ -164,6 +160,7 @@ Status TaskTracker::Impl::Start() {
   const auto news = [this] { jobtrackers->News(); };
   Runner::Options options;
   options.host_arguments = [this] { return HostArguments(config, endpoint); };
+  options.setting_flags = [this](const std::string& binary) { return SettingFlagsFor(binary, config); };
   options.isolation = isolation.get();
   options.memory_groups = config.Get(kCgroup);
   options.log_url = "http://" + http_endpoint.ToString() + "/logs/";

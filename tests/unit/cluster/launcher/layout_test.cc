@@ -154,6 +154,8 @@ TEST(Layout, SeveralMastersAreNumberedAndTheFirstKeepsItsAddress) {
             std::string::npos);
   EXPECT_NE(layout->config_text.find("jobtracker_address = \"127.0.1.252:8021,127.0.1.242:8021,127.0.1.243:8021\""),
             std::string::npos);
+  EXPECT_NE(layout->config_text.find("[dfs]\nnamenode_address = \"127.0.1.251:8020\"\n"), std::string::npos);
+  EXPECT_GT(layout->config_text.find("nameservice"), layout->config_text.find("[ha]"));
   EXPECT_EQ(layout->processes[1].name, "namenode2");
   EXPECT_TRUE(Has(layout->processes[1], "dfs.namenode_own_address=127.0.1.232:8020"));
   EXPECT_EQ(layout->processes[0].data_directory, options.directory + "/data/namenode1");

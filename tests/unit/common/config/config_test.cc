@@ -278,6 +278,24 @@ TEST_F(ConfigTest, LeavesAValueAloneWhenSetRefuses) {
   EXPECT_EQ(config.Get(kReplication), 7);
 }
 
+TEST_F(ConfigTest, TheSectionHaExtendsAnAddressToAListButMayNotContradictIt) {
+  static constexpr Setting<std::string> kAddress{"dfs.namenode_address", "", "The NameNodes."};
+  static constexpr const SettingInfo* kAddresses[] = {&kAddress};
+  const auto load = [&](const std::string& text) {
+    return Config::Load({kAddresses}, {.file = Write(text), .use_environment = false});
+  };
+  const std::string list = "[ha]\nnamenode_address = \"a:1, b:1\"\n", one = "[dfs]\nnamenode_address = \"b:1\"\n";
+  for (const std::string& text : {list, list + one, one + list}) {
+    const auto config = load(text);
+    ASSERT_TRUE(config.ok()) << config.status();
+    EXPECT_EQ(config->Get(kAddress), "a:1, b:1");
+  }
+  EXPECT_THAT(load(list + "[dfs]\nnamenode_address = \"c:1\"\n").status().message(),
+              HasSubstr(":2: ha.namenode_address contradicts dfs.namenode_address in line 4"));
+  EXPECT_THAT(ErrorOf("[ha]\nreplication = 2\n"), HasSubstr("unknown setting ha.replication; [ha] takes"));
+  EXPECT_EQ(ErrorOf(list, true), "loaded");
+}
+
 TEST(ConfigDeathTest, DiesOnASettingThatIsNotInTheSchema) {
   static constexpr Setting<int64_t> kForeign{"other.key", 1, "Not in the schema."};
   const Config config = Config::Defaults(TestSchema());
