@@ -17,6 +17,7 @@
 #include "dfs/namenode/blocks/block_manager.h"
 #include "dfs/namenode/blocks/node_admission.h"
 #include "dfs/namenode/blocks/safe_mode.h"
+#include "dfs/namenode/edits/edit_clock.h"
 #include "dfs/namenode/edits/proposals.h"
 #include "dfs/namenode/file_recovery.h"
 #include "dfs/namenode/host_lists.h"
@@ -132,6 +133,7 @@ class Core {
   Snapshots* snapshots = nullptr;       // the NameNode's; none in tests that need no image
   RunningSettings* settings = nullptr;  // as well
   Proposals proposals;
+  EditClock edit_clock;
   OperatorState operator_state;
 
  private:

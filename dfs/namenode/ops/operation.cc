@@ -110,7 +110,7 @@ Result<std::string> TrashOfCaller(wire::CallerId::Reader caller) {
 }
 
 Status StampEdit(Core& core, wire::CallerId::Reader caller, edit::Edit::Builder edit) {
-  edit.setTimeMs(core.clock.WallMillis());
+  edit.setTimeMs(core.edit_clock.NowMillis(core.clock, core.state->meta().last_time_ms));
   auto stamped = edit.initCaller();
   stamped.setClientHigh(caller.getClientHigh());
   stamped.setClientLow(caller.getClientLow());

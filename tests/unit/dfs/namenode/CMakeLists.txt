@@ -9,6 +9,7 @@ tusk_test(dfs_namenode_test
     copies_test.cc
     core_fixture.cc
     directories_test.cc
+    edit_clock_test.cc
     failover_test.cc
     file_recovery_test.cc
     hot_standby_test.cc
