@@ -1,3 +1,5 @@
+#include <glog/logging.h>
+
 #include "common/base/try.h"
 #include "common/cli/daemon.h"
 #include "common/config/live_settings.h"
@@ -40,7 +42,14 @@ int RunNameNode(const config::Config& config) {
     if (found || config.Get(kNameNodeAddress).find(',') == std::string::npos) TUSK_TRY(options.may_start_empty);
     TUSK_ASSIGN(std::shared_ptr<NameNode> namenode, NameNode::StartWith(config, options));
     marker.Record(namenode->cluster_id());
-    return std::function<void()>([namenode, gateway] { namenode->Stop(); });
+    return std::function<void()>([namenode, gateway] {
+      // systemd waits 90 s for a service to end.
+      constexpr std::chrono::seconds kTransferPatience{60};
+      const bool finished = gateway->FinishTransfers(kTransferPatience);
+      LOG_IF(WARNING, !finished) << "breaks off WebHDFS transfers that have not ended within " << kTransferPatience.count()
+                                 << " s";
+      namenode->Stop();
+    });
   });
 }
 

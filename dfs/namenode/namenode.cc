@@ -198,6 +198,14 @@ struct NameNode::Impl {
       return IsActive() ? http::Response{.body = "this NameNode is active\n"}
                         : http::Response::Error(405, "this NameNode is not active");
     });
+    http->Route("GET", "/jmx", [this](const http::Request& request) {
+      if (request.query.contains("get")) return http::Response::Error(400, "/jmx does not support get; use qry");
+      const auto query = request.query.find("qry");
+      return http::Response::Json(loop->CallBlocking([&] {
+        const coordination::MasterStatus status = group->status();
+        return JmxJson(member->core(), status.address, status.change_time_ms, query == request.query.end() ? "*" : query->second);
+      }));
+    });
     http::AddMonitoringTargets(*http, [this, host = address.host] {
       std::vector<http::MonitoringTarget> targets = loop->CallBlocking([this] { return OthersToMonitor(); });
       targets.push_back({.job = "namenode", .pages = {host, http->port()}});

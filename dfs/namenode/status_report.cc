@@ -1,5 +1,7 @@
 #include "dfs/namenode/status_report.h"
 
+#include <fnmatch.h>
+
 #include <algorithm>
 
 #include "common/base/json_writer.h"
@@ -44,7 +46,50 @@ void ToJson(const Core& core, NodeIndex index, JsonWriter& json) {
   });
 }
 
+constexpr char kStatusBean[] = "Hadoop:service=NameNode,name=NameNodeStatus";
+constexpr char kNamesystemBean[] = "Hadoop:service=NameNode,name=FSNamesystem";
+constexpr char kNamesystemStateBean[] = "Hadoop:service=NameNode,name=FSNamesystemState";
+
+void AddNamesystemAttributes(const Core& core, JsonWriter& json) {
+  const NodeTable& nodes = core.blocks.nodes();
+  const Space space = LiveSpace(nodes);
+  const Meta& meta = core.state->meta();
+  const auto& counts = core.blocks.blocks().counts();
+  json.Add("CapacityTotal", space.capacity, "CapacityUsed", space.used, "CapacityRemaining", space.remaining);
+  json.Add("FilesTotal", meta.files + meta.directories, "BlocksTotal", meta.blocks);
+  json.Add("MissingBlocks", counts.missing, "UnderReplicatedBlocks", counts.under);
+  json.Add("NumLiveDataNodes", nodes.live(), "NumDeadDataNodes", nodes.size() - nodes.live());
+}
+
 }  // namespace
+
+std::string JmxJson(const Core* core, const std::string& address, int64_t last_transition_ms, const std::string& query) {
+  const std::string state = core == nullptr || !core->recovered() ? "initializing" : core->leads() ? "active" : "standby";
+  // A JMX pattern may end with ",*" for any further properties.
+  const std::string pattern = query.substr(0, query.size() - (query.ends_with(",*") ? 2 : 0));
+  const auto matches = [&](const char* bean) {
+    return ::fnmatch(pattern.c_str(), bean, 0) == 0 || ::fnmatch(query.c_str(), bean, 0) == 0;
+  };
+  return JsonObject([&](JsonWriter& json) {
+    json.Array("beans", [&] {
+      if (matches(kStatusBean)) {
+        json.Object("name", kStatusBean, "State", state, "HostAndPort", address, "LastHATransitionTime", last_transition_ms);
+      }
+      if (core != nullptr && matches(kNamesystemBean)) {
+        json.Object([&] {
+          json.Add("name", kNamesystemBean, "tag.HAState", state);
+          AddNamesystemAttributes(*core, json);
+        });
+      }
+      if (core != nullptr && matches(kNamesystemStateBean)) {
+        json.Object([&] {
+          json.Add("name", kNamesystemStateBean, "FSState", core->safe_mode.on() ? "safeMode" : "Operational");
+          AddNamesystemAttributes(*core, json);
+        });
+      }
+    });
+  });
+}
 
 std::string InstallingStatusJson(uint64_t cluster_id, int64_t started_ms, std::string_view group) {
   return JsonObject(JsonKeys::kAlsoCamelCase, [&](JsonWriter& json) {

@@ -18,6 +18,10 @@ std::string StatusJson(const Core& core, const RecentEvents& events, int64_t sta
 // What is left of it while the leader's image is being installed.
 std::string InstallingStatusJson(uint64_t cluster_id, int64_t started_ms, std::string_view group);
 
+// The beans of HDFS's /jmx by which scripts find the active NameNode and judge its health, as far as their names match `query`.
+// `core` is null while an image is being installed.
+std::string JmxJson(const Core* core, const std::string& address, int64_t last_transition_ms, const std::string& query);
+
 // Those that should be there: not what was taken out of service and has gone.
 std::vector<http::MonitoringTarget> DataNodesToMonitor(const Core& core);
 

@@ -72,6 +72,25 @@ void Gateway::AddRoutes(http::HttpServer& server) {
   }
 }
 
+Status Gateway::RunTransfer(const std::function<Status()>& transfer) {
+  std::unique_lock lock(mutex_);
+  if (finishing_)
+    return Unavailable("this NameNode is stopping, and begins no transfer; send the request again, or to another one");
+  ++transfers_;
+  lock.unlock();
+  Status status = transfer();
+  lock.lock();
+  --transfers_;
+  transfer_ended_.notify_all();
+  return status;
+}
+
+bool Gateway::FinishTransfers(std::chrono::milliseconds patience) {
+  std::unique_lock lock(mutex_);
+  finishing_ = true;
+  return transfer_ended_.wait_for(lock, patience, [this] { return transfers_ == 0; });
+}
+
 void Gateway::Serve(http::Exchange& exchange) {
   const http::Request& request = exchange.request();
   const OnBehalfOf client(request.peer.substr(0, request.peer.rfind(':')));
@@ -102,7 +121,8 @@ void Gateway::Serve(http::Exchange& exchange) {
     TUSK_ASSIGN(const auto fs, users_.Find(user));
     const bool hadoop = request.headers.contains("x-hadoop-accept-ez");  // it says so with each request
     Call call{exchange, options_, *fs, StoredPath(*fs, path), parameters, hadoop};
-    return operation->run(call);
+    const bool is_transfer = std::ranges::count(DataOperations(), operation->name, &NamedOperation::name) > 0;
+    return is_transfer ? RunTransfer([&] { return operation->run(call); }) : operation->run(call);
   };
   if (const Status status = answer(); !status.ok()) {
     static_cast<void>(exchange.Answer(ErrorResponse(status)));  // refused where the answer has begun: then the connection ends

@@ -6,7 +6,9 @@
 #pragma once
 
 #include <chrono>
+#include <condition_variable>
 #include <functional>
+#include <mutex>
 #include <string>
 
 #include "common/config/config.h"
@@ -33,11 +35,19 @@ class Gateway {
 
   void AddRoutes(http::HttpServer& server);  // the gateway outlives the server's Stop
   void Serve(http::Exchange& exchange);      // one request, to its end
+  // Refuses new transfers of file contents, and waits for those under way. Returns false if some still run after `patience`.
+  bool FinishTransfers(std::chrono::milliseconds patience);
 
  private:
+  Status RunTransfer(const std::function<Status()>& transfer);
+
   const Options options_;
   Users users_;
   http::OwnNames names_;
+  std::mutex mutex_;
+  std::condition_variable transfer_ended_;
+  size_t transfers_ = 0;
+  bool finishing_ = false;
 };
 
 }  // namespace tusk::dfs::webhdfs
