@@ -92,7 +92,7 @@ function masters(group) {
     h('h2', { id: 'masters' }, 'NameNodes'),
     h('p', null, group.leader ? `${group.leader} is active in term ${group.term}, since ${time(group.change_time_ms)}: ${group.change_reason}` : 'No NameNode is active.'),
     h('div', { class: 'wide', role: 'region', 'aria-labelledby': 'masters', tabindex: '0' },
-      h('table', null, h('thead', null, h('tr', null, head('NameNode'), head('State'), head('Entries behind', 'n'))), h('tbody', null, group.members.map(row)))),
+      h('table', { class: 'masters' }, h('thead', null, h('tr', null, head('NameNode'), head('State'), head('Entries behind', 'n'))), h('tbody', null, group.members.map(row)))),
   ];
 }
 

@@ -12,4 +12,5 @@ require('./jobs_test.js');
 require('./overview_test.js');
 if (process.env.PICTURES) require('./pictures.js');
 if (process.env.INGEST) require('./ingest_test.js');
+require('./masters_test.js');
 runAll();

@@ -7,7 +7,10 @@ const main = document.querySelector('main');
 async function refresh() {
   if (!document.hidden) {
     try {
-      const answer = await fetch(location.href, { cache: 'no-store' });
+      const answer = await fetch(location.href, { cache: 'no-store', redirect: 'manual' });
+      // A master that has become a standby redirects to another host, which a script may not ask.
+      if (answer.type === 'opaqueredirect') location.reload();
+      if (answer.status >= 500) throw new Error(`status ${answer.status}`);
       const page = new DOMParser().parseFromString(await answer.text(), 'text/html');
       if (answer.ok) morph(main, page.querySelector('main'));
     } catch {
