@@ -79,6 +79,15 @@ Result<VerifiedBackup> VerifyBackup(storage::Disk& disk, const std::string& sour
   return verified;
 }
 
+// With several masters, the first one is restored. It has a number unless the cluster began with one master.
+std::string DirectoryInLocalCluster(const std::filesystem::path& data, const std::string& role) {
+  const auto has_run = [&](const std::string& name) {
+    std::error_code error;
+    return std::filesystem::exists(data / name, error) || std::filesystem::exists(data / ("." + name + ".marker"), error);
+  };
+  return data / (has_run(role + "1") ? role + "1" : role);
+}
+
 // A local cluster passes the directories to its daemons as flags, so they are not in its configuration file.
 Result<std::string> FindRestoreDirectory(const config::Config& config, const Part& part) {
   std::string directory = part.directory(config);
@@ -86,7 +95,8 @@ Result<std::string> FindRestoreDirectory(const config::Config& config, const Par
   if (const char* const file = std::getenv("TUSK_CONF")) {
     const std::filesystem::path cluster = std::filesystem::path(file).parent_path();
     std::error_code error;
-    if (std::filesystem::exists(cluster / "supervisor.lock", error)) return (cluster / "data" / part.role.name).string();
+    if (std::filesystem::exists(cluster / "supervisor.lock", error))
+      return DirectoryInLocalCluster(cluster / "data", std::string(part.role.name));
   }
   const std::string setting(part.role.setting);
   return InvalidArgument("cannot restore the " + std::string(part.role.title) + ": " + setting +

@@ -266,8 +266,14 @@ int Run(Command command, GenericOptions options, const std::vector<std::string>&
   }
   const auto follower = FollowRevokedTokens(command, *config);
   if (!follower.ok()) return cli::Fail("tusk " + command.name, follower.status());
+  options.hadoop_files.insert(options.hadoop_files.begin(), hadoop_files.begin(), hadoop_files.end());
+  if (command.name == "getconf" && options.rest.size() == 2 && options.rest[0].ends_with("-confKey")) {
+    if (const auto value = ServiceIdProperty(options.rest[1], options.hadoop_files)) {
+      std::printf("%s\n", value->c_str());
+      return cli::kExitOk;
+    }
+  }
   if (command.name == "haadmin") {
-    options.hadoop_files.insert(options.hadoop_files.begin(), hadoop_files.begin(), hadoop_files.end());
     options.rest = WithAddressesOfServiceIds(std::move(options.rest), config->Get(dfs::kNameService), options.hadoop_files);
   }
   return command.run(options.rest, *config);

@@ -22,8 +22,22 @@ std::string WhatStopsWithout(const std::string& role) {
   return "no SQL client is answered";
 }
 
+// Members are compared by number as well, because the group may know a machine by another name than this configuration does.
+bool IsLeftOutOfGroup(const Member& master, const ClusterFacts& facts) {
+  const auto& members = ListOf(facts.GroupOf(master.role), "members");
+  const auto is_on_its_host = [&](const auto& member) {
+    return TextOf(ObjectOf(&member), "address").starts_with(master.host + ":");
+  };
+  return !members.empty() && members.size() < facts.CountOf(master.role) && std::ranges::none_of(members, is_on_its_host);
+}
+
 void DiagnoseSilence(const DaemonFacts& daemon, const ClusterFacts& facts, std::vector<Finding>* findings) {
   const Member& member = daemon.member;
+  if (const auto waiting = facts.waiting_masters.find(member.name); waiting != facts.waiting_masters.end()) {
+    findings->push_back({Severity::kWarning, "master-waits", member.name, "runs, but has not joined a group", waiting->second,
+                         "tusk haadmin status"});
+    return;
+  }
   // Whether a group of masters still serves is a finding of its own.
   const bool has_peers = IsOfANode(member) || (IsReplicatedMaster(member) && facts.CountOf(member.role) > 1);
   Finding finding{.severity = has_peers ? Severity::kWarning : Severity::kCritical,
@@ -32,6 +46,10 @@ void DiagnoseSilence(const DaemonFacts& daemon, const ClusterFacts& facts, std::
                   .problem = has_peers ? "does not answer" : "does not answer: " + WhatStopsWithout(member.role),
                   .cause = daemon.ended.empty() ? daemon.silence : "its process has ended: " + daemon.ended,
                   .command = RestartCommand(member, facts.local)};
+  if (has_peers && IsReplicatedMaster(member) && IsLeftOutOfGroup(member, facts)) {
+    finding.problem += ", and is not a member of its group, so it may start only with an empty directory";
+    finding.command = facts.local ? "tusk cluster replace " + member.name : "empty its directory; then " + finding.command;
+  }
   findings->push_back(std::move(finding));
 }
 

@@ -18,6 +18,8 @@ struct ClusterFacts {
   std::vector<DaemonFacts> daemons;
   // The /status.json of the masters, by name. That of the active NameNode or JobTracker is also there under its role.
   std::map<std::string, boost::json::value> statuses;
+  // What NameNodes and JobTrackers wait for that run, but have no pages yet because they belong to no group. By name.
+  std::map<std::string, std::string> waiting_masters;
   struct Stream {
     std::string name, stall_cause;
   };

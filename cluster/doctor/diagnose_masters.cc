@@ -23,7 +23,7 @@ void DiagnoseMissingLeader(const ClusterFacts& facts, const MasterGroupKind& kin
   for (const DaemonFacts& daemon : facts.daemons) {
     if (daemon.member.role != kind.role) continue;
     if (daemon.refuses_access()) return;  // Nothing is known about the group, and another finding says so.
-    (daemon.answers() ? running : silent).push_back(&daemon.member);
+    (daemon.answers() || facts.waiting_masters.contains(daemon.member.name) ? running : silent).push_back(&daemon.member);
   }
   Finding finding{Finding::Severity::kCritical,
                   "no-active-master",
@@ -31,7 +31,11 @@ void DiagnoseMissingLeader(const ClusterFacts& facts, const MasterGroupKind& kin
                   "have no active one: " + kind.what_stops,
                   "a majority runs, but has not elected one; the masters may not reach each other",
                   "tusk net check"};
-  if (silent.size() >= running.size()) {
+  const auto waits = [&](const Member* master) { return facts.waiting_masters.contains(master->name); };
+  if (!running.empty() && std::ranges::all_of(running, waits)) {
+    finding.cause = facts.waiting_masters.at(running.front()->name);
+    finding.command = kind.command + " status";
+  } else if (silent.size() >= running.size()) {
     finding.cause = std::to_string(running.size()) + " of " + std::to_string(running.size() + silent.size()) +
                     " run, and more than half are needed";
     finding.command = RestartCommand(*silent.front(), facts.local);
@@ -60,9 +64,25 @@ void DiagnoseMembership(const ClusterFacts& facts, const MasterGroupKind& kind, 
   }
 }
 
+// A running DataNode learns of new NameNodes, and a coordinator needs none.
+void DiagnoseOutdatedLists(const ClusterFacts& facts, std::vector<Finding>* findings) {
+  const auto namenodes =
+      static_cast<int64_t>(std::min(ListOf(facts.GroupOf("namenode"), "members").size(), facts.CountOf("namenode")));
+  for (const DaemonFacts& daemon : facts.daemons) {
+    if (!daemon.host || daemon.member.role == "datanode" || daemon.member.role == "coordinator") continue;
+    const int64_t listed = daemon.host->listed_namenodes;
+    if (listed == 0 || listed >= namenodes) continue;
+    findings->push_back(
+        {Finding::Severity::kWarning, "masters-not-known", daemon.member.name,
+         "was started with " + std::to_string(listed) + " of the " + std::to_string(namenodes) + " NameNodes in its settings",
+         "it may not find the successor of a master that crashes", RestartCommand(daemon.member, facts.local)});
+  }
+}
+
 }  // namespace
 
 void DiagnoseMasters(const ClusterFacts& facts, std::vector<Finding>* findings) {
+  DiagnoseOutdatedLists(facts, findings);
   for (const MasterGroupKind& kind : MasterGroupKinds()) {
     if (facts.CountOf(kind.role) > 1 && !facts.statuses.contains(kind.role)) DiagnoseMissingLeader(facts, kind, findings);
     DiagnoseMembership(facts, kind, findings);

@@ -1,7 +1,10 @@
 #include "cluster/doctor/gather.h"
 
+#include <algorithm>
+
 #include "cluster/net/ask.h"
 #include "common/base/clock.h"
+#include "coordination/master/master_admin.h"
 #include "mapreduce/datastream/command/stuck_streams.h"
 
 namespace tusk::cluster {
@@ -22,6 +25,20 @@ void GatherMetrics(std::chrono::milliseconds timeout, ClusterFacts* facts) {
     } else {
       facts->unchecked.push_back({"the metrics of " + names[i], replies[i].Failure().message()});
     }
+  }
+}
+
+void GatherWaitingMasters(ClusterFacts* facts) {
+  constexpr std::chrono::milliseconds kPatience{500};
+  for (const DaemonFacts& daemon : facts->daemons) {
+    const Member& member = daemon.member;
+    const auto port = std::ranges::find(member.ports, "requests", &MemberPort::use);
+    const bool is_master = member.role == "namenode" || member.role == "jobtracker";
+    if (daemon.answers() || !is_master || facts->CountOf(member.role) < 2 || port == member.ports.end()) continue;
+    LoopThread loop("doctor");
+    rpc::Client client(loop, {});
+    const auto status = coordination::FetchMasterStatus(client, {member.host, port->number}, kPatience);
+    if (status.ok() && !status->problems.empty()) facts->waiting_masters[member.name] = status->problems.front();
   }
 }
 
@@ -52,6 +69,7 @@ ClusterFacts Gather(const config::Config& config, std::chrono::milliseconds time
   facts.start = StartCommand();
   facts.daemons = AskDaemons(FindMembers(config, timeout, &facts.statuses), local, timeout);
   GatherMetrics(timeout, &facts);
+  GatherWaitingMasters(&facts);
   if (facts.statuses.contains("namenode") && facts.statuses.contains("jobtracker")) GatherStreams(config, timeout, &facts);
   return facts;
 }

@@ -89,6 +89,9 @@ class HaAdmin {
     if (!name.empty()) {
       TUSK_ASSIGN(const net::Endpoint successor, service_.Find(name));
       to = successor.ToString();
+      if (!flags_.successor.empty() && *service_.Find(flags_.master) == successor) {
+        return InvalidArgument("cannot fail over from " + to + " to itself; to make it active, name it only once");
+      }
     }
     TUSK_ASSIGN(const std::string active, coordination::HandOverMaster(client_, service_.addresses, to));
     std::printf("Failover to %s at %s successful\n", service_.noun.c_str(), active.c_str());
@@ -118,11 +121,10 @@ class HaAdmin {
 
   Result<int> AddMember() {
     TUSK_ASSIGN(const net::Endpoint master, service_.Find(flags_.master));
-    TUSK_TRY(
-        coordination::AddMaster(client_, service_.addresses, master.ToString(), [](const coordination::MasterMember& member) {
-          std::fprintf(stderr, "%s is %s entries behind; it will vote when it has caught up, whether this command waits or not\n",
-                       member.address.c_str(), std::to_string(member.lag_entries).c_str());
-        }));
+    TUSK_TRY(coordination::AddMaster(client_, ActiveFirst(), master.ToString(), [](const coordination::MasterMember& member) {
+      std::fprintf(stderr, "%s is %s entries behind; it will vote when it has caught up, whether this command waits or not\n",
+                   member.address.c_str(), std::to_string(member.lag_entries).c_str());
+    }));
     return flags_.quiet ? Result<int>(0) : ListMembers();
   }
 
@@ -131,7 +133,7 @@ class HaAdmin {
     const bool is_id = !master.ok() && flags_.master.find_first_not_of("0123456789abcdef") == std::string::npos;
     if (!is_id) TUSK_TRY(master.status());
     const std::string member = is_id ? flags_.master : master->ToString();
-    const Status removed = coordination::RemoveMaster(client_, service_.addresses, member);
+    const Status removed = coordination::RemoveMaster(client_, ActiveFirst(), member);
     // Scripts repeat the command after an interruption, and a forced recovery has removed all others already.
     if (flags_.quiet && removed.code() == Code::kNotFound) return 0;
     TUSK_TRY(removed);
@@ -152,6 +154,11 @@ class HaAdmin {
     TUSK_TRY(coordination::ForceRecovery(client_, survivor));
     std::printf("%s is now the only %s; start new ones with empty directories to have a standby again\n",
                 survivor.ToString().c_str(), service_.noun.c_str());
+    if (service_.role == "namenode") {
+      std::printf(
+          "if changes were lost, it stays in safe mode until `tusk dfsadmin -safemode forceExit`; `tusk fsck /` lists the "
+          "files that they had changed\n");
+    }
     return 0;
   }
 
@@ -203,6 +210,16 @@ class HaAdmin {
     }
     AddAnswers(unlisted, &report);
     return report;
+  }
+
+  // A master that a forced recovery has left out, or one of another cluster, must not get a change of members.
+  std::vector<net::Endpoint> ActiveFirst() {
+    const GroupReport report = Ask(service_);
+    std::vector<net::Endpoint> masters = service_.addresses;
+    std::stable_partition(masters.begin(), masters.end(), [&](const net::Endpoint& master) {
+      return report.Active() != nullptr && report.Active()->address == master.ToString();
+    });
+    return masters;
   }
 
   const HaFlags& flags_;

@@ -33,6 +33,10 @@ std::string NameAndAddress(const MasterService& service, const std::string& addr
 // Returns why this master could not take over or be counted on for a majority, or an empty string.
 std::string ProblemOfMaster(const MasterService& service, const MasterAnswer& answer, const MasterStatus* active) {
   const std::string who = NameAndAddress(service, answer.address);
+  const auto is_at_address = [&](const coordination::MasterMember& member) { return member.address == answer.address; };
+  if (!answer.status && active != nullptr && !active->members.empty() && std::ranges::none_of(active->members, is_at_address)) {
+    return who + " does not answer, and is not a member; start it with an empty directory, or take it out of " + service.setting;
+  }
   if (!answer.status) return who + " does not answer: " + answer.failure + "; start it, or see `tusk doctor`";
   const MasterStatus& status = *answer.status;
   if (status.group != service.role) return who + " is a " + status.group + "; correct " + service.setting;
@@ -42,9 +46,14 @@ std::string ProblemOfMaster(const MasterService& service, const MasterAnswer& an
            ", or stop it and empty its directory, so that it joins this group";
   }
   if (status.role == MasterRole::kWaiting)
-    return who + " is not a member; run `" + service.command + " member add " + answer.address + "`";
+    return who + " is not a member; run `" + service.command + " member add " + answer.address +
+           "`, or, if it was removed on purpose, stop it and take it out of " + service.setting;
   if (status.role == MasterRole::kLearner) return who + " is still copying the log, and has no vote yet";
   if (status.leader != active->address) return who + " does not follow the active " + service.noun + "; run `tusk net check`";
+  const auto member = std::ranges::find(active->members, status.id, &coordination::MasterMember::id);
+  if (member != active->members.end() && !member->answers && !member->leads) {
+    return who + " runs, but the active " + service.noun + " does not hear it; run `tusk net check`";
+  }
   if (service.NameOf(answer.address) == "-")
     return who + " is a member, but " + service.setting + " lacks it; add it there on all machines";
   return {};

@@ -32,7 +32,10 @@ Result<net::Endpoint> MasterService::Find(const std::string& name) const {
   std::string known;
   for (size_t i = 0; i < addresses.size(); ++i) {
     const std::string address = addresses[i].ToString();
+    const bool is_id_of_getconf = role == "namenode" && name == "nn" + std::to_string(i + 1);
     if (name == NameOf(address) || name == role + std::to_string(i + 1) || name == addresses[i].host)
+      found.push_back(addresses[i]);
+    if (is_id_of_getconf && std::ranges::find(addresses, name, &net::Endpoint::host) == addresses.end())
       found.push_back(addresses[i]);
     known += (i == 0 ? "" : ", ") + NameOf(address) + " (" + address + ")";
   }

@@ -53,7 +53,7 @@ Status AwaitMasterReady(const ProcessStatus& master) {
   const auto deadline = std::chrono::steady_clock::now() + kNewMasterTimeout;
   for (;; std::this_thread::sleep_for(std::chrono::milliseconds(20))) {
     const auto answer = HttpGet(pages, "/readyz", std::chrono::seconds(2));
-    if (answer.ok()) return OkStatus();
+    if (HasStarted(answer)) return OkStatus();
     if (std::chrono::steady_clock::now() < deadline) continue;
     return DeadlineExceeded(master.name + " is not ready: " + answer.status().message() + "; the end of its log " + master.log +
                             " says:\n" + LogTail(master.log, 5));
@@ -117,6 +117,8 @@ Status GrowMasters(const std::string& directory, int masters) {
     TUSK_TRY(JoinGroup(directory, master));
   }
   std::printf("the cluster in %s has %d NameNodes and %d JobTrackers\n", directory.c_str(), masters, masters);
+  std::printf(
+      "daemons that ran before may not find the successor of a master that crashes; `tusk doctor` names those to restart\n");
   return OkStatus();
 }
 

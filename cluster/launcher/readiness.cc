@@ -20,6 +20,10 @@ Result<std::string> HttpGet(const net::Endpoint& server, const std::string& path
   return std::move(answer.body);
 }
 
+bool HasStarted(const Result<std::string>& readiness) {
+  return readiness.ok() || readiness.status().message().find("an operator turned safe mode on") != std::string::npos;
+}
+
 Status CheckPortFree(const net::Endpoint& endpoint) { return net::Listener::Listen(endpoint).status(); }
 
 }  // namespace tusk::cluster

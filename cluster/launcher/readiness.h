@@ -20,4 +20,7 @@ Result<std::string> HttpGet(const net::Endpoint& server, const std::string& path
 // ok, or kAlreadyExists "... is in use": tries to bind.
 Status CheckPortFree(const net::Endpoint& endpoint);
 
+// Judges the answer of /readyz. A NameNode that an operator holds in safe mode has started, and will not get any readier.
+bool HasStarted(const Result<std::string>& readiness);
+
 }  // namespace tusk::cluster

@@ -102,6 +102,7 @@ class Supervisor {
   const SupervisorOptions& options_;
   Layout layout_;
   std::vector<Child> children_;
+  int asker_fd_ = -1;        // The connection of the command that is being answered, if there is one.
   bool end_wanted_ = false;  // Serve ends all processes; a start or restart under way gives up
   FileDescriptor lock_, signals_, listener_;
 };
@@ -259,7 +260,7 @@ Status Supervisor::AwaitReady(const std::vector<size_t>& which) {
                                   process.log_file + " says:\n" + LogTail(process.log_file, 5));
       }
       const auto answer = HttpGet(process.pages, process.ready_path, milliseconds(2'000));
-      if (answer.ok()) break;
+      if (HasStarted(answer)) break;
       // A master cannot become ready before a majority runs, and the command that starts the next one must not wait for that.
       if (LacksMajority(process) && HttpAsk(process.pages, process.ready_path, milliseconds(2'000)).ok()) break;
       const bool late = steady_clock::now() > deadline;
@@ -269,8 +270,10 @@ Status Supervisor::AwaitReady(const std::vector<size_t>& which) {
         return DeadlineExceeded(process.name + " was not ready after " + std::to_string(options_.ready_timeout.count() / 1000) +
                                 " s: " + answer.status().message() + "; see " + process.log_file);
       }
-      pollfd wake{signals_.get(), POLLIN, 0};
-      ::poll(&wake, 1, static_cast<int>(kReadyPoll.count()));
+      pollfd wake[] = {{signals_.get(), POLLIN, 0}, {asker_fd_, 0, 0}};
+      ::poll(wake, 2, static_cast<int>(kReadyPoll.count()));
+      // Other commands are not answered meanwhile, so the wait must not outlast the one that asked for it.
+      if ((wake[1].revents & POLLHUP) != 0) return Cancelled("the command has ended while " + process.name + " was starting");
     }
   }
   return OkStatus();
@@ -414,8 +417,9 @@ Status Supervisor::Serve() {
     if (end_wanted_) break;
     Reap();
     if ((waits[1].revents & POLLIN) != 0) {
-      const int fd = ::accept4(listener_.get(), nullptr, nullptr, SOCK_CLOEXEC);
-      if (fd >= 0 && !Answer(net::Socket(fd))) return OkStatus();
+      asker_fd_ = ::accept4(listener_.get(), nullptr, nullptr, SOCK_CLOEXEC);
+      if (asker_fd_ >= 0 && !Answer(net::Socket(asker_fd_))) return OkStatus();
+      asker_fd_ = -1;
     }
   }
   StopAll();

@@ -40,6 +40,7 @@ constexpr std::pair<const char*, int64_t HostFacts::*> kNumbers[] = {{"time_ms",
                                                                      {"listen_backlog", &HostFacts::listen_backlog},
                                                                      {"load_percent", &HostFacts::load_percent},
                                                                      {"memory_bytes", &HostFacts::memory_bytes},
+                                                                     {"listed_namenodes", &HostFacts::listed_namenodes},
                                                                      {"memory_limit_bytes", &HostFacts::memory_limit_bytes}};
 constexpr const char* kCounters[] = {"ListenOverflows", "ListenDrops", "RetransSegs", "OutSegs"};
 

@@ -24,6 +24,7 @@ struct HostFacts {
   int64_t load_percent = 0;               // processes that ran or waited for it in the last minute, times 100
   int64_t memory_bytes = 0;               // of this process
   int64_t memory_limit_bytes = 0;         // of its control group, else all of the machine
+  int64_t listed_namenodes = 0;           // in the settings with which the daemon started; 0: unknown
   // Since the start of the machine: "ListenOverflows", "ListenDrops", "RetransSegs", "OutSegs".
   std::map<std::string, int64_t> counters = {};
 };

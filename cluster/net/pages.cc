@@ -1,5 +1,6 @@
 #include "cluster/net/pages.h"
 
+#include <algorithm>
 #include <charconv>
 #include <mutex>
 
@@ -85,8 +86,11 @@ void AnswerReach(http::Exchange& exchange, const config::Config& config) {
 }  // namespace
 
 void AddNetworkPages(http::HttpServer& server, const std::string& role, const config::Config& config) {
-  server.Route("GET", "/network/host.json", [role, name = NodeNameOf(role, config)](const http::Request&) {
-    return http::Response::Json(ToJson(ReadHostFacts(role, name)));
+  const int64_t namenodes = 1 + std::ranges::count(config.Get(dfs::kNameNodeAddress), ',');
+  server.Route("GET", "/network/host.json", [role, namenodes, name = NodeNameOf(role, config)](const http::Request&) {
+    HostFacts facts = ReadHostFacts(role, name);
+    facts.listed_namenodes = namenodes;
+    return http::Response::Json(ToJson(facts));
   });
   server.Route("GET", "/network/peers.json", [](const http::Request&) { return http::Response::Json(PeersJson()); });
   server.Route("GET", "/network/sockets.json", [](const http::Request&) {

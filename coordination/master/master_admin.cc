@@ -5,6 +5,7 @@
 
 #include "common/base/try.h"
 #include "common/rpc/leader_client.h"
+#include "common/rpc/leader_method.h"
 #include "coordination/group/member_methods.h"
 #include "coordination/master/master_methods.h"
 #include "coordination/master/status_wire.h"
@@ -33,6 +34,28 @@ Status ChangeMasters(const rpc::LeaderClient& leader, const std::string& joining
   return leader.CallBlocking(kChangeMembers, fill, {.deadline = kAdminPatience}).status();
 }
 
+// LeaderClient gives up a call to a slow master as soon as another one leads, which is what this call brings about. So the call
+// goes directly to the leader that any master names.
+Result<std::string> AskLeaderToHandOver(rpc::Client& client, const std::vector<net::Endpoint>& masters, const std::string& to) {
+  const rpc::LeaderClient any(client, masters);
+  const auto fill = [&](wire::HandOverRequest::Builder request) { request.setTo(to); };
+  const TimePoint deadline = Clock::System().Now() + kAdminPatience;
+  for (size_t turn = 1; Clock::System().Now() < deadline; ++turn) {
+    TUSK_ASSIGN(const auto found,
+                any.CallBlocking(rpc::kFindLeader, [](rpc::wire::FindLeaderRequest::Builder) {}, {.deadline = kAdminPatience}));
+    const Result<net::Endpoint> leader = net::ParseEndpoint(found->getLeader().cStr());
+    if (leader.ok() && FetchMasterStatus(client, *leader).ok()) {
+      const auto reply = client.CallBlocking(*leader, kMasterHandOver, fill, {.deadline = kAdminPatience});
+      if (reply.ok()) return std::string((*reply)->getLeader());
+      if (reply.status().code() != Code::kNotLeader) return reply.status();
+    }
+    // The master that has answered may be cut off from the others.
+    any.Prefer(masters[turn % masters.size()]);
+    std::this_thread::sleep_for(kAdminPoll);
+  }
+  return Unavailable("none of " + rpc::AddressListText(masters) + " is active and can hand over; `tusk haadmin status` says why");
+}
+
 }  // namespace
 
 Result<MasterStatus> FetchMasterStatus(rpc::Client& client, const net::Endpoint& master, std::chrono::milliseconds deadline) {
@@ -44,11 +67,7 @@ Result<MasterStatus> FetchMasterStatus(rpc::Client& client, const net::Endpoint&
 }
 
 Result<std::string> HandOverMaster(rpc::Client& client, const std::vector<net::Endpoint>& masters, const std::string& to) {
-  const rpc::LeaderClient leader(client, masters);
-  TUSK_ASSIGN(const auto reply,
-              leader.CallBlocking(kMasterHandOver, [&](wire::HandOverRequest::Builder request) { request.setTo(to); },
-                                  {.deadline = kAdminPatience}));
-  std::string address = reply->getLeader();
+  TUSK_ASSIGN(std::string address, AskLeaderToHandOver(client, masters, to));
   TUSK_ASSIGN(const net::Endpoint successor, net::ParseEndpoint(address));
   const auto is_active = [](const MasterStatus& status) { return status.role == MasterRole::kActive; };
   TUSK_ASSIGN(const MasterStatus status, PollMaster(client, successor, is_active, kAdminPatience));

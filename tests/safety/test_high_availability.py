@@ -1,4 +1,7 @@
 """What operators do with three masters, and what they are told when it goes wrong."""
+import contextlib
+import getpass
+import http.client
 import json
 import os
 import shutil
@@ -42,6 +45,9 @@ class ThreeMasters(unittest.TestCase):
         role = name.rstrip("123")
         return self.cluster.setting("dfs.namenode_address" if role == "namenode" else "mapreduce.jobtracker_address").split(",")[int(name[-1]) - 1]
 
+    def http_connection(self, name):
+        return self.enterContext(contextlib.closing(http.client.HTTPConnection(self.address(name).split(":")[0], 9870, timeout=120)))
+
     def run_by_hand(self, name, directory, env=None):
         """Starts a NameNode in the place of a killed one, until the test ends."""
         address, log = self.address(name), self.cluster.scratch / f"{self.id()}.log"
@@ -73,10 +79,61 @@ class ThreeMasters(unittest.TestCase):
                         + "</configuration>")
         self.cluster.tusk("haadmin", "-conf", file, "-ns", "tusk", "-failover", "a", "c")
         self.assertEqual(self.cluster.leader("namenode"), "namenode3")
+        for key in ("dfs.ha.namenodes.tusk", "dfs.namenode.rpc-address.tusk.b"):
+            self.assertEqual(self.cluster.tusk("getconf", "-conf", file, "-confKey", key), properties[key] + "\n")
+        own_ids = self.cluster.tusk("getconf", "-confKey", "dfs.ha.namenodes.tusk").strip().split(",")
+        self.assertEqual(self.cluster.tusk("haadmin", "-getServiceState", own_ids[2]), "active\n")
+        for name, state in (("namenode3", "active"), ("namenode1", "standby")):
+            for bean, attribute in (("NameNodeStatus", "State"), ("FSNamesystem", "tag.HAState")):
+                connection = self.http_connection(name)
+                connection.request("GET", f"/jmx?qry=Hadoop:service=NameNode,name={bean}")
+                self.assertEqual([found[attribute] for found in json.load(connection.getresponse())["beans"]], [state])
+
+    def test_a_namenode_that_is_stopped_finishes_its_webhdfs_transfers(self):
+        name = self.cluster.leader("namenode")
+        self.cluster.tusk("dfs", "-touchz", "/appended")
+        upload = self.http_connection(name)
+        upload.request("POST", f"/webhdfs/v1/appended?op=APPEND&data=true&user.name={getpass.getuser()}", b"first ", {"Content-Length": "12"})
+        wait_until(lambda: "/appended" in self.cluster.tusk("dfsadmin", "-listOpenFiles"), "the append has begun")
+        os.kill(self.cluster.processes()[name]["pid"], signal.SIGTERM)
+
+        def refuses_new_transfers():
+            connection = self.http_connection(name)
+            connection.request("GET", "/webhdfs/v1/kept?op=OPEN")
+            return b"RetriableException" in connection.getresponse().read()
+
+        wait_until(refuses_new_transfers, "the NameNode is stopping")
+        upload.send(b"second")
+        self.assertEqual(upload.getresponse().status, 200)
+        wait_until(lambda: self.cluster.run("tusk", "cluster", "status").returncode == 4, "the NameNode has ended")
+        self.assertEqual(self.cluster.tusk("dfs", "-cat", "/appended"), "first second")
+
+    def test_a_standby_is_restarted_while_an_operator_holds_safe_mode(self):
+        self.cluster.tusk("haadmin", "-transitionToActive", "namenode1")
+        self.cluster.tusk("dfsadmin", "-safemode", "enter")
+        self.cluster.restart("namenode2")
+        self.cluster.tusk("dfsadmin", "-safemode", "leave")
+
+    def test_a_released_job_binary_gets_the_active_masters_and_no_new_setting(self):
+        for role in ROLES:
+            self.cluster.tusk("haadmin", "-transitionToActive", f"{role}3")
+        binary = self.cluster.scratch / "binary"
+        binary.touch(0o755)
+        # A job binary contains the names of the settings that it knows.
+        binary.write_text('#!/bin/sh\n# dfs.datanode_dead_after dfs.nameservices\necho "$@"\n')
+        flags = self.cluster.tusk("job", "submit", binary).split()
+        self.assertIn(f"dfs.namenode_address={self.address('namenode3')}", flags)
+        self.assertIn(f"mapreduce.jobtracker_address={self.address('jobtracker3')}", flags)
+        self.assertNotIn("dfs.nameservice=tusk", flags)
+        binary.write_text('#!/bin/sh\n# dfs.datanode_dead_after dfs.namenode_own_address\necho "$@"\n')
+        flags = self.cluster.tusk("job", "submit", binary).split()
+        self.assertIn(f"dfs.namenode_address={self.cluster.setting('dfs.namenode_address')}", flags)
+        self.assertIn("dfs.nameservice=tusk", flags)
 
     def test_what_cannot_be_obeyed_is_refused_by_name(self):
         for words, message in [(("-transitionToObserver", "namenode1"), "dfs.standby_reads"), (("-failover", "--forceactive", "namenode1"), "-forceRecovery"),
                                (("-getServiceState", "nn7"), "namenode1 ("), (("-ns", "other", "-getAllServiceState"), "dfs.nameservice"),
+                               (("-failover", "namenode1", "namenode1"), "to itself"),
                                (("-forceRecovery", "namenode1"), "--accept-data-loss"), (("-forceRecovery", "namenode1", "--accept-data-loss"), "")]:
             self.assertIn(message, self.cluster.refused("haadmin", *words))
 
@@ -151,11 +208,54 @@ class ThreeMasters(unittest.TestCase):
 
 
 class ChangesOfTheGroup(unittest.TestCase):
+    def check_that_two_restored_namenodes_are_diagnosed(self, cluster):
+        second = cluster.directory / "data/namenode2"
+        cluster.tusk("restore", "--set", f"dfs.namenode_dir={second}", "backup", "namenode")
+        with cluster.spawn("tusk", "cluster", "restart", "namenode", log=cluster.scratch / "restart.log") as restart:
+            try:
+                wait_until(lambda: "both have a state" in cluster.run("tusk", "haadmin", "--namenode", "status").stdout, "the NameNodes wait")
+            finally:
+                restart.kill()
+        causes = [finding["cause"] for finding in findings(cluster) if finding["kind"] == "no-active-master"]
+        self.assertRegex(" ".join(causes), "both have a state")
+        cluster.kill("namenode")
+        shutil.rmtree(second)
+
+    def test_all_masters_return_from_a_backup(self):
+        with LocalCluster("--set", "dfs.namenode_log_segment=1m", nodes=1, masters=3) as cluster:
+            cluster.tusk("dfs", "-put", "-", "/kept", stdin="kept")
+            cluster.tusk("job", "streaming", "-input", "/kept", "-output", "/copied", "-mapper", "cat")
+            for role in ROLES:
+                cluster.tusk("haadmin", "-transitionToActive", f"{role}3")
+            cluster.tusk("backup", "backup", *ROLES)
+            cluster.tusk("dfs", "-put", "-", "/late", stdin="late")
+            for name in [f"{role}{number}" for role in ROLES for number in (1, 2, 3)]:
+                self.assertIn("is running", cluster.refused("restore", "backup", name[:-1]))
+                cluster.kill(name)
+                shutil.rmtree(cluster.directory / "data" / name)
+            self.assertIn("data/namenode1.", cluster.tusk("restore", "backup"))
+            self.check_that_two_restored_namenodes_are_diagnosed(cluster)
+            # This command fails if the NameNode already waits for the confirmation, but it starts all masters.
+            cluster.run("tusk", "cluster", "restart", "down")
+            wait_until(lambda: "older than the cluster" in cluster.run("tusk", "dfsadmin", "-safemode", "get").stdout, "the NameNode notices the newer block")
+            cluster.tusk("haadmin", "status", "--wait", "120")
+            cluster.tusk("haadmin", "-transitionToActive", "namenode2")
+            wait_until(lambda: "older than the cluster" in cluster.tusk("dfsadmin", "-safemode", "get"), "its successor notices it too")
+            cluster.tusk("dfsadmin", "-safemode", "forceExit")
+            for role in ROLES:
+                cluster.kill(cluster.leader(role))
+            self.assertNotIn("/late", cluster.tusk("dfs", "-ls", "/"))
+            self.assertIn("SUCCEEDED", cluster.tusk("job", "list", "--all"))
+            cluster.tusk("job", "streaming", "-input", "/copied", "-output", "/again", "-mapper", "cat")
+            self.assertEqual(cluster.tusk("dfs", "-cat", "/again/part-*").split(), ["kept"])
+
     def test_one_master_grows_to_three_and_survives_the_loss_of_a_majority(self):
         with LocalCluster("--secure", "--set", "dfs.namenode_log_segment=1m", nodes=1) as cluster:
             cluster.tusk("dfs", "-put", "-", "/kept", stdin="kept")
             cluster.tusk("cluster", "grow", "--masters", "3")
             cluster.tusk("haadmin", "status", "--wait", "120")
+            self.assertEqual({finding["subject"] for finding in findings(cluster) if finding["kind"] == "masters-not-known"} - {"sqlgateway"},
+                             {"namenode1", "jobtracker1", "node1/tasktracker"})
             self.assertIn("daemon", cluster.refused("haadmin", "-failover", user="ann"))
             # The DataNode and the TaskTracker were started with the first master's address alone.
             for role in ROLES:
@@ -167,6 +267,7 @@ class ChangesOfTheGroup(unittest.TestCase):
                     cluster.kill(name)
                 wait_until(lambda role=role: cluster.run("tusk", "haadmin", "-forceRecovery", f"{role}2", "--accept-data-loss").returncode == 0, "the recovery")
             self.assertEqual(cluster.tusk("dfs", "-cat", "/copied/part-*").split(), ["kept"])
+            self.assertIn("tusk cluster replace namenode1", [finding["command"] for finding in findings(cluster)])
             for name in [f"{role}{number}" for role in ROLES for number in (1, 3)]:
                 cluster.tusk("cluster", "replace", name)
             cluster.stop()
