@@ -124,7 +124,9 @@ def main() -> None:
         site.say("three machines are up")
         commands = documented("Three machines")
         assert len(commands) <= 10, f"{len(commands)} commands"
-        site.desk("\n".join(commands).replace("tusk_0.1.0_", f"tusk_{version}_"))
+        # The doctor also warns of a nearly full disk on the machine that runs this test, so `is_well` judges its findings.
+        assert commands[-1].endswith("tusk doctor")
+        site.desk("\n".join(commands).replace("tusk_0.1.0_", f"tusk_{version}_") + " || [ $? -eq 4 ]")
         wait_until(lambda: is_well(site), "the cluster is well", 90, interval=0.5, retry_on=(AssertionError,))
         site.say(f"{len(commands)} commands have made a cluster")
         use(site)

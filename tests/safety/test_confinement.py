@@ -24,10 +24,11 @@ SHUFFLE_PORT, DATA_PORT, TRACKER_PAGES = 13562, 9866, 50060
 def processes_with(word):
     """The processes of this machine that have `word` in their command line."""
     found = []
-    for file in Path("/proc").glob("[0-9]*/cmdline"):
+    # Path.glob would fail on a process that ends meanwhile.
+    for pid in filter(str.isdigit, os.listdir("/proc")):
         with contextlib.suppress(OSError):
-            if word.encode() in file.read_bytes():
-                found.append(int(file.parent.name))
+            if word.encode() in Path(f"/proc/{pid}/cmdline").read_bytes():
+                found.append(int(pid))
     return found
 
 

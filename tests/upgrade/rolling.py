@@ -3,22 +3,26 @@ from __future__ import annotations
 
 import argparse
 import random
+import subprocess
 import sys
 from pathlib import Path
 
 from findings import Run
 from loads import SERVICES, FileLoad, Loads
 from testbed import MASTER_HOSTS, MASTER_ROLES, PORTS, Testbed
-from waiting import wait_until
 
 
-def await_work(step: str, run: Run, files: FileLoad, loads: Loads) -> None:
-    """Waits until every kind of client has made progress."""
-    before = loads.progress()
-    files.await_progress()
-    wait_until(lambda: run.findings or all(count > before[kind] for kind, count in loads.progress().items()), f"work after: {step}", 300)
-    assert not run.findings, f"after: {step}"
+def await_work(step: str, files: FileLoad, loads: Loads) -> None:
+    loads.await_work(files)
     print(f"ok     {step}", flush=True)
+
+
+def run_released_job(testbed: Testbed, name: str, *command: str | Path) -> None:
+    """`command` starts the release's tusk_streaming, which is a job binary like any other."""
+    done = subprocess.run([*command, "-input", "/small", "-output", f"/{name}", "-mapper", "cat", "-reducer", "cat"], capture_output=True, text=True,
+                          timeout=300, check=False)
+    assert done.returncode == 0, done.stdout + done.stderr
+    assert testbed.tusk("dfs", "-cat", f"/{name}/part-*").split() == ["a", "b"]
 
 
 def main() -> int:
@@ -38,30 +42,32 @@ def main() -> int:
     assert "group" not in testbed.status(f"{first}/namenode"), "--release-bin has today's programs"
     stored = "".join(f"line {number}\n" for number in range(300_000))
     testbed.tusk("dfs", "-put", "-", "/stored", stdin=stored)
+    testbed.tusk("dfs", "-put", "-", "/small", stdin="b\na\n")
+    released_job = options.release_bin.resolve() / "tusk_streaming"
     files, loads = FileLoad(run, today, options.work, options.seed), Loads(run, testbed, options.seed, kinds)
-    await_work("the release serves", run, files, loads)
+    await_work("the release serves", files, loads)
 
     masters = [f"{first}/{role}" for role in MASTER_ROLES]
     others = [name for name in testbed.daemons if name not in masters]
     testbed.daemon_programs = today
     for name in masters:
         testbed.restart(name)
-    await_work("today's masters serve the release's workers and clients", run, files, loads)
+    await_work("today's masters serve the release's workers and clients", files, loads)
     for name in others:
         testbed.restart(name)
     testbed.programs = today
-    await_work("all daemons are upgraded", run, files, loads)
+    await_work("all daemons are upgraded", files, loads)
 
-    testbed.configure(MASTER_HOSTS)
+    testbed.configure(MASTER_HOSTS, for_releases=True)
     for host in MASTER_HOSTS[1:]:
         for role in MASTER_ROLES:
             testbed.start(f"{host}/{role}")
             testbed.tusk("haadmin", f"--{role}", "member", "add", f"{host}:{PORTS[role]}")
     testbed.tusk("haadmin", "status", "--wait", "120")
-    await_work("there are three masters of each kind", run, files, loads)
+    await_work("there are three masters of each kind", files, loads)
     for role in MASTER_ROLES:
         testbed.tusk("haadmin", "-failover", f"{role}1", f"{role}2")
-    await_work("daemons and clients that were given one address follow a failover", run, files, loads)
+    await_work("daemons and clients that were given one address follow a failover", files, loads)
 
     for name in masters + others:
         testbed.restart(name)
@@ -70,9 +76,13 @@ def main() -> int:
     files = FileLoad(run, today, options.work, options.seed + 1)
     for role in MASTER_ROLES:
         testbed.tusk("haadmin", "-transitionToActive", f"{role}1")
+    run_released_job(testbed, "direct", released_job)
+    await_work("a job binary of the release reads the new configuration", files, loads)
     for name in masters:
         testbed.daemons[name].end()
-    await_work("the first master's machine is lost", run, files, loads)
+    await_work("the first master's machine is lost", files, loads)
+    run_released_job(testbed, "submitted", today / "tusk", "job", "submit", released_job)
+    await_work("`tusk job submit` leads that binary to the active masters", files, loads)
 
     loads.finish()
     files.finish()

@@ -14,6 +14,7 @@ from reader import Reader
 from session import Session
 from tables import create_tables
 from testbed import Testbed
+from waiting import wait_until
 from writer import Writer
 
 SERVICES = {"sql": ["w1/sqlgateway"], "ingest": ["w1/sqlgateway", "w2/ingest"]}
@@ -79,6 +80,13 @@ class Loads:
         """How much each kind of load has had acknowledged."""
         counts = {"jobs": self.jobs, "sql": self.run.changes, "ingest": self.ingested_batches}
         return {kind: count for kind, count in counts.items() if kind in self.kinds}
+
+    def await_work(self, files: FileLoad) -> None:
+        """Waits until every kind of client has made progress."""
+        before = self.progress()
+        files.await_progress()
+        wait_until(lambda: self.run.findings or all(count > before[kind] for kind, count in self.progress().items()), "work of every client", TIMEOUT_S)
+        assert not self.run.findings, self.run.findings
 
     def repeat(self, step: Callable[[], None], pause_s: float) -> threading.Thread:
         def loop() -> None:

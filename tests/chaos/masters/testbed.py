@@ -36,6 +36,11 @@ workers = 2
 address = "w2:9060"
 http_address = "w2:9061"
 """
+HA_SECTION = """[ha]
+namenode_address = "{namenodes}"
+jobtracker_address = "{jobtrackers}"
+nameservice = "tusk"
+"""
 
 
 class Testbed:
@@ -49,13 +54,16 @@ class Testbed:
         self.work = work
         self.hosts: dict[str, Host] = make(MASTER_HOSTS + WORKER_HOSTS, work)
         self.daemons: dict[str, Daemon] = {}
+        # The environment variables that daemons get when they start, by host.
+        self.variables: dict[str, dict[str, str]] = {}
         os.environ["TUSK_CONF"] = str(work / "tusk.toml")
         self.configure(masters)
 
-    def configure(self, masters: list[str]) -> None:
-        """Writes the one configuration file, for all processes that start from now on."""
+    def configure(self, masters: list[str], for_releases: bool = False) -> None:
+        """Writes the one configuration file, for all processes that start from now on. Released job binaries need the lists in [ha]."""
         lists = {f"{role}s": ",".join(f"{host}:{port}" for host in masters) for role, port in PORTS.items()}
-        (self.work / "tusk.toml.new").write_text(SETTINGS.format(**lists))
+        first = {name: addresses.split(",")[0] for name, addresses in lists.items()}
+        (self.work / "tusk.toml.new").write_text(SETTINGS.format(**first) + HA_SECTION.format(**lists) if for_releases else SETTINGS.format(**lists))
         (self.work / "tusk.toml.new").replace(self.work / "tusk.toml")
 
     def start_all(self, masters: list[str], services: list[str]) -> None:
@@ -72,7 +80,8 @@ class Testbed:
             settings += (f"{section}.{role}_dir={self.work / host / role}",)
         if role in ("datanode", "tasktracker"):
             settings += (f"{section}.{role}_host={host}", f"dfs.node_name={host}")
-        words: list[str | Path] = [self.daemon_programs / "tusk", role, *(word for setting in settings for word in ("--set", setting))]
+        words: list[str | Path] = ["env", *(f"{variable}={value}" for variable, value in self.variables.get(host, {}).items())]
+        words += [self.daemon_programs / "tusk", role, *(word for setting in settings for word in ("--set", setting))]
         self.daemons[name] = Daemon(self.hosts[host], words, self.log_file(name))
 
     def restart(self, name: str) -> None:

@@ -32,9 +32,9 @@ def all_workers(cluster: LocalCluster) -> list[int]:
     """All, also those that start."""
     gateway = cluster.processes()["sqlgateway"]["pid"]
     found = []
-    for children in Path(f"/proc/{gateway}/task").glob("*/children"):
+    for thread in Path(f"/proc/{gateway}/task").iterdir():
         try:
-            found += [int(pid) for pid in children.read_text().split()]
+            found += [int(pid) for pid in (thread / "children").read_text().split()]
         except OSError:
             continue  # the thread has ended
     return sorted(found)
