@@ -7,13 +7,16 @@
 #include "common/base/login_name.h"
 #include "common/base/random.h"
 #include "common/base/try.h"
+#include "common/base/units.h"
 #include "common/rpc/leader_client.h"
 #include "common/runtime/loop_thread.h"
 #include "dfs/protocol/settings.h"
 #include "mapreduce/client/upload.h"
+#include "mapreduce/protocol/ids.h"
 #include "mapreduce/protocol/job_overrides.h"
 #include "mapreduce/protocol/methods.h"
 #include "mapreduce/protocol/settings.h"
+#include "mapreduce/protocol/split_table.h"
 
 namespace tusk::mr {
 namespace {
@@ -26,6 +29,8 @@ constexpr uint32_t kHoldMs = 20'000;
 constexpr uint32_t kShownHoldMs = 2'000;  // somebody looks at a clock that runs, and at who lags
 // A watched job runs on without its watcher; a JobTracker that is away for longer is worth a word to the user.
 constexpr std::chrono::minutes kWatchPatience{5};
+// Splits that take less than this are sent as a plain list, which programs of earlier releases can read too.
+constexpr size_t kMaxSplitListBytes = 4 << 20;
 
 rpc::CallOptions Within(milliseconds deadline) {
   rpc::CallOptions options;
@@ -95,8 +100,41 @@ ClientOverrides OverridesOf(const config::Config& config) {
   return overrides;
 }
 
-void FillSpec(const JobDescription& job, const UploadedBinary& binary, const std::string& user, const ClientOverrides& overrides,
-              wire::JobSpec::Builder spec) {
+// Returns the empty text for splits that are sent as a list.
+Result<std::string> SplitTableOf(const std::vector<InputSplit>& splits) {
+  constexpr size_t kBytesPerSplit = 56, kBytesPerHost = 12;
+  TUSK_TRY(CheckSplitCount(splits.size()));
+  size_t list_bytes = 0;
+  for (const InputSplit& split : splits) {
+    list_bytes += kBytesPerSplit + split.path.size();
+    for (const std::string& host : split.hosts) list_bytes += kBytesPerHost + host.size();
+  }
+  if (list_bytes <= kMaxSplitListBytes) return std::string();
+  std::string table = EncodeSplitTable(splits);
+  if (table.size() <= kMaxSplitTableBytes) return table;
+  return InvalidArgument("the list of the job's " + std::to_string(splits.size()) + " input splits takes " +
+                         FormatBytes(table.size()) + " when it is compressed; at most " + FormatBytes(kMaxSplitTableBytes) +
+                         " are possible: read fewer files in one job, or use larger splits (mapreduce.split_bytes)");
+}
+
+void FillSplits(const std::vector<InputSplit>& from, wire::JobSpec::Builder spec) {
+  auto splits = spec.initSplits(static_cast<unsigned>(from.size()));
+  for (unsigned i = 0; i < splits.size(); ++i) {
+    const InputSplit& split = from[i];
+    splits[i].setPath(split.path);
+    splits[i].setOffset(split.offset);
+    splits[i].setLength(split.length);
+    splits[i].setFileLength(split.file_length);
+    splits[i].setInput(split.input);
+    splits[i].setStage(split.stage);
+    splits[i].setPacked(capnp::Data::Reader(reinterpret_cast<const capnp::byte*>(split.packed.data()), split.packed.size()));
+    auto hosts = splits[i].initHosts(static_cast<unsigned>(split.hosts.size()));
+    for (unsigned h = 0; h < hosts.size(); ++h) hosts.set(h, split.hosts[h]);
+  }
+}
+
+void FillSpec(const JobDescription& job, std::string_view split_table, const UploadedBinary& binary, const std::string& user,
+              const ClientOverrides& overrides, wire::JobSpec::Builder spec) {
   spec.setName(job.name);
   spec.setUser(user);
   spec.setBinary(binary.path);
@@ -107,18 +145,10 @@ void FillSpec(const JobDescription& job, const UploadedBinary& binary, const std
     arguments[i].setKey(key);
     arguments[i].setValue(value);
   }
-  auto splits = spec.initSplits(static_cast<unsigned>(job.splits.size()));
-  for (unsigned i = 0; i < splits.size(); ++i) {
-    const InputSplit& split = job.splits[i];
-    splits[i].setPath(split.path);
-    splits[i].setOffset(split.offset);
-    splits[i].setLength(split.length);
-    splits[i].setFileLength(split.file_length);
-    splits[i].setInput(split.input);
-    splits[i].setStage(split.stage);
-    splits[i].setPacked(capnp::Data::Reader(reinterpret_cast<const capnp::byte*>(split.packed.data()), split.packed.size()));
-    auto hosts = splits[i].initHosts(static_cast<unsigned>(split.hosts.size()));
-    for (unsigned h = 0; h < hosts.size(); ++h) hosts.set(h, split.hosts[h]);
+  if (split_table.empty()) {
+    FillSplits(job.splits, spec);
+  } else {
+    SetSplitTable(split_table, spec);
   }
   spec.setOutput(job.output);
   spec.setReducers(job.reducers);
@@ -156,6 +186,7 @@ class RemoteJobClient final : public JobClient {
   ~RemoteJobClient() override { client_.Stop(); }
 
   Result<std::string> Submit(const JobDescription& job) override {
+    TUSK_ASSIGN(const std::string split_table, SplitTableOf(job.splits));
     TUSK_ASSIGN(const UploadedBinary binary, UploadBinary(*fs_, job.binary, staging_));
     const std::string token = std::to_string(SecureRandom64()) + "-" + std::to_string(SecureRandom64());
     const auto begin = std::chrono::steady_clock::now();
@@ -165,7 +196,7 @@ class RemoteJobClient final : public JobClient {
           kSubmit,
           [&](auto request) {
             request.setToken(token);
-            FillSpec(job, binary, user_, overrides_, request.initSpec());
+            FillSpec(job, split_table, binary, user_, overrides_, request.initSpec());
           },
           Within(kSubmitDeadline));
       if (reply.ok()) return Str((*reply)->getId());
@@ -242,23 +273,23 @@ class RemoteJobClient final : public JobClient {
   }
 
   Result<std::vector<AttemptInfo>> Attempts(const std::string& id) override {
-    const auto reply = leader_.CallBlocking(
-        kAttempts, [&id](auto request) { request.setId(id); }, Within(kDeadline));
-    if (!reply.ok()) return reply.status();
-    static constexpr std::array<const char*, 5> kNames{"RUNNING", "COMMIT_PENDING", "SUCCEEDED", "FAILED", "KILLED"};
+    // The JobTracker would take an attempt's id for the beginning of a page.
+    if (ParseAttemptId(id).ok()) return NotFound("no job " + id + " is known; `tusk job list --all` shows those that are");
+    auto all = AskForAttempts(id);
+    if (all.status().code() != Code::kResourceExhausted) return all;
     std::vector<AttemptInfo> attempts;
-    for (auto from : (*reply)->getAttempts()) {
-      AttemptInfo& to = attempts.emplace_back();
-      to.id = Str(from.getId());
-      to.state = kNames[std::min<size_t>(static_cast<size_t>(from.getState()), kNames.size() - 1)];
-      to.tracker = Str(from.getTracker());
-      to.log_url = Str(from.getLogUrl());
-      to.message = Str(from.getMessage());
-      to.progress = static_cast<double>(from.getProgress());
-      to.started_ms = from.getStartedMs();
-      to.finished_ms = from.getFinishedMs();
+    for (TaskId next{id, TaskKind::kMap, 0};;) {
+      auto page = AskForAttempts(AttemptId{next, 0}.ToString());
+      // A JobTracker of an earlier release has no pages.
+      if (!page.ok()) return attempts.empty() && page.status().code() == Code::kNotFound ? all.status() : page.status();
+      if (page->empty()) return attempts;
+      for (AttemptInfo& attempt : *page) {
+        TUSK_ASSIGN(const AttemptId listed, ParseAttemptId(attempt.id));
+        next = std::max(next, listed.task);
+        attempts.push_back(std::move(attempt));
+      }
+      ++next.index;
     }
-    return attempts;
   }
 
   Result<std::vector<TrackerStatus>> Trackers() override {
@@ -280,6 +311,27 @@ class RemoteJobClient final : public JobClient {
     rpc::Client::Options options;
     options.name = "job-client";
     return options;
+  }
+
+  // `id` names a job, or an attempt of the task at which a page begins.
+  Result<std::vector<AttemptInfo>> AskForAttempts(const std::string& id) {
+    const auto reply = leader_.CallBlocking(
+        kAttempts, [&id](auto request) { request.setId(id); }, Within(kDeadline));
+    if (!reply.ok()) return reply.status();
+    static constexpr std::array<const char*, 5> kNames{"RUNNING", "COMMIT_PENDING", "SUCCEEDED", "FAILED", "KILLED"};
+    std::vector<AttemptInfo> attempts;
+    for (auto from : (*reply)->getAttempts()) {
+      AttemptInfo& to = attempts.emplace_back();
+      to.id = Str(from.getId());
+      to.state = kNames[std::min<size_t>(static_cast<size_t>(from.getState()), kNames.size() - 1)];
+      to.tracker = Str(from.getTracker());
+      to.log_url = Str(from.getLogUrl());
+      to.message = Str(from.getMessage());
+      to.progress = static_cast<double>(from.getProgress());
+      to.started_ms = from.getStartedMs();
+      to.finished_ms = from.getFinishedMs();
+    }
+    return attempts;
   }
 
   struct Question {

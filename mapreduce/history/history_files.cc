@@ -15,7 +15,7 @@ namespace {
 constexpr std::string_view kSuffix = ".jsonl";
 constexpr std::string_view kPartial = "._COPYING_";
 constexpr std::chrono::hours kPartialAge{1};  // longer than any write takes
-constexpr uint64_t kMaxFileBytes = uint64_t{1} << 30;
+constexpr uint64_t kMaxFileBytes = uint64_t{4} << 30;
 constexpr size_t kMaxSummaryBytes = 4 << 20;
 constexpr size_t kFirstRead = 16 << 10;  // holds most summaries
 constexpr size_t kPieceBytes = 1 << 20;
@@ -73,6 +73,10 @@ Status PrepareFolder(dfs::FileSystem& fs, const std::string& folder) {
 }
 
 Status WriteRecord(dfs::FileSystem& fs, const std::string& folder, const JobRecord& record) {
+  return WriteRecord(fs, folder, record, [] { return std::vector<TaskRecord>(); });
+}
+
+Status WriteRecord(dfs::FileSystem& fs, const std::string& folder, const JobRecord& record, const TaskSource& more_tasks) {
   const std::string path = FileOf(folder, record.job.id), partial = dfs::CopyingName(path, SecureRandom64());
   const auto write = [&]() -> Status {
     TUSK_ASSIGN(auto out,
@@ -83,11 +87,15 @@ Status WriteRecord(dfs::FileSystem& fs, const std::string& folder, const JobReco
           fs.ChangeAcl(partial, dfs::AclChange::kModify, {{dfs::AclScope::kAccess, dfs::AclType::kUser, record.job.user, 4}}));
     }
     std::string piece = JobLine(record.job);
-    for (const TaskRecord& task : record.tasks) {
-      piece += TaskLine(task);
-      if (piece.size() < kPieceBytes) continue;
-      TUSK_TRY(out->Write(piece));
-      piece.clear();
+    std::vector<TaskRecord> slice;
+    for (const auto* tasks = &record.tasks; !tasks->empty(); tasks = &slice) {
+      for (const TaskRecord& task : *tasks) {
+        piece += TaskLine(task);
+        if (piece.size() < kPieceBytes) continue;
+        TUSK_TRY(out->Write(piece));
+        piece.clear();
+      }
+      TUSK_ASSIGN(slice, more_tasks());
     }
     if (!piece.empty()) TUSK_TRY(out->Write(piece));
     return out->Close();

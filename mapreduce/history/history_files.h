@@ -8,6 +8,7 @@
 
 #include <chrono>
 #include <cstddef>
+#include <functional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -26,6 +27,9 @@ std::string FileOf(const std::string& folder, std::string_view job);
 // Makes the folder. kFailedPrecondition: it is a link, or somebody else's: their files could not be told from ours.
 Status PrepareFolder(dfs::FileSystem& fs, const std::string& folder);
 Status WriteRecord(dfs::FileSystem& fs, const std::string& folder, const JobRecord& record);
+// The same for a record whose further tasks come from `more_tasks`, until that returns none.
+using TaskSource = std::function<Result<std::vector<TaskRecord>>()>;
+Status WriteRecord(dfs::FileSystem& fs, const std::string& folder, const JobRecord& record, const TaskSource& more_tasks);
 Result<JobRecord> ReadRecord(dfs::FileSystem& fs, const std::string& folder, const std::string& job);
 // The first line alone.
 Result<JobSummary> ReadSummary(dfs::FileSystem& fs, const std::string& folder, const std::string& job);

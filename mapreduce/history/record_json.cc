@@ -181,6 +181,12 @@ Result<json::value> ParseObject(std::string_view line) {
 
 }  // namespace
 
+std::string TooManyTasksText(const JobSummary& job) {
+  return job.id + " has more than " + std::to_string(kMaxShownTasks) +
+         " tasks, too many for the JobTracker to show; `tusk job status " + job.id +
+         "` lists its attempts, and `tusk job history " + job.id + "` describes it after its end";
+}
+
 std::string JobLine(const JobSummary& job) {
   return JsonObject([&](JsonWriter& json) { AddSummary(job, json); }) + "\n";
 }

@@ -18,6 +18,12 @@ namespace tusk::mr::history {
 inline constexpr size_t kMaxMessageBytes = 4096;
 inline constexpr size_t kMaxTasks = 1'200'000;
 
+// The JobTracker's pages and replies have no record of each task of such a job, which would take gigabytes. Its file has them.
+inline constexpr size_t kMaxShownTasks = 200'000;
+inline bool HasTooManyTasksToShow(const JobSummary& job) { return size_t{job.maps} + job.reduces > kMaxShownTasks; }
+// Says so, and what to use instead.
+std::string TooManyTasksText(const JobSummary& job);
+
 // Each with its LF.
 std::string JobLine(const JobSummary& job);
 std::string TaskLine(const TaskRecord& task);

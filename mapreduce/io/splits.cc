@@ -9,6 +9,7 @@
 #include "dfs/protocol/glob.h"
 #include "mapreduce/io/line_reader.h"
 #include "mapreduce/io/pack_splits.h"
+#include "mapreduce/protocol/split_table.h"
 
 namespace tusk::mr {
 namespace {
@@ -56,11 +57,17 @@ constexpr uint64_t kFewestPacked = 4;  // what fills a quarter of a split is no 
 
 std::vector<std::string> HostsAt(const dfs::LocatedFile& file, uint64_t offset) {
   std::vector<std::string> hosts;
-  for (const auto& block : file.blocks) {
-    if (offset < block.offset || offset >= block.offset + block.block.length) continue;
-    for (const auto& node : block.locations) hosts.push_back(node.host);
-  }
+  const auto block =
+      std::ranges::partition_point(file.blocks, [offset](const auto& one) { return one.offset + one.block.length <= offset; });
+  if (block == file.blocks.end() || offset < block->offset) return hosts;
+  for (const auto& node : block->locations) hosts.push_back(node.host);
   return hosts;
+}
+
+// A lower bound for the number of a file's splits, so that far too many are refused before they are made.
+uint64_t FewestSplits(const dfs::FileStatus& file, const SplitOptions& options) {
+  if (options.lines_per_split > 0 || options.split_bytes == 0 || !IsSplittable(file.path, options)) return 0;
+  return file.length / std::max<uint64_t>(options.split_bytes, options.record_bytes);
 }
 
 // Paths that a pattern without braces matches.
@@ -187,6 +194,7 @@ Result<std::vector<InputSplit>> SplitByLines(dfs::FileSystem& fs, const dfs::Loc
   };
   while (reader.Next()) {
     if (reader.records() % options.lines_per_split == 0) cut(reader.next_offset());
+    if (splits.size() > kMaxSplits) return CheckSplitCount(splits.size());
   }
   TUSK_TRY(reader.status());
   cut(file.status.length);
@@ -209,6 +217,7 @@ Result<std::vector<InputSplit>> MakeSplits(dfs::FileSystem& fs, const std::strin
       return InvalidArgument("the input " + file.status.path + " has " + std::to_string(file.status.length) +
                              " bytes: not a whole number of records of " + std::to_string(options.record_bytes) + " bytes");
     }
+    TUSK_TRY(CheckSplitCount(splits.size() + FewestSplits(file.status, options)));
     TUSK_ASSIGN(auto pieces, options.lines_per_split > 0 ? SplitByLines(fs, file, options) : SplitFile(file, options));
     const uint64_t most = options.whole_files || options.lines_per_split > 0 ? 0 : PackBytes(file.status, options);
     auto& to = pieces.size() == 1 && pieces[0].length + kOpenBytes <= most / kFewestPacked ? small : splits;
@@ -216,6 +225,7 @@ Result<std::vector<InputSplit>> MakeSplits(dfs::FileSystem& fs, const std::strin
     pack_bytes = std::max(pack_bytes, most);
   }
   for (InputSplit& packed : PackSplits(small, pack_bytes)) splits.push_back(std::move(packed));
+  TUSK_TRY(CheckSplitCount(splits.size()));
   if (splits.empty() && !options.allow_empty) return InvalidArgument("the input " + input + " has no bytes to read");
   return splits;
 }

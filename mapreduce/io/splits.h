@@ -4,7 +4,7 @@
 // directory or glob: a job's _SUCCESS, what a killed writer left. Splits follow the blocks of a file, so that a map can run where
 // its bytes are. A compressed file is one split, unless its format has blocks that can be read alone (bzip2). Small files are
 // read many by one map. Empty files give no split, unless options say so. Errors: kNotFound when nothing is there;
-// kInvalidArgument when nothing but empty or hidden files is. Thread: any.
+// kInvalidArgument when nothing but empty or hidden files is, or there are more splits than a job can have. Thread: any.
 #pragma once
 
 #include <string>

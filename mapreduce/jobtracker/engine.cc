@@ -11,6 +11,7 @@ namespace tusk::mr::jobtracker {
 namespace {
 
 constexpr uint32_t kTasksPerSlice = 10'000;
+constexpr size_t kMaxQueuedTasks = 100'000;
 
 }  // namespace
 
@@ -64,7 +65,7 @@ void Engine::QueueSlice(const Job& job) {
   for (const TaskKind kind : {TaskKind::kMap, TaskKind::kReduce}) {
     const std::vector<TaskState>& tasks = job.tasks(kind);
     uint32_t& next = run.queued[static_cast<size_t>(kind)];
-    for (uint32_t added = 0; next < tasks.size() && added < kTasksPerSlice; ++next) {
+    for (uint32_t added = 0; next < tasks.size() && added < kTasksPerSlice && run.pending.size(kind) < kMaxQueuedTasks; ++next) {
       if (tasks[next].done) continue;
       Wait(job, {job.id, kind, next});
       ++added;
@@ -72,13 +73,18 @@ void Engine::QueueSlice(const Job& job) {
   }
 }
 
-void Engine::Applied(LogIndex index, Term term, const Entry& entry) {
+void Engine::Applied(LogIndex index, Term term, Entry entry) {
   const std::string id(JobOf(entry.fact));
   next_round_ = {};
   const Job* before = id.empty() ? nullptr : table_.Find(id);
   const bool was_finished = before != nullptr && IsFinished(before->phase);
   const bool was_committing = before != nullptr && before->phase == JobPhase::kCommitting;
-  table_.Apply(index, term, entry);
+  std::optional<Entry> to_react;
+  if (std::holds_alternative<Submitted>(entry.fact)) {
+    table_.Apply(index, term, std::move(entry));
+  } else {
+    table_.Apply(index, term, to_react.emplace(std::move(entry)));
+  }
   if (id.empty()) return;
   const Job* job = table_.Find(id);
   if (job == nullptr) {
@@ -87,7 +93,7 @@ void Engine::Applied(LogIndex index, Term term, const Entry& entry) {
     return;
   }
   Touch(id);
-  React(*job, entry);
+  if (to_react) React(*job, *to_react);
   if (!was_finished && IsFinished(job->phase)) {
     Retire(*job);
   } else if (!was_committing && job->phase == JobPhase::kCommitting) {
@@ -125,6 +131,9 @@ void Engine::NoteSuccess(const Job& job, const TaskSucceeded& fact, int64_t time
   if (state == nullptr || !state->done) return Wait(job, task);
   JobRun& run = runs_[job.id];
   run.pending.Remove(task.kind, task.index);
+  if (const auto next = run.next_attempt.find(task); next != run.next_attempt.end() && next->second <= state->next_attempt) {
+    run.next_attempt.erase(next);
+  }
   if (!job.WritesOutput(task.kind)) run.holdings[fact.tracker].emplace_back(task.kind, task.index);
   const bool had_short_tasks = run.HasShortTasks(task.kind);
   run.NoteFinished(task.kind, fact.started_ms, time_ms);
@@ -185,6 +194,7 @@ void Engine::Retire(const Job& job) {
   run.fetch_reports.clear();
   run.holdings.clear();
   run.next_attempt.clear();
+  run.unwanted.clear();
   for (const AttemptId& id : running_.OfJob(job.id)) {
     const RunningAttempt* attempt = running_.Find(id);
     run.trackers.insert(attempt->tracker);

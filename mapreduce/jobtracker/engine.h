@@ -19,6 +19,7 @@
 #include <span>
 #include <string>
 #include <string_view>
+#include <unordered_map>
 #include <vector>
 
 #include "mapreduce/jobtracker/fair_share.h"
@@ -80,7 +81,7 @@ class Engine {  // a function for each event
 
   // The journal.
   void Begin(TimePoint now);
-  void Applied(LogIndex index, Term term, const Entry& entry);
+  void Applied(LogIndex index, Term term, Entry entry);
 
   // Requests.
   std::string NewJobId();
@@ -138,15 +139,18 @@ class Engine {  // a function for each event
   };
   struct JobRun {  // what is known of an unfinished job besides the journal
     PendingTasks pending;
-    // How many maps and reduces were looked at for `pending`. A large job is queued in slices, so that the loop stays responsive.
+    // How many maps and reduces were looked at for `pending`. A large job is queued in slices, so that the loop stays responsive,
+    // and only as far ahead as the scheduler needs to find tasks near their input.
     std::array<uint32_t, 2> queued{};
     // For each tracker, the tasks whose map output or commit grant it has had. Their state says whether it still has.
-    std::map<std::string, std::vector<std::pair<TaskKind, uint32_t>>> holdings;
+    std::unordered_map<std::string, std::vector<std::pair<TaskKind, uint32_t>>> holdings;
+    // Of the tasks that may have attempts which the journal does not mention.
     std::map<TaskId, uint32_t> next_attempt;
     std::set<std::string> trackers;            // that have, or had, something of it
     std::map<std::string, uint32_t> failures;  // by tracker
+    std::set<std::string> unwanted;            // trackers that it avoids, as of the last RefreshSlots
     std::map<AttemptId, FetchReports> fetch_reports;
-    // How long finished tasks took, maps and reduces. A reduce can end only after the last map: before it, it waits.
+    // How long the latest finished tasks took, maps and reduces. A reduce can end only after the last map: before it, it waits.
     std::array<std::vector<int64_t>, 2> durations_ms;
     int64_t last_map_ms = 0;
     std::optional<TimePoint> left_free;  // since when it has left slots free that are far from its input
@@ -171,6 +175,8 @@ class Engine {  // a function for each event
   void Retire(const Job& job);
   void React(const Job& job, const Entry& entry);
   void Update(std::string_view tracker, const AttemptUpdate& update);
+  // Returns why an attempt that runs is of no use, or an empty text.
+  std::string WhySuperseded(const Job& job, const AttemptId& id) const;
   void Succeeded(const Job& job, const RunningAttempt& running, const AttemptUpdate& update);
   void LoseTracker(const std::string& name, const std::string& why, const std::set<AttemptId>& still_running,
                    const std::set<AttemptId>& still_finished);
@@ -210,6 +216,8 @@ class Engine {  // a function for each event
   std::map<std::string, JobRun, std::less<>> runs_;
   // The trackers that were alive in the term before and have not registered, and until when each is waited for.
   std::map<std::string, TimePoint, std::less<>> awaited_;
+  // The trackers that have died, and whose attempts and map output have not been given up yet.
+  std::set<std::string> newly_dead_;
   SlotTable slots_;
   std::set<std::string> stale_slots_;  // trackers whose entry in slots_ is out of date
   std::set<std::string, std::less<>> aside_;

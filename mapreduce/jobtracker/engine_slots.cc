@@ -20,6 +20,8 @@ constexpr std::chrono::seconds kPatienceBelowHalf{30};
 constexpr uint32_t kShortTasksPerSlot = 4;
 constexpr int64_t kShortTaskMs = 100;
 constexpr size_t kShortTasksSeen = 8;
+// Enough for a median, which is computed at every tick.
+constexpr size_t kKeptDurations = 5000;
 
 // When only time passes, a scheduling round can do no more than end a wait for a closer slot, or for another tracker.
 constexpr std::chrono::milliseconds kIdleRoundInterval{10};
@@ -40,7 +42,9 @@ uint64_t MostMemory(const Tracker& tracker) {
 }  // namespace
 
 void Engine::JobRun::NoteFinished(TaskKind kind, int64_t started_ms, int64_t finished_ms) {
-  durations_ms[static_cast<size_t>(kind)].push_back(AgeOf(kind, started_ms, finished_ms));
+  std::vector<int64_t>& durations = durations_ms[static_cast<size_t>(kind)];
+  if (durations.size() == 2 * kKeptDurations) durations.erase(durations.begin(), durations.begin() + kKeptDurations);
+  durations.push_back(AgeOf(kind, started_ms, finished_ms));
   if (kind == TaskKind::kMap) last_map_ms = std::max(last_map_ms, finished_ms);
 }
 
@@ -144,6 +148,10 @@ void Engine::RefreshSlots(int64_t wall_ms) {
     stale_slots_.insert(aside_.begin(), aside_.end());
     aside_ = trackers_.SetAside(wall_ms);
     stale_slots_.insert(aside_.begin(), aside_.end());
+    for (const auto& [age, job] : table_.unfinished()) {
+      JobRun& run = runs_[job->id];
+      run.unwanted = Unwanted(run);
+    }
   }
   for (const std::string& name : std::exchange(stale_slots_, {})) {
     const Tracker* tracker = trackers_.FindAlive(name);
@@ -176,7 +184,7 @@ Engine::JobClaims Engine::ClaimsOf(TaskKind kind) const {
 
 WaitingJob Engine::Waiting(const Job& job, const PendingTasks& tasks, const JobRun& run) const {
   const auto [maps, done] = MapsBeforeReduces(job);
-  WaitingJob waiting{job.id, &tasks, maps, done, Unwanted(run)};
+  WaitingJob waiting{job.id, &tasks, maps, done, &run.unwanted};
   waiting.slots = job.spec.task_cpus;
   waiting.memory = job.spec.task_memory;
   return waiting;

@@ -3,12 +3,16 @@
 #include <algorithm>
 
 #include "mapreduce/jobtracker/engine.h"
+#include "mapreduce/jobtracker/state/hot_partitions.h"
 
 namespace tusk::mr::jobtracker {
 namespace {
 
 constexpr uint32_t kFetchReports = 3;          // from one reducer alone
 constexpr size_t kDistinctFetchReporters = 2;  // or from as many reducers
+// A lost tracker costs an entry for each map that it held. Beyond so many entries, further trackers wait for the next tick, so that
+// the loss of a rack neither holds up the loop nor overfills the log's queue.
+constexpr size_t kMaxLossesPerTick = 10'000;
 
 }  // namespace
 
@@ -61,6 +65,7 @@ std::vector<std::string> Engine::Register(TrackerInfo info, const std::vector<At
     next = std::max(next, id.attempt + 1);
     Touch(job->id);
   }
+  newly_dead_.erase(name);
   const bool was_awaited = awaited_.erase(name) > 0;
   if (!repeated) {
     LoseTracker(name, "TaskTracker " + name + " started again without it", still_running, still_finished);
@@ -99,6 +104,9 @@ void Engine::Update(std::string_view tracker, const AttemptUpdate& update) {
       running->commit_pending = pending;
       running->progress_unknown = false;
       running_.CountProgress(update.attempt, job->Find(update.attempt.task)->done ? 0 : update.progress);
+      if (std::string why = WhySuperseded(*job, update.attempt); !why.empty()) {
+        commands_.push_back({Command::Kind::kKill, running->tracker, update.attempt, std::move(why)});
+      }
       return;
     }
     case State::kSucceeded: return Succeeded(*job, *running, update);
@@ -108,6 +116,16 @@ void Engine::Update(std::string_view tracker, const AttemptUpdate& update) {
           AttemptEnded{update.attempt, running->tracker, update.state == State::kFailed, update.message, running->started_ms});
       return;
   }
+}
+
+// Orders to kill are not journaled, and end with their leader. A new leader also adopts attempts that it has already replaced,
+// when their tracker comes back late. So each report is checked.
+std::string Engine::WhySuperseded(const Job& job, const AttemptId& id) const {
+  if (job.Find(id.task)->done) return "another attempt of the task succeeded";
+  if (!job.HasInput(id.task)) return "the output of a map that it reads was lost";
+  // Of two attempts that never end, neither would win.
+  if (job.spec.endless() && running_.OfTask(id.task).back() != id) return "a later attempt of the task runs";
+  return {};
 }
 
 void Engine::Succeeded(const Job& job, const RunningAttempt& running, const AttemptUpdate& update) {
@@ -133,9 +151,15 @@ void Engine::Succeeded(const Job& job, const RunningAttempt& running, const Atte
     }
   }
   const Tracker* tracker = trackers_.Find(running.tracker);
-  facts_.push_back(TaskSucceeded{id, running.tracker, tracker == nullptr ? "" : tracker->host,
-                                 tracker == nullptr ? uint16_t{0} : tracker->shuffle_port, running.started_ms, update.output,
-                                 update.counters});
+  TaskSucceeded fact{id,
+                     running.tracker,
+                     tracker == nullptr ? "" : tracker->host,
+                     tracker == nullptr ? uint16_t{0} : tracker->shuffle_port,
+                     running.started_ms,
+                     update.output,
+                     update.counters};
+  if (id.task.kind == TaskKind::kMap) SamplePartitionSizes(job, id.task.index, &fact.output);
+  facts_.push_back(std::move(fact));
 }
 
 CommitAnswer Engine::CanCommit(const AttemptId& id) {
@@ -234,10 +258,14 @@ void Engine::Tick(TimePoint now, int64_t wall_ms) {
   aside_is_stale_ = true;
   for (const std::string& name : trackers_.TakeDead(now)) {
     stale_slots_.insert(name);
+    newly_dead_.insert(name);
+  }
+  while (!newly_dead_.empty() && facts_.size() < kMaxLossesPerTick) {
+    const std::string name = newly_dead_.extract(newly_dead_.begin()).value();
     LoseTracker(name, "TaskTracker " + name + " was lost", {}, {});
     facts_.push_back(TrackerLost{name});
   }
-  for (auto awaited = awaited_.begin(); awaited != awaited_.end();) {
+  for (auto awaited = awaited_.begin(); awaited != awaited_.end() && facts_.size() < kMaxLossesPerTick;) {
     if (now < awaited->second) {
       ++awaited;
       continue;

@@ -7,6 +7,7 @@
 #include <set>
 
 #include "common/base/try.h"
+#include "mapreduce/jobtracker/record_reader.h"
 
 namespace tusk::mr::jobtracker {
 namespace {
@@ -35,13 +36,13 @@ std::vector<std::string> MissingRecords(const std::vector<EndedJob>& ended, cons
 }
 
 HistoryKeeper::HistoryKeeper(Options options, LoopThread& loop, const Clock& clock, WorkerPool& pool, Shell& shell,
-                             JobFinisher::FileSystemSource source, Snapshot snapshot)
+                             JobFinisher::FileSystemSource source)
     : options_(std::move(options)),
+      loop_(loop),
       clock_(clock),
       pool_(pool),
       shell_(shell),
       source_(std::move(source)),
-      snapshot_(std::move(snapshot)),
       news_(loop.context()) {}
 
 void HistoryKeeper::Ended(const std::string& job, coordination::LogIndex last) {
@@ -87,11 +88,15 @@ Task<bool> HistoryKeeper::WriteFirst() {
   const Waiting first = waiting_.front();
   const Status applied = co_await shell_.WaitApplied(first.last);
   if (!applied.ok()) co_return false;
+  const Work write = [this, &first](dfs::FileSystem& fs) -> Status {
+    RecordReader reader(
+        loop_, [this]() -> const Engine& { return shell_.engine(); }, first.job);
+    TUSK_ASSIGN(const history::JobRecord beginning, reader.Begin());
+    return history::WriteRecord(fs, options_.folder, beginning, [&reader] { return reader.Next(); });
+  };
   for (auto pause = kFirstHistoryPause;; pause = std::min(pause * 2, kLongestHistoryPause)) {
-    const std::optional<history::JobRecord> record = snapshot_(first.job);
-    if (!record) break;
-    const Status written =
-        co_await OnDfs([&](dfs::FileSystem& fs) { return history::WriteRecord(fs, options_.folder, *record); });
+    if (shell_.engine().table().Find(first.job) == nullptr) break;
+    const Status written = co_await OnDfs(write);
     if (written.ok()) break;
     LOG(WARNING) << "cannot write the history of " << first.job << ": " << written;
     if (!IsPassing(written.code())) break;

@@ -8,7 +8,6 @@
 
 #include <deque>
 #include <functional>
-#include <optional>
 #include <string>
 #include <vector>
 
@@ -35,10 +34,8 @@ class HistoryKeeper {
     std::string folder;  // empty: nothing is kept
     history::Limits limits;
   };
-  // nullopt: the job is forgotten.
-  using Snapshot = std::function<std::optional<history::JobRecord>(const std::string& job)>;
   HistoryKeeper(Options options, LoopThread& loop, const Clock& clock, WorkerPool& pool, Shell& shell,
-                JobFinisher::FileSystemSource source, Snapshot snapshot);
+                JobFinisher::FileSystemSource source);
 
   // The ends of its last attempts are in the journal up to `last`.
   void Ended(const std::string& job, coordination::LogIndex last);
@@ -57,11 +54,11 @@ class HistoryKeeper {
   Task<bool> WriteFirst();
 
   const Options options_;
+  LoopThread& loop_;
   const Clock& clock_;
   WorkerPool& pool_;
   Shell& shell_;
   const JobFinisher::FileSystemSource source_;
-  const Snapshot snapshot_;
   std::deque<Waiting> waiting_;
   Wakeup news_;
 };

@@ -12,6 +12,18 @@ namespace {
 constexpr std::chrono::milliseconds kFirstPause{50};
 constexpr std::chrono::milliseconds kLongestPause{2'000};
 constexpr char kSuccessMarker[] = "_SUCCESS";
+// A publication is one entry of the NameNode's log, which has at most 31 MiB.
+constexpr size_t kMaxPublicationBytes = (31 << 20) - (64 << 10);
+
+// The NameNode's refusal of a larger one looks like a passing overload, and would be tried again for ever.
+Status CheckPublicationSize(const Publication& publication) {
+  const auto stored = [](const std::string& text) { return 8 + (text.size() + 7) / 8 * 8; };
+  size_t bytes = 0;
+  for (const dfs::PublishMove& move : publication.moves) bytes += stored(move.from) + stored(move.name);
+  if (bytes <= kMaxPublicationBytes) return OkStatus();
+  return InvalidArgument("the paths of its " + std::to_string(publication.moves.size()) +
+                         " files have more than 31 MiB in all; let the job write fewer files");
+}
 
 // Did an earlier try of the same publication succeed, its answer lost?
 Result<bool> WasPublished(dfs::FileSystem& fs, const Publication& publication) {
@@ -72,6 +84,7 @@ Publication PublicationOf(const Job& job, uint64_t epoch, const std::string& sta
 }
 
 Status PublishOnce(dfs::FileSystem& fs, const Publication& publication, const std::string& fence) {
+  TUSK_TRY(CheckPublicationSize(publication));
   for (const Publication::Joined& joined : publication.joined) TUSK_TRY(Join(fs, joined));
   Status status = fs.Publish(fence + publication.job, publication.epoch, publication.output, publication.moves, {kSuccessMarker},
                              publication.staging);

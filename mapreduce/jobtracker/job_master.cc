@@ -12,6 +12,7 @@ namespace {
 
 constexpr std::chrono::seconds kSnapshotRetryPause{30};
 constexpr std::chrono::minutes kBackupCopyLifetime{1};
+constexpr size_t kMaxMapsFreedOnLoop = 20'000;
 
 }  // namespace
 
@@ -52,14 +53,17 @@ void JobMaster::Apply(std::span<const coordination::raft::Entry> entries) {
     applied_ = committed.index;
     applied_term_ = std::max(applied_term_, committed.term);
     if (committed.type != coordination::EntryType::kData) continue;
-    const Result<Entry> entry = Decode(*committed.payload);
+    Result<Entry> entry = Decode(*committed.payload);
     // To skip it would make this member's jobs differ from the others'.
     LOG_IF(FATAL, !entry.ok()) << "job journal, entry " << committed.index << ": " << entry.status();
     bytes_since_snapshot_ += committed.payload->size();
     if (leadership_ != nullptr) {
-      leadership_->engine().Applied(committed.index, committed.term, *entry);
+      leadership_->engine().Applied(committed.index, committed.term, std::move(*entry));
     } else {
-      table_.Apply(committed.index, committed.term, *entry);
+      table_.Apply(committed.index, committed.term, std::move(*entry));
+    }
+    if (auto job = table_.TakeForgotten(); job != nullptr && job->maps.size() > kMaxMapsFreedOnLoop) {
+      snapshot_thread_.TrySubmit([freed = std::move(job)]() mutable { freed.reset(); });
     }
   }
   if (leadership_ != nullptr) leadership_->shell().Applied(applied_);

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "mapreduce/jobtracker/state/hot_partitions.h"
 #include "mapreduce/protocol/stages.h"
 
 namespace tusk::mr::jobtracker {
@@ -60,19 +61,56 @@ class Places {
   std::map<std::string, std::string> racks_;
 };
 
-// The bytes of a stage's output for each of its partitions; none while maps are missing, or where adding them up would hold up
-// the loop.
 std::vector<uint64_t> BytesOfPartitions(const Job& job, size_t stage) {
-  constexpr size_t kMaxSums = 20'000'000;
-  const size_t partitions = stage < job.spec.inner_reducers.size() ? job.spec.inner_reducers[stage] : job.spec.reducers;
+  if (!job.IsStageDone(stage) || PartitionSampleInterval(job, stage) > 1) return {};
   const MapRange maps = MapsOfStage(job.spec.splits, stage);
-  if (!job.IsStageDone(stage) || maps.size() * partitions > kMaxSums) return {};
-  std::vector<uint64_t> bytes(partitions);
+  std::vector<uint64_t> bytes(job.PartitionsOf(stage));
   for (uint32_t map = maps.begin; map < maps.end; ++map) {
     const std::vector<uint64_t>& its = job.maps[map].output.partition_bytes;
     for (size_t i = 0; i < std::min(its.size(), bytes.size()); ++i) bytes[i] += its[i];
   }
   return bytes;
+}
+
+history::TaskRecord TaskRecordOf(const Engine& engine, const Job& job, const PartitionSizes& sizes, const Places& places,
+                                 const TaskId& id) {
+  const TaskState& state = job.tasks(id.kind)[id.index];
+  history::TaskRecord task;
+  task.kind = id.kind;
+  task.index = id.index;
+  task.counters = job.counter_codec.Unpack(state.packed_counters);
+  const std::vector<std::string>* input = nullptr;
+  if (id.kind == TaskKind::kMap) {
+    const Split& split = job.spec.splits[id.index];
+    task.path = split.path;
+    task.offset = split.stage > 0 ? 0 : split.offset;
+    task.length = split.length;
+    if (split.stage > 0 && split.offset < sizes[split.stage - 1u].size()) task.length = sizes[split.stage - 1u][split.offset];
+    input = &split.hosts;
+  } else if (job.ranges.contains(id.index) || id.index >= sizes.back().size()) {
+    task.length = static_cast<uint64_t>(task.Count("REDUCE_SHUFFLE_BYTES"));
+  } else {
+    task.length = sizes.back()[id.index];
+  }
+  for (const EndedAttempt& ended : state.ended) {
+    AttemptRecord& attempt = task.attempts.emplace_back();
+    attempt.number = ended.number;
+    attempt.outcome = OutcomeOf(ended.phase);
+    attempt.started_ms = ended.started_ms;
+    attempt.finished_ms = ended.finished_ms;
+    attempt.message = ended.message;
+    attempt.digest = ended.digest;
+    places.Place(ended.tracker, input, &attempt);
+  }
+  for (const AttemptId& attempt_id : engine.running().OfTask(id)) {
+    const RunningAttempt& running = *engine.running().Find(attempt_id);
+    AttemptRecord& attempt = task.attempts.emplace_back();
+    attempt.number = attempt_id.attempt;
+    attempt.started_ms = running.started_ms;
+    attempt.progress = running.progress;
+    places.Place(running.tracker, input, &attempt);
+  }
+  return task;
 }
 
 }  // namespace
@@ -106,61 +144,23 @@ history::JobSummary SummaryOf(const Engine& engine, const Job& job) {
   return summary;
 }
 
-history::JobRecord RecordOf(const Engine& engine, const Job& job) {
-  history::JobRecord record{SummaryOf(engine, job), {}};
-  const Places places(engine.trackers());
-  std::vector<std::vector<uint64_t>> passed;
-  for (size_t stage = 0; stage < job.stage_maps.size(); ++stage) passed.push_back(BytesOfPartitions(job, stage));
-  record.tasks.reserve(job.maps.size() + job.reduces.size());
-  for (const TaskKind kind : {TaskKind::kMap, TaskKind::kReduce}) {
-    for (uint32_t index = 0; index < job.tasks(kind).size(); ++index) {
-      const TaskState& state = job.tasks(kind)[index];
-      history::TaskRecord& task = record.tasks.emplace_back();
-      task.kind = kind;
-      task.index = index;
-      task.counters = state.counters;
-      const std::vector<std::string>* input = nullptr;
-      if (kind == TaskKind::kMap) {
-        const Split& split = job.spec.splits[index];
-        task.path = split.path;
-        task.offset = split.stage > 0 ? 0 : split.offset;
-        task.length = split.length;
-        if (split.stage > 0 && split.offset < passed[split.stage - 1u].size())
-          task.length = passed[split.stage - 1u][split.offset];
-        input = &split.hosts;
-      } else if (const auto read = state.counters.find("REDUCE_SHUFFLE_BYTES"); job.ranges.contains(index)) {
-        task.length = read == state.counters.end() ? 0 : static_cast<uint64_t>(read->second);
-      } else if (!passed.back().empty()) {
-        task.length = passed.back()[index];
-      }
-      for (const EndedAttempt& ended : state.ended) {
-        AttemptRecord& attempt = task.attempts.emplace_back();
-        attempt.number = ended.number;
-        attempt.outcome = OutcomeOf(ended.phase);
-        attempt.started_ms = ended.started_ms;
-        attempt.finished_ms = ended.finished_ms;
-        attempt.message = ended.message;
-        attempt.digest = ended.digest;
-        places.Place(ended.tracker, input, &attempt);
-      }
-    }
-  }
-  for (const AttemptId& id : engine.running().OfJob(job.id)) {
-    const size_t at = id.task.index + (id.task.kind == TaskKind::kReduce ? job.maps.size() : 0);
-    if (at >= record.tasks.size()) continue;
-    const RunningAttempt& running = *engine.running().Find(id);
-    AttemptRecord& attempt = record.tasks[at].attempts.emplace_back();
-    attempt.number = id.attempt;
-    attempt.started_ms = running.started_ms;
-    attempt.progress = running.progress;
-    places.Place(running.tracker, id.task.kind == TaskKind::kMap ? &job.spec.splits[id.task.index].hosts : nullptr, &attempt);
-  }
-  return record;
+PartitionSizes PartitionSizesOf(const Job& job) {
+  PartitionSizes sizes;
+  for (size_t stage = 0; stage < job.stage_maps.size(); ++stage) sizes.push_back(BytesOfPartitions(job, stage));
+  return sizes;
 }
 
-std::optional<history::JobRecord> RecordOf(const Engine& engine, const std::string& id) {
-  const Job* job = engine.table().Find(id);
-  return job == nullptr ? std::nullopt : std::optional(RecordOf(engine, *job));
+std::vector<history::TaskRecord> TaskRecordsOf(const Engine& engine, const Job& job, const PartitionSizes& sizes, size_t begin,
+                                               size_t end) {
+  const Places places(engine.trackers());
+  std::vector<history::TaskRecord> tasks;
+  tasks.reserve(end - begin);
+  for (size_t at = begin; at < end; ++at) tasks.push_back(TaskRecordOf(engine, job, sizes, places, job.TaskAt(at)));
+  return tasks;
+}
+
+history::JobRecord RecordOf(const Engine& engine, const Job& job) {
+  return {SummaryOf(engine, job), TaskRecordsOf(engine, job, PartitionSizesOf(job), 0, job.maps.size() + job.reduces.size())};
 }
 
 }  // namespace tusk::mr::jobtracker

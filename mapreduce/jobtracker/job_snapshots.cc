@@ -131,9 +131,9 @@ SnapshotPlan PlanSnapshot(const JobTable& table, LogIndex index, Term term) {
 Result<LoadedTable> ReadSnapshot(storage::Disk& disk, const std::string& path) {
   LoadedTable loaded;
   const auto apply = [&](LogIndex index, Term term, std::span<const std::byte> payload) -> Status {
-    const auto entry = Decode(payload);
+    auto entry = Decode(payload);
     if (!entry.ok()) return entry.status().WithContext(path + ", entry " + std::to_string(index));
-    loaded.table.Apply(index, term, *entry);
+    loaded.table.Apply(index, term, std::move(*entry));
     loaded.term = term;
     loaded.snapshot_bytes += payload.size();
     return OkStatus();

@@ -6,13 +6,15 @@ namespace tusk::mr::jobtracker {
 namespace {
 
 constexpr size_t kEnoughDone = 3;
+constexpr size_t kMaxSampledTasks = 20'000;
 constexpr int64_t kTimesUsual = 2;
 constexpr int64_t kMinRunningMs = 3000;  // nobody looks for the reason of less
 
 // 0: unknown.
 int64_t UsualMillis(const std::vector<TaskState>& tasks) {
   std::vector<int64_t> times;
-  for (const TaskState& task : tasks) {
+  for (size_t index = 0; index < tasks.size(); index += 1 + tasks.size() / kMaxSampledTasks) {
+    const TaskState& task = tasks[index];
     const EndedAttempt* winner = task.done ? task.FindEnded(task.winner) : nullptr;
     if (winner != nullptr) times.push_back(winner->finished_ms - winner->started_ms);
   }

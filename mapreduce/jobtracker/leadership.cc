@@ -5,7 +5,6 @@
 #include <algorithm>
 
 #include "common/base/try.h"
-#include "mapreduce/jobtracker/job_record.h"
 #include "mapreduce/jobtracker/staging.h"
 
 namespace tusk::mr::jobtracker {
@@ -39,8 +38,7 @@ Leadership::Leadership(const MasterContext& context, Term term, JobTable& table,
              }),
       finisher_(tasks_, context.pool, links_, context.source, {context.group.cluster_id(), term}, ListenToFinisher()),
       shell_(context.loop, context.clock, engine_, context.group, applied, links_, finisher_, context.engine.staging),
-      keeper_(context.history, context.loop, context.clock, context.pool, shell_, context.source,
-              [this](const std::string& id) { return RecordOf(engine_, id); }),
+      keeper_(context.history, context.loop, context.clock, context.pool, shell_, context.source),
       service_(context.service, identifier_, context.loop, shell_, context.pool, context.source, context.access) {}
 
 JobFinisher::Listener Leadership::ListenToFinisher() {

@@ -6,7 +6,8 @@
 #include "common/http/monitoring_targets.h"
 #include "common/http/page_frame.h"
 #include "common/net/wire_security.h"
-#include "mapreduce/jobtracker/job_record.h"
+#include "mapreduce/history/record_json.h"
+#include "mapreduce/jobtracker/record_reader.h"
 #include "mapreduce/jobtracker/stream_driver.h"
 #include "mapreduce/jobtracker/web/job_pages.h"
 #include "mapreduce/jobtracker/web/stream_section.h"
@@ -79,6 +80,13 @@ std::vector<http::MonitoringTarget> JobTrackerTargets(JobMaster& master, net::En
   return targets;
 }
 
+Result<history::JobRecord> ReadHistoryToShow(const MasterContext& context, const std::string& id) {
+  TUSK_ASSIGN(const auto fs, context.source(""));
+  auto summary = history::ReadSummary(*fs, context.history.folder, id);
+  if (summary.ok() && history::HasTooManyTasksToShow(*summary)) return history::JobRecord{std::move(*summary), {}};
+  return history::ReadRecord(*fs, context.history.folder, id);
+}
+
 JobPagesSource JobPagesOf(JobMaster& master, const std::function<Status()>& ready) {
   const MasterContext& context = master.context();
   JobPagesSource jobs;
@@ -96,13 +104,13 @@ JobPagesSource JobPagesOf(JobMaster& master, const std::function<Status()>& read
     return listing;
   };
   jobs.record = [&master, &context](const std::string& id, const std::string& caller) -> Result<history::JobRecord> {
-    auto known = context.loop.CallBlocking([&] { return RecordOf(master.engine(), id); });
-    if (!known) {
-      TUSK_ASSIGN(const auto fs, context.source(""));
-      TUSK_ASSIGN(known, history::ReadRecord(*fs, context.history.folder, id));
-    }
+    Result<history::JobRecord> known = RecordReader(
+                                           context.loop, [&master]() -> const Engine& { return master.engine(); }, id)
+                                           .ReadToShow();
+    if (!known.ok()) known = ReadHistoryToShow(context, id);
+    TUSK_TRY(known.status());
     TUSK_TRY(context.access.Check(caller, known->job.user, "see " + id));
-    return *std::move(known);
+    return known;
   };
   jobs.now_ms = [&context] { return context.clock.WallMillis(); };
   jobs.stream = [&context](const history::JobRecord& record) -> std::string {

@@ -124,7 +124,7 @@ class Round {
     if (candidates.empty()) return std::nullopt;
     Taken& taken = taken_.at({&job, kind});
     // A tracker that the whole job avoids can take only a task that avoids all others too, so the rest need not be tried.
-    if (job.unwanted.contains(tracker.name) && !MayRun(job, kind, {}, tracker)) {
+    if (Unwanted(job, {}, tracker.name) && !MayRun(job, kind, {}, tracker)) {
       for (const auto& [task, avoid] : job.pending->all_avoids()) {
         const bool waits = task.first == kind && candidates.contains(task.second) && !taken.tasks.contains(task.second);
         if (waits && MayRun(job, kind, avoid, tracker)) return task.second;
@@ -140,7 +140,8 @@ class Round {
   }
 
   static bool Unwanted(const WaitingJob& job, std::span<const std::string> avoid, const std::string& tracker) {
-    return job.unwanted.contains(tracker) || std::find(avoid.begin(), avoid.end(), tracker) != avoid.end();
+    if (job.unwanted != nullptr && job.unwanted->contains(tracker)) return true;
+    return std::find(avoid.begin(), avoid.end(), tracker) != avoid.end();
   }
 
   bool MayRun(const WaitingJob& job, TaskKind kind, std::span<const std::string> avoid, const TrackerSlots& tracker) const {

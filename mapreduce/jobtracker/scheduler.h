@@ -37,7 +37,7 @@ struct WaitingJob {
   std::string id;
   const PendingTasks* pending = nullptr;
   uint32_t maps = 0, maps_done = 0;
-  std::set<std::string> unwanted;  // trackers that failed too many of its tasks
+  const std::set<std::string>* unwanted = nullptr;  // trackers that failed too many of its tasks; null: none
   // Tasks that it is due now, on top of those that run; and whether it may have more when slots stay free.
   uint32_t due_maps = std::numeric_limits<uint32_t>::max(), due_reduces = std::numeric_limits<uint32_t>::max();
   bool more = true;

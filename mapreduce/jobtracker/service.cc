@@ -1,5 +1,7 @@
 #include "mapreduce/jobtracker/service.h"
 
+#include <kj/exception.h>
+
 #include <algorithm>
 
 #include "common/base/try.h"
@@ -9,9 +11,10 @@
 #include "mapreduce/history/history_files.h"
 #include "mapreduce/history/record_json.h"
 #include "mapreduce/jobtracker/check_output.h"
-#include "mapreduce/jobtracker/job_record.h"
 #include "mapreduce/jobtracker/laggard.h"
+#include "mapreduce/jobtracker/record_reader.h"
 #include "mapreduce/jobtracker/stream_driver.h"
+#include "mapreduce/protocol/split_table.h"
 
 namespace tusk::mr::jobtracker {
 namespace {
@@ -22,6 +25,14 @@ constexpr uint32_t kLongestWaitMs = 60'000;
 constexpr int kMaxSkippedJobIds = 1000;
 constexpr unsigned kMaxEvents = 4096;
 constexpr size_t kMaxRecordMessageBytes = 60 << 20;  // of one message, with room for its frame
+// All TaskTrackers ask for a new job at once. Large replies are paced, or all of them would wait in memory and fill the network.
+// The last TaskTracker must be served within its deadline of a minute.
+constexpr size_t kSpecBytesPerMillisecond = 100'000, kUsualSplitBytes = 160;
+constexpr std::chrono::microseconds kLongestSpecWait = std::chrono::seconds(30);
+// Each finished map would cost a request of each reducer. So where many reducers run, each waits this long for every one of them,
+// which limits a job to 2,000 requests per second, and gets the events in batches.
+constexpr std::chrono::microseconds kEventPausePerReducer{500};
+constexpr uint32_t kFewestPacedReducers = 64;
 
 TimePoint WaitDeadline(const Clock& clock, uint32_t wait_ms) {
   return clock.Now() + std::chrono::milliseconds(std::min(wait_ms, kLongestWaitMs));
@@ -34,12 +45,27 @@ Status UnknownJob(const std::string& id) {
 // Returns the empty name for a daemon, and for everybody on a cluster without security.
 std::string CallerOf(const rpc::CallContext& call) { return call.identity == nullptr ? std::string() : call.identity->user; }
 
+// A split table is decoded on the pool, and only to check it: the log gets the table as it came.
+Task<Result<JobSpec>> ReadSubmittedSpec(WorkerPool& pool, wire::JobSpec::Reader from) {
+  if (!FindSplitTable(from)) co_return SpecFromWire(from);
+  co_return co_await pool.Run([&from]() -> Result<JobSpec> {
+    try {
+      TUSK_ASSIGN(JobSpec spec, SpecFromWire(from));
+      spec.splits = std::vector<Split>();
+      return spec;
+    } catch (const kj::Exception& error) {
+      return InvalidArgument(std::string("the job's specification is malformed: ") + error.getDescription().cStr());
+    }
+  });
+}
+
 }  // namespace
 
 Service::Service(Options options, uint64_t identifier, LoopThread& loop, Shell& shell, WorkerPool& pool,
                  JobFinisher::FileSystemSource source, JobAccess& access)
     : options_(std::move(options)),
       identifier_(identifier),
+      loop_(loop),
       shell_(shell),
       pool_(pool),
       source_(std::move(source)),
@@ -55,12 +81,15 @@ bool Service::IsAbandonedId(const std::string& id) const {
 
 Task<Status> Service::Attempts(const rpc::CallContext& call, wire::AttemptsRequest::Reader request,
                                wire::AttemptsReply::Builder reply) {
-  const std::string id = Str(request.getId());
+  // The id of an attempt asks for the page that begins with its task.
+  const auto first = ParseAttemptId(Str(request.getId()));
+  const std::string id = first.ok() ? first->task.job : Str(request.getId());
   const Status allowed = co_await CheckOwner(call, id, "see");
   TUSK_CO_TRY(allowed);
   const Job* job = shell_.engine().table().Find(id);
   if (job == nullptr) co_return UnknownJob(id);
-  FillAttempts(shell_.engine(), *job, reply);
+  if (!first.ok()) co_return FillAttempts(shell_.engine(), *job, reply);
+  FillAttemptsPage(shell_.engine(), *job, first->task, reply);
   co_return OkStatus();
 }
 
@@ -77,7 +106,19 @@ Task<Status> Service::GetJob(const rpc::CallContext& call, wire::GetJobRequest::
   TUSK_CO_TRY(allowed);
   const Job* job = shell_.engine().table().Find(id);
   if (job == nullptr) co_return UnknownJob(id);
-  SpecToWire(job->spec, reply.initSpec());
+  const size_t bytes = job->spec.split_table.empty() ? job->spec.splits.size() * kUsualSplitBytes
+                                                     : SplitTableWithoutHosts(job->spec.split_table).size();
+  if (bytes > kSpecBytesPerMillisecond) {
+    const TimePoint now = shell_.clock().Now(), turn = std::clamp<TimePoint>(next_spec_, now, now + kLongestSpecWait);
+    const auto trackers = static_cast<int64_t>(std::max<size_t>(1, shell_.engine().trackers().alive()));
+    next_spec_ =
+        turn + std::min<Duration>(std::chrono::milliseconds(bytes / kSpecBytesPerMillisecond), kLongestSpecWait / trackers);
+    const Status slept = co_await SleepFor(turn - now);
+    if (!slept.ok() || shell_.stopping()) co_return TermEnded();
+    job = shell_.engine().table().Find(id);
+    if (job == nullptr) co_return UnknownJob(id);
+  }
+  SpecToWireForTasks(job->spec, reply.initSpec());
   reply.setSubmittedMs(job->submitted_ms);
   co_return OkStatus();
 }
@@ -156,7 +197,7 @@ Task<Status> Service::Submit(const rpc::CallContext& call, wire::SubmitRequest::
     reply.setId(job->id);
     co_return OkStatus();
   }
-  TUSK_CO_ASSIGN(JobSpec spec, SpecFromWire(request.getSpec()));
+  TUSK_CO_ASSIGN(JobSpec spec, co_await ReadSubmittedSpec(pool_, request.getSpec()));
   TUSK_CO_TRY(rpc::CheckUser(call, spec.user));
   if (options_.check_room) TUSK_CO_TRY(options_.check_room());
   TUSK_CO_TRY(engine.CheckQueue(spec.queue));
@@ -269,10 +310,13 @@ Task<Status> Service::JobRecord(const rpc::CallContext& call, wire::JobRecordReq
   const std::string id = Str(request.getId());
   const Status allowed = co_await CheckOwner(call, id, "see");
   TUSK_CO_TRY(allowed);
-  const Job* job = shell_.engine().table().Find(id);
-  if (job == nullptr) co_return UnknownJob(id);
-  const history::JobRecord record = RecordOf(shell_.engine(), *job);
-  const auto text = co_await pool_.Run([&record]() -> Result<std::string> { return history::RecordText(record); });
+  const auto text = co_await pool_.Run([this, &id]() -> Result<std::string> {
+    RecordReader reader(
+        loop_, [this]() -> const Engine& { return shell_.engine(); }, id);
+    TUSK_ASSIGN(const history::JobRecord record, reader.ReadToShow());
+    if (history::HasTooManyTasksToShow(record.job)) return ResourceExhausted(history::TooManyTasksText(record.job));
+    return history::RecordText(record);
+  });
   TUSK_CO_TRY(text.status());
   if (text->size() > kMaxRecordMessageBytes) {
     co_return ResourceExhausted("the record of " + id + " has " + FormatBytes(text->size()) +
@@ -307,6 +351,14 @@ Task<Status> Service::MapEvents(const rpc::CallContext&, wire::MapEventsRequest:
   const uint32_t from = request.getFrom();
   const TimePoint deadline = WaitDeadline(shell_.clock(), request.getWaitMs());
   const Job* job = shell_.engine().table().Find(id);
+  const uint32_t reducers = shell_.engine().running().CountOfJob(id, TaskKind::kReduce);
+  if (job != nullptr && reducers >= kFewestPacedReducers && request.getReducer() < job->reduces.size() &&
+      job->maps_done < job->maps.size() && job->events.size() < size_t{from} + kMaxEvents) {
+    const Duration pause = std::min<Duration>(reducers * kEventPausePerReducer, deadline - shell_.clock().Now());
+    const Status slept = co_await SleepFor(pause);
+    if (!slept.ok()) co_return TermEnded();
+    job = shell_.engine().table().Find(id);
+  }
   while (job != nullptr && job->phase == JobPhase::kRunning && job->events.size() <= from) {
     const bool changed = co_await shell_.WaitForMapEvents(id, deadline);
     job = shell_.engine().table().Find(id);

@@ -62,6 +62,7 @@ class Service {
 
   const Options options_;
   const uint64_t identifier_;
+  LoopThread& loop_;
   Shell& shell_;
   WorkerPool& pool_;
   JobFinisher::FileSystemSource source_;
@@ -72,13 +73,18 @@ class Service {
   // The ids for which ReserveJobId has not returned yet, oldest first.
   std::deque<std::string> id_queue_;
   Wakeup id_queue_changed_;
+  // When the next large specification may be sent to a TaskTracker.
+  TimePoint next_spec_{};
 };
 
 // Replies, also used by the pages.
 // FillListedStatus sets only what every user may see of a job.
 void FillListedStatus(const Engine& engine, const Job& job, wire::JobStatus::Builder to);
 void FillStatus(const Engine& engine, const Job& job, wire::JobStatus::Builder to);
-void FillAttempts(const Engine& engine, const Job& job, wire::AttemptsReply::Builder to);
+// kResourceExhausted: the job has too many attempts for one reply, and the caller must ask for pages.
+Status FillAttempts(const Engine& engine, const Job& job, wire::AttemptsReply::Builder to);
+// A page has all attempts of some tasks, from `first` on, with the reducers after the maps. It is empty if there are no more.
+void FillAttemptsPage(const Engine& engine, const Job& job, const TaskId& first, wire::AttemptsReply::Builder to);
 void FillTrackers(const Engine& engine, int64_t wall_ms, wire::ClusterStatusReply::Builder to);
 
 }  // namespace tusk::mr::jobtracker

@@ -4,6 +4,9 @@
 namespace tusk::mr::jobtracker {
 namespace {
 
+// A reply has at most 64 MiB, and the loop waits while it is made.
+constexpr size_t kMaxAttemptsPerReply = 300'000, kAttemptsPerPage = 5000;
+
 wire::JobState ShownState(JobPhase phase) {
   switch (phase) {
     case JobPhase::kRunning: return wire::JobState::RUNNING;
@@ -28,6 +31,40 @@ std::string LogUrl(const Engine& engine, const std::string& tracker, const Attem
   const Tracker* known = engine.trackers().Find(tracker);
   if (known == nullptr || known->http_port == 0) return {};
   return "http://" + known->host + ":" + std::to_string(known->http_port) + "/logs/" + attempt.ToString() + "/stderr";
+}
+
+// Lists the ended attempts of the tasks at the positions [begin, end), and then those in `running`.
+void ListAttempts(const Engine& engine, const Job& job, size_t begin, size_t end, const std::vector<AttemptId>& running,
+                  wire::AttemptsReply::Builder to) {
+  size_t count = running.size();
+  for (size_t at = begin; at < end; ++at) count += job.Find(job.TaskAt(at))->ended.size();
+  auto list = to.initAttempts(static_cast<unsigned>(count));
+  unsigned next = 0;
+  for (size_t at = begin; at < end; ++at) {
+    const TaskId task = job.TaskAt(at);
+    for (const EndedAttempt& ended : job.Find(task)->ended) {
+      const AttemptId id{task, ended.number};
+      auto attempt = list[next++];
+      attempt.setId(id.ToString());
+      attempt.setState(ShownState(ended.phase));
+      attempt.setTracker(ended.tracker);
+      attempt.setLogUrl(LogUrl(engine, ended.tracker, id));
+      attempt.setProgress(ended.phase == AttemptPhase::kSucceeded ? 1 : 0);
+      attempt.setStartedMs(ended.started_ms);
+      attempt.setFinishedMs(ended.finished_ms);
+      attempt.setMessage(ended.message);
+    }
+  }
+  for (const AttemptId& id : running) {
+    const RunningAttempt* from = engine.running().Find(id);
+    auto attempt = list[next++];
+    attempt.setId(id.ToString());
+    attempt.setState(from->commit_pending ? wire::AttemptState::COMMIT_PENDING : wire::AttemptState::RUNNING);
+    attempt.setTracker(from->tracker);
+    attempt.setLogUrl(LogUrl(engine, from->tracker, id));
+    attempt.setProgress(from->progress);
+    attempt.setStartedMs(from->started_ms);
+  }
 }
 
 }  // namespace
@@ -59,40 +96,26 @@ void FillStatus(const Engine& engine, const Job& job, wire::JobStatus::Builder t
   to.setInputBytes(job.input_bytes);
 }
 
-void FillAttempts(const Engine& engine, const Job& job, wire::AttemptsReply::Builder to) {
-  const std::vector<AttemptId> running = engine.running().OfJob(job.id);
-  size_t count = running.size();
-  for (const TaskKind kind : {TaskKind::kMap, TaskKind::kReduce}) {
-    for (const TaskState& task : job.tasks(kind)) count += task.ended.size();
+Status FillAttempts(const Engine& engine, const Job& job, wire::AttemptsReply::Builder to) {
+  const size_t tasks = job.maps.size() + job.reduces.size();
+  if (tasks + job.failed_attempts + job.killed_attempts > kMaxAttemptsPerReply) {
+    return ResourceExhausted(job.id + " has too many attempts for one reply; list them with a current version of `tusk job`");
   }
-  auto list = to.initAttempts(static_cast<unsigned>(count));
-  unsigned next = 0;
-  for (const TaskKind kind : {TaskKind::kMap, TaskKind::kReduce}) {
-    for (uint32_t i = 0; i < job.tasks(kind).size(); ++i) {
-      for (const EndedAttempt& ended : job.tasks(kind)[i].ended) {
-        const AttemptId id{{job.id, kind, i}, ended.number};
-        auto attempt = list[next++];
-        attempt.setId(id.ToString());
-        attempt.setState(ShownState(ended.phase));
-        attempt.setTracker(ended.tracker);
-        attempt.setLogUrl(LogUrl(engine, ended.tracker, id));
-        attempt.setProgress(ended.phase == AttemptPhase::kSucceeded ? 1 : 0);
-        attempt.setStartedMs(ended.started_ms);
-        attempt.setFinishedMs(ended.finished_ms);
-        attempt.setMessage(ended.message);
-      }
-    }
+  ListAttempts(engine, job, 0, tasks, engine.running().OfJob(job.id), to);
+  return OkStatus();
+}
+
+void FillAttemptsPage(const Engine& engine, const Job& job, const TaskId& first, wire::AttemptsReply::Builder to) {
+  const size_t begin =
+      first.kind == TaskKind::kMap ? std::min<size_t>(first.index, job.maps.size()) : job.maps.size() + first.index;
+  std::vector<AttemptId> running;
+  size_t end = begin;
+  for (size_t ended = 0; end < job.maps.size() + job.reduces.size() && ended + running.size() < kAttemptsPerPage; ++end) {
+    const TaskId task = job.TaskAt(end);
+    ended += job.Find(task)->ended.size();
+    for (AttemptId& id : engine.running().OfTask(task)) running.push_back(std::move(id));
   }
-  for (const AttemptId& id : running) {
-    const RunningAttempt* from = engine.running().Find(id);
-    auto attempt = list[next++];
-    attempt.setId(id.ToString());
-    attempt.setState(from->commit_pending ? wire::AttemptState::COMMIT_PENDING : wire::AttemptState::RUNNING);
-    attempt.setTracker(from->tracker);
-    attempt.setLogUrl(LogUrl(engine, from->tracker, id));
-    attempt.setProgress(from->progress);
-    attempt.setStartedMs(from->started_ms);
-  }
+  ListAttempts(engine, job, begin, end, running, to);
 }
 
 void FillTrackers(const Engine& engine, int64_t wall_ms, wire::ClusterStatusReply::Builder to) {

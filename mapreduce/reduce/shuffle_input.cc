@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <map>
 #include <optional>
+#include <set>
 #include <thread>
 
 #include "common/base/random.h"
@@ -17,17 +18,18 @@ constexpr int kFailuresBeforeReport = 2;
 constexpr std::chrono::milliseconds kEventWait{1000};
 constexpr std::chrono::milliseconds kMaxBackoff{5000};
 
-struct Place {
-  uint32_t attempt = 0;
-  std::string host;
-  uint16_t port = 0;
-  int failures = 0;
-};
-
 struct MapHost {
   bool busy = false;
   int failures = 0;
   SteadyClock::time_point not_before{};
+  // The maps whose output is there and has not been fetched.
+  std::set<uint32_t> maps{};
+};
+
+struct Place {
+  uint32_t attempt = 0;
+  MapHost* host = nullptr;
+  int failures = 0;
 };
 
 // What is where. Guarded by its mutex; the store has its own.
@@ -51,9 +53,12 @@ class Plan {
       if (event.lost) {
         // An event for an older attempt does not take away a newer one.
         const auto it = places_.find(event.map);
-        if (it != places_.end() && it->second.attempt <= event.attempt) places_.erase(it);
+        if (it != places_.end() && it->second.attempt <= event.attempt) Forget(event.map);
       } else {
-        places_[event.map] = {event.attempt, event.host, event.shuffle_port, 0};
+        Forget(event.map);
+        MapHost& host = hosts_[{event.host, event.shuffle_port}];
+        host.maps.insert(event.map);
+        places_[event.map] = {event.attempt, &host, 0};
       }
     }
     changed_.notify_all();
@@ -66,25 +71,24 @@ class Plan {
       if (stopped_ || left_ == 0) return std::nullopt;
       const auto now = SteadyClock::now();
       auto wake = now + kEventWait;
-      Job job;
-      for (const auto& [map, place] : places_) {
-        if (job.maps.empty()) {
-          const MapHost& host = hosts_[{place.host, place.port}];
-          if (host.busy) continue;
-          if (host.not_before > now) {
-            wake = std::min(wake, host.not_before);
-            continue;
-          }
-          job.host = place.host;
-          job.port = place.port;
-        } else if (place.host != job.host || place.port != job.port) {
-          continue;
+      // Of the hosts that may be asked, the one with the earliest map.
+      auto chosen = hosts_.end();
+      for (auto at = hosts_.begin(); at != hosts_.end(); ++at) {
+        const MapHost& host = at->second;
+        if (host.busy || host.maps.empty()) continue;
+        if (host.not_before > now) {
+          wake = std::min(wake, host.not_before);
+        } else if (chosen == hosts_.end() || *host.maps.begin() < *chosen->second.maps.begin()) {
+          chosen = at;
         }
-        job.maps.push_back({map, place.attempt});
-        if (job.maps.size() == kMapsPerRequest) break;
       }
-      if (!job.maps.empty()) {
-        hosts_[{job.host, job.port}].busy = true;
+      if (chosen != hosts_.end()) {
+        Job job{chosen->first.first, chosen->first.second, {}};
+        for (const uint32_t map : chosen->second.maps) {
+          job.maps.push_back({map, places_.at(map).attempt});
+          if (job.maps.size() == kMapsPerRequest) break;
+        }
+        chosen->second.busy = true;
         return job;
       }
       changed_.wait_until(lock, wake);
@@ -96,7 +100,7 @@ class Plan {
     if (fetched_[map.map]) return;
     fetched_[map.map] = true;
     --left_;
-    places_.erase(map.map);
+    Forget(map.map);
     changed_.notify_all();
   }
   bool Has(uint32_t map) {
@@ -156,6 +160,10 @@ class Plan {
   }
 
  private:
+  void Forget(uint32_t map) {
+    if (const auto place = places_.extract(map)) place.mapped().host->maps.erase(map);
+  }
+
   std::mutex mutex_;
   std::condition_variable changed_;
   std::vector<bool> fetched_;

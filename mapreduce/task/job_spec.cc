@@ -7,11 +7,12 @@
 #include <cstring>
 
 #include "common/base/try.h"
+#include "mapreduce/protocol/split_table.h"
 #include "mapreduce/records/context.h"
 
 namespace tusk::mr {
 
-JobDescription FromWire(wire::JobSpec::Reader spec) {
+Result<JobDescription> FromWire(wire::JobSpec::Reader spec) {
   JobDescription job;
   job.name = spec.getName().cStr();
   job.user = spec.getUser().cStr();
@@ -29,6 +30,11 @@ JobDescription FromWire(wire::JobSpec::Reader spec) {
     to.stage = split.getStage();
     to.packed = std::string(reinterpret_cast<const char*>(split.getPacked().begin()), split.getPacked().size());
     for (const auto host : split.getHosts()) to.hosts.emplace_back(host.cStr());
+  }
+  if (const auto table = FindSplitTable(spec)) {
+    auto splits = DecodeSplitTable<InputSplit>(*table);
+    if (!splits.ok()) return Corruption(splits.status().message());
+    job.splits = std::move(*splits);
   }
   job.output = spec.getOutput().cStr();
   job.reducers = spec.getReducers();

@@ -11,7 +11,8 @@
 
 namespace tusk::mr {
 
-JobDescription FromWire(wire::JobSpec::Reader spec);
+// kCorruption: its split table cannot be decoded.
+Result<JobDescription> FromWire(wire::JobSpec::Reader spec);
 // Of job.spec: one flat Cap'n Proto message. kCorruption when it is not.
 Result<JobDescription> ParseJobSpec(std::string_view bytes);
 

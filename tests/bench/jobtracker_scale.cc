@@ -1,26 +1,38 @@
-// The processor time of the JobTracker's engine with simulated TaskTrackers and a simulated clock: one large job, a lost rack, a
-// failover, and a restart of everything. Entries are encoded and decoded as in the daemon; the network and the disk are left out.
+// The processor time and memory of the JobTracker's engine with simulated TaskTrackers and a simulated clock: one large job, a
+// failover, a lost rack, and a restart of everything. Entries are encoded and decoded as in the daemon; the network and the disk are
+// left out. It prints a table in Markdown for docs/performance.md.
 //
 // usage: jobtracker_scale [--nodes 1000] [--tasks-per-node 1000] [--seed S]
 #include <glog/logging.h>
-#include <sys/resource.h>
+#include <malloc.h>
 
 #include <algorithm>
 #include <cstdio>
 #include <ctime>
+#include <deque>
 #include <memory>
+#include <unordered_map>
 
 #include "common/base/random.h"
 #include "common/cli/flags.h"
 #include "mapreduce/jobtracker/engine.h"
+#include "mapreduce/protocol/split_table.h"
 
 namespace tusk::mr::jobtracker {
 namespace {
 
 constexpr std::chrono::milliseconds kScaleHeartbeat{500};
-constexpr uint32_t kScaleSlots = 4, kScaleRacks = 10;
+constexpr uint32_t kScaleSlots = 4, kScaleRacks = 10, kScaleNodesPerReducer = 10, kScaleBlocksPerFile = 8,
+                   kScaleSmallCluster = 10;
+constexpr uint64_t kScaleBlockBytes = 128 << 20;
+constexpr size_t kScaleMaxEntryBytes = 31 << 20;
 
 double ProcessorSeconds() { return static_cast<double>(std::clock()) / CLOCKS_PER_SEC; }
+
+double AllocatedBytes() {
+  const auto heap = ::mallinfo2();
+  return static_cast<double>(heap.uordblks + heap.hblkhd);
+}
 
 class SimulatedTrackers {
  public:
@@ -30,61 +42,90 @@ class SimulatedTrackers {
       nodes_[i].info = {name, name, "/rack" + std::to_string(i % kScaleRacks), 1, 2, 3, kScaleSlots, 1, 1, 0};
       by_name_[name] = &nodes_[i];
     }
+    for (const char* name : {"MAP_INPUT_RECORDS", "MAP_INPUT_BYTES", "MAP_OUTPUT_RECORDS", "MAP_OUTPUT_BYTES", "SPILLED_RECORDS",
+                             "MAP_OUTPUT_MATERIALIZED_BYTES", "COMBINE_INPUT_RECORDS", "MAP_MILLIS", "MAP_MERGE_MILLIS"}) {
+      counters_[name] = 1'000'000;
+    }
+    counters_["TASKS"] = 1;
   }
 
+  // Begins a term, in which all TaskTrackers register.
   void Lead() {
+    engine_.reset();
     engine_ = std::make_unique<Engine>(Engine::Options{++epoch_, kScaleHeartbeat, std::chrono::seconds(5), 86'400'000, "/staging",
                                                        true, std::chrono::milliseconds(200)},
                                        table_);
-    engine_->Propose(Started{epoch_, {table_.trackers().begin(), table_.trackers().end()}});
-    engine_->Begin(clock_.Now());
-    Pump();
-  }
-  void RegisterAll() {
+    Step([this] {
+      engine_->Propose(Started{epoch_, {table_.trackers().begin(), table_.trackers().end()}});
+      engine_->Begin(clock_.Now());
+    });
     for (const Node& node : nodes_) {
       if (!node.is_up) continue;
       std::vector<AttemptId> running;
       for (const auto& [id, end] : node.running) running.push_back(id);
-      engine_->Register(node.info, running, node.finished, clock_.Now(), clock_.WallMillis());
-      Pump();
+      Step([&] { engine_->Register(node.info, running, node.finished, clock_.Now(), clock_.WallMillis()); });
     }
   }
-  void Submit(uint32_t maps) {
-    JobSpec spec;
-    spec.reducers = 1;
+  // Returns the specification as the service proposes it, with the splits only in their table.
+  JobSpec Plan(uint32_t maps) {
     const auto host = [this] { return nodes_[random_.Below(nodes_.size())].info.host; };
-    for (uint32_t i = 0; i < maps; ++i) spec.splits.push_back({"/in", i, 1, {host(), host(), host()}, maps});
+    std::vector<Split> splits;
+    for (uint32_t i = 0; i < maps; ++i) {
+      splits.push_back({"/warehouse/events/2026/part-" + std::to_string(i / kScaleBlocksPerFile) + ".csv",
+                        i % kScaleBlocksPerFile * kScaleBlockBytes,
+                        kScaleBlockBytes,
+                        {host(), host(), host()},
+                        kScaleBlocksPerFile * kScaleBlockBytes});
+    }
+    JobSpec spec;
+    spec.reducers = static_cast<uint32_t>(nodes_.size()) / kScaleNodesPerReducer;
+    spec.hot_partition_bytes = 64 << 20;
+    spec.split_table = EncodeSplitTable(splits);
+    return spec;
+  }
+  void Submit(JobSpec spec) {
     id_ = engine_->NewJobId();
-    engine_->Propose(Submitted{id_, id_, std::move(spec)});
-    Pump();
+    Step([&] { engine_->Propose(Submitted{id_, id_, std::move(spec)}); });
   }
   // Returns the simulated seconds that it took.
-  double RunUntil(uint32_t maps_done) {
+  template <class Condition>
+  double RunUntil(const Condition& is_reached) {
     const TimePoint begin = clock_.Now();
-    while (job().maps_done < maps_done) {
+    while (!is_reached(job())) {
       for (Node& node : nodes_) {
         clock_.Advance(Duration(kScaleHeartbeat) / static_cast<int64_t>(nodes_.size()));
         if (node.is_up) Beat(node);
       }
-      engine_->Tick(clock_.Now(), clock_.WallMillis());
-      Pump();
+      Step([this] { engine_->Tick(clock_.Now(), clock_.WallMillis()); });
       CHECK(clock_.Now() - begin < std::chrono::hours(24)) << "the job makes no progress";
     }
     return std::chrono::duration<double>(clock_.Now() - begin).count();
   }
+  double RunMaps(size_t done) {
+    return RunUntil([done](const Job& job) { return job.maps_done >= done; });
+  }
   void LoseRack() {
     for (Node& node : nodes_) node.is_up = node.info.rack != "/rack0";
+    RunUntil([this](const Job&) {
+      return table_.trackers().size() == static_cast<size_t>(std::ranges::count(nodes_, true, &Node::is_up));
+    });
   }
-  void RestartEverything() {
+  // Returns the bytes that the JobTracker had.
+  double StopEverything() {
+    for (Node& node : nodes_) node = Node{node.info};
+    const double before = AllocatedBytes();
     engine_.reset();
     table_ = {};
-    LogIndex index = 0;
-    for (const auto& [term, payload] : log_) table_.Apply(++index, term, *Decode(payload));
-    for (Node& node : nodes_) node = Node{node.info};
-    Lead();
-    RegisterAll();
+    return before - AllocatedBytes();
   }
+  void ReplayLog() {
+    LogIndex index = 0;
+    for (const auto& [term, payload] : log_) table_.Apply(++index, term, Decode(payload).value());
+  }
+
   const Job& job() const { return *table_.Find(id_); }
+  double log_bytes() const { return log_bytes_; }
+  double TakeLongestStepSeconds() { return std::chrono::duration<double>(std::exchange(longest_step_, {})).count(); }
 
  private:
   struct Node {
@@ -100,24 +141,42 @@ class SimulatedTrackers {
       AttemptUpdate& update = updates.emplace_back();
       update.attempt = id;
       update.progress = static_cast<float>(random_.Below(100)) / 100;
-      if (id.task.kind == TaskKind::kMap && end <= clock_.Now()) update.state = AttemptUpdate::State::kSucceeded;
+      if (end <= clock_.Now()) Finish(update);
     }
     for (const AttemptUpdate& update : updates) {
-      if (update.state != AttemptUpdate::State::kSucceeded) continue;
+      if (update.state == AttemptUpdate::State::kRunning) continue;
       node.running.erase(update.attempt);
-      node.finished.push_back(update.attempt);
+      if (update.attempt.task.kind == TaskKind::kMap) node.finished.push_back(update.attempt);
     }
-    CHECK(engine_->Heartbeat(node.info.name, node.info.instance, updates, clock_.Now()));
-    Pump();
+    Step([&] { CHECK(engine_->Heartbeat(node.info.name, node.info.instance, updates, clock_.Now())); });
   }
-  void Pump() {
+  // A reducer ends when all maps have.
+  void Finish(AttemptUpdate& update) {
+    if (update.attempt.task.kind == TaskKind::kMap) {
+      update.output.partition_bytes = update.output.partition_records = std::vector<uint64_t>(job().spec.reducers, 1000);
+    } else if (job().maps_done < job().maps.size()) {
+      return;
+    } else {
+      Step([&] { engine_->CanCommit(update.attempt); });
+    }
+    const bool counts = update.attempt.task.kind == TaskKind::kMap || engine_->IsGranted(update.attempt);
+    update.state = counts ? AttemptUpdate::State::kSucceeded : AttemptUpdate::State::kKilled;
+    update.counters = counters_;
+  }
+  // One event, and all that follows from it. The daemon answers nothing else meanwhile, except while entries are synced.
+  template <class Event>
+  void Step(const Event& event) {
+    const auto begin = std::chrono::steady_clock::now();
+    event();
     for (bool has_facts = true; has_facts;) {
       engine_->AssignSlots(clock_.Now(), clock_.WallMillis());
       std::vector<Fact> facts = engine_->TakeFacts();
       has_facts = !facts.empty();
       for (Fact& fact : facts) {
-        log_.emplace_back(epoch_, Encode(Entry{clock_.WallMillis(), std::move(fact)}));
-        engine_->Applied(log_.size(), epoch_, *Decode(log_.back().second));
+        const auto& payload = log_.emplace_back(epoch_, Encode(Entry{clock_.WallMillis(), std::move(fact)})).second;
+        CHECK_LE(payload.size(), kScaleMaxEntryBytes);
+        log_bytes_ += static_cast<double>(payload.size());
+        engine_->Applied(log_.size(), epoch_, Decode(payload).value());
       }
       // An attempt that is killed ends by itself a moment later.
       for (const Command& command : engine_->TakeCommands()) {
@@ -127,45 +186,78 @@ class SimulatedTrackers {
       }
       engine_->TakeChanged();
     }
+    longest_step_ = std::max<Duration>(longest_step_, std::chrono::steady_clock::now() - begin);
   }
 
   Random random_;
   SimulatedClock clock_;
   std::vector<Node> nodes_;
-  std::map<std::string, Node*> by_name_;
-  std::vector<std::pair<Term, std::vector<std::byte>>> log_;
+  std::unordered_map<std::string, Node*> by_name_;
+  Counters counters_;
+  std::deque<std::pair<Term, std::vector<std::byte>>> log_;
+  double log_bytes_ = 0;
+  Duration longest_step_{};
   JobTable table_;
   std::unique_ptr<Engine> engine_;
   Term epoch_ = 0;
   std::string id_;
 };
 
-void MeasureScale(uint32_t nodes, uint32_t tasks, uint64_t seed) {
-  std::printf("%u TaskTrackers, %u maps, seed %llu\n", nodes, tasks, static_cast<unsigned long long>(seed));
-  const auto timed = [](const char* what, const auto& work) {
+// Returns the processor time for each node and simulated second, over several runs, because one is too short to measure.
+double MeasureSmallCluster(uint32_t tasks_per_node, uint32_t runs, uint64_t seed) {
+  double processor = 0, simulated = 0;
+  for (uint32_t run = 0; run < runs; ++run) {
+    SimulatedTrackers cluster(kScaleSmallCluster, seed + run);
+    cluster.Lead();
+    cluster.Submit(cluster.Plan(kScaleSmallCluster * tasks_per_node));
+    const double begin = ProcessorSeconds();
+    simulated += cluster.RunMaps(cluster.job().maps.size() / 2);
+    processor += ProcessorSeconds() - begin;
+  }
+  return processor / simulated / kScaleSmallCluster;
+}
+
+void MeasureScale(uint32_t nodes, uint32_t tasks_per_node, uint64_t seed) {
+  const uint32_t maps = nodes * tasks_per_node;
+  std::printf("%u TaskTrackers, a job of %u maps and %u reducers, seed %llu\n\n| What | Result |\n|---|---|\n", nodes, maps,
+              nodes / kScaleNodesPerReducer, static_cast<unsigned long long>(seed));
+  const double small = MeasureSmallCluster(tasks_per_node, (nodes + 49) / 50, seed);
+  SimulatedTrackers cluster(nodes, seed);
+  const auto timed = [&cluster](const char* what, const auto& work) {
+    cluster.TakeLongestStepSeconds();
     const double begin = ProcessorSeconds();
     work();
-    const double seconds = ProcessorSeconds() - begin;
-    std::printf("  %-44s %9.3f s\n", what, seconds);
+    const double seconds = ProcessorSeconds() - begin, longest = cluster.TakeLongestStepSeconds();
+    std::printf("| %s | %.2f s", what, seconds);
+    if (longest > 0) std::printf(", longest step %.0f ms", 1000 * longest);
+    std::printf(" |\n");
     std::fflush(stdout);
     return seconds;
   };
-  SimulatedTrackers cluster(nodes, seed);
   cluster.Lead();
-  cluster.RegisterAll();
-  timed("submission", [&] { cluster.Submit(tasks); });
+  JobSpec spec = cluster.Plan(maps);
+  std::printf("| Submission: its log entry, and what each TaskTracker fetches | %.1f MB and %.1f MB |\n",
+              static_cast<double>(spec.split_table.size()) / 1e6,
+              static_cast<double>(SplitTableWithoutHosts(spec.split_table).size()) / 1e6);
+  timed("Submission", [&] { cluster.Submit(std::move(spec)); });
   double simulated = 0;
-  const double steady = timed("the first half of the maps", [&] { simulated = cluster.RunUntil(tasks / 2); });
-  std::printf("  %-44s %9.1f us\n", "that is, for each node and second", 1e6 * steady / nodes / simulated);
-  timed("failover: the new leader begins", [&] { cluster.Lead(); });
-  timed("failover: all TaskTrackers register", [&] { cluster.RegisterAll(); });
-  CHECK_GE(cluster.job().maps_done, tasks / 2) << "the failover has lost finished maps";
-  cluster.LoseRack();
-  timed("the other maps, and those of a lost rack", [&] { cluster.RunUntil(tasks); });
-  timed("restart of everything, losing all map output", [&] { cluster.RestartEverything(); });
-  rusage usage{};
-  ::getrusage(RUSAGE_SELF, &usage);
-  std::printf("  %-44s %9ld MiB\n", "peak memory, with the log and the trackers", usage.ru_maxrss / 1024);
+  const double large = timed("The first half of the maps", [&] { simulated = cluster.RunMaps(maps / 2); }) / simulated / nodes;
+  std::printf("| Processor time for each TaskTracker and second, with %u and with %u | %.1f µs and %.1f µs (%+.0f%%) |\n",
+              kScaleSmallCluster, nodes, 1e6 * small, 1e6 * large, 100 * (large / small - 1));
+  const uint32_t done = cluster.job().maps_done;
+  timed("Failover, until all TaskTrackers have registered", [&] { cluster.Lead(); });
+  CHECK_EQ(cluster.job().maps_done, done) << "the failover has lost finished maps";
+  timed("Loss of a rack with a tenth of the TaskTrackers, until their maps wait again", [&] { cluster.LoseRack(); });
+  cluster.StopEverything();
+  timed("Restart of everything: replaying the log", [&] { cluster.ReplayLog(); });
+  timed("Restart of everything: all TaskTrackers register without their map output", [&] { cluster.Lead(); });
+  CHECK_EQ(cluster.job().maps_done, 0U);
+  const double logged = cluster.log_bytes();
+  timed("The whole job again", [&] { cluster.RunUntil([](const Job& job) { return job.phase != JobPhase::kRunning; }); });
+  CHECK(cluster.job().phase == JobPhase::kCommitting) << cluster.job().failure;
+  CHECK_EQ(cluster.job().counters.at("TASKS"), maps + nodes / kScaleNodesPerReducer) << "a task counts twice, or not at all";
+  std::printf("| Log for each task | %.0f bytes |\n", (cluster.log_bytes() - logged) / maps);
+  std::printf("| Memory for each task | %.0f bytes |\n", cluster.StopEverything() / maps);
 }
 
 }  // namespace
@@ -178,12 +270,11 @@ int main(int argc, char** argv) {
   line.Add("--tasks-per-node", tasks_per_node, "Maps of the job for each TaskTracker, at least 2");
   line.Add("--seed", seed, "Of the input's places and the tasks' durations");
   if (const auto code = line.Parse(argc, argv)) return *code;
-  if (nodes < 10 || tasks_per_node < 2) {
-    std::fputs("jobtracker_scale: --nodes must be at least 10, and --tasks-per-node at least 2\n", stderr);
+  if (nodes < 10 || tasks_per_node < 2 || tasks_per_node > tusk::mr::kMaxSplits / nodes) {
+    std::fputs("jobtracker_scale: --nodes must be at least 10, --tasks-per-node at least 2, and their product at most 1000000\n",
+               stderr);
     return 2;
   }
-  for (const uint64_t count : {uint64_t{10}, nodes}) {
-    tusk::mr::jobtracker::MeasureScale(static_cast<uint32_t>(count), static_cast<uint32_t>(count * tasks_per_node), seed);
-  }
+  tusk::mr::jobtracker::MeasureScale(static_cast<uint32_t>(nodes), static_cast<uint32_t>(tasks_per_node), seed);
   return 0;
 }

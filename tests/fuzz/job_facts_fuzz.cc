@@ -7,6 +7,7 @@
 #include "mapreduce/jobtracker/state/entry.h"
 #include "mapreduce/jobtracker/state/job_spec.h"
 #include "mapreduce/protocol/jobtracker.capnp.h"
+#include "mapreduce/protocol/split_table.h"
 #include "tests/fuzz/seeds.h"
 
 namespace tusk::fuzz {
@@ -62,6 +63,17 @@ void CheckSpec(mr::wire::JobSpec::Reader from) {
   CHECK(again.ok() && *again == *spec) << "a job does not survive the wire";
 }
 
+void CheckSplitTable(std::string_view bytes) {
+  auto splits = DecodeSplitTable<Split>(bytes);
+  if (!splits.ok()) {
+    CHECK(splits.status().code() == Code::kInvalidArgument) << splits.status();
+    return;
+  }
+  CHECK(DecodeSplitTable<Split>(EncodeSplitTable(*splits)).value() == *splits) << "splits do not survive their table";
+  for (Split& split : *splits) split.hosts.clear();
+  CHECK(DecodeSplitTable<Split>(SplitTableWithoutHosts(bytes)).value() == *splits) << "the tasks get other splits";
+}
+
 void CheckId(mr::wire::AttemptId::Reader from) {
   const auto id = FromWire(from);
   if (!id.ok()) return;
@@ -110,6 +122,10 @@ std::vector<std::string> Seeds() {
   capnp::MallocMessageBuilder spec;
   SpecToWire(Example(), spec.initRoot<mr::wire::JobSpec>());
   seeds.push_back(Flat(spec));
+  JobSpec large = Example();
+  large.split_table = EncodeSplitTable(large.splits);
+  seeds.push_back(large.split_table);
+  seeds.push_back(Text(Encode(Entry{0, Submitted{"job_1764000000_0002", "other", large}})));
   capnp::MallocMessageBuilder id;
   ToWire(attempt, id.initRoot<mr::wire::AttemptId>());
   seeds.push_back(Flat(id));
@@ -141,6 +157,7 @@ extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
   namespace wire = tusk::mr::wire;
   const std::string_view bytes = View(data, size);
   CheckEntry(bytes);
+  CheckSplitTable(bytes);
   CheckWire<wire::JobSpec>(bytes, CheckSpec);
   CheckWire<wire::AttemptId>(bytes, CheckId);
   CheckWire<wire::TaskOutput>(bytes, [](auto output) { (void)tusk::mr::jobtracker::OutputFromWire(output); });

@@ -85,7 +85,7 @@ void PutFact(const Fact& fact, journal::Entry::Builder to) {
                           auto submitted = to.initSubmitted();
                           submitted.setId(AsText(f.id));
                           submitted.setToken(AsText(f.token));
-                          WriteSpec(f.spec, submitted.initSpec());
+                          WriteSpec(f.spec, f.spec.split_table, submitted.initSpec());
                         },
                         [&](const TaskSucceeded& f) { Put(f, to.initTaskSucceeded()); },
                         [&](const AttemptEnded& f) {
@@ -137,7 +137,9 @@ Result<Fact> GetFact(journal::Entry::Reader from) {
     }
     case journal::Entry::SUBMITTED: {
       auto f = from.getSubmitted();
-      return Fact(Submitted{Str(f.getId()), Str(f.getToken()), ReadSpec(f.getSpec())});
+      Result<JobSpec> spec = ReadSpec(f.getSpec());
+      if (!spec.ok()) return Corruption("a journal entry cannot be read: " + spec.status().message());
+      return Fact(Submitted{Str(f.getId()), Str(f.getToken()), std::move(*spec)});
     }
     case journal::Entry::TASK_SUCCEEDED: return Fact(Get(from.getTaskSucceeded()));
     case journal::Entry::ATTEMPT_ENDED: {

@@ -9,6 +9,7 @@ namespace tusk::mr::jobtracker {
 namespace {
 
 constexpr uint64_t kMaxPartitionParts = 64;
+constexpr uint64_t kMaxSampledMaps = 50'000, kMaxPartitionSizes = 20'000'000;
 
 // Bytes of map output that begin about at a key.
 using Weights = std::map<std::string_view, uint64_t>;
@@ -28,6 +29,23 @@ std::vector<std::string> ChooseCuts(const Weights& weights, uint64_t target) {
 }
 
 }  // namespace
+
+uint32_t PartitionSampleInterval(const Job& job, size_t stage) {
+  const uint64_t maps = job.stage_maps[stage];
+  const uint64_t sampled = std::min(kMaxSampledMaps, kMaxPartitionSizes / std::max(1U, job.PartitionsOf(stage)));
+  return static_cast<uint32_t>(maps <= sampled ? 1 : maps / std::max<uint64_t>(sampled, 1) + 1);
+}
+
+void SamplePartitionSizes(const Job& job, uint32_t map, TaskOutput* output) {
+  output->partition_records = {};
+  const uint32_t interval = PartitionSampleInterval(job, job.spec.splits[map].stage);
+  if (map % interval == 0) {
+    for (uint64_t& bytes : output->partition_bytes) bytes *= interval;
+  } else {
+    output->partition_bytes = {};
+    output->hot = {};
+  }
+}
 
 std::map<uint32_t, std::vector<std::string>> CutHotPartitions(const Job& job) {
   const MapRange maps = MapsOfStage(job.spec.splits, job.stage_maps.size() - 1);

@@ -10,6 +10,7 @@
 #include <string>
 #include <vector>
 
+#include "mapreduce/jobtracker/state/counter_codec.h"
 #include "mapreduce/jobtracker/state/job_spec.h"
 #include "mapreduce/protocol/ids.h"
 
@@ -41,7 +42,7 @@ struct TaskState {
   uint32_t winner = 0;
   std::string tracker;
   TaskOutput output;
-  Counters counters;
+  std::string packed_counters;         // by Job::counter_codec
   std::vector<std::string> failed_on;  // trackers on which attempts failed
   std::vector<EndedAttempt> ended;
 
@@ -74,15 +75,24 @@ struct Job {
   uint32_t failed_attempts = 0, killed_attempts = 0;
   std::vector<MapEvent> events;
   Counters counters;  // of successful attempts
+  CounterCodec counter_codec;
 
   // Of a task whose attempt writes a part of the job's output, and therefore asks before it is done.
   bool WritesOutput(TaskKind kind) const { return kind == TaskKind::kReduce || spec.reducers == 0; }
   std::vector<TaskState>& tasks(TaskKind kind) { return kind == TaskKind::kMap ? maps : reduces; }
   const std::vector<TaskState>& tasks(TaskKind kind) const { return kind == TaskKind::kMap ? maps : reduces; }
   const TaskState* Find(const TaskId& id) const;  // nullptr: no such task
+  // Numbers the reducers after the maps.
+  TaskId TaskAt(size_t position) const {
+    if (position < maps.size()) return {id, TaskKind::kMap, static_cast<uint32_t>(position)};
+    return {id, TaskKind::kReduce, static_cast<uint32_t>(position - maps.size())};
+  }
   KeyRange RangeOf(uint32_t reducer) const {
     const auto found = ranges.find(reducer);
     return found == ranges.end() ? KeyRange{reducer, 0, {}} : found->second;
+  }
+  uint32_t PartitionsOf(size_t stage) const {
+    return stage < spec.inner_reducers.size() ? spec.inner_reducers[stage] : spec.reducers;
   }
   bool IsStageDone(size_t stage) const { return stage_maps_done[stage] == stage_maps[stage]; }
   // Whether the task reads what the map emits: the maps of the next stage do, or behind the last one the reducers.

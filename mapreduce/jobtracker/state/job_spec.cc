@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "common/base/try.h"
 #include "mapreduce/jobtracker/fair_share.h"
 #include "mapreduce/jobtracker/state/spec_fields.h"
 #include "mapreduce/protocol/stages.h"
@@ -37,6 +38,12 @@ Status Check(const JobSpec& spec) {
     return InvalidArgument("the job asks for " + std::to_string(spec.reducers) + " reducers; at most " +
                            std::to_string(kMaxReducers) + " are possible");
   }
+  if (spec.reducers == 0 && spec.splits.size() > kMaxSplitsWithoutReducers) {
+    return InvalidArgument("the job has " + std::to_string(spec.splits.size()) +
+                           " input splits and no reducers, so it would write as many files; at most " +
+                           std::to_string(kMaxSplitsWithoutReducers) +
+                           " are possible: use larger splits (mapreduce.split_bytes), or reducers");
+  }
   if (PriorityWeight(spec.priority) == 0) {
     return InvalidArgument("there is no priority \"" + spec.priority + "\"; use VERY_HIGH, HIGH, NORMAL, LOW or VERY_LOW");
   }
@@ -51,16 +58,17 @@ Status Check(const JobSpec& spec) {
 }  // namespace
 
 Result<JobSpec> SpecFromWire(wire::JobSpec::Reader from) {
-  if (from.getSplits().size() > kMaxSplits) {
-    return InvalidArgument("the job has " + std::to_string(from.getSplits().size()) + " input splits; at most " +
-                           std::to_string(kMaxSplits) + " are possible: use larger splits");
-  }
-  JobSpec spec = ReadSpec(from);
+  TUSK_TRY(CheckSplitCount(from.getSplits().size()));
+  TUSK_ASSIGN(JobSpec spec, ReadSpec(from));
   if (Status status = Check(spec); !status.ok()) return status;
   return spec;
 }
 
-void SpecToWire(const JobSpec& from, wire::JobSpec::Builder to) { WriteSpec(from, to); }
+void SpecToWire(const JobSpec& from, wire::JobSpec::Builder to) { WriteSpec(from, from.split_table, to); }
+
+void SpecToWireForTasks(const JobSpec& from, wire::JobSpec::Builder to) {
+  WriteSpec(from, SplitTableWithoutHosts(from.split_table), to);
+}
 
 TaskOutput OutputFromWire(wire::TaskOutput::Reader from) {
   TaskOutput output;

@@ -17,7 +17,8 @@
 namespace tusk::mr::jobtracker {
 
 inline constexpr uint32_t kMaxReducers = 100'000;
-inline constexpr uint32_t kMaxSplits = 1'000'000;
+// Each map of such a job writes a file, and one entry of the NameNode's log publishes all of them.
+inline constexpr uint32_t kMaxSplitsWithoutReducers = 250'000;
 
 struct Split {
   std::string path;
@@ -49,6 +50,8 @@ struct JobSpec {
   std::vector<uint32_t> inner_reducers{};
   uint64_t hot_partition_bytes = 0;  // a partition much larger than the others is cut into parts of this size or more; 0: never
   uint8_t map_output_codec = 0;      // of blocks (mapreduce/shuffle/block_codec.h)
+  // If the splits came as a table (mapreduce/protocol/split_table.h), this is the table. It is then written instead of `splits`.
+  std::string split_table{};
   // As users read them.
   std::string queue_name() const { return queue.empty() ? "default" : queue; }
   std::string priority_name() const { return priority.empty() ? "NORMAL" : priority; }
@@ -82,6 +85,8 @@ struct TaskOutput {
 // kInvalidArgument names the field that no job can have: too many reducers, a wrong number of boundaries, no binary ...
 Result<JobSpec> SpecFromWire(wire::JobSpec::Reader from);
 void SpecToWire(const JobSpec& from, wire::JobSpec::Builder to);
+// Like SpecToWire, but leaves the hosts out of a split table.
+void SpecToWireForTasks(const JobSpec& from, wire::JobSpec::Builder to);
 TaskOutput OutputFromWire(wire::TaskOutput::Reader from);
 Counters CountersFromWire(capnp::List<wire::Counter>::Reader from);
 

@@ -46,6 +46,14 @@ bool JobTable::Apply(LogIndex index, Term term, const Entry& entry) {
   return std::visit([&](const auto& fact) { return On(entry, fact); }, entry.fact);
 }
 
+bool JobTable::Apply(LogIndex index, Term term, Entry&& entry) {
+  auto* submitted = std::get_if<Submitted>(&entry.fact);
+  if (submitted == nullptr) return Apply(index, term, entry);
+  index_ = index;
+  term_ = term;
+  return On(entry, std::move(*submitted));
+}
+
 const Job* JobTable::Find(std::string_view id) const {
   const auto found = jobs_.find(id);
   return found == jobs_.end() ? nullptr : &found->second;
@@ -116,24 +124,24 @@ bool JobTable::On(const Entry&, const Started& fact) {
   return true;
 }
 
-bool JobTable::On(const Entry& entry, const Submitted& fact) {
+bool JobTable::On(const Entry& entry, Submitted fact) {
   if (jobs_.contains(fact.id) || tokens_.contains(fact.token)) return false;
   Job& job = jobs_[fact.id];
   job.id = fact.id;
   job.token = fact.token;
-  job.spec = fact.spec;
+  job.spec = std::move(fact.spec);
   job.submitted_ms = entry.time_ms;
   job.submit_term = term_;
   job.first_index = index_;
-  for (const Split& split : fact.spec.splits) job.input_bytes += split.path.empty() && split.packed.empty() ? 0 : split.length;
-  job.maps.resize(fact.spec.splits.size());
-  job.stage_maps.resize(fact.spec.inner_reducers.size() + 1);
-  for (const Split& split : fact.spec.splits) {
+  for (const Split& split : job.spec.splits) job.input_bytes += split.path.empty() && split.packed.empty() ? 0 : split.length;
+  job.maps.resize(job.spec.splits.size());
+  job.stage_maps.resize(job.spec.inner_reducers.size() + 1);
+  for (const Split& split : job.spec.splits) {
     if (split.stage >= job.stage_maps.size()) job.stage_maps.resize(split.stage + 1u);
     ++job.stage_maps[split.stage];
   }
   job.stage_maps_done.resize(job.stage_maps.size());
-  job.reduces.resize(fact.spec.reducers);
+  job.reduces.resize(job.spec.reducers);
   by_age_[index_] = unfinished_[index_] = &job;
   if (!fact.token.empty()) tokens_[fact.token] = fact.id;
   CommitWhenAllDone(job);
@@ -160,7 +168,7 @@ bool JobTable::On(const Entry& entry, const TaskSucceeded& fact) {
   task->winner = number;
   task->tracker = fact.tracker;
   task->output = fact.output;
-  task->counters = fact.counters;
+  task->packed_counters = job->counter_codec.Pack(fact.counters);
   task->ended.push_back({number, AttemptPhase::kSucceeded, fact.tracker, "", fact.started_ms, entry.time_ms, fact.output.digest});
   for (const auto& [name, value] : fact.counters) AddCount(value, &job->counters[name]);
   if (fact.attempt.task.kind == TaskKind::kMap) {
@@ -215,12 +223,12 @@ bool JobTable::On(const Entry& entry, const OutputLost& fact) {
   task->done = false;
   --job->maps_done;
   --job->stage_maps_done[job->spec.splits[fact.attempt.task.index].stage];
-  for (const auto& [name, value] : task->counters) {
+  for (const auto& [name, value] : job->counter_codec.Unpack(task->packed_counters)) {
     int64_t& total = job->counters[name];
     SubtractCount(value, &total);
     if (total == 0) job->counters.erase(name);
   }
-  task->counters.clear();
+  task->packed_counters.clear();
   task->output = {};
   job->events.push_back({fact.attempt.task.index, fact.attempt.attempt, "", 0, true});
   for (EndedAttempt& attempt : task->ended) {
@@ -255,6 +263,7 @@ bool JobTable::On(const Entry&, const JobForgotten& fact) {
   if (job == nullptr || !IsFinished(job->phase)) return false;
   tokens_.erase(job->token);
   by_age_.erase(job->first_index);
+  forgotten_ = std::make_shared<const Job>(std::move(*job));
   jobs_.erase(jobs_.find(fact.job));
   return true;
 }

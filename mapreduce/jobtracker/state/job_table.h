@@ -13,6 +13,7 @@
 #pragma once
 
 #include <map>
+#include <memory>
 #include <set>
 #include <string>
 #include <string_view>
@@ -36,6 +37,10 @@ class JobTable {
 
   // False: the fact no longer fitted and changed nothing.
   bool Apply(LogIndex index, Term term, const Entry& entry);
+  // The same, but does not copy the splits of a submission.
+  bool Apply(LogIndex index, Term term, Entry&& entry);
+  // Returns the job that was forgotten last, once, so that the caller can free a large one on another thread. It may be null.
+  std::shared_ptr<const Job> TakeForgotten() { return std::move(forgotten_); }
 
   const Job* Find(std::string_view id) const;
   const Job* FindByToken(std::string_view token) const;
@@ -47,7 +52,7 @@ class JobTable {
 
  private:
   bool On(const Entry& entry, const Started& fact);
-  bool On(const Entry& entry, const Submitted& fact);
+  bool On(const Entry& entry, Submitted fact);
   bool On(const Entry& entry, const TaskSucceeded& fact);
   bool On(const Entry& entry, const AttemptEnded& fact);
   bool On(const Entry& entry, const CommitGranted& fact);
@@ -72,6 +77,7 @@ class JobTable {
   std::map<uint64_t, Job*> by_age_;                         // by the index of its first entry
   std::map<uint64_t, Job*> unfinished_;
   std::set<std::string> trackers_;
+  std::shared_ptr<const Job> forgotten_;
   uint64_t identifier_ = 0;
   LogIndex index_ = 0;  // being applied
   Term term_ = 0;

@@ -4,22 +4,18 @@
 // Thread: pure functions.
 #pragma once
 
+#include "common/base/try.h"
 #include "mapreduce/jobtracker/state/job_spec.h"
+#include "mapreduce/protocol/split_table.h"
 
 namespace tusk::mr::jobtracker {
 
 template <class Reader>
-JobSpec ReadSpec(Reader from) {
-  JobSpec spec;
-  spec.name = Str(from.getName());
-  spec.user = Str(from.getUser());
-  spec.binary = Str(from.getBinary());
-  spec.binary_digest = Str(from.getBinaryDigest());
-  spec.output = Str(from.getOutput());
-  for (auto argument : from.getArguments()) spec.arguments.emplace_back(Str(argument.getKey()), Str(argument.getValue()));
-  spec.splits.reserve(from.getSplits().size());
+std::vector<Split> ReadSplits(Reader from) {
+  std::vector<Split> splits;
+  splits.reserve(from.getSplits().size());
   for (auto split : from.getSplits()) {
-    Split& to = spec.splits.emplace_back();
+    Split& to = splits.emplace_back();
     to.path = Str(split.getPath());
     to.offset = split.getOffset();
     to.length = split.getLength();
@@ -28,6 +24,25 @@ JobSpec ReadSpec(Reader from) {
     to.stage = split.getStage();
     to.packed = Str(split.getPacked());
     for (auto host : split.getHosts()) to.hosts.push_back(Str(host));
+  }
+  return splits;
+}
+
+// kInvalidArgument: the split table cannot be decoded.
+template <class Reader>
+Result<JobSpec> ReadSpec(Reader from) {
+  JobSpec spec;
+  spec.name = Str(from.getName());
+  spec.user = Str(from.getUser());
+  spec.binary = Str(from.getBinary());
+  spec.binary_digest = Str(from.getBinaryDigest());
+  spec.output = Str(from.getOutput());
+  for (auto argument : from.getArguments()) spec.arguments.emplace_back(Str(argument.getKey()), Str(argument.getValue()));
+  if (const auto table = FindSplitTable(from)) {
+    TUSK_ASSIGN(spec.splits, DecodeSplitTable<Split>(*table));
+    spec.split_table = *table;
+  } else {
+    spec.splits = ReadSplits(from);
   }
   spec.reducers = from.getReducers();
   for (auto boundary : from.getBoundaries()) spec.boundaries.push_back(Str(boundary));
@@ -46,7 +61,25 @@ JobSpec ReadSpec(Reader from) {
 }
 
 template <class Builder>
-void WriteSpec(const JobSpec& from, Builder to) {
+void WriteSplits(const std::vector<Split>& from, Builder to) {
+  auto splits = to.initSplits(static_cast<unsigned>(from.size()));
+  for (unsigned i = 0; i < splits.size(); ++i) {
+    const Split& split = from[i];
+    splits[i].setPath(AsText(split.path));
+    splits[i].setOffset(split.offset);
+    splits[i].setLength(split.length);
+    splits[i].setFileLength(split.file_length);
+    splits[i].setInput(split.input);
+    splits[i].setStage(split.stage);
+    splits[i].setPacked(AsData(split.packed));
+    auto hosts = splits[i].initHosts(static_cast<unsigned>(split.hosts.size()));
+    for (unsigned h = 0; h < hosts.size(); ++h) hosts.set(h, AsText(split.hosts[h]));
+  }
+}
+
+// Unless it is empty, `split_table` is written instead of the splits.
+template <class Builder>
+void WriteSpec(const JobSpec& from, std::string_view split_table, Builder to) {
   to.setName(AsText(from.name));
   to.setUser(AsText(from.user));
   to.setBinary(AsText(from.binary));
@@ -57,18 +90,10 @@ void WriteSpec(const JobSpec& from, Builder to) {
     arguments[i].setKey(AsText(from.arguments[i].first));
     arguments[i].setValue(AsText(from.arguments[i].second));
   }
-  auto splits = to.initSplits(static_cast<unsigned>(from.splits.size()));
-  for (unsigned i = 0; i < splits.size(); ++i) {
-    const Split& split = from.splits[i];
-    splits[i].setPath(AsText(split.path));
-    splits[i].setOffset(split.offset);
-    splits[i].setLength(split.length);
-    splits[i].setFileLength(split.file_length);
-    splits[i].setInput(split.input);
-    splits[i].setStage(split.stage);
-    splits[i].setPacked(AsData(split.packed));
-    auto hosts = splits[i].initHosts(static_cast<unsigned>(split.hosts.size()));
-    for (unsigned h = 0; h < hosts.size(); ++h) hosts.set(h, AsText(split.hosts[h]));
+  if (split_table.empty()) {
+    WriteSplits(from.splits, to);
+  } else {
+    SetSplitTable(split_table, to);
   }
   to.setReducers(from.reducers);
   auto boundaries = to.initBoundaries(static_cast<unsigned>(from.boundaries.size()));

@@ -7,6 +7,7 @@
 #include "common/http/url.h"
 #include "mapreduce/history/diagnosis.h"
 #include "mapreduce/history/difference.h"
+#include "mapreduce/history/record_json.h"
 #include "mapreduce/history/task_statistics.h"
 #include "mapreduce/jobtracker/web/markup.h"
 #include "mapreduce/jobtracker/web/timeline.h"
@@ -77,6 +78,11 @@ std::string NotesHtml(const JobRecord& record) {
     case Outcome::kKilled:
       html += "<li class=warn><strong>Killed</strong>" + after + " " + EscapeHtml(job.failure) + "</li>\n";
       break;
+  }
+  if (history::HasTooManyTasksToShow(job)) {
+    return html + "<li>" + std::to_string(job.maps_done) + " of " + std::to_string(job.maps) + " maps and " +
+           std::to_string(job.reduces_done) + " of " + std::to_string(job.reduces) + " reduces are done. " +
+           EscapeHtml(history::TooManyTasksText(job)) + ".</li>\n</ul>\n";
   }
   for (const history::Finding& finding : history::Diagnose(record)) {
     html += "<li class=warn><strong>" + EscapeHtml(finding.kind) + "</strong>: " + EscapeHtml(finding.problem) + "<p>" +
@@ -161,13 +167,15 @@ std::string JobPage(const JobRecord& given, int64_t now_ms, const std::string& s
   if (job.finished_ms == 0) job.finished_ms = std::max(now_ms, job.submitted_ms);
   std::vector<std::pair<std::string, std::string>> counters;
   for (const auto& [name, value] : job.counters) counters.emplace_back(name, std::to_string(value));
-  std::string main = "<h1>" + EscapeHtml(job.name) + " <small>" + job.id + "</small></h1>\n" + NotesHtml(record) +
-                     (stream.empty() ? StagesHtml(record) : stream);
+  std::string main = "<h1>" + EscapeHtml(job.name) + " <small>" + job.id + "</small></h1>\n" + NotesHtml(record);
+  const bool has_tasks = !history::HasTooManyTasksToShow(job);
+  if (has_tasks) main += stream.empty() ? StagesHtml(record) : stream;
   main += "<p class=muted>Submitted by " + EscapeHtml(job.user) + " at " + http::MomentText(job.submitted_ms) + " to the queue " +
           EscapeHtml(job.queue) + " with priority " + EscapeHtml(job.priority) + "; " + std::to_string(job.trackers) +
           " TaskTrackers with " + std::to_string(job.map_slots) + " map slots and " + std::to_string(job.reduce_slots) +
-          " reduce slots. <a href=\"/jobs/" + job.id + ".json\">JSON</a></p>\n";
-  main += "<h2>What ran when</h2>\n" + TimelineHtml(record, job.finished_ms) + AttemptsHtml(record, job.finished_ms);
+          " reduce slots." + (has_tasks ? " <a href=\"/jobs/" + job.id + ".json\">JSON</a>" : "") + "</p>\n";
+  if (has_tasks)
+    main += "<h2>What ran when</h2>\n" + TimelineHtml(record, job.finished_ms) + AttemptsHtml(record, job.finished_ms);
   main += PairsHtml("Counters", counters, true) + PairsHtml("Arguments", job.arguments, false);
   return http::FramePage({.title = job.name + " " + job.id, .links = {{"/", "Jobs"}}, .styles = {"jobs.css"}}, main);
 }

@@ -48,6 +48,8 @@ void AddJobPages(http::HttpServer& server, JobPagesSource source) {
                  if (json) id.resize(id.size() - kJson.size());
                  const auto job = record(id, request.user);
                  if (!job.ok()) return http::Response::Error(HttpStatusOf(job.status().code()), job.status().message());
+                 if (json && history::HasTooManyTasksToShow(job->job))
+                   return http::Response::Error(422, history::TooManyTasksText(job->job));
                  return json ? http::Response::Json(history::RecordJson(*job)) : Html(JobPage(*job, now_ms(), stream(*job)));
                });
 }

@@ -7,6 +7,7 @@
 #include "common/http/http_client.h"
 #include "common/rpc/client.h"
 #include "mapreduce/client/http_get.h"
+#include "mapreduce/history/history_files.h"
 #include "mapreduce/protocol/jobtracker_settings.h"
 #include "mapreduce/protocol/methods.h"
 #include "tests/integration/mapreduce/job_cluster.h"
@@ -81,6 +82,37 @@ TEST_F(ThreeJobTrackers, RunNothingTwiceThroughFiveFailoversAndTheLossOfADirecto
   // What an attempt creates after the end of its job is deleted.
   ASSERT_TRUE(cluster.fs().Mkdirs("/tmp/tusk/jobs/" + job.id + "/attempt" + job.id.substr(3) + "_r_000000_1").ok());
   EXPECT_TRUE(testing::Eventually([&] { return cluster.StagingIsEmpty(); }));
+}
+
+// As a list, these splits would not fit into one entry of the log.
+TEST_F(ThreeJobTrackers, RunListAndRecordAJobWithVeryManySplits) {
+  constexpr uint32_t kSplits = 310'000;
+  const std::string input = "/" + std::string(30, 'i');
+  ASSERT_TRUE(dfs::WriteWholeFile(cluster.fs(), input, std::string(kSplits, '\n'), {}).ok());
+  auto run = cluster.Begin(TUSK_WORDCOUNT, input + " /out --set mapreduce.split_bytes=1 --set mapreduce.pack_bytes=0");
+  JobStatus job;
+  const auto await_maps = [this, &job](uint32_t count) {
+    return testing::Eventually([&] { return (job = cluster.Newest()).maps_done >= count; }, std::chrono::seconds(120));
+  };
+  EXPECT_TRUE(await_maps(2));
+  masters[Leader()].reset();
+  EXPECT_TRUE(await_maps(job.maps_done + 10));
+  EXPECT_EQ(job.maps, kSplits);
+  EXPECT_EQ(job.input_bytes, kSplits);
+  EXPECT_EQ(job.failed_attempts, 0u);
+  EXPECT_TRUE(testing::Eventually([&] {
+    const auto page = HttpGet(Page(Leader(), "/jobs/" + job.id));
+    return page.ok() && page->find("too many for the JobTracker") != std::string::npos;
+  }));
+  EXPECT_EQ(cluster.client().Record(job.id).status().code(), Code::kResourceExhausted);
+  EXPECT_TRUE(cluster.client().Kill(job.id).ok());
+  EXPECT_NE(run.get().exit_code, 0);
+  const JobStatus ended = cluster.Newest();
+  EXPECT_EQ(cluster.client().Attempts(job.id).value().size(), ended.maps_done + ended.killed_attempts);
+  EXPECT_TRUE(testing::Eventually([&] { return history::ReadSummary(cluster.fs(), "/tmp/tusk/history", job.id).ok(); },
+                                  std::chrono::seconds(120)));
+  const std::string text = dfs::ReadWholeFile(cluster.fs(), history::FileOf("/tmp/tusk/history", job.id), 1 << 30).value();
+  EXPECT_EQ(std::ranges::count(text, '\n'), 1 + kSplits + job.reduces);
 }
 
 TEST_F(ThreeJobTrackers, AStandbyRefusesRequestsAndNamesTheLeader) {

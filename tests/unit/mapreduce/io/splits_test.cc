@@ -26,6 +26,14 @@ void ExpectCover(const std::vector<InputSplit>& splits, uint64_t length) {
   EXPECT_EQ(at, length);
 }
 
+TEST(Splits, AreRefusedBeyondAMillionBeforeTheyAreMade) {
+  const auto fs = std::make_shared<MemoryDfs>(1 << 20);
+  fs->Put("/f", std::string(5'000'000, 'x'));
+  const Status refused = MakeSplits(*fs, "/f", {.split_bytes = 1}).status();
+  EXPECT_EQ(refused.code(), Code::kInvalidArgument);
+  EXPECT_NE(refused.message().find("at least 5000000 input splits; at most 1000000"), std::string::npos) << refused;
+}
+
 TEST(Splits, FollowBlocksAndNameTheirHosts) {
   const auto fs = std::make_shared<MemoryDfs>(100);
   fs->Put("/f", std::string(250, 'x'));

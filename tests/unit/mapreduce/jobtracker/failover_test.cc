@@ -122,6 +122,70 @@ TEST(NewLeader, LearnsTheAgeOfAttemptsAndHasEndedJobsForgotten) {
   EXPECT_EQ(d.engine->running().Find(attempt)->started_ms, d.clock.WallMillis() - 7000);
 }
 
+std::vector<AttemptId> TakeKills(EngineDriver& d) {
+  std::vector<AttemptId> killed;
+  for (const Command& command : std::exchange(d.commands, {})) {
+    if (command.kind == Command::Kind::kKill) killed.push_back(command.attempt);
+  }
+  return killed;
+}
+
+TEST(NewLeader, KillsTheTaskOfAStreamThatItHasReplacedWhenItsTrackerComesBackLate) {
+  EngineDriver d;
+  d.Register(0);
+  JobSpec stream = SpecOf(1, 0);
+  stream.max_attempts = kEndlessAttempts;
+  d.Submit(stream);
+  const AttemptId first = d.TakeLaunches().at(0).second;
+  d.Start();
+  d.Pass(std::chrono::seconds(5));
+  d.Register(1);
+  const AttemptId second = d.TakeLaunches().at(0).second;
+  d.Register(0, {first});
+  d.Report(1, second, State::kRunning);
+  d.Report(0, first, State::kRunning);
+  EXPECT_EQ(TakeKills(d), std::vector<AttemptId>{first});
+  d.Report(0, first, State::kKilled);
+  EXPECT_EQ(d.engine->running().OfTask(first.task), std::vector<AttemptId>{second});
+  EXPECT_TRUE(d.TakeLaunches().empty());
+}
+
+TEST(NewLeader, KillsAnAttemptWhoseTaskIsDone) {
+  EngineDriver d;
+  d.Register(0);
+  d.Submit(SpecOf(1, 1));
+  const auto launches = d.TakeLaunches();
+  const AttemptId winner = launches.at(0).second, reducer = launches.at(1).second, loser{winner.task, winner.attempt + 1};
+  d.Report(0, winner, State::kSucceeded);
+  d.Start();
+  d.Register(0, {reducer}, {winner});
+  d.Register(1, {loser});
+  d.Report(0, reducer, State::kRunning);
+  d.Report(1, loser, State::kRunning);
+  EXPECT_EQ(TakeKills(d), std::vector<AttemptId>{loser});
+}
+
+TEST(NewLeader, TakesBackTheSlotOfAMapWhoseInputWasLost) {
+  EngineDriver d;
+  d.Register(0, {}, {}, 1);
+  JobSpec spec = SpecOf(2, 1);
+  spec.splits[1] = {};
+  spec.splits[1].stage = 1;
+  spec.inner_reducers = {1};
+  d.Submit(spec);
+  const AttemptId writer = d.TakeLaunches().at(0).second;
+  d.Report(0, writer, State::kSucceeded);
+  const AttemptId reader = d.TakeLaunches().at(0).second;
+  d.Commit({OutputLost{writer, false, "gone"}});
+  // The order to kill the reader ends with its leader.
+  d.Start();
+  d.Register(0, {reader}, {}, 1);
+  d.Report(0, reader, State::kRunning);
+  EXPECT_EQ(TakeKills(d), std::vector<AttemptId>{reader});
+  d.Report(0, reader, State::kKilled);
+  EXPECT_EQ(d.TakeLaunches().at(0).second.task, writer.task);
+}
+
 TEST(NewLeader, KeepsATrackerSetAside) {
   EngineDriver d;
   d.Register(0);

@@ -180,7 +180,8 @@ TEST(Scheduler, AvoidsTrackersThatFailTheJob) {
   PendingTasks pending;
   for (uint32_t i = 0; i < 6; ++i) pending.Add(TaskKind::kMap, i, {"host1"}, {});
   std::vector<WaitingJob> jobs{WaitingJobOf(pending)};
-  jobs[0].unwanted = {"node1"};
+  const std::set<std::string> unwanted{"node1"};
+  jobs[0].unwanted = &unwanted;
   for (const auto& assignment : ScheduleOn(ThreeNodes(2, 0), jobs)) EXPECT_NE(assignment.tracker, "node1");
 }
 
