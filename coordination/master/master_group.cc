@@ -81,6 +81,7 @@ void MasterGroup::Stop() {
 }
 
 bool MasterGroup::serving() const { return impl_->Serving(); }
+Term MasterGroup::forced_term() const { return impl_->record.forced_term; }
 Term MasterGroup::term() const { return impl_->group != nullptr ? impl_->group->term() : impl_->log->hard_state().term; }
 Status MasterGroup::NotLeader() const { return impl_->NotLeader(); }
 

@@ -88,6 +88,8 @@ class MasterGroup {
   // Whether Append is allowed: between OnLead and OnStepDown, except during a handover.
   bool serving() const;
   Term term() const;
+  // If a recovery was forced at this master, changes of the terms below this one may have been lost. Otherwise it is 0.
+  Term forced_term() const;
   // Returns kNotLeader, with the leader's address if it is known.
   Status NotLeader() const;
 

@@ -67,17 +67,32 @@ void JobMaster::Apply(std::span<const coordination::raft::Entry> entries) {
     }
   }
   if (leadership_ != nullptr) leadership_->shell().Applied(applied_);
+  if (lead_after_ != 0 && applied_ >= lead_after_) BeginLeadership();
 }
 
 void JobMaster::OnLead(Term term) {
   // After a handover that failed. Attempts are numbered by their term, so two engines must not share one; Tick begins a new term.
   if (std::exchange(last_led_, term) == term) return;
-  LOG(INFO) << "leads the JobTrackers in epoch " << term << ", with " << table_.unfinished().size() << " unfinished jobs";
-  leadership_ = std::make_shared<Leadership>(context_, term, table_, applied_);
+  for (Fact& fact : FactsToDropJobs(table_, context_.group.forced_term(), "the JobTrackers were recovered by force")) {
+    LOG_IF(WARNING, std::holds_alternative<JobForgotten>(fact))
+        << JobOf(fact) << " is left out after the forced recovery, because it may have ended; its output and history tell whether it has";
+    const Result<LogIndex> index = context_.group.Append(Encode(Entry{context_.clock.WallMillis(), std::move(fact)}));
+    // Tick then begins another term, which tries again.
+    lead_after_ = index.ok() ? *index : 0;
+    if (!index.ok()) return;
+  }
+  if (lead_after_ == 0) BeginLeadership();
+}
+
+void JobMaster::BeginLeadership() {
+  lead_after_ = 0;
+  LOG(INFO) << "leads the JobTrackers in epoch " << last_led_ << ", with " << table_.unfinished().size() << " unfinished jobs";
+  leadership_ = std::make_shared<Leadership>(context_, last_led_, table_, applied_);
   leadership_->Begin(standby_.trackers());
 }
 
 void JobMaster::OnStepDown() {
+  lead_after_ = 0;
   if (leadership_ == nullptr) return;
   LOG(INFO) << "no longer leads the JobTrackers in epoch " << leadership_->engine().epoch();
   leadership_->shell().Stop();
@@ -111,7 +126,7 @@ void JobMaster::Tick() {
   if (const auto serving = leadership()) {
     serving->engine().Tick(now, context_.clock.WallMillis());
     serving->shell().Pump();
-  } else if (context_.group.serving()) {
+  } else if (context_.group.serving() && lead_after_ == 0) {
     // The group still follows this member, but the engine of its term has stopped.
     context_.group.RaiseTerm(context_.group.term() + 1);
   }

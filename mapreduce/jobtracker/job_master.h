@@ -56,6 +56,7 @@ class JobMaster final : public coordination::MasterState {
   };
 
   void Take(LoadedTable loaded);
+  void BeginLeadership();
   Task<Result<StoredSnapshot>> WriteSnapshot();
   Task<void> Compact();
   Task<void> Retire(std::shared_ptr<Leadership> ended);
@@ -68,6 +69,8 @@ class JobMaster final : public coordination::MasterState {
   Engine standby_;
   std::shared_ptr<Leadership> leadership_;
   Term last_led_ = 0;
+  // After a forced recovery, the leadership begins only when this entry is applied. Otherwise it is 0.
+  LogIndex lead_after_ = 0;
   // Ended terms whose coroutines may still run.
   std::list<std::shared_ptr<Leadership>> retiring_;
 

@@ -1,6 +1,7 @@
 #include "mapreduce/jobtracker/journal_backup.h"
 
 #include <algorithm>
+#include <limits>
 
 #include "common/base/byte_codec.h"
 #include "common/base/try.h"
@@ -36,17 +37,8 @@ Status ReplayJournalCopy(std::string_view copy, JobTable& table,
 }
 
 std::vector<Fact> FactsAfterRestore(const JobTable& table, uint64_t now_s) {
-  const std::string reason = "the JobTracker was restored from a backup";
-  std::vector<Fact> facts = {Started{std::max(now_s + kJobIdLeadSeconds, table.identifier() + 1), {}}};
-  for (const auto& [index, job] : table.by_age()) {
-    if (IsFinished(job->phase)) continue;
-    if (job->phase == JobPhase::kRunning) {
-      facts.push_back(JobKilled{job->id, reason});
-    } else {
-      facts.push_back(JobCommitted{job->id, reason});
-    }
-    facts.push_back(JobForgotten{job->id});
-  }
+  std::vector<Fact> facts = FactsToDropJobs(table, std::numeric_limits<Term>::max(), "the JobTracker was restored from a backup");
+  facts.insert(facts.begin(), Started{std::max(now_s + kJobIdLeadSeconds, table.identifier() + 1), {}});
   return facts;
 }
 
@@ -65,6 +57,20 @@ Status WriteRestoredJournal(coordination::Log& log, std::string_view copy, int64
 }
 
 }  // namespace
+
+std::vector<Fact> FactsToDropJobs(const JobTable& table, Term before, const std::string& reason) {
+  std::vector<Fact> facts;
+  for (const auto& [index, job] : table.unfinished()) {
+    if (job->submit_term >= before) continue;
+    if (job->phase == JobPhase::kRunning) {
+      facts.push_back(JobKilled{job->id, reason});
+    } else {
+      facts.push_back(JobCommitted{job->id, reason});
+    }
+    facts.push_back(JobForgotten{job->id});
+  }
+  return facts;
+}
 
 Result<std::string> CopyJournal(const SnapshotStore& snapshots, const SnapshotPlan& plan) {
   ByteWriter out;

@@ -28,6 +28,10 @@ struct JournalSummary {
 };
 Result<JournalSummary> SummarizeJournal(std::string_view copy);
 
+// Returns the facts that end and forget the unfinished jobs that were submitted before this term. A journal that has lost its end
+// must not run them again, because they may have ended since. No record of them is written, so their histories stay as they are.
+std::vector<Fact> FactsToDropJobs(const JobTable& table, Term before, const std::string& reason);
+
 // The epoch and the job ids continue from the clock, above all that the lost JobTracker can have issued.
 Status RestoreJournal(storage::Disk& disk, std::string_view copy, const std::string& directory, int64_t now_ms);
 

@@ -6,6 +6,7 @@
 
 #include "common/http/http_client.h"
 #include "common/rpc/client.h"
+#include "coordination/master/master_admin.h"
 #include "mapreduce/client/http_get.h"
 #include "mapreduce/history/history_files.h"
 #include "mapreduce/protocol/jobtracker_settings.h"
@@ -113,6 +114,42 @@ TEST_F(ThreeJobTrackers, RunListAndRecordAJobWithVeryManySplits) {
                                   std::chrono::seconds(120)));
   const std::string text = dfs::ReadWholeFile(cluster.fs(), history::FileOf("/tmp/tusk/history", job.id), 1 << 30).value();
   EXPECT_EQ(std::ranges::count(text, '\n'), 1 + kSplits + job.reduces);
+}
+
+TEST_F(ThreeJobTrackers, DoNotRunAJobAgainWhoseEndAForcedRecoveryHasLost) {
+  cluster.WriteInput("/in", 10);
+  const std::string go = cluster.folder() + "/go";
+  auto run = cluster.Begin(TUSK_WAIT_JOB, "/in /out --until " + go);
+  std::string id;
+  EXPECT_TRUE(testing::Eventually([&] { return !(id = cluster.Newest().id).empty(); }));
+  const size_t survivor = (Leader() + 1) % masters.size();
+  EXPECT_TRUE(testing::Eventually([&] { return HttpGet(Page(survivor, "/status.json"))->find(id) != std::string::npos; }));
+  masters[survivor].reset();
+  std::ofstream(go).put('\n');
+  ASSERT_EQ(run.get().exit_code, 0);
+  const auto summary = [&] { return history::ReadSummary(cluster.fs(), "/tmp/tusk/history", id); };
+  ASSERT_TRUE(testing::Eventually([&] { return summary().ok(); }));
+  ASSERT_TRUE(cluster.fs().Delete("/out", true, dfs::Trash::kSkip).ok());
+  for (auto& master : masters) master.reset();
+
+  Start(survivor);
+  LoopThread loop("test");
+  rpc::Client client(loop, {});
+  EXPECT_TRUE(testing::Eventually([&] { return coordination::ForceRecovery(client, masters[survivor]->endpoint()).ok(); }));
+  client.Stop();
+  EXPECT_EQ(cluster.client().GetStatus(id).status().code(), Code::kNotFound);
+  EXPECT_EQ(cluster.RunBinary(TUSK_WORDCOUNT, "/in /other").exit_code, 0);
+  EXPECT_FALSE(cluster.fs().Exists("/out").value());
+  EXPECT_EQ(summary()->outcome, history::Outcome::kSucceeded);
+
+  // The jobs that were submitted since are not dropped by later terms.
+  std::filesystem::remove(go);
+  run = cluster.Begin(TUSK_WAIT_JOB, "/in /later --until " + go);
+  EXPECT_TRUE(testing::Eventually([&] { return cluster.Newest().output == "/later"; }));
+  masters[survivor].reset();
+  Start(survivor);
+  std::ofstream(go).put('\n');
+  EXPECT_EQ(run.get().exit_code, 0);
 }
 
 TEST_F(ThreeJobTrackers, AStandbyRefusesRequestsAndNamesTheLeader) {
