@@ -131,7 +131,7 @@ void Engine::NoteSuccess(const Job& job, const TaskSucceeded& fact, int64_t time
   if (state == nullptr || !state->done) return Wait(job, task);
   JobRun& run = runs_[job.id];
   run.pending.Remove(task.kind, task.index);
-  if (const auto next = run.next_attempt.find(task); next != run.next_attempt.end() && next->second <= state->next_attempt) {
+  if (const auto next = run.next_attempt.find(TaskKey(task)); next != run.next_attempt.end() && next->second <= state->next_attempt) {
     run.next_attempt.erase(next);
   }
   if (!job.WritesOutput(task.kind)) run.holdings[fact.tracker].emplace_back(task.kind, task.index);
@@ -202,6 +202,7 @@ void Engine::Retire(const Job& job) {
                                   attempt->started_ms});
   }
   work_.push_back({JobWork::Kind::kCleanUp, job.id, {run.trackers.begin(), run.trackers.end()}});
+  std::ranges::sort(work_.back().trackers);
 }
 
 void Engine::Touch(std::string_view job) {

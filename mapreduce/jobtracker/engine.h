@@ -20,6 +20,7 @@
 #include <string>
 #include <string_view>
 #include <unordered_map>
+#include <unordered_set>
 #include <vector>
 
 #include "mapreduce/jobtracker/fair_share.h"
@@ -144,9 +145,9 @@ class Engine {  // a function for each event
     std::array<uint32_t, 2> queued{};
     // For each tracker, the tasks whose map output or commit grant it has had. Their state says whether it still has.
     std::unordered_map<std::string, std::vector<std::pair<TaskKind, uint32_t>>> holdings;
-    // Of the tasks that may have attempts which the journal does not mention.
-    std::map<TaskId, uint32_t> next_attempt;
-    std::set<std::string> trackers;            // that have, or had, something of it
+    // Of the tasks that may have attempts which the journal does not mention, by TaskKey.
+    std::unordered_map<uint64_t, uint32_t> next_attempt;
+    std::unordered_set<std::string> trackers;            // that have, or had, something of it
     std::map<std::string, uint32_t> failures;  // by tracker
     std::set<std::string> unwanted;            // trackers that it avoids, as of the last RefreshSlots
     std::map<AttemptId, FetchReports> fetch_reports;

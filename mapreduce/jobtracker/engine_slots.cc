@@ -270,7 +270,7 @@ void Engine::Launch(const Assignment& assignment, int64_t wall_ms) {
   const Job& job = *table_.Find(assignment.task.job);
   JobRun& run = runs_[job.id];
   const uint64_t base = (options_.epoch - job.submit_term) * JobTable::kAttemptsPerTerm;
-  uint32_t& next = run.next_attempt[assignment.task];
+  uint32_t& next = run.next_attempt[TaskKey(assignment.task)];
   next = std::max({next, job.Find(assignment.task)->next_attempt, static_cast<uint32_t>(base)});
   const AttemptId attempt{assignment.task, next++};
   run.pending.Remove(attempt.task.kind, attempt.task.index);

@@ -61,7 +61,7 @@ std::vector<std::string> Engine::Register(TrackerInfo info, const std::vector<At
     const int64_t age_ms = i < details.running_ms.size() ? details.running_ms[i] : 0;
     if (running_.Find(id) == nullptr) AddRunning(id, {.tracker = name, .started_ms = wall_ms - age_ms, .progress_unknown = true});
     run.pending.Remove(id.task.kind, id.task.index);
-    uint32_t& next = run.next_attempt[id.task];
+    uint32_t& next = run.next_attempt[TaskKey(id.task)];
     next = std::max(next, id.attempt + 1);
     Touch(job->id);
   }

@@ -10,6 +10,7 @@
 #include <set>
 #include <string>
 #include <string_view>
+#include <unordered_map>
 #include <vector>
 
 #include "mapreduce/protocol/ids.h"
@@ -27,6 +28,9 @@ struct RunningAttempt {
   uint32_t counted_progress = 0;
 };
 
+// Identifies a task within its job.
+inline uint64_t TaskKey(const TaskId& task) { return uint64_t{task.index} * 2 + static_cast<uint64_t>(task.kind); }
+
 class RunningAttempts {
  public:
   void Add(const AttemptId& id, RunningAttempt attempt);  // replaces
@@ -36,6 +40,7 @@ class RunningAttempts {
   RunningAttempt* Find(const AttemptId& id);
   const RunningAttempt* Find(const AttemptId& id) const;
 
+  // These three are in order.
   std::vector<AttemptId> OfTask(const TaskId& task) const;
   std::vector<AttemptId> OfJob(std::string_view job) const;
   const std::set<AttemptId>& OfTracker(std::string_view tracker) const;
@@ -44,18 +49,24 @@ class RunningAttempts {
   uint32_t CountOfJob(std::string_view job) const { return CountOfJob(job, TaskKind::kMap) + CountOfJob(job, TaskKind::kReduce); }
   // Returns the sum of what was counted, in tasks.
   double ProgressOfJob(std::string_view job, TaskKind kind) const;
-  size_t size() const { return attempts_.size(); }
+  size_t size() const { return size_; }
 
  private:
   struct Totals {
     uint32_t attempts = 0;
     uint64_t progress = 0;
-    bool operator==(const Totals&) const = default;
+  };
+  // Each report of a tracker looks its attempts up, so that must not take longer in a larger cluster.
+  struct JobAttempts {
+    std::unordered_map<uint64_t, std::map<uint32_t, RunningAttempt>> by_task;  // by TaskKey, and then by number
+    std::array<Totals, 2> totals{};  // maps, reduces
   };
 
-  std::map<AttemptId, RunningAttempt> attempts_;  // ordered: a job's, and in it a task's, lie together
-  std::map<std::string, std::set<AttemptId>, std::less<>> by_tracker_;
-  std::map<std::string, std::array<Totals, 2>, std::less<>> counts_;  // by job; maps, reduces
+  const std::map<uint32_t, RunningAttempt>* FindTask(const TaskId& task) const;
+
+  std::map<std::string, JobAttempts, std::less<>> jobs_;
+  std::unordered_map<std::string, std::set<AttemptId>> by_tracker_;
+  size_t size_ = 0;
 };
 
 }  // namespace tusk::mr::jobtracker

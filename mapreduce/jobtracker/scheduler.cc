@@ -34,8 +34,8 @@ class Round {
   // The tasks of one kind that a job was given in this round.
   struct Taken {
     std::unordered_set<uint32_t> tasks;
-    // For each list of candidates, the first that is not taken. Without it, filling an idle cluster would take quadratic time.
-    std::unordered_map<const std::set<uint32_t>*, std::set<uint32_t>::const_iterator> first;
+    // For each list of candidates, a task below which all are taken. Without it, filling an idle cluster would take quadratic time.
+    std::unordered_map<const PendingTasks::HostMaps*, uint32_t> first;
   };
 
   // At most so many more tasks of the job; `due`: it has a right to them.
@@ -71,7 +71,7 @@ class Round {
   }
 
   bool HasNear(const WaitingJob& job) const {
-    return std::ranges::any_of(job.pending->by_host(), [this](const auto& tasks) { return trackers_.HasHost(tasks.first); });
+    return job.pending->WaitsForHost([this](const std::string& host) { return trackers_.HasHost(host); });
   }
 
   Room& RoomOf(const TrackerSlots& tracker) {
@@ -83,7 +83,7 @@ class Round {
     Taken& taken = taken_[{&job, kind}];
     uint32_t assigned = 0;
     const auto wants_more = [&] { return assigned < most && taken.tasks.size() < job.pending->size(kind); };
-    if (!wants_more() || (locality != Locality::kAny && job.pending->by_host().empty())) return 0;
+    if (!wants_more() || (locality != Locality::kAny && !job.pending->has_hosts())) return 0;
     std::map<uint32_t, std::deque<const TrackerSlots*>, std::greater<>> by_free_slots;
     for (const TrackerSlots* tracker : trackers_.with_free(kind)) by_free_slots[RoomOf(*tracker).of(kind)].push_back(tracker);
     while (wants_more() && !by_free_slots.empty()) {
@@ -107,36 +107,43 @@ class Round {
 
   std::optional<uint32_t> Pick(const WaitingJob& job, TaskKind kind, Locality locality, const TrackerSlots& tracker) {
     switch (locality) {
-      case Locality::kNode: return First(job, kind, job.pending->on_host(tracker.host), tracker);
+      case Locality::kNode: return FirstOn(job, tracker.host, tracker);
       case Locality::kRack:
         for (const TrackerSlots* other : trackers_.in_rack(tracker.rack)) {
           if (other->host == tracker.host) continue;
-          if (const auto index = First(job, kind, job.pending->on_host(other->host), tracker)) return index;
+          if (const auto index = FirstOn(job, other->host, tracker)) return index;
         }
         return std::nullopt;
-      case Locality::kAny: return First(job, kind, job.pending->all(kind), tracker);
+      case Locality::kAny: return First(job, kind, nullptr, tracker);
     }
     return std::nullopt;
   }
 
-  std::optional<uint32_t> First(const WaitingJob& job, TaskKind kind, const std::set<uint32_t>& candidates,
-                                const TrackerSlots& tracker) {
-    if (candidates.empty()) return std::nullopt;
+  std::optional<uint32_t> FirstOn(const WaitingJob& job, const std::string& host, const TrackerSlots& tracker) {
+    const PendingTasks::HostMaps* maps = job.pending->on_host(host);
+    return maps == nullptr ? std::nullopt : First(job, TaskKind::kMap, maps, tracker);
+  }
+
+  // The candidates are the maps of `host`, or all tasks if that is null.
+  std::optional<uint32_t> First(const WaitingJob& job, TaskKind kind, const PendingTasks::HostMaps* host, const TrackerSlots& tracker) {
+    const auto next = [&](uint32_t from) { return job.pending->Next(kind, host, from); };
+    if (!next(0)) return std::nullopt;
     Taken& taken = taken_.at({&job, kind});
     // A tracker that the whole job avoids can take only a task that avoids all others too, so the rest need not be tried.
     if (Unwanted(job, {}, tracker.name) && !MayRun(job, kind, {}, tracker)) {
       for (const auto& [task, avoid] : job.pending->all_avoids()) {
-        const bool waits = task.first == kind && candidates.contains(task.second) && !taken.tasks.contains(task.second);
+        const bool waits = task.first == kind && next(task.second) == task.second && !taken.tasks.contains(task.second);
         if (waits && MayRun(job, kind, avoid, tracker)) return task.second;
       }
       return std::nullopt;
     }
-    auto& first = taken.first.try_emplace(&candidates, candidates.begin()).first->second;
-    while (first != candidates.end() && taken.tasks.contains(*first)) ++first;
-    const auto found = std::find_if(first, candidates.end(), [&](uint32_t index) {
-      return !taken.tasks.contains(index) && MayRun(job, kind, job.pending->avoids(kind, index), tracker);
-    });
-    return found == candidates.end() ? std::nullopt : std::optional(*found);
+    uint32_t& first = taken.first[host];
+    std::optional<uint32_t> index = next(first);
+    for (; index && taken.tasks.contains(*index); index = next(first)) first = *index + 1;
+    while (index && (taken.tasks.contains(*index) || !MayRun(job, kind, job.pending->avoids(kind, *index), tracker))) {
+      index = next(*index + 1);
+    }
+    return index;
   }
 
   static bool Unwanted(const WaitingJob& job, std::span<const std::string> avoid, const std::string& tracker) {

@@ -9,6 +9,7 @@
 #include <map>
 #include <set>
 #include <string>
+#include <string_view>
 #include <unordered_map>
 #include <unordered_set>
 
@@ -50,10 +51,12 @@ class SlotTable {
   uint32_t free_maps() const { return free_maps_; }
 
  private:
-  void AddFree(const TrackerSlots& tracker);
-  void RemoveFree(const TrackerSlots& tracker);
+  // Changes the tracker's free slots, and the indexes with them.
+  void SetFree(TrackerSlots& tracker, uint32_t maps, uint32_t reduces);
 
   std::map<std::string, TrackerSlots> trackers_;
+  // For the lookups of each scheduling round. It refers to `trackers_`.
+  std::unordered_map<std::string_view, TrackerSlots*> by_name_;
   std::array<Trackers, 2> with_free_;
   std::unordered_map<std::string, Trackers> by_rack_;
   std::unordered_multiset<std::string> hosts_;

@@ -14,6 +14,7 @@ constexpr size_t kRememberedFailures = 100;
 Tracker& TrackerTable::Register(TrackerInfo info, TimePoint now) {
   const auto [entry, is_new] = trackers_.try_emplace(info.name);
   Tracker& tracker = entry->second;
+  by_name_.try_emplace(entry->first, &tracker);
   if (!is_new && tracker.alive) MarkDead(tracker);
   tracker = Tracker{std::move(info), true, false, now, tracker.failures};
   ++alive_;
@@ -30,10 +31,10 @@ void TrackerTable::MarkDead(Tracker& tracker) {
 }
 
 bool TrackerTable::Heard(std::string_view name, uint64_t instance, TimePoint now) {
-  const auto found = trackers_.find(name);
-  if (found == trackers_.end() || !found->second.alive || found->second.instance != instance) return false;
-  found->second.heard = now;
-  found->second.suspect = false;
+  const auto found = by_name_.find(name);
+  if (found == by_name_.end() || !found->second->alive || found->second->instance != instance) return false;
+  found->second->heard = now;
+  found->second->suspect = false;
   return true;
 }
 
@@ -92,8 +93,8 @@ std::vector<std::string> TrackerTable::TakeDead(TimePoint now) {
 }
 
 const Tracker* TrackerTable::Find(std::string_view name) const {
-  const auto found = trackers_.find(name);
-  return found == trackers_.end() ? nullptr : &found->second;
+  const auto found = by_name_.find(name);
+  return found == by_name_.end() ? nullptr : found->second;
 }
 
 const Tracker* TrackerTable::FindAlive(std::string_view name) const {

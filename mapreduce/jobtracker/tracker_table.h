@@ -14,6 +14,7 @@
 #include <set>
 #include <string>
 #include <string_view>
+#include <unordered_map>
 #include <vector>
 
 #include "common/base/clock.h"
@@ -46,6 +47,7 @@ class TrackerTable {
     Duration dead_after{};
   };
   explicit TrackerTable(Options options) : options_(options) {}
+  TrackerTable(const TrackerTable&) = delete;
 
   Tracker& Register(TrackerInfo info, TimePoint now);
   // False: unknown, dead, or another instance: it must register.
@@ -75,6 +77,8 @@ class TrackerTable {
   // The times and the jobs of each tracker's newest failures.
   std::map<std::string, std::multimap<int64_t, std::string>, std::less<>> recent_failures_;
   std::map<std::string, Tracker, std::less<>> trackers_;
+  // For the lookups of each heartbeat. It refers to `trackers_`, from which nothing is erased.
+  std::unordered_map<std::string_view, Tracker*> by_name_;
 };
 
 }  // namespace tusk::mr::jobtracker

@@ -2,7 +2,7 @@
 // failover, a lost rack, and a restart of everything. Entries are encoded and decoded as in the daemon; the network and the disk are
 // left out. It prints a table in Markdown for docs/performance.md.
 //
-// usage: jobtracker_scale [--nodes 1000] [--tasks-per-node 1000] [--seed S]
+// usage: jobtracker_scale [--nodes 1000] [--tasks-per-node 1000] [--steady-only] [--seed S]
 #include <glog/logging.h>
 #include <malloc.h>
 
@@ -217,7 +217,7 @@ double MeasureSmallCluster(uint32_t tasks_per_node, uint32_t runs, uint64_t seed
   return processor / simulated / kScaleSmallCluster;
 }
 
-void MeasureScale(uint32_t nodes, uint32_t tasks_per_node, uint64_t seed) {
+void MeasureScale(uint32_t nodes, uint32_t tasks_per_node, bool steady_only, uint64_t seed) {
   const uint32_t maps = nodes * tasks_per_node;
   std::printf("%u TaskTrackers, a job of %u maps and %u reducers, seed %llu\n\n| What | Result |\n|---|---|\n", nodes, maps,
               nodes / kScaleNodesPerReducer, static_cast<unsigned long long>(seed));
@@ -244,6 +244,7 @@ void MeasureScale(uint32_t nodes, uint32_t tasks_per_node, uint64_t seed) {
   const double large = timed("The first half of the maps", [&] { simulated = cluster.RunMaps(maps / 2); }) / simulated / nodes;
   std::printf("| Processor time for each TaskTracker and second, with %u and with %u | %.1f µs and %.1f µs (%+.0f%%) |\n",
               kScaleSmallCluster, nodes, 1e6 * small, 1e6 * large, 100 * (large / small - 1));
+  if (steady_only) return;
   const uint32_t done = cluster.job().maps_done;
   timed("Failover, until all TaskTrackers have registered", [&] { cluster.Lead(); });
   CHECK_EQ(cluster.job().maps_done, done) << "the failover has lost finished maps";
@@ -265,9 +266,11 @@ void MeasureScale(uint32_t nodes, uint32_t tasks_per_node, uint64_t seed) {
 
 int main(int argc, char** argv) {
   uint64_t nodes = 1000, tasks_per_node = 1000, seed = 1;
+  bool steady_only = false;
   tusk::cli::Flags line("Measures the JobTracker's engine with 10 and with many simulated TaskTrackers.", "jobtracker_scale");
   line.Add("--nodes", nodes, "TaskTrackers of the large cluster, at least 10");
   line.Add("--tasks-per-node", tasks_per_node, "Maps of the job for each TaskTracker, at least 2");
+  line.Add("--steady-only", steady_only, "Stop after the first half of the maps, before any failure");
   line.Add("--seed", seed, "Of the input's places and the tasks' durations");
   if (const auto code = line.Parse(argc, argv)) return *code;
   if (nodes < 10 || tasks_per_node < 2 || tasks_per_node > tusk::mr::kMaxSplits / nodes) {
@@ -275,6 +278,6 @@ int main(int argc, char** argv) {
                stderr);
     return 2;
   }
-  tusk::mr::jobtracker::MeasureScale(static_cast<uint32_t>(nodes), static_cast<uint32_t>(tasks_per_node), seed);
+  tusk::mr::jobtracker::MeasureScale(static_cast<uint32_t>(nodes), static_cast<uint32_t>(tasks_per_node), steady_only, seed);
   return 0;
 }

@@ -25,6 +25,40 @@ WaitingJob WaitingJobOf(const PendingTasks& pending, const std::string& id = "jo
   return {id, &pending, maps, done, {}};
 }
 
+std::set<uint32_t> WaitingMaps(const PendingTasks& pending, const PendingTasks::HostMaps* host) {
+  std::set<uint32_t> maps;
+  for (auto map = pending.Next(TaskKind::kMap, host, 0); map; map = pending.Next(TaskKind::kMap, host, *map + 1)) maps.insert(*map);
+  return maps;
+}
+
+TEST(PendingTasks, ListsWhatASetWouldAfterAnyChanges) {
+  for (uint64_t seed = 1; seed <= 30; ++seed) {
+    SCOPED_TRACE("seed " + std::to_string(seed));
+    Random random(seed);
+    PendingTasks pending;
+    std::set<uint32_t> expected;
+    for (int step = 0; step < 300; ++step) {
+      const auto map = static_cast<uint32_t>(13 * random.Below(seed));
+      if (random.Below(2) == 0) {
+        pending.Add(TaskKind::kMap, map, {map % 2 == 0 ? "even" : "odd", "all", "all"}, {});
+        expected.insert(map);
+      } else {
+        pending.Remove(TaskKind::kMap, map);
+        expected.erase(map);
+      }
+      if (random.Below(4) != 0) continue;
+      ASSERT_EQ(pending.size(TaskKind::kMap), expected.size());
+      ASSERT_EQ(WaitingMaps(pending, nullptr), expected);
+      ASSERT_EQ(WaitingMaps(pending, pending.on_host("all")), expected);
+      std::set<uint32_t> even = expected;
+      std::erase_if(even, [](uint32_t index) { return index % 2 != 0; });
+      ASSERT_EQ(pending.WaitsForHost([](const std::string& host) { return host == "even"; }), !even.empty());
+      if (even.empty()) continue;
+      ASSERT_EQ(WaitingMaps(pending, pending.on_host("even")), even);
+    }
+  }
+}
+
 TEST(Scheduler, PrefersTheNodeThenTheRackThenAny) {
   PendingTasks pending;
   pending.Add(TaskKind::kMap, 0, {"host2"}, {});
@@ -221,7 +255,7 @@ TEST(Scheduler, KeepsItsRulesOnRandomClusters) {
       --free;
     }
     for (size_t j = 0; j < pending.size(); ++j) {
-      for (const uint32_t index : pending[j].all(TaskKind::kMap)) {
+      for (const uint32_t index : WaitingMaps(pending[j], nullptr)) {
         if (seen.contains({jobs[j].id, TaskKind::kMap, index})) continue;
         const auto avoid = pending[j].avoids(TaskKind::kMap, index);
         for (const auto& [name, slots] : left) {
