@@ -131,7 +131,8 @@ void Engine::NoteSuccess(const Job& job, const TaskSucceeded& fact, int64_t time
   if (state == nullptr || !state->done) return Wait(job, task);
   JobRun& run = runs_[job.id];
   run.pending.Remove(task.kind, task.index);
-  if (const auto next = run.next_attempt.find(TaskKey(task)); next != run.next_attempt.end() && next->second <= state->next_attempt) {
+  if (const auto next = run.next_attempt.find(TaskKey(task));
+      next != run.next_attempt.end() && next->second <= state->next_attempt) {
     run.next_attempt.erase(next);
   }
   if (!job.WritesOutput(task.kind)) run.holdings[fact.tracker].emplace_back(task.kind, task.index);

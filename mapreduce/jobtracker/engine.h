@@ -147,7 +147,7 @@ class Engine {  // a function for each event
     std::unordered_map<std::string, std::vector<std::pair<TaskKind, uint32_t>>> holdings;
     // Of the tasks that may have attempts which the journal does not mention, by TaskKey.
     std::unordered_map<uint64_t, uint32_t> next_attempt;
-    std::unordered_set<std::string> trackers;            // that have, or had, something of it
+    std::unordered_set<std::string> trackers;  // that have, or had, something of it
     std::map<std::string, uint32_t> failures;  // by tracker
     std::set<std::string> unwanted;            // trackers that it avoids, as of the last RefreshSlots
     std::map<AttemptId, FetchReports> fetch_reports;

@@ -75,7 +75,8 @@ void JobMaster::OnLead(Term term) {
   if (std::exchange(last_led_, term) == term) return;
   for (Fact& fact : FactsToDropJobs(table_, context_.group.forced_term(), "the JobTrackers were recovered by force")) {
     LOG_IF(WARNING, std::holds_alternative<JobForgotten>(fact))
-        << JobOf(fact) << " is left out after the forced recovery, because it may have ended; its output and history tell whether it has";
+        << JobOf(fact)
+        << " is left out after the forced recovery, because it may have ended; its output and history tell whether it has";
     const Result<LogIndex> index = context_.group.Append(Encode(Entry{context_.clock.WallMillis(), std::move(fact)}));
     // Tick then begins another term, which tries again.
     lead_after_ = index.ok() ? *index : 0;

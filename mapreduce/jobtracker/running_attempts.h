@@ -59,7 +59,7 @@ class RunningAttempts {
   // Each report of a tracker looks its attempts up, so that must not take longer in a larger cluster.
   struct JobAttempts {
     std::unordered_map<uint64_t, std::map<uint32_t, RunningAttempt>> by_task;  // by TaskKey, and then by number
-    std::array<Totals, 2> totals{};  // maps, reduces
+    std::array<Totals, 2> totals{};                                            // maps, reduces
   };
 
   const std::map<uint32_t, RunningAttempt>* FindTask(const TaskId& task) const;

@@ -125,7 +125,8 @@ class Round {
   }
 
   // The candidates are the maps of `host`, or all tasks if that is null.
-  std::optional<uint32_t> First(const WaitingJob& job, TaskKind kind, const PendingTasks::HostMaps* host, const TrackerSlots& tracker) {
+  std::optional<uint32_t> First(const WaitingJob& job, TaskKind kind, const PendingTasks::HostMaps* host,
+                                const TrackerSlots& tracker) {
     const auto next = [&](uint32_t from) { return job.pending->Next(kind, host, from); };
     if (!next(0)) return std::nullopt;
     Taken& taken = taken_.at({&job, kind});

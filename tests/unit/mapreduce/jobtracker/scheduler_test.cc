@@ -27,7 +27,8 @@ WaitingJob WaitingJobOf(const PendingTasks& pending, const std::string& id = "jo
 
 std::set<uint32_t> WaitingMaps(const PendingTasks& pending, const PendingTasks::HostMaps* host) {
   std::set<uint32_t> maps;
-  for (auto map = pending.Next(TaskKind::kMap, host, 0); map; map = pending.Next(TaskKind::kMap, host, *map + 1)) maps.insert(*map);
+  for (auto map = pending.Next(TaskKind::kMap, host, 0); map; map = pending.Next(TaskKind::kMap, host, *map + 1))
+    maps.insert(*map);
   return maps;
 }
 
