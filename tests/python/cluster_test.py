@@ -14,6 +14,7 @@ from pathlib import Path
 import ledger
 from local_cluster import BIN, ROOT, LocalCluster, seeded_random, set_flags
 from memory_test import HERE, example_of_manual, peer_results
+from postgres_server import PostgresServer
 from waiting import wait_until
 
 HEADER = """
@@ -205,3 +206,12 @@ changes.sink_to(TableSink("copies", row.get_field_names(), upsert_key=["id"]))''
         run("--detached", script("totals", example_of_manual(2)))
         self.addCleanup(cluster.run, "tusk", "stream", "cancel", "totals")
         wait_until(lambda: cluster.csv_rows("SELECT * FROM totals ORDER BY item") == ["a,5", "b,2"], "the totals")
+
+    def test_rows_are_upserted_and_deleted_in_postgresql(self):
+        with PostgresServer(f"{cluster.subnet}.250") as server:
+            server.query("CREATE TABLE notes (name text PRIMARY KEY, tags jsonb, data bytea); GRANT ALL ON notes TO writer")
+            run("--local", program("notes", f'''
+from tusk.datastream.connectors.postgres import PostgresSink
+rows = [("a", None, None), ("b", [], b""), {{"name": "a", "tags": {{"x": ['"']}}, "data": bytes(2)}}, Row.of_kind(RowKind.DELETE, "b", None, None)]
+env.from_collection(rows).sink_to(PostgresSink("{server.connection}", "notes", ["name", "tags", "data"], upsert_key=["name"]))'''))
+            self.assertEqual(server.query("TABLE notes"), [r'a|{"x": ["\""]}|\x0000'])
