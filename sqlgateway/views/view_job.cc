@@ -89,6 +89,8 @@ void ViewJob::Run() {
     // A view that keeps failing takes at most half of a processor.
     next = now + (now - step_began_) + kFirstRetryPause * (1 << std::min(failures_, kMaxRetryDoublings));
     if (++failures_ <= kQuietConflicts && failure.code() == Code::kAborted) continue;
+    // The view has been dropped or renamed, and the job is about to be stopped.
+    if (warehouse_ && warehouse_->catalog().files().Stat(options_.view.folder).status().code() == Code::kNotFound) continue;
     const std::string error = ToPlainStatus(failure).message();
     const std::lock_guard lock(mutex_);
     if (error != status_.error && !is_stopped_)
