@@ -57,6 +57,8 @@ class ViewSupervisor {
     Status failure;
     for (const FoundView& view : found) {
       const Status renewed = RenewStatus(view, &views_[view]);
+      // The view has got another owner, which only a full search shows.
+      if (renewed.code() == Code::kPermissionDenied) discovery_.reset();
       if (!renewed.ok() && renewed.code() != Code::kNotFound) failure = renewed.WithContext(view.folder);
     }
     return failure;

@@ -158,6 +158,16 @@ def test_an_error_is_shown_and_passes(client: Client) -> None:
     client.run("DROP TABLE pieces CASCADE")
 
 
+def test_a_view_follows_its_new_owner(client: Client) -> None:
+    client.run("CREATE TABLE gifts (n int); GRANT SELECT ON gifts TO ann")
+    client.run("CREATE MATERIALIZED VIEW given WITH (refresh = 'continuous') AS SELECT sum(n) FROM gifts")
+    wait_until(lambda: client.status("given")[0] == "running", "the view to run")
+    client.run("ALTER MATERIALIZED VIEW given OWNER TO ann")
+    client.run("INSERT INTO gifts VALUES (2)")
+    wait_until(lambda: client.run("SELECT * FROM given") == Counter([(2,)]), "a row under the new owner")
+    client.run("DROP TABLE gifts CASCADE")
+
+
 def test_the_process_runs_only_for_views(cluster: LocalCluster, client: Client) -> None:
     client.run("SELECT 1")
     assert view_process(cluster) is None
@@ -199,7 +209,7 @@ def main() -> None:
     parser.add_argument("--seed", type=int, default=random.randrange(1 << 32))
     parser.add_argument("--kills", type=int, default=5)
     parser.add_argument("--views", type=int, default=4)
-    parser.add_argument("--takeover", action="store_true", help="also wait for a second gateway to take over, and back")
+    parser.add_argument("--takeover", action="store_true", help="also hand views to another owner and another gateway")
     parser.add_argument("--subnet", default="127.0.188")
     options = parser.parse_args()
     print("seed", options.seed, flush=True)
@@ -208,6 +218,7 @@ def main() -> None:
         test_the_process_runs_only_for_views(cluster, client)
         test_an_error_is_shown_and_passes(client)
         if options.takeover:
+            test_a_view_follows_its_new_owner(client)
             test_a_second_gateway_takes_over(cluster, client)
         test_views_equal_their_queries(cluster, client, random.Random(options.seed), options.kills, options.views)
     print("passed")
