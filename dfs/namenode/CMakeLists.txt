@@ -51,6 +51,7 @@ tusk_library(dfs_namenode
     blocks/node_admin.cc
     blocks/node_admission.cc
     blocks/node_orders.cc
+    blocks/node_sampler.cc
     blocks/node_standing.cc
     blocks/node_table.cc
     blocks/placement.cc

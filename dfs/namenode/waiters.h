@@ -8,7 +8,9 @@
 #include <algorithm>
 #include <boost/asio/io_context.hpp>
 #include <functional>
+#include <list>
 #include <memory>
+#include <optional>
 #include <string>
 #include <unordered_map>
 #include <utility>
@@ -31,8 +33,8 @@ class Waiters {
   Task<Status> Wait(std::vector<Key> keys, std::function<bool()> ready, TimePoint deadline) {
     if (ready()) co_return OkStatus();
     if (stopped_) co_return Stopping();
-    auto waiter = std::make_shared<Waiter>(Waiter{std::move(keys), std::move(ready), deadline, OneShot<Status>(context_)});
-    waiters_.push_back(waiter);
+    auto waiter = std::make_shared<Waiter>(Waiter{std::move(keys), std::move(ready), deadline, OneShot<Status>(context_), {}});
+    waiter->place = waiters_.insert(waiters_.end(), waiter);
     for (const Key& key : waiter->keys) by_key_[key].push_back(waiter);
     std::optional<Status> status = co_await waiter->done.Wait();
     if (!status) {
@@ -52,7 +54,7 @@ class Waiters {
   }
 
   void Expire(TimePoint now) {
-    const auto waiters = waiters_;
+    const std::vector<std::shared_ptr<Waiter>> waiters(waiters_.begin(), waiters_.end());
     for (const auto& waiter : waiters) {
       if (waiter->ready()) {
         End(waiter, OkStatus());
@@ -68,22 +70,27 @@ class Waiters {
     FailAll(Stopping());
   }
   void FailAll(const Status& status) {
-    const auto waiters = waiters_;
+    const std::vector<std::shared_ptr<Waiter>> waiters(waiters_.begin(), waiters_.end());
     for (const auto& waiter : waiters) End(waiter, status);
   }
 
   size_t size() const { return waiters_.size(); }
 
  private:
+  struct Waiter;
+  using List = std::list<std::shared_ptr<Waiter>>;
   struct Waiter {
     std::vector<Key> keys;
     std::function<bool()> ready;
     TimePoint deadline;
     OneShot<Status> done;
+    std::optional<typename List::iterator> place;  // nothing: it is answered
   };
   static Status Stopping() { return Unavailable("the NameNode is stopping; ask again"); }
   void End(const std::shared_ptr<Waiter>& waiter, Status status) {
-    std::erase(waiters_, waiter);
+    if (!waiter->place) return;
+    waiters_.erase(*waiter->place);
+    waiter->place.reset();
     for (const Key& key : waiter->keys) {
       const auto it = by_key_.find(key);
       if (it == by_key_.end()) continue;
@@ -95,7 +102,7 @@ class Waiters {
 
   asio::io_context& context_;
   const std::string late_;
-  std::vector<std::shared_ptr<Waiter>> waiters_;
+  List waiters_;
   std::unordered_map<Key, std::vector<std::shared_ptr<Waiter>>> by_key_;
   bool stopped_ = false;
 };

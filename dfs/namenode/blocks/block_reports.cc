@@ -171,6 +171,7 @@ void BlockManager::ApplyReport(NodeIndex index, std::vector<uint16_t> buckets, s
     }
     for (auto replica = begin; replica != end; ++replica) AddReplica(index, *replica, false);
   }
+  nodes_.Reindex(index);
   if (lost > 0) NoteLostReplicas(index, lost);
 }
 
@@ -329,13 +330,7 @@ std::vector<NodeCommand> BlockManager::TakeCommands(DataNodeId id, bool act) {
 }
 
 uint64_t BlockManager::SafeBlocks() const {
-  size_t doubtful = 0;
-  for (size_t i = 0; i < nodes_.size(); ++i) {
-    const Node& node = nodes_[static_cast<NodeIndex>(i)];
-    doubtful += node.awaited || node.overcounted || (node.live && node.unreported.any()) ? 1 : 0;
-  }
-  const BlockCounts& counts = table_.counts();
-  return DefinitelySafe(counts, doubtful, options_.min_replication);
+  return DefinitelySafe(table_.counts(), nodes_.doubtful(), options_.min_replication);
 }
 
 }  // namespace tusk::dfs::namenode

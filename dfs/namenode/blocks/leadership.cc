@@ -100,12 +100,7 @@ bool BlockManager::MustRegisterAgain(DataNodeId id) const {
 }
 
 bool BlockManager::MayFollowLeaderOutOfSafeMode() const {
-  if (!leader_started_ || clock_.Now() - created_ < kHeartbeatsOfTakeover * options_.heartbeat) return false;
-  for (size_t i = 0; i < nodes_.size(); ++i) {
-    const Node& node = nodes_[static_cast<NodeIndex>(i)];
-    if (node.awaited || (node.live && node.unreported.any())) return false;
-  }
-  return true;
+  return leader_started_ && clock_.Now() - created_ >= kHeartbeatsOfTakeover * options_.heartbeat && nodes_.unconfirmed() == 0;
 }
 
 }  // namespace tusk::dfs::namenode

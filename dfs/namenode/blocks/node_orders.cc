@@ -40,9 +40,9 @@ void NodeOrders::RestoreDeletion(NodeIndex index, const Block& replica) {
   Node& node = nodes_[index];
   if (history_.OriginOf(replica.generation) == GenerationHistory::Origin::kIssued) {
     node.retained.erase(replica.id);
-    node.deletions[replica.id] = {replica, 0, {}};
+    nodes_.AddDeletion(index, replica);
   } else {
-    node.deletions.erase(replica.id);
+    nodes_.EraseDeletion(index, replica.id);
     node.retained[replica.id] = replica;
   }
 }
@@ -52,14 +52,14 @@ void NodeOrders::ReleaseRetained(NodeIndex index) {
   if (node.retained.empty() || !history_.GraceIsOver(clock_.WallMillis(), options_.unknown_grace)) return;
   std::erase_if(node.retained, [&](const auto& entry) {
     if (history_.OriginOf(entry.second.generation) == GenerationHistory::Origin::kForeign) return false;
-    node.deletions[entry.first] = {entry.second, 0, {}};
+    nodes_.AddDeletion(index, entry.second);
     return true;
   });
 }
 
 void NodeOrders::EndDeletion(NodeIndex index, BlockId id) {
-  Node& node = nodes_[index];
-  if (node.deletions.erase(id) + node.retained.erase(id) > 0) store_.DeleteSoft(DeletionKey(index, id));
+  const bool was_retained = nodes_[index].retained.erase(id) > 0;
+  if (nodes_.EraseDeletion(index, id) || was_retained) store_.DeleteSoft(DeletionKey(index, id));
 }
 
 uint64_t NodeOrders::Retained() const {

@@ -17,6 +17,7 @@ constexpr std::chrono::milliseconds kShortestHeartbeat{1000};
 
 void NodeStanding::Restore(NodeIndex node, const NodeRecord& record) {
   table_.SetNode(node, record.duty, RackNumber(record.info.rack));
+  nodes_.Reindex(node);
   if (record.recount) WantWalk(node, true);
 }
 
@@ -54,15 +55,14 @@ void NodeStanding::Update(NodeIndex index) {
   }
   node.duty = DutyOf(node.order, node.live || node.awaited);
   node.overcounted = (node.overcounted || IsReadable(table_.duty(index))) && !IsReadable(node.duty);
+  nodes_.Reindex(index);
   const bool changed = table_.SetNode(index, node.duty, RackNumber(node.info.rack));
   if (changed) WantWalk(index, true);
   if (changed || IsWalked(index)) Write(index, true);
   UpdateRacks();
 }
 
-void NodeStanding::Save(NodeIndex index) {
-  Write(index, IsWalked(index) || std::find(waiting_.begin(), waiting_.end(), index) != waiting_.end());
-}
+void NodeStanding::Save(NodeIndex index) { Write(index, IsWalked(index) || waiting_at_.contains(index)); }
 
 void NodeStanding::Write(NodeIndex index, bool recount) {
   store_.PutSoft(NodeKey(index), Encode(NodeRecord{nodes_[index].info, table_.duty(index), recount}));
@@ -73,13 +73,8 @@ uint16_t NodeStanding::RackNumber(const std::string& rack) {
 }
 
 void NodeStanding::UpdateRacks() {
-  std::set<std::string_view> racks;
-  for (size_t i = 0; i < nodes_.size(); ++i) {
-    const Node& node = nodes_[static_cast<NodeIndex>(i)];
-    if (node.live && node.duty == Duty::kInService) racks.insert(node.info.rack);
-  }
   const bool spread_before = racks_ > 1;
-  racks_ = racks.size();
+  racks_ = nodes_.racks_in_service();
   table_.SetRacks(racks_);
   if (spread_before == (racks_ > 1)) return;
   // What was well placed with one rack may not be with two, and the other way round.
@@ -88,15 +83,11 @@ void NodeStanding::UpdateRacks() {
 
 void NodeStanding::WantWalk(NodeIndex node, bool first) {
   if (IsWalked(node) && first) pass_.reset();  // what it has counted holds no longer
-  if (const auto queued = std::find(waiting_.begin(), waiting_.end(), node); queued != waiting_.end()) {
+  if (const auto queued = waiting_at_.find(node); queued != waiting_at_.end()) {
     if (!first) return;
-    waiting_.erase(queued);
+    waiting_.erase(queued->second);
   }
-  if (first) {
-    waiting_.push_front(node);
-  } else {
-    waiting_.push_back(node);
-  }
+  waiting_at_[node] = waiting_.insert(first ? waiting_.begin() : waiting_.end(), node);
 }
 
 void NodeStanding::Tick() {
@@ -116,12 +107,14 @@ bool NodeStanding::Walk() {
 }
 
 void NodeStanding::WalkSome(size_t replicas) {
+  if (!pass_ && waiting_.empty()) return;
   const size_t in_service = nodes_.in_service();
   for (size_t left = replicas; left > 0 && (pass_ || !waiting_.empty());) {
     if (!pass_) {
       pass_ = Pass{};
       pass_->node = waiting_.front();
       waiting_.pop_front();
+      waiting_at_.erase(pass_->node);
     }
     table_.Trim();
     const auto ids = nodes_[pass_->node].replicas.Next(&pass_->position, std::min(left, kWalkedAtOnce));
@@ -148,6 +141,7 @@ void NodeStanding::EndPass() {
   BlockingFigures figures = pass_->figures;
   Write(pass_->node, false);
   node.overcounted = false;
+  nodes_.Reindex(pass_->node);
   pass_.reset();
   if (node.order == NodeOrder::kInService) return;
   for (const auto& [id, open] : table_.open) {

@@ -8,11 +8,12 @@
 //           is under way, which begins anew then. Slowness is seen again within seconds.
 #pragma once
 
-#include <deque>
+#include <list>
 #include <map>
 #include <optional>
 #include <set>
 #include <string>
+#include <unordered_map>
 
 #include "common/base/clock.h"
 #include "dfs/namenode/blocks/block_options.h"
@@ -70,7 +71,8 @@ class NodeStanding {
   std::set<DataNodeId> excluded_;
   std::map<std::string, uint16_t, std::less<>> rack_numbers_;
   size_t racks_ = 1;
-  std::deque<NodeIndex> waiting_;  // for a walk
+  std::list<NodeIndex> waiting_;  // for a walk
+  std::unordered_map<NodeIndex, std::list<NodeIndex>::iterator> waiting_at_;
   std::optional<Pass> pass_;
   SlowNodes slow_nodes_;
 };

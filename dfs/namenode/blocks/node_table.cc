@@ -42,6 +42,8 @@ Result<NodeIndex> NodeTable::FindOrAdd(DataNodeId id) {
   nodes_.push_back(std::make_unique<Node>(store_, index));
   nodes_.back()->info.id = id;
   by_id_.emplace(id, index);
+  indexed_.emplace_back();
+  ++rack_changes_;
   return index;
 }
 
@@ -82,6 +84,55 @@ void NodeTable::SetFigures(NodeIndex index, const NodeFigures& figures) {
   node.figures = figures;
   node.storage = StorageOf(figures);
   typed_ = typed_ || node.storage.types != kOnlyDisks;
+}
+
+void NodeTable::AddDeletion(NodeIndex index, const Block& replica) {
+  nodes_[index]->deletions[replica.id] = {replica, 0, {}};
+  deletions_.emplace(replica.id, index);
+}
+
+bool NodeTable::EraseDeletion(NodeIndex index, BlockId id) {
+  if (nodes_[index]->deletions.erase(id) == 0) return false;
+  deletions_.erase({id, index});
+  return true;
+}
+
+std::vector<NodeIndex> NodeTable::Deleting(BlockId id) const {
+  std::vector<NodeIndex> deleting;
+  for (auto it = deletions_.lower_bound({id, NodeIndex{0}}); it != deletions_.end() && it->first == id; ++it) {
+    deleting.push_back(it->second);
+  }
+  return deleting;
+}
+
+void NodeTable::Reindex(NodeIndex index) {
+  const Node& node = *nodes_[index];
+  Indexed now{.host = node.info.host, .rack = node.info.rack};
+  now.serving = node.live && node.duty == Duty::kInService;
+  now.unconfirmed = node.awaited || (node.live && node.unreported.any());
+  now.doubtful = now.unconfirmed || node.overcounted;
+  const Indexed before = std::exchange(indexed_[index], now);
+
+  if (now.serving) ++serving_by_rack_[now.rack];
+  if (before.serving && --serving_by_rack_[before.rack] == 0) serving_by_rack_.erase(before.rack);
+  if (now.unconfirmed) ++unconfirmed_;
+  if (before.unconfirmed) --unconfirmed_;
+  if (now.doubtful) ++doubtful_;
+  if (before.doubtful) --doubtful_;
+  if (now.rack != before.rack) ++rack_changes_;
+  if (now.host == before.host) return;
+  if (const auto left = by_host_.find(before.host); left != by_host_.end()) {
+    std::erase(left->second, index);
+    if (left->second.empty()) by_host_.erase(left);
+  }
+  std::vector<NodeIndex>& joined = by_host_[now.host];
+  joined.insert(std::ranges::lower_bound(joined, index), index);
+}
+
+std::span<const NodeIndex> NodeTable::OnHost(std::string_view host) const {
+  const auto found = by_host_.find(host);
+  if (found == by_host_.end()) return {};
+  return found->second;
 }
 
 }  // namespace tusk::dfs::namenode

@@ -8,7 +8,12 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <set>
+#include <span>
+#include <string>
+#include <string_view>
 #include <unordered_map>
+#include <utility>
 #include <vector>
 
 #include "common/base/clock.h"
@@ -109,7 +114,7 @@ struct Node {
   bool overcounted = false;
   Inventory replicas;
   std::bitset<kInventoryBuckets> unreported;  // buckets in which it is known to hold something else than `replicas` says
-  std::map<BlockId, Deletion> deletions;      // replicas it is to delete and has not reported deleted
+  std::map<BlockId, Deletion> deletions;      // to be deleted and not reported deleted; see NodeTable::AddDeletion
   // Replicas that the namespace does not want, but keeps because it has not issued their generation (generation_history.h).
   std::map<BlockId, Block> retained;
   // Replicas that this process of the node came back without, although nobody had ordered their deletion.
@@ -152,11 +157,44 @@ class NodeTable {
   // Some node has had folders that lie on something else than disks: else nothing is asked about types of storage.
   bool typed() const { return typed_; }
 
+  // Only these add and remove entries of Node::deletions, so that a block's deletions are found without a look at every node.
+  void AddDeletion(NodeIndex index, const Block& replica);
+  bool EraseDeletion(NodeIndex index, BlockId id);  // false: there was none
+  std::vector<NodeIndex> Deleting(BlockId id) const;
+
+  // Updates the summaries below. Call it after a change of a node's host, rack, live, awaited, duty, overcounted or unreported.
+  void Reindex(NodeIndex index);
+  // Nodes that are awaited, or are live and owe a report.
+  size_t unconfirmed() const { return unconfirmed_; }
+  // Those, and the nodes that are overcounted: all whose replicas may be counted although they cannot be read.
+  size_t doubtful() const { return doubtful_; }
+  size_t racks_in_service() const { return serving_by_rack_.size(); }
+  // In ascending order, dead nodes included. Valid until Reindex.
+  std::span<const NodeIndex> OnHost(std::string_view host) const;
+  // Rises whenever a node is added or gets another rack.
+  uint64_t rack_changes() const { return rack_changes_; }
+
  private:
+  // How a node is counted in the summaries.
+  struct Indexed {
+    std::string host{};
+    std::string rack{};
+    bool serving = false;
+    bool unconfirmed = false;
+    bool doubtful = false;
+  };
+
   StateStore& store_;
   std::vector<std::unique_ptr<Node>> nodes_;
   std::unordered_map<DataNodeId, NodeIndex> by_id_;
   bool typed_ = false;
+  std::set<std::pair<BlockId, NodeIndex>> deletions_;
+  std::vector<Indexed> indexed_;
+  std::map<std::string, std::vector<NodeIndex>, std::less<>> by_host_;
+  std::map<std::string, size_t> serving_by_rack_;
+  size_t unconfirmed_ = 0;
+  size_t doubtful_ = 0;
+  uint64_t rack_changes_ = 0;
 };
 
 }  // namespace tusk::dfs::namenode

@@ -4,6 +4,7 @@
 // the racks that hold fewest. Where a rule cannot be kept the next best node is taken: a rule never costs a replica. Of two nodes
 // drawn by free space and load the less busy one is taken. A node to be avoided (slow, or with more than twice the mean load) is
 // taken when no other keeps the rule of two racks, or none is left. Never two on one node, never on a full one.
+// In a large cluster, the candidates are a sample (node_sampler.h).
 // Thread: pure functions.
 #pragma once
 

@@ -40,10 +40,7 @@ PlannerBlock PlannerView::Of(BlockId id) const {
   }
   if (const auto it = table_.corrupt.find(id); it != table_.corrupt.end()) block.corrupt = it->second;
   if (const auto it = table_.pending.find(id); it != table_.pending.end()) block.pending = it->second.targets;
-  for (size_t i = 0; i < nodes_.size(); ++i) {
-    const auto index = static_cast<NodeIndex>(i);
-    if (nodes_[index].deletions.contains(id)) block.deleting.push_back(index);
-  }
+  block.deleting = nodes_.Deleting(id);
   block.failed = copies_.FailedTargets(id);
   if (const auto move = balancer_.moves.find(id); move != balancer_.moves.end()) block.moving_from = move->second.source;
   if (nodes_.typed()) AddStorage(entry, block);

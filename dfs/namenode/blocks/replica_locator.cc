@@ -26,10 +26,7 @@ LocatedBlock ReplicaLocator::Locate(const BlockRecord& record, uint64_t offset, 
     located.corrupt = !nodes.empty();
   }
   std::string_view rack;
-  for (size_t i = 0; i < nodes_.size() && rack.empty(); ++i) {
-    const Node& node = nodes_[static_cast<NodeIndex>(i)];
-    if (node.info.host == host) rack = node.info.rack;
-  }
+  if (const auto local = nodes_.OnHost(host); !local.empty()) rack = nodes_[local.front()].info.rack;
   // Among equally near ones a random order spreads readers.
   for (size_t i = nodes.size(); i > 1; --i) std::swap(nodes[i - 1], nodes[random_.Below(i)]);
   const auto distance = [&](NodeIndex index) {

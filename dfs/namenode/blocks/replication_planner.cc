@@ -6,6 +6,8 @@
 #include <set>
 #include <tuple>
 
+#include "dfs/namenode/blocks/node_sampler.h"
+
 namespace tusk::dfs::namenode {
 namespace {
 
@@ -22,9 +24,13 @@ bool TakesReplicas(const PlannerNode& node) { return node.live && node.duty == D
 class Planner {
  public:
   Planner(std::vector<PlannerNode> nodes, Random& random) : nodes_(std::move(nodes)), random_(random) {
-    for (const PlannerNode& node : nodes_) {
-      if (TakesReplicas(node)) racks_.insert(node.rack);
+    for (size_t i = 0; i < nodes_.size(); ++i) {
+      const PlannerNode& node = nodes_[i];
+      if (!TakesReplicas(node)) continue;
+      racks_.insert(node.rack);
+      if (node.free_receives > 0) receivers_.insert(static_cast<NodeIndex>(i));
     }
+    FillSampler();
   }
 
   void Add(const PlannerBlock& block) {
@@ -66,6 +72,43 @@ class Planner {
     return racks.size() == 1;
   }
 
+  void FillSampler() {
+    sampler_ = NodeSampler();
+    for (const NodeIndex node : receivers_) sampler_.Add(node, nodes_[node].rack);
+    sampled_receivers_ = receivers_.size();
+  }
+
+  // Nothing: the node may not get a copy of this block.
+  std::optional<TargetCandidate> DescribeTarget(const PlannerBlock& block, bool spread, NodeIndex node) const {
+    const PlannerNode& at = nodes_[node];
+    if (at.free_receives == 0 || Contains(block.live, node) || Contains(block.corrupt, node) || Contains(block.pending, node) ||
+        Contains(block.deleting, node) || Contains(block.failed, node) || (spread && at.rack == nodes_[block.live[0]].rack)) {
+      return std::nullopt;
+    }
+    return TargetCandidate{{node, at.host, at.rack, at.remaining, at.transfers, at.slow},
+                           at.room.value_or(StorageRoom{at.remaining})};
+  }
+
+  std::vector<TypedTarget> ChooseCopyTargets(const PlannerBlock& block, bool spread, TypedRequest request) {
+    // Otherwise most draws would hit nodes whose streams this plan has used up.
+    if (receivers_.size() < sampled_receivers_ / 2) FillSampler();
+    NodeSampler::Cluster cluster;
+    cluster.describe = [&](NodeIndex node) { return DescribeTarget(block, spread, node); };
+    cluster.has_several_racks = racks_.size() > 1;
+    if (auto sampled = sampler_.Choose(request, cluster, random_)) return std::move(*sampled);
+    std::vector<PlacementNode> candidates;
+    std::vector<StorageRoom> rooms;
+    for (const NodeIndex node : receivers_) {
+      const std::optional<TargetCandidate> candidate = DescribeTarget(block, spread, node);
+      if (!candidate) continue;
+      candidates.push_back(candidate->place);
+      rooms.push_back(candidate->room);
+    }
+    request.where.candidates = candidates;
+    request.rooms = rooms;
+    return ChooseTypedTargets(std::move(request), random_);
+  }
+
   void PlanCopies(const PlannerBlock& block, const ReplicaTally& tally) {
     const size_t wanted = tally.Wanted(block.expected);
     size_t count = wanted > block.pending.size() ? wanted - block.pending.size() : 0;
@@ -75,22 +118,7 @@ class Planner {
     if (count == 0) return;
     const auto source = ChooseSource(block);
     if (!source) return;
-    std::vector<PlacementNode> candidates;
-    std::vector<StorageRoom> rooms;
-    for (size_t i = 0; i < nodes_.size(); ++i) {
-      const auto node = static_cast<NodeIndex>(i);
-      const PlannerNode& at = nodes_[i];
-      if (!TakesReplicas(at) || at.free_receives == 0 || Contains(block.live, node) || Contains(block.corrupt, node) ||
-          Contains(block.pending, node) || Contains(block.deleting, node) || Contains(block.failed, node) ||
-          (spread && at.rack == nodes_[block.live[0]].rack)) {
-        continue;
-      }
-      candidates.push_back({node, at.host, at.rack, at.remaining, at.transfers, at.slow});
-      rooms.push_back(at.room.value_or(StorageRoom{at.remaining}));
-    }
     TypedRequest request;
-    request.where.candidates = candidates;
-    request.rooms = rooms;
     for (size_t i = 0; i < block.live.size(); ++i) {
       if (nodes_[block.live[i]].duty == Duty::kLeaving) continue;
       request.where.taken_racks.push_back(nodes_[block.live[i]].rack);
@@ -104,14 +132,17 @@ class Planner {
     request.creating = false;
     std::vector<NodeIndex> targets;
     std::vector<StorageType> types;
-    for (const TypedTarget& target : ChooseTypedTargets(std::move(request), random_)) {
+    for (const TypedTarget& target : ChooseCopyTargets(block, spread, std::move(request))) {
       targets.push_back(target.node);
       types.push_back(target.storage);
     }
     if (targets.empty()) return;
     const auto spend = [&](uint64_t& free) { free -= std::min(free, CopyCost(block.block.length)); };
     spend(nodes_[*source].free_sends);
-    for (const NodeIndex target : targets) spend(nodes_[target].free_receives);
+    for (const NodeIndex target : targets) {
+      spend(nodes_[target].free_receives);
+      if (nodes_[target].free_receives == 0) receivers_.erase(target);
+    }
     plan_.transfers.push_back({block.block, *source, std::move(targets),
                                spread ? std::string("all replicas are on one rack")
                                       : std::to_string(tally.in_service) + " of " + std::to_string(block.expected) +
@@ -160,6 +191,9 @@ class Planner {
   std::vector<PlannerNode> nodes_;
   Random& random_;
   std::set<std::string_view> racks_;  // that can take replicas
+  std::set<NodeIndex> receivers_;     // that can take replicas and have a free stream
+  NodeSampler sampler_;
+  size_t sampled_receivers_ = 0;
   ReplicationPlan plan_;
 };
 

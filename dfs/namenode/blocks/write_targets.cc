@@ -16,6 +16,8 @@ uint64_t MostRoomFor(const StoragePolicy& policy, const StorageRoom& room) {
   return most;
 }
 
+bool IsAmongNodes(const std::vector<DataNodeId>& ids, DataNodeId id) { return std::ranges::find(ids, id) != ids.end(); }
+
 }  // namespace
 
 void WriteTargets::AssignStorage(uint8_t policy, uint64_t block_bytes, std::vector<DataNodeInfo>& pipeline) const {
@@ -29,29 +31,68 @@ void WriteTargets::AssignStorage(uint8_t policy, uint64_t block_bytes, std::vect
   for (size_t i = 0; i < pipeline.size(); ++i) pipeline[i].storage = types[i];
 }
 
+TargetCandidate WriteTargets::Describe(NodeIndex index) const {
+  const Node& node = nodes_[index];
+  return {{index, node.info.host, node.info.rack, 0, node.figures.transfers, node.slow}, node.Room()};
+}
+
+std::vector<DataNodeId> WriteTargets::IdsOf(const std::vector<TypedTarget>& targets) const {
+  std::vector<DataNodeId> ids;
+  for (const TypedTarget& target : targets) ids.push_back(nodes_[target.node].info.id);
+  return ids;
+}
+
+std::optional<std::vector<TypedTarget>> WriteTargets::ChooseFromSample(const TypedRequest& request,
+                                                                       const std::vector<DataNodeId>& exclude,
+                                                                       const std::vector<DataNodeId>& existing) {
+  if (sampled_rack_changes_ != nodes_.rack_changes()) {
+    sampled_rack_changes_ = nodes_.rack_changes();
+    sampler_ = NodeSampler();
+    for (size_t i = 0; i < nodes_.size(); ++i) {
+      const auto index = static_cast<NodeIndex>(i);
+      sampler_.Add(index, nodes_[index].info.rack);
+    }
+  }
+  NodeSampler::Cluster cluster;
+  cluster.describe = [&](NodeIndex index) -> std::optional<TargetCandidate> {
+    const Node& node = nodes_[index];
+    if (!node.live || node.duty != Duty::kInService || standing_.Silent(index)) return std::nullopt;
+    if (IsAmongNodes(exclude, node.info.id) || IsAmongNodes(existing, node.info.id)) return std::nullopt;
+    return Describe(index);
+  };
+  cluster.on_writer_host = nodes_.OnHost(request.where.writer_host);
+  cluster.has_several_racks = nodes_.racks_in_service() > 1;
+  return sampler_.Choose(request, cluster, random_);
+}
+
 Result<std::vector<DataNodeId>> WriteTargets::Choose(std::string_view host, size_t count, uint64_t block_bytes,
                                                      const std::vector<DataNodeId>& exclude,
                                                      const std::vector<DataNodeId>& existing, uint8_t policy) {
-  const auto among = [](const std::vector<DataNodeId>& ids, DataNodeId id) {
-    return std::find(ids.begin(), ids.end(), id) != ids.end();
-  };
+  const StoragePolicy& wanted = StoragePolicyOrHot(policy);
+  TypedRequest request{.policy = &wanted, .replication = count};
+  request.where.count = count;
+  request.where.block_bytes = block_bytes;
+  request.where.writer_host = host;
+  for (const DataNodeId id : existing) {
+    if (const auto node = nodes_.Find(id)) request.where.taken_racks.push_back(nodes_[*node].info.rack);
+  }
+  if (const auto sampled = ChooseFromSample(request, exclude, existing)) return IdsOf(*sampled);
+
   PlacementRefusals refusals;
   std::vector<PlacementNode> candidates;
   std::vector<PlacementNode> silent;
   std::vector<StorageRoom> rooms, silent_rooms;
-  const StoragePolicy& wanted = StoragePolicyOrHot(policy);
   for (size_t i = 0; i < nodes_.size(); ++i) {
     const auto index = static_cast<NodeIndex>(i);
     const Node& node = nodes_[index];
-    if (among(existing, node.info.id)) continue;
+    if (IsAmongNodes(existing, node.info.id)) continue;
     ++refusals.nodes;
-    const StorageRoom room = node.Room();
-    const PlacementNode candidate{index, node.info.host, node.info.rack, 0, node.figures.transfers, node.slow};
+    const auto [candidate, room] = Describe(index);
     if (!node.live) {
       ++refusals.dead;
     } else if (node.duty != Duty::kInService) {
       ++refusals.leaving;
-    } else if (among(exclude, node.info.id)) {
+    } else if (IsAmongNodes(exclude, node.info.id)) {
       ++refusals.excluded;
     } else if (standing_.Silent(index)) {
       ++refusals.silent;
@@ -63,15 +104,8 @@ Result<std::vector<DataNodeId>> WriteTargets::Choose(std::string_view host, size
       rooms.push_back(room);
     }
   }
-  TypedRequest request{.policy = &wanted, .replication = count};
   request.where.candidates = candidates;
   request.rooms = rooms;
-  request.where.count = count;
-  request.where.block_bytes = block_bytes;
-  request.where.writer_host = host;
-  for (const DataNodeId id : existing) {
-    if (const auto node = nodes_.Find(id)) request.where.taken_racks.push_back(nodes_[*node].info.rack);
-  }
   const size_t needed = existing.empty() ? std::clamp<size_t>(options_.min_replication, 1, std::max<size_t>(count, 1)) : 1;
   std::vector<TypedTarget> chosen = ChooseTypedTargets(request, random_);
   if (chosen.size() < needed && !silent.empty()) {  // perhaps it is this process that was stopped
@@ -84,11 +118,7 @@ Result<std::vector<DataNodeId>> WriteTargets::Choose(std::string_view host, size
     request.rooms = rooms;
     chosen = ChooseTypedTargets(request, random_);
   }
-  if (chosen.size() >= needed) {
-    std::vector<DataNodeId> targets;
-    for (const TypedTarget& target : chosen) targets.push_back(nodes_[target.node].info.id);
-    return targets;
-  }
+  if (chosen.size() >= needed) return IdsOf(chosen);
   const std::string what = "cannot place a block of " + std::to_string(block_bytes) + " bytes" +
                            (nodes_.typed() ? " by the storage policy " + std::string(wanted.name) : "");
   if (nodes_.live() == 0 || clock_.Now() - started_ < options_.dead_after) {

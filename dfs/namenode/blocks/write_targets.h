@@ -1,12 +1,14 @@
 // Where a writer writes: the nodes that may take a block, and why the others may not. Thread: namespace loop.
 #pragma once
 
+#include <optional>
 #include <string_view>
 #include <vector>
 
 #include "common/base/random.h"
 #include "common/base/result.h"
 #include "dfs/namenode/blocks/block_options.h"
+#include "dfs/namenode/blocks/node_sampler.h"
 #include "dfs/namenode/blocks/node_standing.h"
 #include "dfs/namenode/blocks/node_table.h"
 
@@ -27,12 +29,19 @@ class WriteTargets {
   void AssignStorage(uint8_t policy, uint64_t block_bytes, std::vector<DataNodeInfo>& pipeline) const;
 
  private:
+  TargetCandidate Describe(NodeIndex index) const;
+  std::optional<std::vector<TypedTarget>> ChooseFromSample(const TypedRequest& request, const std::vector<DataNodeId>& exclude,
+                                                           const std::vector<DataNodeId>& existing);
+  std::vector<DataNodeId> IdsOf(const std::vector<TypedTarget>& targets) const;
+
   const BlockOptions& options_;
   const Clock& clock_;
   const TimePoint started_;
   Random& random_;
   const NodeTable& nodes_;
   const NodeStanding& standing_;
+  NodeSampler sampler_;
+  uint64_t sampled_rack_changes_ = 0;  // NodeTable::rack_changes when the sampler was filled
 };
 
 }  // namespace tusk::dfs::namenode

@@ -36,6 +36,7 @@ tusk_test(dfs_namenode_test
     trash_test.cc
     user_groups_test.cc
     user_quota_test.cc
+    waiters_test.cc
     xattrs_test.cc
   DEPS tusk::dfs_namenode tusk::coordination_log)
 tusk_test(dfs_healing_test
@@ -44,9 +45,11 @@ tusk_test(dfs_healing_test
     copies_under_way_test.cc
     core_fixture.cc
     healing_test.cc
+    large_cluster_test.cc
     node_admin_test.cc
     node_admission_test.cc
     node_orders_test.cc
+    node_sampler_test.cc
     node_standing_test.cc
     older_directory_test.cc
     operators_test.cc

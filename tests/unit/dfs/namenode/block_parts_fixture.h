@@ -29,6 +29,7 @@ class BlockParts : public ::testing::Test {
       node.live = true;
       node.instance = id * 10;
       node.last_contact = clock.Now();
+      nodes.Reindex(index);
       nodes.SetFigures(index, {.capacity = 100 * kBlockBytes, .remaining = 100 * kBlockBytes});
       table.SetNode(index, Duty::kInService, static_cast<uint16_t>(id % 2));
     }
