@@ -7,6 +7,7 @@ tusk_binary(namenode_scale SOURCES namenode_scale.cc
 tusk_binary(namenode_state_bench SOURCES namenode_state_bench.cc
   DEPS tusk::common_cli tusk::common_observe tusk::coordination_log tusk::dfs_namenode)
 tusk_binary(block_map_bench SOURCES block_map_bench.cc DEPS tusk::common_cli tusk::dfs_namenode)
+tusk_binary(namenode_cluster_scale SOURCES namenode_cluster_scale.cc simulated_datanodes.cc DEPS tusk::common_cli tusk::dfs_namenode)
 tusk_binary(job_latency_bench SOURCES job_latency_bench.cc
   DEPS tusk::common_cli tusk::common_config tusk::common_observe tusk::common_security tusk::dfs_client tusk::mapreduce_client)
 tusk_binary(jobtracker_scale SOURCES jobtracker_scale.cc DEPS tusk::common_cli tusk::mapreduce_jobtracker_engine)
