@@ -2,6 +2,9 @@
 # the second batch are called by the first.
 tusk_batches(made dfs_datanode_planted SOURCES store/block_store.cc store/replica_recovery.cc store/replica_writer.cc)
 tusk_batches(called dfs_datanode_planted_below SOURCES store/meta_file.cc store/startup_scan.cc)
+# tests/simulation links a copy of this batch, with planted bugs, in its place.
+set(failover_sources namenode_link.cc store/folder_identity.cc store/node_identity.cc)
+tusk_batches(failover dfs_datanode_failover SOURCES ${failover_sources})
 tusk_library(dfs_datanode
   SOURCES
     block_keys.cc
@@ -11,7 +14,6 @@ tusk_library(dfs_datanode
     datanode_metrics.cc
     event_queue.cc
     folder_care.cc
-    namenode_link.cc
     namenode_links.cc
     report_parts.cc
     recovery_decision.cc
@@ -34,12 +36,10 @@ tusk_library(dfs_datanode
     store/folder_balancer.cc
     store/folder_balancing.cc
     store/folder_choice.cc
-    store/folder_identity.cc
     store/folder_lock.cc
     store/folder_probe.cc
     store/folder_sync.cc
     store/layout.cc
-    store/node_identity.cc
     store/packed_commit.cc
     store/packed_compaction.cc
     store/packed_record.cc
@@ -54,7 +54,7 @@ tusk_library(dfs_datanode
     store/scrubber.cc
     store/space_ledger.cc
     store/writeback.cc
-  ALONE ${made} ${called}
+  ALONE ${made} ${called} ${failover}
   DEPS
     tusk::common_base
     tusk::common_config

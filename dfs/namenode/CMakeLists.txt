@@ -11,15 +11,17 @@ set(planted
   ops/rename.cc
   ops/update_pipeline.cc)
 tusk_batches(apart dfs_namenode_planted SOURCES ${planted})
+# tests/simulation links a copy of this batch, with planted bugs, in its place.
+set(failover_sources core.cc service.cc blocks/leadership.cc edits/proposals.cc ops/block_events.cc)
+tusk_batches(failover dfs_namenode_failover SOURCES ${failover_sources})
 # Each operation has a file of its own: a new one is built without a word here.
 file(GLOB operations RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} CONFIGURE_DEPENDS ops/*.cc)
-list(REMOVE_ITEM operations ${planted})
+list(REMOVE_ITEM operations ${planted} ${failover_sources})
 # One library: the folders below are parts of one state machine. namespace/ and edits/ know nothing of the wire; ops/ joins all.
 tusk_library(dfs_namenode
   SOURCES
     access_times.cc
     backup_service.cc
-    core.cc
     file_recovery.cc
     host_lists.cc
     lease_table.cc
@@ -30,7 +32,6 @@ tusk_library(dfs_namenode
     recent_events.cc
     policy_satisfier.cc
     reclaimer.cc
-    service.cc
     status_report.cc
     storage_folder.cc
     system_groups.cc
@@ -47,7 +48,6 @@ tusk_library(dfs_namenode
     blocks/copies_under_way.cc
     blocks/generation_history.cc
     blocks/inventory.cc
-    blocks/leadership.cc
     blocks/node_admin.cc
     blocks/node_admission.cc
     blocks/node_orders.cc
@@ -67,7 +67,6 @@ tusk_library(dfs_namenode
     blocks/unfinished_replicas.cc
     blocks/write_targets.cc
     edits/edit_codec.cc
-    edits/proposals.cc
     image/image_folder.cc
     image/image_reader.cc
     image/image_writer.cc
@@ -91,7 +90,7 @@ tusk_library(dfs_namenode
     namespace/visible_view.cc
     namespace/xattrs.cc
     ${operations}
-  ALONE ${apart}
+  ALONE ${apart} ${failover}
   DEPS
     tusk::common_base tusk::common_config tusk::common_http tusk::common_metadata tusk::common_observe tusk::common_rpc tusk::common_runtime
     tusk::common_security

@@ -33,19 +33,29 @@ Nemesis::Nemesis(Cluster cluster, Random& random)
 
 Nanos Nemesis::Later() { return Scheduler::Get().now() + static_cast<Nanos>(200 * kMilli + random_.Below(8 * kSecond)); }
 
+Machine& Nemesis::AnyNameNode() {
+  const std::vector<Machine*>& namenodes = cluster_.namenodes;
+  if (namenodes.size() == 1) return *namenodes.front();
+  const auto leader = std::ranges::find(namenodes, cluster_.leader(), &Machine::node);
+  if (leader != namenodes.end() && random_.OneIn(2)) return **leader;
+  return *namenodes[random_.Below(namenodes.size())];
+}
+
 Machine& Nemesis::AnyDataNode() { return *cluster_.datanodes[random_.Below(cluster_.datanodes.size())]; }
 
-Machine& Nemesis::AnyDaemon() { return random_.OneIn(3) ? *cluster_.namenode : AnyDataNode(); }
+Machine& Nemesis::AnyDaemon() { return random_.OneIn(3) ? AnyNameNode() : AnyDataNode(); }
 
 void Nemesis::Strike() {
+  if (cluster_.namenodes.size() > 1 && random_.OneIn(3)) return StrikeGroup();
+  Machine& namenode = AnyNameNode();
   Machine& datanode = AnyDataNode();
   const uint64_t blow = random_.Below(15);
-  LOG(INFO) << "simulation: blow " << blow << " " << datanode.name();
+  LOG(INFO) << "simulation: blow " << blow << " " << namenode.name() << " " << datanode.name();
   switch (blow) {
     case 0: datanode.Kill(); return BootAt(Later(), datanode);
     case 1: datanode.PowerCut(random_.OneIn(3)); return BootAt(Later(), datanode);
-    case 2: cluster_.namenode->Kill(); return BootAt(Later(), *cluster_.namenode);
-    case 3: cluster_.namenode->PowerCut(random_.OneIn(3)); return BootAt(Later(), *cluster_.namenode);
+    case 2: namenode.Kill(); return BootAt(Later(), namenode);
+    case 3: namenode.PowerCut(random_.OneIn(3)); return BootAt(Later(), namenode);
     case 4: return Partition();
     case 5: return Network::Get().Stall(Scheduler::Get().now() + static_cast<Nanos>(random_.Below(5 * kSecond)));
     case 6: {
@@ -63,6 +73,38 @@ void Nemesis::Strike() {
     default:
       for (uint64_t i = 1 + random_.Below(4); i > 0; --i) Network::Get().BreakOne(random_);
   }
+}
+
+void Nemesis::StrikeGroup() {
+  Machine& namenode = AnyNameNode();
+  const uint64_t blow = random_.Below(5);
+  LOG(INFO) << "simulation: blow " << blow << " against the group, at " << namenode.name();
+  switch (blow) {
+    case 0: return Isolate(namenode, cluster_.namenodes);
+    case 1: return Isolate(namenode, cluster_.datanodes);
+    case 2: return Isolate(namenode, cluster_.machines);
+    case 3: {
+      MachineDisk& disk = MachineDisk::Of(namenode.node());
+      disk.sync_time = static_cast<Nanos>(random_.Below(kSecond));
+      return Scheduler::Get().At(Later(), [&disk] { disk.sync_time = kSyncTime; });
+    }
+    default: namenode.Kill(); return BootAt(Later(), namenode);
+  }
+}
+
+// The machine is not heard by the others, or does not hear them, or both. What is sent meanwhile arrives afterwards.
+void Nemesis::Isolate(const Machine& machine, const std::vector<Machine*>& others) {
+  const uint64_t directions = 1 + random_.Below(3);
+  std::vector<std::pair<int, int>> links;
+  for (const int other : NodesOf(others)) {
+    if (other == machine.node()) continue;
+    if ((directions & 1) != 0) links.emplace_back(machine.node(), other);
+    if ((directions & 2) != 0) links.emplace_back(other, machine.node());
+  }
+  for (const auto& [from, to] : links) Network::Get().Block(from, to, true);
+  Scheduler::Get().At(Later(), [links] {
+    for (const auto& link : links) Network::Get().Block(link.first, link.second, false);
+  });
 }
 
 // Two machines do not hear each other, or only one way.
@@ -86,7 +128,7 @@ void Nemesis::FillDisk(Machine& machine) {
 // What the NameNode says next to a client is lost with the connection: the client does not know whether its request was done.
 void Nemesis::LoseAnswer() {
   const Machine& client = *cluster_.clients[random_.Below(cluster_.clients.size())];
-  Network::Get().LoseNext(cluster_.namenode->node(), client.node());
+  Network::Get().LoseNext(AnyNameNode().node(), client.node());
 }
 
 // One is left to go on.
@@ -100,7 +142,8 @@ void Nemesis::LoseClient() {
 
 bool Nemesis::MayDie(int node) {
   MachineDisk& disk = MachineDisk::Of(node);
-  const bool full = disk.refused && node == cluster_.namenode->node();  // a DataNode goes on with a full disk
+  const bool is_namenode = std::ranges::count(cluster_.namenodes, node, &Machine::node) > 0;
+  const bool full = disk.refused && is_namenode;  // a DataNode goes on with a full disk
   if (!disk.failed && !full) return false;
   disk.failed = disk.refused = false;
   for (Machine* machine : cluster_.machines) {

@@ -5,8 +5,11 @@
 // more or only one way, everything stalls. Disks: slow, full, syncs that fail, flipped bits. What a daemon that ended itself over
 // its disk needs is done here too: it is started again, as a supervisor would. Thread: the one of the simulation. Owner: the
 // world.
+//
+// In a group of NameNodes, most blows against a NameNode hit the leader, and a NameNode can also be cut off from the others.
 #pragma once
 
+#include <functional>
 #include <memory>
 #include <vector>
 
@@ -20,7 +23,8 @@ class Nemesis {
  public:
   struct Cluster {
     std::vector<Machine*> machines;  // all of them
-    Machine* namenode = nullptr;
+    std::vector<Machine*> namenodes;
+    std::function<int()> leader;  // the node that has led last, if there are several NameNodes
     std::vector<Machine*> datanodes;
     std::vector<Machine*> clients;  // running: at work
   };
@@ -37,9 +41,12 @@ class Nemesis {
 
  private:
   Nanos Later();
+  Machine& AnyNameNode();
   Machine& AnyDataNode();
   Machine& AnyDaemon();
+  void StrikeGroup();
   void Partition();
+  void Isolate(const Machine& machine, const std::vector<Machine*>& others);
   void FillDisk(Machine& machine);
   void LoseAnswer();
   void LoseClient();

@@ -1,6 +1,6 @@
-// The real NameNode, DataNodes and clients in one simulated cluster, once for each seed.
+// The real NameNodes, DataNodes and clients in one simulated cluster, once for each seed.
 //
-// usage: simulation [--seeds N] [--seconds N] [--first S] [--seed S] [--jobs N] [--twice] [--verbose]
+// usage: simulation [--seeds N] [--seconds N] [--first S] [--seed S] [--jobs N] [--namenodes N] [--twice] [--verbose]
 //
 // A seed whose promises were broken is printed with what was broken; `simulation --seed S --verbose` repeats it with the log of
 // the daemons. Exit code 0: every promise of every seed was kept.
@@ -30,6 +30,7 @@ struct Flags {
   uint64_t first = 1;
   uint64_t seed = 0;
   uint64_t jobs = 1;
+  int namenodes = 1;
   int operations = 10;
   bool no_faults = false;
   bool twice = false;
@@ -46,6 +47,7 @@ Outcome RunSeed(uint64_t seed, const Flags& flags) {
   return RunForked(seed, [&](Outcome& outcome) {
     WorldOptions options;
     options.seed = seed;
+    options.namenodes = flags.namenodes;
     options.operations = flags.operations;
     options.faults = !flags.no_faults;
     auto* world = new World(options);  // its threads never end
@@ -65,8 +67,8 @@ int RunRange(uint64_t first, uint64_t step, uint64_t last, const Flags& flags, s
     }
     if (outcome.failed) {
       ++failures;
-      std::printf("seed %lu: %s\n  again, with the log of the daemons: simulation --seed %lu --verbose\n", seed, outcome.text,
-                  seed);
+      std::printf("seed %lu: %s\n  again, with the log of the daemons: simulation --namenodes %d --seed %lu --verbose\n", seed,
+                  outcome.text, flags.namenodes, seed);
       std::fflush(stdout);
     }
     if (!flags.twice) continue;
@@ -105,11 +107,15 @@ int Main(int argc, char** argv) {
   line.Add("--first", flags.first, "the first seed");
   line.Add("--seed", flags.seed, "only this seed");
   line.Add("--jobs", flags.jobs, "processes side by side");
+  line.Add("--namenodes", flags.namenodes, "1, 3 or 5");
   line.Add("--operations", flags.operations, "operations of each client");
   line.Add("--no-faults", flags.no_faults, "nothing goes wrong");
   line.Add("--twice", flags.twice, "each seed twice, to see that both runs are equal");
   line.Add("--verbose", flags.verbose, "with the log of the daemons");
   if (const auto code = line.Parse(argc, argv)) return *code;
+  if (flags.namenodes != 1 && flags.namenodes != 3 && flags.namenodes != 5) {
+    return cli::Fail("simulation", InvalidArgument("--namenodes must be 1, 3 or 5"));
+  }
   FixAddresses(argv);
   SetLogging(flags.verbose);
   if (flags.seed != 0) {

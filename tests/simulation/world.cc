@@ -6,6 +6,7 @@
 #include "dfs/datanode/datanode.h"
 #include "dfs/namenode/namenode.h"
 #include "dfs/protocol/settings.h"
+#include "tests/simulation/failover_drill.h"
 #include "tests/simulation/kernel/network.h"
 #include "tests/simulation/verifier.h"
 #include "tests/simulation/workload.h"
@@ -31,8 +32,6 @@ const std::vector<std::pair<std::string, std::string>> kSettings = {
     {"dfs.client_timeout", "60s"},
     {"dfs.data_timeout", "4s"},
     {"dfs.local_reads", "false"},  // descriptors cannot be passed on a disk in memory
-    {"dfs.namenode_address", "10.0.0.1:8020"},
-    {"dfs.namenode_http_address", "10.0.0.1:9870"},
     {"dfs.namenode_dir", "/sim/namenode"},
     {"dfs.namenode_cache", "1m"},
     {"dfs.namenode_log_segment", "64k"},  // a run goes through several
@@ -42,6 +41,7 @@ const std::vector<std::pair<std::string, std::string>> kSettings = {
 };
 
 std::string Address(int node) { return "10.0.0." + std::to_string(node); }
+std::string NameNodeAddress(int node) { return Address(node) + ":8020"; }
 
 World* the_world = nullptr;
 
@@ -52,13 +52,18 @@ void World::Died() {
   std::abort();
 }
 
-World::World(const WorldOptions& options) : options_(options), random_(options.seed * 0x9E3779B97F4A7C15 + 1) {
+World::World(const WorldOptions& options)
+    : options_(options),
+      random_(options.seed * 0x9E3779B97F4A7C15 + 1),
+      watch_(options.namenodes, options.datanodes, [this](const std::string& broken) { Fail(broken); }) {
   the_world = this;
   google::InstallFailureFunction(&Died);
   const auto add = [&](int node, const std::string& name, Machine::Program program) {
     machines_.push_back(std::make_unique<Machine>(node, name, std::move(program)));
   };
-  add(kNameNode, "namenode", [this] { RunNameNode(); });
+  for (int i = 0; i < options_.namenodes; ++i) {
+    add(kFirstNameNode + i, "namenode" + std::to_string(i + 1), [this, i] { RunNameNode(kFirstNameNode + i); });
+  }
   for (int i = 0; i < options_.datanodes; ++i) {
     add(kFirstDataNode + i, "datanode" + std::to_string(i + 1), [this, i] { RunDataNode(kFirstDataNode + i); });
   }
@@ -69,10 +74,11 @@ World::World(const WorldOptions& options) : options_(options), random_(options.s
   Nemesis::Cluster cluster;
   for (const auto& machine : machines_) {
     cluster.machines.push_back(machine.get());
-    if (machine->node() == kNameNode) cluster.namenode = machine.get();
+    if (IsNameNode(machine->node())) cluster.namenodes.push_back(machine.get());
     if (IsDataNode(machine->node())) cluster.datanodes.push_back(machine.get());
     if (machine->node() > kVerifier) cluster.clients.push_back(machine.get());
   }
+  cluster.leader = [this] { return watch_.leader(); };
   nemesis_ = std::make_unique<Nemesis>(std::move(cluster), random_);
 }
 
@@ -83,6 +89,12 @@ config::Config World::ConfigOf(int node) const {
     CHECK(status.ok()) << status;
   };
   for (const auto& [name, value] : kSettings) set(name, value);
+  std::string namenodes = NameNodeAddress(kFirstNameNode);
+  for (int i = 1; i < options_.namenodes; ++i) namenodes += "," + NameNodeAddress(kFirstNameNode + i);
+  set("dfs.namenode_address", namenodes);
+  set("dfs.namenode_http_address", Address(IsNameNode(node) ? node : kFirstNameNode) + ":9870");
+  if (has_group() && IsNameNode(node)) set("dfs.namenode_own_address", NameNodeAddress(node));
+  if (has_group() && node == kFirstClient) set("dfs.standby_reads", "true");
   // Blocks are small here: in half of the runs each has files of its own.
   if (options_.seed % 2 == 0) set("dfs.packed_block_bytes", "0");
   if (IsDataNode(node)) {
@@ -94,6 +106,22 @@ config::Config World::ConfigOf(int node) const {
   return config;
 }
 
+std::shared_ptr<dfs::FileSystem> World::Connect(int node, int namenode) const {
+  auto options = dfs::ClientOptions::FromConfig(ConfigOf(node));
+  CHECK(options.ok()) << options.status();
+  if (namenode != 0) {
+    options->namenode.host = Address(namenode);
+    options->namenodes.clear();
+  }
+  auto fs = dfs::FileSystem::Connect(*options);
+  CHECK(fs.ok()) << fs.status();
+  return *fs;
+}
+
+void World::Fail(const std::string& broken) {
+  if (failure_.empty()) failure_ = broken;
+}
+
 Machine& World::MachineOf(int node) {
   for (const auto& machine : machines_) {
     if (machine->node() == node) return *machine;
@@ -102,9 +130,10 @@ Machine& World::MachineOf(int node) {
 }
 
 // A daemon that cannot start is started again, as its operator would.
-void World::RunNameNode() {
+void World::RunNameNode(int node) {
   for (;;) {
-    auto namenode = dfs::NameNode::Start(ConfigOf(kNameNode));
+    auto namenode = dfs::NameNode::Start(ConfigOf(node));
+    if (namenode.ok() && has_group()) watch_.WatchNameNode(node, **namenode);
     if (namenode.ok()) return static_cast<void>(namenode->release());  // ends with its machine
     LOG(WARNING) << namenode.status();
     Scheduler::Get().Sleep(kSecond);
@@ -114,18 +143,39 @@ void World::RunNameNode() {
 void World::RunDataNode(int node) {
   for (;;) {
     auto datanode = dfs::DataNode::Start(ConfigOf(node));
+    if (datanode.ok() && has_group()) watch_.WatchDataNode(node, **datanode);
     if (datanode.ok()) return static_cast<void>(datanode->release());
     LOG(WARNING) << datanode.status();
     Scheduler::Get().Sleep(kSecond);
   }
 }
 
+// The drill's client borrows the address of the verifier, which starts later.
+void World::RunDrill() {
+  FailoverDrill::Cluster cluster;
+  for (const auto& machine : machines_) {
+    if (IsNameNode(machine->node())) cluster.namenodes.push_back(machine.get());
+    if (IsDataNode(machine->node())) cluster.datanodes.push_back(machine.get());
+  }
+  cluster.connect = [this](int namenode) { return Connect(kVerifier, namenode); };
+  Machine client(kVerifier, "drill", [this, cluster, seed = random_()] {
+    FailoverDrill drill(cluster, watch_, seed);
+    if (const Status kept = drill.Run(); !kept.ok()) Fail("in the drill: " + kept.ToString());
+    drilled_ = true;
+    for (;;) Scheduler::Get().Sleep(3600 * kSecond);
+  });
+  client.Boot();
+  const Nanos deadline = Scheduler::Get().now() + kLongestVerifying;
+  while (!drilled_ && failure_.empty()) {
+    if (Scheduler::Get().now() > deadline) Fail("the drill waits for ever");
+    Scheduler::Get().Sleep(kSecond / 2);
+  }
+  client.Kill();
+}
+
 void World::RunClient(int node) {
-  const auto options = dfs::ClientOptions::FromConfig(ConfigOf(node));
-  CHECK(options.ok()) << options.status();
-  auto fs = dfs::FileSystem::Connect(*options);
-  CHECK(fs.ok()) << fs.status();
-  Workload workload(**fs, model_, "/client" + std::to_string(node), random_(), [this] {
+  const std::shared_ptr<dfs::FileSystem> fs = Connect(node);
+  Workload workload(*fs, model_, "/client" + std::to_string(node), random_(), [this] {
     if (++promises_ == last_promise_) Scheduler::Get().Wake(&promises_);
   });
   for (int i = 0; i < options_.operations && failure_.empty(); ++i) {
@@ -137,20 +187,23 @@ void World::RunClient(int node) {
 }
 
 void World::Verify() {
-  const auto options = dfs::ClientOptions::FromConfig(ConfigOf(kVerifier));
-  CHECK(options.ok()) << options.status();
-  auto fs = dfs::FileSystem::Connect(*options);
-  CHECK(fs.ok()) << fs.status();
-  std::string broken = VerifyAll(**fs, model_, Scheduler::Get().now() + kLongestHealing, doing_);
+  const std::shared_ptr<dfs::FileSystem> fs = Connect(kVerifier);
+  std::string broken = VerifyAll(*fs, model_, Scheduler::Get().now() + kLongestHealing, doing_);
   doing_ = "a write";
-  if (broken.empty()) broken = WriteUndisturbed(**fs, Scheduler::Get().now() + kLongestHealing);
+  if (broken.empty()) broken = WriteUndisturbed(*fs, Scheduler::Get().now() + kLongestHealing);
   doing_ = "repair of flipped bits";
   const Nanos deadline = Scheduler::Get().now() + kLongestHealing;
   while (broken.empty() && failure_.empty() && !nemesis_->bit_rot().Remaining().empty()) {
     if (Scheduler::Get().now() > deadline) broken = nemesis_->bit_rot().Remaining();
     Scheduler::Get().Sleep(kSecond);
   }
-  if (failure_.empty()) failure_ = std::move(broken);
+  doing_ = "the return of all daemons";
+  const Nanos last = Scheduler::Get().now() + kLongestHealing;
+  while (has_group() && broken.empty() && failure_.empty() && !watch_.Trouble().empty()) {
+    if (Scheduler::Get().now() > last) broken = "although all is healed, " + watch_.Trouble();
+    Scheduler::Get().Sleep(kSecond);
+  }
+  Fail(broken);
   verified_ = true;
   for (;;) Scheduler::Get().Sleep(3600 * kSecond);
 }
@@ -171,6 +224,8 @@ std::string World::Run() {
     if (machine->node() < kVerifier) machine->Boot();
   }
   Scheduler::Get().Sleep(3 * kSecond);
+  if (has_group() && options_.faults) RunDrill();
+  if (!failure_.empty()) return failure_;
   for (const auto& machine : machines_) {
     if (machine->node() <= kVerifier) continue;
     ++clients_begun_;

@@ -1,4 +1,6 @@
-// One simulated cluster: a NameNode, some DataNodes, clients; and what happens to them, by seed.
+// One simulated cluster: one or three NameNodes, some DataNodes, clients; and what happens to them, by seed.
+//
+// With several NameNodes, a run begins with a failover drill, and FailoverWatch checks the DataNodes' epochs throughout.
 //
 // Thread: the first thread of the simulation drives it. Owner: the run.
 #pragma once
@@ -9,6 +11,8 @@
 #include <vector>
 
 #include "common/config/config.h"
+#include "dfs/client/file_system.h"
+#include "tests/simulation/failover_watch.h"
 #include "tests/simulation/kernel/machine.h"
 #include "tests/simulation/model.h"
 #include "tests/simulation/nemesis.h"
@@ -17,6 +21,7 @@ namespace tusk::sim {
 
 struct WorldOptions {
   uint64_t seed = 1;
+  int namenodes = 1;
   int datanodes = 4;
   int clients = 2;
   int operations = 10;  // of each client
@@ -30,7 +35,7 @@ class World {
   // Empty: every promise was kept. Otherwise what was broken.
   std::string Run();
 
-  static constexpr int kNameNode = 1;
+  static constexpr int kFirstNameNode = 1;
   static constexpr int kFirstDataNode = 11;
   static constexpr int kFirstClient = 31;
   static constexpr int kVerifier = 30;
@@ -39,9 +44,15 @@ class World {
 
  private:
   config::Config ConfigOf(int node) const;
-  void RunNameNode();
+  // With a `namenode`, the client knows only that one.
+  std::shared_ptr<dfs::FileSystem> Connect(int node, int namenode = 0) const;
+  void RunNameNode(int node);
   void RunDataNode(int node);
   void RunClient(int node);
+  void RunDrill();
+  void Fail(const std::string& broken);
+  bool has_group() const { return options_.namenodes > 1; }
+  static bool IsNameNode(int node) { return node < kFirstDataNode; }
   static bool IsDataNode(int node) { return node >= kFirstDataNode && node < kVerifier; }
   int clients_at_work() const { return clients_begun_ - clients_done_ - nemesis_->clients_lost(); }
   Machine& MachineOf(int node);
@@ -53,6 +64,7 @@ class World {
   Random random_;  // of the faults and the work: not the scheduler's, so that a change of code disturbs it less
   std::vector<std::unique_ptr<Machine>> machines_;
   Model model_;
+  FailoverWatch watch_;
   std::unique_ptr<Nemesis> nemesis_;
   int clients_begun_ = 0;
   int clients_done_ = 0;
@@ -60,6 +72,7 @@ class World {
   uint64_t last_promise_ = UINT64_MAX;  // with which the machines lose their power: what was only on its way is not there then
   std::string failure_;
   std::string doing_;  // the verifier
+  bool drilled_ = false;
   bool verified_ = false;
 };
 
