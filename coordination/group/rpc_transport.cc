@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "common/base/try.h"
+#include "coordination/group/configuration_codec.h"
 #include "coordination/group/methods.h"
 
 namespace tusk::coordination {
@@ -125,8 +126,7 @@ Task<Status> RpcTransport::SendSnapshot(std::string address, raft::NodeId to, Sn
   TUSK_CO_ASSIGN(auto file, co_await pool_.Run([&] { return disk_.Open(snapshot.path, storage::OpenMode::kRead); }));
   TUSK_CO_ASSIGN(const uint64_t bytes, file->Size());
   // A member that joined later may not know who the members were before the first change that its log has.
-  const auto configuration =
-      snapshot.configuration.voters.empty() ? std::vector<std::byte>() : raft::Encode(snapshot.configuration);
+  const std::string configuration = EncodeConfigurationField(snapshot.configuration);
   LOG(INFO) << "sending the snapshot " << snapshot.path << " of " << bytes << " bytes to member " << to << " at " << address;
   uint64_t offset = 0;
   bool asked = false;  // how much of it is there already
@@ -146,7 +146,7 @@ Task<Status> RpcTransport::SendSnapshot(std::string address, raft::NodeId to, Sn
               request.setGroup(options_.group);
               request.setIndex(snapshot.index);
               request.setTerm(snapshot.term);
-              request.setConfiguration({reinterpret_cast<const kj::byte*>(configuration.data()), configuration.size()});
+              request.setConfiguration(kj::arrayPtr(configuration.data(), configuration.size()).asBytes());
               request.setBytes(bytes);
               request.setOffset(offset);
               request.setData({reinterpret_cast<const kj::byte*>(data.data()), data.size()});
@@ -214,8 +214,8 @@ Task<Status> RpcGroups::TakeChunk(wire::SnapshotChunkRequest::Reader request, wi
                                 .bytes = request.getBytes(),
                                 .offset = request.getOffset(),
                                 .data = Copy(request.getData())};
-  const std::vector<std::byte> encoded = Copy(request.getConfiguration());
-  auto configuration = encoded.empty() ? std::optional(raft::Configuration()) : raft::DecodeConfiguration(encoded);
+  const auto encoded = request.getConfiguration().asChars();
+  auto configuration = DecodeConfigurationField({encoded.begin(), encoded.size()});
   if (!configuration) co_return InvalidArgument("a chunk of a snapshot comes without the members of its group");
   chunk.configuration = std::move(*configuration);
   TUSK_CO_ASSIGN(auto progress, co_await target.receiver->Take(std::move(chunk)));

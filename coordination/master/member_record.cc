@@ -3,6 +3,7 @@
 #include "common/base/byte_codec.h"
 #include "common/base/try.h"
 #include "common/storage/crc32c.h"
+#include "coordination/group/configuration_codec.h"
 
 namespace tusk::coordination {
 namespace {
@@ -15,16 +16,13 @@ std::string MemberRecordPath(const std::string& directory) { return storage::Joi
 void WriteLogPosition(const LogPosition& position, ByteWriter& out) {
   out.Number(position.index);
   out.Number(position.term);
-  const auto members = position.configuration.voters.empty() ? std::vector<std::byte>() : raft::Encode(position.configuration);
-  out.Text({reinterpret_cast<const char*>(members.data()), members.size()});
+  out.Text(EncodeConfigurationField(position.configuration));
 }
 
 bool ReadLogPosition(ByteReader& in, LogPosition& position) {
   position.index = in.Number();
   position.term = in.Number();
-  const std::string_view members = in.Text();
-  if (members.empty()) return true;
-  auto configuration = raft::DecodeConfiguration(std::as_bytes(std::span(members)));
+  auto configuration = DecodeConfigurationField(in.Text());
   if (configuration) position.configuration = std::move(*configuration);
   return configuration.has_value();
 }

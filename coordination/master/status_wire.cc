@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "coordination/group/configuration_codec.h"
 #include "coordination/master/master_methods.h"
 
 namespace tusk::coordination {
@@ -46,9 +47,8 @@ void WriteMasterStatus(const MasterStatus& status, const FoundingFacts& facts, w
   reply.setAddresses(facts.addresses);
   reply.setHasState(facts.has_state);
   reply.setLostState(facts.lost_state);
-  if (facts.founders.voters.empty()) return;
-  const std::vector<std::byte> founders = raft::Encode(facts.founders);
-  reply.setFounders({reinterpret_cast<const kj::byte*>(founders.data()), founders.size()});
+  const std::string founders = EncodeConfigurationField(facts.founders);
+  reply.setFounders(kj::arrayPtr(founders.data(), founders.size()).asBytes());
 }
 
 MasterPeer ReadMasterStatus(std::string address, wire::MasterStatusReply::Reader reply) {
@@ -90,9 +90,7 @@ MasterPeer ReadMasterStatus(std::string address, wire::MasterStatusReply::Reader
                   .addresses = reply.getAddresses(),
                   .has_state = reply.getHasState(),
                   .lost_state = reply.getLostState()};
-    const capnp::Data::Reader bytes = reply.getFounders();
-    if (bytes.size() == 0) return peer;
-    auto founders = raft::DecodeConfiguration(std::as_bytes(std::span(bytes.begin(), bytes.size())));
+    auto founders = DecodeConfigurationField({reply.getFounders().asChars().begin(), reply.getFounders().size()});
     if (!founders) return malformed;
     peer.facts.founders = std::move(*founders);
     return peer;

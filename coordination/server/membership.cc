@@ -11,6 +11,7 @@
 #include "common/base/random.h"
 #include "common/base/try.h"
 #include "common/net/endpoint.h"
+#include "coordination/group/configuration_codec.h"
 
 namespace tusk::coordination {
 namespace {
@@ -29,12 +30,9 @@ std::optional<MemberIdentity> ReadIdentity(std::string_view bytes) {
   } else if (version == kIdentityVersion) {
     identity.self = in.Number();
     identity.cluster = in.Number();
-    const std::string_view first = in.Text();
-    if (!first.empty()) {
-      auto configuration = raft::DecodeConfiguration(std::as_bytes(std::span(first)));
-      if (!configuration) return std::nullopt;
-      identity.first = std::move(*configuration);
-    }
+    auto first = DecodeConfigurationField(in.Text());
+    if (!first) return std::nullopt;
+    identity.first = std::move(*first);
   }
   if (!in.AtEnd() || identity.self == raft::kNobody) return std::nullopt;
   return identity;
@@ -80,8 +78,7 @@ Status SaveIdentity(storage::Disk& disk, const std::string& directory, const Mem
   out.Number(kIdentityVersion);
   out.Number(identity.self);
   out.Number(identity.cluster);
-  const auto first = identity.first.voters.empty() ? std::vector<std::byte>() : raft::Encode(identity.first);
-  out.Text({reinterpret_cast<const char*>(first.data()), first.size()});
+  out.Text(EncodeConfigurationField(identity.first));
   return storage::WriteFileAtomically(disk, storage::JoinPath(directory, kIdentityFile), out.view());
 }
 
