@@ -42,7 +42,10 @@ VoterCount CountVoters(const MasterStatus& own, const std::vector<MasterPeer>& p
   for (const MasterMember& member : own.members) {
     if (!member.votes) continue;
     ++count.all;
-    const auto is_it = [&](const MasterPeer& peer) { return IsInGroup(peer, own) && peer.status.id == member.id; };
+    // At a first start, a founder answers under its id before it has found the group.
+    const auto is_it = [&](const MasterPeer& peer) {
+      return peer.reached.ok() && peer.status.id == member.id && (IsInGroup(peer, own) || peer.status.group_id == 0);
+    };
     if (member.id == own.id || std::any_of(peers.begin(), peers.end(), is_it)) {
       ++count.running;
       continue;
@@ -59,7 +62,7 @@ std::string OneWayLink(const std::string& from, const std::string& to) {
          " in the firewall, and check with `tusk doctor`";
 }
 
-std::string WhyNoLeader(const MasterStatus& own, const std::vector<MasterPeer>& peers, const MemberWords& words) {
+std::string WhyNoLeader(const MasterStatus& own, const std::vector<MasterPeer>& peers, const MemberWords& words, bool is_starting) {
   if (const MasterPeer* const leader = LeadingPeer(own, peers)) {
     if (HasMember(leader->status, own.id)) return OneWayLink(own.address, leader->address);
     return "this " + words.noun + " is not a member of the group that " + leader->address + " leads; add it with `" +
@@ -73,9 +76,10 @@ std::string WhyNoLeader(const MasterStatus& own, const std::vector<MasterPeer>& 
     return "a majority of the " + words.noun + "s answers, but has not elected a leader yet; if this lasts, check with `tusk " +
            "doctor` that each can connect to the others";
   }
-  return "only " + std::to_string(voters.running) + " of " + std::to_string(voters.all) + " " + words.noun +
-         "s can be reached, which is no majority; start " + voters.missing + ", or, if they are lost for good, run `" +
-         words.command + " -forceRecovery " + own.address + "`";
+  const std::string found = "only " + std::to_string(voters.running) + " of " + std::to_string(voters.all) + " " + words.noun +
+                            "s can be reached, which is no majority; start " + voters.missing;
+  if (is_starting) return found + ", unless they are starting already";
+  return found + ", or, if they are lost for good, run `" + words.command + " -forceRecovery " + own.address + "`";
 }
 
 std::string DiagnosePeer(const MasterStatus& own, const MasterPeer& peer, const MemberWords& words) {
@@ -115,9 +119,9 @@ std::string DiagnosePeer(const MasterStatus& own, const MasterPeer& peer, const 
 
 }  // namespace
 
-std::vector<std::string> DiagnoseGroup(const MasterStatus& own, const std::vector<MasterPeer>& peers, const MemberWords& words) {
+std::vector<std::string> DiagnoseGroup(const MasterStatus& own, const std::vector<MasterPeer>& peers, const MemberWords& words, bool is_starting) {
   std::vector<std::string> problems;
-  if (own.leader.empty()) problems.push_back(WhyNoLeader(own, peers, words));
+  if (own.leader.empty()) problems.push_back(WhyNoLeader(own, peers, words, is_starting));
   for (const MasterPeer& peer : peers) {
     if (std::string problem = DiagnosePeer(own, peer, words); !problem.empty()) problems.push_back(std::move(problem));
   }

@@ -15,6 +15,8 @@ namespace {
 
 constexpr std::chrono::milliseconds kPeerInterval{1'000};
 constexpr std::chrono::milliseconds kPeerDeadline{500};
+// Masters that are started together may take this long to open their states.
+constexpr std::chrono::seconds kStartPatience{60};
 constexpr std::chrono::milliseconds kDiskInterval{250};
 // Checks are counted, and not time, so that a pause of the whole process is not blamed on the disk.
 constexpr int kSlowDiskChecks = 8;
@@ -84,6 +86,7 @@ Task<std::vector<MasterPeer>> MasterGroup::Impl::AskPeers() {
 }
 
 Task<void> MasterGroup::Impl::WatchPeers() {
+  const TimePoint patient_until = Clock::System().Now() + kStartPatience;
   std::vector<std::string> previous;
   for (;;) {
     const Term term = leadership.term;
@@ -96,7 +99,8 @@ Task<void> MasterGroup::Impl::WatchPeers() {
     }
     if (leadership.term != term) continue;
     // What a start or an election causes for a moment is no problem, so a finding counts when there is one twice in a row.
-    std::vector<std::string> found = DiagnoseGroup(Describe(), peers, words);
+    const bool is_starting = term == 0 && Clock::System().Now() < patient_until;
+    std::vector<std::string> found = DiagnoseGroup(Describe(), peers, words, is_starting);
     const std::vector<std::string> lasting = previous.empty() ? previous : found;
     previous = std::move(found);
     for (const std::string& problem : lasting) {

@@ -272,6 +272,16 @@ TEST_F(Masters, NoGroupIsFoundedWithoutAllOfItsMasters) {
   EXPECT_THAT(Start(0, List(3)).message(), HasSubstr(AddressOf(1).ToString() + " does not answer"));
 }
 
+TEST_F(Masters, AMasterThatStartsBeforeTheOthersDoesNotSuggestAForcedRecovery) {
+  StartAll(3);
+  Append(1);
+  ASSERT_TRUE(HasAll(0));
+  for (size_t i = 0; i < 3; ++i) Kill(i);
+  ASSERT_EQ(Start(0, List(3)), OkStatus());
+  ASSERT_TRUE(Reports(0, "which is no majority; start"));
+  EXPECT_THAT(At(0).status().problems, ::testing::Each(::testing::Not(HasSubstr("forceRecovery"))));
+}
+
 TEST_F(Masters, AForcedRecoveryGoesOnFromTheSurvivorAndKeepsTheLostMastersOut) {
   StartAll(3);
   Append(3);
