@@ -1,9 +1,9 @@
 #!/usr/bin/env python3
 """Copies a folder of sources and plants the bugs of a table into the copy, each behind a switch.
 
-usage: plant_bugs.py TABLE FOLDER[,FOLDER...] OUT [SOURCE...]   (paths from the repository's root, where it is called)
+usage: plant_bugs.py TABLE FOLDER[,FOLDER...] OUT   (paths from the repository's root, where it is called)
 
-OUT gets each FOLDER; planted.cc, to compile, which includes all its sources, or those named; and the table as a header of the table's name: the bug
+A FOLDER may also be a single source. OUT gets each FOLDER; planted.cc, to compile, which includes all its sources; and the table as a header of the table's name: the bug
 whose number is in tusk::planted_bug is at work, 0 is none.
 What the table looks like is said at its beginning.
 """
@@ -68,14 +68,15 @@ def plant(name, source, bugs, table):
 def main():
     table, folders, out = pathlib.Path(sys.argv[1]), sys.argv[2], pathlib.Path(sys.argv[3])
     bugs = list(enumerate(read_table(table), 1))
-    files = sorted(path for folder in folders.split(",") for path in pathlib.Path(folder).iterdir() if path.suffix in (".cc", ".h"))
+    given = [pathlib.Path(folder) for folder in folders.split(",")]
+    files = sorted(path for one in given for path in (one.iterdir() if one.is_dir() else [one]) if path.suffix in (".cc", ".h"))
     for _, bug in bugs:
         if bug.file not in [path.name for path in files]:
             sys.exit(f"{table}: {bug.name}: there is no {bug.file} in {folders}")
     for path in files:
         (out / path.parent).mkdir(parents=True, exist_ok=True)
         (out / path).write_text(plant(path.name, path.read_text(), bugs, table))
-    sources = "".join(f'#include "{path}"\n' for path in files if path.suffix == ".cc" and (path.name in sys.argv[4:] or not sys.argv[4:]))
+    sources = "".join(f'#include "{path}"\n' for path in files if path.suffix == ".cc")
     (out / "planted.cc").write_text(sources)
     rows = "".join(f'    {{"{bug.name}", "{bug.about}"}},\n' for _, bug in bugs)
     (out / table.parent).mkdir(parents=True, exist_ok=True)

@@ -17,33 +17,17 @@ if(NOT TUSK_SANITIZE AND NOT TUSK_COVERAGE AND CMAKE_SYSTEM_PROCESSOR STREQUAL "
     target_link_options(${name} PRIVATE -Wl,-z,now)  # symbols are looked up once, not in each forked run
   endfunction()
 
-  # tusk_planted(NAME TABLE FOLDERS ... [SOURCES ...]): compiles the folders' sources, or those named, into the program once more, with the
-  # table's bugs, which a switch in the program chooses.
-  function(tusk_planted name table)
-    cmake_parse_arguments(ARG "" "" "FOLDERS;SOURCES" ${ARGN})
-    set(planted ${CMAKE_CURRENT_BINARY_DIR}/planted_${table})
-    set(patterns "")
-    foreach(folder ${ARG_FOLDERS})
-      list(APPEND patterns ${CMAKE_SOURCE_DIR}/${folder}/*.cc ${CMAKE_SOURCE_DIR}/${folder}/*.h)
-    endforeach()
-    file(GLOB originals CONFIGURE_DEPENDS ${patterns})
-    list(TRANSFORM originals REPLACE "^${CMAKE_SOURCE_DIR}" ${planted} OUTPUT_VARIABLE copies)
-    list(JOIN ARG_FOLDERS "," folders)
-    add_custom_command(
-      OUTPUT ${planted}/planted.cc ${planted}/tests/simulation/${table}.h ${copies}
-      COMMAND tests/raft/plant_bugs.py tests/simulation/${table}.txt ${folders} ${planted} ${ARG_SOURCES}
-      WORKING_DIRECTORY ${CMAKE_SOURCE_DIR}
-      DEPENDS ../raft/plant_bugs.py ${table}.txt ${originals} COMMENT "planting ${table}.txt")
-    target_sources(${name} PRIVATE ${planted}/planted.cc)
-    target_include_directories(${name} BEFORE PRIVATE ${planted})
-    # Without optimization, the linker may take a library's object for a template that it instantiates. The program's own come first.
-    target_link_options(${name} PRIVATE -Wl,--allow-multiple-definition)
-  endfunction()
+  tusk_batches(world tusk_simulation_world SOURCES
+    bit_rot.cc failover_drill.cc failover_watch.cc job_workload.cc nemesis.cc verifier.cc workload.cc world.cc)
+  set(daemons tusk::common_cli tusk::common_config tusk::dfs_client tusk::dfs_datanode tusk::dfs_namenode tusk::mapreduce_jobtracker)
+  add_library(tusk_simulation_world OBJECT ${world})
+  tusk_apply_common(tusk_simulation_world)
+  target_link_libraries(tusk_simulation_world PUBLIC ${daemons})
+  set(world $<TARGET_OBJECTS:tusk_simulation_world>)
 
-  set(world bit_rot.cc failover_drill.cc failover_watch.cc nemesis.cc verifier.cc workload.cc world.cc)
   tusk_simulated(simulation
     SOURCES simulation_main.cc ${world}
-    DEPS tusk::common_cli tusk::common_config tusk::dfs_client tusk::dfs_datanode tusk::dfs_namenode)
+    DEPS ${daemons})
   # A budget of time, not of seeds; tests/release runs many more.
   if(CMAKE_BUILD_TYPE STREQUAL "Release")
     add_test(NAME simulation COMMAND simulation --seeds 100000 --seconds 10)
@@ -53,28 +37,38 @@ if(NOT TUSK_SANITIZE AND NOT TUSK_COVERAGE AND CMAKE_SYSTEM_PROCESSOR STREQUAL "
     set_tests_properties(simulation PROPERTIES LABELS simulation TIMEOUT 600)
   endif()
 
-  tusk_simulated(failover_simulation
-    SOURCES failover_simulation_main.cc planted_runs.cc ${world}
-    DEPS tusk::common_cli tusk::common_config tusk::dfs_client tusk::dfs_datanode tusk::dfs_namenode)
-  # Exactly the failover_sources of dfs/namenode and dfs/datanode, so that these two objects of the libraries are not linked.
-  tusk_planted(failover_simulation failover_bugs
-    FOLDERS dfs/namenode dfs/namenode/blocks dfs/namenode/edits dfs/namenode/ops dfs/datanode dfs/datanode/store
-    SOURCES core.cc service.cc leadership.cc proposals.cc block_events.cc namenode_link.cc folder_identity.cc node_identity.cc)
-  add_test(NAME failover_simulation COMMAND failover_simulation --seeds 10)
-  set_tests_properties(failover_simulation PROPERTIES LABELS simulation TIMEOUT 600)
-
-  tusk_simulated(master_simulation SOURCES master_simulation_main.cc master_world.cc planted_runs.cc
-    DEPS tusk::common_cli tusk::common_observe tusk::common_rpc tusk::coordination_log tusk::group_schema tusk::master_schema
-         OpenSSL::Crypto)
-  tusk_planted(master_simulation master_bugs FOLDERS coordination/raft coordination/group coordination/master)
-  add_test(NAME master_simulation COMMAND master_simulation --seeds 10)
-  set_tests_properties(master_simulation PROPERTIES LABELS simulation TIMEOUT 600)
+  # These are compiled into master_simulation once more, with the bugs of master_bugs.txt. The files are exactly the failover_sources
+  # of dfs/namenode and dfs/datanode, so that these two objects of the libraries are not linked.
+  set(buggy_folders coordination/raft coordination/group coordination/master)
+  set(buggy_files
+    dfs/namenode/core.cc dfs/namenode/service.cc dfs/namenode/blocks/leadership.cc dfs/namenode/edits/proposals.cc
+    dfs/namenode/ops/block_events.cc dfs/datanode/namenode_link.cc dfs/datanode/store/folder_identity.cc dfs/datanode/store/node_identity.cc)
+  set(planted ${CMAKE_CURRENT_BINARY_DIR}/planted_master_bugs)
+  list(TRANSFORM buggy_files PREPEND ${CMAKE_SOURCE_DIR}/ OUTPUT_VARIABLE patterns)
+  foreach(folder ${buggy_folders})
+    list(APPEND patterns ${CMAKE_SOURCE_DIR}/${folder}/*.cc ${CMAKE_SOURCE_DIR}/${folder}/*.h)
+  endforeach()
+  file(GLOB originals CONFIGURE_DEPENDS ${patterns})
+  list(TRANSFORM originals REPLACE "^${CMAKE_SOURCE_DIR}" ${planted} OUTPUT_VARIABLE copies)
+  string(JOIN "," buggy ${buggy_folders} ${buggy_files})
+  add_custom_command(
+    OUTPUT ${planted}/planted.cc ${planted}/tests/simulation/master_bugs.h ${copies}
+    COMMAND tests/raft/plant_bugs.py tests/simulation/master_bugs.txt ${buggy} ${planted}
+    WORKING_DIRECTORY ${CMAKE_SOURCE_DIR}
+    DEPENDS ../raft/plant_bugs.py master_bugs.txt ${originals} COMMENT "planting master_bugs.txt")
+  tusk_simulated(master_simulation SOURCES master_simulation_main.cc master_world.cc ${planted}/planted.cc ${world} DEPS ${daemons})
+  target_include_directories(master_simulation BEFORE PRIVATE ${planted})
+  # Without optimization, the linker may take a library's object for a template that it instantiates. The program's own come first.
+  target_link_options(master_simulation PRIVATE -Wl,--allow-multiple-definition)
+  add_test(NAME master_simulation COMMAND master_simulation --seeds 45)
+  add_test(NAME master_simulation_counter COMMAND master_simulation --counter --seeds 10)
+  set_tests_properties(master_simulation master_simulation_counter PROPERTIES LABELS simulation TIMEOUT 600)
 
   # Each function named here has a wrong body in planted_calls.cc.
   tusk_simulated(mutation_check
     SOURCES mutation_check_main.cc planted_calls.cc ${world}
       ../crash/block_format.cc ../crash/explorer.cc ../crash/log_format.cc ../crash/namenode_format.cc ../crash/state_format.cc
-    DEPS tusk::common_cli tusk::common_config tusk::coordination_log tusk::dfs_client tusk::dfs_datanode tusk::dfs_namenode)
+    DEPS ${daemons} tusk::coordination_log)
   foreach(symbol IN ITEMS
       _ZN4tusk3dfs8datanode13ReplicaWriter4SyncEv
       _ZN4tusk3dfs8datanode13ReplicaWriter8FinalizeEb

@@ -7,40 +7,56 @@
 namespace tusk::sim {
 namespace {
 
-constexpr Nanos kWatchInterval = 100 * kMilli;
-constexpr Nanos kSightingLasts = 3 * kWatchInterval;
+constexpr Nanos kEpochWatchInterval = 250 * kMilli;
+constexpr Nanos kTimeToAnswer = 2 * kMilli;
 
 }  // namespace
 
 void FailoverWatch::WatchNameNode(int node, const dfs::NameNode& namenode) {
-  for (;; Scheduler::Get().Sleep(kWatchInterval)) {
+  for (;;) {
+    const uint64_t round = round_;
     // The term comes first: a NameNode that is deposed between the two calls must not pass for the leader of the new term.
     const uint64_t term = namenode.epoch();
     const bool active = namenode.is_active();
     const Status ready = namenode.ready();
-    sightings_[node] = {.at = Scheduler::Get().now(), .ready = ready, .active = active};
-    if (!active || term < epoch_) continue;
-    leader_ = node;
-    epoch_ = term;
+    sightings_[node] = {.round = round, .ready = ready, .active = active};
+    if (active && term >= epoch_) {
+      leader_ = node;
+      epoch_ = term;
+    }
+    while (round == round_) Scheduler::Get().Block(this);
   }
 }
 
 void FailoverWatch::WatchDataNode(int node, dfs::DataNode& datanode) {
-  for (;; Scheduler::Get().Sleep(kWatchInterval)) {
+  Sighting& seen = sightings_[node];
+  seen.datanode = &datanode;
+  for (;; Scheduler::Get().Block(this, Scheduler::Get().now() + kEpochWatchInterval)) {
     const uint64_t obeyed = datanode.store().identity().epoch();
-    const uint64_t before = sightings_[node].obeyed;
-    if (obeyed < before) {
-      fail_("DataNode " + std::to_string(node) + " has gone back from epoch " + std::to_string(before) + " to epoch " +
+    if (obeyed < seen.obeyed) {
+      fail_("DataNode " + std::to_string(node) + " has gone back from epoch " + std::to_string(seen.obeyed) + " to epoch " +
             std::to_string(obeyed));
     }
-    const Status ready = datanode.ready();
-    sightings_[node] = {.at = Scheduler::Get().now(), .ready = ready, .datanode = &datanode, .obeyed = std::max(obeyed, before)};
+    seen.obeyed = obeyed;
+    if (std::exchange(seen.round, round_) != round_) seen.ready = datanode.ready();
   }
 }
 
+void FailoverWatch::AskAll() {
+  ++round_;
+  Scheduler::Get().Wake(this);
+  Scheduler::Get().Sleep(kTimeToAnswer);
+}
+
+int FailoverWatch::FindLeader() {
+  AskAll();
+  return leader_;
+}
+
 bool FailoverWatch::AllDataNodesObeyAbove(uint64_t old_epoch) const {
-  return std::ranges::all_of(sightings_,
-                             [&](const auto& seen) { return seen.second.datanode == nullptr || seen.second.obeyed > old_epoch; });
+  return std::ranges::all_of(sightings_, [&](const auto& seen) {
+    return seen.second.datanode == nullptr || seen.second.datanode->store().identity().epoch() > old_epoch;
+  });
 }
 
 std::set<int> FailoverWatch::Holders(dfs::BlockId block) const {
@@ -51,11 +67,12 @@ std::set<int> FailoverWatch::Holders(dfs::BlockId block) const {
   return holders;
 }
 
-std::string FailoverWatch::Trouble() const {
-  if (std::ssize(sightings_) < namenode_count_ + datanode_count_) return "a daemon has not started";
+std::string FailoverWatch::FindTrouble() {
+  AskAll();
+  if (std::ssize(sightings_) < daemons_) return "a daemon has not started";
   int active = 0;
   for (const auto& [node, seen] : sightings_) {
-    if (Scheduler::Get().now() - seen.at > kSightingLasts) return "node " + std::to_string(node) + " does not answer";
+    if (seen.round != round_) return "node " + std::to_string(node) + " does not answer";
     if (!seen.ready.ok()) return "node " + std::to_string(node) + " is not ready: " + seen.ready.ToString();
     if (seen.active) ++active;
   }

@@ -31,7 +31,9 @@ void BootAt(Nanos time, Machine& machine) {
 Nemesis::Nemesis(Cluster cluster, Random& random)
     : cluster_(std::move(cluster)), random_(random), bit_rot_(NodesOf(cluster_.datanodes), AnyDataNode().node()) {}
 
-Nanos Nemesis::Later() { return Scheduler::Get().now() + static_cast<Nanos>(200 * kMilli + random_.Below(8 * kSecond)); }
+Nanos Nemesis::Within(int heartbeats) { return static_cast<Nanos>(random_.Below(static_cast<uint64_t>(heartbeats * cluster_.heartbeat))); }
+
+Nanos Nemesis::Later() { return Scheduler::Get().now() + 200 * kMilli + Within(8); }
 
 Machine& Nemesis::AnyNameNode() {
   const std::vector<Machine*>& namenodes = cluster_.namenodes;
@@ -57,10 +59,10 @@ void Nemesis::Strike() {
     case 2: namenode.Kill(); return BootAt(Later(), namenode);
     case 3: namenode.PowerCut(random_.OneIn(3)); return BootAt(Later(), namenode);
     case 4: return Partition();
-    case 5: return Network::Get().Stall(Scheduler::Get().now() + static_cast<Nanos>(random_.Below(5 * kSecond)));
+    case 5: return Network::Get().Stall(Scheduler::Get().now() + Within(5));
     case 6: {
       MachineDisk& disk = MachineDisk::Of(datanode.node());
-      disk.sync_time = static_cast<Nanos>(random_.Below(kSecond));
+      disk.sync_time = Within(1);
       return Scheduler::Get().At(Later(), [&disk] { disk.sync_time = kSyncTime; });
     }
     case 7: return FillDisk(AnyDaemon());

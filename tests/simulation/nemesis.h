@@ -27,6 +27,7 @@ class Nemesis {
     std::function<int()> leader;  // the node that has led last, if there are several NameNodes
     std::vector<Machine*> datanodes;
     std::vector<Machine*> clients;  // running: at work
+    Nanos heartbeat = kSecond;      // of the DataNodes; faults last some of these
   };
   Nemesis(Cluster cluster, Random& random);
 
@@ -40,6 +41,7 @@ class Nemesis {
   int clients_lost() const { return clients_lost_; }
 
  private:
+  Nanos Within(int heartbeats);
   Nanos Later();
   Machine& AnyNameNode();
   Machine& AnyDataNode();

@@ -72,7 +72,7 @@ Status Workload::WriteFile(const std::string& path, FileState state) {
         break;
       }
       case 1: TUSK_TRY(out->Flush()); break;
-      case 2: Scheduler::Get().Sleep(static_cast<Nanos>(random_.Below(2 * kSecond))); break;
+      case 2: Scheduler::Get().Sleep(static_cast<Nanos>(random_.Below(static_cast<uint64_t>(longest_pause_)))); break;
       default: break;
     }
   }

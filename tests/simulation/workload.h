@@ -8,6 +8,7 @@
 #include <string>
 
 #include "dfs/client/file_system.h"
+#include "tests/simulation/kernel/scheduler.h"
 #include "tests/simulation/model.h"
 
 namespace tusk::sim {
@@ -15,8 +16,8 @@ namespace tusk::sim {
 class Workload {
  public:
   // `promised` is called whenever something was acknowledged.
-  Workload(dfs::FileSystem& fs, Model& model, std::string folder, uint64_t seed, std::function<void()> promised)
-      : fs_(fs), model_(model), folder_(std::move(folder)), random_(seed), promised_(std::move(promised)), here_(folder_) {}
+  Workload(dfs::FileSystem& fs, Model& model, std::string folder, uint64_t seed, Nanos longest_pause, std::function<void()> promised)
+      : fs_(fs), model_(model), folder_(std::move(folder)), random_(seed), longest_pause_(longest_pause), promised_(std::move(promised)), here_(folder_) {}
   // One operation; a sentence if a promise was broken, else empty.
   std::string Step();
 
@@ -38,6 +39,7 @@ class Workload {
   Model& model_;
   const std::string folder_;
   Random random_;
+  const Nanos longest_pause_;
   const std::function<void()> promised_;
   std::string here_;  // where the next file goes
   int files_ = 0;

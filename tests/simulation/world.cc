@@ -6,6 +6,9 @@
 #include "dfs/datanode/datanode.h"
 #include "dfs/namenode/namenode.h"
 #include "dfs/protocol/settings.h"
+#include "mapreduce/jobtracker/job_tracker.h"
+#include "mapreduce/protocol/jobtracker_settings.h"
+#include "mapreduce/protocol/settings.h"
 #include "tests/simulation/failover_drill.h"
 #include "tests/simulation/kernel/network.h"
 #include "tests/simulation/verifier.h"
@@ -24,24 +27,22 @@ const std::vector<std::pair<std::string, std::string>> kSettings = {
     {"dfs.packet_bytes", "4k"},
     {"dfs.chunk_bytes", std::to_string(World::kChunkBytes)},
     {"dfs.write_window_packets", "4"},
-    {"dfs.heartbeat_interval", "1s"},
-    {"dfs.datanode_dead_after", "10s"},
-    {"dfs.replication_interval", "1s"},
-    {"dfs.pending_replication_timeout", "10s"},
     {"dfs.datanode_reserved", "1m"},
     {"dfs.client_timeout", "60s"},
-    {"dfs.data_timeout", "4s"},
     {"dfs.local_reads", "false"},  // descriptors cannot be passed on a disk in memory
     {"dfs.namenode_dir", "/sim/namenode"},
     {"dfs.namenode_cache", "1m"},
     {"dfs.namenode_log_segment", "64k"},  // a run goes through several
     {"dfs.datanode_dir", std::string(World::kDataNodeFolder)},
-    {"dfs.scrub_period", "20s"},
     {"dfs.user", "simulation"},
 };
+const std::vector<std::pair<std::string, int>> kSettingsInHeartbeats = {
+    {"dfs.heartbeat_interval", 1},           {"dfs.datanode_dead_after", 10}, {"dfs.replication_interval", 1},
+    {"dfs.pending_replication_timeout", 10}, {"dfs.data_timeout", 4},         {"dfs.scrub_period", 20},
+};
+constexpr uint16_t kSimulatedNameNodePort = 8020, kSimulatedJobTrackerPort = 8021;
 
 std::string Address(int node) { return "10.0.0." + std::to_string(node); }
-std::string NameNodeAddress(int node) { return Address(node) + ":8020"; }
 
 World* the_world = nullptr;
 
@@ -55,7 +56,8 @@ void World::Died() {
 World::World(const WorldOptions& options)
     : options_(options),
       random_(options.seed * 0x9E3779B97F4A7C15 + 1),
-      watch_(options.namenodes, options.datanodes, [this](const std::string& broken) { Fail(broken); }) {
+      watch_(options.namenodes + options.datanodes, [this](const std::string& broken) { Fail(broken); }),
+ jobs_(Masters(kSimulatedJobTrackerPort)) {
   the_world = this;
   google::InstallFailureFunction(&Died);
   const auto add = [&](int node, const std::string& name, Machine::Program program) {
@@ -70,6 +72,7 @@ World::World(const WorldOptions& options)
   for (int i = 0; i < options_.clients; ++i) {
     add(kFirstClient + i, "client" + std::to_string(i + 1), [this, i] { RunClient(kFirstClient + i); });
   }
+  if (const int node = kFirstClient + options_.clients; has_jobtrackers()) add(node, "job-client", [this, node] { RunJobClient(node); });
   add(kVerifier, "verifier", [this] { Verify(); });
   Nemesis::Cluster cluster;
   for (const auto& machine : machines_) {
@@ -78,22 +81,39 @@ World::World(const WorldOptions& options)
     if (IsDataNode(machine->node())) cluster.datanodes.push_back(machine.get());
     if (machine->node() > kVerifier) cluster.clients.push_back(machine.get());
   }
-  cluster.leader = [this] { return watch_.leader(); };
+  cluster.leader = [this] { return watch_.FindLeader(); };
+  cluster.heartbeat = heartbeat();
   nemesis_ = std::make_unique<Nemesis>(std::move(cluster), random_);
 }
 
+std::vector<net::Endpoint> World::Masters(uint16_t port) const {
+  std::vector<net::Endpoint> masters;
+  for (int i = 0; i < options_.namenodes; ++i) masters.push_back({Address(kFirstNameNode + i), port});
+  return masters;
+}
+
 config::Config World::ConfigOf(int node) const {
-  config::Config config = config::Config::Defaults({dfs::kDfsSettings});
+  const bool has_jobtracker = has_jobtrackers() && IsNameNode(node);
+  config::Config config = has_jobtracker ? config::Config::Defaults({dfs::kDfsSettings, mr::kMapReduceSettings, mr::kJobTrackerSettings})
+                                         : config::Config::Defaults({dfs::kDfsSettings});
   const auto set = [&](const std::string& name, const std::string& value) {
     const Status status = config.Set(name, value);
     CHECK(status.ok()) << status;
   };
   for (const auto& [name, value] : kSettings) set(name, value);
-  std::string namenodes = NameNodeAddress(kFirstNameNode);
-  for (int i = 1; i < options_.namenodes; ++i) namenodes += "," + NameNodeAddress(kFirstNameNode + i);
-  set("dfs.namenode_address", namenodes);
+  for (const auto& [name, count] : kSettingsInHeartbeats) set(name, std::to_string(count * heartbeat() / kMilli) + "ms");
+  set("dfs.namenode_address", rpc::AddressListText(Masters(kSimulatedNameNodePort)));
   set("dfs.namenode_http_address", Address(IsNameNode(node) ? node : kFirstNameNode) + ":9870");
-  if (has_group() && IsNameNode(node)) set("dfs.namenode_own_address", NameNodeAddress(node));
+  if (has_group() && IsNameNode(node)) set("dfs.namenode_own_address", Address(node) + ":" + std::to_string(kSimulatedNameNodePort));
+  if (has_group() && options_.seed % 5 == 0) set("dfs.snapshot_interval_entries", "20");
+  if (has_jobtracker) {
+    set("mapreduce.jobtracker_address", rpc::AddressListText(Masters(kSimulatedJobTrackerPort)));
+    set("mapreduce.jobtracker_http_address", Address(node) + ":50030");
+    set("mapreduce.jobtracker_dir", "/sim/jobtracker");
+    set("mapreduce.history_dir", "");  // The verifier could not close a file that a crash has left open.
+    set("jobtracker.own_address", Address(node) + ":" + std::to_string(kSimulatedJobTrackerPort));
+    set("jobtracker.snapshot_bytes", "1k");
+  }
   if (has_group() && node == kFirstClient) set("dfs.standby_reads", "true");
   // Blocks are small here: in half of the runs each has files of its own.
   if (options_.seed % 2 == 0) set("dfs.packed_block_bytes", "0");
@@ -106,14 +126,18 @@ config::Config World::ConfigOf(int node) const {
   return config;
 }
 
-std::shared_ptr<dfs::FileSystem> World::Connect(int node, int namenode) const {
+dfs::ClientOptions World::ClientOptionsOf(int node, int namenode) const {
   auto options = dfs::ClientOptions::FromConfig(ConfigOf(node));
   CHECK(options.ok()) << options.status();
   if (namenode != 0) {
     options->namenode.host = Address(namenode);
     options->namenodes.clear();
   }
-  auto fs = dfs::FileSystem::Connect(*options);
+  return *options;
+}
+
+std::shared_ptr<dfs::FileSystem> World::Connect(int node) const {
+  auto fs = dfs::FileSystem::Connect(ClientOptionsOf(node));
   CHECK(fs.ok()) << fs.status();
   return *fs;
 }
@@ -131,11 +155,21 @@ Machine& World::MachineOf(int node) {
 
 // A daemon that cannot start is started again, as its operator would.
 void World::RunNameNode(int node) {
+  if (has_jobtrackers()) Scheduler::Get().Spawn(node, "jobtracker", [this, node] { RunJobTracker(node); });
   for (;;) {
     auto namenode = dfs::NameNode::Start(ConfigOf(node));
     if (namenode.ok() && has_group()) watch_.WatchNameNode(node, **namenode);
     if (namenode.ok()) return static_cast<void>(namenode->release());  // ends with its machine
     LOG(WARNING) << namenode.status();
+    Scheduler::Get().Sleep(kSecond);
+  }
+}
+
+void World::RunJobTracker(int node) {
+  for (;;) {
+    auto jobtracker = mr::JobTracker::Start(ConfigOf(node));
+    if (jobtracker.ok()) return static_cast<void>(jobtracker->release());
+    LOG(WARNING) << jobtracker.status();
     Scheduler::Get().Sleep(kSecond);
   }
 }
@@ -157,30 +191,43 @@ void World::RunDrill() {
     if (IsNameNode(machine->node())) cluster.namenodes.push_back(machine.get());
     if (IsDataNode(machine->node())) cluster.datanodes.push_back(machine.get());
   }
-  cluster.connect = [this](int namenode) { return Connect(kVerifier, namenode); };
+  cluster.heartbeat = heartbeat();
+  cluster.client = [this](int namenode) { return ClientOptionsOf(kVerifier, namenode); };
   Machine client(kVerifier, "drill", [this, cluster, seed = random_()] {
     FailoverDrill drill(cluster, watch_, seed);
-    if (const Status kept = drill.Run(); !kept.ok()) Fail("in the drill: " + kept.ToString());
+    if (const Status kept = drill.Run(options_.seed); !kept.ok()) Fail("in the drill: " + kept.ToString());
     drilled_ = true;
+    Scheduler::Get().Wake(&drilled_);
     for (;;) Scheduler::Get().Sleep(3600 * kSecond);
   });
   client.Boot();
   const Nanos deadline = Scheduler::Get().now() + kLongestVerifying;
   while (!drilled_ && failure_.empty()) {
     if (Scheduler::Get().now() > deadline) Fail("the drill waits for ever");
-    Scheduler::Get().Sleep(kSecond / 2);
+    Scheduler::Get().Block(&drilled_, Scheduler::Get().now() + kSecond);
   }
   client.Kill();
 }
 
 void World::RunClient(int node) {
   const std::shared_ptr<dfs::FileSystem> fs = Connect(node);
-  Workload workload(*fs, model_, "/client" + std::to_string(node), random_(), [this] {
-    if (++promises_ == last_promise_) Scheduler::Get().Wake(&promises_);
-  });
+  Workload workload(*fs, model_, "/client" + std::to_string(node), random_(), 2 * heartbeat(), [this] { NotePromise(); });
   for (int i = 0; i < options_.operations && failure_.empty(); ++i) {
     if (std::string broken = workload.Step(); !broken.empty()) failure_ = broken;
   }
+  EndClient(node);
+}
+
+void World::RunJobClient(int node) {
+  Fail(jobs_.Run(random_(), 2 * heartbeat(), [this] { NotePromise(); }));
+  EndClient(node);
+}
+
+void World::NotePromise() {
+  if (++promises_ == last_promise_) Scheduler::Get().Wake(&promises_);
+}
+
+void World::EndClient(int node) {
   ++clients_done_;
   MachineOf(node).Died();
   for (;;) Scheduler::Get().Sleep(3600 * kSecond);
@@ -191,20 +238,23 @@ void World::Verify() {
   std::string broken = VerifyAll(*fs, model_, Scheduler::Get().now() + kLongestHealing, doing_);
   doing_ = "a write";
   if (broken.empty()) broken = WriteUndisturbed(*fs, Scheduler::Get().now() + kLongestHealing);
+  doing_ = "the jobs";
+  if (broken.empty() && has_jobtrackers()) broken = jobs_.Verify(*fs, Scheduler::Get().now() + kLongestHealing);
   doing_ = "repair of flipped bits";
   const Nanos deadline = Scheduler::Get().now() + kLongestHealing;
   while (broken.empty() && failure_.empty() && !nemesis_->bit_rot().Remaining().empty()) {
     if (Scheduler::Get().now() > deadline) broken = nemesis_->bit_rot().Remaining();
-    Scheduler::Get().Sleep(kSecond);
+    Scheduler::Get().Sleep(heartbeat());
   }
   doing_ = "the return of all daemons";
   const Nanos last = Scheduler::Get().now() + kLongestHealing;
-  while (has_group() && broken.empty() && failure_.empty() && !watch_.Trouble().empty()) {
-    if (Scheduler::Get().now() > last) broken = "although all is healed, " + watch_.Trouble();
-    Scheduler::Get().Sleep(kSecond);
+  while (has_group() && broken.empty() && failure_.empty() && !watch_.FindTrouble().empty()) {
+    if (Scheduler::Get().now() > last) broken = "although all is healed, " + watch_.FindTrouble();
+    Scheduler::Get().Sleep(heartbeat());
   }
   Fail(broken);
   verified_ = true;
+  Scheduler::Get().Wake(&verified_);
   for (;;) Scheduler::Get().Sleep(3600 * kSecond);
 }
 
@@ -223,8 +273,11 @@ std::string World::Run() {
   for (const auto& machine : machines_) {
     if (machine->node() < kVerifier) machine->Boot();
   }
-  Scheduler::Get().Sleep(3 * kSecond);
-  if (has_group() && options_.faults) RunDrill();
+  if (has_group() && options_.faults) {
+    RunDrill();
+  } else {
+    Scheduler::Get().Sleep(3 * kSecond);
+  }
   if (!failure_.empty()) return failure_;
   for (const auto& machine : machines_) {
     if (machine->node() <= kVerifier) continue;
@@ -232,7 +285,7 @@ std::string World::Run() {
     machine->Boot();
   }
   const Nanos end = Scheduler::Get().now() + kLongestWork;
-  const uint64_t calm = 300 * kMilli + random_.Below(5 * kSecond);  // between faults
+  const uint64_t calm = static_cast<uint64_t>(heartbeat() * 3 / 10) + random_.Below(static_cast<uint64_t>(5 * heartbeat()));  // between faults
   if (options_.faults && random_.OneIn(2)) last_promise_ = 1 + random_.Below(kPromises);
   const auto at_work = [this] { return clients_at_work() > 0 && promises_ < last_promise_ && failure_.empty(); };
   while (at_work() && Scheduler::Get().now() < end) {
@@ -254,7 +307,7 @@ std::string World::Run() {
     if (machine->node() > kVerifier) continue;
     const bool late =
         options_.faults && IsDataNode(machine->node()) && random_.OneIn(4);  // others must wait for it, or be enough
-    const Nanos boot = late ? static_cast<Nanos>(random_.Below(30 * kSecond)) : 0;
+    const Nanos boot = late ? static_cast<Nanos>(random_.Below(static_cast<uint64_t>(30 * heartbeat()))) : 0;
     Scheduler::Get().At(Scheduler::Get().now() + boot, [&machine] { machine->Boot(); });
   }
   LOG(INFO) << "simulation: all is healed";
@@ -262,7 +315,7 @@ std::string World::Run() {
   const Nanos last = Scheduler::Get().now() + kLongestVerifying;
   while (!verified_ && failure_.empty()) {
     if (Scheduler::Get().now() > last) failure_ = "the verifier waits for ever: " + doing_;
-    Scheduler::Get().Sleep(kSecond / 2);
+    Scheduler::Get().Block(&verified_, Scheduler::Get().now() + kSecond / 2);
   }
   return failure_;
 }

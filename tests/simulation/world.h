@@ -1,6 +1,7 @@
 // One simulated cluster: one or three NameNodes, some DataNodes, clients; and what happens to them, by seed.
 //
-// With several NameNodes, a run begins with a failover drill, and FailoverWatch checks the DataNodes' epochs throughout.
+// With several NameNodes, a run begins with a failover drill, and FailoverWatch checks the DataNodes' epochs throughout. In every
+// eighth run, each NameNode's machine also has a JobTracker, and one more client submits jobs.
 //
 // Thread: the first thread of the simulation drives it. Owner: the run.
 #pragma once
@@ -13,6 +14,7 @@
 #include "common/config/config.h"
 #include "dfs/client/file_system.h"
 #include "tests/simulation/failover_watch.h"
+#include "tests/simulation/job_workload.h"
 #include "tests/simulation/kernel/machine.h"
 #include "tests/simulation/model.h"
 #include "tests/simulation/nemesis.h"
@@ -45,13 +47,22 @@ class World {
  private:
   config::Config ConfigOf(int node) const;
   // With a `namenode`, the client knows only that one.
-  std::shared_ptr<dfs::FileSystem> Connect(int node, int namenode = 0) const;
+  dfs::ClientOptions ClientOptionsOf(int node, int namenode = 0) const;
+  std::shared_ptr<dfs::FileSystem> Connect(int node) const;
+  std::vector<net::Endpoint> Masters(uint16_t port) const;
   void RunNameNode(int node);
+  void RunJobTracker(int node);
   void RunDataNode(int node);
   void RunClient(int node);
+  void RunJobClient(int node);
+  void EndClient(int node);
+  void NotePromise();
   void RunDrill();
   void Fail(const std::string& broken);
   bool has_group() const { return options_.namenodes > 1; }
+  bool has_jobtrackers() const { return has_group() && options_.seed % 16 < 2; }
+  // The DFS's timeouts and the faults are multiples of this. An idle group costs processor time, so its runs are four times as fast.
+  Nanos heartbeat() const { return has_group() ? kSecond / 4 : kSecond; }
   static bool IsNameNode(int node) { return node < kFirstDataNode; }
   static bool IsDataNode(int node) { return node >= kFirstDataNode && node < kVerifier; }
   int clients_at_work() const { return clients_begun_ - clients_done_ - nemesis_->clients_lost(); }
@@ -65,6 +76,7 @@ class World {
   std::vector<std::unique_ptr<Machine>> machines_;
   Model model_;
   FailoverWatch watch_;
+  JobWorkload jobs_;
   std::unique_ptr<Nemesis> nemesis_;
   int clients_begun_ = 0;
   int clients_done_ = 0;
