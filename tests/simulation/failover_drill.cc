@@ -56,7 +56,7 @@ Status FailoverDrill::Run(uint64_t number) {
   }
   const std::array drills{&FailoverDrill::DelayedOrders,  &FailoverDrill::UnheardHolder, &FailoverDrill::LostAnswer,
                           &FailoverDrill::LaggingStandby, &FailoverDrill::Minority,      &FailoverDrill::PowerCut,
-                          &FailoverDrill::StaleCandidate, &FailoverDrill::DroppedLog,    &FailoverDrill::Handover};
+                          &FailoverDrill::StaleCandidate, &FailoverDrill::DroppedLog,    &FailoverDrill::Handover, &FailoverDrill::FrozenLeader};
   const uint64_t drill = number % drills.size();
   LOG(INFO) << "simulation: drill " << drill << " against " << leader_->name();
   TUSK_TRY((this->*drills[drill])());
@@ -143,16 +143,20 @@ Status FailoverDrill::LaggingStandby() {
 
 Status FailoverDrill::Minority() {
   TUSK_ASSIGN(const auto impatient, Connect(*leader_, 200 * kMilli));
-  TUSK_ASSIGN(const auto reader, Connect(*leader_, kDrillPatience));
   CutLeaderFromPeers();
   // The old leader is left with an entry that nobody else has, and that nobody repeats.
   if (impatient->Mkdirs("/drill/doomed").ok()) return Internal("a leader without a majority has acknowledged a change");
   TUSK_TRY(fs_->Mkdirs(kMadeFolder));
   TUSK_TRY(CheckMade());
-  Scheduler::Get().At(Scheduler::Get().now() + kDrillPoll, [] { Network::Get().HealAll(); });
-  TUSK_TRY(reader->Stat(kMadeFolder).status().WithContext("a read at a deposed leader"));
-  Scheduler::Get().Sleep(2 * kDrillPoll);
-  return OkStatus();
+  return ReadAtDeposedLeader();
+}
+
+Status FailoverDrill::FrozenLeader() {
+  Scheduler::Get().Pause(leader_->node());
+  CutLeaderFromPeers();
+  TUSK_TRY(fs_->Mkdirs(kMadeFolder));
+  Scheduler::Get().Resume(leader_->node());
+  return ReadAtDeposedLeader();
 }
 
 Status FailoverDrill::PowerCut() {
@@ -240,6 +244,12 @@ Result<dfs::BlockId> FailoverDrill::WriteFile() {
 
 Status FailoverDrill::CheckMade() const {
   return fs_->Stat(kMadeFolder).status().WithContext("a directory that was acknowledged around a failover");
+}
+
+Status FailoverDrill::ReadAtDeposedLeader() const {
+  TUSK_ASSIGN(const auto reader, Connect(*leader_, kDrillPatience));
+  Scheduler::Get().At(Scheduler::Get().now() + kDrillPoll, [] { Network::Get().HealAll(); });
+  return reader->Stat(kMadeFolder).status().WithContext("a read at a deposed leader");
 }
 
 Status FailoverDrill::CompareNameNodes() const {

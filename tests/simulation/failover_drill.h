@@ -7,6 +7,7 @@
 //   lost answer       the leader dies between a commit and its answer        the repeated request is not executed again
 //   lagging standby   a standby hears of a file from DataNodes first         it serves no stale read, and can lead afterwards
 //   minority          the leader loses its peers, but not its clients        it acknowledges nothing, and serves no stale read
+//   frozen leader     the leader is paused until it has a successor          it serves no stale read afterwards
 //   power cut         all lose power at an acknowledgement                   the standbys have the change
 //   stale candidate   a standby that has missed a change returns             it does not win the election
 //   dropped log       a standby has missed entries that were dropped         it gets an image, and all can restart
@@ -48,6 +49,7 @@ class FailoverDrill {
   Status LostAnswer();
   Status LaggingStandby();
   Status Minority();
+  Status FrozenLeader();
   Status PowerCut();
   Status StaleCandidate();
   Status DroppedLog();
@@ -56,6 +58,7 @@ class FailoverDrill {
   Result<std::shared_ptr<dfs::FileSystem>> Connect(const Machine& namenode, Nanos patience) const;
   Result<dfs::BlockId> WriteFile();
   Status CheckMade() const;
+  Status ReadAtDeposedLeader() const;
   Status CompareNameNodes() const;
   Status AwaitHealth(const std::string& when) const;
   Result<Machine*> AwaitSuccessor() const;

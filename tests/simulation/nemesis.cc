@@ -79,7 +79,7 @@ void Nemesis::Strike() {
 
 void Nemesis::StrikeGroup() {
   Machine& namenode = AnyNameNode();
-  const uint64_t blow = random_.Below(5);
+  const uint64_t blow = random_.Below(6);
   LOG(INFO) << "simulation: blow " << blow << " against the group, at " << namenode.name();
   switch (blow) {
     case 0: return Isolate(namenode, cluster_.namenodes);
@@ -87,9 +87,12 @@ void Nemesis::StrikeGroup() {
     case 2: return Isolate(namenode, cluster_.machines);
     case 3: {
       MachineDisk& disk = MachineDisk::Of(namenode.node());
-      disk.sync_time = static_cast<Nanos>(random_.Below(kSecond));
+      disk.sync_time = Within(4);
       return Scheduler::Get().At(Later(), [&disk] { disk.sync_time = kSyncTime; });
     }
+    case 4:
+      Scheduler::Get().Pause(namenode.node());
+      return Scheduler::Get().At(Later(), [node = namenode.node()] { Scheduler::Get().Resume(node); });
     default: namenode.Kill(); return BootAt(Later(), namenode);
   }
 }

@@ -6,7 +6,7 @@
 // its disk needs is done here too: it is started again, as a supervisor would. Thread: the one of the simulation. Owner: the
 // world.
 //
-// In a group of NameNodes, most blows against a NameNode hit the leader, and a NameNode can also be cut off from the others.
+// In a group of NameNodes, most blows against a NameNode hit the leader, and a NameNode can also be paused, or cut off from the others.
 #pragma once
 
 #include <functional>

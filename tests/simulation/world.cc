@@ -18,6 +18,7 @@ namespace tusk::sim {
 namespace {
 
 constexpr uint64_t kPromises = 20;  // about as many as the clients of a run are given
+constexpr Nanos kGroupTimerSlack = 55 * kMilli;
 constexpr Nanos kLongestWork = 120 * kSecond;
 constexpr Nanos kLongestHealing = 300 * kSecond;
 constexpr Nanos kLongestVerifying = 1000 * kSecond;
@@ -34,6 +35,7 @@ const std::vector<std::pair<std::string, std::string>> kSettings = {
     {"dfs.namenode_cache", "1m"},
     {"dfs.namenode_log_segment", "64k"},  // a run goes through several
     {"dfs.datanode_dir", std::string(World::kDataNodeFolder)},
+    {"dfs.webhdfs_requests", "1"},  // each costs a thread
     {"dfs.user", "simulation"},
 };
 const std::vector<std::pair<std::string, int>> kSettingsInHeartbeats = {
@@ -195,7 +197,7 @@ void World::RunDrill() {
   cluster.client = [this](int namenode) { return ClientOptionsOf(kVerifier, namenode); };
   Machine client(kVerifier, "drill", [this, cluster, seed = random_()] {
     FailoverDrill drill(cluster, watch_, seed);
-    if (const Status kept = drill.Run(options_.seed); !kept.ok()) Fail("in the drill: " + kept.ToString());
+    if (const Status kept = drill.Run(options_.seed + options_.seed / 10); !kept.ok()) Fail("in the drill: " + kept.ToString());
     drilled_ = true;
     Scheduler::Get().Wake(&drilled_);
     for (;;) Scheduler::Get().Sleep(3600 * kSecond);
@@ -267,6 +269,9 @@ void World::NodeDied() {
 }
 
 std::string World::Run() {
+  // An idle group wakes up less often if its timers are late. Some runs have exact ones.
+  if (has_group() && options_.seed % 7 != 0) Scheduler::Get().timer_slack = kGroupTimerSlack;
+  if (const char* slack = getenv("SLACK")) Scheduler::Get().timer_slack = atoi(slack) * kMilli;  // TEMP
   Network::Get().link.delay = static_cast<Nanos>(20 * kMicro + random_.Below(kMilli));
   Network::Get().link.jitter = static_cast<Nanos>(random_.Below(4 * kMilli));
   if (random_.OneIn(2)) Network::Get().short_write_one_in = 4;

@@ -21,6 +21,9 @@ void Descriptor::Notify() {
 }
 
 void TimerDescriptor::Set(Nanos at) {
+  // Each machine has a phase of its own, so that the masters' elections do not begin at the same moment.
+  const Nanos slack = Scheduler::Get().timer_slack;
+  if (slack > 0 && at != kNever && at > Scheduler::Get().now()) at += slack - (at + node * slack * 3 / 11) % slack;
   expires = at;
   ++settings_;
   if (at == kNever) return;
@@ -83,20 +86,20 @@ Descriptors& Descriptors::Get() {
 }
 
 int Descriptors::Add(DescriptorPtr descriptor) {
-  descriptor->number = next_++;
-  open_[descriptor->number] = descriptor;
+  descriptor->number = kFirst + static_cast<int>(open_.size());
+  open_.push_back(descriptor);
   return descriptor->number;
 }
 
 DescriptorPtr Descriptors::Find(int number) const {
-  const auto found = open_.find(number);
-  return found == open_.end() ? nullptr : found->second;
+  const auto index = static_cast<size_t>(number - kFirst);
+  return index < open_.size() ? open_[index] : nullptr;
 }
 
 int Descriptors::Close(int number) {
   const DescriptorPtr closing = Find(number);
   if (closing == nullptr) return EBADF;
-  open_.erase(number);
+  open_[static_cast<size_t>(number - kFirst)] = nullptr;
   for (Epoll* watcher : std::exchange(closing->watchers, {})) watcher->Forget(closing.get());
   closing->Close(false);
   Scheduler::Get().Wake(closing.get());
@@ -105,11 +108,11 @@ int Descriptors::Close(int number) {
 
 void Descriptors::CloseAll(int node) {
   std::vector<DescriptorPtr> closing;
-  for (const auto& [number, descriptor] : open_) {
-    if (descriptor->node == node) closing.push_back(descriptor);
+  for (const DescriptorPtr& descriptor : open_) {
+    if (descriptor != nullptr && descriptor->node == node) closing.push_back(descriptor);
   }
   for (const DescriptorPtr& descriptor : closing) {
-    open_.erase(descriptor->number);
+    open_[static_cast<size_t>(descriptor->number - kFirst)] = nullptr;
     for (Epoll* watcher : std::exchange(descriptor->watchers, {})) watcher->Forget(descriptor.get());
     descriptor->Close(true);
   }

@@ -98,8 +98,7 @@ class Descriptors {
   void CloseAll(int node);  // as the kernel does for a killed process
 
  private:
-  int next_ = kFirst;
-  std::map<int, DescriptorPtr> open_;
+  std::vector<DescriptorPtr> open_;  // by number, from kFirst on; null: closed
 };
 
 }  // namespace tusk::sim

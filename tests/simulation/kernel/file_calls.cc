@@ -9,6 +9,7 @@
 #include <cstdio>
 #include <cstring>
 #include <map>
+#include <string_view>
 
 #include "tests/simulation/kernel/descriptor.h"
 #include "tests/simulation/kernel/file_calls.h"
@@ -46,6 +47,11 @@ int open(const char* path, int flags, ...) {
   va_start(list, flags);
   const unsigned mode = va_arg(list, unsigned);
   va_end(list);
+  // The real machine's figures differ from run to run, and DataNodes would read them at each heartbeat.
+  if (Scheduler::active() && std::string_view(path).starts_with("/proc/")) {
+    errno = ENOENT;
+    return -1;
+  }
   if (!Simulated(path)) return real(path, flags, mode);
   return Descriptors::Get().Add(std::make_shared<LockDescriptor>(Scheduler::Get().node(), path));
 }

@@ -21,6 +21,9 @@ namespace {
 
 constexpr uint64_t kPreemptOneIn = 24;
 
+// Threads that wait for a mutex. There are seldom any, and then an unlock need not look for them.
+size_t mutex_waiters = 0;
+
 int WaitForCondition(pthread_cond_t* condition, pthread_mutex_t* mutex, Nanos deadline) {
   pthread_mutex_unlock(mutex);
   const bool woken = Scheduler::Get().Block(condition, deadline);
@@ -74,7 +77,9 @@ int pthread_mutex_lock(pthread_mutex_t* mutex) noexcept {
   for (;;) {
     const int error = pthread_mutex_trylock(mutex);
     if (error != EBUSY) return error;
+    ++mutex_waiters;
     scheduler.Block(mutex);
+    --mutex_waiters;
   }
 }
 
@@ -91,7 +96,7 @@ int pthread_mutex_unlock(pthread_mutex_t* mutex) noexcept {
   if (!Scheduler::active()) return error;
   Scheduler& scheduler = Scheduler::Get();
   if (scheduler.self().locks > 0) --scheduler.self().locks;
-  scheduler.Wake(mutex);
+  if (mutex_waiters > 0) scheduler.Wake(mutex);
   return error;
 }
 

@@ -53,6 +53,7 @@ Thread* Scheduler::Spawn(int node, std::string name, std::function<void()> work)
 }
 
 Thread* Scheduler::Find(pthread_t handle) const {
+  if (pthread_equal(current_->fiber->handle(), handle) != 0) return current_;
   for (const auto& thread : threads_) {
     if (pthread_equal(thread->fiber->handle(), handle) != 0) return thread.get();
   }
@@ -159,7 +160,10 @@ Thread* Scheduler::Next() {
       ready_[pick] = ready_.back();
       ready_.pop_back();
       if (next->dead) continue;
-      return next;
+      const auto paused = paused_.find(next->node);
+      if (paused == paused_.end()) return next;
+      paused->second.push_back(next);
+      continue;
     }
     if (events_.empty()) {
       std::string report = "every thread waits and nothing will happen:";
@@ -186,7 +190,12 @@ void Scheduler::SwitchToNext() {
   Fiber::Switch(*self.fiber, *next->fiber);
 }
 
+void Scheduler::Resume(int node) {
+  if (auto paused = paused_.extract(node)) ready_.insert(ready_.end(), paused.mapped().begin(), paused.mapped().end());
+}
+
 void Scheduler::Kill(int node) {
+  paused_.erase(node);
   bool suicide = false;
   for (const auto& thread : threads_) {
     if (thread->node != node || thread->finished || thread->dead) continue;

@@ -9,6 +9,7 @@
 
 #include <cstdint>
 #include <functional>
+#include <map>
 #include <memory>
 #include <queue>
 #include <span>
@@ -76,7 +77,12 @@ class Scheduler {
   void At(Nanos time, std::function<void()> event);
   // The threads of the node never run again; if the caller is one of them, this does not return.
   void Kill(int node);
+  // As SIGSTOP and SIGCONT. Killing a node also ends its pause.
+  void Pause(int node) { paused_.try_emplace(node); }
+  void Resume(int node);
 
+  // The timers of event loops fire up to this much late, so that several share a wake-up, as with Linux's timer slack.
+  Nanos timer_slack = 0;
   std::function<void(const std::string& report)> on_deadlock;
 
  private:
@@ -108,6 +114,7 @@ class Scheduler {
   std::vector<std::unique_ptr<Thread>> threads_;
   std::vector<Thread*> free_;
   std::vector<Thread*> ready_;
+  std::map<int, std::vector<Thread*>> paused_;  // by node: its threads that could run
   std::unordered_map<const void*, std::vector<Thread*>> waiting_;
   std::priority_queue<Event> events_;
   Thread* current_ = nullptr;
