@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cstdlib>
 #include <tuple>
+#include <utility>
 
 namespace tusk::coordination {
 namespace {
@@ -126,6 +127,18 @@ std::vector<std::string> DiagnoseGroup(const MasterStatus& own, const std::vecto
     if (std::string problem = DiagnosePeer(own, peer, words); !problem.empty()) problems.push_back(std::move(problem));
   }
   return problems;
+}
+
+std::vector<std::string> LastingFindings::Update(std::vector<std::string> found, TimePoint now) {
+  const std::map<std::string, TimePoint> before = std::exchange(since_by_remedy_, {});
+  std::vector<std::string> lasting;
+  for (std::string& finding : found) {
+    const std::string remedy = finding.substr(finding.rfind(';') + 1);
+    const auto known = before.find(remedy);
+    const TimePoint since = since_by_remedy_[remedy] = known == before.end() ? now : known->second;
+    if (now - since >= patience_) lasting.push_back(std::move(finding));
+  }
+  return lasting;
 }
 
 Status CheckNotReplaced(uint64_t group_id, const std::vector<MasterPeer>& peers, const MemberWords& words) {

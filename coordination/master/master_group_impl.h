@@ -67,6 +67,8 @@ struct MasterGroup::Impl final : StateMachine {
   Task<void> WatchPeers();
   Task<void> WatchDisk();
   Task<std::vector<MasterPeer>> AskPeers();
+  // Blocks.
+  void RememberReplaced(const Status& why) const;
   std::string WhyUnfit() const;
   MasterStatus Describe() const;
   void UpdateGauges();

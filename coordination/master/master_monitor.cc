@@ -14,6 +14,8 @@ namespace tusk::coordination {
 namespace {
 
 constexpr std::chrono::milliseconds kPeerInterval{1'000};
+// A problem that has been solved must not be shown for long.
+constexpr std::chrono::milliseconds kPeerIntervalWithProblems{250};
 constexpr std::chrono::milliseconds kPeerDeadline{500};
 // Masters that are started together may take this long to open their states.
 constexpr std::chrono::seconds kStartPatience{60};
@@ -87,7 +89,7 @@ Task<std::vector<MasterPeer>> MasterGroup::Impl::AskPeers() {
 
 Task<void> MasterGroup::Impl::WatchPeers() {
   const TimePoint patient_until = Clock::System().Now() + kStartPatience;
-  std::vector<std::string> previous;
+  LastingFindings findings(kPeerInterval);
   for (;;) {
     const Term term = leadership.term;
     const std::vector<MasterPeer> peers = co_await AskPeers();
@@ -98,26 +100,31 @@ Task<void> MasterGroup::Impl::WatchPeers() {
       if (is_leader && peer.status.term == leadership.term) leadership.reason = peer.status.change_reason;
     }
     if (leadership.term != term) continue;
-    // What a start or an election causes for a moment is no problem, so a finding counts when there is one twice in a row.
     const bool is_starting = term == 0 && Clock::System().Now() < patient_until;
-    std::vector<std::string> found = DiagnoseGroup(Describe(), peers, words, is_starting);
-    const std::vector<std::string> lasting = previous.empty() ? previous : found;
-    previous = std::move(found);
+    const std::vector<std::string> lasting = findings.Update(DiagnoseGroup(Describe(), peers, words, is_starting), Clock::System().Now());
     for (const std::string& problem : lasting) {
       LOG_IF(WARNING, std::find(problems.begin(), problems.end(), problem) == problems.end()) << problem;
     }
     problems = lasting;
     UpdateGauges();
-    const TimePoint next = Clock::System().Now() + kPeerInterval;
+    const TimePoint next = Clock::System().Now() + (problems.empty() ? kPeerInterval : kPeerIntervalWithProblems);
     for (bool changed = true; changed && leadership.term == term;) changed = co_await role_changed.WaitUntil(next);
-    if (leadership.term != term) previous.clear();
+    if (leadership.term != term) findings.Clear();
   }
   LOG(ERROR) << replaced.message();
   StepDown();
+  // This blocks the loop, which has nothing left to serve.
+  RememberReplaced(replaced);
   problems.assign(1, replaced.message());
   co_await StopReplicating();
   UpdateGauges();
   role_changed.NotifyAll();
+}
+
+// Otherwise the masters that were left out could elect a leader whenever the survivor is down, and serve their abandoned state.
+void MasterGroup::Impl::RememberReplaced(const Status& why) const {
+  const Status marked = MarkReplaced(disk, options.directory, why.message());
+  LOG_IF(ERROR, !marked.ok()) << "cannot record that this " << options.noun << " was left out, so keep it stopped: " << marked;
 }
 
 std::string MasterGroup::Impl::WhyUnfit() const {

@@ -88,6 +88,7 @@ Status MasterGroup::Impl::OpenDirectory() {
     return InvalidArgument(options.addresses_setting + " does not name this " + options.noun + "'s own address, " + address);
   }
   if (options.election_timeout.count() <= 0) return InvalidArgument("the election timeout must be at least 1 ms");
+  TUSK_TRY(CheckNotMarkedReplaced(disk, options.directory));
   auto loaded = LoadMemberRecord(disk, options.directory);
   if (loaded.status().code() != Code::kNotFound) {
     TUSK_ASSIGN(record, std::move(loaded));
@@ -175,7 +176,10 @@ Status MasterGroup::Impl::Attach(MasterState& master, rpc::Server& server) {
                                                    MemberIdentity{.self = record.self, .cluster = record.group_id}, callbacks);
   // A lone master asks nobody: it may be a copy that runs beside its original on purpose.
   if (options.addresses.size() > 1 || !group->core().IsSoleVoter()) {
-    TUSK_TRY(CheckNotReplaced(record.group_id, loop.RunBlocking(AskPeers()), words));
+    if (Status left_out = CheckNotReplaced(record.group_id, loop.RunBlocking(AskPeers()), words); !left_out.ok()) {
+      RememberReplaced(left_out);
+      return left_out;
+    }
     TUSK_TRY(membership->CheckFolder());
   }
   Serve(server);

@@ -12,6 +12,7 @@ constexpr std::string_view kMemberRecordMagic = "tusk-member 1\n";
 constexpr uint64_t kMaxMemberRecordBytes = 1 << 20;
 
 std::string MemberRecordPath(const std::string& directory) { return storage::JoinPath(GroupDirectory(directory), "member"); }
+std::string ReplacedMarkPath(const std::string& directory) { return storage::JoinPath(GroupDirectory(directory), "replaced"); }
 
 void WriteLogPosition(const LogPosition& position, ByteWriter& out) {
   out.Number(position.index);
@@ -71,6 +72,17 @@ Result<MemberRecord> LoadMemberRecord(storage::Disk& disk, const std::string& di
 Status SaveMemberRecord(storage::Disk& disk, const std::string& directory, const MemberRecord& record) {
   TUSK_TRY(disk.CreateDirectories(GroupDirectory(directory)));
   return storage::WriteFileAtomically(disk, MemberRecordPath(directory), EncodeMemberRecord(record));
+}
+
+Status MarkReplaced(storage::Disk& disk, const std::string& directory, const std::string& why) {
+  return storage::WriteFileAtomically(disk, ReplacedMarkPath(directory), why);
+}
+
+Status CheckNotMarkedReplaced(storage::Disk& disk, const std::string& directory) {
+  const std::string path = ReplacedMarkPath(directory);
+  const Result<std::string> why = storage::ReadFile(disk, path, kMaxMemberRecordBytes);
+  if (!why.ok()) return why.status().code() == Code::kNotFound ? OkStatus() : why.status();
+  return FailedPrecondition(*why + " (only if that state is lost as well, remove " + path + " to go back to this older one)");
 }
 
 }  // namespace tusk::coordination

@@ -46,4 +46,9 @@ std::string GroupDirectory(const std::string& directory);
 Result<MemberRecord> LoadMemberRecord(storage::Disk& disk, const std::string& directory);
 Status SaveMemberRecord(storage::Disk& disk, const std::string& directory, const MemberRecord& record);
 
+// The file group/replaced says why this directory must not be used again. CheckNotMarkedReplaced returns that as
+// kFailedPrecondition.
+Status MarkReplaced(storage::Disk& disk, const std::string& directory, const std::string& why);
+Status CheckNotMarkedReplaced(storage::Disk& disk, const std::string& directory);
+
 }  // namespace tusk::coordination

@@ -1,6 +1,7 @@
 // MasterGroup, the operator's calls and LeaderClient together, over real sockets.
 #include <gmock/gmock.h>
 
+#include "coordination/master/diagnosis.h"
 #include "coordination/master/master_admin.h"
 #include "tests/harness/eventually.h"
 #include "tests/harness/loopback.h"
@@ -272,6 +273,18 @@ TEST_F(Masters, NoGroupIsFoundedWithoutAllOfItsMasters) {
   EXPECT_THAT(Start(0, List(3)).message(), HasSubstr(AddressOf(1).ToString() + " does not answer"));
 }
 
+TEST(LastingFindings, CountOnlyWhileTheirRemedyStaysTheSame) {
+  using std::chrono::seconds;
+  LastingFindings findings(seconds(1));
+  const TimePoint start;
+  EXPECT_TRUE(findings.Update({"b is not running; start it"}, start).empty());
+  EXPECT_TRUE(findings.Update({"b is silent for 1 s; open the firewall"}, start + seconds(1)).empty());
+  const std::vector<std::string> again = {"b is silent for 2 s; open the firewall"};
+  EXPECT_EQ(findings.Update(again, start + seconds(2)), again);
+  EXPECT_TRUE(findings.Update({}, start + seconds(3)).empty());
+  EXPECT_TRUE(findings.Update(again, start + seconds(4)).empty());
+}
+
 TEST_F(Masters, AMasterThatStartsBeforeTheOthersDoesNotSuggestAForcedRecovery) {
   StartAll(3);
   Append(1);
@@ -294,10 +307,14 @@ TEST_F(Masters, AForcedRecoveryGoesOnFromTheSurvivorAndKeepsTheLostMastersOut) {
   EXPECT_THAT(refused.status().message(), HasSubstr("no answer within"));
   ASSERT_EQ(ForceRecovery(client_, AddressOf(0)), OkStatus());
   Append(1);
+  auto uninformed = std::make_unique<storage::MemoryDisk>();
+  CopyFiles(*machines_[1].disk, *uninformed, "/master");
   EXPECT_THAT(Start(1, List(3)).message(), HasSubstr("forced recovery"));
+  Kill(0);
+  EXPECT_THAT(Start(1, List(3)).message(), HasSubstr("forced recovery")) << "it remembers the refusal";
 
   // The lost majority finds out also if it has started while the survivor was down.
-  Kill(0);
+  machines_[1].disk = std::move(uninformed);
   ASSERT_EQ(Start(1, List(3)), OkStatus());
   ASSERT_EQ(Start(2, List(3)), OkStatus());
   Leader();
@@ -305,6 +322,7 @@ TEST_F(Masters, AForcedRecoveryGoesOnFromTheSurvivorAndKeepsTheLostMastersOut) {
   for (const size_t i : {1, 2}) {
     EXPECT_TRUE(Reports(i, "has gone on without this master"));
     EXPECT_EQ(At(i).status().role, MasterRole::kWaiting);
+    EXPECT_THAT(Start(i, List(3)).message(), HasSubstr("/master/group/replaced"));
     Wipe(i);
     ASSERT_EQ(Start(i, List(3)), OkStatus());
   }
