@@ -91,7 +91,7 @@ std::string DiagnosePeer(const MasterStatus& own, const MasterPeer& peer, const 
   const bool leads = own.role == MasterRole::kActive;
   if (!peer.reached.ok()) {
     if (!leads || (is_member && member->answers)) return {};
-    if (!is_member) return who + " is in " + words.members_setting + ", but is not running; start it, or remove it from the list";
+    if (!is_member) return who + " is in " + words.members_setting + ", but is not running; start it with an empty directory, or remove it from the list";
     return who + " does not answer (" + peer.reached.message() +
            "); start it, on an empty directory if its own is lost, or run `" + words.command + " member remove " + peer.address +
            "`";

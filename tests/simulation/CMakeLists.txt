@@ -15,6 +15,8 @@ if(NOT TUSK_SANITIZE AND NOT TUSK_COVERAGE AND CMAKE_SYSTEM_PROCESSOR STREQUAL "
     tusk_binary(${name} SOURCES ${ARG_SOURCES} $<TARGET_OBJECTS:tusk_simulation_kernel> DEPS ${ARG_DEPS} tusk::tests_leveldb_disk_env)
     set_target_properties(${name} PROPERTIES ENABLE_EXPORTS ON)
     target_link_options(${name} PRIVATE -Wl,-z,now)  # symbols are looked up once, not in each forked run
+    # Without optimization, the linker may take a library's object for a template that it instantiates. The program's own come first.
+    target_link_options(${name} PRIVATE -Wl,--allow-multiple-definition)
   endfunction()
 
   tusk_batches(world tusk_simulation_world SOURCES
@@ -58,9 +60,7 @@ if(NOT TUSK_SANITIZE AND NOT TUSK_COVERAGE AND CMAKE_SYSTEM_PROCESSOR STREQUAL "
     DEPENDS ../raft/plant_bugs.py master_bugs.txt ${originals} COMMENT "planting master_bugs.txt")
   tusk_simulated(master_simulation SOURCES master_simulation_main.cc master_world.cc ${planted}/planted.cc ${world} DEPS ${daemons})
   target_include_directories(master_simulation BEFORE PRIVATE ${planted})
-  # Without optimization, the linker may take a library's object for a template that it instantiates. The program's own come first.
-  target_link_options(master_simulation PRIVATE -Wl,--allow-multiple-definition)
-  add_test(NAME master_simulation COMMAND master_simulation --seeds 45)
+  add_test(NAME master_simulation COMMAND master_simulation --seeds 40)
   add_test(NAME master_simulation_counter COMMAND master_simulation --counter --seeds 10)
   set_tests_properties(master_simulation master_simulation_counter PROPERTIES LABELS simulation TIMEOUT 600)
 

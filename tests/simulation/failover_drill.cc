@@ -72,11 +72,10 @@ Status FailoverDrill::Run(uint64_t number) {
 Status FailoverDrill::DelayedOrders() {
   TUSK_ASSIGN(const dfs::BlockId block, WriteFile());
   // A leader plans nothing in its first three heartbeats.
-  Scheduler::Get().Sleep(2 * cluster_.heartbeat);
+  Scheduler::Get().Sleep(2 * cluster_.heartbeat + Below(cluster_.heartbeat));
   const uint64_t old_epoch = watch_.epoch();
   TUSK_TRY(fs_->SetReplication(kDrillFile, 1));
-  // With the right delay, the replies that are held back are those with the orders to delete the surplus.
-  Scheduler::Get().Sleep(Below(cluster_.heartbeat));
+  // If a DataNode's next heartbeat follows the leader's next plan, the reply that is held back orders a deletion.
   for (const Machine* datanode : cluster_.datanodes) Network::Get().Block(leader_->node(), datanode->node(), true);
   Scheduler::Get().Sleep(cluster_.heartbeat + kDrillPoll);
   CutLeaderFromPeers();

@@ -2,7 +2,8 @@
 //
 // usage: master_simulation [--seeds N] [--first S] [--counter] [--mutations | --bug NAME] [--verbose]
 //
-// The cluster is that of `simulation --namenodes 3`. With --counter, the group replicates a counter instead (master_world.h), whose
+// The cluster is that of `simulation --namenodes 3`, with a drill in every run.
+// With --counter, the group replicates a counter instead (master_world.h), whose
 // checks see every entry. A planted bug is tried there if no seed of the cluster finds it.
 //
 // Exit code 0: no seed has broken a promise or, with --mutations, every planted bug has broken one.
@@ -29,7 +30,7 @@ Outcome RunWithBug(uint64_t seed, size_t bug, bool counter) {
   return RunForked(seed, [&](Outcome& outcome) {
     planted_bug = static_cast<int>(bug);
     if (counter) return outcome.Say(SimulateMasters(seed));
-    auto* const world = new World({.seed = seed, .namenodes = 3});  // Its threads never end.
+    auto* const world = new World({.seed = seed, .namenodes = 3, .drill_one_in = 1});  // Its threads never end.
     outcome.Say(world->Run());
   });
 }
@@ -93,6 +94,7 @@ int main(int argc, char** argv) {
   if (const auto code = line.Parse(argc, argv)) return *code;
   tusk::sim::FixAddresses(argv);
   tusk::sim::SetLogging(verbose);
+  std::setvbuf(stdout, nullptr, _IOLBF, 0);
   const bool passed = mutations || !only.empty() ? tusk::sim::FindPlantedBugs(runs, only) : tusk::sim::RunWithoutBugs(runs);
   return passed ? tusk::cli::kExitOk : tusk::cli::kExitFindings;
 }

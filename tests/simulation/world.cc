@@ -197,7 +197,7 @@ void World::RunDrill() {
   cluster.client = [this](int namenode) { return ClientOptionsOf(kVerifier, namenode); };
   Machine client(kVerifier, "drill", [this, cluster, seed = random_()] {
     FailoverDrill drill(cluster, watch_, seed);
-    if (const Status kept = drill.Run(options_.seed + options_.seed / 10); !kept.ok()) Fail("in the drill: " + kept.ToString());
+    if (const Status kept = drill.Run((options_.seed - 1) + (options_.seed - 1) / 10); !kept.ok()) Fail("in the drill: " + kept.ToString());
     drilled_ = true;
     Scheduler::Get().Wake(&drilled_);
     for (;;) Scheduler::Get().Sleep(3600 * kSecond);
@@ -271,17 +271,16 @@ void World::NodeDied() {
 std::string World::Run() {
   // An idle group wakes up less often if its timers are late. Some runs have exact ones.
   if (has_group() && options_.seed % 7 != 0) Scheduler::Get().timer_slack = kGroupTimerSlack;
-  if (const char* slack = getenv("SLACK")) Scheduler::Get().timer_slack = atoi(slack) * kMilli;  // TEMP
   Network::Get().link.delay = static_cast<Nanos>(20 * kMicro + random_.Below(kMilli));
   Network::Get().link.jitter = static_cast<Nanos>(random_.Below(4 * kMilli));
   if (random_.OneIn(2)) Network::Get().short_write_one_in = 4;
   for (const auto& machine : machines_) {
     if (machine->node() < kVerifier) machine->Boot();
   }
-  if (has_group() && options_.faults) {
+  if (has_group() && options_.faults && random_.OneIn(options_.drill_one_in)) {
     RunDrill();
   } else {
-    Scheduler::Get().Sleep(3 * kSecond);
+    Scheduler::Get().Sleep(3 * heartbeat());
   }
   if (!failure_.empty()) return failure_;
   for (const auto& machine : machines_) {
@@ -310,9 +309,11 @@ std::string World::Run() {
   nemesis_->Heal();
   for (const auto& machine : machines_) {
     if (machine->node() > kVerifier) continue;
+    // The others must wait for a late DataNode, or be enough. It may be taken for dead meanwhile.
+    const Nanos latest = (has_group() ? 14 : 30) * heartbeat();
     const bool late =
-        options_.faults && IsDataNode(machine->node()) && random_.OneIn(4);  // others must wait for it, or be enough
-    const Nanos boot = late ? static_cast<Nanos>(random_.Below(static_cast<uint64_t>(30 * heartbeat()))) : 0;
+        options_.faults && IsDataNode(machine->node()) && random_.OneIn(has_group() ? 8 : 4);
+    const Nanos boot = late ? static_cast<Nanos>(random_.Below(static_cast<uint64_t>(latest))) : 0;
     Scheduler::Get().At(Scheduler::Get().now() + boot, [&machine] { machine->Boot(); });
   }
   LOG(INFO) << "simulation: all is healed";

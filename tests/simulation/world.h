@@ -1,6 +1,6 @@
 // One simulated cluster: one or three NameNodes, some DataNodes, clients; and what happens to them, by seed.
 //
-// With several NameNodes, a run begins with a failover drill, and FailoverWatch checks the DataNodes' epochs throughout. In every
+// With several NameNodes, some runs begin with a failover drill, and FailoverWatch checks the DataNodes' epochs throughout. In every
 // eighth run, each NameNode's machine also has a JobTracker, and one more client submits jobs.
 //
 // Thread: the first thread of the simulation drives it. Owner: the run.
@@ -28,6 +28,8 @@ struct WorldOptions {
   int clients = 2;
   int operations = 10;  // of each client
   bool faults = true;
+  // With several NameNodes, so many runs share one drill. Drills vary less than random faults do.
+  uint64_t drill_one_in = 3;
 };
 
 class World {
