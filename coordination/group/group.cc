@@ -257,6 +257,9 @@ Task<void> Group::SendSnapshot(NodeId to) {
 }
 
 void Group::Deliver(Message message) {
+  // A leader that removes itself is no member any more, but still has to commit that change.
+  const bool is_stranger = !core_.configuration().IsMember(message.from) && message.from != core_.leader();
+  if (options_.sole_voter_ignores_strangers && core_.IsSoleVoter() && is_stranger) return;
   if (!stopped_) Step(raft::Receive{std::move(message)});
 }
 

@@ -48,6 +48,9 @@ class Group {
     // Of a longer gap between two ticks, only this much counts for timeouts: a member that was stalled itself could not have heard
     // the others. 0: all of it counts.
     std::chrono::milliseconds max_tick_gap{0};
+    // Nobody can be elected without the only voter. If another member claims to be, this log is a copy from before the group grew,
+    // and may have other entries under the same indexes and terms. The owner must detect that, because the two then stay apart.
+    bool sole_voter_ignores_strangers = false;
   };
   // `first`: the members when the group is new (log and machine are empty); empty for one that waits to be added.
   // kCorruption: log and snapshot do not fit together.

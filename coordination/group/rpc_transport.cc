@@ -139,19 +139,18 @@ Task<Status> RpcTransport::SendSnapshot(std::string address, raft::NodeId to, Sn
     const TimePoint begin = Clock::System().Now();
     TUSK_CO_ASSIGN(
         const auto reply,
-        co_await client_.Call(
-            peer, kSnapshotChunk,
-            [&](wire::SnapshotChunkRequest::Builder request) {
-              request.setCluster(cluster_id_);
-              request.setGroup(options_.group);
-              request.setIndex(snapshot.index);
-              request.setTerm(snapshot.term);
-              request.setConfiguration(kj::arrayPtr(configuration.data(), configuration.size()).asBytes());
-              request.setBytes(bytes);
-              request.setOffset(offset);
-              request.setData({reinterpret_cast<const kj::byte*>(data.data()), data.size()});
-            },
-            {.deadline = std::chrono::milliseconds(60'000)}));
+        co_await client_.Call(peer, kSnapshotChunk,
+                              [&](wire::SnapshotChunkRequest::Builder request) {
+                                request.setCluster(cluster_id_);
+                                request.setGroup(options_.group);
+                                request.setIndex(snapshot.index);
+                                request.setTerm(snapshot.term);
+                                request.setConfiguration(kj::arrayPtr(configuration.data(), configuration.size()).asBytes());
+                                request.setBytes(bytes);
+                                request.setOffset(offset);
+                                request.setData({reinterpret_cast<const kj::byte*>(data.data()), data.size()});
+                              },
+                              {.deadline = std::chrono::milliseconds(60'000)}));
     if (reply->getDone()) co_return OkStatus();
     if (asked && reply->getHave() <= offset)
       co_return Aborted("the snapshot does not get on: another one is being received there");

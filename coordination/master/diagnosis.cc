@@ -63,7 +63,8 @@ std::string OneWayLink(const std::string& from, const std::string& to) {
          " in the firewall, and check with `tusk doctor`";
 }
 
-std::string WhyNoLeader(const MasterStatus& own, const std::vector<MasterPeer>& peers, const MemberWords& words, bool is_starting) {
+std::string WhyNoLeader(const MasterStatus& own, const std::vector<MasterPeer>& peers, const MemberWords& words,
+                        bool is_starting) {
   if (const MasterPeer* const leader = LeadingPeer(own, peers)) {
     if (HasMember(leader->status, own.id)) return OneWayLink(own.address, leader->address);
     return "this " + words.noun + " is not a member of the group that " + leader->address + " leads; add it with `" +
@@ -91,7 +92,9 @@ std::string DiagnosePeer(const MasterStatus& own, const MasterPeer& peer, const 
   const bool leads = own.role == MasterRole::kActive;
   if (!peer.reached.ok()) {
     if (!leads || (is_member && member->answers)) return {};
-    if (!is_member) return who + " is in " + words.members_setting + ", but is not running; start it with an empty directory, or remove it from the list";
+    if (!is_member)
+      return who + " is in " + words.members_setting +
+             ", but is not running; start it with an empty directory, or remove it from the list";
     return who + " does not answer (" + peer.reached.message() +
            "); start it, on an empty directory if its own is lost, or run `" + words.command + " member remove " + peer.address +
            "`";
@@ -120,7 +123,8 @@ std::string DiagnosePeer(const MasterStatus& own, const MasterPeer& peer, const 
 
 }  // namespace
 
-std::vector<std::string> DiagnoseGroup(const MasterStatus& own, const std::vector<MasterPeer>& peers, const MemberWords& words, bool is_starting) {
+std::vector<std::string> DiagnoseGroup(const MasterStatus& own, const std::vector<MasterPeer>& peers, const MemberWords& words,
+                                       bool is_starting) {
   std::vector<std::string> problems;
   if (own.leader.empty()) problems.push_back(WhyNoLeader(own, peers, words, is_starting));
   for (const MasterPeer& peer : peers) {
@@ -146,6 +150,17 @@ Status CheckNotReplaced(uint64_t group_id, const std::vector<MasterPeer>& peers,
     if (peer.status.former_group_id != group_id) continue;
     return FailedPrecondition("the group has gone on without this " + words.noun + ", by a forced recovery that " + peer.address +
                               " knows of; move this master's directory aside, and start it again to copy the current state");
+  }
+  return OkStatus();
+}
+
+Status CheckNoOtherLeader(uint64_t group_id, const std::vector<MasterPeer>& peers, const MemberWords& words) {
+  for (const MasterPeer& peer : peers) {
+    if (peer.status.group_id != group_id || peer.status.role != MasterRole::kActive) continue;
+    return FailedPrecondition("this " + words.noun + "'s directory is an old copy from before the group grew, and " +
+                              peer.address +
+                              " leads the group, which lacks any change that was made here alone; move the directory aside, and "
+                              "start this master again to copy the current state");
   }
   return OkStatus();
 }

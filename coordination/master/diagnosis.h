@@ -35,6 +35,10 @@ class LastingFindings {
 // Returns kFailedPrecondition if a forced recovery has replaced the group of this id.
 Status CheckNotReplaced(uint64_t group_id, const std::vector<MasterPeer>& peers, const MemberWords& words);
 
+// For a master whose log says that it is the only voter. Returns kFailedPrecondition if another master leads its group, which shows
+// that its directory is a copy from before the group grew.
+Status CheckNoOtherLeader(uint64_t group_id, const std::vector<MasterPeer>& peers, const MemberWords& words);
+
 // Returns kFailedPrecondition unless a forced recovery at this master is both needed and the best one possible.
 Status CheckForcedRecovery(const MasterStatus& own, const std::vector<MasterPeer>& peers, const MemberWords& words);
 

@@ -34,7 +34,7 @@ Status MasterGroup::Impl::OnOfferLead(wire::OfferLeadRequest::Reader offer) {
   const std::string who = "the " + options.noun + " at " + address;
   if (offer.getGroupId() != record.group_id || !started)
     return FailedPrecondition(who + " is not a running member of this group");
-  if (const std::string why = WhyUnfit(); !why.empty() && !offer.getEvenIfUnfit()) {
+  if (const std::string why = WhyCannotTakeOver(); !why.empty() && !offer.getEvenIfUnfit()) {
     return FailedPrecondition(who + " cannot take over: " + why);
   }
   if (group->applied() + kMaxSuccessorLag < offer.getCommitIndex()) {
@@ -89,7 +89,9 @@ Task<Result<std::string>> MasterGroup::Impl::HandOver(std::string to, std::strin
   if (!to.empty() && FindMember(group->configuration(), to) == record.self) co_return address;
   const Term term = serving_term;
   std::optional<RaisedFlag> choosing(std::in_place, choosing_successor);
-  TUSK_CO_ASSIGN(const raft::NodeId next, co_await FindSuccessor(to, reason, even_if_unfit));
+  Result<raft::NodeId> found = co_await FindSuccessor(to, reason, false);
+  if (!found.ok() && even_if_unfit) found = co_await FindSuccessor(to, reason, true);
+  TUSK_CO_ASSIGN(const raft::NodeId next, std::move(found));
   choosing.reset();
   if (!Serving() || serving_term != term) co_return NotLeader();
   const std::string next_address = MemberInfoOf(group->configuration(), next).address;

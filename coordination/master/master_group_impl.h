@@ -70,6 +70,7 @@ struct MasterGroup::Impl final : StateMachine {
   // Blocks.
   void RememberReplaced(const Status& why) const;
   std::string WhyUnfit() const;
+  std::string WhyCannotTakeOver() const;
   MasterStatus Describe() const;
   void UpdateGauges();
 

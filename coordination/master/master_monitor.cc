@@ -2,6 +2,7 @@
 #include <glog/logging.h>
 
 #include <algorithm>
+#include <optional>
 
 #include "common/base/version.h"
 #include "common/rpc/leader_method.h"
@@ -90,10 +91,16 @@ Task<std::vector<MasterPeer>> MasterGroup::Impl::AskPeers() {
 Task<void> MasterGroup::Impl::WatchPeers() {
   const TimePoint patient_until = Clock::System().Now() + kStartPatience;
   LastingFindings findings(kPeerInterval);
+  std::optional<TimePoint> rival_since;
   for (;;) {
     const Term term = leadership.term;
     const std::vector<MasterPeer> peers = co_await AskPeers();
     replaced = CheckNotReplaced(record.group_id, peers, words);
+    // A leader that has just been removed may take an election timeout or two to notice.
+    const Status alone = group->core().IsSoleVoter() ? CheckNoOtherLeader(record.group_id, peers, words) : OkStatus();
+    if (alone.ok()) rival_since.reset();
+    if (!alone.ok() && !rival_since) rival_since = Clock::System().Now();
+    if (replaced.ok() && rival_since && Clock::System().Now() - *rival_since >= 3 * options.election_timeout) replaced = alone;
     if (!replaced.ok()) break;
     for (const MasterPeer& peer : peers) {
       const bool is_leader = peer.status.group_id == record.group_id && peer.address == leadership.address;
@@ -101,13 +108,14 @@ Task<void> MasterGroup::Impl::WatchPeers() {
     }
     if (leadership.term != term) continue;
     const bool is_starting = term == 0 && Clock::System().Now() < patient_until;
-    const std::vector<std::string> lasting = findings.Update(DiagnoseGroup(Describe(), peers, words, is_starting), Clock::System().Now());
+    const std::vector<std::string> lasting =
+        findings.Update(DiagnoseGroup(Describe(), peers, words, is_starting), Clock::System().Now());
     for (const std::string& problem : lasting) {
       LOG_IF(WARNING, std::find(problems.begin(), problems.end(), problem) == problems.end()) << problem;
     }
     problems = lasting;
     UpdateGauges();
-    const TimePoint next = Clock::System().Now() + (problems.empty() ? kPeerInterval : kPeerIntervalWithProblems);
+    const TimePoint next = Clock::System().Now() + (problems.empty() && !rival_since ? kPeerInterval : kPeerIntervalWithProblems);
     for (bool changed = true; changed && leadership.term == term;) changed = co_await role_changed.WaitUntil(next);
     if (leadership.term != term) findings.Clear();
   }
@@ -132,6 +140,11 @@ std::string MasterGroup::Impl::WhyUnfit() const {
   return "the disk of " + options.directory + " has taken more than " +
          std::to_string((kSlowDiskChecks * kDiskInterval).count()) +
          " ms for a write; look at it with `iostat -x 1`, and give the log a disk that no other program keeps busy";
+}
+
+std::string MasterGroup::Impl::WhyCannotTakeOver() const {
+  std::string why = WhyUnfit();
+  return why.empty() && started && !stopped && !group->leads() ? state->WhyNotReadyToLead() : why;
 }
 
 Task<void> MasterGroup::Impl::WatchDisk() {
@@ -185,7 +198,7 @@ MasterStatus MasterGroup::Impl::Describe() const {
     status.role = configuration.IsVoter(record.self) ? MasterRole::kStandby : MasterRole::kLearner;
   }
   if (serving_term != 0) status.role = MasterRole::kActive;
-  if (std::string why = WhyUnfit(); !why.empty()) status.problems.push_back(std::move(why));
+  if (std::string why = WhyCannotTakeOver(); !why.empty()) status.problems.push_back(std::move(why));
   for (const auto& [id, note] : configuration.addresses) {
     const MemberInfo info = MemberInfoOf(note);
     const bool is_self = id == record.self;

@@ -34,6 +34,7 @@ Group::Options MasterTiming(raft::NodeId self, std::chrono::milliseconds electio
   options.raft.heartbeat = std::max<raft::Millis>(options.raft.election_min / 5, 1);
   options.raft.max_uncommitted_bytes = 256 << 20;
   options.max_tick_gap = std::max(election_timeout / 5, 2 * options.tick);
+  options.sole_voter_ignores_strangers = true;
   // The loop must get back to its heartbeats between two batches of a long replay.
   options.apply_bytes = 256 << 10;
   return options;
@@ -176,11 +177,13 @@ Status MasterGroup::Impl::Attach(MasterState& master, rpc::Server& server) {
                                                    MemberIdentity{.self = record.self, .cluster = record.group_id}, callbacks);
   // A lone master asks nobody: it may be a copy that runs beside its original on purpose.
   if (options.addresses.size() > 1 || !group->core().IsSoleVoter()) {
-    if (Status left_out = CheckNotReplaced(record.group_id, loop.RunBlocking(AskPeers()), words); !left_out.ok()) {
+    const std::vector<MasterPeer> peers = loop.RunBlocking(AskPeers());
+    if (Status left_out = CheckNotReplaced(record.group_id, peers, words); !left_out.ok()) {
       RememberReplaced(left_out);
       return left_out;
     }
     TUSK_TRY(membership->CheckFolder());
+    if (group->core().IsSoleVoter()) TUSK_TRY(CheckNoOtherLeader(record.group_id, peers, words));
   }
   Serve(server);
   return OkStatus();

@@ -35,6 +35,9 @@ class MasterState {
   // entries may get their indexes, so their callers must be answered with kUnavailable. It is called once after each OnLead: before
   // any entry of another leader is applied, and also by MasterGroup::Stop.
   virtual void OnStepDown() = 0;
+  // Returns why requests would fail if this standby took over now, or an empty string. No handover goes to it meanwhile, unless the
+  // leader stops and has no other standby.
+  virtual std::string WhyNotReadyToLead() const { return {}; }
 
   // Returns a snapshot for a member that needs entries which the log has dropped. Its index is at least `min_index`, which is
   // applied here. An existing file will do. The file must not change, but it may be removed while it is being sent.

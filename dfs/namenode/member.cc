@@ -208,6 +208,12 @@ void Member::OnStepDown() {
   if (core_) core_->StepDown();
 }
 
+std::string Member::WhyNotReadyToLead() const {
+  if (!recovered() || !core_->safe_mode.starting()) return {};
+  return "the NameNode at " + own_address_ +
+         " is in safe mode until the DataNodes have reported their blocks to it; wait for that";
+}
+
 Task<Result<coordination::SnapshotFile>> Member::ExportSnapshot(coordination::LogIndex min_index) {
   if (core() == nullptr) co_return NotLeader();
   const Pin pin(*this);

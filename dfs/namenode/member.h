@@ -79,6 +79,7 @@ class Member final : public coordination::MasterState, public ReplicatedLog {
   void Apply(std::span<const coordination::raft::Entry> entries) override;
   void OnLead(coordination::Term term) override;
   void OnStepDown() override;
+  std::string WhyNotReadyToLead() const override;
   Task<Result<coordination::SnapshotFile>> ExportSnapshot(coordination::LogIndex min_index) override;
   Task<Status> InstallSnapshot(coordination::SnapshotFile snapshot) override;
 

@@ -56,7 +56,8 @@ Status FailoverDrill::Run(uint64_t number) {
   }
   const std::array drills{&FailoverDrill::DelayedOrders,  &FailoverDrill::UnheardHolder, &FailoverDrill::LostAnswer,
                           &FailoverDrill::LaggingStandby, &FailoverDrill::Minority,      &FailoverDrill::PowerCut,
-                          &FailoverDrill::StaleCandidate, &FailoverDrill::DroppedLog,    &FailoverDrill::Handover, &FailoverDrill::FrozenLeader};
+                          &FailoverDrill::StaleCandidate, &FailoverDrill::DroppedLog,    &FailoverDrill::Handover,
+                          &FailoverDrill::FrozenLeader};
   const uint64_t drill = number % drills.size();
   LOG(INFO) << "simulation: drill " << drill << " against " << leader_->name();
   TUSK_TRY((this->*drills[drill])());
@@ -130,7 +131,8 @@ Status FailoverDrill::LaggingStandby() {
   if (reader->Stat(kDrillFile).status().code() == Code::kNotFound) return Internal("a standby denies a file that was closed");
   Scheduler::Get().Sleep(2 * cluster_.heartbeat);
   TUSK_ASSIGN(const dfs::LocatedFile located, reader->Locate(kDrillFile));
-  if (located.blocks.empty() || located.blocks[0].locations.empty()) return Internal("a standby knows no replica of a closed file");
+  if (located.blocks.empty() || located.blocks[0].locations.empty())
+    return Internal("a standby knows no replica of a closed file");
   leader_->Kill();
   Verdict verdict;
   Eventually([&] {

@@ -38,7 +38,8 @@ class FailoverDrill {
     // Returns the options of a client that knows only this NameNode at first, or all of them for 0.
     std::function<dfs::ClientOptions(int namenode)> client{};
   };
-  FailoverDrill(Cluster cluster, FailoverWatch& watch, uint64_t seed) : cluster_(std::move(cluster)), watch_(watch), random_(seed) {}
+  FailoverDrill(Cluster cluster, FailoverWatch& watch, uint64_t seed)
+      : cluster_(std::move(cluster)), watch_(watch), random_(seed) {}
 
   // Consecutive numbers run the drills in turn. Leaves the cluster healthy. The error is the promise that was broken.
   Status Run(uint64_t number);

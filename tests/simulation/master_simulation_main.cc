@@ -40,7 +40,8 @@ bool FindPlantedBug(size_t bug, const MasterRuns& runs, bool counter) {
   for (uint64_t seed = runs.first; seed < runs.first + runs.seeds; ++seed) {
     const Outcome outcome = RunWithBug(seed, bug, counter);
     if (!outcome.failed || RunWithBug(seed, 0, counter).failed) continue;
-    std::printf("%-34s %-9s seed %-5lu %.120s\n", kPlantedBugs[bug - 1].name, counter ? "counter" : "cluster", seed, outcome.text);
+    std::printf("%-34s %-9s seed %-5lu %.120s\n", kPlantedBugs[bug - 1].name, counter ? "counter" : "cluster", seed,
+                outcome.text);
     return true;
   }
   return false;

@@ -31,7 +31,9 @@ void BootAt(Nanos time, Machine& machine) {
 Nemesis::Nemesis(Cluster cluster, Random& random)
     : cluster_(std::move(cluster)), random_(random), bit_rot_(NodesOf(cluster_.datanodes), AnyDataNode().node()) {}
 
-Nanos Nemesis::Within(int heartbeats) { return static_cast<Nanos>(random_.Below(static_cast<uint64_t>(heartbeats * cluster_.heartbeat))); }
+Nanos Nemesis::Within(int heartbeats) {
+  return static_cast<Nanos>(random_.Below(static_cast<uint64_t>(heartbeats * cluster_.heartbeat)));
+}
 
 Nanos Nemesis::Later() { return Scheduler::Get().now() + 200 * kMilli + Within(8); }
 

@@ -16,8 +16,15 @@ namespace tusk::sim {
 class Workload {
  public:
   // `promised` is called whenever something was acknowledged.
-  Workload(dfs::FileSystem& fs, Model& model, std::string folder, uint64_t seed, Nanos longest_pause, std::function<void()> promised)
-      : fs_(fs), model_(model), folder_(std::move(folder)), random_(seed), longest_pause_(longest_pause), promised_(std::move(promised)), here_(folder_) {}
+  Workload(dfs::FileSystem& fs, Model& model, std::string folder, uint64_t seed, Nanos longest_pause,
+           std::function<void()> promised)
+      : fs_(fs),
+        model_(model),
+        folder_(std::move(folder)),
+        random_(seed),
+        longest_pause_(longest_pause),
+        promised_(std::move(promised)),
+        here_(folder_) {}
   // One operation; a sentence if a promise was broken, else empty.
   std::string Step();
 

@@ -59,7 +59,7 @@ World::World(const WorldOptions& options)
     : options_(options),
       random_(options.seed * 0x9E3779B97F4A7C15 + 1),
       watch_(options.namenodes + options.datanodes, [this](const std::string& broken) { Fail(broken); }),
- jobs_(Masters(kSimulatedJobTrackerPort)) {
+      jobs_(Masters(kSimulatedJobTrackerPort)) {
   the_world = this;
   google::InstallFailureFunction(&Died);
   const auto add = [&](int node, const std::string& name, Machine::Program program) {
@@ -74,7 +74,8 @@ World::World(const WorldOptions& options)
   for (int i = 0; i < options_.clients; ++i) {
     add(kFirstClient + i, "client" + std::to_string(i + 1), [this, i] { RunClient(kFirstClient + i); });
   }
-  if (const int node = kFirstClient + options_.clients; has_jobtrackers()) add(node, "job-client", [this, node] { RunJobClient(node); });
+  if (const int node = kFirstClient + options_.clients; has_jobtrackers())
+    add(node, "job-client", [this, node] { RunJobClient(node); });
   add(kVerifier, "verifier", [this] { Verify(); });
   Nemesis::Cluster cluster;
   for (const auto& machine : machines_) {
@@ -96,8 +97,9 @@ std::vector<net::Endpoint> World::Masters(uint16_t port) const {
 
 config::Config World::ConfigOf(int node) const {
   const bool has_jobtracker = has_jobtrackers() && IsNameNode(node);
-  config::Config config = has_jobtracker ? config::Config::Defaults({dfs::kDfsSettings, mr::kMapReduceSettings, mr::kJobTrackerSettings})
-                                         : config::Config::Defaults({dfs::kDfsSettings});
+  config::Config config = has_jobtracker
+                              ? config::Config::Defaults({dfs::kDfsSettings, mr::kMapReduceSettings, mr::kJobTrackerSettings})
+                              : config::Config::Defaults({dfs::kDfsSettings});
   const auto set = [&](const std::string& name, const std::string& value) {
     const Status status = config.Set(name, value);
     CHECK(status.ok()) << status;
@@ -106,7 +108,8 @@ config::Config World::ConfigOf(int node) const {
   for (const auto& [name, count] : kSettingsInHeartbeats) set(name, std::to_string(count * heartbeat() / kMilli) + "ms");
   set("dfs.namenode_address", rpc::AddressListText(Masters(kSimulatedNameNodePort)));
   set("dfs.namenode_http_address", Address(IsNameNode(node) ? node : kFirstNameNode) + ":9870");
-  if (has_group() && IsNameNode(node)) set("dfs.namenode_own_address", Address(node) + ":" + std::to_string(kSimulatedNameNodePort));
+  if (has_group() && IsNameNode(node))
+    set("dfs.namenode_own_address", Address(node) + ":" + std::to_string(kSimulatedNameNodePort));
   if (has_group() && options_.seed % 5 == 0) set("dfs.snapshot_interval_entries", "20");
   if (has_jobtracker) {
     set("mapreduce.jobtracker_address", rpc::AddressListText(Masters(kSimulatedJobTrackerPort)));
@@ -197,7 +200,8 @@ void World::RunDrill() {
   cluster.client = [this](int namenode) { return ClientOptionsOf(kVerifier, namenode); };
   Machine client(kVerifier, "drill", [this, cluster, seed = random_()] {
     FailoverDrill drill(cluster, watch_, seed);
-    if (const Status kept = drill.Run((options_.seed - 1) + (options_.seed - 1) / 10); !kept.ok()) Fail("in the drill: " + kept.ToString());
+    if (const Status kept = drill.Run((options_.seed - 1) + (options_.seed - 1) / 10); !kept.ok())
+      Fail("in the drill: " + kept.ToString());
     drilled_ = true;
     Scheduler::Get().Wake(&drilled_);
     for (;;) Scheduler::Get().Sleep(3600 * kSecond);
@@ -289,7 +293,8 @@ std::string World::Run() {
     machine->Boot();
   }
   const Nanos end = Scheduler::Get().now() + kLongestWork;
-  const uint64_t calm = static_cast<uint64_t>(heartbeat() * 3 / 10) + random_.Below(static_cast<uint64_t>(5 * heartbeat()));  // between faults
+  const uint64_t calm =
+      static_cast<uint64_t>(heartbeat() * 3 / 10) + random_.Below(static_cast<uint64_t>(5 * heartbeat()));  // between faults
   if (options_.faults && random_.OneIn(2)) last_promise_ = 1 + random_.Below(kPromises);
   const auto at_work = [this] { return clients_at_work() > 0 && promises_ < last_promise_ && failure_.empty(); };
   while (at_work() && Scheduler::Get().now() < end) {
@@ -311,8 +316,7 @@ std::string World::Run() {
     if (machine->node() > kVerifier) continue;
     // The others must wait for a late DataNode, or be enough. It may be taken for dead meanwhile.
     const Nanos latest = (has_group() ? 14 : 30) * heartbeat();
-    const bool late =
-        options_.faults && IsDataNode(machine->node()) && random_.OneIn(has_group() ? 8 : 4);
+    const bool late = options_.faults && IsDataNode(machine->node()) && random_.OneIn(has_group() ? 8 : 4);
     const Nanos boot = late ? static_cast<Nanos>(random_.Below(static_cast<uint64_t>(latest))) : 0;
     Scheduler::Get().At(Scheduler::Get().now() + boot, [&machine] { machine->Boot(); });
   }

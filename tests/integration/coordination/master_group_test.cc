@@ -257,6 +257,36 @@ TEST_F(Masters, AnOldCopyOfADirectoryIsRefused) {
   EXPECT_THAT(Start(standby, List(3)).message(), HasSubstr("is an old copy"));
 }
 
+TEST_F(Masters, ACopyFromBeforeTheGroupGrewNeverMergesWithIt) {
+  StartAll(1);
+  Append(1);
+  Kill(0);
+  auto copy = std::make_unique<storage::MemoryDisk>();
+  CopyFiles(*machines_[0].disk, *copy, "/master");
+  StartAll(3);
+  ASSERT_TRUE(HasVoters(3));
+  Append(3);
+  ASSERT_TRUE(HasAll(1) && HasAll(2));
+  for (size_t i = 0; i < 3; ++i) Kill(i);
+
+  // Alone, the copy cannot know. It appends other entries under the indexes and the term that the group has used.
+  machines_[0].disk = std::move(copy);
+  ASSERT_EQ(Start(0, List(3)), OkStatus());
+  for (int i = 0; i < 5; ++i) {
+    ASSERT_EQ(leader_->CallBlocking(kAppendText, [](auto request) { request.setMessage("alone"); }).status(), OkStatus());
+  }
+  ASSERT_EQ(Start(1, List(3)), OkStatus());
+  ASSERT_EQ(Start(2, List(3)), OkStatus());
+  EXPECT_TRUE(Reports(0, "is an old copy from before the group grew"));
+  EXPECT_EQ(At(0).status().role, MasterRole::kWaiting);
+  Append(1);
+  EXPECT_TRUE(HasAll(1) && HasAll(2));
+  EXPECT_THAT(Start(0, List(3)).message(), HasSubstr("is an old copy"));
+  Wipe(0);
+  ASSERT_EQ(Start(0, List(3)), OkStatus());
+  EXPECT_TRUE(HasAll(0));
+}
+
 TEST_F(Masters, MastersOfDifferentClustersAndClocksThatDisagreeAreReported) {
   ASSERT_EQ(Start(2, {AddressOf(2)}), OkStatus());
   StartAll(2);

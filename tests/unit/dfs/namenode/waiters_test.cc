@@ -16,7 +16,9 @@ class WaitersTest : public ::testing::Test {
     Poll();
   }
   void Wait(int request, std::vector<int> keys, TimePoint deadline = TimePoint::max()) {
-    asio::co_spawn(context, waiters.Wait(std::move(keys), [this, request] { return ready.contains(request); }, deadline),
+    asio::co_spawn(context,
+                   waiters.Wait(
+                       std::move(keys), [this, request] { return ready.contains(request); }, deadline),
                    [this, request](const std::exception_ptr&, const Status& status) { answers[request] = status.code(); });
     Poll();
   }
