@@ -126,6 +126,9 @@ def main() -> int:
     kinds, cases = options.loads.split(","), options.cases.split(",")
     if not set(cases) <= set(CASES):
         parser.error(f"--cases takes any of {', '.join(CASES)}")
+    # A master notices a slow disk only when it writes.
+    if not {"files", "jobs"} <= set(kinds):
+        parser.error("--loads takes files, jobs, and any of sql and ingest")
     print(f"seed {options.seed}", flush=True)
 
     run, testbed = Run(), Testbed(options.bin, options.work, MASTER_HOSTS)
