@@ -30,6 +30,8 @@ bool Raft::Answers(NodeId node) const {
 void Raft::On(const ChangeMember& change) {
   const auto refuse = [&](Refusal why) { out_.refused.push_back({change.id, why}); };
   if (role_ != Role::kLeader) return refuse(Refusal::kNotLeader);
+  // The successor has been told to campaign with the log as it is, and would lose against a longer one.
+  if (transfer_to_ != kNobody) return refuse(Refusal::kTransferring);
   if (configurations_.rbegin()->first > commit_) return refuse(Refusal::kChangePending);
   // Without a commit of this term a change of a former leader may come back, and two majorities need not meet.
   if (log_.TermAt(commit_) != state_.term) return refuse(Refusal::kNotReady);

@@ -20,6 +20,8 @@ namespace {
 constexpr uint64_t kPromises = 20;  // about as many as the clients of a run are given
 constexpr Nanos kGroupTimerSlack = 55 * kMilli;
 constexpr Nanos kLongestWork = 120 * kSecond;
+// Clients that wait out a timeout amid frequent faults would make a few runs cost more than all others.
+constexpr Nanos kLongestWorkOfGroup = 6 * kSecond;
 constexpr Nanos kLongestHealing = 300 * kSecond;
 constexpr Nanos kLongestVerifying = 1000 * kSecond;
 
@@ -111,6 +113,7 @@ config::Config World::ConfigOf(int node) const {
   if (has_group() && IsNameNode(node))
     set("dfs.namenode_own_address", Address(node) + ":" + std::to_string(kSimulatedNameNodePort));
   if (has_group() && options_.seed % 5 == 0) set("dfs.snapshot_interval_entries", "20");
+  if (has_group()) set("dfs.audit_log", "off");
   if (has_jobtracker) {
     set("mapreduce.jobtracker_address", rpc::AddressListText(Masters(kSimulatedJobTrackerPort)));
     set("mapreduce.jobtracker_http_address", Address(node) + ":50030");
@@ -292,7 +295,7 @@ std::string World::Run() {
     ++clients_begun_;
     machine->Boot();
   }
-  const Nanos end = Scheduler::Get().now() + kLongestWork;
+  const Nanos end = Scheduler::Get().now() + (has_group() ? kLongestWorkOfGroup : kLongestWork);
   const uint64_t calm =
       static_cast<uint64_t>(heartbeat() * 3 / 10) + random_.Below(static_cast<uint64_t>(5 * heartbeat()));  // between faults
   if (options_.faults && random_.OneIn(2)) last_promise_ = 1 + random_.Below(kPromises);

@@ -150,6 +150,9 @@ TEST_F(RaftMembers, HandOverOnlyToOneThatHasEverythingAndAcceptNothingMeanwhile)
   ASSERT_EQ(refused.refused.size(), 1u);
   EXPECT_EQ(refused.refused[0].why, Refusal::kTransferring);
   EXPECT_EQ(Count(Match(3, noop_), MessageKind::kTimeoutNow), 1u);
+  const Effects moved = Step(ChangeMember{.kind = ChangeMember::Kind::kMove, .node = 2, .id = 3, .address = "elsewhere"});
+  ASSERT_EQ(moved.refused.size(), 1u) << "the successor would lose its election against a longer log";
+  EXPECT_EQ(moved.refused[0].why, Refusal::kTransferring);
   for (int i = 0; i < 6; ++i) {  // nothing comes of it
     now_ += 100;
     Match(2, noop_);
