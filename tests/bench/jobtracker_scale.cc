@@ -11,6 +11,7 @@
 #include <ctime>
 #include <deque>
 #include <memory>
+#include <memory_resource>
 #include <unordered_map>
 
 #include "common/base/random.h"
@@ -163,6 +164,11 @@ class SimulatedTrackers {
     update.state = counts ? AttemptUpdate::State::kSucceeded : AttemptUpdate::State::kKilled;
     update.counters = counters_;
   }
+  std::span<const std::byte> Append(const std::vector<std::byte>& payload) {
+    const std::span stored(static_cast<std::byte*>(log_memory_.allocate(payload.size())), payload.size());
+    std::ranges::copy(payload, stored.begin());
+    return log_.emplace_back(epoch_, stored).second;
+  }
   // One event, and all that follows from it. The daemon answers nothing else meanwhile, except while entries are synced.
   template <class Event>
   void Step(const Event& event) {
@@ -173,7 +179,7 @@ class SimulatedTrackers {
       std::vector<Fact> facts = engine_->TakeFacts();
       has_facts = !facts.empty();
       for (Fact& fact : facts) {
-        const auto& payload = log_.emplace_back(epoch_, Encode(Entry{clock_.WallMillis(), std::move(fact)})).second;
+        const auto payload = Append(Encode(Entry{clock_.WallMillis(), std::move(fact)}));
         CHECK_LE(payload.size(), kScaleMaxEntryBytes);
         log_bytes_ += static_cast<double>(payload.size());
         engine_->Applied(log_.size(), epoch_, Decode(payload).value());
@@ -194,7 +200,9 @@ class SimulatedTrackers {
   std::vector<Node> nodes_;
   std::unordered_map<std::string, Node*> by_name_;
   Counters counters_;
-  std::deque<std::pair<Term, std::vector<std::byte>>> log_;
+  // The daemon's log is on disk, so this one is kept out of the heap in which the engine allocates.
+  std::pmr::monotonic_buffer_resource log_memory_{size_t{64} << 20};
+  std::deque<std::pair<Term, std::span<const std::byte>>> log_;
   double log_bytes_ = 0;
   Duration longest_step_{};
   JobTable table_;

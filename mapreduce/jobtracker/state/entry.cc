@@ -4,7 +4,9 @@
 #include <capnp/serialize.h>
 #include <kj/array.h>
 #include <kj/exception.h>
+#include <kj/io.h>
 
+#include <array>
 #include <cstring>
 
 #include "mapreduce/jobtracker/state/journal.capnp.h"
@@ -185,14 +187,16 @@ std::string_view JobOf(const Fact& fact) {
 }
 
 std::vector<std::byte> Encode(const Entry& entry) {
-  capnp::MallocMessageBuilder message;
+  // The builder would allocate 8 KiB, which is slow in a large heap.
+  constexpr size_t kUsualWords = 512;
+  alignas(capnp::word) std::array<std::byte, kUsualWords * sizeof(capnp::word)> scratch{};
+  capnp::MallocMessageBuilder message(kj::arrayPtr(reinterpret_cast<capnp::word*>(scratch.data()), kUsualWords));
   auto root = message.initRoot<journal::Entry>();
   root.setTimeMs(entry.time_ms);
   PutFact(entry.fact, root);
-  const kj::Array<capnp::word> words = capnp::messageToFlatArray(message);
-  const auto bytes = words.asBytes();
-  std::vector<std::byte> out(bytes.size());
-  std::memcpy(out.data(), bytes.begin(), bytes.size());
+  std::vector<std::byte> out(capnp::computeSerializedSizeInWords(message) * sizeof(capnp::word));
+  kj::ArrayOutputStream stream(kj::arrayPtr(reinterpret_cast<kj::byte*>(out.data()), out.size()));
+  capnp::writeMessage(stream, message);
   return out;
 }
 
