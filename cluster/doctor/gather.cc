@@ -29,7 +29,7 @@ void GatherMetrics(std::chrono::milliseconds timeout, ClusterFacts* facts) {
 }
 
 void GatherWaitingMasters(ClusterFacts* facts) {
-  constexpr std::chrono::milliseconds kPatience{500};
+  constexpr std::chrono::milliseconds kWaitingMasterPatience{500};
   for (const DaemonFacts& daemon : facts->daemons) {
     const Member& member = daemon.member;
     const auto port = std::ranges::find(member.ports, "requests", &MemberPort::use);
@@ -37,7 +37,7 @@ void GatherWaitingMasters(ClusterFacts* facts) {
     if (daemon.answers() || !is_master || facts->CountOf(member.role) < 2 || port == member.ports.end()) continue;
     LoopThread loop("doctor");
     rpc::Client client(loop, {});
-    const auto status = coordination::FetchMasterStatus(client, {member.host, port->number}, kPatience);
+    const auto status = coordination::FetchMasterStatus(client, {member.host, port->number}, kWaitingMasterPatience);
     if (status.ok() && !status->problems.empty()) facts->waiting_masters[member.name] = status->problems.front();
   }
 }
