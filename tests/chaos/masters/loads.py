@@ -145,6 +145,8 @@ class Loads:
         for thread in self.threads:
             thread.join(TIMEOUT_S)
             assert not thread.is_alive(), f"{thread.name} has had no answer for {TIMEOUT_S} s"
+        for what, count in self.run.errors.most_common(20):
+            print(f"{count:7} errors: {what}")
         if self.run.findings:
             return
         if self.ingested_batches:
@@ -155,5 +157,3 @@ class Loads:
             assert "FAILED" not in listed, f"a job has failed:\n{listed[-2000:]}"
         for what, count in sorted(self.run.counts.items()):
             print(f"{count:7} {what}")
-        for what, count in self.run.errors.most_common(20):
-            print(f"{count:7} errors: {what}")

@@ -1,6 +1,7 @@
 """The faults. Each method plants one, waits until the cluster serves in spite of it where it can, and repairs it."""
 from __future__ import annotations
 
+import math
 import random
 import signal
 import time
@@ -81,8 +82,13 @@ class Faults:
         self.start(leader, successor)
 
     def kill_all(self, role: str) -> None:
-        self.kill(*self.testbed.masters(role))
-        self.start(*self.testbed.masters(role))
+        self.testbed.all_down_until = math.inf
+        try:
+            self.kill(*self.testbed.masters(role))
+            self.start(*self.testbed.masters(role))
+            self.testbed.leader(role)
+        finally:
+            self.testbed.all_down_until = time.monotonic()
 
     def stop_leader(self, role: str) -> None:
         leader = self.testbed.leader(role)

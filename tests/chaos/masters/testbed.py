@@ -3,9 +3,11 @@ from __future__ import annotations
 
 import http.client
 import json
+import math
 import os
 import signal
 import subprocess
+import time
 from pathlib import Path
 from typing import Any
 
@@ -56,6 +58,8 @@ class Testbed:
         self.daemons: dict[str, Daemon] = {}
         # The environment variables that daemons get when they start, by host.
         self.variables: dict[str, dict[str, str]] = {}
+        # The last moment at which all masters of a role were down.
+        self.all_down_until = -math.inf
         os.environ["TUSK_CONF"] = str(work / "tusk.toml")
         self.configure(masters)
 
@@ -133,7 +137,12 @@ class Testbed:
         return wait_until(lambda: next((name for name in candidates if self.page(name, "/isActive") is not None), None), f"an active {role}", interval=0.03)
 
     def run(self, *words: str | Path, stdin: str = "") -> subprocess.CompletedProcess[str]:
-        return subprocess.run([self.programs / "tusk", *words], input=stdin, capture_output=True, text=True, timeout=300, check=False)
+        """A command that starts while no master of a role runs fails within seconds, as the manual says. Only then is it repeated."""
+        while True:
+            begun = time.monotonic()
+            done = subprocess.run([self.programs / "tusk", *words], input=stdin, capture_output=True, text=True, timeout=300, check=False)
+            if done.returncode == 0 or begun > self.all_down_until or "nothing listens there" not in done.stderr:
+                return done
 
     def tusk(self, *words: str | Path, stdin: str = "") -> str:
         """The output of a command that must succeed."""
