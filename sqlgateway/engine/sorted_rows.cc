@@ -4,6 +4,7 @@
 #include <utility>
 #include <vector>
 
+#include <duckdb/common/vector/flat_vector.hpp>
 #include <duckdb/main/appender.hpp>
 #include "sqlgateway/engine/errors.h"
 
