@@ -143,9 +143,10 @@ Status MachineDisk::Noted(Status status) {
 storage::Disk& MachineDisk::front() { return *front_; }
 
 MachineDisk& MachineDisk::Of(int node) {
-  std::unique_ptr<MachineDisk>& disk = Disks()[node];
-  if (disk == nullptr) disk.reset(new MachineDisk);
-  return *disk;
+  if (const auto found = Disks().find(node); found != Disks().end()) return *found->second;
+  // The constructor takes a lock, so another thread of the machine may make its disk meanwhile. The first one stays.
+  std::unique_ptr<MachineDisk> made(new MachineDisk);
+  return *Disks().try_emplace(node, std::move(made)).first->second;
 }
 
 void MachineDisk::Forget(int node) { Disks().erase(node); }
