@@ -1,4 +1,5 @@
 add_subdirectory(protocol)
+add_subdirectory(hadoop_rpc)
 add_subdirectory(namenode)
 add_subdirectory(datanode)
 add_subdirectory(client)

@@ -1,0 +1,3 @@
+tusk_messages(dfs_hadoop_proto proto/hdfs.proto proto/rpc.proto)
+# What the NameNode and the DataNodes share.
+tusk_library(dfs_hadoop_rpc SOURCES block_messages.cc rpc_session.cc DEPS tusk::common_base tusk::dfs_hadoop_proto)
