@@ -69,6 +69,13 @@ void Connection::Close() {
   socket_.close(ignored);
 }
 
+int Connection::Release() {
+  boost::system::error_code error;
+  const int fd = socket_.release(error);
+  Close();
+  return error ? -1 : fd;
+}
+
 void Connection::Fail(const Status& why) {
   if (closed_) return;
   Close();
@@ -159,6 +166,7 @@ Status Connection::TakeFrames() {
     in_large_ = false;
     TUSK_TRY(Deliver(large_header_, std::move(large_body_)));
   }
+  if (!has_received_ && tls_ == nullptr) OnFirstBytes({reinterpret_cast<const char*>(buffer_.get()), end_});
   while (!closed_) {
     const size_t available = end_ - begin_;
     if (available < kFrameHeaderBytes) break;

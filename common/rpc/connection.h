@@ -16,6 +16,7 @@
 #include <boost/asio/ip/tcp.hpp>
 #include <memory>
 #include <string>
+#include <string_view>
 
 #include "common/base/clock.h"
 #include "common/base/result.h"
@@ -58,6 +59,10 @@ class Connection : public std::enable_shared_from_this<Connection> {
   virtual Status OnSecured(const net::TlsStream&) { return OkStatus(); }
   // The peer of a secured server has not begun with TLS: what it sends is taken as it is.
   virtual void OnPlainPeer() {}
+  // All that a plain connection has received, each time more arrives before its first frame is taken. It may call Release().
+  virtual void OnFirstBytes(std::string_view) {}
+  // Ends this connection without closing the socket, and returns the descriptor, or -1.
+  int Release();
   // False: leave further frames in the socket until Continue().
   virtual bool MayTakeMore() const { return true; }
   // MayTakeMore() may have become true for a reason other than written output.

@@ -27,6 +27,12 @@ void Server::HandleRaw(uint16_t method, std::string name, RawHandler handler, Ca
 
 void Server::HandleOthers(Status refusal) { impl_->refusal_of_others = std::move(refusal); }
 
+void Server::HandOver(std::string magic, Adopter adopt) {
+  CHECK(!impl_->started) << "the other protocol is registered before the server starts";
+  impl_->other_magic = std::move(magic);
+  impl_->adopt_other = std::move(adopt);
+}
+
 Status Server::Start(const net::Endpoint& local) {
   constexpr int kBacklog = 512;
   TUSK_ASSIGN(const net::ListeningSocket listening, net::OpenListeningSocket(local, kBacklog));

@@ -62,6 +62,10 @@ class Server {
   void HandleRaw(uint16_t method, std::string name, RawHandler handler, Callers callers = Callers::kUsers);
   // Answers every method that has no handler with `refusal`, instead of kUnimplemented.
   void HandleOthers(Status refusal);
+  // Shares the port with another protocol. A connection whose first bytes are `magic`, which must not be the start of a valid frame,
+  // goes to `adopt` on the loop, with the bytes that were read. `adopt` owns the descriptor, and its peer has proved nothing.
+  using Adopter = std::function<void(int fd, std::string_view received)>;
+  void HandOver(std::string magic, Adopter adopt);
 
   // Port 0 takes a free one. kAlreadyExists: the address is in use.
   Status Start(const net::Endpoint& local);

@@ -53,6 +53,13 @@ Status ServerConnection::OnSecured(const net::TlsStream& stream) {
   return OkStatus();
 }
 
+void ServerConnection::OnFirstBytes(std::string_view received) {
+  if (!server_->adopt_other || !received.starts_with(server_->other_magic)) return;
+  const int fd = Release();
+  server_->connections.erase(std::static_pointer_cast<ServerConnection>(shared_from_this()));
+  if (fd >= 0) server_->adopt_other(fd, received);
+}
+
 void ServerConnection::OnClosed(const Status& why) {
   if (why.code() == Code::kCorruption || why.code() == Code::kPermissionDenied) {
     LOG(WARNING) << server_->options.name << ": closed the connection of " << peer_name() << ": " << why.message();

@@ -62,6 +62,8 @@ struct Server::Impl : std::enable_shared_from_this<Server::Impl> {
   uint16_t port = 0;  // set before Start returns
   bool started = false;
   Status refusal_of_others;
+  std::string other_magic;
+  Adopter adopt_other;  // null: the port has no other protocol
   bool shutting = false;
   asio::basic_socket_acceptor<asio::ip::tcp, asio::io_context::executor_type> acceptor;
   asio::steady_timer sweep;
@@ -82,6 +84,7 @@ class ServerConnection final : public Connection {
   void OnClosed(const Status& why) override;
   Status OnSecured(const net::TlsStream& stream) override;
   void OnPlainPeer() override { plain_ = true; }
+  void OnFirstBytes(std::string_view received) override;
   bool MayTakeMore() const override;
 
   const std::shared_ptr<Server::Impl> server_;

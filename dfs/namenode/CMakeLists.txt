@@ -23,6 +23,7 @@ tusk_library(dfs_namenode
     access_times.cc
     backup_service.cc
     file_recovery.cc
+    hadoop_backend.cc
     host_lists.cc
     lease_table.cc
     live_options.cc
@@ -94,4 +95,5 @@ tusk_library(dfs_namenode
   DEPS
     tusk::common_base tusk::common_config tusk::common_http tusk::common_metadata tusk::common_observe tusk::common_rpc tusk::common_runtime
     tusk::common_security
-    tusk::common_storage tusk::coordination_log tusk::coordination_master tusk::dfs_namenode_edit tusk::dfs_namenode_records tusk::dfs_protocol PkgConfig::zstd)
+    tusk::common_storage tusk::coordination_log tusk::coordination_master tusk::dfs_hadoop_namenode
+    tusk::dfs_namenode_edit tusk::dfs_namenode_records tusk::dfs_protocol PkgConfig::zstd)

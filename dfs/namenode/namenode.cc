@@ -17,7 +17,9 @@
 #include "common/rpc/server.h"
 #include "common/security/token_registry.h"
 #include "coordination/master/master_group.h"
+#include "dfs/hadoop_rpc/namenode/server.h"
 #include "dfs/namenode/backup_service.h"
+#include "dfs/namenode/hadoop_backend.h"
 #include "dfs/namenode/live_options.h"
 #include "dfs/namenode/member.h"
 #include "dfs/namenode/service.h"
@@ -62,7 +64,10 @@ struct NameNode::Impl {
     member.emplace(*loop, *group, *space, metrics, MemberOptions());
     TUSK_TRY(member->Open());
     TUSK_TRY(OpenAuditLog());
-    BindService(*server, *member, metrics, audit.get());
+    hadoop_backend.emplace(BindService(*server, *member, metrics, audit.get()), [this] { return member->core(); });
+    hadoop_server.emplace(*loop, *hadoop_backend);
+    server->HandOver(std::string(hadoop::kRpcMagic),
+                     [this](int fd, std::string_view received) { hadoop_server->Adopt(fd, received); });
     ServeNamespaceBackups(*server, *member, *folder, backup_reader);
     TUSK_TRY(group->Attach(*member, *server));
     TUSK_TRY(server->Start(self));
@@ -263,6 +268,7 @@ struct NameNode::Impl {
     if (http) http->Stop();
     if (member) member->Stop();
     if (server) server->Stop();  // drops what still waits for the log; such callers ask the next NameNode again
+    if (hadoop_server) hadoop_server->Stop();
     if (group) group->Stop();
     token_registry.reset();
     settings.worker.Stop();
@@ -270,6 +276,7 @@ struct NameNode::Impl {
     if (system_groups) system_groups->Stop();
     if (loop) loop->Stop();
     server.reset();
+    hadoop_server.reset();
     audit.reset();
     if (member) member->Close();
     group.reset();
@@ -291,6 +298,8 @@ struct NameNode::Impl {
   std::unique_ptr<AuditLog> audit;
   std::unique_ptr<security::TokenRegistry> token_registry;
   std::unique_ptr<rpc::Server> server;
+  std::optional<HadoopBackend> hadoop_backend;
+  std::optional<hadoop::Server> hadoop_server;
   std::unique_ptr<http::HttpServer> http;
   std::vector<net::Endpoint> addresses;
   net::Endpoint self;

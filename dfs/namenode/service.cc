@@ -3,6 +3,7 @@
 #include <capnp/any.h>
 
 #include <algorithm>
+#include <unordered_map>
 #include <utility>
 
 #include "common/trace/spans.h"
@@ -147,7 +148,7 @@ BoundMethod WithMetrics(observe::Metrics& metrics, std::string_view name) {
 }
 
 template <const auto& method>
-void Bind(rpc::Server& server, Member& member, observe::Metrics& metrics, AuditLog* audit) {
+BoundMethod Bind(rpc::Server& server, Member& member, observe::Metrics& metrics, AuditLog* audit) {
   using RequestType = typename std::remove_cvref_t<decltype(method)>::Request;
   using ReplyType = typename std::remove_cvref_t<decltype(method)>::Reply;
   BoundMethod bound = WithMetrics(metrics, method.name);
@@ -164,17 +165,22 @@ void Bind(rpc::Server& server, Member& member, observe::Metrics& metrics, AuditL
   server.Handle(method, [&member, bound, audit](const CallContext& call, AnyRequest request, AnyReply reply) {
     return Measured(member, bound, audit, call, request, reply);
   });
+  return bound;
 }
 
 template <const auto&... methods>
-void BindAll(MethodList<methods...>, rpc::Server& server, Member& member, observe::Metrics& metrics, AuditLog* audit) {
-  (Bind<methods>(server, member, metrics, audit), ...);
+std::unordered_map<uint16_t, BoundMethod> BindAll(MethodList<methods...>, rpc::Server& server, Member& member,
+                                                  observe::Metrics& metrics, AuditLog* audit) {
+  return {{methods.id, Bind<methods>(server, member, metrics, audit)}...};
 }
 
 }  // namespace
 
-void BindService(rpc::Server& server, Member& member, observe::Metrics& metrics, AuditLog* audit) {
-  BindAll(NameNodeMethods(), server, member, metrics, audit);
+LocalService BindService(rpc::Server& server, Member& member, observe::Metrics& metrics, AuditLog* audit) {
+  return [&member, audit, methods = BindAll(NameNodeMethods(), server, member, metrics, audit)](
+             uint16_t method, const CallContext& call, AnyRequest request, AnyReply reply, bool audited) {
+    return Measured(member, methods.at(method), audited ? audit : nullptr, call, request, reply);
+  };
 }
 
 }  // namespace tusk::dfs::namenode

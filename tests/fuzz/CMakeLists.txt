@@ -42,6 +42,7 @@ tusk_fuzz(fsimage SOURCES fsimage_fuzz.cc RUNS 5000 DEPS tusk::common_storage tu
 tusk_fuzz(namespace_records SOURCES namespace_records_fuzz.cc RUNS 50000 DEPS tusk::dfs_namenode)
 tusk_fuzz(namespace_edits SOURCES namespace_edits_fuzz.cc RUNS 1000 DEPS tusk::coordination_log tusk::dfs_namenode tusk::dfs_protocol)
 tusk_fuzz(lease_requests SOURCES lease_requests_fuzz.cc RUNS 1000 DEPS tusk::coordination_log tusk::dfs_namenode tusk::dfs_protocol)
+tusk_fuzz(hadoop_calls SOURCES hadoop_calls_fuzz.cc RUNS 3000 DEPS tusk::coordination_log tusk::dfs_hadoop_namenode tusk::dfs_namenode)
 tusk_fuzz(record_end SOURCES record_end_fuzz.cc RUNS 20000 DEPS tusk::mapreduce_io)
 tusk_fuzz(http_response SOURCES http_response_fuzz.cc RUNS 50000 DEPS tusk::common_http_client)
 tusk_fuzz(shell_text SOURCES shell_text_fuzz.cc RUNS 20000 DEPS tusk::dfs_shell tusk::mapreduce_commands tusk::mapreduce_io)

@@ -1,0 +1,110 @@
+// The calls that make, move and remove names.
+#include "dfs/hadoop_rpc/namenode/file_status.h"
+#include "dfs/hadoop_rpc/namenode/handlers.h"
+
+namespace tusk::dfs::hadoop {
+namespace {
+
+Task<Result<bool>> IsDirectory(Call& call, const std::string& path) {
+  TUSK_CO_TRY(co_await call.LookUp(path));
+  co_return call.Reply(kStat).getStatus().getKind() == wire::FileStatus::Kind::DIRECTORY;
+}
+
+Task<Status> Mkdirs(Call& call, const proto::MkdirsRequest& request, proto::BoolResponse& response) {
+  response.set_result(true);
+  auto mkdirs = call.Begin(kMkdirs);
+  mkdirs.setPath(call.Path(request.src()));
+  mkdirs.setParents(request.create_parent());
+  mkdirs.setMode(ModeOf(request.masked()));
+  mkdirs.setUnmasked(ModeOf(request.unmasked()));
+  const Status made = co_await call.Run();
+  if (made.code() != Code::kAlreadyExists || request.create_parent()) co_return made;
+  // In HDFS an existing directory is a success even without createParent.
+  const Result<bool> is_directory = co_await IsDirectory(call, request.src());
+  if (!is_directory.ok()) co_return IsRetryable(is_directory.status().code()) ? is_directory.status() : made;
+  co_return *is_directory ? OkStatus() : made;
+}
+
+// Hadoop's clients move files to the trash themselves, so this call deletes for good.
+Task<Status> Delete(Call& call, const proto::DeleteRequest& request, proto::BoolResponse& response) {
+  response.set_result(false);
+  if (request.src() == "/") {
+    TUSK_CO_TRY(co_await call.LookUp(request.src()));
+    if (request.recursive() || call.Reply(kStat).getStatus().getChildren() == 0) co_return OkStatus();
+    co_return Status(Code::kNotEmpty, "cannot delete /: the directory is not empty");
+  }
+  auto removal = call.BeginOnce(kDelete);
+  removal.setPath(call.Path(request.src()));
+  removal.setRecursive(request.recursive());
+  removal.setSkipTrash(true);
+  TUSK_CO_TRY(co_await call.Run());
+  response.set_result(call.Reply(kDelete).getDeleted());
+  co_return OkStatus();
+}
+
+// Whether `path` is `directory` or lies below it.
+bool IsWithin(const std::string& path, const std::string& directory) {
+  return directory == "/" || (path.starts_with(directory) && (path.size() == directory.size() || path[directory.size()] == '/'));
+}
+
+// The old rename moves into an existing directory, never replaces anything, and answers false for most of what it cannot do.
+Task<Status> Rename(Call& call, const proto::TextPair& request, proto::BoolResponse& response) {
+  auto rename = call.BeginOnce(kRename);
+  rename.setFrom(call.Path(request.first()));
+  rename.setTo(call.Path(request.second()));
+  const Status renamed = co_await call.Run();
+  response.set_result(renamed.ok());
+  if (renamed.ok() && request.first() == request.second()) {
+    // HDFS would move a directory into itself.
+    TUSK_CO_ASSIGN(const bool is_directory, co_await IsDirectory(call, request.first()));
+    response.set_result(!is_directory);
+  }
+  const Code code = renamed.code();
+  const bool into_itself = code == Code::kInvalidArgument && IsWithin(request.second(), request.first());
+  co_return code == Code::kNotFound || code == Code::kAlreadyExists || into_itself ? OkStatus() : renamed;
+}
+
+Task<Status> Rename2(Call& call, const proto::Rename2Request& request, proto::Empty&) {
+  auto rename = call.BeginOnce(kRename);
+  rename.setFrom(call.Path(request.src()));
+  rename.setTo(call.Path(request.dst()));
+  rename.setOverwrite(request.overwrite_dest());
+  rename.setExact(true);
+  const Status renamed = co_await call.Run();
+  if (renamed.ok() && request.src() == request.dst()) {
+    co_return AlreadyExists("The source " + request.src() + " and destination " + request.dst() + " are the same");
+  }
+  const Code code = renamed.code();
+  const bool into_itself = code == Code::kInvalidArgument && IsWithin(request.dst(), request.src());
+  if (into_itself || code == Code::kNotEmpty || code == Code::kIsADirectory) co_return call.Throw(kIoException, renamed);
+  co_return renamed;
+}
+
+Task<Status> Concat(Call& call, const proto::ConcatRequest& request, proto::Empty&) {
+  auto concat = call.BeginOnce(kConcat);
+  concat.setTarget(call.Path(request.trg()));
+  auto sources = concat.initSources(static_cast<unsigned>(request.srcs_size()));
+  for (unsigned i = 0; i < sources.size(); ++i) sources.set(i, call.Path(request.srcs(static_cast<int>(i))));
+  return call.Run();
+}
+
+Task<Status> CreateSymlink(Call& call, const proto::CreateSymlinkRequest& request, proto::Empty&) {
+  auto link = call.BeginOnce(kCreateSymlink);
+  link.setPath(call.Path(request.link()));
+  link.setTarget(TextOf(request.target()));
+  link.setCreateParents(request.create_parent());
+  return call.Run();
+}
+
+}  // namespace
+
+Handlers NameHandlers() {
+  return {{"mkdirs", Handle<Mkdirs>(CallKind::kCreate)},
+          {"delete", Handle<Delete>()},
+          {"rename", Handle<Rename>(CallKind::kCreate)},
+          {"rename2", Handle<Rename2>(CallKind::kCreate)},
+          {"concat", Handle<Concat>()},
+          {"createSymlink", Handle<CreateSymlink>(CallKind::kCreate)}};
+}
+
+}  // namespace tusk::dfs::hadoop

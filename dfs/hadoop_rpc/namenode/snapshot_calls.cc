@@ -1,0 +1,94 @@
+// The calls for snapshots. Java asks for getSnapshotDiffReportListing first, and falls back to getSnapshotDiffReport.
+#include <array>
+
+#include "dfs/hadoop_rpc/namenode/file_status.h"
+#include "dfs/hadoop_rpc/namenode/handlers.h"
+#include "dfs/protocol/path.h"
+
+namespace tusk::dfs::hadoop {
+namespace {
+
+using SnapshotAction = wire::SnapshotRequest::Action;
+
+constexpr uint32_t kSnapshotQuota = 65536;  // What HDFS shows for every directory.
+
+// The request has the directory, and as far as the action needs them, a name and a new name.
+template <SnapshotAction action>
+Task<Status> ChangeSnapshots(Call& call, const proto::TextTriple& request, proto::TextMessage& response) {
+  auto change = call.BeginOnce(kSnapshot);
+  change.setPath(call.Path(request.first()));
+  change.setAction(action);
+  change.setName(TextOf(request.second()));
+  change.setNewName(TextOf(request.third()));
+  TUSK_CO_TRY(co_await call.Run());
+  if (action == SnapshotAction::CREATE) response.set_text(StringOf(call.Reply(kSnapshot).getPath()));
+  co_return OkStatus();
+}
+
+Task<Status> GetSnapshottableDirListing(Call& call, const proto::Empty&, proto::GetSnapshottableDirListingResponse& response) {
+  call.Begin(kListSnapshots);
+  TUSK_CO_TRY(co_await call.Run());
+  for (const auto entry : call.Reply(kListSnapshots).getEntries()) {
+    const std::string path = StringOf(entry.getStatus().getName());
+    proto::SnapshottableDirectoryStatus& out = *response.mutable_listing()->add_entries();
+    FillStatus(call, entry.getStatus(), PathName(path), *out.mutable_dir_status());
+    out.set_snapshot_quota(kSnapshotQuota);
+    out.set_snapshot_number(entry.getSnapshots());
+    out.set_parent_fullpath(path == "/" ? std::string() : std::string(PathParent(path)));
+  }
+  co_return OkStatus();
+}
+
+Task<Status> GetSnapshotListing(Call& call, const proto::TextMessage& request, proto::GetSnapshotListingResponse& response) {
+  TUSK_CO_TRY(NormalizePath(request.text()));  // An empty path would list the snapshottable directories.
+  auto list = call.Begin(kListSnapshots);
+  list.setPath(call.Path(request.text()));
+  TUSK_CO_TRY(co_await call.Run());
+  for (const auto entry : call.Reply(kListSnapshots).getEntries()) {
+    const std::string path = StringOf(entry.getStatus().getName());
+    proto::SnapshotStatus& out = *response.mutable_listing()->add_entries();
+    FillStatus(call, entry.getStatus(), PathName(path), *out.mutable_dir_status());
+    out.mutable_dir_status()->set_modification_time(static_cast<uint64_t>(entry.getCreatedMs()));
+    out.set_snapshot_id(static_cast<uint32_t>(entry.getNumber()));
+    out.set_parent_fullpath(std::string(PathParent(PathParent(path))));
+    out.set_is_deleted(false);
+  }
+  co_return OkStatus();
+}
+
+Task<Status> GetSnapshotDiffReport(Call& call, const proto::TextTriple& request, proto::GetSnapshotDiffReportResponse& response) {
+  using Kind = wire::SnapshotDiffReply::Entry::Kind;
+  static constexpr std::array kLabels = {"M", "+", "-", "R"};  // In the order of Kind.
+  auto diff = call.Begin(kSnapshotDiff);
+  diff.setPath(call.Path(request.first()));
+  diff.setFrom(TextOf(request.second()));
+  diff.setTo(TextOf(request.third()));
+  TUSK_CO_TRY(co_await call.Run());
+  proto::SnapshotDiffReport& report = *response.mutable_diff_report();
+  report.set_snapshot_root(request.first());
+  report.set_from_snapshot(request.second());
+  report.set_to_snapshot(request.third());
+  for (const auto entry : call.Reply(kSnapshotDiff).getEntries()) {
+    proto::TextTriple& out = *report.add_entries();
+    out.set_first(StringOf(entry.getPath()));
+    out.set_second(kLabels.at(static_cast<size_t>(entry.getKind())));
+    if (entry.getKind() == Kind::RENAMED) out.set_third(StringOf(entry.getTarget()));
+  }
+  co_return OkStatus();
+}
+
+}  // namespace
+
+Handlers SnapshotHandlers() {
+  constexpr CallKind kKind = CallKind::kSnapshot;
+  return {{"allowSnapshot", Handle<ChangeSnapshots<SnapshotAction::ALLOW>>(kKind)},
+          {"disallowSnapshot", Handle<ChangeSnapshots<SnapshotAction::DISALLOW>>(kKind)},
+          {"createSnapshot", Handle<ChangeSnapshots<SnapshotAction::CREATE>>(kKind)},
+          {"renameSnapshot", Handle<ChangeSnapshots<SnapshotAction::RENAME>>(kKind)},
+          {"deleteSnapshot", Handle<ChangeSnapshots<SnapshotAction::DELETE>>(kKind)},
+          {"getSnapshottableDirListing", Handle<GetSnapshottableDirListing>(kKind)},
+          {"getSnapshotListing", Handle<GetSnapshotListing>(kKind)},
+          {"getSnapshotDiffReport", Handle<GetSnapshotDiffReport>(kKind)}};
+}
+
+}  // namespace tusk::dfs::hadoop
