@@ -2,6 +2,7 @@
 
 #include "dfs/namenode/core.h"
 #include "dfs/namenode/ops/apply.h"
+#include "dfs/protocol/path.h"
 
 namespace tusk::dfs::namenode {
 
@@ -51,6 +52,15 @@ std::optional<std::string> HadoopBackend::PathOf(InodeId inode) const {
   std::string path = FullPath(core->state->view(), inode);
   if (!path.starts_with('/')) return std::nullopt;  // It is in a deleted tree.
   return path;
+}
+
+std::optional<uint16_t> HadoopBackend::ModeAboveMissingParent(const std::string& path) const {
+  const Core* const core = core_();
+  const auto normal = NormalizePath(path);
+  if (core == nullptr || !normal.ok()) return std::nullopt;
+  const auto walk = WalkPath(core->state->view(), *normal);
+  if (!walk.ok() || walk->parent_exists()) return std::nullopt;
+  return GetInode(core->state->view(), walk->inode()).mode;
 }
 
 bool HadoopBackend::IsSnapshottable(InodeId directory) const {

@@ -27,6 +27,7 @@ class HadoopBackend final : public hadoop::Backend {
   InodeId InodeAt(const std::string& path) const override;
   std::optional<hadoop::FileTail> TailOf(InodeId file) const override;
   std::optional<std::string> PathOf(InodeId inode) const override;
+  std::optional<uint16_t> ModeAboveMissingParent(const std::string& path) const override;
   bool IsSnapshottable(InodeId directory) const override;
 
  private:

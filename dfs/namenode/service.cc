@@ -105,9 +105,9 @@ Task<Status> Measured(Member& member, BoundMethod method, AuditLog* audit, const
     Core& core = *member.core();
     status = co_await method.serve(core, call, request, reply);
     if (status.ok() || method.caller == nullptr) break;
-    // Who asks for the first time is unknown for as long as a directory service takes.
+    // Who asks for the first time is unknown for as long as a directory service takes. The answer may have arrived since.
     const std::string user(ToView(method.caller(request).getUser()));
-    if (status.code() == Code::kUnavailable && core.groups.IsLookingUp(user)) {
+    if (IsGroupLookup(status)) {
       status = co_await AwaitGroups(core, call, user);
       continue;
     }

@@ -49,6 +49,8 @@ class Backend {
   virtual InodeId InodeAt(const std::string& path) const = 0;
   virtual std::optional<FileTail> TailOf(InodeId file) const = 0;
   virtual std::optional<std::string> PathOf(InodeId inode) const = 0;
+  // Returns the mode of the deepest existing directory on the way to `path`, but only if the path's parent is missing.
+  virtual std::optional<uint16_t> ModeAboveMissingParent(const std::string& path) const = 0;
   virtual bool IsSnapshottable(InodeId directory) const = 0;
 };
 

@@ -14,6 +14,7 @@ constexpr std::string_view kNotADirectory = "org.apache.hadoop.fs.PathIsNotDirec
 constexpr std::string_view kRecoveryInProgress = "org.apache.hadoop.hdfs.protocol.RecoveryInProgressException";
 constexpr std::string_view kRetriable = "org.apache.hadoop.ipc.RetriableException";
 constexpr std::string_view kSnapshotException = "org.apache.hadoop.hdfs.protocol.SnapshotException";
+constexpr std::string_view kUnreachable = "cannot reach ";  // A file is on the way to a path.
 
 // Some of Java's exceptions are finer than Tusk's codes, which are part of a released protocol.
 bool Says(const Status& status, std::string_view words) { return status.message().find(words) != std::string::npos; }
@@ -39,18 +40,23 @@ std::optional<std::string_view> ExceptionOfKind(const Status& status, CallKind k
       if (code == Code::kInvalidArgument) return "org.apache.hadoop.hdfs.protocol.AclException";
       break;
     case CallKind::kSnapshot:
-      if (code == Code::kNotADirectory) return kNotADirectory;
+      if (code == Code::kNotADirectory && !Says(status, kUnreachable)) return kNotADirectory;
       if (code == Code::kFailedPrecondition || code == Code::kAlreadyExists) return kSnapshotException;
-      if (code == Code::kNotFound && Says(status, "The snapshot ")) return kSnapshotException;
+      if (code == Code::kNotFound && (Says(status, "The snapshot ") || Says(status, "Cannot find the snapshot ")))
+        return kSnapshotException;
       break;
     case CallKind::kQuota:
-      if (code == Code::kNotADirectory) return kNotADirectory;
+      if (code == Code::kNotADirectory && !Says(status, kUnreachable)) return kNotADirectory;
       break;
   }
   return std::nullopt;
 }
 
 }  // namespace
+
+bool IsUnreachable(const Status& status, const std::string& path) {
+  return status.code() == Code::kNotADirectory && status.message().starts_with(std::string(kUnreachable) + path + ":");
+}
 
 std::string_view ExceptionOf(const Status& status, CallKind kind) {
   if (Says(status, "reserved for snapshots")) return "org.apache.hadoop.hdfs.protocol.SnapshotAccessControlException";
@@ -65,7 +71,9 @@ std::string_view ExceptionOf(const Status& status, CallKind kind) {
     case Code::kNotADirectory:  // HDFS reports a file on the way as a directory that may not be entered.
     case Code::kPermissionDenied: return kAccessControl;
     case Code::kNotEmpty: return "org.apache.hadoop.fs.PathIsNotEmptyDirectoryException";
-    case Code::kFailedPrecondition: return Says(status, "already has snapshots") ? kSnapshotException : kIoException;
+    case Code::kFailedPrecondition:
+      if (Says(status, "attributes provided was not found")) return "org.apache.hadoop.hdfs.protocol.XAttrNotFoundException";
+      return Says(status, "already has snapshots") ? kSnapshotException : kIoException;
     case Code::kQuotaExceeded:
       return Says(status, "The DiskSpace quota of ") ? "org.apache.hadoop.hdfs.protocol.DSQuotaExceededException"
                                                      : "org.apache.hadoop.hdfs.protocol.NSQuotaExceededException";

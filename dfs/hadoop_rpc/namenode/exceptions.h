@@ -3,6 +3,7 @@
 // Thread: pure function.
 #pragma once
 
+#include <string>
 #include <string_view>
 
 #include "common/base/status.h"
@@ -24,5 +25,7 @@ enum class CallKind {
 };
 
 std::string_view ExceptionOf(const Status& status, CallKind kind);
+// Whether the status says that a file is on the way to this path.
+bool IsUnreachable(const Status& status, const std::string& path);
 
 }  // namespace tusk::dfs::hadoop

@@ -53,6 +53,7 @@ Task<Status> Rename(Call& call, const proto::TextPair& request, proto::BoolRespo
   rename.setFrom(call.Path(request.first()));
   rename.setTo(call.Path(request.second()));
   const Status renamed = co_await call.Run();
+  if (IsUnreachable(renamed, request.first())) co_return Status(Code::kPermissionDenied, renamed.message());
   response.set_result(renamed.ok());
   if (renamed.ok() && request.first() == request.second()) {
     // HDFS would move a directory into itself.
@@ -71,12 +72,14 @@ Task<Status> Rename2(Call& call, const proto::Rename2Request& request, proto::Em
   rename.setOverwrite(request.overwrite_dest());
   rename.setExact(true);
   const Status renamed = co_await call.Run();
+  if (IsUnreachable(renamed, request.src())) co_return Status(Code::kPermissionDenied, renamed.message());
   if (renamed.ok() && request.src() == request.dst()) {
     co_return AlreadyExists("The source " + request.src() + " and destination " + request.dst() + " are the same");
   }
   const Code code = renamed.code();
   const bool into_itself = code == Code::kInvalidArgument && IsWithin(request.dst(), request.src());
-  if (into_itself || code == Code::kNotEmpty || code == Code::kIsADirectory) co_return call.Throw(kIoException, renamed);
+  const bool other_kind = code == Code::kIsADirectory || (code == Code::kNotADirectory && !IsUnreachable(renamed, request.dst()));
+  if (into_itself || other_kind || code == Code::kNotEmpty) co_return call.Throw(kIoException, renamed);
   co_return renamed;
 }
 

@@ -44,9 +44,10 @@ Task<Status> GetSnapshotListing(Call& call, const proto::TextMessage& request, p
   auto list = call.Begin(kListSnapshots);
   list.setPath(call.Path(request.text()));
   TUSK_CO_TRY(co_await call.Run());
+  auto& listing = *response.mutable_listing();
   for (const auto entry : call.Reply(kListSnapshots).getEntries()) {
     const std::string path = StringOf(entry.getStatus().getName());
-    proto::SnapshotStatus& out = *response.mutable_listing()->add_entries();
+    proto::SnapshotStatus& out = *listing.add_entries();
     FillStatus(call, entry.getStatus(), PathName(path), *out.mutable_dir_status());
     out.mutable_dir_status()->set_modification_time(static_cast<uint64_t>(entry.getCreatedMs()));
     out.set_snapshot_id(static_cast<uint32_t>(entry.getNumber()));

@@ -5,6 +5,8 @@
 #include "dfs/hadoop_rpc/namenode/file_status.h"
 #include "dfs/hadoop_rpc/namenode/handlers.h"
 #include "dfs/protocol/convert.h"
+#include "dfs/protocol/new_name.h"
+#include "dfs/protocol/path.h"
 #include "dfs/protocol/storage_policy.h"
 
 namespace tusk::dfs::hadoop {
@@ -23,6 +25,18 @@ Task<Status> RunCreate(Call& call, const proto::CreateRequest& request, unsigned
   create.setMode(ModeOf(request.masked()));
   create.setUnmasked(ModeOf(request.unmasked()));
   return call.Run();
+}
+
+// In HDFS the missing parents of a new file take the mode of the directory above them, and not one derived from the file's.
+Task<Status> MakeParents(Call& call, const std::string& file, uint16_t inherited) {
+  TUSK_CO_ASSIGN(const std::string path, NormalizePath(file));
+  TUSK_CO_TRY(CheckNewName(path, PathName(path)));
+  auto mkdirs = call.Begin(kMkdirs);
+  const std::string parent(PathParent(path));
+  mkdirs.setPath(call.Path(parent));
+  mkdirs.setParents(true);
+  mkdirs.setMode((inherited & 0777) | 0300);
+  co_return co_await call.Run();
 }
 
 // HDFS overwrites a file even while another client writes it, and restarted tasks rely on that.
@@ -47,6 +61,11 @@ Task<Status> Create(Call& call, const proto::CreateRequest& request, proto::File
   if ((request.create_flag() & kCreateFlag) == 0) {
     TUSK_CO_TRY(co_await call.LookUp(request.src()));
   }
+  if (request.create_parent()) {
+    if (const auto inherited = call.backend.ModeAboveMissingParent(StringOf(call.Path(request.src())))) {
+      TUSK_CO_TRY(co_await MakeParents(call, request.src(), *inherited));
+    }
+  }
   call.ActAs(request.client_name());
   Status created = co_await RunCreate(call, request, 0);
   if (created.code() == Code::kLeaseConflict && (request.create_flag() & kOverwriteFlag) != 0) {
@@ -68,7 +87,8 @@ Task<Status> Append(Call& call, const proto::AppendRequest& request, proto::Appe
   call.ActAs(request.client_name());
   auto append = call.BeginOnce(kAppend);
   append.setPath(call.Path(request.src()));
-  TUSK_CO_TRY(co_await call.Run());
+  const Status opened = co_await call.Run();
+  if (!opened.ok()) co_return opened.code() == Code::kIsADirectory ? AlreadyExists(opened.message()) : opened;
   const auto reply = call.Reply(kAppend);
   call.synced_lengths.Forget(InodeId(reply.getStatus().getInode()));
   FillStatus(call, reply.getStatus(), "", *response.mutable_stat());

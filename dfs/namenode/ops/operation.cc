@@ -15,6 +15,7 @@ namespace tusk::dfs::namenode {
 namespace {
 
 constexpr size_t kMaxCallerBytes = 1024;
+constexpr std::string_view kGroupLookupText = "the groups of user ";
 
 // A single NameNode leaves the epoch out, because released DataNodes cannot read it.
 uint64_t TokenEpoch(const Core& core) { return core.replication.has_peers() ? core.options.epoch : 0; }
@@ -79,10 +80,15 @@ Result<Identity> Identify(Core& core, wire::CallerId::Reader caller) {
   Identity who{.user = user};
   if (!core.options.permissions || user == core.options.superuser) return who;
   who.known = core.groups.Find(user);
-  if (who.known == nullptr) return Unavailable("the groups of user " + std::string(user) + " are being looked up; ask again");
+  if (who.known == nullptr)
+    return Unavailable(std::string(kGroupLookupText) + std::string(user) + " are being looked up; ask again");
   who.groups.assign(who.known->begin(), who.known->end());
   who.superuser = who.IsIn(core.options.supergroup);
   return who;
+}
+
+bool IsGroupLookup(const Status& status) {
+  return status.code() == Code::kUnavailable && status.message().starts_with(kGroupLookupText);
 }
 
 Task<Status> AwaitGroups(Core& core, const CallContext& call, std::string user) {

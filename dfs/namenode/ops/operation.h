@@ -49,6 +49,7 @@ inline void SetEditBlock(const Block& block, edit::Block::Builder out) {
 Status Admit(Core& core, wire::CallerId::Reader caller, std::optional<Answer>& kept);
 // Who asks. kUnavailable: the user's groups are being looked up; AwaitGroups returns when they are known.
 Result<Identity> Identify(Core& core, wire::CallerId::Reader caller);
+bool IsGroupLookup(const Status& status);
 Task<Status> AwaitGroups(Core& core, const CallContext& call, std::string user);
 // Before a writer is disturbed for the caller's sake: whether the caller may write what is at the path. kPermissionDenied.
 Status CheckMayWrite(Core& core, wire::CallerId::Reader caller, std::string_view path);

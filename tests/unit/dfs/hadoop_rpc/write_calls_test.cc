@@ -87,6 +87,18 @@ TEST_F(HadoopWriter, OverwritingTakesAnOpenFileFromItsWriterExactlyOnce) {
   EXPECT_EQ(Info("/f").file_id(), second);
 }
 
+TEST_F(HadoopWriter, MissingParentsTakeTheModeOfTheDirectoryAboveThem) {
+  proto::SetPermissionRequest shared;
+  shared.set_src("/");
+  shared.mutable_permission()->set_perm(01775);
+  Ask("setPermission", shared);
+  proto::CreateRequest request = CreateOf(false);
+  request.set_src("/a/b/f");
+  Ask("create", request);
+  EXPECT_EQ(Info("/a").permission().perm(), 0775u);
+  EXPECT_EQ(Info("/a/b").permission().perm(), 0775u);
+}
+
 TEST_F(HadoopWriter, ThatReconnectsAndCountsFromZeroGetsNoOldAnswer) {
   Create();
   rpc_client = "another client..";
