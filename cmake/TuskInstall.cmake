@@ -93,7 +93,7 @@ install(TARGETS tusk_hdfs EXPORT TuskSharedTargets LIBRARY DESTINATION ${CMAKE_I
   INCLUDES DESTINATION ${CMAKE_INSTALL_INCLUDEDIR})
 install(TARGETS ${tusk_libraries} EXPORT TuskTargets ARCHIVE DESTINATION ${CMAKE_INSTALL_LIBDIR}
   INCLUDES DESTINATION ${tusk_headers_dir})
-install(TARGETS tusk tusk_streaming RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR} COMPONENT tusk)
+install(TARGETS tusk tusk_distcp tusk_streaming RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR} COMPONENT tusk)
 if(TUSK_HAS_INGEST)
   install(TARGETS tusk_ingest RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR} COMPONENT tusk)
 endif()
@@ -133,7 +133,7 @@ configure_package_config_file(cmake/TuskConfig.cmake.in ${CMAKE_BINARY_DIR}/Tusk
 write_basic_package_version_file(${CMAKE_BINARY_DIR}/TuskConfigVersion.cmake COMPATIBILITY SameMinorVersion)
 install(FILES ${CMAKE_BINARY_DIR}/TuskConfig.cmake ${CMAKE_BINARY_DIR}/TuskConfigVersion.cmake DESTINATION ${tusk_package_dir})
 
-add_custom_target(installable DEPENDS ${tusk_examples} ${tusk_sql_programs} tusk tusk_streaming tusk_hdfs tusk_dfs_capi tusk_mapreduce tusk_mapreduce_datastream)
+add_custom_target(installable DEPENDS ${tusk_examples} ${tusk_sql_programs} tusk tusk_distcp tusk_streaming tusk_hdfs tusk_dfs_capi tusk_mapreduce tusk_mapreduce_datastream)
 
 # Tusk::ingest, an export of its own: only who uses it needs gRPC.
 if(TUSK_HAS_INGEST)

@@ -9,6 +9,7 @@ add_subdirectory(tasktracker)
 add_subdirectory(client)
 add_subdirectory(examples)
 add_subdirectory(hadoop_streaming)
+add_subdirectory(distcp)
 add_subdirectory(command)
 
 # What a task does, testable in one process.

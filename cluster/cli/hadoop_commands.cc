@@ -13,9 +13,6 @@ struct Missing {
   std::string_view command, instead;
 };
 constexpr Missing kMissing[] = {
-    {"distcp",
-     "within this cluster use `hadoop fs -cp`; to and from another one run its own distcp, with webhdfs://HOST:PORT of this "
-     "NameNode"},
     {"archive",
      "small files cost little here, and no job reads har://; to pack them for keeping, use tar and `hadoop fs -put -`"},
     {"cacheadmin", "what is read often stays in the memory of the DataNodes' machines by itself"},

@@ -36,6 +36,7 @@
 #include "common/base/try.h"
 #include "common/base/version.h"
 #include "common/cli/command_line.h"
+#include "common/cli/command_tree.h"
 #include "common/cli/terminal_output.h"
 #include "common/config/config.h"
 #include "common/config/usual_file.h"
@@ -56,8 +57,10 @@
 #include "dfs/shell/commands.h"
 #include "ingest/collect/command.h"
 #include "mapreduce/client/commands.h"
+#include "mapreduce/client/run_binary.h"
 #include "mapreduce/command/commands.h"
 #include "mapreduce/datastream/command/stream_commands.h"
+#include "mapreduce/distcp/options.h"
 #include "sqlgateway/command/commands.h"
 #include "sqlgateway/shell/hive_flags.h"
 
@@ -99,6 +102,16 @@ int RunJobCommand(const Arguments& arguments, const config::Config& config) {
   return words.ok() ? mr::RunJob(*words, config) : cli::Fail("tusk job", words.status());
 }
 
+int RunDistCp(const Arguments& arguments, const config::Config& config) {
+  if (cli::IsAskedForTree()) {
+    cli::ShowTree(mr::distcp::DescribeCommand());
+    return cli::kExitOk;
+  }
+  std::error_code no_path;
+  const std::string binary = std::filesystem::read_symlink("/proc/self/exe", no_path).replace_filename("tusk_distcp");
+  return mr::RunBinary("tusk distcp", binary, arguments, config);
+}
+
 // Becomes a program beside this one; comes back only if it cannot.
 Status HandOver(const std::string& name, Arguments words) {
   std::error_code error;
@@ -131,6 +144,7 @@ std::vector<Command> Commands(const Arguments& all_words, const IngestParts& par
   return {
       {"dfs", "Files: -ls -put -get -cat -mkdir -rm ... (as `hdfs dfs`)", dfs::RunDfs},
       {"fs", "The same (as `hadoop fs`)", dfs::RunDfs},
+      {"distcp", "Copies trees within a cluster, between clusters, or from and to HDFS (as `hadoop distcp`)", RunDistCp},
       {"dfsadmin", "The state of the DFS and of its nodes: -report, -safemode, -decommission ...", dfs::RunDfsAdmin},
       {"haadmin", "Standby NameNodes and JobTrackers: status, -failover, member add ... (as `hdfs haadmin`)", RunHaAdmin},
       {"balancer", "Moves replicas from full DataNodes to empty ones: status, start, pause", dfs::RunBalancer},
@@ -275,6 +289,13 @@ int Run(Command command, GenericOptions options, const std::vector<std::string>&
   }
   if (command.name == "haadmin") {
     options.rest = WithAddressesOfServiceIds(std::move(options.rest), config->Get(dfs::kNameService), options.hadoop_files);
+  }
+  if (command.name == "distcp") {
+    Arguments properties;
+    for (const auto& [name, value] : options.properties) {
+      if (mr::distcp::IsOwnProperty(name)) properties.insert(properties.end(), {"-D", name + "=" + value});
+    }
+    options.rest.insert(options.rest.begin(), properties.begin(), properties.end());
   }
   return command.run(options.rest, *config);
 }

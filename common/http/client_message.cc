@@ -37,13 +37,21 @@ Status AppendRequestHeader(std::string_view name, std::string_view value, std::s
 // Keeps the status and the body of one message. Deriving from basic_parser avoids compiling Beast's containers and streams.
 class BeastResponseParser final : public boost::beast::http::basic_parser<false> {
  public:
-  explicit BeastResponseParser(ClientResponse* response) : response_(response) {}
+  BeastResponseParser(ClientResponse* response, const bool* allows_any_success_body)
+      : response_(response), allows_any_success_body_(allows_any_success_body) {}
 
  private:
   using Error = boost::beast::error_code;
   using Text = boost::beast::string_view;
 
-  void on_response_impl(int status, Text, int, Error&) override { response_->status = status; }
+  void on_response_impl(int status, Text, int, Error&) override {
+    response_->status = status;
+    if (*allows_any_success_body_ && status / 100 == 2) body_limit(UINT64_MAX);
+  }
+  void on_field_impl(boost::beast::http::field field, Text, Text value, Error&) override {
+    if (field == boost::beast::http::field::location) response_->location.assign(value.data(), value.size());
+  }
+  void on_header_impl(Error&) override { response_->keep_alive = keep_alive(); }
   size_t on_body_impl(Text bytes, Error&) override {
     response_->body.append(bytes.data(), bytes.size());
     return bytes.size();
@@ -51,13 +59,12 @@ class BeastResponseParser final : public boost::beast::http::basic_parser<false>
   size_t on_chunk_body_impl(uint64_t, Text bytes, Error& error) override { return on_body_impl(bytes, error); }
 
   void on_request_impl(boost::beast::http::verb, Text, Text, int, Error&) override {}
-  void on_field_impl(boost::beast::http::field, Text, Text, Error&) override {}
-  void on_header_impl(Error&) override {}
   void on_body_init_impl(const boost::optional<uint64_t>&, Error&) override {}
   void on_chunk_header_impl(uint64_t, Text, Error&) override {}
   void on_finish_impl(Error&) override {}
 
   ClientResponse* const response_;
+  const bool* const allows_any_success_body_;
 };
 
 }  // namespace
@@ -71,7 +78,9 @@ Result<std::string> SerializeRequest(const ClientRequest& request, std::string_v
   std::string bytes = request.method + " " + request.target + " HTTP/1.1\r\n";
   TUSK_TRY(AppendRequestHeader("Host", host, &bytes));
   if (!request.keep_alive) bytes += "Connection: close\r\n";
-  if (!request.body.empty() || request.method == "POST" || request.method == "PUT") {
+  if (request.chunked) {
+    bytes += "Transfer-Encoding: chunked\r\n";
+  } else if (!request.body.empty() || request.method == "POST" || request.method == "PUT") {
     TUSK_TRY(AppendRequestHeader("Content-Length", std::to_string(request.body.size()), &bytes));
   }
   for (const auto& [name, value] : request.headers) TUSK_TRY(AppendRequestHeader(name, value, &bytes));
@@ -102,13 +111,14 @@ class ResponseParser::Impl {
     return status_;
   }
 
+  void AllowAnySuccessBody() { allows_any_success_body_ = true; }
   bool done() const { return status_.ok() && parser_->is_done(); }
   ClientResponse& response() { return response_; }
 
  private:
   void BeginMessage() {
     response_ = {};
-    parser_.emplace(&response_);
+    parser_.emplace(&response_, &allows_any_success_body_);
     parser_->header_limit(kMaxResponseHeaderBytes);
     parser_->body_limit(max_body_bytes_);
     parser_->skip(is_head_request_);
@@ -155,6 +165,7 @@ class ResponseParser::Impl {
 
   const uint64_t max_body_bytes_;
   const bool is_head_request_;
+  bool allows_any_success_body_ = false;
   ClientResponse response_;
   std::optional<BeastResponseParser> parser_;
   // The bytes that have arrived and that Beast has not consumed yet.
@@ -171,6 +182,7 @@ ResponseParser::~ResponseParser() = default;
 
 Status ResponseParser::Add(std::string_view bytes) { return impl_->Add(bytes); }
 Status ResponseParser::Finish() { return impl_->Finish(); }
+void ResponseParser::AllowAnySuccessBody() { impl_->AllowAnySuccessBody(); }
 bool ResponseParser::done() const { return impl_->done(); }
 ClientResponse& ResponseParser::response() { return impl_->response(); }
 

@@ -23,11 +23,17 @@ struct ClientRequest {
   std::vector<std::pair<std::string, std::string>> headers = {};
   std::string_view body = {};
   bool keep_alive = false;
+  // The body follows in chunks, so the request has no Content-Length.
+  bool chunked = false;
 };
 
 struct ClientResponse {
   int status = 0;
   std::string body;
+  // The header Location, of a redirect.
+  std::string location = {};
+  // Whether the server takes another request on the connection.
+  bool keep_alive = false;
 };
 
 // Returns kInvalidArgument if a part has a character, such as a line break, that would change the structure of the request.
@@ -49,6 +55,9 @@ class ResponseParser {
   Status Add(std::string_view bytes);
   // Tells the parser that the connection has ended. If this succeeds, the response is complete.
   Status Finish();
+
+  // Lifts the limit of the body if the status is a success, for a caller that streams such a body.
+  void AllowAnySuccessBody();
 
   bool done() const;
   // Returns what has been parsed so far. A caller that streams the body may clear it between calls.

@@ -1,6 +1,8 @@
 #include "common/http/http_client.h"
 
 #include <algorithm>
+#include <array>
+#include <cstdio>
 #include <span>
 #include <utility>
 
@@ -14,6 +16,7 @@ constexpr size_t kClientBufferBytes = 64 << 10;
 constexpr std::chrono::milliseconds kServerCloseTimeout{100};
 constexpr int kFirstFinalStatus = 200;
 constexpr int kStatusTemporaryRedirect = 307;
+constexpr int kFirstErrorStatus = 400;
 
 }  // namespace
 
@@ -36,14 +39,45 @@ Result<ClientConnection> ClientConnection::Open(const net::Endpoint& server, con
 }
 
 Result<ClientResponse> ClientConnection::Send(ClientRequest request, const BodyConsumer& consumer) {
+  TUSK_TRY(WriteRequest(request));
+  return ReadResponse(request, consumer);
+}
+
+Result<ClientResponse> ClientConnection::Upload(ClientRequest request, const BodyProducer& producer) {
+  request.chunked = true;
+  TUSK_TRY(WriteRequest(request));
+  Status written;
+  const auto write_chunk = [&](std::span<const std::byte> bytes) {
+    std::array<char, 24> size{};
+    std::array<char, 2> line_end{'\r', '\n'};
+    const auto size_bytes = static_cast<size_t>(std::snprintf(size.data(), size.size(), "%zx\r\n", bytes.size()));
+    std::array<iovec, 3> parts{
+        {{size.data(), size_bytes}, {const_cast<std::byte*>(bytes.data()), bytes.size()}, {line_end.data(), line_end.size()}}};
+    return written = socket_.WriteFully(parts);
+  };
+  // An empty chunk ends the body.
+  Status produced = producer([&](std::span<const std::byte> bytes) { return bytes.empty() ? OkStatus() : write_chunk(bytes); });
+  if (produced.ok()) produced = write_chunk({});
+  if (produced.ok()) return ReadResponse(request, {});
+  if (written.code() != Code::kUnavailable) return produced;
+  // A server that refuses the request may close the connection early, and its response says why.
+  auto refusal = ReadResponse(request, {});
+  if (refusal.ok() && refusal->status >= kFirstErrorStatus) return refusal;
+  return produced;
+}
+
+Status ClientConnection::WriteRequest(ClientRequest& request) {
   if (const trace::Context context = trace::Current(); options_.propagate_trace && context.short_id() != 0) {
     request.headers.emplace_back("traceparent", trace::FormatTraceparent(context));
   }
   TUSK_ASSIGN(const std::string bytes, SerializeRequest(request, host_));
   TUSK_TRY(ArmTimeout(request));
-  TUSK_TRY(socket_.WriteFully(std::as_bytes(std::span(bytes))));
+  return socket_.WriteFully(std::as_bytes(std::span(bytes)));
+}
 
+Result<ClientResponse> ClientConnection::ReadResponse(const ClientRequest& request, const BodyConsumer& consumer) {
   ResponseParser parser(options_.max_body_bytes, request.method == "HEAD");
+  if (consumer && options_.streams_only_success) parser.AllowAnySuccessBody();
   ClientResponse& response = parser.response();
   while (!parser.done()) {
     TUSK_TRY(ArmTimeout(request));
@@ -52,7 +86,7 @@ Result<ClientResponse> ClientConnection::Send(ClientRequest request, const BodyC
     if (!parsed.ok() && options_.only_status_matters && response.status >= kFirstFinalStatus)
       return ClientResponse{response.status, {}};
     if (!parsed.ok()) return parsed.WithContext("http://" + host_ + request.target);
-    if (consumer && !response.body.empty()) {
+    if (consumer && !response.body.empty() && (!options_.streams_only_success || response.status / 100 == 2)) {
       const bool wants_more = consumer(response.body);
       response.body.clear();
       if (!wants_more) return std::move(response);

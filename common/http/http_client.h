@@ -1,4 +1,4 @@
-// A blocking HTTP/1.1 client, for the pages of Tusk's daemons and for the HTTP sinks of streams.
+// A blocking HTTP/1.1 client, for the pages of Tusk's daemons, the HTTP sinks of streams, and WebHDFS.
 //
 // Errors: those of net::Socket and of ResponseParser. A response with any status code is a success. After an error a connection
 //         is of no more use, and the server may or may not have acted on the request.
@@ -9,6 +9,7 @@
 #include <cstdint>
 #include <functional>
 #include <optional>
+#include <span>
 #include <string>
 #include <string_view>
 
@@ -33,6 +34,8 @@ struct ClientOptions {
   bool propagate_trace = false;
   // For callers that need only the status code: a response is accepted even if what follows its status line is malformed.
   bool only_status_matters = false;
+  // A consumer gets only the body of a success, which then has no limit. Any other body is returned.
+  bool streams_only_success = false;
 };
 
 struct ServerAndTarget {
@@ -47,16 +50,22 @@ class ClientConnection {
  public:
   // Receives the next part of a body, and returns whether to go on.
   using BodyConsumer = std::function<bool(std::string_view)>;
+  // Passes the parts of a body to the function that it is given.
+  using BodyProducer = std::function<Status(const std::function<Status(std::span<const std::byte>)>&)>;
 
   static Result<ClientConnection> Open(const net::Endpoint& server, const ClientOptions& options);
 
   // With a consumer, the body is passed to it and not returned. If the consumer stops early, the connection is of no more use.
   Result<ClientResponse> Send(ClientRequest request, const BodyConsumer& consumer = {});
+  // Sends a body of unknown length. If the producer fails, the body is left unfinished, and its error is returned.
+  Result<ClientResponse> Upload(ClientRequest request, const BodyProducer& producer);
 
   const net::Socket& socket() const { return socket_; }
 
  private:
   ClientConnection(net::Socket socket, std::string host, const ClientOptions& options, TimePoint opened);
+  Status WriteRequest(ClientRequest& request);
+  Result<ClientResponse> ReadResponse(const ClientRequest& request, const BodyConsumer& consumer);
   Status ArmTimeout(const ClientRequest& request);
   void AwaitClose();
 

@@ -56,6 +56,7 @@ tusk_fuzz(compress SOURCES compress_fuzz.cc RUNS 10000 DEPS tusk::common_compres
 tusk_fuzz(avro SOURCES avro_fuzz.cc RUNS 10000 DEPS tusk::common_avro)
 tusk_fuzz(sequence_file SOURCES sequence_file_fuzz.cc RUNS 10000 DEPS tusk::common_seqfile)
 tusk_fuzz(streaming SOURCES streaming_fuzz.cc RUNS 20000 DEPS tusk::mapreduce_streaming)
+tusk_fuzz(distcp SOURCES distcp_fuzz.cc RUNS 10000 DEPS tusk::mapreduce_distcp tusk::tests_fake_file_system)
 if(TUSK_HAS_PG_QUERY)
   if(TUSK_HAS_SQL)
     tusk_fuzz(sql_dialect SOURCES sql_dialect_fuzz.cc RUNS 10000 DEPS tusk::sqlgateway_analyzer)

@@ -30,7 +30,7 @@ expect "its counter" "$(mapred job -counter "$job" org.apache.hadoop.mapreduce.T
 
 hadoop jar hadoop-mapreduce-examples-3.4.1.jar wordcount -D mapreduce.job.reduces=1 /script/in /script/words 2>>"$work/script.log"
 expect "the example's words" "$(hadoop fs -cat '/script/words/part-r-*' | wc -l)" 5
-if hadoop distcp /script /elsewhere 2>"$work/distcp.log"; then echo "script: distcp did something" >&2; exit 1; fi
-grep -q 'hadoop fs -cp' "$work/distcp.log"
+hadoop distcp -update /script/words /script/copy >>"$work/script.log" 2>&1
+expect "the copied words" "$(hadoop fs -cat '/script/copy/part-r-*' | wc -l)" 5
 hadoop fs -rm -r -skipTrash /script >/dev/null
 echo "script: Hadoop's commands did what it wanted"

@@ -6,7 +6,7 @@ LAYERS = ["common", "coordination", "dfs", "mapreduce", "tablets", "sqlgateway",
 # Inside these directories, a subdirectory may depend only on those before it.
 MODULES = {
     "mapreduce": ["protocol", "records", "history", "client", "shuffle", "io", "task", "api", "map", "reduce", "host", "submit",
-                  "hadoop_streaming", "datastream", "jobtracker", "tasktracker", "command", "examples"],
+                  "hadoop_streaming", "distcp", "datastream", "jobtracker", "tasktracker", "command", "examples"],
     "sqlgateway": ["protocol", "types", "times", "strings", "files", "dialect", "functions", "analyzer", "hive", "tables",
                    "rowlog", "catalog", "engine", "jobs", "warehouse", "api", "views", "worker", "command", "gateway", "shell", "examples"],
     "ingest": ["protocol", "client", "load", "collect", "write_api", "command", "examples"],
@@ -26,6 +26,7 @@ PUBLIC_PATHS = (
     "mapreduce/datastream/command/",
     "mapreduce/datastream/runtime/local_group.h",
     "mapreduce/datastream/status/stream_arguments.h",
+    "mapreduce/distcp/options.h",
     "mapreduce/submit/client_config.h",
     "mapreduce/datastream/stream_connector.h",
     "sqlgateway/engine/engine.h",

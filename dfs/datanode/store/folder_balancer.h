@@ -9,9 +9,9 @@
 #include <functional>
 
 #include "common/base/clock.h"
+#include "common/base/token_bucket.h"
 #include "dfs/datanode/store/data_folders.h"
 #include "dfs/datanode/store/folder_balancing.h"
-#include "dfs/datanode/store/token_bucket.h"
 
 namespace tusk::dfs::datanode {
 

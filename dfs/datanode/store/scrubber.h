@@ -14,9 +14,9 @@
 #include <vector>
 
 #include "common/base/clock.h"
+#include "common/base/token_bucket.h"
 #include "dfs/datanode/store/data_folders.h"
 #include "dfs/datanode/store/scrub_cursor.h"
-#include "dfs/datanode/store/token_bucket.h"
 
 namespace tusk::dfs::datanode {
 

@@ -52,7 +52,7 @@ TEST(HadoopCommands, WhatIsNotThereIsRefusedWithWhatToUse) {
   EXPECT_THAT(InOurs("hadoop", {"jar", "my-job.jar", "com.example.Job"})[0], HasSubstr("Java classes of my-job.jar"));
   EXPECT_THAT(InOurs("hadoop", {"jar", "spark-streaming.jar"})[0], HasSubstr("refused: "));
   EXPECT_THAT(InOurs("hadoop", {"jar"})[0], HasSubstr("wants a file"));
-  EXPECT_THAT(InOurs("hadoop", {"distcp", "/a", "/b"})[0], HasSubstr("hadoop fs -cp"));
+  EXPECT_EQ(InOurs("hadoop", {"distcp", "/a", "/b"}), (Words{"distcp", "/a", "/b"}));
   EXPECT_THAT(InOurs("hdfs", {"namenode", "-format"})[0], HasSubstr("nothing has to be formatted"));
   EXPECT_EQ(InOurs("hdfs", {"namenode"}), Words{"namenode"});
   EXPECT_THAT(InOurs("hdfs", {"ec", "-listPolicies"})[0], HasSubstr("no `hdfs ec`"));

@@ -8,7 +8,7 @@
 
 #include "common/base/clock.h"
 
-namespace tusk::dfs::datanode {
+namespace tusk {
 
 class TokenBucket {
  public:
@@ -31,4 +31,4 @@ class TokenBucket {
   TimePoint paid_until_;
 };
 
-}  // namespace tusk::dfs::datanode
+}  // namespace tusk

@@ -1,0 +1,39 @@
+#include "mapreduce/distcp/filters.h"
+
+#include <re2/re2.h>
+
+#include <algorithm>
+#include <string>
+
+namespace tusk::mr::distcp {
+
+std::vector<std::string_view> NonEmptyLines(std::string_view text) {
+  std::vector<std::string_view> lines;
+  for (size_t at = 0; at < text.size();) {
+    const size_t end = std::min(text.find_first_of("\r\n", at), text.size());
+    if (end > at) lines.push_back(text.substr(at, end - at));
+    at = end + 1;
+  }
+  return lines;
+}
+
+Result<Filters> Filters::Parse(std::string_view text) {
+  Filters filters;
+  for (const std::string_view line : NonEmptyLines(text)) {
+    auto pattern = std::make_shared<const RE2>(std::string(line), RE2::Quiet);
+    if (!pattern->ok()) {
+      return InvalidArgument("cannot use the filter " + std::string(line) + ": " + pattern->error() +
+                             "; write it in RE2's syntax, which has no lookaround and no backreferences");
+    }
+    filters.patterns_.push_back(std::move(pattern));
+  }
+  return filters;
+}
+
+bool Filters::Excludes(std::string_view cluster, std::string_view path) const {
+  if (patterns_.empty()) return false;
+  const std::string uri = std::string(cluster).append(path);
+  return std::ranges::any_of(patterns_, [&](const auto& pattern) { return RE2::FullMatch(uri, *pattern); });
+}
+
+}  // namespace tusk::mr::distcp

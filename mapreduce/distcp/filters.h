@@ -1,0 +1,32 @@
+// The regular expressions of -filters. As in Hadoop, a path is excluded if an expression matches its whole URI.
+//
+// Thread: any.
+#pragma once
+
+#include <memory>
+#include <string_view>
+#include <vector>
+
+#include "common/base/result.h"
+
+namespace re2 {
+class RE2;
+}
+
+namespace tusk::mr::distcp {
+
+class Filters {
+ public:
+  // Takes one expression from each line. kInvalidArgument: RE2 cannot compile one.
+  static Result<Filters> Parse(std::string_view text);
+
+  bool Excludes(std::string_view cluster, std::string_view path) const;
+
+ private:
+  std::vector<std::shared_ptr<const re2::RE2>> patterns_;
+};
+
+// Returns the lines that are not empty, without their LF or CRLF.
+std::vector<std::string_view> NonEmptyLines(std::string_view text);
+
+}  // namespace tusk::mr::distcp

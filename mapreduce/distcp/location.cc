@@ -1,0 +1,63 @@
+#include "mapreduce/distcp/location.h"
+
+#include <algorithm>
+
+#include "common/base/try.h"
+#include "common/rpc/leader_client.h"
+#include "dfs/protocol/nameservice.h"
+#include "dfs/protocol/path.h"
+#include "dfs/protocol/user_path.h"
+#include "mapreduce/client/staging_layout.h"
+
+namespace tusk::mr::distcp {
+namespace {
+
+constexpr uint16_t kWebHdfsPort = 9870;
+constexpr std::chrono::seconds kFirstContactTimeout{10};
+
+Result<std::vector<net::Endpoint>> NameNodesOf(const std::string& cluster) {
+  auto servers = rpc::ParseAddressList(cluster.substr(cluster.find("//") + 2),
+                                       cluster.starts_with("hdfs") ? dfs::kNameNodePort : kWebHdfsPort);
+  if (!servers.ok()) return servers.status().WithContext(cluster);
+  return servers;
+}
+
+}  // namespace
+
+Result<Location> ParseLocation(std::string_view word, const dfs::FileSystem& own) {
+  const std::string scheme(dfs::SchemeOf(word));
+  if (scheme == "file") {
+    return InvalidArgument(std::string(word) + " is a local path, which tasks cannot reach; use `tusk dfs -put` or `-get`");
+  }
+  if (!scheme.empty() && scheme != "hdfs" && scheme != "webhdfs") {
+    return InvalidArgument(scheme + ":// is not supported; write hdfs:// for a Tusk cluster, or webhdfs:// for an HDFS");
+  }
+  Location location;
+  auto path = dfs::AbsolutePath(own.Uri(), own.HomeDirectory(), word, own.NameNodes());
+  if (!path.ok() && !scheme.empty()) {
+    if (!word.starts_with(scheme + "://"))
+      return InvalidArgument(std::string(word) + " names no host; write " + scheme + "://HOST/PATH");
+    const size_t slash = std::min(word.find('/', scheme.size() + 3), word.size());
+    location.cluster = word.substr(0, slash);
+    TUSK_TRY(NameNodesOf(location.cluster).status());
+    path = dfs::AbsolutePath("", "/", slash == word.size() ? "/" : word.substr(slash));
+  }
+  TUSK_TRY(path.status());
+  TUSK_ASSIGN(location.path, dfs::NormalizePath(*path));
+  return location;
+}
+
+Result<std::unique_ptr<Store>> OpenStore(const std::string& cluster, std::shared_ptr<dfs::FileSystem> own) {
+  if (cluster.empty()) return MakeDfsStore(std::move(own));
+  TUSK_ASSIGN(std::vector<net::Endpoint> servers, NameNodesOf(cluster));
+  if (cluster.starts_with("webhdfs")) return MakeWebHdfsStore(cluster, std::move(servers), UserOfFileSystem(*own));
+  dfs::ClientOptions options;
+  options.namenode = servers.front();
+  options.namenodes = std::move(servers);
+  options.user = UserOfFileSystem(*own);
+  options.first_contact = kFirstContactTimeout;
+  TUSK_ASSIGN(auto fs, dfs::FileSystem::Connect(std::move(options)));
+  return MakeDfsStore(std::move(fs));
+}
+
+}  // namespace tusk::mr::distcp

@@ -1,0 +1,70 @@
+// The operations that a copy needs of a file system, which is a Tusk cluster or a WebHDFS server. They mean what the functions of
+// dfs::FileSystem with the same names mean.
+//
+// Errors: as dfs::FileSystem. kNotFound always is the file system's own answer, never a failure to reach it.
+// Thread: any.
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <memory>
+#include <string>
+#include <vector>
+
+#include "dfs/client/atomic_file.h"
+#include "dfs/client/file_system.h"
+
+namespace tusk::mr::distcp {
+
+using dfs::FileStatus;
+using dfs::Sink;
+// Passes all bytes of a file to the sink.
+using Producer = std::function<Status(const Sink&)>;
+
+// As a length: up to the end that the file has when it is opened.
+inline constexpr uint64_t kToEnd = UINT64_MAX;
+
+class Store {
+ public:
+  virtual ~Store() = default;
+
+  // Returns the scheme and the authority, such as "webhdfs://host:9870".
+  virtual std::string Uri() const = 0;
+  // Whether Checksum knows ChecksumKind::kComposite. WebHDFS has only HDFS's MD5, which depends on the block size.
+  virtual bool HasCompositeChecksum() const = 0;
+
+  virtual Result<FileStatus> Stat(const std::string& path) = 0;
+  virtual Result<FileStatus> StatLink(const std::string& path) = 0;
+  virtual Result<dfs::ListPage> ListFrom(const std::string& directory, const std::string& start_after) = 0;
+  // Passes on fewer bytes than `length` only if the file ends earlier.
+  virtual Status Read(const std::string& path, uint64_t offset, uint64_t length, const Sink& sink) = 0;
+  virtual Result<dfs::FileChecksum> Checksum(const std::string& path, dfs::ChecksumKind kind) = 0;
+  virtual Result<dfs::AclEntries> GetAcl(const std::string& path) = 0;
+  virtual Result<std::vector<dfs::Xattr>> GetXattrs(const std::string& path) = 0;
+  virtual Result<std::vector<dfs::SnapshotChange>> DiffSnapshots(const std::string& path, const std::string& from,
+                                                                 const std::string& to) = 0;
+
+  // After a failure, a part of the bytes may be in the file.
+  virtual Status Create(const std::string& path, const dfs::CreateOptions& options, const Producer& producer) = 0;
+  virtual Status Append(const std::string& path, const Producer& producer) = 0;
+  virtual Status Concat(const std::string& target, const std::vector<std::string>& sources) = 0;
+  virtual Status Mkdirs(const std::string& path, dfs::NewMode mode) = 0;
+  virtual Status CreateSymlink(const std::string& target, const std::string& link) = 0;
+  virtual Status Rename(const std::string& from, const std::string& to, bool replace) = 0;
+  // Deletes a file or a tree, and succeeds if there is none. WebHDFS has no trash.
+  virtual Status Delete(const std::string& path, dfs::Trash trash) = 0;
+  virtual Status SetPermission(const std::string& path, uint16_t mode) = 0;
+  virtual Status SetOwner(const std::string& path, const std::string& owner, const std::string& group) = 0;
+  virtual Status SetTimes(const std::string& path, int64_t modified_ms, int64_t accessed_ms) = 0;
+  virtual Status SetReplication(const std::string& path, uint16_t replication) = 0;
+  virtual Status SetAcl(const std::string& path, const dfs::AclEntries& entries) = 0;
+  virtual Status RemoveAcl(const std::string& path) = 0;
+  virtual Status SetXattr(const std::string& path, const dfs::Xattr& xattr) = 0;
+};
+
+std::unique_ptr<Store> MakeDfsStore(std::shared_ptr<dfs::FileSystem> fs);
+
+// `servers` are the HTTP addresses of the NameNodes, of which one is active. `user` is sent as user.name.
+std::unique_ptr<Store> MakeWebHdfsStore(std::string uri, std::vector<net::Endpoint> servers, std::string user);
+
+}  // namespace tusk::mr::distcp
