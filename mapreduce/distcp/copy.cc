@@ -65,7 +65,7 @@ class CopyRun {
   }
 
   Status Copy() {
-    if (options_.delete_missing) TUSK_TRY(CheckSourcesSurvive(survey_, plan_.extra));
+    if (options_.delete_missing) TUSK_TRY(CheckSourcesSurvive(request_.from, survey_, plan_.extra));
     report_.failures.insert(report_.failures.end(), plan_.conflicts.begin(), plan_.conflicts.end());
     TUSK_TRY(MakeDirectories());
     // The second round splits the large files that the first one has found to differ.

@@ -23,13 +23,16 @@ Result<bool> IsInAnySource(Store& from, const Survey& survey, const std::string&
 
 }  // namespace
 
-Status CheckSourcesSurvive(const Survey& survey, const std::vector<std::string>& extra) {
+Status CheckSourcesSurvive(Store& from, const Survey& survey, const std::vector<std::string>& extra) {
   std::multimap<dfs::InodeId, const FileStatus*> sources;
   for (const auto& [key, root] : survey.roots) sources.emplace(root.inode, &root);
   for (const auto& [key, file] : survey.target) {
     for (auto [source, end] = sources.equal_range(file.inode); source != end; ++source) {
       const FileStatus& root = *source->second;
       if (root.modified_ms != file.modified_ms || root.is_directory != file.is_directory) continue;
+      // Two clusters may use one inode number for different files, but then hardly under the same path.
+      const auto at_source = from.Stat(file.path);
+      if (at_source.ok() ? at_source->inode != file.inode : at_source.status().code() == Code::kNotFound) continue;
       for (std::string_view above = key; !above.empty(); above = ParentKey(above)) {
         // The keys are sorted, as those of a Tree are.
         if (!std::binary_search(extra.begin(), extra.end(), above) && !root.is_directory) continue;

@@ -15,7 +15,7 @@ namespace tusk::mr::distcp {
 
 // Refuses to go on if a source directory is inside the target, or a source file would be deleted. Files are recognized by their inode
 // and time, because a symlink or a second address of the cluster can give a source another path. `extra` is Plan::extra.
-Status CheckSourcesSurvive(const Survey& survey, const std::vector<std::string>& extra);
+Status CheckSourcesSurvive(Store& from, const Survey& survey, const std::vector<std::string>& extra);
 
 // Returns the deleted paths. They go to the trash where there is one.
 Result<std::vector<std::string>> DeleteExtra(const CopyRequest& request, const Survey& survey,

@@ -1,7 +1,9 @@
 // A Tusk cluster as the source or target of a copy.
 #include <algorithm>
+#include <map>
 
 #include "common/base/try.h"
+#include "dfs/protocol/path.h"
 #include "mapreduce/distcp/store.h"
 
 namespace tusk::mr::distcp {
@@ -43,6 +45,12 @@ class DfsStore final : public Store {
     return std::move(acl.entries);
   }
   Result<std::vector<dfs::Xattr>> GetXattrs(const std::string& path) override { return fs_->GetXattrs(path, {}); }
+  Result<bool> IsNewerSnapshot(const std::string& path, const std::string& first, const std::string& second) override {
+    TUSK_ASSIGN(const std::vector<dfs::SnapshotStatus> snapshots, fs_->Snapshots(path));
+    std::map<std::string_view, uint64_t> numbers;
+    for (const dfs::SnapshotStatus& snapshot : snapshots) numbers[dfs::PathName(snapshot.status.path)] = snapshot.number;
+    return numbers[first] > numbers[second];
+  }
   Result<std::vector<dfs::SnapshotChange>> DiffSnapshots(const std::string& path, const std::string& from,
                                                          const std::string& to) override {
     return fs_->DiffSnapshots(path, from, to);

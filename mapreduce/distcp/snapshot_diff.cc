@@ -57,6 +57,12 @@ Result<SnapshotSync> PrepareSnapshotSync(Store& from, const std::string& source,
                                          const SnapshotPair& snapshots) {
   const auto changes = from.DiffSnapshots(source, snapshots.from, snapshots.to);
   TUSK_TRY(changes.status().WithContext("cannot compare the snapshots of the source " + source));
+  if (!snapshots.to.empty()) {
+    // A difference that goes back in time names its files by other rules.
+    TUSK_ASSIGN(const bool goes_back, from.IsNewerSnapshot(source, snapshots.from, snapshots.to));
+    if (goes_back)
+      return InvalidArgument("the snapshot " + snapshots.from + " is newer than " + snapshots.to + "; name the older one first");
+  }
   const auto own_changes = to.DiffSnapshots(target, snapshots.from, "");
   TUSK_TRY(own_changes.status().WithContext("-diff needs the snapshot " + snapshots.from + " of the target " + target + " too"));
   if (!own_changes->empty()) {

@@ -41,6 +41,8 @@ class Store {
   virtual Result<dfs::FileChecksum> Checksum(const std::string& path, dfs::ChecksumKind kind) = 0;
   virtual Result<dfs::AclEntries> GetAcl(const std::string& path) = 0;
   virtual Result<std::vector<dfs::Xattr>> GetXattrs(const std::string& path) = 0;
+  // Whether the first of two snapshots of this directory was made after the second.
+  virtual Result<bool> IsNewerSnapshot(const std::string& path, const std::string& first, const std::string& second) = 0;
   virtual Result<std::vector<dfs::SnapshotChange>> DiffSnapshots(const std::string& path, const std::string& from,
                                                                  const std::string& to) = 0;
 

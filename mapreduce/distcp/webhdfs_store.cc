@@ -4,6 +4,7 @@
 
 #include "common/base/try.h"
 #include "mapreduce/distcp/store.h"
+#include "mapreduce/distcp/tree.h"
 #include "mapreduce/distcp/webhdfs_client.h"
 #include "mapreduce/distcp/webhdfs_replies.h"
 
@@ -55,6 +56,12 @@ class WebHdfsStore final : public Store {
   Result<std::vector<dfs::Xattr>> GetXattrs(const std::string& path) override {
     TUSK_ASSIGN(const std::string reply, client_.Call({"GET", "GETXATTRS", path, {{"encoding", "hex"}}}));
     return ParseXattrsReply(reply);
+  }
+  // In HDFS, a snapshot's directory has the time at which the snapshot was made.
+  Result<bool> IsNewerSnapshot(const std::string& path, const std::string& first, const std::string& second) override {
+    TUSK_ASSIGN(const FileStatus one, Stat(PathBelow(path, "/.snapshot/" + first)));
+    TUSK_ASSIGN(const FileStatus other, Stat(PathBelow(path, "/.snapshot/" + second)));
+    return one.modified_ms > other.modified_ms;
   }
   Result<std::vector<dfs::SnapshotChange>> DiffSnapshots(const std::string& path, const std::string& from,
                                                          const std::string& to) override {

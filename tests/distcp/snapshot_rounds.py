@@ -37,7 +37,13 @@ def change_randomly(files: WebFiles, top: str, chance: random.Random) -> str:
     return f"{kind} {old} {new}"
 
 
-def check_rounds(test: unittest.TestCase, cluster: LocalCluster, source: WebFiles, target: WebFiles, chance: random.Random, rounds: int) -> None:
+def comparable(files: WebFiles, top: str) -> dict[str, str]:
+    """Leaves out the times of directories. A difference does not name a directory in which a file has only come and gone."""
+    return {path: text if "bytes" in text else text.split(" time ")[0] for path, text in files.tree(top, all_times=True).items()}
+
+
+def check_rounds(test: unittest.TestCase, cluster: LocalCluster, source: WebFiles, uri: str, target: WebFiles, chance: random.Random, rounds: int) -> None:
+    """`uri` names the source's /s."""
     source.make("/s/")
     target.make("/t/")
     source.snapshot("/s", "0")
@@ -45,7 +51,8 @@ def check_rounds(test: unittest.TestCase, cluster: LocalCluster, source: WebFile
         target.snapshot("/t", str(number))
         changes = [change_randomly(source, "/s", chance) for _ in range(12)]
         source.snapshot("/s", str(number + 1))
-        done = cluster.run("tusk", "distcp", "-update", "-ppt", "-diff", str(number), str(number + 1), source.url("/s"), target.root + "/t")
+        done = cluster.run("tusk", "distcp", "-update", "-ppt", "-diff", str(number), str(number + 1), uri, target.root + "/t")
         test.assertEqual(done.returncode, 0, f"{done.stderr} after {changes}")
-        expected, copied = source.tree(f"/s/.snapshot/{number + 1}", all_times=True), target.tree("/t", all_times=True)
-        test.assertEqual(copied | {"": ""}, expected | {"": ""}, changes)
+        test.assertEqual(comparable(target, "/t"), comparable(source, f"/s/.snapshot/{number + 1}"), changes)
+    target.snapshot("/t", str(rounds))
+    test.assertIn("is newer than", cluster.refused("distcp", "-update", "-diff", str(rounds), "1", uri, target.root + "/t"))

@@ -118,7 +118,7 @@ class TwoClusters(unittest.TestCase):
         self.assertEqual(self.target.tree("/t"), before)
 
     def test_random_changes_are_copied_by_snapshot_differences(self):
-        check_rounds(self, self.here, self.source, self.target, seeded_random("snapshot differences"), rounds=8)
+        check_rounds(self, self.here, self.source, self.s, self.target, seeded_random("snapshot differences"), rounds=8)
 
     def test_properties_are_obeyed_or_refused(self):
         self.source.make("/s/file")

@@ -45,7 +45,7 @@ class WithRealHdfs(unittest.TestCase):
         check_scenarios(self, self.cluster, (self.new, self.old), self.prefix)
 
     def test_random_changes_are_copied_by_snapshot_differences(self):
-        check_rounds(self, self.cluster, self.old, self.new, seeded_random("snapshot differences of HDFS"), rounds=30)
+        check_rounds(self, self.cluster, self.old, self.old.url("/s"), self.new, seeded_random("snapshot differences of HDFS"), rounds=30)
 
     def test_files_are_verified_whatever_their_blocks_and_checksums(self):
         self.old.write("/s/small_blocks", noise(5 * MIB + 3), blocksize=MIB)

@@ -84,6 +84,14 @@ TEST_F(DistCpCopy, NothingIsDeletedIfTheSourceHasGone) {
   EXPECT_TRUE(target_->Has("/t/extra"));
 }
 
+TEST_F(DistCpCopy, AnotherClustersDirectoryWithTheSameInodeAndTimeIsNotTheSource) {
+  source_->Put("/first", "");
+  source_->Put("/s/d/a", "a");
+  target_->Put("/t/d/extra", "");
+  ASSERT_EQ(source_->Stat("/s")->inode, target_->Stat("/t/d")->inode);
+  EXPECT_EQ(Copy({"-update", "-delete"})->paths_deleted, 1U);
+}
+
 TEST_F(DistCpCopy, AFailureAtAnyStepLeavesOldOrNewFilesAndTheNextRunFinishes) {
   source_->Put("/s/large", Blocks("abcde"));
   source_->Put("/s/d/small", "new");
