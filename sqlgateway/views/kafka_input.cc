@@ -1,13 +1,11 @@
 // A Kafka topic as the input of a view. The values of a micro-batch are written to one file, so that they are parsed exactly as
 // the files of an external table are.
-#include <algorithm>
 #include <utility>
 
-#include "common/avro/container.h"
-#include "common/base/byte_codec.h"
 #include "common/base/clock.h"
 #include "common/base/try.h"
 #include "mapreduce/datastream/stream_connector.h"
+#include "sqlgateway/views/kafka_values.h"
 #include "sqlgateway/views/row_difference.h"
 #include "sqlgateway/views/view_input.h"
 #include "sqlgateway/views/view_state.h"
@@ -18,62 +16,42 @@ namespace {
 
 constexpr size_t kMaxBatchBytes = 32 << 20;
 constexpr uint64_t kRecordsPerTurn = 1024;
-// Confluent's wire format begins with a zero byte and the id of the schema.
-constexpr size_t kRegistryHeaderBytes = 5;
 
-// Collects values in the form of a file.
-class ValueFile final : public stream::Receiver<stream::KafkaRecord> {
+// The records of one micro-batch.
+class KafkaBatch final : public stream::Receiver<stream::KafkaRecord> {
  public:
-  ValueFile(const warehouse::KafkaTable& table, bool ignores_errors) : table_(table), ignores_errors_(ignores_errors) {}
+  KafkaBatch(const warehouse::KafkaTable& table, KafkaValues values) : table_(table), values_(std::move(values)) {}
 
   void Take(const stream::KafkaRecord& record, stream::Time) override {
-    if (const char* const fault = FaultOf(record); fault != nullptr) {
-      if (ignores_errors_ || !status_.ok()) return;
-      status_ = Refuse(sqlstate::kBadCopyFormat, "the record at offset " + std::to_string(record.offset) + " of the partition " +
-                                                     table_.topic + "-" + std::to_string(record.partition) + " " + fault);
-      return;
+    const Status added = record.tombstone ? InvalidArgument("it is a tombstone, and a view cannot delete the rows of a topic")
+                                          : values_.Add(record.value);
+    if (added.ok()) {
+      first_offsets_.try_emplace(record.partition, record.offset);
+      ++count_;
+    } else if (!table_.ignores_errors && status_.ok()) {
+      status_ = Refuse(sqlstate::kBadCopyFormat,
+                       "cannot read the record at " + PlaceOf(record.partition, record.offset) + ": " + added.message(),
+                       "A table with ignore_errors = true skips such records.");
     }
-    first_offsets_.try_emplace(record.partition, record.offset);
-    ++count_;
-    if (table_.values.format == "avro")
-      return avro::AppendRecordToBlocks(record.value.substr(table_.avro_schema_id ? kRegistryHeaderBytes : 0), sync_, &bytes_);
-    const size_t begin = bytes_.size();
-    bytes_.append(record.value);
-    // In JSON, a line break can only be white space.
-    if (table_.values.format == "json")
-      std::replace_if(
-          bytes_.begin() + static_cast<std::ptrdiff_t>(begin), bytes_.end(), [](char c) { return c == '\n' || c == '\r'; }, ' ');
-    if (bytes_.size() == begin || bytes_.back() != '\n') bytes_ += '\n';
   }
   void Advance(stream::Mark) override {}
 
   const Status& status() const { return status_; }
   uint64_t count() const { return count_; }
-  size_t size() const { return bytes_.size(); }
-  std::string Content() const {
-    return table_.values.format == "avro" ? avro::EncodeHeader(table_.avro_schema, avro::BlockCodec::kNull, sync_) + bytes_
-                                          : bytes_;
-  }
+  const KafkaValues& values() const { return values_; }
   std::string Describe() const {
     std::vector<std::string> places;
-    for (const auto& [partition, offset] : first_offsets_)
-      places.push_back("offset " + std::to_string(offset) + " of " + table_.topic + "-" + std::to_string(partition));
+    for (const auto& [partition, offset] : first_offsets_) places.push_back(PlaceOf(partition, offset));
     return "the " + std::to_string(count_) + " records from " + CommaList(places);
   }
 
  private:
-  const char* FaultOf(const stream::KafkaRecord& record) const {
-    if (record.tombstone) return "is a tombstone, and a view cannot delete the rows of a topic";
-    const std::string_view value = record.value;
-    const bool has_other_schema = table_.avro_schema_id && (value.size() < kRegistryHeaderBytes || value[0] != '\0' ||
-                                                            BigEndian32(value.substr(1)) != *table_.avro_schema_id);
-    return has_other_schema ? "does not begin with the table's avro_schema_id" : nullptr;
+  std::string PlaceOf(int32_t partition, int64_t offset) const {
+    return "offset " + std::to_string(offset) + " of " + table_.topic + "-" + std::to_string(partition);
   }
 
   const warehouse::KafkaTable& table_;
-  const bool ignores_errors_;
-  const std::string sync_ = avro::RandomSyncMarker();
-  std::string bytes_;
+  KafkaValues values_;
   uint64_t count_ = 0;
   std::map<int32_t, int64_t> first_offsets_;
   Status status_;
@@ -81,9 +59,9 @@ class ValueFile final : public stream::Receiver<stream::KafkaRecord> {
 
 class KafkaInput final : public ViewInput {
  public:
-  KafkaInput(warehouse::KafkaTable table, bool ignores_errors, std::string directory, std::string records)
+  KafkaInput(warehouse::KafkaTable table, KafkaValues no_values, std::string directory, std::string records)
       : table_(std::move(table)),
-        ignores_errors_(ignores_errors),
+        no_values_(std::move(no_values)),
         directory_(std::move(directory)),
         records_(std::move(records)) {
     stream::KafkaTopics topics{.bootstrap_servers = table_.servers, .topics = {table_.topic}, .properties = table_.properties};
@@ -95,13 +73,13 @@ class KafkaInput final : public ViewInput {
 
   Result<InputPosition> Poll(warehouse::Context&, const InputPosition& committed) override {
     TUSK_TRY(OpenNewPartitions(committed));
-    values_.emplace(table_, ignores_errors_);
-    for (bool has_more = true; std::exchange(has_more, false) && values_->size() < kMaxBatchBytes;) {
+    batch_.emplace(table_, no_values_);
+    for (bool has_more = true; std::exchange(has_more, false) && batch_->values().bytes() < kMaxBatchBytes;) {
       for (const auto& [name, reader] : readers_) {
-        TUSK_ASSIGN(const stream::ReadEnd end, reader->Read(kRecordsPerTurn, Clock::System().WallMillis(), *values_));
+        TUSK_ASSIGN(const stream::ReadEnd end, reader->Read(kRecordsPerTurn, Clock::System().WallMillis(), *batch_));
         has_more |= end == stream::ReadEnd::kMore;
       }
-      TUSK_TRY(values_->status());
+      TUSK_TRY(batch_->status());
     }
     InputPosition position;
     for (const auto& [name, reader] : readers_) position[name] = reader->position();
@@ -111,7 +89,7 @@ class KafkaInput final : public ViewInput {
   Result<InputRows> Read(ViewQueries& queries, const InputPosition& committed, bool) override {
     warehouse::Context& context = queries.context();
     // A recomputation reads the input a second time.
-    if (parsed_.empty() && values_->count() > 0) {
+    if (parsed_.empty() && batch_->count() > 0) {
       TUSK_ASSIGN(parsed_, Parse(queries));
     }
     InputRows rows{.before = {NoRowsOf(table_.values)}, .added = parsed_};
@@ -153,17 +131,18 @@ class KafkaInput final : public ViewInput {
   Result<std::string> Parse(ViewQueries& queries) const {
     warehouse::Context& context = queries.context();
     const std::string path = directory_ + "/" + std::string(kScratchPrefix) + context.id + "." + table_.values.format;
-    TUSK_TRY(dfs::WriteWholeFile(context.catalog.files(), path, values_->Content(), {.create_parents = false, .durable = false}));
+    TUSK_TRY(
+        dfs::WriteWholeFile(context.catalog.files(), path, batch_->values().File(), {.create_parents = false, .durable = false}));
     Result<std::string> table = RowsOfFileQuery(context, warehouse::FileQueryOf(table_.values, "dfs://" + path));
     if (table.ok()) table = queries.Keep("SELECT * FROM " + *table);
     (void)context.catalog.files().Delete(path, false, dfs::Trash::kSkip).ok();  // The next job removes one that stays.
     if (!table.ok()) {
       const SqlError error = FromStatus(table.status());
-      return Refuse(error.code, "cannot read " + values_->Describe() + ": " + error.message, error.hint);
+      return Refuse(error.code, "cannot read " + batch_->Describe() + ": " + error.message, error.hint);
     }
     TUSK_ASSIGN(const uint64_t count, queries.CountRows(*table));
-    if (count == values_->count() || ignores_errors_) return table;
-    return Refuse(sqlstate::kBadCopyFormat, values_->Describe() + " have " + std::to_string(count) + " rows",
+    if (count == batch_->count() || table_.ignores_errors) return table;
+    return Refuse(sqlstate::kBadCopyFormat, batch_->Describe() + " have " + std::to_string(count) + " rows",
                   "Each record must be exactly one row.");
   }
 
@@ -178,14 +157,14 @@ class KafkaInput final : public ViewInput {
   }
 
   const warehouse::KafkaTable table_;
-  const bool ignores_errors_;
+  const KafkaValues no_values_;
   const std::string directory_, records_;
   stream::Graph graph_;
   const mr::Context arguments_{mr::Context::Task(), {}};
   std::shared_ptr<stream::Source<stream::KafkaRecord>> source_;
   std::map<std::string, std::unique_ptr<stream::SplitReader<stream::KafkaRecord>>> readers_;
-  // These belong to one micro-batch: its values, their temporary table, and the table of records as it was before.
-  std::optional<ValueFile> values_;
+  // These belong to one micro-batch: its records, their temporary table, and the table of records as it was before.
+  std::optional<KafkaBatch> batch_;
   std::string parsed_;
   std::optional<warehouse::Target> kept_;
 };
@@ -197,7 +176,8 @@ Result<std::unique_ptr<ViewInput>> OpenKafkaInput(const PlannedInput& input, con
   TUSK_ASSIGN(warehouse::KafkaTable table, warehouse::KafkaTableOf(*input.stored.definition));
   TUSK_ASSIGN(const files::FileOptions options,
               files::ParseFileOptions(files::FormatNamed(table.values.format), table.values.options));
-  return std::unique_ptr<ViewInput>(std::make_unique<KafkaInput>(std::move(table), options.ignore_errors, directory, records));
+  TUSK_ASSIGN(KafkaValues values, KafkaValues::Make(options, table.values.columns.size(), table.avro_schema_id));
+  return std::unique_ptr<ViewInput>(std::make_unique<KafkaInput>(std::move(table), std::move(values), directory, records));
 }
 
 }  // namespace tusk::sql::views

@@ -40,6 +40,16 @@ Status CheckKafkaProperties(std::map<std::string, std::string> properties) {
   return OkStatus();
 }
 
+constexpr auto kFileOnlyOptions =
+    std::to_array<std::string_view>({"header", "skip", "skip_footer", "skip_empty_rows", "comment", "filename", "compression",
+                                     "partition_columns", "store_rejects"});
+
+// Whether line endings, quotes and delimiters have their ASCII bytes, and no other character contains such a byte.
+bool IsLineEncoding(const std::string& name) {
+  constexpr std::string_view kPrefixes[] = {"utf8", "utf-8", "latin", "iso-8859", "iso8859", "windows-125", "win125", "cp125"};
+  return std::ranges::any_of(kPrefixes, [&](std::string_view prefix) { return text::StartsWithIgnoreCase(name, prefix); });
+}
+
 Status SetKafkaOption(const std::string& name, const std::string& value, KafkaTable* table) {
   if (name.starts_with(kKafkaOptionPrefix)) {
     table->properties[name.substr(kKafkaOptionPrefix.size())] = value;
@@ -51,24 +61,31 @@ Status SetKafkaOption(const std::string& name, const std::string& value, KafkaTa
     const char* const end = value.data() + value.size();
     const auto [behind, error] = std::from_chars(value.data(), end, table->avro_schema_id.emplace());
     if (error != std::errc() || behind != end) return InvalidKafkaTable("needs a number as its avro_schema_id", "");
-  } else if (name == "header" || name == "skip" || name == "skip_footer" || name == "filename" || name == "compression" ||
-             name == "partition_columns") {
+  } else if (std::ranges::count(kFileOnlyOptions, name) > 0) {
     return InvalidKafkaTable("cannot have the option " + name, "It describes files, and each record is one row.");
+  } else if (name == "encoding" && !IsLineEncoding(value)) {
+    return InvalidKafkaTable("cannot have the encoding " + value, "It can have UTF-8, Latin, ISO 8859 or Windows-125x.");
+  } else if (name == "ignore_errors") {
+    TUSK_ASSIGN(table->ignores_errors, files::ParseBooleanOption(name, value));
+    if (table->values.format != "avro") table->values.options.emplace_back(name, value);
   } else {
-    if (name == "avro_schema") table->avro_schema = value;
     table->values.options.emplace_back(name, value);
   }
   return OkStatus();
 }
 
-// Nothing may be guessed from the records of one batch, because the next batch could give another answer.
-void FixCsvDialect(catalog::Definition* values) {
-  const auto lacks = [values](std::string_view name) {
-    return std::ranges::none_of(values->options, [name](const auto& option) { return option.first == name; });
-  };
-  values->options.emplace_back("header", "false");
-  if (lacks("delim") && lacks("sep")) values->options.emplace_back("delim", ",");
-  if (lacks("quote")) values->options.emplace_back("quote", "\"");
+// How a record is read must not depend on the other records of its batch, so these properties are stated and not detected.
+void StateTextDefaults(const files::FileOptions& stated, catalog::Definition* values) {
+  auto& options = values->options;
+  options.emplace_back("compression", "none");
+  if (stated.encoding.empty()) options.emplace_back("encoding", "utf-8");
+  if (stated.format != files::FileFormat::kCsv) return;
+  options.emplace_back("header", "false");
+  options.emplace_back("skip", "0");
+  if (!stated.csv.delimiter) options.emplace_back("delim", ",");
+  if (!stated.csv.quote) options.emplace_back("quote", "\"");
+  if (!stated.csv.escape) options.emplace_back("escape", "");
+  if (stated.spelling.decimal_mark == text::DecimalMark::kUnknown) options.emplace_back("decimal_separator", ".");
 }
 
 }  // namespace
@@ -90,11 +107,11 @@ Result<KafkaTable> KafkaTableOf(const catalog::Definition& definition) {
                    .values = {.kind = catalog::Definition::Kind::kFiles, .format = format, .columns = definition.columns}};
   for (const auto& [name, value] : definition.options) TUSK_TRY(SetKafkaOption(name, value, &table));
   TUSK_TRY(CheckKafkaProperties(table.properties));
-  if (format == "avro" && table.avro_schema.empty())
+  TUSK_ASSIGN(const files::FileOptions stated, files::ParseFileOptions(files::FormatNamed(format), table.values.options));
+  if (format == "avro" && stated.avro_schema.empty())
     return InvalidKafkaTable("of Avro needs the schema of its values", "Add avro_schema = '{...}'.");
   if (format != "avro" && table.avro_schema_id) return InvalidKafkaTable("needs the format avro for avro_schema_id", "");
-  if (format == "csv") FixCsvDialect(&table.values);
-  TUSK_TRY(files::ParseFileOptions(files::FormatNamed(format), table.values.options).status());
+  if (format != "avro") StateTextDefaults(stated, &table.values);
   return table;
 }
 

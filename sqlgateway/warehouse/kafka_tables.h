@@ -17,9 +17,8 @@ struct KafkaTable {
   std::string servers{}, topic{};
   // The options that begin with "kafka.", without that prefix. They are librdkafka's.
   std::map<std::string, std::string> properties{};
-  bool starts_at_latest = false;
-  // The schema of Avro values. With an id, each value begins with the header of Confluent's schema registry.
-  std::string avro_schema{};
+  bool starts_at_latest = false, ignores_errors = false;
+  // With an id, each Avro value begins with the header of Confluent's schema registry.
   std::optional<uint32_t> avro_schema_id{};
   // The table for a file that holds the values. It has no location.
   catalog::Definition values{};

@@ -89,6 +89,7 @@ tusk_fuzz(python_message SOURCES python_message_fuzz.cc RUNS 50000 DEPS tusk::py
 tusk_fuzz(collect SOURCES collect_fuzz.cc RUNS 10000 DEPS tusk::ingest_collect)
 tusk_fuzz(row_log SOURCES row_log_fuzz.cc RUNS 50000 DEPS tusk::sqlgateway_rowlog tusk::tests_fake_file_system)
 if(TUSK_HAS_SQL)
+  tusk_fuzz(kafka_values SOURCES kafka_values_fuzz.cc RUNS 20000 DEPS tusk::sqlgateway_kafka_values)
   tusk_fuzz(sql_typed_file SHARED SOURCES sql_typed_file_fuzz.cc RUNS 5000 DEPS tusk::sqlgateway_engine tusk::tests_fake_file_system)
 endif()
 if(TUSK_HAS_INGEST)

@@ -57,6 +57,20 @@ def test_a_bad_record_stops_the_view(cluster: LocalCluster, topics: Topics) -> N
     expect_rows(cluster, "SELECT * FROM csv_totals ORDER BY shop", "20|200|6000 21|200|8000")
 
 
+def test_a_bad_record_does_not_change_its_neighbors(cluster: LocalCluster, topics: Topics, address: str) -> None:
+    cases = {"csv": (", delimiter = ';'", ['"open;1', "Müller;1.500", 'close";2', "comma;2,5", "b;3"], 'Müller|1.500 b|3.000 close"|2.000'),
+             "json": ("", ['[{"name": "x"}]', '{"name":', '{"name": "a", "amount": 1}', '{"name": "y"} {"name": "z"}'], "a|1.000"),
+             "avro": (""", avro_schema = '{"type": "record", "name": "r", "fields": [{"name": "name", "type": "string"}]}'""",
+                      ["\x02ab", "\x02c", "\x04d"], "c|")}
+    for name, (options, values, rows) in cases.items():
+        topics.do("create", f"bad-{name}", 1)
+        send(cluster, topics, f"bad-{name}", values)
+        cluster.sql("root", f"CREATE TABLE bad_{name} (name text, amount numeric(9, 3)) "
+                            f"WITH (format = '{name}', location = 'kafka://{address}/bad-{name}', ignore_errors = true{options})",
+                    f"CREATE MATERIALIZED VIEW good_{name} WITH (refresh = 'continuous') AS SELECT * FROM bad_{name}")
+        expect_rows(cluster, f'SELECT * FROM good_{name} ORDER BY name COLLATE "C"', rows)
+
+
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--classpath", required=True)
@@ -71,6 +85,7 @@ def main() -> None:
             try:
                 test_each_record_counts_once(cluster, topics, broker.address)
                 test_a_bad_record_stops_the_view(cluster, topics)
+                test_a_bad_record_does_not_change_its_neighbors(cluster, topics, broker.address)
             finally:
                 topics.close()
         finally:
