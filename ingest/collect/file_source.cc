@@ -63,10 +63,7 @@ class FileSource final : public Source {
     }
     is_starting_ = is_starting_ && look_again_;
     open_ = 0;
-    for (TailedFile& file : files_) {
-      Note(file.ReadOn(batch, &buffer_));
-      CountOpen(file);
-    }
+    ReadFiles(batch);
     // After a list that was out of date the copy of a file may still have to find it.
     if (!look_again_)
       files_.remove_if([&](const TailedFile& file) { return !file.is_open() && clock_.Now() - file.last_seen() > kForgetAfter; });
@@ -83,6 +80,25 @@ class FileSource final : public Source {
       look_again_ = true;
     } else if (!status.ok()) {
       options_.warn(status);
+    }
+  }
+
+  void ReadFiles(Batch* batch) {
+    // A log can be rotated between the lines of one record.
+    std::map<const TailedFile*, TailedFile*> next_of;
+    if (JoinsLines(options_.flow.format)) {
+      std::map<std::string_view, const TailedFile*> newest;
+      for (TailedFile& file : files_) {
+        const TailedFile* const before = std::exchange(newest[file.log()], &file);
+        if (before != nullptr && file.is_listed() && file.offset() == 0) next_of[before] = &file;
+      }
+    }
+    std::set<const TailedFile*> held;
+    for (TailedFile& file : files_) {
+      TailedFile* const next = next_of.contains(&file) ? next_of[&file] : nullptr;
+      if (!held.contains(&file)) Note(file.ReadOn(batch, &buffer_, next));
+      if (held.contains(&file) || file.awaits_next()) held.insert(next);
+      CountOpen(file);
     }
   }
 

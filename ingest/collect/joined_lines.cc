@@ -25,9 +25,10 @@ struct ContainerLine {
 
 // For example "2026-12-25T10:00:00.000000000Z stdout F the text". The tag P marks a line that goes on.
 std::optional<ContainerLine> ParseCriLine(std::string_view line) {
-  if (line.ends_with('\r')) line.remove_suffix(1);
   const std::string_view time = TakeWord(&line), stream = TakeWord(&line), tags = TakeWord(&line);
-  const std::string_view tag = tags.substr(0, tags.find(':'));
+  const std::string_view tag = tags.substr(0, tags.find_first_of(":\r"));
+  // A long line is split at any byte, so a CR at the end of a part belongs to the message.
+  if (tag == "F" && line.ends_with('\r')) line.remove_suffix(1);
   if (time.find('T') == time.npos || !IsUtf8(time) || (stream != "stdout" && stream != "stderr") || (tag != "F" && tag != "P"))
     return std::nullopt;
   return ContainerLine{std::string(time), std::string(stream), std::string(line), tag == "P"};

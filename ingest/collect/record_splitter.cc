@@ -107,6 +107,12 @@ size_t RecordSplitter::Cut(std::string_view text, bool is_end, Batch* batch, boo
   return text.size() - rest.size();
 }
 
+size_t RecordSplitter::CutFirst(std::string_view text, bool is_quiet, Batch* batch) {
+  const size_t size = RecordBytes(text, /*is_end=*/false, is_quiet);
+  if (size > 0) Add(text.substr(0, size), batch);
+  return size;
+}
+
 size_t RecordSplitter::RecordBytes(std::string_view text, bool is_end, bool is_quiet) const {
   const bool is_too_long = text.size() > kMaxRecordBytes;
   text = text.substr(0, kMaxRecordBytes + 1);

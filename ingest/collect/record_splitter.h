@@ -44,6 +44,8 @@ class RecordSplitter {
   // will come, so the last needs no line end.
   // `is_quiet`: a record of several lines waits for no further line.
   size_t Cut(std::string_view text, bool is_end, Batch* batch, bool is_quiet = false);
+  // The same for only the first record. Returns 0 if that may still grow.
+  size_t CutFirst(std::string_view text, bool is_quiet, Batch* batch);
   void set_record_start(StartsRecord starts) { starts_ = std::move(starts); }
   // Each record that is an object gets these members, which are JSON text without braces.
   void set_added_fields(std::string members) { added_fields_ = std::move(members); }

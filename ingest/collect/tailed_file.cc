@@ -123,7 +123,8 @@ void TailedFile::Become(const ListedFile& listed, std::unique_ptr<FileText> text
   if (!listed.is_rotated) last_live_ = last_seen_;
 }
 
-Status TailedFile::ReadOn(Batch* batch, std::string* buffer) {
+Status TailedFile::ReadOn(Batch* batch, std::string* buffer, TailedFile* next) {
+  awaits_next_ = false;
   if (!is_open() && (!listed_ || listed_->stamp == done_)) return OkStatus();
   last_seen_ = clock_.Now();
   has_more_ = batch->full();
@@ -137,7 +138,7 @@ Status TailedFile::ReadOn(Batch* batch, std::string* buffer) {
   }
   while (stamp != done_ && !batch->full()) {
     has_more_ = false;
-    TUSK_TRY(ReadPart(stamp, is_finished, batch, buffer));
+    TUSK_TRY(ReadPart(stamp, is_finished, batch, buffer, next));
     if (!has_more_) break;
   }
   if (stamp == done_ && is_finished) Close();
@@ -145,7 +146,7 @@ Status TailedFile::ReadOn(Batch* batch, std::string* buffer) {
 }
 
 // The bytes before the offset are read with those behind it: a file that was truncated meanwhile is noticed.
-Status TailedFile::ReadPart(const FileStamp& stamp, bool is_finished, Batch* batch, std::string* buffer) {
+Status TailedFile::ReadPart(const FileStamp& stamp, bool is_finished, Batch* batch, std::string* buffer, TailedFile* next) {
   const size_t known = tail_bytes();
   const bool is_at_head = offset_ == known;
   TUSK_TRY(text_->Read(offset_ - known, known + kEnoughToSplit, buffer));
@@ -157,8 +158,17 @@ Status TailedFile::ReadPart(const FileStamp& stamp, bool is_finished, Batch* bat
   const std::string_view text = std::string_view(*buffer).substr(known);
   const bool is_last = text.size() < kEnoughToSplit;
   const Status end = is_last && is_finished ? text_->CheckEnd() : OkStatus();
-  const size_t used =
-      splitter_.Cut(text, is_last && is_finished && end.ok(), batch, is_last && (options_.once || IsQuiet(stamp, clock_)));
+  const bool may_go_on = is_last && next != nullptr && text.ends_with('\n');
+  const bool is_end = is_last && !may_go_on;
+  size_t used =
+      splitter_.Cut(text, is_end && is_finished && end.ok(), batch, is_end && (options_.once || IsQuiet(stamp, clock_)));
+  if (may_go_on && used < text.size() && !batch->full()) {
+    const Result<bool> completed = next->CompleteRecord(text.substr(used), splitter_, batch);
+    // A file that cannot be read reports that itself.
+    if (!completed.ok()) used += splitter_.Cut(text.substr(used), is_finished && end.ok(), batch, /*is_quiet=*/true);
+    awaits_next_ = completed.ok() && !*completed;
+    if (completed.ok() && *completed) used = text.size();
+  }
   offset_ += used;
   tail_crc_ = storage::Crc32c(text.data() + used - tail_bytes(), tail_bytes());
   has_more_ = !is_last || batch->full();
@@ -169,6 +179,22 @@ Status TailedFile::ReadPart(const FileStamp& stamp, bool is_finished, Batch* bat
     LOG(WARNING) << "the last line of " << path_ << " waits for its line end; whole_files = true sends it as it is";
   }
   return end;
+}
+
+// Sends the record that begins with `begin` in the previous file and may go on in this one. Returns false if it may still grow.
+Result<bool> TailedFile::CompleteRecord(std::string_view begin, RecordSplitter& splitter, Batch* batch) {
+  TUSK_TRY(Open());
+  TUSK_ASSIGN(const FileStamp stamp, text_->Stamp());
+  std::string own;
+  TUSK_TRY(text_->Read(0, kEnoughToSplit, &own));
+  if (!own.starts_with(head_)) return Aborted(path_ + " was truncated a moment ago");
+  const size_t size = splitter.CutFirst(std::string(begin) + own, options_.once || IsQuiet(stamp, clock_), batch);
+  if (size == 0) return false;
+  CHECK_GE(size, begin.size());
+  head_ = own.substr(0, FileText::kHeadBytes);
+  offset_ = size - begin.size();
+  tail_crc_ = storage::Crc32c(own.data() + offset_ - tail_bytes(), tail_bytes());
+  return true;
 }
 
 // Whether nothing more will be written, so that the last line needs no line end.

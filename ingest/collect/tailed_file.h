@@ -49,7 +49,10 @@ class TailedFile {
   void Become(const ListedFile& listed, std::unique_ptr<FileText> text, std::string head);
 
   // `buffer`: any; it keeps its memory for the next file.
-  Status ReadOn(Batch* batch, std::string* buffer);
+  // `next` is null, or the following generation of the log, of which nothing has been read. The last record of this file may go on
+  // there, and then `next` must not be read while awaits_next().
+  Status ReadOn(Batch* batch, std::string* buffer, TailedFile* next);
+  bool awaits_next() const { return awaits_next_; }
   void Close() { text_.reset(); }
 
   const std::string& path() const { return path_; }
@@ -75,7 +78,8 @@ class TailedFile {
   void Unlist();
   void TakeName(const ListedFile& listed);
   bool IsFinished(const FileStamp& stamp) const;
-  Status ReadPart(const FileStamp& stamp, bool is_finished, Batch* batch, std::string* buffer);
+  Status ReadPart(const FileStamp& stamp, bool is_finished, Batch* batch, std::string* buffer, TailedFile* next);
+  Result<bool> CompleteRecord(std::string_view begin, RecordSplitter& splitter, Batch* batch);
   size_t tail_bytes() const;
   bool BeginsWithTail(std::string_view bytes) const;
 
@@ -94,7 +98,7 @@ class TailedFile {
 
   std::optional<ListedFile> listed_;
   std::unique_ptr<FileText> text_;  // keeps what is written to a file that was moved away or deleted within reach
-  bool has_more_ = true;
+  bool has_more_ = true, awaits_next_ = false;
   TimePoint last_seen_;
   std::optional<TimePoint> last_live_;  // under the name that its writer opens
 };

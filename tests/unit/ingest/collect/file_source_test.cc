@@ -89,6 +89,41 @@ TEST(NamesBeforeRotation, AreThoseWithoutNumbersAndExtension) {
     EXPECT_THAT(NamesBeforeRotation(name), ElementsAre()) << name;
 }
 
+TEST(FileSource, JoinsARecordThatARotationHasSplit) {
+  for (const bool is_killed : {false, true}) {
+    SCOPED_TRACE(is_killed);
+    Logs logs;
+    logs.flow.format = Format::kCri;
+    logs.Append("app.log", "1T stdout F first\n2T stdout P one \n");
+    std::string sent = logs.Read();
+    logs.Rename("app.log", "app.log.1");
+    logs.Append("app.log", "3T stdout P two \n");
+    sent += logs.Read();
+    if (is_killed) logs.Kill();
+    logs.Append("app.log", "4T stdout F three\n5T stdout F last\n");
+    if (is_killed) logs.clock.Advance(std::chrono::minutes(5));
+    sent += logs.Read();
+    logs.Kill();
+    EXPECT_EQ(sent + logs.Read(), R"({"time":"1T","stream":"stdout","message":"first"}
+{"time":"2T","stream":"stdout","message":"one two three"}
+{"time":"5T","stream":"stdout","message":"last"}
+)");
+  }
+}
+
+TEST(FileSource, JoinsAStackTraceAcrossARotationOnlyIfItGoesOn) {
+  Logs logs;
+  logs.flow.format = Format::kMultiline;
+  logs.Append("app.log.2", "started\n");
+  logs.Append("app.log.1", "failed\n\tat a\n");
+  logs.Append("app.log", "\tat b\nstopped\n");
+  logs.clock.Advance(std::chrono::minutes(5));
+  EXPECT_EQ(logs.Read(), R"({"message":"started"}
+{"message":"failed\n\tat a\n\tat b"}
+{"message":"stopped"}
+)");
+}
+
 TEST(FileSource, GivesEachLineOnceWhateverRotationAndKillsDo) {
   for (uint64_t seed = 1; seed <= sanitizers::StressCount(150); ++seed) {
     SCOPED_TRACE("seed " + std::to_string(seed));

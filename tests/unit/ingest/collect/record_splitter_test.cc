@@ -168,7 +168,8 @@ TEST(RecordSplitter, JoinsThePartialLinesOfContainers) {
 }
 
 TEST(RecordSplitter, JoinsLinesWithCrLfAndCharactersThatWereSplit) {
-  EXPECT_THAT(Sent(Format::kCri, "1T stdout P M\xC3\r\n2T stdout F \xBCller\r\n"), HasSubstr("\"M\u00fcller\""));
+  EXPECT_THAT(Sent(Format::kCri, "1T stdout P M\xC3\n2T stdout F \xBCller\r\n"), HasSubstr("\"M\u00fcller\""));
+  EXPECT_THAT(Sent(Format::kCri, "1T stdout P 10%\r\n2T stdout F 20%\n"), HasSubstr(R"("10%\r20%")"));
   EXPECT_THAT(Sent(Format::kCri, "1T stdout F M\xFCller\n"), HasSubstr("\"M\u00fcller\""));
   EXPECT_EQ(Sent(Format::kMultiline, "failed\r\n\tat a\r\n\tat b\r\n"), "{\"message\":\"failed\\n\\tat a\\n\\tat b\"}\n");
 }
