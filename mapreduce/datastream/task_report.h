@@ -22,6 +22,8 @@ struct SplitReport {
   Split::State state = Split::State::kActive;
   std::string error{};  // why it cannot be read at present
   bool is_bounded = false;
+  // Its reader has started, but its first records are still on their way.
+  bool is_starting = false;
   bool operator==(const SplitReport&) const = default;
 };
 

@@ -1,4 +1,6 @@
 // A stream for tests/kafka: copies the records of a topic into another one, and writes how many each key has had into a third, OUT-counts.
+#include <stdexcept>
+
 #include "mapreduce/datastream/main.h"
 
 namespace tusk::stream {
@@ -23,7 +25,8 @@ void DefineCopy(Environment& env) {
   if (const std::string prefix = env.arguments().Get("prefix"); !prefix.empty()) properties["transactional.id.prefix"] = prefix;
   const auto records = env.From(RecordsOf(env, std::move(topics)));
   records
-      .Map([](const KafkaRecord& record) {
+      .Map([bad = env.arguments().Get("fail-at")](const KafkaRecord& record) {
+        if (!bad.empty() && record.value == bad) throw std::runtime_error("the value is bad");
         return KafkaMessage{
             .key = std::string(record.key.value_or("")), .value = std::string(record.value), .timestamp = record.timestamp};
       })
@@ -44,6 +47,7 @@ int main(int argc, char** argv) {
   usage.options = {{"bounded", "end behind what is there now", "", true},
                    {"latest", "begin behind what is there now", "", true},
                    {"accept-loss", "go on where records are gone", "", true},
+                   {"fail-at", "a value on which the program throws", ""},
                    {"password", "of the user tusk, for SASL", ""},
                    {"prefix", "of the transactional ids", ""},
                    {"to", "HOST:PORT of the Kafka that gets the copy, if it is another one", ""}};

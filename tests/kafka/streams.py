@@ -294,6 +294,17 @@ def records_that_are_too_large_stop_the_stream_or_are_set_aside(world: World) ->
     expect("the dead letters", sorted(len(json.loads(line)["record"]) for line in dead_letters), [5000, 1010000])
 
 
+def a_record_on_which_the_program_fails_is_set_aside(world: World) -> None:
+    """After each failure the partitions are fetched again, so the first batches are empty."""
+    world.create("poison", 3)
+    world.topics.do("write", "poison", 0, 300, 50000)
+    run_until_copied(world, "poison", 299, "--fail-at", "177", "--skip-bad-records", "1", "--restart-attempts", "2")
+    copied = sorted(int(value) for records in world.topics.read("poison-copy").values() for _, value in records)
+    expect("the copy", copied, [value for value in range(300) if value != 177])
+    dead_letters = world.tusk("dfs", "-cat", "/user/*/streams/poison/bad-records/*").splitlines()
+    expect("the dead letters", ["the value is bad" in line for line in dead_letters], [True])
+
+
 def a_wrong_password_is_named_and_transactional_ids_take_a_prefix(world: World) -> None:
     """Sources and sinks both say why they cannot log in."""
     world.create("login", 1)
@@ -357,6 +368,7 @@ CASES = [
     records_that_are_gone_are_told,
     a_topic_that_was_created_again_and_has_grown_is_noticed,
     records_that_are_too_large_stop_the_stream_or_are_set_aside,
+    a_record_on_which_the_program_fails_is_set_aside,
     a_wrong_password_is_named_and_transactional_ids_take_a_prefix,
     batches_behind_a_savepoint_are_written_again,
     brokers_that_do_not_answer_are_named,

@@ -28,6 +28,15 @@ PoisonIsolation NextSplit(const PoisonIsolation& isolation, std::vector<SplitRep
   return {Phase::kSplit, 0, isolation.reason, next->source, next->name, kFirstPart, kFirstPart};
 }
 
+// Each failure starts the readers again. Until their records have arrived, a batch that passes proves nothing.
+bool AwaitsRecords(const PoisonIsolation& isolation, const std::vector<SplitReport>& splits) {
+  if (isolation.phase == Phase::kEmptyBatch || isolation == PoisonIsolation{}) return false;
+  return std::ranges::any_of(splits, [&](const SplitReport& split) {
+    const bool is_suspect = isolation.phase == Phase::kNormal || OrderOf(split) == std::tie(isolation.source, isolation.split);
+    return is_suspect && split.is_starting && split.error.empty();
+  });
+}
+
 }  // namespace
 
 PoisonIsolation AfterFailure(PoisonIsolation isolation, uint64_t attempts, std::string reason) {
@@ -53,6 +62,7 @@ PoisonIsolation AfterFailure(PoisonIsolation isolation, uint64_t attempts, std::
 }
 
 PoisonIsolation AfterBatch(PoisonIsolation isolation, uint64_t read, std::vector<SplitReport> splits) {
+  if (AwaitsRecords(isolation, splits)) return isolation;
   switch (isolation.phase) {
     case Phase::kNormal:
     case Phase::kSkipRecord:
@@ -66,8 +76,8 @@ PoisonIsolation AfterBatch(PoisonIsolation isolation, uint64_t read, std::vector
 }
 
 ReadLimits LimitsOf(const PoisonIsolation& isolation, ReadLimits usual) {
+  usual.report = usual.report || isolation != PoisonIsolation{};
   if (isolation.phase == Phase::kNormal) return usual;
-  usual.report = true;
   usual.records = isolation.phase == Phase::kEmptyBatch   ? 0
                   : isolation.phase == Phase::kSkipRecord ? 1
                                                           : std::min(isolation.records, usual.records);

@@ -27,7 +27,7 @@ void Put(const TaskReport& report, ByteWriter* out) {
   for (const SplitReport& split : report.splits) {
     out->Number(split.source), out->Text(split.name), out->Text(split.place), out->Text(split.position);
     out->Number(split.records), out->Signed(split.watermark), out->Number(static_cast<uint64_t>(split.state));
-    out->Text(split.error), out->Number(split.is_bounded ? 1 : 0);
+    out->Text(split.error), out->Number(split.is_bounded ? 1 : 0), out->Number(split.is_starting ? 1 : 0);
   }
   out->Number(report.operators.size());
   for (const OperatorReport& one : report.operators) {
@@ -52,6 +52,7 @@ TaskReport GetReport(ByteReader* in) {
     split.state = static_cast<Split::State>(std::min(in->Number(), static_cast<uint64_t>(Split::State::kEnded)));
     split.error = in->Text();
     split.is_bounded = in->Number() != 0;
+    split.is_starting = in->Number() != 0;
   }
   for (uint64_t left = in->Number(); left > 0 && in->ok() && left <= in->left(); --left) {
     OperatorReport& one = report.operators.emplace_back();

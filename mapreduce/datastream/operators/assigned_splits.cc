@@ -124,6 +124,8 @@ void AssignedSplits::Advance(const AssignedSplit& split, Mark mark) {
 }
 
 void AssignedSplits::UpdateSplitState(AssignedSplit* split, ReadEnd end, uint64_t read) {
+  split->has_started = split->has_started || read > 0 || (end != ReadEnd::kComing && end != ReadEnd::kMore);
+  split->is_starting = !split->has_started && end == ReadEnd::kComing;
   split->changed = split->changed || read > 0 || end == ReadEnd::kEnded;
   if (end == ReadEnd::kEnded) {
     split->ended = true;
@@ -200,7 +202,8 @@ void AssignedSplits::Report(TaskReport* report) const {
                                     merger_.input(split.input).watermark,
                                     graph_.splits[split.number].state,
                                     source_.Outage(),
-                                    source_.bounded()};
+                                    source_.bounded(),
+                                    split.is_starting};
   }
 }
 

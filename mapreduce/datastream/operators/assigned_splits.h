@@ -25,7 +25,8 @@ struct AssignedSplit {
   uint64_t records = 0;
   Time empty_since = kMaxTime;
   bool ended = false, changed = false, awaits_listing = false;
-  bool begins = false;  // it was there when the stream began with the source
+  bool begins = false;                            // it was there when the stream began with the source
+  bool is_starting = false, has_started = false;  // See SplitReport::is_starting.
 };
 
 // Programs written for earlier releases use this name.

@@ -154,7 +154,7 @@ Status Driver::Pass(const GroupResult& result) {
   std::vector<SplitReport> splits;
   for (const TaskReport& task : result.reports) splits.insert(splits.end(), task.splits.begin(), task.splits.end());
   isolation_ = AfterBatch(std::move(isolation_), result.records, std::move(splits));
-  isolating_failure_ = isolation_.phase != PoisonIsolation::Phase::kNormal;
+  isolating_failure_ = isolation_ != PoisonIsolation{};
   return log_->Note({isolation_, false});
 }
 

@@ -183,18 +183,16 @@ StallCause WhyStuck(const StreamStatus& status) {
                 ": " + first.error,
             first.since_ms, first.output};
   }
+  const std::string restarts = "the stream has begun " + std::to_string(status.starts) +
+                               " times since its last batch; `tusk stream logs` shows what ended it";
   if (!status.failure.empty()) {
+    // The failure is remembered across starts, which may since have ended for another reason.
     return {Kind::kProgram,
             "the program fails in batch " + std::to_string(status.batch + 1) +
-                ", and the stream looks for the record: " + status.failure,
+                ", and the stream looks for the record: " + status.failure + (status.starts > kManyStarts ? "; " + restarts : ""),
             status.last_batch_ms};
   }
-  if (status.starts > kManyStarts) {
-    return {Kind::kRestarts,
-            "the stream has begun " + std::to_string(status.starts) +
-                " times since its last batch; `tusk stream logs` shows what ended it",
-            status.last_batch_ms};
-  }
+  if (status.starts > kManyStarts) return {Kind::kRestarts, restarts, status.last_batch_ms};
   if (auto unreadable = UnreadableSplit(status)) return *unreadable;
   if (auto slow = SlowOperator(status)) return *slow;
   if (auto untimed = MissingWatermarks(status)) return *untimed;

@@ -22,21 +22,27 @@ struct Input {
   std::string bad_split{};
   uint64_t bad = 0;
   uint64_t failures = 0;
+  // After a failure, the bad split gives nothing for this many batches, as a Kafka partition that is fetched again.
+  uint64_t start_batches = 0, starting = 0;
 
   std::vector<SplitReport> splits() const {
     std::vector<SplitReport> all;
-    for (const auto& [name, length] : lengths) all.push_back({.source = 1, .name = name});
+    for (const auto& [name, length] : lengths)
+      all.push_back({.source = 1, .name = name, .is_starting = name == bad_split && starting > 0});
     return all;
   }
   PoisonIsolation Run(const PoisonIsolation& isolation) {
     const ReadLimits limits = LimitsOf(isolation, {.records = 500});
     std::map<std::string, uint64_t> next = read;
     uint64_t all = 0;
+    if (starting > 0) --starting;
     for (auto& [name, at] : next) {
+      if (name == bad_split && starting > 0) continue;
       if (limits.only && limits.only->name != name) continue;
       const uint64_t count = std::min(limits.records, lengths[name] - at);
       if (name == bad_split && at <= bad && bad < at + count && !(limits.only && limits.only->leave_out)) {
         ++failures;
+        starting = start_batches;
         return AfterFailure(isolation, kAttempts, "it fails");
       }
       at += count;
@@ -62,6 +68,23 @@ TEST(PoisonRecordIsolation, FindsTheOneRecordInFewFailures) {
     EXPECT_EQ(input.Run(isolation), PoisonIsolation{});
     EXPECT_EQ(input.read["b"], bad + 1);
   }
+}
+
+TEST(PoisonRecordIsolation, FindsTheRecordOfASplitThatStartsSlowly) {
+  Input input{.lengths = {{"a", 9000}, {"b", 900}}, .bad_split = "b", .bad = 700, .start_batches = 5};
+  input.read = {{"a", 0}, {"b", 0}};
+  PoisonIsolation isolation;
+  for (int batch = 0; input.read["b"] <= input.bad; ++batch) {
+    ASSERT_LT(batch, 2000);
+    isolation = input.Run(isolation);
+  }
+  EXPECT_EQ(isolation, PoisonIsolation{});
+  EXPECT_LE(input.failures, 2 * kAttempts + 4);
+}
+
+TEST(PoisonRecordIsolation, DoesNotWaitForASplitWhoseServerIsDown) {
+  const PoisonIsolation failed = AfterFailure({}, kAttempts, "it fails");
+  EXPECT_EQ(AfterBatch(failed, 5, {{.name = "a", .error = "no broker", .is_starting = true}}), PoisonIsolation{});
 }
 
 TEST(PoisonRecordIsolation, EndsWhenTheFailureDoesNotComeAgain) {
