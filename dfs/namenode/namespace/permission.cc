@@ -20,6 +20,8 @@ std::string_view NameOf(uint8_t access) {
 
 std::string_view PathOf(std::string_view walked) { return walked.empty() ? "/" : walked; }
 
+}  // namespace
+
 Status CheckSticky(const Identity& who, std::string_view path, const Inode& directory, const Inode& target) {
   if ((directory.mode & kSticky) == 0 || who.user == directory.owner || who.user == target.owner) return OkStatus();
   return Status(Code::kPermissionDenied, "Permission denied by sticky bit: user=" + std::string(who.user) + ", path=\"" +
@@ -27,8 +29,6 @@ Status CheckSticky(const Identity& who, std::string_view path, const Inode& dire
                                              Symbols(target) + ", its directory is of " + directory.owner + ":" +
                                              Symbols(directory));
 }
-
-}  // namespace
 
 bool Identity::IsIn(std::string_view group) const { return std::find(groups.begin(), groups.end(), group) != groups.end(); }
 

@@ -44,6 +44,8 @@ Status CheckAccess(const View& view, const Identity& who, std::string_view path,
 Result<Found> FindAllowed(const View& view, const Identity& who, std::string_view path, Wanted wanted);
 // kPermissionDenied unless the caller owns the inode.
 Status CheckOwner(const Identity& who, std::string_view path, const Inode& inode);
+// Whether `target`, which is at `path` in `directory`, may be removed from it.
+Status CheckSticky(const Identity& who, std::string_view path, const Inode& directory, const Inode& target);
 // kPermissionDenied; `what`: "enter safe mode".
 Status CheckSuperuser(const Identity& who, std::string_view what);
 

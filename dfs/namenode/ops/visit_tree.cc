@@ -3,6 +3,7 @@
 #include "dfs/namenode/ops/visit_tree.h"
 
 #include <boost/asio/post.hpp>
+#include <map>
 #include <utility>
 #include <vector>
 
@@ -67,12 +68,24 @@ Task<Status> CheckMayDeleteTree(Core& core, const Identity& who, std::string pat
   const View& view = core.state->view();
   TUSK_CO_ASSIGN(const Walk walk, WalkPath(view, path, AtEnd::kLink));
   if (!walk.exists() || !walk.last_is_directory() || walk.is_root()) co_return OkStatus();
-  const auto check = [&](InodeId id, const Inode& directory) {
+  std::map<InodeId, Inode> sticky;  // Other users' sticky directories, from which only the caller's own names may go.
+  const auto check_owner = [&](InodeId id, const Inode& inode) {
+    const auto directory = sticky.find(inode.parent);
+    if (directory == sticky.end() || inode.owner == who.user) return OkStatus();
+    return CheckSticky(who, FullPath(view, id), directory->second, inode);
+  };
+  const auto check_file = [&](const Dirent& file) {
+    const auto inode = sticky.empty() ? std::nullopt : FindInode(view, file.inode);
+    return inode ? check_owner(file.inode, *inode) : OkStatus();
+  };
+  const auto check = [&](InodeId id, const Inode& directory) -> Status {
     constexpr uint8_t kEvery = kRead | kWrite | kExecute;
+    TUSK_TRY(check_owner(id, directory));
+    if ((directory.mode & kSticky) != 0 && directory.owner != who.user) sticky.emplace(id, directory);
     if (directory.children == 0 || Allows(who, directory, kEvery)) return OkStatus();
     return CheckAllows(who, FullPath(view, id), directory, kEvery);
   };
-  TreeVisitor visitor{check};
+  TreeVisitor visitor{check, check_file};
   co_return co_await VisitTree(core, view, walk.inode(), std::move(visitor));
 }
 

@@ -20,7 +20,8 @@ struct TreeVisitor {
 };
 Task<Status> VisitTree(Core& core, const View& view, InodeId top, TreeVisitor visitor);
 
-// Whoever deletes a tree must have every right of each directory in it that is not empty, as in HDFS. kPermissionDenied.
+// Whoever deletes a tree must have every right of each directory in it that is not empty, and own what is in others' sticky
+// directories, as in HDFS. kPermissionDenied.
 Task<Status> CheckMayDeleteTree(Core& core, const Identity& who, std::string path);
 // What moves from under one quota to another is counted by the entry that moves it: a tree for which that would take long is
 // refused here. kFailedPrecondition; `instead` says what to do.

@@ -200,6 +200,26 @@ TEST_F(Permissions, AStickyDirectoryGivesUpNamesOnlyToTheirOwners) {
   EXPECT_TRUE(*DeletePath("/tmp/d"));
 }
 
+TEST_F(Permissions, AStickyDirectoryAlsoGuardsItsNamesWhenATreeIsDeleted) {
+  Give("/d", "eve", "staff", 0777);
+  Give("/d/t", "eve", "staff", 0777);
+  Give("/d/t/shared", "hdfs", "supergroup", 01777);
+  As("ann");
+  ASSERT_TRUE(Create("/d/t/shared/file").ok());
+  As("eve");
+  ASSERT_TRUE(Create("/d/t/shared/mine").ok());
+  EXPECT_THAT(DeletePath("/d/t").status().message(), HasSubstr("sticky"));
+  As("ann");
+  EXPECT_TRUE(*DeletePath("/d/t/shared/file"));
+  ASSERT_TRUE(Mkdir("/d/t/shared/directory").ok());
+  As("eve");
+  EXPECT_THAT(DeletePath("/d/t/shared").status().message(), HasSubstr("sticky"));
+  As("ann");
+  EXPECT_TRUE(*DeletePath("/d/t/shared/directory"));
+  As("eve");
+  EXPECT_TRUE(*DeletePath("/d/t"));
+}
+
 TEST_F(Permissions, DeletingATreeNeedsEveryRightOfWhatIsNotEmpty) {
   Give("/d", "ann", "staff", 0777);
   Give("/d/t", "eve", "staff", 0777);
