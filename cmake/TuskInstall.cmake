@@ -104,7 +104,7 @@ set(tusk_sql_programs "")
 if(TUSK_HAS_SQL)
   set(tusk_sql_programs tusk_sqlworker tusk_sqlviews tusk_sql_batch tusk_python)
   if(TARGET tusk_sql)
-    list(APPEND tusk_sql_programs tusk_sql)
+    list(APPEND tusk_sql_programs tusk_sql tusk_sqoop)
   endif()
   install(TARGETS ${tusk_sql_programs} RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR} COMPONENT tusk)
   # Where the programs look for it (INSTALL_RPATH), and TaskTrackers for those of jobs.

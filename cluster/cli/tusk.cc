@@ -161,6 +161,7 @@ std::vector<Command> Commands(const Arguments& all_words, const IngestParts& par
       {"coord", "Locks and configuration: ls, get, set, create, delete, watch, lock ...", coordination::RunCoord},
       {"sql", "SQL statements, as psql", nullptr},
       {"hive", "Statements and scripts in Hive's language, as hive and beeline", nullptr},
+      {"sqoop", "Imports tables of PostgreSQL, with Sqoop's flags", nullptr},
       {"sqlpassword", "A line for the users' file of the SQL gateway", sql::RunSqlPassword},
       {"cluster", "A local cluster: start, status, stop, kill, restart, grow, logs", nullptr},
       {"backup", "Copies the metadata of the running NameNode, JobTracker and coordinators into a directory", RunBackup},
@@ -195,13 +196,13 @@ std::vector<Command> Commands(const Arguments& all_words, const IngestParts& par
   };
 }
 
-int RunSqlShell(const std::string& command, const GenericOptions& before, const Arguments& arguments) {
+int RunSqlClient(const std::string& command, const GenericOptions& before, const Arguments& arguments) {
   Arguments words;
   if (command == "hive") words.emplace_back(sql::shell::kHiveModeFlag);
   if (!before.config_file.empty()) ::setenv("TUSK_CONF", before.config_file.c_str(), 1);
   for (const auto& [name, value] : before.settings) words.insert(words.end(), {"--set", name + "=" + value});
   words.insert(words.end(), arguments.begin(), arguments.end());
-  return cli::Fail("tusk " + command, HandOver("tusk_sql", std::move(words)));
+  return cli::Fail("tusk " + command, HandOver(command == "sqoop" ? "tusk_sqoop" : "tusk_sql", std::move(words)));
 }
 
 void PrintHelp(const std::vector<Command>& commands) {
@@ -319,7 +320,8 @@ int RunTusk(const std::vector<std::string>& arguments, const std::vector<std::st
   for (const Command& command : commands) {
     names.push_back(command.name);
     if (command.name != name) continue;
-    if (name == "sql" || name == "hive") return RunSqlShell(name, *before, {before->rest.begin() + 1, before->rest.end()});
+    if (name == "sql" || name == "hive" || name == "sqoop")
+      return RunSqlClient(name, *before, {before->rest.begin() + 1, before->rest.end()});
     auto options = TakeGenericOptions({before->rest.begin() + 1, before->rest.end()},
                                       before->config_file.empty() ? nullptr : before->config_file.c_str());
     if (!options.ok()) return std::fprintf(stderr, "tusk: %s\n", options.status().message().c_str()), cli::kExitUsage;

@@ -9,7 +9,7 @@ MODULES = {
                   "hadoop_streaming", "distcp", "datastream", "jobtracker", "tasktracker", "command", "examples"],
     "sqlgateway": ["protocol", "types", "times", "strings", "files", "dialect", "functions", "analyzer", "hive", "tables",
                    "rowlog", "catalog", "engine", "jobs", "warehouse", "api", "views", "worker", "command", "gateway", "shell", "examples"],
-    "ingest": ["protocol", "client", "load", "collect", "write_api", "command", "examples"],
+    "ingest": ["protocol", "client", "load", "collect", "databases", "write_api", "command", "examples"],
 }
 
 # The parts of a stream's runtime. The other subdirectories of datastream hold templates, which all of them use.
