@@ -3,10 +3,19 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "dfs/hadoop_rpc/namenode/server.h"
 #include "tests/harness/hadoop_calls.h"
 
 namespace tusk::dfs::hadoop {
 namespace {
+
+TEST(HadoopServer, AdmitsNoMethodThatChangesFilesOrNeedsADataNode) {
+  for (const char* method :
+       {"create", "append", "delete", "rename2", "truncate", "concat", "deleteSnapshot", "getBlockLocations"})
+    EXPECT_FALSE(OnlyReadsMetadata(method)) << method;
+  for (const char* method : {"getFileInfo", "getListing", "getContentSummary", "listXAttrs", "getServiceStatus"})
+    EXPECT_TRUE(OnlyReadsMetadata(method)) << method;
+}
 
 // Returns the header of the fatal reply that these bytes cause.
 proto::RpcResponseHeader RefusalOf(const std::string& bytes, bool secured = false) {
