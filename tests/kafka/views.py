@@ -58,10 +58,10 @@ def test_a_bad_record_stops_the_view(cluster: LocalCluster, topics: Topics) -> N
 
 
 def test_a_bad_record_does_not_change_its_neighbors(cluster: LocalCluster, topics: Topics, address: str) -> None:
+    schema = {"type": "record", "name": "r", "fields": [{"name": "name", "type": "string"}, {"name": "amount", "type": "int"}]}
     cases = {"csv": (", delimiter = ';'", ['"open;1', "Müller;1.500", 'close";2', "comma;2,5", "b;3"], 'Müller|1.500 b|3.000 close"|2.000'),
              "json": ("", ['[{"name": "x"}]', '{"name":', '{"name": "a", "amount": 1}', '{"name": "y"} {"name": "z"}'], "a|1.000"),
-             "avro": (""", avro_schema = '{"type": "record", "name": "r", "fields": [{"name": "name", "type": "string"}]}'""",
-                      ["\x02ab", "\x02c", "\x04d"], "c|")}
+             "avro": (f", avro_schema = '{json.dumps(schema)}'", ["\x02a\x02more", "\x02c\x04", "\x04d"], "c|2.000")}
     for name, (options, values, rows) in cases.items():
         topics.do("create", f"bad-{name}", 1)
         send(cluster, topics, f"bad-{name}", values)
