@@ -8,7 +8,7 @@ MODULES = {
     "mapreduce": ["protocol", "records", "history", "client", "shuffle", "io", "task", "api", "map", "reduce", "host", "submit",
                   "hadoop_streaming", "distcp", "datastream", "jobtracker", "tasktracker", "command", "examples"],
     "sqlgateway": ["protocol", "types", "times", "strings", "files", "dialect", "functions", "analyzer", "hive", "tables",
-                   "rowlog", "catalog", "engine", "jobs", "warehouse", "api", "views", "worker", "command", "gateway", "shell", "examples"],
+                   "rowlog", "catalog", "subscriptions", "engine", "jobs", "warehouse", "api", "views", "worker", "command", "gateway", "shell", "examples"],
     "ingest": ["protocol", "client", "load", "collect", "databases", "write_api", "command", "examples"],
 }
 
@@ -31,6 +31,7 @@ PUBLIC_PATHS = (
     "mapreduce/datastream/stream_connector.h",
     "sqlgateway/engine/engine.h",
     "sqlgateway/rowlog/",
+    "sqlgateway/subscriptions/",
     "sqlgateway/tables/",
     "sqlgateway/times/input.h",
     "sqlgateway/types/uuid_text.h",

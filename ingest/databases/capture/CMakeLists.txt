@@ -1,0 +1,3 @@
+add_library(tusk_ingest_databases_change_source INTERFACE)
+add_library(tusk::ingest_databases_change_source ALIAS tusk_ingest_databases_change_source)
+target_link_libraries(tusk_ingest_databases_change_source INTERFACE tusk::common_base)
