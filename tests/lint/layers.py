@@ -8,7 +8,8 @@ MODULES = {
     "mapreduce": ["protocol", "records", "history", "client", "shuffle", "io", "task", "api", "map", "reduce", "host", "submit",
                   "hadoop_streaming", "distcp", "datastream", "jobtracker", "tasktracker", "command", "examples"],
     "sqlgateway": ["protocol", "types", "times", "strings", "files", "dialect", "functions", "analyzer", "hive", "tables",
-                   "rowlog", "catalog", "subscriptions", "engine", "jobs", "warehouse", "api", "views", "worker", "command", "gateway", "shell", "examples"],
+                   "rowlog", "catalog", "remote", "subscriptions", "engine", "jobs", "warehouse", "api", "views", "worker", "command",
+                   "gateway", "shell", "examples"],
     "ingest": ["protocol", "client", "load", "collect", "databases", "write_api", "command", "examples"],
 }
 
@@ -30,6 +31,7 @@ PUBLIC_PATHS = (
     "mapreduce/submit/client_config.h",
     "mapreduce/datastream/stream_connector.h",
     "sqlgateway/engine/engine.h",
+    "sqlgateway/remote/",
     "sqlgateway/rowlog/",
     "sqlgateway/subscriptions/",
     "sqlgateway/tables/",
