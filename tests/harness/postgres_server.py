@@ -11,13 +11,14 @@ PASSWORD = "s3cret-word"
 
 
 class PostgresServer:
-    """`connection` is for the user `writer`, who has a password and may create tables in the schema `public`."""
+    """`connection` and `url` are for the user `writer`, who has a password, may replicate, and may create tables in the schema `public`."""
 
     def __init__(self, host: str) -> None:
         programs = sorted(Path("/usr/lib/postgresql").glob("*/bin/initdb"))
         assert programs, "there is no PostgreSQL server; cluster/setup --sql installs it"
         self.host, self.programs = host, programs[-1].parent
         self.connection = f"host={host} dbname=postgres user=writer password={PASSWORD}"
+        self.url = f"jdbc:postgresql://{host}/postgres"
         self.root = Path(tempfile.mkdtemp(prefix="tusk-postgres-"))
 
     def __enter__(self) -> Self:
@@ -26,7 +27,7 @@ class PostgresServer:
         self.run("initdb", "-U", "admin", "--no-sync", "-E", "UTF8", "--locale=C.UTF-8", "-A", "trust")
         (self.root / "data/pg_hba.conf").write_text("host all admin 127.0.0.0/8 trust\nhost all all 127.0.0.0/8 scram-sha-256\n")
         self.start()
-        self.query(f"CREATE ROLE writer LOGIN PASSWORD '{PASSWORD}'; GRANT CREATE ON SCHEMA public TO writer")
+        self.query(f"CREATE ROLE writer LOGIN REPLICATION PASSWORD '{PASSWORD}'; GRANT CREATE ON SCHEMA public TO writer")
         return self
 
     def __exit__(self, *_: object) -> None:
@@ -45,6 +46,7 @@ class PostgresServer:
     def start(self) -> None:
         # A crash loses what was not yet written with these settings, unless the sink commits synchronously all the same.
         settings = f"-c listen_addresses={self.host} -c unix_socket_directories= -c fsync=off -c synchronous_commit=off -c timezone=Asia/Tokyo"
+        settings += " -c wal_level=logical -c max_replication_slots=40 -c max_wal_senders=40"
         self.run("pg_ctl", "-l", str(self.root / "log"), "-w", "-o", settings, "start")
 
     def crash(self) -> None:

@@ -1,0 +1,198 @@
+#include "ingest/databases/drivers/postgres_connection.h"
+
+#include <cstdlib>
+
+#include "common/base/try.h"
+#include "common/text/ascii.h"
+#include "ingest/databases/drivers/type_mapping.h"
+
+namespace tusk::databases {
+namespace {
+
+// The signature, no flags and no extension (PostgreSQL 15, COPY, "Binary Format").
+constexpr std::string_view kBinaryCopyHeader("PGCOPY\n\xFF\r\n\0\0\0\0\0\0\0\0\0", 19), kBinaryCopyTrailer = "\xFF\xFF";
+
+std::map<std::string, std::string> LibpqParameters(const Address& address) {
+  std::map<std::string, std::string> parameters = address.options;
+  // With these keepalives, a peer that has vanished is noticed within a minute.
+  parameters.insert({{"application_name", "tusk"},
+                     {"connect_timeout", "30"},
+                     {"keepalives_idle", "20"},
+                     {"keepalives_interval", "10"},
+                     {"keepalives_count", "3"},
+                     {"client_encoding", "UTF8"},
+                     {"host", address.host},
+                     {"port", std::to_string(address.port)},
+                     {"dbname", address.database},
+                     {"user", address.user},
+                     {"password", address.password}});
+  if (address.is_restricted) {
+    // libpq looks for these in the environment and the home directory unless they have a value. No file can have this path.
+    parameters["sslcert"] = "/dev/null/none";
+    parameters["gssencmode"] = "disable";
+    if (address.password.empty()) parameters["password"] = "none";
+  }
+  return parameters;
+}
+
+std::string CopyOptions(CopyFormat format) { return format == CopyFormat::kBinary ? " (FORMAT binary)" : ""; }
+
+}  // namespace
+
+Result<std::unique_ptr<PostgresConnection>> PostgresConnection::Open(const Address& address, std::string peer) {
+  const auto parameters = LibpqParameters(address);
+  std::vector<const char*> keywords, values;
+  for (const auto& [keyword, value] : parameters) {
+    keywords.push_back(keyword.c_str());
+    values.push_back(value.c_str());
+  }
+  keywords.push_back(nullptr);
+  values.push_back(nullptr);
+  auto opened = std::make_unique<PostgresConnection>(std::move(peer), PQconnectdbParams(keywords.data(), values.data(), 0));
+  if (PQstatus(opened->handle()) != CONNECTION_OK) return opened->Failure();
+  TUSK_TRY(
+      opened->Execute("SET TIME ZONE 'UTC'; SET DateStyle = 'ISO'; SET IntervalStyle = postgres; SET extra_float_digits = 3; "
+                      "SET bytea_output = hex; SET standard_conforming_strings = on"));
+  return opened;
+}
+
+Status PostgresConnection::Failure() const {
+  return {PQstatus(handle_.get()) == CONNECTION_OK ? Code::kFailedPrecondition : Code::kUnavailable,
+          peer_ + ": " + std::string(text::Trim(PQerrorMessage(handle_.get())))};
+}
+
+Result<PostgresConnection::Reply> PostgresConnection::Check(PGresult* result) {
+  Reply reply(result, PQclear);
+  const char* const state = PQresultErrorField(result, PG_DIAG_SQLSTATE);
+  sqlstate_ = state == nullptr ? "" : state;
+  const ExecStatusType status = PQresultStatus(result);
+  if (status == PGRES_FATAL_ERROR || status == PGRES_BAD_RESPONSE) return Failure();
+  return reply;
+}
+
+Result<QueryResult> PostgresConnection::Query(const std::string& sql) {
+  TUSK_ASSIGN(const Reply reply, Check(PQexec(handle(), sql.c_str())));
+  QueryResult result;
+  result.affected_rows = std::strtoull(PQcmdTuples(reply.get()), nullptr, 10);
+  for (int column = 0; column < PQnfields(reply.get()); ++column) result.names.emplace_back(PQfname(reply.get(), column));
+  for (int row = 0; row < PQntuples(reply.get()); ++row) {
+    auto& values = result.rows.emplace_back();
+    for (int column = 0; column < PQnfields(reply.get()); ++column) {
+      auto& value = values.emplace_back();
+      if (PQgetisnull(reply.get(), row, column) == 0) value = PQgetvalue(reply.get(), row, column);
+    }
+  }
+  return result;
+}
+
+Result<std::vector<std::string>> PostgresConnection::ListDatabases() {
+  return Values("SELECT datname FROM pg_database WHERE NOT datistemplate ORDER BY 1");
+}
+
+Result<std::vector<TableName>> PostgresConnection::ListTables(const std::string& schema, bool with_views) {
+  TUSK_ASSIGN(const auto names,
+              Values("SELECT relname FROM pg_class c JOIN pg_namespace n ON n.oid = relnamespace WHERE NOT relispartition AND " +
+                     std::string(with_views ? "relkind IN ('r', 'p', 'v', 'm', 'f')" : "relkind IN ('r', 'p')") +
+                     " AND nspname = " + (schema.empty() ? "current_schema()" : QuoteText(schema)) + " ORDER BY 1"));
+  std::vector<TableName> tables;
+  tables.reserve(names.size());
+  for (const std::string& name : names) tables.push_back({schema, name});
+  return tables;
+}
+
+Result<std::vector<Column>> PostgresConnection::DescribeColumns(const std::string& from) {
+  TUSK_ASSIGN(const Reply reply, Check(PQexec(handle(), ("SELECT * FROM " + from + " LIMIT 0").c_str())));
+  std::string list;
+  for (int i = 0; i < PQnfields(reply.get()); ++i) {
+    list += std::string(i == 0 ? "" : ", ") + "format_type(" + std::to_string(PQftype(reply.get(), i)) + ", " +
+            std::to_string(PQfmod(reply.get(), i)) + ")";
+  }
+  TUSK_ASSIGN(const QueryResult types, Query("SELECT " + list));
+  std::vector<Column> columns;
+  for (const auto& entry : types.rows.at(0)) {
+    const std::string type = entry.value_or("");
+    columns.push_back({PQfname(reply.get(), static_cast<int>(columns.size())), MapPostgresType(type), type});
+  }
+  return columns;
+}
+
+Result<TableDescription> PostgresConnection::Describe(const TableName& table) {
+  TableDescription description;
+  TUSK_ASSIGN(description.columns, DescribeColumns(Table(table)));
+  const std::string oid = QuoteText(Table(table)) + "::regclass";
+  TUSK_ASSIGN(const auto required, Values("SELECT attname FROM pg_attribute WHERE attnotnull AND attrelid = " + oid));
+  for (Column& column : description.columns) column.is_nullable = std::ranges::count(required, column.name) == 0;
+  TUSK_ASSIGN(description.key,
+              Values("SELECT attname FROM pg_constraint JOIN pg_attribute ON attrelid = conrelid AND attnum = ANY (conkey) "
+                     "WHERE contype = 'p' AND conrelid = " +
+                     oid + " ORDER BY array_position(conkey, attnum)"));
+  return description;
+}
+
+// The server sends one message for each row.
+Status PostgresConnection::ReadMessages(const Selection& selection, CopyFormat format,
+                                        const std::function<Status(std::span<char>)>& take) {
+  std::string list;
+  for (const Column& column : selection.columns) list += (list.empty() ? "" : ", ") + QuoteName(column.name) + "::" + column.type;
+  TUSK_TRY(Execute("COPY (" + SelectStatement(list, selection) + ") TO STDOUT" + CopyOptions(format)));
+  while (true) {
+    char* bytes = nullptr;
+    const int size = PQgetCopyData(handle(), &bytes, 0);
+    if (size == -1) return EndCopy().status();
+    if (size < 0) return Failure();
+    const std::unique_ptr<char, decltype(&PQfreemem)> owner(bytes, PQfreemem);
+    TUSK_TRY(take({bytes, static_cast<size_t>(size)}));
+  }
+}
+
+Status PostgresConnection::ReadRows(const Selection& selection, const RowHandler& take) {
+  std::vector<Field> fields;
+  return ReadMessages(selection, CopyFormat::kText, [&](std::span<char> line) {
+    SplitCopyLine(line.first(line.size() - 1), fields);
+    if (selection.columns.empty()) fields.clear();
+    if (fields.size() != selection.columns.size()) return Corruption(peer_ + " has sent a row with another number of columns");
+    return take(fields);
+  });
+}
+
+Status PostgresConnection::ReadCopy(const Selection& selection, const std::function<Status(std::string_view)>& take) {
+  bool is_first = true;
+  return ReadMessages(selection, CopyFormat::kBinary, [&](std::span<char> message) {
+    std::string_view tuple(message.data(), message.size());
+    if (std::exchange(is_first, false)) {
+      if (!tuple.starts_with(kBinaryCopyHeader)) return Corruption(peer_ + " has sent an unknown header of binary COPY");
+      tuple.remove_prefix(kBinaryCopyHeader.size());
+    }
+    return tuple.empty() || tuple == kBinaryCopyTrailer ? OkStatus() : take(tuple);
+  });
+}
+
+Status PostgresConnection::BeginLoad(const std::string& target, CopyFormat format) {
+  load_format_ = format;
+  TUSK_TRY(Execute("COPY " + target + " FROM STDIN" + CopyOptions(format)));
+  return format == CopyFormat::kBinary ? WriteLoad(kBinaryCopyHeader) : OkStatus();
+}
+
+Status PostgresConnection::WriteLoad(std::string_view rows) {
+  constexpr size_t kMessageBytes = 1 << 19;
+  for (size_t at = 0; at < rows.size(); at += kMessageBytes) {
+    const std::string_view piece = rows.substr(at, kMessageBytes);
+    if (PQputCopyData(handle(), piece.data(), static_cast<int>(piece.size())) != 1) return Failure();
+  }
+  return OkStatus();
+}
+
+Result<uint64_t> PostgresConnection::EndLoad() {
+  if (load_format_ == CopyFormat::kBinary) TUSK_TRY(WriteLoad(kBinaryCopyTrailer));
+  if (PQputCopyEnd(handle(), nullptr) != 1) return Failure();
+  return EndCopy();
+}
+
+Result<uint64_t> PostgresConnection::EndCopy() {
+  const auto reply = Check(PQgetResult(handle()));
+  PQclear(PQgetResult(handle()));
+  TUSK_TRY(reply.status());
+  return uint64_t{std::strtoull(PQcmdTuples(reply->get()), nullptr, 10)};
+}
+
+}  // namespace tusk::databases

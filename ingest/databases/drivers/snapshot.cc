@@ -1,0 +1,118 @@
+#include "ingest/databases/drivers/snapshot.h"
+
+#include "common/base/try.h"
+#include "ingest/databases/drivers/odbc_connection.h"
+
+namespace tusk::databases {
+namespace {
+
+// Planning a query locks its tables until the transaction ends.
+Status TouchTables(Connection& connection, const SnapshotRequest& request) {
+  for (const TableName& table : request.tables)
+    TUSK_TRY(connection.Execute("SELECT 1 FROM " + connection.Table(table) + " LIMIT 0"));
+  return request.query.empty() ? OkStatus() : connection.Execute("SELECT 1 FROM " + request.query + " LIMIT 0");
+}
+
+Status BeginPostgresReader(Connection& reader, const std::string& exported, const SnapshotRequest& request) {
+  // A reader may be idle while the others read.
+  TUSK_TRY(reader.Execute("SET idle_in_transaction_session_timeout = 0; SET lock_timeout = '60s'"));
+  TUSK_TRY(reader.Execute("BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY"));
+  if (!exported.empty()) TUSK_TRY(reader.Execute("SET TRANSACTION SNAPSHOT " + QuoteText(exported)));
+  return TouchTables(reader, request);
+}
+
+Result<Snapshot> OpenPostgresSnapshot(const Address& address, const SnapshotRequest& request) {
+  std::unique_ptr<Connection> locker;
+  std::string exported = request.exported;
+  if (exported.empty()) {
+    // A snapshot from before a TRUNCATE or a rewrite sees no rows, so the locks are granted first, to another transaction.
+    TUSK_ASSIGN(locker, Connect(address));
+    TUSK_TRY(BeginPostgresReader(*locker, "", request));
+  }
+  Snapshot snapshot;
+  for (int i = 0; i < request.readers; ++i) {
+    auto& reader = snapshot.readers.emplace_back();
+    if (i == 1 && locker != nullptr) {
+      reader.swap(locker);
+      TUSK_TRY(reader->Commit());
+    } else {
+      TUSK_ASSIGN(reader, Connect(address));
+    }
+    TUSK_TRY(BeginPostgresReader(*reader, exported, request));
+    if (exported.empty() && request.readers > 1) {
+      TUSK_ASSIGN(exported, reader->Value("SELECT pg_export_snapshot()"));
+    }
+  }
+  return snapshot;
+}
+
+Status LockMysqlTables(Connection& locker, const SnapshotRequest& request) {
+  std::string list;
+  for (const TableName& table : request.tables) list += (list.empty() ? "" : ", ") + locker.Table(table) + " READ";
+  // New writers queue behind a lock that waits for old ones, so it waits only briefly unless it is essential.
+  TUSK_TRY(locker.Execute(request.while_locked ? "SET lock_wait_timeout = 30" : "SET lock_wait_timeout = 2"));
+  return list.empty() ? OkStatus() : locker.Execute("LOCK TABLES " + list);
+}
+
+Status NoteTablesWithoutSnapshot(Connection& reader, const SnapshotRequest& request, std::vector<std::string>& notes) {
+  for (const TableName& table : request.tables) {
+    TUSK_ASSIGN(const std::string engine,
+                reader.Value("SELECT engine FROM information_schema.tables JOIN information_schema.engines USING (engine) WHERE "
+                             "transactions = 'NO' AND table_name = " +
+                             reader.Text(table.name) +
+                             " AND table_schema = " + (table.schema.empty() ? "DATABASE()" : reader.Text(table.schema))));
+    if (!engine.empty())
+      notes.push_back(reader.Table(table) + " has no snapshots, because its engine is " + engine +
+                      "; it must not change meanwhile");
+  }
+  return OkStatus();
+}
+
+Result<Snapshot> OpenMysqlSnapshot(const Address& address, const SnapshotRequest& request) {
+  Snapshot snapshot;
+  const int wanted = request.query.empty() ? request.readers : 1;
+  if (wanted < request.readers)
+    snapshot.notes.emplace_back("one connection reads, because MySQL cannot share the snapshot of a query");
+  for (int i = 0; i < wanted; ++i) {
+    TUSK_ASSIGN(snapshot.readers.emplace_back(), Connect(address));
+    TUSK_TRY(snapshot.readers.back()->Execute("SET SESSION TRANSACTION ISOLATION LEVEL REPEATABLE READ"));
+  }
+  Connection& first = *snapshot.readers[0];
+  TUSK_TRY(TouchTables(first, request));
+  TUSK_TRY(NoteTablesWithoutSnapshot(first, request, snapshot.notes));
+  if (!snapshot.notes.empty()) snapshot.readers.resize(1);
+  std::unique_ptr<Connection> locker;
+  if (snapshot.readers.size() > 1 || request.while_locked) {
+    TUSK_ASSIGN(locker, Connect(address));
+    if (const Status locked = LockMysqlTables(*locker, request); !locked.ok()) {
+      if (request.while_locked) return locked.WithContext("cannot lock the tables for a moment");
+      snapshot.notes.push_back("one connection reads, because the tables could not be locked for a moment: " + locked.message());
+      snapshot.readers.resize(1);
+    }
+  }
+  for (const auto& reader : snapshot.readers) TUSK_TRY(reader->Execute("START TRANSACTION WITH CONSISTENT SNAPSHOT, READ ONLY"));
+  if (request.while_locked) TUSK_TRY(request.while_locked(first));
+  // This also proves that the lock was held until now.
+  if (locker != nullptr) TUSK_TRY(locker->Execute("UNLOCK TABLES"));
+  // InnoDB refuses to read a table that was rebuilt after the snapshot.
+  for (const auto& reader : snapshot.readers) TUSK_TRY(TouchTables(*reader, request));
+  return snapshot;
+}
+
+Result<Snapshot> OpenOdbcSnapshot(const Address& address) {
+  TUSK_ASSIGN(auto reader, OdbcConnection::Open(address));
+  TUSK_TRY(reader->Begin());
+  Snapshot snapshot;
+  snapshot.readers.push_back(std::move(reader));
+  return snapshot;
+}
+
+}  // namespace
+
+Result<Snapshot> OpenSnapshot(const Address& address, const SnapshotRequest& request) {
+  if (request.readers < 1) return InvalidArgument("a snapshot needs a reader");
+  if (address.driver == Driver::kPostgres) return OpenPostgresSnapshot(address, request);
+  return address.driver == Driver::kMysql ? OpenMysqlSnapshot(address, request) : OpenOdbcSnapshot(address);
+}
+
+}  // namespace tusk::databases

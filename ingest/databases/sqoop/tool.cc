@@ -1,0 +1,74 @@
+#include "ingest/databases/sqoop/tool.h"
+
+#include <unistd.h>
+
+#include <fstream>
+#include <iostream>
+
+#include "common/base/login_name.h"
+#include "common/base/try.h"
+#include "common/security/use_security.h"
+#include "dfs/protocol/user_path.h"
+#include "sqlgateway/protocol/settings.h"
+
+namespace tusk::databases {
+namespace {
+
+// As in Sqoop, a path without a scheme is in the DFS.
+Result<std::string> ReadPasswordFile(const std::string& path, const config::Config& config) {
+  constexpr std::string_view kLocal = "file:";
+  std::string password;
+  if (path.starts_with(kLocal)) {
+    std::ifstream file(path.substr(kLocal.size()));
+    if (!std::getline(file, password)) return NotFound("cannot read a line from " + path);
+  } else {
+    TUSK_ASSIGN(const auto files, ConnectToFiles(config));
+    TUSK_ASSIGN(const std::string absolute, DfsPath(*files, path));
+    TUSK_ASSIGN(password, dfs::ReadWholeFile(*files, absolute, 4096));
+  }
+  return password.substr(0, password.find_first_of("\r\n"));
+}
+
+}  // namespace
+
+Result<Address> DatabaseAddress(const Flags& flags, const config::Config& config) {
+  if (!flags.Has("connect")) return InvalidArgument("--connect is required, as in --connect jdbc:postgresql://HOST/DATABASE");
+  if (flags.Has("password") + flags.Has("password-file") + flags.Has("P") > 1)
+    return InvalidArgument("give only one of --password-file, -P and --password");
+  auto address = ParseAddress(flags.Get("connect"));
+  TUSK_TRY(address.status().WithContext("--connect"));
+  for (const std::string& flag : flags.without_effect) std::cerr << flag << " has no effect, because no Java code runs\n";
+  address->user = flags.Get("username", address->user);
+  address->password = flags.Get("password", address->password);
+  if (address->driver == Driver::kPostgres) address->options.emplace("application_name", "tusk sqoop");
+  if (flags.Has("password-file")) {
+    TUSK_ASSIGN(address->password, ReadPasswordFile(flags.Get("password-file"), config));
+  }
+  if (flags.Has("P")) {
+    const char* const typed = ::getpass("Enter password: ");
+    if (typed == nullptr) return InvalidArgument("-P could not read a password; use --password-file");
+    address->password = typed;
+  }
+  return address;
+}
+
+Result<std::unique_ptr<PostgresConnection>> ConnectToGateway(const config::Config& config) {
+  TUSK_ASSIGN(Address address, ParseAddress("postgresql://" + config.Get(sql::kGatewayAddress) + "/tusk"));
+  address.user = LoginName();
+  TUSK_ASSIGN(address.password, security::TokenFor(LoginName(), config));
+  address.options = {{"application_name", "tusk sqoop"}, {"sslmode", address.password.empty() ? "prefer" : "require"}};
+  return PostgresConnection::Open(address, "Tusk's SQL gateway");
+}
+
+Result<std::shared_ptr<dfs::FileSystem>> ConnectToFiles(const config::Config& config) {
+  TUSK_ASSIGN(const auto client, dfs::ClientOptions::FromConfig(config));
+  return dfs::FileSystem::Connect(client);
+}
+
+Result<std::string> DfsPath(const dfs::FileSystem& files, const std::string& path) {
+  TUSK_ASSIGN(std::string absolute, dfs::AbsolutePath(files.Uri(), files.HomeDirectory(), path, files.NameNodes()));
+  if (absolute.size() > 1 && absolute.ends_with('/')) absolute.pop_back();
+  return absolute;
+}
+
+}  // namespace tusk::databases

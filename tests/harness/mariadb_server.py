@@ -1,0 +1,63 @@
+"""A MariaDB server of the test's own, in a temporary directory, with a binary log of whole rows."""
+import getpass
+import shutil
+import subprocess
+import tempfile
+from pathlib import Path
+from typing import Self
+
+from postgres_server import PASSWORD
+from waiting import wait_until
+
+
+class MariadbServer:
+    """`connection` and `url` name the database `shop`. The user `writer` has a password and all privileges."""
+
+    def __init__(self, host: str, *settings: str) -> None:
+        assert Path("/usr/sbin/mariadbd").exists(), "there is no MariaDB server; cluster/setup --databases installs it"
+        self.host, self.settings = host, settings
+        self.url = f"jdbc:mysql://{host}/shop"
+        self.connection = f"mysql://writer:{PASSWORD}@{host}/shop"
+        self.root = Path(tempfile.mkdtemp(prefix="tusk-mariadb-"))
+        self.options = ["--no-defaults", f"--user={getpass.getuser()}", f"--datadir={self.root}/data", "--innodb-log-file-size=32M"]
+        self.client = ["mariadb", "--no-defaults", f"--socket={self.root}/socket", "--user=root", "--default-character-set=utf8mb4", "-NBr"]
+        self.process: subprocess.Popen[bytes] | None = None
+
+    def __enter__(self) -> Self:
+        try:
+            subprocess.run(["mariadb-install-db", *self.options, "--skip-test-db", "--auth-root-authentication-method=normal"], check=True,
+                           capture_output=True, timeout=300)
+            self.start()
+            self.query(f"CREATE DATABASE shop; CREATE USER writer@'127.%' IDENTIFIED BY '{PASSWORD}'; GRANT ALL ON *.* TO writer@'127.%'", "mysql")
+        except BaseException:
+            self.__exit__()
+            raise
+        return self
+
+    def __exit__(self, *_: object) -> None:
+        self.crash()
+        shutil.rmtree(self.root)
+
+    def start(self) -> None:
+        # Commits are written but not synced, so they survive crash().
+        settings = [f"--socket={self.root}/socket", f"--bind-address={self.host}", "--skip-name-resolve", "--server-id=1", "--log-bin=log",
+                    "--binlog-format=ROW", "--binlog-row-metadata=FULL", "--character-set-server=utf8mb4", "--default-time-zone=+09:00",
+                    "--innodb-flush-log-at-trx-commit=2", *self.settings]
+        with (self.root / "log").open("ab") as log:
+            self.process = subprocess.Popen(["/usr/sbin/mariadbd", *self.options, *settings], stdin=subprocess.DEVNULL, stdout=log, stderr=log)
+        wait_until(self.answers, "MariaDB's start")
+
+    def answers(self) -> bool:
+        assert self.process and self.process.poll() is None, (self.root / "log").read_text()
+        return subprocess.run([*self.client, "-e", "DO 1"], capture_output=True, check=False).returncode == 0
+
+    def crash(self) -> None:
+        if self.process:
+            self.process.kill()
+            self.process.wait()
+
+    def query(self, sql: str, database: str = "shop") -> list[str]:
+        """Returns a line for each row, with | between its values, and NULL for NULL."""
+        done = subprocess.run([*self.client, database], input=sql, capture_output=True, encoding="utf-8", timeout=120, check=False)
+        assert done.returncode == 0, f"{sql}: {done.stderr}"
+        return done.stdout.replace("\t", "|").splitlines()
