@@ -99,6 +99,18 @@ class TableCommit {
   }
   Status SetTime(int64_t time_ms) const { return fs_.SetTimes(Step().from, time_ms, time_ms); }
 
+  // Whether this commit's own entry has its name in the log, at the place to which `moves` take the table.
+  Result<bool> IsPublishedAfter(const std::vector<dfs::RenameStep>& moves) const {
+    std::string folder = change_.folder;
+    for (const dfs::RenameStep& move : moves) {
+      if (folder == move.from || folder.starts_with(move.from + "/")) folder.replace(0, move.from.size(), move.to);
+    }
+    TUSK_ASSIGN(const bool exists, fs_.Exists(LogFolder(folder) + "/" + CommitName(seen_ + 1)));
+    if (!exists) return false;
+    TUSK_ASSIGN(const CommitEntry entry, ReadCommitFile(fs_, folder, CommitName(seen_ + 1)));
+    return entry.info.id == author_.id;
+  }
+
   // A step that is still on its way finds nothing to rename.
   void Discard() {
     if (!unfinished_.empty()) (void)fs_.Delete(LogFolder(change_.folder) + "/" + unfinished_, false, dfs::Trash::kSkip);
@@ -198,6 +210,22 @@ std::vector<int64_t> NextVersions(const TableCommits& tables) {
   return versions;
 }
 
+// Whether a step with `moves` has happened although it reported an error. Another writer may have given the same names, so the
+// names alone count only if the step publishes no log entry.
+Result<bool> HasMoved(dfs::FileSystem& fs, const TableCommits& tables, const std::vector<dfs::RenameStep>& moves) {
+  bool has_entries = false;
+  for (const auto& table : tables) {
+    if (table->change().only_checks) continue;
+    has_entries = true;
+    TUSK_ASSIGN(const bool published, table->IsPublishedAfter(moves));
+    if (published) return true;
+  }
+  if (has_entries) return false;
+  TUSK_ASSIGN(const bool stayed, fs.Exists(moves.back().from));
+  TUSK_ASSIGN(const bool arrived, fs.Exists(moves.back().to));
+  return arrived && !stayed;
+}
+
 Result<std::vector<int64_t>> CommitAll(dfs::FileSystem& fs, const TableCommits& tables,
                                        const std::vector<dfs::RenameStep>& moves) {
   Random random(SecureRandom64());
@@ -227,9 +255,8 @@ Result<std::vector<int64_t>> CommitAll(dfs::FileSystem& fs, const TableCommits& 
     // Whether it happened may be unknown: after this it has, or never will.
     for (const auto& table : tables) table->Discard();
     if (!moves.empty()) {  // a log that has moved is not where it was
-      TUSK_ASSIGN(const bool stayed, fs.Exists(moves.back().from));
-      TUSK_ASSIGN(const bool arrived, fs.Exists(moves.back().to));
-      if (arrived && !stayed) return NextVersions(tables);
+      TUSK_ASSIGN(const bool moved, HasMoved(fs, tables, moves));
+      if (moved) return NextVersions(tables);
     }
     TUSK_ASSIGN(const bool happened, CatchUpAll(tables));
     if (happened) return FoundVersions(tables);

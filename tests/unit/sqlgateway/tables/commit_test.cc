@@ -107,6 +107,22 @@ TEST_F(Committing, FindsItselfWhereItHasMovedWhenTheAnswerWasLost) {
   EXPECT_EQ(Commit(fs_, {Creation("/w/.new")}, "x", "ann", format_, {{"/w/.new", kOne}}).value(), std::vector<int64_t>{0});
 }
 
+TEST_F(Committing, DoesNotTakeTheMoveOfAnotherWriterForItsOwn) {
+  Must({Creation(kOne)}, "make");
+  const Change change = Appending(kOne, Now(kOne), "x");
+  fs_.Put("/w/mine", "position");
+  bool overtaken = false;
+  fs_.SetFault([&](std::string_view operation, const std::string&) {
+    if (operation != "rename" || std::exchange(overtaken, true)) return OkStatus();
+    Must({Appending(kOne, Now(kOne), "y")}, "other");
+    fs_.Put("/w/position-1", "other position");
+    EXPECT_TRUE(fs_.FileSystem::Delete("/w/mine", false).ok());
+    return NotFound("/w/mine does not exist");
+  });
+  EXPECT_FALSE(Commit(fs_, {change}, "x", "ann", format_, {{"/w/mine", "/w/position-1"}}).ok());
+  EXPECT_EQ(Paths(*Now(kOne)), std::vector<std::string>{"y"});
+}
+
 TEST_F(Committing, FindsItselfWhenOnlyTheAnswerWasLost) {
   Must({Creation(kOne)}, "make");
   const Change change = Appending(kOne, Now(kOne), "x");
