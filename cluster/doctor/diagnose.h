@@ -58,6 +58,7 @@ void DiagnoseCoverage(const ClusterFacts& facts, std::vector<Finding>* findings)
 void DiagnoseServices(const ClusterFacts& facts, std::vector<Finding>* findings);
 void DiagnoseFiles(const ClusterFacts& facts, std::vector<Finding>* findings);
 void DiagnoseJobs(const ClusterFacts& facts, std::vector<Finding>* findings);
+void DiagnoseSubscriptions(const ClusterFacts& facts, std::vector<Finding>* findings);
 void DiagnoseIngest(const ClusterFacts& facts, std::vector<Finding>* findings);
 
 }  // namespace tusk::cluster

@@ -27,6 +27,7 @@
 #include "sqlgateway/gateway/workers.h"
 #include "sqlgateway/protocol/settings.h"
 #include "sqlgateway/protocol/worker_link.h"
+#include "sqlgateway/subscriptions/monitor.h"
 
 namespace tusk::sql::gateway {
 namespace {
@@ -101,6 +102,7 @@ struct Gateway::Impl {
   LoopThread loop{"sqlgateway"};
   TaskGroup tasks{loop};
   observe::Metrics metrics;
+  std::optional<subscriptions::SubscriptionMonitor> subscription_monitor;
   http::HttpServer http{{.name = "sqlgateway"}};
   net::Endpoint endpoint, http_endpoint;
   boost::asio::ip::tcp::acceptor acceptor{loop.context()};
@@ -177,6 +179,8 @@ Status Gateway::Impl::Open() {
     acceptor.assign(boost::asio::ip::tcp::v4(), listening->fd);
     return true;
   });
+  TUSK_ASSIGN(dfs::ClientOptions monitor_client, dfs::ClientOptions::FromConfig(config));
+  subscription_monitor.emplace(std::move(monitor_client), config.Get(kWarehouse), metrics);
   AddPages();
   TUSK_TRY(http.Start(http_endpoint).WithContext("sql.http_address"));
   http_endpoint.port = http.port();
@@ -314,7 +318,8 @@ std::string Gateway::Impl::StatusJson(const std::string& reader) {
                               .workers = &workers,
                               .past = &past,
                               .shows_texts = sees_all,
-                              .reader = reader});
+                              .reader = reader,
+                              .subscriptions = subscription_monitor->Current()});
 }
 
 void Gateway::Impl::AddPages() {

@@ -70,6 +70,7 @@ std::string StatusJson(const StatusFacts& facts) {
     json.Add("waiting_sessions", facts.workers->waiting());
     json.Add("workers_invalidated", facts.workers->invalidated(), "last_worker_invalidated_ms",
              facts.workers->last_invalidated_ms());
+    subscriptions::AddSubscriptionsJson(facts.subscriptions, facts.shows_texts, json);
     json.Array("statements", [&] {
       for (const Activity& one : facts.sessions) {
         if (one.state != "active") continue;

@@ -11,6 +11,7 @@
 #include "common/observe/metrics.h"
 #include "sqlgateway/gateway/activity.h"
 #include "sqlgateway/gateway/workers.h"
+#include "sqlgateway/subscriptions/health.h"
 
 namespace tusk::sql::gateway {
 
@@ -48,6 +49,7 @@ struct StatusFacts {
   // Whether the reader may see the statements of all users. Otherwise only those of `reader` have their text.
   bool shows_texts = true;
   std::string reader{};
+  std::vector<subscriptions::SubscriptionHealth> subscriptions{};
 };
 std::string StatusJson(const StatusFacts& facts);
 

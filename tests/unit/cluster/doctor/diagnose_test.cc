@@ -149,6 +149,22 @@ TEST_F(Doctor, ReportsAnInvalidatedSqlWorkerForAnHour) {
   EXPECT_EQ(Kinds(), Strings{});
 }
 
+TEST_F(Doctor, ReportsSubscriptionsThatFailLagOrRetainLog) {
+  const auto kinds_of = [this](const std::string& subscription) {
+    facts_.statuses["sqlgateway"] = boost::json::parse(R"({"subscriptions": [{"name": "shop", )" + subscription + "}]}");
+    return Kinds();
+  };
+  EXPECT_EQ(kinds_of(R"("state": "running", "lag_ms": 60000, "retained_log_bytes": 4294967296)"), Strings{});
+  EXPECT_EQ(kinds_of(R"("state": "disabled")"), Strings{});
+  EXPECT_EQ(kinds_of(R"("state": "disabled", "retained_log_bytes": 0)"), Strings{"subscription-disabled the subscription shop"});
+  EXPECT_EQ(kinds_of(R"("state": "silent")"), Strings{"subscription-fails the subscription shop"});
+  EXPECT_EQ(kinds_of(R"("state": "running", "lag_ms": 60001)"), Strings{"subscription-lags the subscription shop"});
+  EXPECT_EQ(kinds_of(R"("retained_log_bytes": 4294967297)"), Strings{"subscription-retains-log the subscription shop"});
+  ASSERT_EQ(kinds_of(R"("stopped_tables": [{"table": "public.t", "error": "why"}])"),
+            Strings{"subscription-table-stopped the table public.t"});
+  EXPECT_EQ(Diagnose(facts_)[0].cause, "why");
+}
+
 TEST_F(Doctor, NamesADaemonThatWasKilledAndHowToStartIt) {
   Daemon("node2/datanode").silence = "nothing listens there";
   Daemon("node2/datanode").ended = "killed by signal 9 (Killed)";
