@@ -5,6 +5,7 @@
 #include "common/observe/settings.h"
 #include "common/security/settings.h"
 #include "coordination/protocol/settings.h"
+#include "dfs/protocol/hdfs_settings.h"
 #include "dfs/protocol/settings.h"
 #include "ingest/protocol/settings.h"
 #include "mapreduce/protocol/isolation_settings.h"
@@ -19,7 +20,7 @@ config::Config::Schema AllSettings() {
   return {dfs::kDfsSettings,        mr::kMapReduceSettings,      coordination::kCoordinationSettings,
           sql::kSqlSettings,        sql::kIngestSettings,        observe::kLogSettings,
           observe::kDaemonSettings, security::kSecuritySettings, mr::kIsolationSettings,
-          mr::kTaskTrackerSettings, mr::kJobTrackerSettings};
+          mr::kTaskTrackerSettings, mr::kJobTrackerSettings,     dfs::kHdfsSettings};
 }
 
 std::optional<int> ParseDaemon(const Command& command, const Arguments& arguments) {

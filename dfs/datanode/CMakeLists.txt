@@ -5,6 +5,17 @@ tusk_batches(called dfs_datanode_planted_below SOURCES store/meta_file.cc store/
 # tests/simulation links a copy of this batch, with planted bugs, in its place.
 set(failover_sources namenode_link.cc store/folder_identity.cc store/node_identity.cc)
 tusk_batches(failover dfs_datanode_failover SOURCES ${failover_sources})
+# Only this batch reads the headers of protocol buffers.
+tusk_batches(hadoop dfs_datanode_hadoop
+  SOURCES
+    hadoop/client_reader.cc
+    hadoop/client_writer.cc
+    hadoop/data_port.cc
+    hadoop/packet_batch.cc
+    hadoop/replica_calls.cc
+    hadoop/transfer_frames.cc
+    hadoop/transfer_service.cc
+    hadoop/write_request.cc)
 tusk_library(dfs_datanode
   SOURCES
     block_keys.cc
@@ -54,7 +65,7 @@ tusk_library(dfs_datanode
     store/scrubber.cc
     store/space_ledger.cc
     store/writeback.cc
-  ALONE ${made} ${called} ${failover}
+  ALONE ${made} ${called} ${failover} ${hadoop}
   DEPS
     tusk::common_base
     tusk::common_config
@@ -65,4 +76,7 @@ tusk_library(dfs_datanode
     tusk::common_rpc
     tusk::common_runtime
     tusk::common_storage
-    tusk::dfs_protocol)
+    tusk::dfs_hadoop_datanode_proto
+    tusk::dfs_hadoop_rpc
+    tusk::dfs_protocol
+    PkgConfig::isal)

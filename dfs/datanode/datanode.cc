@@ -10,15 +10,18 @@
 #include "common/base/try.h"
 #include "common/http/http_server.h"
 #include "common/net/data_server.h"
+#include "common/net/wire_security.h"
 #include "common/observe/logging.h"
 #include "common/observe/settings.h"
 #include "common/rpc/leader_client.h"
 #include "dfs/datanode/block_recovery.h"
 #include "dfs/datanode/folder_care.h"
+#include "dfs/datanode/hadoop/data_port.h"
 #include "dfs/datanode/namenode_links.h"
 #include "dfs/datanode/open_folders.h"
 #include "dfs/datanode/pipeline/data_service.h"
 #include "dfs/protocol/convert.h"
+#include "dfs/protocol/hdfs_settings.h"
 #include "dfs/protocol/nameservice.h"
 #include "dfs/protocol/settings.h"
 
@@ -134,14 +137,30 @@ struct DataNode::Impl {
 
   Status StartDataServer() {
     context.emplace(PipelineContext{*store, counts, buffers, sockets, self.id, config.Get(kDataTimeout), config.Get(kPeerSilence),
-                                    net::SocketOptions{}, keys, pacer, latencies, signs});
+                                    net::SocketOptions{}, keys, pacer, latencies, signs,
+                                    static_cast<uint32_t>(config.Get(kChunkBytes))});
     data_server =
         std::make_unique<net::DataServer>(net::DataServer::Options{.name = "dn-data", .max_connections = 4096, .socket = {}},
-                                          [this](net::Socket& socket) { ServeConnection(*context, socket); });
+                                          [this](net::Socket& socket) { ServeDataPort(*context, socket); });
     TUSK_TRY(data_server->Start({self.host, static_cast<uint16_t>(config.Get(kDataNodePort))}));
     self.data_port = data_server->port();
     StartLocalServer();
+    StartIpcServer();
     return OkStatus();
+  }
+
+  // Clients are sent to the data port for Hadoop's RPC, so the DataNode works without this one.
+  void StartIpcServer() {
+    if (!config.Has(kDataNodeIpcPort) || net::WireSecurity::InUse() != nullptr) return;
+    const int64_t port = config.Get(kDataNodeIpcPort);
+    // DataNodes that share an address have data ports of their own choice, and 9867 may be one of them.
+    if (port == 0 || (port == kDefaultIpcPort && self.data_port != kDefaultIpcPort - 1)) return;
+    ipc_server =
+        std::make_unique<net::DataServer>(net::DataServer::Options{.name = "dn-ipc", .max_connections = 256, .socket = {}},
+                                          [this](net::Socket& socket) { ServeIpcPort(*context, socket); });
+    if (Status started = ipc_server->Start({self.host, static_cast<uint16_t>(port)}); !started.ok()) {
+      LOG(WARNING) << "only the data port answers Hadoop's RPC: " << started;
+    }
   }
 
   // For readers on this machine of the DataNode's user or group. Without it they read over TCP.
@@ -204,6 +223,7 @@ struct DataNode::Impl {
     sockets.ShutdownAll();  // first, so that no thread below waits for a peer
     if (data_server) data_server->Stop();
     if (local_server) local_server->Stop();
+    if (ipc_server) ipc_server->Stop();
     if (care) care->Stop();
     if (commands) commands->Stop();
     if (client) client->Stop();  // wakes a recovery that tells the NameNode
@@ -229,6 +249,7 @@ struct DataNode::Impl {
   std::optional<PipelineContext> context;
   std::unique_ptr<net::DataServer> data_server;
   std::unique_ptr<net::DataServer> local_server;
+  std::unique_ptr<net::DataServer> ipc_server;
   std::unique_ptr<http::HttpServer> http;
   std::unique_ptr<CommandRunner> commands;
   std::unique_ptr<BlockRecovery> recoveries;

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "dfs/hadoop_rpc/delimited.h"
 #include "dfs/hadoop_rpc/proto/rpc.pb.h"
 
 namespace tusk::dfs::hadoop {
@@ -38,18 +39,9 @@ std::optional<std::string_view> TakeDelimited(std::string_view& frame) {
   return field;
 }
 
-// ParseFromArray would write a missing field to the standard error.
 bool TakeMessage(std::string_view& frame, MessageLite& message) {
   const auto bytes = TakeDelimited(frame);
-  return bytes && message.ParsePartialFromArray(bytes->data(), static_cast<int>(bytes->size())) && message.IsInitialized();
-}
-
-void AppendDelimited(const MessageLite& message, std::string& out) {
-  using google::protobuf::io::CodedOutputStream;
-  const auto size = static_cast<uint32_t>(message.ByteSizeLong());
-  const size_t begin = out.size();
-  out.resize(begin + CodedOutputStream::VarintSize32(size) + size);
-  message.SerializeWithCachedSizesToArray(CodedOutputStream::WriteVarint32ToArray(size, reinterpret_cast<uint8_t*>(&out[begin])));
+  return bytes && ParseWhole(*bytes, message);
 }
 
 void AppendFrame(const RpcCall& call, ResponseHeader& header, const MessageLite* response, std::string& out) {
@@ -139,9 +131,7 @@ std::optional<RpcCall> RpcSession::TakeFrame(std::string_view frame, std::string
   // The refusal waits for a frame that the client expects a reply to, because only then do all clients show the message.
   if (secured_ && call.id != kContextCallId) {
     Fail(call, ResponseHeader::FATAL_UNAUTHORIZED, "org.apache.hadoop.security.AccessControlException",
-         "this Tusk cluster is secured, and does not admit hdfs:// clients, because it cannot verify their user names; use "
-         "WebHDFS (swebhdfs://) with a token, or Tusk's own client",
-         out);
+         std::string(kSecuredRefusal), out);
     return std::nullopt;
   }
   if (call.id == kSaslCallId) {

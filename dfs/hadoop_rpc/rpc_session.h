@@ -23,6 +23,9 @@ namespace tusk::dfs::hadoop {
 // The first bytes of every connection.
 inline constexpr std::string_view kRpcMagic = "hrpc";
 inline constexpr uint32_t kMaxRpcFrameBytes = 16u << 20;
+inline constexpr std::string_view kSecuredRefusal =
+    "this Tusk cluster is secured, and does not admit hdfs:// clients, because it cannot verify their user names; use "
+    "WebHDFS (swebhdfs://) with a token, or Tusk's own client";
 
 struct RpcCall {
   int32_t id = 0;  // Together with client_id it stays the same when the client repeats the call.

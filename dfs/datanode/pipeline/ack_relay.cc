@@ -9,7 +9,7 @@
 
 namespace tusk::dfs::datanode {
 
-AckRelay::AckRelay(Upstream& up, net::Socket* down, std::chrono::milliseconds patience, Waited waited)
+AckRelay::AckRelay(PacketSource& up, net::Socket* down, std::chrono::milliseconds patience, Waited waited)
     : up_(up), down_(down), patience_(patience), heard_below_(Clock::System().Now()), waited_(std::move(waited)) {}
 
 AckRelay::~AckRelay() { Abort(); }

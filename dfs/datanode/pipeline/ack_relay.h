@@ -17,7 +17,7 @@
 
 #include "common/base/clock.h"
 #include "common/net/socket.h"
-#include "dfs/datanode/pipeline/upstream.h"
+#include "dfs/datanode/pipeline/packet_source.h"
 #include "dfs/protocol/packet.h"
 
 namespace tusk::dfs::datanode {
@@ -28,7 +28,7 @@ class AckRelay {
   // down: the node below, or null. Both outlive this object. `waited` is told, for each packet, how long after it was stored here
   // the ack from below came. `patience`: how long the node below may take for an ack as long as it gives signs of life; without
   // any, the timeout of its socket ends the wait.
-  AckRelay(Upstream& up, net::Socket* down, std::chrono::milliseconds patience, Waited waited = {});
+  AckRelay(PacketSource& up, net::Socket* down, std::chrono::milliseconds patience, Waited waited = {});
   // Is told, before the ack leaves, up to which byte this node and all below it have the block. Before the first packet.
   void OnAcked(std::function<void(uint64_t end)> acked) { acked_ = std::move(acked); }
   ~AckRelay();  // Abort()
@@ -62,7 +62,7 @@ class AckRelay {
   void Run();
   Status SendUp(const Ack& ack);  // an error ack becomes the status
 
-  Upstream& up_;
+  PacketSource& up_;
   net::Socket* const down_;
   const std::chrono::milliseconds patience_;
   std::atomic<TimePoint> heard_below_;

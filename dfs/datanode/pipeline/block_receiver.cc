@@ -2,7 +2,6 @@
 // its id.
 #include "dfs/datanode/pipeline/block_receiver.h"
 
-#include <optional>
 #include <vector>
 
 #include <glog/logging.h>
@@ -22,16 +21,12 @@
 namespace tusk::dfs::datanode {
 namespace {
 
-// A writer may think between packets; a dead one is noticed by its closed connection.
-constexpr auto kIdleWriter = std::chrono::minutes(10);
-
 class Receiver {
  public:
-  Receiver(PipelineContext& context, net::Socket& up, wire::WriteBlock::Reader request, std::string_view token)
-      : context_(context), up_(context.signs, up), request_(request), token_(token), block_(FromWire(request.getBlock())) {}
+  Receiver(PipelineContext& context, PacketSource& up, wire::WriteBlock::Reader request, std::string_view token)
+      : context_(context), up_(up), request_(request), token_(token), block_(FromWire(request.getBlock())) {}
 
   Status Run() {
-    if (request_.getWhole() && request_.getStage() == wire::WriteBlock::Stage::CREATE) return ReceiveWhole();
     if (Status opened = OpenReplica(); !opened.ok()) return up_.ReplyError(opened, context_.self.value());
     if (request_.getTargets().size() > 0) {
       auto down = Downstream::SetUp(context_, request_, token_);
@@ -41,48 +36,24 @@ class Receiver {
       }
       down_ = std::move(down.connection);
     }
-    TUSK_TRY(ReplyReady());
+    TUSK_TRY(up_.ReplyReady(Replica(), writer_->chunk_bytes()));
     return ReceivePackets();
   }
 
- private:
-  bool copying() const { return request_.getStage() == wire::WriteBlock::Stage::TRANSFER; }
-
-  Status OpenReplica() {
-    if (request_.getTargets().size() > kMaxReplication)
-      return InvalidArgument("a pipeline of more nodes than replicas are allowed");
-    if (block_.id.value() == 0 || block_.generation.value() == 0) return InvalidArgument("a block without id or generation");
-    switch (request_.getStage()) {
-      case wire::WriteBlock::Stage::CREATE: {
-        TUSK_ASSIGN(writer_, context_.store.Create(block_, request_.getChunkBytes(), BlockStore::Purpose::kWrite, 0,
-                                                   StorageTypeOf(request_.getStorage())));
-        return OkStatus();
-      }
-      case wire::WriteBlock::Stage::TRANSFER: {
-        TUSK_ASSIGN(writer_, context_.store.Create(block_, request_.getChunkBytes(), BlockStore::Purpose::kCopy, block_.length,
-                                                   StorageTypeOf(request_.getStorage())));
-        return OkStatus();
-      }
-      case wire::WriteBlock::Stage::RECOVER: {
-        TUSK_ASSIGN(writer_, context_.store.Recover(block_, Generation(request_.getOldGeneration()), request_.getResumeAt(),
-                                                    request_.getChunkBytes()));
-        context_.metrics.blocks_recovered.Increment();
-        return OkStatus();
-      }
-    }
-    return Status(Code::kUnimplemented, "an unknown stage of a write; the peer is newer than this DataNode");
-  }
-
   // One packet is the block: it goes down with the request, is stored here meanwhile, and one answer goes up.
-  Status ReceiveWhole() {
+  Status RunWhole(Upstream& up) {
     Status opened = OpenReplica();
-    std::span<std::byte> packet;
+    std::span<const std::byte> packet;
     PacketHeader header;
-    if (opened.ok()) opened = ReadPacket(&header, &packet);
+    if (opened.ok()) {
+      const auto read = up_.ReadPacket(writer_->chunk_bytes(), &header);
+      opened = read.status();
+      if (read.ok()) packet = *read;
+    }
     if (opened.ok() && !header.last()) opened = InvalidArgument("the packet of a whole block is not its last");
     if (!opened.ok()) {
       TUSK_TRY(up_.ReplyError(opened, context_.self.value()));
-      EndAfterError(up_.socket(), small_.bytes());
+      EndAfterError(up_.socket());
       return BrokeOff(opened);
     }
     Downstream::Outcome down;
@@ -114,13 +85,39 @@ class Receiver {
         down.connection->Keep();
       }
     }
-    capnp::MallocMessageBuilder message;
-    FillReady(message.initRoot<wire::DataReply>());
-    TUSK_TRY(up_.ReplyAndAcknowledge(message, ack));
+    TUSK_TRY(up.ReplyAndAcknowledge(Replica(), writer_->chunk_bytes(), ack));
     if (ack.code == Code::kOk) return OkStatus();
     context_.metrics.pipelines_failed.Increment();
-    EndAfterError(up_.socket(), small_.bytes());
+    EndAfterError(up_.socket());
     return BrokeOff(stored.ok() ? Status(ack.code, "a node below failed") : stored);
+  }
+
+ private:
+  bool copying() const { return request_.getStage() == wire::WriteBlock::Stage::TRANSFER; }
+
+  Status OpenReplica() {
+    if (request_.getTargets().size() > kMaxReplication)
+      return InvalidArgument("a pipeline of more nodes than replicas are allowed");
+    if (block_.id.value() == 0 || block_.generation.value() == 0) return InvalidArgument("a block without id or generation");
+    switch (request_.getStage()) {
+      case wire::WriteBlock::Stage::CREATE: {
+        TUSK_ASSIGN(writer_, context_.store.Create(block_, request_.getChunkBytes(), BlockStore::Purpose::kWrite, 0,
+                                                   StorageTypeOf(request_.getStorage())));
+        return OkStatus();
+      }
+      case wire::WriteBlock::Stage::TRANSFER: {
+        TUSK_ASSIGN(writer_, context_.store.Create(block_, request_.getChunkBytes(), BlockStore::Purpose::kCopy, block_.length,
+                                                   StorageTypeOf(request_.getStorage())));
+        return OkStatus();
+      }
+      case wire::WriteBlock::Stage::RECOVER: {
+        TUSK_ASSIGN(writer_, context_.store.Recover(block_, Generation(request_.getOldGeneration()), request_.getResumeAt(),
+                                                    request_.getChunkBytes()));
+        context_.metrics.blocks_recovered.Increment();
+        return OkStatus();
+      }
+    }
+    return Status(Code::kUnimplemented, "an unknown stage of a write; the peer is newer than this DataNode");
   }
 
   Ack AckBelow(net::Socket& down, uint64_t sequence) {
@@ -128,17 +125,7 @@ class Receiver {
     return acks.ReadBelow(sequence);
   }
 
-  void FillReady(wire::DataReply::Builder reply) const {
-    reply.setBlockLength(writer_->block().length);
-    reply.setChunkBytes(writer_->chunk_bytes());
-    reply.setGeneration(block_.generation.value());
-  }
-
-  Status ReplyReady() {
-    capnp::MallocMessageBuilder message;
-    FillReady(message.initRoot<wire::DataReply>());
-    return up_.Reply(message);
-  }
+  Block Replica() const { return {block_.id, block_.generation, writer_->block().length}; }
 
   Status ReceivePackets() {
     AckRelay::Waited waited;
@@ -153,11 +140,11 @@ class Receiver {
       received = ReceivePacket(acks);
       if (!received.ok()) break;
     }
-    if (upstream_gone_) {
+    if (up_.gone()) {
       acks.Abort();
     } else if (Status answered = acks.Finish(); !answered.ok()) {
       if (received.ok()) received = answered;
-      EndAfterError(up_.socket(), small_.bytes());
+      EndAfterError(up_.socket());
     }
     if (received.ok()) {
       if (down_) down_->Keep();
@@ -173,40 +160,12 @@ class Receiver {
                            " broke off");
   }
 
-  // The next packet, whole. When upstream_gone_ is set, nobody is there to be told about an error.
-  Status ReadPacket(PacketHeader* header, std::span<std::byte>* packet) {
-    std::span<std::byte> buffer = small_.bytes();
-    upstream_gone_ = true;
-    TUSK_TRY(AwaitReadable(up_.socket(), kIdleWriter));
-    TUSK_TRY(up_.socket().ReadFully(buffer.first(kPacketHeaderBytes)));
-    upstream_gone_ = false;
-    up_.Received();
-    TUSK_ASSIGN(*header, DecodePacketHeader(std::span<const std::byte>(buffer).first<kPacketHeaderBytes>()));
-    TUSK_TRY(CheckHeader(*header));
-    next_sequence_ = header->sequence + 1;
-    const size_t total = kPacketHeaderBytes + size_t{4} * header->checksum_count + header->payload_bytes;
-    if (total > buffer.size()) {
-      if (!large_) large_.emplace(context_.buffers.Take());
-      std::copy_n(buffer.begin(), kPacketHeaderBytes, large_->bytes().begin());
-      buffer = large_->bytes();
-    }
-    if (total > kPacketHeaderBytes) {
-      upstream_gone_ = true;
-      TUSK_TRY(up_.socket().ReadFully(buffer.subspan(kPacketHeaderBytes, total - kPacketHeaderBytes)));
-      upstream_gone_ = false;
-    }
-    *packet = buffer.first(total);
-    return OkStatus();
-  }
-
   // Errors end the loop; before that the acks were told, unless the peer above is gone.
   Status ReceivePacket(AckRelay& acks) {
     PacketHeader header;
-    header.sequence = next_sequence_.value_or(0);
-    std::span<std::byte> packet;
-    if (Status read = ReadPacket(&header, &packet); !read.ok()) {
-      return upstream_gone_ ? read : Refuse(acks, header.sequence, std::move(read));
-    }
+    const auto read = up_.ReadPacket(writer_->chunk_bytes(), &header);
+    if (!read.ok()) return up_.gone() ? read.status() : Refuse(acks, header.sequence, read.status());
+    const std::span<const std::byte> packet = *read;
     const TimePoint arrived = Clock::System().Now();
     const bool forwarded = !down_ || Forward(acks, packet);
     if (Status stored = StorePacket(header, packet, arrived); !stored.ok())
@@ -241,18 +200,6 @@ class Receiver {
     }
   }
 
-  Status CheckHeader(const PacketHeader& header) const {
-    if (next_sequence_ && header.sequence != *next_sequence_) {
-      return InvalidArgument("packet " + std::to_string(header.sequence) + " instead of " + std::to_string(*next_sequence_));
-    }
-    if (header.payload_bytes > kMaxPacketBytes || header.checksum_count > kMaxPacketChecksums ||
-        header.checksum_count != ChecksumCount(header.offset, header.payload_bytes, writer_->chunk_bytes())) {
-      return InvalidArgument("packet " + std::to_string(header.sequence) + " has " + std::to_string(header.checksum_count) +
-                             " checksums for " + std::to_string(header.payload_bytes) + " bytes");
-    }
-    return OkStatus();
-  }
-
   Status Store(const PacketHeader& header, std::span<const std::byte> payload, std::span<const std::byte> crcs) {
     if (Status verified = VerifyChunks(payload, header.offset, writer_->chunk_bytes(), crcs); !verified.ok()) {
       context_.metrics.checksum_errors.Increment();
@@ -277,24 +224,29 @@ class Receiver {
   }
 
   PipelineContext& context_;
-  Upstream up_;
+  PacketSource& up_;
   wire::WriteBlock::Reader request_;
   const std::string_view token_;
   const Block block_;
-  const BufferPool::Lease small_ = context_.buffers.TakeSmall();
-  std::optional<BufferPool::Lease> large_;  // from the first packet on that needs it
   std::unique_ptr<ReplicaWriter> writer_;
   std::unique_ptr<Downstream> down_;
-  std::optional<uint64_t> next_sequence_;
   bool finished_ = false;
-  bool upstream_gone_ = false;
 };
 
 }  // namespace
 
 Status ReceiveBlock(PipelineContext& context, net::Socket& up, wire::WriteBlock::Reader request, std::string_view token) {
-  const auto run = [&] { return Receiver(context, up, request, token).Run(); };
+  const auto run = [&] {
+    Upstream source(context.signs, context.buffers, up);
+    Receiver receiver(context, source, request, token);
+    const bool whole = request.getWhole() && request.getStage() == wire::WriteBlock::Stage::CREATE;
+    return whole ? receiver.RunWhole(source) : receiver.Run();
+  };
   return request.getStage() == wire::WriteBlock::Stage::TRANSFER ? RunInBackground(run) : run();
+}
+
+Status ReceiveBlock(PipelineContext& context, PacketSource& source, wire::WriteBlock::Reader request, std::string_view token) {
+  return Receiver(context, source, request, token).Run();
 }
 
 }  // namespace tusk::dfs::datanode

@@ -16,5 +16,7 @@ namespace tusk::dfs::datanode {
 
 // Ok: the connection is ready for the next request. An error: it must be closed; the peer has been told if it can be.
 Status ReceiveBlock(PipelineContext& context, net::Socket& up, wire::WriteBlock::Reader request, std::string_view token);
+// The same for a writer that speaks another protocol. The nodes below get `request` and the packets in Tusk's.
+Status ReceiveBlock(PipelineContext& context, PacketSource& source, wire::WriteBlock::Reader request, std::string_view token);
 
 }  // namespace tusk::dfs::datanode

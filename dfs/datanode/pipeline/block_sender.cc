@@ -34,12 +34,8 @@ Status SendPackets(PipelineContext& context, net::Socket& socket, ReplicaReader&
   const uint32_t chunk = replica.chunk_bytes();
   const uint64_t step = std::max<uint64_t>(kMaxPacketBytes / chunk, 1) * chunk;
   std::array<std::byte, kPacketHeaderBytes + 4 * kMaxPacketChecksums> head;
-  std::optional<BufferPool::Lease> copy;
   uint64_t sequence = 0;
-  if (replica.data_fd() >= 0 && end - begin > kMaxPacketBytes) {  // only advice: the kernel reads further ahead of sendfile
-    (void)::posix_fadvise(replica.data_fd(), static_cast<off_t>(replica.data_offset() + begin), static_cast<off_t>(end - begin),
-                          POSIX_FADV_SEQUENTIAL);
-  }
+  AdviseSequential(replica, begin, end);
   for (uint64_t at = begin;; ++sequence) {
     const uint64_t n = std::min(step, end - at);
     PacketHeader header;
@@ -50,31 +46,46 @@ Status SendPackets(PipelineContext& context, net::Socket& socket, ReplicaReader&
     header.flags = at + n == end ? uint16_t{kLastPacket} : uint16_t{0};
     EncodePacketHeader(header, std::span(head).first<kPacketHeaderBytes>());
     const auto crcs = std::span(head).subspan(kPacketHeaderBytes, size_t{4} * header.checksum_count);
-    TUSK_TRY(Judge(context, replica.block(), replica.ReadChecksums(at / chunk, crcs)));
-    const auto prefix = std::span<const std::byte>(head).first(kPacketHeaderBytes + crcs.size());
-    if (replica.data_fd() >= 0 && n > 0) {
-      TUSK_TRY(socket.WriteWithMore(prefix));
-      if (Status sent = socket.SendFile(replica.data_fd(), replica.data_offset() + at, n); !sent.ok()) {
-        if (sent.code() != Code::kIoError) return sent;
-        // The file or the connection? Reading it here tells.
-        if (!copy) copy.emplace(context.buffers.Take());
-        Judge(context, replica.block(), replica.ReadData(at, copy->bytes().first(n))).ok();
-        return sent;
-      }
-    } else {
-      if (!copy) copy.emplace(context.buffers.Take());
-      const auto payload = copy->bytes().first(n);
-      TUSK_TRY(Judge(context, replica.block(), replica.ReadData(at, payload)));
-      std::array<iovec, 2> parts{iovec{head.data(), prefix.size()}, iovec{payload.data(), payload.size()}};
-      TUSK_TRY(socket.WriteFully(std::span<iovec>(parts)));
-    }
-    context.metrics.bytes_read.Increment(static_cast<double>(n));
+    TUSK_TRY(ReadStoredChecksums(context, replica, at / chunk, crcs));
+    TUSK_TRY(SendReplicaBytes(context, socket, replica, std::span(head).first(kPacketHeaderBytes + crcs.size()), at, n));
     at += n;
     if (at == end) return OkStatus();
   }
 }
 
 }  // namespace
+
+void AdviseSequential(const ReplicaReader& replica, uint64_t begin, uint64_t end) {
+  if (replica.data_fd() < 0 || end - begin <= kMaxPacketBytes) return;
+  (void)::posix_fadvise(replica.data_fd(), static_cast<off_t>(replica.data_offset() + begin), static_cast<off_t>(end - begin),
+                        POSIX_FADV_SEQUENTIAL);
+}
+
+Status ReadStoredChecksums(PipelineContext& context, ReplicaReader& replica, uint64_t first_chunk, std::span<std::byte> out) {
+  return Judge(context, replica.block(), replica.ReadChecksums(first_chunk, out));
+}
+
+Status SendReplicaBytes(PipelineContext& context, net::Socket& socket, ReplicaReader& replica, std::span<std::byte> prefix,
+                        uint64_t offset, uint64_t length) {
+  if (replica.data_fd() >= 0 && length > 0) {
+    TUSK_TRY(socket.WriteWithMore(prefix));
+    if (Status sent = socket.SendFile(replica.data_fd(), replica.data_offset() + offset, length); !sent.ok()) {
+      if (sent.code() != Code::kIoError) return sent;
+      // The file or the connection? Reading it here tells.
+      const auto copy = context.buffers.Take();
+      Judge(context, replica.block(), replica.ReadData(offset, copy.bytes().first(length))).ok();
+      return sent;
+    }
+  } else {
+    const auto copy = context.buffers.Take();
+    const auto payload = copy.bytes().first(length);
+    TUSK_TRY(Judge(context, replica.block(), replica.ReadData(offset, payload)));
+    std::array<iovec, 2> parts{iovec{prefix.data(), prefix.size()}, iovec{payload.data(), payload.size()}};
+    TUSK_TRY(socket.WriteFully(std::span<iovec>(parts)));
+  }
+  context.metrics.bytes_read.Increment(static_cast<double>(length));
+  return OkStatus();
+}
 
 Status SendBlock(PipelineContext& context, net::Socket& socket, wire::ReadBlock::Reader request) {
   const Block wanted = FromWire(request.getBlock());
@@ -104,9 +115,7 @@ Status SendBlock(PipelineContext& context, net::Socket& socket, wire::ReadBlock:
   return SendPackets(context, socket, *replica, begin, end);
 }
 
-namespace {
-
-// Of the first `length` bytes, from the stored checksums; only what ends inside a chunk is read.
+// Only what ends inside a chunk is read.
 Result<uint32_t> CrcOf(PipelineContext& context, ReplicaReader& replica, uint64_t length) {
   const uint32_t chunk = replica.chunk_bytes();
   const uint64_t rest = length == replica.block().length ? 0 : length % chunk;
@@ -150,8 +159,6 @@ Result<Md5Sum> Md5Of(PipelineContext& context, ReplicaReader& replica, uint64_t 
   }
   return md5.Finish();
 }
-
-}  // namespace
 
 Status SendChecksum(PipelineContext& context, net::Socket& socket, wire::BlockChecksum::Reader request) {
   const Block wanted = FromWire(request.getBlock());

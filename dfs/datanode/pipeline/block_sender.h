@@ -7,6 +7,7 @@
 
 #include "dfs/datanode/pipeline/pipeline_context.h"
 #include "dfs/protocol/data_transfer.capnp.h"
+#include "dfs/protocol/md5_checksum.h"
 
 namespace tusk::dfs::datanode {
 
@@ -14,5 +15,17 @@ namespace tusk::dfs::datanode {
 Status SendBlock(PipelineContext& context, net::Socket& socket, wire::ReadBlock::Reader request);
 // BlockChecksum: the crc32c of the whole block, from the stored checksums; the MD5 of its crcs, from its data.
 Status SendChecksum(PipelineContext& context, net::Socket& socket, wire::BlockChecksum::Reader request);
+
+// The parts that Hadoop's protocol shares. Each reports the damage that it finds.
+
+// Lets the kernel read further ahead of sendfile.
+void AdviseSequential(const ReplicaReader& replica, uint64_t begin, uint64_t end);
+Status ReadStoredChecksums(PipelineContext& context, ReplicaReader& replica, uint64_t first_chunk, std::span<std::byte> out);
+// Sends `prefix`, and then at most kMaxPacketBytes of the replica.
+Status SendReplicaBytes(PipelineContext& context, net::Socket& socket, ReplicaReader& replica, std::span<std::byte> prefix,
+                        uint64_t offset, uint64_t length);
+// The crc32c of the replica's first `length` bytes, from the stored checksums, and the MD5 of their crcs, from the data.
+Result<uint32_t> CrcOf(PipelineContext& context, ReplicaReader& replica, uint64_t length);
+Result<Md5Sum> Md5Of(PipelineContext& context, ReplicaReader& replica, uint64_t length, uint32_t bytes_per_crc);
 
 }  // namespace tusk::dfs::datanode

@@ -2,7 +2,6 @@
 
 #include <glog/logging.h>
 
-#include <array>
 #include <optional>
 
 #include "common/base/clock.h"
@@ -19,12 +18,7 @@
 namespace tusk::dfs::datanode {
 namespace {
 
-constexpr auto kIdleConnection = std::chrono::minutes(2);
-// After its start a node hears clients that found it through an older answer of the NameNode before it has registered: it is
-// faster to wait for that than to send them elsewhere. Less than what a reader waits before it asks another replica and gives up.
-constexpr std::chrono::milliseconds kPatienceForKeys{2'000};
 constexpr size_t kMaxRequestBytes = 256 << 10;  // a pipeline of 512 nodes fits
-constexpr size_t kDrainBytes = 16 << 10;
 
 struct Wanted {
   BlockId block;
@@ -49,14 +43,6 @@ Wanted WantedBy(wire::DataRequest::Reader request) {
   return {};
 }
 
-template <class Serve>
-Status Timed(observe::Histogram& seconds, const Serve& serve) {
-  const TimePoint begin = Clock::System().Now();
-  const Status served = serve();
-  if (served.ok()) seconds.Observe(std::chrono::duration<double>(Clock::System().Now() - begin).count());
-  return served;
-}
-
 std::string NameOf(wire::DataRequest::Reader request) {
   static constexpr const char* kNames[] = {"write", "read", "checksum", "replica", "open", "copy"};
   const auto which = static_cast<size_t>(request.which());
@@ -72,8 +58,7 @@ Status ServeRequest(PipelineContext& context, net::Socket& socket, wire::DataReq
     TUSK_TRY(WriteErrorReply(socket, allowed, context.self.value()));
     if (!request.isWrite() || !request.getWrite().getWhole()) return OkStatus();
     // A packet follows the request. Closing before it is read would reset the connection, and the writer would miss the reply.
-    std::array<std::byte, kDrainBytes> scratch;
-    EndAfterError(socket, scratch);
+    EndAfterError(socket);
     return allowed;
   }
   const bool copy =

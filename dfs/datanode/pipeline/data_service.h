@@ -4,9 +4,26 @@
 // Thread: one per connection (net::DataServer).
 #pragma once
 
+#include <chrono>
+
+#include "common/base/clock.h"
 #include "dfs/datanode/pipeline/pipeline_context.h"
 
 namespace tusk::dfs::datanode {
+
+inline constexpr auto kIdleConnection = std::chrono::minutes(2);
+// After its start a node hears clients that found it through an older answer of the NameNode before it has registered: it is
+// faster to wait for that than to send them elsewhere. Less than what a reader waits before it asks another replica and gives up.
+inline constexpr std::chrono::milliseconds kPatienceForKeys{2'000};
+
+// Calls `serve`, and records how long it took if it succeeds.
+template <class Serve>
+Status Timed(observe::Histogram& seconds, const Serve& serve) {
+  const TimePoint begin = Clock::System().Now();
+  const Status served = serve();
+  if (served.ok()) seconds.Observe(std::chrono::duration<double>(Clock::System().Now() - begin).count());
+  return served;
+}
 
 void ServeConnection(PipelineContext& context, net::Socket& socket);
 

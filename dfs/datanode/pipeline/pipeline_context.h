@@ -16,10 +16,6 @@
 
 namespace tusk::dfs::datanode {
 
-// A header, the checksums of the smallest chunks, and the payload.
-inline constexpr size_t kMaxPacketChecksums = kMaxPacketBytes / kMinChunkBytes + 1;
-inline constexpr size_t kPacketBufferBytes = kPacketHeaderBytes + 4 * kMaxPacketChecksums + kMaxPacketBytes;
-
 struct PipelineContext {
   DataFolders& store;
   DataNodeMetrics& metrics;
@@ -33,6 +29,7 @@ struct PipelineContext {
   CopyPacer& pacer;
   PeerLatencies& latencies;
   SignsOfLife& signs;
+  uint32_t chunk_bytes;  // dfs.chunk_bytes, for the replicas of Hadoop's clients
 };
 
 // How long a node waits for its direct peer, as long as that gives signs of life, that has `below` nodes behind it: less than its

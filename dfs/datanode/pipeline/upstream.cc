@@ -4,6 +4,7 @@
 
 #include <array>
 
+#include "common/base/try.h"
 #include "common/net/message_stream.h"
 #include "dfs/datanode/pipeline/wire_reply.h"
 
@@ -49,18 +50,26 @@ void SignsOfLife::Run() {
   }
 }
 
-Upstream::Upstream(SignsOfLife& signs, net::Socket& socket) : signs_(signs), socket_(socket), last_said_(Clock::System().Now()) {
+Upstream::Upstream(SignsOfLife& signs, BufferPool& buffers, net::Socket& socket)
+    : signs_(signs), buffers_(buffers), socket_(socket), last_said_(Clock::System().Now()) {
   signs_.Add(*this);
 }
 
 Upstream::~Upstream() { signs_.Remove(*this); }
 
-Status Upstream::Reply(capnp::MessageBuilder& reply) {
+Status Upstream::Reply(const Block& replica, uint32_t chunk_bytes, std::span<const std::byte> after) {
+  capnp::MallocMessageBuilder message;
+  auto reply = message.initRoot<wire::DataReply>();
+  reply.setBlockLength(replica.length);
+  reply.setChunkBytes(chunk_bytes);
+  reply.setGeneration(replica.generation.value());
   std::lock_guard lock(mutex_);
   setting_up_ = false;
   owed_ = 0;
-  return net::WriteMessage(socket_, reply);
+  return net::WriteMessage(socket_, message, after);
 }
+
+Status Upstream::ReplyReady(const Block& replica, uint32_t chunk_bytes) { return Reply(replica, chunk_bytes, {}); }
 
 Status Upstream::ReplyError(const Status& status, uint64_t failed_node) {
   std::lock_guard lock(mutex_);
@@ -69,13 +78,47 @@ Status Upstream::ReplyError(const Status& status, uint64_t failed_node) {
   return WriteErrorReply(socket_, status, failed_node);
 }
 
-Status Upstream::ReplyAndAcknowledge(capnp::MessageBuilder& reply, const Ack& ack) {
+Status Upstream::ReplyAndAcknowledge(const Block& replica, uint32_t chunk_bytes, const Ack& ack) {
   std::array<std::byte, kAckBytes> bytes{};
   EncodeAck(ack, bytes);
-  std::lock_guard lock(mutex_);
-  setting_up_ = false;
-  owed_ = 0;
-  return net::WriteMessage(socket_, reply, bytes);
+  return Reply(replica, chunk_bytes, bytes);
+}
+
+Status Upstream::CheckHeader(const PacketHeader& header, uint32_t chunk_bytes) const {
+  if (next_sequence_ && header.sequence != *next_sequence_) {
+    return InvalidArgument("packet " + std::to_string(header.sequence) + " instead of " + std::to_string(*next_sequence_));
+  }
+  if (header.payload_bytes > kMaxPacketBytes || header.checksum_count > kMaxPacketChecksums ||
+      header.checksum_count != ChecksumCount(header.offset, header.payload_bytes, chunk_bytes)) {
+    return InvalidArgument("packet " + std::to_string(header.sequence) + " has " + std::to_string(header.checksum_count) +
+                           " checksums for " + std::to_string(header.payload_bytes) + " bytes");
+  }
+  return OkStatus();
+}
+
+Result<std::span<const std::byte>> Upstream::ReadPacket(uint32_t chunk_bytes, PacketHeader* header) {
+  header->sequence = next_sequence_.value_or(0);
+  std::span<std::byte> buffer = small_.bytes();
+  gone_ = true;
+  TUSK_TRY(AwaitReadable(socket_, kIdleWriter));
+  TUSK_TRY(socket_.ReadFully(buffer.first(kPacketHeaderBytes)));
+  gone_ = false;
+  Received();
+  TUSK_ASSIGN(*header, DecodePacketHeader(std::span<const std::byte>(buffer).first<kPacketHeaderBytes>()));
+  TUSK_TRY(CheckHeader(*header, chunk_bytes));
+  next_sequence_ = header->sequence + 1;
+  const size_t total = kPacketHeaderBytes + size_t{4} * header->checksum_count + header->payload_bytes;
+  if (total > buffer.size()) {
+    if (!large_) large_.emplace(buffers_.Take());
+    std::copy_n(buffer.begin(), kPacketHeaderBytes, large_->bytes().begin());
+    buffer = large_->bytes();
+  }
+  if (total > kPacketHeaderBytes) {
+    gone_ = true;
+    TUSK_TRY(socket_.ReadFully(buffer.subspan(kPacketHeaderBytes, total - kPacketHeaderBytes)));
+    gone_ = false;
+  }
+  return std::span<const std::byte>(buffer.first(total));
 }
 
 void Upstream::Received() {

@@ -3,6 +3,7 @@
 #include <poll.h>
 #include <sys/socket.h>
 
+#include <array>
 #include <cerrno>
 
 #include "common/base/clock.h"
@@ -11,6 +12,7 @@ namespace tusk::dfs::datanode {
 namespace {
 
 constexpr auto kDrainFor = std::chrono::seconds(5);
+constexpr size_t kDrainBytes = 64 << 10;
 
 }  // namespace
 
@@ -27,7 +29,8 @@ Status AwaitReadable(net::Socket& socket, std::chrono::milliseconds timeout) {
   }
 }
 
-void EndAfterError(net::Socket& socket, std::span<std::byte> scratch) {
+void EndAfterError(net::Socket& socket) {
+  std::array<std::byte, kDrainBytes> scratch;
   if (::shutdown(socket.fd(), SHUT_WR) != 0) return;
   if (!socket.SetTimeout(kDrainFor).ok()) return;
   const TimePoint end = Clock::System().Now() + kDrainFor;

@@ -24,6 +24,6 @@ Status AwaitReadable(net::Socket& socket, std::chrono::milliseconds timeout);
 
 // Ends a conversation after an error was sent: says that nothing more comes, and reads what is still on its way, because closing
 // with unread bytes makes the kernel reset the connection, and the reset can overtake the error.
-void EndAfterError(net::Socket& socket, std::span<std::byte> scratch);
+void EndAfterError(net::Socket& socket);
 
 }  // namespace tusk::dfs::datanode

@@ -57,12 +57,19 @@ Task<Status> GetPreferredBlockSize(Call& call, const proto::TextMessage& request
   co_return OkStatus();
 }
 
-Task<Status> RunLocations(Call& call, const std::string& path, uint64_t offset, uint64_t length, Backend::Audit audit) {
+Task<Status> RunLocations(Call& call, std::string path, uint64_t offset, uint64_t length, Backend::Audit audit) {
   auto locations = call.Begin(kLocations);
   locations.setPath(call.Path(path));
   locations.setOffset(offset);
   locations.setLength(length);
-  return call.Run(audit);
+  TUSK_CO_TRY(co_await call.Run(audit));
+  // Java's reader takes an open block without locations for empty, and would silently miss bytes that were flushed.
+  const auto blocks = call.Reply(kLocations).getBlocks();
+  if (blocks.size() == 0) co_return OkStatus();
+  const auto last = blocks[blocks.size() - 1];
+  if (!last.getUnderConstruction() || last.getLocations().size() > 0) co_return OkStatus();
+  co_return Unavailable("cannot tell the length of " + path +
+                        ": it is being written, and no DataNode of its last block is in contact with the NameNode; try again");
 }
 
 // Whether the blocks of a reply include the last one of the file.

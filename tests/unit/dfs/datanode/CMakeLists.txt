@@ -9,6 +9,7 @@ tusk_test(dfs_datanode_test
     folder_choice_test.cc
     folder_identity_test.cc
     folder_sync_test.cc
+    hadoop_transfer_test.cc
     folders_power_cut_test.cc
     meta_file_test.cc
     open_folders_test.cc

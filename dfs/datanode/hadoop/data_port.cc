@@ -1,0 +1,85 @@
+#include "dfs/datanode/hadoop/data_port.h"
+
+#include <fcntl.h>
+#include <glog/logging.h>
+#include <sys/socket.h>
+
+#include <array>
+#include <cerrno>
+
+#include "common/base/try.h"
+#include "common/net/wire_security.h"
+#include "dfs/datanode/hadoop/replica_calls.h"
+#include "dfs/datanode/hadoop/transfer_frames.h"
+#include "dfs/datanode/hadoop/transfer_service.h"
+#include "dfs/datanode/hadoop/transfer_stream.h"
+#include "dfs/datanode/pipeline/data_service.h"
+#include "dfs/datanode/pipeline/wire_reply.h"
+#include "dfs/hadoop_rpc/rpc_session.h"
+
+namespace tusk::dfs::datanode {
+namespace {
+
+constexpr int32_t kSaslError = 2;
+
+// Leaves the bytes in the socket.
+DataPortProtocol PeekProtocol(const net::Socket& socket) {
+  std::array<std::byte, kGreetingBytes> greeting{};
+  ssize_t size = 0;
+  do {
+    size = ::recv(socket.fd(), greeting.data(), greeting.size(), MSG_PEEK | MSG_WAITALL);
+  } while (size < 0 && errno == EINTR);
+  return size == std::ssize(greeting) ? ProtocolOf(greeting) : DataPortProtocol::kTusk;
+}
+
+Status RefuseDataClient(net::Socket& socket, DataPortProtocol protocol, Status why) {
+  proto::DataTransferEncryptorMessage refusal;
+  refusal.set_status(kSaslError);
+  refusal.set_message(why.message());
+  // ERROR_ACCESS_TOKEN would make the client try again with a new token.
+  TUSK_TRY(protocol == DataPortProtocol::kSasl ? WriteDelimited(socket, refusal)
+                                               : WriteDelimited(socket, ResponseOf(FailedPrecondition(why.message()))));
+  EndAfterError(socket);
+  return why;
+}
+
+Status RefuseWhenSecured(PipelineContext& context, const net::Socket& socket, DataPortProtocol protocol) {
+  context.metrics.refused.Increment();
+  net::Socket plain(::fcntl(socket.fd(), F_DUPFD_CLOEXEC, 0));  // The socket itself would reply in TLS.
+  if (!plain.valid() || ::fcntl(plain.fd(), F_SETFL, 0) != 0) return FromErrno(errno, "cannot reply to a Hadoop client");
+  TUSK_TRY(plain.SetTimeout(context.timeout));
+  if (protocol == DataPortProtocol::kRpc) return ServeReplicaCalls(context, plain, true);
+  return RefuseDataClient(plain, protocol, Status(Code::kPermissionDenied, std::string(hadoop::kSecuredRefusal)));
+}
+
+Status ServeHadoopClient(PipelineContext& context, net::Socket& socket, DataPortProtocol protocol) {
+  if (net::WireSecurity::InUse() != nullptr) return RefuseWhenSecured(context, socket, protocol);
+  if (protocol == DataPortProtocol::kRpc) return ServeReplicaCalls(context, socket, false);
+  if (protocol == DataPortProtocol::kTransfer) return ServeTransferConnection(context, socket);
+  return RefuseDataClient(socket, protocol,
+                          Status(Code::kUnimplemented,
+                                 "Tusk's DataNode does not support SASL; remove dfs.data.transfer.protection from the client's "
+                                 "configuration"));
+}
+
+void ServeAndLog(PipelineContext& context, net::Socket& socket, DataPortProtocol protocol) {
+  const std::string peer = socket.PeerName();
+  if (Status served = ServeHadoopClient(context, socket, protocol); !served.ok() && !context.sockets.stopped()) {
+    LOG(INFO) << "closing the connection of the Hadoop client " << peer << ": " << served.message();
+  }
+}
+
+}  // namespace
+
+void ServeDataPort(PipelineContext& context, net::Socket& socket) {
+  if (!socket.SetTimeout(context.timeout).ok() || !AwaitReadable(socket, kIdleConnection).ok()) return;
+  const DataPortProtocol protocol = PeekProtocol(socket);
+  if (protocol == DataPortProtocol::kTusk) return ServeConnection(context, socket);
+  ServeAndLog(context, socket, protocol);
+}
+
+void ServeIpcPort(PipelineContext& context, net::Socket& socket) {
+  if (socket.SetTimeout(context.timeout).ok()) ServeAndLog(context, socket, DataPortProtocol::kRpc);
+}
+
+}  // namespace tusk::dfs::datanode

@@ -1,0 +1,16 @@
+// The data port speaks Tusk's protocol, Hadoop's DataTransferProtocol and Hadoop RPC. The first bytes of a connection tell them
+// apart.
+//
+// Invariant: a secured DataNode serves none of Hadoop's protocols, which have no TLS. It only tells the client why.
+// Thread:    one per connection (net::DataServer).
+#pragma once
+
+#include "dfs/datanode/pipeline/pipeline_context.h"
+
+namespace tusk::dfs::datanode {
+
+void ServeDataPort(PipelineContext& context, net::Socket& socket);
+// Hadoop RPC alone, on the port that HDFS has for it. A secured DataNode does not open that port.
+void ServeIpcPort(PipelineContext& context, net::Socket& socket);
+
+}  // namespace tusk::dfs::datanode

@@ -1,0 +1,61 @@
+#include "dfs/datanode/hadoop/replica_calls.h"
+
+#include <array>
+#include <string>
+
+#include "common/base/try.h"
+#include "dfs/datanode/hadoop/transfer_frames.h"
+#include "dfs/datanode/pipeline/data_service.h"
+#include "dfs/datanode/pipeline/wire_reply.h"
+#include "dfs/datanode/store/layout.h"
+#include "dfs/hadoop_rpc/block_messages.h"
+#include "dfs/hadoop_rpc/delimited.h"
+#include "dfs/hadoop_rpc/rpc_session.h"
+
+namespace tusk::dfs::datanode {
+namespace {
+
+Result<uint64_t> VisibleLength(PipelineContext& context, const std::string& encoded) {
+  proto::GetReplicaVisibleLengthRequest request;
+  if (!hadoop::ParseWhole(encoded, request)) return InvalidArgument("the request of getReplicaVisibleLength cannot be read");
+  const Block block = hadoop::FromProto(request.block());
+  TUSK_ASSIGN(const auto replica, context.store.Look(block.id));
+  if (replica.generation >= block.generation) return replica.length;
+  return FailedPrecondition(BlockName(block) + " is here with the older generation " +
+                            std::to_string(replica.generation.value()));
+}
+
+void AnswerReplicaCall(PipelineContext& context, const hadoop::RpcCall& call, std::string& out) {
+  if (call.method != "getReplicaVisibleLength") return hadoop::AppendNoSuchMethod(call, "DataNode", out);
+  const auto length = VisibleLength(context, call.request);
+  if (!length.ok()) {
+    // If no DataNode has a replica yet, the client takes the block for empty.
+    const bool missing = length.status().code() == Code::kNotFound;
+    return hadoop::AppendError(
+        call, missing ? "org.apache.hadoop.hdfs.server.datanode.ReplicaNotFoundException" : "java.io.IOException",
+        length.status().message(), out);
+  }
+  proto::GetReplicaVisibleLengthResponse response;
+  response.set_length(*length);
+  hadoop::AppendResponse(call, response, out);
+}
+
+}  // namespace
+
+Status ServeReplicaCalls(PipelineContext& context, net::Socket& socket, bool secured) {
+  hadoop::RpcSession session(secured);
+  std::array<char, 4096> received;
+  while (!session.ended()) {
+    if (!AwaitReadable(socket, kIdleConnection).ok()) return OkStatus();
+    const auto size = socket.ReadSome(std::as_writable_bytes(std::span(received)));
+    if (!size.ok() || *size == 0) return OkStatus();
+    session.Feed({received.data(), *size});
+    std::string out;
+    while (const auto call = session.Next(out)) AnswerReplicaCall(context, *call, out);
+    TUSK_TRY(socket.WriteFully(std::as_bytes(std::span(out))));
+  }
+  EndAfterError(socket);
+  return InvalidArgument(session.failure());
+}
+
+}  // namespace tusk::dfs::datanode

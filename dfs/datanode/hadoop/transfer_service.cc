@@ -1,0 +1,115 @@
+#include "dfs/datanode/hadoop/transfer_service.h"
+
+#include <array>
+#include <string>
+
+#include "common/base/try.h"
+#include "dfs/datanode/hadoop/client_reader.h"
+#include "dfs/datanode/hadoop/client_writer.h"
+#include "dfs/datanode/hadoop/transfer_stream.h"
+#include "dfs/datanode/pipeline/block_copier.h"
+#include "dfs/datanode/pipeline/block_receiver.h"
+#include "dfs/datanode/pipeline/data_service.h"
+#include "dfs/datanode/pipeline/wire_reply.h"
+#include "dfs/hadoop_rpc/block_messages.h"
+
+namespace tusk::dfs::datanode {
+namespace {
+
+enum TransferOperation : uint8_t { kWriteBlock = 80, kReadBlock = 81, kBlockChecksum = 85, kTransferBlock = 86 };
+
+std::string TransferOperationName(uint8_t operation) {
+  switch (operation) {
+    case 83: return "REPLACE_BLOCK; use `tusk balancer`";
+    case 84: return "COPY_BLOCK; use `tusk balancer`";
+    case 87: return "REQUEST_SHORT_CIRCUIT_FDS";
+    case 88: return "RELEASE_SHORT_CIRCUIT_FDS";
+    case 89: return "REQUEST_SHORT_CIRCUIT_SHM";
+    case 90: return "BLOCK_GROUP_CHECKSUM";
+    default: return std::to_string(operation);
+  }
+}
+
+// Tells the client why, and ends the connection, on which more bytes may be waiting.
+Status RefuseTransfer(net::Socket& socket, Status why) {
+  if (WriteDelimited(socket, ResponseOf(why)).ok()) EndAfterError(socket);
+  return why;
+}
+
+Status ServeClientWrite(PipelineContext& context, net::Socket& socket, const proto::OpWriteBlock& request) {
+  capnp::MallocMessageBuilder message;
+  auto translated = message.initRoot<wire::WriteBlock>();
+  auto write = TranslateWrite(request, context.chunk_bytes, translated);
+  if (!write.ok()) return RefuseTransfer(socket, write.status());
+  ClientWriter source(context, socket, std::move(write).value());
+  return ReceiveBlock(context, source, translated.asReader(), hadoop::TokenOf(request.header().base_header().token()));
+}
+
+// Copies the acknowledged bytes to a node that joins the pipeline.
+Status TransferReplica(PipelineContext& context, const proto::OpTransferBlock& request) {
+  const proto::BaseHeader& header = request.header().base_header();
+  Block block = hadoop::FromProto(header.block());
+  TUSK_ASSIGN(const auto targets, TranslateTargets(request.targets(), request.target_storage_types()));
+  // A recovery that failed at another node may have raised the generation here.
+  TUSK_ASSIGN(const auto replica, OpenForClient(context, block));
+  block.generation = replica.block().generation;
+  return CopyBegunBlock(context, block, targets, hadoop::TokenOf(header.token()));
+}
+
+Status ServeClientTransfer(PipelineContext& context, net::Socket& socket, const proto::OpTransferBlock& request) {
+  return WriteDelimited(socket, ResponseOf(TransferReplica(context, request)));
+}
+
+const proto::BaseHeader& BaseHeaderOf(const proto::BaseHeader& header) { return header; }
+const proto::BaseHeader& BaseHeaderOf(const proto::ClientOperationHeader& header) { return header.base_header(); }
+
+template <class Request>
+Status ServeAuthorized(PipelineContext& context, net::Socket& socket, BlockAccess access,
+                       Status (*serve)(PipelineContext&, net::Socket&, const Request&)) {
+  Request request;
+  if (Status read = ReadDelimited(socket, request); !read.ok()) return RefuseTransfer(socket, std::move(read));
+  const proto::BaseHeader& header = BaseHeaderOf(request.header());
+  context.keys.AwaitFirst(kPatienceForKeys);
+  if (Status allowed = context.keys.Check(hadoop::TokenOf(header.token()), BlockId(header.block().block_id()), access);
+      !allowed.ok()) {
+    context.metrics.refused.Increment();
+    return RefuseTransfer(socket, std::move(allowed));
+  }
+  const CopyPacer::ClientUse use(context.pacer);
+  return serve(context, socket, request);
+}
+
+Status ServeTransferRequest(PipelineContext& context, net::Socket& socket) {
+  std::array<std::byte, kGreetingBytes> greeting{};
+  TUSK_TRY(socket.ReadFully(greeting));
+  const unsigned version = static_cast<unsigned>(greeting[0]) << 8 | static_cast<unsigned>(greeting[1]);
+  if (version != kTransferVersion) {
+    return RefuseTransfer(socket, Status(Code::kUnimplemented, "the client speaks version " + std::to_string(version) +
+                                                                   " of DataTransferProtocol, and Tusk speaks version 28; use a "
+                                                                   "client of Hadoop 2.2 or later"));
+  }
+  switch (const auto operation = static_cast<uint8_t>(greeting[2])) {
+    case kWriteBlock:
+      return Timed(context.metrics.write_seconds,
+                   [&] { return ServeAuthorized(context, socket, kWriteAccess, ServeClientWrite); });
+    case kReadBlock:
+      return Timed(context.metrics.read_seconds, [&] { return ServeAuthorized(context, socket, kReadAccess, ServeClientRead); });
+    case kBlockChecksum: return ServeAuthorized(context, socket, kReadAccess, ServeClientChecksum);
+    case kTransferBlock: return ServeAuthorized(context, socket, kCopyAccess, ServeClientTransfer);
+    default:
+      return RefuseTransfer(socket, Status(Code::kUnimplemented,
+                                           "Tusk's DataNode does not support the operation " + TransferOperationName(operation)));
+  }
+}
+
+}  // namespace
+
+Status ServeTransferConnection(PipelineContext& context, net::Socket& socket) {
+  while (!context.sockets.stopped() && AwaitReadable(socket, kIdleConnection).ok() && socket.Fill().ok()) {
+    Status served = ServeTransferRequest(context, socket);
+    if (!served.ok()) return served.code() == Code::kCancelled ? OkStatus() : served;
+  }
+  return OkStatus();
+}
+
+}  // namespace tusk::dfs::datanode

@@ -1,0 +1,14 @@
+// One connection of Hadoop's DataTransferProtocol: requests one after another until the client leaves.
+//
+// Each request needs the same block token as in Tusk's own protocol.
+// Thread: the connection's own; blocks.
+#pragma once
+
+#include "dfs/datanode/pipeline/pipeline_context.h"
+
+namespace tusk::dfs::datanode {
+
+// Returns why the connection is to be closed, if that is worth a line in the log.
+Status ServeTransferConnection(PipelineContext& context, net::Socket& socket);
+
+}  // namespace tusk::dfs::datanode
