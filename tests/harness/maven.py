@@ -38,7 +38,10 @@ def dependency(coordinates: str) -> str:
 
 
 def libraries(name: str, *artifacts: str) -> str:
-    """The class path of these artifacts, each GROUP:ARTIFACT:VERSION, and of their dependencies. One with a fourth part, a classifier, comes alone."""
+    """The class path of these artifacts, each GROUP:ARTIFACT:VERSION, and of their dependencies.
+
+    An artifact with a fourth part, its classifier, which may be empty, comes without dependencies.
+    """
     pom = ("<project><modelVersion>4.0.0</modelVersion><groupId>tusk</groupId><artifactId>tests</artifactId><version>1</version>"
            f"<packaging>pom</packaging><dependencies>{''.join(map(dependency, artifacts))}</dependencies></project>")
 

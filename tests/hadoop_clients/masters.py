@@ -1,0 +1,51 @@
+"""Hadoop's clients against a group of three NameNodes, and against a secured cluster."""
+from native_clients import content
+from shell import JavaShell
+from target import expect
+
+
+def check_failover(target):
+    from hdfs_native import Client
+
+    cluster = target.cluster
+    addresses = {f"nn{number}": address for number, address in enumerate(cluster.setting("dfs.namenode_address").split(","), 1)}
+    target.url = "hdfs://prod"
+    target.settings = {"dfs.nameservices": "prod", "dfs.ha.namenodes.prod": ",".join(addresses),
+                       "dfs.client.failover.proxy.provider.prod": "org.apache.hadoop.hdfs.server.namenode.ha.ConfiguredFailoverProxyProvider",
+                       **{f"dfs.namenode.rpc-address.prod.{name}": address for name, address in addresses.items()}}
+    piece = content(100_000)
+    (target.scratch / "piece").write_bytes(piece)
+    native = Client(target.url, target.settings)
+    with JavaShell(target) as shell:
+        shell.output("-put piece /log")
+        for failover in range(3):
+            killed = cluster.leader("namenode")
+            cluster.kill(killed)
+            # Java's client starts before the election has ended, and its connection still leads to the old leader.
+            shell.output("-appendToFile piece /log")
+            shell.output(f"-cp /log /java{failover}")
+            native.rename(f"/java{failover}", f"/native{failover}")
+            cluster.restart(killed)
+            target.run("/usr/bin/hdfs", "mv", f"/native{failover}", f"/go{failover}")
+            assert shell.output(f"-cat /go{failover}") == piece * (failover + 2), f"the content after failover {failover + 1}"
+        expect("the files", shell.output("-ls -C /go* /log").split(), [b"/go0", b"/go1", b"/go2", b"/log"])
+    return "Java, hdfs-native and hdfs-cli follow three failovers"
+
+
+def check_refusal(target):
+    from hdfs_native import Client
+
+    with JavaShell(target) as shell:
+        java = shell.run("-mkdir /intruder")
+    expect("the exit code of hadoop fs", java.code, 1)
+    go = target.run("/usr/bin/hdfs", "mkdir", "/intruder", code=1, timeout=120)
+    try:
+        native = str(Client(target.url).mkdirs("/intruder"))
+    except (RuntimeError, OSError) as error:
+        native = str(error)
+    print(java.error, go.stderr, native)
+    for message in (java.error.decode(), native):
+        assert "secured" in message, message
+    assert "AccessControlException" in go.stderr or "permission denied" in go.stderr, go.stderr
+    target.cluster.refused("dfs", "-test", "-e", "/intruder")
+    return "the superuser's name alone is refused with a reason"
