@@ -138,6 +138,20 @@ Result<CreateFlags> FlagsOfCreate(const Call& call) {
   return CreateFlags{.make = flags == 0 || (flags & kCreate) != 0, .overwrite = overwrite || (flags & kOverwrite) != 0};
 }
 
+// In HDFS the missing parents of a new file take the mode of the directory above them, and not one derived from the file's.
+Status MakeParentsAsHdfs(FileSystem& fs, const std::string& file) {
+  const std::string parent(PathParent(file));
+  std::string above = parent;
+  auto found = fs.Stat(above);
+  while (found.status().code() == Code::kNotFound && above != "/") {
+    above = std::string(PathParent(above));
+    found = fs.Stat(above);
+  }
+  if (!found.ok() || above == parent) return found.status();
+  const auto mode = static_cast<uint16_t>((found->mode & 0777) | 0300);
+  return fs.Mkdirs(parent, true, NewMode{mode, mode});
+}
+
 Status Create(Call& call) {
   TUSK_ASSIGN(const CreateFlags flags, FlagsOfCreate(call));
   AtomicWrite how;
@@ -156,6 +170,7 @@ Status Create(Call& call) {
   Body body(call.exchange);
   TUSK_ASSIGN(const bool redirected, Redirected(call, &body));
   if (redirected) return OkStatus();
+  if (how.create.mode && how.create.create_parents && !existing.ok()) TUSK_TRY(MakeParentsAsHdfs(call.fs, call.path));
   TUSK_TRY(WriteFileAtomically(call.fs, call.path, how, [&](const Sink& sink) { return body.Take(sink); }));
   http::Response created;
   created.status = 201;

@@ -151,6 +151,10 @@ TEST_F(WebHdfs, CreateTakesABodyOnlyAfterTheRedirect) {
   EXPECT_THAT(created.headers, HasSubstr("Location: hdfs://fake:8020/new/file%20x"));
   EXPECT_EQ(fs_->Get("/new/file x"), body);
   EXPECT_EQ(fs_->Stat("/new/file x")->mode, 0600);
+  EXPECT_EQ(fs_->Stat("/new")->mode, 0755);
+  EXPECT_EQ(Ask("PUT", "/team?op=MKDIRS&permission=1570").status, 200);
+  EXPECT_EQ(Send("PUT", "/webhdfs/v1/team/a/b?op=CREATE&permission=644&data=true", "").status, 201);
+  EXPECT_EQ(fs_->Stat("/team/a")->mode, 0770);
   ExpectException(Ask("PUT", "/new/file%20x?op=CREATE"), 403, "FileAlreadyExistsException", "exists");
   EXPECT_EQ(Send("PUT", "/webhdfs/v1/new/file%20x?op=CREATE&overwrite=true&data=true", "short").status, 201);
   EXPECT_EQ(fs_->Get("/new/file x"), "short");
