@@ -130,8 +130,9 @@ std::optional<RpcCall> RpcSession::TakeFrame(std::string_view frame, std::string
   if (call.id == kPingCallId) return std::nullopt;
   // The refusal waits for a frame that the client expects a reply to, because only then do all clients show the message.
   if (secured_ && call.id != kContextCallId) {
-    Fail(call, ResponseHeader::FATAL_UNAUTHORIZED, "org.apache.hadoop.security.AccessControlException",
-         std::string(kSecuredRefusal), out);
+    // It is the call's own error, because hdfs-native does not show that of a connection.
+    AppendError(call, "org.apache.hadoop.security.AccessControlException", kSecuredRefusal, out);
+    failure_ = kSecuredRefusal;
     return std::nullopt;
   }
   if (call.id == kSaslCallId) {

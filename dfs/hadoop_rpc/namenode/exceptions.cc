@@ -58,6 +58,11 @@ bool IsUnreachable(const Status& status, const std::string& path) {
   return status.code() == Code::kNotADirectory && status.message().starts_with(std::string(kUnreachable) + path + ":");
 }
 
+Status WithHdfsWording(Status status, const std::string& path) {
+  if (status.code() == Code::kNotFound) return NotFound("File does not exist: " + path);
+  return status.code() == Code::kIsADirectory ? NotFound("Path is not a file: " + path) : status;
+}
+
 std::string_view ExceptionOf(const Status& status, CallKind kind) {
   if (Says(status, "reserved for snapshots")) return "org.apache.hadoop.hdfs.protocol.SnapshotAccessControlException";
   if (const auto special = ExceptionOfKind(status, kind)) return *special;

@@ -27,5 +27,7 @@ enum class CallKind {
 std::string_view ExceptionOf(const Status& status, CallKind kind);
 // Whether the status says that a file is on the way to this path.
 bool IsUnreachable(const Status& status, const std::string& path);
+// Gives HDFS's wording to the errors that there is no file at `path`, because Hadoop's contract includes it.
+Status WithHdfsWording(Status status, const std::string& path);
 
 }  // namespace tusk::dfs::hadoop

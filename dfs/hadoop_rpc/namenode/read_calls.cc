@@ -41,7 +41,8 @@ Task<Status> GetLinkTarget(Call& call, const proto::TextMessage& request, proto:
 }
 
 Task<Status> StatFile(Call& call, const std::string& path) {
-  TUSK_CO_TRY(co_await RunStat(call, path));
+  const Status found = co_await RunStat(call, path);
+  TUSK_CO_TRY(WithHdfsWording(found, path));
   co_return call.Reply(kStat).getStatus().getKind() == FileKind::FILE ? OkStatus() : NotFound("Path is not a file: " + path);
 }
 
@@ -62,7 +63,8 @@ Task<Status> RunLocations(Call& call, std::string path, uint64_t offset, uint64_
   locations.setPath(call.Path(path));
   locations.setOffset(offset);
   locations.setLength(length);
-  TUSK_CO_TRY(co_await call.Run(audit));
+  const Status located = co_await call.Run(audit);
+  TUSK_CO_TRY(WithHdfsWording(located, path));
   // Java's reader takes an open block without locations for empty, and would silently miss bytes that were flushed.
   const auto blocks = call.Reply(kLocations).getBlocks();
   if (blocks.size() == 0) co_return OkStatus();
@@ -207,6 +209,8 @@ Task<Status> GetContentSummary(Call& call, const proto::TextMessage& request, pr
   out.set_quota(reply.getQuota());
   out.set_space_consumed(reply.getSpaceConsumed());
   out.set_space_quota(reply.getSpaceQuota());
+  // HDFS names a policy for a file, and none for a directory.
+  if (reply.getDirectories() == 0) out.set_erasure_coding_policy("Replicated");
   co_return OkStatus();
 }
 

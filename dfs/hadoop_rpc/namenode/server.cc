@@ -10,7 +10,6 @@
 #include <cerrno>
 
 #include "common/net/wire_security.h"
-#include "dfs/hadoop_rpc/namenode/exceptions.h"
 
 namespace tusk::dfs::hadoop {
 namespace {
@@ -23,12 +22,6 @@ constexpr size_t kKeptOutputBytes = 256 << 10;
 constexpr std::chrono::seconds kCallTimeout{50};
 
 }  // namespace
-
-bool OnlyReadsMetadata(std::string_view method) {
-  if (method == "getBlockLocations" || method == "getAdditionalDatanode") return false;
-  return method.starts_with("get") || method.starts_with("list") || method == "isFileClosed" || method == "checkAccess" ||
-         method == "msync" || method == "monitorHealth";
-}
 
 class Server::Connection : public std::enable_shared_from_this<Connection> {
  public:
@@ -73,14 +66,7 @@ class Server::Connection : public std::enable_shared_from_this<Connection> {
   static Task<void> Serve(std::shared_ptr<Connection> self, RpcCall call) {
     rpc::CallContext context = self->context_;
     context.deadline = Clock::System().Now() + kCallTimeout;
-    if (OnlyReadsMetadata(call.method)) {
-      co_await self->server_.service_.Serve(call, self->session_.user(), context, self->output_);
-    } else {
-      AppendError(
-          call, kIoException,
-          "Tusk refuses " + call.method + ": over hdfs://, Hadoop's clients can only read metadata; use webhdfs://HOST:9870",
-          self->output_);
-    }
+    co_await self->server_.service_.Serve(call, self->session_.user(), context, self->output_);
     --self->running_;
     self->running_bytes_ -= call.request.size();
     if (std::exchange(self->advance_posted_, true)) co_return;

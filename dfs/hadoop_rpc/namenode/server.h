@@ -14,10 +14,6 @@
 
 namespace tusk::dfs::hadoop {
 
-// The server refuses all other methods, because DataNodes do not speak HDFS's data transfer protocol. A program that overwrites
-// would otherwise delete the old data, and then fail to write the new.
-bool OnlyReadsMetadata(std::string_view method);
-
 class Server {
  public:
   Server(LoopThread& loop, Backend& backend) : loop_(loop), service_(backend), tasks_(loop) {}

@@ -1,6 +1,8 @@
 // The calls of a writer: opening, blocks, pipeline recovery, leases and closing.
 #include <algorithm>
+#include <chrono>
 
+#include "common/runtime/loop_thread.h"
 #include "dfs/hadoop_rpc/block_messages.h"
 #include "dfs/hadoop_rpc/namenode/file_status.h"
 #include "dfs/hadoop_rpc/namenode/handlers.h"
@@ -14,6 +16,7 @@ namespace {
 
 constexpr uint32_t kCreateFlag = 1;
 constexpr uint32_t kOverwriteFlag = 2;
+constexpr std::chrono::milliseconds kTruncationPoll{10}, kTruncationPatience{30'000};
 
 Task<Status> RunCreate(Call& call, const proto::CreateRequest& request, unsigned step) {
   auto create = call.BeginOnce(kCreate, step);
@@ -96,6 +99,18 @@ Task<Status> Append(Call& call, const proto::AppendRequest& request, proto::Appe
   co_return OkStatus();
 }
 
+// Clients take a truncation for finished once the file has its new length, which Tusk shows at once. So the reply waits until
+// the DataNodes have cut the last block.
+Task<Status> AwaitTruncation(Call& call, InodeId file) {
+  const auto begun = call.backend.TailOf(file);
+  for (std::chrono::milliseconds waited{0}; begun && begun->writer && waited < kTruncationPatience; waited += kTruncationPoll) {
+    TUSK_CO_TRY(co_await SleepFor(kTruncationPoll));
+    const auto tail = call.backend.TailOf(file);
+    if (!tail || tail->writer != begun->writer) break;
+  }
+  co_return OkStatus();
+}
+
 Task<Status> Truncate(Call& call, const proto::TruncateRequest& request, proto::BoolResponse& response) {
   call.ActAs(request.client_name());
   auto truncate = call.BeginOnce(kTruncate);
@@ -103,7 +118,9 @@ Task<Status> Truncate(Call& call, const proto::TruncateRequest& request, proto::
   truncate.setLength(request.new_length());
   TUSK_CO_TRY(co_await call.Run());
   response.set_result(call.Reply(kTruncate).getDone());
-  co_return OkStatus();
+  if (response.result()) co_return OkStatus();
+  const InodeId file = call.backend.InodeAt(StringOf(call.Path(request.src())));
+  co_return co_await AwaitTruncation(call, file);
 }
 
 // Older clients name their open file by its path alone.
@@ -246,7 +263,8 @@ Task<Status> RenewLease(Call& call, const proto::TextMessage& request, proto::Em
 Task<Status> RecoverLease(Call& call, const proto::TextMessage& request, proto::BoolResponse& response) {
   auto recover = call.Begin(kRecoverLease);
   recover.setPath(call.Path(request.text()));
-  TUSK_CO_TRY(co_await call.Run());
+  const Status begun = co_await call.Run();
+  TUSK_CO_TRY(WithHdfsWording(begun, request.text()));
   response.set_result(call.Reply(kRecoverLease).getClosed());
   co_return OkStatus();
 }
