@@ -9,6 +9,7 @@ import contract
 import frameworks
 import masters
 import native_clients
+import random_calls
 import shell
 from apache_hadoop import VERSIONS
 from target import real_hdfs, tusk
@@ -25,8 +26,13 @@ PARTS = {
     "flink": frameworks.check_flink,
     "hbase": frameworks.check_hbase,
 }
-# These need a cluster of Tusk that is started in another way.
-TUSK_PARTS = {"failover": (masters.check_failover, ("--masters", "3")), "secured": (masters.check_refusal, ("--secure",))}
+# These need Tusk, started with these flags.
+TUSK_PARTS = {
+    "random-calls": (random_calls.check, ()),
+    "failover": (masters.check_failover, ("--masters", "3")),
+    "exactly-once": (masters.check_exactly_once, ("--masters", "3")),
+    "secured": (masters.check_refusal, ("--secure",)),
+}
 
 
 def main():

@@ -1,18 +1,26 @@
 """Hadoop's clients against a group of three NameNodes, and against a secured cluster."""
+import subprocess
+
+import maven
+from apache_hadoop import client_libraries, server_libraries
 from native_clients import content
 from shell import JavaShell
-from target import expect
+from target import JAVA, expect
+
+
+def use_name_service(target):
+    addresses = {f"nn{number}": address for number, address in enumerate(target.cluster.setting("dfs.namenode_address").split(","), 1)}
+    target.url = "hdfs://prod"
+    target.settings = {"dfs.nameservices": "prod", "dfs.ha.namenodes.prod": ",".join(addresses),
+                       "dfs.client.failover.proxy.provider.prod": "org.apache.hadoop.hdfs.server.namenode.ha.ConfiguredFailoverProxyProvider",
+                       **{f"dfs.namenode.rpc-address.prod.{name}": address for name, address in addresses.items()}}
 
 
 def check_failover(target):
     from hdfs_native import Client
 
     cluster = target.cluster
-    addresses = {f"nn{number}": address for number, address in enumerate(cluster.setting("dfs.namenode_address").split(","), 1)}
-    target.url = "hdfs://prod"
-    target.settings = {"dfs.nameservices": "prod", "dfs.ha.namenodes.prod": ",".join(addresses),
-                       "dfs.client.failover.proxy.provider.prod": "org.apache.hadoop.hdfs.server.namenode.ha.ConfiguredFailoverProxyProvider",
-                       **{f"dfs.namenode.rpc-address.prod.{name}": address for name, address in addresses.items()}}
+    use_name_service(target)
     piece = content(100_000)
     (target.scratch / "piece").write_bytes(piece)
     native = Client(target.url, target.settings)
@@ -32,6 +40,30 @@ def check_failover(target):
     return "Java, hdfs-native and hdfs-cli follow three failovers"
 
 
+def check_exactly_once(target, kills=20):
+    cluster = target.cluster
+    use_name_service(target)
+    target.settings |= {"dfs.client.failover.sleep.max.millis": 500, "dfs.client.failover.max.attempts": 100}
+    states = target.run(*target.java(server_libraries(), "org.apache.hadoop.hdfs.tools.DFSHAAdmin", "-getAllServiceState")).stdout.split()[1::2]
+    expect("the states that hdfs haadmin shows", sorted(states), ["active", "standby", "standby"])
+    command = target.java(maven.compiled(client_libraries(), JAVA / "ExactlyOnce.java"), "ExactlyOnce")
+    with subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, bufsize=0) as client:
+        def await_progress():
+            client.stdin.write(b"\n")
+            line = client.stdout.readline()
+            assert line, "a call was lost or executed twice"
+            return int(line)
+
+        rounds = await_progress()
+        for _ in range(kills):
+            leader = cluster.leader("namenode")
+            cluster.kill(leader)
+            rounds = await_progress()
+            cluster.restart(leader)
+    assert client.returncode == 0, "files are left over, or a call failed"
+    return f"{rounds} files were created, renamed and deleted exactly once across {kills} kills of the active NameNode"
+
+
 def check_refusal(target):
     from hdfs_native import Client
 
@@ -43,7 +75,6 @@ def check_refusal(target):
         native = str(Client(target.url).mkdirs("/intruder"))
     except (RuntimeError, OSError) as error:
         native = str(error)
-    print(java.error, go.stderr, native)
     for message in (java.error.decode(), native):
         assert "secured" in message, message
     assert "AccessControlException" in go.stderr or "permission denied" in go.stderr, go.stderr

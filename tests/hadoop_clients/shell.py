@@ -53,6 +53,7 @@ def transcript(target, commands):
 
     def normalized(text):
         text = text.replace(target.url.encode(), b"hdfs://NAMENODE").replace(bytes(target.scratch), b"SCRATCH")
+        text = re.sub(rb"(?m)^\.* done$", b"done", text)  # -setrep -w prints a dot for each wait.
         # The times that the commands set are in 2020, and are compared.
         return re.sub(rb"(?!2020)\d{4}-\d\d-\d\d \d\d:\d\d", b"NOW", text)
 

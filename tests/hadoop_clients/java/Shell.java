@@ -23,7 +23,10 @@ public final class Shell {
       ByteArrayOutputStream out = new ByteArrayOutputStream(), error = new ByteArrayOutputStream();
       System.setOut(new PrintStream(out, true, StandardCharsets.UTF_8));
       System.setErr(new PrintStream(error, true, StandardCharsets.UTF_8));
-      int code = ToolRunner.run(new Configuration(conf), new FsShell(), line.split("\t"));
+      // A cached file system keeps the configuration with which it was opened.
+      Configuration own = new Configuration(conf);
+      own.setBoolean("fs.hdfs.impl.disable.cache", line.startsWith("-D"));
+      int code = ToolRunner.run(own, new FsShell(), line.split("\t"));
       results.println(code + " " + Base64.getEncoder().encodeToString(out.toByteArray()) + " " + Base64.getEncoder().encodeToString(error.toByteArray()));
     }
   }
