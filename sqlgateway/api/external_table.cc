@@ -5,6 +5,7 @@
 #include "common/base/try.h"
 #include "sqlgateway/api/field_fit.h"
 #include "sqlgateway/warehouse/file_tables.h"
+#include "sqlgateway/warehouse/foreign_tables.h"
 
 namespace tusk::sql {
 namespace {
@@ -34,6 +35,8 @@ Result<std::optional<ExternalRows>> PlanExternalRows(warehouse::Warehouse& wareh
   const auto relation = warehouse.NewContext("").names.Find(parsed.name);
   if (!relation.ok()) return ToPlainStatus(relation.status());
   if (!*relation || !(*relation)->Is(catalog::Definition::Kind::kFiles)) return std::optional<ExternalRows>();
+  if (warehouse::IsForeignTable(**relation))
+    return ToPlainStatus(warehouse::RefuseForeignTable(**relation, "reading it in a job"));
   if (parsed.version >= 0) return InvalidArgument("there is no " + name + ", because an external table has no versions");
   const catalog::Definition& definition = *(*relation)->definition;
   warehouse::FileQuery query = warehouse::FileQueryOf(definition, "dfs://" + definition.location);

@@ -150,7 +150,7 @@ AlterAction ActionOf(const PgQuery__AlterTableCmd& command, TranslationContext* 
       return refuse("ROW LEVEL SECURITY", "Grant SELECT on a view that has the permitted rows.");
     case PG_QUERY__ALTER_TABLE_TYPE__AT_GenericOptions:
     case PG_QUERY__ALTER_TABLE_TYPE__AT_AlterColumnGenericOptions:
-      return refuse("changing the OPTIONS of a foreign table", "Drop it and create it again. Its files stay.");
+      return refuse("changing the OPTIONS of a foreign table", "Drop it and create it again. Its data stays.");
     case PG_QUERY__ALTER_TABLE_TYPE__AT_AddInherit:
     case PG_QUERY__ALTER_TABLE_TYPE__AT_DropInherit: return refuse("INHERIT");
     case PG_QUERY__ALTER_TABLE_TYPE__AT_AddOf:

@@ -160,7 +160,7 @@ ColumnDefinition ColumnOf(const PgQuery__ColumnDef& definition, CreateTable* tab
     column.numbers.emplace();
   }
   if (const auto* const collate = definition.coll_clause) CheckCollation(List(collate->n_collname, collate->collname), context);
-  if (definition.n_fdwoptions > 0) Unsupported("OPTIONS of a column", context);
+  if (definition.n_fdwoptions > 0 && !context->allows_column_options) Unsupported("OPTIONS of a column", context);
   bool is_nullable = false;
   int defaults = column.numbers ? 1 : 0;
   for (const Node* node : List(definition.n_constraints, definition.constraints)) {
@@ -197,17 +197,16 @@ TranslatedStatement CreateTableStatement(const PgQuery__CreateStmt& statement, T
   return {"CREATE TABLE", std::move(table)};
 }
 
-TranslatedStatement CreateForeignTableStatement(const PgQuery__CreateForeignTableStmt& statement, TranslationContext* context) {
-  const std::string server = statement.servername;
+TranslatedStatement CreateForeignTableStatement(const Node& node, TranslationContext* context) {
+  const PgQuery__CreateForeignTableStmt& statement = *node.create_foreign_table_stmt;
+  const bool is_remote = std::string_view(statement.servername) != "dfs";
+  context->allows_column_options = is_remote;
   CreateTable table;
   ReadCreateTable(*statement.base_stmt, &table, context);
+  if (is_remote) return ObjectStatementOf("CREATE FOREIGN TABLE", RemoteStatement{&node, std::move(table)});
   for (auto& option : OptionsOf(List(statement.n_options, statement.options))) table.options.push_back(std::move(option));
-  if (server != "dfs") {
-    context->Refuse(sqlstate::kUndefinedObject, "server \"" + server + "\" does not exist", -1,
-                    "The only server is dfs, which reads files of the DFS: SERVER dfs OPTIONS (format 'csv', location '...').");
-  } else if (std::ranges::count(table.options, "location", &Options::value_type::first) == 0) {
+  if (std::ranges::count(table.options, "location", &Options::value_type::first) == 0)
     context->Refuse(sqlstate::kInvalidTableDefinition, "a foreign table needs OPTIONS (location 'dfs:///path')");
-  }
   return {"CREATE FOREIGN TABLE", std::move(table)};
 }
 

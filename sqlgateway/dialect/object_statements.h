@@ -1,4 +1,4 @@
-// Statements about indexes, materialized views, enum types, domains and functions, and LOCK TABLE.
+// Statements about indexes, materialized views, enum types, domains, functions and other databases, and LOCK TABLE.
 //
 // Texts called `text` are in PostgreSQL's dialect, and so are the names of types.
 // Thread: values.
@@ -115,9 +115,16 @@ struct LockTables {
   std::vector<Name> tables{};
 };
 
+// A statement about servers, user mappings, their tables or subscriptions. worker/remote reads its syntax tree.
+struct RemoteStatement {
+  const PgQuery__Node* syntax = nullptr;
+  // The name, columns and constraints of CREATE FOREIGN TABLE.
+  CreateTable table{};
+};
+
 struct ObjectStatement {
   std::variant<CreateIndex, RefreshMaterializedView, CreateEnum, CreateDomain, AlterType, CreateFunction, DropObjects,
-               AlterObject, LockTables>
+               AlterObject, LockTables, RemoteStatement>
       body;
 };
 

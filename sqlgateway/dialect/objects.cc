@@ -80,7 +80,7 @@ TranslatedStatement GrantStatement(const PgQuery__GrantStmt& statement, Translat
   Grant grant{.grant = statement.is_grant != 0, .kind = KindOfObject(statement.objtype)};
   if (grant.kind != ObjectKind::kTable && grant.kind != ObjectKind::kSequence && grant.kind != ObjectKind::kSchema) {
     return Unsupported((statement.is_grant ? "GRANT ON " : "REVOKE ON ") + KeywordsOf(statement.objtype), context,
-                       "Privileges are granted on tables, views, sequences and schemas.");
+                       "Privileges are granted on tables, views, sequences, schemas, servers and wrappers.");
   }
   if (statement.grantor != nullptr)
     context->RefuseFeature("GRANTED BY is not supported; the owner is the grantor of every privilege");

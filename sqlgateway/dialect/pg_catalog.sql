@@ -154,10 +154,11 @@ CREATE MACRO pgc.pg_get_keywords() AS TABLE
 
 -- Users.
 CREATE MACRO pgc.pg_get_userbyid(role_oid) AS tusk_user_name(role_oid::UINTEGER);
+CREATE VIEW pgc.k_users AS FROM tusk_users() UNION SELECT oid, name, oid = 10 FROM tusk_remote_users();
 CREATE VIEW pgc.pg_authid AS
   SELECT oid, name AS rolname, superuser AS rolsuper, true AS rolinherit, superuser AS rolcreaterole, superuser AS rolcreatedb, true AS rolcanlogin,
     false AS rolreplication, superuser AS rolbypassrls, -1::INTEGER AS rolconnlimit, NULL::VARCHAR AS rolpassword, NULL::TIMESTAMPTZ AS rolvaliduntil
-  FROM tusk_users();
+  FROM pgc.k_users;
 CREATE VIEW pgc.pg_roles AS
   SELECT rolname, rolsuper, rolinherit, rolcreaterole, rolcreatedb, rolcanlogin, rolreplication, rolconnlimit, '********' AS rolpassword, rolvaliduntil,
     rolbypassrls,
@@ -166,7 +167,7 @@ CREATE VIEW pgc.pg_roles AS
 CREATE VIEW pgc.pg_user AS
   SELECT name AS usename, oid AS usesysid, superuser AS usecreatedb, superuser AS usesuper, false AS userepl, superuser AS usebypassrls, '********' AS passwd,
     NULL::TIMESTAMPTZ AS valuntil, NULL::VARCHAR[] AS useconfig
-  FROM tusk_users();
+  FROM pgc.k_users;
 CREATE VIEW pgc.pg_shadow AS FROM pgc.pg_user;
 
 -- The object identifier types. The first macro of each raises an error where the second returns NULL.
@@ -217,7 +218,8 @@ CREATE VIEW pgc.pg_class AS
     0::UINTEGER AS relfrozenxid, 0::UINTEGER AS relminmxid, tusk_acl(oid, '') AS relacl, CASE WHEN kind <> 'f' THEN options END AS reloptions,
     partition_bound AS relpartbound, 1259::UINTEGER AS tableoid, pgc.k_now() AS xmin
   FROM tusk_relations();
-CREATE VIEW pgc.pg_depend AS FROM tusk_dependencies();
+CREATE VIEW pgc.pg_depend AS FROM tusk_dependencies()
+  UNION ALL SELECT 2328::UINTEGER, oid, 0, 3079::UINTEGER, (oid + 1)::UINTEGER, 0, 'e' FROM tusk_wrappers();
 
 -- Columns, of indexes too.
 CREATE VIEW pgc.pg_attribute AS
@@ -225,7 +227,8 @@ CREATE VIEW pgc.pg_attribute AS
     dimensions AS attndims, -1 AS attcacheoff, type_modifier AS atttypmod, by_value AS attbyval, alignment AS attalign, storage_kind AS attstorage,
     '' AS attcompression, not_null AS attnotnull, has_default AS atthasdef, false AS atthasmissing, identity_kind AS attidentity, '' AS attgenerated,
     false AS attisdropped, true AS attislocal, 0 AS attinhcount, collation_oid AS attcollation, tusk_acl(relation_oid, name) AS attacl,
-    NULL::VARCHAR[] AS attoptions, NULL::VARCHAR[] AS attfdwoptions, NULL::VARCHAR AS attmissingval, 1249::UINTEGER AS tableoid, pgc.k_now() AS xmin
+    NULL::VARCHAR[] AS attoptions, tusk_foreign_column_options(relation_oid, name) AS attfdwoptions, NULL::VARCHAR AS attmissingval,
+    1249::UINTEGER AS tableoid, pgc.k_now() AS xmin
   FROM tusk_columns();
 CREATE VIEW pgc.pg_attrdef AS
   SELECT oid, relation_oid AS adrelid, number AS adnum, expression AS adbin, 2604::UINTEGER AS tableoid, pgc.k_now() AS xmin FROM tusk_defaults();
@@ -304,17 +307,45 @@ CREATE MACRO pgc.pg_partition_ancestors(relation) AS unnest([]::UINTEGER[]);
 CREATE MACRO pgc.ts_token_type(parser) AS TABLE SELECT 0::INTEGER AS tokid, ''::VARCHAR AS alias, ''::VARCHAR AS description WHERE false;
 CREATE MACRO pgc.pg_partition_tree(relation) AS TABLE SELECT relation::UINTEGER AS relid, NULL::UINTEGER AS parentrelid, true AS isleaf, 0::INTEGER AS level;
 -- A dump has the server only if one of its tables needs it.
-CREATE MACRO pgc.k_has_server() AS NOT tusk_is_dumping() OR EXISTS (FROM tusk_relations() WHERE kind = 'f');
+CREATE VIEW pgc.k_file_tables AS SELECT oid, options FROM tusk_relations() WHERE kind = 'f' AND options[2] <> 'format=foreign';
+CREATE MACRO pgc.k_has_server() AS NOT tusk_is_dumping() OR EXISTS (FROM pgc.k_file_tables);
 CREATE VIEW pgc.pg_foreign_data_wrapper AS
   SELECT 2328::UINTEGER AS oid, 'dfs' AS fdwname, 10::UINTEGER AS fdwowner, 0::UINTEGER AS fdwhandler, 0::UINTEGER AS fdwvalidator, NULL::VARCHAR[] AS fdwacl,
     NULL::VARCHAR[] AS fdwoptions,
-    2328::UINTEGER AS tableoid, pgc.k_now() AS xmin WHERE pgc.k_has_server();
+    2328::UINTEGER AS tableoid, pgc.k_now() AS xmin WHERE pgc.k_has_server()
+  UNION ALL SELECT oid, name, owner_oid, 0::UINTEGER, 0::UINTEGER, acl, NULL, 2328::UINTEGER, pgc.k_now() FROM tusk_wrappers();
 CREATE VIEW pgc.pg_foreign_server AS
   SELECT 1417::UINTEGER AS oid, 'dfs' AS srvname, 10::UINTEGER AS srvowner, 2328::UINTEGER AS srvfdw, NULL::VARCHAR AS srvtype, NULL::VARCHAR AS srvversion,
     NULL::VARCHAR[] AS srvacl,
-    NULL::VARCHAR[] AS srvoptions, 1417::UINTEGER AS tableoid, pgc.k_now() AS xmin WHERE pgc.k_has_server();
+    NULL::VARCHAR[] AS srvoptions, 1417::UINTEGER AS tableoid, pgc.k_now() AS xmin WHERE pgc.k_has_server()
+  UNION ALL SELECT oid, name, owner_oid, wrapper_oid, server_type, server_version, acl, options, 1417::UINTEGER, pgc.k_now() FROM tusk_servers();
 CREATE VIEW pgc.pg_foreign_table AS
-  SELECT oid AS ftrelid, 1417::UINTEGER AS ftserver, options AS ftoptions FROM tusk_relations() WHERE kind = 'f';
+  SELECT oid AS ftrelid, 1417::UINTEGER AS ftserver, options AS ftoptions FROM pgc.k_file_tables UNION ALL FROM tusk_foreign_tables();
+CREATE VIEW pgc.pg_extension AS
+  SELECT (oid + 1)::UINTEGER AS oid, name AS extname, owner_oid AS extowner, 11::UINTEGER AS extnamespace, false AS extrelocatable, '1.0' AS extversion,
+    NULL::UINTEGER[] AS extconfig, NULL::VARCHAR[] AS extcondition, 3079::UINTEGER AS tableoid, pgc.k_now() AS xmin FROM tusk_wrappers();
+CREATE VIEW pgc.pg_available_extensions AS
+  SELECT name, '1.0' AS default_version, extversion AS installed_version, 'foreign-data wrapper for ' || reaches AS comment
+  FROM (VALUES ('postgres_fdw', 'PostgreSQL'), ('mysql_fdw', 'MySQL and MariaDB'), ('odbc_fdw', 'ODBC')) AS k_known(name, reaches)
+    LEFT JOIN pgc.pg_extension ON extname = name;
+CREATE VIEW pgc.pg_user_mappings AS
+  SELECT oid AS umid, server_oid AS srvid, server_name AS srvname, user_oid AS umuser, user_name AS usename, options AS umoptions FROM tusk_user_mappings();
+CREATE VIEW pgc.pg_user_mapping AS
+  SELECT oid, user_oid AS umuser, server_oid AS umserver, options AS umoptions, 1418::UINTEGER AS tableoid FROM tusk_user_mappings();
+CREATE VIEW pgc.pg_subscription AS
+  SELECT oid, 5::UINTEGER AS subdbid, '0/0' AS subskiplsn, name AS subname, owner_oid AS subowner, enabled AS subenabled, false AS subbinary,
+    false AS substream, 'd' AS subtwophasestate, false AS subdisableonerr, conninfo AS subconninfo, slot_name AS subslotname, 'off' AS subsynccommit,
+    publications AS subpublications, options AS suboptions, 6100::UINTEGER AS tableoid, pgc.k_now() AS xmin FROM tusk_subscriptions();
+CREATE VIEW pgc.pg_stat_subscription AS
+  SELECT oid AS subid, name AS subname, pid, NULL::UINTEGER AS relid, log_position AS received_lsn, NULL::TIMESTAMPTZ AS last_msg_send_time,
+    NULL::TIMESTAMPTZ AS last_msg_receipt_time, log_position AS latest_end_lsn, tusk_to_timestamp(committed_ms::DOUBLE / 1e3) AS latest_end_time,
+    state, "error", gateway, batches, changes, lag_ms, retained_log_bytes FROM tusk_subscription_status();
+CREATE VIEW pgc.pg_stat_subscription_tables AS
+  SELECT oid AS subid, name AS subname, schema_name AS schemaname, table_name AS tablename, source_schema, source_table, state, "error", warning,
+    copied_rows FROM tusk_subscribed_tables();
+CREATE VIEW pgc.pg_subscription_rel AS
+  SELECT t.oid AS srsubid, r.oid AS srrelid, CASE t.state WHEN 'ready' THEN 'r' WHEN 'copying' THEN 'd' ELSE 'i' END AS srsubstate, NULL::VARCHAR AS srsublsn
+  FROM tusk_subscribed_tables() AS t LEFT JOIN tusk_relations() AS r ON r.schema_name = t.schema_name AND r.name = t.table_name;
 CREATE MACRO pgc.k_options(options) AS
   list_transform(options, lambda k_option: {'option_name': string_split(k_option, '=')[1], 'option_value': k_option[strpos(k_option, '=') + 1:]});
 CREATE MACRO pgc.pg_options_to_table(options) AS TABLE SELECT unnest(pgc.k_options(options), recursive := true);
@@ -426,10 +457,12 @@ CREATE MACRO pgc.has_tablespace_privilege(object, privilege) AS pgc.k_has('table
   (user_name, object, privilege) AS pgc.k_has('tablespace', user_name, object, '', privilege);
 CREATE MACRO pgc.has_type_privilege(object, privilege) AS pgc.k_has('builtin', tusk_session_user(), object, '', privilege),
   (user_name, object, privilege) AS pgc.k_has('builtin', user_name, object, '', privilege);
-CREATE MACRO pgc.has_server_privilege(object, privilege) AS pgc.k_has('builtin', tusk_session_user(), object, '', privilege),
-  (user_name, object, privilege) AS pgc.k_has('builtin', user_name, object, '', privilege);
-CREATE MACRO pgc.has_foreign_data_wrapper_privilege(object, privilege) AS pgc.k_has('builtin', tusk_session_user(), object, '', privilege),
-  (user_name, object, privilege) AS pgc.k_has('builtin', user_name, object, '', privilege);
+CREATE MACRO pgc.k_has_usage(k_kind, k_who, k_object, k_privileges) AS
+  pgc.k_has('builtin', k_who, k_object, '', k_privileges) AND tusk_has_usage(k_kind, k_object::VARCHAR, k_who::VARCHAR);
+CREATE MACRO pgc.has_server_privilege(object, privilege) AS pgc.k_has_usage('server', tusk_session_user(), object, privilege),
+  (user_name, object, privilege) AS pgc.k_has_usage('server', user_name, object, privilege);
+CREATE MACRO pgc.has_foreign_data_wrapper_privilege(object, privilege) AS pgc.k_has_usage('wrapper', tusk_session_user(), object, privilege),
+  (user_name, object, privilege) AS pgc.k_has_usage('wrapper', user_name, object, privilege);
 CREATE MACRO pgc.has_language_privilege(object, privilege) AS pgc.k_has('builtin', tusk_session_user(), object, '', privilege),
   (user_name, object, privilege) AS pgc.k_has('builtin', user_name, object, '', privilege);
 CREATE MACRO pgc.pg_has_role(object, privilege) AS pgc.k_has('role', tusk_session_user(), object, '', privilege),
@@ -504,7 +537,6 @@ CREATE TABLE pgc.pg_amop(oid UINTEGER, amopfamily UINTEGER, amoplefttype UINTEGE
 CREATE TABLE pgc.pg_amproc(oid UINTEGER, amprocfamily UINTEGER, amproclefttype UINTEGER, amprocrighttype UINTEGER, amprocnum SMALLINT,
   amproc UINTEGER, tableoid UINTEGER);
 CREATE TABLE pgc.pg_auth_members(roleid UINTEGER, member UINTEGER, grantor UINTEGER, admin_option BOOLEAN);
-CREATE TABLE pgc.pg_available_extensions(name VARCHAR, default_version VARCHAR, installed_version VARCHAR, comment VARCHAR);
 CREATE TABLE pgc.pg_cast(oid UINTEGER, castsource UINTEGER, casttarget UINTEGER, castfunc UINTEGER, castcontext VARCHAR, castmethod VARCHAR,
   tableoid UINTEGER, xmin UINTEGER);
 CREATE TABLE pgc.pg_conversion(oid UINTEGER, conname VARCHAR, connamespace UINTEGER, conowner UINTEGER, conforencoding INTEGER, contoencoding INTEGER,
@@ -515,8 +547,6 @@ CREATE TABLE pgc.pg_db_role_setting(setdatabase UINTEGER, setrole UINTEGER, setc
 CREATE TABLE pgc.pg_default_acl(oid UINTEGER, defaclrole UINTEGER, defaclnamespace UINTEGER, defaclobjtype VARCHAR, defaclacl VARCHAR[], tableoid UINTEGER);
 CREATE TABLE pgc.pg_event_trigger(oid UINTEGER, evtname VARCHAR, evtevent VARCHAR, evtowner UINTEGER, evtfoid UINTEGER, evtenabled VARCHAR,
   evttags VARCHAR[], tableoid UINTEGER, xmin UINTEGER);
-CREATE TABLE pgc.pg_extension(oid UINTEGER, extname VARCHAR, extowner UINTEGER, extnamespace UINTEGER, extrelocatable BOOLEAN, extversion VARCHAR,
-  extconfig UINTEGER[], extcondition VARCHAR[], tableoid UINTEGER, xmin UINTEGER);
 CREATE TABLE pgc.pg_group(groname VARCHAR, grosysid UINTEGER, grolist UINTEGER[]);
 CREATE TABLE pgc.pg_init_privs(objoid UINTEGER, classoid UINTEGER, objsubid INTEGER, privtype VARCHAR, initprivs VARCHAR[]);
 CREATE TABLE pgc.pg_largeobject(loid UINTEGER, pageno INTEGER, data BLOB);
@@ -565,9 +595,6 @@ CREATE TABLE pgc.pg_statistic_ext(oid UINTEGER, stxrelid UINTEGER, stxname VARCH
 CREATE TABLE pgc.pg_stats(schemaname VARCHAR, tablename VARCHAR, attname VARCHAR, inherited BOOLEAN, null_frac FLOAT, avg_width INTEGER,
   n_distinct FLOAT, most_common_vals VARCHAR, most_common_freqs FLOAT[], histogram_bounds VARCHAR, correlation FLOAT, most_common_elems VARCHAR,
   most_common_elem_freqs FLOAT[], elem_count_histogram FLOAT[]);
-CREATE TABLE pgc.pg_subscription(oid UINTEGER, subdbid UINTEGER, subskiplsn VARCHAR, subname VARCHAR, subowner UINTEGER, subenabled BOOLEAN,
-  subbinary BOOLEAN, substream BOOLEAN, subtwophasestate VARCHAR, subdisableonerr BOOLEAN, subconninfo VARCHAR, subslotname VARCHAR,
-  subsynccommit VARCHAR, subpublications VARCHAR[], tableoid UINTEGER, xmin UINTEGER);
 CREATE TABLE pgc.pg_transform(oid UINTEGER, trftype UINTEGER, trflang UINTEGER, trffromsql UINTEGER, trftosql UINTEGER, tableoid UINTEGER);
 CREATE TABLE pgc.k_trigger(oid UINTEGER, tgrelid UINTEGER, tgparentid UINTEGER, tgname VARCHAR, tgfoid UINTEGER, tgtype SMALLINT, tgenabled VARCHAR,
   tgisinternal BOOLEAN, tgconstrrelid UINTEGER, tgconstrindid UINTEGER, tgconstraint UINTEGER, tgdeferrable BOOLEAN, tginitdeferred BOOLEAN,
@@ -579,8 +606,6 @@ CREATE TABLE pgc.pg_ts_dict(oid UINTEGER, dictname VARCHAR, dictnamespace UINTEG
 CREATE TABLE pgc.pg_ts_parser(oid UINTEGER, prsname VARCHAR, prsnamespace UINTEGER, prsstart UINTEGER, prstoken UINTEGER, prsend UINTEGER,
   prsheadline UINTEGER, prslextype UINTEGER, tableoid UINTEGER, xmin UINTEGER);
 CREATE TABLE pgc.pg_ts_template(oid UINTEGER, tmplname VARCHAR, tmplnamespace UINTEGER, tmplinit UINTEGER, tmpllexize UINTEGER, tableoid UINTEGER, xmin UINTEGER);
-CREATE TABLE pgc.pg_user_mapping(oid UINTEGER, umuser UINTEGER, umserver UINTEGER, umoptions VARCHAR[], tableoid UINTEGER);
-CREATE TABLE pgc.pg_user_mappings(umid UINTEGER, srvid UINTEGER, srvname VARCHAR, umuser UINTEGER, usename VARCHAR, umoptions VARCHAR[]);
 -- Describing a table joins these with pg_class. The planner drops such a join only if it can see that they are empty.
 CREATE VIEW pgc.pg_policy AS FROM pgc.k_policy WHERE false;
 CREATE VIEW pgc.pg_publication_namespace AS FROM pgc.k_publication_namespace WHERE false;
@@ -622,12 +647,12 @@ CREATE VIEW information_schema_tusk.column_domain_usage AS
   WHERE domain_name IS NOT NULL;
 CREATE VIEW information_schema_tusk.foreign_tables AS
   SELECT tusk_database() AS foreign_table_catalog, schema_name AS foreign_table_schema, name AS foreign_table_name,
-    tusk_database() AS foreign_server_catalog, 'dfs' AS foreign_server_name
-  FROM tusk_relations() WHERE kind = 'f';
+    tusk_database() AS foreign_server_catalog, srvname AS foreign_server_name
+  FROM tusk_relations() AS r JOIN pgc.pg_foreign_table ON ftrelid = r.oid JOIN pgc.pg_foreign_server AS s ON s.oid = ftserver;
 CREATE VIEW information_schema_tusk.foreign_table_options AS
   SELECT tusk_database() AS foreign_table_catalog, schema_name AS foreign_table_schema, name AS foreign_table_name,
-    unnest(pgc.k_options(options), recursive := true)
-  FROM tusk_relations() WHERE kind = 'f';
+    unnest(pgc.k_options(ftoptions), recursive := true)
+  FROM tusk_relations() JOIN pgc.pg_foreign_table ON ftrelid = oid;
 
 CREATE MACRO information_schema_tusk._pg_char_max_length(type_oid, modifier) AS CASE WHEN type_oid IN (1042, 1043) AND modifier > 0 THEN modifier - 4 END;
 CREATE MACRO information_schema_tusk._pg_numeric_precision(type_oid, modifier) AS CASE type_oid WHEN 21 THEN 16 WHEN 23 THEN 32 WHEN 20 THEN 64
@@ -750,7 +775,7 @@ CREATE VIEW information_schema_tusk.role_column_grants AS
   FROM information_schema_tusk.column_privileges WHERE grantee <> 'PUBLIC' OR pgc.pg_has_role(grantor, 'USAGE');
 CREATE VIEW information_schema_tusk.role_usage_grants AS
   FROM information_schema_tusk.usage_privileges WHERE grantee <> 'PUBLIC' OR pgc.pg_has_role(grantor, 'USAGE');
-CREATE VIEW information_schema_tusk.enabled_roles AS SELECT name AS role_name FROM tusk_users() WHERE pgc.pg_has_role(name, 'USAGE');
+CREATE VIEW information_schema_tusk.enabled_roles AS SELECT name AS role_name FROM pgc.k_users WHERE pgc.pg_has_role(name, 'USAGE');
 CREATE VIEW information_schema_tusk.sequences AS
   SELECT tusk_database() AS sequence_catalog, s.schema_name AS sequence_schema, s.name AS sequence_name, pgc.format_type(s.type_oid, NULL) AS data_type,
     CASE s.type_oid WHEN 21 THEN 16 WHEN 23 THEN 32 ELSE 64 END::INTEGER AS numeric_precision, 2::INTEGER AS numeric_precision_radix,

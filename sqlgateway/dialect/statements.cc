@@ -4,6 +4,7 @@
 
 #include "common/text/ascii.h"
 #include "sqlgateway/dialect/indexes.h"
+#include "sqlgateway/dialect/remote_statements.h"
 #include "sqlgateway/dialect/unsupported.h"
 #include "sqlgateway/dialect/user_objects.h"
 
@@ -76,6 +77,7 @@ TranslatedStatement TranslateStatement(const Node& node, TranslationContext* con
   const auto nothing = [](std::string tag, std::string notice = {}) {
     return TranslatedStatement{std::move(tag), Nothing{std::move(notice)}};
   };
+  if (std::string tag = RemoteStatementTag(node); !tag.empty()) return ObjectStatementOf(std::move(tag), RemoteStatement{&node});
   switch (node.node_case) {
     case PG_QUERY__NODE__NODE_SELECT_STMT: {
       Query query = QueryOf(node);
@@ -100,8 +102,7 @@ TranslatedStatement TranslateStatement(const Node& node, TranslationContext* con
     }
 
     case PG_QUERY__NODE__NODE_CREATE_STMT: return CreateTableStatement(*node.create_stmt, context);
-    case PG_QUERY__NODE__NODE_CREATE_FOREIGN_TABLE_STMT:
-      return CreateForeignTableStatement(*node.create_foreign_table_stmt, context);
+    case PG_QUERY__NODE__NODE_CREATE_FOREIGN_TABLE_STMT: return CreateForeignTableStatement(node, context);
     case PG_QUERY__NODE__NODE_CREATE_TABLE_AS_STMT: return CreateTableAsStatement(*node.create_table_as_stmt, context);
     case PG_QUERY__NODE__NODE_VIEW_STMT: return CreateViewStatement(*node.view_stmt, context);
     case PG_QUERY__NODE__NODE_CREATE_SEQ_STMT: {

@@ -31,7 +31,7 @@ std::string RoleName(const PgQuery__RoleSpec& role);
 
 // create_table.cc
 TranslatedStatement CreateTableStatement(const PgQuery__CreateStmt& statement, TranslationContext* context);
-TranslatedStatement CreateForeignTableStatement(const PgQuery__CreateForeignTableStmt& statement, TranslationContext* context);
+TranslatedStatement CreateForeignTableStatement(const Node& node, TranslationContext* context);
 TranslatedStatement CreateTableAsStatement(const PgQuery__CreateTableAsStmt& statement, TranslationContext* context);
 ColumnDefinition ColumnOf(const PgQuery__ColumnDef& definition, CreateTable* table, TranslationContext* context);
 CheckConstraint CheckOf(const PgQuery__Constraint& constraint, TranslationContext* context);

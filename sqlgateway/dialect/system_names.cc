@@ -67,7 +67,7 @@ constexpr std::pair<std::string_view, std::string_view> kCatalogColumnTypes[] = 
      " typtype typcategory typdelim typalign typstorage relkind relpersistence relreplident attalign attstorage attcompression"
      " attidentity attgenerated contype confupdtype confdeltype confmatchtype prokind provolatile proparallel aggkind"
      " aggfinalmodify aggmfinalmodify oprkind amtype collprovider datlocprovider partstrat deptype castcontext castmethod"
-     " defaclobjtype ev_type ev_enabled tgenabled evtenabled polcmd amoppurpose subtwophasestate privtype "},
+     " defaclobjtype ev_type ev_enabled tgenabled evtenabled polcmd amoppurpose subtwophasestate srsubstate privtype "},
     {"char[]", " proargmodes stxkind "},
     {"regproc",
      " typinput typoutput typreceive typsend typmodin typmodout typanalyze typsubscript prosupport aggfnoid aggtransfn aggfinalfn"

@@ -25,6 +25,7 @@ struct TranslationContext {
   std::vector<std::string> files{};  // what FROM 'dfs:///a.csv' names; the tree has a placeholder, see file_names.h
   // If set, the writer calls this for each expression and subquery, and writes the text that it returns instead of that node.
   std::function<std::optional<std::string>(const Node&)> replace{};
+  bool allows_column_options = false;
 
   void Refuse(std::string_view code, std::string message, int location = -1, std::string hint = {});
   void RefuseFeature(std::string message, int location = -1, std::string hint = {}) {

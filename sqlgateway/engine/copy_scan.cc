@@ -1,5 +1,6 @@
 #include "sqlgateway/engine/copy_scan.h"
 
+#include <cstdlib>
 #include <mutex>
 #include <utility>
 
@@ -22,7 +23,9 @@ constexpr size_t kCopyBlockBytes = 2 << 20;
 // Raises the error with the place in the data. `place` follows the number of the line.
 [[noreturn]] void RaiseInCopy(const Status& status, const CopySource& source, uint64_t line, const std::string& place = {}) {
   SqlError error = FromStatus(status);
-  error.detail += (error.detail.empty() ? "COPY " : "\nCOPY ") + source.table + ", line " + std::to_string(line) + place;
+  if (!error.detail.empty()) error.detail += '\n';
+  error.detail += source.is_foreign ? "foreign table " + source.table + ", row " : "COPY " + source.table + ", line ";
+  error.detail += std::to_string(line) + place;
   Raise(ToStatus(error));
 }
 
@@ -38,8 +41,9 @@ struct CopyScanBind final : duckdb::TableFunctionData {
 
 class CopyInput final : public duckdb::GlobalTableFunctionState {
  public:
-  explicit CopyInput(const CopySource& source) : source_(source), splitter_(source.format) {}
+  explicit CopyInput(CopySource source) : source_(std::move(source)), splitter_(source_.format) {}
 
+  const CopySource& source() const { return source_; }
   duckdb::idx_t MaxThreads() const override { return MAX_THREADS; }
 
   // Returns false at the end of the data. Blocks are numbered from 0.
@@ -62,7 +66,7 @@ class CopyInput final : public duckdb::GlobalTableFunctionState {
   }
 
  private:
-  const CopySource& source_;
+  const CopySource source_;
   std::mutex mutex_;
   CopySplitter splitter_;
   size_t blocks_ = 0;
@@ -151,9 +155,9 @@ duckdb::unique_ptr<duckdb::GlobalTableFunctionState> BeginCopyScan(duckdb::Clien
 }
 
 duckdb::unique_ptr<duckdb::LocalTableFunctionState> BeginCopyThread(duckdb::ExecutionContext& context,
-                                                                    duckdb::TableFunctionInitInput& input,
-                                                                    duckdb::GlobalTableFunctionState*) {
-  return duckdb::make_uniq<CopyParser>(*input.bind_data->Cast<CopyScanBind>().source, context.client);
+                                                                    duckdb::TableFunctionInitInput&,
+                                                                    duckdb::GlobalTableFunctionState* input) {
+  return duckdb::make_uniq<CopyParser>(input->Cast<CopyInput>().source(), context.client);
 }
 
 void RunCopyScan(duckdb::ClientContext&, duckdb::TableFunctionInput& input, duckdb::DataChunk& output) {
@@ -164,7 +168,53 @@ duckdb::OperatorPartitionData CopyScanPartition(duckdb::ClientContext&, duckdb::
   return duckdb::OperatorPartitionData(input.local_state->Cast<CopyParser>().block_number());
 }
 
+struct ForeignScanInfo final : duckdb::TableFunctionInfo {
+  std::function<std::shared_ptr<const ForeignRows>(uint64_t)> find;
+};
+
+struct ForeignScanBind final : duckdb::TableFunctionData {
+  bool SupportStatementCache() const override { return false; }
+
+  std::shared_ptr<const ForeignRows> rows;
+};
+
+duckdb::unique_ptr<duckdb::FunctionData> BindForeignScan(duckdb::ClientContext& client, duckdb::TableFunctionBindInput& input,
+                                                         duckdb::vector<duckdb::LogicalType>& column_types,
+                                                         duckdb::vector<duckdb::Identifier>& names) {
+  auto bind = duckdb::make_uniq<ForeignScanBind>();
+  const uint64_t number = std::strtoull(input.inputs[0].ToString().c_str(), nullptr, 10);
+  bind->rows = input.table_function.function_info->Cast<ForeignScanInfo>().find(number);
+  if (!bind->rows) Raise(sqlstate::kUndefinedFunction, "function tusk_foreign_rows does not exist");
+  const CodecContext context(&client);
+  for (const types::Type& type : bind->rows->types) {
+    names.emplace_back("c" + std::to_string(names.size()));
+    column_types.push_back(MakeCodec(type, context)->EngineType());
+  }
+  return bind;
+}
+
+// The function has no virtual columns, so a query that needs no column gets the first one.
+duckdb::unique_ptr<duckdb::GlobalTableFunctionState> BeginForeignScan(duckdb::ClientContext&,
+                                                                      duckdb::TableFunctionInitInput& input) {
+  Result<CopySource> source =
+      input.bind_data->Cast<ForeignScanBind>().rows->open({input.column_ids.begin(), input.column_ids.end()});
+  if (!source.ok()) Raise(source.status());
+  return duckdb::make_uniq<CopyInput>(std::move(*source));
+}
+
 }  // namespace
+
+void AddForeignScan(duckdb::DatabaseInstance& database, std::function<std::shared_ptr<const ForeignRows>(uint64_t)> find) {
+  duckdb::TableFunction function(duckdb::Identifier("tusk_foreign_rows"), {duckdb::LogicalType::VARCHAR}, RunCopyScan,
+                                 BindForeignScan, BeginForeignScan, BeginCopyThread);
+  function.get_partition_data = CopyScanPartition;
+  function.projection_pushdown = true;
+  function.verify_serialization = false;
+  const auto info = duckdb::make_shared_ptr<ForeignScanInfo>();
+  info->find = std::move(find);
+  function.function_info = info;
+  duckdb::ExtensionLoader(database, "tusk").RegisterFunction(std::move(function));
+}
 
 void AddCopyScan(duckdb::DatabaseInstance& database, std::function<std::shared_ptr<const CopySource>()> find) {
   duckdb::TableFunction function(duckdb::Identifier("tusk_copy_rows"), duckdb::vector<duckdb::LogicalType>(), RunCopyScan,

@@ -1,4 +1,5 @@
-// The data of a COPY FROM, which the table function tusk_copy_rows() reads. Its column i is named c<i>.
+// The data of a COPY FROM, which the table function tusk_copy_rows() reads. Its column i is named c<i>. Foreign tables
+// arrive in the same formats.
 //
 // Thread: `next` is called by any thread, but by one at a time.
 #pragma once
@@ -20,6 +21,14 @@ struct CopySource {
   std::vector<types::Type> types{};
   // Returns the next bytes, or none at the end. It may throw to abort the query.
   std::function<std::string()> next{};
+  bool is_foreign = false;
+};
+
+// A table of another database, which a query may scan any number of times. Its column i is named c<i>.
+struct ForeignRows {
+  std::vector<types::Type> types{};
+  // Begins a scan of these columns, of which there is at least one. It is called by any thread.
+  std::function<Result<CopySource>(const std::vector<size_t>& columns)> open{};
 };
 
 }  // namespace tusk::sql::engine

@@ -57,6 +57,7 @@ class DuckEngine final : public Engine {
     AddCasts(instance);
     AddTypeFunctions(instance);
     AddCopyScan(instance, [this] { return copy_source_; });
+    AddForeignScan(instance, [this](uint64_t number) { return names_.FindForeignRows(number); });
     AddKeyPushdown(instance);
     AddPackedRows(instance, rows_, [this](uint64_t number) { return names_.FindLentRows(number); });
     connection_ = std::make_unique<Connection>(*database_);
@@ -94,6 +95,9 @@ class DuckEngine final : public Engine {
   }
   void UseRows(PackedRows rows) override { *rows_ = std::move(rows); }
   std::string LendRows(std::function<PackedRows()> open) override { return names_.LendRows(std::move(open)); }
+  std::string LendForeignRows(std::shared_ptr<const ForeignRows> rows) override {
+    return names_.LendForeignRows(std::move(rows));
+  }
   bool IsInvalidated() override { return duckdb::ValidChecker::IsInvalidated(*database_->instance); }
 
   void Add(VirtualTable table) override { AddVirtualTable(*connection_->context, std::move(table)); }

@@ -129,8 +129,9 @@ struct PackedRows {
   std::function<std::string_view()> next{};  // each call gives some, until the next one; none at the end
 };
 
-struct CopySource;  // copy_source.h
-class RowIndex;     // row_index.h
+struct CopySource;   // copy_source.h
+struct ForeignRows;  // copy_source.h
+class RowIndex;      // row_index.h
 
 class Engine {
  public:
@@ -151,6 +152,8 @@ class Engine {
   // For a FindTable: returns a table function like tusk_packed_rows(), which the query at hand may scan any number of times.
   // Each scan calls `open`, from any thread. Returns an empty text if no query is at hand.
   virtual std::string LendRows(std::function<PackedRows()> open) = 0;
+  // The same for the rows of another database.
+  virtual std::string LendForeignRows(std::shared_ptr<const ForeignRows> rows) = 0;
   // Whether a fatal or internal error has made DuckDB refuse all further statements. Only a new engine can run them.
   virtual bool IsInvalidated() = 0;
 

@@ -50,6 +50,7 @@ TableNames::Scope::~Scope() {
   for (const uint64_t number : numbers_) {
     names_.tables_.erase(number);
     names_.lent_rows_.erase(number);
+    names_.foreign_rows_.erase(number);
   }
   const std::lock_guard lock(names_.files_->mutex);
   for (const std::string& name : loans_) names_.files_->loans.erase(name);
@@ -73,6 +74,18 @@ std::string TableNames::LendRows(std::function<PackedRows()> open) {
 std::function<PackedRows()> TableNames::FindLentRows(uint64_t number) const {
   const auto found = lent_rows_.find(number);
   return found == lent_rows_.end() ? nullptr : found->second;
+}
+
+std::string TableNames::LendForeignRows(std::shared_ptr<const ForeignRows> rows) {
+  if (scope_ == nullptr) return {};
+  const uint64_t number = scope_->numbers_.emplace_back(SecureRandom64());
+  foreign_rows_.emplace(number, std::move(rows));
+  return "tusk_foreign_rows('" + std::to_string(number) + "')";
+}
+
+std::shared_ptr<const ForeignRows> TableNames::FindForeignRows(uint64_t number) const {
+  const auto found = foreign_rows_.find(number);
+  return found == foreign_rows_.end() ? nullptr : found->second;
 }
 
 struct TableNames::Link final : duckdb::ReplacementScanData {

@@ -46,6 +46,8 @@ class TableNames {
   std::string LendRows(std::function<PackedRows()> open);                        // see Engine
   // Returns what LendRows was given under this number, or null.
   std::function<PackedRows()> FindLentRows(uint64_t number) const;
+  std::string LendForeignRows(std::shared_ptr<const ForeignRows> rows);  // see Engine
+  std::shared_ptr<const ForeignRows> FindForeignRows(uint64_t number) const;
   // The number of names that DuckDB has asked for so far.
   uint64_t lookups() const { return lookups_; }
 
@@ -58,6 +60,7 @@ class TableNames {
   FindTable find_;
   std::map<uint64_t, TableData> tables_;
   std::map<uint64_t, std::function<PackedRows()>> lent_rows_;
+  std::map<uint64_t, std::shared_ptr<const ForeignRows>> foreign_rows_;
   uint64_t lookups_ = 0;
   Scope* scope_ = nullptr;  // of the statement at hand
 };

@@ -6,6 +6,7 @@
 #include <ctime>
 
 #include "common/base/json_writer.h"
+#include "sqlgateway/protocol/hidden_passwords.h"
 
 namespace tusk::sql::gateway {
 namespace {
@@ -31,11 +32,11 @@ std::string_view Shorten(std::string_view text) {
 void Activity::OnRequest(const Message& message, int64_t now) {
   std::string_view body = message.body;
   if (message.type == 'Q') {
-    query = Shorten(UntilZero(body));
+    query = HidePasswords(Shorten(UntilZero(body)));
     statement.clear();
   } else if (message.type == 'P') {
     const std::string_view name = UntilZero(body);
-    query = Shorten(UntilZero(body.substr(std::min(name.size() + 1, body.size()))));
+    query = HidePasswords(Shorten(UntilZero(body.substr(std::min(name.size() + 1, body.size())))));
     statement.clear();
   } else if (message.type == 'B') {
     const std::string_view portal = UntilZero(body);

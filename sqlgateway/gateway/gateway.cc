@@ -4,6 +4,7 @@
 
 #include <boost/asio/as_tuple.hpp>
 #include <boost/asio/ip/tcp.hpp>
+#include <filesystem>
 #include <mutex>
 #include <optional>
 #include <thread>
@@ -20,14 +21,16 @@
 #include "common/runtime/loop_thread.h"
 #include "common/runtime/task_group.h"
 #include "common/text/ascii.h"
+#include "sqlgateway/gateway/background_process.h"
 #include "sqlgateway/gateway/compactor.h"
 #include "sqlgateway/gateway/pages.h"
 #include "sqlgateway/gateway/session.h"
-#include "sqlgateway/gateway/view_process.h"
 #include "sqlgateway/gateway/workers.h"
 #include "sqlgateway/protocol/settings.h"
 #include "sqlgateway/protocol/worker_link.h"
+#include "sqlgateway/remote/subscription.h"
 #include "sqlgateway/subscriptions/monitor.h"
+#include "sqlgateway/views/view_discovery.h"
 
 namespace tusk::sql::gateway {
 namespace {
@@ -62,6 +65,26 @@ Workers::Options WorkerOptions(const config::Config& config, const std::string& 
   }
   return options;
 }
+
+struct HasContinuousViews {
+  std::string warehouse;
+  std::optional<views::ViewDiscovery> discovery{};
+
+  Result<bool> operator()(const std::shared_ptr<dfs::FileSystem>& files) {
+    if (!discovery) discovery.emplace(files, warehouse);
+    TUSK_ASSIGN(const std::vector<views::FoundView> found, discovery->Find(Clock::System().WallMillis()));
+    return !found.empty();
+  }
+};
+
+struct HasEnabledSubscriptions {
+  std::string warehouse;
+
+  Result<bool> operator()(const std::shared_ptr<dfs::FileSystem>& files) const {
+    TUSK_ASSIGN(const std::vector<remote::Subscription> found, remote::ListSubscriptions(*files, warehouse));
+    return std::ranges::any_of(found, &remote::Subscription::enabled);
+  }
+};
 
 }  // namespace
 
@@ -121,7 +144,7 @@ struct Gateway::Impl {
   GatewayMetrics gateway_metrics;
   StatementHistory past;
 
-  std::optional<ViewProcess> views;
+  std::optional<BackgroundProcess> views, subscription_process;
   std::once_flag stopped;
 };
 
@@ -245,6 +268,7 @@ std::string Gateway::Impl::AnswerQuestion(Worker& worker, const Message& questio
   if (question.type == link::kAskActivity)
     return worker.worker_client() == nullptr ? "[]" : ActivityJson(ActivitiesFor(worker.worker_client()->user()));
   if (question.type == link::kAskViews && views) views->Demand();
+  if (question.type == link::kAskSubscriptions && subscription_process) subscription_process->Demand();
   if (question.type != link::kAskCancel) return {};
   ByteReader in(question.body);
   const auto process = static_cast<int32_t>(in.Number());
@@ -354,6 +378,7 @@ void Gateway::Impl::Stop() {
     while (!end_idle(false) && Clock::System().Now() < deadline) std::this_thread::sleep_for(kStopPause);
     end_idle(true);
     if (views) views->Stop();
+    if (subscription_process) subscription_process->Stop();
     http.Stop();
     tasks.CancelAndWait();
     workers.Stop();
@@ -373,11 +398,18 @@ Result<std::unique_ptr<Gateway>> Gateway::Start(const config::Config& config, co
   std::unique_ptr<Gateway> gateway(new Gateway(std::make_unique<Impl>(config, program)));
   if (!view_program.empty() && config.Get(kContinuousViews)) {
     TUSK_ASSIGN(dfs::ClientOptions client, dfs::ClientOptions::FromConfig(config));
-    gateway->impl_->views.emplace(ViewProcess::Options{view_program, WorkerOptions(config, program).environment,
-                                                       std::move(client), config.Get(kWarehouse)});
+    gateway->impl_->views.emplace(BackgroundProcess::Options{view_program, WorkerOptions(config, program).environment,
+                                                             std::move(client), HasContinuousViews{config.Get(kWarehouse)}});
+  }
+  if (!view_program.empty() && !config.Get(kAllowedDatabases).empty()) {
+    TUSK_ASSIGN(dfs::ClientOptions client, dfs::ClientOptions::FromConfig(config));
+    gateway->impl_->subscription_process.emplace(BackgroundProcess::Options{
+        std::filesystem::path(view_program).replace_filename(remote::kSubscriptionProgram),
+        WorkerOptions(config, program).environment, std::move(client), HasEnabledSubscriptions{config.Get(kWarehouse)}});
   }
   TUSK_TRY(gateway->impl_->Open());
   if (gateway->impl_->views) gateway->impl_->views->Start();
+  if (gateway->impl_->subscription_process) gateway->impl_->subscription_process->Start();
   LOG(INFO) << "SQL gateway answers PostgreSQL clients at " << gateway->endpoint().ToString() << ", pages at "
             << gateway->http_endpoint().ToString();
   return gateway;

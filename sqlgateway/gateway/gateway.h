@@ -14,7 +14,7 @@ namespace tusk::sql::gateway {
 class Gateway {
  public:
   // `program`: that of the workers. kAlreadyExists: a port is in use.
-  // `view_program` is tusk_sqlviews. Without it, the gateway maintains no continuous views.
+  // `view_program` is tusk_sqlviews, and tusk_sqlsubscriptions is beside it. Without it, the gateway starts neither.
   static Result<std::unique_ptr<Gateway>> Start(const config::Config& config, const std::string& program,
                                                 const std::string& view_program = {});
   ~Gateway();  // Stop()

@@ -5,6 +5,7 @@ tusk_library(sqlgateway_protocol
     copy_format.cc
     copy_splitter.cc
     copy_writer.cc
+    hidden_passwords.cc
     server_messages.cc
     session_state.cc
     sql_error.cc

@@ -48,10 +48,14 @@ inline constexpr Setting<bool> kAutovacuum{"sql.autovacuum", true,
 inline constexpr Setting<bool> kContinuousViews{
     "sql.continuous_views", true,
     "Whether this gateway keeps continuous views current. Each view is maintained by one gateway at a time."};
+inline constexpr Setting<std::string> kAllowedDatabases{
+    "sql.allowed_databases", "",
+    "The databases that foreign tables and subscriptions may connect to: a list with commas of HOST, HOST:PORT, *.DOMAIN and "
+    "odbc:DATA_SOURCE. Empty: none, and this gateway runs no subscriptions."};
 
 inline constexpr const SettingInfo* kSqlSettings[] = {
-    &kGatewayAddress,   &kGatewayHttpAddress, &kWarehouse,        &kAuthentication, &kUsersFile, &kTlsCertificate,
-    &kTlsKey,           &kMaxConnections,     &kHandshakeTimeout, &kUnreadTimeout,  &kWorkers,   &kWorkerMemory,
-    &kInteractiveBytes, &kAutovacuum,         &kContinuousViews};
+    &kGatewayAddress,   &kGatewayHttpAddress, &kWarehouse,        &kAuthentication,  &kUsersFile, &kTlsCertificate,
+    &kTlsKey,           &kMaxConnections,     &kHandshakeTimeout, &kUnreadTimeout,   &kWorkers,   &kWorkerMemory,
+    &kInteractiveBytes, &kAutovacuum,         &kContinuousViews,  &kAllowedDatabases};
 
 }  // namespace tusk::sql

@@ -22,6 +22,7 @@
 //   control, worker -> gateway kAskActivity {}                      answer: JSON, a list of sessions (see ActivityJson in the gateway)
 //                              kAskCancel {process, end}            pg_cancel_backend: end 0, pg_terminate_backend: 1; answer: "t" or "f"
 //                              kAskViews {}                        a continuous view is being created, so tusk_sqlviews must run; answer: ""
+//                              kAskSubscriptions {}                a subscription is enabled, so tusk_sqlsubscriptions must run; answer: ""
 //                              kProgress {attachment, permille, rows}   while a statement runs
 // Numbers in braces are those of ByteWriter (common/base/byte_codec.h: Number), a text or state at the end is the message's rest.
 //
@@ -50,10 +51,11 @@ enum Type : char {
   kCommitting = 9,
   kNeedsCompaction = 10,
   kInvalidated = 11,
-  kAskViews = 12
+  kAskViews = 12,
+  kAskSubscriptions = 13
 };
 
-// This variable tells tusk_sqlviews how its predecessor has ended, if that was unexpected.
+// This variable tells tusk_sqlviews or tusk_sqlsubscriptions how its predecessor has ended, if that was unexpected.
 inline constexpr const char* kLastViewProcessEnd = "TUSK_SQL_LAST_VIEW_PROCESS_END";
 
 // Of a VACUUM that the gateway runs for kNeedsCompaction: it joins files where that is worth its cost, and gives way to others.

@@ -37,6 +37,8 @@ class ConnectorLink {
   ~ConnectorLink();
   ConnectorLink(const ConnectorLink&) = delete;
 
+  // For a commit, whose outcome the caller must learn.
+  void IgnoreStops() { is_stopped_ = nullptr; }
   Status Send(ConnectorMessage::Type type, std::string_view body);
   // Sends kDone or kFailed.
   Status Answer(const Result<std::vector<std::string>>& answer);
@@ -56,7 +58,7 @@ class ConnectorLink {
   // It is 0 in the connector.
   const pid_t connector_;
   const std::string peer_;
-  const std::function<bool()> is_stopped_;
+  std::function<bool()> is_stopped_;
 };
 
 }  // namespace tusk::sql::remote

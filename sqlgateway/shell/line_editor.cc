@@ -11,6 +11,7 @@
 #include <filesystem>
 
 #include "common/cli/progress.h"
+#include "sqlgateway/protocol/hidden_passwords.h"
 #include "sqlgateway/shell/completion.h"
 #include "sqlgateway/shell/display_text.h"
 #include "sqlgateway/shell/interrupt.h"
@@ -112,7 +113,7 @@ void LineEditor::Remember(const std::string& statement) {
   HistEvent event;
   if (statement.find_first_not_of(" \t\n") == std::string::npos || statement.starts_with(' ')) return;
   history(history_, &event, H_ENTER, statement.c_str());
-  if (history_file_.empty()) return;
+  if (history_file_.empty() || MayHavePassword(statement)) return;
   if (FILE* file = std::fopen(history_file_.c_str(), "ae"); file != nullptr) {
     std::fseek(file, 0, SEEK_END);
     history(history_, &event, H_NSAVE_FP, size_t{1}, file);

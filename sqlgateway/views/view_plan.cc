@@ -13,6 +13,7 @@
 #include "sqlgateway/files/hive_table.h"
 #include "sqlgateway/views/join_keys.h"
 #include "sqlgateway/views/query_shape.h"
+#include "sqlgateway/warehouse/foreign_tables.h"
 #include "sqlgateway/warehouse/kafka_tables.h"
 
 namespace tusk::sql::views {
@@ -41,6 +42,8 @@ Status CheckIsImmutable(const std::string& engine_sql) {
 
 Result<PlannedInput> PlanInput(ViewQueries& queries, const dialect::Name& name) {
   TUSK_ASSIGN(const std::optional<catalog::Relation> found, queries.context().names.Find(name));
+  if (found && warehouse::IsForeignTable(*found))
+    return CannotMaintain("\"" + name.name + "\" is a table of another database", "Follow it with CREATE SUBSCRIPTION.");
   const bool is_files = found && found->Is(catalog::Definition::Kind::kFiles);
   if (!found || (!found->is_table() && !is_files))
     return CannotMaintain("\"" + name.name + "\" is not a table, a materialized view or an external table",

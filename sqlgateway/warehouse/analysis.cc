@@ -10,6 +10,7 @@
 #include "sqlgateway/tables/keys.h"
 #include "sqlgateway/warehouse/field_properties.h"
 #include "sqlgateway/warehouse/file_tables.h"
+#include "sqlgateway/warehouse/foreign_tables.h"
 #include "sqlgateway/warehouse/table_properties.h"
 #include "sqlgateway/warehouse/user_objects.h"
 #include "sqlgateway/warehouse/write_rows.h"
@@ -53,7 +54,10 @@ class StatementCatalog final : public analyzer::Catalog {
     const std::string schema = view_ + name.schema;
     const std::string sql = (schema.empty() ? "" : engine::QuoteName(schema) + ".") + engine::QuoteName(name.name);
     const bool is_current_table = shape.snapshot && shape.relation->name == name.name;
-    TUSK_ASSIGN(analyzer::Relation relation, is_current_table ? Table({*shape.relation, shape.snapshot}) : Described(sql, shape));
+    const bool is_foreign = shape.relation && IsForeignTable(*shape.relation);
+    TUSK_ASSIGN(analyzer::Relation relation, is_current_table ? Table({*shape.relation, shape.snapshot})
+                                             : is_foreign     ? ForeignTable(*shape.relation)
+                                                              : Described(sql, shape));
     relation.sql = sql;
     // The sizes of the partitions, which decide whether the statement runs as stages, are known once the engine has met them.
     if (relation.has_partitions) TUSK_TRY(Describe("SELECT * FROM " + sql, true).status());
@@ -63,7 +67,9 @@ class StatementCatalog final : public analyzer::Catalog {
   Result<analyzer::Relation> FindTarget(const dialect::Name& name) override {
     if (!dialect::SystemRelation(name.schema, name.name).empty())
       return Refuse(sqlstate::kNoPermission, "permission denied: \"" + name.name + "\" is a system catalog");
-    if (const auto view = names_.Find(name); view.ok() && *view && (*view)->Is(catalog::Definition::Kind::kView))
+    const auto found = names_.Find(name);
+    if (found.ok() && *found && IsForeignTable(**found)) return ForeignTable(**found);
+    if (found.ok() && *found && (*found)->Is(catalog::Definition::Kind::kView))
       return Refuse(sqlstate::kNotSupported, "changing rows through the view \"" + name.name + "\" is not supported",
                     "Change its table.");
     TUSK_ASSIGN(const catalog::Relation table, names_.GetTable(name));
@@ -174,6 +180,13 @@ class StatementCatalog final : public analyzer::Catalog {
       if (index.kind != tables::Index::Kind::kPrimaryKey) continue;
       for (const tables::IndexElement& element : index.elements) relation.primary_key.push_back(element.column);
     }
+    return relation;
+  }
+
+  static Result<analyzer::Relation> ForeignTable(const catalog::Relation& table) {
+    analyzer::Relation relation{.schema = table.schema, .oid = table.oid};
+    for (const catalog::DefinedColumn& column : table.definition->columns)
+      relation.columns.push_back({column.name, TypeOfDefinedColumn(*table.definition, column)});
     return relation;
   }
 

@@ -189,7 +189,7 @@ Status Commit(Context& context, const std::vector<dfs::RenameStep>& file_moves) 
   if (transaction.empty() && file_moves.empty()) return OkStatus();
   TUSK_TRY(EndTemporaryRows(context));
   // A transaction that changes nothing has read what was true at its time.
-  if (file_moves.empty() && transaction.names().empty() && transaction.rights().empty() &&
+  if (file_moves.empty() && transaction.names().empty() && transaction.rights().empty() && transaction.remote_catalog().empty() &&
       std::ranges::all_of(transaction.tables(), &TableChange::OnlyLocks))
     return transaction.Clear(), OkStatus();
   dfs::FileSystem& files = context.catalog.files();
@@ -199,6 +199,8 @@ Status Commit(Context& context, const std::vector<dfs::RenameStep>& file_moves) 
   moves.steps.insert(moves.steps.end(), file_moves.begin(), file_moves.end());
   TUSK_ASSIGN(const std::vector<DeferredPrivilegeChange> later, ApplyPrivilegesOfNewObjects(context, moves));
   if (context.committing) context.committing();
+  // The gateway's user owns those files, so this is a step of its own. It comes first, because new tables may need new servers.
+  if (!transaction.remote_catalog().empty()) TUSK_TRY(context.store_remote_catalog());
   if (changes.empty() && moves.steps.size() == 1 && moves.dropped.size() == 1 && later.empty()) {
     // One step by itself, and the trash has it under its own name.
     const Status deleted = DeleteDropped(context, moves.steps[0].from);

@@ -32,6 +32,8 @@ struct Context {
   std::function<void()> committing{};
   // If set, it is called after a commit for each table that has many small files.
   std::function<void(const TableChange& table)> needs_compaction{};
+  // Stores the transaction's remote catalog. Only a SQL session can have one.
+  std::function<Status()> store_remote_catalog{};
   // Notices and warnings for the user, which do not fail the operation.
   std::vector<SqlError> notices{};
   // See analyzer::Options.

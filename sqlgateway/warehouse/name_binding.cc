@@ -12,6 +12,7 @@
 #include "sqlgateway/warehouse/column_grants.h"
 #include "sqlgateway/warehouse/field_properties.h"
 #include "sqlgateway/warehouse/file_tables.h"
+#include "sqlgateway/warehouse/foreign_tables.h"
 #include "sqlgateway/warehouse/kafka_tables.h"
 #include "sqlgateway/warehouse/name_resolver.h"
 #include "sqlgateway/warehouse/search_path.h"
@@ -245,6 +246,7 @@ Result<engine::Found> NameResolver::Resolve(const std::string& schema, const std
                                           " AS BIGINT) AS last_value, CAST(0 AS BIGINT) AS log_cnt, " +
                                           (position.given ? "true" : "false") + " AS is_called"});
   }
+  if (IsForeignTable(*found)) return RowsOfForeignTable(*found);
   if (definition.kind == catalog::Definition::Kind::kFiles) return FilesOf(definition);
   return TextOf(*found);
 }
@@ -315,6 +317,13 @@ Result<engine::Found> NameResolver::FilesOf(const catalog::Definition& definitio
   const MarkTable mark = [this](engine::TableData data) { return Mark(std::move(data)); };
   TUSK_ASSIGN(PlannedFileQuery planned, PlanFileQuery(engine_, catalog_.files(), FileQueryOf(definition, url), mark));
   return engine::Found(engine::SubQuery{std::move(planned.sql)});
+}
+
+Result<engine::Found> NameResolver::RowsOfForeignTable(const catalog::Relation& table) {
+  if (!query_of_foreign_table_) return RefuseForeignTable(table, "reading it outside of a SQL session");
+  TUSK_TRY(RequireSelect(access_.Of(table)));
+  TUSK_ASSIGN(std::string query, query_of_foreign_table_(table, view_ != nullptr ? view_->owner : caller_.user));
+  return engine::Found(engine::SubQuery{std::move(query)});
 }
 
 Result<engine::Found> NameResolver::ByPath(const std::string& path) {

@@ -1,4 +1,5 @@
 #include "sqlgateway/warehouse/name_resolver.h"
+#include "sqlgateway/warehouse/foreign_tables.h"
 
 #include <algorithm>
 #include <numeric>
@@ -145,6 +146,7 @@ Result<catalog::Relation> NameResolver::GetTable(const dialect::Name& name) {
   TUSK_ASSIGN(auto found, Find(name));
   if (!found && !name.schema.empty()) return NoRelation(name);
   TUSK_ASSIGN(auto relation, found ? std::move(*found) : Get(name));
+  if (IsForeignTable(relation)) return RefuseForeignTable(relation, "this statement");
   if (!relation.is_table())
     return ToStatus({std::string(sqlstate::kWrongObjectType), "\"" + relation.name + "\" is not a table"});
   return relation;

@@ -111,6 +111,9 @@ class NameResolver {
   void UsePathOfView(const std::string& mark);
 
   Result<engine::Found> ForEngine(const std::string& schema, const std::string& name);
+  // `query` returns the engine's query for a foreign table, which is read with the user mapping of `user`.
+  using QueryOfForeignTable = std::function<Result<std::string>(const catalog::Relation& table, const std::string& user)>;
+  void UseForeignTables(QueryOfForeignTable query) { query_of_foreign_table_ = std::move(query); }
 
  private:
   std::vector<std::string> CallerPath() const;
@@ -147,6 +150,7 @@ class NameResolver {
   Result<std::string> SourceOf(const std::string& folder);
   Result<engine::Found> Earlier(const std::string& schema, const std::string& name);
   Result<engine::Found> FilesOf(const catalog::Definition& definition);
+  Result<engine::Found> RowsOfForeignTable(const catalog::Relation& table);
   Result<std::string> UrlOf(const std::string& location);
   Result<engine::Found> RowsInFile(const std::string& path);
   Result<engine::Found> ByPath(const std::string& path);
@@ -172,6 +176,7 @@ class NameResolver {
   std::map<std::string, tables::SnapshotPtr> seen_;  // by folder
   const FilesOfUser files_of_;
   AccessControl access_;
+  QueryOfForeignTable query_of_foreign_table_;
   uint64_t statement_number_ = 0;
   std::map<std::string, View> views_;             // in the statement at hand, by what stands before the schemas in their text
   const View* view_ = nullptr;                    // whose text names what is looked up now

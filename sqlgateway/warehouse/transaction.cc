@@ -198,6 +198,7 @@ std::string Transaction::Encode() const {
     out.Number(change.privileges);
     out.Number(static_cast<uint64_t>(change.type));
   }
+  out.Text(remote_catalog_);
   return out.Take();
 }
 
@@ -247,6 +248,7 @@ Result<Transaction> Transaction::Decode(std::string_view bytes) {
     change.type = static_cast<catalog::ObjectType>(in.Number());
     transaction.rights_.push_back(std::move(change));
   }
+  transaction.remote_catalog_ = in.Text();
   if (!in.AtEnd()) return Corruption("the changes of an open transaction cannot be read");
   return transaction;
 }

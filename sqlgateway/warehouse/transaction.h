@@ -98,7 +98,7 @@ class Transaction {
   static Result<Transaction> Decode(std::string_view bytes);
   std::string Encode() const;
 
-  bool empty() const { return tables_.empty() && names_.empty() && rights_.empty(); }
+  bool empty() const { return tables_.empty() && names_.empty() && rights_.empty() && remote_catalog_.empty(); }
   const std::vector<TableChange>& tables() const { return tables_; }
   const std::vector<NameChange>& names() const { return names_; }
   const std::vector<PrivilegeChange>& rights() const { return rights_; }
@@ -114,9 +114,11 @@ class Transaction {
 
   // The table as this transaction sees it. 40001: others have changed its columns or settings since this wrote to it.
   Result<tables::SnapshotPtr> See(const std::string& folder, tables::SnapshotPtr committed);
+  // The servers and subscriptions (remote/remote_catalog.h) as JSON if the transaction has changed them, and otherwise empty.
+  std::string& remote_catalog() { return remote_catalog_; }
   // Clear() leaves this as it is.
   TransactionState& state() { return state_; }
-  void Clear() { tables_.clear(), names_.clear(), rights_.clear(); }
+  void Clear() { tables_.clear(), names_.clear(), rights_.clear(), remote_catalog_.clear(); }
 
   // For statements that are undone alone, and savepoints.
   std::string Mark() const { return Encode(); }
@@ -125,6 +127,7 @@ class Transaction {
   std::vector<TableChange> tables_;
   std::vector<NameChange> names_;
   std::vector<PrivilegeChange> rights_;
+  std::string remote_catalog_;
   TransactionState state_;
 };
 

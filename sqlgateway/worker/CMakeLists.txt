@@ -16,7 +16,11 @@ if(TUSK_HAS_SQL)
       system/partition_tables.cc system/system_catalog.cc system/type_tables.cc system/view_columns.cc
     DEPS tusk::common_base tusk::common_config tusk::common_json tusk::common_security tusk::dfs_client tusk::sqlgateway_catalog tusk::sqlgateway_dialect tusk::sqlgateway_engine tusk::sqlgateway_files tusk::sqlgateway_jobs tusk::mapreduce_client tusk::sqlgateway_protocol
          tusk::sqlgateway_hive_functions tusk::sqlgateway_rowlog tusk::sqlgateway_tables tusk::sqlgateway_view_plan tusk::sqlgateway_warehouse)
-  tusk_binary(tusk_sqlworker SHARED SOURCES main.cc DEPS tusk::sqlgateway_worker)
+  tusk_library(sqlgateway_worker_remote
+    SOURCES remote/catalog_tables.cc remote/dispatch.cc remote/foreign_insert.cc remote/foreign_scan.cc remote/foreign_tables.cc
+      remote/remote_context.cc remote/servers.cc remote/subscriptions.cc remote/user_mappings.cc
+    DEPS tusk::sqlgateway_foreign_requests tusk::sqlgateway_remote tusk::sqlgateway_subscription_status tusk::sqlgateway_worker)
+  tusk_binary(tusk_sqlworker SHARED SOURCES main.cc DEPS tusk::sqlgateway_worker_remote)
   add_dependencies(tusk_sqlworker tusk_sqlviews)  # The gateway starts both.
   set_target_properties(tusk_sqlworker PROPERTIES INSTALL_RPATH "$ORIGIN/../lib/tusk")
 endif()

@@ -145,7 +145,8 @@ void AddSessionFunctions(engine::Engine& engine, warehouse::NameResolver& names,
 }  // namespace
 
 void AddCatalogTables(engine::Engine& engine, catalog::Catalog& catalog, warehouse::NameResolver& names, SessionState& state,
-                      warehouse::Transaction& transaction, Control& control, warehouse::FilesOfUser connect) {
+                      warehouse::Transaction& transaction, Control& control, warehouse::FilesOfUser connect,
+                      RemoteDatabases& remote) {
   const auto system = std::make_shared<SystemCatalog>(catalog, names, state);
   CatalogRegistry registry(engine, system);
   AddRelationTables(registry);
@@ -154,6 +155,7 @@ void AddCatalogTables(engine::Engine& engine, catalog::Catalog& catalog, warehou
   AddTypeTables(registry);
   AddDependencyTables(registry);
   AddContinuousViewTable(registry);
+  remote.AddCatalogTables(registry);
   AddObjectFunctions(registry);
   AddPrivilegeFunctions(registry, *system, std::move(connect));
   AddSessionFunctions(engine, names, state, transaction, control);

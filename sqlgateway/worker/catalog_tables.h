@@ -8,11 +8,13 @@
 #include "sqlgateway/protocol/session_state.h"
 #include "sqlgateway/warehouse/name_resolver.h"
 #include "sqlgateway/worker/control.h"
+#include "sqlgateway/worker/remote_databases.h"
 
 namespace tusk::sql::worker {
 
 // The references must outlive the engine. `connect` opens a connection of another user that nobody else keeps.
 void AddCatalogTables(engine::Engine& engine, catalog::Catalog& catalog, warehouse::NameResolver& names, SessionState& state,
-                      warehouse::Transaction& transaction, Control& control, warehouse::FilesOfUser connect);
+                      warehouse::Transaction& transaction, Control& control, warehouse::FilesOfUser connect,
+                      RemoteDatabases& remote);
 
 }  // namespace tusk::sql::worker

@@ -20,6 +20,7 @@
 #include "sqlgateway/warehouse/spill_folder.h"
 #include "sqlgateway/warehouse/warehouse.h"
 #include "sqlgateway/worker/catalog_tables.h"
+#include "sqlgateway/worker/remote/dispatch.h"
 #include "sqlgateway/worker/session.h"
 #include "sqlgateway/worker/settings.h"
 #include "sqlgateway/worker/stages.h"
@@ -92,7 +93,8 @@ int Serve() {
       link::kControlFd, [&engine] { engine.Interrupt(); }, [&engine] { return engine.Progress(); });
   Channel channel(link::kDataFd);
   engine.UseTables([&names](const std::string& schema, const std::string& name) { return names.ForEngine(schema, name); });
-  AddCatalogTables(engine, catalog, names, state, transaction, control, connect);
+  const std::unique_ptr<RemoteDatabases> remote = MakeRemoteDatabases(catalog, names, transaction, control, files_of, connect);
+  AddCatalogTables(engine, catalog, names, state, transaction, control, connect, *remote);
   warehouse::Sequences sequences(engine, catalog, names, {state.sequences, state.last_sequence});
   // DuckDB has a function of this name for its own settings, which are nobody's affair.
   constexpr std::string_view kFirst = "CREATE MACRO current_setting(name) AS tusk_setting(name);";
@@ -118,6 +120,7 @@ int Serve() {
   Session session(engine, catalog, names, state, transaction, sequences, channel, control, use_user);
   Stages stages(*config, control);
   session.UseStages(&stages);
+  session.UseRemoteDatabases(remote.get());
   channel.Send(link::kReady, "");
   channel.Flush();
 

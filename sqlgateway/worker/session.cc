@@ -11,6 +11,7 @@
 #include "common/base/try.h"
 #include "sqlgateway/dialect/object_statements.h"
 #include "sqlgateway/dialect/parse.h"
+#include "sqlgateway/protocol/hidden_passwords.h"
 #include "sqlgateway/protocol/worker_link.h"
 #include "sqlgateway/warehouse/commit.h"
 #include "sqlgateway/warehouse/compaction.h"
@@ -21,6 +22,7 @@
 #include "sqlgateway/worker/hive/hive.h"
 #include "sqlgateway/worker/listed_rows.h"
 #include "sqlgateway/worker/operations/operations.h"
+#include "sqlgateway/worker/remote_databases.h"
 #include "sqlgateway/worker/row_changes.h"
 #include "sqlgateway/worker/session_time.h"
 #include "sqlgateway/worker/settings.h"
@@ -74,6 +76,13 @@ bool EndsFailedTransaction(const dialect::Body& body) {
   const auto* change = std::get_if<dialect::Transaction>(&body);
   return change != nullptr &&
          (change->kind == Kind::kCommit || change->kind == Kind::kRollback || change->kind == Kind::kRollbackTo);
+}
+
+// The error's position still shows the place.
+Status WithoutQuotedToken(const Status& status) {
+  SqlError error = FromStatus(status);
+  error.message = error.message.substr(0, error.message.find(" at or near "));
+  return ToStatus(error);
 }
 
 // Returns the body of CopyInResponse or CopyOutResponse.
@@ -194,6 +203,7 @@ Result<std::vector<StatementPtr>> Session::Parse(const std::string& text) {
   if (const auto known = parsed_.find(text); known != parsed_.end() && !is_hive) return known->second;
   auto parsed = is_hive ? ParseHiveScript(text)
                         : ParseWithOverwrite(text, [this](const std::string& words) { return engine_.IsQuery(words); });
+  if (!parsed.ok() && MayHavePassword(text)) return WithoutQuotedToken(parsed.status());
   if (!parsed.ok()) return is_hive ? parsed.status() : WithHiveHint(text, parsed.status());
   std::vector<StatementPtr> statements;
   for (dialect::Statement& statement : *parsed)
@@ -228,6 +238,8 @@ Work Session::NewWork(const std::string& text, std::span<const engine::Parameter
   };
   work.announce_view = [this] { control_.Ask(link::kAskViews, ""); };
   work.stages = stages_;
+  work.remote = remote_;
+  work.store_remote_catalog = [this] { return remote_->StoreCatalog(); };
   const std::optional<std::string> loose_types = SettingOf(state_, "tusk.loose_types");
   work.has_loose_types = loose_types == "on";
   work.falls_back_to_loose_types = loose_types == "warn";
@@ -308,6 +320,7 @@ Result<Outcome> Session::Execute(const StatementPtr& statement, const std::vecto
     if (uses_tables) TUSK_TRY(BeginQuery(alone, is_first_query && attempt < kSnapshotTries));
     Work work = NewWork(statement->text, parameters);
     work.apart = in_parts;
+    work.is_alone = alone;
     names_.BeginStatement();
     control_.Begin(attachment_, std::chrono::milliseconds(timeout));
     try {
@@ -323,6 +336,7 @@ Result<Outcome> Session::Execute(const StatementPtr& statement, const std::vecto
       outcome = Refuse(sqlstate::kCancelled, error.what());
     }
     names_.ForgetMarks();
+    for (std::string& notice : remote_->EndStatement()) work.Notice(std::move(notice));
     transaction_.state().may_retake_snapshot = false;
     if (outcome.ok() && alone) {
       if (const Status committed = warehouse::Commit(work); !committed.ok()) outcome = committed;

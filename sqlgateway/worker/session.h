@@ -30,6 +30,7 @@ class Session {
           std::function<Status(const std::string& user)> use_user);
 
   void UseStages(Stages* stages) { stages_ = stages; }
+  void UseRemoteDatabases(RemoteDatabases* remote) { remote_ = remote; }
 
   void Attach(uint64_t attachment, SessionState state);
   Status DropTemporary();  // tables, views and sequences; also when the client has gone
@@ -135,6 +136,7 @@ class Session {
   const std::function<Status(const std::string& user)> use_user_;
 
   Stages* stages_ = nullptr;
+  RemoteDatabases* remote_ = nullptr;
   uint64_t attachment_ = 0;
   bool pending_ = false;        // messages since the last ReadyForQuery
   bool implicit_ = false;       // a transaction that nobody began is open

@@ -19,6 +19,7 @@
 
 namespace tusk::sql::worker {
 
+class RemoteDatabases;  // remote_databases.h
 class Stages;
 struct PendingChanges;  // row_changes.h
 
@@ -42,6 +43,9 @@ struct Work : warehouse::Context {
   const dialect::Step* step = nullptr;
   // Tells the gateway that there is going to be a continuous view.
   std::function<void()> announce_view{};
+  RemoteDatabases* remote = nullptr;
+  // Whether the statement is a whole transaction.
+  bool is_alone = false;
 };
 
 struct Outcome {

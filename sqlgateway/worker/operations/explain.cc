@@ -18,6 +18,7 @@ struct NodeName {
 constexpr NodeName kNodes[] = {{"SEQ_SCAN", "Seq Scan"},
                                {"TUSK_SCAN", "Seq Scan"},
                                {"READ_CSV", "Foreign Scan"},
+                               {"TUSK_FOREIGN_ROWS", "Foreign Scan"},
                                {"TUSK_TEXT_SCAN", "Foreign Scan"},
                                {"TUSK_TYPED_SCAN", "Foreign Scan"},
                                {"READ_PARQUET", "Foreign Scan"},

@@ -3,10 +3,12 @@
 #include "common/base/try.h"
 #include "sqlgateway/analyzer/value.h"
 #include "sqlgateway/warehouse/field_properties.h"
+#include "sqlgateway/warehouse/foreign_tables.h"
 #include "sqlgateway/warehouse/unique_keys.h"
 #include "sqlgateway/warehouse/write_rows.h"
 #include "sqlgateway/worker/authorize.h"
 #include "sqlgateway/worker/operations/operations.h"
+#include "sqlgateway/worker/remote_databases.h"
 #include "sqlgateway/worker/row_changes.h"
 #include "sqlgateway/worker/run_query.h"
 #include "sqlgateway/worker/table_parts.h"
@@ -165,7 +167,13 @@ Result<uint64_t> MergeNewRows(Work& work, const warehouse::Target& target, const
 }  // namespace
 
 Result<Outcome> Run(Work& work, const dialect::Insert& insert) {
-  TUSK_ASSIGN(const warehouse::Target target, OpenForChange(work, insert));
+  Result<warehouse::Target> opened = OpenForChange(work, insert);
+  if (!opened.ok()) {
+    const auto found = work.names.Find(insert.table);
+    return found.ok() && *found && warehouse::IsForeignTable(**found) ? work.remote->Insert(work, **found, insert)
+                                                                      : opened.status();
+  }
+  const warehouse::Target& target = *opened;
   TUSK_ASSIGN(std::vector<size_t> places, warehouse::PlacesOf(target, insert.columns));
   const auto& fields = target.snapshot->metadata.fields;
   std::vector<std::string> values(fields.size());

@@ -4,6 +4,7 @@
 #include "sqlgateway/worker/operations/materialized_views.h"
 #include "sqlgateway/worker/operations/operations.h"
 #include "sqlgateway/worker/operations/user_objects.h"
+#include "sqlgateway/worker/remote_databases.h"
 
 namespace tusk::sql::worker {
 namespace {
@@ -25,6 +26,7 @@ struct ObjectStatementRunner {
     if (alter.kind == dialect::ObjectKind::kIndex) return AlterIndex(work, alter);
     return alter.kind == dialect::ObjectKind::kFunction ? RenameOrCommentFunction(work, alter) : RenameOrCommentType(work, alter);
   }
+  Status operator()(const dialect::RemoteStatement& statement) const { return work.remote->Run(work, statement); }
   Status operator()(const dialect::LockTables& lock) const {
     if (work.state.transaction == 'I')
       return Refuse(sqlstate::kNoTransaction, "LOCK TABLE can only be used in transaction blocks");

@@ -126,6 +126,7 @@ constexpr const char* kSystemRelationEntries =
     "3350 pg_partitioned_table r;3381 pg_statistic_ext r;3394 pg_init_privs r;3456 pg_collation r;3466 pg_event_trigger r;"
     "3501 pg_enum r;3541 pg_range r;3576 pg_transform r;3592 pg_shseclabel r;3596 pg_seclabel r;3600 pg_ts_dict r;"
     "3601 pg_ts_parser r;3602 pg_ts_config r;3603 pg_ts_config_map r;3764 pg_ts_template r;6100 pg_subscription r;"
+    "6102 pg_subscription_rel r;12244 pg_stat_subscription v;"
     "6104 pg_publication r;6106 pg_publication_rel r;6237 pg_publication_namespace r;6243 pg_parameter_acl r;12000 pg_roles v;"
     "12005 pg_shadow v;12010 pg_group v;12014 pg_user v;12018 pg_policies v;12023 pg_rules v;12028 pg_views v;"
     "12033 pg_tables v;12038 pg_matviews v;12043 pg_indexes v;12048 pg_sequences v;12053 pg_stats v;"

@@ -1,4 +1,4 @@
-#include "sqlgateway/gateway/view_process.h"
+#include "sqlgateway/gateway/background_process.h"
 
 #include <glog/logging.h>
 #include <poll.h>
@@ -6,7 +6,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "common/base/clock.h"
 #include "common/base/try.h"
 #include "sqlgateway/gateway/worker_process.h"
 #include "sqlgateway/protocol/worker_link.h"
@@ -14,27 +13,27 @@
 namespace tusk::sql::gateway {
 namespace {
 
-constexpr std::chrono::milliseconds kViewSearchInterval{10'000};
+constexpr std::chrono::milliseconds kWorkSearchInterval{10'000};
 // A search must not hold up the gateway's stop while the NameNode is down.
-constexpr std::chrono::milliseconds kViewSearchTimeout{500};
-constexpr int kViewProcessPollMillis = 50;
+constexpr std::chrono::milliseconds kWorkSearchTimeout{500};
+constexpr int kProcessPollMillis = 50;
 // A process that fails sooner than this is started again after a growing pause.
-constexpr std::chrono::milliseconds kHealthyViewProcess{300};
-constexpr std::chrono::milliseconds kMinViewProcessPause{20}, kMaxViewProcessPause{10'000};
+constexpr std::chrono::milliseconds kHealthyProcess{300};
+constexpr std::chrono::milliseconds kMinProcessPause{20}, kMaxProcessPause{10'000};
 
 }  // namespace
 
-void ViewProcess::Start() {
+void BackgroundProcess::Start() {
   thread_ = std::thread([this] { Run(); });
 }
 
-void ViewProcess::Demand() {
+void BackgroundProcess::Demand() {
   const std::lock_guard lock(mutex_);
   is_demanded_ = true;
   signal_.notify_all();
 }
 
-void ViewProcess::Stop() {
+void BackgroundProcess::Stop() {
   {
     const std::lock_guard lock(mutex_);
     is_stopping_ = true;
@@ -43,53 +42,51 @@ void ViewProcess::Stop() {
   if (thread_.joinable()) thread_.join();
 }
 
-void ViewProcess::Run() {
+void BackgroundProcess::Run() {
   std::string failure;
-  for (std::chrono::milliseconds pause = kMinViewProcessPause; failure.empty() ? WaitForViews() : Pause(pause);) {
+  for (std::chrono::milliseconds pause = kMinProcessPause; failure.empty() ? WaitForWork() : Pause(pause);) {
     const auto began = std::chrono::steady_clock::now();
     failure = RunOnce(failure);
-    if (!failure.empty()) LOG(WARNING) << "the process of the continuous views " << failure;
-    const bool was_healthy = std::chrono::steady_clock::now() - began >= kHealthyViewProcess;
-    pause = was_healthy ? kMinViewProcessPause : std::min(2 * pause, kMaxViewProcessPause);
+    if (!failure.empty()) LOG(WARNING) << options_.program << " " << failure;
+    const bool was_healthy = std::chrono::steady_clock::now() - began >= kHealthyProcess;
+    pause = was_healthy ? kMinProcessPause : std::min(2 * pause, kMaxProcessPause);
   }
 }
 
-bool ViewProcess::Pause(std::chrono::milliseconds time) {
+bool BackgroundProcess::Pause(std::chrono::milliseconds time) {
   std::unique_lock lock(mutex_);
   return !signal_.wait_for(lock, time, [this] { return is_stopping_; });
 }
 
-bool ViewProcess::WaitForViews() {
+bool BackgroundProcess::WaitForWork() {
   while (Pause({})) {
-    const Result<bool> found = HasViews();
+    const Result<bool> found = HasWork();
     if (found.ok() && *found) return true;
     std::unique_lock lock(mutex_);
-    signal_.wait_for(lock, found.ok() ? kViewSearchInterval : kViewSearchTimeout,
+    signal_.wait_for(lock, found.ok() ? kWorkSearchInterval : kWorkSearchTimeout,
                      [this] { return is_stopping_ || is_demanded_; });
     if (std::exchange(is_demanded_, false)) return !is_stopping_;
   }
   return false;
 }
 
-Result<bool> ViewProcess::HasViews() {
-  if (!discovery_) {
+Result<bool> BackgroundProcess::HasWork() {
+  if (!files_) {
     dfs::ClientOptions client = options_.client;
-    client.timeout = client.first_contact = kViewSearchTimeout;
-    TUSK_ASSIGN(auto files, dfs::FileSystem::Connect(std::move(client)));
-    discovery_.emplace(std::move(files), options_.warehouse);
+    client.timeout = client.first_contact = kWorkSearchTimeout;
+    TUSK_ASSIGN(files_, dfs::FileSystem::Connect(std::move(client)));
   }
-  TUSK_ASSIGN(const std::vector<views::FoundView> found, discovery_->Find(Clock::System().WallMillis()));
-  return !found.empty();
+  return options_.has_work(files_);
 }
 
-std::string ViewProcess::RunOnce(const std::string& last_failure) {
+std::string BackgroundProcess::RunOnce(const std::string& last_failure) {
   std::vector<std::string> environment = options_.environment;
   environment.push_back(std::string(link::kLastViewProcessEnd) + "=" + last_failure);
   const Result<WorkerProcess> process = StartWorker(options_.program, environment);
   if (!process.ok()) return "cannot start: " + process.status().message();
   // The process never writes to its socket, which therefore becomes readable when it ends.
   pollfd socket{.fd = process->data.fd(), .events = POLLIN, .revents = 0};
-  while (Pause({}) && ::poll(&socket, 1, kViewProcessPollMillis) <= 0) {
+  while (Pause({}) && ::poll(&socket, 1, kProcessPollMillis) <= 0) {
   }
   const bool is_killed_here = !Pause({});
   if (is_killed_here) KillWorker(process->pid);
