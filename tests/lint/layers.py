@@ -30,6 +30,7 @@ PUBLIC_PATHS = (
     "mapreduce/distcp/options.h",
     "mapreduce/submit/client_config.h",
     "mapreduce/datastream/stream_connector.h",
+    "sqlgateway/engine/copy_source.h",
     "sqlgateway/engine/engine.h",
     "sqlgateway/remote/",
     "sqlgateway/rowlog/",

@@ -1,3 +1,24 @@
 add_library(tusk_ingest_databases_change_source INTERFACE)
 add_library(tusk::ingest_databases_change_source ALIAS tusk_ingest_databases_change_source)
 target_link_libraries(tusk_ingest_databases_change_source INTERFACE tusk::common_base)
+tusk_library(ingest_databases_pgoutput SOURCES postgres/pgoutput.cc DEPS tusk::ingest_databases_change_source)
+if(NOT TUSK_HAS_DATABASES)
+  return()
+endif()
+tusk_library(ingest_databases_changes SOURCES net_changes.cc subscription_options.cc subscription_state.cc
+  DEPS tusk::common_json tusk::dfs_client tusk::ingest_databases_change_source tusk::sqlgateway_protocol tusk::sqlgateway_rowlog)
+tusk_library(ingest_databases_replicas SOURCES history.cc maintenance.cc replica.cc staged_changes.cc workspace.cc
+  DEPS tusk::ingest_databases_changes tusk::sqlgateway_warehouse)
+tusk_library(ingest_databases_follower SOURCES batch.cc follower.cc
+  DEPS tusk::ingest_databases_replicas tusk::sqlgateway_subscription_status)
+tusk_library(ingest_databases_postgres_source
+  SOURCES postgres/postgres_snapshot.cc postgres/postgres_source.cc postgres/publication.cc postgres/replication_stream.cc
+    postgres/session.cc
+  DEPS tusk::ingest_databases_changes tusk::ingest_databases_drivers tusk::ingest_databases_pgoutput)
+tusk_library(ingest_databases_sources SOURCES open_source.cc requests.cc
+  DEPS tusk::ingest_databases_postgres_source tusk::sqlgateway_remote)
+# The gateway looks for it beside itself.
+tusk_binary(tusk_sqlsubscriptions SHARED SOURCES job.cc main.cc supervisor.cc
+  DEPS tusk::common_config tusk::common_security tusk::ingest_databases_follower tusk::ingest_databases_sources)
+set_target_properties(tusk_sqlsubscriptions PROPERTIES INSTALL_RPATH "$ORIGIN/../lib/tusk")
+add_dependencies(tusk_sqlworker tusk_sqlsubscriptions)

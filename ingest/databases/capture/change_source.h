@@ -1,6 +1,6 @@
 // What a subscription needs from a source database: its tables, a consistent copy of them, and the changes that follow it.
 //
-// A subscription without a position calls Prepare and TakeSnapshot, copies the tables, and continues from the snapshot's
+// CREATE SUBSCRIPTION calls Prepare. A job without a position calls TakeSnapshot, copies the tables, and continues from the snapshot's
 // position. To copy one table again, it takes another snapshot, reads up to that position, and commits both together.
 //
 // Errors: after any error the subscription discards the source and what it has not committed, and opens another source. kNotFound
@@ -106,6 +106,7 @@ class SourceSnapshot {
   virtual ~SourceSnapshot() = default;
   // It is not before anything that the source has delivered. A source that cannot copy returns the position it has reached.
   virtual std::string position() const = 0;
+  // Fails with kNotFound if the table is gone. The copy replaces the table's rows, so this must fail if there can be none.
   virtual Result<Table> Describe(const TableName& table) = 0;
   // Errors of `take` are returned as they are. Other tables can be copied afterwards.
   virtual Status Copy(const SourceTable& table, const std::function<Status(Row)>& take) = 0;
@@ -122,7 +123,7 @@ class ChangeSource {
  public:
   virtual ~ChangeSource() = default;
 
-  // Creates what the source needs for keeping changes, such as a slot or triggers. It may exist from an earlier call.
+  // Creates what the source needs for keeping changes, such as a slot or triggers.
   virtual Status Prepare() = 0;
   // Removes that for DROP SUBSCRIPTION, and before a Prepare that follows a lost position. It may be gone already.
   virtual Status Drop() = 0;

@@ -1,0 +1,223 @@
+#include "ingest/databases/capture/batch.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "common/base/try.h"
+
+namespace tusk::databases::capture {
+namespace {
+
+constexpr size_t kMaxPendingBytes = 96u << 20, kCopyPieceBytes = 32u << 20;
+// No source has this revision, so a table that returns is copied.
+constexpr const char* kRevisionOfMissingTable = "missing";
+constexpr const char* kMissingTable = "the source no longer has or publishes the table; its rows stay as they were";
+
+// A source takes kNotFound for a lost position.
+Status AsErrorOfBatch(const Status& status) { return status.code() == Code::kNotFound ? Aborted(status.message()) : status; }
+
+}  // namespace
+
+TableState& Batch::StateOf(const TableName& table) {
+  const auto [entry, is_new] = next_.tables.try_emplace(table);
+  if (is_new) entry->second = {.table = {.name = table}, .text_columns = with_.options.TextColumnsOf(table)};
+  return entry->second;
+}
+
+Replica Batch::ReplicaOf(const TableName& table) {
+  const TableState& state = StateOf(table);
+  return {with_.workspace, with_.subscription_id, with_.options, state.table, state.text_columns};
+}
+
+void Batch::Stop(const TableName& table, std::string reason) {
+  ReplicaOf(table).Discard();
+  pending_.erase(table);
+  const auto before = committed_.tables.find(table);
+  TableState& state = StateOf(table);
+  state.table = before == committed_.tables.end() ? SourceTable{.name = table} : before->second.table;
+  state.error = std::move(reason);
+}
+
+Status Batch::StopOnError(const TableName& table, const Status& status) {
+  if (!IsErrorOfTable(status)) return AsErrorOfBatch(status);
+  Stop(table, sql::ToPlainStatus(status).message());
+  return OkStatus();
+}
+
+void Batch::Fail(const TableName& table, std::string reason) {
+  to_copy_.erase(table);
+  ignored_.erase(table);
+  if (StateOf(table).error.empty()) Stop(table, std::move(reason));
+}
+
+void Batch::CopyAgain(const TableName& table) {
+  to_copy_.insert(table);
+  ignored_.insert(table);
+}
+
+// Commits are not quite in the order of their times, and a history must be.
+void Batch::Begin(int64_t commit_time_us) {
+  next_.time_us = std::max(next_.time_us, commit_time_us);
+  if (!oldest_us_) oldest_us_ = commit_time_us;
+}
+
+template <class Function>
+Status Batch::Change(const SourceTable& table, const Function& change) {
+  if (ignored_.contains(table.name)) return OkStatus();
+  auto pending = pending_.find(table.name);
+  if (pending == pending_.end() || pending->second.table() != table) {
+    const TableState& state = StateOf(table.name);
+    if (!state.error.empty()) return OkStatus();
+    if (state.table != table) return CopyAgain(table.name), OkStatus();
+    pending = pending_.try_emplace(table.name, table, with_.options.history).first;
+  }
+  const size_t bytes_before = pending->second.bytes();
+  if (const Status changed = change(pending->second); !changed.ok()) return StopOnError(table.name, changed);
+  ++next_.changes;
+  pending_bytes_ += pending->second.bytes() - bytes_before;
+  return pending_bytes_ < kMaxPendingBytes ? OkStatus() : Flush();
+}
+
+Status Batch::Insert(const SourceTable& table, Row row) {
+  return Change(table, [&](NetChanges& changes) { return changes.Insert(row, next_.time_us); });
+}
+
+Status Batch::Update(const SourceTable& table, Row old_row, Row row) {
+  return Change(table,
+                [&](NetChanges& changes) { return changes.Update(old_row, row, NetChanges::Old::kRequired, next_.time_us); });
+}
+
+Status Batch::Delete(const SourceTable& table, Row old_row) {
+  return Change(table, [&](NetChanges& changes) { return changes.Delete(old_row, NetChanges::Old::kRequired, next_.time_us); });
+}
+
+Status Batch::Upsert(const SourceTable& table, Row row) {
+  return Change(table, [&](NetChanges& changes) { return changes.Update({}, row, NetChanges::Old::kOptional, next_.time_us); });
+}
+
+Status Batch::DeleteIfExists(const SourceTable& table, Row old_row) {
+  return Change(table, [&](NetChanges& changes) { return changes.Delete(old_row, NetChanges::Old::kOptional, next_.time_us); });
+}
+
+Status Batch::Truncate(const TableName& table) {
+  if (!next_.tables.contains(table) || ignored_.contains(table)) return OkStatus();
+  if (with_.options.history) TUSK_TRY(FlushTable(table));
+  pending_.erase(table);
+  if (!StateOf(table).error.empty()) return OkStatus();
+  ++next_.changes;
+  return StopOnError(table, ReplicaOf(table).Truncate(next_.time_us));
+}
+
+Status Batch::Define(const SourceTable& table) {
+  if (StateOf(table.name).table == table || ignored_.contains(table.name)) return OkStatus();
+  TUSK_TRY(FlushTable(table.name));
+  TableState& state = StateOf(table.name);
+  if (!state.error.empty()) return OkStatus();
+  Replica replica = ReplicaOf(table.name);
+  state.table = table;
+  return StopOnError(table.name, replica.Redefine(table, true));
+}
+
+Status Batch::FlushTable(const TableName& table) {
+  const auto pending = pending_.extract(table);
+  return pending ? StopOnError(pending.key(), ReplicaOf(pending.key()).Apply(pending.mapped())) : OkStatus();
+}
+
+Status Batch::Flush() {
+  while (!pending_.empty()) {
+    TUSK_TRY(with_.progress(nullptr, 0));
+    TUSK_TRY(FlushTable(pending_.begin()->first));
+  }
+  pending_bytes_ = 0;
+  return OkStatus();
+}
+
+void Batch::Compare(const std::vector<ListedTable>& listed) {
+  listed_revisions_.clear();
+  for (const ListedTable& table : listed) {
+    listed_revisions_[table.name] = table.revision;
+    const auto known = next_.tables.find(table.name);
+    if (known == next_.tables.end() || known->second.revision != table.revision || ignored_.contains(table.name))
+      to_copy_.insert(table.name);
+  }
+  for (auto& [name, state] : next_.tables) {
+    if (listed_revisions_.contains(name) || state.revision == kRevisionOfMissingTable) continue;
+    Stop(name, kMissingTable);
+    state.revision = kRevisionOfMissingTable;
+  }
+  std::erase_if(to_copy_, [this](const TableName& name) { return !listed_revisions_.contains(name); });
+}
+
+void Batch::ObeyDefinition(int64_t refreshes) {
+  const bool is_refreshed = std::exchange(next_.refreshes, refreshes) != refreshes;
+  if (is_refreshed)
+    std::erase_if(next_.tables, [](const auto& entry) { return entry.second.revision == kRevisionOfMissingTable; });
+  for (const auto& [name, state] : next_.tables) {
+    const bool is_retried = is_refreshed && !state.error.empty();
+    if (is_retried || state.text_columns != with_.options.TextColumnsOf(name)) to_copy_.insert(name);
+  }
+}
+
+void Batch::CopyAllAgain() {
+  for (const auto& [name, state] : next_.tables) to_copy_.insert(name);
+}
+
+Status Batch::CopyRows(SourceSnapshot& snapshot, const SourceTable& table, int64_t time_us) {
+  Replica replica = ReplicaOf(table.name);
+  TUSK_TRY(with_.progress(&table.name, 0));
+  TUSK_TRY(replica.Redefine(table, false));
+  std::string lines;
+  int64_t rows = 0;
+  Status stored;
+  const Status copied = snapshot.Copy(table, [&](Row row) {
+    AppendCopyFields(row, &lines);
+    lines += '\n';
+    ++rows;
+    if (lines.size() < kCopyPieceBytes) return OkStatus();
+    stored = replica.Append(lines);
+    lines.clear();
+    if (stored.ok()) stored = with_.progress(&table.name, rows);
+    return stored;
+  });
+  TUSK_TRY(stored);
+  if (copied.code() == Code::kFailedPrecondition || copied.code() == Code::kPermissionDenied)
+    return sql::Refuse(sql::sqlstate::kInvalidParameter, sql::ToPlainStatus(copied).message());
+  TUSK_TRY(copied);
+  TUSK_TRY(replica.Append(lines));
+  TUSK_TRY(replica.AlignHistoryAt(time_us));
+  TableState& state = StateOf(table.name);
+  state.table = table;
+  state.copied_rows = rows;
+  return with_.progress(&table.name, rows);
+}
+
+Status Batch::Copy(SourceSnapshot& snapshot, const TableName& table, int64_t time_us) {
+  if (!to_copy_.contains(table)) return OkStatus();
+  if (with_.options.history) TUSK_TRY(FlushTable(table));
+  pending_.erase(table);
+  to_copy_.erase(table);
+  ignored_.erase(table);
+  TableState& state = StateOf(table);
+  state.text_columns = with_.options.TextColumnsOf(table);
+  const Result<SourceSnapshot::Table> described = snapshot.Describe(table);
+  const Code code = described.status().code();
+  if (code == Code::kNotFound) {
+    Stop(table, kMissingTable);
+    state.revision = kRevisionOfMissingTable;
+    // The table has come and gone between two commits.
+    if (state.table.columns.empty()) next_.tables.erase(table);
+    return OkStatus();
+  }
+  if (code == Code::kFailedPrecondition || code == Code::kPermissionDenied) {
+    Stop(table, sql::ToPlainStatus(described.status()).message());
+    if (listed_revisions_.contains(table)) state.revision = listed_revisions_.at(table);
+    return OkStatus();
+  }
+  if (!described.ok()) return described.status();
+  state.revision = described->revision;
+  state.error.clear();
+  next_.time_us = std::max(next_.time_us, time_us);
+  return StopOnError(table, CopyRows(snapshot, described->table, next_.time_us));
+}
+
+}  // namespace tusk::databases::capture

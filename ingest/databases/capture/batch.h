@@ -1,0 +1,82 @@
+// The source transactions and copies of tables that one commit makes visible together.
+//
+// Changes wait in memory, and go to uncommitted files when they have grown large. A table whose changes cannot be stored goes back
+// to its last commit, and stops.
+// Errors: those that concern all tables. None is kNotFound. Thread: one.
+#pragma once
+
+#include <functional>
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "ingest/databases/capture/replica.h"
+#include "ingest/databases/capture/subscription_state.h"
+
+namespace tusk::databases::capture {
+
+class Batch final : public ChangeSink {
+ public:
+  struct Dependencies {
+    Workspace& workspace;
+    const std::string& subscription_id;
+    const SubscriptionOptions& options;
+    // It is called now and then during long work, with the table that is being copied, if any. Its error ends the batch.
+    std::function<Status(const TableName* copied, int64_t rows)> progress;
+  };
+
+  Batch(Dependencies dependencies, const SubscriptionState& committed)
+      : with_(std::move(dependencies)), committed_(committed), next_(committed) {}
+
+  void Begin(int64_t commit_time_us) override;
+  void Commit(std::string position) override { next_.position = std::move(position); }
+  Status Insert(const SourceTable& table, Row row) override;
+  Status Update(const SourceTable& table, Row old_row, Row row) override;
+  Status Delete(const SourceTable& table, Row old_row) override;
+  Status Upsert(const SourceTable& table, Row row) override;
+  Status DeleteIfExists(const SourceTable& table, Row old_row) override;
+  Status Truncate(const TableName& table) override;
+  Status Define(const SourceTable& table) override;
+  void CopyAgain(const TableName& table) override;
+  void Fail(const TableName& table, std::string reason) override;
+
+  // Notes which tables are new, have changed or are gone.
+  void Compare(const std::vector<ListedTable>& listed);
+  // Notes the tables whose options have changed. If there are new refreshes, stopped tables get another attempt.
+  void ObeyDefinition(int64_t refreshes);
+  void CopyAllAgain();
+  std::vector<TableName> tables_to_copy() const { return {to_copy_.begin(), to_copy_.end()}; }
+  // The batch must have reached the snapshot's position. `time_us` is when the snapshot was taken.
+  Status Copy(SourceSnapshot& snapshot, const TableName& table, int64_t time_us);
+
+  // Writes the changes that wait in memory.
+  Status Flush();
+  const SubscriptionState& state() const { return next_; }
+  // The commit time of the first transaction.
+  std::optional<int64_t> oldest_us() const { return oldest_us_; }
+
+ private:
+  template <class Function>
+  Status Change(const SourceTable& table, const Function& change);
+  Status FlushTable(const TableName& table);
+  Status CopyRows(SourceSnapshot& snapshot, const SourceTable& table, int64_t time_us);
+  TableState& StateOf(const TableName& table);
+  Replica ReplicaOf(const TableName& table);
+  void Stop(const TableName& table, std::string reason);
+  // Stops the table if the error is its own, and otherwise returns it.
+  Status StopOnError(const TableName& table, const Status& status);
+
+  const Dependencies with_;
+  const SubscriptionState& committed_;
+  SubscriptionState next_;
+  std::map<TableName, NetChanges> pending_;
+  size_t pending_bytes_ = 0;
+  // The changes of an ignored table no longer fit its rows. It is among those to copy.
+  std::set<TableName> to_copy_, ignored_;
+  std::map<TableName, std::string> listed_revisions_;
+  std::optional<int64_t> oldest_us_;
+};
+
+}  // namespace tusk::databases::capture

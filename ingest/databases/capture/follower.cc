@@ -1,0 +1,241 @@
+#include "ingest/databases/capture/follower.h"
+
+#include <glog/logging.h>
+
+#include <algorithm>
+#include <utility>
+
+#include "common/base/clock.h"
+#include "common/base/try.h"
+#include "ingest/databases/capture/maintenance.h"
+
+namespace tusk::databases::capture {
+namespace {
+
+using sql::subscriptions::SubscriptionStatus;
+using sql::subscriptions::TableStatus;
+using SteadyClock = std::chrono::steady_clock;
+
+constexpr std::chrono::milliseconds kHoldPollInterval{50};
+constexpr std::chrono::seconds kReadSlice{1}, kMeasurementInterval{5};
+constexpr std::chrono::minutes kVacuumInterval{10};
+// Tables that change all the time must not keep a batch from ending.
+constexpr int kMaxComparisons = 3;
+
+TableStatus& StatusOfTable(const SubscriptionOptions& options, const TableName& table, SubscriptionStatus& status) {
+  const auto is_same = [&table](const TableStatus& shown) { return table == TableName{shown.source_schema, shown.source_name}; };
+  if (const auto shown = std::ranges::find_if(status.tables, is_same); shown != status.tables.end()) return *shown;
+  return status.tables.emplace_back(TableStatus{table.schema, table.name, options.TargetOf(table).schema, table.name});
+}
+
+}  // namespace
+
+Status Follower::Run() {
+  dfs::FileSystem& files = with_.warehouse.catalog().files();
+  TUSK_ASSIGN(state_, LoadState(files, with_.directory));
+  ShowState();
+  TUSK_ASSIGN(source_, with_.open_source());
+  next_vacuum_ = SteadyClock::now() + kVacuumInterval / 10;
+  Status failure = Follow();
+  if (!is_lost_) return failure;
+  // The source has forgotten this position also if another job has gone on from it.
+  TUSK_ASSIGN(const SubscriptionState stored, LoadState(files, with_.directory));
+  if (stored != state_) return Aborted("another job has committed to the subscription");
+  if (state_.refreshes == with_.refreshes)
+    return FailedPrecondition(failure.message() + "; copy all tables again with ALTER SUBSCRIPTION ... REFRESH PUBLICATION");
+  source_.reset();
+  TUSK_ASSIGN(source_, with_.open_source());
+  TUSK_TRY(source_->Drop());
+  TUSK_TRY(source_->Prepare());
+  is_started_ = false;
+  state_.position.clear();
+  return Follow();
+}
+
+Status Follower::NoteLoss(const Status& status) {
+  is_lost_ = status.code() == Code::kNotFound;
+  return status;
+}
+
+Status Follower::Follow() {
+  if (state_.position.empty()) TUSK_TRY(Step("").status());
+  TUSK_TRY(NoteLoss(source_->Start(state_.position)));
+  TUSK_TRY(source_->Confirm(state_.position));
+  is_started_ = true;
+  next_commit_ = SteadyClock::now() + std::min<SteadyClock::duration>(with_.options.commit_interval, kReadSlice);
+  while (true) {
+    TUSK_TRY(with_.control.Continue());
+    TUSK_TRY(MeasureLog());
+    TUSK_ASSIGN(const auto hold, CurrentHold());
+    if (!hold) hold_token_ = hold_state_ = "";
+    TUSK_TRY(hold ? ObeyHold(*hold) : Step("").status());
+    stepped_at_ = SteadyClock::now();
+    with_.control.Update([this](SubscriptionStatus& status) {
+      status.state = "running";
+      status.error.clear();
+      status.hold_token = hold_token_;
+      status.hold_state = hold_state_;
+    });
+  }
+}
+
+Result<std::optional<sql::subscriptions::Hold>> Follower::CurrentHold() {
+  TUSK_ASSIGN(auto hold, sql::subscriptions::ReadHold(with_.warehouse.catalog().files(), with_.directory));
+  if (hold && hold->expires_ms < Clock::System().WallMillis()) hold.reset();
+  return hold;
+}
+
+Status Follower::ObeyHold(const sql::subscriptions::Hold& hold) {
+  // A position of a hold that this follower has not seen begin may lie behind.
+  if (std::exchange(hold_token_, hold.token) != hold.token) hold_state_ = hold.position.empty() ? "held" : "passed";
+  if (hold_state_ != "held" || hold.position.empty()) return with_.control.Continue(kHoldPollInterval);
+  TUSK_ASSIGN(const bool has_copied, Step(hold.position));
+  hold_state_ = has_copied ? "passed" : "reached";
+  return OkStatus();
+}
+
+Result<bool> Follower::Step(const std::string& position) {
+  Workspace workspace(with_.warehouse, known_types_);
+  const auto progress = [this](const TableName* copied, int64_t rows) {
+    return copied == nullptr ? with_.control.Continue() : ShowCopy(*copied, rows);
+  };
+  Batch batch({workspace, with_.subscription_id, with_.options, progress}, state_);
+  batch.ObeyDefinition(with_.refreshes);
+  if (!is_started_) batch.CopyAllAgain();
+  if (is_started_) TUSK_TRY(position.empty() ? ReadForInterval(batch) : ReadUntil(batch, position));
+  const Time read_at = SteadyClock::now();
+  // The catalog is read after the changes, so it shows all that has happened to the tables before them.
+  TUSK_TRY(CompareTables(batch));
+  int rounds = 0;
+  while (!batch.tables_to_copy().empty() || (!is_started_ && rounds == 0)) {
+    TUSK_TRY(CopyTables(batch));
+    if (++rounds < kMaxComparisons && is_started_) TUSK_TRY(CompareTables(batch));
+  }
+  TUSK_TRY(batch.Flush());
+  if (batch.state() != state_) TUSK_TRY(Commit(workspace, batch));
+  if (!batch.oldest_us()) with_.control.Update([](SubscriptionStatus& status) { status.lag_ms = 0; });
+  ShowState();
+  // However long commits take, a part of the time is left for reading.
+  const Time now = SteadyClock::now();
+  next_commit_ = std::max(read_at + with_.options.commit_interval,
+                          now + std::min<SteadyClock::duration>((now - read_at) / 2, 2 * kReadSlice));
+  return rounds > 0;
+}
+
+Status Follower::ReadUntil(Batch& batch, const std::string& position) {
+  while (true) {
+    TUSK_TRY(with_.control.Continue());
+    const Result<bool> is_reached = source_->Read(batch, {SteadyClock::now() + kReadSlice, position});
+    TUSK_TRY(NoteLoss(is_reached.status()));
+    if (*is_reached) return OkStatus();
+  }
+}
+
+Status Follower::ReadForInterval(Batch& batch) {
+  while (true) {
+    TUSK_TRY(NoteLoss(source_->Read(batch, {.deadline = std::min(next_commit_, SteadyClock::now() + kReadSlice)}).status()));
+    TUSK_TRY(with_.control.Continue());
+    if (SteadyClock::now() >= next_commit_) return OkStatus();
+    TUSK_ASSIGN(const auto hold, CurrentHold());
+    if (hold) return OkStatus();
+    TUSK_TRY(MeasureLog());
+  }
+}
+
+Status Follower::CompareTables(Batch& batch) {
+  TUSK_ASSIGN(const std::optional<std::vector<ListedTable>> listed, source_->ListTables());
+  if (!listed) return OkStatus();
+  warnings_.clear();
+  for (const ListedTable& table : *listed) warnings_[table.name] = table.warning;
+  batch.Compare(*listed);
+  return OkStatus();
+}
+
+Status Follower::CopyTables(Batch& batch) {
+  const std::vector<TableName> names = batch.tables_to_copy();
+  for (const TableName& name : names) TUSK_TRY(ShowCopy(name, 0));
+  const int64_t time_us = Clock::System().WallMillis() * 1000;
+  TUSK_ASSIGN(const std::unique_ptr<SourceSnapshot> snapshot, source_->TakeSnapshot(names));
+  if (is_started_) {
+    TUSK_TRY(ReadUntil(batch, snapshot->position()));
+  } else {
+    batch.Commit(snapshot->position());
+  }
+  // Copies of two tables whose changes keep asking for each other end only if one snapshot has both.
+  if (batch.tables_to_copy().size() > names.size()) return OkStatus();
+  for (const TableName& name : names) TUSK_TRY(batch.Copy(*snapshot, name, time_us));
+  return OkStatus();
+}
+
+Status Follower::Commit(Workspace& workspace, const Batch& batch) {
+  dfs::FileSystem& files = with_.warehouse.catalog().files();
+  SubscriptionState next = batch.state();
+  ++next.batches;
+  TUSK_TRY(with_.control.Continue());
+  TUSK_ASSIGN(const std::vector<dfs::RenameStep> moves, StageState(files, with_.directory, next, workspace.context().id));
+  TUSK_ASSIGN(const std::vector<std::string> changed, workspace.Commit(moves));
+  for (const auto& [name, table] : next.tables) {
+    if (!table.error.empty() && (!state_.tables.contains(name) || state_.tables.at(name).error != table.error))
+      LOG(WARNING) << "the subscription in " << with_.directory << " no longer follows " << name.Text() << ": " << table.error;
+  }
+  state_ = std::move(next);
+  with_.control.Update([&batch](SubscriptionStatus& status) {
+    status.committed_ms = Clock::System().WallMillis();
+    if (batch.oldest_us()) status.lag_ms = std::max<int64_t>(0, *status.committed_ms - *batch.oldest_us() / 1000);
+  });
+  if (is_started_) TUSK_TRY(source_->Confirm(state_.position));
+
+  Status tidied = state_.batches == 1 ? OkStatus() : files.Delete(moves.front().to, false, dfs::Trash::kSkip).status();
+  if (tidied.ok()) tidied = CompactSmallFiles(with_.warehouse, changed);
+  if (tidied.ok() && SteadyClock::now() >= next_vacuum_) {
+    next_vacuum_ = SteadyClock::now() + kVacuumInterval;
+    tidied = DeleteUnusedStates(files, with_.directory);
+    if (tidied.ok()) tidied = VacuumTables(with_.warehouse, std::exchange(changed_since_vacuum_, {}));
+  }
+  changed_since_vacuum_.insert(changed.begin(), changed.end());
+  if (!tidied.ok())
+    LOG(WARNING) << "cannot compact or vacuum for " << with_.directory << ": " << sql::ToPlainStatus(tidied).message();
+  return OkStatus();
+}
+
+void Follower::ShowState() {
+  std::vector<TableStatus> shown;
+  for (const auto& [name, table] : state_.tables) {
+    std::string warning = warnings_[name];
+    for (const std::string& column : table.text_columns) {
+      if (table.table.columns.empty() || std::ranges::count(table.table.columns, column, &SourceColumn::name) > 0) continue;
+      warning.append(warning.empty() ? "" : "; ").append("text_columns names \"" + column + "\", which is not a column");
+    }
+    shown.push_back({name.schema, name.name, with_.options.TargetOf(name).schema, name.name,
+                     table.error.empty() ? "ready" : "stopped", table.error, std::move(warning), table.copied_rows});
+  }
+  with_.control.Update([&](SubscriptionStatus& status) {
+    status.position = state_.position;
+    status.batches = state_.batches;
+    status.changes = state_.changes;
+    status.tables = std::move(shown);
+    status.hold_token = status.hold_state = "";
+  });
+}
+
+Status Follower::ShowCopy(const TableName& table, int64_t rows) {
+  with_.control.Update([&](SubscriptionStatus& status) {
+    // A job that fails while it copies keeps showing why.
+    if (status.error.empty() || rows > 0) status.state = "copying", status.error = "";
+    TableStatus& shown = StatusOfTable(with_.options, table, status);
+    shown.state = "copying";
+    shown.error.clear();
+    shown.copied_rows = rows;
+  });
+  return with_.control.Continue();
+}
+
+Status Follower::MeasureLog() {
+  if (SteadyClock::now() < next_measurement_) return OkStatus();
+  next_measurement_ = SteadyClock::now() + kMeasurementInterval;
+  TUSK_ASSIGN(const std::optional<int64_t> bytes, source_->RetainedLogBytes());
+  with_.control.Update([&bytes](SubscriptionStatus& status) { status.retained_log_bytes = bytes; });
+  return OkStatus();
+}
+
+}  // namespace tusk::databases::capture

@@ -1,0 +1,174 @@
+#include "ingest/databases/capture/net_changes.h"
+
+#include <algorithm>
+#include <numeric>
+#include <utility>
+
+#include "common/base/try.h"
+#include "sqlgateway/protocol/sql_error.h"
+
+namespace tusk::databases::capture {
+namespace {
+
+constexpr size_t kBytesPerChange = 200, kMaxShownKeyBytes = 200;
+constexpr std::string_view kDataException = "22000";
+
+bool HasUnchangedValue(Row row) { return std::ranges::count(row, Value::Kind::kUnchanged, &Value::kind) > 0; }
+
+// Takes the unchanged values from `before`.
+std::string FillUnchanged(std::string_view line, std::string_view before) {
+  const std::vector<std::string_view> fields = SplitCopyFields(line), known = SplitCopyFields(before);
+  std::string filled;
+  for (size_t i = 0; i < fields.size(); ++i)
+    filled.append(i == 0 ? "" : "\t").append(fields[i] == kUnchangedField ? known[i] : fields[i]);
+  return filled;
+}
+
+}  // namespace
+
+void AppendCopyFields(Row row, std::string* line) {
+  const auto is_special = [](char c) { return c == '\\' || c == '\t' || c == '\n' || c == '\r'; };
+  for (const Value& value : row) {
+    if (&value != row.data()) *line += '\t';
+    if (value.kind != Value::Kind::kText) {
+      *line += value.kind == Value::Kind::kNull ? kNullField : kUnchangedField;
+      continue;
+    }
+    for (std::string_view rest = value.text; !rest.empty(); rest.remove_prefix(1)) {
+      const auto plain = static_cast<size_t>(std::ranges::find_if(rest, is_special) - rest.begin());
+      line->append(rest.substr(0, plain));
+      rest.remove_prefix(plain);
+      if (rest.empty()) break;
+      *line += rest[0] == '\t' ? "\\t" : rest[0] == '\n' ? "\\n" : rest[0] == '\r' ? "\\r" : "\\\\";
+    }
+  }
+}
+
+std::vector<std::string_view> SplitCopyFields(std::string_view line) {
+  std::vector<std::string_view> fields;
+  fields.reserve(16);
+  for (size_t tab = line.find('\t'); tab != line.npos; tab = line.find('\t')) {
+    fields.push_back(line.substr(0, tab));
+    line.remove_prefix(tab + 1);
+  }
+  fields.push_back(line);
+  return fields;
+}
+
+std::vector<size_t> IdentifyingColumns(const SourceTable& table) {
+  if (!table.key.empty()) return table.key;
+  std::vector<size_t> all(table.columns.size());
+  std::iota(all.begin(), all.end(), 0);
+  return all;
+}
+
+std::string KeyOfLine(const SourceTable& table, std::string_view line) {
+  if (table.key.empty()) return std::string(line);
+  const std::vector<std::string_view> fields = SplitCopyFields(line);
+  std::string key;
+  for (size_t i = 0; i < table.key.size(); ++i) key.append(i == 0 ? "" : "\t").append(fields[table.key[i]]);
+  return key;
+}
+
+std::string DescribeKey(const SourceTable& table, std::string_view key) {
+  const std::vector<std::string_view> fields = SplitCopyFields(key);
+  const std::vector<size_t> columns = IdentifyingColumns(table);
+  std::string names, values;
+  for (size_t i = 0; i < columns.size(); ++i) {
+    names.append(i == 0 ? "" : ", ").append(table.columns[columns[i]].name);
+    size_t size = std::min(fields[i].size(), kMaxShownKeyBytes);
+    while (size > 0 && size < fields[i].size() && (fields[i][size] & 0xC0) == 0x80) --size;
+    values.append(i == 0 ? "" : ", ").append(fields[i] == kNullField ? "null" : fields[i].substr(0, size));
+    if (size < fields[i].size()) values += "...";
+  }
+  return "(" + names + ")=(" + values + ")";
+}
+
+Status MissingRow(const SourceTable& table, std::string_view key) {
+  return sql::Refuse(kDataException,
+                     "the source has changed the row " + DescribeKey(table, key) + ", which the copy does not have exactly once",
+                     "Copy the table again with ALTER SUBSCRIPTION ... REFRESH PUBLICATION.");
+}
+
+Result<std::string> NetChanges::Encode(Row row) {
+  if (row.size() != table_.columns.size()) return Internal("a changed row of " + table_.name.Text() + " has other columns");
+  std::string line;
+  AppendCopyFields(row, &line);
+  for (const size_t column : table_.key) {
+    if (row[column].kind == Value::Kind::kNull)
+      return sql::Refuse(kDataException, "a change has no value for the key column \"" + table_.columns[column].name + "\"");
+  }
+  bytes_ += line.capacity() + kBytesPerChange;
+  return line;
+}
+
+Status NetChanges::Insert(Row row, int64_t time_us) {
+  TUSK_ASSIGN(std::string line, Encode(row));
+  if (HasUnchangedValue(row))
+    return sql::Refuse(kDataException, "the new row " + DescribeKey(table_, KeyOfLine(table_, line)) + " lacks a value");
+  entries_.push_back({.row = std::move(line), .from_us = time_us});
+  return OkStatus();
+}
+
+Result<size_t> NetChanges::Take(const std::string& key, Old old, int64_t time_us) {
+  for (; indexed_ < entries_.size(); ++indexed_) by_key_.emplace(KeyOfLine(table_, *entries_[indexed_].row), indexed_);
+  const bool is_stored = table_.key.empty() || taken_.insert(key).second;
+  if (const auto found = by_key_.find(key); found != by_key_.end()) {
+    const size_t entry = found->second;
+    by_key_.erase(found);
+    return entry;
+  }
+  if (!is_stored && old == Old::kRequired) return MissingRow(table_, key);
+  entries_.push_back(is_stored ? Entry{.old = old, .old_key = key, .closed_us = time_us} : Entry{});
+  return indexed_++;
+}
+
+void NetChanges::EndRow(size_t entry, int64_t time_us) {
+  std::optional<std::string> row = std::exchange(entries_[entry].row, std::nullopt);
+  if (row && keeps_versions_ && entries_[entry].from_us < time_us)
+    versions_.push_back({entry, std::move(*row), entries_[entry].from_us, time_us});
+}
+
+Status NetChanges::Delete(Row old_row, Old old, int64_t time_us) {
+  TUSK_ASSIGN(const std::string line, Encode(old_row));
+  TUSK_ASSIGN(const size_t entry, Take(KeyOfLine(table_, line), old, time_us));
+  EndRow(entry, time_us);
+  return OkStatus();
+}
+
+Status NetChanges::Update(Row old_row, Row row, Old old, int64_t time_us) {
+  TUSK_ASSIGN(std::string line, Encode(row));
+  if (table_.key.empty() && old_row.empty())
+    return sql::Refuse(kDataException, "a row has changed, but the table has no key by which to find it");
+  std::vector<Value> with_key;
+  std::string old_key;
+  if (!old_row.empty()) {
+    TUSK_ASSIGN(const std::string old_line, Encode(old_row));
+    old_key = KeyOfLine(table_, old_line);
+  }
+  if (!old_row.empty() && HasUnchangedValue(row)) {
+    with_key.assign(row.begin(), row.end());
+    for (const size_t column : IdentifyingColumns(table_)) {
+      if (row[column].kind == Value::Kind::kUnchanged) with_key[column] = old_row[column];
+    }
+    row = with_key;
+    TUSK_ASSIGN(line, Encode(row));
+  }
+  std::string key = KeyOfLine(table_, line);
+  TUSK_ASSIGN(const size_t number, Take(old_row.empty() ? key : old_key, old, time_us));
+  Entry& entry = entries_[number];
+  if (HasUnchangedValue(row) && entry.row) {
+    line = FillUnchanged(line, *entry.row);
+    bytes_ += line.capacity();
+  } else if (HasUnchangedValue(row)) {
+    if (entry.old == Old::kNone) return MissingRow(table_, key);
+    entry.old = Old::kRequired;
+  }
+  EndRow(number, time_us);
+  entry.row = std::move(line);
+  entry.from_us = time_us;
+  by_key_.emplace(std::move(key), number);
+  return OkStatus();
+}
+
+}  // namespace tusk::databases::capture

@@ -1,0 +1,150 @@
+#include "ingest/databases/capture/postgres/publication.h"
+
+#include <algorithm>
+#include <cstdlib>
+
+#include "common/base/try.h"
+#include "ingest/databases/drivers/type_mapping.h"
+
+namespace tusk::databases::capture {
+namespace {
+
+constexpr int kVersionWithRowFilters = 150000;
+
+// It returns a row for each column, and one for a table without columns. `listed` and `schemas` depend on the server's version.
+constexpr const char* kPublishedColumnsQuery = R"sql(
+published AS (
+  SELECT c.oid, t.schemaname, t.tablename, c.relkind, c.relispartition, c.relreplident, max(t.attnames) AS names,
+    CASE WHEN bool_and(t.rowfilter IS NOT NULL) THEN string_agg('(' || t.rowfilter || ')', ' OR ' ORDER BY p.oid) END AS filter,
+    bool_or(p.pubinsert) AND bool_or(p.pubupdate) AND bool_or(p.pubdelete) AS is_complete,
+    bool_or(p.pubupdate OR p.pubdelete) AS needs_identity,
+    string_agg(concat_ws(':', p.oid, p.xmin, r.oid, s.oid), ',' ORDER BY p.oid) AS memberships
+  FROM listed t JOIN chosen p ON p.pubname = t.pubname JOIN pg_namespace n ON n.nspname = t.schemaname
+    JOIN pg_class c ON c.relnamespace = n.oid AND c.relname = t.tablename
+    LEFT JOIN pg_publication_rel r ON r.prpubid = p.oid AND r.prrelid = c.oid
+    LEFT JOIN schemas s ON s.pnpubid = p.oid AND s.pnnspid = n.oid
+  GROUP BY 1, 2, 3, 4, 5, 6),
+parts(root, oid, link) AS (
+  SELECT oid, oid, '' FROM published
+  UNION ALL SELECT root, c.oid, i.xmin::text FROM parts JOIN pg_inherits i ON i.inhparent = parts.oid
+    JOIN pg_class c ON c.oid = i.inhrelid AND c.relispartition),
+storage AS (
+  SELECT root, string_agg(concat_ws(':', c.oid, c.relfilenode, link), ',' ORDER BY c.oid) AS files,
+    bool_or(c.relfilenode <> coalesce(pg_relation_filenode(c.oid), 0)) AS is_rewritten
+  FROM parts JOIN pg_class c ON c.oid = parts.oid GROUP BY root),
+bases(oid, base, modifier) AS (
+  SELECT oid, typbasetype, typtypmod FROM pg_type WHERE typtype = 'd' AND oid IN (
+    SELECT atttypid FROM pg_attribute JOIN published ON attrelid = published.oid)
+  UNION ALL SELECT b.oid, t.typbasetype, greatest(b.modifier, t.typtypmod) FROM bases b JOIN pg_type t ON t.oid = b.base
+    WHERE t.typtype = 'd')
+SELECT p.oid, p.schemaname, p.tablename, p.relkind, p.relispartition, p.relreplident, p.filter, p.is_complete, p.needs_identity,
+  concat_ws(' ', p.memberships, s.files), s.is_rewritten,
+  a.attname, a.attnum, a.atttypid, a.atttypmod, format_type(y.oid, coalesce(b.modifier, a.atttypmod)), a.attgenerated <> '',
+  a.attnum = ANY ((i.indkey::int2[])[0:i.indnkeyatts - 1]), i.indnkeyatts,
+  (SELECT string_agg(enumlabel, ',' ORDER BY e.oid) FROM pg_enum e WHERE e.enumtypid IN (y.oid, y.typelem))
+FROM published p JOIN storage s ON s.root = p.oid
+  LEFT JOIN pg_attribute a ON a.attrelid = p.oid AND a.attnum > 0 AND NOT a.attisdropped AND (p.names IS NULL OR a.attname = ANY (p.names))
+  LEFT JOIN bases b ON b.oid = a.atttypid AND b.base NOT IN (SELECT oid FROM pg_type WHERE typtype = 'd')
+  LEFT JOIN pg_type y ON y.oid = coalesce(b.base, a.atttypid)
+  LEFT JOIN pg_index i ON i.indrelid = p.oid AND i.indimmediate AND i.indisvalid
+    AND CASE p.relreplident WHEN 'i' THEN i.indisreplident WHEN 'n' THEN false ELSE i.indisprimary END
+WHERE p.oid NOT IN (SELECT oid FROM parts WHERE oid <> root)
+ORDER BY p.oid, a.attnum)sql";
+
+enum PublishedField : uint8_t {
+  kOid,
+  kSchema,
+  kName,
+  kRelationKind,
+  kIsPartition,
+  kIdentity,
+  kFilter,
+  kIsComplete,
+  kNeedsIdentity,
+  kStorage,
+  kIsRewritten,
+  kColumnName,
+  kColumnNumber,
+  kTypeOid,
+  kModifier,
+  kTypeName,
+  kIsGenerated,
+  kIsKey,
+  kKeySize,
+  kLabels
+};
+
+std::string QueryOfPublishedColumns(const std::string& names, int server_version) {
+  const bool has_filters = server_version >= kVersionWithRowFilters;
+  return "WITH RECURSIVE chosen AS (SELECT xmin, * FROM pg_publication WHERE pubname IN (" + names + ")), listed AS (SELECT *" +
+         (has_filters ? "" : ", NULL::name[] AS attnames, NULL::text AS rowfilter") +
+         " FROM pg_publication_tables WHERE pubname IN (" + names + ")), schemas AS (" +
+         (has_filters ? "TABLE pg_publication_namespace" : "SELECT 0::oid AS oid, 0::oid AS pnpubid, 0::oid AS pnnspid") + ")," +
+         kPublishedColumnsQuery;
+}
+
+int64_t NumberOf(const std::string& text) { return std::strtoll(text.c_str(), nullptr, 10); }
+
+// FNV-1a, with the end of each text as a byte of its own.
+void AddToDigest(const std::string& text, uint64_t* digest) {
+  for (const char c : std::string_view(text.c_str(), text.size() + 1))
+    *digest = (*digest ^ static_cast<uint8_t>(c)) * 0x100000001B3;
+}
+
+// `rows` are those of one table.
+PublishedTable TableOfRows(std::span<const std::vector<std::string>> rows, const std::string& system_id) {
+  const std::vector<std::string>& first = rows.front();
+  PublishedTable published{.table = {.name = {first[kSchema], first[kName]}},
+                           .row_filter = first[kFilter],
+                           .is_partitioned = first[kRelationKind] == "p",
+                           .is_rewritten = first[kIsRewritten] == "t"};
+  const auto warn = [&](const std::string& text) { published.warning += (published.warning.empty() ? "" : "; ") + text; };
+  const bool is_full = first[kIdentity] == "f";
+  uint64_t digest = 0xCBF29CE484222325;
+  for (const std::string& text : {system_id, first[kStorage], first[kFilter]}) AddToDigest(text, &digest);
+  for (const std::vector<std::string>& row : rows) {
+    if (row[kIsGenerated] == "t") warn("PostgreSQL does not send the generated column \"" + row[kColumnName] + "\"");
+    if (row[kIsGenerated] != "f") continue;
+    for (const size_t field : {kColumnName, kColumnNumber, kTypeOid, kModifier, kLabels}) AddToDigest(row[field], &digest);
+    const bool is_key = row[kIsKey] == "t";
+    if (is_key) published.table.key.push_back(published.table.columns.size());
+    published.table.columns.push_back({row[kColumnName], MapPostgresType(row[kTypeName]), NumberOf(row[kColumnNumber])});
+    published.logged_columns.push_back({row[kColumnName], static_cast<uint32_t>(NumberOf(row[kTypeOid])),
+                                        static_cast<int32_t>(NumberOf(row[kModifier])), is_key || is_full});
+  }
+  if (std::ssize(published.table.key) != NumberOf(first[kKeySize])) published.table.key.clear();
+  for (const size_t column : published.table.key) AddToDigest(std::to_string(column), &digest);
+  published.revision = std::to_string(digest);
+  if (published.table.key.empty() && !is_full && first[kNeedsIdentity] == "t")
+    warn("the table has no key, so PostgreSQL refuses its updates and deletions; add a primary key or REPLICA IDENTITY FULL");
+  if (first[kIsComplete] != "t") warn("the publication leaves out insertions, updates or deletions, so the copy may differ");
+  if (first[kIsPartition] == "t") warn("this partition becomes a table of its own, unless publish_via_partition_root is set");
+  return published;
+}
+
+}  // namespace
+
+Result<PublishedTables> ReadPublishedTables(PostgresSession& session, const std::vector<std::string>& publications) {
+  std::string names;
+  for (const std::string& name : publications) names += (names.empty() ? "" : ", ") + QuoteText(name);
+  TUSK_ASSIGN(const auto existing, session.Query("SELECT pubname, system_identifier, EXISTS (TABLE pg_prepared_statements) "
+                                                 "FROM pg_publication, pg_control_system()"));
+  for (const std::string& name : publications) {
+    if (std::ranges::none_of(existing, [&name](const auto& row) { return row[0] == name; }))
+      return FailedPrecondition("publication \"" + name + "\" does not exist at the source; create it with CREATE PUBLICATION");
+  }
+  if (existing.at(0)[2] != "t") {
+    const int version = PQserverVersion(session.connection().handle());
+    TUSK_TRY(session.Query("PREPARE published_columns AS " + QueryOfPublishedColumns(names, version)).status());
+  }
+  TUSK_ASSIGN(const auto rows, session.Query("EXECUTE published_columns", PostgresSession::Wait::kPatiently));
+  PublishedTables tables;
+  for (auto begin = rows.begin(); begin != rows.end();) {
+    const auto end = std::find_if(begin, rows.end(), [&begin](const auto& row) { return row[kOid] != (*begin)[kOid]; });
+    tables[static_cast<uint32_t>(NumberOf((*begin)[kOid]))] = TableOfRows({begin, end}, existing.front()[1]);
+    begin = end;
+  }
+  return tables;
+}
+
+}  // namespace tusk::databases::capture

@@ -1,0 +1,49 @@
+// The table of Tusk that follows one table of the source, with its history. All changes stay in the workspace until its commit.
+//
+// Errors: SQL errors, after which the changes of this replica must be discarded.
+// Thread: that of the workspace.
+#pragma once
+
+#include <optional>
+#include <string>
+
+#include "ingest/databases/capture/net_changes.h"
+#include "ingest/databases/capture/subscription_options.h"
+#include "ingest/databases/capture/workspace.h"
+
+namespace tusk::databases::capture {
+
+class Replica {
+ public:
+  // `source` has the columns that the replica has now, which are none if it has not been created.
+  Replica(Workspace& workspace, const std::string& subscription_id, const SubscriptionOptions& options, SourceTable source,
+          std::set<std::string> text_columns);
+
+  // Creates the tables or changes their columns. Without `keeps_rows`, the rows are removed, but their history stays open until
+  // AlignHistoryAt is called.
+  Status Redefine(const SourceTable& source, bool keeps_rows);
+  // The history does not get these lines of COPY's text format.
+  Status Append(std::string_view lines);
+  Status AlignHistoryAt(int64_t time_us);
+
+  Status Apply(const NetChanges& changes);
+  Status Truncate(int64_t time_us);
+  void Discard();
+
+ private:
+  std::vector<SourceColumn> StoredColumns(const SourceTable& source, bool of_history) const;
+  TableName NameOf(bool of_history) const;
+  Result<std::optional<warehouse::Target>> FindOwn(bool of_history);
+  // Fails unless the table has the columns of the source.
+  Result<warehouse::Target> Open(bool of_history);
+  Status RedefineTable(const SourceTable& source, bool of_history, bool keeps_rows);
+
+  Workspace& workspace_;
+  const SubscriptionOptions& options_;
+  SourceTable source_;
+  std::set<std::string> text_columns_;
+  // The value of the property by which the replica knows its tables.
+  const std::string mark_;
+};
+
+}  // namespace tusk::databases::capture

@@ -1,0 +1,185 @@
+#include "ingest/databases/capture/staged_changes.h"
+
+#include <algorithm>
+#include <array>
+#include <cstdlib>
+#include <memory>
+#include <utility>
+
+#include "common/base/time_text.h"
+#include "common/base/try.h"
+
+namespace tusk::databases::capture {
+namespace {
+
+constexpr int64_t kMicrosPerSecond = 1'000'000;
+
+std::string NullFields(size_t count) {
+  std::string fields;
+  for (size_t i = 0; i < count; ++i) fields.append(i == 0 ? "" : "\t").append(kNullField);
+  return fields;
+}
+
+warehouse::Target WithFields(const warehouse::Target& table, std::vector<tables::Field> fields) {
+  auto shape = std::make_shared<tables::Snapshot>();
+  shape->metadata.fields = std::move(fields);
+  return {table.relation, std::move(shape)};
+}
+
+warehouse::Target ShapeOfStagedChanges(const warehouse::Target& table, const SourceTable& source) {
+  std::vector<tables::Field> fields{{"entry", "long"},       {"lookup", "string"},   {"role", "string"},
+                                    {"closed", "timestamp"}, {"began", "timestamp"}, {"ended", "timestamp"}};
+  const auto add = [&](const std::string& name, size_t column) {
+    const tables::Field& field = table.snapshot->metadata.fields[column];
+    fields.push_back({name, field.type, true, field.metadata});
+  };
+  const std::vector<size_t> key = IdentifyingColumns(source);
+  for (size_t i = 0; i < key.size(); ++i) add("k" + std::to_string(i), key[i]);
+  for (size_t i = 0; i < source.columns.size(); ++i) add("c" + std::to_string(i), i);
+  fields.push_back({"unchanged", "string"});
+  return WithFields(table, std::move(fields));
+}
+
+Status TryToLoad(Workspace& workspace, const warehouse::Target& table, std::string_view lines) {
+  return workspace.WithTextRows(table, lines,
+                                [&](const std::string& select) { return workspace.Keep("trial", select).status(); });
+}
+
+}  // namespace
+
+std::string TimestampText(int64_t time_us) {
+  return TimeText(time_us / 1000, "%Y-%m-%d %H:%M:%S.", true) +
+         std::to_string(kMicrosPerSecond + time_us % kMicrosPerSecond).substr(1) + "+00";
+}
+
+Result<StagedChanges> StagedChanges::Load(Workspace& workspace, const warehouse::Target& table, const NetChanges& changes,
+                                          bool has_times) {
+  StagedChanges staged(workspace, changes);
+  const Status loaded = workspace.WithTextRows(ShapeOfStagedChanges(table, changes.table()), staged.Lines(has_times),
+                                               [&](const std::string& select) -> Status {
+                                                 TUSK_ASSIGN(staged.rows_, workspace.Keep("staged", select));
+                                                 return OkStatus();
+                                               });
+  if (loaded.ok()) return staged;
+  if (!IsErrorOfTable(loaded)) return loaded;
+  std::string lines;
+  const auto append = [&](const std::string& row) {
+    staged.AppendRow(row, &lines);
+    lines.resize(lines.rfind('\t'));
+    lines += '\n';
+  };
+  for (const NetChanges::Version& version : changes.versions()) append(version.row);
+  for (const NetChanges::Entry& entry : changes.entries()) {
+    if (entry.row) append(*entry.row);
+  }
+  return ExplainMisfit(workspace, table, changes.table(), lines, loaded);
+}
+
+// Appends the columns c0, c1 ... and `unchanged`.
+void StagedChanges::AppendRow(std::string_view row, std::string* lines) {
+  if (row.find(kUnchangedField) == row.npos) return (void)lines->append(row).append("\t\\N\n");
+  std::string mask;
+  for (const std::string_view field : SplitCopyFields(row)) {
+    if (field == kUnchangedField) unchanged_columns_.insert(mask.size());
+    mask += field == kUnchangedField ? '1' : '0';
+    lines->append(field == kUnchangedField ? kNullField : field).append("\t");
+  }
+  lines->append(mask).append("\n");
+}
+
+std::string StagedChanges::Lines(bool has_times) {
+  const SourceTable& table = changes_.table();
+  const std::string no_key = NullFields(IdentifyingColumns(table).size()), no_row = NullFields(table.columns.size());
+  std::string lines;
+  const auto append_start = [&](size_t entry, NetChanges::Old old, char role, std::array<int64_t, 3> times_us) {
+    lines.append(std::to_string(entry)).append({'\t', static_cast<char>(old), '\t', role, '\t'});
+    for (const int64_t time_us : times_us)
+      (has_times&& time_us != 0 ? lines += TimestampText(time_us) : lines += kNullField) += '\t';
+  };
+  for (size_t i = 0; i < changes_.entries().size(); ++i) {
+    const NetChanges::Entry& entry = changes_.entries()[i];
+    append_start(i, entry.old, entry.row ? 'c' : 'd', {entry.closed_us, entry.from_us, 0});
+    lines.append(entry.old == NetChanges::Old::kNone ? no_key : entry.old_key) += '\t';
+    AppendRow(entry.row ? *entry.row : no_row, &lines);
+  }
+  for (const NetChanges::Version& version : changes_.versions()) {
+    append_start(version.entry, NetChanges::Old::kNone, 'v', {0, version.from_us, version.to_us});
+    lines.append(no_key) += '\t';
+    AppendRow(version.row, &lines);
+  }
+  return lines;
+}
+
+std::string StagedChanges::NewValue(size_t column) const {
+  const std::string name = "c" + std::to_string(column);
+  if (!unchanged_columns_.contains(column)) return "s." + name;
+  return "CASE WHEN substr(s.unchanged, " + std::to_string(column + 1) + ", 1) = '1' THEN o." + name + " ELSE s." + name + " END";
+}
+
+std::string StagedChanges::QueryOfOldRows(const std::string& stored, const std::string& columns) const {
+  const SourceTable& table = changes_.table();
+  const std::vector<size_t> key = IdentifyingColumns(table);
+  std::string same_key, stored_key, staged_key;
+  for (size_t i = 0; i < key.size(); ++i) {
+    const std::string left = "r." + engine::QuoteName(table.columns[key[i]].name), right = "s.k" + std::to_string(i);
+    // With =, the engine skips the row groups that lie outside the range of the keys.
+    same_key += (i == 0 ? "" : " AND ") + left + (table.key.empty() ? " IS NOT DISTINCT FROM " : " = ") + right;
+    stored_key += (i == 0 ? "" : ", ") + left;
+    staged_key += (i == 0 ? "" : ", ") + right;
+  }
+  const std::string select = "SELECT s.entry, r.tusk_file, r.file_row_number" + columns + " FROM ";
+  const std::string wanted = "(SELECT * FROM " + rows_ + " WHERE lookup <> 'n') AS s";
+  if (!table.key.empty()) return select + stored + " AS r JOIN " + wanted + " ON " + same_key;
+  // Each entry takes one of the equal rows.
+  return select + "(SELECT r.*, row_number() OVER (PARTITION BY " + stored_key + ") AS \"tusk copy\" FROM " + stored +
+         " AS r SEMI JOIN " + wanted + " ON " + same_key + ") AS r JOIN (SELECT *, row_number() OVER (PARTITION BY " +
+         staged_key + ") AS \"tusk copy\" FROM " + wanted + ") AS s ON " + same_key + " AND r.\"tusk copy\" = s.\"tusk copy\"";
+}
+
+Result<std::string> StagedChanges::FindOldRows(const std::string& stored, bool is_history) const {
+  const SourceTable& table = changes_.table();
+  std::string columns = is_history ? ", r.valid_from AS began" : "";
+  for (size_t i = 0; i < table.columns.size(); ++i) {
+    if (is_history || unchanged_columns_.contains(i))
+      columns += ", r." + engine::QuoteName(table.columns[i].name) + " AS c" + std::to_string(i);
+  }
+  TUSK_ASSIGN(const std::string found, workspace_.Keep("old", QueryOfOldRows(stored, columns)));
+  const std::string miscounted =
+      "SELECT s.entry FROM " + rows_ + " AS s LEFT JOIN " + found +
+      " AS o USING (entry) WHERE s.lookup <> 'n' GROUP BY s.entry, s.lookup HAVING count(o.tusk_file) > 1 OR "
+      "(count(o.tusk_file) = 0 AND s.lookup = 'r') LIMIT 1";
+  TUSK_ASSIGN(const auto wrong, warehouse::ReadAllRows(workspace_.context(), miscounted));
+  if (!wrong.empty())
+    return MissingRow(table, changes_.entries().at(std::strtoull(wrong[0][0].value_or("").c_str(), nullptr, 10)).old_key);
+  return found;
+}
+
+Status ExplainMisfit(Workspace& workspace, const warehouse::Target& table, const SourceTable& source, std::string_view lines,
+                     const Status& error) {
+  if (!IsErrorOfTable(error) || lines.empty()) return error;
+  while (lines.find('\n') + 1 < lines.size()) {
+    size_t half = lines.find('\n', lines.size() / 2) + 1;
+    if (half == lines.size()) half = lines.rfind('\n', lines.size() - 2) + 1;
+    const Status loaded = TryToLoad(workspace, table, lines.substr(0, half));
+    if (!loaded.ok() && !IsErrorOfTable(loaded)) return loaded;
+    lines = loaded.ok() ? lines.substr(half) : lines.substr(0, half);
+  }
+  lines.remove_suffix(1);
+  const std::vector<std::string_view> fields = SplitCopyFields(lines);
+  for (size_t i = 0; i < fields.size(); ++i) {
+    const Status loaded =
+        TryToLoad(workspace, WithFields(table, {table.snapshot->metadata.fields[i]}), std::string(fields[i]) + "\n");
+    if (loaded.ok()) continue;
+    if (!IsErrorOfTable(loaded)) return loaded;
+    const sql::SqlError cause = sql::FromStatus(loaded);
+    const std::string& column = source.columns[i].name;
+    return sql::Refuse(cause.code,
+                       "column \"" + column + "\" cannot store its value in the row " +
+                           DescribeKey(source, KeyOfLine(source, lines)) + ": " + cause.message,
+                       "Store the column as text with ALTER SUBSCRIPTION ... SET (text_columns = '" + source.name.Text() + "." +
+                           column + "'), or correct the value and run ALTER SUBSCRIPTION ... REFRESH PUBLICATION.");
+  }
+  return error;
+}
+
+}  // namespace tusk::databases::capture

@@ -1,0 +1,56 @@
+// Net changes in a temporary table of the engine, and the queries that join them with stored rows.
+//
+// The table has a row for each entry and each version, with these columns:
+//   entry           the number of the entry
+//   lookup          NetChanges::Old, which is kNone for a version
+//   role            'c' for the entry's row, 'd' for an entry without one, and 'v' for a version
+//   unchanged       a 0 or 1 for each column, or NULL if the row has no unchanged value
+//   closed, began, ended   the times, if there is a history
+//   k0, k1 ...      the old key
+//   c0, c1 ...      the row
+// Errors: SQL errors. Thread: that of the workspace.
+#pragma once
+
+#include <set>
+#include <string>
+#include <vector>
+
+#include "ingest/databases/capture/net_changes.h"
+#include "ingest/databases/capture/workspace.h"
+
+namespace tusk::databases::capture {
+
+// Returns the text of a timestamp with time zone.
+std::string TimestampText(int64_t time_us);
+
+class StagedChanges {
+ public:
+  // `table` has the columns of the changes.
+  static Result<StagedChanges> Load(Workspace& workspace, const warehouse::Target& table, const NetChanges& changes,
+                                    bool has_times);
+
+  const std::string& rows() const { return rows_; }
+  // Finds the old rows among `stored`, a FROM item as warehouse::StoredRows returns it. The result is a temporary table with the
+  // columns entry, tusk_file and file_row_number, then the unchanged ones of c0, c1 ..., or all of them and `began` for a history.
+  Result<std::string> FindOldRows(const std::string& stored, bool is_history) const;
+  // Returns the value of a column in the staged row `s`, whose old row is `o`.
+  std::string NewValue(size_t column) const;
+
+ private:
+  StagedChanges(Workspace& workspace, const NetChanges& changes) : workspace_(workspace), changes_(changes) {}
+  std::string Lines(bool has_times);
+  void AppendRow(std::string_view row, std::string* lines);
+  std::string QueryOfOldRows(const std::string& stored, const std::string& columns) const;
+
+  Workspace& workspace_;
+  const NetChanges& changes_;
+  std::string rows_;
+  std::set<size_t> unchanged_columns_;
+};
+
+// Returns an error that names the first value among `lines` which its column cannot store, with the key of its row and the
+// remedy. Without such a value, it returns `error`.
+Status ExplainMisfit(Workspace& workspace, const warehouse::Target& table, const SourceTable& source, std::string_view lines,
+                     const Status& error);
+
+}  // namespace tusk::databases::capture

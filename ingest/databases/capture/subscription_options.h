@@ -1,0 +1,36 @@
+// The options of a subscription that do not depend on its source.
+//
+// Errors: kInvalidArgument. Thread: pure functions.
+#pragma once
+
+#include <chrono>
+#include <map>
+#include <set>
+#include <string>
+
+#include "ingest/databases/capture/change_source.h"
+
+namespace tusk::databases::capture {
+
+struct SubscriptionOptions {
+  // If it is empty, the connection's scheme chooses the source.
+  std::string source{};
+  // If it is empty, each table goes into a schema with the name of the source's.
+  std::string schema{};
+  bool history = false, deletion_vectors = true, change_data_feed = true;
+  std::chrono::milliseconds commit_interval{1000};
+  // Each is TABLE.COLUMN or SCHEMA.TABLE.COLUMN.
+  std::set<std::string> text_columns{};
+  std::map<std::string, std::string> of_source{};
+
+  // Returns the names of the table's columns that are stored as text. They need not exist.
+  std::set<std::string> TextColumnsOf(const TableName& table) const;
+  TableName TargetOf(const TableName& table) const { return {schema.empty() ? table.schema : schema, table.name}; }
+};
+
+Result<bool> ParseBooleanOption(const std::string& name, const std::string& value);
+Result<SubscriptionOptions> ParseSubscriptionOptions(const std::map<std::string, std::string>& options);
+// Refuses a change of an option that decides how the tables are created.
+Status CheckAlteration(const SubscriptionOptions& before, const SubscriptionOptions& after);
+
+}  // namespace tusk::databases::capture

@@ -1,0 +1,121 @@
+#include "ingest/databases/capture/subscription_state.h"
+
+#include <boost/json.hpp>
+#include <exception>
+
+#include "common/base/try.h"
+#include "dfs/protocol/path.h"
+
+namespace tusk::databases::capture {
+namespace {
+
+constexpr std::string_view kStatePrefix = "state-", kUnusedPrefix = "unused-";
+// The first commit gives a file this name, so that there can be only one first commit.
+constexpr std::string_view kStartedFile = "started";
+constexpr uint64_t kMaxStateBytes = 1ull << 30;
+constexpr int64_t kStateFormat = 1;
+
+std::string StringAt(const boost::json::value& json, std::string_view key) { return std::string(json.at(key).as_string()); }
+
+boost::json::object JsonOfTable(const TableState& state) {
+  boost::json::array columns;
+  for (const SourceColumn& column : state.table.columns)
+    columns.push_back(boost::json::object{{"name", column.name}, {"type", column.type}, {"id", column.id}});
+  return {{"schema", state.table.name.schema},
+          {"name", state.table.name.name},
+          {"columns", std::move(columns)},
+          {"key", boost::json::array(state.table.key.begin(), state.table.key.end())},
+          {"revision", state.revision},
+          {"text_columns", boost::json::array(state.text_columns.begin(), state.text_columns.end())},
+          {"error", state.error},
+          {"copied_rows", state.copied_rows}};
+}
+
+TableState TableOfJson(const boost::json::value& json) {
+  TableState state{.table = {.name = {StringAt(json, "schema"), StringAt(json, "name")}},
+                   .revision = StringAt(json, "revision"),
+                   .error = StringAt(json, "error"),
+                   .copied_rows = json.at("copied_rows").as_int64()};
+  for (const boost::json::value& column : json.at("columns").as_array())
+    state.table.columns.push_back({StringAt(column, "name"), StringAt(column, "type"), column.at("id").as_int64()});
+  for (const boost::json::value& column : json.at("key").as_array()) {
+    state.table.key.push_back(static_cast<size_t>(column.as_int64()));
+    if (state.table.key.back() >= state.table.columns.size()) throw std::out_of_range("a key has an unknown column");
+  }
+  for (const boost::json::value& column : json.at("text_columns").as_array()) state.text_columns.emplace(column.as_string());
+  return state;
+}
+
+}  // namespace
+
+std::string EncodeState(const SubscriptionState& state) {
+  boost::json::array tables;
+  for (const auto& [name, table] : state.tables) tables.push_back(JsonOfTable(table));
+  return boost::json::serialize(boost::json::object{{"format", kStateFormat},
+                                                    {"batches", state.batches},
+                                                    {"position", state.position},
+                                                    {"refreshes", state.refreshes},
+                                                    {"time_us", state.time_us},
+                                                    {"changes", state.changes},
+                                                    {"tables", std::move(tables)}});
+}
+
+Result<SubscriptionState> DecodeState(const std::string& text) {
+  try {
+    // An error may quote input that is not UTF-8.
+    boost::json::parse_options options;
+    options.allow_invalid_utf8 = true;
+    const boost::json::value json = boost::json::parse(text, {}, options);
+    if (json.at("format").as_int64() != kStateFormat) return Corruption("a later release has written the subscription's state");
+    SubscriptionState state{.batches = json.at("batches").as_int64(),
+                            .position = StringAt(json, "position"),
+                            .refreshes = json.at("refreshes").as_int64(),
+                            .time_us = json.at("time_us").as_int64(),
+                            .changes = json.at("changes").as_int64()};
+    for (const boost::json::value& entry : json.at("tables").as_array()) {
+      const TableState table = TableOfJson(entry);
+      state.tables[table.table.name] = table;
+    }
+    return state;
+  } catch (const std::exception& error) {
+    return Corruption(std::string("cannot read the subscription's state: ") + error.what());
+  }
+}
+
+Result<SubscriptionState> LoadState(dfs::FileSystem& files, const std::string& directory) {
+  TUSK_ASSIGN(const std::vector<dfs::FileStatus> entries, files.List(directory));
+  bool has_started = false;
+  for (const dfs::FileStatus& entry : entries) {
+    has_started |= dfs::PathName(entry.path) == kStartedFile;
+    if (!dfs::PathName(entry.path).starts_with(kStatePrefix)) continue;
+    TUSK_ASSIGN(const std::string text, dfs::ReadWholeFile(files, entry.path, kMaxStateBytes));
+    return DecodeState(text);
+  }
+  if (has_started) return Corruption("the state in " + directory + " is missing; drop the subscription and create it again");
+  return SubscriptionState();
+}
+
+Result<std::vector<dfs::RenameStep>> StageState(dfs::FileSystem& files, const std::string& directory,
+                                                const SubscriptionState& next, const std::string& id) {
+  const std::string state = directory + "/" + std::string(kStatePrefix),
+                    unused = directory + "/" + std::string(kUnusedPrefix) + id;
+  const dfs::CreateOptions options{.create_parents = false, .bytes_follow = true, .durable = true};
+  TUSK_TRY(dfs::WriteWholeFile(files, unused + "-new", EncodeState(next), options));
+  dfs::RenameStep fence{state + std::to_string(next.batches - 1), unused + "-old"};
+  if (next.batches == 1) {
+    fence = {unused + "-first", directory + "/" + std::string(kStartedFile)};
+    TUSK_TRY(dfs::WriteWholeFile(files, fence.from, "", options));
+  }
+  return std::vector<dfs::RenameStep>{fence, {unused + "-new", state + std::to_string(next.batches)}};
+}
+
+Status DeleteUnusedStates(dfs::FileSystem& files, const std::string& directory) {
+  TUSK_ASSIGN(const std::vector<dfs::FileStatus> entries, files.List(directory));
+  for (const dfs::FileStatus& entry : entries) {
+    if (dfs::PathName(entry.path).starts_with(kUnusedPrefix))
+      TUSK_TRY(files.Delete(entry.path, false, dfs::Trash::kSkip).status());
+  }
+  return OkStatus();
+}
+
+}  // namespace tusk::databases::capture

@@ -1,0 +1,54 @@
+// What a subscription has committed: its position at the source, and the tables that are as of that position.
+//
+// The state is the file state-N in the subscription's directory. A commit renames it away and gives the next one its name, in the
+// same step that adds the tables' log entries. So a job whose state is no longer the newest cannot commit.
+// Errors: those of the file system; kCorruption. Thread: any.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "dfs/client/file_system.h"
+#include "ingest/databases/capture/change_source.h"
+
+namespace tusk::databases::capture {
+
+struct TableState {
+  // It has no columns until the table has been copied.
+  SourceTable table{};
+  // These are as of the last attempt to copy the table. It is copied again when one of them changes.
+  std::string revision{};
+  std::set<std::string> text_columns{};
+  // If it is not empty, the table has stopped.
+  std::string error{};
+  int64_t copied_rows = 0;
+  bool operator==(const TableState&) const = default;
+};
+
+struct SubscriptionState {
+  // Nothing has been committed while this is 0.
+  int64_t batches = 0;
+  std::string position{};
+  // The number of REFRESH statements that have been obeyed.
+  int64_t refreshes = 0;
+  // The latest time that the history may have.
+  int64_t time_us = 0;
+  int64_t changes = 0;
+  std::map<TableName, TableState> tables{};
+  bool operator==(const SubscriptionState&) const = default;
+};
+
+std::string EncodeState(const SubscriptionState& state);
+Result<SubscriptionState> DecodeState(const std::string& text);
+
+Result<SubscriptionState> LoadState(dfs::FileSystem& files, const std::string& directory);
+// Writes the state that follows the stored one, and returns the renames which commit it. `id` is unique.
+Result<std::vector<dfs::RenameStep>> StageState(dfs::FileSystem& files, const std::string& directory,
+                                                const SubscriptionState& next, const std::string& id);
+// Deletes what commits leave behind. Another job that loses its staged state fails to commit, and does no harm.
+Status DeleteUnusedStates(dfs::FileSystem& files, const std::string& directory);
+
+}  // namespace tusk::databases::capture

@@ -1,0 +1,199 @@
+#include "ingest/databases/capture/workspace.h"
+
+#include <algorithm>
+#include <array>
+#include <memory>
+#include <utility>
+
+#include "common/base/random.h"
+#include "common/base/try.h"
+#include "sqlgateway/engine/copy_source.h"
+#include "sqlgateway/tables/protocol_rules.h"
+#include "sqlgateway/warehouse/analysis.h"
+#include "sqlgateway/warehouse/commit.h"
+#include "sqlgateway/warehouse/copy_rows.h"
+#include "sqlgateway/warehouse/delta_properties.h"
+#include "sqlgateway/warehouse/field_properties.h"
+#include "sqlgateway/warehouse/privilege_changes.h"
+
+namespace tusk::databases::capture {
+namespace {
+
+constexpr size_t kTextPieceBytes = 1 << 20;
+
+Result<tables::Field> FieldOfType(warehouse::Context& context, const std::string& type_name) {
+  TUSK_ASSIGN(const sql::types::Type type, warehouse::ResolveTypeName(context, type_name));
+  TUSK_ASSIGN(const sql::dialect::ColumnDefinition column, sql::analyzer::ColumnDefinitionOf("", type));
+  TUSK_ASSIGN(const engine::TypeFacts facts, context.engine.Facts(column.type));
+  if (facts.delta.empty()) return sql::Refuse(sql::sqlstate::kNotSupported, "tables cannot keep the type " + type_name);
+  tables::Field field{"", facts.delta};
+  if (engine::EngineType(facts.delta) != facts.name)
+    warehouse::SetFieldProperty(warehouse::field_property::kType, facts.name, &field);
+  warehouse::SetFieldProperty(warehouse::field_property::kTypeName, column.type_name, &field);
+  return field;
+}
+
+// As with CREATE TABLE, PUBLIC may read the table if it may use the schema, and nobody inherits more.
+Status RestrictNewTable(warehouse::Context& context, const TableName& name, const std::string& folder) {
+  namespace catalog = sql::catalog;
+  warehouse::AccessControl& access = context.names.access();
+  TUSK_ASSIGN(const catalog::AccessList list, access.ListOn(access.OfSchema(name.schema), context.user));
+  const bool is_public = (catalog::PrivilegesOf(list, catalog::kPublicGrantee) & catalog::privilege::kUsage) != 0;
+  warehouse::PrivilegeChange change{.kind = warehouse::PrivilegeChange::Kind::kRestrict,
+                                    .schema = name.schema,
+                                    .name = name.name,
+                                    .user = catalog::kPublicGrantee,
+                                    .privileges = is_public ? catalog::privilege::kSelect : catalog::Privileges{0}};
+  TUSK_TRY(context.catalog.files().Mkdirs(folder, false));
+  TUSK_TRY(warehouse::ApplyPrivilegeChange(context.catalog.files(), folder, change));
+  context.transaction.Add(std::move(change));
+  return OkStatus();
+}
+
+}  // namespace
+
+bool IsErrorOfTable(const Status& status) {
+  constexpr auto kClasses = std::to_array<std::string_view>({"0A", "22", "23", "42", "54"});
+  const std::optional<sql::SqlError> error = sql::DecodeSqlError(status.message());
+  return error && std::ranges::count(kClasses, error->code.substr(0, 2)) > 0;
+}
+
+Workspace::Workspace(warehouse::Warehouse& warehouse, FieldsByType& known_types)
+    : context_(warehouse.NewContext(std::to_string(SecureRandom64()))), known_types_(known_types) {}
+
+Workspace::~Workspace() {
+  DeleteReplacedFiles();
+  while (!context_.transaction.tables().empty()) {
+    const warehouse::TableChange& change = context_.transaction.tables().front();
+    Discard({change.schema, change.name});
+  }
+  context_.transaction.Clear();
+  context_.names.ForgetMarks();
+  // If this fails, the engine is of no further use.
+  for (const std::string& table : temporary_tables_) (void)context_.engine.Execute("DROP TABLE IF EXISTS " + table).ok();
+}
+
+Result<std::vector<tables::Field>> Workspace::FieldsOf(const std::vector<SourceColumn>& columns) {
+  std::vector<tables::Field> fields;
+  for (const SourceColumn& column : columns) {
+    if (!known_types_.contains(column.type)) {
+      const Result<tables::Field> field = FieldOfType(context_, column.type);
+      if (!field.ok()) {
+        sql::SqlError error = sql::FromStatus(field.status());
+        return sql::Refuse(error.code, "column \"" + column.name + "\": " + error.message,
+                           "Store the column as text with the subscription's option text_columns.");
+      }
+      known_types_[column.type] = *field;
+    }
+    fields.push_back(known_types_.at(column.type));
+    fields.back().name = column.name;
+  }
+  return fields;
+}
+
+Result<std::optional<warehouse::Target>> Workspace::Find(const TableName& name) {
+  for (const std::string& part : {name.schema, name.name}) {
+    if (const Status valid = sql::catalog::CheckName(part); !valid.ok())
+      return sql::Refuse(sql::sqlstate::kInvalidTableDefinition, sql::FromStatus(valid).message);
+  }
+  TUSK_ASSIGN(std::optional<sql::catalog::Relation> relation, context_.names.Find({name.schema, name.name}));
+  if (!relation) return std::optional<warehouse::Target>();
+  if (!relation->is_table()) return sql::Refuse(sql::sqlstate::kWrongObjectType, name.Text() + " exists, and is not a table");
+  TUSK_ASSIGN(warehouse::Target table, Reload({std::move(*relation), nullptr}));
+  return std::optional(std::move(table));
+}
+
+Result<warehouse::Target> Workspace::Reload(const warehouse::Target& table) {
+  TUSK_ASSIGN(tables::SnapshotPtr snapshot, context_.names.Snapshot(table.relation));
+  return warehouse::Target{table.relation, std::move(snapshot)};
+}
+
+Result<warehouse::Target> Workspace::Create(const TableName& name, tables::Metadata metadata) {
+  metadata.name = name.name;
+  TUSK_TRY(warehouse::CompleteMetadata(nullptr, &metadata));
+  TUSK_ASSIGN(const bool has_schema, context_.names.SchemaExists(name.schema));
+  if (!has_schema) context_.transaction.Add({warehouse::NameChange::Kind::kCreateSchema, name.schema, ""});
+  const std::string folder = context_.names.PathForNew(name.schema);
+  warehouse::TableChange& change = context_.transaction.Change(name.schema, name.name, folder, nullptr);
+  change.protocol = tables::NeededProtocol(metadata, {});
+  change.metadata = std::move(metadata);
+  change.operation = "CREATE TABLE";
+  TUSK_TRY(RestrictNewTable(context_, name, folder));
+  return Reload({{name.schema, name.name, 1, context_.user, 0755, folder}, nullptr});
+}
+
+void Workspace::RemoveAllRows(const warehouse::Target& table) {
+  std::vector<std::string> paths;
+  for (const tables::DataFile& file : table.snapshot->files) paths.push_back(file.path);
+  warehouse::AddChange(context_, table, {}, std::move(paths), kSubscriptionOperation);
+}
+
+Status Workspace::WithTextRows(const warehouse::Target& table, std::string_view lines,
+                               const std::function<Status(const std::string& select)>& use) {
+  TUSK_ASSIGN(const std::vector<size_t> columns, warehouse::PlacesOf(table, {}));
+  auto source = std::make_shared<engine::CopySource>();
+  source->table = table.relation.name;
+  TUSK_ASSIGN(source->format, warehouse::CopyFormatFor(table, columns, {}));
+  for (const tables::Field& field : table.snapshot->metadata.fields) source->types.push_back(warehouse::ColumnType(field));
+  source->next = [&lines] {
+    std::string piece(lines.substr(0, kTextPieceBytes));
+    lines.remove_prefix(piece.size());
+    return piece;
+  };
+  context_.engine.UseCopySource(std::move(source));
+  Status used = use(warehouse::PlanLoad(context_, table, columns, warehouse::kCopyRows).select);
+  context_.engine.UseCopySource(nullptr);
+  return used;
+}
+
+Result<std::string> Workspace::Keep(const std::string& name, const std::string& select) {
+  const std::string table = "temp.main.tusk_" + name;
+  temporary_tables_.insert(table);
+  TUSK_TRY(context_.engine.Execute("CREATE OR REPLACE TEMP TABLE " + table + " AS " + select));
+  return table;
+}
+
+void Workspace::DeleteReplacedFiles() {
+  std::set<std::string> needed;
+  for (const warehouse::TableChange& change : context_.transaction.tables()) {
+    for (const auto* files : {&change.added, &change.change_files}) {
+      for (const tables::DataFile& file : *files) needed.insert(change.folder + "/" + file.path);
+    }
+  }
+  // No log has ever named these files. If one stays, VACUUM deletes it.
+  for (const std::string& path : written_files_) {
+    if (!needed.contains(path)) (void)context_.catalog.files().Delete(path, false, dfs::Trash::kSkip).ok();
+  }
+  written_files_ = std::move(needed);
+}
+
+void Workspace::Discard(const TableName& name) {
+  const auto& changes = context_.transaction.tables();
+  const auto change = std::ranges::find_if(changes, [&name](const auto& one) { return name == TableName{one.schema, one.name}; });
+  if (change == changes.end()) return;
+  const std::string folder = change->folder;
+  const bool is_new = change->base < 0;
+  DeleteReplacedFiles();
+  context_.transaction.Forget(folder);
+  DeleteReplacedFiles();
+  if (is_new) (void)context_.catalog.files().Delete(folder, true, dfs::Trash::kSkip).ok();
+}
+
+Result<std::vector<std::string>> Workspace::Commit(const std::vector<dfs::RenameStep>& state_moves) {
+  std::vector<std::string> folders;
+  for (const warehouse::TableChange& change : context_.transaction.tables()) {
+    if (change.base >= 0) folders.push_back(change.folder);
+  }
+  bool may_have_committed = false;
+  context_.committing = [&may_have_committed] { may_have_committed = true; };
+  const Status committed = warehouse::Commit(context_, state_moves);
+  context_.committing = nullptr;
+  if (may_have_committed) {
+    written_files_.clear();
+    context_.transaction.Clear();
+  }
+  if (!committed.ok()) return committed;
+  return folders;
+}
+
+}  // namespace tusk::databases::capture

@@ -1,0 +1,66 @@
+// The uncommitted work of one batch in the warehouse: creating a subscription's tables, and reading text into them.
+//
+// Errors: SQL errors. Thread: one.
+#pragma once
+
+#include <functional>
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "ingest/databases/capture/change_source.h"
+#include "sqlgateway/warehouse/warehouse.h"
+
+namespace tusk::databases::capture {
+
+namespace engine = sql::engine;
+namespace tables = sql::tables;
+namespace warehouse = sql::warehouse;
+
+inline constexpr const char* kSubscriptionOperation = "STREAMING UPDATE";
+
+// A column without a name for each type that has been resolved. It outlives the batches.
+using FieldsByType = std::map<std::string, tables::Field>;
+
+class Workspace {
+ public:
+  Workspace(warehouse::Warehouse& warehouse, FieldsByType& known_types);
+  // Deletes the files that were written, unless a commit was tried.
+  ~Workspace();
+  Workspace(const Workspace&) = delete;
+
+  warehouse::Context& context() { return context_; }
+
+  Result<std::vector<tables::Field>> FieldsOf(const std::vector<SourceColumn>& columns);
+  // Returns the table as the batch has left it so far, or nothing if there is no relation of this name.
+  Result<std::optional<warehouse::Target>> Find(const TableName& name);
+  Result<warehouse::Target> Reload(const warehouse::Target& table);
+  // Also creates the schema if there is none.
+  Result<warehouse::Target> Create(const TableName& name, tables::Metadata metadata);
+  void RemoveAllRows(const warehouse::Target& table);
+
+  // Runs `use` with a query that returns lines of COPY's text format in the stored types of the table's columns.
+  Status WithTextRows(const warehouse::Target& table, std::string_view lines,
+                      const std::function<Status(const std::string& select)>& use);
+  // Returns the name of a temporary table with the query's rows. The next call with the same `name` replaces it.
+  Result<std::string> Keep(const std::string& name, const std::string& select);
+
+  // Notes the files that the batch has added, and deletes those among them that it has since replaced or discarded.
+  void DeleteReplacedFiles();
+  // Takes back all changes of the table.
+  void Discard(const TableName& name);
+  // Returns the directories of the tables that have changed.
+  Result<std::vector<std::string>> Commit(const std::vector<dfs::RenameStep>& state_moves);
+
+ private:
+  warehouse::Context context_;
+  FieldsByType& known_types_;
+  std::set<std::string> written_files_, temporary_tables_;
+};
+
+// Whether the error is about a table or its values, so that it would come again.
+bool IsErrorOfTable(const Status& status);
+
+}  // namespace tusk::databases::capture
