@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "sqlgateway/gateway/startup_response.h"
+#include "sqlgateway/protocol/hidden_passwords.h"
 #include "sqlgateway/protocol/worker_link.h"
 
 namespace tusk::sql::gateway {
@@ -358,7 +359,7 @@ Activity Session::activity() const {
     activity.application = name->second;
   if (const auto found = state->statements.find(activity.statement);
       !activity.statement.empty() && found != state->statements.end()) {
-    activity.query = found->second.sql.substr(0, kMaxQueryShown);
+    activity.query = HidePasswords(found->second.sql.substr(0, kMaxQueryShown));
   }
   return activity;
 }
