@@ -107,7 +107,7 @@ if(TUSK_HAS_SQL)
     list(APPEND tusk_sql_programs tusk_sql tusk_sqoop)
   endif()
   if(TARGET tusk_sqlsubscriptions)
-    list(APPEND tusk_sql_programs tusk_sqlsubscriptions)
+    list(APPEND tusk_sql_programs tusk_sqlforeign tusk_sqlsubscriptions)
   endif()
   install(TARGETS ${tusk_sql_programs} RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR} COMPONENT tusk)
   # Where the programs look for it (INSTALL_RPATH), and TaskTrackers for those of jobs.
