@@ -297,7 +297,7 @@ class Foreign(unittest.TestCase):
         with urllib.request.urlopen(f"http://{self.cluster.setting('sql.http_address')}/status.json") as page:
             texts.append(page.read().decode())
         self.assertIn("USER MAPPING", texts[-1])
-        texts += [self.cluster.log(name) for name in self.cluster.processes()]
+        texts += [log.read_text(errors="replace") for log in self.cluster.directory.rglob("logs/**/*.log")]
         texts += self.rows("TABLE pg_user_mappings", "TABLE pg_user_mapping", "TABLE pg_foreign_server", user="eve")
         self.assertEqual([text for text in texts if PASSWORD in text], [])
         stored = "/user/tusk/warehouse/.databases/catalog.json"
