@@ -73,6 +73,8 @@ Result<PostgresConnection::Reply> PostgresConnection::Check(PGresult* result) {
 Result<QueryResult> PostgresConnection::Query(const std::string& sql) {
   TUSK_ASSIGN(const Reply reply, Check(PQexec(handle(), sql.c_str())));
   QueryResult result;
+  // The start of a COPY has columns without names.
+  if (PQresultStatus(reply.get()) == PGRES_COPY_IN || PQresultStatus(reply.get()) == PGRES_COPY_OUT) return result;
   result.affected_rows = std::strtoull(PQcmdTuples(reply.get()), nullptr, 10);
   for (int column = 0; column < PQnfields(reply.get()); ++column) result.names.emplace_back(PQfname(reply.get(), column));
   for (int row = 0; row < PQntuples(reply.get()); ++row) {

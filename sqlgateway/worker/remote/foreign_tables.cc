@@ -210,6 +210,7 @@ Status ImportForeignSchema(RemoteChange& change, const PgQuery__ImportForeignSch
     if (defined.ok()) continue;
     SqlError error = FromStatus(defined);
     error.detail = "importing foreign table \"" + name + "\"";
+    if (error.hint.empty()) error.hint = "Leave the table out with EXCEPT, or define it with CREATE FOREIGN TABLE.";
     error.position = 0;
     return ToStatus(error);
   }
