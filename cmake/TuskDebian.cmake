@@ -52,7 +52,7 @@ set(CPACK_DEBIAN_HADOOP_PACKAGE_SECTION net)
 set(CPACK_DEBIAN_HADOOP_PACKAGE_ARCHITECTURE all)
 set(CPACK_DEBIAN_HADOOP_PACKAGE_CONTROL_EXTRA ${debian}/hadoop/postinst ${debian}/hadoop/prerm)
 set(CPACK_DEBIAN_HADOOP_DESCRIPTION "distributed file system and MapReduce - commands hadoop, hdfs and mapred
-Other names for tusk, hive and beeline among them, for scripts and tools that
+Other names for tusk, hive and sqoop among them, for scripts and tools that
 call them, and a folder that is laid out as Hadoop's home.")
 
 if(IS_DIRECTORY ${CMAKE_SOURCE_DIR}/cluster/monitoring)

@@ -52,12 +52,18 @@ Result<std::string> TakeShellOptions(std::vector<std::string>& arguments) {
 }  // namespace
 
 bool IsHadoopName(std::string_view program) {
-  return program == "hadoop" || program == "hdfs" || program == "mapred" || program == "hive" || program == "beeline";
+  return program == "hadoop" || program == "hdfs" || program == "mapred" || program == "hive" || program == "beeline" ||
+         program == "sqoop";
 }
 
 Result<HadoopCall> TranslateHadoopCommand(std::string_view program, std::vector<std::string> arguments,
                                           const std::string& examples) {
   HadoopCall call;
+  if (program == "sqoop") {
+    call.words = std::move(arguments);
+    call.words.emplace(call.words.begin(), program);
+    return call;
+  }
   if (program == "hive" || program == "beeline") {
     if (arguments.size() >= 2 && arguments[0] == "--service") {
       if (arguments[1] != "beeline" && arguments[1] != "cli")

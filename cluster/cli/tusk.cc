@@ -161,7 +161,9 @@ std::vector<Command> Commands(const Arguments& all_words, const IngestParts& par
       {"coord", "Locks and configuration: ls, get, set, create, delete, watch, lock ...", coordination::RunCoord},
       {"sql", "SQL statements, as psql", nullptr},
       {"hive", "Statements and scripts in Hive's language, as hive and beeline", nullptr},
-      {"sqoop", "Imports tables of PostgreSQL, with Sqoop's flags", nullptr},
+      {"sqoop", "Imports from and exports to other databases, with Sqoop's flags", nullptr},
+      {"profile", "NULLs, distinct values, ranges, repeated keys and rule violations of a table or query", nullptr},
+      {"verify", "Proves that tables equal their source database, and names the rows that differ", nullptr},
       {"sqlpassword", "A line for the users' file of the SQL gateway", sql::RunSqlPassword},
       {"cluster", "A local cluster: start, status, stop, kill, restart, grow, logs", nullptr},
       {"backup", "Copies the metadata of the running NameNode, JobTracker and coordinators into a directory", RunBackup},
@@ -196,13 +198,21 @@ std::vector<Command> Commands(const Arguments& all_words, const IngestParts& par
   };
 }
 
+bool IsDatabaseTool(const std::string& command) { return command == "sqoop" || command == "profile" || command == "verify"; }
+
 int RunSqlClient(const std::string& command, const GenericOptions& before, const Arguments& arguments) {
   Arguments words;
   if (command == "hive") words.emplace_back(sql::shell::kHiveModeFlag);
   if (!before.config_file.empty()) ::setenv("TUSK_CONF", before.config_file.c_str(), 1);
   for (const auto& [name, value] : before.settings) words.insert(words.end(), {"--set", name + "=" + value});
+  if (IsDatabaseTool(command) && command != "sqoop") words.push_back(command);
   words.insert(words.end(), arguments.begin(), arguments.end());
-  return cli::Fail("tusk " + command, HandOver(command == "sqoop" ? "tusk_sqoop" : "tusk_sql", std::move(words)));
+  if (!IsDatabaseTool(command)) return cli::Fail("tusk " + command, HandOver("tusk_sql", std::move(words)));
+  // A word may be a password, which `ps` would show while the next program loads its libraries.
+  const auto variable = [](size_t number) { return "TUSK_SQOOP_WORD_" + std::to_string(number); };
+  for (size_t i = 0; i < words.size(); ++i) ::setenv(variable(i).c_str(), words[i].c_str(), 1);
+  ::unsetenv(variable(words.size()).c_str());
+  return cli::Fail("tusk " + command, HandOver("tusk_sqoop", {}));
 }
 
 void PrintHelp(const std::vector<Command>& commands) {
@@ -320,7 +330,7 @@ int RunTusk(const std::vector<std::string>& arguments, const std::vector<std::st
   for (const Command& command : commands) {
     names.push_back(command.name);
     if (command.name != name) continue;
-    if (name == "sql" || name == "hive" || name == "sqoop")
+    if (name == "sql" || name == "hive" || IsDatabaseTool(name))
       return RunSqlClient(name, *before, {before->rest.begin() + 1, before->rest.end()});
     auto options = TakeGenericOptions({before->rest.begin() + 1, before->rest.end()},
                                       before->config_file.empty() ? nullptr : before->config_file.c_str());

@@ -1,64 +1,16 @@
-"""Imports from PostgreSQL. Expected rows are the source's own answers."""
-import subprocess
+"""Imports from PostgreSQL into tables. Expected rows are the source's own answers."""
 import time
 import unittest
-from contextlib import contextmanager
 from pathlib import Path
 
-from local_cluster import LocalCluster, seeded_random
-from postgres_server import PASSWORD, PostgresServer
+from imports import APPEND, MERGE, MODIFIED, PostgresImports
+from local_cluster import seeded_random
+from postgres_server import PASSWORD
 from waiting import wait_until
 
-SUBNET = "127.0.108"
-APPEND = ("--incremental", "append", "--check-column", "id")
 
-
-class Imports(unittest.TestCase):
-    @classmethod
-    def setUpClass(cls):
-        cls.source = cls.enterClassContext(PostgresServer(f"{SUBNET}.200"))
-        cls.cluster = cls.enterClassContext(LocalCluster(nodes=1, subnet=SUBNET))
-        cls.source.query("GRANT pg_read_all_data TO writer")
-        cls.cluster.tusk("dfs", "-put", "-", "/password", stdin=PASSWORD + "\n")
-        cls.log = cls.cluster.scratch / "log"
-
-    def command(self, *flags, login=("--password-file", "/password")):
-        return ["sqoop", "import", "--connect", f"jdbc:postgresql://{self.source.host}/postgres", "--username", "writer", *login, "--hive-import", *flags]
-
-    def load(self, table, *flags):
-        return int(self.cluster.tusk(*self.command("--table", table, *flags)).split()[-1])
-
-    def refused(self, table, *flags):
-        return self.cluster.refused(*self.command("--table", table, *flags))
-
-    def start(self, table, *flags, **options):
-        process = self.cluster.spawn("tusk", *self.command("--table", table, *flags, **options), log=self.log)
-        self.addCleanup(process.wait)
-        self.addCleanup(process.kill)
-        return process
-
-    def rows(self, query):
-        return self.cluster.sql("reader", query).splitlines()
-
-    def assert_equal_rows(self, query, source_query=None):
-        self.assertEqual(self.rows(query), self.source.query(f"SET TIME ZONE 'UTC'; {source_query or query}"))
-
-    def await_session(self, condition):
-        wait_until(lambda: self.source.query(f"SELECT pid FROM pg_stat_activity WHERE {condition}"), condition, interval=0.02)
-
-    @contextmanager
-    def open_transaction(self, sql):
-        with subprocess.Popen(["psql", "-XqAt", "-h", self.source.host, "-U", "admin", "postgres"], stdin=subprocess.PIPE, stdout=subprocess.DEVNULL,
-                              text=True) as session:
-            print(f"BEGIN; {sql}; SET application_name = held;", file=session.stdin, flush=True)
-            self.await_session("application_name = 'held' AND state = 'idle in transaction'")
-            yield
-            session.communicate("COMMIT;")
-
-    def gated_view(self, name):
-        """Readers of the view stop at its row 1 while the advisory lock 1 is held."""
-        self.source.query(f"""CREATE TABLE {name}_rows AS SELECT i AS id, 100 AS balance FROM generate_series(1, 40000) i;
-            CREATE VIEW {name} AS SELECT id, balance, CASE WHEN id = 1 THEN (SELECT pg_advisory_xact_lock_shared(id)::text) END AS gate FROM {name}_rows""")
+class Imports(PostgresImports):
+    target = ("--hive-import",)
 
     def test_values_of_every_type_arrive_equal(self):
         values = {"boolean": "t", "smallint": "-32768", "bigint": "9223372036854775807", "real": "1.2345678", "float8": "NaN", "numeric(10,2)": "1.5",
@@ -163,7 +115,7 @@ class Imports(unittest.TestCase):
             self.source.query("INSERT INTO late VALUES (3)")
             run = self.start("late", *APPEND, login=("--password", PASSWORD))
             self.await_session("application_name = 'tusk sqoop' AND query LIKE '%virtualtransaction = ANY%'")
-            self.assertNotIn(PASSWORD, Path(f"/proc/{run.pid}/cmdline").read_text())
+            self.assertNotIn(PASSWORD, Path(f"/proc/{run.pid}/cmdline").read_text() + Path(f"/proc/{run.pid}/environ").read_text())
         self.assertEqual(run.wait(120), 0)
         self.assertEqual(self.rows("SELECT id FROM late ORDER BY id"), ["2", "3"])
         self.source.query("INSERT INTO late VALUES (1), (4)")
@@ -172,10 +124,67 @@ class Imports(unittest.TestCase):
         self.source.query("INSERT INTO late VALUES (NULL)")
         self.assertIn("is NULL in 1 rows", self.refused("late", *APPEND))
 
+    def test_lastmodified_merges_a_row_that_was_stamped_before_a_run_and_committed_after_it(self):
+        self.source.query("""CREATE TABLE stamped (id int PRIMARY KEY, v text, at timestamptz DEFAULT now());
+            INSERT INTO stamped VALUES (1, 'old', now() - interval '3 days'), (2, 'old', now() - interval '2 days'), (9, 'future', '2999-01-01')""")
+        self.assertEqual(self.load("stamped", *MERGE), 3)
+        self.assertEqual(self.load("stamped", *MERGE), 2)
+        with self.open_transaction("UPDATE stamped SET v = 'late', at = now() - interval '1 day' WHERE id = 1"):
+            self.source.query("INSERT INTO stamped VALUES (3, 'new'), (4, 'new'); INSERT INTO stamped VALUES (5, 'no stamp', NULL)")
+            self.load("stamped", *MERGE)
+            self.assertEqual(self.rows("SELECT v FROM stamped WHERE id IN (1, 3) ORDER BY id"), ["old", "new"])
+        self.load("stamped", *MERGE)
+        self.assert_equal_rows("SELECT * FROM stamped ORDER BY id")
+        self.assertEqual(self.load("stamped", *MERGE), 4)
+        self.assertIn("is no key", self.refused("stamped", *MODIFIED, "--merge-key", "v"))
+
+    def test_lastmodified_without_a_key_adds_each_version_once(self):
+        self.source.query("CREATE TABLE versions (id int, at timestamp); INSERT INTO versions VALUES (1, '2026-01-01'), (2, '2026-01-02')")
+        self.assertEqual(self.load("versions", *MODIFIED, "--last-value", "2026-01-02"), 1)
+        self.assertEqual(self.load("versions", *MODIFIED, "--last-value", "2026-01-02"), 0)
+        self.source.query("UPDATE versions SET at = '2026-01-03' WHERE id = 2")
+        self.assertEqual(self.load("versions", *MODIFIED), 1)
+        self.assertIn("another source", self.refused("versions", *MODIFIED, "--where", "id > 0"))
+        self.load("versions", "--hive-overwrite")
+        self.assertIn("no position", self.refused("versions", *MODIFIED))
+
+    def test_a_partition_is_added_and_replaced_by_itself(self):
+        self.source.query("CREATE TABLE daily AS SELECT i AS id, E'a\\tb\\n' AS v, now() AS at FROM generate_series(1, 3) i")
+        for day, flags in [("mon", ()), ("tue", ("--hive-drop-import-delims",)), ("mon", ("--hive-overwrite", "--where", "id = 1")), ("wed", (*MERGE, "--where", "id = 3"))]:
+            self.load("daily", "--hive-partition-key", "Day", "--hive-partition-value", day, *flags)
+        self.assertEqual(self.rows("SELECT day, id, length(v) FROM daily ORDER BY 1, 2"), ["mon|1|4", "tue|1|3", "tue|2|3", "wed|3|4"])
+
+    def test_all_tables_arrive_together_or_not_at_all(self):
+        self.source.query("""CREATE SCHEMA whole; CREATE TABLE whole.w1 AS SELECT 1 AS id; CREATE TABLE whole.w2 AS SELECT 'NaN'::numeric(5,1) AS n;
+            CREATE TABLE whole.w3 (id int PRIMARY KEY) PARTITION BY HASH (id); CREATE TABLE whole.w3a PARTITION OF whole.w3 FOR VALUES WITH (MODULUS 1, REMAINDER 0);
+            INSERT INTO whole.w3 SELECT generate_series(1, 100); CREATE VIEW whole.w4 AS SELECT 1""")
+        command = self.command("--schema", "whole", "--validate", tool="import-all-tables")
+        self.assertIn('"w2": column "n"', self.cluster.refused(*command))
+        self.assertEqual(self.rows("SELECT count(*) FROM pg_class WHERE relname = 'w1'"), ["0"])
+        self.assertEqual(self.cluster.tusk(*command, "--exclude-tables", "w2"), 'rows imported into "w1": 1\nrows imported into "w3": 100\n')
+
+    def test_odbc_reads_the_same_rows(self):
+        self.source.query("""CREATE TABLE bridged (id bigint PRIMARY KEY, ok boolean, f float8, r real, n numeric(12,3), t text, b bytea, d date, at timestamp, u uuid);
+            INSERT INTO bridged VALUES (1, true, 0.1 + 0.2::float8, 1.2345678, -1.5, repeat('ä', 9000), decode(repeat('00ff10', 9000), 'hex'), '2026-01-02',
+                '2026-01-02 03:04:05.678901', gen_random_uuid()), (2, false, 1e300, 0, 0, '', '', NULL, '2026-01-03', NULL);
+            INSERT INTO bridged (id, at) VALUES (3, '2026-01-04'); CREATE TABLE guessed AS SELECT 1 AS id, 0.123456789::numeric AS n""")
+        sources = self.cluster.scratch / "odbc.ini"
+        sources.write_text(f"[shop]\nDriver = PostgreSQL Unicode\nServername = {self.source.host}\nDatabase = postgres\nBoolsAsChar = 0\n")
+        named = ("--connect", "odbc:shop")
+        self.cluster.tusk(*self.command("--table", "bridged", *named, *APPEND, "--where", "id < 3"), env={"ODBCINI": str(sources)})
+        spelled = ("--connect", f"jdbc:odbc:Driver={{PostgreSQL Unicode}};Server={self.source.host};Database=postgres;BoolsAsChar=0")
+        self.assertEqual(self.load("bridged", *spelled, *APPEND), 1)
+        self.assert_equal_rows("SELECT * FROM bridged ORDER BY id")
+        self.assertEqual(self.load("bridged", *spelled, *MERGE, "--last-value", "2026-01-03"), 2)
+        self.assert_equal_rows("SELECT * FROM bridged ORDER BY id")
+        self.assertIn('column "n" of the row (id)=(1) does not fit', self.refused("guessed", *spelled))
+        self.load("guessed", *spelled, "--map-column-hive", "n=text")
+        self.assert_equal_rows("SELECT * FROM guessed")
+
     def test_other_flags_are_refused_by_name_and_passwords_are_not_repeated(self):
-        for flags, named in [(("--target-dir", "/t"), "--target-dir"), ((f"--pasword={PASSWORD}",), "--pasword"), ((PASSWORD,), "no flag"),
-                             (("--incremental", "lastmodified"), "lastmodified"), (("-m", "0"), "-m"), (("--connect", "jdbc:mysql://db/d"), "other databases"),
-                             (("--connect", f"jdbc:postgresql://{self.source.host}/d?password={PASSWORD}"), "--password-file")]:
+        for flags, named in [(("--as-sequencefile",), "--as-sequencefile"), ((f"-p{PASSWORD}",), "-p"), ((f"--pasword={PASSWORD}",), "--pasword"), ((PASSWORD,), "no flag"),
+                             (("--incremental", "lastmodified"), "--check-column"), (("-m", "0"), "-m"), (("--connect", "jdbc:oracle:thin:@db"), "other databases"),
+                             (("--connect", f"jdbc:postgresql://{self.source.host}/d?password=a&{PASSWORD}=b"), "after the password")]:
             message = self.cluster.expect("tusk", *self.command("--table", "t", *flags), code=2).stderr
             self.assertIn(named, message)
             self.assertNotIn(PASSWORD, message)

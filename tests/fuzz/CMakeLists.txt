@@ -76,7 +76,7 @@ tusk_fuzz(sql_json SOURCES sql_json_fuzz.cc RUNS 20000 DEPS tusk::common_json tu
 tusk_fuzz(sql_patterns SOURCES sql_patterns_fuzz.cc RUNS 10000 DEPS tusk::sqlgateway_strings)
 tusk_fuzz(saved_files SOURCES saved_files_fuzz.cc RUNS 20000 DEPS tusk::common_base tusk::common_text)
 tusk_fuzz(load SOURCES load_fuzz.cc RUNS 20000 DEPS tusk::common_json tusk::ingest_load)
-tusk_fuzz(sqoop_options SOURCES sqoop_options_fuzz.cc RUNS 20000 DEPS tusk::ingest_databases_plan)
+tusk_fuzz(sqoop_options SOURCES sqoop_options_fuzz.cc RUNS 20000 DEPS tusk::ingest_databases_import_plan)
 tusk_fuzz(sql_client SOURCES sql_client_fuzz.cc RUNS 50000 DEPS tusk::sqlgateway_handshake)
 if(TARGET tusk_sqlgateway_shell_text)
   tusk_fuzz(sql_script SOURCES sql_script_fuzz.cc RUNS 20000 DEPS tusk::sqlgateway_shell_text)

@@ -7,6 +7,7 @@
 
 #include "common/base/login_name.h"
 #include "common/base/try.h"
+#include "common/compress/format.h"
 #include "common/security/use_security.h"
 #include "dfs/protocol/user_path.h"
 #include "sqlgateway/protocol/settings.h"
@@ -69,6 +70,32 @@ Result<std::string> DfsPath(const dfs::FileSystem& files, const std::string& pat
   TUSK_ASSIGN(std::string absolute, dfs::AbsolutePath(files.Uri(), files.HomeDirectory(), path, files.NameNodes()));
   if (absolute.size() > 1 && absolute.ends_with('/')) absolute.pop_back();
   return absolute;
+}
+
+Status ReadText(dfs::FileSystem& files, const std::string& path, const std::function<Status(std::string_view)>& take) {
+  constexpr size_t kPieceBytes = 1 << 20;
+  TUSK_ASSIGN(const auto in, files.Open(path));
+  const compress::Format* const format = compress::FormatOfFile(path);
+  const auto decoder = format == nullptr ? nullptr : format->decoder();
+  std::string pending, piece(kPieceBytes, '\0');
+  const auto room = std::as_writable_bytes(std::span(piece));
+  for (;;) {
+    TUSK_ASSIGN(const size_t size, in->Read(room));
+    if (size == 0) return decoder ? decoder->Finish() : OkStatus();
+    if (!decoder) {
+      TUSK_TRY(take({piece.data(), size}));
+      continue;
+    }
+    pending.append(piece, 0, size);
+    auto rest = std::as_bytes(std::span(pending));
+    for (bool has_moved = true; has_moved;) {
+      TUSK_ASSIGN(const compress::Decoder::Step step, decoder->Run(rest, room));
+      TUSK_TRY(take({piece.data(), step.made}));
+      rest = rest.subspan(step.taken);
+      has_moved = step.taken + step.made > 0;
+    }
+    pending.erase(0, pending.size() - rest.size());
+  }
 }
 
 }  // namespace tusk::databases

@@ -30,5 +30,7 @@ Result<std::shared_ptr<dfs::FileSystem>> ConnectToFiles(const config::Config& co
 // A relative path is below the home directory. A scheme and authority, as in hdfs://host/path, are refused unless they name
 // this cluster.
 Result<std::string> DfsPath(const dfs::FileSystem& files, const std::string& path);
+// Passes the file's text on in pieces. A compressed file is known by its extension.
+Status ReadText(dfs::FileSystem& files, const std::string& path, const std::function<Status(std::string_view)>& take);
 
 }  // namespace tusk::databases

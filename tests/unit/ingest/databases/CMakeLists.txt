@@ -1,1 +1,3 @@
+add_subdirectory(drivers)
+add_subdirectory(import)
 add_subdirectory(capture)

@@ -1,0 +1,61 @@
+#include "common/base/try.h"
+#include "ingest/databases/import/files.h"
+#include "ingest/databases/import/parallel_copy.h"
+#include "ingest/databases/sqoop/tool.h"
+
+namespace tusk::databases {
+namespace {
+
+// Returns the query for the rows of the earlier files that no new row replaces.
+Result<std::string> UnchangedRows(const ImportOptions& options, const Source& source, const FileRequest& request,
+                                  const std::string& definition, PostgresConnection& gateway) {
+  std::string same_key, earlier;
+  for (const std::string& name : options.merge_key) {
+    TUSK_ASSIGN(const size_t index, source.IndexOf("--merge-key", name));
+    const std::string column = QuoteName(source.columns()[index].name);
+    same_key += (same_key.empty() ? "o." : " AND o.") + column + " = n." + column;
+  }
+  // Each file is named, so that exactly those are read which will be replaced.
+  for (size_t i = 0; i < request.earlier.size(); ++i) {
+    const std::string table = "tusk_earlier_" + std::to_string(i), location = QuoteText("dfs://" + request.earlier[i]);
+    // A field without a column would be dropped silently.
+    TUSK_ASSIGN(const QueryResult fields, gateway.Query("SELECT * FROM " + location + " LIMIT 0"));
+    for (const std::string& field : fields.names) {
+      if (!source.IndexOf("", field).ok())
+        return FailedPrecondition(request.earlier[i] + " has the field " + field + ", which is not imported; import all again");
+    }
+    TUSK_TRY(gateway.Execute("CREATE TEMPORARY TABLE " + table + definition + " WITH (location = " + location +
+                             ", format = " + (options.format == FileFormat::kAvro ? "avro)" : "parquet)")));
+    earlier += (i == 0 ? "SELECT * FROM " : " UNION ALL SELECT * FROM ") + table;
+  }
+  return "SELECT * FROM (" + earlier + ") o WHERE NOT EXISTS (SELECT 1 FROM tusk_new_rows n WHERE " + same_key + ")";
+}
+
+}  // namespace
+
+Result<WrittenFiles> WriteTypedFile(const ImportOptions& options, const Source& source, const FileRequest& request,
+                                    const config::Config& config) {
+  if (request.directory.find_first_of("*?[{") != std::string::npos)
+    return FailedPrecondition("SQL would read the directory's name as a pattern; choose another");
+  std::string definition;
+  for (const Column& column : source.columns())
+    definition += (definition.empty() ? " (" : ", ") + QuoteName(column.name) + " " + column.type;
+  definition += ")";
+  TUSK_ASSIGN(const auto gateway, ConnectToGateway(config));
+  // The transaction is never committed, which drops its tables.
+  TUSK_TRY(gateway->Execute("BEGIN; CREATE TEMPORARY TABLE tusk_new_rows" + definition));
+  WrittenFiles written{.paths = {request.directory + "/" + PartName(options, 0)}};
+  TUSK_ASSIGN(written.rows, LoadRows(options, source, *gateway, "tusk_new_rows", ""));
+  std::string query = "SELECT * FROM tusk_new_rows";
+  if (!request.earlier.empty() && written.rows > 0) {
+    TUSK_ASSIGN(const std::string unchanged, UnchangedRows(options, source, request, definition, *gateway));
+    query += " UNION ALL " + unchanged;
+    written.replaced = request.earlier;
+  }
+  const std::string codec(options.compression == nullptr ? "snappy" : options.compression->name);
+  TUSK_TRY(
+      gateway->Execute("COPY (" + query + ") TO " + QuoteText("dfs://" + written.paths[0]) + " (COMPRESSION " + codec + ")"));
+  return written;
+}
+
+}  // namespace tusk::databases

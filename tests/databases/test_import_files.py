@@ -1,0 +1,149 @@
+"""Imports from PostgreSQL into directories. Expected text is what Sqoop 1.4.7 writes."""
+import getpass
+import time
+import unittest
+
+from imports import APPEND, MERGE, MODIFIED, PostgresImports
+from local_cluster import seeded_random
+from waiting import wait_until
+
+QUOTED = ("--optionally-enclosed-by", '\\"', "--escaped-by", "\\\\")
+
+
+class DirectoryImports(PostgresImports):
+    subnet = "127.0.111"
+
+    @classmethod
+    def setUpClass(cls):
+        super().setUpClass()
+        cls.source.query("""CREATE TABLE s (id int PRIMARY KEY, name text, price numeric(10,2), k int);
+            INSERT INTO s VALUES (1, 'a,b', 1.5, 1), (2, NULL, NULL, NULL), (3, 'c', 0, 1000)""")
+
+    def text(self, *flags):
+        self.cluster.tusk(*self.command("-m", "1", "--target-dir", "/text", "--delete-target-dir", *flags))
+        return self.cluster.tusk("dfs", "-cat", "/text/*")
+
+    def test_the_default_is_text_in_the_home_directory_which_is_not_overwritten(self):
+        command = self.command("--table", "s", "--m", "1")
+        self.assertIn("1 rows have a delimiter inside a value", self.cluster.expect("tusk", *command).stderr)
+        home = f"/user/{getpass.getuser()}/s"
+        self.assertEqual(self.names(home), ["_SUCCESS", "part-m-00000"])
+        self.assertEqual(self.lines(f"{home}/*"), ["1,a,b,1.50,1", "2,null,null,null", "3,c,0.00,1000"])
+        self.assertIn("already exists", self.cluster.expect("tusk", *command, code=1).stderr)
+        self.load("s", "-m", "1", "--append", "--where", "id = 3")
+        self.assertEqual(self.lines(f"{home}/part-m-00001"), ["3,c,0.00,1000"])
+        self.assertIn("home directory", self.refused("s", "--target-dir", "/user", "--delete-target-dir"))
+
+    def test_delimiters_are_those_of_sqoop(self):
+        for flags, expected in [
+            (("--optionally-enclosed-by", '\\"', "--null-string", "\\\\N", "--null-non-string", "\\\\N"), '1,"a,b",1.50,1\n2,\\N,\\N,\\N\n'),
+            (("--enclosed-by", "'", "-fields-terminated-by", "\\t"), "'1'\t'a,b'\t'1.50'\t'1'\n'2'\t'null'\t'null'\t'null'\n"),
+            (("--escaped-by", "\\\\", "--null-string", "\\\\N", "--lines-terminated-by", "\\001"), "1,a\\,b,1.50,1\x012,\\\\N,null,null\x01"),
+            (("--mysql-delimiters",), "1,'a,b',1.50,1\n2,null,null,null\n"),
+        ]:
+            self.assertEqual(self.text("--table", "s", "--where", "id < 3", *flags), expected)
+
+    def test_values_are_spelled_as_in_java(self):
+        query = """SELECT timestamp '2026-01-02 03:04:05' a, 1e10::float8 b, '\\x00ff10'::bytea c, true d, 0.0001::real e, 100::float8 f,
+            timestamptz '2026-01-02 03:04:05.12+01' g, date '2026-01-02' h, E'x\\ny' i WHERE $CONDITIONS"""
+        self.assertEqual(self.text("--query", query, "--hive-delims-replacement", " "),
+                         "2026-01-02 03:04:05.0,1.0E10,00 ff 10,true,1.0E-4,100.0,2026-01-02 02:04:05.12,2026-01-02,x y\n")
+
+    def test_splits_keep_nulls_and_rows_outside_the_boundaries(self):
+        for flags in ((), ("--boundary-query", "SELECT 5, 100")):
+            self.load("s", "--split-by", "k", "-m", "4", "--columns", "id", "--target-dir", "/split", "--delete-target-dir", *flags)
+            self.assertEqual(sorted(self.lines("/split/*")), ["1", "2", "3"])
+        self.assertEqual(len(self.names("/split")), 5)
+
+    def test_splits_are_even_despite_a_skewed_key(self):
+        self.source.query("CREATE TABLE skewed (id bigint PRIMARY KEY); INSERT INTO skewed SELECT generate_series(1, 100000) UNION ALL SELECT 1e15")
+        for flags in ((), ("--split-by", "id")):
+            self.load("skewed", "--warehouse-dir", "/house", "--delete-target-dir", *flags)
+            sizes = [len(self.lines(f"/house/skewed/part-m-0000{i}")) for i in range(4)]
+            self.assertEqual(sum(sizes), 100001)
+            self.assertLess(max(sizes), 40000)
+
+    def test_avro_parquet_and_compressed_text_have_the_same_rows(self):
+        for flags, name in [(("--as-avrodatafile",), "part-m-00000.avro"), (("--as-avrodatafile", "-z"), "part-m-00000.avro"),
+                            (("--as-parquetfile", "--compression-codec", "zstd"), "part-m-00000.parquet")]:
+            self.load("s", "--target-dir", "/typed", "--delete-target-dir", *flags)
+            self.assertEqual(self.names("/typed"), ["_SUCCESS", name])
+            self.assert_equal_rows("SELECT * FROM 'dfs:///typed' ORDER BY id", "SELECT * FROM s ORDER BY id")
+        for flags, name in [(("-z",), "part-m-00000.gz"), (("--compression-codec", "org.apache.hadoop.io.compress.SnappyCodec"), "part-m-00000.snappy")]:
+            self.load("s", "--target-dir", "/typed", "--delete-target-dir", "-m", "1", "--columns", "id", *flags)
+            self.assertEqual(self.lines(f"/typed/{name}"), ["1", "2", "3"])
+
+    def test_the_bare_command_reads_an_options_file(self):
+        options = self.cluster.scratch / "options"
+        options.write_text("# The source\n" + "\n".join(self.command()[1:]) + "\n\n--where\nid > 1 AND \\\n  id < 3\n--target-dir\n'/from options'\n")
+        self.cluster.output(self.cluster.binaries.parent / "lib/tusk/hadoop/bin/sqoop", "--options-file", options, "--table", "s")
+        self.assertEqual(self.lines("/from options/*"), ["2,null,null,null"])
+
+    def test_a_cut_connection_leaves_the_old_directory(self):
+        self.gated_view("cut")
+        self.load("cut", "--target-dir", "/cut/to", "--where", "id = 2")
+        with self.open_transaction("SELECT pg_advisory_xact_lock(1)"):
+            run = self.start("cut", "--split-by", "id", "--target-dir", "/cut/to", "--delete-target-dir")
+            self.await_session("wait_event = 'advisory'")
+            self.source.query("SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE wait_event = 'advisory'")
+            self.assertNotEqual(run.wait(120), 0)
+        self.assertEqual(self.names("/cut"), ["to"])
+        self.assertEqual(self.lines("/cut/to/*"), ["2,100,null"])
+
+    def test_an_append_can_be_killed_anywhere_and_repeated(self):
+        random = seeded_random("kills")
+        flags = (*APPEND, "--target-dir", "/grown/events")
+        self.source.query("CREATE TABLE events (id serial PRIMARY KEY, note text); INSERT INTO events (note) VALUES ('a'), ('b'), ('c')")
+        began = time.monotonic()
+        self.assertEqual(self.load("events", *flags), 3)
+        duration = time.monotonic() - began
+        self.assertEqual(self.load("events", *flags), 0)
+        self.source.query("INSERT INTO events (note) VALUES ('d')")
+        self.assertEqual(self.load("events", *flags, "--last-value", "0"), 1)
+        for _ in range(15):
+            self.source.query("INSERT INTO events (note) SELECT md5(i::text) FROM generate_series(1, 2000) i")
+            run = self.start("events", *flags)
+            time.sleep(random.uniform(0, 1.5 * duration))
+            run.kill()
+            run.wait()
+        wait_until(lambda: self.cluster.run("tusk", *self.command("--table", "events", *flags)).returncode == 0, "an import")
+        self.assertEqual(sorted(self.lines("/grown/events/*")), sorted(self.source.query("SELECT id || ',' || note FROM events")))
+        self.source.query("INSERT INTO events VALUES (0, 'late')")
+        self.assertIn("the source has 30005 rows and the last import saw only 30004", self.refused("events", *flags))
+        self.assertEqual(self.load("events", *flags, "--last-value", "30004"), 0)
+        self.assertEqual(self.load("events", *flags), 0)
+
+    def test_of_two_concurrent_appends_only_one_commits(self):
+        self.gated_view("race")
+        self.cluster.tusk("dfs", "-mkdir", "/race")
+        flags = (*APPEND, "-m", "1", "--target-dir", "/race")
+        with self.open_transaction("SELECT pg_advisory_xact_lock(1)"):
+            runs = []
+            for count in (1, 2):
+                runs.append(self.start("race", *flags))
+                self.await_session(f"(SELECT count(*) FROM pg_stat_activity WHERE wait_event = 'advisory') = {count}")
+        self.assertEqual([run.wait(120) for run in runs], [1, 0])
+        self.assertEqual(len(self.lines("/race/*")), 40000)
+
+    def test_a_merge_replaces_rows_in_every_format(self):
+        for name, flags in [("text", (*QUOTED, "-z")), ("avro", ("--as-avrodatafile",)), ("parquet", ("--as-parquetfile",))]:
+            with self.subTest(name):
+                table, flags = f"merged_{name}", (*flags, *MERGE, "--warehouse-dir", "/merged")
+                self.source.query(f"""CREATE TABLE {table} (id int PRIMARY KEY, v text, at timestamp);
+                    INSERT INTO {table} VALUES (1, E'a,"b"\\nc', '2026-01-01'), (2, 'old', '2026-01-02'), (3, 'same', '2026-01-03')""")
+                self.assertEqual(self.load(table, *flags), 3)
+                with self.open_transaction(f"UPDATE {table} SET v = 'late', at = '2026-01-04' WHERE id = 2"):
+                    self.source.query(f"INSERT INTO {table} VALUES (4, 'new', '2026-01-05')")
+                    self.assertEqual(self.load(table, *flags), 2)
+                self.assertEqual(self.load(table, *flags), 3)
+                if name != "text":
+                    self.assert_equal_rows(f"SELECT * FROM 'dfs:///merged/{table}' ORDER BY id", f"SELECT * FROM {table} ORDER BY id")
+                self.assertIn("import all again", self.refused(table, *flags, "--columns", "id,at"))
+        self.assertEqual(sorted(self.lines("/merged/merged_text/*")), ['1,"a,\\"b\\"', "2,late,2026-01-04 00:00:00.0", "3,same,2026-01-03 00:00:00.0",
+                                                                      "4,new,2026-01-05 00:00:00.0", 'c",2026-01-01 00:00:00.0'])
+        self.assertIn("cannot be read back", self.refused("merged_text", *MERGE))
+        self.assertIn("--append or --merge-key", self.refused("merged_text", *MODIFIED, "--warehouse-dir", "/merged"))
+
+
+if __name__ == "__main__":
+    unittest.main()
