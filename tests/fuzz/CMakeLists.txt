@@ -77,6 +77,8 @@ tusk_fuzz(sql_patterns SOURCES sql_patterns_fuzz.cc RUNS 10000 DEPS tusk::sqlgat
 tusk_fuzz(saved_files SOURCES saved_files_fuzz.cc RUNS 20000 DEPS tusk::common_base tusk::common_text)
 tusk_fuzz(load SOURCES load_fuzz.cc RUNS 20000 DEPS tusk::common_json tusk::ingest_load)
 tusk_fuzz(sqoop_options SOURCES sqoop_options_fuzz.cc RUNS 20000 DEPS tusk::ingest_databases_import_plan)
+tusk_fuzz(debezium SOURCES debezium_fuzz.cc RUNS 5000 DEPS tusk::ingest_databases_debezium_events)
+target_compile_definitions(debezium_fuzz PRIVATE TUSK_DEBEZIUM_EVENTS="${PROJECT_SOURCE_DIR}/tests/databases/debezium")
 tusk_fuzz(sql_client SOURCES sql_client_fuzz.cc RUNS 50000 DEPS tusk::sqlgateway_handshake)
 if(TARGET tusk_sqlgateway_shell_text)
   tusk_fuzz(sql_script SOURCES sql_script_fuzz.cc RUNS 20000 DEPS tusk::sqlgateway_shell_text)

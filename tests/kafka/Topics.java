@@ -7,7 +7,7 @@
 //   write TOPIC FIRST COUNT A_SECOND          numbers, with keys; every tenth transaction is aborted
 //   read TOPIC FILE                           with isolation.level=read_committed: a line for each record: PARTITION KEY VALUE, with tabs
 //   settle TOPIC                              waits until no transaction is open
-//   send TOPIC FILE                           each line a value
+//   send TOPIC FILE                           each line a value, or a key, a tab and a value, which are null if empty
 //   time IN OUT COUNT A_SECOND                writes into one topic, and prints in ms how long after that each record came out of the other
 import java.io.BufferedReader;
 import java.io.InputStreamReader;
@@ -147,7 +147,9 @@ public class Topics {
     Map<String, Object> settings = Map.of("bootstrap.servers", servers);
     try (var producer = new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer());
         var lines = Files.lines(Path.of(file))) {
-      lines.forEach(line -> producer.send(new ProducerRecord<>(topic, line)));
+      lines.map(line -> line.split("\t", 2)).forEach(parts -> producer.send(parts.length == 1
+          ? new ProducerRecord<>(topic, parts[0])
+          : new ProducerRecord<>(topic, parts[0].isEmpty() ? null : parts[0], parts[1].isEmpty() ? null : parts[1])));
     }
   }
 

@@ -2,7 +2,9 @@
 
 #include "common/base/try.h"
 #include "ingest/databases/capture/postgres/postgres_source.h"
+#include "ingest/databases/debezium/debezium_source.h"
 #include "ingest/databases/drivers/address.h"
+#include "ingest/databases/polling/polling_source.h"
 
 namespace tusk::databases::capture {
 
@@ -13,8 +15,10 @@ Result<std::unique_ptr<ChangeSource>> OpenSource(const sql::remote::Subscription
                              .publications = subscription.publications,
                              .options = options.of_source,
                              .allowed_hosts = allowed_hosts};
+  if (options.source == "polling") return polling::OpenPollingSource(source);
+  if (options.source == "debezium") return debezium::OpenDebeziumSource(source);
   if (!options.source.empty() && options.source != "log")
-    return InvalidArgument("invalid value for source: " + options.source + "; write 'log'");
+    return InvalidArgument("invalid value for source: " + options.source + "; write 'log', 'polling' or 'debezium'");
   TUSK_ASSIGN(const Address address, ParseAddress(subscription.connection));
   if (address.driver == Driver::kPostgres) return OpenPostgresSource(source);
   return InvalidArgument("cannot read the log of " + DisplayName(address));

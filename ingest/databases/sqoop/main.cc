@@ -11,6 +11,7 @@
 #include "dfs/protocol/settings.h"
 #include "ingest/databases/import/import_tool.h"
 #include "ingest/databases/sqoop/tool.h"
+#include "ingest/databases/verify/verify_tool.h"
 #include "sqlgateway/protocol/settings.h"
 
 namespace tusk::databases {
@@ -19,6 +20,7 @@ namespace {
 constexpr Tool kTools[] = {
     {"import", "Copies a table or a query into a table or a directory, all or nothing", RunImport, ImportHelp},
     {"import-all-tables", "Copies all tables of a database from one snapshot", RunImportAllTables, ImportAllTablesHelp},
+    {"verify", "Proves that tables equal their source database, and names the rows that differ", RunVerify, VerifyHelp, true},
 };
 
 std::string ToolCommand(const Tool& tool) { return (tool.is_own_command ? "tusk " : "tusk sqoop ") + std::string(tool.name); }

@@ -1,0 +1,85 @@
+// Polls by a timestamp or version. Each poll reads the overlap again, and passes on the rows that the poll before did not see.
+#include <algorithm>
+
+#include "common/base/try.h"
+#include "ingest/databases/polling/table_poller.h"
+#include "ingest/databases/polling/watermark.h"
+
+namespace tusk::databases::polling {
+namespace {
+
+// Rows beyond this number are passed on by every poll that reads them, which only costs time.
+constexpr size_t kMaxRememberedRows = 4'000'000;
+
+class CheckColumnPoller final : public TablePoller {
+ public:
+  CheckColumnPoller(const PollingOptions& options, std::string position)
+      : overlap_(options.overlap), watermark_(std::move(position), options.overlap) {}
+
+  Status BeforeCopy(Connection& connection, const PolledTable& table) override {
+    seen_.clear();
+    TUSK_ASSIGN(const std::string greatest, GreatestValue(connection, table, ""));
+    // A version does not tell its age, so all rows are read until one overlap has passed.
+    watermark_ = Watermark(IsTimestamp(table) ? EarlierTimestamp(greatest, overlap_) : "", overlap_);
+    return OkStatus();
+  }
+
+  void OnCopiedRow(const PolledTable& table, Row row) override {
+    const auto marker = std::ranges::find(table.selection.columns, table.marker) - table.selection.columns.begin();
+    const Field& value = row[static_cast<size_t>(marker)];
+    // Timestamps sort as texts. A mistake here only makes the first poll pass the row on.
+    if (seen_.size() < kMaxRememberedRows && (!value || *value >= watermark_.settled())) seen_.push_back(HashOfRow(row));
+  }
+
+  Result<bool> Poll(Connection& connection, const PolledTable& table, PolledChanges& changes) override {
+    const auto began = std::chrono::steady_clock::now();
+    const std::string column = connection.Name(table.marker.name), &settled = watermark_.settled();
+    const std::string is_above = settled.empty() ? "" : column + " > " + connection.Literal(table.marker, settled);
+    TUSK_ASSIGN(std::string greatest, GreatestValue(connection, table, is_above));
+    const auto sampled = std::chrono::steady_clock::now();
+    Selection selection = table.selection;
+    if (!is_above.empty()) selection.where = is_above + (table.marker.is_nullable ? " OR " + column + " IS NULL" : "");
+    std::ranges::sort(seen_);
+    std::vector<uint64_t> seen;
+    TUSK_TRY(connection.ReadRows(selection, [&](Row row) {
+      const uint64_t hash = HashOfRow(row);
+      if (seen.size() < kMaxRememberedRows) seen.push_back(hash);
+      return std::ranges::binary_search(seen_, hash) ? OkStatus() : changes.Upsert(table, row);
+    }));
+    seen_ = std::move(seen);
+    watermark_.OnPolled(began, sampled, std::move(greatest));
+    return false;
+  }
+
+  std::string position() const override { return watermark_.settled(); }
+
+ private:
+  static bool IsTimestamp(const PolledTable& table) { return table.marker.type.starts_with("timestamp"); }
+
+  // A timestamp in the future is left out, because it would hide all changes until then.
+  static Result<std::string> GreatestValue(Connection& connection, const PolledTable& table, const std::string& condition) {
+    const std::string column = connection.Name(table.marker.name);
+    const std::string from = "(SELECT max(" + column + ") AS " + column + " FROM " + table.selection.from + " WHERE " +
+                             (condition.empty() ? "1 = 1" : condition) +
+                             (IsTimestamp(table) ? " AND " + column + " <= CURRENT_TIMESTAMP" : "") + ") newest";
+    std::string greatest;
+    TUSK_TRY(connection.ReadRows({from, {table.marker}}, [&](Row row) {
+      greatest = row[0].value_or("");
+      return OkStatus();
+    }));
+    return greatest;
+  }
+
+  const std::chrono::milliseconds overlap_;
+  Watermark watermark_;
+  // The hashes of the rows that the last poll or copy has read.
+  std::vector<uint64_t> seen_;
+};
+
+}  // namespace
+
+std::unique_ptr<TablePoller> MakeCheckColumnPoller(const PollingOptions& options, std::string position) {
+  return std::make_unique<CheckColumnPoller>(options, std::move(position));
+}
+
+}  // namespace tusk::databases::polling
