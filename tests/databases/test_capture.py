@@ -80,7 +80,7 @@ class Subscriptions(unittest.TestCase):
 
     def disable(self):
         self.tusk(f"ALTER SUBSCRIPTION {self.name} DISABLE")
-        wait_until(lambda: not self.source(f"SELECT FROM pg_replication_slots WHERE slot_name = '{self.name}' AND active"), "the job to stop")
+        wait_until(lambda: not self.source(f"SELECT 1 FROM pg_replication_slots WHERE slot_name = '{self.name}' AND active"), "the job to stop")
 
     def test_values_of_every_type_arrive_equal_by_copy_and_by_log(self):
         values = {"boolean": "t", "smallint": "-32768", "bigint": "9223372036854775807", "real": "1.2345678", "float8": "NaN", "numeric(10,2)": "1.5",
