@@ -226,6 +226,41 @@ class Subscriptions(unittest.TestCase):
             wait_until(lambda: sorted(self.tusk("TABLE owners")) == sorted(self.source(query)), "the view")
             wait_until(lambda: sorted(self.tusk("TABLE copy")) == sorted(self.source("TABLE accounts")), "the stream")
 
+    def test_the_change_data_feed_has_old_and_new_values(self):
+        self.source("CREATE TABLE t (id int PRIMARY KEY, s text); INSERT INTO t SELECT i, 'a' FROM generate_series(1, 9) i")
+        self.subscribe(", history")
+        self.source("UPDATE t SET s = 'b' WHERE id = 1; DELETE FROM t WHERE id = 2; INSERT INTO t VALUES (10, 'c')")
+        self.catch_up()
+        feed = f"'dfs://{self.cluster.setting('sql.warehouse')}/{self.name}/%s/_change_data/*.parquet'"
+        self.assertEqual(self.tusk(f"SELECT id, s, _change_type FROM {feed % 't'} ORDER BY 1, 2"),
+                         [(1, "a", "update_preimage"), (1, "b", "update_postimage"), (2, "a", "delete"), (10, "c", "insert")])
+        self.assertEqual(self.tusk(f"SELECT s, valid_to IS NULL, _change_type FROM {feed % 't_history'} WHERE id = 1 ORDER BY 1, 2"),
+                         [("a", False, "update_postimage"), ("a", True, "update_preimage"), ("b", True, "insert")])
+
+    def test_a_subscription_that_was_created_without_its_source_starts_with_a_refresh(self):
+        self.source(f"CREATE TABLE t AS SELECT 1 AS n; CREATE PUBLICATION {self.name} FOR TABLE t")
+        self.tusk(f"CREATE SUBSCRIPTION {self.name} CONNECTION '{self.server.connection}' PUBLICATION {self.name} WITH (connect = false)")
+        self.addCleanup(self.tusk, f"DROP SUBSCRIPTION {self.name}")
+        self.assertEqual(self.source("SELECT slot_name FROM pg_replication_slots"), [])
+        self.tusk(f"ALTER SUBSCRIPTION {self.name} ENABLE; ALTER SUBSCRIPTION {self.name} REFRESH PUBLICATION")
+        wait_until(lambda: self.status("state") == ("running",), "the start")
+        self.source("INSERT INTO t VALUES (2)")
+        self.assert_follows("t")
+
+    def test_small_files_are_compacted_and_expired_ones_deleted(self):
+        self.source("CREATE TABLE t (id int PRIMARY KEY, n int); INSERT INTO t SELECT i, 0 FROM generate_series(1, 1000) i")
+        self.subscribe()
+        self.tusk("ALTER TABLE t SET (delta.deletedFileRetentionDuration = 'interval 0 hours')")
+        folder, counts = f"{self.cluster.setting('sql.warehouse')}/{self.name}/t", [0]
+
+        def has_fewer_files():
+            self.source(f"UPDATE t SET n = n + 1 WHERE id = {len(counts)}")
+            counts.append(int(self.cluster.tusk("dfs", "-ls", "-R", folder).count(".parquet")))
+            return counts[-1] < counts[-2]
+        wait_until(has_fewer_files, "the first vacuum, after a minute", interval=1)
+        wait_until(lambda: self.cluster.tusk("dfs", "-ls", "-R", folder).count(".parquet") < 25, "the files to go")
+        self.assert_follows("t")
+
     def test_a_transaction_larger_than_memory_appears_at_once(self):
         rows = int(os.environ.get("TUSK_TEST_ROWS", "600000"))
         self.source("CREATE TABLE t (id int PRIMARY KEY, s text); INSERT INTO t VALUES (0, 'first')")

@@ -5,7 +5,7 @@ tusk_library(ingest_databases_pgoutput SOURCES postgres/pgoutput.cc DEPS tusk::i
 if(NOT TUSK_HAS_DATABASES)
   return()
 endif()
-tusk_library(ingest_databases_changes SOURCES net_changes.cc subscription_options.cc subscription_state.cc
+tusk_library(ingest_databases_changes SOURCES change_files.cc net_changes.cc subscription_options.cc subscription_state.cc
   DEPS tusk::common_json tusk::dfs_client tusk::ingest_databases_change_source tusk::sqlgateway_protocol tusk::sqlgateway_rowlog)
 tusk_library(ingest_databases_replicas SOURCES history.cc maintenance.cc replica.cc staged_changes.cc workspace.cc
   DEPS tusk::ingest_databases_changes tusk::sqlgateway_warehouse)

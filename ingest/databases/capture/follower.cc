@@ -17,7 +17,7 @@ using sql::subscriptions::TableStatus;
 using SteadyClock = std::chrono::steady_clock;
 
 constexpr std::chrono::milliseconds kHoldPollInterval{50};
-constexpr std::chrono::seconds kReadSlice{1}, kMeasurementInterval{5};
+constexpr std::chrono::seconds kNoWait{0}, kReadSlice{1}, kMeasurementInterval{5};
 constexpr std::chrono::minutes kVacuumInterval{10};
 // Tables that change all the time must not keep a batch from ending.
 constexpr int kMaxComparisons = 3;
@@ -26,6 +26,10 @@ TableStatus& StatusOfTable(const SubscriptionOptions& options, const TableName& 
   const auto is_same = [&table](const TableStatus& shown) { return table == TableName{shown.source_schema, shown.source_name}; };
   if (const auto shown = std::ranges::find_if(status.tables, is_same); shown != status.tables.end()) return *shown;
   return status.tables.emplace_back(TableStatus{table.schema, table.name, options.TargetOf(table).schema, table.name});
+}
+
+void WarnOfMaintenance(const std::string& directory, const Status& status) {
+  if (!status.ok()) LOG(WARNING) << "cannot compact or vacuum for " << directory << ": " << sql::ToPlainStatus(status).message();
 }
 
 }  // namespace
@@ -48,6 +52,7 @@ Status Follower::Run() {
   TUSK_TRY(source_->Drop());
   TUSK_TRY(source_->Prepare());
   is_started_ = false;
+  is_reset_ = true;
   state_.position.clear();
   return Follow();
 }
@@ -100,7 +105,8 @@ Result<bool> Follower::Step(const std::string& position) {
     return copied == nullptr ? with_.control.Continue() : ShowCopy(*copied, rows);
   };
   Batch batch({workspace, with_.subscription_id, with_.options, progress}, state_);
-  batch.ObeyDefinition(with_.refreshes);
+  // A refresh stays pending until the source has been read, so that it also repairs a slot that a first copy has lacked.
+  batch.ObeyDefinition(is_started_ || is_reset_ ? with_.refreshes : state_.refreshes);
   if (!is_started_) batch.CopyAllAgain();
   if (is_started_) TUSK_TRY(position.empty() ? ReadForInterval(batch) : ReadUntil(batch, position));
   const Time read_at = SteadyClock::now();
@@ -184,18 +190,24 @@ Status Follower::Commit(Workspace& workspace, const Batch& batch) {
     if (batch.oldest_us()) status.lag_ms = std::max<int64_t>(0, *status.committed_ms - *batch.oldest_us() / 1000);
   });
   if (is_started_) TUSK_TRY(source_->Confirm(state_.position));
-
-  Status tidied = state_.batches == 1 ? OkStatus() : files.Delete(moves.front().to, false, dfs::Trash::kSkip).status();
-  if (tidied.ok()) tidied = CompactSmallFiles(with_.warehouse, changed);
-  if (tidied.ok() && SteadyClock::now() >= next_vacuum_) {
-    next_vacuum_ = SteadyClock::now() + kVacuumInterval;
-    tidied = DeleteUnusedStates(files, with_.directory);
-    if (tidied.ok()) tidied = VacuumTables(with_.warehouse, std::exchange(changed_since_vacuum_, {}));
-  }
+  // DeleteUnusedStates tries again.
+  if (state_.batches > 1) (void)files.Delete(moves.front().to, false, dfs::Trash::kSkip).ok();
   changed_since_vacuum_.insert(changed.begin(), changed.end());
-  if (!tidied.ok())
-    LOG(WARNING) << "cannot compact or vacuum for " << with_.directory << ": " << sql::ToPlainStatus(tidied).message();
+  WarnOfMaintenance(with_.directory, CompactSmallFiles(with_.warehouse, changed));
+  VacuumIfDue();
   return OkStatus();
+}
+
+void Follower::VacuumIfDue() {
+  if (SteadyClock::now() < next_vacuum_ || (vacuum_.valid() && vacuum_.wait_for(kNoWait) != std::future_status::ready)) return;
+  next_vacuum_ = SteadyClock::now() + kVacuumInterval;
+  sql::catalog::Catalog& catalog = with_.warehouse.catalog();
+  WarnOfMaintenance(with_.directory, DeleteUnusedStates(catalog.files(), with_.directory));
+  if (changed_since_vacuum_.empty()) return;
+  vacuum_ = std::async(std::launch::async, [files = catalog.shared_files(), path = catalog.warehouse(),
+                                            directory = with_.directory, folders = std::exchange(changed_since_vacuum_, {})] {
+    WarnOfMaintenance(directory, VacuumTables(files, path, folders));
+  });
 }
 
 void Follower::ShowState() {

@@ -6,6 +6,7 @@
 #pragma once
 
 #include <chrono>
+#include <future>
 #include <map>
 #include <optional>
 #include <set>
@@ -48,6 +49,7 @@ class Follower {
   Status CompareTables(Batch& batch);
   Status CopyTables(Batch& batch);
   Status Commit(Workspace& workspace, const Batch& batch);
+  void VacuumIfDue();
   Status NoteLoss(const Status& status);
   void ShowState();
   Status ShowCopy(const TableName& table, int64_t rows);
@@ -59,10 +61,11 @@ class Follower {
   FieldsByType known_types_;
   std::map<TableName, std::string> warnings_;
   std::set<std::string> changed_since_vacuum_;
-  bool is_started_ = false, is_lost_ = false;
+  bool is_started_ = false, is_lost_ = false, is_reset_ = false;
   std::string hold_token_, hold_state_;
   Time next_commit_{}, next_measurement_{}, next_vacuum_{};
   std::optional<Time> stepped_at_;
+  std::future<void> vacuum_;
 };
 
 }  // namespace tusk::databases::capture

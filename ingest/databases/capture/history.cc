@@ -19,7 +19,10 @@ Status StoreVersions(Workspace& workspace, const warehouse::Target& history, con
   const std::string names = std::string(warehouse::kOldFileColumn) + ", " + std::string(warehouse::kOldRowColumn) + ", " +
                             std::string(warehouse::kKindColumn) + ", " + warehouse::ColumnList(history.snapshot->metadata);
   TUSK_ASSIGN(const std::string rows, workspace.Keep("versions", "SELECT * FROM (" + select + ") AS v(" + names + ")"));
-  return warehouse::StoreChangedRows(workspace.context(), history, {.rows = rows, .operation = kSubscriptionOperation}).status();
+  // A version that ends differs from before only in its last column.
+  std::string old_values = warehouse::ColumnList(history.snapshot->metadata);
+  old_values.insert(old_values.rfind(' '), " CAST(NULL AS TIMESTAMPTZ) AS");
+  return workspace.StoreChangedRows(history, rows, old_values);
 }
 
 }  // namespace
@@ -32,7 +35,7 @@ std::vector<SourceColumn> HistoryColumnsOf(std::vector<SourceColumn> columns) {
 }
 
 Status ApplyToHistory(Workspace& workspace, const warehouse::Target& history, const StagedChanges& staged) {
-  TUSK_ASSIGN(const std::string old_rows, staged.FindOldRows(OpenVersions(workspace, history), true));
+  TUSK_ASSIGN(const std::string old_rows, staged.FindOldRows(OpenVersions(workspace, history), true, ", r.valid_from AS began"));
   // An update that leaves all values as they are begins no version.
   std::string old_values, new_values, is_same = "s.role = 'c' AND s.began = s.closed AND o.tusk_file IS NOT NULL";
   for (size_t i = 0; i + kHistoryTimeColumns < history.snapshot->metadata.fields.size(); ++i) {

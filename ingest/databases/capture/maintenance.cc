@@ -1,7 +1,9 @@
 #include "ingest/databases/capture/maintenance.h"
 
+#include "common/base/clock.h"
 #include "common/base/random.h"
 #include "common/base/try.h"
+#include "ingest/databases/capture/change_files.h"
 #include "sqlgateway/tables/row_count.h"
 #include "sqlgateway/tables/vacuum.h"
 #include "sqlgateway/warehouse/commit.h"
@@ -22,6 +24,12 @@ Status CompactTable(warehouse::Context& context, const std::string& folder) {
   return OkStatus();
 }
 
+Status VacuumTable(sql::catalog::Catalog& catalog, const std::string& folder) {
+  TUSK_ASSIGN(const tables::SnapshotPtr table, catalog.Snapshot(folder));
+  TUSK_TRY(DeleteExpiredChangeFiles(catalog.files(), folder, table->metadata, Clock::System().WallMillis()));
+  return tables::Vacuum(catalog.files(), folder, catalog.format(), {}).status();
+}
+
 }  // namespace
 
 Status CompactSmallFiles(warehouse::Warehouse& warehouse, const std::vector<std::string>& folders) {
@@ -35,10 +43,12 @@ Status CompactSmallFiles(warehouse::Warehouse& warehouse, const std::vector<std:
   return compacted;
 }
 
-Status VacuumTables(warehouse::Warehouse& warehouse, const std::set<std::string>& folders) {
+Status VacuumTables(const std::shared_ptr<dfs::FileSystem>& files, const std::string& warehouse_path,
+                    const std::set<std::string>& folders) {
+  TUSK_ASSIGN(const auto own, warehouse::Warehouse::Open(files, warehouse_path, ""));
   Status failure;
   for (const std::string& folder : folders) {
-    const Status vacuumed = tables::Vacuum(warehouse.catalog().files(), folder, warehouse.catalog().format(), {}).status();
+    const Status vacuumed = VacuumTable(own->catalog(), folder);
     if (!vacuumed.ok() && vacuumed.code() != Code::kNotFound) failure = vacuumed;
   }
   return failure;

@@ -3,6 +3,7 @@
 // Errors: SQL errors. Thread: that of the warehouse, between two batches.
 #pragma once
 
+#include <memory>
 #include <set>
 #include <string>
 #include <vector>
@@ -13,6 +14,8 @@ namespace tusk::databases::capture {
 
 // It leaves files with many rows alone, because the next batch has to wait for it.
 Status CompactSmallFiles(warehouse::Warehouse& warehouse, const std::vector<std::string>& folders);
-Status VacuumTables(warehouse::Warehouse& warehouse, const std::set<std::string>& folders);
+// This has an engine of its own, so that it can run on another thread while batches go on.
+Status VacuumTables(const std::shared_ptr<dfs::FileSystem>& files, const std::string& warehouse_path,
+                    const std::set<std::string>& folders);
 
 }  // namespace tusk::databases::capture

@@ -6,6 +6,7 @@
 #include "common/base/try.h"
 #include "ingest/databases/capture/history.h"
 #include "sqlgateway/tables/keys.h"
+#include "sqlgateway/tables/protocol_rules.h"
 #include "sqlgateway/warehouse/changed_rows.h"
 #include "sqlgateway/warehouse/data_files.h"
 #include "sqlgateway/warehouse/delta_properties.h"
@@ -34,7 +35,7 @@ tables::Metadata NewTableMetadata(const SubscriptionOptions& options, const std:
                             {"delta.deletedFileRetentionDuration", "interval 1 hours"},
                             {"delta.logRetentionDuration", "interval 1 hours"}};
   if (options.deletion_vectors) metadata.configuration["delta.enableDeletionVectors"] = "true";
-  if (options.change_data_feed) metadata.configuration["delta.enableChangeDataFeed"] = "true";
+  if (options.change_data_feed) metadata.configuration[kChangeDataFeedProperty] = "true";
   return metadata;
 }
 
@@ -190,19 +191,24 @@ Status Replica::Apply(const NetChanges& changes) {
   warehouse::Context& context = workspace_.context();
   TUSK_ASSIGN(const warehouse::Target table, Open(false));
   TUSK_ASSIGN(const StagedChanges staged, StagedChanges::Load(workspace_, table, changes, options_.history));
+  const bool has_feed = tables::HasChangeDataFeed(table.snapshot->protocol, table.snapshot->metadata);
   TUSK_ASSIGN(const std::string old_rows,
-              staged.FindOldRows(warehouse::StoredRows(context, table, table.snapshot->files), false));
+              staged.FindOldRows(warehouse::StoredRows(context, table, table.snapshot->files), has_feed));
   std::string select = "SELECT o.tusk_file AS " + std::string(warehouse::kOldFileColumn) + ", o.file_row_number AS " +
                        std::string(warehouse::kOldRowColumn) +
                        ", CASE WHEN o.tusk_file IS NULL THEN 'i' WHEN s.role = 'c' THEN 'u' ELSE 'd' END AS " +
                        std::string(warehouse::kKindColumn);
-  for (size_t i = 0; i < source_.columns.size(); ++i)
-    select += ", " + staged.NewValue(i) + " AS " + engine::QuoteName(source_.columns[i].name);
+  std::string old_values;
+  for (size_t i = 0; i < source_.columns.size(); ++i) {
+    const std::string name = engine::QuoteName(source_.columns[i].name), before = "\"tusk old " + std::to_string(i) + "\"";
+    select += ", " + staged.NewValue(i) + " AS " + name + (has_feed ? ", o.c" + std::to_string(i) + " AS " + before : "");
+    old_values += (i == 0 ? "" : ", ") + before + " AS " + name;
+  }
   TUSK_ASSIGN(
       const std::string rows,
       workspace_.Keep("changed", select + " FROM " + staged.rows() + " AS s LEFT JOIN " + old_rows +
                                      " AS o USING (entry) WHERE s.role = 'c' OR (s.role = 'd' AND o.tusk_file IS NOT NULL)"));
-  TUSK_TRY(warehouse::StoreChangedRows(context, table, {.rows = rows, .operation = kSubscriptionOperation}).status());
+  TUSK_TRY(workspace_.StoreChangedRows(table, rows, old_values));
   if (options_.history) {
     TUSK_ASSIGN(const warehouse::Target history, Open(true));
     TUSK_TRY(ApplyToHistory(workspace_, history, staged));

@@ -71,6 +71,9 @@ Result<Notices> ServeRequest(const sql::remote::SubscriptionRequest& request, co
   if (request.action == Action::kAlter) {
     TUSK_TRY(CheckChange(request.before, subscription, options));
     if (IsDetached(subscription)) return Notices();
+  } else if (!options.connects) {
+    return Notices{
+        "the subscription is not connected; to start it, enable it and run ALTER SUBSCRIPTION ... REFRESH PUBLICATION"};
   }
   TUSK_ASSIGN(const auto source, OpenSource(subscription, options, allowed_hosts));
   TUSK_ASSIGN(Notices notices, CheckTables(*source, options));

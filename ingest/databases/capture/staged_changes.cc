@@ -136,11 +136,11 @@ std::string StagedChanges::QueryOfOldRows(const std::string& stored, const std::
          staged_key + ") AS \"tusk copy\" FROM " + wanted + ") AS s ON " + same_key + " AND r.\"tusk copy\" = s.\"tusk copy\"";
 }
 
-Result<std::string> StagedChanges::FindOldRows(const std::string& stored, bool is_history) const {
+Result<std::string> StagedChanges::FindOldRows(const std::string& stored, bool wants_all_values, std::string columns) const {
   const SourceTable& table = changes_.table();
-  std::string columns = is_history ? ", r.valid_from AS began" : "";
+
   for (size_t i = 0; i < table.columns.size(); ++i) {
-    if (is_history || unchanged_columns_.contains(i))
+    if (wants_all_values || unchanged_columns_.contains(i))
       columns += ", r." + engine::QuoteName(table.columns[i].name) + " AS c" + std::to_string(i);
   }
   TUSK_ASSIGN(const std::string found, workspace_.Keep("old", QueryOfOldRows(stored, columns)));

@@ -31,8 +31,8 @@ class StagedChanges {
 
   const std::string& rows() const { return rows_; }
   // Finds the old rows among `stored`, a FROM item as warehouse::StoredRows returns it. The result is a temporary table with the
-  // columns entry, tusk_file and file_row_number, then the unchanged ones of c0, c1 ..., or all of them and `began` for a history.
-  Result<std::string> FindOldRows(const std::string& stored, bool is_history) const;
+  // columns entry, tusk_file and file_row_number, then `columns` of the stored row `r`, and the unchanged ones or all of c0, c1 ...
+  Result<std::string> FindOldRows(const std::string& stored, bool wants_all_values, std::string columns = "") const;
   // Returns the value of a column in the staged row `s`, whose old row is `o`.
   std::string NewValue(size_t column) const;
 

@@ -50,7 +50,8 @@ Result<bool> ParseBooleanOption(const std::string& name, const std::string& valu
 
 Result<SubscriptionOptions> ParseSubscriptionOptions(const std::map<std::string, std::string>& options) {
   SubscriptionOptions parsed;
-  const std::map<std::string, bool*> switches{{"history", &parsed.history},
+  const std::map<std::string, bool*> switches{{"connect", &parsed.connects},
+                                              {"history", &parsed.history},
                                               {"deletion_vectors", &parsed.deletion_vectors},
                                               {"change_data_feed", &parsed.change_data_feed}};
   for (const auto& [name, value] : options) {

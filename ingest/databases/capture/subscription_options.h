@@ -17,7 +17,7 @@ struct SubscriptionOptions {
   std::string source{};
   // If it is empty, each table goes into a schema with the name of the source's.
   std::string schema{};
-  bool history = false, deletion_vectors = true, change_data_feed = true;
+  bool connects = true, history = false, deletion_vectors = true, change_data_feed = true;
   std::chrono::milliseconds commit_interval{1000};
   // Each is TABLE.COLUMN or SCHEMA.TABLE.COLUMN.
   std::set<std::string> text_columns{};
@@ -25,7 +25,9 @@ struct SubscriptionOptions {
 
   // Returns the names of the table's columns that are stored as text. They need not exist.
   std::set<std::string> TextColumnsOf(const TableName& table) const;
-  TableName TargetOf(const TableName& table) const { return {schema.empty() ? table.schema : schema, table.name}; }
+  TableName TargetOf(const TableName& table) const {
+    return {!schema.empty() ? schema : !table.schema.empty() ? table.schema : "public", table.name};
+  }
 };
 
 Result<bool> ParseBooleanOption(const std::string& name, const std::string& value);

@@ -10,8 +10,10 @@
 #include "sqlgateway/engine/copy_source.h"
 #include "sqlgateway/tables/protocol_rules.h"
 #include "sqlgateway/warehouse/analysis.h"
+#include "sqlgateway/warehouse/changed_rows.h"
 #include "sqlgateway/warehouse/commit.h"
 #include "sqlgateway/warehouse/copy_rows.h"
+#include "sqlgateway/warehouse/data_files.h"
 #include "sqlgateway/warehouse/delta_properties.h"
 #include "sqlgateway/warehouse/field_properties.h"
 #include "sqlgateway/warehouse/privilege_changes.h"
@@ -126,6 +128,35 @@ void Workspace::RemoveAllRows(const warehouse::Target& table) {
   std::vector<std::string> paths;
   for (const tables::DataFile& file : table.snapshot->files) paths.push_back(file.path);
   warehouse::AddChange(context_, table, {}, std::move(paths), kSubscriptionOperation);
+}
+
+// The warehouse would scan the table once more for the old values of the change data feed, so the feed is written here.
+Status Workspace::StoreChangedRows(const warehouse::Target& table, const std::string& rows, const std::string& old_values) {
+  const warehouse::ChangedRows changes{.rows = rows, .operation = kSubscriptionOperation};
+  const sql::catalog::Relation& relation = table.relation;
+  // After an earlier change of the table, the commit finds the overall difference.
+  if (context_.transaction.Find(relation.folder) != nullptr ||
+      !tables::HasChangeDataFeed(table.snapshot->protocol, table.snapshot->metadata))
+    return warehouse::StoreChangedRows(context_, table, changes).status();
+  auto without_feed = std::make_shared<tables::Snapshot>(*table.snapshot);
+  without_feed->metadata.configuration.erase(kChangeDataFeedProperty);
+  context_.transaction.Change(relation.schema, relation.name, relation.folder, table.snapshot);
+  TUSK_ASSIGN(const uint64_t count, warehouse::StoreChangedRows(context_, {relation, std::move(without_feed)}, changes));
+  warehouse::TableChange* const change = context_.transaction.Find(relation.folder);
+  if (count == 0) context_.transaction.Forget(relation.folder);
+  if (count == 0 || change->removed.empty()) return OkStatus();
+  const std::string kind(warehouse::kKindColumn);
+  const auto select = [&](const std::string& values, const std::string& of_update, const std::string& otherwise,
+                          char other_kind) {
+    return "SELECT " + values + ", CASE " + kind + " WHEN 'u' THEN '" + of_update + "' ELSE '" + otherwise + "' END AS " +
+           warehouse::kChangeTypeColumn + " FROM " + rows + " WHERE " + kind + " <> '" + other_kind + "'";
+  };
+  TUSK_ASSIGN(change->change_files,
+              warehouse::WriteChangeFiles(
+                  context_, table,
+                  select(old_values, "update_preimage", "delete", 'i') + " UNION ALL " +
+                      select(warehouse::ColumnList(table.snapshot->metadata), "update_postimage", "insert", 'd')));
+  return OkStatus();
 }
 
 Status Workspace::WithTextRows(const warehouse::Target& table, std::string_view lines,

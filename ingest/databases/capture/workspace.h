@@ -20,6 +20,7 @@ namespace tables = sql::tables;
 namespace warehouse = sql::warehouse;
 
 inline constexpr const char* kSubscriptionOperation = "STREAMING UPDATE";
+inline constexpr const char* kChangeDataFeedProperty = "delta.enableChangeDataFeed";
 
 // A column without a name for each type that has been resolved. It outlives the batches.
 using FieldsByType = std::map<std::string, tables::Field>;
@@ -40,6 +41,8 @@ class Workspace {
   // Also creates the schema if there is none.
   Result<warehouse::Target> Create(const TableName& name, tables::Metadata metadata);
   void RemoveAllRows(const warehouse::Target& table);
+  // `rows` is as in warehouse::ChangedRows. `old_values` is a select list with the columns that those rows had before.
+  Status StoreChangedRows(const warehouse::Target& table, const std::string& rows, const std::string& old_values);
 
   // Runs `use` with a query that returns lines of COPY's text format in the stored types of the table's columns.
   Status WithTextRows(const warehouse::Target& table, std::string_view lines,
