@@ -75,6 +75,8 @@ tusk_fuzz(sql_nested SOURCES sql_nested_fuzz.cc RUNS 50000 DEPS tusk::sqlgateway
 tusk_fuzz(sql_json SOURCES sql_json_fuzz.cc RUNS 20000 DEPS tusk::common_json tusk::sqlgateway_strings)
 tusk_fuzz(sql_patterns SOURCES sql_patterns_fuzz.cc RUNS 10000 DEPS tusk::sqlgateway_strings)
 tusk_fuzz(saved_files SOURCES saved_files_fuzz.cc RUNS 20000 DEPS tusk::common_base tusk::common_text)
+tusk_fuzz(binlog SOURCES binlog_fuzz.cc RUNS 10000 DEPS tusk::ingest_databases_binlog_decoder)
+target_compile_definitions(binlog_fuzz PRIVATE TUSK_RECORDED_BINLOGS="${PROJECT_SOURCE_DIR}/tests/unit/ingest/databases/binlog")
 tusk_fuzz(load SOURCES load_fuzz.cc RUNS 20000 DEPS tusk::common_json tusk::ingest_load)
 tusk_fuzz(sqoop_options SOURCES sqoop_options_fuzz.cc RUNS 20000 DEPS tusk::ingest_databases_import_plan)
 tusk_fuzz(debezium SOURCES debezium_fuzz.cc RUNS 5000 DEPS tusk::ingest_databases_debezium_events)

@@ -1,32 +1,42 @@
-"""A MariaDB server of the test's own, in a temporary directory, with a binary log of whole rows."""
+"""A MariaDB server of the test's own, in a temporary directory, with a binary log of whole rows.
+
+With TUSK_TEST_MYSQL=1 it is MySQL instead, so that the same tests run against both.
+"""
 import getpass
+import os
 import shutil
 import subprocess
 import tempfile
 from pathlib import Path
 from typing import Self
 
+from mysql_package import mysqld
 from postgres_server import PASSWORD
 from waiting import wait_until
+
+IS_MYSQL = os.environ.get("TUSK_TEST_MYSQL") == "1"
 
 
 class MariadbServer:
     """`connection` and `url` name the database `shop`. The user `writer` has a password and all privileges."""
 
     def __init__(self, host: str, *settings: str) -> None:
-        assert Path("/usr/sbin/mariadbd").exists(), "there is no MariaDB server; cluster/setup --databases installs it"
+        self.program = mysqld() if IS_MYSQL else Path("/usr/sbin/mariadbd")
+        assert self.program.exists(), "there is no MariaDB server; cluster/setup --databases installs it"
         self.host, self.settings = host, settings
         self.url = f"jdbc:mysql://{host}/shop"
         self.connection = f"mysql://writer:{PASSWORD}@{host}/shop"
         self.root = Path(tempfile.mkdtemp(prefix="tusk-mariadb-"))
-        self.options = ["--no-defaults", f"--user={getpass.getuser()}", f"--datadir={self.root}/data", "--innodb-log-file-size=32M"]
+        self.options = ["--no-defaults", f"--user={getpass.getuser()}", f"--datadir={self.root}/data"]
+        self.options += ["--innodb-redo-log-capacity=32M", "--mysqlx=0"] if IS_MYSQL else ["--innodb-log-file-size=32M"]
         self.client = ["mariadb", "--no-defaults", f"--socket={self.root}/socket", "--user=root", "--default-character-set=utf8mb4", "-NBr"]
         self.process: subprocess.Popen[bytes] | None = None
 
     def __enter__(self) -> Self:
         try:
-            subprocess.run(["mariadb-install-db", *self.options, "--skip-test-db", "--auth-root-authentication-method=normal"], check=True,
-                           capture_output=True, timeout=300)
+            install = ([str(self.program), *self.options, "--initialize-insecure"] if IS_MYSQL else
+                       ["mariadb-install-db", *self.options, "--skip-test-db", "--auth-root-authentication-method=normal"])
+            subprocess.run(install, check=True, capture_output=True, timeout=300)
             self.start()
             self.query(f"CREATE DATABASE shop; CREATE USER writer@'127.%' IDENTIFIED BY '{PASSWORD}'; GRANT ALL ON *.* TO writer@'127.%'", "mysql")
         except BaseException:
@@ -42,9 +52,11 @@ class MariadbServer:
         # Commits are written but not synced, so they survive crash().
         settings = [f"--socket={self.root}/socket", f"--bind-address={self.host}", "--skip-name-resolve", "--server-id=1", "--log-bin=log",
                     "--binlog-format=ROW", "--binlog-row-metadata=FULL", "--character-set-server=utf8mb4", "--default-time-zone=+09:00",
-                    "--innodb-flush-log-at-trx-commit=2", *self.settings]
+                    "--innodb-flush-log-at-trx-commit=2"]
+        if IS_MYSQL:
+            settings += ["--gtid-mode=ON", "--enforce-gtid-consistency", "--sync-binlog=0", "--local-infile=ON"]
         with (self.root / "log").open("ab") as log:
-            self.process = subprocess.Popen(["/usr/sbin/mariadbd", *self.options, *settings], stdin=subprocess.DEVNULL, stdout=log, stderr=log)
+            self.process = subprocess.Popen([self.program, *self.options, *settings, *self.settings], stdin=subprocess.DEVNULL, stdout=log, stderr=log)
         wait_until(self.answers, "MariaDB's start")
 
     def answers(self) -> bool:

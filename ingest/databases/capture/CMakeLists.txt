@@ -17,7 +17,7 @@ tusk_library(ingest_databases_postgres_source
   DEPS tusk::ingest_databases_changes tusk::ingest_databases_drivers tusk::ingest_databases_pgoutput)
 tusk_library(ingest_databases_sources SOURCES open_source.cc requests.cc
   DEPS tusk::ingest_databases_postgres_source tusk::sqlgateway_remote
-    tusk::ingest_databases_debezium tusk::ingest_databases_polling)
+    tusk::ingest_databases_binlog tusk::ingest_databases_debezium tusk::ingest_databases_polling)
 # The gateway looks for it beside itself.
 tusk_binary(tusk_sqlsubscriptions SHARED SOURCES job.cc main.cc supervisor.cc
   DEPS tusk::common_config tusk::common_security tusk::ingest_databases_follower tusk::ingest_databases_sources)

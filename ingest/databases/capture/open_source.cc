@@ -1,6 +1,7 @@
 #include "ingest/databases/capture/open_source.h"
 
 #include "common/base/try.h"
+#include "ingest/databases/binlog/binlog_source.h"
 #include "ingest/databases/capture/postgres/postgres_source.h"
 #include "ingest/databases/debezium/debezium_source.h"
 #include "ingest/databases/drivers/address.h"
@@ -21,6 +22,7 @@ Result<std::unique_ptr<ChangeSource>> OpenSource(const sql::remote::Subscription
     return InvalidArgument("invalid value for source: " + options.source + "; write 'log', 'polling' or 'debezium'");
   TUSK_ASSIGN(const Address address, ParseAddress(subscription.connection));
   if (address.driver == Driver::kPostgres) return OpenPostgresSource(source);
+  if (address.driver == Driver::kMysql) return binlog::OpenBinlogSource(source);
   return InvalidArgument("cannot read the log of " + DisplayName(address));
 }
 

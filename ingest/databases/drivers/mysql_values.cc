@@ -34,8 +34,8 @@ MysqlConversion ChooseMysqlConversion(const Column& column) {
 }
 
 std::string MysqlExpression(const Column& column, const std::string& name) {
-  // The server writes a float with only six digits.
-  if (column.source_type.starts_with("float")) return name + " * 1e0";
+  // The server writes a float with only six digits, and rounds a double(m,d) to d decimals.
+  if (column.source_type.starts_with("float") || column.source_type.starts_with("double")) return name + " * 1e0";
   if (column.source_type.starts_with("bit")) return "CAST(" + name + " AS UNSIGNED)";
   return column.source_type == "geometry" ? "ST_AsText(" + name + ")" : name;
 }

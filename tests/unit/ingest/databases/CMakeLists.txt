@@ -1,3 +1,4 @@
 add_subdirectory(drivers)
 add_subdirectory(import)
 add_subdirectory(capture)
+add_subdirectory(binlog)
