@@ -29,6 +29,7 @@ PARTS = {
 # These need Tusk, started with these flags.
 TUSK_PARTS = {
     "random-calls": (random_calls.check, ()),
+    "hdfs-native-recovery": (native_clients.check_hdfs_native_recovery, ()),
     "failover": (masters.check_failover, ("--masters", "3")),
     "exactly-once": (masters.check_exactly_once, ("--masters", "3")),
     "secured": (masters.check_refusal, ("--secure",)),

@@ -46,7 +46,7 @@ def check_exactly_once(target, kills=20):
     target.settings |= {"dfs.client.failover.sleep.max.millis": 500, "dfs.client.failover.max.attempts": 100}
     states = target.run(*target.java(server_libraries(), "org.apache.hadoop.hdfs.tools.DFSHAAdmin", "-getAllServiceState")).stdout.split()[1::2]
     expect("the states that hdfs haadmin shows", sorted(states), ["active", "standby", "standby"])
-    command = target.java(maven.compiled(client_libraries(), JAVA / "ExactlyOnce.java"), "ExactlyOnce")
+    command = target.java(maven.compiled(client_libraries(), JAVA / "ExactlyOnce.java"), "ExactlyOnce", log_level="ERROR")
     with subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, bufsize=0) as client:
         def await_progress():
             client.stdin.write(b"\n")

@@ -65,6 +65,23 @@ def check_hdfs_native(target):
     return "files of seven sizes, appends, listings and attributes"
 
 
+def check_hdfs_native_recovery(target):
+    from hdfs_native import Client, WriteOptions
+
+    client = Client(target.url, {"dfs.client.block.write.replace-datanode-on-failure.policy": "ALWAYS"})
+    data = content(20_000_077)
+    # Each file is on two of the three DataNodes.
+    for number in range(6):
+        victim = f"node{number % 3 + 1}/datanode"
+        with client.create(f"/recovered/{number}", WriteOptions(replication=2)) as file:
+            file.write(data[:10_000_003])
+            target.cluster.kill(victim)
+            file.write(data[10_000_003:])
+        expect_stored(target, f"/recovered/{number}", data)
+        target.cluster.restart(victim)
+    return "six files are whole, although a DataNode was killed while each was written"
+
+
 def check_hdfs_cli(target):
     def hdfs(*words, code=0):
         return target.run("/usr/bin/hdfs", *words, code=code, timeout=120)

@@ -26,8 +26,8 @@ class Target:
         """A new directory with Hadoop's site files for a client."""
         return write_configuration(Path(tempfile.mkdtemp(dir=self.scratch)), {"fs.defaultFS": self.url} | self.settings, log_level)
 
-    def java(self, class_path, *words):
-        return maven.java(f"{self.configuration()}:{class_path}", *words)
+    def java(self, class_path, *words, log_level="WARN"):
+        return maven.java(f"{self.configuration(log_level)}:{class_path}", *words)
 
     def run(self, *command, code=0, timeout=900, env=None):
         """Runs a client that must end with this exit code."""

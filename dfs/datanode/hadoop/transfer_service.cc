@@ -1,5 +1,6 @@
 #include "dfs/datanode/hadoop/transfer_service.h"
 
+#include <algorithm>
 #include <array>
 #include <string>
 
@@ -53,6 +54,8 @@ Status TransferReplica(PipelineContext& context, const proto::OpTransferBlock& r
   // A recovery that failed at another node may have raised the generation here.
   TUSK_ASSIGN(const auto replica, OpenForClient(context, block));
   block.generation = replica.block().generation;
+  // hdfs-native also counts bytes that it has not sent. The write that follows checks that no acknowledged byte is missing.
+  block.length = std::min(block.length, replica.block().length);
   return CopyBegunBlock(context, block, targets, hadoop::TokenOf(header.token()));
 }
 

@@ -1,6 +1,7 @@
 // The calls that make, move and remove names.
 #include "dfs/hadoop_rpc/namenode/file_status.h"
 #include "dfs/hadoop_rpc/namenode/handlers.h"
+#include "dfs/protocol/path.h"
 
 namespace tusk::dfs::hadoop {
 namespace {
@@ -37,7 +38,15 @@ Task<Status> Delete(Call& call, const proto::DeleteRequest& request, proto::Bool
   removal.setPath(call.Path(request.src()));
   removal.setRecursive(request.recursive());
   removal.setSkipTrash(true);
-  TUSK_CO_TRY(co_await call.Run());
+  const Status removed = co_await call.Run();
+  if (removed.code() == Code::kPermissionDenied) {
+    // HDFS asks for the right to write only if the parent exists.
+    TUSK_CO_ASSIGN(const std::string path, NormalizePath(request.src()));
+    const std::string parent(PathParent(path));
+    const Status found = co_await call.LookUp(parent);
+    if (found.code() == Code::kNotFound) co_return OkStatus();
+  }
+  TUSK_CO_TRY(removed);
   response.set_result(call.Reply(kDelete).getDeleted());
   co_return OkStatus();
 }

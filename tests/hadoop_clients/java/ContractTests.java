@@ -51,8 +51,11 @@ public final class ContractTests extends RunListener {
     @Override
     protected FileSystem createFileSystem() throws Exception {
       FileSystem superuser = FileSystem.get(new Configuration());
-      superuser.mkdirs(new Path("/operations"));
-      superuser.setOwner(new Path("/operations"), "ann", null);
+      // A test of Hadoop 3.3 writes to /test, whatever the root is.
+      for (Path root : new Path[] {new Path("/operations"), new Path("/test")}) {
+        superuser.mkdirs(root);
+        superuser.setOwner(root, "ann", null);
+      }
       return FileSystem.get(superuser.getUri(), superuser.getConf(), "ann");
     }
 
