@@ -212,7 +212,9 @@ class Foreign(unittest.TestCase):
         wait_until(lambda: self.source.query("SELECT 1 FROM debit WHERE id = 7 AND amount > 0"), "the first transfer")
         for query in ("SELECT sum(amount), count(filler) / 2 FROM (TABLE debit UNION ALL TABLE credit) AS both_sides",
                       "SELECT sum(d.amount + c.amount), count(*) FROM debit d JOIN credit c USING (id, filler) JOIN debit e USING (id, filler)",
-                      "SELECT (SELECT sum(amount) FROM debit WHERE filler <> '') + sum(amount), count(filler) FROM credit"):
+                      "SELECT (SELECT sum(amount) FROM debit WHERE filler <> '') + sum(amount), count(filler) FROM credit",
+                      "SELECT sum(d.amount + c.amount), count(*) FROM (TABLE debit LIMIT 10) AS few, debit d JOIN credit c USING (id, filler) "
+                      "WHERE few.id = 1 AND few.filler = d.filler"):
             self.assertEqual(self.rows(query, "SET tusk.mode = batch", query), ["0|40000"] * 2)
         self.rows("CREATE TABLE sides (LIKE debit)", "INSERT INTO sides TABLE debit UNION ALL TABLE credit")
         self.assertEqual(self.rows("SELECT sum(amount), count(*) FROM sides"), ["0|80000"])
@@ -275,6 +277,13 @@ class Foreign(unittest.TestCase):
             f"CREATE SERVER nested FOREIGN DATA WRAPPER postgres_fdw OPTIONS (host '{SOURCE}', dbname 'host={UNLISTED}')",
             f"CREATE USER MAPPING FOR PUBLIC SERVER nested {LOGIN}", "IMPORT FOREIGN SCHEMA public FROM SERVER nested INTO public"))
         self.assertRaises(BlockingIOError, listener.accept)
+
+    def test_no_host_is_allowed_by_default(self):
+        with LocalCluster(nodes=1, subnet="127.0.119") as cluster:
+            cluster.sql(ADMIN, "CREATE EXTENSION postgres_fdw")
+            for statement in (f"CREATE SERVER pg {SERVER}", f"CREATE SUBSCRIPTION s CONNECTION '{self.source.connection}' PUBLICATION p"):
+                self.assertRegex(cluster.psql(ADMIN, statement).stderr, "42501.*not among the allowed hosts")
+            self.assertEqual(cluster.sql(ADMIN, "TABLE pg_subscription"), "")
 
     def test_the_gateways_own_password_is_not_used(self):
         self.assertIn("password authentication failed", self.error(
