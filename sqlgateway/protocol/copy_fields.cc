@@ -8,8 +8,11 @@ namespace tusk::sql {
 
 Status CopyFields::Parse(std::string_view record) {
   if (format_.kind == CopyFormat::Kind::kBinary) {
-    fields_.clear();
-    for (std::optional<std::string_view> field; TakeValue(&record, &field);) fields_.push_back(field);
+    // Each field is read in place, because copying an optional that was just written stalls the processor.
+    fields_.resize(format_.columns.size() + 1);
+    size_t count = 0;
+    while (count < fields_.size() && TakeValue(&record, &fields_[count])) ++count;
+    fields_.resize(count);
   } else {
     Split(record, false);
   }

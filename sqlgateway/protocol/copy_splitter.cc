@@ -45,7 +45,8 @@ Status CopySplitter::Feed(std::string_view piece) {
 
 CopyBlock CopySplitter::TakeBlock() {
   CopyBlock rest;
-  rest.bytes.reserve(record_begin_ + record_begin_ / 8);
+  rest.bytes.reserve(record_begin_ + record_begin_ / 4);
+  rest.records.reserve(block_.records.size() + block_.records.size() / 4);
   rest.bytes.append(block_.bytes, record_begin_);
   scanned_ -= std::exchange(record_begin_, 0);
   return std::exchange(block_, std::move(rest));
