@@ -114,7 +114,7 @@ class Imports(PostgresImports):
         with self.open_transaction("INSERT INTO late VALUES (2)"):
             self.source.query("INSERT INTO late VALUES (3)")
             run = self.start("late", *APPEND, login=("--password", PASSWORD))
-            self.await_session("application_name = 'tusk sqoop' AND query LIKE '%virtualtransaction = ANY%'")
+            self.await_session("application_name = 'tusk sqoop import' AND query LIKE '%virtualtransaction = ANY%'")
             self.assertNotIn(PASSWORD, Path(f"/proc/{run.pid}/cmdline").read_text() + Path(f"/proc/{run.pid}/environ").read_text())
         self.assertEqual(run.wait(120), 0)
         self.assertEqual(self.rows("SELECT id FROM late ORDER BY id"), ["2", "3"])

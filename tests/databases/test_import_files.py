@@ -111,7 +111,10 @@ class DirectoryImports(PostgresImports):
         self.source.query("INSERT INTO events VALUES (0, 'late')")
         self.assertIn("the source has 30005 rows and the last import saw only 30004", self.refused("events", *flags))
         self.assertEqual(self.load("events", *flags, "--last-value", "30004"), 0)
+        self.cluster.tusk("dfs", "-rm", "/grown/events/part-*")
         self.assertEqual(self.load("events", *flags), 0)
+        self.assertIn("go on from there with --last-value '30004'", self.refused("events", *flags, "--where", "id > 0", "--last-value", "0"))
+        self.assertEqual(self.load("events", *flags, "--where", "id > 0", "--last-value", "30004"), 0)
 
     def test_of_two_concurrent_appends_only_one_commits(self):
         self.gated_view("race")

@@ -72,6 +72,8 @@ class DirectoryTarget final : public Target {
       return FailedPrecondition(
           "the directory has the positions of several imports; delete all but one of its files _sqoop_position");
     if (!contents_.position_files.empty()) progress.position = ParsePosition(LastName(contents_.position_files[0]));
+    // Files that were appended may have been moved away by their consumer, who must not get the rows again.
+    progress.has_rows |= progress.position && options_.merge_key.empty();
     return progress;
   }
 

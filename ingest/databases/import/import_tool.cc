@@ -84,7 +84,10 @@ class Import {
 Result<cli::ExitCode> RunImportTool(const std::vector<std::string>& words, const config::Config& config, bool is_all_tables) {
   TUSK_ASSIGN(const Flags flags, ParseImportFlags(words, is_all_tables));
   TUSK_ASSIGN(const ImportOptions options, MakeImportOptions(flags, is_all_tables));
-  TUSK_ASSIGN(const Address address, DatabaseAddress(flags, config));
+  TUSK_ASSIGN(Address address, DatabaseAddress(flags, config));
+  // Imports only read, so they know each other by this name and do not wait for each other.
+  if (const auto name = address.options.find("application_name"); name != address.options.end() && name->second == "tusk sqoop")
+    name->second += " import";
   for (const std::string& note : options.notes) std::cerr << note << '\n';
   std::vector<TableName> tables{{options.schema, options.table}};
   if (is_all_tables) {

@@ -66,10 +66,16 @@ Status CheckLastValue(const Column& check, const std::string& value) {
 Result<Position> StartingPosition(const ImportOptions& options, const TargetProgress& progress, uint64_t source) {
   if (!progress.has_rows) return Position{};
   if (progress.position && (progress.is_from_rows || progress.position->source == source)) return *progress.position;
-  if (!options.last_value.empty() || !options.merge_key.empty()) return Position{};
-  return FailedPrecondition(std::string(progress.position ? "its position belongs to another source, --where or --check-column"
-                                                          : "it has rows, but no position of an incremental import") +
-                            "; say with --last-value where to go on");
+  if (!options.merge_key.empty()) return Position{};
+  if (!progress.position) {
+    if (!options.last_value.empty()) return Position{};
+    return FailedPrecondition("it has rows, but no position of an incremental import; say with --last-value where to go on");
+  }
+  // A saved job has the --last-value of its first run, which would import all later rows again.
+  if (options.last_value == progress.position->value) return *progress.position;
+  return FailedPrecondition(
+      "its position belongs to another source, --where or --check-column; go on from there with --last-value " +
+      QuoteText(progress.position->value) + ", or import into another target");
 }
 
 Status CheckNoGap(const ImportOptions& options, const Source& source, const Comparison& is, const Position& start,
@@ -115,7 +121,7 @@ Result<Position> ChooseNewRows(const ImportOptions& options, const Address& addr
   TUSK_ASSIGN(const Column check, CheckColumn(options, source));
   const Comparison is{source.reader(), check};
   const std::string is_null = source.reader().Name(check.name) + " IS NULL";
-  const uint64_t hash = HashSource(address.database + "\n" + source.from() + "\n" + options.where + "\n" + check.name +
+  const uint64_t hash = HashSource(DisplayName(address) + "\n" + source.from() + "\n" + options.where + "\n" + check.name +
                                    (options.merge_key.empty() ? "" : "\nmerged"));
   TUSK_ASSIGN(const Position start, StartingPosition(options, progress, hash));
   Position next{.source = hash, .value = start.value};

@@ -28,12 +28,13 @@ Status AwaitPostgresWriters(const Source& source, Increment increment, std::chro
   Connection& connection = source.reader();
   // An INSERT locks its table before it draws a number, and this session's own locks tell which tables the source consists of.
   // But now() is the start of a transaction, which may not have touched a table yet.
-  const std::string suspects = increment == Increment::kAppend
-                                   ? "mode = 'RowExclusiveLock' AND (database, relation) IN (SELECT database, relation FROM "
-                                     "pg_locks WHERE pid = pg_backend_pid())"
-                                   : "(pid IS NULL AND mode = 'RowExclusiveLock') OR pid IN (SELECT pid FROM pg_stat_activity "
-                                     "WHERE datname = current_database() "
-                                     "AND usesysid IS NOT NULL AND application_name <> 'tusk sqoop' AND pid <> pg_backend_pid())";
+  const std::string suspects =
+      increment == Increment::kAppend
+          ? "mode = 'RowExclusiveLock' AND (database, relation) IN (SELECT database, relation FROM "
+            "pg_locks WHERE pid = pg_backend_pid())"
+          : "(pid IS NULL AND mode = 'RowExclusiveLock') OR pid IN (SELECT pid FROM pg_stat_activity "
+            "WHERE datname = current_database() "
+            "AND usesysid IS NOT NULL AND application_name <> 'tusk sqoop import' AND pid <> pg_backend_pid())";
   TUSK_TRY(connection.Execute("BEGIN READ ONLY; SELECT 1 FROM " + source.from() + " LIMIT 0"));
   TUSK_ASSIGN(const std::string writers,
               connection.Value("SELECT array_agg(DISTINCT virtualtransaction) FROM pg_locks WHERE " + suspects));
