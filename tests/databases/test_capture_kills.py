@@ -9,7 +9,13 @@ from collections import Counter
 import psycopg
 from local_cluster import LocalCluster, seeded_random
 from postgres_server import PostgresServer
-from subscribed import PGBENCH_SUMS, pgbench, source_session, subscription_process, tusk_session
+from subscribed import (
+    PGBENCH_SUMS,
+    pgbench,
+    source_session,
+    subscription_process,
+    tusk_session,
+)
 from waiting import wait_until
 
 SUBNET = "127.0.122"
@@ -83,6 +89,7 @@ class Kills(unittest.TestCase):
             if number % 50 == 0:
                 print(f"{number} kills, {len(self.answers)} queries", flush=True)
         self.await_progress()
+        self.assertEqual(self.cluster.tusk("verify", "--subscription", "bank").count(": equal"), len(TABLES))
         self.is_over.set()
         for thread in threads:
             thread.join()
