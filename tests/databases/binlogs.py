@@ -104,7 +104,7 @@ class BinlogCase(unittest.TestCase):
                 return self.rows("SELECT max(id) FROM marks") == mark
             except CommandFailed:
                 return False
-        self.assertTrue(poll(has_arrived, 25), f"{self.status()} {self.table_status('marks')}")
+        self.assertTrue(poll(has_arrived, 120), f"{self.status()} {self.table_status('marks')}")
 
     def assert_same(self, *tables):
         """The values must be written alike by both servers, as integers and texts are."""

@@ -24,6 +24,7 @@ class Binlog(BinlogCase):
         self.catch_up()
         self.assertEqual(self.rows("SELECT e, y, d, u, b, f::float8, t, at FROM t"),
                          ["b|0||18446744073709551615|\\x61000000|16777215|-838:59:59|2026-01-02 03:04:05.5+00"] * 2)
+        self.await_text(lambda: self.table_status("t", "warning"), "became NULL: 2 ")
 
     def test_random_values_are_the_same_by_copy_and_by_log(self):
         random = seeded_random(self.id())
@@ -105,7 +106,7 @@ class Binlog(BinlogCase):
             CREATE TABLE child (id int PRIMARY KEY, p int, FOREIGN KEY (p) REFERENCES shop.{self.name} (id) ON DELETE CASCADE ON UPDATE CASCADE);
             CREATE TABLE grandchild (id int PRIMARY KEY, c int, FOREIGN KEY (c) REFERENCES child (id) ON DELETE SET NULL);
             CREATE TABLE tree (id int PRIMARY KEY, up int, FOREIGN KEY (up) REFERENCES tree (id) ON DELETE CASCADE);
-            CREATE USER reader IDENTIFIED BY 'pw'; GRANT REPLICATION SLAVE, REPLICATION CLIENT ON *.* TO reader; GRANT SELECT ON shop.* TO reader;
+            CREATE USER reader IDENTIFIED BY 'pw'; GRANT REPLICATION SLAVE, REPLICATION CLIENT, RELOAD ON *.* TO reader; GRANT SELECT ON shop.* TO reader;
             GRANT SELECT ON {self.name}.* TO reader""")
         self.subscribe(f"mysql://reader:pw@{self.source.host}")
         self.write("""INSERT INTO child VALUES (1, 1), (2, 2), (3, 3); INSERT INTO grandchild VALUES (1, 1), (2, 2); UPDATE child SET p = 4 WHERE id = 3;

@@ -15,15 +15,19 @@ namespace {
 
 class BinlogSnapshot final : public capture::SourceSnapshot {
  public:
-  BinlogSnapshot(LogSnapshot snapshot, Schema schema)
-      : snapshot_(std::move(snapshot)), schema_(std::move(schema)), revisions_(DescribeCascades(schema_)) {}
+  BinlogSnapshot(LogSnapshot snapshot, Schema schema, const TextColumns& text_columns, TableChanges& changes)
+      : snapshot_(std::move(snapshot)),
+        schema_(std::move(schema)),
+        revisions_(DescribeCascades(schema_)),
+        text_columns_(text_columns),
+        changes_(changes) {}
 
   std::string position() const override { return snapshot_.position(); }
 
   Result<Table> Describe(const capture::TableName& table) override {
     if (!schema_.Has(table)) return NotFound(table.Text() + " does not exist any more");
     if (const std::string& why_unfit = schema_.tables.at(table.name); !why_unfit.empty()) return FailedPrecondition(why_unfit);
-    TUSK_ASSIGN(const TableDescription description, snapshot_.reader().Describe({table.schema, table.name}));
+    TUSK_ASSIGN(const TableDescription description, DescribeTable(snapshot_.reader(), table, text_columns_));
     columns_[table] = description.columns;
     return Table{.table = ToSourceTable(table, description), .revision = revisions_[table]};
   }
@@ -31,6 +35,7 @@ class BinlogSnapshot final : public capture::SourceSnapshot {
   Status Copy(const capture::SourceTable& table, const std::function<Status(capture::Row)>& take) override {
     const TableName name{table.name.schema, table.name.name};
     std::vector<capture::Value> values(table.columns.size());
+    const uint64_t zero_dates_before = snapshot_.reader().zero_dates();
     Status taken;
     TUSK_TRY(
         snapshot_.reader().ReadRows({.from = snapshot_.reader().Table(name), .columns = columns_.at(table.name)}, [&](Row row) {
@@ -42,6 +47,7 @@ class BinlogSnapshot final : public capture::SourceSnapshot {
           // If only this table may stop, the rest of its rows are read, because the others need the connection's snapshot.
           return taken.code() == Code::kCancelled || IsRetryable(taken.code()) ? taken : OkStatus();
         }));
+    changes_.SetZeroDates(table.name, snapshot_.reader().zero_dates() - zero_dates_before);
     TUSK_TRY(snapshot_.Release(name));
     return taken;
   }
@@ -50,13 +56,18 @@ class BinlogSnapshot final : public capture::SourceSnapshot {
   LogSnapshot snapshot_;
   Schema schema_;
   std::map<capture::TableName, std::string> revisions_;
+  const TextColumns& text_columns_;
+  TableChanges& changes_;
   std::map<capture::TableName, std::vector<Column>> columns_;
 };
 
 class BinlogSource final : public capture::ChangeSource {
  public:
-  BinlogSource(Address address, std::string database, uint32_t server_id)
-      : address_(std::move(address)), database_(std::move(database)), server_id_(server_id) {}
+  BinlogSource(Address address, std::string database, uint32_t server_id, TextColumns text_columns)
+      : address_(std::move(address)),
+        database_(std::move(database)),
+        server_id_(server_id),
+        text_columns_(std::move(text_columns)) {}
 
   Status Prepare() override {
     TUSK_TRY(ConnectAndCheck());
@@ -82,7 +93,8 @@ class BinlogSource final : public capture::ChangeSource {
                 LogSnapshot::Open(address_, names, reader_ ? std::optional(reader_->position().delivered) : std::nullopt));
     changes_->InvalidateSchema();
     TUSK_ASSIGN(const Schema* schema, changes_->CurrentSchema());
-    return std::unique_ptr<capture::SourceSnapshot>(std::make_unique<BinlogSnapshot>(std::move(snapshot), *schema));
+    return std::unique_ptr<capture::SourceSnapshot>(
+        std::make_unique<BinlogSnapshot>(std::move(snapshot), *schema, text_columns_, *changes_));
   }
 
   Status Start(const std::string& text) override {
@@ -120,7 +132,7 @@ class BinlogSource final : public capture::ChangeSource {
   // The source connects only when it must, so that a subscription can be dropped after its server is gone.
   Status ConnectAndCheck() {
     if (server_ == nullptr) {
-      TUSK_ASSIGN(server_, Server::Open(address_, database_));
+      TUSK_ASSIGN(server_, Server::Open(address_, database_, text_columns_));
       flavor_ = FlavorOf(server_->session());
       changes_.emplace(flavor_, *server_);
     }
@@ -130,6 +142,7 @@ class BinlogSource final : public capture::ChangeSource {
   Address address_;
   std::string database_;
   uint32_t server_id_;
+  TextColumns text_columns_;
   std::unique_ptr<Server> server_;
   Flavor flavor_ = Flavor::kMariaDb;
   std::optional<TableChanges> changes_;
@@ -159,7 +172,7 @@ Result<std::unique_ptr<capture::ChangeSource>> OpenBinlogSource(const capture::S
   TUSK_ASSIGN(Address address, ParseAddress(options.connection));
   TUSK_ASSIGN(address, RestrictAddress(std::move(address), options.allowed_hosts));
   return std::unique_ptr<capture::ChangeSource>(
-      std::make_unique<BinlogSource>(std::move(address), options.publications[0], server_id));
+      std::make_unique<BinlogSource>(std::move(address), options.publications[0], server_id, options.text_columns));
 }
 
 }  // namespace tusk::databases::binlog

@@ -27,7 +27,8 @@ Status CheckKey(const capture::SourceTable& table, capture::Row row) {
   for (const size_t index : table.key) {
     if (row[index].kind == capture::Value::Kind::kNull)
       return FailedPrecondition("the key column " + table.columns[index].name +
-                                " has a date with a zero month or day, which would become NULL; correct that row at the source");
+                                " has a date with a zero month or day, which would become NULL; correct that row at the source, "
+                                "or name the column in text_columns");
   }
   return OkStatus();
 }

@@ -115,6 +115,7 @@ std::string RowDecoder::DescribeKey(const RowImage& image) {
 
 Status RowDecoder::Decode(const RowImage& image, bool only_key, DecodedRow& row) {
   row.values.assign(plans_.size(), {});
+  row.zero_dates = 0;
   if (row.buffers.size() < plans_.size()) row.buffers.resize(plans_.size());
   for (size_t i = 0; i < plans_.size(); ++i) {
     const auto& stored = image[plans_[i].logged_index];
@@ -124,6 +125,7 @@ Status RowDecoder::Decode(const RowImage& image, bool only_key, DecodedRow& row)
       return FailedPrecondition("cannot read the column " + table_.columns[i].name + DescribeKey(image) + ": " +
                                 decoded.message());
     TUSK_TRY(decoded);
+    if (row.values[i].kind == capture::Value::Kind::kNull && plans_[i].before.empty()) ++row.zero_dates;
   }
   return CheckKey(table_, row.values);
 }

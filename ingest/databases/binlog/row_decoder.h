@@ -24,6 +24,8 @@ struct DecodedRow {
   };
   std::vector<capture::Value> values;
   std::vector<Buffers> buffers;
+  // This counts the dates that became NULL.
+  size_t zero_dates = 0;
 };
 
 class RowDecoder {

@@ -45,12 +45,21 @@ Result<ServerSettings> ReadSettings(MysqlConnection& session) {
   return settings;
 }
 
-Result<std::unique_ptr<Server>> Server::Open(const Address& address, const std::string& database) {
+Result<TableDescription> DescribeTable(MysqlConnection& session, const capture::TableName& table,
+                                       const TextColumns& text_columns) {
+  TUSK_ASSIGN(TableDescription description, session.Describe({table.schema, table.name}));
+  const std::set<std::string> as_text = text_columns(table);
+  for (Column& column : description.columns)
+    if (as_text.contains(column.name) && (column.type == "date" || column.type.starts_with("timestamp"))) column.type = "text";
+  return description;
+}
+
+Result<std::unique_ptr<Server>> Server::Open(const Address& address, const std::string& database, TextColumns text_columns) {
   TUSK_ASSIGN(auto session, OpenSession(address));
   TUSK_TRY(session->Execute("USE " + session->Name(database)).WithContext("the publication must name a database"));
   // With lower_case_table_names, the server's spelling may differ.
   TUSK_ASSIGN(std::string spelled, session->Value("SELECT DATABASE()"));
-  return std::make_unique<Server>(std::move(session), std::move(spelled));
+  return std::make_unique<Server>(std::move(session), std::move(spelled), std::move(text_columns));
 }
 
 Status Server::CheckLog() {

@@ -202,6 +202,7 @@ Status TableChanges::DeliverRow(RowsEvent::Kind kind, RowDecoder& decoder) {
     return OkStatus();
   }
   TUSK_TRY(decoded);
+  if (kind != RowsEvent::Kind::kDelete && new_row_.zero_dates > 0) zero_dates_[decoder.table().name.name] += new_row_.zero_dates;
   if (kind == RowsEvent::Kind::kInsert) return OpenSink().Insert(decoder.table(), new_row_.values);
   if (kind == RowsEvent::Kind::kDelete) return OpenSink().Delete(decoder.table(), old_row_.values);
   return OpenSink().Update(decoder.table(), old_row_.values, new_row_.values);
@@ -216,10 +217,13 @@ Result<std::vector<capture::ListedTable>> TableChanges::ListTables() {
     capture::ListedTable& listed = tables.emplace_back();
     listed.name = {schema->database, table.first};
     listed.revision = cascades[listed.name];
+    const auto warn = [&listed](const std::string& warning) { listed.warning += (listed.warning.empty() ? "" : "; ") + warning; };
+    if (warnings_.contains(table.first)) warn(warnings_.at(table.first));
     if (!listed.revision.empty())
-      listed.warning = "the server does not log cascades of foreign keys, so the table is copied again after each of these: " +
-                       listed.revision;
-    if (const auto warning = warnings_.find(table.first); warning != warnings_.end()) listed.warning = warning->second;
+      warn("the server does not log cascades of foreign keys, so the table is copied again after each of these: " +
+           listed.revision);
+    if (const uint64_t count = zero_dates_[table.first]; count > 0)
+      warn("dates with a zero month or day that became NULL: " + std::to_string(count) + " (text_columns keeps them)");
     listed_.push_back(table.first);
   }
   return tables;

@@ -30,6 +30,8 @@ class TableChanges {
   Result<const Schema*> CurrentSchema();
   void InvalidateSchema();
   Result<std::vector<capture::ListedTable>> ListTables();
+  // Begins the count of dates that became NULL anew, with those of a copy.
+  void SetZeroDates(const capture::TableName& table, uint64_t count) { zero_dates_[table.name] = count; }
 
  private:
   // What is known of a table. It is kept while the table's maps stay the same.
@@ -58,6 +60,7 @@ class TableChanges {
   std::optional<Schema> schema_;
   std::map<capture::TableName, std::shared_ptr<MappedLayout>> layouts_;
   std::map<std::string, std::string> warnings_;
+  std::map<std::string, uint64_t> zero_dates_;
   // These are the tables that the subscription knows.
   std::vector<std::string> listed_;
 

@@ -15,7 +15,8 @@ Result<std::unique_ptr<ChangeSource>> OpenSource(const sql::remote::Subscription
                              .connection = subscription.connection,
                              .publications = subscription.publications,
                              .options = options.of_source,
-                             .allowed_hosts = allowed_hosts};
+                             .allowed_hosts = allowed_hosts,
+                             .text_columns = [options](const TableName& table) { return options.TextColumnsOf(table); }};
   if (options.source == "polling") return polling::OpenPollingSource(source);
   if (options.source == "debezium") return debezium::OpenDebeziumSource(source);
   if (!options.source.empty() && options.source != "log")

@@ -3,9 +3,13 @@
 // Thread: values.
 #pragma once
 
+#include <functional>
 #include <map>
+#include <set>
 #include <string>
 #include <vector>
+
+#include "ingest/databases/capture/change_source.h"
 
 namespace tusk::databases::capture {
 
@@ -19,6 +23,8 @@ struct SourceOptions {
   std::map<std::string, std::string> options{};
   // The setting that lists the hosts to which a source may connect.
   std::string allowed_hosts{};
+  // Returns the columns of a table that are stored as text. Only a source that would otherwise drop some of their values needs it.
+  std::function<std::set<std::string>(const TableName&)> text_columns{};
 };
 
 }  // namespace tusk::databases::capture
