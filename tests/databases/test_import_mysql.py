@@ -43,7 +43,7 @@ class MysqlImports(ImportCase):
     def test_splits_of_any_column_are_even_and_lose_no_row(self):
         self.source.query("""CREATE TABLE skewed (id bigint PRIMARY KEY, name varchar(40), mood enum('z', 'y', 'x', 'w'), f float, b binary(2), d date, KEY (mood));
             SET sql_mode = ''; INSERT INTO skewed (id, name, mood, f, b, d) WITH RECURSIVE n (i) AS (SELECT 0 UNION ALL SELECT i + 1 FROM n WHERE i < 99)
-            SELECT i, concat('o''\\\\', md5(i)), 1 + i % 4, i % 7 / 3, unhex(left(md5(i), 4)), if(i % 9, '2026-01-01' + INTERVAL i DAY, 0)
+            SELECT i, concat('o''\\\\', left(sha2(i, 256), 32)), 1 + i % 4, i % 7 / 3, unhex(left(sha2(i, 256), 4)), if(i % 9, '2026-01-01' + INTERVAL i DAY, 0)
             FROM (SELECT 100 * a.i + b.i AS i FROM n a, n b) numbers; INSERT INTO skewed (id) VALUES (1e15)""")
         self.load("skewed", "--target-dir", "/skewed")
         self.assertLess(max(len(self.lines(f"/skewed/part-m-0000{i}")) for i in range(4)), 4000)
@@ -92,8 +92,8 @@ class MysqlImports(ImportCase):
         self.assertEqual(self.load("late", TABLE, *MERGE, "--hive-table", "merged"), 1)
 
     def test_all_tables_and_a_query_become_directories(self):
-        self.source.query("""CREATE DATABASE whole; CREATE TABLE whole.a AS SELECT 1 AS id; CREATE TABLE whole.`b c` ENGINE MyISAM AS SELECT 2 AS id;
-            CREATE VIEW whole.v AS SELECT 3""")
+        self.source.query("""CREATE DATABASE whole; CREATE TABLE whole.a AS SELECT 1 AS id; CREATE TABLE whole.`b c` (id int) ENGINE MyISAM;
+            INSERT INTO whole.`b c` VALUES (2); CREATE VIEW whole.v AS SELECT 3""")
         source = ("--connect", f"jdbc:mariadb://{self.source.host}:3306/whole?useSSL=false&serverTimezone=UTC")
         done = self.cluster.expect("tusk", *self.command(*source, "--warehouse-dir", "/whole", tool="import-all-tables"))
         self.assertIn("its engine is MyISAM", done.stderr)
