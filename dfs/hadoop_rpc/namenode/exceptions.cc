@@ -65,6 +65,9 @@ Status WithHdfsWording(Status status, const std::string& path) {
 
 std::string_view ExceptionOf(const Status& status, CallKind kind) {
   if (Says(status, "reserved for snapshots")) return "org.apache.hadoop.hdfs.protocol.SnapshotAccessControlException";
+  if (status.code() == Code::kInvalidArgument && Says(status, "; names may have at most ")) {
+    return "org.apache.hadoop.hdfs.protocol.FSLimitException$PathComponentTooLongException";
+  }
   if (const auto special = ExceptionOfKind(status, kind)) return *special;
   switch (status.code()) {
     case Code::kInvalidArgument:

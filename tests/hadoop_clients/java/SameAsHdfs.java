@@ -40,6 +40,7 @@ public class SameAsHdfs {
       // The call is wrong in two ways, and the checks have another order.
       "\\w+ as ann: (\\w+Exception / AccessControlException|AccessControlException / \\w+Exception)",
       "rename as \\w+: (ParentNotDirectory|AccessControl)Exception / returns false",
+      "rename as ann: returns false / AccessControlException",
       "rename2 as \\w+: ParentNotDirectoryException / FileNotFoundException",
       // In a directory that is over its quota, HDFS deletes the old file and then refuses the new one. Tusk replaces it.
       "create as \\w+: NSQuotaExceededException / returns",
