@@ -162,7 +162,7 @@ Task<Status> FindChanged(Core& core, const CallContext& call, const std::string&
 }
 
 // What came and went in a directory that is on both sides; what was moved is told of itself.
-Task<void> CompareNames(Core& core, InodeId directory, std::string path, std::string path_now, DiffSide& from, DiffSide& to,
+Task<void> CompareNames(Core& core, InodeId directory, std::string path, DiffSide& from, DiffSide& to,
                         std::vector<DiffChange>& changes) {
   from.Rewind(directory);
   to.Rewind(directory);
@@ -175,7 +175,7 @@ Task<void> CompareNames(Core& core, InodeId directory, std::string path, std::st
     const bool new_name = b != nullptr && (a == nullptr || b->name <= a->name);
     if (!old_name || !new_name || OwnNumber(a->inode) != OwnNumber(b->inode)) {
       if (new_name && !from.Path(OwnNumber(b->inode))) {
-        changes.push_back({ChangeKind::CREATED, path_now.empty() ? b->name : path_now + "/" + b->name, {}});
+        changes.push_back({ChangeKind::CREATED, path.empty() ? b->name : path + "/" + b->name, {}});
       }
       if (old_name && !to.Path(OwnNumber(a->inode))) {
         changes.push_back({ChangeKind::DELETED, path.empty() ? a->name : path + "/" + a->name, {}});
@@ -214,10 +214,12 @@ Task<Status> Serve(Core& core, const CallContext& call, Request<kSnapshotDiff> r
   for (const InodeId id : changed) {
     const auto was = from.Path(id), is = to.Path(id);
     if (!was || !is) continue;  // by now
-    if (DiffersOnSides(id, from, to)) changes.push_back({ChangeKind::MODIFIED, *was, {}});
+    // As in HDFS, only a rename names a path of the newer snapshot. distcp relies on that.
+    const std::string& older_path = first == older ? *was : *is;
+    if (DiffersOnSides(id, from, to)) changes.push_back({ChangeKind::MODIFIED, older_path, {}});
     if (id != found.id && WasRenamed(id, from, to)) changes.push_back({ChangeKind::RENAMED, *was, *is});
     const auto inode = to.Find(id);
-    if (inode && inode->is_directory) co_await CompareNames(core, id, *was, *is, from, to, changes);
+    if (inode && inode->is_directory) co_await CompareNames(core, id, older_path, from, to, changes);
     TUSK_CO_TRY(from.allowed());
     TUSK_CO_TRY(to.allowed());
     TUSK_CO_TRY(CheckChangesLeft(core, call, path, changes.size()));

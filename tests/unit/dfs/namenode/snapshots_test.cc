@@ -360,6 +360,16 @@ TEST_F(DirectorySnapshots, AreComparedWithEachOtherAndWithNow) {
   EXPECT_EQ(Diff("/d", "s3", ""), Strings{"Cannot find the snapshot of directory /d with name s3"});
 }
 
+TEST_F(DirectorySnapshots, NameChangesInARenamedDirectoryByItsOlderPath) {
+  ASSERT_TRUE(Mkdir("/d/a").ok());
+  ASSERT_TRUE(Take("/d", "s1").ok());
+  clock.Advance(std::chrono::seconds(1));
+  ASSERT_TRUE(RenamePath("/d/a", "/d/b").ok());
+  ASSERT_TRUE(Mkdir("/d/b/new").ok());
+  EXPECT_EQ(Diff("/d", "s1", ""), (Strings{"M ./", "M ./a", "R ./a -> ./b", "+ ./a/new"}));
+  EXPECT_EQ(Diff("/d", "", "s1"), (Strings{"M ./", "M ./a", "- ./a/new", "R ./b -> ./a"}));
+}
+
 TEST_F(DirectorySnapshots, HaveFilesAsDeepAsTreesMayBe) {
   std::string path = "/d";
   for (int i = 0; i < 990; ++i) path += "/a";
