@@ -112,8 +112,10 @@ LineEditor::Got LineEditor::Read(const std::string& prompt, std::string* line) {
 void LineEditor::Remember(const std::string& statement) {
   HistEvent event;
   if (statement.find_first_not_of(" \t\n") == std::string::npos || statement.starts_with(' ')) return;
+  // Even in memory it is not safe, because libedit saves the entry before the newest one too.
+  if (MayHavePassword(statement)) return;
   history(history_, &event, H_ENTER, statement.c_str());
-  if (history_file_.empty() || MayHavePassword(statement)) return;
+  if (history_file_.empty()) return;
   if (FILE* file = std::fopen(history_file_.c_str(), "ae"); file != nullptr) {
     std::fseek(file, 0, SEEK_END);
     history(history_, &event, H_NSAVE_FP, size_t{1}, file);

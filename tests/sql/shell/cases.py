@@ -195,9 +195,13 @@ class Cases:
         terminal.type("\x03", "canceling statement[^$]*=> ")
         terminal.type("begin; select 1/0;\n", r"division by zero[^$]*=!> ")
         terminal.type("rollback;\n", "=> ")
+        terminal.type("create user mapping for public server none options (password 'unsaid');\n", "does not exist[^$]*=> ")
         terminal.type("select pg_terminate_backend(pg_backend_pid());\n", "connected again[^$]*=> ")
         terminal.type("\x04")
         same(terminal.wait(), 0)
+
+        history = (Path(os.environ["XDG_STATE_HOME"]) / "tusk/sql_history").read_text()
+        same(("answer" in history, "unsaid" in history), (True, False))
 
         # The next shell has the history.
         terminal = Terminal([self.tusk], {"TERM": "xterm"})
