@@ -132,7 +132,7 @@ class Polling(unittest.TestCase):
             with self.subTest(table):
                 self.postgres.query(f"CREATE TABLE {table} (id int PRIMARY KEY, at timestamp DEFAULT '2026-01-01', sync int DEFAULT 1)")
                 self.cluster.sql(USER, f"CREATE SUBSCRIPTION {table} CONNECTION 'odbc:DSN=shop;UID=writer;PWD={PASSWORD}' PUBLICATION {table} "
-                                       f"WITH (source = 'polling', schema = 'public', {option})")
+                                       f"WITH (source = 'polling', {option})")
                 self.addCleanup(self.cluster.sql, USER, f"DROP SUBSCRIPTION {table}")
                 for key in (1, 2):
                     self.postgres.query(f"INSERT INTO {table} VALUES ({key})" + (f"; INSERT INTO noted_c (id) VALUES ({key})" if table == "noted" else ""))

@@ -76,7 +76,8 @@ class Verify(unittest.TestCase):
 
     def test_every_type_of_mariadb(self):
         values = {"float": "1.2345678", "double": "1e100", "bigint unsigned": "18446744073709551615", "int(5) zerofill": "7", "bit(10)": "b'1000000001'",
-                  "binary(4)": "'a'", "varchar(5) CHARACTER SET latin1": "'ä'", "enum('a')": "'a'", "year": "0", "date": "'0000-00-00'", "json": "'[1.50]'",
+                  "binary(4)": "'a'", "varchar(5) CHARACTER SET latin1": "'ä'", "enum('a')": "'a'", "year": "0",
+                  "double(20,5)": "-0.01", "date": "'0000-00-00'", "json": "'[1.50]'",
                   "datetime(6)": "'2026-01-02 03:04:00.5'", "timestamp(3) NULL": "'2026-01-02 03:04:05'", "time(2)": "'-838:59:58.5'", "point": "point(1, 2)"}
         self.mariadb.query(f"""SET sql_mode = ''; CREATE TABLE kinds (id int PRIMARY KEY, {", ".join(f"c{i} {kind}" for i, kind in enumerate(values))});
             INSERT INTO kinds VALUES (1, {", ".join(values.values())}); INSERT INTO kinds (id) VALUES (2)""")
@@ -104,6 +105,19 @@ class Verify(unittest.TestCase):
                          ["  different (aid)=(100001): abalance is 0 in the source and 5 in the copy"])
         self.assertIsNone(load.poll())
         wait_until(lambda: self.postgres.query("SELECT count(*) FROM pg_replication_slots") == ["1"], "the end of the temporary slots")
+
+    def test_a_subscription_of_mariadb_under_load(self):
+        self.mariadb.query("""CREATE DATABASE bank; USE bank; CREATE TABLE accounts (id int PRIMARY KEY, balance int);
+            INSERT INTO accounts SELECT seq, 0 FROM seq_1_to_100""")
+        self.subscribe("bank", self.mariadb, "bank", "bank.accounts", 100)
+        loop = "WHILE true DO UPDATE accounts SET balance = balance + 1 WHERE id < 10; DO sleep(0.005); END WHILE"
+        load = self.start_load(*self.mariadb.client, "--delimiter=//", "-e", loop, "bank")
+        wait_until(lambda: self.cluster.sql(USER, "SELECT 1 FROM bank.accounts WHERE balance > 0"), "changes")
+        for _ in range(3):
+            self.assertEqual(self.verify("--subscription", "bank"), ["bank.accounts: equal, rows: 100"])
+        self.mariadb.query("SET sql_log_bin = 0; UPDATE accounts SET balance = 5 WHERE id = 42", "bank")
+        self.assertEqual(self.verify("--subscription", "bank", code=4)[1:], ["  different (id)=(42): balance is 5 in the source and 0 in the copy"])
+        self.assertIsNone(load.poll())
 
 
 if __name__ == "__main__":

@@ -6,6 +6,7 @@
 #include "common/base/clock.h"
 #include "common/base/random.h"
 #include "common/base/try.h"
+#include "ingest/databases/binlog/log_snapshot.h"
 #include "ingest/databases/drivers/snapshot.h"
 #include "sqlgateway/subscriptions/status.h"
 
@@ -17,12 +18,7 @@ namespace subscriptions = sql::subscriptions;
 constexpr int64_t kHoldMillis = 60'000, kHoldRenewalMillis = 5'000, kFailingPatienceMillis = 30'000;
 constexpr int kAlignmentAttempts = 3;
 
-struct PositionedSnapshot {
-  std::unique_ptr<Connection> reader;
-  std::string position;
-};
-
-Result<PositionedSnapshot> TakePostgresSnapshot(const Address& address, const std::vector<TableName>& tables) {
+Result<VerifiedSnapshot> TakePostgresSnapshot(const Address& address, const std::vector<TableName>& tables) {
   Address replication = address;
   replication.options["replication"] = "database";
   // The slot ends with this connection.
@@ -31,11 +27,14 @@ Result<PositionedSnapshot> TakePostgresSnapshot(const Address& address, const st
                                                      " TEMPORARY LOGICAL pgoutput EXPORT_SNAPSHOT"));
   if (created.rows.size() != 1 || created.rows[0].size() < 3) return Corruption("PostgreSQL has not described the new slot");
   TUSK_ASSIGN(Snapshot snapshot, OpenSnapshot(address, {.tables = tables, .exported = created.rows[0][2].value_or("none")}));
-  return PositionedSnapshot{std::move(snapshot.readers[0]), created.rows[0][1].value_or("")};
+  return VerifiedSnapshot{std::move(snapshot.readers[0]), created.rows[0][1].value_or("")};
 }
 
-Result<PositionedSnapshot> TakeMysqlSnapshot(const Address&, const std::vector<TableName>&) {
-  return FailedPrecondition("--subscription cannot pause a subscription to MySQL; use --connect and --table");
+Result<VerifiedSnapshot> TakeMysqlSnapshot(const Address& address, const std::vector<TableName>& tables) {
+  TUSK_ASSIGN(binlog::LogSnapshot opened, binlog::LogSnapshot::Open(address, tables));
+  const auto snapshot = std::make_shared<binlog::LogSnapshot>(std::move(opened));
+  return VerifiedSnapshot{std::shared_ptr<Connection>(snapshot, &snapshot->reader()), snapshot->position(),
+                          [snapshot](const TableName& table) { return snapshot->Release(table); }};
 }
 
 class SubscriptionHold {
@@ -101,13 +100,13 @@ Status BeginTuskSnapshot(Connection& gateway, const TableName& any_table) {
   return gateway.Execute("SELECT 1 FROM " + gateway.Table(any_table) + " LIMIT 1");
 }
 
-Result<std::unique_ptr<Connection>> TakeAlignedSnapshots(dfs::FileSystem& files, const std::string& folder, const Address& source,
-                                                         const std::vector<TableName>& tables, Connection& gateway,
-                                                         const TableName& any_copy) {
-  const auto attempt = [&]() -> Result<std::unique_ptr<Connection>> {
+Result<VerifiedSnapshot> TakeAlignedSnapshots(dfs::FileSystem& files, const std::string& folder, const Address& source,
+                                              const std::vector<TableName>& tables, Connection& gateway,
+                                              const TableName& any_copy) {
+  const auto attempt = [&]() -> Result<VerifiedSnapshot> {
     SubscriptionHold hold(files, folder);
     TUSK_TRY(hold.StopAt(""));
-    TUSK_ASSIGN(PositionedSnapshot snapshot,
+    TUSK_ASSIGN(VerifiedSnapshot snapshot,
                 source.driver == Driver::kPostgres ? TakePostgresSnapshot(source, tables) : TakeMysqlSnapshot(source, tables));
     TUSK_TRY(hold.StopAt(snapshot.position));
     TUSK_TRY(BeginTuskSnapshot(gateway, any_copy));
@@ -115,12 +114,12 @@ Result<std::unique_ptr<Connection>> TakeAlignedSnapshots(dfs::FileSystem& files,
       TUSK_TRY(gateway.Execute("ROLLBACK"));
       return held;
     }
-    return std::move(snapshot.reader);
+    return snapshot;
   };
   for (int attempts = 1;; ++attempts) {
-    auto reader = attempt();
-    if (reader.status().code() != Code::kAborted || attempts == kAlignmentAttempts) return reader;
-    std::cerr << reader.status().message() << "; trying again\n";
+    auto taken = attempt();
+    if (taken.status().code() != Code::kAborted || attempts == kAlignmentAttempts) return taken;
+    std::cerr << taken.status().message() << "; trying again\n";
   }
 }
 

@@ -13,12 +13,20 @@
 
 namespace tusk::databases {
 
+struct VerifiedSnapshot {
+  std::shared_ptr<Connection> reader{};
+  // In the source's log.
+  std::string position{};
+  // Is called after a table has been read, and fails if the table was not protected from changes until then.
+  std::function<Status(const TableName&)> release = [](const TableName&) { return OkStatus(); };
+};
+
 // Begins a transaction of the gateway that sees all tables as they are now.
 Status BeginTuskSnapshot(Connection& gateway, const TableName& any_table);
 
-// Returns the connection with the source's snapshot, and begins Tusk's. `folder` is the subscription's.
-Result<std::unique_ptr<Connection>> TakeAlignedSnapshots(dfs::FileSystem& files, const std::string& folder, const Address& source,
-                                                         const std::vector<TableName>& tables, Connection& gateway,
-                                                         const TableName& any_copy);
+// Returns the source's snapshot, and begins Tusk's. `folder` is the subscription's.
+Result<VerifiedSnapshot> TakeAlignedSnapshots(dfs::FileSystem& files, const std::string& folder, const Address& source,
+                                              const std::vector<TableName>& tables, Connection& gateway,
+                                              const TableName& any_copy);
 
 }  // namespace tusk::databases

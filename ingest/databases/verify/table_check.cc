@@ -24,8 +24,8 @@ std::string MysqlText(const std::string& name, const Column& column) {
   if (column.type == "bytea") return "concat(char(92 USING ascii), 'x', lower(hex(" + name + ")))";
   if (type.starts_with("bit")) return "conv(hex(" + name + "), 16, 10)";
   if (type == "geometry") return "ST_AsText(" + name + ")";
-  // The server writes only six digits of a float.
-  return type.starts_with("float") ? "CAST(" + name + " AS DOUBLE)" : name;
+  // The server writes only six digits of a float, and only the declared decimals of a double(M,D).
+  return type.starts_with("float") || type.starts_with("double") ? name + " * 1e0" : name;
 }
 
 std::string PostgresText(const std::string& name, const Column& copy, const TableCheck& check) {
@@ -105,16 +105,14 @@ Result<bool> CheckTable(Connection& source, Connection& gateway, const TableChec
     return false;
   }
   if (plan.copy.columns.empty()) return FailedPrecondition("the table has no columns to compare");
-  cli::Progress progress({.label = "rows of " + title,
-                          .unit = cli::ProgressUnit::kItems,
-                          .plain_every = std::chrono::seconds(30),
-                          .enabled = cli::StdErrIsTerminal()});
+  cli::Progress progress(
+      {.label = "rows read of " + title, .unit = cli::ProgressUnit::kItems, .enabled = cli::StdErrIsTerminal()});
   uint64_t zero_dates = 0;
   const auto read_source = [&](const RowHandler& take) {
     constexpr uint64_t kRowsPerReport = 4096;
     uint64_t rows = zero_dates = 0;
     std::vector<Field> fields;
-    return source.ReadRows(plan.source, [&](Row row) {
+    Status read = source.ReadRows(plan.source, [&](Row row) {
       if (++rows % kRowsPerReport == 0) progress.Add(kRowsPerReport);
       fields.assign(row.begin(), row.end());
       for (const size_t column : plan.mysql_dates) {
@@ -124,6 +122,8 @@ Result<bool> CheckTable(Connection& source, Connection& gateway, const TableChec
       }
       return take(fields);
     });
+    progress.Add(rows % kRowsPerReport);
+    return read;
   };
   const auto read_copy = [&](const RowHandler& take) { return gateway.ReadRows(plan.copy, take); };
   TUSK_ASSIGN(const Comparison comparison,

@@ -28,17 +28,17 @@ constexpr Flag kVerifyFlags[] = {
 };
 
 struct Verification {
-  std::unique_ptr<Connection> source;
+  VerifiedSnapshot source;
   std::vector<TableCheck> checks;
   bool has_stopped_tables = false;
 };
 
-Result<std::unique_ptr<Connection>> TakePlainSnapshots(const Address& address, const std::vector<TableName>& tables,
-                                                       Connection& gateway, const TableName& any_copy) {
+Result<VerifiedSnapshot> TakePlainSnapshots(const Address& address, const std::vector<TableName>& tables, Connection& gateway,
+                                            const TableName& any_copy) {
   TUSK_TRY(BeginTuskSnapshot(gateway, any_copy));
   TUSK_ASSIGN(Snapshot snapshot, OpenSnapshot(address, {.tables = tables}));
   for (const std::string& note : snapshot.notes) std::cerr << note << '\n';
-  return std::move(snapshot.readers[0]);
+  return VerifiedSnapshot{std::move(snapshot.readers[0])};
 }
 
 Result<Verification> PrepareImportedTable(const Flags& flags, const config::Config& config, Connection& gateway) {
@@ -128,7 +128,7 @@ Result<Verification> PrepareSubscription(const Flags& flags, const config::Confi
                                              : TakePlainSnapshots(address, tables, gateway, any_copy));
   if (!reads_log || address.driver != Driver::kPostgres) return verification;
   for (TableCheck& check : verification.checks)
-    TUSK_TRY(LimitToPublished(*verification.source, subscription->publications, check));
+    TUSK_TRY(LimitToPublished(*verification.source.reader, subscription->publications, check));
   return verification;
 }
 
@@ -150,8 +150,9 @@ Result<cli::ExitCode> RunVerify(const std::vector<std::string>& words, const con
                                                                          : PrepareImportedTable(flags, config, *gateway));
   bool is_equal = !verification.has_stopped_tables;
   for (const TableCheck& check : verification.checks) {
-    const Result<bool> checked = CheckTable(*verification.source, *gateway, check, max_lines);
+    const Result<bool> checked = CheckTable(*verification.source.reader, *gateway, check, max_lines);
     TUSK_TRY(checked.status().WithContext("cannot compare " + check.copy.name));
+    TUSK_TRY(verification.source.release(check.source));
     is_equal &= *checked;
   }
   return is_equal ? cli::kExitOk : cli::kExitFindings;
