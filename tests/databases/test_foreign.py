@@ -213,8 +213,8 @@ class Foreign(unittest.TestCase):
         for query in ("SELECT sum(amount), count(filler) / 2 FROM (TABLE debit UNION ALL TABLE credit) AS both_sides",
                       "SELECT sum(d.amount + c.amount), count(*) FROM debit d JOIN credit c USING (id, filler) JOIN debit e USING (id, filler)",
                       "SELECT (SELECT sum(amount) FROM debit WHERE filler <> '') + sum(amount), count(filler) FROM credit",
-                      "SELECT sum(d.amount + c.amount), count(*) FROM (TABLE debit LIMIT 10) AS few, debit d JOIN credit c USING (id, filler) "
-                      "WHERE few.id = 1 AND few.filler = d.filler"):
+                      ("SELECT sum(d.amount + c.amount), count(*) FROM (TABLE debit LIMIT 10) AS few, debit d JOIN credit c USING (id, filler) "
+                       "WHERE few.id = 1 AND few.filler = d.filler")):
             self.assertEqual(self.rows(query, "SET tusk.mode = batch", query), ["0|40000"] * 2)
         self.rows("CREATE TABLE sides (LIKE debit)", "INSERT INTO sides TABLE debit UNION ALL TABLE credit")
         self.assertEqual(self.rows("SELECT sum(amount), count(*) FROM sides"), ["0|80000"])
