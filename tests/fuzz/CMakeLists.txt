@@ -78,6 +78,7 @@ tusk_fuzz(saved_files SOURCES saved_files_fuzz.cc RUNS 20000 DEPS tusk::common_b
 tusk_fuzz(binlog SOURCES binlog_fuzz.cc RUNS 10000 DEPS tusk::ingest_databases_binlog_decoder)
 target_compile_definitions(binlog_fuzz PRIVATE TUSK_RECORDED_BINLOGS="${PROJECT_SOURCE_DIR}/tests/unit/ingest/databases/binlog")
 tusk_fuzz(load SOURCES load_fuzz.cc RUNS 20000 DEPS tusk::common_json tusk::ingest_load)
+tusk_fuzz(sqoop_export SOURCES sqoop_export_fuzz.cc RUNS 5000 DEPS tusk::ingest_databases_export_text)
 tusk_fuzz(sqoop_options SOURCES sqoop_options_fuzz.cc RUNS 20000 DEPS tusk::ingest_databases_import_plan)
 tusk_fuzz(debezium SOURCES debezium_fuzz.cc RUNS 5000 DEPS tusk::ingest_databases_debezium_events)
 target_compile_definitions(debezium_fuzz PRIVATE TUSK_DEBEZIUM_EVENTS="${PROJECT_SOURCE_DIR}/tests/databases/debezium")

@@ -4,4 +4,4 @@ if(NOT TUSK_HAS_DATABASES)
 endif()
 tusk_library(ingest_databases_tool SOURCES tool.cc
   DEPS tusk::ingest_databases_drivers tusk::ingest_databases_flags tusk::common_cli tusk::common_compress tusk::common_config tusk::common_security tusk::dfs_client)
-tusk_binary(tusk_sqoop SOURCES main.cc DEPS tusk::ingest_databases_import tusk::ingest_databases_verify)
+tusk_binary(tusk_sqoop SOURCES main.cc DEPS tusk::ingest_databases_export tusk::ingest_databases_import tusk::ingest_databases_profile tusk::ingest_databases_verify)

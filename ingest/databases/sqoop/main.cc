@@ -9,7 +9,11 @@
 #include "common/config/usual_file.h"
 #include "common/security/use_security.h"
 #include "dfs/protocol/settings.h"
+#include "ingest/databases/export/export_tool.h"
+#include "ingest/databases/export/job_tool.h"
+#include "ingest/databases/export/query_tools.h"
 #include "ingest/databases/import/import_tool.h"
+#include "ingest/databases/profile/profile_tool.h"
 #include "ingest/databases/sqoop/tool.h"
 #include "ingest/databases/verify/verify_tool.h"
 #include "sqlgateway/protocol/settings.h"
@@ -21,6 +25,12 @@ constexpr Tool kTools[] = {
     {"import", "Copies a table or a query into a table or a directory, all or nothing", RunImport, ImportHelp},
     {"import-all-tables", "Copies all tables of a database from one snapshot", RunImportAllTables, ImportAllTablesHelp},
     {"verify", "Proves that tables equal their source database, and names the rows that differ", RunVerify, VerifyHelp, true},
+    {"export", "Copies a table or a directory into a table of a database, all or nothing", RunExport, ExportHelp},
+    {"job", "Saves an import or an export under a name, and runs it", RunJob, JobHelp},
+    {"eval", "Runs one statement in a database", RunEval, EvalHelp},
+    {"list-tables", "Prints the tables of a database", RunListTables, ListHelp},
+    {"list-databases", "Prints the databases of a server", RunListDatabases, ListHelp},
+    {"profile", "Measures the columns of a table or query, and checks its keys and rules", RunProfile, ProfileHelp, true},
 };
 
 std::string ToolCommand(const Tool& tool) { return (tool.is_own_command ? "tusk " : "tusk sqoop ") + std::string(tool.name); }

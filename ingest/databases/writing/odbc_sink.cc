@@ -63,7 +63,7 @@ class OdbcSink final : public Sink {
       TargetColumn column{.name = name, .type = text::ToLower(type_name), .kind = OdbcKind(type)};
       if (column.kind == ValueKind::kDecimal || column.kind == ValueKind::kTime || column.kind == ValueKind::kTimestamp)
         column.scale = digits;
-      column.has_zone = column.type.ends_with("tz") || column.type.ends_with("time zone");
+      column.has_zone = column.type.ends_with("tz") || column.type.find(" with ") != std::string::npos;
       // Drivers invent a length for types that have none, and report types that they do not know as text.
       if (column.type.find("char") != std::string::npos) column.length = size;
       if (type == SQL_BINARY) column.length = size;

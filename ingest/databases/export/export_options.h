@@ -1,0 +1,23 @@
+// The command line of `tusk sqoop export`.
+//
+// Errors: kInvalidArgument.
+// Thread: pure functions.
+#pragma once
+
+#include "ingest/databases/sqoop/delimiters.h"
+#include "ingest/databases/writing/table_writer.h"
+
+namespace tusk::databases {
+
+struct ExportOptions {
+  Flags flags{};
+  WriteTarget target{};
+  Delimiters delimiters{};
+  // Exactly one of these is set. The table is quoted, and `where` chooses its partitions.
+  std::string directory{}, table{}, where{};
+};
+
+Result<ExportOptions> ParseExportOptions(const std::vector<std::string>& words);
+std::string ExportHelp();
+
+}  // namespace tusk::databases

@@ -1,0 +1,16 @@
+// The tools `eval`, `list-tables` and `list-databases`, which need no cluster unless the password is in the DFS.
+//
+// Thread: main.
+#pragma once
+
+#include "ingest/databases/sqoop/tool.h"
+
+namespace tusk::databases {
+
+Result<cli::ExitCode> RunEval(const std::vector<std::string>& words, const config::Config& config);
+Result<cli::ExitCode> RunListTables(const std::vector<std::string>& words, const config::Config& config);
+Result<cli::ExitCode> RunListDatabases(const std::vector<std::string>& words, const config::Config& config);
+std::string EvalHelp();
+std::string ListHelp();
+
+}  // namespace tusk::databases
