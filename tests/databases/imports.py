@@ -13,9 +13,9 @@ MERGE = (*MODIFIED, "--merge-key", "id")
 
 
 class ImportCase(unittest.TestCase):
-    server = PostgresServer
+    server: type = PostgresServer
     subnet = "127.0.108"
-    target = ()
+    target: tuple[str, ...] = ()
 
     @classmethod
     def setUpClass(cls):

@@ -12,7 +12,7 @@ TABLE = "--hive-import"
 
 class MysqlImports(ImportCase):
     server = MariadbServer
-    subnet = "127.0.112"
+    subnet = "127.0.114"
 
     def test_values_of_every_type_arrive_equal(self):
         values = [("tinyint(1)", "5", "5"), ("int(5) zerofill", "42", "42"), ("int unsigned", "4294967295", "4294967295"),
