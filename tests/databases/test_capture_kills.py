@@ -53,6 +53,9 @@ class Kills(unittest.TestCase):
         seen = self.answers[-1][4] if self.answers else -1
         wait_until(lambda: self.answers and self.answers[-1][4] > seen, "new transactions in Tusk", interval=0.01)
 
+    def assert_balanced(self):
+        self.assertEqual([answer for answer in self.answers if len(set(answer[:4])) != 1], [])
+
     def kill(self, victim):
         if victim == "job":
             os.kill(wait_until(lambda: subscription_process(self.gateway), "the job", interval=0.01, retry_on=(OSError,)), signal.SIGKILL)
@@ -86,6 +89,7 @@ class Kills(unittest.TestCase):
                 self.source(f"VACUUM FULL {chance.choice(TABLES)}")
             time.sleep(chance.random() * 0.2)
             self.kill(victim)
+            self.assert_balanced()
             if number % 50 == 0:
                 print(f"{number} kills, {len(self.answers)} queries", flush=True)
         self.await_progress()
@@ -93,7 +97,7 @@ class Kills(unittest.TestCase):
         self.is_over.set()
         for thread in threads:
             thread.join()
-        self.assertEqual([answer for answer in self.answers if len(set(answer[:4])) != 1], [])
+        self.assert_balanced()
         counts = [answer[4] for answer in self.answers]
         self.assertEqual(counts, sorted(counts))
         self.tusk.close()
