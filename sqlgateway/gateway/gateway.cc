@@ -202,8 +202,11 @@ Status Gateway::Impl::Open() {
     acceptor.assign(boost::asio::ip::tcp::v4(), listening->fd);
     return true;
   });
-  TUSK_ASSIGN(dfs::ClientOptions monitor_client, dfs::ClientOptions::FromConfig(config));
-  subscription_monitor.emplace(std::move(monitor_client), config.Get(kWarehouse), metrics);
+  // A program that starts a gateway with workers of its own need not have the settings of the DFS.
+  if (config.Has(dfs::kNameNodeAddress)) {
+    TUSK_ASSIGN(dfs::ClientOptions monitor_client, dfs::ClientOptions::FromConfig(config));
+    subscription_monitor.emplace(std::move(monitor_client), config.Get(kWarehouse), metrics);
+  }
   AddPages();
   TUSK_TRY(http.Start(http_endpoint).WithContext("sql.http_address"));
   http_endpoint.port = http.port();
@@ -343,7 +346,8 @@ std::string Gateway::Impl::StatusJson(const std::string& reader) {
                               .past = &past,
                               .shows_texts = sees_all,
                               .reader = reader,
-                              .subscriptions = subscription_monitor->Current()});
+                              .subscriptions = subscription_monitor ? subscription_monitor->Current()
+                                                                    : std::vector<subscriptions::SubscriptionHealth>()});
 }
 
 void Gateway::Impl::AddPages() {
