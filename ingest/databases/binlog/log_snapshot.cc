@@ -56,7 +56,8 @@ Result<LogSnapshot> LogSnapshot::Open(const Address& address, const std::vector<
       return obstacle;
     }
   }
-  return Unavailable("cannot begin a snapshot for now: " + obstacle.message());
+  return Unavailable("cannot begin a snapshot in " + std::to_string(kMaxSnapshotAttempts) + " attempts: " + obstacle.message() +
+                     "; try again when the source is less busy");
 }
 
 // Returns kResourceExhausted if only stopping the commits can help.
