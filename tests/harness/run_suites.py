@@ -14,6 +14,8 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from pathlib import Path
 
+from release_record import ReleaseRecord, SuiteResult
+
 ROOT = Path(__file__).resolve().parents[2]
 # The phases of .ci/run, each with the seconds after which a command counts as hung. The limits allow for empty caches.
 PHASE_TIMEOUTS = {"build": 4500, "tests": 1800, "suites": 1200}
@@ -134,21 +136,27 @@ def run_ci(suites: list[Suite], slots: int) -> int:
     return 1 if failed else 0
 
 
-def run_release(suites: list[Suite], share: int) -> int:
-    install_packages(suites)
+def run_release(suites: list[Suite], share: int, resume: bool) -> int:
+    record = ReleaseRecord(ROOT / "build/release-results.jsonl")
+    remaining = [suite for suite in suites if not (resume and record.has_passed(suite.name, suite.full_command(share)))]
+    install_packages(remaining)
     if subprocess.call(["cluster/build", "release"]) != 0:
         return 1
+    commit = subprocess.run(["git", "describe", "--always", "--dirty"], capture_output=True, text=True, check=False).stdout.strip() or "unknown"
     # The build's programs come last, because its example `grep` would hide the system's.
     environment = os.environ | {"PATH": f"{os.environ['PATH']}:{ROOT / 'build/release/bin'}"}
-    failed = []
-    for suite in suites:
+    for suite in remaining:
         print_heading(f"{suite.area}: {suite.name}")
-        if subprocess.call([*SHELL, suite.full_command(share)], env=environment) != 0:
-            failed.append(suite)
+        begin, command = time.monotonic(), suite.full_command(share)
+        record.add(SuiteResult(suite.name, command, commit, passed=False, seconds=0))  # What remains if the run is interrupted.
+        passed = subprocess.call([*SHELL, command], env=environment) == 0
+        record.add(SuiteResult(suite.name, command, commit, passed, round(time.monotonic() - begin)))
     print_heading("done")
-    for suite in failed:
-        print(f"FAILED: {suite.area}: {suite.name}")
-    print(f"{len(suites) - len(failed)} passed, {len(failed)} failed")
+    results = [record.latest[suite.name] for suite in suites]
+    for suite, result in zip(suites, results, strict=True):
+        print(f"{'passed' if result.passed else 'FAILED'}: {suite.area}: {suite.name} ({result.seconds} s, commit {result.commit})")
+    failed = sum(not result.passed for result in results)
+    print(f"{len(suites) - failed} passed, {failed} failed")
     return 1 if failed else 0
 
 
@@ -169,6 +177,7 @@ def main() -> int:
     else:
         parser = argparse.ArgumentParser(prog="tests/release", description="Runs every suite in full, and the long runs. Use a quiet machine.")
         parser.add_argument("--share", type=positive, default=1, metavar="N", help="divides the seeds, kills and inputs of the long runs by N")
+        parser.add_argument("--resume", action="store_true", help="skips the suites whose last run in this checkout passed with the same command")
     areas = sorted({suite.area for suite in suites})
     parser.add_argument("areas", nargs="*", metavar="AREA", help=f"default: all of {' '.join(areas)}")
     parser.add_argument("--list", action="store_true", help="prints the commands instead of running them")
@@ -180,7 +189,7 @@ def main() -> int:
         for suite in suites:
             print(f"# {suite.area}: {suite.name}\n{suite.ci if is_ci else suite.full_command(options.share)}")
         return 0
-    return run_ci(suites, options.slots) if is_ci else run_release(suites, options.share)
+    return run_ci(suites, options.slots) if is_ci else run_release(suites, options.share, options.resume)
 
 
 if __name__ == "__main__":
