@@ -25,6 +25,7 @@
 #include "sqlgateway/engine/packed_rows.h"
 #include "sqlgateway/engine/parameter_places.h"
 #include "sqlgateway/engine/plan_cache.h"
+#include "sqlgateway/engine/scan_settings.h"
 #include "sqlgateway/engine/sorted_rows.h"
 #include "sqlgateway/engine/table_names.h"
 #include "sqlgateway/engine/time_values.h"
@@ -48,6 +49,7 @@ class DuckEngine final : public Engine {
     config.SetOptionByName("temp_directory", Value(options.spill_folder));
     config.SetOptionByName("autoload_known_extensions", Value::BOOLEAN(false));
     config.SetOptionByName("autoinstall_known_extensions", Value::BOOLEAN(false));
+    LimitOpenScans(config);
     database_ = std::make_unique<duckdb::DuckDB>(nullptr, &config);
     auto& instance = *database_->instance;
     duckdb::FileSystem::GetFileSystem(instance).RegisterSubSystem(MakeDfsFiles(source_));

@@ -13,6 +13,7 @@
 #include "sqlgateway/engine/codec_functions.h"
 #include "sqlgateway/engine/dfs_files.h"
 #include "sqlgateway/engine/errors.h"
+#include "sqlgateway/engine/scan_settings.h"
 #include "sqlgateway/engine/table_files.h"
 #include "sqlgateway/engine/table_names.h"
 #include "sqlgateway/engine/text_scan.h"
@@ -37,6 +38,7 @@ Database::Database() : source_(std::make_shared<engine::FileSource>()) {
   config.SetOptionByName("temp_directory", Value(""));
   config.SetOptionByName("autoload_known_extensions", Value::BOOLEAN(false));
   config.SetOptionByName("autoinstall_known_extensions", Value::BOOLEAN(false));
+  engine::LimitOpenScans(config);
   // Before DuckDB adds its own, which go by the ends of names.
   config.replacement_scans.emplace_back(Replace, duckdb::make_uniq<ReplaceData>(this));
   database_ = std::make_unique<duckdb::DuckDB>(nullptr, &config);
