@@ -16,6 +16,7 @@
 #include <iterator>
 #include <map>
 #include <memory>
+#include <optional>
 #include <set>
 #include <vector>
 
@@ -27,7 +28,9 @@
 #include "dfs/protocol/settings.h"
 #include "mapreduce/host/child.h"
 #include "mapreduce/host/crash_report.h"
+#include "mapreduce/protocol/host_reuse.h"
 #include "mapreduce/protocol/ids.h"
+#include "mapreduce/protocol/job_overrides.h"
 #include "mapreduce/protocol/settings.h"
 #include "mapreduce/protocol/tasktracker.capnp.h"
 #include "mapreduce/task/job_spec.h"
@@ -80,12 +83,20 @@ std::set<pid_t> ListChildProcesses() {
   return {std::istream_iterator<pid_t>(list), {}};
 }
 
+Status SendReady(net::Socket& control) {
+  capnp::MallocMessageBuilder message;
+  message.initRoot<wire::HostEvent>().setReady();
+  return net::WriteMessage(control, message);
+}
+
+// Runs the attempts of one job.
 class Host {
  public:
-  Host(const HostOptions& options, const JobDescription& job, const JobStages& stages, uint64_t allowed)
-      : options_(options), job_(job), stages_(stages), control_(options.control_fd), allowed_(allowed) {}
+  Host(const HostOptions& options, const JobDescription& job, const JobStages& stages, uint64_t allowed, net::Socket& control)
+      : options_(options), job_(job), stages_(stages), control_(control), allowed_(allowed) {}
 
-  Status Run() {
+  // A reused host has already received the job's `first` attempt. Returns when the TaskTracker says so, or with an error.
+  Status Run(const std::optional<AttemptId>& first) {
     ::prctl(PR_SET_CHILD_SUBREAPER, 1);
     // Children that end are read from a descriptor: no handler runs between two instructions.
     sigset_t children;
@@ -94,8 +105,7 @@ class Host {
     if (::sigprocmask(SIG_BLOCK, &children, &old_signals_) != 0) return FromErrno(errno, "cannot block SIGCHLD");
     signal_fd_ = ::signalfd(-1, &children, SFD_CLOEXEC | SFD_NONBLOCK);
     if (signal_fd_ < 0) return FromErrno(errno, "cannot make a signal descriptor");
-    TUSK_TRY(Send([](auto event) { event.setReady(); }));
-    Status status;
+    Status status = first ? Launch(*first) : SendReady(control_);
     bool leave = false;
     while (status.ok() && !leave) {
       std::vector<pollfd> fds{{control_.fd(), POLLIN, 0}, {signal_fd_, POLLIN, 0}};
@@ -116,7 +126,9 @@ class Host {
       if (status.ok() && fds[0].revents != 0) status = Obey(&leave);
     }
     KillAll();
-    return status.code() == Code::kUnavailable ? OkStatus() : status;
+    ::close(signal_fd_);
+    ::sigprocmask(SIG_SETMASK, &old_signals_, nullptr);
+    return status;
   }
 
  private:
@@ -296,7 +308,7 @@ class Host {
   const HostOptions& options_;
   const JobDescription& job_;
   const JobStages stages_;
-  net::Socket control_;
+  net::Socket& control_;
   int signal_fd_ = -1;
   sigset_t old_signals_{};
   std::map<pid_t, Child> children_;
@@ -305,23 +317,68 @@ class Host {
   std::map<AttemptId, std::vector<DeadlyRecord>> deadly_{};  // of attempts that run
 };
 
-Status RunHost(const MainParts& parts, const std::vector<std::string>& arguments) {
-  TUSK_ASSIGN(const HostOptions options, ParseArguments(arguments));
+// Returns whether the host may take another job.
+Result<bool> RunHostedJob(const MainParts& parts, const HostOptions& options, net::Socket& control,
+                          const std::optional<AttemptId>& first) {
   TUSK_ASSIGN(const std::string bytes,
               storage::ReadFile(storage::Disk::Posix(), storage::JoinPath(options.directory, "job.spec"), kMaxSpecBytes));
   TUSK_ASSIGN(const JobDescription job, ParseJobSpec(bytes));
   TUSK_ASSIGN(const JobStages stages, JobStages::Of(job, parts.stages));
   TUSK_ASSIGN(const uint64_t allowed, AllowedBadRecords(job));
-  stages[0].Warm();
-  Host host(options, job, stages, allowed);
-  return host.Run();
+  if (!first) stages[0].Warm();
+  TUSK_TRY(Host(options, job, stages, allowed, control).Run(first));
+  // If tasks have left processes behind, the host ends, and the TaskTracker kills its whole group.
+  siginfo_t info{};
+  const bool has_descendants = ::waitid(P_ALL, 0, &info, WEXITED | WNOHANG | WNOWAIT) == 0;
+  return !has_descendants && FindOverride(job.arguments, kReuseHostArgument).has_value();
+}
+
+// Makes `directory` the current one, and appends standard output and error to `log`.
+Status MoveHostTo(const std::string& directory, const std::string& log) {
+  if (::chdir(directory.c_str()) != 0) return FromErrno(errno, "cannot enter " + directory);
+  const int fd = ::open(log.c_str(), O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0644);
+  if (fd < 0) return FromErrno(errno, "cannot open " + log);
+  std::fflush(nullptr);
+  ::dup2(fd, STDOUT_FILENO);
+  ::dup2(fd, STDERR_FILENO);
+  ::close(fd);
+  return OkStatus();
+}
+
+Result<AttemptId> AwaitNextJob(net::Socket& control) {
+  TUSK_TRY(SendReady(control));
+  while (true) {
+    TUSK_ASSIGN(const auto message, net::ReadMessage(control));
+    const auto command = message.As<wire::HostCommand>();
+    if (command.isLaunch()) return FromWire(command.getLaunch());
+  }
+}
+
+Status RunHost(const MainParts& parts, std::vector<std::string> arguments) {
+  TUSK_ASSIGN(HostOptions options, ParseArguments(arguments));
+  net::Socket control(options.control_fd);
+  const std::string jobs = storage::ParentPath(options.directory);
+  arguments.insert(arguments.end(), {"--job", "", "--dir", ""});
+  std::optional<AttemptId> first;
+  while (true) {
+    TUSK_ASSIGN(const bool is_reusable, RunHostedJob(parts, options, control, first));
+    if (!is_reusable) return OkStatus();
+    TUSK_TRY(MoveHostTo(jobs, "/dev/null"));
+    TUSK_ASSIGN(first, AwaitNextJob(control));
+    // The settings are read again, as a new host would read them. The last of repeated flags counts.
+    arguments[arguments.size() - 3] = first->task.job;
+    arguments.back() = storage::JoinPath(jobs, first->task.job);
+    TUSK_TRY(MoveHostTo(arguments.back(), storage::JoinPath(arguments.back(), "host.log")));
+    TUSK_ASSIGN(options, ParseArguments(arguments));
+  }
 }
 
 }  // namespace
 
 int RunTaskHost(const MainParts& parts, std::vector<std::string> arguments) {
-  const Status status = RunHost(parts, arguments);
-  if (status.ok()) return 0;
+  const Status status = RunHost(parts, std::move(arguments));
+  // kUnavailable means that the TaskTracker has closed the line.
+  if (status.ok() || status.code() == Code::kUnavailable) return 0;
   std::fprintf(stderr, "task host: %s\n", status.message().c_str());
   return 1;
 }

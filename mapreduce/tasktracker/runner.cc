@@ -7,6 +7,7 @@
 #include "common/base/try.h"
 #include "common/observe/logging.h"
 #include "common/runtime/memory_limit.h"
+#include "mapreduce/protocol/host_reuse.h"
 #include "mapreduce/protocol/job_overrides.h"
 #include "mapreduce/protocol/methods.h"
 #include "mapreduce/tasktracker/memory_groups.h"
@@ -93,6 +94,8 @@ Task<Status> Runner::FetchJob(JobRunPtr run, std::string job) {
   const FetchedJob fetched = Flatten((*reply)->getSpec());
   run->user = fetched.user;
   for (const auto argument : (*reply)->getSpec().getArguments()) {
+    if (argument.getKey().cStr() == kReuseHostArgument && options_.isolation == nullptr)
+      run->reuse_key = fetched.digest + fetched.user;
     if (run->forgotten || argument.getKey().cStr() != kTaskTimeoutArgument) continue;
     if (const auto ms = ParseOverride(argument.getValue().cStr())) table_.SetTimeout(job, std::chrono::milliseconds(*ms));
   }
@@ -110,6 +113,11 @@ Task<Status> Runner::FetchJob(JobRunPtr run, std::string job) {
 
 TaskHost& Runner::HostOf(const JobRunPtr& run, const std::string& job) {
   if (run->host != nullptr) return *run->host;
+  run->host = idle_.Take(run->reuse_key);
+  if (run->host != nullptr) {
+    run->host->Reassign(ListenerFor(run, job), files_.HostLog(job));
+    return *run->host;
+  }
   ProcessSpec spec;
   spec.directory = files_.JobFolder(job);
   spec.binary = spec.directory + "/job.bin";
@@ -123,6 +131,13 @@ TaskHost& Runner::HostOf(const JobRunPtr& run, const std::string& job) {
   for (const std::string& word : {std::string("--job"), job, std::string("--dir"), spec.directory})
     spec.arguments.push_back(word);
   spec.arguments.insert(spec.arguments.end(), {"--control-fd", std::to_string(kControlFd)});
+  run->host = std::make_shared<TaskHost>(loop_, std::move(spec), ListenerFor(run, job));
+  run->host_started = clock_.Now();
+  run->host->Start();
+  return *run->host;
+}
+
+TaskHost::Listener Runner::ListenerFor(const JobRunPtr& run, const std::string& job) {
   TaskHost::Listener listener;
   // The host is the user's program, so it may report only on the attempts that it was given.
   listener.started = [this, run](const AttemptId& id) {
@@ -134,10 +149,11 @@ TaskHost& Runner::HostOf(const JobRunPtr& run, const std::string& job) {
     news_();
   };
   listener.ended = [this, run, job](const std::string& why) { OnEnded(run, job, why); };
-  run->host = std::make_shared<TaskHost>(loop_, std::move(spec), std::move(listener));
-  run->host_started = clock_.Now();
-  run->host->Start();
-  return *run->host;
+  listener.idle = [this, run] {
+    idle_.Add(run->reuse_key, std::exchange(run->host, nullptr), clock_.Now());
+    run->changed.NotifyAll();
+  };
+  return listener;
 }
 
 void Runner::OnEnded(const JobRunPtr& run, const std::string& job, const std::string& why) {
@@ -175,8 +191,14 @@ Task<Status> Runner::Forget(std::string job) {
   const auto found = jobs_.find(job);
   if (found != jobs_.end()) {
     const JobRunPtr run = found->second;
-    run->forgotten = true;
-    if (run->host != nullptr) run->host->Destroy("the job has ended");
+    const bool is_first_call = !std::exchange(run->forgotten, true);
+    if (is_first_call && run->host != nullptr && run->host->ready() && !run->reuse_key.empty()) {
+      // Sweep destroys a host that does not become ready again.
+      run->host_started = clock_.Now();
+      run->host->EndJob();
+    } else if (run->host != nullptr) {
+      run->host->Destroy("the job has ended");
+    }
     while (run->users > 0 || run->host != nullptr) {
       const bool notified = co_await run->changed.WaitUntil(TimePoint::max());
       if (!notified) co_return Cancelled("the TaskTracker is stopping");
@@ -192,6 +214,7 @@ Task<Status> Runner::Forget(std::string job) {
 }
 
 void Runner::Sweep() {
+  idle_.Sweep(clock_.Now());
   for (const auto& [job, run] : jobs_) {
     if (run->host != nullptr && !run->host->ready() && clock_.Now() - run->host_started > options_.host_patience) {
       run->host->Destroy("the job's binary was started but never got ready to run tasks");
@@ -201,6 +224,7 @@ void Runner::Sweep() {
 
 void Runner::DestroyHosts() {
   stopping_ = true;
+  idle_.Sweep(TimePoint::max());
   for (const auto& [job, run] : jobs_) {
     if (run->host != nullptr) run->host->Destroy("the TaskTracker is stopping");
   }
@@ -217,7 +241,7 @@ void Runner::RemoveOwnMemoryGroups() {
 }
 
 std::vector<std::shared_ptr<TaskHost>> Runner::hosts() const {
-  std::vector<std::shared_ptr<TaskHost>> hosts;
+  std::vector<std::shared_ptr<TaskHost>> hosts = idle_.hosts();
   for (const auto& [job, run] : jobs_) {
     if (run->host != nullptr) hosts.push_back(run->host);
   }

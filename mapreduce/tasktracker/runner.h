@@ -18,6 +18,7 @@
 #include "common/runtime/worker_pool.h"
 #include "mapreduce/tasktracker/attempt_table.h"
 #include "mapreduce/tasktracker/binary_cache.h"
+#include "mapreduce/tasktracker/idle_hosts.h"
 #include "mapreduce/tasktracker/job_files.h"
 #include "mapreduce/tasktracker/job_trackers.h"
 #include "mapreduce/tasktracker/task_host.h"
@@ -50,12 +51,12 @@ class Runner {
   void KillProcess(const AttemptId& id);             // of an attempt that has ended in the table
   // Returns when no process of the job is left and its files are deleted.
   Task<Status> Forget(std::string job);
-  void Sweep();  // hosts that never got ready
+  void Sweep();  // hosts that never got ready, or have been idle for too long
 
   void DestroyHosts();
   void RemoveOwnMemoryGroups();  // when the hosts, which were killed, and the loop have ended
   std::vector<std::shared_ptr<TaskHost>> hosts() const;
-  size_t host_count() const { return hosts().size(); }
+  size_t host_count() const { return hosts().size() - idle_.hosts().size(); }  // of jobs
 
  private:
   struct JobRun {
@@ -63,6 +64,8 @@ class Runner {
     std::shared_ptr<TaskHost> host;
     TimePoint host_started;
     std::string user;
+    // Jobs with the same key can use the same host. It is empty if the job's host is not reused.
+    std::string reuse_key;
     std::vector<std::string> setting_flags;
     IsolatedJob isolated;
     std::set<AttemptId> on_host;  // sent to it, not reported as exited
@@ -77,6 +80,7 @@ class Runner {
   Task<Status> PrepareJob(JobRunPtr run, std::string job);
   Task<Status> FetchJob(JobRunPtr run, std::string job);
   TaskHost& HostOf(const JobRunPtr& run, const std::string& job);
+  TaskHost::Listener ListenerFor(const JobRunPtr& run, const std::string& job);
   void OnEnded(const JobRunPtr& run, const std::string& job, const std::string& why);
 
   const Options options_;
@@ -91,6 +95,7 @@ class Runner {
   std::function<void()> news_;
   BinaryCache cache_;
   std::map<std::string, JobRunPtr> jobs_;
+  IdleHosts idle_;
   bool stopping_ = false;
 };
 

@@ -24,7 +24,7 @@ void KillHostAndGroup(pid_t pid) {
 }  // namespace
 
 TaskHost::TaskHost(LoopThread& loop, ProcessSpec spec, Listener listener)
-    : loop_(loop), spec_(std::move(spec)), listener_(std::move(listener)) {}
+    : loop_(loop), spec_(std::move(spec)), listener_(std::move(listener)), log_(spec_.log) {}
 
 TaskHost::~TaskHost() { Join(); }
 
@@ -44,6 +44,7 @@ void TaskHost::Join() {
 
 void TaskHost::Keep() {
   std::string why;
+  bool has_log = false;
   auto process = Spawn(spec_);
   if (!process.ok()) {
     why = process.status().message();
@@ -68,11 +69,11 @@ void TaskHost::Keep() {
     pid_ = -1;
     const std::string how = end.ok() ? end->Describe() : "has ended: " + end.status().message();
     why = destroyed_ ? destroy_reason_ : "the job's binary " + (said.empty() ? how : said);
-    if (!destroyed_) why += "; see " + spec_.log;
+    has_log = !destroyed_;
   }
-  loop_.Post([self = shared_from_this(), why] {
+  loop_.Post([self = shared_from_this(), why, has_log] {
     self->ended_ = true;
-    self->listener_.ended(why);
+    self->listener_.ended(has_log ? why + "; see " + self->log_ : why);
   });
 }
 
@@ -110,7 +111,24 @@ std::string TaskHost::ReadEvents() {
 
 void TaskHost::OnReady() {
   ready_ = true;
+  if (std::exchange(ending_job_, false)) {
+    waiting_.clear();
+    // The function is copied because it replaces the listener.
+    const std::function<void()> idle = listener_.idle;
+    return idle();
+  }
   for (const auto& [order, attempt] : std::exchange(waiting_, {})) Write(order, attempt);
+}
+
+void TaskHost::EndJob() {
+  ready_ = false;
+  ending_job_ = true;
+  Write(Order::kEndJob, {});
+}
+
+void TaskHost::Reassign(Listener listener, std::string log) {
+  listener_ = std::move(listener);
+  log_ = std::move(log);
 }
 
 void TaskHost::Launch(const AttemptId& attempt) { SendOrQueue(Order::kLaunch, attempt); }
@@ -128,11 +146,20 @@ void TaskHost::SendOrQueue(Order order, const AttemptId& attempt) {
 void TaskHost::Write(Order order, const AttemptId& attempt) {
   capnp::MallocMessageBuilder message;
   auto command = message.initRoot<wire::HostCommand>();
-  ToWire(attempt, order == Order::kLaunch ? command.initLaunch() : command.initKill());
+  if (order == Order::kEndJob) {
+    command.setExit();
+  } else {
+    ToWire(attempt, order == Order::kLaunch ? command.initLaunch() : command.initKill());
+  }
   // A hundred bytes into a socket pair: never blocks while the host reads. A broken line is the keeper's to notice.
   const Status status = net::WriteMessage(control_, message);
-  if (!status.ok()) LOG(WARNING) << "task host of " << attempt.ToString() << ": " << status;
+  if (!status.ok()) LOG(WARNING) << "task host with the log " << log_ << ": " << status;
   if (status.code() == Code::kDeadlineExceeded) Destroy("the job's binary does not read the TaskTracker's commands");
+}
+
+bool TaskHost::destroyed() {
+  const std::lock_guard lock(mutex_);
+  return destroyed_;
 }
 
 void TaskHost::Destroy(std::string reason) {

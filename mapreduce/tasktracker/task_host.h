@@ -26,6 +26,8 @@ class TaskHost : public std::enable_shared_from_this<TaskHost> {
     std::function<void(const AttemptId&, const std::string& how)> exited;  // "exited with code 3"
     // Once, last: no process of the job is left on this node. `why` is a sentence.
     std::function<void(const std::string& why)> ended;
+    // After EndJob, instead of `ended`: no process of the job is left, and the host waits for another job.
+    std::function<void()> idle;
   };
   TaskHost(LoopThread& loop, ProcessSpec spec, Listener listener);
   ~TaskHost();
@@ -33,14 +35,18 @@ class TaskHost : public std::enable_shared_from_this<TaskHost> {
   void Start();
   void Launch(const AttemptId& attempt);
   void KillAttempt(const AttemptId& attempt);
+  // These two are for a ready host that can be reused (mapreduce/protocol/host_reuse.h). `log` is that of the next job.
+  void EndJob();
+  void Reassign(Listener listener, std::string log);
   void Destroy(std::string reason);  // SIGKILL to the whole group; `ended` follows
   void Join();
 
   bool ready() const { return ready_; }
   bool ended() const { return ended_; }
+  bool destroyed();
 
  private:
-  enum class Order : uint8_t { kLaunch, kKill };
+  enum class Order : uint8_t { kLaunch, kKill, kEndJob };
   void Keep();  // the keeper thread
   std::string ReadEvents();
   void OnReady();
@@ -49,7 +55,6 @@ class TaskHost : public std::enable_shared_from_this<TaskHost> {
 
   LoopThread& loop_;
   const ProcessSpec spec_;
-  const Listener listener_;
   std::thread keeper_;
 
   std::mutex mutex_;
@@ -59,7 +64,10 @@ class TaskHost : public std::enable_shared_from_this<TaskHost> {
   net::Socket control_;         // set before `ready` is posted; read by the keeper, written by the loop
 
   // Loop:
+  Listener listener_;
+  std::string log_;
   bool ready_ = false;
+  bool ending_job_ = false;
   bool ended_ = false;
   std::vector<std::pair<Order, AttemptId>> waiting_;
 };

@@ -9,6 +9,7 @@
 #include "common/base/byte_codec.h"
 #include "common/base/try.h"
 #include "common/storage/disk.h"
+#include "mapreduce/protocol/host_reuse.h"
 #include "sqlgateway/engine/rounded_values.h"
 #include "sqlgateway/jobs/exchange.h"
 #include "sqlgateway/jobs/fragment_runner.h"
@@ -166,6 +167,7 @@ mr::JobDescription DescribeBatch(const BatchPlan& plan, const std::string& plan_
     }
   }
   job.combine = false;
+  job.arguments.emplace_back(mr::kReuseHostArgument, "1");
   return job;
 }
 

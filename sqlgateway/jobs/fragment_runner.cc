@@ -11,6 +11,13 @@
 #include "sqlgateway/jobs/table_split.h"
 
 namespace tusk::sql::jobs {
+namespace {
+
+constexpr const char* kWarmUpQuery =
+    "SELECT a.i % 2, CAST(b.i AS VARCHAR), sum(CAST(a.i AS DECIMAL(15, 2)) * 2), avg(a.i), count(*) FROM range(4) AS a(i) "
+    "JOIN range(4) AS b(i) ON a.i = b.i WHERE a.i > 0 GROUP BY ALL ORDER BY ALL";
+
+}  // namespace
 
 // The table function arrivals(): the rows of the fragment whose chunks come now.
 class FragmentRunner::ReceivedChunks {
@@ -82,7 +89,8 @@ struct FragmentRunner::Engine {
 void FragmentRunner::Prepare() {
   static_cast<void>(CatchErrors([] {
     auto engine = std::make_unique<Engine>();
-    engine->database.Do("SELECT 1");  // the first query makes the parser's tables
+    // The first query makes the parser's tables, and each kind of operator has the dynamic linker look up its functions.
+    engine->database.Do(kWarmUpQuery);
     Engine::Exchange(std::move(engine));
     return OkStatus();
   }));
