@@ -41,6 +41,7 @@ if(TUSK_HAS_SQL)
       float_functions.cc
       float_statistics.cc
       float_sum.cc
+      held_file.cc
       hive_collections.cc
       hive_functions.cc
       json_functions.cc

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <atomic>
 #include <cstring>
+#include <optional>
 #include <span>
 #include <utility>
 
@@ -12,6 +13,7 @@
 #include <duckdb/common/types/timestamp.hpp>
 #include "sqlgateway/engine/engine.h"
 #include "sqlgateway/engine/errors.h"
+#include "sqlgateway/engine/held_file.h"
 
 namespace tusk::sql::engine {
 namespace {
@@ -46,13 +48,20 @@ class DfsHandle final : public FileHandle {
   ~DfsHandle() override = default;  // output that was not closed is abandoned, and with it its name
   void Close() override {
     in.reset();
+    if (auto bytes = std::exchange(held, std::nullopt)) HeldFile::Put(path, std::move(*bytes));
     if (auto file = std::exchange(out, nullptr)) Check(file->Close());
   }
-  const dfs::FileStatus& status() const { return in ? in->file() : out->file(); }
+  const dfs::FileStatus& status() const {
+    if (!in && !out) throw duckdb::IOException("%s is not open in the DFS", path);
+    return in ? in->file() : out->file();
+  }
+  uint64_t written() const { return held ? held->size() : out->position(); }
   bool CanSeek() override { return true; }
 
   std::unique_ptr<dfs::InputStream> in;
   std::unique_ptr<dfs::OutputStream> out;
+  // The bytes of a HeldFile, for as long as it has no stream.
+  std::optional<std::string> held;
   std::atomic<uint64_t> position{0};
 };
 
@@ -64,7 +73,7 @@ class DfsFiles final : public duckdb::FileSystem {
   bool CanHandleFile(const string& path) override { return path.starts_with(kDfsScheme) && path != kStream; }
   bool CanSeek() override { return true; }
   // DuckDB copies the writes to any other file into buffers of 8 MiB, which a stream that fills its own packets does not need.
-  bool OnDiskFile(FileHandle& handle) override { return handle.Cast<DfsHandle>().out != nullptr; }
+  bool OnDiskFile(FileHandle& handle) override { return handle.GetFlags().OpenForWriting(); }
   string PathSeparator(const string&) override { return "/"; }
   bool IsPathAbsolute(const string&) override { return true; }
 
@@ -76,13 +85,10 @@ class DfsFiles final : public duckdb::FileSystem {
                                                   optional_ptr<FileOpener>) override {
     const string& path = info.path;
     auto handle = duckdb::make_uniq<DfsHandle>(*this, path, flags);
-    if (flags.OpenForWriting()) {
-      // Half a file is never seen, and is deleted when its writer is gone.
-      const string name = PathOf(path);
-      auto out = files(path)->Create(name + "._COPYING_", {.overwrite = flags.OverwriteExistingFile(),
-                                                           .create_parents = !path.starts_with(kInTable),
-                                                           .bytes_follow = true,
-                                                           .becomes = name});
+    if (flags.OpenForWriting() && HeldFile::IsHeld(path)) {
+      handle->held.emplace();
+    } else if (flags.OpenForWriting()) {
+      auto out = CreateStream(path, flags);
       if (!out.ok() && out.status().code() == Code::kAlreadyExists && flags.ReturnNullIfExists()) return nullptr;
       handle->out = Take(std::move(out));
     } else {
@@ -108,17 +114,29 @@ class DfsFiles final : public duckdb::FileSystem {
     return static_cast<int64_t>(got);
   }
   int64_t Write(FileHandle& handle, void* buffer, int64_t count) override {
-    Check(handle.Cast<DfsHandle>().out->Write(std::span(static_cast<const std::byte*>(buffer), static_cast<size_t>(count))));
+    auto& file = handle.Cast<DfsHandle>();
+    const std::string_view bytes(static_cast<const char*>(buffer), static_cast<size_t>(count));
+    if (file.held && file.held->size() + bytes.size() > HeldFile::kMaxBytes) {
+      file.out = Take(CreateStream(file.path, file.GetFlags()));
+      const std::string earlier = std::move(*file.held);
+      file.held.reset();
+      Check(file.out->Write(earlier));
+    }
+    if (file.held) {
+      file.held->append(bytes);
+    } else {
+      Check(file.out->Write(bytes));
+    }
     return count;
   }
   void Write(FileHandle& handle, void* buffer, int64_t count, idx_t location) override {
-    if (location != handle.Cast<DfsHandle>().out->position())
+    if (location != handle.Cast<DfsHandle>().written())
       throw duckdb::IOException("%s: files of the DFS are written in order", handle.path);
     Write(handle, buffer, count);
   }
   int64_t GetFileSize(FileHandle& handle) override {
     auto& file = handle.Cast<DfsHandle>();
-    return static_cast<int64_t>(file.in ? file.in->length() : file.out->position());
+    return static_cast<int64_t>(file.in ? file.in->length() : file.written());
   }
   duckdb::timestamp_t GetLastModifiedTime(FileHandle& handle) override {
     return duckdb::Timestamp::FromEpochMs(handle.Cast<DfsHandle>().status().modified_ms);
@@ -133,15 +151,17 @@ class DfsFiles final : public duckdb::FileSystem {
   void Reset(FileHandle& handle) override { Seek(handle, 0); }
   idx_t SeekPosition(FileHandle& handle) override {
     auto& file = handle.Cast<DfsHandle>();
-    return file.in ? file.position.load() : file.out->position();
+    return file.in ? file.position.load() : file.written();
   }
   void FileSync(FileHandle&) override {}  // Close is durable
 
   bool FileExists(const string& path, optional_ptr<FileOpener>) override {
+    if (HeldFile::IsHeld(path)) return false;
     const auto status = files(path)->Stat(PathOf(path));
     return status.ok() && !status->is_directory;
   }
   bool DirectoryExists(const string& path, optional_ptr<FileOpener>) override {
+    if (HeldFile::IsHeld(path)) return false;
     const auto status = files(path)->Stat(PathOf(path));
     return status.ok() && status->is_directory;
   }
@@ -192,6 +212,14 @@ class DfsFiles final : public duckdb::FileSystem {
 
  private:
   std::shared_ptr<dfs::FileSystem> files(const string& url) const { return source_->FilesFor(url); }
+  // Half a file is never seen, and is deleted when its writer is gone.
+  Result<std::unique_ptr<dfs::OutputStream>> CreateStream(const string& url, FileOpenFlags flags) const {
+    const string name = PathOf(url);
+    return files(url)->Create(name + "._COPYING_", {.overwrite = flags.OverwriteExistingFile(),
+                                                    .create_parents = !url.starts_with(kInTable),
+                                                    .bytes_follow = true,
+                                                    .becomes = name});
+  }
   static string NameOf(const dfs::FileStatus& status) { return status.path.substr(status.path.rfind('/') + 1); }
 
   // What the listing knows saves a question for each file.

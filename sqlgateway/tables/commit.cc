@@ -240,6 +240,7 @@ Result<std::vector<int64_t>> CommitAll(dfs::FileSystem& fs, const TableCommits& 
     const std::vector<dfs::RenameStep> before = std::exchange(steps, {});
     for (const auto& table : tables) {
       TUSK_TRY(table->Write());
+      if (table->change().await_files) TUSK_TRY(table->change().await_files());
       const dfs::RenameStep step = table->Step();
       steps.push_back(step);
       // Taking the next version's name and giving it back proves that nobody else has committed, and no reader sees it.

@@ -69,6 +69,8 @@ struct Change {
   std::set<std::string> kept{};
   // The table gets no new version. It only has to be free of conflicts at the moment when the other tables get theirs.
   bool only_checks = false;
+  // If set, it returns when the files of `added` are on disk. The log entry is written meanwhile, and published only afterwards.
+  std::function<Status()> await_files{};
 };
 
 // All of them or none. Where others have committed since `base`, the change is put on top if it does not touch what they did: rows that are only added

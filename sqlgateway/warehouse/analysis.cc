@@ -77,7 +77,8 @@ class StatementCatalog final : public analyzer::Catalog {
     if (found.ok() && *found && (*found)->Is(catalog::Definition::Kind::kView))
       return Refuse(sqlstate::kNotSupported, "changing rows through the view \"" + name.name + "\" is not supported",
                     "Change its table.");
-    TUSK_ASSIGN(const catalog::Relation table, names_.GetTable(name));
+    const bool is_table = found.ok() && *found && (*found)->is_table();
+    TUSK_ASSIGN(const catalog::Relation table, is_table ? Result<catalog::Relation>(**found) : names_.GetTable(name));
     auto snapshot = names_.ConsistentSnapshot(table);
     if (!snapshot.ok() && !names_.moved()) snapshot = names_.SnapshotEvenUnreadable(table);
     TUSK_TRY(snapshot.status());

@@ -95,6 +95,7 @@ Result<std::vector<tables::Change>> ChangesOf(Context& context) {
     one.change_files = change.change_files;
     for (const auto& [path, vector] : change.locked) one.kept.insert(path);
     one.only_checks = change.OnlyLocks();
+    if (context.HasBackgroundFile()) one.await_files = [&context] { return context.AwaitDataFile(); };
     if (!one.base && change.base >= 0) {
       TUSK_ASSIGN(one.base, tables::AtVersion(context.catalog.files(), change.folder, context.catalog.format(), change.base));
     }

@@ -5,6 +5,8 @@
 #pragma once
 
 #include <functional>
+#include <future>
+#include <memory>
 #include <span>
 #include <string>
 #include <utility>
@@ -40,7 +42,12 @@ struct Context {
   bool has_loose_types = false;
   // Whether what fails only for want of loose types is analyzed with them, and gets a warning.
   bool falls_back_to_loose_types = false;
+  // It is set for an INSERT that is committed with this context as soon as it has run. A small data file is then stored in the
+  // background, and this receives the outcome. Whoever reads or commits the file calls AwaitDataFile first.
+  std::shared_ptr<std::shared_future<Status>> background_file{};
 
+  bool HasBackgroundFile() const { return background_file && background_file->valid(); }
+  Status AwaitDataFile() const { return HasBackgroundFile() ? background_file->get() : OkStatus(); }
   void Notice(std::string message) { notices.push_back({"00000", std::move(message)}); }
 };
 

@@ -5,16 +5,20 @@
 #include <algorithm>
 #include <atomic>
 #include <boost/json.hpp>
+#include <future>
+#include <optional>
 #include <utility>
 
 #include "common/base/clock.h"
 #include "common/base/try.h"
 #include "common/text/ascii.h"
+#include "sqlgateway/engine/held_file.h"
 #include "sqlgateway/jobs/batch_plan.h"
 #include "sqlgateway/tables/column_mapping.h"
 #include "sqlgateway/tables/file_stats.h"
 #include "sqlgateway/tables/protocol_rules.h"
 #include "sqlgateway/tables/schema_text.h"
+#include "sqlgateway/warehouse/table_properties.h"
 
 namespace tusk::sql::warehouse {
 namespace {
@@ -128,11 +132,37 @@ class FileWriter {
     return target_.relation.folder + (writes_changes_ ? "/" + std::string(tables::kChangeDataDirectory) : "");
   }
 
-  // Returns what follows the query in the engine's COPY.
-  std::string Destination(std::string_view more_options) const {
+  // Returns the beginning of the names of new files. The id of the attempt that writes them follows it.
+  std::string NewNamePrefix() const {
     static std::atomic<uint64_t> number = 0;
     CHECK(!context_.id.empty()) << "without an id, the data files of two writers could get the same name";
-    const std::string name = (writes_changes_ ? "cdc-" : "part-") + context_.id + "-" + std::to_string(++number) + "-{attempt}";
+    return (writes_changes_ ? "cdc-" : "part-") + context_.id + "-" + std::to_string(++number) + "-";
+  }
+
+  // The files of partitions are moved, and those of temporary tables may be deleted, before the commit awaits them.
+  bool MayStoreInBackground() const {
+    return context_.background_file && !context_.background_file->valid() && !writes_changes_ && !IsNewTable() &&
+           layout_.partition_columns.empty() && !HasAttachedPartitions(target_.snapshot->metadata) &&
+           target_.relation.schema != catalog::kTemporary;
+  }
+
+  Status StoreInBackground(const engine::HeldFile& held, const tables::DataFile& file) {
+    const std::string path = target_.relation.folder + "/" + file.path;
+    if (source_ + path != held.url() || file.size > engine::HeldFile::kMaxBytes) return OkStatus();
+    std::optional<std::string> bytes = held.Take();
+    if (!bytes || bytes->size() != file.size)
+      return Internal("the engine has reported " + path + " before it has written all of it; run the statement again");
+    *context_.background_file =
+        std::async(std::launch::async, [files = context_.catalog.shared_files(), path, content = std::move(*bytes)] {
+          return dfs::WriteWholeFile(*files, path + "._COPYING_", content,
+                                     {.create_parents = false, .durable = true, .becomes = path});
+        });
+    return OkStatus();
+  }
+
+  // Returns what follows the query in the engine's COPY.
+  std::string Destination(const std::string& prefix, std::string_view more_options) const {
+    const std::string name = prefix + "{attempt}";
     std::string to = source_ + Directory(), partitions;
     std::string options = "FORMAT parquet, COMPRESSION snappy, RETURN_STATS true" + std::string(more_options);
     if (!layout_.field_ids.empty()) options += ", FIELD_IDS {" + layout_.field_ids + "}";
@@ -154,15 +184,20 @@ class FileWriter {
       const std::string change_type = writes_changes_ ? ", shown." + std::string(kChangeTypeColumn) : "";
       select = "SELECT " + layout_.select_list + change_type + " FROM (" + select + ") AS shown";
     }
-    const std::string files = Destination(more_options);
+    const std::string prefix = NewNamePrefix(), files = Destination(prefix, more_options);
+    std::optional<engine::HeldFile> held;
+    if (MayStoreInBackground()) held.emplace(source_ + Directory() + "/" + prefix + "0.parquet");
     TUSK_ASSIGN(const auto report,
                 runner ? runner(select, files) : context_.engine.Run(jobs::CopyText(select, files, "0"), context_.parameters));
     Written written;
     while (true) {
       TUSK_ASSIGN(const size_t count, report->Next());
-      if (count == 0) return written;
+      if (count == 0) break;
       for (size_t row = 0; row < count; ++row) AddReportedFile(*report, row, &written);
     }
+    if (!held) return written;
+    for (const tables::DataFile& file : written.files) TUSK_TRY(StoreInBackground(*held, file));
+    return written;
   }
 
   void AddReportedFile(engine::Rows& report, size_t row, Written* written) const {

@@ -34,6 +34,7 @@ std::string KeysIn(Context& context, const Target& target, const tables::Index& 
 
 // This runs with the user's own privileges, because whoever may write a table decides which files its log names.
 Result<KeyValues> FirstKeyOf(Context& context, const std::string& query) {
+  TUSK_TRY(context.AwaitDataFile());
   TUSK_ASSIGN(auto rows, ReadAllRows(context, query + " LIMIT 1"));
   return rows.empty() ? KeyValues() : KeyValues(std::move(rows.front()));
 }

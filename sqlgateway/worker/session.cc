@@ -3,6 +3,8 @@
 
 #include <algorithm>
 #include <chrono>
+#include <future>
+#include <memory>
 #include <thread>
 #include <utility>
 
@@ -42,6 +44,12 @@ bool ChangesRows(const dialect::Body& body) {
   return std::holds_alternative<dialect::Insert>(body) || std::holds_alternative<dialect::Update>(body) ||
          std::holds_alternative<dialect::Delete>(body) || std::holds_alternative<dialect::Merge>(body) ||
          std::holds_alternative<dialect::Steps>(body);
+}
+
+// Such an INSERT writes its rows straight to data files, and does not read them again.
+bool IsPlainInsert(const dialect::Body& body) {
+  const auto* insert = std::get_if<dialect::Insert>(&body);
+  return insert != nullptr && insert->returning.empty() && !insert->conflict;
 }
 
 bool ChangesData(const dialect::Body& body) {
@@ -321,6 +329,8 @@ Result<Outcome> Session::Execute(const StatementPtr& statement, const std::vecto
     Work work = NewWork(statement->text, parameters);
     work.apart = in_parts;
     work.is_alone = alone;
+    if (alone && std::holds_alternative<dialect::Insert>(statement->body))
+      work.background_file = std::make_shared<std::shared_future<Status>>();
     names_.BeginStatement();
     control_.Begin(attachment_, std::chrono::milliseconds(timeout));
     try {
@@ -347,7 +357,8 @@ Result<Outcome> Session::Execute(const StatementPtr& statement, const std::vecto
       outcome = TruncateFullTable(work, *truncate, outcome.status());
     }
     const Stop stop = control_.End();
-    if (std::exchange(has_changes_, false)) ForgetChanges(engine_, std::exchange(steps_, 0));  // now that nobody interrupts it
+    // Nobody interrupts this now. An INSERT that has stored its file in the background has made no temporary tables.
+    if (std::exchange(has_changes_, false) && !work.HasBackgroundFile()) ForgetChanges(engine_, std::exchange(steps_, 0));
     if (stop != Stop::kNone && !outcome.ok()) {
       outcome = Refuse(sqlstate::kCancelled, stop == Stop::kTimedOut ? "canceling statement due to statement timeout"
                                                                      : "canceling statement due to user request");
@@ -385,6 +396,7 @@ Result<Outcome> Session::AnalyzeAndRun(Work& work, const dialect::Statement& sta
     if (state_.transaction != 'I') TUSK_TRY(warehouse::LockRows(work, table));
   }
   const std::span<const engine::Parameter> given = std::exchange(work.parameters, parameters);
+  if (!IsPlainInsert(analyzed.statement.body)) work.background_file = nullptr;
   Result<Outcome> outcome = Dispatch(work, analyzed.statement);
   work.parameters = given;
   if (outcome.ok()) outcome->Describe(analyzed.columns);

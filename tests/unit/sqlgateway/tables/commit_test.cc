@@ -40,6 +40,23 @@ TEST_F(Committing, ChangesSeveralTablesInOneStep) {
   EXPECT_EQ(Paths(*Now(kTwo)), (std::vector<std::string>{"first", "y"}));
 }
 
+TEST_F(Committing, PublishesAnEntryOnlyWhenItsDataFilesAreOnDisk) {
+  Must({Creation(kOne)}, "make");
+  Change change = Appending(kOne, Now(kOne), "x");
+  change.await_files = [] { return IoError("the data file was lost"); };
+  EXPECT_EQ(Try({change}, "lost").status().code(), Code::kIoError);
+  EXPECT_EQ(Now(kOne)->version, 0);
+  EXPECT_TRUE(LeavesNothingUnfinished());
+
+  int64_t version_while_waiting = -1;
+  change.await_files = [&] {
+    version_while_waiting = Now(kOne)->version;
+    return OkStatus();
+  };
+  EXPECT_EQ(Must({change}, "stored"), std::vector<int64_t>{1});
+  EXPECT_EQ(version_while_waiting, 0);
+}
+
 TEST_F(Committing, ChecksKeptFilesOfATableWithoutGivingItAVersion) {
   Must({Creation(kOne), Creation(kTwo)}, "make");
   Must({Appending(kTwo, Now(kTwo), "f")}, "f");
