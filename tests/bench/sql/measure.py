@@ -121,6 +121,17 @@ def ones(server: psycopg.Connection) -> list[float]:
     return [seconds(lambda: server.execute("SELECT 1").fetchall()) for _ in range(2000)]
 
 
+def inserts(gateway: psycopg.Connection, work: pathlib.Path) -> str:
+    """A row for docs/performance.md. Plain DuckDB only writes the row's Parquet file, to the local disk and without a sync."""
+    gateway.execute("CREATE TABLE one (id bigint)")
+    ours = [seconds(lambda: gateway.execute("INSERT INTO one VALUES (1)")) for _ in range(100)]
+    if gateway.execute("SELECT count(*) FROM one").fetchall() != [(len(ours),)]:
+        raise SystemExit("the table does not have the rows that were inserted")
+    plain = duckdb.connect(config={"threads": THREADS})
+    files = [seconds(lambda n=n: plain.execute(f"COPY (SELECT 1::bigint AS id) TO '{work}/{n}.parquet' (RETURN_STATS)").fetchall()) for n in range(100)]
+    return f"| `INSERT` of one row, durable | {spread(ours)} | {spread(files)}, only a local file | | p50 4 ms |"
+
+
 def resident(pid: int) -> float:
     """Megabytes."""
     status = pathlib.Path(f"/proc/{pid}/status").read_text()
@@ -152,7 +163,7 @@ def main() -> None:
     parser.add_argument("--rounds", type=int, default=5)
     parser.add_argument("--subnet", default="127.0.23")
     parser.add_argument("--lost", action="store_true", help="only a query whose TaskTracker is killed")
-    parser.add_argument("--queries", action="store_true", help="only the 22 queries")
+    parser.add_argument("--queries", action="store_true", help="only the 22 queries, the cost of a stage, and INSERT")
     parser.add_argument("--spark", action="store_true", help="the 22 queries in Spark SQL, too")
     parser.add_argument("--data", type=pathlib.Path, help="a folder with the tables and queries of that scale, made before by ./data")
     given = parser.parse_args()
@@ -176,16 +187,14 @@ def main() -> None:
                     print(lost_tracker.measure(gateway, cluster))
                     return
                 ours, stages, theirs = queries(gateway, data, given.rounds)
+                stage, inserted = stage_cost.measure(gateway), inserts(gateway, pathlib.Path(work))
                 if given.queries:
                     print(f"22 queries, scale {given.scale:g}: {ours:.2f} s; as stages {stages:.2f} s, {stages / ours:.2f} times; "
-                          f"plain DuckDB {theirs:.2f} s: {ours / theirs:.2f}", flush=True)
+                          f"plain DuckDB {theirs:.2f} s: {ours / theirs:.2f}\n{stage}\n{inserted}", flush=True)
                     return
-                stage = stage_cost.measure(gateway)
                 warm = ones(gateway)
                 plain = duckdb.connect(config={"threads": THREADS})
                 embedded = [seconds(lambda: plain.execute("SELECT 1").fetchall()) for _ in range(2000)]
-                gateway.execute("CREATE TABLE one (id bigint)")
-                inserts = [seconds(lambda: gateway.execute("INSERT INTO one VALUES (1)")) for _ in range(100)]
                 first, row = one_row(gateway, pathlib.Path(work), cluster)
                 copied = copy(gateway, csv)
 
@@ -212,7 +221,7 @@ def main() -> None:
     print(f"| `SELECT 1`, warm | {spread(warm)} | {spread(embedded)} | {spread(peer_warm)} | p50 0.3 ms |")
     print(f"| connect and `SELECT 1` | {spread(connects)} | | {spread(peer_connects)} | p50 5 ms |")
     print(f"| a row of a table with 100,000 partitions | {spread(row)}; the first time {first * 1000:.0f} ms | | | p50 20 ms |")
-    print(f"| `INSERT` of one row, durable | {spread(inserts)} | | | |")
+    print(inserted)
     print(f"| `COPY FROM STDIN` of CSV | {copied[0]:.0f} MB/s | {plain_copied:.0f} MB/s, local files | {peer_copied[0]:.0f} MB/s | "
           f"3 times PostgreSQL: {copied[0] / peer_copied[0]:.1f} |")
     print(f"| `COPY TO STDOUT` of CSV | {copied[1]:.0f} MB/s | | {peer_copied[1]:.0f} MB/s | |")

@@ -1,6 +1,7 @@
 """Which way queries take through a gateway, and that it shows, can be stopped, and survives lost tasks; see ./on_cluster."""
 import argparse
 import contextlib
+import hashlib
 import os
 import pathlib
 import re
@@ -20,18 +21,30 @@ STOPPED = "57014"
 SETTINGS = {"sql.interactive_bytes": "1m", "sql.worker_memory": "256m", "mapreduce.queues": "reports:weight=1"}
 
 
-def connect(made: LocalCluster) -> psycopg.Connection:
-    return psycopg.connect(host=f"{made.subnet}.254", user=os.environ.get("USER", "root"), dbname="tusk", autocommit=True)
+def connect(made: LocalCluster, user: str = "") -> psycopg.Connection:
+    return psycopg.connect(host=f"{made.subnet}.254", user=user or os.environ.get("USER", "root"), dbname="tusk", autocommit=True)
 
 
-def tasks(made: LocalCluster, node: str) -> list[int]:
-    """Processes that run tasks there: children of those that start them, with the same command line."""
+def job_processes(made: LocalCluster, node: str) -> dict[int, int]:
+    """The parent of each task host and task of a node. A task has the command line of its host."""
     parents = {}
     for process in pathlib.Path("/proc").glob("[0-9]*"):
         with contextlib.suppress(OSError):
             if f"{made.directory}/data/{node}/tasktracker/jobs/".encode() in (process / "cmdline").read_bytes():
                 parents[int(process.name)] = int((process / "stat").read_text().rpartition(")")[2].split()[1])
+    return parents
+
+
+def tasks(made: LocalCluster, node: str) -> list[int]:
+    parents = job_processes(made, node)
     return [process for process, parent in parents.items() if parent in parents]
+
+
+def idle_hosts(made: LocalCluster) -> set[int]:
+    """Waits until the nodes have deleted the files of all jobs, after which only idle task hosts may be left."""
+    wait_until(lambda: not list(made.directory.glob("data/*/tasktracker/jobs/*")), "the end of all jobs", interval=0.02)
+    assert not tasks(made, "node1") + tasks(made, "node2"), "a task has outlived its job"
+    return {*job_processes(made, "node1"), *job_processes(made, "node2")}
 
 
 def kill_a_task(made: LocalCluster, node: str) -> bool:
@@ -171,6 +184,68 @@ def lost_tasks_run_again(made: LocalCluster, session: psycopg.Connection) -> Non
     assert jobs(made, '"SUCCEEDED"') == succeeded + 2, "a job has failed, and the gateway's worker has answered"
 
 
+def task_hosts_serve_further_queries_of_their_user(made: LocalCluster, session: psycopg.Connection) -> None:
+    def hosts_after_a_query(connection: psycopg.Connection) -> set[int]:
+        before = jobs(made, '"SUCCEEDED"')
+        assert connection.execute("SELECT count(*), sum(id) FROM large").fetchone() == (1_200_000, 1_200_000 * 1_200_001 // 2)
+        assert jobs(made, '"SUCCEEDED"') == before + 1
+        return idle_hosts(made)
+
+    for host in idle_hosts(made):
+        os.kill(host, signal.SIGKILL)
+    wait_until(lambda: not idle_hosts(made), "the end of the idle hosts", interval=0.02)
+    hosts = hosts_after_a_query(session)
+    assert hosts
+    for _ in range(3):
+        hosts, earlier = hosts_after_a_query(session), hosts
+        assert earlier <= hosts and len(hosts) <= made.nodes, (earlier, hosts)
+    session.execute("GRANT SELECT ON large TO ann")
+    with connect(made, "ann") as other:
+        assert hosts_after_a_query(other) > hosts, "another user's job must get hosts of its own"
+
+
+def many_scans_fit_into_a_worker(_: LocalCluster, session: psycopg.Connection) -> None:
+    # The number of rows is a prime, so each column is a permutation of the row numbers.
+    rows, scans, columns = 1_000_003, 10, [f"c{i}" for i in range(20)]
+    values = ", ".join(f"(i::bigint * {7919 * (n + 1)} % {rows})::float8 AS {name}" for n, name in enumerate(columns))
+    session.execute("SET tusk.mode = interactive")
+    session.execute(f"CREATE TABLE wide AS SELECT {values} FROM generate_series(0, {rows - 1}) AS g(i)".encode())
+    union = " UNION ALL ".join(["SELECT * FROM wide"] * scans)
+    total = session.execute(f"SELECT sum({' + '.join(columns)}) FROM ({union}) AS q".encode()).fetchone()
+    assert total == (scans * len(columns) * rows * (rows - 1) // 2,), total
+
+
+def single_inserts_store_files_of_any_size(_: LocalCluster, session: psycopg.Connection) -> None:
+    # A file of up to 64 KiB is stored concurrently with its log entry.
+    session.execute("CREATE TABLE sized (n int PRIMARY KEY, b bytea) WITH (enforce_keys = true)")
+    rows = [(n, hashlib.shake_128(str(n).encode()).digest(n)) for n in (0, 1, *range(63_000, 66_000, 250), 3_000_000)]
+    for row in rows:
+        session.execute("INSERT INTO sized VALUES (%s, %s)", row)
+    session.execute("INSERT INTO sized SELECT 2, NULL WHERE false")
+    for values in ("(1, 'x')", "(5, 'x'), (5, 'y')"):
+        with contextlib.suppress(psycopg.errors.UniqueViolation):
+            session.execute(f"INSERT INTO sized VALUES {values}".encode())
+    session.execute("SET tusk.mode = interactive")
+    assert session.execute("SELECT n, b FROM sized ORDER BY n").fetchall() == rows
+
+
+def an_insert_whose_file_is_refused_commits_nothing(made: LocalCluster, session: psycopg.Connection) -> None:
+    session.execute("CREATE TABLE refusing (n int); GRANT INSERT ON refusing TO ann")
+    folder = f"{WAREHOUSE}/public/refusing"
+    with connect(made, "ann") as writer:
+        writer.execute("INSERT INTO refusing VALUES (1)")
+        # This leaves room for either the data file or the log entry.
+        names = len(made.tusk("dfs", "-ls", "-R", "-C", folder).split()) + 1
+        made.tusk("dfsadmin", "-setQuota", str(names + 1), folder)
+        try:
+            writer.execute("INSERT INTO refusing VALUES (2)")
+            raise AssertionError("the row was acknowledged")
+        except psycopg.errors.DiskFull:
+            made.tusk("dfsadmin", "-clrQuota", folder)
+        writer.execute("INSERT INTO refusing VALUES (3)")
+    assert session.execute("SELECT n FROM refusing ORDER BY n").fetchall() == [(1,), (3,)]
+
+
 def a_schema_that_cannot_be_listed_is_not_taken_for_empty(made: LocalCluster, session: psycopg.Connection) -> None:
     session.execute("CREATE SCHEMA kept; CREATE TABLE kept.t AS SELECT 1 AS n; CREATE SEQUENCE kept.numbers")
     made.tusk("dfs", "-touch", "-t", "20200101:000000", *made.tusk("dfs", "-ls", "-C", "-d", f"{WAREHOUSE}/.sequence-*").split())
@@ -199,7 +274,8 @@ def a_table_that_is_dropped_under_a_writer_stays_away(made: LocalCluster, sessio
 
 
 CASES = [large_tables_go_to_the_cluster, stages_have_the_types_and_the_time_of_their_session, stages_wait_in_the_queue_of_their_session,
-         tables_are_filled_by_tasks, what_has_no_room_goes_on_as_stages,
+         tables_are_filled_by_tasks, what_has_no_room_goes_on_as_stages, task_hosts_serve_further_queries_of_their_user,
+         many_scans_fit_into_a_worker, single_inserts_store_files_of_any_size, an_insert_whose_file_is_refused_commits_nothing,
          progress_is_shown_and_a_cancel_heard, lost_tasks_run_again, a_schema_that_cannot_be_listed_is_not_taken_for_empty,
          a_table_that_is_dropped_under_a_writer_stays_away]  # fmt: skip
 
