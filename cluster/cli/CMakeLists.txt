@@ -3,7 +3,7 @@ tusk_library(cluster_options
     load_config.cc manual_page.cc
   DEPS tusk::common_base tusk::common_cli tusk::common_config tusk::common_storage tusk::dfs_protocol EXPAT::EXPAT)
 tusk_library(cluster_cli
-  SOURCES command.cc hadoop_program.cc live_values.cc own_address.cc security_command.cc self_description.cc tusk.cc
+  SOURCES command.cc console_link.cc hadoop_program.cc live_values.cc own_address.cc security_command.cc self_description.cc tusk.cc
   DEPS tusk::cluster_options tusk::ingest_collect_command tusk::cluster_launcher tusk::cluster_doctor tusk::cluster_logs tusk::cluster_trace
        tusk::cluster_backup tusk::cluster_haadmin tusk::cluster_net_commands
        tusk::dfs_command tusk::dfs_shell tusk::mapreduce_command tusk::mapreduce_commands tusk::mapreduce_distcp_options tusk::mapreduce_stream_commands
@@ -21,3 +21,6 @@ if(TUSK_HAS_TABLETS)
 endif()
 tusk_binary(tusk_flow SOURCES flow_main.cc DEPS tusk::cluster_cli tusk::workflow_command)
 add_dependencies(tusk_flow tusk_step)
+if(TARGET tusk_console_command)
+  tusk_binary(tusk_console SOURCES console_main.cc DEPS tusk::cluster_cli tusk::console_command)
+endif()

@@ -4,6 +4,7 @@
 #include "common/observe/daemon_settings.h"
 #include "common/observe/settings.h"
 #include "common/security/settings.h"
+#include "console/protocol/settings.h"
 #include "coordination/protocol/settings.h"
 #include "dfs/protocol/hdfs_settings.h"
 #include "dfs/protocol/settings.h"
@@ -23,7 +24,7 @@ config::Config::Schema AllSettings() {
           sql::kSqlSettings,        sql::kIngestSettings,        observe::kLogSettings,
           observe::kDaemonSettings, security::kSecuritySettings, mr::kIsolationSettings,
           mr::kTaskTrackerSettings, mr::kJobTrackerSettings,     dfs::kHdfsSettings,
-          tablets::kTabletSettings, flow::kSchedulerSettings};
+          tablets::kTabletSettings, flow::kSchedulerSettings,    console::kConsoleSettings};
 }
 
 std::optional<int> ParseDaemon(const Command& command, const Arguments& arguments) {

@@ -13,6 +13,7 @@
 
 #include "cluster/backup/commands.h"
 #include "cluster/cli/command.h"
+#include "cluster/cli/console_link.h"
 #include "cluster/cli/generic_options.h"
 #include "cluster/cli/getconf.h"
 #include "cluster/cli/hadoop_files.h"
@@ -114,11 +115,11 @@ int RunDistCp(const Arguments& arguments, const config::Config& config) {
 }
 
 // Becomes a program beside this one; comes back only if it cannot.
-Status HandOver(const std::string& name, Arguments words) {
+Status HandOver(const std::string& name, Arguments words, const std::string& needs = "the SQL engine") {
   std::error_code error;
   const std::string program = std::filesystem::read_symlink("/proc/self/exe", error).replace_filename(name);
   words.insert(words.begin(), program);
-  return process::ReplaceProcess(words, process::Lookup::kExactPath, program + ", which a build with the SQL engine has");
+  return process::ReplaceProcess(words, process::Lookup::kExactPath, program + ", which a build with " + needs + " has");
 }
 
 // `all_words`: of this program.
@@ -147,6 +148,11 @@ std::vector<Command> Commands(const Arguments& all_words, const LinkedParts& par
   const auto scheduler = [all_words, parts](const Arguments&, const config::Config& config) {
     return parts.run_scheduler != nullptr ? parts.run_scheduler(config)
                                           : cli::Fail("tusk scheduler", HandOver("tusk_flow", all_words));
+  };
+  const auto console = [all_words, parts](const Arguments&, const config::Config& config) {
+    return parts.run_console != nullptr
+               ? parts.run_console(config)
+               : cli::Fail("tusk console", HandOver("tusk_console", all_words, "libjs-codemirror and libjs-chart.js"));
   };
   const auto of_workflows = [all_words](const char* name, decltype(parts.run_flow) run) {
     return [all_words, name, run](const Arguments& arguments, const config::Config& config) -> int {
@@ -228,6 +234,8 @@ std::vector<Command> Commands(const Arguments& all_words, const LinkedParts& par
        " --set tablets.address=10.0.0.7:8086"},
       {"sqlgateway", "Daemon: SQL for PostgreSQL clients", daemon(sql::RunSqlGateway), true, " --set sql.address=0.0.0.0:5432"},
       {"ingest", "Daemon: rows into tables for BigQuery's clients; its verbs load files and retry dead letters", ingest},
+      {"console", "Daemon: one web site for the whole cluster, with an SQL editor", console, true,
+       " --set console.address=0.0.0.0:8888"},
       {"version", "The version of this program", nullptr},
   };
 }
@@ -296,6 +304,7 @@ Status PrepareDaemon(const std::string& role, config::Config* config) {
     AddNetworkPages(server, role, config);
     AddLogPage(server, role, config);
     AddTracePage(server, config);
+    AddConsoleLink(server, config);
   });
   return OkStatus();
 }

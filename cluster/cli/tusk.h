@@ -10,7 +10,7 @@
 
 namespace tusk::cluster {
 
-// What only the programs tusk_ingest, tusk_tablets and tusk_flow have.
+// What only the programs tusk_ingest, tusk_tablets, tusk_flow and tusk_console have.
 struct LinkedParts {
   int (*run_ingest)(const sql::IngestFlags& flags, const config::Config& config) = nullptr;
   Result<sql::IngestClient> (*connect)(const sql::IngestOptions& options) = nullptr;
@@ -19,6 +19,7 @@ struct LinkedParts {
   int (*run_scheduler)(const config::Config& config) = nullptr;
   int (*run_flow)(const std::vector<std::string>& arguments, const config::Config& config) = nullptr;
   int (*run_oozie)(const std::vector<std::string>& arguments, const config::Config& config) = nullptr;
+  int (*run_console)(const config::Config& config) = nullptr;
 };
 
 // The exit code. `hadoop_files`: Hadoop's configuration files of the environment, below what the arguments say.

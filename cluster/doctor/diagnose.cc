@@ -21,6 +21,7 @@ std::string WhatStopsWithout(const std::string& role) {
   if (role == "jobtracker") return "no job or stream goes on";
   if (role == "coordinator") return "locks and configuration may not be had";
   if (role == "scheduler") return "no workflow goes on";
+  if (role == "console") return "only the daemons' own pages can be opened";
   if (role == "ingest") return "no rows are taken from producers";
   if (role == "tabletserver") return "no sorted table can be read or written";
   return "no SQL client is answered";

@@ -63,7 +63,8 @@ std::vector<Member> FindMastersToProbe(const config::Config& config) {
   if (tablet_server == members.end()) tablet_server = std::ranges::find_if(members, is_tablet_server);
   if (tablet_server != members.end()) active.insert(tablet_server->name);
   std::erase_if(members, [&](const Member& member) {
-    return member.role == "scheduler" || (member.name != member.role && !active.contains(member.name));
+    return member.role == "scheduler" || member.role == "console" ||
+           (member.name != member.role && !active.contains(member.name));
   });
   return members;
 }

@@ -21,13 +21,16 @@
 #include "cluster/launcher/process.h"
 #include "cluster/launcher/supervisor.h"
 #include "common/base/json_writer.h"
+#include "common/base/login_name.h"
 #include "common/base/try.h"
 #include "common/base/units.h"
 #include "common/cli/command_line.h"
 #include "common/net/socket.h"
+#include "common/net/token.h"
 #include "common/process/exit_status.h"
 #include "common/process/spawn.h"
 #include "common/security/make_files.h"
+#include "console/protocol/settings.h"
 
 namespace tusk::cluster {
 namespace {
@@ -48,6 +51,7 @@ struct Flags {
   bool ingest = false;
   bool tablets = false;
   bool flows = false;
+  bool no_console = false;
   bool json = false;
   bool follow = false;
   size_t lines = 20;
@@ -121,6 +125,15 @@ bool CanHaveSqlGateway(const std::string& binary, const std::string& subnet) {
   return false;
 }
 
+// A cluster has a console if its program was built. Jupyter has the same usual port.
+void ChooseConsole(const std::string& binary, ClusterOptions* options) {
+  if (!IsBeside(binary, "tusk_console")) return;
+  options->console_port = FreePort(options->subnet, console::kConsolePort);
+  const auto is_default_user = [](const auto& setting) { return setting.first == console::kConsoleDefaultUser.name; };
+  if (std::ranges::none_of(options->settings, is_default_user) && net::CheckUserName(LoginName()).ok())
+    options->console_user = LoginName();
+}
+
 // Returns where the first tablet server takes HBase's Thrift calls, if anywhere. Their usual port is also that of Prometheus.
 std::string ChooseThriftAddress(ClusterOptions* options) {
   constexpr uint16_t kUsualPort = 9090;
@@ -178,6 +191,9 @@ int Start(const Flags& flags) {
                                         binary + "; build it: cluster/build release " + program));
   }
   options->sql = CanHaveSqlGateway(binary, flags.subnet);
+  const auto is_console_address = [](const auto& setting) { return setting.first == console::kConsoleAddress.name; };
+  // With an address of the user's choice, the user starts the console.
+  if (!flags.no_console && std::ranges::none_of(options->settings, is_console_address)) ChooseConsole(binary, &*options);
   const std::string thrift_address = ChooseThriftAddress(&*options);
   std::optional<Monitoring> monitoring;
   if (flags.monitoring || !flags.alerts_to.empty()) {
@@ -356,6 +372,7 @@ int RunCluster(const std::vector<std::string>& arguments, const std::string& con
   start->add_flag("--ingest", flags.ingest, "Also `tusk ingest`, which takes rows for tables at SUBNET.254:9060");
   start->add_flag("--tablets", flags.tablets, "Also a tablet server on each node, for Bigtable's clients at SUBNET.1:8086");
   start->add_flag("--flows", flags.flows, "Also a scheduler of workflows beside each JobTracker, for `tusk flow` and `oozie`");
+  start->add_flag("--no-console", flags.no_console, "Without the console, which is otherwise at SUBNET.254:8888");
   start->add_flag("--secure", flags.secure, "TLS between all processes, with files made in DIR/security");
   start->add_flag("--foreground", flags.foreground, "Stay in the foreground until interrupted");
   start->add_flag("--json", flags.json, "For programs");

@@ -122,6 +122,14 @@ class LayoutBuilder {
     process.stops_first = true;
   }
 
+  // It is added last. Its address is not in the configuration file, because a released `tusk` refuses a section that it does not
+  // know.
+  void Console() {
+    ProcessSpec& console = Add("console", "console", options_.subnet + ".254", options_.console_port);
+    if (!options_.console_user.empty()) Set(console, "console.default_user", options_.console_user);
+    for (ProcessSpec& process : layout_.processes) Set(process, "console.address", console.pages.ToString());
+  }
+
   void TabletServer(int number) {
     const std::string address = options_.subnet + "." + std::to_string(number);
     ProcessSpec& process = Add("node" + std::to_string(number), "tabletserver", address, kTabletHttp);
@@ -313,6 +321,7 @@ Result<Layout> PlanCluster(const ClusterOptions& options) {
   if (options.ingest) builder.Ingest();
   for (int number = 1; options.tablets && number <= options.nodes; ++number) builder.TabletServer(number);
   for (int number = 1; number <= options.schedulers; ++number) builder.Scheduler(number);
+  if (options.console_port != 0) builder.Console();
   return builder.Take();
 }
 

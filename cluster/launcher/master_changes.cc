@@ -116,6 +116,10 @@ Status GrowMasters(const std::string& directory, int masters) {
     }
     TUSK_TRY(JoinGroup(directory, master));
   }
+  // The console knows only the masters that the configuration named at its start.
+  const auto console = std::ranges::find(processes, "console", &ProcessStatus::role);
+  if (console != processes.end() && console->running)
+    TUSK_TRY(AskSupervisor(directory, Control::kRestart, console->name).status());
   std::printf("the cluster in %s has %d NameNodes and %d JobTrackers\n", directory.c_str(), masters, masters);
   std::printf(
       "daemons that ran before may not find the successor of a master that crashes; `tusk doctor` names those to restart\n");

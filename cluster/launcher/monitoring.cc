@@ -61,6 +61,12 @@ std::string WithAddresses(std::string_view file, const Monitoring& monitoring, c
   std::string text(file);
   for (const std::string_view role : {"namenode", "jobtracker"}) ListAllDaemons("//", role, layout, &text);
   for (const std::string_view role : {"tabletserver", "scheduler"}) ListAllDaemons("[\"", role, layout, &text);
+  const auto console = std::ranges::find(layout.processes, "console", &ProcessSpec::role);
+  if (console == layout.processes.end()) {
+    DropLinesWith("console:8888", &text);
+  } else {
+    Replace("console:8888", console->pages.ToString(), &text);
+  }
   for (const std::string_view master : {"coordinator", "sqlgateway", "ingest"}) {
     const auto process =
         std::find_if(layout.processes.begin(), layout.processes.end(), [&](const auto& one) { return one.name == master; });

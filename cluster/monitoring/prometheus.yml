@@ -1,4 +1,4 @@
-# Prometheus for a Tusk cluster. Write the hosts of your masters in place of namenode, jobtracker, coordinator, sqlgateway and ingest
+# Prometheus for a Tusk cluster. Write the hosts of your masters in place of namenode, jobtracker, coordinator, sqlgateway, ingest and console
 # (drop what you do not run): each master knows the daemons that belong to it, so there is no list of nodes and ports to keep.
 # With several NameNodes and JobTrackers, repeat their lines below for each of them.
 # `tusk cluster start --monitoring` uses this file with its own addresses.
@@ -20,10 +20,11 @@ scrape_configs:
       - {refresh_interval: 5s, url: "http://namenode:9870/monitoring/targets.json"}
       - {refresh_interval: 5s, url: "http://jobtracker:50030/monitoring/targets.json"}
       - {refresh_interval: 5s, url: "http://coordinator:50081/monitoring/targets.json"}
-    # These two are listed here, so that they are reported as down even if they were dead when Prometheus started.
+    # These are listed here, so that they are reported as down even if they were dead when Prometheus started.
     static_configs:
       - {targets: ["sqlgateway:5480"], labels: {job: sqlgateway}}
       - {targets: ["ingest:9061"], labels: {job: ingest}}
+      - {targets: ["console:8888"], labels: {job: console}}
       # Repeat this line for each tablet server. They have no master that would remember a dead one.
       - {targets: ["tabletserver:16030"], labels: {job: tabletserver}}
       # Repeat this line for each scheduler of workflows.

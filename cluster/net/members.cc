@@ -6,6 +6,7 @@
 
 #include "cluster/net/json_fields.h"
 #include "common/rpc/leader_client.h"
+#include "console/protocol/settings.h"
 #include "coordination/protocol/settings.h"
 #include "dfs/protocol/settings.h"
 #include "ingest/protocol/settings.h"
@@ -102,6 +103,15 @@ std::vector<Member> MastersOf(const config::Config& config) {
   if (!ingest.optional || ingest.host == masters.front().host) masters.push_back(std::move(ingest));
   if (!IsDefault(config, flow::kSchedulerAddress.name))
     AddMasters("scheduler", config.Get(flow::kSchedulerAddress), config.Get(flow::kSchedulerHttpAddress), &masters);
+  // A console that listens on all addresses could be on any machine.
+  if (const auto at = net::ParseEndpoint(config.Get(console::kConsoleAddress), console::kConsolePort);
+      at.ok() && !IsEverywhere(at->host))
+    masters.push_back({.name = "console",
+                       .node = "console",
+                       .role = "console",
+                       .host = at->host,
+                       .pages = at->port,
+                       .ports = {{"pages", at->port}}});
   return masters;
 }
 

@@ -8,4 +8,4 @@ tusk_library(common_http
           session_stream.cc status_page.cc stream_exchange.cc traced_request.cc url.cc
   ALONE ssl.cc
   DEPS tusk::common_base tusk::common_json tusk::common_net tusk::common_observe tusk::common_runtime tusk::common_trace OpenSSL::SSL)
-tusk_pages(common_http SharedPageFiles pages/icon.svg pages/page.js pages/refresh.js pages/tusk.css)
+tusk_pages(common_http SharedPageFiles pages/console_address.js pages/console_link.js pages/icon.svg pages/page.js pages/refresh.js pages/tusk.css)

@@ -12,9 +12,11 @@
 #include <chrono>
 #include <memory>
 #include <new>
+#include <utility>
 
 #include "common/base/try.h"
 #include "common/net/authority.h"
+#include "common/net/scoped_credentials.h"
 #include "common/net/tls_reload.h"
 #include "common/net/token_state.h"
 #include "common/net/wide_aes.h"
@@ -31,6 +33,8 @@ std::shared_ptr<const WireSecurity>& Slot() {
   static auto* const slot = new std::shared_ptr<const WireSecurity>;  // connections may outlive static objects
   return *slot;
 }
+
+thread_local const std::shared_ptr<const WireSecurity>* scoped_security = nullptr;
 
 // A pre-shared key as OpenSSL takes it; whose it is goes with it.
 SSL_SESSION* SessionOf(SSL* ssl, const WireKey& key, std::string_view identity) {
@@ -224,8 +228,14 @@ void WireSecurity::Use(std::shared_ptr<const WireSecurity> security) { Slot() = 
 
 const WireSecurity* WireSecurity::InUse() { return Slot().get(); }
 
+ScopedCredentials::ScopedCredentials(std::shared_ptr<const WireSecurity> security)
+    : security_(std::move(security)), outer_(std::exchange(scoped_security, &security_)) {}
+
+ScopedCredentials::~ScopedCredentials() { scoped_security = outer_; }
+
 std::unique_ptr<TlsStream> WireSecurity::Secure(int fd, TlsStream::Side side, TlsStream::Use use) {
-  const std::shared_ptr<const WireSecurity> security = Slot();
+  const std::shared_ptr<const WireSecurity> security =
+      side == TlsStream::Side::kClient && scoped_security != nullptr ? *scoped_security : Slot();
   if (security == nullptr) return nullptr;
   const TlsContext* const context = side == TlsStream::Side::kServer ? security->server_.get() : security->client_.get();
   // The stream keeps all of it: OpenSSL calls back with what the context refers to.

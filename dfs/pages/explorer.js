@@ -1,5 +1,6 @@
 // The files of the DFS: /explorer/PATH is the page of a directory or file. Links between pages change the view in place.
 import { count, h, many } from './page.js';
+import { consoleUser } from './console_link.js';
 import { notice, sentence } from './dialog.js';
 import * as actions from './actions.js';
 import { chosen, dropped } from './dropped.js';
@@ -13,7 +14,7 @@ import { contentAddress, get, stat, statLink, user } from './webhdfs.js';
 
 const view = document.getElementById('view');
 const userButton = h('button', { class: 'plain end', title: 'Who you are to the file system', onclick: () => actions.changeUser(() => render(false)) });
-document.querySelector('body > header').append(userButton);
+if (!consoleUser) document.querySelector('body > header').append(userButton);
 
 function here() {
   const path = decodeURIComponent(location.pathname.slice(kBase.length)).replace(/\/+$/, '') || '/';

@@ -1,5 +1,6 @@
 // The NameNode's front page: /status.json in pictures and sentences, asked for again every few seconds.
 import { bar, bytes, count, duration, h, many, morph, time } from './page.js';
+import { daemonPage } from './console_link.js';
 import { findings } from './health.js';
 
 const kEveryMs = 3000;
@@ -52,7 +53,7 @@ function nodeRow(node) {
   const full = used + other > 0.9 ? 'full' : 'used';
   const text = `${bytes(node.usedBytes)} used, ${bytes(node.remainingBytes)} free`;
   return h('tr', null,
-    h('th', { scope: 'row' }, h('a', { href: `http://${node.host}:${node.httpPort}/` }, node.name), h('small', null, `${node.rack} ${node.host}`)),
+    h('th', { scope: 'row' }, h('a', { href: daemonPage(`${node.host}:${node.httpPort}`) }, node.name), h('small', null, `${node.rack} ${node.host}`)),
     h('td', { class: kind }, state),
     h('td', { class: 'room' }, bar(text, [used, full], [other, 'other']), h('small', null, text)),
     h('td', { class: 'n' }, count(node.blocks)),
@@ -82,7 +83,7 @@ function masters(group) {
   const row = (member) => {
     const silent = knows && !member.leads && !member.answers;
     const state = silent ? 'does not answer' : member.leads ? 'active' : member.votes ? 'standby' : 'learner';
-    const pages = `http://${member.address.replace(/:\d+$/, '')}:${member.http_address.split(':').pop()}/`;
+    const pages = daemonPage(`${member.address.replace(/:\d+$/, '')}:${member.http_address.split(':').pop()}`);
     return h('tr', null,
       h('th', { scope: 'row' }, member.http_address ? h('a', { href: pages }, member.address) : member.address, member.address === group.address && h('small', null, 'this one')),
       h('td', { class: silent ? 'bad' : member.votes ? 'good' : 'warn' }, state),
@@ -122,7 +123,7 @@ let answered = Date.now();
 async function refresh() {
   if (!document.hidden || !last) {
     try {
-      const answer = await fetch('/status.json', { cache: 'no-store' });
+      const answer = await fetch('status.json', { cache: 'no-store' });
       if (!answer.ok) throw new Error(`status ${answer.status}`);
       last = await answer.json();
       answered = Date.now();

@@ -1,9 +1,10 @@
 // WebHDFS of this server (docs/webhdfs.md), as the explorer uses it. What fails throws an Error whose message is a sentence.
+import { consoleUser } from './console_link.js';
 import { encodePath } from './paths.js';
 
 const kUser = 'tusk.user';
 
-export const user = () => localStorage.getItem(kUser) || 'dr.who';
+export const user = () => consoleUser || localStorage.getItem(kUser) || 'dr.who';
 export const setUser = (name) => localStorage.setItem(kUser, name);
 
 export function address(path, op, parameters = {}) {
@@ -18,7 +19,7 @@ export const contentAddress = (path, parameters = {}) => address(path, 'OPEN', {
 export function refusal(status, text) {
   try {
     const { exception, message } = JSON.parse(text).RemoteException;
-    const who = exception === 'AccessControlException' ? `. You are ${user()} here; the button at the top of the page changes that` : '';
+    const who = exception === 'AccessControlException' && document.querySelector('body > header button') ? `. You are ${user()} here; the button at the top of the page changes that` : '';
     const error = new Error(message.split('\n')[0] + who);
     error.kind = exception;
     return error;

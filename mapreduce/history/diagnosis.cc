@@ -261,6 +261,13 @@ void FindSkew(const JobRecord& record, std::vector<Finding>* findings) {
 
 namespace {
 
+// This is stream::kFolderArgument, which belongs to a later module.
+constexpr std::string_view kStreamFolderArgument = "tusk.stream.folder";
+
+bool IsRecordOfStream(const JobRecord& record) {
+  return std::ranges::any_of(record.job.arguments, [](const auto& argument) { return argument.first == kStreamFolderArgument; });
+}
+
 // Attempts that run count as if they ended now, if they already took longer than is usual: the others say nothing yet.
 JobRecord SoFar(JobRecord record) {
   const int64_t now = record.job.finished_ms;
@@ -289,9 +296,11 @@ JobRecord SoFar(JobRecord record) {
 }  // namespace
 
 std::vector<Finding> Diagnose(const JobRecord& given) {
+  std::vector<Finding> findings;
+  // The tasks of a stream are meant to run for long, and have no splits, spills or reducers.
+  if (IsRecordOfStream(given)) return FindFailedAttempts(given, &findings), findings;
   const JobRecord so_far = given.job.outcome == Outcome::kRunning ? SoFar(given) : JobRecord();
   const JobRecord& record = given.job.outcome == Outcome::kRunning ? so_far : given;
-  std::vector<Finding> findings;
   for (const auto rule : {FindFailedAttempts, FindOtherRecords, FindSmallFiles, FindPoorLocality, FindNumberOfTasks, FindSlowNode,
                           FindSpills, FindSkew}) {
     rule(record, &findings);

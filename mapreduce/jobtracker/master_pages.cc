@@ -10,10 +10,13 @@
 #include "mapreduce/jobtracker/record_reader.h"
 #include "mapreduce/jobtracker/stream_driver.h"
 #include "mapreduce/jobtracker/web/job_pages.h"
+#include "mapreduce/jobtracker/web/stream_list.h"
 #include "mapreduce/jobtracker/web/stream_section.h"
 
 namespace tusk::mr::jobtracker {
 namespace {
+
+constexpr std::chrono::milliseconds kDriverPatience{5'000}, kListedDriverPatience{500};
 
 Status CheckJobTrackerReady(JobMaster& master, const metadata::SpaceWatch& space) {
   const MasterContext& context = master.context();
@@ -52,6 +55,37 @@ std::optional<http::Response> RedirectToLeader(JobMaster& master, const http::Re
   return response;
 }
 
+// Thread: the loop's.
+std::vector<history::JobRecord> RunningStreams(const Engine& engine) {
+  std::vector<history::JobRecord> streams;
+  for (const auto& [index, job] : engine.table().unfinished()) {
+    if (job->phase == JobPhase::kRunning && IsStream(job->spec.arguments)) streams.push_back(RecordOf(engine, *job));
+  }
+  return streams;
+}
+
+http::Response ServeStreamList(JobMaster& master, const http::Request& request) {
+  if (auto elsewhere = RedirectToLeader(master, request)) return *std::move(elsewhere);
+  const MasterContext& context = master.context();
+  const Viewer viewer = context.access.ViewerOf(request.user);
+  std::vector<ListedStream> listed;
+  Status dfs_failure;
+  for (const history::JobRecord& record : context.loop.CallBlocking([&] { return RunningStreams(master.engine()); })) {
+    ListedStream& one = listed.emplace_back(ListedStream{.job = record.job});
+    if (!viewer.MaySee(record.job.user)) continue;
+    // A DFS that is away is waited for once, not for each stream.
+    const auto files = context.source(record.job.user);
+    if (dfs_failure.ok()) {
+      const Status found = files.ok() ? FindDriver(record, **files).status() : files.status();
+      if (!files.ok() || IsRetryable(found.code()) || found.code() == Code::kDeadlineExceeded) dfs_failure = found;
+    }
+    one.status = dfs_failure.ok() ? AskDriver(record, **files, kListedDriverPatience) : Result<stream::StreamStatus>(dfs_failure);
+  }
+  auto response = http::Response::Json(StreamListJson(listed));
+  response.headers["Cache-Control"] = "no-store";
+  return response;
+}
+
 std::vector<http::MonitoringTarget> JobTrackerTargets(JobMaster& master, net::Endpoint own_pages) {
   const MasterContext& context = master.context();
   std::vector<http::MonitoringTarget> targets{{.job = "jobtracker", .pages = std::move(own_pages)}};
@@ -66,9 +100,7 @@ std::vector<http::MonitoringTarget> JobTrackerTargets(JobMaster& master, net::En
     for (const auto& [name, tracker] : engine.trackers().all()) {
       targets.push_back({.job = "tasktracker", .pages = {tracker.host, tracker.http_port}, .node = name});
     }
-    for (const auto& [index, job] : engine.table().unfinished()) {
-      if (job->phase == JobPhase::kRunning && IsStream(job->spec.arguments)) streams.push_back(RecordOf(engine, *job));
-    }
+    streams = RunningStreams(engine);
   });
   for (const history::JobRecord& record : streams) {
     const auto files = context.source(record.job.user);
@@ -116,7 +148,7 @@ JobPagesSource JobPagesOf(JobMaster& master, const std::function<Status()>& read
   jobs.stream = [&context](const history::JobRecord& record) -> std::string {
     if (!IsStream(record.job.arguments) || record.job.outcome != history::Outcome::kRunning) return {};
     const auto files = context.source(record.job.user);
-    const auto status = files.ok() ? AskDriver(record, **files) : Result<stream::StreamStatus>(files.status());
+    const auto status = files.ok() ? AskDriver(record, **files, kDriverPatience) : Result<stream::StreamStatus>(files.status());
     return status.ok() ? StreamSection(*status) : StreamSection(status.status());
   };
   return jobs;
@@ -138,6 +170,10 @@ void AddJobTrackerPages(http::HttpServer& server, const std::string& host, obser
     auto response = http::Response::Json(space.AddToStatus(std::move(status)));
     response.headers["Cache-Control"] = "no-store";
     return response;
+  });
+  // It waits for the streams' drivers, so it must not take one of the few threads of the other pages.
+  server.Stream("GET", "/streams.json", [&master](http::Exchange& exchange) {
+    static_cast<void>(exchange.Answer(ServeStreamList(master, exchange.request())));
   });
   // As in HDFS, for load balancers.
   server.Route("GET", "/isActive", [&master, &context](const http::Request&) {

@@ -61,8 +61,11 @@ JobListing ListJobs(const Engine& engine, int64_t wall_ms) {
   listing.now_ms = wall_ms;
   listing.waiting_for_trackers = engine.waiting_for_trackers();
   const auto& jobs = engine.table().by_age();
-  for (auto at = jobs.rbegin(); at != jobs.rend() && listing.jobs.size() < kMaxJobs; ++at) {
+  // A stream may be older than thousands of jobs that have ended, so those that run have a limit of their own.
+  size_t running = 0, ended = 0;
+  for (auto at = jobs.rbegin(); at != jobs.rend(); ++at) {
     const Job& job = *at->second;
+    if (++(IsFinished(job.phase) ? ended : running) > kMaxJobs) continue;
     listing.jobs.push_back({SummaryOf(engine, job), engine.ProgressOf(job, TaskKind::kMap),
                             engine.ProgressOf(job, TaskKind::kReduce), engine.running().CountOfJob(job.id)});
   }

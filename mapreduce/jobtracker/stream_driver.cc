@@ -42,10 +42,11 @@ Result<net::Endpoint> FindDriver(const history::JobRecord& record, dfs::FileSyst
   return net::Endpoint{IsLoopback(host) && IsLoopback(address.pages.host) ? address.pages.host : host, address.pages.port};
 }
 
-Result<stream::StreamStatus> AskDriver(const history::JobRecord& record, dfs::FileSystem& files) {
+Result<stream::StreamStatus> AskDriver(const history::JobRecord& record, dfs::FileSystem& files,
+                                       std::chrono::milliseconds patience) {
   TUSK_ASSIGN(const net::Endpoint driver, FindDriver(record, files));
   TUSK_ASSIGN(const std::string url, stream::StatusUrl(files, *StreamFolderOf(record.job.arguments), driver));
-  TUSK_ASSIGN(const std::string json, HttpGet(url));
+  TUSK_ASSIGN(const std::string json, HttpGetWithin(url, patience));
   return stream::ParseStreamStatus(json);
 }
 

@@ -6,6 +6,7 @@
 // Thread: any; blocks.
 #pragma once
 
+#include <chrono>
 #include <string>
 #include <utility>
 #include <vector>
@@ -23,6 +24,7 @@ const std::string* StreamFolderOf(const std::vector<std::pair<std::string, std::
 // Where the driver serves its pages.
 Result<net::Endpoint> FindDriver(const history::JobRecord& record, dfs::FileSystem& files);
 // `files`: with the rights of the job's user.
-Result<stream::StreamStatus> AskDriver(const history::JobRecord& record, dfs::FileSystem& files);
+Result<stream::StreamStatus> AskDriver(const history::JobRecord& record, dfs::FileSystem& files,
+                                       std::chrono::milliseconds patience);
 
 }  // namespace tusk::mr::jobtracker

@@ -1,10 +1,11 @@
-tusk_library(sqlgateway_view_discovery SOURCES view_discovery.cc DEPS tusk::common_base tusk::dfs_client)
+tusk_library(sqlgateway_view_discovery SOURCES view_discovery.cc view_status.cc DEPS tusk::common_base tusk::common_json tusk::dfs_client)
 if(TUSK_HAS_SQL)
   # What a SQL session needs to define a continuous view.
   tusk_library(sqlgateway_view_plan
     SOURCES aggregate_plan.cc join_keys.cc query_shape.cc rank_plan.cc row_lookup.cc view_options.cc view_plan.cc view_queries.cc
-      view_state.cc view_status.cc
-    DEPS tusk::common_base tusk::common_json tusk::sqlgateway_analyzer tusk::sqlgateway_dialect tusk::sqlgateway_warehouse)
+      view_state.cc
+    DEPS tusk::common_base tusk::common_json tusk::sqlgateway_analyzer tusk::sqlgateway_dialect tusk::sqlgateway_view_discovery
+      tusk::sqlgateway_warehouse)
   tusk_library(sqlgateway_kafka_values SOURCES kafka_values.cc DEPS tusk::common_avro tusk::common_text tusk::sqlgateway_files)
   tusk_library(sqlgateway_views
     SOURCES directory_input.cc joined_rows.cc kafka_input.cc maintainer.cc micro_batch.cc row_difference.cc table_input.cc view_job.cc

@@ -4,13 +4,15 @@
 #include <exception>
 
 #include "common/base/try.h"
-#include "sqlgateway/views/view_options.h"
+#include "sqlgateway/catalog/user_objects.h"
 
 namespace tusk::sql::views {
 namespace {
 
 constexpr const char* kViewStatusAttribute = "user.tusk.view_status";
 constexpr size_t kMaxStatusErrorBytes = 1500;
+
+std::string StatusDirectory(const std::string& folder) { return folder + "/" + std::string(catalog::kViewStateDirectory); }
 
 std::string ShortenedError(std::string error) {
   if (error.size() <= kMaxStatusErrorBytes) return error;
@@ -43,7 +45,7 @@ std::optional<ViewStatus> ParseViewStatus(const std::string& text) {
 }  // namespace
 
 Result<std::optional<ViewStatus>> ReadViewStatus(dfs::FileSystem& files, const std::string& folder) {
-  TUSK_ASSIGN(const std::vector<dfs::Xattr> attributes, files.GetXattrs(StateDirectory(folder), {}));
+  TUSK_ASSIGN(const std::vector<dfs::Xattr> attributes, files.GetXattrs(StatusDirectory(folder), {}));
   for (const dfs::Xattr& attribute : attributes) {
     if (attribute.name == kViewStatusAttribute) return ParseViewStatus(attribute.value);
   }
@@ -57,7 +59,7 @@ Status WriteViewStatus(dfs::FileSystem& files, const std::string& folder, const 
       {"renewed_ms", status.renewed_ms}};
   if (status.committed_ms) json["committed_ms"] = *status.committed_ms;
   if (status.watermark_us) json["watermark_us"] = *status.watermark_us;
-  return files.SetXattr(StateDirectory(folder), {kViewStatusAttribute, boost::json::serialize(json)}, dfs::XattrWrite::kAny);
+  return files.SetXattr(StatusDirectory(folder), {kViewStatusAttribute, boost::json::serialize(json)}, dfs::XattrWrite::kAny);
 }
 
 }  // namespace tusk::sql::views

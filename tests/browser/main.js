@@ -1,6 +1,7 @@
 // All tests of the pages, in the order in which they leave the cluster as the next ones want it.
 'use strict';
 const { runAll } = require('./harness.js');
+const hasConsole = require('node:fs').existsSync(`${process.env.TUSK}_console`);
 require('./explorer_test.js');
 require('./changes_test.js');
 require('./folder_upload_test.js');
@@ -14,5 +15,8 @@ if (process.env.PICTURES) require('./pictures.js');
 if (process.env.INGEST) require('./ingest_test.js');
 if (process.env.TABLETS) require('./tablets_test.js');
 if (process.env.FLOWS) require('./flows_test.js');
+if (hasConsole) require('./console_test.js');
+if (hasConsole) require('./console_services_test.js');
 require('./masters_test.js');
+if (hasConsole) require('./console_masters_test.js');
 runAll();

@@ -1,7 +1,8 @@
 """Which directory may include the headers of which other one. lint.py applies these rules to every #include."""
 
 # A top-level directory may depend only on those before it.
-LAYERS = ["common", "coordination", "dfs", "mapreduce", "tablets", "sqlgateway", "ingest", "python", "workflow", "cluster", "tests"]
+LAYERS = ["common", "coordination", "dfs", "mapreduce", "tablets", "sqlgateway", "ingest", "python", "workflow", "console", "cluster",
+          "tests"]
 
 # Inside these directories, a subdirectory may depend only on those before it.
 MODULES = {
@@ -15,6 +16,7 @@ MODULES = {
     "ingest": ["protocol", "client", "load", "collect", "databases", "write_api", "command", "examples"],
     "workflow": ["protocol", "schedule", "model", "toml", "core", "plan", "page", "client", "steps", "oozie", "daemon", "command",
                  "examples"],
+    "console": ["protocol", "web", "pages", "sql", "daemons", "rates", "command"],
 }
 
 # The parts of a stream's runtime. The other subdirectories of datastream hold templates, which all of them use.
@@ -42,6 +44,7 @@ PUBLIC_PATHS = (
     "tablets/model/limits.h",
     "sqlgateway/engine/copy_source.h",
     "sqlgateway/engine/engine.h",
+    "sqlgateway/files/",
     "sqlgateway/hive/calendar.h",
     "sqlgateway/hive/settings.h",
     "sqlgateway/hive/time_text.h",
@@ -52,7 +55,10 @@ PUBLIC_PATHS = (
     "sqlgateway/times/input.h",
     "sqlgateway/times/zone.h",
     "sqlgateway/times/zone_database.h",
+    "sqlgateway/types/type.h",
     "sqlgateway/types/uuid_text.h",
+    "sqlgateway/views/view_discovery.h",
+    "sqlgateway/views/view_status.h",
     "sqlgateway/warehouse/",
     "ingest/collect/command.h",
     "workflow/oozie/oozie.h",

@@ -84,7 +84,7 @@ def logs_are_counted_and_errors_sorted_by_pattern(world: World) -> None:
     with (world.cluster.directory / "logs/coordinator.log").open("a") as log:
         log.write("".join(json.dumps(one) + "\n" for one in records) + "    @ 0x1 Frame\n")
     summary = json.loads(world.tusk("logs", "--summary", "--json"))
-    assert set(summary["daemons"]) == set(world.processes) - {"prometheus", "alertmanager"}, summary["daemons"]
+    assert set(summary["daemons"]) == set(world.processes) - {"prometheus", "alertmanager", "console"}, summary["daemons"]
     assert all(0 < counts["json"] == counts["with_time"] for counts in summary["daemons"].values()), summary["daemons"]
     counts = summary["daemons"]["coordinator"]
     assert (counts["lines"], counts["with_time"], counts["errors"], counts["warnings"] + counts["info"]) == (101, 100, 7, 93), counts

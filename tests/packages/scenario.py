@@ -14,7 +14,8 @@ from service import Service
 from shells import completed
 from waiting import wait_until
 
-DAEMONS = ("namenode", "datanode", "jobtracker", "tasktracker", "coordinator", "sqlgateway", "ingest", "tabletserver", "scheduler")
+DAEMONS = ("namenode", "datanode", "jobtracker", "tasktracker", "coordinator", "sqlgateway", "ingest", "tabletserver", "scheduler",
+           "console")
 APPEND_ROWS = Path(__file__).resolve().parents[1] / "harness/append_rows.py"
 # What dpkg, apt and the system's users leave in any case.
 OF_THE_SYSTEM = ("var/lib/dpkg", "var/lib/apt", "var/cache", "var/log/dpkg.log", "var/log/apt", "var/log/alternatives.log", "etc/ld.so.cache", "run", "proc",

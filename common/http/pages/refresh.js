@@ -1,4 +1,5 @@
 // Keeps a page that the server has written up to date: asks for it again, and changes what differs.
+import './console_link.js';
 import { h, morph, time } from './page.js';
 
 const kEveryMs = 5000;

@@ -44,7 +44,8 @@ TEST(Launcher, StartsEveryProcessAndStopLeavesNothingRunning) {
   ASSERT_TRUE(cluster.ok()) << cluster.status();
   const auto pids = Pids((*cluster)->directory());
   const bool with_sql = std::filesystem::exists(BinDirectory() + "/tusk_sqlworker");
-  EXPECT_EQ(pids.size(), 3u + 3u * 2u + (with_sql ? 1u : 0u));
+  const bool with_console = std::filesystem::exists(BinDirectory() + "/tusk_console");
+  EXPECT_EQ(pids.size(), 3u + 3u * 2u + (with_sql ? 1u : 0u) + (with_console ? 1u : 0u));
   ASSERT_TRUE((*cluster)->Stop().ok());
   EXPECT_TRUE(Eventually([&] { return NoneAlive(pids); }));
   const auto again = (*cluster)->Run("tusk", {"cluster", "stop"});

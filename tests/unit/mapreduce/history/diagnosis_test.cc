@@ -2,6 +2,7 @@
 
 #include <gmock/gmock.h>
 
+#include "mapreduce/datastream/status/stream_arguments.h"
 #include "tests/unit/mapreduce/history/example_job.h"
 
 namespace tusk::mr::history {
@@ -100,6 +101,13 @@ TEST(Diagnosis, TooFewTasksLeaveTheClusterIdle) {
   const Finding reduces = Only(ExampleJob({.maps = 12, .reduces = 1, .reduce_ms = 60'000}));
   EXPECT_EQ(reduces.problem, "1 reducer for 6 slots, 59.0 s each: most of the cluster waited");
   EXPECT_EQ(reduces.advice, "use more reducers: --reduces 6");
+}
+
+TEST(Diagnosis, AStreamGetsNoAdviceForBatchJobs) {
+  JobRecord record = ExampleJob({.maps = 2, .reduces = 6, .map_ms = 90'000});
+  ASSERT_EQ(Only(record).kind, "tasks");
+  record.job.arguments.emplace_back(stream::kFolderArgument, "/user/ann/streams/alerts");
+  EXPECT_TRUE(Diagnose(record).empty());
 }
 
 TEST(Diagnosis, TooManyTasksSpendTheirTimeWithStarting) {

@@ -1,0 +1,1 @@
+tusk_library(console_web SOURCES caller.cc frame.cc routes.cc DEPS tusk::common_http tusk::common_net)
