@@ -7,7 +7,5 @@ if(NOT TUSK_CODEMIRROR_DIR OR NOT TUSK_CHARTJS_DIR)
 endif()
 
 foreach(module web pages sql daemons rates command)
-  if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/${module}/CMakeLists.txt)
-    add_subdirectory(${module})
-  endif()
+  add_subdirectory(${module})
 endforeach()

@@ -13,11 +13,9 @@
 #include "console/pages/files.h"
 #include "console/protocol/settings.h"
 #include "console/rates/sampler.h"
+#include "console/sql/sql_routes.h"
 #include "console/web/frame.h"
 #include "console/web/routes.h"
-#if __has_include("console/sql/sql_routes.h")
-#include "console/sql/sql_routes.h"
-#endif
 
 namespace tusk::console {
 namespace {
@@ -54,9 +52,7 @@ class ConsoleDaemon {
     AddScriptViews(routes_);
     AddDaemonRoutes(routes_, directory_);
     AddApiRoutes();
-#if __has_include("console/sql/sql_routes.h")
     TUSK_ASSIGN(stop_sql_, AddSqlRoutes(routes_, config_));
-#endif
     TUSK_TRY(server_.Start(local).WithContext(kConsoleAddress.name));
     sampler_.emplace(config_, probes_, directory_, history_);
     LOG(INFO) << "the console is at " << local.host << ":" << server_.port();

@@ -51,11 +51,7 @@ Result<http::ClientResponse> UploadBody(http::Exchange& exchange, http::ClientCo
 Status PassWebHdfs(http::Exchange& exchange, http::ClientConnection& connection, const Caller& caller) {
   const http::Request& request = exchange.request();
   auto query = request.query;
-  std::erase_if(query, [](const auto& one) {
-    return text::EqualsIgnoreCase(one.first, "user.name") || text::EqualsIgnoreCase(one.first, "data");
-  });
-  // The NameNode would otherwise redirect to its own address.
-  query.emplace("data", "true");
+  std::erase_if(query, [](const auto& one) { return text::EqualsIgnoreCase(one.first, "user.name"); });
   if (caller.token.empty() || caller.is_daemon) query.emplace("user.name", caller.user);
   const bool is_download = request.method == "GET" && std::ranges::any_of(query, [](const auto& one) {
                              return text::EqualsIgnoreCase(one.first, "op") && text::EqualsIgnoreCase(one.second, "OPEN");
@@ -73,7 +69,11 @@ Status PassWebHdfs(http::Exchange& exchange, http::ClientConnection& connection,
                                                  : connection.Send(std::move(forwarded), is_download ? pass_on : nullptr));
   if (has_begun) return OkStatus();
   const char* const type = response.body.starts_with('{') ? "application/json" : "application/octet-stream";
-  return exchange.Answer(WebHdfsResponse(response.status, type, std::move(response.body)));
+  http::Response answer = WebHdfsResponse(response.status, type, std::move(response.body));
+  // The NameNode redirects a transfer to itself, and the client must stay with the console.
+  if (const size_t path = response.location.find("/webhdfs/v1"); response.status == 307 && path != std::string::npos)
+    answer.headers["Location"] = response.location.substr(path);
+  return exchange.Answer(std::move(answer));
 }
 
 }  // namespace

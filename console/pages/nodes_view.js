@@ -34,7 +34,7 @@ async function load() {
   const nodes = [...byName.values()].sort((a, b) => isWell(a) - isWell(b));
   const hasStandbys = (daemon) => ['namenode', 'jobtracker', 'scheduler'].includes(daemon.role) && daemon.name !== daemon.role;
   return [
-    table('Nodes', [
+    table('Storage and tasks', [
       ['Node', (node) => [node.name, h('small', null, (node.storage ?? node.slots)?.rack)]],
       ['DataNode', (node) => daemonOfNode(node.datanode)],
       ['Space', (node) => space(node.storage), 'room'],

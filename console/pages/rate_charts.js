@@ -102,7 +102,7 @@ class RateChart {
           afterBuildTicks: (axis) => { axis.ticks = [min, (min + max) / 2, max].map((value) => ({ value })); },
           ticks: { ...ticks, align: 'inner', callback: (ms) => time(ms).slice(11, 16) } },
         y: { min: 0, suggestedMax: highest > 0 ? undefined : 1, grid: { color: color('line'), drawBorder: false },
-          ticks: { ...ticks, maxTicksLimit: highest > 0 ? 3 : 2, callback: (value) => this.format(value) } },
+          ticks: { ...ticks, maxTicksLimit: 2, callback: (value) => this.format(value) } },
       },
     };
   }

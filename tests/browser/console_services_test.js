@@ -13,7 +13,7 @@ testIf(isBuilt('log_alerts', 'log_events'), 'the console follows a stream, which
   const page = await session.open(`${consoleUrl}/streams`, { allowed: /404/ });
   await page.getByText('No stream runs.').waitFor();
   dfs('-mkdir', '/console-events');
-  const { job } = JSON.parse(tusk('stream', 'submit', program('log_alerts'), '/console-events', '/console-alerts', '--name', 'alerts', '--tasks', '1', '--json'));
+  const { job } = JSON.parse(tusk('stream', 'submit', program('log_alerts'), '/console-events', '/console-alerts', '--name', 'alerts', '--parallelism', '1', '--json'));
   try {
     await page.locator('[data-chart=stream_records] canvas').waitFor();
     execFileSync(process.env.TUSK, ['dfs', '-put', '-', '/console-events/0'], { input: execFileSync(program('log_events'), ['1000']) });

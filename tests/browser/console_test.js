@@ -61,7 +61,7 @@ test('the console stores and downloads files as the user in its header', async (
   }
   const opened = await page.request.get(`${consoleUrl}/webhdfs/v1/console/ann/page.html?op=OPEN`);
   assert.equal(opened.headers()['content-type'], 'application/octet-stream');
-  const refused = await page.request.put(`${consoleUrl}/webhdfs/v1/console/closed/x?op=CREATE&user.name=${me}`, { data: 'x' });
+  const refused = await page.request.put(`${consoleUrl}/webhdfs/v1/console/closed/x?op=CREATE&data=true&user.name=${me}`, { data: 'x' });
   assert.equal(refused.status(), 403);
   assert.match(await refused.text(), /ann/);
   await eventually('the writes are in their chart', () => sumOfSamples(page, 'dfs_written'));
@@ -69,7 +69,7 @@ test('the console stores and downloads files as the user in its header', async (
 
 test('an upload through the console that breaks off leaves no file', async () => {
   dfs('-mkdir', '-p', '/console-broken');
-  const request = http.request(`${consoleUrl}/webhdfs/v1/console-broken/half?op=CREATE`, { method: 'PUT', headers: { 'Content-Length': 8 << 20 } });
+  const request = http.request(`${consoleUrl}/webhdfs/v1/console-broken/half?op=CREATE&data=true`, { method: 'PUT', headers: { 'Content-Length': 8 << 20 } });
   request.on('error', () => {}).write(Buffer.alloc(4 << 20));
   await eventually('the upload has begun', () => dfs('-ls', '/console-broken') !== '');
   request.destroy();
@@ -118,19 +118,20 @@ test('the console names a daemon that is down, and the command that starts it', 
 });
 
 test('another site can link to the console, but cannot use it', (session) => withOtherSite(async (site) => {
-  const page = await session.open(`http://${site.address}/`, { allowed: /403|ERR_/ });
-  for (const [method, target] of [['POST', '/webhdfs/v1/console-foreign?op=APPEND'], ['GET', '/api/health']]) {
-    const answered = page.waitForEvent('response');
-    await page.evaluate(([url, how]) => { document.body.append(Object.assign(document.createElement('iframe'), { name: 'f' }));
-      const form = Object.assign(document.createElement('form'), { action: url, method: how, target: 'f' });
-      document.body.appendChild(form).submit(); }, [consoleUrl + target, method]);
-    const answer = await answered;
-    assert.equal(answer.status(), 403, target);
+  const page = await session.open(`http://${site.address}/`, { allowed: /403|ERR_|favicon/ });
+  dfs('-put', '-f', '/dev/null', '/console-foreign');
+  const append = `${consoleUrl}/webhdfs/v1/console-foreign?op=APPEND&data=true`;
+  await page.evaluate((url) => fetch(url, { method: 'POST', body: 'more', mode: 'no-cors' }).catch(() => {}), append);
+  for (const [method, action] of [['POST', append], ['GET', `${consoleUrl}/api/health`]]) {
+    await page.evaluate((fields) => document.body.appendChild(Object.assign(document.createElement('form'), fields)).submit(), { method, action });
+    await page.getByText('a page of another site may not send this request').waitFor();
+    await page.goto(`http://${site.address}/`);
   }
+  assert.equal(dfs('-cat', '/console-foreign'), '');
   const renamed = await page.request.get(`${consoleUrl}/api/health`, { headers: { Host: 'other.example:8888', 'Accept-Language': 'en' } });
   assert.match(await renamed.text(), /console\.host_names/);
   await page.getByRole('link', { name: 'the cluster' }).click();
-  await page.getByRole('rowheader', { name: /^node1/ }).waitFor();
+  await page.getByRole('heading', { name: /^Services/ }).waitFor();
 }));
 
 test('the console forwards only to the pages of its own daemons', () => withOtherSite(async (site) => {

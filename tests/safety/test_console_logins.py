@@ -57,8 +57,8 @@ class ConsoleLogins(unittest.TestCase):
 
     def test_files_are_read_and_written_as_the_user(self):
         self.assert_private("/webhdfs/v1/user/ann/file?op=OPEN&user.name=ann")
-        self.assertEqual(self.fetch("/webhdfs/v1/user/ann/new?op=CREATE", "bob", method="PUT", data=b"x")[0], 403)
-        self.assertEqual(self.fetch("/webhdfs/v1/user/ann/new?op=CREATE", "ann", method="PUT", data=b"x")[0], 201)
+        self.assertEqual(self.fetch("/webhdfs/v1/user/ann/new?op=CREATE&data=true", "bob", method="PUT", data=b"x")[0], 403)
+        self.assertEqual(self.fetch("/webhdfs/v1/user/ann/new?op=CREATE&data=true", "ann", method="PUT", data=b"x")[0], 201)
         self.assertEqual(self.cluster.tusk("dfs", "-stat", "%u %b", "/user/ann/new").strip(), "ann 1")
 
     def test_a_certificate_is_a_login(self):
@@ -84,8 +84,8 @@ class ConsoleLogins(unittest.TestCase):
     @unittest.skipUnless((BIN / "log_alerts").exists(), "the example stream is not built")
     def test_the_rates_of_a_stream_are_its_owners(self):
         self.cluster.tusk("dfs", "-mkdir", "events", user="ann")
-        job = json.loads(self.cluster.tusk("stream", "submit", BIN / "log_alerts", "events", "alerts", "--name", "alerts", "--tasks", "1", "--json",
-                                           user="ann"))["job"]
+        job = json.loads(self.cluster.tusk("stream", "submit", BIN / "log_alerts", "/user/ann/events", "/user/ann/alerts", "--name", "alerts",
+                                           "--parallelism", "1", "--json", user="ann"))["job"]
         self.addCleanup(self.cluster.run, "tusk", "job", "kill", job)
         wait_until(lambda: job in self.fetch("/api/rates?chart=stream_records", "ann")[1], "the stream has samples")
         self.assert_private("/api/rates?chart=stream_records", job)
