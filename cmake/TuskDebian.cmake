@@ -27,8 +27,8 @@ set(CPACK_DEBIAN_TUSK_PACKAGE_SECTION net)
 set(CPACK_DEBIAN_TUSK_PACKAGE_SHLIBDEPS ON)
 set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS_PRIVATE_DIRS ${CMAKE_SOURCE_DIR}/build/duckdb/lib ${CMAKE_SOURCE_DIR}/build/orc/lib)
 set(CPACK_DEBIAN_TUSK_PACKAGE_DEPENDS "adduser, tzdata")
-# Loaded if they are there (common/net/wide_aes.h, sqlgateway/learning/xgboost.h).
-set(CPACK_DEBIAN_TUSK_PACKAGE_RECOMMENDS "libipsec-mb1, libxgboost0")
+# Loaded if they are there (common/net/gcm.h, sqlgateway/learning/xgboost.h).
+set(CPACK_DEBIAN_TUSK_PACKAGE_RECOMMENDS "libgcrypt20, libipsec-mb1, libxgboost0")
 set(CPACK_DEBIAN_TUSK_PACKAGE_SUGGESTS "fuse3, libpq5, tusk-dev, tusk-hadoop, tusk-monitoring")
 set(CPACK_DEBIAN_TUSK_PACKAGE_CONTROL_EXTRA ${debian}/postinst ${debian}/prerm ${debian}/postrm ${debian}/conffiles ${debian}/shlibs ${debian}/triggers)
 set(CPACK_DEBIAN_TUSK_DESCRIPTION "distributed file system, MapReduce, streams, SQL and coordination

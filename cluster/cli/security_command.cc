@@ -125,9 +125,11 @@ int ShowSelf(const config::Config& config) {
     std::printf("connections are secured; this process acts for %s\n", security->self().user.c_str());
   }
   if (security != nullptr) {
-    std::printf(net::WideAesLibrary() != nullptr
-                    ? "AES is that of libipsec-mb1, with 512-bit instructions\n"
-                    : "AES is OpenSSL's; on processors with VAES the package libipsec-mb1 is faster\n");
+    if (const char* const source = net::WideAesSource()) {
+      std::printf("AES is that of %s, with vector instructions\n", source);
+    } else {
+      std::printf("AES is OpenSSL's; on processors with VAES the packages libgcrypt20 and libipsec-mb1 are faster\n");
+    }
   }
   return cli::kExitOk;
 }

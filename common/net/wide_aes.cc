@@ -1,10 +1,8 @@
 #include "common/net/wide_aes.h"
 
-#if defined(__x86_64__) && __has_include(<intel-ipsec-mb.h>)
-
+#if defined(__x86_64__)
 #include <cpuid.h>
-#include <dlfcn.h>
-#include <intel-ipsec-mb.h>
+#endif
 #include <openssl/core_dispatch.h>
 #include <openssl/core_names.h>
 #include <openssl/crypto.h>
@@ -15,40 +13,37 @@
 #include <algorithm>
 #include <array>
 #include <cstdint>
+#include <memory>
 #include <new>
 #include <string_view>
 #include <utility>
 
+#include "common/net/gcm.h"
+
 namespace tusk::net {
 namespace {
 
-constexpr size_t kGcmKeyBytes = 16, kGcmNonceBytes = 12, kGcmTagBytes = 16;
 constexpr size_t kRecordHeaderBytes = 5;  // all that TLS 1.3 authenticates without encrypting it
 
-// clang's __builtin_cpu_supports does not know this feature.
-bool HasVectorAes() {
-  unsigned eax = 0, ebx = 0, ecx = 0, edx = 0;
-  return __get_cpuid_count(7, 0, &eax, &ebx, &ecx, &edx) != 0 && (ecx & bit_VAES) != 0;
+struct GcmSource {
+  const char* name = nullptr;
+  std::unique_ptr<Gcm> (*make)() = nullptr;
+};
+
+// In the versions that Debian 12 has, the first library uses VAES only with AVX-512, and the second only with 256 bits.
+GcmSource ChooseGcm() {
+#if defined(__x86_64__)
+  unsigned eax = 0, ebx = 0, ecx = 0, edx = 0;  // clang's __builtin_cpu_supports does not know VAES
+  if (__get_cpuid_count(7, 0, &eax, &ebx, &ecx, &edx) == 0 || (ecx & bit_VAES) == 0) return {};
+  if (__builtin_cpu_supports("avx512f") && MakeMultiBufferGcm() != nullptr) return {"libipsec-mb1", &MakeMultiBufferGcm};
+  if (MakeGcryptGcm() != nullptr) return {"libgcrypt20", &MakeGcryptGcm};
+#endif
+  return {};
 }
 
-const IMB_MGR* LoadMultiBuffer() {
-  if (IMB_VERSION_NUM >= IMB_VERSION(2, 0, 0)) return nullptr;  // these headers do not describe the library that is loaded below
-  if (!__builtin_cpu_supports("avx512f") || !HasVectorAes()) return nullptr;
-  void* const library = ::dlopen("libIPSec_MB.so.1", RTLD_LAZY | RTLD_LOCAL);
-  if (library == nullptr) return nullptr;
-  const auto allocate = reinterpret_cast<decltype(&alloc_mb_mgr)>(::dlsym(library, "alloc_mb_mgr"));
-  const auto prepare = reinterpret_cast<decltype(&init_mb_mgr_auto)>(::dlsym(library, "init_mb_mgr_auto"));
-  IMB_MGR* const manager = allocate == nullptr || prepare == nullptr ? nullptr : allocate(0);
-  if (manager == nullptr) return nullptr;
-  prepare(manager, nullptr);
-  const uint64_t wanted = IMB_CPUFLAGS_AVX512_T2 | IMB_FEATURE_SELF_TEST_PASS;
-  return (manager->features & wanted) == wanted ? manager : nullptr;
-}
-
-// Only its table of functions is used, which threads may share.
-const IMB_MGR* MultiBuffer() {
-  static const IMB_MGR* const manager = LoadMultiBuffer();
-  return manager;
+const GcmSource& ChosenGcm() {
+  static const GcmSource source = ChooseGcm();
+  return source;
 }
 
 // One direction of a connection. For each record OpenSSL gives a nonce, the header and the text, in this order, and then ends it;
@@ -56,10 +51,18 @@ const IMB_MGR* MultiBuffer() {
 struct WideGcm {
   enum class Awaits { kNonce, kHeader, kText };
 
-  static void* New(void* /*provider*/) { return new (std::nothrow) WideGcm; }
+  static void* New(void* /*provider*/) noexcept {
+    try {
+      auto self = std::make_unique<WideGcm>();
+      self->gcm = ChosenGcm().make();
+      return self->gcm == nullptr ? nullptr : self.release();
+    } catch (const std::bad_alloc&) {
+      return nullptr;
+    }
+  }
 
   static void Free(WideGcm* self) {
-    OPENSSL_cleanse(self, sizeof *self);
+    OPENSSL_cleanse(self->nonce.data(), kGcmNonceBytes);
     delete self;
   }
 
@@ -70,9 +73,8 @@ struct WideGcm {
     self->awaits = Awaits::kNonce;
     self->has_tag = false;
     if (key != nullptr) {
-      if (key_bytes != kGcmKeyBytes) return 0;
-      IMB_AES128_GCM_PRE(MultiBuffer(), key, &self->keys);
-      self->has_key = true;
+      self->has_key = key_bytes == kGcmKeyBytes && self->gcm->SetKey(key);
+      if (!self->has_key) return 0;
     }
     if (nonce != nullptr) {
       if (nonce_bytes != kGcmNonceBytes || !self->has_key) return 0;
@@ -86,14 +88,13 @@ struct WideGcm {
   static int Update(WideGcm* self, uint8_t* out, size_t* written, size_t room, const uint8_t* in, size_t bytes) {
     if (out == nullptr) {
       if (self->awaits != Awaits::kHeader || bytes != kRecordHeaderBytes) return 0;
-      IMB_AES128_GCM_INIT(MultiBuffer(), &self->keys, &self->record, self->nonce.data(), in, bytes);
+      if (!self->gcm->Begin(self->nonce.data(), {in, bytes})) return 0;
       self->awaits = Awaits::kText;
     } else if (self->awaits != Awaits::kText || room < bytes) {
       return 0;
-    } else if (self->encrypts) {
-      IMB_AES128_GCM_ENC_UPDATE(MultiBuffer(), &self->keys, &self->record, out, in, bytes);
-    } else {
-      IMB_AES128_GCM_DEC_UPDATE(MultiBuffer(), &self->keys, &self->record, out, in, bytes);
+    } else if (!(self->encrypts ? self->gcm->Encrypt({in, bytes}, out) : self->gcm->Decrypt({in, bytes}, out))) {
+      self->awaits = Awaits::kNonce;
+      return 0;
     }
     *written = bytes;
     return 1;
@@ -104,13 +105,12 @@ struct WideGcm {
     *written = 0;
     if (std::exchange(self->awaits, Awaits::kNonce) != Awaits::kText) return 0;
     if (self->encrypts) {
-      IMB_AES128_GCM_ENC_FINALIZE(MultiBuffer(), &self->keys, &self->record, self->tag.data(), kGcmTagBytes);
-      self->has_tag = true;
-      return 1;
+      self->has_tag = self->gcm->Finish(self->tag.data());
+      return self->has_tag;
     }
     std::array<uint8_t, kGcmTagBytes> right{};
-    IMB_AES128_GCM_DEC_FINALIZE(MultiBuffer(), &self->keys, &self->record, right.data(), kGcmTagBytes);
-    return std::exchange(self->has_tag, false) && CRYPTO_memcmp(right.data(), self->tag.data(), kGcmTagBytes) == 0;
+    return std::exchange(self->has_tag, false) && self->gcm->Finish(right.data()) &&
+           CRYPTO_memcmp(right.data(), self->tag.data(), kGcmTagBytes) == 0;
   }
 
   static int Set(WideGcm* self, const OSSL_PARAM* parameters) {
@@ -148,8 +148,7 @@ struct WideGcm {
     return 1;
   }
 
-  alignas(64) gcm_key_data keys;
-  gcm_context_data record;
+  std::unique_ptr<Gcm> gcm;
   std::array<uint8_t, kGcmNonceBytes> nonce;
   std::array<uint8_t, kGcmTagBytes> tag;
   Awaits awaits = Awaits::kNonce;
@@ -187,7 +186,7 @@ int StartWideProvider(const OSSL_CORE_HANDLE*, const OSSL_DISPATCH*, const OSSL_
 // Apart from the process's own OpenSSL, so that nobody else who asks for AES-GCM gets a cipher that does so little.
 OSSL_LIB_CTX* MakeWideLibrary() {
   // A machine whose OpenSSL is held to certified ciphers keeps them.
-  if (EVP_default_properties_is_fips_enabled(nullptr) == 1 || MultiBuffer() == nullptr) return nullptr;
+  if (EVP_default_properties_is_fips_enabled(nullptr) == 1 || ChosenGcm().make == nullptr) return nullptr;
   OSSL_LIB_CTX* const library = OSSL_LIB_CTX_new();
   if (library != nullptr && OSSL_PROVIDER_load(library, "default") != nullptr &&
       OSSL_PROVIDER_add_builtin(library, "tusk", &StartWideProvider) == 1 && OSSL_PROVIDER_load(library, "tusk") != nullptr) {
@@ -204,10 +203,6 @@ ossl_lib_ctx_st* WideAesLibrary() {
   return library;
 }
 
+const char* WideAesSource() { return WideAesLibrary() == nullptr ? nullptr : ChosenGcm().name; }
+
 }  // namespace tusk::net
-
-#else  // the library exists for x86-64 alone
-
-ossl_lib_ctx_st* tusk::net::WideAesLibrary() { return nullptr; }
-
-#endif

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "common/base/random.h"
+#include "common/net/gcm.h"
 
 namespace tusk::net {
 namespace {
@@ -78,6 +79,40 @@ TEST(WideAes, SealsTheSameBytesAsOpenSslAndOpensThem) {
     ASSERT_EQ(ours.Seal(number, text), sealed) << bytes;
     ASSERT_EQ(back.Open(number, *sealed), text) << bytes;
   }
+}
+
+// The provider uses one library on a given processor, so this tests each one directly.
+void ExpectSameBytesAsOpenSsl(Gcm& gcm) {
+  const std::array<uint8_t, kGcmKeyBytes> key{3, 1, 4, 1, 5, 9, 2, 6};
+  const Octets header{23, 3, 3, 0, 1};
+  ASSERT_TRUE(gcm.SetKey(key.data()));
+  Direction openssl(nullptr, true);
+  Random random(2);
+  unsigned char number = 0;
+  for (size_t bytes = 1; bytes <= 16'640; bytes += bytes < 600 ? 1 : 727) {
+    Octets text(bytes), ours(bytes + kTag), tag(kTag);
+    for (unsigned char& byte : text) byte = static_cast<unsigned char>(random.Below(256));
+    const std::array<uint8_t, kGcmNonceBytes> nonce{7, ++number};
+    // A message that was given up must leave nothing behind.
+    ASSERT_TRUE(gcm.Begin(nonce.data(), header) && gcm.Decrypt(text, ours.data()));
+    ASSERT_TRUE(gcm.Begin(nonce.data(), header) && gcm.Encrypt(text, ours.data()) && gcm.Finish(&ours[bytes]));
+    ASSERT_EQ(ours, openssl.Seal(number, text)) << bytes;
+    ASSERT_TRUE(gcm.Begin(nonce.data(), header) && gcm.Decrypt({ours.data(), bytes}, ours.data()) && gcm.Finish(tag.data()));
+    text.insert(text.end(), tag.begin(), tag.end());
+    ASSERT_EQ(ours, text) << bytes;
+  }
+}
+
+TEST(Gcm, OfLibgcryptGivesTheSameBytesAsOpenSsl) {
+  const auto gcm = MakeGcryptGcm();
+  if (gcm == nullptr) GTEST_SKIP() << "libgcrypt is not installed";
+  ExpectSameBytesAsOpenSsl(*gcm);
+}
+
+TEST(Gcm, OfTheMultiBufferLibraryGivesTheSameBytesAsOpenSsl) {
+  const auto gcm = MakeMultiBufferGcm();
+  if (gcm == nullptr) GTEST_SKIP() << "libipsec-mb1 is not installed";
+  ExpectSameBytesAsOpenSsl(*gcm);
 }
 
 TEST(WideAes, RefusesARecordOfWhichAnythingHasChanged) {
