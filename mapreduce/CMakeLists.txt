@@ -24,6 +24,7 @@ tusk_library(mapreduce_task
     task/phase.cc
     map/combine_collector.cc
     map/hot_partitions.cc
+    map/key_buckets.cc
     map/map_output.cc
     map/record_arena.cc
     map/sort_collector.cc

@@ -196,7 +196,8 @@ class CombineCollector final : public Collector {
       batch.refs.push_back(MakeRef(key, offset));
       batch.digest += RecordHash(hash, value);
     });
-    TUSK_TRY(output_.Spill(batches, arena_->base(), arena_->used(), false));
+    const auto of_partition = [&batches](size_t partition) -> MapOutput::Batch& { return batches[partition]; };
+    TUSK_TRY(output_.Spill(of_partition, 1, arena_->base(), arena_->used(), false));
     Clear();
     return OkStatus();
   }

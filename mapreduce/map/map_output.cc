@@ -42,7 +42,7 @@ Status MapOutput::Complete(SegmentWriter& writer, storage::File& file, SpillFile
   return OkStatus();
 }
 
-Status MapOutput::WriteBatch(Batch& batch, const char* base, bool fold, SegmentWriter& writer, SegmentInfo* info) {
+Result<uint64_t> MapOutput::WriteBatch(Batch& batch, const char* base, bool fold, SegmentWriter& writer) {
   auto& refs = batch.refs;
   SortRefs(refs.data(), refs.size(), base);
   uint64_t written = 0;
@@ -78,20 +78,24 @@ Status MapOutput::WriteBatch(Batch& batch, const char* base, bool fold, SegmentW
     counts_.combine_out += written;
   }
   counts_.spilled_records += written;
-  TUSK_ASSIGN(*info, writer.EndPartition(digest));
   refs.clear();
   batch.digest = 0;
-  return OkStatus();
+  return digest;
 }
 
-Status MapOutput::Spill(std::vector<Batch>& batches, const char* base, uint64_t bytes, bool fold) {
+Status MapOutput::Spill(const BatchSource& batches, size_t batches_per_partition, const char* base, uint64_t bytes, bool fold) {
   const Phase phase("spill");
   SpillFile spill;
   TUSK_ASSIGN(storage::File* const file, NewFile(&spill, bytes));
   SegmentWriter writer(*file, FirstSegment(spill), options_.codec);
   spill.partitions.resize(options_.partitions);
   for (uint32_t p = 0; p < options_.partitions; ++p) {
-    TUSK_TRY(WriteBatch(batches[p], base, fold, writer, &spill.partitions[p]));
+    uint64_t digest = 0;
+    for (size_t i = 0; i < batches_per_partition; ++i) {
+      TUSK_ASSIGN(const uint64_t written, WriteBatch(batches(p * batches_per_partition + i), base, fold, writer));
+      digest += written;
+    }
+    TUSK_ASSIGN(spill.partitions[p], writer.EndPartition(digest));
   }
   TUSK_TRY(Complete(writer, *file, &spill));
   ++counts_.spills;
@@ -158,10 +162,7 @@ Status MapOutput::MergeSpills(size_t first, size_t count) {
 }
 
 Result<MapOutput::Finished> MapOutput::Finish() {
-  if (spills_.empty()) {
-    std::vector<Batch> nothing(options_.partitions);
-    TUSK_TRY(Spill(nothing, nullptr, 0, false));
-  }
+  if (spills_.empty()) TUSK_TRY(Spill(nullptr, 0, nullptr, 0, false));
   while (spills_.size() > 1) {
     for (size_t first = 0; first < spills_.size(); ++first) {
       const size_t count = std::min(spills_.size() - first, options_.fan_in);

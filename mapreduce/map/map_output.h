@@ -6,6 +6,7 @@
 // Thread: one.
 #pragma once
 
+#include <functional>
 #include <memory>
 #include <string>
 #include <vector>
@@ -39,11 +40,15 @@ class MapOutput {
     uint64_t combine_in = 0;
     uint64_t combine_out = 0;
   };
-  // One partition's records of a spill.
+  // The records of a spill that belong to one partition, or to one range of its keys.
   struct Batch {
     std::vector<RecordRef> refs;
     uint64_t digest = 0;  // of the records as emitted; used when nothing is folded
   };
+
+  // Returns the batch with this number, which is then written and emptied. Batches are numbered by partition and then by key, and
+  // all records of a key are in one batch.
+  using BatchSource = std::function<Batch&(size_t)>;
 
   struct Finished {
     std::vector<SegmentInfo> partitions;
@@ -55,7 +60,7 @@ class MapOutput {
 
   // Sorts and writes. `bytes`: of the records. `fold`: batches may hold several records of a key (false: a combine table made
   // them unique).
-  Status Spill(std::vector<Batch>& batches, const char* base, uint64_t bytes, bool fold);
+  Status Spill(const BatchSource& batches, size_t batches_per_partition, const char* base, uint64_t bytes, bool fold);
   // A record that no buffer holds: a spill of its own.
   Status SpillLarge(uint32_t partition, std::string_view key, std::string_view value);
   // Merges, and puts the output into its place.
@@ -75,7 +80,8 @@ class MapOutput {
   uint64_t FirstSegment(const SpillFile& spill) const { return spill.begin + IndexBytes(options_.partitions); }
   Status Complete(SegmentWriter& writer, storage::File& file, SpillFile* spill);
   Status MergeSpills(size_t first, size_t count);
-  Status WriteBatch(Batch& batch, const char* base, bool fold, SegmentWriter& writer, SegmentInfo* info);
+  // Returns the digest of what it wrote.
+  Result<uint64_t> WriteBatch(Batch& batch, const char* base, bool fold, SegmentWriter& writer);
 
   const Options options_;
   std::vector<SpillFile> spills_;

@@ -21,7 +21,7 @@ bool SegmentReader::Fail(Status status) {
   return false;
 }
 
-bool SegmentReader::Malformed() {
+[[gnu::noinline]] bool SegmentReader::Malformed() {
   return Fail(Corruption("a block of map output has a good checksum but its records do not add up"));
 }
 
@@ -116,7 +116,7 @@ bool SegmentReader::Decompress(const BlockHeader& header, std::string_view paylo
   return true;
 }
 
-bool SegmentReader::NextBlock() {
+[[gnu::noinline]] bool SegmentReader::NextBlock() {
   if (ended_) return false;
   if (block_left_ != 0) return Malformed();
   if (next_block_ == filled_ && loaded_ == info_.bytes) {

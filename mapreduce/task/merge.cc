@@ -21,7 +21,7 @@ bool MergeStream::Less::BreakTie(size_t a, size_t b) const {
   return order != 0 ? order < 0 : a < b;
 }
 
-void MergeStream::Advance(Run& run) {
+[[gnu::flatten]] void MergeStream::Advance(Run& run) {
   if (run.reader->Next()) {
     run.prefix = run.reader->prefix();
     // The processor follows only a few runs by itself.
@@ -85,7 +85,11 @@ bool GroupReader::NextGroup() {
     has_record_ = stream_.Next();
   }
   if (!has_record_ || !status_.ok()) return false;
-  key_.assign(stream_.key());
+  if (const std::string_view key = stream_.key(); key.size() == key_.size()) {
+    std::copy(key.begin(), key.end(), key_.begin());  // much cheaper than assign, which must allow for overlap and growth
+  } else {
+    key_.assign(key);
+  }
   prefix_ = stream_.prefix();
   if (group_bytes_ != nullptr) group_size_ = group_bytes_(key_);
   in_group_ = first_ = true;

@@ -26,7 +26,11 @@ Partitioner::Partitioner(uint32_t partitions, std::vector<std::string> boundarie
 uint32_t Partitioner::OfRange(std::string_view key) const {
   const uint64_t prefix = KeyPrefix(key);
   // The number of boundaries <= key: those of a smaller prefix for sure, those of the same by comparison.
-  size_t count = static_cast<size_t>(std::lower_bound(prefixes_.begin(), prefixes_.end(), prefix) - prefixes_.begin());
+  // The binary search has no branches, whose outcome the processor could not predict.
+  size_t count = 0;
+  for (size_t left = prefixes_.size(); left > 0; left /= 2) {
+    count += (left - left / 2) & -static_cast<size_t>(prefixes_[count + left / 2] < prefix);
+  }
   while (count < boundaries_.size() && prefixes_[count] == prefix && boundaries_[count] <= key) ++count;
   return static_cast<uint32_t>(count);
 }

@@ -6,6 +6,7 @@
 
 #include "common/base/random.h"
 #include "common/storage/memory_disk.h"
+#include "mapreduce/map/key_buckets.h"
 #include "mapreduce/shuffle/segment_reader.h"
 
 namespace tusk::mr {
@@ -127,6 +128,65 @@ TEST(SortCollector, KeepsEveryRecordInOrderForEveryBufferSize) {
       EXPECT_EQ(run.counts.spilled_records, records.size()) << "one spill is renamed, not merged";
     } else {
       EXPECT_GT(run.counts.spilled_records, records.size());
+    }
+  }
+}
+
+// Enough records and memory for partitions to be divided into buckets, whose ranges the first records decide.
+TEST(SortCollector, KeepsEveryRecordInOrderWhateverTheFirstKeysAre) {
+  auto shuffled = RandomRecords(2, 10'000);
+  for (auto& [key, value] : shuffled) value.append(400, 'v');
+  shuffled[7'000].second.assign(5 << 20, 'v');
+  shuffled[9'000].second.assign(100'000, 'v');
+  const auto ascending = Sorted(shuffled);
+  for (const auto& records : {shuffled, ascending, std::vector<Record>(ascending.rbegin(), ascending.rend())}) {
+    for (const uint64_t sort_bytes : {4u << 20, 64u << 20}) {
+      const Collected run = Collect(records, {.sort_bytes = sort_bytes});
+      EXPECT_TRUE(Sorted(run) == ascending) << sort_bytes;
+      EXPECT_EQ(run.counts.spills > 1, sort_bytes == 4u << 20);
+    }
+  }
+}
+
+TEST(SortCollector, FoldsEachKeyOnceWhenPartitionsAreDivided) {
+  const auto records = RandomRecords(3, 60'000);
+  std::map<std::string, std::string> largest;
+  for (const auto& [key, value] : records) largest[key] = std::max(largest[key], value);
+  const Collected run = Collect(records, {.sort_bytes = 64 << 20, .combiner = &kLarger});
+  EXPECT_TRUE(Sorted(run) == std::vector<Record>(largest.begin(), largest.end()));
+}
+
+TEST(KeyBuckets, DividesEachPartitionByItsOwnSample) {
+  std::vector<std::vector<uint64_t>> samples(3);
+  for (uint64_t i = 0; i < 400; ++i) {
+    samples[0].push_back(399 - i);
+    samples[2].push_back(1000 + i);
+  }
+  const KeyBuckets buckets(samples, 15);
+  ASSERT_EQ(buckets.per_partition(), 4u);
+  ASSERT_EQ(buckets.size(), 12u);
+  for (uint64_t i = 0; i < 400; ++i) {
+    std::vector<KeyBuckets::Lookup> lookups{{0, i}, {1, i}, {2, 1000 + i}, {0, UINT64_MAX}, {2, 0}};
+    buckets.Find(lookups);
+    EXPECT_EQ(lookups[0].bucket, i / 100);
+    EXPECT_EQ(lookups[1].bucket / 4, 1u);
+    EXPECT_EQ(lookups[2].bucket, 8 + i / 100);
+    EXPECT_EQ(lookups[3].bucket, 3u);
+    EXPECT_EQ(lookups[4].bucket, 8u);
+  }
+  EXPECT_EQ(KeyBuckets(samples, 0).size(), 3u);
+}
+
+TEST(Partitioner, CountsTheBoundariesUpToAKey) {
+  for (uint32_t count = 1; count <= 20; ++count) {
+    std::vector<std::string> keys;
+    for (const auto& [key, value] : RandomRecords(count, 200)) keys.push_back(key);
+    std::vector<std::string> boundaries(keys.begin(), keys.begin() + count);
+    std::sort(boundaries.begin(), boundaries.end());
+    const Partitioner partitioner(count + 1, boundaries);
+    for (const std::string& key : keys) {
+      const auto expected = std::upper_bound(boundaries.begin(), boundaries.end(), key) - boundaries.begin();
+      ASSERT_EQ(partitioner.Of(key, 0), static_cast<uint32_t>(expected)) << count;
     }
   }
 }
