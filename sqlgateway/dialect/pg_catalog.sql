@@ -421,6 +421,10 @@ CREATE VIEW pgc.pg_models AS
   SELECT schema_name AS schemaname, name AS modelname, "owner" AS modelowner, version, model_type,
     tusk_to_timestamp(trained_ms::DOUBLE / 1e3) AS trained_at, training_rows, evaluation_rows, sources, "transform", "options", query
   FROM tusk_models();
+CREATE VIEW pgc.pg_relation_names AS SELECT schema_name AS schemaname, name AS relname FROM tusk_relation_names();
+CREATE VIEW pgc.pg_table_versions AS
+  SELECT relation_oid AS relid, version, tusk_to_timestamp(time_ms::DOUBLE / 1e3) AS committed_at, operation, user_name AS usename
+  FROM tusk_table_versions();
 CREATE VIEW pgc.pg_indexes AS
   SELECT r.schema_name AS schemaname, r.name AS tablename, i.name AS indexname, NULL::VARCHAR AS tablespace, tusk_index_text(i.oid, 0) AS indexdef
   FROM tusk_indexes() AS i JOIN tusk_relations() AS r ON r.oid = i.relation_oid;

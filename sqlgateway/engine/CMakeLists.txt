@@ -66,6 +66,7 @@ if(TUSK_HAS_SQL)
       pattern_functions.cc
       percentiles.cc
       plan_cache.cc
+      query_profile.cc
       row_encoder.cc
       scalar_functions.cc
       sorted_rows.cc

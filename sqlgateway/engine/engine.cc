@@ -25,6 +25,7 @@
 #include "sqlgateway/engine/packed_rows.h"
 #include "sqlgateway/engine/parameter_places.h"
 #include "sqlgateway/engine/plan_cache.h"
+#include "sqlgateway/engine/query_profile.h"
 #include "sqlgateway/engine/scan_settings.h"
 #include "sqlgateway/engine/sorted_rows.h"
 #include "sqlgateway/engine/table_names.h"
@@ -63,6 +64,7 @@ class DuckEngine final : public Engine {
     AddKeyPushdown(instance);
     AddPackedRows(instance, rows_, [this](uint64_t number) { return names_.FindLentRows(number); });
     connection_ = std::make_unique<Connection>(*database_);
+    AddProfileHook(*connection_->context);
     plans_ = std::make_unique<PlanCache>(*connection_);
     if (const Status prepared = Prepare(*connection_); !prepared.ok()) Raise(prepared);
     // The door is closed: no statement reaches local files, the network or further code.
@@ -166,6 +168,7 @@ class DuckEngine final : public Engine {
       const std::lock_guard lock(apart_mutex_);
       apart_ = connection;
     }
+    AddProfileHook(*connection->context);
     TUSK_TRY(Prepare(*connection));
     return Begin(*connection, sql, parameters, connection);
   }

@@ -46,6 +46,7 @@ class TableFiles final : public MultiFileList {
       : table_(std::move(table)), index_(std::move(index)), chosen_(std::move(chosen)) {}
 
   const tables::Snapshot& snapshot() const { return *table_.snapshot; }
+  const std::string& folder() const { return table_.folder; }
   const FileIndex& index() const { return *index_; }
   size_t size() const { return chosen_ ? chosen_->size() : snapshot().files.size(); }
   uint32_t place(idx_t i) const { return chosen_ ? (*chosen_)[i] : static_cast<uint32_t>(i); }
@@ -220,6 +221,13 @@ duckdb::unique_ptr<duckdb::BaseStatistics> StatisticsOfScan(ClientContext&, duck
   return files->index().StatisticsOf(files->snapshot(), column.GetPrimaryIndex());
 }
 
+duckdb::InsertionOrderPreservingMap<duckdb::string> DescribeScan(duckdb::TableFunctionToStringInput& input) {
+  duckdb::InsertionOrderPreservingMap<duckdb::string> details;
+  const auto* const files = dynamic_cast<const TableFiles*>(input.bind_data->Cast<duckdb::MultiFileBindData>().file_list.get());
+  if (files != nullptr) details["Location"] = files->folder();
+  return details;
+}
+
 }  // namespace
 
 duckdb::TableFunctionSet MakeTableScan(const duckdb::TableFunctionSet& scan, TableByNumber find, bool with_statistics) {
@@ -236,6 +244,7 @@ duckdb::TableFunctionSet MakeTableScan(const duckdb::TableFunctionSet& scan, Tab
     function.statistics = nullptr;
     function.statistics_extended = with_statistics ? StatisticsOfScan : nullptr;
     function.get_partition_stats = nullptr;
+    function.to_string = DescribeScan;
     function.serialize = nullptr;
     function.deserialize = nullptr;
   });

@@ -17,6 +17,7 @@
 #include "sqlgateway/jobs/database.h"
 #include "sqlgateway/jobs/exchange.h"
 #include "sqlgateway/jobs/plan_fragmenter.h"
+#include "sqlgateway/jobs/stage_profiles.h"
 #include "sqlgateway/jobs/table_split.h"
 #include "sqlgateway/tables/path_text.h"
 
@@ -246,7 +247,7 @@ Result<std::unique_ptr<engine::Rows>> RunPlanned(std::shared_ptr<dfs::FileSystem
   job.output = folder->output();
   job.queue = options.queue;
   TUSK_TRY(FindHosts(*files, planned.plan, job));
-  TUSK_TRY(run(std::move(job)));
+  TUSK_TRY(RunWithProfile(*files, planned.plan, options.folder, std::move(job), run));
   return BatchRows::Open(std::move(folder), std::move(planned), options.is_stopped);
 }
 
@@ -265,6 +266,7 @@ RunJob OnCluster(mr::JobClient& client, std::string binary, std::string name, st
     job.binary = binary;
     job.name = name;
     TUSK_ASSIGN(const std::string id, client.Submit(job));
+    NoteProfiledJob(id);
     auto end = std::async(std::launch::async, [&] {
       return client.Watch(id, [&](const mr::JobStatus& status) {
         if (news) news(status);

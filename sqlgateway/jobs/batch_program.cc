@@ -13,6 +13,7 @@
 #include "sqlgateway/engine/rounded_values.h"
 #include "sqlgateway/jobs/exchange.h"
 #include "sqlgateway/jobs/fragment_runner.h"
+#include "sqlgateway/jobs/stage_profiles.h"
 #include "sqlgateway/jobs/table_split.h"
 
 namespace tusk::sql::jobs {
@@ -41,6 +42,13 @@ Result<DatabaseOptions> OptionsOf(const mr::Context& context, const BatchPlan& p
 void CountRoundedValues(mr::Context& context) {
   const uint64_t count = engine::rounded_value_count.exchange(0);
   if (count > 0) context.Count(kRoundedValuesCounter, static_cast<int64_t>(count));
+}
+
+Status RunFragment(FragmentRunner& runner, const mr::Context& context, dfs::FileSystem& files, uint32_t fragment, uint32_t task,
+                   const EmitChunk& emit) {
+  const std::string& attempt = context.task().attempt;
+  return ProfileTask(files, context.Get(kProfileArgument), fragment, task, attempt,
+                     [&] { return runner.Run(fragment, task, attempt, emit); });
 }
 
 // What a reducer made for the map behind it.
@@ -93,7 +101,7 @@ Status BatchProgram::RunMap(mr::MapRun& run) const {
   TUSK_TRY(runner.Receive([](ChunkKey*, std::string_view*) { return false; }));
   runner.SetShare(0, 1);
   const EmitChunk emit = [&](const ChunkKey& key, std::string_view chunk) { out(key.Encode(), chunk); };
-  TUSK_TRY(SendError(plan, 0, run.context.task().index, runner.Run(fragment, task, run.context.task().attempt, emit), emit));
+  TUSK_TRY(SendError(plan, 0, run.context.task().index, RunFragment(runner, run.context, run.fs, fragment, task, emit), emit));
   CountRoundedValues(run.context);
   return run.emitter.status();
 }
@@ -125,7 +133,7 @@ Status BatchProgram::RunReduce(mr::ReduceRun& run) const {
   for (size_t i = 0; i < mine.size() && done.ok(); ++i) {
     const double each = (1 - kFetched) / static_cast<double>(mine.size());
     runner.SetShare(kFetched + each * static_cast<double>(i), each);
-    done = runner.Run(mine[i], task, run.context.task().attempt, emit);
+    done = RunFragment(runner, run.context, run.fs, mine[i], task, emit);
   }
   TUSK_TRY(SendError(plan, stage_ + 1, task, done, emit));
   CountRoundedValues(run.context);

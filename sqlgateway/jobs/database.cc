@@ -13,6 +13,7 @@
 #include "sqlgateway/engine/codec_functions.h"
 #include "sqlgateway/engine/dfs_files.h"
 #include "sqlgateway/engine/errors.h"
+#include "sqlgateway/engine/query_profile.h"
 #include "sqlgateway/engine/scan_settings.h"
 #include "sqlgateway/engine/table_files.h"
 #include "sqlgateway/engine/table_names.h"
@@ -53,6 +54,7 @@ Database::Database() : source_(std::make_shared<engine::FileSource>()) {
   AddKeyFunction(instance());
   if (add_functions != nullptr) add_functions(*this);
   connection_ = std::make_unique<duckdb::Connection>(*database_);
+  engine::AddProfileHook(*connection_->context);
   Do("SET ieee_floating_point_ops = false; SET default_null_order = 'nulls_last_on_asc_first_on_desc'");
   Do("SET enable_progress_bar = true; SET enable_progress_bar_print = false");
   // The first makes sums and counts of averages, which have other types then. Joins have their order, and the side that is kept in memory, from the plan of the

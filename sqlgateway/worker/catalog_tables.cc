@@ -14,6 +14,7 @@
 #include "sqlgateway/worker/settings.h"
 #include "sqlgateway/worker/system/built_in_objects.h"
 #include "sqlgateway/worker/system/catalog_registry.h"
+#include "sqlgateway/worker/system/table_listings.h"
 
 namespace tusk::sql::worker {
 namespace {
@@ -156,6 +157,7 @@ void AddCatalogTables(engine::Engine& engine, catalog::Catalog& catalog, warehou
   AddDependencyTables(registry);
   AddContinuousViewTable(registry);
   AddModelList(registry);
+  AddTableListings(registry);
   remote.AddCatalogTables(registry);
   AddObjectFunctions(registry);
   AddPrivilegeFunctions(registry, *system, std::move(connect));

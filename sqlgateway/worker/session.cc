@@ -13,7 +13,9 @@
 #include "common/base/try.h"
 #include "sqlgateway/dialect/object_statements.h"
 #include "sqlgateway/dialect/parse.h"
+#include "sqlgateway/engine/query_profile.h"
 #include "sqlgateway/protocol/hidden_passwords.h"
+#include "sqlgateway/protocol/profile_notice.h"
 #include "sqlgateway/protocol/worker_link.h"
 #include "sqlgateway/warehouse/compaction.h"
 #include "sqlgateway/warehouse/row_locks.h"
@@ -101,6 +103,19 @@ std::string CopyResponse(size_t columns, bool is_binary) {
   return body;
 }
 
+// Ends the recording that Execute has started.
+void AppendProfileNotice(std::string* out) {
+  boost::json::array queries = engine::StopProfiling();
+  if (queries.empty()) return;
+  // After a job that has failed, a worker may have run the query.
+  const auto is_job = [&queries](const boost::json::value& query) {
+    return query.get_object().contains("stages") && (!query.get_object().contains("error") || &query == &queries.back());
+  };
+  const bool is_batch = std::ranges::any_of(queries, is_job);
+  const boost::json::object profile{{"mode", is_batch ? "batch" : "interactive"}, {"queries", std::move(queries)}};
+  AppendError(Severity::kNotice, {std::string(kProfileNoticeCode), "query profile", boost::json::serialize(profile)}, out);
+}
+
 }  // namespace
 
 Session::Session(engine::Engine& engine, catalog::Catalog& catalog, warehouse::NameResolver& names, SessionState& state,
@@ -118,6 +133,7 @@ Session::Session(engine::Engine& engine, catalog::Catalog& catalog, warehouse::N
 
 void Session::Attach(uint64_t attachment, SessionState state) {
   attachment_ = attachment;
+  engine::StopProfiling();
   state_ = std::move(state);
   catalog_.UseTemporary(state_.temporary);
   portals_.clear();
@@ -332,6 +348,7 @@ Result<Outcome> Session::Execute(const StatementPtr& statement, const std::vecto
     if (alone && std::holds_alternative<dialect::Insert>(statement->body))
       work.background_file = std::make_shared<std::shared_future<Status>>();
     names_.BeginStatement();
+    if (SettingOf(state_, "tusk.profile") == "on") engine::StartProfiling();
     control_.Begin(attachment_, std::chrono::milliseconds(timeout));
     try {
       engine::rounded_value_count = 0;
@@ -546,6 +563,7 @@ bool Session::IsStoppedAtFlush() { return channel_.out().empty() && !has_committ
 
 void Session::Complete(const Outcome& outcome, uint64_t sent) {
   if (std::exchange(copying_out_, false)) channel_.Send('c', "");
+  AppendProfileNotice(&channel_.out());
   std::string tag = outcome.tag;
   if (outcome.counted) tag += " " + std::to_string(outcome.count > 0 ? outcome.count : sent);
   tag += '\0';
@@ -560,6 +578,7 @@ void Session::SendNotices(Work& work) {
 
 void Session::SendError(const Status& status) {
   copying_out_ = false;
+  AppendProfileNotice(&channel_.out());
   AppendError(Severity::kError, FromStatus(status), &channel_.out());
 }
 

@@ -1,6 +1,7 @@
 #include <boost/json.hpp>
 
 #include "common/base/try.h"
+#include "sqlgateway/engine/query_profile.h"
 #include "sqlgateway/worker/listed_rows.h"
 #include "sqlgateway/worker/operations/operations.h"
 #include "sqlgateway/worker/run_query.h"
@@ -10,48 +11,6 @@ namespace tusk::sql::worker {
 namespace {
 
 constexpr size_t kDeepestPlan = 4096;  // levels of JSON, two for each operator
-
-struct NodeName {
-  std::string_view engine, client;
-};
-// PostgreSQL's names, which its tools draw pictures for.
-constexpr NodeName kNodes[] = {{"SEQ_SCAN", "Seq Scan"},
-                               {"TUSK_SCAN", "Seq Scan"},
-                               {"READ_CSV", "Foreign Scan"},
-                               {"TUSK_FOREIGN_ROWS", "Foreign Scan"},
-                               {"TUSK_TEXT_SCAN", "Foreign Scan"},
-                               {"TUSK_TYPED_SCAN", "Foreign Scan"},
-                               {"READ_PARQUET", "Foreign Scan"},
-                               {"PARQUET_SCAN", "Seq Scan"},
-                               {"HASH_JOIN", "Hash Join"},
-                               {"NESTED_LOOP_JOIN", "Nested Loop"},
-                               {"CROSS_PRODUCT", "Nested Loop"},
-                               {"PIECEWISE_MERGE_JOIN", "Merge Join"},
-                               {"HASH_GROUP_BY", "HashAggregate"},
-                               {"PERFECT_HASH_GROUP_BY", "HashAggregate"},
-                               {"UNGROUPED_AGGREGATE", "Aggregate"},
-                               {"ORDER_BY", "Sort"},
-                               {"TOP_N", "Limit"},
-                               {"STREAMING_LIMIT", "Limit"},
-                               {"LIMIT", "Limit"},
-                               {"WINDOW", "WindowAgg"},
-                               {"STREAMING_WINDOW", "WindowAgg"},
-                               {"FILTER", "Filter"},
-                               {"PROJECTION", "Result"},
-                               {"UNION", "Append"},
-                               {"CTE", "CTE Scan"},
-                               {"CTE_SCAN", "CTE Scan"},
-                               {"COLUMN_DATA_SCAN", "Values Scan"},
-                               {"DUMMY_SCAN", "Result"},
-                               {"EMPTY_RESULT", "Result"}};
-
-std::string ClientName(std::string name) {
-  while (name.ends_with(' ')) name.pop_back();
-  for (const NodeName& node : kNodes) {
-    if (node.engine == name) return std::string(node.client);
-  }
-  return name;
-}
 
 std::string InfoOf(const boost::json::object& node, std::string_view key) {
   const auto* info = node.if_contains("extra_info");
@@ -75,7 +34,7 @@ PlanNode Read(const boost::json::value& json) {
   const auto& node = json.get_object();
   PlanNode plan;
   const auto* name = node.if_contains("name") != nullptr ? node.if_contains("name") : node.if_contains("operator_name");
-  plan.name = ClientName(name != nullptr && name->is_string() ? std::string(name->get_string()) : "Result");
+  plan.name = engine::OperatorName(name != nullptr && name->is_string() ? std::string(name->get_string()) : "Result");
   plan.relation = InfoOf(node, "Table");
   plan.rows = InfoOf(node, "Estimated Cardinality");
   plan.filter = InfoOf(node, "Filters").empty() ? InfoOf(node, "Expression") : InfoOf(node, "Filters");
