@@ -98,11 +98,13 @@ async function assertAccessible(page, state) {
 
 const names = (page) => page.locator('.listing tbody th a').allTextContents();
 
+const launchBrowser = () => chromium.launch({
+  executablePath: findChromium(),
+  args: ['--disable-gpu', '--disable-quic', '--no-first-run', '--disable-background-networking', '--disable-component-update', '--disable-sync'],
+});
+
 async function runAll() {
-  const browser = await chromium.launch({
-    executablePath: findChromium(),
-    args: ['--disable-gpu', '--disable-quic', '--no-first-run', '--disable-background-networking', '--disable-component-update', '--disable-sync'],
-  });
+  const browser = await launchBrowser();
   const filter = new RegExp(process.env.FILTER);
   let passed = 0, failed = 0;
   for (const { sentence, run } of tests.filter((one) => filter.test(one.sentence))) {
@@ -125,4 +127,4 @@ async function runAll() {
   process.exitCode = failed > 0 || passed === 0 ? 1 : 0;
 }
 
-module.exports = { answered, assertAccessible, base, dfs, eventually, me, names, runAll, settled, subnet, test, tusk };
+module.exports = { answered, assertAccessible, base, dfs, eventually, launchBrowser, me, names, runAll, settled, subnet, test, tusk };

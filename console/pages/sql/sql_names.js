@@ -1,0 +1,18 @@
+// Names as they must be written in a statement.
+
+// The keywords of PostgreSQL 15 that are not "non-reserved" (appendix C of its manual). quote_ident quotes the same words.
+export const kReserved = new Set(`all analyse analyze and any array as asc asymmetric authorization between bigint binary bit boolean both case
+  cast char character check coalesce collate collation column concurrently constraint create cross current_catalog current_date current_role
+  current_schema current_time current_timestamp current_user dec decimal default deferrable desc distinct do else end except exists extract false
+  fetch float for foreign freeze from full grant greatest group grouping having ilike in initially inner inout int integer intersect interval into
+  is isnull join lateral leading least left like limit localtime localtimestamp national natural nchar none normalize not notnull null nullif
+  numeric offset on only or order out outer overlaps overlay placing position precision primary real references returning right row select
+  session_user setof similar smallint some substring symmetric table tablesample then time timestamp to trailing treat trim true union unique user
+  using values varchar variadic verbose when where window with xmlattributes xmlconcat xmlelement xmlexists xmlforest xmlnamespaces xmlparse xmlpi
+  xmlroot xmlserialize xmltable`.split(/\s+/));
+
+export const quoteName = (name) => (/^[a-z_][a-z0-9_]*$/.test(name) && !kReserved.has(name) ? name : `"${name.replaceAll('"', '""')}"`);
+
+export const qualifiedName = ({ schema, name }) => `${quoteName(schema)}.${quoteName(name)}`;
+
+export const selectFrom = (table) => `SELECT * FROM ${qualifiedName(table)} LIMIT 100;`;

@@ -1,0 +1,55 @@
+// Times views of the console for tests/bench/console. Each load has a new browser profile, and so an empty cache.
+// usage: node console_views.js URL PART
+'use strict';
+const { launchBrowser } = require('../browser/harness.js');
+
+const kLoads = 5;
+const [consoleUrl, part] = process.argv.slice(2);
+
+// A view is timed from the start of its navigation until `shown`, a selector, matches and nothing is loading. With `prepare` and
+// `act`, it is timed from the start of `act` instead.
+const kViews = {
+  tables: [
+    { name: 'the editor', path: '/sql', shown: '[role=treeitem].table' },
+    { name: 'the catalog', path: '/tables', shown: '[role=treeitem].table' },
+    { name: 'a table in the schema of 10,000', path: '/tables?schema=many&name=t09999', shown: '.sql-table td' },
+    { name: 'a search of all tables', path: '/tables', shown: '[role=treeitem][title=t09999]', act: (page) => page.getByRole('searchbox').fill('9999') },
+    {
+      name: 'the first completion of a table', path: '/sql', shown: '.CodeMirror-hint', prepare: (page) => page.keyboard.insertText('TABLE many.'),
+      act: (page) => page.keyboard.press('Control+Space'),
+    },
+  ],
+};
+
+const waitUntilShown = async (page, selector) => (await page.waitForFunction(
+  (wanted) => document.querySelector(wanted) && !document.querySelector('[aria-busy]') && performance.now(), selector)).jsonValue();
+
+async function loadMs(browser, { path, shown, prepare, act }) {
+  const page = await browser.newPage();
+  await page.goto(consoleUrl + path, { waitUntil: 'commit' });
+  let begin = 0;
+  if (act) {
+    await waitUntilShown(page, 'main');
+    await prepare?.(page);
+    begin = await page.evaluate(() => performance.now());
+    await act(page);
+  }
+  const end = await waitUntilShown(page, shown);
+  await page.close();
+  return Math.round(end - begin);
+}
+
+async function main() {
+  const browser = await launchBrowser();
+  try {
+    for (const view of kViews[part]) {
+      const times = [];
+      for (let load = 0; load < kLoads; ++load) times.push(await loadMs(browser, view));
+      console.log(`${view.name}: ${[...times].sort((a, b) => a - b)[kLoads >> 1]} ms, the median of ${times.join(', ')}`);
+    }
+  } finally {
+    await browser.close();
+  }
+}
+
+main();
