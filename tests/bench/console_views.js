@@ -9,6 +9,15 @@ const [consoleUrl, part] = process.argv.slice(2);
 // A view is timed from the start of its navigation until `shown`, a selector, matches and nothing is loading. With `prepare` and
 // `act`, it is timed from the start of `act` instead.
 const kViews = {
+  jobs: [
+    { name: 'the jobs', path: '/jobs', shown: 'table.jobs' },
+    { name: 'health', path: '/', shown: '.notes' },
+    { name: 'the nodes', path: '/nodes', shown: '.listed' },
+    { name: 'the files', path: '/explorer', shown: '.listing' },
+    { name: 'the streams', path: '/streams', shown: 'h2' },
+    { name: 'the SQL gateway', path: '/gateway', shown: '.figures' },
+    { name: 'coordination', path: '/coordination', shown: '.figures' },
+  ],
   tables: [
     { name: 'the editor', path: '/sql', shown: '[role=treeitem].table' },
     { name: 'the catalog', path: '/tables', shown: '[role=treeitem].table' },
