@@ -29,7 +29,9 @@ Status ConvertSyslog(std::string_view line, std::string* out);     // RFC 5424, 
 
 // Appends a name that `names` does not have yet: "id", else "id_2", "id_3" ...
 void AddUniqueName(std::string_view name, std::vector<std::string>* names);
-// null for "" and for the dash by which logs say that there is nothing.
+// Logs say with a dash that there is nothing.
+inline bool IsAbsent(std::string_view text) { return text.empty() || text == "-"; }
+// Returns null for an absent text.
 JsonValue TextOrNull(std::string_view text);
 // The front of `text` up to a space; takes both away.
 std::string_view TakeWord(std::string_view* text);

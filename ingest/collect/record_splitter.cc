@@ -24,7 +24,11 @@ std::string_view WithoutLineEnd(std::string_view line) {
   return line;
 }
 
-std::string_view Trimmed(std::string_view line) { return text::Trim(line, " \t"); }
+std::string_view Trimmed(std::string_view line) {
+  const auto is_blank = [](char c) { return c == ' ' || c == '\t'; };
+  // Hardly any line has something to trim, and Trim calls memchr for each end.
+  return line.empty() || is_blank(line.front()) || is_blank(line.back()) ? text::Trim(line, " \t") : line;
+}
 
 // Offsets and records must not depend on whether the LF after a CR has been written yet, so only LF ends a row.
 text::CsvDialect DialectWith(char delimiter) {

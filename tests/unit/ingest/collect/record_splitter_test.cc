@@ -48,6 +48,7 @@ TEST(RecordSplitter, SendsJsonAsItIsAndSaysWhatIsNoObject) {
             R"({"unparsed":"{\"cut","error":"not JSON: incomplete JSON"})"
             "\n");
   EXPECT_THAT(Sent(Format::kJson, "{\"a\":" + std::string(100'000, '[')), HasSubstr("not JSON: too deep"));
+  EXPECT_THAT(Sent(Format::kJson, "{} {}"), HasSubstr("not JSON: extra data"));
 }
 
 TEST(RecordSplitter, MakesOneLineOfAMessageThatHasSeveral) {
@@ -83,6 +84,19 @@ TEST(AccessLog, HasTheSameKeysInAllItsForms) {
 TEST(AccessLog, HasWhatWasEscapedAsItWas) {
   EXPECT_THAT(Sent(Format::kAccessLog, R"(a - J\xc3\xb6rg [05/Dec/2026:18:04:05 +0100] "a\tb\\t" 400 0)"),
               HasSubstr(R"("user":"Jörg","method":null,"path":"a\tb\\t")"));
+}
+
+TEST(AccessLog, EscapesQuotesAndControlCharactersInAnyField) {
+  EXPECT_EQ(Sent(Format::kAccessLog, R"(v":1 c" - u" [05/Dec/2026:18:04:05 +0100] "/" 200 1 "r" "a" "m")"),
+            R"({"time":"2026-12-05T18:04:05+01:00","client":"c\"","user":"u\"","method":null,"path":"/","protocol":null,)"
+            R"("status":200,"bytes":1,"referer":"r","user_agent":"a","vhost":"v\":1","more":"\"m\""})"
+            "\n");
+  for (size_t before = 0; before < 20; ++before) {
+    const std::string line = R"(a - - [05/Dec/2026:18:04:05 +0100] "/" 200 1 "-" ")" + std::string(before, 'x');
+    EXPECT_THAT(Sent(Format::kAccessLog, line + "\t\""), HasSubstr(R"(\t","vhost")"));
+    EXPECT_THAT(Sent(Format::kAccessLog, line + "\x7f\""), HasSubstr(R"(\u007f","vhost")"));
+    EXPECT_THAT(Sent(Format::kAccessLog, line + R"(\\" more)"), HasSubstr(R"(\\","vhost":null,"more":"more")"));
+  }
 }
 
 TEST(Syslog, IsReadInItsNewFormItsOldOneAndAsFilesHaveIt) {
