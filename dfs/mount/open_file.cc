@@ -88,23 +88,39 @@ Status OpenFile::Look(Writers& writers, const std::string& path, const Input& in
 }
 
 Result<size_t> OpenFile::Read(Writers& writers, const std::string& path, uint64_t offset, std::span<std::byte> out) {
-  auto current = input();
-  if (!current) {
+  if (const auto known = input(); !known) {
     if (writer_) TUSK_TRY(writer_->Flush());
     TUSK_TRY(OpenToRead(writers, path));
-    current = input();
-  } else if (MustLook(writers, *current, offset + out.size())) {
-    TUSK_TRY(Look(writers, path, *current));
-    current = input();
+  } else if (MustLook(writers, *known, offset + out.size())) {
+    TUSK_TRY(Look(writers, path, *known));
   }
-  std::unique_lock streaming(current->streaming, std::try_to_lock);
-  if (!streaming || current->stream->position() != offset) {
+  // Even if this request did not have to look, that may be because a concurrent one has just opened the file again.
+  const auto current = input();
+  return ReadFrom(*current, offset, out);
+}
+
+uint64_t OpenFile::NoteRequest(Input& input, uint64_t offset, size_t size) {
+  std::lock_guard lock(mutex_);
+  if (offset != input.run_end) input.run_begin = offset;
+  input.run_end = offset + size;
+  return offset - input.run_begin;
+}
+
+// The kernel sends the next request of its read-ahead before the last one is answered, so a request that continues another waits
+// for the stream. Any other request must not wait, and has a connection of its own.
+Result<size_t> OpenFile::ReadFrom(Input& input, uint64_t offset, std::span<std::byte> out) {
+  InputStream& stream = *input.stream;
+  const uint64_t run = NoteRequest(input, offset, out.size());
+  auto streaming = run > 0 ? std::unique_lock(input.streaming) : std::unique_lock(input.streaming, std::try_to_lock);
+  if (streaming && run >= kStreamAgainAfterBytes && stream.position() != offset && offset < stream.length())
+    TUSK_TRY(stream.Seek(offset));
+  if (!streaming || stream.position() != offset) {
     if (streaming) streaming.unlock();
-    return current->stream->ReadAt(offset, out);
+    return stream.ReadAt(offset, out);
   }
   size_t done = 0;
   while (done < out.size()) {
-    TUSK_ASSIGN(const size_t count, current->stream->Read(out.subspan(done)));
+    TUSK_ASSIGN(const size_t count, stream.Read(out.subspan(done)));
     if (count == 0) break;
     done += count;
   }

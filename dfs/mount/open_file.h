@@ -42,6 +42,8 @@ class Writers {
 class OpenFile {
  public:
   static constexpr std::chrono::seconds kFreshFor{1};
+  // After a jump, the stream follows a reader who has read this much in a row. Moving it can cost a connection to a DataNode.
+  static constexpr uint64_t kStreamAgainAfterBytes = 1 << 20;
 
   // `writer` null: for reading only.
   OpenFile(std::shared_ptr<FileSystem> fs, std::shared_ptr<FileWriter> writer, bool append)
@@ -62,7 +64,12 @@ class OpenFile {
     std::unique_ptr<InputStream> stream;
     uint64_t cuts = 0;     // Writers::cuts before it was opened
     std::mutex streaming;  // held by the one who reads in order
+    // The latest requests, as far as each began where the one before it ended. OpenFile::mutex_ guards both.
+    uint64_t run_begin = 0, run_end = 0;
   };
+  // Returns how many bytes were requested in a row directly before these.
+  uint64_t NoteRequest(Input& input, uint64_t offset, size_t size);
+  Result<size_t> ReadFrom(Input& input, uint64_t offset, std::span<std::byte> out);
   std::shared_ptr<Input> input();
   bool MustLook(Writers& writers, const Input& input, uint64_t end);  // before bytes up to `end` are read
   // Opens the file again if it has changed.

@@ -12,8 +12,6 @@ constexpr unsigned kMaxThreads = 64;  // operations at a time: those that wait f
 
 void* Begin(fuse_conn_info* connection, fuse_config* config) {
   config->use_ino = 1;
-  // One read after the other: a file is then one stream from its DataNodes, which asks ahead by itself.
-  connection->want &= ~static_cast<unsigned>(FUSE_CAP_ASYNC_READ);
   // The umask does not count in a directory with a default access control list: the NameNode knows.
   connection->want |= connection->capable & FUSE_CAP_DONT_MASK;
   return fuse_get_context()->private_data;

@@ -2,6 +2,9 @@
 
 #include <gtest/gtest.h>
 
+#include <thread>
+#include <vector>
+
 #include "tests/harness/fake_file_system.h"
 
 namespace tusk::dfs::mount {
@@ -71,6 +74,41 @@ TEST_F(Descriptors, ReadingJumpsAnywhere) {
   OpenFile file(fs_, nullptr, false);
   ASSERT_TRUE(file.OpenToRead(writers_, "/a").ok());
   EXPECT_EQ(Read(file, 0, 3) + Read(file, 3, 3) + Read(file, 8, 5) + Read(file, 6, 1) + Read(file, 20, 1), "012345896");
+}
+
+std::string Numbered(size_t bytes) {
+  std::string text;
+  while (text.size() < bytes) text += std::to_string(text.size()) + " ";
+  return text;
+}
+
+TEST_F(Descriptors, ALongReadAfterAJumpHasTheRightBytesUpToTheEnd) {
+  constexpr size_t kStep = OpenFile::kStreamAgainAfterBytes / 2;
+  const std::string text = Numbered(6 * kStep);
+  fs_->Put("/a", text);
+  OpenFile file(fs_, nullptr, false);
+  ASSERT_TRUE(file.OpenToRead(writers_, "/a").ok());
+  for (const size_t begin : {kStep + 7, size_t{3}, 5 * kStep}) {
+    std::string read;
+    for (size_t step = 0; step < 8; ++step) read += Read(file, begin + step * kStep, kStep);
+    EXPECT_TRUE(read == text.substr(begin)) << "from " << begin;
+  }
+}
+
+TEST_F(Descriptors, OverlappingRequestsOfAReadAheadEachGetTheirOwnBytes) {
+  constexpr size_t kStep = 32 << 10;
+  const std::string text = Numbered(4 * OpenFile::kStreamAgainAfterBytes);
+  fs_->Put("/a", text);
+  OpenFile file(fs_, nullptr, false);
+  ASSERT_TRUE(file.OpenToRead(writers_, "/a").ok());
+  std::atomic<size_t> next{0};
+  std::vector<std::jthread> threads(3);
+  for (std::jthread& thread : threads) {
+    thread = std::jthread([&] {
+      for (size_t at = next.fetch_add(kStep); at < text.size(); at = next.fetch_add(kStep))
+        EXPECT_TRUE(Read(file, at, kStep) == text.substr(at, kStep)) << "at " << at;
+    });
+  }
 }
 
 TEST_F(Descriptors, AWriterIsForgottenWithItsLastDescriptor) {
