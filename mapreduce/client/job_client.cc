@@ -89,6 +89,8 @@ struct ClientOverrides {
   std::vector<std::pair<std::string, std::string>> arguments;
 };
 
+std::string BytesOverride(uint64_t bytes) { return std::to_string(std::min<uint64_t>(bytes, kLargestOverride)); }
+
 ClientOverrides OverridesOf(const config::Config& config) {
   ClientOverrides overrides;
   for (const auto& setting : config.Show()) {
@@ -97,6 +99,12 @@ ClientOverrides OverridesOf(const config::Config& config) {
     if (setting.name == kTaskTimeout.name) {
       overrides.arguments.emplace_back(kTaskTimeoutArgument, std::to_string(config.Get(kTaskTimeout).count()));
     }
+    // A file describes the memory of its own machine, which may differ from that of the TaskTrackers.
+    if (setting.origin != "flag" && !setting.origin.starts_with("environment")) continue;
+    if (setting.name == kSortBytes.name)
+      overrides.arguments.emplace_back(kSortBytesArgument, BytesOverride(config.Get(kSortBytes)));
+    if (setting.name == kMergeBytes.name)
+      overrides.arguments.emplace_back(kMergeBytesArgument, BytesOverride(config.Get(kMergeBytes)));
   }
   if (!config.Get(kSpeculation)) overrides.arguments.emplace_back(kNoSpeculationArgument, "1");
   return overrides;

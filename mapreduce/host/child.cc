@@ -25,6 +25,7 @@
 #include "mapreduce/host/crash_report.h"
 #include "mapreduce/host/rpc_umbilical.h"
 #include "mapreduce/host/task_host.h"
+#include "mapreduce/protocol/job_overrides.h"
 #include "mapreduce/protocol/settings.h"
 #include "mapreduce/shuffle/shuffle_client.h"
 #include "mapreduce/task/phase.h"
@@ -63,8 +64,12 @@ Result<TaskEnvironment> MakeEnvironment(const HostOptions& options, const JobDes
   env.staging = config.Get(kStagingDir);
   // Half of a limited memory is the job's own.
   const uint64_t most = TaskMemoryOf(config, job) == 0 ? UINT64_MAX : TaskMemoryOf(config, job) / 2;
-  env.sort_bytes = std::min(config.Get(kSortBytes), most);
-  env.merge_bytes = std::min(config.Get(kMergeBytes), most);
+  const auto buffer_bytes = [&](std::string_view argument, uint64_t configured) {
+    const auto own = FindOverride(job.arguments, argument);
+    return std::min(own ? static_cast<uint64_t>(*own) : configured, most);
+  };
+  env.sort_bytes = buffer_bytes(kSortBytesArgument, config.Get(kSortBytes));
+  env.merge_bytes = buffer_bytes(kMergeBytesArgument, config.Get(kMergeBytes));
   return env;
 }
 

@@ -14,12 +14,17 @@ inline constexpr std::string_view kMapAttemptsArgument = "tusk.map_max_attempts"
 inline constexpr std::string_view kReduceAttemptsArgument = "tusk.reduce_max_attempts";
 inline constexpr std::string_view kTaskTimeoutArgument = "tusk.task_timeout_ms";
 inline constexpr std::string_view kNoSpeculationArgument = "tusk.no_speculation";
+inline constexpr std::string_view kSortBytesArgument = "tusk.sort_bytes";
+inline constexpr std::string_view kMergeBytesArgument = "tusk.merge_bytes";
 
-// Returns nullopt unless the text is a number from 1 to 10^12, which is small enough for any unit of time.
+// This is small enough for any unit of time.
+inline constexpr int64_t kLargestOverride = 1'000'000'000'000;
+
+// Returns nullopt unless the text is a number from 1 to kLargestOverride.
 inline std::optional<int64_t> ParseOverride(std::string_view text) {
   int64_t number = 0;
   const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
-  const bool valid = error == std::errc() && end == text.data() + text.size() && number >= 1 && number <= 1'000'000'000'000;
+  const bool valid = error == std::errc() && end == text.data() + text.size() && number >= 1 && number <= kLargestOverride;
   return valid ? std::optional(number) : std::nullopt;
 }
 
