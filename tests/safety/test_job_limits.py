@@ -47,6 +47,16 @@ class Properties(unittest.TestCase):
         flags = ["-D", "mapreduce.task.timeout=500", "-D", "mapreduce.map.maxattempts=1", "-numReduceTasks", "0"]
         self.assertIn("made no progress for 500 ms", cluster.refused(*streaming("silent", "sleep 300", *flags)))
 
+    def test_a_job_has_its_own_sort_buffer(self):
+        cluster.tusk("dfs", "-put", "-", "/three-megabytes", stdin="".join(f"{number:099}\n" for number in range(30_000)))
+
+        def spills(name, *flags):
+            result = cluster.output(BIN / "wordcount", "/three-megabytes", f"/out/{name}", "--no-combine", "--json", *flags)
+            return json.loads(result)["counters"]["MAP_SPILLS"]
+
+        self.assertEqual(spills("usual-buffer"), 1)
+        self.assertGreaterEqual(spills("small-buffer", "--set", "mapreduce.sort_bytes=1m"), 3)
+
     def test_a_property_without_effect_is_named(self):
         done = cluster.run("tusk", *streaming("named", "cat", "-D", "mapreduce.job.acl-view-job=bob", "-D", "my.own=1"))
         self.assertEqual(done.returncode, 0, done.stderr)
