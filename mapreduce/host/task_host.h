@@ -1,4 +1,4 @@
-// The job binary in the role of task host: started once per job and node by the TaskTracker, forks children for its attempts.
+// The job binary in the role of task host: started once per job and node, or reused (host_reuse.h). It forks the attempts.
 //
 //   BINARY --tusk-task-host --conf FILE --set k=v ... --tracker HOST:PORT --host NODE --rack R --job JOB --dir JOBDIR
 //          --control-fd 3
