@@ -176,6 +176,11 @@ Result<Value> CompileCall(const Scope& scope, const Expression& expression) {
   };
   if (scope.row.schema.empty() && std::any_of(operands.begin(), operands.end(), is_open)) {
     if (name == "TOTUPLE" && operands.size() == 1) return call.arguments[0];
+    if (name == "TOBAG" && operands.size() == 1) {
+      const Schema fields{Atom(TypeKind::kBytearray)};
+      const auto to_tuple = [&fields](const std::string& field) { return TupleSql(fields, {field}); };
+      return Value{BagOf(fields), scope.frame.writer.Transform(call.arguments[0].sql, to_tuple)};
+    }
     return ErrorAt(call.at, "cannot pass an unknown number of fields to " + name + "; declare the schema, or pass TOTUPLE(*)",
                    Code::kUnimplemented);
   }

@@ -107,7 +107,10 @@ struct ExplicitType
            sor<SimpleType, seq<Tok<"TUPLE">, Need<TupleType>>, seq<Tok<"BAG">, Need<BagType>>, seq<Tok<"MAP">, Need<MapType>>>> {
 };
 struct Type : Named<"a type", sor<ExplicitType, Make<Tag::kType, sor<TupleType, BagType, MapType>>>> {};
-struct FieldDefinition : Make<Tag::kField, sor<seq<Name, opt<Tok<":">, Need<Type>>>, Type>> {};
+// Pig takes a keyword for a name if a colon follows it directly, as in desc:chararray.
+struct FieldName
+    : Leaf<Tag::kName, "a name", sor<Unreserved, peg::at<Identifier, one<':'>>>, peg::list<Identifier, peg::two<':'>>> {};
+struct FieldDefinition : Make<Tag::kField, sor<seq<FieldName, opt<Tok<":">, Need<Type>>>, Type>> {};
 struct As : opt<Make<Tag::kSchema, Tok<"AS">, Need<sor<Between<"(", ")", opt<List<FieldDefinition>>>, FieldDefinition>>>> {};
 
 // Expressions

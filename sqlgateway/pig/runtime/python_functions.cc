@@ -60,6 +60,14 @@ std::string PythonTypeJson(const Field& type) {
   return json + "]";
 }
 
+// Jython has only doubles, and Pig passes them on unchanged where the schema says float.
+void WidenFloats(Schema* fields) {
+  for (Field& field : *fields) {
+    if (field.type == TypeKind::kFloat) field.type = TypeKind::kDouble;
+    WidenFloats(&field.children);
+  }
+}
+
 }  // namespace
 
 Status PythonFiles::Register(const std::string& path, std::string_view source, bool is_jython, const std::string& prefix,
@@ -73,7 +81,7 @@ Status PythonFiles::Register(const std::string& path, std::string_view source, b
     std::string buffer;
     TUSK_ASSIGN(const std::string_view name, text::JsonContent(member.key, &buffer));
     Function& function = functions_[(prefix.empty() ? "" : prefix + ".") + std::string(name)];
-    function = {file + ",\"function\":" + std::string(member.key.text), std::nullopt};
+    function = {file + ",\"function\":" + std::string(member.key.text), std::nullopt, is_jython};
     if (member.value.kind == text::JsonKind::kNull) continue;
     TUSK_ASSIGN(function.output_schema, text::JsonContent(member.value, &buffer));
   }
@@ -90,6 +98,7 @@ Result<std::optional<Field>> PythonFiles::Find(const Position& at, const std::st
   Result<Schema> fields = ParseSchema(*declared);
   if (fields.ok()) fields = DeclaredSchema(*fields);
   if (!fields.ok()) return ErrorAt(at, "cannot read the @outputSchema of " + name + ": " + fields.status().message());
+  if (found->second.is_jython) WidenFloats(&*fields);
   return std::optional(fields->size() == 1 ? fields->front() : Field{.type = TypeKind::kTuple, .children = *fields});
 }
 

@@ -32,6 +32,7 @@ class PythonFiles {
     std::string description;
     // It has no value if the function computes its schema.
     std::optional<std::string> output_schema;
+    bool is_jython = false;
   };
   std::map<std::string, Function> functions_;
 };

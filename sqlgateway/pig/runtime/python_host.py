@@ -12,6 +12,7 @@ import inspect
 import json
 import math
 import os
+import struct
 import sys
 import traceback
 import types
@@ -89,16 +90,19 @@ def load(file: dict[str, Any]) -> dict[str, Any]:
     return names
 
 
-def from_pig(value: Any, kind: list[Any]) -> Any:
+def from_pig(value: Any, kind: list[Any], jython: bool) -> Any:
     name, *parts = kind
     if value is None:
         return None
     if name == "tuple":
-        return tuple(map(from_pig, value, parts or [UNTYPED] * len(value)))
+        return tuple(from_pig(item, part, jython) for item, part in zip(value, parts or [UNTYPED] * len(value), strict=False))
     if name == "bag":
-        return [from_pig(item, parts[0]) for item in value]
+        return [from_pig(item, parts[0], jython) for item in value]
     if name == "map":
-        return {key: from_pig(item, parts[0]) for key, item in value.items()}
+        return {key: from_pig(item, parts[0], jython) for key, item in value.items()}
+    if name == "float" and jython:
+        # Jython gets the float's exact value, not the double that is nearest to its digits.
+        return struct.unpack("f", struct.pack("f", value))[0]
     return datetime.datetime.fromisoformat(value) if name == "datetime" else value
 
 
@@ -168,7 +172,7 @@ def main() -> None:
             return
         function = names[file["function"]]
         for line in requests:
-            reply([to_pig(function(*map(from_pig, row, file["arguments"])), file["result"]) for row in json.loads(line)])
+            reply([to_pig(function(*from_pig(row, ["tuple", *file["arguments"]], file["jython"])), file["result"]) for row in json.loads(line)])
     except KeyboardInterrupt:
         pass
     except BaseException as error:  # noqa: BLE001 (it is reported to the query)

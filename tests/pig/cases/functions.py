@@ -7,3 +7,7 @@ def parts(s):
 @outputSchema("n:long")
 def longest(bag):
     return max(len(t[0] or "") for t in bag)
+
+@outputSchema("x:float")
+def third(n):
+    return None if n is None else n / 3.0
