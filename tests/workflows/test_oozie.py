@@ -135,6 +135,27 @@ class Commands(OozieTest):
         self.assertIn("<arg>2&#60;</arg>", self.oozie("job", "-log", job))
         self.assertIn("oozie job", self.cluster.run("tusk", "--set", "scheduler.oozie_commands=java=cat", "flow", "add", flags[1]).stderr)
 
+    def test_check_finds_the_properties_that_submit_a_file(self):
+        local = self.cluster.scratch / "several"
+        local.mkdir()
+        (local / "daily.xml").write_text('<coordinator-app name="${title}" frequency="1440" start="2024-01-01T00:00Z" end="2024-01-03T00:00Z" '
+                                         'timezone="UTC"><action><workflow><app-path>/app</app-path></workflow></action></coordinator-app>')
+        for name, text, title in (("job.properties", "title=usual\noozie.wf.application.path=/app", "usual"),
+                                  ("job.xml", configuration(title="kind", oozie_coord_application_path="/app"), "kind"),
+                                  ("z.properties", "title=named\noozie.coord.application.path=/app/daily.xml", "named")):
+            (local / name).write_text(text)
+            self.assertIn(f"{title} is valid", self.cluster.tusk("flow", "check", "several/daily.xml"))
+
+    def test_check_reads_the_flags_of_sqoop(self):
+        for command, message in (("import --connect jdbc:mysql://db/d --table t", ""), ("job --meta-connect jdbc:hsqldb:hsql://m/s --exec j", "saved jobs"),
+                                 ("import --table ${wf:id()}", "is not checked"), ("codegen --table t", "codegen is not supported"),
+                                 ("import --connect jdbc:hsqldb:file:d --table t", "sqoop: --connect"),
+                                 ("job --create j -- export --connect jdbc:mysql://db/d --table t --export-dir d --call p", "--call")):
+            (self.cluster.scratch / "sqoop.xml").write_text(workflow(action("a", f"<sqoop><command>{command}</command></sqoop>")))
+            done = self.cluster.run("tusk", "flow", "check", "sqoop.xml")
+            self.assertIn(message, done.stderr)
+            self.assertEqual(done.returncode, 0 if message in ("", "saved jobs", "is not checked") else 1, done.stderr)
+
     def test_prepare_does_not_delete_a_home_directory(self):
         self.cluster.tusk("dfs", "-mkdir", "-p", "kept")
         job = self.submit("-run", "-Dunset=", *self.deploy("home", {"workflow.xml": workflow(
@@ -157,19 +178,53 @@ class Commands(OozieTest):
         self.assert_ends(job, "SUCCEEDED")
         self.assertEqual(self.cluster.tusk("dfs", "-cat", "/jobs/copy/part*").split(), ["2", "a", "1", "b"])
 
+    def test_counters_of_a_streaming_job_and_of_a_configured_program(self):
+        report = self.cluster.scratch / "report"
+        report.write_text("#!/bin/sh\nprintf 'INFO mapreduce.Job: Counters: 1\\n\\tmy.Enum\\n\\t\\tBAD=12\\nINFO done\\n' >&2\n")
+        report.chmod(0o755)
+        counts = "-".join(f"${{hadoop:counters('a'){name}}}" for name in (
+            "[RECORDS][MAP_IN]", "[RECORDS][MAP_OUT]", "[RECORDS][GROUPS]", "[RECORDS][REDUCE_OUT]", "['my.lines']['Read']"))
+        flags = self.deploy("counts", {"in/1": "a\nb\na\nc\n", "map.sh": "#!/bin/sh\ngrep -v c\necho reporter:counter:my.lines,Read,7 >&2\n", "workflow.xml": workflow(
+            action("a", "<map-reduce><streaming><mapper>map.sh</mapper><reducer>head -1</reducer></streaming>" +
+                   configuration(mapred_input_dir="${root}/in", mapred_output_dir="${root}/out") + "<file>map.sh</file></map-reduce>", "b"),
+            action("b", "<map-reduce/>", "c"),
+            action("c", f"""<fs><touchz path="${{root}}/seen/{counts}-${{hadoop:counters('b')['my.Enum']['BAD']}}"/></fs>"""))})
+        for program, state in ((report, "SUCCEEDED"), ("false", "KILLED")):
+            self.assert_ends(self.cluster.tusk("--set", f"scheduler.oozie_commands=map-reduce={program}", "oozie", "job", "-run", *flags).split()[1], state)
+            self.cluster.tusk("dfs", "-rm", "-r", "/counts/out")
+        self.assertEqual(self.listing("/counts/seen"), ["4-3-2-1-7-12"])
+
+    def test_input_logic_starts_a_run_when_one_alternative_arrives(self):
+        datasets = "".join(f"""<dataset name="{name}" frequency="1440" initial-instance="2024-01-01T00:00Z" timezone="UTC">
+                               <uri-template>/logic/{name}/${{DAY}}</uri-template></dataset>""" for name in "ab")
+        events = "".join(f'<data-in name="{name}" dataset="{name}"><instance>${{coord:current(0)}}</instance></data-in>' for name in "ab")
+        job = self.submit("-run", *self.deploy("logic", {"b/01/part": "", "coordinator.xml": f"""
+            <coordinator-app name="c" frequency="1440" start="2024-01-01T00:00Z" end="2024-01-02T00:00Z" timezone="UTC">
+              <datasets>{datasets}</datasets><input-events>{events}</input-events>
+              <input-logic><or name="either"><data-in dataset="a"/><data-in dataset="b"/></or></input-logic>
+              <action><workflow><app-path>${{root}}</app-path>{configuration(chosen="${coord:dataIn('either')}")}</workflow></action></coordinator-app>""",
+            "workflow.xml": workflow(action("a", '<fs><touchz path="${chosen}/read"/></fs>'))}, "coord"))
+        wait_until(lambda: "/logic/a/01/_SUCCESS" in self.cluster.run("tusk", "oozie", "job", "-info", f"{job}@1").stdout, "the missing inputs")
+        self.cluster.tusk("dfs", "-touchz", "/logic/b/01/_SUCCESS")
+        self.assert_ends(job, "SUCCEEDED")
+        self.assertEqual(self.listing("/logic/b/01"), ["_SUCCESS", "part", "read"])
+
 
 class Queries(OozieTest):
     def test_hive_hive2_and_sqoop(self):
         host, port = self.cluster.setting("sql.address").split(":")
         job = self.submit("-run", *self.deploy("queries", {
             "make.q": "CREATE TABLE ${T} (n INT); INSERT INTO ${T} VALUES (${hiveconf:first});",
-            "hive-site.xml": configuration(hive_metastore_uris="thrift://metastore:9083", first="1"), "workflow.xml": workflow(
+            "hive-site.xml": configuration(hive_metastore_uris="thrift://metastore:9083", oozie_hive_defaults="none.xml",
+                                           hive_smbjoin_cache_rows="10000", first="1"), "workflow.xml": workflow(
                 action("a", "<hive><job-xml>hive-site.xml</job-xml><script>make.q</script><param>T=numbers</param></hive>", "b"),
                 action("b", "<hive2><jdbc-url>jdbc:hive2://server:10000/default</jdbc-url><query>INSERT INTO numbers VALUES (${1 + 1});</query></hive2>", "c"),
-                action("c", f"<sqoop><command>eval --connect jdbc:postgresql://{host}:{port}/tusk --query TABLE/**/numbers</command></sqoop>"))}))
+                action("c", f"<sqoop><command>eval --connect jdbc:postgresql://{host}:{port}/tusk --query TABLE/**/numbers</command></sqoop>", "d"),
+                action("d", "<sqoop><command>job --meta-connect jdbc:hsqldb:mem:unused --list</command></sqoop>"))}))
         self.assert_ends(job, "SUCCEEDED")
         self.assertEqual(self.cluster.tusk("sql", "-At", "-c", "SELECT n FROM numbers ORDER BY n").split(), ["1", "2"])
         self.assertIn("| 2 ", self.oozie("job", "-log", f"{job}@c"))
+        self.assertIn("Available jobs:", self.oozie("job", "-log", f"{job}@d"))
 
     def test_prepare_is_not_repeated_after_a_commit(self):
         job = self.submit("-run", *self.deploy("once", {"workflow.xml": workflow(action("a", """<hive><prepare><delete path="/once/out"/></prepare>

@@ -19,6 +19,7 @@ using Words = std::vector<std::string>;
 constexpr size_t kMaxOutputBytes = 16 << 10;
 // The script prints the captured bytes in hexadecimal under this name, because they are in the format of Java's properties.
 constexpr const char* kCapturedName = "oozie.captured";
+constexpr const char* kCountersName = "oozie.counters";
 
 constexpr const char* kQueueProperties[] = {"mapred.job.queue.name", "mapreduce.job.queuename",
                                             "oozie.launcher.mapred.job.queue.name", "oozie.launcher.mapreduce.job.queuename",
@@ -29,10 +30,12 @@ constexpr std::string_view kServerPrefixes[] = {"datanucleus.",
                                                 "fs.hdfs.impl.disable.cache",
                                                 "hive.aux.jars.path",
                                                 "hive.cluster.",
+                                                "hive.exec.copyfile.",
                                                 "hive.hwi.",
                                                 "hive.metastore.",
                                                 "hive.security.",
                                                 "hive.server2.",
+                                                "hive.smbjoin.cache.",
                                                 "hive.zookeeper.",
                                                 "javax.jdo.",
                                                 "mapred.child.java.opts",
@@ -48,12 +51,14 @@ constexpr std::string_view kServerPrefixes[] = {"datanucleus.",
                                                 "mapreduce.reduce.java.opts",
                                                 "oozie.action.external.stats.write",
                                                 "oozie.action.sharelib.",
+                                                "oozie.hive.defaults",  // Oozie ignores it since version 3.4.
                                                 "oozie.hive.log.level",
                                                 "oozie.launcher.",
                                                 "oozie.libpath",
                                                 "oozie.pig.log.level",
                                                 "oozie.sqoop.log.level",
                                                 "oozie.use.system.libpath",
+                                                "sqoop.metastore.",
                                                 "tez.",
                                                 "yarn."};
 
@@ -104,6 +109,11 @@ class Translator {
     }
     if (std::ranges::any_of(words_, [](const std::string& word) { return word.find('\0') != word.npos; }))
       return InvalidArgument("an argument has a zero byte");
+    if (given_.keeps_counters && body_.name == "map-reduce") {
+      action_.capture_output = true;
+      action_.script += CountingScript();
+      return std::move(action_);
+    }
     action_.capture_output = body_.Find("capture-output") != nullptr;
     action_.script += action_.capture_output ? CapturingScript() : "exec " + CommandLineOf(words_);
     return std::move(action_);
@@ -206,9 +216,23 @@ class Translator {
     return "./" + link.first;
   }
 
+  static std::string PrintOutputAs(const std::string& name) {
+    return "echo " + name + "=$(head -c " + std::to_string(kMaxOutputBytes + 1) + " .output | od -An -v -tx1 | tr -d ' \\n')";
+  }
+
   std::string CapturingScript() const {
-    return CommandLineOf(words_) + " >.output || { code=$?; cat .output; exit $code; }\ncat .output >&2\necho " + kCapturedName +
-           "=$(head -c " + std::to_string(kMaxOutputBytes + 1) + " .output | od -An -v -tx1 | tr -d ' \\n')";
+    return CommandLineOf(words_) + " >.output || { code=$?; cat .output; exit $code; }\ncat .output >&2\n" +
+           PrintOutputAs(kCapturedName);
+  }
+
+  // Keeps the indented lines after the last "Counters: N" that the command prints.
+  std::string CountingScript() const {
+    return "{ code=0; TUSK_JOB_REPORT=hadoop " + CommandLineOf(words_) +
+           R"sh( || code=$?; echo $code >.code; } 2>&1 | tee .log >&2
+[ "$(cat .code)" = 0 ] || exit "$(cat .code)"
+awk '/Counters: [0-9]+$/ { kept = ""; on = 1; next } on && /^\t/ { kept = kept $0 "\n"; next } { on = 0 }
+     END { printf "%s", kept }' .log >.output
+)sh" + PrintOutputAs(kCountersName);
   }
 
   Result<Words> OperationsOf(const Element& parent) const {
@@ -306,6 +330,12 @@ class Translator {
     if (!given.empty() && text::EqualsIgnoreCase(given[0], "sqoop")) given.erase(given.begin());
     if (given.empty() || (body_.Find("command") != nullptr && body_.Find("arg") != nullptr))
       return InvalidArgument("expected <command> or <arg>");
+    // The owner's saved jobs in this cluster take the place of the metastore.
+    for (const char* const flag : {"--meta-connect", "--meta-username", "--meta-password"}) {
+      const auto found = std::ranges::find(given, flag);
+      if (given[0] == "job" && given.end() - found >= 2) given.erase(found, found + 2);
+    }
+    if (application_.check_sqoop) TUSK_TRY(application_.check_sqoop(given));
     Add({"tusk", "sqoop"});
     Add(given);
     action_.is_resumable = given[0] == "import";
@@ -390,12 +420,16 @@ class Translator {
   Words words_;
 };
 
-Result<Properties> DecodeCapturedOutput(const std::string& hexadecimal) {
-  if (hexadecimal.size() > 2 * kMaxOutputBytes) return InvalidArgument("it is larger than 16 KiB");
+std::string BytesOfOutput(const std::string& hexadecimal) {
   std::string bytes;
   for (size_t at = 0; at + 1 < hexadecimal.size(); at += 2)
     bytes += static_cast<char>(text::HexDigitValue(hexadecimal[at]) * 16 + text::HexDigitValue(hexadecimal[at + 1]));
-  return ParseProperties(bytes);
+  return bytes;
+}
+
+Result<Properties> DecodeCapturedOutput(const std::string& hexadecimal) {
+  if (hexadecimal.size() > 2 * kMaxOutputBytes) return InvalidArgument("it is larger than 16 KiB");
+  return ParseProperties(BytesOfOutput(hexadecimal));
 }
 
 }  // namespace
@@ -412,6 +446,12 @@ Action CleanupAction(const std::vector<std::string>& paths) {
     words.insert(words.end(), {"delete", escaped, "trash"});
   }
   return {.kind = Action::Kind::kCommand, .script = "exec " + CommandLineOf(words), .is_resumable = true};
+}
+
+std::string CountersReportOf(const StepResult& result) {
+  std::string report = BytesOfOutput(ValueOf(result.outputs, kCountersName));
+  // A report that was cut would lack counters.
+  return report.size() > kMaxOutputBytes ? "" : report;
 }
 
 void InterpretAction(std::string_view kind, StepResult* result) {

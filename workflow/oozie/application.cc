@@ -28,6 +28,8 @@ Result<std::string> Application::PathOf(std::string_view uri, std::string_view b
     return std::string(kUnknown) + std::string(path.substr(first.size()));
   }
   if (first.ends_with(':')) {
+    if (first == "hcat:")
+      return InvalidArgument("HCatalog's partitions (hcat:) are not supported; wait for a directory with a done flag instead");
     if (!text::EqualsIgnoreCase(first, "hdfs:"))
       return InvalidArgument("the file system " + std::string(first) + " is not supported; use hdfs: or a plain path");
     path.remove_prefix(first.size());

@@ -9,6 +9,7 @@
 #include <set>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "workflow/model/flow.h"
 #include "workflow/oozie/xml.h"
@@ -55,6 +56,8 @@ class Application {
 
   // What the user should know, although it is no error.
   std::set<std::string> notes;
+  // Is given the words of each Sqoop action. A scheduler leaves it empty, because the job was checked when it was submitted.
+  std::function<Status(const std::vector<std::string>& words)> check_sqoop;
 
  private:
   FlowSource source_;

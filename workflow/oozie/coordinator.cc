@@ -30,6 +30,12 @@ Status CollectDatasets(const Element& datasets, const std::string& path, const S
   return OkStatus();
 }
 
+Value JoinUris(const std::vector<std::string>& uris) {
+  std::string joined;
+  for (const std::string& uri : uris) joined += (joined.empty() ? "" : ",") + uri;
+  return joined;
+}
+
 }  // namespace
 
 Result<Coordinator> Coordinator::Read(Application* application, const Application::Document& document) {
@@ -63,6 +69,7 @@ Result<Coordinator> Coordinator::Read(Application* application, const Applicatio
   read.options_.schedule = cron.empty() ? std::to_string(read.series_.step) + " " + std::string(NameOf(read.series_.unit)) : cron;
   TUSK_TRY(read.ReadControls(root));
   TUSK_TRY(read.ReadEvents(application, document));
+  TUSK_TRY(read.ReadLogic(root));
 
   if (const Element* const sla = root.Find("action")->Find("info"))
     TUSK_TRY(
@@ -137,6 +144,70 @@ Status Coordinator::ReadEvents(Application* application, const Application::Docu
   return OkStatus();
 }
 
+Status Coordinator::ReadLogic(const Element& root) {
+  const Element* const given = root.Find("input-logic");
+  if (given == nullptr || given->children.empty()) return OkStatus();
+  if (given->children.size() > 1) return given->Refuse("<input-logic> has several conditions; put them into an <and> or an <or>");
+  TUSK_ASSIGN(logic_, Evaluate(given->children[0], ScopeOf(nullptr)));
+  if (ConditionsIn(*logic_).size() > 100) return given->Refuse("<input-logic> has more than 100 conditions");
+  return OkStatus();
+}
+
+Result<EventStates> Coordinator::InstancesInLogic(const RunContext& context) const {
+  std::set<std::string> named;
+  for (const Element* condition : ConditionsIn(*logic_)) named.insert(condition->Attribute("dataset"));
+  const Scope scope = ScopeOf(&context);
+  EventStates states;
+  for (const Event& event : events_) {
+    if (event.element.name != "data-in") continue;
+    TUSK_ASSIGN(const Instances instances, InstancesOf(event, *application_, scope, *series_.zone, {.run = context.run}));
+    if (instances.were_searched)
+      return event.element.Refuse("coord:latest and coord:future are not supported together with <input-logic>");
+    if (!named.contains(event.element.Attribute("name"))) continue;
+    std::vector<InstanceState>& of_event = states[event.element.Attribute("name")];
+    for (const std::string& uri : instances.uris) of_event.push_back({.uri = uri});
+  }
+  return states;
+}
+
+// Once the logic is met, the inputs are the instances that were available then. UrisByLogic chooses among them.
+Result<std::vector<Input>> Coordinator::InputsByLogic(const RunContext& context) const {
+  TUSK_ASSIGN(EventStates states, InstancesInLogic(context));
+  TUSK_TRY(CheckLogic(*logic_, states));
+  std::vector<Input> available, missing;
+  for (const Event& event : events_) {
+    const auto of_event = states.find(event.element.Attribute("name"));
+    if (event.element.name != "data-in" || of_event == states.end()) continue;
+    for (InstanceState& instance : of_event->second) {
+      TUSK_ASSIGN(std::string path, DonePath(event.dataset, instance.uri, *application_));
+      if (context.files != nullptr) {
+        TUSK_ASSIGN(const auto entry, context.files->Stat(path));
+        instance.is_available = entry.has_value();
+      }
+      (instance.is_available ? available : missing).push_back({.name = path, .label = of_event->first + " " + instance.uri});
+    }
+  }
+  const int64_t waited_ms = context.now_ms - std::max(context.run->time_s * 1000, context.run->created_ms);
+  TUSK_ASSIGN(const LogicResult result, EvaluateLogic(*logic_, states, std::max<int64_t>(waited_ms, 0) / 60'000));
+  if (result.state == LogicResult::State::kMet) return available;
+  // This path never exists, so only a later evaluation of the logic ends the wait.
+  missing.push_back({.name = "/(enough of these for the input logic)"});
+  return missing;
+}
+
+Result<Value> Coordinator::UrisByLogic(const Element& condition, const RunContext& context) const {
+  TUSK_ASSIGN(EventStates states, InstancesInLogic(context));
+  std::set<std::string_view> labels;
+  for (const Input& input : context.run->inputs) labels.insert(input.label);
+  for (auto& [event_name, instances] : states) {
+    for (InstanceState& instance : instances) instance.is_available = labels.contains(event_name + " " + instance.uri);
+  }
+  TUSK_ASSIGN(const LogicResult result, EvaluateLogic(condition, states, INT64_MAX));
+  // Oozie leaves the expression of an unmet condition as it is.
+  if (result.state != LogicResult::State::kMet) return Value("${coord:dataIn('" + condition.Attribute("name") + "')}");
+  return JoinUris(result.uris);
+}
+
 Scope Coordinator::ScopeOf(const RunContext* context) const {
   Properties properties = context == nullptr ? Properties() : context->run->properties;
   properties.insert(properties_.begin(), properties_.end());
@@ -151,6 +222,7 @@ std::optional<int64_t> Coordinator::NextTime(int64_t after_s) const {
 }
 
 Result<std::vector<Input>> Coordinator::Inputs(const RunContext& context) const {
+  if (logic_) return InputsByLogic(context);
   const Scope scope = ScopeOf(&context);
   std::vector<Input> inputs;
   for (const Event& event : events_) {
@@ -194,9 +266,13 @@ Result<Value> Coordinator::UrisOf(const std::string& kind, const std::string& ev
       if (instances.were_searched && input.label.starts_with(event_name + " "))
         instances.uris.push_back(input.label.substr(event_name.size() + 1));
     }
-    std::string joined;
-    for (const std::string& uri : instances.uris) joined += (joined.empty() ? "" : ",") + uri;
-    return Value(std::move(joined));
+    return JoinUris(instances.uris);
+  }
+  if (logic_ && kind == "data-in" && !event_name.empty()) {
+    for (const Element* condition : ConditionsIn(*logic_)) {
+      if (condition->Attribute("name") != event_name) continue;
+      return context == nullptr ? Value(std::string(kUnknown)) : UrisByLogic(*condition, *context);
+    }
   }
   return InvalidArgument("there is no <" + kind + "> with the name " + event_name);
 }

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "workflow/oozie/dataset.h"
+#include "workflow/oozie/input_logic.h"
 
 namespace tusk::flow::oozie {
 
@@ -33,6 +34,11 @@ class Coordinator {
  private:
   Status ReadControls(const Element& root);
   Status ReadEvents(Application* application, const Application::Document& document);
+  Status ReadLogic(const Element& root);
+  // Returns the instances of the inputs that the logic names, none of them available.
+  Result<EventStates> InstancesInLogic(const RunContext& context) const;
+  Result<std::vector<Input>> InputsByLogic(const RunContext& context) const;
+  Result<Value> UrisByLogic(const Element& condition, const RunContext& context) const;
   Scope ScopeOf(const RunContext* context) const;
   Result<Value> UrisOf(const std::string& kind, const std::string& event_name, const RunContext* context) const;
 
@@ -43,6 +49,8 @@ class Coordinator {
   Series series_;
   std::optional<Cron> cron_;
   std::vector<Event> events_;
+  // The one condition in <input-logic>.
+  std::optional<Element> logic_;
   Element workflow_;
 };
 

@@ -2,6 +2,7 @@
 
 #include "common/base/try.h"
 #include "common/text/ascii.h"
+#include "workflow/oozie/counters.h"
 
 namespace tusk::flow::oozie {
 namespace {
@@ -124,11 +125,15 @@ class Interpreter {
       } else if (Take(".")) {
         if (PeekName().empty()) return Unexpected("a name");
         key = TakeName();
+      } else if (std::holds_alternative<Counters>(value)) {
+        return InvalidArgument("hadoop:counters is supported only with a group and a name, as in [RECORDS][MAP_IN]");
       } else {
         return value;
       }
       if (HasUnknown(value) || HasUnknown(key)) {
         value = Unknown();
+      } else if (auto* const counters = std::get_if<Counters>(&value)) {
+        TUSK_ASSIGN(value, SelectCounters(std::move(*counters), ToText(key)));
       } else if (const auto* const map = std::get_if<Properties>(&value)) {
         const auto found = map->find(ToText(key));
         value = found == map->end() ? Value() : Value(found->second);
@@ -187,6 +192,7 @@ class Interpreter {
     if (Take("(")) return Call(name, active);
     if (const auto found = scope_.variables.find(name); found != scope_.variables.end())
       return Value(std::string(text::Trim(found->second)));
+    if (const auto found = scope_.constants.find(name); found != scope_.constants.end()) return Value(found->second);
     if (const size_t power = std::string_view("KMGTP").find(name[0]); power != name.npos && name.substr(1) == "B")
       return Value(int64_t{1024} << (10 * power));
     if (active && scope_.undefined == nullptr) {

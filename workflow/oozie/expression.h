@@ -31,6 +31,8 @@ struct Scope {
   explicit Scope(const Properties& variables_in);
 
   Properties variables;
+  // A variable of the same name hides a constant.
+  Properties constants;
   std::map<std::string, Function, std::less<>> functions;
   // If this is set, an undefined variable is no error: it is kUnknown, and its name is added here.
   std::set<std::string>* undefined = nullptr;

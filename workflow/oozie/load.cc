@@ -7,10 +7,12 @@
 
 #include "common/base/try.h"
 #include "common/storage/disk.h"
+#include "ingest/command/sqoop_check.h"
 #include "workflow/oozie/bundle.h"
 #include "workflow/oozie/oozie_flow.h"
 #include "workflow/oozie/properties.h"
 #include "workflow/oozie/times.h"
+#include "workflow/oozie/value.h"
 #include "workflow/plan/plan.h"
 #include "workflow/protocol/settings.h"
 
@@ -64,6 +66,18 @@ Status CheckOozieProperties(const Properties& properties) {
   return OkStatus();
 }
 
+std::shared_ptr<Application> CheckingApplication(FlowSource source, const Application::Fetch& fetch) {
+  auto application = std::make_shared<Application>(std::move(source), fetch);
+  application->check_sqoop = [&notes = application->notes](const std::vector<std::string>& words) -> Status {
+    if (words[0] == "job")
+      notes.insert("Sqoop's metastore is not used: the job's owner needs the saved jobs in `tusk sqoop job`");
+    if (std::ranges::none_of(words, IsUnknown)) return databases::CheckSqoopWords(words).WithContext("sqoop");
+    notes.insert("a command of Sqoop is not checked, because it depends on the run or on an undefined variable");
+    return OkStatus();
+  };
+  return application;
+}
+
 // Reads a bundle's coordinator, and sets the member's flow, unless a check does not find the file.
 Status LoadMember(const FlowSource& of_bundle, const Application::Fetch& fetch, int64_t now_ms, Bundle::Member* member,
                   std::vector<FlowSource>* sources, std::ostream& notes) {
@@ -74,7 +88,7 @@ Status LoadMember(const FlowSource& of_bundle, const Application::Fetch& fetch, 
   TUSK_ASSIGN(source.main, FindMain(&finder));
   for (const std::string& note : finder.notes) notes << "note: " << member->name << ": " << note << '\n';
   if (source.main.empty()) return OkStatus();
-  const auto application = std::make_shared<Application>(std::move(source), fetch);
+  const auto application = CheckingApplication(std::move(source), fetch);
   TUSK_ASSIGN(member->flow, ReadApplication(application));
   for (const std::string& note : application->notes) notes << "note: " << member->name << ": " << note << '\n';
   sources->push_back(application->source());
@@ -109,24 +123,36 @@ Result<LoadedJob> Load(FlowSource source, const Application::Fetch& fetch, const
   }
   if (const auto root = ParseXml(*finder.Find(source.main)); root.ok() && root->name == "bundle-app")
     return LoadBundle(source, fetch, notes);
-  const auto application = std::make_shared<Application>(std::move(source), fetch);
+  const auto application = CheckingApplication(std::move(source), fetch);
   TUSK_ASSIGN(FlowPtr flow, ReadApplication(application));
   for (const std::string& note : application->notes) notes << "note: " << note << '\n';
   return LoadedJob{application->source(), std::move(flow)};
 }
 
-// Returns the properties of the same name as the XML file, or else job.properties, or else the only such file in its directory.
-local::path PropertiesBeside(const local::path& file) {
-  for (const local::path& named : {local::path(file).replace_extension(".properties"), file.parent_path() / "job.properties"}) {
-    if (IsLocalFile(named)) return named;
-  }
-  std::vector<local::path> found;
+// Returns the properties of the same name as the XML file. Otherwise it prefers those in its directory that name the file, then
+// the only ones that submit this kind of job, and then job.properties.
+local::path PropertiesBeside(const local::path& file, std::string_view xml) {
+  if (local::path named = local::path(file).replace_extension(".properties"); IsLocalFile(named)) return named;
+  const Result<Element> root = ParseXml(xml);
+  const std::string kind = root.ok() ? root->name : "";
+  const char* const path_property = kind == "coordinator-app" ? kCoordinatorPathProperty
+                                    : kind == "bundle-app"    ? kBundlePathProperty
+                                                              : kWorkflowPathProperty;
+  std::vector<local::path> all, of_kind, of_file;
   std::error_code error;
   for (local::directory_iterator entry(file.parent_path(), error); !error && entry != local::directory_iterator();
        entry.increment(error)) {
-    if (entry->path().extension() == ".properties") found.push_back(entry->path());
+    if (!IsOozieFile(entry->path().string()) || !IsLocalFile(entry->path())) continue;
+    if (entry->path().extension() == ".properties") all.push_back(entry->path());
+    const auto properties = ReadJobProperties(entry->path().string());
+    if (!properties.ok() || !properties->contains(path_property)) continue;
+    of_kind.push_back(entry->path());
+    if (ValueOf(*properties, path_property).ends_with("/" + file.filename().string())) of_file.push_back(entry->path());
   }
-  return found.size() == 1 ? found[0] : local::path();
+  if (!of_file.empty()) return std::ranges::min(of_file);
+  if (of_kind.size() == 1) return of_kind[0];
+  if (local::path usual = file.parent_path() / "job.properties"; IsLocalFile(usual)) return usual;
+  return all.size() == 1 ? all[0] : local::path();
 }
 
 // Returns the local file that has the most of the last names of a DFS path, below `directory` or its parent.
@@ -177,7 +203,7 @@ Result<LoadedJob> LoadLocal(const std::string& path, Properties overrides, const
   if (path.ends_with(".xml")) {
     source.main = file.string();
     TUSK_ASSIGN(source.files[source.main], ReadLocalFile(path));
-    properties_file = PropertiesBeside(file);
+    properties_file = PropertiesBeside(file, source.files[source.main]);
   }
   if (source.main.empty() || IsLocalFile(properties_file)) {
     TUSK_ASSIGN(Properties properties, ReadJobProperties(properties_file.string()));

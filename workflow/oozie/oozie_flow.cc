@@ -257,7 +257,8 @@ class OozieFlow final : public Flow {
     TUSK_ASSIGN(properties, ExpandProperties(properties));
     const auto title = Evaluate(root.Attribute("name"), Scope(properties));
     Scope scope = WorkflowScope(
-        properties, {title.ok() ? *title : root.Attribute("name"), DirectoryOf(workflow.document.path), workflow.prefix, context},
+        properties,
+        {title.ok() ? *title : root.Attribute("name"), DirectoryOf(workflow.document.path), workflow.prefix, &root, context},
         *application_);
     if (context == nullptr) scope.undefined = &undefined_;
     return scope;
@@ -290,6 +291,8 @@ class OozieFlow final : public Flow {
 
   Result<Action> ResolveAction(const Node& node, const Scope& scope, FileView* files) const {
     EvaluatedAction action{.directory = DirectoryOf(node.workflow->document.path)};
+    const std::string* const xml = application_->Find(node.workflow->document.path);
+    action.keeps_counters = xml->find("hadoop:counters") != xml->npos;
     TUSK_ASSIGN(action.body, Evaluate(BodyOf(*node.element), scope));
     for (const auto& [property, value] : node.workflow->defaults) {
       if (property.starts_with("mapred")) action.configuration[property] = ValueOf(scope.variables, property);

@@ -79,6 +79,7 @@ std::string ToText(const Value& value) {
   if (const auto* const integer = std::get_if<int64_t>(&value)) return std::to_string(*integer);
   if (const auto* const number = std::get_if<double>(&value)) return JavaDoubleText(*number);
   if (IsNull(value)) return "";
+  if (std::holds_alternative<Counters>(value)) return "the counters";
   std::string entries;
   for (const auto& [name, entry] : std::get<Properties>(value)) entries += (entries.empty() ? "" : ", ") + name + "=" + entry;
   return "{" + entries + "}";

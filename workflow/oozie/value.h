@@ -4,6 +4,8 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <variant>
@@ -13,7 +15,15 @@
 
 namespace tusk::flow::oozie {
 
-using Value = std::variant<std::monostate, bool, int64_t, double, std::string, Properties>;
+// What hadoop:counters returns, or one group of it.
+struct Counters {
+  // The keys are GROUP.NAME. They are unknown while a file is checked.
+  std::optional<std::map<std::string, int64_t>> values{};
+  std::optional<std::string> group{};
+  bool operator==(const Counters&) const = default;
+};
+
+using Value = std::variant<std::monostate, bool, int64_t, double, std::string, Properties, Counters>;
 
 // When a file is checked, this stands for what only a run can know. It is no UTF-8, so no file has it.
 inline constexpr std::string_view kUnknown = "\xff";

@@ -5,6 +5,8 @@
 #include "common/base/try.h"
 #include "dfs/protocol/glob.h"
 #include "dfs/protocol/path.h"
+#include "workflow/oozie/actions.h"
+#include "workflow/oozie/counters.h"
 #include "workflow/oozie/job_id.h"
 #include "workflow/oozie/properties.h"
 #include "workflow/oozie/times.h"
@@ -66,6 +68,20 @@ Result<Value> AskAboutFile(std::string_view question, FileView* files, const std
   return Value(static_cast<int64_t>(size));
 }
 
+Result<Value> CountersOf(const std::string& node, const WorkflowFacts& facts) {
+  const auto is_that_job = [&node](const Element& action) {
+    return action.Attribute("name") == node && action.Find("map-reduce") != nullptr;
+  };
+  if (std::ranges::none_of(facts.root->children, is_that_job))
+    return InvalidArgument("hadoop:counters is supported only for <map-reduce> actions, and " + node + " is none");
+  if (facts.context == nullptr) return Value(Counters());
+  const StepRun* const step = facts.context->run->FindStep(facts.prefix + node);
+  const std::string report = step == nullptr ? "" : CountersReportOf(step->result);
+  if (report.empty()) return InvalidArgument("Hadoop counters not available for action [" + node + "]");
+  TUSK_ASSIGN(Counters counters, ParseCounters(report));
+  return Value(std::move(counters));
+}
+
 }  // namespace
 
 Scope WorkflowScope(const Properties& properties, const WorkflowFacts& facts, const Application& application) {
@@ -85,6 +101,14 @@ Scope WorkflowScope(const Properties& properties, const WorkflowFacts& facts, co
       return read(step != nullptr && HasEnded(step->state) && step->state != StepState::kSkipped ? *step : StepRun());
     });
   };
+  scope.constants.insert({{"RECORDS", kRecordsGroup},
+                          {"MAP_IN", "MAP_INPUT_RECORDS"},
+                          {"MAP_OUT", "MAP_OUTPUT_RECORDS"},
+                          {"REDUCE_IN", "REDUCE_INPUT_RECORDS"},
+                          {"REDUCE_OUT", "REDUCE_OUTPUT_RECORDS"},
+                          {"GROUPS", "REDUCE_INPUT_GROUPS"}});
+  scope.functions["hadoop:counters"] = {1,
+                                        [facts](const Arguments& arguments) { return CountersOf(ToText(arguments[0]), facts); }};
   add_constant("wf:name", facts.name);
   add_constant("wf:appPath", facts.directory);
   add_constant("wf:user", ValueOf(properties, "user.name"));
@@ -105,7 +129,9 @@ Scope WorkflowScope(const Properties& properties, const WorkflowFacts& facts, co
   add_of_node("wf:errorCode", [](const StepRun& step) { return TextOrNull(step.result.error_code); });
   add_of_node("wf:errorMessage",
               [](const StepRun& step) { return step.state == StepState::kFailed ? Value(step.result.message) : Value(); });
-  add_of_node("wf:actionData", [](const StepRun& step) { return Value(step.result.outputs); });
+  add_of_node("wf:actionData", [](const StepRun& step) {
+    return Value(CountersReportOf(step.result).empty() ? step.result.outputs : Properties());
+  });
   add_of_node("wf:actionExternalId",
               [](const StepRun& step) { return TextOrNull(step.attempts.empty() ? "" : step.attempts.back().job); });
   for (const std::string question : {"exists", "isDir", "dirSize", "fileSize", "blockSize"}) {

@@ -1,4 +1,4 @@
-// The functions of a workflow's expressions: wf:, fs: and timestamp.
+// The functions of a workflow's expressions: wf:, fs:, hadoop:counters and timestamp.
 //
 // Thread: that of RunContext::files.
 #pragma once
@@ -14,6 +14,7 @@ struct WorkflowFacts {
   std::string name{}, directory{};
   // What the names of its steps begin with, which is empty unless it is a sub-workflow.
   std::string prefix{};
+  const Element* root = nullptr;
   // Without a context, what depends on the run is unknown.
   const RunContext* context = nullptr;
 };

@@ -94,7 +94,7 @@ class CronParser {
       const size_t slash = item.find('/');
       if (slash != item.npos) {
         const std::string name = "step of the " + std::string(field.name);
-        TUSK_ASSIGN(step, CronValue(item.substr(slash + 1), {name, 1, field.last, ""}));
+        TUSK_ASSIGN(step, CronValue(item.substr(slash + 1), {name, is_quartz_ ? 0 : 1, field.last, ""}));
         item = item.substr(0, slash);
       }
       if (const size_t dash = item.find('-'); dash != item.npos) {
@@ -104,6 +104,9 @@ class CronParser {
         TUSK_ASSIGN(first, CronValue(item, field));
         if (slash == item.npos) last = first;
       }
+      // In Quartz, a step of 0 leaves all values of *, and otherwise only the first.
+      if (step == 0 && item != "*" && !item.empty()) last = first;
+      step = std::max(step, 1);
       if (&field == &kUnixWeekday && last == 0 && first > 0) last = 7;
       const int count = field.last - field.first + 1;
       if (last < first && !is_quartz_)

@@ -189,7 +189,7 @@ TEST_F(OozieCoordinator, RefusesByName) {
   EXPECT_THAT(Refusal(Xml(kDaily, "Asia/Soul", "01-01T00:00", "01-02T00:00")), HasSubstr("Asia/Soul"));
   EXPECT_THAT(Refusal(Xml("0", "UTC", "01-01T00:00", "01-02T00:00")), HasSubstr("frequency"));
   EXPECT_THAT(Refusal(Xml(kDaily, "UTC", "01-02T00:00", "01-01T00:00")), HasSubstr("is not before the end"));
-  EXPECT_THAT(refusal("<input-logic/>"), HasSubstr("<input-logic> is not supported"));
+  EXPECT_THAT(refusal("<input-rules/>"), HasSubstr("<input-rules> is not supported"));
   EXPECT_THAT(refusal("", "${coord:dataIn('other')}"), HasSubstr("no <data-in> with the name other"));
   EXPECT_THAT(refusal("", "${coord:tableIn('in')}"), HasSubstr("coord:tableIn is not supported"));
   EXPECT_THAT(refusal(Data("1", "01-01T00:00", "x", Range("current(0)", "current(99999)"))), HasSubstr("10000"));

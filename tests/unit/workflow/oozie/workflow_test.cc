@@ -156,7 +156,7 @@ TEST_F(OozieWorkflow, RefusesByNameBeforeAnythingRuns) {
       {ShellXml("a", "true", "j") + "<join name='j' to='end'/>", "without a fork"},
       {ShellXml("a", "true", "nowhere"), "a leads to nowhere"},
       {ShellXml("a", "true", "end") + ShellXml("a", "true", "end"), "two nodes have the name a"},
-      {ShellXml("a", "${true ? 1 : hadoop:counters('b')}", "end"), "hadoop:counters is not supported"},
+      {ShellXml("a", "${hadoop:counters('a')[RECORDS][MAP_IN]}", "end"), "only for <map-reduce> actions"},
       {"<parameters><property><name>p</name></property></parameters>" + ShellXml("a", "true", "end"), "have no value: p"},
       {ActionXml("<spark/>"), "add spark=PROGRAM to the setting scheduler.oozie_commands"},
       {ActionXml("<map-reduce/>"), "<map-reduce> actions in Java"},

@@ -57,6 +57,13 @@ TEST(Cron, QuartzCountsFromSundayAndKnowsLastAndNearestDays) {
   EXPECT_EQ(CronTimes("0/30 23-0 ? * sat-sun", kQuartz, "2024-01-07", 3), "01-07T00:00Z 01-07T00:30Z 01-07T23:00Z");
 }
 
+// The times are those of Quartz 2.3.1.
+TEST(Cron, QuartzAllowsAStepOfZero) {
+  EXPECT_EQ(CronTimes("*/0 * * * *", kQuartz, "2024-01-01", 2), "01-01T00:00Z 01-01T00:01Z");
+  EXPECT_EQ(CronTimes("5/0 * * * *", kQuartz, "2024-01-01", 2), "01-01T00:05Z 01-01T01:05Z");
+  EXPECT_EQ(CronTimes("5-8/0 * * * *", kQuartz, "2024-01-01", 2), "01-01T00:05Z 01-01T01:05Z");
+}
+
 TEST(Cron, RefusesAnExpressionByItsField) {
   for (const auto& [expression, message] : {std::pair("60 * * * *", "the minute is \"60\""),
                                             {"0 0 0 * * *", "needs five fields"},
