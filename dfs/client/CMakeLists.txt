@@ -15,6 +15,7 @@ tusk_library(dfs_client
     namenode_link.cc
     options.cc
     output_stream.cc
+    paced_writes.cc
     packet_buffer.cc
     pipeline.cc
     range_plan.cc

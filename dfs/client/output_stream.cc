@@ -1,6 +1,7 @@
 #include "dfs/client/output_stream.h"
 
 #include "common/base/try.h"
+#include "dfs/client/paced_writes.h"
 #include "dfs/protocol/convert.h"
 
 namespace tusk::dfs {
@@ -17,7 +18,7 @@ std::unique_ptr<OutputStream> DfsOutputStream::Begin(std::shared_ptr<ClientConte
                                                      LocatedBlock first, bool durable) {
   auto stream = std::make_unique<DfsOutputStream>(std::move(context), file, durable);
   if (first.block.id != BlockId()) stream->writer_.BeginWith(std::move(first));
-  return stream;
+  return PacedWrites::Apply(std::move(stream));
 }
 
 Result<std::unique_ptr<OutputStream>> DfsOutputStream::Continue(std::shared_ptr<ClientContext> context, const FileStatus& file,
