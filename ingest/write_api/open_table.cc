@@ -7,6 +7,7 @@
 #include "common/base/try.h"
 #include "common/base/units.h"
 #include "common/observe/logging.h"
+#include "dfs/client/paced_writes.h"
 #include "ingest/write_api/maintenance.h"
 #include "sqlgateway/warehouse/warehouse.h"
 
@@ -16,6 +17,7 @@ namespace {
 constexpr uint64_t kMaxGroupBytes = 16 * kMiB;
 constexpr size_t kMaxGroupRequests = 10'000;
 constexpr uint64_t kMoveBytes = 64 * kMiB;  // so much is flushed without waiting: a reader would have to
+constexpr uint64_t kFlushStepBytes = 512 * kKiB;
 constexpr std::chrono::seconds kRestAfter{30};
 
 uint64_t BytesOf(const Request& request) {
@@ -176,6 +178,17 @@ void OpenTable::BeginFlush() {
 }
 
 void OpenTable::FlushToParquet(const FlushPlan& plan, uint64_t bytes, TimePoint since) {
+  const auto is_outside_log = [this](const std::string& path) {
+    return path.starts_with(folder_ + "/") && !path.starts_with(rowlog::LogFolder(folder_, ""));
+  };
+  // The flush gives way to appends on the disks, but only until the next flush is due, so that the backlog does not grow.
+  const auto gives_way = [this] {
+    const std::lock_guard lock(mutex_);
+    const uint64_t appended_bytes = written_bytes_ - planned_bytes_;
+    return appended_bytes > 0 && appended_bytes < kMoveBytes &&
+           Clock::System().Now() < unplanned_since_ + dependencies_.flush_interval;
+  };
+  auto paced = std::make_unique<dfs::PacedWrites>(dfs::PacedWrites::Options{is_outside_log, kFlushStepBytes, gives_way});
   Status moved;
   if (const auto warehouse = dependencies_.engines.Borrow(files_);
       (moved = warehouse.ok() ? FlushAndTrim(**warehouse, plan) : warehouse.status()).ok()) {
@@ -184,6 +197,7 @@ void OpenTable::FlushToParquet(const FlushPlan& plan, uint64_t bytes, TimePoint 
     const Status joined = dependencies_.compacts_files ? (*warehouse)->Compact(folder_) : OkStatus();
     VLOG_IF(1, !joined.ok()) << observe::kDebug << "small files of " << folder_ << " are not joined: " << joined;
   }
+  paced.reset();
   const std::lock_guard lock(mutex_);
   facts_.problem = moved.ok() ? "" : RefusalOf(moved).message;
   if (moved.ok()) {
