@@ -2,13 +2,17 @@
 //
 // usage: ingest_bench ADDRESS TABLE append CONNECTIONS ROWS_A_REQUEST IN_FLIGHT SECONDS
 //        ingest_bench ADDRESS TABLE streams THREADS COUNT     creates pending streams, gives each a row, and commits them 1,000 at a time
+//        ingest_bench ADDRESS answer     is the limit: a gRPC server that answers each message with an empty one, until it is killed
 // The table has the columns id bigint, at timestamptz, device text, reading double precision, payload text; a row has 200 bytes.
 #include <absl/synchronization/mutex.h>
 #include <glog/logging.h>
 #include <grpcpp/create_channel.h>
+#include <grpcpp/generic/async_generic_service.h>
+#include <grpcpp/server_builder.h>
 
 #include <algorithm>
 #include <chrono>
+#include <ctime>
 #include <deque>
 #include <iostream>
 #include <thread>
@@ -121,6 +125,7 @@ void Append(const Server& server, size_t connections, size_t rows, size_t in_fli
   }
   for (Writer& writer : writers) writer.stream = writer.stub->AsyncAppendRows(&writer.call, &queue, &writer.written);
   const Time begin = Now();
+  const std::clock_t processor_begin = std::clock();
   std::vector<double> answer_ms;
   size_t sent = 0;
   void* tag = nullptr;
@@ -145,10 +150,12 @@ void Append(const Server& server, size_t connections, size_t rows, size_t in_fli
     writer->offset += static_cast<int64_t>(rows);
   }
   const double per_second = 1000 * static_cast<double>(sent) / MillisSince(begin);
+  const double processor_us = 1e6 * static_cast<double>(std::clock() - processor_begin) / CLOCKS_PER_SEC;
   std::cout << JsonObject([&](JsonWriter& json) {
     json.Add("rows", sent * rows, "requests_per_s", per_second, "mb_per_s",
              per_second * static_cast<double>(rows * kRowBytes) / 1e6);
     json.Add("p50_ms", Percentile(answer_ms, 0.5), "p99_ms", Percentile(answer_ms, 0.99));
+    json.Add("requests", sent, "client_us", processor_us / static_cast<double>(sent));
   }) << std::endl;
   std::_Exit(0);  // reads are still on their way
 }
@@ -198,15 +205,54 @@ void Streams(const Server& server, size_t threads, size_t count) {
   }) << std::endl;
 }
 
+// A call of the server that only answers. It has one operation under way at a time.
+struct AnsweredCall {
+  enum class Step { kAccept, kRead, kWrite, kFinish };
+  Step step = Step::kAccept;
+  grpc::GenericServerContext context;
+  grpc::GenericServerAsyncReaderWriter stream{&context};
+  grpc::ByteBuffer request;
+};
+
+// Empty messages are a stream without a name, and a response without an error.
+void AnswerOnly(const std::string& address) {
+  using Step = AnsweredCall::Step;
+  grpc::AsyncGenericService service;
+  grpc::ServerBuilder builder;
+  builder.AddListeningPort(address, grpc::InsecureServerCredentials()).RegisterAsyncGenericService(&service);
+  const auto queue = builder.AddCompletionQueue();
+  const auto server = builder.BuildAndStart();
+  CHECK(server) << "cannot listen at " << address;
+  std::deque<AnsweredCall> calls;
+  const auto accept = [&] {
+    AnsweredCall& call = calls.emplace_back();
+    service.RequestCall(&call.context, &call.stream, queue.get(), queue.get(), &call);
+  };
+  accept();
+  std::cout << "listening" << std::endl;
+  const grpc::Slice nothing;
+  void* tag = nullptr;
+  for (bool ok = false; queue->Next(&tag, &ok);) {
+    AnsweredCall& call = *static_cast<AnsweredCall*>(tag);
+    if (call.step == Step::kFinish) continue;
+    if (call.step == Step::kAccept) accept();
+    call.step = !ok ? Step::kFinish : call.step == Step::kRead ? Step::kWrite : Step::kRead;
+    if (call.step == Step::kRead) call.stream.Read(&call.request, &call);
+    if (call.step == Step::kWrite) call.stream.Write(grpc::ByteBuffer(&nothing, 1), &call);
+    if (call.step == Step::kFinish) call.stream.Finish(grpc::Status::OK, &call);
+  }
+}
+
 }  // namespace
 }  // namespace tusk::bench
 
 int main(int argc, char** argv) {
   const std::vector<std::string> words(argv + 1, argv + argc);
+  absl::SetMutexDeadlockDetectionMode(absl::OnDeadlockCycle::kIgnore);
+  if (words.size() == 2 && words[1] == "answer") return tusk::bench::AnswerOnly(words[0]), 0;
   const bool appends = words.size() == 7 && words[2] == "append";
   if (!appends && !(words.size() == 5 && words[2] == "streams"))
     return std::cerr << "ingest_bench: see the head of its source\n", 2;
-  absl::SetMutexDeadlockDetectionMode(absl::OnDeadlockCycle::kIgnore);
   const tusk::bench::Server server{words[0], "projects/bench/datasets/public/tables/" + words[1]};
   const auto number = [&](size_t at) { return std::stoul(words[at]); };
   appends ? tusk::bench::Append(server, number(3), number(4), number(5), std::stod(words[6]))
