@@ -63,6 +63,17 @@ class SqlPrivileges(unittest.TestCase):
         self.sql("ann", "REVOKE ALL ON w.copied FROM bob")
         self.assertIn("ermission denied", self.cluster.refused("dfs", "-cat", file, user="bob"))
 
+    def test_a_continuous_view_in_a_closed_schema_runs_and_is_closed(self):
+        self.sql("ann", "CREATE SCHEMA shut", "REVOKE ALL ON SCHEMA shut FROM PUBLIC", "CREATE TABLE shut.t AS SELECT 1 AS a",
+                 "CREATE MATERIALIZED VIEW shut.v WITH (refresh = 'continuous') AS SELECT sum(a) FROM shut.t", "INSERT INTO shut.t VALUES (2)")
+        wait_until(lambda: self.sql("ann", "SELECT * FROM shut.v") == "3", "the view to have the second row")
+        self.assert_refused("bob", "SELECT * FROM shut.v")
+        files = [line.split()[-1] for line in self.cluster.tusk("dfs", "-ls", "-R", f"{WAREHOUSE}/shut/v").splitlines() if line.startswith("-")]
+        self.assertTrue(files)
+        for file in files:
+            self.assertIn("ermission denied", self.cluster.refused("dfs", "-cat", file, user="bob"), file)
+        self.sql("ann", "DROP TABLE shut.t CASCADE")
+
     def test_create_on_a_schema_gives_no_right_on_the_files_of_others(self):
         self.sql("ann", "CREATE SCHEMA c", "GRANT CREATE ON SCHEMA c TO bob", "CREATE TABLE c.t AS SELECT 1 AS a", "CREATE VIEW c.v AS SELECT 1 AS a")
         self.sql("bob", "CREATE TABLE c.mine (a int)", "DROP TABLE c.mine")

@@ -182,8 +182,8 @@ Status RestrictNewRelation(Work& work, const std::string& schema, const std::str
                                     type};
   if (type == catalog::ObjectType::kSequence) change.folder = folder;
   if (type == catalog::ObjectType::kTable) {
-    // Rows are written before the commit, and stay there for a while if it never comes.
-    TUSK_TRY(work.catalog.files().Mkdirs(folder, false));
+    // Rows are written before the commit, and stay there for a while if it never comes. A continuous view has made the directory.
+    if (Status made = work.catalog.files().Mkdirs(folder, false); !made.ok() && made.code() != Code::kAlreadyExists) return made;
     TUSK_TRY(warehouse::ApplyPrivilegeChange(work.catalog.files(), folder, change));
   }
   work.transaction.Add(std::move(change));
