@@ -188,7 +188,8 @@ http::Response FlowListPage(const Scheduler& scheduler, const std::string& viewe
   }
   return FramedPage("Flows",
                     "<h1>Flows</h1>\n" +
-                        (rows.empty() ? "<p>There are none. <code>tusk flow add FILE</code> adds one.</p>\n"
+                        (rows.empty() ? std::string(viewer.empty() ? "<p>There are none." : "<p>You own none.") +
+                                            " <code>tusk flow add FILE</code> adds one.</p>\n"
                                       : ScrollingTable("All flows", "",
                                                        {"Flow", "Owner", "State", "Schedule", "Next run", "Latest runs"}, rows)));
 }
