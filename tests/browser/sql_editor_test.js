@@ -165,3 +165,24 @@ test('the draft and the history outlast a reload, and a script from the history 
   await page.getByRole('button', { name: 'Clear the history' }).click();
   await page.getByText('The scripts that you run appear here.').waitFor();
 });
+
+test('a double click and a key that is held down run a statement once', async (session) => {
+  const page = await openAs(session, 'ann', '/sql');
+  await run(page, 'CREATE TABLE clicked (n integer)');
+  await write(page, 'INSERT INTO clicked VALUES (1)');
+  const button = page.getByRole('button', { name: 'Run', exact: true });
+  await button.click();
+  await ended(page);
+  await button.dispatchEvent('click', { detail: 2 });
+  await ended(page);
+  assert.equal(sqlAs('ann', 'SELECT count(*) FROM clicked'), '1');
+
+  await page.getByRole('textbox', { name: 'SQL' }).focus();
+  await page.keyboard.down('Control');
+  for (let presses = 0; presses < 3; ++presses) {
+    await page.keyboard.down('Enter');
+    await ended(page);
+  }
+  for (const key of ['Enter', 'Control']) await page.keyboard.up(key);
+  assert.equal(sqlAs('ann', 'SELECT count(*) FROM clicked'), '2');
+});

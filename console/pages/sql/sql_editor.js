@@ -36,7 +36,14 @@ const session = new Session();
 const results = new Results((script) => code.append(script));
 const tree = new CatalogTree({ columns: columnsOf, choose: ({ table, column }) => code.insert(table ? qualifiedName(table) : quoteName(column.name)) });
 // These buttons are never disabled, which would take the focus from them.
-const runButton = h('button', { class: 'main', title: 'Ctrl+Enter', 'aria-keyshortcuts': 'Control+Enter', onclick: () => run(code.script) });
+// A quick statement has ended before the second click of a double click, or before a key that is held down repeats.
+document.addEventListener('keydown', (event) => {
+  if (!event.repeat || event.key !== 'Enter' || !(event.ctrlKey || event.metaKey || event.target === runButton)) return;
+  event.preventDefault();
+  event.stopPropagation();
+}, true);
+const runButton = h('button', { class: 'main', title: 'Ctrl+Enter', 'aria-keyshortcuts': 'Control+Enter',
+  onclick: ({ detail: clicks }) => clicks <= 1 && run(code.script) });
 const cancelButton = h('button', { onclick: cancel }, 'Cancel');
 const maxRows = h('select', { 'aria-label': 'Rows to show' },
   [100, 1000, 10_000].map((rows) => h('option', { value: rows, selected: rows === 1000 }, `Show ${count(rows)} rows`)));
