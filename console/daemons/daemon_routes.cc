@@ -30,7 +30,7 @@ Result<http::ClientResponse> GetFromService(DaemonDirectory& directory, const st
 http::Response Forward(DaemonDirectory& directory, const Destination& to, const http::Request& request, const Caller& caller) {
   auto answer = GetFromService(directory, to.key, EncodeTarget(to.path, request.query), caller);
   const int status = answer.ok() ? answer->status : answer.status().code() == Code::kNotFound ? 404 : 503;
-  std::string body = answer.ok() ? std::move(answer->body) : answer.status().message();
+  std::string body = answer.ok() ? answer->body : answer.status().message();
   const bool is_json = status == 200 && !to.path.starts_with("/logs/") && (body.starts_with('{') || body.starts_with('['));
   if (to.section.empty() || is_json)
     return {status, is_json ? "application/json" : "text/plain; charset=utf-8", {{"Cache-Control", "no-store"}}, std::move(body)};
