@@ -103,6 +103,7 @@ std::vector<Member> MastersOf(const config::Config& config) {
   if (!ingest.optional || ingest.host == masters.front().host) masters.push_back(std::move(ingest));
   if (!IsDefault(config, flow::kSchedulerAddress.name))
     AddMasters("scheduler", config.Get(flow::kSchedulerAddress), config.Get(flow::kSchedulerHttpAddress), &masters);
+  if (IsDefault(config, console::kConsoleAddress.name)) return masters;
   // A console that listens on all addresses could be on any machine.
   if (const auto at = net::ParseEndpoint(config.Get(console::kConsoleAddress), console::kConsolePort);
       at.ok() && !IsEverywhere(at->host))
