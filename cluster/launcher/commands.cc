@@ -128,10 +128,13 @@ bool CanHaveSqlGateway(const std::string& binary, const std::string& subnet) {
 // A cluster has a console if its program was built. Jupyter has the same usual port.
 void ChooseConsole(const std::string& binary, ClusterOptions* options) {
   if (!IsBeside(binary, "tusk_console")) return;
+  const auto is_set = [options](std::string_view name) {
+    return std::ranges::any_of(options->settings, [name](const auto& setting) { return setting.first == name; });
+  };
+  // The console acts with its users' tokens, and a cluster with certificates alone has none.
+  if (is_set("security.authorities") && !is_set("security.secret_file")) return;
   options->console_port = FreePort(options->subnet, console::kConsolePort);
-  const auto is_default_user = [](const auto& setting) { return setting.first == console::kConsoleDefaultUser.name; };
-  if (std::ranges::none_of(options->settings, is_default_user) && net::CheckUserName(LoginName()).ok())
-    options->console_user = LoginName();
+  if (!is_set(console::kConsoleDefaultUser.name) && net::CheckUserName(LoginName()).ok()) options->console_user = LoginName();
 }
 
 // Returns where the first tablet server takes HBase's Thrift calls, if anywhere. Their usual port is also that of Prometheus.
