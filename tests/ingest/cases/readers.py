@@ -98,5 +98,8 @@ def the_server_moves_rows_to_parquet_when_nobody_reads(site: Site) -> None:
     accepted(table.connect().append(rows(0, 3)))
     # Version 1 begins the row log.
     wait_until(lambda: "00000000000000000002.json" in site.cluster.tusk("dfs", "-ls", f"{table.folder}/_delta_log"), "the move is committed", 30)
-    expect("in the files", site.sql(f"SELECT count(*) FROM 'dfs://{table.folder}/*.parquet'"), [("3",)])
+    # A query of the table would move the rows itself, and its files can only be read as such outside of it.
+    site.cluster.tusk("dfs", "-mkdir", f"/files-of-{table}")
+    site.cluster.tusk("dfs", "-cp", f"{table.folder}/*.parquet", f"/files-of-{table}")
+    expect("in the files", site.sql(f"SELECT count(*) FROM 'dfs:///files-of-{table}/*.parquet'"), [("3",)])
     table.has(range(3))
