@@ -86,7 +86,8 @@ class Binlog(BinlogCase):
     def test_the_history_keeps_the_values_of_renamed_columns(self):
         self.write("CREATE TABLE t (id int PRIMARY KEY, a text, b text, c text); INSERT INTO t VALUES (1, 'a', 'b', 'c')")
         self.subscribe(options=", history")
-        self.write("UPDATE t SET id = 2")
+        # MariaDB logs whole seconds, and a version that ends in the second of its copy is left out.
+        self.write("DO SLEEP(1); UPDATE t SET id = 2")
         self.catch_up()
         for change, old_row in (("ALTER TABLE t CHANGE A `first` text", "1|a|b|c"), ("ALTER TABLE t RENAME COLUMN b TO c, RENAME COLUMN c TO b", "1|a|b|c"),
                                 ("ALTER TABLE t DROP b; ALTER TABLE t CHANGE COLUMN c b text, ADD c text; ALTER TABLE t RENAME COLUMN `first` TO a", "1|a|b|")):
