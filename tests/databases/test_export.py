@@ -356,6 +356,22 @@ class Exports(unittest.TestCase):
         self.job("--delete", "nightly")
         self.assertIn("no job nightly", self.cluster.refused("sqoop", "job", "--exec", "nightly"))
 
+    def test_each_metastore_has_its_own_jobs(self):
+        stores = [(), *(("--meta-connect", f"jdbc:hsqldb:hsql://{host}:16000/sqoop") for host in ("test", "production"))]
+        tables = [self.postgres.table("id int") for _ in stores]
+        for store, table in zip(stores, tables, strict=True):
+            self.assertIn("no job load", self.cluster.refused("sqoop", "job", *store, "--exec", "load"))
+            self.job(*store, "--create", "load", "--", "export", *self.postgres.flags[:4], "--table", table, *self.directory("1\n"))
+        self.job("--exec", "load", *stores[1], "--", "--password", PASSWORD)
+        self.assertEqual([self.postgres.rows(table) for table in tables], [[], ["1"], []])
+        self.job(*stores[1], "--delete", "load")
+        self.assertEqual(["  load\n" in self.job(*store, "--list") for store in stores], [True, False, True])
+        for address in (f"jdbc:mysql://db/sqoop?password={PASSWORD}", f"jdbc:mysql://ann:{PASSWORD}@db/sqoop", "..", ""):
+            message = self.cluster.refused("sqoop", "job", "--meta-connect", address, "--list")
+            self.assertIn("--meta-connect needs an address", message)
+            self.assertNotIn(PASSWORD, message)
+        self.assertIn("--meta-username is not supported", self.cluster.refused("sqoop", "job", *stores[1], "--meta-username", "SA", "--list"))
+
     def test_eval_and_the_lists(self):
         for target in self.targets:
             with self.subTest(target.name):

@@ -71,7 +71,10 @@ extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
   }
   if (const auto words = databases::DecodeJob(text); words.ok()) CHECK(!words->empty() && databases::EncodeJob(*words) == text);
   const auto words = databases::SplitList(std::string(text), '\n');
-  if (const auto job = databases::ParseJobCommand(words); job.ok()) CHECK(job->name.find('/') == std::string::npos);
+  if (const auto job = databases::ParseJobCommand(words); job.ok()) {
+    CHECK(job->name.find('/') == std::string::npos);
+    CHECK(job->directory == "jobs" || job->directory.rfind('/') == std::string_view("metastores").size());
+  }
   if (const auto options = databases::ParseExportOptions(words); options.ok())
     CHECK(options->directory.empty() != options->table.empty());
   return 0;

@@ -213,6 +213,8 @@ class Commands(OozieTest):
 class Queries(OozieTest):
     def test_hive_hive2_and_sqoop(self):
         host, port = self.cluster.setting("sql.address").split(":")
+        self.cluster.tusk("sqoop", "job", "--meta-connect", "jdbc:hsqldb:hsql://etl/sqoop", "--create", "nightly", "--",
+                          "import", "--connect", "jdbc:mysql://db/shop", "--table", "orders")
         job = self.submit("-run", *self.deploy("queries", {
             "make.q": "CREATE TABLE ${T} (n INT); INSERT INTO ${T} VALUES (${hiveconf:first});",
             "hive-site.xml": configuration(hive_metastore_uris="thrift://metastore:9083", oozie_hive_defaults="none.xml",
@@ -220,11 +222,11 @@ class Queries(OozieTest):
                 action("a", "<hive><job-xml>hive-site.xml</job-xml><script>make.q</script><param>T=numbers</param></hive>", "b"),
                 action("b", "<hive2><jdbc-url>jdbc:hive2://server:10000/default</jdbc-url><query>INSERT INTO numbers VALUES (${1 + 1});</query></hive2>", "c"),
                 action("c", f"<sqoop><command>eval --connect jdbc:postgresql://{host}:{port}/tusk --query TABLE/**/numbers</command></sqoop>", "d"),
-                action("d", "<sqoop><command>job --meta-connect jdbc:hsqldb:mem:unused --list</command></sqoop>"))}))
+                action("d", "<sqoop><command>job --meta-connect jdbc:hsqldb:hsql://etl/sqoop --list</command></sqoop>"))}))
         self.assert_ends(job, "SUCCEEDED")
         self.assertEqual(self.cluster.tusk("sql", "-At", "-c", "SELECT n FROM numbers ORDER BY n").split(), ["1", "2"])
         self.assertIn("| 2 ", self.oozie("job", "-log", f"{job}@c"))
-        self.assertIn("Available jobs:", self.oozie("job", "-log", f"{job}@d"))
+        self.assertIn("nightly", self.oozie("job", "-log", f"{job}@d"))
 
     def test_prepare_is_not_repeated_after_a_commit(self):
         job = self.submit("-run", *self.deploy("once", {"workflow.xml": workflow(action("a", """<hive><prepare><delete path="/once/out"/></prepare>

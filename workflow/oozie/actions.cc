@@ -330,11 +330,6 @@ awk '/Counters: [0-9]+$/ { kept = ""; on = 1; next } on && /^\t/ { kept = kept $
     if (!given.empty() && text::EqualsIgnoreCase(given[0], "sqoop")) given.erase(given.begin());
     if (given.empty() || (body_.Find("command") != nullptr && body_.Find("arg") != nullptr))
       return InvalidArgument("expected <command> or <arg>");
-    // The owner's saved jobs in this cluster take the place of the metastore.
-    for (const char* const flag : {"--meta-connect", "--meta-username", "--meta-password"}) {
-      const auto found = std::ranges::find(given, flag);
-      if (given[0] == "job" && given.end() - found >= 2) given.erase(found, found + 2);
-    }
     if (application_.check_sqoop) TUSK_TRY(application_.check_sqoop(given));
     Add({"tusk", "sqoop"});
     Add(given);

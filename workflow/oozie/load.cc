@@ -70,7 +70,7 @@ std::shared_ptr<Application> CheckingApplication(FlowSource source, const Applic
   auto application = std::make_shared<Application>(std::move(source), fetch);
   application->check_sqoop = [&notes = application->notes](const std::vector<std::string>& words) -> Status {
     if (words[0] == "job")
-      notes.insert("Sqoop's metastore is not used: the job's owner needs the saved jobs in `tusk sqoop job`");
+      notes.insert("Sqoop's saved jobs must exist in this cluster; the job's owner creates them with `tusk sqoop job --create`");
     if (std::ranges::none_of(words, IsUnknown)) return databases::CheckSqoopWords(words).WithContext("sqoop");
     notes.insert("a command of Sqoop is not checked, because it depends on the run or on an undefined variable");
     return OkStatus();

@@ -60,13 +60,15 @@ Result<cli::ExitCode> ShowOrRunJob(dfs::FileSystem& files, const std::string& pa
 Result<cli::ExitCode> RunJob(const std::vector<std::string>& words, const config::Config& config) {
   TUSK_ASSIGN(const JobCommand command, ParseJobCommand(words));
   TUSK_ASSIGN(const auto files, ConnectToFiles(config));
-  const std::string directory = files->HomeDirectory() + "/.sqoop/jobs", path = directory + "/" + command.name;
+  const std::string directory = files->HomeDirectory() + "/.sqoop/" + command.directory, path = directory + "/" + command.name;
   if (command.action == "create" || command.action == "list") {
     TUSK_TRY(command.action == "create" ? CreateJob(*files, directory, command) : ListJobs(*files, directory));
     return cli::kExitOk;
   }
   TUSK_ASSIGN(const bool exists, files->Exists(path));
-  if (!exists) return NotFound("there is no job " + command.name + "; --list names yours");
+  if (!exists)
+    return NotFound("there is no job " + command.name + " in " + directory +
+                    "; --list names yours, and each address of --meta-connect has its own");
   if (command.action != "delete") return ShowOrRunJob(*files, path, command, config);
   TUSK_TRY(files->Delete(path, false).status());
   return cli::kExitOk;

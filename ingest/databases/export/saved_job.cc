@@ -19,6 +19,7 @@ constexpr Flag kJobFlags[] = {
     {"show", "NAME", "Prints it"},
     {"delete", "NAME", "Forgets it, and keeps the imported rows"},
     {"list", "", "Prints the names of your jobs"},
+    {"meta-connect", "URL", "Names a separate set of your jobs; no server is contacted"},
 };
 
 bool HasOnlyLettersDigitsAnd(std::string_view word, std::string_view others) {
@@ -36,13 +37,31 @@ bool HasSecret(const Address& address) {
   });
 }
 
+// The address becomes a name in the DFS, which others may see in logs and listings.
+Status CheckMetastore(const std::string& address) {
+  constexpr size_t kMaxBytes = 200;
+  if (!address.starts_with("jdbc:") || address.size() > kMaxBytes || !HasOnlyLettersDigitsAnd(address, "_-./:[]"))
+    return InvalidArgument("--meta-connect needs an address such as jdbc:hsqldb:hsql://HOST:16000/sqoop, of at most " +
+                           std::to_string(kMaxBytes) + " characters, and without a login or options");
+  return OkStatus();
+}
+
 }  // namespace
 
 Result<JobCommand> ParseJobCommand(const std::vector<std::string>& words) {
   const auto separator = std::ranges::find(words, "--");
-  TUSK_ASSIGN(const Flags flags, ParseFlags({words.begin(), separator}, {kJobFlags}));
+  TUSK_ASSIGN(Flags flags, ParseFlags({words.begin(), separator}, {kJobFlags}));
+  const auto metastore = flags.values.extract("meta-connect");
+  if (metastore) TUSK_TRY(CheckMetastore(metastore.mapped()));
   if (flags.values.size() != 1) return InvalidArgument("give one of --create, --exec, --show, --delete and --list");
   JobCommand command{.action = flags.values.begin()->first, .name = flags.values.begin()->second};
+  command.directory = "jobs";
+  if (metastore) {
+    // An address has neither + nor =, so two addresses never share a directory.
+    std::ranges::replace(metastore.mapped(), '/', '+');
+    std::ranges::replace(metastore.mapped(), ':', '=');
+    command.directory = "metastores/" + metastore.mapped();
+  }
   if (separator != words.end()) command.words.assign(separator + 1, words.end());
   if (command.action != "list" && (!HasOnlyLettersDigitsAnd(command.name, "_-.") || command.name.starts_with('.')))
     return InvalidArgument("a job's name has letters, digits, _, - and points, and does not begin with a point");

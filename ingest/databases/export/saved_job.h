@@ -16,6 +16,8 @@ namespace tusk::databases {
 struct JobCommand {
   // The action is create, exec, show, delete or list.
   std::string action{}, name{};
+  // Where the jobs are, below .sqoop in the user's home directory. Each address of --meta-connect has its own directory.
+  std::string directory{};
   // The words after the first --.
   std::vector<std::string> words{};
 };
