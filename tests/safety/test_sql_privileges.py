@@ -147,6 +147,12 @@ class SqlPrivileges(unittest.TestCase):
         self.assert_refused("ann", "ALTER VIEW o.v OWNER TO bob")
         self.assert_refused("ann", "CREATE SCHEMA o2 AUTHORIZATION bob")
 
+    def test_a_grant_on_columns_does_not_outlast_the_ownership(self):
+        self.sql("ann", "CREATE TABLE passed_on (a int, b int)", "INSERT INTO passed_on VALUES (1, 2)", "GRANT SELECT (a) ON passed_on TO bob")
+        self.sql(ADMIN, "ALTER TABLE passed_on OWNER TO bob", "ALTER TABLE passed_on OWNER TO ann")
+        self.assert_refused("bob", "SELECT a FROM passed_on")
+        self.assertEqual(self.sql("ann", "SELECT b FROM passed_on"), "2")
+
     def test_what_is_not_supported_is_refused_by_name(self):
         self.sql("ann", "CREATE TABLE r (a int)", "SET ROLE ann", "SET ROLE NONE", "RESET ROLE", "RESET SESSION AUTHORIZATION")
         for statement, words in {

@@ -52,15 +52,14 @@ Status GrantOnColumns(Work& work, const dialect::Grant& grant, const dialect::Na
   return OkStatus();
 }
 
-// Revoking SELECT on a table also revokes it on the table's columns.
-Status RevokeAllColumns(Work& work, const catalog::Relation& relation, const dialect::Grant& grant) {
+Status RevokeAllColumns(Work& work, const catalog::Relation& relation, const std::vector<std::string>& users) {
+  TUSK_ASSIGN(const auto snapshot, work.names.Snapshot(relation));
+  tables::Metadata metadata = snapshot->metadata;
+  for (const std::string& user : users) warehouse::RevokeColumns(user, &metadata);
+  if (metadata == snapshot->metadata) return OkStatus();
   TUSK_ASSIGN(const warehouse::Target target, warehouse::OpenTarget(work, {relation.schema, relation.name}));
-  tables::Metadata metadata = target.snapshot->metadata;
-  for (const std::string& written : grant.users) {
-    TUSK_ASSIGN(const std::string user, ResolveUserName(work, written));
-    warehouse::RevokeColumns(user, &metadata);
-  }
-  if (metadata == target.snapshot->metadata) return OkStatus();
+  metadata = target.snapshot->metadata;
+  for (const std::string& user : users) warehouse::RevokeColumns(user, &metadata);
   TUSK_TRY(work.names.access().PrepareForWriter(relation, work.state.user));
   warehouse::ChangeMetadata(work, target, std::move(metadata), "REVOKE");
   return OkStatus();
@@ -123,7 +122,13 @@ Status GrantOnRelation(Work& work, const dialect::Grant& grant, const catalog::R
     TUSK_ASSIGN(const catalog::Relation sequence, work.names.Get({relation.schema, name}));
     TUSK_TRY(GrantOnObject(work, grant, work.names.access().Of(sequence), &sequence, on_sequences));
   }
-  return !grant.grant && (privileges & catalog::privilege::kSelect) != 0 ? RevokeAllColumns(work, relation, grant) : OkStatus();
+  if (grant.grant || (privileges & catalog::privilege::kSelect) == 0) return OkStatus();
+  // Revoking SELECT on a table also revokes it on the table's columns.
+  std::vector<std::string> users;
+  for (const std::string& written : grant.users) {
+    TUSK_ASSIGN(users.emplace_back(), ResolveUserName(work, written));
+  }
+  return RevokeAllColumns(work, relation, users);
 }
 
 Status GrantInSchema(Work& work, const dialect::Grant& grant, const std::string& schema) {
@@ -156,7 +161,14 @@ Status ChangeOwnerLater(Work& work, const std::string& schema, const catalog::Re
   TUSK_ASSIGN(change.user, ResolveUserName(work, owner));
   if (change.user == catalog::kPublicGrantee) return Refuse(sqlstate::kUndefinedObject, "role \"public\" does not exist");
   TUSK_ASSIGN(const bool superuser, catalog::IsSuperuser(work.catalog.files()));
-  if (superuser) return work.transaction.Add(std::move(change)), OkStatus();
+  if (superuser) {
+    // As in PostgreSQL, what either owner was granted on columns does not outlast the ownership.
+    if (relation != nullptr && relation->is_table()) {
+      TUSK_ASSIGN(const catalog::AccessList list, access.ListOn(object, work.state.user));
+      TUSK_TRY(RevokeAllColumns(work, *relation, {list.owner, change.user}));
+    }
+    return work.transaction.Add(std::move(change)), OkStatus();
+  }
   if (change.user == work.state.user) return OkStatus();
   return Refuse(sqlstate::kNoPermission, "must be member of role \"" + change.user + "\"",
                 "Only a superuser can give an object to another user.");
