@@ -236,7 +236,18 @@ class Fragmenter {
   bool CanInline(const LogicalOperator& with) const {
     constexpr size_t kMaxReaders = 3, kMaxRepeated = 3;
     return inlined_ctes_.size() < kMaxRepeated && !IsNondeterministic(*with.children[0]) && !sizes_.IsSmall(*with.children[1]) &&
+           !ReadsOuterCte(*with.children[0], {}) &&
            ReadersOf(with.Cast<duckdb::LogicalMaterializedCTE>().table_index, *with.children[1]) <= kMaxReaders;
+  }
+  // Inlined rows become a query of their own, which cannot see a WITH that stays in the plan. `inner` are those around `op`.
+  bool ReadsOuterCte(const LogicalOperator& op, std::vector<duckdb::TableIndex> inner) const {
+    if (op.type == LogicalOperatorType::LOGICAL_MATERIALIZED_CTE || op.type == LogicalOperatorType::LOGICAL_RECURSIVE_CTE)
+      inner.push_back(static_cast<const duckdb::LogicalCTE&>(op).table_index);
+    if (op.type == LogicalOperatorType::LOGICAL_CTE_REF) {
+      const duckdb::TableIndex read = op.Cast<duckdb::LogicalCTERef>().cte_index;
+      return !inlined_ctes_.contains(read) && std::find(inner.begin(), inner.end(), read) == inner.end();
+    }
+    return std::any_of(op.children.begin(), op.children.end(), [&](const auto& child) { return ReadsOuterCte(*child, inner); });
   }
   static size_t ReadersOf(duckdb::TableIndex with, const LogicalOperator& op) {
     size_t readers =
