@@ -27,6 +27,8 @@ STRICTER = [
     (r"to_char", "22007"),  # The pattern asks for a week or a weekday of an interval.
     (r"timezone", "22009"),  # The offset is 16 hours or more.
 ]
+# PostgreSQL lacks these aggregates, whose last argument must be a constant. sawzall.test has their values.
+NEED_CONSTANTS = ("top", "quantiles")
 NOT_IN_POSTGRES = ("42883", "42846", "42725", "42704", "42809")
 NUMERIC_OID = 1700
 EXPRESSIONS_PER_JOB = 150
@@ -84,7 +86,8 @@ class Checker:
         if ours.sqlstate[:2] in ("XX", "08", "57"):
             agrees = False
         elif theirs.sqlstate in NOT_IN_POSTGRES:
-            agrees = ours.sqlstate == theirs.sqlstate or not ours.sqlstate.startswith("42")
+            needs_constant = signature.name in NEED_CONSTANTS and "must be a constant" in ours.message
+            agrees = ours.sqlstate == theirs.sqlstate or not ours.sqlstate.startswith("42") or needs_constant
         elif UNREPEATABLE.fullmatch(str(signature)):
             agrees = bool(theirs.sqlstate) or ours.sqlstate not in NOT_IN_POSTGRES
         elif any(re.fullmatch(names, signature.name) and ours.sqlstate == code for names, code in STRICTER):

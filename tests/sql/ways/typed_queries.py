@@ -6,7 +6,9 @@ from collections.abc import Iterator
 FUNCTIONS = pathlib.Path(__file__).resolve().parents[3] / "sqlgateway/functions"
 MARK = "-- typed"
 # The functions of system.sig need a session, and these give another answer each time.
-VOLATILE = {"random", "gen_random_uuid", "clock_timestamp", "timeofday"}
+VOLATILE = {"random", "gen_random_uuid", "clock_timestamp", "timeofday", "sample"}
+# The last argument of these must be a constant.
+NEED_CONSTANTS = {"top", "quantiles"}
 # Each engine of this test has a transaction of its own. on_cluster.py checks that stages have the session's time.
 OF_THE_TRANSACTION = {"now", "transaction_timestamp", "current_timestamp", "statement_timestamp", "current_date", "current_time", "localtime", "localtimestamp"}
 # Values of each type. Where the type allows it, the first two are equal but are held in different bytes.
@@ -65,6 +67,8 @@ SPECIAL: dict[str, dict[str, str | list[str]]] = {
     "jsonb_set.*|jsonb_delete_path|#-": {"text[]": "{a}", "text": "delete_key"},
     "int[248]|float[48]|numeric": {"jsonb": "1"},
     "bool": {"jsonb": "true"},
+    "json": {"text": "1"},
+    "quantiles": {"int4": "2"},
 }
 # These need a list of columns, so FORMS has them.
 RECORDS = re.compile(r"jsonb?_(to|populate)_record.*|row_to_json")
@@ -165,7 +169,7 @@ def calls() -> Iterator[str]:
         parameters += [parameter for parameter in parameters if parameter.startswith("variadic ")]
         variants = {tuple(type_of(parameter, element) for parameter in parameters) for element in ("numeric", "numeric(9,2)")}
         for types in sorted(variants) if names else []:
-            made = [call(kind, name, list(types), constants) for name in names for constants in (False, True)]
+            made = [call(kind, name, list(types), constants) for name in names for constants in (name in NEED_CONSTANTS, True)]
             grouping = " GROUP BY id % 2" if kind in ("aggregate", "ordered") else ""
             yield f"SELECT {', '.join(dict.fromkeys(made))} FROM typed WHERE id < 6{grouping}"
 
