@@ -117,7 +117,8 @@ class BinlogSource final : public capture::ChangeSource {
     for (bool has_read = false;; has_read = true) {
       if (!reader_->in_transaction()) {
         if (end && reader_->position().delivered.Contains(end->delivered)) return true;
-        if (has_read && std::chrono::steady_clock::now() >= limit.deadline) return false;
+        // A batch that ended before the check would use up a REFRESH that is meant to repair a reset.
+        if (has_read && reader_->has_checked_start() && std::chrono::steady_clock::now() >= limit.deadline) return false;
       }
       TUSK_ASSIGN(const std::string_view event, stream_->Next());
       TUSK_TRY(reader_->Take(event, sink));

@@ -30,6 +30,7 @@ Status LogReader::Take(std::string_view bytes, capture::ChangeSink& sink) {
 
 Status LogReader::Dispatch(const Event& event, capture::ChangeSink& sink) {
   using enum EventType;
+  has_checked_start_ |= event.type != kRotate && event.type != kFormatDescription && event.type != kStartEncryption;
   switch (event.type) {
     case kFormatDescription:
       file_header_ = Event{.time_s = event.time_s, .server_id = event.server_id, .body = {}};

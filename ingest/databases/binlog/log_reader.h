@@ -20,6 +20,8 @@ class LogReader {
   Status Take(std::string_view bytes, capture::ChangeSink& sink);
 
   bool in_transaction() const { return begin_.has_value(); }
+  // Until this is true, it is not known whether the log was reset.
+  bool has_checked_start() const { return has_checked_start_; }
   const LogPosition& position() const { return position_; }
 
  private:
@@ -52,7 +54,7 @@ class LogReader {
   // This is behind the position while delivered transactions are read again for the sake of a prepared one.
   GtidSet read_;
   TableChanges& changes_;
-  bool has_checksum_ = false;
+  bool has_checksum_ = false, has_checked_start_ = false;
   // These are from the format description of a file whose list of earlier transactions is still to come.
   std::optional<Event> file_header_;
   std::vector<PreparedTransaction> prepared_;

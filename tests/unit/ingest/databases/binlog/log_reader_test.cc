@@ -136,6 +136,17 @@ TEST_P(RecordedBinlog, RefusesAFileThatIsYoungerThanItsTransactions) {
   EXPECT_THAT(read.message(), HasSubstr("was reset"));
 }
 
+TEST_P(RecordedBinlog, HasNotCheckedItsStartBeforeItFindsAReset) {
+  const std::string delivered = GetParam() == Flavor::kMariaDb ? "0-1-5" : Uuid() + ":1-5";
+  LogReader reader(LogPosition::Parse(GetParam(), delivered + " server=1 time=1000").value(), changes_);
+  size_t taken = 0;
+  while (reader.Take(events_.at(taken), sink_).ok()) {
+    EXPECT_FALSE(reader.has_checked_start());
+    ++taken;
+  }
+  EXPECT_GT(taken, 0U);
+}
+
 TEST_P(RecordedBinlog, RefusesEveryChangedByte) {
   for (std::string& event : events_) {
     // The format description can turn the checksums off.
