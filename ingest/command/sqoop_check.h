@@ -11,7 +11,7 @@
 
 namespace tusk::databases {
 
-// The first word is the tool, which must be one of Sqoop's own. Flags are not checked if some are in an options file.
+// The first word is the tool, which must be one of Sqoop's own. Options files must have been expanded.
 Status CheckSqoopWords(const std::vector<std::string>& words);
 
 }  // namespace tusk::databases

@@ -337,6 +337,28 @@ class Exports(unittest.TestCase):
                     wait_until(lambda table=table: self.cluster.run("tusk", "sqoop", "job", "--exec", table).returncode == 0, "a whole run")
                     self.assertEqual(imported(), list(range(1, key + 1)))
 
+    def test_a_saved_append_job_goes_on_when_its_target_is_emptied_or_changed(self):
+        """As in Sqoop, whose jobs store incremental.last.value."""
+        table = self.postgres.table("id int PRIMARY KEY", "(1), (2)")
+        self.job("--create", table, "--", "import", *self.postgres.flags, "--table", table, "--incremental", "append", "--check-column", "id",
+                 "--target-dir", f"/{table}/a")
+
+        def run(key, *flags):
+            self.postgres.query(f"INSERT INTO {table} VALUES ({key})")
+            return int(self.job("--exec", table, "--", *flags).split()[-1])
+
+        self.assertEqual(run(3), 3)
+        self.assertEqual(run(4, "--target-dir", f"/{table}/b"), 1)
+        self.assertEqual(run(5), 1)
+        self.cluster.tusk("dfs", "-rm", "-r", f"/{table}/a")
+        self.assertEqual(run(6), 1)
+        self.assertEqual([run(7, "--hive-import"), run(8, "--hive-import")], [1, 1])
+        self.assertIn("incremental.last.value = 8", self.job("--show", table))
+        self.assertIn("--last-value '8'", self.cluster.refused("sqoop", "job", "--exec", table, "--", "--where", "id > 1", "--target-dir", f"/{table}/c"))
+        self.assertEqual(run(9, "--target-dir", f"/{table}/c", "--last-value", "2"), 7)
+        self.postgres.query(f"INSERT INTO {table} VALUES (0)")
+        self.assertIn("accept the gap", self.cluster.refused("sqoop", "job", "--exec", table, "--", "--target-dir", f"/{table}/d"))
+
     def test_jobs_are_kept_without_passwords(self):
         table = self.postgres.table("id int, v text")
         export = ("export", *self.postgres.flags[:4], "--table", table, *self.directory("1,a b\n"), "--input-null-string", "a b")

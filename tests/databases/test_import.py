@@ -82,6 +82,13 @@ class Imports(PostgresImports):
         self.assertEqual(sorted(run.wait(120) for run in runs), [0, 1])
         self.assertEqual(self.rows("SELECT count(*) FROM race"), ["40000"])
 
+    def test_an_append_does_not_take_the_position_of_another_source(self):
+        self.source.query("CREATE TABLE regions AS SELECT * FROM (VALUES (1, 'eu'), (2, 'us'), (3, 'eu'), (4, 'us')) AS v (id, region)")
+        self.assertEqual(self.load("regions", *APPEND, "--where", "region = 'eu'"), 2)
+        self.assertIn("belongs to another source", self.refused("regions", *APPEND, "--where", "region = 'us'", "--last-value", "0"))
+        self.assertEqual(self.load("regions", *APPEND, "--where", "region = 'us'", "--last-value", "3"), 1)
+        self.assertIn("belongs to another source", self.refused("regions", *APPEND, "--where", "region = 'eu'"))
+
     def test_an_append_can_be_killed_anywhere_and_repeated(self):
         random = seeded_random("kills")
         self.source.query("CREATE TABLE events (id serial, note text); INSERT INTO events (note) VALUES ('a'), ('b'), ('c')")

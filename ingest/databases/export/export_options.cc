@@ -66,9 +66,13 @@ Status ChooseTableOfTusk(const Flags& flags, ExportOptions& options) {
 
 }  // namespace
 
+Result<Flags> ParseExportFlags(const std::vector<std::string>& words) {
+  return ParseFlags(words, {kConnectionFlags, kExportFlags, kDelimiterFlags});
+}
+
 Result<ExportOptions> ParseExportOptions(const std::vector<std::string>& words) {
   ExportOptions options;
-  TUSK_ASSIGN(options.flags, ParseFlags(words, {kConnectionFlags, kExportFlags, kDelimiterFlags}));
+  TUSK_ASSIGN(options.flags, ParseExportFlags(words));
   const Flags& flags = options.flags;
   options.target = {.schema = flags.Get("schema"), .table = flags.Get("table"), .columns = SplitList(flags.Get("columns"))};
   if (!flags.Has("connect") || options.target.table.empty()) return InvalidArgument("an export needs --connect and --table");

@@ -17,6 +17,7 @@ struct ExportOptions {
   std::string directory{}, table{}, where{};
 };
 
+Result<Flags> ParseExportFlags(const std::vector<std::string>& words);
 Result<ExportOptions> ParseExportOptions(const std::vector<std::string>& words);
 std::string ExportHelp();
 

@@ -3,19 +3,11 @@
 #include <iostream>
 
 #include "common/base/try.h"
+#include "ingest/databases/export/query_flags.h"
 #include "ingest/databases/export/text_table.h"
 
 namespace tusk::databases {
 namespace {
-
-constexpr Flag kEvalFlags[] = {{"query", "SQL", "Or -e: the statement, which is committed at once"}};
-
-Result<Flags> ParseEvalFlags(const std::vector<std::string>& words) {
-  TUSK_ASSIGN(Flags flags, ParseFlags(words, {kConnectionFlags, kEvalFlags}));
-  if (flags.Get("query").empty()) return InvalidArgument("eval needs --query");
-  if (flags.Has("schema")) return InvalidArgument("eval takes no --schema; write the schema into the statement");
-  return flags;
-}
 
 Result<std::unique_ptr<Connection>> ConnectByFlags(const Flags& flags, const config::Config& config) {
   TUSK_ASSIGN(const Address address, DatabaseAddress(flags, config));
@@ -38,7 +30,7 @@ void PrintResult(const QueryResult& result) {
 }  // namespace
 
 Result<cli::ExitCode> RunEval(const std::vector<std::string>& words, const config::Config& config) {
-  TUSK_ASSIGN(const Flags flags, ParseEvalFlags(words));
+  TUSK_ASSIGN(const Flags flags, ParseQueryFlags("eval", words));
   TUSK_ASSIGN(const auto connection, ConnectByFlags(flags, config));
   TUSK_ASSIGN(const QueryResult result, connection->Query(flags.Get("query")));
   if (result.names.empty()) {
@@ -50,7 +42,7 @@ Result<cli::ExitCode> RunEval(const std::vector<std::string>& words, const confi
 }
 
 Result<cli::ExitCode> RunListTables(const std::vector<std::string>& words, const config::Config& config) {
-  TUSK_ASSIGN(const Flags flags, ParseFlags(words, {kConnectionFlags}));
+  TUSK_ASSIGN(const Flags flags, ParseQueryFlags("list-tables", words));
   TUSK_ASSIGN(const auto connection, ConnectByFlags(flags, config));
   TUSK_ASSIGN(const auto tables, connection->ListTables(flags.Get("schema"), false));
   for (const TableName& table : tables) std::cout << table.name << '\n';
@@ -58,8 +50,7 @@ Result<cli::ExitCode> RunListTables(const std::vector<std::string>& words, const
 }
 
 Result<cli::ExitCode> RunListDatabases(const std::vector<std::string>& words, const config::Config& config) {
-  TUSK_ASSIGN(const Flags flags, ParseFlags(words, {kConnectionFlags}));
-  if (flags.Has("schema")) return InvalidArgument("list-databases takes no --schema");
+  TUSK_ASSIGN(const Flags flags, ParseQueryFlags("list-databases", words));
   TUSK_ASSIGN(const auto connection, ConnectByFlags(flags, config));
   TUSK_ASSIGN(const auto databases, connection->ListDatabases());
   for (const std::string& database : databases) std::cout << database << '\n';

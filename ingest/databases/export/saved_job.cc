@@ -63,6 +63,7 @@ Result<JobCommand> ParseJobCommand(const std::vector<std::string>& words) {
     command.directory = "metastores/" + metastore.mapped();
   }
   if (separator != words.end()) command.words.assign(separator + 1, words.end());
+  if (std::ranges::count(command.words, "--meta-connect") > 0) return InvalidArgument("--meta-connect must come before --");
   if (command.action != "list" && (!HasOnlyLettersDigitsAnd(command.name, "_-.") || command.name.starts_with('.')))
     return InvalidArgument("a job's name has letters, digits, _, - and points, and does not begin with a point");
   if (command.action == "create" && command.words.empty())

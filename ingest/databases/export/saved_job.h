@@ -1,6 +1,6 @@
 // The command line of `tusk sqoop job`, and the file of a saved job.
 //
-// A job is only the words of its command. An incremental import commits its position with its rows, so nothing is written after a run.
+// A job's file has only the words of its command, and never changes. The position of an incremental import is in another file.
 // Errors: kInvalidArgument, which never repeats a value; kCorruption.
 // Thread: pure functions.
 #pragma once

@@ -81,6 +81,29 @@ class DirectoryTarget final : public Target {
   }
 
   Result<uint64_t> Write(const Source& source, const std::optional<Position>& position) override {
+    auto rows = WriteToStaging(source, position);
+    if (!rows.ok() && files_->Stat(stagings_.back().path).status().code() == Code::kNotFound)
+      return Aborted("another import into the directory has begun, and has removed the files of this one");
+    return rows;
+  }
+
+  Status Commit(const std::optional<dfs::CommitMarkers>& markers) override {
+    if (markers && !commits_.empty()) {
+      if (commits_.size() > 1) TUSK_TRY(markers->Mark(*files_, dfs::kUnrepeatableMarker));
+      TUSK_ASSIGN(commits_.back().emplace_back(), markers->Prepare(*files_, kImportEffect));
+    }
+    has_tried_commit_ = true;
+    for (const auto& steps : commits_) {
+      const Status renamed = steps.empty() ? OkStatus() : files_->RenameAll(steps);
+      const bool has_lost = renamed.code() == Code::kNotFound || renamed.code() == Code::kAlreadyExists;
+      if (has_lost) return Aborted("another import has changed the directory meanwhile: " + renamed.message());
+      TUSK_TRY(renamed);
+    }
+    return OkStatus();
+  }
+
+ private:
+  Result<uint64_t> WriteToStaging(const Source& source, const std::optional<Position>& position) {
     const std::string fresh = stagings_.back().path + "/new";
     const FileRequest request{*files_, fresh, options_.merge_key.empty() ? std::vector<std::string>() : contents_.data_files};
     TUSK_ASSIGN(const WrittenFiles written, options_.format == FileFormat::kText
@@ -102,22 +125,6 @@ class DirectoryTarget final : public Target {
     return written.rows;
   }
 
-  Status Commit(const std::optional<dfs::CommitMarkers>& markers) override {
-    if (markers && !commits_.empty()) {
-      if (commits_.size() > 1) TUSK_TRY(markers->Mark(*files_, dfs::kUnrepeatableMarker));
-      TUSK_ASSIGN(commits_.back().emplace_back(), markers->Prepare(*files_, kImportEffect));
-    }
-    has_tried_commit_ = true;
-    for (const auto& steps : commits_) {
-      const Status renamed = steps.empty() ? OkStatus() : files_->RenameAll(steps);
-      const bool has_lost = renamed.code() == Code::kNotFound || renamed.code() == Code::kAlreadyExists;
-      if (has_lost) return Aborted("another import has changed the directory meanwhile: " + renamed.message());
-      TUSK_TRY(renamed);
-    }
-    return OkStatus();
-  }
-
- private:
   bool AddsFiles() const { return exists_ && !options_.replaces; }
 
   Result<Contents> ListContents() const {

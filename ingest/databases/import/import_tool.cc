@@ -29,8 +29,9 @@ Result<std::vector<TableName>> AllTables(const ImportOptions& options, const Add
 // One attempt. Unless it is committed, its end removes all that it has written.
 class Import {
  public:
-  Import(const ImportOptions& options, const Address& address, const config::Config& config)
-      : options_(options), address_(address), config_(config) {}
+  Import(const ImportOptions& options, const Address& address, const config::Config& config,
+         const std::optional<Position>& of_job)
+      : options_(options), address_(address), config_(config), of_job_(of_job) {}
 
   // A table without a name stands for --query. Returns the lines that report the result.
   Result<std::string> Write(const std::vector<TableName>& tables) {
@@ -53,19 +54,19 @@ class Import {
   }
 
   bool has_connected() const { return readers_ != nullptr; }
+  const std::optional<Position>& position() const { return position_; }
   Status Commit(const std::optional<dfs::CommitMarkers>& markers) { return target_->Commit(markers); }
 
  private:
   Result<std::string> WriteSource(Source& source, const std::string& name) {
-    std::optional<Position> position;
     std::string report;
     if (options_.increment != Increment::kNone) {
       TUSK_ASSIGN(const TargetProgress progress, target_->Progress(source));
-      TUSK_ASSIGN(const Position next, ChooseNewRows(options_, address_, horizon_, progress, source));
+      TUSK_ASSIGN(const Position next, ChooseNewRows(options_, address_, horizon_, progress, of_job_, source));
       if (!next.value.empty()) report = "the next run continues at --last-value " + next.value + "\n";
-      position = next;
+      position_ = next;
     }
-    TUSK_ASSIGN(const uint64_t rows, target_->Write(source, position));
+    TUSK_ASSIGN(const uint64_t rows, target_->Write(source, position_));
     if (const uint64_t count = readers_->TakeZeroDates(); count > 0)
       report += "dates with a zero month or day, which became NULL: " + std::to_string(count) + "\n";
     if (options_.validates) {
@@ -80,6 +81,8 @@ class Import {
   const ImportOptions& options_;
   const Address& address_;
   const config::Config& config_;
+  const std::optional<Position>& of_job_;
+  std::optional<Position> position_;
   std::unique_ptr<Target> target_;
   Horizon horizon_;
   std::unique_ptr<Readers> readers_;
@@ -88,10 +91,11 @@ class Import {
 // An attempt that loses its snapshot or its target is followed by one on a new snapshot, which keeps nothing of it. A first
 // connection that fails is not tried again, because its address or password is probably wrong.
 Result<std::string> WriteWithRetries(const ImportOptions& options, const Address& address, const config::Config& config,
-                                     const std::vector<TableName>& tables, std::unique_ptr<Import>& current) {
+                                     const std::vector<TableName>& tables, const std::optional<Position>& of_job,
+                                     std::unique_ptr<Import>& current) {
   std::chrono::steady_clock::time_point deadline;
   for (int attempt = 1;; std::this_thread::sleep_for(kReconnectInterval)) {
-    current = std::make_unique<Import>(options, address, config);
+    current = std::make_unique<Import>(options, address, config, of_job);
     auto report = current->Write(tables);
     if (report.status().code() != Code::kUnavailable) return report;
     if (current->has_connected()) {
@@ -106,7 +110,8 @@ Result<std::string> WriteWithRetries(const ImportOptions& options, const Address
   }
 }
 
-Result<cli::ExitCode> RunImportTool(const std::vector<std::string>& words, const config::Config& config, bool is_all_tables) {
+Result<cli::ExitCode> RunImportTool(const std::vector<std::string>& words, const config::Config& config, bool is_all_tables,
+                                    std::optional<Position>& of_job) {
   TUSK_ASSIGN(const Flags flags, ParseImportFlags(words, is_all_tables));
   TUSK_ASSIGN(const ImportOptions options, MakeImportOptions(flags, is_all_tables));
   TUSK_ASSIGN(Address address, DatabaseAddress(flags, config));
@@ -128,7 +133,7 @@ Result<cli::ExitCode> RunImportTool(const std::vector<std::string>& words, const
     TUSK_ASSIGN(tables, AllTables(options, address));
   }
   std::unique_ptr<Import> current;
-  const auto report = WriteWithRetries(options, address, config, tables, current);
+  const auto report = WriteWithRetries(options, address, config, tables, of_job, current);
   if (report.status().code() == Code::kFailedPrecondition && !current->has_connected() && options.schema.empty() &&
       options.table.find('.') != std::string::npos)
     std::cerr << "note: --table is a single name; give its schema with --schema\n";
@@ -137,6 +142,7 @@ Result<cli::ExitCode> RunImportTool(const std::vector<std::string>& words, const
   TUSK_TRY(current->Commit(markers).WithContext(
       can_repeat ? "the commit was not confirmed; run the same command again"
                  : "the commit was not confirmed; count the rows before you run the command again"));
+  if (current->position()) of_job = current->position();
   std::cout << *report;
   return cli::kExitOk;
 }
@@ -144,11 +150,18 @@ Result<cli::ExitCode> RunImportTool(const std::vector<std::string>& words, const
 }  // namespace
 
 Result<cli::ExitCode> RunImport(const std::vector<std::string>& words, const config::Config& config) {
-  return RunImportTool(words, config, false);
+  std::optional<Position> none;
+  return RunImportTool(words, config, false, none);
+}
+
+Result<cli::ExitCode> RunImportOfJob(const std::vector<std::string>& words, const config::Config& config,
+                                     std::optional<Position>& position) {
+  return RunImportTool(words, config, false, position);
 }
 
 Result<cli::ExitCode> RunImportAllTables(const std::vector<std::string>& words, const config::Config& config) {
-  return RunImportTool(words, config, true);
+  std::optional<Position> none;
+  return RunImportTool(words, config, true, none);
 }
 
 std::string ImportHelp() { return ImportFlagHelp(false); }

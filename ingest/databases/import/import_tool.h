@@ -3,11 +3,15 @@
 // Thread: main.
 #pragma once
 
+#include "ingest/databases/import/position.h"
 #include "ingest/databases/sqoop/tool.h"
 
 namespace tusk::databases {
 
 Result<cli::ExitCode> RunImport(const std::vector<std::string>& words, const config::Config& config);
+// `position` is where the job's last run has ended. An incremental import goes on from there, and sets it once it has committed.
+Result<cli::ExitCode> RunImportOfJob(const std::vector<std::string>& words, const config::Config& config,
+                                     std::optional<Position>& position);
 Result<cli::ExitCode> RunImportAllTables(const std::vector<std::string>& words, const config::Config& config);
 std::string ImportHelp();
 std::string ImportAllTablesHelp();

@@ -48,7 +48,9 @@ std::string NotInFuture(const Connection& connection, const Column& check) {
 std::string IsReadAsNull(const Connection& connection, const Column& check, bool merges) {
   const std::string name = connection.Name(check.name), is_null = name + " IS NULL";
   if (connection.driver() != Driver::kMysql || !IsTimeColumn(check)) return is_null;
-  return is_null + " OR " + (merges ? name + " < '0001-01-01'" : "month(" + name + ") = 0 OR dayofmonth(" + name + ") = 0");
+  if (!merges) return is_null + " OR month(" + name + ") = 0 OR dayofmonth(" + name + ") = 0";
+  // MySQL's index of a TIMESTAMP finds no row for a limit before that type's range.
+  return is_null + " OR " + name + (check.type.ends_with("with time zone") ? " < '1970-01-03'" : " < '0001-01-01'");
 }
 
 // Compares the check column with values. An empty value gives no condition.
@@ -74,7 +76,8 @@ Status CheckLastValue(const Column& check, const std::string& value) {
 // Returns the position to continue at. Its value is empty if all rows above --last-value are new.
 Result<Position> StartingPosition(const ImportOptions& options, const TargetProgress& progress, uint64_t source) {
   if (!progress.has_rows) return Position{};
-  if (progress.position && (progress.is_from_rows || progress.position->source == source)) return *progress.position;
+  const bool is_unclaimed = progress.is_from_rows && progress.position->source == 0;
+  if (is_unclaimed || (progress.position && progress.position->source == source)) return *progress.position;
   if (!options.merge_key.empty()) return Position{};
   if (!progress.position) {
     if (!options.last_value.empty()) return Position{};
@@ -85,6 +88,13 @@ Result<Position> StartingPosition(const ImportOptions& options, const TargetProg
   return FailedPrecondition(
       "its position belongs to another source, --where or --check-column; go on from there with --last-value " +
       QuoteText(progress.position->value) + ", or import into another target");
+}
+
+// The target is ahead of its job if the last run was killed after its commit, or if another command has imported the same source.
+Result<bool> IsTargetAhead(const Source& source, const Comparison& is, const Position& of_target, const Position& of_job) {
+  if (of_target.value.empty() || of_target.value == of_job.value) return false;
+  TUSK_ASSIGN(const uint64_t between, source.Count(AllOf({is(">", of_job.value), is("<=", of_target.value)})));
+  return between > 0;
 }
 
 Status CheckNoGap(const ImportOptions& options, const Source& source, const Comparison& is, const Position& start,
@@ -143,13 +153,32 @@ Result<Horizon> FindHorizon(const ImportOptions& options, const Address& address
 }
 
 Result<Position> ChooseNewRows(const ImportOptions& options, const Address& address, const Horizon& horizon,
-                               const TargetProgress& progress, Source& source) {
+                               const TargetProgress& progress, const std::optional<Position>& of_job, Source& source) {
   TUSK_ASSIGN(const Column check, CheckColumn(options, source));
   const Comparison is{source.reader(), check};
   const std::string is_null = IsReadAsNull(source.reader(), check, !options.merge_key.empty());
   const uint64_t hash = HashSource(DisplayName(address) + "\n" + source.from() + "\n" + options.where + "\n" + check.name +
                                    (options.merge_key.empty() ? "" : "\nmerged"));
-  TUSK_ASSIGN(const Position start, StartingPosition(options, progress, hash));
+  TUSK_ASSIGN(Position start, StartingPosition(options, progress, hash));
+  bool is_from_job = of_job && options.merge_key.empty();
+  if (is_from_job && of_job->source != hash) {
+    if (start.value.empty()) {
+      return FailedPrecondition(
+          "the job's position belongs to another source, --where or --check-column; go on from there with -- --last-value " +
+          QuoteText(of_job->value) + ", or create another job");
+    }
+    is_from_job = false;
+  }
+  if (is_from_job) {
+    TUSK_ASSIGN(const bool is_target_ahead, IsTargetAhead(source, is, start, *of_job));
+    is_from_job = !is_target_ahead;
+  }
+  if (is_from_job) {
+    if (start.value.empty()) std::cerr << "note: the target has no earlier rows; the job goes on after " << of_job->value << '\n';
+    start = *of_job;
+  } else if (!start.value.empty() && !options.last_value.empty() && start.value != options.last_value) {
+    std::cerr << "note: the target's position is " << start.value << ", so no earlier row is imported for --last-value\n";
+  }
   Position next{.source = hash, .value = start.value};
   if (!options.merge_key.empty()) {
     // Rows that are read again replace themselves, so there is no upper limit, and rows without a stamp come each time.
@@ -165,7 +194,7 @@ Result<Position> ChooseNewRows(const ImportOptions& options, const Address& addr
                               " rows; fill it, or exclude them with --where");
   }
   const bool is_append = options.increment == Increment::kAppend;
-  if (is_append) TUSK_TRY(CheckNoGap(options, source, is, start, progress.is_from_rows));
+  if (is_append) TUSK_TRY(CheckNoGap(options, source, is, start, progress.is_from_rows && !is_from_job));
   TUSK_TRY(WarnOfRowsOutOfReach(source, is, start));
   const std::string fresh =
       horizon.newest.empty()
@@ -174,7 +203,7 @@ Result<Position> ChooseNewRows(const ImportOptions& options, const Address& addr
   // The horizon is lower than the position if the newest rows were deleted.
   TUSK_ASSIGN(const std::string newest, source.Max(check, fresh));
   if (!newest.empty()) next.value = newest;
-  if (is_append && !progress.is_from_rows && !next.value.empty()) {
+  if (is_append && !next.value.empty()) {
     TUSK_ASSIGN(next.rows, source.Count(is("<=", next.value)));
   }
   source.Restrict(fresh);

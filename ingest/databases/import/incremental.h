@@ -18,8 +18,9 @@ struct Horizon {
 // This comes before the snapshot is taken, so that the snapshot has all rows up to the horizon.
 Result<Horizon> FindHorizon(const ImportOptions& options, const Address& address);
 
-// Restricts the source to the rows that the target lacks. It fails rather than skip or double a row.
+// Restricts the source to the rows that the target lacks. It fails rather than skip or double a row. `of_job` is where the last
+// run of a saved job has ended. Except in a merge, no earlier row is imported, also if the target is empty or another one.
 Result<Position> ChooseNewRows(const ImportOptions& options, const Address& address, const Horizon& horizon,
-                               const TargetProgress& progress, Source& source);
+                               const TargetProgress& progress, const std::optional<Position>& of_job, Source& source);
 
 }  // namespace tusk::databases

@@ -1,5 +1,5 @@
-// Imports into tables, in one transaction of the SQL gateway. The position of --incremental append is the greatest value of the
-// check column, and that of lastmodified is the last line of that column's comment.
+// Imports into tables, in one transaction of the SQL gateway. The position is the last line of the check column's comment. For
+// --incremental append only its source counts, and its value is the greatest one of that column.
 #include <algorithm>
 #include <set>
 
@@ -51,25 +51,22 @@ class TableTarget final : public Target {
   Result<TargetProgress> Progress(const Source& source) override {
     TUSK_ASSIGN(const size_t index, source.IndexOf("--check-column", options_.check_column));
     const std::string check = TargetName(columns_[index].name);
+    TUSK_ASSIGN(const auto stored, StoredPosition(check));
     if (options_.increment == Increment::kAppend) {
       const std::string where = options_.last_value.empty() ? "" : " WHERE " + check + " > " + QuoteText(options_.last_value);
       TUSK_ASSIGN(const QueryResult held, gateway_->Query("SELECT max(" + check + "), count(*) FROM " + table_ + where));
-      const Position position{.rows = std::stoull(held.rows[0][1].value_or("0")), .value = held.rows[0][0].value_or("")};
+      const Position position{.source = stored ? stored->source : 0,
+                              .rows = std::stoull(held.rows[0][1].value_or("0")),
+                              .value = held.rows[0][0].value_or("")};
       return TargetProgress{position.rows > 0, position, true};
     }
     TUSK_ASSIGN(const std::string any, gateway_->Value("SELECT 1 FROM " + table_ + " LIMIT 1"));
-    TUSK_ASSIGN(const auto comments, Comments());
-    TargetProgress progress{.has_rows = !any.empty()};
-    for (const auto& [column, comment] : comments) {
-      if (const size_t at = comment.find(kPositionPrefix); column == check && at != comment.npos)
-        progress.position = ParsePosition(std::string_view(comment).substr(at));
-    }
-    return progress;
+    return TargetProgress{!any.empty(), stored};
   }
 
   Result<uint64_t> Write(const Source& source, const std::optional<Position>& position) override {
     TUSK_ASSIGN(const uint64_t rows, options_.merge_key.empty() ? Load(source, table_) : Merge(source));
-    if (position && options_.increment == Increment::kLastModified) {
+    if (position) {
       TUSK_ASSIGN(const size_t index, source.IndexOf("--check-column", options_.check_column));
       TUSK_TRY(StorePosition(TargetName(columns_[index].name), FormatPosition(*position)));
     }
@@ -142,6 +139,12 @@ class TableTarget final : public Target {
     std::map<std::string, std::string> comments;
     for (const auto& row : listed.rows) comments[QuoteName(row[0].value_or(""))] = row[1].value_or("");
     return comments;
+  }
+
+  Result<std::optional<Position>> StoredPosition(const std::string& check) {
+    TUSK_ASSIGN(auto comments, Comments());
+    const std::string_view comment = comments[check];
+    return ParsePosition(comment.substr(std::min(comment.find(kPositionPrefix), comment.size())));
   }
 
   // Removes the positions of all other columns.

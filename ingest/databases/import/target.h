@@ -15,7 +15,7 @@ namespace tusk::databases {
 struct TargetProgress {
   bool has_rows = false;
   std::optional<Position> position{};
-  // The position was found from the rows above --last-value, and so belongs to no particular source.
+  // The position was found from the rows above --last-value. Its source is 0 unless an incremental import has written to them.
   bool is_from_rows = false;
 };
 
