@@ -149,6 +149,9 @@ class Commands(OozieTest):
     def test_check_reads_the_flags_of_sqoop(self):
         for command, message in (("import --connect jdbc:mysql://db/d --table t", ""), ("job --meta-connect jdbc:hsqldb:hsql://m/s --exec j", "saved jobs"),
                                  ("import --table ${wf:id()}", "is not checked"), ("codegen --table t", "codegen is not supported"),
+                                 ("--options-file f", "is not checked"), ("import --table t", "--connect is required"), ("job --exec j -- --bogus 1", "--bogus"),
+                                 ("eval --connect jdbc:mysql://db/d", "needs --query"), ("list-tables --connect jdbc:mysql://db/d --bogus", "--bogus"),
+                                 ("import --connect jdbc:mysql://db/d --table t --target-dir s3a://b/t", "s3a: is not supported"),
                                  ("import --connect jdbc:hsqldb:file:d --table t", "sqoop: --connect"),
                                  ("job --create j -- export --connect jdbc:mysql://db/d --table t --export-dir d --call p", "--call")):
             (self.cluster.scratch / "sqoop.xml").write_text(workflow(action("a", f"<sqoop><command>{command}</command></sqoop>")))
@@ -208,6 +211,30 @@ class Commands(OozieTest):
         self.cluster.tusk("dfs", "-touchz", "/logic/b/01/_SUCCESS")
         self.assert_ends(job, "SUCCEEDED")
         self.assertEqual(self.listing("/logic/b/01"), ["_SUCCESS", "part", "read"])
+        # Oozie's CoordRerunXCommand resolves the inputs again only with -refresh.
+        self.cluster.tusk("dfs", "-mkdir", "-p", "/logic/a/01")
+        self.cluster.tusk("dfs", "-touchz", "/logic/a/01/_SUCCESS")
+        for flags, in_a in (((), ["_SUCCESS"]), (("-refresh",), ["_SUCCESS", "read"])):
+            self.oozie("job", "-rerun", job, "-action", "1", *flags)
+            self.assert_ends(job, "SUCCEEDED")
+            self.assertEqual(self.listing("/logic/a/01"), in_a)
+
+    def test_a_rerun_reads_what_a_search_had_found(self):
+        job = self.submit("-run", *self.deploy("latest", {"data/03/_SUCCESS": "", "coordinator.xml": f"""
+            <coordinator-app name="c" frequency="1440" start="2024-01-01T00:00Z" end="2024-01-02T00:00Z" timezone="UTC">
+              <datasets><dataset name="d" frequency="1440" initial-instance="2024-01-01T00:00Z" timezone="UTC">
+                <uri-template>/latest/data/${{DAY}}</uri-template></dataset></datasets>
+              <input-events><data-in name="in" dataset="d"><instance>${{coord:future(0, 5)}}</instance></data-in></input-events>
+              <action><workflow><app-path>${{root}}</app-path>{configuration(chosen="${coord:dataIn('in')}")}</workflow></action></coordinator-app>""",
+            "workflow.xml": workflow(action("a", '<fs><touchz path="${chosen}/read"/></fs>'))}, "coord"))
+        self.assert_ends(job, "SUCCEEDED")
+        self.assertEqual(self.listing("/latest/data/03"), ["_SUCCESS", "read"])
+        self.cluster.tusk("dfs", "-mkdir", "/latest/data/02")
+        self.cluster.tusk("dfs", "-touchz", "/latest/data/02/_SUCCESS")
+        for flags, in_earlier in (((), ["_SUCCESS"]), (("-refresh",), ["_SUCCESS", "read"])):
+            self.oozie("job", "-rerun", job, "-action", "1", *flags)
+            self.assert_ends(job, "SUCCEEDED")
+            self.assertEqual(self.listing("/latest/data/02"), in_earlier)
 
 
 class Queries(OozieTest):
@@ -222,7 +249,8 @@ class Queries(OozieTest):
                 action("a", "<hive><job-xml>hive-site.xml</job-xml><script>make.q</script><param>T=numbers</param></hive>", "b"),
                 action("b", "<hive2><jdbc-url>jdbc:hive2://server:10000/default</jdbc-url><query>INSERT INTO numbers VALUES (${1 + 1});</query></hive2>", "c"),
                 action("c", f"<sqoop><command>eval --connect jdbc:postgresql://{host}:{port}/tusk --query TABLE/**/numbers</command></sqoop>", "d"),
-                action("d", "<sqoop><command>job --meta-connect jdbc:hsqldb:hsql://etl/sqoop --list</command></sqoop>"))}))
+                action("d", "<sqoop>" + configuration(sqoop_metastore_client_autoconnect_url="jdbc:hsqldb:hsql://etl/sqoop") +
+                       "<command>job --list</command></sqoop>"))}))
         self.assert_ends(job, "SUCCEEDED")
         self.assertEqual(self.cluster.tusk("sql", "-At", "-c", "SELECT n FROM numbers ORDER BY n").split(), ["1", "2"])
         self.assertIn("| 2 ", self.oozie("job", "-log", f"{job}@c"))

@@ -94,6 +94,7 @@ struct Client::Impl {
                   FillProperties(options.properties, request.initProperties(CountOf(options.properties)));
                   request.setAgain(again);
                   request.setFailedStepsOnly(options.failed_steps_only);
+                  request.setKeepsInputs(options.keeps_inputs);
                   auto keep = request.initKeep(CountOf(options.keep));
                   for (unsigned i = 0; i < keep.size(); ++i) keep.set(i, options.keep[i]);
                 }));

@@ -289,7 +289,9 @@ Status Scheduler::Rerun(const RunKey& key, const RerunOptions& options, int64_t 
     return FailedPrecondition("cannot rerun " + RunText(*live, key.time_s) + ": it has not ended; wait for it, or kill it first");
   TUSK_TRY(CheckRoom(*live, 1, options.properties));
   TUSK_ASSIGN(std::vector<StepRun> steps, StepsToRerun(*live->flow(), run, options));
+  std::vector<Input> inputs = run.inputs;
   impl_->Restart(*live, run, std::move(steps), options.properties, now_ms);
+  if (options.keeps_inputs && live->flow()->options.has_inputs) run.inputs = std::move(inputs);
   return OkStatus();
 }
 

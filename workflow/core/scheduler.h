@@ -67,6 +67,8 @@ struct RerunOptions {
   bool failed_steps_only = false;
   std::vector<std::string> keep{};  // Further steps to keep. They must have succeeded.
   Properties properties{};          // They are added to the run's.
+  // Leaves Run::inputs, so that a flow which chooses among inputs makes the same choice. A rerun that keeps a step does that too.
+  bool keeps_inputs = false;
 };
 
 class Scheduler {

@@ -51,6 +51,7 @@ Result<std::string> DirectoryVersion(dfs::FileSystem& files, const std::string& 
 
 Result<InputState> InspectPath(dfs::FileSystem& files, const Input& input) {
   TUSK_ASSIGN(const std::string path, PathOfWord(files, input.name));
+  if (const auto condition = ConditionOf(input)) return InputState{"", "it needs " + *condition, path};
   const auto status = files.Stat(path);
   if (IsAbsent(status.status())) return InputState{"", input.name + " does not exist", path};
   TUSK_TRY(status.status());

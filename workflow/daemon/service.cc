@@ -147,7 +147,9 @@ Status Service::Change(Scheduler& scheduler, int64_t now_ms, wire::ChangeRequest
   const std::string flow = StringOf(request.getFlow());
   const TimeSpan span{request.getSpan().getBeginS(), request.getSpan().getEndS()};
   TUSK_TRY(CheckTimes(span.begin_s, span.end_s));
-  RerunOptions options{.failed_steps_only = request.getFailedStepsOnly(), .properties = PropertiesOf(request.getProperties())};
+  RerunOptions options{.failed_steps_only = request.getFailedStepsOnly(),
+                       .properties = PropertiesOf(request.getProperties()),
+                       .keeps_inputs = request.getKeepsInputs()};
   for (const auto step : request.getKeep()) options.keep.push_back(StringOf(step));
   const auto answer = [&](const Result<std::vector<int64_t>>& times) {
     if (times.ok()) reply.setTimesS({times->data(), times->size()});

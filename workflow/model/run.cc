@@ -25,4 +25,12 @@ const StepRun* Run::FindStep(std::string_view name) const {
   return found == steps.end() ? nullptr : &*found;
 }
 
+std::string UnmetCondition(std::string_view text) { return "/(needs " + std::string(text) + ")"; }
+
+std::optional<std::string> ConditionOf(const Input& input) {
+  constexpr std::string_view kBegin = "/(needs ";
+  if (!input.name.starts_with(kBegin) || !input.name.ends_with(')')) return std::nullopt;
+  return input.name.substr(kBegin.size(), input.name.size() - kBegin.size() - 1);
+}
+
 }  // namespace tusk::flow

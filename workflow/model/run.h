@@ -44,6 +44,11 @@ struct Input {
   bool operator==(const Input&) const = default;
 };
 
+// Returns the name of a path that never exists. A run waits for it until a later Flow::Inputs leaves it out.
+std::string UnmetCondition(std::string_view text);
+// Returns the text of such a name.
+std::optional<std::string> ConditionOf(const Input& input);
+
 // How one attempt of a step ended.
 struct StepResult {
   StepState state = StepState::kSucceeded;  // It is one for which HasEnded holds.

@@ -161,6 +161,8 @@ class Translator {
   Status DropServerProperties() {
     if (configuration_.contains("oozie.launcher.action.main.class"))
       return InvalidArgument("oozie.launcher.action.main.class names a Java class, which is not supported");
+    if (!text::EqualsIgnoreCase(ValueOf(configuration_, "sqoop.metastore.client.enable.autoconnect"), "false"))
+      default_metastore_ = ValueOf(configuration_, "sqoop.metastore.client.autoconnect.url");
     std::erase_if(configuration_, [](const auto& entry) { return DescribesServers(entry.first); });
     for (const auto& [name, value] : configuration_) {
       if (name.starts_with("oozie.")) return InvalidArgument("the property " + name + " is not supported");
@@ -330,6 +332,20 @@ awk '/Counters: [0-9]+$/ { kept = ""; on = 1; next } on && /^\t/ { kept = kept $
     if (!given.empty() && text::EqualsIgnoreCase(given[0], "sqoop")) given.erase(given.begin());
     if (given.empty() || (body_.Find("command") != nullptr && body_.Find("arg") != nullptr))
       return InvalidArgument("expected <command> or <arg>");
+    if (given[0] == "job" &&
+        std::ranges::none_of(given, [](const std::string& word) { return word.starts_with("--meta-connect"); })) {
+      if (!default_metastore_.empty()) {
+        given.insert(given.begin() + 1, {"--meta-connect", default_metastore_});
+      } else if (action_.dfs_files.contains("sqoop-site.xml")) {
+        return InvalidArgument(
+            "the file sqoop-site.xml, which may name a metastore, is not read; use <job-xml> or --meta-connect");
+      }
+    }
+    for (size_t i = 1; i < given.size(); ++i) {
+      const bool is_directory =
+          given[i - 1] == "--target-dir" || given[i - 1] == "--warehouse-dir" || given[i - 1] == "--export-dir";
+      if (is_directory && given[i].find("://") != std::string::npos) TUSK_TRY(application_.PathOf(given[i]));
+    }
     if (application_.check_sqoop) TUSK_TRY(application_.check_sqoop(given));
     Add({"tusk", "sqoop"});
     Add(given);
@@ -413,6 +429,7 @@ awk '/Counters: [0-9]+$/ { kept = ""; on = 1; next } on && /^\t/ { kept = kept $
   Properties configuration_;
   Action action_{.kind = Action::Kind::kCommand};
   Words words_;
+  std::string default_metastore_;
 };
 
 std::string BytesOfOutput(const std::string& hexadecimal) {

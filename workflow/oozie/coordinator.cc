@@ -174,6 +174,14 @@ Result<EventStates> Coordinator::InstancesInLogic(const RunContext& context) con
 Result<std::vector<Input>> Coordinator::InputsByLogic(const RunContext& context) const {
   TUSK_ASSIGN(EventStates states, InstancesInLogic(context));
   TUSK_TRY(CheckLogic(*logic_, states));
+  // A rerun has the inputs of the earlier run, unless an update has changed their instances.
+  const auto is_instance = [&](const Input& input) {
+    return std::ranges::any_of(states, [&](const auto& event) {
+      return std::ranges::any_of(event.second,
+                                 [&](const InstanceState& one) { return input.label == event.first + " " + one.uri; });
+    });
+  };
+  if (!context.run->inputs.empty() && std::ranges::all_of(context.run->inputs, is_instance)) return context.run->inputs;
   std::vector<Input> available, missing;
   for (const Event& event : events_) {
     const auto of_event = states.find(event.element.Attribute("name"));
@@ -190,8 +198,7 @@ Result<std::vector<Input>> Coordinator::InputsByLogic(const RunContext& context)
   const int64_t waited_ms = context.now_ms - std::max(context.run->time_s * 1000, context.run->created_ms);
   TUSK_ASSIGN(const LogicResult result, EvaluateLogic(*logic_, states, std::max<int64_t>(waited_ms, 0) / 60'000));
   if (result.state == LogicResult::State::kMet) return available;
-  // This path never exists, so only a later evaluation of the logic ends the wait.
-  missing.push_back({.name = "/(enough of these for the input logic)"});
+  missing.push_back({.name = UnmetCondition("enough of these inputs for <input-logic>")});
   return missing;
 }
 
@@ -229,12 +236,18 @@ Result<std::vector<Input>> Coordinator::Inputs(const RunContext& context) const 
     if (event.element.name != "data-in") continue;
     const std::string event_name = event.element.Attribute("name");
     TUSK_ASSIGN(const Instances instances, InstancesOf(event, *application_, scope, *series_.zone, context));
+    // A rerun has what the search of the earlier run found.
+    const size_t before = inputs.size();
+    std::ranges::copy_if(context.run->inputs, std::back_inserter(inputs), [&](const Input& input) {
+      return instances.were_searched && input.label.starts_with(event_name + " ");
+    });
+    if (inputs.size() > before) continue;
     for (const std::string& uri : instances.uris) {
       TUSK_ASSIGN(std::string path, DonePath(event.dataset, uri, *application_));
       inputs.push_back({.name = std::move(path), .label = instances.were_searched ? event_name + " " + uri : event_name});
     }
-    // The run waits for a path that never exists, until a later search finds enough.
-    if (instances.are_incomplete) inputs.push_back({.name = "/(more instances of " + event_name + ")", .label = event_name});
+    if (instances.are_incomplete)
+      inputs.push_back({.name = UnmetCondition("more instances of " + event_name), .label = event_name});
   }
   return inputs;
 }

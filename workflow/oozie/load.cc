@@ -71,6 +71,10 @@ std::shared_ptr<Application> CheckingApplication(FlowSource source, const Applic
   application->check_sqoop = [&notes = application->notes](const std::vector<std::string>& words) -> Status {
     if (words[0] == "job")
       notes.insert("Sqoop's saved jobs must exist in this cluster; the job's owner creates them with `tusk sqoop job --create`");
+    if (std::ranges::any_of(words, [](const std::string& word) { return word.starts_with("--options-file"); })) {
+      notes.insert("a command of Sqoop is not checked, because it has an options file");
+      return OkStatus();
+    }
     if (std::ranges::none_of(words, IsUnknown)) return databases::CheckSqoopWords(words).WithContext("sqoop");
     notes.insert("a command of Sqoop is not checked, because it depends on the run or on an undefined variable");
     return OkStatus();

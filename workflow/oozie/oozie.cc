@@ -276,6 +276,9 @@ class OozieCommand {
 
   Status RerunActions() {
     if (run_ == nullptr && !Has("action") && !Has("date")) return InvalidArgument("a coordinator's rerun needs -action or -date");
+    if (Has("refresh") && Has("failed"))
+      return InvalidArgument(
+          "-refresh cannot be combined with -failed, because the actions that are kept have read the earlier inputs");
     if (Has("config") || !call_.definitions.empty())
       return InvalidArgument("to change a coordinator's properties, use -update before -rerun");
     TUSK_ASSIGN(const std::vector<const Run*> runs, ChosenRuns());
@@ -288,6 +291,7 @@ class OozieCommand {
     for (const Run* run : runs) {
       const std::string count = std::to_string(run->reruns + 1);
       RerunOptions options = RerunOf(*run, Has("failed"));
+      options.keeps_inputs = !Has("refresh");
       if (!Has("failed")) options.properties = {{kGenerationProperty, count}, {kCleanupProperty, Has("nocleanup") ? "" : count}};
       TUSK_TRY(client_.Rerun({id_.flow, run->time_s}, options));
     }

@@ -32,7 +32,7 @@ Result<PlannedRun> PlanRun(const Flow& flow, int64_t time_s, uint64_t number, co
 }
 
 std::string InputText(const Input& input, const Zone& zone) {
-  if (input.kind == Input::Kind::kPath) return input.name;
+  if (input.kind == Input::Kind::kPath) return ConditionOf(input).value_or(input.name);
   std::string text = "table " + input.name;
   if (input.min_version > 0) text += " at version " + std::to_string(input.min_version);
   if (input.min_commit_ms != 0) text += " with a commit since " + FormatTime(input.min_commit_ms / 1000, zone);

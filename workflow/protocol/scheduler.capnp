@@ -31,6 +31,7 @@ struct ChangeRequest {
   again @4 :Bool;                 # backfill
   failedStepsOnly @5 :Bool;       # rerun
   keep @6 :List(Text);            # rerun
+  keepsInputs @7 :Bool;           # rerun
 }
 struct ChangeReply { timesS @0 :List(Int64); }
 
