@@ -148,7 +148,8 @@ class SqlPrivileges(unittest.TestCase):
         self.assert_refused("ann", "CREATE SCHEMA o2 AUTHORIZATION bob")
 
     def test_a_grant_on_columns_does_not_outlast_the_ownership(self):
-        self.sql("ann", "CREATE TABLE passed_on (a int, b int)", "INSERT INTO passed_on VALUES (1, 2)", "GRANT SELECT (a) ON passed_on TO bob")
+        self.sql("ann", "CREATE TABLE passed_on (a int, b int)", "INSERT INTO passed_on VALUES (1, 2)",
+                 "REVOKE ALL ON passed_on FROM PUBLIC", "GRANT SELECT (a) ON passed_on TO bob")
         self.sql(ADMIN, "ALTER TABLE passed_on OWNER TO bob", "ALTER TABLE passed_on OWNER TO ann")
         self.assert_refused("bob", "SELECT a FROM passed_on")
         self.assertEqual(self.sql("ann", "SELECT b FROM passed_on"), "2")
