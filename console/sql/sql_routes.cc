@@ -153,6 +153,11 @@ class SqlService {
       history["history"] = history_.List(caller.user);
       return json::serialize(history);
     }
+    if (path.collection == "uploads" && path.id.empty()) {
+      TUSK_ASSIGN(const uint64_t bytes, NumberParameter(request.query, "bytes", 0, UINT64_MAX));
+      if (bytes > max_upload_bytes_) return UploadTooLarge(max_upload_bytes_);
+      return std::string("{}");
+    }
     if (path.collection != "runs") return NoSuchRoute();
     TUSK_ASSIGN(const auto run, history_.Find(caller.user, path.id));
     if (path.action == "profile") {

@@ -103,6 +103,8 @@ def check_no_upload_is_left_behind(cluster):
     ann = Client(cluster, "ann")
     with running_console(cluster, max_upload="1m") as console:
         refusal(413, "console.max_upload", ann.send, "POST", "/uploads", headers={"Content-Length": str(1 << 40)}, name="huge.csv")
+        refusal(413, "console.max_upload", ann.send, "GET", "/uploads", bytes=str((1 << 20) + 1))
+        ann.send("GET", "/uploads", bytes=str(1 << 20))
         refusal(413, "console.max_upload", ann.upload, "chunks.csv", iter([b"1\n" * (1 << 19), b"1\n"]))
         broken = ann.connect()
         broken.request("POST", "/api/sql/uploads?name=broken.csv", b"a\n1\n", ann.headers | {"Content-Length": "1000"})

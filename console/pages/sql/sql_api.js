@@ -36,7 +36,10 @@ export const post = (path, body = {}, options = {}) =>
 export const release = (path) => post(`${path}/close`, {}, { keepalive: true }).catch(() => {});
 
 // fetch() does not report how much has been sent.
-export function upload(file, progress, signal) {
+export async function upload(file, progress, signal) {
+  // A browser can lose a refusal that arrives while it is still sending.
+  await get('/uploads', { bytes: file.size });
+  signal.throwIfAborted();
   return new Promise((resolve, reject) => {
     const sender = new XMLHttpRequest();
     sender.open('POST', addressOf('/uploads', { name: file.name }));
