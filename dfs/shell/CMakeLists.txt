@@ -22,6 +22,7 @@ tusk_library(dfs_shell
     find_expression.cc
     format.cc
     fsck/fsck.cc
+    fsck/late_reports.cc
     fsck/lost_found.cc
     fsck/report.cc
     fsck/storage_summary.cc

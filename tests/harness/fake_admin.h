@@ -9,7 +9,7 @@
 
 namespace tusk::testing {
 
-class FakeAdmin final : public dfs::Admin {
+class FakeAdmin : public dfs::Admin {
  public:
   FakeAdmin() {
     for (uint64_t i = 1; i <= 3; ++i) {

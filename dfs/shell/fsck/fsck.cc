@@ -7,6 +7,7 @@
 #include "common/base/time_text.h"
 #include "common/base/try.h"
 #include "common/cli/exit_code.h"
+#include "dfs/shell/fsck/late_reports.h"
 #include "dfs/shell/fsck/storage_summary.h"
 #include "dfs/shell/tree.h"
 
@@ -88,6 +89,33 @@ class FsckWalk {
       tally_.open_blocks += file.blocks.size();
       return OkStatus();
     }
+    if (file.status.under_construction || !IsDamaged(file, cluster_)) return Judge(file);
+    TUSK_ASSIGN(const auto again, LocateAfterReports(file));
+    return again ? Judge(*again) : OkStatus();
+  }
+
+  // Returns nothing if the file has been deleted or replaced meanwhile. What is deleted for good must look damaged to a NameNode
+  // that was active from the wait until after this second look.
+  Result<std::optional<LocatedFile>> LocateAfterReports(const LocatedFile& file) {
+    if (!heard_epoch_) {
+      const Result<uint64_t> epoch = AwaitLateReports(admin_, options_.remove, options_.sleep);
+      if (options_.remove) TUSK_TRY(epoch.status().WithContext(file.status.path + " was not deleted"));
+      if (!epoch.ok()) err_ << "fsck: blocks may only seem to be missing: " << epoch.status().message() << '\n';
+      heard_epoch_ = epoch.ok() ? *epoch : 0;
+    }
+    auto page = fs_.ListLocatedFrom(file.status.path, "");
+    if (page.status().code() == Code::kNotFound) return std::optional<LocatedFile>();
+    TUSK_TRY(page.status());
+    if (page->entries.size() != 1 || page->entries[0].status.inode != file.status.inode) return std::optional<LocatedFile>();
+    if (options_.remove) {
+      TUSK_ASSIGN(const ClusterReport report, admin_.Report());
+      if (report.epoch != *heard_epoch_)
+        return Aborted(file.status.path + " was not deleted, because another NameNode has become active; run fsck again");
+    }
+    return std::optional(std::move(page->entries[0]));
+  }
+
+  Status Judge(const LocatedFile& file) {
     tally_.AddFile(file, cluster_);
     if (options_.storage_policies) storage_.AddFile(file);
     const bool damaged = IsDamaged(file, cluster_);
@@ -161,6 +189,7 @@ class FsckWalk {
   std::string text_;
   JsonWriter json_{&text_, JsonKeys::kAlsoCamelCase};
   bool failed_ = false;
+  std::optional<uint64_t> heard_epoch_;
 };
 
 std::optional<BlockId> ParseBlockName(std::string_view name) {

@@ -3,10 +3,13 @@
 // Pure: a view in, text out; what is kept does not grow with the namespace. Thread: one.
 #pragma once
 
+#include <chrono>
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <set>
 #include <string>
+#include <thread>
 
 #include "common/base/json_writer.h"
 #include "dfs/client/admin.h"
@@ -22,6 +25,9 @@ struct FsckOptions {
   bool json = false;
   bool remove = false, move = false;  // damaged files: delete them, copy what is left of them
   uint16_t default_replication = 3;
+  std::function<void(std::chrono::milliseconds)> sleep = [](std::chrono::milliseconds pause) {
+    std::this_thread::sleep_for(pause);
+  };
 };
 
 // Of the cluster, what a judgement needs.

@@ -19,11 +19,16 @@ struct Outcome {
   std::string out, err;
 };
 
-Outcome Check(FileSystem& fs, const std::string& path, const FsckOptions& options = {}) {
+Outcome CheckWith(Admin& admin, FileSystem& fs, const std::string& path, FsckOptions options) {
   std::ostringstream out, err;
-  testing::FakeAdmin admin;
+  options.sleep = [](std::chrono::milliseconds) {};
   const int code = Fsck(fs, admin, path, options, out, err);
   return {code, out.str(), err.str()};
+}
+
+Outcome Check(FileSystem& fs, const std::string& path, const FsckOptions& options = {}) {
+  testing::FakeAdmin admin;
+  return CheckWith(admin, fs, path, options);
 }
 
 testing::FakeFileSystem::Options SmallBlocks() {
@@ -192,6 +197,46 @@ TEST(Fsck, CopiesWhatIsLeftOfDamagedFilesAndDeletesThem) {
   EXPECT_FALSE(fs.Has("/d/torn"));
   EXPECT_TRUE(fs.Has("/d/good"));
   EXPECT_EQ(Check(fs, "/d", options).code, 0);
+}
+
+// Calls a function before each report, with the number of the earlier ones.
+struct ChangingAdmin : testing::FakeAdmin {
+  Result<ClusterReport> Report() override {
+    ClusterReport answer;
+    change(reports++, answer);
+    return answer;
+  }
+
+  std::function<void(int, ClusterReport&)> change;
+  int reports = 0;
+};
+
+TEST(Fsck, KeepsAFileWhoseReplicasAreReportedLate) {
+  testing::FakeFileSystem fs(SmallBlocks());
+  fs.Put("/new", "x");
+  decltype(LocatedBlock::locations) unreported;
+  const auto exchange = [&] { fs.EditBlocks("/new", [&](auto& blocks) { std::swap(blocks[0].locations, unreported); }); };
+  exchange();
+  ChangingAdmin admin;
+  admin.change = [&](int earlier, ClusterReport&) {
+    if (earlier == 2) exchange();
+  };
+  EXPECT_EQ(CheckWith(admin, fs, "/", {.remove = true}).code, 0);
+  EXPECT_TRUE(fs.Stat("/new").ok());
+}
+
+TEST(Fsck, DeletesNothingMoreAfterAFailover) {
+  testing::FakeFileSystem fs(SmallBlocks());
+  for (const char* path : {"/a", "/b"}) {
+    fs.Put(path, "x");
+    fs.EditBlocks(path, [](auto& blocks) { blocks[0].locations.clear(); });
+  }
+  ChangingAdmin admin;
+  admin.change = [&](int, ClusterReport& answer) { answer.epoch = fs.Stat("/a").ok() ? 1 : 2; };
+  const Outcome outcome = CheckWith(admin, fs, "/", {.remove = true});
+  EXPECT_NE(outcome.code, 0);
+  EXPECT_THAT(outcome.err, HasSubstr("/b was not deleted"));
+  EXPECT_TRUE(fs.Stat("/b").ok());
 }
 
 TEST(Fsck, TellsThatAllReplicasLieOnOneRack) {
