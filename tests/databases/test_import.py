@@ -191,7 +191,7 @@ class Imports(PostgresImports):
         named = ("--connect", "odbc:shop")
         self.cluster.tusk(*self.command("--table", "bridged", *named, *APPEND, "--where", "id < 3"), env={"ODBCINI": str(sources)})
         spelled = ("--connect", f"jdbc:odbc:Driver={{PostgreSQL Unicode}};Server={self.source.host};Database=postgres;BoolsAsChar=0")
-        self.assertEqual(self.load("bridged", *spelled, *APPEND), 1)
+        self.assertEqual(self.load("bridged", *spelled, *APPEND, "--last-value", "2"), 1)
         self.assert_equal_rows("SELECT * FROM bridged ORDER BY id")
         self.assertEqual(self.load("bridged", *spelled, *MERGE, "--last-value", "2026-01-03"), 2)
         self.assert_equal_rows("SELECT * FROM bridged ORDER BY id")

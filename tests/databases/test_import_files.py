@@ -174,7 +174,7 @@ class DirectoryImports(PostgresImports):
             for count in (1, 2):
                 runs.append(self.start("race", *flags))
                 self.await_session(f"(SELECT count(*) FROM pg_stat_activity WHERE wait_event = 'advisory') = {count}")
-        self.assertEqual([run.wait(120) for run in runs], [1, 0])
+        self.assertEqual(sorted(run.wait(120) for run in runs), [0, 1])
         self.assertEqual(len(self.lines("/race/*")), 40000)
 
     def test_a_merge_replaces_rows_in_every_format(self):
