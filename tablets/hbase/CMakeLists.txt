@@ -6,5 +6,8 @@ tusk_library(tablets_hbase SOURCES admin_calls.cc calls.cc read_calls.cc thrift_
   DEPS tusk::tablets_hbase_model tusk::tablets_server)
 if(TUSK_SANITIZE)
   # Thrift's headers cast any byte of the input to an enumeration, before ThriftReader can check it.
-  target_compile_options(tusk_tablets_hbase_model PRIVATE -fno-sanitize=enum)
+  # The option must follow those of tusk_flags, and a target's own options would precede them.
+  add_library(tusk_thrift_options INTERFACE)
+  target_compile_options(tusk_thrift_options INTERFACE -fno-sanitize=enum)
+  target_link_libraries(tusk_tablets_hbase_model PRIVATE $<BUILD_INTERFACE:tusk_thrift_options>)
 endif()
