@@ -180,7 +180,7 @@ bool Socket::filled() const { return (ahead_ && ahead_->begin < ahead_->end) || 
 size_t Socket::TakeAhead(std::span<std::byte> out) {
   if (!ahead_ || ahead_->begin == ahead_->end) return 0;
   const size_t n = std::min(out.size(), ahead_->end - ahead_->begin);
-  std::memcpy(out.data(), ahead_->bytes.data() + ahead_->begin, n);
+  if (n > 0) std::memcpy(out.data(), ahead_->bytes.data() + ahead_->begin, n);
   ahead_->begin += n;
   return n;
 }
