@@ -5,6 +5,7 @@ usage: scenario.py ROOT VERSION NEXT_VERSION     in a network and a process name
 """
 
 import json
+import re
 import subprocess
 import sys
 import time
@@ -117,7 +118,9 @@ def run_flow(debian: Debian) -> None:
 def complete(debian: Debian) -> None:
     """The tabulator in three shells, of this machine, which ask the program there."""
     assert debian.run("tusk complete -- dfs -ls wo", user="ann").splitlines() == ["words\t"]
-    assert len(debian.run("tusk complete -- job status job_").splitlines()) == 2  # those of use()
+    jobs = set(re.findall(r"job_\w+", debian.run("tusk job list --all")))
+    offered = {line.partition("\t")[0] for line in debian.run("tusk complete -- job status job_").splitlines()}
+    assert len(jobs) >= 2 and offered == jobs, (offered, jobs)
     programs = debian.root / "packages/bin"
     programs.mkdir()
     (programs / "tusk").write_text(f'#!/bin/sh\nexec chroot {debian.root} tusk "$@"\n')
