@@ -122,7 +122,11 @@ if(TUSK_HAS_SQL)
   # Where the programs look for it (INSTALL_RPATH), and TaskTrackers for those of jobs.
   install(PROGRAMS ${duckdb_file} DESTINATION lib/tusk RENAME ${duckdb_soname} COMPONENT tusk)
   if(TUSK_HAS_ORC)
-    install(PROGRAMS ${orc_file} DESTINATION lib/tusk RENAME liborc.so COMPONENT tusk)
+    install(FILES ${orc_file} DESTINATION lib/tusk RENAME liborc.so COMPONENT tusk)
+    # CMake strips only its own targets.
+    install(CODE "if(CMAKE_INSTALL_DO_STRIP)
+      execute_process(COMMAND \"${CMAKE_STRIP}\" --strip-unneeded \"\$ENV{DESTDIR}\${CMAKE_INSTALL_PREFIX}/lib/tusk/liborc.so\" COMMAND_ERROR_IS_FATAL ANY)
+    endif()" COMPONENT tusk)
   endif()
   # Jobs and streams on tables.
   set(tusk_sql_libraries tusk_bundle_sql tusk_bundle_tables tusk_sqlgateway_analyzer tusk_sqlgateway_api tusk_sqlgateway_batch_plan tusk_sqlgateway_catalog tusk_sqlgateway_dialect
