@@ -96,17 +96,20 @@ NameNodeLink::State NameNodeLink::state() const {
   return state_;
 }
 
-void NameNodeLink::SetState(Status state) {
-  std::lock_guard lock(state_mutex_);
-  state_.epoch = epoch_;
-  state_.started = started_;
-  if (state == state_.status) return;
+void NameNodeLink::SetState(const Status& state) {
+  {
+    std::lock_guard lock(state_mutex_);
+    state_.epoch = epoch_;
+    state_.started = started_;
+    if (state == state_.status) return;
+    state_.status = state;
+  }
+  // The store must not be called with the lock: it calls NameNodeLinks with its own lock, which calls this link with its lock.
   if (state.ok()) {
     LOG(INFO) << "in service at the NameNode " << namenode_.ToString() << " with " << store_.finalized_count() << " replicas";
   } else {
     LOG(WARNING) << "not in service: " << state.message();
   }
-  state_.status = std::move(state);
 }
 
 Task<void> NameNodeLink::Run() {

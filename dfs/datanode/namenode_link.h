@@ -105,7 +105,7 @@ class NameNodeLink {
   Task<std::optional<uint64_t>> AwaitOrders(uint64_t seen);
   Task<void> WaitForWork();
   void Execute(capnp::List<wire::Command>::Reader commands);
-  void SetState(Status state);
+  void SetState(const Status& state);
   rpc::CallOptions call_options() const;
 
   LoopThread& loop_;
