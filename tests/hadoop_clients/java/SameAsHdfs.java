@@ -176,11 +176,24 @@ public class SameAsHdfs {
   }
 
   // After changes that cancel out, the two differ in what they report as modified. The trees are compared anyway.
+  static List<String> diffEntries(String outcome) {
+    String entries = outcome.substring("returns [".length(), outcome.length() - 1);
+    return Arrays.stream(entries.split(", ")).filter(entry -> !entry.isEmpty() && !entry.startsWith("M")).toList();
+  }
+
+  // HDFS may report what was moved out of a directory that was then deleted as new, and then lists no changes below it. Tusk reports it as renamed.
   static boolean isSameDiff(Step step, String expected, String found) {
-    String modified = ", M\t[^,\\]]*|M\t[^,\\]]*(, )?";
-    if (!step.method.equals("getSnapshotDiffReport")) return false;
-    // HDFS reports what was moved out of a directory that was then deleted as new, and Tusk as renamed.
-    return expected.replaceAll(modified, "").equals(found.replaceAll(modified, "")) || found.matches(".*-\t([^,\\]]+),.*R\t\\1/.*");
+    if (!step.method.equals("getSnapshotDiffReport") || !expected.startsWith("returns [") || !found.startsWith("returns [")) return false;
+    List<String> hdfs = diffEntries(expected), tusk = diffEntries(found), translated = new ArrayList<>(tusk);
+    for (String entry : tusk) {
+      if (!entry.startsWith("R") || hdfs.contains(entry)) continue;
+      String[] paths = entry.substring(2).split(" -> ");
+      if (tusk.stream().noneMatch(other -> other.startsWith("-") && paths[0].startsWith(other.substring(2) + "/"))) continue;
+      translated.removeIf(other -> other.equals(entry) || (other.substring(2).startsWith(paths[0] + "/") && !hdfs.contains(other)));
+      translated.add("+\t" + paths[1]);
+    }
+    Collections.sort(translated);
+    return translated.equals(hdfs);
   }
 
   // Tusk's counts and quotas leave out what only snapshots hold.
