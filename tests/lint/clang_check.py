@@ -35,7 +35,7 @@ def compile_commands(preset: str) -> dict[str, dict[str, str]]:
 
 def prepare():
     targets = run(["ninja", "-C", BUILD, "-t", "targets", "all"]).stdout
-    wanted = ["tusk_pch", "tusk_pch_pic", "tusk_pch_test", "tusk_generate_verb_list"] + sorted({line.split(":")[0] for line in targets.splitlines() if line.split(":")[0].endswith((".capnp.h", ".pb.h", "/planted_bugs.h"))})
+    wanted = ["tusk_pch", "tusk_pch_pic", "tusk_pch_test", "tusk_generate_verb_list"] + sorted({line.split(":")[0] for line in targets.splitlines() if line.split(":")[0].endswith((".capnp.h", ".pb.h", "_bugs.h"))})
     built = run(["ninja", "-C", BUILD] + wanted)
     if built.returncode != 0:
         sys.exit(built.stdout)
