@@ -15,8 +15,8 @@ if(CMAKE_SYSTEM_PROCESSOR STREQUAL "x86_64")
   # Every x86-64 server since 2009 has these instructions.
   target_compile_options(tusk_flags INTERFACE -msse4.2 -mpopcnt)
   if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL 13)
-    # This is the default at -O2. Without it, the libraries that are compiled at -O1 cannot use the precompiled header.
-    target_compile_options(tusk_flags INTERFACE -munroll-only-small-loops)
+    # These are the defaults at -O2. Without them, the libraries that are compiled at -O1 cannot use the precompiled header.
+    target_compile_options(tusk_flags INTERFACE -munroll-only-small-loops -mvzeroupper)
   endif()
 else()
   # The same results as on x86-64, where char is signed and a multiplication is rounded before an addition.
