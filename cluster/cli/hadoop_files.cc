@@ -8,6 +8,7 @@
 
 #include "common/base/try.h"
 #include "common/storage/disk.h"
+#include "common/text/expat_line.h"
 #include "dfs/protocol/hadoop_settings.h"
 
 namespace tusk::cluster {
@@ -69,7 +70,7 @@ Result<NamedTexts> ParseHadoopXml(std::string_view text) {
   });
   if (text.size() > kMaxFileBytes) return InvalidArgument("the file is larger than 4 MiB");
   if (XML_Parse(parser.get(), text.data(), static_cast<int>(text.size()), XML_TRUE) != XML_STATUS_OK) {
-    return InvalidArgument("line " + std::to_string(XML_GetCurrentLineNumber(parser.get())) +
+    return InvalidArgument("line " + std::to_string(CurrentLine(parser.get())) +
                            " is no XML: " + XML_ErrorString(XML_GetErrorCode(parser.get())));
   }
   if (!reader.is_configuration()) return InvalidArgument("the file has no <configuration>, as Hadoop's files have");

@@ -6,6 +6,7 @@
 
 #include "common/base/try.h"
 #include "common/text/ascii.h"
+#include "common/text/expat_line.h"
 #include "workflow/model/flow.h"
 
 namespace tusk::flow::oozie {
@@ -27,7 +28,7 @@ struct TreeBuilder {
   void Begin(std::string_view name, const char** attributes) {
     Element& element = open.emplace_back();
     element.name = name.substr(name.find(':') + 1);
-    element.line = XML_GetCurrentLineNumber(parser);
+    element.line = CurrentLine(parser);
     for (; *attributes != nullptr; attributes += 2) {
       const std::string_view attribute = attributes[0];
       if (!attribute.starts_with("xmlns") && !attribute.starts_with("xsi:")) element.attributes.emplace(attribute, attributes[1]);
@@ -98,7 +99,7 @@ Result<Element> ParseXml(std::string_view bytes) {
   if (XML_Parse(parser.get(), bytes.data(), static_cast<int>(bytes.size()), XML_TRUE) == XML_STATUS_OK)
     return std::move(builder.open[0].children[0]);
   if (builder.refusal.empty()) builder.refusal = std::string("invalid XML: ") + XML_ErrorString(XML_GetErrorCode(parser.get()));
-  return InvalidArgument("line " + std::to_string(XML_GetCurrentLineNumber(parser.get())) + ": " + builder.refusal);
+  return InvalidArgument("line " + std::to_string(CurrentLine(parser.get())) + ": " + builder.refusal);
 }
 
 std::string WriteXml(const Element& element) {
