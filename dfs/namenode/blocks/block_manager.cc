@@ -15,7 +15,7 @@ BlockManager::BlockManager(const Options& options, const Clock& clock, StateStor
       store_(store),
       random_(options.seed),
       nodes_(store),
-      table_(store, {.min_replication = options.min_replication}),
+      table_(store, {}),
       standing(options_, clock, store, nodes_, table_),
       orders(options_, clock, store, nodes_, table_, history),
       copies(options_, clock, nodes_, table_, orders),

@@ -59,7 +59,7 @@ struct StoredBlock {
 struct BlockCounts {
   static constexpr size_t kDegrees = 8;
   uint64_t blocks = 0;  // finished ones
-  uint64_t safe = 0;    // of these, with enough readable replicas for safe mode
+  uint64_t safe = 0;    // of these, with a readable replica
   uint64_t missing = 0;
   uint64_t under = 0;
   uint64_t over = 0;
@@ -67,7 +67,7 @@ struct BlockCounts {
   // Finished blocks with 0, 1, 2 ... readable replicas; the last: with this many or more.
   std::array<uint64_t, kDegrees> by_degree{};
   BlockId highest;               // no block has a higher id
-  uint32_t min_replication = 1;  // that `safe` was counted with
+  uint32_t min_replication = 1;  // that `safe` was counted with; only earlier versions stored more than 1
   bool operator==(const BlockCounts&) const = default;
 };
 

@@ -329,6 +329,6 @@ std::vector<NodeCommand> BlockManager::TakeCommands(DataNodeId id, bool act) {
   return std::move(taken.commands);
 }
 
-uint64_t BlockManager::SafeBlocks() const { return DefinitelySafe(table_.counts(), nodes_.doubtful(), options_.min_replication); }
+uint64_t BlockManager::SafeBlocks() const { return DefinitelySafe(table_.counts(), nodes_.doubtful()); }
 
 }  // namespace tusk::dfs::namenode

@@ -28,8 +28,9 @@ bool BlockTable::Load() {
   const auto counts = DecodeBlockCounts(*bytes);
   CHECK(counts) << "the block map's counters in the applied state are broken; remove the NameNode's state folder: it is rebuilt";
   counts_ = *counts;
-  if (counts_.min_replication == options_.min_replication) return true;
-  LOG(INFO) << "dfs.min_replication has changed: counting the blocks anew";
+  if (counts_.min_replication == 1) return true;
+  LOG(INFO) << "an earlier version counted safe blocks by dfs.min_replication: counting them again";
+  counts_.min_replication = 1;
   std::vector<BlockId> ids;
   store_.Scan("N", {}, [&](std::string_view key, std::string_view) {
     ids.push_back(BlockEntryKeyId(key));
@@ -42,10 +43,7 @@ bool BlockTable::Load() {
   return true;
 }
 
-void BlockTable::Save() {
-  counts_.min_replication = options_.min_replication;
-  store_.PutSoft(kBlockCountsKey, Encode(counts_));
-}
+void BlockTable::Save() { store_.PutSoft(kBlockCountsKey, Encode(counts_)); }
 
 BlockEntry BlockTable::Decode(BlockId id, std::string_view bytes) {
   auto stored = DecodeStoredBlock(bytes);
@@ -127,7 +125,7 @@ void BlockTable::Refresh(BlockId id) {
   if (entry->state != BlockState::kOpen) {
     const ReplicaTally tally = TallyOf(*entry);
     const size_t live = tally.readable();
-    entry->safe = live >= options_.min_replication || (live > 0 && live >= entry->expected);
+    entry->safe = live > 0;  // Safe mode must not wait for a second replica, because it prevents making one.
     entry->degree = static_cast<uint8_t>(std::min(live, BlockCounts::kDegrees - 1));
     entry->state = live == 0                            ? BlockState::kMissing
                    : tally.Wanted(entry->expected) > 0  ? BlockState::kUnder

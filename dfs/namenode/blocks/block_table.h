@@ -51,7 +51,6 @@ struct PendingCopy {
 class BlockTable {
  public:
   struct Options {
-    uint32_t min_replication = 1;
     size_t cached_blocks = 100'000;  // decoded
     size_t queued_blocks = 100'000;  // in each queue; what is left out comes when a queue is empty
   };

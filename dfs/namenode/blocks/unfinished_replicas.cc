@@ -11,11 +11,11 @@ bool IsUseless(const UnfinishedReplica& replica) {
   return replica.readable >= std::max<size_t>(replica.expected, 1);
 }
 
-uint64_t DefinitelySafe(const BlockCounts& counts, size_t doubtful, uint32_t min_replication) {
+uint64_t DefinitelySafe(const BlockCounts& counts, size_t doubtful) {
   if (doubtful == 0) return counts.safe;
   uint64_t unsure = 0;
   for (size_t degree = 1; degree < BlockCounts::kDegrees; ++degree) {
-    if (degree < doubtful + min_replication) unsure += counts.by_degree[degree];
+    if (degree <= doubtful) unsure += counts.by_degree[degree];
   }
   return counts.safe - std::min(counts.safe, unsure);
 }

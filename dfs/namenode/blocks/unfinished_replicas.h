@@ -23,8 +23,7 @@ struct UnfinishedReplica {
 // replicas.
 bool IsUseless(const UnfinishedReplica& replica);
 
-// Blocks that have enough replicas even if everything on `doubtful` nodes is gone: a block with more replicas than that many
-// nodes can hold keeps enough on the others.
-uint64_t DefinitelySafe(const BlockCounts& counts, size_t doubtful, uint32_t min_replication);
+// Counts the blocks that keep a replica even if everything on `doubtful` nodes is gone, because they have more than that many.
+uint64_t DefinitelySafe(const BlockCounts& counts, size_t doubtful);
 
 }  // namespace tusk::dfs::namenode

@@ -42,6 +42,7 @@ tusk_test(dfs_namenode_test
 tusk_test(dfs_healing_test
   SOURCES
     balancer_test.cc
+    block_table_test.cc
     copies_under_way_test.cc
     core_fixture.cc
     healing_test.cc

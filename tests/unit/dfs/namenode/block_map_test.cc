@@ -84,6 +84,19 @@ TEST_F(BlockMap, SafeModeGoesOnWhileTheNodesThatAreMissingCouldHaveAllReplicasOf
   EXPECT_FALSE(core->safe_mode.on());
 }
 
+TEST_F(BlockMap, SafeModeEndsWithFewerReplicasThanClosingAFileNeeds) {
+  options.blocks.min_replication = 2;
+  Restart();
+  AddNodes(3);
+  const auto blocks = WriteFile("/f", {100});
+  Restart(true);
+  for (uint64_t node = 1; node <= 2; ++node) ReportBuckets(node, Join(node, {}).buckets, {});
+  EXPECT_TRUE(core->safe_mode.on()) << "no replica is left on the nodes that are back";
+  Join(3, blocks);
+  EXPECT_EQ(Holders("/f"), std::vector<uint64_t>{3});
+  EXPECT_FALSE(core->safe_mode.on());
+}
+
 // More blocks than a tick recounts, each with one replica.
 class SafeModeAfterAColdStart : public BlockMap {
  protected:
@@ -312,12 +325,10 @@ TEST(DefinitelySafe, CountsBlocksThatCannotHaveLostTooMuch) {
   counts.blocks = 111;
   counts.safe = 110;
   counts.by_degree = {1, 10, 0, 100};
-  EXPECT_EQ(DefinitelySafe(counts, 0, 1), 110u);
-  EXPECT_EQ(DefinitelySafe(counts, 1, 1), 100u);
-  EXPECT_EQ(DefinitelySafe(counts, 2, 1), 100u);
-  EXPECT_EQ(DefinitelySafe(counts, 3, 1), 0u);
-  EXPECT_EQ(DefinitelySafe(counts, 1, 2), 100u);
-  EXPECT_EQ(DefinitelySafe(counts, 2, 2), 0u);
+  EXPECT_EQ(DefinitelySafe(counts, 0), 110u);
+  EXPECT_EQ(DefinitelySafe(counts, 1), 100u);
+  EXPECT_EQ(DefinitelySafe(counts, 2), 100u);
+  EXPECT_EQ(DefinitelySafe(counts, 3), 0u);
 }
 
 // The counters are kept step by step; they must be what a count of everything gives, whatever has happened.
