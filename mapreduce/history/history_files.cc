@@ -79,8 +79,10 @@ Status WriteRecord(dfs::FileSystem& fs, const std::string& folder, const JobReco
 Status WriteRecord(dfs::FileSystem& fs, const std::string& folder, const JobRecord& record, const TaskSource& more_tasks) {
   const std::string path = FileOf(folder, record.job.id), partial = dfs::CopyingName(path, SecureRandom64());
   const auto write = [&]() -> Status {
-    TUSK_ASSIGN(auto out,
-                fs.Create(partial, {.overwrite = true, .bytes_follow = true, .mode = dfs::NewMode{0600, 0600}, .becomes = path}));
+    // Parents that are created with the file would be as private as it is.
+    const dfs::CreateOptions options{
+        .overwrite = true, .create_parents = false, .bytes_follow = true, .mode = dfs::NewMode{0600, 0600}, .becomes = path};
+    TUSK_ASSIGN(auto out, fs.Create(partial, options));
     // Only a superuser could give the file away, but its owner can add a reader. That happens before the file has its name.
     if (!record.job.user.empty() && record.job.user != out->file().owner) {
       TUSK_TRY(

@@ -26,6 +26,7 @@ std::string FileOf(const std::string& folder, std::string_view job);
 
 // Makes the folder. kFailedPrecondition: it is a link, or somebody else's: their files could not be told from ours.
 Status PrepareFolder(dfs::FileSystem& fs, const std::string& folder);
+// kNotFound: the folder is missing.
 Status WriteRecord(dfs::FileSystem& fs, const std::string& folder, const JobRecord& record);
 // The same for a record whose further tasks come from `more_tasks`, until that returns none.
 using TaskSource = std::function<Result<std::vector<TaskRecord>>()>;

@@ -88,11 +88,19 @@ Task<bool> HistoryKeeper::WriteFirst() {
   const Waiting first = waiting_.front();
   const Status applied = co_await shell_.WaitApplied(first.last);
   if (!applied.ok()) co_return false;
-  const Work write = [this, &first](dfs::FileSystem& fs) -> Status {
+  const auto write_record = [this, &first](dfs::FileSystem& fs) -> Status {
     RecordReader reader(
         loop_, [this]() -> const Engine& { return shell_.engine(); }, first.job);
     TUSK_ASSIGN(const history::JobRecord beginning, reader.Begin());
     return history::WriteRecord(fs, options_.folder, beginning, [&reader] { return reader.Next(); });
+  };
+  const Work write = [this, &write_record](dfs::FileSystem& fs) -> Status {
+    Status written = write_record(fs);
+    if (written.code() != Code::kNotFound) return written;
+    // The folder was deleted. A JobTracker that cannot repair the staging directory may still be able to create the folder.
+    (void)options_.repair_staging();
+    TUSK_TRY(history::PrepareFolder(fs, options_.folder));
+    return write_record(fs);
   };
   for (auto pause = kFirstHistoryPause;; pause = std::min(pause * 2, kLongestHistoryPause)) {
     if (shell_.engine().table().Find(first.job) == nullptr) break;

@@ -33,6 +33,7 @@ class HistoryKeeper {
   struct Options {
     std::string folder;  // empty: nothing is kept
     history::Limits limits;
+    std::function<Status()> repair_staging{};  // The folder is inside the staging directory by default.
   };
   HistoryKeeper(Options options, LoopThread& loop, const Clock& clock, WorkerPool& pool, Shell& shell,
                 JobFinisher::FileSystemSource source);

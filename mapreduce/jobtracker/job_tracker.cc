@@ -169,7 +169,9 @@ Status JobTracker::Impl::LoadState() {
   context->service = {config.Get(kHeartbeatInterval), static_cast<uint32_t>(config.Get(kMaxAttempts)), config.Get(kStagingDir),
                       [this] { return RepairStaging(); },
                       [this] { return space->CheckRoom().WithContext("the JobTracker accepts no new jobs"); }};
-  context->history = {config.Get(kHistoryDir), {static_cast<size_t>(config.Get(kHistoryJobs)), config.Get(kHistoryAge)}};
+  context->history = {config.Get(kHistoryDir),
+                      {static_cast<size_t>(config.Get(kHistoryJobs)), config.Get(kHistoryAge)},
+                      context->service.repair_staging};
   master = std::make_unique<JobMaster>(*context, *surroundings.disk,
                                        JobMaster::Options{directory, JobTrackerSetting(config, kJobSnapshotBytes)});
   trackers = std::make_unique<TrackerService>(*master);

@@ -20,12 +20,14 @@ bool IsStagedName(std::string_view name) {
 // Whether a directory of another user looks as clients leave it when they re-create it.
 Result<bool> WasCreatedByClient(dfs::FileSystem& fs, const dfs::FileStatus& directory) {
   TUSK_ASSIGN(const auto entries, fs.List(directory.path));
-  return !entries.empty() &&
-         std::ranges::all_of(entries, [](const dfs::FileStatus& entry) { return IsStagedName(dfs::PathName(entry.path)); });
+  if (entries.empty()) return directory.mode == kDropBoxMode;
+  return std::ranges::all_of(entries, [](const dfs::FileStatus& entry) { return IsStagedName(dfs::PathName(entry.path)); });
 }
 
 Status OpenSharedDirectory(dfs::FileSystem& fs, const std::string& path, uint16_t mode, bool is_top) {
-  TUSK_TRY(fs.Mkdirs(path));
+  // It gets its mode with its name, so that it never refuses a client.
+  if (is_top) TUSK_TRY(fs.Mkdirs(std::string(dfs::PathParent(path))));
+  TUSK_TRY(fs.Mkdirs(path, true, dfs::NewMode{mode, mode}));
   TUSK_ASSIGN(const dfs::FileStatus status, fs.StatLink(path));
   const auto refusal = [&](const std::string& found) {
     return FailedPrecondition("cannot open " + path + " to all users: " + found + "; remove it, or choose another " +

@@ -41,8 +41,15 @@ TEST(HistoryFiles, KeepOneJobEach) {
   EXPECT_TRUE(WriteRecord(fs, kFolder, record).ok()) << "again";
 }
 
+TEST(HistoryFiles, CreateNoDirectory) {
+  testing::FakeFileSystem fs;
+  EXPECT_EQ(WriteRecord(fs, kFolder, NamedJob("job_5_0001")).code(), Code::kNotFound);
+  EXPECT_EQ(fs.Stat("/tmp/tusk").status().code(), Code::kNotFound);
+}
+
 TEST(HistoryFiles, LongFirstLinesAreReadToTheirEnd) {
   testing::FakeFileSystem fs;
+  ASSERT_TRUE(PrepareFolder(fs, kFolder).ok());
   JobRecord record = NamedJob("job_5_0001");
   record.job.arguments.emplace_back("WORDS", std::string(300'000, 'w'));
   ASSERT_TRUE(WriteRecord(fs, kFolder, record).ok());
@@ -52,6 +59,7 @@ TEST(HistoryFiles, LongFirstLinesAreReadToTheirEnd) {
 TEST(HistoryFiles, AreListedByAgeAndNotByName) {
   testing::FakeFileSystem fs;
   EXPECT_THAT(IdsIn(fs), ElementsAre());
+  ASSERT_TRUE(PrepareFolder(fs, kFolder).ok());
   for (const char* id : {"job_1764000000_10000", "job_1764000000_9999", "job_999999999_0001"}) {
     ASSERT_TRUE(WriteRecord(fs, kFolder, NamedJob(id)).ok());
   }
@@ -61,6 +69,7 @@ TEST(HistoryFiles, AreListedByAgeAndNotByName) {
 
 TEST(HistoryFiles, ThatAreTooOldOrTooManyGo) {
   testing::FakeFileSystem fs;
+  ASSERT_TRUE(PrepareFolder(fs, kFolder).ok());
   constexpr int64_t kHour = 3'600'000;
   const int64_t start = 1'764'000'000'000;
   for (int i = 1; i <= 5; ++i) {

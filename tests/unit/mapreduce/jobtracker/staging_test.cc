@@ -39,6 +39,14 @@ TEST(StagingFolder, OfAnotherUserStaysAsItIs) {
   EXPECT_TRUE(OpenStagingToAll(fs, "/tmp/tusk").ok()) << "as the superuser makes it for a JobTracker without the right";
 }
 
+TEST(StagingFolder, ThatAClientIsRecreatingIsTakenOver) {
+  tusk::testing::FakeFileSystem fs;
+  ASSERT_TRUE(fs.Mkdirs("/tmp/tusk", true, dfs::NewMode{kDropBoxMode, kDropBoxMode}).ok());
+  ASSERT_TRUE(fs.SetOwner("/tmp/tusk", "bob", "").ok());
+  ASSERT_TRUE(OpenStagingToAll(fs, "/tmp/tusk").ok());
+  EXPECT_EQ(fs.Stat("/tmp/tusk")->owner, UserOfFileSystem(fs));
+}
+
 TEST(StagingFolder, ThatAClientHasRecreatedIsTakenOver) {
   tusk::testing::FakeFileSystem fs;
   ASSERT_TRUE(fs.Mkdirs("/tmp/tusk/bin", true).ok());
