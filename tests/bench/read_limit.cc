@@ -8,6 +8,7 @@
 #include <unistd.h>
 
 #include <algorithm>
+#include <array>
 #include <chrono>
 #include <cstdio>
 #include <functional>
@@ -86,7 +87,9 @@ Status MakeFile(const std::string& path, uint64_t bytes, std::span<std::byte> bu
 
 Status Run(uint64_t bytes, const std::string& directory, int runs) {
   const std::string path = directory + "/read_limit.data";
-  std::vector<std::byte> buffer(kPiece, std::byte{0x5A});
+  // On some AMD processors, the kernel copies several times more slowly to an address just after a page's start, as malloc gives.
+  alignas(4096) static std::array<std::byte, kPiece> buffer;
+  buffer.fill(std::byte{0x5A});
   TUSK_TRY(MakeFile(path, bytes, buffer));
   TUSK_ASSIGN(net::Listener listener, net::Listener::Listen({"127.0.0.1", 0}));
   const uint16_t port = listener.port();
