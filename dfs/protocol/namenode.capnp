@@ -140,6 +140,7 @@ struct RenameRequest {
   to @2 :Text;
   overwrite @3 :Bool;       # replaces an existing file; exact: also an empty directory by a directory
   exact @4 :Bool;           # `to` is the new path itself: never into a directory
+  toTrash @5 :Bool;         # needs the right to delete the whole tree, as every rename into /user/NAME/.Trash does
 }
 struct RenameReply {}
 
