@@ -21,6 +21,7 @@ tusk_library(mapreduce_datastream_core
     checkpoint/match_states.cc
     checkpoint/operator_names.cc
     checkpoint/output_files.cc
+    checkpoint/output_recovery.cc
     checkpoint/pending_output.cc
     checkpoint/progress_log.cc
     checkpoint/poison_isolation.cc

@@ -55,6 +55,15 @@ Result<size_t> DfsStreamFiles::ReadPieces(const std::string& path, const TakePie
   }
 }
 
+Result<std::string> DfsStreamFiles::ReadAt(const std::string& path, uint64_t offset, size_t length) {
+  TUSK_ASSIGN(const auto in, files_->Open(path));
+  if (offset >= in->length()) return std::string();
+  std::string bytes(length, '\0');
+  TUSK_ASSIGN(const size_t count, in->ReadAt(offset, std::as_writable_bytes(std::span(bytes))));
+  bytes.resize(count);
+  return bytes;
+}
+
 Result<std::unique_ptr<GrowingFile>> DfsStreamFiles::Create(const std::string& path) {
   auto out = files_->Create(path, {.bytes_follow = true});
   // One that is being written is there, too.

@@ -17,6 +17,7 @@ class DfsStreamFiles final : public StreamFiles {
   Result<std::vector<std::string>> Names(const std::string& folder) override;
   Result<std::string> Read(const std::string& path) override;
   Result<size_t> ReadPieces(const std::string& path, const TakePiece& take) override;
+  Result<std::string> ReadAt(const std::string& path, uint64_t offset, size_t length) override;
   Result<std::unique_ptr<GrowingFile>> Create(const std::string& path) override;
   Result<uint64_t> TakeOver(const std::string& path) override;
   Result<std::unique_ptr<GrowingFile>> Append(const std::string& path, uint64_t length) override;

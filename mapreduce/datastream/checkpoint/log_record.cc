@@ -9,7 +9,7 @@ namespace tusk::stream {
 namespace {
 
 constexpr size_t kFrameBytes = 8;
-enum class RecordKind : uint64_t { kHead, kCommit, kTry };
+enum class RecordKind : uint64_t { kHead, kCommit, kTry, kFilesSynced };
 
 void Put(const Batch& batch, ByteWriter* out) { out->Number(batch.number), out->Signed(batch.clock), out->Number(batch.seed); }
 Batch GetBatch(ByteReader* in) {
@@ -60,6 +60,12 @@ void Encode(const LogCommit& commit, ByteWriter* out) {
     out->Number(part.node), out->Number(part.records), out->Number(part.file), out->Number(part.offset);
     out->Text(part.bytes);
   }
+  if (commit.file_owner != 0) out->Number(commit.file_owner);
+}
+
+void Encode(const LogFilesSynced& synced, ByteWriter* out) {
+  out->Number(static_cast<uint64_t>(RecordKind::kFilesSynced));
+  out->Number(synced.batch);
 }
 
 void Encode(const LogAttempt& one, ByteWriter* out) {
@@ -119,6 +125,7 @@ LogCommit DecodeCommit(ByteReader* in) {
     part.bytes = in->Text();
     commit.outputs.push_back(std::move(part));
   }
+  if (!in->AtEnd()) commit.file_owner = in->Number();
   return commit;
 }
 
@@ -211,8 +218,10 @@ bool LogReader::Next(LogRecord* record) {
     *record = DecodeCommit(&in);
   } else if (kind == static_cast<uint64_t>(RecordKind::kTry)) {
     *record = DecodeAttempt(&in);
+  } else if (kind == static_cast<uint64_t>(RecordKind::kFilesSynced)) {
+    *record = LogFilesSynced{in.Number()};
   }
-  if (in.AtEnd() && kind <= static_cast<uint64_t>(RecordKind::kTry)) return true;
+  if (in.AtEnd() && kind <= static_cast<uint64_t>(RecordKind::kFilesSynced)) return true;
   status_ = Corruption("the progress log of the stream has a record of kind " + std::to_string(kind) +
                        " that this version does not know; was it written by a newer one?");
   return false;

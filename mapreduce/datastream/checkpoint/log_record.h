@@ -4,6 +4,7 @@
 //   head    0: first of each file: where the state of earlier batches lies, and what program made it
 //   commit  1: all that a batch has changed; whole in the log, it is true, else it never was
 //   try     2: around batches while the program fails: what is tried, and whether it ended
+//   synced  3: the output files have all records up to a batch
 // A record that is cut off or damaged ends the log: its writer died while it wrote.
 // Errors: kCorruption: a record with a right checksum that is none of these.
 // Thread: values.
@@ -59,6 +60,13 @@ struct LogCommit {
   uint64_t published = 0;              // outputs up to this batch had arrived for good
   std::vector<std::string> changes{};  // of each task
   std::vector<OutputPart> outputs{};
+  // The stream's id, which the names of its output files contain. It is 0 without such files, and in logs of earlier releases.
+  uint64_t file_owner = 0;
+};
+
+// The output files have all records up to this batch on disk, so recovery does not look for them.
+struct LogFilesSynced {
+  uint64_t batch = 0;
 };
 
 // A driver that dies with the program leaves the last one running.
@@ -71,7 +79,7 @@ struct LogAttempt {
 // Programs written for earlier releases use this name.
 using LogTry = LogAttempt;
 
-using LogRecord = std::variant<LogHead, LogCommit, LogAttempt>;
+using LogRecord = std::variant<LogHead, LogCommit, LogAttempt, LogFilesSynced>;
 
 void AppendRecord(const LogRecord& record, std::string* out);
 

@@ -77,6 +77,7 @@ Result<std::unique_ptr<ProgressLog>> ProgressLog::Open(StreamFiles* files, std::
 Status ProgressLog::Begin(const std::vector<uint64_t>& before) {
   TUSK_TRY(Write(head_));
   if (recovered_.last_try != LogAttempt{}) TUSK_TRY(Write(recovered_.last_try));
+  if (files_synced_ > 0) TUSK_TRY(Write(LogFilesSynced{files_synced_}));
   TUSK_TRY(file_->Sync());
   logs_ = recovered_.from.logs;
   for (const uint64_t number : before) {
@@ -120,8 +121,15 @@ Status ProgressLog::Read(uint64_t own) {
   for (const std::string& path : all.paths) {
     const uint64_t batch_before = recovered_.from.batch;
     const auto take = [&](LogRecord& record) {
-      if (const auto* head = std::get_if<LogHead>(&record)) recovered_.starts = head->starts;
-      if (const auto* one = std::get_if<LogAttempt>(&record)) recovered_.last_try = *one;
+      if (const auto* head = std::get_if<LogHead>(&record)) {
+        recovered_.starts = head->starts;
+        recovered_.programs[batch_before + 1] = head->operators;
+      }
+      if (const auto* one = std::get_if<LogAttempt>(&record)) {
+        recovered_.last_try = *one;
+        if (recovered_.from.batch > batch_before) ++recovered_.checks_after_commit;
+      }
+      if (const auto* synced = std::get_if<LogFilesSynced>(&record)) files_synced_ = synced->batch;
       auto* const commit = std::get_if<LogCommit>(&record);
       return commit == nullptr ? OkStatus() : Follow(std::move(*commit), path);
     };
@@ -145,6 +153,8 @@ Status ProgressLog::Follow(LogCommit commit, const std::string& path) {
   recovered_.from.batch = commit.batch.number;
   recovered_.clock = commit.batch.clock;
   recovered_.starts = 0;
+  // The record that ends a running attempt is written before the output, and is no check.
+  recovered_.checks_after_commit = recovered_.last_try.running ? -1 : 0;
   recovered_.last_try = Behind(recovered_.last_try);
   FollowOutputs(commit, &recovered_.positions);
   const uint64_t published = commit.published;
@@ -177,6 +187,13 @@ Status ProgressLog::Note(const LogAttempt& one) {
   attempt_ = one;
   TUSK_TRY(Write(one));
   return file_->Sync();
+}
+
+Status ProgressLog::NoteFilesSynced(uint64_t batch) {
+  TUSK_TRY(Write(LogFilesSynced{batch}));
+  TUSK_TRY(file_->Sync());
+  files_synced_ = batch;
+  return OkStatus();
 }
 
 RestorePoint ProgressLog::point() const {

@@ -14,6 +14,7 @@
 // Thread: one.
 #pragma once
 
+#include <map>
 #include <memory>
 #include <string>
 #include <utility>
@@ -50,6 +51,10 @@ struct RecoveredLog {
   std::vector<OperatorName> operators{};
   std::vector<OutputPosition> positions{};  // behind the last commit
   std::vector<LogCommit> unpublished{};     // whose outputs may not have arrived
+  // The operators that made the commits, by the first batch of each file of the log.
+  std::map<uint64_t, std::vector<OperatorName>> programs{};
+  // A driver checks the log after each output file that it creates, so this many new files of the last commit have existed.
+  int64_t checks_after_commit = 0;
 };
 
 // Programs written for earlier releases use this name.
@@ -68,6 +73,9 @@ class ProgressLog {
   RestorePoint point() const;
   Status Commit(const LogCommit& commit);
   Status Note(const LogAttempt& one);
+  // Records that the output files have all records up to this batch on disk.
+  Status NoteFilesSynced(uint64_t batch);
+  uint64_t files_synced() const { return files_synced_; }
   // Whether the log is still this driver's: writes again what was noted last.
   Status Check() { return Note(attempt_); }
   Status Close() { return file_->Close(); }
@@ -98,6 +106,7 @@ class ProgressLog {
   RecoveredLog recovered_{};
   LogAttempt attempt_{};  // the last one that holds
   uint64_t last_ = 0;     // committed
+  uint64_t files_synced_ = 0;
   uint64_t bytes_ = 0;
   uint64_t bytes_before_snapshot_ = 0;  // of these, when the last one began
 };

@@ -31,6 +31,7 @@ Status Gather(LogCommit commit, Copy* copy) {
   FollowOutputs(commit, &copy->head.positions);
   copy->head.clock = commit.batch.clock;
   commit.outputs.clear();
+  commit.file_owner = 0;
   commit.published = commit.batch.number;
   copy->commits.push_back(std::move(commit));
   return OkStatus();

@@ -39,6 +39,11 @@ class StreamFiles {
     TUSK_ASSIGN(const size_t used, take(bytes));
     return used == kEnough ? 0 : bytes.size() - used;
   }
+  // Returns fewer bytes than `length` only if the file ends earlier.
+  virtual Result<std::string> ReadAt(const std::string& path, uint64_t offset, size_t length) {
+    TUSK_ASSIGN(const std::string bytes, Read(path));
+    return offset < bytes.size() ? bytes.substr(offset, length) : std::string();
+  }
   virtual Result<std::unique_ptr<GrowingFile>> Create(const std::string& path) = 0;  // and the folders above
   // Whoever writes the file no longer can; returns when it is closed. Answers its length.
   virtual Result<uint64_t> TakeOver(const std::string& path) = 0;

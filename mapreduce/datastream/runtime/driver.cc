@@ -6,6 +6,7 @@
 
 #include "common/base/try.h"
 #include "mapreduce/datastream/checkpoint/bad_record.h"
+#include "mapreduce/datastream/checkpoint/output_recovery.h"
 #include "mapreduce/datastream/checkpoint/refused_records.h"
 
 namespace tusk::stream {
@@ -59,7 +60,8 @@ Result<std::unique_ptr<Driver>> Driver::Begin(StreamFiles* files, TaskGroup* tas
     driver->specs_[output.node] = output.spec;
     if (output.spec.kind == "files") {
       const std::string& folder = output.spec.options.at("folder");
-      driver->folders_.try_emplace(folder, files, folder, [log = driver->log_.get()] { return log->Check(); });
+      const auto check = [log = driver->log_.get()] { return log->Check(); };
+      driver->folders_.try_emplace(folder, files, folder, check, OwnerSuffix(recovered.stream));
     } else if (output.spec.kind != "none") {
       TUSK_TRY(driver->AddSink(files, output));
     }
@@ -68,7 +70,9 @@ Result<std::unique_ptr<Driver>> Driver::Begin(StreamFiles* files, TaskGroup* tas
   driver->last_ = recovered.from.batch;
   driver->clock_ = std::max(clock, recovered.clock);
   driver->noted_ = recovered.unpublished.empty();
-  for (const LogCommit& commit : recovered.unpublished) TUSK_TRY(driver->Publish(commit));
+  TUSK_ASSIGN(const std::vector<LogCommit> undelivered,
+              RecoverOutputs(files, driver->options_.folder, driver->log_.get(), driver->specs_, driver->options_.lost_state));
+  for (const LogCommit& commit : undelivered) TUSK_TRY(driver->Publish(commit));
   TUSK_TRY(driver->Sync());
   for (auto& [node, sink] : driver->sinks_) TUSK_TRY(sink->BeginNewBatches(node));
   TUSK_TRY(driver->PlaceOutputs());
@@ -101,16 +105,18 @@ Result<DriverStep> Driver::Run(Time clock, const ReadLimits& limits) {
     step.waiting = !isolating_failure_;
     return step;
   }
-  for (OutputPart& part : commit.outputs) Place(&part);
+  for (OutputPart& part : commit.outputs) {
+    if (Place(&part)) commit.file_owner = log_->recovered().stream;
+  }
   // Recovery drops the output of all batches up to `published`, so that must never include this batch.
   CHECK_LT(commit.published, batch.number);
   last_ = batch.number;
   TUSK_TRY(log_->Commit(commit));
-  settled_ = commit.published;
   FollowOutputs(commit, &positions_);
   noted_ = noted_ && commit.outputs.empty();
   TUSK_TRY(Pass(result));
   TUSK_TRY(Publish(commit));
+  if (commit.file_owner != 0) last_file_batch_ = last_;
   if (clock - synced_at_ >= kSyncOutputsEvery) {
     TUSK_TRY(Sync());
     synced_at_ = clock;
@@ -132,6 +138,7 @@ bool Driver::Collect(GroupResult* result, LogCommit* commit) const {
 }
 
 Result<DriverStep> Driver::Fail(const Batch& batch, const Status& why) {
+  TUSK_TRY(NoteFiles());
   const bool of_program = why.code() == Code::kUnavailable || why.code() == Code::kAborted;
   if (of_program) isolation_ = AfterFailure(std::move(isolation_), options_.attempts, why.message());
   if (isolation_.phase == PoisonIsolation::Phase::kExhausted) return GiveUp(StopWithoutRecord(batch, isolation_));
@@ -204,13 +211,6 @@ Status Driver::PlaceOutputs() {
     OutputPosition& position = known == positions_.end() ? positions_.emplace_back(OutputPosition{node}) : *known;
     OutputFiles& folder = folders_.at(spec.options.at("folder"));
     TUSK_ASSIGN(position, folder.Place(position));
-    const auto head = spec.options.find("head");
-    if (position.offset == 0 || head == spec.options.end()) continue;
-    // The head describes the records. Those of a changed program must not be added to a file that has the old one.
-    TUSK_ASSIGN(const bool has_same_head, folder.BeginsWith(position, head->second));
-    if (has_same_head) continue;
-    TUSK_TRY(folder.CloseFileOf(node));
-    TUSK_ASSIGN(position, folder.Place({node, position.file + 1, 0, 0, position.records}));
   }
   return OkStatus();
 }
@@ -230,18 +230,19 @@ bool Driver::IsFull(const OutputPosition& position) const {
           clock_ - position.begun >= (interval == options.end() ? options_.roll_interval : std::stoll(interval->second)));
 }
 
-void Driver::Place(OutputPart* part) {
-  if (IsCounter(part->node)) return;
+bool Driver::Place(OutputPart* part) {
+  if (IsCounter(part->node)) return false;
   const OutputSpec& spec = specs_.at(part->node);
-  if (spec.kind != "files") return;
+  if (spec.kind != "files") return false;
   const auto position =
       std::find_if(positions_.begin(), positions_.end(), [&](const OutputPosition& one) { return one.node == part->node; });
-  if (position == positions_.end()) return;
+  if (position == positions_.end()) return false;
   const bool full = IsFull(*position);
   part->file = position->file + (full ? 1 : 0);
   part->offset = full ? 0 : position->offset;
   if (const auto head = spec.options.find("head"); part->offset == 0 && head != spec.options.end())
     part->bytes.insert(0, head->second);
+  return true;
 }
 
 // Also while nothing comes, so that who waits for whole files gets them.
@@ -250,8 +251,12 @@ Status Driver::CloseFullFiles() {
     const auto spec = specs_.find(position.node);
     if (spec == specs_.end() || spec->second.kind != "files") continue;
     OutputFiles& folder = folders_.at(spec->second.options.at("folder"));
-    if (IsFull(position)) TUSK_TRY(folder.CloseFileOf(position.node));
-    if (spec->second.options.contains("join")) folder.CompactSmallFiles(position, FullBytes(spec->second), settled_);
+    if (IsFull(position) && folder.HasOpenFile(position.node)) {
+      // A consumer may take the file away as soon as it is closed.
+      TUSK_TRY(NoteFiles());
+      TUSK_TRY(folder.CloseFileOf(position.node));
+    }
+    if (spec->second.options.contains("join")) folder.CompactSmallFiles(position, FullBytes(spec->second), log_->files_synced());
   }
   return OkStatus();
 }
@@ -260,7 +265,7 @@ Status Driver::Publish(const LogCommit& commit) {
   if (refused_) refused_->set_skipped_input(RecordsOfOutput(kBadRecordsOutput));
   for (const OutputPart& part : commit.outputs) {
     const auto known = specs_.find(part.node);
-    if (known == specs_.end()) continue;  // the program no longer has it, and its state may be lost
+    if (known == specs_.end()) continue;  // a counter
     const OutputSpec& spec = known->second;
     if (spec.kind == "files") {
       TUSK_TRY(folders_.at(spec.options.at("folder")).Take(commit.batch.number, part));
@@ -279,8 +284,15 @@ Status Driver::Sync() {
   return OkStatus();
 }
 
-// A driver that begins much later need not give them again, when sinks may have forgotten what they took. Files show it themselves.
+Status Driver::NoteFiles() {
+  if (last_file_batch_ <= log_->files_synced()) return OkStatus();
+  for (auto& [path, folder] : folders_) TUSK_TRY(folder.Sync());
+  return log_->NoteFilesSynced(last_file_batch_);
+}
+
+// A driver that begins much later need not give them again, when sinks may have forgotten what they took.
 Status Driver::NoteOutputs() {
+  TUSK_TRY(NoteFiles());
   if (std::exchange(noted_, true) || sinks_.empty()) return OkStatus();
   TUSK_TRY(Sync());
   ++last_;

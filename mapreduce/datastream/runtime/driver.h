@@ -101,11 +101,14 @@ class Driver {
   Status Publish(const LogCommit& commit);
   Status Sync();         // of the outputs
   Status NoteOutputs();  // in the log: that all have arrived
+  // Syncs the output files and records that in the log. From then on they may be moved, also if this driver dies.
+  Status NoteFiles();
   Status Snapshot();
   Status PlaceOutputs();
   uint64_t FullBytes(const OutputSpec& spec) const;  // of a file
   bool IsFull(const OutputPosition& position) const;
-  void Place(OutputPart* part);
+  // Returns false if the part is not for a file.
+  bool Place(OutputPart* part);
   Status CloseFullFiles();
 
   TaskGroup& tasks_;
@@ -120,9 +123,10 @@ class Driver {
   PoisonIsolation isolation_{};
   // Whether the program may crash this process. Each attempt is then written to the log before it runs.
   bool isolating_failure_ = false;
-  uint64_t last_ = 0;     // committed
-  uint64_t synced_ = 0;   // outputs up to this batch are on disk
-  uint64_t settled_ = 0;  // and the log knows that they are
+  uint64_t last_ = 0;    // committed
+  uint64_t synced_ = 0;  // outputs up to this batch are on disk
+  // The last batch of this driver that had records for files.
+  uint64_t last_file_batch_ = 0;
   Time synced_at_ = 0;
   bool noted_ = true;            // the log knows that all outputs have arrived
   uint64_t snapshot_batch_ = 0;  // being written; 0: none

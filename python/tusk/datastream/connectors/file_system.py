@@ -19,7 +19,7 @@ if TYPE_CHECKING:
     from tusk._runtime.heads import Decode
     from tusk._runtime.steps import Encode
 
-_NAMES = "the files are named part-OPERATOR-NUMBER, directly in the sink's directory"
+_NAMES = "the files are named part-OPERATOR-NUMBER-STREAM, directly in the sink's directory"
 _COMPACTION = "choose a longer rollover_interval; files are readable while they grow"
 
 
