@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <chrono>
 #include <cstdio>
 
 #include "common/base/try.h"
@@ -11,6 +12,7 @@ namespace {
 
 constexpr int kAnswerMs = 20'000;  // patience with a broker
 constexpr size_t kMessagesAtOnce = 256;
+constexpr std::chrono::milliseconds kPauseAfterFetchError{500};
 
 struct Messages {
   std::array<rd_kafka_message_t*, kMessagesAtOnce> all{};
@@ -31,11 +33,17 @@ KafkaFingerprint FingerprintOfMessage(const rd_kafka_message_t& message) {
 
 class PartitionReader final : public SplitReader<KafkaRecord> {
  public:
-  PartitionReader(std::unique_ptr<OpenPartition> partition, KafkaPosition at, bool empty, uint64_t* lost_records)
-      : partition_(std::move(partition)), at_(at), empty_(empty), lost_records_(lost_records) {
+  PartitionReader(std::unique_ptr<OpenPartition> partition, KafkaPosition at, bool empty, uint64_t* lost_records,
+                  std::shared_ptr<FetchErrors> fetch_errors)
+      : partition_(std::move(partition)),
+        at_(at),
+        empty_(empty),
+        lost_records_(lost_records),
+        fetch_errors_(std::move(fetch_errors)) {
     record_.topic = partition_->name().topic;
     record_.partition = partition_->name().number;
   }
+  ~PartitionReader() override { ForgetFetchError(); }
 
   // Fetches from the last record that was read, if there is one, to see that the topic is still the same.
   Status Start() {
@@ -48,6 +56,11 @@ class PartitionReader final : public SplitReader<KafkaRecord> {
   Result<ReadEnd> Read(uint64_t records, Time clock, Receiver<KafkaRecord>& out) override {
     while (records > 0) {
       if (at_.end && at_.next >= *at_.end) return ReadEnd::kEnded;
+      if (retry_at_) {
+        if (std::chrono::steady_clock::now() < *retry_at_) return ReadEnd::kComing;
+        retry_at_.reset();
+        TUSK_TRY(Start());
+      }
       Messages messages;
       messages.count = partition_->Take(std::span(messages.all).first(std::min<uint64_t>(records, kMessagesAtOnce)));
       if (messages.count == 0) return at_end_ ? (empty_ ? ReadEnd::kResting : ReadEnd::kWaiting) : ReadEnd::kComing;
@@ -58,7 +71,7 @@ class PartitionReader final : public SplitReader<KafkaRecord> {
         continue;
       }
       was_restarted_ = false;
-      for (size_t i = 0; i < messages.count && !was_restarted_; ++i) {
+      for (size_t i = 0; i < messages.count && !was_restarted_ && !retry_at_; ++i) {
         const rd_kafka_message_t& message = *messages.all[i];
         if (message.err != RD_KAFKA_RESP_ERR_NO_ERROR) {
           TUSK_TRY(Heed(message));
@@ -66,6 +79,7 @@ class PartitionReader final : public SplitReader<KafkaRecord> {
         }
         if (is_verifying_) TUSK_TRY(Verify(message));
         if (was_restarted_ || message.offset < at_.next) continue;
+        ForgetFetchError();
         if (at_.end && message.offset >= *at_.end) {
           at_.next = *at_.end;
           break;
@@ -75,7 +89,7 @@ class PartitionReader final : public SplitReader<KafkaRecord> {
           at_.last = FingerprintOfMessage(message);
         at_end_ = empty_ = false;
         --records;
-        Give(message, clock, out);
+        TUSK_TRY(Give(message, clock, out));
       }
     }
     return ReadEnd::kMore;
@@ -83,7 +97,14 @@ class PartitionReader final : public SplitReader<KafkaRecord> {
   std::string position() const override { return ToText(at_); }
 
  private:
-  void Give(const rd_kafka_message_t& message, Time clock, Receiver<KafkaRecord>& out) {
+  Status ReadError(rd_kafka_resp_err_t error, int64_t offset) const {
+    return FromKafka(error, "cannot read the partition " + ToText(partition_->name()) + " at offset " + std::to_string(offset));
+  }
+  void ForgetFetchError() {
+    if (std::exchange(has_fetch_error_, false)) fetch_errors_->erase(ToText(partition_->name()));
+  }
+
+  Status Give(const rd_kafka_message_t& message, Time clock, Receiver<KafkaRecord>& out) {
     rd_kafka_timestamp_type_t kind = RD_KAFKA_TIMESTAMP_NOT_AVAILABLE;
     const int64_t timestamp = rd_kafka_message_timestamp(&message, &kind);
     record_.offset = message.offset;
@@ -94,7 +115,8 @@ class PartitionReader final : public SplitReader<KafkaRecord> {
     record_.value = Bytes(message.payload, message.len);
     record_.headers.clear();
     rd_kafka_headers_t* headers = nullptr;
-    if (rd_kafka_message_headers(&message, &headers) == RD_KAFKA_RESP_ERR_NO_ERROR) {
+    if (const rd_kafka_resp_err_t error = rd_kafka_message_headers(&message, &headers); error != RD_KAFKA_RESP_ERR__NOENT) {
+      if (error != RD_KAFKA_RESP_ERR_NO_ERROR) return ReadError(error, message.offset);
       const char* name = nullptr;
       const void* value = nullptr;
       size_t length = 0;
@@ -102,9 +124,10 @@ class PartitionReader final : public SplitReader<KafkaRecord> {
         record_.headers.emplace_back(name, Bytes(value, length));
     }
     out.Take(record_, record_.timestamp);
+    return OkStatus();
   }
 
-  // What librdkafka says between records. It tries again by itself, unless records or topic are gone.
+  // Handles what librdkafka reports between records.
   Status Heed(const rd_kafka_message_t& message) {
     switch (message.err) {
       case RD_KAFKA_RESP_ERR__PARTITION_EOF:
@@ -116,6 +139,7 @@ class PartitionReader final : public SplitReader<KafkaRecord> {
         // Behind the last record may be marks of transactions, which are no records.
         at_.next = std::max(at_.next, message.offset);
         at_end_ = true;
+        ForgetFetchError();
         return OkStatus();
       case RD_KAFKA_RESP_ERR__AUTO_OFFSET_RESET:
       case RD_KAFKA_RESP_ERR_OFFSET_OUT_OF_RANGE: return GoOnBehindLoss();
@@ -125,10 +149,16 @@ class PartitionReader final : public SplitReader<KafkaRecord> {
         return NotFound("the partition " + ToText(partition_->name()) + " is gone, which the stream has read up to offset " +
                         std::to_string(at_.next) + "; was the topic deleted?");
       case RD_KAFKA_RESP_ERR_TOPIC_AUTHORIZATION_FAILED:
-      case RD_KAFKA_RESP_ERR__BAD_MSG:
-        return FromKafka(message.err,
-                         "cannot read the partition " + ToText(partition_->name()) + " at offset " + std::to_string(at_.next));
-      default: return OkStatus();
+      case RD_KAFKA_RESP_ERR__BAD_MSG: return ReadError(message.err, at_.next);
+      default:
+        // After some errors, such as an unknown compression, librdkafka skips the records. So the fetch starts anew.
+        retry_at_ = std::chrono::steady_clock::now() + kPauseAfterFetchError;
+        at_end_ = false;
+        const std::string error = ReadError(message.err, at_.next).message();
+        if (!has_fetch_error_) std::fprintf(stderr, "%s\n", error.c_str());
+        has_fetch_error_ = true;
+        (*fetch_errors_)[ToText(partition_->name())] = error;
+        return OkStatus();
     }
   }
   Status Verify(const rd_kafka_message_t& message) {
@@ -161,6 +191,9 @@ class PartitionReader final : public SplitReader<KafkaRecord> {
   bool at_end_ = false;  // nobody has written behind what was read
   bool empty_;           // nor before
   uint64_t* const lost_records_;
+  const std::shared_ptr<FetchErrors> fetch_errors_;
+  bool has_fetch_error_ = false;
+  std::optional<std::chrono::steady_clock::time_point> retry_at_;
   // The next record is expected to be the last one that was read.
   bool is_verifying_ = false;
   // The messages in hand are those of an earlier fetch.
@@ -218,8 +251,9 @@ uint64_t OpenPartition::ConnectionErrors() {
 }
 
 Result<std::unique_ptr<SplitReader<KafkaRecord>>> ReadPartition(std::unique_ptr<OpenPartition> partition, KafkaPosition at,
-                                                                bool empty, uint64_t* lost_records) {
-  auto reader = std::make_unique<PartitionReader>(std::move(partition), at, empty, lost_records);
+                                                                bool empty, uint64_t* lost_records,
+                                                                std::shared_ptr<FetchErrors> fetch_errors) {
+  auto reader = std::make_unique<PartitionReader>(std::move(partition), at, empty, lost_records, std::move(fetch_errors));
   TUSK_TRY(reader->Start());
   return std::unique_ptr<SplitReader<KafkaRecord>>(std::move(reader));
 }

@@ -1,11 +1,14 @@
 // A partition that is read: its records wait in a queue of its own.
 //
-// Errors: kCorruption: records are gone that were to be read; kNotFound: so is the partition. What passes is waited for.
+// Errors: kCorruption: records are gone that were to be read; kNotFound: so is the partition. A fetch that
+//         may succeed later is repeated, and its error is in FetchErrors meanwhile.
 // Thread: one.
 #pragma once
 
+#include <map>
 #include <memory>
 #include <span>
+#include <string>
 
 #include "mapreduce/datastream/connectors/kafka_client.h"
 #include "mapreduce/datastream/connectors/kafka_positions.h"
@@ -37,9 +40,13 @@ class OpenPartition {
   bool started_ = false;
 };
 
+// The error of each partition that cannot be fetched at present.
+using FetchErrors = std::map<std::string, std::string>;
+
 // Starts to read the partition. `empty`: it had no records when the stream began with it. `lost_records` is null if a loss of
 // data is an error; otherwise it counts the offsets that are passed over.
 Result<std::unique_ptr<SplitReader<KafkaRecord>>> ReadPartition(std::unique_ptr<OpenPartition> partition, KafkaPosition at,
-                                                                bool empty, uint64_t* lost_records);
+                                                                bool empty, uint64_t* lost_records,
+                                                                std::shared_ptr<FetchErrors> fetch_errors);
 
 }  // namespace tusk::stream

@@ -21,7 +21,7 @@ class KafkaSource final : public Source<KafkaRecord> {
   Result<std::vector<SplitName>> Splits() override {
     if (client_ == nullptr) {
       TUSK_TRY(Connect());
-      TUSK_ASSIGN(splits_, Look(client_, topics_, kPatienceMs));
+      TUSK_ASSIGN(splits_, Look(client_, topics_, true));
     } else if (look_.valid()) {
       if (look_.wait_for(std::chrono::seconds(0)) != std::future_status::ready) return splits_;
       auto found = look_.get();
@@ -31,7 +31,7 @@ class KafkaSource final : public Source<KafkaRecord> {
       if (found.ok()) splits_ = std::move(*found);
     } else if (SteadyClock::now() - looked_ >= kLookForPartitions) {
       // Beside the stream's work, for a broker that is away answers late.
-      look_ = std::async(std::launch::async, Look, client_, topics_, kLookMs);
+      look_ = std::async(std::launch::async, Look, client_, topics_, false);
     } else {
       return splits_;
     }
@@ -52,11 +52,14 @@ class KafkaSource final : public Source<KafkaRecord> {
       TUSK_ASSIGN(at, ParseKafkaPosition(position));
       empty = at.next == 0;
     }
-    return ReadPartition(std::move(partition), at, empty, topics_.fail_on_data_loss ? nullptr : &graph_.lost_records);
+    return ReadPartition(std::move(partition), at, empty, topics_.fail_on_data_loss ? nullptr : &graph_.lost_records,
+                         fetch_errors_);
   }
   bool bounded() const override { return topics_.bounded; }
   std::string PlaceOf(const std::string& split) const override { return split + " at " + topics_.bootstrap_servers; }
-  std::string Outage() const override { return away_.message(); }
+  std::string Outage() const override {
+    return away_.ok() && !fetch_errors_->empty() ? fetch_errors_->begin()->second : away_.message();
+  }
 
  private:
   Status Connect() {
@@ -100,7 +103,8 @@ class KafkaSource final : public Source<KafkaRecord> {
   }
 
   // All partitions, as the brokers have them.
-  static Result<std::vector<SplitName>> Look(std::shared_ptr<rd_kafka_t> client, KafkaTopics topics, int patience_ms) {
+  static Result<std::vector<SplitName>> Look(std::shared_ptr<rd_kafka_t> client, KafkaTopics topics, bool is_first) {
+    const int patience_ms = is_first ? kPatienceMs : kLookMs;
     std::vector<SplitName> splits;
     for (const std::string& name : topics.topics) {
       const KafkaOwned<rd_kafka_topic_t> topic(rd_kafka_topic_new(client.get(), name.c_str(), nullptr));
@@ -114,6 +118,9 @@ class KafkaSource final : public Source<KafkaRecord> {
       TUSK_TRY(known);
       for (int i = 0; i < metadata->topics[0].partition_cnt; ++i) {
         const KafkaPartition partition{name, metadata->topics[0].partitions[i].id};
+        // librdkafka waits for a leader without a word. The partitions of a new topic have none for a moment.
+        if (!is_first && metadata->topics[0].partitions[i].leader < 0)
+          return IoError(what + ": the partition " + ToText(partition) + " has no leader; start its brokers");
         splits.push_back({ToText(partition), GroupOf(partition)});
       }
     }
@@ -138,6 +145,7 @@ class KafkaSource final : public Source<KafkaRecord> {
   std::shared_ptr<rd_kafka_t> client_;
   std::vector<SplitName> splits_;
   Status away_;  // why the last look found nothing
+  const std::shared_ptr<FetchErrors> fetch_errors_ = std::make_shared<FetchErrors>();
   SteadyClock::time_point looked_{};
   std::future<Result<std::vector<SplitName>>> look_;
 };
