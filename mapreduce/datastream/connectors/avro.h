@@ -65,6 +65,7 @@ class AvroFolderSource final : public Source<Record> {
         if (path == split_) return NotFound("an Avro file is gone, and the stream had not read all of it (inode " + split_ + ")");
         TUSK_ASSIGN(auto in, source_.files_->Open(path));
         if (std::to_string(in->file().inode.value()) != split_) return Unavailable(path + " was replaced a moment ago");
+        if (in->file().under_construction) return ReadEnd::kWaiting;
         if (in->length() == 0 && position_.block == 0) return ReadEnd::kEnded;
         TUSK_ASSIGN(cursor_, mr::AvroCursor::Open(std::move(in), path, mr::AvroSchemaOf<Record>()));
         TUSK_TRY(cursor_->Seek(position_));

@@ -43,6 +43,11 @@ class FileLines final : public SplitReader<std::string_view> {
       TUSK_ASSIGN(const bool more, Fill());
       if (more) continue;
       if (options_.follow) return in_ && !in_->file().under_construction ? ReadEnd::kResting : ReadEnd::kWaiting;
+      // The file was opened for an append after it was listed, so its end has not been written yet.
+      if (in_->file().under_construction) {
+        if (SteadyClock::now() >= look_at_) in_.reset();
+        return ReadEnd::kWaiting;
+      }
       if (const std::string_view rest = lines_.Rest(); !rest.empty()) Emit(rest, rest.size(), clock, out);
       return ReadEnd::kEnded;
     }

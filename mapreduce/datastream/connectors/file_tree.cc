@@ -96,6 +96,7 @@ Status FileTree::Add(const dfs::FileStatus& entry, Walk* walk) {
   if (entry.is_directory) return AddDirectory(entry, walk);
   if (!entry.symlink.empty()) {
     const auto target = files_.Stat(entry.path);
+    if (!target.ok() && !HasVanished(target.status())) return target.status();
     if (target.ok() && target->is_directory) return Add(*target, walk);
     if (target.ok()) {
       // The link's own inode identifies the split.

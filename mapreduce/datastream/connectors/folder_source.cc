@@ -31,7 +31,13 @@ Result<std::vector<SplitName>> FolderSource::Splits() {
   known_ = std::move(found);
   std::vector<SplitName> splits;
   for (const auto& [split, file] : known_) {
-    if (options_.follow || !file.under_construction) splits.push_back({split, KeyGroupOf(split)});
+    if (options_.follow || !file.under_construction) {
+      splits.push_back({split, KeyGroupOf(split)});
+    } else if (options_.once) {
+      return InvalidArgument("the input " + file.path +
+                             " is still being written, and the stream would end without its records; start the stream again when "
+                             "the file is closed");
+    }
   }
   return splits;
 }

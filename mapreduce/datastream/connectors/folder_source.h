@@ -8,7 +8,7 @@
 // A file is known by its inode, so one that is renamed (rotated) goes on where it was. Names that begin with `_` or `.` are left out. Lines come without
 // their LF or CR LF; bytes behind the last LF wait until the file is closed and not followed.
 // Errors: kNotFound: a file vanished before it was read; kCorruption: it has become shorter; kResourceExhausted: a line is longer than 16 MiB;
-//         kInvalidArgument: a file cannot be decompressed or converted.
+//         kInvalidArgument: a file cannot be decompressed or converted, or is still being written although the source reads `once`.
 // Thread: as source.h.
 #pragma once
 
