@@ -53,8 +53,28 @@ Status Delivery::TakeOver(const Segment& segment) {
     return FailedPrecondition("it has " + std::to_string(file.length) + " bytes where " + std::to_string(segment.bytes) +
                               " were collected, so somebody else has written to it; move it away, and it is sent anew");
   }
+  TUSK_TRY(CheckSentBytes(segment, file.length));
   if (file.length < segment.bytes || !segment.sealed) {
     TUSK_ASSIGN(out_, files_.Append(segment.target));
+    if (out_->position() != file.length) return Aborted("somebody else has written to it a moment ago");
+  }
+  return OkStatus();
+}
+
+// An agent with a copy of this spool, as on a cloned machine, chooses the same names for other records.
+Status Delivery::CheckSentBytes(const Segment& segment, uint64_t length) {
+  if (length == 0) return OkStatus();
+  TUSK_ASSIGN(const auto file, spool_.OpenSegment(segment));
+  TUSK_ASSIGN(const auto in, files_.Open(segment.target));
+  std::vector<std::byte> sent(buffer_.size());
+  for (uint64_t offset = 0; offset < length; offset += buffer_.size()) {
+    const auto collected = std::span(buffer_).first(std::min<uint64_t>(buffer_.size(), length - offset));
+    TUSK_TRY(storage::ReadExactly(*file, offset, collected));
+    TUSK_ASSIGN(const size_t count, in->ReadAt(offset, std::span(sent).first(collected.size())));
+    if (!std::ranges::equal(collected, std::span(sent).first(count))) {
+      return FailedPrecondition(
+          "it has other bytes than were collected, so somebody else has written to it; move it away, and it is sent anew");
+    }
   }
   return OkStatus();
 }

@@ -3,7 +3,8 @@
 // Errors:     of the DFS and the disk; any step may be tried again.
 // Thread:     one.
 // Durability: what a step has sent is synced at every replica, and can be read.
-// Recovery:   the file is taken from whoever wrote it before, who then can add nothing, and goes on at the length that it has.
+// Recovery:   the file is taken from whoever wrote it before, who then can add nothing, and is continued if it has the
+//             first bytes of the segment.
 #pragma once
 
 #include <memory>
@@ -27,6 +28,7 @@ class Delivery {
  private:
   Result<bool> Send(const Segment& segment);
   Status TakeOver(const Segment& segment);
+  Status CheckSentBytes(const Segment& segment, uint64_t length);
   Status Copy(const Segment& segment);
 
   Spool& spool_;
