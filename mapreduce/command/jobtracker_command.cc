@@ -25,6 +25,7 @@ Result<std::optional<uint64_t>> InspectJournalDirectory(storage::Disk& disk, con
   TUSK_ASSIGN(const bool has_journal, metadata::Contains(disk, directory, "meta"));
   if (has_journal) return std::optional(id.value_or(metadata::kUnknownCluster));
   const auto files = disk.List(directory);
+  if (files.status().code() != Code::kNotFound) TUSK_TRY(files.status());
   const auto is_remnant = [](const storage::FileInfo& file) {
     return file.name == "identity" || file.name.ends_with(".seg") || file.name.ends_with(".spare") ||
            file.name.ends_with(".snapshot");
