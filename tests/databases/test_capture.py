@@ -218,6 +218,40 @@ class Subscriptions(unittest.TestCase):
             for copied in "moved", part:
                 self.assertEqual(sorted(self.tusk(f"TABLE {copied}")), sorted(self.source(f"TABLE {copied}")), leave)
 
+    def assert_ids(self, table, ids):
+        self.catch_up()
+        self.assertEqual(self.tusk.value(f"SELECT array_agg(id ORDER BY id) FROM {table}"), ids)
+
+    def test_an_archive_keeps_the_rows_that_the_source_prunes(self):
+        """PostgreSQL's own subscriber has each row that was ever inserted."""
+        self.source("""CREATE TABLE t (id int PRIMARY KEY) PARTITION BY RANGE (id); CREATE TABLE early PARTITION OF t FOR VALUES FROM (0) TO (3);
+            CREATE TABLE late PARTITION OF t DEFAULT; INSERT INTO t VALUES (0)""")
+        self.subscribe(publication="FOR TABLE t WITH (publish = 'insert', publish_via_partition_root)")
+        changes = ["DELETE FROM t", "VACUUM FULL t", "DROP TABLE early", "TRUNCATE t", "ALTER TABLE t ADD note text",
+                   f"ALTER PUBLICATION {self.name} SET (publish = 'insert, update, delete, truncate')", "VACUUM FULL t"]
+        for number, change in enumerate(changes, 1):
+            self.source(change)
+            self.source(f"INSERT INTO t VALUES ({number})")
+            self.assert_ids("t", list(range(number + 1)))
+        self.assertIn("archive", self.table_status("t", "warning")[0])
+
+    def test_an_archive_gains_columns_and_stops_where_it_would_need_a_new_copy(self):
+        for table in "t", "replaced":
+            self.source(f"CREATE TABLE {table} (id int PRIMARY KEY); INSERT INTO {table} VALUES (1)")
+        self.subscribe(publication=f"FOR TABLES IN SCHEMA {self.name} WITH (publish = 'insert, update, delete')")
+        self.disable()
+        self.source("INSERT INTO t VALUES (2); ALTER TABLE t ADD note text; INSERT INTO t VALUES (3, 'x'); TRUNCATE t")
+        self.tusk(f"ALTER SUBSCRIPTION {self.name} ENABLE")
+        self.catch_up()
+        self.assertEqual(self.tusk("TABLE t ORDER BY id"), [(1, None), (2, None), (3, "x")])
+        self.source("ALTER TABLE t DROP note; INSERT INTO t VALUES (4); DROP TABLE replaced; CREATE TABLE replaced (id int PRIMARY KEY)")
+        for table in "t", "replaced":
+            self.assertIn("is an archive", self.await_stop(table))
+        self.tusk("ALTER TABLE t RENAME TO kept")
+        self.refresh("t")
+        for table, ids in ("kept", [1, 2, 3]), ("t", [4]), ("replaced", [1]):
+            self.assert_ids(table, ids)
+
     def test_row_filters_and_column_lists_are_obeyed(self):
         self.source("CREATE TABLE t (id int PRIMARY KEY, s text, secret text); INSERT INTO t SELECT i, 'a', 'b' FROM generate_series(1, 4) i")
         self.subscribe(", schema = elsewhere", publication="FOR TABLE t (id, s) WHERE (id > 2)")

@@ -17,6 +17,18 @@ constexpr const char* kMissingTable = "the source no longer has or publishes the
 // A source takes kNotFound for a lost position.
 Status AsErrorOfBatch(const Status& status) { return status.code() == Code::kNotFound ? Aborted(status.message()) : status; }
 
+bool OnlyAddsColumns(const SourceTable& before, const SourceTable& after) {
+  return before.key == after.key && std::ranges::mismatch(before.columns, after.columns).in1 == before.columns.end();
+}
+
+// As with PostgreSQL's own subscriber, an archive changes only through the log, whatever else happens to the source's table.
+void UpdateArchiveState(const ListedTable& listed, TableState* state) {
+  if (state->table.columns.empty()) return;
+  if (state->archive_of.empty() && listed.provenance.omits_changes) state->archive_of = listed.provenance.identity;
+  if (state->archive_of.empty() || state->archive_of != listed.provenance.identity) return;
+  if (state->error.empty() && OnlyAddsColumns(state->table, listed.table)) state->revision = listed.revision;
+}
+
 }  // namespace
 
 TableState& Batch::StateOf(const TableName& table) {
@@ -94,6 +106,7 @@ Status Batch::Change(const SourceTable& table, const Function& change) {
   auto pending = pending_.find(table.name);
   if (pending == pending_.end() || pending->second.table() != table) {
     const TableState& state = StateOf(table.name);
+    if (!state.archive_of.empty() && OnlyAddsColumns(state.table, table)) TUSK_TRY(Define(table));
     if (!state.error.empty()) return OkStatus();
     if (state.table != table) return CopyAgain(table.name), OkStatus();
     pending = pending_.try_emplace(table.name, table, with_.options.history).first;
@@ -164,6 +177,7 @@ void Batch::Compare(const std::vector<ListedTable>& listed) {
   for (const ListedTable& table : listed) {
     listed_revisions_[table.name] = table.revision;
     const auto known = next_.tables.find(table.name);
+    if (known != next_.tables.end()) UpdateArchiveState(table, &known->second);
     if (known == next_.tables.end() || known->second.revision != table.revision || ignored_.contains(table.name))
       to_copy_.insert(table.name);
   }
@@ -233,7 +247,7 @@ Status Batch::CopyRows(SourceSnapshot& snapshot, const SourceTable& table, int64
 
 Status Batch::Copy(SourceSnapshot& snapshot, const TableName& table, int64_t time_us) {
   if (!to_copy_.contains(table)) return OkStatus();
-  if (with_.options.history) TUSK_TRY(FlushTable(table));
+  if (with_.options.history || !StateOf(table).archive_of.empty()) TUSK_TRY(FlushTable(table));
   pending_.erase(table);
   to_copy_.erase(table);
   ignored_.erase(table);
@@ -255,6 +269,10 @@ Status Batch::Copy(SourceSnapshot& snapshot, const TableName& table, int64_t tim
   }
   if (!described.ok()) return described.status();
   state.revision = described->revision;
+  if (!state.archive_of.empty() || described->provenance.omits_changes) {
+    if (const Status checked = ReplicaOf(table).CheckHasNoArchivedRows(); !checked.ok()) return StopOnError(table, checked);
+  }
+  state.archive_of = described->provenance.omits_changes ? described->provenance.identity : "";
   state.error.clear();
   next_.time_us = std::max(next_.time_us, time_us);
   return StopOnError(table, CopyRows(snapshot, described->table, next_.time_us));

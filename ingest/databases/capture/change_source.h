@@ -46,6 +46,13 @@ struct SourceTable {
   bool operator==(const SourceTable&) const = default;
 };
 
+// If a source leaves out a kind of change, such as deletions, the copy is an archive: it has rows that the source cannot give again.
+struct Provenance {
+  // It differs for another table of the same name. A source that never leaves out changes need not give one.
+  std::string identity{};
+  bool omits_changes = false;
+};
+
 struct ListedTable {
   TableName name{};
   // The table is copied again when this differs from the revision of its copy. A source whose log shows all changes of a table
@@ -53,6 +60,9 @@ struct ListedTable {
   std::string revision{};
   // This is shown to the user, and stops nothing.
   std::string warning{};
+  Provenance provenance{};
+  // A source that gives an identity also gives the columns.
+  SourceTable table{};
 };
 
 struct Value {
@@ -114,6 +124,7 @@ class SourceSnapshot {
   struct Table {
     SourceTable table{};
     std::string revision{};
+    Provenance provenance{};
   };
 
   virtual ~SourceSnapshot() = default;

@@ -218,6 +218,10 @@ void Follower::ShowState() {
   std::vector<TableStatus> shown;
   for (const auto& [name, table] : state_.tables) {
     std::string warning = warnings_[name];
+    if (!table.archive_of.empty()) {
+      warning += warning.empty() ? "" : "; ";
+      warning += "the publication leaves out or has left out some changes, so the copy is an archive and may differ";
+    }
     for (const std::string& column : table.text_columns) {
       if (table.table.columns.empty() || std::ranges::count(table.table.columns, column, &SourceColumn::name) > 0) continue;
       warning.append(warning.empty() ? "" : "; ").append("text_columns names \"" + column + "\", which is not a column");

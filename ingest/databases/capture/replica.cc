@@ -169,6 +169,15 @@ Status Replica::Redefine(const SourceTable& source, bool keeps_rows) {
   return OkStatus();
 }
 
+Status Replica::CheckHasNoArchivedRows() {
+  TUSK_ASSIGN(const std::optional<warehouse::Target> table, FindOwn(false));
+  if (!table || table->snapshot->files.empty()) return OkStatus();
+  return sql::Refuse(
+      sql::sqlstate::kNotSupported,
+      "the table " + NameOf(false).Text() + " needs a new copy, but is an archive whose rows the source may no longer have",
+      "Rename it to keep its rows, and run ALTER SUBSCRIPTION ... REFRESH PUBLICATION.");
+}
+
 Status Replica::Append(std::string_view lines) {
   if (lines.empty()) return OkStatus();
   TUSK_ASSIGN(const warehouse::Target table, Open(false));

@@ -22,6 +22,8 @@ class Replica {
   // Creates the tables or changes their columns. Without `keeps_rows`, the rows are removed, but their history stays open until
   // AlignHistoryAt is called.
   Status Redefine(const SourceTable& source, bool keeps_rows);
+  // Fails if the table has rows, which a new copy would replace.
+  Status CheckHasNoArchivedRows();
   // The history does not get these lines of COPY's text format.
   Status Append(std::string_view lines);
   Status AlignHistoryAt(int64_t time_us);

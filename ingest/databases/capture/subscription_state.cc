@@ -28,6 +28,7 @@ boost::json::object JsonOfTable(const TableState& state) {
           {"revision", state.revision},
           {"text_columns", boost::json::array(state.text_columns.begin(), state.text_columns.end())},
           {"error", state.error},
+          {"archive_of", state.archive_of},
           {"copied_rows", state.copied_rows}};
 }
 
@@ -36,6 +37,7 @@ TableState TableOfJson(const boost::json::value& json) {
                    .revision = StringAt(json, "revision"),
                    .error = StringAt(json, "error"),
                    .copied_rows = json.at("copied_rows").as_int64()};
+  if (json.as_object().contains("archive_of")) state.archive_of = StringAt(json, "archive_of");
   for (const boost::json::value& column : json.at("columns").as_array())
     state.table.columns.push_back({StringAt(column, "name"), StringAt(column, "type"), column.at("id").as_int64()});
   for (const boost::json::value& column : json.at("key").as_array()) {

@@ -25,6 +25,8 @@ struct TableState {
   // If it is not empty, the table has stopped.
   std::string error{};
   int64_t copied_rows = 0;
+  // If the copy is an archive, this is the identity of the source's table. No new copy replaces an archive's rows.
+  std::string archive_of{};
   bool operator==(const TableState&) const = default;
 };
 

@@ -107,7 +107,8 @@ class PostgresSource final : public ChangeSource {
   Result<std::optional<std::vector<ListedTable>>> ListTables() override {
     TUSK_ASSIGN(tables_, ReadPublishedTables(*session_, publications_));
     std::vector<ListedTable> listed;
-    for (const auto& [oid, table] : tables_) listed.push_back({table.table.name, table.revision, table.warning});
+    for (const auto& [oid, table] : tables_)
+      listed.push_back({table.table.name, table.revision, table.warning, table.provenance, table.table});
     for (auto& [oid, relation] : relations_) relation.is_checked = false;
     return std::optional(std::move(listed));
   }
@@ -185,7 +186,7 @@ class PostgresSource final : public ChangeSource {
 
   struct Relation {
     std::vector<pgoutput::RelationColumn> columns{};
-    // Whether the columns have been found equal to those in `tables_`.
+    // Whether the columns have been found to fit those in `tables_`.
     bool is_checked = false;
   };
 
@@ -243,6 +244,17 @@ class PostgresSource final : public ChangeSource {
                     " has other transactions than the subscription has applied, as after a restore from a backup");
   }
 
+  // An archive cannot be copied again, so it also takes the rows from before and after columns were added at the end.
+  Result<bool> FitsTable(uint32_t oid, const Relation& relation) {
+    PublishedTable& table = tables_.at(oid);
+    if (relation.is_checked || relation.columns == table.logged_columns) return true;
+    if (!table.provenance.omits_changes) return false;
+    TUSK_ASSIGN(const PublishedTables current, ReadPublishedTables(*session_, publications_));
+    if (!current.contains(oid) || current.at(oid).table.name != table.table.name) return false;
+    table = current.at(oid);
+    return std::ranges::mismatch(relation.columns, table.logged_columns).in1 == relation.columns.end();
+  }
+
   // A table that is missing from `tables_` is new or gone, and the next ListTables tells which.
   Status Deliver(const Message& message, ChangeSink& sink) {
     if (message.kind == Message::Kind::kOther) return OkStatus();
@@ -254,9 +266,16 @@ class PostgresSource final : public ChangeSource {
     if (message.kind == Message::Kind::kTruncate || published == tables_.end()) return OkStatus();
     const SourceTable& table = published->second.table;
     Relation& relation = relations_[message.relation];
-    if (!relation.is_checked && relation.columns != published->second.logged_columns)
-      return sink.CopyAgain(table.name), OkStatus();
-    relation.is_checked = true;
+    TUSK_ASSIGN(relation.is_checked, FitsTable(message.relation, relation));
+    if (!relation.is_checked) return sink.CopyAgain(table.name), OkStatus();
+    if (relation.columns.size() == table.columns.size()) return DeliverRow(table, message, sink);
+    Message padded = message;
+    if (!padded.row.empty()) padded.row.resize(table.columns.size());
+    if (!padded.old_row.empty()) padded.old_row.resize(table.columns.size());
+    return DeliverRow(table, padded, sink);
+  }
+
+  static Status DeliverRow(const SourceTable& table, const Message& message, ChangeSink& sink) {
     if (message.kind == Message::Kind::kInsert) {
       // An update that brings a row into the row filter comes as an insertion, but without its unchanged TOASTed values.
       if (std::ranges::count(message.row, Value::Kind::kUnchanged, &Value::kind) > 0)

@@ -19,7 +19,7 @@ constexpr const char* kPublishedColumnsQuery = R"sql(
 published AS (
   SELECT c.oid, t.schemaname, t.tablename, c.relkind, c.relispartition, c.relreplident, max(t.attnames) AS names,
     CASE WHEN bool_and(t.rowfilter IS NOT NULL) THEN string_agg('(' || t.rowfilter || ')', ' OR ' ORDER BY p.oid) END AS filter,
-    bool_or(p.pubinsert) AND bool_or(p.pubupdate) AND bool_or(p.pubdelete) AS is_complete,
+    bool_or(p.pubinsert) AND bool_or(p.pubupdate) AND bool_or(p.pubdelete) AND bool_or(p.pubtruncate) AS is_complete,
     bool_or(p.pubupdate OR p.pubdelete) AS needs_identity,
     string_agg(concat_ws(':', p.oid, p.xmin, ARRAY(
       SELECT concat_ws(':', (SELECT r.oid FROM pg_publication_rel r WHERE r.prpubid = p.oid AND r.prrelid = a.oid),
@@ -113,7 +113,8 @@ PublishedTable TableOfRows(std::span<const std::vector<std::string>> rows, const
   PublishedTable published{.table = {.name = {first[kSchema], first[kName]}},
                            .row_filter = first[kFilter],
                            .is_partitioned = first[kRelationKind] == "p",
-                           .is_rewritten = first[kIsRewritten] == "t"};
+                           .is_rewritten = first[kIsRewritten] == "t",
+                           .provenance = {system_id + " " + first[kOid], first[kIsComplete] != "t"}};
   const auto warn = [&](const std::string& text) { published.warning += (published.warning.empty() ? "" : "; ") + text; };
   const bool is_full = first[kIdentity] == "f";
   uint64_t digest = 0xCBF29CE484222325;
@@ -136,7 +137,6 @@ PublishedTable TableOfRows(std::span<const std::vector<std::string>> rows, const
     warn("the table has no key, so an update or deletion fails or stops its copy; add a primary key or REPLICA IDENTITY FULL");
   if (lacks_identity && !published.is_partitioned)
     warn("the table has no key, so PostgreSQL refuses its updates and deletions; add a primary key or REPLICA IDENTITY FULL");
-  if (first[kIsComplete] != "t") warn("the publication leaves out insertions, updates or deletions, so the copy may differ");
   if (first[kIsPartition] == "t") warn("this partition becomes a table of its own, unless publish_via_partition_root is set");
   return published;
 }

@@ -24,6 +24,7 @@ struct PublishedTable {
   bool is_partitioned = false;
   // Whether the table has been truncated or rewritten since the transaction's snapshot, which then sees no rows.
   bool is_rewritten = false;
+  Provenance provenance{};
 };
 // By the oid of the table.
 using PublishedTables = std::map<uint32_t, PublishedTable>;
