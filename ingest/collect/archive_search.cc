@@ -133,7 +133,8 @@ Result<std::optional<ArchiveScheme>> ArchiveSearch::Find(const TailedFile& file)
   for (const ListedFile& candidate : Candidates(file, log)) {
     // Other errors are those of files that are not this flow's business.
     const Result<bool> continues = Continues(file, candidate);
-    if (continues.status().code() == Code::kAborted) return continues.status();
+    const Code code = continues.status().code();
+    if (code == Code::kAborted || code == Code::kIoError || code == Code::kResourceExhausted) return continues.status();
     if (continues.ok() && *continues && (candidate.stamp.id == file.id() || !IsArchiveOfAnotherLog(candidate.path, log)))
       matches.push_back(candidate);
   }
