@@ -93,8 +93,8 @@ bool IsLeftOver(const dfs::FileStatus& folder, const std::set<std::string>& sequ
 }
 
 Status Catalog::MakeWarehouse(dfs::FileSystem& superuser) {
-  if (superuser.Exists(FolderOf(std::string(kPublic))).ok() && *superuser.Exists(FolderOf(std::string(kPublic))))
-    return OkStatus();
+  TUSK_ASSIGN(const bool exists, superuser.Exists(FolderOf(std::string(kPublic))));
+  if (exists) return OkStatus();
   for (const std::string& folder : {warehouse_, FolderOf(std::string(kPublic))}) {
     TUSK_TRY(superuser.Mkdirs(folder));
     TUSK_TRY(superuser.SetPermission(folder, kEverybodyButSticky));
@@ -207,13 +207,10 @@ Status Catalog::CommentOnSchema(const std::string& name, const std::string& text
   return files_->SetXattr(FolderOf(name), {std::string(kComment), text}, dfs::XattrWrite::kAny);
 }
 
-std::string Catalog::CommentOf(const Schema& schema) {
-  const auto found = files_->GetXattrs(FolderOf(schema.name), {});
-  if (!found.ok()) return {};
-  for (const dfs::Xattr& attribute : *found) {
-    if (attribute.name == kComment) return attribute.value;
-  }
-  return {};
+Result<std::string> Catalog::CommentOf(const Schema& schema) {
+  TUSK_ASSIGN(const auto attributes, files_->GetXattrs(FolderOf(schema.name), {}));
+  const auto comment = std::ranges::find(attributes, kComment, &dfs::Xattr::name);
+  return comment == attributes.end() ? std::string() : comment->value;
 }
 
 }  // namespace tusk::sql::catalog

@@ -81,7 +81,7 @@ class Catalog {
   Status SignDefinition(const std::string& path, const std::string& owner);
   bool IsSigned(const Relation& relation) const;
   Status CommentOnSchema(const std::string& name, const std::string& text);
-  std::string CommentOf(const Schema& schema);  // "": none
+  Result<std::string> CommentOf(const Schema& schema);  // "": none
 
   const tables::CheckpointFormat& format() const { return format_; }
   dfs::FileSystem& files() const { return *files_; }

@@ -183,6 +183,7 @@ class FileLister {
 
   Status RefuseIceberg(const std::string& directory) {
     const auto entries = fs_.List(directory + "/metadata");
+    if (IsReadFailure(entries.status())) return entries.status();
     const auto is_metadata = [](const dfs::FileStatus& entry) {
       return BaseNameOf(entry.path).find(".metadata.json") != std::string::npos;
     };

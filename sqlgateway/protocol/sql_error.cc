@@ -59,6 +59,26 @@ Status Refuse(std::string_view code, std::string message, std::string hint) {
   return ToStatus({std::string(code), std::move(message), "", std::move(hint)});
 }
 
+bool IsReadFailure(const Status& status) {
+  if (const auto error = DecodeSqlError(status.message())) return error->code == sqlstate::kIo;
+  switch (status.code()) {
+    case Code::kOk:
+    case Code::kNotFound:
+    case Code::kNotADirectory:
+    case Code::kIsADirectory:
+    case Code::kPermissionDenied:
+    case Code::kInvalidArgument:
+    case Code::kFailedPrecondition:
+    case Code::kUnimplemented:
+    case Code::kCorruption:
+    // A read may flush ingested rows, or meet a writer.
+    case Code::kAborted:
+    case Code::kNoSpace:
+    case Code::kQuotaExceeded: return false;
+    default: return true;
+  }
+}
+
 Status ToPlainStatus(const Status& status) {
   if (status.ok()) return status;
   const SqlError error = FromStatus(status);

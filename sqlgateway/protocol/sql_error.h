@@ -61,4 +61,7 @@ std::string EncodeSqlError(const SqlError& error);
 // Returns the error that the text contains, or nothing if the text has no encoded error.
 std::optional<SqlError> DecodeSqlError(const std::string& text);
 
+// Whether a read has failed without telling anything about its object, which may well exist and be intact.
+bool IsReadFailure(const Status& status);
+
 }  // namespace tusk::sql

@@ -44,7 +44,7 @@ class TableCommit {
   Status Write() {
     const int64_t now_ms = std::max(Clock::System().WallMillis(), tells_time_ ? seen_ms_ + 1 : 0);
     if (!unfinished_.empty() && (!tells_time_ || written_ms_ > seen_ms_)) return OkStatus();
-    TUSK_ASSIGN(const std::string lines, CommitText(change_, author_, now_ms));
+    TUSK_ASSIGN(const std::string lines, change_.only_checks ? std::string() : CommitText(change_, author_, now_ms));
     const std::string name = unfinished_.empty() ? UnfinishedName() : unfinished_;
     // Only a new table makes its folder: one that was dropped stays away.
     const Status written = dfs::WriteWholeFile(fs_, LogFolder(change_.folder) + "/" + name, lines,
@@ -101,10 +101,7 @@ class TableCommit {
 
   // Whether this commit's own entry has its name in the log, at the place to which `moves` take the table.
   Result<bool> IsPublishedAfter(const std::vector<dfs::RenameStep>& moves) const {
-    std::string folder = change_.folder;
-    for (const dfs::RenameStep& move : moves) {
-      if (folder == move.from || folder.starts_with(move.from + "/")) folder.replace(0, move.from.size(), move.to);
-    }
+    const std::string folder = FolderAfter(moves);
     TUSK_ASSIGN(const bool exists, fs_.Exists(LogFolder(folder) + "/" + CommitName(seen_ + 1)));
     if (!exists) return false;
     TUSK_ASSIGN(const CommitEntry entry, ReadCommitFile(fs_, folder, CommitName(seen_ + 1)));
@@ -112,8 +109,8 @@ class TableCommit {
   }
 
   // A step that is still on its way finds nothing to rename.
-  void Discard() {
-    if (!unfinished_.empty()) (void)fs_.Delete(LogFolder(change_.folder) + "/" + unfinished_, false, dfs::Trash::kSkip);
+  void Discard(const std::vector<dfs::RenameStep>& done_moves = {}) {
+    if (!unfinished_.empty()) (void)fs_.Delete(LogFolder(FolderAfter(done_moves)) + "/" + unfinished_, false, dfs::Trash::kSkip);
     unfinished_.clear();
   }
   dfs::RenameStep Step() const {
@@ -121,8 +118,8 @@ class TableCommit {
     CHECK(!found_) << "a commit that is already in the log of " << change_.folder << " must not be published again";
     return {LogFolder(change_.folder) + "/" + unfinished_, LogFolder(change_.folder) + "/" + CommitName(seen_ + 1)};
   }
-  int64_t Done() {  // the step was taken; which version it is
-    if (change_.only_checks) return Discard(), seen_;
+  int64_t Done(const std::vector<dfs::RenameStep>& moves) {  // the step was taken; which version it is
+    if (change_.only_checks) return Discard(moves), seen_;
     unfinished_.clear();
     return seen_ + 1;
   }
@@ -131,6 +128,14 @@ class TableCommit {
   const Change& change() const { return change_; }
 
  private:
+  std::string FolderAfter(const std::vector<dfs::RenameStep>& moves) const {
+    std::string folder = change_.folder;
+    for (const dfs::RenameStep& move : moves) {
+      if (folder == move.from || folder.starts_with(move.from + "/")) folder.replace(0, move.from.size(), move.to);
+    }
+    return folder;
+  }
+
   // The files that a compaction replaces stay in the list, because its own files are not noted.
   void NoteConcurrentRows(const CommitEntry& entry, std::vector<DataFile>* files) const {
     if (!change_.check_concurrent_rows) return;
@@ -204,9 +209,9 @@ std::vector<int64_t> FoundVersions(const TableCommits& tables) {
 }
 
 // The step was taken.
-std::vector<int64_t> NextVersions(const TableCommits& tables) {
+std::vector<int64_t> NextVersions(const TableCommits& tables, const std::vector<dfs::RenameStep>& moves) {
   std::vector<int64_t> versions;
-  for (const auto& table : tables) versions.push_back(table->Done());
+  for (const auto& table : tables) versions.push_back(table->Done(moves));
   return versions;
 }
 
@@ -250,14 +255,14 @@ Result<std::vector<int64_t>> CommitAll(dfs::FileSystem& fs, const TableCommits& 
     if (steps == before) return taken;  // nobody has committed since, so it is a name that `moves` gives
     TUSK_TRY(GiveEntriesOneTime(tables));
     const Status renamed = fs.RenameAll(steps);
-    if (renamed.ok()) return NextVersions(tables);
+    if (renamed.ok()) return NextVersions(tables, moves);
     taken = renamed;
     if (renamed.code() == Code::kAlreadyExists) continue;
     // Whether it happened may be unknown: after this it has, or never will.
     for (const auto& table : tables) table->Discard();
     if (!moves.empty()) {  // a log that has moved is not where it was
       TUSK_ASSIGN(const bool moved, HasMoved(fs, tables, moves));
-      if (moved) return NextVersions(tables);
+      if (moved) return NextVersions(tables, moves);
     }
     TUSK_ASSIGN(const bool happened, CatchUpAll(tables));
     if (happened) return FoundVersions(tables);

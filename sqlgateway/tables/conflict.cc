@@ -57,7 +57,8 @@ Status CheckRebase(const Change& change, const CommitEntry& since) {
   if (since.protocol) return LostTo(change, since, "changed its protocol");
 
   for (const Transaction& transaction : since.transactions) {
-    if (std::ranges::count(change.transactions, transaction.application, &Transaction::application) > 0)
+    if (change.excludes_applications ||
+        std::ranges::count(change.transactions, transaction.application, &Transaction::application) > 0)
       return LostTo(change, since, "committed for " + transaction.application);
   }
 

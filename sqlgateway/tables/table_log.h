@@ -71,6 +71,8 @@ struct Change {
   bool only_checks = false;
   // If set, it returns when the files of `added` are on disk. The log entry is written meanwhile, and published only afterwards.
   std::function<Status()> await_files{};
+  // A commit of any application is a conflict, because its rows may be in a row log.
+  bool excludes_applications = false;
 };
 
 // All of them or none. Where others have committed since `base`, the change is put on top if it does not touch what they did: rows that are only added

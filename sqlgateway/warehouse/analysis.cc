@@ -134,6 +134,7 @@ class StatementCatalog final : public analyzer::Catalog {
     if (!use) return type;
     // The values can be read even if their type cannot.
     const auto user = FindType(use->name);
+    if (IsReadFailure(user.status())) return user.status();
     if (user.ok() && *user) type.user = *user;
     return type;
   }

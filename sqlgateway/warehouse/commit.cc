@@ -13,6 +13,7 @@
 #include "sqlgateway/warehouse/privilege_changes.h"
 #include "sqlgateway/warehouse/row_log.h"
 #include "sqlgateway/warehouse/sequences.h"
+#include "sqlgateway/warehouse/table_locks.h"
 #include "sqlgateway/warehouse/unique_keys.h"
 
 namespace tusk::sql::warehouse {
@@ -46,17 +47,15 @@ Result<Moves> MovesOf(Context& context) {
       moves.steps.push_back({hidden, place});
       continue;
     }
+    const std::string predecessor = PathBeforeMoves(moves, place);
+    if (change.replaced_oid != 0 && predecessor == place) {
+      TUSK_ASSIGN(const auto stored, context.catalog.Find(change.schema, change.name));
+      if (stored ? stored->oid != change.replaced_oid : change.replace)
+        return ConcurrentUpdate("Another transaction has changed " + place + ".");
+    }
     if (change.kind == Kind::kRename) {
       moves.steps.push_back({place, context.catalog.FolderOf(change.new_schema, change.new_name)});
       continue;
-    }
-    const std::string predecessor = change.replace ? PathBeforeMoves(moves, place) : "";
-    if (change.replaced_oid != 0 && predecessor == place) {
-      TUSK_ASSIGN(const auto stored, context.catalog.Find(change.schema, change.name));
-      if (!stored || stored->oid != change.replaced_oid) {
-        return ToStatus({std::string(sqlstate::kSerialization), "could not serialize access due to concurrent update",
-                         "Another transaction has changed " + place + ".", "Run the transaction again."});
-      }
     }
     if (change.kind == Kind::kDrop || change.kind == Kind::kDropSchema || change.replace) {
       // The name at the end lets a user find a dropped table in the trash.
@@ -97,8 +96,12 @@ Result<std::vector<tables::Change>> ChangesOf(Context& context) {
     one.only_checks = change.OnlyLocks();
     if (context.HasBackgroundFile()) one.await_files = [&context] { return context.AwaitDataFile(); };
     if (!one.base && change.base >= 0) {
-      TUSK_ASSIGN(one.base, tables::AtVersion(context.catalog.files(), change.folder, context.catalog.format(), change.base));
+      auto base = tables::AtVersion(context.catalog.files(), change.folder, context.catalog.format(), change.base);
+      if (base.status().code() == Code::kNotFound) return ConcurrentUpdate(base.status().message());
+      TUSK_ASSIGN(one.base, std::move(base));
     }
+    if (one.base && one.base->metadata.id != change.table_id)
+      return ConcurrentUpdate("Somebody has replaced " + change.folder + ".");
     if (!one.only_checks) {
       TUSK_TRY(FenceRowLogForAlter(context.catalog.files(), one));
       TUSK_TRY(CompleteChangeFeed(context, &one));
@@ -172,8 +175,7 @@ Status CommitError(const Status& status, const Moves& moves) {
   switch (status.code()) {
     case Code::kAborted:
     case Code::kNotFound:  // somebody has dropped or renamed it
-      return ToStatus({std::string(sqlstate::kSerialization), "could not serialize access due to concurrent update",
-                       status.message(), "Run the transaction again."});
+      return ConcurrentUpdate(status.message());
     case Code::kAlreadyExists: return Refuse(sqlstate::kDuplicateTable, status.message());
     case Code::kUnavailable:
     case Code::kDeadlineExceeded:
@@ -195,7 +197,8 @@ Status Commit(Context& context, const std::vector<dfs::RenameStep>& file_moves) 
     return transaction.Clear(), OkStatus();
   dfs::FileSystem& files = context.catalog.files();
   TUSK_TRY(VerifyKeys(context));
-  TUSK_ASSIGN(const auto changes, ChangesOf(context));
+  TUSK_ASSIGN(auto changes, ChangesOf(context));
+  TUSK_TRY(GuardRetiredTables(context, &changes));
   TUSK_ASSIGN(Moves moves, MovesOf(context));
   moves.steps.insert(moves.steps.end(), file_moves.begin(), file_moves.end());
   TUSK_ASSIGN(const std::vector<DeferredPrivilegeChange> later, ApplyPrivilegesOfNewObjects(context, moves));

@@ -14,6 +14,7 @@
 #include "sqlgateway/warehouse/field_properties.h"
 #include "sqlgateway/warehouse/search_path.h"
 #include "sqlgateway/warehouse/sequences.h"
+#include "sqlgateway/warehouse/table_locks.h"
 
 namespace tusk::sql::warehouse {
 namespace {
@@ -26,8 +27,8 @@ uint32_t UncommittedOid(const std::string& identity) {
 }
 
 // Returns what the last of the changes that concern the name has put there. `dropped` is set if what was committed has left it.
-std::optional<catalog::Relation> AfterNameChanges(catalog::Catalog& catalog, std::span<const NameChange> changes,
-                                                  const dialect::Name& name, const std::string& user, bool* dropped) {
+std::optional<catalog::Relation> AfterNameChanges(NameResolver& names, catalog::Catalog& catalog,
+                                                  std::span<const NameChange> changes, const dialect::Name& name, bool* dropped) {
   using Kind = NameChange::Kind;
   const auto is_from = [&name](const NameChange& change) {
     return change.schema == name.schema && (change.kind == Kind::kDropSchema || change.name == name.name);
@@ -42,15 +43,17 @@ std::optional<catalog::Relation> AfterNameChanges(catalog::Catalog& catalog, std
     std::optional<catalog::Relation> found;
     if (arrives || change.replace) {
       bool is_gone = false;
-      found = AfterNameChanges(catalog, changes.first(i), {change.schema, change.name}, user, &is_gone);
+      found = AfterNameChanges(names, catalog, changes.first(i), {change.schema, change.name}, &is_gone);
       if (!found && !is_gone) {
-        if (auto stored = catalog.Find(change.schema, change.name); stored.ok()) found = std::move(*stored);
+        auto stored = catalog.Find(change.schema, change.name);
+        names.NoteIfReadFailure(stored.status());
+        if (stored.ok()) found = std::move(*stored);
       }
     }
     if (change.kind == Kind::kDefine) {
       auto definition = catalog::ParseDefinition(change.definition);
       if (!definition.ok()) return std::nullopt;
-      if (!found) found = catalog::Relation{"", "", UncommittedOid(name.schema + "/" + name.name), user};
+      if (!found) found = catalog::Relation{"", "", UncommittedOid(name.schema + "/" + name.name), names.user()};
       if (definition->kind == catalog::Definition::Kind::kTable) found->folder = definition->location;
       found->definition = std::make_shared<const catalog::Definition>(std::move(*definition));
     }
@@ -67,8 +70,7 @@ Status NoRelation(const dialect::Name& name) {
 }
 
 std::optional<catalog::Relation> NameResolver::InTransaction(const std::string& schema, const std::string& name, bool* dropped) {
-  std::optional<catalog::Relation> found =
-      AfterNameChanges(catalog_, transaction_.names(), {schema, name}, caller_.user, dropped);
+  std::optional<catalog::Relation> found = AfterNameChanges(*this, catalog_, transaction_.names(), {schema, name}, dropped);
   for (const TableChange& change : transaction_.tables()) {
     if (change.base < 0 && change.schema == schema && change.name == name)
       found = catalog::Relation{schema, name, UncommittedOid(change.folder), caller_.user, 0755, change.folder};
@@ -80,10 +82,12 @@ Result<std::optional<catalog::Relation>> NameResolver::Find(const dialect::Name&
   std::vector<std::string> schemas = name.schema.empty() ? Path() : std::vector{name.schema};
   if (name.schema.empty()) schemas.insert(schemas.end(), view_path_.begin(), view_path_.end());
   for (const std::string& schema : schemas) {
+    if (name.schema.empty() && hidden_ == dialect::Name{schema, name.name}) continue;
     bool dropped = false;
     if (auto own = InTransaction(schema, name.name, &dropped)) return own;
     if (dropped || transaction_.HasSchema(schema)) continue;
     auto found = catalog_.Find(schema, name.name);
+    NoteIfReadFailure(found.status());
     if (found.status().code() == Code::kPermissionDenied) {
       if (!LacksUsage(schema)) return PermissionDenied({.name = name.name, .noun = "relation"});
       // The search path skips such schemas, but a view's names must mean what they mean to its owner.
@@ -106,11 +110,13 @@ Result<std::optional<catalog::Relation>> NameResolver::FindEvenUnreadable(const 
   if (found.ok() || FromStatus(found.status()).code != sqlstate::kNoPermission) return found;
   for (const std::string& schema : name.schema.empty() ? Path() : std::vector{name.schema}) {
     const auto file = catalog_.files().StatLink(catalog_.FolderOf(schema, name.name));
+    NoteIfReadFailure(file.status());
     if (!file.ok() || !file->symlink.empty()) continue;
     TUSK_ASSIGN(auto owners, files_of_(file->owner));
     const auto own = catalog_.shared_files();
     catalog_.UseFiles(std::move(owners));
     found = catalog_.Find(schema, name.name);
+    NoteIfReadFailure(found.status());
     catalog_.UseFiles(own);
     break;
   }
@@ -197,6 +203,7 @@ Result<tables::SnapshotPtr> NameResolver::Committed(const catalog::Relation& rel
   auto committed = transaction_.state().snapshot_ms != 0 ? AtTransactionSnapshot(relation.folder, ingested)
                    : ingested == Ingested::kAll          ? catalog_.CaughtUp(relation.folder)
                                                          : catalog_.Snapshot(relation.folder);
+  NoteIfReadFailure(committed.status());
   if (!committed.ok() && committed.status().code() == Code::kNotFound) {
     return ToStatus({std::string(sqlstate::kUndefinedTable),
                      "\"" + relation.name + "\" is a folder without a table: " + relation.folder + " has no _delta_log"});
@@ -212,11 +219,43 @@ Result<tables::SnapshotPtr> NameResolver::InTransaction(const catalog::Relation&
   const TableChange* change = transaction_.Find(relation.folder);
   if (change != nullptr && change->base < 0) return transaction_.See(relation.folder, nullptr);
   TUSK_ASSIGN(auto committed, Committed(relation, ingested));
-  return transaction_.See(relation.folder, std::move(committed));
+  return WithOwnChanges(relation.folder, committed);
+}
+
+Result<tables::SnapshotPtr> NameResolver::WithOwnChanges(const std::string& folder, const tables::SnapshotPtr& committed) {
+  Result<tables::SnapshotPtr> seen = transaction_.See(folder, committed);
+  TableChange* const change = transaction_.Find(folder);
+  if (seen.ok() && change != nullptr && committed->version > change->base) {
+    const tables::Change rebased{.folder = folder,
+                                 .base = committed,
+                                 .added = {},
+                                 .removed = {},
+                                 .metadata = change->metadata,
+                                 .depends_on_all_rows = change->depends_on_all_rows};
+    if (const Status fits = CheckCommitsSince(catalog_.files(), change->base, rebased); fits.ok()) {
+      change->Rebase(committed);
+    } else {
+      seen = fits;
+    }
+  }
+  // A conflict must not make a listing skip the table either.
+  if (read_failure_.ok()) read_failure_ = seen.status();
+  return seen;
+}
+
+void NameResolver::NoteIfReadFailure(const Status& status) {
+  if (read_failure_.ok() && IsReadFailure(status)) read_failure_ = status;
+}
+
+std::string NameResolver::CommentOf(const catalog::Schema& schema) {
+  const Result<std::string> comment = catalog_.CommentOf(schema);
+  NoteIfReadFailure(comment.status());
+  return comment.ok() ? *comment : "";
 }
 
 void NameResolver::BeginStatement() {
   ++statement_number_;
+  read_failure_ = OkStatus();
   read_.clear();
   views_.clear();
   lent_.clear();
@@ -237,6 +276,7 @@ uint64_t NameResolver::bytes() const {
 
 void NameResolver::ForgetMarks() {
   marks_.clear();
+  hidden_.reset();
   in_statement_ = keeps_ = false;
 }
 
@@ -244,6 +284,7 @@ Result<tables::SnapshotPtr> NameResolver::ConsistentSnapshot(const catalog::Rela
   TUSK_ASSIGN(auto snapshot, ReadConsistently(relation));
   tables::SnapshotPtr& seen = seen_[relation.folder];
   if (!keeps_ || !seen) seen = std::move(snapshot);
+  transaction_.NoteRead(relation.folder, *seen);
   return seen;
 }
 
@@ -273,11 +314,12 @@ Result<tables::SnapshotPtr> NameResolver::ReadConsistently(const catalog::Relati
     }
     if (moved_) return Refuse(sqlstate::kSerialization, "a table has changed while the statement began");
   }
-  return transaction_.See(relation.folder, together_[key].snapshot);
+  return WithOwnChanges(relation.folder, together_[key].snapshot);
 }
 
 std::vector<catalog::Schema> NameResolver::Schemas() {
   auto committed = catalog_.Schemas();
+  NoteIfReadFailure(committed.status());
   std::vector<catalog::Schema> schemas = committed.ok() ? std::move(*committed) : std::vector<catalog::Schema>();
   std::erase_if(schemas, [this](const catalog::Schema& schema) { return transaction_.HasSchema(schema.name).has_value(); });
   std::set<std::string> made;
@@ -304,8 +346,9 @@ Result<std::vector<catalog::Relation>> NameResolver::Stored(const std::string& s
 std::vector<catalog::Relation> NameResolver::All(std::string_view prefix) {
   std::vector<catalog::Relation> all;
   for (const catalog::Schema& schema : Schemas()) {
-    if (const auto relations = Stored(schema.name, catalog::Unreadable::kLeftOut, prefix); relations.ok())
-      all.insert(all.end(), relations->begin(), relations->end());
+    const auto relations = Stored(schema.name, catalog::Unreadable::kLeftOut, prefix);
+    NoteIfReadFailure(relations.status());
+    if (relations.ok()) all.insert(all.end(), relations->begin(), relations->end());
   }
   std::set<std::pair<std::string, std::string>> made;
   for (const NameChange& change : transaction_.names()) {

@@ -69,6 +69,13 @@ class NameResolver {
     return InTransaction(name.schema, name.name, &dropped).has_value();
   }
   Result<bool> SchemaExists(const std::string& name);
+  // Until ForgetMarks, a name without a schema does not find this new relation, which would hide the source of its own query.
+  void HideFromSearchPath(dialect::Name name) { hidden_ = std::move(name); }
+
+  // Listings and searches for dependents skip what is gone, forbidden or damaged. If they skip something because a read has failed,
+  // their result is incomplete. So the resolver keeps the first such failure, and the session fails the statement with it.
+  void NoteIfReadFailure(const Status& status);
+  Status TakeReadFailure() { return std::exchange(read_failure_, OkStatus()); }
 
   // As this session sees it.
   Result<tables::SnapshotPtr> Snapshot(const catalog::Relation& relation);
@@ -90,7 +97,7 @@ class NameResolver {
                                                 catalog::Unreadable unreadable = catalog::Unreadable::kLeftOut,
                                                 std::string_view prefix = {});
   std::vector<catalog::Schema> Schemas();
-  std::string CommentOf(const catalog::Schema& schema) { return catalog_.CommentOf(schema); }
+  std::string CommentOf(const catalog::Schema& schema);
 
   // Returns a quoted name under which the engine finds these files until ForgetMarks.
   std::string Mark(engine::TableData data);
@@ -121,6 +128,8 @@ class NameResolver {
   enum class Ingested { kFlushedOnly, kAll };  // rows of the table's row log
   Result<tables::SnapshotPtr> Committed(const catalog::Relation& relation, Ingested ingested = Ingested::kFlushedOnly);
   Result<tables::SnapshotPtr> InTransaction(const catalog::Relation& relation, Ingested ingested);
+  // Like Transaction::See, but it also finds the conflicts that only the log shows.
+  Result<tables::SnapshotPtr> WithOwnChanges(const std::string& folder, const tables::SnapshotPtr& committed);
   // Returns the table as it was when the transaction took its snapshot. This is defined in repeatable_read.cc.
   Result<tables::SnapshotPtr> AtTransactionSnapshot(const std::string& folder, Ingested ingested);
   bool LacksUsage(const std::string& schema);
@@ -177,6 +186,8 @@ class NameResolver {
   const FilesOfUser files_of_;
   AccessControl access_;
   QueryOfForeignTable query_of_foreign_table_;
+  std::optional<dialect::Name> hidden_;
+  Status read_failure_;
   uint64_t statement_number_ = 0;
   std::map<std::string, View> views_;             // in the statement at hand, by what stands before the schemas in their text
   const View* view_ = nullptr;                    // whose text names what is looked up now

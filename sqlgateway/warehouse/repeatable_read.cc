@@ -14,10 +14,9 @@ namespace {
 Status CheckDoubtfulVersions(dfs::FileSystem& files, const TransactionState& state) {
   for (const auto& [folder, version] : state.doubtful_versions) {
     const auto now = tables::ReadVersionAt(files, folder, version, state.snapshot_ms);
+    if (IsReadFailure(now.status())) return now.status();
     if (!now.ok() || now->version == version) continue;
-    return ToStatus({std::string(sqlstate::kSerialization), "could not serialize access due to concurrent update",
-                     "A commit to " + folder + " that began before this transaction has ended after the table was read.",
-                     "Run the transaction again."});
+    return ConcurrentUpdate("A commit to " + folder + " that began before this transaction has ended after the table was read.");
   }
   return OkStatus();
 }

@@ -180,7 +180,9 @@ Result<bool> CatchUp(catalog::Catalog& catalog, const std::string& folder, table
   const auto source = rowlog::TableOfDeadLetters(folder, table->metadata);
   if (source) {
     // One that is dropped, or that this user may not read, is left to others.
-    if (const auto other = catalog.Snapshot(*source); other.ok()) TUSK_TRY(CatchUp(catalog, *source, *other, flush).status());
+    const auto other = catalog.Snapshot(*source);
+    if (IsReadFailure(other.status())) return other.status();
+    if (other.ok()) TUSK_TRY(CatchUp(catalog, *source, *other, flush).status());
   }
   // Letters may have been flushed by somebody else since their table was read.
   for (bool changed = source.has_value();; changed = true) {
@@ -205,24 +207,28 @@ std::optional<catalog::Relation> DeadLettersOf(Context& context, const catalog::
   return theirs.ok() && own.ok() && rowlog::HasDeadLettersOf((*theirs)->metadata, (*own)->metadata.id) ? *letters : std::nullopt;
 }
 
+Result<bool> FenceFlushedRowLog(dfs::FileSystem& files, const std::string& folder, const tables::Snapshot& table) {
+  const auto marks = rowlog::MarksOf(table);
+  if (!marks) return true;
+  // The first look spares writers the loss of their segment.
+  for (const bool fence : {false, true}) {
+    const Status fenced = fence ? rowlog::Fence(files, rowlog::LogFolder(folder, table.metadata.id), marks->segment) : OkStatus();
+    if (fenced.code() != Code::kNotFound) TUSK_TRY(fenced);
+    const auto end = EndOfUnflushed(files, folder, table);
+    if (end.status().code() != Code::kNotFound) TUSK_TRY(end.status());
+    if (!end.ok() || *end) return false;
+  }
+  return true;
+}
+
 Status FenceRowLogForAlter(dfs::FileSystem& files, const tables::Change& change) {
   if (!change.base || !change.metadata || !rowlog::MarksOf(*change.base)) return OkStatus();
   const tables::Metadata &before = change.base->metadata, &after = *change.metadata;
   if (tables::TakesRowsOf(before, after) && tables::ReadsRowsOf(before, after)) return OkStatus();
-  // The first look spares writers the loss of their segment.
-  for (const bool fence : {false, true}) {
-    const Status fenced =
-        fence ? rowlog::Fence(files, rowlog::LogFolder(change.folder, before.id), rowlog::MarksOf(*change.base)->segment)
-              : OkStatus();
-    if (fenced.code() != Code::kNotFound) TUSK_TRY(fenced);
-    const auto end = EndOfUnflushed(files, change.folder, *change.base);
-    if (end.status().code() != Code::kNotFound) TUSK_TRY(end.status());
-    if (!end.ok() || *end) {
-      return Refuse(kObjectInUse, "cannot alter " + change.folder + " so while `tusk ingest` adds rows that need not fit then",
-                    "Let its writers pause, and run the statement again.");
-    }
-  }
-  return OkStatus();
+  TUSK_ASSIGN(const bool is_fenced, FenceFlushedRowLog(files, change.folder, *change.base));
+  if (is_fenced) return OkStatus();
+  return Refuse(kObjectInUse, "cannot alter " + change.folder + " so while `tusk ingest` adds rows that need not fit then",
+                "Let its writers pause, and run the statement again.");
 }
 
 }  // namespace tusk::sql::warehouse

@@ -25,6 +25,9 @@ Result<bool> CatchUp(catalog::Catalog& catalog, const std::string& folder, table
 // Returns the dead-letter table, which is dropped, renamed and given away with `table`, if the user can read one.
 std::optional<catalog::Relation> DeadLettersOf(Context& context, const catalog::Relation& table);
 
+// Returns false if the row log has rows that `table` lacks. Otherwise, no writer can add any without a commit to the table.
+Result<bool> FenceFlushedRowLog(dfs::FileSystem& files, const std::string& folder, const tables::Snapshot& table);
+
 // Precedes a commit that adds columns or checks which ingested rows may violate. It ensures that there are no unflushed rows,
 // and that new ones need a commit which conflicts with this one. Errors: 55006.
 Status FenceRowLogForAlter(dfs::FileSystem& files, const tables::Change& change);

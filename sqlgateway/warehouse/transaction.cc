@@ -100,6 +100,26 @@ void Put(const tables::Protocol& protocol, ByteWriter* out) {
   Put(protocol.writer_features, out);
 }
 
+void Put(const std::map<std::string, TableUse>& uses, ByteWriter* out) {
+  out->Number(uses.size());
+  for (const auto& [folder, use] : uses) {
+    out->Text(folder);
+    out->Text(use.table_id);
+    out->Signed(use.version);
+    out->Number(use.is_locked ? 1 : 0);
+    out->Number(use.is_retired ? 1 : 0);
+  }
+}
+void Take(ByteReader* in, std::map<std::string, TableUse>* uses) {
+  for (uint64_t left = in->Number(); left > 0 && in->ok(); --left) {
+    TableUse& use = (*uses)[std::string(in->Text())];
+    use.table_id = in->Text();
+    use.version = in->Signed();
+    use.is_locked = in->Number() == 1;
+    use.is_retired = in->Number() == 1;
+  }
+}
+
 void Put(const TransactionState& state, ByteWriter* out) {
   out->Number(state.has_queried ? 1 : 0);
   out->Signed(state.snapshot_ms);
@@ -159,14 +179,25 @@ std::string NewHiddenPath(const std::string& schema_folder) {
 
 bool IsHiddenPath(const std::string& folder) { return folder.find(kHidden) != folder.npos; }
 
+Status ConcurrentUpdate(std::string detail) {
+  return ToStatus({std::string(sqlstate::kSerialization), "could not serialize access due to concurrent update",
+                   std::move(detail), "Run the transaction again."});
+}
+
+void TableChange::Rebase(tables::SnapshotPtr newer) {
+  base = newer->version;
+  base_snapshot = std::move(newer);
+  verified.clear();
+}
+
 std::string Transaction::Encode() const {
   if (empty() && !state_.has_queried && state_.settings.empty()) return {};
   ByteWriter out;
   Put(state_, &out);
   out.Number(tables_.size());
   for (const TableChange& change : tables_) {
-    for (const std::string* text :
-         {&change.schema, &change.name, &change.folder, &change.base_shape, &change.operation, &change.statement})
+    for (const std::string* text : {&change.schema, &change.name, &change.folder, &change.base_shape, &change.operation,
+                                    &change.statement, &change.table_id})
       out.Text(*text);
     out.Signed(change.base);
     out.Number(change.depends_on_all_rows ? 1 : 0);
@@ -199,6 +230,7 @@ std::string Transaction::Encode() const {
     out.Number(static_cast<uint64_t>(change.type));
   }
   out.Text(remote_catalog_);
+  Put(uses_, &out);
   return out.Take();
 }
 
@@ -209,8 +241,8 @@ Result<Transaction> Transaction::Decode(std::string_view bytes) {
   transaction.state_ = TakeTransactionState(&in);
   for (uint64_t left = in.Number(); left > 0 && in.ok(); --left) {
     TableChange change;
-    for (std::string* text :
-         {&change.schema, &change.name, &change.folder, &change.base_shape, &change.operation, &change.statement})
+    for (std::string* text : {&change.schema, &change.name, &change.folder, &change.base_shape, &change.operation,
+                              &change.statement, &change.table_id})
       *text = in.Text();
     change.base = in.Signed();
     change.depends_on_all_rows = in.Number() == 1;
@@ -249,6 +281,7 @@ Result<Transaction> Transaction::Decode(std::string_view bytes) {
     transaction.rights_.push_back(std::move(change));
   }
   transaction.remote_catalog_ = in.Text();
+  Take(&in, &transaction.uses_);
   if (!in.AtEnd()) return Corruption("the changes of an open transaction cannot be read");
   return transaction;
 }
@@ -305,6 +338,7 @@ TableChange& Transaction::Change(const std::string& schema, const std::string& n
   change.base = base ? base->version : -1;
   change.base_snapshot = base;
   if (base) change.base_shape = ShapeOf(*base);
+  if (base) change.table_id = base->metadata.id;
   return tables_.emplace_back(std::move(change));
 }
 
@@ -315,19 +349,34 @@ void Transaction::Forget(const std::string& folder) {
   std::erase_if(tables_, [&](const TableChange& change) { return change.folder == folder; });
 }
 
+void Transaction::Clear() {
+  tables_.clear();
+  names_.clear();
+  rights_.clear();
+  uses_.clear();
+  remote_catalog_.clear();
+}
+
+void Transaction::NoteRead(const std::string& folder, const tables::Snapshot& table) {
+  const TableChange* const change = Find(folder);
+  if (!state_.has_queried || (change != nullptr && change->base < 0)) return;
+  TableUse& use = uses_[folder];
+  if (use.is_locked && use.version >= 0) return;
+  use.table_id = table.metadata.id;
+  use.version = table.version;
+}
+
 Result<tables::SnapshotPtr> Transaction::See(const std::string& folder, tables::SnapshotPtr committed) {
   TableChange* const change = Find(folder);
   if (change == nullptr) return committed;
-  if (committed && committed->version > change->base && ShapeOf(*committed) != change->base_shape) {
-    return ToStatus({std::string(sqlstate::kSerialization), "could not serialize access due to concurrent update",
-                     "Somebody has changed the columns or settings of " + folder + ", for which this transaction has written.",
-                     "Run the transaction again."});
-  }
-  if (committed && committed->version > change->base && !HasLockedFiles(*committed, *change)) {
-    return ToStatus({std::string(sqlstate::kSerialization), "could not serialize access due to concurrent update",
-                     "Somebody has changed rows of " + folder + ", which this transaction has read with FOR UPDATE or FOR SHARE.",
-                     "Run the transaction again."});
-  }
+  if (committed && committed->metadata.id != change->table_id) return ConcurrentUpdate("Somebody has replaced " + folder + ".");
+  const bool has_moved = committed && committed->version > change->base;
+  if (has_moved && ShapeOf(*committed) != change->base_shape)
+    return ConcurrentUpdate("Somebody has changed the columns or settings of " + folder +
+                            ", for which this transaction has written.");
+  if (has_moved && !HasLockedFiles(*committed, *change))
+    return ConcurrentUpdate("Somebody has changed rows of " + folder +
+                            ", which this transaction has read with FOR UPDATE or FOR SHARE.");
   auto seen = std::make_shared<tables::Snapshot>(committed ? *committed : tables::Snapshot());
   if (change->metadata) seen->metadata = *change->metadata;
   if (change->protocol) seen->protocol = *change->protocol;
@@ -341,14 +390,10 @@ Result<tables::SnapshotPtr> Transaction::See(const std::string& folder, tables::
                 tables::DeletionVectorId(file.deletion_vector) == (vector == change->removed_vectors.end() ? "" : vector->second);
     return true;
   });
-  // The statement at hand sees what others have committed since, and its changes stand on that. Not if they have changed the same rows: then the old
-  // base lets the commit find out. So it does where others' new rows alone make a difference.
-  if (committed && committed->version > change->base && found == removed.size() && same_rows && !change->metadata &&
-      !change->depends_on_all_rows) {
-    change->base = committed->version;
-    change->base_snapshot = committed;
-    change->verified.clear();
-  }
+  if (has_moved && (found != removed.size() || !same_rows))
+    return ConcurrentUpdate("Somebody has changed a file of " + folder + " in which this transaction has changed rows.");
+  // The statement at hand sees what others have committed since, and its changes stand on that.
+  if (has_moved && !change->NeedsLogToRebase()) change->Rebase(committed);
   seen->files.insert(seen->files.end(), change->added.begin(), change->added.end());
   seen->files.insert(seen->files.end(), change->readded.begin(), change->readded.end());
   std::sort(seen->files.begin(), seen->files.end(), [](const auto& a, const auto& b) { return a.path < b.path; });

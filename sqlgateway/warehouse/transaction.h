@@ -2,7 +2,7 @@
 // workers with its session.
 //
 // Isolation: READ COMMITTED. Each statement sees what was committed when it began, and the transaction's own changes. If two
-// transactions change the same rows of a table, the later COMMIT fails with 40001.
+// transactions change the same rows of a table, the one that has not committed fails with 40001 when it next uses the table.
 // Thread: one.
 #pragma once
 
@@ -24,6 +24,9 @@ namespace tusk::sql::warehouse {
 std::string NewHiddenPath(const std::string& schema_folder);
 bool IsHiddenPath(const std::string& folder);
 
+// Returns the error 40001.
+Status ConcurrentUpdate(std::string detail);
+
 struct TableChange {
   std::string schema, name, folder;
   int64_t base = -1;       // the version it was made from; -1: the transaction makes the table
@@ -43,9 +46,24 @@ struct TableChange {
   std::map<std::string, std::string> removed_vectors{};
   // The files that no other transaction may change, with the ids of their deletion vectors. See row_locks.h.
   std::map<std::string, std::string> locked{};
+  // The id in the base's metadata, by which another table in the same directory is told from it.
+  std::string table_id{};
 
   // Whether the transaction has done nothing else to the table.
   bool OnlyLocks() const { return !locked.empty() && added.empty() && removed.empty() && !metadata && !protocol; }
+  // Whether others' new rows can be a conflict. Only the log tells them from a compaction.
+  bool NeedsLogToRebase() const { return metadata || depends_on_all_rows; }
+  void Rebase(tables::SnapshotPtr newer);
+};
+
+// What the transaction knows of a committed table's rows. See table_locks.h.
+struct TableUse {
+  // These are empty and -1 until the table is read. They stop following later reads when it is locked.
+  std::string table_id{};
+  int64_t version = -1;
+  bool is_locked = false;
+  // Whether the rows leave their name, because the table is renamed, dropped or truncated.
+  bool is_retired = false;
 };
 
 // What happens to names when the tables are committed, in this order.
@@ -56,7 +74,7 @@ struct NameChange {
   std::string new_schema{}, new_name{};
   std::string definition{};  // JSON
   bool replace = false;
-  // If this is not 0, the commit fails with 40001 unless the definition that is replaced still has this oid.
+  // If this is not 0, the commit fails with 40001 unless what is replaced, renamed or dropped still has this oid.
   uint32_t replaced_oid = 0;
 };
 
@@ -111,14 +129,17 @@ class Transaction {
   TableChange& Change(const std::string& schema, const std::string& name, const std::string& folder,
                       const tables::SnapshotPtr& base);
   void Forget(const std::string& folder);
+  // By folder. They are recorded only in a transaction that can have several statements.
+  std::map<std::string, TableUse>& uses() { return uses_; }
+  void NoteRead(const std::string& folder, const tables::Snapshot& table);
 
-  // The table as this transaction sees it. 40001: others have changed its columns or settings since this wrote to it.
+  // The table as this transaction sees it. 40001: others have changed its columns, settings or the same files since this wrote to it.
   Result<tables::SnapshotPtr> See(const std::string& folder, tables::SnapshotPtr committed);
   // The servers and subscriptions (remote/remote_catalog.h) as JSON if the transaction has changed them, and otherwise empty.
   std::string& remote_catalog() { return remote_catalog_; }
   // Clear() leaves this as it is.
   TransactionState& state() { return state_; }
-  void Clear() { tables_.clear(), names_.clear(), rights_.clear(), remote_catalog_.clear(); }
+  void Clear();
 
   // For statements that are undone alone, and savepoints.
   std::string Mark() const { return Encode(); }
@@ -127,6 +148,7 @@ class Transaction {
   std::vector<TableChange> tables_;
   std::vector<NameChange> names_;
   std::vector<PrivilegeChange> rights_;
+  std::map<std::string, TableUse> uses_;
   std::string remote_catalog_;
   TransactionState state_;
 };

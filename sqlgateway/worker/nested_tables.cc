@@ -14,13 +14,14 @@ bool IsNestedLocation(const std::string& location, const std::string& directory,
 
 }  // namespace
 
-std::string ResolveSymlinks(dfs::FileSystem& files, const std::string& spelled) {
+std::string ResolveSymlinks(Work& work, const std::string& spelled) {
   constexpr int kMaxLinks = 40;
   std::string path = dfs::FollowLink("/", spelled, "");
   int links = 0;
   for (size_t end = 0; end < path.size() && links < kMaxLinks;) {
     end = std::min(path.find('/', end + 1), path.size());
-    const auto status = files.StatLink(path.substr(0, end));
+    const auto status = work.catalog.files().StatLink(path.substr(0, end));
+    work.names.NoteIfReadFailure(status.status());
     if (!status.ok()) break;
     if (status->symlink.empty()) continue;
     path = dfs::FollowLink(path.substr(0, end), status->symlink, path.substr(end));
@@ -32,14 +33,13 @@ std::string ResolveSymlinks(dfs::FileSystem& files, const std::string& spelled) 
 
 Status CheckNoTableIsStoredIn(Work& work, const std::vector<warehouse::NameChange>& changes) {
   using Kind = catalog::Definition::Kind;
-  dfs::FileSystem& files = work.catalog.files();
   std::vector<std::pair<catalog::Relation, std::string>> external;
   for (const catalog::Relation& relation : work.names.All()) {
     if (relation.Is(Kind::kTable) || relation.Is(Kind::kFiles))
-      external.emplace_back(relation, ResolveSymlinks(files, relation.definition->location));
+      external.emplace_back(relation, ResolveSymlinks(work, relation.definition->location));
   }
   if (external.empty()) return OkStatus();
-  const std::string warehouse = ResolveSymlinks(files, work.catalog.warehouse());
+  const std::string warehouse = ResolveSymlinks(work, work.catalog.warehouse());
   for (const warehouse::NameChange& change : changes) {
     const bool renames = change.kind == warehouse::NameChange::Kind::kRename, is_schema = change.name.empty();
     if (!renames && change.kind != warehouse::NameChange::Kind::kDrop && change.kind != warehouse::NameChange::Kind::kDropSchema)
@@ -47,7 +47,7 @@ Status CheckNoTableIsStoredIn(Work& work, const std::vector<warehouse::NameChang
     // If the name is itself a symlink, only the link is deleted or moved.
     const std::string directory =
         is_schema ? dfs::JoinDfsPath(warehouse, change.schema)
-                  : dfs::JoinDfsPath(ResolveSymlinks(files, work.catalog.FolderOf(change.schema)), change.name);
+                  : dfs::JoinDfsPath(ResolveSymlinks(work, work.catalog.FolderOf(change.schema)), change.name);
     for (const auto& [relation, location] : external) {
       if (!IsNestedLocation(location, directory, relation.is_table())) continue;
       const std::string what = is_schema ? "schema " + change.schema : "table " + change.name;

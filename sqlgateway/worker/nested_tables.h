@@ -10,8 +10,9 @@
 
 namespace tusk::sql::worker {
 
-// Returns the path without symlinks and doubled slashes. Components that cannot be looked up stay as they are.
-std::string ResolveSymlinks(dfs::FileSystem& files, const std::string& spelled);
+// Returns the path without symlinks and doubled slashes. Components that are missing or forbidden stay as they are.
+// A failed read fails the statement, through NameResolver::NoteIfReadFailure.
+std::string ResolveSymlinks(Work& work, const std::string& spelled);
 
 // Fails with 2BP01 if a table that the transaction keeps is stored in a table or schema that `changes` drop or rename.
 Status CheckNoTableIsStoredIn(Work& work, const std::vector<warehouse::NameChange>& changes);

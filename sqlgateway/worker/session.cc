@@ -362,6 +362,7 @@ Result<Outcome> Session::Execute(const StatementPtr& statement, const std::vecto
     } catch (const std::exception& error) {
       outcome = Refuse(sqlstate::kCancelled, error.what());
     }
+    if (const Status unread = names_.TakeReadFailure(); !unread.ok() && !IsReadFailure(outcome.status())) outcome = unread;
     names_.ForgetMarks();
     for (std::string& notice : remote_->EndStatement()) work.Notice(std::move(notice));
     transaction_.state().may_retake_snapshot = false;
@@ -520,6 +521,8 @@ Result<bool> Session::SendRows(Outcome& outcome, size_t* in_chunk, size_t* at, u
   while (true) {
     if (*at == *in_chunk) {
       auto next = outcome.rows->Next();
+      // A system table may be listed only now.
+      if (const Status unread = names_.TakeReadFailure(); !unread.ok()) next = unread;
       if (!next.ok()) {
         all = next.status();
         break;

@@ -8,6 +8,7 @@
 #include "sqlgateway/pig/compiler/schema.h"
 #include "sqlgateway/pig/runtime/file_scan.h"
 #include "sqlgateway/pig/runtime/schema_file.h"
+#include "sqlgateway/protocol/sql_error.h"
 
 namespace tusk::sql::pig {
 
@@ -36,10 +37,12 @@ Result<Schema> ReadSchemaFile(dfs::FileSystem& files, const std::vector<std::str
   std::string directory = locations.front();
   if (dfs::HasGlob(directory)) {
     const auto listed = mr::ListInput(files, directory);
+    if (IsReadFailure(listed.status())) return listed.status();
     if (listed.ok() && !listed->empty()) directory = listed->front().status.path;
   }
-  // LOAD reports these errors when it runs.
   const auto status = files.Stat(directory);
+  if (IsReadFailure(status.status())) return status.status();
+  // LOAD reports the other errors when it runs.
   if (!status.ok()) return Schema();
   const std::string path = dfs::JoinDfsPath(status->is_directory ? directory : dfs::PathParent(directory), kSchemaFile);
   TUSK_ASSIGN(const bool exists, files.Exists(path));

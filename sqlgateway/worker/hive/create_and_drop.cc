@@ -104,10 +104,9 @@ Result<hive::Translation> TranslateViewQuery(Work& work, const dialect::Name& na
 
 // Returns a table, other than `table`, that has files in the directory of `table` or reads them.
 std::optional<catalog::Relation> OtherUserOfLocation(Work& work, const HiveTable& table) {
-  dfs::FileSystem& files = work.catalog.files();
-  const std::string own = ResolveSymlinks(files, table.location()) + "/";
+  const std::string own = ResolveSymlinks(work, table.location()) + "/";
   const auto overlaps = [&](const std::string& location) {
-    const std::string other = ResolveSymlinks(files, location.substr(0, location.find_first_of("*?["))) + "/";
+    const std::string other = ResolveSymlinks(work, location.substr(0, location.find_first_of("*?["))) + "/";
     return !location.empty() && (other.starts_with(own) || own.starts_with(other));
   };
   const auto is_there = [&](const auto& option) {
@@ -125,6 +124,7 @@ Status PurgeExternalTable(Work& work, FileChanges& files, const HiveTable& table
   if (!exists) return OkStatus();
   const auto other = OtherUserOfLocation(work, table);
   const Status allowed = CheckMayEmpty(work, table.location());
+  if (IsReadFailure(allowed)) return allowed;
   if (allowed.ok() && !other) return files.Remove(std::string(dfs::PathParent(table.location())), table.location());
   work.Notice("the files in " + table.location() + " stay: " +
               (other ? "the table " + other->schema + "." + other->name + " uses them too" : FromStatus(allowed).message));

@@ -187,12 +187,14 @@ Status FileChanges::Commit() {
 
 Status CheckOutsideOfTables(Work& work, const std::string& path) {
   dfs::FileSystem& files = work.catalog.files();
-  const std::string resolved = ResolveSymlinks(files, path);
-  if ((resolved + "/").starts_with(ResolveSymlinks(files, work.catalog.warehouse()) + "/"))
+  const std::string resolved = ResolveSymlinks(work, path);
+  if ((resolved + "/").starts_with(ResolveSymlinks(work, work.catalog.warehouse()) + "/"))
     return Refuse(sqlstate::kInvalidParameter, "cannot change the files of " + path + ", which is in the warehouse",
                   "Choose another directory.");
   for (std::string_view directory = resolved; directory.size() > 1; directory = dfs::PathParent(directory)) {
-    if (!files.Stat(std::string(directory) + "/_delta_log").ok()) continue;
+    const Status log = files.Stat(std::string(directory) + "/_delta_log").status();
+    if (IsReadFailure(log)) return log;
+    if (!log.ok()) continue;
     return Refuse(sqlstate::kInvalidParameter, "cannot change the files of " + path + ", which belong to a Delta table",
                   "Choose another directory.");
   }
@@ -201,10 +203,9 @@ Status CheckOutsideOfTables(Work& work, const std::string& path) {
 
 Status CheckMayEmpty(Work& work, const std::string& directory) {
   TUSK_TRY(CheckOutsideOfTables(work, directory));
-  dfs::FileSystem& files = work.catalog.files();
-  const std::string resolved = ResolveSymlinks(files, directory);
+  const std::string resolved = ResolveSymlinks(work, directory);
   if (resolved != "/" && resolved != "/tmp" && dfs::PathParent(resolved) != "/user" &&
-      !ResolveSymlinks(files, work.catalog.warehouse()).starts_with(resolved + "/"))
+      !ResolveSymlinks(work, work.catalog.warehouse()).starts_with(resolved + "/"))
     return OkStatus();
   return Refuse(sqlstate::kInvalidParameter, "Tusk does not delete all files of " + directory,
                 "Use a subdirectory for the table or the result.");

@@ -11,6 +11,7 @@
 #include "sqlgateway/warehouse/delta_properties.h"
 #include "sqlgateway/warehouse/field_properties.h"
 #include "sqlgateway/warehouse/model_property.h"
+#include "sqlgateway/warehouse/table_locks.h"
 #include "sqlgateway/warehouse/table_properties.h"
 #include "sqlgateway/worker/authorize.h"
 #include "sqlgateway/worker/operations/constraints.h"
@@ -171,8 +172,9 @@ Status Apply(Work& work, const dialect::AlterAction& action, const warehouse::Ta
                       "cannot alter type of column \"" + action.column + "\" in the statement that adds or converts it");
       TUSK_ASSIGN(const dialect::ColumnDefinition column, ResolveColumn(work, action.added));
       TUSK_ASSIGN(shape->values[*found], ConvertedValue(work, target, action, column.resolved));
+      const tables::Field before = metadata.fields[*found];
       TUSK_TRY(ChangeColumnType(work, target.relation, column, &metadata.fields[*found]));
-      shape->rewrite = true;
+      shape->rewrite |= !action.using_sql.empty() || metadata.fields[*found] != before;
       return TranslateExpressions(work, &metadata);
     }
     case AlterKind::kSetNotNull:
@@ -245,7 +247,8 @@ Result<warehouse::Target> WithReadableColumns(warehouse::Target target, const Ne
 }
 
 Status StoreShape(Work& work, const warehouse::Target& target, NewShape shape) {
-  if (shape.metadata == target.snapshot->metadata && shape.protocol == target.snapshot->protocol) return OkStatus();
+  if (!shape.rewrite && shape.metadata == target.snapshot->metadata && shape.protocol == target.snapshot->protocol)
+    return OkStatus();
   TUSK_TRY(warehouse::CompleteMetadata(&target.snapshot->metadata, &shape.metadata));
   warehouse::Target altered = target;
   auto snapshot = std::make_shared<tables::Snapshot>(*target.snapshot);
@@ -326,6 +329,7 @@ Status AlterRelation(Work& work, const dialect::AlterTable& alter) {
   // ALTER TABLE may name any relation.
   if (alter.kind != dialect::ObjectKind::kTable) TUSK_TRY(RequireKind(work, relation, alter.kind));
   const dialect::Name name{relation.schema, relation.name};
+  TUSK_TRY(warehouse::LockTable(work, relation, warehouse::LockPurpose::kAlter));
   // The grammar lets these stand only alone.
   const dialect::AlterAction& first = alter.actions.at(0);
   switch (first.kind) {

@@ -61,6 +61,7 @@ Result<std::optional<warehouse::Target>> OpenModelTable(Work& work, const dialec
   if (existing && !existing->is_table()) return is_other;
   TUSK_ASSIGN(warehouse::Target table, existing ? OpenAsOwner(work, name) : warehouse::OpenTarget(work, name));
   if (existing && !warehouse::IsModel(table.snapshot->metadata)) return is_other;
+  if (!existing) work.names.HideFromSearchPath({table.relation.schema, table.relation.name});
   return std::optional(std::move(table));
 }
 

@@ -9,6 +9,7 @@
 #include "sqlgateway/warehouse/field_properties.h"
 #include "sqlgateway/warehouse/model_property.h"
 #include "sqlgateway/warehouse/row_log.h"
+#include "sqlgateway/warehouse/table_locks.h"
 #include "sqlgateway/warehouse/table_properties.h"
 #include "sqlgateway/warehouse/user_objects.h"
 #include "sqlgateway/worker/authorize.h"
@@ -79,6 +80,7 @@ Status DropSchemas(Work& work, const dialect::Drop& drop) {
     } else {
       TUSK_TRY(CheckEmpty(work, name.name));
     }
+    TUSK_TRY(warehouse::RetireTablesOfSchema(work, name.name));
     work.transaction.Add({warehouse::NameChange::Kind::kDropSchema, name.name, ""});
   }
   return OkStatus();
@@ -137,6 +139,7 @@ Status Dropper::DropRelation(const dialect::Name& name) {
   TUSK_ASSIGN(const auto found, work_.names.FindEvenUnreadable(name));
   if (!found || !begun_.insert(name).second) return OkStatus();
   Expect(name);
+  TUSK_TRY(warehouse::LockTable(work_, *found, warehouse::LockPurpose::kRetire));
   const ObjectKind kind = KindOfRelation(work_, *found);
   if (kind == ObjectKind::kSequence) TUSK_TRY(ReleaseSequence(*found));
   TUSK_TRY(DropDependents(warehouse::DependentsOf(work_.names, {warehouse::ObjectId::Kind::kRelation, name}),
@@ -157,7 +160,11 @@ Status Dropper::DropRelation(const dialect::Name& name) {
   const warehouse::TableChange* const made = work_.transaction.Find(found->folder);
   const bool has_no_name_yet = made != nullptr && made->base < 0 && warehouse::IsHiddenPath(found->folder);
   work_.transaction.Forget(found->folder);
-  if (!has_no_name_yet) work_.transaction.Add({warehouse::NameChange::Kind::kDrop, name.schema, name.name});
+  if (has_no_name_yet) return OkStatus();
+  work_.transaction.Add({.kind = warehouse::NameChange::Kind::kDrop,
+                         .schema = name.schema,
+                         .name = name.name,
+                         .replaced_oid = found->definition ? 0 : found->oid});
   return OkStatus();
 }
 

@@ -118,6 +118,7 @@ Result<Outcome> Run(Work& work, const dialect::Maintain& maintain) {
     const Status done = IsAutoCompaction(maintain) ? CompactGroupsOfSmallFiles(work, name) : VacuumTable(work, name);
     if (done.ok()) continue;
     // Without a list of tables, VACUUM skips directories that are no tables and tables that it cannot clean.
+    if (IsReadFailure(done)) return done;
     const SqlError error = FromStatus(done);
     if (!maintain.tables.empty() || error.code == sqlstate::kCancelled) return done;
     if (error.code != sqlstate::kUndefinedTable)

@@ -6,6 +6,7 @@
 #include "sqlgateway/warehouse/field_properties.h"
 #include "sqlgateway/warehouse/row_log.h"
 #include "sqlgateway/warehouse/sequences.h"
+#include "sqlgateway/warehouse/table_locks.h"
 #include "sqlgateway/warehouse/table_properties.h"
 #include "sqlgateway/worker/authorize.h"
 #include "sqlgateway/worker/nested_tables.h"
@@ -40,7 +41,13 @@ Status MoveWithDependents(Work& work, const catalog::Relation& relation, const d
   TUSK_TRY(RequireMayRewrite(work, dependents, "rename " + relation.name));
   if (const auto marker = MarkerOf(work, relation))
     work.transaction.Add({warehouse::NameChange::Kind::kDrop, marker->schema, marker->name});
-  work.transaction.Add({kRenameChange, relation.schema, relation.name, name.schema, name.name});
+  TUSK_TRY(warehouse::LockTable(work, relation, warehouse::LockPurpose::kRetire));
+  work.transaction.Add({.kind = kRenameChange,
+                        .schema = relation.schema,
+                        .name = relation.name,
+                        .new_schema = name.schema,
+                        .new_name = name.name,
+                        .replaced_oid = relation.definition ? 0 : relation.oid});
   if (relation.is_table()) {
     TUSK_ASSIGN(const catalog::Relation moved, work.names.Get(name));
     if (const auto snapshot = work.names.Snapshot(moved); snapshot.ok())
@@ -101,10 +108,12 @@ Status RenameSchema(Work& work, const std::string& schema, const std::string& ne
   const Dependents dependents = warehouse::DependentsOf(work.names, object);
   TUSK_TRY(RequireMayRewrite(work, dependents, "rename schema " + schema));
   const std::string from = work.catalog.FolderOf(schema), to = work.catalog.FolderOf(new_name);
+  TUSK_TRY(work.names.TakeReadFailure());
   if (work.committing) work.committing();
   TUSK_TRY(work.catalog.files().Rename(from, to, dfs::Existing::kRefuse));
   // The transaction has nothing else, and a ROLLBACK would not bring the old name back. So the dependents follow at once, too.
   Status followed = FollowRename(work, dependents, object, {new_name, ""});
+  if (followed.ok()) followed = work.names.TakeReadFailure();
   if (followed.ok()) followed = warehouse::Commit(work);
   if (!followed.ok()) TUSK_TRY(work.catalog.files().Rename(to, from, dfs::Existing::kRefuse));
   return followed;

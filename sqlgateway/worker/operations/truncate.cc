@@ -1,6 +1,7 @@
 #include <algorithm>
 
 #include "common/base/try.h"
+#include "sqlgateway/warehouse/table_locks.h"
 #include "sqlgateway/warehouse/table_properties.h"
 #include "sqlgateway/warehouse/user_objects.h"
 #include "sqlgateway/warehouse/write_rows.h"
@@ -45,6 +46,7 @@ Result<Outcome> Run(Work& work, const dialect::Truncate& truncate) {
     std::vector<std::string> removed;
     for (const tables::DataFile& file : target.snapshot->files) removed.push_back(file.path);
     warehouse::AddChange(work, target, {}, std::move(removed), "TRUNCATE");
+    warehouse::RetireIfLocked(work, target.relation.folder);
     if (!truncate.restart) continue;
     for (const tables::Field& field : target.snapshot->metadata.fields) {
       for (const std::string& sequence : warehouse::OwnedSequencesOf(field))

@@ -107,6 +107,7 @@ class PrivilegeInquiry {
     const auto list =
         names_.access().ListOn(relation ? names_.access().Of(relation->source) : names_.access().OfSchema(schema), state_.user);
     // NULL stands for the owner's privileges alone.
+    names_.NoteIfReadFailure(list.status());
     if (!list.ok() || list->granted.empty()) return {};
     std::vector<std::pair<std::string, catalog::Privileges>> grants{{list->owner, catalog::AllPrivileges(list->type)}};
     grants.insert(grants.end(), list->granted.begin(), list->granted.end());
@@ -120,6 +121,7 @@ class PrivilegeInquiry {
     for (const catalog::Relation& relation : system_.Listed()) {
       if (!scan.Wants("schema_name", relation.schema) || !scan.Wants("relation_name", relation.name)) continue;
       auto list = names_.access().ListOn(names_.access().Of(relation), state_.user);
+      names_.NoteIfReadFailure(list.status());
       if (!list.ok()) continue;
       list->granted[list->owner] = catalog::AllPrivileges(list->type);
       const bool sees_all = list->owner == state_.user || (superuser.ok() && *superuser);

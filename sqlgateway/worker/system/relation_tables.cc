@@ -174,6 +174,7 @@ CatalogRows SequenceRows(SystemCatalog& catalog, const VirtualScan& scan) {
     std::optional<int64_t> last;
     if (scan.columns.contains("last_value")) {
       const auto position = warehouse::PositionOf(catalog.catalog().files(), relation.definition->location);
+      catalog.names().NoteIfReadFailure(position.status());
       if (position.ok() && position->given) last = position->value;
     }
     const uint32_t type = rules->type == "smallint" ? 21 : rules->type == "integer" ? 23 : 20;

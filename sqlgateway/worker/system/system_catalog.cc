@@ -86,6 +86,7 @@ uint32_t SystemCatalog::UserOid(const std::string& name) {
   auto& superuser = Cache().superuser;
   if (!superuser) {
     const auto warehouse = catalog_.files().Stat(catalog_.warehouse());
+    names_.NoteIfReadFailure(warehouse.status());
     superuser = warehouse.ok() ? warehouse->owner : state_.user;
     user_names_[kSuperuserOid] = *superuser;
   }

@@ -14,6 +14,8 @@ from psycopg import errors
 SCHEMA = "session_checks"
 TUSK = os.environ.get("TUSK_BIN", "build/release/bin") + "/tusk"
 ROUNDS = 8
+INSERT = "INSERT INTO t VALUES (3, 0)"
+REBUILD = "ALTER TABLE t RENAME TO old; CREATE TABLE t AS TABLE old"
 
 
 def connect(user: str | None = None) -> psycopg.Connection:
@@ -164,6 +166,52 @@ def for_update_allows_new_rows_and_writes_no_version() -> None:
         expect("the journal", one(first, "SELECT sum(amount) FROM journal"), 3)
 
 
+def race(before: str, meanwhile: str, after: str, options: str = "") -> tuple[str | None, object]:
+    """Interrupts a transaction on a table t with the ids 1 and 2. Returns the SQLSTATE of its second part, and the final ids."""
+    with connect() as first, connect() as second:
+        first.execute("DROP TABLE IF EXISTS t, old, new")
+        first.execute(f"CREATE TABLE t (id int PRIMARY KEY, n int) {options}; INSERT INTO t VALUES (1, 0), (2, 0)")
+        first.execute(f"BEGIN; {before}")
+        second.execute(meanwhile)
+        outcome = sqlstate(first, after)
+        first.execute("ROLLBACK")
+        return outcome, one(first, "SELECT array_agg(id ORDER BY id) FROM t")
+
+
+def a_statement_after_a_conflict_fails_at_once() -> None:
+    for options in "", "WITH (delta.enableDeletionVectors = true)":
+        for after in "SELECT count(*) FROM t", "DELETE FROM t; COMMIT":
+            expect(after, race("UPDATE t SET n = 1 WHERE id = 1", "UPDATE t SET id = 4 WHERE id = 2", after, options), ("40001", [1, 4]))
+    for before in "ALTER TABLE t RENAME n TO m", "ALTER TABLE t ALTER n TYPE int USING n + 1", "INSERT INTO t VALUES (3) ON CONFLICT DO NOTHING":
+        expect(before, race(before, INSERT, "TABLE t"), ("40001", [1, 2, 3]))
+
+
+def a_transaction_goes_on_after_changes_that_are_no_conflict() -> None:
+    for before in "UPDATE t SET n = 1", "ALTER TABLE t ADD note text", "COMMENT ON TABLE t IS 'x'":
+        expect(before, race(before, INSERT, "DELETE FROM t WHERE id > 1; COMMIT"), (None, [1]))
+
+
+def rebuilding_a_table_loses_no_committed_row() -> None:
+    """PostgreSQL makes the insertion wait, and then has all three rows."""
+    copy, swap = "CREATE TABLE new AS TABLE t", "DROP TABLE t; ALTER TABLE new RENAME TO t"
+    for before, after in [(REBUILD, ""), (REBUILD, "DROP TABLE old"), (f"{REBUILD}; DROP TABLE old", ""), (f"{copy}; {swap}", ""),
+                          (f"ALTER TABLE t ADD note text; {copy}", swap), (f"ALTER TABLE t ADD note text; {copy}", "TRUNCATE t; INSERT INTO t TABLE new")]:
+        expect(f"{before}; {after}", race(before, INSERT, f"{after}; COMMIT"), ("40001", [1, 2, 3]))
+    expect("a deletion", race(REBUILD, "DELETE FROM t WHERE id = 1", "COMMIT"), ("40001", [2]))
+
+
+def rows_from_before_the_lock_or_the_read_do_not_fail_a_rebuild() -> None:
+    expect("a read before the lock", race("TABLE t", INSERT, f"{REBUILD}; DROP TABLE old; COMMIT"), (None, [1, 2, 3]))
+    expect("a lock before the read", race("ALTER TABLE t RENAME TO old", INSERT, "CREATE TABLE t AS TABLE old; COMMIT"), (None, [1, 2, 3]))
+    expect("files in the log", len(log_of("old")), 2)
+    expect("a savepoint", race(f"SAVEPOINT s; {REBUILD}; ROLLBACK TO s", INSERT, "INSERT INTO t VALUES (4); COMMIT"), (None, [1, 2, 3, 4]))
+
+
+def a_table_that_has_taken_the_name_is_left_alone() -> None:
+    for before, after in ("DROP TABLE t", "COMMIT"), ("ALTER TABLE t RENAME TO old", "COMMIT"), (INSERT, "TABLE t"), (INSERT, "COMMIT"):
+        expect(before, race(before, "DROP TABLE t; CREATE TABLE t AS SELECT 7 AS id", after), ("40001", [7]))
+
+
 def two_refreshes_do_not_double_the_rows() -> None:
     with connect() as first, connect() as second:
         first.execute("CREATE TABLE source (n int); CREATE MATERIALIZED VIEW copy AS SELECT n FROM source; INSERT INTO source VALUES (1)")
@@ -177,5 +225,8 @@ def two_refreshes_do_not_double_the_rows() -> None:
 run("sessions", [
     a_snapshot_holds_while_another_session_moves_amounts, of_sessions_that_commit_the_same_key_exactly_one_succeeds,
     keys_are_checked_with_the_privileges_of_the_writer, no_label_is_lost_when_two_sessions_add_one,
-    for_update_fails_a_transaction_whose_rows_another_has_changed, for_update_allows_new_rows_and_writes_no_version, two_refreshes_do_not_double_the_rows,
+    for_update_fails_a_transaction_whose_rows_another_has_changed, for_update_allows_new_rows_and_writes_no_version,
+    a_statement_after_a_conflict_fails_at_once, a_transaction_goes_on_after_changes_that_are_no_conflict, rebuilding_a_table_loses_no_committed_row,
+    rows_from_before_the_lock_or_the_read_do_not_fail_a_rebuild, a_table_that_has_taken_the_name_is_left_alone,
+    two_refreshes_do_not_double_the_rows,
 ])

@@ -223,6 +223,8 @@ def tables_and_views_change(hive: Hive) -> None:
     hive.refuses("SELECT b FROM v", "has changed since")
     temporary = "CREATE TEMPORARY TABLE u AS SELECT 5 a; SELECT a FROM u"
     assert hive(f"DROP VIEW v; ALTER TABLE t RENAME TO u; {temporary}; SHOW TABLES; ANALYZE TABLE u COMPUTE STATISTICS") == ["5", "numbers", "u"]
+    shadowing = "CREATE TABLE s AS SELECT 7 a; CREATE TEMPORARY TABLE s AS SELECT a + 1 a FROM s"
+    assert hive(f"{shadowing}; SELECT a FROM s; DROP TABLE s; DROP TABLE s") == ["8"]
     assert hive("CREATE DATABASE noted COMMENT 'why'; DESCRIBE DATABASE noted; DROP DATABASE noted")[0].startswith("noted why ")
     assert "Mode: interactive" in hive("EXPLAIN SELECT * FROM u")
 

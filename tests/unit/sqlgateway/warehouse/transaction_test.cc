@@ -57,14 +57,14 @@ TEST(Transaction, FailsWhereOthersHaveChangedTheColumns) {
   EXPECT_EQ(FromStatus(transaction.See("/t", with(6, "n > 1", "\"1\"")).status()).code, sqlstate::kSerialization);
 }
 
-TEST(Transaction, KeepsItsBaseWhenOthersHaveTakenTheSameFile) {
+TEST(Transaction, FailsWhenOthersHaveTakenTheSameFile) {
   Transaction transaction;
   transaction.Change("public", "t", "/t", Committed(3, {"a", "b"})).removed.push_back("a");
-  EXPECT_TRUE(transaction.See("/t", Committed(4, {"b"})).ok());
+  EXPECT_EQ(FromStatus(transaction.See("/t", Committed(4, {"b"})).status()).code, sqlstate::kSerialization);
   EXPECT_EQ(transaction.Find("/t")->base, 3) << "the commit has to find the collision";
 }
 
-TEST(Transaction, KeepsItsBaseWhereOthersMayHaveDeletedRowsOfTheSameFile) {
+TEST(Transaction, FailsWhereOthersMayHaveDeletedRowsOfTheSameFile) {
   const auto with = [](int64_t version, const std::string& vector) {
     auto snapshot = std::make_shared<tables::Snapshot>(*Committed(version, {"a"}));
     snapshot->files[0].deletion_vector = vector;
@@ -72,7 +72,7 @@ TEST(Transaction, KeepsItsBaseWhereOthersMayHaveDeletedRowsOfTheSameFile) {
   };
   Transaction transaction;
   transaction.Change("public", "t", "/t", with(3, "")).removed.push_back("a");
-  EXPECT_TRUE(transaction.See("/t", with(4, R"({"storageType":"i"})")).ok());
+  EXPECT_EQ(FromStatus(transaction.See("/t", with(4, R"({"storageType":"i"})")).status()).code, sqlstate::kSerialization);
   EXPECT_EQ(transaction.Find("/t")->base, 3) << "the commit has to find the collision";
 }
 
