@@ -14,7 +14,9 @@ const RowCell* Row::Find(std::string_view family, std::string_view qualifier) co
 }
 
 bt::Mutation SetCell(std::string family, std::string qualifier, std::string value) {
-  return SetCell(std::move(family), std::move(qualifier), std::move(value), Clock::System().WallMillis() * 1000);
+  bt::Mutation mutation = SetCell(std::move(family), std::move(qualifier), std::move(value), Clock::System().WallMillis() * 1000);
+  mutation.set_timestamp_origin(bt::Mutation::CLIENT_AUTO_GENERATED);
+  return mutation;
 }
 
 bt::Mutation SetCell(std::string family, std::string qualifier, std::string value, int64_t timestamp_us) {

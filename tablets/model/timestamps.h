@@ -21,6 +21,11 @@ inline Status CheckTimestamp(int64_t timestamp, const Table& table) {
                          std::to_string(timestamp) + "; timestamps are in microseconds");
 }
 
+// The highest timestamp has no next one, and is returned as it is.
+inline int64_t NextTimestamp(int64_t timestamp, const Table& table) {
+  return timestamp > INT64_MAX - table.granularity() ? timestamp : timestamp + table.granularity();
+}
+
 // An end of 0 is no bound.
 inline Status CheckTimestampRange(const bt::TimestampRange& range, const Table& table) {
   TUSK_TRY(CheckTimestamp(range.start_timestamp_micros(), table));

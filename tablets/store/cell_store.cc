@@ -10,12 +10,14 @@
 
 #include <algorithm>
 #include <cstdio>
+#include <set>
 #include <thread>
 
 #include "common/base/byte_codec.h"
 #include "common/base/try.h"
 #include "tablets/model/cell_key.h"
 #include "tablets/model/limits.h"
+#include "tablets/store/checked_iterator.h"
 #include "tablets/store/rocksdb_status.h"
 #include "tablets/store/write_refusal.h"
 
@@ -85,6 +87,17 @@ rocksdb::Options SharedOptions(size_t cache_bytes, size_t write_buffer_bytes) {
   return options;
 }
 
+// When RocksDB 7.8 recovers from a background error, it enables the deletion of files, whoever has disabled it.
+Status CheckHasLiveFiles(const wire::Checkpoint& checkpoint, const std::vector<std::string>& live_files) {
+  std::set<std::string> captured;
+  for (const wire::Checkpoint::File& file : checkpoint.files()) captured.insert("/" + file.rocksdb_name());
+  for (const std::string& name : live_files) {
+    if (name.ends_with(".sst") && !captured.contains(name))
+      return Unavailable("a compaction replaced a table file while a checkpoint was taken; try again");
+  }
+  return OkStatus();
+}
+
 // The 8 bytes after a common prefix, as a number.
 uint64_t NumberAfter(std::string_view row, size_t common) {
   std::string bytes(row.substr(common, 8));
@@ -108,6 +121,7 @@ std::pair<std::string, std::string> KeyBounds(const KeyRange& range) {
 Result<std::unique_ptr<CellStore>> CellStore::Open(StoreResources& resources, const std::string& table_directory,
                                                    TableSource table, const KeyRange& range, const wire::Checkpoint& checkpoint) {
   std::unique_ptr<CellStore> store(new CellStore);
+  store->server_time_us_ = checkpoint.server_time_us();
   store->files_ = std::make_shared<TabletFiles>(resources.dfs, table_directory, resources.file_names);
   TUSK_TRY(store->files_->Restore(checkpoint));
   store->env_ = rocksdb::NewCompositeEnv(store->files_);
@@ -155,7 +169,7 @@ Status CellStore::Flush() {
   return ToStatus(database_->Flush(options));
 }
 
-Result<wire::Checkpoint> CellStore::Capture() {
+Result<wire::Checkpoint> CellStore::Capture(HeldFiles* held) {
   TUSK_TRY(ToStatus(database_->DisableFileDeletions()));
   const auto capture = [&]() -> Result<wire::Checkpoint> {
     std::vector<std::string> files;
@@ -163,9 +177,12 @@ Result<wire::Checkpoint> CellStore::Capture() {
     TUSK_TRY(ToStatus(database_->GetLiveFiles(files, &manifest_bytes, false)));
     const auto manifest = std::ranges::find_if(files, [](const std::string& name) { return name.starts_with("/MANIFEST-"); });
     if (manifest == files.end()) return Internal("RocksDB lists no manifest");
-    return files_->Capture(manifest->substr(1), manifest_bytes);
+    TUSK_ASSIGN(wire::Checkpoint captured, files_->Capture(manifest->substr(1), manifest_bytes, held));
+    TUSK_TRY(CheckHasLiveFiles(captured, files));
+    return captured;
   };
   Result<wire::Checkpoint> checkpoint = capture();
+  if (checkpoint.ok()) checkpoint->set_server_time_us(server_time_us_);
   TUSK_TRY(ToStatus(database_->EnableFileDeletions(false)));
   return checkpoint;
 }
@@ -176,6 +193,13 @@ Status CellStore::Compact(bool is_major) {
   options.exclusive_manual_compaction = false;
   options.bottommost_level_compaction = is_major ? Last::kForceOptimized : Last::kSkip;
   return ToStatus(database_->CompactRange(options, nullptr, nullptr));
+}
+
+void CellStore::RaiseServerTime(int64_t time_us) {
+  int64_t known_us = server_time_us_;
+  while (known_us < time_us) {
+    if (server_time_us_.compare_exchange_weak(known_us, time_us)) return;
+  }
 }
 
 uint64_t CellStore::Bytes(const KeyRange& range) const {
@@ -194,15 +218,15 @@ std::optional<std::string> CellStore::MiddleRow(const KeyRange& range) const {
   options.total_order_seek = true;
   options.iterate_lower_bound = &lower;
   options.iterate_upper_bound = &upper;
-  const std::unique_ptr<rocksdb::Iterator> cells(database_->NewIterator(options));
+  CheckedIterator cells(*database_, options);
   // An empty result means that there is no such row, or that it cannot be read.
   const auto row_here = [&] {
-    const std::optional<CellKeyParts> cell = cells->Valid() ? SplitCellKey(View(cells->key())) : std::nullopt;
+    const std::optional<CellKeyParts> cell = cells.Valid() ? SplitCellKey(View(cells.key())) : std::nullopt;
     return cell ? RowOfPrefix(cell->row_prefix) : std::string();
   };
-  cells->SeekToFirst();
+  cells.SeekToFirst();
   const std::string first = row_here();
-  cells->SeekToLast();
+  cells.SeekToLast();
   std::string low = first, high = row_here();
   if (first.empty() || high <= first) return std::nullopt;
 
@@ -215,7 +239,7 @@ std::optional<std::string> CellStore::MiddleRow(const KeyRange& range) const {
     std::string probe = low.substr(0, common);
     AppendBigEndian(from + (to - from) / 2, &probe);
     const bool is_before_middle = Bytes({range.start, probe}) < half;
-    is_before_middle ? cells->Seek(RowPrefix(probe)) : cells->SeekForPrev(RowPrefix(probe));
+    is_before_middle ? cells.Seek(RowPrefix(probe)) : cells.SeekForPrev(RowPrefix(probe));
     std::string row = row_here();
     if (row <= low || row >= high) break;
     (is_before_middle ? low : high) = std::move(row);

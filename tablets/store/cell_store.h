@@ -9,6 +9,7 @@
 #include <rocksdb/db.h>
 #include <rocksdb/env.h>
 
+#include <atomic>
 #include <memory>
 #include <optional>
 #include <string>
@@ -47,11 +48,16 @@ class CellStore {
   Status Flush();
   // Flushes, and merges all table files into the last level. A major compaction also rewrites those that are there already.
   Status Compact(bool is_major);
-  Result<wire::Checkpoint> Capture();
+  // Adds the checkpoint's files to `held`, if that is given.
+  Result<wire::Checkpoint> Capture(HeldFiles* held = nullptr);
   uint64_t file_changes() const { return files_->changes(); }
   // Call this after the log is replayed. During a replay, versions can exist together that never did, and hide older ones.
   void StartReclaiming() { garbage_->Start(database_.get()); }
   void KeepOnly(KeyRange range) { garbage_->KeepOnly(std::move(range)); }
+
+  // The highest timestamp that a server has chosen for a cell. Checkpoints keep it, so raise it before such a cell is applied.
+  int64_t server_time_us() const { return server_time_us_; }
+  void RaiseServerTime(int64_t time_us);
 
   // An estimate of the bytes in table files and memory.
   uint64_t Bytes(const KeyRange& range) const;
@@ -65,6 +71,7 @@ class CellStore {
   std::unique_ptr<rocksdb::Env> env_;
   std::shared_ptr<GarbageFilterFactory> garbage_;
   std::unique_ptr<rocksdb::DB> database_;
+  std::atomic<int64_t> server_time_us_ = 0;
 };
 
 // The keys of a range's cells are at least `first` and less than `last`.

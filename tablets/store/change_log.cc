@@ -10,6 +10,7 @@
 #include "tablets/model/cell_key.h"
 #include "tablets/model/change_stream.h"
 #include "tablets/store/cell_store.h"
+#include "tablets/store/checked_iterator.h"
 #include "tablets/store/rocksdb_status.h"
 #include "tablets/store/row_reader.h"
 
@@ -44,14 +45,14 @@ class KeysBetween {
     options.total_order_seek = true;
     options.iterate_lower_bound = &lower_;
     options.iterate_upper_bound = &upper_;
-    iterator_.reset(database.NewIterator(options));
+    iterator_ = std::make_unique<CheckedIterator>(database, options);
   }
-  rocksdb::Iterator* operator->() const { return iterator_.get(); }
+  CheckedIterator* operator->() const { return iterator_.get(); }
 
  private:
   const std::string first_, end_;
   const rocksdb::Slice lower_{first_}, upper_{end_};
-  std::unique_ptr<rocksdb::Iterator> iterator_;
+  std::unique_ptr<CheckedIterator> iterator_;
 };
 
 }  // namespace
@@ -60,7 +61,7 @@ Status ChangeLog::Load() {
   if (is_loaded_) return OkStatus();
   const KeysBetween records(database_, ChangeKey(0), ChangeKey(INT64_MAX));
   records->SeekToLast();
-  TUSK_TRY(ToStatus(records->status()));
+  TUSK_TRY(records->status());
   if (records->Valid()) {
     const std::optional<ChangeKeyParts> newest = SplitChangeKey(View(records->key()));
     if (!newest) return DamagedKey(View(records->key()));
@@ -156,7 +157,7 @@ Status ChangeLog::Read(const wire::ChangePageRequest& request, wire::ChangePage*
     record.set_row_key(std::string(key->row));
     record.set_time_us(key->time_us);
   }
-  return ToStatus(records->status());
+  return records->status();
 }
 
 bool IsUnneededChange(std::string_view key, int64_t expires_before_us, const KeyRange& rows) {
@@ -196,7 +197,7 @@ Result<std::vector<wire::ChangeRecord>> RecordsOfDrop(rocksdb::DB& database, con
       RecordFamilyDeletion(table, View(cells->key()), &record);
     if (!record.mutations().empty()) bytes += records.emplace_back(std::move(record)).ByteSizeLong();
   }
-  TUSK_TRY(ToStatus(cells->status()));
+  TUSK_TRY(cells->status());
   return records;
 }
 

@@ -108,17 +108,37 @@ Status Effects::Add(const wire::RowChange& change, wire::ChangeResult* result) {
   return CheckEffectBytes(record_bytes_);
 }
 
+// A put must not be hidden by a version that a server has dated earlier, and a conditional put by none at all, or its condition
+// would hold again. So a plain put reads its column only while the clock is behind a timestamp that a server has chosen.
+Result<int64_t> Effects::ChooseTimestamp(const wire::RowChange& change, const bt::Mutation& mutation) {
+  int64_t timestamp = TimestampOf(mutation, table_, now_us_);
+  if (!mutation.has_set_cell()) return timestamp;
+  const bt::Mutation::SetCell& cell = mutation.set_cell();
+  // A client repeats a plain put that its library has dated, so that timestamp must stay.
+  const bool is_dated_by_library = mutation.timestamp_origin() == bt::Mutation::CLIENT_AUTO_GENERATED;
+  if (cell.timestamp_micros() != kServerTime && !(change.is_conditional() && is_dated_by_library)) return timestamp;
+  const int64_t newest_to_follow = change.is_conditional() ? INT64_MAX : std::max(last_server_time_us_, server_time_us_);
+  if (timestamp < newest_to_follow) {
+    TUSK_ASSIGN(const Family* const family, table_.GetFamily(cell.family_name()));
+    const std::string column = ColumnPrefix(change.row_key(), family->name, family->generation, cell.column_qualifier());
+    TUSK_ASSIGN(const std::optional<Version> stored, FindVersion(*family, column, newest_to_follow));
+    if (stored && stored->timestamp > timestamp) timestamp = NextTimestamp(stored->timestamp, table_);
+  }
+  server_time_us_ = std::max(server_time_us_, timestamp);
+  return timestamp;
+}
+
 // A record has the timestamp with which the cell is stored.
-void Effects::Record(const bt::Mutation& mutation) {
+void Effects::Record(const bt::Mutation& mutation, int64_t timestamp) {
   if (!keeps_records_ || mutation.has_delete_from_row()) return;
   bt::Mutation& recorded = *record_.add_mutations() = mutation;
   recorded.clear_timestamp_origin();
   if (mutation.has_set_cell()) {
-    recorded.mutable_set_cell()->set_timestamp_micros(TimestampOf(mutation, table_, now_us_));
+    recorded.mutable_set_cell()->set_timestamp_micros(timestamp);
   } else if (mutation.has_add_to_cell() || mutation.has_merge_to_cell()) {
     bt::Mutation::AddToCell& update =
         mutation.has_add_to_cell() ? *recorded.mutable_add_to_cell() : *recorded.mutable_merge_to_cell();
-    update.mutable_timestamp()->set_raw_timestamp_micros(TimestampOf(mutation, table_, now_us_));
+    update.mutable_timestamp()->set_raw_timestamp_micros(timestamp);
   }
 }
 
@@ -129,55 +149,56 @@ Status Effects::ApplyMutations(const wire::RowChange& change, wire::ChangeResult
     result->set_predicate_matched(holds);
   }
   for (const bt::Mutation& mutation : holds ? change.mutations() : change.false_mutations()) {
-    TUSK_TRY(Mutate(change.row_key(), mutation));
-    Record(mutation);
+    TUSK_ASSIGN(const int64_t timestamp, ChooseTimestamp(change, mutation));
+    TUSK_TRY(Mutate(change.row_key(), mutation, timestamp));
+    Record(mutation, timestamp);
     TUSK_TRY(CheckEffectBytes(batch_.GetDataSize()));
   }
   return OkStatus();
 }
 
-std::unique_ptr<rocksdb::Iterator> Effects::SeekCells(const std::string& prefix) {
+CheckedIterator Effects::SeekCells(const std::string& prefix) {
   rocksdb::ReadOptions options;
   options.prefix_same_as_start = true;
-  std::unique_ptr<rocksdb::Iterator> cells(batch_.NewIteratorWithBase(database_.NewIterator(options)));
-  cells->Seek(prefix);
+  CheckedIterator cells(database_, options, &batch_);
+  cells.Seek(prefix);
   return cells;
 }
 
 Result<bool> Effects::Matches(const std::string& row, const bt::RowFilter& predicate) {
   TUSK_ASSIGN(RowFilter filter, RowFilter::Compile(predicate, table_, SecureRandom64()));
   const std::string prefix = RowPrefix(row);
-  const std::unique_ptr<rocksdb::Iterator> cells = SeekCells(prefix);
-  TUSK_TRY(ToStatus(cells->status()));
-  if (!cells->Valid() || !cells->key().starts_with(prefix)) return false;
+  CheckedIterator cells = SeekCells(prefix);
+  TUSK_TRY(cells.status());
+  if (!cells.Valid() || !cells.key().starts_with(prefix)) return false;
   RowReader reader(table_, now_us_, filter.versions_needed());
-  TUSK_ASSIGN(RowView* const stored, reader.Read(*cells));
+  TUSK_ASSIGN(RowView* const stored, reader.Read(cells));
   TUSK_TRY(filter.Apply(stored));
   return !stored->cells.empty();
 }
 
-Status Effects::Mutate(const std::string& row, const bt::Mutation& mutation) {
+Status Effects::Mutate(const std::string& row, const bt::Mutation& mutation, int64_t timestamp) {
   const auto all = [](int64_t) { return true; };
   if (mutation.has_set_cell()) {
     const bt::Mutation::SetCell& cell = mutation.set_cell();
     TUSK_ASSIGN(const Family* const family, table_.GetFamily(cell.family_name()));
     std::string column = ColumnPrefix(row, family->name, family->generation, cell.column_qualifier());
-    return ToStatus(batch_.Put(CellKey(std::move(column), TimestampOf(mutation, table_, now_us_)), cell.value()));
+    return ToStatus(batch_.Put(CellKey(std::move(column), timestamp), cell.value()));
   }
   if (mutation.has_delete_from_family()) {
     TUSK_ASSIGN(const Family* const family, table_.GetFamily(mutation.delete_from_family().family_name()));
     return DeleteCells(FamilyPrefix(row, family->name, family->generation), all);
   }
   if (mutation.has_delete_from_column()) return DeleteVersions(row, mutation.delete_from_column());
-  return mutation.has_delete_from_row() ? DeleteCells(RowPrefix(row), all, keeps_records_) : UpdateAggregate(row, mutation);
+  return mutation.has_delete_from_row() ? DeleteCells(RowPrefix(row), all, keeps_records_)
+                                        : UpdateAggregate(row, mutation, timestamp);
 }
 
-Status Effects::UpdateAggregate(const std::string& row, const bt::Mutation& mutation) {
+Status Effects::UpdateAggregate(const std::string& row, const bt::Mutation& mutation, int64_t timestamp) {
   const bt::Mutation::AddToCell& update = AggregateUpdateOf(mutation);
   const std::string& qualifier = update.column_qualifier().raw_value();
   TUSK_ASSIGN(const Family* const family, table_.GetFamily(update.family_name()));
   const std::string column = ColumnPrefix(row, family->name, family->generation, qualifier);
-  const int64_t timestamp = TimestampOf(mutation, table_, now_us_);
   TUSK_ASSIGN(int64_t number, AggregateInput(update));
   TUSK_ASSIGN(const std::optional<Version> stored, FindVersion(*family, column, timestamp));
   if (stored && stored->timestamp == timestamp) {
@@ -202,34 +223,33 @@ Status Effects::DeleteCells(const std::string& prefix, const std::function<bool(
   std::vector<std::string> keys;
   std::string last_kept;
   size_t bytes = batch_.GetDataSize();
-  std::unique_ptr<rocksdb::Iterator> cells = SeekCells(prefix);
-  for (; cells->Valid() && cells->key().starts_with(prefix); cells->Next()) {
-    const std::optional<CellKeyParts> cell = SplitCellKey(View(cells->key()));
-    if (!cell) return DamagedKey(View(cells->key()));
+  CheckedIterator cells = SeekCells(prefix);
+  for (; cells.Valid() && cells.key().starts_with(prefix); cells.Next()) {
+    const std::optional<CellKeyParts> cell = SplitCellKey(View(cells.key()));
+    if (!cell) return DamagedKey(View(cells.key()));
     if (!selects(cell->timestamp)) {
-      last_kept = View(cells->key());
+      last_kept = View(cells.key());
       continue;
     }
-    if (records_families) RecordFamilyDeletion(table_, View(cells->key()), &record_);
-    bytes += keys.emplace_back(View(cells->key())).size();
+    if (records_families) RecordFamilyDeletion(table_, View(cells.key()), &record_);
+    bytes += keys.emplace_back(View(cells.key())).size();
     TUSK_TRY(CheckEffectBytes(bytes));
   }
-  TUSK_TRY(ToStatus(cells->status()));
-  cells.reset();
+  TUSK_TRY(cells.status());
   for (const std::string& key : keys) TUSK_TRY(ToStatus(batch_.Delete(key)));
   return NoteEmptySpan(prefix, last_kept, &batch_);
 }
 
 Result<std::optional<Effects::Version>> Effects::FindVersion(const Family& family, const std::string& column_prefix,
                                                              int64_t timestamp) {
-  const std::unique_ptr<rocksdb::Iterator> cells = SeekCells(column_prefix);
-  for (uint64_t newer_versions = 0; cells->Valid() && cells->key().starts_with(column_prefix); cells->Next(), ++newer_versions) {
-    const std::optional<CellKeyParts> cell = SplitCellKey(View(cells->key()));
-    if (!cell) return DamagedKey(View(cells->key()));
+  CheckedIterator cells = SeekCells(column_prefix);
+  for (uint64_t newer_versions = 0; cells.Valid() && cells.key().starts_with(column_prefix); cells.Next(), ++newer_versions) {
+    const std::optional<CellKeyParts> cell = SplitCellKey(View(cells.key()));
+    if (!cell) return DamagedKey(View(cells.key()));
     if (family.IsGarbage(newer_versions, cell->timestamp, now_us_)) break;
-    if (cell->timestamp <= timestamp) return std::optional(Version{cell->timestamp, cells->value().ToString()});
+    if (cell->timestamp <= timestamp) return std::optional(Version{cell->timestamp, cells.value().ToString()});
   }
-  TUSK_TRY(ToStatus(cells->status()));
+  TUSK_TRY(cells.status());
   return std::optional<Version>();
 }
 
@@ -239,6 +259,7 @@ Result<Effects::Version> Effects::ApplyRule(const std::string& row, const bt::Re
   TUSK_ASSIGN(std::optional<Version> stored, FindVersion(*family, column, INT64_MAX));
   Version version = std::move(stored).value_or(Version{0, rule.has_append_value() ? "" : EncodeInt64(0)});
   version.timestamp = std::max(version.timestamp, now_us_ - now_us_ % table_.granularity());
+  server_time_us_ = std::max(server_time_us_, version.timestamp);
   if (rule.has_append_value()) {
     version.value += rule.append_value();
     if (version.value.size() > kMaxValueBytes) return InvalidArgument("the appended value would be larger than 100 MiB");

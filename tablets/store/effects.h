@@ -7,19 +7,24 @@
 #include <rocksdb/db.h>
 #include <rocksdb/utilities/write_batch_with_index.h>
 
-#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
 
 #include "tablets/model/table.h"
+#include "tablets/store/checked_iterator.h"
 
 namespace tusk::tablets {
 
 class Effects {
  public:
-  Effects(rocksdb::DB& database, const Table& table, int64_t now_us, bool keeps_records)
-      : database_(database), table_(table), now_us_(now_us), keeps_records_(keeps_records) {}
+  // `last_server_time_us` is the highest timestamp that a server has chosen for a cell of the tablet.
+  Effects(rocksdb::DB& database, const Table& table, int64_t now_us, int64_t last_server_time_us, bool keeps_records)
+      : database_(database),
+        table_(table),
+        now_us_(now_us),
+        last_server_time_us_(last_server_time_us),
+        keeps_records_(keeps_records) {}
 
   // Each change gets a result, and sees the effects of those before it. After an error the batch is of no use. If the changes
   // have sequence numbers, no other such request may run until this one is applied.
@@ -27,6 +32,8 @@ class Effects {
   rocksdb::WriteBatch* batch() { return batch_.GetWriteBatch(); }
   // What the change stream is to say of the changes, without commit times. There are none unless `keeps_records` is set.
   std::vector<wire::ChangeRecord> TakeRecords() { return std::move(records_); }
+  // The highest timestamp that was chosen for these changes, or 0.
+  int64_t server_time_us() const { return server_time_us_; }
 
  private:
   struct Version {
@@ -38,10 +45,12 @@ class Effects {
   bool Validate(const wire::RowChange& change, wire::ChangeResult* result) const;
   Status Add(const wire::RowChange& change, wire::ChangeResult* result);
   Status ApplyMutations(const wire::RowChange& change, wire::ChangeResult* result);
-  void Record(const bt::Mutation& mutation);
+  // Returns the timestamp of the cell that the mutation writes. For a deletion, the result has no meaning.
+  Result<int64_t> ChooseTimestamp(const wire::RowChange& change, const bt::Mutation& mutation);
+  void Record(const bt::Mutation& mutation, int64_t timestamp);
   Result<bool> Matches(const std::string& row, const bt::RowFilter& predicate);
-  Status Mutate(const std::string& row, const bt::Mutation& mutation);
-  Status UpdateAggregate(const std::string& row, const bt::Mutation& mutation);
+  Status Mutate(const std::string& row, const bt::Mutation& mutation, int64_t timestamp);
+  Status UpdateAggregate(const std::string& row, const bt::Mutation& mutation, int64_t timestamp);
   Status DeleteVersions(const std::string& row, const bt::Mutation::DeleteFromColumn& deletion);
   Status ApplyRules(const wire::RowChange& change, bt::Row* written);
   Result<Version> ApplyRule(const std::string& row, const bt::ReadModifyWriteRule& rule);
@@ -51,12 +60,13 @@ class Effects {
   // Deletes the cells whose keys begin with `prefix` and that `selects`, which is given their timestamps in order.
   Status DeleteCells(const std::string& prefix, const std::function<bool(int64_t)>& selects, bool records_families = false);
   // Returns an iterator over one row, positioned at `prefix`.
-  std::unique_ptr<rocksdb::Iterator> SeekCells(const std::string& prefix);
+  CheckedIterator SeekCells(const std::string& prefix);
 
   rocksdb::DB& database_;
   const Table& table_;
-  const int64_t now_us_;
+  const int64_t now_us_, last_server_time_us_;
   const bool keeps_records_;
+  int64_t server_time_us_ = 0;
   // The first is that of the change that is being added.
   wire::ChangeRecord record_;
   std::vector<wire::ChangeRecord> records_;

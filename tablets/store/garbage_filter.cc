@@ -3,6 +3,7 @@
 #include "tablets/model/cell_key.h"
 #include "tablets/model/change_stream.h"
 #include "tablets/store/change_log.h"
+#include "tablets/store/checked_iterator.h"
 #include "tablets/store/rocksdb_status.h"
 
 namespace tusk::tablets {
@@ -42,14 +43,14 @@ class GarbageFilter final : public rocksdb::CompactionFilter {
 
  private:
   // A compaction can see a newer version without the deletion of it, which may be in another file. So the versions are counted
-  // again in the whole database. A later deletion of one of them deletes the hidden versions too.
+  // again in the whole database. A later deletion of one of them deletes the hidden versions too. If a read fails, the cell stays.
   bool IsHidden(const Family& family, const rocksdb::Slice& key, int64_t timestamp) const {
     rocksdb::ReadOptions options;
     options.iterate_upper_bound = &key;
     options.fill_cache = false;
-    const std::unique_ptr<rocksdb::Iterator> newer(database_.NewIterator(options));
+    CheckedIterator newer(database_, options);
     uint64_t count = 0;
-    for (newer->Seek(column_prefix_); newer->Valid(); newer->Next()) {
+    for (newer.Seek(column_prefix_); newer.Valid(); newer.Next()) {
       if (family.IsGarbage(++count, timestamp, now_us_)) return true;
     }
     // This cell is the newest but `count`, which also spares the next ones a needless search.

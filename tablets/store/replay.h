@@ -18,6 +18,8 @@ namespace tusk::tablets {
 
 // Notes that no cell is left whose key begins with `prefix` and is greater than `last_kept`.
 Status NoteEmptySpan(std::string_view prefix, std::string_view last_kept, rocksdb::WriteBatchBase* batch);
+// Notes the highest timestamp that the server has chosen for a cell of the batch. A replay passes it to the store.
+Status NoteServerTime(int64_t time_us, rocksdb::WriteBatchBase* batch);
 
 // `batch` is the encoding of a rocksdb::WriteBatch, as the log has it.
 Status ReplayBatch(std::string batch, CellStore& store);

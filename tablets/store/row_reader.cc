@@ -41,26 +41,26 @@ class PageReader {
     // Bloom filters can only help to find one row.
     options.total_order_seek = !range.IsOneRow();
     options.prefix_same_as_start = range.IsOneRow();
-    const std::unique_ptr<rocksdb::Iterator> cells(database_.NewIterator(options));
+    CheckedIterator cells(database_, options);
     const bool backward = request_.reversed() && !range.IsOneRow();
-    backward ? cells->SeekToLast() : cells->Seek(lower);
-    while (cells->Valid() && page_.last_row().empty()) {
-      TUSK_TRY(backward ? AddRowAndGoBack(*cells) : AddRow(*cells));
+    backward ? cells.SeekToLast() : cells.Seek(lower);
+    while (cells.Valid() && page_.last_row().empty()) {
+      TUSK_TRY(backward ? AddRowAndGoBack(cells) : AddRow(cells));
     }
-    return ToStatus(cells->status());
+    return cells.status();
   }
 
   // The iterator stands at the last cell of a row, but versions must be counted from the newest.
-  Status AddRowAndGoBack(rocksdb::Iterator& cells) {
+  Status AddRowAndGoBack(CheckedIterator& cells) {
     const std::string row_prefix(View(cells.key()).substr(0, RowPrefixSize(View(cells.key()))));
     cells.Seek(row_prefix);
-    if (!cells.Valid()) return ToStatus(cells.status());
+    if (!cells.Valid()) return cells.status();
     TUSK_TRY(AddRow(cells));
     cells.SeekForPrev(row_prefix);
     return OkStatus();
   }
 
-  Status AddRow(rocksdb::Iterator& cells) {
+  Status AddRow(CheckedIterator& cells) {
     TUSK_ASSIGN(RowView* const row, rows_.Read(cells));
     TUSK_TRY(filter_.Apply(row));
     if (!row->cells.empty()) {
@@ -89,7 +89,7 @@ class PageReader {
 
 Status DamagedKey(std::string_view key) { return Corruption("a tablet holds the damaged key " + QuoteKey(key)); }
 
-Result<RowView*> RowReader::Read(rocksdb::Iterator& cells) {
+Result<RowView*> RowReader::Read(CheckedIterator& cells) {
   // What each cell costs besides its bytes, so that a row of empty cells is bounded too.
   constexpr size_t kCellOverhead = 24;
   row_prefix_ = View(cells.key()).substr(0, RowPrefixSize(View(cells.key())));
@@ -122,11 +122,11 @@ Result<RowView*> RowReader::Read(rocksdb::Iterator& cells) {
     ++newer_versions;
     cells.Next();
   }
-  TUSK_TRY(ToStatus(cells.status()));
+  TUSK_TRY(cells.status());
   return FinishRow();
 }
 
-void RowReader::SkipColumn(rocksdb::Iterator& cells) {
+void RowReader::SkipColumn(CheckedIterator& cells) {
   constexpr int kStepsThatCostASeek = 8;
   for (int step = 0; step < kStepsThatCostASeek; ++step) {
     cells.Next();

@@ -11,6 +11,7 @@
 
 #include "tablets/model/row_page.h"
 #include "tablets/model/table.h"
+#include "tablets/store/checked_iterator.h"
 
 namespace tusk::tablets {
 
@@ -22,7 +23,7 @@ class RowReader {
 
   // Reads the row at which the iterator stands, and leaves the iterator after it. The row may have no cells. It is valid until
   // the next call.
-  Result<RowView*> Read(rocksdb::Iterator& cells);
+  Result<RowView*> Read(CheckedIterator& cells);
   uint64_t bytes_scanned() const { return bytes_scanned_; }
 
  private:
@@ -33,7 +34,7 @@ class RowReader {
     int64_t timestamp;
   };
 
-  void SkipColumn(rocksdb::Iterator& cells);
+  void SkipColumn(CheckedIterator& cells);
   RowView* FinishRow();
 
   const Table& table_;

@@ -2,6 +2,7 @@
 
 #include "common/base/try.h"
 #include "tablets/store/effects.h"
+#include "tablets/store/replay.h"
 #include "tablets/store/rocksdb_status.h"
 #include "tablets/store/row_reader.h"
 
@@ -56,8 +57,14 @@ Status Tablet::Change(const Table& table, const wire::ChangeRequest& request, Re
   TUSK_TRY(guard.status());
   TUSK_TRY(CheckServed(span));
   const std::optional<wire::ChangeStream> stream = CurrentChangeStream();
-  Effects effects(store_->database(), table, clock_.WallMillis() * 1000, stream.has_value());
+  // This is read before the clock, so that a concurrent write does not make the clock seem to be behind.
+  const int64_t last_server_time_us = store_->server_time_us();
+  Effects effects(store_->database(), table, clock_.WallMillis() * 1000, last_server_time_us, stream.has_value());
   TUSK_TRY(effects.AddAll(request, results));
+  if (effects.server_time_us() > 0) {
+    store_->RaiseServerTime(effects.server_time_us());
+    TUSK_TRY(NoteServerTime(effects.server_time_us(), effects.batch()));
+  }
   std::vector<wire::ChangeRecord> records = effects.TakeRecords();
   return stream && !records.empty() ? LogAndApplyWithRecords(*stream, std::move(records), effects.batch())
                                     : LogAndApply(effects.batch());
@@ -140,13 +147,11 @@ Status Tablet::GiveUpFrom(const std::string& row, const Commit& commit) {
 
 Status Tablet::CaptureAndCommit(uint64_t log_sequence, const Commit& commit) {
   const uint64_t file_changes = store_->file_changes();
-  // A compaction must not let go of a captured file before the catalog names it, or the collector would delete it.
-  TUSK_TRY(ToStatus(store_->database().DisableFileDeletions()));
-  Result<wire::Checkpoint> checkpoint = store_->Capture();
-  if (checkpoint.ok()) checkpoint->set_log_sequence(log_sequence);
-  const Status committed = checkpoint.ok() ? commit(*checkpoint) : checkpoint.status();
-  TUSK_TRY(ToStatus(store_->database().EnableFileDeletions(false)));
-  TUSK_TRY(committed);
+  // A compaction may replace a captured file before the catalog names it, and the collector must not delete it then.
+  HeldFiles held;
+  TUSK_ASSIGN(wire::Checkpoint checkpoint, store_->Capture(&held));
+  checkpoint.set_log_sequence(log_sequence);
+  TUSK_TRY(commit(checkpoint));
   committed_sequence_ = log_sequence;
   committed_file_changes_ = file_changes;
   return OkStatus();

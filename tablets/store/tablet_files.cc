@@ -3,6 +3,7 @@
 #include <rocksdb/env.h>
 
 #include "common/base/try.h"
+#include "tablets/store/checked_iterator.h"
 #include "tablets/store/rocksdb_status.h"
 
 namespace tusk::tablets {
@@ -19,6 +20,11 @@ std::shared_ptr<rocksdb::FileSystem> NewMemoryFileSystem() {
   return std::unique_ptr<rocksdb::Env>(rocksdb::NewMemEnv(rocksdb::Env::Default()))->GetFileSystem();
 }
 
+IOStatus NoteRead(const Status& status) {
+  if (!status.ok()) CheckedIterator::NoteFailedRead(status);
+  return ToIoStatus(status);
+}
+
 class TableFileReader final : public rocksdb::FSRandomAccessFile {
  public:
   explicit TableFileReader(std::unique_ptr<dfs::InputStream> in) : in_(std::move(in)) {}
@@ -27,7 +33,7 @@ class TableFileReader final : public rocksdb::FSRandomAccessFile {
                 IODebugContext*) const override {
     const Result<size_t> read = in_->ReadAt(offset, std::as_writable_bytes(std::span(scratch, bytes)));
     *result = rocksdb::Slice(scratch, read.ok() ? *read : 0);
-    return ToIoStatus(read.status());
+    return NoteRead(read.status());
   }
 
  private:
@@ -77,7 +83,7 @@ Status TabletFiles::Restore(const wire::Checkpoint& checkpoint) {
   return OkStatus();
 }
 
-Result<wire::Checkpoint> TabletFiles::Capture(const std::string& manifest_name, uint64_t manifest_bytes) {
+Result<wire::Checkpoint> TabletFiles::Capture(const std::string& manifest_name, uint64_t manifest_bytes, HeldFiles* held) {
   wire::Checkpoint checkpoint;
   checkpoint.set_manifest_name(manifest_name);
   TUSK_TRY(ToStatus(rocksdb::ReadFileToString(target(), InDatabase(manifest_name), checkpoint.mutable_manifest())));
@@ -90,6 +96,7 @@ Result<wire::Checkpoint> TabletFiles::Capture(const std::string& manifest_name, 
     file.set_rocksdb_name(name);
     file.set_dfs_name(*table_file.dfs_name);
     file.set_bytes(table_file.bytes);
+    if (held != nullptr) held->push_back(table_file.dfs_name);
   }
   return checkpoint;
 }
@@ -143,7 +150,7 @@ IOStatus TabletFiles::NewRandomAccessFile(const std::string& path, const rocksdb
   if (!table_file) return target()->NewRandomAccessFile(path, options, file, debug);
   auto in = dfs_->Open(directory_ + "/" + *table_file->dfs_name);
   if (in.ok()) *file = std::make_unique<TableFileReader>(std::move(*in));
-  return ToIoStatus(in.status());
+  return NoteRead(in.status());
 }
 
 IOStatus TabletFiles::GetFileSize(const std::string& path, const IOOptions& options, uint64_t* bytes, IODebugContext* debug) {

@@ -13,12 +13,16 @@
 #include <memory>
 #include <mutex>
 #include <string>
+#include <vector>
 
 #include "dfs/client/file_system.h"
 #include "tablets/protocol/messages.h"
 #include "tablets/store/file_names.h"
 
 namespace tusk::tablets {
+
+// The collector deletes none of these files while the list exists.
+using HeldFiles = std::vector<std::shared_ptr<const std::string>>;
 
 class TabletFiles final : public rocksdb::FileSystemWrapper {
  public:
@@ -31,7 +35,7 @@ class TabletFiles final : public rocksdb::FileSystemWrapper {
 
   Status Restore(const wire::Checkpoint& checkpoint);
   // RocksDB must not delete files meanwhile. The result also names files that only running reads still need.
-  Result<wire::Checkpoint> Capture(const std::string& manifest_name, uint64_t manifest_bytes);
+  Result<wire::Checkpoint> Capture(const std::string& manifest_name, uint64_t manifest_bytes, HeldFiles* held);
   // This number grows whenever a table file is finished or given up.
   uint64_t changes() const;
   // Why a table file could not be written, unless another one has been finished since.
