@@ -25,8 +25,15 @@ Result<std::string> ReadSideData(dfs::FileSystem& fs, const std::string& word, S
   const Status too_much =
       ResourceExhausted("the side data in " + path + " is more than 1 GiB; make it an input of the job instead");
   std::string data;
-  for (const dfs::FileStatus& file : files) {
-    if (file.is_directory || (file.path != path && (IsHidden(file.path) || (has_parts && !is_part(file))))) continue;
+  for (dfs::FileStatus file : files) {
+    if (file.path != path && (IsHidden(file.path) || (has_parts && !is_part(file)))) continue;
+    // A listing has the length neither of a link's target nor of an open file.
+    if (!file.symlink.empty()) {
+      TUSK_ASSIGN(file, fs.Stat(file.path));
+    }
+    if (file.is_directory) continue;
+    if (file.under_construction)
+      return FailedPrecondition("the side data " + file.path + " is still being written; wait until it is closed");
     if (data.size() + file.length > kMaxBytes) return too_much;
     if (file.length == 0) continue;
     TaskProgress progress;
