@@ -117,6 +117,7 @@ class DebeziumSource final : public capture::ChangeSource, private stream::Recei
         TUSK_ASSIGN(const bool is_full, ReadTurn(name, reader, sink));
         has_more |= is_full;
       }
+      TUSK_TRY(CheckOutage());
       if (!has_more) std::this_thread::sleep_for(kIdlePause);
     } while (steady_clock::now() < limit.deadline);
     std::string position = events_.position();
@@ -135,10 +136,15 @@ class DebeziumSource final : public capture::ChangeSource, private stream::Recei
     int64_t last_commit_time_us = 0;
   };
 
+  Status CheckOutage() const {
+    const std::string outage = kafka_->Outage();
+    return outage.empty() ? OkStatus() : Unavailable(outage);
+  }
+
   Status OpenNewPartitions() {
     TUSK_TRY(graph_.status());
     TUSK_ASSIGN(const std::vector<stream::SplitName> partitions, kafka_->Splits());
-    if (const std::string outage = kafka_->Outage(); !outage.empty()) return Unavailable(outage);
+    TUSK_TRY(CheckOutage());
     auto offsets = events_.offsets();
     for (const stream::SplitName& partition : partitions) {
       if (readers_.contains(partition.name)) continue;
