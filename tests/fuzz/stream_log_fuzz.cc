@@ -81,6 +81,8 @@ std::vector<std::string> Seeds() {
   widened.operators[0].layout = {.accumulator = "int64", .earlier_types = {{EarlierType::kAccumulator, "int32", 17}}};
   AppendRecord(widened, &log);
   AppendRecord(LogCommit{{18, 1000, 5}, 17, {std::string(changes.view())}, {{2, 3, 5, 100, "a\nb\n"}}}, &log);
+  AppendRecord(LogCommit{{19, 1001, 6}, 17, {}, {{2, 1, 6, 0, "c\n"}}, 77}, &log);
+  AppendRecord(LogFilesSynced{19}, &log);
   AppendRecord(LogAttempt{{PoisonIsolation::Phase::kSplit, 2, "it fails", 0, "/logs/a", 16, 4096}, true}, &log);
   const RestorePoint restore{18, 17, {"/s/state/17.900-0"}, {"/s/log/3"}, {0, 3, 1}, Graph::kFirstExchange + 1024};
   const link::Join join{7, {{"127.0.0.1", 4000}, {"127.0.0.2", 4001}}};

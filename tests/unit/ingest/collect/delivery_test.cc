@@ -136,6 +136,14 @@ TEST(Collector, RefusesToGoOnInAFileToWhichOthersHaveWritten) {
   EXPECT_THAT(collector.delivery.Step().status().message(), ::testing::HasSubstr("somebody else has written to it"));
 }
 
+TEST(Collector, DoesNotTakeOtherBytesOfTheSameLengthForItsOwn) {
+  World world;
+  Collector collector(world, 5);
+  ASSERT_TRUE(collector.spool_writer.Step().ok());
+  world.dfs.Put(collector.spool->Oldest()->target, std::string(NumbersBelow(5).size(), 'x'));
+  EXPECT_THAT(collector.delivery.Step().status().message(), ::testing::HasSubstr("other bytes than were collected"));
+}
+
 TEST(Collector, ReadsNoMoreWhileTheSpoolIsFull) {
   World world;
   world.flow.spool_bytes = 10;

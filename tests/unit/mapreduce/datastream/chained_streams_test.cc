@@ -110,7 +110,7 @@ TEST(AvroStreams, ReadEachRecordOnceAcrossRestartsAndAChangeOfSchema) {
   const Define after = AvroWriterOf<Labelled>([](uint64_t number) { return Labelled{"new", number}; });
   for (int restart = 0; restart < 2; ++restart) Running("/writer", before, fs, clock).Run(clock, 20);
   while (!Running("/writer", after, fs, clock).Run(clock, 20).ended) ++clock;
-  EXPECT_EQ(fs->List("/avro")->size(), 2u);
+  EXPECT_EQ(fs->List("/avro")->size(), 5u) << "each start begins a file";
 
   Lines lines, expected;
   const Define reader = [&lines](Environment& environment) {

@@ -150,12 +150,10 @@ TEST(Driver, JoinsFilesThatWereCompleteBeforeTheyWereFull) {
     const auto group = LocalGroup::Make(define, 1, NoArguments(), &world.files, nullptr);
     const auto driver = Driver::Begin(&world.files, group->get(), {.folder = "/stream"}, world.clock);
     ASSERT_TRUE(driver.ok()) << driver.status().message();
-    // Outputs are synced once a second; the log knows it with the next batch.
     while (!(*driver)->Run(world.clock += 200, {.records = 2})->ended) continue;
-    std::map<uint64_t, std::string> parts;
-    for (const auto& [path, bytes] : world.files.Seen("/ids")) parts[std::stoull(path.substr(path.rfind('-') + 1))] = bytes;
+    const auto parts = world.files.Seen("/ids");
     std::string all, expected;
-    for (const auto& [number, bytes] : parts) all += bytes;
+    for (const auto& [path, bytes] : parts) all += bytes;
     for (int64_t id = 1; id <= 200; ++id) expected += std::to_string(id) + "\n";
     EXPECT_EQ(all, expected);
     EXPECT_EQ(parts.size() < 50, join) << parts.size() << " files";

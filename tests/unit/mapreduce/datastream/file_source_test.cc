@@ -36,6 +36,24 @@ TEST(FileLines, AreDecompressedAndResumeInTheMiddle) {
   }
 }
 
+TEST(FileLines, OfAnOpenFileAreNotLeftOutOfABoundedStream) {
+  DrivenStream stream;
+  const auto file = stream.fs->Create("/in/open", {});
+  EXPECT_THAT(stream.Run(CopyOf("/in", {.once = true})).message(), HasSubstr("/in/open is still being written"));
+}
+
+TEST(FileLines, DoNotEndWhileTheirFileIsOpenForAnAppend) {
+  DrivenStream stream;
+  stream.fs->Put("/in/log", "a\nb\nhal");
+  ASSERT_EQ(stream.Run(CopyOf("/in"), 1, 1, 1), OkStatus());
+  const auto file = stream.fs->Append("/in/log").value();
+  ASSERT_EQ(stream.Run(CopyOf("/in")), OkStatus());
+  ASSERT_EQ(file->Write("f\n"), OkStatus());
+  ASSERT_EQ(file->Close(), OkStatus());
+  ASSERT_EQ(stream.Run(CopyOf("/in")), OkStatus());
+  EXPECT_THAT(stream.LinesIn(), ElementsAre("a", "b", "half"));
+}
+
 TEST(FileLines, AreConvertedFromUtf16AndFromANamedEncoding) {
   using namespace std::string_literals;
   const std::string little = "\xFF\xFE\xE9\0\r\0\n\0\x0A\x4E"s, big = "\0b\0\n\0c\0\n"s;

@@ -32,19 +32,17 @@ TEST(Forms, OfRecordsNameTheirNumbersAndStrings) {
 
 // What a stream of (key, value) leaves in its folder's files.
 template <class Form>
-std::vector<std::string> FilesOf(uint64_t batch, const OutputSpec& output, const Form& form) {
+std::vector<std::string> FilesOf(uint64_t batch, const OutputSpec& output, const Form& form, bool restarts = false) {
   SimulatedFiles files(1);
   const auto source =
       std::make_shared<Events>(std::vector<Events::Item>{At(0, 1, "ann"), At(0, 2, "bob"), At(0, 3, "eve"), At(0, 4, "joe")});
   const auto group = LocalGroup::Make([&](Environment& environment) { environment.From(source).To(output, form); }, 1,
                                       NoArguments(), &files, nullptr);
-  for (Time clock = 1000; clock < 2000; clock += 10) {
-    // Each batch by another process.
-    const auto driver = Driver::Begin(&files, group->get(), {.folder = "/stream"}, clock);
-    const auto step = (*driver)->Run(clock, {.records = batch});
-    EXPECT_TRUE(step.ok() && (*driver)->Close().ok());
-    if (step->ended) break;
+  auto driver = Driver::Begin(&files, group->get(), {.folder = "/stream"}, 1000);
+  for (Time clock = 1000; !(*driver)->Run(clock, {.records = batch}).value().ended; clock += 10) {
+    if (restarts) driver = Driver::Begin(&files, group->get(), {.folder = "/stream"}, clock);
   }
+  EXPECT_EQ((*driver)->Close(), OkStatus());
   std::vector<std::string> contents;
   const auto names = files.Names("/out");
   for (const std::string& name : *names) contents.push_back(files.Content("/out/" + name));
@@ -58,6 +56,11 @@ TEST(OutputFiles, BeginWithTheirHeadAndEndWhereTheyAreTold) {
               ElementsAre("user,count\nann,1\nbob,2\n", "user,count\neve,3\njoe,4\n"));
   EXPECT_THAT(FilesOf(1, TextFiles("/out", {.interval = milliseconds(30)}), form),
               ElementsAre("user,count\nann,1\nbob,2\neve,3\n", "user,count\njoe,4\n"));
+}
+
+TEST(OutputFiles, AreNotContinuedAfterARestart) {
+  EXPECT_THAT(FilesOf(2, TextFiles("/out"), AsCsv{"user", "count"}, true),
+              ElementsAre("user,count\nann,1\nbob,2\n", "user,count\neve,3\njoe,4\n"));
 }
 
 TEST(OutputFiles, OfRecordsAreThoseThatJobsRead) {

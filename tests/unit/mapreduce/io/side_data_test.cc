@@ -3,6 +3,7 @@
 #include <gtest/gtest.h>
 
 #include "dfs/client/atomic_file.h"
+#include "tests/harness/fake_file_system.h"
 #include "tests/unit/mapreduce/memory_dfs.h"
 
 namespace tusk::mr {
@@ -22,6 +23,15 @@ TEST(SideData, HasNothingOfHiddenFilesAndHalfCopies) {
   const auto fs = std::make_shared<MemoryDfs>();
   for (const std::string& path : {std::string("/in/a"), std::string("/in/_b"), dfs::CopyingName("/in/c", 1)}) fs->Put(path, path);
   EXPECT_EQ(ReadSideData(*fs, "/in", SideData::kBytes).value(), "/in/a");
+}
+
+TEST(SideData, TakesNeitherALinkNorAnOpenFileForEmpty) {
+  testing::FakeFileSystem fs;
+  fs.Put("/names", "Ann\n");
+  ASSERT_EQ(fs.CreateSymlink("/names", "/in/link", true), OkStatus());
+  EXPECT_EQ(ReadSideData(fs, "/in", SideData::kLines).value(), "Ann\n");
+  const auto open = fs.Create("/in/open", {});
+  EXPECT_EQ(ReadSideData(fs, "/in", SideData::kLines).status().code(), Code::kFailedPrecondition);
 }
 
 }  // namespace
