@@ -10,6 +10,7 @@
 #include "common/base/clock.h"
 #include "common/base/try.h"
 #include "common/cli/command_line.h"
+#include "dfs/protocol/user_path.h"
 
 namespace tusk::cluster {
 namespace backup {
@@ -52,8 +53,9 @@ Result<std::string> WriteBackup(storage::Disk& disk, const config::Config& confi
 }
 
 Status TakeBackup(const config::Config& config, const std::string& given, const std::vector<const Part*>& parts) {
+  TUSK_ASSIGN(const std::string local, dfs::LocalPath(given));
   std::error_code error;
-  std::filesystem::path path = std::filesystem::absolute(given, error).lexically_normal();
+  std::filesystem::path path = std::filesystem::absolute(local, error).lexically_normal();
   if (error) return InvalidArgument("cannot use \"" + given + "\" as a directory: " + error.message());
   const std::string directory = path.has_filename() ? path : path.parent_path();
   storage::Disk& disk = storage::Disk::Posix();

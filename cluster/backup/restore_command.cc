@@ -15,6 +15,7 @@
 #include "common/base/try.h"
 #include "common/cli/command_line.h"
 #include "common/net/socket.h"
+#include "dfs/protocol/user_path.h"
 
 namespace tusk::cluster {
 namespace backup {
@@ -45,7 +46,8 @@ Result<VerifiedBackup> VerifyLoneImage(const std::string& path, const std::vecto
   return VerifiedBackup{.parts = {{parts.front(), path, std::move(description)}}};
 }
 
-Result<VerifiedBackup> VerifyBackup(storage::Disk& disk, const std::string& source, const std::vector<std::string>& names) {
+Result<VerifiedBackup> VerifyBackup(storage::Disk& disk, const std::string& given, const std::vector<std::string>& names) {
+  TUSK_ASSIGN(const std::string source, dfs::LocalPath(given));
   TUSK_ASSIGN(const storage::FileInfo info, disk.Stat(source));
   if (!info.is_directory) return VerifyLoneImage(source, names);
   const std::string manifest_path = storage::JoinPath(source, metadata::kBackupManifest);

@@ -17,6 +17,7 @@
 #include "common/security/use_security.h"
 #include "common/storage/disk.h"
 #include "dfs/client/file_system.h"
+#include "dfs/protocol/user_path.h"
 
 namespace tusk::cluster {
 namespace {
@@ -190,6 +191,9 @@ int RunSecurity(const std::vector<std::string>& arguments, const config::Config&
   const CLI::App* show = app.add_subcommand("show", "Who this process is to others");
 
   if (const auto code = cli::Parse(app, arguments)) return *code;
+  const auto directory = dfs::LocalPath(flags.directory);
+  if (!directory.ok()) return cli::Fail(app.get_name(), directory.status());
+  flags.directory = *directory;
   if (init->parsed()) {
     flags.hosts.emplace_back("localhost");
     return Tell(security::MakeFiles(FolderOf(flags, config), flags.hosts));

@@ -21,6 +21,7 @@
 #include "common/base/units.h"
 #include "common/cli/command_line.h"
 #include "common/process/exit_status.h"
+#include "dfs/protocol/user_path.h"
 
 namespace tusk::cluster {
 namespace {
@@ -148,10 +149,12 @@ int RunSupportBundle(const std::vector<std::string>& arguments, const config::Co
   app.add_option("-o,--output", output, "The file")->capture_default_str();
   app.footer("Example:\n  tusk support-bundle -o /tmp/for-support.tar.gz && tar -tzf /tmp/for-support.tar.gz");
   if (const auto code = cli::Parse(app, arguments)) return *code;
-  const Status written = WriteBundle(config, fs::absolute(output).string(), name);
+  const auto path = dfs::LocalPath(output);
+  if (!path.ok()) return cli::Fail(kBundle, path.status());
+  const Status written = WriteBundle(config, fs::absolute(*path).string(), name);
   if (!written.ok()) return cli::Fail(kBundle, written);
   std::error_code error;
-  std::printf("wrote %s (%s)\n", output.c_str(), FormatBytes(fs::file_size(output, error)).c_str());
+  std::printf("wrote %s (%s)\n", output.c_str(), FormatBytes(fs::file_size(*path, error)).c_str());
   return cli::kExitOk;
 }
 

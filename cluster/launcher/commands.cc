@@ -31,6 +31,7 @@
 #include "common/process/spawn.h"
 #include "common/security/make_files.h"
 #include "console/protocol/settings.h"
+#include "dfs/protocol/user_path.h"
 
 namespace tusk::cluster {
 namespace {
@@ -415,7 +416,9 @@ int RunCluster(const std::vector<std::string>& arguments, const std::string& con
     std::fprintf(stderr, "%s: which cluster? give --dir DIR, or export TUSK_CONF=DIR/tusk.toml\n", std::string(kProgram).c_str());
     return cli::kExitUsage;
   }
-  flags.directory = std::filesystem::absolute(flags.directory).lexically_normal().string();
+  const auto directory = dfs::LocalPath(flags.directory);
+  if (!directory.ok()) return cli::Fail(kProgram, directory.status());
+  flags.directory = std::filesystem::absolute(*directory).lexically_normal().string();
   while (flags.directory.size() > 1 && flags.directory.back() == '/') flags.directory.pop_back();
 
   if (start->parsed()) return Start(flags);

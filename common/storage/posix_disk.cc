@@ -177,6 +177,10 @@ class PosixDisk final : public Disk {
     }
     const std::string parent = ParentPath(path);
     if (errno != ENOENT || parent == path || path.empty()) return Failed("create folder", path, errno);
+    // A setting such as "file:///data" must not make a directory called "file:".
+    const std::string first = path.substr(0, path.find('/'));
+    if (first.ends_with(':') && ::access(first.c_str(), F_OK) != 0)
+      return InvalidArgument("cannot create folder " + path + ": it is a URI; write a path of this machine, such as /data");
     TUSK_TRY(CreateDirectories(parent));
     if (::mkdir(path.c_str(), 0755) != 0 && errno != EEXIST) return Failed("create folder", path, errno);
     return SyncDirectory(parent);

@@ -1,5 +1,6 @@
 #include "dfs/capi/handles.h"
 
+#include "dfs/client/uri.h"
 #include "dfs/protocol/user_path.h"
 
 tusk::Result<std::string> hdfs_internal::Path(const char* word) {
@@ -9,7 +10,7 @@ tusk::Result<std::string> hdfs_internal::Path(const char* word) {
     std::lock_guard lock(mutex);
     directory = working_directory;
   }
-  auto path = tusk::dfs::AbsolutePath(fs->Uri(), directory, word, fs->NameNodes());
+  auto path = tusk::dfs::AbsolutePath(tusk::dfs::ClusterNamesOf(*fs), directory, word);
   if (path.ok() && path->size() > 1 && path->ends_with('/')) path->pop_back();
   return path;
 }

@@ -60,6 +60,8 @@ struct ClientOptions {
   std::vector<net::Endpoint> namenodes{};
   std::string nameservice{};   // the NAME of hdfs://NAME; empty: none
   bool standby_reads = false;  // dfs.standby_reads
+  // This is paths.old_cluster_names. Like `nameservice`, it is ignored when `namenodes` is.
+  std::vector<std::string> old_names{};
   static Result<ClientOptions> FromConfig(const config::Config& config);
   // The addresses that the client tries.
   std::vector<net::Endpoint> NameNodes() const;
@@ -226,6 +228,8 @@ class FileSystem {  // as many functions as HDFS has operations
   virtual std::string Uri() const = 0;
   // The addresses that the client was given. A path may name any of them instead of Uri().
   virtual std::vector<net::Endpoint> NameNodes() const { return {}; }
+  // Returns the other names that mean this cluster in a path (paths.old_cluster_names).
+  virtual std::vector<std::string> OldNames() const { return {}; }
   virtual std::string HomeDirectory() const = 0;
   virtual Result<FsStats> Stats() = 0;
 

@@ -22,6 +22,10 @@ Result<uint16_t> ParseUmask(const std::string& text) {
   return InvalidArgument("dfs.umask is \"" + text + "\"; write octal permission bits, for example 022");
 }
 
+bool UsesConfiguredCluster(const ClientOptions& options) {
+  return options.namenodes.empty() || options.NameNodes() == options.namenodes;
+}
+
 }  // namespace
 
 std::vector<net::Endpoint> ClientOptions::NameNodes() const {
@@ -30,8 +34,22 @@ std::vector<net::Endpoint> ClientOptions::NameNodes() const {
 }
 
 std::string UriOf(const ClientOptions& options) {
-  const bool named = !options.nameservice.empty() && (options.namenodes.empty() || options.NameNodes() == options.namenodes);
+  const bool named = !options.nameservice.empty() && UsesConfiguredCluster(options);
   return "hdfs://" + (named ? options.nameservice : options.namenode.ToString());
+}
+
+std::vector<std::string> OldNamesOf(const ClientOptions& options) {
+  return UsesConfiguredCluster(options) ? options.old_names : std::vector<std::string>();
+}
+
+ClusterNames ClusterNamesOf(const FileSystem& fs) {
+  ClusterNames names{fs.Uri(), fs.OldNames()};
+  for (const net::Endpoint& namenode : fs.NameNodes()) names.aliases.push_back(namenode.ToString());
+  return names;
+}
+
+Result<std::string> AbsolutePath(const FileSystem& fs, std::string_view word) {
+  return AbsolutePath(ClusterNamesOf(fs), fs.HomeDirectory(), word);
 }
 
 Result<ClientOptions> ClientOptions::FromConfig(const config::Config& config) {
@@ -42,6 +60,7 @@ Result<ClientOptions> ClientOptions::FromConfig(const config::Config& config) {
   options.namenode = namenodes->front();
   options.nameservice = config.Get(kNameService);
   TUSK_TRY(CheckNameServiceName(options.nameservice));
+  TUSK_ASSIGN(options.old_names, ParseOldClusterNames(config.Get(kOldClusterNames)));
   options.standby_reads = config.Get(kStandbyReads);
   options.user = config.Get(kClientUser);
   if (options.user.empty()) options.user = LoginName();

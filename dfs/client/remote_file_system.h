@@ -7,6 +7,7 @@
 
 #include "dfs/client/client_context.h"
 #include "dfs/client/file_system.h"
+#include "dfs/client/uri.h"
 #include "dfs/protocol/namenode.capnp.h"
 
 namespace tusk::dfs {
@@ -17,6 +18,7 @@ class RemoteFileSystem final : public FileSystem {  // one for each of its funct
 
   std::string Uri() const override;
   std::vector<net::Endpoint> NameNodes() const override;
+  std::vector<std::string> OldNames() const override { return OldNamesOf(context_->options()); }
   std::string HomeDirectory() const override;
   Result<FsStats> Stats() override;
   Result<FileStatus> Stat(const std::string& path) override;

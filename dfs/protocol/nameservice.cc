@@ -127,6 +127,12 @@ Status ResolveOwnName(config::Config::Sources* sources) {
   without_flags.allow_unknown_sections = true;
   TUSK_ASSIGN(const config::Config base, config::Config::Load({kDfsSettings}, without_flags));
   sources->flags = ResolveOwnName(sources->flags, base.Get(kNameService), base.Get(kNameNodeAddress));
+  const auto address = std::find_if(sources->flags.rbegin(), sources->flags.rend(), is_address);
+  const bool is_other_cluster =
+      address != sources->flags.rend() && !HaveCommonAddress(base.Get(kNameNodeAddress), address->second);
+  // The old names belong to the configured cluster. A flag that gives others comes later, and so it still counts.
+  if (is_other_cluster && !base.Get(kOldClusterNames).empty())
+    sources->flags.emplace(sources->flags.begin(), kOldClusterNames.name, "");
   return OkStatus();
 }
 

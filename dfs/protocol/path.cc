@@ -4,6 +4,7 @@
 
 #include "common/base/try.h"
 #include "dfs/protocol/types.h"
+#include "dfs/protocol/user_path.h"
 
 namespace tusk::dfs {
 namespace {
@@ -40,6 +41,7 @@ Result<std::string> NormalizePath(std::string_view path) {
                            "' is followed by a NUL byte; paths may not contain one");
   }
   if (path.front() != '/') {
+    if (!SchemeOf(path).empty()) return InvalidArgument(Shown(path) + " is a URI; write a path of this cluster, such as /logs");
     return InvalidArgument("'" + Shown(path) + "' is not an absolute path; write '/" + Shown(path) + "' with a leading slash");
   }
   std::string normal;

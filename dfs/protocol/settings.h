@@ -17,6 +17,10 @@ inline constexpr Setting<std::string> kNameNodeOwnAddress{
     "Which address of dfs.namenode_address is this NameNode's; empty: the only one that belongs to this machine."};
 inline constexpr Setting<std::string> kNameService{
     "dfs.nameservice", "", "A name for the file system, so that hdfs://NAME/PATH works whichever NameNode leads; empty: none."};
+// Released programs refuse an unknown setting in [dfs], but skip a section that they do not know.
+inline constexpr Setting<std::string> kOldClusterNames{
+    "paths.old_cluster_names", "",
+    "Other names that mean this cluster in a path, such as hdfs://old:8020; several are separated by commas."};
 inline constexpr Setting<bool> kStandbyReads{"dfs.standby_reads", false,
                                              "A client spreads its metadata reads over all NameNodes, not only the leader."};
 inline constexpr Setting<std::string> kNameNodeHttpAddress{"dfs.namenode_http_address", "127.0.0.1:9870",
@@ -158,6 +162,7 @@ inline constexpr Setting<Millis> kPeerSilence{
 inline constexpr const SettingInfo* kDfsSettings[] = {&kNameNodeAddress,
                                                       &kNameNodeOwnAddress,
                                                       &kNameService,
+                                                      &kOldClusterNames,
                                                       &kStandbyReads,
                                                       &kNameNodeHttpAddress,
                                                       &kNameNodeDir,

@@ -1,25 +1,43 @@
-// What path of the DFS a word means that a person or a program wrote: one rule for the shell, jobs and C programs, that of
-// Hadoop's Path. Thread: pure functions.
+// What an address means that a person, a program or a file gives. This is the one place that accepts or refuses a scheme and an
+// authority, so that an address of another cluster or file system never becomes a path of this cluster or machine.
+//
+// Errors: kInvalidArgument. Thread: pure functions.
 #pragma once
 
-#include <span>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "common/base/result.h"
-#include "common/net/endpoint.h"
 
 namespace tusk::dfs {
 
-// The absolute path that `word` means to who speaks to the cluster `uri`, "hdfs://host:port": it may begin with a slash, in
-// `directory`, or with "hdfs://host:port" (which must be `uri`; without a port 8020 is meant, without a host this cluster).
-// "." and ".." are resolved, and above the root is the root. A slash at the end stays: it says that a directory is meant.
-// kInvalidArgument: nothing, or an address of another cluster or file system ("s3a://bucket/a"), which is never taken for a name.
-// The address of any of `namenodes` may stand for `uri`.
-Result<std::string> AbsolutePath(std::string_view uri, std::string_view directory, std::string_view word,
-                                 std::span<const net::Endpoint> namenodes = {});
+struct UriParts {
+  std::string_view scheme, authority, path;
+};
 
-// "s3a" of "s3a://bucket/a", "file" of "file:/a"; empty for a path, whose names may have colons.
-std::string_view SchemeOf(std::string_view word);
+// Splits "s3a://bucket/a" or "file:/a", and checks nothing. A plain path, whose names may have colons, has no scheme.
+UriParts SplitUri(std::string_view word);
+inline std::string_view SchemeOf(std::string_view word) { return SplitUri(word).scheme; }
+
+// The names of one cluster. Each is "SCHEME://AUTHORITY", or only the authority of an hdfs: URI.
+struct ClusterNames {
+  std::string uri;
+  std::vector<std::string> aliases{};
+};
+
+// Returns the names in a value of paths.old_cluster_names.
+Result<std::vector<std::string>> ParseOldClusterNames(std::string_view list);
+
+// Returns the path of a URI that names `cluster`, or a plain path as it is. The schemes hdfs and dfs mean the same. With them, a
+// missing port is 8020, and a missing authority is `cluster`. Case does not matter in a scheme or an authority.
+Result<std::string> PathInCluster(const ClusterNames& cluster, std::string_view word);
+
+// Does the same, and then follows the rules of Hadoop's Path: a relative path begins in `directory`, "." and ".." are resolved, and
+// above the root is the root. A slash at the end stays, because it says that a directory is meant.
+Result<std::string> AbsolutePath(const ClusterNames& cluster, std::string_view directory, std::string_view word);
+
+// Returns the path of a file: URI that names this machine, or a plain path as it is.
+Result<std::string> LocalPath(std::string_view word);
 
 }  // namespace tusk::dfs

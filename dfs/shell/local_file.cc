@@ -96,16 +96,11 @@ Status LocalWriteError(const Status& status, const std::string& path) {
   }
 }
 
-Result<std::string> LocalPath(const std::string& word) {
-  const std::string_view scheme = SchemeOf(word);
-  if (scheme.empty()) return word;
-  std::string_view path = std::string_view(word).substr(scheme.size() + 1);
-  for (const std::string_view here : {"//localhost/", "///"}) {
-    if (path.starts_with(here)) path.remove_prefix(here.size() - 1);
-  }
-  const auto decoded = http::PercentDecode(path, false);
-  if (scheme == "file" && !path.starts_with("//") && decoded) return *decoded;
-  return InvalidArgument("`" + word + "' is no path on this machine; write one like /a/b or file:///a/b");
+Result<std::string> DecodedLocalPath(const std::string& word) {
+  if (SchemeOf(word).empty()) return word;
+  TUSK_ASSIGN(const std::string path, LocalPath(word));
+  if (const auto decoded = http::PercentDecode(path, false)) return *decoded;
+  return InvalidArgument("`" + word + "' has an invalid escape; write a percent sign as %25");
 }
 
 Status ReadLocalFile(const std::string& path, const Sink& sink) {

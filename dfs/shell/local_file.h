@@ -14,7 +14,7 @@ inline constexpr std::string_view kStandardStream = "-";  // instead of a local 
 
 // The path here that a word means: "file:///a%20b", as programs write addresses, is "/a b". kInvalidArgument: the address is of
 // another place.
-Result<std::string> LocalPath(const std::string& word);
+Result<std::string> DecodedLocalPath(const std::string& word);
 
 // What reading or writing the local `path` came to, as a sentence.
 Status LocalReadError(const Status& status, const std::string& path);

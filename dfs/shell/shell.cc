@@ -6,6 +6,7 @@
 
 #include "common/base/try.h"
 #include "common/cli/terminal_output.h"
+#include "dfs/client/uri.h"
 #include "dfs/protocol/user_path.h"
 #include "dfs/shell/interrupt.h"
 
@@ -57,7 +58,7 @@ Result<std::string> AbsoluteWord(const FileSystem& fs, const std::string& word) 
     return InvalidArgument("`" + word + "' is a file of this machine, and here a path of the DFS is meant; -put and -get copy " +
                            "between them");
   }
-  return AbsolutePath(fs.Uri(), fs.HomeDirectory(), word, fs.NameNodes());
+  return AbsolutePath(fs, word);
 }
 
 std::string Shell::Shown(std::string_view path) const { return cli::ListedName(spelling.Of(path)); }

@@ -176,7 +176,7 @@ Status ResolvePaths(Shell& shell, const Verb& verb, std::vector<std::string>* wo
       if (given[i].ends_with("/.") && !word.ends_with('/')) word += '/';  // "dir/." names a directory, as "dir/" does.
       shell.spelling.Add(given[i], word, shell.fs().HomeDirectory());
     } else if (verb.others_are_local) {
-      TUSK_ASSIGN(word, LocalPath(given[i]));
+      TUSK_ASSIGN(word, DecodedLocalPath(given[i]));
     }
   }
   return OkStatus();

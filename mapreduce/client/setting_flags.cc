@@ -82,8 +82,10 @@ std::string AddressOfLeader(const std::string& list) {
 
 std::vector<std::string> SettingFlagsFor(const std::string& binary, const config::Config& config) {
   std::vector<config::Config::Shown> settings = config.Show();
-  std::erase_if(settings, [](const auto& setting) {
-    return setting.origin == "default" || !(setting.name.starts_with("dfs.") || setting.name.starts_with("mapreduce."));
+  std::erase_if(settings, [&](const auto& setting) {
+    if (setting.origin == "default") return true;
+    if (setting.name == dfs::kOldClusterNames.name) return !FileContainsText(FindProgramFile(binary), setting.name);
+    return !(setting.name.starts_with("dfs.") || setting.name.starts_with("mapreduce."));
   });
   const bool needs_standbys =
       std::ranges::any_of(settings, IsUnknownToReleases) || std::ranges::any_of(settings, IsListOfMasters);

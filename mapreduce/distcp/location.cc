@@ -4,6 +4,7 @@
 
 #include "common/base/try.h"
 #include "common/rpc/leader_client.h"
+#include "dfs/client/uri.h"
 #include "dfs/protocol/nameservice.h"
 #include "dfs/protocol/path.h"
 #include "dfs/protocol/user_path.h"
@@ -33,14 +34,14 @@ Result<Location> ParseLocation(std::string_view word, const dfs::FileSystem& own
     return InvalidArgument(scheme + ":// is not supported; write hdfs:// for a Tusk cluster, or webhdfs:// for an HDFS");
   }
   Location location;
-  auto path = dfs::AbsolutePath(own.Uri(), own.HomeDirectory(), word, own.NameNodes());
+  auto path = dfs::AbsolutePath(own, word);
   if (!path.ok() && !scheme.empty()) {
     if (!word.starts_with(scheme + "://"))
       return InvalidArgument(std::string(word) + " names no host; write " + scheme + "://HOST/PATH");
     const size_t slash = std::min(word.find('/', scheme.size() + 3), word.size());
     location.cluster = word.substr(0, slash);
     TUSK_TRY(NameNodesOf(location.cluster).status());
-    path = dfs::AbsolutePath("", "/", slash == word.size() ? "/" : word.substr(slash));
+    path = dfs::AbsolutePath({location.cluster}, "/", word);
   }
   TUSK_TRY(path.status());
   TUSK_ASSIGN(location.path, dfs::NormalizePath(*path));

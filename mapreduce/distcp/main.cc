@@ -8,6 +8,7 @@
 #include "common/cli/exit_code.h"
 #include "common/cli/progress.h"
 #include "common/cli/terminal_output.h"
+#include "dfs/protocol/user_path.h"
 #include "mapreduce/distcp/job.h"
 #include "mapreduce/distcp/location.h"
 #include "mapreduce/host/task_host.h"
@@ -29,7 +30,10 @@ Result<std::string> ReadLocalFile(const std::string& path) {
 }
 
 Result<std::string> ReadSourceList(const std::string& word, const std::shared_ptr<dfs::FileSystem>& fs) {
-  if (word.starts_with("file:/")) return ReadLocalFile(word.substr(word.find('/')));
+  if (dfs::SchemeOf(word) == "file") {
+    TUSK_ASSIGN(const std::string path, dfs::LocalPath(word));
+    return ReadLocalFile(path);
+  }
   TUSK_ASSIGN(const Location list, ParseLocation(word, *fs));
   TUSK_ASSIGN(const auto store, OpenStore(list.cluster, fs));
   std::string text;

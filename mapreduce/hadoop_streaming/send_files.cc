@@ -7,7 +7,7 @@
 
 #include "common/base/errno_code.h"
 #include "common/base/try.h"
-#include "dfs/protocol/user_path.h"
+#include "dfs/client/uri.h"
 #include "mapreduce/client/upload.h"
 #include "mapreduce/hadoop_streaming/argument_list.h"
 #include "mapreduce/hadoop_streaming/filter_process.h"
@@ -64,8 +64,7 @@ Result<std::string> Upload(dfs::FileSystem& fs, const std::string& staging, Sent
 Status SendFiles(dfs::FileSystem& fs, const std::string& staging, StreamingCommand* command) {
   std::string files, archives;
   for (SentFile& file : command->files) {
-    TUSK_ASSIGN(const std::string path, file.in_dfs ? dfs::AbsolutePath(fs.Uri(), fs.HomeDirectory(), file.path, fs.NameNodes())
-                                                    : Upload(fs, staging, &file));
+    TUSK_ASSIGN(const std::string path, file.in_dfs ? dfs::AbsolutePath(fs, file.path) : Upload(fs, staging, &file));
     AppendEntry(file.name + path, file.archive ? &archives : &files);
   }
   if (!files.empty()) command->options.emplace_back(streaming::kFiles, std::move(files));

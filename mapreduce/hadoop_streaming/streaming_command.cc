@@ -128,7 +128,9 @@ Status Send(const std::string& text, bool archive, bool cached, std::vector<Sent
   while (file.path.size() > 1 && file.path.ends_with('/')) file.path.pop_back();
   const std::string_view scheme = dfs::SchemeOf(file.path);
   file.in_dfs = scheme.empty() ? cached : scheme != "file";
-  if (scheme == "file") file.path.erase(0, file.path.starts_with("file://") ? 7 : 5);
+  if (!file.in_dfs) {
+    TUSK_ASSIGN(file.path, dfs::LocalPath(file.path));
+  }
   file.name = hash < text.size() ? text.substr(hash + 1) : file.path.substr(file.path.rfind('/') + 1);
   if (file.name.empty() || file.name == "." || file.name == ".." || file.name.find('/') != std::string::npos) {
     return InvalidArgument("the file to be sent along, " + text + ", has no name; write PATH or PATH#NAME");

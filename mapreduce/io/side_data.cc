@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "common/base/try.h"
-#include "dfs/protocol/user_path.h"
+#include "dfs/client/uri.h"
 #include "mapreduce/io/line_reader.h"
 #include "mapreduce/io/splits.h"
 #include "mapreduce/io/whole_file_reader.h"
@@ -18,7 +18,7 @@ std::string_view NameOf(const dfs::FileStatus& file) { return std::string_view(f
 }  // namespace
 
 Result<std::string> ReadSideData(dfs::FileSystem& fs, const std::string& word, SideData as) {
-  TUSK_ASSIGN(const std::string path, dfs::AbsolutePath(fs.Uri(), fs.HomeDirectory(), word, fs.NameNodes()));
+  TUSK_ASSIGN(const std::string path, dfs::AbsolutePath(fs, word));
   TUSK_ASSIGN(const auto files, fs.List(path));
   const auto is_part = [](const dfs::FileStatus& file) { return NameOf(file).starts_with("part-"); };
   const bool has_parts = std::any_of(files.begin(), files.end(), is_part);

@@ -14,7 +14,7 @@
 #include "common/base/units.h"
 #include "common/cli/command_line.h"
 #include "common/compress/format.h"
-#include "dfs/protocol/user_path.h"
+#include "dfs/client/uri.h"
 #include "mapreduce/client/hadoop_report.h"
 #include "mapreduce/client/job_report.h"
 #include "mapreduce/client/staging_layout.h"
@@ -197,7 +197,7 @@ class Session {
     for (const std::string& name : names) {
       const auto path = flags_.line.values.find(name);
       if (path == flags_.line.values.end()) continue;
-      TUSK_ASSIGN(path->second, dfs::AbsolutePath(fs_->Uri(), fs_->HomeDirectory(), path->second, fs_->NameNodes()));
+      TUSK_ASSIGN(path->second, dfs::AbsolutePath(*fs_, path->second));
     }
     return OkStatus();
   }

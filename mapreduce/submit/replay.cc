@@ -10,6 +10,7 @@
 #include "common/cli/command_line.h"
 #include "common/rpc/leader_client.h"
 #include "common/runtime/loop_thread.h"
+#include "dfs/protocol/user_path.h"
 #include "mapreduce/client/job_report.h"
 #include "mapreduce/client/staging_layout.h"
 #include "mapreduce/protocol/methods.h"
@@ -181,7 +182,8 @@ Status RunAttemptAgain(const MainParts& parts, const ReplayFlags& flags, const c
   TUSK_ASSIGN(const auto dfs_options, dfs::ClientOptions::FromConfig(config));
   TUSK_ASSIGN(options.fs, dfs::FileSystem::Connect(dfs_options));
   options.disk = &storage::Disk::Posix();
-  options.directory = std::filesystem::absolute(flags.directory);
+  TUSK_ASSIGN(const std::string directory, dfs::LocalPath(flags.directory));
+  options.directory = std::filesystem::absolute(directory);
   TUSK_ASSIGN(const std::string own_staging, PrepareUserStaging(*options.fs, config.Get(kStagingDir)));
   options.staging = own_staging + "/replay-" + std::to_string(SecureRandom64());
   options.sort_bytes = config.Get(kSortBytes);

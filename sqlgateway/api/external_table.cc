@@ -39,7 +39,9 @@ Result<std::optional<ExternalRows>> PlanExternalRows(warehouse::Warehouse& wareh
     return ToPlainStatus(warehouse::RefuseForeignTable(**relation, "reading it in a job"));
   if (parsed.version >= 0) return InvalidArgument("there is no " + name + ", because an external table has no versions");
   const catalog::Definition& definition = *(*relation)->definition;
-  warehouse::FileQuery query = warehouse::FileQueryOf(definition, "dfs://" + definition.location);
+  const auto path = warehouse::PathOfLocation(warehouse.catalog().files(), definition.location);
+  if (!path.ok()) return ToPlainStatus(path.status());
+  warehouse::FileQuery query = warehouse::FileQueryOf(definition, "dfs://" + *path);
   query.is_followed = is_followed;
 
   ExternalRows rows;

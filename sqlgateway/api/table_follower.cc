@@ -9,6 +9,7 @@
 #include "sqlgateway/api/file_rows.h"
 #include "sqlgateway/api/new_rows.h"
 #include "sqlgateway/api/table_position.h"
+#include "sqlgateway/tables/file_addresses.h"
 #include "sqlgateway/tables/log_names.h"
 #include "sqlgateway/tables/log_reader.h"
 #include "sqlgateway/tables/path_text.h"
@@ -165,6 +166,7 @@ class LogFollower final : public TableFollower {
     } else {
       for (tables::DataFile& file : FilesWithNewRows(commit)) files.push_back({std::move(file)});
     }
+    for (const warehouse::ChangedFile& changed : files) TUSK_TRY(tables::CheckAddresses(*table_.files, changed.file));
     commit_ms_ = commit.info.in_commit_ms.value_or(commit.info.time_ms);
     if (commit.metadata) columns_ = commit.metadata;
     if (!columns_ && !files.empty()) {

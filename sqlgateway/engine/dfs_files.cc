@@ -11,6 +11,7 @@
 
 #include <duckdb/common/exception.hpp>
 #include <duckdb/common/types/timestamp.hpp>
+#include "dfs/client/uri.h"
 #include "sqlgateway/engine/engine.h"
 #include "sqlgateway/engine/errors.h"
 #include "sqlgateway/engine/held_file.h"
@@ -26,12 +27,8 @@ using duckdb::OpenFileInfo;
 using duckdb::optional_ptr;
 using duckdb::string;
 
-// dfs:///a/b and dfs://host:port/a/b are both /a/b: there is one DFS here.
-string PathOf(const string& url) {
-  if (!url.starts_with(kDfsScheme)) return url;
-  const size_t slash = url.find('/', kDfsScheme.size());
-  return slash == string::npos ? "/" : url.substr(slash);
-}
+// The authority is checked when the file system for a URL is chosen.
+string PathOf(const string& url) { return string(dfs::SplitUri(url).path); }
 
 void Check(const Status& status) {
   if (!status.ok()) Raise(status);
@@ -211,7 +208,17 @@ class DfsFiles final : public duckdb::FileSystem {
   }
 
  private:
-  std::shared_ptr<dfs::FileSystem> files(const string& url) const { return source_->FilesFor(url); }
+  std::shared_ptr<dfs::FileSystem> files(const string& url) const {
+    if (NamesHost(url)) Check(dfs::PathInCluster(dfs::ClusterNamesOf(*source_->files), url).status());
+    return source_->FilesFor(url);
+  }
+  // The engine also uses the authority for marks of its own.
+  bool NamesHost(const string& url) const {
+    const std::string_view authority = dfs::SplitUri(url).authority;
+    if (authority.empty() || authority == kInTable.substr(kDfsScheme.size())) return false;
+    const std::lock_guard lock(source_->mutex);
+    return !source_->loans.contains(authority);
+  }
   // Half a file is never seen, and is deleted when its writer is gone.
   Result<std::unique_ptr<dfs::OutputStream>> CreateStream(const string& url, FileOpenFlags flags) const {
     const string name = PathOf(url);

@@ -5,6 +5,7 @@
 
 #include "common/avro/container.h"
 #include "common/base/try.h"
+#include "dfs/client/uri.h"
 #include "sqlgateway/engine/field_conversion.h"
 #include "sqlgateway/engine/typed_file.h"
 #include "sqlgateway/files/text_file.h"
@@ -13,8 +14,10 @@ namespace tusk::sql::engine {
 namespace {
 
 Status LoadAvroSchema(dfs::FileSystem& fs, std::string* option) {
-  constexpr std::string_view kScheme = "dfs://";
-  if (option->starts_with(kScheme)) option->erase(0, option->find('/', kScheme.size()));
+  // A schema in JSON has quotes, and may have a URL in its documentation.
+  if (dfs::SchemeOf(*option).find('"') == std::string_view::npos) {
+    TUSK_ASSIGN(*option, dfs::PathInCluster(dfs::ClusterNamesOf(fs), *option));
+  }
   if (option->starts_with('/')) {
     TUSK_ASSIGN(const auto in, fs.Open(*option));
     option->resize(std::min<uint64_t>(in->length(), avro::kMaxSchemaBytes + 1));

@@ -226,31 +226,6 @@ std::optional<std::string> PartitionValueOf(std::string_view directory) {
   return value;
 }
 
-Result<std::string> PathOfLocation(std::string_view location, const std::string& home) {
-  if (location.find("${") != location.npos) {
-    return Refuse(sqlstate::kInvalidParameter, "the path " + std::string(location) + " has an undefined variable",
-                  "Give it with --hivevar or --hiveconf.");
-  }
-  if (const size_t colon = location.find(":/"); colon != location.npos && colon + 1 == location.find('/')) {
-    const std::string scheme = text::ToLower(location.substr(0, colon));
-    if (scheme != "hdfs" && scheme != "dfs")
-      return UnsupportedStorage("a path on " + scheme + ":", "Copy the files into the DFS first.");
-    location.remove_prefix(colon + 1);
-    if (location.starts_with("//")) location.remove_prefix(std::min(location.find('/', 2), location.size()));
-    if (location.empty()) location = "/";
-  }
-  const std::string path = location.starts_with('/') ? std::string(location) : home + "/" + std::string(location);
-  std::string normal;
-  for (size_t begin = 0; begin < path.size();) {
-    const size_t end = std::min(path.find('/', begin), path.size());
-    const std::string part = path.substr(begin, end - begin);
-    if (part == "..") normal.resize(std::min(normal.rfind('/'), normal.size()));
-    if (!part.empty() && part != "." && part != "..") normal += "/" + part;
-    begin = end + 1;
-  }
-  return normal.empty() ? "/" : normal;
-}
-
 bool MatchesShowPattern(std::string_view name, std::string_view pattern) {
   for (size_t begin = 0; begin <= pattern.size();) {
     const size_t end = std::min(pattern.find('|', begin), pattern.size());

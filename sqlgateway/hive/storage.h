@@ -46,9 +46,6 @@ std::string PartitionDirectory(std::string_view column, const std::optional<std:
 // Returns the value in such a name.
 std::optional<std::string> PartitionValueOf(std::string_view directory);
 
-// Returns the absolute path that LOCATION or INPATH names. Errors: 0A000 for another file system, such as S3.
-Result<std::string> PathOfLocation(std::string_view location, const std::string& home);
-
 // Whether a name matches a pattern of SHOW, in which * and % stand for any text and | separates alternatives.
 bool MatchesShowPattern(std::string_view name, std::string_view pattern);
 

@@ -8,6 +8,7 @@
 #include "common/base/try.h"
 #include "common/cli/progress.h"
 #include "common/storage/disk.h"
+#include "dfs/client/uri.h"
 #include "dfs/protocol/user_path.h"
 #include "dfs/shell/glob.h"
 #include "dfs/shell/local_file.h"
@@ -68,8 +69,7 @@ Result<JobFiles::Place> JobFiles::Locate(const std::string& word) {
     options.first_contact = std::chrono::seconds(5);
     TUSK_ASSIGN(dfs_, dfs::FileSystem::Connect(options));
   }
-  TUSK_ASSIGN(place.path, place.local ? dfs::shell::LocalPath(word)
-                                      : dfs::AbsolutePath(dfs_->Uri(), dfs_->HomeDirectory(), word, dfs_->NameNodes()));
+  TUSK_ASSIGN(place.path, place.local ? dfs::shell::DecodedLocalPath(word) : dfs::AbsolutePath(*dfs_, word));
   while (place.path.size() > 1 && place.path.ends_with('/')) place.path.pop_back();
   if (place.local && !place.path.starts_with('/')) place.path.insert(0, "./");
   return place;

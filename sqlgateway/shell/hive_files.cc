@@ -9,6 +9,7 @@
 #include <fstream>
 
 #include "common/base/try.h"
+#include "dfs/protocol/user_path.h"
 #include "sqlgateway/hive/upload.h"
 #include "sqlgateway/shell/connection.h"
 #include "sqlgateway/shell/interrupt.h"
@@ -23,9 +24,11 @@ constexpr char kLocalResultName[] = "000000_0";
 Result<std::string> LocalPathOf(const std::string& written) {
   if (written.find("${") != std::string::npos)
     return InvalidArgument("the path " + written + " has an undefined variable; give it with --hivevar");
-  if (written.starts_with("file:")) return written.substr(written.starts_with("file://") ? 7 : 5);
-  if (written.find("://") != std::string::npos) return InvalidArgument(written + " is not a local path; leave out LOCAL");
-  return written;
+  // The form file:NAME is relative to the working directory.
+  if (written.starts_with("file:") && dfs::SchemeOf(written).empty()) return written.substr(written.find(':') + 1);
+  auto path = dfs::LocalPath(written);
+  if (!path.ok()) return InvalidArgument(path.status().message() + ", or leave out LOCAL");
+  return path;
 }
 
 Result<std::vector<fs::path>> EntriesOfDirectory(const fs::path& directory) {

@@ -11,6 +11,7 @@ tusk_library(sqlgateway_tables
     conflict.cc
     deletion_vector.cc
     deletion_vector_writer.cc
+    file_addresses.cc
     file_stats.cc
     keys.cc
     log_names.cc

@@ -153,7 +153,7 @@ Result<DeletionVector> ParseDeletionVector(std::string_view json) {
   } else if (kind == "u") {
     TUSK_ASSIGN(vector.path, PathOfUuid(where));
   } else if (kind == "p" && !where.empty()) {
-    vector.path = WithoutHost(DecodePath(where));
+    vector.path = DecodePath(where);
   } else {
     return Damaged("is stored in a way that is not known: \"" + kind + "\"");
   }

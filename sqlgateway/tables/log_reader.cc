@@ -3,6 +3,8 @@
 #include <boost/json.hpp>
 
 #include "common/base/try.h"
+#include "sqlgateway/tables/file_addresses.h"
+#include "sqlgateway/tables/path_text.h"
 
 namespace tusk::sql::tables {
 
@@ -81,8 +83,8 @@ Status ReadCheckpoint(dfs::FileSystem& fs, const std::string& folder, const Chec
   if (sidecars.empty()) return OkStatus();
   paths.clear();
   for (const Sidecar& sidecar : sidecars) {
-    const bool is_name = sidecar.path.find('/') == std::string::npos;
-    paths.push_back(is_name ? LogFolder(folder) + "/" + std::string(kSidecars) + "/" + sidecar.path : sidecar.path);
+    TUSK_TRY(CheckAddress(fs, sidecar.path));
+    paths.push_back(AbsolutePath(LogFolder(folder) + "/" + std::string(kSidecars), sidecar.path));
   }
   TUSK_ASSIGN(std::string lines, read_parquet(paths));
   return take(std::move(lines), paths.front()).status();

@@ -4,6 +4,7 @@
 #include <cstddef>
 
 #include "common/text/ascii.h"
+#include "dfs/protocol/user_path.h"
 
 namespace tusk::sql::tables {
 
@@ -60,15 +61,13 @@ std::string DecodePath(std::string_view text) {
   return path;
 }
 
-std::string_view WithoutHost(std::string_view path) {
-  const size_t scheme = path.find("://");
-  if (scheme == path.npos) return path.starts_with("file:/") ? path.substr(5) : path;
-  const size_t slash = path.find('/', scheme + 3);
-  return slash == path.npos ? path : path.substr(slash);
+bool HasScheme(std::string_view path) {
+  const std::string_view scheme = dfs::SchemeOf(path);
+  return !scheme.empty() && scheme.find('=') == scheme.npos;
 }
 
 std::string AbsolutePath(const std::string& folder, std::string_view path) {
-  path = WithoutHost(path);
+  if (HasScheme(path)) path = dfs::SplitUri(path).path;
   return path.starts_with('/') ? std::string(path) : folder + "/" + std::string(path);
 }
 

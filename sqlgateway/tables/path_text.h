@@ -12,9 +12,9 @@ bool IsPlainPath(std::string_view path);
 std::string EncodePath(std::string_view path);
 // A percent sign that begins no escape stays, as other readers have it.
 std::string DecodePath(std::string_view text);
-// "hdfs://host/a/b" and "file:/a/b" are /a/b here.
-std::string_view WithoutHost(std::string_view path);
-// Of a file that the log names: below the folder, or absolute.
+// Whether a decoded path has a scheme. The directory of a partition, such as "t=12:", is none.
+bool HasScheme(std::string_view path);
+// Returns where a file is that the log names. A URI must have passed the check of file_addresses.h, as those of a snapshot have.
 std::string AbsolutePath(const std::string& folder, std::string_view path);
 
 }  // namespace tusk::sql::tables

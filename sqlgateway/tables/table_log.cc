@@ -4,6 +4,7 @@
 
 #include "common/base/time_text.h"
 #include "common/base/try.h"
+#include "sqlgateway/tables/file_addresses.h"
 #include "sqlgateway/tables/log_reader.h"
 #include "sqlgateway/tables/protocol_rules.h"
 
@@ -46,6 +47,9 @@ Result<SnapshotPtr> Carry(dfs::FileSystem& fs, const std::string& folder, const 
   auto snapshot = std::make_shared<Snapshot>(std::move(finished).value());
   const Status readable = CheckReadable(snapshot->protocol, snapshot->metadata);
   if (!readable.ok()) return readable.WithContext("cannot read " + folder);
+  for (const DataFile& file : snapshot->files) {
+    if (const Status own = CheckAddresses(fs, file); !own.ok()) return own.WithContext("cannot read " + folder);
+  }
 
   snapshot->version = plan.version;
   if (known != nullptr) snapshot->time_ms = known->time_ms;

@@ -16,6 +16,7 @@
 #include "dfs/protocol/path.h"
 #include "sqlgateway/tables/checkpoint.h"
 #include "sqlgateway/tables/deletion_vector.h"
+#include "sqlgateway/tables/file_addresses.h"
 #include "sqlgateway/tables/log_reader.h"
 #include "sqlgateway/tables/path_text.h"
 #include "sqlgateway/tables/protocol_rules.h"
@@ -40,7 +41,8 @@ std::string LexicalPath(const std::string& folder, std::string_view path) {
   return dfs::FollowLink("/", AbsolutePath(folder, path), "");
 }
 
-Status AddLoggedPaths(const std::string& folder, const DataFile& file, std::set<std::string>* paths) {
+Status AddLoggedPaths(const dfs::FileSystem& fs, const std::string& folder, const DataFile& file, std::set<std::string>* paths) {
+  TUSK_TRY(CheckAddresses(fs, file));
   paths->insert(LexicalPath(folder, file.path));
   if (file.deletion_vector.empty()) return OkStatus();
   const auto vector = ParseDeletionVector(file.deletion_vector);
@@ -57,7 +59,7 @@ Status AddChangeFiles(dfs::FileSystem& fs, const std::string& folder, int64_t re
   for (const VersionTime& version : CommitTimes(log)) {
     if (version.time_ms < retained_since_ms) continue;
     TUSK_ASSIGN(const CommitEntry entry, ReadCommitFile(fs, folder, CommitName(version.version)));
-    for (const ChangeFile& change : entry.change_files) TUSK_TRY(AddLoggedPaths(folder, change.file, &paths->retained));
+    for (const ChangeFile& change : entry.change_files) TUSK_TRY(AddLoggedPaths(fs, folder, change.file, &paths->retained));
   }
   paths->covers_change_files = true;
   return OkStatus();
@@ -66,11 +68,15 @@ Status AddChangeFiles(dfs::FileSystem& fs, const std::string& folder, int64_t re
 Result<LoggedPaths> ReadLoggedPaths(dfs::FileSystem& fs, const std::string& folder, const CheckpointFormat& format,
                                     const Snapshot& snapshot, int64_t retained_since_ms) {
   LoggedPaths paths{snapshot.metadata, {}, {}, {}};
-  for (const DataFile& file : snapshot.files) TUSK_TRY(AddLoggedPaths(folder, file, &paths.live));
+  for (const DataFile& file : snapshot.files) TUSK_TRY(AddLoggedPaths(fs, folder, file, &paths.live));
   TUSK_ASSIGN(const ListedPlan listed, PlanFromHint(fs, folder, snapshot.version));
   const auto take = [&](const CommitEntry& entry) -> Status {
-    for (const Removal& removal : entry.removed)
-      TUSK_TRY(AddLoggedPaths(folder, removal.file, removal.deleted_ms >= retained_since_ms ? &paths.retained : &paths.expired));
+    for (const Removal& removal : entry.removed) {
+      const bool has_expired = removal.deleted_ms < retained_since_ms;
+      // The removal of another cluster's file proves nothing about the file that has the same path here.
+      if (has_expired && !CheckAddresses(fs, removal.file).ok()) continue;
+      TUSK_TRY(AddLoggedPaths(fs, folder, removal.file, has_expired ? &paths.expired : &paths.retained));
+    }
     return OkStatus();
   };
   if (!listed.plan.checkpoint_files.empty()) {

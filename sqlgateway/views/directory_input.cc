@@ -15,13 +15,12 @@ constexpr const char* kDefinitionKey = "definition";
 class DirectoryInput final : public ViewInput {
  public:
   DirectoryInput(catalog::Relation table, bool is_joined)
-      : table_(std::move(table)),
-        is_joined_(is_joined),
-        query_(warehouse::FileQueryOf(*table_.definition, "dfs://" + warehouse::PathOfDfsUrl(table_.definition->location))) {}
+      : table_(std::move(table)), is_joined_(is_joined), query_(warehouse::FileQueryOf(*table_.definition, "dfs://")) {}
 
   Result<InputPosition> Poll(warehouse::Context& context, const InputPosition& committed) override {
     TUSK_ASSIGN(const catalog::Relation now, context.names.Get({table_.schema, table_.name}));
     if (!now.definition || *now.definition != *table_.definition) return Aborted("the table " + table_.name + " has changed");
+    TUSK_ASSIGN(query_.path, warehouse::PathOfLocation(context.catalog.files(), table_.definition->location));
     TUSK_ASSIGN(std::vector<files::ListedFile> listed, files::ListDataFiles(context.catalog.files(), query_.path));
     position_ = {{kDefinitionKey, catalog::ToJson(*table_.definition)}};
     files_.clear();
@@ -69,7 +68,8 @@ class DirectoryInput final : public ViewInput {
 
   const catalog::Relation table_;
   const bool is_joined_;
-  const warehouse::FileQuery query_;
+  // Poll sets the path.
+  warehouse::FileQuery query_;
   std::vector<files::ListedFile> files_;
   InputPosition position_;
 };

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "common/base/try.h"
+#include "sqlgateway/tables/file_addresses.h"
 #include "sqlgateway/tables/log_names.h"
 #include "sqlgateway/tables/log_reader.h"
 #include "sqlgateway/views/row_difference.h"
@@ -138,6 +139,7 @@ class TableInput final : public ViewInput {
       for (warehouse::ChangedFile& changed : warehouse::ChangeFeedOf(commit)) {
         // Other writers may leave the size and the partition out of a removal.
         if (changed.file.size == 0) return std::optional<ChangedFiles>();
+        if (!tables::CheckAddresses(context.catalog.files(), changed.file).ok()) return std::optional<ChangedFiles>();
         if (changed.is_change_file && changed.removes) continue;
         (changed.is_change_file ? files.of_feed
          : changed.removes      ? files.removed

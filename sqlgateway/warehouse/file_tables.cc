@@ -7,6 +7,7 @@
 
 #include "common/base/try.h"
 #include "common/text/ascii.h"
+#include "dfs/client/uri.h"
 #include "sqlgateway/engine/file_values.h"
 #include "sqlgateway/engine/typed_columns.h"
 #include "sqlgateway/files/file_columns.h"
@@ -428,8 +429,16 @@ class FileQueryPlanner {
 
 }  // namespace
 
+Result<std::string> PathOfLocation(const dfs::FileSystem& fs, std::string_view location) {
+  const auto path = dfs::PathInCluster(dfs::ClusterNamesOf(fs), location);
+  if (!path.ok()) return Refuse(sqlstate::kNotSupported, path.status().message());
+  if (!path->starts_with('/'))
+    return Refuse(sqlstate::kInvalidParameter, "'" + *path + "' is not an absolute path", "Write it like 'dfs:///path'.");
+  return PathOfDfsUrl(*path);
+}
+
 std::string PathOfDfsUrl(std::string_view url) {
-  if (url.starts_with(kDfsUrl)) url.remove_prefix(std::min(url.find('/', kDfsUrl.size()), url.size()));
+  url = dfs::SplitUri(url).path;
   while (url.size() > 1 && url.ends_with('/')) url.remove_suffix(1);
   return url.empty() ? "/" : std::string(url);
 }

@@ -58,7 +58,10 @@ types::Type TypeOfDefinedColumn(const catalog::Definition& definition, const cat
 // `url` is the definition's location with the source that it is read from.
 FileQuery FileQueryOf(const catalog::Definition& definition, const std::string& url);
 
-// Returns the path of dfs:///path or dfs://host/path, without trailing slashes.
+// Returns the path that a statement or a definition names, without trailing slashes.
+// Errors: 0A000 for another cluster or file system, and 22023 for a relative path.
+Result<std::string> PathOfLocation(const dfs::FileSystem& fs, std::string_view location);
+// Does the same without any check, for a URL that Tusk has built from such a path.
 std::string PathOfDfsUrl(std::string_view url);
 
 }  // namespace tusk::sql::warehouse

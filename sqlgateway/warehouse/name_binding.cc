@@ -289,8 +289,7 @@ Result<engine::Found> NameResolver::Earlier(const std::string& schema, const std
 
 // Files of a view's text are read on behalf of its owner, if the user cannot.
 Result<std::string> NameResolver::UrlOf(const std::string& location) {
-  const size_t begin = location.starts_with(kDfs) ? std::min(location.find('/', kDfs.size()), location.size()) : 0;
-  const std::string path = location.substr(begin);
+  TUSK_ASSIGN(const std::string path, PathOfLocation(catalog_.files(), location));
   std::string fixed = path.substr(0, path.find_first_of("*?["));
   if (fixed.size() < path.size()) fixed.resize(fixed.rfind('/') + 1);
   if (view_ != nullptr && reader_.empty()) {
@@ -328,10 +327,8 @@ Result<engine::Found> NameResolver::RowsOfForeignTable(const catalog::Relation& 
 
 Result<engine::Found> NameResolver::ByPath(const std::string& path) {
   // A folder with a table's log is that table.
-  const size_t slash = path.find('/', kDfs.size());
-  std::string folder = slash == path.npos ? "/" : path.substr(slash);
-  if (lent_.contains(path.substr(0, slash))) return engine::Found();
-  while (folder.size() > 1 && folder.ends_with('/')) folder.pop_back();
+  if (lent_.contains(path.substr(0, path.find('/', kDfs.size())))) return engine::Found();
+  TUSK_ASSIGN(const std::string folder, PathOfLocation(catalog_.files(), path));
   if (folder.find_first_of("*?[") != folder.npos) return RowsInFile(path);
   const auto status = catalog_.files().Stat(folder);
   if (status.status().code() == Code::kPermissionDenied) return status.status();

@@ -35,6 +35,7 @@ class FakeFileSystem final : public dfs::FileSystem {
   // status that is not ok is its answer.
   using Fault = std::function<Status(std::string_view operation, const std::string& path)>;
   void SetFault(Fault fault);
+  void SetOldNames(const std::vector<std::string>& names) { old_names_ = names; }
   void SetNow(int64_t ms);
   void SetListLimit(uint32_t entries);  // of a page
 
@@ -47,6 +48,7 @@ class FakeFileSystem final : public dfs::FileSystem {
   void EditBlocks(const std::string& path, const std::function<void(std::vector<dfs::LocatedBlock>&)>& edit);
 
   std::string Uri() const override;
+  std::vector<std::string> OldNames() const override { return old_names_; }
   std::string HomeDirectory() const override;
   Result<dfs::FsStats> Stats() override;  // 10 GB a node, less what the files take with their replicas
   Result<dfs::FileStatus> Stat(const std::string& path) override;
@@ -105,6 +107,7 @@ class FakeFileSystem final : public dfs::FileSystem {
 
  private:
   const std::shared_ptr<State> state_;
+  std::vector<std::string> old_names_;
 };
 
 }  // namespace tusk::testing

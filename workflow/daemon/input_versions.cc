@@ -5,8 +5,8 @@
 #include "common/base/try.h"
 #include "common/storage/crc32c.h"
 #include "common/text/ascii.h"
+#include "dfs/client/uri.h"
 #include "dfs/protocol/path.h"
-#include "dfs/protocol/user_path.h"
 
 namespace tusk::flow {
 namespace {
@@ -16,7 +16,7 @@ constexpr size_t kVersionDigits = 20;
 bool IsAbsent(const Status& status) { return status.code() == Code::kNotFound || status.code() == Code::kNotADirectory; }
 
 Result<std::string> PathOfWord(const dfs::FileSystem& files, const std::string& word) {
-  TUSK_ASSIGN(const std::string absolute, dfs::AbsolutePath(files.Uri(), files.HomeDirectory(), word, files.NameNodes()));
+  TUSK_ASSIGN(const std::string absolute, dfs::AbsolutePath(files, word));
   return dfs::NormalizePath(absolute);
 }
 

@@ -4,13 +4,25 @@
 
 #include "common/base/try.h"
 #include "common/text/ascii.h"
-#include "dfs/protocol/nameservice.h"
 #include "dfs/protocol/path.h"
+#include "dfs/protocol/user_path.h"
 #include "workflow/oozie/properties.h"
 #include "workflow/oozie/schema.h"
 #include "workflow/oozie/value.h"
 
 namespace tusk::flow::oozie {
+namespace {
+
+Result<std::string> PathOfUri(const std::string& uri, const std::string& authorities) {
+  dfs::ClusterNames cluster{"hdfs://", SplitList(authorities, ",")};
+  if (!cluster.aliases.empty()) cluster.uri += cluster.aliases.front();
+  // An authority cannot be judged without a cluster, or before its value is known.
+  const std::string_view authority = dfs::SplitUri(uri).authority;
+  if (cluster.aliases.empty() || IsUnknown(authority)) cluster.aliases.emplace_back(authority);
+  return dfs::PathInCluster(cluster, uri);
+}
+
+}  // namespace
 
 std::string Application::CommandFor(std::string_view kind) const {
   for (const std::string& entry : SplitList(ValueOf(source_.files, kCommandsEntry), ",")) {
@@ -20,37 +32,22 @@ std::string Application::CommandFor(std::string_view kind) const {
 }
 
 Result<std::string> Application::PathOf(std::string_view uri, std::string_view base) const {
-  std::string_view path = text::Trim(uri);
+  std::string path(text::Trim(uri));
   if (path.empty()) return InvalidArgument("a path is empty");
-  const std::string_view first = path.substr(0, path.find('/'));
+  const std::string first = path.substr(0, path.find('/'));
   if (IsUnknown(first) || first.starts_with("${")) {
     if (has_cluster() && !IsUnknown(first)) return InvalidArgument("the path " + std::string(uri) + " has an undefined property");
-    return std::string(kUnknown) + std::string(path.substr(first.size()));
+    return std::string(kUnknown) + path.substr(first.size());
   }
   if (first.ends_with(':')) {
     if (first == "hcat:")
       return InvalidArgument("HCatalog's partitions (hcat:) are not supported; wait for a directory with a done flag instead");
-    if (!text::EqualsIgnoreCase(first, "hdfs:"))
-      return InvalidArgument("the file system " + std::string(first) + " is not supported; use hdfs: or a plain path");
-    path.remove_prefix(first.size());
-    if (path.starts_with("//")) {
-      const std::string authority = text::ToLower(path.substr(2, path.find('/', 2) - 2));
-      path.remove_prefix(2 + authority.size());
-      const auto ours = SplitList(text::ToLower(ValueOf(source_.files, kAuthoritiesEntry)), ",");
-      const auto is_ours = [&](const std::string& name) {
-        return name == authority || name == authority + ":" + std::to_string(dfs::kNameNodePort);
-      };
-      if (!ours.empty() && !authority.empty() && !IsUnknown(authority) && std::ranges::none_of(ours, is_ours)) {
-        return InvalidArgument("hdfs://" + authority + " is not this cluster; write hdfs://" + ours[0] +
-                               ", for example with -DnameNode=hdfs://" + ours[0]);
-      }
-    }
-    if (path.empty()) path = "/";
+    TUSK_ASSIGN(path, PathOfUri(path == first ? path + "/" : path, ValueOf(source_.files, kAuthoritiesEntry)));
   }
   if (!path.starts_with('/') && base.empty()) return InvalidArgument("the path " + std::string(uri) + " must be absolute");
   // As in Hadoop, "." and ".." are taken by their letters.
   std::string normal;
-  const std::string whole = path.starts_with('/') ? std::string(path) : std::string(base) + "/" + std::string(path);
+  const std::string whole = path.starts_with('/') ? path : std::string(base) + "/" + path;
   for (size_t begin = 0, end = 0; begin < whole.size(); begin = end + 1) {
     end = std::min(whole.find('/', begin), whole.size());
     const std::string_view name = std::string_view(whole).substr(begin, end - begin);

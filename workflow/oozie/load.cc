@@ -7,6 +7,7 @@
 
 #include "common/base/try.h"
 #include "common/storage/disk.h"
+#include "dfs/client/uri.h"
 #include "ingest/command/sqoop_check.h"
 #include "workflow/oozie/bundle.h"
 #include "workflow/oozie/oozie_flow.h"
@@ -186,7 +187,8 @@ Result<LoadedJob> LoadFromCluster(Properties properties, const std::string& user
                                   const config::Config& config, std::ostream& notes) {
   FlowSource source{.properties = std::move(properties)};
   std::string& authorities = source.files[kAuthoritiesEntry] = files.Uri().substr(std::string_view("hdfs://").size());
-  for (const net::Endpoint& namenode : files.NameNodes()) authorities += "," + namenode.ToString();
+  const dfs::ClusterNames names = dfs::ClusterNamesOf(files);
+  for (const std::string& alias : names.aliases) authorities += "," + alias;
   const auto fetch = [&files](const std::string& path) -> Result<std::optional<std::string>> {
     const auto found = files.Stat(path);
     const Code code = found.status().code();

@@ -7,7 +7,7 @@
 #include <thread>
 
 #include "common/base/try.h"
-#include "dfs/protocol/user_path.h"
+#include "dfs/client/uri.h"
 #include "mapreduce/client/staging_layout.h"
 #include "mapreduce/protocol/launcher.h"
 #include "workflow/steps/commit_fence.h"
@@ -163,7 +163,7 @@ class StepRunner {
 
   Status RemoveMakes() {
     for (const std::string& word : action_.makes) {
-      TUSK_ASSIGN(const std::string absolute, dfs::AbsolutePath(files_.Uri(), files_.HomeDirectory(), word, files_.NameNodes()));
+      TUSK_ASSIGN(const std::string absolute, dfs::AbsolutePath(files_, word));
       TUSK_ASSIGN(const std::string path, dfs::NormalizePath(absolute));
       const auto contains = [&](const std::string& other) { return path == "/" || (other + "/").starts_with(path + "/"); };
       if (contains(files_.HomeDirectory()) || contains(task_.paths.log)) {

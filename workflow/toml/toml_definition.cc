@@ -92,8 +92,6 @@ Status CheckKeepsOtherOutputs(const TomlDefinition& flow, size_t step, const std
 }  // namespace
 
 Result<std::string> PlainPath(std::string_view path) {
-  if (!path.starts_with('/') && path.find("://") != path.npos)
-    return InvalidArgument(std::string(path) + " is a URI; write a path of this cluster, such as /logs");
   TUSK_ASSIGN(std::string normal, dfs::NormalizePath(path));
   if (normal == "/") return InvalidArgument("the path is the root directory; name one below it");
   return normal;

@@ -95,7 +95,7 @@ class Checker {
 
 void RunChecksum(Shell& shell, const Arguments& arguments) {
   Checker checker(shell, arguments);
-  const auto named = LocalPath(arguments.Value("compare"));
+  const auto named = DecodedLocalPath(arguments.Value("compare"));
   if (!named.ok()) return shell.Fail("", named.status());
   const std::string& local = *named;
   for (const FileStatus& top : shell.Expand(arguments.words)) {

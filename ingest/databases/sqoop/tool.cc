@@ -10,6 +10,7 @@
 #include "common/base/try.h"
 #include "common/compress/format.h"
 #include "common/security/use_security.h"
+#include "dfs/client/uri.h"
 #include "dfs/protocol/user_path.h"
 #include "sqlgateway/protocol/settings.h"
 
@@ -18,10 +19,11 @@ namespace {
 
 // As in Sqoop, a path without a scheme is in the DFS.
 Result<std::string> ReadPasswordFile(const std::string& path, const config::Config& config) {
-  constexpr std::string_view kLocal = "file:";
   std::string password;
-  if (path.starts_with(kLocal)) {
-    std::ifstream file(path.substr(kLocal.size()));
+  if (path.starts_with("file:")) {
+    // The form file:NAME is relative to the working directory.
+    TUSK_ASSIGN(const std::string local, dfs::LocalPath(dfs::SchemeOf(path).empty() ? path.substr(path.find(':') + 1) : path));
+    std::ifstream file(local);
     if (!std::getline(file, password)) return NotFound("cannot read a line from " + path);
   } else {
     TUSK_ASSIGN(const auto files, ConnectToFiles(config));
@@ -70,7 +72,7 @@ Result<std::shared_ptr<dfs::FileSystem>> ConnectToFiles(const config::Config& co
 }
 
 Result<std::string> DfsPath(const dfs::FileSystem& files, const std::string& path) {
-  TUSK_ASSIGN(std::string absolute, dfs::AbsolutePath(files.Uri(), files.HomeDirectory(), path, files.NameNodes()));
+  TUSK_ASSIGN(std::string absolute, dfs::AbsolutePath(files, path));
   if (absolute.size() > 1 && absolute.ends_with('/')) absolute.pop_back();
   return absolute;
 }

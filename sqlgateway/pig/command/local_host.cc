@@ -9,15 +9,16 @@
 #include "common/base/try.h"
 #include "common/process/exit_status.h"
 #include "common/process/spawn.h"
+#include "dfs/protocol/user_path.h"
 
 namespace tusk::sql::pig {
 namespace {
 
 Result<std::string> ReadLocalScript(const std::string& path) {
-  const std::string local = path.starts_with("file://") ? path.substr(7) : path;
-  if (local.find("://") != std::string::npos)
+  const auto local = dfs::LocalPath(path);
+  if (!local.ok())
     return Status(Code::kUnimplemented, "cannot read " + path + ": scripts are local files; copy it with `tusk dfs -get`");
-  const int descriptor = ::open(local.c_str(), O_RDONLY | O_CLOEXEC);
+  const int descriptor = ::open(local->c_str(), O_RDONLY | O_CLOEXEC);
   if (descriptor < 0) return FromErrno(errno, "cannot read " + path);
   Result<std::string> bytes = ReadScriptBytes(descriptor, path);
   ::close(descriptor);

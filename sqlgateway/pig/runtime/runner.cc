@@ -8,6 +8,7 @@
 
 #include "common/storage/disk.h"
 #include "common/text/ascii.h"
+#include "dfs/client/uri.h"
 #include "dfs/protocol/user_path.h"
 #include "sqlgateway/pig/compiler/schema.h"
 #include "sqlgateway/pig/parser/parser.h"
@@ -58,13 +59,13 @@ class EngineRunner final : public Runner {
   Result<std::string> Resolve(std::string_view path) override {
     const std::string_view scheme = dfs::SchemeOf(path);
     if (options_.cluster == nullptr && !scheme.empty()) {
-      if (scheme != "file")
+      if (!dfs::LocalPath(path).ok())
         return InvalidArgument("with -x local, paths name local files, which " + std::string(path) + " does not");
-      path.remove_prefix(scheme.size() + 1);
+      path = dfs::SplitUri(path).path;
     } else if (scheme == "file") {
       return InvalidArgument(std::string(path) + " is a local file; copy it to the cluster, or run the script with -x local");
     }
-    TUSK_ASSIGN(std::string absolute, dfs::AbsolutePath(files_->Uri(), directory_, path, files_->NameNodes()));
+    TUSK_ASSIGN(std::string absolute, dfs::AbsolutePath(dfs::ClusterNamesOf(*files_), directory_, path));
     while (absolute.size() > 1 && absolute.ends_with('/')) absolute.pop_back();
     return absolute;
   }
@@ -248,8 +249,10 @@ class EngineRunner final : public Runner {
 
   Result<std::string> ReadProgram(const std::string& path) {
     const std::string_view scheme = dfs::SchemeOf(path);
-    if (scheme.empty() || scheme == "file")
-      return storage::ReadFile(storage::Disk::Posix(), path.substr(scheme.empty() ? 0 : scheme.size() + 1), kMaxPythonFileBytes);
+    if (scheme.empty() || scheme == "file") {
+      TUSK_ASSIGN(const std::string local, dfs::LocalPath(path));
+      return storage::ReadFile(storage::Disk::Posix(), local, kMaxPythonFileBytes);
+    }
     TUSK_ASSIGN(const std::string absolute, Resolve(path));
     return dfs::ReadWholeFile(*files_, absolute, kMaxPythonFileBytes);
   }

@@ -4,6 +4,8 @@
 #include <map>
 
 #include "common/base/try.h"
+#include "dfs/client/uri.h"
+#include "dfs/protocol/path.h"
 #include "sqlgateway/files/hive_table.h"
 #include "sqlgateway/hive/parse.h"
 #include "sqlgateway/hive/storage.h"
@@ -152,8 +154,19 @@ Result<catalog::Definition> HiveDefinitionOf(const HiveTable& table, const std::
   return definition;
 }
 
+Result<std::string> HivePathOf(Work& work, const std::string& location) {
+  if (location.find("${") != location.npos) {
+    return Refuse(sqlstate::kInvalidParameter, "the path " + location + " has an undefined variable",
+                  "Give it with --hivevar or --hiveconf.");
+  }
+  const auto path = dfs::AbsolutePath(work.catalog.files(), location);
+  if (!path.ok())
+    return Refuse(location.empty() ? sqlstate::kInvalidParameter : sqlstate::kNotSupported, path.status().message());
+  return dfs::NormalizePath(*path);
+}
+
 Result<std::string> HiveDirectoryOf(Work& work, const std::string& location) {
-  TUSK_ASSIGN(std::string path, hive::PathOfLocation(location, work.catalog.files().HomeDirectory()));
+  TUSK_ASSIGN(std::string path, HivePathOf(work, location));
   if (path == "/" || files::IsGlobPattern(path))
     return Refuse(sqlstate::kInvalidParameter, "cannot use " + path + " as a location",
                   "Name one directory other than the root.");

@@ -43,6 +43,8 @@ inline constexpr char kHiveViewOption[] = "hive.statement";
 // Returns the definition of an external table. It has the options about partitions that `table.relation` has, if any.
 Result<catalog::Definition> HiveDefinitionOf(const HiveTable& table, const std::string& location);
 
+// Returns the absolute path that LOCATION or INPATH names. Errors: 0A000 for another cluster or file system, such as S3.
+Result<std::string> HivePathOf(Work& work, const std::string& location);
 // Returns the absolute path of a LOCATION, which must not be a pattern.
 Result<std::string> HiveDirectoryOf(Work& work, const std::string& location);
 

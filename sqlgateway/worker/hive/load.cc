@@ -36,7 +36,7 @@ Status ReceiveClientFiles(Work& work, const std::string& directory) {
 
 Result<ListedFiles> FindSourceFiles(Work& work, const HiveTable& table, const std::string& written) {
   dfs::FileSystem& fs = work.catalog.files();
-  TUSK_ASSIGN(const std::string path, hive::PathOfLocation(written, fs.HomeDirectory()));
+  TUSK_ASSIGN(const std::string path, HivePathOf(work, written));
   const auto status = fs.Stat(path);
   TUSK_ASSIGN(ListedFiles found, files::ListDataFiles(fs, status.ok() && status->is_directory ? path + "/**" : path));
   std::string checked;

@@ -64,7 +64,8 @@ class FileConversion {
     table_.options.clear();
     for (const auto& [name, value] : create_.options) {
       if (name == kConvertFromOption || name == "location") {
-        TUSK_ASSIGN(std::string path, dfs::NormalizePath(warehouse::PathOfDfsUrl(value)));
+        TUSK_ASSIGN(const std::string given, warehouse::PathOfLocation(work_.catalog.files(), value));
+        TUSK_ASSIGN(std::string path, dfs::NormalizePath(given));
         (name == "location" ? location_ : query_.path) = std::move(path);
       } else if (name == "in_place") {
         TUSK_ASSIGN(in_place_, files::ParseBooleanOption(name, value));

@@ -47,7 +47,8 @@ Status ReadCopyOptions(const dialect::Options& options, warehouse::FileQuery* qu
 }  // namespace
 
 Result<Outcome> CopyFromFiles(Work& work, const dialect::Copy& copy) {
-  warehouse::FileQuery query{.path = warehouse::PathOfDfsUrl(copy.location), .is_load = true};
+  TUSK_ASSIGN(const std::string path, warehouse::PathOfLocation(work.catalog.files(), copy.location));
+  warehouse::FileQuery query{.path = path, .is_load = true};
   TUSK_TRY(ReadCopyOptions(copy.options, &query));
   TUSK_TRY(work.names.Get(*copy.table).status());
   TUSK_ASSIGN(const warehouse::Target target, warehouse::OpenForWrite(work, *copy.table, catalog::privilege::kInsert));

@@ -17,6 +17,7 @@
 #include "sqlgateway/warehouse/delta_properties.h"
 #include "sqlgateway/warehouse/field_properties.h"
 #include "sqlgateway/warehouse/file_tables.h"
+#include "sqlgateway/warehouse/kafka_tables.h"
 #include "sqlgateway/warehouse/table_properties.h"
 #include "sqlgateway/worker/operations/convert_files.h"
 #include "sqlgateway/worker/operations/create_model.h"
@@ -43,10 +44,11 @@ std::string OptionOf(const dialect::Options& options, std::string_view name) {
   return {};
 }
 
-std::string LocationPath(std::string location) {
-  if (location.starts_with("dfs://")) location = location.substr(std::min(location.find('/', 6), location.size()));
-  while (location.size() > 1 && location.ends_with('/')) location.pop_back();
-  return location;
+// Returns an empty path if the options have no location.
+Result<std::string> LocationPath(Work& work, const dialect::Options& options) {
+  const std::string location = OptionOf(options, "location");
+  if (location.empty()) return location;
+  return warehouse::PathOfLocation(work.catalog.files(), location);
 }
 
 // Options of PostgreSQL's storage mean nothing here and pass; one that is nearly ours was meant to do something.
@@ -85,9 +87,13 @@ Status CheckOnlyNamesData(const dialect::CreateTable& create) {
 Result<Outcome> DefineFiles(Work& work, const dialect::CreateTable& create, const std::string& schema,
                             const std::string& format) {
   TUSK_TRY(CheckOnlyNamesData(create));
-  catalog::Definition definition{.kind = catalog::Definition::Kind::kFiles,
-                                 .location = LocationPath(OptionOf(create.options, "location")),
-                                 .format = format};
+  catalog::Definition definition{
+      .kind = catalog::Definition::Kind::kFiles, .location = OptionOf(create.options, "location"), .format = format};
+  if (warehouse::IsKafkaTable(definition)) {
+    while (definition.location.ends_with('/') && !definition.location.ends_with("://")) definition.location.pop_back();
+  } else {
+    TUSK_ASSIGN(definition.location, LocationPath(work, create.options));
+  }
   if (definition.location.empty())
     return Refuse(sqlstate::kInvalidTableDefinition, "a table of " + format + " files needs WITH (location = 'dfs:///path')");
   for (const auto& [name, value] : create.options) {
@@ -271,7 +277,7 @@ Result<Outcome> CreateRelation(Work& work, const dialect::CreateTable& create, b
     return Refuse(sqlstate::kUndefinedObject, "there is no table format \"" + format + "\"",
                   "Available formats: delta, parquet, avro, orc, csv, json, text, sequencefile.");
   }
-  std::string location = LocationPath(OptionOf(create.options, "location"));
+  TUSK_ASSIGN(std::string location, LocationPath(work, create.options));
   if (!location.empty()) {
     TUSK_ASSIGN(location, dfs::NormalizePath(location));
     TUSK_ASSIGN(const bool has_log, work.catalog.files().Exists(location + "/_delta_log"));

@@ -188,7 +188,7 @@ class FileExport {
 }  // namespace
 
 Result<Outcome> CopyToFiles(Work& work, const std::string& query, const dialect::Copy& copy) {
-  const std::string path = warehouse::PathOfDfsUrl(copy.location);
+  TUSK_ASSIGN(const std::string path, warehouse::PathOfLocation(work.catalog.files(), copy.location));
   TUSK_ASSIGN(const files::ExportOptions options, files::ParseExportOptions(copy.options, path));
   TUSK_ASSIGN(const ExportPlan plan, PlanExport(work, query, copy, options));
   const auto existing = work.catalog.files().Stat(path);

@@ -84,12 +84,12 @@ TEST(OwnNameService, MustFitIntoAUri) {
 }
 
 TEST(OwnNameService, OrAnyOfItsNameNodesMayBeginAPath) {
-  const std::vector<net::Endpoint> namenodes{{"a", 8020}, {"b", 9000}};
+  const ClusterNames cluster{"hdfs://tusk", {"a:8020", "b:9000"}};
   for (const char* word : {"hdfs://tusk/x", "hdfs://a/x", "hdfs://a:8020/x", "hdfs://b:9000/x"}) {
-    EXPECT_EQ(*AbsolutePath("hdfs://tusk", "/", word, namenodes), "/x") << word;
+    EXPECT_EQ(*AbsolutePath(cluster, "/", word), "/x") << word;
   }
   for (const char* word : {"hdfs://other/x", "hdfs://b/x", "hdfs://a:9000/x"}) {
-    EXPECT_FALSE(AbsolutePath("hdfs://tusk", "/", word, namenodes).ok()) << word;
+    EXPECT_FALSE(AbsolutePath(cluster, "/", word).ok()) << word;
   }
 }
 

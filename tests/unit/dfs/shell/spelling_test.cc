@@ -11,7 +11,7 @@ namespace {
 std::string Called(const std::vector<std::string>& words, const std::string& path) {
   Spelling spelling;
   for (const std::string& word : words) {
-    spelling.Add(word, *AbsolutePath("hdfs://host:8020", "/user/ann", word), "/user/ann");
+    spelling.Add(word, *AbsolutePath({"hdfs://host:8020"}, "/user/ann", word), "/user/ann");
   }
   return spelling.Of(path);
 }

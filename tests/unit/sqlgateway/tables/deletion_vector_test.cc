@@ -66,7 +66,7 @@ TEST(DeletionVector, LiesInAFileWithItsLengthAndChecksum) {
   EXPECT_EQ(*ReadDeletedRows(*ParseDeletionVector(kRelative), read), kRows);
   EXPECT_EQ(asked, "ab/deletion_vector_d2c639aa-8816-431a-aaf6-d3fe2512ff61.bin");
   EXPECT_EQ(*ReadDeletedRows(*ParseDeletionVector(kAbsolute), read), kRows);
-  EXPECT_EQ(asked, "/d v.bin");
+  EXPECT_EQ(asked, "s3://mytable/d v.bin");
   for (const size_t damaged : {size_t{4}, size_t{20}, file.size() - 1}) {
     file[damaged] ^= 1;
     EXPECT_EQ(ReadDeletedRows(*ParseDeletionVector(kRelative), read).status().code(), Code::kCorruption) << damaged;

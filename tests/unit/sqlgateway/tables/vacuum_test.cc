@@ -102,7 +102,31 @@ TEST_F(VacuumTest, DeletesOldFilesThatNoVersionNeeds) {
   EXPECT_EQ(Vacuum(fs_, kDusty, format_, {.kept_ms = 8 * kDay}).status().code(), Code::kInvalidArgument);
 }
 
+TEST_F(VacuumTest, DoesNotTakeAFileOfAnotherClusterForItsOwn) {
+  const std::string foreign = "hdfs://other" + kDusty + "/data";
+  Put({"data"});
+  Create(kDusty);
+  Add(foreign);
+  EXPECT_EQ(Latest(fs_, kDusty, format_).status().code(), Code::kUnimplemented);
+  fs_.SetOldNames({"other"});
+  Remove(foreign);
+  fs_.SetOldNames({});
+  EXPECT_TRUE(Latest(fs_, kDusty, format_).ok());
+  EXPECT_EQ(Run().status().code(), Code::kUnimplemented);
+  EXPECT_EQ(Run(8 * kDay)->paths, Names{});
+}
+
+TEST_F(VacuumTest, RefusesATableWhoseDeletionVectorIsElsewhere) {
+  Create(kDusty);
+  Add("b=12:/data", R"({"storageType":"p","pathOrInlineDv":"s3://b/v.bin","offset":1,"sizeInBytes":40,"cardinality":6})");
+  EXPECT_EQ(Run().status().code(), Code::kUnimplemented);
+  EXPECT_EQ(Latest(fs_, kDusty, format_).status().code(), Code::kUnimplemented);
+  fs_.SetOldNames({"s3://b"});
+  EXPECT_TRUE(Latest(fs_, kDusty, format_).ok());
+}
+
 TEST_F(VacuumTest, KeepsLiveFilesUnderEverySpellingOfTheirPathsAndOfTheLocation) {
+  fs_.SetOldNames({"namenode", "n", "file://"});
   Create(kDusty);
   ASSERT_TRUE(fs_.CreateSymlink(kDusty, "/alias", false).ok());
   ASSERT_TRUE(fs_.CreateSymlink("6.parquet", kDusty + "/link.parquet", false).ok());

@@ -161,7 +161,7 @@ TEST_F(OozieWorkflow, RefusesByNameBeforeAnythingRuns) {
       {ActionXml("<spark/>"), "add spark=PROGRAM to the setting scheduler.oozie_commands"},
       {ActionXml("<map-reduce/>"), "<map-reduce> actions in Java"},
       {ActionXml("<shell><exec>x</exec><arg>1</arg></shell>"), "<arg> is not supported in <shell>"},
-      {ActionXml("<fs><delete path='hdfs://other/${wf:id()}'/></fs>"), "hdfs://other is not this cluster"},
+      {ActionXml("<fs><delete path='hdfs://other/${wf:id()}'/></fs>"), "add hdfs://other to paths.old_cluster_names"},
       {ActionXml("<fs><delete path='s3a://bucket/x'/></fs>"), "s3a:"},
       {ActionXml("<fs><delete path='x'/></fs>"), "must be absolute"},
       {ActionXml("<fs><chmod path='/x' permissions='999'/></fs>"), "999"},
