@@ -2,6 +2,7 @@
 #include "dfs/hadoop_rpc/namenode/file_status.h"
 #include "dfs/hadoop_rpc/namenode/handlers.h"
 #include "dfs/protocol/path.h"
+#include "dfs/protocol/user_path.h"
 
 namespace tusk::dfs::hadoop {
 namespace {
@@ -75,6 +76,7 @@ Task<Status> Rename2(Call& call, const proto::Rename2Request& request, proto::Em
   rename.setTo(call.Path(request.dst()));
   rename.setOverwrite(request.overwrite_dest());
   rename.setExact(true);
+  rename.setToTrash(request.move_to_trash());
   const Status renamed = co_await call.Run();
   if (IsUnreachable(renamed, request.src())) co_return Status(Code::kPermissionDenied, renamed.message());
   if (renamed.ok() && request.src() == request.dst()) {
@@ -96,11 +98,13 @@ Task<Status> Concat(Call& call, const proto::ConcatRequest& request, proto::Empt
 }
 
 Task<Status> CreateSymlink(Call& call, const proto::CreateSymlinkRequest& request, proto::Empty&) {
+  if (!SchemeOf(request.target()).empty())
+    co_return InvalidArgument("cannot link to the URI " + request.target() + "; write a path of this cluster, such as /data");
   auto link = call.BeginOnce(kCreateSymlink);
   link.setPath(call.Path(request.link()));
   link.setTarget(TextOf(request.target()));
   link.setCreateParents(request.create_parent());
-  return call.Run();
+  co_return co_await call.Run();
 }
 
 }  // namespace

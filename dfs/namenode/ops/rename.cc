@@ -82,6 +82,10 @@ Status ApplyRename(Transaction& tx, const EditContext& context, const Renaming& 
 Task<Status> Serve(Core& core, const CallContext&, Request<kRename> request, Reply<kRename>) {
   TUSK_CO_ASSIGN(const std::string from, NormalizePath(ToView(request.getFrom())));
   TUSK_CO_ASSIGN(const std::string to, NormalizePath(ToView(request.getTo())));
+  if (request.getToTrash() || MovesIntoTrash(core.state->view(), from, to, request.getExact())) {
+    TUSK_CO_ASSIGN(const Identity who, Identify(core, request.getCaller()));
+    TUSK_CO_TRY(co_await CheckMayDeleteTree(core, who, from));
+  }
   TUSK_CO_TRY(co_await CheckCountedSoon(core, from, to, "move it in parts"));
   TUSK_CO_TRY(co_await Mutate(core, request.getCaller(), [&](edit::Edit::Builder edit) -> Status {
     if (Status allowed = CheckNewPath(core, to, PathName(from)); !allowed.ok()) return allowed;

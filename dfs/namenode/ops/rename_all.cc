@@ -55,10 +55,19 @@ Task<Status> Serve(Core& core, const CallContext&, Request<kRenameAll> request, 
     co_return InvalidArgument("cannot rename " + std::to_string(wanted.size()) + " things in one step; name at most " +
                               std::to_string(kMaxRenames));
   }
+  std::vector<std::string> unchecked;
   for (const auto step : wanted) {
     TUSK_CO_ASSIGN(const std::string from, NormalizePath(ToView(step.getFrom())));
     TUSK_CO_ASSIGN(const std::string to, NormalizePath(ToView(step.getTo())));
     TUSK_CO_TRY(co_await CheckCountedSoon(core, from, to, "move it in parts"));
+    unchecked.push_back(from);
+    if (!MovesIntoTrash(core.state->view(), from, to, true)) continue;
+    // An earlier step may have moved its source into this step's tree.
+    TUSK_CO_ASSIGN(const Identity who, Identify(core, request.getCaller()));
+    for (const std::string& source : unchecked) {
+      TUSK_CO_TRY(co_await CheckMayDeleteTree(core, who, source));
+    }
+    unchecked.clear();
   }
   TUSK_CO_TRY(co_await Mutate(core, request.getCaller(),
                               [&](edit::Edit::Builder edit) { return FillRenameAll(core, wanted, edit.initRenameAll()); }));

@@ -9,6 +9,8 @@
 
 #include "common/base/try.h"
 #include "dfs/namenode/namespace/quota.h"
+#include "dfs/protocol/path.h"
+#include "dfs/protocol/trash.h"
 
 namespace tusk::dfs::namenode {
 namespace {
@@ -87,6 +89,19 @@ Task<Status> CheckMayDeleteTree(Core& core, const Identity& who, std::string pat
   };
   TreeVisitor visitor{check, check_file};
   co_return co_await VisitTree(core, view, walk.inode(), std::move(visitor));
+}
+
+bool MovesIntoTrash(const View& view, std::string_view from, std::string_view to, bool exact) {
+  const auto source = WalkPath(view, from, AtEnd::kLink);
+  if (source.ok() && source->exists() && !source->last_is_directory()) return false;
+  const auto target = WalkPath(view, to, AtEnd::kLink);
+  if (!target.ok()) return IsInTrash(to);
+  std::string path(target->path());
+  if (!exact && target->exists() && target->last_is_directory()) path.append("/").append(PathName(from));
+  if (path.empty()) return false;
+  if (IsInTrash(path) || path == kHomes) return true;
+  // A directory that becomes a home may bring a trash with it.
+  return PathParent(path) == kHomes && source.ok() && source->exists() && FindDirent(view, source->inode(), kTrashName);
 }
 
 Task<Status> CheckCountedSoon(Core& core, std::string from, std::string to, std::string instead) {

@@ -23,6 +23,9 @@ Task<Status> VisitTree(Core& core, const View& view, InodeId top, TreeVisitor vi
 // Whoever deletes a tree must have every right of each directory in it that is not empty, and own what is in others' sticky
 // directories, as in HDFS. kPermissionDenied.
 Task<Status> CheckMayDeleteTree(Core& core, const Identity& who, std::string path);
+// Whether a rename would put a directory where the trash is emptied. The superuser does that, so the caller needs the right to
+// delete the tree.
+bool MovesIntoTrash(const View& view, std::string_view from, std::string_view to, bool exact);
 // What moves from under one quota to another is counted by the entry that moves it: a tree for which that would take long is
 // refused here. kFailedPrecondition; `instead` says what to do.
 Task<Status> CheckCountedSoon(Core& core, std::string from, std::string to, std::string instead);

@@ -168,6 +168,35 @@ TEST_F(TrashBin, NeedsTheRightsOfADeleteAndNoOthers) {
   EXPECT_EQ(Remove("/private/x", "ann").status().code(), Code::kPermissionDenied);
 }
 
+// HDFS checks a rename that has the flag (FSDirRenameOp). The other renames end in the same deletion.
+TEST_F(TrashBin, TakesByRenameOnlyWhatTheCallerMayDelete) {
+  ASSERT_TRUE(Make("/user", "hdfs").ok());
+  SetMode("/user", 0777);
+  ASSERT_TRUE(Make("/data/ann/private").ok());
+  SetMode("/data/ann", 0700);
+  for (const char* path : {"/user/bob/.Trash/Current", "/data/box/.Trash", "/data/own/below"})
+    ASSERT_TRUE(Make(path, "bob").ok());
+  ASSERT_TRUE(Call<kCreateSymlink>([&](auto request) {
+                FillCaller(request.initCaller(), client);
+                request.setPath("/data/link");
+                request.setTarget("/user/bob/.Trash");
+              }).ok());
+  for (const char* to : {"/user/bob/.Trash/Current/x", "/user/bob/.Trash", "/data/link/Current"})
+    EXPECT_EQ(RenamePath("/data/ann", to).code(), Code::kPermissionDenied) << to;
+  const Status flagged = Call<kRename>([&](auto request) {
+    FillCaller(request.initCaller(), client);
+    request.setFrom("/data/ann");
+    request.setTo("/data/bin");
+    request.setToTrash(true);
+  });
+  EXPECT_EQ(flagged.code(), Code::kPermissionDenied);
+  EXPECT_EQ(RenameFiles({{"/data/ann", "/data/box/ann"}, {"/data/box", "/user/bob/.Trash/Current/box"}}).code(),
+            Code::kPermissionDenied);
+  ASSERT_TRUE(RenamePath("/data/ann", "/data/box/.Trash/Current").ok());
+  EXPECT_EQ(RenamePath("/data/box", "/user").code(), Code::kPermissionDenied);
+  EXPECT_TRUE(RenamePath("/data/own", "/user/bob/.Trash/Current").ok());
+}
+
 TEST_F(TrashBin, SaysWhyItCannotTakeSomething) {
   ASSERT_TRUE(Make("/data/x").ok());
   ASSERT_TRUE(Remove("/data/x").ok());
@@ -328,8 +357,8 @@ TEST_F(TrashBin, ExpungeNeedsTheRightsToDeleteWhatSomebodyElseOwns) {
   ASSERT_TRUE(Make("/data/x", "bob").ok());
   ASSERT_TRUE(Remove("/data/x", "bob").ok());
   EXPECT_EQ(Remove("/data/ann", "bob").status().code(), Code::kPermissionDenied);
-  client.user = "bob";
-  ASSERT_TRUE(RenamePath("/data/ann", "/user/bob/.Trash/Current/y").ok()) << "a directory that all may change";
+  client.user = "hdfs";
+  ASSERT_TRUE(RenamePath("/data/ann", "/user/bob/.Trash/Current/y").ok());
   capnp::MallocMessageBuilder reply;
   const Status refused = TryToEmpty("bob", true, reply);
   EXPECT_EQ(refused.code(), Code::kPermissionDenied) << refused;
