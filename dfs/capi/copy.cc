@@ -4,6 +4,7 @@
 #include "common/base/try.h"
 #include "dfs/capi/handles.h"
 #include "dfs/client/atomic_file.h"
+#include "dfs/client/lookup.h"
 #include "dfs/protocol/path.h"
 
 namespace tusk::dfs::capi {
@@ -43,9 +44,9 @@ Result<Place> Destination(const FileStatus& source, const Place& target) {
   return Place{target.fs, JoinDfsPath(target.path, PathName(source.path))};
 }
 
-// `copied`: the paths of the source, directories before what is in them.
-Status CopyTree(FileSystem& from_fs, const FileStatus& source, const Place& to, std::vector<std::string>* copied) {
-  copied->push_back(source.path);
+// `copied`: the entries of the source, directories before what is in them.
+Status CopyTree(FileSystem& from_fs, const FileStatus& source, const Place& to, std::vector<FileStatus>* copied) {
+  copied->push_back(source);
   if (!source.is_directory) return CopyFile(from_fs, source, to);
   TUSK_TRY(to.fs.Mkdirs(to.path));
   std::vector<std::string> open{source.path};  // directories whose children are still to be copied
@@ -63,7 +64,7 @@ Status CopyTree(FileSystem& from_fs, const FileStatus& source, const Place& to, 
       } else {
         TUSK_TRY(CopyFile(from_fs, child, place));
       }
-      copied->push_back(child.path);
+      copied->push_back(child);
     }
   }
   return OkStatus();
@@ -74,22 +75,28 @@ bool SameCluster(const FileSystem& a, const FileSystem& b) {
   return a.Uri() == b.Uri() && a.HomeDirectory() == b.HomeDirectory();
 }
 
-// Two connections may reach one cluster by the addresses of different NameNodes. A move onto itself would delete the file.
-bool HasSameFile(FileSystem& other, const FileStatus& file) {
-  const auto found = other.Stat(file.path);
-  return found.ok() && found->inode == file.inode && found->modified_ms == file.modified_ms && found->length == file.length;
+bool IsSameVersion(const FileStatus& a, const FileStatus& b) {
+  return a.inode == b.inode && a.modified_ms == b.modified_ms && a.length == b.length;
 }
 
-Result<std::vector<std::string>> CopyAll(const Place& from, const Place& target) {
+// Two connections may reach one cluster by the addresses of different NameNodes. A move onto itself would delete the file.
+Result<bool> HasSameFile(FileSystem& other, const FileStatus& file) {
+  const auto found = other.Stat(file.path);
+  TUSK_ASSIGN(const bool exists, WasFound(found.status()));
+  return exists && IsSameVersion(*found, file);
+}
+
+Result<std::vector<FileStatus>> CopyAll(const Place& from, const Place& target) {
   TUSK_ASSIGN(const FileStatus source, from.fs.Stat(from.path));
   TUSK_ASSIGN(const Place to, Destination(source, target));
-  if (from.fs.Uri() == to.fs.Uri() || HasSameFile(to.fs, source)) {
+  TUSK_ASSIGN(const bool is_one_cluster, from.fs.Uri() == to.fs.Uri() ? Result<bool>(true) : HasSameFile(to.fs, source));
+  if (is_one_cluster) {
     if (to.path == source.path) return InvalidArgument("cannot copy " + source.path + " onto itself");
     if (source.is_directory && (to.path + "/").starts_with(source.path == "/" ? "/" : source.path + "/")) {
       return InvalidArgument("cannot copy " + source.path + " to " + to.path + ", which lies below it");
     }
   }
-  std::vector<std::string> copied;
+  std::vector<FileStatus> copied;
   TUSK_TRY(CopyTree(from.fs, source, to, &copied));
   return copied;
 }
@@ -102,10 +109,14 @@ Status Move(const Place& from, const Place& to) {
     TUSK_ASSIGN(const Place place, Destination(source, to));
     return from.fs.Rename(from.path, place.path, Existing::kReplace);
   }
-  TUSK_ASSIGN(std::vector<std::string> copied, CopyAll(from, to));
-  if (!source.symlink.empty()) copied.resize(1);                      // what lies behind a symlink stays
-  for (const std::string& path : boost::adaptors::reverse(copied)) {  // what has come meanwhile stays, and its directory with it
-    TUSK_TRY(from.fs.Delete(path, /*recursive=*/false, Trash::kSkip).status());
+  TUSK_ASSIGN(std::vector<FileStatus> copied, CopyAll(from, to));
+  // What is behind a symlink stays. So does what has come meanwhile, and its directory with it.
+  if (!source.symlink.empty()) copied = {source};
+  for (const FileStatus& entry : boost::adaptors::reverse(copied)) {
+    TUSK_ASSIGN(const FileStatus now, from.fs.StatLink(entry.path));
+    if (!now.is_directory && (now.under_construction || !IsSameVersion(now, entry)))
+      return FailedPrecondition(entry.path + " was being written while it was copied, and was not deleted; move it again");
+    TUSK_TRY(from.fs.Delete(entry.path, /*recursive=*/false, Trash::kSkip).status());
   }
   return OkStatus();
 }

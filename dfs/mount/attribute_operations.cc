@@ -6,6 +6,7 @@
 #include <cstring>
 
 #include "common/base/try.h"
+#include "dfs/client/lookup.h"
 #include "dfs/mount/file_status.h"
 #include "dfs/mount/mount.h"
 #include "dfs/mount/posix_acl.h"
@@ -33,16 +34,18 @@ struct stat ToStat(const FileStatus& file, Mount& mount) {
 namespace {
 
 // Of a file that is being written the NameNode knows the finished blocks only.
-void LearnLength(Mount& mount, FileSystem& fs, const std::string& path, FileStatus& file) {
-  if (file.is_directory || !file.symlink.empty()) return;
+Status LearnLength(Mount& mount, FileSystem& fs, const std::string& path, FileStatus& file) {
+  if (file.is_directory || !file.symlink.empty()) return OkStatus();
   const auto writer = mount.writers.Find(file.inode);
   const auto length = writer ? writer->length() : std::nullopt;
   if (length) {
     file.length = *length;
   } else if (file.under_construction) {
     const auto stream = fs.Open(path);  // asks a DataNode; who may not read the file sees what is finished
-    if (stream.ok()) file.length = (*stream)->length();
+    TUSK_ASSIGN(const bool is_readable, WasFound(stream.status()));
+    if (is_readable) file.length = (*stream)->length();
   }
+  return OkStatus();
 }
 
 int GetAttributes(const char* path, struct stat* status, fuse_file_info* info) {
@@ -50,7 +53,7 @@ int GetAttributes(const char* path, struct stat* status, fuse_file_info* info) {
     auto created = info != nullptr ? reinterpret_cast<OpenFile*>(info->fh)->TakeCreated() : std::nullopt;
     if (!created) {
       TUSK_ASSIGN(created, fs->StatLink(path));  // the kernel follows symlinks by itself
-      LearnLength(mount, *fs, path, *created);
+      TUSK_TRY(LearnLength(mount, *fs, path, *created));
     }
     *status = ToStat(*created, mount);
     return OkStatus();

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "common/base/try.h"
+#include "dfs/client/lookup.h"
 #include "dfs/protocol/path.h"
 #include "dfs/shell/tree.h"
 
@@ -21,10 +22,11 @@ std::string Unescaped(std::string_view name) {
 }
 
 // What a symlink leads to; any other file, and a symlink that leads to nothing, as it is.
-FileStatus Followed(FileSystem& fs, const FileStatus& file) {
+Result<FileStatus> Followed(FileSystem& fs, const FileStatus& file) {
   if (file.symlink.empty()) return file;
   auto target = fs.Stat(file.path);
-  return target.ok() ? std::move(*target) : file;
+  TUSK_ASSIGN(const bool has_target, WasFound(target.status()));
+  return has_target ? *target : file;
 }
 
 // Appends what `components` from `index` on match below `directory`.
@@ -46,7 +48,8 @@ Status Walk(FileSystem& fs, const std::string& directory, std::span<const std::s
   const Status walked = ForEachChild(fs, directory, [&](const FileStatus& child) -> Status {
     if (child.path == directory) return OkStatus();  // a file lists itself
     if (!GlobMatches(pattern, PathName(child.path))) return OkStatus();
-    const FileStatus entry = !rest.empty() || links == Links::kFollowed ? Followed(fs, child) : child;
+    TUSK_ASSIGN(const FileStatus entry,
+                !rest.empty() || links == Links::kFollowed ? Followed(fs, child) : Result<FileStatus>(child));
     if (rest.empty()) {
       found->push_back(entry);
     } else if (entry.is_directory) {

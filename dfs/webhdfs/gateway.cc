@@ -120,7 +120,8 @@ void Gateway::Serve(http::Exchange& exchange) {
     TUSK_ASSIGN(const std::string path, NormalizePath(rest.empty() ? "/" : rest));
     TUSK_ASSIGN(const auto fs, users_.Find(user));
     const bool hadoop = request.headers.contains("x-hadoop-accept-ez");  // it says so with each request
-    Call call{exchange, options_, *fs, StoredPath(*fs, path), parameters, hadoop};
+    TUSK_ASSIGN(const std::string stored, StoredPath(*fs, path));
+    Call call{exchange, options_, *fs, stored, parameters, hadoop};
     const bool is_transfer = std::ranges::count(DataOperations(), operation->name, &NamedOperation::name) > 0;
     return is_transfer ? RunTransfer([&] { return operation->run(call); }) : operation->run(call);
   };

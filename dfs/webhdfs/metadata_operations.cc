@@ -2,6 +2,8 @@
 #include <array>
 
 #include "common/base/try.h"
+#include "dfs/client/lookup.h"
+#include "dfs/client/uri.h"
 #include "dfs/protocol/new_name.h"
 #include "dfs/protocol/path.h"
 #include "dfs/protocol/trash.h"
@@ -36,7 +38,8 @@ Status GetFileStatus(Call& call) {
 // alone and not where clients ask all the time.
 Status GetFileLinkStatus(Call& call) {
   TUSK_ASSIGN(const FileStatus file, OrNotFound(call.fs.StatLink(call.path)));
-  const bool snapshots = file.is_directory && call.fs.Stat(JoinDfsPath(call.path, ".snapshot")).ok();
+  if (!file.is_directory) return AnswerFile(call, file, false);
+  TUSK_ASSIGN(const bool snapshots, WasFound(call.fs.Stat(JoinDfsPath(call.path, ".snapshot")).status()));
   return AnswerFile(call, file, snapshots);
 }
 
@@ -89,7 +92,10 @@ Status ListStatus(Call& call) {
 
 Status ListStatusBatch(Call& call) {
   std::string after = call.parameters.Text("startafter");
-  if (!after.empty()) after = PathName(StoredPath(call.fs, JoinDfsPath(call.path, after)));
+  if (!after.empty()) {
+    TUSK_ASSIGN(const std::string stored, StoredPath(call.fs, JoinDfsPath(call.path, after)));
+    after = PathName(stored);
+  }
   TUSK_ASSIGN(ListPage page, call.fs.ListFrom(call.path, after, kListBatch));
   NameNobody(page, call.path);
   uint64_t remaining = 0;
@@ -136,7 +142,9 @@ Status GetTrashRoots(Call& call) {
   }
   std::vector<FileStatus> roots;
   for (const std::string& home : homes) {
-    if (auto trash = call.fs.Stat(JoinDfsPath(home, kTrashName)); trash.ok()) roots.push_back(std::move(*trash));
+    auto trash = call.fs.Stat(JoinDfsPath(home, kTrashName));
+    TUSK_ASSIGN(const bool has_trash, WasFound(trash.status()));
+    if (has_trash) roots.push_back(std::move(*trash));
   }
   return AnswerJson(
       call, [&](JsonWriter& json) { json.Array("Paths", roots, [&](const FileStatus& root) { TrashRootToJson(root, json); }); });
@@ -181,7 +189,8 @@ Status CreateSymlink(Call& call) {
   const std::string destination = call.parameters.Text("destination");
   if (destination.empty()) return InvalidParameter("destination", "", "is missing; write the path that the link leads to");
   TUSK_ASSIGN(const bool parents, call.parameters.Flag("createparent", false));
-  TUSK_TRY(call.fs.CreateSymlink(destination, call.path, parents));
+  TUSK_ASSIGN(const std::string target, PathInCluster(ClusterNamesOf(call.fs), destination));
+  TUSK_TRY(call.fs.CreateSymlink(target, call.path, parents));
   return AnswerNothing(call);
 }
 
@@ -189,7 +198,7 @@ Status Rename(Call& call) {
   const std::string given = call.parameters.Text("destination");
   if (given.empty()) return InvalidParameter("destination", "", "is missing; write the new path");
   if (!given.starts_with('/')) return InvalidParameter("destination", given, "is not an absolute path");
-  const std::string destination = StoredPath(call.fs, given);
+  TUSK_ASSIGN(const std::string destination, StoredPath(call.fs, given));
   enum : uint32_t { kOverwrite = 1 };
   static constexpr std::array<std::string_view, 3> kOptions = {"OVERWRITE", "NONE", "TO_TRASH"};  // the last: why, not how
   TUSK_ASSIGN(const uint32_t options, call.parameters.Words("renameoptions", kOptions));
@@ -238,7 +247,7 @@ Status Concat(Call& call) {
   const std::string list = call.parameters.Text("sources");
   for (size_t at = 0; at < list.size();) {
     const size_t comma = std::min(list.find(',', at), list.size());
-    sources.push_back(StoredPath(call.fs, list.substr(at, comma - at)));
+    TUSK_ASSIGN(sources.emplace_back(), StoredPath(call.fs, list.substr(at, comma - at)));
     at = comma + 1;
   }
   if (sources.empty()) return InvalidParameter("sources", "", "is missing; write paths, separated by commas");

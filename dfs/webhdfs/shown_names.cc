@@ -1,6 +1,8 @@
 #include "dfs/webhdfs/shown_names.h"
 
 #include "common/base/json_text.h"
+#include "common/base/try.h"
+#include "dfs/client/lookup.h"
 #include "dfs/protocol/path.h"
 
 namespace tusk::dfs::webhdfs {
@@ -51,14 +53,18 @@ std::string ShownName(std::string_view name, bool colons) {
   return shown;
 }
 
-std::string StoredPath(FileSystem& fs, const std::string& path) {
+Result<std::string> StoredPath(FileSystem& fs, const std::string& path) {
   if (path.find(kFirst) == std::string::npos) return path;
   std::string stored;
   for (const std::string_view name : PathComponents(path)) {
     const std::string meant = StoredName(name);
     const std::string as_it_is = stored + "/" + std::string(name), other = stored + "/" + meant;
-    const bool other_is_there = Stands(name, meant) && !fs.StatLink(as_it_is).ok() && fs.StatLink(other).ok();
-    stored = other_is_there ? other : as_it_is;
+    stored = as_it_is;
+    if (!Stands(name, meant)) continue;
+    TUSK_ASSIGN(const bool is_there, WasFound(fs.StatLink(as_it_is).status()));
+    if (is_there) continue;
+    TUSK_ASSIGN(const bool other_is_there, WasFound(fs.StatLink(other).status()));
+    if (other_is_there) stored = other;
   }
   return stored.empty() ? "/" : stored;
 }

@@ -14,6 +14,6 @@ namespace tusk::dfs::webhdfs {
 
 // `colons`: the client cannot have them either.
 std::string ShownName(std::string_view name, bool colons);
-std::string StoredPath(FileSystem& fs, const std::string& path);
+Result<std::string> StoredPath(FileSystem& fs, const std::string& path);
 
 }  // namespace tusk::dfs::webhdfs

@@ -53,13 +53,15 @@ void RunSave(Shell& shell, const Arguments& arguments) {
 
 // Whether a node that is being taken out of service holds a part of a file; one that was closed or deleted meanwhile is held by
 // none.
-bool HoldsPart(FileSystem& fs, const std::vector<DataNodeId>& leaving, const OpenFile& file) {
+Result<bool> HoldsPart(FileSystem& fs, const std::vector<DataNodeId>& leaving, const OpenFile& file) {
   const auto located = leaving.empty() ? Result<LocatedFile>(LocatedFile()) : fs.Locate(file.path);
-  return located.ok() && std::any_of(located->blocks.begin(), located->blocks.end(), [&](const LocatedBlock& block) {
-           return std::any_of(block.locations.begin(), block.locations.end(), [&](const DataNodeInfo& node) {
-             return std::find(leaving.begin(), leaving.end(), node.id) != leaving.end();
-           });
-         });
+  if (located.status().code() == Code::kNotFound) return false;
+  if (!located.ok()) return located.status();
+  return std::any_of(located->blocks.begin(), located->blocks.end(), [&](const LocatedBlock& block) {
+    return std::any_of(block.locations.begin(), block.locations.end(), [&](const DataNodeInfo& node) {
+      return std::find(leaving.begin(), leaving.end(), node.id) != leaving.end();
+    });
+  });
 }
 
 void RunOpenFiles(Shell& shell, const Arguments& arguments) {
@@ -86,7 +88,9 @@ void RunOpenFiles(Shell& shell, const Arguments& arguments) {
     if (!next.ok()) return shell.Fail("", next.status());
     page = std::move(*next);
     for (const OpenFile& file : page.files) {
-      if (only_blocking && !HoldsPart(shell.fs(), leaving, file)) continue;
+      const auto is_held = HoldsPart(shell.fs(), leaving, file);
+      if (!is_held.ok()) return shell.Fail(file.path, is_held.status());
+      if (only_blocking && !*is_held) continue;
       if (json) {
         json.Next().Object("path", file.path, "user", file.user, "host", file.host, "client", file.client);
       } else {

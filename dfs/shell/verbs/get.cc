@@ -38,7 +38,8 @@ void Fetch(Shell& shell, const Arguments& arguments, bool move) {
   for (const FileStatus& source : sources) {
     trees.push_back({source, into_directory ? storage::JoinPath(destination, PathName(source.path)) : destination, move});
     const auto link = move && source.is_directory ? shell.fs().StatLink(source.path) : Result<FileStatus>(source);
-    if (link.ok()) trees.back().source.symlink = link->symlink;
+    if (!link.ok()) return shell.Fail(source.path, link.status());
+    trees.back().source.symlink = link->symlink;
   }
   DfsSource from(shell.fs());
   LocalTarget to(destination, {.overwrite = arguments.Has("f"), .durable = move});

@@ -1,5 +1,7 @@
 // -ln: symlinks. Hadoop's shell has no verb for them.
+#include "dfs/client/lookup.h"
 #include "dfs/protocol/path.h"
+#include "dfs/protocol/user_path.h"
 #include "dfs/shell/make_symlink.h"
 #include "dfs/shell/transfer.h"
 #include "dfs/shell/verb.h"
@@ -11,7 +13,7 @@ void RunLn(Shell& shell, const Arguments& arguments) {
   if (!arguments.Has("s"))
     return shell.Fail("", Status(Code::kUnimplemented, "there are no hard links; write -ln -s TARGET LINK"));
   std::string target = arguments.words[0];
-  if (target.find("://") != std::string::npos) {  // else as it is: it may begin at the link's directory
+  if (!SchemeOf(target).empty()) {  // else as it is: it may begin at the link's directory
     auto absolute = AbsoluteWord(shell.fs(), target);
     if (!absolute.ok()) return shell.Fail("", absolute.status());
     target = std::move(*absolute);
@@ -19,6 +21,7 @@ void RunLn(Shell& shell, const Arguments& arguments) {
   std::string name = target;
   while (name.ends_with('/')) name.pop_back();
   const auto existing = shell.fs().StatLink(arguments.words[1]);
+  if (!WasFound(existing.status()).ok()) return shell.Fail(arguments.words[1], existing.status());
   const bool is_link = existing.ok() && !existing->symlink.empty();  // then not the directory that it may lead to, as with ln -n
   const auto link =
       is_link ? Result<std::string>(existing->path) : DestinationFor(shell.fs(), arguments.words[1], PathName(name), 1);

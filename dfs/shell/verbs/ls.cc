@@ -1,6 +1,7 @@
 // -ls: what is in a directory.
 #include <algorithm>
 
+#include "dfs/client/lookup.h"
 #include "dfs/protocol/path.h"
 #include "dfs/shell/format.h"
 #include "dfs/shell/verb.h"
@@ -80,6 +81,7 @@ class Listing {
 
   size_t ChildrenOf(const std::string& path) {
     const auto directory = shell_.fs().Stat(path);
+    if (!directory.ok()) shell_.Fail(path, directory.status());
     return directory.ok() ? directory->children : 0;
   }
 
@@ -106,6 +108,7 @@ void RunLs(Shell& shell, const Arguments& arguments) {
   const auto lists = [&](const FileStatus& file) {  // a symlink to a directory, too
     if (arguments.Has("d")) return false;
     const auto target = file.symlink.empty() ? Result<FileStatus>(file) : shell.fs().Stat(file.path);
+    if (!WasFound(target.status()).ok()) shell.Fail(file.path, target.status());
     return target.ok() && target->is_directory;
   };
   for (const FileStatus& file : found) {

@@ -16,15 +16,15 @@ class ShownNames : public ::testing::Test {
 TEST_F(ShownNames, LeadBackToTheNamesThatTheyAreShownFor) {
   for (const std::string name : {"caf\xE9", "\xC3", "10:30", "\xE9:\xE9"}) {
     fs.Put("/d/" + name, "old");
-    EXPECT_EQ(StoredPath(fs, "/d/" + ShownName(name, true)), "/d/" + name);
-    EXPECT_EQ(StoredPath(fs, "/d/" + ShownName(name, false)), "/d/" + name);
+    EXPECT_EQ(*StoredPath(fs, "/d/" + ShownName(name, true)), "/d/" + name);
+    EXPECT_EQ(*StoredPath(fs, "/d/" + ShownName(name, false)), "/d/" + name);
   }
 }
 
 TEST_F(ShownNames, OfFilesThatAreThereAreMeantAsTheyAre) {
   fs.Put("/caf\xE9", "old");
   fs.Put("/caf\xEF\x83\xA9", "new");
-  EXPECT_EQ(StoredPath(fs, "/caf\xEF\x83\xA9"), "/caf\xEF\x83\xA9");
+  EXPECT_EQ(*StoredPath(fs, "/caf\xEF\x83\xA9"), "/caf\xEF\x83\xA9");
 }
 
 TEST_F(ShownNames, NeverLeadToAFileWhoseNameEveryClientCanRead) {
@@ -33,7 +33,7 @@ TEST_F(ShownNames, NeverLeadToAFileWhoseNameEveryClientCanRead) {
     std::string icons;  // U+F0xx, as fonts of icons and Windows programs have them
     for (const unsigned char byte : name)
       icons += {'\xEF', static_cast<char>(0x80 | byte >> 6), static_cast<char>(0x80 | (byte & 0x3F))};
-    EXPECT_EQ(StoredPath(fs, "/" + icons), "/" + icons) << name;
+    EXPECT_EQ(*StoredPath(fs, "/" + icons), "/" + icons) << name;
   }
 }
 
