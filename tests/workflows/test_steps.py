@@ -3,7 +3,7 @@ from __future__ import annotations
 
 import unittest
 
-from flow_cluster import DAY, FlowTest, kill_processes
+from flow_cluster import DAY, FlowCluster, FlowTest, kill_processes
 from postgres_server import PASSWORD, PostgresServer
 from waiting import wait_until
 
@@ -186,6 +186,27 @@ class Imports(FlowTest):
                     self.cluster.tusk("sqoop", "import", *words, *target, env={"TUSK_COMMIT_MARKERS": f"/markers{number}"})
         self.assertEqual(self.cluster.csv_rows("SELECT n FROM source ORDER BY n"), ["1", "2"])
         self.assertEqual(self.cluster.tusk("dfs", "-cat", "/appended/part-*").split(), ["1", "2"])
+
+
+class Environment(unittest.TestCase):
+    def test_a_step_has_its_own_cluster_and_zone_whatever_the_daemons_inherit(self) -> None:
+        cluster = FlowCluster(nodes=1)
+        cluster.env = {"PGHOST": str(cluster.scratch), "PGOPTIONS": "-c search_path=other", "PGTZ": "America/Lima", "TZ": "America/Lima"}
+        self.enterContext(cluster)
+        cluster.env = {}
+        cluster.tusk("sql", "-c", "CREATE TABLE seen (step text, seconds bigint)")
+        cluster.add("zoned", """
+            zone = "Asia/Seoul"
+            step.sql.sql = "INSERT INTO seen SELECT 'sql', extract(epoch FROM ${day}::timestamptz)"
+            step.hive.hive = "INSERT INTO seen SELECT 'hive', unix_timestamp('${day} 00:00:00')"
+            step.shell.run = "date -d ${day} +midnight=%s"
+            [step.own]
+            sql = "INSERT INTO seen SELECT 'own', extract(epoch FROM ${day}::timestamptz)"
+            env.PGTZ = "UTC"
+            """)
+        cluster.tusk("flow", "run", "zoned", DAY)
+        self.assertEqual(cluster.csv_rows("SELECT * FROM seen ORDER BY 1"), ["hive,1709218800", "own,1709251200", "sql,1709218800"])
+        self.assertIn("midnight=1709218800", cluster.tusk("flow", "logs", "zoned"))
 
 
 if __name__ == "__main__":

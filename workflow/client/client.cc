@@ -36,7 +36,9 @@ FlowSummary SummaryOf(wire::Summary::Reader from) {
   to.title = StringOf(from.getTitle());
   to.schedule = StringOf(from.getSchedule());
   // Times are written with their offset, so they stay right on a machine that lacks the zone.
-  if (auto zone = NamedZone(StringOf(from.getZone())); zone.ok()) to.zone = *std::move(zone);
+  const Result<ZonePtr> zone = NamedZone(StringOf(from.getZone()));
+  to.is_zone_known = zone.ok();
+  if (zone.ok()) to.zone = *zone;
   to.paused = from.getPaused();
   to.schedule_killed = from.getScheduleKilled();
   to.temporary = from.getTemporary();

@@ -28,6 +28,8 @@ struct FlowSummary {
   std::string title{};     // Flow::name
   std::string schedule{};  // FlowOptions::schedule
   ZonePtr zone = Zone::Utc();
+  // If this is false, `zone` is UTC, and must not be used to read times.
+  bool is_zone_known = true;
   bool paused = false, schedule_killed = false, temporary = false;
   bool is_readable = true;  // If this is false, the scheduler cannot read the flow's source; Why says more.
   int64_t added_ms = 0;

@@ -72,17 +72,20 @@ Result<FlowPtr> FlowVerbs::ReadAddedFlow() {
   return ReadAnyFlow(*flow.record.sources.at(flow.record.revision));
 }
 
-Result<TimeSpan> FlowVerbs::SelectedSpan(const Zone& zone) const {
-  if (!flags_.time.empty()) return ParseTime(flags_.time, zone);
-  TUSK_ASSIGN(const TimeSpan from, flags_.from.empty() ? Result<TimeSpan>(kAllTimes) : ParseTime(flags_.from, zone));
-  TUSK_ASSIGN(const TimeSpan to, flags_.to.empty() ? Result<TimeSpan>(kAllTimes) : ParseTime(flags_.to, zone));
+Result<TimeSpan> FlowVerbs::SelectedSpan(const FlowSummary& flow) const {
+  const auto parse = [&](const std::string& text) {
+    return flow.is_zone_known ? ParseTime(text, *flow.zone) : ParseTimeWithoutZone(text);
+  };
+  if (!flags_.time.empty()) return parse(flags_.time);
+  TUSK_ASSIGN(const TimeSpan from, flags_.from.empty() ? Result<TimeSpan>(kAllTimes) : parse(flags_.from));
+  TUSK_ASSIGN(const TimeSpan to, flags_.to.empty() ? Result<TimeSpan>(kAllTimes) : parse(flags_.to));
   if (from.begin_s >= to.end_s) return InvalidArgument("--from " + flags_.from + " is after --to " + flags_.to);
   return TimeSpan{from.begin_s, to.end_s};
 }
 
 Result<FlowStatus> FlowVerbs::SelectedRuns(bool with_sources) {
   TUSK_ASSIGN(const FlowStatus header, client_->GetStatus(flags_.target, {}));
-  TUSK_ASSIGN(const TimeSpan span, SelectedSpan(*header.summary.zone));
+  TUSK_ASSIGN(const TimeSpan span, SelectedSpan(header.summary));
   TUSK_ASSIGN(FlowStatus flow, client_->GetStatus(flags_.target, span, with_sources));
   if (flags_.time.empty() || !flow.record.runs.empty()) return flow;
   return NotFound("the flow " + flags_.target + " has no run at " + flags_.time + "; `tusk flow why " + flags_.target + " " +
@@ -295,7 +298,7 @@ Result<int> FlowVerbs::Rerun() {
 
 Result<int> FlowVerbs::Backfill() {
   TUSK_ASSIGN(const FlowStatus flow, client_->GetStatus(flags_.target, {}));
-  TUSK_ASSIGN(const TimeSpan span, SelectedSpan(*flow.summary.zone));
+  TUSK_ASSIGN(const TimeSpan span, SelectedSpan(flow.summary));
   TUSK_ASSIGN(const auto times, client_->Backfill(flags_.target, span, flags_.again, flags_.parameters));
   TUSK_TRY(PrintDone("made " + RunCountText(times.size()) + " of " + flags_.target + "\n").status());
   return flags_.wait ? AwaitRuns(flags_.target, times) : Result<int>(cli::kExitOk);
@@ -327,7 +330,7 @@ Result<int> FlowVerbs::Kill() {
   if (flags_.time.empty() && flags_.from.empty() && flags_.to.empty() && !flags_.all)
     return InvalidArgument("say which runs to kill: a TIME, --from and --to, or --all");
   TUSK_ASSIGN(const FlowStatus flow, client_->GetStatus(flags_.target, {}));
-  TUSK_ASSIGN(const TimeSpan span, SelectedSpan(*flow.summary.zone));
+  TUSK_ASSIGN(const TimeSpan span, SelectedSpan(flow.summary));
   TUSK_ASSIGN(const auto times, client_->Kill(flags_.target, span));
   return PrintDone("killed " + RunCountText(times.size()) + " of " + flags_.target + "\n");
 }

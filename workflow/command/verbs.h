@@ -45,7 +45,7 @@ class FlowVerbs {
  private:
   Result<FlowPtr> ReadFile() const;
   // Returns the times that TIME, --from and --to select.
-  Result<TimeSpan> SelectedSpan(const Zone& zone) const;
+  Result<TimeSpan> SelectedSpan(const FlowSummary& flow) const;
   // Returns the flow with those runs, of which there is at least one if TIME is given.
   Result<FlowStatus> SelectedRuns(bool with_sources = false);
   // Returns the time that TIME means for a run that need not exist.

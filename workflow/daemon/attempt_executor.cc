@@ -132,6 +132,8 @@ class AttemptExecution : public std::enable_shared_from_this<AttemptExecution> {
     TUSK_ASSIGN(auto binary, mr::UploadBinary(files, cluster_.programs + "/tusk_step", config.Get(mr::kStagingDir)));
     StepTask task{*action_, order_.id, paths_, cluster_.programs, config.Get(mr::kJobTrackerAddress), config.Get(kStepLogBytes)};
     task.action.environment["TUSK_SCHEDULER_ADDRESS"] = config.Get(kSchedulerAddress);
+    // Commands and SQL sessions are in the flow's zone, unless the step sets these itself.
+    for (const char* const name : {"TZ", "PGTZ"}) task.action.environment.emplace(name, order_.flow->options.zone->name());
     return cluster_.jobs.Submit(token_,
                                 {JobName(), order_.owner, action_->queue, paths_.result, std::move(binary), ArgumentsOf(task)});
   }

@@ -92,4 +92,12 @@ Result<TimeSpan> ParseTime(std::string_view text, const Zone& zone) {
   return TimeSpan{time_s, time_s + 1};
 }
 
+Result<TimeSpan> ParseTimeWithoutZone(std::string_view text) {
+  constexpr size_t kDateBytes = 10;
+  if (text.find_first_of("Z+-", kDateBytes) != text.npos) return ParseTime(text, *Zone::Utc());
+  return InvalidArgument(
+      "cannot read \"" + std::string(text) + "\" in the flow's time zone, because this machine lacks the zone or " +
+      "the flow is unreadable; install tzdata, or give a time with its offset, such as 2026-01-31T02:00+09:00");
+}
+
 }  // namespace tusk::flow

@@ -38,5 +38,7 @@ struct TimeSpan {
 // Reads 2026-01-31, which is that whole day in `zone`, or 2026-01-31T02:00[:00][Z|+09:00], which is one second. A space may stand
 // for the T. Errors: kInvalidArgument.
 Result<TimeSpan> ParseTime(std::string_view text, const Zone& zone);
+// Reads only a time that has its offset, for a flow whose zone is unknown. Errors: kInvalidArgument.
+Result<TimeSpan> ParseTimeWithoutZone(std::string_view text);
 
 }  // namespace tusk::flow

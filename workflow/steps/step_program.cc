@@ -124,6 +124,13 @@ StepProgram ProgramOf(const Action& action, const dfs::CommitMarkers& markers) {
   return program;
 }
 
+bool IsInheritedBySteps(std::string_view name) {
+  constexpr std::string_view kSessionVariables[] = {"PGHOST",      "PGHOSTADDR",           "PGPORT",    "PGSERVICE",
+                                                    "PGDATABASE",  "PGTARGETSESSIONATTRS", "PGOPTIONS", "PGTZ",
+                                                    "PGDATESTYLE", "PGCLIENTENCODING",     "PGGEQO"};
+  return std::ranges::find(kSessionVariables, name) == std::end(kSessionVariables);
+}
+
 // The clients' exit codes are those of psql, Hive and Sqoop, which do not tell this. A wrong answer cannot repeat a commit.
 bool HasLostGateway(std::string_view error_output) {
   constexpr std::string_view kSigns[] = {"no SQL gateway answers",

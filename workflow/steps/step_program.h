@@ -34,6 +34,9 @@ struct StepProgram {
 };
 StepProgram ProgramOf(const Action& action, const dfs::CommitMarkers& markers);
 
+// Whether a step gets this variable from the TaskTracker. It gets none that chooses an SQL server or sets up a session.
+bool IsInheritedBySteps(std::string_view name);
+
 // Whether the end of a program's error output says that it has lost the SQL gateway or one of its workers.
 bool HasLostGateway(std::string_view error_output);
 

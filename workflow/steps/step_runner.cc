@@ -259,8 +259,8 @@ class StepRunner {
       variables.emplace(name, mr::UserOfFileSystem(files_));
     std::vector<std::string> environment;
     for (std::string& variable : process::CurrentEnvironment()) {
-      if (!variables.contains(std::string_view(variable).substr(0, variable.find('='))))
-        environment.push_back(std::move(variable));
+      const std::string name = variable.substr(0, variable.find('='));
+      if (IsInheritedBySteps(name) && !variables.contains(name)) environment.push_back(std::move(variable));
     }
     for (const auto& [name, value] : variables) environment.push_back(name + "=" + value);
     // env searches the new PATH.

@@ -42,8 +42,8 @@ Status ReadOffsetAndFormat(std::string_view rest, Placeholder* placeholder) {
     return InvalidArgument("write a time as in ${day}, ${day-1} or ${hour-1:%Y/%m/%d/%H}");
   placeholder->format = rest.substr(1);
   for (size_t at = rest.find('%'); at != rest.npos; at = rest.find('%', at + 2)) {
-    if (at + 1 == rest.size() || std::string_view("YymdHMSFTjauGVs%").find(rest[at + 1]) == std::string_view::npos)
-      return InvalidArgument("a format may have %Y %y %m %d %H %M %S %F %T %j %a %u %G %V %s and %%");
+    if (at + 1 == rest.size() || std::string_view("YymdHMSFTjauGVsz%").find(rest[at + 1]) == std::string_view::npos)
+      return InvalidArgument("a format may have %Y %y %m %d %H %M %S %F %T %j %a %u %G %V %s %z and %%");
   }
   return OkStatus();
 }
@@ -109,13 +109,16 @@ PeriodStart StartOf(const Placeholder& placeholder, int64_t time_s, const Zone& 
   }
 }
 
-Result<std::string> TimeValue(const Placeholder& placeholder, int64_t run_time_s, const Zone& zone) {
-  const PeriodStart start = StartOf(placeholder, run_time_s, zone);
+Result<std::string> TimeValue(const Placeholder& placeholder, const TemplateScope& scope) {
+  const Zone& zone = scope.zone;
+  const PeriodStart start = StartOf(placeholder, scope.context.run->time_s, zone);
   if (placeholder.format.empty()) return FormatTime(start.time_s, zone);
   const std::time_t local_s = start.local_s;
   std::tm parts{};
   if (gmtime_r(&local_s, &parts) == nullptr || parts.tm_year < 1000 - 1900 || parts.tm_year > 9999 - 1900)
     return InvalidArgument("it is not in the years 1000 to 9999");
+  parts.tm_gmtoff = start.local_s - start.time_s;
+  const bool is_marked = scope.marks_repeated_hours && start.time_s > FromLocal(start.local_s, zone);
   std::string text;
   for (size_t at = 0; at < placeholder.format.size(); ++at) {
     if (placeholder.format[at] != '%') {
@@ -125,6 +128,7 @@ Result<std::string> TimeValue(const Placeholder& placeholder, int64_t run_time_s
     } else {
       std::array<char, 32> buffer{};
       text.append(buffer.data(), std::strftime(buffer.data(), buffer.size(), field, &parts));
+      if (is_marked && (field[1] == 'H' || field[1] == 'T')) text += '0';
     }
   }
   return text;
@@ -152,7 +156,7 @@ Result<std::string> ValueOf(const Placeholder& placeholder, const TemplateScope&
       if (step != nullptr && step->result.outputs.contains(placeholder.name)) return step->result.outputs.at(placeholder.name);
       return InvalidArgument("the step " + placeholder.step + " has not printed a line " + placeholder.name + "=...");
     }
-    default: return TimeValue(placeholder, run.time_s, scope.zone);
+    default: return TimeValue(placeholder, scope);
   }
 }
 

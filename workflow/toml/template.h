@@ -32,6 +32,8 @@ struct TemplateScope {
   const RunContext& context;
   const Zone& zone;
   const Parameters& parameters;
+  // Adds a mark to each hour that the zone's clocks show for the second time, so that its text differs from the first one's.
+  bool marks_repeated_hours = false;
 };
 
 class Template {

@@ -6,6 +6,7 @@
 #include "common/base/nearest.h"
 #include "common/base/try.h"
 #include "dfs/protocol/path.h"
+#include "workflow/toml/repeated_hour.h"
 
 namespace tusk::flow {
 namespace {
@@ -144,6 +145,7 @@ Result<Action> TomlDefinition::Resolve(size_t step, const RunContext& context) c
     TUSK_TRY(CheckKeepsOtherOutputs(*this, step, path, scope));
     action.makes.push_back(std::move(path));
   }
+  TUSK_TRY(CheckRepeatedHour(*this, definition, context));
   return action;
 }
 

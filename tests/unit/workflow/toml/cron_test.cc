@@ -82,5 +82,11 @@ TEST(NamedZone, RefusesOffsetsWhoseSignWouldSurprise) {
     EXPECT_TRUE(NamedZone(name).ok()) << name;
 }
 
+TEST(LocalTime, NeedsItsOffsetIfTheZoneIsUnknown) {
+  EXPECT_FALSE(ParseTimeWithoutZone("1970-01-01").ok());
+  EXPECT_FALSE(ParseTimeWithoutZone("1970-01-01T09:00").ok());
+  EXPECT_EQ(ParseTimeWithoutZone("1970-01-01T09:00+09:00")->begin_s, 0);
+}
+
 }  // namespace
 }  // namespace tusk::flow
