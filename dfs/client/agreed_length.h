@@ -1,5 +1,5 @@
 // The length of a file for readers of a log, who must neither miss what its writer was told is written, nor act on what a recovery takes back.
-// InputStream::length is that of one replica, or the NameNode's old one where none answers.
+// InputStream::length is that of one replica.
 //
 // Errors: kUnavailable: no replica of the last block has answered within dfs.data_timeout; as of Open. Thread: any; blocks.
 #pragma once

@@ -18,9 +18,6 @@ namespace {
 // Locations asked for at once: enough that a sequential reader asks rarely, bounded for files of very many blocks.
 constexpr uint64_t kFirstLocations = 1ull << 30;
 constexpr uint64_t kLaterBlocks = 64;
-// Pauses before the locations are asked for again when no replica can be read: a node may be restarting.
-constexpr std::array<std::chrono::milliseconds, 4> kPauses{std::chrono::milliseconds(50), std::chrono::milliseconds(500),
-                                                           std::chrono::milliseconds(2'000), std::chrono::milliseconds(4'000)};
 constexpr uint64_t kSkipInsteadOfSeek = 128 << 10;
 constexpr size_t kRunsAhead = 4;  // of a vectored read, asked for at a time
 // So near its end a block's successor is asked for, by a reader that has read that much in a row.
@@ -98,7 +95,7 @@ Result<std::unique_ptr<InputStream>> DfsInputStream::Open(std::shared_ptr<Client
 Result<std::unique_ptr<InputStream>> DfsInputStream::Open(std::shared_ptr<ClientContext> context, LocatedFile file,
                                                           const std::string& path) {
   if (file.status.is_directory) return Status(Code::kIsADirectory, path + " is a directory; name a file below it");
-  LearnVisibleLength(*context, &file);
+  TUSK_TRY(LearnFileLength(*context, path, &file));
   std::unique_ptr<DfsInputStream> stream(new DfsInputStream(std::move(context), file.status, path));
   stream->plan_.Learn(std::move(file.blocks));
   return std::unique_ptr<InputStream>(std::move(stream));
@@ -343,13 +340,13 @@ Status DfsInputStream::Refresh(Cursor& cursor) {
     known = plan_.BlockAt(cursor.position) != nullptr;
   }
   if (known || cursor.refreshes > 0) {
-    if (cursor.refreshes >= kPauses.size()) {
+    if (cursor.refreshes >= kReplicaPauses.size()) {
       const std::string why = cursor.last_error.empty() ? "no DataNode that holds it is alive" : cursor.last_error;
       return Unavailable("cannot read " + path_ + " at byte " + std::to_string(cursor.position) +
                          ": no replica of the block can be read (" + why + "); see `tusk fsck " + path_ +
                          " -files -blocks -locations`");
     }
-    std::this_thread::sleep_for(kPauses[cursor.refreshes]);
+    std::this_thread::sleep_for(kReplicaPauses[cursor.refreshes]);
     ++cursor.refreshes;
   } else {
     cursor.refreshes = 1;  // a block beyond what was fetched so far: no failure, no pause
@@ -361,7 +358,8 @@ Status DfsInputStream::FetchFrom(uint64_t position) {
   const uint64_t count = std::min(kFirstLocations, kLaterBlocks * std::max<uint64_t>(file_.block_size, 1));
   TUSK_ASSIGN(LocatedFile file, FetchLocations(context_->namenode(), path_, position, count));
   if (file.status.inode != file_.inode) return NotFound(path_ + " was replaced by another file while it was read; open it again");
-  LearnVisibleLength(*context_, &file);
+  // The blocks before the open one stay readable. The stream knows its length, so a read of the open block fails.
+  if (!LearnVisibleLength(*context_, &file).ok()) file.blocks.pop_back();
   std::lock_guard lock(plan_mutex_);
   plan_.Learn(std::move(file.blocks));
   return OkStatus();

@@ -8,7 +8,9 @@
 // ClientContext.
 #pragma once
 
+#include <array>
 #include <atomic>
+#include <chrono>
 #include <memory>
 #include <mutex>
 #include <span>
@@ -21,6 +23,11 @@
 #include "dfs/client/read_plan.h"
 
 namespace tusk::dfs {
+
+// Pauses before the locations are asked for again when no replica can be read: a node may be restarting.
+inline constexpr std::array<std::chrono::milliseconds, 4> kReplicaPauses{
+    std::chrono::milliseconds(50), std::chrono::milliseconds(500), std::chrono::milliseconds(2'000),
+    std::chrono::milliseconds(4'000)};
 
 // Blocks of `path` that intersect the range, from the NameNode.
 Result<LocatedFile> FetchLocations(NameNodeLink& namenode, const std::string& path, uint64_t offset, uint64_t length);

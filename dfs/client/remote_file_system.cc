@@ -7,6 +7,7 @@
 #include "dfs/client/input_stream.h"
 #include "dfs/client/output_stream.h"
 #include "dfs/client/uri.h"
+#include "dfs/client/visible_length.h"
 #include "dfs/protocol/convert.h"
 #include "dfs/protocol/path.h"
 
@@ -511,8 +512,10 @@ Result<ContentSummary> RemoteFileSystem::Summary(const std::string& path) {
 }
 
 Result<FileChecksum> RemoteFileSystem::Checksum(const std::string& path, ChecksumKind kind) {
-  TUSK_ASSIGN(const LocatedFile file, Locate(path, 0, UINT64_MAX));
+  TUSK_ASSIGN(LocatedFile file, Locate(path, 0, UINT64_MAX));
   if (file.status.is_directory) return Status(Code::kIsADirectory, path + " is a directory; a checksum is of a file");
+  TUSK_TRY(LearnFileLength(*context_, path, &file));
+  if (!file.blocks.empty() && file.blocks.back().block.length == 0) file.blocks.pop_back();
   return ComputeChecksum(*context_, file, kind);
 }
 

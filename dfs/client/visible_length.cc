@@ -1,12 +1,12 @@
 #include "dfs/client/visible_length.h"
 
-#include <glog/logging.h>
-
 #include <algorithm>
+#include <thread>
 
 #include "common/base/try.h"
 #include "common/net/message_stream.h"
 #include "common/net/socket.h"
+#include "dfs/client/input_stream.h"
 #include "dfs/protocol/convert.h"
 #include "dfs/protocol/data_transfer.capnp.h"
 
@@ -40,24 +40,61 @@ bool IsLeftBehind(const Block& replica, const LocatedBlock& block) {
   return replica.generation < block.block.generation || replica.length < block.block.length;
 }
 
+bool EndsInOpenBlock(const LocatedFile& file) { return !file.blocks.empty() && file.blocks.back().under_construction; }
+
+// Fetches the status again, and the blocks after those that were finished.
+Status RelocateEnd(ClientContext& context, const std::string& path, LocatedFile* file) {
+  const uint64_t offset = EndsInOpenBlock(*file) ? file->blocks.back().offset : file->status.length;
+  TUSK_ASSIGN(LocatedFile end, FetchLocations(context.namenode(), path, offset, UINT64_MAX));
+  if (end.status.inode != file->status.inode) {
+    TUSK_ASSIGN(*file, FetchLocations(context.namenode(), path, 0, UINT64_MAX));
+    return OkStatus();
+  }
+  const uint64_t kept = end.blocks.empty() ? offset : end.blocks.front().offset;
+  std::erase_if(file->blocks, [&](const LocatedBlock& block) { return block.offset >= kept; });
+  file->blocks.insert(file->blocks.end(), end.blocks.begin(), end.blocks.end());
+  end.status.path = file->status.path;
+  file->status = std::move(end.status);
+  return OkStatus();
+}
+
 }  // namespace
 
-void LearnVisibleLength(const ClientContext& context, LocatedFile* file) {
-  if (file->blocks.empty() || !file->blocks.back().under_construction) return;
+Status LearnVisibleLength(const ClientContext& context, LocatedFile* file) {
+  if (!EndsInOpenBlock(*file)) return OkStatus();
   LocatedBlock& last = file->blocks.back();
   const auto timeout = std::min(context.options().data_timeout, kPatience);
+  std::string why = "no DataNode that holds it is alive";
+  bool is_unwritten = last.block.length == 0 && !last.locations.empty();
   for (const DataNodeInfo& node : last.locations) {
     const auto seen = Look(node, last, timeout);
-    if (!seen.ok()) {
-      LOG(INFO) << file->status.path << ": DataNode " << node.name << " does not tell the length of block " << last.block.id
-                << ": " << seen.status();
-      continue;
+    if (seen.ok() && !IsLeftBehind(*seen, last)) {
+      last.block = *seen;
+      file->status.length = std::max(file->status.length, last.offset + last.block.length);
+      return OkStatus();
     }
-    if (IsLeftBehind(*seen, last)) continue;
-    last.block = *seen;
-    break;
+    is_unwritten = is_unwritten && seen.status().code() == Code::kNotFound;
+    why = node.name + ": " + (seen.ok() ? "its replica is out of date" : seen.status().message());
   }
-  file->status.length = std::max(file->status.length, last.offset + last.block.length);
+  return Status(is_unwritten ? Code::kNotFound : Code::kUnavailable, why);
+}
+
+Status LearnFileLength(ClientContext& context, const std::string& path, LocatedFile* file) {
+  if (!file->status.under_construction) return OkStatus();
+  if (!EndsInOpenBlock(*file)) TUSK_TRY(RelocateEnd(context, path, file));
+  for (size_t attempt = 0;; ++attempt) {
+    const Status learned = LearnVisibleLength(context, file);
+    if (learned.ok()) return OkStatus();
+    if (attempt == kReplicaPauses.size()) {
+      return Unavailable("cannot read " + path + ": it is being written, and no replica tells the length of its last block (" +
+                         learned.message() + "); see `tusk fsck " + path + " -files -blocks -locations`");
+    }
+    const bool seems_empty = learned.code() == Code::kNotFound;
+    if (!seems_empty) std::this_thread::sleep_for(kReplicaPauses[attempt]);
+    const Block asked = file->blocks.back().block;
+    TUSK_TRY(RelocateEnd(context, path, file));
+    if (seems_empty && EndsInOpenBlock(*file) && file->blocks.back().block == asked) return OkStatus();
+  }
 }
 
 std::optional<uint64_t> LeastVisibleLength(const ClientContext& context, const LocatedBlock& block) {

@@ -10,8 +10,12 @@
 namespace tusk::dfs {
 
 // Sets the length of the block under construction, and with it that of the file, to what a replica has for readers. Nothing
-// changes without such a block. When nobody answers, the block ends where the NameNode knows it to end.
-void LearnVisibleLength(const ClientContext& context, LocatedFile* file);
+// changes without such a block. kUnavailable: no replica tells it. kNotFound: no DataNode has heard of the block, which is empty
+// unless its locations are out of date.
+Status LearnVisibleLength(const ClientContext& context, LocatedFile* file);
+// The same for any part of a file's locations, also an old one: this adds the file's last blocks, and asks again for some seconds
+// while a DataNode may be restarting. kUnavailable; kNotFound: the file is gone.
+Status LearnFileLength(ClientContext& context, const std::string& path, LocatedFile* file);
 // Of a block under construction, by all replicas that answer and are still in its pipeline. Nothing: there is none.
 std::optional<uint64_t> LeastVisibleLength(const ClientContext& context, const LocatedBlock& block);
 
