@@ -5,6 +5,7 @@ tusk_library(dfs_client
     atomic_file.cc
     block_checksum.cc
     block_reader.cc
+    block_repair.cc
     block_writer.cc
     client_context.cc
     data_connections.cc

@@ -54,6 +54,7 @@ Status BlockWriter::Continue(const LocatedBlock& located, Generation generation)
   window_.StartBlock(located.block.length);
   block_ = {located.block.id, generation, located.block.length};
   agreed_generation_ = located.block.generation;
+  open_block_ = block_.id.value();
   token_ = located.token;
   chunk_bytes_ = 0;
   in_block_ = true;
@@ -132,6 +133,9 @@ Status BlockWriter::EndBlock() {
 }
 
 Status BlockWriter::Drive(const std::function<bool()>& reached) {
+  if (std::exchange(must_resume_, false)) {
+    TUSK_ASSIGN(broken_, Resume(nodes_, std::nullopt));
+  }
   while (true) {
     std::optional<Failure> failure = std::exchange(broken_, std::nullopt);
     if (!failure && pipeline_) failure = SendAndDrain();
@@ -178,6 +182,7 @@ Status BlockWriter::AllocatePipeline(PacketBuffer* whole) {
     TUSK_ASSIGN(const LocatedBlock located, AddBlock());
     block_ = Block{.id = located.block.id, .generation = located.block.generation, .length = block_.length};
     agreed_generation_ = block_.generation;
+    open_block_ = block_.id.value();
     nodes_ = located.locations;
     token_ = located.token;
     recoveries_ = 0;

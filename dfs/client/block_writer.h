@@ -5,7 +5,8 @@
 // PlanRecovery decides; survivors go on at the acknowledged length under a new generation stamp, and everything that was not
 // acknowledged is sent again.
 // Invariant: a packet is forgotten only when every node of the pipeline has acknowledged it.
-// Thread: one caller at a time, besides KeepAlive from the client's loop. Owner: OutputStream.
+// Thread: one caller at a time, besides OpenWriter's functions from the client's loop, and the thread of a repair.
+// Owner: OutputStream.
 #pragma once
 
 #include <atomic>
@@ -16,6 +17,7 @@
 #include <optional>
 #include <set>
 #include <string>
+#include <thread>
 #include <vector>
 
 #include "dfs/client/client_context.h"
@@ -31,6 +33,7 @@ class BlockWriter {
     bool durable = true;       // a block has ended when it is on disk at every node; else: in memory
   };
   BlockWriter(std::shared_ptr<ClientContext> context, std::string path, InodeId inode, const Options& options);
+  ~BlockWriter();
 
   // The file's first block was given when it was created. Before the first packet.
   void BeginWith(LocatedBlock first) { given_ = std::move(first); }
@@ -54,6 +57,10 @@ class BlockWriter {
   const Block& previous() const { return previous_; }
 
   void KeepAlive();
+  // The block that was begun last.
+  BlockId open_block() const { return BlockId(open_block_); }
+  // Repairs the pipeline on a thread of its own, because the caller may stay idle for ever (block_repair.cc).
+  void BeginRepair(const PipelineRepair& repair);
 
  private:
   using Failure = Pipeline::Failure;
@@ -70,6 +77,7 @@ class BlockWriter {
   Status EndBlock();
   Status AllocatePipeline(PacketBuffer* whole);
   Status Recover(Failure failure);
+  Status Repair(const PipelineRepair& repair);
   // Re-opens the current block on `nodes` under a generation that was handed out (none: asks for one); nullopt: done.
   Result<std::optional<Failure>> Resume(std::vector<DataNodeInfo> nodes, std::optional<Generation> generation);
   // One attempt, which fails if the block token is of a former leader.
@@ -91,11 +99,17 @@ class BlockWriter {
   std::atomic<bool> promised_{false};
   std::vector<std::unique_ptr<PacketBuffer>> gathered_;  // of the next block; the caller's
 
-  std::mutex mutex_;  // guards what follows against KeepAlive
+  std::atomic<uint64_t> open_block_{0};
+  std::atomic<bool> repairing_{false};
+  std::chrono::steady_clock::time_point next_repair_;  // It belongs to the thread while repairing_ is set.
+  std::thread repair_thread_;
+
+  std::mutex mutex_;  // guards what follows against KeepAlive and Repair
   PacketWindow window_;
   std::optional<LocatedBlock> given_;  // to be used instead of asking for the next
   std::unique_ptr<Pipeline> pipeline_;
   std::optional<Failure> broken_;  // found by KeepAlive; the next call recovers
+  bool must_resume_ = false;       // A repair has closed the pipeline and could not open another one.
   std::vector<DataNodeInfo> nodes_;
   std::string token_;  // the right to write the block
   Block block_;        // being written; length: bytes shipped

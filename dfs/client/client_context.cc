@@ -2,6 +2,8 @@
 
 #include <glog/logging.h>
 
+#include <map>
+
 namespace tusk::dfs {
 
 ClientContext::ClientContext(ClientOptions options)
@@ -30,22 +32,39 @@ void ClientContext::Unregister(OpenWriter* writer) {
 }
 
 Task<void> ClientContext::KeepWritersAlive() {
+  // The lease is renewed more often than it needs to be, because the reply tells which pipelines have lost a node.
+  constexpr int kRenewalsPerPeriod = 4;
   const auto tick = std::min<std::chrono::milliseconds>(options().lease_renewal, std::chrono::seconds(5));
   auto renewed = std::chrono::steady_clock::now();
   while (true) {
     const Status slept = co_await SleepFor(tick);
     if (!slept.ok()) co_return;
-    bool writing = false;
+    std::vector<BlockId> open_blocks;
     {
       std::lock_guard lock(mutex_);
-      writing = !writers_.empty();
-      for (OpenWriter* writer : writers_) writer->KeepAlive();
+      for (OpenWriter* writer : writers_) {
+        writer->KeepAlive();
+        open_blocks.push_back(writer->open_block());
+      }
     }
     const auto now = std::chrono::steady_clock::now();
-    if (!writing || now - renewed < options().lease_renewal) continue;
+    if (open_blocks.empty() || now - renewed < options().lease_renewal / kRenewalsPerPeriod) continue;
     renewed = now;
-    const Status status = co_await namenode_.RenewLease();
-    if (!status.ok()) LOG(WARNING) << "cannot renew the lease of the files being written: " << status;
+    const auto repairs = co_await namenode_.RenewLease(std::move(open_blocks));
+    if (repairs.ok()) {
+      BeginRepairs(*repairs);
+    } else {
+      LOG(WARNING) << "cannot renew the lease of the files being written: " << repairs.status();
+    }
+  }
+}
+
+void ClientContext::BeginRepairs(const std::vector<PipelineRepair>& repairs) {
+  std::map<BlockId, const PipelineRepair*> by_block;
+  for (const PipelineRepair& repair : repairs) by_block[repair.block.id] = &repair;
+  std::lock_guard lock(mutex_);
+  for (OpenWriter* writer : writers_) {
+    if (const auto repair = by_block.find(writer->open_block()); repair != by_block.end()) writer->BeginRepair(*repair->second);
   }
 }
 

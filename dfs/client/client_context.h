@@ -1,5 +1,5 @@
 // What a FileSystem and its streams share: requests, data connections, and the background work for files being written (lease
-// renewal, signs of life on idle pipelines).
+// renewal, signs of life on idle pipelines, and their repair).
 //
 // Thread: any. Owner: the FileSystem and every stream, by shared_ptr; the background coroutine ends in the destructor.
 #pragma once
@@ -17,11 +17,13 @@
 
 namespace tusk::dfs {
 
-// A file being written. KeepAlive is called on the loop and must not block.
+// A file being written. These functions are called on the loop and must not block.
 class OpenWriter {
  public:
   virtual ~OpenWriter() = default;
   virtual void KeepAlive() = 0;
+  virtual BlockId open_block() const = 0;
+  virtual void BeginRepair(const PipelineRepair& repair) = 0;
 };
 
 class ClientContext {
@@ -40,6 +42,7 @@ class ClientContext {
 
  private:
   Task<void> KeepWritersAlive();
+  void BeginRepairs(const std::vector<PipelineRepair>& repairs);
 
   NameNodeLink namenode_;
   DataConnections connections_;

@@ -9,6 +9,7 @@
 #include "common/base/random.h"
 #include "common/rpc/leader_method.h"
 #include "dfs/client/on_behalf_of.h"
+#include "dfs/protocol/convert.h"
 #include "dfs/protocol/safe_mode_text.h"
 
 namespace tusk::dfs {
@@ -145,12 +146,27 @@ void NameNodeLink::FillCaller(wire::CallerId::Builder caller, const RequestIds::
   caller.setAckedUpTo(ticket.acked_up_to);
 }
 
-Task<Status> NameNodeLink::RenewLease() {
+Task<Result<std::vector<PipelineRepair>>> NameNodeLink::RenewLease(std::vector<BlockId> open_blocks) {
   rpc::CallOptions call;
   call.deadline = options_.lease_renewal;
-  auto reply = co_await leader_->Call(
-      kRenewLease, [this](auto request) { FillPlace(request.initCaller()); }, call);
-  co_return reply.ok() ? OkStatus() : std::move(reply).status();
+  auto fill = [this, &open_blocks](wire::RenewLeaseRequest::Builder request) {
+    FillPlace(request.initCaller());
+    auto ids = request.initOpenBlocks(static_cast<unsigned>(open_blocks.size()));
+    for (unsigned i = 0; i < ids.size(); ++i) ids.set(i, open_blocks[i].value());
+  };
+  auto reply = co_await leader_->Call(kRenewLease, fill, call);
+  if (!reply.ok()) co_return std::move(reply).status();
+  std::vector<PipelineRepair> repairs;
+  try {
+    for (const auto told : (*reply)->getRepairs()) {
+      repairs.push_back({.block = FromWire(told.getBlock()), .additions = told.getAdditions()});
+      for (const uint64_t node : told.getFailed()) repairs.back().failed.emplace_back(node);
+      for (const uint64_t node : told.getLeaving()) repairs.back().leaving.emplace_back(node);
+    }
+  } catch (const std::exception& error) {
+    co_return Corruption(std::string("the NameNode's reply cannot be decoded: ") + error.what());
+  }
+  co_return repairs;
 }
 
 }  // namespace tusk::dfs

@@ -18,6 +18,7 @@
 #include "dfs/client/file_system.h"
 #include "dfs/client/request_ids.h"
 #include "dfs/protocol/methods.h"
+#include "dfs/protocol/pipeline_repair.h"
 
 namespace tusk::dfs {
 
@@ -70,8 +71,9 @@ class NameNodeLink {
 
   // The client and its place, without a sequence: for reads and lease renewal.
   void FillPlace(wire::CallerId::Builder caller) const;
-  Task<Status> RenewLease();  // on the loop
-  LoopThread& loop();         // starts it
+  // Runs on the loop, and returns the repairs that these blocks need.
+  Task<Result<std::vector<PipelineRepair>>> RenewLease(std::vector<BlockId> open_blocks);
+  LoopThread& loop();  // starts it
   const ClientOptions& options() const { return options_; }
 
  private:

@@ -33,6 +33,8 @@ class DfsOutputStream final : public OutputStream, private OpenWriter {
 
  private:
   void KeepAlive() override { writer_.KeepAlive(); }
+  BlockId open_block() const override { return writer_.open_block(); }
+  void BeginRepair(const PipelineRepair& repair) override { writer_.BeginRepair(repair); }
   Status WriteBytes(std::span<const std::byte> data);
   Status SettleWith(uint16_t flags);
   Status Complete();

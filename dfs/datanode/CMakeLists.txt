@@ -26,6 +26,7 @@ tusk_library(dfs_datanode
     event_queue.cc
     folder_care.cc
     namenode_links.cc
+    replica_probes.cc
     report_parts.cc
     recovery_decision.cc
     open_folders.cc
@@ -38,6 +39,7 @@ tusk_library(dfs_datanode
     pipeline/data_service.cc
     pipeline/descriptor_sender.cc
     pipeline/downstream.cc
+    pipeline/packet_source.cc
     pipeline/replica_query.cc
     pipeline/upstream.cc
     pipeline/wire_reply.cc

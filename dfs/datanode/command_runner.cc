@@ -26,18 +26,18 @@ bool CommandRunner::IsOver(uint64_t epoch) const {
 }
 
 void CommandRunner::Copy(const Block& block, std::vector<DataNodeInfo> targets, std::string token, const CopyRate& rate,
-                         uint64_t epoch) {
+                         uint64_t epoch, bool is_open) {
   {
     std::lock_guard lock(mutex_);
     if (!copying_.insert(block.id).second) return;
   }
   WorkerPool& pool = rate.move ? moves_ : copies_;
-  const bool queued = pool.TrySubmit([this, block, rate, epoch, targets = std::move(targets), token = std::move(token)] {
+  const bool queued = pool.TrySubmit([this, block, rate, epoch, is_open, targets = std::move(targets), token = std::move(token)] {
     GoToBackground();
     if (IsOver(epoch)) return EndCopy(block, false);
     Status copied;
     try {
-      copied = CopyBlock(context_, block, targets, token, rate);
+      copied = (is_open ? CopyStoppedBlock : CopyBlock)(context_, block, targets, token, rate);
     } catch (const kj::Exception& error) {  // a malformed reply of the target
       copied = Corruption(error.getDescription().cStr());
     }

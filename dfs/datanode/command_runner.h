@@ -24,7 +24,9 @@ class CommandRunner {
  public:
   // `failed` is told of each copy that was ordered and not made; it must not block.
   CommandRunner(PipelineContext& context, size_t copy_streams, std::function<void(const Block&)> failed = {});
-  void Copy(const Block& block, std::vector<DataNodeInfo> targets, std::string token, const CopyRate& rate, uint64_t epoch);
+  void Copy(const Block& block, std::vector<DataNodeInfo> targets, std::string token, const CopyRate& rate, uint64_t epoch,
+            bool is_open = false);
+  void Interrupt(const Block& block, DataNodeId blamed) { context_.writes->Interrupt(block, blamed); }
   // Between the node's own folders.
   void Relocate(const Block& block, StorageType storage, uint64_t bytes_per_second, uint64_t epoch);
   void Invalidate(std::vector<Block> blocks, uint64_t epoch);

@@ -146,7 +146,7 @@ Task<Status> NameNodeLink::Step() {
   if (report_due_) TUSK_CO_TRY(co_await Report({}));
   if (!buckets_due_.empty()) TUSK_CO_TRY(co_await Report({buckets_due_.begin(), buckets_due_.end()}));
   if (MustSettle()) TUSK_CO_TRY(co_await Settle());
-  if (Now() >= next_heartbeat_) TUSK_CO_TRY(co_await Heartbeat());
+  if (Now() >= next_heartbeat_ || !probes_.empty()) TUSK_CO_TRY(co_await Heartbeat());
   TUSK_CO_TRY(co_await SendEvents());
   co_return OkStatus();
 }
@@ -167,7 +167,7 @@ Task<Status> NameNodeLink::Settle() {
 }
 
 Task<void> NameNodeLink::WaitForWork() {
-  if (!registered_ || report_due_ || MustSettle() || !buckets_due_.empty() || work_waiting_) {
+  if (!registered_ || report_due_ || MustSettle() || !buckets_due_.empty() || !probes_.empty() || work_waiting_) {
     work_waiting_ = false;
     co_return;
   }
@@ -320,6 +320,14 @@ Task<Status> NameNodeLink::SendPart(const ReportPart& part, std::span<const Bloc
 
 Task<Status> NameNodeLink::Heartbeat() {
   next_heartbeat_ = Now() + heartbeat_;
+  std::vector<ReplicaProbes::Finding> probed;
+  if (!probes_.empty()) {
+    Status examined = co_await pool_.Run([this, &probed] {
+      probed = probes_.Examine(store_);
+      return OkStatus();
+    });
+    TUSK_CO_TRY(std::move(examined));
+  }
   TUSK_CO_ASSIGN(const auto space, store_.MeasureSpace());
   const auto figures = store_.Figures();
   const size_t blocks = store_.finalized_count();
@@ -340,6 +348,7 @@ Task<Status> NameNodeLink::Heartbeat() {
     request.setSettledEpoch(settled_epoch_);
     request.setLeaderStarted(group_.HasStartedLeader());
     request.setSettings(settings_version_);
+    ReplicaProbes::Fill(probed, request);
     auto folders = request.initFolders(static_cast<uint32_t>(figures.size()));
     for (uint32_t i = 0; i < figures.size(); ++i) {
       folders[i].setPath(figures[i].directory);
@@ -462,7 +471,8 @@ void NameNodeLink::Execute(capnp::List<wire::Command>::Reader commands) {
         for (const auto target : command.getTransfer().getTargets()) targets.push_back(FromWire(target));
         commands_.Copy(FromWire(command.getTransfer().getBlock()), std::move(targets),
                        std::string(AsView(command.getTransfer().getToken())),
-                       {command.getTransfer().getBytesPerSecond(), command.getTransfer().getMove()}, epoch_);
+                       {command.getTransfer().getBytesPerSecond(), command.getTransfer().getMove()}, epoch_,
+                       command.getTransfer().getOpen());
         break;
       }
       case wire::Command::RELOCATE: {
@@ -489,6 +499,10 @@ void NameNodeLink::Execute(capnp::List<wire::Command>::Reader commands) {
         if (options_.recover) options_.recover(std::move(order));
         break;
       }
+      case wire::Command::PROBE: probes_.Add(command.getProbe()); break;
+      case wire::Command::INTERRUPT:
+        commands_.Interrupt(FromWire(command.getInterrupt().getBlock()), DataNodeId(command.getInterrupt().getBlamed()));
+        break;
       case wire::Command::REPORT_ALL: report_due_ = true; break;
       case wire::Command::REPORT_BUCKETS:
         for (const uint16_t bucket : command.getReportBuckets()) buckets_due_.insert(bucket);

@@ -28,6 +28,7 @@
 #include "dfs/datanode/block_recovery.h"
 #include "dfs/datanode/command_runner.h"
 #include "dfs/datanode/event_queue.h"
+#include "dfs/datanode/replica_probes.h"
 #include "dfs/datanode/report_parts.h"
 #include "dfs/protocol/methods.h"
 
@@ -135,6 +136,7 @@ class NameNodeLink {
   uint32_t newest_key_ = 0;     // of this NameNode
   bool report_due_ = false;     // of all
   std::set<uint16_t> buckets_due_;
+  ReplicaProbes probes_;
   uint64_t next_message_ = 1;
   bool work_waiting_ = false;
   uint64_t next_report_id_;

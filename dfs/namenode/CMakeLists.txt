@@ -55,6 +55,8 @@ tusk_library(dfs_namenode
     blocks/node_sampler.cc
     blocks/node_standing.cc
     blocks/node_table.cc
+    blocks/open_block_plan.cc
+    blocks/open_blocks.cc
     blocks/placement.cc
     blocks/planner_view.cc
     blocks/policy_moves.cc

@@ -57,7 +57,12 @@ void Core::FinishRecovery() {
             << state->meta().blocks << " blocks";
   LoadNodeOrders(*this);
   blocks.view.OnPolicy([this](InodeId inode) { return PolicyOf(*this, inode); });
+  blocks.open_blocks.OnPolicy([this](InodeId inode) { return PolicyOf(*this, inode); });
   state->ForEachLease([this](InodeId inode, const ClientId& holder) { leases.Add(holder, inode, clock.Now()); });
+  // The block table decodes its entries on demand, but it must know all open blocks.
+  for (const InodeId inode : leases.Files()) {
+    if (const auto last = FindOpenBlock(state->view(), inode)) blocks.blocks().Find(last->id);
+  }
   blocks.OnReplica([this](BlockId block) { waiters.Changed(block); });
   blocks.orders.OnOrder([this](DataNodeId node) { order_waiters.Changed(node); });
   blocks.orders.OnRecoveryTaken(
@@ -105,6 +110,7 @@ void Core::BecomeLeader(coordination::Term term) {
   options.epoch = term;
   proposals.Open();
   blocks.BecomeLeader(replication.has_peers());
+  blocks.open_blocks.BecomeLeader(term);
   // Writers have renewed their leases with the previous leader only.
   leases.RenewAll(clock.Now());
   reclaimer.Load(state->view());

@@ -24,6 +24,14 @@ bool IsKeptForNewerDirectory(Core& core, InodeId inode) {
   return last && core.blocks.history.IsInGrace(last->generation, core.clock.WallMillis(), core.options.blocks.unknown_grace);
 }
 
+// DataNodes drop a block that none of them has, unless they are told that it had bytes.
+uint64_t LeastLengthOf(const Core& core, const BlockRecord& block) {
+  const auto& all_open = core.blocks.blocks().open;
+  const auto open = all_open.find(block.id);
+  const bool has_lost_bytes = open != all_open.end() && open->second.has_synced_bytes && !open->second.lost.empty();
+  return std::max<uint64_t>(block.length, has_lost_bytes ? 1 : 0);
+}
+
 }  // namespace
 
 void FileRecoveries::Begun(Core& core, InodeId inode, Generation generation) {
@@ -34,7 +42,7 @@ void FileRecoveries::Begun(Core& core, InodeId inode, Generation generation) {
   if (!last || last->next_generation != generation) return;
   NodeCommand command;
   command.kind = NodeCommand::Kind::kRecover;
-  command.block = {last->id, last->generation, last->length};
+  command.block = {last->id, last->generation, LeastLengthOf(core, *last)};
   command.new_generation = generation;
   if (lease->holder == kTruncateHolder) command.truncate_to = last->length;
   Attempt& attempt = attempts_[inode];

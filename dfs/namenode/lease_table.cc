@@ -76,6 +76,12 @@ std::set<InodeId> LeaseTable::Recovering() const {
   return files;
 }
 
+std::vector<InodeId> LeaseTable::Files() const {
+  std::vector<InodeId> all;
+  for (const auto& [id, holder] : holders_) all.insert(all.end(), holder.files.begin(), holder.files.end());
+  return all;
+}
+
 size_t LeaseTable::files() const {
   size_t count = 0;
   for (const auto& [client, holder] : holders_) count += holder.files.size();

@@ -38,6 +38,7 @@ class LeaseTable {
   // Files of writers silent for longer than the limit, at most `count`; none that are in recovery.
   std::vector<Held> Expired(TimePoint now, std::chrono::milliseconds limit, size_t count) const;
   std::set<InodeId> Recovering() const;  // files whose lease the NameNode holds
+  std::vector<InodeId> Files() const;
   size_t files() const;
 
  private:

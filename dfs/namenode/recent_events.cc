@@ -17,7 +17,7 @@ void RecentEvents::Look(const Core& core) {
   }
   // While nodes come back after a start, blocks that nobody has reported yet tell nothing.
   if (safe_mode_) return;
-  if (const bool missing = core.blocks.blocks().counts().missing > 0; missing != missing_) {
+  if (const bool missing = core.blocks.missing() > 0; missing != missing_) {
     missing_ = missing;
     Add(now, missing_ ? "Blocks are missing: no live node has a replica of them." : "No block is missing any more.");
   }

@@ -54,10 +54,9 @@ void AddNamesystemAttributes(const Core& core, JsonWriter& json) {
   const NodeTable& nodes = core.blocks.nodes();
   const Space space = LiveSpace(nodes);
   const Meta& meta = core.state->meta();
-  const auto& counts = core.blocks.blocks().counts();
   json.Add("CapacityTotal", space.capacity, "CapacityUsed", space.used, "CapacityRemaining", space.remaining);
   json.Add("FilesTotal", meta.files + meta.directories, "BlocksTotal", meta.blocks);
-  json.Add("MissingBlocks", counts.missing, "UnderReplicatedBlocks", counts.under);
+  json.Add("MissingBlocks", core.blocks.missing(), "UnderReplicatedBlocks", core.blocks.under_replicated());
   json.Add("NumLiveDataNodes", nodes.live(), "NumDeadDataNodes", nodes.size() - nodes.live());
 }
 
@@ -108,7 +107,8 @@ std::string StatusJson(const Core& core, const RecentEvents& events, int64_t sta
     json.Add("started_ms", started_ms, "epoch", core.options.epoch, "applied", meta.applied, "live_nodes", nodes.live());
     json.Add("active", core.leads(), "recovering", !core.recovered(), "group", RawJson{group});
     json.Add("dead_nodes", nodes.size() - nodes.live(), "files", meta.files, "directories", meta.directories);
-    json.Add("blocks", meta.blocks, "under_replicated", counts.under, "over_replicated", counts.over, "missing", counts.missing);
+    json.Add("blocks", meta.blocks, "under_replicated", core.blocks.under_replicated(), "over_replicated", counts.over, "missing",
+             core.blocks.missing());
     json.Add("corrupt_replicas", core.blocks.blocks().CorruptReplicas());
     json.Add("pending_replication", core.blocks.copies.planned(), "pending_deletion", core.blocks.orders.Deletions());
     json.Add("moving", core.blocks.balancer.moves.size(), "files_being_written", core.leases.files());
@@ -170,15 +170,14 @@ void Gauges::Applied(size_t entries) {
 
 void Gauges::Update(const Core& core) {
   const NodeTable& nodes = core.blocks.nodes();
-  const auto& counts = core.blocks.blocks().counts();
   const Meta& meta = core.state->meta();
   const Space space = LiveSpace(nodes);
   const auto set = [](observe::Gauge& gauge, uint64_t value) { gauge.Set(static_cast<double>(value)); };
   set(files_, meta.files);
   set(directories_, meta.directories);
   set(blocks_, meta.blocks);
-  set(under_, counts.under);
-  set(missing_, counts.missing);
+  set(under_, core.blocks.under_replicated());
+  set(missing_, core.blocks.missing());
   set(corrupt_, core.blocks.blocks().CorruptReplicas());
   set(pending_copies_, core.blocks.copies.planned());
   set(pending_deletions_, core.blocks.orders.Deletions());

@@ -60,6 +60,7 @@ struct Command {
     bytesPerSecond @2 :UInt64;   # 0: as fast as it goes
     token @3 :Data;
     move @4 :Bool;               # to balance: bytesPerSecond always holds; else (repair) only while clients use the node
+    open @5 :Bool;               # the block is open and its pipeline has stopped: copy the replica as it is, finalized or not
   }
   struct Recover {        # be the primary of a block recovery: ask the others, agree on the length, set it, tell the NameNode (commitRecovery)
     block @0 :Types.Block;             # as the NameNode knows it
@@ -76,6 +77,14 @@ struct Command {
     storage @1 :UInt8;             # to a folder of this type
     bytesPerSecond @2 :UInt64;
   }
+  struct Probe {          # describe the replicas of these open blocks in a heartbeat
+    number @0 :UInt64;
+    blocks @1 :List(UInt64);
+  }
+  struct Interrupt {      # end the write of this block and generation, and tell the writer which node it has to replace
+    block @0 :Types.Block;
+    blamed @1 :UInt64;
+  }
   union {
     transfer @0 :Transfer;
     invalidate @1 :List(Types.Block);  # delete these replicas (of this generation or older)
@@ -87,7 +96,16 @@ struct Command {
     check @7 :List(Types.Block);       # somebody had trouble reading these replicas: verify them before any others
     shutdown @8 :Void;                 # end the process in order, as on SIGTERM
     relocate @9 :Relocate;
+    probe @10 :Probe;
+    interrupt @11 :Interrupt;
   }
+}
+
+struct ProbedReplica {     # answers Command.probe
+  probe @0 :UInt64;
+  block @1 :Types.Block;   # length: what readers may see; generation 0: the node has no usable replica
+  synced @2 :UInt64;       # how many of these bytes are on disk
+  hasWriter @3 :Bool;      # a pipeline is connected to the replica
 }
 
 struct HeartbeatRequest {
@@ -104,6 +122,7 @@ struct HeartbeatRequest {
   settings @10 :UInt64;    # version of the live settings that it goes by; 0: none
   settledEpoch @11 :UInt64;  # no order of a lower epoch is under way, and this NameNode has been told all that such orders changed; 0: not yet
   leaderStarted @12 :Bool;   # a leader has told the node that it has left the safe mode of its start
+  probed @13 :List(ProbedReplica);
 }
 struct HeartbeatReply {
   struct Setting { name @0 :Text; value @1 :Text; }

@@ -357,6 +357,7 @@ struct ListRequest {  # a file lists itself. errors: notFound
   limit @2 :UInt32;         # 0: the server's page (dfs.list_limit), also the most
   withLocations @3 :Bool;   # fill blocks of files (fsck, splits)
   caller @4 :Types.CallerId; # user and host only
+  withOpenBlocks @5 :Bool;  # withLocations: also the blocks that are being written
 }
 struct ListReply {
   struct Entry {
@@ -395,8 +396,19 @@ struct ContentSummaryReply {
   spaceQuotaUsed @7 :Int64;
 }
 
-struct RenewLeaseRequest { caller @0 :Types.CallerId; }
-struct RenewLeaseReply {}
+struct RenewLeaseRequest {
+  caller @0 :Types.CallerId;
+  openBlocks @1 :List(UInt64);  # that the caller is writing
+}
+struct RenewLeaseReply {
+  struct Repair {               # dfs/protocol/pipeline_repair.h
+    block @0 :Types.Block;
+    failed @1 :List(UInt64);
+    leaving @2 :List(UInt64);
+    additions @3 :UInt16;
+  }
+  repairs @0 :List(Repair);
+}
 
 struct ReportBadReplicaRequest {  # a reader found a replica whose bytes do not match their checksums
   block @0 :Types.Block;

@@ -7,7 +7,6 @@
 
 #include "common/base/try.h"
 #include "dfs/datanode/hadoop/transfer_stream.h"
-#include "dfs/datanode/pipeline/wire_reply.h"
 
 namespace tusk::dfs::datanode {
 namespace {
@@ -97,7 +96,7 @@ Result<std::span<const std::byte>> ClientWriter::ReadPacket(uint32_t chunk_bytes
   }
   if (!packet_) {
     gone_ = true;
-    TUSK_TRY(AwaitReadable(socket_, kIdleWriter));
+    TUSK_TRY(AwaitPacket());
   }
   TUSK_TRY(FillBatch(batch, header));
   length_ = batch.end();

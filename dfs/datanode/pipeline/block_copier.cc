@@ -110,10 +110,15 @@ Status CopyFrom(PipelineContext& context, ReplicaReader& replica, const std::vec
 
 Status CopyBlock(PipelineContext& context, const Block& block, const std::vector<DataNodeInfo>& targets, std::string_view token,
                  const CopyRate& rate) {
-  if (targets.empty()) return InvalidArgument("a copy without a target");
   if (context.store.StateOf(block.id) != ReplicaState::kFinalized) {
     return NotFound("cannot copy block " + std::to_string(block.id.value()) + ": it is not complete on this DataNode");
   }
+  return CopyStoppedBlock(context, block, targets, token, rate);
+}
+
+Status CopyStoppedBlock(PipelineContext& context, const Block& block, const std::vector<DataNodeInfo>& targets,
+                        std::string_view token, const CopyRate& rate) {
+  if (targets.empty()) return InvalidArgument("a copy without a target");
   TUSK_ASSIGN(auto replica, context.store.OpenForRead(block.id, block.generation));
   return CopyFrom(context, replica, targets, token, rate);
 }

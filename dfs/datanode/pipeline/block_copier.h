@@ -16,5 +16,8 @@ Status CopyBlock(PipelineContext& context, const Block& block, const std::vector
 // The first block.length bytes of a replica that is being written, for a node that takes the place of one its pipeline has lost.
 Status CopyBegunBlock(PipelineContext& context, const Block& block, const std::vector<DataNodeInfo>& targets,
                       std::string_view token);
+// Copies all bytes of a replica that need not be finalized. The caller knows that no more can be acknowledged in this generation.
+Status CopyStoppedBlock(PipelineContext& context, const Block& block, const std::vector<DataNodeInfo>& targets,
+                        std::string_view token, const CopyRate& rate);
 
 }  // namespace tusk::dfs::datanode

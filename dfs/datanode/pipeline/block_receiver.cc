@@ -2,6 +2,8 @@
 // its id.
 #include "dfs/datanode/pipeline/block_receiver.h"
 
+#include <atomic>
+#include <optional>
 #include <vector>
 
 #include <glog/logging.h>
@@ -135,12 +137,18 @@ class Receiver {
     const size_t below = std::max<size_t>(request_.getTargets().size(), 1) - 1;
     AckRelay acks(up_, down_ ? &down_->socket() : nullptr, PeerTimeout(context_, below), std::move(waited));
     acks.OnAcked([this](uint64_t end) { writer_->Show(end); });
+    const ActiveWrites::Entry active(*context_.writes, block_, [this](DataNodeId blamed) {
+      blamed_ = blamed.value();
+      up_.Interrupt();
+    });
     Status received;
     while (!finished_ && acks.healthy()) {
       received = ReceivePacket(acks);
       if (!received.ok()) break;
     }
-    if (up_.gone()) {
+    if (const auto hops = received.code() == Code::kCancelled ? HopsToBlamed() : std::nullopt) {
+      ReportBlamed(acks, *hops);
+    } else if (up_.gone()) {
       acks.Abort();
     } else if (Status answered = acks.Finish(); !answered.ok()) {
       if (received.ok()) received = answered;
@@ -153,6 +161,24 @@ class Receiver {
     context_.metrics.pipelines_failed.Increment();
     if (copying() && !finished_) writer_->Discard();
     return BrokeOff(received);
+  }
+
+  // Returns nothing if the blamed node is above this one, where nobody listens.
+  std::optional<uint16_t> HopsToBlamed() const {
+    if (blamed_ == context_.self.value()) return 0;
+    const auto targets = request_.getTargets();
+    for (unsigned i = 0; i < targets.size(); ++i) {
+      if (targets[i].getId() == blamed_) return static_cast<uint16_t>(i + 1);
+    }
+    return std::nullopt;
+  }
+
+  // The packets under way are answered first. If one of them fails, that ack has told the writer already.
+  void ReportBlamed(AckRelay& acks, uint16_t hops) {
+    Status told = acks.Finish();
+    if (told.ok()) told = up_.Acknowledge({.code = Code::kUnavailable, .failed = hops});
+    VLOG(1) << observe::kDebug << "interrupted the write of block " << block_.id << ": " << told;
+    EndAfterError(up_.socket());
   }
 
   Status BrokeOff(const Status& why) {
@@ -231,6 +257,7 @@ class Receiver {
   std::unique_ptr<ReplicaWriter> writer_;
   std::unique_ptr<Downstream> down_;
   bool finished_ = false;
+  std::atomic<uint64_t> blamed_ = 0;
 };
 
 }  // namespace

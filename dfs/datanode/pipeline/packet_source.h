@@ -1,8 +1,9 @@
 // The writer above a DataNode, in whichever protocol it speaks: Tusk's (upstream.h) or Hadoop's (hadoop/client_writer.h).
 //
-// Thread: the receiving thread, except that Acknowledge may be called by a second one.
+// Thread: the receiving thread, except that others may call Acknowledge and Interrupt.
 #pragma once
 
+#include <atomic>
 #include <chrono>
 #include <span>
 
@@ -32,6 +33,15 @@ class PacketSource {
   // Whether ReadPacket has failed because of the connection, so that nobody is there to be told.
   virtual bool gone() const = 0;
   virtual Status Acknowledge(const Ack& ack) = 0;
+  // Makes ReadPacket fail with kCancelled within a second, between two packets.
+  void Interrupt() { interrupted_ = true; }
+
+ protected:
+  // Waits for the first byte of the next packet.
+  Status AwaitPacket();
+
+ private:
+  std::atomic<bool> interrupted_ = false;
 };
 
 }  // namespace tusk::dfs::datanode

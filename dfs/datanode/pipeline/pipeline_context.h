@@ -2,10 +2,12 @@
 #pragma once
 
 #include <chrono>
+#include <memory>
 
 #include "common/net/socket.h"
 #include "dfs/datanode/block_keys.h"
 #include "dfs/datanode/datanode_metrics.h"
+#include "dfs/datanode/pipeline/active_writes.h"
 #include "dfs/datanode/pipeline/buffer_pool.h"
 #include "dfs/datanode/pipeline/copy_pacer.h"
 #include "dfs/datanode/pipeline/open_sockets.h"
@@ -30,6 +32,7 @@ struct PipelineContext {
   PeerLatencies& latencies;
   SignsOfLife& signs;
   uint32_t chunk_bytes;  // dfs.chunk_bytes, for the replicas of Hadoop's clients
+  std::unique_ptr<ActiveWrites> writes = std::make_unique<ActiveWrites>();
 };
 
 // How long a node waits for its direct peer, as long as that gives signs of life, that has `below` nodes behind it: less than its

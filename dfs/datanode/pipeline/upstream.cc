@@ -100,7 +100,7 @@ Result<std::span<const std::byte>> Upstream::ReadPacket(uint32_t chunk_bytes, Pa
   header->sequence = next_sequence_.value_or(0);
   std::span<std::byte> buffer = small_.bytes();
   gone_ = true;
-  TUSK_TRY(AwaitReadable(socket_, kIdleWriter));
+  TUSK_TRY(AwaitPacket());
   TUSK_TRY(socket_.ReadFully(buffer.first(kPacketHeaderBytes)));
   gone_ = false;
   Received();

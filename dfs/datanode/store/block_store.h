@@ -100,6 +100,9 @@ class BlockStore {  // a function for each change of a replica, all under one lo
     ReplicaState state = ReplicaState::kFinalized;
     Generation generation;
     uint64_t length = 0;
+    // Only Look sets these two: how many of the last bytes await a sync, and whether a pipeline is connected.
+    uint64_t unsynced = 0;
+    bool has_writer = false;
   };
   Result<Participant> PrepareRecovery(const Block& block);
   // What a reader may read of the replica: all of a finished one; of one being written what this node and all below it have.

@@ -155,6 +155,9 @@ Result<std::unique_ptr<ReplicaWriter>> BlockStore::Recover(const Block& block, G
       if (fresh) {
         open->block = Block{block.id, entry.generation, entry.length};
         open->packed = entry.packed;
+        // Readers that ask during the recovery must not find the replica empty.
+        open->ShowFrom(resume_at, open->owner);
+        open->synced = resume_at;
         entry.open = open;
         CountOut(block.id, entry);
         entry.state = ReplicaState::kBeingWritten;
@@ -176,6 +179,7 @@ Result<std::unique_ptr<ReplicaWriter>> BlockStore::Recover(const Block& block, G
     }
     SetStoredBytes(block.id, resume_at + MetaFileBytes(resume_at, open->chunk_bytes));
     open->ShowFrom(resume_at, owner);
+    open->synced = std::min(open->synced.load(), resume_at);
     open->failed = false;
     return std::make_unique<ReplicaWriter>(*this, open, owner);
   }
@@ -319,7 +323,11 @@ Result<BlockStore::Participant> BlockStore::Look(BlockId id) {
       }
       const Entry& entry = it->second;
       if (entry.damaged) return Corruption("block " + std::to_string(id.value()) + " is damaged on this DataNode");
-      if (entry.open) return Participant{entry.state, entry.generation, entry.open->Visible()};
+      if (entry.open) {
+        const uint64_t visible = entry.open->Visible();
+        const uint64_t synced = std::min(visible, entry.open->synced.load());
+        return Participant{entry.state, entry.generation, visible, visible - synced, entry.open->owned};
+      }
       if (entry.state != ReplicaState::kWaiting || entry.verified)
         return Participant{entry.state, entry.generation, entry.length};
     }

@@ -151,6 +151,7 @@ Status ReplicaWriter::Sync() {
   if (!replica_->name_synced) TUSK_TRY(Synced(store_.folder_sync_.Sync(store_.layout_.Rbw())));
   replica_->name_synced = true;
   const uint64_t length = replica_->block.length;
+  replica_->synced = length;
   replica_->guarded_chunk.reset();
   if (length % replica_->chunk_bytes != 0) replica_->guarded_chunk = length / replica_->chunk_bytes;
   return OkStatus();

@@ -40,6 +40,8 @@ struct OpenReplica {
   bool failed = false;              // a write failed: only a recovery may go on
   bool closed = false;              // finalized or deleted: look the replica up again
   bool name_synced = false;
+  // The length at the last sync. It is read without the mutex.
+  std::atomic<uint64_t> synced = 0;
   // A replica that is short so far has no files: its bytes are here (packed_replicas.cc).
   struct Held {
     std::vector<std::byte> data, crcs;

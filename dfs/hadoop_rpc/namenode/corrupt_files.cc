@@ -54,6 +54,7 @@ Task<Status> ListCorruptFileBlocks(Call& call, const proto::TextPair& request, p
       list.setPath(call.Path(directory));
       list.setStartAfter(TextOf(after));
       list.setWithLocations(true);
+      list.setWithOpenBlocks(true);
       const Status listed = co_await call.Run(Backend::Audit::kNo);
       if (listed.code() == Code::kNotFound) break;
       TUSK_CO_TRY(listed);

@@ -22,7 +22,9 @@ BlockManager::BlockManager(const Options& options, const Clock& clock, StateStor
       view(nodes_, table_, standing, copies, balancer),
       moves({options_, clock, random_, nodes_, table_, standing, orders, copies, view, balancer}),
       targets(options_, clock, random_, nodes_, standing),
-      locator(random_, nodes_, table_, standing) {
+      locator(random_, nodes_, table_, standing),
+      open_blocks({options_, clock, nodes_, table_, standing, orders, targets}) {
+  standing.OnCountOpen([this](NodeIndex node) { return open_blocks.CountBlocking(node); });
   store_.BeforeSoftFlush([this] {
     table_.Save();
     for (size_t i = 0; i < nodes_.size(); ++i) nodes_[static_cast<NodeIndex>(i)].replicas.Save();
@@ -125,8 +127,12 @@ void BlockManager::Changed(const BlockChange& change) {
     if (change.record.under_construction) Reopened(change);
   } else {
     if (change.record.under_construction) {
-      if (!change.targets.empty()) DropFromPipeline(change, open->second.targets);
-      if (!change.targets.empty()) open->second.targets = change.targets;
+      if (!change.targets.empty()) {
+        DropFromPipeline(change, open->second.targets);
+        open->second.targets = change.targets;
+        open->second.has_synced_bytes = false;
+        open->second.lost.clear();
+      }
       // What was finished with an older generation is garbage from now on.
       std::vector<OpenBlock::Replica> left;
       std::swap(left, open->second.finished);

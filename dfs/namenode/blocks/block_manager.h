@@ -26,6 +26,7 @@
 #include "dfs/namenode/blocks/node_orders.h"
 #include "dfs/namenode/blocks/node_standing.h"
 #include "dfs/namenode/blocks/node_table.h"
+#include "dfs/namenode/blocks/open_blocks.h"
 #include "dfs/namenode/blocks/planner_view.h"
 #include "dfs/namenode/blocks/replica_locator.h"
 #include "dfs/namenode/blocks/replica_moves.h"
@@ -75,6 +76,7 @@ class BlockManager {
   ReplicaMoves moves;
   WriteTargets targets;
   ReplicaLocator locator;
+  OpenBlocks open_blocks;
 
   using Options = BlockOptions;
   BlockManager(const Options& options, const Clock& clock, StateStore& store);
@@ -85,6 +87,9 @@ class BlockManager {
   const NodeTable& nodes() const { return nodes_; }
   const BlockTable& blocks() const { return table_; }
   const Options& options() const { return options_; }
+  // These count open blocks as well as finished ones.
+  uint64_t under_replicated() const { return table_.counts().under + open_blocks.under_replicated(); }
+  uint64_t missing() const { return table_.counts().missing + open_blocks.missing(); }
   // Takes those that may change while it runs: times, bandwidths and how to balance.
   void Change(const Options& options);
 

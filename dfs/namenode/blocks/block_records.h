@@ -12,6 +12,7 @@
 // Thread: values and pure functions. Decode answers nullopt for bytes that break the format.
 #pragma once
 
+#include <algorithm>
 #include <array>
 #include <boost/container/small_vector.hpp>
 #include <cstdint>
@@ -39,6 +40,10 @@ struct OpenBlock {
   std::vector<DataNodeId> targets;
   std::vector<Replica> finished;      // reported as finalized
   std::vector<Replica> damaged = {};  // known bad: they lie there until the block is finished
+  // What probes of the current pipeline have found is not stored: synced bytes, and nodes that no longer have their replicas.
+  bool has_synced_bytes = false;
+  std::vector<DataNodeId> lost = {};
+  bool IsLost(DataNodeId node) const { return std::ranges::count(lost, node) > 0; }
   bool operator==(const OpenBlock&) const = default;
 };
 

@@ -96,7 +96,8 @@ std::string BlockedBy(const BlockingFigures& figures, const std::string& path, s
   }
   if (figures.missing > 0) add(Count(figures.missing, "block") + " cannot be copied: no live node has a replica");
   if (figures.open > 0) {
-    add(Count(figures.open, "block") + (figures.open == 1 ? " is" : " are") + " being written on it: close the files");
+    add(Count(figures.open, "block") + (figures.open == 1 ? " is" : " are") +
+        " being written on it: close the files if this lasts");
   }
   return text;
 }

@@ -137,16 +137,15 @@ void NodeStanding::Look(BlockId id, size_t in_service) {
 }
 
 void NodeStanding::EndPass() {
-  Node& node = nodes_[pass_->node];
+  const NodeIndex index = pass_->node;
+  Node& node = nodes_[index];
   BlockingFigures figures = pass_->figures;
-  Write(pass_->node, false);
+  Write(index, false);
   node.overcounted = false;
-  nodes_.Reindex(pass_->node);
+  nodes_.Reindex(index);
   pass_.reset();
   if (node.order == NodeOrder::kInService) return;
-  for (const auto& [id, open] : table_.open) {
-    if (std::find(open.targets.begin(), open.targets.end(), node.info.id) != open.targets.end()) ++figures.open;
-  }
+  if (count_open_) figures.open = count_open_(index);
   node.blocking = figures;
   node.estimate.Add(clock_.Now(), figures.bytes);
   // Before safe mode is over, and while the node has not named its replicas, nothing can be said.

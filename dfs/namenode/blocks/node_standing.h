@@ -8,6 +8,7 @@
 //           is under way, which begins anew then. Slowness is seen again within seconds.
 #pragma once
 
+#include <functional>
 #include <list>
 #include <map>
 #include <optional>
@@ -44,6 +45,8 @@ class NodeStanding {
   void Tick();
   // A step of the walks, a few milliseconds. True: there is more to do.
   bool Walk();
+  // `count` says how many open blocks keep a node from leaving service.
+  void OnCountOpen(std::function<uint64_t(NodeIndex)> count) { count_open_ = std::move(count); }
 
  private:
   // A walk over the replicas of a node, some at each tick.
@@ -75,6 +78,7 @@ class NodeStanding {
   std::unordered_map<NodeIndex, std::list<NodeIndex>::iterator> waiting_at_;
   std::optional<Pass> pass_;
   SlowNodes slow_nodes_;
+  std::function<uint64_t(NodeIndex)> count_open_;
 };
 
 }  // namespace tusk::dfs::namenode

@@ -63,19 +63,24 @@ struct NodeCommand {
     kReportBuckets,
     kCheck,
     kShutdown,
-    kRelocate
+    kRelocate,
+    kProbe,
+    kInterrupt
   };
   Kind kind = Kind::kRegister;
-  Block block{};                          // kTransfer, kRelocate (to block.storage)
+  Block block{};                          // kTransfer, kInterrupt, kRelocate (to block.storage)
   std::vector<DataNodeInfo> targets{};    // kTransfer
   uint64_t bytes_per_second = 0;          // kTransfer, kRelocate: 0: no limit
   bool move = false;                      // kTransfer: to balance
-  std::vector<Block> blocks{};            // kInvalidate, kCheck
+  std::vector<Block> blocks{};            // kInvalidate, kCheck, kProbe
   Generation new_generation{};            // kRecover: of `block`, which `targets` may have replicas of
   std::optional<uint64_t> truncate_to{};  // kRecover
   bool give_up_absent = false;            // kRecover
   std::vector<DataNodeId> dead{};         // kRecover: those of `targets` that are not to be asked
   std::vector<uint16_t> buckets{};        // kReportBuckets
+  bool is_open = false;                   // kTransfer
+  uint64_t probe = 0;                     // kProbe
+  DataNodeId blamed{};                    // kInterrupt
 };
 
 struct Node {

@@ -6,19 +6,27 @@
 
 namespace tusk::dfs::namenode {
 
+std::vector<NodeIndex> ReplicaLocator::HoldersOf(const BlockEntry& entry) const {
+  std::vector<NodeIndex> nodes(entry.replicas.begin(), entry.replicas.end());
+  const auto open = table_.open.find(entry.id);
+  if (open == table_.open.end()) return nodes;
+  for (const DataNodeId id : open->second.targets) {
+    if (const auto node = nodes_.Find(id); node && !open->second.IsLost(id)) nodes.push_back(*node);
+  }
+  for (const auto& copy : open->second.finished) {
+    if (copy.generation >= entry.generation && std::ranges::count(nodes, copy.node) == 0) nodes.push_back(copy.node);
+  }
+  return nodes;
+}
+
 LocatedBlock ReplicaLocator::Locate(const BlockRecord& record, uint64_t offset, std::string_view host) {
   LocatedBlock located;
   located.block = {record.id, record.generation, record.length};
   located.offset = offset;
   const BlockEntry* entry = table_.Find(record.id);
   if (entry == nullptr) return located;
-  located.block.generation = entry->generation;  // that of a snapshot's record may be older
-  std::vector<NodeIndex> nodes(entry->replicas.begin(), entry->replicas.end());
-  if (const auto open = table_.open.find(record.id); open != table_.open.end()) {  // a snapshot has what it had before
-    for (const DataNodeId id : open->second.targets) {
-      if (const auto node = nodes_.Find(id)) nodes.push_back(*node);
-    }
-  }
+  located.block.generation = entry->generation;      // that of a snapshot's record may be older
+  std::vector<NodeIndex> nodes = HoldersOf(*entry);  // A snapshot may have the beginning of an open block.
   std::erase_if(nodes, [this](NodeIndex node) { return !nodes_[node].live; });  // down for maintenance
   if (nodes.empty()) {
     if (const auto corrupt = table_.corrupt.find(record.id); corrupt != table_.corrupt.end()) nodes = corrupt->second;
@@ -61,7 +69,9 @@ LocatedBlock ReplicaLocator::LocateOpen(const BlockRecord& record, uint64_t offs
   LocatedBlock located{{record.id, record.generation, record.length}, offset, {}, false};
   located.under_construction = true;
   for (const DataNodeInfo& node : nodes_.Infos(MayHaveReplica(record))) {
-    if (nodes_.IsLive(node.id)) located.locations.push_back(node);
+    const auto open = table_.open.find(record.id);
+    const bool is_lost = open != table_.open.end() && open->second.IsLost(node.id);
+    if (nodes_.IsLive(node.id) && !is_lost) located.locations.push_back(node);
   }
   std::stable_partition(located.locations.begin(), located.locations.end(),
                         [&](const DataNodeInfo& node) { return node.host == host; });

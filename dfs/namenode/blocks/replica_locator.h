@@ -23,6 +23,8 @@ class ReplicaLocator {
   LocatedBlock LocateOpen(const BlockRecord& record, uint64_t offset, std::string_view host) const;
   // Its pipeline as last agreed, and nodes that have reported it finished.
   std::vector<DataNodeId> MayHaveReplica(const BlockRecord& record) const;
+  // The nodes, dead or alive, with a good replica of a finished or open block.
+  std::vector<NodeIndex> HoldersOf(const BlockEntry& entry) const;
 
  private:
   Random& random_;

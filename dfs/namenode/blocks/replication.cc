@@ -29,7 +29,9 @@ void BlockManager::Tick(bool hold) {
   copies.EndLate();
   standing.Tick();
   table_.Refill(kRefilledPerTick);
-  if (leads_ && !IsTakingOver() && !hold && table_.queues_started()) Plan();
+  const bool act = leads_ && !IsTakingOver() && !hold && table_.queues_started();
+  open_blocks.Tick(act);
+  if (act) Plan();
   store_.SoftDone();
 }
 

@@ -51,8 +51,9 @@ struct Edit {
     skipStamps @38 :SkipStamps;
     setOperatorState @39 :SetOperatorState;
     raiseFence @40 :RaiseFence;
+    noteSynced @41 :List(BlockOfFile);  # open blocks with the lengths that their DataNodes have on disk
   }
-  const kinds :UInt16 = 38;  # members of the union
+  const kinds :UInt16 = 39;  # members of the union
 }
 
 struct Caller {

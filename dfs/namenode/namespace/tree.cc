@@ -252,7 +252,8 @@ bool IsBelow(const View& view, InodeId id, InodeId ancestor) {
   while (id != ancestor) {
     if (id == kRootInode) return false;
     const auto bytes = view.Look(InodeKey(id));
-    CHECK(bytes) << "inode " << id << " has an entry below it but no record";
+    // A deleted tree that is not reclaimed yet does not lead to the root.
+    if (!bytes) return false;
     id = Decoded(ReadPlace(*bytes), "inode").parent;
   }
   return true;

@@ -14,13 +14,13 @@ Task<Status> Serve(Core& core, const CallContext& call, Request<kAdditionalNode>
     co_return FailedPrecondition("block " + std::to_string(id.value()) + " of " + FullPath(core.state->view(), file.id) +
                                  " is not the block being written");
   }
-  std::vector<DataNodeId> exclude;
-  for (const uint64_t node : request.getExisting()) exclude.emplace_back(node);
+  std::vector<DataNodeId> existing, exclude;
+  for (const uint64_t node : request.getExisting()) existing.emplace_back(node);
   for (const uint64_t node : request.getExclude()) exclude.emplace_back(node);
   // A writer waits for the answer with the nodes it still has: that there is none now is told at once, never tried again.
   const uint8_t policy = PolicyOf(core, file.id);
   const auto targets =
-      core.blocks.targets.Choose(HostOf(request.getCaller(), call), 1, file.inode.block_size, exclude, {}, policy);
+      core.blocks.targets.Choose(HostOf(request.getCaller(), call), 1, file.inode.block_size, exclude, existing, policy);
   if (!targets.ok()) co_return Status(Code::kNoSpace, targets.status().message());
   std::vector<DataNodeInfo> nodes = core.blocks.nodes().Infos(*targets);
   core.blocks.targets.AssignStorage(policy, file.inode.block_size, nodes);

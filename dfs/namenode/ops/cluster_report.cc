@@ -70,9 +70,9 @@ Task<Status> Serve(Core& core, const CallContext&, Request<kClusterReport>, Repl
   for (unsigned i = 0; i < table.size(); ++i) FillNode(core, static_cast<NodeIndex>(i), nodes[i]);
   const auto& counts = core.blocks.blocks().counts();
   reply.setBlocks(core.state->meta().blocks);
-  reply.setUnderReplicated(counts.under);
+  reply.setUnderReplicated(core.blocks.under_replicated());
   reply.setOverReplicated(counts.over);
-  reply.setMissing(counts.missing);
+  reply.setMissing(core.blocks.missing());
   reply.setCorruptReplicas(core.blocks.blocks().CorruptReplicas());
   reply.setPendingReplication(core.blocks.copies.planned());
   reply.setPendingDeletion(core.blocks.orders.Deletions());

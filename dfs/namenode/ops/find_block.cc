@@ -44,13 +44,14 @@ Task<Status> Serve(Core& core, const CallContext&, Request<kFindBlock> request, 
   reply.setUnderConstruction(entry->state == BlockState::kOpen);
   const auto bad = blocks.corrupt.find(id);
   const size_t corrupt = bad == blocks.corrupt.end() ? 0 : bad->second.size();
-  auto replicas = reply.initReplicas(static_cast<unsigned>(entry->replicas.size() + corrupt));
+  const std::vector<NodeIndex> good = core.blocks.locator.HoldersOf(*entry);
+  auto replicas = reply.initReplicas(static_cast<unsigned>(good.size() + corrupt));
   unsigned at = 0;
   const auto add = [&](NodeIndex node, Replica::State state) {
     ToWire(core.blocks.nodes()[node].info, replicas[at].initNode());
     replicas[at++].setState(state);
   };
-  for (const NodeIndex node : entry->replicas) add(node, StateOfGood(core, node));
+  for (const NodeIndex node : good) add(node, StateOfGood(core, node));
   for (size_t i = 0; i < corrupt; ++i) add(bad->second[i], Replica::State::CORRUPT);
   co_return OkStatus();
 }

@@ -48,6 +48,11 @@ Task<Status> Serve(Core& core, const CallContext&, Request<kHeartbeat> request, 
   for (const auto peer : request.getPeers()) {
     core.blocks.standing.PeerView(DataNodeId(peer.getNode()), peer.getPackets(), peer.getMedianMicros());
   }
+  for (const auto probed : request.getProbed()) {
+    const Block replica = FromRequest(probed.getBlock());
+    core.blocks.open_blocks.TakeAnswer(node, probed.getProbe(), {replica, probed.getSynced(), probed.getHasWriter()});
+    core.waiters.Changed(replica.id);
+  }
   // What a directory that is in doubt has issued must not count against the current one when that is put back.
   if (!core.safe_mode.awaits_confirmation()) reply.setLastGeneration(core.blocks.history.LastIssued().value());
   auto commands = core.blocks.TakeCommands(node, !core.safe_mode.on());

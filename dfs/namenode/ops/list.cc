@@ -20,13 +20,14 @@ struct Child {
   std::vector<LocatedBlock> blocks;
 };
 
-std::vector<LocatedBlock> Locate(Core& core, wire::CallerId::Reader caller, InodeId file, std::string_view host) {
+std::vector<LocatedBlock> Locate(Core& core, wire::ListRequest::Reader request, InodeId file, std::string_view host) {
   std::vector<LocatedBlock> located;
   uint64_t offset = 0;
   for (const BlockRecord& block : FileBlocks(core.state->visible(), file)) {
-    if (block.under_construction) break;
-    located.push_back(core.blocks.locator.Locate(block, offset, host));
-    located.back().token = ReadToken(core, caller, block.id);
+    if (block.under_construction && !request.getWithOpenBlocks()) break;
+    ReplicaLocator& locator = core.blocks.locator;
+    located.push_back(block.under_construction ? locator.LocateOpen(block, offset, host) : locator.Locate(block, offset, host));
+    located.back().token = ReadToken(core, request.getCaller(), block.id);
     offset += block.length;
   }
   return located;
@@ -53,7 +54,7 @@ Task<Status> Serve(Core& core, const CallContext& call, Request<kList> request, 
   const std::string_view host = HostOf(request.getCaller(), call);
   if (!found.inode.is_directory) {
     Child file{path, found.id, std::move(found.inode), {}};
-    if (may_locate(file.inode)) file.blocks = Locate(core, request.getCaller(), file.id, host);
+    if (may_locate(file.inode)) file.blocks = Locate(core, request, file.id, host);
     Fill(file, path, PolicyOf(core, file.id), reply.initEntries(1)[0]);  // the whole path: it is not below the path asked for
     co_return OkStatus();
   }
@@ -88,7 +89,7 @@ Task<Status> Serve(Core& core, const CallContext& call, Request<kList> request, 
       auto inode = FindInode(view, id);
       if (!inode || inode->parent != found.id || inode->name != name) continue;  // gone since the names were read
       Child child{std::move(name), id, std::move(*inode), {}};
-      if (!child.inode.is_directory && may_locate(child.inode)) child.blocks = Locate(core, request.getCaller(), id, host);
+      if (!child.inode.is_directory && may_locate(child.inode)) child.blocks = Locate(core, request, id, host);
       blocks += child.blocks.size();
       children.push_back(std::move(child));
     }

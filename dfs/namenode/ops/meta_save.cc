@@ -82,7 +82,7 @@ Task<Status> Serve(Core& core, const CallContext&, Request<kMetaSave> request, R
   for (const auto& [id, copy] : blocks.pending) copied.push_back(id);
   for (const auto& [id, nodes] : blocks.corrupt) corrupt.push_back(id);
   text.Blocks("Metasave: Blocks waiting for reconstruction", waiting, waiting.size());
-  text.Line("Metasave: Blocks currently missing: " + std::to_string(blocks.counts().missing));
+  text.Line("Metasave: Blocks currently missing: " + std::to_string(core.blocks.missing()));
   text.Blocks("Metasave: Blocks being reconstructed", copied, copied.size());
   text.Blocks("Corrupt Blocks", corrupt, corrupt.size());
   NodeLines(core, text);

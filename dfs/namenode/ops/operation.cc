@@ -162,6 +162,7 @@ void FillCommands(Core& core, const std::vector<NodeCommand>& commands, capnp::L
         auto transfer = out[i].initTransfer();
         transfer.setBytesPerSecond(command.bytes_per_second);
         transfer.setMove(command.move);
+        transfer.setOpen(command.is_open);
         ToWire(command.block, transfer.initBlock());
         auto targets = transfer.initTargets(static_cast<unsigned>(command.targets.size()));
         for (unsigned t = 0; t < command.targets.size(); ++t) ToWire(command.targets[t], targets[t]);
@@ -191,6 +192,19 @@ void FillCommands(Core& core, const std::vector<NodeCommand>& commands, capnp::L
         recover.setGiveUpAbsent(command.give_up_absent);
         SetTargets(command.dead, recover.initDead(static_cast<unsigned>(command.dead.size())));
         recover.setToken(AsData(core.tokens.Mint(command.block.id, kCopyAccess, "NameNode", TokenEpoch(core))));
+        break;
+      }
+      case NodeCommand::Kind::kProbe: {
+        auto probe = out[i].initProbe();
+        probe.setNumber(command.probe);
+        auto blocks = probe.initBlocks(static_cast<unsigned>(command.blocks.size()));
+        for (unsigned b = 0; b < blocks.size(); ++b) blocks.set(b, command.blocks[b].id.value());
+        break;
+      }
+      case NodeCommand::Kind::kInterrupt: {
+        auto interrupt = out[i].initInterrupt();
+        ToWire(command.block, interrupt.initBlock());
+        interrupt.setBlamed(command.blamed.value());
         break;
       }
       case NodeCommand::Kind::kReportAll: out[i].setReportAll(); break;

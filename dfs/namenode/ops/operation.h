@@ -132,6 +132,11 @@ Task<Status> ConfirmDirectory(Core& core);
 void FillCommands(Core& core, const std::vector<NodeCommand>& commands, capnp::List<wire::Command>::Builder out);
 // A DataNode by name, host:port or id. kNotFound names those there are; kInvalidArgument: several are called so.
 Result<DataNodeId> FindNode(const Core& core, std::string_view asked);
+// Returns the file's last block if it is under construction.
+std::optional<BlockRecord> FindOpenBlock(const View& view, InodeId file);
+// Logs how many bytes of the open files below the directory are synced, so that a snapshot has them. kFailedPrecondition: no
+// DataNode of such a file is alive. kUnavailable: none has answered yet.
+Task<Status> NoteSyncedLengths(Core& core, InodeId directory);
 // Charges some more inodes to their owners, after the first quota of a user. True: there are more.
 Task<bool> CountSomeOwners(Core& core);
 

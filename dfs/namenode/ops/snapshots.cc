@@ -48,6 +48,19 @@ Status AllowSnapshots(Transaction& tx, const EditContext& context, InodeId direc
   return OkStatus();
 }
 
+// A request that is repeated, or that its entry will refuse, probes nothing.
+Task<Status> PrepareSnapshot(Core& core, wire::CallerId::Reader caller, std::string path) {
+  std::optional<Answer> kept;
+  TUSK_CO_TRY(Admit(core, caller, kept));
+  if (kept) co_return OkStatus();
+  TUSK_CO_ASSIGN(const Identity who, Identify(core, caller));
+  const auto found = FindAllowed(core.state->view(), who, path, {});
+  if (!found.ok() || !CheckOwner(who, path, found->inode).ok() || core.state->snapshots().Find(found->id) == nullptr) {
+    co_return OkStatus();
+  }
+  co_return co_await NoteSyncedLengths(core, found->id);
+}
+
 }  // namespace
 
 Status NotSnapshottable(std::string_view path) {
@@ -121,7 +134,10 @@ Task<Status> Serve(Core& core, const CallContext&, Request<kSnapshot> request, R
     co_return InvalidArgument("the request asks for no known change of the snapshots of " + path);
   std::string name(ToView(request.getName()));
   if (action == SnapshotAction::CREATE && name.empty()) name = SnapshotNameAt(core.clock.WallMillis());
-  if (action == SnapshotAction::CREATE) TUSK_CO_TRY(CheckSnapshotName(name));
+  if (action == SnapshotAction::CREATE) {
+    TUSK_CO_TRY(CheckSnapshotName(name));
+    TUSK_CO_TRY(co_await PrepareSnapshot(core, request.getCaller(), path));
+  }
   if (action == SnapshotAction::RENAME) TUSK_CO_TRY(CheckSnapshotName(ToView(request.getNewName())));
   TUSK_CO_ASSIGN(const Answer& answer, co_await Mutate(core, request.getCaller(), [&](edit::Edit::Builder edit) {
                    auto snapshot = edit.initSnapshot();

@@ -191,7 +191,7 @@ TEST_F(HealingTest, ABlockBeingWrittenOnANodeKeepsItsDecommissionOpen) {
   const uint64_t node = block->locations.at(0).id.value();
   ASSERT_TRUE(Order("node" + std::to_string(node), Action::DECOMMISSION).ok());
   Settle({1, 2});
-  EXPECT_EQ(Report(node).blocked_by, "1 block is being written on it: close the files");
+  EXPECT_EQ(Report(node).blocked_by, "1 block is being written on it: close the files if this lasts");
   Block done = block->block;
   done.length = 10;
   Received(node, done);

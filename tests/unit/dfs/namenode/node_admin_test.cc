@@ -57,7 +57,7 @@ TEST(NodeAdmin, CountsWhatBlocksAndNamesAFileThatWantsMoreNodesThanThereAre) {
   EXPECT_EQ(
       BlockedBy(figures, "/x/y", 1),
       "2 blocks of /x/y need 4 nodes; 1 is in service; 2 blocks cannot be copied: no live node has a replica; 1 block is being "
-      "written on it: close the files");
+      "written on it: close the files if this lasts");
 }
 
 TEST(NodeAdmin, MaintenanceWaitsOnlyForBlocksWithoutAReplicaInService) {

@@ -1,0 +1,37 @@
+#include "dfs/datanode/replica_probes.h"
+
+#include <chrono>
+
+#include "common/base/clock.h"
+#include "dfs/protocol/convert.h"
+
+namespace tusk::dfs::datanode {
+
+void ReplicaProbes::Add(wire::Command::Probe::Reader probe) {
+  for (const uint64_t block : probe.getBlocks()) waiting_[BlockId(block)] = probe.getNumber();
+}
+
+std::vector<ReplicaProbes::Finding> ReplicaProbes::Examine(DataFolders& store) {
+  const TimePoint deadline = Clock::System().Now() + std::chrono::milliseconds(500);
+  std::vector<Finding> findings;
+  while (!waiting_.empty() && Clock::System().Now() < deadline) {
+    const auto question = waiting_.extract(waiting_.begin());
+    // A replica that cannot be read is as useless as an absent one.
+    const auto replica = store.Look(question.key());
+    findings.push_back({question.mapped(), question.key(), replica.ok() ? *replica : BlockStore::Participant()});
+  }
+  return findings;
+}
+
+void ReplicaProbes::Fill(const std::vector<Finding>& findings, wire::HeartbeatRequest::Builder request) {
+  auto list = request.initProbed(static_cast<unsigned>(findings.size()));
+  for (unsigned i = 0; i < list.size(); ++i) {
+    const BlockStore::Participant& replica = findings[i].replica;
+    list[i].setProbe(findings[i].probe);
+    ToWire(Block{findings[i].block, replica.generation, replica.length}, list[i].initBlock());
+    list[i].setSynced(replica.length - replica.unsynced);
+    list[i].setHasWriter(replica.has_writer);
+  }
+}
+
+}  // namespace tusk::dfs::datanode

@@ -1,0 +1,105 @@
+#include "dfs/namenode/blocks/open_block_plan.h"
+
+#include <algorithm>
+
+namespace tusk::dfs::namenode {
+namespace {
+
+// Below this replication, Hadoop's client drops a blamed node without replacing it.
+constexpr uint16_t kReplacingReplication = 3;
+
+struct HeldReplica {
+  DataNodeId node;
+  ProbedReplica replica;
+};
+
+// The valid replicas of the highest generation. It is above the block's while a writer recovers its pipeline.
+std::vector<HeldReplica> NewestReplicas(const OpenBlockView& view) {
+  std::vector<HeldReplica> held;
+  Generation newest;
+  for (const auto& holder : view.holders) {
+    if (!IsReadable(holder.duty) || !holder.replica || !view.IsValid(*holder.replica)) continue;
+    held.push_back({holder.node, *holder.replica});
+    newest = std::max(newest, holder.replica->block.generation);
+  }
+  std::erase_if(held, [&](const HeldReplica& one) { return one.replica.block.generation != newest; });
+  return held;
+}
+
+OpenBlockPlan PlanOpenCopy(const OpenBlockView& view, size_t copies, size_t attempt) {
+  std::vector<HeldReplica> sources = NewestReplicas(view);
+  uint64_t longest = 0;
+  for (const HeldReplica& source : sources) longest = std::max(longest, source.replica.block.length);
+  if (copies == 0 || longest == 0) return {};
+  std::erase_if(sources, [&](const HeldReplica& source) { return source.replica.block.length < longest; });
+  const HeldReplica& source = sources[attempt % sources.size()];
+  return {.step = OpenBlockPlan::Step::kCopy, .node = source.node, .replica = source.replica.block, .copies = copies};
+}
+
+OpenBlockPlan PlanInterruption(const OpenBlockView& view, Duration waited) {
+  const auto repair = PlanPipelineRepair(view);
+  const std::vector<HeldReplica> running = NewestReplicas(view);
+  if (!repair || running.empty()) return {};
+  const bool may_evict = waited >= kGraceForLeavingNode && view.replication >= kReplacingReplication && running.size() > 1;
+  const auto& blamed = repair->failed.empty() && may_evict ? repair->leaving : repair->failed;
+  if (blamed.empty()) return {};
+  return {.step = OpenBlockPlan::Step::kInterrupt, .node = running.front().node, .replica = view.block, .blamed = blamed.front()};
+}
+
+}  // namespace
+
+ReplicaTally OpenBlockView::Tally() const {
+  ReplicaTally tally;
+  for (const Holder& holder : holders) tally.Add(holder.duty);
+  return tally;
+}
+
+bool OpenBlockView::IsValid(const ProbedReplica& replica) const {
+  return replica.block.generation >= block.generation && replica.block.length >= block.length;
+}
+
+std::optional<PipelineRepair> PlanPipelineRepair(const OpenBlockView& view) {
+  ReplicaTally pipeline;
+  for (const auto& holder : view.holders) {
+    if (holder.in_pipeline) pipeline.Add(holder.duty);
+  }
+  if (pipeline.readable() == 0) return std::nullopt;
+  const size_t staying = std::max(pipeline.in_service, std::min<size_t>(view.replication, view.nodes_in_service));
+  PipelineRepair repair{.block = view.block, .additions = static_cast<uint16_t>(staying - pipeline.in_service)};
+  for (const auto& holder : view.holders) {
+    if (!holder.in_pipeline) continue;
+    if (!IsReadable(holder.duty)) repair.failed.push_back(holder.node);
+    if (holder.duty == Duty::kLeaving && staying >= view.replication) repair.leaving.push_back(holder.node);
+    if (holder.duty == Duty::kMaintenance && staying > 0) repair.leaving.push_back(holder.node);
+  }
+  // A dead node that cannot be replaced stays, because it may come back with its replica.
+  if (repair.additions == 0 && repair.leaving.empty()) return std::nullopt;
+  return repair;
+}
+
+bool HasPipelineStopped(const OpenBlockView& view) {
+  return std::ranges::any_of(NewestReplicas(view), [](const HeldReplica& held) { return !held.replica.has_writer; });
+}
+
+OpenBlockPlan PlanOpenBlock(const OpenBlockView& view, Duration waited, size_t attempt) {
+  const ReplicaTally tally = view.Tally();
+  // Without a spare node an interruption would only make Hadoop's client give up.
+  if (waited < kGraceAfterFailure || view.nodes_in_service <= tally.in_service) return {};
+  if (!HasPipelineStopped(view)) return PlanInterruption(view, waited);
+  return PlanOpenCopy(view, std::min(tally.Wanted(view.replication), view.nodes_in_service - tally.in_service), attempt);
+}
+
+// Each valid replica has all acknowledged syncs, and a recovery keeps at least the shortest.
+std::optional<uint64_t> SyncedLength(const OpenBlockView& view) {
+  std::optional<uint64_t> least;
+  // The writer has not set its pipeline up yet if no live node has heard of the block.
+  bool is_unwritten = view.block.length == 0 && view.Tally().readable() > 0;
+  for (const auto& holder : view.holders) {
+    if (!IsReadable(holder.duty)) continue;
+    is_unwritten = is_unwritten && holder.replica && holder.replica->block.generation == Generation();
+    if (holder.replica && view.IsValid(*holder.replica)) least = std::min(least.value_or(UINT64_MAX), holder.replica->synced);
+  }
+  return is_unwritten ? 0 : least;
+}
+
+}  // namespace tusk::dfs::namenode

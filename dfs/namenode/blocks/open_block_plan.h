@@ -1,0 +1,70 @@
+// How an open block returns to full replication. The first of these that is possible does it:
+//
+// 1. The writer adds nodes to its pipeline. Tusk's client learns of that need when it renews its lease.
+// 2. The first live node interrupts the write and blames the node that is to be replaced. Hadoop's client then recovers its
+//    pipeline. If the writer does not react, the pipeline has stopped.
+// 3. The longest replica of a stopped pipeline is copied to other nodes. The writer keeps its lease.
+//
+// A pipeline has stopped if a replica of its generation has no writer. Every ack needs every node, and a writer resumes only under
+// a new generation, which makes the copies obsolete. So a copy that counts has every acknowledged byte.
+// Thread: pure functions.
+#pragma once
+
+#include <chrono>
+#include <optional>
+#include <vector>
+
+#include "common/base/clock.h"
+#include "dfs/namenode/blocks/replica_tally.h"
+#include "dfs/protocol/pipeline_repair.h"
+
+namespace tusk::dfs::namenode {
+
+// What a DataNode says of its replica of an open block. Generation 0 means that it has none.
+struct ProbedReplica {
+  Block block;
+  uint64_t synced = 0;
+  bool has_writer = false;
+};
+
+struct OpenBlockView {
+  struct Holder {
+    DataNodeId node;
+    // A node that has lost its replica counts as dead.
+    Duty duty = Duty::kInService;
+    bool in_pipeline = true;
+    std::optional<ProbedReplica> replica{};
+  };
+  // The block as the namespace has it.
+  Block block;
+  uint16_t replication = 0;
+  // The pipeline in its order, and then the nodes with copies.
+  std::vector<Holder> holders{};
+  size_t nodes_in_service = 0;
+
+  ReplicaTally Tally() const;
+  // Whether the replica can belong to the block's current pipeline.
+  bool IsValid(const ProbedReplica& replica) const;
+};
+
+// A writer gets this long to repair its own pipeline.
+inline constexpr std::chrono::seconds kGraceAfterFailure{6}, kGraceForLeavingNode{20};
+
+struct OpenBlockPlan {
+  enum class Step { kNone, kInterrupt, kCopy };
+  Step step = Step::kNone;
+  // The node that gets the order, and its replica.
+  DataNodeId node{};
+  Block replica{};
+  DataNodeId blamed{};
+  size_t copies = 0;
+};
+
+std::optional<PipelineRepair> PlanPipelineRepair(const OpenBlockView& view);
+// `waited` is the time since the block first needed a repair. Equally good sources take turns by `attempt`.
+OpenBlockPlan PlanOpenBlock(const OpenBlockView& view, Duration waited, size_t attempt);
+bool HasPipelineStopped(const OpenBlockView& view);
+// A length that covers every sync that was acknowledged before the probe. Returns nothing if the answers prove none.
+std::optional<uint64_t> SyncedLength(const OpenBlockView& view);
+
+}  // namespace tusk::dfs::namenode

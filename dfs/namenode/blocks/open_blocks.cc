@@ -1,0 +1,200 @@
+#include "dfs/namenode/blocks/open_blocks.h"
+
+#include <glog/logging.h>
+
+#include <algorithm>
+
+namespace tusk::dfs::namenode {
+namespace {
+
+// Most blocks are finished before their first probe.
+constexpr std::chrono::seconds kHealthyProbeInterval{10}, kDegradedProbeInterval{2};
+constexpr std::chrono::seconds kOpenCopyRetry{10};
+constexpr int kProbeBitsPerTerm = 32;
+
+const OpenBlockView::Holder* FindOpenHolder(const OpenBlockView& view, DataNodeId node) {
+  const auto holder = std::ranges::find(view.holders, node, &OpenBlockView::Holder::node);
+  return holder == view.holders.end() ? nullptr : &*holder;
+}
+
+}  // namespace
+
+void OpenBlocks::BecomeLeader(uint64_t term) {
+  watches_.clear();
+  next_probe_ = std::max(next_probe_, term << kProbeBitsPerTerm);
+}
+
+std::optional<OpenBlockView> OpenBlocks::Describe(BlockId id, uint64_t probe) const {
+  const BlockEntry* const entry = with_.table.Find(id);
+  const auto open = with_.table.open.find(id);
+  if (entry == nullptr || open == with_.table.open.end()) return std::nullopt;
+  OpenBlockView view{{id, entry->generation, entry->length}, entry->expected, {}, with_.nodes.in_service()};
+  const auto watch = watches_.find(id);
+  const auto add = [&](DataNodeId node, bool in_pipeline) {
+    if (FindOpenHolder(view, node) != nullptr) return;
+    const auto index = with_.nodes.Find(node);
+    view.holders.push_back({node, index && !open->second.IsLost(node) ? with_.nodes[*index].duty : Duty::kDead, in_pipeline});
+    if (watch == watches_.end() || watch->second.generation != entry->generation) return;
+    const auto answer = watch->second.answers.find(node);
+    if (answer != watch->second.answers.end() && answer->second.probe >= probe)
+      view.holders.back().replica = answer->second.replica;
+  };
+  for (const DataNodeId node : open->second.targets) add(node, true);
+  for (const OpenBlock::Replica& copy : open->second.finished) {
+    if (copy.generation >= entry->generation) add(with_.nodes[copy.node].info.id, false);
+  }
+  return view;
+}
+
+bool OpenBlocks::IsAnswered(const OpenBlockView& view) const {
+  return std::ranges::all_of(view.holders, [this](const OpenBlockView::Holder& holder) {
+    const auto index = with_.nodes.Find(holder.node);
+    return holder.replica || !index || with_.standing.Silent(*index);
+  });
+}
+
+OpenBlocks::Watch& OpenBlocks::WatchOf(const Block& block) {
+  Watch& watch = watches_[block.id];
+  if (watch.generation == block.generation) return watch;
+  // A pipeline that has been recovered is known to be set up.
+  const bool is_written = block.length > 0 || watch.generation != Generation();
+  watch = {.generation = block.generation, .next_probe = with_.clock.Now() + kHealthyProbeInterval, .round = next_probe_};
+  if (is_written) watch.written_before = next_probe_;
+  return watch;
+}
+
+uint64_t OpenBlocks::Probe(const std::vector<BlockId>& ids) {
+  std::map<DataNodeId, std::vector<Block>> questions;
+  for (const BlockId id : ids) {
+    const auto view = Describe(id);
+    if (!view) continue;
+    WatchOf(view->block);
+    for (const auto& holder : view->holders) questions[holder.node].push_back(view->block);
+  }
+  for (auto& [node, blocks] : questions) {
+    with_.orders.Give(node, {.kind = NodeCommand::Kind::kProbe, .blocks = std::move(blocks), .probe = next_probe_});
+  }
+  return next_probe_++;
+}
+
+void OpenBlocks::TakeAnswer(DataNodeId node, uint64_t probe, const ProbedReplica& replica) {
+  const auto view = Describe(replica.block.id);
+  if (!view || probe >= next_probe_ || FindOpenHolder(*view, node) == nullptr) return;
+  Watch& watch = WatchOf(view->block);
+  Answered& answer = watch.answers[node];
+  if (probe < answer.probe) return;
+  answer = {probe, replica};
+  OpenBlock& open = with_.table.open.at(replica.block.id);
+  if (replica.block.generation >= view->block.generation) {
+    std::erase(open.lost, node);
+    if (replica.synced > 0) open.has_synced_bytes = true;
+    if (replica.block.length > 0) watch.written_before = std::min(watch.written_before, next_probe_);
+  } else if (probe >= watch.written_before && !open.IsLost(node)) {
+    LOG(WARNING) << "DataNode " << node << " has lost its replica of the open block " << replica.block.id;
+    open.lost.push_back(node);
+  }
+}
+
+void OpenBlocks::Tick(bool act) {
+  acts_ = act;
+  under_replicated_ = 0;
+  missing_ = 0;
+  std::erase_if(watches_, [this](const auto& watch) { return !with_.table.open.contains(watch.first); });
+  std::vector<BlockId> due;
+  for (const auto& open : with_.table.open) {
+    const auto view = Describe(open.first);
+    if (!view) continue;
+    Watch& watch = WatchOf(view->block);
+    const ReplicaTally tally = view->Tally();
+    if (tally.readable() == 0) {
+      ++missing_;
+    } else if (tally.Wanted(view->replication) > 0 && !watch.is_unused) {
+      ++under_replicated_;
+    }
+    if (act && Advance(*view, watch)) due.push_back(open.first);
+  }
+  if (!due.empty()) Probe(due);
+}
+
+bool OpenBlocks::Advance(const OpenBlockView& known, Watch& watch) {
+  const TimePoint now = with_.clock.Now();
+  const ReplicaTally tally = known.Tally();
+  const bool can_copy = tally.readable() > 0 && tally.Wanted(known.replication) > 0 && known.nodes_in_service > tally.in_service;
+  const bool is_degraded = can_copy || (!watch.has_stopped && PlanPipelineRepair(known));
+  if (!is_degraded) {
+    watch.degraded_since.reset();
+  } else if (!watch.degraded_since) {
+    watch.degraded_since = now;
+    watch.next_probe = now;
+    watch.round = next_probe_;
+  }
+  if (now < watch.next_probe) return false;
+  watch.next_probe = now + (is_degraded ? kDegradedProbeInterval : kHealthyProbeInterval);
+  if (const auto view = Describe(known.block.id, watch.round); view && IsAnswered(*view)) {
+    Decide(*view, watch);
+    watch.round = next_probe_;
+  }
+  return true;
+}
+
+void OpenBlocks::Decide(const OpenBlockView& view, Watch& watch) {
+  watch.has_stopped = HasPipelineStopped(view);
+  watch.is_unused = SyncedLength(view) == 0 && std::ranges::none_of(view.holders, [](const OpenBlockView::Holder& holder) {
+                      return holder.replica && (holder.replica->has_writer || holder.replica->block.length > 0);
+                    });
+  if (!watch.degraded_since) return;
+  const TimePoint now = with_.clock.Now();
+  const OpenBlockPlan plan = PlanOpenBlock(view, now - *watch.degraded_since, watch.copy_attempts);
+  if (plan.step == OpenBlockPlan::Step::kInterrupt) {
+    LOG(INFO) << "the write of block " << view.block.id << " is interrupted, so that DataNode " << plan.blamed << " is replaced";
+    with_.orders.Give(plan.node, {.kind = NodeCommand::Kind::kInterrupt, .block = plan.replica, .blamed = plan.blamed});
+  } else if (plan.step == OpenBlockPlan::Step::kCopy && now >= watch.next_copy) {
+    watch.next_copy = now + kOpenCopyRetry;
+    ++watch.copy_attempts;
+    OrderCopy(view, plan);
+  }
+}
+
+void OpenBlocks::OrderCopy(const OpenBlockView& view, const OpenBlockPlan& plan) {
+  std::vector<DataNodeId> existing, damaged;
+  for (const auto& holder : view.holders) {
+    if (holder.duty == Duty::kInService) existing.push_back(holder.node);
+  }
+  for (const auto& replica : with_.table.open.at(view.block.id).damaged) damaged.push_back(with_.nodes[replica.node].info.id);
+  const uint8_t policy = policy_of_ ? policy_of_(with_.table.Find(view.block.id)->inode) : 0;
+  const auto chosen = with_.targets.Choose("", plan.copies, plan.replica.length, damaged, existing, policy);
+  // The block stays counted as under-replicated, and the copy is planned again.
+  if (!chosen.ok()) return;
+  NodeCommand copy{.kind = NodeCommand::Kind::kTransfer,
+                   .block = plan.replica,
+                   .targets = with_.nodes.Infos(*chosen),
+                   .bytes_per_second = with_.options.repair_bandwidth,
+                   .is_open = true};
+  with_.targets.AssignStorage(policy, plan.replica.length, copy.targets);
+  LOG(INFO) << "the open block " << view.block.id << ", whose pipeline has stopped, is copied to " << chosen->size()
+            << " DataNodes";
+  with_.orders.Give(plan.node, std::move(copy));
+}
+
+std::optional<PipelineRepair> OpenBlocks::RepairFor(BlockId id) const {
+  const auto view = acts_ ? Describe(id) : std::nullopt;
+  return view ? PlanPipelineRepair(*view) : std::nullopt;
+}
+
+uint64_t OpenBlocks::CountBlocking(NodeIndex index) const {
+  const Node& node = with_.nodes[index];
+  uint64_t blocking = 0;
+  for (const auto& [id, open] : with_.table.open) {
+    const bool in_pipeline = std::ranges::count(open.targets, node.info.id) > 0;
+    if (!in_pipeline && std::ranges::count(open.finished, index, &OpenBlock::Replica::node) == 0) continue;
+    const auto view = Describe(id);
+    const auto watch = watches_.find(id);
+    const bool is_watched = view && watch != watches_.end() && watch->second.generation == view->block.generation;
+    if (!view || (is_watched && watch->second.is_unused)) continue;
+    const bool is_written_here = in_pipeline && !(is_watched && watch->second.has_stopped);
+    if (is_written_here || Blocks(node.order, view->Tally(), view->replication)) ++blocking;
+  }
+  return blocking;
+}
+
+}  // namespace tusk::dfs::namenode
