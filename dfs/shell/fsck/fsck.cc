@@ -83,15 +83,26 @@ class FsckWalk {
       if (options_.files && !options_.json && !options_.list_corrupt) out_ << file.status.path << " <symlink>\n";
       return OkStatus();
     }
-    if (file.status.under_construction && !options_.open_files) {
-      ++tally_.open_files;
-      tally_.open_bytes += file.status.length;
-      tally_.open_blocks += file.blocks.size();
-      return OkStatus();
-    }
-    if (file.status.under_construction || !IsDamaged(file, cluster_)) return Judge(file);
+    if (file.status.under_construction) return VisitOpen(file);
+    if (!IsDamaged(file, cluster_)) return Judge(file);
     TUSK_ASSIGN(const auto again, LocateAfterReports(file));
     return again ? Judge(*again) : OkStatus();
+  }
+
+  // A listing lacks the block that is being written. Without -openforwrite, an open file is shown only if it lacks replicas.
+  Status VisitOpen(LocatedFile file) {
+    auto located = fs_.Locate(file.status.path);
+    if (located.status().code() == Code::kNotFound) return OkStatus();
+    // As with a closed file, the blocks are hidden from a user who may not read it.
+    if (located.status().code() != Code::kPermissionDenied) TUSK_TRY(located.status());
+    if (located.ok()) file.blocks = std::move(located->blocks);
+    FsckTally own;
+    own.AddFile(file, cluster_);
+    if (options_.open_files || !own.is_healthy() || own.under > 0) return Judge(file);
+    ++tally_.open_files;
+    tally_.open_bytes += file.status.length;
+    tally_.open_blocks += file.blocks.size();
+    return OkStatus();
   }
 
   // Returns nothing if the file has been deleted or replaced meanwhile. What is deleted for good must look damaged to a NameNode

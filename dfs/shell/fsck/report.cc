@@ -273,9 +273,9 @@ void ToJson(const BlockReport& report, JsonWriter& json) {
 }
 
 bool IsHealthy(const BlockReport& report) {
-  return report.under_construction || std::any_of(report.replicas.begin(), report.replicas.end(), [](const auto& replica) {
-           return replica.state != ReplicaState::kDead && replica.state != ReplicaState::kCorrupt;
-         });
+  return std::any_of(report.replicas.begin(), report.replicas.end(), [](const auto& replica) {
+    return replica.state != ReplicaState::kDead && replica.state != ReplicaState::kCorrupt;
+  });
 }
 
 }  // namespace tusk::dfs::shell
