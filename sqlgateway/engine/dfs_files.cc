@@ -15,6 +15,7 @@
 #include "sqlgateway/engine/engine.h"
 #include "sqlgateway/engine/errors.h"
 #include "sqlgateway/engine/held_file.h"
+#include "sqlgateway/protocol/sql_error.h"
 
 namespace tusk::sql::engine {
 namespace {
@@ -141,7 +142,8 @@ class DfsFiles final : public duckdb::FileSystem {
   // DuckDB keeps contents of files and compares this.
   string GetVersionTag(FileHandle& handle) override {
     const auto& status = handle.Cast<DfsHandle>().status();
-    return std::to_string(status.inode.value()) + "-" + std::to_string(status.length) + "-" + std::to_string(status.modified_ms);
+    return std::to_string(status.inode.value()) + "-" + std::to_string(GetFileSize(handle)) + "-" +
+           std::to_string(status.modified_ms);
   }
   duckdb::FileType GetFileType(FileHandle&) override { return duckdb::FileType::FILE_TYPE_REGULAR; }
   void Seek(FileHandle& handle, idx_t location) override { handle.Cast<DfsHandle>().position = location; }
@@ -155,11 +157,13 @@ class DfsFiles final : public duckdb::FileSystem {
   bool FileExists(const string& path, optional_ptr<FileOpener>) override {
     if (HeldFile::IsHeld(path)) return false;
     const auto status = files(path)->Stat(PathOf(path));
+    if (IsReadFailure(status.status())) Raise(status.status());
     return status.ok() && !status->is_directory;
   }
   bool DirectoryExists(const string& path, optional_ptr<FileOpener>) override {
     if (HeldFile::IsHeld(path)) return false;
     const auto status = files(path)->Stat(PathOf(path));
+    if (IsReadFailure(status.status())) Raise(status.status());
     return status.ok() && status->is_directory;
   }
   void CreateDirectory(const string& path, optional_ptr<FileOpener>) override {
@@ -183,7 +187,8 @@ class DfsFiles final : public duckdb::FileSystem {
   }
   bool ListFiles(const string& directory, const std::function<void(const string&, bool)>& each, FileOpener*) override {
     const auto entries = files(directory)->List(PathOf(directory));
-    if (!entries.ok()) return false;
+    if (entries.status().code() == Code::kNotFound) return false;
+    Check(entries.status());
     for (const auto& entry : *entries) each(NameOf(entry), entry.is_directory);
     return true;
   }
@@ -233,7 +238,7 @@ class DfsFiles final : public duckdb::FileSystem {
   static OpenFileInfo Describe(const string& host, const dfs::FileStatus& status) {
     OpenFileInfo info(host + status.path);
     info.extended_info = duckdb::make_shared_ptr<duckdb::ExtendedOpenFileInfo>();
-    info.extended_info->options["file_size"] = duckdb::Value::UBIGINT(status.length);
+    if (!status.under_construction) info.extended_info->options["file_size"] = duckdb::Value::UBIGINT(status.length);
     info.extended_info->options["last_modified"] = duckdb::Value::TIMESTAMP(duckdb::Timestamp::FromEpochMs(status.modified_ms));
     return info;
   }

@@ -157,6 +157,7 @@ class FileQueryPlanner {
     }
     if (!files_.empty() || query_.is_followed) return OkStatus();
     const auto status = fs_.Stat(query_.path);
+    if (IsReadFailure(status.status())) return status.status();
     const bool may_be_empty = is_declared() && !query_.is_load && query_.format != FileFormat::kUnknown &&
                               (options_.lenient || options_.partition_columns || status.ok());
     if (may_be_empty) return OkStatus();
@@ -294,7 +295,10 @@ class FileQueryPlanner {
   Status InferSequenceColumns() {
     if (stored_.size() > 2) return Refuse(sqlstate::kInvalidTableDefinition, "a SequenceFile has two columns, key and value");
     if (is_declared()) return OkStatus();
-    const auto first = std::ranges::find_if(files_, [](const auto& file) { return file.status.length > 0; });
+    auto first = std::ranges::find_if(files_, [](const auto& file) { return file.status.length > 0; });
+    // A listing does not count the last block of an open file.
+    if (first == files_.end())
+      first = std::ranges::find_if(files_, [](const auto& file) { return file.status.under_construction; });
     if (first == files_.end()) return OkStatus();
     TUSK_ASSIGN(const files::RecordTypes record, files::TypesOfRecords(fs_, first->status.path));
     stored_ = {{"key", types::FromEngineType(record.key)}, {"value", types::FromEngineType(record.value)}};

@@ -204,6 +204,7 @@ Result<T> NameResolver::ByColumns(const catalog::Relation& table, const Status& 
   const auto files_before = catalog_.shared_files();
   catalog_.UseFiles(std::move(*files));
   const auto snapshot = catalog_.Snapshot(table.folder);
+  NoteIfReadFailure(snapshot.status());
   std::set<std::string> columns = snapshot.ok() ? ColumnsFor(reader(), (*snapshot)->metadata) : std::set<std::string>();
   Result<T> result = denied;
   if (!columns.empty()) {
@@ -282,6 +283,7 @@ Result<engine::Found> NameResolver::Earlier(const std::string& schema, const std
     snapshot = tables::AtTime(files, relation.folder, catalog_.format(),
                               std::strtoll((*rows)->Text(0, 0).value_or("0").c_str(), nullptr, 10));
   }
+  if (IsReadFailure(snapshot.status())) return snapshot.status();
   if (!snapshot.ok())
     return Refuse(sqlstate::kUndefinedTable, "relation \"" + name + "\" does not exist: " + snapshot.status().message());
   return RowsAt(std::move(*snapshot), relation.folder, relation.name);
@@ -331,7 +333,7 @@ Result<engine::Found> NameResolver::ByPath(const std::string& path) {
   TUSK_ASSIGN(const std::string folder, PathOfLocation(catalog_.files(), path));
   if (folder.find_first_of("*?[") != folder.npos) return RowsInFile(path);
   const auto status = catalog_.files().Stat(folder);
-  if (status.status().code() == Code::kPermissionDenied) return status.status();
+  if (status.status().code() == Code::kPermissionDenied || IsReadFailure(status.status())) return status.status();
   if (!status.ok())
     return ToStatus({std::string(sqlstate::kUndefinedFile), "cannot read " + path + ": " + status.status().message()});
   if (!status->is_directory) return RowsInFile(path);

@@ -38,6 +38,7 @@ Result<ListedFiles> FindSourceFiles(Work& work, const HiveTable& table, const st
   dfs::FileSystem& fs = work.catalog.files();
   TUSK_ASSIGN(const std::string path, HivePathOf(work, written));
   const auto status = fs.Stat(path);
+  if (IsReadFailure(status.status())) return status.status();
   TUSK_ASSIGN(ListedFiles found, files::ListDataFiles(fs, status.ok() && status->is_directory ? path + "/**" : path));
   std::string checked;
   for (const files::ListedFile& file : found) {

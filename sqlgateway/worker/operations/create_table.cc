@@ -342,6 +342,7 @@ Result<Outcome> CreateRelation(Work& work, const dialect::CreateTable& create, b
   change.operation = create.source ? "CREATE TABLE AS SELECT" : "CREATE TABLE";
   if (location.empty()) TUSK_TRY(RestrictNewRelation(work, schema, create.name.name, catalog::ObjectType::kTable, folder));
   TUSK_TRY(MarkIfDependent(work, table, metadata));
+  if (create.source || create.partition_of) work.names.HideFromSearchPath(table);
   if (create.partition_of) TUSK_TRY(AttachPartition(work, *create.partition_of, table, create.bound));
   if (!create.source || !create.with_data) return Outcome{tag};
   TUSK_ASSIGN(auto made, work.transaction.See(folder, nullptr));

@@ -192,6 +192,7 @@ Result<Outcome> CopyToFiles(Work& work, const std::string& query, const dialect:
   TUSK_ASSIGN(const files::ExportOptions options, files::ParseExportOptions(copy.options, path));
   TUSK_ASSIGN(const ExportPlan plan, PlanExport(work, query, copy, options));
   const auto existing = work.catalog.files().Stat(path);
+  if (IsReadFailure(existing.status())) return existing.status();
   const bool is_directory =
       copy.location.ends_with('/') || !options.partition_by.empty() || (existing.ok() && existing->is_directory);
   FileExport files(work, path);
