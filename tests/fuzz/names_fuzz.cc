@@ -7,6 +7,7 @@
 #include "dfs/datanode/store/layout.h"
 #include "dfs/protocol/path.h"
 #include "dfs/protocol/types.h"
+#include "dfs/protocol/user_path.h"
 #include "mapreduce/protocol/ids.h"
 #include "tests/fuzz/seeds.h"
 
@@ -64,6 +65,17 @@ void CheckPath(std::string_view text) {
   CHECK_EQ(joined, *path);
 }
 
+void CheckUri(std::string_view text) {
+  const dfs::ClusterNames cluster{"hdfs://nn:8020"};
+  const auto path = dfs::AbsolutePath(cluster, "/user/ann", text);
+  if (path.ok()) CHECK_EQ(*dfs::AbsolutePath(cluster, "/", cluster.uri + *path), *path);
+  if (!dfs::SchemeOf(text).empty()) CHECK(!path.ok() || !dfs::LocalPath(text).ok()) << "one URI names two places: " << text;
+  const auto names = dfs::ParseOldClusterNames(text);
+  if (!names.ok()) return;
+  for (const std::string& name : *names)
+    CHECK(dfs::PathInCluster({cluster.uri, {name}}, dfs::SchemeOf(name).empty() ? "hdfs://" + name : name).ok()) << name;
+}
+
 void CheckLink(std::string_view text) {
   if (const Status taken = dfs::CheckLinkTarget(text); !taken.ok()) {
     CHECK_LE(taken.message().size(), 1000u);
@@ -100,6 +112,9 @@ std::vector<std::string> Seeds() {
           coordination::SegmentFileName(1),
           coordination::SegmentFileName(UINT64_MAX),
           "/a/b/c",
+          "hdfs://nn/a/../b",
+          "file://localhost/a",
+          "old:9000, s3a://bucket",
           "//user//ann/./x/../",
           "/" + std::string(255, 'n') + "/" + std::string(256, 'm'),
           "datanode.before_ack=abort@3;log.sync=fail",
@@ -114,6 +129,7 @@ extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
   tusk::fuzz::CheckIds(text);
   tusk::fuzz::CheckFileNames(text);
   tusk::fuzz::CheckPath(text);
+  tusk::fuzz::CheckUri(text);
   tusk::fuzz::CheckLink(text);
   tusk::fuzz::CheckFaults(text);
   return 0;

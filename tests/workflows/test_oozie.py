@@ -151,7 +151,7 @@ class Commands(OozieTest):
                                  ("import --table ${wf:id()}", "is not checked"), ("codegen --table t", "codegen is not supported"),
                                  ("--options-file f", "is not checked"), ("import --table t", "--connect is required"), ("job --exec j -- --bogus 1", "--bogus"),
                                  ("eval --connect jdbc:mysql://db/d", "needs --query"), ("list-tables --connect jdbc:mysql://db/d --bogus", "--bogus"),
-                                 ("import --connect jdbc:mysql://db/d --table t --target-dir s3a://b/t", "s3a: is not supported"),
+                                 ("import --connect jdbc:mysql://db/d --table t --target-dir s3a://b/t", "of another file system, s3a"),
                                  ("import --connect jdbc:hsqldb:file:d --table t", "sqoop: --connect"),
                                  ("job --create j -- export --connect jdbc:mysql://db/d --table t --export-dir d --call p", "--call")):
             (self.cluster.scratch / "sqoop.xml").write_text(workflow(action("a", f"<sqoop><command>{command}</command></sqoop>")))

@@ -64,6 +64,10 @@ TEST_F(CopyTest, ToAnotherClusterAllIsCopiedAndThenDeleted) {
   EXPECT_EQ(hdfsExists(there, "/t/a"), 0);
   EXPECT_EQ(hdfsCopy(there, "/t/a", fs_, "back"), 0) << hdfsGetLastExceptionRootCause();
   EXPECT_EQ(Read("back"), "a");
+  hdfsFile growing = hdfsOpenFile(fs_, "growing", O_WRONLY, 0, 0, 0);
+  EXPECT_EQ(hdfsMove(fs_, "growing", there, "/growing"), -1);
+  EXPECT_EQ(hdfsCloseFile(fs_, growing), 0);
+  EXPECT_TRUE(Exists("growing"));
   EXPECT_EQ(hdfsDisconnect(there), 0);
 }
 

@@ -18,6 +18,15 @@ std::vector<std::string> Paths(FileSystem& fs, const std::string& pattern) {
   return paths;
 }
 
+TEST(Glob, SkipsADanglingSymlinkButNotOneThatCannotBeLookedUp) {
+  testing::FakeFileSystem fs;
+  fs.Put("/in/a/x", "x");
+  ASSERT_TRUE(fs.CreateSymlink("/gone", "/in/b", false).ok());
+  EXPECT_THAT(Paths(fs, "/in/*/x"), ElementsAre("/in/a/x"));
+  fs.SetFault([](std::string_view, const std::string& path) { return path == "/gone" ? Unavailable("no answer") : OkStatus(); });
+  EXPECT_EQ(ExpandGlob(fs, "/in/*/x").status().code(), Code::kUnavailable);
+}
+
 TEST(Glob, FindsFilesOrderedByPath) {
   testing::FakeFileSystem fs;
   for (const char* path : {"/in/b.txt", "/in/a.txt", "/in/c.log", "/out/2024/a.txt", "/out/2025/a.txt"}) fs.Put(path, "x");

@@ -27,6 +27,11 @@ TEST_F(ShownNames, OfFilesThatAreThereAreMeantAsTheyAre) {
   EXPECT_EQ(*StoredPath(fs, "/caf\xEF\x83\xA9"), "/caf\xEF\x83\xA9");
 }
 
+TEST_F(ShownNames, AreNotGuessedWhenALookupFails) {
+  fs.SetFault([](std::string_view, const std::string&) { return Unavailable("no answer"); });
+  EXPECT_EQ(StoredPath(fs, "/caf\xEF\x83\xA9").status().code(), Code::kUnavailable);
+}
+
 TEST_F(ShownNames, NeverLeadToAFileWhoseNameEveryClientCanRead) {
   for (const std::string name : {"A", "what?", "\xC3\xA9"}) {
     fs.Put("/" + name, "another file");
