@@ -214,6 +214,14 @@ std::vector<std::string> Seeds() {
       add.initTargets(2).set(0, 11);
     });
   }
+  Add(&files, [](edit::Edit::Builder edit) {
+    auto synced = edit.initNoteSynced(1)[0];
+    synced.setInode(3);
+    auto block = synced.initBlock();
+    block.setId((1 << 30) + 1);
+    block.setGeneration(1002);
+    block.setLength(40);
+  });
   for (const int kind : {0, 1, 2}) {
     Add(&files, [kind](edit::Edit::Builder edit) {
       auto of = kind == 0 ? edit.initBumpGeneration() : kind == 1 ? edit.initUpdatePipeline() : edit.initComplete();

@@ -53,6 +53,7 @@ tusk_test(dfs_healing_test
     node_sampler_test.cc
     node_standing_test.cc
     older_directory_test.cc
+    open_blocks_test.cc
     operators_test.cc
     placement_test.cc
     policy_moves_test.cc

@@ -340,6 +340,7 @@ void CoreFixture::Take(uint64_t node, capnp::List<wire::Command>::Reader command
         decoded.kind = NodeCommand::Kind::kTransfer;
         decoded.bytes_per_second = command.getTransfer().getBytesPerSecond();
         decoded.move = command.getTransfer().getMove();
+        decoded.is_open = command.getTransfer().getOpen();
         decoded.block = FromWire(command.getTransfer().getBlock());
         for (const auto target : command.getTransfer().getTargets()) decoded.targets.push_back(FromWire(target));
         break;
@@ -372,12 +373,37 @@ void CoreFixture::Take(uint64_t node, capnp::List<wire::Command>::Reader command
         decoded.kind = NodeCommand::Kind::kReportBuckets;
         for (const uint16_t bucket : command.getReportBuckets()) decoded.buckets.push_back(bucket);
         break;
+      case wire::Command::PROBE:
+        for (const uint64_t block : command.getProbe().getBlocks())
+          probes_[node][BlockId(block)] = command.getProbe().getNumber();
+        continue;
+      case wire::Command::INTERRUPT:
+        decoded.kind = NodeCommand::Kind::kInterrupt;
+        decoded.block = FromWire(command.getInterrupt().getBlock());
+        decoded.blamed = DataNodeId(command.getInterrupt().getBlamed());
+        break;
       case wire::Command::KEYS: continue;  // these nodes hold no keys, so each heartbeat brings them
       case wire::Command::SHUTDOWN: decoded.kind = NodeCommand::Kind::kShutdown; break;
       case wire::Command::REGISTER: decoded.kind = NodeCommand::Kind::kRegister; break;
     }
     taken_[node].push_back(std::move(decoded));
   }
+}
+
+void CoreFixture::AnswerProbes() {
+  for (const uint64_t node : beating) {
+    taken_[node] = Beat(node);
+    for (const auto& [id, probe] : std::exchange(probes_[node], {})) {
+      const auto known = core->blocks.open_blocks.Describe(id);
+      if (!known) continue;
+      const auto set = open_replicas.find({node, id});
+      const ProbedReplica replica =
+          set == open_replicas.end() ? ProbedReplica{known->block, known->block.length, true} : set->second;
+      core->blocks.open_blocks.TakeAnswer(DataNodeId(node), probe, replica);
+      core->waiters.Changed(id);
+    }
+  }
+  Poll();
 }
 
 void CoreFixture::BeatAll(const std::vector<uint64_t>& nodes) {

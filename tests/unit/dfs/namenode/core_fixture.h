@@ -64,6 +64,9 @@ class CoreFixture : public ::testing::Test {
     auto out = (reply != nullptr ? *reply : own_reply).initRoot<typename Method::Reply>();
     Spawn(Serve(*core, call, Request<method>(request.getRoot<typename Method::Request>().asReader()), out), &run);
     Poll();
+    if constexpr (std::is_same_v<typename Method::Request, wire::SnapshotRequest>) {
+      if (!run.done) AnswerProbes();
+    }
     EXPECT_TRUE(run.done) << "the operation waits for something that does not come";
     return run.status;
   }
@@ -101,6 +104,8 @@ class CoreFixture : public ::testing::Test {
   void Received(uint64_t node, const Block& block) { Event(node, BlockEventKind::kReceived, block); }
   // A heartbeat; the orders that this and all replies since the last one brought.
   std::vector<NodeCommand> Beat(uint64_t node, uint64_t instance = 1);
+  // The beating nodes fetch their probes and answer them from `open_replicas`, or else with the block as the namespace has it.
+  void AnswerProbes();
   void BeatAll(const std::vector<uint64_t>& nodes);
   std::vector<uint64_t> Holders(const std::string& path, size_t block = 0);
 
@@ -111,11 +116,13 @@ class CoreFixture : public ::testing::Test {
   std::unique_ptr<Core> core;
   CallContext call;
   TestClient client;
-  std::vector<uint64_t> beating;  // nodes whose heartbeats Advance sends
+  std::vector<uint64_t> beating;                                        // nodes whose heartbeats Advance sends
+  std::map<std::pair<uint64_t, BlockId>, ProbedReplica> open_replicas;  // by node and block
 
  private:
   void Take(uint64_t node, capnp::List<wire::Command>::Reader commands);
-  std::map<uint64_t, std::vector<NodeCommand>> taken_;  // orders, by node
+  std::map<uint64_t, std::vector<NodeCommand>> taken_;      // orders, by node
+  std::map<uint64_t, std::map<BlockId, uint64_t>> probes_;  // the latest probe, by node and block
 };
 
 }  // namespace tusk::dfs::namenode
