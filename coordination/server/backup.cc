@@ -93,7 +93,9 @@ void BeginAnew(TreeMachine& machine, Term term, int64_t now_ms) {
 }
 
 Status RefuseToOverwrite(storage::Disk& disk, const std::string& path) {
-  if (disk.Stat(path).status().code() == Code::kNotFound) return OkStatus();
+  const Status found = disk.Stat(path).status();
+  if (found.code() == Code::kNotFound) return OkStatus();
+  TUSK_TRY(found);
   return AlreadyExists(path + " exists already; name another file, or remove it first");
 }
 

@@ -65,10 +65,14 @@ Status WriteInOrder(const std::string& path, const std::function<Status(const Si
 }
 
 // Where symlinks lead, also to what is still to be made.
-std::string BehindLinks(stdfs::path path) {
-  std::error_code error;
-  for (int i = 0; i < kMaxLinks && stdfs::is_symlink(path, error); ++i) {
-    path = path.parent_path() / stdfs::read_symlink(path, error);
+Result<std::string> BehindLinks(stdfs::path path) {
+  for (int i = 0; i < kMaxLinks; ++i) {
+    TUSK_ASSIGN(const stdfs::file_status existing, LocalTargetStatus(path.string(), /*follow=*/false));
+    if (!stdfs::is_symlink(existing)) break;
+    std::error_code error;
+    const stdfs::path target = stdfs::read_symlink(path, error);
+    if (error) return LocalWriteError(FromErrno(error.value(), "readlink"), path.string());
+    path = path.parent_path() / target;
   }
   return path.string();
 }
@@ -109,12 +113,17 @@ Status ReadLocalFile(const std::string& path, const Sink& sink) {
   return file.fd() < 0 ? LocalReadError(FromErrno(errno, "open"), path) : ReadInOrder(file.fd(), path, sink);
 }
 
-Status WriteLocalFile(const std::string& given, const std::function<Status(const Sink&)>& source, const LocalWrite& how) {
+Result<stdfs::file_status> LocalTargetStatus(const std::string& path, bool follow) {
   std::error_code error;
-  if (stdfs::is_other(how.follow ? stdfs::status(given, error) : stdfs::symlink_status(given, error))) {
-    return WriteInOrder(given, source);
-  }
-  const std::string path = how.follow ? BehindLinks(given) : given;
+  const stdfs::file_status status = follow ? stdfs::status(path, error) : stdfs::symlink_status(path, error);
+  if (!stdfs::status_known(status)) return LocalWriteError(FromErrno(error.value(), "stat"), path);
+  return status;
+}
+
+Status WriteLocalFile(const std::string& given, const std::function<Status(const Sink&)>& source, const LocalWrite& how) {
+  TUSK_ASSIGN(const stdfs::file_status existing, LocalTargetStatus(given, how.follow));
+  if (stdfs::is_other(existing)) return WriteInOrder(given, source);
+  TUSK_ASSIGN(const std::string path, how.follow ? BehindLinks(given) : Result<std::string>(given));
   const std::string copying = CopyingName(path, SecureRandom64());
   auto file = how.disk.Open(copying, storage::OpenMode::kTruncate);
   if (!file.ok()) return LocalWriteError(file.status(), path);

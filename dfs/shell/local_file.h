@@ -3,6 +3,7 @@
 // Errors name the local path and what to do, so the shell tells them as they are. Thread: any.
 #pragma once
 
+#include <filesystem>
 #include <string>
 
 #include "common/storage/disk.h"
@@ -22,6 +23,9 @@ Status LocalWriteError(const Status& status, const std::string& path);
 
 // Gives every byte of a local file, a device or a pipe, of standard input for "-", to `sink`.
 Status ReadLocalFile(const std::string& path, const Sink& sink);
+
+// Returns what is at a path that is about to be written, which may be nothing. A failed look-up is an error.
+Result<std::filesystem::file_status> LocalTargetStatus(const std::string& path, bool follow);
 
 struct LocalWrite {
   bool follow = true;    // a symlink: the file that it leads to is written; else it is replaced

@@ -71,8 +71,8 @@ uint64_t LocalSource::BytesBelow(const std::string& path) {
 }
 
 Status LocalTarget::MakeDirectory(const std::string& path) {
-  std::error_code error;
-  if (path != named_ && stdfs::is_symlink(path, error)) {
+  TUSK_ASSIGN(const stdfs::file_status existing, LocalTargetStatus(path, /*follow=*/path == named_));
+  if (stdfs::is_symlink(existing)) {
     return FailedPrecondition("`" + path + "': is a symlink, which is not followed below the destination; remove it first");
   }
   return LocalWriteError(storage::Disk::Posix().CreateDirectories(path), path);
@@ -90,8 +90,7 @@ Status LocalTarget::MakeSymlink(const std::string& target, const std::string& pa
 
 Status LocalTarget::Write(const std::string& path, const std::function<Status(const Sink&)>& source) {
   const bool follow = path == named_;
-  std::error_code error;
-  const stdfs::file_status existing = follow ? stdfs::status(path, error) : stdfs::symlink_status(path, error);
+  TUSK_ASSIGN(const stdfs::file_status existing, LocalTargetStatus(path, follow));
   if (stdfs::is_directory(existing)) return Status(Code::kIsADirectory, path);
   if (stdfs::exists(existing) && !options_.overwrite) return AlreadyExists(path);
   return WriteLocalFile(path, source, {.follow = follow, .durable = options_.durable});

@@ -106,6 +106,7 @@ Result<FileStatus> LocalStatus(const std::string& path) {
   status.mode = static_cast<uint16_t>(info.st_mode & kModeBits);
   std::error_code error;
   if (status.is_directory && stdfs::is_symlink(path, error)) status.symlink = stdfs::read_symlink(path, error).string();
+  if (error) return LocalReadError(FromErrno(error.value(), "readlink"), path);
   return status;
 }
 

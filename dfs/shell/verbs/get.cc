@@ -1,5 +1,7 @@
 // -get: files and directories from the DFS to here. A symlink that is named is followed; one that lies in a directory becomes a
 // symlink here.
+#include <filesystem>
+
 #include "common/storage/disk.h"
 #include "dfs/protocol/path.h"
 #include "dfs/shell/local_file.h"
@@ -28,10 +30,12 @@ void Fetch(Shell& shell, const Arguments& arguments, bool move) {
   const std::vector<FileStatus> sources = shell.Expand(patterns);
   if (destination == kStandardStream) return ToStandardOutput(shell, sources);
 
-  const auto existing = storage::Disk::Posix().Stat(destination);
-  const bool into_directory = existing.ok() && existing->is_directory;
+  const auto existing = LocalTargetStatus(destination, /*follow=*/true);
+  if (!existing.ok()) return shell.Fail(destination, existing.status());
+  const bool into_directory = std::filesystem::is_directory(*existing);
   if (sources.size() > 1 && !into_directory) {
-    return shell.Fail(destination, existing.ok() ? Status(Code::kNotADirectory, destination) : NotFound(destination),
+    return shell.Fail(destination,
+                      std::filesystem::exists(*existing) ? Status(Code::kNotADirectory, destination) : NotFound(destination),
                       "several sources need an existing local directory");
   }
   std::vector<Transfer> trees;
