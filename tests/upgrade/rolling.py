@@ -2,6 +2,7 @@
 from __future__ import annotations
 
 import argparse
+import filecmp
 import random
 import subprocess
 import sys
@@ -10,6 +11,8 @@ from pathlib import Path
 from findings import Run
 from loads import SERVICES, FileLoad, Loads
 from testbed import MASTER_HOSTS, MASTER_ROLES, PORTS, Testbed
+
+MASTERS_OF_RELEASE = {"a16595c3": MASTER_HOSTS[:1], "23ff65ce": MASTER_HOSTS}
 
 
 def await_work(step: str, files: FileLoad, loads: Loads) -> None:
@@ -25,39 +28,8 @@ def run_released_job(testbed: Testbed, name: str, *command: str | Path) -> None:
     assert testbed.tusk("dfs", "-cat", f"/{name}/part-*").split() == ["a", "b"]
 
 
-def main() -> int:
-    parser = argparse.ArgumentParser(prog="tests/upgrade/rolling")
-    parser.add_argument("--work", type=Path, required=True)
-    parser.add_argument("--release-bin", type=Path, required=True)
-    parser.add_argument("--bin", type=Path, default=Path("build/release/bin"))
-    parser.add_argument("--seed", type=int, default=random.randrange(1 << 32))
-    parser.add_argument("--loads", default="files,jobs,sql,ingest")
-    options = parser.parse_args()
-    kinds = options.loads.split(",")
-    print(f"seed {options.seed}", flush=True)
-    first, today = MASTER_HOSTS[0], options.bin.resolve()
-
-    run, testbed = Run(), Testbed(options.release_bin, options.work, [first])
-    testbed.start_all([first], sorted({name for kind in kinds for name in SERVICES.get(kind, [])}))
-    assert "group" not in testbed.status(f"{first}/namenode"), "--release-bin has today's programs"
-    stored = "".join(f"line {number}\n" for number in range(300_000))
-    testbed.tusk("dfs", "-put", "-", "/stored", stdin=stored)
-    testbed.tusk("dfs", "-put", "-", "/small", stdin="b\na\n")
-    released_job = options.release_bin.resolve() / "tusk_streaming"
-    files, loads = FileLoad(run, today, options.work, options.seed), Loads(run, testbed, options.seed, kinds)
-    await_work("the release serves", files, loads)
-
-    masters = [f"{first}/{role}" for role in MASTER_ROLES]
-    others = [name for name in testbed.daemons if name not in masters]
-    testbed.daemon_programs = today
-    for name in masters:
-        testbed.restart(name)
-    await_work("today's masters serve the release's workers and clients", files, loads)
-    for name in others:
-        testbed.restart(name)
-    testbed.programs = today
-    await_work("all daemons are upgraded", files, loads)
-
+def grow_masters(testbed: Testbed, files: FileLoad, loads: Loads) -> None:
+    with_one_address = list(testbed.daemons)
     testbed.configure(MASTER_HOSTS, for_releases=True)
     for host in MASTER_HOSTS[1:]:
         for role in MASTER_ROLES:
@@ -69,8 +41,56 @@ def main() -> int:
         testbed.tusk("haadmin", "-failover", f"{role}1", f"{role}2")
     await_work("daemons and clients that were given one address follow a failover", files, loads)
 
-    for name in masters + others:
+    for name in with_one_address:
         testbed.restart(name)
+
+
+def upgrade_masters(testbed: Testbed, hosts: list[str], files: FileLoad, loads: Loads) -> None:
+    """Each upgraded master becomes active, so that the release's standbys have to follow it."""
+    for number, host in enumerate(hosts, start=1):
+        for role in MASTER_ROLES:
+            testbed.restart(f"{host}/{role}")
+        if len(hosts) > 1:
+            testbed.tusk("haadmin", "status", "--wait", "120")
+            for role in MASTER_ROLES:
+                testbed.tusk("haadmin", "-transitionToActive", f"{role}{number}")
+        await_work(f"today's masters on {host} serve the release's daemons and clients", files, loads)
+        testbed.await_ready(*testbed.daemons)
+
+
+def main() -> int:
+    parser = argparse.ArgumentParser(prog="tests/upgrade/rolling")
+    parser.add_argument("--work", type=Path, required=True)
+    parser.add_argument("--release", choices=MASTERS_OF_RELEASE, required=True)
+    parser.add_argument("--release-bin", type=Path, required=True)
+    parser.add_argument("--bin", type=Path, default=Path("build/release/bin"))
+    parser.add_argument("--seed", type=int, default=random.randrange(1 << 32))
+    parser.add_argument("--loads", default="files,jobs,sql,ingest")
+    options = parser.parse_args()
+    kinds = options.loads.split(",")
+    print(f"seed {options.seed}", flush=True)
+    hosts, today = MASTERS_OF_RELEASE[options.release], options.bin.resolve()
+    assert not filecmp.cmp(options.release_bin / "tusk", today / "tusk"), "--release-bin has today's programs"
+
+    run, testbed = Run(), Testbed(options.release_bin, options.work, hosts)
+    testbed.start_all(hosts, sorted({name for kind in kinds for name in SERVICES.get(kind, [])}))
+    stored = "".join(f"line {number}\n" for number in range(300_000))
+    testbed.tusk("dfs", "-put", "-", "/stored", stdin=stored)
+    testbed.tusk("dfs", "-put", "-", "/small", stdin="b\na\n")
+    released_job = options.release_bin.resolve() / "tusk_streaming"
+    files, loads = FileLoad(run, today, options.work, options.seed), Loads(run, testbed, options.seed, kinds)
+    await_work("the release serves", files, loads)
+
+    others = [name for name in testbed.daemons if name.split("/")[0] not in hosts]
+    testbed.daemon_programs = today
+    upgrade_masters(testbed, hosts, files, loads)
+    for name in others:
+        testbed.restart(name)
+    testbed.programs = today
+    await_work("all daemons are upgraded", files, loads)
+
+    if hosts != MASTER_HOSTS:
+        grow_masters(testbed, files, loads)
     files.finish()
     testbed.tusk("dfs", "-rm", "-r", "-skipTrash", "/files", "/histories")
     files = FileLoad(run, today, options.work, options.seed + 1)
@@ -78,8 +98,8 @@ def main() -> int:
         testbed.tusk("haadmin", "-transitionToActive", f"{role}1")
     run_released_job(testbed, "direct", released_job)
     await_work("a job binary of the release reads the new configuration", files, loads)
-    for name in masters:
-        testbed.daemons[name].end()
+    for role in MASTER_ROLES:
+        testbed.daemons[f"{hosts[0]}/{role}"].end()
     await_work("the first master's machine is lost", files, loads)
     run_released_job(testbed, "submitted", today / "tusk", "job", "submit", released_job)
     await_work("`tusk job submit` leads that binary to the active masters", files, loads)
