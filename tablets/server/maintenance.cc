@@ -37,7 +37,6 @@ Status Maintenance::Run() {
   }
   if (has_load) EndLoadPeriod();
   TUSK_TRY(TruncateLog());
-  TUSK_TRY(CheckLogReplicas());
   return first_error;
 }
 
@@ -142,17 +141,6 @@ Status Maintenance::TruncateLog() {
   if (!point) return OkStatus();
   TUSK_TRY(context_.catalog.SetFirstSequence(*point));
   return context_.log.Truncate(*point);
-}
-
-// The pause grows while rolling does not help, as in a cluster with too few DataNodes.
-Status Maintenance::CheckLogReplicas() {
-  constexpr std::chrono::seconds kMinPause{2}, kMaxPause{60};
-  if (context_.Now() < next_replica_check_) return OkStatus();
-  const Result<bool> has_rolled = context_.log.RollIfUnderReplicated();
-  const Duration pause = has_rolled.ok() && *has_rolled ? 2 * replica_check_pause_ : Duration(0);
-  replica_check_pause_ = std::clamp<Duration>(pause, kMinPause, kMaxPause);
-  next_replica_check_ = context_.Now() + replica_check_pause_;
-  return has_rolled.status();
 }
 
 Status Maintenance::ReleaseAll() {

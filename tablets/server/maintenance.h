@@ -38,14 +38,12 @@ class Maintenance {
   void EndLoadPeriod();
   Status ResumeLog();
   Status TruncateLog();
-  Status CheckLogReplicas();
   wire::TabletRecord RecordOf(const OpenTablet& open) const;
 
   const ServerContext& context_;
   OpenTablets& open_;
   const SplitLimits limits_;
-  TimePoint load_since_, next_resume_, next_replica_check_;
-  Duration replica_check_pause_{};
+  TimePoint load_since_, next_resume_;
   mutable std::mutex loads_mutex_;
   std::map<std::string, TabletLoad> loads_;
 };

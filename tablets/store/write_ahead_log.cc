@@ -79,7 +79,6 @@ Status WriteAheadLog::WriteUnlocked(uint64_t first_sequence, std::string_view en
   Status written = Write(first_sequence, entries);
   if (!written.ok()) CloseSegment(std::move(out_));
   lock.lock();
-  has_open_segment_ = written.ok();
   if (!written.ok()) first_after_failure_ = first_sequence;
   return written;
 }
@@ -110,9 +109,7 @@ void WriteAheadLog::AbandonEntries(const Status& cause) {
 }
 
 Status WriteAheadLog::Write(uint64_t first_sequence, std::string_view entries) {
-  const bool should_roll = should_roll_.exchange(false);
-  if (out_ == nullptr || should_roll || out_->position() >= segment_bytes_ ||
-      out_->position() + entries.size() >= out_->file().block_size) {
+  if (out_ == nullptr || out_->position() >= segment_bytes_ || out_->position() + entries.size() >= out_->file().block_size) {
     CloseSegment(std::move(out_));
     return BeginSegment(first_sequence, entries);
   }
@@ -137,26 +134,6 @@ Status WriteAheadLog::BeginSegment(uint64_t first_sequence, std::string_view ent
   const std::lock_guard lock(mutex_);
   segments_.push_back({first_sequence, path});
   return OkStatus();
-}
-
-Result<bool> WriteAheadLog::RollIfUnderReplicated() {
-  std::unique_lock lock(mutex_);
-  if (!has_open_segment_) return false;
-  const std::string path = segments_.back().path;
-  lock.unlock();
-  TUSK_ASSIGN(const dfs::LocatedFile file, dfs_->Locate(path));
-  if (file.blocks.empty() || file.blocks.back().locations.size() >= file.status.replication) return false;
-  lock.lock();
-  if (segments_.back().path != path) return false;
-  if (is_writing_) {
-    should_roll_ = true;
-    return true;
-  }
-  has_open_segment_ = false;
-  std::unique_ptr<dfs::OutputStream> out = std::move(out_);
-  lock.unlock();
-  CloseSegment(std::move(out));
-  return true;
 }
 
 void WriteAheadLog::Stop() {

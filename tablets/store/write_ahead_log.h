@@ -12,7 +12,6 @@
 // Thread:     any.
 #pragma once
 
-#include <atomic>
 #include <condition_variable>
 #include <deque>
 #include <functional>
@@ -44,9 +43,6 @@ class WriteAheadLog {
   std::optional<uint64_t> TruncationPoint(uint64_t sequence) const;
   // Deletes the segments that begin before a truncation point. One thread at a time.
   Status Truncate(uint64_t point);
-  // Ends the open segment if it has fewer live replicas than it should, and returns whether it had. The DFS repairs only closed
-  // files, and only a new segment gets a new pipeline.
-  Result<bool> RollIfUnderReplicated();
   // The reason why appends are refused, if they are.
   Status problem() const;
 
@@ -80,9 +76,6 @@ class WriteAheadLog {
   bool is_writing_ = false, is_stopped_ = false;
   Status problem_;
   std::deque<Segment> segments_;
-  bool has_open_segment_ = false;
-  // The open segment should take no more entries.
-  std::atomic<bool> should_roll_ = false;
   // Segments with entries before this one may have been left in a state that the DFS is slow to recover.
   uint64_t first_after_failure_ = 0;
 

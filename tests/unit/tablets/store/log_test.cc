@@ -115,23 +115,6 @@ TEST_F(TabletLog, NoSegmentReachesASecondBlock) {
   for (const dfs::FileStatus& segment : segments) EXPECT_LT(dfs_->Get(segment.path).size(), segment.block_size);
 }
 
-TEST_F(TabletLog, EndsASegmentThatHasLostAReplica) {
-  AppendAll("a");
-  const std::string first = "/log/" + SegmentName(1, 1);
-  for (const size_t replicas : {3U, 2U}) {
-    dfs_->EditBlocks(first, [&](std::vector<dfs::LocatedBlock>& blocks) {
-      blocks.resize(1);
-      blocks[0].block.length = 1;
-      blocks[0].locations.resize(replicas);
-    });
-    EXPECT_EQ(log_.RollIfUnderReplicated().value(), replicas < 3);
-    EXPECT_EQ(dfs_->Stat(first)->under_construction, replicas == 3);
-  }
-  AppendAll("b");
-  EXPECT_TRUE(dfs_->Has("/log/" + SegmentName(2, 2)));
-  EXPECT_EQ(Recovered(), "ab");
-}
-
 TEST_F(TabletLog, SkipsRepeatedEntriesAndOneThatIsCutOff) {
   std::string first(kSegmentHeader), second(kSegmentHeader);
   for (const LogEntry& entry : {LogEntry{1, "t", "a"}, {2, "t", "b"}, {3, "t", "c"}}) AppendLogEntry(entry, &first);
