@@ -144,7 +144,7 @@ class FsckWalk {
       TUSK_ASSIGN(const ReplicaDetails details, Details(file));
       out_ << FsckFileText(file, cluster_, options_, details);
     }
-    if (damaged && !file.status.under_construction) Treat(file);
+    if (damaged && (options_.move || options_.remove)) Treat(file);
     return OkStatus();
   }
 
@@ -172,6 +172,10 @@ class FsckWalk {
       failed_ = true;
       err_ << "fsck: " << status.message() << '\n';
     };
+    if (file.status.under_construction) {
+      return tell(FailedPrecondition(
+          file.status.path + " is left alone, because it is still open; start its DataNodes, or give it up with `tusk dfs -rm`"));
+    }
     Status moved;
     if (options_.move) tell(moved = CopyToLostFound(fs_, file, cluster_));
     if (options_.remove && moved.ok()) tell(fs_.Delete(file.status.path, false, Trash::kSkip).status());
