@@ -22,6 +22,7 @@
 #include "common/cli/command_line.h"
 #include "common/process/exit_status.h"
 #include "dfs/protocol/user_path.h"
+#include "mapreduce/io/temporary_directory.h"
 
 namespace tusk::cluster {
 namespace {
@@ -116,9 +117,9 @@ Status Pack(const fs::path& parent, const std::string& name, const std::string& 
 }
 
 Status WriteBundle(const config::Config& config, const std::string& output, const std::string& name) {
-  std::string pattern = fs::temp_directory_path() / "tusk-support.XXXXXX";
+  std::string pattern = mr::LocalTemporaryDirectory() / "tusk-support.XXXXXX";
   if (::mkdtemp(pattern.data()) == nullptr)
-    return FromErrno(errno, "cannot make a folder in " + fs::temp_directory_path().string());
+    return FromErrno(errno, "cannot make a folder in " + mr::LocalTemporaryDirectory().string());
   const Folder parent{pattern};
   const fs::path folder = parent.path / name;
   const ClusterFacts facts = Gather(config, kBundleTimeout);

@@ -12,6 +12,7 @@
 #include "mapreduce/hadoop_streaming/argument_list.h"
 #include "mapreduce/hadoop_streaming/filter_process.h"
 #include "mapreduce/hadoop_streaming/streaming_program.h"
+#include "mapreduce/io/temporary_directory.h"
 
 namespace tusk::mr {
 namespace {
@@ -28,7 +29,7 @@ class PackedDirectory {
 
   // The same bytes for the same files, so that they are sent once.
   Status Pack(const std::string& directory) {
-    std::string name = std::filesystem::temp_directory_path() / "tusk-files-XXXXXX";
+    std::string name = LocalTemporaryDirectory() / "tusk-files-XXXXXX";
     const int fd = ::mkstemp(name.data());
     if (fd < 0) return FromErrno(errno, "cannot make " + name);
     ::close(fd);

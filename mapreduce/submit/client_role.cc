@@ -18,6 +18,7 @@
 #include "mapreduce/client/hadoop_report.h"
 #include "mapreduce/client/job_report.h"
 #include "mapreduce/client/staging_layout.h"
+#include "mapreduce/io/temporary_directory.h"
 #include "mapreduce/protocol/launcher.h"
 #include "mapreduce/protocol/settings.h"
 #include "mapreduce/records/context.h"
@@ -292,7 +293,7 @@ class Session {
     options.fs = fs_;
     options.disk = &storage::Disk::Posix();
     options.job_id = "job_" + std::to_string(::getpid()) + "_" + std::to_string(stage);
-    options.directory = std::filesystem::temp_directory_path() / ("tusk-local-" + std::to_string(::getpid()));
+    options.directory = LocalTemporaryDirectory() / ("tusk-local-" + std::to_string(::getpid()));
     options.staging = UserStagingPath(*fs_, config_.Get(kStagingDir));
     options.sort_bytes = config_.Get(kSortBytes);
     options.merge_bytes = config_.Get(kMergeBytes);

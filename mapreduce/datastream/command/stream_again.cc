@@ -16,6 +16,7 @@
 #include "mapreduce/client/staging_layout.h"
 #include "mapreduce/datastream/status/stream_folder.h"
 #include "mapreduce/datastream/status/submitted_program.h"
+#include "mapreduce/io/temporary_directory.h"
 
 namespace tusk::mr {
 namespace {
@@ -41,7 +42,7 @@ Result<stream::SubmittedProgram> ProgramOf(Streams& streams, const StreamFacts& 
 // A local copy of the program's file, which goes with its folder.
 class LocalProgram {
  public:
-  LocalProgram() : folder_(std::filesystem::temp_directory_path() / ("tusk-" + std::to_string(SecureRandom64()))) {}
+  LocalProgram() : folder_(LocalTemporaryDirectory() / ("tusk-" + std::to_string(SecureRandom64()))) {}
   LocalProgram(const LocalProgram&) = delete;
   ~LocalProgram() {
     std::error_code ignored;

@@ -6,6 +6,7 @@
 #include "common/base/try.h"
 #include "mapreduce/hadoop_streaming/send_files.h"
 #include "mapreduce/hadoop_streaming/task_setup.h"
+#include "mapreduce/io/temporary_directory.h"
 
 namespace tusk::stream {
 namespace {
@@ -29,7 +30,7 @@ Result<SentFiles> SendProgramFiles(dfs::FileSystem& fs, const std::string& stagi
 
 // Beside what several tasks of a machine would share.
 Status LinkedFiles::MakeFolder() {
-  std::string parent = local::temp_directory_path() / "tusk-stream-XXXXXX";
+  std::string parent = mr::LocalTemporaryDirectory() / "tusk-stream-XXXXXX";
   if (::mkdtemp(parent.data()) == nullptr) return FromErrno(errno, "cannot make " + parent);
   parent_ = parent;
   folder_ = parent + "/task";

@@ -5,11 +5,11 @@
 #include <algorithm>
 #include <chrono>
 #include <exception>
-#include <filesystem>
 
 #include "common/base/try.h"
 #include "mapreduce/datastream/checkpoint/load_state.h"
 #include "mapreduce/datastream/status/stream_arguments.h"
+#include "mapreduce/io/temporary_directory.h"
 
 namespace tusk::stream {
 namespace {
@@ -58,7 +58,7 @@ std::vector<Kind*> Task::All() const {
 Result<std::unique_ptr<Task>> Task::Build(const Define& define, Place place, const mr::Context& arguments,
                                           std::shared_ptr<dfs::FileSystem> files) {
   std::unique_ptr<Task> task(new Task(place));
-  std::string disk = std::filesystem::temp_directory_path();
+  std::string disk = mr::LocalTemporaryDirectory();
   if (!arguments.task().directory.empty()) disk = task->graph_.directory = arguments.task().directory;
   task->graph_.cold = std::make_unique<ColdState>(std::move(disk));
   TUSK_ASSIGN(const int64_t memory, arguments.GetInteger(kMemoryArgument, kDefaultManagedMemory));
