@@ -80,7 +80,9 @@ Result<std::vector<std::string>> ParseOldClusterNames(std::string_view list) {
 }
 
 Result<std::string> PathInCluster(const ClusterNames& cluster, std::string_view word) {
-  const UriParts uri = SplitUri(word);
+  // As in Hadoop and in RFC 3986, section 4.2, "//host/a" has an authority and takes the default scheme.
+  const std::string qualified = (word.starts_with("//") ? "hdfs:" : "") + std::string(word);
+  const UriParts uri = SplitUri(qualified);
   if (uri.scheme.empty() || NamesCluster(uri, cluster)) return std::string(uri.path);
   const std::string scheme(uri.scheme);
   return InvalidArgument("`" + std::string(word) + "' is of another " +

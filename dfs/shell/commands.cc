@@ -10,6 +10,7 @@
 #include "common/cli/command_line.h"
 #include "common/observe/logging.h"
 #include "dfs/client/admin.h"
+#include "dfs/client/uri.h"
 #include "dfs/shell/fsck/fsck.h"
 #include "dfs/shell/settings_orders.h"
 #include "dfs/shell/shell_options.h"
@@ -56,9 +57,11 @@ int RunDebug(std::vector<std::string> args, const config::Config& config) {
   if (!options.ok()) return cli::Fail("debug", options.status());
   auto fs = FileSystem::Connect(*options);
   if (!fs.ok()) return cli::Fail("debug", fs.status());
+  const auto absolute = AbsolutePath(**fs, path);
+  if (!absolute.ok()) return cli::Fail("debug", absolute.status());
   for (uint32_t i = 0; i <= retries; ++i) {
     if (i > 0) std::this_thread::sleep_for(std::chrono::seconds(1));
-    const auto closed = (*fs)->RecoverLease(path);
+    const auto closed = (*fs)->RecoverLease(*absolute);
     if (!closed.ok()) return cli::Fail("debug", closed.status());
     if (!*closed) continue;
     std::cout << "recoverLease SUCCEEDED on " << path << '\n';

@@ -116,6 +116,8 @@ Result<Definition> ParseDefinition(std::string_view text) {
   definition.text = TextOf(*object, "text");
   definition.search_path = TextOf(*object, "search_path");
   definition.location = TextOf(*object, "location");
+  // Releases have stored paths such as "//data", which must not be taken for the name of a host.
+  while (definition.location.starts_with("//")) definition.location.erase(0, 1);
   definition.format = TextOf(*object, "format");
   definition.comment = TextOf(*object, "comment");
   if (definition.kind == Definition::Kind::kType) definition.type = ReadUserType(*object);

@@ -8,7 +8,7 @@
 namespace tusk::sql::tables {
 
 Status CheckAddress(const dfs::FileSystem& fs, std::string_view path) {
-  if (!HasScheme(path)) return OkStatus();
+  if (!HasScheme(path) && !path.starts_with("//")) return OkStatus();
   const auto own = dfs::PathInCluster(dfs::ClusterNamesOf(fs), path);
   return own.ok() ? OkStatus() : Status(Code::kUnimplemented, own.status().message());
 }

@@ -67,6 +67,7 @@ bool HasScheme(std::string_view path) {
 }
 
 std::string AbsolutePath(const std::string& folder, std::string_view path) {
+  if (path.starts_with("//")) return AbsolutePath(folder, "hdfs:" + std::string(path));
   if (HasScheme(path)) path = dfs::SplitUri(path).path;
   return path.starts_with('/') ? std::string(path) : folder + "/" + std::string(path);
 }

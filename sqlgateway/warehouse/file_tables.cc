@@ -443,6 +443,7 @@ Result<std::string> PathOfLocation(const dfs::FileSystem& fs, std::string_view l
 
 std::string PathOfDfsUrl(std::string_view url) {
   url = dfs::SplitUri(url).path;
+  while (url.starts_with("//")) url.remove_prefix(1);
   while (url.size() > 1 && url.ends_with('/')) url.remove_suffix(1);
   return url.empty() ? "/" : std::string(url);
 }

@@ -38,6 +38,7 @@ class Addresses(unittest.TestCase):
                           "CREATE TABLE t (a text) WITH (format = avro, location = '/a.avro', avro_schema = '{}/a.csv')"):
             self.assert_refused(statement.format(f"dfs://{OTHER}/d"))
         self.assert_refused("CREATE TABLE t (a text) WITH (format = csv, location = 'file:///d')")
+        self.assert_refused(f"CREATE TABLE t WITH (location = '//{OTHER}/new') AS SELECT 1")
         self.assertEqual(last_line(f"COPY loaded FROM 'dfs://{OLD}/d/a.csv' (FORMAT csv, HEADER false)", "TABLE loaded"), "ours")
 
     def test_hive_refuses_another_cluster(self):
@@ -47,12 +48,13 @@ class Addresses(unittest.TestCase):
                           "ALTER TABLE days ADD PARTITION (p = 1) LOCATION '{}'", "INSERT OVERWRITE DIRECTORY '{}' SELECT 1",
                           "LOAD DATA INPATH '{}' INTO TABLE days PARTITION (p = 2)"):
             self.assert_refused(HIVE, statement.format(f"hdfs://{OTHER}/d"))
+            self.assert_refused(HIVE, statement.format(f"//{OTHER}/d"))
         self.assertEqual(last_line(HIVE, "SELECT a FROM moved"), "ours")
 
     def test_a_shallow_clone_is_read_only_if_its_files_are_here(self):
         cluster.sql(ADMIN, "CREATE TABLE original WITH (location = '/original') AS SELECT 7 AS n")
         log = cluster.tusk("dfs", "-cat", "/original/_delta_log/*.json")
-        for name, origin in {"here": f"hdfs://{OLD}", "there": f"hdfs://{OTHER}", "on_disk": "file://"}.items():
+        for name, origin in {"here": f"hdfs://{OLD}", "there": f"hdfs://{OTHER}", "on_disk": "file://", "bare": f"//{OTHER}"}.items():
             actions = [json.loads(line) for line in log.splitlines()]
             for action in actions:
                 if "add" in action:
@@ -60,11 +62,12 @@ class Addresses(unittest.TestCase):
             cluster.tusk("dfs", "-mkdir", "-p", f"/{name}/_delta_log")
             cluster.tusk("dfs", "-put", "-", f"/{name}/_delta_log/{0:020}.json", stdin="\n".join(map(json.dumps, actions)))
         self.assertEqual(last_line("SELECT n FROM 'dfs:///here'"), "7")
-        self.assert_refused("SELECT n FROM 'dfs:///there'")
-        self.assert_refused("SELECT n FROM 'dfs:///on_disk'")
+        for name in ("there", "on_disk", "bare"):
+            self.assert_refused(f"SELECT n FROM 'dfs:///{name}'")
 
     def test_old_names_belong_to_the_configured_cluster(self):
         self.assertEqual(cluster.tusk("dfs", "-cat", f"hdfs://{OLD}/d/a.csv").strip(), "ours")
+        cluster.tusk("debug", "recoverLease", "-path", f"hdfs://{OLD}/d/a.csv")
         self.assertIn(SETTING, cluster.refused("dfs", "-fs", f"hdfs://{OTHER}", "-cat", f"hdfs://{OLD}/d/a.csv"))
 
     def test_a_local_argument_is_a_path_or_a_file_uri(self):

@@ -20,7 +20,7 @@ TEST(UserPath, IsAbsoluteOrBeginsInTheWorkingDirectory) {
 TEST(UserPath, ResolvesDotsAndDoubledSlashes) {
   EXPECT_EQ(PathOf("."), "/user/ann");
   EXPECT_EQ(PathOf("../bob/./x"), "/user/bob/x");
-  EXPECT_EQ(PathOf("//a///b/"), "/a/b/");  // a directory is meant
+  EXPECT_EQ(PathOf("///a///b/"), "/a/b/");  // a directory is meant
   EXPECT_EQ(PathOf("/../.."), "/");
   EXPECT_EQ(PathOf("/..."), "/...");
 }
@@ -41,6 +41,12 @@ TEST(UserPath, RefusesOtherFileSystemsAndSaysWhichOneThisIs) {
   const auto path = AbsolutePath({"hdfs://nn:9000"}, "/", "s3://bucket/a");
   EXPECT_THAT(path.status().message(),
               ::testing::AllOf(::testing::HasSubstr("s3://bucket/a"), ::testing::HasSubstr("hdfs://nn:9000")));
+}
+
+// RFC 3986, section 4.2.
+TEST(UserPath, TakesTheNameAfterTwoSlashesForAnAuthority) {
+  EXPECT_EQ(PathOf("//nn:9000/a"), "/a");
+  EXPECT_EQ(PathOf("//other/a"), "INVALID_ARGUMENT");
 }
 
 // RFC 3986, section 6.2.2.1.
