@@ -46,9 +46,11 @@ Status BlockWriter::Repair(const PipelineRepair& repair) {
   std::vector<DataNodeInfo> nodes = nodes_;
   EraseNodes(repair.failed, nodes);
   if (nodes.empty()) return Unavailable("no DataNode of the pipeline is left");
-  // Nodes that have failed earlier may be back. The pipeline is left alone if no node has room.
-  excluded_.clear();
-  if (repair.additions > 0) TUSK_TRY(AskForNode(nodes).status());
+  // A node that has failed earlier may be back, and is better than none. The pipeline is left alone if no node has room.
+  if (repair.additions > 0 && !AskForNode(nodes).ok()) {
+    excluded_.clear();
+    TUSK_TRY(AskForNode(nodes).status());
+  }
 
   // A copy counts as a replica of this generation, so nothing may be acknowledged after it is made.
   while (pipeline_ && !broken_ && window_.awaiting_ack()) broken_ = ReadOneAck();
@@ -60,10 +62,13 @@ Status BlockWriter::Repair(const PipelineRepair& repair) {
   const bool is_complete = nodes.size() == wanted;
   if (is_complete && nodes.size() > repair.leaving.size()) EraseNodes(repair.leaving, nodes);
 
-  const auto resumed = Resume(std::move(nodes), std::nullopt);
+  const auto resumed = Resume(nodes, std::nullopt);
   if (!pipeline_) nodes_ = before;
   TUSK_TRY(resumed.status());
-  if (const std::optional<Failure>& failure = *resumed) return failure->status;
+  if (const std::optional<Failure>& failure = *resumed) {
+    if (failure->node < nodes.size()) excluded_.insert(nodes[failure->node].id.value());
+    return failure->status;
+  }
   must_resume_ = false;
   recoveries_ = 0;
   broken_ = SendAndDrain();

@@ -141,6 +141,8 @@ class Receiver {
       blamed_ = blamed.value();
       up_.Interrupt();
     });
+    // A copy whose source hangs would keep every other copy of the block off this node.
+    if (copying()) up_.set_idle_limit(context_.timeout);
     Status received;
     while (!finished_ && acks.healthy()) {
       received = ReceivePacket(acks);

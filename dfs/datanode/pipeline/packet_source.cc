@@ -9,12 +9,12 @@ namespace tusk::dfs::datanode {
 // Shutting the socket down would end the wait sooner, but the writer might then miss the ack that names the failed node.
 Status PacketSource::AwaitPacket() {
   constexpr std::chrono::seconds kSlice{1};
-  for (std::chrono::seconds waited{0}; waited < kIdleWriter; waited += kSlice) {
+  for (std::chrono::seconds waited{0}; waited < idle_limit_; waited += kSlice) {
     if (interrupted_) return Cancelled("the NameNode wants a node of the pipeline replaced");
     Status readable = AwaitReadable(socket(), kSlice);
     if (readable.code() != Code::kDeadlineExceeded) return readable;
   }
-  return DeadlineExceeded("the writer was silent for " + std::to_string(kIdleWriter.count()) + " minutes");
+  return DeadlineExceeded("the writer was silent for " + std::to_string(idle_limit_.count()) + " ms");
 }
 
 }  // namespace tusk::dfs::datanode

@@ -35,6 +35,8 @@ class PacketSource {
   virtual Status Acknowledge(const Ack& ack) = 0;
   // Makes ReadPacket fail with kCancelled within a second, between two packets.
   void Interrupt() { interrupted_ = true; }
+  // How long ReadPacket waits for a packet to begin.
+  void set_idle_limit(std::chrono::milliseconds limit) { idle_limit_ = limit; }
 
  protected:
   // Waits for the first byte of the next packet.
@@ -42,6 +44,7 @@ class PacketSource {
 
  private:
   std::atomic<bool> interrupted_ = false;
+  std::chrono::milliseconds idle_limit_ = kIdleWriter;
 };
 
 }  // namespace tusk::dfs::datanode
