@@ -3,4 +3,5 @@ tusk_test(dfs_integration_test
   DEPS tusk::dfs_client tusk::dfs_shell tusk::dfs_webhdfs tusk::tests_fake_file_system tusk::tests_mini_cluster
   LABELS integration)
 tusk_test(dfs_first_request_test SOURCES first_request_test.cc DEPS tusk::dfs_client LABELS integration)
+tusk_test(dfs_stalled_copy_test SOURCES stalled_copy_test.cc DEPS tusk::dfs_datanode LABELS integration)
 tusk_test(dfs_namenode_group_test SOURCES namenode_group_test.cc DEPS tusk::dfs_namenode LABELS integration)
