@@ -197,6 +197,17 @@ Result<SentFiles> FilesSentBefore(dfs::FileSystem& files, const std::string& fol
   return std::move(program.sent);
 }
 
+// No command finds a job that the stream's directory does not name, and that job and the next one would fence each other for ever.
+Status RecordJobOrKill(dfs::FileSystem& files, mr::JobClient& jobs, const Flags& flags, const std::string& id) {
+  const Status recorded = ReplaceFile(files, JobFile(flags.folder), id);
+  if (recorded.ok()) return OkStatus();
+  const Status killed = jobs.Kill(id);
+  const std::string remedy = killed.ok() ? "the job was killed, so submit the stream again"
+                                         : "if the job still runs, end it with `tusk job kill` (" + killed.message() + ")";
+  return Status(recorded.code(),
+                "cannot record " + id + " as the job of " + flags.name + ": " + recorded.message() + "; " + remedy);
+}
+
 Status Submit(const Flags& flags, Arguments arguments, const SentFiles& sent, const std::vector<OperatorName>& operators,
               const std::vector<std::string>& words, const config::Config& config, std::shared_ptr<dfs::FileSystem> files) {
   TUSK_ASSIGN(const auto jobs, mr::JobClient::Connect(config, files));
@@ -218,7 +229,7 @@ Status Submit(const Flags& flags, Arguments arguments, const SentFiles& sent, co
     split.length = 1;
   }
   TUSK_ASSIGN(const std::string id, jobs->Submit(job));
-  TUSK_TRY(ReplaceFile(*files, JobFile(flags.folder), id));
+  TUSK_TRY(RecordJobOrKill(*files, *jobs, flags, id));
   if (flags.json) {
     std::printf("%s\n", JsonObject("stream", flags.name, "job", id, "folder", flags.folder).c_str());
   } else {
