@@ -1,5 +1,7 @@
 #include "workflow/toml/repeated_hour.h"
 
+#include <algorithm>
+#include <set>
 #include <span>
 
 #include "common/base/try.h"
@@ -14,13 +16,20 @@ struct HourTexts {
   std::string plain{}, marked{};
 };
 
+Result<std::string> ExpandWithShellValues(const Template& text, const TemplateScope& scope) {
+  Properties values;
+  TUSK_ASSIGN(std::string expanded, text.Expand(scope, &values));
+  for (const auto& [name, value] : values) expanded += value;
+  return expanded;
+}
+
 Result<HourTexts> ExpandHourTexts(const TomlDefinition& flow, std::span<const Template> templates, const RunContext& context) {
   HourTexts texts;
   for (const Template& text : templates) {
     TemplateScope scope{context, *flow.options.zone, flow.parameters};
-    TUSK_ASSIGN(const std::string plain, text.Expand(scope));
+    TUSK_ASSIGN(const std::string plain, ExpandWithShellValues(text, scope));
     scope.marks_repeated_hours = true;
-    TUSK_ASSIGN(const std::string marked, text.Expand(scope));
+    TUSK_ASSIGN(const std::string marked, ExpandWithShellValues(text, scope));
     texts.plain += plain;
     texts.marked += marked;
   }
@@ -47,15 +56,41 @@ Status CheckDiffersFromFirstHour(const TomlDefinition& flow, std::span<const Tem
   return OkStatus();
 }
 
+// Adds the scripts and variables of the steps whose outputs the templates use, directly or through other steps.
+std::vector<Template> WithSourcesOfOutputs(const TomlDefinition& flow, std::span<const Template> templates) {
+  std::vector<Template> all(templates.begin(), templates.end());
+  std::set<std::string> added;
+  for (size_t next = 0; next < all.size(); ++next) {
+    const std::vector<Placeholder> placeholders = all[next].placeholders();
+    for (const Placeholder& placeholder : placeholders) {
+      if (placeholder.kind != Placeholder::Kind::kOutput || added.contains(placeholder.step)) continue;
+      added.insert(placeholder.step);
+      const auto step = std::ranges::find(flow.steps, placeholder.step, &Step::name);
+      const StepDefinition& source = flow.definitions.at(static_cast<size_t>(step - flow.steps.begin()));
+      all.push_back(source.script);
+      for (const auto& [name, value] : source.environment) all.push_back(value);
+    }
+  }
+  return all;
+}
+
+// A step that is given the same values in both hours is taken to print the same outputs.
+Status CheckHourIsDistinct(const TomlDefinition& flow, std::span<const Template> templates, const std::string& subject,
+                           const RunContext& context) {
+  TUSK_TRY(CheckDiffersFromFirstHour(flow, templates, subject, context));
+  const std::vector<Template> with_sources = WithSourcesOfOutputs(flow, templates);
+  if (with_sources.size() == templates.size()) return OkStatus();
+  return CheckDiffersFromFirstHour(flow, with_sources, subject + " uses the output of a step that", context);
+}
+
 }  // namespace
 
 Status CheckRepeatedHour(const TomlDefinition& flow, const StepDefinition& step, const RunContext& context) {
-  for (const Template& path : step.makes)
-    TUSK_TRY(CheckDiffersFromFirstHour(flow, {&path, 1}, "the path " + path.text(), context));
+  for (const Template& path : step.makes) TUSK_TRY(CheckHourIsDistinct(flow, {&path, 1}, "the path " + path.text(), context));
   // Only `makes` says what a command writes.
   if (step.action.kind == Action::Kind::kCommand) return OkStatus();
-  if (step.action.kind == Action::Kind::kImport) return CheckDiffersFromFirstHour(flow, step.arguments, "the import", context);
-  return CheckDiffersFromFirstHour(flow, {&step.script, 1}, "the script", context);
+  if (step.action.kind == Action::Kind::kImport) return CheckHourIsDistinct(flow, step.arguments, "the import", context);
+  return CheckHourIsDistinct(flow, {&step.script, 1}, "the script", context);
 }
 
 }  // namespace tusk::flow

@@ -50,6 +50,16 @@ TEST(RepeatedHour, LeavesStepsAloneThatReplaceNoOtherHour) {
   EXPECT_TRUE(ResolveInAutumn("run = 'echo ${hour}'", "01:00").ok());
 }
 
+TEST(RepeatedHour, IsFollowedThroughTheOutputsOfSteps) {
+  const std::string steps =
+      StepThatMakes("/o/${step.b.h}") + "\nafter = 'b'\n[step.b]\nafter = 'c'\nrun = 'echo h=${step.c.h}'\n[step.c]\n";
+  for (const char* const source : {"run = 'echo h=${hour}'", "run = 'echo h=$H'\nenv.H = '${hour}'"}) {
+    EXPECT_EQ(ResolveInAutumn(steps + source, "00:00").status(), OkStatus());
+    EXPECT_THAT(ResolveInAutumn(steps + source, "01:00").status().message(), testing::HasSubstr("repeats an hour"));
+  }
+  EXPECT_EQ(ResolveInAutumn(steps + "run = 'echo h=${hour:%H%z}'", "01:00").status(), OkStatus());
+}
+
 TEST(RepeatedHour, HasTwoNamesWithTheOffset) {
   EXPECT_THAT(ResolveInAutumn(StepThatMakes("/${hour:%H%z}"), "00:00")->makes, testing::ElementsAre("/02+0200"));
   EXPECT_THAT(ResolveInAutumn(StepThatMakes("/${hour:%H%z}"), "01:00")->makes, testing::ElementsAre("/02+0100"));
