@@ -15,7 +15,12 @@ namespace {
 
 constexpr std::chrono::milliseconds kPatience{3'000};
 
-Result<Block> Look(const DataNodeInfo& node, const LocatedBlock& block, std::chrono::milliseconds timeout) {
+struct VisibleReplica : Block {
+  // A former process of the DataNode wrote it. Damage to its files only shows in a shorter length.
+  bool is_left_over = false;
+};
+
+Result<VisibleReplica> Look(const DataNodeInfo& node, const LocatedBlock& block, std::chrono::milliseconds timeout) {
   TUSK_ASSIGN(auto socket, net::Socket::Connect({node.host, node.data_port}, timeout));
   TUSK_TRY(socket.SetTimeout(timeout));
   capnp::MallocMessageBuilder message;
@@ -29,7 +34,8 @@ Result<Block> Look(const DataNodeInfo& node, const LocatedBlock& block, std::chr
   try {
     const auto reply = received.As<wire::DataReply>();
     if (reply.getCode() != 0) return Status(static_cast<Code>(reply.getCode()), std::string(reply.getMessage().cStr()));
-    return Block{block.block.id, Generation(reply.getGeneration()), reply.getBlockLength()};
+    return VisibleReplica{{block.block.id, Generation(reply.getGeneration()), reply.getBlockLength()},
+                          reply.getState() == wire::ReplicaState::WAITING};
   } catch (const std::exception& e) {
     return Corruption(std::string("a DataNode's reply cannot be decoded: ") + e.what());
   }
@@ -65,18 +71,23 @@ Status LearnVisibleLength(const ClientContext& context, LocatedFile* file) {
   LocatedBlock& last = file->blocks.back();
   const auto timeout = std::min(context.options().data_timeout, kPatience);
   std::string why = "no DataNode that holds it is alive";
+  std::optional<Block> chosen;
   bool is_unwritten = last.block.length == 0 && !last.locations.empty();
   for (const DataNodeInfo& node : last.locations) {
     const auto seen = Look(node, last, timeout);
     if (seen.ok() && !IsLeftBehind(*seen, last)) {
-      last.block = *seen;
-      file->status.length = std::max(file->status.length, last.offset + last.block.length);
-      return OkStatus();
+      // As in a lease recovery, a running process decides, and without one the longest replica.
+      if (!seen->is_left_over || !chosen || seen->length > chosen->length) chosen = Block(*seen);
+      if (!seen->is_left_over) break;
+      continue;
     }
     is_unwritten = is_unwritten && seen.status().code() == Code::kNotFound;
     why = node.name + ": " + (seen.ok() ? "its replica is out of date" : seen.status().message());
   }
-  return Status(is_unwritten ? Code::kNotFound : Code::kUnavailable, why);
+  if (!chosen) return Status(is_unwritten ? Code::kNotFound : Code::kUnavailable, why);
+  last.block = *chosen;
+  file->status.length = std::max(file->status.length, last.offset + last.block.length);
+  return OkStatus();
 }
 
 Status LearnFileLength(ClientContext& context, const std::string& path, LocatedFile* file) {
@@ -98,16 +109,22 @@ Status LearnFileLength(ClientContext& context, const std::string& path, LocatedF
 }
 
 std::optional<uint64_t> LeastVisibleLength(const ClientContext& context, const LocatedBlock& block) {
-  std::optional<uint64_t> least;
+  std::optional<uint64_t> least, longest_left_over;
   size_t without = 0;
   for (const DataNodeInfo& node : block.locations) {
     const auto seen = Look(node, block, std::min(context.options().data_timeout, kPatience));
     without += seen.status().code() == Code::kNotFound;
-    if (seen.ok() && !IsLeftBehind(*seen, block)) least = std::min(least.value_or(UINT64_MAX), seen->length);
+    if (!seen.ok() || IsLeftBehind(*seen, block)) continue;
+    if (seen->is_left_over) {
+      longest_left_over = std::max(longest_left_over.value_or(0), seen->length);
+    } else {
+      least = std::min(least.value_or(UINT64_MAX), seen->length);
+    }
   }
   const bool is_new =
       without > 0 && without == block.locations.size() && block.block.length == 0;  // its first packet is on its way
-  return is_new ? 0 : least;
+  if (is_new) return 0;
+  return least ? least : longest_left_over;
 }
 
 }  // namespace tusk::dfs

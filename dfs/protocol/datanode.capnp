@@ -106,6 +106,7 @@ struct ProbedReplica {     # answers Command.probe
   block @1 :Types.Block;   # length: what readers may see; generation 0: the node has no usable replica
   synced @2 :UInt64;       # how many of these bytes are on disk
   hasWriter @3 :Bool;      # a pipeline is connected to the replica
+  isLeftOver @4 :Bool;     # a former process wrote it, so only its files tell its length
 }
 
 struct HeartbeatRequest {

@@ -89,17 +89,23 @@ OpenBlockPlan PlanOpenBlock(const OpenBlockView& view, Duration waited, size_t a
   return PlanOpenCopy(view, std::min(tally.Wanted(view.replication), view.nodes_in_service - tally.in_service), attempt);
 }
 
-// Each valid replica has all acknowledged syncs, and a recovery keeps at least the shortest.
+// As in a lease recovery, the shortest replica of a running process decides, and without one the longest that is left over.
 std::optional<uint64_t> SyncedLength(const OpenBlockView& view) {
-  std::optional<uint64_t> least;
+  std::optional<uint64_t> least, longest_left_over;
   // The writer has not set its pipeline up yet if no live node has heard of the block.
   bool is_unwritten = view.block.length == 0 && view.Tally().readable() > 0;
   for (const auto& holder : view.holders) {
     if (!IsReadable(holder.duty)) continue;
     is_unwritten = is_unwritten && holder.replica && holder.replica->block.generation == Generation();
-    if (holder.replica && view.IsValid(*holder.replica)) least = std::min(least.value_or(UINT64_MAX), holder.replica->synced);
+    if (!holder.replica || !view.IsValid(*holder.replica)) continue;
+    if (holder.replica->is_left_over) {
+      longest_left_over = std::max(longest_left_over.value_or(0), holder.replica->synced);
+    } else {
+      least = std::min(least.value_or(UINT64_MAX), holder.replica->synced);
+    }
   }
-  return is_unwritten ? 0 : least;
+  if (is_unwritten) return 0;
+  return least ? least : longest_left_over;
 }
 
 }  // namespace tusk::dfs::namenode

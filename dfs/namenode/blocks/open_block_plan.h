@@ -25,6 +25,8 @@ struct ProbedReplica {
   Block block;
   uint64_t synced = 0;
   bool has_writer = false;
+  // A former process of the DataNode wrote it. Damage to its files only shows in a shorter length.
+  bool is_left_over = false;
 };
 
 struct OpenBlockView {

@@ -17,6 +17,15 @@ const OpenBlockView::Holder* FindOpenHolder(const OpenBlockView& view, DataNodeI
   return holder == view.holders.end() ? nullptr : &*holder;
 }
 
+// A replica that has come through a restart with fewer bytes than the others is neither read nor counted.
+void MarkShortReplicas(const OpenBlockView& view, OpenBlock& open) {
+  const uint64_t length = std::max(view.block.length, SyncedLength(view).value_or(0));
+  for (const auto& holder : view.holders) {
+    const bool is_short = holder.replica && holder.replica->is_left_over && holder.replica->block.length < length;
+    if (is_short && !open.IsLost(holder.node)) open.lost.push_back(holder.node);
+  }
+}
+
 }  // namespace
 
 void OpenBlocks::BecomeLeader(uint64_t term) {
@@ -93,6 +102,7 @@ void OpenBlocks::TakeAnswer(DataNodeId node, uint64_t probe, const ProbedReplica
     LOG(WARNING) << "DataNode " << node << " has lost its replica of the open block " << replica.block.id;
     open.lost.push_back(node);
   }
+  if (const auto answered = Describe(replica.block.id, 0)) MarkShortReplicas(*answered, open);
 }
 
 void OpenBlocks::Tick(bool act) {
@@ -159,6 +169,9 @@ void OpenBlocks::OrderCopy(const OpenBlockView& view, const OpenBlockPlan& plan)
   std::vector<DataNodeId> existing, damaged;
   for (const auto& holder : view.holders) {
     if (holder.duty == Duty::kInService) existing.push_back(holder.node);
+    // A copy replaces what its target has, and a short replica may hold the second-last copy of synced bytes.
+    const bool is_short = !IsReadable(holder.duty) && holder.replica && holder.replica->block.length > 0;
+    if (is_short && view.Tally().readable() < 2) damaged.push_back(holder.node);
   }
   for (const auto& replica : with_.table.open.at(view.block.id).damaged) damaged.push_back(with_.nodes[replica.node].info.id);
   const uint8_t policy = policy_of_ ? policy_of_(with_.table.Find(view.block.id)->inode) : 0;

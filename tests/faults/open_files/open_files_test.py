@@ -142,6 +142,19 @@ class Reading(OpenFiles):
         self.cluster.restart("down")
         wait_until(lambda: self.read("/open/idle/*") == "first\n", "the file is readable again")
 
+    def test_a_replica_that_was_cut_during_a_restart_hides_no_bytes(self):
+        self.start()
+        writer = self.collector("idle")
+        self.write("a line\n" * 20_000, "idle")
+        first = re.search(r"\((node\d)", self.cluster.tusk("fsck", "/open", "-openforwrite", "-files", "-blocks", "-locations"))[1]
+        writer.kill()
+        self.cluster.kill("all")
+        [replica] = [path for path in (self.cluster.directory / "data" / first).rglob("rbw/blk_*") if not path.suffix]
+        os.truncate(replica, 1 << 16)
+        self.cluster.restart("down")
+        self.await_live(3)
+        self.assertEqual(self.read("/open/idle/*").count("\n"), 20_000)
+
     def test_snapshots_and_checksums_have_the_synced_bytes(self):
         self.start()
         writer = self.collector("idle")

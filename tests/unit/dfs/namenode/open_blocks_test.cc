@@ -136,6 +136,15 @@ TEST_F(OpenBlockCare, GivesEachSnapshotTheBytesThatAllReplicasHadSynced) {
   EXPECT_EQ(StatPath("/log")->length, 130U);
 }
 
+TEST_F(OpenBlockCare, ReplacesAReplicaThatIsShorterAfterARestart) {
+  for (const uint64_t node : pipeline) ReplicaOn(node) = {block, 100, false, true};
+  ReplicaOn(pipeline[0]) = {{block.id, block.generation, 30}, 30, false, true};
+  ASSERT_TRUE(TakeSnapshot("s").ok());
+  EXPECT_EQ(StatPath("/.snapshot/s/log")->length, 100U);
+  EXPECT_EQ(Holders("/log").size(), 2U);
+  EXPECT_EQ(NextOrder().command.block, block);
+}
+
 TEST(OpenBlockPlan, KeepsALeavingNodeUntilEnoughOthersCanTakeOver) {
   OpenBlockView view{{BlockId(1), Generation(1), 0}, 2, {{DataNodeId(1), Duty::kLeaving}, {DataNodeId(2), Duty::kInService}}, 1};
   EXPECT_FALSE(PlanPipelineRepair(view));
