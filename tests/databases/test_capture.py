@@ -235,6 +235,18 @@ class Subscriptions(unittest.TestCase):
             self.assert_ids("t", list(range(number + 1)))
         self.assertIn("archive", self.table_status("t", "warning")[0])
 
+    def test_an_archive_keeps_its_rows_when_it_is_published_again(self):
+        self.source("CREATE TABLE t (id int PRIMARY KEY); INSERT INTO t VALUES (1), (2); CREATE TABLE other (id int PRIMARY KEY)")
+        self.subscribe(publication="FOR TABLE t, other WITH (publish = 'insert')")
+        self.source(f"DELETE FROM t WHERE id = 1; ALTER PUBLICATION {self.name} DROP TABLE t")
+        self.await_stop("t")
+        self.tusk(f"ALTER SUBSCRIPTION {self.name} REFRESH PUBLICATION")
+        self.source("INSERT INTO other VALUES (1)")
+        self.assert_ids("other", [1])
+        self.source(f"ALTER PUBLICATION {self.name} ADD TABLE t; ALTER PUBLICATION {self.name} SET (publish = 'insert, update, delete, truncate')")
+        wait_until(lambda: "is an archive" in self.await_stop("t"), "the refusal of a new copy")
+        self.assert_ids("t", [1, 2])
+
     def test_an_archive_gains_columns_and_stops_where_it_would_need_a_new_copy(self):
         for table in "t", "replaced":
             self.source(f"CREATE TABLE {table} (id int PRIMARY KEY); INSERT INTO {table} VALUES (1)")

@@ -191,8 +191,12 @@ void Batch::Compare(const std::vector<ListedTable>& listed) {
 
 void Batch::ObeyDefinition(int64_t refreshes) {
   const bool is_refreshed = std::exchange(next_.refreshes, refreshes) != refreshes;
-  if (is_refreshed)
-    std::erase_if(next_.tables, [](const auto& entry) { return entry.second.revision == kRevisionOfMissingTable; });
+  // An archive is remembered as long as it has rows, because its table may be published again.
+  const auto is_forgotten = [this](const auto& entry) {
+    if (entry.second.revision != kRevisionOfMissingTable) return false;
+    return entry.second.archive_of.empty() || ReplicaOf(entry.first).CheckHasNoArchivedRows().ok();
+  };
+  if (is_refreshed) std::erase_if(next_.tables, is_forgotten);
   for (const auto& [name, state] : next_.tables) {
     const bool is_retried = is_refreshed && !state.error.empty();
     if (is_retried || state.text_columns != with_.options.TextColumnsOf(name)) to_copy_.insert(name);
