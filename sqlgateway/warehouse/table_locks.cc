@@ -84,7 +84,10 @@ void RetireIfLocked(Context& context, const std::string& folder) {
 
 Status GuardRetiredTables(Context& context, std::vector<tables::Change>* changes) {
   for (const auto& [folder, use] : context.transaction.uses()) {
-    if (use.is_retired && use.version >= 0) TUSK_TRY(GuardRetiredTable(context, folder, use, changes));
+    // A DELETE after the lock would take rows with it that the transaction's earlier copy lacks.
+    const auto change = std::ranges::find(*changes, folder, &tables::Change::folder);
+    const bool removes_rows = use.is_locked && change != changes->end() && !change->removed.empty();
+    if ((use.is_retired || removes_rows) && use.version >= 0) TUSK_TRY(GuardRetiredTable(context, folder, use, changes));
   }
   return OkStatus();
 }

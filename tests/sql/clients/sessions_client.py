@@ -195,7 +195,8 @@ def rebuilding_a_table_loses_no_committed_row() -> None:
     """PostgreSQL makes the insertion wait, and then has all three rows."""
     copy, swap = "CREATE TABLE new AS TABLE t", "DROP TABLE t; ALTER TABLE new RENAME TO t"
     for before, after in [(REBUILD, ""), (REBUILD, "DROP TABLE old"), (f"{REBUILD}; DROP TABLE old", ""), (f"{copy}; {swap}", ""),
-                          (f"ALTER TABLE t ADD note text; {copy}", swap), (f"ALTER TABLE t ADD note text; {copy}", "TRUNCATE t; INSERT INTO t TABLE new")]:
+                          (f"ALTER TABLE t ADD note text; {copy}", swap), (f"ALTER TABLE t ADD note text; {copy}", "TRUNCATE t; INSERT INTO t TABLE new"),
+                          (f"ALTER TABLE t ADD note text; {copy}", "DELETE FROM t; INSERT INTO t TABLE new")]:
         expect(f"{before}; {after}", race(before, INSERT, f"{after}; COMMIT"), ("40001", [1, 2, 3]))
     expect("a deletion", race(REBUILD, "DELETE FROM t WHERE id = 1", "COMMIT"), ("40001", [2]))
 
