@@ -78,19 +78,27 @@ class Scenario:
         self.take_new_name("trial")
         try:
             self.prepare()
-            try:
-                with injector.following(plan):
-                    result = self.operate()
-            except CommandFailed as error:
-                self.recover(error)
-                return error
-            self.check(result)
-            if self.is_idempotent:
-                self.check(self.repeat())
-            return None
-        finally:
-            self.clean_up()
-            shutil.rmtree(self.local)
+            error = self.operate_and_check(injector, plan)
+        except Exception:
+            # A failure to clean up must not hide its cause.
+            with contextlib.suppress(AssertionError):
+                self.clean_up()
+            raise
+        self.clean_up()
+        shutil.rmtree(self.local)
+        return error
+
+    def operate_and_check(self, injector, plan):
+        try:
+            with injector.following(plan):
+                result = self.operate()
+        except CommandFailed as error:
+            self.recover(error)
+            return error
+        self.check(result)
+        if self.is_idempotent:
+            self.check(self.repeat())
+        return None
 
     def recover(self, error):
         """A repetition may be refused at first, while a lease expires or a service opens its log again."""

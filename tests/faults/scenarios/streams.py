@@ -54,5 +54,11 @@ class OnCluster(Bounded):
     is_idempotent = False
     flag = "--wait"
 
+    def check_failure(self, error):
+        """A failed submission must leave no job that `tusk stream` does not know."""
+        running = [line.split()[0] for line in self.tusk("job", "list").splitlines() if line.endswith(f"stream {self.name}")]
+        status = self.cluster.run("tusk", "stream", "status", self.name).stdout
+        expect_equal("the unknown jobs", [job for job in running if job not in status], [])
+
     def clean_up(self):
         self.cluster.run("tusk", "stream", "cancel", self.name)
