@@ -80,8 +80,9 @@ Result<std::vector<std::string>> ParseOldClusterNames(std::string_view list) {
 }
 
 Result<std::string> PathInCluster(const ClusterNames& cluster, std::string_view word) {
-  // As in Hadoop and in RFC 3986, section 4.2, "//host/a" has an authority and takes the default scheme.
-  const std::string qualified = (word.starts_with("//") ? "hdfs:" : "") + std::string(word);
+  // As in Hadoop, "//host:8020/a" takes the default scheme. Without a port it is a path, which scripts for the releases rely on.
+  const bool has_authority = word.starts_with("//") && word.find(':') < word.find('/', 2);
+  const std::string qualified = (has_authority ? "hdfs:" : "") + std::string(word);
   const UriParts uri = SplitUri(qualified);
   if (uri.scheme.empty() || NamesCluster(uri, cluster)) return std::string(uri.path);
   const std::string scheme(uri.scheme);

@@ -9,7 +9,7 @@ namespace tusk::sql::tables {
 
 Status CheckAddress(const dfs::FileSystem& fs, std::string_view path) {
   if (!HasScheme(path) && !path.starts_with("//")) return OkStatus();
-  const auto own = dfs::PathInCluster(dfs::ClusterNamesOf(fs), path);
+  const auto own = dfs::PathInCluster(dfs::ClusterNamesOf(fs), (HasScheme(path) ? "" : "hdfs:") + std::string(path));
   return own.ok() ? OkStatus() : Status(Code::kUnimplemented, own.status().message());
 }
 

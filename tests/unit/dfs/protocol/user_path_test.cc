@@ -20,7 +20,7 @@ TEST(UserPath, IsAbsoluteOrBeginsInTheWorkingDirectory) {
 TEST(UserPath, ResolvesDotsAndDoubledSlashes) {
   EXPECT_EQ(PathOf("."), "/user/ann");
   EXPECT_EQ(PathOf("../bob/./x"), "/user/bob/x");
-  EXPECT_EQ(PathOf("///a///b/"), "/a/b/");  // a directory is meant
+  EXPECT_EQ(PathOf("//a///b/"), "/a/b/");  // a directory is meant
   EXPECT_EQ(PathOf("/../.."), "/");
   EXPECT_EQ(PathOf("/..."), "/...");
 }
@@ -44,9 +44,9 @@ TEST(UserPath, RefusesOtherFileSystemsAndSaysWhichOneThisIs) {
 }
 
 // RFC 3986, section 4.2.
-TEST(UserPath, TakesTheNameAfterTwoSlashesForAnAuthority) {
+TEST(UserPath, TakesHostAndPortAfterTwoSlashesForAnAuthority) {
   EXPECT_EQ(PathOf("//nn:9000/a"), "/a");
-  EXPECT_EQ(PathOf("//other/a"), "INVALID_ARGUMENT");
+  EXPECT_EQ(PathOf("//other:9000/a"), "INVALID_ARGUMENT");
 }
 
 // RFC 3986, section 6.2.2.1.
