@@ -100,8 +100,8 @@ std::vector<std::string> Seeds() {
   const std::string start =
       kTestPreamble + ContextFrame("ann") +
       CallFrame(0, "create", file + Field(2, mode) + Field(3, "c") + Field(4, 3) + Field(5, 1) + Field(6, 1) + Field(7, 0)) +
-      CallFrame(1, "addBlock", file + Field(2, "c")) + CallFrame(2, "allowSnapshot", directory) +
-      CallFrame(3, "createSnapshot", directory + Field(2, "s"));
+      CallFrame(1, "allowSnapshot", directory) + CallFrame(2, "createSnapshot", directory + Field(2, "s")) +
+      CallFrame(3, "addBlock", file + Field(2, "c"));
   const std::vector<std::pair<std::string, std::string>> calls = {
       {"getBlockLocations", file + Field(2, 0) + Field(3, 9)},
       {"getLocatedFileInfo", Field(1, "/.reserved/.inodes/2/f")},
@@ -121,6 +121,7 @@ std::vector<std::string> Seeds() {
       {"setXAttr", file + xattr + Field(3, 3)},
       {"getXAttrs", file + xattr},
       {"setQuota", directory + Field(2, 5) + Field(3, 5)},
+      {"createSnapshot", directory + Field(2, "t")},
       {"getSnapshotDiffReport", directory + Field(2, "s") + Field(3, "")},
       {"getDatanodeStorageReport", Field(1, 2)},
       {"listOpenFiles", Field(1, 0) + Field(2, 1) + Field(3, "/")},

@@ -80,6 +80,7 @@ bool CouldBeWritten(edit::Edit::Reader edit) {
     case edit::Edit::SET_USER_QUOTA: return IsName(edit.getSetUserQuota().getUser());
     case edit::Edit::SET_OPERATOR_STATE:
     case edit::Edit::RAISE_FENCE:
+    case edit::Edit::NOTE_SYNCED:
     case edit::Edit::COUNT_OWNERS: return true;
     case edit::Edit::UNUSED16: return false;
     default: return edit.which() <= edit::Edit::RECLAIM;

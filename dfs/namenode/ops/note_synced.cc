@@ -87,7 +87,7 @@ Status Apply(Transaction& tx, const EditContext&, EditOf<EditKind::NOTE_SYNCED> 
   return OkStatus();
 }
 
-Task<Status> NoteSyncedLengths(Core& core, InodeId directory) {
+Task<Status> NoteSyncedLengths(Core& core, InodeId directory, TimePoint deadline) {
   const std::vector<BlockId> ids = OpenBlocksBelow(core, directory);
   if (ids.empty()) co_return OkStatus();
   const uint64_t probe = core.blocks.open_blocks.Probe(ids);
@@ -99,7 +99,7 @@ Task<Status> NoteSyncedLengths(Core& core, InodeId directory) {
     }
     return true;
   };
-  TUSK_CO_TRY(co_await core.waiters.Wait(ids, std::move(is_answered), TimePoint::max()));
+  TUSK_CO_TRY(co_await core.waiters.Wait(ids, std::move(is_answered), deadline));
   TUSK_CO_ASSIGN(const std::vector<SyncedBlock> grown, GrownBlocks(core, ids, probe));
   for (size_t begin = 0; begin < grown.size(); begin += kSyncedBlocksPerEntry) {
     const auto some = std::span(grown).subspan(begin, std::min(kSyncedBlocksPerEntry, grown.size() - begin));

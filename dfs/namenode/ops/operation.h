@@ -136,7 +136,7 @@ Result<DataNodeId> FindNode(const Core& core, std::string_view asked);
 std::optional<BlockRecord> FindOpenBlock(const View& view, InodeId file);
 // Logs how many bytes of the open files below the directory are synced, so that a snapshot has them. kFailedPrecondition: no
 // DataNode of such a file is alive. kUnavailable: none has answered yet.
-Task<Status> NoteSyncedLengths(Core& core, InodeId directory);
+Task<Status> NoteSyncedLengths(Core& core, InodeId directory, TimePoint deadline);
 // Charges some more inodes to their owners, after the first quota of a user. True: there are more.
 Task<bool> CountSomeOwners(Core& core);
 

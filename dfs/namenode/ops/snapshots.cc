@@ -49,7 +49,7 @@ Status AllowSnapshots(Transaction& tx, const EditContext& context, InodeId direc
 }
 
 // A request that is repeated, or that its entry will refuse, probes nothing.
-Task<Status> PrepareSnapshot(Core& core, wire::CallerId::Reader caller, std::string path) {
+Task<Status> PrepareSnapshot(Core& core, wire::CallerId::Reader caller, std::string path, TimePoint deadline) {
   std::optional<Answer> kept;
   TUSK_CO_TRY(Admit(core, caller, kept));
   if (kept) co_return OkStatus();
@@ -58,7 +58,7 @@ Task<Status> PrepareSnapshot(Core& core, wire::CallerId::Reader caller, std::str
   if (!found.ok() || !CheckOwner(who, path, found->inode).ok() || core.state->snapshots().Find(found->id) == nullptr) {
     co_return OkStatus();
   }
-  co_return co_await NoteSyncedLengths(core, found->id);
+  co_return co_await NoteSyncedLengths(core, found->id, deadline);
 }
 
 }  // namespace
@@ -127,7 +127,7 @@ Status Apply(Transaction& tx, const EditContext&, EditOf<EditKind::DISSOLVE> ent
   return OkStatus();
 }
 
-Task<Status> Serve(Core& core, const CallContext&, Request<kSnapshot> request, Reply<kSnapshot> reply) {
+Task<Status> Serve(Core& core, const CallContext& call, Request<kSnapshot> request, Reply<kSnapshot> reply) {
   TUSK_CO_ASSIGN(const std::string path, NormalizePath(ToView(request.getPath())));
   const SnapshotAction action = request.getAction();
   if (action > SnapshotAction::DELETE)
@@ -136,7 +136,7 @@ Task<Status> Serve(Core& core, const CallContext&, Request<kSnapshot> request, R
   if (action == SnapshotAction::CREATE && name.empty()) name = SnapshotNameAt(core.clock.WallMillis());
   if (action == SnapshotAction::CREATE) {
     TUSK_CO_TRY(CheckSnapshotName(name));
-    TUSK_CO_TRY(co_await PrepareSnapshot(core, request.getCaller(), path));
+    TUSK_CO_TRY(co_await PrepareSnapshot(core, request.getCaller(), path, call.deadline));
   }
   if (action == SnapshotAction::RENAME) TUSK_CO_TRY(CheckSnapshotName(ToView(request.getNewName())));
   TUSK_CO_ASSIGN(const Answer& answer, co_await Mutate(core, request.getCaller(), [&](edit::Edit::Builder edit) {

@@ -68,7 +68,7 @@ TEST_F(SnapshotsOfFiles, KeepTheBytesOfWhatIsDeletedCutAndOverwritten) {
   EXPECT_TRUE(Eventually([&] { return StoredReplicas() == 0; })) << StoredReplicas() << " replicas are left";
 }
 
-TEST_F(SnapshotsOfFiles, HaveAFileThatIsAppendedToAsItWasBefore) {
+TEST_F(SnapshotsOfFiles, HaveAFileThatIsAppendedToUpToItsLastSync) {
   const std::string before = Content(1, 300'000), after = Content(2, 200'000);
   Write("/d/log", before);
   auto out = fs().Append("/d/log");
@@ -76,13 +76,13 @@ TEST_F(SnapshotsOfFiles, HaveAFileThatIsAppendedToAsItWasBefore) {
   ASSERT_TRUE((*out)->Write(after).ok());
   ASSERT_TRUE((*out)->Sync().ok());
   Take("s1");
-  ASSERT_TRUE(Read("/d/.snapshot/s1/log") == before) << "while it is written";
+  ASSERT_TRUE(Read("/d/.snapshot/s1/log") == before + after) << "while it is written";
   ASSERT_TRUE((*out)->Write("the end").ok());
   ASSERT_TRUE((*out)->Close().ok());
-  ASSERT_TRUE(Read("/d/.snapshot/s1/log") == before);
+  ASSERT_TRUE(Read("/d/.snapshot/s1/log") == before + after);
   ASSERT_TRUE(Read("/d/log") == before + after + "the end");
   ASSERT_TRUE(fs().Delete("/d/log", false).ok());
-  ASSERT_TRUE(Read("/d/.snapshot/s1/log") == before);
+  ASSERT_TRUE(Read("/d/.snapshot/s1/log") == before + after);
 }
 
 TEST_F(SnapshotsOfFiles, SurviveTheDeletionOfAFileInTheMiddleOfAnAppend) {
