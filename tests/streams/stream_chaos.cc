@@ -119,11 +119,9 @@ class Run {
   // The files of an output behind each other.
   Result<std::string> Output(const std::string& folder) const {
     TUSK_ASSIGN(const auto files, files_->List(folder));
-    std::map<uint64_t, std::string> parts;
-    for (const auto& file : files) parts[std::stoull(file.path.substr(file.path.rfind('-') + 1))] = file.path;
     std::string all;
-    for (const auto& [number, path] : parts) {
-      TUSK_ASSIGN(const std::string bytes, dfs::ReadWholeFile(*files_, path, kLargestFile));
+    for (const auto& file : files) {
+      TUSK_ASSIGN(const std::string bytes, dfs::ReadWholeFile(*files_, file.path, kLargestFile));
       all += bytes;
     }
     return all;

@@ -50,15 +50,9 @@ class Follower {
  private:
   Status FindNewest() {
     TUSK_ASSIGN(const auto all, files_.List(folder_));
-    std::string newest;
-    uint64_t highest = 0;
-    for (const dfs::FileStatus& file : all) {
-      const size_t dash = file.path.rfind('-');
-      uint64_t number = 0;
-      std::from_chars(file.path.data() + dash + 1, file.path.data() + file.path.size(), number);
-      if (newest.empty() || number > highest) newest = file.path, highest = number;
-    }
-    if (newest.empty()) return NotFound("there is no file in " + folder_);
+    if (all.empty()) return NotFound("there is no file in " + folder_);
+    // The names sort in the order in which the files were written.
+    const std::string& newest = all.back().path;
     if (newest != path_) path_ = newest, position_ = 0;
     return OkStatus();
   }
