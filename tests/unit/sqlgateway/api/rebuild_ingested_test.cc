@@ -12,8 +12,10 @@ Status RebuildTable(TestTables& tables, const std::string& id, const std::functi
   const std::string text;
   worker::Work work{tables.warehouse().NewContext(id), state, text};
   work.transaction.state().has_queried = true;
-  for (const char* statement : {"ALTER TABLE t RENAME TO old", "CREATE TABLE t AS TABLE old", "DROP TABLE old"})
+  for (const char* statement : {"ALTER TABLE t RENAME TO old", "CREATE TABLE t AS TABLE old", "DROP TABLE old"}) {
     TUSK_TRY(worker::RunText(work, statement).status());
+    work.names.ForgetMarks();
+  }
   before_commit();
   Status committed = warehouse::Commit(work);
   work.transaction = {};
