@@ -121,7 +121,10 @@ def deletion_vectors_hide_the_same_rows() -> None:
         make(folder)
         expect("rows that deltalake reads", theirs(folder), expected)
 
-        dfs("-mkdir", "-p", str(folder.parent))  # so that the absolute path leads there, too
+        # The absolute URI has to name the copy in the DFS.
+        log = folder / "_delta_log" / f"{0:020}.json"
+        log.write_text(log.read_text().replace("file://", "hdfs://"))
+        dfs("-mkdir", "-p", str(folder.parent))
         dfs("-put", str(folder), str(folder))
         connection.execute(f"CREATE TABLE vectors () WITH (location = 'dfs://{folder}')")
         for mode in ("interactive", "batch"):
