@@ -187,8 +187,9 @@ def a_statement_after_a_conflict_fails_at_once() -> None:
 
 
 def a_transaction_goes_on_after_changes_that_are_no_conflict() -> None:
-    for before in "UPDATE t SET n = 1", "ALTER TABLE t ADD note text", "COMMENT ON TABLE t IS 'x'":
+    for before in "UPDATE t SET n = 1", "COMMENT ON TABLE t IS 'x'":
         expect(before, race(before, INSERT, "DELETE FROM t WHERE id > 1; COMMIT"), (None, [1]))
+    expect("a new column", race("ALTER TABLE t ADD note text", INSERT, "INSERT INTO t VALUES (4); COMMIT"), (None, [1, 2, 3, 4]))
 
 
 def rebuilding_a_table_loses_no_committed_row() -> None:
@@ -196,7 +197,8 @@ def rebuilding_a_table_loses_no_committed_row() -> None:
     copy, swap = "CREATE TABLE new AS TABLE t", "DROP TABLE t; ALTER TABLE new RENAME TO t"
     for before, after in [(REBUILD, ""), (REBUILD, "DROP TABLE old"), (f"{REBUILD}; DROP TABLE old", ""), (f"{copy}; {swap}", ""),
                           (f"ALTER TABLE t ADD note text; {copy}", swap), (f"ALTER TABLE t ADD note text; {copy}", "TRUNCATE t; INSERT INTO t TABLE new"),
-                          (f"ALTER TABLE t ADD note text; {copy}", "DELETE FROM t; INSERT INTO t TABLE new")]:
+                          (f"ALTER TABLE t ADD note text; {copy}", "DELETE FROM t; INSERT INTO t TABLE new"),
+                          ("ALTER TABLE t ADD note text", "DELETE FROM t WHERE id > 2")]:
         expect(f"{before}; {after}", race(before, INSERT, f"{after}; COMMIT"), ("40001", [1, 2, 3]))
     expect("a deletion", race(REBUILD, "DELETE FROM t WHERE id = 1", "COMMIT"), ("40001", [2]))
 
