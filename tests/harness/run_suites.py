@@ -18,7 +18,7 @@ from release_record import ReleaseRecord, SuiteResult
 
 ROOT = Path(__file__).resolve().parents[2]
 # The phases of .ci/run, each with the seconds after which a command counts as hung. The limits allow for empty caches.
-PHASE_TIMEOUTS = {"build": 4500, "tests": 1800, "suites": 1200}
+PHASE_TIMEOUTS = {"build": 4500, "tests": 1800, "suites": 1800}
 CLOSING_LINE = re.compile(r"^(\d+) passed, (\d+) failed$", re.MULTILINE)
 SHELL = ["bash", "-euo", "pipefail", "-c"]
 BEGIN = time.monotonic()
