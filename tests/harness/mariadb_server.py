@@ -27,7 +27,8 @@ class MariadbServer:
         self.url = f"jdbc:mysql://{host}/shop"
         self.connection = f"mysql://writer:{PASSWORD}@{host}/shop"
         self.root = Path(tempfile.mkdtemp(prefix="tusk-mariadb-"))
-        self.options = ["--no-defaults", f"--user={getpass.getuser()}", f"--datadir={self.root}/data"]
+        # A server that starts deletes the temporary tables in its tmpdir, also those of another server.
+        self.options = ["--no-defaults", f"--user={getpass.getuser()}", f"--datadir={self.root}/data", f"--tmpdir={self.root}"]
         self.options += ["--innodb-redo-log-capacity=32M", "--mysqlx=0"] if IS_MYSQL else ["--innodb-log-file-size=32M"]
         self.client = ["mariadb", "--no-defaults", f"--socket={self.root}/socket", "--user=root", "--default-character-set=utf8mb4", "-NBr"]
         self.process: subprocess.Popen[bytes] | None = None
