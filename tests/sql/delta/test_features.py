@@ -280,8 +280,8 @@ class DeletionVectors(Case):
             self.assertEqual(theirs("keyed", "SELECT count(*), sum(n) FROM keyed"), [(101, 5)])
             sql("BEGIN", "DELETE FROM keyed WHERE id = 5")
             other.execute("DELETE FROM keyed WHERE id = 6")
-            sql("DELETE FROM keyed WHERE id = 7")
-            self.refused("40001", "COMMIT")
+            self.refused("40001", "DELETE FROM keyed WHERE id = 7")
+            sql("COMMIT")
         self.assertEqual(sql("SELECT id FROM keyed WHERE id BETWEEN 5 AND 7 ORDER BY id"), [(5,), (7,)])
 
 
