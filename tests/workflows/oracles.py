@@ -75,13 +75,13 @@ def schedules_agree_with_croniter_and_zoneinfo(count: int) -> None:
             expression = f"7 3 {random_field(random, 1, 28)} {random_field(random, 1, 12)} {random_field(random, 0, 6)}"
         begin, zone = datetime.fromisoformat(day).replace(tzinfo=UTC), ZoneInfo(name)
         end = begin + timedelta(days=days)
-        runs = plan(f"schedule = '{expression}'\nzone = '{name}'\nstep.a = {{ run = 'true', makes = '/${{day-1}}/${{hour-2}}' }}",
+        runs = plan(f"schedule = '{expression}'\nzone = '{name}'\nstep.a = {{ run = 'true', makes = '/${{day-1}}/${{hour-2:%FT%H%z}}' }}",
                     "--from", begin.isoformat(), "--to", (end - timedelta(seconds=1)).isoformat())
         assert [run["time_s"] for run in runs] == expected_times(expression, zone, begin, end), f"{expression} in {name} from {day}"
         for run in runs:
             clock = datetime.fromtimestamp(run["time_s"], zone)
             assert run["time"] == clock.isoformat(timespec="minutes").replace("+00:00", "Z")
-            made = f"/{clock.date() - timedelta(days=1)}/{datetime.fromtimestamp(run['time_s'] - 7200, zone):%Y-%m-%dT%H}"
+            made = f"/{clock.date() - timedelta(days=1)}/{datetime.fromtimestamp(run['time_s'] - 7200, zone):%Y-%m-%dT%H%z}"
             assert run["steps"][0]["makes"] == [made], f"{run} in {name}"
 
 
