@@ -32,7 +32,6 @@ add_subdirectory(sqlgateway)
 add_subdirectory(ingest)
 add_subdirectory(python/bridge)
 add_subdirectory(workflow)
-add_subdirectory(console)
 add_subdirectory(cluster)
 add_subdirectory(tests)
 

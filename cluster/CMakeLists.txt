@@ -1,3 +1,4 @@
+add_subdirectory(console)
 add_subdirectory(launcher)
 add_subdirectory(net)
 add_subdirectory(logs)

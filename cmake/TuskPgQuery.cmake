@@ -1,5 +1,5 @@
 # libpg_query, PostgreSQL's parser as a library. TUSK_HAS_PG_QUERY says whether version 15 was found. Other major versions are refused: their
-# parse trees have fields that sqlgateway/dialect would ignore, such as MERGE's NOT MATCHED BY SOURCE, and that would change a statement's meaning.
+# parse trees have fields that sqlgateway/language/dialect would ignore, such as MERGE's NOT MATCHED BY SOURCE, and that would change a statement's meaning.
 find_library(TUSK_PG_QUERY libpg_query.a)
 find_path(TUSK_PG_QUERY_INCLUDE_DIR pg_query.h)
 set(TUSK_HAS_PG_QUERY OFF)

@@ -1,10 +1,10 @@
 #include "cluster/cli/command.h"
 
+#include "cluster/console/protocol/settings.h"
 #include "common/cli/command_line.h"
 #include "common/observe/daemon_settings.h"
 #include "common/observe/settings.h"
 #include "common/security/settings.h"
-#include "console/protocol/settings.h"
 #include "coordination/protocol/settings.h"
 #include "dfs/protocol/hdfs_settings.h"
 #include "dfs/protocol/settings.h"
@@ -13,7 +13,7 @@
 #include "mapreduce/protocol/jobtracker_settings.h"
 #include "mapreduce/protocol/settings.h"
 #include "mapreduce/protocol/tasktracker_settings.h"
-#include "sqlgateway/protocol/settings.h"
+#include "sqlgateway/values/protocol/settings.h"
 #include "tablets/protocol/settings.h"
 #include "workflow/protocol/settings.h"
 

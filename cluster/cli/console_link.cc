@@ -1,9 +1,9 @@
 #include "cluster/cli/console_link.h"
 
+#include "cluster/console/protocol/settings.h"
 #include "common/http/page_files.h"
 #include "common/http/url.h"
 #include "common/net/wire_security.h"
-#include "console/protocol/settings.h"
 
 namespace tusk::cluster {
 

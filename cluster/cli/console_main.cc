@@ -1,8 +1,8 @@
 // tusk_console: `tusk` with the console. `tusk` hands over to it, so a cluster without a console need not build it.
 #include "cluster/cli/tusk.h"
+#include "cluster/console/command/commands.h"
 #include "cluster/doctor/gather.h"
 #include "cluster/net/ask.h"
-#include "console/command/commands.h"
 
 namespace tusk::cluster {
 namespace {

@@ -4,7 +4,7 @@
 
 #include "cluster/cli/hadoop_jar.h"
 #include "common/base/try.h"
-#include "sqlgateway/shell/hive_flags.h"
+#include "sqlgateway/tools/shell/hive_flags.h"
 
 namespace tusk::cluster {
 namespace {

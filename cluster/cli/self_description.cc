@@ -17,8 +17,8 @@
 #include "common/cli/command_tree.h"
 #include "common/cli/exit_code.h"
 #include "common/config/usual_file.h"
-#include "sqlgateway/shell/flags.h"
-#include "sqlgateway/shell/hive_flags.h"
+#include "sqlgateway/tools/shell/flags.h"
+#include "sqlgateway/tools/shell/hive_flags.h"
 
 namespace tusk::cluster {
 namespace {

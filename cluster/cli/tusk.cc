@@ -63,8 +63,8 @@
 #include "mapreduce/command/commands.h"
 #include "mapreduce/datastream/command/stream_commands.h"
 #include "mapreduce/distcp/options.h"
-#include "sqlgateway/command/commands.h"
-#include "sqlgateway/shell/hive_flags.h"
+#include "sqlgateway/server/command/commands.h"
+#include "sqlgateway/tools/shell/hive_flags.h"
 
 namespace tusk::cluster {
 namespace {

@@ -24,7 +24,7 @@
 #include "coordination/client/client.h"
 #include "coordination/protocol/settings.h"
 #include "dfs/shell/shell_options.h"
-#include "sqlgateway/protocol/settings.h"
+#include "sqlgateway/values/protocol/settings.h"
 
 namespace tusk::cluster {
 namespace {

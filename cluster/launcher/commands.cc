@@ -14,6 +14,7 @@
 #include <thread>
 #include <tuple>
 
+#include "cluster/console/protocol/settings.h"
 #include "cluster/launcher/control_client.h"
 #include "cluster/launcher/layout.h"
 #include "cluster/launcher/master_changes.h"
@@ -30,7 +31,6 @@
 #include "common/process/exit_status.h"
 #include "common/process/spawn.h"
 #include "common/security/make_files.h"
-#include "console/protocol/settings.h"
 #include "dfs/protocol/user_path.h"
 
 namespace tusk::cluster {

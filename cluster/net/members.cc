@@ -4,14 +4,14 @@
 #include <map>
 #include <sstream>
 
+#include "cluster/console/protocol/settings.h"
 #include "cluster/net/json_fields.h"
 #include "common/rpc/leader_client.h"
-#include "console/protocol/settings.h"
 #include "coordination/protocol/settings.h"
 #include "dfs/protocol/settings.h"
 #include "ingest/protocol/settings.h"
 #include "mapreduce/protocol/settings.h"
-#include "sqlgateway/protocol/settings.h"
+#include "sqlgateway/values/protocol/settings.h"
 #include "tablets/protocol/settings.h"
 #include "workflow/protocol/settings.h"
 

@@ -8,7 +8,7 @@
 #include "dfs/protocol/settings.h"
 #include "ingest/client/ingest_client.h"
 #include "ingest/protocol/settings.h"
-#include "sqlgateway/protocol/settings.h"
+#include "sqlgateway/values/protocol/settings.h"
 
 namespace tusk::sql {
 namespace {

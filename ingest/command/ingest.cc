@@ -10,8 +10,8 @@
 #include "common/observe/settings.h"
 #include "ingest/write_api/retry.h"
 #include "ingest/write_api/server.h"
-#include "sqlgateway/protocol/settings.h"
-#include "sqlgateway/protocol/sql_error.h"
+#include "sqlgateway/values/protocol/settings.h"
+#include "sqlgateway/values/protocol/sql_error.h"
 
 namespace tusk::sql {
 namespace {

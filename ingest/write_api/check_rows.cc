@@ -1,10 +1,10 @@
 #include "ingest/write_api/check_rows.h"
 
 #include "common/base/try.h"
-#include "sqlgateway/rowlog/packed_row.h"
-#include "sqlgateway/tables/protocol_rules.h"
-#include "sqlgateway/warehouse/field_properties.h"
-#include "sqlgateway/warehouse/packed_files.h"
+#include "sqlgateway/execution/warehouse/field_properties.h"
+#include "sqlgateway/execution/warehouse/packed_files.h"
+#include "sqlgateway/storage/rowlog/packed_row.h"
+#include "sqlgateway/storage/tables/protocol_rules.h"
 
 namespace tusk::sql::ingest {
 namespace {

@@ -4,7 +4,7 @@
 #include <string_view>
 
 #include "ingest/write_api/rows/pack_rows.h"
-#include "sqlgateway/engine/engine.h"
+#include "sqlgateway/execution/engine/engine.h"
 
 namespace tusk::sql::ingest {
 

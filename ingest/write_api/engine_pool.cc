@@ -4,7 +4,7 @@
 
 #include "common/base/try.h"
 #include "ingest/write_api/check_rows.h"
-#include "sqlgateway/warehouse/warehouse.h"
+#include "sqlgateway/execution/warehouse/warehouse.h"
 
 namespace tusk::sql::ingest {
 namespace {

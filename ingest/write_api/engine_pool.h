@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "ingest/write_api/rows/pack_rows.h"
-#include "sqlgateway/tables/table_log.h"
+#include "sqlgateway/storage/tables/table_log.h"
 
 namespace tusk::sql::warehouse {
 class Warehouse;

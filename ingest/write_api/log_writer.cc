@@ -4,11 +4,11 @@
 
 #include "common/base/random.h"
 #include "common/base/try.h"
-#include "sqlgateway/rowlog/dead_letters.h"
-#include "sqlgateway/tables/conflict.h"
-#include "sqlgateway/tables/keys.h"
-#include "sqlgateway/tables/protocol_rules.h"
-#include "sqlgateway/warehouse/table_properties.h"
+#include "sqlgateway/execution/warehouse/table_properties.h"
+#include "sqlgateway/storage/rowlog/dead_letters.h"
+#include "sqlgateway/storage/tables/conflict.h"
+#include "sqlgateway/storage/tables/keys.h"
+#include "sqlgateway/storage/tables/protocol_rules.h"
 
 namespace tusk::sql::ingest {
 namespace {

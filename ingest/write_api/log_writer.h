@@ -15,8 +15,8 @@
 
 #include "common/base/clock.h"
 #include "ingest/write_api/streams.h"
-#include "sqlgateway/rowlog/segment.h"
-#include "sqlgateway/tables/table_log.h"
+#include "sqlgateway/storage/rowlog/segment.h"
+#include "sqlgateway/storage/tables/table_log.h"
 
 namespace tusk::sql::ingest {
 

@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "common/base/try.h"
-#include "sqlgateway/warehouse/warehouse.h"
+#include "sqlgateway/execution/warehouse/warehouse.h"
 
 namespace tusk::sql::ingest {
 

@@ -6,7 +6,7 @@
 #include <string_view>
 
 #include "common/base/result.h"
-#include "sqlgateway/rowlog/record.h"
+#include "sqlgateway/storage/rowlog/record.h"
 
 namespace tusk::sql::ingest {
 

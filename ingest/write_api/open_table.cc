@@ -9,7 +9,7 @@
 #include "common/observe/logging.h"
 #include "dfs/client/paced_writes.h"
 #include "ingest/write_api/maintenance.h"
-#include "sqlgateway/warehouse/warehouse.h"
+#include "sqlgateway/execution/warehouse/warehouse.h"
 
 namespace tusk::sql::ingest {
 namespace {

@@ -1,6 +1,6 @@
 #include "ingest/write_api/refusal.h"
 
-#include "sqlgateway/protocol/sql_error.h"
+#include "sqlgateway/values/protocol/sql_error.h"
 
 namespace tusk::sql::ingest {
 namespace {

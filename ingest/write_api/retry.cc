@@ -5,8 +5,8 @@
 #include "common/base/random.h"
 #include "common/base/try.h"
 #include "ingest/write_api/rows/json_rows.h"
-#include "sqlgateway/rowlog/dead_letters.h"
-#include "sqlgateway/warehouse/warehouse.h"
+#include "sqlgateway/execution/warehouse/warehouse.h"
+#include "sqlgateway/storage/rowlog/dead_letters.h"
 
 namespace tusk::sql::ingest {
 namespace {

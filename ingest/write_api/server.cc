@@ -22,7 +22,7 @@
 #include "ingest/protocol/settings.h"
 #include "ingest/write_api/append_calls.h"
 #include "ingest/write_api/connection.h"
-#include "sqlgateway/protocol/settings.h"
+#include "sqlgateway/values/protocol/settings.h"
 
 namespace tusk::sql::ingest {
 namespace {

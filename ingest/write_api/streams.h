@@ -10,7 +10,7 @@
 
 #include "ingest/write_api/refusal.h"
 #include "ingest/write_api/rows/pack_rows.h"
-#include "sqlgateway/rowlog/record.h"
+#include "sqlgateway/storage/rowlog/record.h"
 
 namespace tusk::sql::ingest {
 

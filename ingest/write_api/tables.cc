@@ -6,8 +6,8 @@
 #include "common/base/try.h"
 #include "common/base/units.h"
 #include "ingest/protocol/settings.h"
-#include "sqlgateway/protocol/settings.h"
-#include "sqlgateway/warehouse/table_lookup.h"
+#include "sqlgateway/execution/warehouse/table_lookup.h"
+#include "sqlgateway/values/protocol/settings.h"
 
 namespace tusk::sql::ingest {
 namespace {

@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "sqlgateway/api/columns.h"
-#include "sqlgateway/warehouse/warehouse.h"
+#include "sqlgateway/execution/warehouse/warehouse.h"
 
 namespace tusk::sql {
 

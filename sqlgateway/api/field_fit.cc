@@ -6,9 +6,9 @@
 
 #include "common/base/nearest.h"
 #include "common/base/try.h"
-#include "sqlgateway/engine/engine.h"
-#include "sqlgateway/warehouse/field_properties.h"
-#include "sqlgateway/warehouse/write_rows.h"
+#include "sqlgateway/execution/engine/engine.h"
+#include "sqlgateway/execution/warehouse/field_properties.h"
+#include "sqlgateway/execution/warehouse/write_rows.h"
 
 namespace tusk::sql {
 namespace {

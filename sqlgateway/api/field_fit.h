@@ -9,7 +9,7 @@
 
 #include "common/base/result.h"
 #include "sqlgateway/api/columns.h"
-#include "sqlgateway/tables/snapshot.h"
+#include "sqlgateway/storage/tables/snapshot.h"
 
 namespace tusk::sql {
 

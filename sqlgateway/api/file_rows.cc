@@ -1,7 +1,7 @@
 #include "sqlgateway/api/file_rows.h"
 
 #include "common/base/try.h"
-#include "sqlgateway/protocol/sql_error.h"
+#include "sqlgateway/values/protocol/sql_error.h"
 
 namespace tusk::sql {
 

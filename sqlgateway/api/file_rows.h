@@ -9,7 +9,7 @@
 #include <string_view>
 
 #include "common/base/result.h"
-#include "sqlgateway/engine/engine.h"
+#include "sqlgateway/execution/engine/engine.h"
 
 namespace tusk::sql {
 

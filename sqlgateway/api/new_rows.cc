@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <tuple>
 
-#include "sqlgateway/tables/conflict.h"
+#include "sqlgateway/storage/tables/conflict.h"
 
 namespace tusk::sql {
 

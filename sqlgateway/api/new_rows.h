@@ -6,7 +6,7 @@
 
 #include <vector>
 
-#include "sqlgateway/tables/replay.h"
+#include "sqlgateway/storage/tables/replay.h"
 
 namespace tusk::sql {
 

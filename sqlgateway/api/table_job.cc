@@ -11,9 +11,9 @@
 #include "sqlgateway/api/field_fit.h"
 #include "sqlgateway/api/table_plan.h"
 #include "sqlgateway/api/table_writer.h"
-#include "sqlgateway/protocol/settings.h"
-#include "sqlgateway/tables/action.h"
-#include "sqlgateway/warehouse/warehouse.h"
+#include "sqlgateway/execution/warehouse/warehouse.h"
+#include "sqlgateway/storage/tables/action.h"
+#include "sqlgateway/values/protocol/settings.h"
 
 namespace tusk::sql {
 namespace {

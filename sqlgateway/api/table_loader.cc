@@ -6,14 +6,14 @@
 
 #include "common/base/random.h"
 #include "common/base/try.h"
-#include "sqlgateway/engine/copy_source.h"
-#include "sqlgateway/tables/protocol_rules.h"
-#include "sqlgateway/warehouse/commit.h"
-#include "sqlgateway/warehouse/copy_rows.h"
-#include "sqlgateway/warehouse/data_files.h"
-#include "sqlgateway/warehouse/field_properties.h"
-#include "sqlgateway/warehouse/table_properties.h"
-#include "sqlgateway/warehouse/upsert.h"
+#include "sqlgateway/execution/engine/copy_source.h"
+#include "sqlgateway/execution/warehouse/commit.h"
+#include "sqlgateway/execution/warehouse/copy_rows.h"
+#include "sqlgateway/execution/warehouse/data_files.h"
+#include "sqlgateway/execution/warehouse/field_properties.h"
+#include "sqlgateway/execution/warehouse/table_properties.h"
+#include "sqlgateway/execution/warehouse/upsert.h"
+#include "sqlgateway/storage/tables/protocol_rules.h"
 
 namespace tusk::sql {
 namespace {

@@ -10,7 +10,7 @@
 #include <string_view>
 #include <vector>
 
-#include "sqlgateway/warehouse/warehouse.h"
+#include "sqlgateway/execution/warehouse/warehouse.h"
 
 namespace tusk::sql {
 

@@ -6,9 +6,9 @@
 #include "common/base/try.h"
 #include "sqlgateway/api/external_table.h"
 #include "sqlgateway/api/field_fit.h"
-#include "sqlgateway/engine/text_table.h"
-#include "sqlgateway/jobs/batch_plan.h"
-#include "sqlgateway/tables/path_text.h"
+#include "sqlgateway/execution/engine/text_table.h"
+#include "sqlgateway/execution/jobs/batch_plan.h"
+#include "sqlgateway/storage/tables/path_text.h"
 
 namespace tusk::sql {
 namespace {

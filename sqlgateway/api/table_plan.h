@@ -10,7 +10,7 @@
 
 #include "mapreduce/api/job.h"
 #include "sqlgateway/api/table_job.h"
-#include "sqlgateway/warehouse/warehouse.h"
+#include "sqlgateway/execution/warehouse/warehouse.h"
 
 namespace tusk::sql {
 

@@ -2,8 +2,8 @@
 
 #include "common/base/try.h"
 #include "sqlgateway/api/file_rows.h"
-#include "sqlgateway/jobs/batch_plan.h"
-#include "sqlgateway/protocol/sql_error.h"
+#include "sqlgateway/execution/jobs/batch_plan.h"
+#include "sqlgateway/values/protocol/sql_error.h"
 
 namespace tusk::sql {
 namespace {

@@ -3,7 +3,7 @@
 #include <cstdlib>
 
 #include "common/config/config.h"
-#include "sqlgateway/protocol/settings.h"
+#include "sqlgateway/values/protocol/settings.h"
 
 namespace tusk::sql {
 namespace {

@@ -12,7 +12,7 @@
 #include <vector>
 
 #include "mapreduce/records/out.h"
-#include "sqlgateway/warehouse/warehouse.h"
+#include "sqlgateway/execution/warehouse/warehouse.h"
 
 namespace tusk::sql {
 

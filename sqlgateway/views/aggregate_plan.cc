@@ -6,8 +6,8 @@
 #include <utility>
 
 #include "common/base/try.h"
-#include "sqlgateway/dialect/references.h"
-#include "sqlgateway/dialect/writer.h"
+#include "sqlgateway/language/dialect/references.h"
+#include "sqlgateway/language/dialect/writer.h"
 #include "sqlgateway/views/query_shape.h"
 
 namespace tusk::sql::views {

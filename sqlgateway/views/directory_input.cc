@@ -3,8 +3,8 @@
 #include <utility>
 
 #include "common/base/try.h"
+#include "sqlgateway/execution/warehouse/file_tables.h"
 #include "sqlgateway/views/view_input.h"
-#include "sqlgateway/warehouse/file_tables.h"
 
 namespace tusk::sql::views {
 namespace {

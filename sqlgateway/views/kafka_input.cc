@@ -5,11 +5,11 @@
 #include "common/base/clock.h"
 #include "common/base/try.h"
 #include "mapreduce/datastream/stream_connector.h"
+#include "sqlgateway/execution/warehouse/kafka_tables.h"
 #include "sqlgateway/views/kafka_values.h"
 #include "sqlgateway/views/row_difference.h"
 #include "sqlgateway/views/view_input.h"
 #include "sqlgateway/views/view_state.h"
-#include "sqlgateway/warehouse/kafka_tables.h"
 
 namespace tusk::sql::views {
 namespace {

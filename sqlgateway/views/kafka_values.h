@@ -12,7 +12,7 @@
 
 #include "common/avro/schema.h"
 #include "common/base/result.h"
-#include "sqlgateway/files/file_options.h"
+#include "sqlgateway/storage/files/file_options.h"
 
 namespace tusk::sql::views {
 

@@ -19,10 +19,10 @@
 #include "common/security/use_security.h"
 #include "dfs/protocol/settings.h"
 #include "mapreduce/protocol/settings.h"
-#include "sqlgateway/protocol/settings.h"
-#include "sqlgateway/protocol/worker_link.h"
+#include "sqlgateway/execution/warehouse/spill_folder.h"
+#include "sqlgateway/values/protocol/settings.h"
+#include "sqlgateway/values/protocol/worker_link.h"
 #include "sqlgateway/views/view_job.h"
-#include "sqlgateway/warehouse/spill_folder.h"
 
 namespace tusk::sql::views {
 namespace {

@@ -7,12 +7,12 @@
 #include "common/base/random.h"
 #include "common/base/try.h"
 #include "dfs/protocol/path.h"
-#include "sqlgateway/engine/output_settings.h"
-#include "sqlgateway/tables/vacuum.h"
-#include "sqlgateway/times/settings.h"
+#include "sqlgateway/execution/engine/output_settings.h"
+#include "sqlgateway/execution/warehouse/commit.h"
+#include "sqlgateway/execution/warehouse/table_properties.h"
+#include "sqlgateway/storage/tables/vacuum.h"
+#include "sqlgateway/values/times/settings.h"
 #include "sqlgateway/views/micro_batch.h"
-#include "sqlgateway/warehouse/commit.h"
-#include "sqlgateway/warehouse/table_properties.h"
 
 namespace tusk::sql::views {
 namespace {

@@ -12,8 +12,8 @@
 #include <string>
 #include <vector>
 
+#include "sqlgateway/execution/warehouse/warehouse.h"
 #include "sqlgateway/views/view_input.h"
-#include "sqlgateway/warehouse/warehouse.h"
 
 namespace tusk::sql::views {
 

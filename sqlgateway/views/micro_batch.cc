@@ -5,8 +5,8 @@
 #include <utility>
 
 #include "common/base/try.h"
+#include "sqlgateway/execution/warehouse/data_files.h"
 #include "sqlgateway/views/row_difference.h"
-#include "sqlgateway/warehouse/data_files.h"
 
 namespace tusk::sql::views {
 

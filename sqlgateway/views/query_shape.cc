@@ -3,9 +3,9 @@
 #include <algorithm>
 
 #include "common/base/try.h"
-#include "sqlgateway/dialect/model_syntax.h"
-#include "sqlgateway/dialect/writer.h"
-#include "sqlgateway/functions/signature.h"
+#include "sqlgateway/language/dialect/model_syntax.h"
+#include "sqlgateway/language/dialect/writer.h"
+#include "sqlgateway/language/functions/signature.h"
 
 namespace tusk::sql::views {
 namespace {

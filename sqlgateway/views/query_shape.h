@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-#include "sqlgateway/dialect/window_calls.h"
+#include "sqlgateway/language/dialect/window_calls.h"
 #include "sqlgateway/views/view_plan.h"
 
 namespace tusk::sql::views {

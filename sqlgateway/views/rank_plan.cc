@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "common/base/try.h"
-#include "sqlgateway/dialect/writer.h"
+#include "sqlgateway/language/dialect/writer.h"
 #include "sqlgateway/views/query_shape.h"
 
 namespace tusk::sql::views {

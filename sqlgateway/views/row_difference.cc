@@ -3,8 +3,8 @@
 #include <utility>
 
 #include "common/base/try.h"
-#include "sqlgateway/warehouse/changed_rows.h"
-#include "sqlgateway/warehouse/data_files.h"
+#include "sqlgateway/execution/warehouse/changed_rows.h"
+#include "sqlgateway/execution/warehouse/data_files.h"
 
 namespace tusk::sql::views {
 namespace {

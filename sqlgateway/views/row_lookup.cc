@@ -6,9 +6,9 @@
 #include <utility>
 
 #include "common/base/try.h"
-#include "sqlgateway/tables/row_count.h"
-#include "sqlgateway/warehouse/data_files.h"
-#include "sqlgateway/warehouse/deletion_vectors.h"
+#include "sqlgateway/execution/warehouse/data_files.h"
+#include "sqlgateway/execution/warehouse/deletion_vectors.h"
+#include "sqlgateway/storage/tables/row_count.h"
 
 namespace tusk::sql::views {
 namespace {

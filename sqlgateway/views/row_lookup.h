@@ -12,7 +12,7 @@
 #include <string>
 #include <vector>
 
-#include "sqlgateway/engine/row_index.h"
+#include "sqlgateway/execution/engine/row_index.h"
 #include "sqlgateway/views/view_queries.h"
 
 namespace tusk::sql::views {

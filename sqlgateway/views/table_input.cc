@@ -6,16 +6,16 @@
 #include <utility>
 
 #include "common/base/try.h"
-#include "sqlgateway/tables/file_addresses.h"
-#include "sqlgateway/tables/log_names.h"
-#include "sqlgateway/tables/log_reader.h"
+#include "sqlgateway/execution/warehouse/change_feed.h"
+#include "sqlgateway/execution/warehouse/data_files.h"
+#include "sqlgateway/execution/warehouse/deletion_vectors.h"
+#include "sqlgateway/execution/warehouse/model_property.h"
+#include "sqlgateway/execution/warehouse/table_properties.h"
+#include "sqlgateway/storage/tables/file_addresses.h"
+#include "sqlgateway/storage/tables/log_names.h"
+#include "sqlgateway/storage/tables/log_reader.h"
 #include "sqlgateway/views/row_difference.h"
 #include "sqlgateway/views/view_input.h"
-#include "sqlgateway/warehouse/change_feed.h"
-#include "sqlgateway/warehouse/data_files.h"
-#include "sqlgateway/warehouse/deletion_vectors.h"
-#include "sqlgateway/warehouse/model_property.h"
-#include "sqlgateway/warehouse/table_properties.h"
 
 namespace tusk::sql::views {
 namespace {

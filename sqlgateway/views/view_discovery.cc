@@ -5,7 +5,7 @@
 
 #include "common/base/try.h"
 #include "dfs/protocol/path.h"
-#include "sqlgateway/catalog/user_objects.h"
+#include "sqlgateway/storage/catalog/user_objects.h"
 
 namespace tusk::sql::views {
 namespace {

@@ -11,7 +11,7 @@
 
 #include "common/base/result.h"
 #include "dfs/client/file_system.h"
-#include "sqlgateway/dialect/name.h"
+#include "sqlgateway/language/dialect/name.h"
 
 namespace tusk::sql::views {
 

@@ -8,9 +8,9 @@
 #include <memory>
 #include <string>
 
+#include "sqlgateway/execution/warehouse/file_tables.h"
 #include "sqlgateway/views/view_plan.h"
 #include "sqlgateway/views/view_position.h"
-#include "sqlgateway/warehouse/file_tables.h"
 
 namespace tusk::sql::views {
 

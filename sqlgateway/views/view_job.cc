@@ -9,9 +9,9 @@
 
 #include "common/base/clock.h"
 #include "common/base/try.h"
-#include "sqlgateway/catalog/stored_privileges.h"
-#include "sqlgateway/tables/log_names.h"
-#include "sqlgateway/warehouse/row_log.h"
+#include "sqlgateway/execution/warehouse/row_log.h"
+#include "sqlgateway/storage/catalog/stored_privileges.h"
+#include "sqlgateway/storage/tables/log_names.h"
 
 namespace tusk::sql::views {
 namespace {

@@ -4,9 +4,9 @@
 #include <exception>
 
 #include "common/base/try.h"
-#include "sqlgateway/catalog/user_objects.h"
-#include "sqlgateway/dialect/window_calls.h"
-#include "sqlgateway/protocol/sql_error.h"
+#include "sqlgateway/language/dialect/window_calls.h"
+#include "sqlgateway/storage/catalog/user_objects.h"
+#include "sqlgateway/values/protocol/sql_error.h"
 
 namespace tusk::sql::views {
 namespace {

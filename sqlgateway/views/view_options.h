@@ -9,8 +9,8 @@
 #include <string_view>
 
 #include "common/base/result.h"
-#include "sqlgateway/dialect/statement.h"
-#include "sqlgateway/tables/snapshot.h"
+#include "sqlgateway/language/dialect/statement.h"
+#include "sqlgateway/storage/tables/snapshot.h"
 
 namespace tusk::sql::views {
 

@@ -6,15 +6,15 @@
 #include <utility>
 
 #include "common/base/try.h"
-#include "sqlgateway/dialect/limits.h"
-#include "sqlgateway/dialect/references.h"
-#include "sqlgateway/dialect/scanner.h"
-#include "sqlgateway/dialect/writer.h"
-#include "sqlgateway/files/hive_table.h"
+#include "sqlgateway/execution/warehouse/foreign_tables.h"
+#include "sqlgateway/execution/warehouse/kafka_tables.h"
+#include "sqlgateway/language/dialect/limits.h"
+#include "sqlgateway/language/dialect/references.h"
+#include "sqlgateway/language/dialect/scanner.h"
+#include "sqlgateway/language/dialect/writer.h"
+#include "sqlgateway/storage/files/hive_table.h"
 #include "sqlgateway/views/join_keys.h"
 #include "sqlgateway/views/query_shape.h"
-#include "sqlgateway/warehouse/foreign_tables.h"
-#include "sqlgateway/warehouse/kafka_tables.h"
 
 namespace tusk::sql::views {
 namespace {

@@ -5,9 +5,9 @@
 #include <utility>
 
 #include "common/base/try.h"
-#include "sqlgateway/dialect/parse.h"
-#include "sqlgateway/warehouse/analysis.h"
-#include "sqlgateway/warehouse/field_properties.h"
+#include "sqlgateway/execution/warehouse/analysis.h"
+#include "sqlgateway/execution/warehouse/field_properties.h"
+#include "sqlgateway/language/dialect/parse.h"
 
 namespace tusk::sql::views {
 namespace {

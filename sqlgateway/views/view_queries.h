@@ -10,8 +10,8 @@
 #include <string>
 #include <vector>
 
-#include "sqlgateway/analyzer/analyzer.h"
-#include "sqlgateway/warehouse/write_rows.h"
+#include "sqlgateway/execution/warehouse/write_rows.h"
+#include "sqlgateway/language/analyzer/analyzer.h"
 
 namespace tusk::sql::views {
 

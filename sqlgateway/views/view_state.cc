@@ -5,8 +5,8 @@
 #include <utility>
 
 #include "common/base/try.h"
+#include "sqlgateway/execution/warehouse/field_properties.h"
 #include "sqlgateway/views/query_shape.h"
-#include "sqlgateway/warehouse/field_properties.h"
 
 namespace tusk::sql::views {
 namespace {

@@ -4,7 +4,7 @@
 #include <exception>
 
 #include "common/base/try.h"
-#include "sqlgateway/catalog/user_objects.h"
+#include "sqlgateway/storage/catalog/user_objects.h"
 
 namespace tusk::sql::views {
 namespace {

@@ -86,7 +86,7 @@ FAMILIES = {"core": "General functions", "numbers": "Numbers", "strings": "Strin
 def declared_functions() -> tuple[str, set[str]]:
     """Returns the tables of the signature files, and all names that they declare, including those that are refused."""
     text, names = "", set()
-    for path in sorted((ROOT / "sqlgateway/functions").glob("*.sig")):
+    for path in sorted((ROOT / "sqlgateway/language/functions").glob("*.sig")):
         forms: dict[str, list[str]] = {}
         for declared, parameters, result, body in DECLARATION.findall(re.sub(r"\n[ \t]+", " ", path.read_text(encoding="utf-8"))):
             names.update(declared.split())

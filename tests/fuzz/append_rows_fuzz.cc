@@ -6,7 +6,7 @@
 #include "ingest/write_api/names.h"
 #include "ingest/write_api/row_decoder.h"
 #include "ingest/write_api/rows/json_value.h"
-#include "sqlgateway/rowlog/packed_row.h"
+#include "sqlgateway/storage/rowlog/packed_row.h"
 #include "tests/fuzz/seeds.h"
 #include "tests/unit/ingest/write_api/samples.h"
 

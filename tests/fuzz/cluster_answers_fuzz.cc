@@ -16,7 +16,7 @@
 #include "dfs/protocol/settings.h"
 #include "ingest/protocol/settings.h"
 #include "mapreduce/protocol/settings.h"
-#include "sqlgateway/protocol/settings.h"
+#include "sqlgateway/values/protocol/settings.h"
 #include "tests/fuzz/seeds.h"
 
 namespace tusk::fuzz {

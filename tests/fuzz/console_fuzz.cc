@@ -3,10 +3,10 @@
 
 #include <boost/json.hpp>
 
+#include "cluster/console/rates/readings.h"
+#include "cluster/console/web/frame.h"
 #include "common/http/page_frame.h"
 #include "common/http/url.h"
-#include "console/rates/readings.h"
-#include "console/web/frame.h"
 #include "tests/fuzz/seeds.h"
 
 namespace tusk::fuzz {

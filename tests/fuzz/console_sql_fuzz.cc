@@ -1,9 +1,9 @@
 // The scripts that the console's editor sends.
 #include <glog/logging.h>
 
+#include "cluster/console/sql/script.h"
 #include "common/base/utf8.h"
-#include "console/sql/script.h"
-#include "sqlgateway/protocol/hidden_passwords.h"
+#include "sqlgateway/values/protocol/hidden_passwords.h"
 #include "tests/fuzz/seeds.h"
 
 namespace tusk::fuzz {

@@ -1,8 +1,8 @@
 // Deletion vectors: any bytes are refused as damaged, or name rows in order that are as many as their ranges say.
 #include <glog/logging.h>
 
-#include "sqlgateway/tables/deletion_vector.h"
-#include "sqlgateway/tables/deletion_vector_writer.h"
+#include "sqlgateway/storage/tables/deletion_vector.h"
+#include "sqlgateway/storage/tables/deletion_vector_writer.h"
 #include "tests/fuzz/seeds.h"
 
 namespace tusk::fuzz {

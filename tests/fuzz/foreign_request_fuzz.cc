@@ -2,8 +2,8 @@
 // or a list of texts that survives being encoded.
 #include <glog/logging.h>
 
-#include "sqlgateway/remote/connector_link.h"
-#include "sqlgateway/remote/foreign_requests.h"
+#include "sqlgateway/storage/remote/connector_link.h"
+#include "sqlgateway/storage/remote/foreign_requests.h"
 #include "tests/fuzz/seeds.h"
 
 namespace tusk::fuzz {

@@ -3,7 +3,7 @@
 
 #include <sstream>
 
-#include "sqlgateway/mahout/recommender.h"
+#include "sqlgateway/tools/mahout/recommender.h"
 #include "tests/fuzz/seeds.h"
 
 namespace tusk::fuzz {

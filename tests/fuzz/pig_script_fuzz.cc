@@ -4,9 +4,9 @@
 #include <algorithm>
 
 #include "common/base/utf8.h"
-#include "sqlgateway/pig/functions/datetime.h"
-#include "sqlgateway/pig/functions/java_text.h"
-#include "sqlgateway/pig/parser/parser.h"
+#include "sqlgateway/tools/pig/functions/datetime.h"
+#include "sqlgateway/tools/pig/functions/java_text.h"
+#include "sqlgateway/tools/pig/parser/parser.h"
 #include "tests/fuzz/seeds.h"
 
 namespace tusk::fuzz {

@@ -5,10 +5,10 @@
 #include <set>
 
 #include "common/base/utf8.h"
-#include "sqlgateway/hive/float_text.h"
-#include "sqlgateway/pig/runtime/datum.h"
-#include "sqlgateway/pig/runtime/schema_file.h"
-#include "sqlgateway/pig/runtime/storage.h"
+#include "sqlgateway/language/hive/float_text.h"
+#include "sqlgateway/tools/pig/runtime/datum.h"
+#include "sqlgateway/tools/pig/runtime/schema_file.h"
+#include "sqlgateway/tools/pig/runtime/storage.h"
 #include "tests/fuzz/seeds.h"
 
 namespace tusk::fuzz {

@@ -1,7 +1,7 @@
 // The catalog of servers and subscriptions: any bytes are refused as damaged, or are a catalog that survives being written.
 #include <glog/logging.h>
 
-#include "sqlgateway/remote/remote_catalog.h"
+#include "sqlgateway/storage/remote/remote_catalog.h"
 #include "tests/fuzz/seeds.h"
 
 namespace tusk::fuzz {

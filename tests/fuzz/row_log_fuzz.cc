@@ -1,9 +1,9 @@
 // Frames of a row log: any bytes are refused as damaged, or are records that are written as they were read, and whose visible rows come to an end.
 #include <glog/logging.h>
 
-#include "sqlgateway/rowlog/packed_row.h"
-#include "sqlgateway/rowlog/visible_rows.h"
-#include "sqlgateway/tables/action.h"
+#include "sqlgateway/storage/rowlog/packed_row.h"
+#include "sqlgateway/storage/rowlog/visible_rows.h"
+#include "sqlgateway/storage/tables/action.h"
 #include "tests/fuzz/seeds.h"
 #include "tests/harness/fake_file_system.h"
 

@@ -2,7 +2,7 @@
 // encoded, and whose columns are refused or name what their text says.
 #include <glog/logging.h>
 
-#include "sqlgateway/remote/sorted_table.h"
+#include "sqlgateway/storage/remote/sorted_table.h"
 #include "tests/fuzz/seeds.h"
 
 namespace tusk::fuzz {

@@ -1,7 +1,7 @@
 // Conditions of other Delta writers: any text is refused by name or translated, and any name can be quoted.
 #include <glog/logging.h>
 
-#include "sqlgateway/tables/spark_expression.h"
+#include "sqlgateway/storage/tables/spark_expression.h"
 #include "tests/fuzz/seeds.h"
 
 namespace tusk::fuzz {

@@ -6,10 +6,10 @@
 
 #include <algorithm>
 
-#include "sqlgateway/gateway/activity.h"
-#include "sqlgateway/gateway/handshake.h"
-#include "sqlgateway/gateway/messages.h"
-#include "sqlgateway/gateway/protocol_state.h"
+#include "sqlgateway/server/gateway/activity.h"
+#include "sqlgateway/server/gateway/handshake.h"
+#include "sqlgateway/server/gateway/messages.h"
+#include "sqlgateway/server/gateway/protocol_state.h"
 #include "tests/fuzz/seeds.h"
 
 namespace tusk::fuzz {

@@ -2,10 +2,10 @@
 #include <glog/logging.h>
 
 #include "common/base/try.h"
-#include "sqlgateway/protocol/copy_fields.h"
-#include "sqlgateway/protocol/copy_splitter.h"
-#include "sqlgateway/protocol/copy_writer.h"
-#include "sqlgateway/protocol/value_bytes.h"
+#include "sqlgateway/values/protocol/copy_fields.h"
+#include "sqlgateway/values/protocol/copy_splitter.h"
+#include "sqlgateway/values/protocol/copy_writer.h"
+#include "sqlgateway/values/protocol/value_bytes.h"
 #include "tests/fuzz/seeds.h"
 
 namespace tusk::fuzz {

@@ -6,11 +6,11 @@
 #include <algorithm>
 #include <optional>
 
-#include "sqlgateway/analyzer/analyzer.h"
-#include "sqlgateway/dialect/parameter_row.h"
-#include "sqlgateway/dialect/parse.h"
-#include "sqlgateway/dialect/references.h"
-#include "sqlgateway/dialect/scanner.h"
+#include "sqlgateway/language/analyzer/analyzer.h"
+#include "sqlgateway/language/dialect/parameter_row.h"
+#include "sqlgateway/language/dialect/parse.h"
+#include "sqlgateway/language/dialect/references.h"
+#include "sqlgateway/language/dialect/scanner.h"
 #include "tests/fuzz/seeds.h"
 #include "tests/unit/sqlgateway/analyzer/example_catalog.h"
 

@@ -5,10 +5,10 @@
 #include <boost/json.hpp>
 
 #include "common/base/utf8.h"
-#include "sqlgateway/strings/binary_strings.h"
-#include "sqlgateway/strings/json_functions.h"
-#include "sqlgateway/strings/jsonb.h"
-#include "sqlgateway/strings/jsonb_changes.h"
+#include "sqlgateway/values/strings/binary_strings.h"
+#include "sqlgateway/values/strings/json_functions.h"
+#include "sqlgateway/values/strings/jsonb.h"
+#include "sqlgateway/values/strings/jsonb_changes.h"
 #include "tests/fuzz/seeds.h"
 
 namespace tusk::fuzz {

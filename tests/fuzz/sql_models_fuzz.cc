@@ -3,10 +3,10 @@
 
 #include "common/base/utf8.h"
 #include "common/text/ascii.h"
-#include "sqlgateway/analyzer/model_definition.h"
-#include "sqlgateway/dialect/limits.h"
-#include "sqlgateway/dialect/model_syntax.h"
-#include "sqlgateway/dialect/parse.h"
+#include "sqlgateway/language/analyzer/model_definition.h"
+#include "sqlgateway/language/dialect/limits.h"
+#include "sqlgateway/language/dialect/model_syntax.h"
+#include "sqlgateway/language/dialect/parse.h"
 #include "tests/fuzz/seeds.h"
 
 namespace tusk::fuzz {

@@ -3,10 +3,10 @@
 
 #include <span>
 
-#include "sqlgateway/protocol/value_bytes.h"
-#include "sqlgateway/types/array_text.h"
-#include "sqlgateway/types/record_text.h"
-#include "sqlgateway/types/uuid_text.h"
+#include "sqlgateway/values/protocol/value_bytes.h"
+#include "sqlgateway/values/types/array_text.h"
+#include "sqlgateway/values/types/record_text.h"
+#include "sqlgateway/values/types/uuid_text.h"
 #include "tests/fuzz/seeds.h"
 
 namespace tusk::fuzz {

@@ -3,9 +3,9 @@
 
 #include <cmath>
 
-#include "sqlgateway/types/number_pattern.h"
-#include "sqlgateway/types/number_text.h"
-#include "sqlgateway/types/numeric_bytes.h"
+#include "sqlgateway/values/types/number_pattern.h"
+#include "sqlgateway/values/types/number_text.h"
+#include "sqlgateway/values/types/numeric_bytes.h"
 #include "tests/fuzz/seeds.h"
 
 namespace tusk::fuzz {

@@ -3,11 +3,11 @@
 #include <glog/logging.h>
 
 #include "common/base/utf8.h"
-#include "sqlgateway/strings/patterns.h"
-#include "sqlgateway/strings/quoting.h"
-#include "sqlgateway/strings/regex.h"
-#include "sqlgateway/strings/regex_functions.h"
-#include "sqlgateway/strings/regex_translation.h"
+#include "sqlgateway/values/strings/patterns.h"
+#include "sqlgateway/values/strings/quoting.h"
+#include "sqlgateway/values/strings/regex.h"
+#include "sqlgateway/values/strings/regex_functions.h"
+#include "sqlgateway/values/strings/regex_translation.h"
 #include "tests/fuzz/seeds.h"
 
 namespace tusk::fuzz {

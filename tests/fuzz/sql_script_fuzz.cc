@@ -2,11 +2,11 @@
 #include <glog/logging.h>
 
 #include "common/text/lenient_decoder.h"
-#include "sqlgateway/shell/command_words.h"
-#include "sqlgateway/shell/completion.h"
-#include "sqlgateway/shell/display_text.h"
-#include "sqlgateway/shell/json_format.h"
-#include "sqlgateway/shell/script_scanner.h"
+#include "sqlgateway/tools/shell/command_words.h"
+#include "sqlgateway/tools/shell/completion.h"
+#include "sqlgateway/tools/shell/display_text.h"
+#include "sqlgateway/tools/shell/json_format.h"
+#include "sqlgateway/tools/shell/script_scanner.h"
 #include "tests/fuzz/seeds.h"
 
 namespace tusk::fuzz {

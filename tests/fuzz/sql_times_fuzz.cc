@@ -1,9 +1,9 @@
 // Texts of timestamps, intervals, patterns and time zones. A value that is accepted survives being written and read again.
 #include <glog/logging.h>
 
-#include "sqlgateway/times/input.h"
-#include "sqlgateway/times/output.h"
-#include "sqlgateway/times/patterns.h"
+#include "sqlgateway/values/times/input.h"
+#include "sqlgateway/values/times/output.h"
+#include "sqlgateway/values/times/patterns.h"
 #include "tests/fuzz/seeds.h"
 
 namespace tusk::fuzz {

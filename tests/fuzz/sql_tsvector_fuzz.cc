@@ -1,7 +1,7 @@
 // The text and binary forms of tsvector. A value that is accepted survives both.
 #include <glog/logging.h>
 
-#include "sqlgateway/types/tsvector_text.h"
+#include "sqlgateway/values/types/tsvector_text.h"
 #include "tests/fuzz/seeds.h"
 
 namespace tusk::fuzz {

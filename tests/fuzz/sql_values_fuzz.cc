@@ -1,8 +1,8 @@
 // Texts of bytea and uuid values. A value that is accepted survives being written and read again.
 #include <glog/logging.h>
 
-#include "sqlgateway/strings/binary_strings.h"
-#include "sqlgateway/types/uuid_text.h"
+#include "sqlgateway/values/strings/binary_strings.h"
+#include "sqlgateway/values/types/uuid_text.h"
 #include "tests/fuzz/seeds.h"
 
 namespace tusk::fuzz {

@@ -1,9 +1,9 @@
 // Lines of a table's log: any bytes are refused as damaged, or say the same when they are written again.
 #include <glog/logging.h>
 
-#include "sqlgateway/tables/action.h"
-#include "sqlgateway/tables/file_stats.h"
-#include "sqlgateway/tables/replay.h"
+#include "sqlgateway/storage/tables/action.h"
+#include "sqlgateway/storage/tables/file_stats.h"
+#include "sqlgateway/storage/tables/replay.h"
 #include "tests/fuzz/seeds.h"
 
 namespace tusk::fuzz {

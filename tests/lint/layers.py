@@ -1,8 +1,7 @@
 """Which directory may include the headers of which other one. lint.py applies these rules to every #include."""
 
 # A top-level directory may depend only on those before it.
-LAYERS = ["common", "coordination", "dfs", "mapreduce", "tablets", "sqlgateway", "ingest", "python", "workflow", "console", "cluster",
-          "tests"]
+LAYERS = ["common", "coordination", "dfs", "mapreduce", "tablets", "sqlgateway", "ingest", "python", "workflow", "cluster", "tests"]
 
 # Inside these directories, a subdirectory may depend only on those before it.
 MODULES = {
@@ -10,13 +9,17 @@ MODULES = {
                   "hadoop_streaming", "distcp", "datastream", "jobtracker", "tasktracker", "command", "examples"],
     "tablets": ["protocol", "model", "client", "store", "catalog", "server", "bigtable", "hbase", "load", "api", "streams", "command",
                 "shell", "examples"],
-    "sqlgateway": ["protocol", "types", "times", "strings", "files", "dialect", "functions", "analyzer", "hive", "learning", "tables",
-                   "rowlog", "catalog", "remote", "sorted_tables", "subscriptions", "engine", "jobs", "warehouse", "api", "views", "models",
-                   "worker", "pig", "mahout", "command", "gateway", "shell", "examples"],
+    "sqlgateway": ["values", "storage", "learning", "language", "execution", "api", "views", "server", "tools", "examples"],
+    "sqlgateway/values": ["protocol", "types", "times", "strings"],
+    "sqlgateway/storage": ["files", "tables", "rowlog", "catalog", "remote", "sorted_tables", "subscriptions"],
+    "sqlgateway/language": ["dialect", "functions", "analyzer", "hive"],
+    "sqlgateway/execution": ["engine", "jobs", "warehouse", "models"],
+    "sqlgateway/server": ["worker", "command", "gateway"],
+    "sqlgateway/tools": ["pig", "mahout", "shell"],
     "ingest": ["protocol", "client", "load", "collect", "databases", "write_api", "command", "examples"],
     "workflow": ["protocol", "schedule", "model", "toml", "core", "plan", "page", "client", "steps", "oozie", "daemon", "command",
                  "examples"],
-    "console": ["protocol", "web", "pages", "sql", "daemons", "rates", "command"],
+    "cluster/console": ["protocol", "web", "pages", "sql", "daemons", "rates", "command"],
 }
 
 # The parts of a stream's runtime. The other subdirectories of datastream hold templates, which all of them use.
@@ -42,30 +45,33 @@ PUBLIC_PATHS = (
     "mapreduce/datastream/stream_connector.h",
     "tablets/model/key_range.h",
     "tablets/model/limits.h",
-    "sqlgateway/engine/copy_source.h",
-    "sqlgateway/engine/engine.h",
-    "sqlgateway/files/",
-    "sqlgateway/hive/calendar.h",
-    "sqlgateway/hive/settings.h",
-    "sqlgateway/hive/time_text.h",
-    "sqlgateway/remote/",
-    "sqlgateway/rowlog/",
-    "sqlgateway/subscriptions/",
-    "sqlgateway/tables/",
-    "sqlgateway/times/input.h",
-    "sqlgateway/times/zone.h",
-    "sqlgateway/times/zone_database.h",
-    "sqlgateway/types/type.h",
-    "sqlgateway/types/uuid_text.h",
+    "sqlgateway/execution/engine/copy_source.h",
+    "sqlgateway/execution/engine/engine.h",
+    "sqlgateway/server/command/",
+    "sqlgateway/tools/shell/",
+    "sqlgateway/values/protocol/",
+    "sqlgateway/storage/files/",
+    "sqlgateway/language/hive/calendar.h",
+    "sqlgateway/language/hive/settings.h",
+    "sqlgateway/language/hive/time_text.h",
+    "sqlgateway/storage/remote/",
+    "sqlgateway/storage/rowlog/",
+    "sqlgateway/storage/subscriptions/",
+    "sqlgateway/storage/tables/",
+    "sqlgateway/values/times/input.h",
+    "sqlgateway/values/times/zone.h",
+    "sqlgateway/values/times/zone_database.h",
+    "sqlgateway/values/types/type.h",
+    "sqlgateway/values/types/uuid_text.h",
     "sqlgateway/views/view_discovery.h",
     "sqlgateway/views/view_status.h",
-    "sqlgateway/warehouse/",
+    "sqlgateway/execution/warehouse/",
     "ingest/collect/command.h",
     "workflow/oozie/oozie.h",
 )
 
 # Only a worker process has SQL sessions.
-SESSION_MODULE = "sqlgateway/worker/"
+SESSION_MODULE = "sqlgateway/server/worker/"
 
 # Each forwarding header includes the new path of a header that has moved, wherever that is.
 FORWARDING_HEADERS = "cluster/packaging/forwarding_headers/"
@@ -89,10 +95,14 @@ def include_violation(source: str, header: str) -> str | None:
             return None
         return f"{header} is not in a public interface of {theirs[0]}; tests/lint/layers.py lists them"
     if header.startswith(SESSION_MODULE) and not source.startswith(SESSION_MODULE):
-        return f"only {SESSION_MODULE} has SQL sessions; use sqlgateway/warehouse to read and write tables"
+        return f"only {SESSION_MODULE} has SQL sessions; use sqlgateway/execution/warehouse to read and write tables"
     if ours[:2] == theirs[:2] == ["mapreduce", "datastream"]:
         return order_violation("mapreduce/datastream/", STREAM_PARTS, ours[2], theirs[2])
-    return order_violation(f"{ours[0]}/", MODULES.get(ours[0], []), ours[1], theirs[1])
+    if source.startswith("cluster/console/") and theirs[1] != "console":
+        return f"cluster/console may not depend on {header}: the console knows a cluster only through its services"
+    depth = 2 if ours[1] == theirs[1] and len(ours) > 2 else 1
+    directory = "/".join(ours[:depth])
+    return order_violation(f"{directory}/", MODULES.get(directory, []), ours[depth], theirs[depth])
 
 
 def placement_violation(source: str) -> str | None:
@@ -100,6 +110,8 @@ def placement_violation(source: str) -> str | None:
     parts = source.split("/")
     if parts[0] not in LAYERS:
         return f"{parts[0]} has no place among the layers; add it to tests/lint/layers.py"
-    if parts[0] in MODULES and parts[1] not in MODULES[parts[0]]:
-        return f"{parts[0]}/{parts[1]} has no place in the order of {parts[0]}; add it to tests/lint/layers.py"
+    for depth in range(1, len(parts)):
+        directory = "/".join(parts[:depth])
+        if directory in MODULES and parts[depth] not in MODULES[directory]:
+            return f"{directory}/{parts[depth]} has no place in the order of {directory}; add it to tests/lint/layers.py"
     return None

@@ -155,7 +155,7 @@ PLANTED = {
     "mapreduce/client/d.h": '// x\n#pragma once\n#include "mapreduce/datastream/main.h"\n',
     "mapreduce/datastream/checkpoint/e.h": '// x\n#pragma once\n#include "mapreduce/datastream/runtime/task.h"\n',
     "mapreduce/unlisted/f.h": "// x\n#pragma once\n",
-    "sqlgateway/gateway/g.h": '// x\n#pragma once\n#include "sqlgateway/worker/session.h"\n',
+    "sqlgateway/server/gateway/g.h": '// x\n#pragma once\n#include "sqlgateway/server/worker/session.h"\n',
     "mapreduce/io/b.cc": '#include "dfs/namenode/secret.h"\n#include "dfs/client/file_system.h"\n',
     "common/string_utils.h": "// x\n#pragma once\n",
     "common/bare.h": "int x;\n",

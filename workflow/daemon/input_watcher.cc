@@ -7,7 +7,7 @@
 #include "common/base/try.h"
 #include "coordination/master/master_admin.h"
 #include "dfs/protocol/path.h"
-#include "sqlgateway/protocol/settings.h"
+#include "sqlgateway/values/protocol/settings.h"
 #include "workflow/daemon/input_versions.h"
 
 namespace tusk::flow {

@@ -3,7 +3,7 @@
 #include <utility>
 
 #include "common/base/try.h"
-#include "sqlgateway/protocol/settings.h"
+#include "sqlgateway/values/protocol/settings.h"
 #include "workflow/client/wire_values.h"
 #include "workflow/core/explain.h"
 #include "workflow/daemon/input_versions.h"

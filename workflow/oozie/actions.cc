@@ -5,7 +5,7 @@
 #include "common/base/try.h"
 #include "common/process/shell_command.h"
 #include "common/text/ascii.h"
-#include "sqlgateway/hive/settings.h"
+#include "sqlgateway/language/hive/settings.h"
 #include "workflow/oozie/fs_operation.h"
 #include "workflow/oozie/properties.h"
 #include "workflow/oozie/value.h"

@@ -4,7 +4,7 @@
 
 #include "common/base/try.h"
 #include "common/text/ascii.h"
-#include "sqlgateway/hive/calendar.h"
+#include "sqlgateway/language/hive/calendar.h"
 #include "workflow/oozie/properties.h"
 
 namespace tusk::flow::oozie {

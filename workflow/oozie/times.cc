@@ -6,8 +6,8 @@
 
 #include "common/base/try.h"
 #include "common/text/calendar.h"
-#include "sqlgateway/hive/calendar.h"
-#include "sqlgateway/hive/time_text.h"
+#include "sqlgateway/language/hive/calendar.h"
+#include "sqlgateway/language/hive/time_text.h"
 
 namespace tusk::flow::oozie {
 namespace {

@@ -5,7 +5,7 @@
 
 #include "common/text/ascii.h"
 #include "common/text/calendar.h"
-#include "sqlgateway/times/zone_database.h"
+#include "sqlgateway/values/times/zone_database.h"
 
 namespace tusk::flow {
 namespace {

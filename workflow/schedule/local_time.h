@@ -8,7 +8,7 @@
 #include <string_view>
 
 #include "common/base/result.h"
-#include "sqlgateway/times/zone.h"
+#include "sqlgateway/values/times/zone.h"
 
 namespace tusk::flow {
 

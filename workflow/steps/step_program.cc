@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "common/text/ascii.h"
-#include "sqlgateway/shell/script_scanner.h"
+#include "sqlgateway/tools/shell/script_scanner.h"
 
 namespace tusk::flow {
 namespace {

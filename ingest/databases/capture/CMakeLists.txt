@@ -22,4 +22,4 @@ tusk_library(ingest_databases_sources SOURCES open_source.cc requests.cc
 tusk_binary(tusk_sqlsubscriptions SHARED SOURCES job.cc main.cc supervisor.cc
   DEPS tusk::common_config tusk::common_security tusk::ingest_databases_follower tusk::ingest_databases_sources)
 set_target_properties(tusk_sqlsubscriptions PROPERTIES INSTALL_RPATH "$ORIGIN/../lib/tusk")
-add_dependencies(tusk_sqlworker tusk_sqlsubscriptions)
+add_dependencies(sql_programs tusk_sqlsubscriptions)

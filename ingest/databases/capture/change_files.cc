@@ -4,8 +4,8 @@
 #include <vector>
 
 #include "common/base/try.h"
-#include "sqlgateway/tables/checkpoint.h"
-#include "sqlgateway/tables/log_reader.h"
+#include "sqlgateway/storage/tables/checkpoint.h"
+#include "sqlgateway/storage/tables/log_reader.h"
 
 namespace tusk::databases::capture {
 

@@ -10,7 +10,7 @@
 #include <string>
 
 #include "dfs/client/file_system.h"
-#include "sqlgateway/tables/snapshot.h"
+#include "sqlgateway/storage/tables/snapshot.h"
 
 namespace tusk::databases::capture {
 

@@ -1,8 +1,8 @@
 #include "ingest/databases/capture/history.h"
 
 #include "common/base/try.h"
-#include "sqlgateway/warehouse/changed_rows.h"
-#include "sqlgateway/warehouse/data_files.h"
+#include "sqlgateway/execution/warehouse/changed_rows.h"
+#include "sqlgateway/execution/warehouse/data_files.h"
 
 namespace tusk::databases::capture {
 namespace {

@@ -10,8 +10,8 @@
 #include <thread>
 
 #include "ingest/databases/capture/job_control.h"
-#include "sqlgateway/remote/subscription.h"
-#include "sqlgateway/warehouse/warehouse.h"
+#include "sqlgateway/execution/warehouse/warehouse.h"
+#include "sqlgateway/storage/remote/subscription.h"
 
 namespace tusk::databases::capture {
 

@@ -7,7 +7,7 @@
 #include <condition_variable>
 #include <mutex>
 
-#include "sqlgateway/subscriptions/status.h"
+#include "sqlgateway/storage/subscriptions/status.h"
 
 namespace tusk::databases::capture {
 

@@ -16,9 +16,9 @@
 #include "ingest/databases/capture/requests.h"
 #include "ingest/databases/capture/supervisor.h"
 #include "mapreduce/protocol/settings.h"
-#include "sqlgateway/protocol/settings.h"
-#include "sqlgateway/protocol/worker_link.h"
-#include "sqlgateway/remote/environment.h"
+#include "sqlgateway/storage/remote/environment.h"
+#include "sqlgateway/values/protocol/settings.h"
+#include "sqlgateway/values/protocol/worker_link.h"
 
 namespace tusk::databases::capture {
 namespace {

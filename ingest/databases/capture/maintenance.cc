@@ -4,10 +4,10 @@
 #include "common/base/random.h"
 #include "common/base/try.h"
 #include "ingest/databases/capture/change_files.h"
-#include "sqlgateway/tables/row_count.h"
-#include "sqlgateway/tables/vacuum.h"
-#include "sqlgateway/warehouse/commit.h"
-#include "sqlgateway/warehouse/compaction.h"
+#include "sqlgateway/execution/warehouse/commit.h"
+#include "sqlgateway/execution/warehouse/compaction.h"
+#include "sqlgateway/storage/tables/row_count.h"
+#include "sqlgateway/storage/tables/vacuum.h"
 
 namespace tusk::databases::capture {
 namespace {

@@ -5,7 +5,7 @@
 #include <utility>
 
 #include "common/base/try.h"
-#include "sqlgateway/protocol/sql_error.h"
+#include "sqlgateway/values/protocol/sql_error.h"
 
 namespace tusk::databases::capture {
 namespace {

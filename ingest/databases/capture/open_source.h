@@ -7,7 +7,7 @@
 #include <string>
 
 #include "ingest/databases/capture/subscription_options.h"
-#include "sqlgateway/remote/subscription.h"
+#include "sqlgateway/storage/remote/subscription.h"
 
 namespace tusk::databases::capture {
 

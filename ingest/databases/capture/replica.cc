@@ -5,12 +5,12 @@
 
 #include "common/base/try.h"
 #include "ingest/databases/capture/history.h"
-#include "sqlgateway/tables/keys.h"
-#include "sqlgateway/tables/protocol_rules.h"
-#include "sqlgateway/warehouse/changed_rows.h"
-#include "sqlgateway/warehouse/data_files.h"
-#include "sqlgateway/warehouse/delta_properties.h"
-#include "sqlgateway/warehouse/field_properties.h"
+#include "sqlgateway/execution/warehouse/changed_rows.h"
+#include "sqlgateway/execution/warehouse/data_files.h"
+#include "sqlgateway/execution/warehouse/delta_properties.h"
+#include "sqlgateway/execution/warehouse/field_properties.h"
+#include "sqlgateway/storage/tables/keys.h"
+#include "sqlgateway/storage/tables/protocol_rules.h"
 
 namespace tusk::databases::capture {
 namespace {

@@ -5,7 +5,7 @@
 #include "common/base/try.h"
 #include "common/text/ascii.h"
 #include "ingest/databases/capture/open_source.h"
-#include "sqlgateway/protocol/sql_error.h"
+#include "sqlgateway/values/protocol/sql_error.h"
 
 namespace tusk::databases::capture {
 namespace {

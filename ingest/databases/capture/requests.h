@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "sqlgateway/remote/subscription.h"
+#include "sqlgateway/storage/remote/subscription.h"
 
 namespace tusk::databases::capture {
 

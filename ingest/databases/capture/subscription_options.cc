@@ -4,7 +4,7 @@
 
 #include "common/base/try.h"
 #include "common/base/units.h"
-#include "sqlgateway/rowlog/dead_letters.h"
+#include "sqlgateway/storage/rowlog/dead_letters.h"
 
 namespace tusk::databases::capture {
 namespace {

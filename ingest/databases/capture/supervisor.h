@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "ingest/databases/capture/job.h"
-#include "sqlgateway/warehouse/spill_folder.h"
+#include "sqlgateway/execution/warehouse/spill_folder.h"
 
 namespace tusk::databases::capture {
 

@@ -7,16 +7,16 @@
 
 #include "common/base/random.h"
 #include "common/base/try.h"
-#include "sqlgateway/engine/copy_source.h"
-#include "sqlgateway/tables/protocol_rules.h"
-#include "sqlgateway/warehouse/analysis.h"
-#include "sqlgateway/warehouse/changed_rows.h"
-#include "sqlgateway/warehouse/commit.h"
-#include "sqlgateway/warehouse/copy_rows.h"
-#include "sqlgateway/warehouse/data_files.h"
-#include "sqlgateway/warehouse/delta_properties.h"
-#include "sqlgateway/warehouse/field_properties.h"
-#include "sqlgateway/warehouse/privilege_changes.h"
+#include "sqlgateway/execution/engine/copy_source.h"
+#include "sqlgateway/execution/warehouse/analysis.h"
+#include "sqlgateway/execution/warehouse/changed_rows.h"
+#include "sqlgateway/execution/warehouse/commit.h"
+#include "sqlgateway/execution/warehouse/copy_rows.h"
+#include "sqlgateway/execution/warehouse/data_files.h"
+#include "sqlgateway/execution/warehouse/delta_properties.h"
+#include "sqlgateway/execution/warehouse/field_properties.h"
+#include "sqlgateway/execution/warehouse/privilege_changes.h"
+#include "sqlgateway/storage/tables/protocol_rules.h"
 
 namespace tusk::databases::capture {
 namespace {

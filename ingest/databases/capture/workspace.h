@@ -11,7 +11,7 @@
 #include <vector>
 
 #include "ingest/databases/capture/change_source.h"
-#include "sqlgateway/warehouse/warehouse.h"
+#include "sqlgateway/execution/warehouse/warehouse.h"
 
 namespace tusk::databases::capture {
 

@@ -2,7 +2,7 @@
 
 #include "common/base/try.h"
 #include "ingest/databases/drivers/postgres_connection.h"
-#include "sqlgateway/protocol/sql_error.h"
+#include "sqlgateway/values/protocol/sql_error.h"
 
 namespace tusk::databases::foreign {
 namespace {

@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "ingest/databases/drivers/address.h"
-#include "sqlgateway/remote/foreign_requests.h"
+#include "sqlgateway/storage/remote/foreign_requests.h"
 
 namespace tusk::databases::foreign {
 

@@ -1,4 +1,4 @@
-// tusk_sqlforeign: connects to another database for one statement of a SQL worker; see sqlgateway/remote/foreign_requests.h.
+// tusk_sqlforeign: connects to another database for one statement of a SQL worker; see sqlgateway/storage/remote/foreign_requests.h.
 #include <cstdlib>
 
 #include "common/base/try.h"
@@ -6,9 +6,9 @@
 #include "ingest/databases/foreign/login.h"
 #include "ingest/databases/foreign/reading.h"
 #include "ingest/databases/foreign/writing.h"
-#include "sqlgateway/protocol/settings.h"
-#include "sqlgateway/protocol/sql_error.h"
-#include "sqlgateway/remote/environment.h"
+#include "sqlgateway/storage/remote/environment.h"
+#include "sqlgateway/values/protocol/settings.h"
+#include "sqlgateway/values/protocol/sql_error.h"
 
 namespace tusk::databases::foreign {
 namespace {

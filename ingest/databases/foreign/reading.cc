@@ -6,8 +6,8 @@
 #include "common/base/try.h"
 #include "common/text/ascii.h"
 #include "ingest/databases/drivers/snapshot.h"
-#include "sqlgateway/protocol/copy_format.h"
-#include "sqlgateway/protocol/sql_error.h"
+#include "sqlgateway/values/protocol/copy_format.h"
+#include "sqlgateway/values/protocol/sql_error.h"
 
 namespace tusk::databases::foreign {
 namespace {

@@ -1,11 +1,11 @@
-// Answers the SQL worker's requests to describe and read tables (sqlgateway/remote/foreign_requests.h).
+// Answers the SQL worker's requests to describe and read tables (sqlgateway/storage/remote/foreign_requests.h).
 //
 // Errors: those of the drivers and of the link. Thread: one.
 #pragma once
 
 #include "ingest/databases/drivers/address.h"
-#include "sqlgateway/remote/connector_link.h"
-#include "sqlgateway/remote/foreign_requests.h"
+#include "sqlgateway/storage/remote/connector_link.h"
+#include "sqlgateway/storage/remote/foreign_requests.h"
 
 namespace tusk::databases::foreign {
 

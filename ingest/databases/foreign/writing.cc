@@ -2,7 +2,7 @@
 
 #include "common/base/try.h"
 #include "ingest/databases/writing/table_writer.h"
-#include "sqlgateway/protocol/value_bytes.h"
+#include "sqlgateway/values/protocol/value_bytes.h"
 
 namespace tusk::databases::foreign {
 namespace {

@@ -16,7 +16,7 @@
 #include "ingest/databases/profile/profile_tool.h"
 #include "ingest/databases/sqoop/tool.h"
 #include "ingest/databases/verify/verify_tool.h"
-#include "sqlgateway/protocol/settings.h"
+#include "sqlgateway/values/protocol/settings.h"
 
 namespace tusk::databases {
 namespace {

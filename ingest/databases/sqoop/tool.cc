@@ -12,7 +12,7 @@
 #include "common/security/use_security.h"
 #include "dfs/client/uri.h"
 #include "dfs/protocol/user_path.h"
-#include "sqlgateway/protocol/settings.h"
+#include "sqlgateway/values/protocol/settings.h"
 
 namespace tusk::databases {
 namespace {

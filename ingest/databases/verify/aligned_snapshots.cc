@@ -8,7 +8,7 @@
 #include "common/base/try.h"
 #include "ingest/databases/binlog/log_snapshot.h"
 #include "ingest/databases/drivers/snapshot.h"
-#include "sqlgateway/subscriptions/status.h"
+#include "sqlgateway/storage/subscriptions/status.h"
 
 namespace tusk::databases {
 namespace {

@@ -9,9 +9,9 @@
 #include "ingest/databases/drivers/snapshot.h"
 #include "ingest/databases/verify/aligned_snapshots.h"
 #include "ingest/databases/verify/table_check.h"
-#include "sqlgateway/protocol/settings.h"
-#include "sqlgateway/remote/subscription.h"
-#include "sqlgateway/subscriptions/status.h"
+#include "sqlgateway/storage/remote/subscription.h"
+#include "sqlgateway/storage/subscriptions/status.h"
+#include "sqlgateway/values/protocol/settings.h"
 
 namespace tusk::databases {
 namespace {

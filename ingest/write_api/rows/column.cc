@@ -8,12 +8,12 @@
 #include "common/base/try.h"
 #include "common/base/units.h"
 #include "common/text/ascii.h"
-#include "sqlgateway/rowlog/dead_letters.h"
-#include "sqlgateway/tables/keys.h"
-#include "sqlgateway/tables/protocol_rules.h"
-#include "sqlgateway/tables/schema_text.h"
-#include "sqlgateway/warehouse/field_properties.h"
-#include "sqlgateway/warehouse/table_properties.h"
+#include "sqlgateway/execution/warehouse/field_properties.h"
+#include "sqlgateway/execution/warehouse/table_properties.h"
+#include "sqlgateway/storage/rowlog/dead_letters.h"
+#include "sqlgateway/storage/tables/keys.h"
+#include "sqlgateway/storage/tables/protocol_rules.h"
+#include "sqlgateway/storage/tables/schema_text.h"
 
 namespace tusk::sql::ingest {
 namespace {

@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "common/base/result.h"
-#include "sqlgateway/tables/snapshot.h"
+#include "sqlgateway/storage/tables/snapshot.h"
 
 namespace tusk::sql::ingest {
 

@@ -11,9 +11,9 @@
 #include "ingest/write_api/rows/civil_time.h"
 #include "ingest/write_api/rows/decimal.h"
 #include "ingest/write_api/rows/json_value.h"
-#include "sqlgateway/rowlog/dead_letters.h"
-#include "sqlgateway/times/input.h"
-#include "sqlgateway/types/uuid_text.h"
+#include "sqlgateway/storage/rowlog/dead_letters.h"
+#include "sqlgateway/values/times/input.h"
+#include "sqlgateway/values/types/uuid_text.h"
 
 namespace tusk::sql::ingest {
 namespace {

@@ -5,7 +5,7 @@
 #include <string>
 
 #include "ingest/write_api/rows/row_source.h"
-#include "sqlgateway/rowlog/packed_row.h"
+#include "sqlgateway/storage/rowlog/packed_row.h"
 
 namespace tusk::sql::ingest {
 

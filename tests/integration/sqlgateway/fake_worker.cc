@@ -1,4 +1,4 @@
-// A worker of the SQL gateway that knows no SQL: it answers a few words by the contract (sqlgateway/protocol/worker_link.h), and fails on demand.
+// A worker of the SQL gateway that knows no SQL: it answers a few words by the contract (sqlgateway/values/protocol/worker_link.h), and fails on demand.
 //
 //   one                  a row with 1               rows COUNT BYTES    so many rows of that size
 //   pid                  its process                sleep MILLIS        can be cancelled; hang MILLIS: cannot
@@ -23,9 +23,9 @@
 #include <string_view>
 
 #include "common/base/byte_codec.h"
-#include "sqlgateway/gateway/messages.h"
-#include "sqlgateway/protocol/session_state.h"
-#include "sqlgateway/protocol/worker_link.h"
+#include "sqlgateway/server/gateway/messages.h"
+#include "sqlgateway/values/protocol/session_state.h"
+#include "sqlgateway/values/protocol/worker_link.h"
 
 namespace tusk::sql {
 namespace {

@@ -1,5 +1,5 @@
 // The gateway with workers that know no SQL, but every way to fail (fake_worker.cc).
-#include "sqlgateway/gateway/gateway.h"
+#include "sqlgateway/server/gateway/gateway.h"
 
 #include <gtest/gtest.h>
 
@@ -7,8 +7,8 @@
 #include <fstream>
 #include <iterator>
 
-#include "sqlgateway/gateway/pages.h"
-#include "sqlgateway/protocol/settings.h"
+#include "sqlgateway/server/gateway/pages.h"
+#include "sqlgateway/values/protocol/settings.h"
 #include "tests/harness/eventually.h"
 #include "tests/harness/temporary_folder.h"
 #include "tests/integration/sqlgateway/pg_client.h"

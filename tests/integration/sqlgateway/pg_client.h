@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "common/net/socket.h"
-#include "sqlgateway/gateway/messages.h"
+#include "sqlgateway/server/gateway/messages.h"
 
 namespace tusk::testing {
 

@@ -6,8 +6,8 @@
 #include <thread>
 
 #include "common/base/random.h"
-#include "sqlgateway/gateway/gateway.h"
-#include "sqlgateway/protocol/settings.h"
+#include "sqlgateway/server/gateway/gateway.h"
+#include "sqlgateway/values/protocol/settings.h"
 #include "tests/integration/sqlgateway/pg_client.h"
 
 namespace tusk::sql::gateway {

@@ -1,7 +1,7 @@
 // Large queries on a JobTracker and TaskTrackers, whose tasks are processes.
 #include <gtest/gtest.h>
 
-#include "sqlgateway/jobs/batch.h"
+#include "sqlgateway/execution/jobs/batch.h"
 #include "tests/integration/mapreduce/job_cluster.h"
 #include "tests/unit/sqlgateway/jobs/query_tables.h"
 

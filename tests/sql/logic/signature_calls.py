@@ -1,4 +1,4 @@
-"""Reads the signature files of sqlgateway/functions, and writes calls of their declarations with sample arguments."""
+"""Reads the signature files of sqlgateway/language/functions, and writes calls of their declarations with sample arguments."""
 
 import random
 import re
@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from pathlib import Path
 
-DIRECTORY = Path(__file__).resolve().parents[3] / "sqlgateway/functions"
+DIRECTORY = Path(__file__).resolve().parents[3] / "sqlgateway/language/functions"
 DECLARATION = re.compile(r"(\w+) ([^(]*)\(([^)]*)\)(?: -> (\([^)]*\)|\S+))?(?: = (.*))?")
 COMPARISONS = ["=", "<>", "<", "<=", ">", ">="]
 

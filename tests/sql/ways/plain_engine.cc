@@ -2,8 +2,8 @@
 
 #include <duckdb.hpp>
 #include <duckdb/common/vector_operations/vector_operations.hpp>
-#include "sqlgateway/engine/engine.h"
-#include "sqlgateway/engine/row_encoder.h"
+#include "sqlgateway/execution/engine/engine.h"
+#include "sqlgateway/execution/engine/row_encoder.h"
 
 namespace tusk::sql::jobs {
 

@@ -4,8 +4,8 @@
 #include <vector>
 
 #include "common/base/try.h"
-#include "sqlgateway/analyzer/analyzer.h"
-#include "sqlgateway/dialect/parse.h"
+#include "sqlgateway/language/analyzer/analyzer.h"
+#include "sqlgateway/language/dialect/parse.h"
 
 namespace tusk::sql::jobs {
 namespace {

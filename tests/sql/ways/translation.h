@@ -4,7 +4,7 @@
 #include <string>
 
 #include "common/base/result.h"
-#include "sqlgateway/engine/engine.h"
+#include "sqlgateway/execution/engine/engine.h"
 
 namespace tusk::sql::jobs {
 

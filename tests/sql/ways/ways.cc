@@ -15,7 +15,7 @@
 #include <fstream>
 #include <sstream>
 
-#include "sqlgateway/dialect/system_names.h"
+#include "sqlgateway/language/dialect/system_names.h"
 #include "tests/harness/fake_file_system.h"
 #include "tests/sql/ways/plain_engine.h"
 #include "tests/sql/ways/translation.h"

@@ -9,7 +9,7 @@
 #include "dfs/protocol/settings.h"
 #include "ingest/protocol/settings.h"
 #include "mapreduce/protocol/settings.h"
-#include "sqlgateway/protocol/settings.h"
+#include "sqlgateway/values/protocol/settings.h"
 #include "tablets/protocol/settings.h"
 
 namespace tusk::cluster {

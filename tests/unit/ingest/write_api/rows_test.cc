@@ -3,8 +3,8 @@
 
 #include "common/base/byte_codec.h"
 #include "ingest/write_api/retry.h"
-#include "sqlgateway/tables/checks.h"
-#include "sqlgateway/warehouse/field_properties.h"
+#include "sqlgateway/execution/warehouse/field_properties.h"
+#include "sqlgateway/storage/tables/checks.h"
 #include "tests/unit/ingest/write_api/samples.h"
 #include "tests/unit/ingest/write_api/warehouse.h"
 

@@ -7,7 +7,7 @@
 #include "ingest/write_api/engine_pool.h"
 #include "ingest/write_api/log_writer.h"
 #include "ingest/write_api/row_decoder.h"
-#include "sqlgateway/warehouse/warehouse.h"
+#include "sqlgateway/execution/warehouse/warehouse.h"
 #include "tests/harness/fake_file_system.h"
 
 namespace tusk::sql::ingest {

@@ -1,13 +1,13 @@
 // The expected types, names and SQLSTATEs are those of PostgreSQL 15. tests/sql compares the values.
-#include "sqlgateway/analyzer/analyzer.h"
+#include "sqlgateway/language/analyzer/analyzer.h"
 
 #include <gtest/gtest.h>
 
 #include <string>
 #include <vector>
 
-#include "sqlgateway/dialect/parse.h"
-#include "sqlgateway/functions/signature.h"
+#include "sqlgateway/language/dialect/parse.h"
+#include "sqlgateway/language/functions/signature.h"
 #include "tests/unit/sqlgateway/analyzer/example_catalog.h"
 
 namespace tusk::sql::analyzer {

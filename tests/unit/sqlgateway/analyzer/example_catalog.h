@@ -9,8 +9,8 @@
 #include <string>
 #include <vector>
 
-#include "sqlgateway/analyzer/catalog.h"
-#include "sqlgateway/protocol/sql_error.h"
+#include "sqlgateway/language/analyzer/catalog.h"
+#include "sqlgateway/values/protocol/sql_error.h"
 
 namespace tusk::sql::analyzer {
 

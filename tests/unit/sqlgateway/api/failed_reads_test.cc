@@ -1,5 +1,5 @@
 // A failed read is not taken for a missing table or file.
-#include "sqlgateway/files/file_listing.h"
+#include "sqlgateway/storage/files/file_listing.h"
 #include "tests/harness/fake_file_system.h"
 #include "tests/unit/sqlgateway/api/test_tables.h"
 

@@ -2,7 +2,7 @@
 
 #include <gtest/gtest.h>
 
-#include "sqlgateway/warehouse/field_properties.h"
+#include "sqlgateway/execution/warehouse/field_properties.h"
 
 namespace tusk::sql {
 namespace {

@@ -2,7 +2,7 @@
 #include "sqlgateway/api/table_follower.h"
 
 #include "sqlgateway/api/new_rows.h"
-#include "sqlgateway/tables/log_names.h"
+#include "sqlgateway/storage/tables/log_names.h"
 #include "tests/unit/sqlgateway/api/followed_table.h"
 
 namespace tusk::sql {

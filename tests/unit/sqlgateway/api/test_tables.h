@@ -7,11 +7,11 @@
 #include <string>
 #include <vector>
 
-#include "sqlgateway/dialect/parse.h"
-#include "sqlgateway/protocol/settings.h"
-#include "sqlgateway/warehouse/commit.h"
-#include "sqlgateway/warehouse/warehouse.h"
-#include "sqlgateway/worker/typed_statement.h"
+#include "sqlgateway/execution/warehouse/commit.h"
+#include "sqlgateway/execution/warehouse/warehouse.h"
+#include "sqlgateway/language/dialect/parse.h"
+#include "sqlgateway/server/worker/typed_statement.h"
+#include "sqlgateway/values/protocol/settings.h"
 
 namespace tusk::sql {
 

@@ -1,4 +1,4 @@
-#include "sqlgateway/catalog/catalog.h"
+#include "sqlgateway/storage/catalog/catalog.h"
 
 #include <gtest/gtest.h>
 

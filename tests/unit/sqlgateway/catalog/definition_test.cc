@@ -1,4 +1,4 @@
-#include "sqlgateway/catalog/definition.h"
+#include "sqlgateway/storage/catalog/definition.h"
 
 #include <gtest/gtest.h>
 

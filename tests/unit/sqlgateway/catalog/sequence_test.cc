@@ -1,4 +1,4 @@
-#include "sqlgateway/catalog/sequence.h"
+#include "sqlgateway/storage/catalog/sequence.h"
 
 #include <gtest/gtest.h>
 

@@ -1,10 +1,10 @@
-#include "sqlgateway/dialect/limits.h"
+#include "sqlgateway/language/dialect/limits.h"
 
 #include <gtest/gtest.h>
 
 #include <string>
 
-#include "sqlgateway/dialect/parse.h"
+#include "sqlgateway/language/dialect/parse.h"
 
 namespace tusk::sql::dialect {
 namespace {

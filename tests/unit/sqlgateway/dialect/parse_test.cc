@@ -1,11 +1,11 @@
-#include "sqlgateway/dialect/parse.h"
+#include "sqlgateway/language/dialect/parse.h"
 
 #include <gtest/gtest.h>
 
 #include <string>
 #include <vector>
 
-#include "sqlgateway/dialect/source.h"
+#include "sqlgateway/language/dialect/source.h"
 
 namespace tusk::sql::dialect {
 namespace {

@@ -1,8 +1,8 @@
-#include "sqlgateway/dialect/references.h"
+#include "sqlgateway/language/dialect/references.h"
 
 #include <gtest/gtest.h>
 
-#include "sqlgateway/dialect/parameter_row.h"
+#include "sqlgateway/language/dialect/parameter_row.h"
 
 namespace tusk::sql::dialect {
 namespace {

@@ -1,4 +1,4 @@
-#include "sqlgateway/dialect/scanner.h"
+#include "sqlgateway/language/dialect/scanner.h"
 
 #include <gtest/gtest.h>
 

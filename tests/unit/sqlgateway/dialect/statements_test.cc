@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "sqlgateway/dialect/parse.h"
+#include "sqlgateway/language/dialect/parse.h"
 
 namespace tusk::sql::dialect {
 namespace {

@@ -6,8 +6,8 @@
 #include <string>
 #include <vector>
 
-#include "sqlgateway/dialect/parse.h"
-#include "sqlgateway/dialect/syntax_tree.h"
+#include "sqlgateway/language/dialect/parse.h"
+#include "sqlgateway/language/dialect/syntax_tree.h"
 
 namespace tusk::sql::dialect {
 namespace {

@@ -1,4 +1,4 @@
-#include "sqlgateway/engine/engine.h"
+#include "sqlgateway/execution/engine/engine.h"
 
 #include <gtest/gtest.h>
 

@@ -1,5 +1,5 @@
 // DuckDB's errors in PostgreSQL's words.
-#include "sqlgateway/engine/errors.h"
+#include "sqlgateway/execution/engine/errors.h"
 
 #include <gtest/gtest.h>
 

@@ -1,4 +1,4 @@
-#include "sqlgateway/engine/float_sum.h"
+#include "sqlgateway/execution/engine/float_sum.h"
 
 #include <gtest/gtest.h>
 

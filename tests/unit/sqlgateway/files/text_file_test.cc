@@ -1,4 +1,4 @@
-#include "sqlgateway/files/text_file.h"
+#include "sqlgateway/storage/files/text_file.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -6,9 +6,9 @@
 #include "common/base/try.h"
 #include "common/seqfile/sequence_writer.h"
 #include "common/seqfile/writable.h"
-#include "sqlgateway/files/file_listing.h"
-#include "sqlgateway/files/record_text.h"
-#include "sqlgateway/protocol/sql_error.h"
+#include "sqlgateway/storage/files/file_listing.h"
+#include "sqlgateway/storage/files/record_text.h"
+#include "sqlgateway/values/protocol/sql_error.h"
 #include "tests/harness/fake_file_system.h"
 
 namespace tusk::sql::files {

@@ -1,4 +1,4 @@
-#include "sqlgateway/gateway/activity.h"
+#include "sqlgateway/server/gateway/activity.h"
 
 #include <gtest/gtest.h>
 

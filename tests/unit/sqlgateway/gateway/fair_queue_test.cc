@@ -1,4 +1,4 @@
-#include "sqlgateway/gateway/fair_queue.h"
+#include "sqlgateway/server/gateway/fair_queue.h"
 
 #include <gtest/gtest.h>
 

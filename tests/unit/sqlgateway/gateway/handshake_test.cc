@@ -1,8 +1,8 @@
-#include "sqlgateway/gateway/handshake.h"
+#include "sqlgateway/server/gateway/handshake.h"
 
 #include <gtest/gtest.h>
 
-#include "sqlgateway/gateway/messages.h"
+#include "sqlgateway/server/gateway/messages.h"
 #include "tests/unit/sqlgateway/gateway/start_bytes.h"
 
 namespace tusk::sql::gateway {

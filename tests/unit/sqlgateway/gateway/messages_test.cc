@@ -1,4 +1,4 @@
-#include "sqlgateway/gateway/messages.h"
+#include "sqlgateway/server/gateway/messages.h"
 
 #include <gtest/gtest.h>
 

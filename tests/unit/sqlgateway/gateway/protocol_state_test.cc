@@ -1,8 +1,8 @@
-#include "sqlgateway/gateway/protocol_state.h"
+#include "sqlgateway/server/gateway/protocol_state.h"
 
 #include <gtest/gtest.h>
 
-#include "sqlgateway/gateway/messages.h"
+#include "sqlgateway/server/gateway/messages.h"
 
 namespace tusk::sql::gateway {
 namespace {

@@ -1,8 +1,8 @@
-#include "sqlgateway/gateway/scram.h"
+#include "sqlgateway/server/gateway/scram.h"
 
 #include <gtest/gtest.h>
 
-#include "sqlgateway/gateway/users.h"
+#include "sqlgateway/server/gateway/users.h"
 
 namespace tusk::sql::gateway {
 namespace {

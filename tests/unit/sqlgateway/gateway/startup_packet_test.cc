@@ -1,4 +1,4 @@
-#include "sqlgateway/gateway/startup_packet.h"
+#include "sqlgateway/server/gateway/startup_packet.h"
 
 #include <gtest/gtest.h>
 

@@ -1,4 +1,4 @@
-#include "sqlgateway/jobs/batch_plan.h"
+#include "sqlgateway/execution/jobs/batch_plan.h"
 
 #include <gtest/gtest.h>
 

@@ -1,5 +1,5 @@
 // Queries as jobs, against the same queries in one engine. The tasks are those of a cluster, one after the other in this process.
-#include "sqlgateway/jobs/batch.h"
+#include "sqlgateway/execution/jobs/batch.h"
 
 #include <gtest/gtest.h>
 

@@ -1,4 +1,4 @@
-#include "sqlgateway/jobs/hot_keys.h"
+#include "sqlgateway/execution/jobs/hot_keys.h"
 
 #include <gtest/gtest.h>
 

@@ -1,4 +1,4 @@
-#include "sqlgateway/jobs/key_ranges.h"
+#include "sqlgateway/execution/jobs/key_ranges.h"
 
 #include <gtest/gtest.h>
 

@@ -6,8 +6,8 @@
 
 #include "common/storage/memory_disk.h"
 #include "mapreduce/submit/local_runner.h"
-#include "sqlgateway/jobs/batch.h"
-#include "sqlgateway/jobs/batch_program.h"
+#include "sqlgateway/execution/jobs/batch.h"
+#include "sqlgateway/execution/jobs/batch_program.h"
 
 namespace tusk::sql::jobs {
 

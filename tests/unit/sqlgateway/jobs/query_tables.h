@@ -13,7 +13,7 @@
 #include <vector>
 
 #include "dfs/client/file_system.h"
-#include "sqlgateway/engine/engine.h"
+#include "sqlgateway/execution/engine/engine.h"
 
 namespace tusk::sql::jobs {
 

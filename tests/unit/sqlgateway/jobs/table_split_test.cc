@@ -1,4 +1,4 @@
-#include "sqlgateway/jobs/table_split.h"
+#include "sqlgateway/execution/jobs/table_split.h"
 
 #include <gtest/gtest.h>
 

@@ -6,11 +6,11 @@
 #include <vector>
 
 #include "common/base/try.h"
-#include "sqlgateway/protocol/copy_fields.h"
-#include "sqlgateway/protocol/copy_splitter.h"
-#include "sqlgateway/protocol/copy_writer.h"
-#include "sqlgateway/protocol/sql_error.h"
-#include "sqlgateway/protocol/value_bytes.h"
+#include "sqlgateway/values/protocol/copy_fields.h"
+#include "sqlgateway/values/protocol/copy_splitter.h"
+#include "sqlgateway/values/protocol/copy_writer.h"
+#include "sqlgateway/values/protocol/sql_error.h"
+#include "sqlgateway/values/protocol/value_bytes.h"
 
 namespace tusk::sql {
 namespace {

@@ -1,4 +1,4 @@
-#include "sqlgateway/protocol/hidden_passwords.h"
+#include "sqlgateway/values/protocol/hidden_passwords.h"
 
 #include <gtest/gtest.h>
 

@@ -1,4 +1,4 @@
-#include "sqlgateway/protocol/session_state.h"
+#include "sqlgateway/values/protocol/session_state.h"
 
 #include <gtest/gtest.h>
 

@@ -1,4 +1,4 @@
-#include "sqlgateway/protocol/sql_error.h"
+#include "sqlgateway/values/protocol/sql_error.h"
 
 #include <gtest/gtest.h>
 

@@ -1,4 +1,4 @@
-#include "sqlgateway/shell/command_words.h"
+#include "sqlgateway/tools/shell/command_words.h"
 
 #include <gtest/gtest.h>
 

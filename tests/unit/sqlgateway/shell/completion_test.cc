@@ -1,4 +1,4 @@
-#include "sqlgateway/shell/completion.h"
+#include "sqlgateway/tools/shell/completion.h"
 
 #include <gtest/gtest.h>
 

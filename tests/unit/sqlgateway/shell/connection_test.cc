@@ -1,4 +1,4 @@
-#include "sqlgateway/shell/connection.h"
+#include "sqlgateway/tools/shell/connection.h"
 
 #include <gtest/gtest.h>
 

@@ -1,8 +1,8 @@
-#include "sqlgateway/shell/json_format.h"
+#include "sqlgateway/tools/shell/json_format.h"
 
 #include <gtest/gtest.h>
 
-#include "sqlgateway/shell/postgres_types.h"
+#include "sqlgateway/tools/shell/postgres_types.h"
 
 namespace tusk::sql::shell {
 namespace {

@@ -1,4 +1,4 @@
-#include "sqlgateway/shell/script_scanner.h"
+#include "sqlgateway/tools/shell/script_scanner.h"
 
 #include <gtest/gtest.h>
 

@@ -1,8 +1,8 @@
 #include <gtest/gtest.h>
 
-#include "sqlgateway/shell/backslash.h"
-#include "sqlgateway/shell/statement_progress.h"
-#include "sqlgateway/shell/statement_runner.h"
+#include "sqlgateway/tools/shell/backslash.h"
+#include "sqlgateway/tools/shell/statement_progress.h"
+#include "sqlgateway/tools/shell/statement_runner.h"
 
 namespace tusk::sql::shell {
 namespace {

@@ -1,9 +1,9 @@
-#include "sqlgateway/tables/action.h"
+#include "sqlgateway/storage/tables/action.h"
 
 #include <gtest/gtest.h>
 
-#include "sqlgateway/tables/path_text.h"
-#include "sqlgateway/tables/schema_text.h"
+#include "sqlgateway/storage/tables/path_text.h"
+#include "sqlgateway/storage/tables/schema_text.h"
 #include "tests/unit/sqlgateway/tables/example_table.h"
 
 namespace tusk::sql::tables {

@@ -1,9 +1,9 @@
-#include "sqlgateway/tables/checks.h"
+#include "sqlgateway/storage/tables/checks.h"
 
 #include <gtest/gtest.h>
 
-#include "sqlgateway/tables/protocol_rules.h"
-#include "sqlgateway/tables/spark_expression.h"
+#include "sqlgateway/storage/tables/protocol_rules.h"
+#include "sqlgateway/storage/tables/spark_expression.h"
 #include "tests/unit/sqlgateway/tables/example_table.h"
 
 namespace tusk::sql::tables {

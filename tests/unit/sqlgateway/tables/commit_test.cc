@@ -2,9 +2,9 @@
 
 #include <algorithm>
 
-#include "sqlgateway/tables/checkpoint.h"
-#include "sqlgateway/tables/log_names.h"
-#include "sqlgateway/tables/table_log.h"
+#include "sqlgateway/storage/tables/checkpoint.h"
+#include "sqlgateway/storage/tables/log_names.h"
+#include "sqlgateway/storage/tables/table_log.h"
 #include "tests/harness/fake_file_system.h"
 #include "tests/unit/sqlgateway/tables/example_table.h"
 

@@ -1,4 +1,4 @@
-#include "sqlgateway/tables/compact.h"
+#include "sqlgateway/storage/tables/compact.h"
 
 #include <gtest/gtest.h>
 

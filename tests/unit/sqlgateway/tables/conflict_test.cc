@@ -1,4 +1,4 @@
-#include "sqlgateway/tables/conflict.h"
+#include "sqlgateway/storage/tables/conflict.h"
 
 #include <gtest/gtest.h>
 

@@ -1,4 +1,4 @@
-#include "sqlgateway/tables/deletion_vector.h"
+#include "sqlgateway/storage/tables/deletion_vector.h"
 
 #include <gtest/gtest.h>
 
@@ -6,7 +6,7 @@
 #include <boost/endian/conversion.hpp>
 
 #include "common/base/byte_codec.h"
-#include "sqlgateway/tables/deletion_vector_writer.h"
+#include "sqlgateway/storage/tables/deletion_vector_writer.h"
 
 namespace tusk::sql::tables {
 namespace {

@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "common/base/try.h"
-#include "sqlgateway/tables/table_log.h"
+#include "sqlgateway/storage/tables/table_log.h"
 
 namespace tusk::sql::tables {
 

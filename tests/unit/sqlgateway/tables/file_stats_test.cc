@@ -1,4 +1,4 @@
-#include "sqlgateway/tables/file_stats.h"
+#include "sqlgateway/storage/tables/file_stats.h"
 
 #include <gtest/gtest.h>
 

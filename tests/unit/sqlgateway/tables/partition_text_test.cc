@@ -1,4 +1,4 @@
-#include "sqlgateway/tables/partition_text.h"
+#include "sqlgateway/storage/tables/partition_text.h"
 
 #include <gtest/gtest.h>
 

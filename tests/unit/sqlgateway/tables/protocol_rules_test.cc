@@ -1,8 +1,8 @@
-#include "sqlgateway/tables/protocol_rules.h"
+#include "sqlgateway/storage/tables/protocol_rules.h"
 
 #include <gtest/gtest.h>
 
-#include "sqlgateway/tables/column_mapping.h"
+#include "sqlgateway/storage/tables/column_mapping.h"
 #include "tests/unit/sqlgateway/tables/example_table.h"
 
 namespace tusk::sql::tables {

@@ -1,4 +1,4 @@
-#include "sqlgateway/tables/read_plan.h"
+#include "sqlgateway/storage/tables/read_plan.h"
 
 #include <gtest/gtest.h>
 

@@ -12,10 +12,10 @@
 #include <iterator>
 
 #include "common/base/json_writer.h"
-#include "sqlgateway/tables/log_names.h"
-#include "sqlgateway/tables/replay.h"
-#include "sqlgateway/tables/schema_text.h"
-#include "sqlgateway/tables/table_log.h"
+#include "sqlgateway/storage/tables/log_names.h"
+#include "sqlgateway/storage/tables/replay.h"
+#include "sqlgateway/storage/tables/schema_text.h"
+#include "sqlgateway/storage/tables/table_log.h"
 #include "tests/harness/fake_file_system.h"
 #include "tests/harness/temporary_folder.h"
 

@@ -1,8 +1,8 @@
-#include "sqlgateway/tables/table_log.h"
+#include "sqlgateway/storage/tables/table_log.h"
 
 #include <gtest/gtest.h>
 
-#include "sqlgateway/tables/log_names.h"
+#include "sqlgateway/storage/tables/log_names.h"
 #include "tests/harness/fake_file_system.h"
 #include "tests/unit/sqlgateway/tables/example_table.h"
 

@@ -1,9 +1,9 @@
-#include "sqlgateway/tables/vacuum.h"
+#include "sqlgateway/storage/tables/vacuum.h"
 
 #include <gtest/gtest.h>
 
 #include "common/base/clock.h"
-#include "sqlgateway/tables/deletion_vector_writer.h"
+#include "sqlgateway/storage/tables/deletion_vector_writer.h"
 #include "tests/harness/fake_file_system.h"
 #include "tests/unit/sqlgateway/tables/example_table.h"
 

@@ -7,7 +7,7 @@
 #include <thread>
 
 #include "common/base/random.h"
-#include "sqlgateway/tables/table_log.h"
+#include "sqlgateway/storage/tables/table_log.h"
 #include "tests/harness/fake_file_system.h"
 #include "tests/unit/sqlgateway/tables/example_table.h"
 

@@ -1,11 +1,11 @@
 // The expected texts are PostgreSQL 15's.
-#include "sqlgateway/times/input.h"
+#include "sqlgateway/values/times/input.h"
 
 #include <gtest/gtest.h>
 
-#include "sqlgateway/protocol/sql_error.h"
-#include "sqlgateway/times/fields.h"
-#include "sqlgateway/times/output.h"
+#include "sqlgateway/values/protocol/sql_error.h"
+#include "sqlgateway/values/times/fields.h"
+#include "sqlgateway/values/times/output.h"
 
 namespace tusk::sql::times {
 namespace {

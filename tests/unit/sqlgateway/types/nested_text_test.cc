@@ -1,9 +1,9 @@
 // The expected values are those of PostgreSQL 15.
 #include <gtest/gtest.h>
 
-#include "sqlgateway/protocol/sql_error.h"
-#include "sqlgateway/types/array_text.h"
-#include "sqlgateway/types/record_text.h"
+#include "sqlgateway/values/protocol/sql_error.h"
+#include "sqlgateway/values/types/array_text.h"
+#include "sqlgateway/values/types/record_text.h"
 
 namespace tusk::sql::types {
 namespace {

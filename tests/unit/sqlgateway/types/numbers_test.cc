@@ -4,11 +4,11 @@
 #include <string>
 #include <vector>
 
-#include "sqlgateway/protocol/sql_error.h"
-#include "sqlgateway/types/number_pattern.h"
-#include "sqlgateway/types/number_text.h"
-#include "sqlgateway/types/numeric_bytes.h"
-#include "sqlgateway/types/numeric_math.h"
+#include "sqlgateway/values/protocol/sql_error.h"
+#include "sqlgateway/values/types/number_pattern.h"
+#include "sqlgateway/values/types/number_text.h"
+#include "sqlgateway/values/types/numeric_bytes.h"
+#include "sqlgateway/values/types/numeric_math.h"
 
 namespace tusk::sql::types {
 namespace {

@@ -1,4 +1,4 @@
-#include "sqlgateway/warehouse/compaction.h"
+#include "sqlgateway/execution/warehouse/compaction.h"
 
 #include <gtest/gtest.h>
 

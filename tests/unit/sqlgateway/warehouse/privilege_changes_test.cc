@@ -1,8 +1,8 @@
-#include "sqlgateway/warehouse/privilege_changes.h"
+#include "sqlgateway/execution/warehouse/privilege_changes.h"
 
 #include <gtest/gtest.h>
 
-#include "sqlgateway/catalog/stored_privileges.h"
+#include "sqlgateway/storage/catalog/stored_privileges.h"
 #include "tests/harness/fake_file_system.h"
 
 namespace tusk::sql::warehouse {

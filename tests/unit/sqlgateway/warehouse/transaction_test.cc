@@ -1,8 +1,8 @@
-#include "sqlgateway/warehouse/transaction.h"
+#include "sqlgateway/execution/warehouse/transaction.h"
 
 #include <gtest/gtest.h>
 
-#include "sqlgateway/protocol/sql_error.h"
+#include "sqlgateway/values/protocol/sql_error.h"
 
 namespace tusk::sql::warehouse {
 namespace {

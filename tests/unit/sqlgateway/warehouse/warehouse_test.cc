@@ -1,4 +1,4 @@
-#include "sqlgateway/warehouse/warehouse.h"
+#include "sqlgateway/execution/warehouse/warehouse.h"
 
 #include <gtest/gtest.h>
 
@@ -7,7 +7,7 @@
 #include <utility>
 #include <vector>
 
-#include "sqlgateway/warehouse/field_properties.h"
+#include "sqlgateway/execution/warehouse/field_properties.h"
 #include "tests/harness/fake_file_system.h"
 
 namespace tusk::sql::warehouse {

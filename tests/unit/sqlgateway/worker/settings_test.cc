@@ -1,10 +1,10 @@
-#include "sqlgateway/worker/settings.h"
+#include "sqlgateway/server/worker/settings.h"
 
 #include <gtest/gtest.h>
 
 #include <algorithm>
 
-#include "sqlgateway/protocol/sql_error.h"
+#include "sqlgateway/values/protocol/sql_error.h"
 
 namespace tusk::sql::worker {
 namespace {

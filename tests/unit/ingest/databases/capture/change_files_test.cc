@@ -2,7 +2,7 @@
 
 #include <gtest/gtest.h>
 
-#include "sqlgateway/tables/log_names.h"
+#include "sqlgateway/storage/tables/log_names.h"
 #include "tests/harness/fake_file_system.h"
 
 namespace tusk::databases::capture {

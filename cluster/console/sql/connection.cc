@@ -1,0 +1,127 @@
+#include "cluster/console/sql/connection.h"
+
+#include <poll.h>
+
+#include <cstdlib>
+#include <utility>
+
+#include "common/base/try.h"
+#include "common/text/encoding.h"
+
+namespace tusk::console {
+namespace {
+
+constexpr int kReceiveWaitMs = 50;
+// libpq takes an empty value for none, and would then look for the files and variables of the console's own account.
+constexpr char kNoFile[] = "/nonexistent", kNoPassword[] = "none";
+
+std::string Enclosed(std::string_view value, char quote) {
+  std::string quoted(1, quote);
+  for (const char c : value) quoted.append(c == quote ? 2 : 1, c);
+  return quoted + quote;
+}
+
+}  // namespace
+
+Result<std::unique_ptr<GatewayConnection>> GatewayConnection::Open(const Gateway& gateway, const Caller& caller,
+                                                                   const std::string& options) {
+  const sql::shell::Parameters parameters{{"host", gateway.address.host},
+                                          {"port", std::to_string(gateway.address.port)},
+                                          {"dbname", "tusk"},
+                                          {"user", caller.user},
+                                          {"password", caller.token.empty() ? kNoPassword : caller.token},
+                                          {"sslmode", caller.token.empty() ? "prefer" : "require"},
+                                          {"sslcert", kNoFile},
+                                          {"gssencmode", "disable"},
+                                          {"options", options},
+                                          {"application_name", "tusk console"},
+                                          {"client_encoding", "UTF8"},
+                                          {"connect_timeout", "10"}};
+  const sql::shell::ParameterArrays arrays(parameters);
+  sql::shell::ConnectionPointer connection(PQconnectdbParams(arrays.keywords.data(), arrays.values.data(), 0));
+  if (connection == nullptr) return ResourceExhausted("there is no memory for a connection to the SQL gateway");
+  if (PQstatus(connection.get()) != CONNECTION_OK) {
+    if (caller.token.empty() && PQconnectionUsedPassword(connection.get()) != 0) {
+      return Unavailable(
+          "the SQL gateway asks for a password (sql.authentication), and the console has one only in a secured cluster; use tusk "
+          "sql");
+    }
+    return Unavailable("the console cannot log in to the SQL gateway: " +
+                       sql::shell::MessageOf(PQerrorMessage(connection.get())));
+  }
+  PQsetNoticeProcessor(
+      connection.get(), [](void*, const char*) {}, nullptr);
+  return std::unique_ptr<GatewayConnection>(new GatewayConnection(gateway, std::move(connection)));
+}
+
+Result<ResultPointer> GatewayConnection::Query(const std::string& statement, const std::vector<std::string>& parameters,
+                                               std::optional<std::chrono::seconds> timeout) {
+  std::vector<const char*> values;
+  for (const std::string& parameter : parameters) values.push_back(parameter.c_str());
+  if (PQsendQueryParams(get(), statement.c_str(), static_cast<int>(values.size()), nullptr, values.data(), nullptr, nullptr, 0) ==
+      0)
+    return LostConnection(get());
+  const auto begin = std::chrono::steady_clock::now();
+  const auto check_time = [&]() -> Status {
+    if (!timeout || std::chrono::steady_clock::now() - begin < *timeout) return OkStatus();
+    RequestCancel();
+    return Unavailable("the SQL gateway has not answered within " + std::to_string(timeout->count()) +
+                       " s; its page shows whether all of its workers are busy");
+  };
+  ResultPointer last;
+  while (true) {
+    TUSK_ASSIGN(ResultPointer result, NextResult(check_time));
+    if (!result) break;
+    if (!last || PQresultStatus(last.get()) != PGRES_FATAL_ERROR) last = std::move(result);
+  }
+  if (!last || PQstatus(get()) != CONNECTION_OK) return LostConnection(get());
+  if (PQresultStatus(last.get()) == PGRES_FATAL_ERROR) return sql::ToStatus(ErrorOf(last.get()));
+  return last;
+}
+
+Result<ResultPointer> GatewayConnection::NextResult(const std::function<Status()>& tick) {
+  while (PQisBusy(get()) != 0) {
+    TUSK_TRY(tick());
+    TUSK_TRY(Receive());
+  }
+  return ResultPointer(PQgetResult(get()));
+}
+
+Status GatewayConnection::Receive() {
+  if (*gateway_.is_stopping) return Unavailable("the console is stopping");
+  if (is_abandoned_) return Unavailable("the connection to the SQL gateway was closed while a statement ran");
+  pollfd socket{PQsocket(get()), POLLIN, 0};
+  ::poll(&socket, 1, kReceiveWaitMs);
+  return PQconsumeInput(get()) == 0 ? LostConnection(get()) : OkStatus();
+}
+
+void GatewayConnection::RequestCancel() {
+  PGcancel* const cancel = PQgetCancel(get());
+  if (cancel == nullptr) return;
+  char message[256];
+  PQcancel(cancel, message, sizeof message);
+  PQfreeCancel(cancel);
+}
+
+sql::SqlError ErrorOf(const PGresult* result) {
+  const auto field = [result](int code) {
+    const char* const value = PQresultErrorField(result, code);
+    return text::RepairUtf8(value == nullptr ? "" : value);
+  };
+  sql::SqlError error{field(PG_DIAG_SQLSTATE), field(PG_DIAG_MESSAGE_PRIMARY), field(PG_DIAG_MESSAGE_DETAIL),
+                      field(PG_DIAG_MESSAGE_HINT), std::strtoull(field(PG_DIAG_STATEMENT_POSITION).c_str(), nullptr, 10)};
+  // The errors of libpq itself have no fields.
+  if (error.code.empty()) error.code = sql::sqlstate::kInternal;
+  if (error.message.empty()) error.message = text::RepairUtf8(sql::shell::MessageOf(PQresultErrorMessage(result)));
+  return error;
+}
+
+Status LostConnection(const PGconn* connection) {
+  const std::string reason = sql::shell::MessageOf(PQerrorMessage(connection));
+  return Unavailable("the connection to the SQL gateway was lost: " + reason.substr(0, reason.find('\n')));
+}
+
+std::string QuotedName(std::string_view name) { return Enclosed(name, '"'); }
+std::string QuotedText(std::string_view value) { return Enclosed(value, '\''); }
+
+}  // namespace tusk::console

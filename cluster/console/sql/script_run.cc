@@ -1,0 +1,119 @@
+#include "cluster/console/sql/script_run.h"
+
+#include <utility>
+
+#include "cluster/console/sql/script.h"
+#include "common/base/clock.h"
+
+namespace tusk::console {
+namespace {
+
+constexpr size_t kMaxKeptScriptBytes = 32 << 10, kMaxKeptErrorBytes = 1000;
+constexpr char kRowsAreGone[] = "The rows were kept only until the next run, or until the session ended.";
+
+}  // namespace
+
+double MillisecondsSince(std::chrono::steady_clock::time_point begin) {
+  return std::chrono::duration<double, std::milli>(std::chrono::steady_clock::now() - begin).count();
+}
+
+ScriptRun::ScriptRun(std::string user, std::string_view script, size_t statement_count)
+    : user_(std::move(user)), statement_count_(statement_count), started_ms_(Clock::System().WallMillis()) {
+  const std::string shown = WithoutPasswords(script);
+  has_password_ = shown != script;
+  kept_script_ = FirstBytes(shown, kMaxKeptScriptBytes);
+  is_script_complete_ = kept_script_ == script;
+}
+
+void ScriptRun::Update(const std::function<void(RunState&)>& change) {
+  const std::lock_guard lock(mutex_);
+  change(run_);
+}
+
+void ScriptRun::Finish(std::string transaction) {
+  const std::lock_guard lock(mutex_);
+  const json::object& last = run_.statements.back().fields;
+  state_ = last.at("state").as_string();
+  // An error can quote its statement.
+  if (const auto* error = last.if_contains("error"); error != nullptr && !has_password_)
+    error_ = FirstBytes(error->at("message").as_string(), kMaxKeptErrorBytes);
+  transaction_ = std::move(transaction);
+  elapsed_ms_ = MillisecondsSince(begin_);
+  run_.progress.reset();
+  ended_.notify_all();
+}
+
+std::optional<std::string> ScriptRun::transaction() const {
+  const std::lock_guard lock(mutex_);
+  return transaction_;
+}
+
+void ScriptRun::Retire() {
+  const std::lock_guard lock(mutex_);
+  run_.spool.reset();
+  if (has_password_) run_.statements.clear();
+  size_t bytes = sizeof(*this) + kept_script_.size();
+  for (StatementOutcome& statement : run_.statements) {
+    if (statement.rows) {
+      statement.rows = json::array();
+      statement.fields["omitted"] = statement.fields["download_refusal"] = kRowsAreGone;
+    }
+    statement.csv.reset();
+    bytes += sizeof statement + 2 * json::serialize(statement.fields).size() + statement.profile.size();
+  }
+  retired_bytes_ = bytes;
+}
+
+json::object ScriptRun::CommonFields() const {
+  return {{"run", id_},
+          {"state", state_},
+          {"started_ms", started_ms_},
+          {"elapsed_ms", transaction_ ? elapsed_ms_ : MillisecondsSince(begin_)}};
+}
+
+json::object ScriptRun::Describe(std::chrono::milliseconds wait) const {
+  std::unique_lock lock(mutex_);
+  ended_.wait_for(lock, wait, [this] { return transaction_.has_value(); });
+  json::array statements;
+  for (const StatementOutcome& statement : run_.statements) {
+    json::object fields = statement.fields;
+    if (statement.rows && transaction_) fields["rows"] = *statement.rows;
+    fields["can_download"] = statement.csv.has_value();
+    fields["has_profile"] = !statement.profile.empty();
+    statements.push_back(std::move(fields));
+  }
+  json::object described = CommonFields();
+  described["statement_count"] = statement_count_;
+  described["transaction"] = transaction_ ? json::value(*transaction_) : json::value();
+  described["progress"] = run_.progress ? json::value(*run_.progress) : json::value();
+  described["statements"] = std::move(statements);
+  return described;
+}
+
+json::object ScriptRun::Summarize() const {
+  const std::lock_guard lock(mutex_);
+  json::object summary = CommonFields();
+  summary["sql"] = kept_script_;
+  summary["is_complete"] = is_script_complete_;
+  summary["error"] = error_.empty() ? json::value() : json::value(error_);
+  return summary;
+}
+
+Result<Download> ScriptRun::FindDownload(size_t statement) const {
+  const std::lock_guard lock(mutex_);
+  if (statement >= run_.statements.size()) return NotFound("the run has no statement " + std::to_string(statement));
+  const StatementOutcome& outcome = run_.statements[statement];
+  if (outcome.csv) return Download{run_.spool, *outcome.csv};
+  const auto* const refusal = outcome.fields.if_contains("download_refusal");
+  return Aborted(refusal != nullptr ? std::string(refusal->as_string()) : "The statement has no complete result.");
+}
+
+Result<std::string> ScriptRun::FindProfile(size_t statement) const {
+  const std::lock_guard lock(mutex_);
+  if (statement >= run_.statements.size()) return NotFound("the run has no statement " + std::to_string(statement));
+  if (run_.statements[statement].profile.empty())
+    return NotFound("the statement has no profile: it has not ended, it ran no query, or tusk.profile was off");
+  return run_.statements[statement].profile;
+}
+
+}  // namespace tusk::console

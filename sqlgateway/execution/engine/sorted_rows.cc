@@ -1,0 +1,100 @@
+#include "sqlgateway/execution/engine/sorted_rows.h"
+
+#include <algorithm>
+#include <utility>
+#include <vector>
+
+#include <duckdb/common/vector/flat_vector.hpp>
+#include <duckdb/main/appender.hpp>
+#include "sqlgateway/execution/engine/errors.h"
+
+namespace tusk::sql::engine {
+namespace {
+
+bool IsHiddenRow(const tables::RowRanges& hidden, uint64_t row) {
+  const auto range = std::ranges::upper_bound(hidden, row, {}, &tables::RowRange::end);
+  return range != hidden.end() && range->begin <= row;
+}
+
+class SortedRows final : public RowIndex {
+ public:
+  SortedRows(duckdb::Connection& connection, std::unique_ptr<duckdb::ColumnDataCollection> rows)
+      : connection_(connection), rows_(std::move(rows)) {
+    if (!rows_) return;
+    Cursor cursor(*rows_);
+    for (size_t i = 0; i < rows_->ChunkCount(); ++i) last_hashes_.push_back(cursor.MoveTo(i).back());
+  }
+
+  Status CopyMatches(std::span<const uint64_t> hashes, const tables::RowRanges& hidden, const std::string& table) override {
+    if (!rows_) return OkStatus();
+    const auto copy = [&] {
+      duckdb::Appender appender(connection_, duckdb::Identifier("temp"), duckdb::Identifier("main"), duckdb::Identifier(table));
+      AppendMatches(hashes, hidden, appender);
+      appender.Close();
+      return true;
+    };
+    return Try<bool>(copy).status();
+  }
+
+ private:
+  // Reads chunks in any order, without copying them.
+  struct Cursor {
+    explicit Cursor(const duckdb::ColumnDataCollection& source) : rows(source) {
+      rows.InitializeScan(scan);
+      rows.InitializeScanChunk(chunk);
+    }
+
+    // Returns the hashes of the chunk. A collection that was only appended to has one segment.
+    std::span<const uint64_t> MoveTo(size_t number) {
+      chunk.Reset();
+      rows.ScanAtIndex(scan, position, chunk, number, 0, 0);
+      return {duckdb::FlatVector::GetData<uint64_t>(chunk.data[0]), chunk.size()};
+    }
+
+    const duckdb::ColumnDataCollection& rows;
+    duckdb::ColumnDataParallelScanState scan;
+    duckdb::ColumnDataLocalScanState position;
+    duckdb::DataChunk chunk;
+  };
+
+  void AppendMatches(std::span<const uint64_t> hashes, const tables::RowRanges& hidden, duckdb::Appender& appender) const {
+    Cursor cursor(*rows_);
+    duckdb::DataChunk found;
+    rows_->InitializeScanChunk(found);
+    duckdb::SelectionVector selection(STANDARD_VECTOR_SIZE);
+    for (auto last = last_hashes_.begin(); !hashes.empty(); ++last) {
+      last = std::lower_bound(last, last_hashes_.end(), hashes.front());
+      if (last == last_hashes_.end()) break;
+      const std::span<const uint64_t> stored = cursor.MoveTo(static_cast<size_t>(last - last_hashes_.begin()));
+      const int64_t* const numbers = duckdb::FlatVector::GetData<int64_t>(cursor.chunk.data[1]);
+      duckdb::idx_t count = 0;
+      for (; !hashes.empty() && hashes.front() <= *last; hashes = hashes.subspan(1)) {
+        auto row = static_cast<size_t>(std::ranges::lower_bound(stored, hashes.front()) - stored.begin());
+        for (; row < stored.size() && stored[row] == hashes.front(); ++row) {
+          if (!IsHiddenRow(hidden, static_cast<uint64_t>(numbers[row]))) selection.set_index(count++, row);
+        }
+        // The rows with this hash may continue in the next chunk.
+        if (hashes.front() == *last) break;
+      }
+      if (found.size() + count > STANDARD_VECTOR_SIZE) {
+        appender.AppendDataChunk(found);
+        found.Reset();
+      }
+      if (count > 0) found.Append(cursor.chunk, selection, count);
+    }
+    if (found.size() > 0) appender.AppendDataChunk(found);
+  }
+
+  duckdb::Connection& connection_;
+  // It is null if there are no rows.
+  const std::unique_ptr<duckdb::ColumnDataCollection> rows_;
+  std::vector<uint64_t> last_hashes_;
+};
+
+}  // namespace
+
+std::unique_ptr<RowIndex> IndexSortedRows(duckdb::Connection& connection, EngineRows& rows) {
+  return std::make_unique<SortedRows>(connection, rows.TakeAll());
+}
+
+}  // namespace tusk::sql::engine

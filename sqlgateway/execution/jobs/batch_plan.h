@@ -1,0 +1,76 @@
+// A query as fragments of SQL, each run by tasks of one MapReduce job, with shuffles between them.
+//
+// Fragments of level 0 run in the job's first maps, those of level N in its Nth reducers; a fragment's reader is one level above it. In a fragment's SQL
+// tusk_scan('N') is a table of the plan, and xN what fragment N has made for this task.
+//
+// Thread: values, pure functions.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "common/base/result.h"
+#include "sqlgateway/execution/engine/engine.h"
+
+namespace tusk::sql::jobs {
+
+// Which tasks of its reader get a fragment's rows.
+enum class ExchangeKind : uint8_t {
+  kGather,       // the first one: it is alone
+  kRepartition,  // the one that the last column names, which is cut off
+  kBroadcast,
+};
+
+// In that column, for rows of a join with a hot key (hot_keys.h): those of one side go to the tasks in turn, their partners to all of them.
+inline constexpr uint32_t kAnyTask = UINT32_MAX, kEveryTask = UINT32_MAX - 1;
+
+struct Fragment {
+  std::string sql{};
+  uint32_t level = 0;
+  uint32_t tasks = 1;
+  ExchangeKind exchange_kind = ExchangeKind::kGather;
+  std::vector<uint32_t> inputs{};  // fragments
+  // Tables that its tasks share out, each task reading all of the others. With a column: by ranges of these keys, where those of the next task begin.
+  std::map<uint64_t, std::string> divided{};
+  std::vector<int64_t> bounds{};
+  std::string files{};  // where its rows go (CopyText); others get what DuckDB tells of the files
+};
+
+// The statement that writes a query's rows to files. `files` is what COPY (...) has behind it, with {attempt} where the names of files differ.
+std::string CopyText(const std::string& sql, std::string files, const std::string& attempt);
+
+struct BatchPlan {
+  std::vector<Fragment> fragments;  // inputs before their readers; the last one makes the result
+  std::map<uint64_t, engine::TableData> tables;
+  std::string time_zone = "UTC";
+
+  uint32_t levels() const { return fragments.back().level + 1; }
+  // A level has as many as the fragment with the most; behind the last one is who asked.
+  uint32_t TasksOf(uint32_t level) const;
+};
+
+// A task of level 0: of all these fragments, one after the other.
+struct FirstTask {
+  uint32_t fragment = 0, task = 0;
+};
+std::vector<FirstTask> FirstTasks(const BatchPlan& plan);
+
+// For people, a line a fragment: "x2: level 1, 4 tasks: SELECT ...".
+std::string PlanText(const BatchPlan& plan);
+
+// Sets the level of each fragment: as late as its reader allows.
+void SetLevels(std::vector<Fragment>& fragments);
+
+// How many tasks behind each shuffle suit tables of this size. What one gets should fit into its memory; and all take turns in the cluster's slots, so that
+// the last turn should fill them, too.
+uint32_t PartitionsFor(uint64_t bytes, uint64_t partition_bytes, uint32_t slots);
+
+// For the tasks of the same version of the program.
+std::string EncodePlan(const BatchPlan& plan);
+Result<BatchPlan> DecodePlan(std::string_view bytes);
+
+}  // namespace tusk::sql::jobs

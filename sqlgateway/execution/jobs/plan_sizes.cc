@@ -1,0 +1,113 @@
+// What one side of a join makes goes whole to all tasks where that is less to send (IsWorthBroadcasting).
+#include "sqlgateway/execution/jobs/plan_sizes.h"
+
+#include <algorithm>
+#include <string>
+
+#include <duckdb/planner/filter/expression_filter.hpp>
+#include <duckdb/planner/operator/logical_aggregate.hpp>
+#include <duckdb/planner/operator/logical_cteref.hpp>
+#include "sqlgateway/execution/jobs/runtime_filter.h"
+#include "sqlgateway/execution/jobs/table_split.h"
+#include "sqlgateway/storage/tables/row_count.h"
+
+namespace tusk::sql::jobs {
+
+using duckdb::LogicalOperator;
+using duckdb::LogicalOperatorType;
+
+namespace {
+
+// A column compared with constants: most rows are left out. Two columns compared with each other say nothing of the kind.
+bool HasConstantFilter(const duckdb::LogicalGet& get) {
+  const auto& filters = get.table_filters;
+  for (const auto& entry : filters) {
+    const auto& filter = duckdb::ExpressionFilter::GetExpressionFilter(entry.Filter(), "PlanSizes");
+    if (filter.expr->GetExpressionType() != duckdb::ExpressionType::OPERATOR_IS_NOT_NULL) return true;
+  }
+  return false;
+}
+
+// Some of the rows of one table. What is more than that would cost too much if it were made twice.
+bool IsPartOfTable(const LogicalOperator& op, bool is_filtered = false) {
+  if (op.type == LogicalOperatorType::LOGICAL_GET) return is_filtered || HasConstantFilter(op.Cast<duckdb::LogicalGet>());
+  if (op.type == LogicalOperatorType::LOGICAL_FILTER) return IsPartOfTable(*op.children[0], true);
+  return op.type == LogicalOperatorType::LOGICAL_PROJECTION && IsPartOfTable(*op.children[0], is_filtered);
+}
+
+}  // namespace
+
+bool HasOneRow(const LogicalOperator& op) {
+  if (op.type == LogicalOperatorType::LOGICAL_PROJECTION || op.type == LogicalOperatorType::LOGICAL_FILTER) {
+    return HasOneRow(*op.children[0]);
+  }
+  return op.type == LogicalOperatorType::LOGICAL_AGGREGATE_AND_GROUP_BY && op.Cast<duckdb::LogicalAggregate>().groups.empty();
+}
+
+const engine::TableData* PlanSizes::TableOf(const duckdb::LogicalGet& get, uint64_t* number) const {
+  // The scans of a TableData are tusk_scan and, for files of other formats than Parquet, tusk_FORMAT_scan.
+  const std::string function = get.function.GetName().GetIdentifierName();
+  if (!function.starts_with("tusk_") || !function.ends_with("_scan") || get.parameters.empty()) return nullptr;
+  *number = std::stoull(get.parameters[0].ToString());
+  return &tables_.at(*number);
+}
+
+LogicalOperator* PlanSizes::InlinedCteOf(const LogicalOperator& op) const {
+  if (op.type != LogicalOperatorType::LOGICAL_CTE_REF) return nullptr;
+  const auto found = inlined_ctes_.find(op.Cast<duckdb::LogicalCTERef>().cte_index);
+  return found == inlined_ctes_.end() ? nullptr : found->second.get();
+}
+
+bool PlanSizes::IsSmall(const LogicalOperator& op) const {
+  if (const LogicalOperator* rows = InlinedCteOf(op)) return IsSmall(*rows);
+  if (op.type == LogicalOperatorType::LOGICAL_GET) {
+    uint64_t number = 0;
+    const engine::TableData* table = TableOf(op.Cast<duckdb::LogicalGet>(), &number);
+    return table == nullptr || BytesOf(*table) <= options_.small_bytes;
+  }
+  return std::all_of(op.children.begin(), op.children.end(), [&](const auto& child) { return IsSmall(*child); });
+}
+
+// The engine takes a fifth for each condition that it knows nothing of, and several of them make a large table look small. What is sent to many tasks had
+// better be small for sure.
+double PlanSizes::MinRows(const LogicalOperator& op) const {
+  constexpr double kMinShare = 0.2, kMinFilteredShare = 0.02;
+  if (op.type == LogicalOperatorType::LOGICAL_LIMIT || op.type == LogicalOperatorType::LOGICAL_TOP_N || HasOneRow(op)) return 0;
+  if (const LogicalOperator* again = InlinedCteOf(op)) return MinRows(*again);
+  double rows = 0;
+  if (op.type == LogicalOperatorType::LOGICAL_GET) {
+    const auto& get = op.Cast<duckdb::LogicalGet>();
+    uint64_t number = 0;
+    const engine::TableData* table = TableOf(get, &number);
+    if (table == nullptr) return 0;
+    for (const tables::DataFile& file : table->snapshot->files) rows += static_cast<double>(tables::RowsOf(file));
+    return rows * (HasConstantFilter(get) ? kMinFilteredShare : kMinShare);
+  }
+  for (const auto& child : op.children) rows = std::max(rows, MinRows(*child));
+  return rows;
+}
+
+double PlanSizes::EstimatedBytes(LogicalOperator& op) const {
+  constexpr double kTextBytes = 24;
+  double row = 0;
+  for (const auto& type : op.types) {
+    const auto physical = type.InternalType();
+    row += physical == duckdb::PhysicalType::VARCHAR ? kTextBytes : static_cast<double>(duckdb::GetTypeIdSize(physical));
+  }
+  return std::max(static_cast<double>(op.EstimateCardinality(context_)), MinRows(op)) * row;
+}
+
+// A hash table counts as much as sending its rows. Each task makes a whole one of a copy; of a side that is divided, all together make one.
+bool PlanSizes::IsWorthBroadcasting(LogicalOperator& op, LogicalOperator& other, bool may_stay) const {
+  const double bytes = EstimatedBytes(op), sent = bytes, built = bytes;
+  return bytes <= static_cast<double>(options_.broadcast_bytes) &&
+         (sent + built) * options_.partitions <= (may_stay ? 0 : sent) + built + EstimatedBytes(other);
+}
+
+bool PlanSizes::IsWorthFilter(LogicalOperator& op, LogicalOperator& sent) const {
+  const uint64_t keys = op.EstimateCardinality(context_);
+  return IsPartOfTable(op) && keys <= kMaxFilteredKeys && keys <= sent.EstimateCardinality(context_) &&
+         EstimatedBytes(sent) >= static_cast<double>(options_.large_bytes);
+}
+
+}  // namespace tusk::sql::jobs

@@ -1,0 +1,65 @@
+#include "sqlgateway/execution/warehouse/privilege_changes.h"
+
+#include <vector>
+
+#include "common/base/try.h"
+#include "sqlgateway/storage/catalog/catalog.h"
+#include "sqlgateway/storage/catalog/stored_privileges.h"
+
+namespace tusk::sql::warehouse {
+namespace {
+
+using RightsKind = PrivilegeChange::Kind;
+
+// A definition is read with its owner's rights only if it carries the owner's name as its author.
+Status GiveDefinition(dfs::FileSystem& files, const std::string& path, const std::string& owner) {
+  TUSK_TRY(files.SetXattr(path, {std::string(catalog::kAuthor), owner}, dfs::XattrWrite::kAny));
+  return catalog::ChangeOwner(files, path, catalog::ObjectType::kDefinition, owner);
+}
+
+Status ChangeOwnerOf(dfs::FileSystem& files, const std::string& path, const PrivilegeChange& change) {
+  const bool is_file = !change.folder.empty() || change.type == catalog::ObjectType::kDefinition;
+  if (!is_file) return catalog::ChangeOwner(files, path, change.type, change.user);
+  TUSK_TRY(GiveDefinition(files, path, change.user));
+  return change.folder.empty() ? OkStatus() : catalog::ChangeOwner(files, change.folder, change.type, change.user);
+}
+
+Status ChangeGrantee(dfs::FileSystem& files, const std::string& path, const PrivilegeChange& change, const std::string& grantee) {
+  const auto after = [&](catalog::Privileges before) { return GrantedAfter(change, grantee, before); };
+  if (change.folder.empty()) return catalog::ChangeGranted(files, path, change.type, grantee, after).status();
+  TUSK_ASSIGN(const catalog::Privileges held, catalog::ChangeGranted(files, change.folder, change.type, grantee, after));
+  // Every privilege on a sequence, or on a table in another directory, needs its definition to be readable.
+  const auto readable = [held](catalog::Privileges) { return held == 0 ? catalog::Privileges{0} : catalog::privilege::kSelect; };
+  return catalog::ChangeGranted(files, path, catalog::ObjectType::kDefinition, grantee, readable).status();
+}
+
+}  // namespace
+
+catalog::Privileges GrantedAfter(const PrivilegeChange& change, const std::string& grantee, catalog::Privileges before) {
+  if (change.kind == RightsKind::kRestrict)
+    return grantee == catalog::kPublicGrantee ? static_cast<catalog::Privileges>(before & change.privileges) : 0;
+  if (grantee != change.user) return before;
+  return static_cast<catalog::Privileges>(change.kind == RightsKind::kGrant ? before | change.privileges
+                                                                            : before & ~change.privileges);
+}
+
+Status ApplyPrivilegeChange(dfs::FileSystem& files, const std::string& path, const PrivilegeChange& change) {
+  if (change.kind == RightsKind::kOwner) return ChangeOwnerOf(files, path, change);
+  if (change.kind != RightsKind::kRestrict) return ChangeGrantee(files, path, change, change.user);
+  TUSK_ASSIGN(const catalog::AccessList inherited, catalog::ReadAccessList(files, path, change.type));
+  for (const auto& [grantee, access] : inherited.access) TUSK_TRY(ChangeGrantee(files, path, change, grantee));
+  return OkStatus();
+}
+
+Status CopyPrivileges(dfs::FileSystem& files, const std::string& old_path, const std::string& new_path) {
+  const auto acl = files.GetAcl(old_path);
+  if (acl.status().code() == Code::kNotFound) return OkStatus();  // This transaction has created it.
+  TUSK_TRY(acl.status());
+  TUSK_TRY(files.ChangeAcl(new_path, dfs::AclChange::kReplace, dfs::WholeAcl(acl->mode, acl->entries)));
+  TUSK_ASSIGN(const std::vector<dfs::Xattr> attributes, files.GetXattrs(old_path, {}));
+  for (const dfs::Xattr& attribute : attributes) TUSK_TRY(files.SetXattr(new_path, attribute, dfs::XattrWrite::kAny));
+  TUSK_TRY(files.SetXattr(new_path, {std::string(catalog::kAuthor), acl->owner}, dfs::XattrWrite::kAny));
+  return files.SetOwner(new_path, acl->owner, "");
+}
+
+}  // namespace tusk::sql::warehouse

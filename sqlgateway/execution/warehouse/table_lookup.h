@@ -1,0 +1,21 @@
+// Finds a table and checks a writer's privilege without starting an engine, so that a server can do both for each request.
+//
+// Errors: those of the file system. Thread: any.
+#pragma once
+
+#include <memory>
+#include <optional>
+#include <string>
+
+#include "sqlgateway/storage/catalog/catalog.h"
+
+namespace tusk::sql::warehouse {
+
+// Returns the committed relation with exactly this name in the warehouse at `path`, or nothing if there is none.
+Result<std::optional<catalog::Relation>> LookUpRelation(std::shared_ptr<dfs::FileSystem> files, const std::string& path,
+                                                        const std::string& schema, const std::string& name);
+
+// Fails with kPermissionDenied unless `user`, who is the user of `files`, may insert into the table in `folder`.
+Status CheckMayInsert(dfs::FileSystem& files, const std::string& user, const std::string& folder);
+
+}  // namespace tusk::sql::warehouse

@@ -1,0 +1,4 @@
+add_subdirectory(dialect)
+add_subdirectory(functions)
+add_subdirectory(analyzer)
+add_subdirectory(hive)

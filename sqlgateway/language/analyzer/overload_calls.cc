@@ -1,0 +1,120 @@
+// Prints the call of a chosen signature.
+#include <algorithm>
+#include <utility>
+
+#include "sqlgateway/language/analyzer/calls.h"
+#include "sqlgateway/language/analyzer/casts.h"
+#include "sqlgateway/language/analyzer/numeric_rules.h"
+
+namespace tusk::sql::analyzer {
+namespace {
+
+using functions::Polymorphism;
+
+// Returns the arguments in the order of the parameters, with the defaults of those that the call leaves out.
+std::vector<Value> InParameterOrder(const Overload& overload, std::vector<Value> arguments) {
+  const std::vector<functions::Parameter>& parameters = overload.signature->parameters;
+  if (overload.signature->is_variadic) return arguments;
+  std::vector<Value> ordered;
+  for (const functions::Parameter& parameter : parameters) ordered.push_back({parameter.default_sql, parameter.type});
+  for (size_t i = 0; i < arguments.size(); ++i) ordered[overload.parameters[i]] = std::move(arguments[i]);
+  return ordered;
+}
+
+types::Type ResultTypeOf(const Overload& overload, std::span<const Value> arguments, const types::Type* record) {
+  const functions::Signature& signature = *overload.signature;
+  const auto type_of = [&](const functions::Parameter& declared) {
+    return overload.bindings.TypeOf(declared).value_or(types::Type{types::oid::kText});
+  };
+  types::Type type = type_of(signature.result);
+  if (signature.columns.size() > 1) {
+    for (const functions::Parameter& column : signature.columns) type.fields.push_back({column.name, type_of(column)});
+  }
+  if (record != nullptr && type.Is(types::oid::kRecord) && type.fields.empty()) return *record;
+  type.modifier = -1;
+  for (const Value& argument : arguments) {
+    // The modifier says how a bpchar is padded.
+    if (type.oid == types::oid::kBpchar && argument.type.oid == type.oid)
+      type.modifier = std::max(type.modifier, argument.type.modifier);
+    if (type.is_array() && argument.type.oid == type.oid && signature.result.polymorphism != Polymorphism::kNone) {
+      const bool adds_dimension =
+          signature.kind == functions::Signature::Kind::kAggregate && signature.body.find("array_agg") != std::string::npos;
+      type.dimensions = std::max(type.dimensions, argument.type.dimensions + (adds_dimension ? 1 : 0));
+    }
+  }
+  return type;
+}
+
+// PostgreSQL finds distinct values by sorting them, and queries rely on array_agg(DISTINCT x) being in order.
+CallClauses WithOrderOfDistinct(CallClauses clauses, const functions::Signature& signature, std::string_view name,
+                                std::span<const Value> arguments) {
+  if (!clauses.distinct || !clauses.order.empty() || !name.ends_with("_agg") || arguments[0].is_constant) return clauses;
+  const bool collects_argument =
+      signature.body.find("$^$1") != std::string::npos || signature.body.find("$^$n1") != std::string::npos;
+  if (collects_argument && clauses.tail.find(" OVER (") == std::string::npos)
+    clauses.order = " ORDER BY " + SortKeyOf(arguments[0]).sql;
+  return clauses;
+}
+
+bool HoldsUserType(const types::Type& type) {
+  return type.user || std::ranges::any_of(type.fields, [](const types::Field& field) { return HoldsUserType(field.type); });
+}
+
+}  // namespace
+
+Status CoerceArguments(Scope& scope, const Overload& overload, std::vector<Value>* arguments) {
+  std::vector<Value*> polymorphic;
+  for (size_t i = 0; i < arguments->size(); ++i) {
+    Value& argument = (*arguments)[i];
+    const functions::Parameter& parameter = overload.signature->parameters[overload.parameters[i]];
+    std::optional<types::Type> type = overload.bindings.TypeOf(parameter);
+    if (!type && parameter.polymorphism == Polymorphism::kArray)
+      return Fail(scope, sqlstate::kDatatypeMismatch, "could not determine polymorphic type because input has type unknown",
+                  argument.location);
+    if (parameter.polymorphism != Polymorphism::kNone && parameter.polymorphism != Polymorphism::kAny)
+      polymorphic.push_back(&argument);
+    // A signature sees the first subscript of an int2vector in its type.
+    if (parameter.polymorphism == Polymorphism::kArray && VectorAsArray(argument.type).is_array() && !argument.type.is_array())
+      continue;
+    if (type) type->modifier = -1;
+    TUSK_ASSIGN(argument, type ? Coerce(scope, std::move(argument), *type) : Resolved(scope, std::move(argument)));
+  }
+  if (polymorphic.size() > 1) UnifyNumerics(polymorphic);
+  return OkStatus();
+}
+
+Result<Value> ApplyOverload(Scope& scope, const Overload& overload, std::string_view name, std::vector<Value> arguments,
+                            const CallClauses& clauses, int location, const types::Type* record) {
+  const functions::Signature& signature = *overload.signature;
+  if (!signature.is_supported()) {
+    const bool is_operator = signature.kind == functions::Signature::Kind::kOperator;
+    return Unsupported(
+        scope, (is_operator ? "the operator " : "the function ") + std::string(name) + " is not supported for these arguments",
+        location);
+  }
+  TUSK_TRY(CoerceArguments(scope, overload, &arguments));
+  arguments = InParameterOrder(overload, std::move(arguments));
+  const types::Type type = ResultTypeOf(overload, arguments, record);
+  if (type.Is(types::oid::kRecord) && type.fields.empty())
+    return Fail(scope, sqlstate::kSyntaxError, "a column definition list is required for functions returning \"record\"",
+                location);
+  // An input function knows only the base types, so it would let any value pass.
+  if (signature.body.find("tusk_json_record_text") != std::string::npos && HoldsUserType(type)) {
+    return Unsupported(scope, std::string(name) + " cannot return a field whose type is an enum or a domain", location,
+                       "Declare the field with its base type, and cast it.");
+  }
+  // The elements of an array of int2vector are lists themselves, which the signature would flatten.
+  if (name == "unnest" && arguments[0].type.dimensions == 1 && VectorAsArray(type).is_array())
+    return Computed(arguments[0].sql, type);
+  Value result =
+      Computed(ExpandTemplate(signature, name, arguments, type, WithOrderOfDistinct(clauses, signature, name, arguments)), type);
+  result.location = location;
+  if (type.oid == types::oid::kNumeric) result.scale = ScaleOfCall(name, arguments);
+  const bool is_scalar =
+      signature.kind == functions::Signature::Kind::kFunction || signature.kind == functions::Signature::Kind::kOperator;
+  result.is_constant =
+      is_scalar && !arguments.empty() && std::ranges::all_of(arguments, &Value::is_constant) && !IsVolatile(result);
+  return result;
+}
+
+}  // namespace tusk::sql::analyzer

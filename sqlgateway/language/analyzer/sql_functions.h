@@ -1,0 +1,20 @@
+// Inlines what the catalog stores as text: the bodies of SQL functions, and the checks and defaults of domains.
+//
+// Thread: that of the analysis.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "sqlgateway/language/analyzer/calls.h"
+
+namespace tusk::sql::analyzer {
+
+// Analyzes an expression that can name only `arguments`.
+Result<Value> AnalyzeStoredExpression(Scope& scope, const std::string& text, const std::vector<Column>& arguments);
+
+// Returns nothing if no function of a user takes the arguments. With `must_be_exact`, it must take them without casts.
+Result<std::optional<CallResult>> CallSqlFunction(Scope& scope, const Call& call, bool must_be_exact);
+
+}  // namespace tusk::sql::analyzer

@@ -1,0 +1,67 @@
+// Subqueries in expressions.
+#include <utility>
+
+#include "sqlgateway/language/analyzer/casts.h"
+#include "sqlgateway/language/analyzer/operators.h"
+#include "sqlgateway/language/analyzer/queries.h"
+
+namespace tusk::sql::analyzer {
+namespace {
+
+Result<Value> ArrayOfRows(const Select& query) {
+  Value array = Renamed(query.targets[0].value, "ARRAY(" + Print(query) + ")");
+  if (array.type.is_array()) array.sql = "tusk_array_accumulate(" + array.sql + ")";
+  array.type = types::ArrayOf(std::move(array.type));
+  return array;
+}
+
+// x IN (...), x < ALL (...) and (x, y) = (SELECT ...).
+Result<Value> CompareWithRows(Scope& scope, const PgQuery__SubLink& link, Select query, Use use) {
+  TUSK_ASSIGN(Value left, AnalyzeValue(scope, *link.testexpr));
+  const std::string name(link.n_oper_name == 0 ? "=" : dialect::SystemNameOf(List(link.n_oper_name, link.oper_name)).name);
+  if (left.form == Value::Form::kRow && left.items.size() == 1) left = Value(left.items[0]);
+  const size_t width = left.form == Value::Form::kRow ? left.items.size() : 1;
+  if (width != query.targets.size())
+    return Fail(scope, sqlstate::kSyntaxError,
+                width < query.targets.size() ? "subquery has too many columns" : "subquery has too few columns", link.location);
+  const std::string rows = Print(query);
+  Scope inner = scope.Nested();
+  const Select wrapped = Wrapped(inner, std::move(query));
+  std::vector<Value> fields;
+  for (const Column& column : wrapped.targets) fields.push_back(column.value);
+  const Value right = width == 1 ? fields[0] : RowOf(fields);
+  const bool is_any = link.sub_link_type == PG_QUERY__SUB_LINK_TYPE__ANY_SUBLINK;
+  const bool is_single_row = link.sub_link_type == PG_QUERY__SUB_LINK_TYPE__ROWCOMPARE_SUBLINK;
+  if (width == 1 && !is_single_row) {
+    TUSK_ASSIGN(const auto native, AsNativeComparison(scope, name, left, right));
+    if (native) {
+      const std::string converted = native->right.sql == right.sql ? rows : "SELECT " + native->right.sql + wrapped.tail;
+      return BooleanValue(native->left.sql + " " + name + (is_any ? " ANY (" : " ALL (") + converted + ")");
+    }
+  }
+  TUSK_ASSIGN(Value test, ApplyOperator(scope, name, std::move(left), right, link.location));
+  TUSK_ASSIGN(test, CoerceArgument(scope, std::move(test), types::oid::kBool, "ANY or ALL"));
+  if (is_single_row) return BooleanValue("SELECT " + test.sql + wrapped.tail);
+  const auto exists = [&](const std::string& condition) {
+    return "EXISTS (SELECT 1" + wrapped.tail + " WHERE " + condition + ")";
+  };
+  if (use == Use::kFilter) return BooleanValue(is_any ? exists(test.sql) : "NOT " + exists(test.sql + " IS NOT TRUE"));
+  return BooleanValue("CASE WHEN " + exists(is_any ? test.sql : "NOT " + test.sql) + (is_any ? " THEN true" : " THEN false") +
+                      " WHEN NOT " + exists(test.sql + " IS NULL") + (is_any ? " THEN false END" : " THEN true END"));
+}
+
+}  // namespace
+
+Result<Value> AnalyzeSubquery(Scope& scope, const PgQuery__SubLink& link, Use use) {
+  if (!scope.analysis.allows_subqueries)
+    return Unsupported(scope, "cannot use subquery in a default, a check constraint or a COPY condition", link.location);
+  TUSK_ASSIGN(Select query, AnalyzeQuery(scope, *link.subselect));
+  if (link.sub_link_type == PG_QUERY__SUB_LINK_TYPE__EXISTS_SUBLINK) return BooleanValue("EXISTS (" + Print(query) + ")");
+  if (link.testexpr != nullptr) return CompareWithRows(scope, link, std::move(query), use);
+  if (query.targets.size() != 1)
+    return Fail(scope, sqlstate::kSyntaxError, "subquery must return only one column", link.location);
+  if (link.sub_link_type == PG_QUERY__SUB_LINK_TYPE__ARRAY_SUBLINK) return ArrayOfRows(query);
+  return Renamed(query.targets[0].value, "(" + Print(query) + ")");
+}
+
+}  // namespace tusk::sql::analyzer

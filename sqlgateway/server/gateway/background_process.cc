@@ -1,0 +1,97 @@
+#include "sqlgateway/server/gateway/background_process.h"
+
+#include <glog/logging.h>
+#include <poll.h>
+
+#include <algorithm>
+#include <utility>
+
+#include "common/base/try.h"
+#include "sqlgateway/server/gateway/worker_process.h"
+#include "sqlgateway/values/protocol/worker_link.h"
+
+namespace tusk::sql::gateway {
+namespace {
+
+constexpr std::chrono::milliseconds kWorkSearchInterval{10'000};
+// A search must not hold up the gateway's stop while the NameNode is down.
+constexpr std::chrono::milliseconds kWorkSearchTimeout{500};
+constexpr int kProcessPollMillis = 50;
+// A process that fails sooner than this is started again after a growing pause.
+constexpr std::chrono::milliseconds kHealthyProcess{300};
+constexpr std::chrono::milliseconds kMinProcessPause{20}, kMaxProcessPause{10'000};
+
+}  // namespace
+
+void BackgroundProcess::Start() {
+  thread_ = std::thread([this] { Run(); });
+}
+
+void BackgroundProcess::Demand() {
+  const std::lock_guard lock(mutex_);
+  is_demanded_ = true;
+  signal_.notify_all();
+}
+
+void BackgroundProcess::Stop() {
+  {
+    const std::lock_guard lock(mutex_);
+    is_stopping_ = true;
+    signal_.notify_all();
+  }
+  if (thread_.joinable()) thread_.join();
+}
+
+void BackgroundProcess::Run() {
+  std::string failure;
+  for (std::chrono::milliseconds pause = kMinProcessPause; failure.empty() ? WaitForWork() : Pause(pause);) {
+    const auto began = std::chrono::steady_clock::now();
+    failure = RunOnce(failure);
+    if (!failure.empty()) LOG(WARNING) << options_.program << " " << failure;
+    const bool was_healthy = std::chrono::steady_clock::now() - began >= kHealthyProcess;
+    pause = was_healthy ? kMinProcessPause : std::min(2 * pause, kMaxProcessPause);
+  }
+}
+
+bool BackgroundProcess::Pause(std::chrono::milliseconds time) {
+  std::unique_lock lock(mutex_);
+  return !signal_.wait_for(lock, time, [this] { return is_stopping_; });
+}
+
+bool BackgroundProcess::WaitForWork() {
+  while (Pause({})) {
+    const Result<bool> found = HasWork();
+    if (found.ok() && *found) return true;
+    std::unique_lock lock(mutex_);
+    signal_.wait_for(lock, found.ok() ? kWorkSearchInterval : kWorkSearchTimeout,
+                     [this] { return is_stopping_ || is_demanded_; });
+    if (std::exchange(is_demanded_, false)) return !is_stopping_;
+  }
+  return false;
+}
+
+Result<bool> BackgroundProcess::HasWork() {
+  if (!files_) {
+    dfs::ClientOptions client = options_.client;
+    client.timeout = client.first_contact = kWorkSearchTimeout;
+    TUSK_ASSIGN(files_, dfs::FileSystem::Connect(std::move(client)));
+  }
+  return options_.has_work(files_);
+}
+
+std::string BackgroundProcess::RunOnce(const std::string& last_failure) {
+  std::vector<std::string> environment = options_.environment;
+  environment.push_back(std::string(link::kLastViewProcessEnd) + "=" + last_failure);
+  const Result<WorkerProcess> process = StartWorker(options_.program, environment);
+  if (!process.ok()) return "cannot start: " + process.status().message();
+  // The process never writes to its socket, which therefore becomes readable when it ends.
+  pollfd socket{.fd = process->data.fd(), .events = POLLIN, .revents = 0};
+  while (Pause({}) && ::poll(&socket, 1, kProcessPollMillis) <= 0) {
+  }
+  const bool is_killed_here = !Pause({});
+  if (is_killed_here) KillWorker(process->pid);
+  const std::string end = EndWorker(process->pid);
+  return is_killed_here || end == "exited with code 0" ? "" : end;
+}
+
+}  // namespace tusk::sql::gateway

@@ -1,0 +1,48 @@
+#include "sqlgateway/server/gateway/compactor.h"
+
+#include <glog/logging.h>
+
+#include "sqlgateway/values/protocol/session_state.h"
+#include "sqlgateway/values/protocol/worker_link.h"
+
+namespace tusk::sql::gateway {
+namespace {
+
+std::string QuotedName(const std::string& name) {
+  std::string quoted = "\"";
+  for (const char c : name) quoted.append(c == '"' ? 2 : 1, c);
+  return quoted + "\"";
+}
+
+}  // namespace
+
+void Compactor::Check(bool idle) {
+  if (worker_ != nullptr || tables_.empty() || !idle || !workers_.has_free()) return;
+  now_ = std::move(tables_.extract(tables_.begin()).value());
+  OnWorker(workers_.Acquire(*this, 0));
+}
+
+void Compactor::OnWorker(std::shared_ptr<Worker> worker) {
+  worker_ = std::move(worker);
+  SessionState state;
+  state.user = now_.owner;
+  worker_->Serve(*this, next_attachment_(), Encode(state));
+  const std::string sql =
+      "VACUUM (" + std::string(link::kAutoCompactionOption) + ") " + QuotedName(now_.schema) + "." + QuotedName(now_.name);
+  worker_->Send(EncodeMessage('Q', sql + std::string(1, '\0')));
+}
+
+void Compactor::Yield() {
+  if (worker_ != nullptr) worker_->Cancel();
+}
+
+void Compactor::OnAnswer(const Message& answer) {
+  if (answer.type == 'E') LOG(INFO) << "small files of " << now_.schema << "." << now_.name << " stay as they are for now";
+}
+
+bool Compactor::OnSessionIdle(uint64_t, std::string_view) {
+  worker_ = nullptr;
+  return true;
+}
+
+}  // namespace tusk::sql::gateway

@@ -1,0 +1,51 @@
+// What a connection says before its session: encryption, who comes, a password. Takes bytes, gives bytes; the sockets are elsewhere.
+//
+// Thread: values.
+#pragma once
+
+#include <functional>
+#include <memory>
+#include <optional>
+#include <string>
+#include <string_view>
+
+#include "sqlgateway/server/gateway/scram.h"
+#include "sqlgateway/server/gateway/startup_packet.h"
+#include "sqlgateway/server/gateway/users.h"
+
+namespace tusk::sql::gateway {
+
+class Handshake {
+ public:
+  struct Rules {
+    bool has_tls = false;
+    std::shared_ptr<const Users> users = nullptr;  // null: everybody is trusted, unless there is
+    // a function that checks a password, which the client sends as it is, and therefore in TLS alone.
+    std::function<bool(const std::string& user, const std::string& password)> check_password = {};
+  };
+  enum class Next {
+    kMore,    // bytes of the client
+    kTls,     // the client's next bytes are TLS's
+    kCancel,  // packet() says what; nothing follows
+    kSession,
+    kEnd  // refused, or of no use
+  };
+  // What is to be sent is appended to `out`. `done`: how many bytes this has taken; the rest must come again.
+  Next Take(const Rules& rules, std::string_view bytes, size_t* done, std::string* out);
+
+  const StartupPacket& packet() const { return packet_; }
+  const std::string& token() const { return token_; }  // the password that the password check has accepted, if any
+
+ private:
+  Next TakeStart(const Rules& rules, std::string_view bytes, size_t* done, std::string* out);
+  Next TakePassword(const Rules& rules, std::string_view bytes, size_t* done, std::string* out);
+  Next Refuse(std::string_view code, const std::string& why, std::string* out) const;
+
+  StartupPacket packet_;
+  std::string token_;
+  bool encrypted_ = false, awaits_password_ = false;  // awaits_password_: a cleartext password is expected
+  bool asked_for_tls_ = false, asked_for_gss_ = false;
+  std::unique_ptr<ScramServer> scram_;  // while a password is awaited
+};
+
+}  // namespace tusk::sql::gateway

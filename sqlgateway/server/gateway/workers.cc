@@ -1,0 +1,208 @@
+#include "sqlgateway/server/gateway/workers.h"
+
+#include <glog/logging.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <chrono>
+#include <fstream>
+
+namespace tusk::sql::gateway {
+namespace {
+
+using std::chrono::milliseconds;
+using std::chrono::minutes;
+using std::chrono::seconds;
+
+constexpr seconds kStartPatience{60};   // until it says that it is ready
+constexpr seconds kCancelPatience{10};  // until a cancelled statement ends
+constexpr seconds kClearPatience{5};    // until it has forgotten who has gone
+constexpr minutes kIdle{5};             // then one that is free ends, unless it is the last
+constexpr seconds kLookAfter{3};        // how long a worker that is free is looked at
+constexpr int kFailuresToTell = 3;
+constexpr milliseconds kFirstPause{100};
+constexpr int kLongestPause = 7;  // doublings
+
+uint64_t ResidentBytes(pid_t pid) {
+  std::ifstream file("/proc/" + std::to_string(pid) + "/statm");
+  uint64_t all = 0, resident = 0;
+  file >> all >> resident;
+  return resident * static_cast<uint64_t>(::sysconf(_SC_PAGESIZE));
+}
+
+}  // namespace
+
+Workers::Workers(LoopThread& loop, SharedReadBuffer& buffer, Options options, Answer answer,
+                 std::function<void(CompactionCandidate)> needs_compaction)
+    : loop_(loop),
+      buffer_(buffer),
+      options_(std::move(options)),
+      dependencies_{.free = [this](Worker& worker) { OnFree(worker); },
+                    .ended = [this](Worker& worker) { OnEnded(worker); },
+                    .answer = std::move(answer),
+                    .needs_compaction = std::move(needs_compaction)} {}
+
+Workers::~Workers() { Stop(); }
+
+void Workers::Start() { KeepReady(); }
+
+void Workers::KeepReady() {
+  const TimePoint now = Clock::System().Now();
+  if (stopping_ || now < next_start_) return;
+  size_t busy = 0;
+  for (const auto& [id, worker] : workers_)
+    busy += worker->worker_client() != nullptr || worker->phase() == Worker::Phase::kClearing;
+  const size_t wanted = std::min(options_.most, busy + queue_.size() + 1);
+  while (workers_.size() + starting_ < wanted) StartOne();
+}
+
+void Workers::StartOne() {
+  ++starting_;
+  processes_.Submit([this] {
+    auto process = std::make_shared<Result<WorkerProcess>>(StartWorker(options_.program, options_.environment));
+    loop_.Post([this, process] { OnStarted(std::move(*process)); });
+  });
+}
+
+void Workers::OnStarted(Result<WorkerProcess> process) {
+  DCHECK(starting_ > 0);
+  --starting_;
+  if (!process.ok()) return NoteFailure(process.status().message());
+  const uint64_t id = next_id_++;
+  const auto worker = std::make_shared<Worker>(loop_.context(), buffer_, dependencies_, id, std::move(*process));
+  workers_.emplace(id, worker);
+  worker->Start();
+  if (stopping_) OnEnded(*worker);
+}
+
+void Workers::NoteFailure(const std::string& why) {
+  last_failure_ = why;
+  LOG(ERROR) << "an SQL worker did not start: " << why;
+  next_start_ = Clock::System().Now() + kFirstPause * (1 << std::min(failures_, kLongestPause));
+  if (++failures_ < kFailuresToTell) return;
+  const SqlError error{
+      std::string(sqlstate::kStarting), "no SQL worker can start: " + why, {}, "See the log of the SQL gateway."};
+  for (const auto& [number, worker_client] : std::exchange(waiting_clients_, {})) {
+    queue_.Remove(number);
+    worker_client->OnNoWorker(error);
+  }
+}
+
+std::shared_ptr<Worker> Workers::FindFree(uint64_t before) const {
+  std::shared_ptr<Worker> found;
+  for (const auto& [id, worker] : workers_) {
+    if (worker->phase() != Worker::Phase::kFree) continue;
+    if (id == before) return worker;
+    if (found == nullptr) found = worker;
+  }
+  return found;
+}
+
+std::shared_ptr<Worker> Workers::Acquire(WorkerClient& worker_client, uint64_t before) {
+  auto worker = queue_.size() == 0 ? FindFree(before) : nullptr;
+  if (worker != nullptr) {
+    // Once this has been served, so that it waits for no new process.
+    loop_.Post([this] { KeepReady(); });
+    return worker;
+  }
+  waiting_clients_.emplace(worker_client.number(), &worker_client);
+  queue_.Add(worker_client.number(), worker_client.user());
+  KeepReady();
+  return nullptr;
+}
+
+void Workers::Forget(WorkerClient& worker_client) {
+  if (waiting_clients_.erase(worker_client.number()) > 0) queue_.Remove(worker_client.number());
+}
+
+void Workers::OnFree(Worker& worker) {
+  failures_ = 0;
+  if (worker.invalidated() || IsTooLarge(worker)) return OnEnded(worker);
+  std::map<std::string, size_t> serving;
+  for (const auto& [id, other] : workers_) {
+    if (other->worker_client() != nullptr) ++serving[other->worker_client()->user()];
+  }
+  const auto next = queue_.Next(serving);
+  if (!next) return;
+  const auto worker_client = waiting_clients_.extract(*next);
+  DCHECK(!worker_client.empty()) << "every queued session is registered";
+  worker_client.mapped()->OnWorker(worker.shared_from_this());
+}
+
+void Workers::OnEnded(Worker& worker) {
+  const auto kept = worker.shared_from_this();
+  if (workers_.erase(worker.id()) == 0) return;
+  if (worker.invalidated()) {
+    LOG(ERROR) << "SQL worker " << worker.pid() << " is replaced, because an internal error has invalidated its engine";
+    ++invalidated_;
+    last_invalidated_ms_ = Clock::System().WallMillis();
+  }
+  const bool came_up = worker.phase() != Worker::Phase::kStarting;
+  WorkerClient* const worker_client = worker.worker_client();
+  worker.End();
+  Reap(worker.pid(), came_up);
+  if (stopping_) return;
+  if (worker_client != nullptr) worker_client->OnWorkerEnd();
+  KeepReady();
+}
+
+void Workers::Reap(pid_t pid, bool came_up) {
+  const auto reap = [this, pid, came_up] {
+    const std::string how = EndWorker(pid);
+    LOG(INFO) << "SQL worker " << pid << " " << how;
+    loop_.Post([this, how, came_up] {
+      if (!came_up && !stopping_) NoteFailure("it " + how);
+    });
+  };
+  if (!processes_.Submit(reap)) reap();
+}
+
+// Looked at once a second at most: a busy worker is free a thousand times in it.
+bool Workers::IsTooLarge(Worker& worker) const {
+  const TimePoint now = Clock::System().Now();
+  if (options_.memory == 0 || now - worker.measured < seconds(1)) return false;
+  worker.measured = now;
+  if (ResidentBytes(worker.pid()) <= options_.memory) return false;
+  LOG(INFO) << "SQL worker " << worker.pid() << " has grown beyond sql.worker_memory and is replaced";
+  return true;
+}
+
+void Workers::Check() {
+  const TimePoint now = Clock::System().Now();
+  size_t free = 0;
+  std::vector<std::shared_ptr<Worker>> over;
+  for (const auto& [id, worker] : workers_) {
+    const auto lasts = now - worker->since();
+    const auto cancelled = worker->cancelled_since();
+    const bool is_free = worker->phase() == Worker::Phase::kFree;
+    if ((worker->phase() == Worker::Phase::kStarting && lasts > kStartPatience) ||
+        (worker->phase() == Worker::Phase::kClearing && lasts > kClearPatience) ||
+        (cancelled && now - *cancelled > kCancelPatience)) {
+      LOG(WARNING) << "SQL worker " << worker->pid() << " does not answer and is killed";
+      KillWorker(worker->pid());
+      over.push_back(worker);
+    } else if (is_free && ((lasts < kLookAfter && IsTooLarge(*worker)) || (++free > 1 && lasts > kIdle))) {
+      over.push_back(worker);
+    }
+  }
+  for (const auto& worker : over) OnEnded(*worker);
+  KeepReady();
+}
+
+// While the first one starts, too: who asks now waits for a moment.
+Status Workers::Ready() const {
+  const bool any = std::any_of(workers_.begin(), workers_.end(),
+                               [](const auto& one) { return one.second->phase() != Worker::Phase::kStarting; });
+  return any || failures_ < kFailuresToTell ? OkStatus() : Unavailable("no SQL worker can start: " + last_failure_);
+}
+
+void Workers::Stop() {
+  loop_.CallBlocking([this] {
+    stopping_ = true;
+    while (!workers_.empty()) OnEnded(*workers_.begin()->second);
+    return true;
+  });
+  processes_.Stop();
+}
+
+}  // namespace tusk::sql::gateway

@@ -1,0 +1,43 @@
+// Commits of a session that has set tusk.commit_marker, which creates that marker in the same step (dfs/client/commit_markers.h).
+//
+// Thread: the session's.
+#pragma once
+
+#include <algorithm>
+#include <string>
+#include <vector>
+
+#include "common/base/try.h"
+#include "dfs/client/commit_markers.h"
+#include "sqlgateway/execution/warehouse/commit.h"
+#include "sqlgateway/server/worker/settings.h"
+#include "sqlgateway/server/worker/work.h"
+
+namespace tusk::sql::worker {
+
+inline std::string CommitMarkerOf(const Work& work) { return SettingOf(work.state, "tusk.commit_marker").value_or(""); }
+
+// Temporary tables get no marker. Nor do privileges alone: they change after the commit's step, and may be changed again.
+inline Status CommitWithMarker(Work& work, std::vector<dfs::RenameStep> file_moves = {}) {
+  TUSK_TRY(work.names.TakeReadFailure());
+  const auto is_lasting = [](const auto& change) { return change.schema != catalog::kTemporary; };
+  const bool has_effect = std::ranges::any_of(work.transaction.tables(), is_lasting) ||
+                          std::ranges::any_of(work.transaction.names(), is_lasting) || !file_moves.empty();
+  if (const std::string marker = has_effect ? CommitMarkerOf(work) : ""; !marker.empty()) {
+    TUSK_ASSIGN(const std::string path, dfs::NormalizePath(marker));
+    const dfs::CommitMarkers markers{std::string(dfs::PathParent(path))};
+    TUSK_ASSIGN(dfs::RenameStep step, markers.Prepare(work.catalog.files(), dfs::PathName(path)));
+    file_moves.insert(file_moves.begin(), std::move(step));
+  }
+  return warehouse::Commit(work, file_moves);
+}
+
+// This comes before a commit in another database.
+inline Status MarkAsUnrepeatable(Work& work) {
+  const std::string marker = CommitMarkerOf(work);
+  if (marker.empty()) return OkStatus();
+  TUSK_ASSIGN(const std::string path, dfs::NormalizePath(marker));
+  return dfs::CommitMarkers(std::string(dfs::PathParent(path))).Mark(work.catalog.files(), dfs::kUnrepeatableMarker);
+}
+
+}  // namespace tusk::sql::worker

@@ -1,0 +1,303 @@
+#include "sqlgateway/server/worker/operations/dependents.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "common/base/try.h"
+#include "sqlgateway/execution/warehouse/analysis.h"
+#include "sqlgateway/execution/warehouse/delta_properties.h"
+#include "sqlgateway/execution/warehouse/table_properties.h"
+#include "sqlgateway/execution/warehouse/user_objects.h"
+#include "sqlgateway/language/dialect/writer.h"
+#include "sqlgateway/server/worker/authorize.h"
+#include "sqlgateway/server/worker/table_parts.h"
+#include "sqlgateway/storage/tables/keys.h"
+
+namespace tusk::sql::worker {
+namespace {
+
+using dialect::Identifier;
+using dialect::Reference;
+using DependentRole = warehouse::StoredText::Role;
+
+Status ReplaceText(Work& work, const dialect::Name& holder, const warehouse::Dependent& dependent, const std::string& text) {
+  size_t index = 0;
+  const auto replace = [&](warehouse::StoredText* stored) {
+    if (index++ == dependent.index) stored->text = text;
+  };
+  if (dependent.holder.is_table()) {
+    return EditTable(work, holder, "ALTER TABLE", [&](tables::Metadata* metadata) {
+      warehouse::EditTexts(metadata, replace);
+      return OkStatus();
+    });
+  }
+  TUSK_ASSIGN(const catalog::Relation file, work.names.Get(holder));
+  catalog::Definition definition = *file.definition;
+  warehouse::EditTexts(&definition, replace);
+  ReplaceDefinition(work, file, definition);
+  return OkStatus();
+}
+
+// Replaces the dependent's references. A relation in a query keeps its old name as its alias, by which its columns are named.
+std::string WithReplacements(const warehouse::Dependent& dependent,
+                             const std::function<std::optional<std::string>(const Reference&)>& replacement) {
+  const bool has_from = dependent.text.role == DependentRole::kQuery || dependent.text.role == DependentRole::kFunctionBody;
+  return dialect::ReplaceReferences(
+      dependent.text.text, warehouse::ReferencesOf(dependent.text), [&](const Reference& written) -> std::optional<std::string> {
+        for (const Reference& reference : dependent.references) {
+          const bool is_relation = reference.kind == Reference::Kind::kRelation;
+          if (is_relation && written.kind == Reference::Kind::kColumn && written.qualifiers > 1 &&
+              written.name.schema == reference.name.name)
+            return Identifier(written.name.schema) + "." + (written.name.name.empty() ? "*" : Identifier(written.name.name));
+          if (reference.begin != written.begin || reference.kind != written.kind) continue;
+          const std::optional<std::string> text = replacement(reference);
+          const bool keeps_name = text && text->ends_with("." + Identifier(reference.name.name));
+          if (!text || !is_relation || !has_from || !reference.alias.empty() || keeps_name) return text;
+          return *text + " AS " + Identifier(reference.name.name);
+        }
+        return std::nullopt;
+      });
+}
+
+std::optional<tables::ForeignKey> ForeignKeyOf(Work& work, const warehouse::Dependent& dependent) {
+  const auto snapshot = work.names.SnapshotEvenUnreadable(dependent.holder);
+  if (!snapshot.ok()) return std::nullopt;
+  for (tables::ForeignKey& key : tables::ForeignKeysOf((*snapshot)->metadata)) {
+    if (key.name == dependent.text.part) return std::move(key);
+  }
+  return std::nullopt;
+}
+
+bool ReadsColumn(const Reference& reference, const std::string& column) {
+  return reference.all_columns || reference.columns.contains(column);
+}
+
+// Returns a subquery with the relation's columns as they were, or nothing if the query sees no difference.
+std::optional<std::string> FormerColumns(const Reference& reference, const std::vector<std::string>& before,
+                                         const std::vector<std::string>& after) {
+  std::string list;
+  bool differs = false;
+  for (size_t i = 0; i < after.size(); ++i) {
+    const bool is_read = i < before.size() && ReadsColumn(reference, before[i]);
+    const bool is_new_name = i >= before.size() || before[i] != after[i];
+    differs |= is_new_name && (is_read || ReadsColumn(reference, after[i]));
+    if (is_read) list += (list.empty() ? "" : ", ") + Identifier(after[i]) + (is_new_name ? " AS " + Identifier(before[i]) : "");
+  }
+  if (!differs || reference.kind != Reference::Kind::kRelation) return std::nullopt;
+  return "(SELECT " + (list.empty() ? "1" : list) + " FROM " + warehouse::QualifiedName(reference.name) + ")";
+}
+
+Status FollowColumnsInQuery(Work& work, const warehouse::Dependent& dependent, const std::vector<std::string>& before,
+                            const std::vector<std::string>& after, const std::string& change) {
+  bool differs = false;
+  const std::string text = WithReplacements(dependent, [&](const Reference& reference) {
+    std::optional<std::string> subquery = FormerColumns(reference, before, after);
+    differs |= subquery.has_value();
+    return subquery;
+  });
+  if (!differs) return OkStatus();
+  if (const Status allowed = RequireMayRewrite(work, {dependent}, change); !allowed.ok()) {
+    // The columns that a star gains at the end of a query on one relation are left out when the view is read.
+    const bool only_gains = std::equal(before.begin(), before.end(), after.begin());
+    const auto relations =
+        std::ranges::count(warehouse::ReferencesOf(dependent.text), Reference::Kind::kRelation, &Reference::kind);
+    const bool is_plain = text.starts_with("SELECT * FROM (") &&
+                          text.find("SELECT", text.find(" FROM ")) == text.rfind("SELECT") && text.find(" JOIN ") == text.npos;
+    return only_gains && relations == 1 && is_plain ? OkStatus() : allowed;
+  }
+  if (dependent.text.role == DependentRole::kQuery) {
+    // ONLY, TABLESAMPLE and grouping by a primary key need the table itself.
+    const ScopedSearchPath path(work, warehouse::PathOfStoredQuery(dependent.holder, dependent.text.search_path));
+    const Status analyzed = warehouse::AnalyzeText(work, text).status();
+    const std::string code = analyzed.ok() ? "" : FromStatus(analyzed).code;
+    if (code == sqlstate::kSyntaxError || code == sqlstate::kGroupingError) {
+      return Refuse(sqlstate::kNotSupported, "cannot " + change + ", because " + DescribeDependent(dependent) + " cannot follow",
+                    "Drop the view, and create it again afterwards.");
+    }
+  }
+  return ReplaceText(work, {dependent.holder.schema, dependent.holder.name}, dependent, text);
+}
+
+}  // namespace
+
+ScopedSearchPath::ScopedSearchPath(Work& work, const std::vector<std::string>& path) : state_(work.state) {
+  if (const auto found = state_.settings.find("search_path"); found != state_.settings.end()) before_ = found->second;
+  std::string list;
+  for (const std::string& schema : path) list += (list.empty() ? "" : ", ") + Identifier(schema);
+  state_.settings["search_path"] = list;
+}
+
+ScopedSearchPath::~ScopedSearchPath() {
+  state_.settings.erase("search_path");
+  if (before_) state_.settings["search_path"] = *before_;
+}
+
+void ReplaceDefinition(Work& work, const catalog::Relation& file, const catalog::Definition& definition) {
+  work.transaction.Add(
+      {warehouse::NameChange::Kind::kDefine, file.schema, file.name, "", "", catalog::ToJson(definition), true, file.oid});
+}
+
+Status EditTable(Work& work, const dialect::Name& table, const char* operation,
+                 const std::function<Status(tables::Metadata*)>& edit) {
+  TUSK_ASSIGN(const warehouse::Target target, OpenAsOwner(work, table));
+  tables::Metadata metadata = target.snapshot->metadata;
+  TUSK_TRY(edit(&metadata));
+  if (metadata == target.snapshot->metadata) return OkStatus();
+  TUSK_TRY(warehouse::CompleteMetadata(&target.snapshot->metadata, &metadata));
+  TUSK_TRY(MarkIfDependent(work, {target.relation.schema, target.relation.name}, metadata));
+  warehouse::ChangeMetadata(work, target, std::move(metadata), operation);
+  return OkStatus();
+}
+
+Status MarkIfDependent(Work& work, const dialect::Name& table, const tables::Metadata& metadata) {
+  if (!warehouse::RefersToOthers(metadata)) return OkStatus();
+  const std::string name = std::string(catalog::kDependentFile) + table.name;
+  if (!catalog::IsFileOf(catalog::kDependentFile, name))
+    return Refuse("42622", "the name \"" + table.name + "\" is too long for a table that refers to other objects");
+  TUSK_ASSIGN(const auto marker, work.names.Find({table.schema, name}));
+  if (marker) return OkStatus();
+  work.transaction.Add({warehouse::NameChange::Kind::kDefine, table.schema, name, "", "",
+                        catalog::ToJson({.kind = catalog::Definition::Kind::kMarker})});
+  // The owner must be able to rename the marker, also if a superuser has altered the table.
+  TUSK_ASSIGN(const auto relation, work.names.Find(table));
+  if (!relation || relation->owner == work.state.user) return OkStatus();
+  work.transaction.Add(
+      {warehouse::PrivilegeChange::Kind::kOwner, table.schema, name, "", relation->owner, 0, catalog::ObjectType::kDefinition});
+  return OkStatus();
+}
+
+std::optional<catalog::Relation> MarkerOf(Work& work, const catalog::Relation& table) {
+  if (!table.is_table()) return std::nullopt;
+  auto marker = work.names.Find({table.schema, std::string(catalog::kDependentFile) + table.name});
+  if (!marker.ok() || !*marker) return std::nullopt;
+  // A marker without a table, or with a table that needs none, does no harm.
+  return (*marker)->owner == table.owner || (*marker)->owner == work.state.user ? std::move(*marker) : std::nullopt;
+}
+
+std::string DescribeDependent(const warehouse::Dependent& dependent) {
+  const std::string& part = dependent.text.part;
+  std::string name = dependent.holder.name;
+  if (name.starts_with('.')) name.erase(0, name.find('-') + 1);
+  switch (dependent.text.role) {
+    case DependentRole::kQuery: return (dependent.holder.is_table() ? "materialized view " : "view ") + name;
+    case DependentRole::kForeignKey:
+    case DependentRole::kCheck: return "constraint " + part + " on table " + name;
+    case DependentRole::kPartition:
+    case DependentRole::kPartitionParent: return "table " + name;
+    case DependentRole::kColumnType: return "column " + part + " of table " + name;
+    case DependentRole::kDefault: return "default value for column " + part + " of table " + name;
+    case DependentRole::kIndex: return "index " + part;
+    case DependentRole::kDomainBase:
+    case DependentRole::kDomainDefault: return "type " + name;
+    case DependentRole::kDomainCheck: return "constraint " + part;
+    default: return "function " + name + "(" + part + ")";
+  }
+}
+
+Status RequireMayRewrite(Work& work, const Dependents& dependents, const std::string& change) {
+  for (const warehouse::Dependent& dependent : dependents) {
+    const catalog::Relation& holder = dependent.holder;
+    const Status as_owner = RequireOwner(work, holder);
+    if (!as_owner.ok() && FromStatus(as_owner).code != sqlstate::kNoPermission) return as_owner;
+    // Writing a view anew would vouch for a text that somebody else has put under its owner's name.
+    const bool is_foreign_text = holder.Is(catalog::Definition::Kind::kView) &&
+                                 !work.names.IsChangedHere({holder.schema, holder.name}) && !work.catalog.IsSigned(holder);
+    if (as_owner.ok() && !is_foreign_text) continue;
+    return ToStatus({std::string(sqlstate::kNoPermission),
+                     "cannot " + change + ", because " + DescribeDependent(dependent) + " would have to change, too",
+                     as_owner.ok() ? "Its file was not written by CREATE VIEW." : "It belongs to " + holder.owner + ".",
+                     as_owner.ok() ? "Drop it first." : "Let its owner drop it first, or run the statement as a superuser."});
+  }
+  return OkStatus();
+}
+
+Status FollowRename(Work& work, const Dependents& dependents, const warehouse::ObjectId& object, const dialect::Name& new_name) {
+  const bool is_schema = object.kind == warehouse::ObjectId::Kind::kSchema;
+  const auto renamed = [&](const dialect::Name& name) {
+    return is_schema ? dialect::Name{new_name.schema, name.name} : new_name;
+  };
+  std::vector<dialect::Name> tables;
+  for (const warehouse::Dependent& dependent : dependents) {
+    dialect::Name holder{dependent.holder.schema, dependent.holder.name};
+    if (is_schema ? holder.schema == object.name.schema
+                  : object.kind == warehouse::ObjectId::Kind::kRelation && holder == object.name)
+      holder = renamed(holder);
+    const auto replacement = [&](const Reference& reference) {
+      return std::optional(warehouse::WrittenName(reference, renamed(reference.name)));
+    };
+    TUSK_TRY(ReplaceText(work, holder, dependent, WithReplacements(dependent, replacement)));
+    if (dependent.text.role == DependentRole::kDefault || dependent.text.role == DependentRole::kCheck) tables.push_back(holder);
+  }
+  // The engine's texts name sequences, too. They can be translated only when all domains and functions have followed.
+  for (const dialect::Name& table : tables)
+    TUSK_TRY(EditTable(work, table, "ALTER TABLE",
+                       [&work](tables::Metadata* metadata) { return TranslateExpressions(work, metadata); }));
+  return OkStatus();
+}
+
+Dependents DependentsOfColumn(Work& work, const catalog::Relation& relation, const std::string& column) {
+  Dependents dependents =
+      warehouse::DependentsOf(work.names, {warehouse::ObjectId::Kind::kRelation, {relation.schema, relation.name}});
+  std::erase_if(dependents, [&](const warehouse::Dependent& dependent) {
+    if (dependent.holder.schema == relation.schema && dependent.holder.name == relation.name) return true;
+    if (dependent.text.role != DependentRole::kForeignKey)
+      return std::ranges::none_of(dependent.references,
+                                  [&column](const Reference& reference) { return ReadsColumn(reference, column); });
+    const auto key = ForeignKeyOf(work, dependent);
+    return !key || std::ranges::count(key->referenced_columns, column) == 0;
+  });
+  return dependents;
+}
+
+Status FollowColumns(Work& work, const catalog::Relation& relation, const std::vector<std::string>& before,
+                     const std::vector<std::string>& after) {
+  if (before == after) return OkStatus();
+  const std::string change = "change the columns of " + relation.name;
+  for (const warehouse::Dependent& dependent :
+       warehouse::DependentsOf(work.names, {warehouse::ObjectId::Kind::kRelation, {relation.schema, relation.name}})) {
+    if (dependent.text.role != DependentRole::kForeignKey) {
+      TUSK_TRY(FollowColumnsInQuery(work, dependent, before, after, change));
+      continue;
+    }
+    const std::optional<tables::ForeignKey> key = ForeignKeyOf(work, dependent);
+    if (!key) continue;
+    tables::ForeignKey followed = *key;
+    for (std::string& column : followed.referenced_columns) {
+      if (const auto found = std::ranges::find(before, column); found != before.end())
+        column = after[static_cast<size_t>(found - before.begin())];
+    }
+    if (followed == *key) continue;
+    TUSK_TRY(RequireMayRewrite(work, {dependent}, change));
+    TUSK_TRY(
+        EditTable(work, {dependent.holder.schema, dependent.holder.name}, "ALTER TABLE", [&followed](tables::Metadata* metadata) {
+          tables::PutForeignKey(followed, metadata);
+          return OkStatus();
+        }));
+  }
+  return OkStatus();
+}
+
+Status RetranslateTables(Work& work) {
+  for (const warehouse::DependentTable& table : warehouse::DependentTables(work.names)) {
+    tables::Metadata metadata = table.snapshot->metadata;
+    bool uses_user_objects = false;
+    warehouse::EditTexts(&metadata, [&uses_user_objects](const warehouse::StoredText* text) {
+      if (text->role != DependentRole::kColumnType && text->role != DependentRole::kDefault &&
+          text->role != DependentRole::kCheck)
+        return;
+      for (const Reference& reference : warehouse::ReferencesOf(*text))
+        uses_user_objects |= reference.kind != Reference::Kind::kColumn && !reference.name.schema.empty();
+    });
+    if (!uses_user_objects) continue;
+    const Status translated = TranslateExpressions(work, &metadata);
+    // Its types may be in a schema that this user cannot use, and then they are not what the user has changed.
+    if (!translated.ok() && FromStatus(translated).code == sqlstate::kNoPermission) continue;
+    TUSK_TRY(translated);
+    if (metadata == table.snapshot->metadata) continue;
+    TUSK_TRY(EditTable(work, {table.relation.schema, table.relation.name}, "ALTER TABLE",
+                       [&work](tables::Metadata* edited) { return TranslateExpressions(work, edited); }));
+  }
+  return OkStatus();
+}
+
+}  // namespace tusk::sql::worker

@@ -1,0 +1,217 @@
+#include <algorithm>
+
+#include "common/base/try.h"
+#include "sqlgateway/execution/warehouse/field_properties.h"
+#include "sqlgateway/execution/warehouse/foreign_tables.h"
+#include "sqlgateway/execution/warehouse/unique_keys.h"
+#include "sqlgateway/execution/warehouse/write_rows.h"
+#include "sqlgateway/language/analyzer/value.h"
+#include "sqlgateway/server/worker/authorize.h"
+#include "sqlgateway/server/worker/operations/operations.h"
+#include "sqlgateway/server/worker/remote_databases.h"
+#include "sqlgateway/server/worker/row_changes.h"
+#include "sqlgateway/server/worker/run_query.h"
+#include "sqlgateway/server/worker/table_parts.h"
+
+namespace tusk::sql::worker {
+namespace {
+
+// The keys that the clause is about. 42P10.
+Result<std::vector<std::vector<std::string>>> KeysOf(const warehouse::Target& target, const dialect::Conflict& conflict) {
+  std::vector<std::vector<std::string>> keys;
+  for (const auto& [name, columns] : NotedKeys(target.snapshot->metadata)) {
+    const bool meant = !conflict.constraint.empty()
+                           ? name == conflict.constraint
+                           : conflict.columns.empty() || std::is_permutation(columns.begin(), columns.end(),
+                                                                             conflict.columns.begin(), conflict.columns.end());
+    if (meant) keys.push_back(columns);
+  }
+  if (!keys.empty() || (conflict.columns.empty() && conflict.constraint.empty())) return keys;
+  if (!conflict.constraint.empty()) {
+    return Refuse(sqlstate::kUndefinedObject,
+                  "constraint \"" + conflict.constraint + "\" for table \"" + target.relation.name + "\" does not exist");
+  }
+  return Refuse("42P10", "there is no unique or exclusion constraint matching the ON CONFLICT specification");
+}
+
+std::string Joined(const std::vector<std::string>& parts, const std::string& word) {
+  std::string text;
+  for (const std::string& part : parts) text += (text.empty() ? "" : word) + part;
+  return text;
+}
+
+using Keys = std::vector<std::vector<std::string>>;
+
+// Whether the rows `left` and `right` have a key in common; NULL is like no other.
+std::string HaveAKeyInCommon(const tables::Metadata& metadata, const Keys& keys, const std::string& left,
+                             const std::string& right) {
+  std::vector<std::string> any;
+  for (const std::vector<std::string>& key : keys) {
+    std::vector<std::string> all;
+    for (const std::string& column : key) {
+      const std::string name = "." + engine::QuoteName(column);
+      all.push_back(warehouse::ComparedColumn(metadata, column, left + name) + " = " +
+                    warehouse::ComparedColumn(metadata, column, right + name));
+    }
+    any.push_back("(" + Joined(all, " AND ") + ")");
+  }
+  return any.empty() ? "false" : Joined(any, " OR ");
+}
+
+std::string ColumnsOfKey(const tables::Metadata& metadata, const std::vector<std::string>& key, const std::string& ending) {
+  std::vector<std::string> names;
+  for (const std::string& column : key) names.push_back(warehouse::ComparedColumn(metadata, column) + ending);
+  return Joined(names, ending.empty() ? ", " : " OR ");
+}
+
+// DO NOTHING among the new rows: as if they came one after the other. In each round those stay that nobody before them can stand against, and those go
+// that have a key of theirs.
+Status KeepFirstOfEachKey(Work& work, const tables::Metadata& metadata, const Keys& keys) {
+  const std::string table(kExcluded);
+  std::string first;
+  for (const std::vector<std::string>& key : keys) {
+    first += (first.empty() ? " QUALIFY (" : " AND (") + ColumnsOfKey(metadata, key, " IS NULL") +
+             " OR row_number() OVER (PARTITION BY " + ColumnsOfKey(metadata, key, "") + " ORDER BY tusk_position) = 1)";
+  }
+  TUSK_TRY(warehouse::ReadAllRows(work, "ALTER TABLE " + table + " ADD COLUMN tusk_stays BOOLEAN").status());
+  while (true) {
+    TUSK_ASSIGN(const auto open, warehouse::ReadAllRows(work, "SELECT 1 FROM " + table + " WHERE tusk_stays IS NULL LIMIT 1"));
+    if (open.empty()) break;
+    TUSK_TRY(warehouse::ReadAllRows(work, "UPDATE " + table +
+                                              " SET tusk_stays = true WHERE tusk_position IN (SELECT tusk_position FROM " +
+                                              table + " WHERE tusk_stays IS NULL" + first + ")")
+                 .status());
+    TUSK_TRY(warehouse::ReadAllRows(
+                 work, "DELETE FROM " + table + " AS later WHERE tusk_stays IS NULL AND EXISTS (SELECT 1 FROM " + table +
+                           " AS stays WHERE stays.tusk_stays AND (" + HaveAKeyInCommon(metadata, keys, "stays", "later") + "))")
+                 .status());
+  }
+  return warehouse::ReadAllRows(work, "ALTER TABLE " + table + " DROP COLUMN tusk_stays").status();
+}
+
+// NOT NULL and CHECK apply to each proposed row, even if a conflict keeps it from being inserted.
+Status CheckProposedRows(Work& work, const warehouse::Target& target) {
+  std::vector<std::string> values;
+  for (const tables::Field& field : target.snapshot->metadata.fields)
+    values.push_back("excluded." + engine::QuoteName(field.name));
+  TUSK_ASSIGN(const std::string checked, warehouse::CheckedRows(work, target,
+                                                                "SELECT " + warehouse::FittedColumns(target, values) + " FROM " +
+                                                                    std::string(kExcluded) + " AS excluded"));
+  // The engine evaluates only the columns that are used.
+  return warehouse::ReadAllRows(work, "SELECT max(hash(COLUMNS(*))) FROM (" + checked + ")").status();
+}
+
+Result<bool> HasRepeatedKey(Work& work, const tables::Metadata& metadata, const Keys& keys) {
+  for (const std::vector<std::string>& key : keys) {
+    TUSK_ASSIGN(const auto twice,
+                warehouse::ReadAllRows(work, "SELECT 1 FROM " + std::string(kExcluded) + " WHERE NOT (" +
+                                                 ColumnsOfKey(metadata, key, " IS NULL") + ") GROUP BY " +
+                                                 ColumnsOfKey(metadata, key, "") + " HAVING count(*) > 1 LIMIT 1"));
+    if (!twice.empty()) return true;
+  }
+  return false;
+}
+
+// A proposed row has no effect if it fails the WHERE clause of DO UPDATE, unless an earlier one has updated the same row.
+Status DropRowsWithoutEffect(Work& work, const warehouse::Target& target, const dialect::Merge& merge, const std::string& where) {
+  const std::string alias = engine::QuoteName(merge.alias);
+  const std::string matches = "SELECT excluded.tusk_position, bool_or((" + where + ") IS TRUE) OVER (PARTITION BY " + alias +
+                              ".tusk_file, " + alias + ".file_row_number ORDER BY excluded.tusk_position) AS is_updated FROM " +
+                              warehouse::RowSource(work, target) + " AS " + alias + " JOIN " + merge.source + " ON " +
+                              merge.condition;
+  return warehouse::ReadAllRows(work, "DELETE FROM " + std::string(kExcluded) +
+                                          " WHERE tusk_position IN (SELECT tusk_position FROM (" + matches +
+                                          ") GROUP BY tusk_position HAVING NOT bool_or(is_updated))")
+      .status();
+}
+
+// ON CONFLICT, as a MERGE of the new rows in kExcluded.
+Result<uint64_t> MergeNewRows(Work& work, const warehouse::Target& target, const dialect::Insert& insert,
+                              const std::string& name) {
+  const dialect::Conflict& conflict = *insert.conflict;
+  TUSK_ASSIGN(const Keys keys, KeysOf(target, conflict));
+  TUSK_TRY(CheckProposedRows(work, target));
+  const tables::Metadata& metadata = target.snapshot->metadata;
+  const std::string alias = engine::QuoteName(name), table(kExcluded);
+  dialect::Merge merge{.table = insert.table,
+                       .alias = name,
+                       .source = table + " AS excluded",
+                       .condition = HaveAKeyInCommon(metadata, keys, alias, "excluded")};
+  using Kind = dialect::MergeAction::Kind;
+  if (conflict.update) {
+    TUSK_ASSIGN(bool has_repeated_key, HasRepeatedKey(work, metadata, keys));
+    if (has_repeated_key && !conflict.where.empty() && !analyzer::IsVolatile({conflict.where})) {
+      TUSK_TRY(DropRowsWithoutEffect(work, target, merge, conflict.where));
+      TUSK_ASSIGN(has_repeated_key, HasRepeatedKey(work, metadata, keys));
+    }
+    if (has_repeated_key) {
+      return Refuse(sqlstate::kCardinality, "ON CONFLICT DO UPDATE command cannot affect row a second time",
+                    "Ensure that no rows proposed for insertion within the same command have duplicate constrained values.");
+    }
+    merge.actions.push_back({true, conflict.where, Kind::kUpdate, conflict.assignments});
+  } else if (!keys.empty()) {
+    TUSK_TRY(warehouse::ReadAllRows(work, "DELETE FROM " + table + " AS excluded WHERE EXISTS (SELECT 1 FROM " +
+                                              warehouse::RowSource(work, target) + " AS " + alias + " WHERE " + merge.condition +
+                                              ")")
+                 .status());
+    TUSK_TRY(KeepFirstOfEachKey(work, metadata, keys));
+  }
+  dialect::MergeAction& added = merge.actions.emplace_back();
+  added.kind = Kind::kInsert;
+  for (const tables::Field& field : target.snapshot->metadata.fields)
+    added.assignments.push_back({field.name, "excluded." + engine::QuoteName(field.name)});
+  // Another's new row with the same key makes a difference.
+  return MergeInto(work, target, merge, true);
+}
+
+}  // namespace
+
+Result<Outcome> Run(Work& work, const dialect::Insert& insert) {
+  Result<warehouse::Target> opened = OpenForChange(work, insert);
+  if (!opened.ok()) {
+    const auto found = work.names.Find(insert.table);
+    return found.ok() && *found && warehouse::IsForeignTable(**found) ? work.remote->Insert(work, **found, insert)
+                                                                      : opened.status();
+  }
+  const warehouse::Target& target = *opened;
+  TUSK_ASSIGN(std::vector<size_t> places, warehouse::PlacesOf(target, insert.columns));
+  const auto& fields = target.snapshot->metadata.fields;
+  std::vector<std::string> values(fields.size());
+  std::string from;
+  if (!insert.sql.empty()) {
+    std::string names;
+    for (size_t i = 0; i < places.size(); ++i) {
+      names += (i == 0 ? "c" : ", c") + std::to_string(i);
+      values[places[i]] = "s.c" + std::to_string(i);
+    }
+    from = " FROM (" + insert.sql + ") AS s(" + names + ")";
+  }
+  const bool numbered = warehouse::FillNumbers(work, target, &values);
+  const std::string name = insert.alias.empty() ? insert.table.name : insert.alias;
+  if (insert.returning.empty() && !insert.conflict) {
+    TUSK_ASSIGN(
+        warehouse::Written written,
+        warehouse::WriteRows(work, target, "SELECT " + warehouse::FittedColumns(target, values) + from, "", ClusterRunner(work)));
+    const uint64_t rows = written.rows;
+    warehouse::AddChange(work, target, std::move(written), {}, "WRITE", numbered);
+    return Outcome{"INSERT 0", nullptr, true, rows};
+  }
+  std::string list;
+  for (size_t i = 0; i < fields.size(); ++i)
+    list += ", " + AsColumn(fields[i], values[i].empty() ? warehouse::DefaultOf(fields[i]) : values[i]);
+  if (insert.conflict) {
+    TUSK_TRY(warehouse::ReadAllRows(
+                 work, "CREATE OR REPLACE TEMP TABLE tusk_excluded AS SELECT row_number() OVER () AS tusk_position" + list + from)
+                 .status());
+    TUSK_ASSIGN(const uint64_t changed, MergeNewRows(work, target, insert, name));
+    return Returning(work, insert.returning, name, "INSERT 0", changed);
+  }
+  TUSK_ASSIGN(const auto made,
+              warehouse::ReadAllRows(work, "CREATE OR REPLACE TEMP TABLE tusk_changes AS SELECT NULL::VARCHAR AS " +
+                                               std::string(kFile) + ", NULL::BIGINT AS " + std::string(kRow) + ", 'i' AS " +
+                                               std::string(kKind) + list + from));
+  TUSK_ASSIGN(const uint64_t count, ApplyChanges(work, target, "WRITE"));
+  return Returning(work, insert.returning, name, "INSERT 0", count);
+}
+
+}  // namespace tusk::sql::worker

@@ -1,0 +1,131 @@
+#include <algorithm>
+
+#include "common/base/clock.h"
+#include "common/base/try.h"
+#include "dfs/protocol/path.h"
+#include "sqlgateway/execution/warehouse/compaction.h"
+#include "sqlgateway/execution/warehouse/field_properties.h"
+#include "sqlgateway/execution/warehouse/unflushed_rows.h"
+#include "sqlgateway/server/worker/authorize.h"
+#include "sqlgateway/server/worker/operations/operations.h"
+#include "sqlgateway/storage/tables/compact.h"
+#include "sqlgateway/storage/tables/vacuum.h"
+#include "sqlgateway/values/protocol/worker_link.h"
+
+namespace tusk::sql::worker {
+namespace {
+
+constexpr int64_t kWeekMillis = int64_t{7} * 24 * 3600 * 1000;
+constexpr uint64_t kWhole = 128ull << 20;  // bytes of a data file
+
+Status JoinSmallFiles(Work& work, const warehouse::Target& target) {
+  const std::vector<tables::DataFile>& files = target.snapshot->files;  // by path
+  for (const std::vector<std::string>& paths : tables::ChooseCompaction(files, kWhole)) {
+    std::vector<tables::DataFile> group;
+    for (const std::string& path : paths) group.push_back(*std::ranges::lower_bound(files, path, {}, &tables::DataFile::path));
+    TUSK_TRY(warehouse::CompactFiles(work, target, group, "OPTIMIZE"));
+  }
+  return OkStatus();
+}
+
+Status CompactGroupsOfSmallFiles(Work& work, const dialect::Name& name) {
+  TUSK_ASSIGN(const warehouse::Target target, warehouse::OpenTarget(work, name));
+  for (const auto& files : warehouse::CompactionCandidates(*target.snapshot))
+    TUSK_TRY(warehouse::CompactFiles(work, target, files, "OPTIMIZE"));
+  return OkStatus();
+}
+
+// Deleting comes before compaction, because it needs no space and may free some.
+Status VacuumTable(Work& work, const dialect::Name& name) {
+  TUSK_ASSIGN(const catalog::Relation table, work.names.GetTable(name));
+  TUSK_TRY(work.names.Snapshot(table).status());
+  TUSK_TRY(tables::Vacuum(work.catalog.files(), table.folder, work.catalog.format(), {}).status());
+  const auto target = warehouse::OpenTarget(work, name);
+  const Status compacted = target.ok() ? JoinSmallFiles(work, *target) : target.status();
+  if (!warehouse::IsOutOfSpace(compacted)) return compacted;
+  work.Notice("the small files of \"" + name.name + "\" are not compacted: " + FromStatus(compacted).message);
+  return OkStatus();
+}
+
+// Returns the directories in which sequences keep their positions, spelled as a listing of the warehouse spells them.
+// It fails if any definition cannot be read, because the directory of an unknown sequence would be taken for left over.
+Result<std::set<std::string>> FoldersOfSequences(Work& work) {
+  std::set<std::string> folders;
+  TUSK_ASSIGN(const auto schemas, work.catalog.files().List(work.catalog.warehouse()));
+  for (const dfs::FileStatus& schema : schemas) {
+    const std::string name(dfs::PathName(schema.path));
+    if (!catalog::CheckName(name).ok() || (!schema.is_directory && schema.symlink.empty())) continue;
+    TUSK_ASSIGN(const auto relations, work.catalog.Relations(name, catalog::Unreadable::kNamed));
+    for (const catalog::Relation& relation : relations) {
+      if (!relation.is_table() && !relation.definition)
+        return Status(Code::kPermissionDenied, "the definition of " + name + "." + relation.name + " cannot be read");
+      if (relation.Is(catalog::Definition::Kind::kSequence))
+        folders.insert(dfs::JoinDfsPath(dfs::PathParent(schema.path), dfs::PathName(relation.definition->location)));
+    }
+  }
+  return folders;
+}
+
+// Of transactions and sessions whose process was killed. One that is still open may use such a place, so they stay as long as data files that no log names.
+Status DeleteHiddenPlaces(Work& work) {
+  dfs::FileSystem& files = work.catalog.files();
+  const int64_t now_ms = Clock::System().WallMillis(), before_ms = now_ms - kWeekMillis;
+  for (const catalog::Schema& schema : work.names.Schemas()) {
+    TUSK_ASSIGN(const auto entries, files.List(work.catalog.FolderOf(schema.name)));
+    for (const dfs::FileStatus& entry : entries) {
+      if (warehouse::IsHiddenPath(entry.path) && entry.modified_ms < before_ms)
+        TUSK_TRY(files.Delete(entry.path, true, dfs::Trash::kSkip).status());
+    }
+  }
+  const auto sequences = FoldersOfSequences(work);
+  if (!sequences.ok()) {
+    work.Notice("what killed sessions have left in " + work.catalog.warehouse() + " stays: " + sequences.status().message());
+    return OkStatus();
+  }
+  TUSK_ASSIGN(const auto entries, files.List(work.catalog.warehouse()));
+  for (const dfs::FileStatus& entry : entries) {
+    const bool hidden = warehouse::IsHiddenPath(entry.path) && entry.modified_ms < before_ms;
+    // These go to the trash: a sequence may have been renamed during the listings, and a session may be idle rather than dead.
+    if (hidden || catalog::IsLeftOver(entry, *sequences, now_ms))
+      (void)files.Delete(entry.path, true, dfs::Trash::kUse).ok();  // or another user's
+  }
+  return OkStatus();
+}
+
+}  // namespace
+
+bool IsAutoCompaction(const dialect::Maintain& maintain) {
+  return std::ranges::any_of(maintain.options, [](const auto& option) { return option.first == link::kAutoCompactionOption; });
+}
+
+// Statistics are written with each file, so ANALYZE finds its work done.
+Result<Outcome> Run(Work& work, const dialect::Maintain& maintain) {
+  if (!maintain.vacuum) {
+    for (const dialect::Name& name : maintain.tables) TUSK_TRY(work.names.Get(name).status());
+    return Outcome{"ANALYZE"};
+  }
+  // Its commit says that all rows stay, which holds for nothing else.
+  if (work.state.transaction != 'I' || !work.transaction.empty())
+    return Refuse(sqlstate::kActiveTransaction, "VACUUM cannot run inside a transaction block");
+  std::vector<dialect::Name> names = maintain.tables;
+  if (names.empty()) {
+    for (const catalog::Relation& relation : work.names.All()) {
+      if (relation.is_table()) names.push_back({relation.schema, relation.name});
+    }
+  }
+  TUSK_TRY(KeepOwnTables(work, &names));
+  for (const dialect::Name& name : names) {
+    const Status done = IsAutoCompaction(maintain) ? CompactGroupsOfSmallFiles(work, name) : VacuumTable(work, name);
+    if (done.ok()) continue;
+    // Without a list of tables, VACUUM skips directories that are no tables and tables that it cannot clean.
+    if (IsReadFailure(done)) return done;
+    const SqlError error = FromStatus(done);
+    if (!maintain.tables.empty() || error.code == sqlstate::kCancelled) return done;
+    if (error.code != sqlstate::kUndefinedTable)
+      work.notices.push_back({"01000", "skipping \"" + name.name + "\": " + error.message});
+  }
+  if (maintain.tables.empty()) TUSK_TRY(DeleteHiddenPlaces(work));
+  return Outcome{"VACUUM"};
+}
+
+}  // namespace tusk::sql::worker

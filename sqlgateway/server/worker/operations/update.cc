@@ -1,0 +1,40 @@
+#include <algorithm>
+
+#include "common/base/try.h"
+#include "sqlgateway/execution/warehouse/table_properties.h"
+#include "sqlgateway/server/worker/authorize.h"
+#include "sqlgateway/server/worker/operations/operations.h"
+#include "sqlgateway/server/worker/operations/partitions.h"
+#include "sqlgateway/server/worker/row_changes.h"
+
+namespace tusk::sql::worker {
+
+Result<Outcome> Run(Work& work, const dialect::Update& update) {
+  TUSK_ASSIGN(const warehouse::Target target, OpenForChange(work, update));
+  if (warehouse::HasAttachedPartitions(target.snapshot->metadata)) return RunOnPartitions(work, target, update);
+  const auto& fields = target.snapshot->metadata.fields;
+  const std::string name = update.alias.empty() ? update.table.name : update.alias, alias = engine::QuoteName(name);
+  std::vector<std::string> values;
+  for (const tables::Field& field : fields) values.push_back(alias + "." + engine::QuoteName(field.name));
+  std::vector<std::string> columns;
+  for (const dialect::Assignment& assignment : update.assignments) columns.push_back(assignment.column);
+  for (auto column = columns.begin(); column != columns.end(); ++column) {
+    if (std::find(columns.begin(), column, *column) != column)
+      return Refuse(sqlstate::kSyntaxError, "multiple assignments to same column \"" + *column + "\"");
+  }
+  TUSK_ASSIGN(const std::vector<size_t> places, warehouse::PlacesOf(target, columns));
+  for (size_t i = 0; i < update.assignments.size(); ++i) values[places[i]] = update.assignments[i].sql;
+  std::string list = PlaceOf(alias) + ", 'u' AS " + std::string(kKind);
+  for (size_t i = 0; i < fields.size(); ++i) list += ", " + AsColumn(fields[i], values[i]);
+  std::string select = update.with + " SELECT " + list + " FROM " + warehouse::RowSource(work, target) + " AS " + alias;
+  if (!update.from.empty()) select += ", " + update.from;
+  if (!update.where.empty()) select += " WHERE " + update.where;
+  // Where several rows of the others match, one of them counts.
+  if (!update.from.empty())
+    select += " QUALIFY row_number() OVER (PARTITION BY " + alias + ".tusk_file, " + alias + ".file_row_number) = 1";
+  TUSK_ASSIGN(const uint64_t count,
+              ChangeRows(work, target, select, {.operation = "UPDATE", .needs_this_worker = !update.returning.empty()}));
+  return Returning(work, update.returning, name, "UPDATE", count);
+}
+
+}  // namespace tusk::sql::worker

@@ -1,0 +1,100 @@
+#include "sqlgateway/server/worker/run_query.h"
+
+#include <utility>
+
+#include "common/base/try.h"
+#include "sqlgateway/server/worker/settings.h"
+#include "sqlgateway/server/worker/stages.h"
+
+namespace tusk::sql::worker {
+namespace {
+
+// Rows of which some have been made: no error can come any more that another way would not have.
+class PrefetchedRows final : public engine::Rows {
+ public:
+  PrefetchedRows(std::unique_ptr<engine::Rows> rows, size_t first) : rows_(std::move(rows)), first_(first) {}
+  const std::vector<engine::Column>& columns() const override { return rows_->columns(); }
+  Result<size_t> Next() override {
+    if (first_) return *std::exchange(first_, std::nullopt);
+    return rows_->Next();
+  }
+  void SetFormats(std::vector<int16_t> formats) override { rows_->SetFormats(std::move(formats)); }
+  void SetTypes(const std::vector<types::Type>& types) override { rows_->SetTypes(types); }
+  Status AppendRow(size_t row, std::string* out) override { return rows_->AppendRow(row, out); }
+  bool AppendText(size_t row, size_t column, std::string* out) override { return rows_->AppendText(row, column, out); }
+
+ private:
+  const std::unique_ptr<engine::Rows> rows_;
+  std::optional<size_t> first_;
+};
+
+std::string ModeOf(const Work& work) { return SettingOf(work.state, "tusk.mode").value_or("auto"); }
+
+// No rows: the engine has to do it; it will find what is wrong with the query itself, too.
+Result<Running> AsStages(Work& work, const std::string& sql, const std::string& files) {
+  if (work.stages == nullptr) return Running{};
+  auto rows = work.stages->Run(work, sql, files);
+  if (rows.ok()) return Running{std::move(*rows), ExecutionMode::kStages};
+  const Code code = rows.status().code();
+  // A job that the JobTracker refuses, for its queue say, shall not get past it in a worker.
+  if (code == Code::kCancelled || code == Code::kFailedPrecondition || code == Code::kInvalidArgument) return rows.status();
+  work.Notice("the query runs in one worker: " + FromStatus(rows.status()).message);
+  return Running{};
+}
+
+}  // namespace
+
+ExecutionMode ChooseExecutionMode(const Work& work) {
+  const std::string mode = ModeOf(work);
+  const bool large = mode == "auto" && work.stages != nullptr && work.names.bytes() > work.stages->max_interactive_bytes();
+  return mode == "batch" || large ? ExecutionMode::kStages : ExecutionMode::kEngine;
+}
+
+bool MayRetryAsStages(const Work& work, const Status& failed) {
+  const std::string code = FromStatus(failed).code;
+  return ModeOf(work) == "auto" && (code == sqlstate::kOutOfMemory || code == sqlstate::kDiskFull);
+}
+
+Result<Running> RunQuery(Work& work, const std::string& sql, const std::string& files) {
+  const bool apart = work.apart && files.empty();
+  const auto begin = [&](const std::string& text) {
+    return apart ? work.engine.RunOnOwnConnection(text, work.parameters) : work.engine.Run(text, work.parameters);
+  };
+  bool tried = !files.empty() && work.names.bytes() == 0;  // INSERT ... VALUES needs no cluster
+  const auto as_stages = [&]() -> Result<Running> {
+    if (std::exchange(tried, true)) return Running{};
+    return AsStages(work, sql, files);
+  };
+  if (ChooseExecutionMode(work) == ExecutionMode::kStages) {
+    TUSK_ASSIGN(Running running, as_stages());
+    if (running.rows) return running;
+  }
+  const std::string here = files.empty() ? sql : jobs::CopyText(sql, files, "0");
+  TUSK_ASSIGN(auto rows, begin(here));
+  // The engine knows the tables now.
+  if (!tried && ChooseExecutionMode(work) == ExecutionMode::kStages) {
+    rows.reset();
+    TUSK_ASSIGN(Running running, as_stages());
+    if (running.rows) return running;
+    TUSK_ASSIGN(rows, begin(here));
+  }
+  const auto first = rows->Next();
+  if (!first.ok()) {
+    rows.reset();
+    if (MayRetryAsStages(work, first.status())) {
+      TUSK_ASSIGN(Running running, as_stages());
+      if (running.rows) return running;
+    }
+    return first.status();
+  }
+  return Running{std::make_unique<PrefetchedRows>(std::move(rows), *first), ExecutionMode::kEngine};
+}
+
+warehouse::WriteRunner ClusterRunner(Work& work) {
+  return [&work](const std::string& select, const std::string& files) -> Result<std::unique_ptr<engine::Rows>> {
+    TUSK_ASSIGN(Running running, RunQuery(work, select, files));
+    return std::move(running.rows);
+  };
+}
+
+}  // namespace tusk::sql::worker

@@ -1,0 +1,105 @@
+#include "sqlgateway/server/worker/stages.h"
+
+#include <algorithm>
+#include <filesystem>
+#include <utility>
+
+#include "common/base/try.h"
+#include "sqlgateway/language/dialect/system_names.h"
+#include "sqlgateway/server/worker/session_time.h"
+#include "sqlgateway/server/worker/settings.h"
+#include "sqlgateway/values/protocol/settings.h"
+
+namespace tusk::sql::worker {
+namespace {
+
+// With the user's rights, which go when the session does.
+std::shared_ptr<dfs::FileSystem> FilesFor(const Work& work) { return {std::shared_ptr<void>(), &work.catalog.files()}; }
+
+engine::FindTable FinderFor(Work& work) {
+  return [&work](const std::string& schema, const std::string& name) { return work.names.ForEngine(schema, name); };
+}
+
+Result<std::string> FindBatchProgram() {
+  std::error_code error;
+  const std::filesystem::path binary = std::filesystem::read_symlink("/proc/self/exe", error).replace_filename("tusk_sql_batch");
+  if (error || !std::filesystem::exists(binary))
+    return Status(Code::kUnimplemented, "tusk_sql_batch does not lie beside this program");
+  return binary.string();
+}
+
+// Everybody may read the names of jobs.
+std::string JobNameFor(const Work& work) { return "SQL of " + work.state.user; }
+
+}  // namespace
+
+uint64_t Stages::max_interactive_bytes() const { return config_.Get(kInteractiveBytes); }
+
+Status Stages::Connect(const Work& work) {
+  if (client_ && user_ == work.state.user) return OkStatus();
+  // The job belongs to the session's user: it runs with that user's rights, and that user may see and kill it.
+  config::Config as_user = config_;
+  TUSK_TRY(as_user.Set("dfs.user", work.state.user));
+  TUSK_ASSIGN(client_, mr::JobClient::Connect(as_user, FilesFor(work)));
+  planner_.reset();
+  user_ = work.state.user;
+  return OkStatus();
+}
+
+Result<jobs::BatchOptions> Stages::OptionsOf(const Work& work) {
+  TUSK_TRY(Connect(work));
+  TUSK_ASSIGN(const auto trackers, client_->Trackers());
+  jobs::BatchOptions options;
+  options.slots = 0;
+  for (const mr::TrackerStatus& tracker : trackers) options.slots += tracker.alive ? tracker.map_slots : 0;
+  options.slots = std::max(options.slots, 1u);
+  options.parameters.assign(work.parameters.begin(), work.parameters.end());
+  options.macros = dialect::FunctionsSql();
+  options.folder = work.catalog.FolderOf(".query-" + work.id);
+  options.time_zone = SessionTime(work.state);
+  options.queue = SettingOf(work.state, "tusk.queue").value_or("");
+  options.is_stopped = [this] { return control_.stop() != Stop::kNone; };
+  options.planner = &planner_;
+  return options;
+}
+
+Result<jobs::BatchPlan> Stages::Plan(Work& work, const std::string& sql) {
+  TUSK_ASSIGN(const jobs::BatchOptions options, OptionsOf(work));
+  return jobs::PlanBatch(FilesFor(work), sql, FinderFor(work), options);
+}
+
+Result<std::unique_ptr<engine::Rows>> Stages::Run(Work& work, const std::string& sql, const std::string& files) {
+  TUSK_ASSIGN(const std::string binary, FindBatchProgram());
+  auto options = OptionsOf(work);
+  if (!options.ok()) return Status(Code::kUnimplemented, options.status().message());
+  options->files = files;
+  const auto news = [this](const mr::JobStatus& job) {
+    const double tasks = job.maps + job.reduces;
+    control_.SetProgress(tasks == 0 ? 0. : (job.map_progress * job.maps + job.reduce_progress * job.reduces) / tasks);
+  };
+  const jobs::RunJob on_cluster = jobs::OnCluster(*client_, binary, JobNameFor(work), news, options->is_stopped);
+  bool has_run = false;
+  auto rows = jobs::RunBatch(FilesFor(work), sql, FinderFor(work), *options, [&](mr::JobDescription job) {
+    has_run = true;
+    control_.SetProgress(0.);
+    return on_cluster(std::move(job));
+  });
+  control_.SetProgress(std::nullopt);
+  if (rows.ok() || has_run) return rows;
+  return Status(Code::kUnimplemented, FromStatus(rows.status()).message);
+}
+
+Result<std::unique_ptr<engine::Rows>> Stages::RunPlan(Work& work, jobs::BatchPlan plan) {
+  TUSK_ASSIGN(const std::string binary, FindBatchProgram());
+  TUSK_ASSIGN(const jobs::BatchOptions options, OptionsOf(work));
+  return jobs::RunBatchPlan(FilesFor(work), std::move(plan), options,
+                            jobs::OnCluster(*client_, binary, JobNameFor(work), nullptr, options.is_stopped));
+}
+
+Result<uint32_t> Stages::CountScanTasks(Work& work, uint64_t bytes) {
+  TUSK_TRY(FindBatchProgram().status());
+  TUSK_ASSIGN(const jobs::BatchOptions options, OptionsOf(work));
+  return jobs::PartitionsFor(bytes, options.partition_bytes, options.slots);
+}
+
+}  // namespace tusk::sql::worker

@@ -1,0 +1,53 @@
+// The table behind pg_continuous_views.
+#include <algorithm>
+
+#include "common/base/clock.h"
+#include "common/base/utf8.h"
+#include "sqlgateway/execution/warehouse/user_objects.h"
+#include "sqlgateway/server/worker/system/catalog_registry.h"
+#include "sqlgateway/views/view_options.h"
+#include "sqlgateway/views/view_status.h"
+
+namespace tusk::sql::worker {
+namespace {
+
+// An error may quote input that is not UTF-8, which the engine would refuse.
+std::string AsciiUnlessUtf8(std::string error) {
+  if (IsUtf8(error)) return error;
+  std::ranges::replace_if(
+      error, [](char c) { return (c & 0x80) != 0; }, '?');
+  return error;
+}
+
+CatalogRows ContinuousViewRows(SystemCatalog& catalog, const engine::VirtualScan&) {
+  CatalogRows rows;
+  for (const warehouse::DependentTable& table : warehouse::DependentTables(catalog.names())) {
+    if (const auto options = views::ViewOptionsOf(table.snapshot->metadata); options.ok() && !*options) continue;
+    const catalog::Relation& view = table.relation;
+    Cells& row = rows.emplace_back(MakeRow(view.schema, view.name, view.owner));
+    // Only the owner and the superuser can read the status, because an error may show rows of the inputs.
+    const auto stored = views::ReadViewStatus(catalog.catalog().files(), view.folder);
+    if (stored.ok()) {
+      views::ViewStatus status = stored->value_or(views::ViewStatus());
+      if (*stored && status.IsExpired(Clock::System().WallMillis())) status.state = "stopped";
+      const Cells cells =
+          MakeRow(status.state, UnlessEmpty(AsciiUnlessUtf8(status.error)), UnlessEmpty(status.gateway), status.batches,
+                  status.recomputations, status.late_rows, status.committed_ms, status.watermark_us);
+      row.insert(row.end(), cells.begin(), cells.end());
+    }
+    constexpr size_t kContinuousViewColumns = 11;
+    row.resize(kContinuousViewColumns);
+  }
+  return rows;
+}
+
+}  // namespace
+
+void AddContinuousViewTable(CatalogRegistry& registry) {
+  registry.AddTable("tusk_continuous_views",
+                    "schema_name VARCHAR, name VARCHAR, owner VARCHAR, state VARCHAR, error VARCHAR, gateway VARCHAR, "
+                    "batches BIGINT, recomputations BIGINT, late_rows BIGINT, committed_ms BIGINT, watermark_us BIGINT",
+                    {}, ContinuousViewRows);
+}
+
+}  // namespace tusk::sql::worker

@@ -1,8 +1,0 @@
-#include "sqlgateway/shell/command.h"
-#include "sqlgateway/shell/hive_flags.h"
-
-int main(int argc, char** argv) {
-  namespace shell = tusk::sql::shell;
-  if (argc > 1 && argv[1] == std::string_view(shell::kHiveModeFlag)) return shell::RunHiveShell({argv + 2, argv + argc});
-  return shell::RunSql({argv + (argc > 0 ? 1 : 0), argv + argc});
-}

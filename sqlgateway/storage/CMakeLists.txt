@@ -1,0 +1,7 @@
+add_subdirectory(files)
+add_subdirectory(tables)
+add_subdirectory(rowlog)
+add_subdirectory(catalog)
+add_subdirectory(remote)
+add_subdirectory(sorted_tables)
+add_subdirectory(subscriptions)

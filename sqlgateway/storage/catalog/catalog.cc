@@ -1,0 +1,216 @@
+#include "sqlgateway/storage/catalog/catalog.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "common/base/clock.h"
+#include "common/base/nearest.h"
+#include "common/base/random.h"
+#include "common/base/try.h"
+#include "dfs/protocol/directory_owner.h"
+
+namespace tusk::sql::catalog {
+namespace {
+
+constexpr uint16_t kEverybodyButSticky = 01777;
+constexpr uint8_t kRead = 4;
+const std::string kTemporaryFolder = ".temporary-", kNoTemporary = ".temporary", kSequenceFolder = ".sequence-";
+constexpr int64_t kDayMillis = 24 * 3600 * 1000;
+constexpr std::string_view kComment = "user.comment";  // attribute of a schema's folder
+constexpr uint64_t kMaxDefinitionBytes = 16 << 20;
+constexpr size_t kMaxKept = 10'000;
+
+// PostgreSQL keeps those below 16,384 for itself.
+uint32_t OidOf(const dfs::FileStatus& status) { return 16'384 + static_cast<uint32_t>(status.inode.value() % 4'000'000'000u); }
+std::string NameOf(const dfs::FileStatus& status) { return status.path.substr(status.path.rfind('/') + 1); }
+
+// Names are listed in the order of their bytes, so this does not read the rest of a large directory.
+Result<std::vector<dfs::FileStatus>> ListWithPrefix(dfs::FileSystem& files, const std::string& folder, std::string_view prefix) {
+  constexpr uint32_t kPageEntries = 32;
+  std::vector<dfs::FileStatus> entries;
+  while (true) {
+    TUSK_ASSIGN(dfs::ListPage page,
+                files.ListFrom(folder, entries.empty() ? std::string(prefix) : NameOf(entries.back()), kPageEntries));
+    for (dfs::FileStatus& entry : page.entries) {
+      if (!NameOf(entry).starts_with(prefix)) return entries;
+      entries.push_back(std::move(entry));
+    }
+    if (!page.more || page.entries.empty()) return entries;
+  }
+}
+
+}  // namespace
+
+Status CheckName(const std::string& name) {
+  if (name.empty() || name.size() > 255 || name == "." || name == ".." || name.starts_with('.') || name.starts_with('_') ||
+      name.find('/') != name.npos || name.find('\0') != name.npos) {
+    return InvalidArgument("\"" + name.substr(0, 100) +
+                           "\" cannot be a name here: names are folders of the DFS, so they have no slash, do not begin with . "
+                           "or _, and have at most 255 bytes");
+  }
+  return OkStatus();
+}
+
+bool IsFileOf(std::string_view prefix, const std::string& file_name) {
+  if (prefix.empty()) return CheckName(file_name).ok();
+  return file_name.starts_with(prefix) && CheckName(file_name.substr(1)).ok();
+}
+
+std::string Catalog::FolderOf(const std::string& schema, const std::string& name) const {
+  const std::string& folder = schema != kTemporary ? schema : temporary_.empty() ? kNoTemporary : temporary_;
+  return warehouse_ + "/" + folder + (name.empty() ? "" : "/" + name);
+}
+
+Result<std::string> Catalog::MakeTemporary() {
+  const std::string name = kTemporaryFolder + std::to_string(SecureRandom64());
+  TUSK_TRY(files_->Mkdirs(warehouse_ + "/" + name, false, dfs::NewMode{0700, 0700}));
+  temporary_ = name;
+  return name;
+}
+
+Status Catalog::KeepTemporary() {
+  if (temporary_.empty()) return OkStatus();
+  const std::string folder = FolderOf(std::string(kTemporary));
+  const int64_t now_ms = Clock::System().WallMillis();
+  TUSK_ASSIGN(const dfs::FileStatus status, files_->Stat(folder));
+  return now_ms - status.modified_ms < kDayMillis ? OkStatus() : files_->SetTimes(folder, now_ms, now_ms);
+}
+
+Status Catalog::DropTemporary() {
+  if (temporary_.empty()) return OkStatus();
+  TUSK_TRY(files_->Delete(FolderOf(std::string(kTemporary)), true, dfs::Trash::kSkip).status());
+  temporary_.clear();
+  return OkStatus();
+}
+
+std::string SequenceFolder(const std::string& folder, const std::string& id) { return folder + "/" + kSequenceFolder + id; }
+
+bool IsLeftOver(const dfs::FileStatus& folder, const std::set<std::string>& sequences, int64_t now_ms) {
+  const std::string name = NameOf(folder);
+  const bool unused =
+      name.starts_with(kTemporaryFolder) || (name.starts_with(kSequenceFolder) && !sequences.contains(folder.path));
+  return unused && folder.modified_ms < now_ms - 7 * kDayMillis;
+}
+
+Status Catalog::MakeWarehouse(dfs::FileSystem& superuser) {
+  TUSK_ASSIGN(const bool exists, superuser.Exists(FolderOf(std::string(kPublic))));
+  if (exists) return OkStatus();
+  for (const std::string& folder : {warehouse_, FolderOf(std::string(kPublic))}) {
+    TUSK_TRY(superuser.Mkdirs(folder));
+    TUSK_TRY(superuser.SetPermission(folder, kEverybodyButSticky));
+  }
+  return OkStatus();
+}
+
+Result<std::vector<Schema>> Catalog::Schemas() {
+  TUSK_ASSIGN(const auto entries, files_->List(warehouse_));
+  std::vector<Schema> schemas;
+  for (const dfs::FileStatus& entry : entries) {
+    const std::string name = NameOf(entry);
+    if (!entry.is_directory || !CheckName(name).ok()) continue;
+    schemas.push_back({name, OidOf(entry), entry.owner, entry.mode});
+  }
+  if (!temporary_.empty()) {
+    TUSK_ASSIGN(const dfs::FileStatus own, files_->Stat(FolderOf(std::string(kTemporary))));
+    schemas.push_back({std::string(kTemporary), OidOf(own), own.owner, own.mode});
+  }
+  return schemas;
+}
+
+Result<Relation> Catalog::FromStatus(const std::string& schema, const dfs::FileStatus& status) {
+  Relation relation{schema, NameOf(status), OidOf(status), status.owner, status.mode};
+  if (status.is_directory) {
+    relation.folder = status.path;
+    return relation;
+  }
+  Kept& kept = definitions_[status.inode.value()];
+  if (!kept.definition || kept.modified_ms != status.modified_ms) {
+    TUSK_ASSIGN(const std::string text, dfs::ReadWholeFile(*files_, status.path, kMaxDefinitionBytes));
+    auto definition = ParseDefinition(text);
+    if (!definition.ok()) return definition.status().WithContext(status.path);
+    kept = {status.modified_ms, std::make_shared<const Definition>(std::move(*definition))};
+  } else {
+    TUSK_TRY(files_->CheckAccess(status.path, kRead));  // another user may have read it
+  }
+  relation.definition = kept.definition;
+  if (kept.definition->kind == Definition::Kind::kTable) relation.folder = kept.definition->location;
+  if (definitions_.size() > kMaxKept) definitions_.clear();
+  return relation;
+}
+
+Result<std::vector<Relation>> Catalog::Relations(const std::string& schema, Unreadable unreadable, std::string_view prefix) {
+  const auto entries = prefix.empty() ? files_->List(FolderOf(schema)) : ListWithPrefix(*files_, FolderOf(schema), prefix);
+  if (!entries.ok() && entries.status().code() == Code::kNotFound) return std::vector<Relation>();
+  TUSK_TRY(entries.status());
+  std::vector<Relation> relations;
+  for (const dfs::FileStatus& entry : *entries) {
+    if (!IsFileOf(prefix, NameOf(entry))) continue;
+    auto relation = FromStatus(schema, entry);
+    // kNotFound: it has been dropped since the listing.
+    const Code code = relation.status().code();
+    // A file that is no definition must not hide the schema's other relations.
+    const bool is_unreadable = code == Code::kPermissionDenied || code == Code::kCorruption || entry.length > kMaxDefinitionBytes;
+    if (code == Code::kNotFound || (is_unreadable && unreadable == Unreadable::kLeftOut)) continue;
+    if (code == Code::kPermissionDenied) relation = Relation{schema, NameOf(entry), OidOf(entry), entry.owner, entry.mode};
+    TUSK_TRY(relation.status());
+    relations.push_back(std::move(*relation));
+  }
+  return relations;
+}
+
+Result<std::optional<Relation>> Catalog::Find(const std::string& schema, const std::string& name) {
+  const bool is_object = IsFileOf(kTypeFile, name) || IsFileOf(kFunctionFile, name) || IsFileOf(kDependentFile, name);
+  if (!CheckName(schema).ok() || !(is_object || CheckName(name).ok())) return std::optional<Relation>();
+  const auto status = files_->Stat(FolderOf(schema, name));
+  if (!status.ok() && status.status().code() == Code::kNotFound) return std::optional<Relation>();
+  TUSK_TRY(status.status());
+  TUSK_ASSIGN(Relation relation, FromStatus(schema, *status));
+  return std::optional(std::move(relation));
+}
+
+Result<tables::SnapshotPtr> Catalog::Snapshot(const std::string& folder) {
+  if (snapshots_.size() > kMaxKept) snapshots_.clear();
+  tables::SnapshotPtr& kept = snapshots_[folder];
+  auto latest = tables::Latest(*files_, folder, format_, kept);
+  if (latest.ok()) kept = *latest;
+  return latest;
+}
+
+Result<tables::SnapshotPtr> Catalog::CaughtUp(const std::string& folder) {
+  TUSK_ASSIGN(tables::SnapshotPtr table, Snapshot(folder));
+  if (!catch_up_) return table;
+  const Result<bool> changed = catch_up_(folder, table);
+  // To callers kNotFound means that there is no table.
+  if (changed.status().code() == Code::kNotFound && Snapshot(folder).ok()) return IoError(changed.status().message());
+  TUSK_TRY(changed.status());
+  return *changed ? Snapshot(folder) : table;
+}
+
+Status Catalog::SignDefinition(const std::string& path, const std::string& owner) {
+  return files_->SetXattr(path, {std::string(kAuthor), owner}, dfs::XattrWrite::kAny);
+}
+
+bool Catalog::IsSigned(const Relation& relation) const {
+  const std::string path = FolderOf(relation.schema, relation.name);
+  const auto found = files_->GetXattrs(path, {std::string(kAuthor)});
+  if (!found.ok() || found->size() != 1 || found->front().value != relation.owner) return false;
+  // A file that has its owner from its directory may have been written by anybody who could write there.
+  const auto acl = files_->GetAcl(path);
+  return acl.ok() && std::ranges::count(acl->entries, dfs::kDirectoryOwnerName, &dfs::AclEntry::name) == 0;
+}
+
+Status Catalog::CommentOnSchema(const std::string& name, const std::string& text) {
+  if (text.empty()) {
+    const Status removed = files_->RemoveXattr(FolderOf(name), std::string(kComment));
+    return removed.code() == Code::kFailedPrecondition ? OkStatus() : removed;  // there was none
+  }
+  return files_->SetXattr(FolderOf(name), {std::string(kComment), text}, dfs::XattrWrite::kAny);
+}
+
+Result<std::string> Catalog::CommentOf(const Schema& schema) {
+  TUSK_ASSIGN(const auto attributes, files_->GetXattrs(FolderOf(schema.name), {}));
+  const auto comment = std::ranges::find(attributes, kComment, &dfs::Xattr::name);
+  return comment == attributes.end() ? std::string() : comment->value;
+}
+
+}  // namespace tusk::sql::catalog

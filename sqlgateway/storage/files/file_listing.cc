@@ -1,0 +1,237 @@
+#include "sqlgateway/storage/files/file_listing.h"
+
+#include <fnmatch.h>
+
+#include <algorithm>
+#include <set>
+#include <span>
+
+#include "common/base/try.h"
+#include "common/text/ascii.h"
+#include "sqlgateway/values/protocol/sql_error.h"
+
+namespace tusk::sql::files {
+namespace {
+
+// Symbolic links can form a cycle.
+constexpr int kMaxDirectoryDepth = 64;
+
+using Entries = std::vector<dfs::FileStatus>;
+
+std::string_view BaseNameOf(std::string_view path) { return path.substr(path.rfind('/') + 1); }
+
+std::vector<std::string> SplitPathNames(std::string_view path) {
+  std::vector<std::string> names;
+  while (!path.empty()) {
+    const size_t slash = std::min(path.find('/'), path.size());
+    if (slash > 0) names.emplace_back(path.substr(0, slash));
+    path.remove_prefix(std::min(slash + 1, path.size()));
+  }
+  return names;
+}
+
+// Hive and Spark write special characters as %XX.
+std::string DecodePartitionText(std::string_view text) {
+  std::string decoded;
+  for (size_t at = 0; at < text.size(); ++at) {
+    const bool is_escape = text[at] == '%' && at + 2 < text.size() && text::HexDigitValue(text[at + 1]) >= 0 &&
+                           text::HexDigitValue(text[at + 2]) >= 0;
+    decoded +=
+        is_escape ? static_cast<char>(text::HexDigitValue(text[at + 1]) * 16 + text::HexDigitValue(text[at + 2])) : text[at];
+    if (is_escape) at += 2;
+  }
+  return decoded;
+}
+
+bool IsPartitionName(std::string_view name) { return name.find('=', 1) != name.npos; }
+
+bool IsHiddenEntry(const dfs::FileStatus& entry) {
+  const std::string_view name = BaseNameOf(entry.path);
+  return name.starts_with('.') || name.ends_with("._COPYING_") ||
+         (name.starts_with('_') && !(entry.is_directory && IsPartitionName(name)));
+}
+
+bool IsAcidDirectoryName(std::string_view name) {
+  constexpr size_t kWriteIdDigits = 7;
+  for (const std::string_view prefix : {"base_", "delta_", "delete_delta_"}) {
+    if (!name.starts_with(prefix)) continue;
+    const std::string_view id = name.substr(prefix.size(), kWriteIdDigits);
+    return id.size() == kWriteIdDigits && std::ranges::all_of(id, text::IsDigit);
+  }
+  return false;
+}
+
+class FileLister {
+ public:
+  FileLister(dfs::FileSystem& fs, bool follow_symlinks) : fs_(fs), follow_symlinks_(follow_symlinks) {}
+
+  std::vector<ListedFile> Finish() && {
+    const auto path = [](const ListedFile& file) -> const std::string& { return file.status.path; };
+    std::ranges::sort(files_, {}, path);
+    const auto is_same = [](const ListedFile& a, const ListedFile& b) { return a.status.path == b.status.path; };
+    files_.erase(std::unique(files_.begin(), files_.end(), is_same), files_.end());
+    return std::move(files_);
+  }
+
+  Status AddPath(const std::string& path) {
+    auto status = fs_.Stat(path);
+    if (!status.ok()) return status.status().code() == Code::kNotFound ? OkStatus() : status.status();
+    status->path = path;
+    if (!status->is_directory) return AddFile(std::move(*status));
+    return AddDirectory(path, /*in_partition=*/false, 0);
+  }
+
+  // The name ** stands for any number of directories.
+  Status AddMatches(const std::string& base, std::span<const std::string> names, int depth) {
+    const std::string& name = names.front();
+    const bool is_last = names.size() == 1, is_recursive = name == "**";
+    if (!IsGlobPattern(name) && !is_last) return AddMatches(base + "/" + name, names.subspan(1), depth);
+    TUSK_ASSIGN(Entries entries, List(base, /*checks_layout=*/!is_last || is_recursive || name == "*", depth));
+    if (is_recursive && !is_last) TUSK_TRY(AddMatches(base, names.subspan(1), depth + 1));
+    for (dfs::FileStatus& entry : entries) {
+      const std::string own(BaseNameOf(entry.path));
+      if (!is_recursive && ::fnmatch(name.c_str(), own.c_str(), 0) != 0) continue;
+      if (!entry.is_directory) {
+        if (is_last) TUSK_TRY(AddFile(std::move(entry)));
+      } else if (is_recursive || !is_last) {
+        TUSK_TRY(AddMatches(entry.path, names.subspan(is_recursive ? 0 : 1), depth + 1));
+      } else if (IsPartitionName(own)) {
+        TUSK_TRY(AddDirectory(entry.path, /*in_partition=*/true, depth + 1));
+      }
+    }
+    return OkStatus();
+  }
+
+ private:
+  Status AddFile(dfs::FileStatus status) {
+    PartitionValues partition = PartitionValuesOf(status.path);
+    files_.push_back({std::move(status), std::move(partition)});
+    return OkStatus();
+  }
+
+  Status AddDirectory(const std::string& path, bool in_partition, int depth) {
+    TUSK_ASSIGN(Entries entries, List(path, /*checks_layout=*/true, depth));
+    for (dfs::FileStatus& entry : entries) {
+      const std::string_view name = BaseNameOf(entry.path);
+      if (!entry.is_directory) {
+        TUSK_TRY(AddFile(std::move(entry)));
+      } else if (in_partition || IsPartitionName(name) || name.starts_with("HIVE_UNION_SUBDIR_")) {
+        TUSK_TRY(AddDirectory(entry.path, /*in_partition=*/true, depth + 1));
+      }
+    }
+    return OkStatus();
+  }
+
+  // Returns the entries that are not hidden, with links replaced by what they lead to.
+  Result<Entries> List(const std::string& directory, bool checks_layout, int depth) {
+    if (depth > kMaxDirectoryDepth)
+      return InvalidArgument(directory + " is nested too deeply; does a symbolic link form a cycle?");
+    auto entries = fs_.List(directory.empty() ? "/" : directory);
+    if (entries.status().code() == Code::kNotFound) return Entries();
+    TUSK_TRY(entries.status());
+    if (checks_layout) TUSK_TRY(RefuseTableFormats(directory, *entries));
+    // A directory whose entries have passed needs no further look.
+    if (checks_layout) checked_.insert(directory);
+    TUSK_TRY(RefuseEnclosingTables(directory));
+    std::erase_if(*entries, IsHiddenEntry);
+    for (dfs::FileStatus& entry : *entries) {
+      if (entry.symlink.empty()) continue;
+      if (!follow_symlinks_)
+        return Status(Code::kPermissionDenied, "cannot read " + entry.path + " with the rights of its owner: it is a symlink");
+      const std::string path = entry.path;
+      TUSK_ASSIGN(entry, fs_.Stat(path));
+      entry.path = path;
+    }
+    return entries;
+  }
+
+  static Status UnsupportedLayout(const std::string& directory, const std::string& what) {
+    return Refuse(sqlstate::kNotSupported, directory + " is " + what + ", which is not supported",
+                  "Its files can contain rows that were replaced or deleted. Export it to Parquet or Delta Lake first.");
+  }
+
+  static Status PartOfDeltaTable(const std::string& root) {
+    return Refuse(sqlstate::kWrongObjectType, root + " is a Delta table, whose log decides which files count",
+                  "Name the table's directory itself, without a format or a pattern, and select partitions with WHERE.");
+  }
+
+  Result<bool> HasDirectory(const std::string& parent, const char* name) {
+    const auto status = fs_.Stat(parent + "/" + name);
+    if (status.status().code() == Code::kNotFound) return false;
+    TUSK_TRY(status.status());
+    return status->is_directory;
+  }
+
+  // Looks for a table's root from the directory upward. A hidden directory, such as _delta_log, holds none of the table's data.
+  Status RefuseEnclosingTables(std::string directory) {
+    while (!directory.empty()) {
+      if (checked_.insert(directory).second) {
+        TUSK_ASSIGN(const bool is_delta, HasDirectory(directory, "_delta_log"));
+        if (is_delta) return PartOfDeltaTable(directory);
+        TUSK_ASSIGN(const bool is_hudi, HasDirectory(directory, ".hoodie"));
+        if (is_hudi) return UnsupportedLayout(directory, "a Hudi table");
+      }
+      const std::string name(BaseNameOf(directory));
+      if (name.starts_with('.') || (name.starts_with('_') && !IsPartitionName(name))) break;
+      directory.resize(directory.size() - std::min(name.size() + 1, directory.size()));
+      if (IsAcidDirectoryName(name)) return UnsupportedLayout(directory, "a Hive ACID table");
+      // Iceberg keeps its files in `data`, beside `metadata`.
+      if (name == "data" && checked_for_iceberg_.insert(directory).second) TUSK_TRY(RefuseIceberg(directory));
+    }
+    return OkStatus();
+  }
+
+  Status RefuseIceberg(const std::string& directory) {
+    const auto entries = fs_.List(directory + "/metadata");
+    if (IsReadFailure(entries.status())) return entries.status();
+    const auto is_metadata = [](const dfs::FileStatus& entry) {
+      return BaseNameOf(entry.path).find(".metadata.json") != std::string::npos;
+    };
+    return entries.ok() && std::ranges::any_of(*entries, is_metadata) ? UnsupportedLayout(directory, "an Iceberg table")
+                                                                      : OkStatus();
+  }
+
+  Status RefuseTableFormats(const std::string& directory, const Entries& entries) {
+    int paimon_directories = 0;
+    for (const dfs::FileStatus& entry : entries) {
+      const std::string_view name = BaseNameOf(entry.path);
+      if (!entry.is_directory) continue;
+      if (name == "metadata") TUSK_TRY(RefuseIceberg(directory));
+      if (name == ".hoodie") return UnsupportedLayout(directory, "a Hudi table");
+      if (IsAcidDirectoryName(name)) return UnsupportedLayout(directory, "a Hive ACID table");
+      paimon_directories += name == "snapshot" || name == "manifest" || name == "schema";
+      if (paimon_directories == 3) return UnsupportedLayout(directory, "a Paimon table");
+      if (name == "_delta_log") return PartOfDeltaTable(directory);
+    }
+    return OkStatus();
+  }
+
+  dfs::FileSystem& fs_;
+  const bool follow_symlinks_;
+  std::vector<ListedFile> files_;
+  std::set<std::string> checked_, checked_for_iceberg_;
+};
+
+}  // namespace
+
+bool IsGlobPattern(std::string_view location) { return location.find_first_of("*?[") != location.npos; }
+
+PartitionValues PartitionValuesOf(std::string_view path) {
+  PartitionValues values;
+  for (const std::string& name : SplitPathNames(path.substr(0, path.rfind('/') + 1))) {
+    if (!IsPartitionName(name)) continue;
+    const size_t equals = name.find('=', 1);
+    const std::string key = DecodePartitionText(name.substr(0, equals)), value = name.substr(equals + 1);
+    std::erase_if(values, [&key](const auto& outer) { return outer.first == key; });
+    values.emplace_back(key, value == "__HIVE_DEFAULT_PARTITION__" ? std::nullopt : std::optional(DecodePartitionText(value)));
+  }
+  return values;
+}
+
+Result<std::vector<ListedFile>> ListDataFiles(dfs::FileSystem& fs, const std::string& location, bool follow_symlinks) {
+  FileLister lister(fs, follow_symlinks);
+  TUSK_TRY(IsGlobPattern(location) ? lister.AddMatches("", SplitPathNames(location), 0) : lister.AddPath(location));
+  return std::move(lister).Finish();
+}
+
+}  // namespace tusk::sql::files

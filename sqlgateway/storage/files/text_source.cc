@@ -1,0 +1,141 @@
+#include "sqlgateway/storage/files/text_source.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "common/base/try.h"
+#include "common/text/encoding.h"
+
+namespace tusk::sql::files {
+namespace {
+
+constexpr size_t kPieceBytes = 1 << 20, kDecompressedPieceBytes = 256 << 10;
+
+class ByteRange final : public TextSource {
+ public:
+  ByteRange(dfs::InputStream& from, uint64_t begin, uint64_t end) : from_(from), at_(begin), end_(std::min(end, from.length())) {}
+
+  Result<bool> Next(std::string* text) override {
+    if (at_ >= end_) return false;
+    const size_t before = text->size(), wanted = static_cast<size_t>(std::min<uint64_t>(kPieceBytes, end_ - at_));
+    text->resize(before + wanted);
+    TUSK_ASSIGN(const size_t got, from_.ReadAt(at_, std::as_writable_bytes(std::span(*text).subspan(before))));
+    if (got < wanted) return Corruption("the file ends at byte " + std::to_string(at_ + got) + ", before its length");
+    at_ += got;
+    return true;
+  }
+
+ private:
+  dfs::InputStream& from_;
+  uint64_t at_;
+  const uint64_t end_;
+};
+
+class Decompressed final : public TextSource {
+ public:
+  Decompressed(std::unique_ptr<TextSource> from, const compress::Format& compression)
+      : from_(std::move(from)), decoder_(compression.decoder()) {}
+
+  Result<bool> Next(std::string* text) override {
+    if (has_ended_) return false;
+    const size_t before = text->size();
+    text->resize(before + kDecompressedPieceBytes);
+    TUSK_ASSIGN(const auto step, decoder_->Run(std::as_bytes(std::span(input_).subspan(at_)),
+                                               std::as_writable_bytes(std::span(*text).subspan(before))));
+    text->resize(before + step.made);
+    at_ += step.taken;
+    if (step.taken > 0 || step.made > 0) return true;
+    input_.erase(0, std::exchange(at_, 0));
+    TUSK_ASSIGN(const bool has_more, from_->Next(&input_));
+    has_ended_ = !has_more;
+    if (has_ended_) TUSK_TRY(decoder_->Finish());
+    return has_more;
+  }
+
+ private:
+  const std::unique_ptr<TextSource> from_;
+  const std::unique_ptr<compress::Decoder> decoder_;
+  std::string input_;
+  size_t at_ = 0;
+  bool has_ended_ = false;
+};
+
+class DecodedText final : public TextSource {
+ public:
+  DecodedText(std::string head, std::unique_ptr<TextSource> from, text::TextDecoder decoder)
+      : piece_(std::move(head)), from_(std::move(from)), decoder_(std::move(decoder)) {}
+
+  Result<bool> Next(std::string* text) override {
+    if (has_ended_) return false;
+    TUSK_ASSIGN(const bool has_more, from_->Next(&piece_));
+    has_ended_ = !has_more;
+    TUSK_TRY(decoder_.Decode(piece_, has_ended_, text));
+    piece_.clear();
+    return true;
+  }
+
+ private:
+  std::string piece_;
+  const std::unique_ptr<TextSource> from_;
+  text::TextDecoder decoder_;
+  bool has_ended_ = false;
+};
+
+class TextWithoutFooter final : public TextSource {
+ public:
+  TextWithoutFooter(std::string head, std::unique_ptr<TextSource> from, size_t lines)
+      : held_(std::move(head)), from_(std::move(from)), lines_(lines) {}
+
+  Result<bool> Next(std::string* text) override {
+    if (has_ended_) return false;
+    TUSK_ASSIGN(const bool has_more, from_->Next(&held_));
+    has_ended_ = !has_more;
+    const size_t footer = FooterStart();
+    text->append(held_, 0, footer);
+    held_.erase(0, footer);
+    if (held_.size() > kMaxFooterBytes)
+      return InvalidArgument("the footer has more than " + std::to_string(kMaxFooterBytes) + " bytes");
+    return true;
+  }
+
+ private:
+  static constexpr size_t kMaxFooterBytes = 64 << 20;
+
+  // More text can only move this position forward.
+  size_t FooterStart() const {
+    size_t at = held_.find_last_not_of("\r\n");
+    for (size_t left = lines_; at != held_.npos; --at) {
+      at = held_.find_last_of("\r\n", at);
+      if (at == held_.npos || --left == 0) return at + 1;
+      if (at > 0 && held_.compare(at - 1, 2, "\r\n") == 0) --at;
+    }
+    return 0;
+  }
+
+  std::string held_;
+  const std::unique_ptr<TextSource> from_;
+  const size_t lines_;
+  bool has_ended_ = false;
+};
+
+}  // namespace
+
+std::unique_ptr<TextSource> MakeTextWithoutFooter(std::string head, std::unique_ptr<TextSource> from, size_t lines) {
+  return std::make_unique<TextWithoutFooter>(std::move(head), std::move(from), lines);
+}
+
+std::unique_ptr<TextSource> MakeByteRange(dfs::InputStream& from, uint64_t begin, uint64_t end) {
+  return std::make_unique<ByteRange>(from, begin, end);
+}
+
+std::unique_ptr<TextSource> MakeDecompressed(std::unique_ptr<TextSource> from, const compress::Format& compression) {
+  return std::make_unique<Decompressed>(std::move(from), compression);
+}
+
+Result<std::unique_ptr<TextSource>> MakeDecodedText(std::string head, std::unique_ptr<TextSource> from,
+                                                    const std::string& encoding) {
+  TUSK_ASSIGN(text::TextDecoder decoder, text::TextDecoder::Make(encoding));
+  return std::unique_ptr<TextSource>(std::make_unique<DecodedText>(std::move(head), std::move(from), std::move(decoder)));
+}
+
+}  // namespace tusk::sql::files

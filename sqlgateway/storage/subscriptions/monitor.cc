@@ -1,0 +1,74 @@
+#include "sqlgateway/storage/subscriptions/monitor.h"
+
+#include <algorithm>
+
+#include "common/base/clock.h"
+#include "common/base/try.h"
+#include "sqlgateway/storage/remote/subscription.h"
+
+namespace tusk::sql::subscriptions {
+namespace {
+
+constexpr std::chrono::seconds kMonitorInterval{5};
+// A request must not hold up the gateway's stop while the NameNode is down.
+constexpr std::chrono::milliseconds kMonitorTimeout{500};
+
+}  // namespace
+
+SubscriptionMonitor::SubscriptionMonitor(dfs::ClientOptions client, std::string warehouse, observe::Metrics& metrics)
+    : client_(std::move(client)), warehouse_(std::move(warehouse)), metrics_(metrics) {
+  client_.timeout = client_.first_contact = kMonitorTimeout;
+  SetMetrics({});
+  thread_ = std::jthread([this](const std::stop_token& stop) { Run(stop); });
+}
+
+std::vector<SubscriptionHealth> SubscriptionMonitor::Current() const {
+  const std::lock_guard lock(mutex_);
+  return current_;
+}
+
+void SubscriptionMonitor::Run(const std::stop_token& stop) {
+  std::condition_variable_any signal;
+  while (!stop.stop_requested()) {
+    auto all = ReadAll();
+    std::unique_lock lock(mutex_);
+    if (all.ok()) SetMetrics(current_ = std::move(*all));
+    signal.wait_for(lock, stop, kMonitorInterval, [] { return false; });
+  }
+}
+
+Result<std::vector<SubscriptionHealth>> SubscriptionMonitor::ReadAll() {
+  if (files_ == nullptr) {
+    TUSK_ASSIGN(files_, dfs::FileSystem::Connect(client_));
+  }
+  TUSK_ASSIGN(const std::vector<remote::Subscription> subscriptions, remote::ListSubscriptions(*files_, warehouse_));
+  std::vector<SubscriptionHealth> all;
+  for (const remote::Subscription& one : subscriptions) {
+    TUSK_ASSIGN(const auto status, ReadStatus(*files_, remote::SubscriptionFolder(warehouse_, one)));
+    all.push_back(JudgeSubscription(one.name, one.enabled, status, Clock::System().WallMillis()));
+  }
+  return all;
+}
+
+void SubscriptionMonitor::SetMetrics(const std::vector<SubscriptionHealth>& all) {
+  double failing = 0, disabled = 0, stopped_tables = 0, lag = 0, retained = 0;
+  for (const SubscriptionHealth& one : all) {
+    failing += one.IsFailing() ? 1 : 0;
+    disabled += one.state == "disabled" && one.retained_log_bytes ? 1 : 0;
+    stopped_tables += static_cast<double>(one.stopped_tables.size());
+    lag = std::max(lag, static_cast<double>(one.lag_ms) / 1000);
+    retained = std::max(retained, static_cast<double>(one.retained_log_bytes.value_or(0)));
+  }
+  const auto set = [this](const std::string& name, const std::string& help, double value) {
+    metrics_.Gauge(name, help).Set(value);
+  };
+  set("tusk_sql_subscriptions", "Subscriptions to other databases.", static_cast<double>(all.size()));
+  set("tusk_sql_failing_subscriptions", "Enabled subscriptions that fail, or that no gateway runs.", failing);
+  set("tusk_sql_disabled_subscriptions_retaining_log", "Disabled subscriptions for which the source keeps its log.", disabled);
+  set("tusk_sql_subscription_stopped_tables", "Tables of subscriptions that receive no changes because of an error.",
+      stopped_tables);
+  set("tusk_sql_subscription_max_lag_seconds", "The longest time from a source's commit to Tusk's, in the last batches.", lag);
+  set("tusk_sql_subscription_max_retained_log_bytes", "The most log that a source keeps for one subscription.", retained);
+}
+
+}  // namespace tusk::sql::subscriptions

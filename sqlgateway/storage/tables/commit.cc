@@ -1,0 +1,302 @@
+// Commit: new entries for the logs of some tables, all of them or none.
+//
+// Each is written to a file of its own, which other readers ignore, and all get their names in one step of the NameNode. Where a name is taken somebody
+// was first: what they did is read and judged (CheckRebase), and the next name tried.
+//
+// That a commit happens once: whoever takes version V has looked for its own id in every version between its base and V, and the NameNode gives each name
+// once. So of two that commit the same, one finds the other.
+#include <glog/logging.h>
+
+#include <chrono>
+#include <set>
+#include <thread>
+
+#include "common/base/clock.h"
+#include "common/base/random.h"
+#include "common/base/try.h"
+#include "sqlgateway/storage/tables/checkpoint.h"
+#include "sqlgateway/storage/tables/commit_text.h"
+#include "sqlgateway/storage/tables/conflict.h"
+#include "sqlgateway/storage/tables/log_reader.h"
+#include "sqlgateway/storage/tables/protocol_rules.h"
+#include "sqlgateway/storage/tables/table_log.h"
+
+namespace tusk::sql::tables {
+
+namespace {
+
+constexpr int kMaxCommitAttempts = 100;
+constexpr uint64_t kMaxPauseMillis = 10;
+
+class TableCommit {
+ public:
+  TableCommit(dfs::FileSystem& fs, const Change& change, const Author& author)
+      : fs_(fs),
+        change_(change),
+        author_(author),
+        seen_(change.base == nullptr ? -1 : change.base->version),
+        seen_inode_(change.base == nullptr ? 0 : change.base->log_inode),
+        seen_ms_(change.base == nullptr ? 0 : change.base->time_ms) {}
+  ~TableCommit() { Discard(); }
+  TableCommit(const TableCommit&) = delete;
+
+  // The entry, under a name that nobody reads; again where it must tell a later time than a version that has come since.
+  Status Write() {
+    const int64_t now_ms = std::max(Clock::System().WallMillis(), tells_time_ ? seen_ms_ + 1 : 0);
+    if (!unfinished_.empty() && (!tells_time_ || written_ms_ > seen_ms_)) return OkStatus();
+    TUSK_ASSIGN(const std::string lines, change_.only_checks ? std::string() : CommitText(change_, author_, now_ms));
+    const std::string name = unfinished_.empty() ? UnfinishedName() : unfinished_;
+    // Only a new table makes its folder: one that was dropped stays away.
+    const Status written = dfs::WriteWholeFile(fs_, LogFolder(change_.folder) + "/" + name, lines,
+                                               {.overwrite = true, .create_parents = change_.base == nullptr, .durable = true});
+    if (written.code() == Code::kNotFound) return NotFound(change_.folder + " is no table any more");
+    if (!written.ok()) return written.WithContext("cannot write to the log of " + change_.folder);
+    unfinished_ = name;
+    written_ms_ = now_ms;
+    return OkStatus();
+  }
+
+  // What others have committed, and whether this commit is among it. kAborted, kAlreadyExists: it cannot be put on top.
+  Status CatchUp() {
+    TUSK_ASSIGN(const std::vector<LogFile> files, ListLog(fs_, change_.folder, seen_ < 0 ? "" : VersionPrefix(seen_)));
+    uint64_t inode = 0;
+    Status verdict;
+    std::vector<DataFile> concurrent;
+    for (const LogFile& file : files) {
+      if (file.log.kind == LogName::Kind::kCommit && file.log.version == seen_) inode = file.inode.value();
+    }
+    if (inode != seen_inode_)
+      return Aborted(change_.folder +
+                     " has been made anew meanwhile, or changed beyond what its log keeps; run the statement again");
+    for (const LogFile& file : files) {
+      if (change_.base == nullptr && file.log.kind == LogName::Kind::kCheckpoint)
+        return AlreadyExists(change_.folder + " is a table already");
+      if (file.log.kind != LogName::Kind::kCommit || file.log.version <= seen_) continue;
+      if (change_.base != nullptr && file.log.version != seen_ + 1) {
+        return Corruption("the log of " + change_.folder + " lacks " + CommitName(seen_ + 1) + ", but has " + file.name);
+      }
+      TUSK_ASSIGN(const CommitEntry entry, ReadCommitFile(fs_, change_.folder, file.name));
+      seen_ = file.log.version;
+      seen_inode_ = file.inode.value();
+      seen_ms_ = std::max(file.modified_ms, entry.info.in_commit_ms.value_or(0));
+      latest_seen_ms_ = std::max(latest_seen_ms_, file.modified_ms);
+      if (entry.info.id == author_.id) {
+        found_ = seen_;
+        return OkStatus();
+      }
+      if (!verdict.ok()) continue;
+      if (change_.base == nullptr) return AlreadyExists(change_.folder + " is a table already");
+      verdict = CheckRebase(change_, entry);
+      NoteConcurrentRows(entry, &concurrent);
+    }
+    return verdict.ok() && !concurrent.empty() ? change_.check_concurrent_rows(concurrent) : verdict;
+  }
+
+  // Returns the latest time of this entry and of those that it is put on top of.
+  Result<int64_t> LatestTime() const {
+    TUSK_ASSIGN(const dfs::FileStatus own, fs_.Stat(Step().from));
+    return std::max(own.modified_ms, latest_seen_ms_);
+  }
+  Status SetTime(int64_t time_ms) const { return fs_.SetTimes(Step().from, time_ms, time_ms); }
+
+  // Whether this commit's own entry has its name in the log, at the place to which `moves` take the table.
+  Result<bool> IsPublishedAfter(const std::vector<dfs::RenameStep>& moves) const {
+    const std::string folder = FolderAfter(moves);
+    TUSK_ASSIGN(const bool exists, fs_.Exists(LogFolder(folder) + "/" + CommitName(seen_ + 1)));
+    if (!exists) return false;
+    TUSK_ASSIGN(const CommitEntry entry, ReadCommitFile(fs_, folder, CommitName(seen_ + 1)));
+    return entry.info.id == author_.id;
+  }
+
+  // A step that is still on its way finds nothing to rename.
+  void Discard(const std::vector<dfs::RenameStep>& done_moves = {}) {
+    if (!unfinished_.empty()) (void)fs_.Delete(LogFolder(FolderAfter(done_moves)) + "/" + unfinished_, false, dfs::Trash::kSkip);
+    unfinished_.clear();
+  }
+  dfs::RenameStep Step() const {
+    CHECK(!unfinished_.empty()) << "the log entry of " << change_.folder << " must be written before it is published";
+    CHECK(!found_) << "a commit that is already in the log of " << change_.folder << " must not be published again";
+    return {LogFolder(change_.folder) + "/" + unfinished_, LogFolder(change_.folder) + "/" + CommitName(seen_ + 1)};
+  }
+  int64_t Done(const std::vector<dfs::RenameStep>& moves) {  // the step was taken; which version it is
+    if (change_.only_checks) return Discard(moves), seen_;
+    unfinished_.clear();
+    return seen_ + 1;
+  }
+  std::optional<int64_t> found() const { return found_; }
+  int64_t seen() const { return seen_; }
+  const Change& change() const { return change_; }
+
+ private:
+  std::string FolderAfter(const std::vector<dfs::RenameStep>& moves) const {
+    std::string folder = change_.folder;
+    for (const dfs::RenameStep& move : moves) {
+      if (folder == move.from || folder.starts_with(move.from + "/")) folder.replace(0, move.from.size(), move.to);
+    }
+    return folder;
+  }
+
+  // The files that a compaction replaces stay in the list, because its own files are not noted.
+  void NoteConcurrentRows(const CommitEntry& entry, std::vector<DataFile>* files) const {
+    if (!change_.check_concurrent_rows) return;
+    for (const Removal& removal : entry.removed) {
+      if (removal.data_change) std::erase_if(*files, [&removal](const DataFile& file) { return file.path == removal.file.path; });
+    }
+    for (const Addition& addition : entry.added) {
+      if (addition.data_change) files->push_back(addition.file);
+    }
+  }
+
+  dfs::FileSystem& fs_;
+  const Change& change_;
+  const Author& author_;
+  const bool tells_time_ = HasInCommitTimes(change_.metadata ? *change_.metadata : change_.base->metadata);
+  int64_t seen_;  // the newest version that is known
+  uint64_t seen_inode_;
+  int64_t seen_ms_;
+  std::string unfinished_;
+  int64_t written_ms_ = 0, latest_seen_ms_ = 0;
+  std::optional<int64_t> found_;
+};
+
+Status CheckChanges(const std::vector<Change>& changes, const std::string& id) {
+  if (id.empty()) return InvalidArgument("a commit needs an id, by which it is found when it is repeated");
+  std::set<std::string> folders;
+  for (const Change& change : changes) {
+    if (!folders.insert(change.folder).second) return InvalidArgument(change.folder + " is changed twice in one commit");
+    if (change.base == nullptr && !change.metadata) return InvalidArgument("the new table " + change.folder + " needs columns");
+  }
+  return OkStatus();
+}
+
+using TableCommits = std::vector<std::unique_ptr<TableCommit>>;
+
+// True: an earlier call with this id has committed, and each table knows where.
+Result<bool> CatchUpAll(const TableCommits& tables) {
+  Status verdict;
+  bool found = false;
+  for (const auto& table : tables) {
+    const Status status = table->CatchUp();
+    if (verdict.ok()) verdict = status;
+    found = found || table->found().has_value();
+  }
+  if (!found) return verdict.ok() ? Result<bool>(false) : verdict;
+  for (const auto& table : tables) {  // one that was looked at before the earlier call ended
+    if (table->change().only_checks) continue;
+    if (!table->found()) TUSK_TRY(table->CatchUp());
+    if (!table->found())
+      return Internal("the commit is in the log of another table, but not in that of " + table->change().folder);
+  }
+  return true;
+}
+
+// Readers of a moment must find the commit in all of its tables or in none, see point_in_time.h.
+Status GiveEntriesOneTime(const TableCommits& tables) {
+  if (tables.size() == 1) return OkStatus();
+  int64_t latest_ms = 0;
+  for (const auto& table : tables) {
+    TUSK_ASSIGN(const int64_t time_ms, table->LatestTime());
+    latest_ms = std::max(latest_ms, time_ms);
+  }
+  for (const auto& table : tables) TUSK_TRY(table->SetTime(latest_ms));
+  return OkStatus();
+}
+
+std::vector<int64_t> FoundVersions(const TableCommits& tables) {
+  std::vector<int64_t> versions;
+  for (const auto& table : tables) versions.push_back(table->found().value_or(table->seen()));
+  return versions;
+}
+
+// The step was taken.
+std::vector<int64_t> NextVersions(const TableCommits& tables, const std::vector<dfs::RenameStep>& moves) {
+  std::vector<int64_t> versions;
+  for (const auto& table : tables) versions.push_back(table->Done(moves));
+  return versions;
+}
+
+// Whether a step with `moves` has happened although it reported an error. Another writer may have given the same names, so the
+// names alone count only if the step publishes no log entry.
+Result<bool> HasMoved(dfs::FileSystem& fs, const TableCommits& tables, const std::vector<dfs::RenameStep>& moves) {
+  bool has_entries = false;
+  for (const auto& table : tables) {
+    if (table->change().only_checks) continue;
+    has_entries = true;
+    TUSK_ASSIGN(const bool published, table->IsPublishedAfter(moves));
+    if (published) return true;
+  }
+  if (has_entries) return false;
+  TUSK_ASSIGN(const bool stayed, fs.Exists(moves.back().from));
+  TUSK_ASSIGN(const bool arrived, fs.Exists(moves.back().to));
+  return arrived && !stayed;
+}
+
+Result<std::vector<int64_t>> CommitAll(dfs::FileSystem& fs, const TableCommits& tables,
+                                       const std::vector<dfs::RenameStep>& moves) {
+  Random random(SecureRandom64());
+  std::vector<dfs::RenameStep> steps;
+  Status taken;
+  for (int attempt = 0; attempt < kMaxCommitAttempts; ++attempt) {
+    // Who lost waits less than a commit takes: who won has a new one to write first, which is when the others get their turn.
+    if (attempt > 1) std::this_thread::sleep_for(std::chrono::milliseconds(random.Below(kMaxPauseMillis)));
+    for (const auto& table : tables) TUSK_TRY(table->Write());
+    TUSK_ASSIGN(const bool found, CatchUpAll(tables));
+    if (found) return FoundVersions(tables);
+    const std::vector<dfs::RenameStep> before = std::exchange(steps, {});
+    for (const auto& table : tables) {
+      TUSK_TRY(table->Write());
+      if (table->change().await_files) TUSK_TRY(table->change().await_files());
+      const dfs::RenameStep step = table->Step();
+      steps.push_back(step);
+      // Taking the next version's name and giving it back proves that nobody else has committed, and no reader sees it.
+      if (table->change().only_checks) steps.push_back({step.to, step.from});
+    }
+    steps.insert(steps.end(), moves.begin(), moves.end());
+    if (steps == before) return taken;  // nobody has committed since, so it is a name that `moves` gives
+    TUSK_TRY(GiveEntriesOneTime(tables));
+    const Status renamed = fs.RenameAll(steps);
+    if (renamed.ok()) return NextVersions(tables, moves);
+    taken = renamed;
+    if (renamed.code() == Code::kAlreadyExists) continue;
+    // Whether it happened may be unknown: after this it has, or never will.
+    for (const auto& table : tables) table->Discard();
+    if (!moves.empty()) {  // a log that has moved is not where it was
+      TUSK_ASSIGN(const bool moved, HasMoved(fs, tables, moves));
+      if (moved) return NextVersions(tables, moves);
+    }
+    TUSK_ASSIGN(const bool happened, CatchUpAll(tables));
+    if (happened) return FoundVersions(tables);
+    return renamed.WithContext("cannot commit to " + tables.front()->change().folder);
+  }
+  return Aborted("others have committed to " + tables.front()->change().folder + " all the time; run the statement again");
+}
+
+}  // namespace
+
+Result<std::vector<int64_t>> Commit(dfs::FileSystem& fs, const std::vector<Change>& changes, const std::string& id,
+                                    const std::string& user, const CheckpointFormat& format,
+                                    const std::vector<dfs::RenameStep>& moves) {
+  TUSK_TRY(CheckChanges(changes, id));
+  if (changes.empty()) return std::vector<int64_t>();
+  const Author author{id, user};
+  TableCommits tables;
+  for (const Change& change : changes) tables.push_back(std::make_unique<TableCommit>(fs, change, author));
+  TUSK_ASSIGN(std::vector<int64_t> versions, CommitAll(fs, tables, moves));
+  DCHECK_EQ(versions.size(), changes.size());
+  for (size_t i = 0; i < changes.size(); ++i) {
+    const Metadata& metadata = changes[i].metadata ? *changes[i].metadata : changes[i].base->metadata;
+    if (changes[i].only_checks || !IsCheckpointDue(metadata, versions[i])) continue;
+    const auto write = [&fs, folder = changes[i].folder, format, version = versions[i]] {
+      const Status status = WriteCheckpoint(fs, folder, format, version);
+      if (!status.ok()) LOG(WARNING) << "no checkpoint of " << folder << " at version " << version << ": " << status;
+    };
+    if (format.later) {
+      format.later(write);
+    } else {
+      write();
+    }
+  }
+  return versions;
+}
+
+}  // namespace tusk::sql::tables

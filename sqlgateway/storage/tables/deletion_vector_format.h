@@ -1,0 +1,22 @@
+// What the reader and the writer of deletion vectors share.
+//
+// Source: the Delta transaction log protocol, "Deletion Vector Format"; RoaringFormatSpec; ZeroMQ's RFC 32 for Z85.
+// Thread: pure functions.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <string_view>
+
+#include "sqlgateway/storage/tables/uuid.h"
+
+namespace tusk::sql::tables {
+
+inline constexpr uint32_t kPortableArray = 1681511377, kNativeArray = 1681511376, kPlainCookie = 12346, kRunCookie = 12347;
+inline constexpr uint32_t kRowsOfContainer = 1 << 16, kMaxInList = 4096, kOffsetsFrom = 4;
+inline constexpr std::string_view kZ85Digits =
+    "0123456789abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ.-:+=^!/*?&<>()[]{}@%$#";
+
+inline std::string DeletionVectorFileName(std::string_view uuid) { return "deletion_vector_" + UuidText(uuid) + ".bin"; }
+
+}  // namespace tusk::sql::tables

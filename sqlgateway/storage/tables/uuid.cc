@@ -1,0 +1,30 @@
+#include "sqlgateway/storage/tables/uuid.h"
+
+#include <cstdint>
+
+#include "common/base/random.h"
+
+namespace tusk::sql::tables {
+
+std::string RandomUuid() {
+  std::string bytes;
+  for (const uint64_t half : {SecureRandom64(), SecureRandom64()}) {
+    for (int shift = 0; shift < 64; shift += 8) bytes.push_back(static_cast<char>(half >> shift));
+  }
+  bytes[6] = static_cast<char>((bytes[6] & 0x0f) | 0x40);
+  bytes[8] = static_cast<char>((bytes[8] & 0x3f) | 0x80);
+  return bytes;
+}
+
+std::string UuidText(std::string_view bytes) {
+  constexpr std::string_view kDigits = "0123456789abcdef";
+  std::string text;
+  for (size_t i = 0; i < bytes.size(); ++i) {
+    if (i == 4 || i == 6 || i == 8 || i == 10) text.push_back('-');
+    const auto byte = static_cast<uint8_t>(bytes[i]);
+    text.append({kDigits[byte >> 4], kDigits[byte & 15]});
+  }
+  return text;
+}
+
+}  // namespace tusk::sql::tables

@@ -1,0 +1,3 @@
+add_subdirectory(pig)
+add_subdirectory(mahout)
+add_subdirectory(shell)

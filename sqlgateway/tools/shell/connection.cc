@@ -1,0 +1,140 @@
+#include "sqlgateway/tools/shell/connection.h"
+
+#include <fcntl.h>
+#include <unistd.h>
+
+#include <cstdlib>
+
+#include "common/base/login_name.h"
+#include "sqlgateway/tools/shell/interrupt.h"
+
+namespace tusk::sql::shell {
+namespace {
+
+bool IsSet(const char* variable) {
+  const char* value = std::getenv(variable);
+  return value != nullptr && value[0] != '\0';
+}
+
+// From the terminal, whatever standard input is.
+std::optional<std::string> AskPassword(const std::string& user) {
+  const int terminal = ::open("/dev/tty", O_RDWR | O_CLOEXEC);
+  if (terminal < 0) return std::nullopt;
+  const bool is_in_front = ::tcgetpgrp(terminal) == ::getpgrp();  // one behind would be stopped by asking
+  ::close(terminal);
+  if (!is_in_front) return std::nullopt;
+  const char* password = ::getpass(("Password for user " + user + ": ").c_str());
+  if (password == nullptr) return std::nullopt;
+  return password;
+}
+
+ConnectionPointer Open(const Parameters& parameters) {
+  const ParameterArrays arrays(parameters);
+  return ConnectionPointer(PQconnectdbParams(arrays.keywords.data(), arrays.values.data(), 1));
+}
+
+bool NobodyAnswers(const Parameters& parameters) {
+  const ParameterArrays arrays(parameters);
+  return PQpingParams(arrays.keywords.data(), arrays.values.data(), 1) == PQPING_NO_RESPONSE;
+}
+
+// Of libpq's sentence about an address the reason alone: "Connection refused". Nothing: it did not get as far as to an address.
+std::string Reason(const std::string& message) {
+  const std::string first = message.substr(0, message.find('\n'));
+  const size_t colon = first.rfind("failed: ");
+  return colon == std::string::npos ? "" : first.substr(colon + 8);
+}
+
+}  // namespace
+
+std::string MessageOf(const char* text) {
+  std::string message = text;
+  while (message.ends_with('\n')) message.pop_back();
+  return message;
+}
+
+ParameterArrays::ParameterArrays(const Parameters& parameters) {
+  for (const auto& [keyword, value] : parameters) {
+    keywords.push_back(keyword.c_str());
+    values.push_back(value.c_str());
+  }
+  keywords.push_back(nullptr);
+  values.push_back(nullptr);
+}
+
+Parameters ParametersOf(const Target& target) {
+  Parameters parameters = {{"fallback_application_name", "tusk sql"}, {"client_encoding", "UTF8"}};
+  const size_t colon = target.address.rfind(':');
+  // A service of pg_service.conf names its server itself; libpq would prefer ours.
+  if (colon != std::string::npos && !IsSet("PGSERVICE")) {
+    if (!IsSet("PGHOST") && !IsSet("PGHOSTADDR")) parameters.emplace_back("host", target.address.substr(0, colon));
+    if (!IsSet("PGPORT")) parameters.emplace_back("port", target.address.substr(colon + 1));
+  }
+  if (!IsSet("PGUSER") && !IsSet("PGSERVICE")) parameters.emplace_back("user", LoginName());
+  if (!IsSet("PGCONNECT_TIMEOUT")) parameters.emplace_back("connect_timeout", "10");
+  if (!target.database.empty()) parameters.emplace_back("dbname", target.database);
+  for (const auto& [keyword, value] : {std::pair("host", &target.host), {"port", &target.port}, {"user", &target.user}}) {
+    if (!value->empty()) parameters.emplace_back(keyword, *value);
+  }
+  const bool elsewhere = !target.host.empty() || IsSet("PGHOST") || IsSet("PGHOSTADDR") || IsSet("PGSERVICE") ||
+                         target.database.find_first_of("=:") != std::string::npos;
+  if (!target.password.empty()) parameters.emplace_back("password", target.password);
+  if (target.requires_tls && !IsSet("PGSSLMODE")) parameters.emplace_back("sslmode", "require");
+  if (!target.token.empty() && !elsewhere) {
+    parameters.emplace_back("password", target.token);
+    parameters.emplace_back("sslmode", "require");
+  }
+  return parameters;
+}
+
+Result<ConnectionPointer> Connect(const Target& target) {
+  Parameters parameters = ParametersOf(target);
+  ConnectionPointer connection;
+  bool asked = false;
+  if (target.ask_password) {
+    if (const auto password = AskPassword(target.user.empty() ? LoginName() : target.user))
+      parameters.emplace_back("password", *password);
+    asked = true;
+  }
+  while (true) {
+    connection = Open(parameters);
+    if (connection == nullptr) return ResourceExhausted("there is no memory for a connection");
+    if (PQstatus(connection.get()) == CONNECTION_OK) return connection;
+    if (asked || PQconnectionNeedsPassword(connection.get()) == 0) break;
+    asked = true;
+    const auto password = AskPassword(PQuser(connection.get()));
+    if (!password) break;
+    parameters.emplace_back("password", *password);
+  }
+  const std::string message = MessageOf(PQerrorMessage(connection.get()));
+  const char* host = PQhost(connection.get());
+  const std::string reason = Reason(message);
+  if (host == nullptr || reason.empty() || !NobodyAnswers(parameters)) return FailedPrecondition(message);
+  return Unavailable("no SQL gateway answers at " + std::string(host) + ":" + PQport(connection.get()) + " (" + reason +
+                     "); start it with `tusk sqlgateway`, or name another with -h HOST -p PORT");
+}
+
+Parameters ParametersOf(PGconn* connection) {
+  Parameters parameters;
+  PQconninfoOption* options = PQconninfo(connection);
+  for (const PQconninfoOption* option = options; option != nullptr && option->keyword != nullptr; ++option) {
+    if (option->val != nullptr && option->val[0] != '\0') parameters.emplace_back(option->keyword, option->val);
+  }
+  PQconninfoFree(options);
+  return parameters;
+}
+
+Result<Rows> Ask(PGconn* connection, const std::string& sql) {
+  const CancelOnInterrupt cancel(connection);
+  const ResultPointer result(PQexec(connection, sql.c_str()));
+  if (PQresultStatus(result.get()) != PGRES_TUPLES_OK) return FailedPrecondition(MessageOf(PQerrorMessage(connection)));
+  Rows rows(static_cast<size_t>(PQntuples(result.get())));
+  for (size_t row = 0; row < rows.size(); ++row) {
+    for (int column = 0; column < PQnfields(result.get()); ++column) {
+      rows[row].emplace_back(PQgetvalue(result.get(), static_cast<int>(row), column));
+    }
+  }
+  return rows;
+}
+
+}  // namespace tusk::sql::shell

@@ -1,0 +1,65 @@
+#include "sqlgateway/values/protocol/hidden_passwords.h"
+
+#include <algorithm>
+
+#include "common/text/ascii.h"
+
+namespace tusk::sql {
+namespace {
+
+bool IsKeywordLetter(char c) { return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || c == '_'; }
+
+// Returns the letters at `at`, and moves past them.
+std::string_view TakeKeyword(std::string_view text, size_t* at) {
+  const size_t begin = *at;
+  while (*at < text.size() && IsKeywordLetter(text[*at])) ++*at;
+  return text.substr(begin, *at - begin);
+}
+
+size_t AfterSpaceAndComments(std::string_view text, size_t at) {
+  for (int depth = 0; at < text.size();) {
+    const std::string_view two = text.substr(at, 2);
+    if (two == "/*" || (two == "*/" && depth > 0)) {
+      depth += two == "/*" ? 1 : -1;
+      at += 2;
+    } else if (two == "--" && depth == 0) {
+      at = std::min(text.find_first_of("\r\n", at), text.size());
+    } else if (depth > 0 || static_cast<unsigned char>(text[at]) <= ' ') {
+      ++at;
+    } else {
+      break;
+    }
+  }
+  return at;
+}
+
+// Returns the offset of the first value of such a statement, or npos.
+size_t FirstSecretValue(std::string_view text) {
+  // Skipping the comments after each of many keywords must not take quadratic time.
+  constexpr size_t kLongestGap = 4096;
+  bool is_in_statement = false;
+  for (size_t at = 0; at < text.size();) {
+    const std::string_view word = TakeKeyword(text, &at);
+    if (word.empty()) {
+      if (is_in_statement && std::string_view("'$(=:").find(text[at]) != std::string_view::npos) return at;
+      ++at;
+    } else if (text::EqualsIgnoreCase(word, "create") || text::EqualsIgnoreCase(word, "alter")) {
+      size_t next = AfterSpaceAndComments(text.substr(0, at + kLongestGap), at);
+      const std::string_view object = TakeKeyword(text, &next);
+      for (const std::string_view secret : {"subscription", "server", "user"})
+        is_in_statement |= text::EqualsIgnoreCase(object, secret);
+    }
+  }
+  return std::string_view::npos;
+}
+
+}  // namespace
+
+bool MayHavePassword(std::string_view text) { return FirstSecretValue(text) != std::string_view::npos; }
+
+std::string HidePasswords(std::string_view text) {
+  const size_t value = FirstSecretValue(text);
+  return std::string(text.substr(0, value)) + (value == std::string_view::npos ? "" : "<hidden>");
+}
+
+}  // namespace tusk::sql
