@@ -11,7 +11,7 @@ endfunction()
 
 tusk_bundle(io common_config common_net common_rpc common_runtime common_security common_storage common_trace)
 tusk_bundle(formats common_compress common_fault common_observe common_seqfile)
-# Without the Raft core, in whose place tests/raft puts one with planted bugs, and the log below that.
+# Without the Raft core, in whose place tests/faults/raft puts one with planted bugs, and the log below that.
 tusk_bundle(group coordination_group coordination_master)
 tusk_bundle(coordination coordination_client coordination_protocol coordination_server coordination_tree)
 tusk_bundle(dfs_client dfs_client dfs_protocol)

@@ -2,7 +2,7 @@ add_subdirectory(edits)
 add_subdirectory(records)
 find_package(PkgConfig REQUIRED)
 pkg_check_modules(zstd REQUIRED IMPORTED_TARGET libzstd)
-# Functions of these get another body in tests/simulation, which plants bugs. The linker can do that where the callers are in another object.
+# Functions of these get another body in tests/faults/simulation, which plants bugs. The linker can do that where the callers are in another object.
 set(planted
   namespace/retry_answers.cc
   ops/bump_generation.cc
@@ -11,7 +11,7 @@ set(planted
   ops/rename.cc
   ops/update_pipeline.cc)
 tusk_batches(apart dfs_namenode_planted SOURCES ${planted})
-# tests/simulation links a copy of this batch, with planted bugs, in its place.
+# tests/faults/simulation links a copy of this batch, with planted bugs, in its place.
 set(failover_sources core.cc service.cc blocks/leadership.cc edits/proposals.cc ops/block_events.cc)
 tusk_batches(failover dfs_namenode_failover SOURCES ${failover_sources})
 # Each operation has a file of its own: a new one is built without a word here.

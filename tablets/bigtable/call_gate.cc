@@ -15,7 +15,7 @@
 namespace tusk::tablets {
 namespace {
 
-// Add a method only when its handler checks the caller's permission, and tests/tablets/test_security.py shows that it does.
+// Add a method only when its handler checks the caller's permission, and tests/system/tablets/test_security.py shows that it does.
 constexpr std::string_view kMethodsForUsers[] = {
     "/google.bigtable.v2.Bigtable/ReadRows",
     "/google.bigtable.v2.Bigtable/MutateRow",

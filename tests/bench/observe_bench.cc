@@ -1,4 +1,4 @@
-// Processor time of one log record, and of what a request adds to metrics; tests/monitoring/measure.py multiplies them with how
+// Processor time of one log record, and of what a request adds to metrics; tests/system/cluster/monitoring/measure.py multiplies them with how
 // many there are. usage: observe_bench FOLDER
 #include <glog/logging.h>
 

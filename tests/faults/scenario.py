@@ -12,7 +12,7 @@ PATIENCE_SECONDS = 60
 # These programs also work on their own, so their calls count only in the scenarios that name them.
 DAEMONS = {"jobtracker", "tasktracker", "sqlgateway", "tusk_sqlworker", "tusk_sqlviews", "tusk_sqlsubscriptions", "tusk_ingest", "tusk_tablets",
            "tusk_flow"}
-# A master exits when its own log fails, which tests/simulation and tests/crash cover.
+# A master exits when its own log fails, which tests/faults/simulation and tests/faults/crash cover.
 SWEPT_DIRECTORIES = re.compile(r"/scratch|/cluster/data/node\d+/tasktracker")
 TRIAL_NUMBERS = itertools.count(1)
 

@@ -89,7 +89,7 @@ tusk_fuzz(load SOURCES load_fuzz.cc RUNS 20000 DEPS tusk::common_json tusk::inge
 tusk_fuzz(sqoop_export SOURCES sqoop_export_fuzz.cc RUNS 5000 DEPS tusk::ingest_databases_export_text)
 tusk_fuzz(sqoop_options SOURCES sqoop_options_fuzz.cc RUNS 20000 DEPS tusk::ingest_databases_import_plan)
 tusk_fuzz(debezium SOURCES debezium_fuzz.cc RUNS 5000 DEPS tusk::ingest_databases_debezium_events)
-target_compile_definitions(debezium_fuzz PRIVATE TUSK_DEBEZIUM_EVENTS="${PROJECT_SOURCE_DIR}/tests/databases/debezium")
+target_compile_definitions(debezium_fuzz PRIVATE TUSK_DEBEZIUM_EVENTS="${PROJECT_SOURCE_DIR}/tests/system/ingest/databases/debezium")
 tusk_fuzz(sql_client SOURCES sql_client_fuzz.cc RUNS 50000 DEPS tusk::sqlgateway_handshake)
 if(TARGET tusk_sqlgateway_shell_text)
   tusk_fuzz(sql_script SOURCES sql_script_fuzz.cc RUNS 20000 DEPS tusk::sqlgateway_shell_text)

@@ -1,6 +1,6 @@
 // Reads the fields of Hive's delimited files where that differs from CAST. nullopt is NULL.
 //
-// Source: the answers of Hive 4.1 in tests/sql/hive/partitions.test.
+// Source: the answers of Hive 4.1 in tests/system/sql/hive/partitions.test.
 // Thread: pure functions.
 #pragma once
 

@@ -1,6 +1,6 @@
 // Hive's types: their names in Hive, in the engine and in PostgreSQL, and the rules that combine them.
 //
-// Source: the Hive language manual, "Data Types", and the answers of Hive 4.1 in tests/sql/hive.
+// Source: the Hive language manual, "Data Types", and the answers of Hive 4.1 in tests/system/sql/hive.
 // Thread: values and pure functions.
 #pragma once
 

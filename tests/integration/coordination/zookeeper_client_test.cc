@@ -1,4 +1,4 @@
-// The native interface over ZooKeeper's protocol, with coordinators as the servers: tests/zookeeper/run has a ZooKeeper.
+// The native interface over ZooKeeper's protocol, with coordinators as the servers: tests/system/coordination/run has a ZooKeeper.
 #include "coordination/client/zookeeper_client.h"
 
 #include <atomic>

@@ -1,4 +1,4 @@
-// Three JobTrackers in one process. A stop hands over; tests/chaos kills processes.
+// Three JobTrackers in one process. A stop hands over; tests/faults/chaos kills processes.
 #include <gtest/gtest.h>
 
 #include <array>

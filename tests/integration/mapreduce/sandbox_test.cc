@@ -1,4 +1,4 @@
-// The sandbox as older or more restricted kernels would apply it. tests/safety/test_confinement.py tries a whole cluster.
+// The sandbox as older or more restricted kernels would apply it. tests/system/cluster/safety/test_confinement.py tries a whole cluster.
 #include "mapreduce/tasktracker/sandbox.h"
 
 #include <gtest/gtest.h>

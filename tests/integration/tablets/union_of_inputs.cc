@@ -1,4 +1,4 @@
-// A job of tests/tablets/test_snapshots.py. It lists the lines of a file and the keys of two sorted tables, each with the number of
+// A job of tests/system/tablets/test_snapshots.py. It lists the lines of a file and the keys of two sorted tables, each with the number of
 // its input.
 #include <tuple>
 

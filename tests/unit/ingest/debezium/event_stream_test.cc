@@ -1,4 +1,4 @@
-// The events are those that Debezium wrote for tests/databases/debezium/postgres.sql, and the expected rows are that script's.
+// The events are those that Debezium wrote for tests/system/ingest/databases/debezium/postgres.sql, and the expected rows are that script's.
 #include "ingest/databases/debezium/event_stream.h"
 
 #include <gtest/gtest.h>

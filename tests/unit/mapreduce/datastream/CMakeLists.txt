@@ -7,7 +7,7 @@ tusk_test(mapreduce_datastream_outside_test
   DEPS tusk::mapreduce_datastream tusk::tests_fake_file_system)
 # What goes wrong around a stream.
 tusk_test(mapreduce_datastream_faults_test
-  SOURCES bad_input_test.cc crashes_test.cc replay_begin_test.cc restart_test.cc ../../../streams/crash_points.cc ../../../../mapreduce/examples/log_alerts/event.cc
+  SOURCES bad_input_test.cc crashes_test.cc replay_begin_test.cc restart_test.cc ../../../faults/streams/crash_points.cc ../../../../mapreduce/examples/log_alerts/event.cc
   DEPS tusk::mapreduce_datastream tusk::tests_fake_file_system)
 # Situations in which results could be wrong or missing without a word.
 tusk_test(mapreduce_datastream_results_test

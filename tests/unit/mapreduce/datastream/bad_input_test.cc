@@ -7,8 +7,8 @@
 #include "mapreduce/datastream/runtime/local_group.h"
 #include "mapreduce/datastream/status/stream_folder.h"
 #include "mapreduce/examples/log_alerts/event.h"
+#include "tests/faults/streams/line_sets.h"
 #include "tests/harness/fake_file_system.h"
-#include "tests/streams/line_sets.h"
 #include "tests/unit/mapreduce/datastream/stream_run.h"
 
 namespace tusk::stream {

@@ -1,12 +1,12 @@
-// A stream's driver is killed at each moment of a batch, and the next one at the same moment; a store outside takes part. tests/streams/crash_matrix.cc does the
+// A stream's driver is killed at each moment of a batch, and the next one at the same moment; a store outside takes part. tests/faults/streams/crash_matrix.cc does the
 // same to real processes.
 #include <gmock/gmock.h>
 
 #include "mapreduce/datastream/connectors/generator.h"
 #include "mapreduce/datastream/runtime/driver.h"
 #include "mapreduce/datastream/runtime/local_group.h"
-#include "tests/streams/crash_points.h"
-#include "tests/streams/line_sets.h"
+#include "tests/faults/streams/crash_points.h"
+#include "tests/faults/streams/line_sets.h"
 #include "tests/unit/mapreduce/datastream/simulated_files.h"
 #include "tests/unit/mapreduce/datastream/stream_run.h"
 

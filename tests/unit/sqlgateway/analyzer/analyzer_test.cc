@@ -1,4 +1,4 @@
-// The expected types, names and SQLSTATEs are those of PostgreSQL 15. tests/sql compares the values.
+// The expected types, names and SQLSTATEs are those of PostgreSQL 15. tests/system/sql compares the values.
 #include "sqlgateway/language/analyzer/analyzer.h"
 
 #include <gtest/gtest.h>

@@ -12,7 +12,7 @@
 namespace tusk::sql::dialect {
 namespace {
 
-// A statement, and the words with which it is refused. Without them it is accepted, and tests/sql shows what it does.
+// A statement, and the words with which it is refused. Without them it is accepted, and tests/system/sql shows what it does.
 struct StatementSample {
   const char* text;
   const char* refusal = nullptr;
@@ -352,7 +352,7 @@ TEST(Statements, WithEveryOptionThatTheParserHasAreAmongTheSamples) {
     ASSERT_TRUE(tree.ok()) << sample.text;
     sampled.Add(tree->statements()[0]->stmt->base, sample.refusal == nullptr);
   }
-  // The analyzer translates these, and tests/sql compares its results with PostgreSQL's.
+  // The analyzer translates these, and tests/system/sql compares its results with PostgreSQL's.
   const std::set<std::string> parts_of_queries{"AConst",     "AExpr",      "Alias",           "ColumnRef", "DeleteStmt",
                                                "InsertStmt", "MergeStmt",  "MergeWhenClause", "Node",      "RangeVar",
                                                "ResTarget",  "SelectStmt", "TypeName",        "UpdateStmt"};

@@ -1,4 +1,4 @@
-// Brings the log of a table in a local folder into a DFS in memory, commits to it, and brings it back: how tests/sql/delta compares with other programs.
+// Brings the log of a table in a local folder into a DFS in memory, commits to it, and brings it back: how tests/system/sql/delta compares with other programs.
 //
 //   table_exchange FOLDER CONVERTER [VERSION] < COMMITS
 //

@@ -1,0 +1,62 @@
+// What goes wrong in a simulated cluster, drawn from the run's random numbers: one blow at a time.
+//
+// Processes: killed, or their machine loses its power (with or without what was not synced), and come back seconds later; a
+// client may be killed for good. Network: connections break, an answer of the NameNode is lost, two machines hear each other no
+// more or only one way, everything stalls. Disks: slow, full, syncs that fail, flipped bits. What a daemon that ended itself over
+// its disk needs is done here too: it is started again, as a supervisor would. Thread: the one of the simulation. Owner: the
+// world.
+//
+// In a group of NameNodes, most blows against a NameNode hit the leader, and a NameNode can also be paused, or cut off from the others.
+#pragma once
+
+#include <functional>
+#include <memory>
+#include <vector>
+
+#include "common/base/random.h"
+#include "tests/faults/simulation/bit_rot.h"
+#include "tests/faults/simulation/kernel/machine.h"
+
+namespace tusk::sim {
+
+class Nemesis {
+ public:
+  struct Cluster {
+    std::vector<Machine*> machines;  // all of them
+    std::vector<Machine*> namenodes;
+    std::function<int()> leader;  // the node that has led last, if there are several NameNodes
+    std::vector<Machine*> datanodes;
+    std::vector<Machine*> clients;  // running: at work
+    Nanos heartbeat = kSecond;      // of the DataNodes; faults last some of these
+  };
+  Nemesis(Cluster cluster, Random& random);
+
+  void Strike();
+  // The process of this node ended itself. False: it had no reason.
+  bool MayDie(int node);
+  void Heal();  // everything but the flipped bits
+  // Flips bits. To be called when all is healed.
+  void Rot();
+  const BitRot& bit_rot() const { return bit_rot_; }
+  int clients_lost() const { return clients_lost_; }
+
+ private:
+  Nanos Within(int heartbeats);
+  Nanos Later();
+  Machine& AnyNameNode();
+  Machine& AnyDataNode();
+  Machine& AnyDaemon();
+  void StrikeGroup();
+  void Partition();
+  void Isolate(const Machine& machine, const std::vector<Machine*>& others);
+  void FillDisk(Machine& machine);
+  void LoseAnswer();
+  void LoseClient();
+
+  const Cluster cluster_;
+  Random& random_;
+  BitRot bit_rot_;
+  int clients_lost_ = 0;
+};
+
+}  // namespace tusk::sim

@@ -1,0 +1,336 @@
+#include "tests/faults/simulation/world.h"
+
+#include <glog/logging.h>
+
+#include "dfs/client/file_system.h"
+#include "dfs/datanode/datanode.h"
+#include "dfs/namenode/namenode.h"
+#include "dfs/protocol/settings.h"
+#include "mapreduce/jobtracker/job_tracker.h"
+#include "mapreduce/protocol/jobtracker_settings.h"
+#include "mapreduce/protocol/settings.h"
+#include "tests/faults/simulation/failover_drill.h"
+#include "tests/faults/simulation/kernel/network.h"
+#include "tests/faults/simulation/verifier.h"
+#include "tests/faults/simulation/workload.h"
+
+namespace tusk::sim {
+namespace {
+
+constexpr uint64_t kPromises = 20;  // about as many as the clients of a run are given
+constexpr Nanos kGroupTimerSlack = 55 * kMilli;
+constexpr Nanos kLongestWork = 120 * kSecond;
+// Clients that wait out a timeout amid frequent faults would make a few runs cost more than all others.
+constexpr Nanos kLongestWorkOfGroup = 6 * kSecond;
+constexpr Nanos kLongestHealing = 300 * kSecond;
+constexpr Nanos kLongestVerifying = 1000 * kSecond;
+
+const std::vector<std::pair<std::string, std::string>> kSettings = {
+    {"dfs.block_size", "16k"},
+    {"dfs.packet_bytes", "4k"},
+    {"dfs.chunk_bytes", std::to_string(World::kChunkBytes)},
+    {"dfs.write_window_packets", "4"},
+    {"dfs.datanode_reserved", "1m"},
+    {"dfs.client_timeout", "60s"},
+    {"dfs.local_reads", "false"},  // descriptors cannot be passed on a disk in memory
+    {"dfs.namenode_dir", "/sim/namenode"},
+    {"dfs.namenode_cache", "1m"},
+    {"dfs.namenode_log_segment", "64k"},  // a run goes through several
+    {"dfs.datanode_dir", std::string(World::kDataNodeFolder)},
+    {"dfs.webhdfs_requests", "1"},  // each costs a thread
+    {"dfs.user", "simulation"},
+};
+const std::vector<std::pair<std::string, int>> kSettingsInHeartbeats = {
+    {"dfs.heartbeat_interval", 1},           {"dfs.datanode_dead_after", 10}, {"dfs.replication_interval", 1},
+    {"dfs.pending_replication_timeout", 10}, {"dfs.data_timeout", 4},         {"dfs.scrub_period", 20},
+};
+constexpr uint16_t kSimulatedNameNodePort = 8020, kSimulatedJobTrackerPort = 8021;
+
+std::string Address(int node) { return "10.0.0." + std::to_string(node); }
+
+World* the_world = nullptr;
+
+}  // namespace
+
+void World::Died() {
+  the_world->NodeDied();
+  std::abort();
+}
+
+World::World(const WorldOptions& options)
+    : options_(options),
+      random_(options.seed * 0x9E3779B97F4A7C15 + 1),
+      watch_(options.namenodes + options.datanodes, [this](const std::string& broken) { Fail(broken); }),
+      jobs_(Masters(kSimulatedJobTrackerPort)) {
+  the_world = this;
+  google::InstallFailureFunction(&Died);
+  const auto add = [&](int node, const std::string& name, Machine::Program program) {
+    machines_.push_back(std::make_unique<Machine>(node, name, std::move(program)));
+  };
+  for (int i = 0; i < options_.namenodes; ++i) {
+    add(kFirstNameNode + i, "namenode" + std::to_string(i + 1), [this, i] { RunNameNode(kFirstNameNode + i); });
+  }
+  for (int i = 0; i < options_.datanodes; ++i) {
+    add(kFirstDataNode + i, "datanode" + std::to_string(i + 1), [this, i] { RunDataNode(kFirstDataNode + i); });
+  }
+  for (int i = 0; i < options_.clients; ++i) {
+    add(kFirstClient + i, "client" + std::to_string(i + 1), [this, i] { RunClient(kFirstClient + i); });
+  }
+  if (const int node = kFirstClient + options_.clients; has_jobtrackers())
+    add(node, "job-client", [this, node] { RunJobClient(node); });
+  add(kVerifier, "verifier", [this] { Verify(); });
+  Nemesis::Cluster cluster;
+  for (const auto& machine : machines_) {
+    cluster.machines.push_back(machine.get());
+    if (IsNameNode(machine->node())) cluster.namenodes.push_back(machine.get());
+    if (IsDataNode(machine->node())) cluster.datanodes.push_back(machine.get());
+    if (machine->node() > kVerifier) cluster.clients.push_back(machine.get());
+  }
+  cluster.leader = [this] { return watch_.FindLeader(); };
+  cluster.heartbeat = heartbeat();
+  nemesis_ = std::make_unique<Nemesis>(std::move(cluster), random_);
+}
+
+std::vector<net::Endpoint> World::Masters(uint16_t port) const {
+  std::vector<net::Endpoint> masters;
+  for (int i = 0; i < options_.namenodes; ++i) masters.push_back({Address(kFirstNameNode + i), port});
+  return masters;
+}
+
+config::Config World::ConfigOf(int node) const {
+  const bool has_jobtracker = has_jobtrackers() && IsNameNode(node);
+  config::Config config = has_jobtracker
+                              ? config::Config::Defaults({dfs::kDfsSettings, mr::kMapReduceSettings, mr::kJobTrackerSettings})
+                              : config::Config::Defaults({dfs::kDfsSettings});
+  const auto set = [&](const std::string& name, const std::string& value) {
+    const Status status = config.Set(name, value);
+    CHECK(status.ok()) << status;
+  };
+  for (const auto& [name, value] : kSettings) set(name, value);
+  for (const auto& [name, count] : kSettingsInHeartbeats) set(name, std::to_string(count * heartbeat() / kMilli) + "ms");
+  set("dfs.namenode_address", rpc::AddressListText(Masters(kSimulatedNameNodePort)));
+  set("dfs.namenode_http_address", Address(IsNameNode(node) ? node : kFirstNameNode) + ":9870");
+  if (has_group() && IsNameNode(node))
+    set("dfs.namenode_own_address", Address(node) + ":" + std::to_string(kSimulatedNameNodePort));
+  if (has_group() && options_.seed % 5 == 0) set("dfs.snapshot_interval_entries", "20");
+  if (has_group()) set("dfs.audit_log", "off");
+  if (has_jobtracker) {
+    set("mapreduce.jobtracker_address", rpc::AddressListText(Masters(kSimulatedJobTrackerPort)));
+    set("mapreduce.jobtracker_http_address", Address(node) + ":50030");
+    set("mapreduce.jobtracker_dir", "/sim/jobtracker");
+    set("mapreduce.history_dir", "");  // The verifier could not close a file that a crash has left open.
+    set("jobtracker.own_address", Address(node) + ":" + std::to_string(kSimulatedJobTrackerPort));
+    set("jobtracker.snapshot_bytes", "1k");
+  }
+  if (has_group() && node == kFirstClient) set("dfs.standby_reads", "true");
+  // Blocks are small here: in half of the runs each has files of its own.
+  if (options_.seed % 2 == 0) set("dfs.packed_block_bytes", "0");
+  if (IsDataNode(node)) {
+    set("dfs.datanode_host", Address(node));
+    set("dfs.node_name", "datanode" + std::to_string(node - kFirstDataNode + 1));
+    set("dfs.rack", "/rack" + std::to_string(node % 2));
+  }
+  if (node >= kVerifier) set("dfs.client_host", Address(node));
+  return config;
+}
+
+dfs::ClientOptions World::ClientOptionsOf(int node, int namenode) const {
+  auto options = dfs::ClientOptions::FromConfig(ConfigOf(node));
+  CHECK(options.ok()) << options.status();
+  if (namenode != 0) {
+    options->namenode.host = Address(namenode);
+    options->namenodes.clear();
+  }
+  return *options;
+}
+
+std::shared_ptr<dfs::FileSystem> World::Connect(int node) const {
+  auto fs = dfs::FileSystem::Connect(ClientOptionsOf(node));
+  CHECK(fs.ok()) << fs.status();
+  return *fs;
+}
+
+void World::Fail(const std::string& broken) {
+  if (failure_.empty()) failure_ = broken;
+}
+
+Machine& World::MachineOf(int node) {
+  for (const auto& machine : machines_) {
+    if (machine->node() == node) return *machine;
+  }
+  LOG(FATAL) << "no machine " << node;
+}
+
+// A daemon that cannot start is started again, as its operator would.
+void World::RunNameNode(int node) {
+  if (has_jobtrackers()) Scheduler::Get().Spawn(node, "jobtracker", [this, node] { RunJobTracker(node); });
+  for (;;) {
+    auto namenode = dfs::NameNode::Start(ConfigOf(node));
+    if (namenode.ok() && has_group()) watch_.WatchNameNode(node, **namenode);
+    if (namenode.ok()) return static_cast<void>(namenode->release());  // ends with its machine
+    LOG(WARNING) << namenode.status();
+    Scheduler::Get().Sleep(kSecond);
+  }
+}
+
+void World::RunJobTracker(int node) {
+  for (;;) {
+    auto jobtracker = mr::JobTracker::Start(ConfigOf(node));
+    if (jobtracker.ok()) return static_cast<void>(jobtracker->release());
+    LOG(WARNING) << jobtracker.status();
+    Scheduler::Get().Sleep(kSecond);
+  }
+}
+
+void World::RunDataNode(int node) {
+  for (;;) {
+    auto datanode = dfs::DataNode::Start(ConfigOf(node));
+    if (datanode.ok() && has_group()) watch_.WatchDataNode(node, **datanode);
+    if (datanode.ok()) return static_cast<void>(datanode->release());
+    LOG(WARNING) << datanode.status();
+    Scheduler::Get().Sleep(kSecond);
+  }
+}
+
+// The drill's client borrows the address of the verifier, which starts later.
+void World::RunDrill() {
+  FailoverDrill::Cluster cluster;
+  for (const auto& machine : machines_) {
+    if (IsNameNode(machine->node())) cluster.namenodes.push_back(machine.get());
+    if (IsDataNode(machine->node())) cluster.datanodes.push_back(machine.get());
+  }
+  cluster.heartbeat = heartbeat();
+  cluster.client = [this](int namenode) { return ClientOptionsOf(kVerifier, namenode); };
+  Machine client(kVerifier, "drill", [this, cluster, seed = random_()] {
+    FailoverDrill drill(cluster, watch_, seed);
+    if (const Status kept = drill.Run((options_.seed - 1) + (options_.seed - 1) / 10); !kept.ok())
+      Fail("in the drill: " + kept.ToString());
+    drilled_ = true;
+    Scheduler::Get().Wake(&drilled_);
+    for (;;) Scheduler::Get().Sleep(3600 * kSecond);
+  });
+  client.Boot();
+  const Nanos deadline = Scheduler::Get().now() + kLongestVerifying;
+  while (!drilled_ && failure_.empty()) {
+    if (Scheduler::Get().now() > deadline) Fail("the drill waits for ever");
+    Scheduler::Get().Block(&drilled_, Scheduler::Get().now() + kSecond);
+  }
+  client.Kill();
+}
+
+void World::RunClient(int node) {
+  const std::shared_ptr<dfs::FileSystem> fs = Connect(node);
+  Workload workload(*fs, model_, "/client" + std::to_string(node), random_(), 2 * heartbeat(), [this] { NotePromise(); });
+  for (int i = 0; i < options_.operations && failure_.empty(); ++i) {
+    if (std::string broken = workload.Step(); !broken.empty()) failure_ = broken;
+  }
+  EndClient(node);
+}
+
+void World::RunJobClient(int node) {
+  Fail(jobs_.Run(random_(), 2 * heartbeat(), [this] { NotePromise(); }));
+  EndClient(node);
+}
+
+void World::NotePromise() {
+  if (++promises_ == last_promise_) Scheduler::Get().Wake(&promises_);
+}
+
+void World::EndClient(int node) {
+  ++clients_done_;
+  MachineOf(node).Died();
+  for (;;) Scheduler::Get().Sleep(3600 * kSecond);
+}
+
+void World::Verify() {
+  const std::shared_ptr<dfs::FileSystem> fs = Connect(kVerifier);
+  std::string broken = VerifyAll(*fs, model_, Scheduler::Get().now() + kLongestHealing, doing_);
+  doing_ = "a write";
+  if (broken.empty()) broken = WriteUndisturbed(*fs, Scheduler::Get().now() + kLongestHealing);
+  doing_ = "the jobs";
+  if (broken.empty() && has_jobtrackers()) broken = jobs_.Verify(*fs, Scheduler::Get().now() + kLongestHealing);
+  doing_ = "repair of flipped bits";
+  const Nanos deadline = Scheduler::Get().now() + kLongestHealing;
+  while (broken.empty() && failure_.empty() && !nemesis_->bit_rot().Remaining().empty()) {
+    if (Scheduler::Get().now() > deadline) broken = nemesis_->bit_rot().Remaining();
+    Scheduler::Get().Sleep(heartbeat());
+  }
+  doing_ = "the return of all daemons";
+  const Nanos last = Scheduler::Get().now() + kLongestHealing;
+  while (has_group() && broken.empty() && failure_.empty() && !watch_.FindTrouble().empty()) {
+    if (Scheduler::Get().now() > last) broken = "although all is healed, " + watch_.FindTrouble();
+    Scheduler::Get().Sleep(heartbeat());
+  }
+  Fail(broken);
+  verified_ = true;
+  Scheduler::Get().Wake(&verified_);
+  for (;;) Scheduler::Get().Sleep(3600 * kSecond);
+}
+
+// LOG(FATAL) or CHECK in a daemon: its process ends. That is right when its disk failed, and a finding otherwise.
+void World::NodeDied() {
+  const int node = Scheduler::Get().node();
+  if (node == 0) return;
+  if (!nemesis_->MayDie(node) && failure_.empty()) failure_ = "node " + std::to_string(node) + " ended itself";
+  MachineOf(node).Kill();
+}
+
+std::string World::Run() {
+  // An idle group wakes up less often if its timers are late. Some runs have exact ones.
+  if (has_group() && options_.seed % 7 != 0) Scheduler::Get().timer_slack = kGroupTimerSlack;
+  Network::Get().link.delay = static_cast<Nanos>(20 * kMicro + random_.Below(kMilli));
+  Network::Get().link.jitter = static_cast<Nanos>(random_.Below(4 * kMilli));
+  if (random_.OneIn(2)) Network::Get().short_write_one_in = 4;
+  for (const auto& machine : machines_) {
+    if (machine->node() < kVerifier) machine->Boot();
+  }
+  if (has_group() && options_.faults && random_.OneIn(options_.drill_one_in)) {
+    RunDrill();
+  } else {
+    Scheduler::Get().Sleep(3 * heartbeat());
+  }
+  if (!failure_.empty()) return failure_;
+  for (const auto& machine : machines_) {
+    if (machine->node() <= kVerifier) continue;
+    ++clients_begun_;
+    machine->Boot();
+  }
+  const Nanos end = Scheduler::Get().now() + (has_group() ? kLongestWorkOfGroup : kLongestWork);
+  const uint64_t calm =
+      static_cast<uint64_t>(heartbeat() * 3 / 10) + random_.Below(static_cast<uint64_t>(5 * heartbeat()));  // between faults
+  if (options_.faults && random_.OneIn(2)) last_promise_ = 1 + random_.Below(kPromises);
+  const auto at_work = [this] { return clients_at_work() > 0 && promises_ < last_promise_ && failure_.empty(); };
+  while (at_work() && Scheduler::Get().now() < end) {
+    Scheduler::Get().Block(&promises_, Scheduler::Get().now() + static_cast<Nanos>(random_.Below(calm)));
+    if (options_.faults && at_work()) nemesis_->Strike();
+  }
+  LOG(INFO) << "simulation: every machine loses its power";
+  // What is acknowledged must survive the loss of everything that was not synced, everywhere at once.
+  for (const auto& machine : machines_) {
+    if (machine->node() < kVerifier) {
+      machine->PowerCut(true);
+    } else if (machine->node() != kVerifier) {
+      machine->Kill();
+    }
+  }
+  Scheduler::Get().Sleep(10 * kSecond);
+  nemesis_->Heal();
+  for (const auto& machine : machines_) {
+    if (machine->node() > kVerifier) continue;
+    // The others must wait for a late DataNode, or be enough. It may be taken for dead meanwhile.
+    const Nanos latest = (has_group() ? 14 : 30) * heartbeat();
+    const bool late = options_.faults && IsDataNode(machine->node()) && random_.OneIn(has_group() ? 8 : 4);
+    const Nanos boot = late ? static_cast<Nanos>(random_.Below(static_cast<uint64_t>(latest))) : 0;
+    Scheduler::Get().At(Scheduler::Get().now() + boot, [&machine] { machine->Boot(); });
+  }
+  LOG(INFO) << "simulation: all is healed";
+  if (options_.faults && random_.OneIn(4)) nemesis_->Rot();
+  const Nanos last = Scheduler::Get().now() + kLongestVerifying;
+  while (!verified_ && failure_.empty()) {
+    if (Scheduler::Get().now() > last) failure_ = "the verifier waits for ever: " + doing_;
+    Scheduler::Get().Block(&verified_, Scheduler::Get().now() + kSecond / 2);
+  }
+  return failure_;
+}
+
+}  // namespace tusk::sim

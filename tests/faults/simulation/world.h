@@ -1,0 +1,93 @@
+// One simulated cluster: one or three NameNodes, some DataNodes, clients; and what happens to them, by seed.
+//
+// With several NameNodes, some runs begin with a failover drill, and FailoverWatch checks the DataNodes' epochs throughout. In every
+// eighth run, each NameNode's machine also has a JobTracker, and one more client submits jobs.
+//
+// Thread: the first thread of the simulation drives it. Owner: the run.
+#pragma once
+
+#include <memory>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "common/config/config.h"
+#include "dfs/client/file_system.h"
+#include "tests/faults/simulation/failover_watch.h"
+#include "tests/faults/simulation/job_workload.h"
+#include "tests/faults/simulation/kernel/machine.h"
+#include "tests/faults/simulation/model.h"
+#include "tests/faults/simulation/nemesis.h"
+
+namespace tusk::sim {
+
+struct WorldOptions {
+  uint64_t seed = 1;
+  int namenodes = 1;
+  int datanodes = 4;
+  int clients = 2;
+  int operations = 10;  // of each client
+  bool faults = true;
+  // With several NameNodes, so many runs share one drill. Drills vary less than random faults do.
+  uint64_t drill_one_in = 3;
+};
+
+class World {
+ public:
+  explicit World(const WorldOptions& options);
+
+  // Empty: every promise was kept. Otherwise what was broken.
+  std::string Run();
+
+  static constexpr int kFirstNameNode = 1;
+  static constexpr int kFirstDataNode = 11;
+  static constexpr int kFirstClient = 31;
+  static constexpr int kVerifier = 30;
+  static constexpr std::string_view kDataNodeFolder = "/sim/datanode";
+  static constexpr uint32_t kChunkBytes = 512;
+
+ private:
+  config::Config ConfigOf(int node) const;
+  // With a `namenode`, the client knows only that one.
+  dfs::ClientOptions ClientOptionsOf(int node, int namenode = 0) const;
+  std::shared_ptr<dfs::FileSystem> Connect(int node) const;
+  std::vector<net::Endpoint> Masters(uint16_t port) const;
+  void RunNameNode(int node);
+  void RunJobTracker(int node);
+  void RunDataNode(int node);
+  void RunClient(int node);
+  void RunJobClient(int node);
+  void EndClient(int node);
+  void NotePromise();
+  void RunDrill();
+  void Fail(const std::string& broken);
+  bool has_group() const { return options_.namenodes > 1; }
+  bool has_jobtrackers() const { return has_group() && options_.seed % 16 < 2; }
+  // The DFS's timeouts and the faults are multiples of this. An idle group costs processor time, so its runs are four times as fast.
+  Nanos heartbeat() const { return has_group() ? kSecond / 4 : kSecond; }
+  static bool IsNameNode(int node) { return node < kFirstDataNode; }
+  static bool IsDataNode(int node) { return node >= kFirstDataNode && node < kVerifier; }
+  int clients_at_work() const { return clients_begun_ - clients_done_ - nemesis_->clients_lost(); }
+  Machine& MachineOf(int node);
+  void Verify();
+  void NodeDied();
+  __attribute__((noreturn)) static void Died();  // the type that glog wants
+
+  const WorldOptions options_;
+  Random random_;  // of the faults and the work: not the scheduler's, so that a change of code disturbs it less
+  std::vector<std::unique_ptr<Machine>> machines_;
+  Model model_;
+  FailoverWatch watch_;
+  JobWorkload jobs_;
+  std::unique_ptr<Nemesis> nemesis_;
+  int clients_begun_ = 0;
+  int clients_done_ = 0;
+  uint64_t promises_ = 0;
+  uint64_t last_promise_ = UINT64_MAX;  // with which the machines lose their power: what was only on its way is not there then
+  std::string failure_;
+  std::string doing_;  // the verifier
+  bool drilled_ = false;
+  bool verified_ = false;
+};
+
+}  // namespace tusk::sim
