@@ -19,18 +19,18 @@ constexpr Missing kMissing[] = {
     {"crypto", "there are no encryption zones; use disks that encrypt"},
     {"ec", "there is no erasure coding; `hdfs dfs -setrep` says how many replicas a file has"},
     {"zkfc", "the NameNodes elect the active one themselves; `hdfs haadmin -getAllServiceState` shows it"},
-    {"journalnode", "the NameNodes replicate their log themselves: docs/high-availability.md"},
+    {"journalnode", "the NameNodes replicate their log themselves: docs/cluster/high-availability.md"},
     {"mover", "replicas move to the storage of their policy by themselves"},
     {"diskbalancer", "replicas move between the disks of a DataNode by themselves (dfs.folder_balance_rate)"},
     {"oiv", "`hdfs dfs -ls -R` shows the namespace"},
     {"oev", "the NameNode's audit log tells who changed what"},
     {"fetchdt", "there are no delegation tokens"},
-    {"pipes", "a job in C++ is a program of its own: docs/jobs.md"},
+    {"pipes", "a job in C++ is a program of its own: docs/jobs/README.md"},
     {"queue", "the queues are in the setting mapreduce.queues, and `mapred job -list` shows each job's"},
     {"historyserver", "the JobTracker keeps the history, and `mapred job -history JOB` shows it"},
     {"credential", "there is no store of credentials"},
     {"key", "there is no store of keys"},
-    {"trace", "see the metrics and logs in docs/operations.md"},
+    {"trace", "see the metrics and logs in docs/cluster/operations.md"},
 };
 
 // --config DIR and the options that concern Hadoop's Java and its scripts for many machines.
@@ -98,7 +98,7 @@ Result<HadoopCall> TranslateHadoopCommand(std::string_view program, std::vector<
       (arguments[1] == "-bootstrapStandby" || arguments[1] == "-initializeSharedEdits")) {
     return Status(Code::kUnimplemented, arguments[1] +
                                             " is not needed: a NameNode that starts with an empty directory copies the "
-                                            "state of the others in dfs.namenode_address; see docs/high-availability.md");
+                                            "state of the others in dfs.namenode_address; see docs/cluster/high-availability.md");
   }
   if (command == "jar") {
     TUSK_ASSIGN(call.words, TranslateJarCommand({arguments.begin() + 1, arguments.end()}, examples));

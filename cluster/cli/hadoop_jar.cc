@@ -78,7 +78,7 @@ Result<std::vector<std::string>> TranslateJarCommand(std::vector<std::string> ar
   if (!is("streaming")) {
     return Status(Code::kUnimplemented,
                   "nothing here runs the Java classes of " + jar +
-                      "; a job is programs that read and write lines (tusk job streaming -help) or a C++ program (docs/jobs.md)");
+                      "; a job is programs that read and write lines (tusk job streaming -help) or a C++ program (docs/jobs)");
   }
   // Some name the jar's main class too.
   if (!arguments.empty() && arguments.front() == "org.apache.hadoop.streaming.HadoopStreaming")

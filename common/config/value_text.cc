@@ -67,7 +67,8 @@ std::string FormatInteger(const SettingInfo& info, int64_t value) {
 }
 
 // The counterparts of these settings in Hadoop and ZooKeeper count in milliseconds too, so a number without a unit has only one
-// meaning. Other durations are minutes, seconds or hours there, or have no counterpart. docs/settings.md has the same list.
+// meaning. Other durations are minutes, seconds or hours there, or have no counterpart. docs/reference/settings.md has the same
+// list.
 constexpr std::string_view kSettingsInMilliseconds[] = {
     "coordination.max_session_timeout",
     "coordination.min_session_timeout",

@@ -1,4 +1,4 @@
-// WebHDFS of this server (docs/webhdfs.md), as the explorer uses it. What fails throws an Error whose message is a sentence.
+// WebHDFS of this server (docs/dfs/webhdfs.md), as the explorer uses it. What fails throws an Error whose message is a sentence.
 import { consoleUser } from './console_link.js';
 import { encodePath } from './paths.js';
 

@@ -1,4 +1,4 @@
-// Rows into tables, through `tusk ingest` (docs/ingest.md; ingest/examples/write_readings.cc is a whole program).
+// Rows into tables, through `tusk ingest` (docs/ingest/write-api.md; ingest/examples/write_readings.cc is a whole program).
 //
 // Errors: calls are tried again while the server is away or asks to wait, for IngestOptions::timeout; then kUnavailable, kDeadlineExceeded
 //         or kResourceExhausted. kNotFound: no such table, or the stream has expired.

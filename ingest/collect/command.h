@@ -1,4 +1,5 @@
-// `tusk collect`: the agent that sends logs into the DFS and into tables (docs/collect.md). Thread: main, before any other exists.
+// `tusk collect`: the agent that sends logs into the DFS and into tables (docs/ingest/collect.md).
+// Thread: main, before any other exists.
 #pragma once
 
 #include <functional>

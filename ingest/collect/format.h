@@ -1,4 +1,5 @@
-// The forms of log lines, and what each becomes: one JSON object with the same keys for all lines of a form (docs/collect.md).
+// The forms of log lines, and what each becomes: one JSON object with the same keys for all lines of a form
+// (docs/ingest/collect.md).
 //
 // A function that converts appends the object, without a line end, or appends nothing and answers why the line is none of its
 // form. Lines are UTF-8. Thread: pure functions.

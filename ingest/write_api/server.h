@@ -1,4 +1,4 @@
-// `tusk ingest`: BigQuery's Storage Write API for the tables of the warehouse, and its pages. See docs/ingest.md.
+// `tusk ingest`: BigQuery's Storage Write API for the tables of the warehouse, and its pages. See docs/ingest/write-api.md.
 //
 // Thread: any. Owner: it serves until it is destroyed; then it answers what it has read, and moves all rows into Parquet.
 #pragma once

@@ -10,7 +10,8 @@
 //
 // Also understood: Input and Output (formats.h), Mappers, NamedOutput members (named_output.h), kMapOnly, kWholeFiles,
 // kTotalOrder, kReducers, kDivisible, Setup(Context&), EndMap(out), EndReduce(out), Usage() (main.h). Without Reduce: the values
-// folded by Combine, or as they are. docs/jobs.md is the guide. Thread: a task makes one job object and calls it from one thread.
+// folded by Combine, or as they are. docs/jobs/README.md is the guide.
+// Thread: a task makes one job object and calls it from one thread.
 #pragma once
 
 #include "mapreduce/api/job_signature.h"

@@ -246,7 +246,7 @@ const char kStreamingHelp[] =
     "  -outputformat FORMAT   TextOutputFormat, SequenceFileOutputFormat\n"
     "  -lazyOutput            no files of tasks that write nothing\n"
     "  -cmdenv NAME=VALUE     into the programs' environment\n"
-    "  -D NAME=VALUE          a property of Hadoop's; docs/jobs.md lists those that mean something here\n"
+    "  -D NAME=VALUE          a property of Hadoop's; docs/jobs/streaming.md lists those that mean something here\n"
     "  --compress FORMAT, --record-delimiter BYTES, --cr-ends-lines, --name NAME, --queue NAME, --priority P, --replication N,\n"
     "  --task-memory SIZE, --task-cpus N, --json, --local, --conf FILE, --set section.key=value: as with any job\n"
     "\n"

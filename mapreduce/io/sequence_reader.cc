@@ -66,7 +66,7 @@ Result<bool> SequenceReader::Advance() {
          {std::tuple{accepts_key_, &head.key_class, "keys"}, std::tuple{accepts_value_, &head.value_class, "values"}}) {
       if (accepts(*name)) continue;
       return InvalidArgument("the input " + split_.path + " has " + what + " of the class " + *name +
-                             ", which is not what the job's Map takes (docs/jobs.md lists the classes "
+                             ", which is not what the job's Map takes (docs/jobs/reference.md lists the classes "
                              "and their types)");
     }
     if (split_.offset > 0) TUSK_TRY(stream_->Seek(split_.offset).WithContext(split_.path));

@@ -1,4 +1,4 @@
-// The front end for flows in TOML. docs/workflows.md describes the file.
+// The front end for flows in TOML. docs/workflows/reference.md describes the file.
 //
 // Errors: kInvalidArgument, with "file:line:column: " in front.
 // Thread: any.

@@ -59,7 +59,7 @@ constexpr ObjectTypeName kObjectTypeNames[] = {
     {PG_QUERY__OBJECT_TYPE__OBJECT_VIEW, "VIEW", ObjectKind::kView},
 };
 
-constexpr const char* kUsersHint = "Users are not made in SQL. See docs/sql-privileges.md for users and passwords.";
+constexpr const char* kUsersHint = "Users are not made in SQL. See docs/sql/privileges.md for users and passwords.";
 constexpr const char* kPolicyHint = "There is no row-level security. Grant SELECT on a view that has the permitted rows.";
 constexpr const char* kWrapperHint = "CREATE EXTENSION makes the wrappers postgres_fdw, mysql_fdw, odbc_fdw and tablets_fdw.";
 constexpr const char* kCodeHint = "Send the statements one by one.";

@@ -1,4 +1,4 @@
-// The options with which COPY writes files. docs/loading.md describes them.
+// The options with which COPY writes files. docs/ingest/loading.md describes them.
 //
 // Errors: 42601 for an unknown option, and 22023 for an invalid value or an option that does not apply to the format.
 // Thread: pure functions.

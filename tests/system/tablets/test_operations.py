@@ -1,4 +1,4 @@
-"""What operators see of tablet servers, and the procedures of docs/tablets/operations.md. TUSK_TEST_SLOW=1 adds the slow cases."""
+"""What operators see of tablet servers, and the procedures of docs/tablets/operating.md. TUSK_TEST_SLOW=1 adds the slow cases."""
 import json
 import os
 import shutil

@@ -121,7 +121,7 @@ def main() -> int:
     parser.add_argument("--subnet", default="127.0.89")
     options = parser.parse_args()
     tusk = options.bin.resolve() / "tusk"
-    tables = {"docs/settings.md": settings(tusk), "docs/reference/commands.md": commands(tusk)}
+    tables = {"docs/reference/settings.md": settings(tusk), "docs/reference/commands.md": commands(tusk)}
     if tusk.with_name("tusk_sqlworker").exists():
         tables["docs/reference/sql-functions.md"] = sql_functions(tusk, options.subnet)
     stale = 0

@@ -50,8 +50,8 @@ def every_alert_has_a_case_in_which_it_fires_and_one_in_which_it_does_not(_: Wor
     cases = "".join(file.read_text() for file in tests)
     forgotten = [name for name in names if f'alertname="{name}"' not in cases]
     assert not forgotten, f"alerts without a case: {forgotten}"
-    manual = (dashboards.MONITORING.parents[1] / "docs/monitoring.md").read_text()
-    assert all(f"`{name}`" in manual for name in names), f"docs/monitoring.md lacks {[name for name in names if f'`{name}`' not in manual]}"
+    manual = (dashboards.MONITORING.parents[1] / "docs/cluster/monitoring.md").read_text()
+    assert all(f"`{name}`" in manual for name in names), f"docs/cluster/monitoring.md lacks {[name for name in names if f'`{name}`' not in manual]}"
     run("promtool", "test", "rules", *tests)
 
 

@@ -17,7 +17,7 @@ from web_files import MIB, WebFiles, noise
 
 def steps_of_the_manual():
     """The commands of each block of the migration guide, whose old cluster is called `old`."""
-    guide = (ROOT / "docs/distcp.md").read_text().split("## Migrating from HDFS")[1].split("\n## ")[0]
+    guide = (ROOT / "docs/dfs/distcp.md").read_text().split("## Migrating from HDFS")[1].split("\n## ")[0]
     return [re.findall(r"^\$ (.*)$", block, re.MULTILINE) for block in re.findall(r"```console\n(.*?)```", guide, re.DOTALL)]
 
 

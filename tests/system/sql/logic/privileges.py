@@ -1,7 +1,7 @@
 """Compares the privileges of the SQL gateway with those of PostgreSQL 15; see tests/system/sql/privileges.
 
 Each round has a schema that is closed to PUBLIC, in which new relations start as they do in PostgreSQL. The generator stays clear of the
-differences that docs/sql-privileges.md lists, and asks PostgreSQL for the state that it needs to do so.
+differences that docs/sql/privileges.md lists, and asks PostgreSQL for the state that it needs to do so.
 """
 import argparse
 import random
