@@ -1,7 +1,7 @@
 // Times views of the console for tests/bench/console. Each load has a new browser profile, and so an empty cache.
 // usage: node console_views.js URL PART
 'use strict';
-const { launchBrowser } = require('../browser/harness.js');
+const { launchBrowser } = require('../system/console/browser/harness.js');
 
 const kLoads = 5;
 const [consoleUrl, part] = process.argv.slice(2);

@@ -2,7 +2,7 @@
 cmake_minimum_required(VERSION 3.25)
 project(tusk_released_programs LANGUAGES C CXX)
 set(CMAKE_RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/bin)
-add_subdirectory(${RELEASED}/tests/system/install/libraries/programs package)
+add_subdirectory(${RELEASED}/tests/package/programs package)
 
 find_package(Tusk REQUIRED COMPONENTS mapreduce)
 find_package(ZLIB REQUIRED)

@@ -28,7 +28,7 @@ class BadMachines:
         self.testbed = testbed
         self.await_work: Callable[[], None] = lambda: None
         library = testbed.work / "faults.so"
-        subprocess.run(["cc", "-shared", "-fPIC", "-o", library, HERE / "slow_disk.c", HERE.parents[1] / "network/clock_ahead.c"], check=True)
+        subprocess.run(["cc", "-shared", "-fPIC", "-o", library, HERE / "slow_disk.c", HERE.parents[2] / "system/cluster/network/clock_ahead.c"], check=True)
         for host in MASTER_HOSTS:
             (testbed.work / host).mkdir()
             testbed.hosts[host].run(f"mount -t tmpfs -o size=256m tmpfs {testbed.work / host}")

@@ -12,7 +12,7 @@ from pathlib import Path
 from markdown import Block, blocks_of, commands_of, matches
 from waiting import poll
 
-ROOT = Path(__file__).resolve().parents[2]
+ROOT = Path(__file__).resolve().parents[4]
 NOT_RUN = ("text", "json", "mermaid")
 # Both only guard against a hang.
 COMMAND_SECONDS = 600

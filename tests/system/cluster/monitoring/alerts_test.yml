@@ -1,6 +1,6 @@
 # When alerts fire, and when not: each test has a case that must fire beside one that nearly does, and expects the first alone.
 # Run by tests/system/cluster/monitoring/run, or: promtool test rules tests/system/cluster/monitoring/alerts_test.yml
-rule_files: ["../../cluster/monitoring/rules/*.yml"]
+rule_files: ["../../../../cluster/monitoring/rules/*.yml"]
 evaluation_interval: 5s
 tests:
   - interval: 5s  # a node that misses one scrape is not down

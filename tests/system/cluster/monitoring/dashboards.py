@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
-MONITORING = Path(__file__).resolve().parents[2] / "cluster/monitoring"
+MONITORING = Path(__file__).resolve().parents[4] / "cluster/monitoring"
 COUNTER = re.compile(r"\b(?:tusk|process)_\w+_(?:total|bucket|count|sum)\b")
 METRIC = re.compile(r"(?<![:\w])(?:tusk|process)_\w+|\bup\b")
 

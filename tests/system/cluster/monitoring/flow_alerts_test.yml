@@ -1,5 +1,5 @@
 # The alerts about workflows. For ten minutes all is well, though one of two schedulers is down.
-rule_files: ["../../cluster/monitoring/rules/flows.yml"]
+rule_files: ["../../../../cluster/monitoring/rules/flows.yml"]
 evaluation_interval: 1m
 tests:
   - interval: 1m

@@ -68,7 +68,7 @@ def prometheus_finds_every_daemon(world: World) -> None:
     assert "tusk" in world.get("status/config")["yaml"]
     rules = [rule for group in world.get("rules")["groups"] for rule in group["rules"]]
     assert all(rule["name"] and rule["type"] for rule in rules)
-    shipped = {path.name for path in (Path(__file__).resolve().parents[2] / "cluster/monitoring/rules").glob("*.yml")}
+    shipped = {path.name for path in (Path(__file__).resolve().parents[4] / "cluster/monitoring/rules").glob("*.yml")}
     assert {Path(group["file"]).name for group in world.get("rules")["groups"]} == shipped
     assert {rule["state"] for rule in rules if rule["type"] == "alerting"} <= {"inactive", "pending", "firing"}
     wait_until(lambda: world.value("up") == len(world.get("targets")["activeTargets"]), "the query up has every target", PATIENCE_S)

@@ -1,5 +1,5 @@
 # The alerts about groups of masters. The NameNodes have the fault, and the JobTrackers nearly have it.
-rule_files: ["../../cluster/monitoring/rules/*.yml"]
+rule_files: ["../../../../cluster/monitoring/rules/*.yml"]
 evaluation_interval: 5s
 tests:
   - interval: 5s

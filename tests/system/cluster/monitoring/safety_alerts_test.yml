@@ -1,5 +1,5 @@
 # The alerts about operators' mistakes, credentials and metadata disks. Each has a case that fires and one that nearly does.
-rule_files: ["../../cluster/monitoring/rules/*.yml"]
+rule_files: ["../../../../cluster/monitoring/rules/*.yml"]
 evaluation_interval: 5s
 tests:
   - interval: 5s  # conditions that daemons report

@@ -1,5 +1,5 @@
 # As alerts_test.yml, for what takes minutes or days to be sure.
-rule_files: ["../../cluster/monitoring/rules/*.yml"]
+rule_files: ["../../../../cluster/monitoring/rules/*.yml"]
 evaluation_interval: 1m
 tests:
   - interval: 1m  # repairs that go on are not worth a message

@@ -1,5 +1,5 @@
 # The alerts about subscriptions. Each metric is at its limit for ten minutes, and beyond it afterwards.
-rule_files: ["../../cluster/monitoring/rules/subscriptions.yml"]
+rule_files: ["../../../../cluster/monitoring/rules/subscriptions.yml"]
 evaluation_interval: 1m
 tests:
   - interval: 1m

@@ -1,5 +1,5 @@
 # The alerts of tablet servers. A takeover, one failed flush and the errors of clients are no reason for one.
-rule_files: [../../cluster/monitoring/rules/tablets.yml]
+rule_files: [../../../../cluster/monitoring/rules/tablets.yml]
 evaluation_interval: 5s
 tests:
   - interval: 5s

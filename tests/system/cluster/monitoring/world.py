@@ -16,7 +16,7 @@ from typing import Any
 from local_cluster import BIN, CommandFailed, LocalCluster, set_flags
 from waiting import wait_until
 
-APPEND_ROWS = Path(__file__).resolve().parents[1] / "harness/append_rows.py"
+APPEND_ROWS = Path(__file__).resolve().parents[3] / "harness/append_rows.py"
 PATIENCE_S = 90  # until a scrape, a rule and a query have seen what happened, on a busy machine
 SETTINGS = {"dfs.local_reads": "false", "mapreduce.map_slots": "2", "dfs.replication": "2", "log.format": "json", "coordination.max_session_timeout": "10m"}
 

@@ -16,7 +16,7 @@ from faults import WORKERS, Testbed
 from hosts import PREFIX, Daemon
 from waiting import wait_until
 
-PROFILES = Path(__file__).resolve().parents[2] / "cluster/packaging/profiles"
+PROFILES = Path(__file__).resolve().parents[4] / "cluster/packaging/profiles"
 KERNEL = {
     "ipv4.tcp_keepalive_time": "7200", "ipv4.tcp_keepalive_intvl": "75", "ipv4.tcp_keepalive_probes": "9", "ipv4.tcp_tw_reuse": "1",
     "ipv4.tcp_fin_timeout": "60", "core.somaxconn": "65535", "ipv4.tcp_max_syn_backlog": "65535", "ipv4.tcp_no_metrics_save": "1",

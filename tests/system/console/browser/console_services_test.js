@@ -47,7 +47,7 @@ testIf(process.env.INGEST, 'the console shows what the ingest server has taken',
   const page = await session.open(`${consoleUrl}/ingest`);
   await page.locator('[data-chart=ingest_rows] canvas').waitFor();
   tusk('sql', '-c', 'CREATE TABLE console_visits (n bigint) WITH (dead_letters = true)');
-  execFileSync(path.join(__dirname, '../harness/append_rows.py'), [`${subnet}.254:9060`, 'console_visits', '{"n": 1}', '{"n": 2}', '{"n": "x"}'], { stdio: 'pipe' });
+  execFileSync(path.join(__dirname, '../../../harness/append_rows.py'), [`${subnet}.254:9060`, 'console_visits', '{"n": 1}', '{"n": 2}', '{"n": "x"}'], { stdio: 'pipe' });
   await page.getByRole('row', { name: /^public\.console_visits \S+ 0 2 1 / }).waitFor();
   await eventually('the rows are in their chart', () => sumOfSamples(page, 'ingest_rows'));
   await assertReadable(page, 'ingest');

@@ -6,7 +6,7 @@ const path = require('node:path');
 const { assertAccessible, subnet, test, tusk } = require('./harness.js');
 
 const ingest = `http://${subnet}.254:9061/`;
-const append = (...rows) => execFileSync(path.join(__dirname, '../harness/append_rows.py'), [`${subnet}.254:9060`, 'visits', ...rows], { stdio: 'pipe' });
+const append = (...rows) => execFileSync(path.join(__dirname, '../../../harness/append_rows.py'), [`${subnet}.254:9060`, 'visits', ...rows], { stdio: 'pipe' });
 
 test('the page of the ingest server follows rows, dead letters and their table, also on a telephone in the dark', async (session) => {
   const page = await session.open(ingest);

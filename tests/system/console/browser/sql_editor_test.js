@@ -144,7 +144,7 @@ test('completion offers keywords, functions, tables and columns, with quotes whe
   await treeItem(page, 'Big Cats').dblclick();
   assert.equal(await editorText(page), 'TABLE "Zoo"."Big Cats"');
 
-  const reference = fs.readFileSync(path.join(__dirname, '../../docs/reference/sql-functions.md'), 'utf8');
+  const reference = fs.readFileSync(path.join(__dirname, '../../../../docs/reference/sql-functions.md'), 'utf8');
   const functions = await page.evaluate(async () => (await import('/assets/sql_completion.js')).kFunctions);
   assert.deepEqual(functions.filter((name) => !reference.includes(`\`${name}\``)), ['coalesce'], 'only COALESCE is syntax');
 });

@@ -14,7 +14,7 @@ from waiting import wait_until
 
 SUBNET = "127.0.172"
 USER = getpass.getuser()
-MANUAL = (Path(__file__).parents[2] / "docs/databases/polling.md").read_text()
+MANUAL = (Path(__file__).parents[4] / "docs/databases/polling.md").read_text()
 TRIGGERS = re.findall(r"```sql\n(CREATE TABLE orders_changes.*?)```", MANUAL, re.DOTALL)
 
 

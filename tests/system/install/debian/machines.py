@@ -82,7 +82,7 @@ class Site:
 
 def documented(heading: str) -> list[str]:
     """The commands below a heading of docs/install.md."""
-    found = re.search(rf"## {heading}\n.*?```\w*\n(.*?)```", (HERE.parents[1] / "docs/install.md").read_text(), re.DOTALL)
+    found = re.search(rf"## {heading}\n.*?```\w*\n(.*?)```", (HERE.parents[3] / "docs/install.md").read_text(), re.DOTALL)
     assert found, heading
     return [line.removeprefix("$ ") for line in found[1].splitlines()]
 

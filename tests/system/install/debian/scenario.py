@@ -17,7 +17,7 @@ from waiting import wait_until
 
 DAEMONS = ("namenode", "datanode", "jobtracker", "tasktracker", "coordinator", "sqlgateway", "ingest", "tabletserver", "scheduler",
            "console")
-APPEND_ROWS = Path(__file__).resolve().parents[1] / "harness/append_rows.py"
+APPEND_ROWS = Path(__file__).resolve().parents[3] / "harness/append_rows.py"
 # What dpkg, apt and the system's users leave in any case.
 OF_THE_SYSTEM = ("var/lib/dpkg", "var/lib/apt", "var/cache", "var/log/dpkg.log", "var/log/apt", "var/log/alternatives.log", "etc/ld.so.cache", "run", "proc",
                  "packages", "tmp", "etc/passwd", "etc/group", "etc/shadow", "etc/gshadow", "etc/subuid", "etc/subgid", "var/lib/systemd", "dev")

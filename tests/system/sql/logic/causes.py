@@ -6,7 +6,7 @@ from pathlib import Path
 
 from servers import Answer
 
-SENTENCES = Path(__file__).resolve().parents[3] / "docs/sql/differences.md"
+SENTENCES = Path(__file__).resolve().parents[4] / "docs/sql/differences.md"
 DATA, STATEMENT = "22", "42"  # classes of SQLSTATE
 
 

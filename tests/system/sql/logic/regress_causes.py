@@ -3,7 +3,7 @@
 import re
 from pathlib import Path
 
-MANUAL = Path(__file__).resolve().parents[3] / "docs/sql/differences.md"
+MANUAL = Path(__file__).resolve().parents[4] / "docs/sql/differences.md"
 
 # Each cause has words that docs/sql/differences.md must contain, a pattern for the names of files, and a pattern for their statements.
 CAUSES: list[tuple[str, str, str]] = [

@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from pathlib import Path
 
-DIRECTORY = Path(__file__).resolve().parents[3] / "sqlgateway/language/functions"
+DIRECTORY = Path(__file__).resolve().parents[4] / "sqlgateway/language/functions"
 DECLARATION = re.compile(r"(\w+) ([^(]*)\(([^)]*)\)(?: -> (\([^)]*\)|\S+))?(?: = (.*))?")
 COMPARISONS = ["=", "<>", "<", "<=", ">", ">="]
 

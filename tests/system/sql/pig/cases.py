@@ -17,7 +17,7 @@ from collections.abc import Callable
 from pathlib import Path
 
 HERE = Path(__file__).resolve().parent
-sys.path.insert(0, str(HERE.parent / "harness"))
+sys.path.insert(0, str(HERE.parents[2] / "harness"))
 import maven
 import random_scripts
 from local_cluster import BIN, SUBNET, LocalCluster, seeded_random

@@ -10,7 +10,7 @@ import tempfile
 import unittest
 from pathlib import Path
 
-ROOT = Path(__file__).resolve().parents[2]
+ROOT = Path(__file__).resolve().parents[4]
 PROGRAM = Path(os.environ.get("TUSK_TEST_BIN", ROOT / "build/release/bin")) / "tusk_pig"
 LOAD = "a = LOAD 'in.txt' AS (k:chararray, n:int);\n"
 ROWS = "(x,1)\n(y,2)\n"

@@ -9,7 +9,7 @@ import tempfile
 import unittest
 from pathlib import Path
 
-ROOT = Path(__file__).resolve().parents[2]
+ROOT = Path(__file__).resolve().parents[4]
 PROGRAM = Path(os.environ.get("TUSK_TEST_BIN", ROOT / "build/release/bin")) / "tusk_pig"
 ROWS = 2000
 # k is "a" in half of the rows, "b" in a quarter, and unique in the others. n counts from 1.

@@ -3,7 +3,7 @@ import pathlib
 import re
 from collections.abc import Iterator
 
-FUNCTIONS = pathlib.Path(__file__).resolve().parents[3] / "sqlgateway/language/functions"
+FUNCTIONS = pathlib.Path(__file__).resolve().parents[4] / "sqlgateway/language/functions"
 MARK = "-- typed"
 # The functions of system.sig need a session, and these give another answer each time.
 VOLATILE = {"random", "gen_random_uuid", "clock_timestamp", "timeofday", "sample"}

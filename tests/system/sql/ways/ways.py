@@ -14,7 +14,7 @@ import random_queries
 import star_schema
 import typed_queries
 
-ROOT = pathlib.Path(__file__).resolve().parents[3]
+ROOT = pathlib.Path(__file__).resolve().parents[4]
 PROGRAM = ROOT / "build/release/bin/sql_ways"
 TPCH_SCALE = "0.03"  # two groups of rows in the largest table, which tasks can share
 

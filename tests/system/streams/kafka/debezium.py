@@ -11,7 +11,7 @@ from postgres_server import PASSWORD, PostgresServer
 from servers import Broker, Topics
 from waiting import wait_until
 
-RECORDED = Path(__file__).parents[1] / "databases/debezium"
+RECORDED = Path(__file__).parents[2] / "ingest/databases/debezium"
 USER = getpass.getuser()
 DECLARED = """items (id integer, price numeric(10,2), note text); cleared (id integer);
     typed (id bigint, flag boolean, small smallint, single real, wide double precision, fixed numeric(30,5), free numeric, words text, bytes bytea,

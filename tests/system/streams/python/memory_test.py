@@ -30,7 +30,7 @@ def peer_results(program):
 
 
 def example_of_manual(number):
-    return (HERE / "../../docs/streams/python.md").read_text().split("```python")[number].split("```")[0]
+    return (HERE / "../../../../docs/streams/python.md").read_text().split("```python")[number].split("```")[0]
 
 
 def output_of(*words):
