@@ -191,7 +191,7 @@ class LostRowLog(unittest.TestCase):
 
 
 class Values(unittest.TestCase):
-    """The ways into a table that tests/system/sql/stored_values.test cannot take. The expected values are PostgreSQL 15's."""
+    """The ways into a table that tests/system/sql/statements/stored_values.test cannot take. The expected values are PostgreSQL 15's."""
 
     def execute(self, statement, values, types):
         """Sends text parameters in the extended protocol, and returns the error message."""

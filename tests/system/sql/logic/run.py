@@ -9,7 +9,7 @@ import records
 from records import Record
 from servers import OTHERS, USER, Answer, Client, Server, gateway, postgres
 
-FOLDER = Path(__file__).resolve().parents[1]
+FOLDER = Path(__file__).resolve().parents[1] / "statements"
 
 
 class File:
