@@ -1,7 +1,11 @@
 # Tusk: one CMake library per second-level folder (compiled in bundles, see TuskBundles), explicit source lists, one `tusk` binary.
 # The layering (tests > cluster > ingest > sqlgateway > tablets > mapreduce > dfs > coordination > common) is checked by tests/lint.
 cmake_minimum_required(VERSION 3.25)
-project(tusk VERSION 0.1.0 LANGUAGES C CXX)  # C: Cap'n Proto's package file runs a libatomic check in C
+# The version of the whole release is the one in pyproject.toml, because pip cannot read a file outside of python/.
+file(STRINGS python/pyproject.toml version_line REGEX "^version = ")
+string(REGEX MATCH "[0-9.]+" release_version "${version_line}")
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS python/pyproject.toml)
+project(tusk VERSION ${release_version} LANGUAGES C CXX)  # C: Cap'n Proto's package file runs a libatomic check in C
 
 set(CMAKE_CXX_STANDARD 20)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)

@@ -1,15 +1,15 @@
-# TUSK_HAS_INGEST says whether there is all that `tusk ingest` needs: the SQL engine and gRPC.
+# TUSK_HAS_GRPC says whether gRPC was found, and TUSK_HAS_INGEST whether there is also the SQL engine, which `tusk ingest` needs.
 # tusk_proto(NAME a.proto ...): generated C++ of messages and services, included as "<folder>/a.pb.h" and "<folder>/a.grpc.pb.h".
-if(TUSK_HAS_SQL)  # this takes pkg-config long on Debian 13
-  pkg_check_modules(grpc QUIET grpc++ protobuf)
-endif()
+pkg_check_modules(grpc QUIET grpc++ protobuf)
 find_program(TUSK_PROTOC protoc)
 find_program(TUSK_GRPC_PLUGIN grpc_cpp_plugin)
+set(TUSK_HAS_GRPC OFF)
 set(TUSK_HAS_INGEST OFF)
-if(TUSK_HAS_SQL AND grpc_FOUND AND TUSK_PROTOC AND TUSK_GRPC_PLUGIN)
-  set(TUSK_HAS_INGEST ON)
-elseif(TUSK_HAS_SQL)
-  message(STATUS "tusk ingest: not built; run cluster/setup, which brings libgrpc++-dev and protobuf-compiler-grpc")
+if(grpc_FOUND AND TUSK_PROTOC AND TUSK_GRPC_PLUGIN)
+  set(TUSK_HAS_GRPC ON)
+  set(TUSK_HAS_INGEST ${TUSK_HAS_SQL})
+else()
+  message(STATUS "tusk ingest and tusk tabletserver: not built; run cluster/setup, which brings libgrpc++-dev and protobuf-compiler-grpc")
 endif()
 
 function(tusk_proto name)

@@ -146,7 +146,7 @@ install(EXPORT TuskSharedTargets NAMESPACE Tusk:: DESTINATION ${tusk_package_dir
 install(EXPORT TuskTargets NAMESPACE Tusk:: DESTINATION ${tusk_package_dir})
 
 configure_package_config_file(cmake/TuskConfig.cmake.in ${CMAKE_BINARY_DIR}/TuskConfig.cmake INSTALL_DESTINATION ${tusk_package_dir})
-write_basic_package_version_file(${CMAKE_BINARY_DIR}/TuskConfigVersion.cmake COMPATIBILITY SameMinorVersion)
+write_basic_package_version_file(${CMAKE_BINARY_DIR}/TuskConfigVersion.cmake COMPATIBILITY SameMajorVersion)
 install(FILES ${CMAKE_BINARY_DIR}/TuskConfig.cmake ${CMAKE_BINARY_DIR}/TuskConfigVersion.cmake DESTINATION ${tusk_package_dir})
 
 add_custom_target(installable DEPENDS ${tusk_examples} ${tusk_sql_programs} tusk tusk_distcp tusk_streaming tusk_hdfs tusk_dfs_capi tusk_mapreduce tusk_mapreduce_datastream)

@@ -25,13 +25,13 @@ add_library(tusk_boost INTERFACE)
 target_link_libraries(tusk_boost INTERFACE Boost::headers Threads::Threads)
 target_compile_definitions(tusk_boost INTERFACE BOOST_ASIO_SEPARATE_COMPILATION BOOST_ASIO_NO_DEPRECATED)
 
-# Programs take the archives of these packages, and of the C++ runtime, and stay where they are linked to: to load, relocate and map shared libraries
-# and a movable program takes two thirds of the time of a short command (docs/performance.md, "Shell"). Before all else on the
-# command line, so that the shared ones behind them are not needed any more. libisal has no archive; libc stays shared for the sake of name services.
+# Programs link these packages and the C++ runtime statically, because loading shared libraries takes most of the time of a short command. The
+# archives come first on the command line, so that --as-needed drops the shared libraries after them. OpenSSL, Expat and libfuse stay shared, so that
+# the system's security updates reach them. libisal has no archive, and that of libunwind is not position-independent.
 add_library(tusk_archives INTERFACE)
 if(NOT TUSK_SANITIZE)
   # gcc_eh, the compiler's unwinder, stands before libunwind, which glog brings for its traces: exceptions thrown through that one cost many times as much.
-  set(archives expat fuse3 bz2 lz4 snappy z zstd ssl crypto leveldb capnp kj glog gflags gcc_eh unwind lzma)
+  set(archives bz2 lz4 snappy z zstd leveldb capnp kj glog gflags gcc_eh lzma)
   foreach(name ${archives})
     find_library(TUSK_ARCHIVE_${name} lib${name}.a HINTS ${CMAKE_CXX_IMPLICIT_LINK_DIRECTORIES})
     mark_as_advanced(TUSK_ARCHIVE_${name})
@@ -39,15 +39,19 @@ if(NOT TUSK_SANITIZE)
       target_link_libraries(tusk_archives INTERFACE ${TUSK_ARCHIVE_${name}})
     endif()
   endforeach()
-  target_link_options(tusk_archives INTERFACE -static-libstdc++ -static-libgcc -no-pie)
+  find_library(TUSK_UNWIND unwind)
+  if(TUSK_UNWIND)
+    target_link_libraries(tusk_archives INTERFACE ${TUSK_UNWIND})
+  endif()
+  target_link_options(tusk_archives INTERFACE -static-libstdc++ -static-libgcc)
   # Only for programs that use Kafka: it has functions of the same names as libpg_query. It needs libsasl2, which stays shared for the sake of its plugins.
   if(curl IN_LIST rdkafka_STATIC_LIBRARIES)
-    # Debian 13's archive needs libcurl and all that it needs, so the shared library is used. That must call the shared OpenSSL alone, not parts of ours.
+    # Debian 13's archive needs libcurl and all that it needs, so the shared library is used. That must call shared libraries alone, not parts of ours.
     target_link_options(tusk_archives INTERFACE LINKER:--exclude-libs=ALL)
   else()
     find_library(TUSK_ARCHIVE_rdkafka librdkafka.a)
   endif()
   find_library(TUSK_SASL sasl2)
-  mark_as_advanced(TUSK_ARCHIVE_rdkafka TUSK_SASL)
+  mark_as_advanced(TUSK_ARCHIVE_rdkafka TUSK_SASL TUSK_UNWIND)
 endif()
 target_link_options(tusk_archives INTERFACE -Wl,--as-needed)

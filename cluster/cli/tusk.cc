@@ -5,7 +5,6 @@
 #include <cerrno>
 #include <cstdio>
 #include <cstdlib>
-#include <filesystem>
 #include <iostream>
 #include <optional>
 #include <string>
@@ -47,6 +46,7 @@
 #include "common/observe/daily_log.h"
 #include "common/observe/draining.h"
 #include "common/observe/logging.h"
+#include "common/process/installation.h"
 #include "common/process/spawn.h"
 #include "common/security/token_follower.h"
 #include "common/security/use_security.h"
@@ -109,17 +109,16 @@ int RunDistCp(const Arguments& arguments, const config::Config& config) {
     cli::ShowTree(mr::distcp::DescribeCommand());
     return cli::kExitOk;
   }
-  std::error_code no_path;
-  const std::string binary = std::filesystem::read_symlink("/proc/self/exe", no_path).replace_filename("tusk_distcp");
-  return mr::RunBinary("tusk distcp", binary, arguments, config);
+  const auto binary = process::FindTuskProgram("tusk_distcp");
+  if (!binary.ok()) return cli::Fail("tusk distcp", binary.status());
+  return mr::RunBinary("tusk distcp", *binary, arguments, config);
 }
 
 // Becomes a program beside this one; comes back only if it cannot.
-Status HandOver(const std::string& name, Arguments words, const std::string& needs = "the SQL engine") {
-  std::error_code error;
-  const std::string program = std::filesystem::read_symlink("/proc/self/exe", error).replace_filename(name);
+Status HandOver(const std::string& name, Arguments words) {
+  TUSK_ASSIGN(const std::string program, process::FindTuskProgram(name));
   words.insert(words.begin(), program);
-  return process::ReplaceProcess(words, process::Lookup::kExactPath, program + ", which a build with " + needs + " has");
+  return process::ReplaceProcess(words, process::Lookup::kExactPath, program);
 }
 
 // `all_words`: of this program.
@@ -150,9 +149,8 @@ std::vector<Command> Commands(const Arguments& all_words, const LinkedParts& par
                                           : cli::Fail("tusk scheduler", HandOver("tusk_flow", all_words));
   };
   const auto console = [all_words, parts](const Arguments&, const config::Config& config) {
-    return parts.run_console != nullptr
-               ? parts.run_console(config)
-               : cli::Fail("tusk console", HandOver("tusk_console", all_words, "libjs-codemirror and libjs-chart.js"));
+    return parts.run_console != nullptr ? parts.run_console(config)
+                                        : cli::Fail("tusk console", HandOver("tusk_console", all_words));
   };
   const auto of_workflows = [all_words](const char* name, decltype(parts.run_flow) run) {
     return [all_words, name, run](const Arguments& arguments, const config::Config& config) -> int {

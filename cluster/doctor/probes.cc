@@ -8,7 +8,6 @@
 
 #include <algorithm>
 #include <cerrno>
-#include <filesystem>
 #include <sstream>
 
 #include "cluster/launcher/process.h"
@@ -21,6 +20,7 @@
 #include "common/net/local_socket.h"
 #include "common/net/socket.h"
 #include "common/process/exit_status.h"
+#include "common/process/installation.h"
 #include "coordination/client/client.h"
 #include "coordination/protocol/settings.h"
 #include "dfs/shell/shell_options.h"
@@ -135,8 +135,7 @@ Status ProbeCoordination(const Visit& visit) {
 // What the program tusk_sql beside this one prints: it knows how to log in, and this one need not carry PostgreSQL's client.
 Result<std::string> OutputOfSqlShell(const std::vector<std::string>& words, std::chrono::milliseconds timeout) {
   constexpr size_t kMaxLines = 20;
-  std::error_code error;
-  const std::string program = std::filesystem::read_symlink("/proc/self/exe", error).replace_filename("tusk_sql");
+  TUSK_ASSIGN(const std::string program, process::FindTuskProgram("tusk_sql"));
   const net::Descriptor output(::memfd_create("tusk_sql", MFD_CLOEXEC));
   if (!output.valid()) return FromErrno(errno, "cannot make a file for the output of " + program);
   const std::string output_path = "/proc/self/fd/" + std::to_string(output.fd());

@@ -29,6 +29,7 @@
 #include "common/net/socket.h"
 #include "common/net/token.h"
 #include "common/process/exit_status.h"
+#include "common/process/installation.h"
 #include "common/process/spawn.h"
 #include "common/security/make_files.h"
 #include "dfs/protocol/user_path.h"
@@ -112,14 +113,9 @@ uint16_t FreePort(const std::string& subnet, uint16_t usual) {
   return usual;
 }
 
-bool IsBeside(const std::string& binary, const std::string& program) {
-  std::error_code error;
-  return std::filesystem::exists(std::filesystem::path(binary).replace_filename(program), error);
-}
-
 // It needs its workers' program, and a port that no PostgreSQL of this machine holds on all addresses.
-bool CanHaveSqlGateway(const std::string& binary, const std::string& subnet) {
-  if (!IsBeside(binary, "tusk_sqlworker")) return false;
+bool CanHaveSqlGateway(const std::string& subnet) {
+  if (!process::FindTuskProgram("tusk_sqlworker").ok()) return false;
   if (!IsTaken(subnet, kSqlPort)) return true;
   std::fprintf(stderr, "%s: another program has port %d on all addresses, so this cluster has no SQL gateway\n",
                std::string(kProgram).c_str(), kSqlPort);
@@ -127,8 +123,8 @@ bool CanHaveSqlGateway(const std::string& binary, const std::string& subnet) {
 }
 
 // A cluster has a console if its program was built. Jupyter has the same usual port.
-void ChooseConsole(const std::string& binary, ClusterOptions* options) {
-  if (!IsBeside(binary, "tusk_console")) return;
+void ChooseConsole(ClusterOptions* options) {
+  if (!process::FindTuskProgram("tusk_console").ok()) return;
   const auto is_set = [options](std::string_view name) {
     return std::ranges::any_of(options->settings, [name](const auto& setting) { return setting.first == name; });
   };
@@ -188,16 +184,15 @@ int Start(const Flags& flags) {
   for (const auto& [is_wanted, name, file] :
        {std::tuple(flags.ingest, "ingest", "tusk_ingest"), std::tuple(flags.tablets, "tablets", "tusk_tablets"),
         std::tuple(flags.flows, "flows", "tusk_flow")}) {
-    const std::string program = file;
-    if (!is_wanted || IsBeside(binary, program)) continue;
-    return cli::Fail(kProgram,
-                     FailedPrecondition(std::string("--") + name + " needs the program " + program + ", which is not beside " +
-                                        binary + "; build it: cluster/build release " + program));
+    if (!is_wanted) continue;
+    const auto program = process::FindTuskProgram(file);
+    if (!program.ok())
+      return cli::Fail(kProgram, FailedPrecondition(std::string("--") + name + ": " + program.status().message()));
   }
-  options->sql = CanHaveSqlGateway(binary, flags.subnet);
+  options->sql = CanHaveSqlGateway(flags.subnet);
   const auto is_console_address = [](const auto& setting) { return setting.first == console::kConsoleAddress.name; };
   // With an address of the user's choice, the user starts the console.
-  if (!flags.no_console && std::ranges::none_of(options->settings, is_console_address)) ChooseConsole(binary, &*options);
+  if (!flags.no_console && std::ranges::none_of(options->settings, is_console_address)) ChooseConsole(&*options);
   const std::string thrift_address = ChooseThriftAddress(&*options);
   std::optional<Monitoring> monitoring;
   if (flags.monitoring || !flags.alerts_to.empty()) {

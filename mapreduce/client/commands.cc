@@ -1,11 +1,11 @@
 #include "mapreduce/client/commands.h"
 
 #include <cstdio>
-#include <filesystem>
 #include <functional>
 
 #include "common/base/json_writer.h"
 #include "common/cli/command_line.h"
+#include "common/process/installation.h"
 #include "mapreduce/client/history_text.h"
 #include "mapreduce/client/http_get.h"
 #include "mapreduce/client/job_client.h"
@@ -282,8 +282,9 @@ int RunJob(std::vector<std::string> args, const config::Config& config) {
     return RunBinary(kProgram, flags.binary, flags.arguments, config);
   }
   if (!args.empty() && args.front() == "streaming") {
-    std::error_code no_path;
-    flags.binary = std::filesystem::read_symlink("/proc/self/exe", no_path).parent_path() / "tusk_streaming";
+    const auto program = process::FindTuskProgram("tusk_streaming");
+    if (!program.ok()) return cli::Fail(kProgram, program.status());
+    flags.binary = *program;
     flags.arguments.assign(args.begin() + 1, args.end());
     return RunBinary(kProgram, flags.binary, flags.arguments, config);
   }

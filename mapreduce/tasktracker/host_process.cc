@@ -6,13 +6,13 @@
 
 #include <array>
 #include <cerrno>
-#include <filesystem>
 #include <map>
 #include <optional>
 #include <string_view>
 
 #include "common/base/try.h"
 #include "common/net/local_socket.h"
+#include "common/process/installation.h"
 #include "common/process/spawn.h"
 
 namespace tusk::mr::tasktracker {
@@ -33,26 +33,19 @@ class SandboxConfinement final : public process::Confinement {
   const Sandbox& sandbox_;
 };
 
-// A job's binary is a copy far from where it was built or installed: shared libraries that come with Tusk, such as the engine of SQL, it finds beside the
-// TaskTracker's own program.
 std::vector<std::string> MakeEnvironment(const ProcessSpec& spec) {
-  constexpr std::string_view kPath = "LD_LIBRARY_PATH=";
-  std::error_code error;
-  const std::filesystem::path program = std::filesystem::read_symlink("/proc/self/exe", error);
-  std::string libraries = std::string(kPath) + (program.parent_path().parent_path() / "lib/tusk").string();
   const auto name_of = [](std::string_view variable) { return variable.substr(0, variable.find('=')); };
   std::map<std::string_view, std::string_view> given;
   for (const std::string& variable : spec.environment) given[name_of(variable)] = variable;
   std::vector<std::string> variables;
   for (const auto& [name, variable] : given) variables.emplace_back(variable);
   for (char** variable = environ; *variable != nullptr; ++variable) {
-    if (std::string_view(*variable).starts_with(kPath)) {
-      libraries += ":" + std::string(*variable + kPath.size());
-    } else if (!given.contains(name_of(*variable)) && (spec.sandbox == nullptr || IsSafeForTasks(*variable))) {
+    if (name_of(*variable) == process::kLibraryPathVariable) continue;
+    if (!given.contains(name_of(*variable)) && (spec.sandbox == nullptr || IsSafeForTasks(*variable))) {
       variables.emplace_back(*variable);
     }
   }
-  variables.push_back(std::move(libraries));
+  variables.push_back(std::string(process::kLibraryPathVariable) + "=" + process::LibraryPathForCopies());
   return variables;
 }
 

@@ -11,6 +11,7 @@
 #include "common/cli/exit_code.h"
 #include "common/net/wire_security.h"
 #include "common/process/exit_status.h"
+#include "common/process/installation.h"
 #include "common/process/spawn.h"
 #include "mapreduce/client/run_binary.h"
 #include "mapreduce/client/staging_layout.h"
@@ -69,8 +70,14 @@ class LocalProgram {
 // `words`: with the program at the front. The exit code.
 int RunChild(const char* command, const std::vector<std::string>& words) {
   std::fflush(stdout);
-  const auto child =
-      process::Spawn({.arguments = words, .lookup = process::Lookup::kLikeShell, .description = "the program " + words.front()});
+  const std::string assignment = std::string(process::kLibraryPathVariable) + "=";
+  std::vector<std::string> environment = process::CurrentEnvironment();
+  std::erase_if(environment, [&assignment](const std::string& variable) { return variable.starts_with(assignment); });
+  environment.push_back(assignment + process::LibraryPathForCopies());
+  const auto child = process::Spawn({.arguments = words,
+                                     .lookup = process::Lookup::kLikeShell,
+                                     .description = "the program " + words.front(),
+                                     .environment = std::move(environment)});
   if (!child.ok()) return cli::Fail(command, child.status());
   // Ctrl-C is for the child, for example a debugger.
   const auto before = ::signal(SIGINT, SIG_IGN);

@@ -15,7 +15,7 @@ if(TUSK_HAS_SQL)
       system/built_in_objects.cc system/catalog_registry.cc system/constraint_tables.cc system/continuous_view_table.cc system/definition_texts.cc system/dependency_tables.cc
       system/object_functions.cc system/object_names.cc system/privilege_functions.cc system/relation_description.cc system/relation_tables.cc
       system/partition_tables.cc system/system_catalog.cc system/type_tables.cc system/view_columns.cc
-    DEPS tusk::common_base tusk::common_config tusk::common_json tusk::common_security tusk::dfs_client tusk::sqlgateway_catalog tusk::sqlgateway_dialect tusk::sqlgateway_engine tusk::sqlgateway_files tusk::sqlgateway_jobs tusk::mapreduce_client tusk::sqlgateway_protocol
+    DEPS tusk::common_base tusk::common_config tusk::common_json tusk::common_process tusk::common_security tusk::dfs_client tusk::sqlgateway_catalog tusk::sqlgateway_dialect tusk::sqlgateway_engine tusk::sqlgateway_files tusk::sqlgateway_jobs tusk::mapreduce_client tusk::sqlgateway_protocol
          tusk::sqlgateway_hive_functions tusk::sqlgateway_models tusk::sqlgateway_rowlog tusk::sqlgateway_tables tusk::sqlgateway_view_plan tusk::sqlgateway_warehouse)
   tusk_library(sqlgateway_worker_remote
     SOURCES remote/catalog_tables.cc remote/dispatch.cc remote/foreign_insert.cc remote/foreign_scan.cc remote/foreign_tables.cc

@@ -1,10 +1,10 @@
 #include "sqlgateway/server/worker/stages.h"
 
 #include <algorithm>
-#include <filesystem>
 #include <utility>
 
 #include "common/base/try.h"
+#include "common/process/installation.h"
 #include "sqlgateway/language/dialect/system_names.h"
 #include "sqlgateway/server/worker/session_time.h"
 #include "sqlgateway/server/worker/settings.h"
@@ -21,11 +21,9 @@ engine::FindTable FinderFor(Work& work) {
 }
 
 Result<std::string> FindBatchProgram() {
-  std::error_code error;
-  const std::filesystem::path binary = std::filesystem::read_symlink("/proc/self/exe", error).replace_filename("tusk_sql_batch");
-  if (error || !std::filesystem::exists(binary))
-    return Status(Code::kUnimplemented, "tusk_sql_batch does not lie beside this program");
-  return binary.string();
+  auto program = process::FindTuskProgram("tusk_sql_batch");
+  if (!program.ok()) return Status(Code::kUnimplemented, program.status().message());
+  return program;
 }
 
 // Everybody may read the names of jobs.

@@ -7,12 +7,12 @@
 #include <array>
 #include <cerrno>
 #include <cstdlib>
-#include <filesystem>
 #include <thread>
 
 #include "common/base/byte_codec.h"
 #include "common/base/try.h"
 #include "common/process/exit_status.h"
+#include "common/process/installation.h"
 #include "common/process/spawn.h"
 #include "sqlgateway/values/protocol/sql_error.h"
 
@@ -44,12 +44,8 @@ Result<std::vector<std::string>> DecodeTexts(std::string_view bytes) {
 
 Result<std::unique_ptr<ConnectorLink>> ConnectorLink::Start(std::string_view program, const std::vector<std::string>& arguments,
                                                             std::function<bool()> is_stopped) {
-  std::error_code error;
-  const std::filesystem::path path = std::filesystem::read_symlink("/proc/self/exe", error).replace_filename(program);
-  if (!std::filesystem::exists(path, error)) {
-    return Refuse(sqlstate::kNotSupported, "the program " + std::string(program) + " is not installed beside the gateway",
-                  "Build Tusk with PostgreSQL's client library, and with RocksDB for sorted tables.");
-  }
+  const Result<std::string> path = process::FindTuskProgram(program);
+  if (!path.ok()) return Refuse(sqlstate::kNotSupported, path.status().message());
   std::array<int, 2> ends{};
   if (::socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends.data()) != 0)
     return FromErrno(errno, "cannot make a socket for " + std::string(program));
@@ -58,7 +54,7 @@ Result<std::unique_ptr<ConnectorLink>> ConnectorLink::Start(std::string_view pro
                                 .close_other_descriptors = true,
                                 .disable_core_dumps = true,
                                 .unblock_signals = true};
-  options.arguments.insert(options.arguments.begin(), path);
+  options.arguments.insert(options.arguments.begin(), *path);
   const Result<pid_t> connector = process::Spawn(options);
   ::close(ends[1]);
   if (!connector.ok()) return ::close(ends[0]), connector.status();
