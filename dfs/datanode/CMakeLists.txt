@@ -66,6 +66,7 @@ tusk_library(dfs_datanode
     store/scrub_cursor.cc
     store/scrubber.cc
     store/space_ledger.cc
+    store/unfinished_check.cc
     store/writeback.cc
   ALONE ${made} ${called} ${failover} ${hadoop}
   DEPS

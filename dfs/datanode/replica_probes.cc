@@ -31,6 +31,7 @@ void ReplicaProbes::Fill(const std::vector<Finding>& findings, wire::HeartbeatRe
     ToWire(Block{findings[i].block, replica.generation, replica.length}, list[i].initBlock());
     list[i].setSynced(replica.length - replica.unsynced);
     list[i].setHasWriter(replica.has_writer);
+    list[i].setIsDamaged(replica.is_damaged);
     list[i].setIsLeftOver(replica.state == ReplicaState::kWaiting);
   }
 }

@@ -107,6 +107,7 @@ struct ProbedReplica {     # answers Command.probe
   synced @2 :UInt64;       # how many of these bytes are on disk
   hasWriter @3 :Bool;      # a pipeline is connected to the replica
   isLeftOver @4 :Bool;     # a former process wrote it, so only its files tell its length
+  isDamaged @5 :Bool;      # some of its bytes do not match their checksums
 }
 
 struct HeartbeatRequest {

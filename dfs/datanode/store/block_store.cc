@@ -396,7 +396,7 @@ std::optional<BlockStore::Replica> BlockStore::Describe(BlockId id) const {
 
 // Piece by piece, so that others need not wait for a walk over millions of replicas. What is added behind it meanwhile is left
 // out.
-std::vector<Block> BlockStore::FinalizedFrom(BlockId first, size_t max) const {
+std::vector<Block> BlockStore::ListFrom(BlockId first, size_t max, bool with_unfinished) const {
   constexpr size_t kPiece = 4096;
   std::vector<Block> lowest;  // a heap, the highest in front
   size_t table = 0;
@@ -411,7 +411,8 @@ std::vector<Block> BlockStore::FinalizedFrom(BlockId first, size_t max) const {
     for (size_t bucket = at; bucket < std::min(at + kPiece, table); ++bucket) {
       for (auto it = replicas_.begin(bucket); it != replicas_.end(bucket); ++it) {
         const auto& [id, entry] = *it;
-        if (id < first || entry.state != ReplicaState::kFinalized || entry.damaged) continue;
+        if (id < first || entry.state == ReplicaState::kDeleting || entry.damaged) continue;
+        if (entry.state != ReplicaState::kFinalized && !with_unfinished) continue;
         if (lowest.size() == max) {
           if (lowest.front().id < id) continue;
           std::pop_heap(lowest.begin(), lowest.end());

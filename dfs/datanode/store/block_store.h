@@ -100,9 +100,11 @@ class BlockStore {  // a function for each change of a replica, all under one lo
     ReplicaState state = ReplicaState::kFinalized;
     Generation generation;
     uint64_t length = 0;
-    // Only Look sets these two: how many of the last bytes await a sync, and whether a pipeline is connected.
+    // Only Look sets these: how many of the last bytes await a sync, whether a pipeline is connected, and what
+    // VerifyUnfinished has found.
     uint64_t unsynced = 0;
     bool has_writer = false;
+    bool is_damaged = false;
   };
   Result<Participant> PrepareRecovery(const Block& block);
   // What a reader may read of the replica: all of a finished one; of one being written what this node and all below it have.
@@ -117,6 +119,10 @@ class BlockStore {  // a function for each change of a replica, all under one lo
   Status Drop(const Block& block);
   // A finalized replica whose bytes do not match their checksums.
   void ReportDamage(const Block& block);
+  // Compares a replica in rbw with its checksums, while its writer goes on. `pace` is called before each piece that is read.
+  // A damaged replica is marked, but can still be read and recovered, because it may be the only one.
+  // Errors: kCorruption if this call has marked it. Any other error says nothing about the replica.
+  Status VerifyUnfinished(BlockId id, const std::function<Status(uint64_t)>& pace);
 
   // at_snapshot runs under the lock: changes before it are in the inventory, changes after it are told to Hooks::changed.
   // buckets: only the replicas of these digest buckets; empty: all.
@@ -139,7 +145,9 @@ class BlockStore {  // a function for each change of a replica, all under one lo
   std::optional<ReplicaState> StateOf(BlockId id) const;
   std::optional<Replica> Describe(BlockId id) const;
   // The `max` finalized, undamaged replicas with the lowest ids from `first` on, in order. Walks over all replicas.
-  std::vector<Block> FinalizedFrom(BlockId first, size_t max) const;
+  std::vector<Block> FinalizedFrom(BlockId first, size_t max) const { return ListFrom(first, max, false); }
+  // Does the same, and includes the replicas in rbw.
+  std::vector<Block> ReplicasFrom(BlockId first, size_t max) const { return ListFrom(first, max, true); }
 
  private:
   friend class ReplicaWriter;
@@ -150,6 +158,8 @@ class BlockStore {  // a function for each change of a replica, all under one lo
     uint64_t stored_bytes = 0;  // data and checksums, as counted in used_bytes_
     ReplicaState state = ReplicaState::kFinalized;
     bool damaged = false;
+    // This becomes `damaged` when the replica is finalized.
+    bool damaged_in_rbw = false;
     bool packed = false;
     bool moving = false;    // kDeleting: in a folder it comes to or goes from (replica_move.h); as if it were not here
     bool verified = false;  // kWaiting: `length` is what the checksums vouch for
@@ -159,6 +169,7 @@ class BlockStore {  // a function for each change of a replica, all under one lo
 
   BlockStore(storage::Disk& disk, Options options);
   Status Load();
+  std::vector<Block> ListFrom(BlockId first, size_t max, bool with_unfinished) const;
   Status Noted(Status status) const;
   Status MakeFinalizedFolder(BlockId id);
   struct Written {  // what one writer writes

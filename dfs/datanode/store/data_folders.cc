@@ -273,7 +273,11 @@ Status DataFolders::Relocate(const Block& block, StorageType storage, const std:
 }
 
 void DataFolders::ReportDamage(const Block& block) {
-  if (BlockStore* store = Find(block.id)) store->ReportDamage(block);
+  BlockStore* store = Find(block.id);
+  if (store == nullptr) return;
+  // A recovery may have cut an unfinished replica under its reader, so the scrubber decides.
+  if (store->StateOf(block.id) != ReplicaState::kFinalized) Suspect(block);
+  store->ReportDamage(block);
 }
 
 void DataFolders::Suspect(const Block& block) const {

@@ -326,10 +326,10 @@ Result<BlockStore::Participant> BlockStore::Look(BlockId id) {
       if (entry.open) {
         const uint64_t visible = entry.open->Visible();
         const uint64_t synced = std::min(visible, entry.open->synced.load());
-        return Participant{entry.state, entry.generation, visible, visible - synced, entry.open->owned};
+        return Participant{entry.state, entry.generation, visible, visible - synced, entry.open->owned, entry.damaged_in_rbw};
       }
       if (entry.state != ReplicaState::kWaiting || entry.verified)
-        return Participant{entry.state, entry.generation, entry.length};
+        return Participant{entry.state, entry.generation, entry.length, 0, false, entry.damaged_in_rbw};
     }
     if (const auto verified = VerifyWaiting(id); !verified.ok() && verified.status().code() != Code::kUnavailable) {
       return verified.status();

@@ -233,12 +233,12 @@ Result<Block> ReplicaWriter::Finalize(bool durable) {
   auto& entry = store_.replicas_.at(block.id);
   entry.state = ReplicaState::kFinalized;
   entry.length = block.length;
-  entry.damaged = false;
+  entry.damaged = std::exchange(entry.damaged_in_rbw, false);
   entry.packed = packed;
   store_.used_bytes_ += stored_bytes - std::exchange(entry.stored_bytes, stored_bytes);
   entry.open.reset();
   store_.CountIn(block.id, entry);
-  store_.Changed(ReplicaChange::kReceived, block);
+  store_.Changed(entry.damaged ? ReplicaChange::kCorrupt : ReplicaChange::kReceived, block);
   return block;
 }
 

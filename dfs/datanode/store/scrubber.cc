@@ -73,7 +73,7 @@ bool Scrubber::TakeNext(BlockStore& store, Block* block, Duration* idle) {
   }
   if (batch_.empty()) {
     // Few passes over the whole table, however many replicas there are.
-    batch_ = store.FinalizedFrom(cursor_.next, std::max(kMinBatch, store.finalized_count() / 64));
+    batch_ = store.ReplicasFrom(cursor_.next, std::max(kMinBatch, store.finalized_count() / 64));
     std::reverse(batch_.begin(), batch_.end());
   }
   if (batch_.empty()) {
@@ -111,8 +111,8 @@ void Scrubber::Check(BlockStore& store, const Block& block) {
   Status checked;
   for (int tries = 0; tries < 2; ++tries) {
     const auto replica = store.Describe(block.id);
-    if (!replica || replica->state != ReplicaState::kFinalized || replica->damaged ||
-        replica->block.generation != block.generation) {
+    if (replica && replica->state != ReplicaState::kFinalized) return CheckUnfinished(store, block.id);
+    if (!replica || replica->damaged || replica->block.generation != block.generation) {
       if (tries > 0) LOG(INFO) << "block " << block.id << " was changed while it was verified";
       return;  // gone, or somebody else's business by now
     }
@@ -132,6 +132,16 @@ void Scrubber::Check(BlockStore& store, const Block& block) {
   LOG(ERROR) << "scrubbing found a damaged replica of block " << block.id << " in " << store.directory() << ": "
              << checked.message();
   store.ReportDamage(block);
+}
+
+void Scrubber::CheckUnfinished(BlockStore& store, BlockId id) {
+  const Status checked = store.VerifyUnfinished(id, [this](uint64_t bytes) { return Pace(bytes); });
+  if (!checked.ok() && checked.code() != Code::kCorruption) return;
+  ++checked_;
+  if (checked.ok() || !folders_.CheckFolder(index_).ok()) return;
+  ++found_;
+  LOG(ERROR) << "scrubbing found a damaged replica of the open block " << id << " in " << store.directory() << ": "
+             << checked.message();
 }
 
 Status Scrubber::Pace(uint64_t bytes) {

@@ -1,7 +1,8 @@
-// Verifies the finalized replicas of one data folder against their stored checksums, one after the other, all within
+// Verifies the replicas of one data folder against their stored checksums, one after the other, all within
 // dfs.scrub_period.
 //
 // A replica that does not match, twice, is reported as damaged: the NameNode has it copied from an intact one and then deleted.
+// Of a damaged replica that is still open, the NameNode learns with its next probe.
 // Replicas that somebody had trouble with come first. While clients transfer, the pace is a quarter.
 // Recovery: the cursor is saved now and then; a crash repeats at most what came after it.
 // Thread:   Run, SetPace and Save from one thread; CheckFirst and the counts from any. Owner: FolderCare.
@@ -45,6 +46,7 @@ class Scrubber {
   bool TakeSuspect(Block* block);
   bool TakeNext(BlockStore& store, Block* block, Duration* idle);
   void Check(BlockStore& store, const Block& block);
+  void CheckUnfinished(BlockStore& store, BlockId id);
   Status Pace(uint64_t bytes);
   void SaveSometimes();
 

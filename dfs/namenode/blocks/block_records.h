@@ -43,6 +43,8 @@ struct OpenBlock {
   // What probes of the current pipeline have found is not stored: synced bytes, and nodes that no longer have their replicas.
   bool has_synced_bytes = false;
   std::vector<DataNodeId> lost = {};
+  // The writer has asked this NameNode for repairs. This is not stored either.
+  bool writer_polls = false;
   bool IsLost(DataNodeId node) const { return std::ranges::count(lost, node) > 0; }
   bool operator==(const OpenBlock&) const = default;
 };

@@ -40,10 +40,17 @@ OpenBlockPlan PlanInterruption(const OpenBlockView& view, Duration waited) {
   const auto repair = PlanPipelineRepair(view);
   const std::vector<HeldReplica> running = NewestReplicas(view);
   if (!repair || running.empty()) return {};
-  const bool may_evict = waited >= kGraceForLeavingNode && view.replication >= kReplacingReplication && running.size() > 1;
+  // Hadoop's client never takes a blamed node back, and gives up if it finds no other.
+  if (!view.writer_polls && view.nodes_in_service <= view.Tally().in_service + view.damaged_in_service) return {};
+  const bool may_evict = waited >= kGraceForLeavingNode && (view.writer_polls || view.replication >= kReplacingReplication);
   const auto& blamed = repair->failed.empty() && may_evict ? repair->leaving : repair->failed;
-  if (blamed.empty()) return {};
-  return {.step = OpenBlockPlan::Step::kInterrupt, .node = running.front().node, .replica = view.block, .blamed = blamed.front()};
+  // A writer cannot go on without its last node.
+  if (blamed.empty() || (running.size() == 1 && running.front().node == blamed.front())) return {};
+  // A node with a damaged replica still passes packets on, so it can be the one that the writer listens to.
+  const auto first = std::ranges::find_if(view.holders, [&](const OpenBlockView::Holder& holder) {
+    return holder.node == running.front().node || (holder.is_damaged && holder.replica && holder.replica->has_writer);
+  });
+  return {.step = OpenBlockPlan::Step::kInterrupt, .node = first->node, .replica = view.block, .blamed = blamed.front()};
 }
 
 }  // namespace
@@ -52,6 +59,14 @@ ReplicaTally OpenBlockView::Tally() const {
   ReplicaTally tally;
   for (const Holder& holder : holders) tally.Add(holder.duty);
   return tally;
+}
+
+bool OpenBlockView::HasGoodReplica() const {
+  return std::ranges::any_of(holders, [](const Holder& holder) { return IsReadable(holder.duty) && !holder.is_damaged; });
+}
+
+bool OpenBlockView::MayOverwriteDamaged(size_t good) const {
+  return good >= 2 && nodes_in_service < replication + damaged_in_service;
 }
 
 bool OpenBlockView::IsValid(const ProbedReplica& replica) const {
@@ -64,13 +79,16 @@ std::optional<PipelineRepair> PlanPipelineRepair(const OpenBlockView& view) {
     if (holder.in_pipeline) pipeline.Add(holder.duty);
   }
   if (pipeline.readable() == 0) return std::nullopt;
-  const size_t staying = std::max(pipeline.in_service, std::min<size_t>(view.replication, view.nodes_in_service));
+  const bool keeps_damaged = !view.MayOverwriteDamaged(pipeline.readable());
+  const size_t usable = view.nodes_in_service - (keeps_damaged ? std::min(view.damaged_in_service, view.nodes_in_service) : 0);
+  const size_t staying = std::max(pipeline.in_service, std::min<size_t>(view.replication, usable));
   PipelineRepair repair{.block = view.block, .additions = static_cast<uint16_t>(staying - pipeline.in_service)};
   for (const auto& holder : view.holders) {
     if (!holder.in_pipeline) continue;
-    if (!IsReadable(holder.duty)) repair.failed.push_back(holder.node);
-    if (holder.duty == Duty::kLeaving && staying >= view.replication) repair.leaving.push_back(holder.node);
-    if (holder.duty == Duty::kMaintenance && staying > 0) repair.leaving.push_back(holder.node);
+    const Duty duty = holder.is_damaged && holder.duty == Duty::kDead && keeps_damaged ? Duty::kLeaving : holder.duty;
+    if (!IsReadable(duty)) repair.failed.push_back(holder.node);
+    if (duty == Duty::kLeaving && staying >= view.replication) repair.leaving.push_back(holder.node);
+    if (duty == Duty::kMaintenance && staying > 0) repair.leaving.push_back(holder.node);
   }
   // A dead node that cannot be replaced stays, because it may come back with its replica.
   if (repair.additions == 0 && repair.leaving.empty()) return std::nullopt;

@@ -7,6 +7,9 @@
 //
 // A pipeline has stopped if a replica of its generation has no writer. Every ack needs every node, and a writer resumes only under
 // a new generation, which makes the copies obsolete. So a copy that counts has every acknowledged byte.
+//
+// A damaged replica does not count, but stays in the pipeline until its replacement has joined. It is overwritten only if there is no
+// other node for the copy, and two good replicas exist.
 // Thread: pure functions.
 #pragma once
 
@@ -27,15 +30,18 @@ struct ProbedReplica {
   bool has_writer = false;
   // A former process of the DataNode wrote it. Damage to its files only shows in a shorter length.
   bool is_left_over = false;
+  bool is_damaged = false;
 };
 
 struct OpenBlockView {
   struct Holder {
     DataNodeId node;
-    // A node that has lost its replica counts as dead.
+    // A node that has lost its replica counts as dead. So does one with a damaged replica, while a good one exists.
     Duty duty = Duty::kInService;
     bool in_pipeline = true;
     std::optional<ProbedReplica> replica{};
+    // The node is live, and its latest answer has told of damage.
+    bool is_damaged = false;
   };
   // The block as the namespace has it.
   Block block;
@@ -43,8 +49,15 @@ struct OpenBlockView {
   // The pipeline in its order, and then the nodes with copies.
   std::vector<Holder> holders{};
   size_t nodes_in_service = 0;
+  // So many of these nodes count as dead because of damage.
+  size_t damaged_in_service = 0;
+  // The writer is Tusk's client, which fills its pipeline up at any replication.
+  bool writer_polls = false;
 
   ReplicaTally Tally() const;
+  bool HasGoodReplica() const;
+  // Whether a copy may replace a damaged replica, if `good` others exist.
+  bool MayOverwriteDamaged(size_t good) const;
   // Whether the replica can belong to the block's current pipeline.
   bool IsValid(const ProbedReplica& replica) const;
 };

@@ -3,6 +3,7 @@
 #include <glog/logging.h>
 
 #include <algorithm>
+#include <utility>
 
 namespace tusk::dfs::namenode {
 namespace {
@@ -26,10 +27,19 @@ void MarkShortReplicas(const OpenBlockView& view, OpenBlock& open) {
   }
 }
 
+// Without a good replica, readers still get the intact chunks of the damaged ones.
+void MarkDamagedReplicas(const OpenBlockView& view, OpenBlock& open) {
+  if (!view.HasGoodReplica()) return;
+  for (const auto& holder : view.holders) {
+    if (holder.is_damaged && !open.IsLost(holder.node)) open.lost.push_back(holder.node);
+  }
+}
+
 }  // namespace
 
 void OpenBlocks::BecomeLeader(uint64_t term) {
-  watches_.clear();
+  for (auto& watch : watches_) watch.second = {};
+  urgent_ = with_.table.open.size();
   next_probe_ = std::max(next_probe_, term << kProbeBitsPerTerm);
 }
 
@@ -38,6 +48,7 @@ std::optional<OpenBlockView> OpenBlocks::Describe(BlockId id, uint64_t probe) co
   const auto open = with_.table.open.find(id);
   if (entry == nullptr || open == with_.table.open.end()) return std::nullopt;
   OpenBlockView view{{id, entry->generation, entry->length}, entry->expected, {}, with_.nodes.in_service()};
+  view.writer_polls = open->second.writer_polls;
   const auto watch = watches_.find(id);
   const auto add = [&](DataNodeId node, bool in_pipeline) {
     if (FindOpenHolder(view, node) != nullptr) return;
@@ -45,8 +56,13 @@ std::optional<OpenBlockView> OpenBlocks::Describe(BlockId id, uint64_t probe) co
     view.holders.push_back({node, index && !open->second.IsLost(node) ? with_.nodes[*index].duty : Duty::kDead, in_pipeline});
     if (watch == watches_.end() || watch->second.generation != entry->generation) return;
     const auto answer = watch->second.answers.find(node);
-    if (answer != watch->second.answers.end() && answer->second.probe >= probe)
-      view.holders.back().replica = answer->second.replica;
+    if (answer == watch->second.answers.end()) return;
+    OpenBlockView::Holder& holder = view.holders.back();
+    if (answer->second.probe >= probe) holder.replica = answer->second.replica;
+    if (!answer->second.replica.is_damaged || !index) return;
+    const Duty node_duty = with_.nodes[*index].duty;
+    holder.is_damaged = IsReadable(node_duty);
+    if (node_duty == Duty::kInService && holder.duty == Duty::kDead) ++view.damaged_in_service;
   };
   for (const DataNodeId node : open->second.targets) add(node, true);
   for (const OpenBlock::Replica& copy : open->second.finished) {
@@ -102,28 +118,67 @@ void OpenBlocks::TakeAnswer(DataNodeId node, uint64_t probe, const ProbedReplica
     LOG(WARNING) << "DataNode " << node << " has lost its replica of the open block " << replica.block.id;
     open.lost.push_back(node);
   }
-  if (const auto answered = Describe(replica.block.id, 0)) MarkShortReplicas(*answered, open);
+  if (const auto answered = Describe(replica.block.id, 0)) {
+    MarkShortReplicas(*answered, open);
+    MarkDamagedReplicas(*answered, open);
+  }
+  if (replica.is_damaged || !open.lost.empty()) visit_next_.insert(replica.block.id);
 }
 
 void OpenBlocks::Tick(bool act) {
+  const bool has_new_duties = RefreshDuties();
+  if (has_new_duties || act != acts_) urgent_ = with_.table.open.size();
   acts_ = act;
-  under_replicated_ = 0;
-  missing_ = 0;
-  std::erase_if(watches_, [this](const auto& watch) { return !with_.table.open.contains(watch.first); });
+  std::set<BlockId> ids = std::exchange(visit_next_, {});
+  TakeTurn(ids);
   std::vector<BlockId> due;
-  for (const auto& open : with_.table.open) {
-    const auto view = Describe(open.first);
-    if (!view) continue;
-    Watch& watch = WatchOf(view->block);
-    const ReplicaTally tally = view->Tally();
-    if (tally.readable() == 0) {
-      ++missing_;
-    } else if (tally.Wanted(view->replication) > 0 && !watch.is_unused) {
-      ++under_replicated_;
-    }
-    if (act && Advance(*view, watch)) due.push_back(open.first);
+  for (const BlockId id : ids) {
+    if (Visit(id)) due.push_back(id);
   }
   if (!due.empty()) Probe(due);
+}
+
+bool OpenBlocks::RefreshDuties() {
+  std::vector<Duty> duties(with_.nodes.size());
+  for (size_t i = 0; i < duties.size(); ++i) duties[i] = with_.nodes[static_cast<NodeIndex>(i)].duty;
+  duties.swap(duties_);
+  return duties != duties_;
+}
+
+void OpenBlocks::TakeTurn(std::set<BlockId>& ids) {
+  const auto& open = with_.table.open;
+  const size_t limit = urgent_ > 0 ? kUrgentBlocksPerTick : kBlocksPerTick;
+  if (open.size() <= limit) next_in_round_ = BlockId();
+  auto next = open.lower_bound(next_in_round_);
+  for (size_t taken = 0; taken < limit && next != open.end(); ++taken) {
+    ids.insert(next->first);
+    ++next;
+    if (urgent_ > 0) --urgent_;
+  }
+  const bool ends_round = next == open.end();
+  const auto end = ends_round ? watches_.end() : watches_.lower_bound(next->first);
+  for (auto watch = watches_.lower_bound(next_in_round_); watch != end; ++watch) ids.insert(watch->first);
+  next_in_round_ = ends_round ? BlockId() : next->first;
+}
+
+bool OpenBlocks::Visit(BlockId id) {
+  under_replicated_.erase(id);
+  missing_.erase(id);
+  const auto view = Describe(id);
+  if (!view) {
+    watches_.erase(id);
+    return false;
+  }
+  Watch& watch = WatchOf(view->block);
+  if (!view->HasGoodReplica()) {
+    missing_.insert(id);
+  } else if (view->Tally().Wanted(view->replication) > 0 && !watch.is_unused) {
+    under_replicated_.insert(id);
+  }
+  if (!acts_) return false;
+  const bool is_due = Advance(*view, watch);
+  if (watch.degraded_since) visit_next_.insert(id);
+  return is_due;
 }
 
 bool OpenBlocks::Advance(const OpenBlockView& known, Watch& watch) {
@@ -171,7 +226,8 @@ void OpenBlocks::OrderCopy(const OpenBlockView& view, const OpenBlockPlan& plan)
     if (holder.duty == Duty::kInService) existing.push_back(holder.node);
     // A copy replaces what its target has, and a short replica may hold the second-last copy of synced bytes.
     const bool is_short = !IsReadable(holder.duty) && holder.replica && holder.replica->block.length > 0;
-    if (is_short && view.Tally().readable() < 2) damaged.push_back(holder.node);
+    const size_t good = view.Tally().readable();
+    if ((is_short && good < 2) || (holder.is_damaged && !view.MayOverwriteDamaged(good))) damaged.push_back(holder.node);
   }
   for (const auto& replica : with_.table.open.at(view.block.id).damaged) damaged.push_back(with_.nodes[replica.node].info.id);
   const uint8_t policy = policy_of_ ? policy_of_(with_.table.Find(view.block.id)->inode) : 0;
@@ -192,6 +248,10 @@ void OpenBlocks::OrderCopy(const OpenBlockView& view, const OpenBlockPlan& plan)
 std::optional<PipelineRepair> OpenBlocks::RepairFor(BlockId id) const {
   const auto view = acts_ ? Describe(id) : std::nullopt;
   return view ? PlanPipelineRepair(*view) : std::nullopt;
+}
+
+void OpenBlocks::NoteWriterPolls(BlockId id) {
+  if (const auto open = with_.table.open.find(id); open != with_.table.open.end()) open->second.writer_polls = true;
 }
 
 uint64_t OpenBlocks::CountBlocking(NodeIndex index) const {

@@ -1,6 +1,9 @@
 // Watches the blocks that are being written. Block reports name only finalized replicas, so the leader probes the DataNodes of each
 // block that stays open, and carries out what open_block_plan.h decides.
 //
+// A tick visits the blocks that are being repaired, and a bounded number of the others in turn. That number is larger for one
+// round after a DataNode has changed its duty.
+//
 // Thread:   namespace loop.
 // Recovery: nothing is stored. A new leader probes again.
 #pragma once
@@ -8,6 +11,7 @@
 #include <functional>
 #include <map>
 #include <optional>
+#include <set>
 #include <vector>
 
 #include "dfs/namenode/blocks/node_orders.h"
@@ -27,6 +31,8 @@ class OpenBlocks {
     NodeOrders& orders;
     WriteTargets& targets;
   };
+  static constexpr size_t kBlocksPerTick = 1'000, kUrgentBlocksPerTick = 10'000;
+
   explicit OpenBlocks(const Dependencies& with) : with_(with) {}
 
   void OnPolicy(std::function<uint8_t(InodeId)> policy_of) { policy_of_ = std::move(policy_of); }
@@ -34,11 +40,12 @@ class OpenBlocks {
   void BecomeLeader(uint64_t term);
   // Counts the blocks that lack replicas and, if `act`, repairs them.
   void Tick(bool act);
-  uint64_t under_replicated() const { return under_replicated_; }
-  uint64_t missing() const { return missing_; }
+  uint64_t under_replicated() const { return under_replicated_.size(); }
+  uint64_t missing() const { return missing_.size(); }
   // How many open blocks keep this node from leaving service.
   uint64_t CountBlocking(NodeIndex index) const;
   std::optional<PipelineRepair> RepairFor(BlockId id) const;
+  void NoteWriterPolls(BlockId id);
 
   // Asks the live holders of these blocks, and returns the number of the probe.
   uint64_t Probe(const std::vector<BlockId>& ids);
@@ -71,7 +78,12 @@ class OpenBlocks {
   };
 
   Watch& WatchOf(const Block& block);
-  // Returns whether the block is to be probed now.
+  // Returns whether a node's duty has changed since the last call.
+  bool RefreshDuties();
+  // Adds the next blocks of the round to `ids`, also those that are watched but no longer open.
+  void TakeTurn(std::set<BlockId>& ids);
+  // These two return whether the block is to be probed now.
+  bool Visit(BlockId id);
   bool Advance(const OpenBlockView& known, Watch& watch);
   void Decide(const OpenBlockView& view, Watch& watch);
   void OrderCopy(const OpenBlockView& view, const OpenBlockPlan& plan);
@@ -80,8 +92,12 @@ class OpenBlocks {
   std::function<uint8_t(InodeId)> policy_of_;
   std::map<BlockId, Watch> watches_;
   uint64_t next_probe_ = 1;
-  uint64_t under_replicated_ = 0;
-  uint64_t missing_ = 0;
+  // Each block in these sets has a watch.
+  std::set<BlockId> under_replicated_, missing_, visit_next_;
+  std::vector<Duty> duties_;
+  BlockId next_in_round_;
+  // So many blocks are still to be visited at the higher rate.
+  size_t urgent_ = 0;
   bool acts_ = false;
 };
 

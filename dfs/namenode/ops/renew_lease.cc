@@ -8,6 +8,7 @@ Task<Status> Serve(Core& core, const CallContext&, Request<kRenewLease> request,
   core.leases.Renew(ClientOf(request.getCaller()), core.clock.Now());
   std::vector<PipelineRepair> repairs;
   for (const uint64_t block : request.getOpenBlocks()) {
+    core.blocks.open_blocks.NoteWriterPolls(BlockId(block));
     if (auto repair = core.blocks.open_blocks.RepairFor(BlockId(block))) repairs.push_back(std::move(*repair));
   }
   auto list = reply.initRepairs(static_cast<unsigned>(repairs.size()));
