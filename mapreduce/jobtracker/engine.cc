@@ -1,6 +1,8 @@
 // The journal's side of the engine: what follows from a durable fact.
 #include "mapreduce/jobtracker/engine.h"
 
+#include "mapreduce/protocol/job_overrides.h"
+#include "mapreduce/protocol/launcher.h"
 #include "mapreduce/protocol/stages.h"
 
 #include <algorithm>
@@ -265,7 +267,15 @@ Status Engine::SetPriority(std::string_view id, std::string priority) {
 }
 
 void Engine::Published(const std::string& job, const Status& status) {
-  facts_.push_back(JobCommitted{job, status.ok() ? "" : "its output could not be published: " + status.message()});
+  const Job* const known = table().Find(job);
+  std::string failure;
+  if (!status.ok()) {
+    failure = "its output could not be published: " + status.message();
+  } else if (known != nullptr && known->counters.contains(kFailedStepsCounter) &&
+             FindOverride(known->spec.arguments, kLauncherArgument)) {
+    failure = "the workflow's step has failed; `tusk flow status` shows why";
+  }
+  facts_.push_back(JobCommitted{job, std::move(failure)});
 }
 
 uint64_t Engine::VersionOf(std::string_view job) const {

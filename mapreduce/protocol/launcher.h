@@ -9,6 +9,8 @@ namespace tusk::mr {
 
 // A job with this argument needs a free slot to start, but holds none. Launchers could otherwise take all slots, and wait for ever.
 inline constexpr std::string_view kLauncherArgument = "tusk.launcher";
+// A launcher's task counts this if its step has failed. The job's output, which has the reason, is published, and then the job fails.
+inline constexpr const char* kFailedStepsCounter = "FAILED_STEPS";
 
 // If this variable names a DFS directory, a client creates an entry there with the name of each submission's token, before it submits.
 inline constexpr const char* kSubmissionsVariable = "TUSK_JOB_SUBMISSIONS";

@@ -6,11 +6,15 @@
 #include "common/cli/exit_code.h"
 #include "mapreduce/host/task_host.h"
 #include "mapreduce/protocol/ids.h"
+#include "mapreduce/protocol/launcher.h"
+#include "mapreduce/records/counter.h"
 #include "mapreduce/task/job_program.h"
 #include "workflow/steps/step_runner.h"
 
 namespace tusk::flow {
 namespace {
+
+const mr::Counter kFailedSteps(mr::kFailedStepsCounter);
 
 class StepJob final : public mr::JobProgram {
  public:
@@ -34,6 +38,7 @@ class StepJob final : public mr::JobProgram {
     TUSK_ASSIGN(const mr::AttemptId attempt, mr::ParseAttemptId(run.context.task().attempt));
     const auto goes_on = [&run] { return run.progress.Beat(), !run.progress.killed(); };
     TUSK_ASSIGN(const StepResult result, RunStep(task, {run.fs, run.context.task().directory, attempt.attempt, goes_on}));
+    if (result.state != StepState::kSucceeded) kFailedSteps.Add(1);
     const std::string bytes = EncodeOutcome(result);
     run.emitter.Commit(std::copy(bytes.begin(), bytes.end(), run.emitter.Reserve(bytes.size())));
     return run.emitter.status();

@@ -27,8 +27,8 @@ Status UnprovenDelivery(const std::string& path, const std::string& finding);
 
 class OutputFiles {
  public:
-  // `check`: fails when another driver has begun. Asked behind each new file: a driver that was replaced must not write again what the next one has joined with
-  // another file.
+  // `check` fails when another driver has begun. It is called after each new file, because a replaced driver must not write again
+  // what its successor has compacted.
   OutputFiles(StreamFiles* files, std::string folder, std::function<Status()> check, std::string suffix = "")
       : files_(*files), folder_(std::move(folder)), check_(std::move(check)), suffix_(std::move(suffix)) {}
   Status Take(uint64_t batch, const OutputPart& part);
@@ -67,7 +67,7 @@ class OutputFiles {
   const std::function<Status()> check_;
   const std::string suffix_;
   std::map<uint32_t, Open> open_;                 // by output
-  std::map<uint32_t, std::vector<Ended>> ended_;  // and not joined
+  std::map<uint32_t, std::vector<Ended>> ended_;  // and not compacted
 };
 
 }  // namespace tusk::stream
