@@ -6,6 +6,7 @@
 
 #include "common/avro/block_codec.h"
 #include "common/base/try.h"
+#include "common/text/hex.h"
 
 namespace tusk::avro {
 
@@ -210,12 +211,7 @@ void ResolveToString(const Step& step, Decoder& in, std::string* out) {
     return text ? AppendBytes(*text, out) : in.Damaged("a decimal has more digits than its precision");
   }
   if (step.reader->kind != Kind::kString || writer.logical != Logical::kUuid) return AppendBytes(bytes, out);
-  std::string text;
-  for (size_t i = 0; i < bytes.size(); ++i) {
-    if (i == 4 || i == 6 || i == 8 || i == 10) text.push_back('-');
-    for (const int shift : {4, 0}) text.push_back("0123456789abcdef"[static_cast<uint8_t>(bytes[i]) >> shift & 15]);
-  }
-  AppendBytes(text, out);
+  AppendBytes(text::UuidText(bytes), out);
 }
 
 void RunStep(const Step& step, Decoder& in, std::string* out, int depth) {

@@ -11,13 +11,13 @@
 #include <utility>
 
 #include "common/base/json_text.h"
+#include "common/text/hex.h"
 
 namespace tusk::cli {
 namespace {
 
 void AppendHexEscapes(std::string_view bytes, std::string* out) {
-  constexpr std::string_view kDigits = "0123456789abcdef";
-  for (const unsigned char byte : bytes) out->append("\\x").append({kDigits[byte >> 4], kDigits[byte & 15]});
+  for (const unsigned char byte : bytes) text::AppendHexEscape("\\x", byte, out);
 }
 
 // Whether `bytes` is a lead byte of UTF-8 with fewer continuation bytes than it announces, and nothing else.

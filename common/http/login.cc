@@ -1,11 +1,9 @@
 #include "common/http/login.h"
 
-#include <openssl/evp.h>
-
 #include <algorithm>
-#include <array>
 
 #include "common/text/ascii.h"
+#include "common/text/base64.h"
 
 namespace tusk::http {
 namespace {
@@ -26,14 +24,10 @@ std::optional<NameAndPassword> ParseBasic(std::string_view authorization) {
   std::string_view text = authorization.substr(kScheme.size());
   while (text.starts_with(' ')) text.remove_prefix(1);
   while (text.ends_with(' ')) text.remove_suffix(1);
-  if (text.empty() || text.size() > kMaxBase64 || text.size() % 4 != 0) return std::nullopt;
-  std::array<unsigned char, kMaxBase64> bytes;
-  const int size =
-      EVP_DecodeBlock(bytes.data(), reinterpret_cast<const unsigned char*>(text.data()), static_cast<int>(text.size()));
-  if (size < 0) return std::nullopt;
-  // It writes whole groups of three, and zeros where the padding says that there is nothing.
-  const size_t padding = text.ends_with("==") ? 2 : text.ends_with('=') ? 1 : 0;
-  const std::string_view plain(reinterpret_cast<const char*>(bytes.data()), static_cast<size_t>(size) - padding);
+  if (text.empty() || text.size() > kMaxBase64) return std::nullopt;
+  const std::optional<std::string> bytes = text::FromBase64(text);
+  if (!bytes) return std::nullopt;
+  const std::string_view plain = *bytes;
   const size_t colon = plain.find(':');
   if (colon == std::string_view::npos) return std::nullopt;
   return NameAndPassword{std::string(plain.substr(0, colon)), std::string(plain.substr(colon + 1))};

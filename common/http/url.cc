@@ -4,6 +4,7 @@
 #include <cctype>
 
 #include "common/text/ascii.h"
+#include "common/text/hex.h"
 
 namespace tusk::http {
 
@@ -28,14 +29,13 @@ std::optional<std::string> PercentDecode(std::string_view text, bool plus_is_spa
 }
 
 std::string PercentEncode(std::string_view text, std::string_view keep) {
-  constexpr std::string_view kHex = "0123456789ABCDEF";
   std::string out;
   for (const unsigned char c : text) {
     if (std::isalnum(c) || std::string_view("-._~").find(static_cast<char>(c)) != std::string_view::npos ||
         keep.find(static_cast<char>(c)) != std::string_view::npos) {
       out.push_back(static_cast<char>(c));
     } else {
-      out += {'%', kHex[c >> 4], kHex[c & 15]};
+      text::AppendUpperHexEscape("%", c, &out);
     }
   }
   return out;

@@ -11,6 +11,7 @@
 #include "common/base/try.h"
 #include "common/net/token_state.h"
 #include "common/text/ascii.h"
+#include "common/text/hex.h"
 
 namespace tusk::net {
 namespace {
@@ -56,15 +57,7 @@ WireKey KeyOf(const WireKey& secret, const Identity& identity) {
   return key;
 }
 
-std::string ToText(const WireKey& key) {
-  constexpr std::string_view kDigits = "0123456789abcdef";
-  std::string text;
-  for (const std::byte byte : key) {
-    text += kDigits[std::to_integer<size_t>(byte >> 4)];
-    text += kDigits[std::to_integer<size_t>(byte & std::byte{15})];
-  }
-  return text;
-}
+std::string ToText(const WireKey& key) { return text::ToHex({reinterpret_cast<const char*>(key.data()), key.size()}); }
 
 Result<WireKey> ParseWireKey(std::string_view text) {
   WireKey key{};

@@ -6,6 +6,7 @@
 #include <ctime>
 
 #include "common/base/json_writer.h"
+#include "common/text/hex.h"
 
 namespace tusk::observe {
 namespace {
@@ -19,9 +20,7 @@ void AppendPrintable(std::string_view bytes, std::string* out) {
     if (c == '\n') {
       out->append("\\n");
     } else if ((byte < 0x20 && c != '\t') || byte == 0x7f) {
-      std::array<char, 8> escaped{};
-      std::snprintf(escaped.data(), escaped.size(), "\\x%02x", byte);
-      out->append(escaped.data());
+      text::AppendHexEscape("\\x", byte, out);
     } else {
       out->push_back(c);
     }

@@ -6,6 +6,7 @@
 #include <cmath>
 
 #include "common/seqfile/typed_text.h"
+#include "common/text/hex.h"
 
 namespace tusk::seqfile {
 namespace {
@@ -69,15 +70,9 @@ std::optional<std::string> NullText(std::string_view bytes) {
 }
 
 std::optional<std::string> HexText(std::string_view bytes) {
-  constexpr std::string_view kDigits = "0123456789abcdef";
   if (bytes.size() < 4 || WholeNumber(bytes.substr(0, 4)) != bytes.size() - 4) return std::nullopt;
   std::string text;
-  for (const char c : bytes.substr(4)) {
-    const auto byte = static_cast<uint8_t>(c);
-    if (!text.empty()) text += ' ';
-    text += kDigits[byte >> 4];
-    text += kDigits[byte & 15];
-  }
+  for (const char c : bytes.substr(4)) text::AppendHexEscape(text.empty() ? "" : " ", c, &text);
   return text;
 }
 

@@ -5,16 +5,15 @@
 #include <set>
 #include <utility>
 
+#include "common/text/delimited.h"
+
 namespace tusk::storage {
 namespace {
 
 std::vector<std::string> Components(std::string_view path) {
   std::vector<std::string> parts;
-  while (!path.empty()) {
-    const size_t slash = std::min(path.find('/'), path.size());
-    const std::string_view part = path.substr(0, slash);
-    path.remove_prefix(std::min(slash + 1, path.size()));
-    if (part.empty() || part == ".") continue;
+  for (const std::string_view part : text::SplitNonEmpty(path, "/")) {
+    if (part == ".") continue;
     if (part != "..") {
       parts.emplace_back(part);
     } else if (!parts.empty()) {

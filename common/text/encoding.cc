@@ -52,6 +52,14 @@ Status NotInEncoding(const std::string& encoding, uint64_t offset) {
                          "; name its encoding, such as encoding = 'utf-8'");
 }
 
+// The bytes that could still have become a character count as one sequence (Unicode 15, section 3.9). For Java, so does a surrogate.
+size_t InvalidUtf8Length(std::string_view bytes) {
+  std::string prefix(bytes.substr(0, 3));
+  if (prefix[0] == '\xED') prefix[0] = '\xEC';
+  while (prefix.size() > 1 && Utf8SequenceLength(prefix + "\x80\x80") < prefix.size()) prefix.pop_back();
+  return prefix.size();
+}
+
 }  // namespace
 
 struct TextDecoder::Iconv {
@@ -172,6 +180,16 @@ std::string RepairUtf8(std::string_view bytes) {
       AppendWindows1252(static_cast<unsigned char>(bytes[0]), &text);
     }
     bytes.remove_prefix(std::max<size_t>(length, 1));
+  }
+  return text;
+}
+
+std::string ReplaceInvalidUtf8(std::string_view bytes) {
+  std::string text;
+  while (!bytes.empty()) {
+    const size_t length = Utf8SequenceLength(bytes);
+    text += length > 0 ? bytes.substr(0, length) : "\xEF\xBF\xBD";
+    bytes.remove_prefix(length > 0 ? length : InvalidUtf8Length(bytes));
   }
   return text;
 }

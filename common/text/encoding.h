@@ -50,5 +50,7 @@ class TextDecoder {
 
 // Returns valid UTF-8, in which each byte that was not part of a valid sequence is read as Windows-1252.
 std::string RepairUtf8(std::string_view bytes);
+// Returns valid UTF-8, with U+FFFD in the place of each invalid sequence, as Java decodes it.
+std::string ReplaceInvalidUtf8(std::string_view bytes);
 
 }  // namespace tusk::text

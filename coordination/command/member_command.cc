@@ -7,6 +7,7 @@
 
 #include "common/base/try.h"
 #include "common/rpc/client.h"
+#include "common/text/delimited.h"
 #include "coordination/group/member_methods.h"
 #include "coordination/server/membership.h"
 #include "coordination/tree/path.h"
@@ -88,7 +89,7 @@ Result<std::vector<net::Endpoint>> FindCoordinators(Client& client) {
   if (IsZooKeeper(client.servers())) return Status(Code::kUnimplemented, "only coordinators can do this, not a ZooKeeper");
   TUSK_ASSIGN(const Znode node, client.Get(kConfigPath));
   std::vector<net::Endpoint> found;
-  for (const std::string_view line : Split(node.data, '\n')) {
+  for (const std::string_view line : text::Split(node.data, '\n')) {
     const auto server = ParseServer(line);
     if (!server) continue;
     TUSK_ASSIGN(net::Endpoint peer, net::ParseEndpoint(server->address));

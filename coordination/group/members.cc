@@ -5,6 +5,8 @@
 #include <algorithm>
 #include <charconv>
 
+#include "common/text/delimited.h"
+
 namespace tusk::coordination {
 
 std::optional<uint64_t> NumberIn(std::string_view text, int base) {
@@ -20,22 +22,12 @@ Status CheckSecret(std::string_view given, std::string_view secret) {
   return {Code::kPermissionDenied, "this coordinator has another coordination.secret; set the same one"};
 }
 
-std::vector<std::string_view> Split(std::string_view text, char at) {
-  std::vector<std::string_view> parts;
-  for (size_t begin = 0; begin <= text.size();) {
-    const size_t end = std::min(text.find(at, begin), text.size());
-    parts.push_back(text.substr(begin, end - begin));
-    begin = end + 1;
-  }
-  return parts;
-}
-
 std::string ToText(const MemberInfo& info) {
   return info.address + ";" + info.client_address + ";" + std::to_string(info.number);
 }
 
 MemberInfo MemberInfoOf(std::string_view text) {
-  const auto parts = Split(text, ';');
+  const auto parts = text::Split(text, ';');
   MemberInfo info{.address = std::string(parts[0]), .client_address = {}};
   if (parts.size() > 1) info.client_address = parts[1];
   if (parts.size() > 2) info.number = NumberIn(parts[2]).value_or(0);

@@ -48,8 +48,6 @@ std::optional<raft::NodeId> FindMember(const raft::Configuration& configuration,
 // No secret: anybody may.
 Status CheckSecret(std::string_view given, std::string_view secret);
 
-std::vector<std::string_view> Split(std::string_view text, char at);
-
 // Returns the number that is all of `text`.
 std::optional<uint64_t> NumberIn(std::string_view text, int base = 10);
 

@@ -10,6 +10,7 @@
 #include "common/base/random.h"
 #include "common/base/try.h"
 #include "common/net/endpoint.h"
+#include "common/text/delimited.h"
 
 namespace tusk::coordination {
 namespace {
@@ -20,12 +21,6 @@ constexpr std::chrono::milliseconds kKeepPause{100};
 constexpr std::chrono::milliseconds kReportPause{500};
 constexpr rpc::CallOptions kShortly{.deadline = std::chrono::milliseconds(1'000), .retry = false};
 
-std::string Joined(const std::vector<std::string>& texts) {
-  std::string all;
-  for (const std::string& text : texts) all += (all.empty() ? "" : ",") + text;
-  return all;
-}
-
 }  // namespace
 
 MembershipManager::MembershipManager(LoopThread& loop, Group& group, rpc::Client& client, WorkerPool& pool, Options options,
@@ -34,7 +29,7 @@ MembershipManager::MembershipManager(LoopThread& loop, Group& group, rpc::Client
       client_(client),
       pool_(pool),
       options_(std::move(options)),
-      members_text_(Joined(options_.members)),
+      members_text_(text::Join(options_.members, ",")),
       callbacks_(std::move(callbacks)),
       identity_(std::move(identity)),
       self_{.address = options_.address, .client_address = {}},

@@ -4,6 +4,7 @@
 #include <cstring>
 
 #include "common/storage/crc32c.h"
+#include "common/text/hex.h"
 
 namespace tusk::coordination {
 namespace {
@@ -184,11 +185,7 @@ std::optional<DurableHint> DecodeHint(std::span<const std::byte, kHintBytes> byt
   return DurableHint{.truncations = Load<uint64_t>(bytes.data() + 8), .durable_index = Load<uint64_t>(bytes.data() + 16)};
 }
 
-std::string SegmentFileName(LogIndex first_index) {
-  std::string name(16, '0');
-  for (size_t digit = name.size(); digit-- > 0; first_index >>= 4) name[digit] = "0123456789abcdef"[first_index & 15];
-  return name + ".seg";
-}
+std::string SegmentFileName(LogIndex first_index) { return text::FixedWidthHex(first_index, 16) + ".seg"; }
 
 std::optional<LogIndex> ParseSegmentFileName(std::string_view name) {
   LogIndex index = 0;

@@ -8,6 +8,7 @@
 #include <array>
 #include <utility>
 
+#include "common/text/base64.h"
 #include "coordination/server/jute.h"
 #include "coordination/tree/path.h"
 
@@ -30,10 +31,8 @@ std::string DigestId(std::string_view user_and_password) {
   std::array<unsigned char, EVP_MAX_MD_SIZE> hash{};
   unsigned int size = 0;
   EVP_Digest(user_and_password.data(), user_and_password.size(), hash.data(), &size, EVP_sha1(), nullptr);
-  std::array<unsigned char, EVP_MAX_MD_SIZE * 2> text{};
-  const int length = EVP_EncodeBlock(text.data(), hash.data(), static_cast<int>(size));
   return std::string(user_and_password.substr(0, user_and_password.find(':'))) + ":" +
-         std::string(reinterpret_cast<const char*>(text.data()), static_cast<size_t>(length));
+         text::ToBase64({reinterpret_cast<const char*>(hash.data()), size});
 }
 
 ClientPipeline::ClientPipeline(Host& host, uint64_t id, std::string address)

@@ -11,6 +11,7 @@
 #include "common/base/random.h"
 #include "common/base/try.h"
 #include "common/net/endpoint.h"
+#include "common/text/delimited.h"
 #include "coordination/group/configuration_codec.h"
 
 namespace tusk::coordination {
@@ -93,7 +94,7 @@ Log::Options LogOptionsOf(const MemberIdentity& identity, const std::string& dir
 
 Result<std::vector<std::string>> ParseMembers(const std::string& members, const std::string& address) {
   std::vector<std::string> all;
-  for (std::string_view one : Split(members.empty() ? std::string_view(address) : members, ',')) {
+  for (std::string_view one : text::Split(members.empty() ? std::string_view(address) : members, ',')) {
     while (one.starts_with(' ')) one.remove_prefix(1);
     while (one.ends_with(' ')) one.remove_suffix(1);
     TUSK_ASSIGN(const net::Endpoint endpoint, net::ParseEndpoint(one));
@@ -136,7 +137,7 @@ std::optional<MemberInfo> ParseServer(std::string_view text) {
   const size_t equals = text.find('=');
   if (equals == std::string_view::npos || !text.starts_with("server.")) return std::nullopt;
   const auto number = NumberIn(text.substr(7, equals - 7));
-  const auto parts = Split(text.substr(equals + 1, text.find(';') - equals - 1), ':');
+  const auto parts = text::Split(text.substr(equals + 1, text.find(';') - equals - 1), ':');
   if (!number || parts.size() < 2 || parts.size() > 4 || (parts.size() == 4 && parts[3] != "participant")) return std::nullopt;
   const auto endpoint = net::ParseEndpoint(std::string(parts[0]) + ":" + std::string(parts[1]));
   if (!endpoint.ok()) return std::nullopt;

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "common/text/delimited.h"
 #include "coordination/server/membership.h"
 
 namespace tusk::coordination {
@@ -9,13 +10,13 @@ namespace tusk::coordination {
 std::optional<MemberChange> ToMemberChange(const ReconfigRequest& request, const raft::Configuration& configuration) {
   MemberChange change{.joining = {}, .leaving = {}, .version = request.version};
   const std::string& joining = request.all.empty() ? request.joining : request.all;
-  for (const std::string_view text : Split(joining, ',')) {
+  for (const std::string_view text : text::Split(joining, ',')) {
     if (text.empty()) continue;
     auto info = ParseServer(text);
     if (!info) return std::nullopt;
     change.joining.push_back(std::move(*info));
   }
-  for (const std::string_view name : Split(request.leaving, ',')) {
+  for (const std::string_view name : text::Split(request.leaving, ',')) {
     if (!name.empty() && FindMember(configuration, name)) change.leaving.emplace_back(name);
   }
   if (request.all.empty()) return change;

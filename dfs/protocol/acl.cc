@@ -5,6 +5,7 @@
 
 #include "common/base/try.h"
 #include "common/text/ascii.h"
+#include "common/text/delimited.h"
 
 namespace tusk::dfs {
 namespace {
@@ -12,16 +13,6 @@ namespace {
 constexpr std::array<std::string_view, 4> kTypes = {"user", "group", "mask", "other"};
 
 bool IsMasked(const AclEntry& entry) { return entry.type == AclType::kGroup || !entry.name.empty(); }
-
-std::vector<std::string_view> Split(std::string_view text, char separator) {
-  std::vector<std::string_view> parts;
-  for (size_t begin = 0;;) {
-    const size_t end = std::min(text.find(separator, begin), text.size());
-    parts.push_back(text.substr(begin, end - begin));
-    if (end == text.size()) return parts;
-    begin = end + 1;
-  }
-}
 
 // As HDFS reads it, in what its shell and clients write: empty parts at the end do not count ("mask::", "user:ann:" to remove),
 // nor does the case of the type.
@@ -31,7 +22,7 @@ Result<AclEntry> ParseEntry(std::string_view text, bool with_permissions) {
         "Invalid <aclSpec> : " + std::string(text) + ": " + std::string(why) + "; write " +
         (with_permissions ? "[default:]user|group|mask|other:[NAME]:rwx" : "[default:]user|group|mask|other:[NAME]"));
   };
-  std::vector<std::string_view> parts = Split(text, ':');
+  std::vector<std::string_view> parts = text::Split(text, ':');
   while (!parts.empty() && parts.back().empty()) parts.pop_back();
   AclEntry entry;
   if (!parts.empty() && parts.front() == "default") {
@@ -107,7 +98,7 @@ std::string ToText(const AclEntry& entry) {
 
 Result<AclEntries> ParseAcl(std::string_view text, bool with_permissions) {
   AclEntries entries;
-  for (const std::string_view part : Split(text, ',')) {
+  for (const std::string_view part : text::Split(text, ',')) {
     if (part.empty() && text.find_first_not_of(',') != std::string_view::npos) continue;
     TUSK_ASSIGN(AclEntry entry, ParseEntry(part, with_permissions));
     entries.push_back(std::move(entry));

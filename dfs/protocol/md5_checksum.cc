@@ -6,6 +6,7 @@
 
 #include "common/base/try.h"
 #include "common/storage/crc32c.h"
+#include "common/text/hex.h"
 
 namespace tusk::dfs {
 namespace {
@@ -77,14 +78,8 @@ std::string HdfsChecksum::Algorithm() const {
 }
 
 std::string HdfsChecksum::Hex() const {
-  std::string text;
-  const auto add = [&](uint64_t value, int bytes) {
-    for (int shift = 8 * bytes - 4; shift >= 0; shift -= 4) text += "0123456789abcdef"[value >> shift & 15];
-  };
-  add(bytes_per_crc, 4);
-  add(crcs_per_block, 8);
-  for (const std::byte byte : md5) add(static_cast<uint8_t>(byte), 1);
-  return text;
+  return text::FixedWidthHex(bytes_per_crc, 8) + text::FixedWidthHex(crcs_per_block, 16) +
+         text::ToHex({reinterpret_cast<const char*>(md5.data()), md5.size()});
 }
 
 }  // namespace tusk::dfs

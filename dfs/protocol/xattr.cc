@@ -1,48 +1,31 @@
 #include "dfs/protocol/xattr.h"
 
-#include <openssl/evp.h>
-
 #include <algorithm>
 #include <array>
-#include <boost/algorithm/hex.hpp>
 
 #include "common/text/ascii.h"
+#include "common/text/base64.h"
+#include "common/text/hex.h"
 
 namespace tusk::dfs {
 namespace {
 
 constexpr std::array<std::string_view, 5> kNamespaces = {"user", "trusted", "security", "system", "raw"};
 
-std::string ToBase64(const std::string& value) {
-  std::string text((value.size() + 2) / 3 * 4 + 1, '\0');  // and the NUL that OpenSSL adds
-  const int size = EVP_EncodeBlock(reinterpret_cast<unsigned char*>(text.data()),
-                                   reinterpret_cast<const unsigned char*>(value.data()), static_cast<int>(value.size()));
-  text.resize(static_cast<size_t>(size));
-  return text;
-}
-
 Result<std::string> FromBase64(std::string_view text) {
-  std::string value(text.size() / 4 * 3, '\0');
-  const bool padded_inside = text.find('=') < text.size() - std::min<size_t>(text.size(), 2);
-  const int size = padded_inside || text.size() % 4 != 0 || text.size() > 4 * kMaxXattrBytes
-                       ? -1
-                       : EVP_DecodeBlock(reinterpret_cast<unsigned char*>(value.data()),
-                                         reinterpret_cast<const unsigned char*>(text.data()), static_cast<int>(text.size()));
-  if (size < 0)
+  auto value = text.size() > 4 * kMaxXattrBytes ? std::nullopt : text::FromBase64(text);
+  if (!value)
     return InvalidArgument("\"0s" + std::string(text.substr(0, 80)) +
                            "\" is not base64; write it with padding, or the value as text");
-  value.resize(static_cast<size_t>(size) - static_cast<size_t>(text.ends_with("==") ? 2 : text.ends_with('=') ? 1 : 0));
-  return value;
+  return std::move(*value);
 }
 
 Result<std::string> FromHex(std::string_view text) {
-  std::string value;
-  try {
-    boost::algorithm::unhex(text.begin(), text.end(), std::back_inserter(value));
-  } catch (const boost::algorithm::hex_decode_error&) {
+  auto value = text::FromHex(text);
+  if (!value) {
     return InvalidArgument("\"0x" + std::string(text.substr(0, 80)) + "\" is not hexadecimal: write an even number of digits");
   }
-  return value;
+  return std::move(*value);
 }
 
 }  // namespace
@@ -71,12 +54,8 @@ Result<XattrCodec> ParseXattrCodec(std::string_view name) {
 std::string ToText(const std::string& value, XattrCodec codec) {
   switch (codec) {
     case XattrCodec::kText: return "\"" + value + "\"";
-    case XattrCodec::kHex: {
-      std::string text = "0x";
-      boost::algorithm::hex_lower(value.begin(), value.end(), std::back_inserter(text));
-      return text;
-    }
-    case XattrCodec::kBase64: return "0s" + ToBase64(value);
+    case XattrCodec::kHex: return "0x" + text::ToHex(value);
+    case XattrCodec::kBase64: return "0s" + text::ToBase64(value);
   }
   return "";
 }

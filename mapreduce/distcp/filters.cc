@@ -5,18 +5,14 @@
 #include <algorithm>
 #include <string>
 
+#include "common/text/delimited.h"
+
 namespace tusk::mr::distcp {
 
 std::vector<std::string_view> NonEmptyLines(std::string_view text) {
   constexpr std::string_view kByteOrderMark = "\xEF\xBB\xBF";
   if (text.starts_with(kByteOrderMark)) text.remove_prefix(kByteOrderMark.size());
-  std::vector<std::string_view> lines;
-  for (size_t at = 0; at < text.size();) {
-    const size_t end = std::min(text.find_first_of("\r\n", at), text.size());
-    if (end > at) lines.push_back(text.substr(at, end - at));
-    at = end + 1;
-  }
-  return lines;
+  return text::SplitNonEmpty(text, "\r\n");
 }
 
 Result<Filters> Filters::Parse(std::string_view text) {

@@ -9,6 +9,7 @@
 
 #include "common/base/try.h"
 #include "common/text/ascii.h"
+#include "common/text/delimited.h"
 
 namespace tusk::mr::jobtracker {
 namespace {
@@ -17,12 +18,8 @@ constexpr double kMaxWeight = 1'000'000;
 
 // The parts between separators, trimmed.
 std::vector<std::string_view> PartsOf(std::string_view text, char separator) {
-  std::vector<std::string_view> parts;
-  while (!text.empty()) {
-    const size_t end = std::min(text.find(separator), text.size());
-    parts.push_back(text::Trim(text.substr(0, end)));
-    text.remove_prefix(std::min(end + 1, text.size()));
-  }
+  std::vector<std::string_view> parts = text::SplitTerminated(text, separator);
+  for (std::string_view& part : parts) part = text::Trim(part);
   return parts;
 }
 

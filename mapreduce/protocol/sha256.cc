@@ -5,6 +5,8 @@
 
 #include <array>
 
+#include "common/text/hex.h"
+
 namespace tusk::mr {
 
 struct Sha256::Impl {
@@ -23,13 +25,7 @@ std::string Sha256::HexDigest() {
   std::array<unsigned char, EVP_MAX_MD_SIZE> digest{};
   unsigned size = 0;
   CHECK(EVP_DigestFinal_ex(impl_->context, digest.data(), &size) == 1);
-  static constexpr char kDigits[] = "0123456789abcdef";
-  std::string text;
-  for (unsigned i = 0; i < size; ++i) {
-    text += kDigits[digest[i] >> 4];
-    text += kDigits[digest[i] & 15];
-  }
-  return text;
+  return text::ToHex({reinterpret_cast<const char*>(digest.data()), size});
 }
 
 bool IsSha256(const std::string& text) {

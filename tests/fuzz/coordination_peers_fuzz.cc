@@ -5,6 +5,7 @@
 #include <glog/logging.h>
 
 #include "common/net/endpoint.h"
+#include "common/text/delimited.h"
 #include "coordination/group/rpc_transport.h"
 #include "coordination/server/membership.h"
 #include "coordination/server/reconfig.h"
@@ -66,7 +67,7 @@ void TakeConfiguration(std::string_view bytes) {
 
 // Three texts of a reconfig, one a line.
 void TakeText(std::string_view text) {
-  const auto lines = Split(text, '\n');
+  const auto lines = text::Split(text, '\n');
   const auto line = [&](size_t i) { return i < lines.size() ? std::string(lines[i]) : std::string(); };
   const auto change = ToMemberChange({.joining = line(0), .leaving = line(1), .all = line(2), .version = -1}, kGroup);
   if (change) {

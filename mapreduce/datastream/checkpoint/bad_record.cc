@@ -3,28 +3,15 @@
 #include "common/base/json_text.h"
 #include "common/base/json_writer.h"
 #include "common/base/utf8.h"
+#include "common/text/hex.h"
 
 namespace tusk::stream {
-namespace {
-
-std::string Hex(std::string_view bytes) {
-  constexpr char kDigits[] = "0123456789abcdef";
-  std::string text;
-  text.reserve(2 * bytes.size());
-  for (const char byte : bytes) {
-    text.push_back(kDigits[static_cast<uint8_t>(byte) >> 4]);
-    text.push_back(kDigits[static_cast<uint8_t>(byte) & 15]);
-  }
-  return text;
-}
-
-}  // namespace
 
 std::string BadRecordLine(const Batch& batch, const LeftOutRecord& record, const std::string& reason) {
   return JsonObject([&](JsonWriter& json) {
            json.Add("batch", batch.number, "time_ms", batch.clock, "split", record.place, "position", record.position);
            json.Add("reason", reason, "record", record.bytes);
-           if (!IsUtf8(record.bytes)) json.Add("record_hex", Hex(record.bytes));
+           if (!IsUtf8(record.bytes)) json.Add("record_hex", text::ToHex(record.bytes));
          }) +
          "\n";
 }
@@ -40,7 +27,7 @@ std::string RefusedRecordLine(const RefusedRecord& record) {
   return JsonObject([&](JsonWriter& json) {
            json.Add("batch", record.batch, "sink", record.sink, "index", record.index, "reason", record.reason, "record",
                     record.bytes);
-           if (!IsUtf8(record.bytes)) json.Add("record_hex", Hex(record.bytes));
+           if (!IsUtf8(record.bytes)) json.Add("record_hex", text::ToHex(record.bytes));
          }) +
          "\n";
 }

@@ -4,6 +4,7 @@
 #include <filesystem>
 
 #include "common/rpc/client.h"
+#include "common/text/delimited.h"
 #include "coordination/client/client_channel.h"
 #include "coordination/group/member_methods.h"
 #include "coordination/server/backup.h"
@@ -44,7 +45,7 @@ class CoordinatorTest : public CoordinatorsFixture {
                                [&](wire::ChangeMembersRequest::Builder request) {
                                  if (!joining.empty()) request.initJoining(1).set(0, joining);
                                  if (leaving.empty()) return;
-                                 const auto names = Split(leaving, ',');
+                                 const auto names = text::Split(leaving, ',');
                                  auto list = request.initLeaving(static_cast<unsigned>(names.size()));
                                  for (unsigned i = 0; i < names.size(); ++i) list.set(i, std::string(names[i]));
                                });
