@@ -1,5 +1,6 @@
 add_subdirectory(base)
 add_subdirectory(text)
+add_subdirectory(java)
 add_subdirectory(process)
 add_subdirectory(compress)
 add_subdirectory(seqfile)

@@ -5,6 +5,7 @@
 #include <charconv>
 #include <cmath>
 
+#include "common/java/float_text.h"
 #include "common/seqfile/typed_text.h"
 #include "common/text/hex.h"
 
@@ -23,30 +24,10 @@ std::optional<std::string> WholeText(std::string_view bytes) {
   return std::to_string(static_cast<Signed>(WholeNumber(bytes)));
 }
 
-template <class Number>
-std::string JavaText(Number number) {
-  if (std::isnan(number)) return "NaN";
-  if (std::isinf(number)) return number < 0 ? "-Infinity" : "Infinity";
-  const Number size = std::fabs(number);
-  const bool plain = size == 0 || (size >= Number(1e-3) && size < Number(1e7));
-  std::array<char, 64> buffer{};
-  const auto end = std::to_chars(buffer.data(), buffer.data() + buffer.size(), number,
-                                 plain ? std::chars_format::fixed : std::chars_format::scientific)
-                       .ptr;
-  std::string text(buffer.data(), end);
-  const size_t e = std::min(text.find('e'), text.size());
-  std::string mantissa = text.substr(0, e);
-  if (mantissa.find('.') == std::string::npos) mantissa += ".0";
-  if (e == text.size()) return mantissa;
-  const bool negative = text[e + 1] == '-';
-  const size_t digits = std::min(text.find_first_not_of('0', e + 2), text.size() - 1);
-  return mantissa + "E" + (negative ? "-" : "") + text.substr(digits);
-}
-
 template <class Number, class Bits>
 std::optional<std::string> BitsText(std::string_view bytes) {
   if (bytes.size() != sizeof(Bits)) return std::nullopt;
-  return JavaText(std::bit_cast<Number>(static_cast<Bits>(WholeNumber(bytes))));
+  return java::FloatText(std::bit_cast<Number>(static_cast<Bits>(WholeNumber(bytes))));
 }
 
 std::optional<std::string> PlainText(std::string_view bytes) {
@@ -95,8 +76,8 @@ constexpr std::array<KnownWritable, 12> kKnownWritables = {{{"Text", PlainText},
 
 }  // namespace
 
-std::string FractionText(float number) { return JavaText(number); }
-std::string FractionText(double number) { return JavaText(number); }
+std::string FractionText(float number) { return java::FloatText(number); }
+std::string FractionText(double number) { return java::FloatText(number); }
 
 WritableText TextOfWritable(std::string_view java_class) {
   for (const auto& [prefix, text] : {std::pair(kTypedKey, &TypedKeyText), std::pair(kTypedValue, &TypedValueText)}) {

@@ -5,6 +5,32 @@
 #include "common/text/ascii.h"
 
 namespace tusk::text {
+namespace {
+
+// The calendar repeats after 400 years. Years are reduced to one such cycle, because std::chrono has only 32,767 of them.
+constexpr int64_t kCycleYears = 400, kCycleDays = 146'097;
+
+constexpr int64_t DivideDown(int64_t dividend, int64_t divisor) { return dividend / divisor - (dividend % divisor < 0 ? 1 : 0); }
+
+}  // namespace
+
+CivilDate CivilDateOf(int64_t days) {
+  const std::chrono::year_month_day date{std::chrono::sys_days(std::chrono::days(days % kCycleDays))};
+  return {static_cast<int>(date.year()) + days / kCycleDays * kCycleYears, static_cast<unsigned>(date.month()),
+          static_cast<unsigned>(date.day())};
+}
+
+int64_t DaysOf(const CivilDate& date) {
+  const int64_t carried = DivideDown(date.month - 1, 12), year = date.year + carried, cycles = DivideDown(year, kCycleYears);
+  return *DaysFromCivil(year - cycles * kCycleYears, date.month - carried * 12, 1) + cycles * kCycleDays + date.day - 1;
+}
+
+int64_t DaysInMonth(const CivilDate& date) { return DaysOf({date.year, date.month + 1, 1}) - DaysOf({date.year, date.month, 1}); }
+
+std::optional<int64_t> CheckedDays(const CivilDate& date) {
+  if (date.month < 1 || date.month > 12 || date.day < 1 || date.day > DaysInMonth(date)) return std::nullopt;
+  return DaysOf(date);
+}
 
 std::string FormatDate(int64_t days) {
   const std::chrono::year_month_day date{std::chrono::sys_days(std::chrono::days(days))};

@@ -33,6 +33,21 @@ inline std::optional<int64_t> MicrosOfDay(int64_t hour, int64_t minute, int64_t 
 // Returns the day that contains the instant, also before 1970.
 constexpr int64_t DayOf(int64_t micros) { return micros / kDayMicros - (micros % kDayMicros < 0 ? 1 : 0); }
 
+inline constexpr std::string_view kWeekdayNames[] = {"Sunday",   "Monday", "Tuesday", "Wednesday",
+                                                     "Thursday", "Friday", "Saturday"};
+
+struct CivilDate {
+  int64_t year = 1970, month = 1, day = 1;
+};
+CivilDate CivilDateOf(int64_t days);
+// A month or a day that is out of range carries over.
+int64_t DaysOf(const CivilDate& date);
+// Returns nullopt if there is no such day. Unlike DaysFromCivil, it accepts any year.
+std::optional<int64_t> CheckedDays(const CivilDate& date);
+int64_t DaysInMonth(const CivilDate& date);
+// Sunday is 0.
+constexpr int64_t WeekdayOf(int64_t days) { return (days % 7 + 11) % 7; }
+
 // These write ISO 8601: 2026-12-31, 23:59:59.000000, and both with `separator` between them.
 std::string FormatDate(int64_t days);
 std::string FormatTimeOfDay(int64_t micros);

@@ -5,7 +5,7 @@
 #include <set>
 
 #include "common/base/utf8.h"
-#include "sqlgateway/language/hive/float_text.h"
+#include "common/java/float_text.h"
 #include "sqlgateway/tools/pig/runtime/datum.h"
 #include "sqlgateway/tools/pig/runtime/schema_file.h"
 #include "sqlgateway/tools/pig/runtime/storage.h"
@@ -101,7 +101,7 @@ extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
     if (json.ok()) CheckShape(DatumOfJson(*json, type, &losses), type);
   }
   if (const auto number = ParseDouble(input); number && !std::isnan(*number))
-    CHECK(ParseDouble(tusk::sql::hive::FloatText(*number)) == number);
+    CHECK(ParseDouble(tusk::java::FloatText(*number)) == number);
   if (const auto number = ParseLong(input, CastFrom::kChararray))
     CHECK(ParseLong(std::to_string(*number), CastFrom::kBytearray) == number);
   CheckRecords(input);

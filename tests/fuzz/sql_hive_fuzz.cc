@@ -2,8 +2,9 @@
 #include <glog/logging.h>
 
 #include "common/base/utf8.h"
+#include "common/java/date_pattern.h"
+#include "common/java/float_text.h"
 #include "sqlgateway/language/hive/field_text.h"
-#include "sqlgateway/language/hive/float_text.h"
 #include "sqlgateway/language/hive/json_path.h"
 #include "sqlgateway/language/hive/number_functions.h"
 #include "sqlgateway/language/hive/parse.h"
@@ -85,11 +86,13 @@ void CheckHiveFunctions(std::string_view pattern, std::string_view text) {
     CHECK(!same.ok() || *same == text);
   }
   for (const bool is_simple : {false, true}) {
-    const auto compiled = hive::TimePattern::Compile(pattern, is_simple, true);
+    const auto date_dialect =
+        is_simple ? tusk::java::DateDialect::kSimpleDateFormat : tusk::java::DateDialect::kDateTimeFormatter;
+    const auto compiled = tusk::java::DatePattern::Compile(pattern, date_dialect, true);
     if (const auto time = compiled.ok() ? compiled->Parse(text) : std::nullopt) CHECK(IsUtf8(compiled->Format(*time, 0)));
   }
   if (const auto number = hive::ParseDouble(text); number && *number == *number)
-    CHECK_EQ(*hive::ParseDouble(hive::FloatText(*number)), *number);
+    CHECK_EQ(*hive::ParseDouble(tusk::java::FloatText(*number)), *number);
   for (const hive::Type& type : {hive::Type{hive::kDecimal, 10, 2}, {hive::kDouble}, {hive::kDate}, {hive::kTimestamp}}) {
     if (const auto canonical = hive::CanonicalPartitionText(type, text))
       CHECK(hive::CanonicalPartitionText(type, *canonical) == canonical);

@@ -4,7 +4,7 @@
 
 #include "common/base/try.h"
 #include "common/text/ascii.h"
-#include "sqlgateway/language/hive/calendar.h"
+#include "common/text/calendar.h"
 #include "workflow/oozie/properties.h"
 
 namespace tusk::flow::oozie {
@@ -101,7 +101,7 @@ class InstanceFinder {
     if (current_ < 0) return Value(int64_t{-1});
     const Zone& zone = *series_.zone;
     const int64_t time_s = AddUnits(nominal_s_, series_.unit, n * series_.step, zone);
-    if (unit == Unit::kMonth) return Value(sql::hive::DaysInMonth(sql::hive::CivilDateOf(DaysOf(ToLocal(time_s, zone)))));
+    if (unit == Unit::kMonth) return Value(text::DaysInMonth(text::CivilDateOf(DaysOf(ToLocal(time_s, zone)))));
     return Value((BeginningOf(time_s, unit, 1, zone) - BeginningOf(time_s, unit, 0, zone) + 1800) / 3600);
   }
 

@@ -5,9 +5,8 @@
 #include <vector>
 
 #include "common/base/try.h"
+#include "common/java/date_pattern.h"
 #include "common/text/calendar.h"
-#include "sqlgateway/language/hive/calendar.h"
-#include "sqlgateway/language/hive/time_text.h"
 
 namespace tusk::flow::oozie {
 namespace {
@@ -77,7 +76,8 @@ std::string FormatOozieTime(int64_t time_s, int32_t offset_s) {
 }
 
 Result<std::string> FormatByPattern(int64_t time_s, std::string_view pattern, int32_t offset_s) {
-  TUSK_ASSIGN(const auto compiled, sql::hive::TimePattern::Compile(pattern, true, false));
+  TUSK_ASSIGN(const auto compiled,
+              java::DatePattern::Compile(pattern, java::DateDialect::kSimpleDateFormat, /*for_parsing=*/false));
   return compiled.Format((time_s + offset_s) * text::kSecondMicros, offset_s);
 }
 
@@ -103,12 +103,12 @@ int64_t AddUnits(int64_t time_s, Unit unit, int64_t count, const Zone& zone) {
   if (count != 0 && unit >= Unit::kMonth) {
     const int64_t local = ToLocal(time_s, zone);
     // The day keeps its number, unless the month is too short.
-    const sql::hive::CivilDate from = sql::hive::CivilDateOf(DaysOf(local));
+    const text::CivilDate from = text::CivilDateOf(DaysOf(local));
     const int64_t months =
         std::max<int64_t>(from.year * 12 + from.month - 1 + (unit == Unit::kYear ? 12 * count : count), -1) + 12;
-    sql::hive::CivilDate to{months / 12 - 1, months % 12 + 1, 1};
-    to.day = std::min(from.day, sql::hive::DaysInMonth(to));
-    const int64_t days = sql::hive::DaysOf(to);
+    text::CivilDate to{months / 12 - 1, months % 12 + 1, 1};
+    to.day = std::min(from.day, text::DaysInMonth(to));
+    const int64_t days = text::DaysOf(to);
     sum = InstantOfLocal(local + (days - DaysOf(local)) * kDaySeconds, zone);
   } else if (unit == Unit::kDay || unit == Unit::kWeek) {
     // Java corrects the sum by the change of the offset, unless that leads to another day.
@@ -120,8 +120,8 @@ int64_t AddUnits(int64_t time_s, Unit unit, int64_t count, const Zone& zone) {
 
 int64_t BeginningOf(int64_t time_s, Unit unit, int64_t count, const Zone& zone) {
   int64_t days = DaysOf(ToLocal(AddUnits(time_s, unit, count, zone), zone));
-  if (unit == Unit::kWeek) days -= sql::hive::WeekdayOf(days);
-  if (unit == Unit::kMonth) days -= sql::hive::CivilDateOf(days).day - 1;
+  if (unit == Unit::kWeek) days -= text::WeekdayOf(days);
+  if (unit == Unit::kMonth) days -= text::CivilDateOf(days).day - 1;
   return InstantOfLocal(days * kDaySeconds, zone);
 }
 

@@ -4,23 +4,11 @@
 #include <cmath>
 
 #include "common/base/try.h"
+#include "common/java/float_text.h"
 #include "common/text/ascii.h"
 
 namespace tusk::flow::oozie {
 namespace {
-
-// Writes what Java's Double.toString does.
-std::string JavaDoubleText(double number) {
-  if (std::isnan(number)) return "NaN";
-  if (std::isinf(number)) return number > 0 ? "Infinity" : "-Infinity";
-  const bool is_plain = number == 0 || (std::abs(number) >= 1e-3 && std::abs(number) < 1e7);
-  char buffer[48];
-  const auto format = is_plain ? std::chars_format::fixed : std::chars_format::scientific;
-  const std::string written(buffer, std::to_chars(buffer, buffer + sizeof buffer, number, format).ptr);
-  std::string digits = written.substr(0, written.find('e'));
-  if (digits.find('.') == digits.npos) digits += ".0";
-  return is_plain ? digits : digits + "E" + std::to_string(std::stoi(written.substr(written.find('e') + 1)));
-}
 
 template <class Number>
 Result<Number> ParseNumberOf(const Value& value, const char* expected) {
@@ -77,7 +65,7 @@ std::string ToText(const Value& value) {
   if (const auto* const text = std::get_if<std::string>(&value)) return *text;
   if (const auto* const truth = std::get_if<bool>(&value)) return *truth ? "true" : "false";
   if (const auto* const integer = std::get_if<int64_t>(&value)) return std::to_string(*integer);
-  if (const auto* const number = std::get_if<double>(&value)) return JavaDoubleText(*number);
+  if (const auto* const number = std::get_if<double>(&value)) return java::FloatText(*number);
   if (IsNull(value)) return "";
   if (std::holds_alternative<Counters>(value)) return "the counters";
   std::string entries;

@@ -4,26 +4,17 @@
 #include <array>
 #include <charconv>
 #include <cmath>
+#include "common/java/float_text.h"
 
 namespace tusk::databases {
 namespace {
 
-// As Double.toString and Float.toString: scientific outside 0.001 to 10^7, and always with a decimal.
 template <class T>
 std::string_view JavaFloatText(std::string_view value, std::string& buffer) {
   T number = 0;
   if (std::from_chars(value.data(), value.data() + value.size(), number).ec != std::errc() || !std::isfinite(number))
     return value;
-  const bool is_plain = number == 0 || (std::abs(number) >= static_cast<T>(1e-3) && std::abs(number) < static_cast<T>(1e7));
-  std::array<char, 48> digits{};
-  const std::string_view shortest(
-      digits.data(),
-      std::to_chars(digits.begin(), digits.end(), number, is_plain ? std::chars_format::fixed : std::chars_format::scientific)
-          .ptr);
-  const size_t exponent = shortest.find('e');
-  buffer = shortest.substr(0, exponent);
-  if (buffer.find('.') == buffer.npos) buffer += ".0";
-  if (!is_plain) buffer += "E" + std::to_string(std::stoi(std::string(shortest.substr(exponent + 1))));
+  buffer = java::FloatText(number);
   return buffer;
 }
 

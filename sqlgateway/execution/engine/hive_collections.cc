@@ -5,9 +5,9 @@
 #include <duckdb/common/types/blob.hpp>
 #include <duckdb/common/types/value_map.hpp>
 #include <duckdb/planner/expression/bound_function_expression.hpp>
+#include "common/java/float_text.h"
 #include "sqlgateway/execution/engine/hive_functions.h"
 #include "sqlgateway/execution/engine/string_calls.h"
-#include "sqlgateway/language/hive/float_text.h"
 #include "sqlgateway/language/hive/number_functions.h"
 #include "sqlgateway/language/hive/regex.h"
 #include "sqlgateway/language/hive/string_functions.h"
@@ -40,8 +40,8 @@ std::string PrimitiveText(const Value& value) {
   switch (value.type().id()) {
     case Id::VARCHAR: return duckdb::StringValue::Get(value);
     case Id::BLOB: return duckdb::Blob::ToBase64(duckdb::string_t(duckdb::StringValue::Get(value)));
-    case Id::FLOAT: return hive::FloatText(duckdb::FloatValue::Get(value));
-    case Id::DOUBLE: return hive::FloatText(duckdb::DoubleValue::Get(value));
+    case Id::FLOAT: return java::FloatText(duckdb::FloatValue::Get(value));
+    case Id::DOUBLE: return java::FloatText(duckdb::DoubleValue::Get(value));
     case Id::DECIMAL: return types::NumericToText(*hive::ParseDecimal(value.ToString()));
     default: return value.ToString();
   }

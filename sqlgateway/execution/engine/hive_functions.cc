@@ -7,12 +7,13 @@
 #include <tuple>
 
 #include <duckdb/planner/expression/bound_function_expression.hpp>
+#include "common/java/date_pattern.h"
+#include "common/java/float_text.h"
 #include "common/text/ascii.h"
 #include "common/text/calendar.h"
 #include "sqlgateway/execution/engine/scalar_functions.h"
 #include "sqlgateway/execution/engine/time_values.h"
-#include "sqlgateway/language/hive/calendar.h"
-#include "sqlgateway/language/hive/float_text.h"
+#include "sqlgateway/language/hive/date_functions.h"
 #include "sqlgateway/language/hive/json_path.h"
 #include "sqlgateway/language/hive/number_functions.h"
 #include "sqlgateway/language/hive/regex.h"
@@ -79,8 +80,8 @@ void AddDecimals(ScalarFunctions& functions) {
 }
 
 void AddNumbers(ScalarFunctions& functions) {
-  functions.AddStrict("hive_text", {Id::DOUBLE}, Id::VARCHAR, hive::FloatText<double>);
-  functions.AddStrict("hive_text", {Id::FLOAT}, Id::VARCHAR, hive::FloatText<float>);
+  functions.AddStrict("hive_text", {Id::DOUBLE}, Id::VARCHAR, java::FloatText<double>);
+  functions.AddStrict("hive_text", {Id::FLOAT}, Id::VARCHAR, java::FloatText<float>);
   functions.AddStrict("hive_parse_integer", {Id::VARCHAR}, Id::BIGINT, hive::ParseInteger);
   functions.AddStrict("hive_parse_double", {Id::VARCHAR}, Id::DOUBLE, hive::ParseDouble);
   functions.AddStrict("hive_wrap", {Id::BIGINT, Id::BIGINT}, Id::BIGINT, hive::WrapInteger);
@@ -169,11 +170,12 @@ void MoveTime(duckdb::DataChunk& in, duckdb::ExpressionState& state, duckdb::Vec
   });
 }
 
-const hive::TimePattern& KeptPattern(string_view pattern, bool is_simple, bool for_parsing) {
+const java::DatePattern& KeptPattern(string_view pattern, bool is_simple, bool for_parsing) {
   thread_local std::tuple<std::string, bool, bool> key;
-  thread_local std::optional<hive::TimePattern> compiled;
+  thread_local std::optional<java::DatePattern> compiled;
   if (!compiled || key != std::tie(pattern, is_simple, for_parsing)) {
-    compiled = ValueOrRaise(hive::TimePattern::Compile(pattern, is_simple, for_parsing));
+    const auto date_dialect = is_simple ? java::DateDialect::kSimpleDateFormat : java::DateDialect::kDateTimeFormatter;
+    compiled = ValueOrRaise(java::DatePattern::Compile(pattern, date_dialect, for_parsing));
     key = {std::string(pattern), is_simple, for_parsing};
   }
   return *compiled;

@@ -1,9 +1,9 @@
 # The language. The shell uses it too, so it needs neither the engine nor the file system.
 tusk_library(sqlgateway_hive
-  SOURCES calendar.cc convert.cc lexer.cc parse_definition.cc parse_expression.cc parse_query.cc parse_statement.cc parser.cc script.cc settings.cc storage.cc
+  SOURCES convert.cc date_functions.cc lexer.cc parse_definition.cc parse_expression.cc parse_query.cc parse_statement.cc parser.cc script.cc settings.cc storage.cc
     time_text.cc translate_aggregate.cc translate_expression.cc translate_from.cc translate_function.cc translate_operator.cc translate_query.cc
     translate_special_function.cc type.cc
-  DEPS tusk::common_base tusk::common_text tusk::sqlgateway_protocol)
+  DEPS tusk::common_base tusk::common_java tusk::common_text tusk::sqlgateway_protocol)
 
 # What the engine calls. PCRE2 is linked by its soname, which every Debian system has, so that programs built with Tusk::sql need no libpcre2-dev.
 if(TUSK_HAS_SQL)

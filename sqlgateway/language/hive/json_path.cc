@@ -4,7 +4,7 @@
 #include <vector>
 
 #include "common/base/utf8.h"
-#include "sqlgateway/language/hive/float_text.h"
+#include "common/java/float_text.h"
 #include "sqlgateway/language/hive/number_functions.h"
 #include "sqlgateway/values/strings/json_document.h"
 
@@ -100,7 +100,7 @@ void AppendCompactJson(const JsonNode& node, std::string* out) {
   if (node.kind == JsonNode::Kind::kString && node.has_escapes) return strings::AppendJsonString(node.Content(), out);
   if (node.is_scalar()) {
     const bool is_double = node.kind == JsonNode::Kind::kNumber && node.text.find_first_of(".eE") != std::string_view::npos;
-    *out += is_double ? FloatText(*ParseDouble(node.text)) : std::string(node.text);
+    *out += is_double ? java::FloatText(*ParseDouble(node.text)) : std::string(node.text);
     return;
   }
   *out += node.text.front();

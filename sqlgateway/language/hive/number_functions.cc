@@ -7,8 +7,8 @@
 #include <numbers>
 
 #include "common/base/try.h"
+#include "common/java/float_text.h"
 #include "common/text/ascii.h"
-#include "sqlgateway/language/hive/float_text.h"
 #include "sqlgateway/values/protocol/sql_error.h"
 #include "sqlgateway/values/strings/utf8.h"
 #include "sqlgateway/values/types/number_text.h"
@@ -152,7 +152,7 @@ double RoundDouble(double value, int64_t digits, std::string_view function) {
   if (!std::isfinite(value)) return value;
   // Adding zero turns -0.0 into 0.0.
   if (digits == 0 && function == "round") return std::round(value) + 0.0;
-  return *ParseDouble(types::NumericToText(RoundDecimal(*ParseDecimal(FloatText(value)), digits, function)));
+  return *ParseDouble(types::NumericToText(RoundDecimal(*ParseDecimal(java::FloatText(value)), digits, function)));
 }
 
 std::optional<double> ApplyMathFunction(std::string_view function, double value) {
@@ -202,7 +202,7 @@ std::optional<std::string> FormatNumber(double value, int64_t digits) {
   if (digits < 0) return std::nullopt;
   if (!std::isfinite(value)) return std::isnan(value) ? "NaN" : value < 0 ? "-∞" : "∞";
   // Java writes the shortest digits, but decides a tie in them by the exact value.
-  const std::string shortest = FloatText(value);
+  const std::string shortest = java::FloatText(value);
   if (ParseDecimal(shortest)->scale() <= digits || digits > types::kInt128Digits) return FormatNumber(shortest, digits);
   char buffer[128];
   char* const end = std::to_chars(buffer, buffer + sizeof buffer, value, std::chars_format::fixed, static_cast<int>(digits)).ptr;

@@ -1,8 +1,8 @@
 #include "sqlgateway/language/hive/partition_value.h"
 
+#include "common/java/float_text.h"
 #include "common/text/ascii.h"
 #include "common/text/calendar.h"
-#include "sqlgateway/language/hive/float_text.h"
 #include "sqlgateway/language/hive/number_functions.h"
 #include "sqlgateway/language/hive/storage.h"
 #include "sqlgateway/language/hive/time_text.h"
@@ -14,7 +14,7 @@ std::optional<std::string> CanonicalPartitionText(const Type& type, std::string_
   if (type.IsFloating()) {
     const auto number = ParseDouble(text);
     if (!number) return std::nullopt;
-    return type.Is(kFloat) && std::abs(*number) < 3e38 ? FloatText(static_cast<float>(*number)) : FloatText(*number);
+    return type.Is(kFloat) && std::abs(*number) < 3e38 ? java::FloatText(static_cast<float>(*number)) : java::FloatText(*number);
   }
   if (type.IsNumber()) {
     const auto number = ParseDecimal(text);

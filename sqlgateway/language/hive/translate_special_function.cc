@@ -3,6 +3,7 @@
 #include <cstdlib>
 #include <utility>
 
+#include "common/java/date_pattern.h"
 #include "common/text/ascii.h"
 #include "sqlgateway/language/hive/time_text.h"
 #include "sqlgateway/language/hive/translator.h"
@@ -99,7 +100,8 @@ std::optional<Value> Translator::TimeFunction(const std::string& name, const Val
   if (!parses && name != "from_unixtime" && (name != "date_format" || arguments.size() != 2)) return std::nullopt;
   const std::string written = arguments.size() == 2 ? Constant(arguments[1], name) : "yyyy-MM-dd HH:mm:ss";
   const bool is_simple = environment_.options.simple_date_format;
-  const auto pattern = TimePattern::Compile(written, is_simple, parses);
+  const auto date_dialect = is_simple ? java::DateDialect::kSimpleDateFormat : java::DateDialect::kDateTimeFormatter;
+  const auto pattern = java::DatePattern::Compile(written, date_dialect, parses);
   if (!pattern.ok()) return Fail(sqlstate::kNotSupported, pattern.status().message());
   const std::string rest = ", " + QuoteString(written) + (is_simple ? ", true)" : ", false)");
   const auto instant_of = [](const std::string& local) { return "hive_move_time(" + local + ", '', 'UTC')"; };

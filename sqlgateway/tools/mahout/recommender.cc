@@ -5,7 +5,7 @@
 #include <map>
 #include <utility>
 
-#include "sqlgateway/language/hive/float_text.h"
+#include "common/java/float_text.h"
 #include "sqlgateway/learning/dictionary.h"
 #include "sqlgateway/learning/similarity.h"
 
@@ -102,7 +102,7 @@ std::string Recommender::SimilarityLines(uint32_t item) const {
   }
   std::string lines;
   for (const auto& [other, value] : pairs)
-    lines += std::to_string(items_[item]) + "\t" + std::to_string(items_[other]) + "\t" + hive::FloatText(value) + "\n";
+    lines += std::to_string(items_[item]) + "\t" + std::to_string(items_[other]) + "\t" + java::FloatText(value) + "\n";
   return lines;
 }
 
@@ -145,7 +145,7 @@ std::string Recommender::RecommendationLine(uint32_t user) {
   std::string line;
   for (const Cell& candidate : candidates) {
     line += (line.empty() ? std::to_string(users_[user]) + "\t[" : ",") + std::to_string(items_[candidate.column]) + ":" +
-            hive::FloatText(static_cast<float>(candidate.value));
+            java::FloatText(static_cast<float>(candidate.value));
   }
   return line.empty() ? line : line + "]\n";
 }

@@ -10,9 +10,9 @@
 
 #include "common/base/login_name.h"
 #include "common/base/try.h"
+#include "common/java/float_text.h"
 #include "common/process/shell_command.h"
 #include "common/text/ascii.h"
-#include "sqlgateway/language/hive/float_text.h"
 #include "sqlgateway/language/hive/parse.h"
 #include "sqlgateway/language/hive/script.h"
 #include "sqlgateway/tools/shell/hive_files.h"
@@ -30,8 +30,8 @@ std::optional<std::string> HiveValueOf(const PGresult* result, int column) {
   const char* const text = PQgetvalue(result, 0, column);
   const Oid type = PQftype(result, column);
   if (type == kHiveBool) return text[0] == 't' ? "true" : "false";
-  if (type == kHiveFloat) return hive::FloatText(std::strtof(text, nullptr));
-  if (type == kHiveDouble) return hive::FloatText(std::strtod(text, nullptr));
+  if (type == kHiveFloat) return java::FloatText(std::strtof(text, nullptr));
+  if (type == kHiveDouble) return java::FloatText(std::strtod(text, nullptr));
   if (type != kHiveBinary) return text;
   size_t size = 0;
   const std::unique_ptr<unsigned char, void (*)(void*)> bytes(

@@ -3,6 +3,7 @@
 #include <cstdlib>
 
 #include "common/base/try.h"
+#include "common/java/joda_parser.h"
 #include "sqlgateway/tools/pig/functions/local_time.h"
 #include "sqlgateway/values/strings/utf8.h"
 #include "sqlgateway/values/times/zone_database.h"
@@ -15,20 +16,11 @@ constexpr int64_t kMillisPerHour = 3'600'000;
 
 Status DatetimeOutOfRange() { return InvalidArgument("the datetime is beyond the year 100,000,000"); }
 
-std::optional<int32_t> TakeOffsetSeconds(text::Scanner* scanner) {
-  if (scanner->Take('Z') || scanner->Take('z')) return 0;
-  const int sign = scanner->Take('-') ? -1 : scanner->Take('+') ? 1 : 0;
-  const int64_t hours = scanner->TakeNumber(2, 2),
-                minutes = scanner->Take(':') || scanner->AtDigit() ? scanner->TakeNumber(2, 2) : 0;
-  if (sign == 0 || hours < 0 || hours > 23 || minutes < 0 || minutes > 59) return std::nullopt;
-  return sign * (hours * 3600 + minutes * 60);
-}
-
 // Returns the zone's offset and abbreviation at an instant.
 Result<times::Zone::Period> PeriodAt(std::string_view zone, int64_t utc_s) {
   if (zone == "UTC") return times::Zone::Period{0, "UTC"};
   text::Scanner scanner(zone);
-  if (const auto offset_s = TakeOffsetSeconds(&scanner); offset_s && scanner.AtEnd())
+  if (const auto offset_s = tusk::java::TakeJodaOffsetSeconds(&scanner); offset_s && scanner.AtEnd())
     return times::Zone::Period{*offset_s, std::string(zone)};
   // FindZone also reads POSIX specifications, in which UTC+3 is west of Greenwich.
   const bool is_posix = zone.find('/') == zone.npos && zone.find_first_of("+-0123456789") != zone.npos && !zone.ends_with("DT");
@@ -54,17 +46,17 @@ std::optional<int64_t> TakeIsoTime(text::Scanner* scanner) {
 std::optional<int64_t> TakeIsoDate(text::Scanner* scanner) {
   const bool is_negative = scanner->Take('-');
   if (!is_negative) scanner->Take('+');
-  hive::CivilDate date{scanner->TakeNumber(1, 9), 1, 1};
+  text::CivilDate date{scanner->TakeNumber(1, 9), 1, 1};
   if (date.year < 0) return std::nullopt;
   if (is_negative) date.year = -date.year;
-  if (!scanner->Take('-')) return hive::DaysOf(date);
+  if (!scanner->Take('-')) return text::DaysOf(date);
   if (const int64_t ordinal = scanner->TakeNumber(3, 3); ordinal >= 0) {
-    const int64_t days = hive::DaysOf({date.year, 1, ordinal});
-    return hive::CivilDateOf(days).year == date.year ? std::optional(days) : std::nullopt;
+    const int64_t days = text::DaysOf({date.year, 1, ordinal});
+    return text::CivilDateOf(days).year == date.year ? std::optional(days) : std::nullopt;
   }
   date.month = scanner->TakeNumber(1, 2);
   if (scanner->Take('-')) date.day = scanner->TakeNumber(1, 2);
-  return CheckedDays(date);
+  return text::CheckedDays(date);
 }
 
 struct IsoPeriod {
@@ -98,25 +90,7 @@ std::optional<IsoPeriod> ReadIsoPeriod(std::string_view period) {
 }  // namespace
 
 std::optional<int64_t> LocalTime::Field(char letter) const {
-  const int64_t hour = millis / kMillisPerHour, weekday = (hive::WeekdayOf(days) + 6) % 7 + 1, thursday = days + 4 - weekday;
-  switch (letter) {
-    case 'y': return date.year;
-    case 'Y': return date.year > 0 ? date.year : 1 - date.year;
-    case 'x': return hive::CivilDateOf(thursday).year;
-    case 'w': return (thursday - hive::DaysOf({hive::CivilDateOf(thursday).year, 1, 1})) / 7 + 1;
-    case 'M': return date.month;
-    case 'D': return days - hive::DaysOf({date.year, 1, 1}) + 1;
-    case 'd': return date.day;
-    case 'e': return weekday;
-    case 'H': return hour;
-    case 'k': return hour == 0 ? 24 : hour;
-    case 'K': return hour % 12;
-    case 'h': return (hour + 11) % 12 + 1;
-    case 'm': return millis / 60'000 % 60;
-    case 's': return millis / 1000 % 60;
-    case 'S': return millis % 1000;
-    default: return std::nullopt;
-  }
+  return tusk::java::DateField(tusk::java::DateDialect::kJodaTime, letter, {days, millis * 1000});
 }
 
 Result<LocalTime> LocalTimeOf(const Datetime& time) {
@@ -124,7 +98,7 @@ Result<LocalTime> LocalTimeOf(const Datetime& time) {
   TUSK_ASSIGN(times::Zone::Period period, PeriodAt(time.zone, time.millis / 1000 - (time.millis % 1000 < 0 ? 1 : 0)));
   const int64_t local = time.millis + int64_t{period.offset_s} * 1000,
                 days = local / kMillisPerDay - (local % kMillisPerDay < 0 ? 1 : 0);
-  return LocalTime{hive::CivilDateOf(days), days, local - days * kMillisPerDay, period.offset_s, std::move(period.abbreviation)};
+  return LocalTime{text::CivilDateOf(days), days, local - days * kMillisPerDay, period.offset_s, std::move(period.abbreviation)};
 }
 
 Result<Datetime> InstantOf(int64_t days, int64_t millis, std::string_view zone, bool strict) {
@@ -141,13 +115,8 @@ Result<Datetime> InstantOf(int64_t days, int64_t millis, std::string_view zone, 
   return with_offset(before.offset_s);
 }
 
-std::optional<int64_t> CheckedDays(const hive::CivilDate& date) {
-  if (date.month < 1 || date.month > 12 || date.day < 1 || date.day > hive::DaysInMonth(date)) return std::nullopt;
-  return hive::DaysOf(date);
-}
-
 std::optional<std::string> TakeOffset(text::Scanner* scanner) {
-  const std::optional<int32_t> offset_s = TakeOffsetSeconds(scanner);
+  const std::optional<int32_t> offset_s = tusk::java::TakeJodaOffsetSeconds(scanner);
   if (!offset_s) return std::nullopt;
   return *offset_s == 0 ? "UTC" : OffsetText(*offset_s, true);
 }
@@ -192,14 +161,14 @@ Result<Datetime> AddPeriod(const Datetime& time, std::string_view period, bool s
   if (!read) return InvalidArgument(strings::QuoteForMessage(period) + " is not a duration such as P1Y2M3DT4H5M6S");
   const int64_t sign = subtract ? -1 : 1;
   TUSK_ASSIGN(const LocalTime local, LocalTimeOf(time));
-  hive::CivilDate date = local.date;
+  text::CivilDate date = local.date;
   // Years and months are added one after the other, and each may shorten the day of the month.
   for (const int64_t months : {sign * read->years * 12, sign * read->months}) {
-    const hive::CivilDate first = hive::CivilDateOf(hive::DaysOf({date.year, date.month + months, 1}));
-    date = {first.year, first.month, std::min(date.day, hive::DaysInMonth(first))};
+    const text::CivilDate first = text::CivilDateOf(text::DaysOf({date.year, date.month + months, 1}));
+    date = {first.year, first.month, std::min(date.day, text::DaysInMonth(first))};
   }
   Datetime moved = time;
-  if (const int64_t days = hive::DaysOf(date) + sign * read->days; days != local.days) {
+  if (const int64_t days = text::DaysOf(date) + sign * read->days; days != local.days) {
     TUSK_ASSIGN(moved, InstantOf(days, local.millis, time.zone, false));
   }
   moved.millis += sign * read->millis;
@@ -211,7 +180,7 @@ Result<int64_t> WholeMonthsBetween(const Datetime& later, const Datetime& earlie
   TUSK_ASSIGN(LocalTime from, LocalTimeOf(earlier));
   const bool is_negative = std::pair(to.days, to.millis) < std::pair(from.days, from.millis);
   if (is_negative) std::swap(to, from);
-  const int64_t from_day = std::min(from.date.day, hive::DaysInMonth(to.date));
+  const int64_t from_day = std::min(from.date.day, text::DaysInMonth(to.date));
   const int64_t months = (to.date.year - from.date.year) * 12 + to.date.month - from.date.month -
                          (std::pair(to.date.day, to.millis) < std::pair(from_day, from.millis) ? 1 : 0);
   return is_negative ? -months : months;

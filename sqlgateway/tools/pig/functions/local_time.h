@@ -6,8 +6,8 @@
 
 #include <optional>
 
+#include "common/text/calendar.h"
 #include "common/text/scanner.h"
-#include "sqlgateway/language/hive/calendar.h"
 #include "sqlgateway/tools/pig/functions/datetime.h"
 
 namespace tusk::sql::pig {
@@ -15,7 +15,7 @@ namespace tusk::sql::pig {
 inline constexpr int64_t kMillisPerDay = 86'400'000;
 
 struct LocalTime {
-  hive::CivilDate date{};
+  text::CivilDate date{};
   int64_t days = 0;    // since 1970
   int64_t millis = 0;  // since midnight
   int32_t offset_s = 0;
@@ -28,8 +28,6 @@ struct LocalTime {
 Result<LocalTime> LocalTimeOf(const Datetime& time);
 // Of a time that occurs twice it returns the first. One that is skipped is an error if `strict`, and otherwise moves forward.
 Result<Datetime> InstantOf(int64_t days, int64_t millis, std::string_view zone, bool strict);
-// Returns nothing if there is no such day.
-std::optional<int64_t> CheckedDays(const hive::CivilDate& date);
 
 // Takes Z or an offset such as +05, +0530 or +05:30, and returns the name of its zone.
 std::optional<std::string> TakeOffset(text::Scanner* scanner);

@@ -4,8 +4,8 @@
 #include <cmath>
 
 #include <duckdb/common/vector/struct_vector.hpp>
+#include "common/java/float_text.h"
 #include "sqlgateway/execution/engine/string_calls.h"
-#include "sqlgateway/language/hive/float_text.h"
 #include "sqlgateway/language/hive/number_functions.h"
 #include "sqlgateway/language/hive/string_functions.h"
 #include "sqlgateway/tools/pig/functions/datetime.h"
@@ -151,7 +151,7 @@ std::optional<double> RoundInMode(double value, int32_t digits, int32_t mode) {
   using types::Rounding;
   if (mode < 0 || mode > 6) engine::Raise(InvalidArgument("ROUND_TO has the rounding modes 0 to 6, not " + std::to_string(mode)));
   if (!std::isfinite(value)) return std::nullopt;
-  const types::Numeric exact = *hive::ParseDecimal(hive::FloatText(value));
+  const types::Numeric exact = *hive::ParseDecimal(tusk::java::FloatText(value));
   if (exact.scale() <= digits) return value + 0.0;
   digits = std::max(digits, -400);
   const auto as_double = [](const types::Numeric& number) { return *hive::ParseDouble(types::NumericToText(number)); };

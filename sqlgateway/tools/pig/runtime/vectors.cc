@@ -9,9 +9,9 @@
 #include <duckdb/common/vector/list_vector.hpp>
 #include <duckdb/common/vector/struct_vector.hpp>
 #include "common/base/json_text.h"
+#include "common/java/float_text.h"
 #include "sqlgateway/execution/engine/array_shape.h"
 #include "sqlgateway/execution/engine/scalar_functions.h"
-#include "sqlgateway/language/hive/float_text.h"
 #include "sqlgateway/tools/pig/functions/datetime.h"
 
 namespace tusk::sql::pig {
@@ -181,8 +181,8 @@ void AppendText(const ValueIn& value, const Field& type, bool is_dumped, std::st
     case TypeKind::kBoolean: *out += value.Get<bool>() ? "true" : "false"; return;
     case TypeKind::kInt: return AppendDecimal(value.Get<int32_t>(), out);
     case TypeKind::kLong: return AppendDecimal(value.Get<int64_t>(), out);
-    case TypeKind::kFloat: *out += hive::FloatText(value.Get<float>()); return;
-    case TypeKind::kDouble: *out += hive::FloatText(value.Get<double>()); return;
+    case TypeKind::kFloat: *out += tusk::java::FloatText(value.Get<float>()); return;
+    case TypeKind::kDouble: *out += tusk::java::FloatText(value.Get<double>()); return;
     case TypeKind::kDatetime:
       *out +=
           engine::ValueOrRaise(DatetimeText({StructPart(value, 0).Get<int64_t>(), std::string(StructPart(value, 1).Bytes())}));
