@@ -80,7 +80,7 @@ int Main(int argc, char** argv) {
     if (flags.only.empty() || flags.only == format.name) failures += Explore(format, flags, &states);
   }
   std::printf("%lu states, %d lost something\n", states, failures);
-  return failures == 0 ? cli::kExitOk : cli::kExitFindings;
+  return states > 0 && failures == 0 ? cli::kExitOk : cli::kExitFindings;
 }
 
 }  // namespace tusk::crash

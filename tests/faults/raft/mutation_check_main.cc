@@ -121,7 +121,7 @@ int CheckMutations(int argc, char** argv) {
                 simulated.value_or("").c_str());
   }
   std::printf("raft_mutation_check: %d of %d planted bugs found, %d by the simulation\n", found, planted, by_simulation);
-  return found == planted ? cli::kExitOk : cli::kExitFindings;
+  return planted > 0 && found == planted ? cli::kExitOk : cli::kExitFindings;
 }
 
 }  // namespace tusk::coordination::raft

@@ -98,7 +98,7 @@ int Main(int argc, char** argv) {
     std::fflush(stdout);
   }
   std::printf("mutation_check: %d of %d planted bugs found\n", planted - missed, planted);
-  return missed == 0 ? cli::kExitOk : cli::kExitFindings;
+  return planted > 0 && missed == 0 ? cli::kExitOk : cli::kExitFindings;
 }
 
 }  // namespace tusk::sim
