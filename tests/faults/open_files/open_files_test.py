@@ -10,6 +10,7 @@ import unittest
 from pathlib import Path
 
 import maven
+import selection
 from apache_hadoop import client_libraries
 from local_cluster import BIN, LocalCluster
 from waiting import wait_until
@@ -203,7 +204,7 @@ class Together(OpenFiles):
 
 
 if __name__ == "__main__":
-    result = unittest.main(exit=False, verbosity=2).result
+    result = selection.main(exit=False, verbosity=2).result
     failed = len(result.failures) + len(result.errors)
     print(f"{result.testsRun - failed} passed, {failed} failed")
     sys.exit(1 if failed or not result.testsRun else 0)

@@ -5,6 +5,7 @@ import unittest
 import warnings
 
 import grpc
+import selection
 from bigtable import (
     INSTANCE,
     BigtableGrpcTransport,
@@ -299,4 +300,4 @@ class OfficialClients(unittest.TestCase):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    selection.main()

@@ -5,6 +5,7 @@ import itertools
 import unittest
 
 import grpc
+import selection
 from bigtable import Server, Table, bigtable_v2, number, put
 from daemons import metric, running_server
 from google.api_core import exceptions
@@ -126,4 +127,4 @@ class StalledReader(Case):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    selection.main()

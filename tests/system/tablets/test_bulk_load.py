@@ -7,6 +7,7 @@ import re
 import unittest
 
 import happybase
+import selection
 from bigtable import Server, Table, put, status_of
 from google.api_core import exceptions
 from load_calls import call_load, loaded_row
@@ -218,4 +219,4 @@ class Secured(LoadTest):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    selection.main()

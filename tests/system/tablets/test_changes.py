@@ -12,6 +12,7 @@ import unittest
 from concurrent.futures import ThreadPoolExecutor
 
 import happybase
+import selection
 from bigtable import Message, Server, Table, number, put, status_of
 from google.api_core import exceptions
 from google.protobuf import json_format
@@ -362,4 +363,4 @@ class Streams(unittest.TestCase):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    selection.main()

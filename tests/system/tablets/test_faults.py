@@ -8,6 +8,7 @@ import time
 import unittest
 from concurrent.futures import ThreadPoolExecutor
 
+import selection
 from bigtable import Server, Table, number, put, status_of
 from histories import Operation, RowHistory, scan_violations
 from local_cluster import LocalCluster, seeded_random, set_flags
@@ -243,4 +244,4 @@ class Checkers(unittest.TestCase):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    selection.main()

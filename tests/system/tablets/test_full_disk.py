@@ -4,6 +4,7 @@ import time
 import unittest
 from concurrent.futures import ThreadPoolExecutor
 
+import selection
 from bigtable import Server, Table, put, status_of
 from google.api_core import exceptions
 from local_cluster import LocalCluster, set_flags
@@ -81,4 +82,4 @@ class FullDisk(unittest.TestCase):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    selection.main()

@@ -10,6 +10,7 @@ from pathlib import Path
 
 import happybase
 import hbase_scenario
+import selection
 from bigtable import Server, Table, put
 from google.api_core import exceptions
 from Hbase_thrift import AlreadyExists, IllegalArgument, IOError
@@ -209,4 +210,4 @@ class WhileServersFail(Case):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    selection.main()

@@ -5,6 +5,7 @@ import subprocess
 import unittest
 
 import happybase
+import selection
 from local_cluster import SUBNET, LocalCluster
 from waiting import wait_until
 
@@ -60,4 +61,4 @@ class Port(unittest.TestCase):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    selection.main()

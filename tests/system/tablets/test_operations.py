@@ -6,6 +6,7 @@ import signal
 import socket
 import unittest
 
+import selection
 from bigtable import Server, Table, put
 from daemons import metric, running_server
 from google.api_core import exceptions
@@ -128,4 +129,4 @@ class Backup(unittest.TestCase):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    selection.main()

@@ -3,6 +3,7 @@ import itertools
 import unittest
 from concurrent.futures import ThreadPoolExecutor
 
+import selection
 from local_cluster import LocalCluster
 
 NAMES = (f"t{n}" for n in itertools.count())
@@ -77,4 +78,4 @@ class Verbs(unittest.TestCase):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    selection.main()

@@ -8,6 +8,7 @@ import unittest
 import urllib.request
 
 import grpc
+import selection
 from bigtable import (
     INSTANCE,
     BigtableGrpcTransport,
@@ -322,4 +323,4 @@ class Storage(unittest.TestCase):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    selection.main()

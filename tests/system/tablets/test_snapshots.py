@@ -13,6 +13,7 @@ import threading
 import unittest
 from concurrent.futures import ThreadPoolExecutor
 
+import selection
 from bigtable import Server, Table, put, status_of
 from daemons import metric
 from google.api_core import exceptions
@@ -356,4 +357,4 @@ class Jobs(unittest.TestCase):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    selection.main()

@@ -105,7 +105,7 @@ def main() -> int:
     print(f"\n{len(files)} files of {len(set(files.values()))} projects")
     for category in ("in all", VALID, UNDEFINED, INVALID):
         print(f"{category}: " + "; ".join(f"{count} {column}" for (row, column), count in counts.items() if row == category))
-    return 1 if crashes else 0
+    return 1 if crashes or not files else 0
 
 
 if __name__ == "__main__":

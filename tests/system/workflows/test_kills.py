@@ -13,6 +13,7 @@ import time
 import unittest
 from pathlib import Path
 
+import selection
 from flow_cluster import FlowCluster, children_of, kill_processes
 from local_cluster import seeded_random
 from postgres_server import PASSWORD, PostgresServer
@@ -135,4 +136,4 @@ class Kills(unittest.TestCase):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    selection.main()

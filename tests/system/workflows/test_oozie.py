@@ -1,8 +1,8 @@
 """`oozie job` on a cluster. The expected states are those of Oozie 5.2.1, or else of its specification."""
 import re
 import tarfile
-import unittest
 
+import selection
 from flow_cluster import FlowTest
 from waiting import wait_until
 
@@ -288,4 +288,4 @@ class Secured(OozieTest):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    selection.main()

@@ -2,9 +2,9 @@
 from __future__ import annotations
 
 import shutil
-import unittest
 import urllib.request
 
+import selection
 from flow_cluster import DAY, FlowTest
 from waiting import wait_until
 
@@ -166,4 +166,4 @@ class Secured(FlowTest):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    selection.main()

@@ -3,6 +3,7 @@ from __future__ import annotations
 
 import unittest
 
+import selection
 from flow_cluster import DAY, FlowCluster, FlowTest, kill_processes
 from postgres_server import PASSWORD, PostgresServer
 from waiting import wait_until
@@ -210,4 +211,4 @@ class Environment(unittest.TestCase):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    selection.main()

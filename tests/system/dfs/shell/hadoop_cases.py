@@ -129,7 +129,7 @@ def run_cases(shell: Shell, arguments: argparse.Namespace) -> int:
                     print(f"{file}: {case.name}\n    holds now; take it out of expected_differences.toml")
     print(f"Hadoop's shell cases: {held} hold, {differing} differ as expected, in {time.monotonic() - begin:.0f} s")
     print(f"{held + differing} passed, {wrong} failed")
-    return 1 if wrong else 0
+    return 1 if wrong or not held + differing else 0
 
 
 def main() -> int:

@@ -115,4 +115,4 @@ def run_cases(cases: list[Callable[[LocalCluster], str | None]], given: argparse
             cluster.print_logs()
         cluster.stop()
     print(f"{len(cases) - failed} passed, {failed} failed")
-    return 1 if failed else 0
+    return 1 if failed or not cases else 0

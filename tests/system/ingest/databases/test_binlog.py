@@ -2,8 +2,8 @@
 import hashlib
 import os
 import signal
-import unittest
 
+import selection
 from binlogs import SUBNET, BinlogCase, only_mariadb, only_mysql
 from local_cluster import seeded_random
 from mariadb_server import IS_MYSQL, MariadbServer
@@ -303,4 +303,4 @@ class Binlog(BinlogCase):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    selection.main()

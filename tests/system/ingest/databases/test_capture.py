@@ -5,6 +5,7 @@ import subprocess
 import unittest
 
 import psycopg
+import selection
 from local_cluster import LocalCluster, seeded_random
 from postgres_server import PASSWORD, PostgresServer
 from subscribed import source_session, subscription_process, tusk_session
@@ -495,4 +496,4 @@ class Subscriptions(unittest.TestCase):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    selection.main()

@@ -7,6 +7,7 @@ import unittest
 from collections import Counter
 
 import psycopg
+import selection
 from local_cluster import LocalCluster, seeded_random
 from postgres_server import PostgresServer
 from subscribed import (
@@ -120,4 +121,4 @@ class Kills(unittest.TestCase):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    selection.main()

@@ -4,6 +4,7 @@ import os
 import subprocess
 import unittest
 
+import selection
 from local_cluster import BIN, ROOT, LocalCluster
 from postgres_server import PostgresServer
 
@@ -106,4 +107,4 @@ class DailyFlow(unittest.TestCase):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    selection.main()

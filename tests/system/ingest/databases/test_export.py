@@ -9,6 +9,7 @@ import unittest
 from decimal import Decimal
 
 import pyarrow.orc
+import selection
 from local_cluster import LocalCluster, seeded_random
 from mariadb_server import IS_MYSQL, MariadbServer
 from postgres_server import PASSWORD, PostgresServer
@@ -411,4 +412,4 @@ class Exports(unittest.TestCase):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    selection.main()

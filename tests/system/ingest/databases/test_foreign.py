@@ -8,6 +8,7 @@ import unittest
 import urllib.request
 
 import psycopg
+import selection
 from local_cluster import LocalCluster, set_flags
 from mariadb_server import MariadbServer
 from postgres_server import PASSWORD, PostgresServer
@@ -400,4 +401,4 @@ class Foreign(unittest.TestCase):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    selection.main()

@@ -1,8 +1,8 @@
 """Imports from PostgreSQL into tables. Expected rows are the source's own answers."""
 import time
-import unittest
 from pathlib import Path
 
+import selection
 from imports import APPEND, MERGE, MODIFIED, PostgresImports
 from local_cluster import seeded_random
 from postgres_server import PASSWORD
@@ -215,4 +215,4 @@ class Imports(PostgresImports):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    selection.main()

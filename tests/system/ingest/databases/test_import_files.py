@@ -2,12 +2,12 @@
 import datetime
 import getpass
 import time
-import unittest
 from decimal import Decimal
 from uuid import UUID
 
 import fastavro
 import pyarrow.parquet
+import selection
 from imports import APPEND, MERGE, MODIFIED, PostgresImports
 from local_cluster import seeded_random
 from waiting import wait_until
@@ -202,4 +202,4 @@ class DirectoryImports(PostgresImports):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    selection.main()

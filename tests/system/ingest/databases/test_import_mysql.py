@@ -1,8 +1,8 @@
 """Imports from MariaDB. Expected values are those that were inserted."""
 import subprocess
-import unittest
 from functools import partial
 
+import selection
 from imports import APPEND, MERGE, ImportCase
 from mariadb_server import MariadbServer
 from postgres_server import PASSWORD
@@ -130,4 +130,4 @@ class MysqlImports(ImportCase):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    selection.main()

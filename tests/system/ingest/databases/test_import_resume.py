@@ -3,9 +3,9 @@
 Each test stops the readers inside their splits and changes every row at the source, so the result tells which snapshot was read.
 """
 import itertools
-import unittest
 from contextlib import contextmanager
 
+import selection
 from imports import PostgresImports
 from waiting import wait_until
 
@@ -115,4 +115,4 @@ class ResumedImports(PostgresImports):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    selection.main()

@@ -4,6 +4,7 @@ import sqlite3
 import unittest
 from contextlib import closing
 
+import selection
 from local_cluster import LocalCluster
 from mariadb_server import MariadbServer
 from postgres_server import PASSWORD
@@ -69,4 +70,4 @@ class Odbc(unittest.TestCase):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    selection.main()

@@ -7,6 +7,7 @@ import unittest
 from contextlib import contextmanager
 from pathlib import Path
 
+import selection
 from local_cluster import LocalCluster, seeded_random
 from mariadb_server import MariadbServer
 from postgres_server import PASSWORD, PostgresServer
@@ -195,4 +196,4 @@ class Polling(unittest.TestCase):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    selection.main()

@@ -2,6 +2,7 @@
 import getpass
 import unittest
 
+import selection
 from local_cluster import LocalCluster
 from postgres_server import PASSWORD, PostgresServer
 from waiting import wait_until
@@ -92,4 +93,4 @@ class Secured(unittest.TestCase):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    selection.main()

@@ -7,6 +7,7 @@ import subprocess
 import threading
 import unittest
 
+import selection
 from local_cluster import LocalCluster
 from mariadb_server import IS_MYSQL, MariadbServer
 from postgres_server import NOBODY, PASSWORD, PostgresServer
@@ -159,4 +160,4 @@ class Tls(unittest.TestCase):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    selection.main()

@@ -3,6 +3,7 @@ import getpass
 import subprocess
 import unittest
 
+import selection
 from local_cluster import LocalCluster
 from mariadb_server import MariadbServer
 from postgres_server import PASSWORD, PostgresServer
@@ -128,4 +129,4 @@ class Verify(unittest.TestCase):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    selection.main()

@@ -8,6 +8,7 @@ from decimal import Decimal
 import psycopg
 import pyarrow as pa
 import pyarrow.parquet as pq
+import selection
 from deltalake import DeltaTable, QueryBuilder, write_deltalake
 from local_cluster import LocalCluster
 
@@ -410,4 +411,4 @@ class Jobs(Case):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    selection.main()

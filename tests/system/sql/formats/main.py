@@ -45,7 +45,7 @@ def main():
                 failed += 1
                 print(f"FAILED: {name}\n{traceback.format_exc(limit=2)}", flush=True)
     print(f"{len(cases) - failed} passed, {failed} failed")
-    return 1 if failed else 0
+    return 1 if failed or not cases else 0
 
 
 if __name__ == "__main__":

@@ -6,6 +6,7 @@ import traceback
 
 import cases
 import psycopg
+import selection
 import statements
 import tasks
 from local_cluster import SUBNET, LocalCluster
@@ -22,6 +23,7 @@ def main():
     arguments = parser.parse_args()
     chosen = [check for check, quick in CHECKS
               if (quick or not arguments.quick) and (not arguments.names or any(name in check.__name__ for name in arguments.names))]
+    selection.require_matches(arguments.names, (check.__name__ for check in chosen))
     failed = 0
     with LocalCluster("--set", "sql.worker_memory=512m", nodes=2, subnet=arguments.subnet) as cluster:
         for check in chosen:

@@ -11,6 +11,7 @@ import traceback
 from pathlib import Path
 
 import hive_checks
+import selection
 from local_cluster import BIN, ROOT, LocalCluster
 
 RECORDS = ROOT / "tests/system/sql/hive"
@@ -47,6 +48,8 @@ def main() -> int:
     parser.add_argument("--quick", action="store_true")
     parser.add_argument("--subnet", default="127.0.15")
     options = parser.parse_args()
+    checks = hive_checks.QUICK + ([] if options.quick else hive_checks.SLOW)
+    selection.require_matches(options.names, [path.name for path in RECORDS.glob("*.test")] + [check.__name__ for check in checks])
     binaries = os.environ.get("TUSK_BIN")
     if not binaries:
         subprocess.run([ROOT / "cluster/build", "release", "tusk", "sql_programs"], check=True, stdout=subprocess.DEVNULL)
@@ -55,7 +58,7 @@ def main() -> int:
         for path in sorted(RECORDS.glob("*.test")):
             if any(name in path.name for name in options.names):
                 outcomes += run_records(cluster, path)
-        for check in hive_checks.QUICK + ([] if options.quick else hive_checks.SLOW):
+        for check in checks:
             if not any(name in check.__name__ for name in options.names):
                 continue
             try:

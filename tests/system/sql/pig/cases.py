@@ -20,6 +20,7 @@ HERE = Path(__file__).resolve().parent
 sys.path.insert(0, str(HERE.parents[2] / "harness"))
 import maven
 import random_scripts
+import selection
 from local_cluster import BIN, SUBNET, LocalCluster, seeded_random
 
 CASES = HERE / "cases"
@@ -114,8 +115,7 @@ def main() -> int:
         else:
             shutil.copytree(CASES, directory, dirs_exist_ok=True)
         scripts = [path for path in sorted(directory.glob("*.pig")) if not arguments.names or any(name in path.stem for name in arguments.names)]
-        if not scripts:
-            parser.error("no script has such a name")
+        selection.require_matches(arguments.names or [""], (script.stem for script in scripts))
         if arguments.record or arguments.random:
             record(directory, [script.name for script in scripts])
         if arguments.random:

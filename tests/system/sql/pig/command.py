@@ -6,9 +6,14 @@ The exit codes are those of Apache Pig 0.18. usage: tests/system/sql/pig/command
 import os
 import pty
 import subprocess
+import sys
 import tempfile
 import unittest
 from pathlib import Path
+
+sys.dont_write_bytecode = True
+sys.path.insert(0, str(Path(__file__).resolve().parents[3] / "harness"))
+import selection
 
 ROOT = Path(__file__).resolve().parents[4]
 PROGRAM = Path(os.environ.get("TUSK_TEST_BIN", ROOT / "build/release/bin")) / "tusk_pig"
@@ -175,4 +180,4 @@ class Verbs(PigTest):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    selection.main()

@@ -5,9 +5,14 @@ usage: tests/system/sql/pig/compiler.py [unittest's arguments]
 """
 import os
 import subprocess
+import sys
 import tempfile
 import unittest
 from pathlib import Path
+
+sys.dont_write_bytecode = True
+sys.path.insert(0, str(Path(__file__).resolve().parents[3] / "harness"))
+import selection
 
 ROOT = Path(__file__).resolve().parents[4]
 PROGRAM = Path(os.environ.get("TUSK_TEST_BIN", ROOT / "build/release/bin")) / "tusk_pig"
@@ -144,4 +149,4 @@ class Sawzall(CompilerTest):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    selection.main()

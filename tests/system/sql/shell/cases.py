@@ -270,7 +270,7 @@ def main() -> int:
             print(f"sql shell: FAILED {name}: {failure}")
             failed += 1
     print(f"sql shell: {passed} passed, {failed} failed")
-    return 1 if failed else 0
+    return 1 if failed or not passed else 0
 
 
 if __name__ == "__main__":

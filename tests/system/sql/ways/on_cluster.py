@@ -310,7 +310,7 @@ def main() -> int:
             made.print_logs()
         made.stop()
     print(f"{passed} passed, {failed} failed")
-    return 1 if failed else 0
+    return 1 if failed or not passed else 0
 
 
 if __name__ == "__main__":

@@ -109,7 +109,7 @@ def main() -> int:
     passed, failed = (sum(result[i] for result in results) for i in (0, 1))
     print(", ".join(f"{folder.name}: {sum(result)}" for folder, result in zip(folders, results, strict=True)))
     print(f"{passed + failed} comparisons in {time.monotonic() - begun:.0f} s\n{passed} passed, {failed} failed")
-    return 1 if failed else 0
+    return 1 if failed or not passed else 0
 
 
 if __name__ == "__main__":

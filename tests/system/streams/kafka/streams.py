@@ -409,7 +409,7 @@ def main() -> int:
         if failed:
             cluster.print_logs()
     print(f"{passed} passed, {failed} failed")
-    return 1 if failed else 0
+    return 1 if failed or not passed else 0
 
 
 if __name__ == "__main__":

@@ -7,6 +7,7 @@ from pathlib import Path
 
 import https_sink
 import postgres_sink
+import selection
 from local_cluster import LocalCluster
 from postgres_server import PostgresServer
 
@@ -24,6 +25,7 @@ def main() -> None:
         tests: list[partial[None]] = [partial(test, cluster) for test in https_sink.TESTS]
         tests += [partial(test, cluster, server) for test in postgres_sink.TESTS]
         tests.append(partial(postgres_sink.rows_arrive_once_through_kills, cluster, server, random.Random(options.seed), options.kills))
+        selection.require_matches([options.only], (test.func.__name__ for test in tests))
         for test in tests:
             if options.only in test.func.__name__:
                 begun = time.monotonic()

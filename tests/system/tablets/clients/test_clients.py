@@ -7,6 +7,7 @@ import sys
 import unittest
 from pathlib import Path
 
+import selection
 from local_cluster import ROOT, LocalCluster
 
 HERE = Path(__file__).resolve().parent
@@ -84,4 +85,4 @@ class Clients(unittest.TestCase):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    selection.main()

@@ -2,6 +2,7 @@
 import re
 import unittest
 
+import selection
 from local_cluster import ROOT, LocalCluster
 
 PAGE = (ROOT / "docs/workflows/airflow.md").read_text()
@@ -33,4 +34,4 @@ class Airflow(unittest.TestCase):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    selection.main()
