@@ -74,6 +74,17 @@ SESSION_MODULE = "sqlgateway/server/worker/"
 # Each forwarding header includes the new path of a header that has moved, wherever that is.
 FORWARDING_HEADERS = "cluster/packaging/forwarding_headers/"
 
+# All that these directories may contain, apart from a CMakeLists.txt or a README.md. A name with a slash is a directory.
+TEST_LAYOUT = {
+    "tests": ["unit/", "integration/", "system/", "faults/", "fuzz/", "bench/", "upgrade/", "harness/", "lint/",
+              "run", "release", "suites.toml", "tsan.supp"],
+    "tests/system": ["cluster/", "console/", "coordination/", "dfs/", "ingest/", "install/", "mapreduce/", "sql/", "streams/",
+                     "tablets/", "workflows/"],
+    "tests/faults": ["chaos/", "crash/", "linearizability/", "open_files/", "raft/", "simulation/", "streams/", "sweep/"],
+}
+# No runner would find a file of SQL statements elsewhere.
+STATEMENT_DIRECTORIES = ("tests/system/sql/statements", "tests/system/sql/hive")
+
 
 def order_violation(directory: str, order: list[str], source: str, target: str) -> str | None:
     if source in order and target in order and order.index(target) > order.index(source):
@@ -112,4 +123,17 @@ def placement_violation(source: str) -> str | None:
         directory = "/".join(parts[:depth])
         if directory in MODULES and parts[depth] not in MODULES[directory]:
             return f"{directory}/{parts[depth]} has no place in the order of {directory}; add it to tests/lint/layers.py"
+    return None
+
+
+def layout_violation(path: str) -> str | None:
+    """Finds a file of any language that is outside the layout of tests/."""
+    if not path.startswith("tests/") or "/__pycache__/" in path or "/." in path:
+        return None
+    if path.endswith(".test") and path.rpartition("/")[0] not in STATEMENT_DIRECTORIES:
+        return f"no suite runs this file; move it to {' or '.join(STATEMENT_DIRECTORIES)}"
+    for directory, entries in TEST_LAYOUT.items():
+        name, slash, _ = path.removeprefix(f"{directory}/").partition("/")
+        if path.startswith(f"{directory}/") and name + slash not in [*entries, "CMakeLists.txt", "README.md"]:
+            return f"{directory}/{name} is outside the layout; {directory} has only {' '.join(entries)}"
     return None

@@ -10,7 +10,7 @@ import re
 import sys
 import tempfile
 
-from layers import LAYERS, include_violation, placement_violation
+from layers import LAYERS, include_violation, layout_violation, placement_violation
 
 MACROS = {"TUSK_TRY", "TUSK_CO_TRY", "TUSK_ASSIGN", "TUSK_CO_ASSIGN", "TUSK_FAULT_POINT"}
 # Programs that are written against libhdfs use these of its header.
@@ -143,6 +143,9 @@ class Lint:
             self.check_comments(path, text)
             if path.endswith(".cc"):
                 self.check_built(path)
+        for path in self.files(""):
+            if finding := layout_violation(path):
+                self.say(path, 1, finding)
         self.check_documents()
         return self.findings
 
@@ -170,6 +173,25 @@ EXPECTED = ["dfs may not depend on mapreduce", "may not depend on mapreduce/subm
             "may not depend on mapreduce/datastream/runtime", "has no place", "has SQL sessions", "not in a public interface",
             "tells nothing", "opens with a comment", "become one paragraph", "not below the label", "#pragma once", "macro FOO", "unfinished", "inside a condition", "nobody builds",
             "does not sleep", "link to missing.md", "NoSuchFunction", "dfs/gone.cc", "hides the system's grep"]
+# Each row has a misplaced file, or a file with a forbidden include, and the finding that it must cause.
+for planted_path, planted_header, planted_finding in [
+    ("sqlgateway/values/types/a.h", "sqlgateway/storage/files/b.h", "sqlgateway/values may not depend on sqlgateway/storage"),
+    ("sqlgateway/storage/files/b.h", "sqlgateway/storage/catalog/c.h", "storage/files may not depend on sqlgateway/storage/catalog"),
+    ("sqlgateway/engine/a.h", "", "sqlgateway/engine has no place"),
+    ("sqlgateway/tools/unlisted/a.h", "", "sqlgateway/tools/unlisted has no place"),
+    ("ingest/load/a.h", "sqlgateway/language/analyzer/b.h", "not in a public interface of sqlgateway"),
+    ("console/web/a.h", "", "console has no place among the layers"),
+    ("cluster/console/unlisted/a.h", "", "cluster/console/unlisted has no place"),
+    ("cluster/console/web/a.h", "cluster/console/sql/b.h", "cluster/console/web may not depend on cluster/console/sql"),
+    ("cluster/console/sql/b.h", "cluster/launcher/c.h", "cluster/console may not depend on cluster/launcher"),
+    ("tests/kafka/run", "", "tests/kafka is outside the layout"),
+    ("tests/system/kafka/run", "", "tests/system/kafka is outside the layout"),
+    ("tests/system/loose.py", "", "tests/system/loose.py is outside the layout"),
+    ("tests/faults/sweep", "", "tests/faults/sweep is outside the layout"),
+    ("tests/system/sql/loose.test", "", "no suite runs this file"),
+]:
+    PLANTED[planted_path] = "// x\n#pragma once\n" + (f'#include "{planted_header}"\n' if planted_header else "")
+    EXPECTED.append(planted_finding)
 
 
 def self_test():
