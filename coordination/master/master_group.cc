@@ -2,9 +2,11 @@
 
 #include <glog/logging.h>
 
+#include <algorithm>
 #include <boost/asio/redirect_error.hpp>
 #include <boost/asio/steady_timer.hpp>
 
+#include "common/base/invariants.h"
 #include "common/base/try.h"
 #include "common/rpc/leader_client.h"
 #include "coordination/master/master_group_impl.h"
@@ -135,6 +137,35 @@ Status MasterGroup::CheckReady() const {
   if (current && core.configuration().IsVoter(impl.record.self)) return OkStatus();
   return Unavailable("this " + impl.options.noun + " is catching up with the leader at " + impl.LeaderAddress() +
                      ", and is at entry " + std::to_string(applied));
+}
+
+Status MasterGroup::CheckInvariants() const {
+  const Impl& impl = *impl_;
+  if (!impl.started || impl.stopped || !impl.replaced.ok()) return OkStatus();
+  const Group& group = *impl.group;
+  const raft::Raft& core = group.core();
+  Invariants check("the " + impl.options.noun + " at " + impl.address);
+
+  const bool is_active = impl.serving_term != 0;
+  check.Require(!is_active || (group.leads() && group.term() == impl.serving_term), "an active master leads in its term");
+  check.Require(!is_active || group.applied() <= group.commit(), "an active master has applied only committed entries");
+  if (group.leads() && core.Knows(group.applied())) {
+    const bool has_applied_own_entry = core.TermAt(group.applied()) == group.term();
+    check.Require(is_active == has_applied_own_entry, "a leader is active once it has applied an entry of its term");
+  }
+  check.Require(is_active || impl.successor.empty(), "only an active master hands over");
+  check.Require(group.leader() == raft::kNobody || impl.leadership.term == group.term(),
+                "the reported leader is the current one");
+
+  const LogPosition& base = impl.record.base;
+  const LogIndex installing = impl.record.installing.index;
+  check.Require(impl.dropped_before <= base.index + 1, "the log is dropped only up to the recorded position");
+  check.Require(impl.log->first_index() <= std::max(base.index, installing) + 1, "the log continues a recorded position");
+  check.Require(group.applied() <= std::max(group.last(), installing), "the state comes from the log or from a snapshot");
+  if (base.index > core.base() && base.index <= core.commit()) {
+    check.Require(core.TermAt(base.index) == base.term, "the recorded position has the term of its entry");
+  }
+  return check.status();
 }
 
 }  // namespace tusk::coordination

@@ -116,6 +116,8 @@ class MasterGroup {
   MasterStatus status() const;
   // Returns ok if this master is active, or is a voter that follows a leader and has caught up. Otherwise it says what is wrong.
   Status CheckReady() const;
+  // For tests. It must not be called from a function of the MasterState, when the group is in the middle of a step.
+  Status CheckInvariants() const;
 
   struct Impl;
 

@@ -132,6 +132,8 @@ class Engine {  // a function for each event
   uint64_t VersionOf(std::string_view job) const;
   double ProgressOf(const Job& job, TaskKind kind) const;
   bool waiting_for_trackers() const { return !awaited_.empty(); }
+  // For tests, after Begin. It looks at every task.
+  Status CheckInvariants() const;
 
  private:
   struct FetchReports {
@@ -209,6 +211,9 @@ class Engine {  // a function for each event
   void Launch(const Assignment& assignment, int64_t wall_ms);
   void Speculate(int64_t wall_ms);
   void Preempt(TimePoint now);
+
+  // engine_invariants.cc
+  Status CheckTaskInvariants(const Job& job, TaskKind kind) const;
 
   const Options options_;
   JobTable& table_;

@@ -118,6 +118,8 @@ class Scheduler {
   std::optional<int64_t> NextRunTime(std::string_view flow) const;
   // Returns what a waiting run lacked at the last check, or null before the first one.
   const std::vector<std::string>* Missing(const RunKey& key) const;
+  // For tests, after any call. It looks at every run.
+  Status CheckInvariants() const;
 
  private:
   struct Impl;

@@ -2,6 +2,7 @@
 
 #include <glog/logging.h>
 
+#include <boost/asio/post.hpp>
 #include <map>
 
 #include "common/base/byte_codec.h"
@@ -73,13 +74,16 @@ class CounterMaster final : public coordination::MasterState {
       if (auto waiter = waiters_.extract(entry.index)) waiter.mapped().Set(OkStatus());
       if (applied_ % kEntriesPerSnapshot == 0 && Save(kSnapshotPath).ok()) group_->ReleaseLog(applied_ + 1);
     }
+    CheckAfterStep();
   }
   void OnLead(Term term) override {
     if (!history.leaders.try_emplace(term, node_).second) history.Fail("two masters were active in one term");
     leading_ = term;
+    CheckAfterStep();
   }
   void OnStepDown() override {
     leading_ = 0;
+    CheckAfterStep();
     for (auto& [index, waiter] : std::exchange(waiters_, {})) waiter.Set(Unavailable("the outcome is unknown"));
   }
   Task<Result<coordination::SnapshotFile>> ExportSnapshot(LogIndex) override {
@@ -91,12 +95,19 @@ class CounterMaster final : public coordination::MasterState {
     TUSK_CO_ASSIGN(const std::string bytes, storage::ReadFile(disk_, snapshot.path));
     if (bytes.size() != 16 || BigEndian(bytes) != snapshot.index) co_return Corruption("the snapshot is damaged");
     TUSK_CO_TRY(storage::WriteFileAtomically(disk_, kSnapshotPath, bytes));
+    CheckAfterStep();
     co_return Load();
   }
 
  private:
+  void CheckAfterStep() {
+    asio::post(loop_.context(), [this] {
+      if (const Status checked = group_->CheckInvariants(); !checked.ok()) history.Fail(checked.message());
+    });
+  }
   Task<Status> ReadForever() {
     for (;;) {
+      CheckAfterStep();
       const uint64_t owed = history.acknowledged;
       Status current;
       if (!group_->IsCurrent()) current = co_await group_->AwaitCurrent();

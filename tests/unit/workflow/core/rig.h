@@ -41,6 +41,7 @@ class SchedulerRig : public testing::Test {
       }
     }
     if (compares_states_) {
+      ASSERT_EQ(scheduler_->CheckInvariants(), OkStatus());
       ASSERT_EQ(committed_.Snapshot(), scheduler_->state().Snapshot());
     }
   }

@@ -21,6 +21,7 @@ class Simulation {
     for (const char* name : {"x", "y"}) EXPECT_TRUE(scheduler_->Add(Toml(RandomFlow()), {.name = name}, now_ms_).ok());
     Quiesce();
     while (now_ms_ < (January(1) + kSimulatedHours * 3600) * 1000 && !testing::Test::HasFailure()) Tick();
+    if (testing::Test::HasFailure()) return {};
     is_calm_ = true;
     Quiesce();
     for (int round = 0; round < 5000 && Repair() && !testing::Test::HasFailure(); ++round) {
@@ -82,6 +83,7 @@ class Simulation {
     } else {
       static_cast<void>(scheduler_->Rerun({name, time_s}, {.failed_steps_only = true}, now_ms_));
     }
+    EXPECT_EQ(scheduler_->CheckInvariants(), OkStatus());
   }
 
   void Crash() {
@@ -151,6 +153,7 @@ class Simulation {
   void Quiesce() {
     while (scheduler_->NextWakeMs().value_or(now_ms_ + 1) <= now_ms_) log_.push_back(scheduler_->Advance(now_ms_));
     while (!log_.empty()) Commit(true);
+    EXPECT_EQ(scheduler_->CheckInvariants(), OkStatus());
     EXPECT_EQ(committed_.Snapshot(), scheduler_->state().Snapshot());
   }
 
