@@ -30,7 +30,3 @@ tusk_bundle(commands
   cluster_cli ingest_collect_command cluster_doctor cluster_haadmin cluster_launcher cluster_logs cluster_net cluster_net_commands cluster_options cluster_trace
   coordination_command dfs_command dfs_pages dfs_shell mapreduce_command mapreduce_commands mapreduce_stream_commands
   sqlgateway_gateway sqlgateway_handshake ingest_flags tablets_shell_flags)
-
-# These wait for people, disks and peers. -O1 compiles them in three quarters of the time.
-set(tusk_waiting tusk_bundle_commands tusk_bundle_trackers tusk_common_cli tusk_common_http tusk_common_http_client tusk_common_process
-  tusk_sqlgateway_shell tusk_sqlgateway_shell_text)

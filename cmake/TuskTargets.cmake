@@ -4,58 +4,17 @@
 # tusk_binary(NAME [SHARED] SOURCES ... DEPS ...): an executable in build/<preset>/bin; SHARED: with the C++ runtime of the shared libraries that it uses, so that exceptions pass.
 # tusk_test(NAME SOURCES ... DEPS ... [LABELS unit|integration|chaos]): a GoogleTest program; `ctest -L unit` selects by label.
 
-# Most of a compile is headers, and templates of theirs that each object has again, so sources of one target are compiled in batches. Names in anonymous
-# namespaces are therefore unique in a target, or its bundle (TuskBundles). Larger batches build all sooner, smaller ones a single change: `cmake --preset release -DTUSK_BATCH=1`.
-set(TUSK_BATCH 120 CACHE STRING "Sources that are compiled as one, at most")
-set(TUSK_UNBATCHED "^$" CACHE STRING "Sources whose path in the project matches this expression are compiled alone")
+include(TuskBatches)
+include(TuskOptimization)
 
-# tusk_batches(OUT target SOURCES ... [ALONE ...]) sets OUT to files that include the sources by their path in the project (the absolute paths of
-# CMake's own unity builds would keep a second clone from using the compiler's cache); those after ALONE, and what is generated, stay as they are.
-function(tusk_batches out target)
-  cmake_parse_arguments(ARG "" "" "SOURCES;ALONE" ${ARGN})
-  set(compiled "")
-  set(lines "")
-  file(RELATIVE_PATH folder ${CMAKE_SOURCE_DIR} ${CMAKE_CURRENT_SOURCE_DIR})
-  foreach(source ${ARG_SOURCES})
-    get_source_file_property(definitions ${source} COMPILE_DEFINITIONS)
-    if(definitions OR IS_ABSOLUTE "${source}" OR source MATCHES "^\\$<")
-      list(APPEND compiled ${source})
-    else()
-      cmake_path(APPEND folder ${source} OUTPUT_VARIABLE path)
-      cmake_path(NORMAL_PATH path)
-      if(path MATCHES "${TUSK_UNBATCHED}")
-        list(APPEND compiled ${CMAKE_SOURCE_DIR}/${path})
-      else()
-        list(APPEND lines "#include \"${path}\"\n")
-      endif()
-    endif()
-  endforeach()
-  # All batches of a target have about the same size, so that processors that share them end together.
-  list(LENGTH lines count)
-  math(EXPR batches "(${count} + ${TUSK_BATCH} - 1) / ${TUSK_BATCH}")
-  set(number 0)
-  while(number LESS batches)
-    math(EXPR begin "${count} * ${number} / ${batches}")
-    math(EXPR size "${count} * (${number} + 1) / ${batches} - ${begin}")
-    list(SUBLIST lines ${begin} ${size} batch)
-    list(JOIN batch "" batch)
-    set(file ${CMAKE_CURRENT_BINARY_DIR}/${target}_batch_${number}.cc)
-    file(CONFIGURE OUTPUT ${file} CONTENT "${batch}" @ONLY)
-    list(APPEND compiled ${file})
-    math(EXPR number "${number} + 1")
-  endwhile()
-  set(${out} ${compiled} ${ARG_ALONE} PARENT_SCOPE)
-endfunction()
-
-# One precompiled header for all: the standard library, Asio's coroutines and Cap'n Proto cost most of what is left. tusk_pch_pic is the same for
-# position-independent code (dfs/capi/CMakeLists.txt), tusk_pch_test has GoogleTest too.
+# One precompiled header for all. Asio is not in it: six objects in seven do not use it, and g++ would instantiate its templates in each.
+# tusk_pch_pic is the same for position-independent code (dfs/capi/CMakeLists.txt), tusk_pch_test has GoogleTest too.
 set(precompiled
-  <algorithm> <array> <atomic> <chrono> <condition_variable> <cstdint> <cstring> <deque> <functional> <future> <map> <memory> <mutex>
-  <optional> <span> <string> <string_view> <thread> <unordered_map> <utility> <variant> <vector>
-  <boost/asio/awaitable.hpp> <boost/asio/co_spawn.hpp> <boost/asio/io_context.hpp> <boost/asio/steady_timer.hpp>
-  <boost/asio/this_coro.hpp> <boost/asio/use_awaitable.hpp> <boost/asio/detached.hpp> <boost/asio/post.hpp>
+  <algorithm> <array> <atomic> <charconv> <chrono> <climits> <cmath> <condition_variable> <csignal> <cstdint> <cstring> <deque> <functional>
+  <future> <map> <memory> <mutex> <optional> <set> <span> <string> <string_view> <thread> <unordered_map> <utility> <variant> <vector>
+  <arpa/inet.h> <fcntl.h> <poll.h> <sys/stat.h> <sys/uio.h> <unistd.h>
   <capnp/message.h> <capnp/serialize.h> <glog/logging.h>)
-file(WRITE ${CMAKE_BINARY_DIR}/gen/tusk_pch.cc "")
+file(CONFIGURE OUTPUT ${CMAKE_BINARY_DIR}/gen/tusk_pch.cc CONTENT "")
 foreach(pch tusk_pch tusk_pch_pic tusk_pch_test)
   add_library(${pch} STATIC ${CMAKE_BINARY_DIR}/gen/tusk_pch.cc)
   target_link_libraries(${pch} PUBLIC tusk::flags tusk_boost CapnProto::capnp glog::glog)
@@ -85,9 +44,6 @@ function(tusk_library name)
     add_library(${archive} STATIC)
     tusk_apply_common(${archive})
     set_property(GLOBAL APPEND PROPERTY TUSK_ARCHIVES ${archive})
-    if(archive IN_LIST tusk_waiting)
-      target_compile_options(${archive} PRIVATE $<$<CONFIG:Release>:-O1>)
-    endif()
   endif()
   add_library(tusk::${name} ALIAS tusk_${name})
   file(RELATIVE_PATH folder ${CMAKE_SOURCE_DIR} ${CMAKE_CURRENT_SOURCE_DIR})
@@ -109,6 +65,7 @@ function(tusk_batch_libraries)
     get_target_property(listed ${archive} TUSK_SOURCES)
     tusk_batches(sources ${archive} SOURCES ${listed})
     target_sources(${archive} PRIVATE ${sources})
+    tusk_optimize_cold_batches_less(${archive} ${sources})
   endforeach()
 endfunction()
 cmake_language(DEFER CALL tusk_batch_libraries)
@@ -147,6 +104,7 @@ function(tusk_binary name)
   cmake_parse_arguments(ARG "SHARED" "" "SOURCES;DEPS" ${ARGN})
   tusk_batches(sources ${name} SOURCES ${ARG_SOURCES})
   add_executable(${name} ${sources})
+  tusk_optimize_cold_batches_less(${name} ${sources})
   if(NOT ARG_SHARED)
     target_link_libraries(${name} PRIVATE tusk_archives)
   endif()

@@ -3,7 +3,7 @@ add_subdirectory(harness)
 add_subdirectory(integration)
 add_subdirectory(faults/chaos)
 if(NOT TUSK_SANITIZE AND NOT TUSK_COVERAGE)  # nobody measures those
-  add_subdirectory(bench)
+  add_subdirectory(bench EXCLUDE_FROM_ALL)  # `cluster/build release tests/bench/all` builds them
 endif()
 add_subdirectory(fuzz)
 add_subdirectory(faults/simulation)

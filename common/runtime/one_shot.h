@@ -3,6 +3,7 @@
 // Thread: one loop. Cancelled waiting (the owner's TaskGroup or server ends) answers nullopt; a value set later is dropped.
 #pragma once
 
+#include <boost/asio/io_context.hpp>
 #include <boost/asio/redirect_error.hpp>
 #include <boost/asio/steady_timer.hpp>
 #include <memory>

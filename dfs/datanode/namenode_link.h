@@ -14,6 +14,7 @@
 #pragma once
 
 #include <atomic>
+#include <boost/asio/steady_timer.hpp>
 #include <map>
 #include <mutex>
 #include <set>

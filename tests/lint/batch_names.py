@@ -57,7 +57,7 @@ def clashes(sources: list[str], public: list[Name]) -> Iterator[str]:
 
 def main() -> int:
     public = [name for header in ROOT.glob("[!bt]*/**/*.h") for name in names_in(str(header.relative_to(ROOT)))]
-    batches = re.findall(r'"file": "(.*_batch_\d+\.cc)"', (Path(sys.argv[1]) / "compile_commands.json").read_text(encoding="utf-8"))
+    batches = re.findall(r'"file": "(.*_batch_\w+\.cc)"', (Path(sys.argv[1]) / "compile_commands.json").read_text(encoding="utf-8"))
     targets: dict[str, list[str]] = {}
     for batch in batches:
         listed = re.findall(r'"((?!tests/).*)"', Path(batch).read_text(encoding="utf-8"))

@@ -4,6 +4,7 @@
 // Owner:  Workers; handlers that are under way hold it too, and do nothing after its end.
 #pragma once
 
+#include <boost/asio/io_context.hpp>
 #include <boost/asio/posix/stream_descriptor.hpp>
 #include <boost/asio/steady_timer.hpp>
 #include <functional>
