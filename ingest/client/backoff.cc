@@ -7,8 +7,7 @@
 namespace tusk::sql::client {
 namespace {
 
-constexpr int64_t kShortestPauseMillis = 25;
-constexpr int kMaxDoublings = 6;
+constexpr std::chrono::milliseconds kFirstRetryPause{50}, kLongestRetryPause{3200};
 
 bool MayPass(Code code) {
   return code == Code::kUnavailable || code == Code::kDeadlineExceeded || code == Code::kResourceExhausted ||
@@ -17,14 +16,16 @@ bool MayPass(Code code) {
 
 }  // namespace
 
+Backoff::Backoff(std::chrono::milliseconds timeout, uint64_t seed)
+    : timeout_(timeout), pauses_(kFirstRetryPause, kLongestRetryPause, seed) {}
+
 std::optional<std::chrono::milliseconds> Backoff::After(const Outcome& failure, TimePoint now) {
-  if (failures_ == 0) first_failure_ = now;
-  if (!MayPass(failure.status.code()) || now - first_failure_ > timeout_) return std::nullopt;
+  if (!MayPass(failure.status.code()) || now - first_failure_.value_or(now) > timeout_) return std::nullopt;
+  if (first_failure_) return std::max(failure.wait, std::chrono::ceil<std::chrono::milliseconds>(pauses_.Next()));
+  first_failure_ = now;
+  pauses_.Reset();
   // The first failure is mostly a connection that was closed for being idle.
-  const int64_t least = failures_ == 0 ? 0 : kShortestPauseMillis << std::min(failures_ - 1, kMaxDoublings);
-  ++failures_;
-  // By chance, so that the writers of a server that comes back do not come all at once.
-  return std::max(failure.wait, std::chrono::milliseconds(least + static_cast<int64_t>(chance_.Below(least + 1))));
+  return std::max(failure.wait, std::chrono::milliseconds(0));
 }
 
 Status AwaitRetry(const Outcome& failure, Backoff& backoff, IngestService& service) {

@@ -3,23 +3,22 @@
 
 #include <optional>
 
-#include "common/base/random.h"
+#include "common/rpc/backoff.h"
 #include "ingest/client/ingest_service.h"
 
 namespace tusk::sql::client {
 
 class Backoff {
  public:
-  Backoff(std::chrono::milliseconds timeout, uint64_t seed) : timeout_(timeout), chance_(seed) {}
+  Backoff(std::chrono::milliseconds timeout, uint64_t seed);
   // How long to wait; nothing: no waiting mends it, or nothing has succeeded for `timeout`.
   std::optional<std::chrono::milliseconds> After(const Outcome& failure, TimePoint now);
-  void Succeeded() { failures_ = 0; }
+  void Succeeded() { first_failure_.reset(); }
 
  private:
   const std::chrono::milliseconds timeout_;
-  Random chance_;
-  int failures_ = 0;
-  TimePoint first_failure_{};
+  rpc::Backoff pauses_;
+  std::optional<TimePoint> first_failure_;
 };
 
 // Waits as `backoff` says, or answers the failure.

@@ -7,6 +7,7 @@
 #include <set>
 
 #include "common/base/try.h"
+#include "common/rpc/backoff.h"
 #include "mapreduce/jobtracker/record_reader.h"
 
 namespace tusk::mr::jobtracker {
@@ -63,7 +64,8 @@ Task<Status> HistoryKeeper::OnDfs(Work work) {
 Task<bool> HistoryKeeper::Prepare(std::vector<EndedJob> ended) {
   std::vector<history::KeptJob> kept;
   bool told = false;
-  for (auto pause = kFirstHistoryPause;; pause = std::min(pause * 2, kLongestHistoryPause)) {
+  rpc::Backoff backoff(kFirstHistoryPause, kLongestHistoryPause, /*seed=*/clock_.WallMillis());
+  for (;;) {
     const Status prepared = co_await OnDfs([this, &kept](dfs::FileSystem& fs) -> Status {
       TUSK_TRY(history::PrepareFolder(fs, options_.folder));
       TUSK_ASSIGN(kept, history::ListRecords(fs, options_.folder));
@@ -72,7 +74,7 @@ Task<bool> HistoryKeeper::Prepare(std::vector<EndedJob> ended) {
     if (prepared.ok()) break;
     const bool tell = !IsPassing(prepared.code()) && !std::exchange(told, true);
     LOG_IF(WARNING, tell) << "no history of jobs is written for now: " << prepared;
-    const Status slept = co_await SleepFor(pause);
+    const Status slept = co_await SleepFor(backoff.Next());
     if (!slept.ok()) co_return false;
   }
   std::set<std::string> named;
@@ -102,13 +104,14 @@ Task<bool> HistoryKeeper::WriteFirst() {
     TUSK_TRY(history::PrepareFolder(fs, options_.folder));
     return write_record(fs);
   };
-  for (auto pause = kFirstHistoryPause;; pause = std::min(pause * 2, kLongestHistoryPause)) {
+  rpc::Backoff backoff(kFirstHistoryPause, kLongestHistoryPause, /*seed=*/clock_.WallMillis());
+  for (;;) {
     if (shell_.engine().table().Find(first.job) == nullptr) break;
     const Status written = co_await OnDfs(write);
     if (written.ok()) break;
     LOG(WARNING) << "cannot write the history of " << first.job << ": " << written;
     if (!IsPassing(written.code())) break;
-    const Status slept = co_await SleepFor(pause);
+    const Status slept = co_await SleepFor(backoff.Next());
     if (!slept.ok()) co_return false;
   }
   waiting_.pop_front();

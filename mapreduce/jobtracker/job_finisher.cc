@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "common/base/try.h"
+#include "common/rpc/backoff.h"
 
 namespace tusk::mr::jobtracker {
 namespace {
@@ -120,7 +121,7 @@ void JobFinisher::CleanUp(std::string job, std::string user, std::vector<net::En
 }
 
 Task<void> JobFinisher::PublishUntilAnswered(Publication publication, bool is_inherited) {
-  auto pause = kFirstPause;
+  rpc::Backoff backoff(kFirstPause, kLongestPause, /*seed=*/std::hash<std::string>()(publication.job));
   for (;;) {
     const Status status = co_await pool_.Run([this, &publication, is_inherited]() -> Status {
       if (is_inherited) TUSK_TRY(RaiseFence());
@@ -133,9 +134,8 @@ Task<void> JobFinisher::PublishUntilAnswered(Publication publication, bool is_in
       co_return;
     }
     LOG(WARNING) << "publishing the output of " << publication.job << " is tried again: " << status;
-    const Status slept = co_await SleepFor(pause);
+    const Status slept = co_await SleepFor(backoff.Next());
     if (!slept.ok()) co_return;
-    pause = std::min(pause * 2, kLongestPause);
   }
 }
 
@@ -145,7 +145,7 @@ Task<void> JobFinisher::Clean(std::string job, std::string user, std::vector<net
     // A tracker out of reach is told when it registers again.
     if (!status.ok()) LOG(INFO) << tracker.ToString() << " could not be told to forget " << job << ": " << status;
   }
-  auto pause = kFirstPause;
+  rpc::Backoff backoff(kFirstPause, kLongestPause, /*seed=*/std::hash<std::string>()(job));
   while (!delete_tree.empty()) {
     const Status status = co_await pool_.Run([this, &user, &delete_tree]() -> Status {
       TUSK_ASSIGN(auto fs, source_(user));
@@ -154,9 +154,8 @@ Task<void> JobFinisher::Clean(std::string job, std::string user, std::vector<net
     });
     if (status.ok()) co_return;
     LOG(WARNING) << "deleting " << delete_tree << " is tried again: " << status;
-    const Status slept = co_await SleepFor(pause);
+    const Status slept = co_await SleepFor(backoff.Next());
     if (!slept.ok()) co_return;
-    pause = std::min(pause * 2, kLongestPause);
   }
 }
 

@@ -8,6 +8,7 @@
 
 #include "common/base/random.h"
 #include "common/base/try.h"
+#include "common/rpc/backoff.h"
 
 namespace tusk::mr {
 namespace {
@@ -125,8 +126,8 @@ class Plan {
     if (!failed) {
       host.failures = 0;
     } else {
-      auto wait = backoff_ * (1 << std::min(host.failures++, 10));
-      wait = std::min<std::chrono::milliseconds>(wait, kMaxBackoff);
+      const auto wait = rpc::ExponentialDelay(backoff_, kMaxBackoff, host.failures);
+      ++host.failures;
       host.not_before = SteadyClock::now() +
                         std::chrono::milliseconds(wait.count() / 2 +
                                                   static_cast<int64_t>(random_.Below(static_cast<uint64_t>(wait.count()) + 1)));

@@ -6,6 +6,7 @@
 #include <thread>
 
 #include "common/base/try.h"
+#include "common/rpc/backoff.h"
 
 namespace tusk::tablets {
 namespace {
@@ -29,7 +30,8 @@ Result<std::shared_ptr<const Table>> Router::FindTable(const std::string& name) 
 Status Router::WithTablet(const Table& table, const KeyRange& rows, bool reversed, const IsCancelled& is_cancelled,
                           const Attempt& attempt) {
   const TimePoint deadline = context_.Now() + kMaxHoldTime;
-  for (std::chrono::milliseconds pause{1};; pause = std::min(2 * pause, std::chrono::milliseconds(20))) {
+  rpc::Backoff backoff(std::chrono::milliseconds(1), std::chrono::milliseconds(20), /*seed=*/deadline.time_since_epoch().count());
+  for (;;) {
     const std::shared_ptr<const CatalogView> view = context_.follower.view();
     if (view->TableById(table.id()) == nullptr) return TableNotFound(table.name());
     const std::shared_ptr<const TabletEntry> tablet = view->Locate(table.id(), rows, reversed);
@@ -39,7 +41,7 @@ Status Router::WithTablet(const Table& table, const KeyRange& rows, bool reverse
       return Unavailable("no server answers for row " + QuoteKey(rows.start) + " of table " + table.name() + ": " +
                          done.message());
     }
-    context_.follower.AwaitChange(view, pause);
+    context_.follower.AwaitChange(view, std::chrono::ceil<std::chrono::milliseconds>(backoff.Next()));
   }
 }
 

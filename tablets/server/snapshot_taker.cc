@@ -7,6 +7,7 @@
 #include <thread>
 
 #include "common/base/try.h"
+#include "common/rpc/backoff.h"
 #include "tablets/catalog/snapshot_lease.h"
 
 namespace tusk::tablets {
@@ -37,13 +38,15 @@ Result<wire::TakeSnapshotReply> SnapshotTaker::Take(const std::vector<std::strin
   }
   TUSK_TRY(CheckRoom());
   const TimePoint deadline = context_.Now() + kMaxTakeTime;
-  for (std::chrono::milliseconds pause{2};; pause = std::min(2 * pause, std::chrono::milliseconds(100))) {
+  rpc::Backoff backoff(std::chrono::milliseconds(2), std::chrono::milliseconds(100),
+                       /*seed=*/deadline.time_since_epoch().count());
+  for (;;) {
     Result<Plan> plan = MakePlan(tables);
     const Status taken = plan.ok() ? Attempt(*plan, lease) : plan.status();
     if (taken.ok()) return DescribeSnapshot(plan->snapshot, plan->layout, tables);
     if (!IsRetryable(taken.code()) && taken.code() != Code::kAborted) return taken.WithContext("cannot take a snapshot");
     if (context_.Now() >= deadline || is_cancelled()) return Unavailable("cannot take a snapshot: " + taken.message());
-    std::this_thread::sleep_for(pause);
+    std::this_thread::sleep_for(backoff.Next());
   }
 }
 

@@ -6,6 +6,7 @@
 #include <thread>
 
 #include "common/base/try.h"
+#include "common/rpc/backoff.h"
 #include "tablets/model/limits.h"
 #include "tablets/protocol/tablets.grpc.pb.h"
 #include "tablets/streams/stream_client.h"
@@ -57,7 +58,8 @@ class SortedTableSink final : public stream::ExternalSink {
   // Leaves the request without entries. After the last attempt the driver starts again, and looks whether it is to stop.
   Status WriteAll(wire::WriteOnceRequest* request) {
     const TimePoint give_up = Clock::System().Now() + kSinkPatience;
-    for (auto pause = kFirstSinkPause; !request->entries().empty();) {
+    rpc::Backoff backoff(kFirstSinkPause, kLongestSinkPause, SecureRandom64());
+    while (!request->entries().empty()) {
       wire::WriteOnceReply reply;
       Status obstacle = client_.Call(Retry::kIdempotent, [&](const auto& channel, grpc::ClientContext* call) {
         return wire::TableStreams::NewStub(channel)->WriteOnce(call, *request, &reply);
@@ -66,10 +68,10 @@ class SortedTableSink final : public stream::ExternalSink {
       if (obstacle.code() == Code::kInvalidArgument || obstacle.code() == Code::kNotFound) {
         return InvalidArgument("cannot write to table " + table_ + ": " + obstacle.message());
       }
-      if (!obstacle.ok() || pause > kFirstSinkPause) tell_waiting(obstacle);
+      if (!obstacle.ok() || backoff.has_waited()) tell_waiting(obstacle);
       if (obstacle.ok()) continue;
       if (Clock::System().Now() >= give_up) return IoError("cannot write to table " + table_ + ": " + obstacle.message());
-      std::this_thread::sleep_for(std::exchange(pause, std::min(2 * pause, kLongestSinkPause)));
+      std::this_thread::sleep_for(backoff.Next());
     }
     return OkStatus();
   }

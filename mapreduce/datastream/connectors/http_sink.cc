@@ -5,6 +5,7 @@
 #include "common/base/json_text.h"
 #include "common/base/try.h"
 #include "common/http/https_client.h"
+#include "common/rpc/backoff.h"
 #include "common/text/ascii.h"
 #include "mapreduce/datastream/connectors/sinks.h"
 
@@ -14,6 +15,7 @@ namespace {
 // Options that begin with "property." are left out of the log and the status.
 constexpr std::string_view kHttpHeaderOption = "property.header.", kHttpCaFileOption = "property.ca_file";
 constexpr std::chrono::milliseconds kFirstPause{50}, kLongestPause{10'000};
+constexpr int kMaxHttpAttempts = 8;
 constexpr size_t kQuotedResponseBytes = 200;
 
 std::string DescribeResponse(const http::ClientResponse& response) {
@@ -72,7 +74,7 @@ class HttpSink final : public ExternalSink {
   // the driver starts again, and looks whether it is to stop.
   Result<http::ClientResponse> Deliver(std::string_view record, const std::string& key) {
     Status why;
-    for (auto pause = kFirstPause; pause <= kLongestPause; pause *= 2) {
+    for (int attempt = 0; attempt < kMaxHttpAttempts; ++attempt) {
       auto response = Post(record, key);
       if (response.ok() && (response->status / 100 == 2 || RefusesRecord(response->status))) {
         if (!why.ok()) tell_waiting(OkStatus());
@@ -80,7 +82,7 @@ class HttpSink final : public ExternalSink {
       }
       why = response.ok() ? IoError("it answers with " + DescribeResponse(*response)) : response.status();
       tell_waiting(why);
-      std::this_thread::sleep_for(pause);
+      std::this_thread::sleep_for(rpc::ExponentialDelay(kFirstPause, kLongestPause, attempt));
     }
     return why.WithContext("the record " + key + " cannot be delivered to " + url_);
   }

@@ -10,6 +10,7 @@
 #include <thread>
 
 #include "common/base/try.h"
+#include "common/rpc/backoff.h"
 #include "mapreduce/datastream/connectors/postgres.h"
 #include "mapreduce/datastream/connectors/postgres_statements.h"
 #include "mapreduce/datastream/runtime/driver.h"
@@ -84,10 +85,11 @@ class PostgresSink final : public ExternalSink {
   // A server that is away holds the stream up. After the last attempt the driver starts again, and looks whether it is to stop.
   Status Retry(const std::function<Status()>& transaction) {
     const auto give_up = std::chrono::steady_clock::now() + kPostgresPatience;
-    for (auto pause = kFirstPostgresPause;; pause = std::min(2 * pause, kLongestPostgresPause)) {
+    rpc::Backoff backoff(kFirstPostgresPause, kLongestPostgresPause, SecureRandom64());
+    for (;;) {
       const Status status = transaction();
       if (status.ok()) {
-        if (pause > kFirstPostgresPause) tell_waiting(status);
+        if (backoff.has_waited()) tell_waiting(status);
         return status;
       }
       server_.reset();  // This rolls the transaction back.
@@ -95,7 +97,7 @@ class PostgresSink final : public ExternalSink {
       tell_waiting(status);
       if (std::chrono::steady_clock::now() >= give_up)
         return IoError("cannot write to " + options_.at(kPostgresTableOption) + " in PostgreSQL: " + status.message());
-      std::this_thread::sleep_for(pause);
+      std::this_thread::sleep_for(backoff.Next());
     }
   }
 

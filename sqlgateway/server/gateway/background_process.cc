@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "common/base/try.h"
+#include "common/rpc/backoff.h"
 #include "sqlgateway/server/gateway/worker_process.h"
 #include "sqlgateway/values/protocol/worker_link.h"
 
@@ -44,12 +45,13 @@ void BackgroundProcess::Stop() {
 
 void BackgroundProcess::Run() {
   std::string failure;
-  for (std::chrono::milliseconds pause = kMinProcessPause; failure.empty() ? WaitForWork() : Pause(pause);) {
+  int early_exits = 0;
+  while (failure.empty() ? WaitForWork() : Pause(rpc::ExponentialDelay(kMinProcessPause, kMaxProcessPause, early_exits))) {
     const auto began = std::chrono::steady_clock::now();
     failure = RunOnce(failure);
     if (!failure.empty()) LOG(WARNING) << options_.program << " " << failure;
     const bool was_healthy = std::chrono::steady_clock::now() - began >= kHealthyProcess;
-    pause = was_healthy ? kMinProcessPause : std::min(2 * pause, kMaxProcessPause);
+    early_exits = was_healthy ? 0 : early_exits + 1;
   }
 }
 

@@ -7,6 +7,8 @@
 #include <chrono>
 #include <fstream>
 
+#include "common/rpc/backoff.h"
+
 namespace tusk::sql::gateway {
 namespace {
 
@@ -21,7 +23,7 @@ constexpr minutes kIdle{5};             // then one that is free ends, unless it
 constexpr seconds kLookAfter{3};        // how long a worker that is free is looked at
 constexpr int kFailuresToTell = 3;
 constexpr milliseconds kFirstPause{100};
-constexpr int kLongestPause = 7;  // doublings
+constexpr milliseconds kLongestPause{12'800};
 
 uint64_t ResidentBytes(pid_t pid) {
   std::ifstream file("/proc/" + std::to_string(pid) + "/statm");
@@ -78,7 +80,7 @@ void Workers::OnStarted(Result<WorkerProcess> process) {
 void Workers::NoteFailure(const std::string& why) {
   last_failure_ = why;
   LOG(ERROR) << "an SQL worker did not start: " << why;
-  next_start_ = Clock::System().Now() + kFirstPause * (1 << std::min(failures_, kLongestPause));
+  next_start_ = Clock::System().Now() + rpc::ExponentialDelay(kFirstPause, kLongestPause, failures_);
   if (++failures_ < kFailuresToTell) return;
   const SqlError error{
       std::string(sqlstate::kStarting), "no SQL worker can start: " + why, {}, "See the log of the SQL gateway."};
