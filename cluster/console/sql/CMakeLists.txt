@@ -6,5 +6,5 @@ tusk_library(console_sql_script SOURCES script.cc DEPS tusk::sqlgateway_protocol
 tusk_library(console_sql
   SOURCES catalog.cc connection.cc csv_spool.cc editor_session.cc history.cc messages.cc script_run.cc script_runner.cc sql_routes.cc
           upload.cc
-  DEPS tusk::common_config tusk::common_json tusk::console_sql_script tusk::console_web tusk::dfs_client tusk::sqlgateway_files
+  DEPS tusk::common_config tusk::common_json tusk::common_postgres tusk::console_sql_script tusk::console_web tusk::dfs_client tusk::sqlgateway_files
        tusk::sqlgateway_shell tusk::sqlgateway_types)

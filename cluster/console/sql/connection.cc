@@ -12,8 +12,6 @@ namespace tusk::console {
 namespace {
 
 constexpr int kReceiveWaitMs = 50;
-// libpq takes an empty value for none, and would then look for the files and variables of the console's own account.
-constexpr char kNoFile[] = "/nonexistent", kNoPassword[] = "none";
 
 std::string Enclosed(std::string_view value, char quote) {
   std::string quoted(1, quote);
@@ -25,29 +23,25 @@ std::string Enclosed(std::string_view value, char quote) {
 
 Result<std::unique_ptr<GatewayConnection>> GatewayConnection::Open(const Gateway& gateway, const Caller& caller,
                                                                    const std::string& options) {
-  const sql::shell::Parameters parameters{{"host", gateway.address.host},
-                                          {"port", std::to_string(gateway.address.port)},
-                                          {"dbname", "tusk"},
-                                          {"user", caller.user},
-                                          {"password", caller.token.empty() ? kNoPassword : caller.token},
-                                          {"sslmode", caller.token.empty() ? "prefer" : "require"},
-                                          {"sslcert", kNoFile},
-                                          {"gssencmode", "disable"},
-                                          {"options", options},
-                                          {"application_name", "tusk console"},
-                                          {"client_encoding", "UTF8"},
-                                          {"connect_timeout", "10"}};
-  const sql::shell::ParameterArrays arrays(parameters);
-  sql::shell::ConnectionPointer connection(PQconnectdbParams(arrays.keywords.data(), arrays.values.data(), 0));
-  if (connection == nullptr) return ResourceExhausted("there is no memory for a connection to the SQL gateway");
-  if (PQstatus(connection.get()) != CONNECTION_OK) {
+  pq::Parameters parameters{{"host", gateway.address.host},
+                            {"port", std::to_string(gateway.address.port)},
+                            {"dbname", "tusk"},
+                            {"user", caller.user},
+                            {"password", caller.token},
+                            {"sslmode", caller.token.empty() ? "prefer" : "require"},
+                            {"options", options},
+                            {"application_name", "tusk console"},
+                            {"client_encoding", "UTF8"},
+                            {"connect_timeout", "10"}};
+  pq::IgnoreAccountCredentials(&parameters);
+  TUSK_ASSIGN(pq::ConnectionPointer connection, pq::Connect(parameters, pq::Dbname::kNameOnly));
+  if (!pq::IsConnected(connection.get())) {
     if (caller.token.empty() && PQconnectionUsedPassword(connection.get()) != 0) {
       return Unavailable(
           "the SQL gateway asks for a password (sql.authentication), and the console has one only in a secured cluster; use tusk "
           "sql");
     }
-    return Unavailable("the console cannot log in to the SQL gateway: " +
-                       sql::shell::MessageOf(PQerrorMessage(connection.get())));
+    return Unavailable("the console cannot log in to the SQL gateway: " + pq::ErrorMessage(connection.get()));
   }
   PQsetNoticeProcessor(
       connection.get(), [](void*, const char*) {}, nullptr);
@@ -104,20 +98,17 @@ void GatewayConnection::RequestCancel() {
 }
 
 sql::SqlError ErrorOf(const PGresult* result) {
-  const auto field = [result](int code) {
-    const char* const value = PQresultErrorField(result, code);
-    return text::RepairUtf8(value == nullptr ? "" : value);
-  };
-  sql::SqlError error{field(PG_DIAG_SQLSTATE), field(PG_DIAG_MESSAGE_PRIMARY), field(PG_DIAG_MESSAGE_DETAIL),
-                      field(PG_DIAG_MESSAGE_HINT), std::strtoull(field(PG_DIAG_STATEMENT_POSITION).c_str(), nullptr, 10)};
+  const pq::Diagnostics fields = pq::DiagnosticsOf(result);
+  sql::SqlError error{text::RepairUtf8(fields.sqlstate), text::RepairUtf8(fields.message), text::RepairUtf8(fields.detail),
+                      text::RepairUtf8(fields.hint), std::strtoull(fields.position.c_str(), nullptr, 10)};
   // The errors of libpq itself have no fields.
   if (error.code.empty()) error.code = sql::sqlstate::kInternal;
-  if (error.message.empty()) error.message = text::RepairUtf8(sql::shell::MessageOf(PQresultErrorMessage(result)));
+  if (error.message.empty()) error.message = text::RepairUtf8(pq::ErrorMessage(result));
   return error;
 }
 
 Status LostConnection(const PGconn* connection) {
-  const std::string reason = sql::shell::MessageOf(PQerrorMessage(connection));
+  const std::string reason = pq::ErrorMessage(connection);
   return Unavailable("the connection to the SQL gateway was lost: " + reason.substr(0, reason.find('\n')));
 }
 

@@ -5,6 +5,8 @@
 // Thread: one at a time, except for Abandon.
 #pragma once
 
+#include <libpq-fe.h>
+
 #include <atomic>
 #include <chrono>
 #include <functional>
@@ -15,12 +17,12 @@
 
 #include "cluster/console/web/caller.h"
 #include "common/net/endpoint.h"
-#include "sqlgateway/tools/shell/connection.h"
+#include "common/postgres/connection.h"
 #include "sqlgateway/values/protocol/sql_error.h"
 
 namespace tusk::console {
 
-using sql::shell::ResultPointer;
+using pq::ResultPointer;
 
 struct Gateway {
   net::Endpoint address;
@@ -49,11 +51,11 @@ class GatewayConnection {
   void Abandon() { is_abandoned_ = true; }
 
  private:
-  GatewayConnection(Gateway gateway, sql::shell::ConnectionPointer connection)
+  GatewayConnection(Gateway gateway, pq::ConnectionPointer connection)
       : gateway_(std::move(gateway)), connection_(std::move(connection)) {}
 
   const Gateway gateway_;
-  const sql::shell::ConnectionPointer connection_;
+  const pq::ConnectionPointer connection_;
   std::atomic<bool> is_abandoned_ = false;
 };
 

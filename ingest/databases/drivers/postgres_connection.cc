@@ -3,7 +3,6 @@
 #include <cstdlib>
 
 #include "common/base/try.h"
-#include "common/text/ascii.h"
 #include "ingest/databases/drivers/type_mapping.h"
 
 namespace tusk::databases {
@@ -12,7 +11,7 @@ namespace {
 // The signature, no flags and no extension (PostgreSQL 15, COPY, "Binary Format").
 constexpr std::string_view kBinaryCopyHeader("PGCOPY\n\xFF\r\n\0\0\0\0\0\0\0\0\0", 19), kBinaryCopyTrailer = "\xFF\xFF";
 
-std::map<std::string, std::string> LibpqParameters(const Address& address) {
+pq::Parameters LibpqParameters(const Address& address) {
   std::map<std::string, std::string> parameters = address.options;
   // With these keepalives, a peer that has vanished is noticed within a minute.
   parameters.insert({{"application_name", "tusk"},
@@ -26,13 +25,9 @@ std::map<std::string, std::string> LibpqParameters(const Address& address) {
                      {"dbname", address.database},
                      {"user", address.user},
                      {"password", address.password}});
-  if (address.is_restricted) {
-    // libpq looks for these in the environment and the home directory unless they have a value. No file can have this path.
-    parameters["sslcert"] = "/dev/null/none";
-    parameters["gssencmode"] = "disable";
-    if (address.password.empty()) parameters["password"] = "none";
-  }
-  return parameters;
+  pq::Parameters list(parameters.begin(), parameters.end());
+  if (address.is_restricted) pq::IgnoreAccountCredentials(&list);
+  return list;
 }
 
 // A type that Tusk lacks gets the text that psql shows. A cast can give another one, such as 10.0.0.1/32 for 10.0.0.1.
@@ -47,16 +42,9 @@ std::string CopyOptions(CopyFormat format) { return format == CopyFormat::kBinar
 }  // namespace
 
 Result<std::unique_ptr<PostgresConnection>> PostgresConnection::Open(const Address& address, std::string peer) {
-  const auto parameters = LibpqParameters(address);
-  std::vector<const char*> keywords, values;
-  for (const auto& [keyword, value] : parameters) {
-    keywords.push_back(keyword.c_str());
-    values.push_back(value.c_str());
-  }
-  keywords.push_back(nullptr);
-  values.push_back(nullptr);
-  auto opened = std::make_unique<PostgresConnection>(std::move(peer), PQconnectdbParams(keywords.data(), values.data(), 0));
-  if (PQstatus(opened->handle()) != CONNECTION_OK) return opened->Failure();
+  TUSK_ASSIGN(pq::ConnectionPointer connection, pq::Connect(LibpqParameters(address), pq::Dbname::kNameOnly));
+  auto opened = std::make_unique<PostgresConnection>(std::move(peer), std::move(connection));
+  if (!pq::IsConnected(opened->handle())) return opened->Failure();
   TUSK_TRY(
       opened->Execute("SET TIME ZONE 'UTC'; SET DateStyle = 'ISO'; SET IntervalStyle = postgres; SET extra_float_digits = 3; "
                       "SET bytea_output = hex; SET standard_conforming_strings = on; SET array_nulls = on"));
@@ -64,16 +52,14 @@ Result<std::unique_ptr<PostgresConnection>> PostgresConnection::Open(const Addre
 }
 
 Status PostgresConnection::Failure() const {
-  return {PQstatus(handle_.get()) == CONNECTION_OK ? Code::kFailedPrecondition : Code::kUnavailable,
-          peer_ + ": " + std::string(text::Trim(PQerrorMessage(handle_.get())))};
+  return {pq::IsConnected(handle_.get()) ? Code::kFailedPrecondition : Code::kUnavailable,
+          peer_ + ": " + pq::ErrorMessage(handle_.get())};
 }
 
 Result<PostgresConnection::Reply> PostgresConnection::Check(PGresult* result) {
-  Reply reply(result, PQclear);
-  const char* const state = PQresultErrorField(result, PG_DIAG_SQLSTATE);
-  sqlstate_ = state == nullptr ? "" : state;
-  const ExecStatusType status = PQresultStatus(result);
-  if (status == PGRES_FATAL_ERROR || status == PGRES_BAD_RESPONSE) return Failure();
+  Reply reply(result);
+  sqlstate_ = pq::DiagnosticsOf(result).sqlstate;
+  if (pq::HasFailed(result)) return Failure();
   return reply;
 }
 
@@ -84,13 +70,7 @@ Result<QueryResult> PostgresConnection::Query(const std::string& sql) {
   if (PQresultStatus(reply.get()) == PGRES_COPY_IN || PQresultStatus(reply.get()) == PGRES_COPY_OUT) return result;
   result.affected_rows = std::strtoull(PQcmdTuples(reply.get()), nullptr, 10);
   for (int column = 0; column < PQnfields(reply.get()); ++column) result.names.emplace_back(PQfname(reply.get(), column));
-  for (int row = 0; row < PQntuples(reply.get()); ++row) {
-    auto& values = result.rows.emplace_back();
-    for (int column = 0; column < PQnfields(reply.get()); ++column) {
-      auto& value = values.emplace_back();
-      if (PQgetisnull(reply.get(), row, column) == 0) value = PQgetvalue(reply.get(), row, column);
-    }
-  }
+  result.rows = pq::RowsOf(reply.get());
   return result;
 }
 

@@ -5,17 +5,18 @@
 
 #include <libpq-fe.h>
 
+#include "common/postgres/connection.h"
 #include "ingest/databases/drivers/connection.h"
 
 namespace tusk::databases {
 
 class PostgresConnection final : public Connection {
  public:
-  using Reply = std::unique_ptr<PGresult, decltype(&PQclear)>;
+  using Reply = pq::ResultPointer;
 
   // `peer` names the server in messages. For logical replication, set the address's option replication to database.
   static Result<std::unique_ptr<PostgresConnection>> Open(const Address& address, std::string peer = "PostgreSQL");
-  PostgresConnection(std::string peer, PGconn* handle) : peer_(std::move(peer)), handle_(handle, PQfinish) {}
+  PostgresConnection(std::string peer, pq::ConnectionPointer handle) : peer_(std::move(peer)), handle_(std::move(handle)) {}
 
   Driver driver() const override { return Driver::kPostgres; }
   std::string Name(std::string_view name) const override { return QuoteName(name); }
@@ -48,7 +49,7 @@ class PostgresConnection final : public Connection {
   Result<uint64_t> EndCopy();
 
   std::string peer_, sqlstate_;
-  std::unique_ptr<PGconn, decltype(&PQfinish)> handle_;
+  pq::ConnectionPointer handle_;
   CopyFormat load_format_ = CopyFormat::kText;
 };
 

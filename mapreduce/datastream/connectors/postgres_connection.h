@@ -1,4 +1,4 @@
-// A connection to a PostgreSQL server through libpq, which is loaded when it is first needed.
+// The PostgreSQL sink's connection: its timeouts, and its errors as the stream's status shows them.
 //
 // Errors: kUnimplemented: libpq is not installed. kInvalidArgument: the connection string is malformed. kIoError: the server cannot
 //         be reached or refuses the statement; sqlstate() then says why.
@@ -6,35 +6,32 @@
 #pragma once
 
 #include <memory>
-#include <optional>
 #include <string>
 #include <vector>
 
 #include "common/base/result.h"
+#include "common/postgres/connection.h"
 
 namespace tusk::stream {
 
-// A value in its text form, or NULL.
-using PostgresValue = std::optional<std::string>;
+using PostgresValue = pq::Value;
 
 class PostgresConnection {
  public:
   static Result<std::unique_ptr<PostgresConnection>> Open(const std::string& connection);
-  PostgresConnection(const PostgresConnection&) = delete;
-  ~PostgresConnection();
 
   // Returns the first row of the result, which is empty if there is none. Without parameters, `sql` may have several statements.
   // A parameter must not contain a NUL.
   Result<std::vector<std::string>> Run(const std::string& sql, const std::vector<PostgresValue>& parameters = {});
   // Of the last error: its code, and the server's function that raised it. Both are empty if the server did not answer.
-  const std::string& sqlstate() const { return sqlstate_; }
-  const std::string& routine() const { return routine_; }
+  const std::string& sqlstate() const { return error_.sqlstate; }
+  const std::string& routine() const { return error_.routine; }
 
  private:
-  explicit PostgresConnection(void* handle) : handle_(handle) {}
+  explicit PostgresConnection(pq::ConnectionPointer handle) : handle_(std::move(handle)) {}
 
-  void* const handle_;
-  std::string sqlstate_, routine_;
+  const pq::ConnectionPointer handle_;
+  pq::Diagnostics error_;
 };
 
 }  // namespace tusk::stream

@@ -59,8 +59,7 @@ Next ShowStatementHelp(const Call& call) {
 Status ShowListing(Session& session, const Listing& listing, const std::vector<std::string>& footers, bool describes) {
   const CancelOnInterrupt cancel(session.connection.get());
   const ResultPointer result(PQexec(session.connection.get(), listing.sql.c_str()));
-  if (PQresultStatus(result.get()) != PGRES_TUPLES_OK)
-    return FailedPrecondition(MessageOf(PQerrorMessage(session.connection.get())));
+  if (PQresultStatus(result.get()) != PGRES_TUPLES_OK) return FailedPrecondition(pq::ErrorMessage(session.connection.get()));
   FormatOptions format = session.display.format;
   format.title = listing.title;
   if (describes) {

@@ -6,6 +6,7 @@
 #include <cstdlib>
 
 #include "common/base/login_name.h"
+#include "common/base/try.h"
 #include "sqlgateway/tools/shell/interrupt.h"
 
 namespace tusk::sql::shell {
@@ -28,13 +29,8 @@ std::optional<std::string> AskPassword(const std::string& user) {
   return password;
 }
 
-ConnectionPointer Open(const Parameters& parameters) {
-  const ParameterArrays arrays(parameters);
-  return ConnectionPointer(PQconnectdbParams(arrays.keywords.data(), arrays.values.data(), 1));
-}
-
 bool NobodyAnswers(const Parameters& parameters) {
-  const ParameterArrays arrays(parameters);
+  const pq::ParameterArrays arrays(parameters);
   return PQpingParams(arrays.keywords.data(), arrays.values.data(), 1) == PQPING_NO_RESPONSE;
 }
 
@@ -46,21 +42,6 @@ std::string Reason(const std::string& message) {
 }
 
 }  // namespace
-
-std::string MessageOf(const char* text) {
-  std::string message = text;
-  while (message.ends_with('\n')) message.pop_back();
-  return message;
-}
-
-ParameterArrays::ParameterArrays(const Parameters& parameters) {
-  for (const auto& [keyword, value] : parameters) {
-    keywords.push_back(keyword.c_str());
-    values.push_back(value.c_str());
-  }
-  keywords.push_back(nullptr);
-  values.push_back(nullptr);
-}
 
 Parameters ParametersOf(const Target& target) {
   Parameters parameters = {{"fallback_application_name", "tusk sql"}, {"client_encoding", "UTF8"}};
@@ -97,16 +78,15 @@ Result<ConnectionPointer> Connect(const Target& target) {
     asked = true;
   }
   while (true) {
-    connection = Open(parameters);
-    if (connection == nullptr) return ResourceExhausted("there is no memory for a connection");
-    if (PQstatus(connection.get()) == CONNECTION_OK) return connection;
+    TUSK_ASSIGN(connection, pq::Connect(parameters, pq::Dbname::kMayBeConnectionString));
+    if (pq::IsConnected(connection.get())) return connection;
     if (asked || PQconnectionNeedsPassword(connection.get()) == 0) break;
     asked = true;
     const auto password = AskPassword(PQuser(connection.get()));
     if (!password) break;
     parameters.emplace_back("password", *password);
   }
-  const std::string message = MessageOf(PQerrorMessage(connection.get()));
+  const std::string message = pq::ErrorMessage(connection.get());
   const char* host = PQhost(connection.get());
   const std::string reason = Reason(message);
   if (host == nullptr || reason.empty() || !NobodyAnswers(parameters)) return FailedPrecondition(message);
@@ -126,13 +106,12 @@ Parameters ParametersOf(PGconn* connection) {
 
 Result<Rows> Ask(PGconn* connection, const std::string& sql) {
   const CancelOnInterrupt cancel(connection);
-  const ResultPointer result(PQexec(connection, sql.c_str()));
-  if (PQresultStatus(result.get()) != PGRES_TUPLES_OK) return FailedPrecondition(MessageOf(PQerrorMessage(connection)));
-  Rows rows(static_cast<size_t>(PQntuples(result.get())));
-  for (size_t row = 0; row < rows.size(); ++row) {
-    for (int column = 0; column < PQnfields(result.get()); ++column) {
-      rows[row].emplace_back(PQgetvalue(result.get(), static_cast<int>(row), column));
-    }
+  const ResultPointer result = pq::Execute(connection, sql);
+  if (PQresultStatus(result.get()) != PGRES_TUPLES_OK) return FailedPrecondition(pq::ErrorMessage(connection));
+  Rows rows;
+  for (const auto& values : pq::RowsOf(result.get())) {
+    auto& row = rows.emplace_back();
+    for (const pq::Value& value : values) row.push_back(value.value_or(""));
   }
   return rows;
 }

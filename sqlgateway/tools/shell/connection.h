@@ -14,26 +14,17 @@
 #include <vector>
 
 #include "common/base/result.h"
+#include "common/postgres/connection.h"
 #include "sqlgateway/tools/shell/flags.h"
 
 namespace tusk::sql::shell {
 
-struct FreePostgres {
-  void operator()(PGconn* connection) const { PQfinish(connection); }
-  void operator()(PGresult* result) const { PQclear(result); }
-};
-using ConnectionPointer = std::unique_ptr<PGconn, FreePostgres>;
-using ResultPointer = std::unique_ptr<PGresult, FreePostgres>;
+using pq::ConnectionPointer;
+using pq::Parameters;
+using pq::ResultPointer;
 
-using Parameters = std::vector<std::pair<std::string, std::string>>;
 // Those for PQconnectdbParams with expand_dbname: of two that are the same the later one counts.
 Parameters ParametersOf(const Target& target);
-
-// Keyword and value arrays as libpq wants them; refers to the parameters.
-struct ParameterArrays {
-  explicit ParameterArrays(const Parameters& parameters);
-  std::vector<const char*> keywords, values;
-};
 
 Result<ConnectionPointer> Connect(const Target& target);
 
@@ -43,8 +34,5 @@ Parameters ParametersOf(PGconn* connection);
 // A question of the shell itself, whose answer is small.
 using Rows = std::vector<std::vector<std::string>>;
 Result<Rows> Ask(PGconn* connection, const std::string& sql);
-
-// A server's message without line end at its end.
-std::string MessageOf(const char* text);
 
 }  // namespace tusk::sql::shell

@@ -75,7 +75,7 @@ Result<std::vector<fs::path>> FindFilesToLoad(const std::string& path) {
 Status SendFilesToLoad(PGconn* connection, const std::vector<fs::path>& files) {
   const auto send = [connection](std::string_view message) {
     if (PQputCopyData(connection, message.data(), static_cast<int>(message.size())) != 1)
-      return Unavailable(MessageOf(PQerrorMessage(connection)));
+      return Unavailable(pq::ErrorMessage(connection));
     return TakeInterrupt() ? Cancelled("interrupted") : OkStatus();
   };
   std::string buffer(256 << 10, hive::kUploadBytes);

@@ -139,7 +139,7 @@ Status HiveSession::Send(const std::string& text, const hive::Statement* parsed)
   display.has_header = display.has_header || (display.format.empty() && hive::IsEnabled(settings_, "hive.cli.print.header"));
 
   const CancelOnInterrupt cancel(connection);
-  if (PQsendQuery(connection, text.c_str()) != 1) return Unavailable(MessageOf(PQerrorMessage(connection)));
+  if (PQsendQuery(connection, text.c_str()) != 1) return Unavailable(pq::ErrorMessage(connection));
   PQsetSingleRowMode(connection);
   std::optional<HiveFormatter> formatter;
   Status status;
@@ -153,12 +153,12 @@ Status HiveSession::Send(const std::string& text, const hive::Statement* parsed)
     } else if (status.ok() && (kind == PGRES_SINGLE_TUPLE || kind == PGRES_TUPLES_OK)) {
       status = PrintHiveRows(result.get(), display, &formatter);
     } else if (status.ok() && kind == PGRES_FATAL_ERROR) {
-      const std::string message = MessageOf(PQresultErrorMessage(result.get()));
+      const std::string message = pq::ErrorMessage(result.get());
       status = FailedPrecondition(message.starts_with("ERROR:  ") ? message.substr(8) : message);
     }
   }
   TUSK_TRY(status);
-  if (PQstatus(connection) != CONNECTION_OK) return Unavailable(MessageOf(PQerrorMessage(connection)));
+  if (PQstatus(connection) != CONNECTION_OK) return Unavailable(pq::ErrorMessage(connection));
   if (std::fflush(stdout) != 0) return FromErrno(errno, "cannot write the result");
   return download.is_open() ? download.Publish() : OkStatus();
 }

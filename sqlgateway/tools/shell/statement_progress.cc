@@ -76,7 +76,7 @@ void StatementProgress::Step() {
   if (state_ == State::kOff || statement_ == nullptr || steady_clock::now() < next_) return;
   if (state_ == State::kPause) return Ask();
   const Parameters parameters = ParametersOf(statement_);
-  const ParameterArrays arrays(parameters);
+  const pq::ParameterArrays arrays(parameters);
   connection_.reset(PQconnectStartParams(arrays.keywords.data(), arrays.values.data(), 0));
   if (connection_ == nullptr || PQstatus(connection_.get()) == CONNECTION_BAD) return GiveUp();
   wants_ = PGRES_POLLING_WRITING;

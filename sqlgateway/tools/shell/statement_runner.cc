@@ -62,7 +62,8 @@ std::string StatementRunner::LastErrorInFull() const {
   if (last_error_ == nullptr) return "there was no error yet";
   char* text = PQresultVerboseErrorMessage(last_error_.get(), PQERRORS_VERBOSE, PQSHOW_CONTEXT_ALWAYS);
   if (text == nullptr) return "there is no memory for the message";
-  std::string message = MessageOf(text);
+  std::string message = text;
+  while (message.ends_with('\n')) message.pop_back();
   PQfreemem(text);
   return message;
 }
@@ -87,7 +88,7 @@ Outcome StatementRunner::Run(PGconn* connection, const std::string& sql, const O
   {
     const CancelOnInterrupt cancel(connection);
     if (PQsendQuery(connection, sql.c_str()) == 0) {
-      std::fprintf(stderr, "%s%s\n", PrefixOf(origin).c_str(), MessageOf(PQerrorMessage(connection)).c_str());
+      std::fprintf(stderr, "%s%s\n", PrefixOf(origin).c_str(), pq::ErrorMessage(connection).c_str());
       return PQstatus(connection) == CONNECTION_BAD ? Outcome::kDisconnected : Outcome::kFailed;
     }
     PQsetSingleRowMode(connection);
@@ -256,7 +257,7 @@ void StatementRunner::Fail(ResultPointer result) {
   if (const Status status = output_.Flush(); !status.ok()) StopFor(status);
   if (outcome_ == Outcome::kDone) outcome_ = Outcome::kFailed;
   std::fprintf(stderr, "%s%s\n", PrefixOf(origin_, LineOfError(result.get(), *sql_)).c_str(),
-               MessageOf(PQresultErrorMessage(result.get())).c_str());
+               pq::ErrorMessage(result.get()).c_str());
   last_error_ = std::move(result);
 }
 
