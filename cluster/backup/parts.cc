@@ -34,6 +34,8 @@ std::string CoordinatorAddresses(const config::Config& config) {
   return config.Get(coordination::kMemberAddress) + "," + config.Get(coordination::kMembers);
 }
 
+// The parts are in the order in which they are backed up. The NameNode comes last, so that its image has the output of every job
+// that the JobTracker's part reports as succeeded.
 constexpr Part kBackupParts[] = {
     {metadata::kCoordinatorRole, "coordinator.snapshot", coordination::BackUpCoordinators,
      coordination::DescribeCoordinatorBackup, RestoreFromOneFile<coordination::RestoreCoordinator>,
@@ -45,8 +47,6 @@ constexpr Part kBackupParts[] = {
 };
 
 }  // namespace
-
-std::span<const Part> AllParts() { return kBackupParts; }
 
 Result<std::vector<const Part*>> SelectParts(const std::vector<std::string>& names) {
   for (const std::string& name : names) {

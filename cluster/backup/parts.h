@@ -27,9 +27,6 @@ struct Part {
   std::string (*addresses)(const config::Config& config);
 };
 
-// The parts are in the order in which they are backed up. The NameNode comes last, so that its image has the output of every job
-// that the JobTracker's part reports as succeeded.
-std::span<const Part> AllParts();
 // Returns the named parts in that order, or all for no name. kInvalidArgument: a name is unknown.
 Result<std::vector<const Part*>> SelectParts(const std::vector<std::string>& names);
 

@@ -317,20 +317,6 @@ void BlockTable::RemoveReplica(NodeIndex index, BlockId id) {
   Refresh(id);
 }
 
-Block BlockTable::BestFinished(BlockId id) const {
-  Block best;
-  const auto written = open.find(id);
-  const BlockEntry* entry = Find(id);
-  if (written == open.end() || entry == nullptr) return best;
-  for (const auto& replica : written->second.finished) {
-    if (replica.generation < entry->generation) continue;
-    if (best.id == BlockId() || std::pair(replica.generation, replica.length) > std::pair(best.generation, best.length)) {
-      best = {id, replica.generation, replica.length};
-    }
-  }
-  return best;
-}
-
 std::optional<InodeId> BlockTable::FileOfOpen(BlockId id) const {
   const BlockEntry* entry = Find(id);
   if (entry == nullptr || entry->state != BlockState::kOpen) return std::nullopt;

@@ -70,8 +70,6 @@ class BlockTable {
   void RemoveReplica(NodeIndex node, BlockId id);
   // nullopt: the block is not under construction.
   std::optional<InodeId> FileOfOpen(BlockId id) const;
-  // The finished replica that closes an open block best: the highest generation, then the greatest length. id 0: none.
-  Block BestFinished(BlockId id) const;
   // Forgets decoded entries beyond the limit. Where no pointer from Find is held.
   void Trim();
 

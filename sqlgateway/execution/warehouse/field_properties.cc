@@ -64,20 +64,4 @@ int SecondDigits(const tables::Field& field) {
                                                                                     : kAllDigits;
 }
 
-engine::Type ClientType(const tables::Field& field, engine::Engine& engine) {
-  const std::string name = FieldProperty(field, field_property::kTypeName);
-  if (name.find('[') == name.npos) {
-    const auto length = static_cast<int32_t>(MaxCharacters(field));
-    if (name.starts_with("varchar") || name.starts_with("character varying")) return {1043, -1, length == 0 ? -1 : length + 4};
-    if (name.starts_with("char") || name.starts_with("bpchar")) return {1042, -1, length == 0 ? -1 : length + 4};
-    if (name == "jsonb") return {3802, -1, -1};
-  }
-  const std::string shown = ShownType(field);
-  const auto facts = engine.Facts(shown.empty() ? engine::EngineType(field.type) : shown);
-  if (!facts.ok()) return {};
-  engine::Type type = facts->client;
-  if (const int digits = SecondDigits(field); digits < kAllDigits) type.modifier = digits;
-  return type;
-}
-
 }  // namespace tusk::sql::warehouse

@@ -30,8 +30,6 @@ std::string TypeName(const tables::Field& field);  // as PostgreSQL writes it in
 types::Type ColumnType(const tables::Field& field);
 // Returns the engine's expression that converts `value` to the type, and applies its modifier as an assignment does.
 std::string FitCall(const std::string& value, const types::Type& type);
-// As clients see it: the note's, or that of the engine's type.
-engine::Type ClientType(const tables::Field& field, engine::Engine& engine);
 // Digits behind the seconds of timestamp(N); 6: all.
 int SecondDigits(const tables::Field& field);
 // Longest text of varchar(N) and char(N); 0: any.

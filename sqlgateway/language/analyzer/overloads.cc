@@ -198,10 +198,4 @@ std::vector<Overload> ResolveOverload(std::span<const Signature> signatures, std
   return overloads;
 }
 
-bool AcceptsCount(std::span<const Signature> signatures, size_t count) {
-  const std::vector<CallArgument> arguments(count);
-  return std::ranges::any_of(signatures,
-                             [&](const Signature& signature) { return MatchArguments(signature, arguments).has_value(); });
-}
-
 }  // namespace tusk::sql::analyzer

@@ -36,7 +36,4 @@ struct Overload {
 // Returns the best overloads: none if nothing accepts the arguments, and several if the call is ambiguous.
 std::vector<Overload> ResolveOverload(std::span<const functions::Signature> signatures, std::span<const CallArgument> arguments);
 
-// Whether some signature takes this number of arguments.
-bool AcceptsCount(std::span<const functions::Signature> signatures, size_t count);
-
 }  // namespace tusk::sql::analyzer
