@@ -4,6 +4,7 @@
 #include <functional>
 
 #include "common/base/units.h"
+#include "common/text/delimited.h"
 
 namespace tusk::cluster {
 namespace {
@@ -13,11 +14,7 @@ using Severity = Finding::Severity;
 
 constexpr double kSlowLink = 12.5e6;  // bytes a second: 100 Mbit/s, of which a cluster's links have ten times as much
 
-std::string Joined(const std::set<std::string>& names) {
-  std::string text;
-  for (const std::string& name : names) text += (text.empty() ? "" : ", ") + name;
-  return text;
-}
+std::string Joined(const std::set<std::string>& names) { return text::Join({names.begin(), names.end()}); }
 
 bool Arrives(const Route& route) {
   return std::ranges::any_of(route.ports, [](const Route::Port& port) {

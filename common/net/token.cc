@@ -61,13 +61,9 @@ std::string ToText(const WireKey& key) { return text::ToHex({reinterpret_cast<co
 
 Result<WireKey> ParseWireKey(std::string_view text) {
   WireKey key{};
-  const Status malformed = InvalidArgument("a key has 64 hexadecimal digits");
-  if (text.size() != 2 * key.size()) return malformed;
-  for (size_t i = 0; i < key.size(); ++i) {
-    const int high = text::HexDigitValue(text[2 * i]), low = text::HexDigitValue(text[2 * i + 1]);
-    if (high < 0 || low < 0) return malformed;
-    key[i] = static_cast<std::byte>(high * 16 + low);
-  }
+  const auto bytes = text::FromHex(text);
+  if (!bytes || bytes->size() != key.size()) return InvalidArgument("a key has 64 hexadecimal digits");
+  bytes->copy(reinterpret_cast<char*>(key.data()), key.size());
   return key;
 }
 

@@ -5,7 +5,6 @@
 #pragma once
 
 #include <algorithm>
-#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -13,7 +12,7 @@
 namespace tusk::text {
 
 // An empty part gets its separator like any other.
-inline std::string Join(std::span<const std::string> parts, std::string_view separator = ", ") {
+inline std::string Join(const std::vector<std::string>& parts, std::string_view separator = ", ") {
   std::string list;
   for (size_t i = 0; i < parts.size(); ++i) {
     if (i > 0) list += separator;

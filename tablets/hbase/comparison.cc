@@ -7,21 +7,11 @@
 
 #include "common/base/try.h"
 #include "common/base/utf8.h"
+#include "common/text/encoding.h"
 #include "tablets/model/key_range.h"
 
 namespace tusk::tablets::hbase {
 namespace {
-
-// Java decodes bytes that are not UTF-8 as U+FFFD, which a pattern can match.
-std::string RepairUtf8(std::string_view bytes) {
-  std::string text;
-  while (!bytes.empty()) {
-    const size_t length = Utf8SequenceLength(bytes);
-    text += length == 0 ? "\xEF\xBF\xBD" : bytes.substr(0, length);
-    bytes.remove_prefix(std::max<size_t>(length, 1));
-  }
-  return text;
-}
 
 // Rewrites or refuses what RE2 would accept with another meaning than Java gives it.
 Result<std::string> FromJavaPattern(std::string_view java) {
@@ -61,7 +51,7 @@ Result<std::shared_ptr<const RE2>> CompilePattern(std::string_view operand, bool
   options.set_dot_nl(true);
   options.set_literal(is_substring);
   options.set_case_sensitive(!is_substring);
-  std::string text = RepairUtf8(operand);
+  std::string text = text::ReplaceInvalidUtf8(operand);
   if (!is_substring) {
     TUSK_ASSIGN(text, FromJavaPattern(text));
   }
@@ -100,7 +90,7 @@ Result<Comparison> Comparison::Parse(std::string_view operation, std::string_vie
 bool Comparison::Holds(std::string_view bytes) const {
   if (pattern_ != nullptr) {
     const bool is_found = IsUtf8(bytes) ? RE2::PartialMatch(re2::StringPiece(bytes.data(), bytes.size()), *pattern_)
-                                        : RE2::PartialMatch(RepairUtf8(bytes), *pattern_);
+                                        : RE2::PartialMatch(text::ReplaceInvalidUtf8(bytes), *pattern_);
     return is_found == if_equal_;
   }
   const int order = (is_prefix_ ? bytes.substr(0, operand_.size()) : bytes).compare(operand_);

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "common/base/try.h"
+#include "common/text/hex.h"
 #include "tablets/model/key_range.h"
 #include "tablets/model/limits.h"
 
@@ -122,9 +123,8 @@ wire::ChangePosition PositionAfter(uint64_t stream, const wire::ChangeRecord& re
 bool IsBefore(const wire::ChangePosition& a, const wire::ChangePosition& b) { return OrderOf(a) < OrderOf(b); }
 
 std::string ToToken(const wire::ChangePosition& position) {
-  constexpr char kDigits[] = "0123456789abcdef";
   std::string token = std::to_string(position.stream()) + "." + std::to_string(position.time_us()) + ".";
-  for (const char c : position.row()) token += {kDigits[static_cast<uint8_t>(c) / 16], kDigits[static_cast<uint8_t>(c) % 16]};
+  text::AppendHex(position.row(), &token);
   return token;
 }
 

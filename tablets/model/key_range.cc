@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <cstdio>
 
+#include "common/text/hex.h"
+
 namespace tusk::tablets {
 namespace {
 
@@ -69,9 +71,7 @@ std::string EscapeBytes(std::string_view bytes) {
     if (c >= ' ' && c <= '~' && c != '\\') {
       text += c;
     } else {
-      char escaped[5];
-      std::snprintf(escaped, sizeof escaped, "\\x%02X", static_cast<unsigned char>(c));
-      text += escaped;
+      text::AppendUpperHexEscape("\\x", c, &text);
     }
   }
   return text;

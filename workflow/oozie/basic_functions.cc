@@ -6,6 +6,7 @@
 #include "common/base/json_text.h"
 #include "common/base/try.h"
 #include "common/text/ascii.h"
+#include "common/text/hex.h"
 #include "workflow/oozie/expression.h"
 
 namespace tusk::flow::oozie {
@@ -90,7 +91,7 @@ Result<Value> UrlEncode(const Arguments& arguments) {
     if (text::ToLower(c) != text::ToUpper(c) || text::IsDigit(c) || std::string_view(".-*_ ").find(c) != std::string_view::npos) {
       out += c == ' ' ? '+' : c;
     } else {
-      out += {'%', "0123456789ABCDEF"[(c >> 4) & 15], "0123456789ABCDEF"[c & 15]};
+      text::AppendUpperHexEscape("%", c, &out);
     }
   }
   return Value(std::move(out));

@@ -2,6 +2,7 @@
 
 #include "common/base/try.h"
 #include "common/text/ascii.h"
+#include "common/text/delimited.h"
 #include "common/text/encoding.h"
 #include "workflow/model/flow.h"
 
@@ -125,10 +126,8 @@ std::string ValueOf(const Properties& properties, std::string_view name) {
 
 std::vector<std::string> SplitList(std::string_view list, std::string_view separators) {
   std::vector<std::string> parts;
-  while (!list.empty()) {
-    const std::string_view part = list.substr(0, list.find_first_of(separators));
+  for (const std::string_view part : text::SplitNonEmpty(list, separators)) {
     if (!text::Trim(part).empty()) parts.emplace_back(text::Trim(part));
-    list.remove_prefix(std::min(part.size() + 1, list.size()));
   }
   return parts;
 }

@@ -9,6 +9,7 @@
 
 #include "common/base/try.h"
 #include "common/text/ascii.h"
+#include "common/text/delimited.h"
 
 namespace tusk::flow {
 namespace {
@@ -33,16 +34,6 @@ constexpr std::pair<std::string_view, std::string_view> kCronNames[] = {
 
 bool HasBit(uint64_t bits, unsigned bit) { return (bits >> bit & 1) != 0; }
 
-std::vector<std::string_view> SplitCron(std::string_view text, std::string_view separators) {
-  std::vector<std::string_view> parts;
-  for (size_t at = 0; at <= text.size();) {
-    const size_t end = std::min(text.find_first_of(separators, at), text.size());
-    parts.push_back(text.substr(at, end - at));
-    at = end + 1;
-  }
-  return parts;
-}
-
 Result<int> CronValue(std::string_view text, const CronField& field) {
   for (size_t at = 0; at < field.words.size(); at += 3) {
     if (field.words.substr(at, 3) == text) return field.first + static_cast<int>(at / 3);
@@ -64,8 +55,7 @@ class CronParser {
     for (const auto& [name, meaning] : kCronNames) {
       if (!is_quartz_ && text == name) text = meaning;
     }
-    std::vector<std::string_view> fields = SplitCron(text, text::kWhitespace);
-    std::erase(fields, "");
+    std::vector<std::string_view> fields = text::SplitNonEmpty(text, text::kWhitespace);
     if (fields.size() != 5) {
       return InvalidArgument("it needs five fields (minute, hour, day of the month, month, day of the week), but has " +
                              std::to_string(fields.size()));
@@ -89,7 +79,7 @@ class CronParser {
 
   Result<uint64_t> ReadList(std::string_view text, const CronField& field) const {
     uint64_t bits = 0;
-    for (std::string_view item : SplitCron(text, ",")) {
+    for (std::string_view item : text::Split(text, ',')) {
       int step = 1, first = field.first, last = field.last;
       const size_t slash = item.find('/');
       if (slash != item.npos) {

@@ -6,6 +6,7 @@
 
 #include "common/base/try.h"
 #include "common/text/ascii.h"
+#include "common/text/hex.h"
 
 namespace tusk::flow {
 namespace {
@@ -22,13 +23,12 @@ std::string Doubling(std::string_view value, std::string_view characters) {
 
 // Hive and Pig look for variables, comments and semicolons before they read strings, so all punctuation is hidden.
 std::string JavaEscaped(std::string_view value) {
-  constexpr std::string_view kHex = "0123456789abcdef";
   std::string text;
   for (const char c : value) {
     if ((IsPlainCharacter(c) || c == ' ') && !(c == '-' && text.ends_with('-'))) {
       text += c;
     } else {
-      text.append("\\u00").append({kHex[static_cast<size_t>(c >> 4)], kHex[static_cast<size_t>(c & 15)]});
+      text::AppendHexEscape("\\u00", c, &text);
     }
   }
   return text;

@@ -6,6 +6,7 @@
 
 #include "common/base/try.h"
 #include "common/base/units.h"
+#include "common/text/hex.h"
 #include "sqlgateway/tools/shell/postgres_types.h"
 #include "sqlgateway/values/protocol/profile_notice.h"
 
@@ -183,8 +184,7 @@ class ScriptRunner {
         continue;
       }
       std::string line = is_binary ? "\\x" : std::string(data, static_cast<size_t>(size - (data[size - 1] == '\n')));
-      for (int i = 0; is_binary && i < size; ++i)
-        line += {"0123456789abcdef"[data[i] >> 4 & 15], "0123456789abcdef"[data[i] & 15]};
+      if (is_binary) text::AppendHex({data, static_cast<size_t>(size)}, &line);
       const ResultPointer result = new_result();
       PQsetvalue(result.get(), 0, 0, line.data(), static_cast<int>(line.size()));
       TakeRows(result.get());

@@ -4,6 +4,8 @@
 #include <charconv>
 #include <cmath>
 
+#include "common/text/base64.h"
+#include "common/text/hex.h"
 #include "ingest/databases/binlog/scalars.h"
 #include "ingest/databases/binlog/table_map.h"
 
@@ -39,7 +41,7 @@ void AppendJsonString(std::string_view text, std::string* out) {
     } else if (const size_t index = kEscaped.find(c); index != kEscaped.npos) {
       *out += {'\\', "\"\\bfnrt"[index]};
     } else {
-      *out += {'\\', 'u', '0', '0', c < 16 ? '0' : '1', "0123456789abcdef"[c & 15]};
+      text::AppendHexEscape("\\u00", c, out);
     }
   }
   *out += '"';
@@ -65,13 +67,9 @@ bool AppendJsonDouble(double value, std::string* out) {
 
 // MySQL begins a new line after 76 characters, even inside a JSON string. The escape keeps the document valid.
 void AppendJsonBase64(std::string_view bytes, std::string* out) {
-  for (size_t i = 0; i < bytes.size(); i += 3) {
-    if (i > 0 && i % 57 == 0) *out += "\\n";
-    const std::string_view three = bytes.substr(i, 3);
-    const uint64_t bits = Cursor(three).Big(three.size()) << 8 * (3 - three.size());
-    for (size_t j = 0; j < 4; ++j)
-      *out +=
-          j > three.size() ? '=' : "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/"[bits >> (18 - 6 * j) & 63];
+  for (size_t i = 0; i < bytes.size(); i += text::kBase64LineBytes) {
+    if (i > 0) *out += "\\n";
+    text::AppendBase64(bytes.substr(i, text::kBase64LineBytes), out);
   }
 }
 

@@ -6,6 +6,7 @@
 #include <optional>
 
 #include "common/text/ascii.h"
+#include "common/text/hex.h"
 #include "ingest/databases/binlog/cursor.h"
 
 namespace tusk::databases::binlog {
@@ -29,15 +30,6 @@ std::optional<Number> ParseWhole(std::string_view digits) {
 }
 
 }  // namespace
-
-std::string FormatUuid(std::string_view bytes) {
-  std::string uuid;
-  for (size_t i = 0; i < bytes.size(); ++i) {
-    if (i == 4 || i == 6 || i == 8 || i == 10) uuid += '-';
-    for (const int shift : {4, 0}) uuid += "0123456789abcdef"[static_cast<uint8_t>(bytes[i]) >> shift & 15];
-  }
-  return uuid;
-}
 
 bool IsMySqlOrigin(std::string_view origin) {
   if (origin.size() < kUuidBytes || origin.size() > kUuidBytes + kMaxTagBytes) return false;
@@ -93,14 +85,11 @@ bool GtidSet::ParseMariaDb(std::string_view item) {
 }
 
 bool GtidSet::ParseMySql(std::string_view item) {
-  std::string digits(TakeUntil(item, ':')), origin;
+  std::string digits(TakeUntil(item, ':'));
   std::erase(digits, '-');
   if (digits.size() != 2 * kUuidBytes || item.empty()) return false;
-  for (size_t i = 0; i < digits.size(); i += 2) {
-    const int high = text::HexDigitValue(digits[i]), low = text::HexDigitValue(digits[i + 1]);
-    if (high < 0 || low < 0) return false;
-    origin += static_cast<char>(high << 4 | low);
-  }
+  std::string origin = text::FromHex(digits).value_or("");
+  if (origin.empty()) return false;
   while (!item.empty()) {
     std::string_view part = TakeUntil(item, ':');
     if (part.empty()) return false;
@@ -135,7 +124,7 @@ std::string GtidSet::ToString() const {
       out += name + "-" + std::to_string(origin.server_id) + "-" + std::to_string(origin.ranges.at(0));
       continue;
     }
-    out += FormatUuid(name.substr(0, kUuidBytes));
+    out += text::UuidText(name.substr(0, kUuidBytes));
     if (name.size() > kUuidBytes) out += ":" + name.substr(kUuidBytes);
     for (const auto& [first, last] : origin.ranges)
       out += ":" + std::to_string(first) + (last == first ? "" : "-" + std::to_string(last));

@@ -64,9 +64,6 @@ class GtidSet {
   std::map<std::string, Origin> origins_;
 };
 
-// Writes 16 bytes as 8-4-4-4-12 hexadecimal digits.
-std::string FormatUuid(std::string_view bytes);
-
 // Returns whether the origin of a transaction of MySQL has a UUID, and no tag or a valid one.
 bool IsMySqlOrigin(std::string_view origin);
 

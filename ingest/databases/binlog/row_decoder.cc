@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "common/base/try.h"
+#include "common/text/hex.h"
 
 namespace tusk::databases::binlog {
 namespace {
@@ -88,7 +89,7 @@ Status RowDecoder::DecodeValue(const ColumnPlan& plan, std::string_view stored, 
   if (plan.transcoder != nullptr) {
     TUSK_ASSIGN(selected, plan.transcoder->ToUtf8(selected, buffers.transcoded));
   } else if (plan.is_uuid) {
-    selected = buffers.transcoded = FormatUuid(selected);
+    selected = buffers.transcoded = text::UuidText(selected);
   } else if (!plan.before.empty()) {
     // An empty geometry reads as NULL.
     if (selected.empty()) return OkStatus();

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "common/base/try.h"
+#include "common/text/delimited.h"
 #include "sqlgateway/values/protocol/sql_error.h"
 
 namespace tusk::databases::capture {
@@ -47,16 +48,7 @@ void AppendCopyFields(Row row, std::string* line) {
   }
 }
 
-std::vector<std::string_view> SplitCopyFields(std::string_view line) {
-  std::vector<std::string_view> fields;
-  fields.reserve(16);
-  for (size_t tab = line.find('\t'); tab != line.npos; tab = line.find('\t')) {
-    fields.push_back(line.substr(0, tab));
-    line.remove_prefix(tab + 1);
-  }
-  fields.push_back(line);
-  return fields;
-}
+std::vector<std::string_view> SplitCopyFields(std::string_view line) { return text::Split(line, '\t'); }
 
 std::vector<size_t> IdentifyingColumns(const SourceTable& table) {
   if (!table.key.empty()) return table.key;

@@ -1,5 +1,4 @@
 // Turns the JSON of a value into PostgreSQL's text.
-#include <openssl/evp.h>
 
 #include <algorithm>
 #include <charconv>
@@ -8,6 +7,7 @@
 
 #include "common/base/try.h"
 #include "common/text/ascii.h"
+#include "common/text/base64.h"
 #include "common/text/calendar.h"
 #include "ingest/databases/debezium/field_type.h"
 #include "ingest/databases/drivers/rows.h"
@@ -50,14 +50,9 @@ Result<std::string> StringOf(const text::JsonText& value) {
 
 Result<std::string> BytesOf(const text::JsonText& value) {
   TUSK_ASSIGN(const std::string base64, StringOf(value));
-  const size_t padding = base64.size() - std::min(base64.find('='), base64.size());
-  std::string bytes(base64.size() / 4 * 3, '\0');
-  if (base64.size() % 4 != 0 || padding > 2 || (padding > 0 && base64.back() != '=') ||
-      EVP_DecodeBlock(reinterpret_cast<unsigned char*>(bytes.data()), reinterpret_cast<const unsigned char*>(base64.data()),
-                      static_cast<int>(base64.size())) != static_cast<int>(bytes.size()))
-    return UnexpectedValue(value, "Base64");
-  bytes.resize(bytes.size() - padding);
-  return bytes;
+  auto bytes = text::FromBase64(base64);
+  if (!bytes) return UnexpectedValue(value, "Base64");
+  return std::move(*bytes);
 }
 
 // The bytes are a big-endian integer in two's complement.

@@ -3,6 +3,7 @@
 #include <charconv>
 
 #include "common/text/ascii.h"
+#include "common/text/hex.h"
 
 namespace tusk::databases {
 
@@ -62,12 +63,8 @@ void SplitCopyLine(std::span<char> line, std::vector<Field>& fields) {
 }
 
 void AppendByteaText(std::string_view bytes, std::string& out) {
-  constexpr std::string_view kDigits = "0123456789abcdef";
   out += "\\x";
-  for (const char c : bytes) {
-    out += kDigits[static_cast<unsigned char>(c) >> 4];
-    out += kDigits[static_cast<unsigned char>(c) & 15];
-  }
+  text::AppendHex(bytes, &out);
 }
 
 std::string ByteaBytes(std::string_view text) {

@@ -1,10 +1,10 @@
 #include "ingest/databases/sqoop/flags.h"
 
 #include <algorithm>
-#include <sstream>
 
 #include "common/base/try.h"
 #include "common/text/ascii.h"
+#include "common/text/delimited.h"
 
 namespace tusk::databases {
 namespace {
@@ -148,8 +148,7 @@ Result<std::vector<std::string>> ExpandOptionsFiles(const std::vector<std::strin
 
 std::vector<std::string> SplitList(const std::string& list, char separator) {
   std::vector<std::string> parts;
-  std::istringstream stream(list);
-  for (std::string part; std::getline(stream, part, separator);) parts.emplace_back(text::Trim(part));
+  for (const std::string_view part : text::SplitTerminated(list, separator)) parts.emplace_back(text::Trim(part));
   return parts;
 }
 

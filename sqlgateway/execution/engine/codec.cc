@@ -6,6 +6,8 @@
 #include <duckdb/main/client_context.hpp>
 #include <duckdb/transaction/meta_transaction.hpp>
 
+#include "common/text/hex.h"
+
 namespace tusk::sql::engine {
 namespace {
 
@@ -29,8 +31,7 @@ Status InvalidUtf8Sequence(std::string_view bytes) {
   const auto first = static_cast<uint8_t>(bytes[0]);
   std::string message = "invalid byte sequence for encoding \"UTF8\":";
   for (const char c : bytes.substr(0, first < 0xC0 || first > 0xF7 ? 1 : first < 0xE0 ? 2 : first < 0xF0 ? 3 : 4)) {
-    constexpr std::string_view kDigits = "0123456789abcdef";
-    message += {' ', '0', 'x', kDigits[static_cast<uint8_t>(c) >> 4], kDigits[c & 15]};
+    text::AppendHexEscape(" 0x", c, &message);
   }
   return Refuse(sqlstate::kBadEncoding, message);
 }

@@ -5,6 +5,7 @@
 
 #include "common/base/clock.h"
 #include "common/base/try.h"
+#include "common/text/hex.h"
 #include "sqlgateway/language/analyzer/model_queries.h"
 #include "sqlgateway/learning/model.h"
 #include "sqlgateway/storage/tables/uuid.h"
@@ -37,7 +38,7 @@ size_t IndexOfTrainingColumn(const analyzer::TrainingQuery& query, const std::st
 Result<ModelDefinition> DefinitionOfTrained(const analyzer::TrainingQuery& query, const learning::Options& options,
                                             const std::string& parameters) {
   TUSK_ASSIGN(const std::shared_ptr<const learning::Model> model, learning::Model::Read(parameters));
-  ModelDefinition definition{tables::UuidText(tables::RandomUuid()), std::string(learning::ModelTypeName(options.type)),
+  ModelDefinition definition{text::UuidText(tables::RandomUuid()), std::string(learning::ModelTypeName(options.type)),
                              TaskOfOptions(options)};
   for (const learning::ColumnSpec& input : model->inputs())
     definition.features.push_back(query.columns.at(IndexOfTrainingColumn(query, input.name)));

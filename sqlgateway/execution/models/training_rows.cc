@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "common/base/try.h"
+#include "common/text/hex.h"
 #include "sqlgateway/execution/engine/model_batches.h"
 #include "sqlgateway/execution/jobs/table_split.h"
 #include "sqlgateway/execution/warehouse/data_files.h"
@@ -89,10 +90,7 @@ class RowsInFiles final : public TrainingRows {
 
  private:
   jobs::BatchPlan PlanOf(const std::string& pass) const {
-    constexpr std::string_view kDigits = "0123456789abcdef";
-    std::string hex;
-    for (const char byte : pass)
-      hex.append({kDigits[static_cast<uint8_t>(byte) / 16U], kDigits[static_cast<uint8_t>(byte) % 16U]});
+    const std::string hex = text::ToHex(pass);
     const std::string accumulate = "SELECT tusk_ml_accumulate(unhex('" + hex + "'), " +
                                    PackedColumns(snapshot_->metadata.fields.size()) + ") FROM " + jobs::ScanText(1);
     jobs::BatchPlan plan{

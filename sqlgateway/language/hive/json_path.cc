@@ -5,6 +5,7 @@
 
 #include "common/base/utf8.h"
 #include "common/java/float_text.h"
+#include "common/text/hex.h"
 #include "sqlgateway/language/hive/number_functions.h"
 #include "sqlgateway/values/strings/json_document.h"
 
@@ -31,7 +32,7 @@ std::string StrictJsonOf(std::string_view json) {
       if (at + 1 < json.size() && std::string_view("\"\\/bfnrtu").find(json[at + 1]) != std::string_view::npos)
         strict += {c, json[++at]};
     } else if (in_string && (c & 0xE0) == 0) {
-      strict += {'\\', 'u', '0', '0', c < 16 ? '0' : '1', "0123456789abcdef"[c & 15]};
+      text::AppendHexEscape("\\u00", c, &strict);
     } else {
       strict += c;
       if (c == '"') in_string = !in_string;

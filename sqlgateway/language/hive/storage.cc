@@ -5,6 +5,7 @@
 
 #include "common/base/try.h"
 #include "common/text/ascii.h"
+#include "common/text/hex.h"
 #include "sqlgateway/language/hive/translate.h"
 #include "sqlgateway/values/protocol/sql_error.h"
 
@@ -207,7 +208,7 @@ std::string PartitionDirectory(std::string_view column, const std::optional<std:
     if ((c & 0xE0) != 0 && std::string_view("\x7F\"#%'*/:=?\\{[]^").find(c) == std::string_view::npos) {
       name += c;
     } else {
-      name += {'%', "0123456789ABCDEF"[c >> 4], "0123456789ABCDEF"[c & 15]};
+      text::AppendUpperHexEscape("%", c, &name);
     }
   }
   return name;

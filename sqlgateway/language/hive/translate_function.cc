@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "common/base/nearest.h"
+#include "common/text/delimited.h"
 #include "sqlgateway/language/hive/translator.h"
 
 namespace tusk::sql::hive {
@@ -97,13 +98,8 @@ constexpr std::string_view kSpecialFunctions =
     "array_contains sort_array array_distinct array_join map_keys map_values array map struct named_struct grouping";
 
 std::vector<std::string> WordsOfList(std::string_view list) {
-  std::vector<std::string> words;
-  for (size_t begin = 0; begin < list.size();) {
-    const size_t end = std::min(list.find(' ', begin), list.size());
-    words.emplace_back(list.substr(begin, end - begin));
-    begin = end + 1;
-  }
-  return words;
+  const std::vector<std::string_view> words = text::SplitNonEmpty(list, " ");
+  return {words.begin(), words.end()};
 }
 
 Type TypeOfLetter(char letter) {

@@ -10,6 +10,7 @@
 #include <new>
 
 #include "common/base/try.h"
+#include "common/text/base64.h"
 
 namespace tusk::sql::gateway {
 namespace {
@@ -35,23 +36,9 @@ std::string Sign(std::string_view key, std::string_view text) {
   return out;
 }
 
-std::string ToBase64(std::string_view bytes) {
-  std::string out((bytes.size() + 2) / 3 * 4 + 1, '\0');
-  out.resize(static_cast<size_t>(
-      EVP_EncodeBlock(reinterpret_cast<unsigned char*>(out.data()), Raw(bytes), static_cast<int>(bytes.size()))));
-  return out;
-}
-
-std::optional<std::string> FromBase64(std::string_view text) {
-  if (text.empty() || text.size() % 4 != 0 || text.size() > 4096) return std::nullopt;
-  std::string out(text.size() / 4 * 3, '\0');
-  if (EVP_DecodeBlock(reinterpret_cast<unsigned char*>(out.data()), Raw(text), static_cast<int>(text.size())) < 0)
-    return std::nullopt;
-  for (size_t fill = 0; fill < 2 && text.ends_with('='); ++fill) {
-    text.remove_suffix(1);
-    out.pop_back();
-  }
-  return out;
+std::optional<std::string> DecodeScramField(std::string_view text) {
+  if (text.empty() || text.size() > 4096) return std::nullopt;
+  return text::FromBase64(text);
 }
 
 // Attribute `name` at the front: "r=..." up to a comma or the end; what is behind the comma stays.
@@ -73,7 +60,7 @@ std::string RandomBytes(size_t size) {
   return bytes;
 }
 
-std::string RandomNonce() { return ToBase64(RandomBytes(kNonceBytes)); }
+std::string RandomNonce() { return text::ToBase64(RandomBytes(kNonceBytes)); }
 
 Result<ScramVerifier> ParseVerifier(std::string_view text) {
   const Status wrong = InvalidArgument("a verifier is written SCRAM-SHA-256$ROUNDS:SALT$STOREDKEY:SERVERKEY, as PostgreSQL does");
@@ -83,9 +70,9 @@ Result<ScramVerifier> ParseVerifier(std::string_view text) {
   if (colon == text.npos || dollar == text.npos || colon > dollar || second < dollar) return wrong;
   ScramVerifier verifier;
   const auto [end, error] = std::from_chars(text.data(), text.data() + colon, verifier.rounds);
-  const auto salt = FromBase64(text.substr(colon + 1, dollar - colon - 1));
-  const auto stored = FromBase64(text.substr(dollar + 1, second - dollar - 1));
-  const auto server = FromBase64(text.substr(second + 1));
+  const auto salt = DecodeScramField(text.substr(colon + 1, dollar - colon - 1));
+  const auto stored = DecodeScramField(text.substr(dollar + 1, second - dollar - 1));
+  const auto server = DecodeScramField(text.substr(second + 1));
   if (error != std::errc() || end != text.data() + colon || verifier.rounds < 1 || verifier.rounds > kMaxRounds || !salt ||
       !stored || !server || stored->size() != kKeyBytes || server->size() != kKeyBytes) {
     return wrong;
@@ -97,8 +84,8 @@ Result<ScramVerifier> ParseVerifier(std::string_view text) {
 }
 
 std::string ToText(const ScramVerifier& verifier) {
-  return std::string(kScramMechanism) + "$" + std::to_string(verifier.rounds) + ":" + ToBase64(verifier.salt) + "$" +
-         ToBase64(verifier.stored_key) + ":" + ToBase64(verifier.server_key);
+  return std::string(kScramMechanism) + "$" + std::to_string(verifier.rounds) + ":" + text::ToBase64(verifier.salt) + "$" +
+         text::ToBase64(verifier.stored_key) + ":" + text::ToBase64(verifier.server_key);
 }
 
 ScramVerifier MakeVerifier(std::string_view password, std::string salt, int rounds) {
@@ -128,7 +115,7 @@ Result<std::string> ScramServer::First(std::string_view message) {
   const auto nonce = TakeAttribute('r', &message);
   if (!user || !nonce || nonce->empty()) return Malformed();
   nonce_.insert(0, *nonce);
-  server_first_ = "r=" + nonce_ + ",s=" + ToBase64(verifier_.salt) + ",i=" + std::to_string(verifier_.rounds);
+  server_first_ = "r=" + nonce_ + ",s=" + text::ToBase64(verifier_.salt) + ",i=" + std::to_string(verifier_.rounds);
   return server_first_;
 }
 
@@ -136,10 +123,10 @@ Result<std::string> ScramServer::Final(std::string_view message) {
   const size_t proof_at = message.rfind(",p=");
   if (proof_at == message.npos) return Malformed();
   const std::string_view without_proof = message.substr(0, proof_at);
-  const auto proof = FromBase64(message.substr(proof_at + 3));
+  const auto proof = DecodeScramField(message.substr(proof_at + 3));
   const auto binding = TakeAttribute('c', &message);
   const auto nonce = TakeAttribute('r', &message);
-  if (!proof || proof->size() != kKeyBytes || !binding || FromBase64(*binding) != header_ || !nonce || *nonce != nonce_) {
+  if (!proof || proof->size() != kKeyBytes || !binding || DecodeScramField(*binding) != header_ || !nonce || *nonce != nonce_) {
     return Malformed();
   }
   const std::string text = client_first_ + "," + server_first_ + "," + std::string(without_proof);
@@ -147,7 +134,7 @@ Result<std::string> ScramServer::Final(std::string_view message) {
   for (size_t i = 0; i < kKeyBytes; ++i) client_key[i] = static_cast<char>(client_key[i] ^ (*proof)[i]);
   const bool same = CRYPTO_memcmp(Hash(client_key).data(), verifier_.stored_key.data(), kKeyBytes) == 0;
   if (!same || !known_) return Status(Code::kPermissionDenied, "wrong password");
-  return "v=" + ToBase64(Sign(verifier_.server_key, text));
+  return "v=" + text::ToBase64(Sign(verifier_.server_key, text));
 }
 
 }  // namespace tusk::sql::gateway

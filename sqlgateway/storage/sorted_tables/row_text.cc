@@ -5,6 +5,7 @@
 #include "common/base/byte_codec.h"
 #include "common/base/try.h"
 #include "common/base/utf8.h"
+#include "common/text/hex.h"
 #include "sqlgateway/values/protocol/sql_error.h"
 #include "sqlgateway/values/protocol/value_bytes.h"
 #include "tablets/model/key_range.h"
@@ -51,7 +52,7 @@ Status AppendAsText(std::string_view bytes, const SortedColumn& column, std::str
       break;
     case SortedColumn::Encoding::kBytes:
       out->append("\\x");
-      for (const unsigned char byte : bytes) out->append({"0123456789abcdef"[byte >> 4], "0123456789abcdef"[byte & 15]});
+      text::AppendHex(bytes, out);
       break;
     case SortedColumn::Encoding::kBigEndian: {
       if (bytes.size() != column.bytes) {

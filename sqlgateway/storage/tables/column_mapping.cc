@@ -6,6 +6,7 @@
 #include <cstdlib>
 #include <functional>
 
+#include "common/text/hex.h"
 #include "sqlgateway/storage/tables/schema_text.h"
 #include "sqlgateway/storage/tables/uuid.h"
 
@@ -135,7 +136,7 @@ void MapNewColumns(NewPhysicalNames names, Metadata* metadata) {
   metadata->fields = VisitAllFields(metadata->fields, [&](const std::string& name, boost::json::object& keys) {
     if (!keys.contains(kColumnIdKey)) keys[kColumnIdKey] = ++max_id;
     if (!keys.contains(kPhysicalNameKey))
-      keys[kPhysicalNameKey] = names == NewPhysicalNames::kAsShown ? name : "col-" + UuidText(RandomUuid());
+      keys[kPhysicalNameKey] = names == NewPhysicalNames::kAsShown ? name : "col-" + text::UuidText(RandomUuid());
   });
   metadata->configuration[kMaxColumnIdProperty] = std::to_string(max_id);
 }

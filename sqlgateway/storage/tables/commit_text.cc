@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "common/base/try.h"
+#include "common/text/hex.h"
 #include "sqlgateway/storage/tables/action.h"
 #include "sqlgateway/storage/tables/partition_text.h"
 #include "sqlgateway/storage/tables/protocol_rules.h"
@@ -54,7 +55,7 @@ Result<std::string> CommitText(const Change& change, const Author& author, int64
   if (is_new && (!change.metadata || change.metadata->fields.empty())) return InvalidArgument("a new table needs columns");
   if (is_new && !change.removed.empty()) return InvalidArgument("a new table has no files to remove");
   Metadata metadata = change.metadata ? *change.metadata : change.base->metadata;
-  if (metadata.id.empty()) metadata.id = UuidText(RandomUuid());
+  if (metadata.id.empty()) metadata.id = text::UuidText(RandomUuid());
   if (metadata.created_ms == 0) metadata.created_ms = now_ms;
   if (!is_new && HasInCommitTimes(metadata) && !HasInCommitTimes(change.base->metadata)) {
     return Status(Code::kUnimplemented, "delta.enableInCommitTimestamps can only be set when a table is made");

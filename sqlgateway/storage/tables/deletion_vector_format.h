@@ -8,6 +8,7 @@
 #include <string>
 #include <string_view>
 
+#include "common/text/hex.h"
 #include "sqlgateway/storage/tables/uuid.h"
 
 namespace tusk::sql::tables {
@@ -17,6 +18,6 @@ inline constexpr uint32_t kRowsOfContainer = 1 << 16, kMaxInList = 4096, kOffset
 inline constexpr std::string_view kZ85Digits =
     "0123456789abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ.-:+=^!/*?&<>()[]{}@%$#";
 
-inline std::string DeletionVectorFileName(std::string_view uuid) { return "deletion_vector_" + UuidText(uuid) + ".bin"; }
+inline std::string DeletionVectorFileName(std::string_view uuid) { return "deletion_vector_" + text::UuidText(uuid) + ".bin"; }
 
 }  // namespace tusk::sql::tables

@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "common/base/random.h"
+#include "common/text/delimited.h"
 
 namespace tusk::sql::tables {
 
@@ -19,22 +20,12 @@ bool ReadDigits(std::string_view text, size_t digits, Number* number) {
   return std::from_chars(text.data(), text.data() + text.size(), *number).ec == std::errc();
 }
 
-std::vector<std::string_view> SplitAtDots(std::string_view name) {
-  std::vector<std::string_view> words;
-  for (size_t begin = 0; begin <= name.size();) {
-    const size_t end = std::min(name.find('.', begin), name.size());
-    words.push_back(name.substr(begin, end - begin));
-    begin = end + 1;
-  }
-  return words;
-}
-
 }  // namespace
 
 LogName ParseLogName(std::string_view name) {
   using Kind = LogName::Kind;
   if (name.starts_with(kUnfinishedStart)) return {.kind = Kind::kUnfinished};
-  const std::vector<std::string_view> words = SplitAtDots(name);
+  const std::vector<std::string_view> words = text::Split(name, '.');
   LogName log{};
   if (words.size() < 2 || !ReadDigits(words[0], 20, &log.version)) return {};
   const std::string_view last = words.back();

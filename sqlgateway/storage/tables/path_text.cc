@@ -4,13 +4,12 @@
 #include <cstddef>
 
 #include "common/text/ascii.h"
+#include "common/text/hex.h"
 #include "dfs/protocol/user_path.h"
 
 namespace tusk::sql::tables {
 
 namespace {
-
-constexpr std::string_view kPathHexDigits = "0123456789ABCDEF";
 
 bool IsLetterOrDigit(char c) { return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9'); }
 bool NeedsNoEscape(char c) { return IsLetterOrDigit(c) || std::string_view("/=-_.~").find(c) != std::string_view::npos; }
@@ -37,8 +36,7 @@ std::string EncodePath(std::string_view path) {
     if (NeedsNoEscape(c) || (host && c == ':')) {
       text.push_back(c);
     } else {
-      const auto byte = static_cast<unsigned char>(c);
-      text.append({'%', kPathHexDigits[byte >> 4], kPathHexDigits[byte & 15]});
+      text::AppendUpperHexEscape("%", c, &text);
     }
   }
   return text;

@@ -16,15 +16,4 @@ std::string RandomUuid() {
   return bytes;
 }
 
-std::string UuidText(std::string_view bytes) {
-  constexpr std::string_view kDigits = "0123456789abcdef";
-  std::string text;
-  for (size_t i = 0; i < bytes.size(); ++i) {
-    if (i == 4 || i == 6 || i == 8 || i == 10) text.push_back('-');
-    const auto byte = static_cast<uint8_t>(bytes[i]);
-    text.append({kDigits[byte >> 4], kDigits[byte & 15]});
-  }
-  return text;
-}
-
 }  // namespace tusk::sql::tables

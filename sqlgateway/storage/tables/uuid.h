@@ -8,7 +8,5 @@ namespace tusk::sql::tables {
 
 // Returns the 16 bytes of a UUID of version 4.
 std::string RandomUuid();
-// Returns the usual form of 16 bytes, with hyphens.
-std::string UuidText(std::string_view bytes);
 
 }  // namespace tusk::sql::tables

@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "common/text/ascii.h"
+#include "common/text/hex.h"
 #include "sqlgateway/values/protocol/sql_error.h"
 
 namespace tusk::sql {
@@ -39,9 +40,8 @@ std::string ConvertByteToUtf8(iconv_t converter, char byte) {
 }
 
 Status Untranslatable(std::string_view bytes, const std::string& from, const std::string& to) {
-  constexpr std::string_view kDigits = "0123456789abcdef";
   std::string message = "character with byte sequence";
-  for (const char c : bytes) message += {' ', '0', 'x', kDigits[static_cast<uint8_t>(c) >> 4], kDigits[c & 15]};
+  for (const char c : bytes) text::AppendHexEscape(" 0x", c, &message);
   return Refuse("22P05", message + " in encoding \"" + from + "\" has no equivalent in encoding \"" + to + "\"");
 }
 

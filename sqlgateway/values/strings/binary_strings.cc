@@ -7,26 +7,18 @@
 #include <openssl/evp.h>
 #include "common/base/try.h"
 #include "common/text/ascii.h"
+#include "common/text/base64.h"
+#include "common/text/hex.h"
 #include "sqlgateway/values/protocol/sql_error.h"
 #include "sqlgateway/values/strings/utf8.h"
 
 namespace tusk::sql::strings {
 namespace {
 
-constexpr std::string_view kBase64Digits = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
 constexpr std::string_view kEncodingSpaces = " \t\r\n";
 
 std::string QuoteCharacterAt(std::string_view text, size_t at) {
   return QuoteForMessage(text.substr(at, PrefixBytes(text.substr(at), 1)));
-}
-
-void AppendHexDigits(std::string_view bytes, std::string* out) {
-  size_t at = out->size();
-  out->resize(at + 2 * bytes.size());
-  for (const char byte : bytes) {
-    (*out)[at++] = "0123456789abcdef"[static_cast<unsigned char>(byte) >> 4];
-    (*out)[at++] = "0123456789abcdef"[byte & 15];
-  }
 }
 
 // White space may stand between two bytes, but not between the digits of one.
@@ -84,12 +76,10 @@ Result<std::string> DecodeByteEscapes(std::string_view text) {
 // Ends each full line of 76 digits with a newline, as RFC 2045 does.
 std::string EncodeMimeBase64(std::string_view bytes) {
   std::string text;
-  for (size_t at = 0; at < bytes.size(); at += 3) {
-    const size_t count = std::min<size_t>(3, bytes.size() - at);
-    uint32_t group = 0;
-    for (size_t i = 0; i < count; ++i) group |= uint32_t{static_cast<unsigned char>(bytes[at + i])} << (16 - 8 * i);
-    for (size_t i = 0; i < 4; ++i) text.push_back(i <= count ? kBase64Digits[group >> (18 - 6 * i) & 63] : '=');
-    if (count == 3 && (at + 3) % 57 == 0) text.push_back('\n');
+  for (size_t at = 0; at < bytes.size(); at += text::kBase64LineBytes) {
+    const std::string_view line = bytes.substr(at, text::kBase64LineBytes);
+    text::AppendBase64(line, &text);
+    if (line.size() == text::kBase64LineBytes) text.push_back('\n');
   }
   return text;
 }
@@ -100,10 +90,10 @@ Result<std::string> DecodeMimeBase64(std::string_view text) {
   size_t digits = 0, group_bytes = 3;
   for (size_t at = 0; at < text.size(); ++at) {
     if (kEncodingSpaces.find(text[at]) != text.npos) continue;
-    size_t digit = 0;
+    int digit = 0;
     if (text[at] != '=') {
-      digit = kBase64Digits.find(text[at]);
-      if (digit == text.npos)
+      digit = text::Base64DigitValue(text[at]);
+      if (digit < 0)
         return Refuse(sqlstate::kInvalidParameter,
                       "invalid symbol " + QuoteCharacterAt(text, at) + " found while decoding base64 sequence");
     } else if (group_bytes == 3) {
@@ -141,7 +131,7 @@ void AppendEscapedBytea(std::string_view bytes, std::string* out) { out->append(
 
 void AppendBytea(std::string_view bytes, std::string* out) {
   out->append("\\x");
-  AppendHexDigits(bytes, out);
+  text::AppendHex(bytes, out);
 }
 
 Result<std::string> Encode(std::string_view bytes, std::string_view format) {
@@ -149,7 +139,7 @@ Result<std::string> Encode(std::string_view bytes, std::string_view format) {
   if (text::EqualsIgnoreCase(format, "escape")) return EncodeByteEscapes(bytes);
   if (!text::EqualsIgnoreCase(format, "hex")) return UnknownBinaryFormat(format);
   std::string digits;
-  AppendHexDigits(bytes, &digits);
+  text::AppendHex(bytes, &digits);
   return digits;
 }
 

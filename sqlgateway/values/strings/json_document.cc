@@ -5,6 +5,7 @@
 #include <optional>
 
 #include "common/text/ascii.h"
+#include "common/text/hex.h"
 #include "common/text/utf16.h"
 #include "sqlgateway/values/protocol/sql_error.h"
 #include "sqlgateway/values/strings/utf8.h"
@@ -219,7 +220,7 @@ void AppendJsonString(std::string_view content, std::string* out) {
     } else if (const size_t index = kJsonEscapedCharacters.find(c); index != content.npos) {
       out->append({'\\', kJsonEscapeLetters[index]});
     } else {
-      out->append({'\\', 'u', '0', '0', static_cast<char>('0' + (c >> 4)), "0123456789abcdef"[c & 15]});
+      text::AppendHexEscape("\\u00", c, out);
     }
   }
   out->push_back('"');

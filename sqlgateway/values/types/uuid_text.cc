@@ -1,6 +1,7 @@
 #include "sqlgateway/values/types/uuid_text.h"
 
 #include "common/text/ascii.h"
+#include "common/text/hex.h"
 #include "sqlgateway/values/protocol/sql_error.h"
 #include "sqlgateway/values/protocol/value_bytes.h"
 
@@ -25,12 +26,7 @@ Result<Uuid> ParseUuid(std::string_view text) {
 }
 
 void AppendUuid(const Uuid& uuid, std::string* out) {
-  constexpr std::string_view kDigits = "0123456789abcdef";
-  for (size_t i = 0; i < uuid.size(); ++i) {
-    if (i == 4 || i == 6 || i == 8 || i == 10) *out += '-';
-    *out += kDigits[uuid[i] >> 4];
-    *out += kDigits[uuid[i] & 15];
-  }
+  text::AppendUuid({reinterpret_cast<const char*>(uuid.data()), uuid.size()}, out);
 }
 
 }  // namespace tusk::sql::types

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "common/text/ascii.h"
+#include "common/text/delimited.h"
 
 namespace tusk::sql::pig {
 namespace {
@@ -115,15 +116,6 @@ constexpr Signature kPiggybankSignatures[] = {
     {"datetime.diff.ISOSecondsBetween", "CC", 'L', "(pig_millis_between(pig_to_date($1), pig_to_date($2)) // 1000)"},
 };
 
-std::vector<std::string_view> SignatureNames(std::string_view names) {
-  std::vector<std::string_view> split;
-  while (!names.empty()) {
-    split.push_back(names.substr(0, names.find(' ')));
-    names.remove_prefix(std::min(split.back().size() + 1, names.size()));
-  }
-  return split;
-}
-
 // Returns the built-in function of which a function of Piggybank is a copy, or nothing.
 std::string_view BuiltinOfPiggybank(std::string_view name) {
   constexpr std::pair<std::string_view, std::string_view> kCopies[] = {{"string.INDEXOF", "INDEXOF"},
@@ -144,7 +136,9 @@ std::string_view BuiltinOfPiggybank(std::string_view name) {
   for (const auto& [copy, builtin] : kCopies) {
     if (name == copy) return builtin;
   }
-  return name.starts_with("math.") && std::ranges::count(SignatureNames(kMathNames), name.substr(5)) > 0 ? name.substr(5) : "";
+  return name.starts_with("math.") && std::ranges::count(text::SplitNonEmpty(kMathNames, " "), name.substr(5)) > 0
+             ? name.substr(5)
+             : "";
 }
 
 TypeKind KindOfLetter(char letter) {
@@ -162,7 +156,7 @@ syntax::Field ResultOfLetter(char letter) {
 std::vector<ScalarOverload> OverloadsIn(std::span<const Signature> signatures, std::string_view name) {
   std::vector<ScalarOverload> overloads;
   for (const Signature& signature : signatures) {
-    if (std::ranges::count(SignatureNames(signature.names), name) == 0) continue;
+    if (std::ranges::count(text::SplitNonEmpty(signature.names, " "), name) == 0) continue;
     ScalarOverload overload{
         {}, signature.parameters.ends_with('+'), ResultOfLetter(signature.result), std::string(signature.sql)};
     for (const char letter : signature.parameters) {
@@ -200,7 +194,7 @@ std::vector<ScalarOverload> FindScalarFunction(std::string_view name, const std:
 std::vector<std::string> ScalarFunctionNames() {
   std::vector<std::string> names;
   for (const Signature& signature : kBuiltinSignatures) {
-    for (const std::string_view name : SignatureNames(signature.names)) names.emplace_back(name);
+    for (const std::string_view name : text::SplitNonEmpty(signature.names, " ")) names.emplace_back(name);
   }
   return names;
 }

@@ -9,6 +9,7 @@
 #include <duckdb/parser/parsed_data/copy_info.hpp>
 #include "common/base/try.h"
 #include "common/storage/disk.h"
+#include "common/text/hex.h"
 #include "sqlgateway/execution/engine/scalar_functions.h"
 #include "sqlgateway/tools/pig/runtime/row_text.h"
 
@@ -140,7 +141,7 @@ Status PartWriter::Close() {
 
 std::string CopyTarget(const WriteSpec& spec, const std::string& directory) {
   // As hexadecimal digits, the user's texts cannot contain the placeholder.
-  const auto blob = [](std::string_view bytes) { return "from_hex('" + HexDigits(bytes) + "')"; };
+  const auto blob = [](std::string_view bytes) { return "from_hex('" + text::ToHex(bytes) + "')"; };
   return " TO 'dfs:///{attempt}' (FORMAT tusk_pig, USE_TMP_FILE false, RETURN_FILES true, tusk_spec " +
          blob(EncodeWriteSpec(spec)) + ", tusk_directory " + blob(directory) + ")";
 }

@@ -6,6 +6,7 @@
 #include <duckdb/main/client_context.hpp>
 #include "common/base/json_text.h"
 #include "common/base/try.h"
+#include "common/text/hex.h"
 #include "sqlgateway/execution/engine/scalar_functions.h"
 #include "sqlgateway/tools/pig/compiler/schema.h"
 #include "sqlgateway/tools/pig/parser/parser.h"
@@ -73,7 +74,7 @@ void WidenFloats(Schema* fields) {
 Status PythonFiles::Register(const std::string& path, std::string_view source, bool is_jython, const std::string& prefix,
                              const std::function<bool()>& is_stopped) {
   const std::string file = "{\"path\":" + QuoteJson(path) + ",\"jython\":" + (is_jython ? "true" : "false") + ",\"source\":\"" +
-                           HexDigits(source) + "\"";
+                           text::ToHex(source) + "\"";
   PythonInterpreter interpreter;
   TUSK_TRY(interpreter.Start(file + "}", is_stopped));
   TUSK_ASSIGN(const auto listed, interpreter.Ask(""));

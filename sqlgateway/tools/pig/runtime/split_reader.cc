@@ -8,6 +8,7 @@
 #include "common/base/try.h"
 #include "common/base/utf8.h"
 #include "common/compress/format.h"
+#include "common/text/encoding.h"
 #include "dfs/protocol/path.h"
 #include "mapreduce/io/line_reader.h"
 #include "sqlgateway/execution/engine/array_shape.h"
@@ -163,7 +164,7 @@ class TextSplitReader final : public SplitReader {
   }
 
   std::string Repair(std::string_view bytes) {
-    std::string valid = ReplaceInvalidUtf8(bytes);
+    std::string valid = text::ReplaceInvalidUtf8(bytes);
     Warn("had bytes that are not UTF-8, which became U+FFFD", 1, valid);
     return valid;
   }

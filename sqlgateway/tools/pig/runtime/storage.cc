@@ -168,13 +168,6 @@ void TakeStorage(ByteReader& in, Storage* storage, Schema* schema) {
   *schema = TakeSchemaFields(in);
 }
 
-std::string HexDigits(std::string_view bytes) {
-  constexpr char kDigits[] = "0123456789abcdef";
-  std::string digits;
-  for (const char c : bytes) digits += {kDigits[static_cast<uint8_t>(c) >> 4], kDigits[c & 15]};
-  return digits;
-}
-
 void SplitDelimited(std::string_view line, char delimiter, size_t limit, std::vector<std::string_view>* fields) {
   for (; limit > 0; --limit) {
     const size_t end = line.find(delimiter);
@@ -208,23 +201,6 @@ bool SplitCsv(std::string_view record, char delimiter, std::string* buffer, std:
   }
   fields->emplace_back(begin, end);
   return !is_quoted || is_closed;
-}
-
-std::string ReplaceInvalidUtf8(std::string_view bytes) {
-  std::string valid;
-  while (!bytes.empty()) {
-    size_t length = Utf8SequenceLength(bytes);
-    valid += length > 0 ? bytes.substr(0, length) : "\xEF\xBF\xBD";
-    if (length == 0) {
-      // The bytes that could still have become a character are replaced together.
-      const auto begins_character = [&bytes](size_t count) {
-        return Utf8SequenceLength(std::string(bytes.substr(0, count)) + "\x80\x80") > count;
-      };
-      for (length = 1; length < std::min<size_t>(bytes.size(), 3) && begins_character(length + 1);) ++length;
-    }
-    bytes.remove_prefix(length);
-  }
-  return valid;
 }
 
 std::vector<std::string> SplitLocations(std::string_view locations) {

@@ -52,16 +52,10 @@ Result<Storage> ParseStorer(const syntax::Function& function);
 void PutStorage(const Storage& storage, const Schema& schema, ByteWriter& out);
 void TakeStorage(ByteReader& in, Storage* storage, Schema* schema);
 
-// Returns two digits for each byte, which can stand in SQL and in JSON whatever the bytes are.
-std::string HexDigits(std::string_view bytes);
-
 // Appends the first `limit` fields. An empty field has no data, because it is NULL.
 void SplitDelimited(std::string_view line, char delimiter, size_t limit, std::vector<std::string_view>* fields);
 // Appends all fields, which point into `buffer`. Returns false if the record ends inside quotes.
 bool SplitCsv(std::string_view record, char delimiter, std::string* buffer, std::vector<std::string_view>* fields);
-
-// Returns the text with U+FFFD in the place of each invalid sequence, as Java decodes it.
-std::string ReplaceInvalidUtf8(std::string_view bytes);
 
 // Divides the location of a LOAD at the commas that are outside of braces.
 std::vector<std::string> SplitLocations(std::string_view locations);
