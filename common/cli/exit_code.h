@@ -1,6 +1,6 @@
 // How commands end: their exit codes, and the sentence for what went wrong.
 //
-// Exit codes (docs/cluster/operations.md): 0 done; 1 the operation failed; 2 the command line or configuration is wrong; 3 the
+// Exit codes (docs/cluster/reference.md): 0 done; 1 the operation failed; 2 the command line or configuration is wrong; 3 the
 // cluster cannot be reached; 4 a check found something wrong (fsck, -checksum --compare). Hadoop's shell verbs keep Hadoop's:
 // -test answers 1 for "no".
 // Thread: any.

@@ -13,7 +13,7 @@
 
 namespace tusk::dfs::namenode {
 
-// docs/cluster/operations.md lists what is in it. `group` is the JSON object that describes the Raft group.
+// docs/cluster/reference.md lists what is in it. `group` is the JSON object that describes the Raft group.
 std::string StatusJson(const Core& core, const RecentEvents& events, int64_t started_ms, std::string_view group = "null");
 // What is left of it while the leader's image is being installed.
 std::string InstallingStatusJson(uint64_t cluster_id, int64_t started_ms, std::string_view group);

@@ -1,4 +1,4 @@
-"""The main program of tests/upgrade/rolling. It follows the steps of docs/cluster/high-availability.md."""
+"""The main program of tests/upgrade/rolling. It follows the steps of docs/cluster/upgrading.md."""
 from __future__ import annotations
 
 import argparse

@@ -1,4 +1,4 @@
-// The options with which external tables and COPY read files. docs/ingest/loading.md describes them.
+// The options with which external tables and COPY read files. docs/ingest/reference.md describes them.
 //
 // Errors: 22023 for an unknown option, an invalid value, or an option that does not apply to the format.
 // Thread: pure functions.
