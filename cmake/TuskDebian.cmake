@@ -1,5 +1,4 @@
-# `cpack` makes Debian packages of what is installed (TuskInstall, TuskHadoop, TuskService), each a component:
-#   cluster/build release installable && cpack --config build/release/CPackConfig.cmake -B build/packages
+# `cpack` makes Debian packages of what is installed (TuskInstall, TuskHadoop, TuskService), each a component. cluster/package runs it.
 set(TUSK_MAINTAINER "Tusk maintainers <maintainers@tusk.example>" CACHE STRING "Who answers for the packages")
 set(debian ${CMAKE_SOURCE_DIR}/cluster/packaging/debian)
 set(CPACK_GENERATOR DEB)
@@ -27,9 +26,12 @@ set(CPACK_DEBIAN_TUSK_PACKAGE_SECTION net)
 set(CPACK_DEBIAN_TUSK_PACKAGE_SHLIBDEPS ON)
 set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS_PRIVATE_DIRS ${CMAKE_SOURCE_DIR}/build/duckdb/lib ${CMAKE_SOURCE_DIR}/build/orc/lib)
 set(CPACK_DEBIAN_TUSK_PACKAGE_DEPENDS "adduser, tzdata")
+# The example wordcount has moved.
+set(CPACK_DEBIAN_TUSK_PACKAGE_REPLACES "tusk-dev (<< 0.2.0)")
+set(CPACK_DEBIAN_TUSK_PACKAGE_BREAKS "tusk-dev (<< 0.2.0)")
 # Loaded if they are there (common/net/gcm.h, sqlgateway/learning/xgboost.h).
 set(CPACK_DEBIAN_TUSK_PACKAGE_RECOMMENDS "libgcrypt20, libipsec-mb1, libxgboost0")
-set(CPACK_DEBIAN_TUSK_PACKAGE_SUGGESTS "fuse3, libpq5, tusk-dev, tusk-hadoop, tusk-monitoring")
+set(CPACK_DEBIAN_TUSK_PACKAGE_SUGGESTS "fuse3, libpq5, python3, tusk-dev, tusk-hadoop, tusk-monitoring")
 set(CPACK_DEBIAN_TUSK_PACKAGE_CONTROL_EXTRA ${debian}/postinst ${debian}/prerm ${debian}/postrm ${debian}/conffiles ${debian}/shlibs ${debian}/triggers)
 set(CPACK_DEBIAN_TUSK_DESCRIPTION "distributed file system, MapReduce, streams, SQL and coordination
 One program with the daemons and the commands of a cluster. It does what

@@ -101,8 +101,9 @@ if(TUSK_HAS_TABLETS)
   install(TARGETS tusk_tablets RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR} COMPONENT tusk)
 endif()
 # Not on the PATH, where one would hide the system's grep: `hadoop jar ...examples.jar NAME` runs them.
-set(tusk_examples grep teragen terasort teravalidate wordcount)
+set(tusk_examples grep teragen terasort teravalidate)
 install(TARGETS ${tusk_examples} RUNTIME DESTINATION lib/tusk/examples)
+install(TARGETS wordcount RUNTIME DESTINATION lib/tusk/examples COMPONENT tusk)  # cluster/demo runs it
 set(tusk_sql_programs "")
 if(TUSK_HAS_SQL)
   set(tusk_sql_programs tusk_sqlworker tusk_sqlviews tusk_sql_batch tusk_python tusk_pig tusk_pig_batch tusk_mahout)
@@ -119,6 +120,9 @@ if(TUSK_HAS_SQL)
     list(APPEND tusk_sql_programs tusk_sqlforeign tusk_sqlsubscriptions)
   endif()
   install(TARGETS ${tusk_sql_programs} RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR} COMPONENT tusk)
+  # The Python package, with a private copy of cloudpickle if cluster/cloudpickle has run.
+  install(DIRECTORY python/tusk DESTINATION lib/tusk/python COMPONENT tusk PATTERN __pycache__ EXCLUDE)
+  install(DIRECTORY build/cloudpickle/cloudpickle DESTINATION lib/tusk/python/tusk/_runtime OPTIONAL COMPONENT tusk PATTERN __pycache__ EXCLUDE)
   # Where the programs look for it (INSTALL_RPATH), and TaskTrackers for those of jobs.
   install(PROGRAMS ${duckdb_file} DESTINATION lib/tusk RENAME ${duckdb_soname} COMPONENT tusk)
   if(TUSK_HAS_ORC)
@@ -149,7 +153,7 @@ configure_package_config_file(cmake/TuskConfig.cmake.in ${CMAKE_BINARY_DIR}/Tusk
 write_basic_package_version_file(${CMAKE_BINARY_DIR}/TuskConfigVersion.cmake COMPATIBILITY SameMajorVersion)
 install(FILES ${CMAKE_BINARY_DIR}/TuskConfig.cmake ${CMAKE_BINARY_DIR}/TuskConfigVersion.cmake DESTINATION ${tusk_package_dir})
 
-add_custom_target(installable DEPENDS ${tusk_examples} ${tusk_sql_programs} tusk tusk_distcp tusk_streaming tusk_hdfs tusk_dfs_capi tusk_mapreduce tusk_mapreduce_datastream)
+add_custom_target(installable DEPENDS wordcount ${tusk_examples} ${tusk_sql_programs} tusk tusk_distcp tusk_streaming tusk_hdfs tusk_dfs_capi tusk_mapreduce tusk_mapreduce_datastream)
 
 # Tusk::ingest, an export of its own: only who uses it needs gRPC.
 if(TUSK_HAS_INGEST)

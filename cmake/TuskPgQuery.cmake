@@ -1,7 +1,9 @@
 # libpg_query, PostgreSQL's parser as a library. TUSK_HAS_PG_QUERY says whether version 15 was found. Other major versions are refused: their
 # parse trees have fields that sqlgateway/language/dialect would ignore, such as MERGE's NOT MATCHED BY SOURCE, and that would change a statement's meaning.
-find_library(TUSK_PG_QUERY libpg_query.a)
-find_path(TUSK_PG_QUERY_INCLUDE_DIR pg_query.h)
+# The glob makes the build configure itself again when cluster/pg_query has run.
+file(GLOB pg_query_root CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/build/pg_query)
+find_library(TUSK_PG_QUERY libpg_query.a HINTS ${pg_query_root} PATH_SUFFIXES lib)
+find_path(TUSK_PG_QUERY_INCLUDE_DIR pg_query.h HINTS ${pg_query_root} PATH_SUFFIXES include)
 set(TUSK_HAS_PG_QUERY OFF)
 if(TUSK_PG_QUERY AND TUSK_PG_QUERY_INCLUDE_DIR)
   file(STRINGS ${TUSK_PG_QUERY_INCLUDE_DIR}/pg_query.h pg_query_version REGEX "^#define PG_MAJORVERSION ")

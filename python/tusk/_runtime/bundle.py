@@ -7,11 +7,10 @@ import subprocess
 import sys
 from pathlib import Path
 
-import cloudpickle
-
 import tusk
 from tusk._runtime import protocol
 from tusk._runtime.plan import Plan
+from tusk._runtime.shipping import CLOUDPICKLE_DIRECTORY
 from tusk._runtime.worker import Program
 from tusk.errors import StreamError
 
@@ -63,7 +62,7 @@ def _declared_states(bundle: Path) -> dict[str, dict[str, str]]:
 
 def write_bundle(parent: Path, plan: Plan, parameters: dict[str, str], python_files: list[Path], python_executable: str | None) -> Path:
     bundle = parent / BUNDLE_NAME
-    for module in [Path(tusk.__file__).parent, Path(cloudpickle.__file__).parent, *_modules_beside_script()]:
+    for module in [Path(tusk.__file__).parent, CLOUDPICKLE_DIRECTORY, *_modules_beside_script()]:
         _link(bundle / "modules", module)
     module_paths = []
     for number, file in enumerate(python_files):

@@ -8,9 +8,16 @@ import importlib
 import io
 import pickle
 import types
-from typing import Any
+from pathlib import Path
+from typing import TYPE_CHECKING, Any
 
-import cloudpickle
+# An installation of Tusk has a private copy, because the system's may be missing or too old.
+if TYPE_CHECKING or not Path(__file__).with_name("cloudpickle").is_dir():
+    import cloudpickle
+else:
+    from tusk._runtime import cloudpickle
+
+CLOUDPICKLE_DIRECTORY = Path(cloudpickle.__file__).parent
 
 # The classes that this process has shipped, by the module and name under which a worker pickles their objects.
 _shipped: dict[tuple[str, str], type] = {}

@@ -126,7 +126,7 @@ def main() -> None:
         assert len(commands) <= 10, f"{len(commands)} commands"
         # The doctor also warns of a nearly full disk on the machine that runs this test, so `is_well` judges its findings.
         assert commands[-1].endswith("tusk doctor")
-        site.desk("\n".join(commands).replace("tusk_0.1.0_", f"tusk_{version}_") + " || [ $? -eq 4 ]")
+        site.desk(re.sub(r"tusk_[0-9.]+_", f"tusk_{version}_", "\n".join(commands)) + " || [ $? -eq 4 ]")
         wait_until(lambda: is_well(site), "the cluster is well", 90, interval=0.5, retry_on=(AssertionError,))
         site.say(f"{len(commands)} commands have made a cluster")
         use(site)
