@@ -5,6 +5,19 @@
 namespace tusk::text {
 namespace {
 
+// The key words of PostgreSQL 15 that cannot be used as every kind of name (its manual, appendix C), each between two spaces.
+constexpr std::string_view kQuotedKeywords =
+    " all analyse analyze and any array as asc asymmetric authorization between bigint binary bit boolean both case cast char "
+    "character check coalesce collate collation column concurrently constraint create cross current_catalog current_date "
+    "current_role current_schema current_time current_timestamp current_user dec decimal default deferrable desc distinct do "
+    "else end except exists extract false fetch float for foreign freeze from full grant greatest group grouping having "
+    "ilike in initially inner inout int integer intersect interval into is isnull join lateral leading least left like limit "
+    "localtime localtimestamp national natural nchar none normalize not notnull null nullif numeric offset on only or order "
+    "out outer overlaps overlay placing position precision primary real references returning right row select session_user "
+    "setof similar smallint some substring symmetric table tablesample then time timestamp to trailing treat trim true union "
+    "unique user using values varchar variadic verbose when where window with xmlattributes xmlconcat xmlelement xmlexists "
+    "xmlforest xmlnamespaces xmlparse xmlpi xmlroot xmlserialize xmltable ";
+
 std::string DuckDbString(std::string_view value) {
   if (value.find('\0') == value.npos) return EncloseInQuotes(value, '\'');
   std::string call = "concat(";
@@ -32,6 +45,11 @@ std::string HiveString(std::string_view value) {
 
 std::string QuoteSqlName(std::string_view name, SqlDialect dialect) {
   return EncloseInQuotes(name, dialect == SqlDialect::kMysql || dialect == SqlDialect::kHive ? '`' : '"');
+}
+
+std::string QuoteSqlNameIfNeeded(std::string_view name) {
+  const bool is_bare = IsPlainSqlName(name) && kQuotedKeywords.find(EncloseInQuotes(name, ' ')) == name.npos;
+  return is_bare ? std::string(name) : QuoteSqlName(name);
 }
 
 std::string QuoteSqlString(std::string_view value, SqlDialect dialect) {

@@ -23,6 +23,8 @@ enum class SqlDialect {
 // Always quotes, so that the name can be a keyword.
 std::string QuoteSqlName(std::string_view name, SqlDialect dialect = SqlDialect::kStandard);
 std::string QuoteSqlString(std::string_view value, SqlDialect dialect = SqlDialect::kStandard);
+// Quotes as quote_ident() does: unless PostgreSQL would read the name unchanged.
+std::string QuoteSqlNameIfNeeded(std::string_view name);
 
 // Returns whether the name needs quotes only if it is a keyword. Each grammar has its own keywords.
 bool IsPlainSqlName(std::string_view name);

@@ -1,6 +1,7 @@
 #include "ingest/write_api/check_rows.h"
 
 #include "common/base/try.h"
+#include "common/text/sql_template.h"
 #include "sqlgateway/execution/warehouse/field_properties.h"
 #include "sqlgateway/execution/warehouse/packed_files.h"
 #include "sqlgateway/storage/rowlog/packed_row.h"
@@ -20,7 +21,8 @@ std::string CheckQuery(const tables::Metadata& table) {
   for (size_t i = 0; i < table.fields.size(); ++i) {
     tables::Field field = table.fields[i];
     if (TakesNumbers(field)) warehouse::SetFieldProperty(warehouse::field_property::kDefault, "", &field);
-    const std::string shown = warehouse::ShownType(field), sent = "v" + std::to_string(i), name = engine::QuoteName(field.name);
+    const std::string shown = warehouse::ShownType(field), sent = "v" + std::to_string(i);
+    const SqlArgument name = SqlName(field.name);
     const auto as_stored = [&](const std::string& value) {
       const types::Type type = warehouse::ColumnType(field);
       const std::string typed = "CAST(" + value + " AS " + shown + ")";
@@ -33,16 +35,17 @@ std::string CheckQuery(const tables::Metadata& table) {
                    ? "CASE WHEN d" + std::to_string(i) + " THEN " + stored + " ELSE " + as_stored(sent) + " END"
                    : as_stored(sent);
     if (warehouse::SecondDigits(field) < 6) stored = warehouse::FitCall(stored, warehouse::ColumnType(field));
-    columns += ", " + stored + " AS " + name;
+    columns += FormatSql(", {} AS {}", RawSql(stored), name);
     if (shown.empty()) continue;
-    misfits +=
-        " WHEN " + sent + " IS NOT NULL AND " + as_stored(sent) + " IS NULL THEN " +
-        engine::QuoteText("The field " + field.name + " is " + (shown.starts_with("TUSK_") ? warehouse::TypeName(field) : shown) +
-                          ", and the row has a value that is none.");
+    misfits += FormatSql(
+        " WHEN {} IS NOT NULL AND {} IS NULL THEN {}", RawSql(sent), RawSql(as_stored(sent)),
+        SqlString("The field " + field.name + " is " + (shown.starts_with("TUSK_") ? warehouse::TypeName(field) : shown) +
+                  ", and the row has a value that is none."));
   }
   for (const tables::Constraint& check : tables::Constraints(table)) {
-    broken += " WHEN try((" + check.sql + (check.refuses_null ? ") IS TRUE" : ") IS NOT FALSE") + ") IS NOT TRUE THEN " +
-              engine::QuoteText("The row violates the check " + check.name + ": " + check.sql + ".");
+    broken += FormatSql(" WHEN try(({}{}) IS NOT TRUE THEN {}", RawSql(check.sql),
+                        RawSql(check.refuses_null ? ") IS TRUE" : ") IS NOT FALSE"),
+                        SqlString("The row violates the check " + check.name + ": " + check.sql + "."));
   }
   const auto first_of = [](const std::string& cases) {
     return cases.empty() ? "CAST(NULL AS VARCHAR)" : "CASE" + cases + " END";

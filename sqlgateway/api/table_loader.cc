@@ -6,6 +6,7 @@
 
 #include "common/base/random.h"
 #include "common/base/try.h"
+#include "common/text/sql_template.h"
 #include "sqlgateway/execution/engine/copy_source.h"
 #include "sqlgateway/execution/warehouse/commit.h"
 #include "sqlgateway/execution/warehouse/copy_rows.h"
@@ -41,10 +42,11 @@ Status UpsertCsv(warehouse::Context& context, const warehouse::Target& target, c
 
   const SqlError unknown{std::string(sqlstate::kInvalidParameter),
                          "_change_type must be insert, upsert, update_postimage, update_preimage, delete or NULL"};
-  const std::string select = "SELECT * REPLACE (CASE WHEN lower(" + kind + ") IN ('delete', 'update_preimage') THEN 'd' WHEN " +
-                             kind + " IS NULL OR lower(" + kind + ") IN ('insert', 'upsert', 'update_postimage') THEN 'u' ELSE " +
-                             "error(" + engine::QuoteText(EncodeSqlError(unknown)) + ") END AS " + kind + ") FROM (" +
-                             warehouse::PlanLoad(context, shape, places, warehouse::kCopyRows).select + ")";
+  const std::string select = FormatSql(
+      "SELECT * REPLACE (CASE WHEN lower({}) IN ('delete', 'update_preimage') THEN 'd' WHEN {} IS NULL OR lower({}) IN "
+      "('insert', 'upsert', 'update_postimage') THEN 'u' ELSE error({}) END AS {}) FROM ({})",
+      RawSql(kind), RawSql(kind), RawSql(kind), SqlString(EncodeSqlError(unknown)), RawSql(kind),
+      RawSql(warehouse::PlanLoad(context, shape, places, warehouse::kCopyRows).select));
   context.engine.UseCopySource(std::move(source));
   Status stored = warehouse::UpsertRows(context, target, select, table.upsert_key);
   context.engine.UseCopySource(nullptr);

@@ -4,6 +4,7 @@
 #include <map>
 
 #include "common/base/try.h"
+#include "common/text/sql_template.h"
 #include "sqlgateway/api/external_table.h"
 #include "sqlgateway/api/field_fit.h"
 #include "sqlgateway/execution/engine/text_table.h"
@@ -39,10 +40,10 @@ std::vector<std::string> HostsOf(const dfs::LocatedFile& file, uint64_t begin, u
 // Row groups of a large file, put together to pieces of about `split_bytes`.
 Result<std::vector<TablePiece>> Cut(warehouse::Warehouse& warehouse, size_t number, const std::string& path,
                                     const dfs::LocatedFile& located, uint64_t split_bytes) {
-  TUSK_ASSIGN(
-      const auto rows,
-      warehouse.engine().Run("SELECT any_value(row_group_num_rows), sum(total_compressed_size)::BIGINT FROM parquet_metadata(" +
-                             engine::QuoteText("dfs://" + path) + ") GROUP BY row_group_id ORDER BY row_group_id"));
+  TUSK_ASSIGN(const auto rows,
+              warehouse.engine().Run(FormatSql("SELECT any_value(row_group_num_rows), sum(total_compressed_size)::BIGINT FROM "
+                                               "parquet_metadata({}) GROUP BY row_group_id ORDER BY row_group_id",
+                                               SqlString("dfs://" + path))));
   std::vector<TablePiece> pieces;
   uint64_t row = 0, begin = 0;
   TablePiece piece{.file = number};

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "common/base/try.h"
+#include "common/text/sql_template.h"
 #include "sqlgateway/language/dialect/references.h"
 #include "sqlgateway/language/dialect/writer.h"
 #include "sqlgateway/views/query_shape.h"
@@ -202,7 +203,7 @@ class AggregatePlanner {
     for (const Node* node : dialect::List(select_.n_target_list, select_.target_list)) {
       const PgQuery__ResTarget& target = *node->res_target;
       const std::string name = target.name[0] != '\0' ? std::string(target.name) : dialect::ColumnNameOf(*target.val);
-      columns.push_back(TextOf(*target.val, replace) + " AS " + dialect::Identifier(name));
+      columns.push_back(FormatSql("{} AS {}", RawSql(TextOf(*target.val, replace)), dialect::ShortSqlName(name)));
     }
     const std::string having = select_.having_clause == nullptr ? "" : " WHERE " + TextOf(*select_.having_clause, replace);
     if (!refusal.ok()) return refusal;
@@ -212,11 +213,13 @@ class AggregatePlanner {
   // Each row begins as a session of its own.
   std::string SessionsOfOneRow() const {
     const PgQuery__Alias* const alias = select_.from_clause[0]->range_function->alias;
-    const std::string time = dialect::Identifier(session_->time);
-    return " FROM (SELECT *, " + time + " AS window_start, " + time + " + " + dialect::IntervalText(session_->size_us) +
-           " AS window_end, " + time + " + " + dialect::IntervalText(session_->size_us - 1000) + " AS window_time FROM " +
-           WindowSourceText(*session_) + " AS timed WHERE " + time + " IS NOT NULL) AS " +
-           dialect::Identifier(alias != nullptr ? alias->aliasname : "session");
+    const SqlArgument time = dialect::ShortSqlName(session_->time);
+    return FormatSql(
+        " FROM (SELECT *, {} AS window_start, {} + {} AS window_end, {} + {} AS window_time FROM {} AS timed WHERE {} IS NOT "
+        "NULL) AS {}",
+        time, time, RawSql(dialect::IntervalText(session_->size_us)), time,
+        RawSql(dialect::IntervalText(session_->size_us - 1000)), RawSql(WindowSourceText(*session_)), time,
+        dialect::ShortSqlName(alias != nullptr ? alias->aliasname : "session"));
   }
 
   Status CheckSessions(const KeyedPlan& plan) const {
@@ -290,7 +293,7 @@ Result<Stage> PlanDistinct(ViewQueries& queries, const Select& select) {
   stage.rows = "SELECT * FROM (" + text + ") AS selected(" + CommaList(stage.keyed.keys) + ")";
   std::vector<std::string> columns;
   for (size_t i = 0; i < relation.columns.size(); ++i) {
-    columns.push_back(KeyColumn(i) + " AS " + dialect::Identifier(relation.columns[i].name));
+    columns.push_back(FormatSql("{} AS {}", RawSql(KeyColumn(i)), dialect::ShortSqlName(relation.columns[i].name)));
   }
   stage.keyed.result = "SELECT " + CommaList(columns) + " FROM " + kStateName;
   return stage;

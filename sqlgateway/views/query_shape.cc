@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "common/base/try.h"
+#include "common/text/sql_template.h"
 #include "sqlgateway/language/dialect/model_syntax.h"
 #include "sqlgateway/language/dialect/writer.h"
 #include "sqlgateway/language/functions/signature.h"
@@ -144,7 +145,7 @@ Status QueryShape::CheckFunction(const PgQuery__FuncCall& call) {
   const bool is_ml = !dialect::MlFunctionName(call).empty() || name.name == "struct";
   if (is_ml || !functions::BuiltIns().Find(name.name).empty()) return OkStatus();
   // Only the engine can tell whether one of its own functions depends on nothing but its arguments in one row.
-  const std::string overloads = "duckdb_functions() WHERE function_name = " + engine::QuoteText(name.name);
+  const std::string overloads = FormatSql("duckdb_functions() WHERE function_name = {}", SqlString(name.name));
   const Result<uint64_t> all = queries_.CountRows(overloads);
   const Result<uint64_t> pure = queries_.CountRows(overloads + " AND function_type = 'scalar' AND stability = 'CONSISTENT'");
   if (all.ok() && pure.ok() && *all > 0 && *all == *pure) return OkStatus();

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "common/base/try.h"
+#include "common/text/sql_template.h"
 #include "sqlgateway/language/dialect/writer.h"
 #include "sqlgateway/views/query_shape.h"
 
@@ -49,22 +50,40 @@ std::optional<int64_t> UpperBoundOf(const Node* condition, const std::string& co
   return int64_t{comparison.rexpr->a_const->ival->ival} - (name == "<" ? 1 : 0);
 }
 
-Result<Stage> PlanRanking(ViewQueries& queries, const Select& select, const Ranking& ranking) {
-  Select plain = select;
-  plain.n_distinct_clause = plain.n_sort_clause = 0;
-  const std::string text = TextOf(plain, [&ranking](const Node& node) {
+// Writes the query without its ranking, and with `leading` before its own columns.
+std::string UnrankedText(Select select, const Ranking& ranking, const std::vector<const Node*>& leading) {
+  char no_name[] = "";
+  // A ranked query has at least one column, which serves as the pattern for the new ones.
+  std::vector<Node> nodes(leading.size(), *select.target_list[0]);
+  std::vector<PgQuery__ResTarget> columns(leading.size(), *select.target_list[0]->res_target);
+  std::vector<Node*> targets;
+  for (size_t i = 0; i < leading.size(); ++i) {
+    columns[i].name = no_name;
+    columns[i].val = const_cast<Node*>(leading[i]);
+    nodes[i].res_target = &columns[i];
+    targets.push_back(&nodes[i]);
+  }
+  for (size_t i = 0; i < select.n_target_list; ++i) targets.push_back(select.target_list[i]);
+  select.target_list = targets.data();
+  select.n_target_list = targets.size();
+  select.n_distinct_clause = 0;
+  select.n_sort_clause = 0;
+  return TextOf(select, [&ranking](const Node& node) {
     return &node == ranking.call ? std::optional<std::string>("CAST(0 AS bigint)") : std::nullopt;
   });
-  TUSK_ASSIGN(const Relation selected, queries.Analyze(text));
+}
+
+Result<Stage> PlanRanking(ViewQueries& queries, const Select& select, const Ranking& ranking) {
+  TUSK_ASSIGN(const Relation selected, queries.Analyze(UnrankedText(select, ranking, {})));
   if (ranking.call != nullptr && std::ranges::count(selected.columns, ranking.column, &analyzer::RelationColumn::name) != 1)
     return CannotMaintain("the column of row_number() has no name of its own", "Name it with AS.");
 
   Stage stage;
   std::vector<std::string> names, order, outputs;
-  std::string leading;
+  std::vector<const Node*> leading;
   for (const Node* key : ranking.keys) {
     names.push_back("k" + std::to_string(names.size()));
-    leading += TextOf(*key) + ", ";
+    leading.push_back(key);
   }
   stage.keyed.keys = names;
   // A removed row matters only if it is among the first ones.
@@ -73,16 +92,16 @@ Result<Stage> PlanRanking(ViewQueries& queries, const Select& select, const Rank
     names.push_back("s" + std::to_string(order.size()));
     order.push_back(names.back() + direction);
     stage.keyed.staleness += " AND a." + names.back() + " IS NOT DISTINCT FROM b." + names.back();
-    leading += TextOf(*expression) + ", ";
+    leading.push_back(expression);
   }
   std::vector<std::string> merged = names;
   for (const analyzer::RelationColumn& column : selected.columns) {
     names.push_back("v" + std::to_string(outputs.size()));
-    outputs.push_back(names.back() + " AS " + dialect::Identifier(column.name));
+    outputs.push_back(FormatSql("{} AS {}", RawSql(names.back()), dialect::ShortSqlName(column.name)));
     merged.push_back(ranking.call != nullptr && column.name == ranking.column ? "place AS " + names.back() : names.back());
   }
-  constexpr std::string_view kSelectWord = "SELECT ";
-  stage.rows = "SELECT * FROM (SELECT " + leading + text.substr(kSelectWord.size()) + ") AS selected(" + CommaList(names) + ")";
+  stage.rows =
+      FormatSql("SELECT * FROM ({}) AS selected({})", RawSql(UnrankedText(select, ranking, leading)), RawSql(CommaList(names)));
   stage.keyed.partial = std::string("SELECT * FROM ") + kRowsName;
   stage.keyed.merge = "SELECT " + CommaList(merged) + " FROM (SELECT *, row_number() OVER (" +
                       (ranking.keys.empty() ? "" : "PARTITION BY " + CommaList(stage.keyed.keys)) +

@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "common/base/try.h"
+#include "common/text/sql_template.h"
 #include "sqlgateway/execution/warehouse/changed_rows.h"
 #include "sqlgateway/execution/warehouse/data_files.h"
 
@@ -16,7 +17,7 @@ Result<std::string> PlacesOfRows(ViewQueries& queries, RowLookup& lookup, const 
                                  const NetChange& change) {
   std::vector<LookupKey> keys;
   for (const tables::Field& field : table.snapshot->metadata.fields) {
-    const std::string column = engine::QuoteName(field.name);
+    const std::string column = text::QuoteSqlName(field.name);
     keys.push_back({column, "CAST(" + column + " AS " + engine::EngineType(field.type) + ")", field.type.starts_with('{')});
   }
   const std::string copies = kCopiesColumn;
@@ -60,7 +61,7 @@ Status ExchangeRows(warehouse::Context& context, const warehouse::Target& table,
   const std::string file(warehouse::kOldFileColumn), row(warehouse::kOldRowColumn), kind(warehouse::kKindColumn);
   std::string nulls;
   for (const tables::Field& field : table.snapshot->metadata.fields)
-    nulls += ", CAST(NULL AS " + engine::EngineType(field.type) + ") AS " + engine::QuoteName(field.name);
+    nulls += FormatSql(", CAST(NULL AS {}) AS {}", RawSql(engine::EngineType(field.type)), SqlName(field.name));
   std::string changes =
       "SELECT tusk_file AS " + file + ", file_row_number AS " + row + ", 'd' AS " + kind + nulls + " FROM (" + places + ")";
   if (!select.empty()) changes += " UNION ALL SELECT NULL, NULL, 'i', * FROM (" + select + ")";

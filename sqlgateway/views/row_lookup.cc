@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "common/base/try.h"
+#include "common/text/sql_template.h"
 #include "sqlgateway/execution/warehouse/data_files.h"
 #include "sqlgateway/execution/warehouse/deletion_vectors.h"
 #include "sqlgateway/storage/tables/row_count.h"
@@ -67,7 +68,7 @@ Result<std::vector<uint64_t>> SortedHashesOf(ViewQueries& queries, const Probes&
 std::optional<LookupKey> LookupKeyOf(const analyzer::RelationColumn& column, const analyzer::RelationColumn& probe) {
   const std::string type = ComparedType(column.type, probe.type);
   if (type.empty()) return std::nullopt;
-  const auto cast = [&type](const std::string& name) { return "CAST(" + engine::QuoteName(name) + " AS " + type + ")"; };
+  const auto cast = [&type](const std::string& name) { return FormatSql("CAST({} AS {})", SqlName(name), RawSql(type)); };
   return LookupKey{cast(column.name), cast(probe.name)};
 }
 
@@ -156,7 +157,7 @@ Result<std::string> RowLookup::Candidates(ViewQueries& queries, const warehouse:
     }
     TUSK_ASSIGN(const tables::RowRanges hidden, warehouse::ReadHiddenRows(context.catalog.files(), table, file));
     TUSK_TRY(searched->index->CopyMatches(hashes, hidden, fetched.substr(fetched.rfind('.') + 1)));
-    urls += " WHEN " + std::to_string(searched->number) + " THEN " + engine::QuoteText(warehouse::UrlOfFile(table, file));
+    urls += FormatSql(" WHEN {} THEN {}", searched->number, SqlString(warehouse::UrlOfFile(table, file)));
     ++indexed_searches_;
   }
   const std::string others = warehouse::StoredRows(context, table, std::move(scanned));

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "common/base/try.h"
+#include "common/text/sql_template.h"
 #include "sqlgateway/execution/warehouse/foreign_tables.h"
 #include "sqlgateway/execution/warehouse/kafka_tables.h"
 #include "sqlgateway/language/dialect/limits.h"
@@ -76,7 +77,8 @@ Result<std::string> BindOccurrences(ViewQueries& queries, const std::string& tex
     const std::string name = OccurrenceName(plan->occurrences.size());
     plan->occurrences.push_back(known->second);
     queries.Bind(name, plan->inputs[known->second].relation);
-    names[reference.begin] = reference.alias.empty() ? name + " AS " + dialect::Identifier(reference.name.name) : name;
+    names[reference.begin] =
+        reference.alias.empty() ? FormatSql("{} AS {}", RawSql(name), dialect::ShortSqlName(reference.name.name)) : name;
     table_names.insert(reference.name.name);
   }
   if (plan->inputs.empty()) return CannotMaintain("it reads no table by its name", "Create an external table for a path.");
@@ -84,8 +86,8 @@ Result<std::string> BindOccurrences(ViewQueries& queries, const std::string& tex
     if (reference.kind == Reference::Kind::kRelation) return names.at(reference.begin);
     if (reference.kind != Reference::Kind::kColumn || reference.qualifiers < 2 || !table_names.contains(reference.name.schema))
       return std::nullopt;
-    return dialect::Identifier(reference.name.schema) + "." +
-           (reference.name.name.empty() ? "*" : dialect::Identifier(reference.name.name));
+    return FormatSql("{}.{}", dialect::ShortSqlName(reference.name.schema),
+                     reference.name.name.empty() ? RawSql("*") : dialect::ShortSqlName(reference.name.name));
   });
 }
 
@@ -147,9 +149,9 @@ Result<WatermarkPlan> PlanWatermark(const ViewPlan& plan, const QueryShape& shap
   const types::Type& type = plan.keyed->ColumnNamed(plan.keyed->window_end).type;
   if (!type.Is(types::oid::kTimestamp) && !type.Is(types::oid::kTimestampTz)) return refusal;
   watermark.type = type.Is(types::oid::kTimestamp) ? "timestamp" : "timestamptz";
-  watermark.latest_time = "SELECT CAST(extract(epoch FROM max(CAST(" + dialect::Identifier(window.time) + " AS " +
-                          watermark.type + "))) * 1000000 AS bigint)" + from + " WHERE isfinite(" +
-                          dialect::Identifier(window.time) + ")";
+  watermark.latest_time =
+      FormatSql("SELECT CAST(extract(epoch FROM max(CAST({} AS {}))) * 1000000 AS bigint){} WHERE isfinite({})",
+                dialect::ShortSqlName(window.time), RawSql(watermark.type), RawSql(from), dialect::ShortSqlName(window.time));
   return watermark;
 }
 

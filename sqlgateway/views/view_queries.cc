@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "common/base/try.h"
+#include "common/text/sql_template.h"
 #include "sqlgateway/execution/warehouse/analysis.h"
 #include "sqlgateway/execution/warehouse/field_properties.h"
 #include "sqlgateway/language/dialect/parse.h"
@@ -124,7 +125,7 @@ Result<std::vector<analyzer::SqlFunction>> ViewQueries::FindFunctions(const dial
 std::string ShownRows(const tables::Metadata& metadata, const std::string& stored, const std::string& more_columns) {
   std::vector<std::string> columns;
   for (const tables::Field& field : metadata.fields) {
-    const std::string column = engine::QuoteName(field.name), shown = warehouse::ShownType(field);
+    const std::string column = text::QuoteSqlName(field.name), shown = warehouse::ShownType(field);
     columns.push_back(shown.empty() ? column : "CAST(" + column + " AS " + shown + ") AS " + column);
   }
   return "(SELECT " + CommaList(columns) + more_columns + " FROM " + stored + ")";
@@ -132,7 +133,7 @@ std::string ShownRows(const tables::Metadata& metadata, const std::string& store
 
 std::string WithColumnNames(const Relation& relation) {
   std::vector<std::string> names;
-  for (const analyzer::RelationColumn& column : relation.columns) names.push_back(engine::QuoteName(column.name));
+  for (const analyzer::RelationColumn& column : relation.columns) names.push_back(text::QuoteSqlName(column.name));
   return "(SELECT * FROM " + relation.sql + " AS named(" + CommaList(names) + "))";
 }
 
@@ -144,7 +145,7 @@ std::string UnionOf(const std::string& first, const std::string& second) {
 std::string NoRowsOf(const catalog::Definition& definition) {
   std::vector<std::string> columns;
   for (const catalog::DefinedColumn& column : definition.columns)
-    columns.push_back("CAST(NULL AS " + column.type + ") AS " + engine::QuoteName(column.name));
+    columns.push_back(FormatSql("CAST(NULL AS {}) AS {}", RawSql(column.type), SqlName(column.name)));
   return "(SELECT " + CommaList(columns) + " WHERE false)";
 }
 

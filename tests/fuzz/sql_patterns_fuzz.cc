@@ -3,6 +3,7 @@
 #include <glog/logging.h>
 
 #include "common/base/utf8.h"
+#include "common/text/sql_quoting.h"
 #include "sqlgateway/values/strings/patterns.h"
 #include "sqlgateway/values/strings/quoting.h"
 #include "sqlgateway/values/strings/regex.h"
@@ -50,7 +51,7 @@ extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
 
   if (const auto parts = strings::ParseIdentifier(pattern, true); parts.ok()) {
     for (const std::string& part : *parts)
-      CHECK(*strings::ParseIdentifier(strings::QuoteIdentifier(part), true) == std::vector{part}) << input;
+      CHECK(*strings::ParseIdentifier(text::QuoteSqlNameIfNeeded(part), true) == std::vector{part}) << input;
   }
   if (const auto unescaped = strings::Unistr(pattern); unescaped.ok()) CHECK(tusk::IsUtf8(*unescaped)) << input;
   // A width of many digits would only allocate memory.

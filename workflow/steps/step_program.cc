@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "common/text/ascii.h"
+#include "common/text/sql_template.h"
 #include "sqlgateway/tools/shell/script_scanner.h"
 
 namespace tusk::flow {
@@ -55,9 +56,7 @@ bool IsStreamingCommand(std::string_view script) {
 }
 
 std::string SetMarkerStatement(const dfs::CommitMarkers& markers, std::string_view effect) {
-  std::string statement = "SET tusk.commit_marker = '";
-  for (const char c : markers.PathOf(effect)) statement.append(c == '\'' ? 2 : 1, c);
-  return statement + "'";
+  return FormatSql("SET tusk.commit_marker = {}", SqlString(markers.PathOf(effect)));
 }
 
 // Several statements are one transaction. A single one stands alone, because some cannot be in a transaction block.

@@ -7,6 +7,7 @@
 #include "common/base/try.h"
 #include "common/text/ascii.h"
 #include "common/text/hex.h"
+#include "common/text/sql_quoting.h"
 
 namespace tusk::flow {
 namespace {
@@ -14,12 +15,6 @@ namespace {
 constexpr size_t kLongestPlaceholder = 300;
 
 bool IsPlainCharacter(char c) { return IsNameCharacter(c) || std::string_view("./:+-").find(c) != std::string_view::npos; }
-
-std::string Doubling(std::string_view value, std::string_view characters) {
-  std::string text;
-  for (const char c : value) text.append(characters.find(c) == characters.npos ? 1 : 2, c);
-  return text;
-}
 
 // Hive and Pig look for variables, comments and semicolons before they read strings, so all punctuation is hidden.
 std::string JavaEscaped(std::string_view value) {
@@ -118,10 +113,10 @@ Result<std::string> QuoteValue(const Slot& slot, const std::string& value, bool 
         return InvalidArgument("it stands in arithmetic, but its value \"" + value + "\" is not a whole number");
       return "(" + std::to_string(integer) + ")";
     }
-    case Quoting::kSqlValue: return is_number ? number() : "'" + Doubling(value, "'") + "'";
-    case Quoting::kSqlString: return Doubling(value, "'");
-    case Quoting::kSqlEscapeString: return Doubling(value, "'\\");
-    case Quoting::kSqlName: return Doubling(value, "\"");
+    case Quoting::kSqlValue: return is_number ? number() : text::QuoteSqlString(value);
+    case Quoting::kSqlString: return text::DoubleCharacters(value, "'");
+    case Quoting::kSqlEscapeString: return text::DoubleCharacters(value, "'\\");
+    case Quoting::kSqlName: return text::DoubleCharacters(value, "\"");
     case Quoting::kJavaValue: return is_number ? number() : "'" + JavaEscaped(value) + "'";
     case Quoting::kJavaString: return JavaEscaped(value);
   }

@@ -4,6 +4,7 @@
 #include <cstdlib>
 
 #include "common/base/try.h"
+#include "common/text/sql_template.h"
 
 namespace tusk::console {
 namespace {
@@ -83,7 +84,7 @@ Result<json::object> ReadAboutTable(GatewayConnection& connection, std::string_v
   TUSK_ASSIGN(const std::string schema, TextParameter(parameters, "schema"));
   TUSK_ASSIGN(const std::string name, TextParameter(parameters, "name"));
   if (schema.empty() || name.empty()) return InvalidArgument("the request needs the parameters schema and name");
-  const std::string table = QuotedName(schema) + "." + QuotedName(name);
+  const std::string table = FormatSql("{}.{}", SqlName(schema), SqlName(name));
   if (topic == "sample") {
     TUSK_ASSIGN(const ResultPointer rows, connection.Query("SELECT * FROM " + table + " LIMIT 100"));
     return TableJson(rows.get());

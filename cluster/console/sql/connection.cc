@@ -13,12 +13,6 @@ namespace {
 
 constexpr int kReceiveWaitMs = 50;
 
-std::string Enclosed(std::string_view value, char quote) {
-  std::string quoted(1, quote);
-  for (const char c : value) quoted.append(c == quote ? 2 : 1, c);
-  return quoted + quote;
-}
-
 }  // namespace
 
 Result<std::unique_ptr<GatewayConnection>> GatewayConnection::Open(const Gateway& gateway, const Caller& caller,
@@ -111,8 +105,5 @@ Status LostConnection(const PGconn* connection) {
   const std::string reason = pq::ErrorMessage(connection);
   return Unavailable("the connection to the SQL gateway was lost: " + reason.substr(0, reason.find('\n')));
 }
-
-std::string QuotedName(std::string_view name) { return Enclosed(name, '"'); }
-std::string QuotedText(std::string_view value) { return Enclosed(value, '\''); }
 
 }  // namespace tusk::console

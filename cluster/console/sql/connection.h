@@ -63,8 +63,4 @@ class GatewayConnection {
 sql::SqlError ErrorOf(const PGresult* result);
 Status LostConnection(const PGconn* connection);
 
-// Always quotes, so that a name can be a keyword.
-std::string QuotedName(std::string_view name);
-std::string QuotedText(std::string_view value);
-
 }  // namespace tusk::console

@@ -9,6 +9,7 @@
 #include "common/base/units.h"
 #include "common/compress/format.h"
 #include "common/text/ascii.h"
+#include "common/text/sql_template.h"
 #include "common/text/utf16.h"
 #include "sqlgateway/storage/files/text_file.h"
 
@@ -69,8 +70,8 @@ Result<std::vector<UploadColumn>> ParseUploadColumns(const json::value& list) {
 Status CheckTypeName(GatewayConnection& connection, const UploadColumn& column) {
   TUSK_ASSIGN(const ResultPointer found, connection.Query("SELECT to_regtype($1::text)", {column.type}));
   if (PQgetisnull(found.get(), 0, 0) == 0) return OkStatus();
-  return sql::Refuse(sql::sqlstate::kUndefinedObject,
-                     "column " + QuotedName(column.name) + ": type " + QuotedName(column.type) + " does not exist");
+  return sql::Refuse(sql::sqlstate::kUndefinedObject, "column " + text::QuoteSqlName(column.name) + ": type " +
+                                                          text::QuoteSqlName(column.type) + " does not exist");
 }
 
 }  // namespace
@@ -128,8 +129,9 @@ Result<uint64_t> Upload::Receive(http::Exchange& exchange, uint64_t max_bytes) {
 
 Status Upload::DefineExternalTable(const std::string& columns, const OptionList& options) {
   TUSK_TRY(connection_->Query("DROP TABLE IF EXISTS pg_temp.upload").status());
-  std::string statement = "CREATE TEMPORARY TABLE upload (" + columns + ") WITH (location = " + QuotedText("dfs://" + path_);
-  for (const auto& [name, value] : options) statement += ", " + QuotedName(name) + " = " + QuotedText(value);
+  std::string statement =
+      FormatSql("CREATE TEMPORARY TABLE upload ({}) WITH (location = {}", RawSql(columns), SqlString("dfs://" + path_));
+  for (const auto& [name, value] : options) statement += FormatSql(", {} = {}", SqlName(name), SqlString(value));
   return connection_->Query(statement + ")").status();
 }
 
@@ -152,8 +154,8 @@ Result<std::string> Upload::DefineSource(const json::object& request, const Opti
       has_other_type = true;
       TUSK_TRY(CheckTypeName(*connection_, wanted[i]));
     }
-    declared += (i == 0 ? "" : ", ") + QuotedName(detected[i].name) + " " + wanted[i].type + "\n";
-    selected += (i == 0 ? "" : ", ") + QuotedName(detected[i].name) + " AS " + QuotedName(wanted[i].name);
+    declared += (i == 0 ? "" : ", ") + FormatSql("{} {}\n", SqlName(detected[i].name), RawSql(wanted[i].type));
+    selected += (i == 0 ? "" : ", ") + FormatSql("{} AS {}", SqlName(detected[i].name), SqlName(wanted[i].name));
   }
   if (has_other_type) TUSK_TRY(DefineExternalTable(declared, options));
   return "SELECT " + selected + " FROM pg_temp.upload";
@@ -212,7 +214,7 @@ Result<json::object> Upload::CreateTable(const json::object& request) {
     if (schema == "pg_temp") return InvalidArgument("a temporary table would be dropped with the upload; choose another schema");
     TUSK_ASSIGN(const OptionList options, OptionsOfRequest(request));
     TUSK_ASSIGN(const std::string source, DefineSource(request, options));
-    const std::string statement = "CREATE TABLE " + QuotedName(schema) + "." + QuotedName(table) + " AS " + source;
+    const std::string statement = FormatSql("CREATE TABLE {} AS {}", SqlName(schema, table), RawSql(source));
     TUSK_ASSIGN(const ResultPointer created, connection_->Query(statement, {}, std::nullopt));
     has_become_table_ = true;
     return json::object{{"rows", PQcmdTuples(created.get())}};

@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "common/base/try.h"
+#include "common/text/sql_template.h"
 #include "ingest/databases/binlog/server.h"
 
 namespace tusk::databases::binlog {
@@ -26,7 +27,7 @@ Status ExecuteLocking(MysqlConnection& session, const std::string& sql) {
 Result<std::vector<TableName>> UseTables(MysqlConnection& session, const std::vector<TableName>& tables) {
   std::vector<TableName> readable;
   for (const TableName& table : tables) {
-    const Status used = ExecuteLocking(session, "SELECT 1 FROM " + session.Table(table) + " LIMIT 0");
+    const Status used = ExecuteLocking(session, FormatSql("SELECT 1 FROM {} LIMIT 0", session.TableArgument(table)));
     if (used.ok()) readable.push_back(table);
     if (used.code() != Code::kFailedPrecondition) TUSK_TRY(used);
   }
@@ -85,12 +86,14 @@ Status LogSnapshot::Begin(const Address& address, const std::vector<TableName>& 
 Status LogSnapshot::LockTablesWithoutTransactions(const Address& address, const std::vector<TableName>& tables) {
   std::string list;
   for (const TableName& table : tables) {
-    TUSK_ASSIGN(const std::string engine,
-                reader_->Value("SELECT engine FROM information_schema.tables WHERE table_name = " + reader_->Text(table.name) +
-                               " AND table_schema = " + (table.schema.empty() ? "DATABASE()" : reader_->Text(table.schema))));
+    TUSK_ASSIGN(
+        const std::string engine,
+        reader_->Value(FormatSql("SELECT engine FROM information_schema.tables WHERE table_name = {} AND table_schema = {}",
+                                 reader_->TextArgument(table.name),
+                                 table.schema.empty() ? RawSql("DATABASE()") : reader_->TextArgument(table.schema))));
     if (!NeedsLockForCopy(engine)) continue;
     locked_.push_back(table);
-    list += (list.empty() ? "" : ", ") + reader_->Table(table) + " READ";
+    list += (list.empty() ? "" : ", ") + FormatSql("{} READ", reader_->TableArgument(table));
   }
   if (list.empty()) return OkStatus();
   TUSK_ASSIGN(locker_, OpenSession(address));
@@ -109,8 +112,8 @@ Result<GtidSet> LogSnapshot::BeginOnMariaDb(bool commits_are_stopped) {
   if (!xa.rows.empty()) return ResourceExhausted("the server has XA transactions");
   if (status.rows.size() != 2) return FailedPrecondition("the server does not tell the position of a snapshot");
   TUSK_ASSIGN(const QueryResult gtids,
-              reader_->Query("SELECT BINLOG_GTID_POS(" + reader_->Text(status.rows[0].at(1).value_or("")) + ", " +
-                             reader_->Text(status.rows[1].at(1).value_or("")) + ")"));
+              reader_->Query(FormatSql("SELECT BINLOG_GTID_POS({}, {})", reader_->TextArgument(status.rows[0].at(1).value_or("")),
+                                       reader_->TextArgument(status.rows[1].at(1).value_or("")))));
   if (!gtids.rows.at(0).at(0)) return Aborted("the server has no binary log at the position of the snapshot; is log_bin on?");
   return GtidSet::Parse(Flavor::kMariaDb, *gtids.rows[0][0]);
 }

@@ -5,6 +5,7 @@
 #include <thread>
 
 #include "common/base/try.h"
+#include "common/text/sql_template.h"
 #include "ingest/databases/binlog/cursor.h"
 #include "ingest/databases/binlog/server.h"
 
@@ -56,7 +57,8 @@ Result<LogStream> LogStream::Open(const Address& address, const GtidSet& after, 
       "SET @master_binlog_checksum = 'NONE', @source_binlog_checksum = 'NONE', @master_heartbeat_period = 100000000, "
       "@source_heartbeat_period = 100000000"));
   if (session->is_mariadb())
-    TUSK_TRY(session->Execute("SET @mariadb_slave_capability = 4, @slave_connect_state = " + session->Text(after.ToString())));
+    TUSK_TRY(session->Execute(
+        FormatSql("SET @mariadb_slave_capability = 4, @slave_connect_state = {}", session->TextArgument(after.ToString()))));
   const std::string request = DumpRequest(after, server_id);
   MYSQL* const handle = session->handle();
   if (handle->methods->db_command(handle, session->is_mariadb() ? COM_BINLOG_DUMP : kDumpByGtidCommand, request.data(),

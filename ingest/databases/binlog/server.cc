@@ -3,6 +3,7 @@
 #include <mysqld_error.h>
 
 #include "common/base/try.h"
+#include "common/text/sql_template.h"
 
 namespace tusk::databases::binlog {
 namespace {
@@ -56,7 +57,8 @@ Result<TableDescription> DescribeTable(MysqlConnection& session, const capture::
 
 Result<std::unique_ptr<Server>> Server::Open(const Address& address, const std::string& database, TextColumns text_columns) {
   TUSK_ASSIGN(auto session, OpenSession(address));
-  TUSK_TRY(session->Execute("USE " + session->Name(database)).WithContext("the publication must name a database"));
+  TUSK_TRY(
+      session->Execute(FormatSql("USE {}", session->NameArgument(database))).WithContext("the publication must name a database"));
   // With lower_case_table_names, the server's spelling may differ.
   TUSK_ASSIGN(std::string spelled, session->Value("SELECT DATABASE()"));
   return std::make_unique<Server>(std::move(session), std::move(spelled), std::move(text_columns));
@@ -74,16 +76,16 @@ Status Server::CheckLog() {
 Result<Schema> Server::ReadSchema() {
   TUSK_ASSIGN(GtidSet position, ReadLoggedGtids(*session_));
   Schema schema{.position = std::move(position), .database = database_};
-  TUSK_ASSIGN(
-      const QueryResult tables,
-      session_->Query("SELECT table_name, table_type, engine, table_schema FROM information_schema.tables WHERE table_schema = " +
-                      session_->Text(database_) + " AND table_type IN ('BASE TABLE', 'SYSTEM VERSIONED')"));
+  TUSK_ASSIGN(const QueryResult tables,
+              session_->Query(FormatSql("SELECT table_name, table_type, engine, table_schema FROM information_schema.tables "
+                                        "WHERE table_schema = {} AND table_type IN ('BASE TABLE', 'SYSTEM VERSIONED')",
+                                        session_->TextArgument(database_))));
   for (const auto& row : tables.rows)
     if (row.at(3) == database_) schema.tables[row[0].value_or("")] = WhyUnfit(row[1].value_or(""), row[2].value_or("(unknown)"));
-  TUSK_ASSIGN(
-      const QueryResult short_years,
-      session_->Query("SELECT table_name, column_name, table_schema FROM information_schema.columns WHERE table_schema = " +
-                      session_->Text(database_) + " AND column_type = 'year(2)'"));
+  TUSK_ASSIGN(const QueryResult short_years,
+              session_->Query(FormatSql("SELECT table_name, column_name, table_schema FROM information_schema.columns WHERE "
+                                        "table_schema = {} AND column_type = 'year(2)'",
+                                        session_->TextArgument(database_))));
   for (const auto& row : short_years.rows) {
     const auto table = schema.tables.find(row[0].value_or(""));
     if (row.at(2) != database_ || table == schema.tables.end()) continue;
@@ -102,7 +104,7 @@ Status Server::ReadCascades(Schema& schema) {
   for (std::vector pending(seen.begin(), seen.end()); !pending.empty();) {
     const capture::TableName child = std::move(pending.back());
     pending.pop_back();
-    const auto shown = session_->Query("SHOW CREATE TABLE " + session_->Table({child.schema, child.name}));
+    const auto shown = session_->Query(FormatSql("SHOW CREATE TABLE {}", session_->TableArgument({child.schema, child.name})));
     if (!shown.ok()) {
       const unsigned error = mysql_errno(session_->handle());
       if (error == ER_NO_SUCH_TABLE || error == ER_BAD_DB_ERROR) continue;

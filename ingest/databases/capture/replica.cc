@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "common/base/try.h"
+#include "common/text/sql_template.h"
 #include "ingest/databases/capture/history.h"
 #include "sqlgateway/execution/warehouse/changed_rows.h"
 #include "sqlgateway/execution/warehouse/data_files.h"
@@ -65,10 +66,10 @@ Status CheckOwnColumnNames(const tables::Metadata& metadata) {
 std::string ConvertedValue(const std::string& value, const tables::Field& from, const tables::Field& to) {
   std::string converted = warehouse::FitCall(value, warehouse::ColumnType(to));
   if (to.type == "string" && from.type != "string") return converted;
-  return "CASE WHEN " + warehouse::FitCall(converted, warehouse::ColumnType(from)) + " IS NOT DISTINCT FROM " +
-         warehouse::FitCall(value, warehouse::ColumnType(from)) + " THEN " + converted + " ELSE error(" +
-         engine::QuoteText("the new type of column \"" + to.name + "\" would change the value ") + " || CAST(" + value +
-         " AS VARCHAR)) END";
+  return FormatSql("CASE WHEN {} IS NOT DISTINCT FROM {} THEN {} ELSE error({} || CAST({} AS VARCHAR)) END",
+                   RawSql(warehouse::FitCall(converted, warehouse::ColumnType(from))),
+                   RawSql(warehouse::FitCall(value, warehouse::ColumnType(from))), RawSql(converted),
+                   SqlString("the new type of column \"" + to.name + "\" would change the value "), RawSql(value));
 }
 
 // Returns for each new column its value in an old row `r`. `before` tells the names that columns with an id had.
@@ -80,7 +81,7 @@ std::vector<std::string> CarriedValues(const std::vector<SourceColumn>& before, 
     const bool goes_by_name = after[i].id == 0 || before.empty();
     const std::string name = goes_by_name ? after[i].name : same_id != before.end() ? same_id->name : "";
     const auto field = std::ranges::find(old_fields, name, &tables::Field::name);
-    const std::string value = "r." + engine::QuoteName(name);
+    const std::string value = FormatSql("r.{}", SqlName(name));
     values.push_back(field == old_fields.end()             ? "NULL"
                      : HaveSameType(*field, new_fields[i]) ? value
                                                            : ConvertedValue(value, *field, new_fields[i]));
@@ -219,9 +220,11 @@ Status Replica::Apply(const NetChanges& changes) {
                        std::string(warehouse::kKindColumn);
   std::string old_values;
   for (size_t i = 0; i < source_.columns.size(); ++i) {
-    const std::string name = engine::QuoteName(source_.columns[i].name), before = "\"tusk old " + std::to_string(i) + "\"";
-    select += ", " + staged.NewValue(i) + " AS " + name + (has_feed ? ", o.c" + std::to_string(i) + " AS " + before : "");
-    old_values += (i == 0 ? "" : ", ") + before + " AS " + name;
+    const SqlArgument name = SqlName(source_.columns[i].name);
+    const std::string before = "\"tusk old " + std::to_string(i) + "\"";
+    select += FormatSql(", {} AS {}{}", RawSql(staged.NewValue(i)), name,
+                        RawSql(has_feed ? ", o.c" + std::to_string(i) + " AS " + before : ""));
+    old_values += (i == 0 ? "" : ", ") + FormatSql("{} AS {}", RawSql(before), name);
   }
   TUSK_ASSIGN(
       const std::string rows,

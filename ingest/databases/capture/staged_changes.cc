@@ -8,6 +8,7 @@
 
 #include "common/base/time_text.h"
 #include "common/base/try.h"
+#include "common/text/sql_template.h"
 
 namespace tusk::databases::capture {
 namespace {
@@ -126,7 +127,7 @@ std::string StagedChanges::QueryOfOldRows(const std::string& stored, const std::
   const std::vector<size_t> key = IdentifyingColumns(table);
   std::string same_key, stored_key, staged_key;
   for (size_t i = 0; i < key.size(); ++i) {
-    std::string left = "r." + engine::QuoteName(table.columns[key[i]].name), right = "s.k" + std::to_string(i);
+    std::string left = FormatSql("r.{}", SqlName(table.columns[key[i]].name)), right = "s.k" + std::to_string(i);
     if (table.key.empty()) {
       left = IdentityOf(table_->metadata.fields[i], left);
       right = IdentityOf(table_->metadata.fields[i], right);
@@ -149,7 +150,7 @@ Result<std::string> StagedChanges::FindOldRows(const std::string& stored, bool w
   const SourceTable& table = changes_.table();
   for (size_t i = 0; i < table.columns.size(); ++i) {
     if (wants_all_values || unchanged_columns_.contains(i))
-      columns += ", r." + engine::QuoteName(table.columns[i].name) + " AS c" + std::to_string(i);
+      columns += FormatSql(", r.{} AS c{}", SqlName(table.columns[i].name), i);
   }
   TUSK_ASSIGN(const std::string found, workspace_.Keep("old", QueryOfOldRows(stored, columns)));
   const std::string miscounted =

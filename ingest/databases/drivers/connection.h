@@ -9,6 +9,7 @@
 #include <cstdint>
 #include <memory>
 
+#include "common/text/sql_template.h"
 #include "ingest/databases/drivers/address.h"
 #include "ingest/databases/drivers/rows.h"
 
@@ -39,7 +40,11 @@ class Connection {
 
   virtual std::string Name(std::string_view name) const = 0;
   std::string Table(const TableName& table) const;
-  virtual std::string Text(std::string_view text) const { return QuoteText(text); }
+  virtual std::string Text(std::string_view text) const { return text::QuoteSqlString(text); }
+  // These fill the holes of FormatSql in the server's dialect.
+  SqlArgument NameArgument(std::string_view name) const { return RawSql(Name(name)); }
+  SqlArgument TableArgument(const TableName& table) const { return RawSql(Table(table)); }
+  SqlArgument TextArgument(std::string_view text) const { return RawSql(Text(text)); }
   // Returns a literal that compares with the column, for a value in the form of a Field.
   virtual std::string Literal(const Column& column, std::string_view value) const = 0;
 

@@ -10,6 +10,7 @@
 #include <cstdio>
 
 #include "common/base/try.h"
+#include "common/text/sql_quoting.h"
 #include "ingest/databases/drivers/mysql_values.h"
 #include "ingest/databases/drivers/type_mapping.h"
 
@@ -159,7 +160,7 @@ Status MysqlConnection::Failure() const {
   return {is_lost ? Code::kUnavailable : Code::kFailedPrecondition, std::string("MySQL: ") + mysql_error(handle_.get())};
 }
 
-std::string MysqlConnection::Name(std::string_view name) const { return Enclose(name, '`'); }
+std::string MysqlConnection::Name(std::string_view name) const { return text::QuoteSqlName(name, text::SqlDialect::kMysql); }
 
 std::string MysqlConnection::Text(std::string_view text) const {
   std::string escaped(2 * text.size() + 1, '\0');

@@ -7,6 +7,7 @@
 
 #include "common/base/try.h"
 #include "common/text/ascii.h"
+#include "common/text/sql_quoting.h"
 #include "ingest/databases/drivers/type_mapping.h"
 
 namespace tusk::databases {
@@ -21,7 +22,8 @@ std::string OdbcAttributes(const Address& address) {
   std::string attributes;
   const auto add = [&](const std::string& name, const std::string& value) {
     const bool needs_braces = value.find_first_of(";{}") != value.npos;
-    if (!value.empty()) attributes += name + "=" + (needs_braces ? "{" + Enclose(value, '}').substr(1) : value) + ";";
+    if (!value.empty())
+      attributes += name + "=" + (needs_braces ? "{" + text::EncloseInQuotes(value, '}').substr(1) : value) + ";";
   };
   add("DSN", address.host);
   for (const auto& [name, value] : address.options) add(name, value);
@@ -105,7 +107,7 @@ Status OdbcConnection::Check(SQLRETURN outcome, SQLHSTMT statement) const {
           "ODBC: " + std::string(text::Trim(reinterpret_cast<char*>(message.data()))) + " (SQLSTATE " + code + ")"};
 }
 
-std::string OdbcConnection::Name(std::string_view name) const { return Enclose(name, quote_); }
+std::string OdbcConnection::Name(std::string_view name) const { return text::EncloseInQuotes(name, quote_); }
 
 std::string OdbcConnection::Literal(const Column& column, std::string_view value) const {
   if (column.type == "date") return "{d " + Text(value) + "}";
@@ -292,7 +294,7 @@ Status OdbcConnection::ReadRows(const Selection& selection, const RowHandler& ta
     for (const size_t i : checked) {
       const Field& field = row[i];
       if (!field || FitsColumn(columns[i].type, *field)) continue;
-      return FailedPrecondition("column " + QuoteName(columns[i].name) + " of the row (" + columns[0].name + ")=(" +
+      return FailedPrecondition("column " + text::QuoteSqlName(columns[i].name) + " of the row (" + columns[0].name + ")=(" +
                                 std::string(row[0].value_or("NULL")) + ") does not fit Tusk's " + columns[i].type +
                                 "; correct the value, or read the column as text");
     }

@@ -3,6 +3,7 @@
 #include <cstdlib>
 
 #include "common/base/try.h"
+#include "common/text/sql_template.h"
 #include "ingest/databases/drivers/type_mapping.h"
 
 namespace tusk::databases {
@@ -32,9 +33,10 @@ pq::Parameters LibpqParameters(const Address& address) {
 
 // A type that Tusk lacks gets the text that psql shows. A cast can give another one, such as 10.0.0.1/32 for 10.0.0.1.
 std::string PostgresExpression(const Column& column) {
-  const std::string name = QuoteName(column.name);
+  const SqlArgument name = SqlName(column.name);
   const bool is_unmapped = column.type == "text" && MapPostgresType(column.source_type) != column.source_type;
-  return is_unmapped ? "CASE WHEN num_nulls(" + name + ") = 0 THEN concat(" + name + ") END" : name + "::" + column.type;
+  return is_unmapped ? FormatSql("CASE WHEN num_nulls({}) = 0 THEN concat({}) END", name, name)
+                     : FormatSql("{}::{}", name, RawSql(column.type));
 }
 
 std::string CopyOptions(CopyFormat format) { return format == CopyFormat::kBinary ? " (FORMAT binary)" : ""; }
@@ -80,9 +82,10 @@ Result<std::vector<std::string>> PostgresConnection::ListDatabases() {
 
 Result<std::vector<TableName>> PostgresConnection::ListTables(const std::string& schema, bool with_views) {
   TUSK_ASSIGN(const auto names,
-              Values("SELECT relname FROM pg_class c JOIN pg_namespace n ON n.oid = relnamespace WHERE NOT relispartition AND " +
-                     std::string(with_views ? "relkind IN ('r', 'p', 'v', 'm', 'f')" : "relkind IN ('r', 'p')") +
-                     " AND nspname = " + (schema.empty() ? "current_schema()" : QuoteText(schema)) + " ORDER BY 1"));
+              Values(FormatSql("SELECT relname FROM pg_class c JOIN pg_namespace n ON n.oid = relnamespace WHERE NOT "
+                               "relispartition AND {} AND nspname = {} ORDER BY 1",
+                               RawSql(std::string(with_views ? "relkind IN ('r', 'p', 'v', 'm', 'f')" : "relkind IN ('r', 'p')")),
+                               schema.empty() ? RawSql("current_schema()") : SqlString(schema))));
   std::vector<TableName> tables;
   tables.reserve(names.size());
   for (const std::string& name : names) tables.push_back({schema, name});
@@ -108,7 +111,7 @@ Result<std::vector<Column>> PostgresConnection::DescribeColumns(const std::strin
 Result<TableDescription> PostgresConnection::Describe(const TableName& table) {
   TableDescription description;
   TUSK_ASSIGN(description.columns, DescribeColumns(Table(table)));
-  const std::string oid = QuoteText(Table(table)) + "::regclass";
+  const std::string oid = FormatSql("{}::regclass", SqlString(Table(table)));
   TUSK_ASSIGN(const auto required, Values("SELECT attname FROM pg_attribute WHERE attnotnull AND attrelid = " + oid));
   for (Column& column : description.columns) column.is_nullable = std::ranges::count(required, column.name) == 0;
   TUSK_ASSIGN(description.key,

@@ -6,6 +6,7 @@
 #include <libpq-fe.h>
 
 #include "common/postgres/connection.h"
+#include "common/text/sql_quoting.h"
 #include "ingest/databases/drivers/connection.h"
 
 namespace tusk::databases {
@@ -19,8 +20,8 @@ class PostgresConnection final : public Connection {
   PostgresConnection(std::string peer, pq::ConnectionPointer handle) : peer_(std::move(peer)), handle_(std::move(handle)) {}
 
   Driver driver() const override { return Driver::kPostgres; }
-  std::string Name(std::string_view name) const override { return QuoteName(name); }
-  std::string Literal(const Column& /*column*/, std::string_view value) const override { return QuoteText(value); }
+  std::string Name(std::string_view name) const override { return text::QuoteSqlName(name); }
+  std::string Literal(const Column& /*column*/, std::string_view value) const override { return text::QuoteSqlString(value); }
   Result<QueryResult> Query(const std::string& sql) override;
   Result<std::vector<std::string>> ListDatabases() override;
   Result<std::vector<TableName>> ListTables(const std::string& schema, bool with_views) override;

@@ -7,15 +7,6 @@
 
 namespace tusk::databases {
 
-std::string Enclose(std::string_view text, char quote) {
-  std::string quoted(1, quote);
-  for (const char c : text) quoted.append(c == quote ? 2 : 1, c);
-  return quoted + quote;
-}
-
-std::string QuoteName(std::string_view name) { return Enclose(name, '"'); }
-std::string QuoteText(std::string_view text) { return Enclose(text, '\''); }
-
 void AppendCopyLine(Row row, std::string& out) {
   for (size_t i = 0; i < row.size(); ++i) {
     if (i > 0) out += '\t';

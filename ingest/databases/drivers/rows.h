@@ -49,12 +49,6 @@ using RowHandler = std::function<Status(Row)>;
 // The formats of PostgreSQL's COPY.
 enum class CopyFormat { kText, kBinary };
 
-// These quote for Tusk and PostgreSQL.
-std::string QuoteName(std::string_view name);
-std::string QuoteText(std::string_view text);
-// Puts the text between two quotes, and doubles those in it.
-std::string Enclose(std::string_view text, char quote);
-
 // Appends the row as a line of COPY's text format.
 void AppendCopyLine(Row row, std::string& out);
 // Splits a line of that format, which has no newline. The fields point into the line, whose escapes are replaced.

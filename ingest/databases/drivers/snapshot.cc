@@ -1,6 +1,7 @@
 #include "ingest/databases/drivers/snapshot.h"
 
 #include "common/base/try.h"
+#include "common/text/sql_template.h"
 #include "ingest/databases/drivers/odbc_connection.h"
 
 namespace tusk::databases {
@@ -9,7 +10,7 @@ namespace {
 // Planning a query locks its tables until the transaction ends.
 Status TouchTables(Connection& connection, const SnapshotRequest& request) {
   for (const TableName& table : request.tables)
-    TUSK_TRY(connection.Execute("SELECT 1 FROM " + connection.Table(table) + " LIMIT 0"));
+    TUSK_TRY(connection.Execute(FormatSql("SELECT 1 FROM {} LIMIT 0", connection.TableArgument(table))));
   return request.query.empty() ? OkStatus() : connection.Execute("SELECT 1 FROM " + request.query + " LIMIT 0");
 }
 
@@ -17,7 +18,7 @@ Status BeginPostgresReader(Connection& reader, const std::string& exported, cons
   // A reader may be idle while the others read.
   TUSK_TRY(reader.Execute("SET idle_in_transaction_session_timeout = 0; SET lock_timeout = '60s'"));
   TUSK_TRY(reader.Execute("BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY"));
-  if (!exported.empty()) TUSK_TRY(reader.Execute("SET TRANSACTION SNAPSHOT " + QuoteText(exported)));
+  if (!exported.empty()) TUSK_TRY(reader.Execute(FormatSql("SET TRANSACTION SNAPSHOT {}", SqlString(exported))));
   return TouchTables(reader, request);
 }
 
@@ -48,7 +49,8 @@ Result<Snapshot> OpenPostgresSnapshot(const Address& address, const SnapshotRequ
 
 Status LockMysqlTables(Connection& locker, const SnapshotRequest& request) {
   std::string list;
-  for (const TableName& table : request.tables) list += (list.empty() ? "" : ", ") + locker.Table(table) + " READ";
+  for (const TableName& table : request.tables)
+    list += (list.empty() ? "" : ", ") + FormatSql("{} READ", locker.TableArgument(table));
   // New writers queue behind a lock that waits for old ones, so it waits only briefly unless it is essential.
   TUSK_TRY(locker.Execute(request.while_locked ? "SET lock_wait_timeout = 30" : "SET lock_wait_timeout = 2"));
   return list.empty() ? OkStatus() : locker.Execute("LOCK TABLES " + list);
@@ -57,10 +59,10 @@ Status LockMysqlTables(Connection& locker, const SnapshotRequest& request) {
 Status NoteTablesWithoutSnapshot(Connection& reader, const SnapshotRequest& request, std::vector<std::string>& notes) {
   for (const TableName& table : request.tables) {
     TUSK_ASSIGN(const std::string engine,
-                reader.Value("SELECT engine FROM information_schema.tables JOIN information_schema.engines USING (engine) WHERE "
-                             "transactions = 'NO' AND table_name = " +
-                             reader.Text(table.name) +
-                             " AND table_schema = " + (table.schema.empty() ? "DATABASE()" : reader.Text(table.schema))));
+                reader.Value(FormatSql("SELECT engine FROM information_schema.tables JOIN information_schema.engines USING "
+                                       "(engine) WHERE transactions = 'NO' AND table_name = {} AND table_schema = {}",
+                                       reader.TextArgument(table.name),
+                                       table.schema.empty() ? RawSql("DATABASE()") : reader.TextArgument(table.schema))));
     if (!engine.empty())
       notes.push_back(reader.Table(table) + " has no snapshots, because its engine is " + engine +
                       "; it must not change meanwhile");

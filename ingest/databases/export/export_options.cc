@@ -2,6 +2,7 @@
 
 #include "common/base/try.h"
 #include "common/text/ascii.h"
+#include "common/text/sql_template.h"
 
 namespace tusk::databases {
 namespace {
@@ -55,12 +56,12 @@ Status ChooseTableOfTusk(const Flags& flags, ExportOptions& options) {
   if (flags.Has("hcatalog-database")) parts.insert(parts.begin(), text::ToLower(flags.Get("hcatalog-database")));
   if (parts.empty() || parts.size() > 2)
     return InvalidArgument("--hcatalog-table wants TABLE, or SCHEMA.TABLE without --hcatalog-database");
-  if (parts.size() == 2) options.table = QuoteName(parts[0] == "default" ? "public" : parts[0]) + ".";
-  options.table += QuoteName(parts.back());
+  if (parts.size() == 2) options.table = FormatSql("{}.", SqlName(parts[0] == "default" ? "public" : parts[0]));
+  options.table += text::QuoteSqlName(parts.back());
   const auto keys = SplitList(flags.Get("hcatalog-partition-keys")), values = SplitList(flags.Get("hcatalog-partition-values"));
   if (keys.size() != values.size()) return InvalidArgument("--hcatalog-partition-values needs one value for each key");
   for (size_t i = 0; i < keys.size(); ++i)
-    options.where += (i == 0 ? "" : " AND ") + QuoteName(text::ToLower(keys[i])) + " = " + QuoteText(values[i]);
+    options.where += (i == 0 ? "" : " AND ") + FormatSql("{} = {}", SqlName(text::ToLower(keys[i])), SqlString(values[i]));
   return OkStatus();
 }
 

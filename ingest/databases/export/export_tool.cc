@@ -6,6 +6,7 @@
 #include "common/base/try.h"
 #include "common/cli/progress.h"
 #include "common/text/ascii.h"
+#include "common/text/sql_quoting.h"
 #include "ingest/databases/export/export_files.h"
 #include "ingest/databases/export/text_rows.h"
 
@@ -25,7 +26,8 @@ Status SelectColumns(const std::vector<std::string>& names, ExportSource& source
   if (names.empty()) source.selection.columns = all;
   for (const std::string& name : names) {
     const auto found = std::ranges::find_if(all, [&](const Column& column) { return text::EqualsIgnoreCase(column.name, name); });
-    if (found == all.end()) return NotFound("--columns names " + QuoteName(name) + ", which " + source.selection.from + " lacks");
+    if (found == all.end())
+      return NotFound("--columns names " + text::QuoteSqlName(name) + ", which " + source.selection.from + " lacks");
     source.selection.columns.push_back(*found);
   }
   return OkStatus();
@@ -39,7 +41,7 @@ Result<ExportSource> OpenExportSource(const ExportOptions& options, const config
     TUSK_ASSIGN(ExportFiles found, FindExportFiles(*source.files, path));
     source.text_files = std::move(found.text_files);
     if (!found.is_typed) return source;
-    source.selection.from = QuoteText("dfs://" + path);
+    source.selection.from = text::QuoteSqlString("dfs://" + path);
   }
   for (const auto& [name, value] : options.flags.values)
     if (name.starts_with("input-") || std::ranges::count(kDelimiterFlags, name, &Flag::name) > 0)
@@ -111,7 +113,7 @@ Result<WriteCounts> WriteRows(const ExportOptions& options, const Address& addre
 Result<cli::ExitCode> RunExport(const std::vector<std::string>& words, const config::Config& config) {
   TUSK_ASSIGN(const ExportOptions options, ParseExportOptions(words));
   TUSK_ASSIGN(const Address address, DatabaseAddress(options.flags, config));
-  const std::string table = QuoteName(options.target.table);
+  const std::string table = text::QuoteSqlName(options.target.table);
   std::unique_ptr<TableWriter> writer;
   const auto counts = WriteRows(options, address, config, writer);
   if (!counts.ok()) {

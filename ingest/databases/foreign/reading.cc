@@ -5,6 +5,7 @@
 
 #include "common/base/try.h"
 #include "common/text/ascii.h"
+#include "common/text/sql_template.h"
 #include "ingest/databases/drivers/snapshot.h"
 #include "sqlgateway/values/protocol/copy_format.h"
 #include "sqlgateway/values/protocol/sql_error.h"
@@ -21,7 +22,8 @@ Result<std::vector<TableName>> ChosenTables(Connection& source, const ForeignReq
   const bool is_postgres = source.driver() == Driver::kPostgres,
              is_limited = request.action == ForeignRequest::Action::kDescribeOnly;
   if (is_postgres) {
-    TUSK_ASSIGN(const std::string found, source.Value("SELECT 1 FROM pg_namespace WHERE nspname = " + QuoteText(schema)));
+    TUSK_ASSIGN(const std::string found,
+                source.Value(FormatSql("SELECT 1 FROM pg_namespace WHERE nspname = {}", SqlString(schema))));
     if (found.empty()) return sql::Refuse("HV00Q", "schema \"" + schema + "\" is not present on the foreign server");
   }
   TUSK_ASSIGN(std::vector<TableName> tables, source.ListTables(schema, true));
@@ -31,11 +33,10 @@ Result<std::vector<TableName>> ChosenTables(Connection& source, const ForeignReq
                        "Correct the name, or use CREATE FOREIGN TABLE.");
   if (is_postgres && is_limited) {
     // As with postgres_fdw, a partition is imported only if it is named.
-    TUSK_ASSIGN(
-        const std::vector<std::string> partitions,
-        source.Values("SELECT relname FROM pg_class c JOIN pg_namespace n ON n.oid = relnamespace WHERE relispartition AND "
-                      "relkind IN ('r', 'p', 'f') AND nspname = " +
-                      QuoteText(schema)));
+    TUSK_ASSIGN(const std::vector<std::string> partitions,
+                source.Values(FormatSql("SELECT relname FROM pg_class c JOIN pg_namespace n ON n.oid = relnamespace WHERE "
+                                        "relispartition AND relkind IN ('r', 'p', 'f') AND nspname = {}",
+                                        SqlString(schema))));
     for (const std::string& name : partitions) tables.push_back({schema, name});
   }
   std::erase_if(tables, [&](const TableName& table) {

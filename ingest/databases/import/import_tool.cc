@@ -5,6 +5,7 @@
 #include <thread>
 
 #include "common/base/try.h"
+#include "common/text/sql_quoting.h"
 #include "ingest/databases/import/incremental.h"
 #include "ingest/databases/sqoop/tool.h"
 
@@ -20,7 +21,7 @@ Result<std::vector<TableName>> AllTables(const ImportOptions& options, const Add
   TUSK_ASSIGN(auto tables, connection->ListTables(options.schema, false));
   for (const std::string& name : options.excluded_tables) {
     if (std::erase_if(tables, [&](const TableName& table) { return table.name == name; }) == 0)
-      return NotFound("--exclude-tables names " + QuoteName(name) + ", which the database does not have");
+      return NotFound("--exclude-tables names " + text::QuoteSqlName(name) + ", which the database does not have");
   }
   if (tables.empty()) return NotFound("there are no tables to import; check the database's name and --schema");
   return tables;

@@ -5,6 +5,7 @@
 
 #include "common/base/try.h"
 #include "common/text/calendar.h"
+#include "common/text/sql_template.h"
 #include "ingest/databases/import/open_writers.h"
 #include "ingest/databases/import/splits.h"
 
@@ -34,13 +35,13 @@ bool IsTimeColumn(const Column& check) { return check.type == "date" || check.ty
 
 // A stamp in the future must not become the position, or all changes until then would be missed.
 std::string NotInFuture(const Connection& connection, const Column& check) {
-  const std::string name = connection.Name(check.name);
-  if (check.type.ends_with("with time zone")) return name + " <= CURRENT_TIMESTAMP(6)";
+  const SqlArgument name = connection.NameArgument(check.name);
+  if (check.type.ends_with("with time zone")) return FormatSql("{} <= CURRENT_TIMESTAMP(6)", name);
   const auto latest = std::chrono::system_clock::now().time_since_epoch() + kEasternmostZone;
   const int64_t micros = std::chrono::duration_cast<std::chrono::microseconds>(latest).count();
-  return name + " <= " +
-         connection.Literal(check,
-                            check.type == "date" ? text::FormatDate(text::DayOf(micros)) : text::FormatDatetime(micros, ' '));
+  return FormatSql("{} <= {}", name,
+                   RawSql(connection.Literal(
+                       check, check.type == "date" ? text::FormatDate(text::DayOf(micros)) : text::FormatDatetime(micros, ' '))));
 }
 
 // MySQL's dates with a zero month or day are read as NULL. A merge looks only for 0000-00-00, which an index can find; the others
@@ -56,7 +57,9 @@ std::string IsReadAsNull(const Connection& connection, const Column& check, bool
 // Compares the check column with values. An empty value gives no condition.
 struct Comparison {
   std::string operator()(const std::string& sign, const std::string& value) const {
-    return value.empty() ? "" : connection.Name(check.name) + " " + sign + " " + connection.Literal(check, value);
+    return value.empty() ? ""
+                         : FormatSql("{} {} {}", connection.NameArgument(check.name), RawSql(sign),
+                                     RawSql(connection.Literal(check, value)));
   }
 
   const Connection& connection;
@@ -87,7 +90,7 @@ Result<Position> StartingPosition(const ImportOptions& options, const TargetProg
   if (options.last_value == progress.position->value) return *progress.position;
   return FailedPrecondition(
       "its position belongs to another source, --where or --check-column; go on from there with --last-value " +
-      QuoteText(progress.position->value) + ", or import into another target");
+      text::QuoteSqlString(progress.position->value) + ", or import into another target");
 }
 
 // The target is ahead of its job if the last run was killed after its commit, or if another command has imported the same source.
@@ -103,10 +106,10 @@ Status CheckNoGap(const ImportOptions& options, const Source& source, const Comp
   TUSK_ASSIGN(const uint64_t older,
               source.Count(AllOf({is("<=", start.value), is_from_rows ? is(">", options.last_value) : ""})));
   if (older <= start.rows) return OkStatus();
-  return FailedPrecondition("up to " + QuoteName(is.check.name) + " = " + start.value + ", the source has " +
+  return FailedPrecondition("up to " + text::QuoteSqlName(is.check.name) + " = " + start.value + ", the source has " +
                             std::to_string(older) + " rows and the " + (is_from_rows ? "table only " : "last import saw only ") +
                             std::to_string(start.rows) + "; import all again, or accept the gap with --last-value " +
-                            QuoteText(start.value) + (is_from_rows ? " in this and all later runs" : ""));
+                            text::QuoteSqlString(start.value) + (is_from_rows ? " in this and all later runs" : ""));
 }
 
 // These rows are left out for good or for long, which the number of imported rows does not show.
@@ -114,7 +117,7 @@ Status WarnOfRowsOutOfReach(const Source& source, const Comparison& is, const Po
   if (IsTimeColumn(is.check)) {
     TUSK_ASSIGN(const uint64_t future, source.Count("NOT (" + NotInFuture(is.connection, is.check) + ")"));
     if (future > 0)
-      std::cerr << "warning: " << future << " rows are left out until their " << QuoteName(is.check.name)
+      std::cerr << "warning: " << future << " rows are left out until their " << text::QuoteSqlName(is.check.name)
                 << " is no longer in the future\n";
   } else if (!start.value.empty()) {
     TUSK_ASSIGN(const std::string highest, source.Max(is.check, is(">=", start.value)));
@@ -165,7 +168,7 @@ Result<Position> ChooseNewRows(const ImportOptions& options, const Address& addr
     if (start.value.empty()) {
       return FailedPrecondition(
           "the job's position belongs to another source, --where or --check-column; go on from there with -- --last-value " +
-          QuoteText(of_job->value) + ", or create another job");
+          text::QuoteSqlString(of_job->value) + ", or create another job");
     }
     is_from_job = false;
   }
@@ -190,7 +193,7 @@ Result<Position> ChooseNewRows(const ImportOptions& options, const Address& addr
   }
   TUSK_ASSIGN(const uint64_t nulls, source.Count(is_null));
   if (nulls > 0) {
-    return FailedPrecondition("the check column " + QuoteName(check.name) + " is NULL in " + std::to_string(nulls) +
+    return FailedPrecondition("the check column " + text::QuoteSqlName(check.name) + " is NULL in " + std::to_string(nulls) +
                               " rows; fill it, or exclude them with --where");
   }
   const bool is_append = options.increment == Increment::kAppend;

@@ -6,6 +6,7 @@
 #include <thread>
 
 #include "common/base/try.h"
+#include "common/text/sql_template.h"
 #include "ingest/databases/drivers/mysql_connection.h"
 
 namespace tusk::databases {
@@ -39,10 +40,10 @@ Status AwaitPostgresWriters(const Source& source, bool is_stamp, std::chrono::se
               connection.Value("SELECT array_agg(DISTINCT virtualtransaction) FROM pg_locks WHERE " + suspects));
   TUSK_TRY(connection.Commit());
   if (writers.empty()) return OkStatus();
-  const std::string query =
-      "SELECT coalesce('the transaction of PostgreSQL''s process ' || pid, 'a prepared transaction') FROM pg_locks "
-      "WHERE virtualtransaction = ANY (" +
-      QuoteText(writers) + ") LIMIT 1";
+  const std::string query = FormatSql(
+      "SELECT coalesce('the transaction of PostgreSQL''s process ' || pid, 'a prepared transaction') FROM pg_locks WHERE "
+      "virtualtransaction = ANY ({}) LIMIT 1",
+      SqlString(writers));
   return AwaitNoBlocker([&] { return connection.Value(query); }, patience);
 }
 

@@ -4,6 +4,7 @@
 #include <charconv>
 
 #include "common/text/calendar.h"
+#include "common/text/sql_quoting.h"
 
 namespace tusk::databases {
 namespace {
@@ -55,8 +56,8 @@ std::string LayoutName(const ImportOptions& options, const std::vector<Column>& 
   if (options.format != FileFormat::kText) return std::string(kLayoutPrefix) + "typed";
   const Delimiters& marks = options.delimiters;
   std::string layout{marks.field, marks.line, marks.enclose, marks.escape, marks.always_encloses ? '1' : '0'};
-  layout += QuoteText(marks.null_string) + "," + QuoteText(marks.null_non_string);
-  for (const Column& column : columns) layout += "," + QuoteName(column.name);
+  layout += text::QuoteSqlString(marks.null_string) + "," + text::QuoteSqlString(marks.null_non_string);
+  for (const Column& column : columns) layout += "," + text::QuoteSqlName(column.name);
   return std::string(kLayoutPrefix) + std::to_string(HashSource(layout));
 }
 

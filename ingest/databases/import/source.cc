@@ -5,6 +5,7 @@
 
 #include "common/base/try.h"
 #include "common/text/ascii.h"
+#include "common/text/sql_template.h"
 #include "ingest/databases/drivers/type_mapping.h"
 #include "ingest/databases/import/splits.h"
 #include "ingest/databases/import/text_format.h"
@@ -64,13 +65,13 @@ Result<Source> Source::Open(const ImportOptions& options, const TableName& table
 Result<Column> Source::Find(const std::string& flag, const std::string& name) const {
   const size_t index = IndexOfName(all_.columns, name);
   if (index < all_.columns.size()) return all_.columns[index];
-  return FailedPrecondition(flag + " names " + QuoteName(name) + ", which is not a column of the source");
+  return FailedPrecondition(flag + " names " + text::QuoteSqlName(name) + ", which is not a column of the source");
 }
 
 Result<size_t> Source::IndexOf(const std::string& flag, const std::string& name) const {
   const size_t index = IndexOfName(columns_, name);
   if (index < columns_.size()) return index;
-  return FailedPrecondition(flag + " names " + QuoteName(name) + ", which is not an imported column");
+  return FailedPrecondition(flag + " names " + text::QuoteSqlName(name) + ", which is not an imported column");
 }
 
 Selection Source::Select(std::vector<Column> columns, const std::string& condition) const {
@@ -87,17 +88,18 @@ std::string Source::Statement(const std::string& list, const std::string& condit
 Result<uint64_t> Source::Count(const std::string& condition) const {
   TUSK_ASSIGN(const std::string text, reader().Value(Statement("count(*)", condition)));
   const auto count = WholeNumber(text);
-  if (!count) return Corruption("the source has counted " + QuoteText(text) + " rows");
+  if (!count) return Corruption("the source has counted " + text::QuoteSqlString(text) + " rows");
   return static_cast<uint64_t>(*count);
 }
 
 Result<std::string> Source::Max(const Column& column, const std::string& condition) const {
-  const std::string name = reader().Name(column.name);
+  const SqlArgument name = reader().NameArgument(column.name);
   std::string greatest;
-  TUSK_TRY(reader().ReadRows({"(" + Statement("max(" + name + ") AS " + name, condition) + ") tusk_max", {column}}, [&](Row row) {
-    greatest = row[0].value_or("");
-    return OkStatus();
-  }));
+  TUSK_TRY(reader().ReadRows({"(" + Statement(FormatSql("max({}) AS {}", name, name), condition) + ") tusk_max", {column}},
+                             [&](Row row) {
+                               greatest = row[0].value_or("");
+                               return OkStatus();
+                             }));
   return greatest;
 }
 
@@ -108,7 +110,7 @@ Status Source::CheckKey(const std::string& flag, const std::vector<std::string>&
     TUSK_ASSIGN(const size_t index, IndexOf(flag, name));
     key.push_back(columns_[index].name);
     list += (list.empty() ? "" : ", ") + reader().Name(key.back());
-    nulls += " OR " + reader().Name(key.back()) + " IS NULL";
+    nulls += FormatSql(" OR {} IS NULL", reader().NameArgument(key.back()));
   }
   if (std::ranges::is_permutation(key, all_.key)) return OkStatus();
   TUSK_ASSIGN(const std::string bad, reader().Value("SELECT count(*) FROM (" + Statement(list, "") + " GROUP BY " + list +
@@ -120,11 +122,12 @@ Status Source::CheckKey(const std::string& flag, const std::vector<std::string>&
 
 // Views and partitioned tables have no pages. Before version 14, each range of pages would read the whole table.
 Result<std::vector<std::string>> Source::PageBounds() const {
-  TUSK_ASSIGN(const std::string pages,
-              reader().Value("SELECT pg_relation_size(oid) / current_setting('block_size')::int FROM pg_class WHERE NOT "
-                             "relhassubclass AND has_table_privilege(oid, 'SELECT') AND "
-                             "current_setting('server_version_num')::int >= 140000 AND oid = " +
-                             QuoteText(from_) + "::regclass"));
+  TUSK_ASSIGN(
+      const std::string pages,
+      reader().Value(FormatSql(
+          "SELECT pg_relation_size(oid) / current_setting('block_size')::int FROM pg_class WHERE NOT relhassubclass AND "
+          "has_table_privilege(oid, 'SELECT') AND current_setting('server_version_num')::int >= 140000 AND oid = {}::regclass",
+          SqlString(from_))));
   std::vector<std::string> bounds;
   for (const int64_t page : SplitPoints(0, WholeNumber(pages).value_or(0) - 1, static_cast<int>(readers_.size())))
     bounds.push_back("'(" + std::to_string(page) + ",0)'::tid");
@@ -203,7 +206,7 @@ std::string Source::FindMisfit() const {
         names += (key == columns_.size() ? "" : ", ") + read[key].name;
         values.append(key == columns_.size() ? "" : ", ").append(row[key].value_or("NULL"));
       }
-      found = "column " + QuoteName(read[i].name) + " of the row (" + names + ")=(" + values + ") does not fit Tusk's " +
+      found = "column " + text::QuoteSqlName(read[i].name) + " of the row (" + names + ")=(" + values + ") does not fit Tusk's " +
               read[i].type +
               (read[i].type == "text"
                    ? ", which is UTF-8 without zero bytes; correct the value, or cast it to binary in --query"

@@ -6,6 +6,7 @@
 #include "common/base/random.h"
 #include "common/base/try.h"
 #include "common/text/ascii.h"
+#include "common/text/sql_template.h"
 #include "ingest/databases/import/parallel_copy.h"
 #include "ingest/databases/import/target.h"
 #include "ingest/databases/sqoop/tool.h"
@@ -14,7 +15,7 @@ namespace tusk::databases {
 namespace {
 
 // As in Hive, the names of the target are in lower case.
-std::string TargetName(const std::string& name) { return QuoteName(text::ToLower(name)); }
+std::string TargetName(const std::string& name) { return text::QuoteSqlName(text::ToLower(name)); }
 
 Result<std::string> TargetTableName(const ImportOptions& options, const Source& source) {
   auto parts = options.hive_table.empty() ? std::vector{source.table().name} : SplitList(options.hive_table, '.');
@@ -43,7 +44,7 @@ class TableTarget final : public Target {
       return FailedPrecondition("a table of Tusk cannot be named " + table_ +
                                 "; choose a name with --hive-table, or leave the table out with --exclude-tables");
     }
-    TUSK_ASSIGN(const std::string existing, gateway_->Value("SELECT to_regclass(" + QuoteText(table_) + ")"));
+    TUSK_ASSIGN(const std::string existing, gateway_->Value(FormatSql("SELECT to_regclass({})", SqlString(table_))));
     TUSK_TRY((existing.empty() || options_.must_create ? Create() : PrepareExisting()).WithContext(table_));
     return table_;
   }
@@ -53,7 +54,8 @@ class TableTarget final : public Target {
     const std::string check = TargetName(columns_[index].name);
     TUSK_ASSIGN(const auto stored, StoredPosition(check));
     if (options_.increment == Increment::kAppend) {
-      const std::string where = options_.last_value.empty() ? "" : " WHERE " + check + " > " + QuoteText(options_.last_value);
+      const std::string where =
+          options_.last_value.empty() ? "" : FormatSql(" WHERE {} > {}", RawSql(check), SqlString(options_.last_value));
       TUSK_ASSIGN(const QueryResult held, gateway_->Query("SELECT max(" + check + "), count(*) FROM " + table_ + where));
       const Position position{.source = stored ? stored->source : 0,
                               .rows = std::stoull(held.rows[0][1].value_or("0")),
@@ -74,7 +76,7 @@ class TableTarget final : public Target {
   }
 
   Status Commit(const std::optional<dfs::CommitMarkers>& markers) override {
-    if (markers) TUSK_TRY(gateway_->Execute("SET tusk.commit_marker = " + QuoteText(markers->PathOf(kImportEffect))));
+    if (markers) TUSK_TRY(gateway_->Execute(FormatSql("SET tusk.commit_marker = {}", SqlString(markers->PathOf(kImportEffect)))));
     return gateway_->Commit();
   }
 
@@ -86,7 +88,7 @@ class TableTarget final : public Target {
     return " (" + list + ")";
   }
 
-  std::string Oid() const { return QuoteText(table_) + "::regclass"; }
+  std::string Oid() const { return FormatSql("{}::regclass", SqlString(table_)); }
 
   Status Create() {
     const std::string& key = options_.partition_key;
@@ -126,8 +128,8 @@ class TableTarget final : public Target {
     if (!options_.replaces) return OkStatus();
     TUSK_TRY(StorePosition("", ""));
     if (options_.partition_key.empty()) return gateway_->Execute("TRUNCATE " + table_);
-    return gateway_->Execute("DELETE FROM " + table_ + " WHERE " + TargetName(options_.partition_key) + " = " +
-                             QuoteText(options_.partition_value));
+    return gateway_->Execute(FormatSql("DELETE FROM {} WHERE {} = {}", RawSql(table_), RawSql(TargetName(options_.partition_key)),
+                                       SqlString(options_.partition_value)));
   }
 
   // The keys are quoted names.
@@ -137,7 +139,7 @@ class TableTarget final : public Target {
         gateway_->Query("SELECT attname, col_description(attrelid, attnum) FROM pg_attribute WHERE attnum > 0 AND attrelid = " +
                         Oid()));
     std::map<std::string, std::string> comments;
-    for (const auto& row : listed.rows) comments[QuoteName(row[0].value_or(""))] = row[1].value_or("");
+    for (const auto& row : listed.rows) comments[text::QuoteSqlName(row[0].value_or(""))] = row[1].value_or("");
     return comments;
   }
 
@@ -155,8 +157,8 @@ class TableTarget final : public Target {
       if (at == comment.npos && column != check) continue;
       const std::string text(
           text::Trim(std::string(text::Trim(comment.substr(0, at))) + "\n" + (column == check ? position : "")));
-      TUSK_TRY(
-          gateway_->Execute("COMMENT ON COLUMN " + table_ + "." + column + " IS " + (text.empty() ? "NULL" : QuoteText(text))));
+      TUSK_TRY(gateway_->Execute(FormatSql("COMMENT ON COLUMN {}.{} IS {}", RawSql(table_), RawSql(column),
+                                           text.empty() ? RawSql("NULL") : SqlString(text))));
     }
     return OkStatus();
   }
@@ -178,7 +180,7 @@ class TableTarget final : public Target {
     }
     for (const Column& column : columns_) {
       const std::string name = TargetName(column.name);
-      const std::string value = column.source_type.empty() ? QuoteText(options_.partition_value) : "n." + name;
+      const std::string value = column.source_type.empty() ? text::QuoteSqlString(options_.partition_value) : "n." + name;
       changes += (changes.empty() ? "" : ", ") + name + " = " + value;
       values += (values.empty() ? "" : ", ") + value;
     }

@@ -1,4 +1,5 @@
 #include "common/base/try.h"
+#include "common/text/sql_template.h"
 #include "ingest/databases/import/files.h"
 #include "ingest/databases/import/parallel_copy.h"
 #include "ingest/databases/sqoop/tool.h"
@@ -12,20 +13,22 @@ Result<std::string> UnchangedRows(const ImportOptions& options, const Source& so
   std::string same_key, earlier;
   for (const std::string& name : options.merge_key) {
     TUSK_ASSIGN(const size_t index, source.IndexOf("--merge-key", name));
-    const std::string column = QuoteName(source.columns()[index].name);
-    same_key += (same_key.empty() ? "o." : " AND o.") + column + " = n." + column;
+    const SqlArgument column = SqlName(source.columns()[index].name);
+    same_key += (same_key.empty() ? "" : " AND ") + FormatSql("o.{} = n.{}", column, column);
   }
   // Each file is named, so that exactly those are read which will be replaced.
   for (size_t i = 0; i < request.earlier.size(); ++i) {
-    const std::string table = "tusk_earlier_" + std::to_string(i), location = QuoteText("dfs://" + request.earlier[i]);
+    const std::string table = "tusk_earlier_" + std::to_string(i);
+    const SqlArgument location = SqlString("dfs://" + request.earlier[i]);
     // A field without a column would be dropped silently.
-    TUSK_ASSIGN(const QueryResult fields, gateway.Query("SELECT * FROM " + location + " LIMIT 0"));
+    TUSK_ASSIGN(const QueryResult fields, gateway.Query(FormatSql("SELECT * FROM {} LIMIT 0", location)));
     for (const std::string& field : fields.names) {
       if (!source.IndexOf("", field).ok())
         return FailedPrecondition(request.earlier[i] + " has the field " + field + ", which is not imported; import all again");
     }
-    TUSK_TRY(gateway.Execute("CREATE TEMPORARY TABLE " + table + definition + " WITH (location = " + location +
-                             ", format = " + (options.format == FileFormat::kAvro ? "avro)" : "parquet)")));
+    TUSK_TRY(gateway.Execute(FormatSql("CREATE TEMPORARY TABLE {}{} WITH (location = {}, format = {})", RawSql(table),
+                                       RawSql(definition), location,
+                                       RawSql(options.format == FileFormat::kAvro ? "avro" : "parquet"))));
     earlier += (i == 0 ? "SELECT * FROM " : " UNION ALL SELECT * FROM ") + table;
   }
   return "SELECT * FROM (" + earlier + ") o WHERE NOT EXISTS (SELECT 1 FROM tusk_new_rows n WHERE " + same_key + ")";
@@ -35,8 +38,8 @@ Result<std::string> UnchangedRows(const ImportOptions& options, const Source& so
 std::string WrittenValue(const Column& column) {
   constexpr int kMaxDecimalDigits = 38;
   const auto digits = NumericDigits(column.type);
-  if (!digits || digits->precision <= kMaxDecimalDigits) return QuoteName(column.name);
-  return QuoteName(column.name) + (column.type.ends_with("[]") ? "::text[]" : "::text");
+  if (!digits || digits->precision <= kMaxDecimalDigits) return text::QuoteSqlName(column.name);
+  return text::QuoteSqlName(column.name) + (column.type.ends_with("[]") ? "::text[]" : "::text");
 }
 
 // The gateway does not say which column it cannot write, so each is tried by itself. `target` is the rest of the statement.
@@ -47,8 +50,8 @@ Status NameUnwritableColumn(const Source& source, const std::string& target, Pos
     if (tried.ok()) continue;
     // The class 22 is that of values.
     if (!gateway.sqlstate().starts_with("22")) break;
-    return tried.WithContext("column " + QuoteName(column.name) + " does not fit the format; import it with --map-column-java " +
-                             column.name + "=String");
+    return tried.WithContext("column " + text::QuoteSqlName(column.name) +
+                             " does not fit the format; import it with --map-column-java " + column.name + "=String");
   }
   return failure;
 }
@@ -61,7 +64,7 @@ Result<WrittenFiles> WriteTypedFile(const ImportOptions& options, const Source& 
     return FailedPrecondition("SQL would read the directory's name as a pattern; choose another");
   std::string definition;
   for (const Column& column : source.columns())
-    definition += (definition.empty() ? " (" : ", ") + QuoteName(column.name) + " " + column.type;
+    definition += (definition.empty() ? " (" : ", ") + FormatSql("{} {}", SqlName(column.name), RawSql(column.type));
   definition += ")";
   TUSK_ASSIGN(const auto gateway, ConnectToGateway(config));
   // The transaction is never committed, which drops its tables.
@@ -77,8 +80,8 @@ Result<WrittenFiles> WriteTypedFile(const ImportOptions& options, const Source& 
   const std::string codec(options.compression == nullptr ? "snappy" : options.compression->name);
   std::string list;
   for (const Column& column : source.columns())
-    list += (list.empty() ? "" : ", ") + WrittenValue(column) + " AS " + QuoteName(column.name);
-  const std::string target = QuoteText("dfs://" + written.paths[0]) + " (COMPRESSION " + codec + ")";
+    list += (list.empty() ? "" : ", ") + FormatSql("{} AS {}", RawSql(WrittenValue(column)), SqlName(column.name));
+  const std::string target = FormatSql("{} (COMPRESSION {})", SqlString("dfs://" + written.paths[0]), RawSql(codec));
   TUSK_TRY(gateway->Execute("SAVEPOINT loaded"));
   const Status copied = gateway->Execute("COPY (SELECT " + list + " FROM (" + query + ") tusk_rows) TO " + target);
   if (!copied.ok()) return NameUnwritableColumn(source, target, *gateway, copied);

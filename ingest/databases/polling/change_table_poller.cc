@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "common/base/try.h"
+#include "common/text/sql_template.h"
 #include "ingest/databases/polling/table_poller.h"
 
 namespace tusk::databases::polling {
@@ -48,15 +49,16 @@ class ChangeTablePoller final : public TablePoller {
   // Selects the entry's number, its key, and the row.
   Selection ChangedRows(const Connection& connection, const PolledTable& table) const {
     Selection selection{"", {id_}};
-    std::string list = "c.change_id AS " + connection.Name(id_.name), on;
+    std::string list = FormatSql("c.change_id AS {}", connection.NameArgument(id_.name)), on;
     const auto add = [&](const std::string& side, Column column) {
       const std::string alias = "c" + std::to_string(selection.columns.size());
-      list += ", " + side + connection.Name(std::exchange(column.name, alias)) + " AS " + connection.Name(alias);
+      list += FormatSql(", {}{} AS {}", RawSql(side), connection.NameArgument(std::exchange(column.name, alias)),
+                        connection.NameArgument(alias));
       selection.columns.push_back(std::move(column));
     };
     for (const size_t index : table.copy.key) {
-      const std::string name = connection.Name(table.selection.columns[index].name);
-      on += (on.empty() ? "t." : " AND t.") + name + " = c." + name;
+      const SqlArgument name = connection.NameArgument(table.selection.columns[index].name);
+      on += (on.empty() ? "" : " AND ") + FormatSql("t.{} = c.{}", name, name);
       add("c.", table.selection.columns[index]);
     }
     for (const Column& column : table.selection.columns) add("t.", column);

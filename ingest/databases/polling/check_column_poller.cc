@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "common/base/try.h"
+#include "common/text/sql_template.h"
 #include "ingest/databases/polling/table_poller.h"
 #include "ingest/databases/polling/watermark.h"
 
@@ -36,12 +37,14 @@ class CheckColumnPoller final : public TablePoller {
 
   Result<bool> Poll(Connection& connection, const PolledTable& table, PolledChanges& changes) override {
     const auto began = std::chrono::steady_clock::now();
-    const std::string column = connection.Name(table.marker.name), &settled = watermark_.settled();
-    const std::string is_above = settled.empty() ? "" : column + " > " + connection.Literal(table.marker, settled);
+    const SqlArgument column = connection.NameArgument(table.marker.name);
+    const std::string& settled = watermark_.settled();
+    const std::string is_above =
+        settled.empty() ? "" : FormatSql("{} > {}", column, RawSql(connection.Literal(table.marker, settled)));
     TUSK_ASSIGN(std::string greatest, GreatestValue(connection, table, is_above));
     const auto sampled = std::chrono::steady_clock::now();
     Selection selection = table.selection;
-    if (!is_above.empty()) selection.where = is_above + (table.marker.is_nullable ? " OR " + column + " IS NULL" : "");
+    if (!is_above.empty()) selection.where = is_above + (table.marker.is_nullable ? FormatSql(" OR {} IS NULL", column) : "");
     std::ranges::sort(seen_);
     std::vector<uint64_t> seen;
     TUSK_TRY(connection.ReadRows(selection, [&](Row row) {
@@ -61,10 +64,10 @@ class CheckColumnPoller final : public TablePoller {
 
   // A timestamp in the future is left out, because it would hide all changes until then.
   static Result<std::string> GreatestValue(Connection& connection, const PolledTable& table, const std::string& condition) {
-    const std::string column = connection.Name(table.marker.name);
-    const std::string from = "(SELECT max(" + column + ") AS " + column + " FROM " + table.selection.from + " WHERE " +
-                             (condition.empty() ? "1 = 1" : condition) +
-                             (IsTimestamp(table) ? " AND " + column + " <= CURRENT_TIMESTAMP" : "") + ") newest";
+    const SqlArgument column = connection.NameArgument(table.marker.name);
+    const std::string from = FormatSql("(SELECT max({}) AS {} FROM {} WHERE {}{}) newest", column, column,
+                                       RawSql(table.selection.from), RawSql(condition.empty() ? "1 = 1" : condition),
+                                       RawSql(IsTimestamp(table) ? FormatSql(" AND {} <= CURRENT_TIMESTAMP", column) : ""));
     std::string greatest;
     TUSK_TRY(connection.ReadRows({from, {table.marker}}, [&](Row row) {
       greatest = row[0].value_or("");

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "common/base/try.h"
+#include "common/text/sql_template.h"
 #include "ingest/databases/polling/table_poller.h"
 
 namespace tusk::databases::polling {
@@ -38,15 +39,15 @@ class StatusColumnPoller final : public TablePoller {
 
  private:
   static std::string Assignment(const Connection& connection, const PolledTable& table, const std::string& value) {
-    return connection.Name(table.marker.name) + " = " + connection.Literal(table.marker, value);
+    return FormatSql("{} = {}", connection.NameArgument(table.marker.name), RawSql(connection.Literal(table.marker, value)));
   }
 
   static std::string KeyCondition(const Connection& connection, const PolledTable& table, Row row) {
     std::string condition;
     for (const size_t index : table.copy.key) {
       const Column& column = table.selection.columns[index];
-      condition += (condition.empty() ? "" : " AND ") + connection.Name(column.name) + " = " +
-                   connection.Literal(column, row[index].value_or(""));
+      condition += (condition.empty() ? "" : " AND ") + FormatSql("{} = {}", connection.NameArgument(column.name),
+                                                                  RawSql(connection.Literal(column, row[index].value_or(""))));
     }
     return condition;
   }

@@ -5,6 +5,7 @@
 #include "common/base/clock.h"
 #include "common/base/try.h"
 #include "common/text/ascii.h"
+#include "common/text/sql_template.h"
 
 namespace tusk::databases::polling {
 
@@ -41,13 +42,14 @@ Result<PolledTable> DescribePolledTable(Connection& connection, const capture::T
     const auto column = std::ranges::find(description.columns, key, &Column::name);
     if (column == description.columns.end()) return FailedPrecondition("the key's column " + key + " cannot be read");
     table.copy.key.push_back(static_cast<size_t>(column - description.columns.begin()));
-    key_list += ", " + connection.Name(key);
+    key_list += FormatSql(", {}", connection.NameArgument(key));
   }
   table.selection.columns = std::move(description.columns);
   if (connection.driver() == Driver::kPostgres) {
-    TUSK_ASSIGN(table.storage, connection.Value("SELECT concat(pg_relation_filenode(attrelid), ':', max(attnum)) FROM "
-                                                "pg_attribute WHERE NOT attisdropped AND attrelid = " +
-                                                QuoteText(table.selection.from) + "::regclass GROUP BY attrelid"));
+    TUSK_ASSIGN(table.storage,
+                connection.Value(FormatSql("SELECT concat(pg_relation_filenode(attrelid), ':', max(attnum)) FROM pg_attribute "
+                                           "WHERE NOT attisdropped AND attrelid = {}::regclass GROUP BY attrelid",
+                                           SqlString(table.selection.from))));
   }
   if (options.change_table_suffix.empty()) return table;
   const std::string changes = ChangeTableOf(connection, name, options);

@@ -4,6 +4,7 @@
 
 #include "common/base/try.h"
 #include "common/text/ascii.h"
+#include "common/text/sql_template.h"
 #include "ingest/databases/sqoop/flags.h"
 
 namespace tusk::databases {
@@ -40,9 +41,9 @@ Result<ProfileCheck> ReferenceCheck(const std::string& from, const std::string& 
 // Tusk records keys and foreign keys without enforcing them, so they are checked without being asked for.
 Status AddDeclaredKeys(Connection& gateway, ProfileRequest& request) {
   TUSK_ASSIGN(const QueryResult declared,
-              gateway.Query("SELECT contype, pg_get_constraintdef(oid) FROM pg_constraint WHERE contype IN ('p', 'u', 'f') AND "
-                            "conrelid = to_regclass(" +
-                            QuoteText(request.table) + ") ORDER BY contype, conname"));
+              gateway.Query(FormatSql("SELECT contype, pg_get_constraintdef(oid) FROM pg_constraint WHERE contype IN ('p', 'u', "
+                                      "'f') AND conrelid = to_regclass({}) ORDER BY contype, conname",
+                                      SqlString(request.table))));
   for (const auto& row : declared.rows) {
     const std::string definition = row[1].value_or("");
     const size_t open = definition.find('(');
@@ -95,17 +96,18 @@ Result<CheckResult> RunProfileCheck(Connection& gateway, const ProfileCheck& che
 
 // Returns five aggregates: the values that are not NULL, the distinct ones, the blank ones, the least and the greatest.
 std::string ColumnAggregates(const Column& column) {
-  const std::string name = QuoteName(column.name), base = column.source_type.ends_with("]") ? "" : BaseType(column.source_type);
+  const SqlArgument name = SqlName(column.name);
+  const std::string base = column.source_type.ends_with("]") ? "" : BaseType(column.source_type);
   const bool is_text = base == "text" || base == "bpchar" || base.starts_with("character");
   std::string range = "NULL, NULL";
   if (base == "boolean") {
-    range = "bool_and(" + name + "), bool_or(" + name + ")";
+    range = FormatSql("bool_and({}), bool_or({})", name, name);
   } else if (is_text || IsIntegerType(base) || base == "numeric" || base == "real" || base == "double precision" ||
              base == "date" || base == "interval" || base.ends_with(" time zone")) {
-    range = "min(" + name + "), max(" + name + ")";
+    range = FormatSql("min({}), max({})", name, name);
   }
-  return "count(" + name + "), count(DISTINCT " + name + "), " +
-         (is_text ? "count(*) FILTER (WHERE btrim(" + name + ") = '')" : "NULL") + ", " + range;
+  return FormatSql("count({}), count(DISTINCT {}), {}, {}", name, name,
+                   RawSql(is_text ? FormatSql("count(*) FILTER (WHERE btrim({}) = '')", name) : "NULL"), RawSql(range));
 }
 
 Status MeasureColumns(Connection& gateway, const std::string& from, Profile& profile) {
@@ -139,7 +141,7 @@ Result<Profile> TakeProfile(Connection& gateway, const ProfileRequest& request) 
   TUSK_TRY(gateway.Execute("BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY"));
   const bool is_path = request.table.starts_with('/') || request.table.starts_with("dfs:");
   std::string source = request.table;
-  if (is_path) source = QuoteText((request.table.starts_with('/') ? "dfs://" : "") + request.table);
+  if (is_path) source = text::QuoteSqlString((request.table.starts_with('/') ? "dfs://" : "") + request.table);
   if (request.table.empty()) source = "(" + std::string(text::Trim(request.query, " \t\r\n;")) + "\n) query";
   const std::string from = "(SELECT * FROM " + source + (request.where.empty() ? "" : " WHERE " + request.where) + "\n) profiled";
 

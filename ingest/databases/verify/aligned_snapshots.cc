@@ -6,6 +6,7 @@
 #include "common/base/clock.h"
 #include "common/base/random.h"
 #include "common/base/try.h"
+#include "common/text/sql_template.h"
 #include "ingest/databases/binlog/log_snapshot.h"
 #include "ingest/databases/drivers/snapshot.h"
 #include "sqlgateway/storage/subscriptions/status.h"
@@ -97,7 +98,7 @@ class SubscriptionHold {
 
 Status BeginTuskSnapshot(Connection& gateway, const TableName& any_table) {
   TUSK_TRY(gateway.Execute("BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY"));
-  return gateway.Execute("SELECT 1 FROM " + gateway.Table(any_table) + " LIMIT 1");
+  return gateway.Execute(FormatSql("SELECT 1 FROM {} LIMIT 1", gateway.TableArgument(any_table)));
 }
 
 Result<VerifiedSnapshot> TakeAlignedSnapshots(dfs::FileSystem& files, const std::string& folder, const Address& source,

@@ -14,6 +14,7 @@
 
 #include "common/base/try.h"
 #include "common/text/ascii.h"
+#include "common/text/sql_quoting.h"
 
 namespace tusk::databases {
 namespace {
@@ -100,7 +101,7 @@ std::string ShownValue(const Field& value) {
   if (length == value->size() && length > 0 && std::ranges::all_of(shown, is_plain)) return shown;
   std::ranges::replace_if(
       shown, [](char c) { return static_cast<unsigned char>(c) < ' ' || c == '\x7f'; }, '?');
-  return QuoteText(shown) + (length < value->size() ? "... (" + std::to_string(value->size()) + " bytes)" : "");
+  return text::QuoteSqlString(shown) + (length < value->size() ? "... (" + std::to_string(value->size()) + " bytes)" : "");
 }
 
 struct KeptRow {

@@ -6,6 +6,7 @@
 
 #include "common/base/try.h"
 #include "common/text/ascii.h"
+#include "common/text/sql_template.h"
 #include "ingest/databases/drivers/snapshot.h"
 #include "ingest/databases/verify/aligned_snapshots.h"
 #include "ingest/databases/verify/table_check.h"
@@ -61,13 +62,14 @@ Result<Verification> PrepareImportedTable(const Flags& flags, const config::Conf
 
 // A publication can leave out rows and columns, and never has generated columns or the rows of inheriting tables.
 Status LimitToPublished(Connection& source, const std::vector<std::string>& publications, TableCheck& check) {
-  const std::string oid = QuoteText(source.Table(check.source)) + "::regclass";
+  const std::string oid = FormatSql("{}::regclass", SqlString(source.Table(check.source)));
   std::string names;
-  for (const std::string& name : publications) names += (names.empty() ? "" : ", ") + QuoteText(name);
+  for (const std::string& name : publications) names += (names.empty() ? "" : ", ") + text::QuoteSqlString(name);
   // PostgreSQL 14 and earlier lack the columns rowfilter and attnames.
-  const std::string published = "(SELECT to_jsonb(t) AS p FROM pg_publication_tables t WHERE pubname IN (" + names +
-                                ") AND schemaname = " + QuoteText(check.source.schema) +
-                                " AND tablename = " + QuoteText(check.source.name) + ") published";
+  const std::string published = FormatSql(
+      "(SELECT to_jsonb(t) AS p FROM pg_publication_tables t WHERE pubname IN ({}) AND schemaname = {} AND tablename = {}) "
+      "published",
+      RawSql(names), SqlString(check.source.schema), SqlString(check.source.name));
   TUSK_ASSIGN(check.where, source.Value("SELECT string_agg(coalesce(p->>'rowfilter', 'true'), ' OR ') FROM " + published));
   TUSK_ASSIGN(check.skipped_columns, source.Values("SELECT attname FROM pg_attribute WHERE attrelid = " + oid +
                                                    " AND attnum > 0 AND (attgenerated <> '' OR NOT (SELECT "

@@ -6,6 +6,7 @@
 #include <cmath>
 
 #include "common/base/try.h"
+#include "common/text/sql_template.h"
 #include "ingest/databases/drivers/mysql_connection.h"
 #include "ingest/databases/writing/sink.h"
 
@@ -28,9 +29,7 @@ ValueKind MysqlKind(const std::string& type) {
 
 // The server would also take a label's number, or another letter case.
 bool HasLabel(const std::string& type, std::string_view label) {
-  std::string quoted = "'";
-  for (const char c : label) quoted.append(c == '\'' || c == '\\' ? 2 : 1, c);
-  quoted += '\'';
+  const std::string quoted = text::QuoteSqlString(label, text::SqlDialect::kMysql);
   return std::ranges::any_of(std::array{"(" + quoted + ",", "," + quoted + ",", "," + quoted + ")", "(" + quoted + ")"},
                              [&](const std::string& part) { return type.find(part) != type.npos; });
 }
@@ -65,8 +64,9 @@ class MysqlSink final : public Sink {
 
   Result<std::vector<TargetColumn>> Describe(const TableName& table) override {
     const std::string name = connection_->Table(table);
-    const std::string where = " WHERE table_schema = " + (table.schema.empty() ? "database()" : connection_->Text(table.schema)) +
-                              " AND table_name = " + connection_->Text(table.name);
+    const std::string where = FormatSql(" WHERE table_schema = {} AND table_name = {}",
+                                        table.schema.empty() ? RawSql("database()") : connection_->TextArgument(table.schema),
+                                        connection_->TextArgument(table.name));
     TUSK_ASSIGN(const QueryResult engine,
                 connection_->Query("SELECT engine, transactions FROM information_schema.tables LEFT JOIN "
                                    "information_schema.engines USING (engine)" +

@@ -4,6 +4,7 @@
 
 #include "common/base/try.h"
 #include "common/text/ascii.h"
+#include "common/text/sql_template.h"
 #include "ingest/databases/drivers/odbc_connection.h"
 #include "ingest/databases/writing/sink.h"
 
@@ -45,7 +46,7 @@ class OdbcSink final : public Sink {
 
   Result<std::vector<TargetColumn>> Describe(const TableName& table) override {
     TUSK_TRY(CheckTransactions());
-    TUSK_ASSIGN(const auto statement, Prepare("SELECT * FROM " + connection_->Table(table) + " WHERE 1 = 0"));
+    TUSK_ASSIGN(const auto statement, Prepare(FormatSql("SELECT * FROM {} WHERE 1 = 0", connection_->TableArgument(table))));
     SQLHSTMT handle = statement.get();
     TUSK_TRY(connection_->Check(SQLExecute(handle), handle));
     SQLSMALLINT count = 0;

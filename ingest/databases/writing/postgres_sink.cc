@@ -1,5 +1,6 @@
 // Writes to PostgreSQL with COPY, into the table itself or into a temporary one for updates.
 #include "common/base/try.h"
+#include "common/text/sql_quoting.h"
 #include "ingest/databases/drivers/postgres_connection.h"
 #include "ingest/databases/writing/sink.h"
 
@@ -60,7 +61,7 @@ class PostgresSink final : public Sink {
   Connection& connection() override { return *connection_; }
 
   Result<std::vector<TargetColumn>> Describe(const TableName& table) override {
-    const std::string name = connection_->Table(table), literal = QuoteText(name);
+    const std::string name = connection_->Table(table), literal = text::QuoteSqlString(name);
     TUSK_ASSIGN(const std::string kind, connection_->Value("SELECT relkind FROM pg_class WHERE oid = " + literal + "::regclass"));
     if (kind != "r" && kind != "p") return FailedPrecondition(name + " is a view or a foreign table; write to a table");
     // The lock keeps the columns as they are described. Unlike LOCK TABLE, this needs no privilege on the table.

@@ -1,6 +1,7 @@
 #include "ingest/databases/writing/sink.h"
 
 #include "common/base/try.h"
+#include "common/text/sql_template.h"
 
 namespace tusk::databases {
 
@@ -44,8 +45,8 @@ Result<WriteCounts> MergeStagedRows(Connection& connection, const WritePlan& pla
     TUSK_ASSIGN(changed, change(is_postgres ? "UPDATE " + target + " SET " + assignments + " FROM " + staged + " WHERE " + match
                                             : "UPDATE " + target + " JOIN " + staged + " ON " + match + " SET " + assignments));
   }
-  const std::string missing = " FROM " + staged + " LEFT JOIN " + target + " ON " + match + " WHERE t." +
-                              connection.Name(plan.columns[plan.key[0]].name) + " IS NULL";
+  const std::string missing = FormatSql(" FROM {} LEFT JOIN {} ON {} WHERE t.{} IS NULL", RawSql(staged), RawSql(target),
+                                        RawSql(match), connection.NameArgument(plan.columns[plan.key[0]].name));
   TUSK_ASSIGN(const std::string count, connection.Value("SELECT count(*)" + missing));
   const uint64_t unmatched = std::stoull(count);
   TUSK_TRY(CheckStoredRows(rows - unmatched, changed));

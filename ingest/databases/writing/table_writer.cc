@@ -4,6 +4,7 @@
 
 #include "common/base/try.h"
 #include "common/text/ascii.h"
+#include "common/text/sql_quoting.h"
 #include "ingest/databases/writing/sink.h"
 
 namespace tusk::databases {
@@ -22,14 +23,14 @@ Status ChooseColumns(const std::vector<TargetColumn>& all, const std::vector<std
     if (names.empty() && !column.is_implicit) plan.columns.push_back(column);
   for (const std::string& name : names) {
     const auto position = PositionOf(all, name);
-    if (!position) return InvalidArgument("the table " + plan.table + " has no column " + QuoteName(name));
+    if (!position) return InvalidArgument("the table " + plan.table + " has no column " + text::QuoteSqlName(name));
     if (std::ranges::count(plan.columns, all[*position].name, &TargetColumn::name) > 0)
-      return InvalidArgument("the column " + QuoteName(name) + " is named twice");
+      return InvalidArgument("the column " + text::QuoteSqlName(name) + " is named twice");
     plan.columns.push_back(all[*position]);
   }
   for (const TargetColumn& column : plan.columns) {
     if (column.refusal.empty()) continue;
-    return InvalidArgument("cannot write column " + QuoteName(column.name) + " of type " + column.type + ", because " +
+    return InvalidArgument("cannot write column " + text::QuoteSqlName(column.name) + " of type " + column.type + ", because " +
                            column.refusal + "; leave it out, or write to a text column");
   }
   return plan.columns.empty() ? InvalidArgument("the table " + plan.table + " has no column to write") : OkStatus();
@@ -39,7 +40,7 @@ Status ChooseKey(const std::vector<std::string>& names, WritePlan& plan) {
   if (names.empty() != (plan.mode == WriteMode::kInsert)) return InvalidArgument("updates need a key, and inserts take none");
   for (const std::string& name : names) {
     const auto position = PositionOf(plan.columns, name);
-    if (!position) return InvalidArgument("the key " + QuoteName(name) + " is not among the columns that are written");
+    if (!position) return InvalidArgument("the key " + text::QuoteSqlName(name) + " is not among the columns that are written");
     plan.key.push_back(*position);
     // NULL matches no row, so each upsert would add it again.
     plan.columns[*position].is_nullable = false;
@@ -68,7 +69,8 @@ class CheckingWriter final : public TableWriter {
       if (const Field& value = row[i]) {
         TUSK_ASSIGN(values_[i], ExactValue(column, *value, scratch_[i]));
       } else if (!column.is_nullable) {
-        return InvalidArgument("column " + QuoteName(column.name) + " is NULL, but it is NOT NULL or belongs to the key");
+        return InvalidArgument("column " + text::QuoteSqlName(column.name) +
+                               " is NULL, but it is NOT NULL or belongs to the key");
       }
     }
     TUSK_TRY(sink_->Add(plan_, values_));

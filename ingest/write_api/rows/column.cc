@@ -8,6 +8,7 @@
 #include "common/base/try.h"
 #include "common/base/units.h"
 #include "common/text/ascii.h"
+#include "common/text/sql_template.h"
 #include "sqlgateway/execution/warehouse/field_properties.h"
 #include "sqlgateway/execution/warehouse/table_properties.h"
 #include "sqlgateway/storage/rowlog/dead_letters.h"
@@ -104,7 +105,7 @@ std::string_view WithoutCall(std::string_view sql, std::string_view start, std::
 // Removes the conversions that the analyzer puts around a clock to give it the column's type. The server's time zone is UTC, and
 // the column's precision is applied to every value anyway.
 std::string_view WithoutConversions(std::string_view sql, const types::Type& type) {
-  const std::string fit_end = ", " + engine::QuoteText(types::TypeText(type)) + ", false)";
+  const std::string fit_end = FormatSql(", {}, false)", SqlString(types::TypeText(type)));
   for (std::string_view before; std::exchange(before, sql) != sql;) {
     sql = WithoutCall(sql, "tusk_fit(", fit_end);
     sql = WithoutCall(sql, "tusk_timestamp(", ")");

@@ -7,6 +7,7 @@
 #include "common/base/try.h"
 #include "common/text/ascii.h"
 #include "common/text/csv_record.h"
+#include "common/text/sql_quoting.h"
 
 namespace tusk::stream {
 namespace {
@@ -14,13 +15,6 @@ namespace {
 constexpr std::string_view kPostgresChangeType = "_change_type";
 // The protocol counts parameters in 16 bits. A row that exceeds the bytes goes alone.
 constexpr size_t kMaxPostgresParameters = 65'535, kMaxPostgresRows = 500, kMaxPostgresBytes = 4 << 20;
-
-// An identifier of SQL and a field of CSV are quoted alike.
-std::string InDoubleQuotes(std::string_view name) {
-  std::string quoted = "\"";
-  for (const char c : name) quoted.append(c == '"' ? 2 : 1, c);
-  return quoted + "\"";
-}
 
 void AppendListItem(std::string_view item, std::string* list) { list->append(list->empty() ? "" : ", ").append(item); }
 
@@ -45,12 +39,12 @@ Result<PostgresStatements> PostgresStatements::Make(std::string table, const std
     if (!key.empty() && columns[i] == kPostgresChangeType) {
       made.change_type_field_ = i;
     } else {
-      made.quoted_columns_.push_back(InDoubleQuotes(columns[i]));
+      made.quoted_columns_.push_back(text::QuoteSqlName(columns[i]));
     }
   }
   if (made.quoted_columns_.empty()) return InvalidArgument("no column is named; name one for each field of the records");
   for (const std::string& name : key) {
-    const auto column = std::ranges::find(made.quoted_columns_, InDoubleQuotes(name));
+    const auto column = std::ranges::find(made.quoted_columns_, text::QuoteSqlName(name));
     if (column == made.quoted_columns_.end())
       return InvalidArgument("the upsert key has the column " + name + ", which the records do not have");
     made.key_.push_back(static_cast<size_t>(column - made.quoted_columns_.begin()));
@@ -157,7 +151,7 @@ bool IsFaultOfPostgresRow(std::string_view sqlstate, std::string_view routine) {
 
 std::string JoinColumnNames(const std::vector<std::string>& names) {
   std::string line;
-  for (const std::string& name : names) line.append(line.empty() ? "" : ",").append(InDoubleQuotes(name));
+  for (const std::string& name : names) line.append(line.empty() ? "" : ",").append(text::EncloseInQuotes(name, '"'));
   return line;
 }
 

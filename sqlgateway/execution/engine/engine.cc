@@ -313,15 +313,4 @@ Result<std::unique_ptr<Engine>> Engine::Open(const Options& options) {
 
 std::string EngineType(const std::string& delta_type) { return FromDelta(delta_type).ToString(); }
 
-std::string QuoteName(std::string_view name) {
-  std::string quoted = "\"";
-  for (const char c : name) quoted.append(c == '"' ? 2 : 1, c);
-  return quoted + "\"";
-}
-std::string QuoteText(std::string_view text) {
-  std::string quoted = "'";
-  for (const char c : text) quoted.append(c == '\'' ? 2 : 1, c);
-  return quoted + "'";
-}
-
 }  // namespace tusk::sql::engine

@@ -189,7 +189,4 @@ class Engine {
 
 std::string EngineType(const std::string& delta_type);  // DuckDB's
 
-std::string QuoteName(std::string_view name);
-std::string QuoteText(std::string_view text);
-
 }  // namespace tusk::sql::engine

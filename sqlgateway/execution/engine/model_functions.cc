@@ -9,6 +9,7 @@
 #include <duckdb/common/vector/struct_vector.hpp>
 #include <duckdb/execution/expression_executor_state.hpp>
 #include <duckdb/main/connection.hpp>
+#include "common/text/sql_template.h"
 #include "sqlgateway/execution/engine/aggregates.h"
 #include "sqlgateway/execution/engine/codecs.h"
 #include "sqlgateway/execution/engine/engine_rows.h"
@@ -74,8 +75,8 @@ struct ModelState final : duckdb::FunctionLocalState {
     if (file.IsNull())
       Raise(sqlstate::kSerialization, "the model has been replaced while the statement began", "Run the statement again.");
     duckdb::Connection connection(*context.db);
-    auto result = connection.Submit("SELECT parameters FROM read_parquet(" + QuoteText(PatternOfFile(file.ToString())) +
-                                    ", hive_partitioning = false) WHERE id = " + QuoteText(id.ToString()));
+    auto result = connection.Submit(FormatSql("SELECT parameters FROM read_parquet({}, hive_partitioning = false) WHERE id = {}",
+                                              SqlString(PatternOfFile(file.ToString())), SqlString(id.ToString())));
     result->ThrowIfError();
     EngineRows rows(*connection.context, std::move(result), {});
     const auto chunk = rows.TakeChunk();

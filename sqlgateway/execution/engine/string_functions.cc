@@ -5,6 +5,7 @@
 #include <duckdb/main/extension/extension_loader.hpp>
 #include <duckdb/planner/expression.hpp>
 #include <duckdb/storage/statistics/base_statistics.hpp>
+#include "common/text/sql_quoting.h"
 #include "sqlgateway/execution/engine/string_calls.h"
 #include "sqlgateway/values/strings/binary_strings.h"
 #include "sqlgateway/values/strings/character_sets.h"
@@ -151,8 +152,10 @@ void AddTextFunctions(duckdb::DatabaseInstance& database) {
   functions.AddStrict("tusk_to_hex", {LogicalType::BIGINT}, text,
                       [](int64_t number) { return strings::ToHex(static_cast<uint64_t>(number)); });
   functions.AddStrict("tusk_split_part", {text, text, integer}, text, &strings::SplitPart);
-  functions.AddStrict("tusk_quote_ident", {text}, text, &strings::QuoteIdentifier);
-  functions.AddStrict("tusk_quote_literal", {text}, text, &strings::QuoteLiteral);
+  functions.AddStrict("tusk_quote_ident", {text}, text, &text::QuoteSqlNameIfNeeded);
+  functions.AddStrict(
+      "tusk_quote_literal", {text}, text,
+      +[](std::string_view value) { return text::QuoteSqlString(value, text::SqlDialect::kPostgres); });
   functions.AddStrict("tusk_unistr", {text}, text, &strings::Unistr);
   // The engine has only one of Unicode's normal forms. This passes the text on if that one is asked for.
   functions.AddStrict("tusk_for_normal_form", {text, text}, text, [](string_view value, string_view form) {

@@ -6,6 +6,7 @@
 #include <duckdb/main/client_context_state.hpp>
 #include <duckdb/transaction/meta_transaction.hpp>
 #include "common/base/try.h"
+#include "common/text/sql_template.h"
 #include "sqlgateway/execution/engine/engine.h"
 #include "sqlgateway/execution/engine/output_settings.h"
 #include "sqlgateway/values/times/output.h"
@@ -48,7 +49,7 @@ Result<bool> UseTimeSettings(duckdb::Connection& connection, const std::string& 
   if (texts == state->texts) return has_output_changed;
   TUSK_ASSIGN(times::Settings settings, times::Settings::Parse(texts));
   const std::string zone = EngineZoneName(*settings.zone.zone);
-  if (zone.empty() || connection.Query("SET TimeZone = " + QuoteText(zone))->HasError()) {
+  if (zone.empty() || connection.Query(FormatSql("SET TimeZone = {}", SqlString(zone)))->HasError()) {
     return Refuse(sqlstate::kNotSupported, "\"" + texts.time_zone + "\" is not supported as the time zone of a session",
                   "Use a name such as Europe/London or an offset of whole minutes, or write AT TIME ZONE.");
   }

@@ -8,6 +8,7 @@
 #include <duckdb/common/virtual_file_system.hpp>
 #include <duckdb/function/replacement_scan.hpp>
 #include <duckdb/main/extension/extension_loader.hpp>
+#include "common/text/sql_template.h"
 #include "sqlgateway/execution/engine/arithmetic.h"
 #include "sqlgateway/execution/engine/casts.h"
 #include "sqlgateway/execution/engine/codec_functions.h"
@@ -67,7 +68,7 @@ void Database::Begin(std::shared_ptr<dfs::FileSystem> files, const DatabaseOptio
   Do("SET memory_limit = '" + std::to_string(options.memory_bytes >> 20) + "MiB'");
   if (const auto used = engine::UseTimeSettings(*connection_, options.time_zone); !used.ok()) engine::Raise(used.status());
   if (std::exchange(is_closed_, true)) return;
-  Do("SET temp_directory = " + engine::QuoteText(options.spill_folder) + "; " + engine::AllowDfsOnly());
+  Do(FormatSql("SET temp_directory = {}; {}", SqlString(options.spill_folder), RawSql(engine::AllowDfsOnly())));
 }
 
 Database::~Database() {

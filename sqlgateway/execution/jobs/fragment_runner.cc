@@ -7,6 +7,7 @@
 #include <duckdb/main/extension/extension_loader.hpp>
 #include <duckdb/main/query_result_stream.hpp>
 #include "common/base/try.h"
+#include "common/text/sql_quoting.h"
 #include "sqlgateway/execution/jobs/key_ranges.h"
 #include "sqlgateway/execution/jobs/table_split.h"
 
@@ -144,7 +145,7 @@ Status FragmentRunner::Run(uint32_t fragment, uint32_t task, const std::string& 
     std::string sql = what.sql;
     for (const auto& [number, key] : what.divided) {
       TableSplit share = SplitInFragment(plan_, what, number, task);
-      if (!what.bounds.empty()) share.condition = IsOfTask(engine::QuoteName(key), what.bounds, task);
+      if (!what.bounds.empty()) share.condition = IsOfTask(text::QuoteSqlName(key), what.bounds, task);
       TUSK_ASSIGN(sql, ReadingRows(std::move(sql), number, share.condition));
       database.tables.at(number) = std::move(share.table);
     }

@@ -18,6 +18,7 @@
 #include <duckdb/planner/operator/logical_limit.hpp>
 #include <duckdb/planner/operator/logical_materialized_cte.hpp>
 #include <duckdb/planner/operator/logical_top_n.hpp>
+#include "common/text/sql_quoting.h"
 #include "sqlgateway/execution/jobs/hot_keys.h"
 #include "sqlgateway/execution/jobs/join_sides.h"
 #include "sqlgateway/execution/jobs/plan_aggregates.h"
@@ -92,7 +93,7 @@ class Fragmenter {
             TaskOf(AllColumns(relation.fields.size())));
     if (has_files) {
       std::string names;
-      for (const std::string& name : options_.names) names += (names.empty() ? "" : ", ") + engine::QuoteName(name);
+      for (const std::string& name : options_.names) names += (names.empty() ? "" : ", ") + text::QuoteSqlName(name);
       plan_.fragments[last].sql = "SELECT * FROM (" + plan_.fragments[last].sql + ") AS q(" + names + ")";
       plan_.fragments[last].files = options_.files;
     }

@@ -9,6 +9,7 @@
 #include <duckdb/planner/operator/logical_any_join.hpp>
 #include <duckdb/planner/operator/logical_comparison_join.hpp>
 #include <duckdb/planner/operator/logical_projection.hpp>
+#include "common/text/sql_template.h"
 #include "sqlgateway/execution/engine/file_index.h"
 #include "sqlgateway/execution/engine/text_table.h"
 #include "sqlgateway/execution/jobs/hot_keys.h"
@@ -93,7 +94,7 @@ std::optional<TableColumn> ColumnOf(const Expression& key, const LogicalOperator
 }
 
 std::string QuotedUrl(const engine::TableData& table, const tables::DataFile& file) {
-  return engine::QuoteText(table.source + tables::AbsolutePath(table.folder, file.path));
+  return text::QuoteSqlString(table.source + tables::AbsolutePath(table.folder, file.path));
 }
 
 // Null: its files have no such column.
@@ -180,7 +181,7 @@ std::vector<uint64_t> TableKeys::Hot(const Expressions& keys, LogicalOperator& o
     table = sizes_.TableOf(*get, &number);
     const tables::Field* field = table == nullptr ? nullptr : StoredField(*table, column->name);
     if (field == nullptr) return {};
-    stored.push_back("CAST(" + engine::QuoteName(tables::PhysicalName(*field)) + " AS " + key->GetReturnType().ToString() + ")");
+    stored.push_back(FormatSql("CAST({} AS {})", SqlName(tables::PhysicalName(*field)), RawSql(key->GetReturnType().ToString())));
   }
   return HotHashes(SampleOf(context_, *table, HashOf(stored)), options_.partitions);
 }

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "common/base/try.h"
+#include "common/text/sql_quoting.h"
 #include "sqlgateway/execution/warehouse/analysis.h"
 #include "sqlgateway/execution/warehouse/dependencies.h"
 #include "sqlgateway/execution/warehouse/model_property.h"
@@ -18,13 +19,15 @@ constexpr size_t kMaxModelBytes = size_t{128} << 20;
 // Returns a text that differs between two models if a view with this query would get other columns from them.
 std::string ShapeOfResults(const analyzer::ModelDefinition& model, const std::string& query) {
   std::string shape = std::to_string(static_cast<int>(model.task)) + " " + std::to_string(model.components);
-  const auto add = [&shape](const analyzer::ModelColumn& column) { shape += " " + engine::QuoteName(column.name) + column.type; };
+  const auto add = [&shape](const analyzer::ModelColumn& column) {
+    shape += " " + text::QuoteSqlName(column.name) + column.type;
+  };
   if (model.label) add(*model.label);
   if (model.recommends()) std::ranges::for_each(model.features, add);
   const bool has_weights = query.find("ml.weights(") != std::string::npos;
   if (model.recommends() || has_weights) shape += " " + model.model_type + (model.classes.size() > 2 ? " with classes" : "");
   if (query.find("ml.confusion_matrix(") == std::string::npos) return shape;
-  for (const std::string& label : model.classes) shape += " " + engine::QuoteName(label);
+  for (const std::string& label : model.classes) shape += " " + text::QuoteSqlName(label);
   return shape;
 }
 

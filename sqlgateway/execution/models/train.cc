@@ -6,6 +6,7 @@
 #include "common/base/clock.h"
 #include "common/base/try.h"
 #include "common/text/hex.h"
+#include "common/text/sql_quoting.h"
 #include "sqlgateway/language/analyzer/model_queries.h"
 #include "sqlgateway/learning/model.h"
 #include "sqlgateway/storage/tables/uuid.h"
@@ -131,7 +132,7 @@ Result<TrainedModel> Train(warehouse::Context& context, const analyzer::Training
 Status Evaluate(const analyzer::TrainingQuery& query, const std::string& file, TrainedModel* model) {
   ModelDefinition& definition = model->definition;
   if (definition.task == TrainedTask::kProjection || definition.task == TrainedTask::kRanking) return OkStatus();
-  const analyzer::ModelUse use{definition, engine::QuoteText("dfs://" + file)};
+  const analyzer::ModelUse use{definition, text::QuoteSqlString("dfs://" + file)};
   const auto column_of = [&](const analyzer::ModelColumn& column) {
     return "c" + std::to_string(IndexOfTrainingColumn(query, column.name));
   };

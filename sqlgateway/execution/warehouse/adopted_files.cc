@@ -7,6 +7,7 @@
 
 #include "common/base/try.h"
 #include "common/text/ascii.h"
+#include "common/text/sql_template.h"
 #include "sqlgateway/execution/warehouse/field_properties.h"
 #include "sqlgateway/execution/warehouse/file_tables.h"
 #include "sqlgateway/execution/warehouse/parquet_footers.h"
@@ -72,10 +73,10 @@ Result<LoggedPartition> LogPartition(Context& context, const Target& target, con
     const tables::Field& field = metadata.fields[column];
     const auto given =
         std::ranges::find_if(values, [&field](const auto& value) { return text::EqualsIgnoreCase(value.first, field.name); });
-    const std::string value = given != values.end() && given->second ? engine::QuoteText(*given->second) : "NULL";
-    inputs += (inputs.empty() ? "SELECT " : ", ") + ("tusk_input(CAST(" + value + " AS VARCHAR), ") +
-              engine::QuoteText(types::TypeText(ColumnType(field))) + ")";
-    outputs += (outputs.empty() ? "SELECT " : ", ") + ("CAST(" + engine::QuoteName(field.name) + " AS VARCHAR)");
+    const std::string value = given != values.end() && given->second ? text::QuoteSqlString(*given->second) : "NULL";
+    inputs += (inputs.empty() ? "SELECT " : ", ") +
+              FormatSql("tusk_input(CAST({} AS VARCHAR), {})", RawSql(value), SqlString(types::TypeText(ColumnType(field))));
+    outputs += (outputs.empty() ? "SELECT " : ", ") + (FormatSql("CAST({} AS VARCHAR)", SqlName(field.name)));
   }
   TUSK_ASSIGN(const auto rows,
               ReadAllRows(context, outputs + " FROM (" + PlanLoad(context, target, columns, "(" + inputs + ")").select + ")"));

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "common/base/try.h"
+#include "common/text/sql_template.h"
 #include "sqlgateway/execution/warehouse/field_properties.h"
 #include "sqlgateway/execution/warehouse/file_tables.h"
 #include "sqlgateway/execution/warehouse/foreign_tables.h"
@@ -53,7 +54,7 @@ class StatementCatalog final : public analyzer::Catalog {
     }));
     if (!mark.empty()) return View(*shape.relation, mark);
     const std::string schema = view_ + name.schema;
-    const std::string sql = (schema.empty() ? "" : engine::QuoteName(schema) + ".") + engine::QuoteName(name.name);
+    const std::string sql = (schema.empty() ? "" : FormatSql("{}.", SqlName(schema))) + text::QuoteSqlName(name.name);
     const bool is_current_table = shape.snapshot && shape.relation->name == name.name;
     const bool is_foreign = shape.relation && IsForeignTable(*shape.relation);
     TUSK_ASSIGN(analyzer::Relation relation, is_current_table ? Table({*shape.relation, shape.snapshot})

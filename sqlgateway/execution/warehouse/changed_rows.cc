@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "common/base/try.h"
+#include "common/text/sql_template.h"
 #include "sqlgateway/execution/warehouse/data_files.h"
 #include "sqlgateway/execution/warehouse/deletion_vectors.h"
 #include "sqlgateway/execution/warehouse/table_properties.h"
@@ -89,7 +90,7 @@ class ChangeWriter {
   // `more_columns` begins with a comma.
   std::string NewRows(const std::string& more_columns = "") const {
     std::vector<std::string> values;
-    for (const tables::Field& field : table_.metadata.fields) values.push_back("r." + engine::QuoteName(field.name));
+    for (const tables::Field& field : table_.metadata.fields) values.push_back(FormatSql("r.{}", SqlName(field.name)));
     return "SELECT " + FittedColumns(target_, values) + more_columns + " FROM (SELECT * FROM " + changes_.rows + " WHERE " +
            kind_ + " <> 'd') AS r";
   }

@@ -3,6 +3,7 @@
 #include <memory>
 
 #include "common/base/try.h"
+#include "common/text/sql_quoting.h"
 #include "sqlgateway/values/protocol/sql_error.h"
 
 namespace tusk::sql::warehouse {
@@ -20,7 +21,7 @@ constexpr std::string_view kColumns = R"({
   protocol: 'STRUCT(minReaderVersion INTEGER, minWriterVersion INTEGER, readerFeatures VARCHAR[], writerFeatures VARCHAR[])',
   domainMetadata: 'STRUCT(domain VARCHAR, configuration VARCHAR, removed BOOLEAN)'})";
 
-std::string Url(const std::string& path) { return engine::QuoteText("dfs://" + path); }
+std::string Url(const std::string& path) { return text::QuoteSqlString("dfs://" + path); }
 
 Result<std::string> Lines(engine::Engine& engine, const std::string& sql) {
   TUSK_ASSIGN(const auto rows, engine.RunOnOwnConnection(sql, {}));

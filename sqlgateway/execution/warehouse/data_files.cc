@@ -12,6 +12,7 @@
 #include "common/base/clock.h"
 #include "common/base/try.h"
 #include "common/text/ascii.h"
+#include "common/text/sql_template.h"
 #include "sqlgateway/execution/engine/held_file.h"
 #include "sqlgateway/execution/jobs/batch_plan.h"
 #include "sqlgateway/execution/warehouse/table_properties.h"
@@ -41,8 +42,8 @@ std::string WithPhysicalNames(const MappedColumn& column, const std::string& val
   const bool is_map = column.kind == MappedColumn::Kind::kMap;
   std::string fields;
   for (const MappedColumn& child : column.children) {
-    const std::string part = "struct_extract(" + (is_map ? item : value) + ", " + engine::QuoteText(child.name) + ")";
-    AppendListed(engine::QuoteName(child.physical_name) + " := " + WithPhysicalNames(child, part, depth + 1), &fields);
+    const std::string part = FormatSql("struct_extract({}, {})", RawSql(is_map ? item : value), SqlString(child.name));
+    AppendListed(FormatSql("{} := {}", SqlName(child.physical_name), RawSql(WithPhysicalNames(child, part, depth + 1))), &fields);
   }
   if (is_map)
     return "map_from_entries(list_transform(map_entries(" + value + "), lambda " + item + ": struct_pack(" + fields + ")))";
@@ -54,7 +55,7 @@ void AppendFieldIds(const MappedColumn& column, std::string* list) {
   std::string members;
   if (column.id) members = "__duckdb_field_id: " + std::to_string(*column.id);
   for (const MappedColumn& child : column.children) AppendFieldIds(child, &members);
-  if (!members.empty()) AppendListed(engine::QuoteText(column.physical_name) + ": {" + members + "}", list);
+  if (!members.empty()) AppendListed(FormatSql("{}: {{}}", SqlString(column.physical_name), RawSql(members)), list);
 }
 
 // How the columns of a table appear in its files.
@@ -68,9 +69,9 @@ FileLayout FileLayoutOf(const tables::Metadata& metadata) {
   if (!tables::HasColumnMapping(metadata)) return layout;
   for (const tables::Field& field : metadata.fields) {
     const MappedColumn column = tables::MappedColumnOf(field);
-    AppendListed(
-        WithPhysicalNames(column, "shown." + engine::QuoteName(field.name)) + " AS " + engine::QuoteName(column.physical_name),
-        &layout.select_list);
+    AppendListed(FormatSql("{} AS {}", RawSql(WithPhysicalNames(column, FormatSql("shown.{}", SqlName(field.name)))),
+                           SqlName(column.physical_name)),
+                 &layout.select_list);
     const auto partition = std::ranges::find(metadata.partition_columns, field.name);
     if (partition == metadata.partition_columns.end()) {
       AppendFieldIds(column, &layout.field_ids);
@@ -90,7 +91,7 @@ std::optional<std::string> ReportedText(const boost::json::value& object, std::s
 std::string StatsOf(uint64_t rows, const boost::json::value& columns, const tables::Metadata& metadata) {
   tables::FileStats all{.rows = rows, .columns = std::vector<tables::ColumnStats>(metadata.fields.size())};
   for (size_t i = 0; i < metadata.fields.size() && columns.is_object(); ++i) {
-    const auto* stats = columns.get_object().if_contains(engine::QuoteName(tables::PhysicalName(metadata.fields[i])));
+    const auto* stats = columns.get_object().if_contains(text::QuoteSqlName(tables::PhysicalName(metadata.fields[i])));
     if (stats == nullptr) continue;
     if (const auto count = ReportedText(*stats, "null_count")) all.columns[i].nulls = std::strtoull(count->c_str(), nullptr, 10);
     // The engine's bounds leave out NaN, which is the largest value, and JSON has no number for it.
@@ -166,13 +167,13 @@ class FileWriter {
     std::string to = source_ + Directory(), partitions;
     std::string options = "FORMAT parquet, COMPRESSION snappy, RETURN_STATS true" + std::string(more_options);
     if (!layout_.field_ids.empty()) options += ", FIELD_IDS {" + layout_.field_ids + "}";
-    for (const std::string& column : layout_.partition_columns) AppendListed(engine::QuoteName(column), &partitions);
+    for (const std::string& column : layout_.partition_columns) AppendListed(text::QuoteSqlName(column), &partitions);
     if (partitions.empty()) {
       to += "/" + name + ".parquet";
     } else {
       options += ", PARTITION_BY (" + partitions + "), OVERWRITE_OR_IGNORE true, FILENAME_PATTERN '" + name + "-{uuid}'";
     }
-    return " TO " + engine::QuoteText(to) + " (" + options + ")";
+    return FormatSql(" TO {} ({})", SqlString(to), RawSql(options));
   }
 
   Result<Written> Run(std::string select, std::string_view more_options, const WriteRunner& runner) {
@@ -246,7 +247,7 @@ std::string StoredRows(Context& context, const Target& target, std::vector<table
 
 std::string ColumnList(const tables::Metadata& metadata) {
   std::string list;
-  for (const tables::Field& field : metadata.fields) AppendListed(engine::QuoteName(field.name), &list);
+  for (const tables::Field& field : metadata.fields) AppendListed(text::QuoteSqlName(field.name), &list);
   return list;
 }
 

@@ -6,6 +6,7 @@
 
 #include "common/base/try.h"
 #include "common/base/units.h"
+#include "common/text/sql_template.h"
 #include "sqlgateway/execution/warehouse/changed_rows.h"
 #include "sqlgateway/storage/tables/deletion_vector_writer.h"
 #include "sqlgateway/storage/tables/file_stats.h"
@@ -58,7 +59,7 @@ class RowHider {
 std::string QueryOfOldRows(const Target& target, const std::vector<tables::DataFile>& files, const std::string& changed_rows) {
   std::string values;
   for (size_t i = 0; i < files.size(); ++i)
-    values += (i == 0 ? "(" : ", (") + std::to_string(i) + ", " + engine::QuoteText(UrlOfFile(target, files[i])) + ")";
+    values += (i == 0 ? "" : ", ") + FormatSql("({}, {})", i, SqlString(UrlOfFile(target, files[i])));
   return "SELECT kept.number, changes." + std::string(kOldRowColumn) + " FROM " + changed_rows + " AS changes JOIN (VALUES " +
          values + ") AS kept(number, url) ON kept.url = changes." + std::string(kOldFileColumn) + " ORDER BY 1, 2";
 }

@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "common/text/sql_template.h"
 #include "sqlgateway/execution/warehouse/engine_calls.h"
 #include "sqlgateway/execution/warehouse/field_properties.h"
 #include "sqlgateway/execution/warehouse/table_properties.h"
@@ -134,11 +135,11 @@ class DependentFinder {
 }  // namespace
 
 std::string QualifiedName(const dialect::Name& name) {
-  return dialect::Identifier(name.schema) + "." + dialect::Identifier(name.name);
+  return FormatSql("{}.{}", dialect::ShortSqlName(name.schema), dialect::ShortSqlName(name.name));
 }
 
 std::string WrittenName(const dialect::Reference& reference, const dialect::Name& name) {
-  return reference.kind == ReferenceKind::kSequence ? dialect::Quoted(QualifiedName(name)) : QualifiedName(name);
+  return reference.kind == ReferenceKind::kSequence ? text::QuoteSqlString(QualifiedName(name)) : QualifiedName(name);
 }
 
 std::string SignatureOf(const catalog::UserFunction& function) {

@@ -3,6 +3,8 @@
 #include <boost/json.hpp>
 #include <cstdlib>
 
+#include "common/text/sql_template.h"
+
 namespace tusk::sql::warehouse {
 namespace {
 
@@ -47,7 +49,7 @@ types::Type ColumnType(const tables::Field& field) {
 }
 
 std::string FitCall(const std::string& value, const types::Type& type) {
-  return "tusk_fit(" + value + ", " + engine::QuoteText(types::TypeText(type)) + ", false)";
+  return FormatSql("tusk_fit({}, {}, false)", RawSql(value), SqlString(types::TypeText(type)));
 }
 
 size_t MaxCharacters(const tables::Field& field) {

@@ -7,6 +7,7 @@
 
 #include "common/base/try.h"
 #include "common/text/ascii.h"
+#include "common/text/sql_template.h"
 #include "dfs/client/uri.h"
 #include "sqlgateway/execution/engine/file_values.h"
 #include "sqlgateway/execution/engine/typed_columns.h"
@@ -43,8 +44,8 @@ bool HasColumnNamed(const Columns& columns, std::string_view name) {
 // Only a query that uses the column fails, so the other columns stay readable, and the files can be converted in place.
 std::string UnreadableColumn(const types::Type& type, std::string_view code, const std::string& message,
                              const std::string& hint) {
-  return "CAST(tusk_unreadable(" + engine::QuoteText(std::string(code)) + ", " + engine::QuoteText(message) + ", " +
-         engine::QuoteText(hint) + ") AS " + types::EngineTypeOf(type) + ")";
+  return FormatSql("CAST(tusk_unreadable({}, {}, {}) AS {})", SqlString(std::string(code)), SqlString(message), SqlString(hint),
+                   RawSql(types::EngineTypeOf(type)));
 }
 
 class FileQueryPlanner {
@@ -73,13 +74,13 @@ class FileQueryPlanner {
       const auto& [name, type, is_required] = shown[i];
       const bool is_in_path = HasColumnNamed(path_columns_, name);
       if (!is_in_path && !HasColumnNamed(stored_, name)) continue;
-      std::string value = engine::QuoteName(name);
+      std::string value = text::QuoteSqlName(name);
       if (is_in_path && !type.Is(types::oid::kText)) {
-        value = "tusk_input(" + value + ", " + engine::QuoteText(types::TypeText(type)) + ")";
+        value = FormatSql("tusk_input({}, {})", RawSql(value), SqlString(types::TypeText(type)));
       } else if (!is_in_path && found_.format == FileFormat::kParquet) {
         value = ParquetValue(shown[i]);
       }
-      planned.sql += (planned.sql.empty() ? "SELECT " : ", ") + value + " AS " + engine::QuoteName(name);
+      planned.sql += (planned.sql.empty() ? "SELECT " : ", ") + FormatSql("{} AS {}", RawSql(value), SqlName(name));
       if (is_declared()) planned.columns.push_back(i);
     }
     planned.sql += " FROM " + rows;
@@ -129,9 +130,9 @@ class FileQueryPlanner {
       return UnreadableColumn(column.type, sqlstate::kDatatypeMismatch, *conflict,
                               "Read the two kinds of files separately, for example with a COPY for each.");
     }
-    if (!is_declared()) return engine::QuoteName(column.name);
+    if (!is_declared()) return text::QuoteSqlName(column.name);
     const ParquetConversion rules{.is_int96 = HasInt96Column(parquet_schemas_, name), .may_drop_fields = !query_.is_load};
-    if (auto converted = ConvertParquetValue(engine::QuoteName(column.name), from, column.type, rules))
+    if (auto converted = ConvertParquetValue(text::QuoteSqlName(column.name), from, column.type, rules))
       return std::move(*converted);
     return UnreadableColumn(column.type, sqlstate::kDatatypeMismatch,
                             query_.path + ": the column \"" + name + "\" of the type " + types::DisplayName(from, true) +
@@ -349,7 +350,7 @@ class FileQueryPlanner {
   std::string ReadParquet(bool with_path_columns) const {
     std::string list;
     for (const files::ListedFile& file : files_)
-      list += (list.empty() ? "" : ", ") + engine::QuoteText(query_.source + file.status.path);
+      list += (list.empty() ? "" : ", ") + text::QuoteSqlString(query_.source + file.status.path);
     // Other writers leave NaN out of the bounds of a row group.
     return "read_parquet([" + list + "], union_by_name = true, can_have_nan = true, " +
            (ReadsBinaryAsString() ? "binary_as_string = true, " : "") +
@@ -371,7 +372,7 @@ class FileQueryPlanner {
     for (size_t i = 0; is_aligned && i < stored_.size(); ++i) {
       const std::string& name = parquet_columns_[i].name;
       is_aligned = text::EqualsIgnoreCase(name, stored_[i].name) || !HasColumnNamed(query_.columns, name);
-      names += (i == 0 ? "" : ", ") + engine::QuoteName(stored_[i].name);
+      names += (i == 0 ? "" : ", ") + text::QuoteSqlName(stored_[i].name);
     }
     for (size_t i = 0; is_aligned && i < stored_.size(); ++i)
       names_in_files_[stored_[i].name] = std::exchange(parquet_columns_[i].name, stored_[i].name);

@@ -7,6 +7,7 @@
 
 #include "common/base/try.h"
 #include "common/text/ascii.h"
+#include "common/text/sql_template.h"
 #include "sqlgateway/execution/engine/engine.h"
 #include "sqlgateway/storage/files/file_options.h"
 
@@ -119,12 +120,12 @@ Result<std::string> QueryOfKafkaTable(const catalog::Definition& definition) {
   TUSK_ASSIGN(const KafkaTable table, KafkaTableOf(definition));
   std::string list;
   for (const catalog::DefinedColumn& column : definition.columns)
-    list += (list.empty() ? "CAST(NULL AS " : ", CAST(NULL AS ") + column.type + ") AS " + engine::QuoteName(column.name);
+    list += (list.empty() ? "" : ", ") + FormatSql("CAST(NULL AS {}) AS {}", RawSql(column.type), SqlName(column.name));
   const SqlError error{std::string(sqlstate::kNotSupported), "only a continuous view can read the Kafka topic " + table.topic, "",
                        "Use CREATE MATERIALIZED VIEW ... WITH (refresh = 'continuous'), and query that view."};
   // Without the aggregate, a condition on the NULLs would remove the error from the plan.
-  return "SELECT r.* FROM (SELECT unnest(list(r)) AS r FROM (SELECT " + list + " WHERE error(" +
-         engine::QuoteText(EncodeSqlError(error)) + ")) AS r)";
+  return FormatSql("SELECT r.* FROM (SELECT unnest(list(r)) AS r FROM (SELECT {} WHERE error({})) AS r)", RawSql(list),
+                   SqlString(EncodeSqlError(error)));
 }
 
 }  // namespace tusk::sql::warehouse

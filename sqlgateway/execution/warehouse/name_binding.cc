@@ -4,6 +4,7 @@
 
 #include "common/base/random.h"
 #include "common/base/try.h"
+#include "common/text/sql_template.h"
 #include "sqlgateway/execution/warehouse/analysis.h"
 #include "sqlgateway/execution/warehouse/column_grants.h"
 #include "sqlgateway/execution/warehouse/field_properties.h"
@@ -27,14 +28,12 @@ constexpr std::string_view kMarkPrefix = "tusk:", kViewPrefix = "view:", kDfs = 
 
 constexpr uint8_t kRead = 4;
 
-std::string Escaped(const std::string& text) { return engine::QuoteText(text); }
-
 bool IsDenied(const Status& status) { return !status.ok() && FromStatus(status).code == sqlstate::kNoPermission; }
 
 // A column that may not be read: whoever needs its value hears so.
 std::string DeniedColumn(const std::string& table, const std::string& type) {
   const SqlError error{std::string(sqlstate::kNoPermission), "permission denied for table " + table};
-  return "CAST(error(" + Escaped(EncodeSqlError(error)) + ") AS " + type + ")";
+  return FormatSql("CAST(error({}) AS {})", SqlString(EncodeSqlError(error)), RawSql(type));
 }
 
 }  // namespace
@@ -43,7 +42,7 @@ std::string DeniedColumn(const std::string& table, const std::string& type) {
 std::string NameResolver::Mark(engine::TableData data) {
   const std::string name = std::string(kMarkPrefix) + std::to_string(SecureRandom64());
   marks_.emplace(name, std::move(data));
-  return engine::QuoteName(name);
+  return text::QuoteSqlName(name);
 }
 
 Result<engine::Found> NameResolver::ForEngine(const std::string& schema, const std::string& name) {
@@ -143,15 +142,15 @@ Result<engine::Found> NameResolver::RowsOf(const catalog::Relation& table) {
 Result<engine::Found> NameResolver::RowsOfPartitions(const tables::SnapshotPtr& table, const std::string& folder) {
   std::string columns, converted;
   for (const tables::Field& field : table->metadata.fields) {
-    const std::string column = engine::QuoteName(field.name), shown = ShownType(field), comma = columns.empty() ? "" : ", ";
+    const std::string column = text::QuoteSqlName(field.name), shown = ShownType(field), comma = columns.empty() ? "" : ", ";
     columns += comma + column;
     converted += comma + (shown.empty() ? column : "CAST(" + column + " AS " + shown + ") AS " + column);
   }
   TUSK_ASSIGN(std::string source, SourceOf(folder));
   std::string query = "SELECT " + converted + " FROM " + Mark({table, folder, false, std::move(source)});
   for (const AttachedPartition& partition : AttachedPartitionsOf(table->metadata))
-    query += " UNION ALL SELECT " + columns + " FROM " + engine::QuoteName(partition.table.schema) + "." +
-             engine::QuoteName(partition.table.name);
+    query += FormatSql(" UNION ALL SELECT {} FROM {}.{}", RawSql(columns), SqlName(partition.table.schema),
+                       SqlName(partition.table.name));
   return engine::Found(engine::SubQuery{std::move(query)});
 }
 
@@ -182,7 +181,7 @@ Result<engine::Found> NameResolver::RowsAt(tables::SnapshotPtr snapshot, const s
   if (plain && !granted_ && more_rows.empty()) return engine::Found(std::move(data));
   std::string list;
   for (const tables::Field& field : fields) {
-    const std::string column = engine::QuoteName(field.name), shown = ShownType(field);
+    const std::string column = text::QuoteSqlName(field.name), shown = ShownType(field);
     list += list.empty() ? "" : ", ";
     if (granted_ && !granted_->contains(field.name)) {
       list += DeniedColumn(name, shown.empty() ? engine::EngineType(field.type) : shown) + " AS " + column;
@@ -277,7 +276,7 @@ Result<engine::Found> NameResolver::Earlier(const std::string& schema, const std
   if (!when.empty() && when.find_first_not_of("0123456789") == when.npos) {
     snapshot = tables::AtVersion(files, relation.folder, catalog_.format(), std::strtoll(when.c_str(), nullptr, 10));
   } else {
-    const auto rows = engine_.RunOnOwnConnection("SELECT epoch_ms(CAST(" + engine::QuoteText(when) + " AS TIMESTAMPTZ))", {});
+    const auto rows = engine_.RunOnOwnConnection(FormatSql("SELECT epoch_ms(CAST({} AS TIMESTAMPTZ))", SqlString(when)), {});
     TUSK_TRY(rows.status());
     TUSK_TRY((*rows)->Next().status());
     snapshot = tables::AtTime(files, relation.folder, catalog_.format(),

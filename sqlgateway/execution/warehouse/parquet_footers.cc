@@ -5,13 +5,14 @@
 
 #include "common/base/try.h"
 #include "common/text/ascii.h"
+#include "common/text/sql_template.h"
 
 namespace tusk::sql::warehouse {
 namespace {
 
 std::string ListOfUrls(const std::vector<std::string>& urls) {
   std::string list;
-  for (const std::string& url : urls) list += (list.empty() ? "" : ", ") + engine::QuoteText(url);
+  for (const std::string& url : urls) list += (list.empty() ? "" : ", ") + text::QuoteSqlString(url);
   return "[" + list + "]";
 }
 
@@ -30,15 +31,19 @@ Result<std::vector<std::vector<std::string>>> QueryFooters(engine::Engine& engin
 }
 
 Result<ParquetSchema> ReadParquetSchema(engine::Engine& engine, const std::string& url, bool binary_as_string) {
-  const std::string file = engine::QuoteText(url);
-  TUSK_ASSIGN(const auto rows, engine.RunOnOwnConnection("SELECT * FROM read_parquet(" + file +
-                                                             ", hive_partitioning = false, binary_as_string = " +
-                                                             (binary_as_string ? "true" : "false") + ") LIMIT 0",
-                                                         {}));
+  const SqlArgument file = SqlString(url);
+  TUSK_ASSIGN(const auto rows,
+              engine.RunOnOwnConnection(
+                  FormatSql("SELECT * FROM read_parquet({}, hive_partitioning = false, binary_as_string = {}) LIMIT 0", file,
+                            RawSql(binary_as_string ? "true" : "false")),
+                  {}));
   ParquetSchema schema{url, rows->columns()};
   // The elements of the tree come in preorder, and the root is left out.
-  TUSK_ASSIGN(const auto elements, QueryFooters(engine, "SELECT name, type, num_children, precision FROM parquet_schema(" + file +
-                                                            ") ORDER BY column_id OFFSET 1"));
+  TUSK_ASSIGN(
+      const auto elements,
+      QueryFooters(
+          engine,
+          FormatSql("SELECT name, type, num_children, precision FROM parquet_schema({}) ORDER BY column_id OFFSET 1", file)));
   std::string column;
   uint64_t descendants_left = 0;
   for (const std::vector<std::string>& element : elements) {

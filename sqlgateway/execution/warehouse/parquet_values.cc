@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "common/text/ascii.h"
+#include "common/text/sql_template.h"
 #include "sqlgateway/execution/engine/text_table.h"
 #include "sqlgateway/execution/warehouse/file_tables.h"
 
@@ -43,13 +44,13 @@ std::string ReadParquetText(const std::string& value, const Type& to) {
   if (to.Is(oid::kText)) return value;
   if (to.Is(oid::kBytea)) return "encode(" + value + ")";
   const bool is_date = engine::ValueKindOf(to) == text::ValueKind::kDate;
-  return "tusk_input(" + (is_date ? "tusk_file_date(" + value + ")" : value) + ", " + engine::QuoteText(types::TypeText(to)) +
-         ")";
+  return FormatSql("tusk_input({}, {})", RawSql(is_date ? "tusk_file_date(" + value + ")" : value),
+                   SqlString(types::TypeText(to)));
 }
 
 std::string ConvertParquetThroughText(const std::string& value, const Type& from, const Type& to) {
-  return "tusk_input(tusk_iso_output(" + value + ", " + engine::QuoteText(types::TypeText(from)) + "), " +
-         engine::QuoteText(types::TypeText(to)) + ")";
+  return FormatSql("tusk_input(tusk_iso_output({}, {}), {})", RawSql(value), SqlString(types::TypeText(from)),
+                   SqlString(types::TypeText(to)));
 }
 
 bool TakesAnyText(const Type& type) {
@@ -94,12 +95,12 @@ std::optional<std::string> ConvertParquetFields(const std::string& value, const 
     const auto& [name, type] = to.fields[i];
     std::optional<std::string> part = CastToParquetColumn("NULL", type);
     if (const types::Field* const given = FindParquetField(from, name)) {
-      part = ConvertParquetPart("struct_extract(" + value + ", " + engine::QuoteText(given->name) + ")", given->type, type, rules,
-                                depth);
+      part = ConvertParquetPart(FormatSql("struct_extract({}, {})", RawSql(value), SqlString(given->name)), given->type, type,
+                                rules, depth);
       ++matched;
     }
     if (!part) return std::nullopt;
-    list += (i == 0 ? "" : ", ") + engine::QuoteName(types::EngineFieldName(to.fields, i)) + " := " + *part;
+    list += (i == 0 ? "" : ", ") + FormatSql("{} := {}", SqlName(types::EngineFieldName(to.fields, i)), RawSql(*part));
   }
   if (matched == 0 || (matched < from.fields.size() && !rules.may_drop_fields)) return std::nullopt;
   return "struct_pack(" + list + ")";

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "common/base/try.h"
+#include "common/text/sql_template.h"
 #include "sqlgateway/execution/warehouse/engine_calls.h"
 #include "sqlgateway/execution/warehouse/field_properties.h"
 #include "sqlgateway/execution/warehouse/row_conditions.h"
@@ -70,7 +71,8 @@ Result<Written> RouteToPartitions(Context& context, const Target& table, const W
     if (HasAttachedPartitions(partition.snapshot->metadata))
       return Refuse(sqlstate::kDataCorrupted, "partition \"" + partition.relation.name + "\" has attached partitions itself");
     std::vector<std::string> values;
-    for (const tables::Field& field : partition.snapshot->metadata.fields) values.push_back("r." + engine::QuoteName(field.name));
+    for (const tables::Field& field : partition.snapshot->metadata.fields)
+      values.push_back(FormatSql("r.{}", SqlName(field.name)));
     TUSK_ASSIGN(Written part, WriteRows(context, partition,
                                         "SELECT " + FittedColumns(partition, values) + " FROM (SELECT * FROM " + source +
                                             " WHERE " + conditions[i] + ") AS r"));

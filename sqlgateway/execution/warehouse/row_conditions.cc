@@ -1,6 +1,7 @@
 #include "sqlgateway/execution/warehouse/row_conditions.h"
 
 #include "common/base/try.h"
+#include "common/text/sql_template.h"
 #include "sqlgateway/execution/warehouse/analysis.h"
 #include "sqlgateway/execution/warehouse/dependencies.h"
 #include "sqlgateway/execution/warehouse/field_properties.h"
@@ -30,10 +31,11 @@ Result<std::string> AnalyzeCondition(Context& context, const std::string& text, 
 
 Result<std::string> UserTypeCondition(Context& context, const tables::Field& field) {
   const UserTypeUse use = UserTypeOf(field).value();
-  const std::string column = dialect::Identifier(field.name);
-  const std::string cast = "CAST(" + column + " AS " + QualifiedName(use.name) + (use.is_array ? "[])" : ")");
+  const SqlArgument column = dialect::ShortSqlName(field.name);
+  const std::string cast =
+      FormatSql("CAST({} AS {}{})", column, RawSql(QualifiedName(use.name)), RawSql(use.is_array ? "[]" : ""));
   TUSK_ASSIGN(const analyzer::Expression checked, AnalyzeExpression(context, cast, {{field.name, ColumnType(field)}}));
-  return "((" + checked.sql + ") IS NULL) = (" + engine::QuoteName(field.name) + " IS NULL)";
+  return FormatSql("(({}) IS NULL) = ({} IS NULL)", RawSql(checked.sql), SqlName(field.name));
 }
 
 Result<std::vector<std::string>> RowConditionsOf(Context& context, const Target& target) {
@@ -53,8 +55,8 @@ Result<std::vector<std::string>> RowConditionsOf(Context& context, const Target&
   const SqlError error{std::string(sqlstate::kCheck),
                        "new row for relation \"" + target.relation.name + "\" violates partition constraint"};
   if (!fits.empty())
-    conditions.push_back("CASE WHEN " + fits + " THEN true ELSE CAST(error(" + engine::QuoteText(EncodeSqlError(error)) +
-                         ") AS BOOLEAN) END");
+    conditions.push_back(
+        FormatSql("CASE WHEN {} THEN true ELSE CAST(error({}) AS BOOLEAN) END", RawSql(fits), SqlString(EncodeSqlError(error))));
   return conditions;
 }
 

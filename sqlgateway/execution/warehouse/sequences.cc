@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "common/base/try.h"
+#include "common/text/sql_template.h"
 #include "sqlgateway/execution/warehouse/engine_calls.h"
 #include "sqlgateway/execution/warehouse/table_properties.h"
 #include "sqlgateway/values/protocol/sql_error.h"
@@ -49,7 +50,7 @@ void DropSequence(Transaction& transaction, const std::string& schema, const tab
 }
 
 std::string NextValueExpression(const std::string& schema, const std::string& sequence) {
-  return "tusk_nextval(" + engine::QuoteText(engine::QuoteName(schema) + "." + engine::QuoteName(sequence)) + ")";
+  return FormatSql("tusk_nextval({})", SqlString(FormatSql("{}.{}", SqlName(schema), SqlName(sequence))));
 }
 
 Sequences::Sequences(engine::Engine& engine, catalog::Catalog& catalog, NameResolver& names, LastValues last)

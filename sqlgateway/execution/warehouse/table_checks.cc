@@ -2,6 +2,7 @@
 #include <optional>
 #include <utility>
 
+#include "common/text/sql_quoting.h"
 #include "sqlgateway/execution/engine/engine.h"
 #include "sqlgateway/execution/warehouse/portable_checks.h"
 #include "sqlgateway/execution/warehouse/table_properties.h"
@@ -19,7 +20,7 @@ std::string RenameInCheckText(const std::string& text, const std::string& column
   return dialect::ReplaceReferences(text, dialect::ReferencesInExpression(text), [&](const dialect::Reference& reference) {
     const bool is_meant = reference.kind == dialect::Reference::Kind::kColumn && reference.name.name == column;
     return is_meant ? std::optional(is_plain && !dialect::ReferencesInExpression(new_name).empty() ? new_name
-                                                                                                   : engine::QuoteName(new_name))
+                                                                                                   : text::QuoteSqlName(new_name))
                     : std::nullopt;
   });
 }

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "common/base/try.h"
+#include "common/text/sql_template.h"
 #include "sqlgateway/execution/warehouse/field_properties.h"
 #include "sqlgateway/execution/warehouse/packed_files.h"
 #include "sqlgateway/storage/rowlog/packed_row.h"
@@ -25,8 +26,8 @@ std::string UnflushedValue(const tables::Field& field, size_t column) {
                             "\" is computed when ingested rows are flushed, and there is no space for that\x1F\x1F" +
                             "Leave the column out of the query, or raise the quota of the table's directory.";
   const std::string number = std::to_string(column);
-  return "CASE WHEN d" + number + " THEN CAST(error(" + engine::QuoteText(error) + ") AS " + engine::EngineType(field.type) +
-         ") ELSE v" + number + " END";
+  return FormatSql("CASE WHEN d{} THEN CAST(error({}) AS {}) ELSE v{} END", RawSql(number), SqlString(error),
+                   RawSql(engine::EngineType(field.type)), RawSql(number));
 }
 
 }  // namespace

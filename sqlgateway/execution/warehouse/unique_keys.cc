@@ -9,6 +9,7 @@
 #include <utility>
 
 #include "common/base/try.h"
+#include "common/text/sql_quoting.h"
 #include "sqlgateway/execution/warehouse/field_properties.h"
 #include "sqlgateway/language/analyzer/from_items.h"
 #include "sqlgateway/storage/tables/file_stats.h"
@@ -141,7 +142,7 @@ bool AddsKeyedRows(const tables::Change& change) {
 }  // namespace
 
 std::string ComparedColumn(const tables::Metadata& metadata, const std::string& column, std::string sql) {
-  if (sql.empty()) sql = engine::QuoteName(column);
+  if (sql.empty()) sql = text::QuoteSqlName(column);
   const auto field = std::ranges::find(metadata.fields, column, &tables::Field::name);
   return field == metadata.fields.end() ? sql : analyzer::ReadStored(sql, ColumnType(*field)).sql;
 }

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "common/base/try.h"
+#include "common/text/sql_template.h"
 #include "sqlgateway/execution/warehouse/changed_rows.h"
 #include "sqlgateway/execution/warehouse/data_files.h"
 #include "sqlgateway/execution/warehouse/field_properties.h"
@@ -18,7 +19,7 @@ constexpr const char *kUpsertList = "temp.main.tusk_upserts", *kUpsertChanges = 
 // The list has values as files store them, which is text for types such as interval.
 std::string ComparedUpsertKey(const tables::Metadata& metadata, const std::string& column) {
   const auto field = std::ranges::find(metadata.fields, column, &tables::Field::name);
-  const std::string value = "r." + engine::QuoteName(column), shown = field == metadata.fields.end() ? "" : ShownType(*field);
+  const std::string value = FormatSql("r.{}", SqlName(column)), shown = field == metadata.fields.end() ? "" : ShownType(*field);
   return ComparedColumn(metadata, column, shown.empty() ? value : "CAST(" + value + " AS " + shown + ")");
 }
 
@@ -26,12 +27,12 @@ std::string ComparedUpsertKey(const tables::Metadata& metadata, const std::strin
 std::string QueryOfUpsertChanges(Context& context, const Target& target, const std::vector<std::string>& key) {
   std::string keys, same_key, values;
   for (const std::string& column : key) {
-    const std::string name = engine::QuoteName(column);
+    const SqlArgument name = SqlName(column);
     const std::string compared = ComparedUpsertKey(target.snapshot->metadata, column);
-    keys += compared + " AS " + name + ", ";
-    same_key += (same_key.empty() ? "(" : " AND (") + compared + ") IS NOT DISTINCT FROM latest." + name;
+    keys += FormatSql("{} AS {}, ", RawSql(compared), name);
+    same_key += (same_key.empty() ? "" : " AND ") + FormatSql("({}) IS NOT DISTINCT FROM latest.{}", RawSql(compared), name);
   }
-  for (const tables::Field& field : target.snapshot->metadata.fields) values += ", fresh." + engine::QuoteName(field.name);
+  for (const tables::Field& field : target.snapshot->metadata.fields) values += FormatSql(", fresh.{}", SqlName(field.name));
   const std::string latest = "(SELECT " + keys + "max(tusk_position) AS tusk_position FROM " + kUpsertList +
                              " AS r WHERE tusk_change <> 'i' GROUP BY ALL) AS latest ON " + same_key;
   const std::string old_rows =

@@ -7,6 +7,7 @@
 
 #include "common/base/nearest.h"
 #include "common/base/try.h"
+#include "common/text/sql_template.h"
 #include "sqlgateway/execution/warehouse/data_files.h"
 #include "sqlgateway/execution/warehouse/field_properties.h"
 #include "sqlgateway/execution/warehouse/model_property.h"
@@ -20,7 +21,7 @@ namespace {
 
 // An expression that ends the statement with this error, in a place where a value of the type is wanted.
 std::string Fail(const SqlError& error, const std::string& type) {
-  return "CAST(error(" + engine::QuoteText(EncodeSqlError(error)) + ") AS " + type + ")";
+  return FormatSql("CAST(error({}) AS {})", SqlString(EncodeSqlError(error)), RawSql(type));
 }
 
 // Converts a value of any type as an assignment does. It is an error if the column would have to round it.
@@ -69,7 +70,7 @@ std::string RowSource(Context& context, const Target& target, const std::vector<
                                               : context.names.Mark({target.snapshot, target.relation.folder, has_places});
   std::string list;
   for (const tables::Field& field : target.snapshot->metadata.fields) {
-    const std::string column = engine::QuoteName(field.name), shown = ShownType(field);
+    const std::string column = text::QuoteSqlName(field.name), shown = ShownType(field);
     list += (list.empty() ? "" : ", ") + (shown.empty() ? column : "CAST(" + column + " AS " + shown + ") AS " + column);
   }
   return "(SELECT " + list + (has_places ? ", tusk_file, file_row_number" : "") + " FROM " + stored + ")";
@@ -131,8 +132,8 @@ bool FillNumbers(Context& context, const Target& target, std::vector<std::string
   for (size_t i = 0; i < values->size(); ++i) {
     const tables::Field& field = target.snapshot->metadata.fields[i];
     if (!IsSerial(field)) continue;
-    const std::string next = "((SELECT coalesce(max(" + engine::QuoteName(field.name) + "), 0) FROM " +
-                             context.names.Mark({target.snapshot, target.relation.folder}) + ") + row_number() OVER ())";
+    const std::string next = FormatSql("((SELECT coalesce(max({}), 0) FROM {}) + row_number() OVER ())", SqlName(field.name),
+                                       RawSql(context.names.Mark({target.snapshot, target.relation.folder})));
     std::string& value = (*values)[i];
     value = value.empty() ? next : "coalesce(" + value + ", " + next + ")";
     filled = true;
@@ -146,7 +147,8 @@ std::string FittedColumns(const Target& target, const std::vector<std::string>& 
   std::string list;
   for (size_t i = 0; i < metadata.fields.size(); ++i) {
     const tables::Field& field = metadata.fields[i];
-    const std::string type = engine::EngineType(field.type), shown = ShownType(field), column = engine::QuoteName(field.name);
+    const std::string type = engine::EngineType(field.type), shown = ShownType(field);
+    const SqlArgument column = SqlName(field.name);
     std::string value =
         "CAST(" + (values[i].empty() ? DefaultOf(field) : values[i]) + " AS " + (shown.empty() ? type : shown) + ")";
     // A column is read with the engine's cast to JSON, which refuses unpaired surrogates. Such a value must not be stored.
@@ -168,7 +170,7 @@ std::string FittedColumns(const Target& target, const std::vector<std::string>& 
                    type) +
               ")";
     }
-    list += (i == 0 ? "" : ", ") + value + " AS " + column;
+    list += (i == 0 ? "" : ", ") + FormatSql("{} AS {}", RawSql(value), column);
   }
   return list;
 }
@@ -197,12 +199,14 @@ LoadQuery PlanLoad(Context& context, const Target& target, const std::vector<siz
     std::string list;
     for (size_t i = 0; i < values.size(); ++i) {
       const tables::Field& field = target.snapshot->metadata.fields[i];
-      const std::string shown = ShownType(field), column = engine::QuoteName(field.name);
-      list += (i == 0 ? "CAST(" : ", CAST(") + (values[i].empty() ? DefaultOf(field) : values[i]) + " AS " +
-              (shown.empty() ? engine::EngineType(field.type) : shown) + ") AS " + column;
-      values[i] = engine::QuoteName(target.relation.name) + "." + column;
+      const std::string shown = ShownType(field);
+      const SqlArgument column = SqlName(field.name);
+      list += (i == 0 ? "" : ", ") + FormatSql("CAST({} AS {}) AS {}", RawSql(values[i].empty() ? DefaultOf(field) : values[i]),
+                                               RawSql(shown.empty() ? engine::EngineType(field.type) : shown), column);
+      values[i] = FormatSql("{}.{}", SqlName(target.relation.name), column);
     }
-    rows = "(SELECT " + list + " FROM " + rows + ") AS " + engine::QuoteName(target.relation.name) + " WHERE " + where;
+    rows =
+        FormatSql("(SELECT {} FROM {}) AS {} WHERE {}", RawSql(list), RawSql(rows), SqlName(target.relation.name), RawSql(where));
   }
   return {"SELECT " + FittedColumns(target, values) + " FROM " + rows, numbered};
 }

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "common/text/sql_template.h"
 #include "sqlgateway/language/analyzer/expressions.h"
 #include "sqlgateway/language/analyzer/numeric_rules.h"
 #include "sqlgateway/language/analyzer/sql_functions.h"
@@ -85,7 +86,8 @@ Value Fitted(Value value, int32_t modifier, CastContext context) {
   value.type.modifier = modifier;
   if (value.form == Value::Form::kNull) return NullOf(value.type);
   const char* const is_explicit = context == CastContext::kExplicit ? "true" : "false";
-  return {"tusk_fit(" + value.sql + ", " + dialect::Quoted(types::TypeText(value.type)) + ", " + is_explicit + ")", value.type};
+  return {FormatSql("tusk_fit({}, {}, {})", RawSql(value.sql), SqlString(types::TypeText(value.type)), RawSql(is_explicit)),
+          value.type};
 }
 
 Result<Value> CoerceToDomain(Scope& scope, Value value, const types::Type& target, CastContext context) {

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "common/text/sql_quoting.h"
 #include "sqlgateway/language/analyzer/casts.h"
 #include "sqlgateway/language/analyzer/expressions.h"
 #include "sqlgateway/language/analyzer/from_items.h"
@@ -29,7 +30,7 @@ Result<ChangedTable> OpenChangedTable(Scope& scope, const PgQuery__RangeVar& tab
                        "It has no rows of its own.");
   const std::string& alias = changed.alias.empty() ? changed.name.name : changed.alias;
   NewEngineAlias(scope, alias);
-  changed.range = RangeOfRelation(changed.relation, alias, QuotedName(alias));
+  changed.range = RangeOfRelation(changed.relation, alias, text::QuoteSqlName(alias));
   if (changed.alias.empty()) changed.range.schema = changed.relation.schema;
   return changed;
 }

@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "common/text/sql_quoting.h"
 #include "sqlgateway/language/analyzer/analyzer.h"
 #include "sqlgateway/language/analyzer/casts.h"
 #include "sqlgateway/language/analyzer/from_items.h"
@@ -30,7 +31,7 @@ Result<Value> AnalyzeRowExpression(Scope& scope, const std::string& text, const 
     const bool is_stored_as_string = (category == 'U' && column.type.oid != types::oid::kBytea) || category == 'T' ||
                                      column.type.oid == types::oid::kTime || column.type.oid == types::oid::kTimeTz ||
                                      types::EngineTypeOf(StorageTypeOf(column.type)).starts_with("TUSK_NUMERIC");
-    const std::string name = QuotedName(column.name);
+    const std::string name = text::QuoteSqlName(column.name);
     values.push_back(
         {column.name,
          ReadStored(is_stored_as_string ? "CAST(" + name + " AS " + types::EngineTypeOf(StorageTypeOf(column.type)) + ")" : name,

@@ -1,6 +1,7 @@
 // Functions and operators that only the engine has.
 #include <utility>
 
+#include "common/text/sql_template.h"
 #include "sqlgateway/language/analyzer/calls.h"
 #include "sqlgateway/language/analyzer/casts.h"
 #include "sqlgateway/language/analyzer/numeric_rules.h"
@@ -62,8 +63,8 @@ Result<Value> CallEngine(Scope& scope, const Call& call) {
     return [&, order, tail](const std::vector<std::string>& texts) {
       std::string sql = name + (syntax.agg_distinct ? "(DISTINCT " : "(") + (syntax.agg_star ? "*" : "");
       for (size_t i = 0; i < texts.size(); ++i)
-        sql +=
-            (i == 0 ? "" : ", ") + (call.argument_names[i].empty() ? "" : QuotedName(call.argument_names[i]) + " := ") + texts[i];
+        sql += (i == 0 ? "" : ", ") +
+               (call.argument_names[i].empty() ? "" : FormatSql("{} := ", SqlName(call.argument_names[i]))) + texts[i];
       return sql + order + ")" + tail;
     };
   };

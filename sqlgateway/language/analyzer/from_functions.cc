@@ -3,6 +3,7 @@
 #include <array>
 #include <utility>
 
+#include "common/text/sql_template.h"
 #include "sqlgateway/language/analyzer/calls.h"
 #include "sqlgateway/language/analyzer/casts.h"
 #include "sqlgateway/language/analyzer/expressions.h"
@@ -35,12 +36,12 @@ bool IsEngineTableFunction(const dialect::SystemName& name) {
 // The engine takes both `header => true` and `header = true` for an option.
 std::pair<std::string, const Node*> SplitOption(const Node& argument) {
   if (Is(&argument, PG_QUERY__NODE__NODE_NAMED_ARG_EXPR))
-    return {QuotedName(argument.named_arg_expr->name) + " := ", argument.named_arg_expr->arg};
+    return {FormatSql("{} := ", SqlName(argument.named_arg_expr->name)), argument.named_arg_expr->arg};
   const PgQuery__AExpr* const assignment = Is(&argument, PG_QUERY__NODE__NODE_A_EXPR) ? argument.a_expr : nullptr;
   if (assignment == nullptr || assignment->kind != PG_QUERY__A__EXPR__KIND__AEXPR_OP ||
       dialect::StringOf(assignment->name[0]) != "=" || !Is(assignment->lexpr, PG_QUERY__NODE__NODE_COLUMN_REF))
     return {"", &argument};
-  return {QuotedName(dialect::StringOf(assignment->lexpr->column_ref->fields[0])) + " := ", assignment->rexpr};
+  return {FormatSql("{} := ", SqlName(dialect::StringOf(assignment->lexpr->column_ref->fields[0]))), assignment->rexpr};
 }
 
 Result<FromSource> EngineTableFunction(Scope& scope, const PgQuery__RangeFunction& range, const PgQuery__FuncCall& call,

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "common/text/ascii.h"
+#include "common/text/sql_template.h"
 #include "sqlgateway/language/analyzer/casts.h"
 #include "sqlgateway/language/analyzer/expressions.h"
 #include "sqlgateway/language/analyzer/model_calls.h"
@@ -90,8 +91,9 @@ Result<FromSource> AnalyzeSubquerySource(Scope& scope, const PgQuery__RangeSubse
 
 Result<FromSource> AnalyzeWindowSource(Scope& scope, const PgQuery__FuncCall& call, const PgQuery__Alias* alias) {
   TUSK_ASSIGN(const dialect::WindowCall window, dialect::ReadWindowCall(call));
-  const std::string name = dialect::Identifier(alias != nullptr ? alias->aliasname : dialect::StringOf(call.funcname[0]));
-  TUSK_ASSIGN(const auto parsed, dialect::Parse("SELECT FROM (" + dialect::WindowQuery(window) + ") AS " + name, {}));
+  const SqlArgument name = dialect::ShortSqlName(alias != nullptr ? alias->aliasname : dialect::StringOf(call.funcname[0]));
+  TUSK_ASSIGN(const auto parsed,
+              dialect::Parse(FormatSql("SELECT FROM ({}) AS {}", RawSql(dialect::WindowQuery(window)), name), {}));
   // Positions in that text mean nothing to the client.
   const dialect::Source* const statement = std::exchange(scope.analysis.source, nullptr);
   Result<FromSource> source = AnalyzeSubquerySource(scope, *parsed.front().syntax->select_stmt->from_clause[0]->range_subselect);

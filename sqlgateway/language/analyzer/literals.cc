@@ -3,6 +3,7 @@
 #include <charconv>
 #include <utility>
 
+#include "common/text/sql_template.h"
 #include "sqlgateway/language/analyzer/casts.h"
 #include "sqlgateway/language/analyzer/numeric_rules.h"
 #include "sqlgateway/language/analyzer/templates.h"
@@ -113,7 +114,7 @@ Value InputOf(const Value& text, const types::Type& target) {
   if (target.oid == types::oid::kEngine) return {"CAST(" + text.sql + " AS " + types::EngineTypeOf(target) + ")", target};
   if (NeedsLookup(target))
     return LookedUp(target.is_array() ? InputOf(text, {types::oid::kText, -1, target.dimensions}) : text, target);
-  return {"tusk_input(" + text.sql + ", " + dialect::Quoted(types::TypeText(target)) + ")", target};
+  return {FormatSql("tusk_input({}, {})", RawSql(text.sql), SqlString(types::TypeText(target))), target};
 }
 
 Result<Value> ReadUnknown(Scope& scope, const Value& value, const types::Type& target, CastContext context) {

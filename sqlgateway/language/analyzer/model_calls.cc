@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "common/text/ascii.h"
+#include "common/text/sql_template.h"
 #include "sqlgateway/language/analyzer/casts.h"
 #include "sqlgateway/language/analyzer/expressions.h"
 #include "sqlgateway/language/analyzer/model_inputs.h"
@@ -46,7 +47,7 @@ Result<Select> StoredResult(Select query, const ModelDefinition::Rows& stored) {
     if (row.size() != query.targets.size())
       return Refuse(sqlstate::kDataCorrupted, "the stored evaluation of the model has other columns");
     std::vector<std::string> cells;
-    for (const std::optional<std::string>& cell : row) cells.push_back(cell ? dialect::Quoted(*cell) : "NULL");
+    for (const std::optional<std::string>& cell : row) cells.push_back(cell ? text::QuoteSqlString(*cell) : "NULL");
     rows.push_back("(" + Joined(cells) + ")");
   }
   for (Column& column : query.targets) {
@@ -99,7 +100,8 @@ class ModelCallAnalyzer {
       return Fail(scope_, sqlstate::kWrongObjectType, "\"" + name_ + "\" is not a model", model.location);
     TUSK_ASSIGN(definition_, DecodeModelDefinition(relation->model));
     // The engine resolves the name, so privileges, views and transactions apply as to a table. Only the path travels with the rows.
-    use_.file = "(SELECT min(filename) FROM " + relation->model_table + " WHERE id = " + dialect::Quoted(definition_.id) + ")";
+    use_.file =
+        FormatSql("(SELECT min(filename) FROM {} WHERE id = {})", RawSql(relation->model_table), SqlString(definition_.id));
     return OkStatus();
   }
 

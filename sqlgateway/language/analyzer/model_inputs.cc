@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "common/text/ascii.h"
+#include "common/text/sql_template.h"
 #include "sqlgateway/language/analyzer/casts.h"
 #include "sqlgateway/language/analyzer/sql_functions.h"
 #include "sqlgateway/language/dialect/parse.h"
@@ -103,7 +104,8 @@ Result<std::string> WhyNotRowwise(Catalog& catalog, const Node& node) {
   // The engine allows only its scalar functions in WHERE.
   if (signatures.empty() && call.over == nullptr) {
     const std::vector<std::string> nulls(call.n_args, "NULL");
-    const auto described = catalog.Describe("SELECT 1 WHERE " + QuotedName(name.name) + "(" + Joined(nulls) + ") IS NULL", false);
+    const auto described =
+        catalog.Describe(FormatSql("SELECT 1 WHERE {}({}) IS NULL", SqlName(name.name), RawSql(Joined(nulls))), false);
     is_scalar = described.ok() || FromStatus(described.status()).code != sqlstate::kGroupingError;
   }
   return is_scalar && call.over == nullptr ? "" : "the function " + name.name + ", which does not compute one value from one row";

@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "common/text/ascii.h"
+#include "common/text/sql_template.h"
 #include "sqlgateway/language/analyzer/model_inputs.h"
 #include "sqlgateway/language/dialect/writer.h"
 
@@ -146,7 +147,7 @@ Select ClusterMetrics(const ModelUse& model, const std::string& predictions) {
 
 }  // namespace
 
-std::string ModelUse::Arguments() const { return file + ", " + dialect::Quoted(definition.id); }
+std::string ModelUse::Arguments() const { return FormatSql("{}, {}", RawSql(file), SqlString(definition.id)); }
 
 std::string ModelUse::Described(const std::string& what) const {
   return "(SELECT unnest(k_all) AS r FROM (SELECT tusk_ml_describe(" + Arguments() + ", " + what + ") AS k_all))";
@@ -160,7 +161,7 @@ std::string PackedInputs(const std::vector<std::string>& values) {
 
 std::string ClassList(const ModelDefinition& model) {
   std::vector<std::string> labels;
-  for (const std::string& label : model.classes) labels.push_back(dialect::Quoted(label));
+  for (const std::string& label : model.classes) labels.push_back(text::QuoteSqlString(label));
   return "list_value(" + Joined(labels) + ")";
 }
 

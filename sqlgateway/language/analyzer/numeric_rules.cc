@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "common/text/sql_template.h"
 #include "sqlgateway/language/analyzer/coercion.h"
 #include "sqlgateway/language/dialect/writer.h"
 
@@ -17,7 +18,7 @@ bool IsNumeric(const Value& value) { return value.type.oid == types::oid::kNumer
 }  // namespace
 
 Value NumericLiteral(std::string_view text) {
-  Value value{.sql = "tusk_number(" + dialect::Quoted(text) + ")", .type = {types::oid::kNumeric}, .is_constant = true};
+  Value value{.sql = FormatSql("tusk_number({})", SqlString(text)), .type = {types::oid::kNumeric}, .is_constant = true};
   const size_t point = text.find('.');
   if (text.find_first_not_of("-.0123456789") == text.npos && text.size() <= 19)
     value.scale = point == text.npos ? 0 : static_cast<int>(text.size() - point - 1);

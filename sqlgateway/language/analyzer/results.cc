@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "common/text/sql_quoting.h"
 #include "sqlgateway/language/analyzer/data_changes.h"
 #include "sqlgateway/language/analyzer/templates.h"
 
@@ -17,7 +18,7 @@ std::string FinishColumns(std::vector<Column>* columns, Reader reader) {
   std::vector<std::string> names;
   for (Column& column : *columns) {
     if (NeedsObjectNames(column)) column.value = reader == Reader::kFile ? OutputOf(column.value) : WithObjectNames(column.value);
-    names.push_back(QuotedName(column.name.empty() ? "?column?" : column.name));
+    names.push_back(text::QuoteSqlName(column.name.empty() ? "?column?" : column.name));
   }
   return PrintTargets(*columns, names);
 }

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "common/text/ascii.h"
+#include "common/text/sql_quoting.h"
 #include "sqlgateway/language/dialect/source.h"
 
 namespace tusk::sql::analyzer {
@@ -30,7 +31,7 @@ std::string NewEngineAlias(Scope& scope, std::string_view wanted) {
   for (size_t number = scope.engine_aliases.size(); is_taken(text::ToLower(alias));)
     alias = std::string(wanted) + ":" + std::to_string(++number);
   scope.engine_aliases.push_back(text::ToLower(alias));
-  return QuotedName(alias);
+  return text::QuoteSqlName(alias);
 }
 
 std::vector<std::string> UniqueNamesOf(const std::vector<Column>& columns) {
@@ -46,7 +47,7 @@ std::vector<std::string> UniqueNamesOf(const std::vector<Column>& columns) {
 
 std::vector<std::string> EngineNamesOf(const std::vector<Column>& columns) {
   std::vector<std::string> names = UniqueNamesOf(columns);
-  for (std::string& name : names) name = QuotedName(name);
+  for (std::string& name : names) name = text::QuoteSqlName(name);
   return names;
 }
 

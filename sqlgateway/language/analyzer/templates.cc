@@ -5,6 +5,7 @@
 #include <utility>
 #include <vector>
 
+#include "common/text/sql_template.h"
 #include "sqlgateway/language/analyzer/coercion.h"
 #include "sqlgateway/language/dialect/writer.h"
 
@@ -17,7 +18,7 @@ Value OutputBy(const std::string& function, const Value& value) {
   if (value.form == Value::Form::kTypeName) {
     return value.is_constant
                ? StringValue(value.literal, text)
-               : Computed("CASE WHEN " + value.sql + " IS NOT NULL THEN " + dialect::Quoted(value.literal) + " END", text);
+               : Computed(FormatSql("CASE WHEN {} IS NOT NULL THEN {} END", RawSql(value.sql), SqlString(value.literal)), text);
   }
   if (type.Is(types::oid::kText) || type.Is(types::oid::kVarchar) || type.Is(types::oid::kName) || value.is_unknown())
     return {value.sql, text};
@@ -27,7 +28,7 @@ Value OutputBy(const std::string& function, const Value& value) {
   if (const auto* const cast = IsObjectIdentifier(type) ? functions::BuiltIns().FindCast(type, text) : nullptr)
     return Computed(ExpandTemplate(*cast, "", {&value, 1}, text), text);
   const std::string sql = IsObjectIdentifier(type) ? value.sql : WithObjectNames(value).sql;
-  return {function + "(" + sql + ", " + dialect::Quoted(types::TypeText(type)) + ")", text};
+  return {FormatSql("{}({}, {})", RawSql(function), RawSql(sql), SqlString(types::TypeText(type))), text};
 }
 
 }  // namespace
@@ -43,7 +44,7 @@ std::string ExpandTemplate(const functions::Signature& signature, std::string_vi
     const size_t end = which != '*' ? std::min(first + 1, arguments.size()) : arguments.size();
     for (size_t i = first; i < end; ++i) sql.append(i == first ? "" : ", ").append(text_of(arguments[i]));
   };
-  const auto type_text = [](const Value& value) { return dialect::Quoted(types::TypeText(value.type)); };
+  const auto type_text = [](const Value& value) { return text::QuoteSqlString(types::TypeText(value.type)); };
   for (size_t i = 0; i < body.size(); ++i) {
     if (body[i] != '$' || i + 1 == body.size()) {
       sql += body[i];

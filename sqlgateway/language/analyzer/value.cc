@@ -4,6 +4,7 @@
 #include <array>
 #include <utility>
 
+#include "common/text/sql_template.h"
 #include "sqlgateway/language/dialect/writer.h"
 #include "sqlgateway/values/protocol/sql_error.h"
 
@@ -55,7 +56,7 @@ Value FromEngine(std::string sql, types::Type type) {
 Value BooleanValue(std::string sql) { return Computed(std::move(sql), {types::oid::kBool}); }
 
 Value StringValue(std::string_view text, types::Type type) {
-  return {.sql = dialect::Quoted(text),
+  return {.sql = text::QuoteSqlString(text),
           .type = std::move(type),
           .form = Value::Form::kString,
           .literal = std::string(text),
@@ -84,7 +85,8 @@ Value RowOf(std::vector<Value> fields, const std::vector<std::string>& names) {
     row.type.fields.push_back({i < names.size() ? names[i] : "f" + std::to_string(i + 1),
                                fields[i].is_unknown() ? types::Type{types::oid::kText} : fields[i].type});
     if (fields[i].is_unknown() && fields[i].form == Value::Form::kNull) fields[i].sql = "CAST(NULL AS VARCHAR)";
-    row.sql += (i == 0 ? "" : ", ") + QuotedName(types::EngineFieldName(row.type.fields, i)) + " := " + fields[i].sql;
+    row.sql +=
+        (i == 0 ? "" : ", ") + FormatSql("{} := {}", SqlName(types::EngineFieldName(row.type.fields, i)), RawSql(fields[i].sql));
   }
   row.sql = "struct_pack(" + row.sql + ")";
   row.items = std::move(fields);
@@ -100,7 +102,7 @@ bool HasFields(const types::Type& type) {
 Value FieldOf(const Value& record, size_t index) {
   if (record.form == Value::Form::kRow) return record.items[index];
   const std::string name = types::EngineFieldName(record.type.fields, index);
-  return FromEngine("struct_extract(" + record.sql + ", " + dialect::Quoted(name) + ")", record.type.fields[index].type);
+  return FromEngine(FormatSql("struct_extract({}, {})", RawSql(record.sql), SqlString(name)), record.type.fields[index].type);
 }
 
 bool IsVolatile(const Value& value) {
@@ -150,7 +152,7 @@ Value MapElements(const Value& value, const std::function<Value(const Value&)>& 
 
 std::string LabelsOf(const types::UserType& enumeration) {
   std::vector<std::string> labels;
-  for (const std::string& label : enumeration.labels) labels.push_back(dialect::Quoted(label));
+  for (const std::string& label : enumeration.labels) labels.push_back(text::QuoteSqlString(label));
   return "CAST([" + Joined(labels) + "] AS VARCHAR[])";
 }
 
@@ -167,21 +169,15 @@ Value SortKeyOf(const Value& value) {
 }
 
 std::string ErrorExpression(std::string_view code, const std::string& message) {
-  return "error(" + dialect::Quoted(EncodeSqlError({std::string(code), message})) + ")";
+  return FormatSql("error({})", SqlString(EncodeSqlError({std::string(code), message})));
 }
 
 std::string ErrorExpression(std::string_view code, const std::string& before, const std::string& text_sql,
                             const std::string& after) {
   const std::string encoded = EncodeSqlError({std::string(code), before + '\0' + after});
   const size_t gap = encoded.find('\0');
-  return "error(concat(" + dialect::Quoted(encoded.substr(0, gap)) + ", " + text_sql + ", " +
-         dialect::Quoted(encoded.substr(gap + 1)) + "))";
-}
-
-std::string QuotedName(std::string_view name) {
-  std::string quoted = "\"";
-  for (const char c : name) quoted.append(c == '"' ? 2 : 1, c);
-  return quoted + "\"";
+  return FormatSql("error(concat({}, {}, {}))", SqlString(encoded.substr(0, gap)), RawSql(text_sql),
+                   SqlString(encoded.substr(gap + 1)));
 }
 
 std::string Joined(std::span<const std::string> parts, std::string_view separator) {

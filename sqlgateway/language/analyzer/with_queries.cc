@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "common/text/sql_quoting.h"
 #include "sqlgateway/language/analyzer/casts.h"
 #include "sqlgateway/language/analyzer/numeric_rules.h"
 #include "sqlgateway/language/analyzer/queries.h"
@@ -15,7 +16,7 @@ constexpr std::string_view kInvalidRecursion = "42P19";
 std::string EngineNameOfQuery(const Scope& scope, const PgQuery__CommonTableExpr& table) {
   size_t number = 1;
   for (const Scope* level = &scope; level != nullptr; level = level->parent) number += level->with.size();
-  return QuotedName(std::string(table.ctename) + "/" + std::to_string(number));
+  return text::QuoteSqlName(std::string(table.ctename) + "/" + std::to_string(number));
 }
 
 Status SetColumns(Scope& scope, const Select& query, WithQuery* with) {

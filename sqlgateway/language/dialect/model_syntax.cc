@@ -6,6 +6,7 @@
 
 #include "common/base/try.h"
 #include "common/text/ascii.h"
+#include "common/text/sql_template.h"
 #include "sqlgateway/language/dialect/scanner.h"
 #include "sqlgateway/language/dialect/writer.h"
 
@@ -296,7 +297,7 @@ class ModelRespeller {
         open.back().item = i + 1;
       } else if (group.kind == Group::Kind::kStruct && i > group.item && tokens_.Is(i, "as") && tokens_.IsName(i + 1) &&
                  tokens_.EndsItem(i + 2)) {
-        Insert(tokens_.At(group.item).begin, Identifier(tokens_.NameAt(i + 1)) + " => ");
+        Insert(tokens_.At(group.item).begin, FormatSql("{} => ", ShortSqlName(tokens_.NameAt(i + 1))));
         Replace(i, i + 2, "");
         ++i;
       }
@@ -319,10 +320,10 @@ class ModelRespeller {
     const size_t version = name.find('@');
     size_t begin = 0;
     for (size_t dot = name.find('.'); dot < version; dot = name.find('.', begin)) {
-      written += Identifier(name.substr(begin, dot - begin)) + ".";
+      written += FormatSql("{}.", ShortSqlName(name.substr(begin, dot - begin)));
       begin = dot + 1;
     }
-    return written + Identifier(name.substr(begin)) + " ";
+    return FormatSql("{}{} ", RawSql(written), ShortSqlName(name.substr(begin)));
   }
 
   const ModelTokens& tokens_;

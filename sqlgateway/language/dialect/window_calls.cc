@@ -5,6 +5,7 @@
 #include <cstdlib>
 
 #include "common/base/try.h"
+#include "common/text/sql_template.h"
 #include "sqlgateway/language/dialect/scanner.h"
 #include "sqlgateway/language/dialect/statements.h"
 #include "sqlgateway/language/dialect/writer.h"
@@ -183,10 +184,11 @@ Result<WindowCall> ReadWindowCall(const PgQuery__FuncCall& call) {
 }
 
 std::string WindowQuery(const WindowCall& call) {
-  const std::string table = (call.table.schema.empty() ? "" : Identifier(call.table.schema) + ".") + Identifier(call.table.name);
+  const std::string table =
+      (call.table.schema.empty() ? "" : FormatSql("{}.", ShortSqlName(call.table.schema))) + Identifier(call.table.name);
   const std::string rows = (call.query.empty() ? table : "(" + call.query + ")") + " AS timed";
   if (call.kind == WindowCall::Kind::kSession) return SessionQuery(call, rows);
-  const std::string time = "timed." + Identifier(call.time), latest = WindowStartText(call, time);
+  const std::string time = FormatSql("timed.{}", ShortSqlName(call.time)), latest = WindowStartText(call, time);
   if (call.kind == WindowCall::Kind::kTumble)
     return "SELECT timed.*, " + WindowColumnsText(latest, latest, call.size_us) + " FROM " + rows + " WHERE " + time +
            " IS NOT NULL";
@@ -214,7 +216,7 @@ Result<int64_t> ParseFixedInterval(std::string_view text, int32_t modifier) {
     return Refuse(sqlstate::kNotSupported, "months and years have no fixed length", "Write days, or group by date_trunc.");
   const times::Wide length = times::Wide{interval.days} * kWindowDayMicros + interval.micros;
   if (length > kMaxWindowMicros || length < -kMaxWindowMicros)
-    return Refuse(sqlstate::kInvalidParameter, "the interval " + Quoted(text) + " is longer than 100 years");
+    return Refuse(sqlstate::kInvalidParameter, "the interval " + text::QuoteSqlString(text) + " is longer than 100 years");
   return static_cast<int64_t>(length);
 }
 

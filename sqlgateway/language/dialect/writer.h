@@ -14,6 +14,7 @@
 #include <utility>
 #include <vector>
 
+#include "common/text/sql_template.h"
 #include "sqlgateway/language/dialect/syntax_tree.h"
 
 namespace tusk::sql::dialect {
@@ -35,8 +36,9 @@ struct TranslationContext {
 
 // In characters from 1; 0 for a negative location.
 size_t PositionOf(std::string_view source, int location);
-std::string Quoted(std::string_view text);      // 'it''s'
 std::string Identifier(std::string_view name);  // a, "A", "select"
+// Fills a hole of FormatSql with Identifier(name), for text that users see or that is stored.
+SqlArgument ShortSqlName(std::string_view name);
 
 // Large because the grammar is: a method for each kind of node, and they call each other.
 class Writer {

@@ -1,3 +1,4 @@
+#include "common/text/sql_template.h"
 #include "sqlgateway/language/dialect/scanner.h"
 #include "sqlgateway/language/dialect/writer.h"
 
@@ -162,12 +163,12 @@ void Writer::Constant(const PgQuery__AConst& constant) {
     case PG_QUERY__A__CONST__VAL_BOOLVAL: *this << (constant.boolval->boolval ? "true" : "false"); return;
     case PG_QUERY__A__CONST__VAL_SVAL: {
       const std::string_view text = constant.sval->sval;
-      *this << Quoted(text);
+      *this << text::QuoteSqlString(text);
       return;
     }
     case PG_QUERY__A__CONST__VAL_BSVAL: {
       const std::string_view bits = constant.bsval->bsval;
-      if (!bits.empty()) *this << bits.substr(0, 1) << Quoted(bits.substr(1));
+      if (!bits.empty()) *this << bits.substr(0, 1) << text::QuoteSqlString(bits.substr(1));
       return;
     }
     default: *this << "0"; return;
@@ -262,7 +263,7 @@ void Writer::Array(const PgQuery__AArrayExpr& array) {
 void Writer::Collation(const PgQuery__CollateClause& clause) {
   const SystemName name = SystemNameOf(List(clause.n_collname, clause.collname));
   Operand(*clause.arg);
-  *this << " COLLATE " << (name.schema.empty() ? "" : Identifier(name.schema) + ".") << Identifier(name.name);
+  *this << " COLLATE " << (name.schema.empty() ? "" : FormatSql("{}.", ShortSqlName(name.schema))) << Identifier(name.name);
 }
 
 }  // namespace tusk::sql::dialect

@@ -1,3 +1,4 @@
+#include "common/text/sql_quoting.h"
 #include "sqlgateway/language/dialect/file_names.h"
 #include "sqlgateway/language/dialect/writer.h"
 
@@ -25,7 +26,7 @@ void Writer::FromItem(const Node& item) {
 void Writer::Table(const PgQuery__RangeVar& table) {
   if (!table.inh) *this << "ONLY ";
   if (const std::string_view file = FileOfPlaceholder(context_->files, table.relname); !file.empty()) {
-    *this << Quoted(file);
+    *this << text::QuoteSqlString(file);
   } else {
     if (table.catalogname[0] != '\0') *this << Identifier(table.catalogname) << ".";
     if (table.schemaname[0] != '\0') *this << Identifier(table.schemaname) << ".";

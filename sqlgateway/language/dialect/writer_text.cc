@@ -1,6 +1,7 @@
 #include <algorithm>
 #include <array>
 
+#include "common/text/sql_template.h"
 #include "sqlgateway/language/dialect/writer.h"
 
 namespace tusk::sql::dialect {
@@ -196,26 +197,12 @@ void TranslationContext::Refuse(std::string_view code, std::string message, int 
   error = SqlError{std::string(code), std::move(message), {}, std::move(hint), PositionOf(source, location)};
 }
 
-std::string Quoted(std::string_view text) {
-  std::string quoted = "'";
-  quoted.reserve(text.size() + 2);
-  for (size_t at = text.find('\''); at != std::string_view::npos; at = text.find('\'')) {
-    quoted.append(text.substr(0, at + 1)) += '\'';
-    text.remove_prefix(at + 1);
-  }
-  return quoted.append(text) += '\'';
+std::string Identifier(std::string_view name) {
+  const bool is_bare = text::IsPlainSqlName(name) && !std::binary_search(kReservedWords.begin(), kReservedWords.end(), name);
+  return is_bare ? std::string(name) : text::QuoteSqlName(name);
 }
 
-std::string Identifier(std::string_view name) {
-  const auto plain = [](char c) { return (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9') || c == '_'; };
-  if (!name.empty() && !(name[0] >= '0' && name[0] <= '9') && std::all_of(name.begin(), name.end(), plain) &&
-      !std::binary_search(kReservedWords.begin(), kReservedWords.end(), name)) {
-    return std::string(name);
-  }
-  std::string quoted = "\"";
-  for (const char c : name) quoted.append(c == '"' ? 2 : 1, c);
-  return quoted += '"';
-}
+SqlArgument ShortSqlName(std::string_view name) { return RawSql(Identifier(name)); }
 
 void Writer::ListOf(Nodes list, const std::function<void(const Node&)>& write) {
   for (size_t i = 0; i < list.size(); ++i) {

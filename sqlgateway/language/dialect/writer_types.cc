@@ -1,3 +1,4 @@
+#include "common/text/sql_template.h"
 #include "sqlgateway/language/dialect/writer.h"
 #include "sqlgateway/values/types/type.h"
 
@@ -20,7 +21,8 @@ std::string PostgresType(const PgQuery__TypeName& type) {
   const SystemName name = TypeNameOf(type);
   const types::BuiltInType* const known = name.MayBeBuiltIn() ? types::FindBuiltInType(name.name) : nullptr;
   std::string shown = known != nullptr ? std::string(known->display_name) : Identifier(name.name);
-  if (known == nullptr && !name.schema.empty() && name.schema != "pg_catalog") shown = Identifier(name.schema) + "." + shown;
+  if (known == nullptr && !name.schema.empty() && name.schema != "pg_catalog")
+    shown = FormatSql("{}.{}", ShortSqlName(name.schema), RawSql(shown));
   // "character" alone is read as character(1).
   if (name.name == "bpchar" && type.n_typmods == 0) shown = "bpchar";
   if (type.pct_type) shown += "%TYPE";

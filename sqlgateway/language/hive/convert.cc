@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "common/base/try.h"
+#include "common/text/sql_template.h"
 #include "sqlgateway/language/hive/translator.h"
 
 namespace tusk::sql::hive {
@@ -39,7 +40,7 @@ std::string ConversionToFraction(const Value& value, const Type& to) {
   if (!is_text && !from.IsNumber() && !from.Is(kBoolean)) return {};
   if (to.Is(kDecimal)) return TryCastText(value.sql, to);
   // A literal is read from its digits, since the engine's division by a power of ten can miss the nearest double.
-  if (from.Is(kDecimal) && value.constant) return CastText(QuoteString(*value.constant), to);
+  if (from.Is(kDecimal) && value.constant) return CastText(text::QuoteSqlString(*value.constant, text::SqlDialect::kDuckDb), to);
   return CastText(is_text ? "hive_parse_double(" + ConversionToText(value) + ")" : value.sql, to);
 }
 
@@ -59,9 +60,10 @@ Result<std::string> ConversionOfComplex(const Value& value, const Type& to) {
   }
   std::vector<std::string> fields;
   for (size_t i = 0; i < to.children.size(); ++i) {
-    const Value field{"struct_extract(" + value.sql + ", " + QuoteString(from.names[i]) + ")", from.children[i]};
+    const Value field{FormatSql("struct_extract({}, {})", RawSql(value.sql), SqlString(from.names[i], text::SqlDialect::kDuckDb)),
+                      from.children[i]};
     TUSK_ASSIGN(const Value converted, Convert(field, to.children[i]));
-    fields.push_back(QuoteIdentifier(to.names[i]) + " := " + converted.sql);
+    fields.push_back(FormatSql("{} := {}", SqlName(to.names[i]), RawSql(converted.sql)));
   }
   return "CASE WHEN " + value.sql + " IS NOT NULL THEN struct_pack(" + JoinTexts(fields) + ") END";
 }

@@ -6,6 +6,7 @@
 #include "common/base/try.h"
 #include "common/text/ascii.h"
 #include "common/text/hex.h"
+#include "common/text/sql_template.h"
 #include "sqlgateway/language/hive/translate.h"
 #include "sqlgateway/values/protocol/sql_error.h"
 
@@ -79,12 +80,14 @@ Status AddDelimitedOptions(const Properties& properties, FileFormat* format) {
 Result<std::string> FieldExpression(const FileFormat& format, const Value& value, bool is_only_field) {
   const std::string delimiter = *format.Option("delimiter"), quote = *format.Option("quote"),
                     escape = format.Option("escape").value_or("");
-  const std::string null = QuoteString(quote.empty() ? *format.Option("null") : "");
+  const std::string null = text::QuoteSqlString(quote.empty() ? *format.Option("null") : "", text::SqlDialect::kDuckDb);
   if (value.type.IsComplex() && quote.empty()) {
     const std::string separators =
         delimiter + *format.Option("collection_delimiter") + *format.Option("map_key_delimiter") + "\4\5\6\7\10";
-    return "coalesce(hive_delimited(" + JoinTexts({value.sql, QuoteString(separators), QuoteString(escape), null}) + "), " +
-           null + ")";
+    return "coalesce(hive_delimited(" +
+           JoinTexts({value.sql, text::QuoteSqlString(separators, text::SqlDialect::kDuckDb),
+                      text::QuoteSqlString(escape, text::SqlDialect::kDuckDb), null}) +
+           "), " + null + ")";
   }
   TUSK_ASSIGN(const Value text, Convert(value, {kString}));
   std::string sql = value.type.Is(kBoolean)  ? "lower(" + text.sql + ")"
@@ -92,8 +95,14 @@ Result<std::string> FieldExpression(const FileFormat& format, const Value& value
                                              : text.sql;
   // Scripts export lines that they have put together themselves as a single field.
   const std::string special = !quote.empty() ? quote : is_only_field && escape.empty() ? "" : delimiter;
-  sql = "hive_field(" + JoinTexts({sql, QuoteString(special), QuoteString(escape)}) + ")";
-  if (!quote.empty()) sql = JoinTexts({QuoteString(quote), sql, QuoteString(quote)}, " || ");
+  sql = "hive_field(" +
+        JoinTexts({sql, text::QuoteSqlString(special, text::SqlDialect::kDuckDb),
+                   text::QuoteSqlString(escape, text::SqlDialect::kDuckDb)}) +
+        ")";
+  if (!quote.empty())
+    sql = JoinTexts(
+        {text::QuoteSqlString(quote, text::SqlDialect::kDuckDb), sql, text::QuoteSqlString(quote, text::SqlDialect::kDuckDb)},
+        " || ");
   return "coalesce(" + sql + ", " + null + ")";
 }
 
@@ -192,13 +201,14 @@ Result<std::string> LineExpression(const FileFormat& format, const std::vector<V
   for (size_t i = 0; i < values.size(); ++i) {
     TUSK_TRY(CheckColumnType(format, values[i].type));
     if (format.name == "json") {
-      fields.push_back(QuoteIdentifier(names.at(i)) + " := " + values[i].sql);
+      fields.push_back(FormatSql("{} := {}", SqlName(names.at(i)), RawSql(values[i].sql)));
     } else {
       TUSK_ASSIGN(fields.emplace_back(), FieldExpression(format, values[i], values.size() == 1));
     }
   }
   if (format.name == "json") return "CAST(to_json(struct_pack(" + JoinTexts(fields) + ")) AS VARCHAR)";
-  return "concat_ws(" + QuoteString(*format.Option("delimiter")) + ", " + JoinTexts(fields) + ")";
+  return FormatSql("concat_ws({}, {})", SqlString(*format.Option("delimiter"), text::SqlDialect::kDuckDb),
+                   RawSql(JoinTexts(fields)));
 }
 
 std::string PartitionDirectory(std::string_view column, const std::optional<std::string>& value) {

@@ -6,6 +6,7 @@
 
 #include "common/base/nearest.h"
 #include "common/text/ascii.h"
+#include "common/text/sql_template.h"
 #include "sqlgateway/language/hive/time_text.h"
 #include "sqlgateway/language/hive/translator.h"
 
@@ -24,7 +25,7 @@ Value Translator::Dispatch(const Expression& expression, const Scope& scope) {
     case Kind::kNull: return {"NULL"};
     case Kind::kBoolean: return {text, {kBoolean}, text};
     case Kind::kNumber: return Number(text);
-    case Kind::kString: return {QuoteString(text), {kString}, text};
+    case Kind::kString: return {text::QuoteSqlString(text, text::SqlDialect::kDuckDb), {kString}, text};
     case Kind::kColumn:
     case Kind::kField: return ColumnOrField(expression, scope);
     case Kind::kStar: return Fail(sqlstate::kSyntaxError, "* is allowed only in a select list and in count(*)");
@@ -68,7 +69,7 @@ Value Translator::Number(const std::string& text) {
   const bool has_exponent = digits.find('e') != std::string::npos;
   if (suffix == "d" || suffix == "f" || (has_exponent && suffix.empty())) {
     const Type type{suffix == "f" ? kFloat : kDouble};
-    return {CastText(QuoteString(digits), type), type, digits};
+    return {CastText(text::QuoteSqlString(digits, text::SqlDialect::kDuckDb), type), type, digits};
   }
   int64_t number = 0;
   const auto [end, error] = std::from_chars(digits.data(), digits.data() + digits.size(), number);
@@ -88,7 +89,7 @@ Value Translator::Number(const std::string& text) {
     return Fail(sqlstate::kNumberOutOfRange, "the number " + text + " has more than 38 digits", "Add D to make it a double.");
   const Type type{kDecimal, std::max(1, static_cast<int>(whole.size() + fraction.size())), static_cast<int>(fraction.size())};
   digits = (whole.empty() ? "0" : whole) + (fraction.empty() ? "" : "." + fraction);
-  return {CastText(QuoteString(digits), type), type, digits};
+  return {CastText(text::QuoteSqlString(digits, text::SqlDialect::kDuckDb), type), type, digits};
 }
 
 const Field* Translator::FindColumn(const std::string& table, const std::string& name, const Scope& scope) {
@@ -142,7 +143,8 @@ Value Translator::FieldOf(const Value& value, const std::string& name) {
   }
   for (size_t i = 0; type.Is(kStruct) && i < type.names.size(); ++i) {
     if (text::EqualsIgnoreCase(type.names[i], name))
-      return {"struct_extract(" + value.sql + ", " + QuoteString(type.names[i]) + ")", type.children[i]};
+      return {FormatSql("struct_extract({}, {})", RawSql(value.sql), SqlString(type.names[i], text::SqlDialect::kDuckDb)),
+              type.children[i]};
   }
   return Fail(sqlstate::kUndefinedColumn, "the type " + HiveName(type) + " has no field \"" + name + "\"");
 }

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "common/text/ascii.h"
+#include "common/text/sql_template.h"
 #include "sqlgateway/language/hive/translator.h"
 
 namespace tusk::sql::hive {
@@ -20,8 +21,9 @@ std::string WithTypeCheck(const std::string& sql, const std::string& engine_type
   const SqlError error{std::string(sqlstate::kDatatypeMismatch),
                        "the type of " + column + " has changed since a view on it was created", "",
                        "Create the view again. SHOW CREATE TABLE shows its text."};
-  return "CASE WHEN typeof(" + sql + ") = " + QuoteString(engine_type) + " THEN " + sql + " ELSE error(" +
-         QuoteString(EncodeSqlError(error)) + ") END";
+  return FormatSql("CASE WHEN typeof({}) = {} THEN {} ELSE error({}) END", RawSql(sql),
+                   SqlString(engine_type, text::SqlDialect::kDuckDb), RawSql(sql),
+                   SqlString(EncodeSqlError(error), text::SqlDialect::kDuckDb));
 }
 
 }  // namespace
@@ -64,11 +66,11 @@ Scope Translator::TableScope(const Source& source) {
   const auto found = environment_.find_table(table);
   if (!found.ok()) return error_ = FromStatus(found.status()), Scope();
   const std::string alias = NewAlias();
-  Scope scope{QuoteIdentifier(found->name.schema) + "." + QuoteIdentifier(found->name.name) + " AS " + alias};
+  Scope scope{FormatSql("{} AS {}", SqlName(found->name.schema, found->name.name), RawSql(alias))};
   for (size_t i = 0; i < found->columns.size(); ++i) {
     const Column& column = found->columns[i];
     const std::string& engine_type = found->engine_types[i];
-    std::string sql = alias + "." + QuoteIdentifier(column.name);
+    std::string sql = FormatSql("{}.{}", RawSql(alias), SqlName(column.name));
     if (environment_.is_for_view) sql = WithTypeCheck(sql, engine_type, table.name + "." + column.name);
     if (engine_type == "TIMESTAMP WITH TIME ZONE") {
       sql = "make_timestamp(hive_move_time(epoch_us(" + sql + "), 'UTC', ''))";

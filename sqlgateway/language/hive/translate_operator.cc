@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "common/text/sql_template.h"
 #include "sqlgateway/language/hive/storage.h"
 #include "sqlgateway/language/hive/translator.h"
 
@@ -79,7 +80,8 @@ Type Translator::UnifyToCompare(Values* values) {
   // A partition without a value is NULL here, and Hive's scripts find it by the name of its directory.
   if (common.IsText() && std::ranges::any_of(*values, [](const Value& value) { return value.constant == kDefaultPartition; }) &&
       !values->front().constant)
-    values->front().sql = "coalesce(" + values->front().sql + ", " + QuoteString(kDefaultPartition) + ")";
+    values->front().sql =
+        FormatSql("coalesce({}, {})", RawSql(values->front().sql), SqlString(kDefaultPartition, text::SqlDialect::kDuckDb));
   const bool has_char = std::ranges::any_of(*values, [](const Value& value) { return value.type.Is(kChar); });
   for (Value& value : *values) {
     if (common.IsText() && has_char && value.constant) value.sql = "rtrim(" + value.sql + ", ' ')";

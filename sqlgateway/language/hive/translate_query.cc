@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "common/text/ascii.h"
+#include "common/text/sql_template.h"
 #include "sqlgateway/language/hive/translator.h"
 
 namespace tusk::sql::hive {
@@ -35,7 +36,8 @@ std::string OrderText(const std::vector<OrderKey>& keys) {
 std::string SelectText(const std::vector<std::string>& expressions, const std::vector<std::string>& names,
                        const std::string& from) {
   std::vector<std::string> items;
-  for (size_t i = 0; i < expressions.size(); ++i) items.push_back(expressions[i] + " AS " + QuoteIdentifier(names.at(i)));
+  for (size_t i = 0; i < expressions.size(); ++i)
+    items.push_back(FormatSql("{} AS {}", RawSql(expressions[i]), SqlName(names.at(i))));
   return "SELECT " + JoinTexts(items) + from;
 }
 
@@ -86,8 +88,9 @@ Relation Translator::TranslateQuery(const Query& query, const Scope* outer, cons
       const Scope renamed = ScopeOf(relation, table.name, table.columns);
       relation = Project(renamed, renamed.fields, renamed.order, false);
     }
-    const std::string name = QuoteIdentifier("with " + NewAlias());
-    definitions.push_back(name + " AS (" + std::exchange(relation.sql, "SELECT * FROM " + name) + ")");
+    const SqlArgument name = SqlName("with " + NewAlias());
+    definitions.push_back(
+        FormatSql("{} AS ({})", name, RawSql(std::exchange(relation.sql, FormatSql("SELECT * FROM {}", name)))));
     common_tables_.emplace_back(table.name, std::move(relation));
   }
   const QueryTerm& first = query.terms.front();
@@ -273,8 +276,8 @@ Relation Translator::Project(const Scope& scope, const std::vector<Field>& colum
   std::set<std::string> taken;
   const auto add = [&](const std::string& sql, std::string name) {
     while (!taken.insert(name).second) name += "_" + std::to_string(items.size());
-    items.push_back(sql + " AS " + QuoteIdentifier(name));
-    return QuoteIdentifier(name);
+    items.push_back(FormatSql("{} AS {}", RawSql(sql), SqlName(name)));
+    return text::QuoteSqlName(name);
   };
   for (const Field& column : columns)
     relation.columns.push_back(

@@ -5,6 +5,7 @@
 
 #include "common/java/date_pattern.h"
 #include "common/text/ascii.h"
+#include "common/text/sql_template.h"
 #include "sqlgateway/language/hive/time_text.h"
 #include "sqlgateway/language/hive/translator.h"
 
@@ -103,7 +104,8 @@ std::optional<Value> Translator::TimeFunction(const std::string& name, const Val
   const auto date_dialect = is_simple ? java::DateDialect::kSimpleDateFormat : java::DateDialect::kDateTimeFormatter;
   const auto pattern = java::DatePattern::Compile(written, date_dialect, parses);
   if (!pattern.ok()) return Fail(sqlstate::kNotSupported, pattern.status().message());
-  const std::string rest = ", " + QuoteString(written) + (is_simple ? ", true)" : ", false)");
+  const std::string rest =
+      FormatSql(", {}{}", SqlString(written, text::SqlDialect::kDuckDb), RawSql(is_simple ? ", true)" : ", false)"));
   const auto instant_of = [](const std::string& local) { return "hive_move_time(" + local + ", '', 'UTC')"; };
   if (parses) {
     std::string micros;
@@ -126,7 +128,9 @@ std::optional<Value> Translator::TextFunction(const std::string& name, const Val
   const size_t count = arguments.size();
   if ((name == "current_database" || name == "current_user") && count == 0) {
     if (environment_.is_for_view) return Fail(sqlstate::kNotSupported, name + " is not supported in a view");
-    return Value{QuoteString(name == "current_user" ? environment_.user : environment_.database), {kString}};
+    return Value{
+        text::QuoteSqlString(name == "current_user" ? environment_.user : environment_.database, text::SqlDialect::kDuckDb),
+        {kString}};
   }
   if (count == 0) return std::nullopt;
   const auto text = [&](size_t i) { return Cast(arguments[i], {kString}).sql; };
@@ -221,7 +225,7 @@ std::optional<Value> Translator::Constructor(const std::string& name, Values arg
   for (size_t i = is_named ? 1 : 0; i < arguments.size(); i += is_named ? 2 : 1) {
     type.names.push_back(is_named ? text::ToLower(Constant(arguments[i - 1], name)) : "col" + std::to_string(i + 1));
     type.children.push_back(arguments[i].type);
-    fields.push_back(QuoteIdentifier(type.names.back()) + " := " + CastText(arguments[i].sql, arguments[i].type));
+    fields.push_back(FormatSql("{} := {}", SqlName(type.names.back()), RawSql(CastText(arguments[i].sql, arguments[i].type))));
   }
   return Value{"struct_pack(" + JoinTexts(fields) + ")", type};
 }

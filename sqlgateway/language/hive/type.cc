@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "common/text/ascii.h"
+#include "common/text/sql_template.h"
 
 namespace tusk::sql::hive {
 namespace {
@@ -93,12 +94,6 @@ Type CommonNumber(const Type& left, const Type& right) {
   return {kDecimal, whole + scale, scale};
 }
 
-std::string Quoted(std::string_view text, char quote) {
-  std::string quoted(1, quote);
-  for (const char c : text) quoted.append(c == quote ? 2 : 1, c);
-  return quoted + quote;
-}
-
 }  // namespace
 
 std::optional<TypeKind> KindNamed(std::string_view name) {
@@ -123,7 +118,7 @@ std::string EngineName(const Type& type) {
   if (!type.IsComplex()) return std::string(NamesOfKind(type.kind).engine) + (type.Is(kDecimal) ? TypeModifiers(type) : "");
   std::vector<std::string> parts;
   for (size_t i = 0; i < type.children.size(); ++i)
-    parts.push_back((type.Is(kStruct) ? QuoteIdentifier(type.names[i]) + " " : "") + EngineName(type.children[i]));
+    parts.push_back((type.Is(kStruct) ? FormatSql("{} ", SqlName(type.names[i])) : "") + EngineName(type.children[i]));
   return (type.Is(kMap) ? "MAP(" : "STRUCT(") + JoinTexts(parts) + ")";
 }
 
@@ -207,19 +202,6 @@ bool KeepsAllValues(const Type& from, const Type& to) {
     return narrow.scale <= to.scale && narrow.precision - narrow.scale <= to.precision - to.scale;
   }
   return from == to;
-}
-
-std::string QuoteIdentifier(std::string_view name) { return Quoted(name, '"'); }
-
-std::string QuoteString(std::string_view text) {
-  if (text.find('\0') == text.npos) return Quoted(text, '\'');
-  std::vector<std::string> parts;
-  for (size_t begin = 0; begin <= text.size();) {
-    const size_t end = std::min(text.find('\0', begin), text.size());
-    parts.push_back(Quoted(text.substr(begin, end - begin), '\''));
-    begin = end + 1;
-  }
-  return "concat(" + JoinTexts(parts, ", chr(0), ") + ")";
 }
 
 std::string JoinTexts(const std::vector<std::string>& texts, std::string_view separator) {

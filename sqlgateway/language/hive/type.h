@@ -84,9 +84,6 @@ std::optional<Type> ComparisonType(const Type& left, const Type& right);
 // Whether a stored column can get another type without any of its values being rounded, cut or written differently.
 bool KeepsAllValues(const Type& from, const Type& to);
 
-// These quote for the engine. QuoteIdentifier also quotes for PostgreSQL.
-std::string QuoteIdentifier(std::string_view name);
-std::string QuoteString(std::string_view text);
 std::string JoinTexts(const std::vector<std::string>& texts, std::string_view separator = ", ");
 
 }  // namespace tusk::sql::hive

@@ -2,19 +2,11 @@
 
 #include <glog/logging.h>
 
+#include "common/text/sql_template.h"
 #include "sqlgateway/values/protocol/session_state.h"
 #include "sqlgateway/values/protocol/worker_link.h"
 
 namespace tusk::sql::gateway {
-namespace {
-
-std::string QuotedName(const std::string& name) {
-  std::string quoted = "\"";
-  for (const char c : name) quoted.append(c == '"' ? 2 : 1, c);
-  return quoted + "\"";
-}
-
-}  // namespace
 
 void Compactor::Check(bool idle) {
   if (worker_ != nullptr || tables_.empty() || !idle || !workers_.has_free()) return;
@@ -28,7 +20,7 @@ void Compactor::OnWorker(std::shared_ptr<Worker> worker) {
   state.user = now_.owner;
   worker_->Serve(*this, next_attachment_(), Encode(state));
   const std::string sql =
-      "VACUUM (" + std::string(link::kAutoCompactionOption) + ") " + QuotedName(now_.schema) + "." + QuotedName(now_.name);
+      FormatSql("VACUUM ({}) {}.{}", RawSql(link::kAutoCompactionOption), SqlName(now_.schema), SqlName(now_.name));
   worker_->Send(EncodeMessage('Q', sql + std::string(1, '\0')));
 }
 

@@ -6,6 +6,7 @@
 
 #include "common/base/try.h"
 #include "common/text/ascii.h"
+#include "common/text/sql_template.h"
 #include "sqlgateway/execution/warehouse/column_grants.h"
 #include "sqlgateway/execution/warehouse/field_properties.h"
 #include "sqlgateway/execution/warehouse/table_properties.h"
@@ -49,7 +50,7 @@ bool MentionsWholeRow(const std::string& sql, const std::string& alias) {
   for (dialect::Token token = scanner.Next(); token.kind != dialect::Token::Kind::kEnd; token = scanner.Next())
     words.emplace_back(scanner.TextOf(token));
   words.resize(words.size() + 2);
-  const std::string quoted = engine::QuoteName(alias);
+  const std::string quoted = text::QuoteSqlName(alias);
   for (size_t i = 0; i + 2 < words.size(); ++i) {
     if (!text::EqualsIgnoreCase(words[i], alias) && !text::EqualsIgnoreCase(words[i], quoted)) continue;
     if (words[i + 1] != "." || words[i + 2].starts_with('*')) return true;
@@ -69,8 +70,8 @@ Status RequireReadable(Work& work, const warehouse::Target& target, const Target
   for (const tables::Field& field : target.snapshot->metadata.fields) {
     if (!granted.contains(field.name)) continue;
     const std::string shown = warehouse::ShownType(field);
-    rows +=
-        ", CAST(NULL AS " + (shown.empty() ? engine::EngineType(field.type) : shown) + ") AS " + engine::QuoteName(field.name);
+    rows += FormatSql(", CAST(NULL AS {}) AS {}", RawSql(shown.empty() ? engine::EngineType(field.type) : shown),
+                      SqlName(field.name));
   }
   rows += ") AS ";
   const auto bind = [&](const std::string& with, const std::string& list, const std::string& from) -> Status {
@@ -83,11 +84,11 @@ Status RequireReadable(Work& work, const warehouse::Target& target, const Target
     const auto is_unreadable = [](const engine::Column& column) { return column.name == kUnreadableColumns; };
     return std::ranges::any_of(described->columns, is_unreadable) ? warehouse::PermissionDenied(table) : OkStatus();
   };
-  if (!reads.returning.empty()) TUSK_TRY(bind("", reads.returning, rows + engine::QuoteName(reads.aliases.front())));
+  if (!reads.returning.empty()) TUSK_TRY(bind("", reads.returning, rows + text::QuoteSqlName(reads.aliases.front())));
   if (reads.expressions.empty()) return OkStatus();
   std::string list, from;
   for (const std::string& expression : reads.expressions) list += (list.empty() ? "(" : ", (") + expression + ")";
-  for (const std::string& alias : reads.aliases) from += (from.empty() ? "" : ", ") + rows + engine::QuoteName(alias);
+  for (const std::string& alias : reads.aliases) from += (from.empty() ? "" : ", ") + rows + text::QuoteSqlName(alias);
   return bind(reads.with, list, reads.other_tables.empty() ? from : from + ", " + reads.other_tables);
 }
 
@@ -112,7 +113,7 @@ Result<warehouse::Target> OpenForChange(Work& work, const dialect::Insert& inser
     const std::vector<std::string> key = insert.conflict->constraint.empty()
                                              ? insert.conflict->columns
                                              : NotedKeys(target.snapshot->metadata)[insert.conflict->constraint];
-    for (const std::string& column : key) reads.Add("excluded." + engine::QuoteName(column));
+    for (const std::string& column : key) reads.Add(FormatSql("excluded.{}", SqlName(column)));
   }
   TUSK_TRY(RequireReadable(work, target, reads));
   return target;

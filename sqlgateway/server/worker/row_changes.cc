@@ -5,6 +5,7 @@
 
 #include "common/base/try.h"
 #include "common/text/ascii.h"
+#include "common/text/sql_template.h"
 #include "sqlgateway/execution/warehouse/data_files.h"
 #include "sqlgateway/execution/warehouse/field_properties.h"
 #include "sqlgateway/server/worker/operations/foreign_keys.h"
@@ -92,8 +93,8 @@ std::string PlaceOf(const std::string& alias) {
 
 std::string AsColumn(const tables::Field& field, const std::string& value) {
   const std::string shown = warehouse::FieldProperty(field, warehouse::field_property::kType);
-  return "CAST(" + value + " AS " + (shown.empty() ? engine::EngineType(field.type) : shown) + ") AS " +
-         engine::QuoteName(field.name);
+  return FormatSql("CAST({} AS {}) AS {}", RawSql(value), RawSql(shown.empty() ? engine::EngineType(field.type) : shown),
+                   SqlName(field.name));
 }
 
 Result<uint64_t> ApplyChanges(Work& work, const warehouse::Target& target, const char* operation, bool depends_on_all_rows) {
@@ -127,7 +128,7 @@ Status ApplyPendingChanges(Work& work, const PendingChanges& gathered) {
 
 Status KeepForSteps(Work& work, const std::string& query) {
   std::string names;
-  for (const std::string& name : work.step->columns) names += (names.empty() ? "(" : ", ") + engine::QuoteName(name);
+  for (const std::string& name : work.step->columns) names += (names.empty() ? "(" : ", ") + text::QuoteSqlName(name);
   const std::string rows = names.empty() ? query : "SELECT * FROM (" + query + ") AS step" + names + ")";
   return warehouse::ReadAllRows(work, "CREATE OR REPLACE TEMP TABLE " + work.step->rows + " AS " + rows).status();
 }
@@ -138,7 +139,7 @@ Result<Outcome> Returning(Work& work, const std::string& list, const std::string
   // "*" means the table's columns, not the place of the old row.
   const std::string rows = "(SELECT * EXCLUDE (" + std::string(kFile) + ", " + std::string(kRow) + ", " + std::string(kKind) +
                            ") FROM " + std::string(kChanges) + " WHERE " + std::string(kKind) + " <> 'n')";
-  const std::string query = "SELECT " + list + " FROM " + rows + " AS " + engine::QuoteName(alias);
+  const std::string query = FormatSql("SELECT {} FROM {} AS {}", RawSql(list), RawSql(rows), SqlName(alias));
   if (work.step != nullptr && !work.step->rows.empty()) {
     TUSK_TRY(KeepForSteps(work, query));
     return outcome;

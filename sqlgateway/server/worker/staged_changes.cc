@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "common/base/try.h"
+#include "common/text/sql_quoting.h"
 #include "sqlgateway/execution/warehouse/data_files.h"
 #include "sqlgateway/server/worker/row_changes.h"
 #include "sqlgateway/server/worker/run_query.h"
@@ -21,7 +22,7 @@ Result<std::string> StagedChanges::Stage(const warehouse::Target& target, const 
   staged->metadata.fields = {{std::string(kFile), "string"}, {std::string(kRow), "long"}, {std::string(kKind), "string"}};
   std::string stored = warehouse::ColumnList(staged->metadata), shown = stored;
   for (const tables::Field& field : target.snapshot->metadata.fields) {
-    const std::string column = engine::QuoteName(field.name);
+    const std::string column = text::QuoteSqlName(field.name);
     staged->metadata.fields.push_back({field.name, field.type});
     stored += ", CAST(" + column + " AS " + engine::EngineType(field.type) + ") AS " + column;
     shown += ", " + AsColumn(field, column);

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "common/text/ascii.h"
+#include "common/text/sql_template.h"
 
 namespace tusk::sql::files {
 namespace {
@@ -74,9 +75,7 @@ std::string Shape::EngineType() const {
   if (kind != Kind::kObject) return kScalarTypes[static_cast<size_t>(scalar.Decide())];
   std::string fields;
   for (const Shape& part : parts) {
-    fields += fields.empty() ? "\"" : ", \"";
-    for (const char c : part.name) fields.append(c == '"' ? 2 : 1, c);
-    fields += "\" " + part.EngineType();
+    fields += (fields.empty() ? "" : ", ") + FormatSql("{} {}", SqlName(part.name), RawSql(part.EngineType()));
   }
   return "STRUCT(" + fields + ")";
 }

@@ -4,6 +4,7 @@
 
 #include "common/base/try.h"
 #include "common/text/ascii.h"
+#include "common/text/sql_quoting.h"
 
 namespace tusk::sql::tables {
 namespace {
@@ -76,12 +77,6 @@ std::vector<SparkToken> SparkTokensOf(std::string_view sql) {
   return tokens;
 }
 
-std::string InQuotes(std::string_view value, char quote) {
-  std::string quoted(1, quote);
-  for (const char c : value) quoted.append(c == quote ? 2 : 1, c);
-  return quoted + quote;
-}
-
 bool IsSymbolAt(const std::vector<SparkToken>& tokens, size_t index, std::string_view symbol) {
   return index < tokens.size() && tokens[index].kind == SparkToken::Kind::kSymbol && tokens[index].value == symbol;
 }
@@ -105,14 +100,14 @@ std::optional<std::string> EngineTextOf(const std::vector<SparkToken>& tokens, s
     return index > 0 && tokens[index - 1].kind == Kind::kWord && IsAmong(words, tokens[index - 1].value);
   };
   switch (tokens[index].kind) {
-    case Kind::kQuotedName: return InQuotes(value, '"');
+    case Kind::kQuotedName: return text::QuoteSqlName(value);
     case Kind::kString:
-    case Kind::kDoubleQuoted: return InQuotes(value, '\'') + (follows(" like ilike ") ? " ESCAPE '\\'" : "");
+    case Kind::kDoubleQuoted: return text::QuoteSqlString(value) + (follows(" like ilike ") ? " ESCAPE '\\'" : "");
     case Kind::kNumber:
       if (value.find_first_not_of("0123456789.eE") != value.npos) return std::nullopt;
       return value;
     case Kind::kWord:
-      if (IsSymbolAt(tokens, index - 1, ".")) return InQuotes(value, '"');
+      if (IsSymbolAt(tokens, index - 1, ".")) return text::QuoteSqlName(value);
       if (follows(" as "))
         return IsAmong(" string int integer bigint smallint double date boolean decimal ", value) ? std::optional(value)
                                                                                                   : std::nullopt;
@@ -137,7 +132,8 @@ Result<std::string> SparkToEngineSql(std::string_view expression, const std::vec
   for (size_t i = 0, copied = 0; i < tokens.size(); copied = tokens[i++].end) {
     const SparkToken& token = tokens[i];
     const auto column = std::ranges::find_if(columns, [&](const Field& field) { return NamesColumn(tokens, i, field.name); });
-    const std::optional<std::string> translated = column != columns.end() ? InQuotes(column->name, '"') : EngineTextOf(tokens, i);
+    const std::optional<std::string> translated =
+        column != columns.end() ? text::QuoteSqlName(column->name) : EngineTextOf(tokens, i);
     if (!translated) return Status(Code::kUnimplemented, std::string(expression.substr(token.begin, token.end - token.begin)));
     sql.append(expression.substr(copied, token.begin - copied)).append(*translated);
   }
@@ -163,7 +159,7 @@ std::string SparkName(std::string_view name) {
       "right rlike select session_user some struct table time to top trailing union unique user using values where window with ";
   const bool is_plain = !name.empty() && !IsSparkDigit(name.front()) && std::ranges::all_of(name, IsSparkWordPart) &&
                         text::ToLower(name) == name && !IsAmong(kSparkKeywords, name) && !IsAmong(kReserved, name);
-  return is_plain ? std::string(name) : InQuotes(name, '`');
+  return is_plain ? std::string(name) : text::QuoteSqlName(name, text::SqlDialect::kHive);
 }
 
 }  // namespace tusk::sql::tables

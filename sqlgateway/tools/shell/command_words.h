@@ -42,7 +42,4 @@ Result<CopyCommand> ParseCopyCommand(std::string_view arguments);
 // "~/x" is in the home folder.
 std::string ExpandHome(const std::string& path);
 
-std::string QuoteLiteral(std::string_view text);  // for SQL: 'it''s'
-std::string QuoteName(std::string_view name);     // "Q 1", with quotes only where they are needed
-
 }  // namespace tusk::sql::shell

@@ -5,6 +5,7 @@
 #include <cctype>
 
 #include "common/text/ascii.h"
+#include "common/text/sql_quoting.h"
 #include "sqlgateway/tools/shell/command_words.h"
 
 namespace tusk::sql::shell {
@@ -192,7 +193,8 @@ std::vector<std::string> MatchingNames(std::string_view word, const std::vector<
   if (quoted) word.remove_prefix(1);
   std::vector<std::string> found;
   for (const std::string& name : names) {
-    if (quoted ? name.starts_with(word) : text::StartsWithIgnoreCase(name, word)) found.push_back(QuoteName(name));
+    if (quoted ? name.starts_with(word) : text::StartsWithIgnoreCase(name, word))
+      found.push_back(text::QuoteSqlNameIfNeeded(name));
   }
   std::sort(found.begin(), found.end());
   found.erase(std::unique(found.begin(), found.end()), found.end());

@@ -3,6 +3,7 @@
 #include <map>
 
 #include "common/base/try.h"
+#include "common/text/sql_template.h"
 
 namespace tusk::sql::shell {
 namespace {
@@ -18,7 +19,7 @@ std::string Where(const std::string& text, const std::string& schema, const std:
   const NamePattern pattern = ParseNamePattern(text);
   std::string where;
   const auto add = [&where](const std::string& column, const std::string& like) {
-    if (like != "%") where += " AND " + column + " LIKE " + QuoteLiteral(like) + " ESCAPE '!'";
+    if (like != "%") where += FormatSql(" AND {} LIKE {} ESCAPE '!'", RawSql(column), SqlString(like));
   };
   if (!pattern.name.empty()) add(name, pattern.name);
   if (!pattern.schema.empty()) {
@@ -189,7 +190,7 @@ Status DescribeRelations(PGconn* connection, const std::string& name, bool more,
 
 std::string RelationNamesSql(const std::string& schema) {
   const std::string where = schema.empty() ? "pg_catalog.pg_table_is_visible(c.oid) AND n.nspname <> 'pg_catalog'"
-                                           : "n.nspname LIKE " + QuoteLiteral(ParseNamePattern(schema).name) + " ESCAPE '!'";
+                                           : FormatSql("n.nspname LIKE {} ESCAPE '!'", SqlString(ParseNamePattern(schema).name));
   return "SELECT c.relname FROM pg_catalog.pg_class c JOIN pg_catalog.pg_namespace n ON n.oid = c.relnamespace WHERE c.relkind "
          "IN ('r', 'v', "
          "'m', 'f', 'p') AND " +

@@ -8,25 +8,13 @@
 
 #include "common/base/try.h"
 #include "common/text/ascii.h"
+#include "common/text/sql_quoting.h"
 #include "common/text/utf16.h"
 #include "sqlgateway/values/protocol/sql_error.h"
 #include "sqlgateway/values/strings/utf8.h"
 
 namespace tusk::sql::strings {
 namespace {
-
-// The key words of PostgreSQL 15 that cannot be used as every kind of name (its manual, appendix C), each between two spaces.
-constexpr std::string_view kQuotedKeywords =
-    " all analyse analyze and any array as asc asymmetric authorization between bigint binary bit boolean both case cast char "
-    "character check coalesce collate collation column concurrently constraint create cross current_catalog current_date "
-    "current_role current_schema current_time current_timestamp current_user dec decimal default deferrable desc distinct do "
-    "else end except exists extract false fetch float for foreign freeze from full grant greatest group grouping having "
-    "ilike in initially inner inout int integer intersect interval into is isnull join lateral leading least left like limit "
-    "localtime localtimestamp national natural nchar none normalize not notnull null nullif numeric offset on only or order "
-    "out outer overlaps overlay placing position precision primary real references returning right row select session_user "
-    "setof similar smallint some substring symmetric table tablesample then time timestamp to trailing treat trim true union "
-    "unique user using values varchar variadic verbose when where window with xmlattributes xmlconcat xmlelement xmlexists "
-    "xmlforest xmlnamespaces xmlparse xmlpi xmlroot xmlserialize xmltable ";
 
 // Reads the specifiers of format(), which have the form %[position$][-][width]type, and takes their arguments.
 class FormatWriter {
@@ -109,8 +97,8 @@ class FormatWriter {
     TUSK_ASSIGN(const auto argument, TakeArgument(position));
     if (type == 'I' && !argument) return Refuse("22004", "null values cannot be formatted as an SQL identifier");
     const std::string value = type == 's'   ? std::string(argument.value_or(""))
-                              : type == 'I' ? QuoteIdentifier(*argument)
-                              : argument    ? QuoteLiteral(*argument)
+                              : type == 'I' ? text::QuoteSqlNameIfNeeded(*argument)
+                              : argument    ? text::QuoteSqlString(*argument, text::SqlDialect::kPostgres)
                                             : "NULL";
     const auto wanted = static_cast<size_t>(std::abs(width));
     const size_t padding = wanted - std::min(wanted, CountCharacters(value));
@@ -156,21 +144,6 @@ std::string TakeNamePart(std::string_view* rest) {
 }
 
 }  // namespace
-
-std::string QuoteIdentifier(std::string_view name) {
-  const bool is_plain =
-      !name.empty() && !text::IsDigit(name[0]) && name.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789_") == name.npos;
-  if (is_plain && kQuotedKeywords.find(" " + std::string(name) + " ") == name.npos) return std::string(name);
-  std::string quoted = "\"";
-  for (const char c : name) quoted.append(c == '"' ? 2 : 1, c);
-  return quoted + '"';
-}
-
-std::string QuoteLiteral(std::string_view text) {
-  std::string quoted = text.find('\\') == text.npos ? "'" : "E'";
-  for (const char c : text) quoted.append(c == '\'' || c == '\\' ? 2 : 1, c);
-  return quoted + '\'';
-}
 
 Result<std::string> Format(std::string_view format, std::span<const std::optional<std::string_view>> arguments) {
   return FormatWriter(format, arguments).Write();

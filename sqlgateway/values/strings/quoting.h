@@ -1,4 +1,4 @@
-// PostgreSQL's functions that write or read SQL's own notation: quote_ident, quote_literal, format, parse_ident and unistr.
+// PostgreSQL's functions that write or read SQL's own notation: format, parse_ident and unistr.
 //
 // Errors: PostgreSQL's, with their SQLSTATE.
 // Thread: pure functions.
@@ -13,10 +13,6 @@
 #include "common/base/result.h"
 
 namespace tusk::sql::strings {
-
-// Adds double quotes unless PostgreSQL would read the name unchanged without them.
-std::string QuoteIdentifier(std::string_view name);
-std::string QuoteLiteral(std::string_view text);
 
 // The arguments are the text forms of the values.
 Result<std::string> Format(std::string_view format, std::span<const std::optional<std::string_view>> arguments);

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "common/text/ascii.h"
+#include "common/text/sql_template.h"
 #include "sqlgateway/values/types/type.h"
 
 namespace tusk::sql::types {
@@ -57,12 +58,6 @@ std::string TakeFieldName(std::string_view* text) {
   }
   *text = TrimTypeText(text->substr(at));
   return name;
-}
-
-std::string QuotedFieldName(std::string_view name) {
-  std::string quoted = "\"";
-  for (const char c : name) quoted.append(c == '"' ? 2 : 1, c);
-  return quoted + "\"";
 }
 
 // NAME(ARGUMENTS)[][]
@@ -208,7 +203,8 @@ std::string EngineTypeOf(const Type& type) {
   if (type.oid == oid::kRecord) {
     std::string list;
     for (size_t i = 0; i < type.fields.size(); ++i)
-      list += (i == 0 ? "" : ", ") + QuotedFieldName(EngineFieldName(type.fields, i)) + " " + EngineTypeOf(type.fields[i].type);
+      list += (i == 0 ? "" : ", ") +
+              FormatSql("{} {}", SqlName(EngineFieldName(type.fields, i)), RawSql(EngineTypeOf(type.fields[i].type)));
     return WithDimensions(list.empty() ? "VARCHAR" : "STRUCT(" + list + ")", type);
   }
   const BuiltInType* const known = FindBuiltInType(type.oid);
@@ -223,7 +219,8 @@ std::string TypeText(const Type& type) {
   std::string arguments;
   for (const Field& field : type.fields) {
     const bool plain = !field.name.empty() && field.name.find_first_of(" ,()\"'[]") == field.name.npos;
-    arguments += (arguments.empty() ? "" : ",") + (plain ? field.name : QuotedFieldName(field.name)) + " " + TypeText(field.type);
+    arguments +=
+        (arguments.empty() ? "" : ",") + (plain ? field.name : text::QuoteSqlName(field.name)) + " " + TypeText(field.type);
   }
   if (type.modifier >= 0 && type.oid == oid::kNumeric) {
     arguments = std::to_string(NumericPrecision(type.modifier)) + "," + std::to_string(NumericScale(type.modifier));

@@ -6,6 +6,7 @@
 
 #include "common/base/random.h"
 #include "common/base/try.h"
+#include "common/text/sql_template.h"
 #include "ingest/databases/capture/postgres/publication.h"
 
 namespace tusk::databases::capture {
@@ -14,8 +15,8 @@ namespace {
 constexpr auto kPatiently = PostgresSession::Wait::kPatiently;
 
 std::string FromItemOf(const PublishedTable& published) {
-  return (published.is_partitioned ? "" : "ONLY ") + QuoteName(published.table.name.schema) + "." +
-         QuoteName(published.table.name.name);
+  return (published.is_partitioned ? "" : "ONLY ") +
+         FormatSql("{}.{}", SqlName(published.table.name.schema), SqlName(published.table.name.name));
 }
 
 class PostgresSnapshot final : public SourceSnapshot {
@@ -48,7 +49,7 @@ class PostgresSnapshot final : public SourceSnapshot {
   Status Copy(const SourceTable& table, const std::function<Status(Row)>& take) override {
     const PublishedTable& published = tables_.at(table.name);
     std::string columns;
-    for (const SourceColumn& column : table.columns) columns += (columns.empty() ? "" : ", ") + QuoteName(column.name);
+    for (const SourceColumn& column : table.columns) columns += (columns.empty() ? "" : ", ") + text::QuoteSqlName(column.name);
     const std::string where = published.row_filter.empty() ? "" : " WHERE " + published.row_filter;
     std::vector<Field> fields;
     std::vector<Value> row;
@@ -80,7 +81,8 @@ class PostgresSnapshot final : public SourceSnapshot {
                 exporter->Query("CREATE_REPLICATION_SLOT " + slot + " TEMPORARY LOGICAL pgoutput EXPORT_SNAPSHOT", kPatiently));
     if (rows.size() != 1 || rows[0].size() < 3) return Corruption(DisplayName(address) + " has not told the slot's snapshot");
     position_ = rows[0][1];
-    return session_->Query("BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY; SET TRANSACTION SNAPSHOT " + QuoteText(rows[0][2]))
+    return session_
+        ->Query(FormatSql("BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY; SET TRANSACTION SNAPSHOT {}", SqlString(rows[0][2])))
         .status();
   }
 

@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "common/base/try.h"
+#include "common/text/sql_template.h"
 #include "ingest/databases/capture/postgres/postgres_snapshot.h"
 #include "ingest/databases/capture/postgres/publication.h"
 #include "ingest/databases/capture/postgres/replication_stream.h"
@@ -93,7 +94,7 @@ class PostgresSource final : public ChangeSource {
     TUSK_ASSIGN(const auto session, PostgresSession::Open(address_, PostgresSession::Use::kReplication));
     if (!creates_slot_) return CheckSlot(std::nullopt).status();
     return session
-        ->Query("CREATE_REPLICATION_SLOT " + QuoteName(slot_) + " LOGICAL pgoutput NOEXPORT_SNAPSHOT",
+        ->Query(FormatSql("CREATE_REPLICATION_SLOT {} LOGICAL pgoutput NOEXPORT_SNAPSHOT", SqlName(slot_)),
                 PostgresSession::Wait::kPatiently)
         .status();
   }
@@ -121,12 +122,12 @@ class PostgresSource final : public ChangeSource {
     TUSK_ASSIGN(position_, ParseLogPosition(position));
     TUSK_TRY(CheckSlot(position_.lsn).status());
     std::string names;
-    for (const std::string& name : publications_) names += (names.empty() ? "" : ",") + QuoteName(name);
+    for (const std::string& name : publications_) names += (names.empty() ? "" : ",") + text::QuoteSqlName(name);
     TUSK_ASSIGN(auto session, PostgresSession::Open(address_, PostgresSession::Use::kReplication));
-    TUSK_TRY(QueryWhenSlotIsFree(*session, "START_REPLICATION SLOT " + QuoteName(slot_) + " LOGICAL " +
-                                               pgoutput::LsnText(position_.last.lsn) + " (proto_version '1', publication_names " +
-                                               QuoteText(names) + ")")
-                 .status());
+    TUSK_TRY(
+        QueryWhenSlotIsFree(*session, FormatSql("START_REPLICATION SLOT {} LOGICAL {} (proto_version '1', publication_names {})",
+                                                SqlName(slot_), RawSql(pgoutput::LsnText(position_.last.lsn)), SqlString(names)))
+            .status());
     // Nobody else can move the slot from now on. The server begins at the slot's position if that is the later one.
     TUSK_ASSIGN(const Lsn confirmed, CheckSlot(position_.lsn));
     stream_ = std::make_unique<ReplicationStream>(std::move(session), confirmed);
@@ -191,7 +192,7 @@ class PostgresSource final : public ChangeSource {
   };
 
   std::string FromSlot() const {
-    return " FROM pg_replication_slots WHERE slot_name = " + QuoteText(slot_) + " AND database = current_database()";
+    return FormatSql(" FROM pg_replication_slots WHERE slot_name = {} AND database = current_database()", SqlString(slot_));
   }
 
   // Returns the slot's confirmed position. PostgreSQL would silently start later than it is asked to.

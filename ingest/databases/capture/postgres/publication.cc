@@ -4,6 +4,7 @@
 #include <cstdlib>
 
 #include "common/base/try.h"
+#include "common/text/sql_quoting.h"
 #include "ingest/databases/drivers/type_mapping.h"
 
 namespace tusk::databases::capture {
@@ -145,7 +146,7 @@ PublishedTable TableOfRows(std::span<const std::vector<std::string>> rows, const
 
 Result<PublishedTables> ReadPublishedTables(PostgresSession& session, const std::vector<std::string>& publications) {
   std::string names;
-  for (const std::string& name : publications) names += (names.empty() ? "" : ", ") + QuoteText(name);
+  for (const std::string& name : publications) names += (names.empty() ? "" : ", ") + text::QuoteSqlString(name);
   TUSK_ASSIGN(const auto existing, session.Query("SELECT pubname, system_identifier, EXISTS (TABLE pg_prepared_statements) "
                                                  "FROM pg_publication, pg_control_system()"));
   for (const std::string& name : publications) {

@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "common/base/try.h"
+#include "common/text/sql_template.h"
 #include "sqlgateway/server/worker/authorize.h"
 #include "sqlgateway/server/worker/hive/statements.h"
 #include "sqlgateway/server/worker/operations/operations.h"
@@ -120,9 +121,7 @@ Status AlterExternalTable(Work& work, FileChanges& files, HiveTable table, const
     TUSK_TRY(MoveExternalTable(work, table, location, &definition));
   }
   TUSK_TRY(files.Redefine(table.relation, definition));
-  return work.engine
-      .Describe("SELECT * FROM " + engine::QuoteName(table.relation.schema) + "." + engine::QuoteName(table.relation.name))
-      .status();
+  return work.engine.Describe(FormatSql("SELECT * FROM {}", SqlName(table.relation.schema, table.relation.name))).status();
 }
 
 // Returns the partitions that one statement may change.

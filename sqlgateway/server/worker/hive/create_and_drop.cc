@@ -3,6 +3,7 @@
 
 #include "common/base/try.h"
 #include "common/text/ascii.h"
+#include "common/text/sql_template.h"
 #include "dfs/protocol/path.h"
 #include "sqlgateway/execution/warehouse/field_properties.h"
 #include "sqlgateway/server/worker/authorize.h"
@@ -21,7 +22,7 @@ void DefineHiveRelation(Work& work, const dialect::Name& name, const catalog::De
 }
 
 Status CheckIsReadable(Work& work, const dialect::Name& name) {
-  return work.engine.Describe("SELECT * FROM " + engine::QuoteName(name.schema) + "." + engine::QuoteName(name.name)).status();
+  return work.engine.Describe(FormatSql("SELECT * FROM {}", SqlName(name.schema, name.name))).status();
 }
 
 // Moves the partition columns of CREATE TABLE AS to the end.

@@ -5,6 +5,7 @@
 
 #include "common/base/try.h"
 #include "common/text/ascii.h"
+#include "common/text/sql_quoting.h"
 #include "sqlgateway/language/hive/parse.h"
 #include "sqlgateway/language/hive/script.h"
 #include "sqlgateway/server/worker/hive/statements.h"
@@ -83,7 +84,7 @@ struct HiveDispatcher {
     TUSK_ASSIGN(const bool exists, work.names.SchemaExists(use.schema));
     if (!exists && use.schema != catalog::kPublic)
       return Refuse(sqlstate::kUndefinedSchema, "database \"" + use.schema + "\" does not exist");
-    TUSK_TRY(ChangeSetting("search_path", engine::QuoteName(use.schema), &work.state));
+    TUSK_TRY(ChangeSetting("search_path", text::QuoteSqlName(use.schema), &work.state));
     return Outcome{"USE"};
   }
   Result<Outcome> operator()(const hive::Set& set) const { return RunHiveSet(work, set); }

@@ -4,6 +4,7 @@
 #include <map>
 
 #include "common/base/try.h"
+#include "common/text/sql_template.h"
 #include "dfs/client/uri.h"
 #include "dfs/protocol/path.h"
 #include "sqlgateway/execution/warehouse/field_properties.h"
@@ -63,8 +64,7 @@ Status DescribeHiveDefinition(Work& work, HiveTable* table) {
   // The types of other relations are whatever their query or their files give today.
   if (!files::IsHiveTable(definition.options)) {
     TUSK_ASSIGN(const engine::Description described,
-                work.engine.Describe("SELECT * FROM " + engine::QuoteName(table->relation.schema) + "." +
-                                     engine::QuoteName(table->relation.name)));
+                work.engine.Describe(FormatSql("SELECT * FROM {}", SqlName(table->relation.schema, table->relation.name))));
     columns.resize(described.columns.size());
     for (size_t i = 0; i < columns.size(); ++i)
       columns[i] = {described.columns[i].name, described.columns[i].engine_type, columns[i].comment};

@@ -3,6 +3,7 @@
 
 #include "common/base/try.h"
 #include "common/text/ascii.h"
+#include "common/text/sql_template.h"
 #include "sqlgateway/execution/warehouse/table_properties.h"
 #include "sqlgateway/server/worker/hive/file_writer.h"
 #include "sqlgateway/server/worker/hive/statements.h"
@@ -33,7 +34,9 @@ Result<std::vector<hive::Value>> ValuesForTable(const HiveTable& table, const Pa
     const hive::Type& type = table.partition_columns()[i].type;
     if (text == nullptr) continue;
     values[table.data_columns().size() + i] = {
-        "CAST(" + (*text ? hive::QuoteString(**text) : "NULL") + " AS " + hive::EngineName(type) + ")", type};
+        FormatSql("CAST({} AS {})", *text ? SqlString(**text, text::SqlDialect::kDuckDb) : RawSql("NULL"),
+                  RawSql(hive::EngineName(type))),
+        type};
   }
   return values;
 }

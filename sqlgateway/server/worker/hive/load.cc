@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "common/base/try.h"
+#include "common/text/sql_template.h"
 #include "dfs/protocol/path.h"
 #include "sqlgateway/execution/warehouse/file_tables.h"
 #include "sqlgateway/execution/warehouse/write_rows.h"
@@ -63,7 +64,7 @@ Result<hive::Translation> RowsOfFiles(Work& work, const HiveTable& table, const 
     hive::Type type = table.columns[column].type;
     if (type.IsText()) type = {hive::kString};
     layout.columns.push_back({table.columns[column].name, type});
-    rows.values.push_back({"loaded." + hive::QuoteIdentifier(table.columns[column].name), type});
+    rows.values.push_back({FormatSql("loaded.{}", SqlName(table.columns[column].name)), type});
   }
   TUSK_ASSIGN(const catalog::Definition definition, HiveDefinitionOf(layout, found[0].status.path));
   warehouse::FileQuery query = warehouse::FileQueryOf(definition, "dfs://" + definition.location);

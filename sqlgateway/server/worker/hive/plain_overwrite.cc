@@ -3,6 +3,7 @@
 
 #include "common/base/try.h"
 #include "common/text/ascii.h"
+#include "common/text/sql_template.h"
 #include "sqlgateway/execution/warehouse/analysis.h"
 #include "sqlgateway/language/dialect/result_columns.h"
 #include "sqlgateway/language/dialect/scanner.h"
@@ -120,9 +121,10 @@ Result<dialect::Statement> ParseRewritten(const std::string& text, const dialect
 
 std::string InsertTextOf(const OverwriteSyntax& syntax, const dialect::Name& table, const std::vector<std::string>& columns) {
   std::vector<std::string> quoted;
-  for (const std::string& column : columns) quoted.push_back(engine::QuoteName(column));
-  return syntax.with + "INSERT INTO " + (table.schema.empty() ? "" : engine::QuoteName(table.schema) + ".") +
-         engine::QuoteName(table.name) + (columns.empty() ? " " : " (" + hive::JoinTexts(quoted) + ") ") + syntax.query;
+  for (const std::string& column : columns) quoted.push_back(text::QuoteSqlName(column));
+  return FormatSql("{}INSERT INTO {}{}{}{}", RawSql(syntax.with),
+                   RawSql(table.schema.empty() ? "" : FormatSql("{}.", SqlName(table.schema))), SqlName(table.name),
+                   RawSql(columns.empty() ? " " : " (" + hive::JoinTexts(quoted) + ") "), RawSql(syntax.query));
 }
 
 Result<std::vector<dialect::Statement>> ParseOnePlainStatement(const std::string& text, const dialect::Accepts& accepts) {
@@ -178,8 +180,9 @@ Result<uint64_t> OverwriteDeltaTable(Work& work, const AnalyzedOverwrite& overwr
     if (std::ranges::count(insert.columns, column.name) > 0)
       return Refuse(sqlstate::kNotSupported, "a value in PARTITION is not supported for \"" + column.name + "\"",
                     "Select it in the query.");
-    TUSK_ASSIGN(const analyzer::Expression value, warehouse::AnalyzeExpression(work, *text ? engine::QuoteText(**text) : "NULL",
-                                                                               {}, DeltaColumnOf(column).resolved));
+    TUSK_ASSIGN(
+        const analyzer::Expression value,
+        warehouse::AnalyzeExpression(work, *text ? text::QuoteSqlString(**text) : "NULL", {}, DeltaColumnOf(column).resolved));
     insert.columns.push_back(column.name);
     constants += ", " + value.sql;
   }

@@ -4,6 +4,7 @@
 
 #include "common/base/try.h"
 #include "common/text/ascii.h"
+#include "common/text/sql_template.h"
 #include "sqlgateway/server/worker/hive/statements.h"
 #include "sqlgateway/server/worker/listed_rows.h"
 #include "sqlgateway/storage/files/hive_table.h"
@@ -51,30 +52,13 @@ Result<Outcome> ShowRelations(Work& work, const hive::Show& show) {
   return ShowNames("tab_name", names, show.pattern);
 }
 
-std::string HiveLiteral(std::string_view text) {
-  std::string literal = "'";
-  for (const char c : text) {
-    if ((c & 0xE0) == 0) {
-      literal += {'\\', '0', static_cast<char>('0' + c / 8), static_cast<char>('0' + c % 8)};
-    } else {
-      literal.append(c == '\'' || c == '\\' ? "\\" : "").push_back(c);
-    }
-  }
-  return literal + "'";
-}
-
-std::string HiveIdentifier(std::string_view name) {
-  std::string quoted = "`";
-  for (const char c : name) quoted.append(c == '`' ? 2 : 1, c);
-  return quoted + "`";
-}
-
 std::string HiveColumnList(std::span<const hive::Column> columns) {
   std::vector<std::string> lines;
   for (const hive::Column& column : columns) {
-    lines.push_back("  " + HiveIdentifier(column.name) + " " + hive::HiveName(column.type) +
-                    (column.not_null ? " NOT NULL" : "") +
-                    (column.comment.empty() ? "" : " COMMENT " + HiveLiteral(column.comment)));
+    lines.push_back(FormatSql(
+        "  {} {}{}{}", SqlName(column.name, text::SqlDialect::kHive), RawSql(hive::HiveName(column.type)),
+        RawSql(column.not_null ? " NOT NULL" : ""),
+        RawSql(column.comment.empty() ? "" : FormatSql(" COMMENT {}", SqlString(column.comment, text::SqlDialect::kHive)))));
   }
   return "(\n" + hive::JoinTexts(lines, ",\n") + ")";
 }
@@ -88,17 +72,20 @@ Result<std::string> HiveCreateText(const HiveTable& table) {
                   "Describe it with tusk sql.");
   }
   std::string text = std::string(table.is_external() ? "CREATE EXTERNAL TABLE " : "CREATE TABLE ") +
-                     HiveIdentifier(table.relation.name) + HiveColumnList(table.data_columns());
+                     text::QuoteSqlName(table.relation.name, text::SqlDialect::kHive) + HiveColumnList(table.data_columns());
   hive::Properties properties = table.properties;
-  if (const auto comment = properties.extract("comment")) text += "\nCOMMENT " + HiveLiteral(comment.mapped());
+  if (const auto comment = properties.extract("comment"))
+    text += FormatSql("\nCOMMENT {}", SqlString(comment.mapped(), text::SqlDialect::kHive));
   if (table.partition_count > 0) text += "\nPARTITIONED BY " + HiveColumnList(table.partition_columns());
-  if (const auto serde = properties.extract(hive::kSerdeProperty)) text += "\nROW FORMAT SERDE " + HiveLiteral(serde.mapped());
+  if (const auto serde = properties.extract(hive::kSerdeProperty))
+    text += FormatSql("\nROW FORMAT SERDE {}", SqlString(serde.mapped(), text::SqlDialect::kHive));
   if (const auto format = properties.find(hive::kFormatProperty);
       format != properties.end() && format->second.find('.') == std::string::npos)
     text += "\nSTORED AS " + text::ToUpper(properties.extract(format).mapped());
-  if (table.is_external()) text += "\nLOCATION " + HiveLiteral(table.location());
+  if (table.is_external()) text += FormatSql("\nLOCATION {}", SqlString(table.location(), text::SqlDialect::kHive));
   std::vector<std::string> lines;
-  for (const auto& [name, value] : properties) lines.push_back("  " + HiveLiteral(name) + "=" + HiveLiteral(value));
+  for (const auto& [name, value] : properties)
+    lines.push_back(FormatSql("  {}={}", SqlString(name, text::SqlDialect::kHive), SqlString(value, text::SqlDialect::kHive)));
   return lines.empty() ? text : text + "\nTBLPROPERTIES (\n" + hive::JoinTexts(lines, ",\n") + ")";
 }
 

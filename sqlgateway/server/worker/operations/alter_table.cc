@@ -3,6 +3,7 @@
 
 #include "common/base/try.h"
 #include "common/text/ascii.h"
+#include "common/text/sql_template.h"
 #include "sqlgateway/execution/warehouse/analysis.h"
 #include "sqlgateway/execution/warehouse/column_grants.h"
 #include "sqlgateway/execution/warehouse/delta_properties.h"
@@ -167,7 +168,7 @@ Status Apply(Work& work, const dialect::AlterAction& action, const warehouse::Ta
     case AlterKind::kSetType: {
       TUSK_TRY(found.status());
       // The new values are computed from the rows as they were before the statement.
-      if (shape->values[*found] != "r." + engine::QuoteName(action.column))
+      if (shape->values[*found] != FormatSql("r.{}", SqlName(action.column)))
         return Refuse(sqlstate::kNotSupported,
                       "cannot alter type of column \"" + action.column + "\" in the statement that adds or converts it");
       TUSK_ASSIGN(const dialect::ColumnDefinition column, ResolveColumn(work, action.added));
@@ -236,7 +237,7 @@ Result<warehouse::Target> WithReadableColumns(warehouse::Target target, const Ne
     if (names.insert(text::ToLower(field.name)).second) {
       readable->metadata.fields.push_back(field);
     } else if (warehouse::ColumnNumber(shape.metadata, target.relation.name, field.name).ok() ||
-               std::ranges::count(shape.values, "r." + engine::QuoteName(field.name)) > 0) {
+               std::ranges::count(shape.values, FormatSql("r.{}", SqlName(field.name))) > 0) {
       return Refuse(sqlstate::kNotSupported,
                     "cannot read column \"" + field.name + "\", because an earlier column has its name in another letter case",
                     "Drop the column to make the table readable.");
@@ -281,7 +282,7 @@ Status AlterColumnsAndConstraints(Work& work, const catalog::Relation& relation,
                                   const std::vector<dialect::AlterAction>& actions) {
   TUSK_ASSIGN(const warehouse::Target target, OpenAsOwner(work, {relation.schema, relation.name}));
   NewShape shape{target.snapshot->metadata, target.snapshot->protocol, {}};
-  for (const tables::Field& field : shape.metadata.fields) shape.values.push_back("r." + engine::QuoteName(field.name));
+  for (const tables::Field& field : shape.metadata.fields) shape.values.push_back(FormatSql("r.{}", SqlName(field.name)));
   std::vector<std::string> kept = NamesOfFields(shape.metadata);
   for (const dialect::AlterAction& action : actions) {
     const auto is_retention = [](const auto& option) { return text::ToLower(option.first).ends_with("retentionduration"); };

@@ -6,6 +6,7 @@
 #include "common/base/try.h"
 #include "common/base/units.h"
 #include "common/text/ascii.h"
+#include "common/text/sql_template.h"
 #include "dfs/protocol/path.h"
 #include "sqlgateway/execution/warehouse/analysis.h"
 #include "sqlgateway/execution/warehouse/commit.h"
@@ -110,8 +111,7 @@ Result<Outcome> DefineFiles(Work& work, const dialect::CreateTable& create, cons
   // What cannot be read is said now, and columns that were not given are those of the files.
   work.transaction.Add(
       {warehouse::NameChange::Kind::kDefine, schema, create.name.name, "", "", catalog::ToJson(definition), false});
-  TUSK_ASSIGN(const auto found,
-              work.engine.Describe("SELECT * FROM " + engine::QuoteName(schema) + "." + engine::QuoteName(create.name.name)));
+  TUSK_ASSIGN(const auto found, work.engine.Describe(FormatSql("SELECT * FROM {}", SqlName(schema, create.name.name))));
   if (definition.columns.empty()) {
     for (const engine::Column& column : found.columns) definition.columns.push_back({column.name, column.engine_type});
     work.transaction.Add(

@@ -1,4 +1,5 @@
 #include "common/base/try.h"
+#include "common/text/sql_template.h"
 #include "sqlgateway/execution/warehouse/field_properties.h"
 #include "sqlgateway/execution/warehouse/table_properties.h"
 #include "sqlgateway/server/worker/authorize.h"
@@ -11,12 +12,12 @@ namespace tusk::sql::worker {
 Result<Outcome> Run(Work& work, const dialect::Delete& erase) {
   TUSK_ASSIGN(const warehouse::Target target, OpenForChange(work, erase));
   if (warehouse::HasAttachedPartitions(target.snapshot->metadata)) return RunOnPartitions(work, target, erase);
-  const std::string name = erase.alias.empty() ? erase.table.name : erase.alias, alias = engine::QuoteName(name);
+  const std::string name = erase.alias.empty() ? erase.table.name : erase.alias, alias = text::QuoteSqlName(name);
   std::string list = PlaceOf(alias) + ", 'd' AS " + std::string(kKind);
   if (!erase.using_tables.empty()) list = "DISTINCT ON (" + alias + ".tusk_file, " + alias + ".file_row_number) " + list;
   // Only RETURNING needs the values of the rows.
   for (const tables::Field& field : target.snapshot->metadata.fields)
-    list += ", " + (erase.returning.empty() ? AsColumn(field, "NULL") : alias + "." + engine::QuoteName(field.name));
+    list += ", " + (erase.returning.empty() ? AsColumn(field, "NULL") : FormatSql("{}.{}", RawSql(alias), SqlName(field.name)));
   std::string select = erase.with + " SELECT " + list + " FROM " + warehouse::RowSource(work, target) + " AS " + alias;
   if (!erase.using_tables.empty()) select += ", " + erase.using_tables;
   if (!erase.where.empty()) select += " WHERE " + erase.where;

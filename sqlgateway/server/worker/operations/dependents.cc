@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "common/base/try.h"
+#include "common/text/sql_template.h"
 #include "sqlgateway/execution/warehouse/analysis.h"
 #include "sqlgateway/execution/warehouse/delta_properties.h"
 #include "sqlgateway/execution/warehouse/table_properties.h"
@@ -48,12 +49,13 @@ std::string WithReplacements(const warehouse::Dependent& dependent,
           const bool is_relation = reference.kind == Reference::Kind::kRelation;
           if (is_relation && written.kind == Reference::Kind::kColumn && written.qualifiers > 1 &&
               written.name.schema == reference.name.name)
-            return Identifier(written.name.schema) + "." + (written.name.name.empty() ? "*" : Identifier(written.name.name));
+            return FormatSql("{}.{}", dialect::ShortSqlName(written.name.schema),
+                             written.name.name.empty() ? RawSql("*") : dialect::ShortSqlName(written.name.name));
           if (reference.begin != written.begin || reference.kind != written.kind) continue;
           const std::optional<std::string> text = replacement(reference);
-          const bool keeps_name = text && text->ends_with("." + Identifier(reference.name.name));
+          const bool keeps_name = text && text->ends_with(FormatSql(".{}", dialect::ShortSqlName(reference.name.name)));
           if (!text || !is_relation || !has_from || !reference.alias.empty() || keeps_name) return text;
-          return *text + " AS " + Identifier(reference.name.name);
+          return FormatSql("{} AS {}", RawSql(*text), dialect::ShortSqlName(reference.name.name));
         }
         return std::nullopt;
       });
@@ -81,7 +83,9 @@ std::optional<std::string> FormerColumns(const Reference& reference, const std::
     const bool is_read = i < before.size() && ReadsColumn(reference, before[i]);
     const bool is_new_name = i >= before.size() || before[i] != after[i];
     differs |= is_new_name && (is_read || ReadsColumn(reference, after[i]));
-    if (is_read) list += (list.empty() ? "" : ", ") + Identifier(after[i]) + (is_new_name ? " AS " + Identifier(before[i]) : "");
+    if (is_read)
+      list += (list.empty() ? "" : ", ") + Identifier(after[i]) +
+              (is_new_name ? FormatSql(" AS {}", dialect::ShortSqlName(before[i])) : "");
   }
   if (!differs || reference.kind != Reference::Kind::kRelation) return std::nullopt;
   return "(SELECT " + (list.empty() ? "1" : list) + " FROM " + warehouse::QualifiedName(reference.name) + ")";

@@ -9,6 +9,7 @@
 #include "common/base/random.h"
 #include "common/base/try.h"
 #include "common/text/ascii.h"
+#include "common/text/sql_template.h"
 #include "sqlgateway/execution/jobs/batch_plan.h"
 #include "sqlgateway/execution/warehouse/file_tables.h"
 #include "sqlgateway/language/dialect/result_columns.h"
@@ -21,14 +22,14 @@ namespace {
 
 constexpr std::string_view kExportScheme = "dfs://";
 
-std::string QuotedList(const std::vector<std::string>& items, std::string (*quote)(std::string_view)) {
+SqlArgument SqlStringList(const std::vector<std::string>& items) {
   std::string list;
-  for (const std::string& item : items) list += (list.empty() ? "" : ", ") + quote(item);
-  return "(" + list + ")";
+  for (const std::string& item : items) list += list.empty() ? SqlString(item).sql() : FormatSql(", {}", SqlString(item));
+  return RawSql(list);
 }
 
 std::string OutputSql(const std::string& value, const types::Type& type) {
-  return "tusk_output(" + value + ", " + engine::QuoteText(types::TypeText(type)) + ")";
+  return FormatSql("tusk_output({}, {})", RawSql(value), SqlString(types::TypeText(type)));
 }
 
 // Converts a value that Parquet could not hold, or that only this engine could read.
@@ -48,8 +49,9 @@ std::string ParquetExportSql(const std::string& value, const types::Type& type, 
                        "a Parquet interval cannot be negative, or have microseconds or 1193 hours", "",
                        "Cast the interval to text."};
   const auto part = [&value](const char* field) { return std::string("system.main.date_part('") + field + "', " + value + ")"; };
-  return "CASE WHEN " + part("microseconds") + " % 1000 <> 0 OR " + part("hours") + " >= 1193 OR contains(CAST(" + value +
-         " AS VARCHAR), '-') THEN error(" + engine::QuoteText(EncodeSqlError(error)) + ") ELSE " + value + " END";
+  return FormatSql("CASE WHEN {} % 1000 <> 0 OR {} >= 1193 OR contains(CAST({} AS VARCHAR), '-') THEN error({}) ELSE {} END",
+                   RawSql(part("microseconds")), RawSql(part("hours")), RawSql(value), SqlString(EncodeSqlError(error)),
+                   RawSql(value));
 }
 
 // The query, and the options of the engine's COPY that describe one file.
@@ -86,20 +88,21 @@ Result<ExportPlan> PlanExport(Work& work, const std::string& query, const dialec
     } else if (engine::ValueKindOf(type) != text::ValueKind::kDate && !type.Is(types::oid::kBool)) {
       value = OutputSql(value, type);
     }
-    list += (i == 0 ? "" : ", ") + value + " AS " + engine::QuoteName(column.name);
+    list += (i == 0 ? "" : ", ") + FormatSql("{} AS {}", RawSql(value), SqlName(column.name));
   }
   ExportPlan plan{"SELECT " + list + " FROM (" + query + ") AS exported(" + aliases + ")", ""};
   if (files::IsEngineFormat(options.format)) {
     plan.options = "FORMAT " + std::string(files::NameOf(options.format));
     if (!options.compression.empty())
-      plan.options += ", COMPRESSION " + engine::QuoteText(options.compression == "none" ? "uncompressed" : options.compression);
+      plan.options +=
+          FormatSql(", COMPRESSION {}", SqlString(options.compression == "none" ? "uncompressed" : options.compression));
     return plan;
   }
   // The path may have decided the format and the compression.
   std::vector<std::string> words = {"format", std::string(files::NameOf(options.format)), "compression", options.compression};
   for (const auto& [name, value] : copy.options) words.insert(words.end(), {name, value});
-  plan.options = "FORMAT tusk_text, TUSK_OPTIONS " + QuotedList(words, engine::QuoteText) + ", TUSK_TYPES " +
-                 QuotedList(type_texts, engine::QuoteText);
+  plan.options =
+      FormatSql("FORMAT tusk_text, TUSK_OPTIONS ({}), TUSK_TYPES ({})", SqlStringList(words), SqlStringList(type_texts));
   return plan;
 }
 
@@ -115,7 +118,7 @@ class FileExport {
   ~FileExport() { static_cast<void>(fs_.Delete(scratch_, true, dfs::Trash::kSkip)); }
 
   Result<uint64_t> WriteFile(const ExportPlan& plan) {
-    const std::string to = " TO " + engine::QuoteText(std::string(kExportScheme) + scratch_) + " (" + plan.options + ")";
+    const std::string to = FormatSql(" TO {} ({})", SqlString(std::string(kExportScheme) + scratch_), RawSql(plan.options));
     TUSK_ASSIGN(const auto report, warehouse::ReadAllRows(work_, "COPY (" + plan.select + ")" + to));
     TUSK_TRY(fs_.Rename(scratch_, path_, dfs::Existing::kReplace));
     return std::strtoull(report.at(0).at(0).value_or("0").c_str(), nullptr, 10);
@@ -158,7 +161,7 @@ class FileExport {
     std::string url = std::string(kExportScheme) + directory,
                 more = ", OVERWRITE_OR_IGNORE true, FILENAME_PATTERN '{attempt}-{uuid}'";
     if (!options.partition_by.empty()) {
-      more += ", PARTITION_BY " + QuotedList(options.partition_by, engine::QuoteName);
+      more += FormatSql(", PARTITION_BY ({})", SqlNameList(options.partition_by));
     } else if (text::ToUpper(plan.select).find("ORDER BY") == std::string::npos) {
       more += ", PER_THREAD_OUTPUT true";
     } else {
@@ -166,7 +169,7 @@ class FileExport {
       url += "/{attempt}";
       more.clear();
     }
-    return " TO " + engine::QuoteText(url) + " (" + plan.options + more + ", RETURN_STATS true)";
+    return FormatSql(" TO {} ({}{}, RETURN_STATS true)", SqlString(url), RawSql(plan.options), RawSql(more));
   }
 
   Status NotEmpty() const {

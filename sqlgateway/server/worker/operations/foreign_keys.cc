@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "common/base/try.h"
+#include "common/text/sql_template.h"
 #include "sqlgateway/execution/warehouse/analysis.h"
 #include "sqlgateway/execution/warehouse/field_properties.h"
 #include "sqlgateway/execution/warehouse/table_properties.h"
@@ -101,9 +102,10 @@ std::string QueryOfVanishedKeys(Work& work, const warehouse::Target& target, con
   const std::vector<std::string>& columns = vanished.referring->key.referenced_columns;
   std::string list, differs;
   for (size_t i = 0; i < columns.size(); ++i) {
-    const std::string column = engine::QuoteName(columns[i]), number = std::to_string(i);
-    const std::string before = warehouse::ComparedColumn(target.snapshot->metadata, columns[i], "old." + column),
-                      after = warehouse::ComparedColumn(target.snapshot->metadata, columns[i], "new." + column);
+    const SqlArgument column = SqlName(columns[i]);
+    const std::string number = std::to_string(i);
+    const std::string before = warehouse::ComparedColumn(target.snapshot->metadata, columns[i], FormatSql("old.{}", column)),
+                      after = warehouse::ComparedColumn(target.snapshot->metadata, columns[i], FormatSql("new.{}", column));
     list += (i == 0 ? "" : ", ") + before + " AS old_" + number;
     if (vanished.is_update) list += ", " + after + " AS new_" + number;
     // As in PostgreSQL, a key has changed even if the new value is equal and only looks different.
@@ -123,7 +125,7 @@ Status ChangeReferringRows(Work& work, const tables::Metadata& referenced, const
     const std::string number = std::to_string(i);
     // The comparison is that of the referenced column's type.
     const std::string own =
-        warehouse::ComparedColumn(target.snapshot->metadata, key.columns[i], "referring." + engine::QuoteName(key.columns[i]));
+        warehouse::ComparedColumn(target.snapshot->metadata, key.columns[i], FormatSql("referring.{}", SqlName(key.columns[i])));
     update.where += (i == 0 ? "" : " AND ") + warehouse::ComparedColumn(referenced, key.referenced_columns[i], own) +
                     " = vanished.old_" + number;
     TUSK_ASSIGN(const size_t column, warehouse::ColumnNumber(target.snapshot->metadata, table.name, key.columns[i]));
@@ -191,9 +193,10 @@ Status ValidateConstraint(Work& work, const warehouse::Target& table, const tabl
     if (key.name != name) continue;
     std::string has_key, matches;
     for (size_t i = 0; i < key.columns.size(); ++i) {
-      const std::string column = "referring." + dialect::Identifier(key.columns[i]);
+      const std::string column = FormatSql("referring.{}", dialect::ShortSqlName(key.columns[i]));
       has_key += (i == 0 ? "" : key.match_full ? " OR " : " AND ") + column + " IS NOT NULL";
-      matches += (i == 0 ? "" : " AND ") + column + " = referenced." + dialect::Identifier(key.referenced_columns[i]);
+      matches += (i == 0 ? "" : " AND ") +
+                 FormatSql("{} = referenced.{}", RawSql(column), dialect::ShortSqlName(key.referenced_columns[i]));
     }
     TUSK_ASSIGN(
         const analyzer::Analyzed query,

@@ -1,6 +1,7 @@
 #include <algorithm>
 
 #include "common/base/try.h"
+#include "common/text/sql_template.h"
 #include "sqlgateway/execution/warehouse/field_properties.h"
 #include "sqlgateway/execution/warehouse/foreign_tables.h"
 #include "sqlgateway/execution/warehouse/unique_keys.h"
@@ -49,7 +50,7 @@ std::string HaveAKeyInCommon(const tables::Metadata& metadata, const Keys& keys,
   for (const std::vector<std::string>& key : keys) {
     std::vector<std::string> all;
     for (const std::string& column : key) {
-      const std::string name = "." + engine::QuoteName(column);
+      const std::string name = FormatSql(".{}", SqlName(column));
       all.push_back(warehouse::ComparedColumn(metadata, column, left + name) + " = " +
                     warehouse::ComparedColumn(metadata, column, right + name));
     }
@@ -93,7 +94,7 @@ Status KeepFirstOfEachKey(Work& work, const tables::Metadata& metadata, const Ke
 Status CheckProposedRows(Work& work, const warehouse::Target& target) {
   std::vector<std::string> values;
   for (const tables::Field& field : target.snapshot->metadata.fields)
-    values.push_back("excluded." + engine::QuoteName(field.name));
+    values.push_back(FormatSql("excluded.{}", SqlName(field.name)));
   TUSK_ASSIGN(const std::string checked, warehouse::CheckedRows(work, target,
                                                                 "SELECT " + warehouse::FittedColumns(target, values) + " FROM " +
                                                                     std::string(kExcluded) + " AS excluded"));
@@ -114,11 +115,12 @@ Result<bool> HasRepeatedKey(Work& work, const tables::Metadata& metadata, const 
 
 // A proposed row has no effect if it fails the WHERE clause of DO UPDATE, unless an earlier one has updated the same row.
 Status DropRowsWithoutEffect(Work& work, const warehouse::Target& target, const dialect::Merge& merge, const std::string& where) {
-  const std::string alias = engine::QuoteName(merge.alias);
-  const std::string matches = "SELECT excluded.tusk_position, bool_or((" + where + ") IS TRUE) OVER (PARTITION BY " + alias +
-                              ".tusk_file, " + alias + ".file_row_number ORDER BY excluded.tusk_position) AS is_updated FROM " +
-                              warehouse::RowSource(work, target) + " AS " + alias + " JOIN " + merge.source + " ON " +
-                              merge.condition;
+  const SqlArgument alias = SqlName(merge.alias);
+  const std::string matches = FormatSql(
+      "SELECT excluded.tusk_position, bool_or(({}) IS TRUE) OVER (PARTITION BY {}.tusk_file, {}.file_row_number ORDER BY "
+      "excluded.tusk_position) AS is_updated FROM {} AS {} JOIN {} ON {}",
+      RawSql(where), alias, alias, RawSql(warehouse::RowSource(work, target)), alias, RawSql(merge.source),
+      RawSql(merge.condition));
   return warehouse::ReadAllRows(work, "DELETE FROM " + std::string(kExcluded) +
                                           " WHERE tusk_position IN (SELECT tusk_position FROM (" + matches +
                                           ") GROUP BY tusk_position HAVING NOT bool_or(is_updated))")
@@ -132,7 +134,7 @@ Result<uint64_t> MergeNewRows(Work& work, const warehouse::Target& target, const
   TUSK_ASSIGN(const Keys keys, KeysOf(target, conflict));
   TUSK_TRY(CheckProposedRows(work, target));
   const tables::Metadata& metadata = target.snapshot->metadata;
-  const std::string alias = engine::QuoteName(name), table(kExcluded);
+  const std::string alias = text::QuoteSqlName(name), table(kExcluded);
   dialect::Merge merge{.table = insert.table,
                        .alias = name,
                        .source = table + " AS excluded",
@@ -159,7 +161,7 @@ Result<uint64_t> MergeNewRows(Work& work, const warehouse::Target& target, const
   dialect::MergeAction& added = merge.actions.emplace_back();
   added.kind = Kind::kInsert;
   for (const tables::Field& field : target.snapshot->metadata.fields)
-    added.assignments.push_back({field.name, "excluded." + engine::QuoteName(field.name)});
+    added.assignments.push_back({field.name, FormatSql("excluded.{}", SqlName(field.name))});
   // Another's new row with the same key makes a difference.
   return MergeInto(work, target, merge, true);
 }

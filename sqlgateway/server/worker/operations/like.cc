@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "common/base/try.h"
+#include "common/text/sql_template.h"
 #include "sqlgateway/execution/warehouse/analysis.h"
 #include "sqlgateway/execution/warehouse/dependencies.h"
 #include "sqlgateway/execution/warehouse/field_properties.h"
@@ -38,7 +39,7 @@ Result<tables::Field> FieldLike(Work& work, const dialect::LikeClause& like, con
     return field;
   }
   const std::string text = sequence.name.empty() ? warehouse::DefaultTextOf(original)
-                                                 : "nextval(" + engine::QuoteText(warehouse::QualifiedName(sequence)) + ")";
+                                                 : FormatSql("nextval({})", SqlString(warehouse::QualifiedName(sequence)));
   TUSK_TRY(SetColumnDefault(work, like.defaults ? text : "", &field));
   // Earlier releases stored only the engine's dialect.
   if (like.defaults && text.empty()) copy(property::kDefault);

@@ -1,4 +1,5 @@
 #include "common/base/try.h"
+#include "common/text/sql_template.h"
 #include "sqlgateway/server/worker/authorize.h"
 #include "sqlgateway/server/worker/operations/operations.h"
 #include "sqlgateway/server/worker/row_changes.h"
@@ -20,7 +21,7 @@ std::string Choose(const std::vector<const dialect::MergeAction*>& actions,
 
 Result<std::string> QueryOfMerge(Work& work, const warehouse::Target& target, const dialect::Merge& merge) {
   const auto& fields = target.snapshot->metadata.fields;
-  const std::string alias = engine::QuoteName(merge.alias.empty() ? merge.table.name : merge.alias);
+  const std::string alias = text::QuoteSqlName(merge.alias.empty() ? merge.table.name : merge.alias);
   std::vector<dialect::MergeAction> actions = merge.actions;
   std::vector<const dialect::MergeAction*> matched, unmatched;
   for (dialect::MergeAction& action : actions) {
@@ -54,7 +55,7 @@ Result<std::string> QueryOfMerge(Work& work, const warehouse::Target& target, co
   std::string added = "NULL AS " + std::string(kFile) + ", NULL AS " + std::string(kRow) + ", " +
                       Choose(unmatched, kind_of, "'n'") + " AS " + std::string(kKind);
   for (const tables::Field& field : fields) {
-    const std::string old = alias + "." + engine::QuoteName(field.name);
+    const std::string old = FormatSql("{}.{}", RawSql(alias), SqlName(field.name));
     changed += ", " + AsColumn(field, Choose(matched, value_of(field, old), old));
     added += ", " + AsColumn(field, Choose(unmatched, value_of(field, "NULL"), "NULL"));
   }

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "common/base/try.h"
+#include "common/text/sql_template.h"
 #include "sqlgateway/execution/warehouse/field_properties.h"
 #include "sqlgateway/execution/warehouse/partitions.h"
 #include "sqlgateway/language/dialect/writer.h"
@@ -178,7 +179,7 @@ Result<Outcome> ChangeEachPartition(Work& work, const warehouse::Target& table, 
 void UseAttachedPartitions(tables::Metadata* metadata) {
   const std::string strategy = metadata->configuration.erase(kRangeProperty) > 0 ? "RANGE" : "LIST";
   metadata->configuration[warehouse::kPartitionKeyProperty] =
-      strategy + " (" + dialect::Identifier(metadata->partition_columns.at(0)) + ")";
+      FormatSql("{} ({})", RawSql(strategy), dialect::ShortSqlName(metadata->partition_columns.at(0)));
   metadata->partition_columns.clear();
 }
 

@@ -3,6 +3,7 @@
 
 #include "common/base/random.h"
 #include "common/base/try.h"
+#include "common/text/sql_template.h"
 #include "sqlgateway/execution/warehouse/field_properties.h"
 #include "sqlgateway/execution/warehouse/sequences.h"
 #include "sqlgateway/execution/warehouse/table_properties.h"
@@ -64,7 +65,7 @@ Status SetSequenceOwner(Work& work, const dialect::Name& name, const dialect::Op
       return Refuse(sqlstate::kNotSupported, "cannot change ownership of identity sequence");
     const auto disown = [&](tables::Field* field) -> Status {
       if (warehouse::FieldProperty(*field, warehouse::field_property::kSequence) == name.name)
-        TUSK_TRY(SetColumnDefault(work, "nextval(" + engine::QuoteText(warehouse::QualifiedName(name)) + ")", field));
+        TUSK_TRY(SetColumnDefault(work, FormatSql("nextval({})", SqlString(warehouse::QualifiedName(name))), field));
       warehouse::SetOwnedBy(name.name, false, field);
       return OkStatus();
     };

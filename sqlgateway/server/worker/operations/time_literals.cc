@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "common/base/try.h"
+#include "common/text/sql_template.h"
 #include "sqlgateway/execution/warehouse/analysis.h"
 #include "sqlgateway/execution/warehouse/write_rows.h"
 #include "sqlgateway/language/dialect/scanner.h"
@@ -59,10 +60,10 @@ Result<std::string> LiteralOfConstant(Work& work, const std::string& sql, const 
   SessionState with_iso{.settings = work.state.settings};
   with_iso.settings["datestyle"] = "ISO" + style.substr(std::min(style.find(','), style.size()));
   TUSK_TRY(work.engine.SetTimeZone(SessionTime(with_iso)));
-  const auto rows = warehouse::ReadAllRows(work, "SELECT tusk_output(" + sql + ", " + engine::QuoteText(type_text) + ")");
+  const auto rows = warehouse::ReadAllRows(work, FormatSql("SELECT tusk_output({}, {})", RawSql(sql), SqlString(type_text)));
   TUSK_TRY(work.engine.SetTimeZone(SessionTime(work.state)));
   TUSK_TRY(rows.status());
-  return rows->at(0).at(0) ? dialect::Quoted(*(*rows)[0][0]) : "NULL";
+  return rows->at(0).at(0) ? text::QuoteSqlString(*(*rows)[0][0]) : "NULL";
 }
 
 Result<std::string> FreezeTimeLiterals(Work& work, std::string text, const Translator& translate) {
@@ -76,7 +77,7 @@ Result<std::string> FreezeTimeLiterals(Work& work, std::string text, const Trans
     const std::vector<size_t> places = PlacesOfLiteral(text, literal);
     if (places.empty()) continue;
     TUSK_ASSIGN(const std::string frozen,
-                LiteralOfConstant(work, "tusk_input(" + literal + ", " + engine::QuoteText(type) + ")", type));
+                LiteralOfConstant(work, FormatSql("tusk_input({}, {})", RawSql(literal), SqlString(type)), type));
     if (frozen == literal) continue;
     // The same characters may also stand for a string or another type. The translation shows which of the places are meant.
     for (const size_t place : places) {

@@ -1,6 +1,7 @@
 #include <algorithm>
 
 #include "common/base/try.h"
+#include "common/text/sql_template.h"
 #include "sqlgateway/execution/warehouse/table_properties.h"
 #include "sqlgateway/server/worker/authorize.h"
 #include "sqlgateway/server/worker/operations/operations.h"
@@ -13,9 +14,9 @@ Result<Outcome> Run(Work& work, const dialect::Update& update) {
   TUSK_ASSIGN(const warehouse::Target target, OpenForChange(work, update));
   if (warehouse::HasAttachedPartitions(target.snapshot->metadata)) return RunOnPartitions(work, target, update);
   const auto& fields = target.snapshot->metadata.fields;
-  const std::string name = update.alias.empty() ? update.table.name : update.alias, alias = engine::QuoteName(name);
+  const std::string name = update.alias.empty() ? update.table.name : update.alias, alias = text::QuoteSqlName(name);
   std::vector<std::string> values;
-  for (const tables::Field& field : fields) values.push_back(alias + "." + engine::QuoteName(field.name));
+  for (const tables::Field& field : fields) values.push_back(FormatSql("{}.{}", RawSql(alias), SqlName(field.name)));
   std::vector<std::string> columns;
   for (const dialect::Assignment& assignment : update.assignments) columns.push_back(assignment.column);
   for (auto column = columns.begin(); column != columns.end(); ++column) {

@@ -5,6 +5,7 @@
 #include <mutex>
 
 #include "common/base/try.h"
+#include "common/text/sql_template.h"
 #include "sqlgateway/execution/engine/copy_source.h"
 #include "sqlgateway/execution/warehouse/engine_calls.h"
 #include "sqlgateway/server/worker/remote/foreign_tables.h"
@@ -135,8 +136,8 @@ Result<std::string> ForeignScans::QueryOf(const catalog::Relation& table, const 
   if (rows.empty()) return Refuse(sqlstate::kNotSupported, "a foreign table is read by one worker");
   std::string list;
   for (size_t i = 0; i < opened.types.size(); ++i) {
-    list += (i == 0 ? "CAST(c" : ", CAST(c") + std::to_string(i) + " AS " + types::EngineTypeOf(opened.types[i]) + ") AS " +
-            engine::QuoteName(table.definition->columns[i].name);
+    list += (i == 0 ? "" : ", ") + FormatSql("CAST(c{} AS {}) AS {}", i, RawSql(types::EngineTypeOf(opened.types[i])),
+                                             SqlName(table.definition->columns[i].name));
   }
   return "SELECT " + list + " FROM " + rows;
 }

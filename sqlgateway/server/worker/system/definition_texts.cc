@@ -4,6 +4,7 @@
 #include <optional>
 #include <utility>
 
+#include "common/text/sql_template.h"
 #include "sqlgateway/execution/warehouse/engine_calls.h"
 #include "sqlgateway/execution/warehouse/user_objects.h"
 #include "sqlgateway/language/dialect/output_names.h"
@@ -39,7 +40,7 @@ class NameQualifier {
         if (!written) continue;
         if (!is_sequence) return written;
         const bool has_cast = text.compare(reference.end, 2, "::") == 0;
-        return engine::QuoteText(*written) + (has_cast ? "" : "::regclass");
+        return text::QuoteSqlString(*written) + (has_cast ? "" : "::regclass");
       }
       return std::nullopt;
     };
@@ -95,7 +96,8 @@ std::string StoredTypeText(SystemCatalog& catalog, const std::string& stored) {
 }
 
 std::string ParameterText(SystemCatalog& catalog, const catalog::FunctionParameter& parameter) {
-  return (parameter.name.empty() ? "" : Identifier(parameter.name) + " ") + StoredTypeText(catalog, parameter.type);
+  return (parameter.name.empty() ? "" : FormatSql("{} ", dialect::ShortSqlName(parameter.name))) +
+         StoredTypeText(catalog, parameter.type);
 }
 
 // RETURNS TABLE and OUT parameters are stored alike, but only the first returns a set.
@@ -127,7 +129,8 @@ ShownText ViewText(SystemCatalog& catalog, const RelationDescription& view) {
   const auto named = dialect::OutputNamesOf(view.query);
   if (named ? *named != columns : catalog.IsDumping()) {
     const std::string list = IdentifierList(columns);
-    shown.text = "SELECT " + list + " FROM (" + shown.text + ") AS " + Identifier(view.source.name) + " (" + list + ")";
+    shown.text = FormatSql("SELECT {} FROM ({}) AS {} ({})", RawSql(list), RawSql(shown.text),
+                           dialect::ShortSqlName(view.source.name), RawSql(list));
   }
   return shown;
 }
@@ -204,9 +207,9 @@ std::vector<uint32_t> IndexesOfPartitions(SystemCatalog& catalog, const Relation
 std::string IndexDefinition(SystemCatalog& catalog, const RelationDescription& table, const tables::Index& index) {
   // In a dump, ONLY leaves the index invalid until one of each partition has been attached.
   const bool is_only = table.kind == 'p' && (!catalog.IsDumping() || !IndexesOfPartitions(catalog, table, index).empty());
-  return std::string("CREATE ") + (index.IsUnique() ? "UNIQUE " : "") + "INDEX " + Identifier(index.name) +
-         (is_only ? " ON ONLY " : " ON ") + QuoteQualified({table.source.schema, table.source.name}) + " " +
-         IndexBody(catalog, table, index);
+  return FormatSql("CREATE {}INDEX {}{}{} {}", RawSql(index.IsUnique() ? "UNIQUE " : ""), dialect::ShortSqlName(index.name),
+                   RawSql(is_only ? " ON ONLY " : " ON "), RawSql(QuoteQualified({table.source.schema, table.source.name})),
+                   RawSql(IndexBody(catalog, table, index)));
 }
 
 std::string FunctionArgumentsText(SystemCatalog& catalog, const FunctionDescription& function, bool with_defaults) {

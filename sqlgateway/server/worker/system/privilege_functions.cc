@@ -8,6 +8,7 @@
 
 #include "common/base/try.h"
 #include "common/text/ascii.h"
+#include "common/text/sql_quoting.h"
 #include "sqlgateway/execution/warehouse/column_grants.h"
 #include "sqlgateway/execution/warehouse/engine_calls.h"
 #include "sqlgateway/language/dialect/system_names.h"
@@ -64,7 +65,7 @@ bool IsOidText(const std::string& text) { return !text.empty() && text.find_firs
 engine::Cell AclItems(const std::string& owner, const std::vector<std::pair<std::string, catalog::Privileges>>& grants) {
   const auto quoted = [](const std::string& name) {
     const bool plain = std::ranges::all_of(name, [](unsigned char c) { return std::isalnum(c) != 0 || c == '_'; });
-    return plain ? name : engine::QuoteName(name);
+    return plain ? name : text::QuoteSqlName(name);
   };
   std::vector<std::string> items;
   for (const auto& [grantee, privileges] : grants) {

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "common/text/sql_template.h"
 #include "sqlgateway/execution/engine/engine.h"
 #include "sqlgateway/execution/warehouse/field_properties.h"
 #include "sqlgateway/execution/warehouse/object_oids.h"
@@ -30,7 +31,7 @@ ColumnDescription DescribeField(const std::string& schema, const tables::Field& 
   column.owned_sequences = warehouse::OwnedSequencesOf(field);
   if (column.identity != '\0') return column;
   if (const std::string sequence = warehouse::FieldProperty(field, property::kSequence); !sequence.empty()) {
-    column.default_text = "nextval(" + engine::QuoteText(QuoteQualified({schema, sequence})) + ")";
+    column.default_text = FormatSql("nextval({})", SqlString(QuoteQualified({schema, sequence})));
   } else {
     column.default_text = warehouse::DefaultTextOf(field);
     // Earlier releases stored only the engine's dialect.
@@ -86,7 +87,7 @@ void DescribeDefinition(const catalog::Definition& definition, RelationDescripti
 }  // namespace
 
 std::string QuoteQualified(const dialect::Name& name) {
-  return dialect::Identifier(name.schema) + "." + dialect::Identifier(name.name);
+  return FormatSql("{}.{}", dialect::ShortSqlName(name.schema), dialect::ShortSqlName(name.name));
 }
 
 int RelationDescription::ColumnNumber(const std::string& column) const {

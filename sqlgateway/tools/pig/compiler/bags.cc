@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "common/base/try.h"
+#include "common/text/sql_template.h"
 
 namespace tusk::sql::pig {
 namespace {
@@ -16,7 +17,8 @@ constexpr int64_t kMaxHeapTuples = 10000;
 
 std::string SortKeySql(const std::vector<SortColumn>& order) {
   std::vector<std::string> arguments;
-  for (const SortColumn& column : order) arguments.push_back(column.sql + ", " + SqlText(column.direction));
+  for (const SortColumn& column : order)
+    arguments.push_back(FormatSql("{}, {}", RawSql(column.sql), SqlString(column.direction, text::SqlDialect::kDuckDb)));
   return "create_sort_key(" + Joined(arguments) + ")";
 }
 

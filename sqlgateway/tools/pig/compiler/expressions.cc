@@ -4,6 +4,7 @@
 
 #include "common/base/nearest.h"
 #include "common/base/try.h"
+#include "common/text/sql_template.h"
 #include "sqlgateway/tools/pig/compiler/bags.h"
 
 namespace tusk::sql::pig {
@@ -120,7 +121,8 @@ Result<Value> CompileLookup(const Scope& scope, const Expression& lookup) {
     TUSK_ASSIGN(map, scope.frame.writer.Convert(map, Atom(TypeKind::kMap), lookup.at));
   }
   if (lookup.operands[1].kind == ExpressionKind::kNull) return NullOf(MapValue(map.type));
-  return Value{MapValue(map.type), map.sql + "[" + SqlText(lookup.operands[1].text) + "]"};
+  return Value{MapValue(map.type),
+               FormatSql("{}[{}]", RawSql(map.sql), SqlString(lookup.operands[1].text, text::SqlDialect::kDuckDb))};
 }
 
 Result<Value> CompileCast(const Scope& scope, const Expression& cast) {

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "common/base/try.h"
+#include "common/text/sql_quoting.h"
 #include "sqlgateway/tools/pig/compiler/expressions.h"
 
 namespace tusk::sql::pig {
@@ -171,9 +172,10 @@ Result<Value> CompileConstant(const Expression& expression) {
     case ExpressionKind::kFloat:
     case ExpressionKind::kDouble: {
       const Field type = Atom(expression.kind == ExpressionKind::kFloat ? TypeKind::kFloat : TypeKind::kDouble);
-      return Value{type, CastSql(SqlText(expression.text), type)};
+      return Value{type, CastSql(text::QuoteSqlString(expression.text, text::SqlDialect::kDuckDb), type)};
     }
-    case ExpressionKind::kText: return Value{Atom(TypeKind::kChararray), SqlText(expression.text)};
+    case ExpressionKind::kText:
+      return Value{Atom(TypeKind::kChararray), text::QuoteSqlString(expression.text, text::SqlDialect::kDuckDb)};
     default:
       return ErrorAt(expression.at, "biginteger and bigdecimal are not supported; use long or double", Code::kUnimplemented);
   }

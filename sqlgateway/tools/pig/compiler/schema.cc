@@ -131,19 +131,6 @@ std::string SqlType(const Field& field) {
   }
 }
 
-std::string SqlText(std::string_view text) {
-  std::string sql = "'";
-  for (const char c : text) {
-    if (c == '\0') {
-      sql += "' || chr(0) || '";
-    } else {
-      sql.append(c == '\'' ? 2 : 1, c);
-    }
-  }
-  sql += '\'';
-  return text.find('\0') == std::string_view::npos ? sql : "(" + sql + ")";
-}
-
 std::string Joined(const std::vector<std::string>& texts, std::string_view separator) {
   std::string joined;
   for (size_t i = 0; i < texts.size(); ++i) joined.append(i == 0 ? "" : separator).append(texts[i]);

@@ -46,8 +46,6 @@ Result<Schema> DeclaredSchema(const std::vector<Field>& declared);
 
 // Returns DuckDB's type (plan.h).
 std::string SqlType(const Field& field);
-// Returns a constant of SQL with this text.
-std::string SqlText(std::string_view text);
 // Returns the texts with the separator between them.
 std::string Joined(const std::vector<std::string>& texts, std::string_view separator = ", ");
 // Returns the type as DESCRIBE prints it.

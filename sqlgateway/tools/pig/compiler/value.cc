@@ -1,6 +1,7 @@
 #include "sqlgateway/tools/pig/compiler/value.h"
 
 #include "common/base/try.h"
+#include "common/text/sql_template.h"
 
 namespace tusk::sql::pig {
 namespace {
@@ -51,7 +52,7 @@ Value NullOf(const Field& type) { return {type, CastSql("NULL", type), true}; }
 std::string CastSql(const std::string& sql, const Field& type) { return "CAST(" + sql + " AS " + SqlType(type) + ")"; }
 
 std::string FailureSql(const Position& at, const std::string& message) {
-  return "error(" + SqlText(PositionText(at) + ": " + message) + ")";
+  return FormatSql("error({})", SqlString(PositionText(at) + ": " + message, text::SqlDialect::kDuckDb));
 }
 
 bool IsVolatile(std::string_view sql) {

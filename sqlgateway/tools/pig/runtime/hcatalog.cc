@@ -7,6 +7,7 @@
 #include "common/base/random.h"
 #include "common/base/try.h"
 #include "common/text/ascii.h"
+#include "common/text/sql_template.h"
 #include "sqlgateway/execution/engine/scalar_functions.h"
 #include "sqlgateway/execution/warehouse/commit.h"
 #include "sqlgateway/execution/warehouse/field_properties.h"
@@ -62,7 +63,7 @@ Result<InputRows> ReadTable(warehouse::Warehouse& warehouse, const std::string& 
   for (const tables::Field& column : table.snapshot->metadata.fields) {
     const std::string shown = warehouse::ShownType(column), type = shown.empty() ? engine::EngineType(column.type) : shown;
     std::string sql =
-        shown.empty() ? engine::QuoteName(column.name) : "CAST(" + engine::QuoteName(column.name) + " AS " + shown + ")";
+        shown.empty() ? text::QuoteSqlName(column.name) : FormatSql("CAST({} AS {})", SqlName(column.name), RawSql(shown));
     std::optional<Field> field = ConvertTableColumn(type, &sql);
     if (!field)
       return Status(Code::kUnimplemented,
@@ -85,7 +86,7 @@ Result<TableAppend> PlanAppend(warehouse::Warehouse& warehouse, const Step& stor
   for (const std::string& pair : partition.empty() ? std::vector<std::string>() : SplitLocations(partition)) {
     const size_t equals = pair.find('=');
     if (equals == pair.npos) return InvalidArgument("HCatStorer cannot take '" + partition + "'; it expects COLUMN=VALUE,...");
-    list += ", " + engine::QuoteText(pair.substr(equals + 1));
+    list += FormatSql(", {}", SqlString(pair.substr(equals + 1)));
     append.query.schema.push_back({.name = pair.substr(0, equals), .type = TypeKind::kChararray});
   }
   append.query.sql = "SELECT " + list + " FROM (" + store.query.sql + ")";

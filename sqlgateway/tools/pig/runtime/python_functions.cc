@@ -7,6 +7,7 @@
 #include "common/base/json_text.h"
 #include "common/base/try.h"
 #include "common/text/hex.h"
+#include "common/text/sql_template.h"
 #include "sqlgateway/execution/engine/scalar_functions.h"
 #include "sqlgateway/tools/pig/compiler/schema.h"
 #include "sqlgateway/tools/pig/parser/parser.h"
@@ -113,7 +114,8 @@ Result<std::string> PythonFiles::Call(const Position& at, const std::string& nam
     description += (i > 0 ? "," : "") + PythonTypeJson(types[i]);
     values += ", CAST(" + arguments[i] + " AS " + SqlType(types[i]) + ")";
   }
-  return "pig_python(" + SqlText(description + "]}") + ", CAST(NULL AS " + SqlType(*result) + ")" + values + ")";
+  return FormatSql("pig_python({}, CAST(NULL AS {}){})", SqlString(description + "]}", text::SqlDialect::kDuckDb),
+                   RawSql(SqlType(*result)), RawSql(values));
 }
 
 duckdb::unique_ptr<duckdb::FunctionLocalState> MakePythonState(duckdb::ExpressionState&, const duckdb::BoundFunctionExpression&,

@@ -2,6 +2,7 @@
 
 #include <duckdb.hpp>
 #include <duckdb/common/vector_operations/vector_operations.hpp>
+#include "common/text/sql_template.h"
 #include "sqlgateway/execution/engine/engine.h"
 #include "sqlgateway/execution/engine/row_encoder.h"
 
@@ -20,8 +21,8 @@ PlainEngine::~PlainEngine() = default;
 
 void PlainEngine::Add(const std::string& table, const std::vector<std::string>& files) {
   std::string list;
-  for (const std::string& file : files) list += (list.empty() ? "" : ", ") + engine::QuoteText(file);
-  database_->Do("CREATE TABLE " + engine::QuoteName(table) + " AS SELECT * FROM read_parquet([" + list + "])");
+  for (const std::string& file : files) list += (list.empty() ? "" : ", ") + text::QuoteSqlString(file);
+  database_->Do(FormatSql("CREATE TABLE {} AS SELECT * FROM read_parquet([{}])", SqlName(table), RawSql(list)));
 }
 
 PlainEngine::Answer PlainEngine::Run(const std::string& sql) {

@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "common/base/try.h"
+#include "common/text/sql_quoting.h"
 #include "sqlgateway/language/analyzer/analyzer.h"
 #include "sqlgateway/language/dialect/parse.h"
 
@@ -15,7 +16,7 @@ class EngineCatalog final : public analyzer::Catalog {
   explicit EngineCatalog(engine::Engine& engine) : engine_(engine) {}
 
   Result<analyzer::Relation> FindRelation(const dialect::Name& name) override {
-    analyzer::Relation relation{.sql = engine::QuoteName(name.name)};
+    analyzer::Relation relation{.sql = text::QuoteSqlName(name.name)};
     TUSK_ASSIGN(const std::vector<types::Field> fields, Describe("SELECT * FROM " + relation.sql, true));
     for (const types::Field& field : fields) relation.columns.push_back({field.name, field.type});
     return relation;

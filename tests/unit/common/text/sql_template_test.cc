@@ -66,6 +66,13 @@ TEST(SqlQuoting, SpellsOutControlCharactersWhereTheParserNeedsIt) {
   EXPECT_EQ(QuoteSqlString(value, SqlDialect::kHive), "'\\'\\000\\012'");
 }
 
+TEST(SqlQuoting, LeavesOutQuotesWhereQuoteIdentDoes) {
+  EXPECT_EQ(QuoteSqlNameIfNeeded("sales_1"), "sales_1");
+  EXPECT_EQ(QuoteSqlNameIfNeeded("Q\"1"), "\"Q\"\"1\"");
+  EXPECT_EQ(QuoteSqlNameIfNeeded("1a"), "\"1a\"");
+  EXPECT_EQ(QuoteSqlNameIfNeeded("order"), "\"order\"");
+}
+
 TEST(SqlQuoting, TakesOnlyLowerCaseAsciiWordsAsPlain) {
   for (const char* name : {"sales_1", "_"}) EXPECT_TRUE(IsPlainSqlName(name)) << name;
   for (const char* name : {"", "1a", "Sales", "a b", "a.b", "é", "a$"}) EXPECT_FALSE(IsPlainSqlName(name)) << name;

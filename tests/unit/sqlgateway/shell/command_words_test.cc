@@ -39,12 +39,5 @@ TEST(CopyCommand, SaysHowItIsWrittenWhenSomethingIsMissing) {
   }
 }
 
-TEST(SqlQuotes, StandWhereTheyAreNeeded) {
-  EXPECT_EQ(QuoteLiteral("it's"), "'it''s'");
-  EXPECT_EQ(QuoteName("sales_1"), "sales_1");
-  EXPECT_EQ(QuoteName("Q\"1"), "\"Q\"\"1\"");
-  EXPECT_EQ(QuoteName("1a"), "\"1a\"");
-}
-
 }  // namespace
 }  // namespace tusk::sql::shell

@@ -55,6 +55,7 @@ TEST(Completion, OffersKeywordsWhereTheyStand) {
 }
 
 TEST(Completion, QuotesNamesThatNeedIt) {
+  EXPECT_EQ(MatchingNames("or", {"order"}), Words{"\"order\""});
   EXPECT_EQ(MatchingNames("q", {"Q 1", "q2", "other", "q2"}), (Words{"\"Q 1\"", "q2"}));
   EXPECT_EQ(MatchingNames("\"Q", {"Q 1", "q2"}), Words{"\"Q 1\""});
 }
