@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <string>
 
+#include "common/java/regex.h"
 #include "common/text/delimited.h"
 
 namespace tusk::mr::distcp {
@@ -18,11 +19,11 @@ std::vector<std::string_view> NonEmptyLines(std::string_view text) {
 Result<Filters> Filters::Parse(std::string_view text) {
   Filters filters;
   for (const std::string_view line : NonEmptyLines(text)) {
-    auto pattern = std::make_shared<const RE2>(std::string(line), RE2::Quiet);
-    if (!pattern->ok()) {
-      return InvalidArgument("cannot use the filter " + std::string(line) + ": " + pattern->error() +
-                             "; write it in RE2's syntax, which has no lookaround and no backreferences");
-    }
+    const std::string context = "cannot use the filter " + std::string(line) + ": ";
+    const auto translated = java::TranslateRegex(line, {.engine = java::RegexEngine::kRe2, .use = java::RegexUse::kWholeText});
+    if (!translated.ok()) return InvalidArgument(context + translated.status().message());
+    auto pattern = std::make_shared<const RE2>(*translated, RE2::Quiet);
+    if (!pattern->ok()) return InvalidArgument(context + pattern->error());
     filters.patterns_.push_back(std::move(pattern));
   }
   return filters;

@@ -17,7 +17,7 @@ namespace tusk::mr::distcp {
 
 class Filters {
  public:
-  // Takes one expression from each line. kInvalidArgument: RE2 cannot compile one.
+  // Takes one expression from each line. kInvalidArgument: one is invalid, or RE2 cannot match it as Java does.
   static Result<Filters> Parse(std::string_view text);
 
   bool Excludes(std::string_view cluster, std::string_view path) const;

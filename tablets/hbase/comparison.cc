@@ -7,53 +7,28 @@
 
 #include "common/base/try.h"
 #include "common/base/utf8.h"
+#include "common/java/regex.h"
 #include "common/text/encoding.h"
 #include "tablets/model/key_range.h"
 
 namespace tusk::tablets::hbase {
 namespace {
 
-// Rewrites or refuses what RE2 would accept with another meaning than Java gives it.
-Result<std::string> FromJavaPattern(std::string_view java) {
-  std::string pattern;
-  // Where the members of the open character class begin. A ] in that place is a member.
-  size_t members = std::string_view::npos;
-  for (size_t at = 0; at < java.size();) {
-    const std::string_view rest = java.substr(at);
-    const bool in_class = members != std::string_view::npos;
-    const bool is_backreference = rest.size() > 1 && rest[0] == '\\' && rest[1] >= '1' && rest[1] <= '9';
-    if (is_backreference || rest.starts_with("\\v") || rest.starts_with("\\C") || rest.starts_with("(?U") ||
-        (in_class && (rest[0] == '[' || rest.starts_with("&&")))) {
-      return InvalidArgument("the regular expression " + QuoteKey(java) + " is not supported from " + QuoteKey(rest) +
-                             " on; write it without \\v, \\C, (?U), backreferences and nested character classes");
-    }
-    size_t length = rest[0] == '\\' ? 2 : 1;
-    if (rest.starts_with("\\Q")) length = std::min(rest.find("\\E"), rest.size()) + 2;
-    if (rest[0] == '[') members = at + (rest.starts_with("[^") ? 2 : 1);
-    if (rest[0] == ']' && at != members) members = std::string_view::npos;
-    const std::string_view token = rest.substr(0, length);
-    if (token == "$" && !in_class) {
-      pattern += R"((?:(?:\r\n|[\n\r\x{85}\x{2028}\x{2029}])?$))";
-    } else if (token == "\\s") {
-      pattern += in_class ? "[:space:]" : "[[:space:]]";
-    } else {
-      pattern += token;
-    }
-    at += length;
-  }
-  return pattern;
-}
-
-Result<std::shared_ptr<const RE2>> CompilePattern(std::string_view operand, bool is_substring) {
+Result<std::shared_ptr<const RE2>> CompilePattern(std::string_view operand, bool is_substring, bool for_crlf) {
   RE2::Options options;
   options.set_log_errors(false);
   options.set_max_mem(1 << 20);
-  options.set_dot_nl(true);
   options.set_literal(is_substring);
   options.set_case_sensitive(!is_substring);
   std::string text = text::ReplaceInvalidUtf8(operand);
   if (!is_substring) {
-    TUSK_ASSIGN(text, FromJavaPattern(text));
+    const auto translated = java::TranslateRegex(text, {.engine = java::RegexEngine::kRe2,
+                                                        .use = java::RegexUse::kContains,
+                                                        .dot_matches_all = true,
+                                                        .text_ends_with_crlf = for_crlf});
+    if (!translated.ok())
+      return InvalidArgument("cannot use the regular expression " + QuoteKey(operand) + ": " + translated.status().message());
+    text = *translated;
   }
   auto pattern = std::make_shared<const RE2>(text, options);
   if (pattern->ok()) return pattern;
@@ -83,14 +58,19 @@ Result<Comparison> Comparison::Parse(std::string_view operation, std::string_vie
   if (!is_pattern) return comparison;
   if (comparison.if_less_ != comparison.if_greater_)
     return InvalidArgument(std::string(kind) + " can be used only with = and !=");
-  TUSK_ASSIGN(comparison.pattern_, CompilePattern(comparison.operand_, kind == "substring"));
+  TUSK_ASSIGN(comparison.pattern_, CompilePattern(comparison.operand_, kind == "substring", /*for_crlf=*/false));
+  comparison.crlf_pattern_ = comparison.pattern_;
+  if (kind == "regexstring" && comparison.operand_.find_first_of("$Z") != std::string::npos) {
+    TUSK_ASSIGN(comparison.crlf_pattern_, CompilePattern(comparison.operand_, /*is_substring=*/false, /*for_crlf=*/true));
+  }
   return comparison;
 }
 
 bool Comparison::Holds(std::string_view bytes) const {
   if (pattern_ != nullptr) {
-    const bool is_found = IsUtf8(bytes) ? RE2::PartialMatch(re2::StringPiece(bytes.data(), bytes.size()), *pattern_)
-                                        : RE2::PartialMatch(text::ReplaceInvalidUtf8(bytes), *pattern_);
+    const RE2& pattern = bytes.ends_with("\r\n") ? *crlf_pattern_ : *pattern_;
+    const bool is_found = IsUtf8(bytes) ? RE2::PartialMatch(re2::StringPiece(bytes.data(), bytes.size()), pattern)
+                                        : RE2::PartialMatch(text::ReplaceInvalidUtf8(bytes), pattern);
     return is_found == if_equal_;
   }
   const int order = (is_prefix_ ? bytes.substr(0, operand_.size()) : bytes).compare(operand_);

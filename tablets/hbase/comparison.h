@@ -26,6 +26,8 @@ class Comparison {
   std::string operand_;
   // Bytes count as equal if this is found in them.
   std::shared_ptr<const re2::RE2> pattern_;
+  // This takes its place for bytes that end with CR LF.
+  std::shared_ptr<const re2::RE2> crlf_pattern_;
 };
 
 }  // namespace tusk::tablets::hbase

@@ -5,6 +5,7 @@
 
 #include "common/base/json_text.h"
 #include "common/base/try.h"
+#include "common/java/regex.h"
 #include "common/text/ascii.h"
 #include "common/text/hex.h"
 #include "workflow/oozie/expression.h"
@@ -18,8 +19,11 @@ using Groups = std::vector<re2::StringPiece>;
 // RE2 needs linear time for a search, so that no expression can hold up the scheduler.
 Result<std::string_view> ForEachMatch(const std::string& text, const std::string& pattern,
                                       const std::function<Status(std::string_view, const Groups&)>& visit) {
-  const RE2 regex(pattern, RE2::Quiet);
-  if (!regex.ok()) return InvalidArgument("the regular expression " + pattern + " is not supported: " + regex.error());
+  const std::string context = "the regular expression " + pattern + " is not supported: ";
+  const auto translated = java::TranslateRegex(pattern, {.engine = java::RegexEngine::kRe2, .only_text = text});
+  if (!translated.ok()) return InvalidArgument(context + translated.status().message());
+  const RE2 regex(*translated, RE2::Quiet);
+  if (!regex.ok()) return InvalidArgument(context + regex.error());
   Groups groups(static_cast<size_t>(regex.NumberOfCapturingGroups()) + 1);
   size_t done = 0, matches = 0;
   for (size_t from = 0; from <= text.size();) {
@@ -37,28 +41,13 @@ Result<Value> ReplaceAll(const Arguments& arguments) {
   if (IsNull(arguments[0]) || IsNull(arguments[1])) return arguments[0];
   const std::string text = ToText(arguments[0]), replacement = ToText(arguments[2]);
   std::string out;
-  const auto replace = [&](std::string_view before, const Groups& groups) {
+  const auto replace = [&](std::string_view before, const Groups& groups) -> Status {
     out += before;
-    for (size_t i = 0; i < replacement.size(); ++i) {
+    for (std::string_view unread = replacement; !unread.empty();) {
       if (out.size() > kMaxValueBytes) return InvalidArgument("the result of replaceAll is larger than 1 MiB");
-      const char c = replacement[i];
-      if (c != '\\' && c != '$') {
-        out += c;
-        continue;
-      }
-      if (++i == replacement.size()) return InvalidArgument("the replacement ends with a backslash or $");
-      if (c == '\\') {
-        out += replacement[i];
-        continue;
-      }
-      // As in Java, a further digit belongs to the number if there is such a group.
-      const auto digit = [&](size_t at) {
-        return text::IsDigit(replacement[at]) ? size_t(replacement[at] - '0') : groups.size();
-      };
-      size_t group = digit(i);
-      if (group >= groups.size()) return InvalidArgument("$ in the replacement must be followed by the number of a group");
-      while (group * 10 + digit(i + 1) < groups.size()) group = group * 10 + digit(++i);
-      out.append(groups[group].begin(), groups[group].end());
+      TUSK_ASSIGN(const java::ReplacementPart part, java::TakeReplacementPart(&unread, groups.size() - 1));
+      out += part.literal;
+      if (part.group) out.append(groups[*part.group].begin(), groups[*part.group].end());
     }
     return OkStatus();
   };

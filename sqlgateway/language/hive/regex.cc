@@ -9,7 +9,6 @@
 
 #include "common/base/try.h"
 #include "common/base/utf8.h"
-#include "common/text/ascii.h"
 #include "sqlgateway/values/protocol/sql_error.h"
 #include "sqlgateway/values/strings/utf8.h"
 
@@ -24,49 +23,6 @@ Status PcreFailure(const std::string& context, int code) {
   PCRE2_UCHAR message[200] = {};
   pcre2_get_error_message(code, message, sizeof message);
   return Refuse(kInvalidJavaRegex, context + ": " + reinterpret_cast<const char*>(message));
-}
-
-// Appends the escape at the beginning of `rest` in PCRE2's syntax, and returns its length.
-size_t TranslateJavaEscape(std::string_view rest, bool in_class, std::string* out) {
-  constexpr std::string_view kClasses[] = {"Alpha", "Alnum", "ASCII", "Blank", "Cntrl", "Digit", "Graph",
-                                           "Lower", "Print", "Punct", "Space", "Upper", "XDigit"};
-  if (rest.starts_with("\\u") && rest.size() >= 6) return out->append("\\x{").append(rest.substr(2, 4)).append("}"), 6;
-  if (rest.starts_with("\\p{") || rest.starts_with("\\P{")) {
-    const std::string_view name = rest.substr(3, rest.find('}') - 3);
-    if (std::ranges::count(kClasses, name) > 0) {
-      const std::string named = (rest[1] == 'P' ? "[:^" : "[:") + text::ToLower(name) + ":]";
-      return out->append(in_class ? named : "[" + named + "]"), name.size() + 4;
-    }
-  }
-  const size_t length = rest.starts_with("\\Q") ? std::min(rest.find("\\E"), rest.size()) : 2;
-  return out->append(rest.substr(0, length)), length;
-}
-
-// In Java a class inside a class adds its characters, where PCRE2 would take the bracket literally.
-Result<std::string> TranslateJavaPattern(std::string_view pattern) {
-  std::string translated;
-  int depth = 0;
-  for (size_t at = 0; at < pattern.size();) {
-    const std::string_view rest = pattern.substr(at);
-    if (depth > 0 && (rest.starts_with("&&") || rest.starts_with("[^"))) {
-      return Refuse(sqlstate::kNotSupported,
-                    "&& and [^ inside a character class are not supported: " + strings::QuoteForMessage(pattern));
-    }
-    if (rest[0] == '\\') {
-      at += TranslateJavaEscape(rest, depth > 0, &translated);
-    } else if (rest[0] == '[') {
-      const size_t length = rest.starts_with("[^") ? 2 : 1;
-      if (depth++ == 0) translated += rest.substr(0, length);
-      at += length;
-      // Here a bracket does not end the class, and a colon does not begin a POSIX name.
-      if (at < pattern.size() && std::string_view("]:.=").find(pattern[at]) != std::string_view::npos)
-        translated += {'\\', pattern[at++]};
-    } else {
-      if (rest[0] != ']' || depth == 0 || --depth == 0) translated += rest[0];
-      ++at;
-    }
-  }
-  return translated;
 }
 
 }  // namespace
@@ -84,15 +40,20 @@ Regex::~Regex() = default;
 
 int64_t Regex::group_count() const { return compiled_->group_count(); }
 
-Result<std::shared_ptr<Regex>> Regex::Of(std::string_view pattern) {
-  thread_local std::map<std::string, std::shared_ptr<Regex>, std::less<>> kept;
+Result<std::shared_ptr<Regex>> Regex::Of(std::string_view pattern, java::RegexUse use, bool dot_matches_all) {
+  thread_local std::map<std::string, std::shared_ptr<Regex>, std::less<>> by_options[2][2];
+  auto& kept = by_options[use == java::RegexUse::kWholeText][dot_matches_all];
   if (const auto found = kept.find(pattern); found != kept.end()) return found->second;
-  TUSK_ASSIGN(std::string translated, TranslateJavaPattern(pattern));
-  translated.insert(0, "(*ANYCRLF)");
+  const auto translated = java::TranslateRegex(pattern, {.use = use, .dot_matches_all = dot_matches_all});
+  if (!translated.ok()) {
+    const std::string what = "regular expression " + strings::QuoteForMessage(pattern) + ": " + translated.status().message();
+    if (translated.status().code() == Code::kUnimplemented) return Refuse(sqlstate::kNotSupported, "cannot use the " + what);
+    return Refuse(kInvalidJavaRegex, "invalid " + what);
+  }
   auto compiled = std::make_unique<Compiled>();
   int error = 0;
   size_t offset = 0;
-  compiled->code.reset(pcre2_compile(reinterpret_cast<PCRE2_SPTR>(translated.data()), translated.size(),
+  compiled->code.reset(pcre2_compile(reinterpret_cast<PCRE2_SPTR>(translated->data()), translated->size(),
                                      PCRE2_UTF | PCRE2_NEVER_BACKSLASH_C, &error, &offset, nullptr));
   if (!compiled->code) return PcreFailure("invalid regular expression " + strings::QuoteForMessage(pattern), error);
   // If this fails, the pattern is interpreted.
@@ -145,26 +106,18 @@ Result<std::optional<std::string_view>> Regex::Extract(std::string_view text, in
 }
 
 Status Regex::AppendReplacement(std::string_view text, std::string_view replacement, std::string* out) const {
-  for (size_t at = 0; at < replacement.size();) {
-    const char c = replacement[at++];
-    if (c != '\\' && c != '$') {
-      *out += c;
-    } else if (at == replacement.size() || (c == '$' && !text::IsDigit(replacement[at]))) {
-      return Refuse(sqlstate::kInvalidParameter, "invalid replacement " + strings::QuoteForMessage(replacement),
+  for (std::string_view unread = replacement; !unread.empty();) {
+    const auto part = java::TakeReplacementPart(&unread, static_cast<size_t>(group_count()));
+    if (!part.ok()) {
+      return Refuse(sqlstate::kInvalidParameter,
+                    "invalid replacement " + strings::QuoteForMessage(replacement) + ": " + part.status().message(),
                     "Write $1 for a group, and put a backslash before a dollar sign or a backslash.");
-    } else if (c == '\\') {
-      *out += replacement[at++];
-    } else {
-      int64_t number = replacement[at++] - '0';
-      while (at < replacement.size() && text::IsDigit(replacement[at]) &&
-             number * 10 + replacement[at] - '0' <= compiled_->group_count())
-        number = number * 10 + replacement[at++] - '0';
-      TUSK_ASSIGN(const auto group, Group(text, number));
-      *out += group.value_or("");
-      TUSK_TRY(strings::CheckValueSize(out->size()));
     }
+    *out += part->literal;
+    if (part->group) *out += Group(text, static_cast<int64_t>(*part->group))->value_or("");
+    TUSK_TRY(strings::CheckValueSize(out->size()));
   }
-  return strings::CheckValueSize(out->size());
+  return OkStatus();
 }
 
 Result<std::string> Regex::Replace(std::string_view text, std::string_view replacement) {

@@ -1,6 +1,6 @@
 // Regular expressions in Java's syntax, which PCRE2 matches, and Hive's functions that use them.
 //
-// Errors: 2201B for a pattern that is invalid or unsupported, and for a search that backtracks too much.
+// Errors: 2201B for an invalid pattern, and for a search that backtracks too much; 0A000 for an unsupported pattern.
 // Thread: one for each Regex.
 #pragma once
 
@@ -13,13 +13,15 @@
 #include <vector>
 
 #include "common/base/result.h"
+#include "common/java/regex.h"
 
 namespace tusk::sql::hive {
 
 class Regex {
  public:
   // Keeps the latest patterns of this thread, so that a query compiles each of its patterns once.
-  static Result<std::shared_ptr<Regex>> Of(std::string_view pattern);
+  static Result<std::shared_ptr<Regex>> Of(std::string_view pattern, java::RegexUse use = java::RegexUse::kFind,
+                                           bool dot_matches_all = false);
   ~Regex();
 
   Result<bool> Finds(std::string_view text);

@@ -118,13 +118,12 @@ Result<Datetime> InstantOf(int64_t days, int64_t millis, std::string_view zone, 
 std::optional<std::string> TakeOffset(text::Scanner* scanner) {
   const std::optional<int32_t> offset_s = tusk::java::TakeJodaOffsetSeconds(scanner);
   if (!offset_s) return std::nullopt;
-  return *offset_s == 0 ? "UTC" : OffsetText(*offset_s, true);
+  return *offset_s == 0 ? "UTC" : OffsetText(*offset_s);
 }
 
-std::string OffsetText(int32_t offset_s, bool with_colon) {
+std::string OffsetText(int32_t offset_s) {
   const auto two_digits = [](int value) { return std::to_string(100 + value).substr(1); };
-  return (offset_s < 0 ? "-" : "+") + two_digits(std::abs(offset_s) / 3600) + (with_colon ? ":" : "") +
-         two_digits(std::abs(offset_s) / 60 % 60);
+  return (offset_s < 0 ? "-" : "+") + two_digits(std::abs(offset_s) / 3600) + ":" + two_digits(std::abs(offset_s) / 60 % 60);
 }
 
 Result<Datetime> ParseDatetime(std::string_view text) {
@@ -145,7 +144,7 @@ Result<Datetime> ParseDatetime(std::string_view text) {
 Result<std::string> DatetimeText(const Datetime& time) {
   TUSK_ASSIGN(std::string written, FormatDatetime(time, "yyyy-MM-dd'T'HH:mm:ss.SSS"));
   const int32_t offset_s = LocalTimeOf(time)->offset_s;
-  written += offset_s == 0 ? "Z" : OffsetText(offset_s, true);
+  written += offset_s == 0 ? "Z" : OffsetText(offset_s);
   return offset_s % 60 == 0 ? written : written + ":" + std::to_string(100 + std::abs(offset_s) % 60).substr(1);
 }
 

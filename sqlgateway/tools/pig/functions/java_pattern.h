@@ -1,6 +1,6 @@
-// Compiles a regular expression as Pig does on Java 8 to 17, where that differs from hive::Regex.
+// Compiles a regular expression for one of its uses in Pig.
 //
-// Errors: those of hive::Regex, and 0A000 for the flags d and U.
+// Errors: those of hive::Regex.
 // Thread: any. The result is for the calling thread only.
 #pragma once
 

@@ -31,6 +31,6 @@ Result<Datetime> InstantOf(int64_t days, int64_t millis, std::string_view zone, 
 
 // Takes Z or an offset such as +05, +0530 or +05:30, and returns the name of its zone.
 std::optional<std::string> TakeOffset(text::Scanner* scanner);
-std::string OffsetText(int32_t offset_s, bool with_colon);
+std::string OffsetText(int32_t offset_s);
 
 }  // namespace tusk::sql::pig
