@@ -63,6 +63,8 @@ def main():
     prepare()
     if options.patterns:
         entries = [e for e in entries if any(pattern in e["file"] for pattern in options.patterns)]
+        if not entries:
+            parser.error("no source matches the patterns")
     bad = 0
     with concurrent.futures.ThreadPoolExecutor(os.cpu_count()) as pool:
         for text in pool.map(check, entries):

@@ -74,6 +74,13 @@ class NewFiles(unittest.TestCase):
         self.assertEqual(self.tidy(), (0, "tidy: 0 new files in 0 units; 0 unchanged, 0 clean, 0 with findings\n"))
         self.assertEqual(self.check("type_check.py"), (0, ""))
 
+    def test_a_file_that_is_rewritten_and_then_moved_stays_exempt(self):
+        self.write("cluster/old.py", "name: str = 2\n")
+        self.commit()
+        self.git("mv", "cluster/old.py", "cluster/renamed.py")
+        self.commit()
+        self.assertEqual(self.check("type_check.py"), (0, ""))
+
     def test_a_clean_unit_is_checked_again_only_when_its_header_changes(self):
         self.write("ingest/new.h", "int New();\n")
         self.write("ingest/new.cc", '#include "ingest/new.h"\n')

@@ -137,6 +137,9 @@ def main() -> int:
     if not (tree.build / "compile_commands.json").exists():
         sys.exit(f"tidy: {tree.build} has no compile_commands.json; run `cluster/build release` first")
     new = [name for name in new_files(tree.root, options.baseline) if name.endswith((".h", ".cc")) and "/forwarding_headers/" not in name]
+    for prefix in options.files:
+        if not any(name.startswith(prefix) for name in new):
+            parser.error(f"no new file begins with {prefix}")
     units = read_units(tree)
     if uncompiled := assign_files(tree, units, [name for name in new if name.startswith(tuple(options.files or [""]))]):
         print(f"tidy: not checked, because this build does not compile them: {' '.join(uncompiled)}")

@@ -142,6 +142,7 @@ class Matrix {
                   std::chrono::duration<double>(std::chrono::steady_clock::now() - begin).count());
       std::fflush(stdout);
     }
+    if (cells == 0) return InvalidArgument("no cell matches --victim and --point");
     std::printf("stream_crash_matrix: %d cells, %d kills; lost or doubled 0\n", cells, 2 * cells);
     return OkStatus();
   }

@@ -91,6 +91,8 @@ def main():
     parser.add_argument("--spark", action="store_true")
     parser.add_argument("--subnet", default="127.0.91")
     options = parser.parse_args()
+    if unknown := set(",".join(options.only or []).split(",")) - {"", *FEATURES, *",".join(COMBINATIONS).split(",")}:
+        parser.error(f"unknown features: {' '.join(sorted(unknown))}")
     with LocalCluster(nodes=1, subnet=options.subnet) as cluster:
         tusk = Tusk(cluster)
         others = [Spark(cluster.scratch), Deltalake()] if options.spark else [Deltalake()]
