@@ -27,7 +27,7 @@ struct Part {
   std::string (*addresses)(const config::Config& config);
 };
 
-// Returns the named parts in that order, or all for no name. kInvalidArgument: a name is unknown.
+// Returns the named parts in the order in which they are backed up, or all for no name. kInvalidArgument: a name is unknown.
 Result<std::vector<const Part*>> SelectParts(const std::vector<std::string>& names);
 
 }  // namespace tusk::cluster::backup

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "common/base/try.h"
+#include "common/text/delimited.h"
 #include "common/text/sql_template.h"
 #include "sqlgateway/language/dialect/references.h"
 #include "sqlgateway/language/dialect/writer.h"
@@ -51,8 +52,8 @@ std::string MergedAggregates(const std::vector<PartialAggregate>& partials) {
 // Without keys the state has one row, also if there are no rows.
 KeyedPlan PlanGroups(size_t key_count, const std::vector<PartialAggregate>& partials) {
   KeyedPlan plan{.keys = KeyColumns(key_count)};
-  const std::string select = "SELECT " + (plan.keys.empty() ? "" : CommaList(plan.keys) + ", ");
-  const std::string group_by = plan.keys.empty() ? "" : " GROUP BY " + CommaList(plan.keys);
+  const std::string select = "SELECT " + (plan.keys.empty() ? "" : text::Join(plan.keys) + ", ");
+  const std::string group_by = plan.keys.empty() ? "" : " GROUP BY " + text::Join(plan.keys);
   plan.partial = select + "count(*) AS n";
   plan.retraction = select + "- count(*) AS n";
   for (size_t i = 0; i < partials.size(); ++i) {
@@ -92,7 +93,7 @@ class AggregatePlanner {
     }
     for (size_t i = 0; i < values_.size(); ++i) columns.push_back(values_[i] + " AS v" + std::to_string(i));
     if (session_ != nullptr) TUSK_TRY(PlanSessions(&stage.keyed));
-    stage.rows = "SELECT " + CommaList(columns) + (session_ != nullptr ? SessionsOfOneRow() : from_) + WhereText(select_);
+    stage.rows = "SELECT " + text::Join(columns) + (session_ != nullptr ? SessionsOfOneRow() : from_) + WhereText(select_);
     TUSK_ASSIGN(stage.keyed.result, ResultText());
     return stage;
   }
@@ -207,7 +208,7 @@ class AggregatePlanner {
     }
     const std::string having = select_.having_clause == nullptr ? "" : " WHERE " + TextOf(*select_.having_clause, replace);
     if (!refusal.ok()) return refusal;
-    return "SELECT " + CommaList(columns) + " FROM " + kStateName + having;
+    return "SELECT " + text::Join(columns) + " FROM " + kStateName + having;
   }
 
   // Each row begins as a session of its own.
@@ -257,13 +258,13 @@ class AggregatePlanner {
       if (!IsWindowColumn(name)) plan->keys.push_back(column);
       columns.push_back(!IsWindowColumn(name) ? column : (name == "window_start" ? "min(" : "max(") + column + ") AS " + column);
     }
-    const std::string keys = CommaList(plan->keys);
+    const std::string keys = text::Join(plan->keys);
     const std::string in_order = " OVER (" + (keys.empty() ? "" : "PARTITION BY " + keys) + " ORDER BY " + plan->window_start;
     const std::string marked = "SELECT *, " + plan->window_start + " > max(" + plan->window_end + ")" + in_order +
                                " ROWS BETWEEN UNBOUNDED PRECEDING AND 1 PRECEDING) AS begins FROM " + kStatesName;
     const std::string numbered =
         "SELECT *, count(*) FILTER (WHERE begins)" + in_order + ") AS session_number FROM (" + marked + ") AS marked";
-    plan->merge = "SELECT " + CommaList(columns) + ", " + MergedAggregates(partials_) + " FROM (" + numbered +
+    plan->merge = "SELECT " + text::Join(columns) + ", " + MergedAggregates(partials_) + " FROM (" + numbered +
                   ") AS numbered GROUP BY " + (keys.empty() ? "" : keys + ", ") + "session_number";
     return OkStatus();
   }
@@ -290,12 +291,12 @@ Result<Stage> PlanDistinct(ViewQueries& queries, const Select& select) {
   const std::string text = TextOf(all);
   TUSK_ASSIGN(const Relation relation, queries.Analyze(text));
   Stage stage{.keyed = PlanGroups(relation.columns.size(), {})};
-  stage.rows = "SELECT * FROM (" + text + ") AS selected(" + CommaList(stage.keyed.keys) + ")";
+  stage.rows = "SELECT * FROM (" + text + ") AS selected(" + text::Join(stage.keyed.keys) + ")";
   std::vector<std::string> columns;
   for (size_t i = 0; i < relation.columns.size(); ++i) {
     columns.push_back(FormatSql("{} AS {}", RawSql(KeyColumn(i)), dialect::ShortSqlName(relation.columns[i].name)));
   }
-  stage.keyed.result = "SELECT " + CommaList(columns) + " FROM " + kStateName;
+  stage.keyed.result = "SELECT " + text::Join(columns) + " FROM " + kStateName;
   return stage;
 }
 

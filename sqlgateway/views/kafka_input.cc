@@ -4,6 +4,7 @@
 
 #include "common/base/clock.h"
 #include "common/base/try.h"
+#include "common/text/delimited.h"
 #include "mapreduce/datastream/stream_connector.h"
 #include "sqlgateway/execution/warehouse/kafka_tables.h"
 #include "sqlgateway/views/kafka_values.h"
@@ -42,7 +43,7 @@ class KafkaBatch final : public stream::Receiver<stream::KafkaRecord> {
   std::string Describe() const {
     std::vector<std::string> places;
     for (const auto& [partition, offset] : first_offsets_) places.push_back(PlaceOf(partition, offset));
-    return "the " + std::to_string(count_) + " records from " + CommaList(places);
+    return "the " + std::to_string(count_) + " records from " + text::Join(places);
   }
 
  private:

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "common/base/try.h"
+#include "common/text/delimited.h"
 #include "sqlgateway/execution/warehouse/data_files.h"
 #include "sqlgateway/views/row_difference.h"
 
@@ -72,7 +73,7 @@ std::string MicroBatch::SameKeys() const {
 
 Result<Relation> MicroBatch::AffectedState(const std::optional<Relation>& delta, const std::optional<Relation>& removed) {
   const KeyedPlan& plan = *plan_.keyed;
-  const std::string select_keys = "SELECT " + CommaList(plan.keys) + " FROM ";
+  const std::string select_keys = "SELECT " + text::Join(plan.keys) + " FROM ";
   std::vector<LookupKey> keys;
   for (const std::string& name : plan.keys) {
     if (const auto key = LookupKeyOf(plan.ColumnNamed(name), plan.ColumnNamed(name))) keys.push_back(*key);
@@ -108,7 +109,7 @@ Result<Relation> MicroBatch::RecomputeStaleKeys(Relation merged, Relation remove
   for (const std::string& key : plan.keys) keys.push_back("a." + key);
   queries_.Bind("tusk_merged", merged);
   TUSK_ASSIGN(const Relation found,
-              queries_.Apply("SELECT DISTINCT " + (keys.empty() ? "true" : CommaList(keys)) + " FROM tusk_merged AS a JOIN " +
+              queries_.Apply("SELECT DISTINCT " + (keys.empty() ? "true" : text::Join(keys)) + " FROM tusk_merged AS a JOIN " +
                                  "tusk_removed AS b ON " + SameKeys() + " WHERE " + plan.staleness,
                              "tusk_removed", std::move(removed)));
   TUSK_ASSIGN(const std::optional<Relation> stale, UnlessEmpty(found));

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "common/base/try.h"
+#include "common/text/delimited.h"
 #include "common/text/sql_template.h"
 #include "sqlgateway/language/dialect/writer.h"
 #include "sqlgateway/views/query_shape.h"
@@ -101,13 +102,13 @@ Result<Stage> PlanRanking(ViewQueries& queries, const Select& select, const Rank
     merged.push_back(ranking.call != nullptr && column.name == ranking.column ? "place AS " + names.back() : names.back());
   }
   stage.rows =
-      FormatSql("SELECT * FROM ({}) AS selected({})", RawSql(UnrankedText(select, ranking, leading)), RawSql(CommaList(names)));
+      FormatSql("SELECT * FROM ({}) AS selected({})", RawSql(UnrankedText(select, ranking, leading)), RawSql(text::Join(names)));
   stage.keyed.partial = std::string("SELECT * FROM ") + kRowsName;
-  stage.keyed.merge = "SELECT " + CommaList(merged) + " FROM (SELECT *, row_number() OVER (" +
-                      (ranking.keys.empty() ? "" : "PARTITION BY " + CommaList(stage.keyed.keys)) +
-                      (order.empty() ? "" : " ORDER BY " + CommaList(order)) + ") AS place FROM " + kStatesName +
+  stage.keyed.merge = "SELECT " + text::Join(merged) + " FROM (SELECT *, row_number() OVER (" +
+                      (ranking.keys.empty() ? "" : "PARTITION BY " + text::Join(stage.keyed.keys)) +
+                      (order.empty() ? "" : " ORDER BY " + text::Join(order)) + ") AS place FROM " + kStatesName +
                       ") AS ranked WHERE place <= " + std::to_string(ranking.limit);
-  stage.keyed.result = "SELECT " + CommaList(outputs) + " FROM " + kStateName;
+  stage.keyed.result = "SELECT " + text::Join(outputs) + " FROM " + kStateName;
   return stage;
 }
 

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "common/base/try.h"
+#include "common/text/delimited.h"
 #include "common/text/sql_template.h"
 #include "sqlgateway/execution/warehouse/data_files.h"
 #include "sqlgateway/execution/warehouse/deletion_vectors.h"
@@ -46,13 +47,13 @@ std::string IndexedColumns(const warehouse::Target& table, const std::string& ha
 std::string HashOfValues(const Probes& probes) {
   std::vector<std::string> values;
   for (const LookupKey& key : probes.keys) values.push_back(key.value);
-  return "hash(" + CommaList(values) + ")";
+  return "hash(" + text::Join(values) + ")";
 }
 
 Result<std::vector<uint64_t>> SortedHashesOf(ViewQueries& queries, const Probes& probes) {
   std::vector<std::string> columns;
   while (columns.size() < probes.keys.size()) columns.push_back(ProbeColumn(columns.size()));
-  TUSK_ASSIGN(const auto rows, queries.context().engine.Run("SELECT hash(" + CommaList(columns) + ") FROM " + probes.values));
+  TUSK_ASSIGN(const auto rows, queries.context().engine.Run("SELECT hash(" + text::Join(columns) + ") FROM " + probes.values));
   std::vector<uint64_t> hashes;
   for (size_t count = 1; count > 0;) {
     TUSK_ASSIGN(count, rows->Next());
@@ -94,8 +95,8 @@ Result<Probes> ProbesOf(ViewQueries& queries, std::vector<LookupKey> keys, const
     counts.push_back("count(" + ProbeColumn(columns.size()) + ")");
     columns.push_back(key.probe + " AS " + ProbeColumn(columns.size()));
   }
-  Probes probes{.keys = std::move(keys), .values = "(SELECT " + CommaList(columns) + more_columns + " FROM " + from + ")"};
-  TUSK_ASSIGN(const std::vector<uint64_t> found, queries.Numbers(CommaList(counts) + ", count(*)", probes.values));
+  Probes probes{.keys = std::move(keys), .values = "(SELECT " + text::Join(columns) + more_columns + " FROM " + from + ")"};
+  TUSK_ASSIGN(const std::vector<uint64_t> found, queries.Numbers(text::Join(counts) + ", count(*)", probes.values));
   probes.count = found.back();
   for (size_t i = 0; i < columns.size(); ++i) probes.has_nulls.push_back(found[i] != probes.count);
   return probes;

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "common/base/try.h"
+#include "common/text/delimited.h"
 #include "common/text/sql_template.h"
 #include "sqlgateway/execution/warehouse/analysis.h"
 #include "sqlgateway/execution/warehouse/field_properties.h"
@@ -128,13 +129,13 @@ std::string ShownRows(const tables::Metadata& metadata, const std::string& store
     const std::string column = text::QuoteSqlName(field.name), shown = warehouse::ShownType(field);
     columns.push_back(shown.empty() ? column : "CAST(" + column + " AS " + shown + ") AS " + column);
   }
-  return "(SELECT " + CommaList(columns) + more_columns + " FROM " + stored + ")";
+  return "(SELECT " + text::Join(columns) + more_columns + " FROM " + stored + ")";
 }
 
 std::string WithColumnNames(const Relation& relation) {
   std::vector<std::string> names;
   for (const analyzer::RelationColumn& column : relation.columns) names.push_back(text::QuoteSqlName(column.name));
-  return "(SELECT * FROM " + relation.sql + " AS named(" + CommaList(names) + "))";
+  return "(SELECT * FROM " + relation.sql + " AS named(" + text::Join(names) + "))";
 }
 
 std::string UnionOf(const std::string& first, const std::string& second) {
@@ -146,13 +147,7 @@ std::string NoRowsOf(const catalog::Definition& definition) {
   std::vector<std::string> columns;
   for (const catalog::DefinedColumn& column : definition.columns)
     columns.push_back(FormatSql("CAST(NULL AS {}) AS {}", RawSql(column.type), SqlName(column.name)));
-  return "(SELECT " + CommaList(columns) + " WHERE false)";
-}
-
-std::string CommaList(const std::vector<std::string>& items) {
-  std::string list;
-  for (const std::string& item : items) list.append(list.empty() ? "" : ", ").append(item);
-  return list;
+  return "(SELECT " + text::Join(columns) + " WHERE false)";
 }
 
 }  // namespace tusk::sql::views

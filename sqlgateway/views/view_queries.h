@@ -69,6 +69,5 @@ std::string WithColumnNames(const Relation& relation);
 std::string UnionOf(const std::string& first, const std::string& second);
 // Returns a FROM item of the engine with the columns of an external table, and no rows.
 std::string NoRowsOf(const catalog::Definition& definition);
-std::string CommaList(const std::vector<std::string>& items);
 
 }  // namespace tusk::sql::views

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "common/base/try.h"
+#include "common/text/delimited.h"
 #include "sqlgateway/execution/warehouse/field_properties.h"
 #include "sqlgateway/views/query_shape.h"
 
@@ -20,7 +21,7 @@ std::string ConvertedState(const KeyedPlan& plan, const std::string& type_of_num
     const std::string& name = column.name;
     columns.push_back(IsStoredAsText(column.type) ? "CAST(" + name + " AS " + type_of_numerics + ") AS " + name : name);
   }
-  return "SELECT " + CommaList(columns) + more_columns + " FROM " + kStateName;
+  return "SELECT " + text::Join(columns) + more_columns + " FROM " + kStateName;
 }
 
 Result<tables::Field> FieldOfState(engine::Engine& engine, const std::string& name, const std::string& engine_type) {
@@ -109,7 +110,7 @@ Result<Relation> ReadState(ViewQueries& queries, const KeyedPlan& plan, const wa
 Result<Relation> WithoutPlaces(ViewQueries& queries, const KeyedPlan& plan, Relation state) {
   std::vector<std::string> names;
   for (const analyzer::RelationColumn& column : plan.columns) names.push_back(column.name);
-  return queries.Apply("SELECT " + CommaList(names) + " FROM " + kStateName, kStateName, std::move(state));
+  return queries.Apply("SELECT " + text::Join(names) + " FROM " + kStateName, kStateName, std::move(state));
 }
 
 Result<std::string> StoredState(ViewQueries& queries, const KeyedPlan& plan, Relation state, const warehouse::Target& table) {

@@ -4,8 +4,6 @@
 
 namespace tusk::sql::ingest {
 
-std::string ToBase64(std::string_view bytes) { return absl::Base64Escape({bytes.data(), bytes.size()}); }
-
 std::optional<std::string> FromBase64(std::string_view text) {
   const absl::string_view view(text.data(), text.size());
   std::string bytes;

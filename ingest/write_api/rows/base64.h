@@ -7,7 +7,6 @@
 
 namespace tusk::sql::ingest {
 
-std::string ToBase64(std::string_view bytes);
 std::optional<std::string> FromBase64(std::string_view text);  // either alphabet, with or without padding
 
 }  // namespace tusk::sql::ingest

@@ -6,8 +6,8 @@
 
 #include "common/base/json_text.h"
 #include "common/base/utf8.h"
+#include "common/text/base64.h"
 #include "common/text/calendar.h"
-#include "ingest/write_api/rows/base64.h"
 #include "ingest/write_api/rows/civil_time.h"
 #include "ingest/write_api/rows/decimal.h"
 #include "ingest/write_api/rows/json_value.h"
@@ -242,7 +242,7 @@ std::optional<std::string> FitValue(const Column& column, const Scalar& value, i
 void AppendJson(const Column& column, const Scalar& value, std::string* out) {
   const auto quoted = [out](std::string_view text) { AppendQuotedJson(text, out); };
   const bool is_day = column.kind == Kind::kDate || column.kind == Kind::kDatetime || column.kind == Kind::kTimestamp;
-  if (column.kind == Kind::kBytes) return quoted(ToBase64(value.text));
+  if (column.kind == Kind::kBytes) return quoted(text::ToBase64(value.text));
   if (value.type == Type::kText) return quoted(value.text);
   if (value.type == Type::kBool) return void(*out += value.integer != 0 ? "true" : "false");
   if (value.type == Type::kEnum && column.kind == Kind::kText && !value.text.empty()) return quoted(value.text);

@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "common/base/json_text.h"
+#include "common/text/base64.h"
 #include "ingest/write_api/rows/base64.h"
 #include "ingest/write_api/rows/fit_value.h"
 
@@ -143,7 +144,7 @@ std::string RowAsJson(RowSource& rows, size_t row) {
   if (auto text = sink.Take(); text && CheckJson(*text).ok()) return std::move(*text);
   const std::string_view raw = rows.Raw(row);
   if (JsonReader reader; reader.Read(raw).ok() && reader.root().kind == JsonNode::Kind::kObject) return std::string(raw);
-  return R"({"unreadable":")" + ToBase64(raw) + "\"}";
+  return R"({"unreadable":")" + text::ToBase64(raw) + "\"}";
 }
 
 }  // namespace tusk::sql::ingest

@@ -18,6 +18,7 @@
 #include <duckdb/planner/operator/logical_limit.hpp>
 #include <duckdb/planner/operator/logical_materialized_cte.hpp>
 #include <duckdb/planner/operator/logical_top_n.hpp>
+#include "common/text/delimited.h"
 #include "common/text/sql_quoting.h"
 #include "sqlgateway/execution/jobs/hot_keys.h"
 #include "sqlgateway/execution/jobs/join_sides.h"
@@ -496,8 +497,8 @@ class Fragmenter {
     const bool divides = groups > 0 && options_.partitions > 1;
     const uint32_t id =
         Add(relation, distribution, std::move(below), divides ? ExchangeKind::kRepartition : ExchangeKind::kGather, TaskOf(keys));
-    Replace(parts, aggregate, last + " FROM x" + std::to_string(id) + (groups > 0 ? " GROUP BY " + Joined(keys) : ""), relation,
-            id);
+    Replace(parts, aggregate, last + " FROM x" + std::to_string(id) + (groups > 0 ? " GROUP BY " + text::Join(keys) : ""),
+            relation, id);
     return groups > 0 ? Distribution::kPartitioned : Distribution::kSingle;
   }
 

@@ -7,6 +7,7 @@
 #include <duckdb/planner/expression/bound_columnref_expression.hpp>
 #include <duckdb/planner/expression/bound_function_expression.hpp>
 #include <duckdb/planner/expression_binder.hpp>
+#include "common/text/delimited.h"
 #include "sqlgateway/execution/engine/scalar_functions.h"
 
 namespace tusk::sql::jobs {
@@ -61,16 +62,10 @@ Keys AllColumns(size_t count) {
   return keys;
 }
 
-std::string Joined(const Keys& keys) {
-  std::string list;
-  for (const std::string& key : keys) list += (list.empty() ? "" : ", ") + key;
-  return list;
-}
-
 std::string HashOf(const Keys& keys) {
   Keys compared;
   for (const std::string& key : keys) compared.push_back("tusk_key(" + key + ")");
-  return "hash(" + Joined(compared) + ")";
+  return "hash(" + text::Join(compared) + ")";
 }
 
 void AddKeyFunction(duckdb::DatabaseInstance& database) {

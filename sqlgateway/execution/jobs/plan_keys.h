@@ -22,7 +22,6 @@ std::string KeyOf(const duckdb::Expression& key, duckdb::LogicalOperator& child)
 Keys KeysOf(const Expressions& expressions, duckdb::LogicalOperator& child);
 
 Keys AllColumns(size_t count);
-std::string Joined(const Keys& keys);  // "c0, c1"
 // Equal keys have equal hashes, even if their bytes differ, as those of the numbers 1.0 and 1.00 do.
 std::string HashOf(const Keys& keys);
 std::string ColumnList(size_t count);  // the same for all; never empty, as a relation without columns has one that nobody reads

@@ -1,6 +1,7 @@
 // Functions and operators that only the engine has.
 #include <utility>
 
+#include "common/text/delimited.h"
 #include "common/text/sql_template.h"
 #include "sqlgateway/language/analyzer/calls.h"
 #include "sqlgateway/language/analyzer/casts.h"
@@ -22,8 +23,8 @@ Result<Value> TypedByEngine(Scope& scope, std::vector<Value> operands, const Pri
     stand_ins.push_back(operand.is_constant ? operand.sql : "k_" + std::to_string(texts.size()));
     if (!operand.is_constant) columns.push_back("CAST(NULL AS " + types::EngineTypeOf(operand.type) + ") AS " + stand_ins.back());
   }
-  TUSK_ASSIGN(const auto result,
-              scope.analysis.catalog.Describe("SELECT " + probe(stand_ins) + " FROM (SELECT " + Joined(columns) + ")", false));
+  TUSK_ASSIGN(const auto result, scope.analysis.catalog.Describe(
+                                     "SELECT " + probe(stand_ins) + " FROM (SELECT " + text::Join(columns) + ")", false));
   if (result.size() != 1) return Unsupported(scope, "a function with several result columns is supported only in FROM");
   types::Type type = result[0].type;
   if (is_system && type.engine_type == "UINTEGER") type = {types::oid::kOid, -1, type.dimensions};

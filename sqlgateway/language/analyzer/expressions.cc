@@ -4,6 +4,7 @@
 #include <charconv>
 #include <utility>
 
+#include "common/text/delimited.h"
 #include "sqlgateway/language/analyzer/calls.h"
 #include "sqlgateway/language/analyzer/casts.h"
 #include "sqlgateway/language/analyzer/numeric_rules.h"
@@ -97,7 +98,7 @@ Result<Value> NullTestValue(Scope& scope, const PgQuery__NullTest& test) {
   if (!operand.type.Is(types::oid::kRecord) || operand.type.fields.empty()) return BooleanValue(operand.sql + words);
   std::vector<std::string> tests;
   for (size_t i = 0; i < operand.type.fields.size(); ++i) tests.push_back(FieldOf(operand, i).sql + words);
-  return BooleanValue(Joined(tests, " AND "));
+  return BooleanValue(text::Join(tests, " AND "));
 }
 
 Result<Value> CollatedValue(Scope& scope, const PgQuery__CollateClause& clause) {
@@ -119,7 +120,7 @@ Result<Value> SessionValue(Scope& scope, const Node& node) {
 
 Result<Value> GroupingValue(Scope& scope, const PgQuery__GroupingFunc& grouping) {
   TUSK_ASSIGN(const std::vector<Value> keys, AnalyzeValues(scope, List(grouping.n_args, grouping.args)));
-  return Value{"CAST(GROUPING(" + Joined(keys) + ") AS INTEGER)", {types::oid::kInt4}};
+  return Value{"CAST(GROUPING(" + text::Join(keys) + ") AS INTEGER)", {types::oid::kInt4}};
 }
 
 Result<Value> IndirectValue(Scope& scope, const PgQuery__AIndirection& indirection) {

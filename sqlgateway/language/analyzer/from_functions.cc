@@ -3,6 +3,7 @@
 #include <array>
 #include <utility>
 
+#include "common/text/delimited.h"
 #include "common/text/sql_template.h"
 #include "sqlgateway/language/analyzer/calls.h"
 #include "sqlgateway/language/analyzer/casts.h"
@@ -60,7 +61,7 @@ Result<FromSource> EngineTableFunction(Scope& scope, const PgQuery__RangeFunctio
     stand_ins.push_back(option + (value.is_constant ? value.sql : "CAST(NULL AS " + types::EngineTypeOf(value.type) + ")"));
   }
   const auto print = [&](const std::vector<std::string>& texts) {
-    return (system.empty() ? dialect::Identifier(name.name) : system) + "(" + Joined(texts) +
+    return (system.empty() ? dialect::Identifier(name.name) : system) + "(" + text::Join(texts) +
            (range.ordinality ? ") WITH ORDINALITY" : ")");
   };
   TUSK_ASSIGN(const auto fields, scope.analysis.catalog.Describe("SELECT * FROM " + print(stand_ins), system.empty()));
@@ -150,15 +151,15 @@ FromSource SourceOfFunctions(Scope& scope, const std::vector<FunctionRows>& all,
   }
   const bool is_scalar = all.size() == 1 && !has_ordinality && !all[0].result.value.type.Is(types::oid::kRecord);
   if (has_ordinality) {
-    expanded.push_back("unnest(generate_series(1, greatest(" + Joined(lengths) + "))) AS k_ordinality FROM (SELECT " +
-                       Joined(lists) + ")");
+    expanded.push_back("unnest(generate_series(1, greatest(" + text::Join(lengths) + "))) AS k_ordinality FROM (SELECT " +
+                       text::Join(lists) + ")");
     columns.push_back({"ordinality", {"k_ordinality", {types::oid::kInt8}}});
   }
   const std::vector<std::string> names = EngineNamesOf(columns);
   const std::string engine_alias = NewEngineAlias(scope, alias);
   const std::string& only = all[0].result.value.sql;
   const std::string rows = is_scalar ? (all[0].result.is_set ? "unnest(" + only + ")" : only) + " AS " + names[0]
-                                     : PrintTargets(columns, names) + " FROM (SELECT " + Joined(expanded) + ")";
+                                     : PrintTargets(columns, names) + " FROM (SELECT " + text::Join(expanded) + ")";
   return {{.alias = alias, .columns = ColumnsUnder(engine_alias, std::move(columns)), .is_scalar = is_scalar},
           "(SELECT " + rows + ") AS " + engine_alias,
           engine_alias};

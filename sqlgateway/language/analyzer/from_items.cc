@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "common/text/ascii.h"
+#include "common/text/delimited.h"
 #include "common/text/sql_template.h"
 #include "sqlgateway/language/analyzer/casts.h"
 #include "sqlgateway/language/analyzer/expressions.h"
@@ -187,13 +188,13 @@ Result<std::string> MergeColumns(Scope& scope, const PgQuery__JoinExpr& join, st
     std::vector<Value> both{a.value, b.value};
     TUSK_ASSIGN(const Value common, Unify(scope, &both, "JOIN/USING"));
     if (join.jointype == PG_QUERY__JOIN_TYPE__JOIN_FULL) {
-      column = {a.name, Renamed(common, "COALESCE(" + Joined(both) + ")")};
+      column = {a.name, Renamed(common, "COALESCE(" + text::Join(both) + ")")};
     } else if (!types::IsSameType(column.value.type, common.type)) {
       column = {a.name, both[join.jointype == PG_QUERY__JOIN_TYPE__JOIN_RIGHT ? 1 : 0]};
     }
     merged->push_back(std::move(column));
   }
-  return Joined(conditions, " AND ");
+  return text::Join(conditions, " AND ");
 }
 
 Result<std::string> AnalyzeJoin(Scope& scope, const PgQuery__JoinExpr& join) {
@@ -304,7 +305,7 @@ Result<std::string> AnalyzeFrom(Scope& scope, Nodes items) {
     TUSK_ASSIGN(std::string text, AnalyzeFromItem(scope, *item));
     texts.push_back(std::move(text));
   }
-  return Joined(texts);
+  return text::Join(texts);
 }
 
 }  // namespace tusk::sql::analyzer

@@ -3,6 +3,7 @@
 #include <unordered_set>
 #include <utility>
 
+#include "common/text/delimited.h"
 #include "sqlgateway/language/analyzer/ordering.h"
 
 namespace tusk::sql::analyzer {
@@ -24,7 +25,7 @@ Status AddGroupItems(Scope& scope, Nodes nodes, std::vector<Column>* targets, bo
       Grouping inner;
       TUSK_TRY(AddGroupItems(scope, List(node->row_expr->n_args, node->row_expr->args), targets, false,
                              is_in_set ? &inner : grouping, named));
-      if (is_in_set) grouping->items.push_back("(" + Joined(inner.items) + ")");
+      if (is_in_set) grouping->items.push_back("(" + text::Join(inner.items) + ")");
     } else {
       const PgQuery__GroupingSet& set = *node->grouping_set;
       Grouping inner;
@@ -33,7 +34,7 @@ Status AddGroupItems(Scope& scope, Nodes nodes, std::vector<Column>* targets, bo
                                : set.kind == PG_QUERY__GROUPING_SET_KIND__GROUPING_SET_CUBE ? "CUBE ("
                                : set.kind == PG_QUERY__GROUPING_SET_KIND__GROUPING_SET_SETS ? "GROUPING SETS ("
                                                                                             : "(";
-      grouping->items.push_back(word + Joined(inner.items) + ")");
+      grouping->items.push_back(word + text::Join(inner.items) + ")");
       grouping->has_sets = true;
     }
   }

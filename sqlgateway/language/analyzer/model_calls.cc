@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "common/text/ascii.h"
+#include "common/text/delimited.h"
 #include "common/text/sql_template.h"
 #include "sqlgateway/language/analyzer/casts.h"
 #include "sqlgateway/language/analyzer/expressions.h"
@@ -48,13 +49,13 @@ Result<Select> StoredResult(Select query, const ModelDefinition::Rows& stored) {
       return Refuse(sqlstate::kDataCorrupted, "the stored evaluation of the model has other columns");
     std::vector<std::string> cells;
     for (const std::optional<std::string>& cell : row) cells.push_back(cell ? text::QuoteSqlString(*cell) : "NULL");
-    rows.push_back("(" + Joined(cells) + ")");
+    rows.push_back("(" + text::Join(cells) + ")");
   }
   for (Column& column : query.targets) {
     names.push_back("k_cell" + std::to_string(names.size()));
     column.value.sql = "CAST(" + names.back() + " AS " + types::EngineTypeOf(column.value.type) + ")";
   }
-  query.tail = " FROM (VALUES " + Joined(rows) + ") AS k_stored(" + Joined(names) + ")";
+  query.tail = " FROM (VALUES " + text::Join(rows) + ") AS k_stored(" + text::Join(names) + ")";
   return query;
 }
 

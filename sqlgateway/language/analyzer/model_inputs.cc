@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "common/text/ascii.h"
+#include "common/text/delimited.h"
 #include "common/text/sql_template.h"
 #include "sqlgateway/language/analyzer/casts.h"
 #include "sqlgateway/language/analyzer/sql_functions.h"
@@ -105,7 +106,7 @@ Result<std::string> WhyNotRowwise(Catalog& catalog, const Node& node) {
   if (signatures.empty() && call.over == nullptr) {
     const std::vector<std::string> nulls(call.n_args, "NULL");
     const auto described =
-        catalog.Describe(FormatSql("SELECT 1 WHERE {}({}) IS NULL", SqlName(name.name), RawSql(Joined(nulls))), false);
+        catalog.Describe(FormatSql("SELECT 1 WHERE {}({}) IS NULL", SqlName(name.name), RawSql(text::Join(nulls))), false);
     is_scalar = described.ok() || FromStatus(described.status()).code != sqlstate::kGroupingError;
   }
   return is_scalar && call.over == nullptr ? "" : "the function " + name.name + ", which does not compute one value from one row";
@@ -344,7 +345,7 @@ Result<TrainingQuery> AnalyzeTrainingQuery(Catalog& catalog, const dialect::Quer
     TUSK_ASSIGN(const std::string sql, ConvertModelInput(scope, query.columns[i], values[i].second));
     targets.push_back(sql + " AS c" + std::to_string(i));
   }
-  query.sql = "SELECT " + Joined(targets) + data.tail;
+  query.sql = "SELECT " + text::Join(targets) + data.tail;
   return query;
 }
 

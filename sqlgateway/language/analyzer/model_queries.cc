@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "common/text/ascii.h"
+#include "common/text/delimited.h"
 #include "common/text/sql_template.h"
 #include "sqlgateway/language/analyzer/model_inputs.h"
 #include "sqlgateway/language/dialect/writer.h"
@@ -156,13 +157,13 @@ std::string ModelUse::Described(const std::string& what) const {
 std::string PackedInputs(const std::vector<std::string>& values) {
   std::vector<std::string> fields;
   for (const std::string& value : values) fields.push_back("c" + std::to_string(fields.size()) + " := " + value);
-  return "struct_pack(" + Joined(fields) + ")";
+  return "struct_pack(" + text::Join(fields) + ")";
 }
 
 std::string ClassList(const ModelDefinition& model) {
   std::vector<std::string> labels;
   for (const std::string& label : model.classes) labels.push_back(text::QuoteSqlString(label));
-  return "list_value(" + Joined(labels) + ")";
+  return "list_value(" + text::Join(labels) + ")";
 }
 
 Column FloatColumn(std::string name, const std::string& sql) {

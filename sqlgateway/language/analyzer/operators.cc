@@ -4,6 +4,7 @@
 #include <array>
 #include <utility>
 
+#include "common/text/delimited.h"
 #include "sqlgateway/language/analyzer/calls.h"
 #include "sqlgateway/language/analyzer/casts.h"
 #include "sqlgateway/language/analyzer/overloads.h"
@@ -93,7 +94,7 @@ Result<Value> IsDistinct(Scope& scope, Value left, Value right, bool is_negated,
     for (size_t i = 0; i < left.items.size(); ++i) {
       TUSK_ASSIGN(left.items[i], IsDistinct(scope, left.items[i], right.items[i], is_negated, location));
     }
-    return BooleanValue(Joined(left.items, is_negated ? " AND " : " OR "));
+    return BooleanValue(text::Join(left.items, is_negated ? " AND " : " OR "));
   }
   TUSK_ASSIGN(const auto native, AsNativeComparison(scope, "=", left, right));
   if (native)
@@ -128,7 +129,7 @@ Result<Value> AnalyzeBetween(Scope& scope, const PgQuery__AExpr& expression) {
     TUSK_ASSIGN(const Value below, ApplyOperator(scope, "<=", values[0], values[3 - low], expression.location));
     ranges.push_back("(" + above.sql + " AND " + below.sql + ")");
   }
-  const Value within = BooleanValue(Joined(ranges, " OR "));
+  const Value within = BooleanValue(text::Join(ranges, " OR "));
   const bool is_negated =
       kind == PG_QUERY__A__EXPR__KIND__AEXPR_NOT_BETWEEN || kind == PG_QUERY__A__EXPR__KIND__AEXPR_NOT_BETWEEN_SYM;
   return is_negated ? BooleanValue("NOT " + within.sql) : within;

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "common/text/delimited.h"
 #include "sqlgateway/language/analyzer/casts.h"
 #include "sqlgateway/language/analyzer/expressions.h"
 #include "sqlgateway/language/analyzer/from_items.h"
@@ -50,7 +51,7 @@ Result<std::string> DistinctClause(Scope& scope, const PgQuery__SelectStmt& sele
     if (key.target) (*movable)[*key.target] = nullptr;
     keys.push_back(key.target ? std::to_string(*key.target + 1) : key.value.sql);
   }
-  return "DISTINCT ON (" + Joined(keys) + ") ";
+  return "DISTINCT ON (" + text::Join(keys) + ") ";
 }
 
 Status CheckWindowNames(Scope& scope) {
@@ -139,7 +140,7 @@ Result<Select> AnalyzePlainSelect(Scope& scope, const PgQuery__SelectStmt& selec
   query.head = "SELECT " + distinct;
   query.has_fixed_targets |= select.n_group_clause > 0;
   query.tail = (from.empty() ? "" : " FROM " + from) + (where.empty() ? "" : " WHERE " + where) +
-               (grouping.items.empty() ? "" : " GROUP BY " + Joined(grouping.items)) +
+               (grouping.items.empty() ? "" : " GROUP BY " + text::Join(grouping.items)) +
                (having.empty() ? "" : " HAVING " + having);
   if (std::optional<Select> outer = WithLateTargets(scope, query, movable, ordering, grouping.items)) return std::move(*outer);
   query.tail += ordering.sql;
@@ -233,7 +234,7 @@ std::string Print(const Select& query) {
 
 Select SelectFrom(Scope& scope, const std::string& rows, std::vector<Column> columns) {
   const std::string alias = NewEngineAlias(scope, "rows");
-  const std::string names = columns.empty() ? "" : "(" + Joined(EngineNamesOf(columns)) + ")";
+  const std::string names = columns.empty() ? "" : "(" + text::Join(EngineNamesOf(columns)) + ")";
   return {"SELECT ", " FROM (" + rows + ") AS " + alias + names, ColumnsUnder(alias, std::move(columns))};
 }
 

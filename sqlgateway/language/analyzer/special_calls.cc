@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "common/text/delimited.h"
 #include "sqlgateway/language/analyzer/calls.h"
 #include "sqlgateway/language/analyzer/casts.h"
 #include "sqlgateway/language/dialect/writer.h"
@@ -26,7 +27,7 @@ Value TypeNameValue(const Value& argument) {
 Value CountOfNulls(const std::vector<Value>& arguments, const char* test) {
   std::vector<std::string> terms;
   for (const Value& argument : arguments) terms.push_back("CAST(" + argument.sql + test + " AS INTEGER)");
-  return Computed(Joined(terms, " + "), {types::oid::kInt4});
+  return Computed(text::Join(terms, " + "), {types::oid::kInt4});
 }
 
 Result<std::optional<Value>> CallOnEnum(Scope& scope, const Call& call, const types::Type& type) {

@@ -4,6 +4,7 @@
 #include <functional>
 #include <utility>
 
+#include "common/text/delimited.h"
 #include "sqlgateway/language/analyzer/casts.h"
 #include "sqlgateway/language/analyzer/expressions.h"
 #include "sqlgateway/language/analyzer/queries.h"
@@ -137,7 +138,7 @@ Result<Value> Inlined(Scope& scope, const SqlFunction& function, const std::vect
     TUSK_ASSIGN(result, WithStoredQuery(scope, function.body, function.name, arguments, analyze));
   }
   if (!function.strict || values.empty()) return result;
-  return Renamed(result, "(CASE WHEN " + Joined(null_tests, " AND ") + " THEN " + result.sql + " END)");
+  return Renamed(result, "(CASE WHEN " + text::Join(null_tests, " AND ") + " THEN " + result.sql + " END)");
 }
 
 }  // namespace

@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "common/text/ascii.h"
+#include "common/text/delimited.h"
 #include "sqlgateway/language/analyzer/calls.h"
 #include "sqlgateway/language/analyzer/casts.h"
 #include "sqlgateway/language/analyzer/expressions.h"
@@ -77,7 +78,7 @@ Result<JsonPath> JsonPathOf(Scope& scope, Nodes subscripts) {
   }
   const bool starts_with_index = !IsString(keys[0].type);
   for (Value& key : keys) key = OutputOf(key);
-  return JsonPath{"[" + Joined(keys) + "]", starts_with_index};
+  return JsonPath{"[" + text::Join(keys) + "]", starts_with_index};
 }
 
 // Maps, structs and strings, whose subscripts PostgreSQL lacks.

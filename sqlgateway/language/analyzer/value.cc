@@ -4,6 +4,7 @@
 #include <array>
 #include <utility>
 
+#include "common/text/delimited.h"
 #include "common/text/sql_template.h"
 #include "sqlgateway/language/dialect/writer.h"
 #include "sqlgateway/values/protocol/sql_error.h"
@@ -153,7 +154,7 @@ Value MapElements(const Value& value, const std::function<Value(const Value&)>& 
 std::string LabelsOf(const types::UserType& enumeration) {
   std::vector<std::string> labels;
   for (const std::string& label : enumeration.labels) labels.push_back(text::QuoteSqlString(label));
-  return "CAST([" + Joined(labels) + "] AS VARCHAR[])";
+  return "CAST([" + text::Join(labels) + "] AS VARCHAR[])";
 }
 
 Value SortKeyOf(const Value& value) {
@@ -178,12 +179,6 @@ std::string ErrorExpression(std::string_view code, const std::string& before, co
   const size_t gap = encoded.find('\0');
   return FormatSql("error(concat({}, {}, {}))", SqlString(encoded.substr(0, gap)), RawSql(text_sql),
                    SqlString(encoded.substr(gap + 1)));
-}
-
-std::string Joined(std::span<const std::string> parts, std::string_view separator) {
-  std::string text;
-  for (size_t i = 0; i < parts.size(); ++i) text.append(i == 0 ? "" : separator).append(parts[i]);
-  return text;
 }
 
 std::string Joined(std::span<const Value> values, std::string_view separator) {

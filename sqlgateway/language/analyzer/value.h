@@ -74,7 +74,6 @@ std::string ErrorExpression(std::string_view code, const std::string& message);
 // The same with the text of a value between two parts of the message.
 std::string ErrorExpression(std::string_view code, const std::string& before, const std::string& text_sql,
                             const std::string& after);
-std::string Joined(std::span<const std::string> parts, std::string_view separator = ", ");
 std::string Joined(std::span<const Value> values, std::string_view separator = ", ");
 
 }  // namespace tusk::sql::analyzer

@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "common/text/delimited.h"
 #include "common/text/sql_quoting.h"
 #include "sqlgateway/language/analyzer/casts.h"
 #include "sqlgateway/language/analyzer/numeric_rules.h"
@@ -97,7 +98,7 @@ Status Define(Scope& scope, bool is_recursive, WithQuery* with) {
   const char* const materialized = table.ctematerialized == PG_QUERY__CTEMATERIALIZE__CTEMaterializeAlways  ? "MATERIALIZED "
                                    : table.ctematerialized == PG_QUERY__CTEMATERIALIZE__CTEMaterializeNever ? "NOT MATERIALIZED "
                                                                                                             : "";
-  const std::string names = with->columns.empty() ? "" : "(" + Joined(EngineNamesOf(with->columns)) + ")";
+  const std::string names = with->columns.empty() ? "" : "(" + text::Join(EngineNamesOf(with->columns)) + ")";
   scope.with_definitions.push_back(with->sql + names + " AS " + materialized + "(" + rows + ")");
   return OkStatus();
 }
@@ -118,7 +119,7 @@ Result<std::string> FinishWith(Scope& scope, bool is_recursive) {
   for (WithQuery& with : scope.with) {
     if (with.state == WithQuery::State::kPending) TUSK_TRY(Define(scope, true, &with));
   }
-  return (is_recursive ? "WITH RECURSIVE " : "WITH ") + Joined(std::exchange(scope.with_definitions, {})) + " ";
+  return (is_recursive ? "WITH RECURSIVE " : "WITH ") + text::Join(std::exchange(scope.with_definitions, {})) + " ";
 }
 
 }  // namespace

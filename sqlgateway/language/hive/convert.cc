@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "common/base/try.h"
+#include "common/text/delimited.h"
 #include "common/text/sql_template.h"
 #include "sqlgateway/language/hive/translator.h"
 
@@ -65,7 +66,7 @@ Result<std::string> ConversionOfComplex(const Value& value, const Type& to) {
     TUSK_ASSIGN(const Value converted, Convert(field, to.children[i]));
     fields.push_back(FormatSql("{} := {}", SqlName(to.names[i]), RawSql(converted.sql)));
   }
-  return "CASE WHEN " + value.sql + " IS NOT NULL THEN struct_pack(" + JoinTexts(fields) + ") END";
+  return "CASE WHEN " + value.sql + " IS NOT NULL THEN struct_pack(" + text::Join(fields) + ") END";
 }
 
 std::string ConversionOfPrimitive(const Value& value, const Type& to) {

@@ -5,6 +5,7 @@
 
 #include "common/base/try.h"
 #include "common/text/ascii.h"
+#include "common/text/delimited.h"
 #include "common/text/hex.h"
 #include "common/text/sql_template.h"
 #include "sqlgateway/language/hive/translate.h"
@@ -85,8 +86,8 @@ Result<std::string> FieldExpression(const FileFormat& format, const Value& value
     const std::string separators =
         delimiter + *format.Option("collection_delimiter") + *format.Option("map_key_delimiter") + "\4\5\6\7\10";
     return "coalesce(hive_delimited(" +
-           JoinTexts({value.sql, text::QuoteSqlString(separators, text::SqlDialect::kDuckDb),
-                      text::QuoteSqlString(escape, text::SqlDialect::kDuckDb), null}) +
+           text::Join({value.sql, text::QuoteSqlString(separators, text::SqlDialect::kDuckDb),
+                       text::QuoteSqlString(escape, text::SqlDialect::kDuckDb), null}) +
            "), " + null + ")";
   }
   TUSK_ASSIGN(const Value text, Convert(value, {kString}));
@@ -96,11 +97,11 @@ Result<std::string> FieldExpression(const FileFormat& format, const Value& value
   // Scripts export lines that they have put together themselves as a single field.
   const std::string special = !quote.empty() ? quote : is_only_field && escape.empty() ? "" : delimiter;
   sql = "hive_field(" +
-        JoinTexts({sql, text::QuoteSqlString(special, text::SqlDialect::kDuckDb),
-                   text::QuoteSqlString(escape, text::SqlDialect::kDuckDb)}) +
+        text::Join({sql, text::QuoteSqlString(special, text::SqlDialect::kDuckDb),
+                    text::QuoteSqlString(escape, text::SqlDialect::kDuckDb)}) +
         ")";
   if (!quote.empty())
-    sql = JoinTexts(
+    sql = text::Join(
         {text::QuoteSqlString(quote, text::SqlDialect::kDuckDb), sql, text::QuoteSqlString(quote, text::SqlDialect::kDuckDb)},
         " || ");
   return "coalesce(" + sql + ", " + null + ")";
@@ -206,9 +207,9 @@ Result<std::string> LineExpression(const FileFormat& format, const std::vector<V
       TUSK_ASSIGN(fields.emplace_back(), FieldExpression(format, values[i], values.size() == 1));
     }
   }
-  if (format.name == "json") return "CAST(to_json(struct_pack(" + JoinTexts(fields) + ")) AS VARCHAR)";
+  if (format.name == "json") return "CAST(to_json(struct_pack(" + text::Join(fields) + ")) AS VARCHAR)";
   return FormatSql("concat_ws({}, {})", SqlString(*format.Option("delimiter"), text::SqlDialect::kDuckDb),
-                   RawSql(JoinTexts(fields)));
+                   RawSql(text::Join(fields)));
 }
 
 std::string PartitionDirectory(std::string_view column, const std::optional<std::string>& value) {

@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "common/text/delimited.h"
 #include "sqlgateway/language/hive/translator.h"
 
 namespace tusk::sql::hive {
@@ -70,7 +71,7 @@ std::string Translator::Over(const Expression& call, const Scope& scope) {
   std::vector<OrderKey> order;
   for (const SortKey& key : window.order) order.push_back({key_text(key.expression), Direction(key)});
   if (order.empty() && call.text == "row_number" && scope.group.empty()) order = scope.order;
-  return " OVER (" + (partition.empty() ? "" : "PARTITION BY " + JoinTexts(partition)) + OrderText(order) + " " + window.frame +
+  return " OVER (" + (partition.empty() ? "" : "PARTITION BY " + text::Join(partition)) + OrderText(order) + " " + window.frame +
          ")";
 }
 
@@ -102,7 +103,7 @@ std::optional<Value> Translator::GroupFunction(const Expression& call, Values ar
   const auto apply = [&](std::string_view function, const std::string& inside, const std::string& filter = {}) {
     return std::string(function) + (call.distinct ? "(DISTINCT " : "(") + inside + ")" + filter + over;
   };
-  const std::string all_known = " FILTER (WHERE " + JoinTexts(SqlOf(arguments), " IS NOT NULL AND ") + " IS NOT NULL)";
+  const std::string all_known = " FILTER (WHERE " + text::Join(SqlOf(arguments), " IS NOT NULL AND ") + " IS NOT NULL)";
   const Value first = arguments[0];
   if (name == "count" && arguments.size() == 1) return Value{CastText(apply(name, first.sql), {kBigint}), {kBigint}};
   if (name == "count" && call.distinct)
@@ -110,7 +111,7 @@ std::optional<Value> Translator::GroupFunction(const Expression& call, Values ar
   if (const auto* const statistic = std::ranges::find(kStatistics, name, &std::pair<std::string_view, std::string_view>::first);
       statistic != std::end(kStatistics) && arguments.size() == (name.starts_with("co") ? 2u : 1u)) {
     for (Value& argument : arguments) argument = Cast(AsNumber(argument, name), {kDouble});
-    return Value{CastText(apply(statistic->second, JoinTexts(SqlOf(arguments))), {kDouble}), {kDouble}};
+    return Value{CastText(apply(statistic->second, text::Join(SqlOf(arguments))), {kDouble}), {kDouble}};
   }
   if (name.starts_with("percentile") && (arguments.size() == 2 || (name == "percentile_approx" && arguments.size() == 3))) {
     if (name == "percentile" && !first.type.IsInteger()) return std::nullopt;

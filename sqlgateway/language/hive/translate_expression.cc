@@ -6,6 +6,7 @@
 
 #include "common/base/nearest.h"
 #include "common/text/ascii.h"
+#include "common/text/delimited.h"
 #include "common/text/sql_template.h"
 #include "sqlgateway/language/hive/time_text.h"
 #include "sqlgateway/language/hive/translator.h"
@@ -125,7 +126,7 @@ Value Translator::ColumnOrField(const Expression& expression, const Scope& scope
   if (const Field* const field = FindColumn(table, name, scope)) return field->value;
   if (const Field* const base = table.empty() ? nullptr : FindColumn("", table, scope)) return FieldOf(base->value, name);
   if (table.empty() && name == "grouping__id" && !scope.group.empty())
-    return {"CAST(grouping(" + JoinTexts(scope.group) + ") AS BIGINT)", {kBigint}};
+    return {"CAST(grouping(" + text::Join(scope.group) + ") AS BIGINT)", {kBigint}};
   if (name == "input__file__name" || name == "block__offset__inside__file" || name == "row__id")
     return Fail(sqlstate::kNotSupported, "the virtual column " + text::ToUpper(name) + " is not supported");
   std::vector<std::string> names;
@@ -173,10 +174,10 @@ Value Translator::In(const Expression& expression, const Scope& scope) {
     std::vector<std::string> equalities;
     for (size_t column = 0; column < left.size(); ++column)
       equalities.push_back(Operator("=", {left[column], right[column]}).sql);
-    alternatives.push_back(JoinTexts(equalities, " AND "));
+    alternatives.push_back(text::Join(equalities, " AND "));
     Charge(alternatives.back().size());
   }
-  return {"(" + JoinTexts(alternatives, " OR ") + ")", {kBoolean}};
+  return {"(" + text::Join(alternatives, " OR ") + ")", {kBoolean}};
 }
 
 }  // namespace tusk::sql::hive

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "common/text/ascii.h"
+#include "common/text/delimited.h"
 #include "common/text/sql_template.h"
 #include "sqlgateway/language/hive/translator.h"
 
@@ -130,7 +131,7 @@ void Translator::AddJoin(const Source& source, Scope* left) {
     left->from += " CROSS JOIN " + table;
   } else {
     left->from += kWords[static_cast<size_t>(source.join)] + table + " ON " +
-                  (conditions.empty() ? "true" : JoinTexts(conditions, " AND "));
+                  (conditions.empty() ? "true" : text::Join(conditions, " AND "));
   }
   left->is_join = true;
   Charge(left->from.size());
@@ -195,7 +196,7 @@ std::vector<Field> Translator::Generate(const Expression& call, bool is_outer, c
       Values cells(rows, {"NULL"});
       for (size_t row = 0; 1 + row * width + column < arguments.size(); ++row) cells[row] = arguments[1 + row * width + column];
       const Type common = Unify(&cells, name);
-      fields.push_back({"", "col" + std::to_string(column), Unnested("[" + JoinTexts(SqlOf(cells)) + "]", common, false)});
+      fields.push_back({"", "col" + std::to_string(column), Unnested("[" + text::Join(SqlOf(cells)) + "]", common, false)});
     }
   }
   if (fields.empty()) NoSuchFunction(name, arguments);

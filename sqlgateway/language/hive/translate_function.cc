@@ -146,7 +146,7 @@ std::vector<std::string> FunctionNames() {
 Value Translator::NoSuchFunction(const std::string& name, const Values& arguments) {
   std::vector<std::string> types;
   for (const Value& argument : arguments) types.push_back(HiveName(argument.type));
-  return Fail(sqlstate::kUndefinedFunction, name + " is not supported for the arguments (" + JoinTexts(types) + ")");
+  return Fail(sqlstate::kUndefinedFunction, name + " is not supported for the arguments (" + text::Join(types) + ")");
 }
 
 Value Translator::Call(const Expression& call, const Scope& scope) {

@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "common/text/delimited.h"
 #include "common/text/sql_template.h"
 #include "sqlgateway/language/hive/storage.h"
 #include "sqlgateway/language/hive/translator.h"
@@ -99,7 +100,7 @@ Value Translator::Operator(const std::string& name, Values operands) {
       operand = Cast(operand, {kBoolean});
     }
     if (name == "not") return boolean("NOT " + operands[0].sql);
-    return boolean(name.starts_with("is") ? operands[0].sql + " " + name : JoinTexts(SqlOf(operands), " " + name + " "));
+    return boolean(name.starts_with("is") ? operands[0].sql + " " + name : text::Join(SqlOf(operands), " " + name + " "));
   }
   if (name == "is null") return boolean(operands[0].sql + " IS NULL");
   if (name == "case") return Case(std::move(operands));
@@ -115,12 +116,12 @@ Value Translator::Operator(const std::string& name, Values operands) {
                       : is_plain      ? text + " LIKE " + pattern
                                       : text + " LIKE hive_like_pattern(" + pattern + ") ESCAPE '\\'");
     }
-    return boolean(JoinTexts(tests, name == "like any" ? " OR " : " AND "));
+    return boolean(text::Join(tests, name == "like any" ? " OR " : " AND "));
   }
   if (name == "in" || name == "between" || name[0] == '<' || name[0] == '>' || name == "=") {
     UnifyToCompare(&operands);
     const std::vector<std::string> sql = SqlOf(operands);
-    if (name == "in") return boolean(sql[0] + " IN (" + JoinTexts({sql.begin() + 1, sql.end()}) + ")");
+    if (name == "in") return boolean(sql[0] + " IN (" + text::Join({sql.begin() + 1, sql.end()}) + ")");
     if (name == "between") return boolean(sql[0] + " BETWEEN " + sql[1] + " AND " + sql[2]);
     return boolean(sql[0] + (name == "<=>" ? " IS NOT DISTINCT FROM " : " " + name + " ") + sql[1]);
   }

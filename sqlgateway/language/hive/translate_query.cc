@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "common/text/ascii.h"
+#include "common/text/delimited.h"
 #include "common/text/sql_template.h"
 #include "sqlgateway/language/hive/translator.h"
 
@@ -30,7 +31,7 @@ std::vector<std::string> SqlOf(const Values& values) {
 std::string OrderText(const std::vector<OrderKey>& keys) {
   std::vector<std::string> texts;
   for (const OrderKey& key : keys) texts.push_back(key.sql + key.direction);
-  return keys.empty() ? "" : " ORDER BY " + JoinTexts(texts);
+  return keys.empty() ? "" : " ORDER BY " + text::Join(texts);
 }
 
 std::string SelectText(const std::vector<std::string>& expressions, const std::vector<std::string>& names,
@@ -38,7 +39,7 @@ std::string SelectText(const std::vector<std::string>& expressions, const std::v
   std::vector<std::string> items;
   for (size_t i = 0; i < expressions.size(); ++i)
     items.push_back(FormatSql("{} AS {}", RawSql(expressions[i]), SqlName(names.at(i))));
-  return "SELECT " + JoinTexts(items) + from;
+  return "SELECT " + text::Join(items) + from;
 }
 
 std::string TextForClient(const Translation& translation) {
@@ -104,7 +105,7 @@ Relation Translator::TranslateQuery(const Query& query, const Scope* outer, cons
       relation = TranslateSelect(SelectEverything(), query, ScopeOf(relation, "", {}));
   }
   if (!definitions.empty())
-    relation.sql = "WITH " + JoinTexts(definitions) + " SELECT * FROM (" + relation.sql + ") AS " + NewAlias();
+    relation.sql = "WITH " + text::Join(definitions) + " SELECT * FROM (" + relation.sql + ") AS " + NewAlias();
   common_tables_.resize(outer_tables);
   aggregates_ = outer_aggregates;
   return Charge(relation.sql.size()) ? relation : Relation();
@@ -159,9 +160,9 @@ Relation Translator::Rows(const std::vector<std::vector<Expression>>& rows, cons
   for (size_t row = 0; row < rows.size(); ++row) {
     std::vector<std::string> cells;
     for (const Values& column : columns) cells.push_back(column[row].sql);
-    texts.push_back("(" + JoinTexts(cells) + ")");
+    texts.push_back("(" + text::Join(cells) + ")");
   }
-  relation.sql = "SELECT * FROM (VALUES " + JoinTexts(texts) + ") AS " + NewAlias() + "(" + JoinTexts(names) + ")";
+  relation.sql = "SELECT * FROM (VALUES " + text::Join(texts) + ") AS " + NewAlias() + "(" + text::Join(names) + ")";
   return relation;
 }
 
@@ -236,12 +237,12 @@ std::string Translator::GroupClause(const Select& select, const std::vector<Fiel
     for (const std::vector<Expression>& set : select.sets) {
       std::vector<std::string> keys;
       for (const Expression& key : set) keys.push_back(add_key(key));
-      sets.push_back("(" + JoinTexts(keys) + ")");
+      sets.push_back("(" + text::Join(keys) + ")");
     }
-    return " GROUP BY GROUPING SETS (" + JoinTexts(sets) + ")";
+    return " GROUP BY GROUPING SETS (" + text::Join(sets) + ")";
   }
   if (scope->group.empty()) return {};
-  const std::string keys = JoinTexts(scope->group);
+  const std::string keys = text::Join(scope->group);
   if (select.grouping == Select::Grouping::kPlain) return " GROUP BY " + keys;
   return (select.grouping == Select::Grouping::kCube ? " GROUP BY CUBE (" : " GROUP BY ROLLUP (") + keys + ")";
 }
@@ -289,7 +290,7 @@ Relation Translator::Project(const Scope& scope, const std::vector<Field>& colum
         {same == columns.end() ? add(key.sql, "sort key") : relation.columns[index].value.sql, key.direction});
   }
   relation.sql =
-      (distinct ? "SELECT DISTINCT " : "SELECT ") + JoinTexts(items) + (scope.from.empty() ? "" : " FROM " + scope.from);
+      (distinct ? "SELECT DISTINCT " : "SELECT ") + text::Join(items) + (scope.from.empty() ? "" : " FROM " + scope.from);
   return Charge(relation.sql.size()) ? relation : Relation();
 }
 

@@ -5,6 +5,7 @@
 
 #include "common/java/date_pattern.h"
 #include "common/text/ascii.h"
+#include "common/text/delimited.h"
 #include "common/text/sql_template.h"
 #include "sqlgateway/language/hive/time_text.h"
 #include "sqlgateway/language/hive/translator.h"
@@ -22,16 +23,16 @@ std::optional<Value> Translator::ConditionalFunction(const std::string& name, Va
   if (name == "nullif" && count == 2) return Case({Operator("=", arguments), {"NULL"}, arguments[0]});
   if (name == "isnull" && count == 1) return Operator("is null", arguments);
   if (name == "isnotnull" && count == 1) return Operator("not", {Operator("is null", arguments)});
-  if (name == "grouping" && count >= 1) return Value{"CAST(grouping(" + JoinTexts(SqlOf(arguments)) + ") AS BIGINT)", {kBigint}};
+  if (name == "grouping" && count >= 1) return Value{"CAST(grouping(" + text::Join(SqlOf(arguments)) + ") AS BIGINT)", {kBigint}};
   if ((name == "coalesce" || name == "nvl") && count >= 1) {
     const Type type = Unify(&arguments, name);
-    return Value{"coalesce(" + JoinTexts(SqlOf(arguments)) + ")", type};
+    return Value{"coalesce(" + text::Join(SqlOf(arguments)) + ")", type};
   }
   if ((name != "greatest" && name != "least") || count < 2) return std::nullopt;
   const Type type = UnifyToCompare(&arguments);
   const std::vector<std::string> sql = SqlOf(arguments);
-  return Value{"CASE WHEN " + JoinTexts(sql, " IS NOT NULL AND ") + " IS NOT NULL THEN " + name + "(" + JoinTexts(sql) + ") END",
-               type};
+  return Value{
+      "CASE WHEN " + text::Join(sql, " IS NOT NULL AND ") + " IS NOT NULL THEN " + name + "(" + text::Join(sql) + ") END", type};
 }
 
 Value Translator::Round(const std::string& name, const Values& arguments) {
@@ -146,7 +147,7 @@ std::optional<Value> Translator::TextFunction(const std::string& name, const Val
     }
     return texts;
   };
-  if (name == "concat") return Value{"(" + JoinTexts(texts_from(0), " || ") + ")", {kString}};
+  if (name == "concat") return Value{"(" + text::Join(texts_from(0), " || ") + ")", {kString}};
   if (name == "hash") {
     const auto is_hashable = [](const Value& value) {
       return value.type.IsInteger() || value.type.Is(kString) || value.type.Is(kBoolean) || value.type.Is(kDouble) ||
@@ -156,8 +157,8 @@ std::optional<Value> Translator::TextFunction(const std::string& name, const Val
     return Value{"hive_hash(" + Constructor("struct", arguments)->sql + ")", {kInt}};
   }
   if (count == 1) return std::nullopt;
-  if (name == "concat_ws") return Value{"concat_ws(" + text(0) + ", " + JoinTexts(texts_from(1)) + ")", {kString}};
-  if (name == "elt") return Subscript({"[NULL, " + JoinTexts(texts_from(1)) + "]", ArrayOf({kString})}, arguments[0]);
+  if (name == "concat_ws") return Value{"concat_ws(" + text(0) + ", " + text::Join(texts_from(1)) + ")", {kString}};
+  if (name == "elt") return Subscript({"[NULL, " + text::Join(texts_from(1)) + "]", ArrayOf({kString})}, arguments[0]);
   if (name == "field") {
     Values values = arguments;
     UnifyToCompare(&values);
@@ -165,7 +166,7 @@ std::optional<Value> Translator::TextFunction(const std::string& name, const Val
     for (size_t i = 1; i < count; ++i) sql += " WHEN " + values[i].sql + " THEN " + std::to_string(i);
     return Value{sql + " ELSE 0 END", {kInt}};
   }
-  if (name == "printf") return Value{"hive_printf(" + text(0) + ", [" + JoinTexts(texts_from(1)) + "])", {kString}};
+  if (name == "printf") return Value{"hive_printf(" + text(0) + ", [" + text::Join(texts_from(1)) + "])", {kString}};
   if (count != 2) return std::nullopt;
   if (name == "format_number" && arguments[0].type.IsNumber() && arguments[1].type.IsInteger()) {
     const std::string number = arguments[0].type.IsFloating() ? Cast(arguments[0], {kDouble}).sql : text(0);
@@ -209,7 +210,7 @@ std::optional<Value> Translator::CollectionFunction(const std::string& name, Val
 std::optional<Value> Translator::Constructor(const std::string& name, Values arguments) {
   if (name == "array") {
     const Type type = ArrayOf(Unify(&arguments, name));
-    return Value{CastText("[" + JoinTexts(SqlOf(arguments)) + "]", type), type};
+    return Value{CastText("[" + text::Join(SqlOf(arguments)) + "]", type), type};
   }
   if (name == "map" && arguments.size() % 2 == 0) {
     Values parts[2];
@@ -227,7 +228,7 @@ std::optional<Value> Translator::Constructor(const std::string& name, Values arg
     type.children.push_back(arguments[i].type);
     fields.push_back(FormatSql("{} := {}", SqlName(type.names.back()), RawSql(CastText(arguments[i].sql, arguments[i].type))));
   }
-  return Value{"struct_pack(" + JoinTexts(fields) + ")", type};
+  return Value{"struct_pack(" + text::Join(fields) + ")", type};
 }
 
 }  // namespace tusk::sql::hive

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "common/text/ascii.h"
+#include "common/text/delimited.h"
 #include "common/text/sql_template.h"
 
 namespace tusk::sql::hive {
@@ -108,7 +109,7 @@ std::string HiveName(const Type& type) {
   std::vector<std::string> parts;
   for (size_t i = 0; i < type.children.size(); ++i)
     parts.push_back((type.Is(kStruct) ? type.names[i] + ":" : "") + HiveName(type.children[i]));
-  return (type.Is(kArray) ? "array<" : type.Is(kMap) ? "map<" : "struct<") + JoinTexts(parts, ",") + ">";
+  return (type.Is(kArray) ? "array<" : type.Is(kMap) ? "map<" : "struct<") + text::Join(parts, ",") + ">";
 }
 
 std::string EngineName(const Type& type) {
@@ -119,7 +120,7 @@ std::string EngineName(const Type& type) {
   std::vector<std::string> parts;
   for (size_t i = 0; i < type.children.size(); ++i)
     parts.push_back((type.Is(kStruct) ? FormatSql("{} ", SqlName(type.names[i])) : "") + EngineName(type.children[i]));
-  return (type.Is(kMap) ? "MAP(" : "STRUCT(") + JoinTexts(parts) + ")";
+  return (type.Is(kMap) ? "MAP(" : "STRUCT(") + text::Join(parts) + ")";
 }
 
 std::string PostgresName(const Type& type) {
@@ -202,12 +203,6 @@ bool KeepsAllValues(const Type& from, const Type& to) {
     return narrow.scale <= to.scale && narrow.precision - narrow.scale <= to.precision - to.scale;
   }
   return from == to;
-}
-
-std::string JoinTexts(const std::vector<std::string>& texts, std::string_view separator) {
-  std::string joined;
-  for (size_t i = 0; i < texts.size(); ++i) joined.append(i == 0 ? "" : separator).append(texts[i]);
-  return joined;
 }
 
 }  // namespace tusk::sql::hive

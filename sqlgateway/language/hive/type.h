@@ -84,6 +84,4 @@ std::optional<Type> ComparisonType(const Type& left, const Type& right);
 // Whether a stored column can get another type without any of its values being rounded, cut or written differently.
 bool KeepsAllValues(const Type& from, const Type& to);
 
-std::string JoinTexts(const std::vector<std::string>& texts, std::string_view separator = ", ");
-
 }  // namespace tusk::sql::hive

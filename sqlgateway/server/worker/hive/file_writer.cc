@@ -4,6 +4,7 @@
 #include <cstdlib>
 
 #include "common/base/try.h"
+#include "common/text/delimited.h"
 #include "common/text/sql_template.h"
 #include "dfs/protocol/path.h"
 #include "sqlgateway/server/worker/run_query.h"
@@ -68,8 +69,7 @@ Result<WrittenFiles> WriteHiveFiles(Work& work, const std::string& staging, cons
     names.push_back(keys.back());
   }
   if (!keys.empty())
-    options +=
-        ", PARTITION_BY (" + hive::JoinTexts(keys) + "), OVERWRITE_OR_IGNORE true, FILENAME_PATTERN 'part-{attempt}-{uuid}'";
+    options += ", PARTITION_BY (" + text::Join(keys) + "), OVERWRITE_OR_IGNORE true, FILENAME_PATTERN 'part-{attempt}-{uuid}'";
   const std::string to = "dfs://" + staging + (keys.empty() ? "/part-{attempt}" : "");
   const std::string select = hive::SelectText(expressions, names, rows.from);
   // The choice between a worker and stages needs the sizes of the tables.

@@ -4,6 +4,7 @@
 #include <map>
 
 #include "common/base/try.h"
+#include "common/text/delimited.h"
 #include "common/text/sql_template.h"
 #include "dfs/client/uri.h"
 #include "dfs/protocol/path.h"
@@ -130,7 +131,7 @@ Result<catalog::Definition> HiveDefinitionOf(const HiveTable& table, const std::
     }
     partition_names.push_back(column.name);
   }
-  definition.options.emplace_back("partition_columns", hive::JoinTexts(partition_names, ","));
+  definition.options.emplace_back("partition_columns", text::Join(partition_names, ","));
   definition.options.emplace_back(files::kHiveTableOption, "true");
   for (const hive::Column& column : table.columns) {
     if (column.not_null) return Refuse(sqlstate::kNotSupported, "NOT NULL is not supported in an external table");

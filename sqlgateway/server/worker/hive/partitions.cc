@@ -4,6 +4,7 @@
 #include <set>
 
 #include "common/base/try.h"
+#include "common/text/delimited.h"
 #include "sqlgateway/execution/warehouse/write_rows.h"
 #include "sqlgateway/language/hive/partition_value.h"
 #include "sqlgateway/language/hive/storage.h"
@@ -129,7 +130,7 @@ std::string PartitionName(const HiveTable& table, const PartitionKey& key) {
   std::vector<std::string> directories;
   for (size_t i = 0; i < key.size(); ++i)
     directories.push_back(hive::PartitionDirectory(table.partition_columns()[i].name, key[i]));
-  return hive::JoinTexts(directories, "/");
+  return text::Join(directories, "/");
 }
 
 std::optional<std::string> PartitionKeyPart(const hive::Column& column, const std::optional<std::string>& text) {

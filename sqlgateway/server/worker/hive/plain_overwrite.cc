@@ -3,6 +3,7 @@
 
 #include "common/base/try.h"
 #include "common/text/ascii.h"
+#include "common/text/delimited.h"
 #include "common/text/sql_template.h"
 #include "sqlgateway/execution/warehouse/analysis.h"
 #include "sqlgateway/language/dialect/result_columns.h"
@@ -124,7 +125,7 @@ std::string InsertTextOf(const OverwriteSyntax& syntax, const dialect::Name& tab
   for (const std::string& column : columns) quoted.push_back(text::QuoteSqlName(column));
   return FormatSql("{}INSERT INTO {}{}{}{}", RawSql(syntax.with),
                    RawSql(table.schema.empty() ? "" : FormatSql("{}.", SqlName(table.schema))), SqlName(table.name),
-                   RawSql(columns.empty() ? " " : " (" + hive::JoinTexts(quoted) + ") "), RawSql(syntax.query));
+                   RawSql(columns.empty() ? " " : " (" + text::Join(quoted) + ") "), RawSql(syntax.query));
 }
 
 Result<std::vector<dialect::Statement>> ParseOnePlainStatement(const std::string& text, const dialect::Accepts& accepts) {
@@ -213,7 +214,7 @@ Result<uint64_t> OverwriteExternalTable(Work& work, FileChanges& files, const An
     rows.values[i] = {"CAST(" + sql + " AS " + definition.type + ")", column.type};
   }
   rows.from =
-      " FROM (" + std::get<dialect::Query>(overwrite.analyzed.statement.body).sql + ") AS q(" + hive::JoinTexts(rows.names) + ")";
+      " FROM (" + std::get<dialect::Query>(overwrite.analyzed.statement.body).sql + ") AS q(" + text::Join(rows.names) + ")";
   return InsertRows(work, files, overwrite.table, overwrite.filter, overwrite.columns, rows, true);
 }
 

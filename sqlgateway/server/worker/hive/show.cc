@@ -4,6 +4,7 @@
 
 #include "common/base/try.h"
 #include "common/text/ascii.h"
+#include "common/text/delimited.h"
 #include "common/text/sql_template.h"
 #include "sqlgateway/server/worker/hive/statements.h"
 #include "sqlgateway/server/worker/listed_rows.h"
@@ -60,7 +61,7 @@ std::string HiveColumnList(std::span<const hive::Column> columns) {
         RawSql(column.not_null ? " NOT NULL" : ""),
         RawSql(column.comment.empty() ? "" : FormatSql(" COMMENT {}", SqlString(column.comment, text::SqlDialect::kHive)))));
   }
-  return "(\n" + hive::JoinTexts(lines, ",\n") + ")";
+  return "(\n" + text::Join(lines, ",\n") + ")";
 }
 
 Result<std::string> HiveCreateText(const HiveTable& table) {
@@ -86,7 +87,7 @@ Result<std::string> HiveCreateText(const HiveTable& table) {
   std::vector<std::string> lines;
   for (const auto& [name, value] : properties)
     lines.push_back(FormatSql("  {}={}", SqlString(name, text::SqlDialect::kHive), SqlString(value, text::SqlDialect::kHive)));
-  return lines.empty() ? text : text + "\nTBLPROPERTIES (\n" + hive::JoinTexts(lines, ",\n") + ")";
+  return lines.empty() ? text : text + "\nTBLPROPERTIES (\n" + text::Join(lines, ",\n") + ")";
 }
 
 Result<Outcome> DescribeHiveTable(const HiveTable& table, const hive::Show& show) {

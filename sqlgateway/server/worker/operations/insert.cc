@@ -1,6 +1,7 @@
 #include <algorithm>
 
 #include "common/base/try.h"
+#include "common/text/delimited.h"
 #include "common/text/sql_template.h"
 #include "sqlgateway/execution/warehouse/field_properties.h"
 #include "sqlgateway/execution/warehouse/foreign_tables.h"
@@ -35,12 +36,6 @@ Result<std::vector<std::vector<std::string>>> KeysOf(const warehouse::Target& ta
   return Refuse("42P10", "there is no unique or exclusion constraint matching the ON CONFLICT specification");
 }
 
-std::string Joined(const std::vector<std::string>& parts, const std::string& word) {
-  std::string text;
-  for (const std::string& part : parts) text += (text.empty() ? "" : word) + part;
-  return text;
-}
-
 using Keys = std::vector<std::vector<std::string>>;
 
 // Whether the rows `left` and `right` have a key in common; NULL is like no other.
@@ -54,15 +49,15 @@ std::string HaveAKeyInCommon(const tables::Metadata& metadata, const Keys& keys,
       all.push_back(warehouse::ComparedColumn(metadata, column, left + name) + " = " +
                     warehouse::ComparedColumn(metadata, column, right + name));
     }
-    any.push_back("(" + Joined(all, " AND ") + ")");
+    any.push_back("(" + text::Join(all, " AND ") + ")");
   }
-  return any.empty() ? "false" : Joined(any, " OR ");
+  return any.empty() ? "false" : text::Join(any, " OR ");
 }
 
 std::string ColumnsOfKey(const tables::Metadata& metadata, const std::vector<std::string>& key, const std::string& ending) {
   std::vector<std::string> names;
   for (const std::string& column : key) names.push_back(warehouse::ComparedColumn(metadata, column) + ending);
-  return Joined(names, ending.empty() ? ", " : " OR ");
+  return text::Join(names, ending.empty() ? ", " : " OR ");
 }
 
 // DO NOTHING among the new rows: as if they came one after the other. In each round those stay that nobody before them can stand against, and those go

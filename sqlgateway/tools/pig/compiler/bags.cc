@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "common/base/try.h"
+#include "common/text/delimited.h"
 #include "common/text/sql_template.h"
 
 namespace tusk::sql::pig {
@@ -19,7 +20,7 @@ std::string SortKeySql(const std::vector<SortColumn>& order) {
   std::vector<std::string> arguments;
   for (const SortColumn& column : order)
     arguments.push_back(FormatSql("{}, {}", RawSql(column.sql), SqlString(column.direction, text::SqlDialect::kDuckDb)));
-  return "create_sort_key(" + Joined(arguments) + ")";
+  return "create_sort_key(" + text::Join(arguments) + ")";
 }
 
 // `key` reads one element as `variable`.
@@ -97,7 +98,7 @@ Result<Value> TransformBag(const Scope& scope, const Value& bag, const std::func
     std::vector<std::string> columns = row ? ColumnsOf(*row) : std::vector<std::string>();
     const bool keeps_tuples = columns == bag.group->columns;
     for (std::string& column : columns) column = Guarded(*bag.group, column);
-    if (row && IsRepeatable(Joined(columns)) && (!bag.group->distinct || keeps_tuples)) {
+    if (row && IsRepeatable(text::Join(columns)) && (!bag.group->distinct || keeps_tuples)) {
       Value result{BagOf(row->schema), "", false, bag.group};
       result.group->columns = columns;
       return result;

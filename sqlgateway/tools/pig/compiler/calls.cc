@@ -6,6 +6,7 @@
 #include "common/base/nearest.h"
 #include "common/base/try.h"
 #include "common/text/ascii.h"
+#include "common/text/delimited.h"
 #include "sqlgateway/tools/pig/compiler/bags.h"
 #include "sqlgateway/tools/pig/compiler/collection_functions.h"
 #include "sqlgateway/tools/pig/functions/builtins.h"
@@ -44,7 +45,7 @@ std::string FillTemplate(std::string_view pattern, const std::vector<std::string
   for (size_t i = 0; i < pattern.size(); ++i) {
     const char next = i + 1 < pattern.size() ? pattern[i + 1] : ' ';
     if (pattern[i] == '$' && (next == '*' || text::IsDigit(next))) {
-      sql += next == '*' ? Joined(arguments) : arguments.at(next - '1');
+      sql += next == '*' ? text::Join(arguments) : arguments.at(next - '1');
       ++i;
     } else {
       sql += pattern[i];
@@ -60,13 +61,13 @@ Result<Value> CompileScalarCall(const Call& call, const std::vector<ScalarOverlo
   for (const ScalarOverload& overload : overloads) {
     std::vector<std::string> types;
     for (const TypeKind type : overload.parameters) types.push_back(type == TypeKind::kNone ? "any" : TypeText(Atom(type)));
-    signatures.push_back("(" + Joined(types) + (overload.variadic ? ", ...)" : ")"));
+    signatures.push_back("(" + text::Join(types) + (overload.variadic ? ", ...)" : ")"));
     const std::optional<int> distance = CastDistance(overload, call.arguments);
     if (!distance || (best != nullptr && *distance >= best_distance)) continue;
     best = &overload;
     best_distance = *distance;
   }
-  if (best == nullptr) return call.WrongArguments(Joined(signatures, " or "));
+  if (best == nullptr) return call.WrongArguments(text::Join(signatures, " or "));
   ValueWriter writer = call.scope.frame.writer;  // a copy, since the result hides no types
   std::vector<std::string> arguments;
   for (size_t i = 0; i < call.arguments.size(); ++i) {
@@ -144,7 +145,7 @@ syntax::Function FunctionOf(const Session& session, const Expression& call) {
 Status Call::WrongArguments(std::string_view expected) const {
   std::vector<std::string> types;
   for (const Value& argument : arguments) types.push_back(TypeText(argument.type));
-  return ErrorAt(at, function.name + " takes " + std::string(expected) + ", but got (" + Joined(types) + ")");
+  return ErrorAt(at, function.name + " takes " + std::string(expected) + ", but got (" + text::Join(types) + ")");
 }
 
 Result<Value> Call::Argument(size_t index, TypeKind type) const {

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "common/base/try.h"
+#include "common/text/delimited.h"
 #include "sqlgateway/tools/pig/compiler/planner.h"
 #include "sqlgateway/tools/pig/compiler/statements.h"
 
@@ -30,7 +31,7 @@ Result<std::string> ExplainOutputs(Session& session, const std::vector<Output>& 
     if (step.kind == Step::Kind::kStream) purpose += ", after STREAM";
     if (!step.query.sql.empty()) queries.push_back("-- " + purpose + "\n" + step.query.sql + ";");
   }
-  return Joined(queries, "\n");
+  return text::Join(queries, "\n");
 }
 
 }  // namespace

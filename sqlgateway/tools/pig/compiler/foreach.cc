@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "common/base/try.h"
+#include "common/text/delimited.h"
 #include "sqlgateway/tools/pig/compiler/bags.h"
 #include "sqlgateway/tools/pig/compiler/generate.h"
 #include "sqlgateway/tools/pig/compiler/statements.h"
@@ -118,7 +119,7 @@ Relation& JoinMembers(const Frame& frame, const Relation& groups, const Generate
   Relation& joined = frame.session->AddInOrder(value.at, {&groups, &members}, "*");
   // The engine holds the right side in memory.
   joined.from =
-      members.name() + (tests.empty() ? ", " + groups.name() : " JOIN " + groups.name() + " ON " + Joined(tests, " AND "));
+      members.name() + (tests.empty() ? ", " + groups.name() : " JOIN " + groups.name() + " ON " + text::Join(tests, " AND "));
   return joined;
 }
 
@@ -143,7 +144,7 @@ Result<Relation*> GenerateRelation(Frame& frame, const Position& at, const std::
     parts[i] = session.names.Next("v");
     if (!IsJoinable(frame, values[i])) select.push_back(BuildBag(frame, values[i].value).sql + " AS " + parts[i]);
   }
-  Relation* last = &frame.Select(at, select.empty() ? "1 AS n" : Joined(select));
+  Relation* last = &frame.Select(at, select.empty() ? "1 AS n" : text::Join(select));
   for (size_t i = 0; i < values.size(); ++i) {
     if (!MakesRows(values[i])) continue;
     const std::string bag = std::exchange(parts[i], session.names.Next("u"));

@@ -1,5 +1,7 @@
 #include "sqlgateway/tools/pig/compiler/frame.h"
 
+#include "common/text/delimited.h"
+
 namespace tusk::sql::pig {
 namespace {
 
@@ -10,8 +12,8 @@ const Relation& AddAggregation(const Frame& frame, const Position& at) {
   Relation& groups = frame.session->Add(at, {frame.input});
   std::vector<std::string> select = grouping.select;
   for (const auto& [call, column] : frame.aggregates) select.push_back(call + " AS " + column);
-  groups.select = select.empty() ? "count(*) AS n" : Joined(select);
-  groups.from += grouping.group_by.empty() ? " HAVING count(*) > 0" : " GROUP BY " + Joined(grouping.group_by);
+  groups.select = select.empty() ? "count(*) AS n" : text::Join(select);
+  groups.from += grouping.group_by.empty() ? " HAVING count(*) > 0" : " GROUP BY " + text::Join(grouping.group_by);
   groups.blocks = groups.reduced = true;
   groups.ordering = Ordering::kKeys;
   AddOrder(groups, grouping.order, frame.session->names);
@@ -63,7 +65,7 @@ Relation& Frame::Select(const Position& at, std::string select) const {
   for (const auto& entry : scalars) inputs.push_back(entry.second);
   Relation* last = &session->AddInOrder(at, inputs, selects[0]);
   for (size_t i = 1; i < inputs.size(); ++i) last->from += ", " + inputs[i]->name();
-  if (!conditions.empty()) last->from += " WHERE " + Joined(conditions, " AND ");
+  if (!conditions.empty()) last->from += " WHERE " + text::Join(conditions, " AND ");
   for (size_t i = 1; i < selects.size(); ++i) last = &session->AddInOrder(at, {last}, selects[i]);
   last->hides_types |= writer.hides_types;
   return *last;

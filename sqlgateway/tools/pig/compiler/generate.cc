@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "common/base/try.h"
+#include "common/text/delimited.h"
 
 namespace tusk::sql::pig {
 namespace {
@@ -102,7 +103,7 @@ Result<Row> GeneratedRow(ValueWriter& writer, const std::vector<GeneratedValue>&
   if (std::any_of(rows.begin(), rows.end(), [](const Row& row) { return row.schema.empty(); })) {
     std::vector<std::string> lists;
     for (const Row& row : rows) lists.push_back(writer.UntypedFields(row));
-    return RowOfColumns({}, {lists.size() == 1 ? lists[0] : "list_concat(" + Joined(lists) + ")"});
+    return RowOfColumns({}, {lists.size() == 1 ? lists[0] : "list_concat(" + text::Join(lists) + ")"});
   }
   Row result;
   for (const Row& row : rows) {

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "common/base/try.h"
+#include "common/text/delimited.h"
 #include "sqlgateway/tools/pig/compiler/bags.h"
 #include "sqlgateway/tools/pig/compiler/statements.h"
 
@@ -77,7 +78,7 @@ Result<KeyedInputs> AddKeys(const Operation& operation, bool shared_keys) {
       keyed.columns[i].push_back(names.Next("m"));
       select.push_back(field.sql + " AS " + keyed.columns[i].back());
     }
-    keyed.relations.push_back(&frames[i].Select(at, Joined(select)));
+    keyed.relations.push_back(&frames[i].Select(at, text::Join(select)));
   }
   return keyed;
 }
@@ -96,7 +97,7 @@ std::string HasNullKey(ValueWriter& writer, const Schema& types, const std::vect
   for (size_t k = 0; k < keys.size(); ++k) {
     if (SameType(types[k], TupleOf({}))) tests.push_back("list_count(" + keys[k] + ") < len(" + keys[k] + ")");
   }
-  return Joined(tests, " OR ");
+  return text::Join(tests, " OR ");
 }
 
 // Returns the rows of all inputs, with the number of their input in the column `side`.
@@ -106,11 +107,11 @@ const Relation& UniteMembers(const Operation& operation, const KeyedInputs& keye
   Relation& members = operation.session.Add(operation.statement.at, {keyed.relations.begin(), keyed.relations.end()});
   std::vector<std::string> selects;
   for (size_t i = 0; i < keyed.relations.size(); ++i) {
-    selects.push_back("SELECT " + Joined(keyed.keys[i]) + ", " + Joined(keyed.columns[i]) + ", " + std::to_string(i) + " AS " +
-                      side + " FROM " + keyed.relations[i]->name());
+    selects.push_back("SELECT " + text::Join(keyed.keys[i]) + ", " + text::Join(keyed.columns[i]) + ", " + std::to_string(i) +
+                      " AS " + side + " FROM " + keyed.relations[i]->name());
   }
   members.select = "*, CASE WHEN " + HasNullKey(writer, keyed.key_types, keyed.keys[0]) + " THEN " + side + " END AS " + apart;
-  members.from = "(" + Joined(selects, " UNION ALL BY NAME ") + ")";
+  members.from = "(" + text::Join(selects, " UNION ALL BY NAME ") + ")";
   return members;
 }
 
@@ -151,7 +152,7 @@ Row JoinedRow(ValueWriter& writer, const Operation& operation, const KeyedInputs
     std::vector<std::string> lists;
     for (size_t i = 0; i < inputs.size(); ++i)
       lists.push_back(writer.UntypedFields(RowOfColumns(inputs[i]->schema, keyed.columns[i])));
-    return RowOfColumns({}, {"list_concat(" + Joined(lists) + ")"});
+    return RowOfColumns({}, {"list_concat(" + text::Join(lists) + ")"});
   }
   Schema schema;
   std::vector<std::string> columns;
@@ -225,7 +226,7 @@ Result<Relation*> CompileJoin(const Operation& operation) {
       tests.push_back("NOT (" + HasNullKey(writer, keyed.key_types, keyed.keys[i]) + ")");
     }
     const std::string name = keyed.relations[i]->name();
-    joined.from += tests.empty() ? " CROSS JOIN " + name : words + name + " ON " + Joined(tests, " AND ");
+    joined.from += tests.empty() ? " CROSS JOIN " + name : words + name + " ON " + text::Join(tests, " AND ");
   }
   const Row row = JoinedRow(writer, operation, keyed);
   joined.schema = row.schema;

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "common/base/try.h"
+#include "common/text/delimited.h"
 #include "common/text/sql_quoting.h"
 #include "sqlgateway/tools/pig/compiler/expressions.h"
 
@@ -100,7 +101,7 @@ Result<Value> CompileIn(const Scope& scope, const Expression& in) {
       TUSK_ASSIGN(const Value test, CompareValues(scope.frame.writer, "==", value, candidate, in.operands[i].at));
       tests.push_back(test.sql);
     }
-    return BooleanValue(Joined(tests, " OR "));
+    return BooleanValue(text::Join(tests, " OR "));
   });
 }
 
@@ -142,7 +143,7 @@ Result<Value> CompileChoice(const Scope& scope, const Expression& choice, size_t
       const std::string number = std::to_string(tests.size() + 1);
       tests.push_back("[-1, NULL, " + number + "][coalesce(CAST(" + condition + " AS INTEGER) + 2, 1)]");
     }
-    branch = "coalesce(" + Joined(tests) + ", 0)";
+    branch = "coalesce(" + text::Join(tests) + ", 0)";
   }
   std::string cases;
   for (size_t n = 0; n < results.size(); ++n) {
@@ -212,7 +213,7 @@ Result<Value> CompileOperator(const Scope& scope, const Expression& expression) 
         TUSK_ASSIGN(conditions.emplace_back(), CompileCondition(scope, operand));
       }
       if (expression.kind == ExpressionKind::kNot) return BooleanValue("NOT " + conditions[0]);
-      return BooleanValue(Joined(conditions, expression.kind == ExpressionKind::kAnd ? " AND " : " OR "));
+      return BooleanValue(text::Join(conditions, expression.kind == ExpressionKind::kAnd ? " AND " : " OR "));
     }
   }
 }

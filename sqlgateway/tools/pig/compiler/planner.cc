@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "common/base/try.h"
+#include "common/text/delimited.h"
 
 namespace tusk::sql::pig {
 namespace {
@@ -115,11 +116,11 @@ class OutputPlanner {
       queries.push_back(relation->name() + (use.scan || !use.temporary.empty() ? " AS NOT MATERIALIZED (" : " AS (") +
                         SelectOf(*relation) + ")");
     }
-    return "WITH " + Joined(queries, ",\n") + "\n";
+    return "WITH " + text::Join(queries, ",\n") + "\n";
   }
 
   Query RowsQuery(const Relation& relation, bool sorted) {
-    const std::string select = "SELECT " + Joined(ColumnNames(relation.schema)) + " FROM " + relation.name();
+    const std::string select = "SELECT " + text::Join(ColumnNames(relation.schema)) + " FROM " + relation.name();
     return {WithClause(relation) + select + (sorted ? " " + OrderSql(relation.order) : ""), relation.schema, sorted,
             relation.reduced};
   }

@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "common/base/nearest.h"
+#include "common/text/delimited.h"
 
 namespace tusk::sql::pig {
 
@@ -62,7 +63,7 @@ std::string SelectList(const std::vector<std::string>& expressions, const std::v
   std::vector<std::string> items;
   for (size_t i = 0; i < names.size(); ++i)
     items.push_back(expressions[i] == names[i] ? names[i] : expressions[i] + " AS " + names[i]);
-  return Joined(items);
+  return text::Join(items);
 }
 
 }  // namespace tusk::sql::pig

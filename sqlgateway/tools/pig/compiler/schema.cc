@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "common/base/try.h"
+#include "common/text/delimited.h"
 
 namespace tusk::sql::pig {
 
@@ -125,16 +126,10 @@ std::string SqlType(const Field& field) {
     case TypeKind::kBag: {
       std::vector<std::string> parts;
       for (const Field& part : InnerFields(field)) parts.push_back("f" + std::to_string(parts.size()) + " " + SqlType(part));
-      return (parts.empty() ? "VARCHAR[]" : "STRUCT(" + Joined(parts) + ")") + (field.type == TypeKind::kBag ? "[]" : "");
+      return (parts.empty() ? "VARCHAR[]" : "STRUCT(" + text::Join(parts) + ")") + (field.type == TypeKind::kBag ? "[]" : "");
     }
     default: return "VARCHAR";
   }
-}
-
-std::string Joined(const std::vector<std::string>& texts, std::string_view separator) {
-  std::string joined;
-  for (size_t i = 0; i < texts.size(); ++i) joined.append(i == 0 ? "" : separator).append(texts[i]);
-  return joined;
 }
 
 std::string TypeText(const Field& field) {
@@ -149,7 +144,7 @@ std::string TypeText(const Field& field) {
 std::string SchemaText(const Schema& schema) {
   std::vector<std::string> fields;
   for (const Field& field : schema) fields.push_back((field.name.empty() ? "" : field.name + ": ") + TypeText(field));
-  return Joined(fields, ",");
+  return text::Join(fields, ",");
 }
 
 }  // namespace tusk::sql::pig

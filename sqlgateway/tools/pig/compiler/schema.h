@@ -46,8 +46,6 @@ Result<Schema> DeclaredSchema(const std::vector<Field>& declared);
 
 // Returns DuckDB's type (plan.h).
 std::string SqlType(const Field& field);
-// Returns the texts with the separator between them.
-std::string Joined(const std::vector<std::string>& texts, std::string_view separator = ", ");
 // Returns the type as DESCRIBE prints it.
 std::string TypeText(const Field& field);
 // Returns what DESCRIBE prints between the outer braces.

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "common/base/try.h"
+#include "common/text/delimited.h"
 #include "sqlgateway/tools/pig/compiler/bags.h"
 
 namespace tusk::sql::pig {
@@ -28,7 +29,7 @@ Result<Relation*> CompileLoad(const Operation& operation) {
   TUSK_ASSIGN(Source source, session.environment.Open(load));
   Relation& relation = session.Add(statement.at, {});
   relation.schema = std::move(source.schema);
-  relation.select = Joined(ColumnNames(relation.schema));
+  relation.select = text::Join(ColumnNames(relation.schema));
   relation.from = std::move(source.sql);
   OrderByPosition(relation, Ordering::kInput, session.names);
   return &relation;
@@ -49,7 +50,7 @@ Result<Relation*> CompileStream(const Operation& operation) {
       if (channel.function) channel.function = session.Resolve(*channel.function);
     }
   }
-  relation.select = Joined(ColumnNames(relation.schema));
+  relation.select = text::Join(ColumnNames(relation.schema));
   relation.hides_types = false;
   OrderByPosition(relation, operation.inputs[0]->ordering == Ordering::kFixed ? Ordering::kFixed : Ordering::kInput,
                   session.names);
@@ -118,13 +119,13 @@ Result<Relation*> CompileLimit(const Operation& operation) {
     inputs.push_back(entry.second);
     scalars.push_back(entry.second->name());
   }
-  Relation& relation = operation.session.AddInOrder(operation.statement.at, inputs, Joined(ColumnNames(input.schema)));
+  Relation& relation = operation.session.AddInOrder(operation.statement.at, inputs, text::Join(ColumnNames(input.schema)));
   relation.schema = input.schema;
   relation.reads_order = input.ordering >= Ordering::kKeys;
   if (relation.reads_order) relation.from += " " + OrderSql(input.order);
   // SQL takes NULL for no limit.
   const std::string count = "coalesce(" + amount.sql + ", " + FailureSql(operation.statement.at, "the limit is NULL") + ")";
-  relation.from += " LIMIT " + (scalars.empty() ? amount.sql : "(SELECT " + count + " FROM " + Joined(scalars) + ")");
+  relation.from += " LIMIT " + (scalars.empty() ? amount.sql : "(SELECT " + count + " FROM " + text::Join(scalars) + ")");
   relation.blocks = relation.reduced = true;
   return &relation;
 }
@@ -176,11 +177,11 @@ Result<Relation*> CompileDistinct(const Operation& operation) {
   const Relation& input = *operation.inputs[0];
   Frame frame(operation.session, input);
   Relation& rows = operation.session.Add(operation.statement.at, {&input});
-  rows.select = "DISTINCT " + Joined(ColumnNames(input.schema));
+  rows.select = "DISTINCT " + text::Join(ColumnNames(input.schema));
   rows.blocks = rows.reduced = true;
   Relation& relation = operation.session.Add(operation.statement.at, {&rows});
   relation.schema = input.schema;
-  relation.select = Joined(ColumnNames(input.schema));
+  relation.select = text::Join(ColumnNames(input.schema));
   relation.ordering = Ordering::kKeys;
   std::vector<SortColumn> order;
   for (const Value& field : frame.row.fields) frame.writer.AddSortColumns(field, kShuffleOrder, order);
@@ -260,8 +261,8 @@ Result<Relation*> CompileUnion(const Operation& operation) {
   }
   Relation& relation = operation.session.Add(statement.at, operation.inputs);
   relation.schema = schema;
-  relation.select = Joined(ColumnNames(schema));
-  relation.from = "(" + Joined(selects, " UNION ALL ") + ")";
+  relation.select = text::Join(ColumnNames(schema));
+  relation.from = "(" + text::Join(selects, " UNION ALL ") + ")";
   relation.hides_types |= writer.hides_types;
   relation.reduced = false;
   return &relation;
@@ -295,7 +296,7 @@ Result<Relation*> CompileSplitBranch(const Operation& operation, const syntax::S
     TUSK_ASSIGN(conditions.emplace_back(), CompileCondition({frame, frame.row}, *other.condition));
   }
   if (conditions.empty()) return ErrorAt(branch.at, "OTHERWISE needs a branch with IF before it");
-  const std::string any = "(" + Joined(conditions, " OR ") + ")";
+  const std::string any = "(" + text::Join(conditions, " OR ") + ")";
   return KeepRows(std::move(frame), branch.at,
                   branch.condition ? any : "(" + any + (branch.all ? " IS NOT TRUE)" : " IS FALSE)"));
 }

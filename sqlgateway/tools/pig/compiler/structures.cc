@@ -4,6 +4,7 @@
 #include <cstdint>
 
 #include "common/base/try.h"
+#include "common/text/delimited.h"
 #include "sqlgateway/tools/pig/compiler/bags.h"
 #include "sqlgateway/tools/pig/compiler/collection_functions.h"
 
@@ -47,7 +48,7 @@ Result<Value> CompileToBag(const Call& call) {
     elements.push_back(element.sql);
   }
   const Field bag = BagOf(type.children);
-  return Value{bag, elements.empty() ? CastSql("[]", bag) : "[" + Joined(elements) + "]"};
+  return Value{bag, elements.empty() ? CastSql("[]", bag) : "[" + text::Join(elements) + "]"};
 }
 
 // Of the tuples in the list that have the same first field, keeps only the last.
@@ -92,7 +93,7 @@ Result<Value> CompileToMap(const Call& call) {
     TUSK_ASSIGN(const Value value, WriterOf(call).Convert(values[i], type, call.at));
     pairs.push_back(TupleValue({arguments[2 * i], value}).sql);
   }
-  return MapOfPairs(call, "[" + Joined(pairs) + "]", type);
+  return MapOfPairs(call, "[" + text::Join(pairs) + "]", type);
 }
 
 Result<Value> CompileMapParts(const Call& call) {

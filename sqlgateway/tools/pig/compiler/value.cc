@@ -1,6 +1,7 @@
 #include "sqlgateway/tools/pig/compiler/value.h"
 
 #include "common/base/try.h"
+#include "common/text/delimited.h"
 #include "common/text/sql_template.h"
 
 namespace tusk::sql::pig {
@@ -37,7 +38,7 @@ std::string TupleSql(const Schema& schema, const std::vector<std::string>& colum
   if (schema.empty()) return columns[0];
   std::vector<std::string> parts;
   for (const std::string& column : columns) parts.push_back("f" + std::to_string(parts.size()) + " := " + column);
-  return "struct_pack(" + Joined(parts) + ")";
+  return "struct_pack(" + text::Join(parts) + ")";
 }
 
 Value TupleValue(const std::vector<Value>& fields) {
@@ -63,7 +64,7 @@ bool IsVolatile(std::string_view sql) {
 std::string OrderSql(const std::vector<SortColumn>& order) {
   std::vector<std::string> columns;
   for (const SortColumn& column : order) columns.push_back(column.sql + " " + std::string(column.direction));
-  return columns.empty() ? "" : "ORDER BY " + Joined(columns);
+  return columns.empty() ? "" : "ORDER BY " + text::Join(columns);
 }
 
 std::string ValueWriter::Let(const std::string& sql, const Body& body) {
@@ -91,7 +92,7 @@ std::string ValueWriter::UntypedFields(const Row& row) {
   if (row.schema.empty()) return row.fields[0].sql;
   std::vector<std::string> texts;
   for (const Value& field : row.fields) texts.push_back(Untyped(field));
-  return "[" + Joined(texts) + "]";
+  return "[" + text::Join(texts) + "]";
 }
 
 Result<Value> ValueWriter::Convert(const Value& value, const Field& target, const Position& at) {
