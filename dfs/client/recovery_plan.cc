@@ -25,7 +25,7 @@ RecoveryPlan PlanRecovery(const RecoveryView& view) {
 }
 
 bool WantsReplacement(uint16_t replication, size_t left, bool promised) {
-  return replication >= 3 && left > 0 && left < replication && (left <= replication / 2u || promised);
+  return left > 0 && left < replication && (promised || (replication >= 3 && left <= replication / 2u));
 }
 
 }  // namespace tusk::dfs

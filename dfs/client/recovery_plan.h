@@ -36,6 +36,7 @@ RecoveryPlan PlanRecovery(const RecoveryView& view);
 
 // Whether another node should take the place of one that failed. As HDFS's DEFAULT policy: of files of three replicas and more,
 // when no more than half of them are left, or when bytes were promised to readers (flushed, or there before an append).
+// Unlike in HDFS, promised bytes also keep two replicas, because the NameNode may have evicted a healthy node that is leaving.
 bool WantsReplacement(uint16_t replication, size_t left, bool promised);
 
 }  // namespace tusk::dfs
