@@ -42,10 +42,19 @@ std::vector<std::string> OldNamesOf(const ClientOptions& options) {
   return UsesConfiguredCluster(options) ? options.old_names : std::vector<std::string>();
 }
 
-ClusterNames ClusterNamesOf(const FileSystem& fs) {
-  ClusterNames names{fs.Uri(), fs.OldNames()};
-  for (const net::Endpoint& namenode : fs.NameNodes()) names.aliases.push_back(namenode.ToString());
+namespace {
+
+ClusterNames WithNameNodes(ClusterNames names, const std::vector<net::Endpoint>& namenodes) {
+  for (const net::Endpoint& namenode : namenodes) names.aliases.push_back(namenode.ToString());
   return names;
+}
+
+}  // namespace
+
+ClusterNames ClusterNamesOf(const FileSystem& fs) { return WithNameNodes({fs.Uri(), fs.OldNames()}, fs.NameNodes()); }
+
+ClusterNames ClusterNamesOf(const ClientOptions& options) {
+  return WithNameNodes({UriOf(options), OldNamesOf(options)}, options.NameNodes());
 }
 
 Result<std::string> AbsolutePath(const FileSystem& fs, std::string_view word) {

@@ -16,6 +16,7 @@ std::string UriOf(const ClientOptions& options);
 std::vector<std::string> OldNamesOf(const ClientOptions& options);
 
 ClusterNames ClusterNamesOf(const FileSystem& fs);
+ClusterNames ClusterNamesOf(const ClientOptions& options);
 // Returns the absolute path that `word` means in `fs`, by the rules of user_path.h. A relative one begins in the home directory.
 Result<std::string> AbsolutePath(const FileSystem& fs, std::string_view word);
 

@@ -5,6 +5,7 @@
 
 #include "common/base/try.h"
 #include "common/cli/command_line.h"
+#include "dfs/client/uri.h"
 #include "ingest/collect/agent.h"
 #include "ingest/collect/file_text.h"
 
@@ -43,10 +44,10 @@ Status TryFile(const std::string& path, std::optional<Format> format, std::vecto
   return end;
 }
 
-Result<Settings> ReadSettings(const std::string& path) {
+Result<Settings> ReadSettings(const std::string& path, const dfs::ClusterNames& cluster) {
   TUSK_ASSIGN(const std::string text, storage::ReadFile(storage::Disk::Posix(), path, 1 << 20));
   TUSK_ASSIGN(const auto entries, config::ParseToml(text, path));
-  return ParseSettings(entries, path);
+  return ParseSettings(entries, path, cluster);
 }
 
 Result<sql::IngestClient> IngestClientOf(const config::Config& config, const ConnectIngest& connect) {
@@ -95,13 +96,13 @@ int RunCollect(const std::vector<std::string>& arguments, const config::Config& 
     const Status status = TryFile(tried, format, std::move(columns));
     return status.ok() ? cli::kExitOk : cli::Fail(kCollect, status);
   }
-  const auto settings = ReadSettings(settings_file);
+  const auto client = dfs::ClientOptions::FromConfig(config);
+  if (!client.ok()) return Refuse(client.status());
+  const auto settings = ReadSettings(settings_file, dfs::ClusterNamesOf(*client));
   if (settings.status().code() == Code::kNotFound) {
     return Refuse(NotFound("there is no file of settings " + settings_file + "; tusk collect --help shows one"));
   }
   if (!settings.ok()) return Refuse(settings.status());
-  const auto client = dfs::ClientOptions::FromConfig(config);
-  if (!client.ok()) return Refuse(client.status());
   if (settings->has_table()) {
     const auto ingest = IngestClientOf(config, connect);
     if (!ingest.ok()) return Refuse(ingest.status());

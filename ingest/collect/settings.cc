@@ -44,8 +44,9 @@ Result<uint64_t> BytesOf(const TomlEntry& entry) {
   return bytes;
 }
 
-Result<std::string> TargetOf(const TomlEntry& entry) {
-  TUSK_ASSIGN(std::string to, TextOf(entry));
+Result<std::string> TargetOf(const TomlEntry& entry, const dfs::ClusterNames& cluster) {
+  TUSK_ASSIGN(const std::string written, TextOf(entry));
+  TUSK_ASSIGN(std::string to, dfs::PathInCluster(cluster, written));
   if (!to.starts_with('/')) return InvalidArgument("wants a folder of the DFS from its root, such as /logs/web, not " + to);
   for (size_t at = to.find('%'); at != to.npos; at = to.find('%', at + 2)) {
     if (kTimeLetters.find(to[at + 1]) == to.npos) return InvalidArgument("knows %Y, %m, %d, %H and %M, not " + to.substr(at, 2));
@@ -72,7 +73,7 @@ bool FormatHasField(Format format, const std::string& name) {
 
 class SettingsParser {
  public:
-  explicit SettingsParser(const std::string& path) : path_(path) {}
+  SettingsParser(const std::string& path, const dfs::ClusterNames& cluster) : path_(path), cluster_(cluster) {}
 
   Result<Settings> Parse(const std::vector<TomlEntry>& entries) {
     for (const TomlEntry& entry : entries) {
@@ -179,7 +180,7 @@ class SettingsParser {
       if (order != "dmy" && order != "mdy") return InvalidArgument(R"(wants "dmy" or "mdy")");
       flow.spelling.date_order = order == "dmy" ? text::DateOrder::kDayFirst : text::DateOrder::kMonthFirst;
     } else if (key == "to") {
-      TUSK_ASSIGN(flow.to, TargetOf(entry));
+      TUSK_ASSIGN(flow.to, TargetOf(entry, cluster_));
       draft->has_target = true;
     } else if (key == "table") {
       TUSK_ASSIGN(flow.table, TextOf(entry));
@@ -233,6 +234,7 @@ class SettingsParser {
   }
 
   const std::string& path_;
+  const dfs::ClusterNames& cluster_;
   Settings settings_;
   std::map<std::string, Draft> flows_;
 };
@@ -243,8 +245,8 @@ bool Settings::has_table() const {
   return std::ranges::any_of(flows, [](const FlowSettings& flow) { return !flow.table.empty(); });
 }
 
-Result<Settings> ParseSettings(const std::vector<TomlEntry>& entries, const std::string& path) {
-  return SettingsParser(path).Parse(entries);
+Result<Settings> ParseSettings(const std::vector<TomlEntry>& entries, const std::string& path, const dfs::ClusterNames& cluster) {
+  return SettingsParser(path, cluster).Parse(entries);
 }
 
 std::string FolderAt(std::string_view to, int64_t wall_ms) {

@@ -11,6 +11,7 @@
 #include "common/config/toml_file.h"
 #include "common/net/endpoint.h"
 #include "common/text/value_format.h"
+#include "dfs/protocol/user_path.h"
 #include "ingest/collect/format.h"
 #include "ingest/collect/joined_lines.h"
 
@@ -48,7 +49,8 @@ struct Settings {
 };
 
 // Relative paths of this machine begin at the folder of `path`, the file.
-Result<Settings> ParseSettings(const std::vector<config::TomlEntry>& entries, const std::string& path);
+Result<Settings> ParseSettings(const std::vector<config::TomlEntry>& entries, const std::string& path,
+                               const dfs::ClusterNames& cluster = {});
 
 // `to` at this time, in UTC.
 std::string FolderAt(std::string_view to, int64_t wall_ms);

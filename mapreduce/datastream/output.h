@@ -45,6 +45,7 @@ class AnyOutput : public Node {
  public:
   explicit AnyOutput(OutputSpec spec) : spec_(std::move(spec)) {}
   const OutputSpec& spec() const { return spec_; }
+  void SetOption(const std::string& name, std::string value) { spec_.options[name] = std::move(value); }
   uint64_t records() const { return records_; }
   const std::string& bytes() const { return bytes_; }
   uint64_t all_records() const { return all_records_; }  // of earlier batches
@@ -60,7 +61,7 @@ class AnyOutput : public Node {
 
  private:
   uint64_t all_records_ = 0;
-  const OutputSpec spec_;
+  OutputSpec spec_;
 };
 
 // `append` writes one record to the end of the bytes.

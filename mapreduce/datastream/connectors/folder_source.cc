@@ -5,6 +5,7 @@
 
 #include "common/base/try.h"
 #include "common/text/encoding.h"
+#include "dfs/client/uri.h"
 #include "mapreduce/datastream/connectors/file_lines.h"
 #include "mapreduce/datastream/connectors/file_tree.h"
 
@@ -20,7 +21,10 @@ Status FolderSource::AddListing(std::map<std::string, dfs::FileStatus>* found) {
 
 Result<std::vector<SplitName>> FolderSource::Splits() {
   const bool is_first = !tree_;
-  if (is_first) tree_ = std::make_shared<FileTree>(files_.get(), folder_);
+  if (is_first) {
+    TUSK_ASSIGN(std::string path, dfs::PathInCluster(dfs::ClusterNamesOf(*files_), folder_));
+    tree_ = std::make_shared<FileTree>(files_.get(), std::move(path));
+  }
   std::map<std::string, dfs::FileStatus> found;
   TUSK_TRY(AddListing(&found));
   // A listing can miss a file that is being moved between directories. It would be forgotten, and then be read a second time.

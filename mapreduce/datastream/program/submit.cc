@@ -15,6 +15,7 @@
 #include "common/base/try.h"
 #include "common/cli/command_line.h"
 #include "dfs/client/file_system.h"
+#include "dfs/client/uri.h"
 #include "mapreduce/client/job_client.h"
 #include "mapreduce/client/upload.h"
 #include "mapreduce/datastream/checkpoint/dfs_stream_files.h"
@@ -261,6 +262,8 @@ int RunStreamClient(const Define& define, const mr::UsageText& usage, const More
     TUSK_ASSIGN(const auto options, dfs::ClientOptions::FromConfig(*config));
     TUSK_ASSIGN(const auto files, dfs::FileSystem::Connect(options));
     if (flags.folder.empty()) flags.folder = StreamsOf(*files) + "/" + flags.name;
+    TUSK_ASSIGN(flags.folder, dfs::PathInCluster(dfs::ClusterNamesOf(*files), flags.folder));
+    TUSK_ASSIGN(flags.savepoint, dfs::PathInCluster(dfs::ClusterNamesOf(*files), flags.savepoint));
     Arguments arguments = ArgumentsOf(flags);
     if (more.arguments) std::ranges::move(more.arguments(*config), std::back_inserter(arguments));
     SentFiles sent;

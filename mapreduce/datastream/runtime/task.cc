@@ -7,6 +7,7 @@
 #include <exception>
 
 #include "common/base/try.h"
+#include "dfs/client/uri.h"
 #include "mapreduce/datastream/checkpoint/load_state.h"
 #include "mapreduce/datastream/status/stream_arguments.h"
 #include "mapreduce/io/temporary_directory.h"
@@ -73,6 +74,13 @@ Result<std::unique_ptr<Task>> Task::Build(const Define& define, Place place, con
   for (const auto& node : task->graph_.nodes()) TUSK_TRY(CheckStateNames(*node));
   task->sources_ = task->All<AnySource>();
   task->outputs_ = task->All<AnyOutput>();
+  // Checkpoints name a sink's directory by its path, however the program writes it.
+  for (AnyOutput* output : task->outputs_) {
+    const auto folder = output->spec().options.find("folder");
+    if (environment.files() == nullptr || output->spec().kind != "files" || folder == output->spec().options.end()) continue;
+    TUSK_ASSIGN(std::string path, dfs::PathInCluster(dfs::ClusterNamesOf(*environment.files()), folder->second));
+    output->SetOption("folder", std::move(path));
+  }
   task->inlets_ = task->All<Inlet>();
   task->busy_us_.resize(task->graph_.levels());
   if (task->sources_.empty()) return InvalidArgument("the program has no source: begin with Environment::From");

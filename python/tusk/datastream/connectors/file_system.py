@@ -24,7 +24,8 @@ _COMPACTION = "choose a longer rollover_interval; files are readable while they 
 
 
 def _dfs_path(path: str) -> str:
-    if re.match(r"\w+:/", path):
+    # The runtime checks whether any other URI names this cluster.
+    if re.match("(?i)file:/", path):
         raise UnsupportedError(f"The URI {path}", "give a path in the cluster's DFS, without a scheme; `tusk dfs -put` copies local files there")
     return path
 

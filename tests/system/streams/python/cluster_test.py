@@ -72,6 +72,17 @@ def workers():
     return sorted(found)
 
 
+class Addresses(unittest.TestCase):
+    def test_sources_and_sinks_take_a_uri_only_of_this_cluster(self) -> None:
+        put("/uri/in/a", b"one\n")
+        here = f"hdfs://{cluster.setting('dfs.namenode_address')}"
+        run(program("uri", f"lines('{here}/uri/in').sink_to(files('{here}/uri/out'))"), "--local")
+        self.assertEqual(lines_in("/uri/out"), ["one"])
+        refused = run(program("foreign", f"lines('/uri/in').sink_to(files('hdfs://{cluster.subnet}.1:1/uri/other'))"), "--local", code=1)
+        self.assertIn("another cluster", refused.stderr)
+        self.assertEqual(lines_in("/uri/other"), [])
+
+
 class Kills(unittest.TestCase):
     def test_results_are_exactly_once_through_kills_and_rescaling(self):
         chance, count = seeded_random("kills"), 0

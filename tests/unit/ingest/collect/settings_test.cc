@@ -7,7 +7,14 @@ namespace tusk::collect {
 namespace {
 
 Result<Settings> Parsed(const std::string& text) {
-  return ParseSettings(config::ParseToml(text, "/etc/c.toml").value(), "/etc/c.toml");
+  return ParseSettings(config::ParseToml(text, "/etc/c.toml").value(), "/etc/c.toml", {"hdfs://here:8020"});
+}
+
+TEST(CollectSettings, TakeAUriOnlyOfThisCluster) {
+  const auto to = [](const std::string& uri) { return Parsed("spool = 's'\n[flows.a]\nfiles = 'f'\nto = '" + uri + "'\n"); };
+  EXPECT_EQ(to("hdfs://here/logs/%Y").value().flows.at(0).to, "/logs/%Y");
+  EXPECT_THAT(to("hdfs://there/logs").status().message(), ::testing::HasSubstr("another cluster"));
+  EXPECT_THAT(to("file:///logs").status().message(), ::testing::HasSubstr("another file system"));
 }
 
 TEST(CollectSettings, HaveFlowsWhoseFormatFitsTheirSource) {
