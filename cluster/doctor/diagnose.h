@@ -59,6 +59,7 @@ void DiagnoseServices(const ClusterFacts& facts, std::vector<Finding>* findings)
 void DiagnoseFiles(const ClusterFacts& facts, std::vector<Finding>* findings);
 void DiagnoseJobs(const ClusterFacts& facts, std::vector<Finding>* findings);
 void DiagnoseSubscriptions(const ClusterFacts& facts, std::vector<Finding>* findings);
+void DiagnoseFlows(const ClusterFacts& facts, std::vector<Finding>* findings);
 void DiagnoseIngest(const ClusterFacts& facts, std::vector<Finding>* findings);
 void DiagnoseTablets(const ClusterFacts& facts, std::vector<Finding>* findings);
 

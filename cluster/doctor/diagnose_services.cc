@@ -52,6 +52,7 @@ void DiagnoseServices(const ClusterFacts& facts, std::vector<Finding>* findings)
   DiagnoseCertificates(facts, findings);
   DiagnoseMetadataDisks(facts, findings);
   DiagnoseSqlWorkers(facts, findings);
+  DiagnoseFlows(facts, findings);
   DiagnoseSubscriptions(facts, findings);
 }
 

@@ -11,8 +11,10 @@ MetricValues ParseMetricValues(std::string_view text) {
   while (!text.empty()) {
     const std::string_view line = text.substr(0, text.find('\n'));
     text.remove_prefix(std::min(text.size(), line.size() + 1));
-    const std::string_view name = line.substr(0, line.find_first_of("{ "));
-    if (name != kCertificateExpiryMetric && name != kRunningStreamsMetric) continue;
+    const bool keeps_label =
+        line.starts_with(kFailedRunsSeries) || line.starts_with(kLateRunsSeries) || line.starts_with(kUnreadableFlowsSeries);
+    const std::string_view name = line.substr(0, keeps_label ? line.rfind(' ') : line.find_first_of("{ "));
+    if (!keeps_label && name != kCertificateExpiryMetric && name != kRunningStreamsMetric) continue;
     const std::string_view number = line.substr(line.rfind(' ') + 1);
     double value = 0;
     const auto parsed = std::from_chars(number.data(), number.data() + number.size(), value);

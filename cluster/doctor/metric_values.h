@@ -12,6 +12,10 @@ namespace tusk::cluster {
 
 inline constexpr std::string_view kCertificateExpiryMetric = "tusk_certificate_expiry_timestamp_seconds";
 inline constexpr std::string_view kRunningStreamsMetric = "tusk_jobtracker_running_streams";
+// These are the beginnings of series that are kept one by one, under their names with the label.
+inline constexpr std::string_view kFailedRunsSeries = "tusk_scheduler_failed_runs{flow=\"";
+inline constexpr std::string_view kLateRunsSeries = "tusk_scheduler_late_runs{flow=\"";
+inline constexpr std::string_view kUnreadableFlowsSeries = "tusk_scheduler_flows{state=\"unreadable\"}";
 
 using MetricValues = std::map<std::string, double, std::less<>>;
 

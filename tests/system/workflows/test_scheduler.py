@@ -33,6 +33,14 @@ class OneScheduler(FlowTest):
         self.assertEqual([run["reruns"] for run in self.cluster.runs("data")], [0, 0, 1])
         self.assertEqual(self.cluster.tusk("flow", "rerun", "data", "--stale"), "no run is stale\n")
 
+    def test_job_lists_and_the_doctor_show_a_failed_step(self) -> None:
+        self.cluster.add("outcome", 'step.good.run = "true"\nstep.bad.run = "echo no luck >&2; false"\nstep.bad.after = "good"')
+        self.cluster.expect("tusk", "flow", "run", "outcome", DAY, code=1)
+        states = {job["name"].split()[-1]: job["state"] for job in self.cluster.jobs() if job["name"].startswith("flow outcome ")}
+        self.assertEqual(states, {"good": "SUCCEEDED", "bad": "FAILED"})
+        self.assertIn("no luck", self.cluster.steps("outcome")["bad"]["message"])
+        wait_until(lambda: "tusk flow why outcome" in self.cluster.run("tusk", "doctor").stdout, "the doctor's finding", interval=0.5)
+
     def test_a_run_waits_for_a_version_of_a_table(self) -> None:
         self.cluster.add("versions", 'wait = { table = "Sales", version = 1 }\nstep.s.run = "true"')
         self.cluster.tusk("flow", "run", "versions", DAY, "--detach")

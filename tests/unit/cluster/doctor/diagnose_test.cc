@@ -47,6 +47,20 @@ class Doctor : public ::testing::Test {
 
 TEST_F(Doctor, FindsNothingWhereAllIsWell) { EXPECT_EQ(Kinds(), Strings{}); }
 
+TEST_F(Doctor, ReportsEachFlowThatFailsOrIsLateOnce) {
+  const auto kinds_of = [this](const std::string& line) {
+    for (const char* name : {"scheduler1", "scheduler2"})
+      facts_.metrics[name] = ParseMetricValues("tusk_scheduler_failed_runs{flow=\"fixed\"} 0\n" + line);
+    return Kinds();
+  };
+  EXPECT_EQ(kinds_of(R"(tusk_scheduler_flows{state="active"} 2)"), Strings{});
+  EXPECT_EQ(kinds_of(R"(tusk_scheduler_flows{state="unreadable"} 2)"), Strings{"flow-unreadable 2 flows"});
+  EXPECT_EQ(kinds_of(R"(tusk_scheduler_late_runs{flow="daily"} 1)"), Strings{"flow-late the flow daily"});
+  EXPECT_EQ(kinds_of(R"(tusk_scheduler_failed_runs{flow=""} 1)"), Strings{"flow-fails temporary flows"});
+  ASSERT_EQ(kinds_of(R"(tusk_scheduler_failed_runs{flow="daily"} 3)"), Strings{"flow-fails the flow daily"});
+  EXPECT_EQ(Diagnose(facts_)[0].problem, "has 3 runs that failed or timed out");
+}
+
 class DoctorOfTablets : public Doctor {
  protected:
   DoctorOfTablets() {

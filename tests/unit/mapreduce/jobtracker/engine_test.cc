@@ -7,6 +7,7 @@
 
 #include "mapreduce/history/diagnosis.h"
 #include "mapreduce/jobtracker/job_record.h"
+#include "mapreduce/protocol/launcher.h"
 #include "tests/unit/mapreduce/jobtracker/engine_driver.h"
 
 namespace tusk::mr::jobtracker {
@@ -39,6 +40,24 @@ TEST(Engine, RunsAJobFromSubmissionToPublication) {
   ASSERT_EQ(d.work.size(), 2u);
   EXPECT_EQ(d.work[1].kind, JobWork::Kind::kCleanUp);
   EXPECT_EQ(d.work[1].trackers.size(), 3u);
+}
+
+TEST(Engine, FailsTheLauncherOfAFailedStepAfterPublishingItsResult) {
+  for (const bool is_launcher : {true, false}) {
+    EngineDriver d;
+    d.Register(0);
+    JobSpec spec = SpecOf(1, 0);
+    if (is_launcher) spec.arguments.emplace_back(kLauncherArgument, "1");
+    const std::string id = d.Submit(spec);
+    const AttemptId attempt = d.TakeLaunches().at(0).second;
+    ASSERT_TRUE(d.Grant(attempt));
+    d.Report(0, attempt, State::kSucceeded, "", {{kFailedStepsCounter, 1}});
+    d.Start();
+    EXPECT_EQ(d.job(id).phase, JobPhase::kCommitting);
+    d.engine->Published(id, OkStatus());
+    d.Settle();
+    EXPECT_EQ(d.job(id).phase, is_launcher ? JobPhase::kFailed : JobPhase::kSucceeded);
+  }
 }
 
 TEST(Engine, AnEmptyJobIsPublishedAtOnce) {
