@@ -74,9 +74,9 @@ class OpenFiles(unittest.TestCase):
 
 
 class Repair(OpenFiles):
-    def open_on_first_three(self, nodes):
+    def open_on_first_three(self, nodes, *flags):
         """Leaves files of an idle, a paused, a dead and a Java writer on the nodes 1 to 3."""
-        self.start(nodes=nodes)
+        self.start(*flags, nodes=nodes)
         for node in range(4, nodes + 1):
             self.cluster.kill(f"node{node}/datanode")
         self.await_live(3)
@@ -109,11 +109,47 @@ class Repair(OpenFiles):
 
     def test_decommissioning_waits_for_no_writer(self):
         self.open_on_first_three(4)
-        self.cluster.tusk("dfsadmin", "-decommission", "node1")
-        wait_until(lambda: ": Decommissioned" in self.cluster.tusk("dfsadmin", "-report"), "the end of the decommissioning", interval=0.5)
+        self.decommission("node1")
         self.cluster.kill("node1/datanode")
         self.await_live(3)
         self.assertEqual(self.fsck("/open")["under_replicated"], 0)
+        self.check_writers_go_on()
+
+    def holders(self) -> list[str]:
+        return re.findall(r"\((node\d)", self.cluster.tusk("fsck", "/open", "-openforwrite", "-files", "-blocks", "-locations"))
+
+    def decommission(self, node: str) -> None:
+        def count() -> int:
+            return self.cluster.tusk("dfsadmin", "-report").count(": Decommissioned")
+
+        before = count()
+        self.cluster.tusk("dfsadmin", "-decommission", node)
+        wait_until(lambda: count() > before, f"the decommissioning of {node}", interval=0.5)
+
+    def test_decommissioning_waits_for_no_paused_writer_of_two_replicas(self) -> None:
+        self.start("--set", "dfs.replication=2", nodes=4)
+        writer = self.collector("paused")
+        self.write("first\n", "paused")
+        # The writer replaces this node itself, so it has polled the NameNode before it is paused.
+        self.decommission(self.holders()[0])
+        writer.send_signal(signal.SIGSTOP)
+        leaving, staying = self.holders()
+        self.decommission(leaving)
+        self.cluster.kill(f"{leaving}/datanode")
+        writer.send_signal(signal.SIGCONT)
+        self.write("second\n", "paused")
+        self.await_repair()
+        self.cluster.kill(f"{staying}/datanode")
+        wait_until(lambda: self.read("/open/paused/*") == "first\nsecond\n", "both lines on the new node")
+
+    def test_replicas_that_are_damaged_under_a_running_node_are_replaced(self) -> None:
+        self.open_on_first_three(4, "--set", "dfs.scrub_period=1s")
+        replicas = [path for path in (self.cluster.directory / "data/node1").rglob("rbw/blk_*") if path.read_bytes() == b"first\n"]
+        self.assertEqual(len(replicas), 4)
+        for replica in replicas:
+            with replica.open("r+b") as file:
+                file.write(b"worst")
+        wait_until(lambda: sorted(self.holders()) == sorted(["node2", "node3", "node4"] * 4), "the replacements", 3 * REPAIR_SECONDS, interval=0.5)
         self.check_writers_go_on()
 
     def test_a_short_pipeline_takes_in_a_node_that_returns(self):

@@ -25,6 +25,7 @@ class Scrub : public FoldersFixture {
       clock_.Advance(duration);
       waited_ += duration;
       client_bytes_ += client_bytes_between_;
+      if (before_read_) before_read_();
       return !stop_;
     };
     scrubber_ = std::make_unique<Scrubber>(*folders_, 0, clock_, std::move(options));
@@ -42,6 +43,7 @@ class Scrub : public FoldersFixture {
   Duration waited_{};
   uint64_t client_bytes_ = 0, client_bytes_between_ = 0;
   bool stop_ = false;
+  std::function<void()> before_read_;
   std::unique_ptr<Scrubber> scrubber_;
 };
 
@@ -131,6 +133,66 @@ TEST_F(Scrub, StopsInTheMiddleOfAReplica) {
   EXPECT_EQ(scrubber_->Run(), Duration::zero());
   EXPECT_EQ(scrubber_->checked(), 0u);
   EXPECT_TRUE(events_.empty());
+}
+
+// One open replica, whose synced bytes end inside a chunk.
+class ScrubOpen : public Scrub {
+ protected:
+  ScrubOpen() : writer_(store().Create(block_, kTestChunk, BlockStore::Purpose::kWrite, 0).value()) { Grow(700, true); }
+  BlockStore& store() { return *folders_->store(0); }
+  void Grow(size_t bytes, bool syncs) {
+    EXPECT_TRUE(Fill(*writer_, Pattern(++appends_, bytes)).ok());
+    EXPECT_TRUE((syncs ? writer_->Sync() : OkStatus()).ok());
+    writer_->Show(writer_->block().length);
+  }
+  void Damage(uint64_t offset) { disks_[0]->CorruptByte(store().layout().RbwData(block_.id), offset, std::byte{1}); }
+  bool IsDamagedAfterARound() {
+    clock_.Advance(kPeriod);
+    RunDry();
+    return store().Look(block_.id).value().is_damaged;
+  }
+
+  const Block block_ = MakeBlock(11, 5);
+  uint64_t appends_ = 0;
+  std::unique_ptr<ReplicaWriter> writer_;
+};
+
+TEST_F(ScrubOpen, FindsDamageInTheLastPartialChunkAndKeepsTheReplica) {
+  Damage(699);
+  EXPECT_TRUE(IsDamagedAfterARound());
+  Grow(100, true);
+  EXPECT_TRUE(IsDamagedAfterARound());
+  EXPECT_EQ(scrubber_->found(), 1u);
+  EXPECT_TRUE(store().OpenForRead(block_.id, block_.generation).ok());
+  ASSERT_TRUE(writer_->Finalize().ok());
+  EXPECT_EQ(events_, (std::vector<BlockEvent>{{ReplicaChange::kCorrupt, MakeBlock(11, 5, 800)}}));
+}
+
+TEST_F(ScrubOpen, FindsAMissingFileAndForgetsItWithTheReplacement) {
+  ASSERT_TRUE(disks_[0]->Remove(store().layout().RbwData(block_.id)).ok());
+  EXPECT_TRUE(IsDamagedAfterARound());
+  WriteInFolder(0, block_, Pattern(1, 700));
+  EXPECT_FALSE(IsDamagedAfterARound());
+}
+
+TEST_F(ScrubOpen, FindsDamageInAReplicaOfAFormerProcess) {
+  writer_.reset();
+  Open();
+  Begin();
+  EXPECT_FALSE(IsDamagedAfterARound());
+  Damage(3);
+  EXPECT_TRUE(IsDamagedAfterARound());
+}
+
+TEST_F(ScrubOpen, RaisesNoAlarmWhileTheWriterAppends) {
+  before_read_ = [this] { Grow(1 + appends_ * 37 % 600, appends_ % 3 == 0); };
+  for (int round = 0; round < 20; ++round) EXPECT_FALSE(IsDamagedAfterARound());
+  EXPECT_EQ(scrubber_->checked(), 20u * 11);
+}
+
+TEST_F(ScrubOpen, RaisesNoAlarmWhileARecoveryCutsTheReplica) {
+  before_read_ = [this] { writer_ = store().Recover(block_, block_.generation, writer_->block().length - 10, 0).value(); };
+  EXPECT_FALSE(IsDamagedAfterARound());
 }
 
 TEST(ScrubCursor, HasTheBytesOfTheDocument) {

@@ -145,6 +145,79 @@ TEST_F(OpenBlockCare, ReplacesAReplicaThatIsShorterAfterARestart) {
   EXPECT_EQ(NextOrder().command.block, block);
 }
 
+TEST_F(OpenBlockCare, KeepsADamagedReplicaUntilItsReplacementHasJoined) {
+  ReplicaOn(pipeline[0]).is_damaged = true;
+  Ordered order = NextOrder();
+  if (order.primary == 0) order = NextOrder();
+  EXPECT_EQ(order.primary, pipeline[0]);
+  EXPECT_EQ(order.command.blamed, DataNodeId(pipeline[0]));
+  EXPECT_EQ(core->blocks.under_replicated(), 1U);
+  EXPECT_EQ(Holders("/log").size(), 2U);
+  EXPECT_TRUE(AskedRepair().failed.empty());
+  EXPECT_EQ(AskedRepair().leaving, std::vector{DataNodeId(pipeline[0])});
+  for (const uint64_t node : pipeline) ReplicaOn(node).has_writer = false;
+  for (int i = 0; i < 3 && !order.command.is_open; ++i) order = NextOrder();
+  EXPECT_NE(order.primary, pipeline[0]);
+  EXPECT_EQ(Ids(order.command.targets), std::vector{spare});
+}
+
+TEST_F(OpenBlockCare, OverwritesADamagedReplicaOnlyBesideTwoGoodOnes) {
+  DeclareDead(spare);
+  ReplicaOn(pipeline[0]).is_damaged = true;
+  EXPECT_EQ(NextOrder().primary, 0U) << "Hadoop's client would find no other node";
+  EXPECT_EQ(AskedRepair().failed, std::vector{DataNodeId(pipeline[0])});
+  ReplicaOn(pipeline[1]).is_damaged = true;
+  EXPECT_EQ(NextOrder().primary, 0U);
+  EXPECT_EQ(AskedRepair().block, Block());
+}
+
+TEST_F(OpenBlockCare, LetsReadersTryAllReplicasIfAllAreDamaged) {
+  for (const uint64_t node : pipeline) ReplicaOn(node).is_damaged = true;
+  EXPECT_EQ(NextOrder().primary, 0U);
+  EXPECT_EQ(core->blocks.missing(), 1U);
+  EXPECT_EQ(Holders("/log").size(), 3U);
+}
+
+TEST_F(OpenBlockCare, RemembersThatTheWriterPolls) {
+  EXPECT_FALSE(core->blocks.open_blocks.Describe(block.id).value_or(OpenBlockView()).writer_polls);
+  const Status renewed = Call<kRenewLease>([&](auto request) {
+    FillCaller(request.initCaller(), client);
+    request.initOpenBlocks(1).set(0, block.id.value());
+  });
+  ASSERT_TRUE(renewed.ok()) << renewed;
+  EXPECT_TRUE(core->blocks.open_blocks.Describe(block.id).value_or(OpenBlockView()).writer_polls);
+}
+
+TEST_F(OpenBlockCare, VisitsManyBlocksInTurnAndFasterAfterANodeHasDied) {
+  constexpr size_t kBlocks = 3 * OpenBlocks::kBlocksPerTick;
+  Advance(std::chrono::seconds(30));
+  for (size_t i = 1; i <= kBlocks; ++i) {
+    core->blocks.Load(inode, {BlockId(block.id.value() + i), block.generation, Generation(), 1, 1, true, {DataNodeId(spare)}});
+    core->blocks.Load(inode, {BlockId(block.id.value() + kBlocks + i), block.generation, Generation(), 1, 1, true, {}});
+  }
+  for (int tick = 0; tick < 7; ++tick) {
+    const uint64_t before = core->blocks.missing();
+    Tick();
+    EXPECT_LE(core->blocks.missing() - before, OpenBlocks::kBlocksPerTick);
+  }
+  EXPECT_EQ(core->blocks.missing(), kBlocks);
+  DeclareDead(spare);
+  EXPECT_EQ(core->blocks.missing(), 2 * kBlocks);
+}
+
+TEST(OpenBlockPlan, EvictsOneOfTwoNodesOnlyForAWriterThatPollsAndNeverTheLast) {
+  const ProbedReplica replica{{BlockId(1), Generation(1), 10}, 10, true};
+  OpenBlockView view{
+      replica.block, 2, {{DataNodeId(1), Duty::kLeaving, true, replica}, {DataNodeId(2), Duty::kInService, true, replica}}, 2};
+  EXPECT_EQ(PlanOpenBlock(view, kGraceForLeavingNode, 0).step, OpenBlockPlan::Step::kNone);
+  view.writer_polls = true;
+  EXPECT_EQ(PlanOpenBlock(view, kGraceAfterFailure, 0).step, OpenBlockPlan::Step::kNone);
+  EXPECT_EQ(PlanOpenBlock(view, kGraceForLeavingNode, 0).blamed, DataNodeId(1));
+  view.replication = 1;
+  view.holders.pop_back();
+  EXPECT_EQ(PlanOpenBlock(view, kGraceForLeavingNode, 0).step, OpenBlockPlan::Step::kNone);
+}
+
 TEST(OpenBlockPlan, KeepsALeavingNodeUntilEnoughOthersCanTakeOver) {
   OpenBlockView view{{BlockId(1), Generation(1), 0}, 2, {{DataNodeId(1), Duty::kLeaving}, {DataNodeId(2), Duty::kInService}}, 1};
   EXPECT_FALSE(PlanPipelineRepair(view));
