@@ -76,9 +76,9 @@ class Addresses(unittest.TestCase):
     def test_sources_and_sinks_take_a_uri_only_of_this_cluster(self) -> None:
         put("/uri/in/a", b"one\n")
         here = f"hdfs://{cluster.setting('dfs.namenode_address')}"
-        run(program("uri", f"lines('{here}/uri/in').sink_to(files('{here}/uri/out'))"), "--local")
+        run("--local", program("uri", f"lines('{here}/uri/in').sink_to(files('{here}/uri/out'))"))
         self.assertEqual(lines_in("/uri/out"), ["one"])
-        refused = run(program("foreign", f"lines('/uri/in').sink_to(files('hdfs://{cluster.subnet}.1:1/uri/other'))"), "--local", code=1)
+        refused = run("--local", program("foreign", f"lines('/uri/in').sink_to(files('hdfs://{cluster.subnet}.1:1/uri/other'))"), code=1)
         self.assertIn("another cluster", refused.stderr)
         self.assertEqual(lines_in("/uri/other"), [])
 

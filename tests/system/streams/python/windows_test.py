@@ -1,6 +1,5 @@
 """Streams in C++, streams in Python and continuous views each implement windows. All get the same random events here."""
 
-import contextlib
 import dataclasses
 import itertools
 import operator
@@ -14,7 +13,7 @@ from local_cluster import BIN, LocalCluster, seeded_random, set_flags
 from tusk.common import Time
 from tusk.datastream import ProcessWindowFunction
 from tusk.datastream.window import EventTimeSessionWindows, SlidingEventTimeWindows, TumblingEventTimeWindows
-from waiting import wait_until
+from waiting import poll
 from window_model import END_OF_TIME, SHAPES, Case, Event, Result, expected, random_case
 
 CHANCE = seeded_random("windows")
@@ -82,9 +81,7 @@ class OnCluster(unittest.TestCase):
     def assert_view_becomes(self, view: str, results: list[Result]) -> None:
         bounds = ", ".join(f"round(extract(epoch FROM {bound}) * 1000)::bigint" for bound in ("window_start", "window_end"))
         query = f"SELECT k, {bounds}, total FROM {view}"
-        # The comparison after it shows the difference.
-        with contextlib.suppress(AssertionError, TimeoutError):
-            wait_until(lambda: parsed(self.sql(query), "|") == results, view, interval=0.2)
+        poll(lambda: parsed(self.sql(query), "|") == results, 120, interval=0.2)
         self.assertEqual(parsed(self.sql(query), "|"), results, view)
 
     def test_views_follow_the_model_but_drop_no_late_event(self) -> None:
