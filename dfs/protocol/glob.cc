@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include <cwctype>
 #include "common/base/json_text.h"
 
 namespace tusk::dfs {
@@ -11,6 +12,18 @@ constexpr size_t kMaxAlternatives = 1024;
 
 std::string_view FirstCharacter(std::string_view text) { return text.substr(0, std::max<size_t>(Utf8SequenceLength(text), 1)); }
 
+// Matches a POSIX name such as [:digit:], which stands for ASCII characters. Returns its length, or 0 if there is none.
+size_t MatchClassName(std::string_view pattern, char first_byte, bool* found) {
+  if (!pattern.starts_with("[:")) return 0;
+  const size_t end = pattern.substr(0, sizeof "[:xdigit:]").find(":]", 2);
+  if (end == pattern.npos) return 0;
+  const std::wctype_t type = std::wctype(std::string(pattern.substr(2, end - 2)).c_str());
+  if (type == 0) return 0;
+  const auto byte = static_cast<unsigned char>(first_byte);
+  if (byte < 0x80 && std::iswctype(byte, type) != 0) *found = true;
+  return end + 2;
+}
+
 // Matches the class that begins at pattern[0] == '['; its length, or 0 when it is not closed.
 size_t MatchClass(std::string_view pattern, std::string_view character, bool* matches) {
   size_t at = 1;
@@ -19,11 +32,16 @@ size_t MatchClass(std::string_view pattern, std::string_view character, bool* ma
   bool found = false;
   const size_t first = at;
   while (at < pattern.size() && (pattern[at] != ']' || at == first)) {
+    if (const size_t length = MatchClassName(pattern.substr(at), character[0], &found); length > 0) {
+      at += length;
+      continue;
+    }
     if (pattern[at] == '\\' && at + 1 < pattern.size()) ++at;
     const std::string_view low = FirstCharacter(pattern.substr(at));
     std::string_view high = low;
     at += low.size();
     if (at + 1 < pattern.size() && pattern[at] == '-' && pattern[at + 1] != ']') {
+      if (pattern[at + 1] == '\\' && at + 2 < pattern.size()) ++at;
       high = FirstCharacter(pattern.substr(at + 1));
       at += 1 + high.size();
     }

@@ -1,4 +1,4 @@
-// Patterns of names in the DFS, as the shell and jobs take them: * any run, ? one character, [abc] [a-z] [^a] [!a] one of them,
+// Patterns of names for the shell, jobs and SQL: * any run, ? one character, [abc] [a-z] [^a] [!a] [[:digit:]] one of them,
 // within a component of a path; {a,b} either; a backslash takes the next character as it is.
 //
 // Characters are those of UTF-8; a byte that is no part of one is a character by itself. Thread: pure functions.

@@ -1,8 +1,5 @@
 #include "ingest/collect/file_list.h"
 
-#include <fnmatch.h>
-#include <glob.h>
-
 #include <algorithm>
 #include <cerrno>
 #include <filesystem>
@@ -11,10 +8,56 @@
 #include <set>
 #include <tuple>
 
+#include <optional>
 #include "common/compress/xz.h"
+#include "dfs/protocol/glob.h"
 
 namespace tusk::collect {
 namespace {
+
+// A pattern with too many alternatives matches nothing, and ListFiles warns of it.
+std::vector<std::string> AlternativesOf(const std::string& pattern) {
+  auto alternatives = dfs::ExpandBraces(pattern);
+  return alternatives.ok() ? std::move(*alternatives) : std::vector<std::string>();
+}
+
+// Returns the only name that a component of a pattern can match, or nullopt if it has a wildcard.
+std::optional<std::string> LiteralNameOf(std::string_view component) {
+  std::string name;
+  for (size_t at = 0; at < component.size(); ++at) {
+    if (component[at] == '*' || component[at] == '?' || component[at] == '[') return std::nullopt;
+    if (component[at] == '\\' && at + 1 < component.size()) ++at;
+    name += component[at];
+  }
+  return name;
+}
+
+// `directory` is empty or ends with a slash. As in a shell, a wildcard does not match the period that begins a name.
+void AddLocalMatches(const std::string& directory, std::string_view pattern, std::vector<std::string>* paths) {
+  namespace fs = std::filesystem;
+  const std::string_view component = pattern.substr(0, pattern.find('/'));
+  const std::optional<std::string> literal = LiteralNameOf(component);
+  const auto add = [&](const std::string& name) {
+    if (component.size() < pattern.size())
+      return AddLocalMatches(directory + name + "/", pattern.substr(component.size() + 1), paths);
+    struct stat file {};
+    if (!literal || ::lstat((directory + name).c_str(), &file) == 0) paths->push_back(directory + name);
+  };
+  if (literal) return add(*literal);
+  std::error_code error;
+  for (fs::directory_iterator it(directory.empty() ? "." : directory, error); !error && it != fs::directory_iterator();
+       it.increment(error)) {
+    const std::string name = it->path().filename();
+    if ((!name.starts_with('.') || component.starts_with('.')) && dfs::GlobMatches(component, name)) add(name);
+  }
+}
+
+// The pattern has no braces, and the path need not exist.
+bool LocalPathMatches(const std::string& pattern, const std::string& path) {
+  std::string flat = pattern;
+  for (size_t at; (at = flat.find("**/")) != flat.npos;) flat.replace(at, 3, "*");
+  return dfs::GlobMatches(flat, path) && (flat != pattern || std::ranges::count(pattern, '/') == std::ranges::count(path, '/'));
+}
 
 // The component ** stands for any number of directories that are neither hidden nor links.
 std::vector<std::string> GlobBelow(const std::string& above, const std::string& rest) {
@@ -86,12 +129,14 @@ std::string EscapeForGlob(std::string_view path) {
 }
 
 std::vector<std::string> Glob(const std::string& pattern) {
-  if (const size_t at = ("/" + pattern + "/").find("/**/"); at != pattern.npos)
-    return GlobBelow(pattern.substr(0, at), at + 3 < pattern.size() ? pattern.substr(at + 3) : "*");
-  glob_t found{};
-  ::glob(pattern.c_str(), GLOB_BRACE | GLOB_NOSORT, nullptr, &found);
-  std::vector<std::string> paths(found.gl_pathv, found.gl_pathv + found.gl_pathc);
-  ::globfree(&found);
+  std::vector<std::string> paths;
+  for (const std::string& one : AlternativesOf(pattern)) {
+    if (const size_t at = ("/" + one + "/").find("/**/"); at != one.npos) {
+      std::ranges::move(GlobBelow(one.substr(0, at), at + 3 < one.size() ? one.substr(at + 3) : "*"), std::back_inserter(paths));
+    } else {
+      AddLocalMatches("", one, &paths);
+    }
+  }
   return paths;
 }
 
@@ -133,6 +178,11 @@ std::vector<std::string> PossibleOriginals(const std::string& path) {
 std::vector<ListedFile> ListFiles(const std::vector<std::string>& patterns, const WarningHandler& warn) {
   std::set<std::string> named, rotated;
   for (const std::string& pattern : patterns) {
+    const auto alternatives = dfs::ExpandBraces(pattern);
+    if (!alternatives.ok()) {
+      warn(alternatives.status());
+      continue;
+    }
     for (const std::string& path : NamedFiles(pattern, warn)) {
       // Rotation happens where a link leads, as with the kubelet's logs, so the file is known by that name.
       const std::string target = TargetOfLink(path);
@@ -143,10 +193,9 @@ std::vector<ListedFile> ListFiles(const std::vector<std::string>& patterns, cons
       }
     }
     // Between a rename and the new file there is none of the name itself, so the pattern says what belongs to it.
-    std::string flat = pattern;
-    for (size_t at; (at = flat.find("**/")) != flat.npos;) flat.replace(at, 3, "*");
     const auto is_named = [&](const std::string& name) {
-      return named.contains(name) || ::fnmatch(flat.c_str(), name.c_str(), flat == pattern ? FNM_PATHNAME : 0) == 0;
+      return named.contains(name) ||
+             std::ranges::any_of(*alternatives, [&](const auto& one) { return LocalPathMatches(one, name); });
     };
     for (const std::string& path : Glob(pattern + "[._-]*")) {
       if (std::ranges::any_of(NamesBeforeRotation(path), is_named)) rotated.insert(path);

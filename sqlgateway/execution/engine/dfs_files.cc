@@ -1,7 +1,5 @@
 #include "sqlgateway/execution/engine/dfs_files.h"
 
-#include <fnmatch.h>
-
 #include <algorithm>
 #include <atomic>
 #include <cstring>
@@ -12,9 +10,11 @@
 #include <duckdb/common/exception.hpp>
 #include <duckdb/common/types/timestamp.hpp>
 #include "dfs/client/uri.h"
+#include "dfs/protocol/glob.h"
 #include "sqlgateway/execution/engine/engine.h"
 #include "sqlgateway/execution/engine/errors.h"
 #include "sqlgateway/execution/engine/held_file.h"
+#include "sqlgateway/storage/files/file_listing.h"
 #include "sqlgateway/values/protocol/sql_error.h"
 
 namespace tusk::sql::engine {
@@ -193,6 +193,19 @@ class DfsFiles final : public duckdb::FileSystem {
     return true;
   }
   duckdb::vector<OpenFileInfo> Glob(const string& pattern, FileOpener*) override {
+    const string path = PathOf(pattern), host = pattern.substr(0, pattern.size() - path.size());
+    const auto alternatives = sql::files::ExpandLocation(*files(pattern), path);
+    Check(alternatives.status());
+    duckdb::vector<OpenFileInfo> found;
+    for (const string& alternative : *alternatives) {
+      for (OpenFileInfo& file : GlobAlternative(host + alternative)) found.push_back(std::move(file));
+    }
+    std::sort(found.begin(), found.end());
+    const auto is_same = [](const OpenFileInfo& a, const OpenFileInfo& b) { return a.path == b.path; };
+    found.erase(std::unique(found.begin(), found.end(), is_same), found.end());
+    return found;
+  }
+  duckdb::vector<OpenFileInfo> GlobAlternative(const string& pattern) {
     duckdb::vector<OpenFileInfo> found;
     const string path = PathOf(pattern), host = pattern.substr(0, pattern.size() - path.size());
     if (!HasGlob(path)) {
@@ -200,15 +213,14 @@ class DfsFiles final : public duckdb::FileSystem {
       const auto status = files(pattern)->Stat(path);
       if (status.ok() && status->is_directory) {
         const string folder = pattern + (pattern.ends_with('/') ? "" : "/");
-        found = Glob(folder + "*", nullptr);
-        return found.empty() ? Glob(folder + "*=*/**", nullptr) : found;
+        found = GlobAlternative(folder + "*");
+        return found.empty() ? GlobAlternative(folder + "*=*/**") : found;
       }
       if (status.ok()) found.push_back(Describe(host, *status));
       if (!status.ok() && status.status().code() != Code::kNotFound) Check(status.status());
       return found;
     }
     Walk({host, files(pattern)}, "", duckdb::StringUtil::Split(path, '/'), 0, &found);
-    std::sort(found.begin(), found.end());
     return found;
   }
 
@@ -264,7 +276,7 @@ class DfsFiles final : public duckdb::FileSystem {
       if (part == "**") {
         if (entry.is_directory) Walk(place, entry.path, parts, index, found);
         if (last && !entry.is_directory) found->push_back(Describe(place.host, entry));
-      } else if (fnmatch(part.c_str(), name.c_str(), 0) == 0) {
+      } else if (HasGlob(part) ? dfs::GlobMatches(part, name) : part == name) {
         if (last && !entry.is_directory) found->push_back(Describe(place.host, entry));
         if (!last && entry.is_directory) Walk(place, entry.path, parts, index + 1, found);
       }

@@ -17,6 +17,7 @@
 #include "sqlgateway/execution/warehouse/table_properties.h"
 #include "sqlgateway/execution/warehouse/unflushed_rows.h"
 #include "sqlgateway/language/dialect/references.h"
+#include "sqlgateway/storage/files/file_listing.h"
 #include "sqlgateway/storage/rowlog/dead_letters.h"
 #include "sqlgateway/storage/rowlog/segment.h"
 #include "sqlgateway/values/protocol/sql_error.h"
@@ -291,7 +292,8 @@ Result<engine::Found> NameResolver::Earlier(const std::string& schema, const std
 // Files of a view's text are read on behalf of its owner, if the user cannot.
 Result<std::string> NameResolver::UrlOf(const std::string& location) {
   TUSK_ASSIGN(const std::string path, PathOfLocation(catalog_.files(), location));
-  std::string fixed = path.substr(0, path.find_first_of("*?["));
+  TUSK_ASSIGN(const auto alternatives, files::ExpandLocation(catalog_.files(), path));
+  std::string fixed = path.substr(0, path.find_first_of(alternatives.front() == path ? "*?[" : "*?[{\\"));
   if (fixed.size() < path.size()) fixed.resize(fixed.rfind('/') + 1);
   if (view_ != nullptr && reader_.empty()) {
     const Status readable = catalog_.files().CheckAccess(fixed, kRead);
@@ -330,7 +332,8 @@ Result<engine::Found> NameResolver::ByPath(const std::string& path) {
   // A folder with a table's log is that table.
   if (lent_.contains(path.substr(0, path.find('/', kDfs.size())))) return engine::Found();
   TUSK_ASSIGN(const std::string folder, PathOfLocation(catalog_.files(), path));
-  if (folder.find_first_of("*?[") != folder.npos) return RowsInFile(path);
+  TUSK_ASSIGN(const auto alternatives, files::ExpandLocation(catalog_.files(), folder));
+  if (files::IsGlobPattern(folder) || alternatives.front() != folder) return RowsInFile(path);
   const auto status = catalog_.files().Stat(folder);
   if (status.status().code() == Code::kPermissionDenied || IsReadFailure(status.status())) return status.status();
   if (!status.ok())

@@ -1,13 +1,12 @@
 #include "sqlgateway/storage/files/file_listing.h"
 
-#include <fnmatch.h>
-
 #include <algorithm>
 #include <set>
 #include <span>
 
 #include "common/base/try.h"
 #include "common/text/ascii.h"
+#include "dfs/protocol/glob.h"
 #include "sqlgateway/values/protocol/sql_error.h"
 
 namespace tusk::sql::files {
@@ -28,6 +27,15 @@ std::vector<std::string> SplitPathNames(std::string_view path) {
     path.remove_prefix(std::min(slash + 1, path.size()));
   }
   return names;
+}
+
+std::string WithoutGlobEscapes(std::string_view name) {
+  std::string plain;
+  for (size_t at = 0; at < name.size(); ++at) {
+    if (name[at] == '\\' && at + 1 < name.size()) ++at;
+    plain += name[at];
+  }
+  return plain;
 }
 
 // Hive and Spark write special characters as %XX.
@@ -61,6 +69,20 @@ bool IsAcidDirectoryName(std::string_view name) {
   return false;
 }
 
+Status SymlinkNotFollowed(const std::string& path) {
+  return Status(Code::kPermissionDenied, "cannot read " + path + " with the rights of its owner: it is a symlink");
+}
+
+// Checks the names from the byte `begin` on, which come from braces and therefore appear in no listing.
+Status RefuseSymlinksFrom(dfs::FileSystem& fs, std::string path, size_t begin) {
+  for (; !path.empty() && path.size() >= begin; path.resize(path.rfind('/'))) {
+    const auto status = fs.StatLink(path);
+    if (IsReadFailure(status.status())) return status.status();
+    if (status.ok() && !status->symlink.empty()) return SymlinkNotFollowed(path);
+  }
+  return OkStatus();
+}
+
 class FileLister {
  public:
   FileLister(dfs::FileSystem& fs, bool follow_symlinks) : fs_(fs), follow_symlinks_(follow_symlinks) {}
@@ -90,7 +112,7 @@ class FileLister {
     if (is_recursive && !is_last) TUSK_TRY(AddMatches(base, names.subspan(1), depth + 1));
     for (dfs::FileStatus& entry : entries) {
       const std::string own(BaseNameOf(entry.path));
-      if (!is_recursive && ::fnmatch(name.c_str(), own.c_str(), 0) != 0) continue;
+      if (IsGlobPattern(name) ? !dfs::GlobMatches(name, own) : name != own) continue;
       if (!entry.is_directory) {
         if (is_last) TUSK_TRY(AddFile(std::move(entry)));
       } else if (is_recursive || !is_last) {
@@ -136,8 +158,7 @@ class FileLister {
     std::erase_if(*entries, IsHiddenEntry);
     for (dfs::FileStatus& entry : *entries) {
       if (entry.symlink.empty()) continue;
-      if (!follow_symlinks_)
-        return Status(Code::kPermissionDenied, "cannot read " + entry.path + " with the rights of its owner: it is a symlink");
+      if (!follow_symlinks_) return SymlinkNotFollowed(entry.path);
       const std::string path = entry.path;
       TUSK_ASSIGN(entry, fs_.Stat(path));
       entry.path = path;
@@ -228,9 +249,33 @@ PartitionValues PartitionValuesOf(std::string_view path) {
   return values;
 }
 
+Result<std::vector<std::string>> ExpandLocation(dfs::FileSystem& fs, const std::string& location) {
+  const size_t last = location.find_last_of("{\\");
+  if (last == location.npos) return std::vector{location};
+  const auto literal = fs.Stat(location.substr(0, location.find('/', last)));
+  if (literal.ok()) return std::vector{location};
+  if (IsReadFailure(literal.status())) return literal.status();
+  TUSK_ASSIGN(std::vector<std::string> alternatives, dfs::ExpandBraces(location));
+  for (std::string& alternative : alternatives) {
+    std::string path;
+    for (const std::string& written : SplitPathNames(alternative)) {
+      const std::string name = IsGlobPattern(written) ? written : WithoutGlobEscapes(written);
+      // Permissions were checked for the directory in which the pattern begins.
+      if (name == "..") return InvalidArgument("the pattern " + location + " has the name ..; write it without");
+      path += "/" + name;
+    }
+    alternative = path.empty() ? "/" : path;
+  }
+  return alternatives;
+}
+
 Result<std::vector<ListedFile>> ListDataFiles(dfs::FileSystem& fs, const std::string& location, bool follow_symlinks) {
   FileLister lister(fs, follow_symlinks);
-  TUSK_TRY(IsGlobPattern(location) ? lister.AddMatches("", SplitPathNames(location), 0) : lister.AddPath(location));
+  TUSK_ASSIGN(const std::vector<std::string> alternatives, ExpandLocation(fs, location));
+  for (const std::string& path : alternatives) {
+    if (!follow_symlinks && path != location) TUSK_TRY(RefuseSymlinksFrom(fs, path, location.find_first_of("{\\")));
+    TUSK_TRY(IsGlobPattern(path) ? lister.AddMatches("", SplitPathNames(path), 0) : lister.AddPath(path));
+  }
   return std::move(lister).Finish();
 }
 

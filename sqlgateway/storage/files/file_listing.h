@@ -31,6 +31,11 @@ struct ListedFile {
 // is kPermissionDenied.
 Result<std::vector<ListedFile>> ListDataFiles(dfs::FileSystem& fs, const std::string& location, bool follow_symlinks = true);
 
+// Returns a location for each alternative in braces. A name without wildcards loses its escapes. As in a job's input, braces and
+// backslashes stand for themselves if a file or directory has that name.
+Result<std::vector<std::string>> ExpandLocation(dfs::FileSystem& fs, const std::string& location);
+
+// Says whether the location has a wildcard. Braces are none.
 bool IsGlobPattern(std::string_view location);
 
 }  // namespace tusk::sql::files

@@ -106,9 +106,13 @@ Result<hive::Translation> TranslateViewQuery(Work& work, const dialect::Name& na
 // Returns a table, other than `table`, that has files in the directory of `table` or reads them.
 std::optional<catalog::Relation> OtherUserOfLocation(Work& work, const HiveTable& table) {
   const std::string own = ResolveSymlinks(work, table.location()) + "/";
-  const auto overlaps = [&](const std::string& location) {
+  const auto path_overlaps = [&](const std::string& location) {
     const std::string other = ResolveSymlinks(work, location.substr(0, location.find_first_of("*?["))) + "/";
     return !location.empty() && (other.starts_with(own) || own.starts_with(other));
+  };
+  const auto overlaps = [&](const std::string& location) {
+    const auto alternatives = files::ExpandLocation(work.catalog.files(), location);
+    return !alternatives.ok() || std::ranges::any_of(*alternatives, path_overlaps);
   };
   const auto is_there = [&](const auto& option) {
     return option.first.starts_with(files::kHivePartitionPrefix) && overlaps(option.second);
