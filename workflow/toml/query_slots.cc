@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "common/text/ascii.h"
+#include "common/text/sql_span.h"
 #include "workflow/toml/quoting.h"
 
 namespace tusk::flow {
@@ -22,18 +23,18 @@ bool TakeLiteral(SlotScanner& in, Quoting quoting, bool follows_string, std::str
   return true;
 }
 
-// Reads up to and including the closing quote. A doubled quote stands for itself.
-void ScanQuoted(SlotScanner& in, char quote, Quoting quoting, bool has_escapes, bool is_code) {
+// Reads a string or a name that has just been opened. Quotes inside a placeholder do not count.
+void ScanQuoted(SlotScanner& in, text::SqlSpan span, Quoting quoting, bool is_code) {
+  in.at = span.end;
   while (!in.AtEnd()) {
-    if (in.TakeSlot(quoting, is_code)) continue;
-    const char c = in.Peek();
-    ++in.at;
-    if (c == '\\' && has_escapes && in.TakeSlot(quoting)) {
-      in.Refuse("follows a backslash; double the backslash");
-    } else if ((c == '\\' && has_escapes) || (c == quote && in.Peek() == quote)) {
+    if (in.next_dollar < in.at) in.next_dollar = in.text.find('$', in.at);
+    text::ContinueSqlSpan(in.text.substr(0, in.next_dollar), in.at, &span);
+    in.at = span.end;
+    if (!span.is_open()) return;
+    if (!in.TakeSlot(quoting, is_code)) {
       ++in.at;
-    } else if (c == quote) {
-      return;
+    } else if (span.ends_in_escape) {
+      in.Refuse("follows a backslash; double the backslash");
     }
   }
 }
@@ -46,19 +47,9 @@ void ScanCode(SlotScanner& in, std::string_view end) {
   in.at += end.size();
 }
 
-bool SkipComment(SlotScanner& in, bool nests) {
-  if (in.Sees("--")) {
-    // Only PostgreSQL ends the comment at a carriage return.
-    in.at = std::min(in.text.find_first_of(nests ? "\r\n" : "\n", in.at), in.text.size());
-    return true;
-  }
-  if (!in.Sees("/*")) return false;
-  in.at += 2;
-  for (int depth = 1; depth > 0 && !in.AtEnd();) {
-    const int change = in.Sees("*/") ? -1 : nests && in.Sees("/*") ? 1 : 0;
-    depth += change;
-    in.at += change == 0 ? 1 : 2;
-  }
+bool SkipComment(SlotScanner& in, const text::SqlSyntax& syntax) {
+  if (!text::OpenSqlSpan(in.text, in.at, syntax).is_comment()) return false;
+  in.at = text::ScanSqlSpan(in.text, in.at, syntax).end;
   return true;
 }
 
@@ -66,14 +57,6 @@ std::string TakeWord(SlotScanner& in) {
   const size_t begin = in.at;
   while (IsNameCharacter(in.Peek()) || (in.Peek() == '$' && in.Peek(1) != '{' && !in.Sees("$${"))) ++in.at;
   return text::ToLower(in.text.substr(begin, in.at - begin));
-}
-
-// Returns $$ or $tag$, if that begins here.
-std::string_view DollarQuote(const SlotScanner& in) {
-  if (in.Peek() != '$' || text::IsDigit(in.Peek(1))) return {};
-  size_t length = 1;
-  while (IsNameCharacter(in.Peek(length))) ++length;
-  return in.Peek(length) == '$' ? in.text.substr(in.at, length + 1) : std::string_view();
 }
 
 bool IsSpace(char c) { return text::kWhitespace.find(c) != std::string_view::npos; }
@@ -85,34 +68,35 @@ void ScanSql(SlotScanner& in) {
   bool follows_string = false, has_escapes = false, is_unicode = false;
   while (!in.AtEnd()) {
     const char c = in.Peek();
-    if (SkipComment(in, true)) continue;
+    if (SkipComment(in, text::kPostgresSyntax)) continue;
     if (IsSpace(c)) {
       ++in.at;
       continue;
     }
-    if (c == '\'' || c == '"') {
-      ++in.at;
-      const Quoting quoting = c == '"' ? Quoting::kSqlName : has_escapes ? Quoting::kSqlEscapeString : Quoting::kSqlString;
-      ScanQuoted(in, c, quoting, quoting == Quoting::kSqlEscapeString, is_unicode);
-      follows_string = c == '\'';
+    text::SqlSpan span = text::OpenSqlSpan(in.text, in.at, text::kPostgresSyntax);
+    if (span.kind == text::SqlSpan::Kind::kString || span.kind == text::SqlSpan::Kind::kName) {
+      if (IsNameCharacter(c)) {
+        has_escapes = span.has_backslash_escapes;
+        is_unicode = text::ToLower(c) == 'u';
+      }
+      follows_string = span.kind == text::SqlSpan::Kind::kString;
+      span.has_backslash_escapes = follows_string && has_escapes;
+      const Quoting of_string = has_escapes ? Quoting::kSqlEscapeString : Quoting::kSqlString;
+      ScanQuoted(in, span, follows_string ? of_string : Quoting::kSqlName, is_unicode);
       if (!follows_string) has_escapes = is_unicode = false;
       continue;
     }
     has_escapes = is_unicode = false;
     if (TakeLiteral(in, Quoting::kSqlValue, std::exchange(follows_string, false), ", or the whole name into double quotes"))
       continue;
-    if (const std::string_view tag = DollarQuote(in); !tag.empty()) {
-      in.at += tag.size();
-      ScanCode(in, tag);
+    if (span.kind == text::SqlSpan::Kind::kDollarString) {
+      in.at = span.end;
+      ScanCode(in, span.closer);
     } else if (c == '\\') {
       ScanCode(in, "\n");
     } else if (IsNameCharacter(c)) {
-      const std::string word = TakeWord(in);
-      has_escapes = word == "e" && in.Peek() == '\'';
-      is_unicode = word == "u" && (in.Sees("&'") || in.Sees("&\""));
-      if (is_unicode) ++in.at;
       // The rows of COPY follow in the script.
-      if (word == "stdin") ScanCode(in, "");
+      if (TakeWord(in) == "stdin") ScanCode(in, "");
     } else {
       ++in.at;
     }
@@ -129,7 +113,7 @@ void ScanHiveOrPig(SlotScanner& in, Language language) {
   bool at_start = true, follows_string = false;
   while (!in.AtEnd()) {
     const char c = in.Peek();
-    if (SkipComment(in, false)) continue;
+    if (SkipComment(in, text::kHiveSyntax)) continue;
     if (IsSpace(c)) {
       ++in.at;
       continue;
@@ -145,9 +129,9 @@ void ScanHiveOrPig(SlotScanner& in, Language language) {
       ScanCode(in, is_line || is_pig ? "\n" : ";");
       at_start = was_at_start;
     } else if (c == '`') {
-      ScanQuoted(in, c, Quoting::kNone, false, true);
+      ScanQuoted(in, text::OpenSqlSpan(in.text, begin, text::kHiveSyntax), Quoting::kNone, true);
     } else if (c == '\'' || c == '"') {
-      ScanQuoted(in, c, Quoting::kJavaString, true, false);
+      ScanQuoted(in, text::OpenSqlSpan(in.text, begin, text::kHiveSyntax), Quoting::kJavaString, false);
     }
   }
 }

@@ -56,6 +56,8 @@ struct SlotScanner {
   size_t at = 0;
   std::vector<Slot> slots{};
   Status error{};
+  // Unless it is before `at`, this is the position of the next $. It saves a search for each string.
+  size_t next_dollar = 0;
 
   bool AtEnd() const { return at >= text.size() || !error.ok(); }
   char Peek(size_t ahead = 0) const { return at + ahead < text.size() ? text[at + ahead] : '\0'; }

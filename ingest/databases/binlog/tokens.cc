@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "common/text/ascii.h"
+#include "common/text/sql_span.h"
 
 namespace tusk::databases::binlog {
 namespace {
@@ -36,12 +37,8 @@ void Tokens::SkipSpaceAndComments() {
     } else if (in_executable_comment_ && rest_.starts_with("*/")) {
       drop(2);
       in_executable_comment_ = false;
-    } else if (rest_.starts_with("/*")) {
-      drop(rest_.find("*/", 2));
-      drop(2);
-    } else if (rest_.starts_with('#') ||
-               (rest_.starts_with("--") && (rest_.size() == 2 || static_cast<uint8_t>(rest_[2]) <= ' '))) {
-      drop(rest_.find('\n'));
+    } else if (text::OpenSqlSpan(rest_, 0, text::kMysqlSyntax).is_comment()) {
+      drop(text::ScanSqlSpan(rest_, 0, text::kMysqlSyntax).end);
     } else {
       return;
     }
@@ -51,14 +48,15 @@ void Tokens::SkipSpaceAndComments() {
 void Tokens::ReadQuoted() {
   const char quote = rest_[0];
   kind_ = quote == '\'' ? Kind::kString : Kind::kQuotedName;
-  size_t at = 1;
-  for (; at < rest_.size(); ++at) {
-    const bool has_next = at + 1 < rest_.size();
-    if (rest_[at] == quote && !(has_next && rest_[at + 1] == quote)) break;
-    if (rest_[at] == quote || (has_next && rest_[at] == '\\' && quote != '`' && has_backslash_escapes_)) ++at;
+  text::SqlSyntax syntax = text::kMysqlSyntax;
+  syntax.has_backslash_escapes = has_backslash_escapes_;
+  const text::SqlSpan span = text::ScanSqlSpan(rest_, 0, syntax);
+  for (size_t at = 1; at < span.contents_end(); ++at) {
+    const bool escapes = rest_[at] == quote || (rest_[at] == '\\' && span.has_backslash_escapes);
+    if (escapes && at + 1 < span.contents_end()) ++at;
     text_ += rest_[at];
   }
-  rest_.remove_prefix(std::min(at + 1, rest_.size()));
+  rest_.remove_prefix(span.end);
 }
 
 std::string Tokens::Take() {

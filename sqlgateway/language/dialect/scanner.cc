@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "common/text/ascii.h"
+#include "common/text/sql_span.h"
 
 namespace tusk::sql::dialect {
 namespace {
@@ -11,6 +12,26 @@ bool BeginsWord(char c) { return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z'
 bool ContinuesWord(char c) { return BeginsWord(c) || text::IsDigit(c) || c == '$'; }
 bool IsSqlSpace(char c) { return c == ' ' || c == '\t' || c == '\n' || c == '\r' || c == '\f'; }
 bool IsOperatorCharacter(char c) { return c != '\0' && std::string_view("~!@#^&|`?+-*/%<>=").find(c) != std::string_view::npos; }
+
+// A string goes on after a line break: 'a' LF 'b' is 'ab'. This extends the span over all such parts.
+void AddContinuations(std::string_view sql, text::SqlSpan* span) {
+  bool line_ended = false;
+  for (size_t at = span->end; at < sql.size();) {
+    if (IsSqlSpace(sql[at])) {
+      line_ended = line_ended || sql[at] == '\n' || sql[at] == '\r';
+      ++at;
+    } else if (sql.substr(at, 2) == "--") {
+      at = text::ScanSqlSpan(sql, at, text::kPostgresSyntax).end;
+    } else if (line_ended && sql[at] == '\'') {
+      span->depth = 1;
+      text::ContinueSqlSpan(sql, at + 1, span);
+      at = span->end;
+      line_ended = false;
+    } else {
+      return;
+    }
+  }
+}
 
 }  // namespace
 
@@ -21,69 +42,13 @@ bool Scanner::Is(const Token& token, std::string_view word) const {
 }
 
 void Scanner::SkipSpaceAndComments() {
-  while (at_ < text_.size()) {
-    if (IsSqlSpace(text_[at_])) {
-      ++at_;
-    } else if (text_.substr(at_, 2) == "--") {
-      at_ = std::min(text_.find_first_of("\n\r", at_), text_.size());
-    } else if (text_.substr(at_, 2) == "/*") {
-      size_t depth = 1;  // comments nest
-      for (at_ += 2; depth > 0 && at_ < text_.size();) {
-        const std::string_view pair = text_.substr(at_, 2);
-        depth += pair == "/*" ? 1 : pair == "*/" ? -1 : 0;
-        at_ += pair == "/*" || pair == "*/" ? 2 : 1;
-      }
-    } else {
-      return;
-    }
+  while (true) {
+    while (IsSqlSpace(At(at_))) ++at_;
+    if (At(at_) != '-' && At(at_) != '/') return;
+    const text::SqlSpan span = text::ScanSqlSpan(text_, at_, text::kPostgresSyntax);
+    if (!span.is_comment()) return;
+    at_ = span.end;
   }
-}
-
-size_t Scanner::EndOfQuoted(size_t begin, Quoting quoting) const {
-  const char quote = text_[begin];
-  const auto stop = [&](size_t from) {
-    return quoting == Quoting::kBackslashes ? text_.find_first_of("'\\", from) : text_.find(quote, from);
-  };
-  for (size_t at = stop(begin + 1), next; at != std::string_view::npos; at = stop(next)) {
-    next = at + 2;  // behind \x or ''
-    // '' is a quote, but not between bits.
-    if (text_[at] == quote && (At(at + 1) != quote || quoting == Quoting::kBits)) {
-      const size_t part = quote == '\'' ? NextPart(at + 1) : at + 1;
-      if (part == at + 1) return part;
-      next = part + 1;
-    }
-  }
-  return text_.size();
-}
-
-// A text goes on behind a line's end: 'a' LF 'b' is 'ab'. The position of the next part's quote, or `end`.
-size_t Scanner::NextPart(size_t end) const {
-  bool line_ended = false;
-  for (size_t at = end; at < text_.size();) {
-    if (text_[at] == '\n' || text_[at] == '\r') {
-      line_ended = true;
-      ++at;
-    } else if (IsSqlSpace(text_[at])) {
-      ++at;
-    } else if (text_.substr(at, 2) == "--") {
-      at = std::min(text_.find_first_of("\n\r", at), text_.size());
-    } else {
-      return line_ended && text_[at] == '\'' ? at : end;
-    }
-  }
-  return end;
-}
-
-// $tag$ ... $tag$; `begin` itself where none begins there.
-size_t Scanner::EndOfDollarQuoted(size_t begin) const {
-  size_t end = begin + 1;
-  if (BeginsWord(At(end))) {
-    while (BeginsWord(At(end)) || text::IsDigit(At(end))) ++end;
-  }
-  if (At(end) != '$') return begin;
-  const std::string_view tag = text_.substr(begin, end + 1 - begin);
-  const size_t closing = text_.find(tag, end + 1);
-  return closing == std::string_view::npos ? text_.size() : closing + tag.size();
 }
 
 size_t Scanner::EndOfNumber(size_t begin) const {
@@ -122,23 +87,15 @@ Token Scanner::Next() {
     at_ = std::min(std::max(end, begin + 1), text_.size());
     return Token{kind, begin, at_};
   };
-  const char first = text_[begin], prefix = text::ToLower(first);
-  if (first == '\'') return token(Token::Kind::kText, EndOfQuoted(begin, Quoting::kPlain));
-  if (first == '"') return token(Token::Kind::kQuotedName, EndOfQuoted(begin, Quoting::kPlain));
-  if (At(begin + 1) == '\'' && (prefix == 'e' || prefix == 'b' || prefix == 'x')) {
-    return token(Token::Kind::kText, EndOfQuoted(begin + 1, prefix == 'e' ? Quoting::kBackslashes : Quoting::kBits));
+  if (text::SqlSpan span = text::ScanSqlSpan(text_, begin, text::kPostgresSyntax); span.kind != text::SqlSpan::Kind::kNone) {
+    if (span.kind == text::SqlSpan::Kind::kString) AddContinuations(text_, &span);
+    return token(span.kind == text::SqlSpan::Kind::kName ? Token::Kind::kQuotedName : Token::Kind::kText, span.end);
   }
-  if (prefix == 'u' && At(begin + 1) == '&' && (At(begin + 2) == '\'' || At(begin + 2) == '"')) {
-    return token(At(begin + 2) == '"' ? Token::Kind::kQuotedName : Token::Kind::kText, EndOfQuoted(begin + 2, Quoting::kPlain));
-  }
-  if (first == '$') {
-    if (text::IsDigit(At(begin + 1))) {
-      size_t end = begin + 1;
-      while (text::IsDigit(At(end))) ++end;
-      return token(Token::Kind::kParameter, end);
-    }
-    const size_t end = EndOfDollarQuoted(begin);
-    return token(end == begin ? Token::Kind::kOther : Token::Kind::kText, end);
+  const char first = text_[begin];
+  if (first == '$' && text::IsDigit(At(begin + 1))) {
+    size_t end = begin + 1;
+    while (text::IsDigit(At(end))) ++end;
+    return token(Token::Kind::kParameter, end);
   }
   if (BeginsWord(first)) {
     size_t end = begin + 1;

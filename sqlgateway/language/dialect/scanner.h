@@ -27,10 +27,6 @@ class Scanner {
  private:
   char At(size_t position) const { return position < text_.size() ? text_[position] : '\0'; }
   void SkipSpaceAndComments();
-  enum class Quoting { kPlain, kBackslashes, kBits };
-  size_t EndOfQuoted(size_t begin, Quoting quoting) const;
-  size_t NextPart(size_t end) const;
-  size_t EndOfDollarQuoted(size_t begin) const;
   size_t EndOfNumber(size_t begin) const;
   size_t EndOfOperator(size_t begin) const;
 

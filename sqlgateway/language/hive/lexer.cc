@@ -4,6 +4,7 @@
 #include <optional>
 
 #include "common/text/ascii.h"
+#include "common/text/sql_span.h"
 
 namespace tusk::sql::hive {
 namespace {
@@ -31,21 +32,13 @@ void AppendCodePoint(char32_t code, std::string* out) {
 }
 
 bool Lexer::SkipSpaceAndComments() {
-  while (at_ < text_.size()) {
-    const std::string_view rest = text_.substr(at_);
-    if (text::kWhitespace.find(rest[0]) != std::string_view::npos) {
-      ++at_;
-    } else if (rest.starts_with("--")) {
-      at_ += std::min(rest.find('\n'), rest.size());
-    } else if (rest.starts_with("/*")) {
-      const size_t end = rest.find("*/", 2);
-      if (end == rest.npos) return false;
-      at_ += end + 2;
-    } else {
-      break;
-    }
+  while (true) {
+    at_ = std::min(text_.find_first_not_of(text::kWhitespace, at_), text_.size());
+    const text::SqlSpan span = text::ScanSqlSpan(text_, at_, text::kHiveSyntax);
+    if (!span.is_comment()) return true;
+    if (span.is_open()) return false;
+    at_ = span.end;
   }
-  return true;
 }
 
 void Lexer::ReadEscape(std::string* out) {
@@ -73,22 +66,20 @@ void Lexer::ReadEscape(std::string* out) {
 }
 
 void Lexer::ReadQuoted(Token* token) {
-  const char quote = text_[at_++];
-  const bool is_name = quote == '`';
-  token->kind = Token::Kind::kInvalid;
-  while (at_ < text_.size()) {
-    if (!is_name && text_[at_] == '\\') {
+  const text::SqlSpan span = text::ScanSqlSpan(text_, at_, text::kHiveSyntax);
+  const bool is_name = span.kind == text::SqlSpan::Kind::kName;
+  token->kind = is_name ? Token::Kind::kQuotedName : Token::Kind::kString;
+  if (span.is_open()) token->kind = Token::Kind::kInvalid;
+  for (++at_; at_ < span.contents_end();) {
+    const char c = text_[at_];
+    if (!is_name && c == '\\') {
       ReadEscape(&token->text);
       continue;
     }
-    const char c = text_[at_++];
-    if (c == quote && (!is_name || At(at_) != quote)) {
-      token->kind = is_name ? Token::Kind::kQuotedName : Token::Kind::kString;
-      return;
-    }
-    if (c == quote) ++at_;
     token->text += is_name ? text::ToLower(c) : c;
+    at_ += is_name && c == '`' ? 2 : 1;
   }
+  at_ = span.end;
 }
 
 // Returns at_ if no number begins there. A name may begin with digits, as in 7day.

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "common/text/ascii.h"
+#include "common/text/sql_span.h"
 #include "sqlgateway/language/hive/lexer.h"
 
 namespace tusk::sql::hive {
@@ -15,15 +16,13 @@ constexpr size_t kMaxSubstitutedGrowth = 16 << 20;
 
 // In SET and dfs, "/*" is part of a path and "--" begins an option. Only quotes can hide a semicolon.
 size_t EndOfCommand(std::string_view text) {
-  char quote = 0;
-  for (size_t at = 0; at < text.size(); ++at) {
+  for (size_t at = 0; at < text.size();) {
     const char c = text[at];
-    if (c == ';' && quote == 0) return at;
-    if (c == '\\') ++at;
-    if (c == quote) {
-      quote = 0;
-    } else if (quote == 0 && (c == '\'' || c == '"')) {
-      quote = c;
+    if (c == ';') return at;
+    if (c == '\'' || c == '"') {
+      at = text::ScanSqlSpan(text, at, text::kHiveSyntax).end;
+    } else {
+      at += c == '\\' ? 2 : 1;
     }
   }
   return text.size();

@@ -5,6 +5,7 @@
 #include "common/base/try.h"
 #include "common/text/ascii.h"
 #include "common/text/sql_quoting.h"
+#include "common/text/sql_span.h"
 
 namespace tusk::sql::tables {
 namespace {
@@ -36,21 +37,22 @@ bool IsSparkWordPart(char c) { return IsSparkDigit(c) || c == '_' || (c >= 'a' &
 SparkToken ReadQuotedToken(std::string_view sql, size_t begin) {
   using Kind = SparkToken::Kind;
   const char quote = sql[begin];
-  SparkToken token{quote == '`' ? Kind::kQuotedName : quote == '"' ? Kind::kDoubleQuoted : Kind::kString, begin, begin + 1};
-  while (token.end < sql.size()) {
-    const char c = sql[token.end++], next = token.end < sql.size() ? sql[token.end] : '\0';
-    if (c == quote && next != quote) return token;
-    if (c != quote && (c != '\\' || quote == '`')) {
-      token.value += c;
+  const text::SqlSpan span = text::ScanSqlSpan(sql, begin, text::kSparkSyntax);
+  if (span.is_open()) return {Kind::kUnreadable, begin, sql.size()};
+  SparkToken token{quote == '"' ? Kind::kDoubleQuoted : Kind::kString, begin, span.end};
+  if (span.kind == text::SqlSpan::Kind::kName) token.kind = Kind::kQuotedName;
+  for (size_t at = begin + 1; at < span.contents_end(); ++at) {
+    if (sql[at] != quote && (sql[at] != '\\' || !span.has_backslash_escapes)) {
+      token.value += sql[at];
       continue;
     }
+    ++at;
     constexpr std::string_view kEscapes = "\\'\"`ntr", kEscaped = "\\'\"`\n\t\r";
-    const size_t known = kEscapes.find(next);
-    if (known == kEscapes.npos) break;
+    const size_t known = kEscapes.find(sql[at]);
+    if (known == kEscapes.npos) return {Kind::kUnreadable, begin, sql.size()};
     token.value += kEscaped[known];
-    ++token.end;
   }
-  return {Kind::kUnreadable, begin, sql.size()};
+  return token;
 }
 
 SparkToken ReadSparkToken(std::string_view sql, size_t begin) {

@@ -52,8 +52,8 @@ void ScriptScanner::Take(size_t size) {
 void ScriptScanner::CloseStatement() {
   statement_ = {};
   has_words_ = false;
-  inside_ = Inside::kNothing;
-  comments_ = parentheses_ = bodies_ = 0;
+  span_ = {};
+  parentheses_ = bodies_ = 0;
   first_words_.clear();
 }
 
@@ -65,54 +65,21 @@ std::optional<ScriptPart> ScriptScanner::TakeOpen() {
 }
 
 char ScriptScanner::WaitsFor() const {
-  switch (inside_) {
-    case Inside::kQuote:
-    case Inside::kEscapeQuote: return '\'';
-    case Inside::kName: return '"';
-    case Inside::kDollarQuote: return '$';
-    case Inside::kComment: return '*';
-    case Inside::kNothing: break;
-  }
+  if (span_.is_open()) return span_.closer.front();
   if (parentheses_ > 0) return '(';
   return statement_.text.empty() ? '=' : '-';
 }
 
-bool ScriptScanner::ScanInside() {
-  if (inside_ == Inside::kDollarQuote) {
-    const size_t end = input_.find(tag_, at_);
-    Take(end == std::string::npos ? end : end + tag_.size() - at_);
-    if (end != std::string::npos) inside_ = Inside::kNothing;
-    return end != std::string::npos;
+bool ScriptScanner::TakeSpan() {
+  if (span_.is_open()) {
+    text::ContinueSqlSpan(input_, at_, &span_);
+  } else {
+    span_ = text::ScanSqlSpan(input_, at_, text::kPostgresSyntax);
   }
-  const std::string_view stops = inside_ == Inside::kName          ? "\""
-                                 : inside_ == Inside::kQuote       ? "'"
-                                 : inside_ == Inside::kEscapeQuote ? "'\\"
-                                                                   : "/*";
-  while (true) {
-    const size_t stop = input_.find_first_of(stops, at_);
-    if (stop == std::string::npos) return Take(stop), false;
-    Take(stop - at_);
-    if (inside_ == Inside::kComment) {
-      // Comments nest.
-      const bool opens = At(0) == '/' && At(1) == '*', closes = At(0) == '*' && At(1) == '/';
-      if (opens) ++comments_;
-      if (closes) --comments_;
-      Take(opens || closes ? 2 : 1);
-      if (comments_ > 0) continue;
-    } else if (At(0) == '\\') {
-      Take(2);
-      continue;
-    } else {
-      Take(1);  // a doubled quote is the end and a new beginning
-      // ... of which the second half escapes like the first.
-      if (inside_ == Inside::kEscapeQuote && At(0) == '\'') {
-        Take(1);
-        continue;
-      }
-    }
-    inside_ = Inside::kNothing;
-    return true;
-  }
+  if (span_.kind == text::SqlSpan::Kind::kNone) return false;
+  if (!span_.is_comment()) has_words_ = true;
+  Take(span_.end - at_);
+  return true;
 }
 
 void ScriptScanner::ScanWord() {
@@ -122,26 +89,11 @@ void ScriptScanner::ScanWord() {
   word = text::ToLower(word);
   Take(size);
   has_words_ = true;
-  if (word == "e" && At(0) == '\'') {
-    Take(1);
-    inside_ = Inside::kEscapeQuote;
-    return;
-  }
   if (parentheses_ > 0) return;
   if (first_words_.size() < 4) first_words_.push_back(word);
   if (!CreatesRoutine(first_words_)) return;
   if (word == "begin" || (word == "case" && bodies_ > 0)) ++bodies_;
   if (word == "end" && bodies_ > 0) --bodies_;
-}
-
-void ScriptScanner::ScanDollar() {
-  size_t size = 1;
-  while (BeginsName(At(size)) || (size > 1 && text::IsDigit(At(size)))) ++size;
-  has_words_ = true;
-  if (At(size) != '$') return Take(1);  // $1, or an operator
-  tag_ = input_.substr(at_, size + 1);
-  Take(size + 1);
-  inside_ = Inside::kDollarQuote;
 }
 
 std::optional<ScriptPart> ScriptScanner::ScanCommand() {
@@ -178,23 +130,12 @@ std::optional<ScriptPart> ScriptScanner::ScanCommand() {
 
 std::optional<ScriptPart> ScriptScanner::Next() {
   while (at_ < input_.size()) {
-    if (inside_ != Inside::kNothing) {
-      if (!ScanInside()) break;
-      continue;
-    }
+    if (TakeSpan()) continue;
     const char c = At(0);
     if (IsBlank(c)) {
       statement_.text.empty() ? Drop(1) : Take(1);
-    } else if (c == '-' && At(1) == '-') {
-      Take(std::min(input_.find('\n', at_), input_.size()) - at_);
-    } else if (c == '/' && At(1) == '*') {
-      inside_ = Inside::kComment;
-      comments_ = 1;
-      Take(2);
     } else if (BeginsName(c)) {
       ScanWord();
-    } else if (c == '$') {
-      ScanDollar();
     } else if (c == '\\') {
       if (auto command = ScanCommand()) return command;
     } else if (c == ';' && EndsStatement()) {
@@ -202,8 +143,6 @@ std::optional<ScriptPart> ScriptScanner::Next() {
       if (auto statement = TakeOpen()) return statement;
     } else {
       has_words_ = true;
-      if (c == '\'') inside_ = Inside::kQuote;
-      if (c == '"') inside_ = Inside::kName;
       if (c == '(') ++parentheses_;
       if (c == ')' && parentheses_ > 0) --parentheses_;
       size_t size = 1;

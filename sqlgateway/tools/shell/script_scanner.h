@@ -11,6 +11,8 @@
 #include <string_view>
 #include <vector>
 
+#include "common/text/sql_span.h"
+
 namespace tusk::sql::shell {
 
 struct ScriptPart {
@@ -35,14 +37,12 @@ class ScriptScanner {
   char WaitsFor() const;
 
  private:
-  enum class Inside { kNothing, kQuote, kEscapeQuote, kName, kDollarQuote, kComment };
-
   char At(size_t ahead) const { return at_ + ahead < input_.size() ? input_[at_ + ahead] : '\0'; }
   void Take(size_t size);  // into the statement
   void Drop(size_t size);
-  bool ScanInside();  // to the end of a quote or comment; false: it is not there yet
+  // Takes the string, name or comment that begins or goes on here, and returns whether there is one.
+  bool TakeSpan();
   void ScanWord();
-  void ScanDollar();
   std::optional<ScriptPart> ScanCommand();
   bool EndsStatement() const { return parentheses_ == 0 && bodies_ == 0; }
   void CloseStatement();
@@ -51,9 +51,9 @@ class ScriptScanner {
   size_t at_ = 0, line_ = 1;
   ScriptPart statement_;
   bool has_words_ = false;  // more than blanks and comments
-  Inside inside_ = Inside::kNothing;
-  std::string tag_;  // of the dollar quote, with its dollars
-  size_t comments_ = 0, parentheses_ = 0, bodies_ = 0;
+  // The last string, name or comment, which may go on in the next line.
+  text::SqlSpan span_;
+  size_t parentheses_ = 0, bodies_ = 0;
   std::vector<std::string> first_words_;  // up to four
 };
 
