@@ -4,6 +4,7 @@
 #include <charconv>
 #include <utility>
 
+#include "common/base/invariants.h"
 #include "common/base/random.h"
 #include "common/base/try.h"
 #include "dfs/protocol/path.h"
@@ -53,6 +54,15 @@ void DeleteWrittenFiles(warehouse::Context& context) {
     for (const tables::DataFile& file : change.added)
       (void)context.catalog.files().Delete(change.folder + "/" + file.path, false, dfs::Trash::kSkip).ok();
   }
+}
+
+// A wrong position would make every later micro-batch wrong, so it is checked before its commit.
+Status CheckPositionInvariants(const std::string& view, const ViewPosition& before, const ViewPosition& next) {
+  Invariants check("the view " + view);
+  check.Require(next.inputs.size() == before.inputs.size(), "each input has a position");
+  check.Require(next.watermark_us >= before.watermark_us, "the watermark never goes back");
+  check.Require(before.batches > 0 || next.recomputations > 0, "the first micro-batch reads all rows");
+  return check.status();
 }
 
 }  // namespace
@@ -191,7 +201,8 @@ Status Maintainer::Compute(warehouse::Context& context, bool recomputes, ViewPos
   }
   next->recomputations += recomputes ? 1 : 0;
   MicroBatch micro_batch(queries, lookup_, plan_, std::move(rows), view_, std::move(state), next);
-  return recomputes ? micro_batch.Recompute() : micro_batch.ApplyChanges();
+  TUSK_TRY(recomputes ? micro_batch.Recompute() : micro_batch.ApplyChanges());
+  return CheckPositionInvariants(view_.relation.name, position_, *next);
 }
 
 Status Maintainer::Commit(warehouse::Context& context, const ViewPosition& next) {
@@ -241,6 +252,20 @@ Status Maintainer::DeleteUnused() {
   }
   for (const std::string& folder : Tables()) TUSK_TRY(tables::Vacuum(files, folder, warehouse_.catalog().format(), {}).status());
   return OkStatus();
+}
+
+Status Maintainer::CheckInvariants() const {
+  Invariants check("the view " + view_.relation.name);
+  TUSK_ASSIGN(const tables::SnapshotPtr newest, warehouse_.catalog().Snapshot(view_.relation.folder));
+  check.Require(LastBatchOf(*newest) == batch_, "the view's log has the number of the last micro-batch");
+  check.Require(position_.inputs.size() == inputs_.size(), "each input has a position");
+  check.Require(position_.recomputations <= position_.batches && position_.batches <= batch_, "each micro-batch is counted once");
+  check.Require(plan_.watermark || !position_.watermark_us, "only a view with a watermark stores one");
+  if (position_.batches == 0) return check.status();
+  const Result<std::string> stored = dfs::ReadWholeFile(warehouse_.catalog().files(), PositionPath(batch_), kMaxPositionBytes);
+  if (stored.status().code() != Code::kNotFound) TUSK_TRY(stored.status());
+  check.Require(stored.ok() && *stored == EncodeViewPosition(position_), "a new maintainer would continue at the same position");
+  return check.status();
 }
 
 }  // namespace tusk::sql::views

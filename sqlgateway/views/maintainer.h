@@ -37,6 +37,8 @@ class Maintainer {
   const ViewOptions& options() const { return options_; }
   const ViewPosition& position() const { return position_; }
   const RowLookup& lookup() const { return lookup_; }
+  // For tests, while no step has failed and no other maintainer has committed. It compares this one with what is stored.
+  Status CheckInvariants() const;
 
  private:
   Maintainer(warehouse::Warehouse& warehouse, warehouse::Target view, ViewOptions options, IndexPolicy policy);

@@ -1,5 +1,8 @@
 #include "tablets/store/tablet.h"
 
+#include <glog/logging.h>
+
+#include "common/base/invariants.h"
 #include "common/base/try.h"
 #include "tablets/store/effects.h"
 #include "tablets/store/replay.h"
@@ -146,6 +149,7 @@ Status Tablet::GiveUpFrom(const std::string& row, const Commit& commit) {
 }
 
 Status Tablet::CaptureAndCommit(uint64_t log_sequence, const Commit& commit) {
+  CHECK_GE(log_sequence, committed_sequence_) << "a checkpoint of tablet " << id_ << " would need log entries that may be gone";
   const uint64_t file_changes = store_->file_changes();
   // A compaction may replace a captured file before the catalog names it, and the collector must not delete it then.
   HeldFiles held;
@@ -199,6 +203,30 @@ std::optional<uint64_t> Tablet::first_unflushed() const {
 Status Tablet::failure() const {
   const std::lock_guard lock(mutex_);
   return failure_;
+}
+
+Status Tablet::CheckInvariants() {
+  const std::lock_guard one_checkpoint(checkpoint_mutex_);
+  const std::lock_guard all_rows(locks_);
+  uint64_t entries_in_memory = 0;
+  const bool is_counted = store_->database().GetIntProperty("rocksdb.num-entries-active-mem-table", &entries_in_memory);
+  const uint64_t file_changes = store_->file_changes();
+  const uint64_t next_sequence = log_.next_sequence();
+  const std::lock_guard lock(mutex_);
+  Invariants check("tablet " + id_);
+  check.Require(committed_sequence_ < next_sequence, "a checkpoint covers only entries that the log has had");
+  check.Require(committed_file_changes_ <= file_changes, "a checkpoint has only files that the store has had");
+  check.Require(is_counted && (entries_in_memory == 0 || first_unflushed_), "the log is kept for cells that are only in memory");
+  if (first_unflushed_) {
+    check.Require(*first_unflushed_ > committed_sequence_, "the log is not kept for entries that a checkpoint has");
+    check.Require(*first_unflushed_ <= next_sequence, "the first unflushed entry is not beyond the log");
+  }
+  if (first_after_checkpoint_) {
+    check.Require(first_unflushed_ && *first_unflushed_ <= *first_after_checkpoint_, "a write after a checkpoint is unflushed");
+  }
+  check.Require(failure_.ok() || !range_, "a tablet that has failed serves no rows");
+  check.Require(!loading_, "rows are withheld only during a bulk load");
+  return check.status();
 }
 
 }  // namespace tusk::tablets

@@ -61,6 +61,8 @@ class Tablet {
   // Returns the requests since the last call.
   LoadSample TakeLoad();
   const CellStore& store() const { return *store_; }
+  // For tests, once the changes that were replayed into the store are flushed. It waits for writes and checkpoints.
+  Status CheckInvariants();
 
  private:
   // No row has this key. Its lock orders the writes of the closed time and of the writers' sequence numbers.

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "common/base/invariants.h"
 #include "common/base/try.h"
 #include "common/text/ascii.h"
 
@@ -280,6 +281,23 @@ Status Batch::Copy(SourceSnapshot& snapshot, const TableName& table, int64_t tim
   state.error.clear();
   next_.time_us = std::max(next_.time_us, time_us);
   return StopOnError(table, CopyRows(snapshot, described->table, next_.time_us));
+}
+
+Status Batch::CheckInvariants() const {
+  Invariants check("the subscription " + with_.subscription_id);
+  check.Require(next_.batches == committed_.batches, "a batch continues the last commit");
+  check.Require(next_.time_us >= committed_.time_us, "the time of the history never goes back");
+  for (const auto& [name, changes] : pending_) {
+    const auto state = next_.tables.find(name);
+    const bool is_followed = state != next_.tables.end() && state->second.error.empty();
+    check.Require(is_followed, "a stopped table gets no changes");
+    check.Require(!is_followed || state->second.table == changes.table(), "changes have the columns of their table's copy");
+  }
+  for (const auto& [name, state] : next_.tables) {
+    if (!ignored_.contains(name) || state.table.columns.empty()) continue;
+    check.Require(to_copy_.contains(name) || !state.error.empty(), "a table that misses changes is stopped or copied again");
+  }
+  return check.status();
 }
 
 }  // namespace tusk::databases::capture

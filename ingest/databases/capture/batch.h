@@ -58,6 +58,8 @@ class Batch final : public ChangeSink {
   const SubscriptionState& state() const { return next_; }
   // The commit time of the first transaction.
   std::optional<int64_t> oldest_us() const { return oldest_us_; }
+  // It holds between any two calls, and is checked before each commit.
+  Status CheckInvariants() const;
 
  private:
   template <class Function>

@@ -119,6 +119,7 @@ Result<bool> Follower::Step(const std::string& position) {
     TUSK_TRY(CopyTables(batch));
     if (++rounds < kMaxComparisons && is_started_) TUSK_TRY(CompareTables(batch));
   }
+  TUSK_TRY(batch.CheckInvariants());
   TUSK_TRY(batch.Flush());
   if (batch.state() != state_) TUSK_TRY(Commit(workspace, batch));
   if (!batch.oldest_us()) with_.control.Update([](SubscriptionStatus& status) { status.lag_ms = 0; });

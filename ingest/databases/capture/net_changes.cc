@@ -4,6 +4,7 @@
 #include <numeric>
 #include <utility>
 
+#include "common/base/invariants.h"
 #include "common/base/try.h"
 #include "common/text/delimited.h"
 #include "sqlgateway/values/protocol/sql_error.h"
@@ -169,6 +170,33 @@ Status NetChanges::Update(Row old_row, Row row, Old old, int64_t time_us) {
   entry.from_us = time_us;
   by_key_.emplace(std::move(key), number);
   return OkStatus();
+}
+
+Status NetChanges::CheckInvariants() const {
+  Invariants check("the changes of " + table_.name.Text());
+  std::vector<size_t> times_indexed(entries_.size());
+  for (const auto& [key, number] : by_key_) {
+    const std::optional<std::string>& row = entries_.at(number).row;
+    check.Require(row && KeyOfLine(table_, *row) == key, "a key leads to a row that has it");
+    ++times_indexed[number];
+  }
+  std::unordered_set<std::string> replaced;
+  for (size_t number = 0; number < entries_.size(); ++number) {
+    const Entry& entry = entries_[number];
+    check.Require(times_indexed[number] == (entry.row && number < indexed_ ? 1u : 0u), "a row is indexed once");
+    const bool keeps_values = entry.row && std::ranges::count(SplitCopyFields(*entry.row), kUnchangedField) > 0;
+    check.Require(!keeps_values || entry.old == Old::kRequired, "a row with unchanged values requires its stored row");
+    if (entry.old == Old::kNone || table_.key.empty()) continue;
+    const bool is_first = replaced.insert(entry.old_key).second;
+    check.Require(is_first && taken_.contains(entry.old_key), "a stored row is replaced once");
+  }
+  std::vector<std::optional<int64_t>> ended_us(entries_.size());
+  for (const Version& version : versions_) {
+    check.Require(version.from_us < version.to_us, "a version lasts for some time");
+    check.Require(ended_us.at(version.entry) <= version.from_us, "the versions of a row do not overlap");
+    ended_us[version.entry] = version.to_us;
+  }
+  return check.status();
 }
 
 }  // namespace tusk::databases::capture

@@ -57,6 +57,8 @@ class NetChanges {
   const std::vector<Version>& versions() const { return versions_; }
   // An estimate of the memory in use.
   size_t bytes() const { return bytes_; }
+  // For tests, while no change has failed. It looks at every entry.
+  Status CheckInvariants() const;
 
  private:
   Result<std::string> Encode(Row row);

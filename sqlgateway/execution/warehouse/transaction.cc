@@ -5,7 +5,9 @@
 #include <utility>
 
 #include "common/base/byte_codec.h"
+#include "common/base/invariants.h"
 #include "common/base/random.h"
+#include "common/base/try.h"
 #include "sqlgateway/execution/warehouse/field_properties.h"
 #include "sqlgateway/values/protocol/sql_error.h"
 
@@ -169,6 +171,31 @@ bool HasLockedFiles(const tables::Snapshot& snapshot, const TableChange& change)
     return locked != change.locked.end() && locked->second == tables::DeletionVectorId(file.deletion_vector);
   };
   return static_cast<size_t>(std::ranges::count_if(snapshot.files, is_locked)) == change.locked.size();
+}
+
+Status CheckChangeInvariants(const TableChange& change) {
+  Invariants check("the uncommitted changes of " + change.folder);
+  const std::set<std::string> removed(change.removed.begin(), change.removed.end());
+  check.Require(removed.size() == change.removed.size(), "a file is removed once");
+  check.Require(change.base >= 0 || removed.empty(), "a new table has no file to remove");
+  std::set<std::string> written;
+  for (const tables::DataFile& file : change.added) written.insert(file.path);
+  for (const tables::DataFile& file : change.readded) {
+    written.insert(file.path);
+    check.Require(removed.contains(file.path), "a file with a new deletion vector replaces its old version");
+  }
+  check.Require(written.size() == change.added.size() + change.readded.size(), "a file is added once");
+  for (const auto& [path, vector] : change.removed_vectors) {
+    check.Require(removed.contains(path), "only the deletion vectors of removed files are noted");
+  }
+  if (!change.base_snapshot) return check.status();
+  check.Require(change.base_snapshot->version == change.base, "the snapshot is that of the base version");
+  // Such a change keeps its base while its statements see newer files.
+  if (change.NeedsLogToRebase()) return check.status();
+  size_t found = 0;
+  for (const tables::DataFile& file : change.base_snapshot->files) found += removed.count(file.path);
+  check.Require(found == removed.size(), "the removed files are in the base version");
+  return check.status();
 }
 
 }  // namespace
@@ -398,6 +425,17 @@ Result<tables::SnapshotPtr> Transaction::See(const std::string& folder, tables::
   seen->files.insert(seen->files.end(), change->readded.begin(), change->readded.end());
   std::sort(seen->files.begin(), seen->files.end(), [](const auto& a, const auto& b) { return a.path < b.path; });
   return tables::SnapshotPtr(std::move(seen));
+}
+
+Status Transaction::CheckInvariants() const {
+  std::set<std::string> folders;
+  for (const TableChange& change : tables_) {
+    TUSK_TRY(CheckChangeInvariants(change));
+    folders.insert(change.folder);
+  }
+  Invariants check("a transaction");
+  check.Require(folders.size() == tables_.size(), "a table has one entry for all its changes");
+  return check.status();
 }
 
 }  // namespace tusk::sql::warehouse

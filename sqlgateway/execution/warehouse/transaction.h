@@ -144,6 +144,9 @@ class Transaction {
   // For statements that are undone alone, and savepoints.
   std::string Mark() const { return Encode(); }
 
+  // For tests, between statements.
+  Status CheckInvariants() const;
+
  private:
   std::vector<TableChange> tables_;
   std::vector<NameChange> names_;

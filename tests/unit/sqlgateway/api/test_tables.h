@@ -33,6 +33,7 @@ class TestTables {
       worker::Work work{warehouse_->NewContext("test-" + std::to_string(++statements_)), state_, statement.text};
       const Result<worker::Outcome> done = worker::RunText(work, statement.text);
       ASSERT_TRUE(done.ok()) << FromStatus(done.status()).message;
+      ASSERT_EQ(work.transaction.CheckInvariants(), OkStatus());
       const Status committed = warehouse::Commit(work);
       ASSERT_TRUE(committed.ok()) << FromStatus(committed).message;
     }

@@ -144,6 +144,7 @@ TEST_F(ChangeStreamTest, EachChangeIsReadOnceThroughCrashesAndClocksThatJump) {
     }
     if (random.OneIn(50)) CHECK(tablet_->Checkpoint(commit_).ok());
     if (random.OneIn(100)) CompactAll();
+    ASSERT_EQ(tablet_->CheckInvariants(), OkStatus()) << "step " << step;
     if (random.OneIn(20)) Reopen({});
   }
 }

@@ -35,6 +35,7 @@ TEST_F(TabletTest, EqualsAModelThroughFlushesCompactionsAndCrashes) {
     if (random.OneIn(50)) CHECK(tablet_->CommitFiles(commit_).ok());
     if (random.OneIn(100)) CHECK(tablet_->Checkpoint(commit_).ok());
     if (random.OneIn(100)) CompactAll();
+    ASSERT_EQ(tablet_->CheckInvariants(), OkStatus()) << "step " << step;
     if (random.OneIn(100)) Reopen({});
     ASSERT_EQ(Read({}, random.OneIn(2)), model) << "step " << step;
     ASSERT_EQ(Read(KeyRange::Row(row)).size(), model.count(row)) << "step " << step;
@@ -181,6 +182,7 @@ TEST_F(TabletLoadTest, EqualsAModelAmongWritesCompactionsAndCrashes) {
     }
     if (random.OneIn(10)) CHECK(tablet_->CommitFiles(commit_).ok());
     if (random.OneIn(40)) CompactAll();
+    ASSERT_EQ(tablet_->CheckInvariants(), OkStatus()) << "step " << step;
     if (random.OneIn(8)) Reopen({});
     ASSERT_EQ(Read({}, random.OneIn(2)), model) << "step " << step;
     ASSERT_EQ(Read(KeyRange::Row(row)).size(), model.count(row)) << "step " << step;
