@@ -6,7 +6,7 @@
 
 #include "common/base/nearest.h"
 #include "common/base/try.h"
-#include "common/text/sql_quoting.h"
+#include "common/text/sql_template.h"
 #include "sqlgateway/execution/engine/engine.h"
 #include "sqlgateway/execution/warehouse/field_properties.h"
 #include "sqlgateway/execution/warehouse/write_rows.h"
@@ -78,9 +78,9 @@ Result<std::string> ReadList(const std::string& table, const tables::Metadata& m
     TUSK_ASSIGN(const tables::Field* column, Find(table, metadata, field));
     const KindNames& kind = NamesOf(field.kind);
     if (!Has(kind.reads, PlainType(*column))) return Misfit(table, *column, field);
-    const std::string name = text::QuoteSqlName(field.name);
+    const SqlArgument name = SqlName(field.name);
     list += list.empty() ? "" : ", ";
-    list += kind.engine.empty() ? name : "CAST(" + name + " AS " + std::string(kind.engine) + ") AS " + name;
+    list += kind.engine.empty() ? name.sql() : FormatSql("CAST({} AS {}) AS {}", name, RawSql(kind.engine), name);
   }
   return list;
 }

@@ -17,8 +17,9 @@ Result<std::string> PlacesOfRows(ViewQueries& queries, RowLookup& lookup, const 
                                  const NetChange& change) {
   std::vector<LookupKey> keys;
   for (const tables::Field& field : table.snapshot->metadata.fields) {
-    const std::string column = text::QuoteSqlName(field.name);
-    keys.push_back({column, "CAST(" + column + " AS " + engine::EngineType(field.type) + ")", field.type.starts_with('{')});
+    const SqlArgument column = SqlName(field.name);
+    keys.push_back(
+        {column.sql(), FormatSql("CAST({} AS {})", column, RawSql(engine::EngineType(field.type))), field.type.starts_with('{')});
   }
   const std::string copies = kCopiesColumn;
   TUSK_ASSIGN(const Probes probes, ProbesOf(queries, std::move(keys), change.counted + " WHERE " + copies + " < 0",

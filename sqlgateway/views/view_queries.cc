@@ -126,8 +126,9 @@ Result<std::vector<analyzer::SqlFunction>> ViewQueries::FindFunctions(const dial
 std::string ShownRows(const tables::Metadata& metadata, const std::string& stored, const std::string& more_columns) {
   std::vector<std::string> columns;
   for (const tables::Field& field : metadata.fields) {
-    const std::string column = text::QuoteSqlName(field.name), shown = warehouse::ShownType(field);
-    columns.push_back(shown.empty() ? column : "CAST(" + column + " AS " + shown + ") AS " + column);
+    const SqlArgument column = SqlName(field.name);
+    const std::string shown = warehouse::ShownType(field);
+    columns.push_back(shown.empty() ? column.sql() : FormatSql("CAST({} AS {}) AS {}", column, RawSql(shown), column));
   }
   return "(SELECT " + text::Join(columns) + more_columns + " FROM " + stored + ")";
 }

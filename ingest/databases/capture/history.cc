@@ -1,7 +1,7 @@
 #include "ingest/databases/capture/history.h"
 
 #include "common/base/try.h"
-#include "common/text/sql_quoting.h"
+#include "common/text/sql_template.h"
 #include "sqlgateway/execution/warehouse/changed_rows.h"
 #include "sqlgateway/execution/warehouse/data_files.h"
 
@@ -69,10 +69,11 @@ Status AlignHistory(Workspace& workspace, const warehouse::Target& history, cons
   }
   std::string values, identities, same_row = "o.\"tusk copy\" = n.\"tusk copy\"";
   for (const tables::Field& field : table.snapshot->metadata.fields) {
-    const std::string name = text::QuoteSqlName(field.name);
-    values += ", CASE WHEN o.tusk_file IS NULL THEN n." + name + " ELSE o." + name + " END";
-    identities += (identities.empty() ? "" : ", ") + IdentityOf(field, name);
-    same_row += " AND " + IdentityOf(field, "o." + name) + " IS NOT DISTINCT FROM " + IdentityOf(field, "n." + name);
+    const SqlArgument name = SqlName(field.name);
+    values += FormatSql(", CASE WHEN o.tusk_file IS NULL THEN n.{} ELSE o.{} END", name, name);
+    identities += (identities.empty() ? "" : ", ") + IdentityOf(field, name.sql());
+    same_row += " AND " + IdentityOf(field, FormatSql("o.{}", name)) + " IS NOT DISTINCT FROM " +
+                IdentityOf(field, FormatSql("n.{}", name));
   }
   const std::string numbered = "(SELECT *, row_number() OVER (PARTITION BY " + identities + ") AS \"tusk copy\" FROM ";
   return StoreVersions(workspace, history,

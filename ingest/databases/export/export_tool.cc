@@ -6,7 +6,7 @@
 #include "common/base/try.h"
 #include "common/cli/progress.h"
 #include "common/text/ascii.h"
-#include "common/text/sql_quoting.h"
+#include "common/text/sql_template.h"
 #include "ingest/databases/export/export_files.h"
 #include "ingest/databases/export/text_rows.h"
 
@@ -54,11 +54,11 @@ Result<ExportSource> OpenExportSource(const ExportOptions& options, const config
 // Sqoop moves the rows through this table to get one transaction, and leaves it empty. That is the outcome here too.
 Status PrepareStagingTable(const Address& address, const Flags& flags) {
   TUSK_ASSIGN(const auto connection, Connect(address));
-  const std::string table = connection->Table({flags.Get("schema"), flags.Get("staging-table")});
-  if (flags.Has("clear-staging-table")) return connection->Execute("DELETE FROM " + table);
-  TUSK_ASSIGN(const std::string rows, connection->Value("SELECT count(*) FROM " + table));
+  const SqlArgument table = connection->TableArgument({flags.Get("schema"), flags.Get("staging-table")});
+  if (flags.Has("clear-staging-table")) return connection->Execute(FormatSql("DELETE FROM {}", table));
+  TUSK_ASSIGN(const std::string rows, connection->Value(FormatSql("SELECT count(*) FROM {}", table)));
   if (rows == "0") return OkStatus();
-  return FailedPrecondition("the staging table " + table + " is not empty; --clear-staging-table deletes its rows");
+  return FailedPrecondition("the staging table " + table.sql() + " is not empty; --clear-staging-table deletes its rows");
 }
 
 // An error of the database can belong to any earlier row, so only the others are given a place.

@@ -5,7 +5,6 @@
 #include "common/base/try.h"
 #include "common/text/ascii.h"
 #include "common/text/sql_template.h"
-#include "ingest/databases/sqoop/flags.h"
 
 namespace tusk::databases {
 namespace {
@@ -21,13 +20,35 @@ std::string JoinEach(const std::vector<std::string>& parts, const std::string& s
   return joined;
 }
 
+// Overwrites what stands between double quotes, so that a search finds no punctuation or keyword inside a name.
+std::string MaskQuotedNames(std::string sql) {
+  bool is_quoted = false;
+  for (char& c : sql) {
+    if (c == '"') is_quoted = !is_quoted;
+    if (is_quoted) c = '"';
+  }
+  return sql;
+}
+
+std::vector<std::string> SplitSqlNames(const std::string& list) {
+  const std::string masked = MaskQuotedNames(list);
+  std::vector<std::string> names;
+  for (size_t begin = 0; begin < list.size();) {
+    const size_t end = std::min(masked.find(',', begin), list.size());
+    names.emplace_back(text::Trim(std::string_view(list).substr(begin, end - begin)));
+    begin = end + 1;
+  }
+  return names;
+}
+
 // Splits "(a, b) REFERENCES t (x, y) ...", in which the first parentheses are optional.
 Result<ProfileCheck> ReferenceCheck(const std::string& from, const std::string& reference) {
   constexpr std::string_view kWord = " references ";
-  const size_t word = text::ToLower(reference).find(kWord), open = reference.find('(', word), close = reference.find(')', open);
+  const std::string masked = text::ToLower(MaskQuotedNames(reference));
+  const size_t word = masked.find(kWord), open = masked.find('(', word), close = masked.find(')', open);
   if (close == reference.npos) return InvalidArgument("--foreign-key wants 'COLUMNS REFERENCES TABLE (COLUMNS)'");
-  const auto ours = SplitList(std::string(text::Trim(std::string_view(reference).substr(0, word), " ()")));
-  const auto theirs = SplitList(reference.substr(open + 1, close - open - 1));
+  const auto ours = SplitSqlNames(std::string(text::Trim(std::string_view(reference).substr(0, word), " ()")));
+  const auto theirs = SplitSqlNames(reference.substr(open + 1, close - open - 1));
   if (ours.empty() || ours.size() != theirs.size()) return InvalidArgument("--foreign-key needs as many columns on both sides");
   const std::string parent(text::Trim(reference.substr(word + kWord.size(), open - word - kWord.size())));
   std::vector<std::string> matches;
@@ -63,7 +84,7 @@ Result<std::vector<ProfileCheck>> PlanChecks(const ProfileRequest& request, cons
   };
   for (const auto* lists : {&request.keys, &request.unique}) {
     for (const std::string& list : *lists) {
-      const auto columns = SplitList(list);
+      const auto columns = SplitSqlNames(list);
       const std::string key = JoinEach(columns, ", ");
       add({"unique", "unique (" + key + ")",
            "SELECT " + key + ", count(*) AS occurrences FROM " + from + " WHERE " + JoinEach(columns, " AND ", " IS NOT NULL") +
@@ -72,7 +93,7 @@ Result<std::vector<ProfileCheck>> PlanChecks(const ProfileRequest& request, cons
   }
   for (const auto* lists : {&request.keys, &request.not_null}) {
     for (const std::string& list : *lists)
-      for (const std::string& column : SplitList(list))
+      for (const std::string& column : SplitSqlNames(list))
         add({"not_null", column + " is not NULL", "SELECT * FROM " + from + " WHERE " + column + " IS NULL"});
   }
   for (const std::string& reference : request.references) {

@@ -1,6 +1,6 @@
 // Writes to PostgreSQL with COPY, into the table itself or into a temporary one for updates.
 #include "common/base/try.h"
-#include "common/text/sql_quoting.h"
+#include "common/text/sql_template.h"
 #include "ingest/databases/drivers/postgres_connection.h"
 #include "ingest/databases/writing/sink.h"
 
@@ -61,14 +61,16 @@ class PostgresSink final : public Sink {
   Connection& connection() override { return *connection_; }
 
   Result<std::vector<TargetColumn>> Describe(const TableName& table) override {
-    const std::string name = connection_->Table(table), literal = text::QuoteSqlString(name);
-    TUSK_ASSIGN(const std::string kind, connection_->Value("SELECT relkind FROM pg_class WHERE oid = " + literal + "::regclass"));
+    const std::string name = connection_->Table(table);
+    const SqlArgument literal = SqlString(name);
+    TUSK_ASSIGN(const std::string kind,
+                connection_->Value(FormatSql("SELECT relkind FROM pg_class WHERE oid = {}::regclass", literal)));
     if (kind != "r" && kind != "p") return FailedPrecondition(name + " is a view or a foreign table; write to a table");
     // The lock keeps the columns as they are described. Unlike LOCK TABLE, this needs no privilege on the table.
     TUSK_TRY(connection_->Execute("BEGIN ISOLATION LEVEL READ COMMITTED; PREPARE tusk_lock AS SELECT FROM " + name +
                                   "; DEALLOCATE tusk_lock"));
     std::string query;
-    for (const char c : std::string_view(kPostgresColumns)) query += c == '@' ? literal : std::string(1, c);
+    for (const char c : std::string_view(kPostgresColumns)) query += c == '@' ? literal.sql() : std::string(1, c);
     TUSK_ASSIGN(const QueryResult described, connection_->Query(query));
     std::vector<TargetColumn> columns;
     for (const auto& row : described.rows) {

@@ -143,9 +143,10 @@ Result<engine::Found> NameResolver::RowsOf(const catalog::Relation& table) {
 Result<engine::Found> NameResolver::RowsOfPartitions(const tables::SnapshotPtr& table, const std::string& folder) {
   std::string columns, converted;
   for (const tables::Field& field : table->metadata.fields) {
-    const std::string column = text::QuoteSqlName(field.name), shown = ShownType(field), comma = columns.empty() ? "" : ", ";
-    columns += comma + column;
-    converted += comma + (shown.empty() ? column : "CAST(" + column + " AS " + shown + ") AS " + column);
+    const SqlArgument column = SqlName(field.name);
+    const std::string shown = ShownType(field), comma = columns.empty() ? "" : ", ";
+    columns += comma + column.sql();
+    converted += comma + (shown.empty() ? column.sql() : FormatSql("CAST({} AS {}) AS {}", column, RawSql(shown), column));
   }
   TUSK_ASSIGN(std::string source, SourceOf(folder));
   std::string query = "SELECT " + converted + " FROM " + Mark({table, folder, false, std::move(source)});
@@ -182,12 +183,13 @@ Result<engine::Found> NameResolver::RowsAt(tables::SnapshotPtr snapshot, const s
   if (plain && !granted_ && more_rows.empty()) return engine::Found(std::move(data));
   std::string list;
   for (const tables::Field& field : fields) {
-    const std::string column = text::QuoteSqlName(field.name), shown = ShownType(field);
+    const SqlArgument column = SqlName(field.name);
+    const std::string shown = ShownType(field);
     list += list.empty() ? "" : ", ";
     if (granted_ && !granted_->contains(field.name)) {
-      list += DeniedColumn(name, shown.empty() ? engine::EngineType(field.type) : shown) + " AS " + column;
+      list += FormatSql("{} AS {}", RawSql(DeniedColumn(name, shown.empty() ? engine::EngineType(field.type) : shown)), column);
     } else {
-      list += shown.empty() ? column : "CAST(" + column + " AS " + shown + ") AS " + column;
+      list += shown.empty() ? column.sql() : FormatSql("CAST({} AS {}) AS {}", column, RawSql(shown), column);
     }
   }
   std::string rows = Mark(std::move(data));

@@ -70,8 +70,10 @@ std::string RowSource(Context& context, const Target& target, const std::vector<
                                               : context.names.Mark({target.snapshot, target.relation.folder, has_places});
   std::string list;
   for (const tables::Field& field : target.snapshot->metadata.fields) {
-    const std::string column = text::QuoteSqlName(field.name), shown = ShownType(field);
-    list += (list.empty() ? "" : ", ") + (shown.empty() ? column : "CAST(" + column + " AS " + shown + ") AS " + column);
+    const SqlArgument column = SqlName(field.name);
+    const std::string shown = ShownType(field);
+    list += (list.empty() ? "" : ", ") +
+            (shown.empty() ? column.sql() : FormatSql("CAST({} AS {}) AS {}", column, RawSql(shown), column));
   }
   return "(SELECT " + list + (has_places ? ", tusk_file, file_row_number" : "") + " FROM " + stored + ")";
 }

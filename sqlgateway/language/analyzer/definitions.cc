@@ -2,7 +2,7 @@
 
 #include <utility>
 
-#include "common/text/sql_quoting.h"
+#include "common/text/sql_template.h"
 #include "sqlgateway/language/analyzer/analyzer.h"
 #include "sqlgateway/language/analyzer/casts.h"
 #include "sqlgateway/language/analyzer/from_items.h"
@@ -31,11 +31,12 @@ Result<Value> AnalyzeRowExpression(Scope& scope, const std::string& text, const 
     const bool is_stored_as_string = (category == 'U' && column.type.oid != types::oid::kBytea) || category == 'T' ||
                                      column.type.oid == types::oid::kTime || column.type.oid == types::oid::kTimeTz ||
                                      types::EngineTypeOf(StorageTypeOf(column.type)).starts_with("TUSK_NUMERIC");
-    const std::string name = text::QuoteSqlName(column.name);
+    const SqlArgument name = SqlName(column.name);
     values.push_back(
-        {column.name,
-         ReadStored(is_stored_as_string ? "CAST(" + name + " AS " + types::EngineTypeOf(StorageTypeOf(column.type)) + ")" : name,
-                    column.type)});
+        {column.name, ReadStored(is_stored_as_string
+                                     ? FormatSql("CAST({} AS {})", name, RawSql(types::EngineTypeOf(StorageTypeOf(column.type))))
+                                     : name.sql(),
+                                 column.type)});
   }
   const bool allowed_subqueries = std::exchange(scope.analysis.allows_subqueries, false);
   TUSK_ASSIGN(Value value, AnalyzeStoredExpression(scope, text, values));

@@ -3,6 +3,8 @@
 #include <set>
 #include <utility>
 
+#include "common/text/sql_template.h"
+
 namespace tusk::sql::dialect {
 namespace {
 
@@ -53,7 +55,7 @@ std::string FindCreated(std::string_view schema, std::string_view name, std::set
   if (here.empty()) return {};
   std::string full = std::string(here) + "." + std::string(name);
   if (!(created.*kind).contains(full)) return {};
-  return std::string(here) + ".\"" + std::string(name) + "\"";
+  return FormatSql("{}.{}", RawSql(here), SqlName(name));
 }
 
 // A column's name implies its type throughout pg_catalog. Each name has a space before and after it.

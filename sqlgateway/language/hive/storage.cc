@@ -81,14 +81,14 @@ Status AddDelimitedOptions(const Properties& properties, FileFormat* format) {
 Result<std::string> FieldExpression(const FileFormat& format, const Value& value, bool is_only_field) {
   const std::string delimiter = *format.Option("delimiter"), quote = *format.Option("quote"),
                     escape = format.Option("escape").value_or("");
-  const std::string null = text::QuoteSqlString(quote.empty() ? *format.Option("null") : "", text::SqlDialect::kDuckDb);
+  const SqlArgument null = SqlString(quote.empty() ? *format.Option("null") : "", text::SqlDialect::kDuckDb);
   if (value.type.IsComplex() && quote.empty()) {
     const std::string separators =
         delimiter + *format.Option("collection_delimiter") + *format.Option("map_key_delimiter") + "\4\5\6\7\10";
-    return "coalesce(hive_delimited(" +
-           text::Join({value.sql, text::QuoteSqlString(separators, text::SqlDialect::kDuckDb),
-                       text::QuoteSqlString(escape, text::SqlDialect::kDuckDb), null}) +
-           "), " + null + ")";
+    return FormatSql("coalesce(hive_delimited({}), {})",
+                     RawSql(text::Join({value.sql, text::QuoteSqlString(separators, text::SqlDialect::kDuckDb),
+                                        text::QuoteSqlString(escape, text::SqlDialect::kDuckDb), null.sql()})),
+                     null);
   }
   TUSK_ASSIGN(const Value text, Convert(value, {kString}));
   std::string sql = value.type.Is(kBoolean)  ? "lower(" + text.sql + ")"
@@ -104,7 +104,7 @@ Result<std::string> FieldExpression(const FileFormat& format, const Value& value
     sql = text::Join(
         {text::QuoteSqlString(quote, text::SqlDialect::kDuckDb), sql, text::QuoteSqlString(quote, text::SqlDialect::kDuckDb)},
         " || ");
-  return "coalesce(" + sql + ", " + null + ")";
+  return FormatSql("coalesce({}, {})", RawSql(sql), null);
 }
 
 bool MatchesWildcards(std::string_view name, std::string_view pattern) {

@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "common/base/try.h"
-#include "common/text/sql_quoting.h"
+#include "common/text/sql_template.h"
 #include "sqlgateway/execution/warehouse/data_files.h"
 #include "sqlgateway/server/worker/row_changes.h"
 #include "sqlgateway/server/worker/run_query.h"
@@ -22,10 +22,10 @@ Result<std::string> StagedChanges::Stage(const warehouse::Target& target, const 
   staged->metadata.fields = {{std::string(kFile), "string"}, {std::string(kRow), "long"}, {std::string(kKind), "string"}};
   std::string stored = warehouse::ColumnList(staged->metadata), shown = stored;
   for (const tables::Field& field : target.snapshot->metadata.fields) {
-    const std::string column = text::QuoteSqlName(field.name);
+    const SqlArgument column = SqlName(field.name);
     staged->metadata.fields.push_back({field.name, field.type});
-    stored += ", CAST(" + column + " AS " + engine::EngineType(field.type) + ") AS " + column;
-    shown += ", " + AsColumn(field, column);
+    stored += FormatSql(", CAST({} AS {}) AS {}", column, RawSql(engine::EngineType(field.type)), column);
+    shown += ", " + AsColumn(field, column.sql());
   }
   // The fields of structs keep the names that users see, too.
   tables::ForgetColumnMapping(&staged->metadata);

@@ -13,6 +13,7 @@
 #include "common/java/float_text.h"
 #include "common/process/shell_command.h"
 #include "common/text/ascii.h"
+#include "common/text/sql_template.h"
 #include "sqlgateway/language/hive/parse.h"
 #include "sqlgateway/language/hive/script.h"
 #include "sqlgateway/tools/shell/hive_files.h"
@@ -101,7 +102,7 @@ bool HiveSession::Begin() {
       }
     }
     if (!flags_.database.empty()) database_ = flags_.database;
-    return Send("USE `" + database_ + "`");
+    return Send(FormatSql("USE {}", SqlName(database_, text::SqlDialect::kHive)));
   };
   const Status begun = run();
   if (!begun.ok()) std::fprintf(stderr, "FAILED: %s\n", begun.message().c_str());

@@ -12,13 +12,16 @@ namespace tusk::sql::worker {
 Result<Outcome> Run(Work& work, const dialect::Delete& erase) {
   TUSK_ASSIGN(const warehouse::Target target, OpenForChange(work, erase));
   if (warehouse::HasAttachedPartitions(target.snapshot->metadata)) return RunOnPartitions(work, target, erase);
-  const std::string name = erase.alias.empty() ? erase.table.name : erase.alias, alias = text::QuoteSqlName(name);
-  std::string list = PlaceOf(alias) + ", 'd' AS " + std::string(kKind);
-  if (!erase.using_tables.empty()) list = "DISTINCT ON (" + alias + ".tusk_file, " + alias + ".file_row_number) " + list;
+  const std::string name = erase.alias.empty() ? erase.table.name : erase.alias;
+  const SqlArgument alias = SqlName(name);
+  std::string list = PlaceOf(alias.sql()) + ", 'd' AS " + std::string(kKind);
+  if (!erase.using_tables.empty())
+    list = FormatSql("DISTINCT ON ({}.tusk_file, {}.file_row_number) {}", alias, alias, RawSql(list));
   // Only RETURNING needs the values of the rows.
   for (const tables::Field& field : target.snapshot->metadata.fields)
-    list += ", " + (erase.returning.empty() ? AsColumn(field, "NULL") : FormatSql("{}.{}", RawSql(alias), SqlName(field.name)));
-  std::string select = erase.with + " SELECT " + list + " FROM " + warehouse::RowSource(work, target) + " AS " + alias;
+    list += ", " + (erase.returning.empty() ? AsColumn(field, "NULL") : FormatSql("{}.{}", alias, SqlName(field.name)));
+  std::string select = FormatSql("{} SELECT {} FROM {} AS {}", RawSql(erase.with), RawSql(list),
+                                 RawSql(warehouse::RowSource(work, target)), alias);
   if (!erase.using_tables.empty()) select += ", " + erase.using_tables;
   if (!erase.where.empty()) select += " WHERE " + erase.where;
   TUSK_ASSIGN(const uint64_t count,

@@ -129,11 +129,12 @@ Result<uint64_t> MergeNewRows(Work& work, const warehouse::Target& target, const
   TUSK_ASSIGN(const Keys keys, KeysOf(target, conflict));
   TUSK_TRY(CheckProposedRows(work, target));
   const tables::Metadata& metadata = target.snapshot->metadata;
-  const std::string alias = text::QuoteSqlName(name), table(kExcluded);
+  const SqlArgument alias = SqlName(name);
+  const std::string table(kExcluded);
   dialect::Merge merge{.table = insert.table,
                        .alias = name,
                        .source = table + " AS excluded",
-                       .condition = HaveAKeyInCommon(metadata, keys, alias, "excluded")};
+                       .condition = HaveAKeyInCommon(metadata, keys, alias.sql(), "excluded")};
   using Kind = dialect::MergeAction::Kind;
   if (conflict.update) {
     TUSK_ASSIGN(bool has_repeated_key, HasRepeatedKey(work, metadata, keys));
@@ -147,9 +148,9 @@ Result<uint64_t> MergeNewRows(Work& work, const warehouse::Target& target, const
     }
     merge.actions.push_back({true, conflict.where, Kind::kUpdate, conflict.assignments});
   } else if (!keys.empty()) {
-    TUSK_TRY(warehouse::ReadAllRows(work, "DELETE FROM " + table + " AS excluded WHERE EXISTS (SELECT 1 FROM " +
-                                              warehouse::RowSource(work, target) + " AS " + alias + " WHERE " + merge.condition +
-                                              ")")
+    TUSK_TRY(warehouse::ReadAllRows(
+                 work, FormatSql("DELETE FROM {} AS excluded WHERE EXISTS (SELECT 1 FROM {} AS {} WHERE {})", RawSql(table),
+                                 RawSql(warehouse::RowSource(work, target)), alias, RawSql(merge.condition)))
                  .status());
     TUSK_TRY(KeepFirstOfEachKey(work, metadata, keys));
   }

@@ -14,9 +14,10 @@ Result<Outcome> Run(Work& work, const dialect::Update& update) {
   TUSK_ASSIGN(const warehouse::Target target, OpenForChange(work, update));
   if (warehouse::HasAttachedPartitions(target.snapshot->metadata)) return RunOnPartitions(work, target, update);
   const auto& fields = target.snapshot->metadata.fields;
-  const std::string name = update.alias.empty() ? update.table.name : update.alias, alias = text::QuoteSqlName(name);
+  const std::string name = update.alias.empty() ? update.table.name : update.alias;
+  const SqlArgument alias = SqlName(name);
   std::vector<std::string> values;
-  for (const tables::Field& field : fields) values.push_back(FormatSql("{}.{}", RawSql(alias), SqlName(field.name)));
+  for (const tables::Field& field : fields) values.push_back(FormatSql("{}.{}", alias, SqlName(field.name)));
   std::vector<std::string> columns;
   for (const dialect::Assignment& assignment : update.assignments) columns.push_back(assignment.column);
   for (auto column = columns.begin(); column != columns.end(); ++column) {
@@ -25,14 +26,15 @@ Result<Outcome> Run(Work& work, const dialect::Update& update) {
   }
   TUSK_ASSIGN(const std::vector<size_t> places, warehouse::PlacesOf(target, columns));
   for (size_t i = 0; i < update.assignments.size(); ++i) values[places[i]] = update.assignments[i].sql;
-  std::string list = PlaceOf(alias) + ", 'u' AS " + std::string(kKind);
+  std::string list = PlaceOf(alias.sql()) + ", 'u' AS " + std::string(kKind);
   for (size_t i = 0; i < fields.size(); ++i) list += ", " + AsColumn(fields[i], values[i]);
-  std::string select = update.with + " SELECT " + list + " FROM " + warehouse::RowSource(work, target) + " AS " + alias;
+  std::string select = FormatSql("{} SELECT {} FROM {} AS {}", RawSql(update.with), RawSql(list),
+                                 RawSql(warehouse::RowSource(work, target)), alias);
   if (!update.from.empty()) select += ", " + update.from;
   if (!update.where.empty()) select += " WHERE " + update.where;
   // Where several rows of the others match, one of them counts.
   if (!update.from.empty())
-    select += " QUALIFY row_number() OVER (PARTITION BY " + alias + ".tusk_file, " + alias + ".file_row_number) = 1";
+    select += FormatSql(" QUALIFY row_number() OVER (PARTITION BY {}.tusk_file, {}.file_row_number) = 1", alias, alias);
   TUSK_ASSIGN(const uint64_t count,
               ChangeRows(work, target, select, {.operation = "UPDATE", .needs_this_worker = !update.returning.empty()}));
   return Returning(work, update.returning, name, "UPDATE", count);
