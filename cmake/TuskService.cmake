@@ -38,6 +38,7 @@ install(DIRECTORY ${tusk_units}/ DESTINATION /lib/systemd/system COMPONENT tusk 
 install(FILES ${packaging}/tusk.target DESTINATION /lib/systemd/system COMPONENT tusk EXCLUDE_FROM_ALL)
 install(FILES ${packaging}/tusk.toml DESTINATION /etc/tusk COMPONENT tusk EXCLUDE_FROM_ALL)
 install(FILES ${packaging}/tusk.default DESTINATION /etc/default RENAME tusk PERMISSIONS OWNER_READ OWNER_WRITE COMPONENT tusk EXCLUDE_FROM_ALL)
+install(PROGRAMS ${packaging}/container/run_node DESTINATION lib/tusk COMPONENT tusk EXCLUDE_FROM_ALL)
 
 install(DIRECTORY ${packaging}/profiles DESTINATION share/tusk COMPONENT tusk)
 install(FILES ${packaging}/completion/tusk.bash DESTINATION share/bash-completion/completions RENAME tusk COMPONENT tusk)
