@@ -118,10 +118,12 @@ void OpenBlocks::TakeAnswer(DataNodeId node, uint64_t probe, const ProbedReplica
     LOG(WARNING) << "DataNode " << node << " has lost its replica of the open block " << replica.block.id;
     open.lost.push_back(node);
   }
-  if (const auto answered = Describe(replica.block.id, 0)) {
-    MarkShortReplicas(*answered, open);
-    MarkDamagedReplicas(*answered, open);
+  // A damaged replica still tells how long the others must be, and a short replica is no reason to set it aside.
+  for (const auto& holder : view->holders) {
+    if (holder.is_damaged && watch.answers.at(holder.node).replica.is_damaged) std::erase(open.lost, holder.node);
   }
+  if (const auto answered = Describe(replica.block.id, 0)) MarkShortReplicas(*answered, open);
+  if (const auto answered = Describe(replica.block.id, 0)) MarkDamagedReplicas(*answered, open);
   if (replica.is_damaged || !open.lost.empty()) visit_next_.insert(replica.block.id);
 }
 

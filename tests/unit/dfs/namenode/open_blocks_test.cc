@@ -178,6 +178,14 @@ TEST_F(OpenBlockCare, LetsReadersTryAllReplicasIfAllAreDamaged) {
   EXPECT_EQ(Holders("/log").size(), 3U);
 }
 
+TEST_F(OpenBlockCare, PrefersADamagedReplicaToShortOnesThatWouldHideBytes) {
+  ReplicaOn(pipeline[0]).is_damaged = true;
+  NextOrder();
+  for (const uint64_t node : {pipeline[1], pipeline[2]}) ReplicaOn(node) = {{block.id, block.generation, 30}, 30, false, true};
+  for (int i = 0; i < 3; ++i) NextOrder();
+  EXPECT_EQ(Holders("/log"), std::vector{pipeline[0]});
+}
+
 TEST_F(OpenBlockCare, RemembersThatTheWriterPolls) {
   EXPECT_FALSE(core->blocks.open_blocks.Describe(block.id).value_or(OpenBlockView()).writer_polls);
   const Status renewed = Call<kRenewLease>([&](auto request) {
