@@ -11,6 +11,7 @@ import sys
 import tempfile
 
 from layers import LAYERS, include_violation, layout_violation, placement_violation
+from sql_concatenation import concatenation_violation
 
 MACROS = {"TUSK_TRY", "TUSK_CO_TRY", "TUSK_ASSIGN", "TUSK_CO_ASSIGN", "TUSK_FAULT_POINT"}
 # Programs that are written against libhdfs use these of its header.
@@ -141,6 +142,8 @@ class Lint:
             self.check_layers(path, text)
             self.check_text(path, text)
             self.check_comments(path, text)
+            if finding := concatenation_violation(path, text):
+                self.say(path, 1, finding)
             if path.endswith(".cc"):
                 self.check_built(path)
         for path in self.files(""):
@@ -165,6 +168,7 @@ PLANTED = {
     "common/flat.h": "// What it is. Errors:   none, so far as is known. Thread:   any.\n// Owner:   whoever\n// made it.\n#pragma once\n",
     "common/macro.h": "// x\n#pragma once\n#define FOO 1\n",
     "common/forgotten.cc": "// TODO: later\n",
+    "common/statement.cc": """Run("DROP TABLE " + text::QuoteSqlName(a)); Run("USE `" + b + "`");\n""",
     "common/wait.cc": "void f() { if (!co_await x()) co_return; }\n",
     "tests/unit/a_test.cc": "sleep_for(1s);\n",
     "docs/tour.md": "[x](missing.md) and `dfs/a.cc` `NoSuchFunction` and `dfs/gone.cc`\nexport PATH=$PWD/build/release/bin:$PATH\n",
@@ -172,7 +176,7 @@ PLANTED = {
 EXPECTED = ["dfs may not depend on mapreduce", "may not depend on mapreduce/submit", "may not depend on mapreduce/datastream:",
             "may not depend on mapreduce/datastream/runtime", "has no place", "has SQL sessions", "not in a public interface",
             "tells nothing", "opens with a comment", "become one paragraph", "not below the label", "#pragma once", "macro FOO", "unfinished", "inside a condition", "nobody builds",
-            "does not sleep", "link to missing.md", "NoSuchFunction", "dfs/gone.cc", "hides the system's grep"]
+            "does not sleep", "link to missing.md", "NoSuchFunction", "dfs/gone.cc", "hides the system's grep", "outside a template (found 2, allowed 0)"]
 # Each row has a misplaced file, or a file with a forbidden include, and the finding that it must cause.
 for planted_path, planted_header, planted_finding in [
     ("sqlgateway/values/types/a.h", "sqlgateway/storage/files/b.h", "sqlgateway/values may not depend on sqlgateway/storage"),
