@@ -1,9 +1,12 @@
 // Scripts in Hive's language, and the texts that its functions parse.
 #include <glog/logging.h>
 
+#include <re2/re2.h>
+#include <algorithm>
 #include "common/base/utf8.h"
 #include "common/java/date_pattern.h"
 #include "common/java/float_text.h"
+#include "common/java/regex.h"
 #include "sqlgateway/language/hive/field_text.h"
 #include "sqlgateway/language/hive/json_path.h"
 #include "sqlgateway/language/hive/number_functions.h"
@@ -80,7 +83,22 @@ void CheckHiveScript(std::string_view script) {
   }
 }
 
+// Whatever the translation for RE2 does not refuse, it finds where the one for PCRE2 does.
+void CheckRegexEnginesAgree(std::string_view pattern, std::string_view text) {
+  const auto regex = hive::Regex::Of(pattern);
+  const auto translated = java::TranslateRegex(pattern, {.engine = java::RegexEngine::kRe2,
+                                                         .use = java::RegexUse::kContains,
+                                                         .only_text = text,
+                                                         .text_ends_with_crlf = text.ends_with("\r\n")});
+  // The engines can have the tables of different versions of Unicode, which agree on the characters below U+0340.
+  if (!regex.ok() || !translated.ok() || std::ranges::any_of(text, [](unsigned char c) { return c > 0xCC; })) return;
+  const RE2 linear(*translated, RE2::Quiet);
+  const auto is_found = (*regex)->Finds(text);
+  if (linear.ok() && is_found.ok()) CHECK_EQ(RE2::PartialMatch(std::string(text), linear), *is_found) << pattern;
+}
+
 void CheckHiveFunctions(std::string_view pattern, std::string_view text) {
+  CheckRegexEnginesAgree(pattern, text);
   if (const auto regex = hive::Regex::Of(pattern); regex.ok()) {
     const auto same = (*regex)->Replace(text, "$0");
     CHECK(!same.ok() || *same == text);

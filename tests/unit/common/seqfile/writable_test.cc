@@ -1,6 +1,7 @@
 #include "common/seqfile/writable.h"
 
 #include <gtest/gtest.h>
+#include "tests/harness/java_answers/answers.h"
 
 namespace tusk::seqfile {
 namespace {
@@ -68,6 +69,13 @@ TEST(FractionText, IsWhatJavaPrints) {
   EXPECT_EQ(FractionText(1e7), "1.0E7");
   EXPECT_EQ(FractionText(1.5e-5), "1.5E-5");
   EXPECT_EQ(FractionText(-1.25e100), "-1.25E100");
+}
+
+TEST(WritableFractions, AreWrittenAsInJava) {
+  for (const auto& row : java_answers::kNumbers) {
+    EXPECT_EQ(FractionText(std::strtod(row.of_double, nullptr)), row.of_double);
+    EXPECT_EQ(FractionText(std::strtof(row.of_float, nullptr)), row.of_float);
+  }
 }
 
 }  // namespace

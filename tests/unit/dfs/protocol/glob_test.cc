@@ -2,6 +2,7 @@
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
+#include "tests/harness/java_answers/answers.h"
 
 namespace tusk::dfs {
 namespace {
@@ -63,6 +64,12 @@ TEST(Glob, TakesEachByteThatIsNoUtf8ForACharacter) {
   EXPECT_TRUE(GlobMatches("caf\xe9*", "caf\xe9.txt"));
   EXPECT_TRUE(GlobMatches("[\xe0-\xef]", "\xe9"));
   EXPECT_FALSE(GlobMatches("?", "\xe9\xe9"));
+}
+
+TEST(GlobClasses, KnowPosixNames) {
+  EXPECT_TRUE(GlobMatches("[[:digit:]x][[:digit:]x]", "7x"));
+  EXPECT_FALSE(GlobMatches("[[:digit:]]", "d"));
+  EXPECT_TRUE(GlobMatches("[![:alpha:]]", "é"));
 }
 
 }  // namespace

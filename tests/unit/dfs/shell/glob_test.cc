@@ -4,6 +4,7 @@
 #include <gtest/gtest.h>
 
 #include "tests/harness/fake_file_system.h"
+#include "tests/harness/java_answers/answers.h"
 
 namespace tusk::dfs::shell {
 namespace {
@@ -38,6 +39,18 @@ TEST(Glob, FindsFilesOrderedByPath) {
   EXPECT_EQ(ExpandGlob(fs, "/in/*.none").status().code(), Code::kNotFound);
   EXPECT_EQ(ExpandGlob(fs, "/none").status().code(), Code::kNotFound);
   EXPECT_EQ(ExpandGlob(fs, "in/*").status().code(), Code::kInvalidArgument);
+}
+
+TEST(ShellPatterns, MatchAsInHadoop) {
+  tusk::testing::FakeFileSystem fs;
+  for (const std::string name : java_answers::kFileNames) fs.Put("/in/" + name, "x");
+  for (const auto& row : java_answers::kGlobs) {
+    std::multiset<std::string> paths;
+    if (const auto found = ExpandGlob(fs, std::string("/in/") + row.pattern); found.ok()) {
+      for (const auto& file : *found) paths.insert(file.path);
+    }
+    EXPECT_EQ(java_answers::Answer(paths), row.names) << row.pattern;
+  }
 }
 
 }  // namespace

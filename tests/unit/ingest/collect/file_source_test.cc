@@ -12,6 +12,7 @@
 #include "ingest/collect/archives.h"
 #include "ingest/collect/file_list.h"
 #include "ingest/collect/source.h"
+#include "tests/harness/java_answers/answers.h"
 #include "tests/harness/sanitizers.h"
 #include "tests/harness/temporary_folder.h"
 
@@ -541,6 +542,20 @@ TEST(FileSource, KeepsTheColumnsOfCsvThroughRotationUntilAnotherHeaderComes) {
 
 TEST(FileSource, RefusesThePositionOfAnotherSource) {
   EXPECT_EQ(OpenFiles({{}, "journal s=1", false, {}}, SimulatedClock()).status().code(), Code::kInvalidArgument);
+}
+
+TEST(CollectedPatterns, MatchAsInHadoopAlsoAfterRotation) {
+  for (const std::string suffix : {"", ".1"}) {
+    const tusk::testing::TemporaryFolder folder;
+    for (const char* name : java_answers::kFileNames) std::ofstream(folder.path() + "/" + name + suffix) << "x";
+    for (const auto& row : java_answers::kGlobs) {
+      std::multiset<std::string> paths;
+      for (const auto& file :
+           ListFiles({folder.path() + "/" + row.pattern}, [](const Status& warning) { ADD_FAILURE() << warning; }))
+        paths.insert(LiveName(file.path));
+      EXPECT_EQ(java_answers::Answer(paths), row.names) << row.pattern;
+    }
+  }
 }
 
 }  // namespace

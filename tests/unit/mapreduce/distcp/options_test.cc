@@ -6,6 +6,7 @@
 #include "mapreduce/distcp/filters.h"
 #include "mapreduce/distcp/location.h"
 #include "tests/harness/fake_file_system.h"
+#include "tests/harness/java_answers/answers.h"
 
 namespace tusk::mr::distcp {
 namespace {
@@ -79,6 +80,15 @@ TEST(DistCpFilters, MatchTheWholeUri) {
   EXPECT_FALSE(filters->Excludes("hdfs://h", "/a"));
   EXPECT_TRUE(Filters::Parse("\uFEFF.*\\.tmp")->Excludes("hdfs://h", "/a/b.tmp"));
   EXPECT_THAT(Filters::Parse("(?!x).*").status().message(), HasSubstr("lookaround"));
+}
+
+TEST(DistcpFilters, MatchAsJavaDoesOrAreRefused) {
+  for (const auto& row : java_answers::kRegexes) {
+    const auto filters = Filters::Parse(row.pattern);
+    if (row.AllowsRefusal(filters.status())) continue;
+    EXPECT_EQ(filters.ok() ? java_answers::Answer(filters->Excludes("", row.text)) : "error", row.matches_whole)
+        << row.pattern << " in " << row.text;
+  }
 }
 
 }  // namespace

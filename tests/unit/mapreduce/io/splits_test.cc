@@ -3,6 +3,8 @@
 #include <gtest/gtest.h>
 
 #include "dfs/client/atomic_file.h"
+#include "tests/harness/fake_file_system.h"
+#include "tests/harness/java_answers/answers.h"
 #include "tests/unit/mapreduce/memory_dfs.h"
 
 namespace tusk::mr {
@@ -128,6 +130,18 @@ TEST(ListInput, UnderstandsGlobs) {
   EXPECT_EQ(InputOf(*fs, "/log/{2024-02/b,2025-01}"), (std::vector<std::string>{"/log/2024-02/b", "/log/2025-01/a"}));
   EXPECT_EQ(InputOf(*fs, "/*/2024-0?/b"), std::vector<std::string>{"/log/2024-02/b"});
   EXPECT_EQ(InputOf(*fs, "/log/1999*"), std::vector<std::string>{"no file matches the input /log/1999*"});
+}
+
+TEST(InputPatterns, MatchAsInHadoop) {
+  tusk::testing::FakeFileSystem fs;
+  for (const std::string name : java_answers::kFileNames) fs.Put("/in/" + name, "x");
+  for (const auto& row : java_answers::kGlobs) {
+    std::multiset<std::string> paths;
+    if (const auto found = ListInput(fs, std::string("/in/") + row.pattern); found.ok()) {
+      for (const auto& file : *found) paths.insert(file.status.path);
+    }
+    EXPECT_EQ(java_answers::Answer(paths), row.names) << row.pattern;
+  }
 }
 
 }  // namespace

@@ -2,7 +2,9 @@
 
 #include <gtest/gtest.h>
 
+#include "sqlgateway/execution/engine/dfs_files.h"
 #include "tests/harness/fake_file_system.h"
+#include "tests/harness/java_answers/answers.h"
 
 namespace tusk::sql::engine {
 namespace {
@@ -197,6 +199,18 @@ TEST_F(EngineTest, TellsColumnsThoughAParameterHasNoType) {
   ASSERT_TRUE(description.ok()) << FromStatus(description.status()).message;
   EXPECT_EQ(description.value().columns.size(), 2u);
   EXPECT_EQ(description.value().columns[1].name, "five");
+}
+
+TEST(EnginePatterns, MatchAsInHadoop) {
+  const auto fs = std::make_shared<tusk::testing::FakeFileSystem>();
+  for (const std::string name : java_answers::kFileNames) fs->Put("/in/" + name, "x");
+  const auto source = std::make_shared<FileSource>();
+  source->files = fs;
+  for (const auto& row : java_answers::kGlobs) {
+    std::multiset<std::string> paths;
+    for (const auto& file : MakeDfsFiles(source)->Glob(std::string("dfs:///in/") + row.pattern)) paths.insert(file.path);
+    EXPECT_EQ(java_answers::Answer(paths), row.names) << row.pattern;
+  }
 }
 
 }  // namespace

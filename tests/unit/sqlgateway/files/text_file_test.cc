@@ -10,6 +10,7 @@
 #include "sqlgateway/storage/files/record_text.h"
 #include "sqlgateway/values/protocol/sql_error.h"
 #include "tests/harness/fake_file_system.h"
+#include "tests/harness/java_answers/answers.h"
 
 namespace tusk::sql::files {
 namespace {
@@ -188,6 +189,36 @@ TEST_F(SequenceFiles, SayWhatTheyCannotRead) {
   Write("/b.seq", "no such file");
   EXPECT_EQ(TypesOfRecords(fs_, "/b.seq").status().code(), Code::kCorruption);
   EXPECT_NE(Read("/b.seq").find("error: /b.seq"), std::string::npos);
+}
+
+TEST(LocationPatterns, MatchAsInHadoop) {
+  tusk::testing::FakeFileSystem fs;
+  for (const std::string name : java_answers::kFileNames) fs.Put("/in/" + name, "x");
+  for (const auto& row : java_answers::kGlobs) {
+    std::multiset<std::string> paths;
+    if (const auto found = ListDataFiles(fs, std::string("/in/") + row.pattern); found.ok()) {
+      for (const auto& file : *found) paths.insert(file.status.path);
+    }
+    EXPECT_EQ(java_answers::Answer(paths), row.names) << row.pattern;
+  }
+}
+
+TEST(LocationPatterns, LeaveTheBracesOfAnExistingDirectory) {
+  tusk::testing::FakeFileSystem fs;
+  fs.Put("/{a}/sub/x", "x");
+  fs.Put("/a/y", "y");
+  const auto found = ListDataFiles(fs, "/{a}/**").value();
+  ASSERT_EQ(found.size(), 1u);
+  EXPECT_EQ(found[0].status.path, "/{a}/sub/x");
+}
+
+TEST(LocationPatterns, DoNotLeaveTheirDirectoryThroughBraces) {
+  tusk::testing::FakeFileSystem fs;
+  fs.Put("/in/a/x", "x");
+  fs.Put("/private/x", "x");
+  ASSERT_TRUE(fs.CreateSymlink("/private", "/in/b", false).ok());
+  EXPECT_EQ(ListDataFiles(fs, "/in/{a,b}/x", /*follow_symlinks=*/false).status().code(), Code::kPermissionDenied);
+  EXPECT_EQ(ListDataFiles(fs, "/in/{a,..}/private").status().code(), Code::kInvalidArgument);
 }
 
 }  // namespace

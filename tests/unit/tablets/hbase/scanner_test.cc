@@ -2,7 +2,9 @@
 
 #include <gtest/gtest.h>
 
+#include "tablets/hbase/comparison.h"
 #include "tablets/hbase/filter_parser.h"
+#include "tests/harness/java_answers/answers.h"
 
 namespace tusk::tablets::hbase {
 namespace {
@@ -63,6 +65,15 @@ TEST(HbaseScanner, TheLeastRecentlyUsedMakesRoom) {
   for (size_t open = 2; open <= OpenScanners::kMaxScanners; ++open) scanners.Add(rows.Open());
   EXPECT_EQ(KeysOf(scanners.Next(forgotten, 1)), "error");
   EXPECT_EQ(KeysOf(scanners.Next(used, 1)), "1 ");
+}
+
+TEST(HbaseRegexString, MatchesAsJavaDoesOrIsRefused) {
+  for (const auto& row : java_answers::kRegexes) {
+    const auto comparison = Comparison::Parse("=", std::string("regexstring:") + row.pattern);
+    if (row.AllowsRefusal(comparison.status())) continue;
+    EXPECT_EQ(comparison.ok() ? java_answers::Answer(comparison->Holds(row.text)) : "error", row.is_found_with_dotall)
+        << row.pattern << " in " << row.text;
+  }
 }
 
 }  // namespace

@@ -2,10 +2,12 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "tests/harness/java_answers/answers.h"
 #include "workflow/oozie/command_line.h"
 #include "workflow/oozie/expression.h"
 #include "workflow/oozie/job_id.h"
 #include "workflow/oozie/properties.h"
+#include "workflow/oozie/times.h"
 
 namespace tusk::flow::oozie {
 namespace {
@@ -86,6 +88,25 @@ TEST(OozieJobId, LeadsFromAWorkflowToItsCoordinatorsRun) {
     EXPECT_EQ(ParseJobId(text).value().run_number, 3u);
   }
   EXPECT_FALSE(ParseJobId(coordinator + "@x"));
+}
+
+TEST(OozieExpression, ReplacesAsJavaDoesOrRefuses) {
+  const Function replace_all = Scope(Properties()).functions.at("replaceAll");
+  for (const auto& row : java_answers::kRegexes) {
+    const auto replaced = replace_all.call({std::string(row.text), std::string(row.pattern), std::string("<$0>")});
+    if (row.AllowsRefusal(replaced.status())) continue;
+    EXPECT_EQ(replaced.ok() ? ToText(*replaced) : "error", row.replaced) << row.pattern << " in " << row.text;
+  }
+}
+
+TEST(OozieExpression, WritesNumbersAndDatesAsJavaDoes) {
+  for (const auto& row : java_answers::kNumbers) EXPECT_EQ(ToText(std::strtod(row.of_double, nullptr)), row.of_double);
+  for (const auto& row : java_answers::kFormattedDates) {
+    // Oozie's times are whole seconds.
+    if (row.millis % 1000 != 0) continue;
+    EXPECT_EQ(java_answers::Answer(FormatByPattern(row.millis / 1000, row.pattern, row.offset_s)), row.simple_date_format)
+        << row.pattern;
+  }
 }
 
 }  // namespace

@@ -1,6 +1,7 @@
 #include "ingest/databases/import/text_format.h"
 
 #include <gtest/gtest.h>
+#include "tests/harness/java_answers/answers.h"
 
 namespace tusk::databases {
 namespace {
@@ -33,6 +34,18 @@ TEST(TextFormat, TellsWhetherARecordCanBeReadBack) {
   EXPECT_EQ(record({.enclose = '"'}, "a,\"b"), "\"a,\"b\"\n?");
   EXPECT_EQ(record({.enclose = '"', .escape = '\\'}, "a\"b"), "a\\\"b\n");
   EXPECT_EQ(record({.enclose = '"', .escape = '\\'}, "a,\"b"), "\"a,\\\"b\"\n");
+}
+
+TEST(TextFormat, SpellsFractionsAsJavaDoes) {
+  TextFormatter formatter({{"d", "double precision", "double precision"}, {"f", "real", "real"}}, {});
+  const auto respelled = [](std::string number) {
+    if (number.find('.') != number.npos) number.insert(std::min(number.find('E'), number.size()), "00");
+    return number;
+  };
+  for (const auto& row : java_answers::kNumbers) {
+    EXPECT_EQ(formatter.Spell(0, respelled(row.of_double)), row.of_double);
+    EXPECT_EQ(formatter.Spell(1, respelled(row.of_float)), row.of_float);
+  }
 }
 
 }  // namespace
