@@ -194,6 +194,12 @@ class DfsFiles final : public duckdb::FileSystem {
   }
   duckdb::vector<OpenFileInfo> Glob(const string& pattern, FileOpener*) override {
     const string path = PathOf(pattern), host = pattern.substr(0, pattern.size() - path.size());
+    // The paths of single files also arrive here, and the name of a table or schema in them may have wildcards.
+    if (HasGlob(path)) {
+      const auto literal = files(pattern)->Stat(path);
+      if (literal.ok() && !literal->is_directory) return {Describe(host, *literal)};
+      if (!literal.ok() && literal.status().code() != Code::kNotFound) Check(literal.status());
+    }
     const auto alternatives = sql::files::ExpandLocation(*files(pattern), path);
     Check(alternatives.status());
     duckdb::vector<OpenFileInfo> found;

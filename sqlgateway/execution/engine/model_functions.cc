@@ -52,13 +52,6 @@ learning::Batch CheckedBatch(const DataChunk& in, const std::vector<learning::Co
   return batch;
 }
 
-// The name of a model or of its schema may have the characters of a pattern.
-std::string PatternOfFile(std::string_view url) {
-  std::string pattern;
-  for (const char c : url) pattern += c == '*' || c == '?' || c == '[' ? std::string{'[', c, ']'} : std::string{c};
-  return pattern;
-}
-
 struct ModelState final : duckdb::FunctionLocalState {
   static duckdb::unique_ptr<duckdb::FunctionLocalState> Make(ExpressionState&, const duckdb::BoundFunctionExpression&,
                                                              duckdb::FunctionData*) {
@@ -76,7 +69,7 @@ struct ModelState final : duckdb::FunctionLocalState {
       Raise(sqlstate::kSerialization, "the model has been replaced while the statement began", "Run the statement again.");
     duckdb::Connection connection(*context.db);
     auto result = connection.Submit(FormatSql("SELECT parameters FROM read_parquet({}, hive_partitioning = false) WHERE id = {}",
-                                              SqlString(PatternOfFile(file.ToString())), SqlString(id.ToString())));
+                                              SqlString(file.ToString()), SqlString(id.ToString())));
     result->ThrowIfError();
     EngineRows rows(*connection.context, std::move(result), {});
     const auto chunk = rows.TakeChunk();

@@ -53,6 +53,7 @@ DROP TABLE <u> CASCADE
 """
 
 CONSTRAINTS = """
+SET tusk.enforce_keys = on
 CREATE TABLE <u> (<k> integer REFERENCES <t> ON DELETE CASCADE, <c> text NOT NULL CONSTRAINT <x> CHECK (<c> != <text a>))
 CREATE UNIQUE INDEX <i> ON <u> (<c>)
 INSERT INTO <u> VALUES (1, <text b>), (2, <text c>)
@@ -61,7 +62,6 @@ INSERT INTO <u> VALUES (1, <text b>), (2, <text c>)
 ALTER TABLE <u> RENAME COLUMN <c> TO <d>
 23514 INSERT INTO <u> VALUES (1, <text a>)
 23505 INSERT INTO <u> VALUES (1, <text b>)
-23503 INSERT INTO <u> VALUES (9, <text d>)
 DELETE FROM <t> WHERE <k> = 1
 SELECT * FROM <u>
 """

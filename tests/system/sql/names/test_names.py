@@ -12,6 +12,7 @@ from typing import Any
 
 import psycopg
 import scripts
+import selection
 from local_cluster import LocalCluster
 from postgres_server import PASSWORD, PostgresServer
 from subscribed import source_session, tusk_session
@@ -29,7 +30,7 @@ def setUpModule() -> None:
     global cluster, server
     server = unittest.enterModuleContext(PostgresServer(f"{SUBNET}.200"))
     server.query("ALTER ROLE writer SUPERUSER")
-    cluster = unittest.enterModuleContext(LocalCluster("--set", f"sql.allowed_databases={server.host}", nodes=1, subnet=SUBNET))
+    cluster = unittest.enterModuleContext(LocalCluster("--flows", "--set", f"sql.allowed_databases={server.host}", nodes=1, subnet=SUBNET))
 
 
 def enclose(text: str, quote: str) -> str:
@@ -114,8 +115,8 @@ class Mixed(unittest.TestCase):
             self.assert_answer(f"SELECT * FROM {url} ORDER BY 1")
 
     def test_checkpoint(self) -> None:
-        self.execute("ALTER TABLE <t> SET (checkpoint_interval = 2)")
-        self.compare("UPDATE <t> SET <n> = <n> + 1\n" * 5)
+        # Every tenth version has a checkpoint.
+        self.compare("UPDATE <t> SET <n> = <n> + 1\n" * 12)
         # No worker has the log of the new name in its cache.
         self.execute("ALTER TABLE <t> RENAME TO <u>")
         self.assert_answer("SELECT * FROM <u> ORDER BY 1")
@@ -185,10 +186,13 @@ class Mixed(unittest.TestCase):
         self.compare(ALL_ROWS)
 
     def test_hive(self) -> None:
-        script = "INSERT OVERWRITE TABLE <t> SELECT <k>, <a>.<c>, <n> + 1 AS <x> FROM <t> <a>"
+        # In Hive, a dot ends the name of a database, also between backticks.
+        table = self.name("h").replace(".", "")
+        in_sql, in_hive = enclose(table, '"'), enclose(table, "`")
+        self.execute(f"ALTER TABLE <t> RENAME TO {in_sql}")
+        script = f"INSERT OVERWRITE TABLE {in_hive} SELECT <k>, <a>.<c>, <n> + 1 AS <x> FROM {in_hive} <a>"
         cluster.tusk("hive", "-S", "--database", self.schema, "-e", self.fill(script, "`"))
-        self.answer(self.postgres, "UPDATE <t> SET <n> = <n> + 1")
-        self.compare(ALL_ROWS)
+        self.assert_answer(f"SELECT * FROM {in_sql} ORDER BY 1", "SELECT <k>, <c>, <n> + 1 AS <n> FROM <t> ORDER BY 1")
 
     def test_pig(self) -> None:
         self.execute("CREATE TABLE public.<pig> AS SELECT * FROM <t>")
@@ -198,7 +202,7 @@ class Mixed(unittest.TestCase):
 
     def test_flow(self) -> None:
         statement = self.fill('INSERT INTO <s>."t${suffix}" VALUES (4, ') + "'c${suffix}' || ${suffix}, 40)"
-        flow = f"[params]\nsuffix = {json.dumps(self.suffix)}\n[step.insert]\nsql = {json.dumps(statement)}\n"
+        flow = f"[parameters]\nsuffix = {json.dumps(self.suffix)}\n[step.insert]\nsql = {json.dumps(statement)}\n"
         file = cluster.scratch / f"{type(self).__name__.lower()}.toml"
         file.write_text(flow)
         cluster.tusk("flow", "run", file, "2024-03-01")
@@ -217,3 +221,7 @@ class Punctuation(Mixed):
 
 class PathPattern(Mixed):
     suffix = "[1]*?{a}"
+
+
+if __name__ == "__main__":
+    selection.main()
