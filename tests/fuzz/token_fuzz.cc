@@ -4,6 +4,8 @@
 #include "common/http/login.h"
 #include "common/net/token.h"
 #include "common/net/token_state.h"
+#include "common/text/base64.h"
+#include "common/text/hex.h"
 #include "tests/fuzz/seeds.h"
 
 namespace tusk::fuzz {
@@ -39,5 +41,9 @@ extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
     CHECK_LT(login->name.size() + login->password.size(), size);
     CHECK(login->name.find(':') == std::string::npos);
   }
+  CHECK(text::FromHex(text::ToHex(text)) == text);
+  CHECK(text::FromBase64(text::ToBase64(text)) == text);
+  if (const auto bytes = text::FromHex(text)) CHECK_EQ(text::ToHex(*bytes), text::ToLower(text));
+  if (const auto bytes = text::FromBase64(text)) CHECK_EQ(text::ToBase64(*bytes).size(), size);
   return 0;
 }

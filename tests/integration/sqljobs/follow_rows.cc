@@ -15,8 +15,19 @@ struct Row {
   }
 };
 
+// Returns an error in any case, whose message lists the fields if the table has any.
+tusk::Status ReportFields(Environment& env) {
+  const auto fields = tusk::sql::FieldsOfTable(env, env.arguments().Get("TABLE"));
+  if (!fields.ok()) return fields.status();
+  constexpr const char* kKindNames[] = {"bool", "int16", "int32", "int64", "float", "double", "text", "date", "timestamp"};
+  std::string list;
+  for (const auto& field : *fields) list += "[" + field.name + ": " + kKindNames[static_cast<int>(field.kind)] + "]";
+  return tusk::InvalidArgument("the fields are " + list);
+}
+
 void FollowRows(Environment& env) {
   const tusk::mr::Context& arguments = env.arguments();
+  if (arguments.Find("fields")) env.graph().Refuse(ReportFields(env));
   const std::string out = arguments.Get("OUT");
   const bool is_first_attempt = arguments.task().attempt.ends_with("_0");
   const auto rows =
@@ -40,6 +51,7 @@ int main(int argc, char** argv) {
   usage.positionals = {{"TABLE", "to follow", "shop.visits"}, {"OUT", "folder", "/out"}};
   usage.options = {{.name = "skip", .help = "pass over changes", .flag = true},
                    {.name = "external", .help = "the table is an external one", .flag = true},
+                   {.name = "fields", .help = "fail with a list of the table's fields", .flag = true},
                    {.name = "kafka", .help = "brokers that get the rows, too"}};
   return tusk::sql::Main(argc, argv, FollowRows, usage);
 }

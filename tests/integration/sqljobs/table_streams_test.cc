@@ -68,5 +68,14 @@ TEST_F(TableStreams, FindTheWarehouseOfTheirSettingsAndWriteRowsAsJson) {
   EXPECT_EQ(LinesIn("/out/rows"), (Lines{R"({"id":1,"note":"a\"b","day":"2026-05-01"})", R"({"id":2,"note":null,"day":null})"}));
 }
 
+TEST_F(TableStreams, CanLearnTheirColumnsAtRunTime) {
+  EXPECT_THAT(cluster_.RunBinary(TUSK_FOLLOW_ROWS, "t /out --fields").text, ::testing::HasSubstr("\"t\" does not exist"));
+  Do("CREATE TABLE t (id bigint, note text, day date, ok boolean, n integer, price numeric(20, 2), x float8, seen timestamp)");
+  EXPECT_THAT(
+      cluster_.RunBinary(TUSK_FOLLOW_ROWS, "t /out --fields").text,
+      ::testing::HasSubstr(
+          "the fields are [id: int64][note: text][day: date][ok: bool][n: int32][price: text][x: double][seen: timestamp]"));
+}
+
 }  // namespace
 }  // namespace tusk::sql

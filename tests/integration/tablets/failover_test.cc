@@ -65,6 +65,19 @@ class ScriptedService final : public bt::Bigtable::Service {
     return {};
   }
 
+  // The offsets are cumulative, and the empty key is the table's end. A call that fails does so after its first sample.
+  grpc::Status SampleRowKeys(grpc::ServerContext*, const bt::SampleRowKeysRequest*,
+                             grpc::ServerWriter<bt::SampleRowKeysResponse>* replies) override {
+    for (const auto& [key, offset] : {std::pair("b", 100), {"d", 350}, {"", 400}}) {
+      bt::SampleRowKeysResponse reply;
+      reply.set_row_key(key);
+      reply.set_offset_bytes(offset);
+      replies->Write(reply);
+      if (failures-- > 0) return {grpc::UNAVAILABLE, "scripted"};
+    }
+    return {};
+  }
+
  private:
   grpc::Status Write(const std::string& row) {
     written.push_back(row);
@@ -164,6 +177,15 @@ TEST_F(TabletClient, GivesUpAfterItsTimeoutAndNamesTheServer) {
     EXPECT_EQ(status.code(), Code::kUnavailable);
     EXPECT_THAT(status.message(), HasSubstr(scripted_.address));
   }
+}
+
+TEST_F(TabletClient, ListsEachTabletOnceWithItsOwnSize) {
+  service_.failures = 2;
+  const auto tablets = client_.ListTablets("t");
+  std::vector<std::string> listed;
+  for (const auto& [range, bytes] : tablets.value())
+    listed.push_back(range.start + ".." + range.end + " " + std::to_string(bytes));
+  EXPECT_THAT(listed, ElementsAre("..b 100", "b..d 250", "d.. 50"));
 }
 
 }  // namespace

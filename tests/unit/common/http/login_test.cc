@@ -2,6 +2,8 @@
 
 #include <gtest/gtest.h>
 
+#include "tests/unit/common/text/encoded_samples.h"
+
 namespace tusk::http {
 namespace {
 
@@ -38,6 +40,13 @@ TEST(RequestInPlain, IsSentToTheSameAddressWithHttps) {
   EXPECT_EQ(response.status, 307);
   EXPECT_EQ(response.headers.at("Location"), "https://node1:9870/webhdfs/v1/a%20b?op=OPEN");
   EXPECT_EQ(SendToHttps(Request{}, "/").status, 400);
+}
+
+// YWw6 is "al:".
+TEST(BasicPasswords, AreDecodedAsRfc4648Says) {
+  for (const auto& [bytes, hex, base64] : text::kEncodedSamples)
+    EXPECT_EQ(ParseBasic("Basic YWw6" + base64).value().password, bytes);
+  for (const std::string& bad : text::kMalformedBase64) EXPECT_FALSE(ParseBasic("Basic YWw6" + bad)) << bad;
 }
 
 }  // namespace

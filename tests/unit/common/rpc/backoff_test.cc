@@ -45,5 +45,20 @@ TEST(Backoff, NeverWaitsZeroTime) {
   for (int i = 0; i < 100; ++i) EXPECT_GE(backoff.Next(), 500us);
 }
 
+TEST(Backoff, HasAnExactScheduleThatNeverOverflows) {
+  const std::pair<int, std::chrono::milliseconds> delays[] = {{0, 50ms}, {1, 100ms}, {7, 6400ms},
+                                                              {8, 10s},  {64, 10s},  {INT32_MAX, 10s}};
+  for (const auto& [failures, delay] : delays) EXPECT_EQ(ExponentialDelay(50ms, 10s, failures), delay) << failures;
+}
+
+TEST(Backoff, KnowsWhetherItHasWaited) {
+  Backoff backoff(1s, 1s, 1);
+  EXPECT_FALSE(backoff.has_waited());
+  backoff.Next();
+  EXPECT_TRUE(backoff.has_waited());
+  backoff.Reset();
+  EXPECT_FALSE(backoff.has_waited());
+}
+
 }  // namespace
 }  // namespace tusk::rpc

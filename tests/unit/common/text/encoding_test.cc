@@ -2,6 +2,10 @@
 
 #include <gtest/gtest.h>
 
+#include "common/text/base64.h"
+#include "common/text/hex.h"
+#include "tests/unit/common/text/encoded_samples.h"
+
 namespace tusk::text {
 namespace {
 
@@ -73,6 +77,32 @@ TEST(Encoding, MayBeAnyThatIconvKnows) {
   EXPECT_EQ(Decode("utf-16le", Wide("abc", true)), "abc");
   EXPECT_EQ(Decode("no-such", "x"), "there is no encoding \"no-such\"; utf-8, utf-16, latin-1 and those of iconv -l are known");
   EXPECT_NE(Decode("utf-16le", "abc").find("the text is not utf-16le at byte 2"), std::string::npos);
+}
+
+TEST(ByteEncodings, FollowRfc4648) {
+  for (const auto& [bytes, hex, base64] : kEncodedSamples) {
+    EXPECT_EQ(ToHex(bytes), hex);
+    EXPECT_EQ(FromHex(hex), bytes);
+    EXPECT_EQ(FromHex(ToUpper(hex)), bytes);
+    EXPECT_EQ(ToBase64(bytes), base64);
+    EXPECT_EQ(FromBase64(base64), bytes);
+  }
+  for (const std::string& bad : kMalformedBase64) EXPECT_FALSE(FromBase64(bad)) << bad;
+  for (const std::string& bad : kMalformedHex) EXPECT_FALSE(FromHex(bad)) << bad;
+}
+
+// The UUID is the example of RFC 4122.
+TEST(ByteEncodings, WriteEscapesNumbersAndUuids) {
+  std::string escapes;
+  AppendHexEscape("\\x", 0x0A, &escapes);
+  AppendUpperHexEscape("%", 0xEF, &escapes);
+  EXPECT_EQ(escapes, "\\x0a%EF");
+  EXPECT_EQ(FixedWidthHex(0x1AB, 8), "000001ab");
+  EXPECT_EQ(UuidText(FromHex("f81d4fae7dec11d0a76500a0c91e6bf6").value()), "f81d4fae-7dec-11d0-a765-00a0c91e6bf6");
+}
+
+TEST(InvalidUtf8, IsReplacedAsJavaDoes) {
+  for (const auto& [bytes, decoded] : kInvalidUtf8Samples) EXPECT_EQ(ReplaceInvalidUtf8(bytes), decoded) << ToHex(bytes);
 }
 
 }  // namespace

@@ -2,6 +2,8 @@
 
 #include <gtest/gtest.h>
 
+#include "tests/unit/common/text/encoded_samples.h"
+
 namespace tusk::dfs {
 namespace {
 
@@ -36,6 +38,17 @@ TEST(Xattr, RefusesWhatIsNoHexadecimalOrBase64) {
   for (const auto* text : {"0x1", "0xgg", "0s!!!!", "0sabc", "0s=abc"}) EXPECT_FALSE(ParseXattrValue(text).ok()) << text;
   EXPECT_FALSE(ParseXattrCodec("octal").ok());
   EXPECT_EQ(*ParseXattrCodec("BASE64"), XattrCodec::kBase64);
+}
+
+TEST(Xattr, EncodesValuesAsRfc4648Does) {
+  for (const auto& [bytes, hex, base64] : text::kEncodedSamples) {
+    EXPECT_EQ(ToText(bytes, XattrCodec::kHex), "0x" + hex);
+    EXPECT_EQ(ToText(bytes, XattrCodec::kBase64), "0s" + base64);
+    EXPECT_EQ(ParseXattrValue("0x" + hex).value(), bytes);
+    EXPECT_EQ(ParseXattrValue("0s" + base64).value(), bytes);
+  }
+  for (const std::string& bad : text::kMalformedBase64) EXPECT_FALSE(ParseXattrValue("0s" + bad).ok()) << bad;
+  for (const std::string& bad : text::kMalformedHex) EXPECT_FALSE(ParseXattrValue("0x" + bad).ok()) << bad;
 }
 
 }  // namespace

@@ -5,6 +5,9 @@
 
 #include <fstream>
 
+#include "ingest/databases/debezium/field_type.h"
+#include "tests/unit/common/text/encoded_samples.h"
+
 namespace tusk::databases::debezium {
 namespace {
 
@@ -152,6 +155,14 @@ TEST(DebeziumEvents, RefuseOtherRecords) {
   EventDecoder decoder({});
   for (const std::string_view value : {std::string_view("\0\0\0\0\1", 5), {"{"}, {R"({"id": 1})"}, {"[]"}, {""}})
     EXPECT_FALSE(decoder.Decode("", value).ok()) << value;
+}
+
+TEST(DebeziumEvents, HaveBytesAsRfc4648Says) {
+  const auto read = [](const std::string& digits) {
+    return FieldText({.encoding = FieldType::Encoding::kBytes}, {text::JsonKind::kString, '"' + digits + '"'});
+  };
+  for (const auto& [bytes, hex, base64] : text::kEncodedSamples) EXPECT_EQ(read(base64).value(), "\\x" + hex);
+  for (const std::string& bad : text::kMalformedBase64) EXPECT_FALSE(read(bad).ok()) << bad;
 }
 
 }  // namespace

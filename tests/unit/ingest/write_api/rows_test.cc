@@ -5,6 +5,7 @@
 #include "ingest/write_api/retry.h"
 #include "sqlgateway/execution/warehouse/field_properties.h"
 #include "sqlgateway/storage/tables/checks.h"
+#include "tests/unit/common/text/encoded_samples.h"
 #include "tests/unit/ingest/write_api/samples.h"
 #include "tests/unit/ingest/write_api/warehouse.h"
 
@@ -223,6 +224,13 @@ TEST_F(IngestedRows, DeadLettersHaveTheValuesOfTheirRowsAndBecomeRowsOnceTheyFit
   EXPECT_EQ(std::pair(retried->rows, retried->left), std::pair(uint64_t{2}, uint64_t{1}));
   EXPECT_EQ(house_.Select("SELECT s, m, day FROM public.t ORDER BY s"), "none -1.25 1970-01-02|yz NULL NULL");
   EXPECT_EQ(house_.Select("SELECT stream, data FROM public.t_dead_letters"), R"(_default {"unreadable":"/w=="})");
+}
+
+TEST(JsonBytes, AreBase64WithOrWithoutPadding) {
+  for (const auto& [bytes, hex, base64] : text::kEncodedSamples) {
+    EXPECT_EQ(FromBase64(base64), bytes);
+    EXPECT_EQ(FromBase64(base64.substr(0, base64.find('='))), bytes);
+  }
 }
 
 }  // namespace

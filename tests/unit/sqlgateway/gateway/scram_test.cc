@@ -3,6 +3,7 @@
 #include <gtest/gtest.h>
 
 #include "sqlgateway/server/gateway/users.h"
+#include "tests/unit/common/text/encoded_samples.h"
 
 namespace tusk::sql::gateway {
 namespace {
@@ -71,6 +72,19 @@ TEST(Users, InventOneSaltForEachUnknownName) {
   EXPECT_EQ(bob.verifier.salt.size(), 16u);
   EXPECT_EQ(users->Find("bob").verifier, bob.verifier) << "else a second try would tell that there is no bob";
   EXPECT_NE(users->Find("eve").verifier.salt, bob.verifier.salt);
+}
+
+TEST(ScramSalts, AreEncodedAsRfc4648Says) {
+  const std::string key = std::string(43, 'A') + "=";
+  const auto with_salt = [&](const std::string& salt) { return "SCRAM-SHA-256$4096:" + salt + "$" + key + ":" + key; };
+  for (const auto& [bytes, hex, base64] : text::kEncodedSamples) {
+    const auto verifier = ParseVerifier(with_salt(base64));
+    ASSERT_EQ(verifier.ok(), !bytes.empty());
+    if (bytes.empty()) continue;
+    EXPECT_EQ(verifier->salt, bytes);
+    EXPECT_EQ(ToText(*verifier), with_salt(base64));
+  }
+  for (const std::string& bad : text::kMalformedBase64) EXPECT_FALSE(ParseVerifier(with_salt(bad)).ok()) << bad;
 }
 
 }  // namespace

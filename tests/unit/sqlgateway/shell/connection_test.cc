@@ -42,5 +42,29 @@ TEST_F(ConnectionParameters, LeaveToLibpqWhatItsVariablesSay) {
   EXPECT_EQ(ValueOf(ParametersOf(Target{.host = "here", .address = "10.0.0.7:5433"}), "host"), "here");
 }
 
+// libpq refuses this sslmode before it opens a socket.
+TEST_F(ConnectionParameters, CanHideTheAccountsPasswordButKeepTheUsers) {
+  ::setenv("PGPASSWORD", "of the account", 1);
+  for (const std::string password : {"", "of the user"}) {
+    Parameters parameters{{"password", password}, {"sslmode", "unknown"}};
+    pq::IgnoreAccountCredentials(&parameters);
+    const auto connection = pq::Connect(parameters, pq::Dbname::kNameOnly);
+    EXPECT_EQ(PQpass(connection.value().get()), password.empty() ? "none" : password);
+    EXPECT_FALSE(pq::IsConnected(connection->get()));
+    EXPECT_EQ(pq::ErrorMessage(connection->get()), "invalid sslmode value: \"unknown\"");
+  }
+  ::unsetenv("PGPASSWORD");
+}
+
+TEST(LoadedLibpq, AgreesWithTheHeaderOnWhatHasFailed) {
+  for (const ExecStatusType status :
+       {PGRES_COMMAND_OK, PGRES_TUPLES_OK, PGRES_COPY_IN, PGRES_COPY_BOTH, PGRES_BAD_RESPONSE, PGRES_FATAL_ERROR}) {
+    const ResultPointer result(PQmakeEmptyPGresult(nullptr, status));
+    EXPECT_EQ(pq::HasFailed(result.get()), status == PGRES_BAD_RESPONSE || status == PGRES_FATAL_ERROR);
+  }
+  EXPECT_TRUE(pq::HasFailed(nullptr));
+  EXPECT_EQ(pq::DiagnosticsOf(nullptr).sqlstate, "");
+}
+
 }  // namespace
 }  // namespace tusk::sql::shell

@@ -5,6 +5,7 @@
 #include "tablets/hbase/comparison.h"
 #include "tablets/hbase/filter_parser.h"
 #include "tests/harness/java_answers/answers.h"
+#include "tests/unit/common/text/encoded_samples.h"
 
 namespace tusk::tablets::hbase {
 namespace {
@@ -74,6 +75,11 @@ TEST(HbaseRegexString, MatchesAsJavaDoesOrIsRefused) {
     EXPECT_EQ(comparison.ok() ? java_answers::Answer(comparison->Holds(row.text)) : "error", row.is_found_with_dotall)
         << row.pattern << " in " << row.text;
   }
+}
+
+TEST(HbasePatterns, SeeInvalidUtf8AsJavaDoes) {
+  for (const auto& [bytes, decoded] : text::kInvalidUtf8Samples)
+    EXPECT_TRUE(Comparison::Parse("=", "regexstring:^" + decoded + "$").value().Holds(bytes)) << decoded;
 }
 
 }  // namespace
