@@ -198,7 +198,7 @@ class DfsFiles final : public duckdb::FileSystem {
     if (HasGlob(path)) {
       const auto literal = files(pattern)->Stat(path);
       if (literal.ok() && !literal->is_directory) return {Describe(host, *literal)};
-      if (!literal.ok() && literal.status().code() != Code::kNotFound) Check(literal.status());
+      if (IsReadFailure(literal.status())) Check(literal.status());
     }
     const auto alternatives = sql::files::ExpandLocation(*files(pattern), path);
     Check(alternatives.status());

@@ -121,18 +121,18 @@ std::string WindowColumnsText(const std::string& start, const std::string& last,
 // Sessions that touch are merged, as in Flink.
 std::string SessionQuery(const WindowCall& call, const std::string& rows) {
   const SqlArgument time = ShortSqlName(call.time);
-  const std::string begins = Identifier(std::string(kWindowHelperPrefix) + "begins");
+  const SqlArgument begins = ShortSqlName(std::string(kWindowHelperPrefix) + "begins");
   const SqlArgument number = ShortSqlName(std::string(kWindowHelperPrefix) + "number");
   std::string keys;
   for (const std::string& key : call.keys) keys += (keys.empty() ? "" : ", ") + Identifier(key);
   const std::string in_order = FormatSql(" OVER ({} ORDER BY {})", RawSql(keys.empty() ? "" : "PARTITION BY " + keys), time);
   const std::string in_session = FormatSql(" OVER (PARTITION BY {}{})", RawSql(keys.empty() ? "" : keys + ", "), number);
-  return "SELECT *, " +
-         WindowColumnsText(FormatSql("min({}){}", time, RawSql(in_session)), FormatSql("max({}){}", time, RawSql(in_session)),
-                           call.size_us) +
-         " FROM (SELECT *, count(*) FILTER (WHERE " + begins + ")" + in_order + " AS " + number.sql() + " FROM (SELECT *, " +
-         time.sql() + " > lag(" + time.sql() + ")" + in_order + " + " + IntervalText(call.size_us) + " AS " + begins + " FROM " +
-         rows + " WHERE " + time.sql() + " IS NOT NULL) AS marked) AS numbered";
+  const std::string marked = FormatSql("SELECT *, {} > lag({}){} + {} AS {} FROM {} WHERE {} IS NOT NULL", time, time,
+                                       RawSql(in_order), RawSql(IntervalText(call.size_us)), begins, RawSql(rows), time);
+  const std::string columns = WindowColumnsText(FormatSql("min({}){}", time, RawSql(in_session)),
+                                                FormatSql("max({}){}", time, RawSql(in_session)), call.size_us);
+  return FormatSql("SELECT *, {} FROM (SELECT *, count(*) FILTER (WHERE {}){} AS {} FROM ({}) AS marked) AS numbered",
+                   RawSql(columns), begins, RawSql(in_order), number, RawSql(marked));
 }
 
 }  // namespace
