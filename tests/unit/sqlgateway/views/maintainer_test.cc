@@ -3,10 +3,14 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include <algorithm>
+#include <map>
 #include <memory>
 #include <string>
 
+#include "common/base/random.h"
 #include "tests/harness/fake_file_system.h"
+#include "tests/harness/test_seed.h"
 #include "tests/unit/sqlgateway/api/test_tables.h"
 
 namespace tusk::sql::views {
@@ -39,6 +43,7 @@ class MaintainerTest : public ::testing::TestWithParam<bool> {
     if (!maintainer_) return {"there is no view"};
     const Result<bool> stepped = maintainer_->Step();
     EXPECT_TRUE(stepped.ok()) << ToPlainStatus(stepped.status());
+    EXPECT_EQ(maintainer_->CheckInvariants(), OkStatus());
     return tables_.Rows("SELECT " + columns + " FROM v ORDER BY ALL");
   }
 
@@ -175,6 +180,37 @@ TEST_P(MaintainerTest, RefusesQueriesThatItCannotMaintainWithTheReason) {
   EXPECT_THAT(RefusalOf("SELECT * FROM sales FULL JOIN shops USING (shop)"), HasSubstr("FULL JOIN"));
   EXPECT_THAT(RefusalOf("SELECT sum(amount) OVER (ORDER BY at) FROM sales"), HasSubstr("window function"));
   EXPECT_THAT(RefusalOf("SELECT * FROM sales WHERE shop IN (SELECT shop FROM shops)"), HasSubstr("subquery"));
+}
+
+TEST_P(MaintainerTest, EqualsAModelThroughRandomChangesAndRestarts) {
+  Random random(TestSeed());
+  Create(
+      "SELECT window_end, sum(amount) AS total FROM TABLE(TUMBLE(TABLE sales, DESCRIPTOR(at), INTERVAL '10' SECOND)) "
+      "GROUP BY window_start, window_end",
+      ", watermark = '5 seconds'");
+  std::map<int, int> second_of_amount;
+  int watermark = 0;
+  for (int amount = 1; amount <= 25 && !HasFailure(); ++amount) {
+    std::string statement;
+    if (random.OneIn(4)) {
+      const int deleted = static_cast<int>(random.Below(static_cast<uint64_t>(amount)));
+      statement = "DELETE FROM sales WHERE amount = " + std::to_string(deleted);
+      second_of_amount.erase(deleted);
+    } else {
+      const int second = 10 + amount + static_cast<int>(random.Below(20));
+      statement = Sale(1, amount, second);
+      second_of_amount[amount] = second;
+      watermark = std::max(watermark, second - 5);
+    }
+    std::map<int, int> totals;
+    for (const auto& [sold, second] : second_of_amount) totals[second / 10 * 10 + 10] += sold;
+    Lines closed;
+    for (const auto& [window_end, total] : totals) {
+      if (window_end <= watermark) closed.push_back(std::to_string(total));
+    }
+    if (random.OneIn(6)) Reopen();
+    EXPECT_THAT(After(statement, "total"), ::testing::UnorderedElementsAreArray(closed)) << statement;
+  }
 }
 
 }  // namespace

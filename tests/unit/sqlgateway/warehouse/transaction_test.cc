@@ -2,7 +2,14 @@
 
 #include <gtest/gtest.h>
 
+#include <set>
+
+#include "common/base/random.h"
+#include "sqlgateway/execution/warehouse/warehouse.h"
+#include "sqlgateway/execution/warehouse/write_rows.h"
 #include "sqlgateway/values/protocol/sql_error.h"
+#include "tests/harness/fake_file_system.h"
+#include "tests/harness/test_seed.h"
 
 namespace tusk::sql::warehouse {
 namespace {
@@ -137,6 +144,55 @@ TEST(Transaction, ADroppedSchemaTakesItsNewTablesAlong) {
   EXPECT_EQ(transaction.HasSchema("shop"), false);
   ASSERT_EQ(transaction.tables().size(), 1u);
   EXPECT_EQ(transaction.tables()[0].schema, "public");
+}
+
+// Makes an INSERT, or a change that rewrites a file or hides some of its rows. `paths` follows the files that the table should have.
+void ChangeRandomFile(Context& context, const Target& table, const std::string& id, Random& random,
+                      std::set<std::string>* paths) {
+  Written written;
+  std::vector<std::string> removed;
+  tables::DataFile old = table.snapshot->files[random.Below(table.snapshot->files.size())];
+  if (!random.OneIn(3)) removed.push_back(old.path);
+  if (!removed.empty() && !old.path.starts_with("own") && random.OneIn(2)) {
+    old.deletion_vector = R"({"storageType":"i","pathOrInlineDv":")" + id + R"("})";
+    written.readded.push_back(old);
+  } else {
+    if (!removed.empty()) paths->erase(old.path);
+    written.files.push_back(File("own" + id));
+    paths->insert("own" + id);
+  }
+  AddChange(context, table, std::move(written), std::move(removed), "UPDATE");
+}
+
+TEST(Transaction, EqualsAModelThroughRandomStatementsAndCommitsOfOthers) {
+  Random random(TestSeed());
+  const auto opened = Warehouse::Open(std::make_shared<tusk::testing::FakeFileSystem>(), "/warehouse", "").value();
+  Context context = opened->NewContext("random");
+  Transaction& transaction = context.transaction;
+  for (int run = 0; run < 40; ++run) {
+    transaction.Clear();
+    tables::SnapshotPtr committed = Committed(0, {"a", "b", "c"});
+    std::set<std::string> paths{"a", "b", "c"};
+    Target table{{.schema = "public", .name = "t", .owner = "", .folder = "/t"}, committed};
+    for (int step = 10; step < 30; ++step) {
+      SCOPED_TRACE("run " + std::to_string(run) + ", step " + std::to_string(step));
+      if (random.OneIn(4)) {
+        const auto newer = std::make_shared<tables::Snapshot>(*committed);
+        ++newer->version;
+        newer->files.push_back(File("d" + std::to_string(step)));
+        paths.insert(newer->files.back().path);
+        committed = newer;
+      } else if (random.OneIn(6)) {
+        transaction = Transaction::Decode(transaction.Encode()).value();
+      } else {
+        ChangeRandomFile(context, table, std::to_string(step), random, &paths);
+      }
+      const Result<tables::SnapshotPtr> seen = transaction.See("/t", committed);
+      ASSERT_EQ(transaction.CheckInvariants(), OkStatus());
+      ASSERT_EQ(Paths(seen), std::vector<std::string>(paths.begin(), paths.end()));
+      table.snapshot = *seen;
+    }
+  }
 }
 
 }  // namespace

@@ -1,4 +1,6 @@
 #include "ingest/databases/capture/net_changes.h"
+#include "common/base/random.h"
+#include "tests/harness/test_seed.h"
 
 #include <gtest/gtest.h>
 
@@ -34,6 +36,7 @@ Pairs AfterEntries(const Pairs& stored, const NetChanges& changes) {
 
 // Tries each change that the source could make next.
 void TryAllChanges(const Pairs& stored, const Pairs& source, const NetChanges& changes, int depth) {
+  ASSERT_EQ(changes.CheckInvariants(), OkStatus());
   ASSERT_EQ(AfterEntries(stored, changes), source);
   if (depth == 0) return;
   const std::string fresh = "v" + std::to_string(depth);
@@ -86,6 +89,34 @@ TEST(NetChanges, EscapeValuesAsCopyDoes) {
   std::string line;
   AppendCopyFields(RowOf("\\u\t", "\r\n"), &line);
   EXPECT_EQ(line, "\\\\u\\t\t\\r\\n");
+}
+
+TEST(NetChanges, EqualTheSourceThroughRandomChangesWithAHistory) {
+  Random random(TestSeed());
+  const Pairs stored{{"0", "old"}, {"1", "old"}, {"2", "old"}};
+  Pairs source = stored;
+  NetChanges changes(kKeyed, true);
+  for (int step = 0; step < 300; ++step) {
+    const std::string key = std::to_string(random.Below(6)), other = std::to_string(random.Below(6)),
+                      value = std::to_string(step);
+    const int64_t time_us = step / 3;
+    if (!source.contains(key)) {
+      ASSERT_EQ(changes.Insert(RowOf(key, value), time_us), OkStatus());
+      source[key] = value;
+    } else if (!source.contains(other)) {
+      ASSERT_EQ(changes.Update(RowOf(key, ""), RowOf(other, "unchanged"), Old::kRequired, time_us), OkStatus());
+      source[other] = source.at(key);
+      source.erase(key);
+    } else if (random.OneIn(2)) {
+      ASSERT_EQ(changes.Update({}, RowOf(key, value), Old::kOptional, time_us), OkStatus());
+      source[key] = value;
+    } else {
+      ASSERT_EQ(changes.Delete(RowOf(key, ""), Old::kRequired, time_us), OkStatus());
+      source.erase(key);
+    }
+    ASSERT_EQ(changes.CheckInvariants(), OkStatus()) << "step " << step;
+    ASSERT_EQ(AfterEntries(stored, changes), source) << "step " << step;
+  }
 }
 
 }  // namespace
