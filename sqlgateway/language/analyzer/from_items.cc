@@ -188,7 +188,7 @@ Result<std::string> MergeColumns(Scope& scope, const PgQuery__JoinExpr& join, st
     std::vector<Value> both{a.value, b.value};
     TUSK_ASSIGN(const Value common, Unify(scope, &both, "JOIN/USING"));
     if (join.jointype == PG_QUERY__JOIN_TYPE__JOIN_FULL) {
-      column = {a.name, Renamed(common, "COALESCE(" + text::Join(both) + ")")};
+      column = {a.name, Renamed(common, "COALESCE(" + Joined(both) + ")")};
     } else if (!types::IsSameType(column.value.type, common.type)) {
       column = {a.name, both[join.jointype == PG_QUERY__JOIN_TYPE__JOIN_RIGHT ? 1 : 0]};
     }
