@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "common/text/delimited.h"
 #include "sqlgateway/language/analyzer/casts.h"
 #include "sqlgateway/language/analyzer/expressions.h"
 #include "sqlgateway/language/analyzer/model_calls.h"
@@ -21,7 +22,7 @@ std::string ShownCall(const Call& call) {
     arguments.push_back((call.argument_names[i].empty() ? "" : call.argument_names[i] + " => ") +
                         types::DisplayName(call.arguments[i].type));
   return (call.name.schema.empty() ? "" : std::string(call.name.schema) + ".") + std::string(call.name.name) + "(" +
-         Joined(arguments) + ")";
+         text::Join(arguments) + ")";
 }
 
 // The signatures named tusk_variadic_NAME take the variadic arguments of NAME as one array.

@@ -120,7 +120,7 @@ Result<Value> SessionValue(Scope& scope, const Node& node) {
 
 Result<Value> GroupingValue(Scope& scope, const PgQuery__GroupingFunc& grouping) {
   TUSK_ASSIGN(const std::vector<Value> keys, AnalyzeValues(scope, List(grouping.n_args, grouping.args)));
-  return Value{"CAST(GROUPING(" + text::Join(keys) + ") AS INTEGER)", {types::oid::kInt4}};
+  return Value{"CAST(GROUPING(" + Joined(keys) + ") AS INTEGER)", {types::oid::kInt4}};
 }
 
 Result<Value> IndirectValue(Scope& scope, const PgQuery__AIndirection& indirection) {

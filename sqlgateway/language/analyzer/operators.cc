@@ -94,7 +94,7 @@ Result<Value> IsDistinct(Scope& scope, Value left, Value right, bool is_negated,
     for (size_t i = 0; i < left.items.size(); ++i) {
       TUSK_ASSIGN(left.items[i], IsDistinct(scope, left.items[i], right.items[i], is_negated, location));
     }
-    return BooleanValue(text::Join(left.items, is_negated ? " AND " : " OR "));
+    return BooleanValue(Joined(left.items, is_negated ? " AND " : " OR "));
   }
   TUSK_ASSIGN(const auto native, AsNativeComparison(scope, "=", left, right));
   if (native)

@@ -2,7 +2,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "common/text/delimited.h"
 #include "sqlgateway/language/analyzer/casts.h"
 #include "sqlgateway/language/analyzer/operators.h"
 #include "sqlgateway/language/analyzer/overloads.h"
@@ -15,7 +14,7 @@ Result<Value> CompareWithEach(Scope& scope, std::string_view name, const Value& 
   for (Value& item : items) {
     TUSK_ASSIGN(item, ApplyOperator(scope, name, left, std::move(item), location));
   }
-  return BooleanValue(text::Join(items, is_any ? " OR " : " AND "));
+  return BooleanValue(Joined(items, is_any ? " OR " : " AND "));
 }
 
 // `name` is = for IN, and <> for NOT IN. The items have one type.

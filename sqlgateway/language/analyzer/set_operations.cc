@@ -2,7 +2,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "common/text/delimited.h"
 #include "sqlgateway/language/analyzer/casts.h"
 #include "sqlgateway/language/analyzer/expressions.h"
 #include "sqlgateway/language/analyzer/queries.h"
@@ -62,7 +61,7 @@ Result<Select> AnalyzeValuesLists(Scope& scope, const PgQuery__SelectStmt& selec
     columns.push_back({"column" + std::to_string(i + 1), std::move(common)});
   }
   std::string text;
-  for (const std::vector<Value>& row : rows) text += (text.empty() ? "VALUES (" : ", (") + text::Join(row) + ")";
+  for (const std::vector<Value>& row : rows) text += (text.empty() ? "VALUES (" : ", (") + Joined(row) + ")";
   return SelectFrom(scope, text, std::move(columns));
 }
 

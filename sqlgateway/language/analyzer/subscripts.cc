@@ -3,7 +3,6 @@
 #include <utility>
 
 #include "common/text/ascii.h"
-#include "common/text/delimited.h"
 #include "sqlgateway/language/analyzer/calls.h"
 #include "sqlgateway/language/analyzer/casts.h"
 #include "sqlgateway/language/analyzer/expressions.h"
@@ -78,7 +77,7 @@ Result<JsonPath> JsonPathOf(Scope& scope, Nodes subscripts) {
   }
   const bool starts_with_index = !IsString(keys[0].type);
   for (Value& key : keys) key = OutputOf(key);
-  return JsonPath{"[" + text::Join(keys) + "]", starts_with_index};
+  return JsonPath{"[" + Joined(keys) + "]", starts_with_index};
 }
 
 // Maps, structs and strings, whose subscripts PostgreSQL lacks.

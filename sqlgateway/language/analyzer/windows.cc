@@ -2,7 +2,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "common/text/delimited.h"
 #include "sqlgateway/language/analyzer/casts.h"
 #include "sqlgateway/language/analyzer/expressions.h"
 #include "sqlgateway/language/analyzer/numeric_rules.h"
@@ -109,7 +108,7 @@ Result<std::string> AnalyzeWindow(Scope& scope, const PgQuery__WindowDef& writte
   TUSK_ASSIGN(std::vector<SortKey> keys, AnalyzeSortKeys(scope, List(window.n_order_clause, window.order_clause)));
   TUSK_ASSIGN(const std::string frame, FrameOf(scope, window, &keys));
   scope.windows = windows;
-  return (partition.empty() ? "" : "PARTITION BY " + text::Join(partition)) + OrderByText(keys) + frame;
+  return (partition.empty() ? "" : "PARTITION BY " + Joined(partition)) + OrderByText(keys) + frame;
 }
 
 }  // namespace tusk::sql::analyzer
