@@ -13,7 +13,7 @@ from pathlib import Path
 BOOT = Path(__file__).resolve().parents[1] / "debian/boot"
 PATH = "/usr/sbin:/usr/bin:/sbin:/bin"
 # This is process 1, which collects the processes that end.
-INIT = "mkdir -m 1777 /dev/shm; ln -s /proc/self/fd /dev/fd; hostname -F /etc/hostname; echo ready; sleep infinity & wait"
+INIT = "mkdir -m 1777 /dev/shm; ln -s /proc/self/fd /dev/fd; hostname -F /etc/hostname; trap exit TERM; echo ready; sleep infinity & wait"
 
 
 @dataclass(frozen=True)
@@ -62,7 +62,7 @@ class Container:
         return self
 
     def __exit__(self, *exception: object) -> None:
-        os.kill(self._init, signal.SIGKILL)
+        os.kill(self._init, signal.SIGTERM)
         self._namespaces.communicate()
         if self._main is not None:
             self._main.wait()
