@@ -147,8 +147,8 @@ class ScrubOpen : public Scrub {
   }
   void Damage(uint64_t offset) { disks_[0]->CorruptByte(store().layout().RbwData(block_.id), offset, std::byte{1}); }
   bool IsDamagedAfterARound() {
-    clock_.Advance(kPeriod);
     RunDry();
+    clock_.Advance(kPeriod);
     return store().Look(block_.id).value().is_damaged;
   }
 
