@@ -38,6 +38,7 @@ std::vector<std::string> Seeds() {
       "ALTER TABLE t DROP PARTITION (d < '2'), PARTITION (e = 1); LOAD DATA LOCAL INPATH 'a' INTO TABLE t; SHOW PARTITIONS t",
       "$.a[*].b|{\"a\":[{\"b\":1.5e3},{\"b\":\"\\u00e9\"}]} x",
       "[\\p{Alpha}[0-9]]+(?<=a)\\u00e9|aaé",
+      "(?i)^(?<n>[^\\W\\x41]+?)\\b\\Q.\\E.{1,2}$|bc.d\r\n",
       "dd/MMM/yyyy:HH:mm:ss Z|01/Mar/2024:10:11:12 +0200",
       "%-+8.2f %s|-12.50",
       "QUERY:a|http://u@h.example:80/p?a=1#r"};

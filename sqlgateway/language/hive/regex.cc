@@ -32,6 +32,7 @@ struct Regex::Compiled {
   std::unique_ptr<pcre2_match_data, void (*)(pcre2_match_data*)> match{nullptr, pcre2_match_data_free};
   std::unique_ptr<pcre2_match_context, void (*)(pcre2_match_context*)> limits{pcre2_match_context_create(nullptr),
                                                                               pcre2_match_context_free};
+  bool refers_to_last_match = false;  // by \G
   int64_t group_count() const { return pcre2_get_ovector_count(match.get()) - 1; }
 };
 
@@ -51,6 +52,7 @@ Result<std::shared_ptr<Regex>> Regex::Of(std::string_view pattern, java::RegexUs
     return Refuse(kInvalidJavaRegex, "invalid " + what);
   }
   auto compiled = std::make_unique<Compiled>();
+  compiled->refers_to_last_match = translated->find("\\G") != std::string::npos;
   int error = 0;
   size_t offset = 0;
   compiled->code.reset(pcre2_compile(reinterpret_cast<PCRE2_SPTR>(translated->data()), translated->size(),
@@ -69,10 +71,12 @@ Status Regex::ForEachMatch(std::string_view text, const std::function<Result<boo
   // PCRE2 would check the rest of the text again for each match.
   if (!IsUtf8(text)) return Refuse(sqlstate::kBadEncoding, "cannot search a text that is not valid UTF-8");
   const auto* const subject = reinterpret_cast<PCRE2_SPTR>(text.empty() ? "" : text.data());
+  // After an empty match Java searches from the next character, but \G stays. PCRE2's \G is where the search begins.
+  uint32_t skip_empty = 0;
   for (size_t from = 0; from <= text.size();) {
     const auto search = [&](uint32_t options) {
-      return pcre2_match(compiled_->code.get(), subject, text.size(), from, options | PCRE2_NO_UTF_CHECK, compiled_->match.get(),
-                         compiled_->limits.get());
+      return pcre2_match(compiled_->code.get(), subject, text.size(), from, options | skip_empty | PCRE2_NO_UTF_CHECK,
+                         compiled_->match.get(), compiled_->limits.get());
     };
     int found = search(0);
     if (found == PCRE2_ERROR_JIT_STACKLIMIT) found = search(PCRE2_NO_JIT);
@@ -80,9 +84,14 @@ Status Regex::ForEachMatch(std::string_view text, const std::function<Result<boo
     if (found < 0)
       return PcreFailure("the regular expression cannot be matched against " + strings::QuoteForMessage(text), found);
     const size_t* const bounds = pcre2_get_ovector_pointer(compiled_->match.get());
+    if (skip_empty != 0 && bounds[0] == from)
+      return Refuse(sqlstate::kNotSupported, "\\G is not supported in a pattern that prefers an empty match to a longer one");
     TUSK_ASSIGN(const bool goes_on, visit(bounds[0], bounds[1]));
     if (!goes_on) break;
-    from = bounds[1] + (bounds[0] < bounds[1] ? 0 : std::max<size_t>(strings::PrefixBytes(text.substr(bounds[1]), 1), 1));
+    const bool is_empty = bounds[0] == bounds[1];
+    skip_empty = is_empty && compiled_->refers_to_last_match ? PCRE2_NOTEMPTY_ATSTART : 0;
+    from = bounds[1];
+    if (is_empty && skip_empty == 0) from += std::max<size_t>(strings::PrefixBytes(text.substr(from), 1), 1);
   }
   return OkStatus();
 }
