@@ -1,4 +1,3 @@
-find_library(TUSK_RE2 re2 REQUIRED)
 
 # `tusk` describes the command with this library, and hands over to tusk_distcp, which it looks for beside itself.
 tusk_library(mapreduce_distcp_options SOURCES options.cc DEPS tusk::common_base tusk::common_cli)
@@ -9,5 +8,5 @@ tusk_library(mapreduce_distcp_stores
 tusk_library(mapreduce_distcp
   SOURCES attributes.cc copy.cc deletion.cc digest.cc file_copy.cc filters.cc listing.cc plan.cc snapshot_diff.cc survey.cc
     temporary_names.cc verify.cc work.cc worker.cc
-  DEPS tusk::common_base tusk::common_java tusk::common_storage tusk::dfs_protocol tusk::mapreduce_distcp_options tusk::mapreduce_distcp_stores ${TUSK_RE2})
+  DEPS tusk::common_base tusk::common_java_linear_regex tusk::common_storage tusk::dfs_protocol tusk::mapreduce_distcp_options tusk::mapreduce_distcp_stores)
 tusk_binary(tusk_distcp SOURCES job.cc main.cc DEPS tusk::mapreduce tusk::mapreduce_distcp)

@@ -33,16 +33,22 @@ class CopyRun {
       const std::string directory(request_.atomic_directory.empty() ? dfs::PathParent(root_) : request_.atomic_directory);
       root_ = TemporaryPath(dfs::JoinDfsPath(directory, dfs::PathName(root_)));
     }
-    plan_ = MakePlan({survey_.source.tree, survey_.target, root_, Excluder(request_.from), Excluder(request_.to)}, options_);
-    const Status done = options_.copy.compare_only ? Compare() : Copy();
+    Status done;
+    plan_ = MakePlan({survey_.source.tree, survey_.target, root_, Excluder(request_.from, &done), Excluder(request_.to, &done)},
+                     options_);
+    if (done.ok()) done = options_.copy.compare_only ? Compare() : Copy();
     if (options_.atomic && !is_committed_) static_cast<void>(request_.to.Delete(root_, dfs::Trash::kSkip));
     TUSK_TRY(done);
     return std::move(report_);
   }
 
  private:
-  std::function<bool(const std::string&)> Excluder(const Store& store) const {
-    return [this, uri = store.Uri()](const std::string& path) { return request_.filters.Excludes(uri, path); };
+  std::function<bool(const std::string&)> Excluder(const Store& store, Status* failure) const {
+    return [this, failure, uri = store.Uri()](const std::string& path) {
+      const Result<bool> excludes = request_.filters.Excludes(uri, path);
+      if (failure->ok()) *failure = excludes.status();
+      return excludes.ok() && *excludes;
+    };
   }
 
   Status Compare() {

@@ -3,15 +3,11 @@
 // Thread: any.
 #pragma once
 
-#include <memory>
 #include <string_view>
 #include <vector>
 
 #include "common/base/result.h"
-
-namespace re2 {
-class RE2;
-}
+#include "common/java/linear_regex.h"
 
 namespace tusk::mr::distcp {
 
@@ -20,10 +16,11 @@ class Filters {
   // Takes one expression from each line. kInvalidArgument: one is invalid, or RE2 cannot match it as Java does.
   static Result<Filters> Parse(std::string_view text);
 
-  bool Excludes(std::string_view cluster, std::string_view path) const;
+  // Fails if RE2 cannot judge this path as Java does.
+  Result<bool> Excludes(std::string_view cluster, std::string_view path) const;
 
  private:
-  std::vector<std::shared_ptr<const re2::RE2>> patterns_;
+  std::vector<java::LinearRegex> patterns_;
 };
 
 // Returns the lines that are not empty, without their LF or CRLF, and without a leading byte order mark.

@@ -75,7 +75,8 @@ Result<Survey> SurveyTrees(const CopyRequest& request, const ListingOptions& lis
   TUSK_ASSIGN(survey.source, ListTrees(request.from, survey.roots, listing));
   // A filter is the way to leave out a directory that the user may not read.
   std::erase_if(survey.source.failures, [&](const Failure& failure) {
-    return failure.status.code() == Code::kPermissionDenied && request.filters.Excludes(source_uri, failure.path);
+    const Result<bool> excludes = request.filters.Excludes(source_uri, failure.path);
+    return failure.status.code() == Code::kPermissionDenied && excludes.ok() && *excludes;
   });
   if (!target) return survey;
   ListingOptions of_target = listing;

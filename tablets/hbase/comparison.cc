@@ -1,38 +1,26 @@
 #include "tablets/hbase/comparison.h"
 
-#include <re2/re2.h>
-
 #include <algorithm>
 #include <array>
+#include <cctype>
 
 #include "common/base/try.h"
 #include "common/base/utf8.h"
-#include "common/java/regex.h"
 #include "common/text/encoding.h"
 #include "tablets/model/key_range.h"
 
 namespace tusk::tablets::hbase {
 namespace {
 
-Result<std::shared_ptr<const RE2>> CompilePattern(std::string_view operand, bool is_substring, bool for_crlf) {
-  RE2::Options options;
-  options.set_log_errors(false);
-  options.set_max_mem(1 << 20);
-  options.set_literal(is_substring);
-  options.set_case_sensitive(!is_substring);
-  std::string text = text::ReplaceInvalidUtf8(operand);
-  if (!is_substring) {
-    const auto translated = java::TranslateRegex(text, {.engine = java::RegexEngine::kRe2,
-                                                        .use = java::RegexUse::kContains,
-                                                        .dot_matches_all = true,
-                                                        .text_ends_with_crlf = for_crlf});
-    if (!translated.ok())
-      return InvalidArgument("cannot use the regular expression " + QuoteKey(operand) + ": " + translated.status().message());
-    text = *translated;
+Result<java::LinearRegex> CompilePattern(std::string_view operand, bool is_substring) {
+  std::string pattern = is_substring ? "(?iu)" : "";
+  for (const char c : text::ReplaceInvalidUtf8(operand)) {
+    if (is_substring && std::ispunct(static_cast<unsigned char>(c)) != 0) pattern += '\\';
+    pattern += c;
   }
-  auto pattern = std::make_shared<const RE2>(text, options);
-  if (pattern->ok()) return pattern;
-  return InvalidArgument("the regular expression " + QuoteKey(operand) + " is no RE2 expression: " + QuoteKey(pattern->error()));
+  auto regex = java::LinearRegex::Compile(pattern, {.dot_matches_all = true, .max_memory_bytes = 1 << 20});
+  TUSK_TRY(regex.status().WithContext("cannot use the regular expression " + QuoteKey(operand)));
+  return regex;
 }
 
 }  // namespace
@@ -58,20 +46,15 @@ Result<Comparison> Comparison::Parse(std::string_view operation, std::string_vie
   if (!is_pattern) return comparison;
   if (comparison.if_less_ != comparison.if_greater_)
     return InvalidArgument(std::string(kind) + " can be used only with = and !=");
-  TUSK_ASSIGN(comparison.pattern_, CompilePattern(comparison.operand_, kind == "substring", /*for_crlf=*/false));
-  comparison.crlf_pattern_ = comparison.pattern_;
-  if (kind == "regexstring" && comparison.operand_.find_first_of("$Z") != std::string::npos) {
-    TUSK_ASSIGN(comparison.crlf_pattern_, CompilePattern(comparison.operand_, /*is_substring=*/false, /*for_crlf=*/true));
-  }
+  TUSK_ASSIGN(comparison.pattern_, CompilePattern(comparison.operand_, kind == "substring"));
   return comparison;
 }
 
-bool Comparison::Holds(std::string_view bytes) const {
-  if (pattern_ != nullptr) {
-    const RE2& pattern = bytes.ends_with("\r\n") ? *crlf_pattern_ : *pattern_;
-    const bool is_found = IsUtf8(bytes) ? RE2::PartialMatch(re2::StringPiece(bytes.data(), bytes.size()), pattern)
-                                        : RE2::PartialMatch(text::ReplaceInvalidUtf8(bytes), pattern);
-    return is_found == if_equal_;
+Result<bool> Comparison::Holds(std::string_view bytes) const {
+  if (pattern_) {
+    const Result<bool> is_found = IsUtf8(bytes) ? pattern_->Matches(bytes) : pattern_->Matches(text::ReplaceInvalidUtf8(bytes));
+    if (is_found.ok()) return *is_found == if_equal_;
+    return is_found.status().WithContext("cannot use the regular expression " + QuoteKey(operand_) + " for " + QuoteKey(bytes));
   }
   const int order = (is_prefix_ ? bytes.substr(0, operand_.size()) : bytes).compare(operand_);
   return order < 0 ? if_less_ : order == 0 ? if_equal_ : if_greater_;

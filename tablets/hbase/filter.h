@@ -47,6 +47,9 @@ class Filter {
   virtual bool IsDone() const { return false; }
   // No row outside this range can pass.
   virtual KeyRange Rows() const { return {}; }
+
+  // The outermost filter has the first failure of any comparison in it. After one, its verdicts mean nothing.
+  std::shared_ptr<const Status> failure;
 };
 
 using Filters = std::vector<std::unique_ptr<Filter>>;

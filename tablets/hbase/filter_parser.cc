@@ -17,6 +17,7 @@ class FilterParser {
     TUSK_ASSIGN(std::unique_ptr<Filter> filter, ParseOr(0));
     SkipSpace();
     if (!rest_.empty()) return Expected("AND or OR");
+    filter->failure = failure_;
     // WHILE can end a scan at a row that another filter rejects.
     KeyRange rows = has_while_ ? KeyRange{} : filter->Rows();
     return ParsedFilter{std::move(filter), std::move(rows)};
@@ -60,7 +61,7 @@ class FilterParser {
       // HBase takes a space for a comma.
       Take(',');
     }
-    return MakeNamedFilter(name, arguments, reversed_);
+    return MakeNamedFilter(name, arguments, reversed_, failure_.get());
   }
 
   Result<FilterArgument> ParseArgument() {
@@ -109,6 +110,7 @@ class FilterParser {
 
   std::string_view rest_;
   const bool reversed_;
+  std::shared_ptr<Status> failure_ = std::make_shared<Status>();
   bool has_while_ = false;
 };
 

@@ -14,10 +14,23 @@
 namespace tusk::tablets::hbase {
 namespace {
 
+struct FilterComparison {
+  bool Holds(std::string_view bytes) const {
+    const Result<bool> holds = comparison.Holds(bytes);
+    if (holds.ok()) return *holds;
+    if (failure->ok()) *failure = holds.status();
+    return false;
+  }
+
+  Comparison comparison;
+  Status* failure;
+};
+
 // Hands out the arguments of a filter in their order, and keeps the first error.
 class ArgumentReader {
  public:
-  ArgumentReader(const std::vector<FilterArgument>& arguments, bool reversed) : arguments_(arguments), reversed_(reversed) {}
+  ArgumentReader(const std::vector<FilterArgument>& arguments, bool reversed, Status* failure)
+      : arguments_(arguments), reversed_(reversed), failure_(failure) {}
 
   bool reversed() const { return reversed_; }
   bool has_more() const { return next_ < arguments_.size(); }
@@ -39,11 +52,11 @@ class ArgumentReader {
     if (!is("true") && !is("false")) Refuse("true or false");
     return is("true");
   }
-  Comparison Compare() {
+  FilterComparison Compare() {
     const std::string operation = Take(false, "an operator such as =");
     Result<Comparison> comparison = Comparison::Parse(operation, Text());
     if (status_.ok()) status_ = comparison.status();
-    return comparison.ok() ? std::move(*comparison) : Comparison();
+    return {comparison.ok() ? std::move(*comparison) : Comparison(), failure_};
   }
 
  private:
@@ -60,6 +73,7 @@ class ArgumentReader {
 
   const std::vector<FilterArgument>& arguments_;
   const bool reversed_;
+  Status* const failure_;
   size_t next_ = 0;
   Status status_;
 };
@@ -98,7 +112,7 @@ struct RowKeyFilter final : Filter {
   Verdict Judge(const Cell&) override { return IncludeOr(!is_rejected, Skip::kFamily); }
   bool RejectsRow() override { return is_rejected; }
 
-  const Comparison comparison;
+  const FilterComparison comparison;
   bool is_rejected = false;
 };
 
@@ -154,7 +168,7 @@ struct CellPartFilter final : Filter {
   explicit CellPartFilter(ArgumentReader& in) : comparison(in.Compare()) {}
   Verdict Judge(const Cell& cell) override { return IncludeOr(comparison.Holds(cell.*kPart), kSkip); }
 
-  const Comparison comparison;
+  const FilterComparison comparison;
 };
 
 template <bool kIsMultiple>
@@ -212,7 +226,7 @@ struct ColumnValueFilter final : Filter {
   }
 
   const ColumnArgument column;
-  const Comparison comparison;
+  const FilterComparison comparison;
   bool is_found = false;
 };
 
@@ -237,7 +251,7 @@ struct SingleColumnValueFilter final : Filter {
   bool RejectsRow() override { return is_found ? !matches : rejects_if_missing; }
 
   const ColumnArgument column;
-  const Comparison comparison;
+  const FilterComparison comparison;
   bool rejects_if_missing = false, tests_newest_only = true, is_found = false, matches = false;
 };
 
@@ -258,7 +272,7 @@ struct DependentColumnFilter final : Filter {
 
   const ColumnArgument column;
   const bool drops_column;
-  std::optional<Comparison> comparison;
+  std::optional<FilterComparison> comparison;
   std::set<int64_t> timestamps_ms;
 };
 
@@ -291,10 +305,10 @@ constexpr std::pair<std::string_view, std::unique_ptr<Filter> (*)(ArgumentReader
 }  // namespace
 
 Result<std::unique_ptr<Filter>> MakeNamedFilter(std::string_view name, const std::vector<FilterArgument>& arguments,
-                                                bool reversed) {
+                                                bool reversed, Status* failure) {
   for (const auto& [known, make] : kNamedFilters) {
     if (name != known) continue;
-    ArgumentReader in(arguments, reversed);
+    ArgumentReader in(arguments, reversed, failure);
     std::unique_ptr<Filter> filter = make(in);
     TUSK_TRY(in.Finish().WithContext(std::string(name)));
     return filter;

@@ -18,8 +18,8 @@ struct FilterArgument {
   bool is_quoted = false;
 };
 
-// `reversed` is the direction of the scan.
+// `reversed` is the direction of the scan. `failure` outlives the filter, and gets the first failure of its comparison.
 Result<std::unique_ptr<Filter>> MakeNamedFilter(std::string_view name, const std::vector<FilterArgument>& arguments,
-                                                bool reversed);
+                                                bool reversed, Status* failure);
 
 }  // namespace tusk::tablets::hbase

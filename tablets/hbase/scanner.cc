@@ -54,7 +54,10 @@ Status Scanner::ReadPage(size_t max_rows, size_t* rows_read) {
     ++*rows_read;
     RowView row = stored;
     options_.selection.RemoveOtherColumns(&row);
-    if (options_.filter != nullptr) ApplyFilter(*options_.filter, &row, &made_);
+    if (options_.filter != nullptr) {
+      ApplyFilter(*options_.filter, &row, &made_);
+      if (options_.filter->failure != nullptr) TUSK_TRY(*options_.filter->failure);
+    }
     if (row.cells.empty()) return OkStatus();
     held_bytes_ += row.cells.capacity() * sizeof(Cell);
     rows_.push_back(std::move(row));

@@ -28,7 +28,8 @@ void CheckCommandLine(std::string_view text) {
     CHECK(!options->copy.compare_only || !options->delete_missing);
     if (const auto target = distcp::ParseLocation(options->target, kOwn); target.ok()) CheckIsNormal(target->path);
   }
-  if (const auto filters = distcp::Filters::Parse(text.substr(0, 100)); filters.ok()) filters->Excludes("hdfs://host", text);
+  if (const auto filters = distcp::Filters::Parse(text.substr(0, 100)); filters.ok())
+    static_cast<void>(filters->Excludes("hdfs://host", text));
 }
 
 void CheckReplies(std::string_view text) {

@@ -75,19 +75,26 @@ TEST(DistCpLocations, NameTheOwnClusterOrAnother) {
 
 TEST(DistCpFilters, MatchTheWholeUri) {
   const auto filters = Filters::Parse(".*\\.tmp\r\n\n/a\n");
-  EXPECT_TRUE(filters->Excludes("hdfs://h", "/a/b.tmp"));
-  EXPECT_FALSE(filters->Excludes("hdfs://h", "/a/b.tmp/c"));
-  EXPECT_FALSE(filters->Excludes("hdfs://h", "/a"));
-  EXPECT_TRUE(Filters::Parse("\uFEFF.*\\.tmp")->Excludes("hdfs://h", "/a/b.tmp"));
+  EXPECT_TRUE(filters->Excludes("hdfs://h", "/a/b.tmp").value());
+  EXPECT_FALSE(filters->Excludes("hdfs://h", "/a/b.tmp/c").value());
+  EXPECT_FALSE(filters->Excludes("hdfs://h", "/a").value());
+  EXPECT_TRUE(Filters::Parse("\uFEFF.*\\.tmp")->Excludes("hdfs://h", "/a/b.tmp").value());
   EXPECT_THAT(Filters::Parse("(?!x).*").status().message(), HasSubstr("lookaround"));
+}
+
+TEST(DistcpFilters, AWordBoundaryFailsOnlyForPathsBeyondAscii) {
+  const auto filters = Filters::Parse(R"(.*\btmp\b.*)");
+  EXPECT_TRUE(filters->Excludes("hdfs://h", "/a/tmp/b").value());
+  EXPECT_FALSE(filters->Excludes("hdfs://h", "/a/tmpx/b").value());
+  EXPECT_THAT(filters->Excludes("hdfs://h", "/a/tmpé").status().message(), HasSubstr("/a/tmpé"));
 }
 
 TEST(DistcpFilters, MatchAsJavaDoesOrAreRefused) {
   for (const auto& row : java_answers::kRegexes) {
     const auto filters = Filters::Parse(row.pattern);
-    if (row.AllowsRefusal(filters.status())) continue;
-    EXPECT_EQ(filters.ok() ? java_answers::Answer(filters->Excludes("", row.text)) : "error", row.matches_whole)
-        << row.pattern << " in " << row.text;
+    const Result<bool> excludes = filters.ok() ? filters->Excludes("", row.text) : filters.status();
+    if (row.AllowsRefusal(excludes.status())) continue;
+    EXPECT_EQ(excludes.ok() ? java_answers::Answer(*excludes) : "error", row.matches_whole) << row.pattern << " in " << row.text;
   }
 }
 

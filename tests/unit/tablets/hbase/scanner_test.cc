@@ -68,18 +68,34 @@ TEST(HbaseScanner, TheLeastRecentlyUsedMakesRoom) {
   EXPECT_EQ(KeysOf(scanners.Next(used, 1)), "1 ");
 }
 
+TEST(HbaseScanner, AWordBoundaryFailsOnlyAtAValueBeyondAscii) {
+  const auto scan = [](std::string_view value) {
+    const auto next_page = [value](int64_t) -> Result<std::optional<std::string>> {
+      ByteWriter page;
+      EncodeRow({"first", {{"f", "x", 0, value}}}, &page);
+      EncodeRow({"second", {{"f", "x", 0, "caf"}}}, &page);
+      return std::optional(page.Take());
+    };
+    auto parsed = ParseFilter(R"(SKIP ValueFilter(=, 'regexstring:caf\b'))", false);
+    return KeysOf(Scanner(next_page, Scanner::Options{{}, std::move(parsed->filter)}).Next(1));
+  };
+  EXPECT_EQ(scan("caf e"), "first ");
+  EXPECT_EQ(scan("cafe"), "second ");
+  EXPECT_EQ(scan("café"), "error");
+}
+
 TEST(HbaseRegexString, MatchesAsJavaDoesOrIsRefused) {
   for (const auto& row : java_answers::kRegexes) {
     const auto comparison = Comparison::Parse("=", std::string("regexstring:") + row.pattern);
-    if (row.AllowsRefusal(comparison.status())) continue;
-    EXPECT_EQ(comparison.ok() ? java_answers::Answer(comparison->Holds(row.text)) : "error", row.is_found_with_dotall)
-        << row.pattern << " in " << row.text;
+    const Result<bool> holds = comparison.ok() ? comparison->Holds(row.text) : comparison.status();
+    if (row.AllowsRefusal(holds.status())) continue;
+    EXPECT_EQ(holds.ok() ? java_answers::Answer(*holds) : "error", row.is_found_with_dotall) << row.pattern << " in " << row.text;
   }
 }
 
 TEST(HbasePatterns, SeeInvalidUtf8AsJavaDoes) {
   for (const auto& [bytes, decoded] : text::kInvalidUtf8Samples)
-    EXPECT_TRUE(Comparison::Parse("=", "regexstring:^" + decoded + "$").value().Holds(bytes)) << decoded;
+    EXPECT_TRUE(Comparison::Parse("=", "regexstring:^" + decoded + "$").value().Holds(bytes).value()) << decoded;
 }
 
 }  // namespace
