@@ -9,6 +9,7 @@ import zipfile
 from dataclasses import replace
 from pathlib import Path
 
+import selection
 import yaml
 from containers import PATH, Container, Image, add_bridged_networks, add_network, build_image
 from waiting import wait_until
@@ -173,4 +174,4 @@ class Packages(InstallationTest):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    selection.main()
