@@ -80,7 +80,7 @@ TEST_LAYOUT = {
               "run", "release", "suites.toml", "tsan.supp"],
     "tests/system": ["cluster/", "console/", "coordination/", "dfs/", "ingest/", "install/", "mapreduce/", "sql/", "streams/",
                      "tablets/", "workflows/"],
-    "tests/faults": ["chaos/", "crash/", "linearizability/", "open_files/", "raft/", "simulation/", "streams/", "sweep/"],
+    "tests/faults": ["chaos/", "crash/", "invariants/", "linearizability/", "open_files/", "raft/", "simulation/", "streams/", "sweep/"],
 }
 # No runner would find a file of SQL statements elsewhere.
 STATEMENT_DIRECTORIES = ("tests/system/sql/statements", "tests/system/sql/hive")
