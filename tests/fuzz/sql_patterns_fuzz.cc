@@ -51,7 +51,7 @@ extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
 
   if (const auto parts = strings::ParseIdentifier(pattern, true); parts.ok()) {
     for (const std::string& part : *parts)
-      CHECK(*strings::ParseIdentifier(text::QuoteSqlNameIfNeeded(part), true) == std::vector{part}) << input;
+      CHECK(*strings::ParseIdentifier(tusk::text::QuoteSqlNameIfNeeded(part), true) == std::vector{part}) << input;
   }
   if (const auto unescaped = strings::Unistr(pattern); unescaped.ok()) CHECK(tusk::IsUtf8(*unescaped)) << input;
   // A width of many digits would only allocate memory.
