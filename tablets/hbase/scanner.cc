@@ -56,7 +56,8 @@ Status Scanner::ReadPage(size_t max_rows, size_t* rows_read) {
     options_.selection.RemoveOtherColumns(&row);
     if (options_.filter != nullptr) {
       ApplyFilter(*options_.filter, &row, &made_);
-      if (options_.filter->failure != nullptr) TUSK_TRY(*options_.filter->failure);
+      const auto& failure = options_.filter->failure;
+      if (failure != nullptr && !failure->ok()) return *failure;
     }
     if (row.cells.empty()) return OkStatus();
     held_bytes_ += row.cells.capacity() * sizeof(Cell);
