@@ -8,7 +8,7 @@
 namespace tusk::sql::dialect {
 namespace {
 
-using Kind = AlterAction::Kind;
+using ActionKind = AlterAction::Kind;
 
 bool IsRelationKind(ObjectKind kind) {
   return kind == ObjectKind::kTable || kind == ObjectKind::kView || kind == ObjectKind::kSequence ||
@@ -20,10 +20,10 @@ bool IsUserObjectKind(ObjectKind kind) {
 }
 
 void AddConstraintActions(const CreateTable& constraints, std::vector<AlterAction>* actions) {
-  for (const CheckConstraint& check : constraints.checks) actions->push_back({.kind = Kind::kAddCheck, .check = check});
-  for (const KeyConstraint& key : constraints.keys) actions->push_back({.kind = Kind::kAddKey, .key = key});
+  for (const CheckConstraint& check : constraints.checks) actions->push_back({.kind = ActionKind::kAddCheck, .check = check});
+  for (const KeyConstraint& key : constraints.keys) actions->push_back({.kind = ActionKind::kAddKey, .key = key});
   for (const ForeignKeyConstraint& key : constraints.foreign_keys)
-    actions->push_back({.kind = Kind::kAddForeignKey, .foreign_key = key});
+    actions->push_back({.kind = ActionKind::kAddForeignKey, .foreign_key = key});
 }
 
 // The constraints of a new column become actions of their own.
@@ -31,7 +31,7 @@ void AddColumnActions(const PgQuery__AlterTableCmd& command, std::vector<AlterAc
   CreateTable constraints;
   const ColumnDefinition column = ColumnOf(*command.def->column_def, &constraints, context);
   actions->push_back(
-      {.kind = Kind::kAddColumn, .column = column.name, .added = column, .if_not_exists = command.missing_ok != 0});
+      {.kind = ActionKind::kAddColumn, .column = column.name, .added = column, .if_not_exists = command.missing_ok != 0});
   const size_t count = actions->size();
   AddConstraintActions(constraints, actions);
   if (command.missing_ok && actions->size() > count)
@@ -39,7 +39,7 @@ void AddColumnActions(const PgQuery__AlterTableCmd& command, std::vector<AlterAc
 }
 
 AlterAction ActionOf(const PgQuery__AlterTableCmd& command, TranslationContext* context) {
-  AlterAction action{.kind = Kind::kNothing,
+  AlterAction action{.kind = ActionKind::kNothing,
                      .column = command.name,
                      .if_exists = command.missing_ok != 0,
                      .cascade = command.behavior == PG_QUERY__DROP_BEHAVIOR__DROP_CASCADE};
@@ -52,31 +52,31 @@ AlterAction ActionOf(const PgQuery__AlterTableCmd& command, TranslationContext* 
     return action;
   };
   switch (command.subtype) {
-    case PG_QUERY__ALTER_TABLE_TYPE__AT_DropColumn: action.kind = Kind::kDropColumn; return action;
-    case PG_QUERY__ALTER_TABLE_TYPE__AT_SetNotNull: action.kind = Kind::kSetNotNull; return action;
-    case PG_QUERY__ALTER_TABLE_TYPE__AT_DropNotNull: action.kind = Kind::kDropNotNull; return action;
-    case PG_QUERY__ALTER_TABLE_TYPE__AT_DropConstraint: action.kind = Kind::kDropConstraint; return action;
+    case PG_QUERY__ALTER_TABLE_TYPE__AT_DropColumn: action.kind = ActionKind::kDropColumn; return action;
+    case PG_QUERY__ALTER_TABLE_TYPE__AT_SetNotNull: action.kind = ActionKind::kSetNotNull; return action;
+    case PG_QUERY__ALTER_TABLE_TYPE__AT_DropNotNull: action.kind = ActionKind::kDropNotNull; return action;
+    case PG_QUERY__ALTER_TABLE_TYPE__AT_DropConstraint: action.kind = ActionKind::kDropConstraint; return action;
     case PG_QUERY__ALTER_TABLE_TYPE__AT_ColumnDefault:
-      action.kind = command.def == nullptr ? Kind::kDropDefault : Kind::kSetDefault;
+      action.kind = command.def == nullptr ? ActionKind::kDropDefault : ActionKind::kSetDefault;
       if (command.def != nullptr) action.added.default_text = PostgresExpression(*command.def, context);
       return action;
     case PG_QUERY__ALTER_TABLE_TYPE__AT_AlterColumnType: {
       const PgQuery__ColumnDef& definition = *command.def->column_def;
-      action.kind = Kind::kSetType;
+      action.kind = ActionKind::kSetType;
       if (const auto* const collate = definition.coll_clause)
         CheckCollation(List(collate->n_collname, collate->collname), context);
       action.added.declared = PostgresType(*definition.type_name);
       if (definition.raw_default != nullptr) action.using_sql = PostgresExpression(*definition.raw_default, context);
       return action;
     }
-    case PG_QUERY__ALTER_TABLE_TYPE__AT_ValidateConstraint: action.kind = Kind::kValidateConstraint; return action;
+    case PG_QUERY__ALTER_TABLE_TYPE__AT_ValidateConstraint: action.kind = ActionKind::kValidateConstraint; return action;
     case PG_QUERY__ALTER_TABLE_TYPE__AT_ChangeOwner:
-      action.kind = Kind::kOwner;
+      action.kind = ActionKind::kOwner;
       action.new_name = RoleName(*command.newowner);
       return action;
     case PG_QUERY__ALTER_TABLE_TYPE__AT_ResetRelOptions:
     case PG_QUERY__ALTER_TABLE_TYPE__AT_SetRelOptions:
-      action.kind = Kind::kSetOptions;
+      action.kind = ActionKind::kSetOptions;
       action.options = OptionsOf(List(command.def->list->n_items, command.def->list->items));
       // Other engines read a table's properties, so their names stay as they were written.
       for (size_t i = 0; i < action.options.size(); ++i) {
@@ -89,19 +89,19 @@ AlterAction ActionOf(const PgQuery__AlterTableCmd& command, TranslationContext* 
     case PG_QUERY__ALTER_TABLE_TYPE__AT_AttachPartition:
     case PG_QUERY__ALTER_TABLE_TYPE__AT_DetachPartition: {
       const PgQuery__PartitionCmd& partition = *command.def->partition_cmd;
-      action.kind =
-          command.subtype == PG_QUERY__ALTER_TABLE_TYPE__AT_AttachPartition ? Kind::kAttachPartition : Kind::kDetachPartition;
+      action.kind = command.subtype == PG_QUERY__ALTER_TABLE_TYPE__AT_AttachPartition ? ActionKind::kAttachPartition
+                                                                                      : ActionKind::kDetachPartition;
       action.partition = NameOf(*partition.name);
       if (partition.bound != nullptr) action.bound = BoundOf(*partition.bound, context);
       return action;
     }
     case PG_QUERY__ALTER_TABLE_TYPE__AT_AddIdentity:
-      action.kind = Kind::kAddIdentity;
+      action.kind = ActionKind::kAddIdentity;
       action.added.identity = command.def->constraint->generated_when[0];
       action.options = OptionsOf(List(command.def->constraint->n_options, command.def->constraint->options));
       return action;
     case PG_QUERY__ALTER_TABLE_TYPE__AT_SetIdentity:
-      action.kind = Kind::kSetIdentity;
+      action.kind = ActionKind::kSetIdentity;
       for (auto& option : OptionsOf(List(command.def->list->n_items, command.def->list->items))) {
         if (option.first == "generated") {
           action.added.identity = option.second == std::to_string(int{'a'}) ? 'a' : 'd';
@@ -110,7 +110,7 @@ AlterAction ActionOf(const PgQuery__AlterTableCmd& command, TranslationContext* 
         }
       }
       return action;
-    case PG_QUERY__ALTER_TABLE_TYPE__AT_DropIdentity: action.kind = Kind::kDropIdentity; return action;
+    case PG_QUERY__ALTER_TABLE_TYPE__AT_DropIdentity: action.kind = ActionKind::kDropIdentity; return action;
 
     // These tune PostgreSQL's storage, planner or replication, or switch off what Tusk does not have. No result depends on them.
     case PG_QUERY__ALTER_TABLE_TYPE__AT_SetStatistics:
@@ -130,9 +130,9 @@ AlterAction ActionOf(const PgQuery__AlterTableCmd& command, TranslationContext* 
     case PG_QUERY__ALTER_TABLE_TYPE__AT_EnableTrigUser:
     case PG_QUERY__ALTER_TABLE_TYPE__AT_DisableTrigUser:
     case PG_QUERY__ALTER_TABLE_TYPE__AT_DisableRowSecurity:
-    case PG_QUERY__ALTER_TABLE_TYPE__AT_NoForceRowSecurity: return {.kind = Kind::kNothing};
+    case PG_QUERY__ALTER_TABLE_TYPE__AT_NoForceRowSecurity: return {.kind = ActionKind::kNothing};
     case PG_QUERY__ALTER_TABLE_TYPE__AT_SetAccessMethod:
-      return action.column == "heap" ? AlterAction{.kind = Kind::kNothing} : refuse("SET ACCESS METHOD");
+      return action.column == "heap" ? AlterAction{.kind = ActionKind::kNothing} : refuse("SET ACCESS METHOD");
     case PG_QUERY__ALTER_TABLE_TYPE__AT_DropExpression:
       if (!command.missing_ok) context->Refuse("55000", "column \"" + action.column + "\" is not a stored generated column");
       return action;
@@ -172,9 +172,9 @@ TranslatedStatement AlterNameOrOwner(PgQuery__ObjectType type, const PgQuery__Ra
     return {tag, AlterTable{kind, object.name, if_exists, {std::move(action)}}};
   if (!IsUserObjectKind(kind) && kind != ObjectKind::kIndex) return Unsupported(tag, context);
   using Change = AlterObject::Change;
-  const Change change = action.kind == Kind::kRename  ? Change::kRename
-                        : action.kind == Kind::kOwner ? Change::kOwner
-                                                      : Change::kSetSchema;
+  const Change change = action.kind == ActionKind::kRename  ? Change::kRename
+                        : action.kind == ActionKind::kOwner ? Change::kOwner
+                                                            : Change::kSetSchema;
   return ObjectStatementOf(tag, AlterObject{kind, std::move(object), change, action.new_name, if_exists});
 }
 
@@ -199,25 +199,25 @@ TranslatedStatement AlterTableStatement(const PgQuery__AlterTableStmt& statement
   if (alter.kind != ObjectKind::kIndex) return {tag, std::move(alter)};
   // An index has no data, so its options, its owner and the index that it is attached to make no difference.
   for (const AlterAction& action : alter.actions) {
-    if (action.kind != Kind::kNothing && action.kind != Kind::kSetOptions && action.kind != Kind::kOwner &&
-        action.kind != Kind::kAttachPartition)
+    if (action.kind != ActionKind::kNothing && action.kind != ActionKind::kSetOptions && action.kind != ActionKind::kOwner &&
+        action.kind != ActionKind::kAttachPartition)
       context->Refuse(sqlstate::kWrongObjectType, "this action of ALTER TABLE cannot be performed on an index");
   }
   return ObjectStatementOf(tag, AlterObject{alter.kind, {alter.name}, AlterObject::Change::kNothing, "", alter.if_exists});
 }
 
 TranslatedStatement RenameStatement(const PgQuery__RenameStmt& statement, TranslationContext* context) {
-  AlterAction action{.kind = Kind::kRename, .column = statement.subname, .new_name = statement.newname};
+  AlterAction action{.kind = ActionKind::kRename, .column = statement.subname, .new_name = statement.newname};
   PgQuery__ObjectType type = statement.rename_type;
   ObjectName object = ObjectNameOf(statement.object);
   switch (type) {
     case PG_QUERY__OBJECT_TYPE__OBJECT_SCHEMA: object.name.name = statement.subname; break;
     case PG_QUERY__OBJECT_TYPE__OBJECT_COLUMN:
-      action.kind = Kind::kRenameColumn;
+      action.kind = ActionKind::kRenameColumn;
       type = statement.relation_type;
       break;
     case PG_QUERY__OBJECT_TYPE__OBJECT_TABCONSTRAINT:
-      action.kind = Kind::kRenameConstraint;
+      action.kind = ActionKind::kRenameConstraint;
       type = PG_QUERY__OBJECT_TYPE__OBJECT_TABLE;
       break;
     case PG_QUERY__OBJECT_TYPE__OBJECT_DOMCONSTRAINT:
@@ -230,12 +230,12 @@ TranslatedStatement RenameStatement(const PgQuery__RenameStmt& statement, Transl
 
 TranslatedStatement SetSchemaStatement(const PgQuery__AlterObjectSchemaStmt& statement, TranslationContext* context) {
   return AlterNameOrOwner(statement.object_type, statement.relation, ObjectNameOf(statement.object),
-                          {.kind = Kind::kSetSchema, .new_name = statement.newschema}, statement.missing_ok != 0, context);
+                          {.kind = ActionKind::kSetSchema, .new_name = statement.newschema}, statement.missing_ok != 0, context);
 }
 
 TranslatedStatement OwnerStatement(const PgQuery__AlterOwnerStmt& statement, TranslationContext* context) {
   return AlterNameOrOwner(statement.object_type, statement.relation, ObjectNameOf(statement.object),
-                          {.kind = Kind::kOwner, .new_name = RoleName(*statement.newowner)}, false, context);
+                          {.kind = ActionKind::kOwner, .new_name = RoleName(*statement.newowner)}, false, context);
 }
 
 }  // namespace tusk::sql::dialect
