@@ -9,6 +9,7 @@ import subprocess
 import tempfile
 from dataclasses import dataclass, field, replace
 from pathlib import Path
+from typing import Self
 
 BOOT = Path(__file__).resolve().parents[1] / "debian/boot"
 PATH = "/usr/sbin:/usr/bin:/sbin:/bin"
@@ -30,7 +31,7 @@ def add_network(name: str) -> None:
 
 def add_bridged_networks(addresses: dict[str, str]) -> None:
     add_network("bridge")
-    subprocess.run("ip -n bridge link add name switch up type bridge".split(), check=True)
+    subprocess.run(["ip", "-n", "bridge", "link", "add", "name", "switch", "up", "type", "bridge"], check=True)
     for name, address in addresses.items():
         add_network(name)
         subprocess.run(["sh", "-ec", f"""ip -n bridge link add {name} type veth peer name eth0 netns {name}
@@ -58,7 +59,7 @@ class Container:
         self._init = _child_of(self._namespaces)
         self._main: subprocess.Popen[str] | None = None
 
-    def __enter__(self) -> Container:
+    def __enter__(self) -> Self:
         return self
 
     def __exit__(self, *exception: object) -> None:

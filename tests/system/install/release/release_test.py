@@ -11,7 +11,14 @@ from pathlib import Path
 
 import selection
 import yaml
-from containers import PATH, Container, Image, add_bridged_networks, add_network, build_image
+from containers import (
+    PATH,
+    Container,
+    Image,
+    add_bridged_networks,
+    add_network,
+    build_image,
+)
 from waiting import wait_until
 
 HERE = Path(__file__).resolve().parent

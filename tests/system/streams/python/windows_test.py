@@ -12,7 +12,11 @@ from fake_task import FakeTask
 from local_cluster import BIN, LocalCluster, seeded_random, set_flags
 from tusk.common import Time
 from tusk.datastream import ProcessWindowFunction
-from tusk.datastream.window import EventTimeSessionWindows, SlidingEventTimeWindows, TumblingEventTimeWindows
+from tusk.datastream.window import (
+    EventTimeSessionWindows,
+    SlidingEventTimeWindows,
+    TumblingEventTimeWindows,
+)
 from waiting import poll
 from window_model import END_OF_TIME, SHAPES, Case, Event, Result, expected, random_case
 
