@@ -13,7 +13,7 @@ import maven
 import selection
 from apache_hadoop import client_libraries
 from local_cluster import BIN, LocalCluster
-from waiting import wait_until
+from waiting import WaitTimeout, wait_until
 
 FAST_DEATH = ("--set", "dfs.heartbeat_interval=200ms", "--set", "dfs.datanode_dead_after=3s")
 # The manual promises full replication so many seconds after a node is declared dead.
@@ -69,7 +69,13 @@ class OpenFiles(unittest.TestCase):
             return found["healthy"] and found["under_replicated"] == 0
 
         began = time.monotonic()
-        wait_until(is_whole, f"the full replication of {path}", REPAIR_SECONDS, interval=0.5)
+        try:
+            wait_until(is_whole, f"the full replication of {path}", REPAIR_SECONDS, interval=0.5)
+        except WaitTimeout:
+            print(self.cluster.run("tusk", "fsck", path, "-openforwrite", "-files", "-blocks", "-locations").stdout)
+            for log in sorted((self.cluster.directory / "logs").rglob("*.log")):
+                print(log.name, *log.read_text().splitlines()[-25:], sep="\n")
+            raise
         print(f"{path} was repaired after {time.monotonic() - began:.1f} s", flush=True)
 
 
