@@ -110,15 +110,20 @@ class FileLister {
     if (!IsGlobPattern(name) && !is_last) return AddMatches(base + "/" + name, names.subspan(1), depth);
     TUSK_ASSIGN(Entries entries, List(base, /*checks_layout=*/!is_last || is_recursive || name == "*", depth));
     if (is_recursive && !is_last) TUSK_TRY(AddMatches(base, names.subspan(1), depth + 1));
+    // A file named * must not hide its neighbors.
+    const auto has_this_name = [&](const dfs::FileStatus& entry) { return BaseNameOf(entry.path) == name; };
+    const bool has_star = name.find('*') != std::string::npos;
+    const bool is_literal = !IsGlobPattern(name) || (!has_star && std::ranges::any_of(entries, has_this_name));
+    const bool names_directories = IsGlobPattern(name) && (is_literal || name.find_first_of("*?") == std::string::npos);
     for (dfs::FileStatus& entry : entries) {
       const std::string own(BaseNameOf(entry.path));
-      if (IsGlobPattern(name) ? !dfs::GlobMatches(name, own) : name != own) continue;
+      if (is_literal ? name != own : !dfs::GlobMatches(name, own)) continue;
       if (!entry.is_directory) {
         if (is_last) TUSK_TRY(AddFile(std::move(entry)));
       } else if (is_recursive || !is_last) {
         TUSK_TRY(AddMatches(entry.path, names.subspan(is_recursive ? 0 : 1), depth + 1));
-      } else if (IsPartitionName(own)) {
-        TUSK_TRY(AddDirectory(entry.path, /*in_partition=*/true, depth + 1));
+      } else if (IsPartitionName(own) || names_directories) {
+        TUSK_TRY(AddDirectory(entry.path, /*in_partition=*/IsPartitionName(own), depth + 1));
       }
     }
     return OkStatus();

@@ -212,6 +212,22 @@ TEST(LocationPatterns, LeaveTheBracesOfAnExistingDirectory) {
   EXPECT_EQ(found[0].status.path, "/{a}/sub/x");
 }
 
+TEST(LocationPatterns, LeaveTheBracketsOfAnExistingName) {
+  tusk::testing::FakeFileSystem fs;
+  for (const char* path : {"/s[1].csv", "/s1.csv", "/k[1]/x", "/k1/x", "/all/*", "/all/x"}) fs.Put(path, "x");
+  const auto paths = [&](const std::string& location) {
+    std::string listed;
+    const auto found = ListDataFiles(fs, location);
+    for (const auto& file : found.value()) listed += file.status.path + " ";
+    return listed;
+  };
+  EXPECT_EQ(paths("/s[1].csv"), "/s[1].csv ");
+  EXPECT_EQ(paths("/s[12].csv"), "/s1.csv ");
+  for (const char* location : {"/k[1]", "/k[1]/**", R"(/k\[1\])"}) EXPECT_EQ(paths(location), "/k[1]/x ") << location;
+  EXPECT_EQ(paths("/k[12]"), "/k1/x ");
+  EXPECT_EQ(paths("/all/*"), "/all/* /all/x ");
+}
+
 TEST(LocationPatterns, DoNotLeaveTheirDirectoryThroughBraces) {
   tusk::testing::FakeFileSystem fs;
   fs.Put("/in/a/x", "x");
