@@ -147,7 +147,7 @@ Result<std::string> Upload::DefineSource(const json::object& request, const Opti
     return InvalidArgument("the file has " + std::to_string(detected.size()) + " columns, but the request has " +
                            std::to_string(wanted.size()));
   }
-  std::string declared, selected;
+  std::string declared, selected, positions;
   bool has_other_type = false;
   for (size_t i = 0; i < wanted.size(); ++i) {
     if (wanted[i].type != detected[i].type) {
@@ -155,10 +155,12 @@ Result<std::string> Upload::DefineSource(const json::object& request, const Opti
       TUSK_TRY(CheckTypeName(*connection_, wanted[i]));
     }
     declared += (i == 0 ? "" : ", ") + FormatSql("{} {}\n", SqlName(detected[i].name), RawSql(wanted[i].type));
-    selected += (i == 0 ? "" : ", ") + FormatSql("{} AS {}", SqlName(detected[i].name), SqlName(wanted[i].name));
+    selected += (i == 0 ? "" : ", ") + FormatSql("c{} AS {}", i, SqlName(wanted[i].name));
+    positions += (i == 0 ? "" : ", ") + FormatSql("c{}", i);
   }
   if (has_other_type) TUSK_TRY(DefineExternalTable(declared, options));
-  return "SELECT " + selected + " FROM pg_temp.upload";
+  // A name in the file can be longer than the 63 bytes that a statement can spell.
+  return FormatSql("SELECT {} FROM pg_temp.upload AS upload ({})", RawSql(selected), RawSql(positions));
 }
 
 Result<json::object> Upload::DescribeForm(const OptionList& options) {

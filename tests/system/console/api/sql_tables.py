@@ -81,6 +81,11 @@ def check_an_upload_can_be_corrected(cluster):
     refusal(400, "already exists", ann.post, f"/uploads/{upload}/create", schema="public", table="taken", options={"dates": "dmy"})
     ann.post(f"/uploads/{upload}/close")
 
+    upload = ann.upload("survey.csv", ("é" * 40 + ",n\n5,1\n").encode())
+    renamed = [{"name": name, "type": "bigint"} for name in ("score", "n")]
+    assert ann.post(f"/uploads/{upload}/preview", columns=renamed)["rows"] == [["5", "1"]]
+    ann.post(f"/uploads/{upload}/close")
+
     # The bad value comes after the sample from which the types are detected.
     upload = ann.upload("late.csv", b"n,filler\n" + (b"1," + b"x" * 100 + b"\n") * 50000 + b"many,x\n")
     assert ann.post(f"/uploads/{upload}/preview")["columns"][0]["type"] == "bigint"
