@@ -3,6 +3,7 @@
 #include "common/base/json_text.h"
 #include "common/base/try.h"
 #include "common/base/utf8.h"
+#include "common/text/qualified_name.h"
 #include "ingest/client/stream_writer.h"
 
 namespace tusk::sql {
@@ -17,8 +18,8 @@ Status CallUntil(std::chrono::milliseconds timeout, client::IngestService& servi
 }  // namespace
 
 Result<std::string> PathOfTable(std::string_view table) {
-  const size_t dot = table.find('.');
-  const std::string schema(dot == table.npos ? "public" : table.substr(0, dot)), name(table.substr(dot + 1));
+  const auto [qualifier, name] = text::SplitQualifiedName(table, text::UnquotedName::kAsWritten);
+  const std::string schema = qualifier.value_or("public");
   if (schema.empty() || name.empty() || table.find('/') != table.npos || !IsUtf8(table))
     return InvalidArgument(QuoteJson(table) + " is not the name of a table; write SCHEMA.TABLE, or TABLE for one in public");
   return "projects/tusk/datasets/" + schema + "/tables/" + name;

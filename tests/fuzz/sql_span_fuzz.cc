@@ -1,6 +1,7 @@
 // SQL's strings, names and comments: any quoted value is exactly one span, and a span ends alike if it arrives line by line.
 #include <glog/logging.h>
 
+#include "common/text/qualified_name.h"
 #include "common/text/sql_quoting.h"
 #include "common/text/sql_span.h"
 #include "tests/fuzz/seeds.h"
@@ -31,6 +32,13 @@ void CheckDialect(std::string_view input, text::SqlDialect dialect, const text::
   }
 }
 
+void CheckQualifiedName(std::string_view input) {
+  CHECK_LE(text::SplitQualifiedName(input, text::UnquotedName::kAsWritten).table.size(), input.size());
+  const std::string quoted = text::QuoteSqlName(input);
+  const auto name = text::SplitQualifiedName(quoted + "." + quoted, text::UnquotedName::kLowerCase);
+  CHECK(name.schema == input && name.table == input) << quoted;
+}
+
 }  // namespace
 
 std::vector<std::string> Seeds() {
@@ -51,5 +59,6 @@ extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
   fuzz::CheckDialect(input, text::SqlDialect::kMysql, text::kMysqlSyntax);
   fuzz::CheckDialect(input, text::SqlDialect::kHive, text::kHiveSyntax);
   fuzz::CheckSpans(input, text::kSparkSyntax);
+  fuzz::CheckQualifiedName(input);
   return 0;
 }

@@ -3,6 +3,7 @@
 #include "common/base/try.h"
 #include "common/text/ascii.h"
 #include "common/text/sql_template.h"
+#include "ingest/databases/sqoop/hive_table_name.h"
 
 namespace tusk::databases {
 namespace {
@@ -50,14 +51,10 @@ Status CheckStagingFlags(const Flags& flags) {
   return OkStatus();
 }
 
-// As in Hive, names are in lower case.
 Status ChooseTableOfTusk(const Flags& flags, ExportOptions& options) {
-  auto parts = SplitList(text::ToLower(flags.Get("hcatalog-table")), '.');
-  if (flags.Has("hcatalog-database")) parts.insert(parts.begin(), text::ToLower(flags.Get("hcatalog-database")));
-  if (parts.empty() || parts.size() > 2)
-    return InvalidArgument("--hcatalog-table wants TABLE, or SCHEMA.TABLE without --hcatalog-database");
-  if (parts.size() == 2) options.table = FormatSql("{}.", SqlName(parts[0] == "default" ? "public" : parts[0]));
-  options.table += text::QuoteSqlName(parts.back());
+  TUSK_ASSIGN(const HiveTableName name,
+              ParseHiveTableName("--hcatalog", flags.Get("hcatalog-database"), flags.Get("hcatalog-table")));
+  options.table = name.ToSql();
   const auto keys = SplitList(flags.Get("hcatalog-partition-keys")), values = SplitList(flags.Get("hcatalog-partition-values"));
   if (keys.size() != values.size()) return InvalidArgument("--hcatalog-partition-values needs one value for each key");
   for (size_t i = 0; i < keys.size(); ++i)

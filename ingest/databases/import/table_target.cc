@@ -9,6 +9,7 @@
 #include "common/text/sql_template.h"
 #include "ingest/databases/import/parallel_copy.h"
 #include "ingest/databases/import/target.h"
+#include "ingest/databases/sqoop/hive_table_name.h"
 #include "ingest/databases/sqoop/tool.h"
 
 namespace tusk::databases {
@@ -17,21 +18,15 @@ namespace {
 // As in Hive, the names of the target are in lower case.
 std::string TargetName(const std::string& name) { return text::QuoteSqlName(text::ToLower(name)); }
 
-Result<std::string> TargetTableName(const ImportOptions& options, const Source& source) {
-  auto parts = options.hive_table.empty() ? std::vector{source.table().name} : SplitList(options.hive_table, '.');
-  if (!options.hive_database.empty()) parts.insert(parts.begin(), options.hive_database);
-  if (parts.size() == 1) return TargetName(parts[0]);
-  if (parts.size() != 2) return InvalidArgument("--hive-table wants TABLE, or SCHEMA.TABLE without --hive-database");
-  return (text::ToLower(parts[0]) == "default" ? "public" : TargetName(parts[0])) + "." + TargetName(parts[1]);
-}
-
 class TableTarget final : public Target {
  public:
   TableTarget(const ImportOptions& options, std::unique_ptr<PostgresConnection> gateway)
       : options_(options), gateway_(std::move(gateway)) {}
 
   Result<std::string> Begin(const Source& source) override {
-    TUSK_ASSIGN(table_, TargetTableName(options_, source));
+    TUSK_ASSIGN(const HiveTableName name,
+                ParseHiveTableName("--hive", options_.hive_database, options_.hive_table, source.table().name));
+    table_ = name.ToSql();
     if (!tables_.insert(table_).second)
       return FailedPrecondition("two tables would be named " + table_ + "; use --exclude-tables");
     columns_ = source.columns();

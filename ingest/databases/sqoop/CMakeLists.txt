@@ -1,4 +1,4 @@
-tusk_library(ingest_databases_flags SOURCES delimiters.cc flags.cc record_parser.cc DEPS tusk::common_base)
+tusk_library(ingest_databases_flags SOURCES delimiters.cc flags.cc hive_table_name.cc record_parser.cc DEPS tusk::common_base tusk::common_text)
 if(NOT TUSK_HAS_DATABASES)
   return()
 endif()

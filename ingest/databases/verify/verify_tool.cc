@@ -8,6 +8,7 @@
 #include "common/text/ascii.h"
 #include "common/text/sql_template.h"
 #include "ingest/databases/drivers/snapshot.h"
+#include "ingest/databases/sqoop/hive_table_name.h"
 #include "ingest/databases/verify/aligned_snapshots.h"
 #include "ingest/databases/verify/table_check.h"
 #include "sqlgateway/storage/remote/subscription.h"
@@ -44,16 +45,13 @@ Result<VerifiedSnapshot> TakePlainSnapshots(const Address& address, const std::v
 
 Result<Verification> PrepareImportedTable(const Flags& flags, const config::Config& config, Connection& gateway) {
   if (!flags.Has("table")) return InvalidArgument("name what to compare: --subscription, or --connect and --table");
-  TableCheck check{
-      .source = {flags.Get("schema"), flags.Get("table")},
-      .copy = {text::ToLower(flags.Get("hive-database")), text::ToLower(flags.Get("hive-table", flags.Get("table")))},
-      .columns = SplitList(flags.Get("columns")),
-      .key = SplitList(flags.Get("key")),
-      .where = flags.Get("where")};
-  if (const size_t point = check.copy.name.find('.'); point != std::string::npos && flags.Has("hive-table")) {
-    if (flags.Has("hive-database")) return InvalidArgument("--hive-table wants TABLE, or SCHEMA.TABLE without --hive-database");
-    check.copy = {check.copy.name.substr(0, point), check.copy.name.substr(point + 1)};
-  }
+  TUSK_ASSIGN(const HiveTableName copy,
+              ParseHiveTableName("--hive", flags.Get("hive-database"), flags.Get("hive-table"), flags.Get("table")));
+  TableCheck check{.source = {flags.Get("schema"), flags.Get("table")},
+                   .copy = {copy.schema, copy.table},
+                   .columns = SplitList(flags.Get("columns")),
+                   .key = SplitList(flags.Get("key")),
+                   .where = flags.Get("where")};
   if (check.copy.schema == "default") check.copy.schema = "public";
   TUSK_ASSIGN(const Address address, DatabaseAddress(flags, config));
   TUSK_ASSIGN(auto source, TakePlainSnapshots(address, {check.source}, gateway, check.copy));

@@ -1,13 +1,14 @@
 #include "sqlgateway/execution/warehouse/table_name.h"
 
 #include <charconv>
-#include <utility>
+
+#include "common/text/qualified_name.h"
 
 namespace tusk::sql::warehouse {
 
 Result<TableName> ParseTableName(const std::string& text) {
   TableName table;
-  const size_t at = text.rfind('@');
+  const size_t at = text.ends_with('"') ? text.npos : text.rfind('@');
   std::string name = text.substr(0, at);
   if (at != text.npos) {
     const std::string version = text.substr(at + 1);
@@ -15,10 +16,10 @@ Result<TableName> ParseTableName(const std::string& text) {
     if (error != std::errc() || end != version.data() + version.size() || table.version < 0)
       return InvalidArgument("\"" + text + "\" names no table: behind @ stands a version, such as " + name + "@12");
   }
-  const size_t dot = name.find('.');
-  if (dot != name.npos) table.name.schema = name.substr(0, dot);
-  table.name.name = dot == name.npos ? std::move(name) : name.substr(dot + 1);
-  if (table.name.name.empty() || (dot != text.npos && table.name.schema.empty()) || text.find('/') != text.npos)
+  const auto parts = text::SplitQualifiedName(name, text::UnquotedName::kAsWritten);
+  if (parts.schema) table.name.schema = *parts.schema;
+  table.name.name = parts.table;
+  if (parts.table.empty() || parts.schema == "" || text.find('/') != text.npos)
     return InvalidArgument("\"" + text + "\" names no table; write SCHEMA.TABLE, or TABLE alone");
   return table;
 }

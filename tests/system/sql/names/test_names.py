@@ -164,11 +164,11 @@ class Mixed(unittest.TestCase):
     def test_sqoop(self) -> None:
         source = ["--connect", server.url, "--username", "writer", "--password", PASSWORD, "--table", self.name("t")]
         schema = ["--", "--schema", self.schema]
-        cluster.tusk("sqoop", "import", *source, "--hive-import", "--hive-table", "imported", *schema)
-        self.addCleanup(self.execute, "DROP TABLE public.imported")
-        self.assert_answer("SELECT * FROM public.imported ORDER BY 1")
+        cluster.tusk("sqoop", "import", *source, "--hive-import", "--hive-table", self.fill("public.<u>"), *schema)
+        self.addCleanup(self.execute, "DROP TABLE public.<u>")
+        self.assert_answer("SELECT * FROM public.<u> ORDER BY 1")
         self.answer(self.postgres, "TRUNCATE <t>")
-        cluster.tusk("sqoop", "export", *source, "--hcatalog-table", "imported", *schema)
+        cluster.tusk("sqoop", "export", *source, "--hcatalog-table", self.fill("public.<u>"), *schema)
         self.compare(ALL_ROWS)
 
     def test_profile(self) -> None:

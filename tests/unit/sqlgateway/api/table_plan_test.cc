@@ -40,6 +40,11 @@ TEST(TablePlan, ReadsNamesWithSchemaAndVersion) {
   ASSERT_TRUE(name.ok());
   EXPECT_EQ(name->name, (dialect::Name{"shop", "visits"}));
   EXPECT_EQ(name->version, 12);
+  // PostgreSQL's parse_ident() gives these parts.
+  const auto quoted = warehouse::ParseTableName(R"("a.b"."C""@d")");
+  EXPECT_EQ(quoted->name.schema, "a.b");
+  EXPECT_EQ(quoted->name.name, "C\"@d");
+  EXPECT_EQ(warehouse::ParseTableName(R"("x.y"@3)")->name.name, "x.y");
   EXPECT_EQ(warehouse::ParseTableName("visits")->version, -1);
   for (const char* wrong : {"", "shop.", ".visits", "visits@", "visits@x", "visits@-1", "visits@1x", "/user/visits"})
     EXPECT_FALSE(warehouse::ParseTableName(wrong).ok()) << wrong;
