@@ -5,6 +5,8 @@
 #include <span>
 
 #include "common/base/try.h"
+#include "common/text/ascii.h"
+#include "common/text/delimited.h"
 
 namespace tusk::flow {
 namespace {
@@ -36,6 +38,36 @@ Result<HourTexts> ExpandHourTexts(const TomlDefinition& flow, std::span<const Te
   return texts;
 }
 
+// Returns the parts of a script that say what it removes or replaces. Words and semicolons in strings only add more parts.
+std::vector<std::string> ReplacingClauses(const std::string& script) {
+  constexpr std::string_view kWords[] = {"delete", "drop", "merge", "overwrite", "rmf", "truncate", "update"};
+  const std::string lower = text::ToLower(script);
+  std::vector<std::string> clauses;
+  for (const std::string_view statement : text::SplitNonEmpty(lower, ";")) {
+    for (const std::string_view word : text::SplitNonEmpty(statement, text::kWhitespace)) {
+      if (std::ranges::count(kWords, word) == 0) continue;
+      const std::string_view rest = statement.substr(static_cast<size_t>(word.data() - statement.data()));
+      clauses.emplace_back(word == "overwrite" ? rest.substr(0, rest.find("select")) : rest);
+      break;
+    }
+  }
+  return clauses;
+}
+
+// Whether the two runs write the same for different hours, in the whole text or in a clause that replaces data.
+bool ConfusesHours(const HourTexts& own, const HourTexts& other) {
+  if (own.plain == other.plain) return own.marked != other.marked;
+  const auto own_plain = ReplacingClauses(own.plain);
+  const auto own_marked = ReplacingClauses(own.marked);
+  const auto other_plain = ReplacingClauses(other.plain);
+  const auto other_marked = ReplacingClauses(other.marked);
+  const size_t count = std::min({own_plain.size(), own_marked.size(), other_plain.size(), other_marked.size()});
+  for (size_t i = 0; i < count; ++i) {
+    if (own_plain[i] == other_plain[i] && own_marked[i] != other_marked[i]) return true;
+  }
+  return false;
+}
+
 // The other run counts even if it has not executed, because a backfill or a rerun may execute it later.
 Status CheckDiffersFromFirstHour(const TomlDefinition& flow, std::span<const Template> templates, const std::string& subject,
                                  RunContext context) {
@@ -48,8 +80,8 @@ Status CheckDiffersFromFirstHour(const TomlDefinition& flow, std::span<const Tem
   const auto next = [&](int64_t after_s) { return flow.cron ? flow.NextTime(after_s).value_or(own_s) : after_s + 60; };
   for (earlier.time_s = next(own_s - kRepeatedHourReachSeconds); earlier.time_s < own_s; earlier.time_s = next(earlier.time_s)) {
     TUSK_ASSIGN(const HourTexts other, ExpandHourTexts(flow, templates, context));
-    if (other.plain != own.plain || other.marked == own.marked) continue;
-    return InvalidArgument(subject + " is the same as in the run at " + FormatTime(earlier.time_s, *flow.options.zone) +
+    if (!ConfusesHours(own, other)) continue;
+    return InvalidArgument(subject + " names the same hour as in the run at " + FormatTime(earlier.time_s, *flow.options.zone) +
                            ", because the end of daylight saving repeats an hour, so the step could replace that run's " +
                            "output; add the offset from UTC, as in ${hour:%FT%H%z}, and rerun it");
   }

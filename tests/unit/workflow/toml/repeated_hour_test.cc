@@ -25,6 +25,8 @@ TEST(RepeatedHour, OnlyTheFirstRunMayWriteToItsName) {
                                StepThatMakes("${out}"),
                                "hive = 'INSERT OVERWRITE TABLE t PARTITION (h = ${hour}) SELECT 1'",
                                "sql = 'DELETE FROM t WHERE h = ${hour}'",
+                               "sql = 'DELETE FROM t WHERE h = ${hour}; INSERT INTO t VALUES (${hour}, ${time})'",
+                               "hive = 'INSERT OVERWRITE TABLE t PARTITION (h = ${hour}) SELECT ${time}'",
                                "pig = 'rmf ${out}'",
                                "import = ['--delete-target-dir', '--target-dir', '${out}']"};
   for (const std::string& step : steps) {
@@ -47,6 +49,7 @@ TEST(RepeatedHour, LeavesStepsAloneThatReplaceNoOtherHour) {
   for (const char* const path : {"/latest", "/o/${day}", "/o/${time:%F}", "/o/${time}", "/o/${hour:%s}"})
     EXPECT_EQ(ResolveInAutumn(StepThatMakes(path), "01:00").status(), OkStatus()) << path;
   EXPECT_TRUE(ResolveInAutumn(StepThatMakes("/o/${hour-1}"), "02:00", "0 3 * * *").ok());
+  EXPECT_TRUE(ResolveInAutumn("sql = 'DELETE FROM t WHERE at = ${time}; INSERT INTO t VALUES (${hour}, ${time})'", "01:00").ok());
   EXPECT_TRUE(ResolveInAutumn("run = 'echo ${hour}'", "01:00").ok());
 }
 
