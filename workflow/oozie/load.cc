@@ -194,6 +194,7 @@ Result<LoadedJob> LoadFromCluster(Properties properties, const std::string& user
     const Code code = found.status().code();
     if (found.ok() ? found->is_directory : code == Code::kNotFound || code == Code::kNotADirectory)
       return std::optional<std::string>();
+    TUSK_TRY(found.status());
     TUSK_ASSIGN(std::string bytes, dfs::ReadWholeFile(files, path, kMaxSourceBytes));
     return std::optional(std::move(bytes));
   };
