@@ -7,6 +7,7 @@
 
 #include "common/base/clock.h"
 #include "common/base/try.h"
+#include "dfs/client/uri.h"
 #include "mapreduce/client/staging_layout.h"
 #include "mapreduce/datastream/checkpoint/dfs_stream_files.h"
 #include "mapreduce/datastream/checkpoint/savepoint.h"
@@ -43,7 +44,8 @@ Result<SavedState> SaveState(Streams& streams, const StreamFacts& facts, const s
                                 " was stopped while one of its outputs took nothing, and has records for it; submit it again "
                                 "when the receiver is back, and save it then");
   }
-  const std::string folder = target.empty() ? facts.folder + "/savepoints" : target;
+  TUSK_ASSIGN(const std::string folder,
+              dfs::AbsolutePath(streams.files(), target.empty() ? facts.folder + "/savepoints" : target));
   SavedState saved{folder + "/savepoint-" + facts.folder.substr(facts.folder.rfind('/') + 1) + "-" + MomentName()};
   int checks_left = facts.runs() ? kSinkChecks : 0;
   const auto wait = [&checks_left] {

@@ -97,8 +97,10 @@ class FileLines final : public SplitReader<std::string_view> {
     if (!in_) {
       const dfs::FileStatus* const file = look_();
       if (file == nullptr) {
-        return NotFound("a file is gone, and the stream had read it to offset " +
-                        std::to_string(is_decoded_ ? position_ : read_) + " only: " + path_);
+        return NotFound(
+            "a file is gone, and the stream had read it to offset " + std::to_string(is_decoded_ ? position_ : read_) +
+            " only: " +
+            (path_.empty() ? "it was in the input when the state was saved; restore it, or give the same input as then" : path_));
       }
       path_ = file->path;
       auto in = files_->Open(path_);
