@@ -91,6 +91,7 @@ SELECT * FROM <u> WHERE <c> = <text b>
 CATALOG = """
 COMMENT ON COLUMN <t>.<c> IS <text a>
 CREATE INDEX <i> ON <t> (<c>)
+REVOKE ALL ON <t> FROM PUBLIC
 GRANT SELECT (<c>) ON <t> TO PUBLIC
 SELECT current_schema(), <regclass t>::regclass::text AS name, col_description(<regclass t>::regclass, 2)
 SELECT column_name FROM information_schema.columns WHERE table_schema = <text s> AND table_name = <text t> ORDER BY ordinal_position
