@@ -1,5 +1,6 @@
 #include "common/rpc/connection.h"
 
+#include <poll.h>
 #include <sys/socket.h>
 
 #include <algorithm>
@@ -26,6 +27,11 @@ std::string NameOf(const TcpSocket& socket) {
   return remote.address().to_string() + ":" + std::to_string(remote.port());
 }
 
+bool HasPeerClosed(int fd) {
+  pollfd entry{.fd = fd, .events = POLLRDHUP, .revents = 0};
+  return ::poll(&entry, 1, 0) > 0;
+}
+
 }  // namespace
 
 Connection::Connection(TcpSocket socket, net::TlsStream::Side side)
@@ -43,6 +49,9 @@ void Connection::Start() {
     if (net::SpeaksPlain(self->socket_.native_handle())) {
       self->tls_.reset();
       self->OnPlainPeer();
+    } else if (HasPeerClosed(self->socket_.native_handle())) {
+      // The handshake cannot finish, and its key exchange would delay the peers that still wait.
+      return self->Fail(Unavailable("the peer closed the connection before the TLS handshake"));
     }
     self->Read();
   });

@@ -2,6 +2,8 @@
 
 #include <glog/logging.h>
 #include <kj/exception.h>
+#include <sys/socket.h>
+#include <unistd.h>
 
 #include <algorithm>
 #include <array>
@@ -18,6 +20,7 @@ namespace tusk::rpc {
 namespace {
 
 constexpr size_t kMaxIdleRunners = 1024;
+constexpr size_t kBacklogAcceptsPerRound = 32;
 constexpr size_t kReplyScratchWords = 64;
 constexpr std::chrono::milliseconds kPauseAfterAcceptError{50};
 
@@ -37,6 +40,33 @@ Status FromCurrentException(const std::string& method) {
     return Internal("the handler of " + method + " failed: " + error.what());
   } catch (...) {
     return Internal("the handler of " + method + " failed with an exception of unknown type");
+  }
+}
+
+void StartAccepted(const std::shared_ptr<Server::Impl>& server, TcpSocket socket) {
+  boost::system::error_code gone;
+  const auto remote = socket.remote_endpoint(gone);
+  if (gone) return;
+  net::ApplyOptions(socket.native_handle(), {}, remote.address().is_loopback());
+  const auto connection = std::make_shared<ServerConnection>(std::move(socket), server);
+  server->connections.insert(connection);
+  connection->Start();
+}
+
+// With one accept per round of a busy loop, peers would time out in the backlog and refill it by reconnecting.
+// async_accept has made the listener non-blocking, and its next call reports an error that lasts.
+void AcceptBacklog(const std::shared_ptr<Server::Impl>& server) {
+  for (size_t i = 0; i < kBacklogAcceptsPerRound; ++i) {
+    const int fd = ::accept4(server->acceptor.native_handle(), nullptr, nullptr, SOCK_CLOEXEC);
+    if (fd < 0) return;
+    TcpSocket socket(server->acceptor.get_executor());
+    boost::system::error_code error;
+    socket.assign(asio::ip::tcp::v4(), fd, error);
+    if (error) {
+      ::close(fd);
+      return;
+    }
+    StartAccepted(server, std::move(socket));
   }
 }
 
@@ -87,13 +117,8 @@ Task<void> Server::Impl::AcceptLoop(std::shared_ptr<Impl> self) {
       if (!slept.ok()) co_return;
       continue;
     }
-    boost::system::error_code gone;
-    const auto remote = socket.remote_endpoint(gone);
-    if (gone) continue;
-    net::ApplyOptions(socket.native_handle(), {}, remote.address().is_loopback());
-    const auto connection = std::make_shared<ServerConnection>(std::move(socket), self);
-    self->connections.insert(connection);
-    connection->Start();
+    StartAccepted(self, std::move(socket));
+    AcceptBacklog(self);
   }
 }
 

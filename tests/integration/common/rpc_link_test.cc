@@ -1,7 +1,11 @@
 // Connections over time: idle ones are closed, silent peers noticed, keepalives answered.
 #include <poll.h>
+#include <sys/socket.h>
+
+#include <boost/asio/post.hpp>
 
 #include "common/net/socket.h"
+#include "common/net/wire_security.h"
 #include "common/rpc/frame.h"
 #include "tests/integration/common/echo_fixture.h"
 
@@ -49,6 +53,50 @@ TEST_F(Links, ServerClosesAConnectionWithoutFrames) {
   const auto read = socket->ReadSome(byte);
   ASSERT_TRUE(read.ok()) << read.status();
   EXPECT_EQ(*read, 0U);
+}
+
+class SecuredBacklog : public EchoFixture {
+ protected:
+  SecuredBacklog() {
+    net::WireSecurity::Credentials credentials;
+    credentials.secret.emplace().fill(std::byte{1});
+    net::WireSecurity::Use(net::WireSecurity::Make(credentials).value());
+  }
+  ~SecuredBacklog() override { net::WireSecurity::Use(nullptr); }
+
+  // The peers connect on the server's loop, so all of them wait in the backlog. Each sends its ClientHello and gives up.
+  Task<Status> AbandonHandshakes(size_t peers, int rounds) {
+    for (size_t i = 0; i < peers; ++i) AbandonHandshake();
+    for (int i = 0; i < rounds; ++i) co_await asio::post(server_loop_.context(), asio::use_awaitable);
+    for (const net::Socket& socket : abandoned_) {
+      pollfd entry{.fd = socket.fd(), .events = POLLIN, .revents = 0};
+      if (::poll(&entry, 1, 5'000) != 1) co_return Unavailable("a connection is still in the backlog");
+    }
+    co_return OkStatus();
+  }
+
+  void AbandonHandshake() {
+    abandoned_.push_back(net::Socket::Connect(peer_, 5s, {.foreign = true}).value());
+    const int fd = abandoned_.back().fd();
+    const auto tls = net::WireSecurity::Secure(fd, net::TlsStream::Side::kClient, net::TlsStream::Use::kMessages);
+    EXPECT_EQ(tls->Handshake().wait, net::TlsStream::Wait::kReadable);
+    EXPECT_EQ(::shutdown(fd, SHUT_WR), 0);
+  }
+
+  std::vector<net::Socket> abandoned_;
+};
+
+TEST_F(SecuredBacklog, IsDrainedInFewRoundsWithoutHandshakesForClosedPeers) {
+  StartServer();
+  const Status drained = server_loop_.RunBlocking(AbandonHandshakes(100, 20));
+  EXPECT_TRUE(drained.ok()) << drained;
+  size_t answered = 0;
+  for (const net::Socket& socket : abandoned_) {
+    char byte = 0;
+    if (::recv(socket.fd(), &byte, 1, MSG_DONTWAIT) > 0) ++answered;
+  }
+  EXPECT_EQ(answered, 0U);
+  EXPECT_TRUE(CallNumber(kEcho, 1).ok());
 }
 
 // A peer made by hand: accepts one connection and shows what the client does with it.
