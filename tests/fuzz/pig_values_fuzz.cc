@@ -88,7 +88,7 @@ std::vector<std::string> Seeds() {
 
 extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
   using namespace tusk::fuzz;
-  const std::string input = text::ReplaceInvalidUtf8(View(data, size));
+  const std::string input = tusk::text::ReplaceInvalidUtf8(View(data, size));
   CHECK(tusk::IsUtf8(input));
   CHECK_EQ(input == View(data, size), tusk::IsUtf8(View(data, size)));
   static const Schema kTypes = FuzzedTypes();
