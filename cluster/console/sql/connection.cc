@@ -1,6 +1,7 @@
 #include "cluster/console/sql/connection.h"
 
 #include <poll.h>
+#include <sys/socket.h>
 
 #include <cstdlib>
 #include <utility>
@@ -77,7 +78,11 @@ Result<ResultPointer> GatewayConnection::NextResult(const std::function<Status()
 
 Status GatewayConnection::Receive() {
   if (*gateway_.is_stopping) return Unavailable("the console is stopping");
-  if (is_abandoned_) return Unavailable("the connection to the SQL gateway was closed while a statement ran");
+  if (is_abandoned_) {
+    // Otherwise libpq would send Terminate, after which the gateway lets the statement finish.
+    ::shutdown(PQsocket(get()), SHUT_RDWR);
+    return Unavailable("the connection to the SQL gateway was closed while a statement ran");
+  }
   pollfd socket{PQsocket(get()), POLLIN, 0};
   ::poll(&socket, 1, kReceiveWaitMs);
   return PQconsumeInput(get()) == 0 ? LostConnection(get()) : OkStatus();
