@@ -22,6 +22,7 @@ class RandomEvents {
       case 1: return Silence(node);
       case 2: return FailOver();
       case 3: return KillOldestJob();
+      case 4: return SilenceInIdleCluster(node);
       default: return EndAttempt(node);
     }
   }
@@ -53,6 +54,14 @@ class RandomEvents {
       }
       driver_.Pass(std::chrono::seconds(1));
     }
+  }
+
+  // The end of an attempt also refreshes its tracker's slots, so only an idle tracker shows what its death alone does.
+  void SilenceInIdleCluster(int silent) {
+    while (!driver_.table.unfinished().empty()) KillOldestJob();
+    // The scheduling round for this job brings the cached slots up to date.
+    driver_.Submit(SpecOf(1, 0));
+    Silence(silent);
   }
 
   // The trackers keep their attempts, and lose their map output.
