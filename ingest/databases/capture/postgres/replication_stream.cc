@@ -20,9 +20,11 @@ ReplicationStream::ReplicationStream(std::unique_ptr<PostgresSession> session, p
     : session_(std::move(session)), received_(confirmed), confirmed_(confirmed) {
   reporter_ = std::thread([this] {
     std::unique_lock lock(mutex_);
+    bool can_send = true;
     // The replies show that the server lives. The reader finds a broken connection by itself.
     while (!stop_signal_.wait_for(lock, kReportInterval, [this] { return is_stopped_; })) {
-      if (!SendStatus(true).ok()) return;
+      ++unanswered_reports_;
+      if (can_send) can_send = SendStatus(true).ok();
     }
   });
 }
@@ -69,19 +71,19 @@ Result<const pgoutput::Message*> ReplicationStream::Next(std::chrono::steady_clo
   char* bytes = nullptr;
   int size = 0;
   while ((size = PQgetCopyData(handle, &bytes, 1)) == 0) {
+    const bool is_overdue = unanswered_reports_ * kReportInterval > kMaxSilence;
     lock.unlock();
     if (!session_->AwaitBytes({})) {
       const auto began = std::chrono::steady_clock::now();
       std::this_thread::sleep_for(kGatheringPause);
       const auto wait = std::chrono::ceil<std::chrono::milliseconds>(deadline - began);
       if (!session_->AwaitBytes(std::clamp(wait, kGatheringPause, kLongestWait))) {
-        silence_ += std::chrono::steady_clock::now() - began;
-        if (silence_ > kMaxSilence) return session_->Silence();
+        if (is_overdue) return session_->Silence();
         return static_cast<const pgoutput::Message*>(nullptr);
       }
     }
-    silence_ = {};
     lock.lock();
+    unanswered_reports_ = 0;
     if (PQconsumeInput(handle) != 1) return session_->connection().Failure();
   }
   if (size == -1) return EndOfStream();

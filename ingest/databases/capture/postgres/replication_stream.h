@@ -36,13 +36,13 @@ class ReplicationStream {
   const std::unique_ptr<PostgresSession> session_;
   std::unique_ptr<char, decltype(&PQfreemem)> bytes_{nullptr, PQfreemem};
   pgoutput::Message message_;
-  // How long Next has waited since the last bytes came.
-  std::chrono::steady_clock::duration silence_{};
 
   // It guards libpq's connection, too.
   std::mutex mutex_;
   std::condition_variable stop_signal_;
   bool is_stopped_ = false;
+  // The requests for a reply since the last bytes came. Unlike a clock, they do not count a pause of this process.
+  int unanswered_reports_ = 0;
   pgoutput::Lsn received_, confirmed_;
   std::thread reporter_;
 };
