@@ -1,6 +1,7 @@
 #include "workflow/oozie/dataset.h"
 
 #include <algorithm>
+#include <functional>
 
 #include "common/base/try.h"
 #include "common/text/ascii.h"
@@ -39,9 +40,14 @@ Result<std::string> DateOffset(int64_t time_s, const Arguments& arguments) {
   return FormatOozieTime(AddUnits(time_s + offset_s, unit, count, *Zone::Utc()) - offset_s, offset_s);
 }
 
-Result<std::string> DateTzOffset(int64_t time_s, const Arguments& arguments) {
+Result<std::string> DateTzOffset(const std::string& repeated_hour_shift, int64_t time_s, const Arguments& arguments) {
   TUSK_ASSIGN(const ZonePtr zone, ParseZone(ToText(arguments[1])));
-  return FormatOozieTime(ToLocal(time_s, *zone) - OffsetOfFirst(arguments), OffsetOfFirst(arguments));
+  int64_t local_s = ToLocal(time_s, *zone);
+  if (!repeated_hour_shift.empty() && time_s > FromLocal(local_s, *zone)) {
+    TUSK_ASSIGN(const int64_t hours, ToCount(Value(repeated_hour_shift)));
+    local_s += hours * 3600;
+  }
+  return FormatOozieTime(local_s - OffsetOfFirst(arguments), OffsetOfFirst(arguments));
 }
 
 // What an <instance> means. Without a function, it is a time.
@@ -222,7 +228,7 @@ Scope CoordinatorScope(const Properties& properties, const RunContext* context) 
       {"coord:nominalTime", {}},
       {"coord:actualTime", {}},
       {"coord:dateOffset", OfTime(3, DateOffset)},
-      {"coord:dateTzOffset", OfTime(2, DateTzOffset)},
+      {"coord:dateTzOffset", OfTime(2, std::bind_front(DateTzOffset, ValueOf(properties, kRepeatedHourShiftProperty)))},
       {"coord:formatTime",
        OfTime(2, [](int64_t time_s,
                     const Arguments& given) { return FormatByPattern(time_s, ToText(given[1]), OffsetOfFirst(given)); })},

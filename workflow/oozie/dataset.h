@@ -16,6 +16,9 @@ namespace tusk::flow::oozie {
 // A coordinator's expressions are evaluated twice, so a property may contain an expression.
 Result<std::string> EvaluateTwice(std::string_view text, const Scope& scope);
 
+// The hours that coord:dateTzOffset adds in the second pass of a repeated hour. CheckRepeatedHour sets it to see which values follow.
+inline constexpr const char* kRepeatedHourShiftProperty = "tusk.internal.repeated.hour.shift";
+
 // Returns the functions that a coordinator allows everywhere. Without a context, those that need a run are unknown.
 Scope CoordinatorScope(const Properties& properties, const RunContext* context);
 

@@ -10,6 +10,7 @@
 #include "workflow/oozie/graph.h"
 #include "workflow/oozie/job_id.h"
 #include "workflow/oozie/properties.h"
+#include "workflow/oozie/repeated_hour.h"
 #include "workflow/oozie/sla.h"
 #include "workflow/oozie/workflow_functions.h"
 
@@ -335,8 +336,10 @@ class OozieFlow final : public Flow {
       const auto chosen = std::ranges::find(cases, "true", &Element::Text);
       return Finished({.branch = (chosen == cases.end() ? choices.Find("default") : *chosen)->Attribute("to")});
     }
+    if (&node != &nodes_[0] || !coordinator_) return Action();
+    TUSK_TRY(CheckRepeatedHour(*coordinator_, *context));
     const bool cleans_up = ValueOf(context->run->properties, kCleanupProperty) == std::to_string(context->run->reruns);
-    if (&node != &nodes_[0] || !coordinator_ || !cleans_up) return Action();
+    if (!cleans_up) return Action();
     TUSK_ASSIGN(const std::vector<std::string> outputs, coordinator_->Outputs(*context));
     return outputs.empty() ? Action() : CleanupAction(outputs);
   }

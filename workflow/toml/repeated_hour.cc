@@ -7,12 +7,10 @@
 #include "common/base/try.h"
 #include "common/text/ascii.h"
 #include "common/text/delimited.h"
+#include "workflow/schedule/daylight_saving.h"
 
 namespace tusk::flow {
 namespace {
-
-// Daylight saving is at most two hours, as in Antarctica/Troll, and a run may be at any minute of its hour.
-constexpr int64_t kRepeatedHourReachSeconds = 3 * int64_t{3600};
 
 struct HourTexts {
   std::string plain{}, marked{};

@@ -182,6 +182,34 @@ TEST_F(OozieCoordinator, OnlyTheRerunThatAsksForItDeletesTheOutput) {
   EXPECT_EQ(scripts_[1].second, "exec tusk oozie fs delete /d/02 trash");
 }
 
+// By the IANA database, Berlin repeats 02:00 at 2024-10-27T01:00Z, and Santiago 23:00 at 2024-04-07T03:00Z.
+TEST_F(OozieCoordinator, OnlyTheFirstPassOfARepeatedHourMayUseItsName) {
+  const auto local = [](const std::string& pattern, const std::string& zone = "Europe/Berlin",
+                        const std::string& time = "coord:nominalTime()") {
+    return "${coord:formatTime(coord:dateTzOffset(" + time + ", '" + zone + "'), '" + pattern + "')}";
+  };
+  const auto failed = [&](const std::string& frequency, const std::string& value, const std::string& day = "10-27") {
+    Submit(Xml(frequency, "UTC", day + "T00:00", day + "T05:00", "", value));
+    std::vector<std::string> times;
+    for (const auto& [time_s, run] : Runs()) {
+      if (run.state != RunState::kSucceeded) times.push_back(FormatOozieTime(time_s).substr(11, 5));
+    }
+    EXPECT_EQ(scripts_.size(), Runs().size() - times.size());
+    return times;
+  };
+  EXPECT_THAT(failed(kHourly, local("ddHH")), ElementsAre("01:00"));
+  EXPECT_THAT(Runs().at(In2024("10-27T01:00")).steps[0].result.message,
+              HasSubstr("v is 2702 as in the run at 2024-10-27T00:00Z"));
+  EXPECT_THAT(failed("30", local("HHmm")), ElementsAre("01:00", "01:30"));
+  EXPECT_THAT(failed(kHourly, local("HH", "Europe/Berlin", "coord:dateOffset(coord:nominalTime(), -1, 'HOUR')")),
+              ElementsAre("02:00"));
+  EXPECT_THAT(failed(kHourly, local("HH", "America/Santiago"), "04-07"), ElementsAre("03:00"));
+  EXPECT_THAT(failed(kHourly, local("dd", "America/Santiago"), "04-07"), ElementsAre());
+  EXPECT_THAT(failed("30", local("HH") + "${coord:formatTime(coord:nominalTime(), 'HH')}"), ElementsAre());
+  source_.properties["tusk.allow.repeated.hour"] = "true";
+  EXPECT_THAT(failed(kHourly, local("ddHH")), ElementsAre());
+}
+
 TEST_F(OozieCoordinator, RefusesByName) {
   const auto refusal = [&](const std::string& parts, const std::string& value = "") {
     return Refusal(Xml(kDaily, "UTC", "01-01T00:00", "01-02T00:00", parts, value));
