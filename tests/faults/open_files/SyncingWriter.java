@@ -4,7 +4,7 @@ import org.apache.hadoop.conf.Configuration;
 import org.apache.hadoop.fs.FSDataOutputStream;
 import org.apache.hadoop.fs.Path;
 
-/** Appends each line of its input to a new file with Hadoop's default settings, syncs it, and is idle in between. */
+/** Appends each line of its input to a new file with Hadoop's default settings, syncs it, prints it, and is idle in between. */
 public class SyncingWriter {
   public static void main(String[] arguments) throws Exception {
     Path path = new Path(arguments[0]);
@@ -13,6 +13,7 @@ public class SyncingWriter {
       for (String line; (line = input.readLine()) != null; ) {
         out.writeBytes(line + "\n");
         out.hsync();
+        System.out.println(line);
       }
     }
   }

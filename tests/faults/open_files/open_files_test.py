@@ -23,7 +23,7 @@ REPAIR_SECONDS = 30
 class OpenFiles(unittest.TestCase):
     def start(self, *flags, **options):
         self.cluster = self.enterContext(LocalCluster("--no-console", *FAST_DEATH, *flags, **options))
-        self.inputs, self.written = {}, {}
+        self.inputs, self.written, self.synced = {}, {}, {}
 
     def own(self, process):
         self.enterContext(process)
@@ -40,7 +40,9 @@ class OpenFiles(unittest.TestCase):
     def java_writer(self, name):
         class_path = maven.compiled(client_libraries(), Path(__file__).with_name("SyncingWriter.java"))
         address = f"hdfs://{self.cluster.setting('dfs.namenode_address')}/open/{name}/file"
-        process = self.own(subprocess.Popen(maven.java(class_path, "SyncingWriter", address), stdin=subprocess.PIPE, text=True))
+        self.synced[name] = self.cluster.scratch / f"{name}.synced"
+        with self.synced[name].open("w") as output:
+            process = self.own(subprocess.Popen(maven.java(class_path, "SyncingWriter", address), stdin=subprocess.PIPE, stdout=output, text=True))
         self.inputs[name] = process.stdin
         return process
 
@@ -53,6 +55,8 @@ class OpenFiles(unittest.TestCase):
         for name in names:
             self.send(name, text)
         wait_until(lambda: all(self.read(f"/open/{name}/*") == self.written[name] for name in names), f"{names} have written {text!r}")
+        # Bytes are readable before hsync returns, and until its first return Hadoop's client replaces no failed node.
+        wait_until(lambda: all(self.synced[name].read_text() == self.written[name] for name in names if name in self.synced), "the return of hsync")
 
     def read(self, pattern):
         return self.cluster.run("tusk", "dfs", "-cat", pattern).stdout
