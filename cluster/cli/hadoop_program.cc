@@ -1,5 +1,7 @@
 #include "cluster/cli/hadoop_program.h"
 
+#include <algorithm>
+#include <array>
 #include <cstdio>
 #include <cstdlib>
 #include <filesystem>
@@ -9,6 +11,7 @@
 #include "cluster/cli/tusk.h"
 #include "common/base/version.h"
 #include "common/cli/exit_code.h"
+#include "common/process/installation.h"
 
 namespace tusk::cluster {
 namespace {
@@ -26,14 +29,30 @@ const char* Environment(const char* name) {
   return value != nullptr && *value != '\0' ? value : nullptr;
 }
 
+// Fails if the words submit a program of the directory `examples` that is missing.
+Status CheckExampleExists(const std::vector<std::string>& words, const std::filesystem::path& examples, bool is_installed) {
+  constexpr std::array<std::string_view, 2> kSubmitWords{"job", "submit"};
+  const auto word = std::ranges::search(words, kSubmitWords).end();
+  if (word == words.end()) return OkStatus();
+  const std::filesystem::path example = *word;
+  std::error_code unreadable;
+  if (example.parent_path() != examples || std::filesystem::exists(example, unreadable)) return OkStatus();
+  const std::string name = example.filename();
+  if (!is_installed) return process::FindTuskProgram(name).status();
+  return NotFound("the example " + name + " is not in " + examples.string() + "; install the package tusk-dev, or the archive");
+}
+
 }  // namespace
 
 int RunHadoop(std::string_view program, const std::vector<std::string>& arguments) {
   std::error_code unreadable;
   const std::filesystem::path programs = std::filesystem::read_symlink("/proc/self/exe", unreadable).parent_path();
-  const std::filesystem::path examples = programs.parent_path() / "lib/tusk/examples";  // of an installation
-  auto call = TranslateHadoopCommand(program, arguments, std::filesystem::exists(examples, unreadable) ? examples : programs);
+  const std::filesystem::path installed = programs.parent_path() / "lib/tusk/examples";
+  const bool is_installed = std::filesystem::exists(installed, unreadable);
+  const std::filesystem::path examples = is_installed ? installed : programs;
+  auto call = TranslateHadoopCommand(program, arguments, examples);
   if (!call.ok()) return cli::Fail(program, call.status());
+  if (const Status found = CheckExampleExists(call->words, examples, is_installed); !found.ok()) return cli::Fail(program, found);
   const std::string command = call->words.empty() ? "" : call->words.front();
   if (command == "version") return PrintVersion(), cli::kExitOk;
   if (command == "classpath") {

@@ -5,6 +5,7 @@
 
 #include "common/base/clock.h"
 #include "common/base/try.h"
+#include "common/process/installation.h"
 #include "sqlgateway/execution/warehouse/analysis.h"
 #include "sqlgateway/execution/warehouse/data_files.h"
 #include "sqlgateway/execution/warehouse/user_objects.h"
@@ -42,6 +43,11 @@ Result<dialect::Query> StartGeneration(Work& work, const std::string& folder, vi
                                        tables::Metadata* metadata) {
   if (const tables::Field* const column = warehouse::ColumnHidingRowPlaces(*metadata))
     return Refuse(sqlstate::kNotSupported, "a continuous view cannot have a column named \"" + column->name + "\"");
+  // Only a gateway's session depends on the program beside it.
+  if (work.announce_view) {
+    const Result<std::string> program = process::FindTuskProgram("tusk_sqlviews");
+    if (!program.ok()) return Refuse(sqlstate::kNotSupported, program.status().message());
+  }
   const auto setting = [&work](const char* name) { return SettingOf(work.state, name).value_or(""); };
   options.time_zone = setting("timezone");
   options.date_style = setting("datestyle");

@@ -7,6 +7,7 @@
 
 #include "common/base/random.h"
 #include "common/base/try.h"
+#include "common/process/installation.h"
 #include "common/text/ascii.h"
 #include "sqlgateway/language/dialect/statements.h"
 #include "sqlgateway/server/worker/remote/statements.h"
@@ -190,8 +191,11 @@ Status AlterSubscription(RemoteChange& change, const PgQuery__AlterSubscriptionS
   switch (statement.kind) {
     case PG_QUERY__ALTER_SUBSCRIPTION_TYPE__ALTER_SUBSCRIPTION_ENABLED: {
       TUSK_ASSIGN(subscription->enabled, TakeBooleanOption(options, "enabled", true));
-      if (!subscription->enabled || !HasNoSlot(subscription->options)) return OkStatus();
-      return Refuse(kNotInPrerequisiteState, "cannot enable subscription that does not have a slot name");
+      if (!subscription->enabled) return OkStatus();
+      if (HasNoSlot(subscription->options))
+        return Refuse(kNotInPrerequisiteState, "cannot enable subscription that does not have a slot name");
+      const Result<std::string> program = process::FindTuskProgram(remote::kSubscriptionProgram);
+      return program.ok() ? OkStatus() : Refuse(sqlstate::kNotSupported, program.status().message());
     }
     case PG_QUERY__ALTER_SUBSCRIPTION_TYPE__ALTER_SUBSCRIPTION_OPTIONS:
       if (HasNoSlot(options) && subscription->enabled)

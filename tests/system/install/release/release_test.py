@@ -118,6 +118,20 @@ class Archive(InstallationTest):
         system.run(f"rm {ARCHIVE_PREFIX}/bin/tusk_*; env -u TUSK_CONF tusk cluster start --nodes 1 --dir ~/cluster")
         for command, target in {"sql": "sql_programs", "job streaming": "tusk_streaming", "distcp /a /b": "tusk_distcp", "pig": "tusk_pig"}.items():
             self.assertIn(f"cluster/build release {target}", system.run(f"! tusk {command} 2>&1"))
+        example = f"! {ARCHIVE_PREFIX}/lib/tusk/hadoop/bin/hadoop jar hadoop-mapreduce-examples.jar teragen 1 /rows 2>&1"
+        self.assertIn("install the package tusk-dev", system.run(f"rm {ARCHIVE_PREFIX}/lib/tusk/examples/teragen; {example}"))
+        self.assertIn("cluster/build release teragen", system.run(f"rm -r {ARCHIVE_PREFIX}/lib/tusk/examples; {example}"))
+
+    def test_a_statement_whose_program_is_missing_says_how_to_get_it(self) -> None:
+        system, _ = self.unpack("", "statements")
+        system.run("env -u TUSK_CONF TUSK_SQL_ALLOWED_DATABASES=127.0.0.1:5433 tusk cluster start --nodes 1 --dir ~/cluster")
+        source = "CONNECTION 'host=127.0.0.1 port=5433 dbname=shop' PUBLICATION p WITH (connect = false)"
+        system.run(f'tusk sql -c "CREATE TABLE t (n int)" -c "CREATE SUBSCRIPTION s {source}"')
+        system.run(f"cd {ARCHIVE_PREFIX}/bin; rm tusk_sqlviews tusk_sqlsubscriptions")
+        targets = {"CREATE MATERIALIZED VIEW v WITH (refresh = 'continuous') AS SELECT n FROM t": "tusk_sqlviews",
+                   f"CREATE SUBSCRIPTION other {source}": "tusk_sqlsubscriptions", "ALTER SUBSCRIPTION s ENABLE": "tusk_sqlsubscriptions"}
+        for statement, target in targets.items():
+            self.assertIn(f"cluster/build release {target}", system.run(f'! tusk sql -c "{statement}" 2>&1'))
 
 
 class Packages(InstallationTest):
