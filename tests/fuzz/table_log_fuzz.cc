@@ -2,6 +2,7 @@
 #include <glog/logging.h>
 
 #include "sqlgateway/storage/tables/action.h"
+#include "sqlgateway/storage/tables/file_bounds.h"
 #include "sqlgateway/storage/tables/file_stats.h"
 #include "sqlgateway/storage/tables/replay.h"
 #include "tests/fuzz/seeds.h"
@@ -65,6 +66,10 @@ extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
   DataFile file;
   file.stats = text;
   (void)ReadStats(file, {{.name = "a", .type = "long"}, {.name = "t", .type = "timestamp"}});
+  for (const char* type : {"long", "string", "date", "timestamp", "decimal(20,2)"}) {
+    const ColumnBounds bounds = ReadBounds(file, {.name = "a", .type = type});
+    CHECK(bounds.may_have_null || bounds.may_have_value) << text;
+  }
 
   auto entry = ReadCommit(text, "a file");
   if (!entry.ok()) {

@@ -62,10 +62,15 @@ if(TUSK_HAS_SQL)
       parameter.cc
       parameter_places.cc
       parquet_columns.cc
-      partition_filter.cc
       pattern_functions.cc
       percentiles.cc
       plan_cache.cc
+      pruning/constant_range.cc
+      pruning/file_pruning.cc
+      pruning/log_counts.cc
+      pruning/partition_filter.cc
+      pruning/planned_reads.cc
+      pruning/scan_files.cc
       query_profile.cc
       row_encoder.cc
       scalar_functions.cc

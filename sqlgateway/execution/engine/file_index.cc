@@ -56,6 +56,17 @@ const FileIndex::Values& FileIndex::ValuesOf(const tables::Snapshot& snapshot, c
   return values;
 }
 
+const FileIndex::Bounds& FileIndex::BoundsOf(const tables::Snapshot& snapshot, const tables::Field& field,
+                                             const FilePlaces& places) const {
+  const std::lock_guard lock(mutex_);
+  Bounds& bounds = bounds_.try_emplace(field.name, snapshot.files.size()).first->second;
+  for (const uint32_t place : places) {
+    if (!bounds[place])
+      bounds[place] = std::make_unique<const tables::ColumnBounds>(tables::ReadBounds(snapshot.files[place], field));
+  }
+  return bounds;
+}
+
 duckdb::unique_ptr<duckdb::BaseStatistics> FileIndex::StatisticsOf(const tables::Snapshot& snapshot, size_t field) const {
   const std::lock_guard lock(mutex_);
   if (statistics_.empty()) statistics_ = StatisticsOfColumns(snapshot);

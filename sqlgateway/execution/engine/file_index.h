@@ -13,12 +13,15 @@
 
 #include <duckdb/common/types/vector.hpp>
 #include "sqlgateway/execution/engine/column_statistics.h"
+#include "sqlgateway/storage/tables/file_bounds.h"
 #include "sqlgateway/storage/tables/schema_text.h"
 #include "sqlgateway/storage/tables/snapshot.h"
 
 namespace tusk::sql::engine {
 
 using SnapshotPtr = std::shared_ptr<const tables::Snapshot>;
+// Indexes in the files of a snapshot, in ascending order.
+using FilePlaces = std::vector<uint32_t>;
 
 bool IsPartitionColumn(const tables::Metadata& metadata, const std::string& name);
 duckdb::Value PartitionValue(const tables::DataFile& file, const tables::Field& field, const duckdb::LogicalType& type);
@@ -30,6 +33,9 @@ class FileIndex {
   // The column's value for each file, in vectors of STANDARD_VECTOR_SIZE. They are not to be written to.
   using Values = std::vector<std::unique_ptr<duckdb::Vector>>;
   const Values& ValuesOf(const tables::Snapshot& snapshot, const tables::Field& field, const duckdb::LogicalType& type) const;
+  // Returns the column's bounds by file. They are parsed on demand, so only the entries of `places` may be read.
+  using Bounds = std::vector<std::unique_ptr<const tables::ColumnBounds>>;
+  const Bounds& BoundsOf(const tables::Snapshot& snapshot, const tables::Field& field, const FilePlaces& places) const;
   // Returns null if nothing is known about the field with this index.
   duckdb::unique_ptr<duckdb::BaseStatistics> StatisticsOf(const tables::Snapshot& snapshot, size_t field) const;
 
@@ -37,6 +43,7 @@ class FileIndex {
   uint64_t rows_ = 0;
   mutable std::mutex mutex_;
   mutable std::map<std::string, Values> values_;  // by the column's name
+  mutable std::map<std::string, Bounds> bounds_;
   mutable ColumnStatistics statistics_;
 };
 

@@ -2,8 +2,7 @@
 
 #include <duckdb/main/client_context.hpp>
 #include <duckdb/planner/operator/logical_get.hpp>
-#include "sqlgateway/execution/engine/file_index.h"
-#include "sqlgateway/execution/engine/partition_filter.h"
+#include "sqlgateway/execution/engine/pruning/file_pruning.h"
 #include "sqlgateway/execution/engine/scalar_functions.h"
 #include "sqlgateway/storage/tables/row_count.h"
 
@@ -42,13 +41,10 @@ duckdb::unique_ptr<duckdb::FunctionData> BindFileScan(duckdb::ClientContext& cli
 void PruneFilePartitions(duckdb::ClientContext& client, duckdb::LogicalGet& get, duckdb::FunctionData* data,
                          duckdb::vector<duckdb::unique_ptr<duckdb::Expression>>& filters) {
   auto& bind = data->Cast<FileScanBind>();
-  const tables::Snapshot& snapshot = *bind.table.snapshot;
-  duckdb::vector<duckdb::column_t> column_ids;
-  for (const duckdb::ColumnIndex& column : get.GetColumnIds()) column_ids.push_back(column.GetPrimaryIndex());
-  const auto matched = MatchPartitions(client, snapshot, FileIndex(snapshot), get.table_index, column_ids, filters);
-  if (!matched) return;
-  std::erase_if(bind.files,
-                [&](const tables::DataFile* file) { return (*matched)[static_cast<size_t>(file - snapshot.files.data())] == 0; });
+  ScanFiles scanned = FilesOfScan(get).value();
+  PruneFiles(client, ScanColumns::Of(get), filters, &scanned);
+  bind.files.clear();
+  for (const uint32_t place : scanned.places) bind.files.push_back(&bind.table.snapshot->files[place]);
 }
 
 }  // namespace

@@ -1,5 +1,7 @@
 #include "sqlgateway/execution/engine/table_files.h"
 
+#include <algorithm>
+#include <numeric>
 #include <optional>
 #include <utility>
 
@@ -11,9 +13,10 @@
 #include "sqlgateway/execution/engine/dfs_files.h"
 #include "sqlgateway/execution/engine/errors.h"
 #include "sqlgateway/execution/engine/file_index.h"
+#include "sqlgateway/execution/engine/file_scan.h"
 #include "sqlgateway/execution/engine/file_values.h"
 #include "sqlgateway/execution/engine/parquet_columns.h"
-#include "sqlgateway/execution/engine/partition_filter.h"
+#include "sqlgateway/execution/engine/pruning/file_pruning.h"
 #include "sqlgateway/execution/engine/types.h"
 #include "sqlgateway/storage/tables/path_text.h"
 #include "sqlgateway/storage/tables/row_count.h"
@@ -66,17 +69,27 @@ class TableFiles final : public MultiFileList {
     return duckdb::make_uniq<duckdb::NodeStatistics>(rows);
   }
 
-  // Those that can have rows which the filters let through; null: all of these.
-  duckdb::unique_ptr<MultiFileList> Filtered(ClientContext& context, const duckdb::MultiFilePushdownInfo& info,
-                                             const duckdb::vector<duckdb::unique_ptr<Expression>>& filters) const {
-    const auto matched = MatchPartitions(context, snapshot(), *index_, info.table_index, info.column_ids, filters);
-    if (!matched) return nullptr;
-    std::vector<uint32_t> left;
-    for (size_t i = 0; i < size(); ++i) {
-      if ((*matched)[place(i)] != 0) left.push_back(place(i));
-    }
-    if (left.size() == size()) return nullptr;
-    return duckdb::make_uniq<TableFiles>(table_, index_, std::make_shared<const std::vector<uint32_t>>(std::move(left)));
+  // The planner asks for this list several times, and uses none of it.
+  duckdb::vector<OpenFileInfo> GetDisplayFileList(duckdb::optional_idx max_files) const override {
+    return MultiFileList::GetDisplayFileList(max_files.IsValid() ? max_files : duckdb::optional_idx(1));
+  }
+
+  ScanFiles ToScanFiles() const {
+    if (chosen_) return {table_, index_, *chosen_};
+    FilePlaces all(size());
+    std::iota(all.begin(), all.end(), 0u);
+    return {table_, index_, std::move(all)};
+  }
+
+  // Returns the files that `prune` leaves to a scan of these columns, or null if those are all.
+  duckdb::unique_ptr<MultiFileList> Pruned(const duckdb::vector<duckdb::column_t>& columns,
+                                           const std::function<void(ScanFiles*)>& prune) const {
+    // Late materialization joins two scans on the positions of their files, so both must keep the same list.
+    if (std::ranges::count(columns, duckdb::MultiFileReader::COLUMN_IDENTIFIER_FILE_INDEX) > 0) return nullptr;
+    ScanFiles left = ToScanFiles();
+    prune(&left);
+    if (left.places.size() == size()) return nullptr;
+    return duckdb::make_uniq<TableFiles>(table_, index_, std::make_shared<const FilePlaces>(std::move(left.places)));
   }
 
  protected:
@@ -170,14 +183,19 @@ class TableReader final : public duckdb::MultiFileReader {
                                           bind, virtual_columns, mode);
   }
 
-  // Files whose partition no row can match are left out, before anybody asks the DFS for them.
+  // Files in which no row can match are left out, before anybody asks the DFS for them.
   duckdb::unique_ptr<MultiFileList> ComplexFilterPushdown(ClientContext& context, MultiFileList& list, const MultiFileOptions&,
                                                           duckdb::MultiFilePushdownInfo& info,
                                                           duckdb::vector<duckdb::unique_ptr<Expression>>& filters) override {
-    return filters.empty() ? nullptr : list.Cast<TableFiles>().Filtered(context, info, filters);
+    if (filters.empty()) return nullptr;
+    return list.Cast<TableFiles>().Pruned(info.column_ids, [&](ScanFiles* left) {
+      PruneFiles(context, ScanColumns{info.table_index, info.column_ids}, filters, left);
+    });
   }
-  duckdb::unique_ptr<MultiFileList> DynamicFilterPushdown(const MultiFileList&, duckdb::MultiFileDynamicPushdownInfo&) override {
-    return nullptr;
+  duckdb::unique_ptr<MultiFileList> DynamicFilterPushdown(const MultiFileList& list,
+                                                          duckdb::MultiFileDynamicPushdownInfo& info) override {
+    return list.Cast<TableFiles>().Pruned(
+        info.column_ids, [&](ScanFiles* left) { PruneFiles(info.context, info.column_ids, info.filters, left); });
   }
 
  private:
@@ -224,11 +242,27 @@ duckdb::unique_ptr<duckdb::BaseStatistics> StatisticsOfScan(ClientContext&, duck
 duckdb::InsertionOrderPreservingMap<duckdb::string> DescribeScan(duckdb::TableFunctionToStringInput& input) {
   duckdb::InsertionOrderPreservingMap<duckdb::string> details;
   const auto* const files = dynamic_cast<const TableFiles*>(input.bind_data->Cast<duckdb::MultiFileBindData>().file_list.get());
-  if (files != nullptr) details["Location"] = files->folder();
+  if (files == nullptr) return details;
+  details["Location"] = files->folder();
+  const size_t all = files->snapshot().files.size();
+  if (files->size() < all) details["Files"] = std::to_string(files->size()) + " of " + std::to_string(all);
   return details;
 }
 
 }  // namespace
+
+std::optional<ScanFiles> FilesOfScan(const duckdb::LogicalOperator& op) {
+  if (op.type != duckdb::LogicalOperatorType::LOGICAL_GET) return std::nullopt;
+  const auto& get = op.Cast<duckdb::LogicalGet>();
+  if (get.function.GetName() == "tusk_scan")
+    return dynamic_cast<const TableFiles&>(*get.bind_data->Cast<duckdb::MultiFileBindData>().file_list).ToScanFiles();
+  const auto* const bind = dynamic_cast<const FileScanBind*>(get.bind_data.get());
+  if (bind == nullptr) return std::nullopt;
+  const tables::Snapshot& snapshot = *bind->table.snapshot;
+  FilePlaces places;
+  for (const tables::DataFile* file : bind->files) places.push_back(static_cast<uint32_t>(file - snapshot.files.data()));
+  return ScanFiles{bind->table, std::make_shared<const FileIndex>(snapshot), std::move(places)};
+}
 
 duckdb::TableFunctionSet MakeTableScan(const duckdb::TableFunctionSet& scan, TableByNumber find, bool with_statistics) {
   duckdb::TableFunctionSet set = scan;

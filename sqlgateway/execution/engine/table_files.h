@@ -1,4 +1,4 @@
-// The files of a table at one version, as DuckDB's readers of many files want them: chosen by their partition before any is opened.
+// The files of a table at one version, as DuckDB's readers of many files want them: pruned before any is opened.
 //
 // Thread: any; a list does not change.
 #pragma once

@@ -14,6 +14,7 @@
 #include <duckdb/parser/tableref/table_function_ref.hpp>
 #include "common/base/random.h"
 #include "sqlgateway/execution/engine/errors.h"
+#include "sqlgateway/execution/engine/pruning/planned_reads.h"
 #include "sqlgateway/execution/engine/table_files.h"
 #include "sqlgateway/execution/engine/text_scan.h"
 #include "sqlgateway/execution/engine/text_table.h"
@@ -102,6 +103,7 @@ void TableNames::Serve(duckdb::DatabaseInstance& database) {
   };
   loader.RegisterFunction(MakeTableScan(loader.GetTableFunction(Identifier("parquet_scan")).functions, find, true));
   AddFileScans(database, files_, find);
+  AddLogOptimizer(database);
   // Before DuckDB's own, which go by the ends of names.
   duckdb::ReplacementScanList scans;
   scans.emplace_back(Replace, duckdb::make_uniq<Link>(this));

@@ -10,14 +10,17 @@
 #include <duckdb/planner/planner.hpp>
 #include "common/base/try.h"
 #include "sqlgateway/execution/engine/errors.h"
+#include "sqlgateway/execution/engine/pruning/log_counts.h"
 #include "sqlgateway/execution/engine/rounded_values.h"
 #include "sqlgateway/execution/engine/row_encoder.h"
 #include "sqlgateway/execution/engine/types.h"
 #include "sqlgateway/execution/jobs/batch_program.h"
 #include "sqlgateway/execution/jobs/database.h"
 #include "sqlgateway/execution/jobs/exchange.h"
+#include "sqlgateway/execution/jobs/plan_file.h"
 #include "sqlgateway/execution/jobs/plan_fragmenter.h"
 #include "sqlgateway/execution/jobs/stage_profiles.h"
+#include "sqlgateway/execution/jobs/table_pruning.h"
 #include "sqlgateway/execution/jobs/table_split.h"
 #include "sqlgateway/storage/tables/path_text.h"
 
@@ -25,6 +28,8 @@ namespace tusk::sql::jobs {
 namespace {
 
 constexpr std::chrono::milliseconds kLook{20};  // at whether a query is to stop
+// Beyond this the splits grow, because a job has at most a million maps.
+constexpr uint64_t kMaxScanTasks = 500'000;
 
 struct PlannedBatch {
   std::shared_ptr<Database> database;
@@ -82,6 +87,8 @@ Result<PlannedBatch> MakePlan(std::shared_ptr<dfs::FileSystem> files, const std:
     for (const auto& name : planner.names) planned.names.push_back(name.GetIdentifierName());
     duckdb::Optimizer optimizer(*planner.binder, database.context());
     auto plan = optimizer.Optimize(std::move(planner.plan));
+    engine::ReplaceLogCounts(*planner.binder, plan);
+    database.tables = PruneTables(database.context(), *plan, options.time_zone);
     uint64_t bytes = 0;
     for (const auto& [number, table] : database.tables) bytes += BytesOf(table);
     planned.plan = FragmentPlan(
@@ -89,7 +96,7 @@ Result<PlannedBatch> MakePlan(std::shared_ptr<dfs::FileSystem> files, const std:
         {.partitions = options.partitions > 0 ? options.partitions : PartitionsFor(bytes, options.partition_bytes, options.slots),
          .small_bytes = options.small_bytes,
          .broadcast_bytes = options.broadcast_bytes,
-         .split_bytes = options.split_bytes,
+         .split_bytes = std::max(options.split_bytes, bytes / kMaxScanTasks),
          .large_bytes = options.large_bytes,
          .max_read_amplification = options.max_read_amplification,
          .names = planned.names,
@@ -107,33 +114,50 @@ Result<PlannedBatch> MakePlan(std::shared_ptr<dfs::FileSystem> files, const std:
                                           "; run it in a worker, or in parts");
 }
 
-// So that each of the first tasks can run where most of its bytes lie.
-Status FindHosts(dfs::FileSystem& files, const BatchPlan& plan, mr::JobDescription& job) {
+std::vector<std::string> HostsWithMostBytes(std::span<const dfs::LocatedFile> files) {
   constexpr size_t kMaxHosts = 3;
+  std::map<std::string, uint64_t> bytes;
+  for (const dfs::LocatedFile& file : files) {
+    for (const dfs::LocatedBlock& block : file.blocks) {
+      for (const dfs::DataNodeInfo& node : block.locations) bytes[node.host] += block.block.length;
+    }
+  }
+  std::vector<std::string> hosts;
+  for (const auto& [host, of_it] : bytes) hosts.push_back(host);
+  std::stable_sort(hosts.begin(), hosts.end(), [&](const auto& a, const auto& b) { return bytes[a] > bytes[b]; });
+  hosts.resize(std::min(hosts.size(), kMaxHosts));
+  return hosts;
+}
+
+// So that each of the first tasks can run where most of its bytes lie. The files of many tasks are located together.
+Status FindHosts(dfs::FileSystem& files, const BatchPlan& plan, const PlanSplits& splits, mr::JobDescription& job) {
+  constexpr size_t kPathsAtOnce = 4096;
   const std::vector<FirstTask> tasks = FirstTasks(plan);
-  for (size_t i = 0; i < tasks.size(); ++i) {
-    const Fragment& fragment = plan.fragments[tasks[i].fragment];
+  for (size_t first = 0, end = 0; first < tasks.size(); first = end) {
     std::vector<std::string> paths;
-    for (const auto& [table, key] : fragment.divided) {
-      const engine::TableData share = SplitInFragment(plan, fragment, table, tasks[i].task).table;
-      for (const tables::DataFile& file : share.snapshot->files) {
-        paths.push_back(tables::AbsolutePath(share.folder, file.path));
+    std::vector<size_t> offsets{0};
+    for (; end < tasks.size() && paths.size() < kPathsAtOnce; ++end) {
+      for (const auto& [table, split] : splits[tasks[end].fragment][tasks[end].task]) {
+        for (const tables::DataFile& file : split.files)
+          paths.push_back(tables::AbsolutePath(plan.tables.at(table).folder, file.path));
       }
+      offsets.push_back(paths.size());
     }
-    if (paths.empty()) continue;
     TUSK_ASSIGN(const auto located, files.LocateAll(paths));
-    std::map<std::string, uint64_t> bytes;
-    for (const dfs::LocatedFile& file : located) {
-      for (const dfs::LocatedBlock& block : file.blocks) {
-        for (const dfs::DataNodeInfo& node : block.locations) bytes[node.host] += block.block.length;
-      }
-    }
-    std::vector<std::string>& hosts = job.splits[i].hosts;
-    for (const auto& [host, of_it] : bytes) hosts.push_back(host);
-    std::stable_sort(hosts.begin(), hosts.end(), [&](const auto& a, const auto& b) { return bytes[a] > bytes[b]; });
-    hosts.resize(std::min(hosts.size(), kMaxHosts));
+    for (size_t i = 0; first + i < end; ++i)
+      job.splits[first + i].hosts = HostsWithMostBytes(std::span(located).subspan(offsets[i], offsets[i + 1] - offsets[i]));
   }
   return OkStatus();
+}
+
+// Writes the plan's file, and returns the job that reads it.
+Result<mr::JobDescription> PrepareBatch(dfs::FileSystem& files, const BatchPlan& plan, const std::string& path,
+                                        uint64_t memory_bytes) {
+  const PlanSplits splits = SplitTables(plan);
+  TUSK_TRY(dfs::WriteWholeFile(files, path, EncodePlanFile(plan, splits), {}));
+  mr::JobDescription job = DescribeBatch(plan, splits, path, memory_bytes);
+  TUSK_TRY(FindHosts(files, plan, splits, job));
+  return job;
 }
 
 // The folder of a query: gone with its last user.
@@ -242,11 +266,9 @@ Result<std::unique_ptr<engine::Rows>> RunPlanned(std::shared_ptr<dfs::FileSystem
   auto folder = std::make_unique<BatchFolder>(files, options.folder);
   // The plan has the values of the statement, and the output has its rows.
   TUSK_TRY(files->Mkdirs(options.folder, true, dfs::NewMode{0700, 0700}));
-  TUSK_TRY(dfs::WriteWholeFile(*files, folder->plan(), EncodePlan(planned.plan), {}));
-  mr::JobDescription job = DescribeBatch(planned.plan, folder->plan(), options.memory_bytes);
+  TUSK_ASSIGN(mr::JobDescription job, PrepareBatch(*files, planned.plan, folder->plan(), options.memory_bytes));
   job.output = folder->output();
   job.queue = options.queue;
-  TUSK_TRY(FindHosts(*files, planned.plan, job));
   TUSK_TRY(RunWithProfile(*files, planned.plan, options.folder, std::move(job), run));
   return BatchRows::Open(std::move(folder), std::move(planned), options.is_stopped);
 }

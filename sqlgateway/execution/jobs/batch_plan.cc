@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "common/base/byte_codec.h"
+#include "sqlgateway/execution/jobs/file_list_codec.h"
 
 namespace tusk::sql::jobs {
 namespace {
@@ -40,20 +41,7 @@ void Put(const engine::TableData& table, ByteWriter& out) {
   out.Number(metadata.partition_columns.size());
   for (const std::string& column : metadata.partition_columns) out.Text(column);
   Put(metadata.configuration, out);
-  out.Number(table.snapshot->files.size());
-  for (const tables::DataFile& file : table.snapshot->files) {
-    out.Text(file.path);
-    out.Number(file.size);
-    out.Signed(file.modified_ms);
-    out.Text(file.stats);
-    out.Text(file.deletion_vector);
-    out.Number(file.partition.size());
-    for (const auto& [column, value] : file.partition) {
-      out.Text(column);
-      out.Number(value ? 1 : 0);
-      out.Text(value.value_or(""));
-    }
-  }
+  EncodeFileList(table.snapshot->files, out);
 }
 
 engine::TableData TakeTable(ByteReader& in) {
@@ -70,21 +58,7 @@ engine::TableData TakeTable(ByteReader& in) {
   }
   for (uint64_t left = in.Number(); left > 0 && in.ok(); --left) snapshot->metadata.partition_columns.emplace_back(in.Text());
   snapshot->metadata.configuration = TakeTexts(in);
-  for (uint64_t left = in.Number(); left > 0 && in.ok(); --left) {
-    tables::DataFile file;
-    file.path = in.Text();
-    file.size = in.Number();
-    file.modified_ms = in.Signed();
-    file.stats = in.Text();
-    file.deletion_vector = in.Text();
-    for (uint64_t values = in.Number(); values > 0 && in.ok(); --values) {
-      const std::string column(in.Text());
-      const bool has_value = in.Number() != 0;
-      const std::string_view value = in.Text();
-      file.partition[column] = has_value ? std::optional<std::string>(value) : std::nullopt;
-    }
-    snapshot->files.push_back(std::move(file));
-  }
+  snapshot->files = DecodeFileList(in);
   table.snapshot = std::move(snapshot);
   return table;
 }

@@ -13,6 +13,7 @@
 #include "sqlgateway/execution/engine/rounded_values.h"
 #include "sqlgateway/execution/jobs/exchange.h"
 #include "sqlgateway/execution/jobs/fragment_runner.h"
+#include "sqlgateway/execution/jobs/plan_file.h"
 #include "sqlgateway/execution/jobs/stage_profiles.h"
 #include "sqlgateway/execution/jobs/table_split.h"
 
@@ -23,11 +24,6 @@ namespace {
 constexpr size_t kHeadBytes = 4 + ChunkKey::kBytes;
 
 using ChunkOut = mr::Out<std::string_view, std::string_view>;
-
-Result<BatchPlan> PlanOf(const mr::Context& context) {
-  TUSK_ASSIGN(const std::string bytes, context.Read(context.Get(kPlanArgument)));
-  return DecodePlan(bytes);
-}
 
 Result<DatabaseOptions> OptionsOf(const mr::Context& context, const BatchPlan& plan) {
   DatabaseOptions options;
@@ -45,10 +41,10 @@ void CountRoundedValues(mr::Context& context) {
 }
 
 Status RunFragment(FragmentRunner& runner, const mr::Context& context, dfs::FileSystem& files, uint32_t fragment, uint32_t task,
-                   const EmitChunk& emit) {
+                   const TaskSplits& splits, const EmitChunk& emit) {
   const std::string& attempt = context.task().attempt;
   return ProfileTask(files, context.Get(kProfileArgument), fragment, task, attempt,
-                     [&] { return runner.Run(fragment, task, attempt, emit); });
+                     [&] { return runner.Run(fragment, task, splits, attempt, emit); });
 }
 
 // What a reducer made for the map behind it.
@@ -93,21 +89,25 @@ void BatchProgram::Warm() const {
 
 Status BatchProgram::RunMap(mr::MapRun& run) const {
   if (stage_ > 0) return PassOn(run);
-  TUSK_ASSIGN(const BatchPlan plan, PlanOf(run.context));
+  TUSK_ASSIGN(const PlanFile file, PlanFile::Open(run.fs, run.context.Get(kPlanArgument)));
+  const BatchPlan& plan = file.plan();
   TUSK_ASSIGN(const DatabaseOptions options, OptionsOf(run.context, plan));
   const auto [fragment, task] = FirstTasks(plan).at(run.context.task().index);
+  TUSK_ASSIGN(const TaskSplits splits, file.ReadSplits(fragment, task));
   ChunkOut out(run.emitter);
   FragmentRunner runner(plan, run.fs, options, run.progress);
   TUSK_TRY(runner.Receive([](ChunkKey*, std::string_view*) { return false; }));
   runner.SetShare(0, 1);
   const EmitChunk emit = [&](const ChunkKey& key, std::string_view chunk) { out(key.Encode(), chunk); };
-  TUSK_TRY(SendError(plan, 0, run.context.task().index, RunFragment(runner, run.context, run.fs, fragment, task, emit), emit));
+  TUSK_TRY(
+      SendError(plan, 0, run.context.task().index, RunFragment(runner, run.context, run.fs, fragment, task, splits, emit), emit));
   CountRoundedValues(run.context);
   return run.emitter.status();
 }
 
 Status BatchProgram::RunReduce(mr::ReduceRun& run) const {
-  TUSK_ASSIGN(const BatchPlan plan, PlanOf(run.context));
+  TUSK_ASSIGN(const PlanFile file, PlanFile::Open(run.fs, run.context.Get(kPlanArgument)));
+  const BatchPlan& plan = file.plan();
   const uint32_t task = run.context.task().index;
   std::vector<uint32_t> mine;
   for (uint32_t i = 0; i < plan.fragments.size(); ++i) {
@@ -133,7 +133,8 @@ Status BatchProgram::RunReduce(mr::ReduceRun& run) const {
   for (size_t i = 0; i < mine.size() && done.ok(); ++i) {
     const double each = (1 - kFetched) / static_cast<double>(mine.size());
     runner.SetShare(kFetched + each * static_cast<double>(i), each);
-    done = RunFragment(runner, run.context, run.fs, mine[i], task, emit);
+    TUSK_ASSIGN(const TaskSplits splits, file.ReadSplits(mine[i], task));
+    done = RunFragment(runner, run.context, run.fs, mine[i], task, splits, emit);
   }
   TUSK_TRY(SendError(plan, stage_ + 1, task, done, emit));
   CountRoundedValues(run.context);
@@ -154,15 +155,14 @@ const std::vector<const mr::JobProgram*>& BatchStages() {
   return stages;
 }
 
-mr::JobDescription DescribeBatch(const BatchPlan& plan, const std::string& plan_path, uint64_t memory_bytes) {
+mr::JobDescription DescribeBatch(const BatchPlan& plan, const PlanSplits& splits, const std::string& plan_path,
+                                 uint64_t memory_bytes) {
   mr::JobDescription job;
   job.arguments = {{std::string(kPlanArgument), plan_path}, {std::string(kMemoryArgument), std::to_string(memory_bytes)}};
   for (const auto& [fragment, task] : FirstTasks(plan)) {
     mr::InputSplit& split = job.splits.emplace_back();
     split.path = plan_path;
-    for (const auto& [table, key] : plan.fragments[fragment].divided) {
-      split.length += SplitInFragment(plan, plan.fragments[fragment], table, task).bytes;
-    }
+    for (const auto& [table, of_table] : splits[fragment][task]) split.length += of_table.bytes;
   }
   job.reducers = plan.TasksOf(plan.levels() - 1);
   // Level 0 is in the first maps, the last one in the reducers; between them lie stages of both.

@@ -12,6 +12,7 @@
 #include "common/base/result.h"
 #include "mapreduce/api/job.h"
 #include "sqlgateway/execution/jobs/batch_plan.h"
+#include "sqlgateway/execution/jobs/table_split.h"
 
 namespace tusk::sql::jobs {
 
@@ -19,7 +20,7 @@ namespace tusk::sql::jobs {
 inline constexpr char kRoundedValuesCounter[] = "ROUNDED_VALUES";
 
 // Names of the job's arguments.
-inline constexpr std::string_view kPlanArgument = "plan";      // path of the encoded BatchPlan in the DFS
+inline constexpr std::string_view kPlanArgument = "plan";      // path of the PlanFile in the DFS
 inline constexpr std::string_view kMemoryArgument = "memory";  // bytes that the engine of a task may use
 
 // A deeper query is not run as a job.
@@ -41,7 +42,8 @@ class BatchProgram final : public mr::JobProgram {
 const std::vector<const mr::JobProgram*>& BatchStages();
 
 // Everything of the job but its name, its binary and its output.
-mr::JobDescription DescribeBatch(const BatchPlan& plan, const std::string& plan_path, uint64_t memory_bytes);
+mr::JobDescription DescribeBatch(const BatchPlan& plan, const PlanSplits& splits, const std::string& plan_path,
+                                 uint64_t memory_bytes);
 
 // The chunks in the files of a job's output, and between a reducer and the map behind it. `read` fills the span and answers how much of it, 0 at the end.
 class ChunkReader {

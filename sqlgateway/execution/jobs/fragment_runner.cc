@@ -7,8 +7,7 @@
 #include <duckdb/main/extension/extension_loader.hpp>
 #include <duckdb/main/query_result_stream.hpp>
 #include "common/base/try.h"
-#include "common/text/sql_quoting.h"
-#include "sqlgateway/execution/jobs/key_ranges.h"
+#include "sqlgateway/execution/jobs/plan_file.h"
 #include "sqlgateway/execution/jobs/table_split.h"
 
 namespace tusk::sql::jobs {
@@ -137,17 +136,15 @@ Status FragmentRunner::Receive(const Next& next) {
   });
 }
 
-Status FragmentRunner::Run(uint32_t fragment, uint32_t task, const std::string& attempt, const EmitChunk& emit) {
+Status FragmentRunner::Run(uint32_t fragment, uint32_t task, const TaskSplits& splits, const std::string& attempt,
+                           const EmitChunk& emit) {
   const Fragment& what = plan_.fragments[fragment];
   return Guarded([&] {
     Database& database = engine_->database;
-    database.tables = plan_.tables;
+    database.tables = TablesOfTask(plan_, what, splits);
     std::string sql = what.sql;
-    for (const auto& [number, key] : what.divided) {
-      TableSplit share = SplitInFragment(plan_, what, number, task);
-      if (!what.bounds.empty()) share.condition = IsOfTask(text::QuoteSqlName(key), what.bounds, task);
-      TUSK_ASSIGN(sql, ReadingRows(std::move(sql), number, share.condition));
-      database.tables.at(number) = std::move(share.table);
+    for (const auto& [number, split] : splits) {
+      TUSK_ASSIGN(sql, ReadingRows(std::move(sql), number, split.condition));
     }
     auto begun = database.connection().Submit(what.files.empty() ? sql : CopyText(sql, what.files, attempt));
     begun->ThrowIfError();

@@ -13,6 +13,7 @@
 #include "sqlgateway/execution/jobs/database.h"
 #include "sqlgateway/execution/jobs/exchange.h"
 #include "sqlgateway/execution/jobs/progress_reporter.h"
+#include "sqlgateway/execution/jobs/table_split.h"
 
 namespace tusk::sql::jobs {
 
@@ -32,7 +33,7 @@ class FragmentRunner {
   // What runs from now on is `share` of the task's work, behind `before`.
   void SetShare(double before, double share) { reporter_->SetShare(before, share); }
   // `attempt`: a name for files that no other attempt has.
-  Status Run(uint32_t fragment, uint32_t task, const std::string& attempt, const EmitChunk& emit);
+  Status Run(uint32_t fragment, uint32_t task, const TaskSplits& splits, const std::string& attempt, const EmitChunk& emit);
 
  private:
   class ReceivedChunks;

@@ -201,7 +201,7 @@ std::optional<TablePartitioning> TableKeys::WithKey(const TablePartitioning& par
 
 const KeyExtents* TableKeys::ExtentsOf(uint64_t table, const std::string& key) {
   const engine::TableData& data = tables_.at(table);
-  const auto [known, is_new] = extents_.try_emplace({data.folder, key});
+  const auto [known, is_new] = extents_.try_emplace({table, key});
   if (is_new) {
     if (const tables::Field* field = StoredField(data, key); field != nullptr && IsInteger(field->type)) {
       known->second = data.snapshot->files.size() > kMaxFooters ? ExtentsInLog(data, key)

@@ -57,7 +57,7 @@ class TableKeys {
   const std::map<uint64_t, engine::TableData>& tables_;
   const FragmenterOptions& options_;
   const PlanSizes& sizes_;
-  std::map<std::pair<std::string, std::string>, KeyExtents> extents_;  // by folder and key; none: not known
+  std::map<std::pair<uint64_t, std::string>, KeyExtents> extents_;  // by table and key; none: not known
 };
 
 }  // namespace tusk::sql::jobs

@@ -5,6 +5,7 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 #include <vector>
@@ -15,24 +16,28 @@
 namespace tusk::sql::jobs {
 
 struct TableSplit {
-  engine::TableData table{};  // with the files of this task
-  uint64_t bytes = 0;         // of what is its own, about
-  std::string condition{};    // SQL: of their rows, those that are its own; empty: all
+  std::vector<tables::DataFile> files{};
+  uint64_t bytes = 0;       // of what is its own, about
+  std::string condition{};  // SQL: of their rows, those that are its own; empty: all
 };
 
 uint64_t BytesOf(const engine::TableData& table);
+engine::TableData WithFiles(engine::TableData table, std::vector<tables::DataFile> files);
 
 // More tasks than this would share groups of rows, which Parquet can only read whole.
 uint64_t MaxSplits(const engine::TableData& table);
 
-// Of one of so many tasks: about as many bytes as the others.
-TableSplit SplitOf(const engine::TableData& table, uint32_t task, uint32_t tasks);
-// The files that may have rows whose `key`, a column of integers, is in the task's range (key_ranges.h).
-TableSplit SplitOfKeyRange(const engine::TableData& table, const std::string& key, const std::vector<int64_t>& bounds,
-                           uint32_t task);
+// Returns a split for each task. All have about the same number of bytes.
+std::vector<TableSplit> SplitBySize(const engine::TableData& table, uint32_t tasks);
+// Returns a split for each range (key_ranges.h) of `key`, a column of integers.
+std::vector<TableSplit> SplitByKeyRanges(const engine::TableData& table, const std::string& key,
+                                         const std::vector<int64_t>& bounds);
 
-// Of one of the tables that a fragment divides.
-TableSplit SplitInFragment(const BatchPlan& plan, const Fragment& fragment, uint64_t table, uint32_t task);
+// One task's splits of the tables that its fragment divides, by their numbers.
+using TaskSplits = std::map<uint64_t, TableSplit>;
+// The splits by fragment and task.
+using PlanSplits = std::vector<std::vector<TaskSplits>>;
+PlanSplits SplitTables(const BatchPlan& plan);
 
 // What the table's log knows of such a column.
 struct FileKeys {

@@ -110,7 +110,7 @@ Result<uint64_t> ChangeRows(Work& work, const warehouse::Target& target, const s
   TUSK_TRY(CheckNamesOfChangedColumns(target));
   const bool may_use_jobs = work.stages != nullptr && work.gathered == nullptr && !options.needs_this_worker;
   // The engine learns the sizes of the tables when it binds the query. An error is reported when the query runs.
-  if (may_use_jobs && work.engine.Describe(select).ok() && ChooseExecutionMode(work) == ExecutionMode::kStages)
+  if (may_use_jobs && work.engine.Describe(select).ok() && ChooseExecutionMode(work, select) == ExecutionMode::kStages)
     return ChangeRowsInJobs(work, target, select, options);
   const Status found = warehouse::ReadAllRows(work, "CREATE OR REPLACE TEMP TABLE tusk_changes AS " + select).status();
   if (!found.ok()) return may_use_jobs && MayRetryAsStages(work, found) ? ChangeRowsInJobs(work, target, select, options) : found;

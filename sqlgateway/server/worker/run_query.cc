@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "common/base/try.h"
+#include "sqlgateway/execution/engine/pruning/planned_reads.h"
 #include "sqlgateway/server/worker/settings.h"
 #include "sqlgateway/server/worker/stages.h"
 
@@ -50,6 +51,13 @@ ExecutionMode ChooseExecutionMode(const Work& work) {
   return mode == "batch" || large ? ExecutionMode::kStages : ExecutionMode::kEngine;
 }
 
+ExecutionMode ChooseExecutionMode(const Work& work, const std::string& sql) {
+  const ExecutionMode by_tables = ChooseExecutionMode(work);
+  if (by_tables == ExecutionMode::kEngine || ModeOf(work) != "auto") return by_tables;
+  const auto reads = engine::PlanReads(work.engine, sql, work.parameters);
+  return reads && reads->bytes <= work.stages->max_interactive_bytes() ? ExecutionMode::kEngine : ExecutionMode::kStages;
+}
+
 bool MayRetryAsStages(const Work& work, const Status& failed) {
   const std::string code = FromStatus(failed).code;
   return ModeOf(work) == "auto" && (code == sqlstate::kOutOfMemory || code == sqlstate::kDiskFull);
@@ -65,17 +73,20 @@ Result<Running> RunQuery(Work& work, const std::string& sql, const std::string& 
     if (std::exchange(tried, true)) return Running{};
     return AsStages(work, sql, files);
   };
-  if (ChooseExecutionMode(work) == ExecutionMode::kStages) {
+  const bool has_large_tables = ChooseExecutionMode(work) == ExecutionMode::kStages;
+  if (ChooseExecutionMode(work, sql) == ExecutionMode::kStages) {
     TUSK_ASSIGN(Running running, as_stages());
     if (running.rows) return running;
   }
   const std::string here = files.empty() ? sql : jobs::CopyText(sql, files, "0");
   TUSK_ASSIGN(auto rows, begin(here));
   // The engine knows the tables now.
-  if (!tried && ChooseExecutionMode(work) == ExecutionMode::kStages) {
+  if (!tried && !has_large_tables && ChooseExecutionMode(work) == ExecutionMode::kStages) {
     rows.reset();
-    TUSK_ASSIGN(Running running, as_stages());
-    if (running.rows) return running;
+    if (ChooseExecutionMode(work, sql) == ExecutionMode::kStages) {
+      TUSK_ASSIGN(Running running, as_stages());
+      if (running.rows) return running;
+    }
     TUSK_ASSIGN(rows, begin(here));
   }
   const auto first = rows->Next();

@@ -14,8 +14,11 @@ namespace tusk::sql::worker {
 
 enum class ExecutionMode { kEngine, kStages };
 
-// The way that is tried first. The engine must have met the query's names.
+// Returns the mode that suits the whole tables of the statement. The engine must have met their names.
 ExecutionMode ChooseExecutionMode(const Work& work);
+// Returns the mode that is tried first for the query, for which only the files that it reads count. If the tables are large, the
+// engine plans the query for this, which ends its previous one.
+ExecutionMode ChooseExecutionMode(const Work& work, const std::string& sql);
 
 // Whether the error says that the worker has no room for the query, and the session lets the cluster take over.
 bool MayRetryAsStages(const Work& work, const Status& failed);

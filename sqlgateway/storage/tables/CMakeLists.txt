@@ -12,6 +12,7 @@ tusk_library(sqlgateway_tables
     deletion_vector.cc
     deletion_vector_writer.cc
     file_addresses.cc
+    file_bounds.cc
     file_stats.cc
     keys.cc
     log_names.cc

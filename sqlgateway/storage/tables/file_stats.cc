@@ -8,6 +8,7 @@
 #include <cstdio>
 
 #include "common/base/json_writer.h"
+#include "sqlgateway/storage/tables/file_bounds.h"
 #include "sqlgateway/storage/tables/schema_text.h"
 
 namespace tusk::sql::tables {
@@ -120,46 +121,6 @@ std::string TextBound(const std::string& text, BoundSide side) {
   if (side == BoundSide::kLow) return text.substr(0, end);
   while (std::string_view(text).substr(end).starts_with(kLastCodePoint)) end += kLastCodePoint.size();
   return end == text.size() ? text : text.substr(0, end) + std::string(kLastCodePoint);
-}
-
-// Whether the text has this form, in which 0 stands for any digit.
-bool HasDigitsAs(std::string_view text, std::string_view form) {
-  return std::ranges::equal(text, form, [](char c, char wanted) { return wanted == '0' ? c >= '0' && c <= '9' : c == wanted; });
-}
-
-int DigitsAt(std::string_view text, size_t at, size_t count) {
-  int number = 0;
-  for (const char digit : text.substr(at, count)) number = number * 10 + (digit - '0');
-  return number;
-}
-
-std::optional<std::chrono::minutes> BoundZoneOffset(std::string_view zone, bool has_zone) {
-  if (zone == "Z" || (zone.empty() && !has_zone)) return std::chrono::minutes(0);
-  if (!has_zone || !(zone.starts_with('+') || zone.starts_with('-'))) return std::nullopt;
-  const bool has_minutes = HasDigitsAs(zone.substr(1), "00:00");
-  if (!has_minutes && !HasDigitsAs(zone.substr(1), "00")) return std::nullopt;
-  const std::chrono::minutes offset(DigitsAt(zone, 1, 2) * 60 + (has_minutes ? DigitsAt(zone, 4, 2) : 0));
-  return zone.starts_with('-') ? -offset : offset;
-}
-
-// Reads a timestamp as the engine reports it or as a log has it.
-std::optional<std::chrono::sys_time<std::chrono::microseconds>> ParseTimeBound(std::string_view text, bool has_zone) {
-  namespace chrono = std::chrono;
-  constexpr size_t kSecondsEnd = 19, kFractionDigits = 6;
-  const std::string_view whole = text.substr(0, kSecondsEnd);
-  if (!HasDigitsAs(whole, "0000-00-00 00:00:00") && !HasDigitsAs(whole, "0000-00-00T00:00:00")) return std::nullopt;
-  std::string_view rest = text.substr(kSecondsEnd);
-  std::string fraction;
-  if (rest.starts_with('.')) {
-    fraction = rest.substr(1, std::min(rest.find_first_not_of("0123456789", 1), rest.size()) - 1);
-    rest.remove_prefix(1 + fraction.size());
-  }
-  const auto offset = BoundZoneOffset(rest, has_zone);
-  const auto date = chrono::year(DigitsAt(text, 0, 4)) / DigitsAt(text, 5, 2) / DigitsAt(text, 8, 2);
-  if (!offset || !date.ok() || fraction.size() > kFractionDigits) return std::nullopt;
-  fraction.resize(kFractionDigits, '0');
-  return chrono::sys_days(date) + chrono::hours(DigitsAt(text, 11, 2)) + chrono::minutes(DigitsAt(text, 14, 2)) - *offset +
-         chrono::seconds(DigitsAt(text, 17, 2)) + chrono::microseconds(DigitsAt(fraction, 0, kFractionDigits));
 }
 
 // The log has milliseconds. The upper bound is rounded up, because not every reader allows for its truncation.

@@ -26,7 +26,7 @@ std::string InfoOf(const boost::json::object& node, std::string_view key) {
 }
 
 struct PlanNode {
-  std::string name, relation, rows, filter, condition, sort_key, group_key;
+  std::string name, relation, rows, files, filter, condition, sort_key, group_key;
   std::vector<PlanNode> children;
 };
 
@@ -38,6 +38,7 @@ PlanNode Read(const boost::json::value& json) {
   plan.relation = InfoOf(node, "Table");
   plan.rows = InfoOf(node, "Estimated Cardinality");
   plan.filter = InfoOf(node, "Filters").empty() ? InfoOf(node, "Expression") : InfoOf(node, "Filters");
+  plan.files = InfoOf(node, "Files");
   plan.condition = InfoOf(node, "Conditions");
   plan.sort_key = InfoOf(node, "Order By");
   plan.group_key = InfoOf(node, "Groups");
@@ -60,6 +61,7 @@ void AppendText(const PlanNode& plan, int depth, bool costs, std::vector<std::ve
   if (!plan.sort_key.empty()) lines->push_back({under + "Sort Key: " + plan.sort_key});
   if (!plan.group_key.empty()) lines->push_back({under + "Group Key: " + plan.group_key});
   if (!plan.filter.empty()) lines->push_back({under + "Filter: " + plan.filter});
+  if (!plan.files.empty()) lines->push_back({under + "Files: " + plan.files});
   for (const PlanNode& child : plan.children) AppendText(child, depth + 1, costs, lines);
 }
 
@@ -72,6 +74,7 @@ boost::json::object ToJson(const PlanNode& plan) {
   if (!plan.relation.empty()) json["Relation Name"] = plan.relation;
   if (!plan.condition.empty()) json["Hash Cond"] = plan.condition;
   if (!plan.filter.empty()) json["Filter"] = plan.filter;
+  if (!plan.files.empty()) json["Files"] = plan.files;
   if (!plan.children.empty()) {
     boost::json::array children;
     for (const PlanNode& child : plan.children) children.push_back(ToJson(child));
@@ -91,7 +94,7 @@ std::string QueryOf(const dialect::Body& body) {
 
 // Lines about the stages that the query will run as, the first of which says so; none: the engine of this worker takes it.
 std::vector<std::string> StagesOf(Work& work, const std::string& sql) {
-  if (ChooseExecutionMode(work) == ExecutionMode::kEngine || work.stages == nullptr) return {};
+  if (ChooseExecutionMode(work, sql) == ExecutionMode::kEngine || work.stages == nullptr) return {};
   const auto plan = work.stages->Plan(work, sql);
   if (!plan.ok()) {
     work.Notice("the query runs in one worker: " + FromStatus(plan.status()).message);
@@ -118,7 +121,7 @@ Result<Outcome> Run(Work& work, const dialect::Explain& explain) {
     }
     seconds = std::chrono::duration<double>(std::chrono::steady_clock::now() - begin).count();
   }
-  TUSK_ASSIGN(const auto answer, work.engine.Run("EXPLAIN (FORMAT json) " + sql, work.parameters));
+  TUSK_ASSIGN(auto answer, work.engine.Run("EXPLAIN (FORMAT json) " + sql, work.parameters));
   TUSK_ASSIGN(const size_t lines, answer->Next());
   boost::system::error_code error;
   boost::json::parse_options options;
@@ -127,6 +130,8 @@ Result<Outcome> Run(Work& work, const dialect::Explain& explain) {
   if (error || !json.is_array() || json.get_array().empty())
     return Refuse(sqlstate::kInternal, "the engine's plan cannot be read");
   const PlanNode plan = Read(json.get_array()[0]);
+  // The choice of the mode needs the engine.
+  answer.reset();
   const std::vector<std::string> stages = StagesOf(work, sql);
   std::vector<std::vector<std::string>> text;
   char time[64];

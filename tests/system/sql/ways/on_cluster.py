@@ -109,11 +109,11 @@ def jobs(made: LocalCluster, having: str = '"id"') -> int:
 
 def stages_wait_in_the_queue_of_their_session(made: LocalCluster, session: psycopg.Connection) -> None:
     session.execute("SET tusk.queue = reports")
-    session.execute("SELECT count(*) FROM large")
+    session.execute("SELECT sum(id) FROM large")
     assert jobs(made, '"reports"') == 1
     session.execute("SET tusk.queue = nowhere")
     try:
-        session.execute("SELECT count(*) FROM large")
+        session.execute("SELECT sum(id) FROM large")
         raise AssertionError("a query got past the queues")
     except psycopg.errors.InvalidParameterValue as refused:
         assert "reports" in str(refused), refused

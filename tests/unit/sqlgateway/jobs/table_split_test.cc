@@ -2,6 +2,10 @@
 
 #include <gtest/gtest.h>
 
+#include "sqlgateway/execution/engine/text_table.h"
+#include "sqlgateway/execution/jobs/plan_file.h"
+#include "tests/harness/fake_file_system.h"
+
 namespace tusk::sql::jobs {
 namespace {
 
@@ -23,12 +27,12 @@ engine::TableData TableWith(const std::vector<File>& files) {
 
 std::string TextOf(const TableSplit& share) {
   std::string text;
-  for (const auto& file : share.table.snapshot->files) text += file.path;
+  for (const auto& file : share.files) text += file.path;
   return share.condition.empty() ? text : text + ": " + share.condition;
 }
 std::vector<std::string> SharesOf(const engine::TableData& table, uint32_t tasks) {
   std::vector<std::string> shares;
-  for (uint32_t task = 0; task < tasks; ++task) shares.push_back(TextOf(SplitOf(table, task, tasks)));
+  for (const TableSplit& split : SplitBySize(table, tasks)) shares.push_back(TextOf(split));
   return shares;
 }
 
@@ -38,7 +42,7 @@ TEST(TableSplit, HasWholeFilesWhereThereAreEnough) {
   const engine::TableData table = TableWith({{100}, {10}, {60}, {50}, {0}});
   EXPECT_EQ(SharesOf(table, 2), (Shares{"014", "23"}));
   EXPECT_EQ(SharesOf(table, 1), (Shares{"01234"}));
-  EXPECT_EQ(SplitOf(table, 1, 2).bytes, 110u);
+  EXPECT_EQ(SplitBySize(table, 2)[1].bytes, 110u);
 }
 
 TEST(TableSplit, HasRowsOfOneFileWhereThereAreFewer) {
@@ -47,7 +51,7 @@ TEST(TableSplit, HasRowsOfOneFileWhereThereAreFewer) {
   EXPECT_EQ(SharesOf(table, 4), (Shares{"0", "1: file_row_number >= 0 AND file_row_number < " + third,
                                         "1: file_row_number >= " + third + " AND file_row_number < " + two_thirds,
                                         "1: file_row_number >= " + two_thirds}));
-  EXPECT_EQ(SplitOf(table, 1, 4).bytes, 300u);
+  EXPECT_EQ(SplitBySize(table, 4)[1].bytes, 300u);
   EXPECT_EQ(SharesOf(TableWith({}), 2), (Shares{"", ""}));
 }
 
@@ -70,8 +74,51 @@ TEST(TableSplit, HasTheFilesWithKeysOfTheTask) {
   keys(3, "20", "30", "1");  // 4 tells nothing
   table.snapshot = snapshot;
   Shares shares;
-  for (uint32_t task = 0; task < 3; ++task) shares.push_back(TextOf(SplitOfKeyRange(table, "id", {5, 10}, task)));
-  EXPECT_EQ(shares, (Shares{"034", "14", "234"})) << "rows without a key belong to the first task";
+  for (const TableSplit& split : SplitByKeyRanges(table, "id", {5, 10})) shares.push_back(TextOf(split));
+  EXPECT_EQ(shares, (Shares{R"(034: ("id" < 5 OR "id" IS NULL))", R"(14: "id" >= 5 AND "id" < 10)", R"(234: "id" >= 10)"}))
+      << "rows without a key belong to the first task";
+}
+
+TEST(TableSplit, HasEachByteOfTextFilesOnce) {
+  std::vector<File> files;
+  for (uint64_t i = 0; i < 500; ++i) files.push_back({i == 100 ? 900'000 : i % 7 * 1000});
+  auto snapshot = std::make_shared<tables::Snapshot>(*TableWith(files).snapshot);
+  snapshot->metadata = engine::ToMetadata({});
+  const engine::TableData table{snapshot, "/t"};
+  for (const uint32_t tasks : {1u, 63u, 200u, 3000u}) {
+    const std::vector<TableSplit> splits = SplitBySize(table, tasks);
+    ASSERT_EQ(splits.size(), tasks);
+    std::vector<uint64_t> ends(files.size(), 0);
+    for (const TableSplit& split : splits) {
+      EXPECT_LE(split.bytes, BytesOf(table) / tasks * 11 / 10);
+      for (const tables::DataFile& part : split.files) {
+        ASSERT_EQ(engine::RangeOf(part).begin, ends[std::stoul(part.path)]);
+        ends[std::stoul(part.path)] = engine::RangeOf(part).end;
+      }
+    }
+    EXPECT_EQ(ends, std::vector<uint64_t>(files.size(), UINT64_MAX));
+  }
+}
+
+TEST(PlanFile, GivesATaskItsOwnFilesAndTheTablesThatItReadsWhole) {
+  const BatchPlan plan{{{.sql = ScanText(2), .tasks = 2, .divided = {{2, ""}}},
+                        {.sql = ScanText(1) + ", " + ScanText(2), .tasks = 3, .divided = {{1, ""}}}},
+                       {{1, TableWith({{30}, {20}, {10}})}, {2, TableWith({{5}, {5}})}}};
+  const std::string bytes = EncodePlanFile(plan, SplitTables(plan));
+  testing::FakeFileSystem files;
+  ASSERT_TRUE(dfs::WriteWholeFile(files, "/plan", bytes, {}).ok());
+  const auto file = PlanFile::Open(files, "/plan");
+  ASSERT_TRUE(file.ok());
+  EXPECT_EQ(BytesOf(file->plan().tables.at(1)), 0u);
+  const auto scanned = TablesOfTask(file->plan(), plan.fragments[1], file->ReadSplits(1, 1).value());
+  EXPECT_EQ(BytesOf(scanned.at(1)), 20u);
+  EXPECT_EQ(BytesOf(scanned.at(2)), 10u);
+  for (size_t size = 0; size < bytes.size(); ++size) {
+    const std::string path = "/cut" + std::to_string(size);
+    ASSERT_TRUE(dfs::WriteWholeFile(files, path, bytes.substr(0, size), {}).ok());
+    const auto cut = PlanFile::Open(files, path);
+    EXPECT_FALSE(cut.ok() && cut->ReadSplits(1, 2).ok()) << size;
+  }
 }
 
 TEST(TableSplit, LimitsWhatAFragmentReadsOfItsTable) {
