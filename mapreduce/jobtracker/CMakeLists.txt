@@ -1,8 +1,8 @@
 tusk_schema(mapreduce_jobtracker_schema state/journal.capnp)
 # The decisions, apart from the daemon around them: no socket, disk or clock.
 tusk_library(mapreduce_jobtracker_engine
-  SOURCES engine.cc engine_invariants.cc engine_slots.cc engine_trackers.cc fair_share.cc laggard.cc pending_tasks.cc running_attempts.cc scheduler.cc
-          slot_table.cc speculation.cc tracker_table.cc
+  SOURCES engine.cc engine_invariants.cc engine_preemption.cc engine_slots.cc engine_trackers.cc fair_share.cc laggard.cc pending_tasks.cc running_attempts.cc scheduler.cc
+          slot_table.cc speculation.cc tracker_load.cc tracker_table.cc
           state/counter_codec.cc state/entry.cc state/hot_partitions.cc state/job_spec.cc state/job_table.cc
   DEPS tusk::coordination_log tusk::mapreduce_protocol tusk::mapreduce_jobtracker_schema)
 # What people see: markup from values.

@@ -81,6 +81,7 @@ void Engine::Applied(LogIndex index, Term term, Entry entry) {
   const Job* before = id.empty() ? nullptr : table_.Find(id);
   const bool was_finished = before != nullptr && IsFinished(before->phase);
   const bool was_committing = before != nullptr && before->phase == JobPhase::kCommitting;
+  const bool lacked_input = before != nullptr && LacksReduceInput(*before);
   std::optional<Entry> to_react;
   if (std::holds_alternative<Submitted>(entry.fact)) {
     table_.Apply(index, term, std::move(entry));
@@ -95,6 +96,8 @@ void Engine::Applied(LogIndex index, Term term, Entry entry) {
     return;
   }
   Touch(id);
+  // The job's reducers have become preemptible, or have ceased to be.
+  if (lacked_input != LacksReduceInput(*job)) stale_slots_.insert(runs_[id].trackers.begin(), runs_[id].trackers.end());
   if (to_react) React(*job, *to_react);
   if (!was_finished && IsFinished(job->phase)) {
     Retire(*job);

@@ -28,6 +28,7 @@
 #include "mapreduce/jobtracker/running_attempts.h"
 #include "mapreduce/jobtracker/scheduler.h"
 #include "mapreduce/jobtracker/state/job_table.h"
+#include "mapreduce/jobtracker/tracker_load.h"
 #include "mapreduce/jobtracker/tracker_table.h"
 
 namespace tusk::mr::jobtracker {
@@ -132,7 +133,7 @@ class Engine {  // a function for each event
   uint64_t VersionOf(std::string_view job) const;
   double ProgressOf(const Job& job, TaskKind kind) const;
   bool waiting_for_trackers() const { return !awaited_.empty(); }
-  // For tests, after Begin. It looks at every task.
+  // For tests, after Begin and when all proposed facts are applied. It looks at every task.
   Status CheckInvariants() const;
 
  private:
@@ -159,6 +160,8 @@ class Engine {  // a function for each event
     std::optional<TimePoint> left_free;  // since when it has left slots free that are far from its input
     // For maps and for reduces: since when tasks have been waiting while none of them runs.
     std::array<std::optional<TimePoint>, 2> stalled_since;
+    // After a preemption, none of its reducers starts early before this time.
+    TimePoint early_reduces_from{};
 
     void NoteFinished(TaskKind kind, int64_t started_ms, int64_t finished_ms);
     int64_t AgeOf(TaskKind kind, int64_t started_ms, int64_t now_ms) const;
@@ -192,7 +195,6 @@ class Engine {  // a function for each event
   struct JobClaims {
     std::vector<const Job*> jobs;  // that run, by age
     std::vector<Claim> claims;     // of each
-    std::vector<uint32_t> shares;
   };
   JobClaims ClaimsOf(TaskKind kind) const;
   WaitingJob Waiting(const Job& job, const PendingTasks& tasks, const JobRun& run) const;
@@ -205,12 +207,19 @@ class Engine {  // a function for each event
   void RefreshSlots(int64_t wall_ms);
   TrackerSlots FreeSlots(const Tracker& tracker) const;
   void NoteShares(TaskKind kind, std::span<WaitingJob> jobs) const;
-  uint32_t SlotsHeld(std::string_view tracker, TaskKind kind) const;
-  uint64_t FreeMemory(const Tracker& tracker) const;
+  AttemptLoad LoadOf(const AttemptId& id, const Tracker& tracker) const;
   uint32_t SlotsHeldBy(const Job& job, TaskKind kind) const;
   void Launch(const Assignment& assignment, int64_t wall_ms);
   void Speculate(int64_t wall_ms);
-  void Preempt(TimePoint now);
+
+  // Who has to give a slot back (engine_preemption.cc).
+  static bool LacksReduceInput(const Job& job) { return !job.IsStageDone(job.stage_maps.size() - 1); }
+  bool WaitsForMaps(const Job& job, const AttemptId& id) const;
+  void PreemptForRunnableTasks(const Shortages& shortages, TimePoint now);
+  void FreeRoom(const Tracker& tracker, ReducerRoom shortage, TimePoint now);
+  void PreemptAboveQueueMaximum(TimePoint now);
+  void PreemptWaitingReducer(const AttemptId& id, TimePoint now);
+  void PreemptForQueues(TimePoint now);
 
   // engine_invariants.cc
   Status CheckTaskInvariants(const Job& job, TaskKind kind) const;
@@ -232,6 +241,8 @@ class Engine {  // a function for each event
   TimePoint next_round_{};
   uint64_t next_job_ = 1;
   std::map<std::pair<TaskKind, size_t>, TimePoint> hungry_;  // queues that have less than they are due, since when
+  // Since when every scheduling round has had runnable tasks that need the room of waiting reducers.
+  std::optional<TimePoint> shortage_since_;
 
   std::vector<Fact> facts_;
   std::vector<Command> commands_;

@@ -47,15 +47,17 @@ Status Engine::CheckInvariants() const {
   size_t attempts = 0;
   for (const auto& [name, tracker] : trackers_.all()) {
     attempts += running_.OfTracker(name).size();
+    check.Require(tracker.alive || newly_dead_.contains(name) || running_.OfTracker(name).empty(),
+                  "no attempt runs on a dead tracker");
     if (stale_slots_.contains(name)) continue;
     const auto cached = slots_.all().find(name);
     const bool is_offered = cached != slots_.all().end();
     const bool is_usable = tracker.alive && !tracker.suspect && !aside_.contains(name);
     check.Require(is_offered == is_usable, "exactly the usable trackers offer slots");
     if (!is_offered) continue;
-    const TrackerSlots slots = FreeSlots(tracker);
-    check.Require(cached->second.free_maps == slots.free_maps && cached->second.free_reduces == slots.free_reduces,
-                  "the free slots are those that no attempt holds");
+    check.Require(cached->second == FreeSlots(tracker), "the free and the preemptible room follow from the running attempts");
+    check.Require(slots_.with_preemptible().contains(&cached->second) == (cached->second.preemptible != ReducerRoom{}),
+                  "exactly the trackers with preemptible room are listed as such");
   }
   check.Require(attempts == running_.size(), "each attempt runs on one registered tracker");
   return check.status();

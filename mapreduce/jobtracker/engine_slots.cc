@@ -1,4 +1,4 @@
-// The slots' side of the engine: who gets a free one, whose task gets a second one, and who has to give one back.
+// The slots' side of the engine: who gets a free one, and whose task gets a second one.
 // A job waits for a near slot for a fixed time, counted from the first slot that it let go. Else a job whose input lies on one
 // node would stay there while the cluster is idle.
 #include <algorithm>
@@ -13,12 +13,6 @@
 namespace tusk::mr::jobtracker {
 namespace {
 
-// How long a queue waits for tasks of others to end before they are ended for it.
-constexpr std::chrono::seconds kPatienceBelowMinimum{5};
-constexpr std::chrono::seconds kPatienceBelowHalf{30};
-
-// A slot whose task is over before the next one can arrive is idle most of the time: so many short tasks share one.
-constexpr uint32_t kShortTasksPerSlot = 4;
 constexpr int64_t kShortTaskMs = 100;
 constexpr size_t kShortTasksSeen = 8;
 // Enough for a median, which is computed at every tick.
@@ -71,27 +65,17 @@ uint32_t Engine::SlotsHeldBy(const Job& job, TaskKind kind) const {
   return run != runs_.end() && run->second.HasShortTasks(kind) ? running / kShortTasksPerSlot : running;
 }
 
-uint32_t Engine::SlotsHeld(std::string_view tracker, TaskKind kind) const {
-  uint32_t whole = 0, shared = 0;
-  for (const AttemptId& id : running_.OfTracker(tracker)) {
-    if (id.task.kind != kind) continue;
-    const auto run = runs_.find(id.task.job);
-    const Job* job = table_.Find(id.task.job);
-    (run != runs_.end() && run->second.HasShortTasks(kind) ? shared : whole) += job == nullptr ? 1 : SlotsOfTask(job->spec);
-  }
-  return whole + shared / kShortTasksPerSlot;
-}
-
-uint64_t Engine::FreeMemory(const Tracker& tracker) const {
-  if (tracker.memory == 0) return std::numeric_limits<uint64_t>::max();
-  uint64_t held =
-      tracker.memory_of_slot() * (SlotsHeld(tracker.name, TaskKind::kMap) + SlotsHeld(tracker.name, TaskKind::kReduce));
-  for (const AttemptId& id : running_.OfTracker(tracker.name)) {
-    const Job* job = table_.Find(id.task.job);
-    if (job != nullptr)
-      held += job->spec.task_memory - std::min(job->spec.task_memory, tracker.memory_of_slot() * job->spec.task_cpus);
-  }
-  return tracker.memory - std::min(tracker.memory, held);
+AttemptLoad Engine::LoadOf(const AttemptId& id, const Tracker& tracker) const {
+  const Job* job = table_.Find(id.task.job);
+  if (job == nullptr) return {id.task.kind};
+  const JobSpec& spec = job->spec;
+  const auto run = runs_.find(job->id);
+  return {.kind = id.task.kind,
+          .slots = SlotsOfTask(spec),
+          .extra_memory = spec.task_memory - std::min(spec.task_memory, tracker.memory_of_slot() * spec.task_cpus),
+          .is_short = run != runs_.end() && run->second.HasShortTasks(id.task.kind),
+          .is_endless = id.task.kind == TaskKind::kMap && spec.endless(),
+          .waits_for_maps = WaitsForMaps(*job, id)};
 }
 
 Status Engine::CheckNeeds(const JobSpec& spec) const {
@@ -133,21 +117,27 @@ std::set<std::string> Engine::Unwanted(const JobRun& run) const {
 }
 
 TrackerSlots Engine::FreeSlots(const Tracker& tracker) const {
-  TrackerSlots slots{tracker.name,
-                     tracker.host,
-                     tracker.rack,
-                     tracker.map_slots - std::min(tracker.map_slots, SlotsHeld(tracker.name, TaskKind::kMap)),
-                     tracker.reduce_slots - std::min(tracker.reduce_slots, SlotsHeld(tracker.name, TaskKind::kReduce)),
-                     FreeMemory(tracker),
-                     tracker.memory_of_slot(),
-                     tracker.map_slots,
-                     tracker.reduce_slots,
-                     MostMemory(tracker)};
+  TrackerLoad all(tracker), working(tracker), endless(tracker);
   for (const AttemptId& id : running_.OfTracker(tracker.name)) {
-    const Job* job = id.task.kind == TaskKind::kMap ? table_.Find(id.task.job) : nullptr;
-    if (job != nullptr && job->spec.endless()) slots.endless_maps += job->spec.task_cpus;
+    const AttemptLoad load = LoadOf(id, tracker);
+    all.Add(load);
+    if (!load.waits_for_maps) working.Add(load);
+    if (load.is_endless) endless.Add(load);
   }
-  return slots;
+  return {.name = tracker.name,
+          .host = tracker.host,
+          .rack = tracker.rack,
+          .free_maps = all.FreeSlots(TaskKind::kMap),
+          .free_reduces = all.FreeSlots(TaskKind::kReduce),
+          .free_memory = all.FreeMemory(),
+          .slot_memory = tracker.memory_of_slot(),
+          .maps = tracker.map_slots,
+          .reduces = tracker.reduce_slots,
+          .memory = MostMemory(tracker),
+          .endless_maps = endless.HeldSlots(TaskKind::kMap),
+          .endless_memory = MostMemory(tracker) - endless.FreeMemory(),
+          .preemptible = {working.FreeSlots(TaskKind::kReduce) - all.FreeSlots(TaskKind::kReduce),
+                          working.FreeMemory() - all.FreeMemory()}};
 }
 
 void Engine::RefreshSlots(int64_t wall_ms) {
@@ -183,9 +173,9 @@ Engine::JobClaims Engine::ClaimsOf(TaskKind kind) const {
     if (queue == nullptr) queue = FindQueue(options_.queues, kDefaultQueue);
     result.jobs.push_back(job);
     result.claims.push_back({static_cast<size_t>(queue - options_.queues.data()), PriorityWeight(job->spec.priority),
-                             SlotsHeldBy(*job, kind), static_cast<uint32_t>(waiting) * job->spec.task_cpus});
+                             SlotsHeldBy(*job, kind), static_cast<uint32_t>(waiting) * job->spec.task_cpus,
+                             kind == TaskKind::kReduce && LacksReduceInput(*job)});
   }
-  result.shares = FairShares(trackers_.slots(kind), options_.queues, result.claims);
   return result;
 }
 
@@ -208,16 +198,21 @@ void Engine::AssignSlots(TimePoint now, int64_t wall_ms) {
     if (run.pending.empty(TaskKind::kMap) && run.pending.empty(TaskKind::kReduce)) continue;
     jobs.push_back(Waiting(*job, run.pending, run));
     jobs.back().farthest = FarthestFor(run, now);
+    jobs.back().may_start_early_reduces = now >= run.early_reduces_from;
     for (const TaskKind kind : kKinds)
       jobs.back().may_use_avoided[static_cast<size_t>(kind)] = HasStalledTooLong(*job, kind, now);
   }
-  if (jobs.empty()) return;
+  if (jobs.empty()) return shortage_since_.reset();
   RefreshSlots(wall_ms);
-  if (slots_.with_free(TaskKind::kMap).empty() && slots_.with_free(TaskKind::kReduce).empty()) {
+  const bool may_preempt = !slots_.with_preemptible().empty() && std::ranges::any_of(jobs, &WaitingJob::has_runnable_reduces);
+  if (slots_.with_free(TaskKind::kMap).empty() && slots_.with_free(TaskKind::kReduce).empty() && !may_preempt) {
+    shortage_since_.reset();
     return NoteLeftFree(jobs, {}, 0, now);
   }
   for (const TaskKind kind : kKinds) NoteShares(kind, jobs);
-  const std::vector<Assignment> assignments = Schedule(slots_, jobs);
+  Shortages shortages;
+  const std::vector<Assignment> assignments = Schedule(slots_, jobs, &shortages);
+  PreemptForRunnableTasks(shortages, now);
   for (const Assignment& assignment : assignments) Launch(assignment, wall_ms);
   NoteLeftFree(jobs, assignments, slots_.free_maps(), now);
   // Short tasks share slots, so another round may find room.
@@ -227,10 +222,11 @@ void Engine::AssignSlots(TimePoint now, int64_t wall_ms) {
 // Both the claims and `jobs` are ordered by age.
 void Engine::NoteShares(TaskKind kind, std::span<WaitingJob> jobs) const {
   const JobClaims claims = ClaimsOf(kind);
+  const std::vector<uint32_t> shares = SharesWithEarlyLast(trackers_.slots(kind), options_.queues, claims.claims);
   auto job = jobs.begin();
   for (size_t i = 0; i < claims.jobs.size() && job != jobs.end(); ++i) {
     if (job->id != claims.jobs[i]->id) continue;
-    const uint32_t due = claims.shares[i] - std::min(claims.shares[i], claims.claims[i].running);
+    const uint32_t due = shares[i] - std::min(shares[i], claims.claims[i].running);
     // Rounded up: a task that needs more slots than are due would never run.
     (kind == TaskKind::kMap ? job->due_maps : job->due_reduces) = (due + job->slots - 1) / job->slots;
     job->more = options_.queues[claims.claims[i].queue].max_slots == std::numeric_limits<uint32_t>::max();
@@ -333,56 +329,6 @@ void Engine::Speculate(int64_t wall_ms) {
     for (const Assignment& assignment : Schedule(slots_, jobs)) {
       // Where all trackers are to be avoided the scheduler takes any of them; beside itself a task gains nothing.
       if (assignment.tracker != runs_on.at(assignment.task)) Launch(assignment, wall_ms);
-    }
-  }
-}
-
-// Ends the youngest tasks of those that hold more than their share, for queues that wait too long for theirs.
-void Engine::Preempt(TimePoint now) {
-  if (options_.queues.size() < 2) return;
-  for (const TaskKind kind : kKinds) {
-    const JobClaims claims = ClaimsOf(kind);
-    std::vector<uint32_t> held(options_.queues.size()), due(held), wanted(held);
-    for (size_t i = 0; i < claims.claims.size(); ++i) {
-      const Claim& claim = claims.claims[i];
-      held[claim.queue] += claim.running;
-      wanted[claim.queue] += claim.running + claim.waiting;
-      due[claim.queue] += claims.shares[i];
-    }
-    uint32_t missing = 0;
-    std::string for_whom;
-    for (size_t q = 0; q < held.size(); ++q) {
-      const uint32_t least = std::min(options_.queues[q].min_slots, std::min(wanted[q], due[q]));
-      const bool below_minimum = held[q] < least;
-      if (!below_minimum && 2 * held[q] >= due[q]) {
-        hungry_.erase({kind, q});
-        continue;
-      }
-      TimePoint& since = hungry_.emplace(std::pair{kind, q}, now).first->second;
-      if (now - since < (below_minimum ? Duration(kPatienceBelowMinimum) : Duration(kPatienceBelowHalf))) continue;
-      since = now;  // what is ended now needs a moment to end
-      missing += (below_minimum ? least : due[q]) - held[q];
-      for_whom = options_.queues[q].name;
-    }
-    if (missing == 0) continue;
-    std::vector<std::pair<int64_t, AttemptId>> victims;
-    for (size_t i = 0; i < claims.jobs.size(); ++i) {
-      const Claim& claim = claims.claims[i];
-      if (held[claim.queue] <= due[claim.queue] || claim.running <= claims.shares[i]) continue;
-      std::vector<std::pair<int64_t, AttemptId>> own;
-      for (const AttemptId& id : running_.OfJob(claims.jobs[i]->id)) {
-        const RunningAttempt& attempt = *running_.Find(id);
-        if (id.task.kind == kind && !attempt.commit_pending) own.emplace_back(attempt.started_ms, id);
-      }
-      std::sort(own.rbegin(), own.rend());
-      own.resize(std::min<size_t>(own.size(), (claim.running - claims.shares[i]) / claims.jobs[i]->spec.task_cpus));
-      victims.insert(victims.end(), own.begin(), own.end());
-    }
-    std::sort(victims.rbegin(), victims.rend());
-    victims.resize(std::min<size_t>(victims.size(), missing));
-    for (const auto& [started_ms, id] : victims) {
-      commands_.push_back({Command::Kind::kKill, running_.Find(id)->tracker, id,
-                           "its slot is needed by the queue " + for_whom + ", which has less than its share"});
     }
   }
 }

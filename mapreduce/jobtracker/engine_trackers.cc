@@ -100,9 +100,11 @@ void Engine::Update(std::string_view tracker, const AttemptUpdate& update) {
     case State::kCommitPending: {
       const bool pending = update.state == State::kCommitPending;
       if (running->progress != update.progress || running->commit_pending != pending) Touch(job->id);
+      const bool was_waiting = WaitsForMaps(*job, update.attempt);
       running->progress = update.progress;
       running->commit_pending = pending;
       running->progress_unknown = false;
+      if (was_waiting != WaitsForMaps(*job, update.attempt)) stale_slots_.insert(running->tracker);
       running_.CountProgress(update.attempt, job->Find(update.attempt.task)->done ? 0 : update.progress);
       if (std::string why = WhySuperseded(*job, update.attempt); !why.empty()) {
         commands_.push_back({Command::Kind::kKill, running->tracker, update.attempt, std::move(why)});
@@ -275,9 +277,12 @@ void Engine::Tick(TimePoint now, int64_t wall_ms) {
     facts_.push_back(TrackerLost{name});
     awaited = awaited_.erase(awaited);
   }
-  // Both judge by what runs, which is not known before all trackers have registered.
-  if (awaited_.empty()) Preempt(now);
-  if (awaited_.empty() && options_.speculation) Speculate(wall_ms);
+  // These judge by what runs, which is not known before all trackers have registered.
+  if (awaited_.empty()) {
+    PreemptForQueues(now);
+    PreemptAboveQueueMaximum(now);
+    if (options_.speculation) Speculate(wall_ms);
+  }
   for (const auto& [index, job] : table_.by_age()) {
     if (IsFinished(job->phase) && wall_ms - job->finished_ms >= options_.history_ms) facts_.push_back(JobForgotten{job->id});
   }

@@ -167,4 +167,23 @@ std::vector<uint32_t> FairShares(uint32_t slots, std::span<const Queue> queues, 
   return shares;
 }
 
+std::vector<uint32_t> SharesWithEarlyLast(uint32_t slots, std::span<const Queue> queues, std::span<const Claim> claims) {
+  if (std::ranges::none_of(claims, &Claim::is_early)) return FairShares(slots, queues, claims);
+  std::vector<Queue> left(queues.begin(), queues.end());
+  std::vector<uint32_t> shares(claims.size());
+  for (const bool is_early : {false, true}) {
+    std::vector<Claim> tier;
+    for (const Claim& claim : claims) tier.push_back(claim.is_early == is_early ? claim : Claim{claim.queue});
+    const std::vector<uint32_t> given = FairShares(slots, left, tier);
+    for (size_t i = 0; i < claims.size(); ++i) {
+      Queue& queue = left[claims[i].queue];
+      queue.min_slots -= std::min(queue.min_slots, given[i]);
+      queue.max_slots -= given[i];
+      slots -= given[i];
+      shares[i] += given[i];
+    }
+  }
+  return shares;
+}
+
 }  // namespace tusk::mr::jobtracker

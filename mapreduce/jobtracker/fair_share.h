@@ -41,9 +41,13 @@ struct Claim {
   size_t queue = 0;  // index into the queues
   double weight = 1;
   uint32_t running = 0, waiting = 0;
+  // The tasks are reducers of a job whose maps are not done.
+  bool is_early = false;
 };
 
 // For each claim, how many of `slots` it should hold, running ones included; in the order of the claims where all else is equal.
 std::vector<uint32_t> FairShares(uint32_t slots, std::span<const Queue> queues, std::span<const Claim> claims);
+// As FairShares, but the early claims share only what the others leave of the slots and of each queue's maximum.
+std::vector<uint32_t> SharesWithEarlyLast(uint32_t slots, std::span<const Queue> queues, std::span<const Claim> claims);
 
 }  // namespace tusk::mr::jobtracker

@@ -9,6 +9,8 @@
 //   3. A task runs where as many slots and as much memory are free as it needs. For a job whose tasks need more than one slot
 //      has, the tracker that comes nearest is kept free until one fits: smaller tasks of younger jobs would always be faster.
 //   4. Reduces start when 1 in 20 of their job's maps is done (jobs of fewer than 20 maps: at once), for the shuffle to overlap.
+//      Until the last map is done they are early, and get only the room that no runnable task of any job can use. A runnable task
+//      that finds no free room reserves that of reducers which wait for maps, and the caller is told to preempt them.
 //   5. A task avoids trackers on which it failed, and trackers on which its job failed kJobFailures times. It does not if no
 //      other tracker could ever take it, or if its job has waited too long for one (`may_use_avoided`).
 // Thread: pure function.
@@ -18,6 +20,7 @@
 #include <chrono>
 #include <cstdint>
 #include <limits>
+#include <map>
 #include <set>
 #include <span>
 #include <string>
@@ -48,6 +51,9 @@ struct WaitingJob {
   uint64_t memory = 0;  // bytes; 0: that of its slots
   // For maps and for reduces: whether tasks may run on trackers that they would avoid.
   std::array<bool, 2> may_use_avoided{};
+  bool may_start_early_reduces = true;
+
+  bool has_runnable_reduces() const { return maps_done >= maps && !pending->empty(TaskKind::kReduce); }
 };
 
 struct Assignment {
@@ -63,7 +69,10 @@ std::chrono::seconds RetryPatience(uint32_t failed_attempts);
 
 bool ReducesMayStart(uint32_t maps, uint32_t maps_done);
 
+// For each tracker, how much of its preemptible room runnable tasks have reserved.
+using Shortages = std::map<std::string, ReducerRoom>;
+
 // `trackers`: all that are alive and may be given work, also those without a free slot. No task is assigned twice.
-std::vector<Assignment> Schedule(const SlotTable& trackers, std::span<const WaitingJob> jobs);
+std::vector<Assignment> Schedule(const SlotTable& trackers, std::span<const WaitingJob> jobs, Shortages* shortages = nullptr);
 
 }  // namespace tusk::mr::jobtracker

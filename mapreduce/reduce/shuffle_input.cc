@@ -9,6 +9,7 @@
 #include "common/base/random.h"
 #include "common/base/try.h"
 #include "common/rpc/backoff.h"
+#include "mapreduce/protocol/shuffle_progress.h"
 
 namespace tusk::mr {
 namespace {
@@ -282,7 +283,7 @@ Result<std::optional<KeyRange>> FetchRange(const TaskEnvironment& env, MapRange 
   while (status.ok() && !plan.over() && !progress.killed()) {
     store.Wait([&] { return plan.over(); }, std::chrono::milliseconds(200));
     status = store.Merge();
-    progress.Set(0.33 * static_cast<double>(maps.size() - plan.left()) / maps.size());
+    progress.Set(kProgressAfterShuffle * static_cast<double>(maps.size() - plan.left()) / maps.size());
   }
   plan.Stop();
   if (plan.left() > 0) store.Cancel();
