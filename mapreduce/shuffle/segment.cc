@@ -6,13 +6,12 @@
 #include "common/base/try.h"
 #include "common/storage/crc32c.h"
 #include "mapreduce/shuffle/block_codec.h"
+#include "mapreduce/shuffle/index_entry.h"
 
 namespace tusk::mr {
 namespace {
 
 constexpr std::string_view kIndexMagic = "TUSKMOX1";
-constexpr size_t kIndexHead = 16;  // magic, version, partitions
-constexpr size_t kIndexEntry = 32;
 constexpr uint32_t kIndexVersion = 1;
 constexpr uint32_t kMaxPartitions = 1 << 20;
 
@@ -67,6 +66,8 @@ std::string EncodeIndex(std::span<const SegmentInfo> partitions) {
   return bytes;
 }
 
+SegmentInfo DecodeIndexEntry(const char* from) { return {Get64(from), Get64(from + 8), Get64(from + 16), Get64(from + 24)}; }
+
 Result<std::vector<SegmentInfo>> DecodeIndex(std::string_view bytes) {
   if (bytes.size() < kIndexHead + 4 || bytes.substr(0, kIndexMagic.size()) != kIndexMagic) {
     return Corruption("this is not an index of map output");
@@ -83,7 +84,7 @@ Result<std::vector<SegmentInfo>> DecodeIndex(std::string_view bytes) {
   std::vector<SegmentInfo> infos(partitions);
   const char* p = bytes.data() + kIndexHead;
   for (SegmentInfo& info : infos) {
-    info = {Get64(p), Get64(p + 8), Get64(p + 16), Get64(p + 24)};
+    info = DecodeIndexEntry(p);
     p += kIndexEntry;
   }
   return infos;

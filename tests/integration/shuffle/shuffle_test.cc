@@ -1,11 +1,19 @@
 // ShuffleServer and ShuffleClient over loopback: what one map wrote is what one reducer gets.
 #include <gtest/gtest.h>
 #include <stdlib.h>
+#include <sys/resource.h>
 
+#include <csignal>
+#include <deque>
 #include <filesystem>
 #include <map>
 
+#include "common/net/local_socket.h"
+#include "common/net/message_stream.h"
+#include "common/net/wire_security.h"
 #include "common/storage/disk.h"
+#include "mapreduce/protocol/shuffle.capnp.h"
+#include "mapreduce/shuffle/local_name.h"
 #include "mapreduce/shuffle/segment_reader.h"
 #include "mapreduce/shuffle/segment_writer.h"
 #include "mapreduce/shuffle/shuffle_client.h"
@@ -65,15 +73,25 @@ class Rest final : public SegmentReceiver {
   std::string bytes;
 };
 
-// Over TCP, and through the socket of the machine.
-class Shuffle : public testing::TestWithParam<bool> {
+enum class Transport { kTcp, kLocal, kTls };
+
+class Shuffle : public testing::TestWithParam<Transport> {
  protected:
   void SetUp() override {
     std::string name = testing::TempDir() + "shuffle-XXXXXX";
     ASSERT_NE(::mkdtemp(name.data()), nullptr);
     root_ = name;
+    std::signal(SIGPIPE, SIG_IGN);
+    if (GetParam() == Transport::kTls) {
+      net::WireSecurity::Credentials credentials;
+      credentials.secret = net::WireKey{std::byte{1}};
+      net::WireSecurity::Use(net::WireSecurity::Make(credentials).value());
+    }
+    StartServer();
+  }
+  void StartServer() {
     server_ = std::make_unique<ShuffleServer>(
-        ShuffleServer::Options{}, [this](const std::string& job, uint32_t map, uint32_t attempt) -> Result<OutputPlace> {
+        options_, [this](const std::string& job, uint32_t map, uint32_t attempt) -> Result<OutputPlace> {
           if (job != kJob || attempt != 0 || map > 90) return NotFound("no map " + std::to_string(map) + " of " + job + " here");
           return OutputPlace{File(map), kBegin};
         });
@@ -81,6 +99,7 @@ class Shuffle : public testing::TestWithParam<bool> {
   }
   void TearDown() override {
     server_->Stop();
+    net::WireSecurity::Use(nullptr);
     std::filesystem::remove_all(root_);
   }
 
@@ -113,10 +132,39 @@ class Shuffle : public testing::TestWithParam<bool> {
   static ShuffleClient::Options ClientOptions() {
     ShuffleClient::Options options;
     options.job = kJob;
-    options.local = GetParam();
+    options.local = GetParam() == Transport::kLocal;
     return options;
   }
 
+  bool FetchesMap(ShuffleClient& client, uint32_t map, size_t records) {
+    Received received;
+    EXPECT_EQ(Fetch(client, {{map, 0}}, &received), OkStatus());
+    return received.segments[map].size() == records;
+  }
+
+  net::Socket ConnectAndSend(const std::string& bytes) const {
+    const net::Endpoint server{"127.0.0.1", server_->port()};
+    const std::chrono::seconds patience(20);
+    auto socket = GetParam() == Transport::kLocal ? net::ConnectLocal(LocalShuffleName(server), patience)
+                                                  : net::Socket::Connect(server, patience);
+    EXPECT_EQ(socket->SetTimeout(patience), OkStatus());
+    EXPECT_EQ(socket->WriteFully(std::as_bytes(std::span(bytes))), OkStatus());
+    return std::move(socket).value();
+  }
+  // A request for so many copies of the second partition of map 0, with its length.
+  static std::string RequestBytes(unsigned copies) {
+    capnp::MallocMessageBuilder message;
+    auto request = message.initRoot<wire::ShuffleRequest>();
+    request.setJob(std::string(kJob));
+    request.setPartition(1);
+    request.initMaps(copies);
+    const auto words = capnp::messageToFlatArray(message);
+    const auto bytes = static_cast<uint32_t>(words.asChars().size());
+    return std::string(reinterpret_cast<const char*>(&bytes), sizeof(bytes)) + std::string(words.asChars().begin(), bytes);
+  }
+  static bool IsClosed(net::Socket& socket) { return net::ReadMessage(socket).status().code() == Code::kUnavailable; }
+
+  ShuffleServer::Options options_;
   std::string root_;
   KeyRange range_{1, 0, {}};
   std::unique_ptr<ShuffleServer> server_;
@@ -131,7 +179,7 @@ TEST_P(Shuffle, BringsSeveralMapsInOneRequestAndReusesTheConnection) {
     EXPECT_EQ(received.segments[0].size(), 20'000u);
     EXPECT_EQ(received.segments[3].size(), 0u);
     EXPECT_EQ(received.segments[4].back(), "k119999=4");
-    EXPECT_EQ(received.files, GetParam() ? 2 : 0) << "of a segment without records nothing is sent";
+    EXPECT_EQ(received.files, GetParam() == Transport::kLocal ? 2 : 0) << "of a segment without records nothing is sent";
   }
   EXPECT_EQ(server_->totals().requests, 3u);
   EXPECT_EQ(server_->totals().segments, 9u);
@@ -198,11 +246,87 @@ TEST_P(Shuffle, SaysThatNobodyAnswers) {
   ShuffleClient client(ClientOptions());
   server_->Stop();
   Received received;
-  EXPECT_EQ(client.Fetch("127.0.0.1", 1, range_, std::vector<MapAttempt>{{1, 0}}, received).code(), Code::kUnavailable);
+  EXPECT_EQ(client.Fetch("127.0.0.1", server_->port(), range_, std::vector<MapAttempt>{{1, 0}}, received).code(),
+            Code::kUnavailable);
 }
 
-INSTANTIATE_TEST_SUITE_P(Ways, Shuffle, testing::Bool(),
-                         [](const auto& way) { return way.param ? "ThroughTheSocketOfTheMachine" : "OverTcp"; });
+TEST_P(Shuffle, ServesManyConnectedReducersWithFewThreads) {
+  rlimit files{};
+  ASSERT_EQ(::getrlimit(RLIMIT_NOFILE, &files), 0);
+  files.rlim_cur = files.rlim_max;
+  ASSERT_EQ(::setrlimit(RLIMIT_NOFILE, &files), 0);
+  StartServer();
+  WriteMap(0, 10);
+  // Handshakes take time.
+  const size_t reducers = GetParam() == Transport::kTls ? 100 : 1100;
+  std::deque<ShuffleClient> clients;
+  while (clients.size() < reducers) ASSERT_TRUE(FetchesMap(clients.emplace_back(ClientOptions()), 0, 10));
+  EXPECT_LT(std::ranges::distance(std::filesystem::directory_iterator("/proc/self/task")), 64);
+}
+
+TEST_P(Shuffle, ServesOthersWhileReducersStallInARequestOrInAReply) {
+  options_.threads = 1;
+  StartServer();
+  WriteMap(0, 4000);
+  // This is more than a socket takes, in bytes and in descriptors.
+  constexpr unsigned kCopies = 600;
+  const std::string request = RequestBytes(kCopies);
+  std::map<size_t, net::Socket> stalled;
+  for (const size_t sent : {size_t{2}, size_t{9}, request.size()}) stalled[sent] = ConnectAndSend(request.substr(0, sent));
+  ShuffleClient client(ClientOptions());
+  for (int turn = 0; turn < 30; ++turn) ASSERT_TRUE(FetchesMap(client, 0, 4000));
+  Rest expected(0);
+  ASSERT_EQ(client.Fetch("127.0.0.1", server_->port(), range_, std::vector<MapAttempt>{{0, 0}}, expected), OkStatus());
+  for (auto& [sent, socket] : stalled) {
+    ASSERT_EQ(socket.WriteFully(std::as_bytes(std::span(request).subspan(sent))), OkStatus());
+    ASSERT_TRUE(net::ReadMessage(socket).ok());
+    for (unsigned copy = 0; copy < kCopies; ++copy) {
+      if (GetParam() == Transport::kLocal) {
+        ASSERT_TRUE(net::ReceiveDescriptors(socket, 1).ok());
+        continue;
+      }
+      std::string bytes(expected.bytes.size(), '\0');
+      ASSERT_EQ(socket.ReadFully(std::as_writable_bytes(std::span(bytes))), OkStatus());
+      ASSERT_TRUE(bytes == expected.bytes) << copy;
+    }
+  }
+}
+
+TEST_P(Shuffle, DisplacesIdleConnectionsBeyondItsLimitWithoutAFailedFetch) {
+  options_.threads = 1;
+  options_.max_connections = 2;
+  StartServer();
+  WriteMap(0, 10);
+  net::Socket oldest = ConnectAndSend(RequestBytes(0));
+  ASSERT_TRUE(net::ReadMessage(oldest).ok());
+  std::deque<ShuffleClient> clients;
+  while (clients.size() < 5) clients.emplace_back(ClientOptions());
+  for (size_t i = 0; i < 15; ++i) ASSERT_TRUE(FetchesMap(clients[i % clients.size()], 0, 10));
+  EXPECT_TRUE(IsClosed(oldest));
+}
+
+TEST_P(Shuffle, ClosesASilentConnection) {
+  options_.idle_timeout = std::chrono::milliseconds(900);
+  StartServer();
+  net::Socket socket = ConnectAndSend("x");
+  EXPECT_TRUE(IsClosed(socket));
+}
+
+TEST_P(Shuffle, ClosesTheConnectionOfAMalformedRequest) {
+  const std::string good = RequestBytes(0), garbled = good.substr(0, 4) + std::string(good.size() - 4, 'x');
+  for (const std::string& bad :
+       {std::string(4, '\0'), std::string("\1\0\0\0", 4), std::string("xxxx"), garbled, RequestBytes(1025)}) {
+    net::Socket socket = ConnectAndSend(good + bad);
+    EXPECT_TRUE(net::ReadMessage(socket).ok());
+    EXPECT_TRUE(IsClosed(socket));
+  }
+}
+
+std::string TransportName(const testing::TestParamInfo<Transport>& way) {
+  return std::array{"OverTcp", "ThroughTheSocketOfTheMachine", "OverTls"}[static_cast<size_t>(way.param)];
+}
+
+INSTANTIATE_TEST_SUITE_P(Ways, Shuffle, testing::Values(Transport::kTcp, Transport::kLocal, Transport::kTls), TransportName);
 
 }  // namespace
 }  // namespace tusk::mr
