@@ -1,4 +1,4 @@
-# Builds with sanitizers: the presets dev and tsan. System libraries, DuckDB and gRPC are not instrumented. The sanitizers still see their
+# Builds with sanitizers: the presets dev, fuzz and tsan. System libraries, DuckDB and gRPC are not instrumented. The sanitizers still see their
 # allocations and their calls of the C library, and Tusk's accesses to their objects.
 #
 # Instrumented code compiles in less than half the time at -O0, but runs several times slower than at -O1. Fuzz targets and the libraries
@@ -15,6 +15,13 @@ set(TUSK_SANITIZE_UNOPTIMIZED
 string(APPEND CMAKE_CXX_FLAGS " -O1")
 target_compile_options(tusk_flags INTERFACE -fsanitize=${TUSK_SANITIZE} -fno-sanitize-recover=all -fno-omit-frame-pointer)
 target_link_options(tusk_flags INTERFACE -fsanitize=${TUSK_SANITIZE})
+
+option(TUSK_LIBFUZZER "Instrument for libFuzzer's coverage guidance, and link it into the fuzz targets" OFF)
+if(TUSK_LIBFUZZER)
+  target_compile_options(tusk_flags INTERFACE -fsanitize=fuzzer-no-link)
+  # Every target links Asio's compiled part, which parses no input.
+  cmake_language(DEFER CALL target_compile_options tusk_asio PRIVATE -O0)
+endif()
 
 function(tusk_choose_optimization directory)
   get_directory_property(targets DIRECTORY ${directory} BUILDSYSTEM_TARGETS)

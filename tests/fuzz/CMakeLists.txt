@@ -1,6 +1,13 @@
-# Fuzz targets of every parser of outside bytes: X_fuzz.cc and the driver (see driver.cc; with libFuzzer, link the target's file with
-# -fsanitize=fuzzer instead). Each runs RUNS inputs as a unit test; corpus/X holds inputs that once failed. One room, however many: they are alike, and none knows another.
+# Fuzz targets of every parser of outside bytes: X_fuzz.cc and the driver (see driver.cc).
+# Each runs RUNS inputs as a unit test; corpus/X holds inputs that once failed. One room, however many: they are alike, and none knows another.
 tusk_library(tests_fuzz_driver SOURCES driver.cc DEPS tusk::common_base)
+if(TUSK_LIBFUZZER)
+  execute_process(COMMAND ${CMAKE_CXX_COMPILER} --print-runtime-dir OUTPUT_VARIABLE clang_runtimes OUTPUT_STRIP_TRAILING_WHITESPACE)
+  find_library(TUSK_LIBFUZZER_ARCHIVE NAMES clang_rt.fuzzer_no_main-${CMAKE_SYSTEM_PROCESSOR} clang_rt.fuzzer_no_main
+    HINTS ${clang_runtimes} REQUIRED)
+  # The driver's reference is weak, and would take nothing from the archive.
+  target_link_libraries(tusk_tests_fuzz_driver INTERFACE $<LINK_LIBRARY:WHOLE_ARCHIVE,${TUSK_LIBFUZZER_ARCHIVE}>)
+endif()
 function(tusk_fuzz name)
   cmake_parse_arguments(ARG "SHARED" "RUNS" "SOURCES;DEPS" ${ARGN})
   set(runtime "")

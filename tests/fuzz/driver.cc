@@ -1,9 +1,10 @@
-// Runs a fuzz target where there is no libFuzzer.
+// Runs a fuzz target, with random mutations or with libFuzzer.
 //
 //   X_fuzz FILE...                             runs these inputs, one after another: how a crash is looked at again
 //   X_fuzz [--runs N] [--seed S] [CORPUS]...   the target's own seeds and the files of the folders as they are, then N
 //                                              inputs bred from them; input i belongs to the seed S + i alone
 //   X_fuzz --write-seeds FOLDER                writes the target's own seeds to files, as a corpus for libFuzzer
+//   X_fuzz --libfuzzer ARGUMENT...             runs libFuzzer, which only the preset `fuzz` links, with its own arguments
 //
 // When the target dies (a failed CHECK, a sanitizer's report, a signal, 60 seconds without an end) the input is written to
 // crash-<seed> in the working directory and its seed is printed; `--runs 1 --seed <seed>` makes the same input again.
@@ -27,6 +28,7 @@
 #include "tests/fuzz/seeds.h"
 
 extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size);
+extern "C" int LLVMFuzzerRunDriver(int* argc, char*** argv, int (*test)(const uint8_t* data, size_t size)) __attribute__((weak));
 extern "C" void __sanitizer_set_death_callback(void (*callback)()) __attribute__((weak));
 // An allocation of more than 512 MB comes from a length that was not checked. One input frees far less than the quarantine holds,
 // and a small quarantine stays in the processor's caches. For long stacks in a report, set ASAN_OPTIONS=malloc_context_size=30.
@@ -136,7 +138,8 @@ struct Options {
 };
 
 [[noreturn]] void Usage(const char* program) {
-  std::fprintf(stderr, "usage: %s FILE... | [--runs N] [--seed S] [CORPUS]... | --write-seeds FOLDER\n", program);
+  std::fprintf(stderr, "usage: %s FILE... | [--runs N] [--seed S] [CORPUS]... | --write-seeds FOLDER | --libfuzzer ARGUMENT...\n",
+               program);
   std::exit(2);
 }
 
@@ -174,7 +177,18 @@ Options Parse(int argc, char** argv) {
   return options;
 }
 
+// libFuzzer ignores an argument that begins with two dashes, and passes it on to the processes that it starts.
+int RunLibFuzzer(int argc, char** argv) {
+  if (LLVMFuzzerRunDriver == nullptr) {
+    std::fprintf(stderr, "%s was built without libFuzzer; use tests/fuzz/run\n", argv[0]);
+    return 2;
+  }
+  return LLVMFuzzerRunDriver(&argc, &argv, &LLVMFuzzerTestOneInput);
+}
+
 int Main(int argc, char** argv) {
+  FLAGS_minloglevel = google::GLOG_FATAL;  // thousands of refusals are not news
+  if (argc > 1 && std::string_view(argv[1]) == "--libfuzzer") return RunLibFuzzer(argc, argv);
   const Options options = Parse(argc, argv);
   std::vector<std::string> parents = Seeds();
   if (!options.write_seeds.empty()) {
@@ -184,7 +198,6 @@ int Main(int argc, char** argv) {
     }
     return 0;
   }
-  FLAGS_minloglevel = google::GLOG_FATAL;  // thousands of refusals are not news
   WatchForDeath();
   ::alarm(kSecondsToEnd);
   if (options.breed) {
