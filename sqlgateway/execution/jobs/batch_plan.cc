@@ -101,16 +101,20 @@ void SetLevels(std::vector<Fragment>& fragments) {
   for (size_t i = 0; i < fragments.size(); ++i) {
     for (const uint32_t input : fragments[i].inputs) depths[i] = std::max(depths[i], depths[input] + 1);
   }
-  fragments.back().level = depths.back();
+  for (Fragment& fragment : fragments) fragment.level = depths.back();
   for (size_t i = fragments.size(); i-- > 0;) {
-    for (const uint32_t input : fragments[i].inputs) fragments[input].level = fragments[i].level - 1;
+    for (const uint32_t input : fragments[i].inputs)
+      fragments[input].level = std::min(fragments[input].level, fragments[i].level - 1);
   }
 }
 
 uint32_t BatchPlan::TasksOf(uint32_t level) const {
   uint32_t tasks = 1;
   for (const Fragment& fragment : fragments) {
-    if (fragment.level == level) tasks = std::max(tasks, fragment.tasks);
+    // The tasks of a level also pass on the rows that skip it.
+    const bool passes_on = fragment.level > level &&
+                           std::ranges::any_of(fragment.inputs, [&](uint32_t input) { return fragments[input].level < level; });
+    if (fragment.level == level || passes_on) tasks = std::max(tasks, fragment.tasks);
   }
   return tasks;
 }

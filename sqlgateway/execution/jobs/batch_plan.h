@@ -1,6 +1,6 @@
 // A query as fragments of SQL, each run by tasks of one MapReduce job, with shuffles between them.
 //
-// Fragments of level 0 run in the job's first maps, those of level N in its Nth reducers; a fragment's reader is one level above it. In a fragment's SQL
+// Fragments of level 0 run in the job's first maps, those of level N in its Nth reducers; a fragment's readers are at higher levels. In a fragment's SQL
 // tusk_scan('N') is a table of the plan, and xN what fragment N has made for this task.
 //
 // Thread: values, pure functions.
@@ -62,7 +62,7 @@ std::vector<FirstTask> FirstTasks(const BatchPlan& plan);
 // For people, a line a fragment: "x2: level 1, 4 tasks: SELECT ...".
 std::string PlanText(const BatchPlan& plan);
 
-// Sets the level of each fragment: as late as its reader allows.
+// Sets the level of each fragment: as late as its readers allow.
 void SetLevels(std::vector<Fragment>& fragments);
 
 // How many tasks behind each shuffle suit tables of this size. What one gets should fit into its memory; and all take turns in the cluster's slots, so that

@@ -4,9 +4,11 @@
 
 #include <algorithm>
 #include <memory>
+#include <set>
 #include <utility>
 
 #include "common/base/byte_codec.h"
+#include "common/base/random.h"
 #include "common/base/try.h"
 #include "common/storage/disk.h"
 #include "mapreduce/protocol/host_reuse.h"
@@ -22,6 +24,9 @@ namespace {
 
 // In files: how long the chunk is, its key, the chunk.
 constexpr size_t kHeadBytes = 4 + ChunkKey::kBytes;
+
+// The job's argument from which each task derives its seed for random().
+constexpr std::string_view kRandomSeedArgument = "seed";
 
 using ChunkOut = mr::Out<std::string_view, std::string_view>;
 
@@ -43,8 +48,9 @@ void CountRoundedValues(mr::Context& context) {
 Status RunFragment(FragmentRunner& runner, const mr::Context& context, dfs::FileSystem& files, uint32_t fragment, uint32_t task,
                    const TaskSplits& splits, const EmitChunk& emit) {
   const std::string& attempt = context.task().attempt;
+  TUSK_ASSIGN(const int64_t seed, context.GetInteger(kRandomSeedArgument, 0));
   return ProfileTask(files, context.Get(kProfileArgument), fragment, task, attempt,
-                     [&] { return runner.Run(fragment, task, splits, attempt, emit); });
+                     [&] { return runner.Run(fragment, task, splits, attempt, static_cast<uint64_t>(seed), emit); });
 }
 
 // What a reducer made for the map behind it.
@@ -110,10 +116,17 @@ Status BatchProgram::RunReduce(mr::ReduceRun& run) const {
   const BatchPlan& plan = file.plan();
   const uint32_t task = run.context.task().index;
   std::vector<uint32_t> mine;
+  std::set<uint32_t> read_now{ChunkKey::kError}, read_later;
   for (uint32_t i = 0; i < plan.fragments.size(); ++i) {
-    if (plan.fragments[i].level == stage_ + 1 && task < plan.fragments[i].tasks) mine.push_back(i);
+    const Fragment& fragment = plan.fragments[i];
+    if (fragment.level <= stage_ || task >= fragment.tasks) continue;
+    const bool runs_now = fragment.level == stage_ + 1;
+    if (runs_now) mine.push_back(i);
+    for (const uint32_t input : fragment.inputs) {
+      if (plan.fragments[input].level <= stage_) (runs_now ? read_now : read_later).insert(input);
+    }
   }
-  if (mine.empty()) return OkStatus();
+  if (mine.empty() && read_later.empty()) return OkStatus();
   TUSK_ASSIGN(const DatabaseOptions options, OptionsOf(run.context, plan));
   ChunkOut out(run.emitter);
   const EmitChunk emit = [&](const ChunkKey& key, std::string_view chunk) {
@@ -123,10 +136,14 @@ Status BatchProgram::RunReduce(mr::ReduceRun& run) const {
   };
   FragmentRunner runner(plan, run.fs, options, run.progress);
   Status done = runner.Receive([&](ChunkKey* key, std::string_view* chunk) {
-    if (!run.groups.NextGroup() || !run.groups.NextValue()) return false;
-    *key = ChunkKey::Decode(run.groups.key());
-    *chunk = run.groups.value();
-    return true;
+    while (run.groups.NextGroup() && run.groups.NextValue()) {
+      *key = ChunkKey::Decode(run.groups.key());
+      *chunk = run.groups.value();
+      // A chunk reaches a later level through the tasks with the same number.
+      if (read_later.contains(key->fragment)) emit(*key, *chunk);
+      if (read_now.contains(key->fragment)) return true;
+    }
+    return false;
   });
   TUSK_TRY(run.groups.status());
   constexpr double kFetched = 0.5;  // what of the work is behind when the rows are there
@@ -175,6 +192,7 @@ mr::JobDescription DescribeBatch(const BatchPlan& plan, const PlanSplits& splits
     }
   }
   job.combine = false;
+  job.arguments.emplace_back(kRandomSeedArgument, std::to_string(SecureRandom64() >> 1));
   job.arguments.emplace_back(mr::kReuseHostArgument, "1");
   return job;
 }

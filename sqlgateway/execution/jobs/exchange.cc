@@ -15,6 +15,42 @@ namespace tusk::sql::jobs {
 using duckdb::DataChunk;
 using duckdb::idx_t;
 
+namespace {
+
+// A chunk is sent when it reaches its share of all buffers, within these limits, or 2,048 rows.
+constexpr size_t kAllBufferBytes = 32 << 20, kMinFullChunkBytes = 64 << 10, kMaxFullChunkBytes = 1 << 20;
+
+size_t EstimateValueBytes(const duckdb::RecursiveUnifiedVectorFormat& column, idx_t row) {
+  using duckdb::UnifiedVectorFormat;
+  const idx_t index = column.unified.sel->get_index(row);
+  size_t bytes = sizeof(uint64_t);
+  if (!column.unified.validity.RowIsValid(index)) return bytes;
+  const duckdb::PhysicalType type = column.logical_type.InternalType();
+  if (type == duckdb::PhysicalType::VARCHAR) {
+    bytes += UnifiedVectorFormat::GetData<duckdb::string_t>(column.unified)[index].GetSize();
+  } else if (type == duckdb::PhysicalType::LIST) {
+    const auto list = UnifiedVectorFormat::GetData<duckdb::list_entry_t>(column.unified)[index];
+    for (idx_t i = 0; i < list.length; ++i) bytes += EstimateValueBytes(column.children[0], list.offset + i);
+  } else if (type == duckdb::PhysicalType::STRUCT) {
+    for (const auto& field : column.children) bytes += EstimateValueBytes(field, index);
+  }
+  return bytes;
+}
+
+// The chunk must be flat. Columns of fixed size do not count, because the limit on rows bounds them.
+std::vector<size_t> EstimateRowBytes(DataChunk& chunk) {
+  std::vector<size_t> bytes(chunk.size(), 0);
+  for (duckdb::Vector& vector : chunk.data) {
+    if (duckdb::TypeIsConstantSize(vector.GetType().InternalType())) continue;
+    duckdb::RecursiveUnifiedVectorFormat column;
+    duckdb::Vector::RecursiveToUnifiedFormat(vector, column);
+    for (idx_t row = 0; row < bytes.size(); ++row) bytes[row] += EstimateValueBytes(column, row);
+  }
+  return bytes;
+}
+
+}  // namespace
+
 std::string ChunkKey::Encode() const {
   std::string bytes;
   for (const uint32_t part : {partition, fragment, task, number}) AppendBigEndian32(part, &bytes);
@@ -65,11 +101,10 @@ ChunkSender::ChunkSender(const BatchPlan& plan, uint32_t fragment, uint32_t task
       task_(task),
       emit_(std::move(emit)),
       types_(std::move(types)),
-      numbers_(partitions_, 0) {
-  if (exchange_kind_ == ExchangeKind::kRepartition) {
-    types_.pop_back();
-    waiting_.resize(partitions_);
-  }
+      turn_(task),
+      numbers_(partitions_, 0),
+      buffers_(exchange_kind_ == ExchangeKind::kRepartition ? partitions_ : 1) {
+  if (exchange_kind_ == ExchangeKind::kRepartition) types_.pop_back();
   if (task_ > 0) return;
   DataChunk none;
   none.Initialize(duckdb::Allocator::DefaultAllocator(), types_);
@@ -82,53 +117,60 @@ void ChunkSender::SendTo(uint32_t partition, std::string_view chunk) {
   emit_({partition, fragment_, task_, numbers_[partition]++}, chunk);
 }
 
-void ChunkSender::Flush(uint32_t partition) {
-  SendTo(partition, EncodeChunk(*waiting_[partition]));
-  waiting_[partition]->Reset();
+void ChunkSender::Flush(uint32_t buffer) {
+  const std::string bytes = EncodeChunk(*buffers_[buffer].rows);
+  buffers_[buffer].rows->Reset();
+  buffers_[buffer].bytes = 0;
+  if (exchange_kind_ == ExchangeKind::kRepartition) return SendTo(buffer, bytes);
+  for (uint32_t partition = 0; partition < partitions_; ++partition) SendTo(partition, bytes);
+}
+
+void ChunkSender::Append(uint32_t buffer, DataChunk& columns, std::vector<duckdb::sel_t>& rows,
+                         const std::vector<size_t>& bytes) {
+  const size_t full_bytes = std::clamp(kAllBufferBytes / buffers_.size(), kMinFullChunkBytes, kMaxFullChunkBytes);
+  Buffer& waiting = buffers_[buffer];
+  if (!waiting.rows) {
+    waiting.rows = std::make_unique<DataChunk>();
+    waiting.rows->Initialize(duckdb::Allocator::DefaultAllocator(), types_);
+  }
+  for (size_t begin = 0, end = 0; begin < rows.size(); begin = end) {
+    const size_t last = std::min<size_t>(rows.size(), begin + STANDARD_VECTOR_SIZE - waiting.rows->size());
+    for (; end < last && waiting.bytes < full_bytes; ++end) waiting.bytes += bytes[rows[end]];
+    waiting.rows->Append(columns, duckdb::SelectionVector(&rows[begin], end - begin), end - begin);
+    if (waiting.bytes >= full_bytes || waiting.rows->size() == STANDARD_VECTOR_SIZE) Flush(buffer);
+  }
 }
 
 void ChunkSender::Send(DataChunk& chunk) {
-  if (exchange_kind_ != ExchangeKind::kRepartition) {
-    const std::string bytes = EncodeChunk(chunk);
-    for (uint32_t partition = 0; partition < partitions_; ++partition) SendTo(partition, bytes);
-    return;
-  }
-  DCHECK_EQ(chunk.ColumnCount(), types_.size() + 1) << "the last column holds the partition";
   chunk.Flatten();
-  const auto* partition_of = duckdb::FlatVector::GetData<uint32_t>(chunk.data.back());
-  std::vector<duckdb::SelectionVector> rows(partitions_);
-  std::vector<idx_t> counts(partitions_, 0);
-  const auto give = [&](idx_t row, uint32_t partition) {
-    CHECK_LT(partition, partitions_) << "a row must go to a task of the next stage";
-    if (counts[partition] == 0) rows[partition].Initialize(chunk.size());
-    rows[partition].set_index(counts[partition]++, row);
-  };
-  for (idx_t row = 0; row < chunk.size(); ++row) {
-    if (partition_of[row] == kEveryTask) {
-      for (uint32_t partition = 0; partition < partitions_; ++partition) give(row, partition);
+  const auto* partition_of =
+      exchange_kind_ == ExchangeKind::kRepartition ? duckdb::FlatVector::GetData<uint32_t>(chunk.data.back()) : nullptr;
+  std::vector<std::vector<duckdb::sel_t>> rows(buffers_.size());
+  for (duckdb::sel_t row = 0; row < chunk.size(); ++row) {
+    const uint32_t partition = partition_of == nullptr ? 0 : partition_of[row];
+    if (partition == kEveryTask) {
+      for (auto& of_task : rows) of_task.push_back(row);
+    } else if (partition == kAnyTask) {
+      rows[turn_ % partitions_].push_back(row);
+      ++turn_;
     } else {
-      give(row, partition_of[row] == kAnyTask ? static_cast<uint32_t>(turn_++ % partitions_) : partition_of[row]);
+      CHECK_LT(partition, partitions_) << "a row must go to a task of the next stage";
+      rows[partition].push_back(row);
     }
   }
-  DataChunk columns;  // all but the last
+  DataChunk columns;  // without the partition
   columns.InitializeEmpty(types_);
   for (idx_t column = 0; column < types_.size(); ++column) columns.data[column].Reference(chunk.data[column]);
   columns.SetChildCardinality(chunk.size());
-  for (uint32_t partition = 0; partition < partitions_; ++partition) {
-    if (counts[partition] == 0) continue;
-    auto& waiting = waiting_[partition];
-    if (!waiting) {
-      waiting = std::make_unique<DataChunk>();
-      waiting->Initialize(duckdb::Allocator::DefaultAllocator(), types_);
-    }
-    if (waiting->size() + counts[partition] > STANDARD_VECTOR_SIZE) Flush(partition);
-    waiting->Append(columns, rows[partition], counts[partition]);
+  const std::vector<size_t> bytes = EstimateRowBytes(columns);
+  for (uint32_t buffer = 0; buffer < buffers_.size(); ++buffer) {
+    if (!rows[buffer].empty()) Append(buffer, columns, rows[buffer], bytes);
   }
 }
 
 void ChunkSender::Finish() {
-  for (uint32_t partition = 0; partition < waiting_.size(); ++partition) {
-    if (waiting_[partition] && waiting_[partition]->size() > 0) Flush(partition);
+  for (uint32_t buffer = 0; buffer < buffers_.size(); ++buffer) {
+    if (buffers_[buffer].rows && buffers_[buffer].rows->size() > 0) Flush(buffer);
   }
 }
 

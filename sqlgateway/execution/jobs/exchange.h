@@ -46,16 +46,23 @@ class ChunkSender {
 
  private:
   void SendTo(uint32_t partition, std::string_view chunk);
-  void Flush(uint32_t partition);
+  // Appends rows to a buffer, which is sent whenever it is full. `bytes` has the size of each row of `columns`.
+  void Append(uint32_t buffer, duckdb::DataChunk& columns, std::vector<duckdb::sel_t>& rows, const std::vector<size_t>& bytes);
+  void Flush(uint32_t buffer);
+
+  struct Buffer {
+    std::unique_ptr<duckdb::DataChunk> rows;
+    size_t bytes = 0;
+  };
 
   const ExchangeKind exchange_kind_;
   const uint32_t partitions_;  // that get rows
   const uint32_t fragment_, task_;
   const EmitChunk emit_;
   duckdb::vector<duckdb::LogicalType> types_;
-  uint64_t turn_ = 0;                                        // rows that were for any task
-  std::vector<uint32_t> numbers_;                            // of the next chunk for each
-  std::vector<std::unique_ptr<duckdb::DataChunk>> waiting_;  // kRepartition: until a chunk is full
+  uint64_t turn_;                  // of the next row for any task
+  std::vector<uint32_t> numbers_;  // of the next chunk for each
+  std::vector<Buffer> buffers_;    // kRepartition: one for each partition; otherwise one for all
 };
 
 }  // namespace tusk::sql::jobs

@@ -3,7 +3,10 @@
 #include <atomic>
 #include <utility>
 
+#include <duckdb/common/random_engine.hpp>
+#include <duckdb/common/types/hash.hpp>
 #include <duckdb/function/table_function.hpp>
+#include <duckdb/main/client_config.hpp>
 #include <duckdb/main/extension/extension_loader.hpp>
 #include <duckdb/main/query_result_stream.hpp>
 #include "common/base/try.h"
@@ -136,7 +139,7 @@ Status FragmentRunner::Receive(const Next& next) {
   });
 }
 
-Status FragmentRunner::Run(uint32_t fragment, uint32_t task, const TaskSplits& splits, const std::string& attempt,
+Status FragmentRunner::Run(uint32_t fragment, uint32_t task, const TaskSplits& splits, const std::string& attempt, uint64_t seed,
                            const EmitChunk& emit) {
   const Fragment& what = plan_.fragments[fragment];
   return Guarded([&] {
@@ -146,6 +149,10 @@ Status FragmentRunner::Run(uint32_t fragment, uint32_t task, const TaskSplits& s
     for (const auto& [number, split] : splits) {
       TUSK_ASSIGN(sql, ReadingRows(std::move(sql), number, split.condition));
     }
+    duckdb::ClientConfig& config = duckdb::ClientConfig::GetConfig(database.context());
+    config.SetUserVariable("task", duckdb::Value::BIGINT(task));
+    config.SetUserVariable("tasks", duckdb::Value::BIGINT(what.tasks));
+    duckdb::RandomEngine::Get(database.context()).SetSeed(duckdb::MurmurHash64(seed + (uint64_t{fragment} << 32) + task));
     auto begun = database.connection().Submit(what.files.empty() ? sql : CopyText(sql, what.files, attempt));
     begun->ThrowIfError();
     duckdb::QueryResultStream<> rows(std::move(begun));

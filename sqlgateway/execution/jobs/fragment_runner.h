@@ -32,8 +32,10 @@ class FragmentRunner {
   Status Receive(const Next& next);
   // What runs from now on is `share` of the task's work, behind `before`.
   void SetShare(double before, double share) { reporter_->SetShare(before, share); }
-  // `attempt`: a name for files that no other attempt has.
-  Status Run(uint32_t fragment, uint32_t task, const TaskSplits& splits, const std::string& attempt, const EmitChunk& emit);
+  // `attempt`: a name for files that no other attempt has. `seed` is the job's, so random() repeats its values in each attempt.
+  // The fragment's SQL can read the variables `task` and `tasks`.
+  Status Run(uint32_t fragment, uint32_t task, const TaskSplits& splits, const std::string& attempt, uint64_t seed,
+             const EmitChunk& emit);
 
  private:
   class ReceivedChunks;

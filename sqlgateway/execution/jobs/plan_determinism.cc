@@ -41,6 +41,11 @@ bool CallsVolatileFunction(LogicalOperator& op) {
          std::any_of(op.children.begin(), op.children.end(), [](auto& child) { return CallsVolatileFunction(*child); });
 }
 
+bool DrawsRandomly(const LogicalOperator& op) {
+  return op.type == LogicalOperatorType::LOGICAL_SAMPLE ||
+         std::any_of(op.children.begin(), op.children.end(), [](const auto& child) { return DrawsRandomly(*child); });
+}
+
 bool IsNondeterministic(const LogicalOperator& op) {
   using enum LogicalOperatorType;
   if (op.type == LOGICAL_LIMIT || op.type == LOGICAL_TOP_N || op.type == LOGICAL_SAMPLE || op.type == LOGICAL_WINDOW) return true;

@@ -9,6 +9,8 @@ namespace tusk::sql::jobs {
 
 // Returns whether the operators call a volatile function, such as random().
 bool CallsVolatileFunction(duckdb::LogicalOperator& op);
+// Returns whether the operators take a sample, so that two tasks could get different rows.
+bool DrawsRandomly(const duckdb::LogicalOperator& op);
 // Returns whether the operators choose arbitrarily among rows that are equal for them.
 bool IsNondeterministic(const duckdb::LogicalOperator& op);
 

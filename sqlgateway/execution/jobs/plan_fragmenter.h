@@ -1,7 +1,6 @@
-// The fragmenter divides an optimized DuckDB plan into fragments. It adds a shuffle at joins of large tables, two-phase
-// aggregates, DISTINCT, set operations and windows, unless the table's files are already ordered by the keys (table_keys.h). Each
-// task reads small tables whole. A single task runs what cannot be partitioned: sorts, WITH queries that are recursive or read
-// many times, non-equi joins, and DISTINCT aggregates over several columns without GROUP BY.
+// The fragmenter divides an optimized DuckDB plan into fragments. It adds a shuffle at joins of large tables, aggregates,
+// DISTINCT, set operations, windows and sorts, unless the table's files are already ordered by the keys (table_keys.h). Each task
+// reads small tables whole. If one task must get all rows of an operator, a comment at the start of its SQL names the operator.
 //
 // The plan must have been made without the optimizers of kDisabledOptimizers. Errors: DuckDB's exceptions; NotImplementedException: it has no SQL, or its
 // functions answer differently each time.
@@ -19,9 +18,10 @@ namespace tusk::sql::jobs {
 // Late materialization joins on numbers of files and rows that mean nothing in another task; compressed columns are so by their table's statistics, which
 // the other side of an exchange does not have; averages made of sums and counts have other types; the others share or split subplans in ways that have no SQL.
 // Type pushdown would let a CSV reader skip the check of a declared type.
+// Samples, offsets and filters on ranks must stay operators, because the fragmenter divides them.
 inline constexpr char kDisabledOptimizers[] =
     "aggregate_function_rewriter,late_materialization,compressed_materialization,grouping_sets,common_subplan,"
-    "distinct_aggregate_rewrite,partitioned_execution,type_pushdown";
+    "distinct_aggregate_rewrite,partitioned_execution,type_pushdown,sampling_pushdown,row_group_pruner,top_n_window_elimination";
 
 struct FragmenterOptions {
   uint32_t partitions = 4;                  // tasks behind each shuffle

@@ -5,6 +5,7 @@
 #include <duckdb/planner/bound_expression_sql_exporter.hpp>
 #include <duckdb/planner/expression/bound_cast_expression.hpp>
 #include <duckdb/planner/expression/bound_columnref_expression.hpp>
+#include <duckdb/planner/expression/bound_constant_expression.hpp>
 #include <duckdb/planner/expression/bound_function_expression.hpp>
 #include <duckdb/planner/expression_binder.hpp>
 #include "common/text/delimited.h"
@@ -48,6 +49,17 @@ Keys KeysOf(const Expressions& expressions, LogicalOperator& child) {
     if (keys.back().empty()) return {};
   }
   return keys;
+}
+
+Keys Concatenated(Keys first, const Keys& second) {
+  first.insert(first.end(), second.begin(), second.end());
+  return first;
+}
+
+const duckdb::Value* ConstantOf(const Expression& expression) {
+  if (expression.GetExpressionClass() != duckdb::ExpressionClass::BOUND_CONSTANT) return nullptr;
+  const duckdb::Value& value = expression.Cast<duckdb::BoundConstantExpression>().GetValue();
+  return value.IsNull() ? nullptr : &value;
 }
 
 std::string ColumnList(size_t count) {

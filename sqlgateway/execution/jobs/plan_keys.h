@@ -25,6 +25,10 @@ Keys AllColumns(size_t count);
 // Equal keys have equal hashes, even if their bytes differ, as those of the numbers 1.0 and 1.00 do.
 std::string HashOf(const Keys& keys);
 std::string ColumnList(size_t count);  // the same for all; never empty, as a relation without columns has one that nobody reads
+Keys Concatenated(Keys first, const Keys& second);
+
+// Returns null unless the expression is a constant other than NULL.
+const duckdb::Value* ConstantOf(const duckdb::Expression& expression);
 
 // Adds tusk_key(value), which HashOf calls. It returns the form in which the engine compares the value.
 void AddKeyFunction(duckdb::DatabaseInstance& database);

@@ -41,6 +41,7 @@ bool HasOneRow(const LogicalOperator& op) {
   if (op.type == LogicalOperatorType::LOGICAL_PROJECTION || op.type == LogicalOperatorType::LOGICAL_FILTER) {
     return HasOneRow(*op.children[0]);
   }
+  if (op.type == LogicalOperatorType::LOGICAL_CROSS_PRODUCT) return HasOneRow(*op.children[0]) && HasOneRow(*op.children[1]);
   return op.type == LogicalOperatorType::LOGICAL_AGGREGATE_AND_GROUP_BY && op.Cast<duckdb::LogicalAggregate>().groups.empty();
 }
 

@@ -14,7 +14,7 @@ namespace tusk::sql::jobs {
 
 bool HasOneRow(const duckdb::LogicalOperator& op);
 
-// What operators of type LOGICAL_CTE_REF read, by the number of their WITH, where it has left the plan and each makes the rows for itself.
+// What operators of type LOGICAL_CTE_REF read, by the number of their WITH, where it has left the plan.
 using InlinedCtes = std::unordered_map<duckdb::TableIndex, duckdb::unique_ptr<duckdb::LogicalOperator>>;
 
 class PlanSizes {

@@ -5,6 +5,8 @@
 
 #include "common/base/try.h"
 #include "common/process/installation.h"
+#include "mapreduce/protocol/job_overrides.h"
+#include "mapreduce/protocol/settings.h"
 #include "sqlgateway/language/dialect/system_names.h"
 #include "sqlgateway/server/worker/session_time.h"
 #include "sqlgateway/server/worker/settings.h"
@@ -29,6 +31,14 @@ Result<std::string> FindBatchProgram() {
 // Everybody may read the names of jobs.
 std::string JobNameFor(const Work& work) { return "SQL of " + work.state.user; }
 
+// In other jobs, these buffers may take half of a task's memory.
+void LimitShuffleBuffers(const config::Config& config, mr::JobDescription& job) {
+  const uint64_t limit = config.Get(mr::kTaskMemory);
+  if (limit == 0) return;
+  job.arguments.emplace_back(mr::kSortBytesArgument, std::to_string(std::min<uint64_t>(config.Get(mr::kSortBytes), limit / 8)));
+  job.arguments.emplace_back(mr::kMergeBytesArgument, std::to_string(std::min<uint64_t>(config.Get(mr::kMergeBytes), limit / 8)));
+}
+
 }  // namespace
 
 uint64_t Stages::max_interactive_bytes() const { return config_.Get(kInteractiveBytes); }
@@ -51,6 +61,8 @@ Result<jobs::BatchOptions> Stages::OptionsOf(const Work& work) {
   options.slots = 0;
   for (const mr::TrackerStatus& tracker : trackers) options.slots += tracker.alive ? tracker.map_slots : 0;
   options.slots = std::max(options.slots, 1u);
+  // The rest of a task's memory is for the shuffle, and for what the engine does not count.
+  if (const uint64_t limit = config_.Get(mr::kTaskMemory); limit > 0) options.memory_bytes = limit / 5 * 2;
   options.parameters.assign(work.parameters.begin(), work.parameters.end());
   options.macros = dialect::FunctionsSql();
   options.folder = work.catalog.FolderOf(".query-" + work.id);
@@ -80,6 +92,7 @@ Result<std::unique_ptr<engine::Rows>> Stages::Run(Work& work, const std::string&
   auto rows = jobs::RunBatch(FilesFor(work), sql, FinderFor(work), *options, [&](mr::JobDescription job) {
     has_run = true;
     control_.SetProgress(0.);
+    LimitShuffleBuffers(config_, job);
     return on_cluster(std::move(job));
   });
   control_.SetProgress(std::nullopt);

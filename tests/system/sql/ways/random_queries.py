@@ -56,6 +56,10 @@ def table(name: str, seed: int) -> tuple[str, int]:
     return f"SELECT {listed} FROM range({rows}) AS r(i)", chance.randint(1, 4)
 
 
+def is_positional(window: str) -> bool:
+    return any(word in window for word in ("row_number", "ntile", "lag", "ROWS"))
+
+
 class Queries:
     def __init__(self, seed: int, number: int) -> None:
         self.random = random.Random(f"{seed} {number}")
@@ -70,7 +74,8 @@ class Queries:
         if self.random.random() < 0.4:
             return f"SELECT * FROM {relation.sql}"
         order = ", ".join(f"{i + 1}{self.random.choice(['', ' DESC', ' NULLS FIRST', ' DESC NULLS LAST'])}" for i in range(len(relation.columns)))
-        limit = self.random.choice(["", "", f" LIMIT {self.random.randint(0, 30)}", f" LIMIT 20 OFFSET {self.random.randint(0, relation.rows + 5)}"])
+        limit = self.random.choice(["", "", f" LIMIT {self.random.randint(0, 30)}", f" LIMIT 20 OFFSET {self.random.randint(0, relation.rows + 5)}",
+                                    f" OFFSET {self.random.randint(0, relation.rows + 5)}", " LIMIT 100000 OFFSET 3"])
         return f"-- in order\nSELECT * FROM {relation.sql} ORDER BY {order}{limit}"
 
     def relation(self, depth: int) -> Relation:
@@ -79,7 +84,8 @@ class Queries:
             distinct = {"id": SIZES[name], "k": SIZES[name] // 3, "g": 7, "x": 5000, "f": 4000, "s": 9, "d": 40, "b": 2}
             alias = self.alias()
             return Relation(f"{name} AS {alias}", [Column(f"{alias}.{column}", kind, distinct[column] + 1) for column, kind in KINDS.items()], SIZES[name])
-        shapes = [self.joined, self.joined, self.grouped, self.grouped, self.windowed, self.combined, self.chosen, self.filtered, self.distinct]
+        shapes = [self.joined, self.joined, self.grouped, self.grouped, self.windowed, self.combined, self.chosen, self.filtered, self.distinct,
+                  self.shared, self.ranked, self.marked, self.concatenated]
         made = self.random.choice(shapes)(self.relation(depth - self.random.randint(1, depth)))
         alias = self.alias()
         names = [f"c{i}" for i in range(len(made.columns))]
@@ -123,15 +129,15 @@ class Queries:
 
     def grouped(self, source: Relation) -> Relation:
         keys = self.some(source.columns, self.random.choice([0, 1, 1, 2, 3]))
-        made = [self.aggregate(source) for _ in range(self.random.randint(1, 3))]
+        made = [self.aggregate(source) for _ in range(self.random.randint(1, 4))]
         sets = self.random.choice(["plain"] * 4 + ["ROLLUP", "CUBE", "GROUPING SETS"]) if keys else "plain"
         names = [key.name for key in keys]
         if sets == "GROUPING SETS":
-            by = f"GROUPING SETS (({', '.join(names)}), ({names[0]}), ())"
+            by = f"GROUPING SETS (({', '.join(names)}), ({names[0]}), {self.random.choice(['()', '(), ()', f'({names[0]})'])})"
         else:
             by = ", ".join(names) if sets == "plain" else f"{sets} ({', '.join(names)})"
         if sets != "plain" and self.random.random() < 0.5:
-            made.append(Column(f"grouping({names[0]})", "BIGINT", 2))
+            made.append(Column(f"grouping({self.listed(self.some(keys, 2))})", "BIGINT", 2))
         having = f" HAVING count(*) > {self.random.randint(0, 3)}" if self.random.random() < 0.2 else ""
         groups = 1
         for key in keys:
@@ -153,26 +159,34 @@ class Queries:
             forms += [(f"bool_and({column.name})", "BOOLEAN"), (f"bool_or({column.name})", "BOOLEAN")]
         if column.kind == "VARCHAR":
             forms += [(f"string_agg({column.name}, ',' ORDER BY {column.name})", "VARCHAR")]
+        within = f"({self.random.choice([0, 0.25, 0.5, 1])}) WITHIN GROUP (ORDER BY {column.name})"
+        forms += [(f"percentile_disc{within}", column.kind)]
+        if column.kind == "FLOAT8":
+            forms += [(f"percentile_cont{within}", "FLOAT8")] * 2
         form, kind = self.random.choice(forms)
         if only:
-            call = form.index(")") + 1
+            call = len(form) if within in form else form.index(")") + 1
             form = form[:call] + only + form[call:]
         return Column(form, kind, max(source.rows // 2, 1))
 
     def windowed(self, source: Relation) -> Relation:
         kept = self.some(source.columns, 3)
         windows = []
-        for _ in range(self.random.choice([1, 1, 2])):
+        for _ in range(self.random.choice([1, 1, 2, 3])):
             column, partition = self.random.choice(source.columns), self.some(source.columns, self.random.choice([0, 1, 1, 2]))
             by = f"PARTITION BY {', '.join(key.name for key in partition)} " if partition else ""
             order = f"ORDER BY {', '.join(each.name + self.random.choice(['', ' DESC']) for each in source.columns)}"
             forms = [(f"row_number() OVER ({by}{order})", "BIGINT"), (f"rank() OVER ({by}ORDER BY {column.name})", "BIGINT"),
+                     (f"dense_rank() OVER ({by}ORDER BY {column.name} DESC)", "BIGINT"),
+                     (f"floor({self.random.choice(['percent_rank', 'cume_dist'])}() OVER ({by}ORDER BY {column.name}) * 4096)::BIGINT", "BIGINT"),
+                     (f"ntile({self.random.choice([1, 4, 7, 200])}) OVER ({by}{order})::BIGINT", "BIGINT"),
                      (f"lag({column.name}) OVER ({by}{order})", column.kind), (f"count({column.name}) OVER ({by})", "BIGINT"),
                      (f"max({column.name}) OVER ({by}{order} ROWS BETWEEN 2 PRECEDING AND CURRENT ROW)", column.kind)]  # fmt: skip
-            form, kind = self.random.choice(forms)
+            # Two windows that tell equal rows apart could do so in different orders.
+            form, kind = self.random.choice([each for each in forms if not (windows and is_positional(each[0]))])
             windows.append(Column(form, kind, max(source.rows // 3, 1)))
         # Of equal rows only whole ones can be told apart by nobody.
-        columns = (source.columns if any("row_number" in window.name or "lag" in window.name or "ROWS" in window.name for window in windows) else kept) + windows
+        columns = (source.columns if any(is_positional(window.name) for window in windows) else kept) + windows
         return Relation(f"SELECT {self.listed(columns)} FROM {source.sql}{self.where(source.columns, 0.2)}", columns, source.rows)
 
     def combined(self, left: Relation) -> Relation:
@@ -192,6 +206,7 @@ class Queries:
         order = ", ".join(f"{i + 1}{self.random.choice(['', ' DESC'])}" for i in range(len(columns)))
         rows = self.random.randint(0, max(source.rows, 1))
         sql = f"SELECT {self.listed(columns)} FROM {source.sql}{self.where(source.columns, 0.3)} ORDER BY {order} LIMIT {rows}"
+        sql += self.random.choice(["", f" OFFSET {self.random.randint(0, 9)}"])
         return Relation(sql, columns, min(rows, source.rows) + 1)
 
     def distinct(self, source: Relation) -> Relation:
@@ -220,6 +235,46 @@ class Queries:
         if self.random.random() < 0.2:
             condition = f"({condition} OR {self.predicate(mine)})"
         return Relation(f"SELECT {self.listed(columns)} FROM {source.sql} WHERE {condition}", columns, source.rows)
+
+    def shared(self, source: Relation) -> Relation:
+        """A WITH query whose readers need different numbers of stages."""
+        name, column = self.alias(), self.random.choice(source.columns)
+        rows = self.random.choice([f"SELECT {column.name}, 1::BIGINT FROM {source.sql}", f"SELECT {column.name}, count(*) FROM {source.sql} GROUP BY 1",
+                                   f"SELECT {column.name}, 2::BIGINT FROM {source.sql} ORDER BY 1 LIMIT 50"])  # fmt: skip
+        readers = [f"SELECT v, n FROM {name}", f"SELECT v, n FROM {name} WHERE n = (SELECT max(n) FROM {name})", f"SELECT min(v), count(DISTINCT v) FROM {name}",
+                   f"SELECT v, m FROM {name} LEFT JOIN (SELECT v, count(*) AS m FROM {name} GROUP BY v) AS g USING (v)"]  # fmt: skip
+        chosen = self.random.choices(readers, k=self.random.randint(1, 3))
+        return Relation(f"WITH {name}(v, n) AS MATERIALIZED ({rows}) {' UNION ALL '.join(chosen)}", [column, Column("n", "BIGINT", 2)], source.rows * len(chosen) + 1)
+
+    def ranked(self, source: Relation) -> Relation:
+        """The first rows of each partition. Only the keys are returned, so it does not matter how ties are broken."""
+        columns = self.some(source.columns, self.random.randint(1, 3))
+        by = f"PARTITION BY {self.listed(columns[1:])} " if columns[1:] else ""
+        rank = f"{self.random.choice(['row_number', 'rank', 'dense_rank'])}() OVER ({by}ORDER BY {columns[0].name}{self.random.choice(['', ' DESC'])})"
+        condition = f"n {self.random.choice(['<', '<=', '=', '>'])} {self.random.randint(1, 5)}"
+        values = ", ".join(f"{column.name} AS v{i}" for i, column in enumerate(columns))
+        return Relation(f"SELECT * FROM (SELECT {values}, {rank} AS n FROM {source.sql}) AS r WHERE {condition}", [*columns, Column("n", "BIGINT", 2)], source.rows)
+
+    def marked(self, source: Relation) -> Relation:
+        """With the result of IN as a column, which shows NULL apart from false."""
+        other = self.relation(0)
+        pairs = [(a, b) for a in source.columns for b in other.columns if a.kind == b.kind]
+        if not pairs:
+            return self.distinct(source)
+        (mine, theirs), (outer, inner) = self.random.choices(pairs, k=2)
+        condition = self.random.choice(["true", self.predicate(theirs), f"{outer.name} = {inner.name}", f"{other.columns[0].name} % 9999 = {self.random.randint(-1, 2)}"])
+        columns = [mine, Column(f"{mine.name} IN (SELECT {theirs.name} FROM {other.sql} WHERE {condition})", "BOOLEAN", 2)]
+        return Relation(f"SELECT {self.listed(columns)} FROM {source.sql}", columns, source.rows)
+
+    def concatenated(self, first: Relation) -> Relation:
+        """UNION ALL of inputs that are distributed in different ways."""
+        column, rows = self.random.choice(first.columns), first.rows + 1
+        inputs = [f"SELECT {column.name} FROM {first.sql}", f"SELECT NULL::{column.kind}"]
+        for other in (self.relation(0), self.relation(1)):
+            inputs += [f"SELECT {each.name} FROM {other.sql}" for each in other.columns if each.kind == column.kind][:1]
+            rows += other.rows
+        self.random.shuffle(inputs)
+        return Relation(" UNION ALL ".join(inputs), [column], rows)
 
     def some(self, columns: list[Column], most: int) -> list[Column]:
         return self.random.sample(columns, min(most, len(columns)))

@@ -91,6 +91,16 @@ FORMS = [
     "SELECT id FROM typed WHERE text ~ '^a' AND text ILIKE 'A%' AND text SIMILAR TO 'a%' AND text NOT LIKE '%\\_' AND id > 1.5",
     "SELECT typed, to_jsonb(typed) FROM (SELECT id, text FROM typed) AS typed",
     "SELECT median(id), strftime(DATE '2024-01-01' + CAST(max(id) AS int), '%d') FROM typed",
+    *(f"-- distributed\nSELECT percentile_cont({fraction}) WITHIN GROUP (ORDER BY CAST(float8 AS float8) + id), count(DISTINCT text), "
+      f"percentile_cont({fraction}) WITHIN GROUP (ORDER BY id * id DESC) FILTER (WHERE id % 5 < 3), "
+      f"percentile_disc({fraction}) WITHIN GROUP (ORDER BY text), sum(id) FROM typed {rest}"
+      for fraction in (0, 0.37, 0.7, 1)
+      for rest in ("", "WHERE id % 2 > 1", "GROUP BY id % 5 HAVING percentile_cont(0.5) WITHIN GROUP (ORDER BY id) > 23", "GROUP BY ROLLUP (text, id % 3)")),
+    "-- distributed\nSELECT id, avg(id) OVER (), sum(id / 3.0) OVER (), max(text) FILTER (WHERE id < 2) OVER () FROM typed",
+    "SELECT text, count(*), count(DISTINCT id), avg(id) FROM typed WHERE id % 2 > 1 GROUP BY GROUPING SETS ((text), (), ())",
+    "SELECT string_agg(CAST(id AS text), ',') FROM (SELECT id FROM typed ORDER BY text, id OFFSET 5) AS t",
+    "SELECT id, (text, bool) NOT IN (SELECT text, bool FROM typed WHERE id < 4) FROM typed",
+    "-- distributed\nSELECT row_number() OVER () FROM typed",
 ]
 # Each {rows} is the table with the column v of the type.
 KEYED = {
@@ -105,6 +115,15 @@ KEYED = {
     "except": "SELECT count(*) FROM (SELECT v FROM {rows} EXCEPT SELECT v FROM {rows} WHERE id = 0) AS u",
     "intersect": "SELECT count(*) FROM (SELECT v FROM {rows} INTERSECT ALL SELECT v FROM {rows} WHERE id % 7 = 0) AS u",
     "window": "SELECT id, count(*) OVER (PARTITION BY v) FROM {rows}",
+    "sort": "-- distributed\n-- in order\nSELECT id FROM {rows} ORDER BY v DESC, id",
+    "offset": "-- distributed\n-- in order\nSELECT id FROM {rows} ORDER BY v NULLS FIRST, id OFFSET 13",
+    "ranks": "-- distributed\nSELECT id, dense_rank() OVER w, percent_rank() OVER w, cume_dist() OVER w FROM {rows} WINDOW w AS (ORDER BY v DESC)",
+    "best": "-- distributed\nSELECT id FROM (SELECT id, dense_rank() OVER (PARTITION BY id % 2 ORDER BY v) AS n FROM {rows}) AS r WHERE n <= 2",
+    "cube": "-- distributed\nSELECT count(*), min(id), count(DISTINCT id % 5), v IS NULL, grouping(v) FROM {rows} GROUP BY CUBE (v, id % 2)",
+    "counts": "-- distributed\nSELECT count(DISTINCT v), count(DISTINCT v) FILTER (WHERE id < 2), count(DISTINCT id), count(v) FROM {rows}",
+    "not_in": "SELECT id, v NOT IN (SELECT v FROM {rows} WHERE id = 0), v IN (SELECT v FROM {rows} WHERE id = 1 OR v IS NULL) FROM {rows}",
+    "percentile": "SELECT id FROM {rows} WHERE v = (SELECT percentile_disc(0.4) WITHIN GROUP (ORDER BY v DESC) FROM {rows})",
+    "shared": "-- distributed\nWITH w AS (SELECT v, min(id) AS id FROM {rows} GROUP BY v) SELECT a.id, b.id FROM w a JOIN w b USING (v)",
     "rank": "SELECT id, rank() OVER (ORDER BY v) FROM {rows}",
     "top": "SELECT id, v FROM {rows} ORDER BY v DESC NULLS LAST, id LIMIT 25",
     "constants": "SELECT id, {constants} FROM {rows} WHERE v IN ({constants}) AND v >= {first}",

@@ -1,9 +1,10 @@
 // The queries of a folder, each answered in three ways that must agree: by the gateway's engine, as stages of a job, and by plain DuckDB.
 //
 // usage: sql_ways FOLDER [--partitions 0] [--gtest_filter=*q07*]     --partitions: tasks behind each shuffle; 0: 1 to 5, by turns; 6: each of them
-// FOLDER has TABLE.parquet or TABLE/*.parquet, and NAME.sql. A query whose first line is "-- in order" answers in an order that only equal rows share. A file
+// FOLDER has TABLE.parquet or TABLE/*.parquet, and NAME.sql. A query with the line "-- in order" answers in an order that only equal rows share. A file
 // TABLE/columns.parquet has no rows, but tells the columns of a table that may have no files. A query whose first line is "-- typed" must succeed, and
-// is not given to plain DuckDB. The other two ways get the analyzer's translation of each query.
+// is not given to plain DuckDB. The other two ways get the analyzer's translation of each query. A query with the line
+// "-- distributed" must have a plan in which no task gets all rows of an operator.
 #include <glog/logging.h>
 #include <gtest/gtest.h>
 
@@ -48,7 +49,7 @@ struct Way {
   bool small_tables = false;  // some are read whole by each task
   bool copies = false;        // of one side of a join
   bool by_ranges = false;     // of keys, wherever that is possible
-  bool all_large = false;     // each join gets filters, and a look for hot keys
+  bool all_large = false;     // joins get filters and a look for hot keys, and sorts are divided by ranges
 };
 
 class Ways {
@@ -71,7 +72,7 @@ class Ways {
   }
 
   void Compare(const std::string& query, const Way& way) {
-    const bool in_order = query.starts_with("-- in order");
+    const bool in_order = query.find("-- in order\n") != query.npos;
     const Result<std::string> translated = TranslateQuery(tables_.engine(), query);
     ASSERT_TRUE(translated.ok()) << FromStatus(translated.status()).message << "\n" << query;
     const std::string& sql = *translated;
@@ -93,6 +94,10 @@ class Ways {
                                                    << query << "\n"
                                                    << sql << "\n"
                                                    << Explain(sql, options);
+    if (query.find("-- distributed\n") != query.npos && way.all_large && way.partitions > 1) {
+      const std::string plan = Explain(sql, options);
+      EXPECT_EQ(plan.find("not distributed"), plan.npos) << query << "\n" << plan;
+    }
     if (!query.starts_with("-- typed")) return ExpectAsPlain(query, in_order, interactive);
     EXPECT_FALSE(interactive[0].starts_with("error: ")) << interactive[0] << "\n" << query;
   }

@@ -38,6 +38,15 @@ TEST(SetLevels, LetsEachFragmentRunRightBeforeItsReader) {
   EXPECT_EQ(levels, (std::vector<uint32_t>{0, 0, 1, 1, 2}));
 }
 
+TEST(SetLevels, RunsASharedFragmentBeforeItsFirstReader) {
+  BatchPlan plan;
+  plan.fragments = {{.tasks = 2}, {.inputs = {0}}, {.inputs = {1}}, {.tasks = 5, .inputs = {0, 2}}};
+  SetLevels(plan.fragments);
+  EXPECT_EQ(plan.fragments[0].level, 0u);
+  EXPECT_EQ(plan.TasksOf(1), 5u) << "these tasks pass on the rows for the last fragment";
+  EXPECT_EQ(plan.TasksOf(2), 5u);
+}
+
 TEST(PlanText, HasALineForEachFragment) {
   BatchPlan plan;
   plan.fragments = {{.sql = "SELECT 1", .tasks = 2}, {.sql = "SELECT * FROM x0", .inputs = {0}}};

@@ -311,6 +311,96 @@ TEST_F(Batches, LeaveNothingInTheEngineForTheNextTask) {
   EXPECT_EQ(Batch(good, 3, false), expected);
 }
 
+TEST_F(Batches, ShowAllTasksTheSameRandomRows) {
+  tables_.Make("people", {"SELECT i AS id FROM range(200) t(i)"});
+  tables_.Make("visits", Lines(3, "SELECT i % 200 AS id, md5(i::VARCHAR) AS token FROM range(2000) t(i)"));
+  large_bytes_ = 0;
+  for (const uint64_t small_bytes : {0u, 10'000u}) {
+    for (const std::string drawn : {"(FROM people TABLESAMPLE bernoulli(50%))", "(FROM people TABLESAMPLE reservoir(50 ROWS))"}) {
+      for (const std::string& sql :
+           {"SELECT min(n) = 30 FROM (SELECT count(*) AS n FROM " + drawn + " JOIN visits USING (id) GROUP BY id)",
+            "WITH w AS MATERIALIZED " + drawn +
+                " SELECT count(*) = 30 * (SELECT count(*) FROM w) FROM w JOIN visits USING (id)"}) {
+        BatchOptions options = OptionsFor(3);
+        options.small_bytes = small_bytes;
+        auto rows = RunBatch(fs_, sql, tables_.find(), options, std::ref(job_));
+        ASSERT_TRUE(rows.ok()) << rows.status();
+        EXPECT_EQ(QueryTables::TextOf(**rows, false).back(), "t|") << sql;
+      }
+    }
+  }
+}
+
+TEST_F(Batches, SampleEachSplitIndependently) {
+  // Each of the file's two row groups has each id once. The bounds are more than ten standard deviations from the means.
+  tables_.Make("twice", {"SELECT i % 122880 AS id FROM range(245760) t(i)"});
+  EXPECT_EQ(Batch("SELECT count(*) BETWEEN 23000 AND 26200, count(*) - count(DISTINCT id) BETWEEN 850 AND 1600 "
+                  "FROM twice TABLESAMPLE bernoulli(10%)",
+                  3, false)
+                .back(),
+            "t|t|");
+  const std::string repeatable = "SELECT sum(id) FROM twice TABLESAMPLE bernoulli(10%) REPEATABLE (7)";
+  EXPECT_EQ(Batch(repeatable, 3, false), tables_.Plain(repeatable, false));
+}
+
+TEST_F(Batches, DrawTheSameSampleInEachAttemptButNotInEachQuery) {
+  const std::string sql = "SELECT id FROM sales TABLESAMPLE bernoulli(50%)";
+  const RunJob run_twice = [&](mr::JobDescription job) {
+    EXPECT_TRUE(job_(job).ok());
+    const auto first = dfs::ReadWholeFile(*fs_, fs_->List(job.output).value().back().path, 1 << 20).value();
+    job.output += "-again";
+    Status done = job_(job);
+    EXPECT_GT(first.size(), 1000u);
+    EXPECT_TRUE(first == dfs::ReadWholeFile(*fs_, fs_->List(job.output).value().back().path, 1 << 20).value());
+    return done;
+  };
+  auto rows = RunBatch(fs_, sql, tables_.find(), OptionsFor(1), run_twice);
+  ASSERT_TRUE(rows.ok()) << rows.status();
+  EXPECT_NE(QueryTables::TextOf(**rows, false), Batch(sql, 1, false));
+}
+
+TEST_F(Batches, SortIntoRangesOfSimilarSize) {
+  large_bytes_ = 0;
+  BatchOptions options = OptionsFor(3);
+  options.files = " TO 'dfs:///sorted/{attempt}.parquet' (FORMAT parquet, RETURN_STATS true)";
+  ASSERT_TRUE(RunBatch(fs_, "SELECT id FROM sales ORDER BY id * id", tables_.find(), options, std::ref(job_)).ok());
+  EXPECT_EQ(
+      tables_
+          .Plain(
+              "SELECT count(*), min(n) > 700, bool_and(high - low + 1 = n), list(low ORDER BY filename) = list(low ORDER BY low) "
+              "FROM (SELECT filename, count(*) AS n, min(id) AS low, max(id) AS high FROM read_parquet('dfs:///sorted/*', "
+              "filename = true) GROUP BY 1)",
+              false)
+          .back(),
+      "3|t|t|t|");
+}
+
+TEST_F(Batches, ReduceRowsBeforeTheyAreShuffled) {
+  tables_.Make("events", Lines(2, "SELECT i AS id, i % 3 AS kind FROM range(20000) t(i)"));
+  for (const char* sql : {"SELECT kind, sum(id) FROM events GROUP BY ROLLUP (kind)",
+                          "SELECT sum(id) FROM (SELECT id FROM events UNION ALL SELECT id FROM sales UNION ALL SELECT 1)",
+                          "SELECT count(DISTINCT kind), sum(DISTINCT id % 5), count(*) FROM events",
+                          "SELECT id FROM events ORDER BY id LIMIT 5 OFFSET 5",
+                          "SELECT id FROM events QUALIFY row_number() OVER (PARTITION BY kind ORDER BY id) <= 3"}) {
+    EXPECT_EQ(Batch(sql, 3, false), tables_.Plain(sql, false)) << sql;
+    EXPECT_LT(job_.sent_bytes, 20'000) << Explain(sql, 3);
+  }
+}
+
+TEST_F(Batches, NameAnOperatorWhoseRowsAllGoToOneTask) {
+  const std::string plan = Explain("SELECT lag(id) OVER (ORDER BY id) FROM sales", 3);
+  EXPECT_NE(plan.find("1 task: /* not distributed: window without PARTITION BY */"), plan.npos) << plan;
+  EXPECT_EQ(Explain("SELECT sum(id) FROM sales", 3).find("not distributed"), plan.npos);
+}
+
+TEST_F(Batches, CutChunksOfWideRowsByBytes) {
+  const std::string sql = "SELECT id, [{'body': repeat(item, 20000)}] FROM sales WHERE id < 40 ORDER BY id";
+  auto rows = RunBatch(fs_, sql, tables_.find(), OptionsFor(3), std::ref(job_));
+  ASSERT_TRUE(rows.ok()) << rows.status();
+  EXPECT_EQ((*rows)->Next().value(), 9u) << "the ninth row of 120 kB exceeds 1 MiB";
+  EXPECT_TRUE(Batch(sql, 3, true) == tables_.Plain(sql, true));
+}
+
 TEST_F(Batches, LeaveWhatCannotBeRepeatedToOthers) {
   EXPECT_EQ(PlanBatch(fs_, "SELECT random() FROM sales", tables_.find(), {}).status().code(), Code::kUnimplemented);
   EXPECT_EQ(PlanBatch(fs_, "CREATE TABLE t (i INTEGER)", tables_.find(), {}).status().code(), Code::kUnimplemented);
