@@ -17,6 +17,8 @@ import typed_queries
 ROOT = pathlib.Path(__file__).resolve().parents[4]
 PROGRAM = ROOT / "build/release/bin/sql_ways"
 TPCH_SCALE = "0.03"  # two groups of rows in the largest table, which tasks can share
+TPCDS_SCALE = "0.03"
+TPCDS_PARTITIONS = 3
 
 
 def write_star_schema(folder: pathlib.Path, seed: int) -> None:
@@ -56,6 +58,14 @@ def write_typed(folder: pathlib.Path, seed: int, count: int | None) -> None:
         (folder / f"{name}.sql").write_text(sql)
 
 
+def write_tpcds(folder: pathlib.Path) -> None:
+    subprocess.run([ROOT / "tests/bench/sql/data", TPCDS_SCALE, folder, "tpcds"], check=True)
+    for query in folder.glob("*.sql"):
+        # Query 77 has a cross join of two aggregates, each with one row for each call center.
+        mark = "" if query.stem == "q77" else "-- distributed\n"
+        query.write_text(f"{typed_queries.MARK}\n{mark}{query.read_text()}")
+
+
 def write_files(database: duckdb.DuckDBPyConnection, table: str, folder: pathlib.Path, files: int) -> None:
     database.execute(f"COPY (SELECT * FROM \"{table}\" LIMIT 0) TO '{folder}/columns.parquet'")
     for file in range(files):
@@ -88,7 +98,7 @@ def main() -> int:
     parser.add_argument("--seed", type=int, default=random.randrange(1 << 31))
     parser.add_argument("--queries", type=int, default=500)
     parser.add_argument("--query", type=int, help="only this one of the random ones, with 1 to 5 partitions")
-    parser.add_argument("--thorough", action="store_true", help="each query with 1, 2, 3, 4 and 5 partitions, not with one of these numbers; and the 22 of TPC-H")
+    parser.add_argument("--thorough", action="store_true", help="each query with 1, 2, 3, 4 and 5 partitions, not with one of these numbers; and TPC-H and TPC-DS")
     given = parser.parse_args()
     print(f"seed {given.seed}; one query again: tests/system/sql/ways/run --seed {given.seed} --query N", flush=True)
     begun = time.monotonic()
@@ -105,7 +115,9 @@ def main() -> int:
         if given.query is None and given.thorough:
             folders.append(work / "tpch")
             subprocess.run([ROOT / "tests/bench/sql/data", TPCH_SCALE, folders[-1]], check=True)
-        results = [compare(folder, partitions) for folder in folders]
+            folders.append(work / "tpcds")
+            write_tpcds(folders[-1])
+        results = [compare(folder, TPCDS_PARTITIONS if folder.name == "tpcds" else partitions) for folder in folders]
     passed, failed = (sum(result[i] for result in results) for i in (0, 1))
     print(", ".join(f"{folder.name}: {sum(result)}" for folder, result in zip(folders, results, strict=True)))
     print(f"{passed + failed} comparisons in {time.monotonic() - begun:.0f} s\n{passed} passed, {failed} failed")
