@@ -7,6 +7,7 @@
 #include <utility>
 
 #include <duckdb/optimizer/optimizer.hpp>
+#include <duckdb/planner/operator/logical_get.hpp>
 #include <duckdb/planner/planner.hpp>
 #include "common/base/try.h"
 #include "sqlgateway/execution/engine/errors.h"
@@ -68,6 +69,18 @@ std::shared_ptr<Database> TakePlanner(std::shared_ptr<dfs::FileSystem> files, co
   return database;
 }
 
+// Pruning knows only the engine's own scans, and not those that a program adds, such as Pig's.
+void AddUnprunedTables(const duckdb::LogicalOperator& op, const std::map<uint64_t, engine::TableData>& all,
+                       std::map<uint64_t, engine::TableData>& scanned) {
+  for (const auto& child : op.children) AddUnprunedTables(*child, all, scanned);
+  if (op.type != duckdb::LogicalOperatorType::LOGICAL_GET) return;
+  const auto& get = op.Cast<duckdb::LogicalGet>();
+  const std::string function = get.function.GetName().GetIdentifierName();
+  if (!function.starts_with("tusk_") || !function.ends_with("_scan") || get.parameters.empty()) return;
+  const uint64_t number = std::stoull(get.parameters[0].ToString());
+  scanned.emplace(number, all.at(number));
+}
+
 Result<PlannedBatch> MakePlan(std::shared_ptr<dfs::FileSystem> files, const std::string& sql, engine::FindTable find,
                               const BatchOptions& options) {
   PlannedBatch planned;
@@ -88,7 +101,9 @@ Result<PlannedBatch> MakePlan(std::shared_ptr<dfs::FileSystem> files, const std:
     duckdb::Optimizer optimizer(*planner.binder, database.context());
     auto plan = optimizer.Optimize(std::move(planner.plan));
     engine::ReplaceLogCounts(*planner.binder, plan);
-    database.tables = PruneTables(database.context(), *plan, options.time_zone);
+    auto scanned = PruneTables(database.context(), *plan, options.time_zone);
+    AddUnprunedTables(*plan, database.tables, scanned);
+    database.tables = std::move(scanned);
     uint64_t bytes = 0;
     for (const auto& [number, table] : database.tables) bytes += BytesOf(table);
     planned.plan = FragmentPlan(
