@@ -32,6 +32,7 @@
 #include "sqlgateway/execution/engine/time_values.h"
 #include "sqlgateway/execution/engine/types.h"
 #include "sqlgateway/execution/engine/virtual_tables.h"
+#include "sqlgateway/execution/engine/volatile_filters.h"
 
 namespace tusk::sql::engine {
 namespace {
@@ -62,6 +63,7 @@ class DuckEngine final : public Engine {
     AddCopyScan(instance, [this] { return copy_source_; });
     AddForeignScan(instance, [this](uint64_t number) { return names_.FindForeignRows(number); });
     AddKeyPushdown(instance);
+    AddVolatileFilterFences(instance);
     AddPackedRows(instance, rows_, [this](uint64_t number) { return names_.FindLentRows(number); });
     connection_ = std::make_unique<Connection>(*database_);
     AddProfileHook(*connection_->context);

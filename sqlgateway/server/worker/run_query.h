@@ -17,7 +17,7 @@ enum class ExecutionMode { kEngine, kStages };
 // Returns the mode that suits the whole tables of the statement. The engine must have met their names.
 ExecutionMode ChooseExecutionMode(const Work& work);
 // Returns the mode that is tried first for the query, for which only the files that it reads count. If the tables are large, the
-// engine plans the query for this, which ends its previous one.
+// engine plans the query for this, so its previous one must have been closed.
 ExecutionMode ChooseExecutionMode(const Work& work, const std::string& sql);
 
 // Whether the error says that the worker has no room for the query, and the session lets the cluster take over.

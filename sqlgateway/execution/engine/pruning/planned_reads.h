@@ -30,7 +30,7 @@ struct PlannedReads {
   std::optional<CountedFiles> counted{};
 };
 
-// Returns nothing if the query cannot be planned; running it reports why. As Engine::Run does, this ends the previous query.
+// Returns nothing if the query cannot be planned; running it reports why. The previous query must have been closed.
 std::optional<PlannedReads> PlanReads(Engine& engine, const std::string& query, std::span<const Parameter> parameters);
 
 // Adds the optimizer's last step, which applies log_counts.h and serves PlanReads.

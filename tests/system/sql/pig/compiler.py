@@ -117,6 +117,11 @@ class Queries(CompilerTest):
         half, quarter = map(int, line.strip("()").split(","))
         self.assertTrue(800 < half < 1200 and 330 < quarter < 670, line)
 
+    def test_a_random_filter_comes_before_the_join(self):
+        lines = self.lines("""b = FOREACH (RANK a) GENERATE $0 % 100 AS k; c = FILTER (DISTINCT b) BY RANDOM() < 0.5; d = JOIN c BY k, b BY k;
+                              e = FOREACH (GROUP d BY $0) GENERATE COUNT(d); DUMP e;""")
+        self.assertEqual(set(lines), {"(20)"})
+
 
 class Sawzall(CompilerTest):
     def summary(self, expression):
