@@ -1,5 +1,6 @@
 """Plans queries of a table whose log claims many files of 256 MiB. The files do not exist; see ./planning."""
 import argparse
+import functools
 import json
 import uuid
 from pathlib import Path
@@ -22,7 +23,7 @@ QUERIES = {
 
 
 def write_log(table: Path, files: int) -> None:
-    fields = [{"name": name, "type": "long", "nullable": True, "metadata": {}} for name in ("id", "day")]
+    fields: list[dict[str, object]] = [{"name": name, "type": "long", "nullable": True, "metadata": {}} for name in ("id", "day")]
     metadata = {"id": str(uuid.uuid4()), "format": {"provider": "parquet", "options": {}}, "partitionColumns": ["day"], "configuration": {},
                 "schemaString": json.dumps({"type": "struct", "fields": fields})}
     (table / "_delta_log").mkdir(parents=True)
@@ -61,7 +62,7 @@ def main() -> None:
                 cluster.tusk("dfs", "-put", table, f"{cluster.setting('sql.warehouse')}/public/")
                 for name, query in QUERIES.items():
                     before = processor_seconds(gateway)
-                    elapsed = seconds(lambda text=query, table=table: plan(session, text.format(table)))
+                    elapsed = seconds(functools.partial(plan, session, query.format(table)))
                     print(f"{files:,} files: {name}: {processor_seconds(gateway) - before:.2f} processor seconds, {elapsed:.2f} s", flush=True)
 
 
