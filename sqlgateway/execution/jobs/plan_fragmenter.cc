@@ -10,6 +10,7 @@
 #include "sqlgateway/execution/jobs/fragmenter.h"
 #include "sqlgateway/execution/jobs/plan_determinism.h"
 #include "sqlgateway/execution/jobs/table_split.h"
+#include "sqlgateway/execution/jobs/sorted_output.h"
 
 namespace tusk::sql::jobs {
 
@@ -26,7 +27,7 @@ BatchPlan Fragmenter::Cut(unique_ptr<LogicalOperator> plan) {
   plan->ResolveOperatorTypes();
   SeedSamples(*plan);
   ExtractCtes(plan);
-  ReadInTaskOrder(*plan);
+  if (!options_.files.starts_with(kSortIntoOneFile)) ReadInTaskOrder(*plan);
   Dataset rows = RowsOf(*plan);
   const bool has_files = !options_.files.empty();
   if (has_files) rows.query = FormatSql("SELECT * FROM ({}) AS q({})", RawSql(rows.query), SqlNameList(options_.names));

@@ -51,7 +51,7 @@ Dataset Fragmenter::ShuffleInOrder(LogicalOperator& child, const Dataset& rows, 
 Distribution Fragmenter::VisitSort(LogicalOperator& op, FragmentInputs& parts) {
   LogicalOperator& child = *op.children[0];
   // Other operators may depend on the order of a subquery, as string_agg does.
-  if (!read_in_task_order_.contains(&op)) return VisitInSingleTask(op, "ORDER BY in a subquery", parts);
+  if (!read_in_task_order_.contains(&op)) return VisitInSingleTask(op, "ORDER BY in a subquery or into one file", parts);
   if (options_.partitions == 1 || !IsLarge(child)) return VisitInSingleTask(op, "ORDER BY", parts);
   return VisitKeyed(op, {}, parts, [&](Distribution distribution, const FragmentInputs& below) {
     const std::string key = SortKeyOf(op.Cast<duckdb::LogicalOrder>().orders, child);

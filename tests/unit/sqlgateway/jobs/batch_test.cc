@@ -6,6 +6,7 @@
 #include "tests/harness/fake_file_system.h"
 #include "tests/unit/sqlgateway/jobs/local_job.h"
 #include "tests/unit/sqlgateway/jobs/query_tables.h"
+#include "sqlgateway/execution/jobs/sorted_output.h"
 
 namespace tusk::sql::jobs {
 namespace {
@@ -357,6 +358,16 @@ TEST_F(Batches, DrawTheSameSampleInEachAttemptButNotInEachQuery) {
   auto rows = RunBatch(fs_, sql, tables_.find(), OptionsFor(1), run_twice);
   ASSERT_TRUE(rows.ok()) << rows.status();
   EXPECT_NE(QueryTables::TextOf(**rows, false), Batch(sql, 1, false));
+}
+
+TEST_F(Batches, SortIntoOneFileIfTheDestinationAsksForIt) {
+  large_bytes_ = 0;
+  BatchOptions options = OptionsFor(3);
+  options.files = std::string(kSortIntoOneFile) + " TO 'dfs:///sorted/{attempt}.parquet' (FORMAT parquet, RETURN_STATS true)";
+  const std::string sql = "SELECT id FROM sales ORDER BY id DESC";
+  ASSERT_TRUE(RunBatch(fs_, sql, tables_.find(), options, std::ref(job_)).ok());
+  EXPECT_EQ(fs_->List("/sorted").value().size(), 1u);
+  EXPECT_EQ(tables_.Plain("SELECT id FROM read_parquet('dfs:///sorted/*')", true), tables_.Plain(sql, true));
 }
 
 TEST_F(Batches, SortIntoRangesOfSimilarSize) {
