@@ -9,8 +9,8 @@
 #include "common/text/sql_template.h"
 #include "sqlgateway/execution/jobs/fragmenter.h"
 #include "sqlgateway/execution/jobs/plan_determinism.h"
-#include "sqlgateway/execution/jobs/table_split.h"
 #include "sqlgateway/execution/jobs/sorted_output.h"
+#include "sqlgateway/execution/jobs/table_split.h"
 
 namespace tusk::sql::jobs {
 

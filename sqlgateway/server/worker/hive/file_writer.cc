@@ -7,9 +7,9 @@
 #include "common/text/delimited.h"
 #include "common/text/sql_template.h"
 #include "dfs/protocol/path.h"
+#include "sqlgateway/execution/jobs/sorted_output.h"
 #include "sqlgateway/server/worker/run_query.h"
 #include "sqlgateway/values/types/array_text.h"
-#include "sqlgateway/execution/jobs/sorted_output.h"
 
 namespace tusk::sql::worker {
 namespace {
@@ -76,7 +76,8 @@ Result<WrittenFiles> WriteHiveFiles(Work& work, const std::string& staging, cons
   // The choice between a worker and stages needs the sizes of the tables.
   TUSK_TRY(work.engine.Describe(select).status());
   TUSK_ASSIGN(const Running running,
-              RunQuery(work, select, jobs::kSortIntoOneFile + FormatSql(" TO {} ({}, RETURN_FILES true)", SqlString(to), RawSql(options))));
+              RunQuery(work, select,
+                       jobs::kSortIntoOneFile + FormatSql(" TO {} ({}, RETURN_FILES true)", SqlString(to), RawSql(options))));
   WrittenFiles written;
   TUSK_TRY(ReadWrittenFiles(*running.rows, partition_count, "_" + work.id + "_" + std::string(dfs::PathName(staging)) + extension,
                             &written));

@@ -11,8 +11,8 @@
 #include "common/storage/disk.h"
 #include "common/text/hex.h"
 #include "sqlgateway/execution/engine/scalar_functions.h"
-#include "sqlgateway/tools/pig/runtime/row_text.h"
 #include "sqlgateway/execution/jobs/sorted_output.h"
+#include "sqlgateway/tools/pig/runtime/row_text.h"
 
 namespace tusk::sql::pig {
 namespace {
@@ -143,7 +143,8 @@ Status PartWriter::Close() {
 std::string CopyTarget(const WriteSpec& spec, const std::string& directory) {
   // As hexadecimal digits, the user's texts cannot contain the placeholder.
   const auto blob = [](std::string_view bytes) { return "from_hex('" + text::ToHex(bytes) + "')"; };
-  return std::string(sql::jobs::kSortIntoOneFile) + " TO 'dfs:///{attempt}' (FORMAT tusk_pig, USE_TMP_FILE false, RETURN_FILES true, tusk_spec " +
+  return std::string(sql::jobs::kSortIntoOneFile) +
+         " TO 'dfs:///{attempt}' (FORMAT tusk_pig, USE_TMP_FILE false, RETURN_FILES true, tusk_spec " +
          blob(EncodeWriteSpec(spec)) + ", tusk_directory " + blob(directory) + ")";
 }
 

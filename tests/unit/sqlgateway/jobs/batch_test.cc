@@ -3,10 +3,10 @@
 
 #include <gtest/gtest.h>
 
+#include "sqlgateway/execution/jobs/sorted_output.h"
 #include "tests/harness/fake_file_system.h"
 #include "tests/unit/sqlgateway/jobs/local_job.h"
 #include "tests/unit/sqlgateway/jobs/query_tables.h"
-#include "sqlgateway/execution/jobs/sorted_output.h"
 
 namespace tusk::sql::jobs {
 namespace {
