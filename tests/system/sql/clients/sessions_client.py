@@ -112,7 +112,8 @@ def keys_are_checked_with_the_privileges_of_the_writer() -> None:
     with connect() as owner, connect("ann") as ann:
         owner.execute(f"GRANT USAGE ON SCHEMA {SCHEMA} TO ann")
         owner.execute("CREATE TABLE private (word text PRIMARY KEY) WITH (enforce_keys = true)")
-        owner.execute("INSERT INTO private VALUES ('hidden'); REVOKE ALL ON private FROM PUBLIC; GRANT INSERT ON private TO ann")
+        # The new key lies between these two, so the file's statistics do not spare the writer from reading it.
+        owner.execute("INSERT INTO private VALUES ('hidden'), ('secret'); REVOKE ALL ON private FROM PUBLIC; GRANT INSERT ON private TO ann")
         try:
             ann.execute("INSERT INTO private VALUES ('hidden')")
             raise AssertionError("a duplicate is accepted")
