@@ -25,6 +25,7 @@ std::vector<std::string> Seeds() {
           "-1.5, "
           "b = ['it''s', \"c\"], c = TRUE) AS SELECT * FROM `t`; DROP MODEL IF EXISTS a, `b`",
           "CREATE TABLE ml.runs (model text); INSERT INTO ml.runs (TABLE t); DROP FUNCTION f, ml.f(model text)",
+          "OPTIMIZE s.t WHERE ML.BUCKETIZE(a, [1]) = 'b' ZORDER BY (a, b); DROP MODEL m; OPTIMIZE t ZORDER BY a",
           "CREATE MODEL IF NOT EXISTS m OPTIONS (a = ARRAY[]) AS (TABLE t);",
           "CREATE VIEW v AS SELECT ML.FEATURE_CROSS(STRUCT(a, f(b) AS \"C\"), 3) FROM ML.PREDICT(MODEL `s.m@1`, TABLE s.t, "
           "STRUCT($1 AS threshold)) AS p, 'dfs:///a.csv'",

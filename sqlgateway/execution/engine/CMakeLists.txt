@@ -72,6 +72,7 @@ if(TUSK_HAS_SQL)
       pruning/planned_reads.cc
       pruning/scan_files.cc
       query_profile.cc
+      range_function.cc
       row_encoder.cc
       scalar_functions.cc
       sorted_rows.cc
@@ -94,6 +95,7 @@ if(TUSK_HAS_SQL)
       typed_scan.cc
       types.cc
       virtual_tables.cc
+      zorder.cc
       ${orc_source}
     ALONE key_conditions.cc volatile_filters.cc
     DEPS ${orc_library} tusk::common_avro tusk::common_base tusk::common_json tusk::dfs_client tusk::sqlgateway_dialect tusk::sqlgateway_files tusk::sqlgateway_hive_functions tusk::sqlgateway_learning PkgConfig::zlib tusk::sqlgateway_protocol tusk::sqlgateway_strings tusk::sqlgateway_tables tusk::sqlgateway_times tusk::sqlgateway_types tusk_duckdb)

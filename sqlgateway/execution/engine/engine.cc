@@ -26,6 +26,8 @@
 #include "sqlgateway/execution/engine/parameter_places.h"
 #include "sqlgateway/execution/engine/plan_cache.h"
 #include "sqlgateway/execution/engine/query_profile.h"
+#include "sqlgateway/execution/engine/range_function.h"
+#include "sqlgateway/execution/engine/zorder.h"
 #include "sqlgateway/execution/engine/scan_settings.h"
 #include "sqlgateway/execution/engine/sorted_rows.h"
 #include "sqlgateway/execution/engine/table_names.h"
@@ -62,6 +64,8 @@ class DuckEngine final : public Engine {
     AddTypeFunctions(instance);
     AddCopyScan(instance, [this] { return copy_source_; });
     AddForeignScan(instance, [this](uint64_t number) { return names_.FindForeignRows(number); });
+    AddRangeFunction(instance);
+    AddZOrderFunction(instance);
     AddKeyPushdown(instance);
     AddVolatileFilterFences(instance);
     AddPackedRows(instance, rows_, [this](uint64_t number) { return names_.FindLentRows(number); });

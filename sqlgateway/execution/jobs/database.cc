@@ -21,7 +21,8 @@
 #include "sqlgateway/execution/engine/text_scan.h"
 #include "sqlgateway/execution/engine/time_values.h"
 #include "sqlgateway/execution/jobs/plan_keys.h"
-#include "sqlgateway/execution/jobs/range_exchange.h"
+#include "sqlgateway/execution/engine/range_function.h"
+#include "sqlgateway/execution/engine/zorder.h"
 
 namespace tusk::sql::jobs {
 
@@ -54,7 +55,8 @@ Database::Database() : source_(std::make_shared<engine::FileSource>()) {
   engine::AddCasts(instance());
   engine::AddTypeFunctions(instance());
   AddKeyFunction(instance());
-  AddRangeFunction(instance());
+  engine::AddRangeFunction(instance());
+  engine::AddZOrderFunction(instance());
   if (add_functions != nullptr) add_functions(*this);
   connection_ = std::make_unique<duckdb::Connection>(*database_);
   engine::AddProfileHook(*connection_->context);

@@ -31,7 +31,8 @@ class Fragmenter {
 
   Fragmenter(duckdb::ClientContext& context, const std::map<uint64_t, engine::TableData>& tables,
              const FragmenterOptions& options)
-      : tables_(tables),
+      : context_(context),
+        tables_(tables),
         options_(options),
         sizes_(context, tables, options_, ctes_),
         table_keys_(context, tables, options_, sizes_),
@@ -112,6 +113,11 @@ class Fragmenter {
   Distribution VisitWindow(Operator& op, const Operator* filter, FragmentInputs& parts);
   Dataset AppendWindows(Operator& op, Dataset rows);
 
+  // plan_writes.cc
+  // Gives the plan's rows the names of the files' columns, and shuffles them if that gives fewer files or the order asked for.
+  Dataset ArrangeForFiles(Operator& plan, Dataset rows);
+
+  duckdb::ClientContext& context_;
   const std::map<uint64_t, engine::TableData>& tables_;
   const FragmenterOptions options_;
   InlinedCtes ctes_;

@@ -10,6 +10,7 @@
 #include "common/text/delimited.h"
 #include "common/text/sql_template.h"
 #include "sqlgateway/execution/jobs/range_exchange.h"
+#include "sqlgateway/execution/engine/range_function.h"
 
 namespace tusk::sql::jobs {
 
@@ -42,7 +43,7 @@ std::string GroupByClause(const Keys& keys) { return keys.empty() ? "" : FormatS
 std::string AscendingSortKey(const Keys& columns) {
   Keys terms;
   for (const std::string& column : columns) terms.push_back(FormatSql("tusk_key({}), 'ASC NULLS LAST'", RawSql(column)));
-  return SortKeySql(terms);
+  return engine::SortKeySql(terms);
 }
 
 struct NamedValues {

@@ -30,7 +30,7 @@ BatchPlan Fragmenter::Cut(unique_ptr<LogicalOperator> plan) {
   if (!options_.files.starts_with(kSortIntoOneFile)) ReadInTaskOrder(*plan);
   Dataset rows = RowsOf(*plan);
   const bool has_files = !options_.files.empty();
-  if (has_files) rows.query = FormatSql("SELECT * FROM ({}) AS q({})", RawSql(rows.query), SqlNameList(options_.names));
+  if (has_files) rows = ArrangeForFiles(*plan, std::move(rows));
   // Maps write no result, so their rows, or their reports about files, pass through reducers.
   if (rows.sources.inputs.empty() && !has_files && IsPartitioned(rows.distribution))
     rows = builder_.ShuffleByHash(rows, rows.columns);

@@ -8,6 +8,7 @@
 #include "common/text/sql_template.h"
 #include "sqlgateway/execution/jobs/fragmenter.h"
 #include "sqlgateway/execution/jobs/range_exchange.h"
+#include "sqlgateway/execution/engine/range_function.h"
 
 namespace tusk::sql::jobs {
 
@@ -36,7 +37,7 @@ std::string Fragmenter::SortKeyOf(const duckdb::vector<duckdb::BoundOrderByNode>
     if (order.expression->GetReturnType() != duckdb::LogicalType::VARCHAR) value = FormatSql("tusk_key({})", RawSql(value));
     terms.push_back(FormatSql("{}, {}", RawSql(value), SqlString(order.GetOrderModifier())));
   }
-  return SortKeySql(terms);
+  return engine::SortKeySql(terms);
 }
 
 // The sample needs a second pass. A scan or the last step of an aggregate is repeated for it, and other rows are stored first.

@@ -1,10 +1,6 @@
 #include "sqlgateway/execution/jobs/range_exchange.h"
 
-#include <string_view>
-
-#include "common/text/delimited.h"
 #include "common/text/sql_template.h"
-#include "sqlgateway/execution/engine/scalar_functions.h"
 
 namespace tusk::sql::jobs {
 
@@ -13,32 +9,7 @@ namespace {
 // Each task contributes this many keys to the sample, cut to this length.
 constexpr int kSampledKeys = 256, kSampledKeyBytes = 512;
 
-void FindRangeOfKey(duckdb::DataChunk& in, duckdb::ExpressionState&, duckdb::Vector& out) {
-  duckdb::RecursiveUnifiedVectorFormat lists;
-  duckdb::Vector::RecursiveToUnifiedFormat(in.data[1], lists);
-  const duckdb::UnifiedVectorFormat& elements = lists.children[0].unified;
-  engine::MapRows(in, out, [&](std::string_view key, duckdb::list_entry_t bounds) {
-    uint32_t low = 0, high = static_cast<uint32_t>(bounds.length);
-    while (low < high) {
-      const uint32_t middle = low + (high - low) / 2;
-      const size_t index = elements.sel->get_index(bounds.offset + middle);
-      const auto& bound = duckdb::UnifiedVectorFormat::GetData<duckdb::string_t>(elements)[index];
-      if (elements.validity.RowIsValid(index) && std::string_view(bound.GetData(), bound.GetSize()) <= key) {
-        low = middle + 1;
-      } else {
-        high = middle;
-      }
-    }
-    return low;
-  });
-}
-
 }  // namespace
-
-std::string SortKeySql(const Keys& terms) {
-  // Without a term of variable length, a short key would be a BIGINT.
-  return FormatSql("create_sort_key({}, '', 'ASC NULLS LAST')", RawSql(text::Join(terms)));
-}
 
 Dataset ShuffleByRange(FragmentBuilder& builder, Dataset rows, const std::string& sort_key) {
   if (builder.partitions() == 1) return builder.ShuffleEvenly(rows);
@@ -85,12 +56,6 @@ Dataset AppendGroupPositions(FragmentBuilder& builder, Dataset ranges, const std
        FormatSql("CAST(coalesce(elsewhere, 0) + sum({}) OVER ({} AND UNBOUNDED FOLLOWING) AS BIGINT)", rows, RawSql(window))},
       {"rows_before", "group_rows"},
       FormatSql("LEFT JOIN ({}) AS o({}) ON edge = {}", RawSql(others.query), SqlNameList(others.columns), group));
-}
-
-void AddRangeFunction(duckdb::DatabaseInstance& database) {
-  using duckdb::LogicalType;
-  engine::ScalarFunctions(database).Add("tusk_range", {LogicalType::BLOB, LogicalType::LIST(LogicalType::BLOB)},
-                                        LogicalType::UINTEGER, FindRangeOfKey);
 }
 
 }  // namespace tusk::sql::jobs

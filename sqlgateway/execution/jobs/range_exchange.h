@@ -10,9 +10,6 @@
 
 namespace tusk::sql::jobs {
 
-// Returns SQL for a BLOB that sorts as the terms do. A term is a value, a comma, and a direction such as 'ASC NULLS LAST'.
-std::string SortKeySql(const Keys& terms);
-
 // The query of `rows` runs twice: for the sample, and for the shuffle.
 Dataset ShuffleByRange(FragmentBuilder& builder, Dataset rows, const std::string& sort_key);
 
@@ -27,8 +24,5 @@ TaskCounts CountAcrossTasks(FragmentBuilder& builder, Dataset& rows, const std::
 // `weight` rows. `ranges` must be divided by `sort_key`, whose first terms are those of `group_key`.
 Dataset AppendGroupPositions(FragmentBuilder& builder, Dataset ranges, const std::string& group_key, const std::string& sort_key,
                              const std::string& weight);
-
-// Adds tusk_range(key, bounds), which returns how many of the sorted bounds do not exceed the key.
-void AddRangeFunction(duckdb::DatabaseInstance& database);
 
 }  // namespace tusk::sql::jobs

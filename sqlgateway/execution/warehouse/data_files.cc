@@ -106,10 +106,12 @@ std::string StatsOf(uint64_t rows, const boost::json::value& columns, const tabl
 
 class FileWriter {
  public:
-  FileWriter(Context& context, const Target& target, bool writes_changes)
+  // With `file_bytes`, a file of that size is closed and another one begun.
+  FileWriter(Context& context, const Target& target, bool writes_changes, uint64_t file_bytes = 0)
       : context_(context),
         target_(target),
         writes_changes_(writes_changes),
+        file_bytes_(file_bytes),
         layout_(FileLayoutOf(target.snapshot->metadata)),
         source_(IsNewTable() ? "dfs://" : engine::kInTable) {}
 
@@ -168,10 +170,12 @@ class FileWriter {
     std::string options = "FORMAT parquet, COMPRESSION snappy, RETURN_STATS true" + std::string(more_options);
     if (!layout_.field_ids.empty()) options += ", FIELD_IDS {" + layout_.field_ids + "}";
     for (const std::string& column : layout_.partition_columns) AppendListed(text::QuoteSqlName(column), &partitions);
-    if (partitions.empty()) {
+    if (!partitions.empty()) options += FormatSql(", PARTITION_BY ({})", RawSql(partitions));
+    if (file_bytes_ > 0) options += FormatSql(", FILE_SIZE_BYTES {}", file_bytes_);
+    if (partitions.empty() && file_bytes_ == 0) {
       to += "/" + name + ".parquet";
     } else {
-      options += ", PARTITION_BY (" + partitions + "), OVERWRITE_OR_IGNORE true, FILENAME_PATTERN '" + name + "-{uuid}'";
+      options += FormatSql(", OVERWRITE_OR_IGNORE true, FILENAME_PATTERN {}", SqlString(name + "-{uuid}"));
     }
     return FormatSql(" TO {} ({})", SqlString(to), RawSql(options));
   }
@@ -223,6 +227,7 @@ class FileWriter {
   Context& context_;
   const Target& target_;
   const bool writes_changes_;
+  const uint64_t file_bytes_;
   const FileLayout layout_;
   // What stands before the table's directory for the engine.
   const std::string source_;
@@ -254,6 +259,12 @@ std::string ColumnList(const tables::Metadata& metadata) {
 Result<Written> WriteDataFiles(Context& context, const Target& target, const std::string& select, std::string_view more_options,
                                const WriteRunner& runner) {
   return FileWriter(context, target, false).Write(select, more_options, runner);
+}
+
+Result<Written> WriteSizedFiles(Context& context, const Target& target, const std::string& select, uint64_t file_bytes,
+                                const std::string& order_by, const WriteRunner& runner) {
+  const std::string order = order_by.empty() ? "" : FormatSql(", ORDER_BY ({})", RawSql(order_by));
+  return FileWriter(context, target, false, file_bytes).Write(select, order, runner);
 }
 
 Result<std::vector<tables::DataFile>> WriteChangeFiles(Context& context, const Target& target, const std::string& select,

@@ -23,6 +23,10 @@ std::string ColumnList(const tables::Metadata& metadata);
 Result<Written> WriteDataFiles(Context& context, const Target& target, const std::string& select,
                                std::string_view more_options = "", const WriteRunner& runner = {});
 
+// Writes such rows as files of about `file_bytes` each. `order_by` are expressions over the physical names of the columns, or empty.
+Result<Written> WriteSizedFiles(Context& context, const Target& target, const std::string& select, uint64_t file_bytes,
+                                const std::string& order_by, const WriteRunner& runner);
+
 // Writes files of the change data feed. `select` returns the table's columns and then kChangeTypeColumn.
 inline constexpr const char* kChangeTypeColumn = "_change_type";
 Result<std::vector<tables::DataFile>> WriteChangeFiles(Context& context, const Target& target, const std::string& select,

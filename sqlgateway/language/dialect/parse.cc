@@ -8,6 +8,7 @@
 #include "sqlgateway/language/dialect/file_names.h"
 #include "sqlgateway/language/dialect/limits.h"
 #include "sqlgateway/language/dialect/model_syntax.h"
+#include "sqlgateway/language/dialect/optimize_syntax.h"
 #include "sqlgateway/language/dialect/scanner.h"
 #include "sqlgateway/language/dialect/source.h"
 #include "sqlgateway/language/dialect/statements.h"
@@ -109,6 +110,7 @@ ParsedStatements ParsePostgres(std::string_view original, size_t offset, const V
     const SqlError error = FromStatus(parsed.status());
     if (edits.empty() && files.empty()) {
       TUSK_ASSIGN(edits, RespellModelSyntax(text, offset));
+      RespellOptimize(text, &edits);
       if (!edits.empty()) continue;
     }
     if (files.empty() && RespellWindowCalls(&text)) continue;

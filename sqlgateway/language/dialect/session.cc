@@ -3,6 +3,7 @@
 #include <memory>
 
 #include "common/text/ascii.h"
+#include "sqlgateway/language/dialect/optimize_syntax.h"
 #include "sqlgateway/language/dialect/statements.h"
 #include "sqlgateway/values/protocol/worker_link.h"
 
@@ -155,6 +156,7 @@ TranslatedStatement ExplainStatement(const PgQuery__ExplainStmt& statement, Tran
 }
 
 TranslatedStatement VacuumStatement(const PgQuery__VacuumStmt& statement, TranslationContext* context) {
+  if (IsOptimize(statement)) return OptimizeStatement(statement, context);
   // No result depends on PostgreSQL's options: there is one way to vacuum, and statistics are written with each file.
   constexpr std::string_view kOptions[] = {"analyze",
                                            "disable_page_skipping",

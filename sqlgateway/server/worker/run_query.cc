@@ -108,4 +108,11 @@ warehouse::WriteRunner ClusterRunner(Work& work) {
   };
 }
 
+warehouse::WriteRunner RewriteRunner(Work& work) {
+  return [&work](const std::string& select, const std::string& files) -> Result<std::unique_ptr<engine::Rows>> {
+    TUSK_TRY(work.engine.Describe(select).status());
+    return ClusterRunner(work)(select, files);
+  };
+}
+
 }  // namespace tusk::sql::worker

@@ -32,5 +32,7 @@ Result<Running> RunQuery(Work& work, const std::string& sql, const std::string& 
 
 // For WriteRows: lets a large write run as stages. The engine must have met the names of the query.
 warehouse::WriteRunner ClusterRunner(Work& work);
+// The same for a query whose names the engine has not met, such as one that rewrites a table.
+warehouse::WriteRunner RewriteRunner(Work& work);
 
 }  // namespace tusk::sql::worker

@@ -14,7 +14,7 @@ namespace {
 // Between commas, by where they stand; the last ones are of CREATE, ALTER and DROP.
 constexpr std::string_view kBeginnings =
     "ALTER,ANALYZE,BEGIN,COMMENT ON,COMMIT,COPY,CREATE,DELETE FROM,DROP,EXECUTE,EXPLAIN,FETCH,GRANT,"
-    "INSERT INTO,MERGE INTO,PREPARE,RESET,REVOKE,ROLLBACK,SELECT,SET,SHOW,TABLE,TRUNCATE,UPDATE,VACUUM,VALUES,"
+    "INSERT INTO,MERGE INTO,OPTIMIZE,PREPARE,RESET,REVOKE,ROLLBACK,SELECT,SET,SHOW,TABLE,TRUNCATE,UPDATE,VACUUM,VALUES,"
     "WITH";
 constexpr std::string_view kWithin =
     "ALL,AND,ANY,AS,ASC,BETWEEN,BY,CASE,CAST,CROSS,CURRENT_DATE,CURRENT_TIMESTAMP,CURRENT_USER,DEFAULT,"
@@ -145,7 +145,7 @@ CompletionPlace FindCompletionPlace(std::string_view before, std::string_view af
   const std::vector<NamedTable> tables = TablesOf(all);
 
   place.relations =
-      IsOneOf(last, {"from", "join", "into", "update", "table", "view", "copy", "truncate", "analyze", "vacuum", "exists"});
+      IsOneOf(last, {"from", "join", "into", "update", "table", "view", "copy", "truncate", "analyze", "vacuum", "optimize", "exists"});
   place.schemas = IsOneOf(last, {"schema"});
   if (place.relations || place.schemas) return place;
   if (!place.qualifier.empty()) {

@@ -45,6 +45,7 @@ constexpr auto kForms = std::to_array<StatementForm>({
      "MERGE INTO table [[AS] alias] USING table-or-query ON condition\n"
      "  WHEN MATCHED [AND condition] THEN {UPDATE SET column = value, ... | DELETE | DO NOTHING}\n"
      "  WHEN NOT MATCHED [AND condition] THEN {INSERT [(column, ...)] VALUES (value, ...) | DO NOTHING}"},
+    {"OPTIMIZE", "OPTIMIZE table [WHERE condition] [ZORDER BY (column, ...)]"},
     {"PREPARE", "PREPARE name [(type, ...)] AS statement      EXECUTE name [(value, ...)]      DEALLOCATE {name | ALL}"},
     {"REVOKE", "REVOKE {privilege [, ...] | ALL} ON [TABLE] name [, ...] FROM {user | PUBLIC} [, ...]"},
     {"ROLLBACK", "ROLLBACK [TO [SAVEPOINT] name]"},

@@ -13,6 +13,7 @@
 #include "sqlgateway/execution/warehouse/table_properties.h"
 #include "sqlgateway/language/dialect/writer.h"
 #include "sqlgateway/server/worker/authorize.h"
+#include "sqlgateway/server/worker/run_query.h"
 #include "sqlgateway/server/worker/operations/constraints.h"
 #include "sqlgateway/server/worker/operations/drop.h"
 #include "sqlgateway/server/worker/operations/foreign_keys.h"
@@ -263,7 +264,7 @@ Status StoreShape(Work& work, const warehouse::Target& target, NewShape shape) {
     // Written anew, rows pass all checks. Where only a check is new, that costs more than a look would, and is as sure.
     const std::string source =
         "SELECT " + warehouse::FittedColumns(altered, shape.values) + " FROM " + warehouse::RowSource(work, old) + " AS r";
-    TUSK_ASSIGN(written, warehouse::WriteRows(work, altered, source));
+    TUSK_ASSIGN(written, warehouse::WriteRows(work, altered, source, "", RewriteRunner(work)));
     for (const tables::DataFile& file : target.snapshot->files) removed.push_back(file.path);
   }
   // Rows that have been written anew are checked when the statement ends.

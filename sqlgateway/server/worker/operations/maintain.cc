@@ -8,7 +8,7 @@
 #include "sqlgateway/execution/warehouse/unflushed_rows.h"
 #include "sqlgateway/server/worker/authorize.h"
 #include "sqlgateway/server/worker/operations/operations.h"
-#include "sqlgateway/storage/tables/compact.h"
+#include "sqlgateway/server/worker/operations/optimize.h"
 #include "sqlgateway/storage/tables/vacuum.h"
 #include "sqlgateway/values/protocol/worker_link.h"
 
@@ -16,17 +16,6 @@ namespace tusk::sql::worker {
 namespace {
 
 constexpr int64_t kWeekMillis = int64_t{7} * 24 * 3600 * 1000;
-constexpr uint64_t kWhole = 128ull << 20;  // bytes of a data file
-
-Status JoinSmallFiles(Work& work, const warehouse::Target& target) {
-  const std::vector<tables::DataFile>& files = target.snapshot->files;  // by path
-  for (const std::vector<std::string>& paths : tables::ChooseCompaction(files, kWhole)) {
-    std::vector<tables::DataFile> group;
-    for (const std::string& path : paths) group.push_back(*std::ranges::lower_bound(files, path, {}, &tables::DataFile::path));
-    TUSK_TRY(warehouse::CompactFiles(work, target, group, "OPTIMIZE"));
-  }
-  return OkStatus();
-}
 
 Status CompactGroupsOfSmallFiles(Work& work, const dialect::Name& name) {
   TUSK_ASSIGN(const warehouse::Target target, warehouse::OpenTarget(work, name));
@@ -41,7 +30,7 @@ Status VacuumTable(Work& work, const dialect::Name& name) {
   TUSK_TRY(work.names.Snapshot(table).status());
   TUSK_TRY(tables::Vacuum(work.catalog.files(), table.folder, work.catalog.format(), {}).status());
   const auto target = warehouse::OpenTarget(work, name);
-  const Status compacted = target.ok() ? JoinSmallFiles(work, *target) : target.status();
+  const Status compacted = target.ok() ? CompactSmallFiles(work, *target, target->snapshot->files) : target.status();
   if (!warehouse::IsOutOfSpace(compacted)) return compacted;
   work.Notice("the small files of \"" + name.name + "\" are not compacted: " + FromStatus(compacted).message);
   return OkStatus();
@@ -104,9 +93,11 @@ Result<Outcome> Run(Work& work, const dialect::Maintain& maintain) {
     for (const dialect::Name& name : maintain.tables) TUSK_TRY(work.names.Get(name).status());
     return Outcome{"ANALYZE"};
   }
+  const std::optional<dialect::Optimize> optimize = dialect::OptimizeOf(maintain);
   // Its commit says that all rows stay, which holds for nothing else.
   if (work.state.transaction != 'I' || !work.transaction.empty())
-    return Refuse(sqlstate::kActiveTransaction, "VACUUM cannot run inside a transaction block");
+    return Refuse(sqlstate::kActiveTransaction, std::string(optimize ? "OPTIMIZE" : "VACUUM") + " cannot run inside a transaction block");
+  if (optimize) return RunOptimize(work, *optimize);
   std::vector<dialect::Name> names = maintain.tables;
   if (names.empty()) {
     for (const catalog::Relation& relation : work.names.All()) {

@@ -3,6 +3,7 @@ import datetime as dt
 import json
 import shutil
 import unittest
+import urllib.parse
 from decimal import Decimal
 
 import psycopg
@@ -408,6 +409,67 @@ class Jobs(Case):
                     WHEN MATCHED THEN DELETE WHEN NOT MATCHED THEN INSERT (id, j, z) VALUES (s.id, s.j, '2026-06-01')""", "RESET tusk.mode")
             results.append(sql(f"SELECT {mode}::text FROM {mode} ORDER BY id"))
         self.assertEqual([results[1], len(results[1]), notices], [results[0], 6, []])
+
+
+class Optimize(Case):
+    def files(self, name):
+        return sql(f"SELECT count(DISTINCT filename) FROM {name}")[0][0]
+
+    def test_small_files_are_merged_in_a_worker_and_in_a_job(self):
+        for mode in ("interactive", "batch"):
+            name = f"small_{mode}"
+            create(name, "id int, day int", "autovacuum_enabled = false", VECTORS, FEED, clause="PARTITION BY LIST (day)")
+            sql(*(f"INSERT INTO {name} SELECT {first} + i, i % 2 FROM generate_series(0, 9) i" for first in (0, 10, 20, 30)))
+            sql(f"DELETE FROM {name} WHERE id = 3", f"SET tusk.mode = {mode}")
+            self.addCleanup(sql, "RESET tusk.mode")
+            sql(f"OPTIMIZE {name} WHERE day = 1")
+            self.assertEqual(self.files(name), 4 + 1)
+            self.assertEqual({action["dataChange"] for kind in ("add", "remove") for action in last_commit(name, kind)}, {False})
+            sql(f"OPTIMIZE {name}")
+            self.assertEqual(self.files(name), 2)
+            self.assertEqual(theirs(name, f"SELECT id, day FROM {name} ORDER BY id"), [(i, i % 2) for i in range(40) if i != 3])
+
+    def test_zorder_lets_readers_skip_row_groups_by_either_column(self):
+        for mode, options in (("interactive", [MAPPING]), ("batch", [])):
+            name = f"points_{mode}"
+            create(name, 'x int, "the y" text, day int', *options, clause="PARTITION BY LIST (day)")
+            sql(f"INSERT INTO {name} SELECT i::bigint * 7919 % 1000003, md5((i % 5000)::text), 1 FROM generate_series(1, 2000000) i",
+                f"INSERT INTO {name} VALUES (NULL, NULL, 1), (1, 'a', NULL)")
+            summary = f'SELECT count(*), sum(x), sum(x::bigint * ascii("the y")), count(day) FROM {name}'
+            before = sql(summary)
+            self.addCleanup(sql, "RESET tusk.mode")
+            sql(f"SET tusk.mode = {mode}", f'OPTIMIZE {name} ZORDER BY (x, "the y")', "RESET tusk.mode")
+            self.assertEqual(sql(summary), before)
+            added = last_commit(name, "add")
+            footers = [pq.read_metadata(cluster.scratch / name / urllib.parse.unquote(action["path"])) for action in added]
+            groups = [footer.row_group(i) for footer in footers for i in range(footer.num_row_groups)]
+            self.assertGreater(len(groups), 16)
+            # Unsorted, or sorted by one column alone, all row groups would span the values of the other.
+            for place, value in ((0, 300000), (1, "5")):
+                bounds = [group.column(place).statistics for group in groups]
+                self.assertLess(sum(one.min <= value <= one.max for one in bounds), len(groups) * 2 / 3, (mode, place))
+
+    def test_what_cannot_be_obeyed_is_refused(self):
+        create("wide", "a int, b int, c int, d int, e int, f int, g int, day int", clause="PARTITION BY LIST (day)")
+        self.refused("22023", "OPTIMIZE wide ZORDER BY (day)", "partition column")
+        self.refused("42703", "OPTIMIZE wide ZORDER BY (nothing)")
+        self.refused("42701", "OPTIMIZE wide ZORDER BY (a, a)")
+        self.refused("54011", "OPTIMIZE wide ZORDER BY (a, b, c, d, e, f, g)", "at most 6")
+        self.refused("42703", "OPTIMIZE wide WHERE nothing = 1")
+        self.refused("42804", "OPTIMIZE wide WHERE day")
+        self.refused("42P01", "OPTIMIZE nothing")
+        with session.transaction(force_rollback=True):
+            self.refused("25001", "OPTIMIZE wide", "OPTIMIZE cannot run")
+
+    def test_files_stay_if_their_rows_differ_from_the_log(self):
+        create("miscounted", "id int")
+        sql("INSERT INTO miscounted VALUES (2), (1)")
+        entry = max((download("miscounted") / "_delta_log").glob("*.json"))
+        entry.write_text(entry.read_text().replace(r'numRecords\":2', r'numRecords\":3'))
+        shutil.move(cluster.scratch / "miscounted", cluster.scratch / "edited")
+        upload("edited")
+        create("edited", "")
+        self.refused("XX001", "OPTIMIZE edited ZORDER BY (id)", "gave 2 rows")
 
 
 if __name__ == "__main__":

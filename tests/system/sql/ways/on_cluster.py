@@ -103,6 +103,23 @@ def stages_have_the_types_and_the_time_of_their_session(made: LocalCluster, sess
     assert len(notices) == 1 and "rounded" in str(notices[0]), notices
 
 
+def rewrites_run_as_jobs(made: LocalCluster, session: psycopg.Connection) -> None:
+    session.execute("CREATE TABLE rewritten (id int, k int, t text) PARTITION BY LIST (k) WITH (autovacuum_enabled = false)")
+    for part in range(4):
+        session.execute(f"INSERT INTO rewritten SELECT id, id % 5, t FROM large WHERE id % 4 = {part}".encode())
+    for statement in ("VACUUM rewritten", "OPTIMIZE rewritten ZORDER BY (t)", "ALTER TABLE rewritten ALTER id TYPE text"):
+        before = jobs(made)
+        session.execute(statement.encode())
+        assert jobs(made) > before, statement
+        assert session.execute("SELECT count(DISTINCT id), sum(id::int), sum(k) FROM rewritten").fetchone() == (1200000, 600000 * 1200001, 2400000)
+        assert session.execute("SELECT count(DISTINCT filename) < 20 FROM rewritten").fetchone() == (True,), statement
+    try:
+        session.execute("ALTER TABLE rewritten ADD CHECK (id <> '777777')")
+        raise AssertionError("a check is added that a row violates")
+    except psycopg.errors.CheckViolation:
+        session.execute("DROP TABLE rewritten")
+
+
 def jobs(made: LocalCluster, having: str = '"id"') -> int:
     return made.tusk("job", "list", "--all", "--json").count(having)
 
@@ -276,7 +293,7 @@ def a_table_that_is_dropped_under_a_writer_stays_away(made: LocalCluster, sessio
 CASES = [large_tables_go_to_the_cluster, stages_have_the_types_and_the_time_of_their_session, stages_wait_in_the_queue_of_their_session,
          tables_are_filled_by_tasks, what_has_no_room_goes_on_as_stages, task_hosts_serve_further_queries_of_their_user,
          many_scans_fit_into_a_worker, single_inserts_store_files_of_any_size, an_insert_whose_file_is_refused_commits_nothing,
-         progress_is_shown_and_a_cancel_heard, lost_tasks_run_again, a_schema_that_cannot_be_listed_is_not_taken_for_empty,
+         rewrites_run_as_jobs, progress_is_shown_and_a_cancel_heard, lost_tasks_run_again, a_schema_that_cannot_be_listed_is_not_taken_for_empty,
          a_table_that_is_dropped_under_a_writer_stays_away]  # fmt: skip
 
 

@@ -4,6 +4,7 @@
 #include <string>
 #include <vector>
 
+#include "sqlgateway/language/dialect/optimize_syntax.h"
 #include "sqlgateway/language/dialect/parse.h"
 
 namespace tusk::sql::dialect {
@@ -131,6 +132,33 @@ TEST(SessionStatements, AreTranslated) {
   EXPECT_TRUE(explain->analyze);
   EXPECT_EQ(explain->format, "json");
   EXPECT_TRUE(BodyIn<Maintain>("VACUUM ANALYZE t").analyze);
+}
+
+TEST(OptimizeStatement, HasATableAConditionAndColumns) {
+  for (const std::string columns : {"(A, \"b c\")", "A, \"b c\""}) {
+    const Optimize optimize = OptimizeOf(BodyIn<Maintain>("optimize S.t WHERE day = 'it''s; zorder by' ZORDER BY " + columns)).value();
+    EXPECT_EQ(optimize.table, (Name{"s", "t"}));
+    EXPECT_EQ(optimize.where, "day = 'it''s; zorder by'");
+    EXPECT_EQ(optimize.zorder_columns, (std::vector<std::string>{"a", "b c"}));
+  }
+  const Optimize plain = OptimizeOf(BodyIn<Maintain>("OPTIMIZE TABLE zorder;")).value();
+  EXPECT_EQ(plain.table.name, "zorder");
+  EXPECT_TRUE(plain.where.empty() && plain.zorder_columns.empty());
+  EXPECT_FALSE(OptimizeOf(BodyIn<Maintain>("VACUUM t (a)")));
+}
+
+TEST(OptimizeStatement, KeepsItsTextInAScript) {
+  const auto script = Parse("SELECT 1 AS optimize; OPTIMIZE t ZORDER BY a; DROP MODEL m; OPTIMIZE u WHERE a > 1", {}).value();
+  std::vector<std::string> texts;
+  for (const Statement& statement : script) texts.push_back(statement.text);
+  EXPECT_EQ(texts, (std::vector<std::string>{"SELECT 1 AS optimize", "OPTIMIZE t ZORDER BY a", "DROP MODEL m", "OPTIMIZE u WHERE a > 1"}));
+  EXPECT_EQ(script[1].tag, "OPTIMIZE");
+}
+
+TEST(OptimizeStatement, IsRefusedIfIncomplete) {
+  for (const char* text : {"OPTIMIZE", "OPTIMIZE a, b", "OPTIMIZE t (a)", "OPTIMIZE t WHERE", "OPTIMIZE t WHERE ZORDER BY a", "OPTIMIZE t ZORDER BY",
+                           "OPTIMIZE t ZORDER BY ()", "OPTIMIZE t ZORDER BY (a + 1)", "OPTIMIZE t ZORDER BY (a) WHERE a > 1", "OPTIMIZE t FULL"})
+    EXPECT_EQ(FromStatus(Parse(text, {}).status()).code, sqlstate::kSyntaxError) << text;
 }
 
 }  // namespace

@@ -3,6 +3,7 @@
 
 #include <gtest/gtest.h>
 
+#include "common/text/sql_template.h"
 #include "sqlgateway/execution/jobs/sorted_output.h"
 #include "tests/harness/fake_file_system.h"
 #include "tests/unit/sqlgateway/jobs/local_job.h"
@@ -368,6 +369,27 @@ TEST_F(Batches, SortIntoOneFileIfTheDestinationAsksForIt) {
   ASSERT_TRUE(RunBatch(fs_, sql, tables_.find(), options, std::ref(job_)).ok());
   EXPECT_EQ(fs_->List("/sorted").value().size(), 1u);
   EXPECT_EQ(tables_.Plain("SELECT id FROM read_parquet('dfs:///sorted/*')", true), tables_.Plain(sql, true));
+}
+
+TEST_F(Batches, WriteAboutOneFileForEachPartition) {
+  std::vector<std::string> files;
+  for (int i = 0; i < 12; ++i) files.push_back(FormatSql("SELECT i AS id, i % 20 AS \"a country\" FROM range({}, {}) t(i)", i * 100, i * 100 + 100));
+  tables_.Make("raw", files);
+  const auto write = [&](const std::string& directory, const std::string& sql) {
+    BatchOptions options = OptionsFor(4);
+    options.files = FormatSql(" TO {} (FORMAT parquet, PARTITION_BY (\"a country\"), OVERWRITE_OR_IGNORE true, FILENAME_PATTERN '{attempt}-{uuid}', "
+                              "RETURN_STATS true)", SqlString(directory));
+    const auto plan = PlanBatch(fs_, sql, tables_.find(), options);
+    EXPECT_TRUE(RunBatch(fs_, sql, tables_.find(), options, std::ref(job_)).ok());
+    const std::string written = FormatSql("read_parquet({}, hive_partitioning = true, filename = true)", SqlString(directory + "/*/*"));
+    EXPECT_EQ(tables_.Plain("SELECT count(*), count(DISTINCT id) FROM " + written, false).back(), "1200|1200|");
+    const int count = std::stoi(tables_.Plain("SELECT count(DISTINCT filename) FROM " + written, false).back());
+    return std::pair(count, PlanText(plan.value()).find("tusk_range") != std::string::npos);
+  };
+  // Each of the three bounds may divide a partition.
+  EXPECT_LE(write("dfs:///even", "SELECT * FROM raw").first, 20 + 3);
+  EXPECT_EQ(write("dfs:///hot", "SELECT id, id // 5000 AS \"a country\" FROM raw"), std::pair(4, true)) << "all tasks share it";
+  EXPECT_EQ(write("dfs:///static", "SELECT id, 7 AS \"a country\" FROM raw"), std::pair(12, false)) << "it needs no shuffle";
 }
 
 TEST_F(Batches, SortIntoRangesOfSimilarSize) {
