@@ -27,7 +27,6 @@
 #include "sqlgateway/execution/engine/plan_cache.h"
 #include "sqlgateway/execution/engine/query_profile.h"
 #include "sqlgateway/execution/engine/range_function.h"
-#include "sqlgateway/execution/engine/zorder.h"
 #include "sqlgateway/execution/engine/scan_settings.h"
 #include "sqlgateway/execution/engine/sorted_rows.h"
 #include "sqlgateway/execution/engine/table_names.h"
@@ -35,6 +34,7 @@
 #include "sqlgateway/execution/engine/types.h"
 #include "sqlgateway/execution/engine/virtual_tables.h"
 #include "sqlgateway/execution/engine/volatile_filters.h"
+#include "sqlgateway/execution/engine/zorder.h"
 
 namespace tusk::sql::engine {
 namespace {

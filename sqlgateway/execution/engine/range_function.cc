@@ -40,8 +40,8 @@ std::string AscendingTerm(const std::string& value) { return FormatSql("{}, 'ASC
 
 void AddRangeFunction(duckdb::DatabaseInstance& database) {
   using duckdb::LogicalType;
-  ScalarFunctions(database).Add("tusk_range", {LogicalType::BLOB, LogicalType::LIST(LogicalType::BLOB)},
-                                        LogicalType::UINTEGER, FindRangeOfKey);
+  ScalarFunctions(database).Add("tusk_range", {LogicalType::BLOB, LogicalType::LIST(LogicalType::BLOB)}, LogicalType::UINTEGER,
+                                FindRangeOfKey);
 }
 
 }  // namespace tusk::sql::engine

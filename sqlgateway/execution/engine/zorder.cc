@@ -17,7 +17,7 @@ constexpr uint32_t kZOrderRankBits = 10;
 constexpr size_t kZOrderRanks = size_t{1} << kZOrderRankBits;
 constexpr int kZOrderBoundBytes = 48;
 
-std::string ZOrderKeySql(const std::string& column) { return SortKeySql({AscendingTerm(text::QuoteSqlName(column))}); }
+std::string ZOrderKeySql(const std::string& column) { return SortKeySql({AscendingTerm(SqlName(column).sql())}); }
 
 // Equal bounds are kept, so that the ranks of a column with few values also differ in their highest bits.
 std::string ZOrderRankSql(ZOrderColumn& column) {
@@ -33,7 +33,8 @@ Result<uint64_t> SpreadRankBits(uint32_t rank, int32_t stride) {
   if (rank >= kZOrderRanks || stride < 1 || static_cast<size_t>(stride) > kMaxZOrderColumns)
     return Refuse(sqlstate::kInvalidParameter, "tusk_spread_bits takes a rank below 1024 and a stride from 1 to 6");
   uint64_t spread = 0;
-  for (uint32_t bit = 0; bit < kZOrderRankBits; ++bit) spread |= uint64_t{(rank >> bit) & 1} << (bit * static_cast<uint32_t>(stride));
+  for (uint32_t bit = 0; bit < kZOrderRankBits; ++bit)
+    spread |= uint64_t{(rank >> bit) & 1} << (bit * static_cast<uint32_t>(stride));
   return spread;
 }
 
@@ -50,8 +51,8 @@ std::string ZOrderSql(std::vector<ZOrderColumn> columns) {
   if (columns.size() == 1 || columns[0].sample.empty()) return SqlNameList(names).sql();
   std::vector<std::string> bits;
   for (size_t i = 0; i < columns.size(); ++i) {
-    bits.push_back(FormatSql("(tusk_spread_bits({}, {}) << {})", RawSql(ZOrderRankSql(columns[i])), columns.size(),
-                             columns.size() - 1 - i));
+    bits.push_back(
+        FormatSql("(tusk_spread_bits({}, {}) << {})", RawSql(ZOrderRankSql(columns[i])), columns.size(), columns.size() - 1 - i));
   }
   // Rows with equal ranks are sorted by their values, which matters if a partition has only a few ranks.
   return FormatSql("{}, {}", RawSql(text::Join(bits, " | ")), SqlNameList(names));

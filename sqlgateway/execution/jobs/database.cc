@@ -15,14 +15,15 @@
 #include "sqlgateway/execution/engine/dfs_files.h"
 #include "sqlgateway/execution/engine/errors.h"
 #include "sqlgateway/execution/engine/query_profile.h"
+#include "sqlgateway/execution/engine/range_function.h"
 #include "sqlgateway/execution/engine/scan_settings.h"
 #include "sqlgateway/execution/engine/table_files.h"
 #include "sqlgateway/execution/engine/table_names.h"
 #include "sqlgateway/execution/engine/text_scan.h"
 #include "sqlgateway/execution/engine/time_values.h"
-#include "sqlgateway/execution/jobs/plan_keys.h"
-#include "sqlgateway/execution/engine/range_function.h"
+#include "sqlgateway/execution/engine/volatile_filters.h"
 #include "sqlgateway/execution/engine/zorder.h"
+#include "sqlgateway/execution/jobs/plan_keys.h"
 
 namespace tusk::sql::jobs {
 
@@ -54,6 +55,7 @@ Database::Database() : source_(std::make_shared<engine::FileSource>()) {
   engine::AddArithmetic(instance());
   engine::AddCasts(instance());
   engine::AddTypeFunctions(instance());
+  engine::AddVolatileFilterFences(instance());
   AddKeyFunction(instance());
   engine::AddRangeFunction(instance());
   engine::AddZOrderFunction(instance());

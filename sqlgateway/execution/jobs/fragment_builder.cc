@@ -19,6 +19,7 @@ void FragmentSources::Merge(const FragmentSources& other) {
   bottlenecks.insert(other.bottlenecks.begin(), other.bottlenecks.end());
   if (partitioning.tables.empty()) partitioning = other.partitioning;
   partitioning.tables.insert(other.partitioning.tables.begin(), other.partitioning.tables.end());
+  partitioning.scans.insert(other.partitioning.scans.begin(), other.partitioning.scans.end());
 }
 
 void FragmentInputs::Take(FragmentInputs&& other) {

@@ -9,8 +9,8 @@
 #include <duckdb/parser/parser.hpp>
 #include "common/text/delimited.h"
 #include "common/text/sql_template.h"
-#include "sqlgateway/execution/jobs/range_exchange.h"
 #include "sqlgateway/execution/engine/range_function.h"
+#include "sqlgateway/execution/jobs/range_exchange.h"
 
 namespace tusk::sql::jobs {
 
@@ -156,7 +156,13 @@ class AggregationSteps {
     ParsedPointer exported = builder_.Export(*call.aggregate, aggregation_.fields);
     const auto& list = CallWithinCasts(exported)->Cast<duckdb::FunctionExpression>();
     const std::string argument = list.GetArguments()[0].GetExpression().ToString();
-    const ValueSet& set = ValueSetOf({argument}, FormatSql("{} AND ({}) IS NOT NULL", RawSql(FilterOf(list)), RawSql(argument)));
+    Keys values{argument};
+    // An enum is held as its label, but sorted by its position.
+    if (const auto& order = call.aggregate->GetOrderBys(); order && !percentile.is_continuous) {
+      std::string key = builder_.Export(*order->orders[0].expression, aggregation_.fields)->ToString();
+      if (key != argument) values.insert(values.begin(), std::move(key));
+    }
+    const ValueSet& set = ValueSetOf(values, FormatSql("{} AND ({}) IS NOT NULL", RawSql(FilterOf(list)), RawSql(argument)));
     if (weight_.empty()) weight_ = FormatSql("finalize({})", RawSql(states_.Add("count(*) EXPORT_STATE")));
     // Returns `value` of the row that covers a position of its group, counted from 0.
     const auto pick = [&](const std::string& value, std::string position) {
@@ -168,7 +174,7 @@ class AggregationSteps {
     };
     const SqlArgument fraction = RawSql(percentile.fraction);
     if (!percentile.is_continuous)
-      return pick(set.columns[0], FormatSql("tusk_percentile_subscript({}, group_rows) - 1", fraction));
+      return pick(set.columns.back(), FormatSql("tusk_percentile_subscript({}, group_rows) - 1", fraction));
     const SqlArgument position = RawSql(FormatSql("tusk_percentile_position({}, group_rows)", fraction));
     const std::string below = FormatSql("CAST(floor({}) AS BIGINT)", position);
     const std::string lower = pick(set.columns[0], below);

@@ -53,6 +53,7 @@ Distribution Fragmenter::Visit(LogicalOperator& op, FragmentInputs& parts) {
       uint64_t number = 0;
       sizes_.TableOf(op.Cast<duckdb::LogicalGet>(), &number);
       parts.partitioning.tables = {{number, ""}};
+      parts.partitioning.scans = {&op};
       return Distribution::kBySplit;
     }
     case LOGICAL_FILTER:

@@ -60,7 +60,8 @@ const LogicalOperator& SkipFilters(const LogicalOperator& op) {
 
 bool EndsWithSort(const LogicalOperator& op) {
   using enum LogicalOperatorType;
-  if (op.type == LOGICAL_PROJECTION || op.type == LOGICAL_FILTER || op.type == LOGICAL_LIMIT) return EndsWithSort(*op.children[0]);
+  if (op.type == LOGICAL_PROJECTION || op.type == LOGICAL_FILTER || op.type == LOGICAL_LIMIT)
+    return EndsWithSort(*op.children[0]);
   return op.type == LOGICAL_ORDER_BY || op.type == LOGICAL_TOP_N;
 }
 
@@ -81,14 +82,14 @@ bool IsConstantColumn(const LogicalOperator& plan, const duckdb::ColumnBinding& 
 
 Dataset Fragmenter::ArrangeForFiles(LogicalOperator& plan, Dataset rows) {
   rows.columns.clear();
-  for (const std::string& name : options_.names) rows.columns.push_back(text::QuoteSqlName(name));
+  for (const std::string& name : options_.names) rows.columns.push_back(SqlName(name).sql());
   const WriteLayout layout = LayoutOfDestination(context_, options_.files);
   const auto bindings = plan.GetColumnBindings();
   Keys terms;
   for (const std::string& column : layout.partition_columns) {
     const auto index = static_cast<size_t>(std::ranges::find(options_.names, column) - options_.names.begin());
     if (index >= bindings.size() || !IsConstantColumn(plan, bindings[index]))
-      terms.push_back(engine::AscendingTerm(text::QuoteSqlName(column)));
+      terms.push_back(engine::AscendingTerm(SqlName(column).sql()));
   }
   for (const std::string& value : layout.order) terms.push_back(engine::AscendingTerm(value));
   // A query that sorts its rows has asked for a distribution of its own.

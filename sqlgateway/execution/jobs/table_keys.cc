@@ -190,7 +190,8 @@ std::optional<TablePartitioning> TableKeys::WithKey(const TablePartitioning& par
                                                     LogicalOperator& op) const {
   const auto column = ColumnOf(key, op);
   uint64_t number = 0;
-  if (!column || sizes_.TableOf(*column->get, &number) == nullptr) return std::nullopt;
+  if (!column || !partitioning.scans.contains(column->get) || sizes_.TableOf(*column->get, &number) == nullptr)
+    return std::nullopt;
   const auto divided = partitioning.tables.find(number);
   if (divided == partitioning.tables.end() || (!partitioning.bounds.empty() && divided->second != column->name))
     return std::nullopt;
@@ -246,6 +247,7 @@ std::optional<TablePartitioning> TableKeys::Colocate(const Side& left, const Sid
   for (auto& [table, key] : other->tables) {
     if (!both->tables.emplace(table, key).second) return std::nullopt;
   }
+  both->scans.merge(other->scans);
   return Settled(std::move(*both));
 }
 

@@ -7,6 +7,7 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <utility>
 #include <vector>
@@ -23,6 +24,8 @@ struct TablePartitioning {
   std::map<uint64_t, std::string> tables{};  // with the key by whose ranges they do; empty: in any way
   std::vector<int64_t> bounds{};             // of the ranges, as in a Fragment
   bool is_settled = false;                   // others send rows by these ranges
+  // The scans that read `tables` here. The optimizer's copy of a scan has the same table number, but may be in another fragment.
+  std::set<const duckdb::LogicalOperator*> scans{};
 };
 
 class TableKeys {

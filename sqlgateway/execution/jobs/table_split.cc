@@ -183,7 +183,10 @@ FileKeys KeysOfFile(const engine::TableData& table, size_t file, const std::stri
       return std::nullopt;
     return value;
   };
-  return {number(stats.low), number(stats.high), stats.nulls != 0u};
+  const FileKeys keys{number(stats.low), number(stats.high), stats.nulls != 0u};
+  // Bounds in the wrong order say nothing, as in tables::ReadBounds. They would give the file to no task.
+  if (keys.low && keys.high && *keys.low > *keys.high) return {};
+  return keys;
 }
 
 std::string ScanText(uint64_t number) { return R"("system".main.tusk_scan(CAST(')" + std::to_string(number) + "' AS VARCHAR))"; }

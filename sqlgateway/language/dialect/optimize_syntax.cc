@@ -80,7 +80,8 @@ TranslatedStatement OptimizeStatement(const PgQuery__VacuumStmt& statement, Tran
   Maintain maintain{.vacuum = true, .options = {options[0]}};
   const bool has_zorder = options.size() > 1;
   if (statement.n_rels != 1 || has_zorder != (statement.rels[0]->vacuum_relation->n_va_cols > 0)) {
-    context->Refuse(sqlstate::kSyntaxError, "OPTIMIZE takes one table: OPTIMIZE table [WHERE condition] [ZORDER BY (column, ...)]");
+    context->Refuse(sqlstate::kSyntaxError,
+                    "OPTIMIZE takes one table: OPTIMIZE table [WHERE condition] [ZORDER BY (column, ...)]");
     return {"OPTIMIZE", std::move(maintain)};
   }
   const PgQuery__VacuumRelation& table = *statement.rels[0]->vacuum_relation;

@@ -144,8 +144,8 @@ CompletionPlace FindCompletionPlace(std::string_view before, std::string_view af
   for (std::string& token : Tokens(after)) all.push_back(std::move(token));
   const std::vector<NamedTable> tables = TablesOf(all);
 
-  place.relations =
-      IsOneOf(last, {"from", "join", "into", "update", "table", "view", "copy", "truncate", "analyze", "vacuum", "optimize", "exists"});
+  place.relations = IsOneOf(
+      last, {"from", "join", "into", "update", "table", "view", "copy", "truncate", "analyze", "vacuum", "optimize", "exists"});
   place.schemas = IsOneOf(last, {"schema"});
   if (place.relations || place.schemas) return place;
   if (!place.qualifier.empty()) {

@@ -96,7 +96,8 @@ Result<Outcome> Run(Work& work, const dialect::Maintain& maintain) {
   const std::optional<dialect::Optimize> optimize = dialect::OptimizeOf(maintain);
   // Its commit says that all rows stay, which holds for nothing else.
   if (work.state.transaction != 'I' || !work.transaction.empty())
-    return Refuse(sqlstate::kActiveTransaction, std::string(optimize ? "OPTIMIZE" : "VACUUM") + " cannot run inside a transaction block");
+    return Refuse(sqlstate::kActiveTransaction,
+                  std::string(optimize ? "OPTIMIZE" : "VACUUM") + " cannot run inside a transaction block");
   if (optimize) return RunOptimize(work, *optimize);
   std::vector<dialect::Name> names = maintain.tables;
   if (names.empty()) {

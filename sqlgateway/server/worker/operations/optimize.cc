@@ -16,9 +16,9 @@
 #include "sqlgateway/execution/warehouse/table_properties.h"
 #include "sqlgateway/server/worker/authorize.h"
 #include "sqlgateway/server/worker/run_query.h"
-#include "sqlgateway/storage/tables/schema_text.h"
 #include "sqlgateway/storage/tables/compact.h"
 #include "sqlgateway/storage/tables/file_bounds.h"
+#include "sqlgateway/storage/tables/schema_text.h"
 
 namespace tusk::sql::worker {
 namespace {
@@ -76,9 +76,11 @@ Result<DataFiles> FilesWithMatchingRows(Work& work, const warehouse::Target& tar
   TUSK_ASSIGN(const auto columns, warehouse::ColumnsOf(work, target.snapshot->metadata));
   TUSK_ASSIGN(const analyzer::Expression written, warehouse::AnalyzeExpression(work, where, columns));
   if (!written.type.Is(types::oid::kBool))
-    return Refuse(sqlstate::kDatatypeMismatch, "argument of WHERE must be type boolean, not type " + types::DisplayName(written.type));
-  TUSK_ASSIGN(const auto result, ReadResultColumns(work, FormatSql("SELECT DISTINCT tusk_file FROM {} AS t WHERE {}",
-                                                                   RawSql(warehouse::RowSource(work, target)), RawSql(written.sql))));
+    return Refuse(sqlstate::kDatatypeMismatch,
+                  "argument of WHERE must be type boolean, not type " + types::DisplayName(written.type));
+  TUSK_ASSIGN(const auto result,
+              ReadResultColumns(work, FormatSql("SELECT DISTINCT tusk_file FROM {} AS t WHERE {}",
+                                                RawSql(warehouse::RowSource(work, target)), RawSql(written.sql))));
   const std::set<std::string> urls(result[0].begin(), result[0].end());
   DataFiles files = target.snapshot->files;
   std::erase_if(files, [&](const tables::DataFile& file) { return !urls.contains(warehouse::UrlOfFile(target, file)); });
@@ -108,8 +110,9 @@ Status RewriteInZOrder(Work& work, const warehouse::Target& target, const DataFi
   }
   if (columns.size() > 1) {
     // A query with random() would not run as a job.
-    const std::string sample = FormatSql("SELECT {} FROM {} ORDER BY hash(tusk_file, file_row_number) LIMIT {}", RawSql(text::Join(sampled)),
-                                         RawSql(warehouse::StoredRows(work, target, files)), engine::kZOrderSampleRows);
+    const std::string sample =
+        FormatSql("SELECT {} FROM {} ORDER BY hash(tusk_file, file_row_number) LIMIT {}", RawSql(text::Join(sampled)),
+                  RawSql(warehouse::StoredRows(work, target, files)), engine::kZOrderSampleRows);
     TUSK_ASSIGN(auto values, ReadResultColumns(work, sample));
     for (size_t i = 0; i < columns.size(); ++i) columns[i].sample = std::move(values[i]);
   }
@@ -119,10 +122,12 @@ Status RewriteInZOrder(Work& work, const warehouse::Target& target, const DataFi
 Status CheckMayOptimize(const warehouse::Target& target, const dialect::Optimize& optimize) {
   const std::string table = "\"" + target.relation.name + "\"";
   if (warehouse::HasAttachedPartitions(target.snapshot->metadata))
-    return Refuse(sqlstate::kWrongObjectType, "the rows of " + table + " are in its attached partitions", "Optimize each of them.");
+    return Refuse(sqlstate::kWrongObjectType, "the rows of " + table + " are in its attached partitions",
+                  "Optimize each of them.");
   const tables::Field* field = warehouse::ColumnHidingRowPlaces(target.snapshot->metadata);
   if (field == nullptr || (optimize.where.empty() && optimize.zorder_columns.empty())) return OkStatus();
-  return Refuse(sqlstate::kNotSupported, "OPTIMIZE takes no WHERE or ZORDER BY while " + table + " has a column named " + field->name,
+  return Refuse(sqlstate::kNotSupported,
+                "OPTIMIZE takes no WHERE or ZORDER BY while " + table + " has a column named " + field->name,
                 "Rename the column.");
 }
 
@@ -156,7 +161,8 @@ Result<Outcome> RunOptimize(Work& work, const dialect::Optimize& optimize) {
   if (!optimize.where.empty()) {
     TUSK_ASSIGN(files, FilesWithMatchingRows(work, target, optimize.where));
   }
-  if (!files.empty()) TUSK_TRY(places.empty() ? CompactSmallFiles(work, target, files) : RewriteInZOrder(work, target, files, places));
+  if (!files.empty())
+    TUSK_TRY(places.empty() ? CompactSmallFiles(work, target, files) : RewriteInZOrder(work, target, files, places));
   return Outcome{"OPTIMIZE"};
 }
 

@@ -11,7 +11,6 @@
 #include "common/base/json_text.h"
 #include "common/base/random.h"
 #include "common/base/try.h"
-#include "sqlgateway/execution/engine/volatile_filters.h"
 #include "sqlgateway/execution/jobs/batch.h"
 #include "sqlgateway/execution/jobs/plan_fragmenter.h"
 #include "sqlgateway/execution/jobs/table_split.h"
@@ -87,7 +86,6 @@ jobs::Database& Executor::LocalDatabase() {
   if (database_ == nullptr) {
     database_ = std::make_unique<jobs::Database>();
     database_->find = FinderFor(*database_);
-    engine::AddVolatileFilterFences(database_->instance());
     database_->Do("SET integer_division = true; SET disabled_optimizers = 'aggregate_function_rewriter,type_pushdown'");
   }
   const uint64_t threads = std::min<uint64_t>(std::thread::hardware_concurrency(), settings_.memory_bytes / kThreadMemoryBytes);

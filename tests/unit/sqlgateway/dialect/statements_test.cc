@@ -136,7 +136,8 @@ TEST(SessionStatements, AreTranslated) {
 
 TEST(OptimizeStatement, HasATableAConditionAndColumns) {
   for (const std::string columns : {"(A, \"b c\")", "A, \"b c\""}) {
-    const Optimize optimize = OptimizeOf(BodyIn<Maintain>("optimize S.t WHERE day = 'it''s; zorder by' ZORDER BY " + columns)).value();
+    const Optimize optimize =
+        OptimizeOf(BodyIn<Maintain>("optimize S.t WHERE day = 'it''s; zorder by' ZORDER BY " + columns)).value();
     EXPECT_EQ(optimize.table, (Name{"s", "t"}));
     EXPECT_EQ(optimize.where, "day = 'it''s; zorder by'");
     EXPECT_EQ(optimize.zorder_columns, (std::vector<std::string>{"a", "b c"}));
@@ -151,13 +152,15 @@ TEST(OptimizeStatement, KeepsItsTextInAScript) {
   const auto script = Parse("SELECT 1 AS optimize; OPTIMIZE t ZORDER BY a; DROP MODEL m; OPTIMIZE u WHERE a > 1", {}).value();
   std::vector<std::string> texts;
   for (const Statement& statement : script) texts.push_back(statement.text);
-  EXPECT_EQ(texts, (std::vector<std::string>{"SELECT 1 AS optimize", "OPTIMIZE t ZORDER BY a", "DROP MODEL m", "OPTIMIZE u WHERE a > 1"}));
+  EXPECT_EQ(texts, (std::vector<std::string>{"SELECT 1 AS optimize", "OPTIMIZE t ZORDER BY a", "DROP MODEL m",
+                                             "OPTIMIZE u WHERE a > 1"}));
   EXPECT_EQ(script[1].tag, "OPTIMIZE");
 }
 
 TEST(OptimizeStatement, IsRefusedIfIncomplete) {
-  for (const char* text : {"OPTIMIZE", "OPTIMIZE a, b", "OPTIMIZE t (a)", "OPTIMIZE t WHERE", "OPTIMIZE t WHERE ZORDER BY a", "OPTIMIZE t ZORDER BY",
-                           "OPTIMIZE t ZORDER BY ()", "OPTIMIZE t ZORDER BY (a + 1)", "OPTIMIZE t ZORDER BY (a) WHERE a > 1", "OPTIMIZE t FULL"})
+  for (const char* text :
+       {"OPTIMIZE", "OPTIMIZE a, b", "OPTIMIZE t (a)", "OPTIMIZE t WHERE", "OPTIMIZE t WHERE ZORDER BY a", "OPTIMIZE t ZORDER BY",
+        "OPTIMIZE t ZORDER BY ()", "OPTIMIZE t ZORDER BY (a + 1)", "OPTIMIZE t ZORDER BY (a) WHERE a > 1", "OPTIMIZE t FULL"})
     EXPECT_EQ(FromStatus(Parse(text, {}).status()).code, sqlstate::kSyntaxError) << text;
 }
 

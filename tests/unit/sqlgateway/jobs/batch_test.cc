@@ -333,6 +333,32 @@ TEST_F(Batches, ShowAllTasksTheSameRandomRows) {
   }
 }
 
+TEST_F(Batches, DrawTheSampleOfAWithQueryOnce) {
+  const std::string sql =
+      "WITH s AS (SELECT id FROM sales TABLESAMPLE bernoulli(50%)) SELECT count(*) FROM (FROM s EXCEPT FROM s) LIMIT 1";
+  EXPECT_EQ(Batch(sql, 3, false).back(), "0|");
+}
+
+TEST_F(Batches, DoNotTakeTheCopyOfAScanForTheScanThatIsDivided) {
+  ExpectSame(
+      "WITH w AS NOT MATERIALIZED (SELECT id, customer FROM sales) "
+      "SELECT b.id, count(*) FROM w a JOIN (FROM w WHERE id < 8) b ON a.customer = b.customer GROUP BY b.id");
+  ExpectSame(
+      "WITH w AS NOT MATERIALIZED (SELECT id, id * 7 % 4000 AS k FROM sales) "
+      "SELECT count(*) FROM (SELECT b.id // 4 FROM w a JOIN w b ON a.id = b.k GROUP BY b.id)");
+}
+
+TEST_F(Batches, PickAPercentileByItsSortKey) {
+  large_bytes_ = 0;
+  // This is how percentile_disc of an enum is translated.
+  const std::string sql =
+      "SELECT customer, list_extract(list_filter(list(item ORDER BY 9 - CAST(right(item, 1) AS INTEGER)), lambda k_value: "
+      "k_value "
+      "IS NOT NULL), tusk_percentile_subscript(0.3, count(item))) FROM sales GROUP BY customer";
+  EXPECT_NE(Explain(sql, 3).find("tusk_range"), std::string::npos) << Explain(sql, 3);
+  ExpectSame(sql);
+}
+
 TEST_F(Batches, SampleEachSplitIndependently) {
   // Each of the file's two row groups has each id once. The bounds are more than ten standard deviations from the means.
   tables_.Make("twice", {"SELECT i % 122880 AS id FROM range(245760) t(i)"});
@@ -373,15 +399,19 @@ TEST_F(Batches, SortIntoOneFileIfTheDestinationAsksForIt) {
 
 TEST_F(Batches, WriteAboutOneFileForEachPartition) {
   std::vector<std::string> files;
-  for (int i = 0; i < 12; ++i) files.push_back(FormatSql("SELECT i AS id, i % 20 AS \"a country\" FROM range({}, {}) t(i)", i * 100, i * 100 + 100));
+  for (int i = 0; i < 12; ++i)
+    files.push_back(FormatSql("SELECT i AS id, i % 20 AS \"a country\" FROM range({}, {}) t(i)", i * 100, i * 100 + 100));
   tables_.Make("raw", files);
   const auto write = [&](const std::string& directory, const std::string& sql) {
     BatchOptions options = OptionsFor(4);
-    options.files = FormatSql(" TO {} (FORMAT parquet, PARTITION_BY (\"a country\"), OVERWRITE_OR_IGNORE true, FILENAME_PATTERN '{attempt}-{uuid}', "
-                              "RETURN_STATS true)", SqlString(directory));
+    options.files = FormatSql(
+        " TO {} (FORMAT parquet, PARTITION_BY (\"a country\"), OVERWRITE_OR_IGNORE true, FILENAME_PATTERN '{attempt}-{uuid}', "
+        "RETURN_STATS true)",
+        SqlString(directory));
     const auto plan = PlanBatch(fs_, sql, tables_.find(), options);
     EXPECT_TRUE(RunBatch(fs_, sql, tables_.find(), options, std::ref(job_)).ok());
-    const std::string written = FormatSql("read_parquet({}, hive_partitioning = true, filename = true)", SqlString(directory + "/*/*"));
+    const std::string written =
+        FormatSql("read_parquet({}, hive_partitioning = true, filename = true)", SqlString(directory + "/*/*"));
     EXPECT_EQ(tables_.Plain("SELECT count(*), count(DISTINCT id) FROM " + written, false).back(), "1200|1200|");
     const int count = std::stoi(tables_.Plain("SELECT count(DISTINCT filename) FROM " + written, false).back());
     return std::pair(count, PlanText(plan.value()).find("tusk_range") != std::string::npos);

@@ -77,6 +77,9 @@ TEST(TableSplit, HasTheFilesWithKeysOfTheTask) {
   for (const TableSplit& split : SplitByKeyRanges(table, "id", {5, 10})) shares.push_back(TextOf(split));
   EXPECT_EQ(shares, (Shares{R"(034: ("id" < 5 OR "id" IS NULL))", R"(14: "id" >= 5 AND "id" < 10)", R"(234: "id" >= 10)"}))
       << "rows without a key belong to the first task";
+  keys(1, "50", "0", "0");
+  for (const TableSplit& split : SplitByKeyRanges(table, "id", {5, 10}))
+    EXPECT_EQ(std::ranges::count(split.files, "1", &tables::DataFile::path), 1) << "swapped bounds say nothing";
 }
 
 TEST(TableSplit, HasEachByteOfTextFilesOnce) {
