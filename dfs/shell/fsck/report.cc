@@ -165,6 +165,9 @@ std::string FsckFileText(const LocatedFile& file, const FsckCluster& cluster, co
   };
   sum("MISSING", tally.missing, tally.missing_bytes);
   sum("CORRUPT", tally.corrupt, tally.corrupt_bytes);
+  // The NameNode does not learn of a sync, so it may count 0 B for a block that had data.
+  if (status.under_construction && !file.blocks.empty() && JudgeBlock(status, file.blocks.back(), cluster).damaged())
+    text += status.path + ": the file is open, so that size lacks the bytes that were synced to its last block\n";
   if (shown && tally.damaged_files == 0 && tally.under == 0 && tally.misplaced == 0) text += " OK\n";
   return text + block_lines + (block_lines.empty() ? "" : "\n");
 }

@@ -186,6 +186,7 @@ class Reading(OpenFiles):
         self.assertIn("no replica tells the length", self.cluster.refused("dfs", "-cat", "/open/idle/*"))
         self.await_live(0)
         self.assertEqual(self.fsck("/open")["missing"], 1)
+        self.assertIn("that size lacks the bytes that were synced", self.cluster.run("tusk", "fsck", "/open").stdout)
         self.cluster.restart("down")
         wait_until(lambda: self.read("/open/idle/*") == "first\n", "the file is readable again")
 
