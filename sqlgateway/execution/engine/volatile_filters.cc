@@ -52,13 +52,18 @@ bool MaterializeVaryingCtes(duckdb::LogicalOperator& op) {
 }
 
 // As in PostgreSQL, no condition moves across OFFSET 0. A WITH query counts as joined, because it may be inlined into a join.
-void FenceVolatileFilters(duckdb::unique_ptr<duckdb::LogicalOperator>& op, bool may_be_joined) {
+// Join ordering drops a fence that stands directly on a join, so the select list above the condition gets one too. Returns whether
+// that select list is still to come.
+bool FenceVolatileFilters(duckdb::unique_ptr<duckdb::LogicalOperator>& op, bool may_be_joined) {
   const bool joins = op->children.size() > 1 && op->type != duckdb::LogicalOperatorType::LOGICAL_UNION;
-  for (auto& child : op->children) FenceVolatileFilters(child, may_be_joined || joins);
-  if (!may_be_joined || !HasVaryingCondition(*op)) return;
+  bool is_open = false;
+  for (auto& child : op->children) is_open |= FenceVolatileFilters(child, may_be_joined || joins);
+  const bool ends_subquery = is_open && op->type == duckdb::LogicalOperatorType::LOGICAL_PROJECTION;
+  if (!may_be_joined || !(ends_subquery || HasVaryingCondition(*op))) return is_open && !ends_subquery;
   auto fence = duckdb::make_uniq<duckdb::LogicalLimit>(duckdb::BoundLimitNode(), duckdb::BoundLimitNode::ConstantValue(0));
   fence->children.push_back(std::move(op));
   op = std::move(fence);
+  return !ends_subquery;
 }
 
 }  // namespace
