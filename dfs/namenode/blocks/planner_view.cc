@@ -41,6 +41,12 @@ PlannerBlock PlannerView::Of(BlockId id) const {
   if (const auto it = table_.corrupt.find(id); it != table_.corrupt.end()) block.corrupt = it->second;
   if (const auto it = table_.pending.find(id); it != table_.pending.end()) block.pending = it->second.targets;
   block.deleting = nodes_.Deleting(id);
+  // A node does not confirm the deletion of an unfinished or absent replica, so that order is repeated for minutes. If it names an
+  // older generation, it cannot delete a new copy.
+  std::erase_if(block.deleting, [&](NodeIndex node) {
+    const Node::Deletion& deletion = nodes_[node].deletions.at(id);
+    return deletion.sent > 0 && deletion.block.generation < entry.generation && !nodes_[node].replicas.contains(id);
+  });
   block.failed = copies_.FailedTargets(id);
   if (const auto move = balancer_.moves.find(id); move != balancer_.moves.end()) block.moving_from = move->second.source;
   if (nodes_.typed()) AddStorage(entry, block);

@@ -87,6 +87,21 @@ TEST_F(HealingTest, ASilentNodeGetsNoBlockAndIsReadLastWithinThreeHeartbeats) {
   }
 }
 
+TEST_F(HealingTest, ANodeThatDeletesAnOlderUnfinishedReplicaWithoutAWordGetsACopy) {
+  AddNodes(3);
+  WriteFile("/has-the-generation-before", {100}, 3);
+  const Block block = WriteFile("/f", {100}, 3).at(0);
+  JoinNode(NodeInfo(4, "/rack1"));
+  beating = {1, 2, 3, 4};
+  const Block older{block.id, Generation(block.generation.value() - 1), 50};
+  ASSERT_TRUE(core->blocks.ReportPage(DataNodeId(4), {.report = 9, .unfinished = {older}}).ok());
+  ASSERT_EQ(Beat(4).at(0).kind, NodeCommand::Kind::kInvalidate);
+  ASSERT_TRUE(Order("node1", Action::DECOMMISSION).ok());
+  Settle({1, 2, 3, 4});
+  EXPECT_THAT(Holders("/f"), Contains(4u));
+  EXPECT_EQ(Report(1).blocking, 0u);
+}
+
 TEST_F(HealingTest, WhenAllNodesAreSilentTheyAreWrittenToNevertheless) {
   AddNodes(3);
   beating = {};
