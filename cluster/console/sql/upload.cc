@@ -139,10 +139,13 @@ Status Upload::DefineExternalTable(const std::string& columns, const OptionList&
 // the checks for titles and totals.
 Result<std::string> Upload::DefineSource(const json::object& request, const OptionList& options) {
   TUSK_TRY(DefineExternalTable("", options));
-  if (!request.contains("columns")) return std::string("SELECT * FROM pg_temp.upload");
-  TUSK_ASSIGN(const auto wanted, ParseUploadColumns(request.at("columns")));
   TUSK_ASSIGN(const ResultPointer empty, connection_->Query("SELECT * FROM pg_temp.upload LIMIT 0"));
   TUSK_ASSIGN(const auto detected, ParseUploadColumns(ColumnsJson(empty.get())));
+  // The names are spelled out also if they stay, so that the gateway shortens a long one as it does in later statements.
+  std::vector<UploadColumn> wanted = detected;
+  if (request.contains("columns")) {
+    TUSK_ASSIGN(wanted, ParseUploadColumns(request.at("columns")));
+  }
   if (wanted.size() != detected.size()) {
     return InvalidArgument("the file has " + std::to_string(detected.size()) + " columns, but the request has " +
                            std::to_string(wanted.size()));

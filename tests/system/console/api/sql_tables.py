@@ -84,7 +84,8 @@ def check_an_upload_can_be_corrected(cluster):
     upload = ann.upload("survey.csv", ("é" * 40 + ",n\n5,1\n").encode())
     renamed = [{"name": name, "type": "bigint"} for name in ("score", "n")]
     assert ann.post(f"/uploads/{upload}/preview", columns=renamed)["rows"] == [["5", "1"]]
-    ann.post(f"/uploads/{upload}/close")
+    ann.post(f"/uploads/{upload}/create", schema="public", table="survey")
+    assert cluster.sql("ann", f'SELECT "{"é" * 40}" FROM survey') == "5"
 
     # The bad value comes after the sample from which the types are detected.
     upload = ann.upload("late.csv", b"n,filler\n" + (b"1," + b"x" * 100 + b"\n") * 50000 + b"many,x\n")
