@@ -11,6 +11,7 @@
 #include <duckdb/main/query_result_stream.hpp>
 #include "common/base/try.h"
 #include "sqlgateway/execution/jobs/plan_file.h"
+#include "sqlgateway/execution/jobs/sorted_output.h"
 #include "sqlgateway/execution/jobs/table_split.h"
 
 namespace tusk::sql::jobs {
@@ -153,6 +154,7 @@ Status FragmentRunner::Run(uint32_t fragment, uint32_t task, const TaskSplits& s
     config.SetUserVariable("task", duckdb::Value::BIGINT(task));
     config.SetUserVariable("tasks", duckdb::Value::BIGINT(what.tasks));
     duckdb::RandomEngine::Get(database.context()).SetSeed(duckdb::MurmurHash64(seed + (uint64_t{fragment} << 32) + task));
+    if (!what.files.empty()) database.Do(what.files.find(kOrderByOption) == std::string::npos ? kBufferSomeRows : kBufferAllRows);
     auto begun = database.connection().Submit(what.files.empty() ? sql : CopyText(sql, what.files, attempt));
     begun->ThrowIfError();
     duckdb::QueryResultStream<> rows(std::move(begun));

@@ -8,4 +8,10 @@ namespace tusk::sql::jobs {
 
 inline constexpr char kSortIntoOneFile[] = " /* sort into one file */";
 
+// A destination with this option sorts the rows of each partition. DuckDB sorts only as many rows as it has buffered, and gives
+// them files of their own, so it must be told to buffer all. It then spills them.
+inline constexpr char kOrderByOption[] = ", ORDER_BY ";
+inline constexpr char kBufferAllRows[] = "SET partitioned_write_flush_threshold = 1000000000000000";
+inline constexpr char kBufferSomeRows[] = "RESET partitioned_write_flush_threshold";
+
 }  // namespace tusk::sql::jobs

@@ -15,8 +15,10 @@
 #include "common/text/sql_template.h"
 #include "sqlgateway/execution/engine/held_file.h"
 #include "sqlgateway/execution/jobs/batch_plan.h"
+#include "sqlgateway/execution/jobs/sorted_output.h"
 #include "sqlgateway/execution/warehouse/table_properties.h"
 #include "sqlgateway/storage/tables/column_mapping.h"
+#include "sqlgateway/storage/tables/compact.h"
 #include "sqlgateway/storage/tables/file_stats.h"
 #include "sqlgateway/storage/tables/protocol_rules.h"
 #include "sqlgateway/storage/tables/schema_text.h"
@@ -165,7 +167,8 @@ class FileWriter {
 
   // Returns what follows the query in the engine's COPY.
   std::string Destination(const std::string& prefix, std::string_view more_options) const {
-    const std::string name = prefix + "{attempt}";
+    const bool is_clustered = more_options.starts_with(jobs::kOrderByOption);
+    const std::string name = prefix + "{attempt}" + std::string(is_clustered ? tables::kClusteredFileMark : "");
     std::string to = source_ + Directory(), partitions;
     std::string options = "FORMAT parquet, COMPRESSION snappy, RETURN_STATS true" + std::string(more_options);
     if (!layout_.field_ids.empty()) options += ", FIELD_IDS {" + layout_.field_ids + "}";
@@ -263,8 +266,13 @@ Result<Written> WriteDataFiles(Context& context, const Target& target, const std
 
 Result<Written> WriteSizedFiles(Context& context, const Target& target, const std::string& select, uint64_t file_bytes,
                                 const std::string& order_by, const WriteRunner& runner) {
-  const std::string order = order_by.empty() ? "" : FormatSql(", ORDER_BY ({})", RawSql(order_by));
-  return FileWriter(context, target, false, file_bytes).Write(select, order, runner);
+  FileWriter writer(context, target, false, file_bytes);
+  if (order_by.empty()) return writer.Write(select, "", runner);
+  TUSK_TRY(context.engine.Execute(jobs::kBufferAllRows));
+  Result<Written> written = writer.Write(select, jobs::kOrderByOption + FormatSql("({})", RawSql(order_by)), runner);
+  const Status reset = context.engine.Execute(jobs::kBufferSomeRows);
+  if (written.ok()) TUSK_TRY(reset);
+  return written;
 }
 
 Result<std::vector<tables::DataFile>> WriteChangeFiles(Context& context, const Target& target, const std::string& select,

@@ -8,7 +8,8 @@ namespace tusk::sql::tables {
 std::vector<std::vector<std::string>> ChooseCompaction(const std::vector<DataFile>& files, uint64_t target_bytes) {
   std::map<std::map<std::string, std::optional<std::string>>, std::vector<const DataFile*>> partitions;
   for (const DataFile& file : files) {
-    if (file.size <= target_bytes / 2) partitions[file.partition].push_back(&file);
+    const bool is_clustered = file.path.find(kClusteredFileMark, file.path.rfind('/') + 1) != std::string::npos;
+    if (file.size <= target_bytes / 2 && !is_clustered) partitions[file.partition].push_back(&file);
   }
   std::vector<std::vector<std::string>> groups;
   for (auto& [partition, small] : partitions) {

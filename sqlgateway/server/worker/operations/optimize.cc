@@ -73,14 +73,17 @@ Status RewriteInOneQuery(Work& work, const warehouse::Target& target, const Data
 
 // Returns the files that have a row for which the condition is true.
 Result<DataFiles> FilesWithMatchingRows(Work& work, const warehouse::Target& target, const std::string& where) {
-  TUSK_ASSIGN(const auto columns, warehouse::ColumnsOf(work, target.snapshot->metadata));
-  TUSK_ASSIGN(const analyzer::Expression written, warehouse::AnalyzeExpression(work, where, columns));
-  if (!written.type.Is(types::oid::kBool))
-    return Refuse(sqlstate::kDatatypeMismatch,
-                  "argument of WHERE must be type boolean, not type " + types::DisplayName(written.type));
-  TUSK_ASSIGN(const auto result,
-              ReadResultColumns(work, FormatSql("SELECT DISTINCT tusk_file FROM {} AS t WHERE {}",
-                                                RawSql(warehouse::RowSource(work, target)), RawSql(written.sql))));
+  // The condition has the meaning that it would have in a DELETE, which is only translated.
+  const catalog::Relation& table = target.relation;
+  const std::string text = FormatSql("DELETE FROM {} WHERE ({}\n)", SqlName(table.schema, table.name), RawSql(where));
+  TUSK_ASSIGN(const analyzer::Analyzed analyzed, warehouse::AnalyzeText(work, text));
+  const auto* const erase = std::get_if<dialect::Delete>(&analyzed.statement.body);
+  if (erase == nullptr || !erase->returning.empty())
+    return Refuse(sqlstate::kSyntaxError, "the WHERE of OPTIMIZE takes one condition");
+  const SqlArgument alias = SqlName(erase->alias.empty() ? erase->table.name : erase->alias);
+  const std::string query = FormatSql("SELECT DISTINCT {}.tusk_file FROM {} AS {} WHERE {}", alias,
+                                      RawSql(warehouse::RowSource(work, target)), alias, RawSql(erase->where));
+  TUSK_ASSIGN(const auto result, ReadResultColumns(work, query));
   const std::set<std::string> urls(result[0].begin(), result[0].end());
   DataFiles files = target.snapshot->files;
   std::erase_if(files, [&](const tables::DataFile& file) { return !urls.contains(warehouse::UrlOfFile(target, file)); });

@@ -422,7 +422,7 @@ class Optimize(Case):
             sql(*(f"INSERT INTO {name} SELECT {first} + i, i % 2 FROM generate_series(0, 9) i" for first in (0, 10, 20, 30)))
             sql(f"DELETE FROM {name} WHERE id = 3", f"SET tusk.mode = {mode}")
             self.addCleanup(sql, "RESET tusk.mode")
-            sql(f"OPTIMIZE {name} WHERE day = 1")
+            sql(f"OPTIMIZE {name} WHERE {name}.day = (SELECT max(day) FROM {name})")
             self.assertEqual(self.files(name), 4 + 1)
             self.assertEqual({action["dataChange"] for kind in ("add", "remove") for action in last_commit(name, kind)}, {False})
             sql(f"OPTIMIZE {name}")
@@ -441,6 +441,7 @@ class Optimize(Case):
             sql(f"SET tusk.mode = {mode}", f'OPTIMIZE {name} ZORDER BY (x, "the y")', "RESET tusk.mode")
             self.assertEqual(sql(summary), before)
             added = last_commit(name, "add")
+            self.assertLessEqual(len(added), 2 + 2, "one for each partition or task")
             footers = [pq.read_metadata(cluster.scratch / name / urllib.parse.unquote(action["path"])) for action in added]
             groups = [footer.row_group(i) for footer in footers for i in range(footer.num_row_groups)]
             self.assertGreater(len(groups), 16)
@@ -449,6 +450,11 @@ class Optimize(Case):
                 bounds = [group.column(place).statistics for group in groups]
                 self.assertLess(sum(one.min <= value <= one.max for one in bounds), len(groups) * 2 / 3, (mode, place))
 
+    def test_vacuum_keeps_the_files_of_a_zorder(self):
+        create("kept", "id int")
+        sql("INSERT INTO kept VALUES (2), (1)", "OPTIMIZE kept ZORDER BY id", "INSERT INTO kept VALUES (3)", "INSERT INTO kept VALUES (4)", "VACUUM kept")
+        self.assertEqual(sql("SELECT array_agg(id ORDER BY id) FROM kept GROUP BY filename ORDER BY 1"), [([1, 2],), ([3, 4],)])
+
     def test_what_cannot_be_obeyed_is_refused(self):
         create("wide", "a int, b int, c int, d int, e int, f int, g int, day int", clause="PARTITION BY LIST (day)")
         self.refused("22023", "OPTIMIZE wide ZORDER BY (day)", "partition column")
@@ -456,7 +462,7 @@ class Optimize(Case):
         self.refused("42701", "OPTIMIZE wide ZORDER BY (a, a)")
         self.refused("54011", "OPTIMIZE wide ZORDER BY (a, b, c, d, e, f, g)", "at most 6")
         self.refused("42703", "OPTIMIZE wide WHERE nothing = 1")
-        self.refused("42804", "OPTIMIZE wide WHERE day")
+        self.refused("42601", "OPTIMIZE wide WHERE a = 1) RETURNING (a")
         self.refused("42P01", "OPTIMIZE nothing")
         with session.transaction(force_rollback=True):
             self.refused("25001", "OPTIMIZE wide", "OPTIMIZE cannot run")
