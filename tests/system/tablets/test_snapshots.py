@@ -271,7 +271,7 @@ class Sql(unittest.TestCase):
                     "SELECT key FROM TABLE_NAME a WHERE key < 'a03' AND NOT EXISTS (SELECT 1 FROM TABLE_NAME b WHERE b.key > 'c' AND b.key = a.key)"]
         rng = seeded_random("conditions")
         queries += [f"SELECT key FROM TABLE_NAME WHERE {self.random_condition(rng, 3)}" for _ in range(CONDITIONS)]
-        statements = [f"SELECT string_agg(k, ',' ORDER BY k) FROM ({query}) q(k)" for query in queries]
+        statements = [f"SELECT coalesce(string_agg(k, ',' ORDER BY k), 'no rows') FROM ({query}) q(k)" for query in queries]
         found, expected = (rows_of(*(statement.replace("TABLE_NAME", name) for statement in statements)) for name in ("words", "plain"))
         self.assertEqual(dict(zip(queries, found, strict=True)), dict(zip(queries, expected, strict=True)))
 
