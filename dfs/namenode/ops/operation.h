@@ -88,9 +88,15 @@ auto Mutate(Core& core, wire::CallerId::Reader caller, Fill fill) {
   return asio::async_initiate<const asio::deferred_t, void(Answered)>(
       [&core, caller, fill = std::move(fill)]<class Handler>(Handler&& handler) mutable {
         std::optional<Answer> kept;
-        Status status = Admit(core, caller, kept);
+        Status status;
+        // This runs outside the handler's coroutine, so the server would not catch what reading the request throws.
+        try {
+          status = Admit(core, caller, kept);
+          if (status.ok() && !kept) status = AppendEdit(core, caller, fill);
+        } catch (const kj::Exception& error) {
+          status = InvalidArgument(std::string("malformed request: ") + error.getDescription().cStr());
+        }
         if (kept) return Proposals::CompleteLater(std::forward<Handler>(handler), std::move(*kept));
-        if (status.ok()) status = AppendEdit(core, caller, fill);
         if (!status.ok()) return Proposals::CompleteLater(std::forward<Handler>(handler), AnswerOf(std::move(status)));
         core.proposals.Await(std::forward<Handler>(handler));
       },

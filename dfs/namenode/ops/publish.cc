@@ -122,18 +122,21 @@ Status FillPublish(const Core& core, wire::PublishRequest::Reader request, edit:
   edit.setEpoch(request.getEpoch());
   edit.setFence(DataOf(GroupFenceOf(ToView(request.getJob()))));
   edit.setDirectory(DataOf(directory));
-  auto moves = edit.initMoves(request.getMoves().size());
+  // Each call of a list's getter counts the whole list against the message's traversal limit.
+  const auto asked_moves = request.getMoves();
+  const auto asked_markers = request.getMarkers();
+  auto moves = edit.initMoves(asked_moves.size());
   for (unsigned i = 0; i < moves.size(); ++i) {
-    const auto move = request.getMoves()[i];
+    const auto move = asked_moves[i];
     TUSK_ASSIGN(const std::string from, NormalizePath(ToView(move.getFrom())));
     TUSK_TRY(CheckName(ToView(move.getName())));
     TUSK_TRY(CheckNewPath(core, JoinDfsPath(directory, ToView(move.getName()))));
     moves[i].setFrom(DataOf(from));
     moves[i].setName(DataOf(ToView(move.getName())));
   }
-  auto markers = edit.initMarkers(request.getMarkers().size());
+  auto markers = edit.initMarkers(asked_markers.size());
   for (unsigned i = 0; i < markers.size(); ++i) {
-    const std::string_view name = ToView(request.getMarkers()[i]);
+    const std::string_view name = ToView(asked_markers[i]);
     TUSK_TRY(CheckName(name));
     TUSK_TRY(CheckNewPath(core, JoinDfsPath(directory, name)));
     markers.set(i, DataOf(name));

@@ -123,6 +123,17 @@ TEST_F(Namespace, PublishMakesAJobsOutputVisibleAtOnce) {
   EXPECT_EQ(fs().Publish("job_2", 5, "/out", {}, {}, "").code(), Code::kAlreadyExists);
 }
 
+TEST_F(Namespace, PublishTakesTheFilesOfAThousandTasks) {
+  StartCluster();
+  std::vector<dfs::PublishMove> moves;
+  for (int i = 0; i < 1000; ++i) {
+    moves.push_back({"/staging/" + std::to_string(i), "part-" + std::to_string(i)});
+    Write(moves.back().from, "");
+  }
+  ASSERT_TRUE(fs().Publish("job_1", 5, "/out", moves, {"_SUCCESS"}, "/staging").ok());
+  EXPECT_EQ(fs().List("/out").value().size(), 1001u);
+}
+
 TEST_F(Namespace, AnUnreachableNameNodeIsToldSoon) {
   dfs::ClientOptions options;
   options.namenode = {"127.0.0.1", 1};

@@ -18,6 +18,17 @@ TEST_F(Directories, MakeMissingParentsOnlyWhenAsked) {
   EXPECT_EQ(StatPath("/a/b")->children, 2u);
 }
 
+TEST_F(Directories, AreNotMadeForARequestThatCannotBeRead) {
+  const Status status = Call<kMkdirs>([&](wire::MkdirsRequest::Builder request) {
+    FillCaller(request.initCaller(), client);
+    request.setPath("/a");
+    // A text must end with a zero byte.
+    *request.getCaller().getUser().end() = 'x';
+  });
+  EXPECT_EQ(status.code(), Code::kInvalidArgument);
+  EXPECT_TRUE(Mkdir("/a", false).ok());
+}
+
 TEST_F(Directories, OnTheWayToOneAreTheirMakersToUse) {
   ASSERT_TRUE(Call<kMkdirs>([&](auto request) {
                 FillCaller(request.initCaller(), client);
