@@ -27,6 +27,7 @@ tusk_library(dfs_shell
     fsck/report.cc
     fsck/storage_summary.cc
     glob.cc
+    in_flight.cc
     interrupt.cc
     local_file.cc
     local_tree.cc

@@ -27,7 +27,7 @@ Result<size_t> NumberOf(const Arguments& arguments, const std::string& flag, siz
 }  // namespace
 
 Result<TransferOptions> TransferOptionsOf(const Arguments& arguments) {
-  TransferOptions options;
+  TransferOptions options{.overlaps_small_files = !arguments.Has("t")};
   TUSK_ASSIGN(options.threads, NumberOf(arguments, "t", options.threads, 64, "number of threads"));
   TUSK_ASSIGN(options.queue, NumberOf(arguments, "q", options.queue, 1'000'000, "length of the queue"));
   return options;
@@ -48,7 +48,15 @@ Transfers::~Transfers() { Finish(); }
 
 Status Transfers::Add(Transfer transfer) {
   TUSK_TRY(shell_.Going());
-  if (threads_.empty()) return Run(transfer), shell_.Going();
+  if (options_.overlaps_small_files && IsSmallFile(transfer.source)) {
+    small_files_.Add({transfer.source.path, transfer.to}, [this, transfer] { return Run(transfer); });
+    return shell_.Going();
+  }
+  if (threads_.empty()) {
+    small_files_.Drain();
+    Run(transfer)();
+    return shell_.Going();
+  }
   std::unique_lock lock(mutex_);
   changed_.wait(lock, [this] { return waiting_.size() < options_.queue; });
   waiting_.push_back(std::move(transfer));
@@ -58,6 +66,7 @@ Status Transfers::Add(Transfer transfer) {
 }
 
 void Transfers::Finish() {
+  small_files_.Drain();
   {
     std::lock_guard lock(mutex_);
     if (ended_) return;
@@ -80,13 +89,17 @@ void Transfers::Work() {
     waiting_.pop_back();
     lock.unlock();
     changed_.notify_all();
-    Run(transfer);
+    Run(transfer)();
   }
 }
 
-void Transfers::Run(const Transfer& transfer) {
-  if (!shell_.Going().ok()) return;
+InFlight::Report Transfers::Run(const Transfer& transfer) {
+  if (!shell_.Going().ok()) return [] {};
   const Status status = copy_(transfer, [this](uint64_t bytes) { progress_->Add(bytes); });
+  return [this, transfer, status] { Tell(transfer, status); };
+}
+
+void Transfers::Tell(const Transfer& transfer, const Status& status) {
   if (status.ok() || InterruptedBy() != 0) return;  // told once, at the end
   const bool exists = status.code() == Code::kAlreadyExists;
   const bool at_source = status.code() == Code::kNotFound || status.code() == Code::kPermissionDenied;

@@ -13,6 +13,7 @@
 #include <vector>
 
 #include "dfs/client/atomic_file.h"
+#include "dfs/shell/in_flight.h"
 #include "dfs/shell/interrupt.h"
 #include "dfs/shell/shell.h"
 
@@ -30,7 +31,8 @@ struct Transfer {
 
 struct TransferOptions {
   size_t threads = 1;
-  size_t queue = 1024;  // files that wait; the largest of them is next
+  size_t queue = 1024;                // files that wait; the largest of them is next
+  bool overlaps_small_files = false;  // with one thread (in_flight.h)
 };
 // Of -t and -q; kInvalidArgument says what they may be.
 Result<TransferOptions> TransferOptionsOf(const Arguments& arguments);
@@ -49,7 +51,8 @@ class Transfers {
 
  private:
   void Work();
-  void Run(const Transfer& transfer);
+  InFlight::Report Run(const Transfer& transfer);
+  void Tell(const Transfer& transfer, const Status& status);
 
   Shell& shell_;
   const TransferOptions options_;
@@ -61,6 +64,7 @@ class Transfers {
   std::vector<Transfer> waiting_;  // a heap by bytes
   bool ended_ = false;
   std::vector<std::thread> threads_;
+  InFlight small_files_;
 };
 
 struct WriteOptions {

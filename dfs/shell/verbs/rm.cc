@@ -2,6 +2,7 @@
 #include <iostream>
 
 #include "dfs/shell/glob.h"
+#include "dfs/shell/in_flight.h"
 #include "dfs/shell/verb.h"
 
 namespace tusk::dfs::shell {
@@ -37,7 +38,16 @@ class Remover {
       if (!force_ || matches.status().code() != Code::kNotFound) shell_.Fail(pattern, matches.status());
       return;
     }
-    for (const FileStatus& file : *matches) Remove(file);
+    InFlight deletions;
+    for (const FileStatus& file : *matches) {
+      // Other matches may lie below a directory or a symlink.
+      if (file.is_directory || !file.symlink.empty()) {
+        deletions.Drain();
+        Remove(file);
+      } else {
+        deletions.Add({file.path}, [this, &file] { return Delete(file); });
+      }
+    }
   }
 
  private:
@@ -50,7 +60,12 @@ class Remover {
       if (!summary.ok()) return shell_.Fail(file.path, summary.status());
       if (summary->files > kSafeFiles && !Confirmed(shell_, summary->files)) return;
     }
-    const auto removal = shell_.fs().Delete(file.path, recursive_, trash_);
+    Delete(file)();
+  }
+  InFlight::Report Delete(const FileStatus& file) {
+    return [this, &file, removal = shell_.fs().Delete(file.path, recursive_, trash_)] { Tell(file, removal); };
+  }
+  void Tell(const FileStatus& file, const Result<Removal>& removal) {
     if (!removal.ok()) {
       shell_.Fail(file.path, removal.status());
     } else if (!removal->trash.empty()) {

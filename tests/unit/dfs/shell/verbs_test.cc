@@ -132,6 +132,21 @@ TEST_F(Verbs, MvRenamesAndMovesIntoDirectories) {
   EXPECT_EQ(Run({"-mv", "/b", "/d"}).err, "mv: `/d/b': File exists\n");
 }
 
+TEST_F(Verbs, ManyFilesKeepTheirOrder) {
+  std::string all, deleted;
+  for (int i = 100; i < 150; ++i) {
+    const std::string name = std::to_string(i), text = i == 130 ? std::string(5 << 20, 'x') : name;
+    fs_->Put("/a/" + name + "/f", text);
+    all += text;
+    deleted += "Deleted /b/" + name + "/f\n";
+  }
+  EXPECT_EQ(Run({"-cp", "/a", "/b"}).code, 0);
+  EXPECT_TRUE(Run({"-cat", "/b/*/f"}).out == all);
+  EXPECT_EQ(Run({"-rm", "-skipTrash", "/b/*/f"}).out, deleted);
+  EXPECT_EQ(Run({"-cp", "-f", "/a/*/f", "/b"}).code, 0);
+  EXPECT_EQ(fs_->Get("/b/f"), "149");
+}
+
 TEST_F(Verbs, CpCopiesTreesButNotIntoThemselves) {
   fs_->Put("/a/x", "1");
   fs_->Put("/a/sub/y", "2");
