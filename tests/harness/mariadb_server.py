@@ -10,7 +10,7 @@ import tempfile
 from pathlib import Path
 from typing import Self
 
-from mysql_package import mysqld
+from conda_packages import mysqld
 from postgres_server import PASSWORD
 from waiting import wait_until
 

@@ -1,4 +1,4 @@
-"""MySQL's server, of which Debian has no package. conda-forge's build is installed once, into the tests' cache."""
+"""Programs of which Debian has no package. conda-forge's build is installed once, into the tests' cache."""
 import fcntl
 import shutil
 import subprocess
@@ -6,19 +6,21 @@ from pathlib import Path
 
 from maven import CACHE
 
-VERSION = "9.6.0"
 
-
-def mysqld() -> Path:
-    prefix = CACHE / f"mysql-{VERSION}"
+def install(package: str, version: str) -> Path:
+    prefix = CACHE / f"{package}-{version}"
     CACHE.mkdir(parents=True, exist_ok=True)
-    with (CACHE / "mysql.lock").open("w") as lock:
+    with (CACHE / f"{package}.lock").open("w") as lock:
         fcntl.flock(lock, fcntl.LOCK_EX)
         if not (prefix / "complete").exists():
             client = shutil.which("micromamba") or shutil.which("mamba") or shutil.which("conda")
-            assert client, "MySQL is installed with micromamba, mamba or conda, and there is none of them"
+            assert client, f"{package} is installed with micromamba, mamba or conda, and there is none of them"
             shutil.rmtree(prefix, ignore_errors=True)
             subprocess.run([client, "create", "--yes", "--quiet", "--override-channels", "--channel", "conda-forge", "--prefix", prefix,
-                            f"mysql-server={VERSION}"], check=True, timeout=1800)
+                            f"{package}={version}"], check=True, timeout=1800)
             (prefix / "complete").touch()
-    return prefix / "bin/mysqld"
+    return prefix
+
+
+def mysqld() -> Path:
+    return install("mysql-server", "9.6.0") / "bin/mysqld"
