@@ -1,7 +1,7 @@
-tusk_library(sqlgateway_batch_plan SOURCES batch_plan.cc file_list_codec.cc hot_keys.cc runtime_filter.cc key_ranges.cc DEPS tusk::common_base tusk::dfs_client tusk::sqlgateway_protocol tusk::sqlgateway_tables)
+tusk_library(sqlgateway_batch_plan SOURCES batch_plan.cc file_list_codec.cc hot_keys.cc runtime_filter.cc key_ranges.cc replanner.cc stage_counters.cc DEPS tusk::common_base tusk::dfs_client tusk::sqlgateway_protocol tusk::sqlgateway_tables)
 if(TUSK_HAS_SQL)
   tusk_library(sqlgateway_jobs
-    SOURCES batch.cc batch_program.cc database.cc progress_reporter.cc exchange.cc fragment_runner.cc plan_aggregates.cc plan_fragmenter.cc plan_keys.cc
+    SOURCES batch.cc cluster_job.cc batch_program.cc database.cc progress_reporter.cc exchange.cc fragment_runner.cc plan_aggregates.cc plan_fragmenter.cc plan_keys.cc
             plan_determinism.cc plan_sizes.cc stage_profiles.cc plan_file.cc table_keys.cc table_pruning.cc table_split.cc
             fragment_builder.cc partial_aggregation.cc plan_ctes.cc plan_joins.cc plan_samples.cc plan_set_operations.cc plan_sorts.cc plan_windows.cc
             plan_writes.cc range_exchange.cc

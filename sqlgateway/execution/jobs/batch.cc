@@ -1,18 +1,16 @@
 #include "sqlgateway/execution/jobs/batch.h"
 
 #include <algorithm>
-#include <chrono>
-#include <future>
 #include <map>
 #include <utility>
 
 #include <duckdb/optimizer/optimizer.hpp>
 #include <duckdb/planner/operator/logical_get.hpp>
 #include <duckdb/planner/planner.hpp>
+#include "common/base/random.h"
 #include "common/base/try.h"
 #include "sqlgateway/execution/engine/errors.h"
 #include "sqlgateway/execution/engine/pruning/log_counts.h"
-#include "sqlgateway/execution/engine/rounded_values.h"
 #include "sqlgateway/execution/engine/row_encoder.h"
 #include "sqlgateway/execution/engine/types.h"
 #include "sqlgateway/execution/jobs/batch_program.h"
@@ -28,7 +26,6 @@
 namespace tusk::sql::jobs {
 namespace {
 
-constexpr std::chrono::milliseconds kLook{20};  // at whether a query is to stop
 // Beyond this the splits grow, because a job has at most a million maps.
 constexpr uint64_t kMaxScanTasks = 500'000;
 
@@ -82,7 +79,7 @@ void AddUnprunedTables(const duckdb::LogicalOperator& op, const std::map<uint64_
 }
 
 Result<PlannedBatch> MakePlan(std::shared_ptr<dfs::FileSystem> files, const std::string& sql, engine::FindTable find,
-                              const BatchOptions& options) {
+                              const BatchOptions& options, const PlanFeedback& feedback) {
   PlannedBatch planned;
   TUSK_TRY(Unimplemented(CatchErrors([&] {
     planned.database = TakePlanner(std::move(files), options);
@@ -115,7 +112,8 @@ Result<PlannedBatch> MakePlan(std::shared_ptr<dfs::FileSystem> files, const std:
          .large_bytes = options.large_bytes,
          .max_read_amplification = options.max_read_amplification,
          .names = planned.names,
-         .files = options.files});
+         .files = options.files,
+         .feedback = feedback});
     planned.plan.time_zone = options.time_zone;
     database.connection().Commit();
     database.find = nullptr;
@@ -167,10 +165,11 @@ Status FindHosts(dfs::FileSystem& files, const BatchPlan& plan, const PlanSplits
 
 // Writes the plan's file, and returns the job that reads it.
 Result<mr::JobDescription> PrepareBatch(dfs::FileSystem& files, const BatchPlan& plan, const std::string& path,
-                                        uint64_t memory_bytes) {
+                                        const BatchOptions& options) {
   const PlanSplits splits = SplitTables(plan);
   TUSK_TRY(dfs::WriteWholeFile(files, path, EncodePlanFile(plan, splits), {}));
-  mr::JobDescription job = DescribeBatch(plan, splits, path, memory_bytes);
+  TUSK_ASSIGN(const uint64_t seed, options.draw_seed ? options.draw_seed() : Result<uint64_t>(SecureRandom64()));
+  mr::JobDescription job = DescribeBatch(plan, splits, path, options.memory_bytes, seed);
   TUSK_TRY(FindHosts(files, plan, splits, job));
   return job;
 }
@@ -276,57 +275,65 @@ class BatchRows final : public engine::Rows {
   std::optional<engine::RowEncoder> encoder_;
 };
 
+// Returns no rows if `keep_running` has ended the job.
 Result<std::unique_ptr<engine::Rows>> RunPlanned(std::shared_ptr<dfs::FileSystem> files, PlannedBatch planned,
-                                                 const BatchOptions& options, const RunJob& run) {
+                                                 const BatchOptions& options, const RunJob& run,
+                                                 const KeepRunning& keep_running) {
   auto folder = std::make_unique<BatchFolder>(files, options.folder);
   // The plan has the values of the statement, and the output has its rows.
   TUSK_TRY(files->Mkdirs(options.folder, true, dfs::NewMode{0700, 0700}));
-  TUSK_ASSIGN(mr::JobDescription job, PrepareBatch(*files, planned.plan, folder->plan(), options.memory_bytes));
+  TUSK_ASSIGN(mr::JobDescription job, PrepareBatch(*files, planned.plan, folder->plan(), options));
   job.output = folder->output();
   job.queue = options.queue;
-  TUSK_TRY(RunWithProfile(*files, planned.plan, options.folder, std::move(job), run));
+  bool is_abandoned = false;
+  TUSK_TRY(RunWithProfile(*files, planned.plan, options.folder, std::move(job), [&](mr::JobDescription profiled) {
+    const Status done = run(std::move(profiled), [&](const JobCounters& counters) {
+      is_abandoned = is_abandoned || !keep_running(counters);
+      return !is_abandoned;
+    });
+    return is_abandoned ? OkStatus() : done;
+  }));
+  if (is_abandoned) return std::unique_ptr<engine::Rows>();
   return BatchRows::Open(std::move(folder), std::move(planned), options.is_stopped);
+}
+
+BatchOptions OptionsAfter(const PlanFeedback& feedback, BatchOptions options) {
+  // The tasks of the abandoned job may still be writing to its directory.
+  if (feedback.restarts > 0) options.folder += "-" + std::to_string(feedback.restarts);
+  if (feedback.partitions > 0) options.partitions = feedback.partitions;
+  for (uint32_t i = 0; i < feedback.memory_failures; ++i) {
+    options.split_bytes = std::max<uint64_t>(options.split_bytes / kMemoryRetryFactor, 1);
+    options.broadcast_bytes /= kMemoryRetryFactor;
+  }
+  return options;
 }
 
 }  // namespace
 
 Result<BatchPlan> PlanBatch(std::shared_ptr<dfs::FileSystem> files, const std::string& sql, engine::FindTable find,
                             const BatchOptions& options) {
-  TUSK_ASSIGN(PlannedBatch planned, MakePlan(std::move(files), sql, std::move(find), options));
+  TUSK_ASSIGN(PlannedBatch planned, MakePlan(std::move(files), sql, std::move(find), options, {}));
   return std::move(planned.plan);
-}
-
-RunJob OnCluster(mr::JobClient& client, std::string binary, std::string name, std::function<void(const mr::JobStatus&)> news,
-                 std::function<bool()> is_stopped) {
-  return [&client, binary = std::move(binary), name = std::move(name), news = std::move(news),
-          is_stopped = std::move(is_stopped)](mr::JobDescription job) -> Status {
-    job.binary = binary;
-    job.name = name;
-    TUSK_ASSIGN(const std::string id, client.Submit(job));
-    NoteProfiledJob(id);
-    auto end = std::async(std::launch::async, [&] {
-      return client.Watch(id, [&](const mr::JobStatus& status) {
-        if (news) news(status);
-      });
-    });
-    while (end.wait_for(kLook) == std::future_status::timeout) {
-      if (!is_stopped || !is_stopped()) continue;
-      TUSK_TRY(client.Kill(id));
-      break;
-    }
-    TUSK_ASSIGN(const mr::JobStatus status, end.get());
-    if (const auto rounded = status.counters.find(kRoundedValuesCounter); rounded != status.counters.end())
-      engine::rounded_value_count += static_cast<uint64_t>(rounded->second);
-    if (status.state == mr::JobState::kSucceeded) return OkStatus();
-    if (status.state == mr::JobState::kKilled) return Status(Code::kCancelled, id + ", which ran the query, was killed");
-    return Aborted(id + ", which ran the query, failed: " + status.failure);
-  };
 }
 
 Result<std::unique_ptr<engine::Rows>> RunBatch(std::shared_ptr<dfs::FileSystem> files, const std::string& sql,
                                                engine::FindTable find, const BatchOptions& options, const RunJob& run) {
-  TUSK_ASSIGN(PlannedBatch planned, MakePlan(files, sql, std::move(find), options));
-  return RunPlanned(std::move(files), std::move(planned), options, run);
+  PlanFeedback feedback;
+  while (true) {
+    const BatchOptions now = OptionsAfter(feedback, options);
+    TUSK_ASSIGN(PlannedBatch planned, MakePlan(files, sql, find, now, feedback));
+    Replanner replanner(planned.plan, {now.slots, now.partition_bytes, now.broadcast_bytes, now.min_gain_bytes}, feedback);
+    Result<std::optional<PlanFeedback>> verdict = std::optional<PlanFeedback>();
+    const KeepRunning keep_running = [&](const JobCounters& counters) {
+      verdict = replanner.Review(counters);
+      return verdict.ok() && !verdict->has_value();
+    };
+    TUSK_ASSIGN(auto rows, RunPlanned(files, std::move(planned), now, run, keep_running));
+    if (rows) return rows;
+    TUSK_TRY(verdict.status());
+    feedback = std::move(**verdict);
+    if (options.on_restart) options.on_restart(feedback.reason);
+  }
 }
 
 Result<std::unique_ptr<engine::Rows>> RunBatchPlan(std::shared_ptr<dfs::FileSystem> files, BatchPlan plan,
@@ -337,7 +344,7 @@ Result<std::unique_ptr<engine::Rows>> RunBatchPlan(std::shared_ptr<dfs::FileSyst
     if (options.planner != nullptr) *options.planner = planned.database;
     return OkStatus();
   }));
-  return RunPlanned(std::move(files), std::move(planned), options, run);
+  return RunPlanned(std::move(files), std::move(planned), options, run, [](const JobCounters&) { return true; });
 }
 
 }  // namespace tusk::sql::jobs

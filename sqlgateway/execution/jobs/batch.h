@@ -16,6 +16,7 @@
 #include "mapreduce/client/job_client.h"
 #include "sqlgateway/execution/engine/engine.h"
 #include "sqlgateway/execution/jobs/batch_plan.h"
+#include "sqlgateway/execution/jobs/stage_counters.h"
 
 namespace tusk::sql::jobs {
 
@@ -41,14 +42,21 @@ struct BatchOptions {
   std::function<bool()> is_stopped{};  // asked while the rows are read; true ends them with an error
   // Where the engine that plans stays between queries, as opening one takes longer than most plans. For the same user and macros only.
   std::shared_ptr<Database>* planner = nullptr;
+  uint64_t min_gain_bytes = 256ull << 20;  // as in ReplanLimits
+  // Is told why the query starts again with another plan.
+  std::function<void(const std::string& reason)> on_restart{};
+  // Returns the seed for random(), once it is known that a job will run. Without it, each query draws other values.
+  std::function<Result<uint64_t>()> draw_seed{};
 };
 
 // Without running anything: for EXPLAIN, and to know whether it can be done.
 Result<BatchPlan> PlanBatch(std::shared_ptr<dfs::FileSystem> files, const std::string& sql, engine::FindTable find,
                             const BatchOptions& options);
 
-// Runs the job to its end. Its output is then published.
-using RunJob = std::function<Status(mr::JobDescription job)>;
+// Gets the job's counters as they grow and at its end, on any one thread. It returns false to have the job killed.
+using KeepRunning = std::function<bool(const JobCounters& counters)>;
+// Runs the job to its end. Its output is then published. A query may run several, of which only the last counts.
+using RunJob = std::function<Status(mr::JobDescription job, const KeepRunning& keep_running)>;
 // `binary`: tusk_sql_batch, a local path. `news` comes on a thread of its own; `is_stopped` is asked again and again, and true kills the job.
 RunJob OnCluster(mr::JobClient& client, std::string binary, std::string name,
                  std::function<void(const mr::JobStatus&)> news = nullptr, std::function<bool()> is_stopped = nullptr);

@@ -120,9 +120,18 @@ uint32_t BatchPlan::TasksOf(uint32_t level) const {
 }
 
 uint32_t PartitionsFor(uint64_t bytes, uint64_t partition_bytes, uint32_t slots) {
-  constexpr uint64_t kMaxShufflePartitions = 256;
   const uint64_t turns = std::max<uint64_t>((bytes / partition_bytes + slots - 1) / slots, 1);
-  return static_cast<uint32_t>(std::min(turns * slots, kMaxShufflePartitions));
+  return static_cast<uint32_t>(std::min<uint64_t>(turns * slots, kMaxShufflePartitions));
+}
+
+double MaxBroadcastBytes(uint64_t limit, uint32_t partitions) {
+  constexpr double kMaxFullCopies = 256;
+  return static_cast<double>(limit) * std::min(1., kMaxFullCopies / partitions);
+}
+
+// A hash table counts as much as sending its rows. Each task builds a whole one of a copy, but only its share after a shuffle.
+bool IsBroadcastCheaper(double bytes, double shuffled_bytes, uint32_t partitions, uint64_t limit) {
+  return bytes <= MaxBroadcastBytes(limit, partitions) && 2 * bytes * partitions <= bytes + shuffled_bytes;
 }
 
 std::string EncodePlan(const BatchPlan& plan) {
@@ -144,6 +153,7 @@ std::string EncodePlan(const BatchPlan& plan) {
     out.Number(fragment.bounds.size());
     for (const int64_t bound : fragment.bounds) out.Signed(bound);
     out.Text(fragment.files);
+    out.Number(fragment.join_input && fragment.join_input->can_split ? 1 : 0);
   }
   out.Number(plan.tables.size());
   for (const auto& [number, table] : plan.tables) {
@@ -172,6 +182,7 @@ Result<BatchPlan> DecodePlan(std::string_view bytes) {
     }
     for (uint64_t bounds = in.Number(); bounds > 0 && in.ok(); --bounds) fragment.bounds.push_back(in.Signed());
     fragment.files = in.Text();
+    if (in.Number() != 0) fragment.join_input = JoinInput{.can_split = true};
     plan.fragments.push_back(std::move(fragment));
   }
   for (uint64_t left = in.Number(); left > 0 && in.ok(); --left) {

@@ -28,6 +28,19 @@ enum class ExchangeKind : uint8_t {
 // In that column, for rows of a join with a hot key (hot_keys.h): those of one side go to the tasks in turn, their partners to all of them.
 inline constexpr uint32_t kAnyTask = UINT32_MAX, kEveryTask = UINT32_MAX - 1;
 
+// With more, a task's rows for each partition would be too few to fetch efficiently.
+inline constexpr uint32_t kMaxShufflePartitions = 10'000;
+
+// What could change about an input of a join once its size is measured (replanner.h). Tasks get only `can_split`.
+struct JoinInput {
+  // The number of the operator, which is the same in each plan of a query.
+  uint32_t op = 0;
+  double estimated_bytes = 0;
+  // These are set if both inputs are shuffled. A runtime filter hides the input's size.
+  uint32_t other_fragment = 0;
+  bool is_filtered = false, can_broadcast = false, can_split = false;
+};
+
 struct Fragment {
   std::string sql{};
   uint32_t level = 0;
@@ -38,6 +51,7 @@ struct Fragment {
   std::map<uint64_t, std::string> divided{};
   std::vector<int64_t> bounds{};
   std::string files{};  // where its rows go (CopyText); others get what DuckDB tells of the files
+  std::optional<JoinInput> join_input{};
 };
 
 // The statement that writes a query's rows to files. `files` is what COPY (...) has behind it, with {attempt} where the names of files differ.
@@ -47,6 +61,7 @@ struct BatchPlan {
   std::vector<Fragment> fragments;  // inputs before their readers; the last one makes the result
   std::map<uint64_t, engine::TableData> tables;
   std::string time_zone = "UTC";
+  uint32_t partitions = 1;  // of each shuffle; tasks do not get it
 
   uint32_t levels() const { return fragments.back().level + 1; }
   // A level has as many as the fragment with the most; behind the last one is who asked.
@@ -68,6 +83,11 @@ void SetLevels(std::vector<Fragment>& fragments);
 // How many tasks behind each shuffle suit tables of this size. What one gets should fit into its memory; and all take turns in the cluster's slots, so that
 // the last turn should fill them, too.
 uint32_t PartitionsFor(uint64_t bytes, uint64_t partition_bytes, uint32_t slots);
+
+// A task writes a broadcast once for each reader, so the limit falls where there are many.
+double MaxBroadcastBytes(uint64_t limit, uint32_t partitions);
+// Returns whether copying so many bytes to all tasks of a join is less work than shuffling `shuffled_bytes`.
+bool IsBroadcastCheaper(double bytes, double shuffled_bytes, uint32_t partitions, uint64_t limit);
 
 // For the tasks of the same version of the program.
 std::string EncodePlan(const BatchPlan& plan);

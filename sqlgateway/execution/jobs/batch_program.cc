@@ -8,7 +8,6 @@
 #include <utility>
 
 #include "common/base/byte_codec.h"
-#include "common/base/random.h"
 #include "common/base/try.h"
 #include "common/storage/disk.h"
 #include "mapreduce/protocol/host_reuse.h"
@@ -45,12 +44,17 @@ void CountRoundedValues(mr::Context& context) {
   if (count > 0) context.Count(kRoundedValuesCounter, static_cast<int64_t>(count));
 }
 
-Status RunFragment(FragmentRunner& runner, const mr::Context& context, dfs::FileSystem& files, uint32_t fragment, uint32_t task,
+Status RunFragment(FragmentRunner& runner, mr::Context& context, dfs::FileSystem& files, uint32_t fragment, uint32_t task,
                    const TaskSplits& splits, const EmitChunk& emit) {
   const std::string& attempt = context.task().attempt;
   TUSK_ASSIGN(const int64_t seed, context.GetInteger(kRandomSeedArgument, 0));
-  return ProfileTask(files, context.Get(kProfileArgument), fragment, task, attempt,
-                     [&] { return runner.Run(fragment, task, splits, attempt, static_cast<uint64_t>(seed), emit); });
+  StageOutput output;
+  Status done = ProfileTask(files, context.Get(kProfileArgument), fragment, task, attempt, [&] {
+    return runner.Run(fragment, task, splits, attempt, static_cast<uint64_t>(seed), emit, &output);
+  });
+  output.is_out_of_memory = !done.ok() && FromStatus(done).code == sqlstate::kOutOfMemory;
+  for (const auto& [name, value] : StageCounters(fragment, output)) context.Count(name, value);
+  return done;
 }
 
 // What a reducer made for the map behind it.
@@ -173,7 +177,7 @@ const std::vector<const mr::JobProgram*>& BatchStages() {
 }
 
 mr::JobDescription DescribeBatch(const BatchPlan& plan, const PlanSplits& splits, const std::string& plan_path,
-                                 uint64_t memory_bytes) {
+                                 uint64_t memory_bytes, uint64_t seed) {
   mr::JobDescription job;
   job.arguments = {{std::string(kPlanArgument), plan_path}, {std::string(kMemoryArgument), std::to_string(memory_bytes)}};
   for (const auto& [fragment, task] : FirstTasks(plan)) {
@@ -192,7 +196,7 @@ mr::JobDescription DescribeBatch(const BatchPlan& plan, const PlanSplits& splits
     }
   }
   job.combine = false;
-  job.arguments.emplace_back(kRandomSeedArgument, std::to_string(SecureRandom64() >> 1));
+  job.arguments.emplace_back(kRandomSeedArgument, std::to_string(seed >> 1));
   job.arguments.emplace_back(mr::kReuseHostArgument, "1");
   return job;
 }

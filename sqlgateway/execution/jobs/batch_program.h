@@ -43,7 +43,7 @@ const std::vector<const mr::JobProgram*>& BatchStages();
 
 // Everything of the job but its name, its binary and its output.
 mr::JobDescription DescribeBatch(const BatchPlan& plan, const PlanSplits& splits, const std::string& plan_path,
-                                 uint64_t memory_bytes);
+                                 uint64_t memory_bytes, uint64_t seed);
 
 // The chunks in the files of a job's output, and between a reducer and the map behind it. `read` fills the span and answers how much of it, 0 at the end.
 class ChunkReader {

@@ -18,7 +18,13 @@ using duckdb::idx_t;
 namespace {
 
 // A chunk is sent when it reaches its share of all buffers, within these limits, or 2,048 rows.
-constexpr size_t kAllBufferBytes = 32 << 20, kMinFullChunkBytes = 64 << 10, kMaxFullChunkBytes = 1 << 20;
+constexpr size_t kAllBufferBytes = 32 << 20, kMinFullChunkBytes = 4 << 10, kMaxFullChunkBytes = 1 << 20;
+
+size_t RowsOfFullChunk(size_t columns, size_t buffers) {
+  constexpr size_t kValueBytes = 16, kMinRows = 32;
+  return std::clamp<size_t>(kAllBufferBytes / buffers / (std::max<size_t>(columns, 1) * kValueBytes), kMinRows,
+                            STANDARD_VECTOR_SIZE);
+}
 
 size_t EstimateValueBytes(const duckdb::RecursiveUnifiedVectorFormat& column, idx_t row) {
   using duckdb::UnifiedVectorFormat;
@@ -85,9 +91,9 @@ std::unique_ptr<DataChunk> DecodeChunk(duckdb::ClientContext& context, std::stri
 Status SendError(const BatchPlan& plan, uint32_t level, uint32_t task, const Status& error, const EmitChunk& emit) {
   if (error.ok()) return error;
   // What the data or the text has: classes of PostgreSQL's codes.
-  const std::string code = FromStatus(error).code.substr(0, 2);
-  constexpr std::string_view kOfTheQuery[] = {"0A", "21", "22", "23", "42"};
-  if (std::find(std::begin(kOfTheQuery), std::end(kOfTheQuery), code) == std::end(kOfTheQuery)) return error;
+  const std::string code = FromStatus(error).code;
+  constexpr std::string_view kOfTheQuery[] = {"0A", "21", "22", "23", "42", sqlstate::kOutOfMemory};
+  if (std::ranges::none_of(kOfTheQuery, [&](std::string_view prefix) { return code.starts_with(prefix); })) return error;
   for (uint32_t partition = 0; partition < plan.TasksOf(level + 1); ++partition)
     emit({partition, ChunkKey::kError, task, 0}, error.message());
   return OkStatus();
@@ -103,7 +109,8 @@ ChunkSender::ChunkSender(const BatchPlan& plan, uint32_t fragment, uint32_t task
       types_(std::move(types)),
       turn_(task),
       numbers_(partitions_, 0),
-      buffers_(exchange_kind_ == ExchangeKind::kRepartition ? partitions_ : 1) {
+      buffers_(exchange_kind_ == ExchangeKind::kRepartition ? partitions_ : 1),
+      sent_bytes_(buffers_.size(), 0) {
   if (exchange_kind_ == ExchangeKind::kRepartition) types_.pop_back();
   if (task_ > 0) return;
   DataChunk none;
@@ -121,41 +128,43 @@ void ChunkSender::Flush(uint32_t buffer) {
   const std::string bytes = EncodeChunk(*buffers_[buffer].rows);
   buffers_[buffer].rows->Reset();
   buffers_[buffer].bytes = 0;
+  sent_bytes_[buffer] += bytes.size();
   if (exchange_kind_ == ExchangeKind::kRepartition) return SendTo(buffer, bytes);
   for (uint32_t partition = 0; partition < partitions_; ++partition) SendTo(partition, bytes);
 }
 
-void ChunkSender::Append(uint32_t buffer, DataChunk& columns, std::vector<duckdb::sel_t>& rows,
-                         const std::vector<size_t>& bytes) {
+void ChunkSender::Append(uint32_t buffer, DataChunk& columns, const std::vector<size_t>& bytes) {
+  const size_t full_rows = RowsOfFullChunk(types_.size(), buffers_.size());
   const size_t full_bytes = std::clamp(kAllBufferBytes / buffers_.size(), kMinFullChunkBytes, kMaxFullChunkBytes);
   Buffer& waiting = buffers_[buffer];
+  std::vector<duckdb::sel_t>& rows = waiting.selected;
   if (!waiting.rows) {
     waiting.rows = std::make_unique<DataChunk>();
-    waiting.rows->Initialize(duckdb::Allocator::DefaultAllocator(), types_);
+    waiting.rows->Initialize(duckdb::Allocator::DefaultAllocator(), types_, full_rows);
   }
   for (size_t begin = 0, end = 0; begin < rows.size(); begin = end) {
-    const size_t last = std::min<size_t>(rows.size(), begin + STANDARD_VECTOR_SIZE - waiting.rows->size());
+    const size_t last = std::min<size_t>(rows.size(), begin + full_rows - waiting.rows->size());
     for (; end < last && waiting.bytes < full_bytes; ++end) waiting.bytes += bytes[rows[end]];
     waiting.rows->Append(columns, duckdb::SelectionVector(&rows[begin], end - begin), end - begin);
-    if (waiting.bytes >= full_bytes || waiting.rows->size() == STANDARD_VECTOR_SIZE) Flush(buffer);
+    if (waiting.bytes >= full_bytes || waiting.rows->size() == full_rows) Flush(buffer);
   }
+  rows.clear();
 }
 
 void ChunkSender::Send(DataChunk& chunk) {
   chunk.Flatten();
   const auto* partition_of =
       exchange_kind_ == ExchangeKind::kRepartition ? duckdb::FlatVector::GetData<uint32_t>(chunk.data.back()) : nullptr;
-  std::vector<std::vector<duckdb::sel_t>> rows(buffers_.size());
   for (duckdb::sel_t row = 0; row < chunk.size(); ++row) {
     const uint32_t partition = partition_of == nullptr ? 0 : partition_of[row];
     if (partition == kEveryTask) {
-      for (auto& of_task : rows) of_task.push_back(row);
+      for (Buffer& buffer : buffers_) buffer.selected.push_back(row);
     } else if (partition == kAnyTask) {
-      rows[turn_ % partitions_].push_back(row);
+      buffers_[turn_ % partitions_].selected.push_back(row);
       ++turn_;
     } else {
       CHECK_LT(partition, partitions_) << "a row must go to a task of the next stage";
-      rows[partition].push_back(row);
+      buffers_[partition].selected.push_back(row);
     }
   }
   DataChunk columns;  // without the partition
@@ -164,7 +173,7 @@ void ChunkSender::Send(DataChunk& chunk) {
   columns.SetChildCardinality(chunk.size());
   const std::vector<size_t> bytes = EstimateRowBytes(columns);
   for (uint32_t buffer = 0; buffer < buffers_.size(); ++buffer) {
-    if (!rows[buffer].empty()) Append(buffer, columns, rows[buffer], bytes);
+    if (!buffers_[buffer].selected.empty()) Append(buffer, columns, bytes);
   }
 }
 

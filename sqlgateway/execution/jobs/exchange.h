@@ -43,16 +43,19 @@ class ChunkSender {
   ChunkSender(const BatchPlan& plan, uint32_t fragment, uint32_t task, duckdb::vector<duckdb::LogicalType> types, EmitChunk emit);
   void Send(duckdb::DataChunk& chunk);
   void Finish();
+  // Returns the bytes for each partition, or one number if all readers get the same rows.
+  const std::vector<uint64_t>& sent_bytes() const { return sent_bytes_; }
 
  private:
   void SendTo(uint32_t partition, std::string_view chunk);
-  // Appends rows to a buffer, which is sent whenever it is full. `bytes` has the size of each row of `columns`.
-  void Append(uint32_t buffer, duckdb::DataChunk& columns, std::vector<duckdb::sel_t>& rows, const std::vector<size_t>& bytes);
+  // Appends its selected rows to a buffer, which is sent whenever it is full. `bytes` has the size of each row of `columns`.
+  void Append(uint32_t buffer, duckdb::DataChunk& columns, const std::vector<size_t>& bytes);
   void Flush(uint32_t buffer);
 
   struct Buffer {
     std::unique_ptr<duckdb::DataChunk> rows;
     size_t bytes = 0;
+    std::vector<duckdb::sel_t> selected;
   };
 
   const ExchangeKind exchange_kind_;
@@ -63,6 +66,7 @@ class ChunkSender {
   uint64_t turn_;                  // of the next row for any task
   std::vector<uint32_t> numbers_;  // of the next chunk for each
   std::vector<Buffer> buffers_;    // kRepartition: one for each partition; otherwise one for all
+  std::vector<uint64_t> sent_bytes_;
 };
 
 }  // namespace tusk::sql::jobs

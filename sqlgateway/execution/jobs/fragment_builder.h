@@ -68,6 +68,8 @@ class FragmentBuilder {
 
   uint32_t partitions() const { return partitions_; }
   std::vector<Fragment> TakeFragments() { return std::move(fragments_); }
+  uint32_t last_fragment() const { return static_cast<uint32_t>(fragments_.size() - 1); }
+  void MarkJoinInput(uint32_t fragment, const JoinInput& input) { fragments_[fragment].join_input = input; }
 
   // Returns the operator's rows, with the columns c0, c1 ...
   Dataset Export(duckdb::LogicalOperator& op, Distribution distribution, const FragmentInputs& parts) const;

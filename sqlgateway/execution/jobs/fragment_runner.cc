@@ -141,7 +141,7 @@ Status FragmentRunner::Receive(const Next& next) {
 }
 
 Status FragmentRunner::Run(uint32_t fragment, uint32_t task, const TaskSplits& splits, const std::string& attempt, uint64_t seed,
-                           const EmitChunk& emit) {
+                           const EmitChunk& emit, StageOutput* output) {
   const Fragment& what = plan_.fragments[fragment];
   return Guarded([&] {
     Database& database = engine_->database;
@@ -165,6 +165,7 @@ Status FragmentRunner::Run(uint32_t fragment, uint32_t task, const TaskSplits& s
     }
     if (rows.HasError()) rows.GetErrorObject().Throw();
     sender.Finish();
+    *output = OutputOfTask(sender.sent_bytes(), what.join_input && what.join_input->can_split);
     return OkStatus();
   });
 }

@@ -13,6 +13,7 @@
 #include "sqlgateway/execution/jobs/database.h"
 #include "sqlgateway/execution/jobs/exchange.h"
 #include "sqlgateway/execution/jobs/progress_reporter.h"
+#include "sqlgateway/execution/jobs/stage_counters.h"
 #include "sqlgateway/execution/jobs/table_split.h"
 
 namespace tusk::sql::jobs {
@@ -35,7 +36,7 @@ class FragmentRunner {
   // `attempt`: a name for files that no other attempt has. `seed` is the job's, so random() repeats its values in each attempt.
   // The fragment's SQL can read the variables `task` and `tasks`.
   Status Run(uint32_t fragment, uint32_t task, const TaskSplits& splits, const std::string& attempt, uint64_t seed,
-             const EmitChunk& emit);
+             const EmitChunk& emit, StageOutput* output);
 
  private:
   class ReceivedChunks;

@@ -19,6 +19,7 @@
 #include <duckdb/planner/bound_result_modifier.hpp>
 #include <duckdb/planner/operator/logical_aggregate.hpp>
 #include "sqlgateway/execution/jobs/fragment_builder.h"
+#include "sqlgateway/execution/jobs/hot_keys.h"
 #include "sqlgateway/execution/jobs/plan_fragmenter.h"
 #include "sqlgateway/execution/jobs/plan_sizes.h"
 #include "sqlgateway/execution/jobs/table_keys.h"
@@ -82,10 +83,16 @@ class Fragmenter {
   std::optional<Distribution> VisitBroadcastJoin(Operator& op, duckdb::JoinType type, FragmentInputs& parts);
   size_t BroadcastSide(Operator& op, duckdb::JoinType type) const;
   Dataset AddRuntimeFilter(Operator& side, const Expressions& keys);
-  void SendSide(Operator& join, const std::array<Expressions, 2>& keys, size_t side, Distribution distribution,
+  // Returns whether a runtime filter drops some of the rows.
+  bool SendSide(Operator& join, const std::array<Expressions, 2>& keys, size_t side, Distribution distribution,
                 const FragmentInputs& from, FragmentInputs& reader, const std::string& task);
+  // Returns the keys and partitions of one input whose rows all tasks share, if there are any.
+  JoinSkew FindSkew(Operator& join, const std::array<Expressions, 2>& keys, size_t larger) const;
+  JoinInput DescribeJoinInput(Operator& input) const;
 
   // plan_samples.cc
+  // Returns whether each call of random() will be made in exactly one task, and the plan has no other volatile function.
+  bool CanDivideDraws(Operator& op) const;
   void SeedSamples(Operator& op);
   Distribution VisitSample(Operator& op, FragmentInputs& parts);
 
@@ -121,7 +128,7 @@ class Fragmenter {
   const std::map<uint64_t, engine::TableData>& tables_;
   const FragmenterOptions options_;
   InlinedCtes ctes_;
-  const PlanSizes sizes_;
+  PlanSizes sizes_;
   TableKeys table_keys_;
   FragmentBuilder builder_;
   BatchPlan plan_;

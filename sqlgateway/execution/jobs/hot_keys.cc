@@ -45,12 +45,15 @@ std::vector<uint64_t> HotHashes(const KeySample& sample, uint32_t tasks) {
   return hot;
 }
 
-std::string TaskOfHash(const std::string& hash, uint32_t tasks, const std::vector<uint64_t>& hot, uint32_t instead) {
+std::string TaskOfHash(const std::string& hash, uint32_t tasks, const JoinSkew& skew, uint32_t instead) {
   const std::string usual = hash + " % " + std::to_string(tasks);
-  std::string list;
-  for (const uint64_t one : hot) list += (list.empty() ? "" : ", ") + std::to_string(one) + "::UBIGINT";
-  if (list.empty()) return usual;
-  return "CASE WHEN " + hash + " IN (" + list + ") THEN " + std::to_string(instead) + " ELSE " + usual + " END";
+  if (skew.empty()) return usual;
+  const auto branch = [&](const std::string& value, const auto& hot) {
+    std::string list;
+    for (const uint64_t one : hot) list += (list.empty() ? "" : ", ") + std::to_string(one) + "::UBIGINT";
+    return list.empty() ? "" : " WHEN " + value + " IN (" + list + ") THEN " + std::to_string(instead);
+  };
+  return "CASE" + branch(hash, skew.hashes) + branch(usual, skew.partitions) + " ELSE " + usual + " END";
 }
 
 }  // namespace tusk::sql::jobs

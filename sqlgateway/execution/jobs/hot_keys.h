@@ -6,6 +6,7 @@
 
 #include <cstdint>
 #include <map>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -23,7 +24,17 @@ using KeySample = std::vector<std::vector<uint64_t>>;  // hashes, of each place
 // Those that are more than half of a task's share. A key at one place only is a run in a sorted table, whose length the sample does not tell.
 std::vector<uint64_t> HotHashes(const KeySample& sample, uint32_t tasks);
 
+// The rows of one input of a join that all tasks share. Each task gets all their partners.
+struct JoinSkew {
+  size_t side = 0;
+  std::vector<uint64_t> hashes{};
+  // An earlier run has measured these (replanner.h).
+  std::set<uint32_t> partitions{};
+
+  bool empty() const { return hashes.empty() && partitions.empty(); }
+};
+
 // SQL: the task that gets a row; `instead` for hot keys, kAnyTask or kEveryTask.
-std::string TaskOfHash(const std::string& hash, uint32_t tasks, const std::vector<uint64_t>& hot = {}, uint32_t instead = 0);
+std::string TaskOfHash(const std::string& hash, uint32_t tasks, const JoinSkew& skew = {}, uint32_t instead = 0);
 
 }  // namespace tusk::sql::jobs

@@ -17,37 +17,41 @@ using duckdb::LogicalOperatorType;
 namespace {
 
 // error() counts as volatile, so that nobody calls it early; but it answers nothing.
-bool CallsVolatileFunction(const Expression& expression) {
-  if (!expression.IsVolatile()) return false;
-  bool has_reason = false, is_different = false;
+Volatility VolatilityOfExpression(const Expression& expression) {
+  if (!expression.IsVolatile()) return Volatility::kNone;
+  bool has_reason = false;
+  Volatility of_arguments = Volatility::kNone;
   duckdb::ExpressionIterator::EnumerateChildren(expression, [&](const Expression& child) {
     has_reason = has_reason || child.IsVolatile();
-    is_different = is_different || CallsVolatileFunction(child);
+    of_arguments = std::max(of_arguments, VolatilityOfExpression(child));
   });
-  if (expression.GetExpressionClass() != ExpressionClass::BOUND_FUNCTION) return is_different || !has_reason;
-  const auto& function = expression.Cast<duckdb::BoundFunctionExpression>().Function();
-  if (function.GetName() == "error") return is_different;
-  return is_different || !has_reason || function.GetStability() == duckdb::FunctionStability::VOLATILE;
+  if (expression.GetExpressionClass() == ExpressionClass::BOUND_FUNCTION) {
+    const auto& function = expression.Cast<duckdb::BoundFunctionExpression>().Function();
+    if (function.GetName() == "error") return of_arguments;
+    if (function.GetName() == "random") return Volatility::kOnlyRandom;
+    if (function.GetStability() == duckdb::FunctionStability::VOLATILE) return Volatility::kOther;
+  }
+  return has_reason ? of_arguments : Volatility::kOther;
 }
 
 }  // namespace
 
-bool CallsVolatileFunction(LogicalOperator& op) {
-  bool is_different = false;
+Volatility VolatilityOf(LogicalOperator& op) {
+  Volatility volatility = Volatility::kNone;
   duckdb::LogicalOperatorVisitor::EnumerateExpressions(op, [&](duckdb::unique_ptr<Expression>* expression) {
-    is_different = is_different || CallsVolatileFunction(**expression);
+    volatility = std::max(volatility, VolatilityOfExpression(**expression));
   });
-  return is_different ||
-         std::any_of(op.children.begin(), op.children.end(), [](auto& child) { return CallsVolatileFunction(*child); });
+  return volatility;
 }
 
-bool DrawsRandomly(const LogicalOperator& op) {
-  return op.type == LogicalOperatorType::LOGICAL_SAMPLE ||
+bool DrawsRandomly(LogicalOperator& op) {
+  return op.type == LogicalOperatorType::LOGICAL_SAMPLE || VolatilityOf(op) != Volatility::kNone ||
          std::any_of(op.children.begin(), op.children.end(), [](const auto& child) { return DrawsRandomly(*child); });
 }
 
-bool IsNondeterministic(const LogicalOperator& op) {
+bool IsNondeterministic(LogicalOperator& op) {
   using enum LogicalOperatorType;
+  if (VolatilityOf(op) != Volatility::kNone) return true;
   if (op.type == LOGICAL_LIMIT || op.type == LOGICAL_TOP_N || op.type == LOGICAL_SAMPLE || op.type == LOGICAL_WINDOW) return true;
   if (op.type == LOGICAL_DISTINCT && op.Cast<duckdb::LogicalDistinct>().distinct_type != duckdb::DistinctType::DISTINCT)
     return true;

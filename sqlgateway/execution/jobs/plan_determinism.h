@@ -7,11 +7,12 @@
 
 namespace tusk::sql::jobs {
 
-// Returns whether the operators call a volatile function, such as random().
-bool CallsVolatileFunction(duckdb::LogicalOperator& op);
-// Returns whether the operators take a sample, so that two tasks could get different rows.
-bool DrawsRandomly(const duckdb::LogicalOperator& op);
-// Returns whether the operators choose arbitrarily among rows that are equal for them.
-bool IsNondeterministic(const duckdb::LogicalOperator& op);
+enum class Volatility { kNone, kOnlyRandom, kOther };
+// Returns which volatile functions the operator calls, without its inputs.
+Volatility VolatilityOf(duckdb::LogicalOperator& op);
+// Returns whether the operators take a sample or call random(), so that two tasks could get different rows.
+bool DrawsRandomly(duckdb::LogicalOperator& op);
+// Returns whether the operators draw randomly, or choose arbitrarily among rows that are equal for them.
+bool IsNondeterministic(duckdb::LogicalOperator& op);
 
 }  // namespace tusk::sql::jobs

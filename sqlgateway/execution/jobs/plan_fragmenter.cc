@@ -8,7 +8,6 @@
 #include <duckdb/planner/operator/logical_get.hpp>
 #include "common/text/sql_template.h"
 #include "sqlgateway/execution/jobs/fragmenter.h"
-#include "sqlgateway/execution/jobs/plan_determinism.h"
 #include "sqlgateway/execution/jobs/sorted_output.h"
 #include "sqlgateway/execution/jobs/table_split.h"
 
@@ -21,12 +20,12 @@ using duckdb::LogicalOperatorType;
 using duckdb::unique_ptr;
 
 BatchPlan Fragmenter::Cut(unique_ptr<LogicalOperator> plan) {
-  if (CallsVolatileFunction(*plan)) {
-    throw duckdb::NotImplementedException("a query whose functions answer differently each time cannot be divided");
-  }
   plan->ResolveOperatorTypes();
+  sizes_.NumberOperators(*plan);
   SeedSamples(*plan);
   ExtractCtes(plan);
+  if (!CanDivideDraws(*plan) || !std::ranges::all_of(ctes_, [&](const auto& cte) { return CanDivideDraws(*cte.second); }))
+    throw duckdb::NotImplementedException("a query whose functions answer differently each time cannot be divided");
   if (!options_.files.starts_with(kSortIntoOneFile)) ReadInTaskOrder(*plan);
   Dataset rows = RowsOf(*plan);
   const bool has_files = !options_.files.empty();
@@ -168,6 +167,7 @@ void Fragmenter::Finish() {
     fragment.tasks = static_cast<uint32_t>(std::clamp<uint64_t>(wanted, 1, max_splits));
   }
   plan_.tables = tables_;
+  plan_.partitions = options_.partitions;
 }
 
 BatchPlan FragmentPlan(duckdb::ClientContext& context, unique_ptr<LogicalOperator> plan,

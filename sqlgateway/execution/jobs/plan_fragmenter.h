@@ -12,6 +12,7 @@
 
 #include <duckdb/planner/logical_operator.hpp>
 #include "sqlgateway/execution/jobs/batch_plan.h"
+#include "sqlgateway/execution/jobs/replanner.h"
 
 namespace tusk::sql::jobs {
 
@@ -34,6 +35,7 @@ struct FragmenterOptions {
       1.5;  // rows a task may read for each that is its own, where tables are shared out by ranges of a key
   std::vector<std::string> names{};  // of the result's columns, for files
   std::string files{};               // as in a Fragment: where the result goes
+  PlanFeedback feedback{};
 };
 
 BatchPlan FragmentPlan(duckdb::ClientContext& context, duckdb::unique_ptr<duckdb::LogicalOperator> plan,

@@ -24,13 +24,15 @@ Distribution Beside(Distribution distribution) {
   return distribution == Distribution::kReplicated ? Distribution::kSingle : distribution;
 }
 
+bool CanDivideSide(JoinType type, size_t side) { return side == 0 ? KeepsLeft(type) : KeepsRight(type); }
+
 }  // namespace
 
 // Where one side is small, each task joins its part of the other with all of it.
 std::optional<Distribution> Fragmenter::VisitBroadcastJoin(LogicalOperator& op, JoinType type, FragmentInputs& parts) {
   for (const size_t side : {size_t{1}, size_t{0}}) {
     LogicalOperator& copied = *op.children[side];
-    if (!(side == 1 ? KeepsLeft(type) : KeepsRight(type)) || !sizes_.IsSmall(copied)) continue;
+    if (!CanDivideSide(type, 1 - side) || !sizes_.IsSmall(copied)) continue;
     if (DrawsRandomly(copied)) {
       // All tasks must see the same draw.
       builder_.Replace(copied, builder_.Broadcast(RowsOf(copied)), parts);
@@ -46,7 +48,7 @@ std::optional<Distribution> Fragmenter::VisitBroadcastJoin(LogicalOperator& op, 
 size_t Fragmenter::BroadcastSide(LogicalOperator& op, JoinType type) const {
   for (const size_t side : {size_t{1}, size_t{0}}) {
     LogicalOperator &copied = *op.children[side], &other = *op.children[1 - side];
-    if (!(side == 1 ? KeepsLeft(type) : KeepsRight(type))) continue;
+    if (!CanDivideSide(type, 1 - side)) continue;
     if (HasOneRow(copied) || sizes_.IsWorthBroadcasting(copied, other)) return side;
   }
   return 2;
@@ -108,18 +110,37 @@ Dataset Fragmenter::AddRuntimeFilter(LogicalOperator& side, const Expressions& k
 }
 
 // Sends the rows of one side of a join to the tasks that `task` names, through a runtime filter if that is worthwhile.
-void Fragmenter::SendSide(LogicalOperator& join, const std::array<Expressions, 2>& keys, size_t side, Distribution distribution,
+bool Fragmenter::SendSide(LogicalOperator& join, const std::array<Expressions, 2>& keys, size_t side, Distribution distribution,
                           const FragmentInputs& from, FragmentInputs& reader, const std::string& task) {
   LogicalOperator &sent = *join.children[side], &other = *join.children[1 - side];
   Dataset rows = builder_.Export(sent, distribution, from);
-  if (options_.partitions > 1 && DropsUnmatchedRows(join.Cast<duckdb::LogicalComparisonJoin>().join_type, side) &&
-      sizes_.IsWorthFilter(other, sent)) {
+  const bool is_filtered = options_.partitions > 1 &&
+                           DropsUnmatchedRows(join.Cast<duckdb::LogicalComparisonJoin>().join_type, side) &&
+                           sizes_.IsWorthFilter(other, sent);
+  if (is_filtered) {
     const Dataset filter = AddRuntimeFilter(other, keys[1 - side]);
     const std::string kept = RowsInFilter(rows.From(), HashOf(KeysOf(keys[side], sent)), FormatSql("({})", RawSql(filter.query)));
     rows.query = FormatSql("SELECT * FROM {}", RawSql(kept));
     rows.sources.Merge(filter.sources);
   }
   builder_.Replace(sent, builder_.Shuffle(rows, task), reader);
+  return is_filtered;
+}
+
+JoinSkew Fragmenter::FindSkew(LogicalOperator& join, const std::array<Expressions, 2>& keys, size_t larger) const {
+  if (options_.partitions == 1) return {};
+  const auto& measured = options_.feedback.hot_partitions;
+  const auto is_measured = [&](size_t side) { return measured.contains(sizes_.NumberOf(*join.children[side])); };
+  JoinSkew skew{.side = is_measured(1 - larger) ? 1 - larger : larger};
+  if (!CanDivideSide(join.Cast<duckdb::LogicalComparisonJoin>().join_type, skew.side)) return {};
+  LogicalOperator& input = *join.children[skew.side];
+  skew.hashes = table_keys_.Hot(keys[skew.side], input);
+  if (is_measured(skew.side)) skew.partitions = measured.at(sizes_.NumberOf(input));
+  return skew;
+}
+
+JoinInput Fragmenter::DescribeJoinInput(LogicalOperator& input) const {
+  return {.op = sizes_.NumberOf(input), .estimated_bytes = sizes_.EstimatedBytes(input)};
 }
 
 Distribution Fragmenter::VisitJoin(LogicalOperator& op, FragmentInputs& parts) {
@@ -158,9 +179,7 @@ Distribution Fragmenter::VisitJoin(LogicalOperator& op, FragmentInputs& parts) {
   const size_t copied = BroadcastSide(op, join.join_type);
   const size_t larger = sizes_.EstimatedBytes(*sides[0]) >= sizes_.EstimatedBytes(*sides[1]) ? 0 : 1;
   const bool has_better_copies = copied < 2 && sizes_.IsWorthBroadcasting(*sides[copied], *sides[1 - copied], true);
-  // The rows of the larger side that have a hot key can be divided among all tasks, if each gets their partners.
-  const bool may_divide = !has_better_copies && options_.partitions > 1 && (larger == 0 ? KeepsLeft : KeepsRight)(join.join_type);
-  const std::vector<uint64_t> hot = may_divide ? table_keys_.Hot(equal[larger], *sides[larger]) : std::vector<uint64_t>();
+  const JoinSkew hot = has_better_copies ? JoinSkew() : FindSkew(op, equal, larger);
   // Only the rows of one side travel, each to where the other has its key.
   for (const size_t staying : {larger, 1 - larger}) {
     if ((staying == copied && has_better_copies) || !hot.empty()) continue;
@@ -177,17 +196,23 @@ Distribution Fragmenter::VisitJoin(LogicalOperator& op, FragmentInputs& parts) {
   if (copied < 2) {
     parts.Take(std::move(below[1 - copied]));
     builder_.Replace(*sides[copied], builder_.Broadcast(builder_.Export(*sides[copied], spreads[copied], below[copied])), parts);
+    builder_.MarkJoinInput(builder_.last_fragment(), DescribeJoinInput(*sides[copied]));
     return Beside(spreads[1 - copied]);
   }
+  std::array<JoinInput, 2> inputs{DescribeJoinInput(*sides[0]), DescribeJoinInput(*sides[1])};
   for (const size_t side : {size_t{0}, size_t{1}}) {
     const Keys keys = KeysOf(equal[side], *sides[side]);
-    std::string task = TaskOfHash(HashOf(keys), options_.partitions, hot, side == larger ? kAnyTask : kEveryTask);
+    std::string task = TaskOfHash(HashOf(keys), options_.partitions, hot, side == hot.side ? kAnyTask : kEveryTask);
     // A row with NULL is nobody's partner, and need not go to all tasks where NULL is hot.
-    for (const std::string& key : side != larger && !hot.empty() && !nulls_match ? keys : Keys()) {
+    for (const std::string& key : side != hot.side && !hot.empty() && !nulls_match ? keys : Keys()) {
       task = "CASE WHEN " + key + " IS NULL THEN " + std::to_string(kAnyTask) + " ELSE " + task + " END";
     }
-    SendSide(op, equal, side, spreads[side], below[side], parts, task);
+    inputs[side].is_filtered = SendSide(op, equal, side, spreads[side], below[side], parts, task);
+    inputs[side].can_broadcast = !inputs[side].is_filtered && CanDivideSide(join.join_type, 1 - side);
+    inputs[side].can_split = CanDivideSide(join.join_type, side) && (hot.empty() || side == hot.side);
+    inputs[1 - side].other_fragment = builder_.last_fragment();
   }
+  for (const size_t side : {size_t{0}, size_t{1}}) builder_.MarkJoinInput(inputs[1 - side].other_fragment, inputs[side]);
   return Distribution::kPartitioned;
 }
 

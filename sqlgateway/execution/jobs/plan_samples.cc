@@ -1,15 +1,29 @@
-// TABLESAMPLE. Every attempt of a task must draw the same sample, and different tasks must draw independently.
+// TABLESAMPLE and random(). Every attempt of a task must draw the same sample, and different tasks must draw independently.
+#include <algorithm>
 #include <cmath>
 
 #include <duckdb/planner/operator/logical_sample.hpp>
 #include "common/base/random.h"
 #include "common/text/sql_template.h"
 #include "sqlgateway/execution/jobs/fragmenter.h"
+#include "sqlgateway/execution/jobs/plan_determinism.h"
 
 namespace tusk::sql::jobs {
 
 using duckdb::LogicalOperator;
 using duckdb::LogicalOperatorType;
+
+// Every task computes a small input for itself, and the keys of other operators are computed on both sides of a shuffle.
+bool Fragmenter::CanDivideDraws(LogicalOperator& op) const {
+  using enum LogicalOperatorType;
+  const Volatility volatility = VolatilityOf(op);
+  const bool is_row_by_row = op.type == LOGICAL_FILTER || op.type == LOGICAL_PROJECTION;
+  if (volatility == Volatility::kOther) return false;
+  if (volatility == Volatility::kOnlyRandom && (!is_row_by_row || sizes_.IsSmall(op))) return false;
+  // A table function counts as small, whatever its input is.
+  if (op.type == LOGICAL_GET && DrawsRandomly(op)) return false;
+  return std::ranges::all_of(op.children, [&](const auto& child) { return CanDivideDraws(*child); });
+}
 
 void Fragmenter::SeedSamples(LogicalOperator& op) {
   for (const auto& child : op.children) SeedSamples(*child);

@@ -7,6 +7,7 @@
 #include <duckdb/planner/filter/expression_filter.hpp>
 #include <duckdb/planner/operator/logical_aggregate.hpp>
 #include <duckdb/planner/operator/logical_cteref.hpp>
+#include "sqlgateway/execution/jobs/plan_determinism.h"
 #include "sqlgateway/execution/jobs/runtime_filter.h"
 #include "sqlgateway/execution/jobs/table_split.h"
 #include "sqlgateway/storage/tables/row_count.h"
@@ -53,6 +54,11 @@ const engine::TableData* PlanSizes::TableOf(const duckdb::LogicalGet& get, uint6
   return &tables_.at(*number);
 }
 
+void PlanSizes::NumberOperators(const LogicalOperator& plan) {
+  numbers_.emplace(&plan, static_cast<uint32_t>(numbers_.size()));
+  for (const auto& child : plan.children) NumberOperators(*child);
+}
+
 LogicalOperator* PlanSizes::InlinedCteOf(const LogicalOperator& op) const {
   if (op.type != LogicalOperatorType::LOGICAL_CTE_REF) return nullptr;
   const auto found = inlined_ctes_.find(op.Cast<duckdb::LogicalCTERef>().cte_index);
@@ -90,6 +96,8 @@ double PlanSizes::MinRows(const LogicalOperator& op) const {
 
 double PlanSizes::EstimatedBytes(LogicalOperator& op) const {
   constexpr double kTextBytes = 24;
+  const auto& measured = options_.feedback.bytes;
+  if (const auto found = measured.find(NumberOf(op)); found != measured.end()) return found->second;
   double row = 0;
   for (const auto& type : op.types) {
     const auto physical = type.InternalType();
@@ -98,15 +106,18 @@ double PlanSizes::EstimatedBytes(LogicalOperator& op) const {
   return std::max(static_cast<double>(op.EstimateCardinality(context_)), MinRows(op)) * row;
 }
 
-// A hash table counts as much as sending its rows. Each task makes a whole one of a copy; of a side that is divided, all together make one.
 bool PlanSizes::IsWorthBroadcasting(LogicalOperator& op, LogicalOperator& other, bool may_stay) const {
-  const double bytes = EstimatedBytes(op), sent = bytes, built = bytes;
-  return bytes <= static_cast<double>(options_.broadcast_bytes) &&
-         (sent + built) * options_.partitions <= (may_stay ? 0 : sent) + built + EstimatedBytes(other);
+  const double bytes = EstimatedBytes(op);
+  return IsBroadcastCheaper(bytes, (may_stay ? 0 : bytes) + EstimatedBytes(other), options_.partitions, options_.broadcast_bytes);
 }
 
 bool PlanSizes::IsWorthFilter(LogicalOperator& op, LogicalOperator& sent) const {
   const uint64_t keys = op.EstimateCardinality(context_);
+  // A second reading would draw other rows.
+  if (DrawsRandomly(op)) return false;
+  // One task writes a copy of the filter for each partition.
+  constexpr uint64_t kMaxCopiedWords = 256 * kFilterWords;
+  if (std::min(keys, kFilterWords) * options_.partitions > kMaxCopiedWords) return false;
   return IsPartOfTable(op) && keys <= kMaxFilteredKeys && keys <= sent.EstimateCardinality(context_) &&
          EstimatedBytes(sent) >= static_cast<double>(options_.large_bytes);
 }

@@ -24,6 +24,10 @@ class PlanSizes {
             const InlinedCtes& repeated)
       : context_(context), tables_(tables), options_(options), inlined_ctes_(repeated) {}
 
+  // Numbers the operators, before the plan is changed. The feedback of earlier runs refers to these numbers.
+  void NumberOperators(const duckdb::LogicalOperator& plan);
+  uint32_t NumberOf(const duckdb::LogicalOperator& op) const { return numbers_.at(&op); }
+
   // Null: it reads none.
   duckdb::LogicalOperator* InlinedCteOf(const duckdb::LogicalOperator& op) const;
 
@@ -36,6 +40,7 @@ class PlanSizes {
   // Whether the keys of `op` had better be read once more, to filter the rows of the other side of its join before these are sent.
   bool IsWorthFilter(duckdb::LogicalOperator& op, duckdb::LogicalOperator& sent) const;
 
+  // A size that an earlier run has measured replaces the estimate.
   double EstimatedBytes(duckdb::LogicalOperator& op) const;
 
  private:
@@ -45,6 +50,7 @@ class PlanSizes {
   const std::map<uint64_t, engine::TableData>& tables_;
   const FragmenterOptions& options_;
   const InlinedCtes& inlined_ctes_;
+  std::map<const duckdb::LogicalOperator*, uint32_t> numbers_;
 };
 
 }  // namespace tusk::sql::jobs

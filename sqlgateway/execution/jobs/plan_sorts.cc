@@ -99,6 +99,11 @@ Distribution Fragmenter::VisitLimit(LogicalOperator& op, FragmentInputs& parts) 
   using enum duckdb::LimitNodeType;
   const auto& limit = op.Cast<duckdb::LogicalLimit>();
   LogicalOperator &child = *op.children[0], &sort = SkipProjections(child);
+  // OFFSET 0 only keeps conditions in their place.
+  if (limit.limit_val.Type() == UNSET && limit.offset_val.Type() == CONSTANT_VALUE && limit.offset_val.GetConstantValue() == 0) {
+    if (read_in_task_order_.contains(&op)) ReadInTaskOrder(child);
+    return Visit(child, parts);
+  }
   ReadInTaskOrder(child);
   for (const auto type : {limit.limit_val.Type(), limit.offset_val.Type()}) {
     if (type != UNSET && type != CONSTANT_VALUE) return VisitInSingleTask(op, "LIMIT or OFFSET", parts);

@@ -112,7 +112,7 @@ json::array DescribeStages(dfs::FileSystem& files, const BatchPlan& plan, const 
 }  // namespace
 
 Status RunWithProfile(dfs::FileSystem& files, const BatchPlan& plan, const std::string& folder, mr::JobDescription job,
-                      const RunJob& run) {
+                      const std::function<Status(mr::JobDescription)>& run) {
   const std::string profiles = folder + "/profiles";
   if (engine::OpenProfileList() == nullptr || !files.Mkdirs(profiles, false).ok()) return run(std::move(job));
   job.arguments.emplace_back(kProfileArgument, profiles);

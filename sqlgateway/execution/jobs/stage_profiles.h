@@ -19,7 +19,7 @@ inline constexpr std::string_view kProfileArgument = "profile";
 
 // Runs the job. `folder` is that of the query.
 Status RunWithProfile(dfs::FileSystem& files, const BatchPlan& plan, const std::string& folder, mr::JobDescription job,
-                      const RunJob& run);
+                      const std::function<Status(mr::JobDescription)>& run);
 // Tells RunWithProfile the id of the job that it runs.
 void NoteProfiledJob(const std::string& id);
 

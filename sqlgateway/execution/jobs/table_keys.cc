@@ -2,9 +2,11 @@
 
 #include <algorithm>
 
+#include <duckdb/planner/bound_expression_sql_exporter.hpp>
 #include <duckdb/planner/expression/bound_cast_expression.hpp>
 #include <duckdb/planner/expression/bound_columnref_expression.hpp>
 #include <duckdb/planner/expression/bound_function_expression.hpp>
+#include <duckdb/planner/expression_iterator.hpp>
 #include <duckdb/planner/operator/logical_aggregate.hpp>
 #include <duckdb/planner/operator/logical_any_join.hpp>
 #include <duckdb/planner/operator/logical_comparison_join.hpp>
@@ -28,6 +30,7 @@ using duckdb::LogicalOperatorType;
 
 constexpr size_t kMaxFooters = 16;       // of more files the log knows enough
 constexpr size_t kMaxCachedTables = 64;  // tables whose files' ends, or samples, are kept in memory
+constexpr int kMaxInlinedColumns = 64;
 
 struct TableColumn {
   const duckdb::LogicalGet* get;
@@ -166,23 +169,67 @@ KeySample SampleOf(duckdb::ClientContext& context, const engine::TableData& tabl
   return known[sql] = std::move(sample);
 }
 
+// Returns the projection or scan that has this column, or null.
+const LogicalOperator* SourceOfColumn(const duckdb::ColumnBinding& column, const LogicalOperator& op) {
+  using enum LogicalOperatorType;
+  if (op.type == LOGICAL_PROJECTION && op.Cast<duckdb::LogicalProjection>().table_index == column.table_index) return &op;
+  if (op.type == LOGICAL_GET && op.Cast<duckdb::LogicalGet>().table_index == column.table_index) return &op;
+  for (const auto& child : op.children) {
+    if (const LogicalOperator* source = SourceOfColumn(column, *child)) return source;
+  }
+  return nullptr;
+}
+
+// Replaces the columns of projections below `op` by their expressions, at most `budget` times.
+void InlineProjections(duckdb::unique_ptr<Expression>& key, const LogicalOperator& op, int& budget) {
+  while (key->GetExpressionClass() == duckdb::ExpressionClass::BOUND_COLUMN_REF && budget > 0) {
+    const duckdb::ColumnBinding column = key->Cast<duckdb::BoundColumnRefExpression>().Binding();
+    const LogicalOperator* source = SourceOfColumn(column, op);
+    if (source == nullptr || source->type != LogicalOperatorType::LOGICAL_PROJECTION) return;
+    key = source->expressions[column.column_index.GetIndex()]->Copy();
+    --budget;
+  }
+  duckdb::ExpressionIterator::EnumerateChildren(
+      *key, [&](duckdb::unique_ptr<Expression>& child) { InlineProjections(child, op, budget); });
+}
+
 }  // namespace
 
 std::vector<uint64_t> TableKeys::Hot(const Expressions& keys, LogicalOperator& op) const {
   if (sizes_.EstimatedBytes(op) < static_cast<double>(options_.large_bytes)) return {};
-  const duckdb::LogicalGet* get = nullptr;
   const engine::TableData* table = nullptr;
+  std::vector<std::pair<duckdb::ColumnBinding, duckdb::ResolvedSQLColumnReference>> columns;
+  const auto resolve = [&](const duckdb::BoundColumnRefExpression& reference) {
+    const LogicalOperator* source = SourceOfColumn(reference.Binding(), op);
+    const auto column = source == nullptr ? std::nullopt : ColumnOf(reference, *source);
+    uint64_t number = 0;
+    const engine::TableData* its_table = column ? sizes_.TableOf(*column->get, &number) : nullptr;
+    if (its_table == nullptr || (table != nullptr && its_table != table)) return;
+    table = its_table;
+    if (const tables::Field* field = StoredField(*table, column->name))
+      columns.push_back({reference.Binding(), {{duckdb::Identifier(tables::PhysicalName(*field))}, reference.GetReturnType()}});
+  };
+  duckdb::BoundExpressionSQLExportContext scope;
+  scope.client_context = &context_;
+  scope.discard_optimizer_metadata = true;
+  scope.resolve_binding = [&](const duckdb::ColumnBinding& binding) -> duckdb::optional<duckdb::ResolvedSQLColumnReference> {
+    for (const auto& [known, column] : columns) {
+      if (known == binding) return column;
+    }
+    return {};
+  };
   Keys stored;
   for (const Expression* key : keys) {
-    const auto column = ColumnOf(*key, op);
-    if (!column || (get != nullptr && column->get != get)) return {};
-    get = column->get;
-    uint64_t number = 0;
-    table = sizes_.TableOf(*get, &number);
-    const tables::Field* field = table == nullptr ? nullptr : StoredField(*table, column->name);
-    if (field == nullptr) return {};
-    stored.push_back(FormatSql("CAST({} AS {})", SqlName(tables::PhysicalName(*field)), RawSql(key->GetReturnType().ToString())));
+    auto inlined = key->Copy();
+    int budget = kMaxInlinedColumns;
+    InlineProjections(inlined, op, budget);
+    duckdb::ExpressionIterator::VisitExpression<duckdb::BoundColumnRefExpression>(*inlined, resolve);
+    const auto exported = duckdb::BoundExpressionSQLExporter::Export(*inlined, scope);
+    if (!exported.IsSuccess()) return {};
+    stored.push_back(
+        FormatSql("CAST({} AS {})", RawSql(exported.GetValue()->ToString()), RawSql(key->GetReturnType().ToString())));
   }
+  if (table == nullptr) return {};
   return HotHashes(SampleOf(context_, *table, HashOf(stored)), options_.partitions);
 }
 

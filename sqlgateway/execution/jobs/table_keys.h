@@ -46,7 +46,7 @@ class TableKeys {
   };
   std::optional<TablePartitioning> Colocate(const Side& left, const Side& right);
 
-  // The hashes of those values of `keys`, expressions over what `op` makes, that too many rows have; none if these are not columns of one table.
+  // The hashes of those values of `keys`, expressions over what `op` makes, that too many rows have; none unless these are computed from one table.
   std::vector<uint64_t> Hot(const Expressions& keys, duckdb::LogicalOperator& op) const;
 
  private:

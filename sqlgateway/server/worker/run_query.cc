@@ -31,15 +31,28 @@ class PrefetchedRows final : public engine::Rows {
 
 std::string ModeOf(const Work& work) { return SettingOf(work.state, "tusk.mode").value_or("auto"); }
 
+bool ReadsTooMuchForWorker(const Work& work, const std::string& sql) {
+  if (work.names.bytes() <= work.stages->max_interactive_bytes()) return false;
+  const auto reads = engine::PlanReads(work.engine, sql, work.parameters);
+  return !reads || reads->bytes > work.stages->max_interactive_bytes();
+}
+
 // No rows: the engine has to do it; it will find what is wrong with the query itself, too.
 Result<Running> AsStages(Work& work, const std::string& sql, const std::string& files) {
   if (work.stages == nullptr) return Running{};
   auto rows = work.stages->Run(work, sql, files);
   if (rows.ok()) return Running{std::move(*rows), ExecutionMode::kStages};
   const Code code = rows.status().code();
+  SqlError error = FromStatus(rows.status());
   // A job that the JobTracker refuses, for its queue say, shall not get past it in a worker.
-  if (code == Code::kCancelled || code == Code::kFailedPrecondition || code == Code::kInvalidArgument) return rows.status();
-  work.Notice("the query runs in one worker: " + FromStatus(rows.status()).message);
+  const bool is_refused = code == Code::kCancelled || code == Code::kFailedPrecondition || code == Code::kInvalidArgument;
+  if (is_refused && error.code != sqlstate::kOutOfMemory) return rows.status();
+  if (code != Code::kUnimplemented && ReadsTooMuchForWorker(work, sql)) {
+    if (error.hint.empty())
+      error.hint = "The query is too large for one worker. To run it there anyway, SET tusk.mode = interactive.";
+    return ToStatus(error);
+  }
+  work.Notice("the query runs in one worker: " + error.message);
   return Running{};
 }
 
@@ -54,8 +67,7 @@ ExecutionMode ChooseExecutionMode(const Work& work) {
 ExecutionMode ChooseExecutionMode(const Work& work, const std::string& sql) {
   const ExecutionMode by_tables = ChooseExecutionMode(work);
   if (by_tables == ExecutionMode::kEngine || ModeOf(work) != "auto") return by_tables;
-  const auto reads = engine::PlanReads(work.engine, sql, work.parameters);
-  return reads && reads->bytes <= work.stages->max_interactive_bytes() ? ExecutionMode::kEngine : ExecutionMode::kStages;
+  return ReadsTooMuchForWorker(work, sql) ? ExecutionMode::kStages : ExecutionMode::kEngine;
 }
 
 bool MayRetryAsStages(const Work& work, const Status& failed) {

@@ -39,6 +39,13 @@ void LimitShuffleBuffers(const config::Config& config, mr::JobDescription& job) 
   job.arguments.emplace_back(mr::kMergeBytesArgument, std::to_string(std::min<uint64_t>(config.Get(mr::kMergeBytes), limit / 8)));
 }
 
+// The tasks derive their seeds from this one, so setseed() also makes a job repeatable.
+Result<uint64_t> SeedOfSession(Work& work) {
+  TUSK_ASSIGN(const auto rows, work.engine.RunToEnd("SELECT random()", {}));
+  TUSK_TRY(rows->Next().status());
+  return uint64_t{std::hash<std::string>()(rows->Text(0, 0).value_or(""))};
+}
+
 }  // namespace
 
 uint64_t Stages::max_interactive_bytes() const { return config_.Get(kInteractiveBytes); }
@@ -63,6 +70,8 @@ Result<jobs::BatchOptions> Stages::OptionsOf(const Work& work) {
   options.slots = std::max(options.slots, 1u);
   // The rest of a task's memory is for the shuffle, and for what the engine does not count.
   if (const uint64_t limit = config_.Get(mr::kTaskMemory); limit > 0) options.memory_bytes = limit / 5 * 2;
+  options.partition_bytes = 2 * options.memory_bytes;
+  options.broadcast_bytes = std::min(options.broadcast_bytes, options.memory_bytes / 2);
   options.parameters.assign(work.parameters.begin(), work.parameters.end());
   options.macros = dialect::FunctionsSql();
   options.folder = work.catalog.FolderOf(".query-" + work.id);
@@ -81,20 +90,25 @@ Result<jobs::BatchPlan> Stages::Plan(Work& work, const std::string& sql) {
 Result<std::unique_ptr<engine::Rows>> Stages::Run(Work& work, const std::string& sql, const std::string& files) {
   TUSK_ASSIGN(const std::string binary, FindBatchProgram());
   auto options = OptionsOf(work);
-  if (!options.ok()) return Status(Code::kUnimplemented, options.status().message());
+  if (!options.ok()) return Status(Code::kUnavailable, options.status().message());
   options->files = files;
+  options->on_restart = [&work](const std::string& reason) {
+    work.Notice("the query starts again with another plan: " + reason);
+  };
+  if (sql.find("random(") != std::string::npos) options->draw_seed = [&work] { return SeedOfSession(work); };
   const auto news = [this](const mr::JobStatus& job) {
     const double tasks = job.maps + job.reduces;
     control_.SetProgress(tasks == 0 ? 0. : (job.map_progress * job.maps + job.reduce_progress * job.reduces) / tasks);
   };
   const jobs::RunJob on_cluster = jobs::OnCluster(*client_, binary, JobNameFor(work), news, options->is_stopped);
   bool has_run = false;
-  auto rows = jobs::RunBatch(FilesFor(work), sql, FinderFor(work), *options, [&](mr::JobDescription job) {
-    has_run = true;
-    control_.SetProgress(0.);
-    LimitShuffleBuffers(config_, job);
-    return on_cluster(std::move(job));
-  });
+  auto rows = jobs::RunBatch(FilesFor(work), sql, FinderFor(work), *options,
+                             [&](mr::JobDescription job, const jobs::KeepRunning& keep_running) {
+                               has_run = true;
+                               control_.SetProgress(0.);
+                               LimitShuffleBuffers(config_, job);
+                               return on_cluster(std::move(job), keep_running);
+                             });
   control_.SetProgress(std::nullopt);
   if (rows.ok() || has_run) return rows;
   return Status(Code::kUnimplemented, FromStatus(rows.status()).message);
@@ -110,7 +124,9 @@ Result<std::unique_ptr<engine::Rows>> Stages::RunPlan(Work& work, jobs::BatchPla
 Result<uint32_t> Stages::CountScanTasks(Work& work, uint64_t bytes) {
   TUSK_TRY(FindBatchProgram().status());
   TUSK_ASSIGN(const jobs::BatchOptions options, OptionsOf(work));
-  return jobs::PartitionsFor(bytes, options.partition_bytes, options.slots);
+  // One worker merges the results of all tasks.
+  constexpr uint32_t kMaxMergedResults = 256;
+  return std::min(jobs::PartitionsFor(bytes, options.partition_bytes, options.slots), kMaxMergedResults);
 }
 
 }  // namespace tusk::sql::worker

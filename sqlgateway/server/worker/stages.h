@@ -18,8 +18,7 @@ class Stages {
  public:
   Stages(const config::Config& config, Control& control) : config_(config), control_(control) {}
 
-  // `files`: as in jobs::BatchOptions. kUnimplemented: no job has run, as the query cannot be cut, or means something else outside of the session, or there
-  // is no JobTracker.
+  // `files`: as in jobs::BatchOptions. kUnimplemented: no job has run, as the query cannot be cut, or means something else outside of the session.
   Result<std::unique_ptr<engine::Rows>> Run(Work& work, const std::string& sql, const std::string& files);
   Result<jobs::BatchPlan> Plan(Work& work, const std::string& sql);
   // Runs fragments that the caller has written, and leaves the statement's progress to the caller.

@@ -160,7 +160,6 @@ Result<std::optional<std::vector<std::string>>> Executor::RunAsJob(const std::st
   if (!trackers.ok())
     return trackers.status().WithContext("cannot run the query as a job; SET tusk.mode 'interactive' runs it here");
   TUSK_ASSIGN(const std::string job_directory, NewTemporaryDirectory());
-  TUSK_ASSIGN(const std::string warnings, NewTemporaryDirectory());
 
   std::shared_ptr<jobs::Database> planner;
   TUSK_TRY(Guarded([&] {
@@ -187,12 +186,16 @@ Result<std::optional<std::vector<std::string>>> Executor::RunAsJob(const std::st
   };
   const jobs::RunJob run =
       jobs::OnCluster(*client_, binary, settings_.job_name, report, [this] { return is_interrupted_.load(); });
+  batch.on_restart = [this](const std::string& reason) { options_.report("the job starts again with another plan: " + reason); };
   bool has_run = false;
-  const auto rows = jobs::RunBatch(files_, sql, FinderFor(*planner), batch, [&](mr::JobDescription job) {
-    has_run = true;
-    job.arguments.emplace_back(kWarningsArgument, warnings);
-    return run(std::move(job));
-  });
+  std::string warnings;
+  const auto rows = jobs::RunBatch(files_, sql, FinderFor(*planner), batch,
+                                   [&](mr::JobDescription job, const jobs::KeepRunning& keep_running) -> Status {
+                                     has_run = true;
+                                     TUSK_ASSIGN(warnings, NewTemporaryDirectory());
+                                     job.arguments.emplace_back(kWarningsArgument, warnings);
+                                     return run(std::move(job), keep_running);
+                                   });
   if (!has_run && rows.status().code() == Code::kUnimplemented) {
     options_.report("the query runs in this process instead of a job: " + rows.status().message());
     return std::optional<std::vector<std::string>>();

@@ -164,6 +164,32 @@ def what_has_no_room_goes_on_as_stages(made: LocalCluster, session: psycopg.Conn
     assert rows == [(5, 101 * 10 * 30000 - 1)], rows
 
 
+def a_stage_without_room_is_divided_further(_: LocalCluster, session: psycopg.Connection) -> None:
+    notices: list[str] = []
+    session.add_notice_handler(lambda notice: notices.append(str(notice.message_primary)))
+    # Each of two tasks would hold 580 MB of lists.
+    query = "SELECT sum(cardinality(texts)) FROM (SELECT array_agg(repeat(t, 30)) AS texts FROM large GROUP BY {}) AS q"
+    assert session.execute(query.format("k").encode()).fetchall() == [(1_200_000,)]
+    assert notices and all("another plan" in notice and "out of memory" in notice for notice in notices), notices
+    try:
+        session.execute(query.format("length(t)").encode())
+        raise AssertionError("one group of 1.1 GB has fitted into a task")
+    except psycopg.errors.OutOfMemory as error:
+        assert "mapreduce.task_memory" in str(error), error
+    assert not [notice for notice in notices if "one worker" in notice], notices
+
+
+def setseed_repeats_the_draws_of_a_job(made: LocalCluster, session: psycopg.Connection) -> None:
+    def draw(seed: float) -> object:
+        with session.transaction():
+            session.execute("SELECT setseed(%s)", (seed,))
+            return session.execute("SELECT sum(id) FROM large WHERE random() < 0.1").fetchone()
+
+    before = jobs(made)
+    assert draw(0.5) == draw(0.5) != draw(0.25)
+    assert jobs(made) == before + 3
+
+
 def progress_is_shown_and_a_cancel_heard(made: LocalCluster, session: psycopg.Connection) -> None:
     failure: list[psycopg.Error] = []
 
@@ -293,6 +319,7 @@ def a_table_that_is_dropped_under_a_writer_stays_away(made: LocalCluster, sessio
 CASES = [large_tables_go_to_the_cluster, stages_have_the_types_and_the_time_of_their_session, stages_wait_in_the_queue_of_their_session,
          tables_are_filled_by_tasks, what_has_no_room_goes_on_as_stages, task_hosts_serve_further_queries_of_their_user,
          many_scans_fit_into_a_worker, single_inserts_store_files_of_any_size, an_insert_whose_file_is_refused_commits_nothing,
+         a_stage_without_room_is_divided_further, setseed_repeats_the_draws_of_a_job,
          rewrites_run_as_jobs, progress_is_shown_and_a_cancel_heard, lost_tasks_run_again, a_schema_that_cannot_be_listed_is_not_taken_for_empty,
          a_table_that_is_dropped_under_a_writer_stays_away]  # fmt: skip
 

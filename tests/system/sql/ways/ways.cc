@@ -1,6 +1,7 @@
 // The queries of a folder, each answered in three ways that must agree: by the gateway's engine, as stages of a job, and by plain DuckDB.
 //
 // usage: sql_ways FOLDER [--partitions 0] [--gtest_filter=*q07*]     --partitions: tasks behind each shuffle; 0: 1 to 5, by turns; 6: each of them
+// With TUSK_DYING_TASKS, the path of sql_dying_tasks, the jobs run on a cluster in this process.
 // FOLDER has TABLE.parquet or TABLE/*.parquet, and NAME.sql. A query with the line "-- in order" answers in an order that only equal rows share. A file
 // TABLE/columns.parquet has no rows, but tells the columns of a table that may have no files. A query whose first line is "-- typed" must succeed, and
 // is not given to plain DuckDB. The other two ways get the analyzer's translation of each query. A query with the line
@@ -18,6 +19,7 @@
 
 #include "sqlgateway/language/dialect/system_names.h"
 #include "tests/harness/fake_file_system.h"
+#include "tests/integration/mapreduce/job_cluster.h"
 #include "tests/system/sql/ways/plain_engine.h"
 #include "tests/system/sql/ways/translation.h"
 #include "tests/unit/sqlgateway/jobs/local_job.h"
@@ -50,6 +52,7 @@ struct Way {
   bool copies = false;        // of one side of a join
   bool by_ranges = false;     // of keys, wherever that is possible
   bool all_large = false;     // joins get filters and a look for hot keys, and sorts are divided by ranges
+  bool restarts = false;      // with tiny limits, whenever a measured size suggests another plan
 };
 
 class Ways {
@@ -63,7 +66,8 @@ class Ways {
       if (entry.is_directory()) files.assign(std::filesystem::directory_iterator(entry), {});
       std::vector<std::string> local;
       for (const auto& file : files) {
-        fs_->Put("/" + table + "/" + file.filename().string(), BytesOfFile(file));
+        const Status written = dfs::WriteWholeFile(*fs_, "/" + table + "/" + file.filename().string(), BytesOfFile(file), {});
+        CHECK(written.ok()) << written;
         local.push_back(file);
       }
       tables_.Register(table);
@@ -86,9 +90,17 @@ class Ways {
     options.macros = dialect::FunctionsSql();
     options.planner = &planner_;
     options.split_bytes = 1;
-    options.folder = "/staging/query";
-    LocalJob job(fs_);
-    auto rows = RunBatch(fs_, sql, tables_.find(), options, std::ref(job));
+    options.folder = "/staging/query" + std::to_string(++queries_);
+    options.draw_seed = [&]() -> Result<uint64_t> { return std::hash<std::string>()(query); };
+    if (way.restarts) ForceRestarts(way, options);
+    const RunJob run = cluster_ ? WithDyingTasks() : RunJob(LocalJob(fs_));
+    auto rows = RunBatch(fs_, sql, tables_.find(), options, [&](mr::JobDescription job, const KeepRunning& keep_running) {
+      return run(std::move(job), [&](JobCounters counters) {
+        // A large result would otherwise get thousands of tasks.
+        for (auto& [name, value] : counters) value = std::min(value, 10 * static_cast<int64_t>(options.partition_bytes));
+        return keep_running(counters);
+      });
+    });
     const Lines stages = rows.ok() ? QueryTables::TextOf(**rows, in_order) : Lines{"error: " + FromStatus(rows.status()).message};
     EXPECT_EQ(Difference(interactive, stages), "") << "one engine | stages\n"
                                                    << query << "\n"
@@ -102,10 +114,30 @@ class Ways {
     EXPECT_FALSE(interactive[0].starts_with("error: ")) << interactive[0] << "\n" << query;
   }
 
+  void PrintEvents() const {
+    for (const auto& [event, count] : events_) std::printf("event: %u %s\n", count, event.c_str());
+  }
+
  private:
   static constexpr uint64_t kSmallBytes = 10'000;  // some tables are, some are not
   static constexpr double kAnyOrder = 1e9;         // of a table's files: they are shared out by keys wherever that is possible
 
+  void ForceRestarts(const Way& way, BatchOptions& options) {
+    options.min_gain_bytes = 0;
+    options.slots = way.partitions == 4 ? 2 : way.partitions;
+    options.broadcast_bytes = way.copies ? 500 : 0;
+    if (way.partitions == 2) options.partition_bytes = 3000;
+    options.on_restart = [this](const std::string& reason) {
+      for (const char* kind : {"little enough to broadcast", "too much to broadcast", "will share", "which need", "need only"}) {
+        if (reason.find(kind) != reason.npos) ++events_[std::string("restarts: ") + kind];
+      }
+    };
+  }
+  RunJob WithDyingTasks() {
+    return OnCluster(*client_, dying_tasks_, "a query", [this](const mr::JobStatus& job) {
+      if (job.finished()) events_["failed attempts"] += job.failed_attempts;
+    });
+  }
   static std::string Difference(const Lines& one, const Lines& other) {
     if (one.size() != other.size())
       return std::to_string(one.size() - 1) + " | " + std::to_string(other.size() - 1) + " rows\n" + one.back() + "\n" +
@@ -143,7 +175,15 @@ class Ways {
     }
   }
 
-  const std::shared_ptr<testing::FakeFileSystem> fs_ = std::make_shared<testing::FakeFileSystem>();
+  const char* const dying_tasks_ = std::getenv("TUSK_DYING_TASKS");
+  const std::unique_ptr<mr::JobCluster> cluster_ = dying_tasks_ == nullptr ? nullptr : std::make_unique<mr::JobCluster>();
+  const std::shared_ptr<dfs::FileSystem> fs_ = cluster_
+                                                   ? std::shared_ptr<dfs::FileSystem>(std::shared_ptr<void>(), &cluster_->fs())
+                                                   : std::make_shared<testing::FakeFileSystem>();
+  const std::unique_ptr<mr::JobClient> client_ =
+      cluster_ ? std::move(mr::JobClient::Connect(cluster_->config(), fs_).value()) : nullptr;
+  std::map<std::string, uint32_t> events_;
+  uint64_t queries_ = 0;
   QueryTables tables_{fs_};
   PlainEngine plain_;
   std::shared_ptr<Database> planner_;
@@ -183,12 +223,15 @@ int RunAll(int argc, char** argv) {
                     .small_tables = i % 3 == 0,
                     .copies = (i + partitions) % 2 == 0,
                     .by_ranges = (i / 2 + partitions) % 2 == 0,
-                    .all_large = (i / 4 + partitions) % 3 != 0};
+                    .all_large = (i / 4 + partitions) % 3 != 0,
+                    .restarts = queries[i].parent_path().filename() == "random" && i / 10 % 2 == 0};
       ::testing::RegisterTest("Queries", (queries[i].stem().string() + "_in_" + std::to_string(partitions)).c_str(), nullptr,
                               nullptr, __FILE__, __LINE__, [&ways, sql, way]() -> Query* { return new Query(ways, sql, way); });
     }
   }
-  return RUN_ALL_TESTS();
+  const int code = RUN_ALL_TESTS();
+  ways.PrintEvents();
+  return code;
 }
 
 }  // namespace

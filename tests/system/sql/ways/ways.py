@@ -1,5 +1,6 @@
 """Makes tables and queries, and has sql_ways compare what the three ways answer; see ./run."""
 import argparse
+import collections
 import os
 import pathlib
 import random
@@ -77,19 +78,25 @@ def compare(folder: pathlib.Path, partitions: int) -> tuple[int, int]:
     shards = len(os.sched_getaffinity(0))
     running = []
     for shard in range(shards):
-        environment = dict(os.environ, GTEST_TOTAL_SHARDS=str(shards), GTEST_SHARD_INDEX=str(shard), GTEST_BRIEF="1")
+        environment = dict(os.environ, GTEST_TOTAL_SHARDS=str(shards), GTEST_SHARD_INDEX=str(shard), GTEST_BRIEF="1", GLOG_minloglevel="2")
         output = (folder.parent / f"{folder.name}.{shard}").open("w+")
         running.append((subprocess.Popen([PROGRAM, folder, "--partitions", str(partitions)], env=environment, stdout=output, stderr=output), output))
     passed = failed = 0
+    events: collections.Counter[str] = collections.Counter()
     for process, output in running:
         code = process.wait()
         output.seek(0)
         text = output.read()
+        events.update({event: int(count) for count, event in re.findall(r"^event: (\d+) (.*)", text, re.MULTILINE)})
         failures = len(re.findall(r"^\[  FAILED  \] Queries\.\S+ \(\d+ ms\)$", text, re.MULTILINE))
         passed += int(found[1]) if (found := re.search(r"^\[  PASSED  \] (\d+) test", text, re.MULTILINE)) else 0
         failed += failures or (1 if code != 0 else 0)
         if code != 0:
             print(text if failures else f"{PROGRAM.name} ended with code {code}:\n{text[-3000:]}")
+    if events:
+        print(f"{folder.name}: {dict(sorted(events.items()))}")
+    if "TUSK_DYING_TASKS" in os.environ and passed > 10 and not events["failed attempts"]:
+        raise SystemExit("no task has died")
     return passed, failed
 
 
@@ -99,7 +106,10 @@ def main() -> int:
     parser.add_argument("--queries", type=int, default=500)
     parser.add_argument("--query", type=int, help="only this one of the random ones, with 1 to 5 partitions")
     parser.add_argument("--thorough", action="store_true", help="each query with 1, 2, 3, 4 and 5 partitions, not with one of these numbers; and TPC-H and TPC-DS")
+    parser.add_argument("--kill", action="store_true", help="only the random queries, on a cluster whose tasks spill and die")
     given = parser.parse_args()
+    if given.kill:
+        os.environ["TUSK_DYING_TASKS"] = str(PROGRAM.with_name("sql_dying_tasks"))
     print(f"seed {given.seed}; one query again: tests/system/sql/ways/run --seed {given.seed} --query N", flush=True)
     begun = time.monotonic()
     partitions = 6 if given.thorough or given.query is not None else 0
@@ -107,7 +117,7 @@ def main() -> int:
         work = pathlib.Path(name)
         folders = [work / "random"]
         write_random(folders[0], given.seed, list(range(given.queries)) if given.query is None else [given.query])
-        if given.query is None:
+        if given.query is None and not given.kill:
             folders.append(work / "star_schema")
             write_star_schema(folders[-1], given.seed)
             folders.append(work / "typed")

@@ -24,7 +24,8 @@ TEST(PartitionsFor, GrowWithTheTablesWithinBounds) {
   EXPECT_EQ(PartitionsFor(0, 128, 3), 3u);
   EXPECT_EQ(PartitionsFor(3 * 128, 128, 3), 3u);
   EXPECT_EQ(PartitionsFor(1280, 128, 3), 12u) << "the last turn fills the slots";
-  EXPECT_EQ(PartitionsFor(UINT64_MAX / 2, 128, 3), 256u);
+  EXPECT_EQ(PartitionsFor(0, 128, 4000), 4000u);
+  EXPECT_EQ(PartitionsFor(UINT64_MAX / 2, 128, 3), 10'000u);
 }
 
 TEST(SetLevels, LetsEachFragmentRunRightBeforeItsReader) {

@@ -1,6 +1,7 @@
 // Queries as jobs, against the same queries in one engine. The tasks are those of a cluster, one after the other in this process.
 #include "sqlgateway/execution/jobs/batch.h"
 
+#include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
 #include "common/text/sql_template.h"
@@ -49,6 +50,16 @@ class Batches : public ::testing::Test {
   std::string Explain(const std::string& sql, uint32_t partitions) {
     const auto plan = PlanBatch(fs_, sql, tables_.find(), OptionsFor(partitions));
     return plan.ok() ? PlanText(*plan) : FromStatus(plan.status()).message;
+  }
+  // Compares the rows, and returns the reasons for the restarts.
+  std::string RestartsOf(const std::string& sql, BatchOptions options) {
+    std::string reasons;
+    options.min_gain_bytes = 0;
+    options.on_restart = [&](const std::string& reason) { reasons += reason + ";"; };
+    auto rows = RunBatch(fs_, sql, tables_.find(), options, std::ref(job_));
+    if (!rows.ok()) return reasons + FromStatus(rows.status()).code;
+    EXPECT_EQ(QueryTables::TextOf(**rows, false), tables_.Plain(sql, false)) << sql;
+    return reasons;
   }
   void ExpectSame(const std::string& sql, bool in_order = false) {
     const Lines expected = tables_.Plain(sql, in_order, parameters_);
@@ -218,6 +229,69 @@ TEST_F(Batches, DivideTheRowsOfAHotKeyAmongAllTasks) {
   }
 }
 
+TEST_F(Batches, FindAHotKeyOfAnExpression) {
+  tables_.Make("clicks",
+               {"SELECT i AS id, CASE WHEN i % 2 = 0 THEN 'Name 2' ELSE 'Name ' || i END AS name FROM range(9000) t(i)"});
+  large_bytes_ = 0;
+  const std::string sql =
+      "SELECT k.id, c.id FROM (SELECT id, trim(name) AS name FROM clicks) k LEFT JOIN customers c ON lower(k.name) = c.name";
+  std::string hash = tables_.Plain("SELECT hash('name 2')::VARCHAR", false).back();
+  hash.pop_back();
+  EXPECT_NE(Explain(sql, 3).find(hash), std::string::npos) << Explain(sql, 3);
+  EXPECT_EQ(Batch(sql, 3, false), tables_.Plain(sql, false));
+}
+
+TEST_F(Batches, ChooseAJoinByMeasuredSizes) {
+  copied_bytes_ = 2000;
+  const std::string few =
+      "SELECT a.id, b.price FROM sales a LEFT JOIN (FROM sales WHERE id * id % 4001 = 9) b ON a.id = b.id + 1";
+  EXPECT_THAT(RestartsOf(few, OptionsFor(3)), ::testing::MatchesRegex("[^;]* little enough to broadcast;"));
+  tables_.Make("notes", {"SELECT i AS id, repeat(md5(i::VARCHAR), 100) AS body FROM range(7) t(i)"});
+  const std::string wide = "SELECT max(body || s.id) FROM sales s JOIN notes n ON s.customer = n.id";
+  EXPECT_THAT(RestartsOf(wide, OptionsFor(3)), ::testing::MatchesRegex("[^;]* too much to broadcast;"));
+}
+
+TEST_F(Batches, SplitAPartitionThatIsMeasuredAsHot) {
+  const std::string hot = "(SELECT id, CASE WHEN id % 10 = 0 THEN id WHEN id % 10 > 1 THEN 2 END AS k FROM sales) s";
+  for (const std::string kind : {"INNER", "LEFT", "SEMI", "ANTI", "RIGHT", "FULL"}) {
+    BatchOptions options = OptionsFor(5);
+    options.slots = 5;
+    const std::string reasons = RestartsOf("FROM " + hot + " " + kind + " JOIN sales b ON s.k = b.id", options);
+    EXPECT_THAT(reasons, ::testing::MatchesRegex(kind == "RIGHT" || kind == "FULL" ? "" : "[^;]* all tasks will share;")) << kind;
+  }
+}
+
+TEST_F(Batches, SizeShufflesByMeasuredBytes) {
+  const std::string sql = "SELECT id // 2, max(item) FROM sales GROUP BY 1";
+  EXPECT_EQ(RestartsOf(sql, OptionsFor(12)), "its shuffles need only 3 tasks instead of 12;");
+  BatchOptions options = OptionsFor(2);
+  options.partition_bytes = 2000;
+  EXPECT_THAT(RestartsOf(sql, options), ::testing::MatchesRegex("[^;]* which need [0-9]+ tasks;"));
+}
+
+TEST_F(Batches, ShuffleToMoreTasksThanFullChunksWouldFit) {
+  const std::string sql = "SELECT *, count(*) OVER (PARTITION BY customer // 6) FROM sales";
+  EXPECT_TRUE(Batch(sql, 400, false) == tables_.Plain(sql, false));
+}
+
+TEST_F(Batches, DrawEachRandomValueOnce) {
+  large_bytes_ = 0;
+  const std::string half = "(SELECT id, random() AS r FROM sales WHERE random() < 0.5)";
+  for (const std::string& sql :
+       {"SELECT count(*) BETWEEN 1700 AND 2300 AND count(DISTINCT r) = count(*) FROM " + half,
+        "SELECT count(*) BETWEEN 1700 AND 2300 FROM " + half + " JOIN sales USING (id)",
+        "SELECT min(n) = 4 AND max(d) = 1 FROM (SELECT count(*) AS n, count(DISTINCT r) AS d FROM " + half +
+            " h JOIN sales s ON h.id = s.id // 4 GROUP BY h.id)",
+        "SELECT count(*) = 10 FROM (SELECT DISTINCT k FROM (SELECT floor(r * 10) AS k FROM " + half + "))",
+        "SELECT max(n) = count(*) AND arg_max(r, n) = max(r) FROM (SELECT r, rank() OVER (ORDER BY r) AS n FROM " + half + ")",
+        "WITH w AS " + half + " SELECT count(*) = 0 FROM (FROM w EXCEPT FROM w)"}) {
+    EXPECT_EQ(Batch(sql, 3, false).back(), "t|") << sql << "\n" << Explain(sql, 3);
+    EXPECT_EQ(Explain(sql, 3).find("not distributed"), std::string::npos) << Explain(sql, 3);
+  }
+  for (const char* sql : {"SELECT uuid() FROM sales", "SELECT count(*) FROM sales GROUP BY floor(random() * 9)"})
+    EXPECT_EQ(PlanBatch(fs_, sql, tables_.find(), OptionsFor(3)).status().code(), Code::kUnimplemented) << sql;
+}
+
 TEST_F(Batches, AddFloatsToTheLastBitAsOneEngineDoes) {
   ExpectSame("SELECT customer, sum(sin(id) * 10e0 ** (id % 12)), avg(1e0 / (id + 1)) FROM sales GROUP BY customer");
 }
@@ -373,11 +447,11 @@ TEST_F(Batches, SampleEachSplitIndependently) {
 
 TEST_F(Batches, DrawTheSameSampleInEachAttemptButNotInEachQuery) {
   const std::string sql = "SELECT id FROM sales TABLESAMPLE bernoulli(50%)";
-  const RunJob run_twice = [&](mr::JobDescription job) {
-    EXPECT_TRUE(job_(job).ok());
+  const RunJob run_twice = [&](mr::JobDescription job, const KeepRunning& keep_running) {
+    EXPECT_TRUE(job_(job, keep_running).ok());
     const auto first = dfs::ReadWholeFile(*fs_, fs_->List(job.output).value().back().path, 1 << 20).value();
     job.output += "-again";
-    Status done = job_(job);
+    Status done = job_(job, keep_running);
     EXPECT_GT(first.size(), 1000u);
     EXPECT_TRUE(first == dfs::ReadWholeFile(*fs_, fs_->List(job.output).value().back().path, 1 << 20).value());
     return done;

@@ -15,7 +15,7 @@ class LocalJob {
  public:
   explicit LocalJob(std::shared_ptr<dfs::FileSystem> files) : files_(std::move(files)) {}
 
-  Status operator()(const mr::JobDescription& job) {
+  Status operator()(const mr::JobDescription& job, const KeepRunning& keep_running) {
     const auto stages = mr::JobStages::Of(job, BatchStages());
     if (!stages.ok()) return stages.status();
     mr::LocalOptions local;
@@ -23,8 +23,16 @@ class LocalJob {
     local.disk = disk_.get();
     local.directory = "/tasks";
     auto counters = mr::RunLocally(*stages, job, local);
-    if (counters.ok()) sent_bytes = (*counters)["MAP_OUTPUT_BYTES"];
-    return counters.status();
+    if (!counters.ok()) return counters.status();
+    sent_bytes = (*counters)["MAP_OUTPUT_BYTES"];
+    // The counters are reported as if one fragment had finished after another.
+    const JobCounters all(counters->begin(), counters->end());
+    JobCounters finished;
+    for (uint32_t fragment = 0; fragment < counters->size(); ++fragment) {
+      finished.merge(StageCounters(fragment, ReadStageCounters(fragment, all)));
+      if (!keep_running(finished)) return Cancelled("the job was killed");
+    }
+    return OkStatus();
   }
 
   int64_t sent_bytes = 0;  // between the tasks of the last job
