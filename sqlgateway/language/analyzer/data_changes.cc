@@ -53,7 +53,13 @@ Result<Value> AssignedField(Scope& scope, const PgQuery__MultiAssignRef& several
   Scope inner = scope.Nested();
   TUSK_ASSIGN(Select query, AnalyzeQuery(inner, *source.sub_link->subselect));
   if (query.targets.size() != width) return mismatch();
+  const bool has_independent_targets = !query.has_fixed_targets && !IsVolatile({query.head + query.tail});
   const Select rows = Wrapped(inner, std::move(query));
+  if (width > 1 && IsVolatile({rows.tail}) && !has_independent_targets) {
+    return Unsupported(scope,
+                       "assigning several columns from a subquery whose rows depend on a volatile function is not supported",
+                       source.sub_link->location, "Compute the values in the FROM clause of the UPDATE.");
+  }
   const Value& value = rows.targets[index].value;
   return AssignedValue(scope, Renamed(value, "(SELECT " + value.sql + rows.tail + ")"), column, false);
 }

@@ -1,3 +1,5 @@
+#include <algorithm>
+
 #include "common/base/try.h"
 #include "common/text/sql_template.h"
 #include "sqlgateway/server/worker/authorize.h"
@@ -9,21 +11,45 @@ namespace {
 
 using MergeKind = dialect::MergeAction::Kind;
 
-// The first action whose condition holds decides: CASE WHEN c1 THEN v1 WHEN c2 THEN v2 ... ELSE otherwise END.
-std::string Choose(const std::vector<const dialect::MergeAction*>& actions,
-                   const std::function<std::string(const dialect::MergeAction&)>& value, const std::string& otherwise) {
-  std::string text = "CASE";
-  for (const dialect::MergeAction* action : actions) {
-    text += " WHEN " + (action->condition.empty() ? "true" : "(" + action->condition + ")") + " THEN " + value(*action);
+char ChangeKindOf(const dialect::MergeAction& action) {
+  switch (action.kind) {
+    case MergeKind::kUpdate: return kUpdated;
+    case MergeKind::kDelete: return kDeleted;
+    case MergeKind::kInsert: return kInserted;
+    default: return kKept;
   }
-  return actions.empty() ? otherwise : text + " ELSE " + otherwise + " END";
+}
+
+// Returns a struct with the kind of the change, and the columns after it as v0, v1 ... `alias` is that of the old row.
+std::string RowAfterAction(const std::vector<tables::Field>& fields, const dialect::MergeAction& action,
+                           const std::string& alias) {
+  std::string list = FormatSql("kind := {}", SqlString(std::string(1, ChangeKindOf(action))));
+  for (size_t i = 0; i < fields.size(); ++i) {
+    std::string value = action.matched ? FormatSql("{}.{}", RawSql(alias), SqlName(fields[i].name)) : "NULL";
+    if (action.kind == MergeKind::kInsert) value = warehouse::DefaultOf(fields[i]);
+    const auto assigned = std::ranges::find(action.assignments, fields[i].name, &dialect::Assignment::column);
+    if (assigned != action.assignments.end()) value = assigned->sql;
+    list += FormatSql(", v{} := {}", i, RawSql(AsTypeOfColumn(fields[i], FormatSql("({})", RawSql(value)))));
+  }
+  return FormatSql("struct_pack({})", RawSql(list));
+}
+
+// The first action whose condition holds decides. It yields the whole row, so that a volatile condition is evaluated once.
+std::string ChooseRow(const std::vector<tables::Field>& fields, const std::vector<dialect::MergeAction>& actions, bool matched,
+                      const std::string& alias) {
+  std::string branches, otherwise = RowAfterAction(fields, {matched, "", MergeKind::kNothing, {}}, alias);
+  for (const dialect::MergeAction& action : actions) {
+    if (action.matched != matched) continue;
+    const std::string row = RowAfterAction(fields, action, alias);
+    branches += FormatSql(" WHEN ({}) THEN {}", RawSql(action.condition.empty() ? "true" : action.condition), RawSql(row));
+  }
+  return branches.empty() ? otherwise : FormatSql("CASE{} ELSE {} END", RawSql(branches), RawSql(otherwise));
 }
 
 Result<std::string> QueryOfMerge(Work& work, const warehouse::Target& target, const dialect::Merge& merge) {
   const auto& fields = target.snapshot->metadata.fields;
   const std::string alias = text::QuoteSqlName(merge.alias.empty() ? merge.table.name : merge.alias);
   std::vector<dialect::MergeAction> actions = merge.actions;
-  std::vector<const dialect::MergeAction*> matched, unmatched;
   for (dialect::MergeAction& action : actions) {
     std::vector<std::string> columns;
     for (size_t i = 0; i < action.assignments.size(); ++i) {
@@ -32,39 +58,19 @@ Result<std::string> QueryOfMerge(Work& work, const warehouse::Target& target, co
       columns.push_back(action.assignments[i].column);
     }
     if (!columns.empty()) TUSK_TRY(warehouse::PlacesOf(target, columns).status());
-    (action.matched ? matched : unmatched).push_back(&action);
   }
-  const auto kind_of = [](const dialect::MergeAction& action) -> std::string {
-    switch (action.kind) {
-      case MergeKind::kUpdate: return "'u'";
-      case MergeKind::kDelete: return "'d'";
-      case MergeKind::kInsert: return "'i'";
-      default: return "'n'";
-    }
-  };
-  // A column's value after an action.
-  const auto value_of = [&](const tables::Field& field, const std::string& otherwise) {
-    return [&field, otherwise](const dialect::MergeAction& action) {
-      for (const auto& [column, sql] : action.assignments) {
-        if (column == field.name) return "(" + sql + ")";
-      }
-      return action.kind == MergeKind::kInsert ? "(" + warehouse::DefaultOf(field) + ")" : otherwise;
-    };
-  };
-  std::string changed = PlaceOf(alias) + ", " + Choose(matched, kind_of, "'n'") + " AS " + std::string(kKind);
-  std::string added = "NULL AS " + std::string(kFile) + ", NULL AS " + std::string(kRow) + ", " +
-                      Choose(unmatched, kind_of, "'n'") + " AS " + std::string(kKind);
-  for (const tables::Field& field : fields) {
-    const std::string old = FormatSql("{}.{}", RawSql(alias), SqlName(field.name));
-    changed += ", " + AsColumn(field, Choose(matched, value_of(field, old), old));
-    added += ", " + AsColumn(field, Choose(unmatched, value_of(field, "NULL"), "NULL"));
+  const SqlArgument rows = RawSql(warehouse::RowSource(work, target) + " AS " + alias);
+  const SqlArgument source = RawSql(merge.source), condition = RawSql(merge.condition);
+  std::string chosen = FormatSql("SELECT {}, {} AS chosen FROM {} JOIN {} ON {}", RawSql(PlaceOf(alias)),
+                                 RawSql(ChooseRow(fields, actions, true, alias)), rows, source, condition);
+  if (!std::ranges::all_of(actions, &dialect::MergeAction::matched)) {
+    chosen += FormatSql(" UNION ALL SELECT NULL, NULL, {} FROM {} WHERE NOT EXISTS (SELECT 1 FROM {} WHERE {})",
+                        RawSql(ChooseRow(fields, actions, false, alias)), source, rows, condition);
   }
-  const std::string rows = warehouse::RowSource(work, target) + " AS " + alias;
-  std::string select = merge.with + " SELECT " + changed + " FROM " + rows + " JOIN " + merge.source + " ON " + merge.condition;
-  if (!unmatched.empty())
-    select += " UNION ALL SELECT " + added + " FROM " + merge.source + " WHERE NOT EXISTS (SELECT 1 FROM " + rows + " WHERE " +
-              merge.condition + ")";
-  return select;
+  std::string list = FormatSql("{}, {}, struct_extract(q.chosen, 'kind') AS {}", SqlName(kFile), SqlName(kRow), SqlName(kKind));
+  for (size_t i = 0; i < fields.size(); ++i)
+    list += ", " + AsColumn(fields[i], FormatSql("struct_extract(q.chosen, {})", SqlString("v" + std::to_string(i))));
+  return FormatSql("{} SELECT {} FROM ({}) AS q", RawSql(merge.with), RawSql(list), RawSql(chosen));
 }
 
 }  // namespace
