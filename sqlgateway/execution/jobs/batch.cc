@@ -303,6 +303,7 @@ BatchOptions OptionsAfter(const PlanFeedback& feedback, BatchOptions options) {
   if (feedback.partitions > 0) options.partitions = feedback.partitions;
   for (uint32_t i = 0; i < feedback.memory_failures; ++i) {
     options.split_bytes = std::max<uint64_t>(options.split_bytes / kMemoryRetryFactor, 1);
+    options.small_bytes /= kMemoryRetryFactor;
     options.broadcast_bytes /= kMemoryRetryFactor;
   }
   return options;
@@ -328,8 +329,12 @@ Result<std::unique_ptr<engine::Rows>> RunBatch(std::shared_ptr<dfs::FileSystem> 
       verdict = replanner.Review(counters);
       return verdict.ok() && !verdict->has_value();
     };
-    TUSK_ASSIGN(auto rows, RunPlanned(files, std::move(planned), now, run, keep_running));
-    if (rows) return rows;
+    auto rows = RunPlanned(files, std::move(planned), now, run, keep_running);
+    if (!rows.ok() && FromStatus(rows.status()).code == sqlstate::kOutOfMemory) {
+      verdict = replanner.AfterMemoryFailure(FromStatus(rows.status()).message);
+    } else if (!rows.ok() || *rows != nullptr) {
+      return rows;
+    }
     TUSK_TRY(verdict.status());
     feedback = std::move(**verdict);
     if (options.on_restart) options.on_restart(feedback.reason);

@@ -43,6 +43,9 @@ RunJob OnCluster(mr::JobClient& client, std::string binary, std::string name, st
       engine::rounded_value_count += static_cast<uint64_t>(rounded->second);
     if (status.state == mr::JobState::kSucceeded) return OkStatus();
     if (status.state == mr::JobState::kKilled) return Status(Code::kCancelled, id + ", which ran the query, was killed");
+    // The report of a task that exceeded its limit names the setting.
+    if (status.failure.find("mapreduce.task_memory") != std::string::npos)
+      return Refuse(sqlstate::kOutOfMemory, "a task of " + id + " has run out of memory");
     return Aborted(id + ", which ran the query, failed: " + status.failure);
   };
 }

@@ -18,12 +18,11 @@ using duckdb::idx_t;
 namespace {
 
 // A chunk is sent when it reaches its share of all buffers, within these limits, or 2,048 rows.
-constexpr size_t kAllBufferBytes = 32 << 20, kMinFullChunkBytes = 4 << 10, kMaxFullChunkBytes = 1 << 20;
+constexpr size_t kMinFullChunkBytes = 4 << 10, kMaxFullChunkBytes = 1 << 20;
 
-size_t RowsOfFullChunk(size_t columns, size_t buffers) {
+size_t RowsOfFullChunk(size_t columns, size_t buffer_bytes) {
   constexpr size_t kValueBytes = 16, kMinRows = 32;
-  return std::clamp<size_t>(kAllBufferBytes / buffers / (std::max<size_t>(columns, 1) * kValueBytes), kMinRows,
-                            STANDARD_VECTOR_SIZE);
+  return std::clamp<size_t>(buffer_bytes / (std::max<size_t>(columns, 1) * kValueBytes), kMinRows, STANDARD_VECTOR_SIZE);
 }
 
 size_t EstimateValueBytes(const duckdb::RecursiveUnifiedVectorFormat& column, idx_t row) {
@@ -100,7 +99,7 @@ Status SendError(const BatchPlan& plan, uint32_t level, uint32_t task, const Sta
 }
 
 ChunkSender::ChunkSender(const BatchPlan& plan, uint32_t fragment, uint32_t task, duckdb::vector<duckdb::LogicalType> types,
-                         EmitChunk emit)
+                         size_t memory_bytes, EmitChunk emit)
     : exchange_kind_(plan.fragments[fragment].exchange_kind),
       partitions_(exchange_kind_ == ExchangeKind::kGather ? 1 : plan.TasksOf(plan.fragments[fragment].level + 1)),
       fragment_(fragment),
@@ -110,6 +109,7 @@ ChunkSender::ChunkSender(const BatchPlan& plan, uint32_t fragment, uint32_t task
       turn_(task),
       numbers_(partitions_, 0),
       buffers_(exchange_kind_ == ExchangeKind::kRepartition ? partitions_ : 1),
+      buffer_bytes_(memory_bytes / buffers_.size()),
       sent_bytes_(buffers_.size(), 0) {
   if (exchange_kind_ == ExchangeKind::kRepartition) types_.pop_back();
   if (task_ > 0) return;
@@ -134,8 +134,8 @@ void ChunkSender::Flush(uint32_t buffer) {
 }
 
 void ChunkSender::Append(uint32_t buffer, DataChunk& columns, const std::vector<size_t>& bytes) {
-  const size_t full_rows = RowsOfFullChunk(types_.size(), buffers_.size());
-  const size_t full_bytes = std::clamp(kAllBufferBytes / buffers_.size(), kMinFullChunkBytes, kMaxFullChunkBytes);
+  const size_t full_rows = RowsOfFullChunk(types_.size(), buffer_bytes_);
+  const size_t full_bytes = std::clamp(buffer_bytes_, kMinFullChunkBytes, kMaxFullChunkBytes);
   Buffer& waiting = buffers_[buffer];
   std::vector<duckdb::sel_t>& rows = waiting.selected;
   if (!waiting.rows) {

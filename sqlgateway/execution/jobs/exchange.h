@@ -39,8 +39,9 @@ Status SendError(const BatchPlan& plan, uint32_t level, uint32_t task, const Sta
 // Sends the rows of a fragment's task to those who read them.
 class ChunkSender {
  public:
-  // `types`: the query's; with ExchangeKind::kRepartition the last column is the partition.
-  ChunkSender(const BatchPlan& plan, uint32_t fragment, uint32_t task, duckdb::vector<duckdb::LogicalType> types, EmitChunk emit);
+  // `types`: the query's; with ExchangeKind::kRepartition the last column is the partition. `memory_bytes` is for all buffers.
+  ChunkSender(const BatchPlan& plan, uint32_t fragment, uint32_t task, duckdb::vector<duckdb::LogicalType> types,
+              size_t memory_bytes, EmitChunk emit);
   void Send(duckdb::DataChunk& chunk);
   void Finish();
   // Returns the bytes for each partition, or one number if all readers get the same rows.
@@ -66,6 +67,7 @@ class ChunkSender {
   uint64_t turn_;                  // of the next row for any task
   std::vector<uint32_t> numbers_;  // of the next chunk for each
   std::vector<Buffer> buffers_;    // kRepartition: one for each partition; otherwise one for all
+  const size_t buffer_bytes_;
   std::vector<uint64_t> sent_bytes_;
 };
 

@@ -158,7 +158,7 @@ Status FragmentRunner::Run(uint32_t fragment, uint32_t task, const TaskSplits& s
     auto begun = database.connection().Submit(what.files.empty() ? sql : CopyText(sql, what.files, attempt));
     begun->ThrowIfError();
     duckdb::QueryResultStream<> rows(std::move(begun));
-    ChunkSender sender(plan_, fragment, task, rows.GetTypes(), emit);
+    ChunkSender sender(plan_, fragment, task, rows.GetTypes(), options_.memory_bytes / 16, emit);
     while (auto chunk = rows.Fetch()) {
       if (chunk->size() == 0) break;
       sender.Send(*chunk);

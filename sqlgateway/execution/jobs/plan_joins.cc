@@ -131,12 +131,14 @@ JoinSkew Fragmenter::FindSkew(LogicalOperator& join, const std::array<Expression
   if (options_.partitions == 1) return {};
   const auto& measured = options_.feedback.hot_partitions;
   const auto is_measured = [&](size_t side) { return measured.contains(sizes_.NumberOf(*join.children[side])); };
-  JoinSkew skew{.side = is_measured(1 - larger) ? 1 - larger : larger};
-  if (!CanDivideSide(join.Cast<duckdb::LogicalComparisonJoin>().join_type, skew.side)) return {};
-  LogicalOperator& input = *join.children[skew.side];
-  skew.hashes = table_keys_.Hot(keys[skew.side], input);
-  if (is_measured(skew.side)) skew.partitions = measured.at(sizes_.NumberOf(input));
-  return skew;
+  const size_t first = is_measured(1 - larger) ? 1 - larger : larger;
+  for (const size_t side : {first, 1 - first}) {
+    if (!CanDivideSide(join.Cast<duckdb::LogicalComparisonJoin>().join_type, side)) continue;
+    JoinSkew skew{side, table_keys_.Hot(keys[side], *join.children[side])};
+    if (is_measured(side)) skew.partitions = measured.at(sizes_.NumberOf(*join.children[side]));
+    if (!skew.empty()) return skew;
+  }
+  return {};
 }
 
 JoinInput Fragmenter::DescribeJoinInput(LogicalOperator& input) const {

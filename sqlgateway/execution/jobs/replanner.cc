@@ -66,11 +66,11 @@ std::optional<Replanner::Change> Replanner::ChangeJoin(uint32_t fragment) const 
 }
 
 // The job ends no sooner than its largest task. Splitting a partition costs a copy of its partners for each task.
-std::optional<Replanner::Change> Replanner::SplitHotPartitions(uint32_t fragment) const {
+std::optional<Replanner::Change> Replanner::SplitHotPartitions(uint32_t fragment, uint32_t shares) const {
   const Stage& stage = stages_[fragment];
   if (!stage.fragment.join_input || !stage.fragment.join_input->can_split) return std::nullopt;
   const JoinInput& input = *stage.fragment.join_input;
-  const double even_share = stage.ProjectedBytes() / std::min(partitions_, limits_.slots);
+  const double even_share = stage.ProjectedBytes() / shares;
   std::set<uint32_t> hot;
   double largest = 0;
   for (const auto& [partition, bytes] : stage.output.hot_partitions) {
@@ -136,10 +136,7 @@ PlanFeedback Replanner::FeedbackWith(const Change& change) const {
   return feedback;
 }
 
-Result<std::optional<PlanFeedback>> Replanner::AfterMemoryFailure(uint32_t fragment) const {
-  const Fragment& failed = stages_[fragment].fragment;
-  const std::string reason = "a task of stage x" + std::to_string(fragment) + " has run out of memory";
-  const bool is_divisible = failed.tasks > 1 || !failed.divided.empty() || partitions_ == 1;
+Result<std::optional<PlanFeedback>> Replanner::AfterMemoryFailure(const std::string& reason, bool is_divisible) const {
   if (!is_divisible || earlier_.memory_failures >= kMaxMemoryRetries) {
     return Refuse(sqlstate::kOutOfMemory, reason + ", and dividing the stage further does not help",
                   "Raise mapreduce.task_memory, or avoid aggregates that hold all values of a large group, such as string_agg.");
@@ -149,13 +146,25 @@ Result<std::optional<PlanFeedback>> Replanner::AfterMemoryFailure(uint32_t fragm
   return std::optional(std::move(feedback));
 }
 
+// More partitions do not help a task that has run out of memory because of one key.
+Result<std::optional<PlanFeedback>> Replanner::RelieveStage(uint32_t fragment) const {
+  const Fragment& failed = stages_[fragment].fragment;
+  for (const uint32_t input : failed.inputs) {
+    if (!stages_[input].IsMeasured() || earlier_.restarts >= kMaxRestarts) continue;
+    if (const auto split = SplitHotPartitions(input, partitions_)) return std::optional(FeedbackWith(*split));
+  }
+  return AfterMemoryFailure("a task of stage x" + std::to_string(fragment) + " has run out of memory",
+                            failed.tasks > 1 || !failed.divided.empty() || partitions_ == 1);
+}
+
 Result<std::optional<PlanFeedback>> Replanner::Review(const JobCounters& counters) {
   for (uint32_t i = 0; i < stages_.size(); ++i) stages_[i].output = ReadStageCounters(i, counters);
   std::optional<Change> best = MergePartitions();
   for (uint32_t i = 0; i < stages_.size(); ++i) {
-    if (stages_[i].output.is_out_of_memory) return AfterMemoryFailure(i);
+    if (stages_[i].output.is_out_of_memory) return RelieveStage(i);
     if (!stages_[i].IsMeasured() || stages_[stages_[i].reader].done() >= 1) continue;
-    for (const std::optional<Change>& change : {ChangeJoin(i), SplitHotPartitions(i), AddPartitions(i)}) {
+    for (const std::optional<Change>& change :
+         {ChangeJoin(i), SplitHotPartitions(i, std::min(partitions_, limits_.slots)), AddPartitions(i)}) {
       if (change && (!best || change->gain > best->gain)) best = change;
     }
   }

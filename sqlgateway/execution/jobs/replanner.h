@@ -49,6 +49,8 @@ class Replanner {
 
   // Returns nothing if the job should go on, and an error if it is out of memory and no other plan would help.
   Result<std::optional<PlanFeedback>> Review(const JobCounters& counters);
+  // The same for a job that has failed for lack of memory.
+  Result<std::optional<PlanFeedback>> AfterMemoryFailure(const std::string& reason, bool is_divisible = true) const;
 
  private:
   struct Stage {
@@ -74,10 +76,11 @@ class Replanner {
   double Remaining(const Stage& stage) const;
   double SpentBytes() const;
   std::optional<Change> ChangeJoin(uint32_t fragment) const;
-  std::optional<Change> SplitHotPartitions(uint32_t fragment) const;
+  // A partition is hot if it has more than one of so many `shares` of the stage.
+  std::optional<Change> SplitHotPartitions(uint32_t fragment, uint32_t shares) const;
   std::optional<Change> AddPartitions(uint32_t fragment) const;
   std::optional<Change> MergePartitions() const;
-  Result<std::optional<PlanFeedback>> AfterMemoryFailure(uint32_t fragment) const;
+  Result<std::optional<PlanFeedback>> RelieveStage(uint32_t fragment) const;
   PlanFeedback FeedbackWith(const Change& change) const;
 
   const uint32_t partitions_;

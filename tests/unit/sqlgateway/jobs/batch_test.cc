@@ -241,6 +241,13 @@ TEST_F(Batches, FindAHotKeyOfAnExpression) {
   EXPECT_EQ(Batch(sql, 3, false), tables_.Plain(sql, false));
 }
 
+TEST_F(Batches, FindAHotKeyOfTheSmallerInput) {
+  large_bytes_ = 0;
+  const std::string sql = "SELECT a.customer, b.* FROM sales a LEFT JOIN sales b ON a.customer // 6 = b.id";
+  EXPECT_NE(Explain(sql, 3).find(std::to_string(kEveryTask)), std::string::npos) << Explain(sql, 3);
+  EXPECT_TRUE(Batch(sql, 3, false) == tables_.Plain(sql, false));
+}
+
 TEST_F(Batches, ChooseAJoinByMeasuredSizes) {
   copied_bytes_ = 2000;
   const std::string few =
@@ -267,6 +274,16 @@ TEST_F(Batches, SizeShufflesByMeasuredBytes) {
   BatchOptions options = OptionsFor(2);
   options.partition_bytes = 2000;
   EXPECT_THAT(RestartsOf(sql, options), ::testing::MatchesRegex("[^;]* which need [0-9]+ tasks;"));
+}
+
+TEST_F(Batches, StartAgainWithMoreTasksIfTheirJobFailsForLackOfMemory) {
+  const std::string sql = "SELECT customer, sum(price) FROM sales GROUP BY 1";
+  auto rows =
+      RunBatch(fs_, sql, tables_.find(), OptionsFor(2), [&](const mr::JobDescription& job, const KeepRunning& keep_running) {
+        return job.reducers < 8 ? Refuse(sqlstate::kOutOfMemory, "a task was killed") : job_(job, keep_running);
+      });
+  ASSERT_TRUE(rows.ok()) << rows.status();
+  EXPECT_EQ(QueryTables::TextOf(**rows, false), tables_.Plain(sql, false));
 }
 
 TEST_F(Batches, ShuffleToMoreTasksThanFullChunksWouldFit) {

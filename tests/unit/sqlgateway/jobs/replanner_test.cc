@@ -78,6 +78,12 @@ TEST_F(Replanning, DividesAStageThatIsOutOfMemoryTwice) {
   EXPECT_EQ(FromStatus(Review(outputs).status()).code, sqlstate::kOutOfMemory);
 }
 
+TEST_F(Replanning, SplitsAHotPartitionThatDoesNotFit) {
+  const PlanFeedback feedback = Review({{4000, 1000 * kGiB, {{5, 4 * kGiB}}}, {}, {.is_out_of_memory = true}}).value().value();
+  EXPECT_EQ(feedback.hot_partitions.at(7), std::set<uint32_t>{5});
+  EXPECT_EQ(feedback.partitions, 0u);
+}
+
 TEST(OutputOfTask, NamesPartitionsWithMoreThanTwiceTheirShare) {
   EXPECT_EQ(OutputOfTask({10, 70, 10, 10}, true).hot_partitions, (std::map<uint32_t, uint64_t>{{1, 70}}));
   EXPECT_TRUE(OutputOfTask({20, 40, 20, 20}, true).hot_partitions.empty());
