@@ -29,11 +29,25 @@ bool HasConstantFilter(const duckdb::LogicalGet& get) {
   return false;
 }
 
-// Some of the rows of one table. What is more than that would cost too much if it were made twice.
+// Some of the rows of one table.
 bool IsPartOfTable(const LogicalOperator& op, bool is_filtered = false) {
   if (op.type == LogicalOperatorType::LOGICAL_GET) return is_filtered || HasConstantFilter(op.Cast<duckdb::LogicalGet>());
   if (op.type == LogicalOperatorType::LOGICAL_FILTER) return IsPartOfTable(*op.children[0], true);
   return op.type == LogicalOperatorType::LOGICAL_PROJECTION && IsPartOfTable(*op.children[0], is_filtered);
+}
+
+bool FiltersSomeTable(const LogicalOperator& op) {
+  return IsPartOfTable(op) || std::ranges::any_of(op.children, [](const auto& child) { return FiltersSomeTable(*child); });
+}
+
+// Returns whether the operators only scan, filter and join, and so give the same rows each time. It counts `joins_left` down.
+bool IsPlainJoin(const LogicalOperator& op, int& joins_left) {
+  using enum LogicalOperatorType;
+  if (op.type == LOGICAL_GET) return op.children.empty();
+  if (op.type == LOGICAL_COMPARISON_JOIN) --joins_left;
+  const bool is_plain = op.type == LOGICAL_COMPARISON_JOIN || op.type == LOGICAL_FILTER || op.type == LOGICAL_PROJECTION;
+  return is_plain && joins_left >= 0 &&
+         std::ranges::all_of(op.children, [&](const auto& child) { return IsPlainJoin(*child, joins_left); });
 }
 
 }  // namespace
@@ -111,6 +125,15 @@ bool PlanSizes::IsWorthBroadcasting(LogicalOperator& op, LogicalOperator& other,
   return IsBroadcastCheaper(bytes, (may_stay ? 0 : bytes) + EstimatedBytes(other), options_.partitions, options_.broadcast_bytes);
 }
 
+uint64_t PlanSizes::ScannedBytes(const LogicalOperator& op) const {
+  uint64_t number = 0;
+  const engine::TableData* table =
+      op.type == LogicalOperatorType::LOGICAL_GET ? TableOf(op.Cast<duckdb::LogicalGet>(), &number) : nullptr;
+  uint64_t bytes = table == nullptr ? 0 : BytesOf(*table);
+  for (const auto& child : op.children) bytes += ScannedBytes(*child);
+  return bytes;
+}
+
 bool PlanSizes::IsWorthFilter(LogicalOperator& op, LogicalOperator& sent) const {
   const uint64_t keys = op.EstimateCardinality(context_);
   // A second reading would draw other rows.
@@ -118,7 +141,9 @@ bool PlanSizes::IsWorthFilter(LogicalOperator& op, LogicalOperator& sent) const 
   // One task writes a copy of the filter for each partition.
   constexpr uint64_t kMaxCopiedWords = 256 * kFilterWords;
   if (std::min(keys, kFilterWords) * options_.partitions > kMaxCopiedWords) return false;
-  return IsPartOfTable(op) && keys <= kMaxFilteredKeys && keys <= sent.EstimateCardinality(context_) &&
+  int joins_left = 3;
+  const bool is_cheap_join = IsPlainJoin(op, joins_left) && FiltersSomeTable(op) && 3 * ScannedBytes(op) <= ScannedBytes(sent);
+  return (IsPartOfTable(op) || is_cheap_join) && keys <= kMaxFilteredKeys && keys <= sent.EstimateCardinality(context_) &&
          EstimatedBytes(sent) >= static_cast<double>(options_.large_bytes);
 }
 

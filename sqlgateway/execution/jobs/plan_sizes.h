@@ -44,6 +44,7 @@ class PlanSizes {
   double EstimatedBytes(duckdb::LogicalOperator& op) const;
 
  private:
+  uint64_t ScannedBytes(const duckdb::LogicalOperator& op) const;
   double MinRows(const duckdb::LogicalOperator& op) const;
 
   duckdb::ClientContext& context_;

@@ -30,6 +30,8 @@ using duckdb::LogicalOperatorType;
 
 constexpr size_t kMaxFooters = 16;       // of more files the log knows enough
 constexpr size_t kMaxCachedTables = 64;  // tables whose files' ends, or samples, are kept in memory
+// The log of a converted directory has no bounds. Each task then opens all files, and skips their row groups.
+constexpr size_t kMaxFootersWithoutBounds = 256;
 constexpr int kMaxInlinedColumns = 64;
 
 struct TableColumn {
@@ -252,8 +254,10 @@ const KeyExtents* TableKeys::ExtentsOf(uint64_t table, const std::string& key) {
   const auto [known, is_new] = extents_.try_emplace({table, key});
   if (is_new) {
     if (const tables::Field* field = StoredField(data, key); field != nullptr && IsInteger(field->type)) {
-      known->second = data.snapshot->files.size() > kMaxFooters ? ExtentsInLog(data, key)
-                                                                : ExtentsInFiles(context_, data)[tables::PhysicalName(*field)];
+      const size_t files = data.snapshot->files.size();
+      if (files > kMaxFooters) known->second = ExtentsInLog(data, key);
+      if (known->second.empty() && files <= kMaxFootersWithoutBounds)
+        known->second = ExtentsInFiles(context_, data)[tables::PhysicalName(*field)];
     }
   }
   return known->second.empty() ? nullptr : &known->second;

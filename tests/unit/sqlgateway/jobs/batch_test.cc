@@ -181,6 +181,16 @@ TEST_F(Batches, ShareOutTablesThatAreInTheOrderOfAKey) {
   EXPECT_EQ(Batch(other, 3, false), tables_.Plain(other, false));
 }
 
+TEST_F(Batches, FindTheOrderOfManyFilesWhoseLogHasNoBounds) {
+  Lines files;
+  for (int i = 0; i < 20; ++i) files.push_back(FormatSql("SELECT i // 3 AS id FROM range({}, {}) t(i)", i * 100, i * 100 + 100));
+  tables_.Make("converted", files);
+  max_reads_ = 1.5;
+  const std::string sql = "SELECT id, count(*) FROM converted GROUP BY id";
+  EXPECT_NE(Explain(sql, 3).find("by ranges of id"), std::string::npos) << Explain(sql, 3);
+  EXPECT_EQ(Batch(sql, 3, false), tables_.Plain(sql, false));
+}
+
 TEST_F(Batches, SendNoRowsThatWillFindNoPartner) {
   const std::string sql = "SELECT a.id, b.item, b.price FROM sales a JOIN sales b ON a.id = b.id WHERE a.price < 50";
   const Lines expected = tables_.Plain(sql, false);
@@ -189,6 +199,15 @@ TEST_F(Batches, SendNoRowsThatWillFindNoPartner) {
   large_bytes_ = 0;
   EXPECT_EQ(Batch(sql, 3, false), expected);
   EXPECT_LT(job_.sent_bytes * 5, unfiltered) << Explain(sql, 3);
+}
+
+TEST_F(Batches, FilterByTheKeysOfASmallJoin) {
+  large_bytes_ = 0;
+  const std::string sql =
+      "SELECT s.* FROM (SELECT a.id + b.id AS k FROM customers a JOIN customers b ON a.name = b.name WHERE a.id > 1) JOIN sales "
+      "s ON s.id = k";
+  EXPECT_EQ(Batch(sql, 3, false), tables_.Plain(sql, false));
+  EXPECT_LT(job_.sent_bytes, 20'000) << Explain(sql, 3);
 }
 
 TEST_F(Batches, KeepRowsWithoutAPartnerThatTheJoinAnswersWith) {
