@@ -5,7 +5,6 @@
 #include <utility>
 
 #include <duckdb/optimizer/optimizer.hpp>
-#include <duckdb/planner/operator/logical_get.hpp>
 #include <duckdb/planner/planner.hpp>
 #include "common/base/random.h"
 #include "common/base/try.h"
@@ -18,6 +17,7 @@
 #include "sqlgateway/execution/jobs/exchange.h"
 #include "sqlgateway/execution/jobs/plan_file.h"
 #include "sqlgateway/execution/jobs/plan_fragmenter.h"
+#include "sqlgateway/execution/jobs/plan_sizes.h"
 #include "sqlgateway/execution/jobs/stage_profiles.h"
 #include "sqlgateway/execution/jobs/table_pruning.h"
 #include "sqlgateway/execution/jobs/table_split.h"
@@ -70,12 +70,7 @@ std::shared_ptr<Database> TakePlanner(std::shared_ptr<dfs::FileSystem> files, co
 void AddUnprunedTables(const duckdb::LogicalOperator& op, const std::map<uint64_t, engine::TableData>& all,
                        std::map<uint64_t, engine::TableData>& scanned) {
   for (const auto& child : op.children) AddUnprunedTables(*child, all, scanned);
-  if (op.type != duckdb::LogicalOperatorType::LOGICAL_GET) return;
-  const auto& get = op.Cast<duckdb::LogicalGet>();
-  const std::string function = get.function.GetName().GetIdentifierName();
-  if (!function.starts_with("tusk_") || !function.ends_with("_scan") || get.parameters.empty()) return;
-  const uint64_t number = std::stoull(get.parameters[0].ToString());
-  scanned.emplace(number, all.at(number));
+  if (const std::optional<uint64_t> table = ScannedTableOf(op)) scanned.emplace(*table, all.at(*table));
 }
 
 Result<PlannedBatch> MakePlan(std::shared_ptr<dfs::FileSystem> files, const std::string& sql, engine::FindTable find,

@@ -63,6 +63,16 @@ engine::TableData TakeTable(ByteReader& in) {
   return table;
 }
 
+bool HasValidReferences(const BatchPlan& plan) {
+  for (size_t i = 0; i < plan.fragments.size(); ++i) {
+    const Fragment& fragment = plan.fragments[i];
+    if (!std::ranges::all_of(fragment.inputs, [&](uint32_t input) { return input < i; })) return false;
+    if (!std::ranges::all_of(fragment.divided, [&](const auto& entry) { return plan.tables.contains(entry.first); }))
+      return false;
+  }
+  return true;
+}
+
 }  // namespace
 
 std::vector<FirstTask> FirstTasks(const BatchPlan& plan) {
@@ -189,7 +199,7 @@ Result<BatchPlan> DecodePlan(std::string_view bytes) {
     const uint64_t number = in.Number();
     plan.tables.emplace(number, TakeTable(in));
   }
-  if (in.AtEnd() && !plan.fragments.empty()) return plan;
+  if (in.AtEnd() && !plan.fragments.empty() && HasValidReferences(plan)) return plan;
   return Corruption("the plan of a query is cut off, or from another version of Tusk; run the query again");
 }
 

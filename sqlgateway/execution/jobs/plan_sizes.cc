@@ -60,11 +60,19 @@ bool HasOneRow(const LogicalOperator& op) {
   return op.type == LogicalOperatorType::LOGICAL_AGGREGATE_AND_GROUP_BY && op.Cast<duckdb::LogicalAggregate>().groups.empty();
 }
 
-const engine::TableData* PlanSizes::TableOf(const duckdb::LogicalGet& get, uint64_t* number) const {
+std::optional<uint64_t> ScannedTableOf(const LogicalOperator& op) {
+  if (op.type != LogicalOperatorType::LOGICAL_GET) return std::nullopt;
+  const auto& get = op.Cast<duckdb::LogicalGet>();
   // The scans of a TableData are tusk_scan and, for files of other formats than Parquet, tusk_FORMAT_scan.
   const std::string function = get.function.GetName().GetIdentifierName();
-  if (!function.starts_with("tusk_") || !function.ends_with("_scan") || get.parameters.empty()) return nullptr;
-  *number = std::stoull(get.parameters[0].ToString());
+  if (!function.starts_with("tusk_") || !function.ends_with("_scan") || get.parameters.empty()) return std::nullopt;
+  return std::stoull(get.parameters[0].ToString());
+}
+
+const engine::TableData* PlanSizes::TableOf(const duckdb::LogicalGet& get, uint64_t* number) const {
+  const std::optional<uint64_t> table = ScannedTableOf(get);
+  if (!table) return nullptr;
+  *number = *table;
   return &tables_.at(*number);
 }
 
@@ -126,10 +134,8 @@ bool PlanSizes::IsWorthBroadcasting(LogicalOperator& op, LogicalOperator& other,
 }
 
 uint64_t PlanSizes::ScannedBytes(const LogicalOperator& op) const {
-  uint64_t number = 0;
-  const engine::TableData* table =
-      op.type == LogicalOperatorType::LOGICAL_GET ? TableOf(op.Cast<duckdb::LogicalGet>(), &number) : nullptr;
-  uint64_t bytes = table == nullptr ? 0 : BytesOf(*table);
+  const std::optional<uint64_t> table = ScannedTableOf(op);
+  uint64_t bytes = table ? BytesOf(tables_.at(*table)) : 0;
   for (const auto& child : op.children) bytes += ScannedBytes(*child);
   return bytes;
 }

@@ -5,6 +5,7 @@
 
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <unordered_map>
 
 #include <duckdb/planner/operator/logical_get.hpp>
@@ -13,6 +14,8 @@
 namespace tusk::sql::jobs {
 
 bool HasOneRow(const duckdb::LogicalOperator& op);
+// Returns the number of the table, or nothing if the operator is not the scan of one.
+std::optional<uint64_t> ScannedTableOf(const duckdb::LogicalOperator& op);
 
 // What operators of type LOGICAL_CTE_REF read, by the number of their WITH, where it has left the plan.
 using InlinedCtes = std::unordered_map<duckdb::TableIndex, duckdb::unique_ptr<duckdb::LogicalOperator>>;
