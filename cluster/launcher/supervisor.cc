@@ -176,9 +176,9 @@ Status Supervisor::ListenForCommands() {
 }
 
 Status Supervisor::Start(size_t index) {
-  DCHECK_LT(index, children_.size());
+  CHECK_LT(index, children_.size());
   const ProcessSpec& process = layout_.processes[index];
-  DCHECK_EQ(children_[index].pid, 0) << process.name << " is still running, and would never be stopped";
+  CHECK_EQ(children_[index].pid, 0) << process.name << " is still running, and would never be stopped";
   TUSK_ASSIGN(children_[index].pid,
               Process::Start(process.program.empty() ? options_.binary : process.program, process.arguments, process.log_file));
   children_[index].ended.clear();
@@ -247,7 +247,7 @@ Status Supervisor::StartAll() {
 
 Status Supervisor::AwaitReady(const std::vector<size_t>& which) {
   const auto deadline = steady_clock::now() + options_.ready_timeout;
-  DCHECK_GE(signals_.get(), 0) << "an interrupt would go unnoticed";
+  CHECK_GE(signals_.get(), 0) << "an interrupt would go unnoticed";
   for (const size_t index : which) {
     const ProcessSpec& process = layout_.processes[index];
     for (;;) {

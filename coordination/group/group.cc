@@ -344,7 +344,7 @@ Result<LogIndex> Group::Append(Payload payload) {
   // The disk begins with these while the loop reads further requests. Without peers, that is all that a proposal causes.
   if (appended_.size() >= kEntriesToStartWriting && core_.progress().empty()) {
     Effects effects = ProposeAppended();
-    DCHECK(!effects.save && effects.send.empty() && effects.reads.empty() && !effects.role_changed);
+    CHECK(!effects.save && effects.send.empty() && effects.reads.empty() && !effects.role_changed);
     log_.Append(std::move(effects.append), effects.ticket);
   }
   return last_appended();

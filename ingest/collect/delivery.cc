@@ -27,7 +27,7 @@ Result<bool> Delivery::Send(const Segment& segment) {
     if (out_->position() == segment.bytes && !segment.sealed) return false;
     const uint64_t before = out_->position();
     TUSK_TRY(Copy(segment));
-    DCHECK_GE(out_->position(), segment.bytes) << "a part of " << segment.target << " has not been sent";
+    CHECK_GE(out_->position(), segment.bytes) << "a part of " << segment.target << " has not been sent";
     TUSK_TRY(segment.sealed ? out_->Close() : out_->Sync());
     sent_bytes_ += segment.bytes - before;
     if (!segment.sealed) return true;
@@ -39,7 +39,7 @@ Result<bool> Delivery::Send(const Segment& segment) {
 
 // Opens the segment's file, unless it is complete.
 Status Delivery::TakeOver(const Segment& segment) {
-  DCHECK(out_ == nullptr) << "recovering the lease would take the file from this delivery's own stream";
+  CHECK(out_ == nullptr) << "recovering the lease would take the file from this delivery's own stream";
   const auto closed = files_.RecoverLease(segment.target);
   if (closed.status().code() == Code::kNotFound) {
     TUSK_ASSIGN(out_, files_.Create(segment.target, {.bytes_follow = true, .durable = true}));

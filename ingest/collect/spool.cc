@@ -143,7 +143,7 @@ Status Spool::Add(std::string_view lines, const std::string& position, const Nam
 Status Spool::Seal() {
   if (!Growing()) return OkStatus();
   SpoolState next = State();
-  DCHECK(!next.segments.empty() && !next.segments.back().sealed) << "only the thread that adds records seals a piece";
+  CHECK(!next.segments.empty() && !next.segments.back().sealed) << "only the thread that adds records seals a piece";
   next.segments.back().sealed = true;
   return Store(std::move(next));
 }
@@ -151,8 +151,8 @@ Status Spool::Seal() {
 Status Spool::Store(SpoolState next) {
   TUSK_TRY(storage::WriteFileAtomically(disk_, storage::JoinPath(folder_, kStateFile), EncodeSpoolState(next)));
   const std::lock_guard lock(mutex_);
-  DCHECK_EQ(next.id, state_.id);
-  DCHECK_GE(next.next_number, state_.next_number) << "the number of a piece would be used twice";
+  CHECK_EQ(next.id, state_.id);
+  CHECK_GE(next.next_number, state_.next_number) << "the number of a piece would be used twice";
   while (!next.segments.empty() && next.segments.front().number <= dropped_) next.segments.pop_front();
   state_ = std::move(next);
   return OkStatus();

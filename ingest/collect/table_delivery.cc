@@ -119,8 +119,8 @@ Status TableDelivery::OpenStream() {
 Status TableDelivery::SendLines(const Segment& segment) {
   CHECK_EQ(place_->segment, segment.target) << "the position in one piece would be applied to another";
   const uint64_t begin = place_->byte;
-  DCHECK_LT(begin, segment.bytes);
-  DCHECK(writer_ != nullptr);
+  CHECK_LT(begin, segment.bytes);
+  CHECK(writer_ != nullptr);
   TUSK_ASSIGN(const auto file, spool_.OpenSegment(segment));
   lines_.resize(std::min(kStepBytes, segment.bytes - begin));
   TUSK_TRY(storage::ReadExactly(*file, begin, std::as_writable_bytes(std::span(lines_))));

@@ -33,7 +33,7 @@ Status CheckIngestible(const tables::Metadata& table) {
 std::vector<Answer> LogWriter::Run(std::span<const Request> group) {
   std::vector<Answer> answers;
   const Status written = Write(group, &answers);
-  DCHECK(!written.ok() || answers.size() == group.size()) << "each request gets one answer";
+  CHECK(!written.ok() || answers.size() == group.size()) << "each request gets one answer";
   if (written.ok()) return answers;
   if (segment_) LOG(WARNING) << "cannot write the row log of " << options_.folder << ": " << written;
   segment_.reset();
@@ -45,7 +45,7 @@ std::vector<Answer> LogWriter::Run(std::span<const Request> group) {
 
 Status LogWriter::Write(std::span<const Request> group, std::vector<Answer>* answers) {
   TUSK_TRY(Prepare());
-  DCHECK(segment_ != nullptr);
+  CHECK(segment_ != nullptr);
   const uint64_t offset = segment_->position();
   CHECK_LE(offset, UINT32_MAX) << "a position in the row log has 32 bits for the offset";
   const int64_t now_ms = clock_.WallMillis();

@@ -159,7 +159,7 @@ void Streams::Update(StreamId id, int64_t time_ms, const Change& change) {
   const auto found = streams_.find(id);
   if (found == streams_.end()) return;
   Stream& stream = found->second;
-  DCHECK(!IsActive(stream) || active_ > 0) << "every active stream is counted";
+  CHECK(!IsActive(stream) || active_ > 0) << "every active stream is counted";
   active_ -= IsActive(stream);
   stream.used_ms = time_ms;
   change(stream);

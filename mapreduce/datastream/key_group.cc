@@ -33,12 +33,12 @@ uint32_t Murmur(std::string_view bytes) {
 uint32_t KeyGroupOf(std::string_view key, uint32_t groups) { return Murmur(key) % groups; }
 
 KeyGroupRange GroupsOfTask(uint32_t task, uint32_t tasks, uint32_t groups) {
-  DCHECK_LT(task, tasks);
+  CHECK_LT(task, tasks);
   return {(task * groups + tasks - 1) / tasks, ((task + 1) * groups - 1) / tasks};
 }
 
 uint32_t TaskOfGroup(uint32_t group, uint32_t tasks, uint32_t groups) {
-  DCHECK_LT(group, groups);
+  CHECK_LT(group, groups);
   return group * tasks / groups;
 }
 

@@ -50,7 +50,7 @@ std::string ColumnPrefix(std::string_view row, std::string_view family, uint32_t
 }
 
 std::string CellKey(std::string column_prefix, int64_t timestamp) {
-  DCHECK_GE(timestamp, 0);
+  CHECK_GE(timestamp, 0);
   AppendBigEndian(static_cast<uint64_t>(INT64_MAX - timestamp), &column_prefix);
   return column_prefix;
 }

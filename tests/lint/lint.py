@@ -100,6 +100,8 @@ class Lint:
             if path.endswith((".cc", ".h")) and re.search(r"\b(if|while|for) ?\([^;]*\bco_await\b[^;]*\)\s*(\{|co_return|return|break|continue|;|$)", line) \
                     and not re.search(r"\b(if|while|for) ?\([^()]*(\([^()]*\)[^()]*)*\)\s*[^{;]*co_await", line):
                 self.say(path, number, "co_await inside a condition: g++ 12 miscompiles the coroutine frame; await into a local first")
+            if re.search(r"\bDCHECK\w*\(", line):
+                self.say(path, number, "the release build, which CI tests, does not evaluate DCHECK; use CHECK")
             if re.search(r"\b(TODO|FIXME|XXX|HACK)\b", line):
                 self.say(path, number, "an unfinished place; finish it or write an issue")
             if path.startswith("tests/unit/") and re.search(r"sleep_for|sleep_until|usleep\(|[^a-zA-Z_]sleep\(", line):
@@ -169,12 +171,13 @@ PLANTED = {
     "common/macro.h": "// x\n#pragma once\n#define FOO 1\n",
     "common/forgotten.cc": "// TODO: later\n",
     "common/statement.cc": """Run("DROP TABLE " + text::QuoteSqlName(a)); Run("USE `" + b + "`");\n""",
+    "common/invariant.cc": "DCHECK_EQ(a, b);\n",
     "common/wait.cc": "void f() { if (!co_await x()) co_return; }\n",
     "tests/unit/a_test.cc": "sleep_for(1s);\n",
     "docs/tour.md": "[x](missing.md) and `dfs/a.cc` `NoSuchFunction` and `dfs/gone.cc`\nexport PATH=$PWD/build/release/bin:$PATH\n",
 }
 EXPECTED = ["dfs may not depend on mapreduce", "may not depend on mapreduce/submit", "may not depend on mapreduce/datastream:",
-            "may not depend on mapreduce/datastream/runtime", "has no place", "has SQL sessions", "not in a public interface",
+            "may not depend on mapreduce/datastream/runtime", "has no place", "has SQL sessions", "evaluate DCHECK", "not in a public interface",
             "tells nothing", "opens with a comment", "become one paragraph", "not below the label", "#pragma once", "macro FOO", "unfinished", "inside a condition", "nobody builds",
             "does not sleep", "link to missing.md", "NoSuchFunction", "dfs/gone.cc", "hides the system's grep", "outside a template (found 2, allowed 0)"]
 # Each row has a misplaced file, or a file with a forbidden include, and the finding that it must cause.

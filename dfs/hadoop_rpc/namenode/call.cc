@@ -50,7 +50,7 @@ void Call::FillCaller(wire::CallerId::Builder caller) const {
 // Hadoop names a call by the RPC client's id and the call id, and a lease by the client's name. Tusk has one key for both. A
 // writer may keep its name while it changes its RPC client and counts calls from 0 again, so the sequence holds part of that id.
 void Call::AddSequence(wire::CallerId::Builder caller, unsigned step) const {
-  DCHECK_LT(step, kMaxSteps);
+  CHECK_LT(step, kMaxSteps);
   if (rpc_.client_id.empty()) return;
   const ClientKey rpc_client = KeyOf(user_, rpc_.client_id);
   if (!client_) {

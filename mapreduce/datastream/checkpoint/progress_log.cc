@@ -175,7 +175,7 @@ Status ProgressLog::Write(const LogRecord& record) {
 
 Status ProgressLog::Commit(const LogCommit& commit) {
   // Recovery refuses a log with a gap, and skips a batch whose number it has seen.
-  DCHECK_EQ(commit.batch.number, last_ + 1);
+  CHECK_EQ(commit.batch.number, last_ + 1);
   TUSK_TRY(Write(commit));
   TUSK_TRY(file_->Sync());
   last_ = commit.batch.number;

@@ -7,7 +7,7 @@
 namespace tusk::stream {
 
 std::optional<Mark> WatermarkMerger::Take(size_t input, Mark mark) {
-  DCHECK_LT(input, inputs_.size());
+  CHECK_LT(input, inputs_.size());
   Input& changed = inputs_[input];
   const Input before = changed;
   changed.mark = {std::max(before.mark.watermark, mark.watermark), mark.idle};
@@ -23,7 +23,7 @@ std::optional<Mark> WatermarkMerger::Take(size_t input, Mark mark) {
 std::optional<Mark> WatermarkMerger::Look() {
   const Mark now = Lowest();
   if (now == merged_) return std::nullopt;
-  DCHECK_GE(now.watermark, merged_.watermark) << "a watermark never moves backwards";
+  CHECK_GE(now.watermark, merged_.watermark) << "a watermark never moves backwards";
   merged_ = now;
   return merged_;
 }

@@ -110,7 +110,7 @@ Result<uint64_t> Task::Begin(const Batch& batch, const ReadLimits& limits) {
 }
 
 std::vector<std::string> Task::Outgoing(uint32_t level) {
-  DCHECK_LT(level, graph_.levels());
+  CHECK_LT(level, graph_.levels());
   std::vector<ByteWriter> messages(graph_.place().tasks);
   for (Inlet* inlet : inlets_) {
     if (inlet->level() != level) continue;

@@ -120,7 +120,7 @@ ChunkSender::ChunkSender(const BatchPlan& plan, uint32_t fragment, uint32_t task
 }
 
 void ChunkSender::SendTo(uint32_t partition, std::string_view chunk) {
-  DCHECK_LT(partition, partitions_);
+  CHECK_LT(partition, partitions_);
   emit_({partition, fragment_, task_, numbers_[partition]++}, chunk);
 }
 

@@ -21,7 +21,7 @@ constexpr std::string_view kAutovacuumProperty = "autovacuum_enabled";  // Postg
 
 Status CompactFiles(Context& context, const Target& target, const std::vector<tables::DataFile>& files,
                     const std::string& operation) {
-  DCHECK(!files.empty());
+  CHECK(!files.empty());
   std::vector<std::string> gone;
   for (const tables::DataFile& file : files) gone.push_back(file.path);
   TUSK_ASSIGN(Written compacted,

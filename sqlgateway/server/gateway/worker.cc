@@ -52,7 +52,7 @@ void Worker::Start() {
 }
 
 void Worker::Serve(WorkerClient& worker_client, uint64_t attachment, std::string_view state) {
-  DCHECK(worker_client_ == nullptr) << "a worker serves one session at a time";
+  CHECK(worker_client_ == nullptr) << "a worker serves one session at a time";
   Enter(Phase::kServing);
   worker_client_ = &worker_client;
   attachment_ = attachment;
@@ -198,7 +198,7 @@ void Worker::Write(Channel& channel, std::string_view bytes) {
 }
 
 void Worker::WaitToWrite(Channel& channel) {
-  DCHECK(!channel.writing) << "only one write may be pending on a socket";
+  CHECK(!channel.writing) << "only one write may be pending on a socket";
   channel.writing = true;
   channel.socket.async_wait(asio::posix::stream_descriptor::wait_write,
                             [self = shared_from_this(), &channel](const boost::system::error_code& error) {

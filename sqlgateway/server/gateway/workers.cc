@@ -67,7 +67,7 @@ void Workers::StartOne() {
 }
 
 void Workers::OnStarted(Result<WorkerProcess> process) {
-  DCHECK(starting_ > 0);
+  CHECK(starting_ > 0);
   --starting_;
   if (!process.ok()) return NoteFailure(process.status().message());
   const uint64_t id = next_id_++;
@@ -127,7 +127,7 @@ void Workers::OnFree(Worker& worker) {
   const auto next = queue_.Next(serving);
   if (!next) return;
   const auto worker_client = waiting_clients_.extract(*next);
-  DCHECK(!worker_client.empty()) << "every queued session is registered";
+  CHECK(!worker_client.empty()) << "every queued session is registered";
   worker_client.mapped()->OnWorker(worker.shared_from_this());
 }
 

@@ -13,7 +13,7 @@ namespace {
 
 // Its entries with offsets in [from, to), which it has.
 Result<Appended> PartOf(Appended appended, int64_t from, int64_t to) {
-  DCHECK(appended.offset <= from && from < to);
+  CHECK(appended.offset <= from && from < to);
   if (to - from == appended.count) return appended;
   std::string_view rest = appended.entries;
   for (int64_t offset = appended.offset; offset < to; ++offset) {
@@ -51,7 +51,7 @@ Status VisibleRows::Read(FrameReader& reader, Position end, std::deque<Record>* 
 }
 
 void VisibleRows::BeginRelease(const Released& released) {
-  DCHECK(wanted_.empty()) << "the rows of one release are all returned before the next release begins";
+  CHECK(wanted_.empty()) << "the rows of one release are all returned before the next release begins";
   for (const Released::Part& part : released.parts) {
     if (part.from < part.to) wanted_[part.stream] = {part.from, part.to};
     extents_.insert(extents_.end(), part.extents.begin(), part.extents.end());

@@ -282,7 +282,7 @@ Result<std::vector<int64_t>> Commit(dfs::FileSystem& fs, const std::vector<Chang
   TableCommits tables;
   for (const Change& change : changes) tables.push_back(std::make_unique<TableCommit>(fs, change, author));
   TUSK_ASSIGN(std::vector<int64_t> versions, CommitAll(fs, tables, moves));
-  DCHECK_EQ(versions.size(), changes.size());
+  CHECK_EQ(versions.size(), changes.size());
   for (size_t i = 0; i < changes.size(); ++i) {
     const Metadata& metadata = changes[i].metadata ? *changes[i].metadata : changes[i].base->metadata;
     if (changes[i].only_checks || !IsCheckpointDue(metadata, versions[i])) continue;
