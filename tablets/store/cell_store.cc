@@ -6,6 +6,7 @@
 #include <rocksdb/filter_policy.h>
 #include <rocksdb/slice_transform.h>
 #include <rocksdb/table.h>
+#include <rocksdb/version.h>
 #include <rocksdb/write_buffer_manager.h>
 
 #include <algorithm>
@@ -60,6 +61,8 @@ rocksdb::Options SharedOptions(size_t cache_bytes, size_t write_buffer_bytes) {
   table.whole_key_filtering = false;
   // Debian's build has no hardware CRC32.
   table.checksum = rocksdb::kXXH3;
+  // Later versions of RocksDB default to a format that a server with 7.8 cannot read when it takes over the tablet.
+  table.format_version = 5;
 
   rocksdb::Options options;
   options.table_factory.reset(rocksdb::NewBlockBasedTableFactory(table));
@@ -183,7 +186,11 @@ Result<wire::Checkpoint> CellStore::Capture(HeldFiles* held) {
   };
   Result<wire::Checkpoint> checkpoint = capture();
   if (checkpoint.ok()) checkpoint->set_server_time_us(server_time_us_);
-  TUSK_TRY(ToStatus(database_->EnableFileDeletions(false)));
+#if ROCKSDB_MAJOR >= 9
+  TUSK_TRY(ToStatus(database_->EnableFileDeletions()));
+#else
+  TUSK_TRY(ToStatus(database_->EnableFileDeletions(/*force=*/false)));
+#endif
   return checkpoint;
 }
 
