@@ -91,7 +91,8 @@ Result<std::vector<dialect::Assignment>> AnalyzeAssignments(Scope& scope, const 
                              ? AssignedField(scope, *target.val->multi_assign_ref, *column)
                              : AssignedValue(scope, *target.val, *column, false));
     }
-    (earlier != assignments.end() ? *earlier : assignments.emplace_back()) = {column->name, std::move(value.sql)};
+    dialect::Assignment& assignment = earlier != assignments.end() ? *earlier : assignments.emplace_back();
+    assignment = {column->name, std::move(value.sql)};
   }
   TUSK_TRY(CheckSequenceCallsOfRow(scope, assignments));
   return assignments;
