@@ -91,7 +91,7 @@ TEST_F(TabletTest, HoldsTheFilesOfACheckpointUntilItIsCommitted) {
   ASSERT_TRUE(Put("r", 0, "v").ok());
   const auto commit_during_compaction = [&](const wire::Checkpoint& checkpoint) {
     // RocksDB does this when it recovers from a background error.
-    EXPECT_TRUE(Database().EnableFileDeletions(true).ok());
+    EXPECT_TRUE(Database().EnableFileDeletions().ok());
     CompactAll();
     EXPECT_TRUE(resources_.file_names.Held().contains(checkpoint.files(0).dfs_name()));
     return commit_(checkpoint);
