@@ -20,7 +20,8 @@
 namespace tusk::testing {
 namespace {
 
-bool HasFuse() { return std::filesystem::exists("/dev/fuse"); }
+// The cases use the mount as several users, which only root can do.
+bool CanMount() { return ::geteuid() == 0 && std::filesystem::exists("/dev/fuse"); }
 
 // `tusk mount -f` on a folder of its own. Ends with this object, or by the kernel's signal with this process.
 class MountProcess {
@@ -77,7 +78,7 @@ class Stage final : public ::testing::Environment {
     CHECK(config.ok()) << config.status();
     building.config = std::move(*config);
     building.admin = Connect("");
-    if (HasFuse()) building.mount = std::make_unique<MountProcess>(*building.cluster);
+    if (CanMount()) building.mount = std::make_unique<MountProcess>(*building.cluster);
   }
   void TearDown() override {
     building.mount.reset();
@@ -125,7 +126,7 @@ std::string DoorName(Door door) {
 
 std::vector<Door> AllDoors() {
   std::vector<Door> doors = {Door::kCpp, Door::kWebHdfs, Door::kC};
-  if (HasFuse()) doors.push_back(Door::kFuse);
+  if (CanMount()) doors.push_back(Door::kFuse);
   return doors;
 }
 

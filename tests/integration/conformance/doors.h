@@ -13,7 +13,7 @@ namespace tusk::testing {
 
 enum class Door { kCpp, kWebHdfs, kC, kFuse };
 std::string DoorName(Door door);                 // "Cpp": of test names
-std::vector<Door> AllDoors();                    // the mount only where /dev/fuse is
+std::vector<Door> AllDoors();                    // the mount only for root, where /dev/fuse is
 inline constexpr const char* kOther = "nobody";  // a user of every machine; who runs the test is the superuser
 
 // The file system through a door, as this user sees it; empty: as the superuser.
