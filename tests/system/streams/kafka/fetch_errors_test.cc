@@ -16,7 +16,7 @@ constexpr int16_t kFetchApiKey = 1;
 class KafkaOutage : public ::testing::Test, public Receiver<KafkaRecord> {
  protected:
   void SetUp() override {
-    ASSERT_EQ(rd_kafka_mock_topic_create(broker, "events", 1, 1), RD_KAFKA_RESP_ERR_NO_ERROR);
+    ASSERT_EQ(rd_kafka_mock_topic_create(broker, "events", 2, 1), RD_KAFKA_RESP_ERR_NO_ERROR);
     Environment environment(&graph, &arguments, nullptr);
     source = RecordsOf(environment, {.bootstrap_servers = rd_kafka_mock_cluster_bootstraps(broker), .topics = {"events"}});
     Produce("a");
@@ -62,9 +62,10 @@ TEST_F(KafkaOutage, LastsWhileFetchesFailAndLosesNoRecord) {
   EXPECT_TRUE(ReadUntil([this] { return values == "ab" && source->Outage().empty(); })) << values << source->Outage();
 }
 
+// This partition has no reader, because the mock of librdkafka 2.8 crashes on a fetch without a leader.
 TEST_F(KafkaOutage, NamesAPartitionWithoutALeader) {
-  ASSERT_EQ(rd_kafka_mock_partition_set_leader(broker, "events", 0, -1), RD_KAFKA_RESP_ERR_NO_ERROR);
-  EXPECT_TRUE(AwaitOutage("events-0 has no leader"));
+  ASSERT_EQ(rd_kafka_mock_partition_set_leader(broker, "events", 1, -1), RD_KAFKA_RESP_ERR_NO_ERROR);
+  EXPECT_TRUE(AwaitOutage("events-1 has no leader"));
 }
 
 }  // namespace
