@@ -18,6 +18,7 @@ tusk_library(sqlgateway_tables
     log_names.cc
     log_reader.cc
     partition_text.cc
+    nested_nulls.cc
     path_text.cc
     point_in_time.cc
     protocol_rules.cc

@@ -36,6 +36,8 @@ struct ChangeFile {
 struct Transaction {
   std::string application;
   int64_t version = 0;
+  // It is only written. With delta.setTransactionRetentionDuration, Spark drops an action that has no time.
+  std::optional<int64_t> updated_ms{};
   bool operator==(const Transaction&) const = default;
 };
 struct CommitInfo {

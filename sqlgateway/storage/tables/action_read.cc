@@ -164,7 +164,7 @@ Result<Action> ReadTransaction(const json::object& object) {
 }
 
 // Anything may be in it, so nothing of it can be wrong.
-Action ReadCommitInfo(const json::object& object) {
+Result<Action> ReadCommitInfo(const json::object& object) {
   const auto text = [](const json::object& from, std::string_view key) {
     const json::value* value = Member(from, key);
     return value != nullptr && value->is_string() ? std::string(value->get_string()) : std::string();
@@ -181,7 +181,7 @@ Action ReadCommitInfo(const json::object& object) {
   info.id = text(object, "txnId");
   const json::value* parameters = Member(object, "operationParameters");
   if (parameters != nullptr && parameters->is_object()) info.statement = text(parameters->get_object(), "statement");
-  return info;
+  return Action(std::move(info));
 }
 
 Result<Action> ReadSidecar(const json::object& object) {
@@ -199,18 +199,10 @@ Result<Action> ReadDomain(const json::object& object) {
   return Action(std::move(domain));
 }
 
-Result<Action> ReadAction(std::string_view kind, const json::object& object) {
-  if (kind == "add") return ReadAddition(object);
-  if (kind == "remove") return ReadRemoval(object);
-  if (kind == "cdc") return ReadChangeFile(object);
-  if (kind == "metaData") return ReadMetadata(object);
-  if (kind == "protocol") return ReadProtocol(object);
-  if (kind == "txn") return ReadTransaction(object);
-  if (kind == "commitInfo") return ReadCommitInfo(object);
-  if (kind == "sidecar") return ReadSidecar(object);
-  if (kind == "domainMetadata") return ReadDomain(object);
-  return Action(OtherAction());
-}
+constexpr std::pair<std::string_view, Result<Action> (*)(const json::object&)> kActionReaders[] = {
+    {"add", ReadAddition},          {"remove", ReadRemoval},    {"cdc", ReadChangeFile},
+    {"metaData", ReadMetadata},     {"protocol", ReadProtocol}, {"txn", ReadTransaction},
+    {"commitInfo", ReadCommitInfo}, {"sidecar", ReadSidecar},   {"domainMetadata", ReadDomain}};
 
 }  // namespace
 
@@ -232,12 +224,18 @@ Result<Action> LineReader::Read(std::string_view line) {
   if (error) return Corruption("it is no JSON: " + error.message());
   const json::value value = impl_->parser.release();
   if (!value.is_object()) return Corruption("it is no JSON object");
+  bool has_unknown_action = false;
   for (const auto& member : value.get_object()) {
     // A line from a checkpoint may have all kinds, and null for those that it is not.
     if (member.value().is_null()) continue;
-    if (!member.value().is_object()) return Corruption("\"" + std::string(member.key()) + "\" is no object");
-    return ReadAction(member.key(), member.value().get_object());
+    for (const auto& [kind, read] : kActionReaders) {
+      if (kind != std::string_view(member.key())) continue;
+      if (!member.value().is_object()) return Corruption("\"" + std::string(kind) + "\" is no object");
+      return read(member.value().get_object());
+    }
+    has_unknown_action = true;
   }
+  if (has_unknown_action) return Action(OtherAction());
   return Corruption("it is an empty object, not an action");
 }
 

@@ -90,8 +90,10 @@ void AppendLine(const Protocol& protocol, std::string* lines) {
 }
 
 void AppendLine(const Transaction& transaction, std::string* lines) {
-  AppendAction("txn", lines,
-               [&](JsonWriter& json) { json.Add("appId", transaction.application, "version", transaction.version); });
+  AppendAction("txn", lines, [&](JsonWriter& json) {
+    json.Add("appId", transaction.application, "version", transaction.version);
+    if (transaction.updated_ms) json.Add("lastUpdated", *transaction.updated_ms);
+  });
 }
 
 void AppendLine(const CommitInfo& info, std::string* lines) {

@@ -4,6 +4,8 @@
 #include <deque>
 #include <map>
 
+#include <cmath>
+#include <sstream>
 #include "common/base/json_writer.h"
 #include "common/base/try.h"
 #include "common/text/ascii.h"
@@ -176,22 +178,24 @@ std::vector<std::string> ExpiredLogFiles(const std::vector<LogFile>& files, int6
 }
 
 int64_t IntervalSetting(const Metadata& metadata, const std::string& key, int64_t otherwise_ms) {
-  static const std::map<std::string, int64_t, std::less<>> kUnits = {{"millisecond", 1},  {"second", 1000},
-                                                                     {"minute", 60'000},  {"hour", 3'600'000},
-                                                                     {"day", kDayMillis}, {"week", 7 * kDayMillis}};
-  std::string text = ConfigurationOf(metadata, key);
+  static const std::map<std::string, double, std::less<>> kUnits = {
+      {"microsecond", 0.001}, {"millisecond", 1},  {"second", 1000},        {"minute", 60'000},
+      {"hour", 3'600'000},    {"day", kDayMillis}, {"week", 7 * kDayMillis}};
+  const std::string text = text::ToLower(text::Trim(ConfigurationOf(metadata, key)));
   if (text.empty()) return otherwise_ms;
-  text = text::ToLower(text);
   constexpr std::string_view kWord = "interval ";
-  const char* at = text.c_str() + (text.starts_with(kWord) ? kWord.size() : 0);
-  char* end = nullptr;
-  const int64_t count = std::strtoll(at, &end, 10);
-  while (*end == ' ') ++end;
-  std::string unit = end;
-  if (unit.ends_with('s')) unit.pop_back();
-  const auto found = kUnits.find(unit);
-  constexpr int64_t kMax = 1'000'000;  // so that the product is a number
-  return found == kUnits.end() || count < 0 || count > kMax || at == end ? kForeverMillis : count * found->second;
+  std::istringstream words(text.substr(text.starts_with(kWord) ? kWord.size() : 0));
+  double total_ms = 0;
+  while (!words.eof()) {
+    double count = 0;
+    std::string unit;
+    words >> count >> unit;
+    if (unit.ends_with('s')) unit.pop_back();
+    const auto found = kUnits.find(unit);
+    if (found == kUnits.end()) return kForeverMillis;
+    total_ms += count * found->second;
+  }
+  return total_ms >= 0 && total_ms < static_cast<double>(kForeverMillis) ? std::llround(total_ms) : kForeverMillis;
 }
 
 }  // namespace tusk::sql::tables

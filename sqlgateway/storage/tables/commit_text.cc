@@ -72,7 +72,8 @@ Result<std::string> CommitText(const Change& change, const Author& author, int64
   AppendLine(info, &lines);  // the first line, where versions tell their time
   if (is_new || protocol != before) AppendLine(protocol, &lines);
   if (change.metadata) AppendLine(metadata, &lines);
-  for (const Transaction& transaction : change.transactions) AppendLine(transaction, &lines);
+  for (const Transaction& transaction : change.transactions)
+    AppendLine(Transaction{transaction.application, transaction.version, now_ms}, &lines);
   for (const std::string& path : change.removed) {
     TUSK_ASSIGN(const Removal removal, RemovalOf(path, change, now_ms));
     AppendLine(removal, &lines);

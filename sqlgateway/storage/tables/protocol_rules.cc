@@ -8,6 +8,7 @@
 #include "common/text/ascii.h"
 #include "sqlgateway/storage/tables/checks.h"
 #include "sqlgateway/storage/tables/column_mapping.h"
+#include "sqlgateway/storage/tables/nested_nulls.h"
 #include "sqlgateway/storage/tables/schema_text.h"
 #include "sqlgateway/storage/tables/spark_expression.h"
 
@@ -39,6 +40,10 @@ constexpr Feature kKnownFeatures[] = {
     {"typeWidening-preview", kFeatureReader, kFeatureWriter},
     {"v2Checkpoint", kFeatureReader, kFeatureWriter},
     {"vacuumProtocolCheck", kFeatureReader, kFeatureWriter},
+    {"variantType", kFeatureReader, kFeatureWriter},
+    {"variantType-preview", kFeatureReader, kFeatureWriter},
+    // Other engines would read a table whose rows are in its attached partitions as empty.
+    {"tuskAttachedPartitions", kFeatureReader, kFeatureWriter},
 };
 
 bool IsKnownFeature(const std::string& name) {
@@ -68,6 +73,11 @@ bool AnyFieldHas(const Metadata& metadata, const std::string& key) {
   });
 }
 
+// A nested type is compact JSON, where it follows the key type, elementType, keyType or valueType.
+bool HasVariant(const Field& field) {
+  return field.type == "variant" || field.type.find(R"(ype":"variant")") != std::string::npos;
+}
+
 bool IsOn(const Protocol& protocol, std::string_view feature) {
   if (protocol.writer >= kFeatureWriter) return Contains(protocol.writer_features, feature);
   return std::ranges::any_of(kKnownFeatures,
@@ -87,6 +97,7 @@ std::vector<std::string_view> FeaturesInUse(const Metadata& metadata) {
   add("inCommitTimestamp", HasInCommitTimes(metadata));
   add("deletionVectors", IsSwitchedOn(metadata, "delta.enableDeletionVectors"));
   add("v2Checkpoint", Setting(metadata, "delta.checkpointPolicy") == "v2");
+  add("tuskAttachedPartitions", metadata.configuration.contains("tusk.partition_key"));
   add("timestampNtz", std::ranges::any_of(metadata.fields, [](const Field& field) {
         return field.type == "timestamp_ntz" || field.type.find("\"timestamp_ntz\"") != std::string::npos;
       }));
@@ -111,6 +122,8 @@ Status CheckReadable(const Protocol& protocol, const Metadata& metadata) {
       if (!IsKnownFeature(feature)) return UnknownFeature(feature, "read it");
     }
   }
+  if (const auto variant = std::ranges::find_if(metadata.fields, HasVariant); variant != metadata.fields.end())
+    return UnknownFeature("variantType in the column " + variant->name, "read it");
   if (!AnyFieldHas(metadata, "delta.typeChanges")) return OkStatus();
   if (const auto change = FindUnknownTypeChange(metadata)) return UnknownFeature("typeWidening from " + *change, "read it");
   return OkStatus();
@@ -180,7 +193,7 @@ bool HasChangeDataFeed(const Protocol& protocol, const Metadata& metadata) {
   return IsOn(protocol, "changeDataFeed") && IsSwitchedOn(metadata, "delta.enableChangeDataFeed");
 }
 
-bool HasInCommitTimes(const Metadata& metadata) { return Setting(metadata, "delta.enableInCommitTimestamps") == "true"; }
+bool HasInCommitTimes(const Metadata& metadata) { return IsSwitchedOn(metadata, "delta.enableInCommitTimestamps"); }
 
 std::vector<Constraint> Constraints(const Metadata& metadata) {
   std::vector<Constraint> constraints;
@@ -196,6 +209,8 @@ std::vector<Constraint> Constraints(const Metadata& metadata) {
     if (key.starts_with(kRowCheckPrefix)) constraints.push_back({key.substr(kRowCheckPrefix.size()), value});
   }
   for (const Field& field : metadata.fields) {
+    if (std::string condition = NestedNotNullCondition(field); !condition.empty())
+      constraints.push_back({field.name + "_parts_not_null", std::move(condition)});
     const std::string text = FieldText(field, "delta.invariants");
     if (text.empty()) continue;
     boost::json::error_code error;

@@ -47,7 +47,7 @@ struct Constraint {
   std::string unsupported{};
   bool operator==(const Constraint&) const = default;
 };
-// CHECK constraints and invariants of columns. Columns that are not nullable are not among them.
+// CHECK constraints, invariants of columns, and those of nested_nulls.h. Columns that are not nullable are not among them.
 std::vector<Constraint> Constraints(const Metadata& metadata);
 
 }  // namespace tusk::sql::tables

@@ -110,6 +110,27 @@ class Case(unittest.TestCase):
         self.assertIn(text, str(caught.exception))
 
 
+class Promises(Case):
+    def test_a_null_that_a_nested_type_forbids_is_refused(self):
+        required = pa.field("n", pa.int64(), nullable=False)
+        schema = pa.schema({"tags": pa.list_(required.with_name("element")), "parts": pa.list_(pa.struct([required])), "sizes": pa.map_(pa.string(), required)})
+        write_deltalake(cluster.scratch / "strict", schema.empty_table())
+        upload("strict")
+        create("strict", "")
+        for name, template in (("tags", "ARRAY[2, {}]"), ("parts", "ARRAY[NULL, struct_pack(n := {})]"), ("sizes", "map(ARRAY['a'], ARRAY[{}])")):
+            self.refused("23514", f"INSERT INTO strict ({name}) VALUES ({template.format('NULL::bigint')})", name)
+            sql(f"INSERT INTO strict ({name}) VALUES ({template.format('3::bigint')})")
+        self.refused("23514", "UPDATE strict SET tags = tags || NULL::bigint", "tags")
+        self.assertEqual(theirs("strict", "SELECT tags FROM strict WHERE tags IS NOT NULL"), [([2, 3],)])
+
+    def test_other_engines_refuse_the_parent_of_attached_partitions(self):
+        create("parent", "id int, n int", clause="PARTITION BY RANGE (id)")
+        sql("CREATE TABLE child PARTITION OF parent FOR VALUES FROM (0) TO (9)", "INSERT INTO parent VALUES (1, 2)")
+        self.assertEqual(sql("TABLE parent"), [(1, 2)])
+        with self.assertRaisesRegex(Exception, "tuskAttachedPartitions"):
+            theirs("parent", "SELECT * FROM parent")
+
+
 class FilesOfOtherEngines(Case):
     def test_int96_is_the_same_instant_in_every_zone(self):
         instant = pa.timestamp("us", "UTC")

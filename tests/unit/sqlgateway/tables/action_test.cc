@@ -79,6 +79,8 @@ TEST(Action, NamesAChangeFile) { EXPECT_EQ(ReadAs<ChangeFile>(R"({"cdc":{"path":
 
 TEST(Action, OfUnknownKindsAreReadAsSuch) {
   EXPECT_TRUE(std::holds_alternative<OtherAction>(*LineReader().Read(R"({"somethingNew":{}})")));
+  EXPECT_TRUE(std::holds_alternative<OtherAction>(*LineReader().Read(R"({"somethingNew":7})")));
+  EXPECT_EQ(ReadAs<ChangeFile>(R"({"somethingNew":{},"cdc":{"path":"a"}})").file.path, "a");
   EXPECT_EQ(ReadAs<Transaction>(R"({"add":null,"txn":{"appId":"a","version":3},"remove":null})"), (Transaction{"a", 3}));
 }
 

@@ -258,9 +258,12 @@ TEST(Checkpoint, IntervalsAreReadAsOthersWriteThem) {
   EXPECT_EQ(read("interval 7 days"), 7 * 24 * 3600 * 1000);
   EXPECT_EQ(read("interval 1 week"), read("INTERVAL 7 DAYS"));
   EXPECT_EQ(read("30 minutes"), 1'800'000);
+  EXPECT_EQ(read("interval 1209600 seconds"), read("2 weeks"));
+  EXPECT_EQ(read("interval 1 day 12 hours "), 36 * 3'600'000);
+  EXPECT_EQ(read("1.5 seconds"), 1500);
   EXPECT_EQ(read(""), -1);
-  for (const std::string wrong :
-       {"interval", "interval days", "interval -1 days", "interval 3 moons", "interval 99999999999 weeks"}) {
+  for (const std::string wrong : {"interval", "interval days", "interval -1 days", "interval 3 moons", "1 month 2 days",
+                                  "2 days 3", "interval 99999999999 weeks"}) {
     EXPECT_EQ(read(wrong), kForeverMillis) << wrong;
   }
 }

@@ -41,7 +41,13 @@ TEST(ProtocolRules, RefuseWhatIsNotKnownByName) {
   EXPECT_TRUE(CheckReadable({2, 5}, With("delta.columnMapping.mode", "name")).ok());
   EXPECT_TRUE(CheckReadable({3, 7, {"deletionVectors", "v2Checkpoint"}, {"rowTracking"}}, TwoColumns()).ok());
   expect_refused(CheckReadable({4, 7}, TwoColumns()), "version 4");
-  expect_refused(CheckReadable({3, 7, {"variantType"}, {}}, TwoColumns()), "variantType");
+  expect_refused(CheckReadable({3, 7, {"catalogManaged"}, {}}, TwoColumns()), "catalogManaged");
+  Metadata variant = TwoColumns();
+  EXPECT_TRUE(CheckReadable({3, 7, {"variantType"}, {}}, variant).ok());
+  for (const char* const type : {"variant", R"({"type":"array","elementType":"variant","containsNull":true})"}) {
+    variant.fields[1].type = type;
+    expect_refused(CheckReadable({3, 7, {"variantType"}, {}}, variant), "variantType");
+  }
 
   const ChangeKind update{.adds = true, .removes = true};
   EXPECT_TRUE(CheckWritable({1, 6}, TwoColumns(), update).ok());

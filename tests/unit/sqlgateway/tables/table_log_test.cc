@@ -171,10 +171,10 @@ TEST_F(TableLog, NamesTheFileAndTheLineThatAreDamaged) {
 TEST_F(TableLog, RefusesWhatItCannotReadByName) {
   MakeTable(0);
   fs_.Put(LogPath(1),
-          R"({"protocol":{"minReaderVersion":3,"minWriterVersion":7,"readerFeatures":["variantType"],"writerFeatures":[]}})");
+          R"({"protocol":{"minReaderVersion":3,"minWriterVersion":7,"readerFeatures":["catalogManaged"],"writerFeatures":[]}})");
   const Status status = Latest(fs_, kTable, format_).status();
   EXPECT_EQ(status.code(), Code::kUnimplemented);
-  EXPECT_NE(status.message().find("variantType"), std::string::npos) << status;
+  EXPECT_NE(status.message().find("catalogManaged"), std::string::npos) << status;
 }
 
 TEST_F(TableLog, HasAPartitionValueForEachColumnWhereACheckpointLeftOutNulls) {
