@@ -27,7 +27,7 @@ Result<std::vector<FoundView>> ViewDiscovery::Find(int64_t now_ms) {
   if (!schemas.ok()) return schemas.status();
   std::erase_if(*schemas, [](const dfs::FileStatus& schema) {
     const std::string_view name = dfs::PathName(schema.path);
-    return name.starts_with('.') || name.starts_with('_') || (!schema.is_directory && schema.symlink.empty());
+    return name.starts_with('.') || (!schema.is_directory && schema.symlink.empty());
   });
   std::string fingerprint;
   for (const dfs::FileStatus& schema : *schemas)

@@ -35,10 +35,6 @@ class TableTarget final : public Target {
         return FailedPrecondition("--hive-partition-key names an imported column; leave that out with --columns");
       columns_.push_back({options_.partition_key, "text", ""});
     }
-    if (table_.starts_with("\"_") || table_.find("\".\"_") != table_.npos) {
-      return FailedPrecondition("a table of Tusk cannot be named " + table_ +
-                                "; choose a name with --hive-table, or leave the table out with --exclude-tables");
-    }
     TUSK_ASSIGN(const std::string existing, gateway_->Value(FormatSql("SELECT to_regclass({})", SqlString(table_))));
     TUSK_TRY((existing.empty() || options_.must_create ? Create() : PrepareExisting()).WithContext(table_));
     return table_;

@@ -42,11 +42,11 @@ Result<std::vector<dfs::FileStatus>> ListWithPrefix(dfs::FileSystem& files, cons
 }  // namespace
 
 Status CheckName(const std::string& name) {
-  if (name.empty() || name.size() > 255 || name == "." || name == ".." || name.starts_with('.') || name.starts_with('_') ||
-      name.find('/') != name.npos || name.find('\0') != name.npos) {
+  if (name.empty() || name.size() > 255 || name.starts_with('.') || name == "_delta_log" || name.find('/') != name.npos ||
+      name.find('\0') != name.npos) {
     return InvalidArgument("\"" + name.substr(0, 100) +
-                           "\" cannot be a name here: names are folders of the DFS, so they have no slash, do not begin with . "
-                           "or _, and have at most 255 bytes");
+                           "\" cannot be a name here: names are folders of the DFS, so they have no slash, do not begin with a "
+                           "dot, are not _delta_log, and have at most 255 bytes");
   }
   return OkStatus();
 }
