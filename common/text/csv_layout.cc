@@ -4,6 +4,7 @@
 #include <set>
 #include <utility>
 
+#include <cstdlib>
 #include "common/base/try.h"
 #include "common/text/ascii.h"
 #include "common/text/csv_dialect.h"
@@ -208,6 +209,37 @@ Status CheckGuessedHeader(std::string_view sample, const HeadRecords& head, size
                          "or set header = false");
 }
 
+// Returns 0 for a field that is no year.
+int YearInField(const CsvRecord& record, size_t column) {
+  const std::string_view value = column < record.size() ? TrimSpaces(record[column].text) : "";
+  const bool is_year = value.size() == 4 && std::ranges::all_of(value, IsDigit) && value >= "1900" && value <= "2100";
+  return is_year ? std::stoi(std::string(value)) : 0;
+}
+
+// Whether the first record ends with consecutive years, and the others have no years there.
+bool MayHaveHeaderOfYears(std::span<const CsvRecord> records) {
+  if (records.size() < 2 || records[0].size() < 2) return false;
+  const size_t last = records[0].size() - 1;
+  const auto has_years = [last](const CsvRecord& record) {
+    return YearInField(record, last) != 0 && YearInField(record, last - 1) != 0;
+  };
+  return std::abs(YearInField(records[0], last) - YearInField(records[0], last - 1)) == 1 &&
+         std::ranges::none_of(records.subspan(1), has_years);
+}
+
+// Bars and semicolons also separate the items of a list within a field. A comma in a number or before a space is no rival.
+bool FitsCommasToo(std::string_view sample, const HeadRecords& head, CsvLayout layout) {
+  if (layout.dialect.delimiter != '|' && layout.dialect.delimiter != ';') return false;
+  const auto has_bare_comma = [](const CsvField& field) {
+    return !field.quoted && field.text.find(',') != field.text.npos && field.text.find(", ") == field.text.npos &&
+           std::ranges::any_of(field.text, [](char c) { return ToLower(c) != ToUpper(c); }) &&
+           !IsNumberOrDate(TrimSpaces(field.text));
+  };
+  if (head.records.size() < 2 || std::ranges::none_of(head.records[0], has_bare_comma)) return false;
+  layout.dialect.delimiter = ',';
+  return MostCommonWidth(ParseHead(sample, layout).records).records == head.records.size();
+}
+
 // `records` begins with the header.
 void ReadHeader(std::span<const CsvRecord> records, CsvLayout* layout) {
   for (const CsvField& field : records[0]) layout->names.emplace_back(TrimSpaces(field.Unescaped(layout->dialect)));
@@ -294,7 +326,12 @@ Result<CsvLayout> DetectCsvLayout(std::string_view sample, const CsvOptions& opt
   const HeadRecords head = ParseHead(sample, layout);
   if (head.records.empty() && head.failure && options.header != false)
     return InvalidArgument(std::string("in its first row, ") + head.failure->error());
+  if (!options.delimiter && !sep_line && declared.empty() && FitsCommasToo(sample, head, layout))
+    return InvalidArgument(std::string("its rows fit both ',' and '") + layout.dialect.delimiter +
+                           "' as the delimiter; set delimiter to one of them");
   const std::optional<size_t> header = FindHeader(head, options, layout, declared, max_titles);
+  if (!header && !options.header && layout.dialect.delimiter != kHiveDelimiter && MayHaveHeaderOfYears(head.records))
+    return InvalidArgument("its first row ends with years, and may be a header or data; set header = true or header = false");
   if (header) {
     // A reader with declared columns decides for itself about a header that it did not expect and that names none of them.
     if (declared.empty() || (options.header && FindHeaderByNames(head, layout, declared, max_titles).matches == 0))

@@ -123,5 +123,17 @@ TEST(CsvWriter, RefusesAValueThatNeedsMissingQuotes) {
     EXPECT_FALSE(AppendCsvField(value, {.quote = 0}, "\\N", false, &line)) << value;
 }
 
+TEST(CsvLayout, AsksAboutAFirstRowOfYears) {
+  constexpr std::string_view kYears = "country,2019,2020\nPeru,5,6\n";
+  EXPECT_THAT(TableOf(kYears), HasSubstr("header = true"));
+  EXPECT_EQ(TableOf(kYears, {.header = true}), "country|2019|2020/Peru|5|6");
+  EXPECT_EQ(TableOf("Tides,2019,2020\nFog,1999,2004\n"), "/Tides|2019|2020/Fog|1999|2004");
+}
+
+TEST(CsvLayout, AsksIfCommasFitAsWellAsBars) {
+  EXPECT_THAT(TableOf("1,Tides,Action|Crime|Drama|Noir\n2,Fog,Kids|Comedy|Drama|Music\n"), HasSubstr("set delimiter"));
+  EXPECT_EQ(TableOf("1|Doe, Ann|x\n2|Roe, Bob|y\n"), "/1|Doe, Ann|x/2|Roe, Bob|y");
+}
+
 }  // namespace
 }  // namespace tusk::text
