@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "common/text/delimited.h"
+#include "common/text/sql_template.h"
 #include "sqlgateway/language/hive/translator.h"
 
 namespace tusk::sql::hive {
@@ -16,6 +17,26 @@ constexpr std::pair<std::string_view, std::string_view> kStatistics[] = {
 
 bool IsRanking(const std::string& name) {
   return name.ends_with("rank") || name == "row_number" || name == "cume_dist" || name == "ntile";
+}
+
+// Within a struct or an array, NULL is the smallest value in Hive, and the largest in the engine.
+std::string WithNullsSmallest(const std::string& sql, const Type& type, int depth = 0) {
+  std::vector<std::string> parts{sql + " IS NOT NULL"};
+  if (type.Is(kStruct)) {
+    for (size_t i = 0; i < type.children.size(); ++i) {
+      const std::string field =
+          FormatSql("struct_extract({}, {})", RawSql(sql), SqlString(type.names[i], text::SqlDialect::kDuckDb));
+      parts.push_back(WithNullsSmallest(field, type.children[i], depth));
+    }
+  } else if (type.Is(kArray)) {
+    const std::string element = "k_sorted" + std::to_string(depth);
+    parts.push_back(FormatSql("list_transform({}, lambda {}: {})", RawSql(sql), RawSql(element),
+                              RawSql(WithNullsSmallest(element, type.children[0], depth + 1))));
+  } else {
+    parts.push_back(sql);
+  }
+  for (size_t i = 0; i < parts.size(); ++i) parts[i] = FormatSql("{} := {}", SqlName("p" + std::to_string(i)), RawSql(parts[i]));
+  return FormatSql("struct_pack({})", RawSql(text::Join(parts)));
 }
 
 }  // namespace
@@ -122,6 +143,8 @@ std::optional<Value> Translator::GroupFunction(const Expression& call, Values ar
         type};
   }
   if (arguments.size() != 1) return std::nullopt;
+  if ((name == "min" || name == "max") && (first.type.Is(kStruct) || first.type.Is(kArray)))
+    return Value{"(" + apply("arg_" + name, first.sql + ", " + WithNullsSmallest(first.sql, first.type)) + ")", first.type};
   if (name == "min" || name == "max") return Value{"(" + apply(name, first.sql) + ")", first.type};
   if (name.starts_with("collect_")) {
     const bool keeps_order = over.empty() && !call.distinct && !scope.order.empty();

@@ -65,6 +65,10 @@ def run(check: Callable[[Hive], None], cluster: LocalCluster, binaries: Path) ->
         check(Hive(cluster, binaries, check.__name__, Path(local)))
 
 
+def null_in_a_struct_is_the_smallest_value(hive: Hive) -> None:
+    assert hive("SELECT max(struct(nullif(n, 3), n)).col2, min(struct(nullif(n, 3), n)).col2 FROM numbers") == ["2 3"]
+
+
 def scripts_have_variables_and_commands(hive: Hive) -> None:
     (hive.local / "inner.hql").write_text("-- a comment; with a semicolon\nSET hivevar:c=${a}${hiveconf:b};\r\nSELECT ';' -- why;\n;")
     script = "source ${local}/inner.hql; SET hive.cli.print.header=true; SELECT ${hivevar:c} AS c; SET b; !echo shell;\nquit; SELECT 0"
@@ -309,5 +313,5 @@ def jobs_give_the_same_rows(hive: Hive) -> None:
 
 QUICK = [scripts_have_variables_and_commands, hive_and_beeline_are_programs, failed_overwrite_changes_nothing, overwrite_replaces_only_its_partitions,
          others_files_are_kept, load_moves_its_files, local_directory_gets_the_result, written_files_are_read_back, tables_and_views_change,
-         avro_files_are_read_and_loaded, plain_sessions_overwrite, plain_sessions_get_a_hint]
+         avro_files_are_read_and_loaded, plain_sessions_overwrite, plain_sessions_get_a_hint, null_in_a_struct_is_the_smallest_value]
 SLOW = [concurrent_statements_lose_nothing, too_many_renames_change_nothing, jobs_give_the_same_rows]
