@@ -376,6 +376,7 @@ CREATE VIEW pgc.pg_database AS
 CREATE VIEW pgc.pg_tablespace AS
   SELECT 1663::UINTEGER AS oid, 'pg_default' AS spcname, 10::UINTEGER AS spcowner, NULL::VARCHAR[] AS spcacl, NULL::VARCHAR[] AS spcoptions,
     1213::UINTEGER AS tableoid, pgc.k_now() AS xmin;
+CREATE VIEW pgc.pg_timezone_names AS SELECT name, abbrev, to_seconds(offset_s) AS utc_offset, is_dst FROM tusk_time_zones();
 CREATE VIEW pgc.pg_settings AS
   SELECT name, setting, NULL::VARCHAR AS unit, 'Session' AS category, short_desc, NULL::VARCHAR AS extra_desc, context, vartype, source, NULL::VARCHAR AS min_val, NULL::VARCHAR AS max_val,
     NULL::VARCHAR[] AS enumvals, boot_val, boot_val AS reset_val, NULL::VARCHAR AS sourcefile, NULL::INTEGER AS sourceline, false AS pending_restart

@@ -7,6 +7,7 @@
 #include <string>
 
 #include "common/base/byte_codec.h"
+#include "common/base/clock.h"
 #include "common/base/try.h"
 #include "common/text/ascii.h"
 #include "sqlgateway/execution/warehouse/engine_calls.h"
@@ -15,6 +16,7 @@
 #include "sqlgateway/server/worker/system/catalog_registry.h"
 #include "sqlgateway/server/worker/system/table_listings.h"
 #include "sqlgateway/values/protocol/worker_link.h"
+#include "sqlgateway/values/times/zone_database.h"
 
 namespace tusk::sql::worker {
 namespace {
@@ -42,6 +44,16 @@ CatalogRows SettingRows(SystemCatalog& catalog, const engine::VirtualScan&) {
     const std::string name(setting.name);
     rows.push_back(MakeRow(name, SettingOf(catalog.state(), name), setting.help, setting.fixed ? "internal" : "user",
                            setting.type, setting.value, catalog.state().settings.contains(name) ? "session" : "default"));
+  }
+  return rows;
+}
+
+CatalogRows TimeZoneRows(SystemCatalog&, const engine::VirtualScan&) {
+  const int64_t now_s = Clock::System().WallMillis() / 1000;
+  CatalogRows rows;
+  for (const times::ZonePtr& zone : times::ListZones()) {
+    const times::Zone::Period& period = zone->At(now_s);
+    rows.push_back(MakeRow(zone->name(), period.abbreviation, period.offset_s, period.is_daylight));
   }
   return rows;
 }
@@ -162,6 +174,7 @@ void AddCatalogTables(engine::Engine& engine, catalog::Catalog& catalog, warehou
   AddObjectFunctions(registry);
   AddPrivilegeFunctions(registry, *system, std::move(connect));
   AddSessionFunctions(engine, names, state, transaction, control);
+  registry.AddTable("tusk_time_zones", "name VARCHAR, abbrev VARCHAR, offset_s INTEGER, is_dst BOOLEAN", {}, TimeZoneRows);
   registry.AddTable("tusk_users", "oid UINTEGER, name VARCHAR, superuser BOOLEAN", {}, UserRows);
   registry.AddTable(
       "tusk_settings",

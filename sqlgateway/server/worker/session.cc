@@ -11,6 +11,7 @@
 #include "common/base/byte_codec.h"
 #include "common/base/random.h"
 #include "common/base/try.h"
+#include "common/text/ascii.h"
 #include "sqlgateway/execution/engine/query_profile.h"
 #include "sqlgateway/execution/warehouse/compaction.h"
 #include "sqlgateway/execution/warehouse/row_locks.h"
@@ -574,7 +575,9 @@ void Session::Complete(const Outcome& outcome, uint64_t sent) {
 }
 
 void Session::SendNotices(Work& work) {
+  const std::string level = text::ToLower(SettingOf(state_, "client_min_messages").value_or(""));
   for (const SqlError& notice : work.notices) {
+    if (level == "error" || (level == "warning" && notice.code == "00000")) continue;
     AppendError(notice.code == "00000" ? Severity::kNotice : Severity::kWarning, notice, &channel_.out());
   }
 }

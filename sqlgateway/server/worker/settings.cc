@@ -151,6 +151,12 @@ Status ChangeSetting(std::string_view name, const std::optional<std::string>& va
   } else if (lower == "bytea_output") {
     if (small != "hex" && small != "escape") return Bad(lower, text, "Available values: escape, hex.");
     text = small;
+  } else if (lower == "client_min_messages") {
+    constexpr std::string_view kLevels[] = {"debug5", "debug4", "debug3", "debug2",  "debug1",
+                                            "log",    "info",   "notice", "warning", "error"};
+    text = small == "debug" ? "debug2" : small;
+    if (std::ranges::count(kLevels, text) == 0)
+      return Bad(lower, *value, "Available values: debug5, debug4, debug3, debug2, debug1, log, notice, warning, error.");
   } else if (lower == "statement_timeout") {
     const auto milliseconds = Milliseconds(small);
     if (!milliseconds)

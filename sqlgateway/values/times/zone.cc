@@ -87,7 +87,7 @@ std::optional<Zone::YearlyRule> Zone::ParseRule(std::string_view text) {
   if (!TakePosixName(&text, &rule.standard.abbreviation) || !TakePosixSeconds(&text, &west_s)) return std::nullopt;
   rule.standard.offset_s = -west_s;
   if (text.empty()) return rule;
-  Period daylight;
+  Period daylight{.is_daylight = true};
   west_s -= 3600;
   if (!TakePosixName(&text, &daylight.abbreviation) || daylight.abbreviation.empty()) return std::nullopt;
   if (!text.empty() && text[0] != ',' && !TakePosixSeconds(&text, &west_s)) return std::nullopt;
@@ -136,7 +136,8 @@ ZonePtr Zone::FromTzif(std::string name, std::string_view bytes) {
     const auto offset_s = static_cast<int32_t>(BigEndian32(periods.substr(i * 6, 4)));
     const auto begin = static_cast<uint8_t>(periods[i * 6 + 5]);
     if (begin >= characters.size() || offset_s <= -2 * kSecondsPerDay || offset_s >= 2 * kSecondsPerDay) return nullptr;
-    zone->periods_.push_back({offset_s, std::string(characters.substr(begin, characters.find('\0', begin) - begin))});
+    zone->periods_.push_back(
+        {offset_s, std::string(characters.substr(begin, characters.find('\0', begin) - begin)), periods[i * 6 + 4] != 0});
   }
   for (size_t i = 0; i < counts->transitions; ++i) {
     const Transition transition{static_cast<int64_t>(BigEndian(bytes.substr(i * 8, 8))), static_cast<uint8_t>(indexes[i])};

@@ -20,6 +20,7 @@ class Zone {
   struct Period {
     int32_t offset_s = 0;
     std::string abbreviation{};
+    bool is_daylight = false;
   };
 
   static ZonePtr Utc();

@@ -45,6 +45,14 @@ class ZoneFiles {
     return file.zone;
   }
 
+  std::vector<ZonePtr> List() {
+    std::vector<ZonePtr> zones;
+    for (const auto& [name, file] : files_) {
+      if (ZonePtr zone = Find(name)) zones.push_back(std::move(zone));
+    }
+    return zones;
+  }
+
  private:
   struct File {
     std::string name{};
@@ -53,6 +61,11 @@ class ZoneFiles {
   std::unordered_map<std::string, File> files_;  // by the name in lower case
   std::mutex mutex_;
 };
+
+ZoneFiles& SystemZoneFiles() {
+  static ZoneFiles files;
+  return files;
+}
 
 }  // namespace
 
@@ -64,10 +77,11 @@ const ZonePtr& Utc() {
 ZonePtr FindZone(std::string_view name) {
   if (text::EqualsIgnoreCase(name, "UTC")) return Utc();
   if (name.size() > kLongestZoneName) return nullptr;
-  static ZoneFiles files;
-  const ZonePtr zone = files.Find(name);
+  const ZonePtr zone = SystemZoneFiles().Find(name);
   return zone ? zone : Zone::FromPosix(name);
 }
+
+std::vector<ZonePtr> ListZones() { return SystemZoneFiles().List(); }
 
 Status UnknownZone(std::string_view name) {
   std::error_code ignored;

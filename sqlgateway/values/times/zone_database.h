@@ -5,6 +5,7 @@
 
 #include <string_view>
 
+#include <vector>
 #include "common/base/status.h"
 #include "sqlgateway/values/times/zone.h"
 
@@ -16,6 +17,8 @@ const ZonePtr& Utc();
 // Returns the zone with this name, in any letter case, or with this POSIX specification. Returns null if there is none.
 ZonePtr FindZone(std::string_view name);
 
+// Returns all zones of the database, in no order.
+std::vector<ZonePtr> ListZones();
 // Returns 22023 for a name that FindZone does not know.
 Status UnknownZone(std::string_view name);
 
