@@ -1,14 +1,11 @@
-#include <algorithm>
-
 #include "common/base/try.h"
-#include "common/text/delimited.h"
 #include "common/text/sql_template.h"
 #include "sqlgateway/execution/warehouse/field_properties.h"
 #include "sqlgateway/execution/warehouse/foreign_tables.h"
-#include "sqlgateway/execution/warehouse/unique_keys.h"
 #include "sqlgateway/execution/warehouse/write_rows.h"
 #include "sqlgateway/language/analyzer/value.h"
 #include "sqlgateway/server/worker/authorize.h"
+#include "sqlgateway/server/worker/operations/conflict_keys.h"
 #include "sqlgateway/server/worker/operations/operations.h"
 #include "sqlgateway/server/worker/remote_databases.h"
 #include "sqlgateway/server/worker/row_changes.h"
@@ -17,73 +14,6 @@
 
 namespace tusk::sql::worker {
 namespace {
-
-// The keys that the clause is about. 42P10.
-Result<std::vector<std::vector<std::string>>> KeysOf(const warehouse::Target& target, const dialect::Conflict& conflict) {
-  std::vector<std::vector<std::string>> keys;
-  for (const auto& [name, columns] : NotedKeys(target.snapshot->metadata)) {
-    const bool meant = !conflict.constraint.empty()
-                           ? name == conflict.constraint
-                           : conflict.columns.empty() || std::is_permutation(columns.begin(), columns.end(),
-                                                                             conflict.columns.begin(), conflict.columns.end());
-    if (meant) keys.push_back(columns);
-  }
-  if (!keys.empty() || (conflict.columns.empty() && conflict.constraint.empty())) return keys;
-  if (!conflict.constraint.empty()) {
-    return Refuse(sqlstate::kUndefinedObject,
-                  "constraint \"" + conflict.constraint + "\" for table \"" + target.relation.name + "\" does not exist");
-  }
-  return Refuse("42P10", "there is no unique or exclusion constraint matching the ON CONFLICT specification");
-}
-
-using Keys = std::vector<std::vector<std::string>>;
-
-// Whether the rows `left` and `right` have a key in common; NULL is like no other.
-std::string HaveAKeyInCommon(const tables::Metadata& metadata, const Keys& keys, const std::string& left,
-                             const std::string& right) {
-  std::vector<std::string> any;
-  for (const std::vector<std::string>& key : keys) {
-    std::vector<std::string> all;
-    for (const std::string& column : key) {
-      const std::string name = FormatSql(".{}", SqlName(column));
-      all.push_back(warehouse::ComparedColumn(metadata, column, left + name) + " = " +
-                    warehouse::ComparedColumn(metadata, column, right + name));
-    }
-    any.push_back("(" + text::Join(all, " AND ") + ")");
-  }
-  return any.empty() ? "false" : text::Join(any, " OR ");
-}
-
-std::string ColumnsOfKey(const tables::Metadata& metadata, const std::vector<std::string>& key, const std::string& ending) {
-  std::vector<std::string> names;
-  for (const std::string& column : key) names.push_back(warehouse::ComparedColumn(metadata, column) + ending);
-  return text::Join(names, ending.empty() ? ", " : " OR ");
-}
-
-// DO NOTHING among the new rows: as if they came one after the other. In each round those stay that nobody before them can stand against, and those go
-// that have a key of theirs.
-Status KeepFirstOfEachKey(Work& work, const tables::Metadata& metadata, const Keys& keys) {
-  const std::string table(kExcluded);
-  std::string first;
-  for (const std::vector<std::string>& key : keys) {
-    first += (first.empty() ? " QUALIFY (" : " AND (") + ColumnsOfKey(metadata, key, " IS NULL") +
-             " OR row_number() OVER (PARTITION BY " + ColumnsOfKey(metadata, key, "") + " ORDER BY tusk_position) = 1)";
-  }
-  TUSK_TRY(warehouse::ReadAllRows(work, "ALTER TABLE " + table + " ADD COLUMN tusk_stays BOOLEAN").status());
-  while (true) {
-    TUSK_ASSIGN(const auto open, warehouse::ReadAllRows(work, "SELECT 1 FROM " + table + " WHERE tusk_stays IS NULL LIMIT 1"));
-    if (open.empty()) break;
-    TUSK_TRY(warehouse::ReadAllRows(work, "UPDATE " + table +
-                                              " SET tusk_stays = true WHERE tusk_position IN (SELECT tusk_position FROM " +
-                                              table + " WHERE tusk_stays IS NULL" + first + ")")
-                 .status());
-    TUSK_TRY(warehouse::ReadAllRows(
-                 work, "DELETE FROM " + table + " AS later WHERE tusk_stays IS NULL AND EXISTS (SELECT 1 FROM " + table +
-                           " AS stays WHERE stays.tusk_stays AND (" + HaveAKeyInCommon(metadata, keys, "stays", "later") + "))")
-                 .status());
-  }
-  return warehouse::ReadAllRows(work, "ALTER TABLE " + table + " DROP COLUMN tusk_stays").status();
-}
 
 // NOT NULL and CHECK apply to each proposed row, even if a conflict keeps it from being inserted.
 Status CheckProposedRows(Work& work, const warehouse::Target& target) {
@@ -95,17 +25,6 @@ Status CheckProposedRows(Work& work, const warehouse::Target& target) {
                                                                     std::string(kExcluded) + " AS excluded"));
   // The engine evaluates only the columns that are used.
   return warehouse::ReadAllRows(work, "SELECT max(hash(COLUMNS(*))) FROM (" + checked + ")").status();
-}
-
-Result<bool> HasRepeatedKey(Work& work, const tables::Metadata& metadata, const Keys& keys) {
-  for (const std::vector<std::string>& key : keys) {
-    TUSK_ASSIGN(const auto twice,
-                warehouse::ReadAllRows(work, "SELECT 1 FROM " + std::string(kExcluded) + " WHERE NOT (" +
-                                                 ColumnsOfKey(metadata, key, " IS NULL") + ") GROUP BY " +
-                                                 ColumnsOfKey(metadata, key, "") + " HAVING count(*) > 1 LIMIT 1"));
-    if (!twice.empty()) return true;
-  }
-  return false;
 }
 
 // A proposed row has no effect if it fails the WHERE clause of DO UPDATE, unless an earlier one has updated the same row.
@@ -126,7 +45,7 @@ Status DropRowsWithoutEffect(Work& work, const warehouse::Target& target, const 
 Result<uint64_t> MergeNewRows(Work& work, const warehouse::Target& target, const dialect::Insert& insert,
                               const std::string& name) {
   const dialect::Conflict& conflict = *insert.conflict;
-  TUSK_ASSIGN(const Keys keys, KeysOf(target, conflict));
+  TUSK_ASSIGN(const ConflictKeys keys, ConflictKeysOf(work, target, conflict));
   TUSK_TRY(CheckProposedRows(work, target));
   const tables::Metadata& metadata = target.snapshot->metadata;
   const SqlArgument alias = SqlName(name);
@@ -134,25 +53,21 @@ Result<uint64_t> MergeNewRows(Work& work, const warehouse::Target& target, const
   dialect::Merge merge{.table = insert.table,
                        .alias = name,
                        .source = table + " AS excluded",
-                       .condition = HaveAKeyInCommon(metadata, keys, alias.sql(), "excluded")};
+                       .condition = conflict.update ? HaveAKeyInCommon(metadata, keys, alias.sql()) : "false"};
   using Kind = dialect::MergeAction::Kind;
   if (conflict.update) {
-    TUSK_ASSIGN(bool has_repeated_key, HasRepeatedKey(work, metadata, keys));
+    TUSK_ASSIGN(bool has_repeated_key, HasRepeatedKey(work, keys));
     if (has_repeated_key && !conflict.where.empty() && !analyzer::IsVolatile({conflict.where})) {
       TUSK_TRY(DropRowsWithoutEffect(work, target, merge, conflict.where));
-      TUSK_ASSIGN(has_repeated_key, HasRepeatedKey(work, metadata, keys));
+      TUSK_ASSIGN(has_repeated_key, HasRepeatedKey(work, keys));
     }
     if (has_repeated_key) {
       return Refuse(sqlstate::kCardinality, "ON CONFLICT DO UPDATE command cannot affect row a second time",
                     "Ensure that no rows proposed for insertion within the same command have duplicate constrained values.");
     }
     merge.actions.push_back({true, conflict.where, Kind::kUpdate, conflict.assignments});
-  } else if (!keys.empty()) {
-    TUSK_TRY(warehouse::ReadAllRows(
-                 work, FormatSql("DELETE FROM {} AS excluded WHERE EXISTS (SELECT 1 FROM {} AS {} WHERE {})", RawSql(table),
-                                 RawSql(warehouse::RowSource(work, target)), alias, RawSql(merge.condition)))
-                 .status());
-    TUSK_TRY(KeepFirstOfEachKey(work, metadata, keys));
+  } else {
+    TUSK_TRY(DropConflictingRows(work, target, keys));
   }
   dialect::MergeAction& added = merge.actions.emplace_back();
   added.kind = Kind::kInsert;
