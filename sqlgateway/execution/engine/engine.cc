@@ -21,6 +21,7 @@
 #include "sqlgateway/execution/engine/dfs_files.h"
 #include "sqlgateway/execution/engine/engine_rows.h"
 #include "sqlgateway/execution/engine/errors.h"
+#include "sqlgateway/execution/engine/interval_correlation.h"
 #include "sqlgateway/execution/engine/key_pushdown.h"
 #include "sqlgateway/execution/engine/packed_rows.h"
 #include "sqlgateway/execution/engine/parameter_places.h"
@@ -68,6 +69,7 @@ class DuckEngine final : public Engine {
     AddZOrderFunction(instance);
     AddKeyPushdown(instance);
     AddVolatileFilterFences(instance);
+    AddIntervalCorrelation(instance);
     AddPackedRows(instance, rows_, [this](uint64_t number) { return names_.FindLentRows(number); });
     connection_ = std::make_unique<Connection>(*database_);
     AddProfileHook(*connection_->context);

@@ -14,6 +14,7 @@
 #include "sqlgateway/execution/engine/codec_functions.h"
 #include "sqlgateway/execution/engine/dfs_files.h"
 #include "sqlgateway/execution/engine/errors.h"
+#include "sqlgateway/execution/engine/interval_correlation.h"
 #include "sqlgateway/execution/engine/query_profile.h"
 #include "sqlgateway/execution/engine/range_function.h"
 #include "sqlgateway/execution/engine/scan_settings.h"
@@ -56,6 +57,7 @@ Database::Database() : source_(std::make_shared<engine::FileSource>()) {
   engine::AddCasts(instance());
   engine::AddTypeFunctions(instance());
   engine::AddVolatileFilterFences(instance());
+  engine::AddIntervalCorrelation(instance());
   AddKeyFunction(instance());
   engine::AddRangeFunction(instance());
   engine::AddZOrderFunction(instance());
