@@ -14,6 +14,7 @@
 #include "sqlgateway/execution/warehouse/user_objects.h"
 #include "sqlgateway/execution/warehouse/write_rows.h"
 #include "sqlgateway/language/dialect/parse.h"
+#include "sqlgateway/language/dialect/source.h"
 #include "sqlgateway/language/dialect/system_names.h"
 #include "sqlgateway/storage/tables/keys.h"
 
@@ -33,6 +34,17 @@ Result<dialect::Statement> ParseOne(engine::Engine& engine, const std::string& t
   TUSK_ASSIGN(auto parsed, dialect::Parse(text, [&](const std::string& query) { return engine.IsQuery(query); }));
   if (parsed.size() != 1) return Refuse(sqlstate::kSyntaxError, "one statement is expected here");
   return std::move(parsed[0]);
+}
+
+// The releases left every query with an extension such as QUALIFY to the engine, so it may use what only the engine knows, such as
+// a lambda. Returns the statement in that form if the analyzer has refused it and the engine can bind its query.
+std::optional<dialect::Statement> FallBackToEngine(engine::Engine& engine, const dialect::Statement& statement,
+                                                   const Status& analysis) {
+  if (analysis.ok()) return std::nullopt;
+  const std::string code = FromStatus(analysis).code;
+  if (code == sqlstate::kNoPermission || (!code.starts_with("42") && code != sqlstate::kNotSupported)) return std::nullopt;
+  return dialect::WithEngineQuery(
+      statement, [&](const std::string& query) { return engine.IsQuery(query) && engine.DescribeApart(query, false).ok(); });
 }
 
 // The names of one statement, or of one view's query.
@@ -153,6 +165,12 @@ class StatementCatalog final : public analyzer::Catalog {
     Result<analyzer::Relation> relation = analyzer::AnalyzeView(statement, columns, {}, inner);
     if (!relation.ok() && !inner.has_broken_view_)
       relation = analyzer::AnalyzeView(statement, columns, {.has_loose_types = true}, inner);
+    has_engine_query_ |= statement.has_engine_query || inner.has_engine_query_;
+    if (!relation.ok() && statement.source && statement.source->has_extensions) names_.UsePathOfView(mark);
+    if (const auto raw = FallBackToEngine(names_.engine(), statement, relation.status())) {
+      relation = analyzer::AnalyzeView(*raw, columns, {}, inner);
+      has_engine_query_ = true;
+    }
     if (relation.ok()) {
       relation->schema = view.schema;
       relation->oid = view.oid;
@@ -163,6 +181,9 @@ class StatementCatalog final : public analyzer::Catalog {
     if (inner.has_broken_view_ || !error.code.starts_with("42") || error.code == sqlstate::kNoPermission) return relation;
     return Refuse(error.code, error.message, "The query of the view \"" + view.name + "\" has this error. " + error.hint);
   }
+
+  // Whether the query of a view has bypassed the analyzer.
+  bool has_engine_query() const { return has_engine_query_; }
 
  private:
   // Returns an empty text if the user's own rights do not suffice to read that version.
@@ -255,7 +276,7 @@ class StatementCatalog final : public analyzer::Catalog {
   NameResolver& names_;
   const std::string view_;
   const int depth_;
-  bool has_broken_view_ = false;
+  bool has_broken_view_ = false, has_engine_query_ = false;
   std::map<dialect::Name, std::shared_ptr<const types::UserType>> types_;
   std::map<dialect::Name, std::vector<analyzer::SqlFunction>> functions_;
 };
@@ -288,9 +309,14 @@ void WarnOfLooseTypes(Context& context, const std::string& refusal) {
 }
 
 Result<analyzer::Analyzed> Analyze(Context& context, const dialect::Statement& statement, std::vector<types::Type> parameters) {
-  return WithSessionTypes(context, [&](StatementCatalog& catalog, bool is_loose) {
-    return analyzer::Analyze(statement, {parameters, is_loose}, catalog);
+  Result<analyzer::Analyzed> analyzed = WithSessionTypes(context, [&](StatementCatalog& catalog, bool is_loose) {
+    Result<analyzer::Analyzed> result = analyzer::Analyze(statement, {parameters, is_loose}, catalog);
+    if (result.ok()) result->statement.has_engine_query |= catalog.has_engine_query();
+    return result;
   });
+  if (const auto raw = FallBackToEngine(context.engine, statement, analyzed.status()))
+    return Analyze(context, *raw, std::move(parameters));
+  return analyzed;
 }
 
 Result<analyzer::Analyzed> AnalyzeText(Context& context, const std::string& text) {
@@ -306,9 +332,13 @@ Result<std::vector<types::Field>> ColumnsOfView(Context& context, const std::str
   TUSK_ASSIGN(const dialect::Statement statement, ParseOne(context.engine, text));
   if (statement.parameters > 0)
     return Refuse(sqlstate::kUndefinedParameter, "a view cannot have parameters", "Write the values.");
-  const Result<analyzer::Relation> view = WithSessionTypes(context, [&](StatementCatalog& catalog, bool is_loose) {
+  Result<analyzer::Relation> view = WithSessionTypes(context, [&](StatementCatalog& catalog, bool is_loose) {
     return analyzer::AnalyzeView(statement, {}, {.has_loose_types = is_loose}, catalog);
   });
+  if (const auto raw = FallBackToEngine(context.engine, statement, view.status())) {
+    StatementCatalog catalog(context.names);
+    view = analyzer::AnalyzeView(*raw, {}, {}, catalog);
+  }
   if (!view.ok()) {
     const SqlError error = FromStatus(view.status());
     return error.position == 0 ? view.status() : Refuse(error.code, error.message, error.hint);

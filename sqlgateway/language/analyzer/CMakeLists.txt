@@ -18,6 +18,7 @@ tusk_library(sqlgateway_analyzer
     from_functions.cc
     from_items.cc
     grouping.cc
+    guards.cc
     inserted_rows.cc
     late_targets.cc
     literal_rows.cc
@@ -37,6 +38,7 @@ tusk_library(sqlgateway_analyzer
     results.cc
     scope.cc
     sequence_calls.cc
+    set_calls.cc
     set_operations.cc
     special_calls.cc
     sql_functions.cc

@@ -136,6 +136,16 @@ Result<ResultColumnsPtr> AnalyzeBody(Scope& scope, const Node& syntax, dialect::
   return ResultColumnsPtr();
 }
 
+// A subquery in RETURNING sees the tables as the statement found them, as the steps of a WITH do.
+template <class Change>
+void DeferIfReturningReadsTables(dialect::Body* body) {
+  Change* const change = std::get_if<Change>(body);
+  if (change == nullptr || !HasSubquery({change->returning})) return;
+  dialect::Steps steps;
+  steps.steps.push_back({.body = std::move(*change)});
+  *body = std::move(steps);
+}
+
 bool IsEngineQuery(const dialect::Statement& statement) {
   const auto* const query = std::get_if<dialect::Query>(&statement.body);
   return query != nullptr && query->syntax == nullptr;
@@ -151,6 +161,9 @@ Result<Analyzed> Analyze(const dialect::Statement& statement, const Options& opt
                 TUSK_ASSIGN(result.columns, AnalyzeBody(scope, *statement.syntax, &result.statement.body));
                 return result;
               }));
+  DeferIfReturningReadsTables<dialect::Insert>(&analyzed.statement.body);
+  DeferIfReturningReadsTables<dialect::Update>(&analyzed.statement.body);
+  DeferIfReturningReadsTables<dialect::Delete>(&analyzed.statement.body);
   analyzed.parameters = std::move(analysis.parameters);
   analyzed.parameters.resize(std::max(analyzed.parameters.size(), static_cast<size_t>(statement.parameters)));
   for (types::Type& type : analyzed.parameters) {

@@ -105,11 +105,13 @@ Status CheckClauses(Scope& scope, const Call& call, SignatureKind kind) {
 
 // Whether a function of the user could not fit the arguments better.
 bool NeedsNoCast(const Overload& overload, const Call& call) {
+  const bool is_aggregate = overload.signature->kind == SignatureKind::kAggregate;
   for (size_t i = 0; i < call.arguments.size(); ++i) {
     const functions::Parameter& parameter = overload.signature->parameters[overload.parameters[i]];
     const types::Type& type = call.arguments[i].type;
-    const bool fits = parameter.polymorphism != functions::Polymorphism::kNone || call.arguments[i].is_unknown() ||
-                      types::IsSameType(type, parameter.type) || (IsString(type) && IsString(parameter.type));
+    const bool fits = parameter.polymorphism != functions::Polymorphism::kNone ? is_aggregate
+                      : call.arguments[i].is_unknown()                         ? parameter.type.Is(types::oid::kText)
+                                                                               : types::IsSameType(type, parameter.type);
     if (!fits) return false;
   }
   return true;
@@ -190,6 +192,14 @@ Result<std::optional<Value>> SumOfShiftedColumn(Scope& scope, const Call& call) 
                {types::oid::kInt8}));
 }
 
+// A window function also reads the rows that take other branches of the CASE around it.
+Result<Value> AnalyzeCallOverAllRows(Scope& scope, const PgQuery__FuncCall& syntax) {
+  std::vector<std::string> conditions = std::exchange(scope.skip_conditions, {});
+  Result<Value> value = AnalyzeCall(scope, syntax);
+  scope.skip_conditions = std::move(conditions);
+  return value;
+}
+
 size_t ReferencesOutside(const Scope& scope) {
   size_t count = 0;
   // The arguments of a function are no columns of an outer query.
@@ -237,7 +247,7 @@ Result<CallResult> ResolveCall(Scope& scope, Call call) {
   const auto signatures = may_be_built_in ? functions::BuiltIns().Find(call.name.name) : std::span<const functions::Signature>();
   std::vector<Overload> overloads = ResolveOverload(signatures, call.ArgumentTypes());
   if (call.name.schema != "pg_catalog" && (overloads.size() != 1 || !NeedsNoCast(overloads[0], call))) {
-    TUSK_ASSIGN(std::optional<CallResult> own, CallSqlFunction(scope, call, overloads.size() == 1));
+    TUSK_ASSIGN(std::optional<CallResult> own, CallSqlFunction(scope, call, signatures));
     if (own) {
       TUSK_TRY(CheckClauses(scope, call, SignatureKind::kFunction));
       return std::move(*own);
@@ -260,16 +270,21 @@ Result<CallResult> ResolveCall(Scope& scope, Call call) {
 }
 
 Result<Value> AnalyzeCall(Scope& scope, const PgQuery__FuncCall& syntax) {
+  if (syntax.over != nullptr && !scope.skip_conditions.empty()) return AnalyzeCallOverAllRows(scope, syntax);
+  const auto signatures = functions::BuiltIns().Find(dialect::SystemNameOf(List(syntax.n_funcname, syntax.funcname)).name);
+  if (!signatures.empty() && signatures[0].kind == SignatureKind::kSet) return AnalyzeSetCall(scope, syntax);
   TUSK_ASSIGN(std::optional<Value> feature, AnalyzeFeatureFunction(scope, syntax));
   if (feature) return std::move(*feature);
   const size_t first_use = scope.uses ? scope.uses->columns.size() : 0;
   const size_t own_references = scope.references, outer_references = ReferencesOutside(scope);
-  TUSK_ASSIGN(Call call, PrepareCall(scope, syntax));
-  TUSK_ASSIGN(std::optional<Value> shifted_sum, SumOfShiftedColumn(scope, call));
-  const auto signatures = functions::BuiltIns().Find(call.name.name);
   const bool is_aggregate =
       !signatures.empty() && syntax.over == nullptr &&
       (signatures[0].kind == SignatureKind::kAggregate || signatures[0].kind == SignatureKind::kOrderedAggregate);
+  // The arguments of an aggregate are evaluated for single rows.
+  const bool sees_groups = std::exchange(scope.sees_groups, scope.sees_groups && !is_aggregate);
+  TUSK_ASSIGN(Call call, PrepareCall(scope, syntax));
+  scope.sees_groups |= sees_groups || is_aggregate;
+  TUSK_ASSIGN(std::optional<Value> shifted_sum, SumOfShiftedColumn(scope, call));
   if (syntax.agg_within_group && !signatures.empty() && signatures[0].kind == SignatureKind::kWindow)
     return Unsupported(scope, "the hypothetical-set aggregate " + std::string(call.name.name) + " is not supported",
                        syntax.location, "Use count(*) with FILTER, or the window function.");
@@ -279,15 +294,19 @@ Result<Value> AnalyzeCall(Scope& scope, const PgQuery__FuncCall& syntax) {
     return Unsupported(scope, "an aggregate of an outer query cannot contain a subquery", syntax.location,
                        "Compute the aggregate in the outer query.");
   scope.has_aggregate |= is_aggregate && !is_outer;
+  // A function's inliner must know of an aggregate that the engine could give to the caller's query.
+  const bool is_plain_count = syntax.agg_star && syntax.agg_filter == nullptr;
+  const bool stays_here =
+      !scope.ranges.empty() && scope.arguments == nullptr && (is_plain_count || scope.references > own_references);
   for (Scope* level = &scope; level != nullptr; level = level->VisibleParent())
-    level->has_aggregate |= is_aggregate && level->arguments != nullptr;
+    level->has_aggregate |= is_aggregate && !stays_here && level->arguments != nullptr;
   // A function that has no signature may be an aggregate of the engine.
   if (scope.uses && (is_aggregate || (signatures.empty() && syntax.over == nullptr))) {
     for (size_t i = first_use; i < scope.uses->columns.size(); ++i) scope.uses->columns[i].clear();
   }
   if (shifted_sum) return std::move(*shifted_sum);
   TUSK_ASSIGN(CallResult result, ResolveCall(scope, std::move(call)));
-  if (result.is_set) return Renamed(result.value, "unnest(" + result.value.sql + ")");
+  if (result.is_set) return ElementOfSet(scope, result.value, syntax.location);
   return std::move(result.value);
 }
 

@@ -46,6 +46,14 @@ Result<Value> AnalyzeCall(Scope& scope, const PgQuery__FuncCall& syntax);
 // Calls a function of the signature files that has one overload for these arguments.
 Result<Value> CallBuiltIn(Scope& scope, std::string_view name, std::vector<Value> arguments, int location);
 
+// These are defined in set_calls.cc.
+// Analyzes the call of a function that may return a set, and may have another among its arguments.
+Result<Value> AnalyzeSetCall(Scope& scope, const PgQuery__FuncCall& syntax);
+// Returns the value that stands for each element of CallResult's set.
+Result<Value> ElementOfSet(Scope& scope, const Value& set, int location);
+// Notes a function with a volatile query, which the engine would not run again for each element of a set.
+Status NoteVolatileQuery(Scope& scope, int location);
+
 // These are defined in overload_calls.cc.
 // Converts each argument to the type of its parameter.
 Status CoerceArguments(Scope& scope, const Overload& overload, std::vector<Value>* arguments);

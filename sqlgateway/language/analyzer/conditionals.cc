@@ -3,24 +3,33 @@
 
 #include "sqlgateway/language/analyzer/casts.h"
 #include "sqlgateway/language/analyzer/expressions.h"
+#include "sqlgateway/language/analyzer/guards.h"
 #include "sqlgateway/language/analyzer/operators.h"
 
 namespace tusk::sql::analyzer {
 namespace {
+
+Result<Value> AnalyzeBranch(Scope& scope, const std::string& condition, const Node& result) {
+  Guard guard(scope);
+  guard.SkipIf(condition + " IS NOT TRUE");
+  return AnalyzeValue(scope, result);
+}
 
 // `operand` is the value after CASE, or null.
 Result<Value> CaseOver(Scope& scope, const PgQuery__CaseExpr& expression, const Value* operand) {
   std::vector<std::string> conditions;
   // The result of ELSE comes first, because it counts most for the type.
   std::vector<Value> results{{.sql = "NULL", .form = Value::Form::kNull}};
+  Guard earlier_branches(scope);
   for (const Node* node : List(expression.n_args, expression.args)) {
     const PgQuery__CaseWhen& when = *node->case_when;
     TUSK_ASSIGN(Value condition, AnalyzeValue(scope, *when.expr));
     TUSK_ASSIGN(condition, operand != nullptr ? ApplyOperator(scope, "=", *operand, std::move(condition), when.location)
                                               : CoerceArgument(scope, std::move(condition), types::oid::kBool, "CASE/WHEN"));
     conditions.push_back(std::move(condition.sql));
-    TUSK_ASSIGN(Value result, AnalyzeValue(scope, *when.result));
+    TUSK_ASSIGN(Value result, AnalyzeBranch(scope, conditions.back(), *when.result));
     results.push_back(std::move(result));
+    earlier_branches.SkipIf(conditions.back());
   }
   if (expression.defresult != nullptr) {
     TUSK_ASSIGN(results[0], AnalyzeValue(scope, *expression.defresult));
@@ -43,7 +52,13 @@ Result<Value> AnalyzeCase(Scope& scope, const PgQuery__CaseExpr& expression) {
 }
 
 Result<Value> AnalyzeCoalesce(Scope& scope, const PgQuery__CoalesceExpr& expression) {
-  TUSK_ASSIGN(std::vector<Value> values, AnalyzeValues(scope, List(expression.n_args, expression.args)));
+  std::vector<Value> values;
+  Guard earlier_values(scope);
+  for (const Node* node : List(expression.n_args, expression.args)) {
+    TUSK_ASSIGN(Value alternative, AnalyzeValue(scope, *node));
+    earlier_values.SkipIf(alternative.sql + " IS NOT NULL");
+    values.push_back(std::move(alternative));
+  }
   TUSK_ASSIGN(Value value, Unify(scope, &values, "COALESCE"));
   value.sql = "COALESCE(" + Joined(values) + ")";
   return value;
@@ -57,7 +72,9 @@ Result<Value> AnalyzeMinMax(Scope& scope, const PgQuery__MinMaxExpr& expression)
   const char category = CategoryOf(common.type);
   // Of equal numerics with different scales, the first one wins.
   const bool has_mixed_scales = common.type.oid == types::oid::kNumeric && common.scale < 0;
-  if (!has_mixed_scales && category != 'E' && category != 'T' && category != 'U' && !common.type.Is(types::oid::kTimeTz))
+  const bool is_nested = common.type.is_array() || HasFields(common.type);
+  if (!has_mixed_scales && !is_nested && category != 'E' && category != 'T' && category != 'U' &&
+      !common.type.Is(types::oid::kTimeTz))
     return Renamed(common, (is_greatest ? "greatest(" : "least(") + Joined(values) + ")");
   const auto choose = [&](std::vector<Value>& pair) -> Result<Value> {
     TUSK_ASSIGN(const Value wins, ApplyOperator(scope, is_greatest ? ">" : "<", pair[1], pair[0], expression.location));

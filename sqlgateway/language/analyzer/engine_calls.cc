@@ -26,6 +26,12 @@ Result<Value> TypedByEngine(Scope& scope, std::vector<Value> operands, const Pri
   TUSK_ASSIGN(const auto result, scope.analysis.catalog.Describe(
                                      "SELECT " + probe(stand_ins) + " FROM (SELECT " + text::Join(columns) + ")", false));
   if (result.size() != 1) return Unsupported(scope, "a function with several result columns is supported only in FROM");
+  // WHERE takes every expression but aggregates and window functions.
+  if (scope.groups_by_all) {
+    const std::string filter =
+        FormatSql("SELECT 1 FROM (SELECT {}) WHERE ({}) IS NULL", RawSql(text::Join(columns)), RawSql(probe(stand_ins)));
+    scope.has_aggregate |= !scope.analysis.catalog.Describe(filter, false).ok();
+  }
   types::Type type = result[0].type;
   if (is_system && type.engine_type == "UINTEGER") type = {types::oid::kOid, -1, type.dimensions};
   return FromEngine(print(texts), std::move(type));

@@ -5,6 +5,7 @@
 
 #include "sqlgateway/language/analyzer/casts.h"
 #include "sqlgateway/language/analyzer/expressions.h"
+#include "sqlgateway/language/dialect/query_extensions.h"
 
 namespace tusk::sql::analyzer {
 namespace {
@@ -50,6 +51,16 @@ Status ReadDirection(Scope& scope, const PgQuery__SortBy& sort, SortKey* key) {
   key->direction = key->is_descending ? " DESC" : "";
   if (sort.sortby_nulls == PG_QUERY__SORT_BY_NULLS__SORTBY_NULLS_FIRST) key->direction += " NULLS FIRST";
   if (sort.sortby_nulls == PG_QUERY__SORT_BY_NULLS__SORTBY_NULLS_LAST) key->direction += " NULLS LAST";
+  return OkStatus();
+}
+
+Status AddKeysOfAllTargets(Scope& scope, const PgQuery__SortBy& sort, std::vector<Column>* targets, std::vector<SortKey>* keys) {
+  for (size_t i = 0; i < targets->size(); ++i) {
+    Value& target = (*targets)[i].value;
+    TUSK_ASSIGN(target, Resolved(scope, std::move(target)));
+    keys->push_back({.value = target, .target = i});
+    TUSK_TRY(ReadDirection(scope, sort, &keys->back()));
+  }
   return OkStatus();
 }
 
@@ -110,6 +121,10 @@ Result<SortKey> AnalyzeKey(Scope& scope, const Node& node, std::vector<Column>* 
 Result<std::vector<SortKey>> AnalyzeSortKeys(Scope& scope, Nodes items, std::vector<Column>* targets) {
   std::vector<SortKey> keys;
   for (const Node* item : items) {
+    if (targets != nullptr && dialect::IsAllColumns(*item->sort_by->node)) {
+      TUSK_TRY(AddKeysOfAllTargets(scope, *item->sort_by, targets, &keys));
+      continue;
+    }
     TUSK_ASSIGN(SortKey key, AnalyzeKey(scope, *item->sort_by->node, targets, "ORDER BY"));
     TUSK_TRY(ReadDirection(scope, *item->sort_by, &key));
     keys.push_back(std::move(key));
@@ -145,9 +160,9 @@ Result<Ordering> AnalyzeOrderAndLimit(Scope& scope, const PgQuery__SelectStmt& s
   if (limit.empty()) return Ordering{std::move(keys), order + skip, order, skip};
   const std::string last = offset.empty() ? limit : limit + " + coalesce(CAST(" + offset + " AS BIGINT), 0)";
   if (!has_ties) return Ordering{std::move(keys), order + " LIMIT " + limit + skip, order + " LIMIT " + last, skip};
-  if (select.n_distinct_clause > 0)
-    return Unsupported(scope, "WITH TIES together with DISTINCT is not supported", -1,
-                       "Put the query with DISTINCT into FROM (...).");
+  if (select.n_distinct_clause > 0 || dialect::QualifyOf(select) != nullptr)
+    return Unsupported(scope, "WITH TIES together with DISTINCT or QUALIFY is not supported", -1,
+                       "Put the rest of the query into FROM (...).");
   // A window knows no positions.
   std::vector<SortKey> values = keys;
   for (SortKey& key : values) key.target.reset();

@@ -94,7 +94,8 @@ Result<Value> AnalyzeAnyOrAll(Scope& scope, const PgQuery__AExpr& expression, st
   if (array.type.dimensions > 1) array = {"tusk_array_elements(" + array.sql + ")", types::ArrayOf(types::ElementOf(array.type))};
   if (use == Use::kFilter && is_any && name == "=") {
     TUSK_ASSIGN(const auto native, AsNativeComparison(scope, name, left, {"k_each", types::ElementOf(array.type)}));
-    if (native && native->right.sql == "k_each")
+    // list_contains compares the texts of jsonb values.
+    if (native && native->right.sql == "k_each" && array.type.oid != types::oid::kJsonb && array.type.oid != types::oid::kRecord)
       return BooleanValue("list_contains(" + array.sql + ", " + native->left.sql + ")");
   }
   return CompareWithElements(scope, name, std::move(left), std::move(array), is_any, expression.location);

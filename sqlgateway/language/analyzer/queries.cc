@@ -11,6 +11,7 @@
 #include "sqlgateway/language/analyzer/ordering.h"
 #include "sqlgateway/language/analyzer/sequence_calls.h"
 #include "sqlgateway/language/dialect/limits.h"
+#include "sqlgateway/language/dialect/query_extensions.h"
 #include "sqlgateway/language/dialect/writer.h"
 
 namespace tusk::sql::analyzer {
@@ -32,6 +33,19 @@ Status AddTarget(Scope& scope, const PgQuery__ResTarget& target, std::vector<Col
   }
   if (target.name[0] != '\0') column.name = target.name;
   columns->push_back(std::move(column));
+  return OkStatus();
+}
+
+// The keys of GROUP BY ALL are the targets that name a column, and have neither an aggregate nor a window function.
+Status AddTargetAndKeys(Scope& scope, const PgQuery__ResTarget& target, std::vector<Column>* columns, Grouping* grouping) {
+  const size_t first = columns->size(), references = scope.references;
+  const bool had_aggregate = std::exchange(scope.has_aggregate, false);
+  TUSK_TRY(AddTarget(scope, target, columns));
+  for (size_t i = first; i < columns->size() && scope.references > references && !scope.has_aggregate; ++i) {
+    const std::string& key = (*columns)[i].value.sql;
+    if (key.find(" OVER (") == std::string::npos) grouping->items.push_back(key);
+  }
+  scope.has_aggregate |= had_aggregate;
   return OkStatus();
 }
 
@@ -114,7 +128,7 @@ Status NoteLocks(Scope& scope, const PgQuery__SelectStmt& select) {
 
 Result<Select> AnalyzePlainSelect(Scope& scope, const PgQuery__SelectStmt& select) {
   TUSK_ASSIGN(const std::string from, AnalyzeFrom(scope, List(select.n_from_clause, select.from_clause)));
-  scope.windows = List(select.n_window_clause, select.window_clause);
+  scope.windows = dialect::NamedWindowsOf(select);
   TUSK_TRY(CheckWindowNames(scope));
   if (select.n_group_clause > 0 &&
       !std::ranges::all_of(scope.ranges, [](const Range& range) { return range.primary_key.empty(); }))
@@ -122,16 +136,24 @@ Result<Select> AnalyzePlainSelect(Scope& scope, const PgQuery__SelectStmt& selec
   Select query;
   scope.outputs = &query.targets;
   std::vector<const Node*> movable;
+  scope.sees_groups = select.n_group_clause > 0 || (scope.parent->arguments != nullptr && scope.parent->sees_groups);
+  scope.groups_by_all = select.n_group_clause == 1 && dialect::IsAllColumns(*select.group_clause[0]);
+  Grouping by_all;
   for (const Node* node : List(select.n_target_list, select.target_list)) {
-    TUSK_TRY(AddTarget(scope, *node->res_target, &query.targets));
+    TUSK_TRY(scope.groups_by_all ? AddTargetAndKeys(scope, *node->res_target, &query.targets, &by_all)
+                                 : AddTarget(scope, *node->res_target, &query.targets));
     movable.resize(query.targets.size(), IsStar(*node->res_target->val) ? nullptr : node->res_target->val);
   }
   // WHERE and GROUP BY see the rows before they are grouped.
   std::optional<ColumnUses> uses = std::exchange(scope.uses, std::nullopt);
+  const bool sees_groups = std::exchange(scope.sees_groups, false);
   TUSK_ASSIGN(const std::string where, AnalyzeFilter(scope, select.where_clause, "WHERE"));
-  TUSK_ASSIGN(Grouping grouping, AnalyzeGrouping(scope, select, &query.targets));
+  // A key must get the same text as in the select list.
+  scope.sees_groups = sees_groups;
+  TUSK_ASSIGN(Grouping grouping, scope.groups_by_all ? Result<Grouping>(by_all) : AnalyzeGrouping(scope, select, &query.targets));
   scope.uses = std::move(uses);
   TUSK_ASSIGN(const std::string having, AnalyzeFilter(scope, select.having_clause, "HAVING"));
+  TUSK_ASSIGN(const std::string qualify, AnalyzeFilter(scope, dialect::QualifyOf(select), "QUALIFY"));
   TUSK_ASSIGN(const std::string distinct, DistinctClause(scope, select, &query, &movable));
   TUSK_ASSIGN(const Ordering ordering, AnalyzeOrderAndLimit(scope, select, &query.targets));
   AddDependentColumns(scope, &grouping);
@@ -141,7 +163,7 @@ Result<Select> AnalyzePlainSelect(Scope& scope, const PgQuery__SelectStmt& selec
   query.has_fixed_targets |= select.n_group_clause > 0;
   query.tail = (from.empty() ? "" : " FROM " + from) + (where.empty() ? "" : " WHERE " + where) +
                (grouping.items.empty() ? "" : " GROUP BY " + text::Join(grouping.items)) +
-               (having.empty() ? "" : " HAVING " + having);
+               (having.empty() ? "" : " HAVING " + having) + (qualify.empty() ? "" : " QUALIFY " + qualify);
   if (std::optional<Select> outer = WithLateTargets(scope, query, movable, ordering, grouping.items)) return std::move(*outer);
   query.tail += ordering.sql;
   return query;

@@ -92,6 +92,14 @@ struct ColumnUses {
   std::vector<Expression> expressions{};
 };
 
+// The set-returning functions of a select list, as the texts of their lists. See set_calls.cc.
+struct SetCalls {
+  std::vector<std::string> expanded{};
+  bool has_nested = false, has_volatile_query = false;
+  // While the arguments of such a function are analyzed, this takes the set among them.
+  std::string* argument = nullptr;
+};
+
 struct Scope {
   Analysis& analysis;
   Scope* parent = nullptr;
@@ -110,6 +118,13 @@ struct Scope {
   bool has_aggregate = false;
   // Within the body of a function, these are $1, $2 and so on, and the scopes above are not visible.
   const std::vector<Column>* arguments = nullptr;
+  // Whether expressions are evaluated for groups of rows, as far as that is known yet.
+  bool sees_groups = false;
+  // Whether GROUP BY ALL needs `has_aggregate` to cover the engine's own aggregates.
+  bool groups_by_all = false;
+  // The current expression is not evaluated for a row that meets one of these. One that cannot be repeated is empty. See guards.h.
+  std::vector<std::string> skip_conditions{};
+  SetCalls sets{};
 
   Scope Nested() { return {analysis, this}; }
   Scope* VisibleParent() const { return arguments != nullptr ? nullptr : parent; }

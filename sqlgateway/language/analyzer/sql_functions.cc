@@ -5,10 +5,13 @@
 #include <utility>
 
 #include "common/text/delimited.h"
+#include "common/text/sql_template.h"
 #include "sqlgateway/language/analyzer/casts.h"
 #include "sqlgateway/language/analyzer/expressions.h"
+#include "sqlgateway/language/analyzer/guards.h"
 #include "sqlgateway/language/analyzer/queries.h"
 #include "sqlgateway/language/dialect/parse.h"
+#include "sqlgateway/language/dialect/scanner.h"
 
 namespace tusk::sql::analyzer {
 namespace {
@@ -28,6 +31,7 @@ Result<Value> WithStoredQuery(Scope& scope, const std::string& text, const std::
     return Unsupported(scope, "the body of a function must be one query");
   Scope inner = scope.Nested();
   inner.arguments = &arguments;
+  inner.sees_groups = scope.sees_groups;
   inner.ranges.push_back({name, arguments});
   const dialect::Source* const source = std::exchange(analysis.source, nullptr);
   ++analysis.function_depth;
@@ -43,6 +47,16 @@ functions::Signature SignatureOf(const SqlFunction& function) {
     signature.parameters.push_back(
         {argument.name, functions::Polymorphism::kNone, types::BaseOf(argument.type), argument.default_text});
   return signature;
+}
+
+// pg_catalog comes first in the search path.
+bool IsHiddenByBuiltIn(const SqlFunction& function, std::span<const functions::Signature> built_ins) {
+  const auto is_same = [](const functions::Parameter& parameter, const FunctionArgument& argument) {
+    return parameter.polymorphism == functions::Polymorphism::kNone && types::IsSameType(parameter.type, argument.type);
+  };
+  return std::ranges::any_of(built_ins, [&](const functions::Signature& built_in) {
+    return std::ranges::equal(built_in.parameters, function.arguments, is_same);
+  });
 }
 
 Result<std::vector<Value>> ArgumentsFor(Scope& scope, const SqlFunction& function, const Overload& overload, const Call& call) {
@@ -141,6 +155,46 @@ Result<Value> Inlined(Scope& scope, const SqlFunction& function, const std::vect
   return Renamed(result, "(CASE WHEN " + text::Join(null_tests, " AND ") + " THEN " + result.sql + " END)");
 }
 
+bool HasVolatileSubquery(const Value& value) {
+  if (!IsVolatile(value)) return false;
+  dialect::Scanner scanner(value.sql);
+  // The depth is that of the parentheses within the outermost subquery.
+  size_t depth = 0, begin = 0;
+  for (dialect::Token token = scanner.Next(); token.kind != dialect::Token::Kind::kEnd; token = scanner.Next()) {
+    if (depth == 0) {
+      begin = token.begin;
+      depth = scanner.Is(token, "select") ? 1 : 0;
+      continue;
+    }
+    if (scanner.TextOf(token) == "(") ++depth;
+    if (scanner.TextOf(token) == ")") --depth;
+    if (depth == 0 && IsVolatile({value.sql.substr(begin, token.end - begin)})) return true;
+  }
+  return false;
+}
+
+// The engine runs a volatile subquery for each row only if it names a column of that row.
+Result<Value> ForEachRow(Scope& scope, const SqlFunction& function, const Call& call, Value body) {
+  if (!HasVolatileSubquery(body)) return body;
+  if (!function.returns_set) TUSK_TRY(NoteVolatileQuery(scope, call.syntax.location));
+  const bool is_stored_expression = scope.arguments != nullptr;
+  if (!is_stored_expression && !scope.sees_groups) {
+    for (const Range& range : scope.ranges) {
+      if (range.columns.empty()) continue;
+      const SqlArgument column = RawSql(range.columns[0].value.sql);
+      if (scope.uses) scope.uses->columns.push_back(range.columns[0].value.sql);
+      return Renamed(body, FormatSql("(SELECT {} WHERE {} IS NULL OR {} IS NOT NULL)", RawSql(body.sql), column, column));
+    }
+  }
+  const auto is_used_column = [&body](const Value& argument) {
+    return argument.sql.starts_with('"') && body.sql.find(argument.sql) != std::string::npos;
+  };
+  if ((!is_stored_expression && scope.ranges.empty()) || std::ranges::any_of(call.arguments, is_used_column)) return body;
+  return Unsupported(scope,
+                     "function " + function.name + " runs a volatile query, so it cannot be a default or be called for groups",
+                     call.syntax.location, "Call it in the select list of a query without aggregates.");
+}
+
 }  // namespace
 
 Result<Value> AnalyzeStoredExpression(Scope& scope, const std::string& text, const std::vector<Column>& arguments) {
@@ -152,19 +206,18 @@ Result<Value> AnalyzeStoredExpression(Scope& scope, const std::string& text, con
   });
 }
 
-Result<std::optional<CallResult>> CallSqlFunction(Scope& scope, const Call& call, bool must_be_exact) {
-  TUSK_ASSIGN(const std::vector<SqlFunction> found,
+Result<std::optional<CallResult>> CallSqlFunction(Scope& scope, const Call& call,
+                                                  std::span<const functions::Signature> built_ins) {
+  TUSK_ASSIGN(std::vector<SqlFunction> found,
               scope.analysis.catalog.FindFunctions({std::string(call.name.schema), std::string(call.name.name)}));
+  std::erase_if(found, [&](const SqlFunction& function) { return IsHiddenByBuiltIn(function, built_ins); });
+  if (found.empty()) return std::optional<CallResult>();
   std::vector<functions::Signature> signatures;
   for (const SqlFunction& function : found) signatures.push_back(SignatureOf(function));
+  signatures.insert(signatures.end(), built_ins.begin(), built_ins.end());
   const std::vector<Overload> overloads = ResolveOverload(signatures, call.ArgumentTypes());
-  if (overloads.empty()) return std::optional<CallResult>();
+  if (overloads.empty() || overloads[0].signature >= signatures.data() + found.size()) return std::optional<CallResult>();
   const Overload& overload = overloads[0];
-  for (size_t i = 0; must_be_exact && i < call.arguments.size(); ++i) {
-    if (!call.arguments[i].is_unknown() &&
-        !types::IsSameType(types::BaseOf(call.arguments[i].type), overload.signature->parameters[overload.parameters[i]].type))
-      return std::optional<CallResult>();
-  }
   if (overloads.size() > 1) {
     return Fail(scope, sqlstate::kAmbiguousFunction, "function " + found[0].name + " is not unique for these arguments",
                 call.syntax.location, "You might need to add explicit type casts.");
@@ -174,11 +227,17 @@ Result<std::optional<CallResult>> CallSqlFunction(Scope& scope, const Call& call
   const bool has_volatile_argument = std::ranges::any_of(arguments, IsVolatile);
   const auto inline_body = [&](std::vector<Value>& values) -> Result<Value> {
     TUSK_ASSIGN(Value body, Inlined(scope, function, values));
-    if (!has_volatile_argument || !HasSubquery(body)) return body;
+    if (!HasSubquery(body)) return body;
+    if (!has_volatile_argument) {
+      if (scope.skip_conditions.empty() || scope.sees_groups) return body;
+      for (Value& argument : values) argument = Guarded(scope, std::move(argument));
+      return Inlined(scope, function, values);
+    }
     return Unsupported(scope, "function " + function.name + " runs a query, so its arguments cannot be volatile",
                        call.syntax.location, "Compute the argument in a subquery in FROM.");
   };
   TUSK_ASSIGN(Value value, has_volatile_argument ? Let(arguments, inline_body) : inline_body(arguments));
+  TUSK_ASSIGN(value, ForEachRow(scope, function, call, std::move(value)));
   CallResult result{Renamed(value, value.sql), function.returns_set};
   // A function with one OUT parameter returns its type, not a record.
   if (function.result.fields.size() == 1) {

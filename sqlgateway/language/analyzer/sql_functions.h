@@ -14,7 +14,8 @@ namespace tusk::sql::analyzer {
 // Analyzes an expression that can name only `arguments`.
 Result<Value> AnalyzeStoredExpression(Scope& scope, const std::string& text, const std::vector<Column>& arguments);
 
-// Returns nothing if no function of a user takes the arguments. With `must_be_exact`, it must take them without casts.
-Result<std::optional<CallResult>> CallSqlFunction(Scope& scope, const Call& call, bool must_be_exact);
+// Returns nothing if no function of a user takes the arguments, or if one of `built_ins` fits them better.
+Result<std::optional<CallResult>> CallSqlFunction(Scope& scope, const Call& call,
+                                                  std::span<const functions::Signature> built_ins);
 
 }  // namespace tusk::sql::analyzer

@@ -15,6 +15,10 @@ Result<Value> ArrayOfRows(const Select& query) {
   return array;
 }
 
+bool AreSameDecimalType(const types::Type& a, const types::Type& b) {
+  return a.modifier >= 0 && types::EngineTypeOf(a).starts_with("DECIMAL") && types::EngineTypeOf(a) == types::EngineTypeOf(b);
+}
+
 // x IN (...), x < ALL (...) and (x, y) = (SELECT ...).
 Result<Value> CompareWithRows(Scope& scope, const PgQuery__SubLink& link, Select query, Use use) {
   TUSK_ASSIGN(Value left, AnalyzeValue(scope, *link.testexpr));
@@ -32,9 +36,13 @@ Result<Value> CompareWithRows(Scope& scope, const PgQuery__SubLink& link, Select
   const Value right = width == 1 ? fields[0] : RowOf(fields);
   const bool is_any = link.sub_link_type == PG_QUERY__SUB_LINK_TYPE__ANY_SUBLINK;
   const bool is_single_row = link.sub_link_type == PG_QUERY__SUB_LINK_TYPE__ROWCOMPARE_SUBLINK;
-  if (width == 1 && !is_single_row) {
-    TUSK_ASSIGN(const auto native, AsNativeComparison(scope, name, left, right));
+  // For these types, the engine's ANY takes only equality.
+  const bool lacks_order = right.type.oid == types::oid::kInterval || right.type.oid == types::oid::kTimeTz;
+  if (width == 1 && !is_single_row && (!lacks_order || name == (is_any ? "=" : "<>"))) {
+    TUSK_ASSIGN(auto native, AsNativeComparison(scope, name, left, right));
     if (native) {
+      // The engine's ANY applies no collation.
+      if (!AreSameDecimalType(left.type, right.type)) native = {CollationKeyOf(native->left), CollationKeyOf(native->right)};
       const std::string converted = native->right.sql == right.sql ? rows : "SELECT " + native->right.sql + wrapped.tail;
       return BooleanValue(native->left.sql + " " + name + (is_any ? " ANY (" : " ALL (") + converted + ")");
     }

@@ -37,6 +37,19 @@ bool HasEnumInside(const types::Type& type) {
          std::ranges::any_of(type.fields, [](const types::Field& field) { return HasEnumInside(field.type); });
 }
 
+bool HasCollationInside(const types::Type& type) {
+  if (type.oid != types::oid::kRecord) return type.oid == types::oid::kNumeric || type.oid == types::oid::kJsonb;
+  return std::ranges::any_of(type.fields, [](const types::Field& field) { return HasCollationInside(field.type); });
+}
+
+Value MapFields(const Value& value, Value (*convert)(const Value&)) {
+  std::vector<Value> fields;
+  for (size_t i = 0; i < value.type.fields.size(); ++i) fields.push_back(convert(FieldOf(value, i)));
+  const Value row = RowOf(std::move(fields));
+  return Computed(value.form == Value::Form::kRow ? row.sql : "CASE WHEN " + value.sql + " IS NOT NULL THEN " + row.sql + " END",
+                  row.type);
+}
+
 }  // namespace
 
 Value Computed(std::string sql, types::Type type) { return {IsOperand(sql) ? std::move(sql) : "(" + sql + ")", std::move(type)}; }
@@ -162,11 +175,16 @@ Value SortKeyOf(const Value& value) {
   if (value.type.is_array()) return MapElements(value, SortKeyOf);
   if (const types::UserType* const enumeration = types::EnumOf(value.type))
     return {"list_position(" + LabelsOf(*enumeration) + ", " + value.sql + ")", {types::oid::kInt4}};
-  std::vector<Value> fields;
-  for (size_t i = 0; i < value.type.fields.size(); ++i) fields.push_back(SortKeyOf(FieldOf(value, i)));
-  const Value row = RowOf(std::move(fields));
-  return Computed(value.form == Value::Form::kRow ? row.sql : "CASE WHEN " + value.sql + " IS NOT NULL THEN " + row.sql + " END",
-                  row.type);
+  return MapFields(value, SortKeyOf);
+}
+
+Value CollationKeyOf(const Value& value) {
+  if (!HasCollationInside(value.type)) return value;
+  if (value.type.is_array()) return MapElements(value, CollationKeyOf);
+  if (value.type.oid == types::oid::kNumeric)
+    return {"tusk_numeric_key(CAST(" + value.sql + " AS TUSK_NUMERIC))", {types::oid::kBytea}};
+  if (value.type.oid == types::oid::kJsonb) return {"tusk_jsonb_sort_key(" + value.sql + ")", {types::oid::kBytea}};
+  return MapFields(value, CollationKeyOf);
 }
 
 std::string ErrorExpression(std::string_view code, const std::string& message) {

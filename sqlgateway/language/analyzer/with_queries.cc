@@ -4,6 +4,7 @@
 
 #include "common/text/delimited.h"
 #include "common/text/sql_quoting.h"
+#include "common/text/sql_template.h"
 #include "sqlgateway/language/analyzer/casts.h"
 #include "sqlgateway/language/analyzer/numeric_rules.h"
 #include "sqlgateway/language/analyzer/queries.h"
@@ -73,6 +74,12 @@ Result<std::string> AnalyzeRecursiveUnion(Scope& outer, const PgQuery__SelectStm
     return inner_with + Print(both);
   }
   TUSK_TRY(FitRecursiveTerm(scope, *with, &right));
+  // The engine's recursion finds duplicates by their bytes. `recurring` has the rows of all earlier rounds.
+  const auto has_collation = [](const Column& column) { return CollationKeyOf(column.value).sql != column.value.sql; };
+  if (!select.all && std::ranges::any_of(first.targets, has_collation)) {
+    return FormatSql("{}(SELECT DISTINCT * FROM ({})) UNION (({}) EXCEPT SELECT * FROM recurring.{})", RawSql(inner_with),
+                     RawSql(Print(first)), RawSql(Print(right)), RawSql(with->sql));
+  }
   return inner_with + "(" + Print(first) + (select.all ? ") UNION ALL (" : ") UNION (") + Print(right) + ")";
 }
 

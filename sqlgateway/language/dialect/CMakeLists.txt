@@ -10,7 +10,7 @@ tusk_library(sqlgateway_dialect
     value_rows.cc writer_expressions.cc writer_functions.cc writer_operators.cc writer_queries.cc
     writer_tables.cc writer_text.cc writer_types.cc
     edited_text.cc model_syntax.cc optimize_syntax.cc output_names.cc source.cc
-    parameter_row.cc remote_statements.cc unsupported.cc user_objects.cc window_calls.cc
+    parameter_row.cc query_extensions.cc remote_statements.cc unsupported.cc user_objects.cc window_calls.cc
   DEPS tusk::common_text tusk::sqlgateway_protocol tusk::sqlgateway_times tusk::sqlgateway_types ${TUSK_PG_QUERY} -Wl,--exclude-libs,libpg_query.a)
 
 file(GLOB sql_files CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*.sql)

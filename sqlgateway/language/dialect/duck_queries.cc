@@ -47,6 +47,7 @@ std::optional<EmbeddedQuery> FindEmbeddedQuery(std::string_view text) {
 
 void ReplaceQuery(const std::string& query, Statement* statement) {
   statement->parameters = std::max(statement->parameters, HighestParameter(query));
+  statement->has_engine_query = true;
   Body& body = statement->body;
   if (auto* table = std::get_if<CreateTable>(&body)) table->source = Query{query};
   if (auto* table = std::get_if<CreateTable>(&body); table != nullptr && !table->view_text.empty()) table->view_text = query;

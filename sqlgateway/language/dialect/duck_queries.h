@@ -1,4 +1,4 @@
-// Statements with a query that only DuckDB understands: CREATE TABLE t AS SELECT ... GROUP BY ALL.
+// Statements with a query that only DuckDB understands: CREATE TABLE t AS SELECT * EXCLUDE (a) FROM u.
 //
 // PostgreSQL's parser takes what is around the query; the query stays as it is.
 // Thread: any.

@@ -1,6 +1,7 @@
 #include "sqlgateway/language/dialect/output_names.h"
 
 #include "sqlgateway/language/dialect/limits.h"
+#include "sqlgateway/language/dialect/query_extensions.h"
 #include "sqlgateway/language/dialect/syntax_tree.h"
 #include "sqlgateway/language/dialect/writer.h"
 
@@ -27,7 +28,7 @@ std::optional<std::vector<std::string>> OutputNamesOf(const std::string& query) 
   const Result<size_t> depth = DepthOf(query);
   std::optional<std::vector<std::string>> names;
   const auto read = [&] {
-    const Result<SyntaxTree> tree = SyntaxTree::Parse(query);
+    const Result<SyntaxTree> tree = ParseExtendedQuery(query);
     const Node* const statement = tree.ok() && tree->statements().size() == 1 ? tree->statements()[0]->stmt : nullptr;
     if (statement != nullptr && statement->node_case == PG_QUERY__NODE__NODE_SELECT_STMT)
       names = NamesInSelectList(statement->select_stmt);

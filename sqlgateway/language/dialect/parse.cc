@@ -9,6 +9,7 @@
 #include "sqlgateway/language/dialect/limits.h"
 #include "sqlgateway/language/dialect/model_syntax.h"
 #include "sqlgateway/language/dialect/optimize_syntax.h"
+#include "sqlgateway/language/dialect/query_extensions.h"
 #include "sqlgateway/language/dialect/scanner.h"
 #include "sqlgateway/language/dialect/source.h"
 #include "sqlgateway/language/dialect/statements.h"
@@ -101,16 +102,18 @@ ParsedStatements ParsePostgres(std::string_view original, size_t offset, const V
   std::vector<std::string> files;
   constexpr size_t kMaxFiles = 100;  // each is another run of the parser
   std::vector<TextEdit> edits;
+  bool has_extensions = false;
   while (true) {
     Result<SyntaxTree> parsed = ParseEdited(text, edits);
     if (parsed.ok())
-      return StatementsOf(
-          std::make_shared<const Source>(Source{std::move(*parsed), std::string(original), std::move(files), offset, rows}),
-          text);
+      return StatementsOf(std::make_shared<const Source>(
+                              Source{std::move(*parsed), std::string(original), std::move(files), offset, rows, has_extensions}),
+                          text);
     const SqlError error = FromStatus(parsed.status());
     if (edits.empty() && files.empty()) {
       TUSK_ASSIGN(edits, RespellModelSyntax(text, offset));
       RespellOptimize(text, &edits);
+      has_extensions = RespellQueryExtensions(text, &edits);
       if (!edits.empty()) continue;
     }
     if (files.empty() && RespellWindowCalls(&text)) continue;
@@ -176,7 +179,8 @@ bool HasLettersAfterNumber(const Status& error) {
 // One statement that PostgreSQL's parser has refused.
 ParsedStatements ParseWithDuck(const std::string& text, size_t offset, const Status& error, const Accepts& accepts) {
   if (HasLettersAfterNumber(error)) return error;
-  if (accepts(text)) return std::vector<Statement>{{text, 0, "SELECT", HighestParameter(text), Query{text}}};
+  if (accepts(text))
+    return std::vector<Statement>{{text, 0, "SELECT", HighestParameter(text), Query{text}, nullptr, nullptr, true}};
   const std::optional<EmbeddedQuery> place = FindEmbeddedQuery(text);
   if (!place) return error;
   std::string around = text;
@@ -190,6 +194,15 @@ ParsedStatements ParseWithDuck(const std::string& text, size_t offset, const Sta
 }
 
 }  // namespace
+
+std::optional<Statement> WithEngineQuery(const Statement& statement, const Accepts& accepts) {
+  if (statement.has_engine_query || !statement.source || !statement.source->has_extensions) return std::nullopt;
+  // The extension may belong to another statement of the same text.
+  if (std::vector<TextEdit> edits; !RespellQueryExtensions(statement.text, &edits)) return std::nullopt;
+  ParsedStatements parsed =
+      ParseWithDuck(statement.text, statement.position, Refuse(sqlstate::kSyntaxError, "no query"), accepts);
+  return parsed.ok() ? std::optional(std::move(parsed->front())) : std::nullopt;
+}
 
 ParsedStatements Parse(std::string_view text, const Accepts& accepts) {
   if (const std::optional<ValueRows> rows = FindValueRows(text)) return ParseInsertOfRows(text, *rows);

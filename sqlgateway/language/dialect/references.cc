@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "sqlgateway/language/dialect/limits.h"
+#include "sqlgateway/language/dialect/query_extensions.h"
 #include "sqlgateway/language/dialect/scanner.h"
 #include "sqlgateway/language/dialect/syntax_tree.h"
 #include "sqlgateway/language/dialect/window_calls.h"
@@ -182,7 +183,7 @@ class ReferenceFinder {
     Reference& reference = found_.emplace_back(Reference{.kind = kind, .name = std::move(name), .qualifiers = parts - 1});
     if (location < 0 || static_cast<size_t>(location) >= text_.size()) return;
     reference.begin = static_cast<size_t>(location);
-    Scanner scanner(text_.substr(reference.begin));
+    Scanner scanner(text_.substr(reference.begin), Scanner::Backticks::kQuote);
     for (size_t token = 0; token < 2 * parts - 1; ++token) reference.end = reference.begin + scanner.Next().end;
   }
 
@@ -201,7 +202,7 @@ std::vector<Reference> ReferencesIn(const std::string& query) {
   if (!depth.ok()) return {};
   ReferenceFinder finder(query);
   const bool has_run = RunWithStackFor(*depth, [&] {
-    const Result<SyntaxTree> tree = SyntaxTree::Parse(query);
+    const Result<SyntaxTree> tree = ParseExtendedQuery(query);
     if (!tree.ok()) return;
     for (const PgQuery__RawStmt* statement : tree->statements()) finder.Visit(&statement->base);
   });

@@ -71,7 +71,8 @@ size_t Scanner::EndOfNumber(size_t begin) const {
 
 size_t Scanner::EndOfOperator(size_t begin) const {
   size_t end = begin;
-  while (IsOperatorCharacter(At(end)) && text_.substr(end, 2) != "--" && text_.substr(end, 2) != "/*") ++end;
+  while (IsOperatorCharacter(At(end)) && !IsQuotingBacktick(end) && text_.substr(end, 2) != "--" && text_.substr(end, 2) != "/*")
+    ++end;
   // =-1 is an operator and a sign; only those with a character that the standard does not know may end with one.
   if (text_.substr(begin, end - begin).find_first_of("~!@#^&|`?%") == std::string_view::npos) {
     while (end - begin > 1 && (text_[end - 1] == '+' || text_[end - 1] == '-')) --end;
@@ -90,6 +91,11 @@ Token Scanner::Next() {
   if (text::SqlSpan span = text::ScanSqlSpan(text_, begin, text::kPostgresSyntax); span.kind != text::SqlSpan::Kind::kNone) {
     if (span.kind == text::SqlSpan::Kind::kString) AddContinuations(text_, &span);
     return token(span.kind == text::SqlSpan::Kind::kName ? Token::Kind::kQuotedName : Token::Kind::kText, span.end);
+  }
+  if (IsQuotingBacktick(begin)) {
+    size_t last = text_.find('`', begin + 1);
+    while (last != std::string_view::npos && At(last + 1) == '`') last = text_.find('`', last + 2);
+    return last == std::string_view::npos ? token(Token::Kind::kOther, text_.size()) : token(Token::Kind::kQuotedName, last + 1);
   }
   const char first = text_[begin];
   if (first == '$' && text::IsDigit(At(begin + 1))) {

@@ -18,7 +18,9 @@ struct Token {
 
 class Scanner {
  public:
-  explicit Scanner(std::string_view text) : text_(text) {}
+  // In PostgreSQL, a backtick is a character of operators.
+  enum class Backticks { kOperator, kQuote };
+  explicit Scanner(std::string_view text, Backticks backticks = Backticks::kOperator) : text_(text), backticks_(backticks) {}
   Token Next();  // past whitespace and comments; kEnd for ever after the last
   std::string_view TextOf(const Token& token) const { return text_.substr(token.begin, token.end - token.begin); }
   // A word without regard to case; `word` in lower case.
@@ -29,8 +31,10 @@ class Scanner {
   void SkipSpaceAndComments();
   size_t EndOfNumber(size_t begin) const;
   size_t EndOfOperator(size_t begin) const;
+  bool IsQuotingBacktick(size_t position) const { return backticks_ == Backticks::kQuote && At(position) == '`'; }
 
   std::string_view text_;
+  Backticks backticks_;
   size_t at_ = 0;
 };
 

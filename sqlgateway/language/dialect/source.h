@@ -22,6 +22,8 @@ struct Source {
   size_t offset = 0;
   // The rows of a long INSERT, of which the tree has only the first. They are empty for other statements.
   ValueRows rows{};
+  // See query_extensions.h.
+  bool has_extensions = false;
 
   std::string_view skipped_rows() const { return std::string_view(text).substr(rows.begin, rows.end - rows.begin); }
   // Returns the position for an error message, or 0 for a negative location.

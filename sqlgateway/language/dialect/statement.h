@@ -373,6 +373,7 @@ struct Statement {
   Body body;
   const PgQuery__Node* syntax = nullptr;   // null: only DuckDB's parser has accepted it
   std::shared_ptr<const Source> source{};  // owns the syntax tree
+  bool has_engine_query = false;           // it is, or contains, a query that bypasses the analyzer
 };
 
 struct Explain {

@@ -74,6 +74,7 @@ class Writer {
   void SelectBody(const PgQuery__SelectStmt& select);
   void Values(const PgQuery__SelectStmt& select);
   void Target(const PgQuery__ResTarget& target);
+  void Key(const Node& key);
   void Group(const Node& item);
   void Sort(Nodes items);
   void Limit(const PgQuery__SelectStmt& select);

@@ -1,3 +1,4 @@
+#include "sqlgateway/language/dialect/query_extensions.h"
 #include "sqlgateway/language/dialect/writer.h"
 
 namespace tusk::sql::dialect {
@@ -126,12 +127,18 @@ void Writer::SelectBody(const PgQuery__SelectStmt& select) {
     *this << " HAVING ";
     Expression(*select.having_clause);
   }
-  if (select.n_window_clause > 0) {
+  if (!NamedWindowsOf(select).empty()) {
     *this << " WINDOW ";
-    ListOf(List(select.n_window_clause, select.window_clause), [this](const Node& window) {
+    ListOf(NamedWindowsOf(select), [this](const Node& window) {
       *this << Identifier(window.window_def->name) << " AS ";
       WindowSpecification(*window.window_def);
     });
+  }
+  if (const Node* const condition = QualifyOf(select)) {
+    // PostgreSQL's grammar takes GROUP BY ALL QUALIFY (...) for the call of a function.
+    const bool groups_by_all = select.n_group_clause == 1 && IsAllColumns(*select.group_clause[0]);
+    *this << (groups_by_all ? " QUALIFY true AND " : " QUALIFY ");
+    Expression(*condition);
   }
 }
 
@@ -149,8 +156,13 @@ void Writer::Target(const PgQuery__ResTarget& target) {
   if (target.name[0] != '\0') *this << " AS " << Identifier(target.name);
 }
 
+void Writer::Key(const Node& key) {
+  if (!IsAllColumns(key)) return Expression(key);
+  *this << "ALL";
+}
+
 void Writer::Group(const Node& item) {
-  if (item.node_case != PG_QUERY__NODE__NODE_GROUPING_SET) return Expression(item);
+  if (item.node_case != PG_QUERY__NODE__NODE_GROUPING_SET) return Key(item);
   const PgQuery__GroupingSet& set = *item.grouping_set;
   switch (set.kind) {
     case PG_QUERY__GROUPING_SET_KIND__GROUPING_SET_ROLLUP: *this << "ROLLUP "; break;
@@ -166,7 +178,7 @@ void Writer::Group(const Node& item) {
 void Writer::Sort(Nodes items) {
   ListOf(items, [this](const Node& item) {
     const PgQuery__SortBy& sort = *item.sort_by;
-    Expression(*sort.node);
+    Key(*sort.node);
     switch (sort.sortby_dir) {
       case PG_QUERY__SORT_BY_DIR__SORTBY_ASC: *this << " ASC"; break;
       case PG_QUERY__SORT_BY_DIR__SORTBY_DESC: *this << " DESC"; break;

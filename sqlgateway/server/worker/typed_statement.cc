@@ -68,6 +68,10 @@ Result<analyzer::Analyzed> AnalyzeWithParameters(Work& work, const dialect::Stat
   }
   if (analyzed.ok() && DeclareDimensions(*parameters, analyzed->parameters, &declared))
     analyzed = warehouse::Analyze(work, statement, declared);
+  if (analyzed.ok() && analyzed->statement.has_engine_query) {
+    work.notices.push_back({"00000", "a query uses syntax that only DuckDB has, so all of it follows DuckDB's rules", "",
+                            "Functions and operators such as substr, LIKE and / may give other values than in PostgreSQL."});
+  }
   for (size_t i = 0; analyzed.ok() && i < parameters->size(); ++i) {
     const types::Type& type = analyzed->parameters[i];
     (*parameters)[i].type = type.Is(types::oid::kUnknown) ? 0 : types::ClientOid({type.oid, -1, type.dimensions});

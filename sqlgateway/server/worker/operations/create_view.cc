@@ -40,12 +40,12 @@ Result<Outcome> Run(Work& work, const dialect::CreateView& create) {
   });
   if (reads_temporary && !create.temporary) work.Notice("view \"" + create.name.name + "\" will be a temporary view");
   TUSK_ASSIGN(const std::string schema, work.names.SchemaForNew(create.name, create.temporary || reads_temporary));
+  TUSK_ASSIGN(const std::vector<types::Field> source, warehouse::ColumnsOfView(work, create.text));
   TUSK_ASSIGN(const auto existing, work.names.Find({schema, create.name.name}));
   const bool is_view = existing && existing->definition && existing->definition->kind == catalog::Definition::Kind::kView;
   if (existing && !(create.replace && is_view))
     return Refuse(sqlstate::kDuplicateTable, "relation \"" + create.name.name + "\" already exists");
   if (existing) TUSK_TRY(RequireOwner(work, *existing));
-  TUSK_ASSIGN(const std::vector<types::Field> source, warehouse::ColumnsOfView(work, create.text));
   if (create.columns.size() > source.size())
     return Refuse(sqlstate::kSyntaxError, "CREATE VIEW specifies more column names than columns");
   TUSK_ASSIGN(const std::string frozen, FreezeTimeLiteralsOfQuery(work, text));

@@ -226,11 +226,24 @@ def two_refreshes_do_not_double_the_rows() -> None:
         first.execute(f"DROP SCHEMA {SCHEMA} CASCADE")
 
 
+def only_the_engines_own_syntax_sends_a_notice_unless_the_client_wants_none() -> None:
+    with connect() as connection:
+        notices: list[str | None] = []
+        connection.add_notice_handler(lambda notice: notices.append(notice.message_primary))
+        connection.execute("CREATE TEMP VIEW other_dialect AS SELECT * EXCLUDE (a) FROM (VALUES (1, 2)) v (a, b)")
+        for statement, count in (("SELECT a, FROM (VALUES (1)) v (a) GROUP BY ALL", 0), ("FROM range(1)", 1), ("TABLE other_dialect", 1),
+                                 ("SET client_min_messages = warning; TABLE other_dialect", 0), ("COMMIT", 1),
+                                 ("SET client_min_messages = error; COMMIT", 0)):
+            notices.clear()
+            connection.execute(statement)
+            expect(statement, len(notices), count)
+
+
 run("sessions", [
     a_snapshot_holds_while_another_session_moves_amounts, of_sessions_that_commit_the_same_key_exactly_one_succeeds,
     keys_are_checked_with_the_privileges_of_the_writer, no_label_is_lost_when_two_sessions_add_one,
     for_update_fails_a_transaction_whose_rows_another_has_changed, for_update_allows_new_rows_and_writes_no_version,
     a_statement_after_a_conflict_fails_at_once, a_transaction_goes_on_after_changes_that_are_no_conflict, rebuilding_a_table_loses_no_committed_row,
     rows_from_before_the_lock_or_the_read_do_not_fail_a_rebuild, a_table_that_has_taken_the_name_is_left_alone,
-    two_refreshes_do_not_double_the_rows,
+    two_refreshes_do_not_double_the_rows, only_the_engines_own_syntax_sends_a_notice_unless_the_client_wants_none,
 ])

@@ -78,26 +78,39 @@ TEST(Parse, TakesNoOpenQuoteForAFile) {
 }
 
 TEST(Parse, LeavesToDuckWhatOnlyDuckKnows) {
-  const std::vector<Statement> statements = StatementsIn("BEGIN; SELECT a, $3 FROM t GROUP BY ALL; SUMMARIZE t", kAcceptsAll);
+  const std::vector<Statement> statements = StatementsIn("BEGIN; SELECT a, $3 FROM t USING SAMPLE 3; SUMMARIZE t", kAcceptsAll);
   ASSERT_EQ(statements.size(), 3U);
   EXPECT_EQ(statements[1].tag, "SELECT");
   EXPECT_EQ(statements[1].parameters, 3);
   EXPECT_EQ(statements[1].position, 7U);
-  EXPECT_EQ(std::get<Query>(statements[1].body).sql, "SELECT a, $3 FROM t GROUP BY ALL");
+  EXPECT_EQ(std::get<Query>(statements[1].body).sql, "SELECT a, $3 FROM t USING SAMPLE 3");
   EXPECT_EQ(std::get<Query>(statements[2].body).sql, "SUMMARIZE t");
+}
+
+TEST(Parse, TakesCommonExtensionsWithoutDuck) {
+  const std::vector<Statement> statements = StatementsIn(
+      "CREATE VIEW v AS SELECT `a b`, `c``d`, FROM t GROUP BY ALL QUALIFY ok ORDER BY ALL DESC; SELECT qualify FROM t qualify");
+  ASSERT_EQ(statements.size(), 2U);
+  EXPECT_FALSE(statements[0].has_engine_query);
+  EXPECT_EQ(std::get<CreateView>(statements[0].body).text,
+            R"(SELECT "a b", "c`d" FROM t GROUP BY ALL QUALIFY true AND ok ORDER BY ALL DESC)");
+  EXPECT_EQ(statements[1].text, "SELECT qualify FROM t qualify");
+  for (const char* const wrong :
+       {"SELECT , FROM t", "SELECT a,, FROM t", "SELECT f(a,)", "CREATE TABLE t (a int,)", "SELECT `a, b`c`"})
+    EXPECT_EQ(ErrorOf(wrong).code, "42601") << wrong;
 }
 
 TEST(Parse, KeepsAQueryOfDucksInsideAStatement) {
   const auto ducks = [](const std::string& text) { return text.starts_with("SELECT") || text.starts_with("FROM"); };
   const std::vector<Statement> statements = StatementsIn(
-      "CREATE TABLE t WITH (format = 'x') AS SELECT a FROM u GROUP BY ALL; INSERT INTO t (a) FROM u; COPY (SELECT a FROM u "
-      "QUALIFY true) TO STDOUT",
+      "CREATE TABLE t WITH (format = 'x') AS SELECT a FROM u USING SAMPLE 3; INSERT INTO t (a) FROM u; COPY (SELECT a FROM u "
+      "USING SAMPLE 5) TO STDOUT",
       ducks);
   ASSERT_EQ(statements.size(), 3U);
-  EXPECT_EQ(std::get<CreateTable>(statements[0].body).source->sql, "SELECT a FROM u GROUP BY ALL");
+  EXPECT_EQ(std::get<CreateTable>(statements[0].body).source->sql, "SELECT a FROM u USING SAMPLE 3");
   EXPECT_EQ(std::get<CreateTable>(statements[0].body).options, (Options{{"format", "x"}}));
   EXPECT_EQ(std::get<Insert>(statements[1].body).sql, "FROM u");
-  EXPECT_EQ(std::get<Copy>(statements[2].body).query, "SELECT a FROM u QUALIFY true");
+  EXPECT_EQ(std::get<Copy>(statements[2].body).query, "SELECT a FROM u USING SAMPLE 5");
   EXPECT_EQ(statements[1].text, "INSERT INTO t (a) FROM u");
 }
 
