@@ -1,0 +1,31 @@
+"""What must be equal in two servers' answers, if the order of rows does not matter."""
+
+from servers import Answer, Client
+
+NOT_SUPPORTED = "0A000"
+
+
+class MismatchError(Exception):
+    """Tusk and PostgreSQL differ."""
+
+
+def outcome(answer: Answer) -> str:
+    # Which of several bad rows or values is met first is up to the planner.
+    if answer.sqlstate.startswith(("22", "23")):
+        return "a bad value"
+    return answer.sqlstate or f"{answer.tag} {answer.names} {answer.types} {sorted(answer.rows, key=repr)}"
+
+
+def require_same(sql: str, ours: Answer, theirs: Answer) -> None:
+    if outcome(ours) != outcome(theirs):
+        raise MismatchError(f"{sql}\n  PostgreSQL: {outcome(theirs)[:700]} {theirs.message}\n  Tusk:       {outcome(ours)[:700]} {ours.message}")
+
+
+def prepare(client: Client, sql: str) -> None:
+    if (answer := client.ask(sql)).sqlstate:
+        raise MismatchError(f"{sql}\n  fails with {answer.sqlstate} {answer.message}")
+
+
+def reset_schema(client: Client, schema: str) -> None:
+    for sql in ("ROLLBACK", f"DROP SCHEMA IF EXISTS {schema} CASCADE", f"CREATE SCHEMA {schema}; SET search_path = {schema}"):
+        prepare(client, sql)
