@@ -12,6 +12,7 @@
 #include "sqlgateway/language/analyzer/sql_functions.h"
 #include "sqlgateway/language/dialect/parse.h"
 #include "sqlgateway/language/dialect/source.h"
+#include "sqlgateway/language/dialect/scanner.h"
 
 namespace tusk::sql::analyzer {
 namespace {
@@ -136,14 +137,25 @@ Result<ResultColumnsPtr> AnalyzeBody(Scope& scope, const Node& syntax, dialect::
   return ResultColumnsPtr();
 }
 
+// Those of functions do not count, because a volatile function sees the statement's changes.
+bool HasWrittenSubqueryInReturning(std::string_view text) {
+  dialect::Scanner scanner(text);
+  bool is_in_returning = false;
+  for (dialect::Token token = scanner.Next(); token.kind != dialect::Token::Kind::kEnd; token = scanner.Next()) {
+    is_in_returning |= scanner.Is(token, "returning");
+    if (is_in_returning && (scanner.Is(token, "select") || scanner.Is(token, "table"))) return true;
+  }
+  return false;
+}
+
 // A subquery in RETURNING sees the tables as the statement found them, as the steps of a WITH do.
 template <class Change>
-void DeferIfReturningReadsTables(dialect::Body* body) {
-  Change* const change = std::get_if<Change>(body);
-  if (change == nullptr || !HasSubquery({change->returning})) return;
+void DeferIfReturningReadsTables(dialect::Statement* statement) {
+  Change* const change = std::get_if<Change>(&statement->body);
+  if (change == nullptr || change->returning.empty() || !HasWrittenSubqueryInReturning(statement->text)) return;
   dialect::Steps steps;
   steps.steps.push_back({.body = std::move(*change)});
-  *body = std::move(steps);
+  statement->body = std::move(steps);
 }
 
 bool IsEngineQuery(const dialect::Statement& statement) {
@@ -161,9 +173,9 @@ Result<Analyzed> Analyze(const dialect::Statement& statement, const Options& opt
                 TUSK_ASSIGN(result.columns, AnalyzeBody(scope, *statement.syntax, &result.statement.body));
                 return result;
               }));
-  DeferIfReturningReadsTables<dialect::Insert>(&analyzed.statement.body);
-  DeferIfReturningReadsTables<dialect::Update>(&analyzed.statement.body);
-  DeferIfReturningReadsTables<dialect::Delete>(&analyzed.statement.body);
+  DeferIfReturningReadsTables<dialect::Insert>(&analyzed.statement);
+  DeferIfReturningReadsTables<dialect::Update>(&analyzed.statement);
+  DeferIfReturningReadsTables<dialect::Delete>(&analyzed.statement);
   analyzed.parameters = std::move(analysis.parameters);
   analyzed.parameters.resize(std::max(analyzed.parameters.size(), static_cast<size_t>(statement.parameters)));
   for (types::Type& type : analyzed.parameters) {

@@ -5,7 +5,6 @@
 #include "common/base/nearest.h"
 #include "common/text/ascii.h"
 #include "sqlgateway/language/analyzer/expressions.h"
-#include "sqlgateway/language/analyzer/guards.h"
 
 namespace tusk::sql::analyzer {
 namespace {
@@ -50,11 +49,8 @@ Column UsedColumn(Scope& owner, const Column& column) {
 }
 
 Result<Column> OnlyMatch(Scope& scope, Scope& owner, const std::vector<const Column*>& found, int location) {
-  if (found.size() > 1)
-    return Fail(scope, sqlstate::kAmbiguousColumn, "column reference \"" + found[0]->name + "\" is ambiguous", location);
-  Column column = UsedColumn(owner, *found[0]);
-  column.value = GuardedReference(scope, owner, std::move(column.value));
-  return column;
+  if (found.size() == 1) return UsedColumn(owner, *found[0]);
+  return Fail(scope, sqlstate::kAmbiguousColumn, "column reference \"" + found[0]->name + "\" is ambiguous", location);
 }
 
 Result<std::optional<Column>> FindUnqualified(Scope& scope, std::string_view name, NameMatch match, int location) {

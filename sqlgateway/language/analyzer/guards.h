@@ -1,5 +1,5 @@
 // PostgreSQL runs a subquery in a branch of CASE or COALESCE only for the rows that take that branch. The engine turns it into a
-// join over all rows, where it may fail. So the subquery sees NULL in the columns of the other rows.
+// join over all rows, where it may fail. So it is put into another subquery, whose WHERE leaves out the other rows.
 //
 // Thread: that of the analysis.
 #pragma once
@@ -26,9 +26,7 @@ class Guard {
   const size_t size_before_;
 };
 
-// Returns the value for the rows that reach the current expression of `scope`, and otherwise NULL.
+// Returns a value whose subqueries run only for the rows that reach the current expression of `scope`.
 Value Guarded(const Scope& scope, Value value);
-// Returns a column or an argument of `owner` as an expression in `user` sees it.
-Value GuardedReference(const Scope& user, const Scope& owner, Value value);
 
 }  // namespace tusk::sql::analyzer

@@ -5,7 +5,6 @@
 
 #include "common/text/sql_template.h"
 #include "sqlgateway/language/analyzer/casts.h"
-#include "sqlgateway/language/analyzer/guards.h"
 #include "sqlgateway/language/analyzer/numeric_rules.h"
 #include "sqlgateway/language/analyzer/templates.h"
 #include "sqlgateway/language/dialect/writer.h"
@@ -93,7 +92,7 @@ Result<Value> ParameterOf(Scope& scope, int number, int location) {
   for (const Scope* level = &scope; level != nullptr; level = level->parent) {
     if (level->arguments == nullptr) continue;
     if (number >= 1 && static_cast<size_t>(number) <= level->arguments->size())
-      return GuardedReference(scope, *level, (*level->arguments)[static_cast<size_t>(number) - 1].value);
+      return (*level->arguments)[static_cast<size_t>(number) - 1].value;
     return Fail(scope, sqlstate::kUndefinedParameter, "there is no parameter $" + std::to_string(number), location);
   }
   constexpr int kMaxParameters = 65535;

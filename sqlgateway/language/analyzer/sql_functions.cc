@@ -191,7 +191,7 @@ Result<Value> ForEachRow(Scope& scope, const SqlFunction& function, const Call& 
   };
   if ((!is_stored_expression && scope.ranges.empty()) || std::ranges::any_of(call.arguments, is_used_column)) return body;
   return Unsupported(scope,
-                     "function " + function.name + " runs a volatile query, so it cannot be a default or be called for groups",
+                     "function " + function.name + " runs a volatile query, so it cannot be in a table's definition or be called for groups",
                      call.syntax.location, "Call it in the select list of a query without aggregates.");
 }
 
@@ -227,17 +227,13 @@ Result<std::optional<CallResult>> CallSqlFunction(Scope& scope, const Call& call
   const bool has_volatile_argument = std::ranges::any_of(arguments, IsVolatile);
   const auto inline_body = [&](std::vector<Value>& values) -> Result<Value> {
     TUSK_ASSIGN(Value body, Inlined(scope, function, values));
-    if (!HasSubquery(body)) return body;
-    if (!has_volatile_argument) {
-      if (scope.skip_conditions.empty() || scope.sees_groups) return body;
-      for (Value& argument : values) argument = Guarded(scope, std::move(argument));
-      return Inlined(scope, function, values);
-    }
+    if (!has_volatile_argument || !HasSubquery(body)) return body;
     return Unsupported(scope, "function " + function.name + " runs a query, so its arguments cannot be volatile",
                        call.syntax.location, "Compute the argument in a subquery in FROM.");
   };
   TUSK_ASSIGN(Value value, has_volatile_argument ? Let(arguments, inline_body) : inline_body(arguments));
   TUSK_ASSIGN(value, ForEachRow(scope, function, call, std::move(value)));
+  if (HasSubquery(value) && std::ranges::none_of(arguments, HasSubquery)) value = Guarded(scope, std::move(value));
   CallResult result{Renamed(value, value.sql), function.returns_set};
   // A function with one OUT parameter returns its type, not a record.
   if (function.result.fields.size() == 1) {

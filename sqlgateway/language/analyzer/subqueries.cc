@@ -4,6 +4,7 @@
 #include "sqlgateway/language/analyzer/casts.h"
 #include "sqlgateway/language/analyzer/operators.h"
 #include "sqlgateway/language/analyzer/queries.h"
+#include "sqlgateway/language/analyzer/guards.h"
 
 namespace tusk::sql::analyzer {
 namespace {
@@ -58,9 +59,7 @@ Result<Value> CompareWithRows(Scope& scope, const PgQuery__SubLink& link, Select
                       " WHEN NOT " + exists(test.sql + " IS NULL") + (is_any ? " THEN false END" : " THEN true END"));
 }
 
-}  // namespace
-
-Result<Value> AnalyzeSubquery(Scope& scope, const PgQuery__SubLink& link, Use use) {
+Result<Value> UnguardedSubquery(Scope& scope, const PgQuery__SubLink& link, Use use) {
   if (!scope.analysis.allows_subqueries)
     return Unsupported(scope, "cannot use subquery in a default, a check constraint or a COPY condition", link.location);
   TUSK_ASSIGN(Select query, AnalyzeQuery(scope, *link.subselect));
@@ -70,6 +69,22 @@ Result<Value> AnalyzeSubquery(Scope& scope, const PgQuery__SubLink& link, Use us
     return Fail(scope, sqlstate::kSyntaxError, "subquery must return only one column", link.location);
   if (link.sub_link_type == PG_QUERY__SUB_LINK_TYPE__ARRAY_SUBLINK) return ArrayOfRows(query);
   return Renamed(query.targets[0].value, "(" + Print(query) + ")");
+}
+
+size_t CountReferences(const Scope& scope) {
+  size_t count = 0;
+  for (const Scope* level = &scope; level != nullptr; level = level->parent) count += level->references;
+  return count;
+}
+
+}  // namespace
+
+Result<Value> AnalyzeSubquery(Scope& scope, const PgQuery__SubLink& link, Use use) {
+  const size_t references = CountReferences(scope);
+  TUSK_ASSIGN(Value value, UnguardedSubquery(scope, link, use));
+  // The left side of IN may have a window function, which must stay in its query. A function's $1 is no counted reference.
+  const bool is_correlated = CountReferences(scope) > references || scope.analysis.function_depth > 0;
+  return is_correlated && link.testexpr == nullptr ? Guarded(scope, std::move(value)) : value;
 }
 
 }  // namespace tusk::sql::analyzer

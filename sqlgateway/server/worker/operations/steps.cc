@@ -26,7 +26,9 @@ Result<Outcome> RunStep(Work& work, const Change& change) {
 
 Result<Outcome> Run(Work& work, const dialect::Steps& steps) {
   PendingChanges gathered;
-  work.names.KeepSnapshots();
+  // A single step only puts its change after its RETURNING, so the actions of foreign keys can follow as usual.
+  const bool is_single = steps.steps.size() == 1;
+  if (!is_single) work.names.KeepSnapshots();
   work.stages = nullptr;  // what a step gives is in this worker alone
   work.gathered = &gathered;
   Outcome last;
@@ -35,6 +37,7 @@ Result<Outcome> Run(Work& work, const dialect::Steps& steps) {
     TUSK_ASSIGN(last, std::visit([&work](const auto& body) { return RunStep(work, body); }, step.body));
   }
   work.gathered = nullptr;
+  if (is_single) work.step = nullptr;
   TUSK_TRY(ApplyPendingChanges(work, gathered));
   return last;
 }
