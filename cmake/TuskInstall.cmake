@@ -101,7 +101,7 @@ if(TUSK_HAS_TABLETS)
   install(TARGETS tusk_tablets RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR} COMPONENT tusk)
 endif()
 # Not on the PATH, where one would hide the system's grep: `hadoop jar ...examples.jar NAME` runs them.
-set(tusk_examples grep teragen terasort teravalidate)
+set(tusk_examples grep log_alerts log_events teragen terasort teravalidate)
 install(TARGETS ${tusk_examples} RUNTIME DESTINATION lib/tusk/examples)
 install(TARGETS wordcount RUNTIME DESTINATION lib/tusk/examples COMPONENT tusk)  # cluster/demo runs it
 set(tusk_sql_programs "")

@@ -22,6 +22,7 @@
 #include "common/base/try.h"
 #include "common/cli/start_when_free.h"
 #include "common/net/message_stream.h"
+#include "common/process/file_limit.h"
 #include "common/storage/disk.h"
 
 namespace tusk::cluster {
@@ -431,6 +432,8 @@ Status Supervisor::Serve() {
 std::string ControlSocketPath(const std::string& directory) { return directory + "/supervisor.sock"; }
 
 Status RunSupervisor(const SupervisorOptions& options, const Layout& layout, const std::function<void(const Status&)>& ready) {
+  constexpr rlim_t kOpenFilesOfDaemons = 65536;
+  process::RaiseOpenFileLimit(kOpenFilesOfDaemons);
   Supervisor supervisor(options, layout);
   Status status = cli::StartWhenFree([&] { return supervisor.Claim(); },
                                      [](const Status& held) {

@@ -2,7 +2,6 @@
 
 #include <signal.h>
 #include <sys/file.h>
-#include <sys/resource.h>
 #include <unistd.h>
 
 #include <algorithm>
@@ -16,6 +15,7 @@
 #include "common/cli/service_manager.h"
 #include "common/cli/start_when_free.h"
 #include "common/http/http_server.h"
+#include "common/process/file_limit.h"
 #include "ingest/collect/flow.h"
 
 namespace tusk::collect {
@@ -41,20 +41,13 @@ std::string HostName() {
   return name;
 }
 
-// Each file that is followed, and each sender of syslog, has a descriptor.
-void AllowManyFiles() {
-  rlimit files{};
-  if (::getrlimit(RLIMIT_NOFILE, &files) != 0) return;
-  files.rlim_cur = files.rlim_max;
-  ::setrlimit(RLIMIT_NOFILE, &files);
-}
-
 class Agent {
  public:
   Agent(const Settings& settings, const AgentOptions& options) : settings_(settings), options_(options) {}
 
   Status Start(const dfs::ClientOptions& client) {
-    AllowManyFiles();
+    // Each file that is followed, and each sender of syslog, has a descriptor.
+    process::RaiseOpenFileLimit();
     TUSK_ASSIGN(lock_, LockSpool(settings_.spool));
     TUSK_ASSIGN(const auto files, dfs::FileSystem::Connect(client));
     for (const FlowSettings& flow : settings_.flows) {

@@ -1,6 +1,7 @@
 #include "mapreduce/datastream/command/stream_again.h"
 
 #include <signal.h>
+#include <unistd.h>
 
 #include <cstdio>
 #include <filesystem>
@@ -60,6 +61,11 @@ class LocalProgram {
     std::filesystem::permissions(path, std::filesystem::perms::owner_all, error);
     if (error || std::filesystem::file_size(path, error) != bytes->size())
       return IoError("the program of the stream cannot be written to " + path.string());
+    // A restart must find this out before it stops the stream.
+    if (::access(path.c_str(), X_OK) != 0) {
+      return FailedPrecondition("the program of the stream cannot run in " + folder_.parent_path().string() +
+                                ", which may be mounted with noexec; set TMPDIR to another directory");
+    }
     return path.string();
   }
 

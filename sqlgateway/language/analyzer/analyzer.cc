@@ -11,8 +11,8 @@
 #include "sqlgateway/language/analyzer/sequence_calls.h"
 #include "sqlgateway/language/analyzer/sql_functions.h"
 #include "sqlgateway/language/dialect/parse.h"
-#include "sqlgateway/language/dialect/source.h"
 #include "sqlgateway/language/dialect/scanner.h"
+#include "sqlgateway/language/dialect/source.h"
 
 namespace tusk::sql::analyzer {
 namespace {

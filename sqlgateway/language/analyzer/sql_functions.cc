@@ -190,9 +190,10 @@ Result<Value> ForEachRow(Scope& scope, const SqlFunction& function, const Call& 
     return argument.sql.starts_with('"') && body.sql.find(argument.sql) != std::string::npos;
   };
   if ((!is_stored_expression && scope.ranges.empty()) || std::ranges::any_of(call.arguments, is_used_column)) return body;
-  return Unsupported(scope,
-                     "function " + function.name + " runs a volatile query, so it cannot be in a table's definition or be called for groups",
-                     call.syntax.location, "Call it in the select list of a query without aggregates.");
+  return Unsupported(
+      scope,
+      "function " + function.name + " runs a volatile query, so it cannot be in a table's definition or be called for groups",
+      call.syntax.location, "Call it in the select list of a query without aggregates.");
 }
 
 }  // namespace

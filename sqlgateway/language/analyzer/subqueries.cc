@@ -2,9 +2,9 @@
 #include <utility>
 
 #include "sqlgateway/language/analyzer/casts.h"
+#include "sqlgateway/language/analyzer/guards.h"
 #include "sqlgateway/language/analyzer/operators.h"
 #include "sqlgateway/language/analyzer/queries.h"
-#include "sqlgateway/language/analyzer/guards.h"
 
 namespace tusk::sql::analyzer {
 namespace {

@@ -101,7 +101,8 @@ class Archive(InstallationTest):
         self.check_licenses(system, ARCHIVE_PREFIX)
         system.run(f"test -s {ARCHIVE_PREFIX}/share/doc/tusk/licenses/debian/libfuse3-3")
         self.assertEqual(system.run("env -u TUSK_CONF tusk version"), f"tusk {VERSION}\n")
-        system.run("env -u TUSK_CONF tusk cluster start --nodes 1 --dir ~/cluster --tablets --ingest --flows")
+        system.run("ulimit -Sn 1024; env -u TUSK_CONF tusk cluster start --nodes 1 --dir ~/cluster --tablets --ingest --flows")
+        self.assertNotIn("LimitNOFILE", system.run("tusk doctor || true"))
         self.check_job_and_query(system, ARCHIVE_PREFIX)
 
     def test_runs_a_job_a_query_and_a_python_stream_within_two_minutes(self) -> None:
@@ -111,7 +112,11 @@ class Archive(InstallationTest):
         self.check_job_and_query(system, ARCHIVE_PREFIX)
         self.check_stream(system)
         self.assertLess(time.monotonic() - arrival, MAX_SECONDS_TO_FIRST_RESULTS)
+        noexec = "mkdir ~/noexec; ! unshare -rm sh -c 'mount -t tmpfs -o noexec none ~/noexec; TMPDIR=~/noexec unshare --map-user=ann tusk stream restart relay' 2>&1"
+        self.assertIn("set TMPDIR", system.run(noexec))
+        self.assertIn("RUNNING", system.run("tusk stream list"))
         self.check_stream_restart(system)
+        system.run(f"tusk stream stop relay; tusk dfs -mkdir /events; {ARCHIVE_PREFIX}/lib/tusk/examples/log_alerts /events /watch")
 
     def test_a_cluster_starts_with_tusk_alone_and_a_missing_program_says_how_to_get_it(self) -> None:
         system, _ = self.unpack("", "alone")
