@@ -18,7 +18,7 @@ namespace tusk::security {
 
 inline constexpr char kAuthorizationHeader[] = "authorization", kUserHeader[] = "x-tusk-user";
 
-// The server loads changed files within a second.
+// The server loads changed files within two seconds, unless they are damaged.
 Result<std::shared_ptr<grpc::ServerCredentials>> GrpcServerTls(const std::string& certificate, const std::string& key);
 
 // Returns an empty text if the call has no such header.

@@ -138,6 +138,12 @@ class SecuredCluster(unittest.TestCase):
         certificate.write_text("half a copy")
         self.assertEqual(self.days_left(PAGES["namenode"]), 10)
         wait_until(lambda: "the previous certificate stays in use" in self.cluster.log("namenode"), "the NameNode warns")
+        # gRPC looks at its files once a second.
+        certificate.write_text("")
+        end = time.monotonic() + 3
+        while time.monotonic() < end:
+            self.assertEqual(self.days_left("254:9060"), 10)
+            time.sleep(0.2)
 
 
 class ClusterWithCertificatesAlone(unittest.TestCase):
