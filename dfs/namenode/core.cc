@@ -167,6 +167,14 @@ void Core::NotePause() {
   hold_copies_until_ += gap;
 }
 
+Status Core::CheckHoldersAreKnown(const LocatedBlock& located) const {
+  const BlockEntry* entry = blocks.blocks().Find(located.block.id);
+  if (entry == nullptr || located.locations.size() >= entry->expected) return OkStatus();
+  // A state that was rebuilt from the log does not know which nodes to await.
+  if (blocks.nodes().unconfirmed() == 0 && clock.Now() >= hold_copies_until_) return OkStatus();
+  return Unavailable("DataNodes that may hold its block have not reported to the NameNode yet; try again");
+}
+
 void Core::Tick() {
   NotePause();
   // On a full disk the state is not written. Nothing is lost by that, because the log has every change.

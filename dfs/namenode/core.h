@@ -98,6 +98,9 @@ class Core {
   // Before anybody's silence is judged: if this process stood still since the last call (it was stopped, or its machine), nobody
   // could be heard, and everybody gets that time again. Tick and CloseExpiredFiles call it often enough to tell.
   void NotePause();
+  // A new generation makes all other replicas stale. So this is kUnavailable while the block lacks replicas that nodes may still
+  // report, as after a restart.
+  Status CheckHoldersAreKnown(const LocatedBlock& located) const;
   // Ends what waits; later waits fail at once.
   void Stop() {
     waiters.Stop();

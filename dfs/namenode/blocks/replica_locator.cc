@@ -52,12 +52,6 @@ LocatedBlock ReplicaLocator::Locate(const BlockRecord& record, uint64_t offset, 
   return located;
 }
 
-Status ReplicaLocator::CheckHoldersAreKnown(const LocatedBlock& located) const {
-  const BlockEntry* entry = table_.Find(located.block.id);
-  if (entry == nullptr || located.locations.size() >= entry->expected || nodes_.unconfirmed() == 0) return OkStatus();
-  return Unavailable("DataNodes that may hold its block have not reported to the NameNode yet; try again");
-}
-
 std::vector<DataNodeId> ReplicaLocator::MayHaveReplica(const BlockRecord& record) const {
   std::vector<DataNodeId> nodes = record.nodes;
   if (table_.Find(record.id) == nullptr) return nodes;

@@ -19,9 +19,6 @@ class ReplicaLocator {
 
   // Live replicas; the corrupt ones when there are no others.
   LocatedBlock Locate(const BlockRecord& record, uint64_t offset, std::string_view host);
-  // A new generation makes all other replicas stale. So this is kUnavailable while the block lacks replicas that nodes may still
-  // report, as after a restart.
-  Status CheckHoldersAreKnown(const LocatedBlock& located) const;
   // Of a block under construction.
   LocatedBlock LocateOpen(const BlockRecord& record, uint64_t offset, std::string_view host) const;
   // Its pipeline as last agreed, and nodes that have reported it finished.

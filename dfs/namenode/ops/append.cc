@@ -51,7 +51,7 @@ Status FillAppend(Core& core, const std::string& path, edit::Append::Builder edi
     return Unavailable("cannot append to " + path + ": no DataNode that holds its last block is alive; see `tusk fsck " + path +
                        " -files -blocks -locations`");
   }
-  TUSK_TRY(core.blocks.locator.CheckHoldersAreKnown(located).WithContext("cannot append to " + path));
+  TUSK_TRY(core.CheckHoldersAreKnown(located).WithContext("cannot append to " + path));
   SetEditBlock(located.block, edit.initLast());
   auto nodes = edit.initNodes(static_cast<unsigned>(located.locations.size()));
   for (unsigned i = 0; i < nodes.size(); ++i) nodes.set(i, located.locations[i].id.value());

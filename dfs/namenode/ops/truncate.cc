@@ -59,7 +59,7 @@ Status FillTruncate(Core& core, const std::string& path, uint64_t length, edit::
       if (located.locations.empty() || located.corrupt) {
         return Unavailable("cannot truncate " + path + ": no DataNode that holds the block to be cut is alive");
       }
-      TUSK_TRY(core.blocks.locator.CheckHoldersAreKnown(located).WithContext("cannot truncate " + path));
+      TUSK_TRY(core.CheckHoldersAreKnown(located).WithContext("cannot truncate " + path));
       SetEditBlock(located.block, edit.initLast());
       auto nodes = edit.initNodes(static_cast<unsigned>(located.locations.size()));
       for (unsigned i = 0; i < nodes.size(); ++i) nodes.set(i, located.locations[i].id.value());

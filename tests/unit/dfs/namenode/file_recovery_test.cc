@@ -86,10 +86,13 @@ TEST_F(FileRecovery, ARepeatedAppendAfterARestartWaitsForTheNodesOfItsBlock) {
   EXPECT_EQ(Ids(again->last.locations), Ids(first->last.locations));
 }
 
-TEST_F(FileRecovery, ABlockGetsNoNewGenerationWhileItsHoldersAreAwaited) {
+class AfterRestart : public FileRecovery, public ::testing::WithParamInterface<bool> {};
+INSTANTIATE_TEST_SUITE_P(StateIsKept, AfterRestart, ::testing::Bool());
+
+TEST_P(AfterRestart, ABlockGetsNoNewGenerationWhileItsHoldersAreAwaited) {
   const Block block = WriteFile("/f", {100}).front();
   const std::vector<uint64_t> holders = Holders("/f");
-  Restart(true);
+  Restart(GetParam());
   // One holder and the fourth node are enough to end safe mode.
   std::erase(beating, holders[1]);
   std::erase(beating, holders[2]);
