@@ -129,6 +129,19 @@ Status CheckReadable(const Protocol& protocol, const Metadata& metadata) {
   return OkStatus();
 }
 
+Status IgnoreStrayMapping(const Protocol& protocol, Metadata* metadata) {
+  const bool has_feature = protocol.reader == 2 || Contains(protocol.reader_features, "columnMapping") ||
+                           (protocol.reader > 2 && IsOn(protocol, "columnMapping"));
+  if (has_feature || !HasColumnMapping(*metadata)) return OkStatus();
+  if (AnyFieldHas(*metadata, "delta.columnMapping.physicalName")) {
+    return Status(Code::kUnimplemented,
+                  "its columns have physical names, but its protocol lacks the feature columnMapping; upgrade the protocol with "
+                  "the program that wrote the table");
+  }
+  metadata->configuration.erase(kColumnMappingProperty);
+  return OkStatus();
+}
+
 Status CheckWritable(const Protocol& protocol, const Metadata& metadata, ChangeKind change) {
   TUSK_TRY(CheckReadable(protocol, metadata));
   if (protocol.writer > kFeatureWriter) {

@@ -14,6 +14,8 @@
 namespace tusk::sql::tables {
 
 Status CheckReadable(const Protocol& protocol, const Metadata& metadata);
+// A mode of column mapping counts only if the protocol has the feature. Fails if the files could have either of two names.
+Status IgnoreStrayMapping(const Protocol& protocol, Metadata* metadata);
 
 struct ChangeKind {
   bool adds = false, removes = false;

@@ -45,6 +45,7 @@ Result<SnapshotPtr> Carry(dfs::FileSystem& fs, const std::string& folder, const 
   auto finished = replay.Finish();
   if (!finished.ok()) return finished.status().WithContext("cannot read " + folder);
   auto snapshot = std::make_shared<Snapshot>(std::move(finished).value());
+  TUSK_TRY(IgnoreStrayMapping(snapshot->protocol, &snapshot->metadata).WithContext("cannot read " + folder));
   const Status readable = CheckReadable(snapshot->protocol, snapshot->metadata);
   if (!readable.ok()) return readable.WithContext("cannot read " + folder);
   for (const DataFile& file : snapshot->files) {

@@ -106,6 +106,19 @@ TEST(ProtocolRules, KeepRowsOfATableThatOnlyGrows) {
   EXPECT_TRUE(CheckWritable({1, 7}, grows, {.removes = true}).ok());  // without the feature it means nothing
 }
 
+TEST(ProtocolRules, CountAMappingModeOnlyWithTheFeature) {
+  const Metadata mapped = With("delta.columnMapping.mode", "id");
+  Metadata metadata = mapped;
+  ASSERT_TRUE(IgnoreStrayMapping({2, 5}, &metadata).ok());
+  ASSERT_TRUE(IgnoreStrayMapping({3, 7, {"columnMapping"}, {"columnMapping"}}, &metadata).ok());
+  EXPECT_EQ(metadata.configuration, mapped.configuration);
+  ASSERT_TRUE(IgnoreStrayMapping({1, 2}, &metadata).ok());
+  EXPECT_EQ(metadata.configuration, TwoColumns().configuration);
+  metadata = mapped;
+  metadata.fields[0].metadata["delta.columnMapping.physicalName"] = R"("col-1")";
+  EXPECT_EQ(IgnoreStrayMapping({1, 2}, &metadata).code(), Code::kUnimplemented);
+}
+
 TEST(ProtocolRules, FindConstraintsAndInvariants) {
   Metadata metadata = With("delta.constraints.positive", "a > 0");
   metadata.fields[1].metadata["delta.invariants"] = R"("{\"expression\":{\"expression\":\"b <> ''\"}}")";
