@@ -10,6 +10,7 @@
 #include "common/base/try.h"
 #include "sqlgateway/execution/warehouse/changed_rows.h"
 #include "sqlgateway/execution/warehouse/compaction.h"
+#include "sqlgateway/execution/warehouse/lock_conflicts.h"
 #include "sqlgateway/execution/warehouse/privilege_changes.h"
 #include "sqlgateway/execution/warehouse/row_log.h"
 #include "sqlgateway/execution/warehouse/sequences.h"
@@ -200,6 +201,7 @@ Status Commit(Context& context, const std::vector<dfs::RenameStep>& file_moves) 
   dfs::FileSystem& files = context.catalog.files();
   TUSK_TRY(VerifyKeys(context));
   TUSK_ASSIGN(auto changes, ChangesOf(context));
+  RecordUsedTables(context, &changes);
   TUSK_TRY(GuardRetiredTables(context, &changes));
   TUSK_ASSIGN(Moves moves, MovesOf(context));
   moves.steps.insert(moves.steps.end(), file_moves.begin(), file_moves.end());

@@ -227,13 +227,7 @@ Result<tables::SnapshotPtr> NameResolver::WithOwnChanges(const std::string& fold
   Result<tables::SnapshotPtr> seen = transaction_.See(folder, committed);
   TableChange* const change = transaction_.Find(folder);
   if (seen.ok() && change != nullptr && committed->version > change->base) {
-    const tables::Change rebased{.folder = folder,
-                                 .base = committed,
-                                 .added = {},
-                                 .removed = {},
-                                 .metadata = change->metadata,
-                                 .depends_on_all_rows = change->depends_on_all_rows};
-    if (const Status fits = CheckCommitsSince(catalog_.files(), change->base, rebased); fits.ok()) {
+    if (const Status fits = CheckLogAllowsRebase(catalog_.files(), *change, committed); fits.ok()) {
       change->Rebase(committed);
     } else {
       seen = fits;

@@ -87,6 +87,8 @@ class NameResolver {
   // Like Snapshot, but all tables of a statement are read as of one moment. If a table changes before the next one is read, the
   // statement fails and moved() is true. Running it again then succeeds.
   Result<tables::SnapshotPtr> ConsistentSnapshot(const catalog::Relation& relation);
+  // What ConsistentSnapshot has returned in the last statement, by folder.
+  const std::map<std::string, tables::SnapshotPtr>& seen() const { return seen_; }
   void BeginStatement();  // until ForgetMarks
   // Until it ends, ConsistentSnapshot gives each table as it was first seen, whatever the statement has changed since.
   void KeepSnapshots() { keeps_ = true; }

@@ -77,9 +77,11 @@ Status RetireTablesOfSchema(Context& context, const std::string& schema) {
   return OkStatus();
 }
 
-void RetireIfLocked(Context& context, const std::string& folder) {
+void NoteTruncation(Context& context, const std::string& folder) {
   const auto use = context.transaction.uses().find(folder);
-  if (use != context.transaction.uses().end() && use->second.is_locked) use->second.is_retired = true;
+  if (use == context.transaction.uses().end()) return;
+  use->second.is_truncated = true;
+  use->second.is_retired |= use->second.is_locked;
 }
 
 Status GuardRetiredTables(Context& context, std::vector<tables::Change>* changes) {
@@ -92,21 +94,25 @@ Status GuardRetiredTables(Context& context, std::vector<tables::Change>* changes
   return OkStatus();
 }
 
-void WarnOfOvertakenTables(Context& context) {
-  for (const std::string& folder : context.transaction.TakeOvertaken()) {
-    context.notices.push_back({"01000", "another transaction has altered or truncated " + folder + " during this one",
-                               "PostgreSQL would have made one of them wait, or shown an earlier snapshot an empty table.",
-                               "To keep such transactions apart, use pg_advisory_xact_lock."});
-  }
+Result<tables::SnapshotPtr> NewestWithChange(Context& context, const TableChange& change) {
+  const auto newest = context.catalog.Snapshot(change.folder);
+  if (newest.status().code() == Code::kNotFound)
+    return ConcurrentUpdate("Somebody has dropped or renamed " + change.folder + ".");
+  TUSK_TRY(newest.status());
+  Transaction rebased = context.transaction;
+  TUSK_ASSIGN(tables::SnapshotPtr seen, rebased.See(change.folder, *newest));
+  if (change.NeedsLogToRebase()) TUSK_TRY(CheckLogAllowsRebase(context.catalog.files(), change, *newest));
+  return seen;
 }
 
-void CheckUsedTables(Context& context) {
-  for (const auto& [folder, use] : context.transaction.uses()) {
-    if (use.generation == 0) continue;
-    // A table that was read with the rights of a view's owner may be closed to the user, and a warning is no reason to fail.
-    if (const auto newest = context.catalog.Snapshot(folder); newest.ok()) context.transaction.NoteGeneration(folder, **newest);
-  }
-  WarnOfOvertakenTables(context);
+Status CheckLogAllowsRebase(dfs::FileSystem& files, const TableChange& change, const tables::SnapshotPtr& newer) {
+  const tables::Change rebased{.folder = change.folder,
+                               .base = newer,
+                               .added = {},
+                               .removed = {},
+                               .metadata = change.metadata,
+                               .depends_on_all_rows = change.depends_on_all_rows};
+  return CheckCommitsSince(files, change.base, rebased);
 }
 
 Status CheckCommitsSince(dfs::FileSystem& files, int64_t version, const tables::Change& change) {

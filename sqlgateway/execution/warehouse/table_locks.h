@@ -19,17 +19,17 @@ enum class LockPurpose : uint8_t { kAlter, kRetire };
 Status LockTable(Context& context, const catalog::Relation& relation, LockPurpose purpose);
 Status RetireTablesOfSchema(Context& context, const std::string& schema);
 // Rows that arrive after a TRUNCATE survive it, so it retires only a table that was locked before.
-void RetireIfLocked(Context& context, const std::string& folder);
+void NoteTruncation(Context& context, const std::string& folder);
 
 // Checks the retired tables, and makes the commit of `changes` fail if their rows change before it.
 Status GuardRetiredTables(Context& context, std::vector<tables::Change>* changes);
 
 // Fails unless the change can be put on top of the commits after `version`, up to its base.
 Status CheckCommitsSince(dfs::FileSystem& files, int64_t version, const tables::Change& change);
+// Finds the conflicts that Transaction::See cannot.
+Status CheckLogAllowsRebase(dfs::FileSystem& files, const TableChange& change, const tables::SnapshotPtr& newer);
 
-// Adds a warning for each table that others have altered or truncated since the transaction used it. The first looks only at the
-// tables that were used again.
-void WarnOfOvertakenTables(Context& context);
-void CheckUsedTables(Context& context);
+// Returns the newest version of the table with the change, even in REPEATABLE READ, whose snapshot stays as it is.
+Result<tables::SnapshotPtr> NewestWithChange(Context& context, const TableChange& change);
 
 }  // namespace tusk::sql::warehouse

@@ -9,6 +9,8 @@
 #include "common/base/random.h"
 #include "common/base/try.h"
 #include "sqlgateway/execution/warehouse/field_properties.h"
+#include "sqlgateway/storage/catalog/catalog.h"
+#include "sqlgateway/storage/tables/protocol_rules.h"
 #include "sqlgateway/values/protocol/sql_error.h"
 
 namespace tusk::sql::warehouse {
@@ -111,6 +113,8 @@ void Put(const std::map<std::string, TableUse>& uses, ByteWriter* out) {
     out->Number(use.is_locked ? 1 : 0);
     out->Number(use.is_retired ? 1 : 0);
     out->Number(use.generation);
+    for (const bool flag : {use.is_overtaken, use.has_warned, use.is_truncated}) out->Number(flag ? 1 : 0);
+    out->Signed(use.version_under_lock);
   }
 }
 void Take(ByteReader* in, std::map<std::string, TableUse>* uses) {
@@ -121,6 +125,8 @@ void Take(ByteReader* in, std::map<std::string, TableUse>* uses) {
     use.is_locked = in->Number() == 1;
     use.is_retired = in->Number() == 1;
     use.generation = in->Number();
+    for (bool* flag : {&use.is_overtaken, &use.has_warned, &use.is_truncated}) *flag = in->Number() == 1;
+    use.version_under_lock = in->Signed();
   }
 }
 
@@ -165,6 +171,21 @@ std::string ShapeOf(const tables::Snapshot& snapshot) {
   Put(metadata, &out);
   Put(snapshot.protocol, &out);
   return out.Take();
+}
+
+// Comments, indexes and options are left out, because PostgreSQL changes them without waiting for readers.
+uint64_t GenerationOfTable(const tables::Snapshot& table) {
+  ByteWriter out;
+  out.Text(table.metadata.id);
+  for (const tables::Field& field : table.metadata.fields) {
+    out.Text(field.name);
+    out.Text(field.type);
+    out.Number(field.nullable ? 1 : 0);
+  }
+  for (const tables::Constraint& check : tables::Constraints(table.metadata)) out.Text(check.name);
+  const auto mark = table.transactions.find(kReplacedRowsMark);
+  out.Signed(mark == table.transactions.end() ? 0 : mark->second);
+  return std::hash<std::string>()(out.Take()) | 1;
 }
 
 bool HasLockedFiles(const tables::Snapshot& snapshot, const TableChange& change) {
@@ -388,10 +409,17 @@ void Transaction::Clear() {
   remote_catalog_.clear();
 }
 
+bool Transaction::HasLastingChanges() const {
+  const auto is_lasting = [](const auto& change) { return change.schema != catalog::kTemporary; };
+  return std::ranges::any_of(tables_, is_lasting) || std::ranges::any_of(names_, is_lasting);
+}
+
 void Transaction::NoteRead(const std::string& folder, const tables::Snapshot& table) {
   const TableChange* const change = Find(folder);
   if (!state_.has_queried || (change != nullptr && change->base < 0)) return;
   TableUse& use = uses_[folder];
+  if (use.version_under_lock < 0 && std::ranges::any_of(uses_, [](const auto& other) { return other.second.IsExclusive(); }))
+    use.version_under_lock = table.version;
   if (use.is_locked && use.version >= 0) return;
   use.table_id = table.metadata.id;
   use.version = table.version;
@@ -399,11 +427,10 @@ void Transaction::NoteRead(const std::string& folder, const tables::Snapshot& ta
 
 void Transaction::NoteGeneration(const std::string& folder, const tables::Snapshot& committed) {
   if (!state_.has_queried) return;
-  const auto mark = committed.transactions.find(kReplacedRowsMark);
-  const int64_t replaced_at = mark == committed.transactions.end() ? 0 : mark->second;
-  const uint64_t generation = std::hash<std::string>()(ShapeOf(committed) + std::to_string(replaced_at)) | 1;
-  const uint64_t before = std::exchange(uses_[folder].generation, generation);
-  if (before != 0 && before != generation && std::ranges::count(overtaken_, folder) == 0) overtaken_.push_back(folder);
+  TableUse& use = uses_[folder];
+  const uint64_t generation = GenerationOfTable(committed);
+  use.is_overtaken |= use.generation != 0 && use.generation != generation;
+  use.generation = generation;
 }
 
 Result<tables::SnapshotPtr> Transaction::See(const std::string& folder, tables::SnapshotPtr committed) {

@@ -60,7 +60,7 @@ struct TableChange {
   void Rebase(tables::SnapshotPtr newer);
 };
 
-// What the transaction knows of a committed table's rows. See table_locks.h.
+// What the transaction knows of a committed table's rows. See table_locks.h and lock_conflicts.h.
 struct TableUse {
   // These are empty and -1 until the table is read. They stop following later reads when it is locked.
   std::string table_id{};
@@ -70,6 +70,13 @@ struct TableUse {
   bool is_retired = false;
   // It changes with each ALTER TABLE and TRUNCATE of another transaction, and is 0 until rows are read.
   uint64_t generation = 0;
+  // Whether the generation has changed, and whether the user has been told.
+  bool is_overtaken = false, has_warned = false;
+  bool is_truncated = false;
+  // The first version that was read while the transaction had any table exclusively, or -1.
+  int64_t version_under_lock = -1;
+
+  bool IsExclusive() const { return is_locked || is_truncated; }
 };
 
 // What happens to names when the tables are committed, in this order.
@@ -123,6 +130,8 @@ class Transaction {
   std::string Encode() const;
 
   bool empty() const { return tables_.empty() && names_.empty() && rights_.empty() && remote_catalog_.empty(); }
+  // Whether it changes a table or a name that is not temporary.
+  bool HasLastingChanges() const;
   const std::vector<TableChange>& tables() const { return tables_; }
   const std::vector<NameChange>& names() const { return names_; }
   const std::vector<PrivilegeChange>& rights() const { return rights_; }
@@ -138,9 +147,7 @@ class Transaction {
   // By folder. They are recorded only in a transaction that can have several statements.
   std::map<std::string, TableUse>& uses() { return uses_; }
   void NoteRead(const std::string& folder, const tables::Snapshot& table);
-  // In PostgreSQL, nobody can alter or truncate a table that a transaction has used. These find the folders of which that is not true.
   void NoteGeneration(const std::string& folder, const tables::Snapshot& committed);
-  std::vector<std::string> TakeOvertaken() { return std::exchange(overtaken_, {}); }
 
   // The table as this transaction sees it. 40001: others have changed its columns, settings or the same files since this wrote to it.
   Result<tables::SnapshotPtr> See(const std::string& folder, tables::SnapshotPtr committed);
@@ -161,7 +168,6 @@ class Transaction {
   std::vector<NameChange> names_;
   std::vector<PrivilegeChange> rights_;
   std::map<std::string, TableUse> uses_;
-  std::vector<std::string> overtaken_;
   std::string remote_catalog_;
   TransactionState state_;
 };

@@ -11,6 +11,7 @@
 #include "common/base/try.h"
 #include "common/text/sql_quoting.h"
 #include "sqlgateway/execution/warehouse/field_properties.h"
+#include "sqlgateway/execution/warehouse/table_locks.h"
 #include "sqlgateway/language/analyzer/from_items.h"
 #include "sqlgateway/storage/tables/file_stats.h"
 
@@ -173,7 +174,11 @@ Status VerifyKeys(Context& context) {
     for (const tables::DataFile& file : change.added) paths.insert(file.path);
     for (const std::string& path : change.verified) paths.erase(path);
     if (paths.empty()) continue;
-    TUSK_ASSIGN(const Target target, TargetOf(context, change));
+    TUSK_ASSIGN(Target target, TargetOf(context, change));
+    // As in PostgreSQL, a key is unique among the committed rows, whether or not the transaction's snapshot has them.
+    if (context.transaction.state().snapshot_ms != 0 && change.base >= 0) {
+      TUSK_ASSIGN(target.snapshot, NewestWithChange(context, change));
+    }
     TUSK_TRY(VerifyAddedFiles(context, target, paths));
     change.verified.insert(change.verified.end(), paths.begin(), paths.end());
   }

@@ -23,9 +23,7 @@ inline std::string CommitMarkerOf(const Work& work) { return SettingOf(work.stat
 // Temporary tables get no marker. Nor do privileges alone: they change after the commit's step, and may be changed again.
 inline Status CommitWithMarker(Work& work, std::vector<dfs::RenameStep> file_moves = {}) {
   TUSK_TRY(work.names.TakeReadFailure());
-  const auto is_lasting = [](const auto& change) { return change.schema != catalog::kTemporary; };
-  const bool has_effect = std::ranges::any_of(work.transaction.tables(), is_lasting) ||
-                          std::ranges::any_of(work.transaction.names(), is_lasting) || !file_moves.empty();
+  const bool has_effect = work.transaction.HasLastingChanges() || !file_moves.empty();
   if (const std::string marker = has_effect ? CommitMarkerOf(work) : ""; !marker.empty()) {
     TUSK_ASSIGN(const std::string path, dfs::NormalizePath(marker));
     const dfs::CommitMarkers markers{std::string(dfs::PathParent(path))};

@@ -14,9 +14,9 @@
 #include "common/text/ascii.h"
 #include "sqlgateway/execution/engine/query_profile.h"
 #include "sqlgateway/execution/warehouse/compaction.h"
+#include "sqlgateway/execution/warehouse/lock_conflicts.h"
 #include "sqlgateway/execution/warehouse/row_locks.h"
 #include "sqlgateway/execution/warehouse/sequences.h"
-#include "sqlgateway/execution/warehouse/table_locks.h"
 #include "sqlgateway/execution/warehouse/unflushed_rows.h"
 #include "sqlgateway/execution/warehouse/unique_keys.h"
 #include "sqlgateway/language/dialect/object_statements.h"
@@ -117,6 +117,8 @@ void AppendProfileNotice(std::string* out) {
   const boost::json::object profile{{"mode", is_batch ? "batch" : "interactive"}, {"queries", std::move(queries)}};
   AppendError(Severity::kNotice, {std::string(kProfileNoticeCode), "query profile", boost::json::serialize(profile)}, out);
 }
+
+bool HasStrictReads(const SessionState& state) { return SettingOf(state, "tusk.strict_reads") == "on"; }
 
 }  // namespace
 
@@ -318,7 +320,7 @@ void Session::SimpleQuery(const std::string& text) {
 }
 
 Status Session::Finish(Work& work) {
-  warehouse::CheckUsedTables(work);
+  TUSK_TRY(warehouse::CheckLocksBeforeCommit(work, HasStrictReads(state_)));
   TUSK_ASSIGN(const auto replaced, warehouse::CompactAddedFiles(work));
   TUSK_TRY(CommitWithMarker(work));
   for (const std::string& path : replaced)
@@ -371,7 +373,9 @@ Result<Outcome> Session::Execute(const StatementPtr& statement, const std::vecto
     }
     if (const Status unread = names_.TakeReadFailure(); !unread.ok() && !IsReadFailure(outcome.status())) outcome = unread;
     names_.ForgetMarks();
-    warehouse::WarnOfOvertakenTables(work);
+    if (uses_tables && !alone) {
+      if (const Status apart = warehouse::CheckLocksAfterStatement(work, HasStrictReads(state_)); !apart.ok()) outcome = apart;
+    }
     for (std::string& notice : remote_->EndStatement()) work.Notice(std::move(notice));
     transaction_.state().may_retake_snapshot = false;
     if (outcome.ok() && alone) {

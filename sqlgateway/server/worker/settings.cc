@@ -62,6 +62,8 @@ constexpr SessionSetting kSettings[] = {
     {"tusk.mode", "auto", "enum", "auto, interactive, or batch: whether queries run as MapReduce stages."},
     {"tusk.profile", "off", "bool", "Whether each statement sends a notice with the rows and time of its operators."},
     {"tusk.queue", "", "string", "The JobTracker's queue in which stages wait for slots; empty: its default."},
+    {"tusk.strict_reads", "off", "bool",
+     "Whether a transaction that only reads fails if another alters or truncates its tables."},
     {"tusk.training_tasks", "0", "integer", "The tasks of each pass of CREATE MODEL; 0: by the rows and the cluster's slots."},
     {"xmloption", "content", "enum", "Not used."},
 };

@@ -44,7 +44,8 @@ struct CommitInfo {
   int64_t time_ms = 0;
   std::optional<int64_t> in_commit_ms{};  // the time that counts, where the table has them
   std::string operation{}, statement{}, user{};
-  std::string id{};  // of Commit
+  std::string id{};           // of Commit
+  std::string used_tables{};  // as in Change
   bool operator==(const CommitInfo&) const = default;
 };
 struct Sidecar {  // a file beside a checkpoint, with more of its lines

@@ -179,6 +179,7 @@ Result<Action> ReadCommitInfo(const json::object& object) {
   info.operation = text(object, "operation");
   info.user = text(object, "userName");
   info.id = text(object, "txnId");
+  info.used_tables = text(object, "tuskUsedTables");
   const json::value* parameters = Member(object, "operationParameters");
   if (parameters != nullptr && parameters->is_object()) info.statement = text(parameters->get_object(), "statement");
   return Action(std::move(info));

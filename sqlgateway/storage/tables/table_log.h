@@ -73,6 +73,8 @@ struct Change {
   std::function<Status()> await_files{};
   // A commit of any application is a conflict, because its rows may be in a row log.
   bool excludes_applications = false;
+  // The ids of the other tables that the transaction has used, separated by commas. They are recorded in the log.
+  std::string used_tables{};
 };
 
 // All of them or none. Where others have committed since `base`, the change is put on top if it does not touch what they did: rows that are only added

@@ -47,7 +47,7 @@ Result<Outcome> Run(Work& work, const dialect::Truncate& truncate) {
     for (const tables::DataFile& file : target.snapshot->files) removed.push_back(file.path);
     warehouse::AddChange(work, target, {}, std::move(removed), "TRUNCATE", /*depends=*/!work.is_alone);
     if (warehouse::TableChange* const change = work.transaction.Find(target.relation.folder)) change->replaces_rows = true;
-    warehouse::RetireIfLocked(work, target.relation.folder);
+    warehouse::NoteTruncation(work, target.relation.folder);
     if (!truncate.restart) continue;
     for (const tables::Field& field : target.snapshot->metadata.fields) {
       for (const std::string& sequence : warehouse::OwnedSequencesOf(field))

@@ -26,7 +26,7 @@ def main() -> int:
     with ExitStack() as stack:
         tusk, postgres = ([server.connect() for _ in range(3)] for server in open_servers(options, stack))
         for client in tusk + postgres:
-            prepare(client, "SET tusk.enforce_keys = on; SET lock_timeout = '10ms'")
+            prepare(client, "SET tusk.enforce_keys = on; SET tusk.strict_reads = on; SET lock_timeout = '10ms'")
         for kind, seed in cases:
             log: list[str] = []
             try:
