@@ -133,6 +133,7 @@ const std::map<std::string, OptionRule>& OptionRules() {
   static const std::map<std::string, OptionRule> kRules = {
       {"header", {kCsv, [](Name n, Value v, FileOptions& o) { return AssignOption(ParseBooleanOption(n, v), o.csv.header); }}},
       {"sheet", {kCsv, SetText<&FileOptions::sheet>}},
+      {"workbook", {kCsv, SetFlag<&FileOptions::workbook>}},
       {"line_pattern", {kCsv, SetText<&FileOptions::line_pattern>}},
       {"sequence_values", {kText, SetFlag<&FileOptions::sequence_values>}},
       {"skip", {kCsv, SetSkipOption}},

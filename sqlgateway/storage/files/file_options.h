@@ -57,6 +57,8 @@ struct FileOptions {
   std::optional<std::vector<std::string>> partition_columns{};
   // The name or number of a workbook's sheet.
   std::string sheet{};
+  // Whether other files are refused.
+  bool workbook = false;
   // The lines are the values of a SequenceFile, as in Hive.
   bool sequence_values = false;
   // The fields of a line are the groups of this regular expression, in Java's syntax.

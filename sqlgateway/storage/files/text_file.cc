@@ -137,6 +137,8 @@ Status TextFile::OpenText(const FileOptions& options) {
   char head[64];
   TUSK_ASSIGN(const size_t got, in_->ReadAt(0, std::as_writable_bytes(std::span(head))));
   if (xlsx::BeginsAsWorkbook({head, got})) return OpenSheet(options);
+  if (options.workbook)
+    return Refuse(sqlstate::kInvalidParameter, "the file is no .xlsx workbook, so the format xlsx does not apply");
   if (!options.sheet.empty())
     return Refuse(sqlstate::kInvalidParameter, "the file is no .xlsx workbook, so the option sheet does not apply");
   TUSK_ASSIGN(format_, BinaryFormatOf({head, got}));

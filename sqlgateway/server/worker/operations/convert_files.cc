@@ -70,6 +70,7 @@ class FileConversion {
       } else if (name == "in_place") {
         TUSK_ASSIGN(in_place_, files::ParseBooleanOption(name, value));
       } else if (name == "format") {
+        if (value == "xlsx") query_.options.emplace_back("workbook", "true");
         query_.format = files::FormatNamed(value == "tsv" || value == "xlsx" ? "csv"
                                            : value == "sequencefile"         ? "sequence"
                                                                              : value);

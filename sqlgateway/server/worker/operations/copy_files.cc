@@ -27,6 +27,7 @@ Status ReadCopyOptions(const dialect::Options& options, warehouse::FileQuery* qu
   for (const auto& [name, value] : options) {
     if (name == "format") {
       TUSK_ASSIGN(query->format, LoadedFormatOf(text::ToLower(value)));
+      if (text::EqualsIgnoreCase(value, "xlsx")) query->options.emplace_back("workbook", "true");
     } else if (name == "header") {
       header = value;
     } else if (name == "force_null" || name == "force_not_null") {

@@ -98,6 +98,7 @@ Result<Outcome> DefineFiles(Work& work, const dialect::CreateTable& create, cons
   if (definition.location.empty())
     return Refuse(sqlstate::kInvalidTableDefinition, "a table of " + format + " files needs WITH (location = 'dfs:///path')");
   for (const auto& [name, value] : create.options) {
+    if (name == "format" && value == "xlsx") definition.options.emplace_back("workbook", "true");
     if (name != "location" && name != "format")
       definition.options.emplace_back(name == "delimiter" ? "delim" : name == "null" ? "nullstr" : name, value);
   }
@@ -264,6 +265,10 @@ Result<Outcome> CreateRelation(Work& work, const dialect::CreateTable& create, b
                           : create.source           ? "CREATE TABLE AS"
                                                     : "CREATE TABLE";
   if (existing) {
+    // PostgreSQL reports a missing source first.
+    for (const dialect::LikeClause& like : create.like) {
+      if (!create.if_not_exists) TUSK_TRY(work.names.Get(like.table).status());
+    }
     if (!create.if_not_exists) return Refuse(sqlstate::kDuplicateTable, "relation \"" + create.name.name + "\" already exists");
     work.Notice("relation \"" + create.name.name + "\" already exists, skipping");
     return Outcome{tag};
