@@ -362,10 +362,10 @@ Result<analyzer::Relation> AnalyzeStoredView(NameResolver& names, const catalog:
 }
 
 Result<analyzer::Expression> AnalyzeExpression(Context& context, const std::string& text,
-                                               const std::vector<types::Field>& columns,
-                                               const std::optional<types::Type>& target) {
+                                               const std::vector<types::Field>& columns, const std::optional<types::Type>& target,
+                                               const std::string& row_alias) {
   return WithSessionTypes(context, [&](StatementCatalog& catalog, bool is_loose) {
-    return analyzer::AnalyzeExpression(text, columns, target, {.has_loose_types = is_loose}, catalog);
+    return analyzer::AnalyzeExpression(text, columns, target, {.has_loose_types = is_loose, .row_alias = row_alias}, catalog);
   });
 }
 

@@ -29,7 +29,8 @@ Result<analyzer::Relation> AnalyzeStoredView(NameResolver& names, const catalog:
 
 Result<analyzer::Expression> AnalyzeExpression(Context& context, const std::string& text,
                                                const std::vector<types::Field>& columns = {},
-                                               const std::optional<types::Type>& target = std::nullopt);
+                                               const std::optional<types::Type>& target = std::nullopt,
+                                               const std::string& row_alias = {});
 Result<types::Type> ResolveTypeName(Context& context, const std::string& text);
 // Tells the user that the statement runs although PostgreSQL answers it with this message.
 void WarnOfLooseTypes(Context& context, const std::string& refusal);

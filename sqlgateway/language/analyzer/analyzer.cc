@@ -212,7 +212,7 @@ Result<Expression> AnalyzeExpression(const std::string& text, const std::vector<
                                      const std::optional<types::Type>& target, const Options& options, Catalog& catalog) {
   Analysis analysis{.catalog = catalog, .has_loose_types = options.has_loose_types};
   Scope scope{analysis};
-  TUSK_ASSIGN(Value value, AnalyzeRowExpression(scope, text, columns, target));
+  TUSK_ASSIGN(Value value, AnalyzeRowExpression(scope, text, columns, target, options.row_alias));
   return Expression{std::move(value.sql), std::move(value.type)};
 }
 

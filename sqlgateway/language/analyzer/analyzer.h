@@ -25,6 +25,8 @@ struct Options {
   std::vector<types::Type> parameters{};
   // Whether values of different types are cast where PostgreSQL would refuse to compare, combine or assign them.
   bool has_loose_types = false;
+  // If it is not empty, AnalyzeExpression qualifies the columns with it.
+  std::string row_alias{};
 };
 
 struct Analyzed {

@@ -7,7 +7,9 @@
 #include "sqlgateway/language/analyzer/casts.h"
 #include "sqlgateway/language/analyzer/expressions.h"
 #include "sqlgateway/language/analyzer/from_items.h"
+#include "sqlgateway/language/analyzer/guards.h"
 #include "sqlgateway/language/analyzer/sequence_calls.h"
+#include "sqlgateway/language/dialect/statements.h"
 
 namespace tusk::sql::analyzer {
 namespace {
@@ -125,21 +127,27 @@ Result<AnalyzedChange> WithReturning(Scope scope, const ChangedTable& table, Nod
   return change;
 }
 
+Status ReadConflictTarget(const PgQuery__InferClause& target, dialect::Conflict* conflict) {
+  dialect::TranslationContext context{""};
+  conflict->constraint = target.conname;
+  for (const Node* node : List(target.n_index_elems, target.index_elems)) {
+    const PgQuery__IndexElem& element = *node->index_elem;
+    if (element.expr != nullptr) {
+      conflict->expressions.push_back(dialect::PostgresExpression(*element.expr, &context));
+    } else {
+      conflict->columns.emplace_back(element.name);
+    }
+  }
+  if (target.where_clause != nullptr) conflict->predicate = dialect::PostgresExpression(*target.where_clause, &context);
+  return context.error ? ToStatus(*context.error) : OkStatus();
+}
+
 Result<dialect::Conflict> AnalyzeConflict(Scope scope, const ChangedTable& table, const PgQuery__OnConflictClause& clause) {
   dialect::Conflict conflict{.update = clause.action == PG_QUERY__ON_CONFLICT_ACTION__ONCONFLICT_UPDATE};
   if (conflict.update && clause.infer == nullptr && !scope.analysis.has_loose_types)
     return Fail(scope, sqlstate::kSyntaxError, "ON CONFLICT DO UPDATE requires inference specification or constraint name",
                 clause.location, "For example, ON CONFLICT (column_name).");
-  if (clause.infer != nullptr) {
-    conflict.constraint = clause.infer->conname;
-    for (const Node* element : List(clause.infer->n_index_elems, clause.infer->index_elems)) {
-      if (element->index_elem->name[0] == '\0')
-        return Unsupported(scope, "ON CONFLICT takes columns, not expressions", clause.location);
-      conflict.columns.emplace_back(element->index_elem->name);
-    }
-    if (clause.infer->where_clause != nullptr)
-      return Unsupported(scope, "ON CONFLICT with a condition on the key is not supported", clause.location);
-  }
+  if (clause.infer != nullptr) TUSK_TRY(ReadConflictTarget(*clause.infer, &conflict));
   NewEngineAlias(scope, table.range.alias);
   scope.ranges = {table.range, RangeOfRelation(table.relation, "excluded", NewEngineAlias(scope, "excluded"))};
   TUSK_ASSIGN(conflict.assignments, AnalyzeAssignments(scope, table, List(clause.n_target_list, clause.target_list)));
@@ -224,6 +232,8 @@ Result<dialect::MergeAction> AnalyzeMergeAction(Scope& scope, const ChangedTable
   using ActionKind = dialect::MergeAction::Kind;
   dialect::MergeAction action{.matched = when.matched != 0};
   TUSK_ASSIGN(action.condition, AnalyzeFilter(scope, when.condition, "WHEN"));
+  Guard guard(scope);
+  if (!action.condition.empty()) guard.SkipIf("(" + action.condition + ") IS NOT TRUE");
   const Nodes listed = List(when.n_target_list, when.target_list);
   if (when.command_type == PG_QUERY__CMD_TYPE__CMD_DELETE) action.kind = ActionKind::kDelete;
   if (when.command_type == PG_QUERY__CMD_TYPE__CMD_UPDATE) {
@@ -258,6 +268,10 @@ Result<AnalyzedChange> AnalyzeMerge(Scope& outer, const PgQuery__MergeStmt& stat
     // Without a match, there is no row of the table.
     const bool is_matched = node->merge_when_clause->matched != 0;
     if (!is_matched) scope.ranges.pop_back();
+    Guard earlier_actions(scope);
+    for (const dialect::MergeAction& earlier : merge.actions) {
+      if (earlier.matched == is_matched) earlier_actions.SkipIf(earlier.condition);
+    }
     TUSK_ASSIGN(dialect::MergeAction action, AnalyzeMergeAction(scope, table, *node->merge_when_clause));
     if (!is_matched) scope.ranges.push_back(table.range);
     merge.actions.push_back(std::move(action));

@@ -23,7 +23,7 @@ types::Type StorageTypeOf(types::Type type) {
 }  // namespace
 
 Result<Value> AnalyzeRowExpression(Scope& scope, const std::string& text, const std::vector<types::Field>& columns,
-                                   const std::optional<types::Type>& target) {
+                                   const std::optional<types::Type>& target, const std::string& alias) {
   std::vector<Column> values;
   for (const types::Field& column : columns) {
     // Files hold values of these types as strings, and the expression may be evaluated on those.
@@ -31,7 +31,7 @@ Result<Value> AnalyzeRowExpression(Scope& scope, const std::string& text, const 
     const bool is_stored_as_string = (category == 'U' && column.type.oid != types::oid::kBytea) || category == 'T' ||
                                      column.type.oid == types::oid::kTime || column.type.oid == types::oid::kTimeTz ||
                                      types::EngineTypeOf(StorageTypeOf(column.type)).starts_with("TUSK_NUMERIC");
-    const SqlArgument name = SqlName(column.name);
+    const SqlArgument name = alias.empty() ? SqlName(column.name) : SqlName(alias, column.name);
     values.push_back(
         {column.name, ReadStored(is_stored_as_string
                                      ? FormatSql("CAST({} AS {})", name, RawSql(types::EngineTypeOf(StorageTypeOf(column.type))))

@@ -13,6 +13,6 @@ namespace tusk::sql::analyzer {
 
 // See AnalyzeExpression in analyzer.h.
 Result<Value> AnalyzeRowExpression(Scope& scope, const std::string& text, const std::vector<types::Field>& columns,
-                                   const std::optional<types::Type>& target);
+                                   const std::optional<types::Type>& target, const std::string& alias);
 
 }  // namespace tusk::sql::analyzer

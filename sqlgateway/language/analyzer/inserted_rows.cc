@@ -2,7 +2,9 @@
 #include <algorithm>
 #include <utility>
 
+#include <optional>
 #include "common/base/nearest.h"
+#include "common/text/sql_template.h"
 #include "sqlgateway/language/analyzer/casts.h"
 #include "sqlgateway/language/analyzer/data_changes.h"
 #include "sqlgateway/language/analyzer/expressions.h"
@@ -42,6 +44,28 @@ Result<std::string> AnalyzeValueRows(Scope& scope, const PgQuery__SelectStmt& se
     text += select.n_values_lists == 1 ? Joined(values) : (row == 0 ? "(" : ", (") + Joined(values) + ")";
   }
   return text;
+}
+
+// As in PostgreSQL, a number that does not fit its column is an error even if no row gets it. The engine reads a string literal
+// before any row, so this returns one if it means the same.
+std::optional<Value> NumberAsLiteral(const Node& node, const types::Type& type) {
+  if (!Is(&node, PG_QUERY__NODE__NODE_A_CONST)) return std::nullopt;
+  const PgQuery__AConst& constant = *node.a_const;
+  const bool is_integer = constant.val_case == PG_QUERY__A__CONST__VAL_IVAL;
+  if (!is_integer && constant.val_case != PG_QUERY__A__CONST__VAL_FVAL) return std::nullopt;
+  const bool has_modifier = type.modifier >= 0 && (IsString(type) || type.Is(types::oid::kNumeric));
+  if (!has_modifier && (!is_integer || !type.Is(types::oid::kInt2))) return std::nullopt;
+  const std::string digits = is_integer ? std::to_string(constant.ival->ival) : constant.fval->fval;
+  const char first = digits[digits.starts_with('-') ? 1 : 0];
+  const bool is_canonical =
+      first != '0' && first != '.' && !digits.ends_with('.') && digits.find_first_not_of("-.0123456789") == digits.npos;
+  if (!is_canonical) return std::nullopt;
+  return Value{.sql = SqlString(digits).sql(),
+               .type = {types::oid::kUnknown},
+               .form = Value::Form::kString,
+               .literal = digits,
+               .location = constant.location,
+               .is_constant = true};
 }
 
 }  // namespace
@@ -86,6 +110,8 @@ Result<Value> AssignedValue(Scope& scope, Value value, const RelationColumn& col
 
 Result<Value> AssignedValue(Scope& scope, const Node& node, const RelationColumn& column, bool overrides_identity) {
   if (Is(&node, PG_QUERY__NODE__NODE_SET_TO_DEFAULT)) return DefaultValue(scope, column);
+  if (auto literal = NumberAsLiteral(node, column.type))
+    return AssignedValue(scope, std::move(*literal), column, overrides_identity);
   // The column's type reaches the elements, as that of a cast does, so that literals among them need no casts.
   const bool has_literals =
       Is(&node, PG_QUERY__NODE__NODE_A_ARRAY_EXPR) && column.type.is_array() && scope.analysis.has_loose_types;

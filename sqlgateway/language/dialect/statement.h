@@ -221,6 +221,11 @@ struct Conflict {                         // of new rows with keys that are ther
   bool update = false;                    // else the new row is left out
   std::vector<Assignment> assignments{};  // the new row is called excluded
   std::string where{};
+  // The key's expressions beside `columns`, and the condition of a partial index, in PostgreSQL's dialect.
+  std::vector<std::string> expressions{};
+  std::string predicate{};
+
+  bool ListsKey() const { return !columns.empty() || !expressions.empty(); }
 };
 struct Insert {
   Name table{};

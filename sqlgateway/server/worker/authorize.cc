@@ -11,6 +11,7 @@
 #include "sqlgateway/execution/warehouse/field_properties.h"
 #include "sqlgateway/execution/warehouse/table_properties.h"
 #include "sqlgateway/language/dialect/scanner.h"
+#include "sqlgateway/server/worker/operations/conflict_keys.h"
 #include "sqlgateway/server/worker/table_parts.h"
 
 namespace tusk::sql::worker {
@@ -114,6 +115,12 @@ Result<warehouse::Target> OpenForChange(Work& work, const dialect::Insert& inser
                                              ? insert.conflict->columns
                                              : NotedKeys(target.snapshot->metadata)[insert.conflict->constraint];
     for (const std::string& column : key) reads.Add(FormatSql("excluded.{}", SqlName(column)));
+    std::vector<std::string> expressions = insert.conflict->expressions;
+    if (!insert.conflict->predicate.empty()) expressions.push_back(insert.conflict->predicate);
+    for (const std::string& text : expressions) {
+      TUSK_ASSIGN(const std::string sql, ExpressionOfIndex(work, target.snapshot->metadata, text, "excluded"));
+      reads.Add(sql);
+    }
   }
   TUSK_TRY(RequireReadable(work, target, reads));
   return target;

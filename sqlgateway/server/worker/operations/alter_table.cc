@@ -62,7 +62,7 @@ Status ChangeColumnType(Work& work, const catalog::Relation& table, dialect::Col
   for (const warehouse::Dependent& dependent : DependentsOfColumn(work, table, field->name)) {
     if (dependent.text.role == warehouse::StoredText::Role::kForeignKey) continue;
     return ToStatus({std::string(sqlstate::kNotSupported), "cannot alter type of a column used by a view or rule",
-                     DescribeDependent(dependent) + " depends on column \"" + field->name + "\""});
+                     DescribeDependent(work, dependent) + " depends on column \"" + field->name + "\""});
   }
   column.name = field->name;
   column.not_null = !field->nullable;

@@ -4,6 +4,7 @@
 #include <optional>
 #include <utility>
 
+#include <set>
 #include "common/base/try.h"
 #include "common/text/delimited.h"
 #include "common/text/sql_template.h"
@@ -15,31 +16,60 @@
 namespace tusk::sql::worker {
 namespace {
 
-bool IsArbiter(const tables::Index& index, const dialect::Conflict& conflict) {
+// Expressions are compared in their analyzed form, which has no trace of their spelling.
+Result<std::set<std::string>> AnalyzedKey(Work& work, const tables::Metadata& metadata, std::vector<std::string> expressions,
+                                          const std::vector<std::string>& columns = {}) {
+  for (const std::string& column : columns) expressions.push_back(SqlName(column).sql());
+  std::set<std::string> analyzed;
+  for (const std::string& text : expressions) {
+    TUSK_ASSIGN(std::string sql, ExpressionOfIndex(work, metadata, text));
+    analyzed.insert(std::move(sql));
+  }
+  return analyzed;
+}
+
+Result<bool> HasListedKey(Work& work, const tables::Metadata& metadata, const tables::Index& index,
+                          const dialect::Conflict& conflict) {
+  std::vector<std::string> columns, expressions;
+  for (const tables::IndexElement& element : index.elements) {
+    if (element.column.empty()) {
+      expressions.push_back(element.text);
+    } else {
+      columns.push_back(element.column);
+    }
+  }
+  if (conflict.expressions.empty()) return expressions.empty() && std::ranges::is_permutation(columns, conflict.columns);
+  TUSK_ASSIGN(const auto listed, AnalyzedKey(work, metadata, conflict.expressions, conflict.columns));
+  TUSK_ASSIGN(const auto indexed, AnalyzedKey(work, metadata, expressions, columns));
+  return listed == indexed;
+}
+
+Result<bool> IsArbiter(Work& work, const tables::Metadata& metadata, const tables::Index& index,
+                       const dialect::Conflict& conflict) {
   if (!index.IsUnique()) return false;
-  if (conflict.columns.empty() && conflict.constraint.empty()) return true;
-  if (!index.IsOnColumns()) return false;
-  if (!conflict.constraint.empty()) return index.name == conflict.constraint;
-  return std::ranges::is_permutation(index.elements, conflict.columns, {}, &tables::IndexElement::column);
+  if (!conflict.constraint.empty()) return index.IsOnColumns() && index.name == conflict.constraint;
+  if (!conflict.ListsKey()) return true;
+  TUSK_ASSIGN(const bool has_key, HasListedKey(work, metadata, index, conflict));
+  if (!has_key || conflict.predicate.empty()) return has_key && index.predicate_text.empty();
+  TUSK_ASSIGN(const std::string given, ExpressionOfIndex(work, metadata, conflict.predicate));
+  if (index.predicate_text.empty()) return true;
+  TUSK_ASSIGN(const std::string required, ExpressionOfIndex(work, metadata, index.predicate_text));
+  return given == required;
 }
 
-Result<std::string> ExpressionOfIndex(Work& work, const tables::Metadata& metadata, const std::string& text) {
-  TUSK_ASSIGN(const std::vector<types::Field> columns, warehouse::ColumnsOf(work, metadata));
-  TUSK_ASSIGN(analyzer::Expression expression, warehouse::AnalyzeExpression(work, text, columns, std::nullopt));
-  return std::move(expression.sql);
-}
-
-Result<ConflictKey> KeyOfIndex(Work& work, const tables::Metadata& metadata, const tables::Index& index) {
+Result<ConflictKey> KeyOfIndex(Work& work, const tables::Metadata& metadata, const tables::Index& index,
+                               const std::string& alias = {}) {
   ConflictKey key{.index = index, .applies = "true"};
   std::string predicate;
   if (!index.predicate_text.empty()) {
-    TUSK_ASSIGN(predicate, ExpressionOfIndex(work, metadata, index.predicate_text));
+    TUSK_ASSIGN(predicate, ExpressionOfIndex(work, metadata, index.predicate_text, alias));
     key.applies = predicate + " IS TRUE";
   }
   for (const tables::IndexElement& element : index.elements) {
+    const std::string column = alias.empty() ? "" : SqlName(alias, element.column).sql();
     TUSK_ASSIGN(std::string value, element.column.empty()
-                                       ? ExpressionOfIndex(work, metadata, element.text)
-                                       : Result<std::string>(warehouse::ComparedColumn(metadata, element.column)));
+                                       ? ExpressionOfIndex(work, metadata, element.text, alias)
+                                       : Result<std::string>(warehouse::ComparedColumn(metadata, element.column, column)));
     // The expression may fail for rows outside the index.
     if (!predicate.empty()) value = FormatSql("(CASE WHEN {} THEN {} END)", RawSql(predicate), RawSql(value));
     if (!index.nulls_not_distinct) key.applies += FormatSql(" AND {} IS NOT NULL", RawSql(value));
@@ -73,33 +103,39 @@ Status DropRowsWithKeysOf(Work& work, const ConflictKeys& keys, const std::strin
 
 }  // namespace
 
+Result<std::string> ExpressionOfIndex(Work& work, const tables::Metadata& metadata, const std::string& text,
+                                      const std::string& alias) {
+  TUSK_ASSIGN(const std::vector<types::Field> columns, warehouse::ColumnsOf(work, metadata));
+  TUSK_ASSIGN(analyzer::Expression expression, warehouse::AnalyzeExpression(work, text, columns, std::nullopt, alias));
+  return std::move(expression.sql);
+}
+
 Result<ConflictKeys> ConflictKeysOf(Work& work, const warehouse::Target& target, const dialect::Conflict& conflict) {
   ConflictKeys keys;
   for (const tables::Index& index : tables::IndexesOf(target.snapshot->metadata)) {
-    if (!IsArbiter(index, conflict)) continue;
-    if (conflict.update && !index.IsOnColumns())
-      return Refuse(sqlstate::kNotSupported, "ON CONFLICT DO UPDATE cannot use the index \"" + index.name + "\"",
-                    "Name the columns of a key.");
+    TUSK_ASSIGN(const bool is_arbiter, IsArbiter(work, target.snapshot->metadata, index, conflict));
+    if (!is_arbiter) continue;
     TUSK_ASSIGN(ConflictKey key, KeyOfIndex(work, target.snapshot->metadata, index));
     keys.push_back(std::move(key));
   }
-  if (!keys.empty() || (conflict.columns.empty() && conflict.constraint.empty())) return keys;
+  if (!keys.empty() || (!conflict.ListsKey() && conflict.constraint.empty())) return keys;
   if (!conflict.constraint.empty()) {
     return Refuse(sqlstate::kUndefinedObject,
                   "constraint \"" + conflict.constraint + "\" for table \"" + target.relation.name + "\" does not exist");
   }
-  return Refuse("42P10", "there is no unique or exclusion constraint matching the ON CONFLICT specification");
+  return Refuse("42P10", "there is no unique or exclusion constraint matching the ON CONFLICT specification",
+                conflict.predicate.empty() ? "" : "Write the condition as the index has it.");
 }
 
-std::string HaveAKeyInCommon(const tables::Metadata& metadata, const ConflictKeys& keys, const std::string& alias) {
+Result<std::string> HaveAKeyInCommon(Work& work, const tables::Metadata& metadata, const ConflictKeys& keys,
+                                     const std::string& alias) {
   std::vector<std::string> any;
   for (const ConflictKey& key : keys) {
+    TUSK_ASSIGN(const ConflictKey stored, KeyOfIndex(work, metadata, key.index, alias));
+    TUSK_ASSIGN(const ConflictKey proposed, KeyOfIndex(work, metadata, key.index, "excluded"));
     std::vector<std::string> all;
-    for (const tables::IndexElement& element : key.index.elements) {
-      const std::string name = FormatSql(".{}", SqlName(element.column));
-      all.push_back(warehouse::ComparedColumn(metadata, element.column, alias + name) + EqualityOfKey(key) +
-                    warehouse::ComparedColumn(metadata, element.column, "excluded" + name));
-    }
+    if (!key.index.predicate_text.empty()) all = {stored.applies, proposed.applies};
+    for (size_t i = 0; i < key.values.size(); ++i) all.push_back(stored.values[i] + EqualityOfKey(key) + proposed.values[i]);
     any.push_back("(" + text::Join(all, " AND ") + ")");
   }
   return any.empty() ? "false" : text::Join(any, " OR ");
@@ -113,6 +149,17 @@ Result<bool> HasRepeatedKey(Work& work, const ConflictKeys& keys) {
     if (!twice.empty()) return true;
   }
   return false;
+}
+
+Status DropRowsAfterRepeatedKey(Work& work, const ConflictKeys& keys) {
+  for (const ConflictKey& key : keys) {
+    const std::string removal = FormatSql(
+        "DELETE FROM {} WHERE tusk_position > ANY (SELECT tusk_position FROM {} WHERE {} "
+        "QUALIFY row_number() OVER (PARTITION BY {} ORDER BY tusk_position) = 2)",
+        RawSql(kExcluded), RawSql(kExcluded), RawSql(key.applies), RawSql(text::Join(key.values)));
+    TUSK_TRY(warehouse::ReadAllRows(work, removal).status());
+  }
+  return OkStatus();
 }
 
 // In each round, the rows stay that are the first with each of their keys, and the rows go that have one of these keys.

@@ -21,11 +21,17 @@ struct ConflictKey {
 };
 using ConflictKeys = std::vector<ConflictKey>;
 
-// Returns the keys that the clause is about. Those of DO UPDATE are on columns. Errors: 42P10 and 42704.
+// Translates an expression for the engine. If `alias` is not empty, the columns are those of that row.
+Result<std::string> ExpressionOfIndex(Work& work, const tables::Metadata& metadata, const std::string& text,
+                                      const std::string& alias = {});
+// Returns the keys that the clause is about. Errors: 42P10 and 42704.
 Result<ConflictKeys> ConflictKeysOf(Work& work, const warehouse::Target& target, const dialect::Conflict& conflict);
-// Returns the condition that the row `alias` and the row `excluded` have a key in common. The keys must be on columns.
-std::string HaveAKeyInCommon(const tables::Metadata& metadata, const ConflictKeys& keys, const std::string& alias);
+// Returns the condition that the row `alias` and the row `excluded` have a key in common.
+Result<std::string> HaveAKeyInCommon(Work& work, const tables::Metadata& metadata, const ConflictKeys& keys,
+                                     const std::string& alias);
 Result<bool> HasRepeatedKey(Work& work, const ConflictKeys& keys);
+// Keeps the rows up to the first that repeats a key, at which PostgreSQL stops.
+Status DropRowsAfterRepeatedKey(Work& work, const ConflictKeys& keys);
 // Keeps the rows that DO NOTHING would insert if they came one after the other.
 Status DropConflictingRows(Work& work, const warehouse::Target& target, const ConflictKeys& keys);
 

@@ -116,7 +116,8 @@ Status FollowColumnsInQuery(Work& work, const warehouse::Dependent& dependent, c
     const Status analyzed = warehouse::AnalyzeText(work, text).status();
     const std::string code = analyzed.ok() ? "" : FromStatus(analyzed).code;
     if (code == sqlstate::kSyntaxError || code == sqlstate::kGroupingError) {
-      return Refuse(sqlstate::kNotSupported, "cannot " + change + ", because " + DescribeDependent(dependent) + " cannot follow",
+      return Refuse(sqlstate::kNotSupported,
+                    "cannot " + change + ", because " + DescribeDependent(work, dependent) + " cannot follow",
                     "Drop the view, and create it again afterwards.");
     }
   }
@@ -179,10 +180,11 @@ std::optional<catalog::Relation> MarkerOf(Work& work, const catalog::Relation& t
   return (*marker)->owner == table.owner || (*marker)->owner == work.state.user ? std::move(*marker) : std::nullopt;
 }
 
-std::string DescribeDependent(const warehouse::Dependent& dependent) {
+std::string DescribeDependent(Work& work, const warehouse::Dependent& dependent) {
   const std::string& part = dependent.text.part;
   std::string name = dependent.holder.name;
   name.erase(0, catalog::ObjectPrefixOf(name).size());
+  if (std::ranges::count(work.names.Path(), dependent.holder.schema) == 0) name.insert(0, dependent.holder.schema + ".");
   switch (dependent.text.role) {
     case DependentRole::kQuery: return (dependent.holder.is_table() ? "materialized view " : "view ") + name;
     case DependentRole::kForeignKey:
@@ -209,7 +211,7 @@ Status RequireMayRewrite(Work& work, const Dependents& dependents, const std::st
                                  !work.names.IsChangedHere({holder.schema, holder.name}) && !work.catalog.IsSigned(holder);
     if (as_owner.ok() && !is_foreign_text) continue;
     return ToStatus({std::string(sqlstate::kNoPermission),
-                     "cannot " + change + ", because " + DescribeDependent(dependent) + " would have to change, too",
+                     "cannot " + change + ", because " + DescribeDependent(work, dependent) + " would have to change, too",
                      as_owner.ok() ? "Its file was not written by CREATE VIEW." : "It belongs to " + holder.owner + ".",
                      as_owner.ok() ? "Drop it first." : "Let its owner drop it first, or run the statement as a superuser."});
   }

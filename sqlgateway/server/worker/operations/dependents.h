@@ -37,7 +37,7 @@ Status MarkIfDependent(Work& work, const dialect::Name& table, const tables::Met
 std::optional<catalog::Relation> MarkerOf(Work& work, const catalog::Relation& table);
 
 // Returns "view v", "constraint c on table t" and so on.
-std::string DescribeDependent(const warehouse::Dependent& dependent);
+std::string DescribeDependent(Work& work, const warehouse::Dependent& dependent);
 // Fails unless the user may change all of them. `change` is such as "rename table t".
 Status RequireMayRewrite(Work& work, const Dependents& dependents, const std::string& change);
 // Makes the dependents, which were found before the object was renamed, refer to its new name.

@@ -221,8 +221,8 @@ Status Dropper::DropDependents(const Dependents& dependents, const std::string& 
       continue;
     // A partition goes with its table, and leaves it when it is dropped.
     if (role != DroppedRole::kPartition && role != DroppedRole::kPartitionParent) {
-      if (!cascade_) return HasDependents(what, DescribeDependent(dependent));
-      work_.Notice("drop cascades to " + DescribeDependent(dependent));
+      if (!cascade_) return HasDependents(what, DescribeDependent(work_, dependent));
+      work_.Notice("drop cascades to " + DescribeDependent(work_, dependent));
     }
     TUSK_TRY(DropDependent(dependent));
   }

@@ -47,17 +47,14 @@ Result<uint64_t> MergeNewRows(Work& work, const warehouse::Target& target, const
                               const std::string& name) {
   const dialect::Conflict& conflict = *insert.conflict;
   TUSK_ASSIGN(const ConflictKeys keys, ConflictKeysOf(work, target, conflict));
+  TUSK_ASSIGN(bool has_repeated_key, conflict.update ? HasRepeatedKey(work, keys) : false);
+  if (has_repeated_key && conflict.where.empty()) TUSK_TRY(DropRowsAfterRepeatedKey(work, keys));
   TUSK_TRY(CheckProposedRows(work, target));
-  const tables::Metadata& metadata = target.snapshot->metadata;
-  const SqlArgument alias = SqlName(name);
   const std::string table(kExcluded);
-  dialect::Merge merge{.table = insert.table,
-                       .alias = name,
-                       .source = table + " AS excluded",
-                       .condition = conflict.update ? HaveAKeyInCommon(metadata, keys, alias.sql()) : "false"};
+  dialect::Merge merge{.table = insert.table, .alias = name, .source = table + " AS excluded", .condition = "false"};
   using Kind = dialect::MergeAction::Kind;
   if (conflict.update) {
-    TUSK_ASSIGN(bool has_repeated_key, HasRepeatedKey(work, keys));
+    TUSK_ASSIGN(merge.condition, HaveAKeyInCommon(work, target.snapshot->metadata, keys, name));
     if (has_repeated_key && !conflict.where.empty() && !analyzer::IsVolatile({conflict.where})) {
       TUSK_TRY(DropRowsWithoutEffect(work, target, merge, conflict.where));
       TUSK_ASSIGN(has_repeated_key, HasRepeatedKey(work, keys));

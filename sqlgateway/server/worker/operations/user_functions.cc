@@ -171,7 +171,8 @@ Result<Dependents> DependentsOfOverload(Work& work, const dialect::Name& name, c
         continue;
       return ToStatus({std::string(sqlstate::kDependentObjects),
                        "cannot " + verb + " function " + name.name + "(" + signature + ") because other objects may depend on it",
-                       DescribeDependent(dependent) + " calls this function or another of its name.", "Drop that object first."});
+                       DescribeDependent(work, dependent) + " calls this function or another of its name.",
+                       "Drop that object first."});
     }
   }
   std::erase_if(dependents, [](const warehouse::Dependent& dependent) { return dependent.references.empty(); });

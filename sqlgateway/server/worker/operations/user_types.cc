@@ -97,7 +97,7 @@ Status AlterLabels(Work& work, const dialect::AlterType& alter, const dialect::N
   // Rows and stored texts hold the labels themselves.
   if (const Dependents users = warehouse::DependentsOf(work.names, {warehouse::ObjectId::Kind::kType, name}); !users.empty()) {
     return ToStatus({std::string(sqlstate::kNotSupported), "RENAME VALUE is not supported for a type that is in use",
-                     DescribeDependent(users.front()) + " depends on type " + name.name,
+                     DescribeDependent(work, users.front()) + " depends on type " + name.name,
                      "Add the new value, and update the rows."});
   }
   *place = added;

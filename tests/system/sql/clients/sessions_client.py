@@ -216,6 +216,25 @@ def a_table_that_has_taken_the_name_is_left_alone() -> None:
         expect(before, race(before, "DROP TABLE t; CREATE TABLE t AS SELECT 7 AS id", after), ("40001", [7]))
 
 
+def transactions_that_a_table_lock_would_keep_apart_conflict() -> None:
+    copy = "CREATE TABLE new AS TABLE t"
+    expect("a truncation", race(INSERT, "TRUNCATE t", "COMMIT"), ("40001", None))
+    expect("a source", race(copy, "ALTER TABLE t ADD m int", "COMMIT"), ("40001", [1, 2]))
+    expect("no lock", race(copy, "COMMENT ON TABLE t IS 'x'; CREATE INDEX ON t (n)", "COMMIT"), (None, [1, 2]))
+    for strict, outcome in ("off", None), ("on", "40001"):
+        expect(strict, race(f"SET tusk.strict_reads = {strict}; TABLE t", "TRUNCATE t", "TABLE t; COMMIT"), (outcome, None))
+    reload = "CREATE TABLE old AS SELECT 7 AS id; COMMIT; BEGIN; TRUNCATE t; INSERT INTO t TABLE old"
+    expect("a source that grows", race(reload, "INSERT INTO old VALUES (8)", "COMMIT"), (None, [7]))
+    expect("each copies the other", race(reload, "INSERT INTO old SELECT id FROM t", "COMMIT"), ("40001", [1, 2]))
+
+
+def constraints_apply_to_rows_after_the_snapshot() -> None:
+    snapshot, enforced = "SET TRANSACTION ISOLATION LEVEL REPEATABLE READ; TABLE t", "WITH (enforce_keys = true)"
+    expect("a new key", race(snapshot, INSERT, INSERT, enforced), ("23505", [1, 2, 3]))
+    expect("a freed key", race(snapshot, "DELETE FROM t WHERE id = 2", "INSERT INTO t VALUES (2); COMMIT", enforced), (None, [1, 2]))
+    expect("a check", race(snapshot, INSERT, "ALTER TABLE t ADD CHECK (id < 3)"), ("40001", [1, 2, 3]))
+
+
 def two_refreshes_do_not_double_the_rows() -> None:
     with connect() as first, connect() as second:
         first.execute("CREATE TABLE source (n int); CREATE MATERIALIZED VIEW copy AS SELECT n FROM source; INSERT INTO source VALUES (1)")
@@ -247,6 +266,7 @@ def a_statement_that_may_differ_from_postgresql_gets_a_warning() -> None:
         for statement, words in (("INSERT INTO t VALUES (next_id())", []), ("INSERT INTO t VALUES (next_id()), (next_id())", ["function"]),
                                  ("UPDATE t SET id = next_id()", ["function"]), ("SELECT next_id() FROM t FOR UPDATE", []),
                                  ("SELECT nextval('t_id_seq') + count(*) FROM t GROUP BY id ORDER BY id", ["nextval"]),
+                                 ("SELECT nextval('t_id_seq'), currval(lower('T_ID_SEQ')) FROM t", ["currval"]),
                                  ("SELECT id FROM t FOR UPDATE SKIP LOCKED", ["SKIP"]), ("BEGIN; TRUNCATE t RESTART IDENTITY; ROLLBACK", ["ROLLBACK"])):
             notices.clear()
             connection.execute(statement)
@@ -291,6 +311,7 @@ run("sessions", [
     for_update_fails_a_transaction_whose_rows_another_has_changed, for_update_allows_new_rows_and_writes_no_version,
     a_statement_after_a_conflict_fails_at_once, a_transaction_goes_on_after_changes_that_are_no_conflict, rebuilding_a_table_loses_no_committed_row,
     rows_from_before_the_lock_or_the_read_do_not_fail_a_rebuild, a_table_that_has_taken_the_name_is_left_alone,
+    transactions_that_a_table_lock_would_keep_apart_conflict, constraints_apply_to_rows_after_the_snapshot,
     two_refreshes_do_not_double_the_rows, only_the_engines_own_syntax_sends_a_notice_unless_the_client_wants_none,
     a_statement_that_may_differ_from_postgresql_gets_a_warning, a_large_catalog_finds_dependents_by_its_index,
 ])

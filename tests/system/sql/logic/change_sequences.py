@@ -8,9 +8,10 @@ from psycopg import pq
 from servers import Client
 
 TABLES, VIEWS, COLUMNS = ("t", "u", "_w"), ("v",), ("a", "b", "c", "d")
-# Each converts to all others. Strings hold digits.
+# Each converts to all others. Strings hold digits. Checks cast to a type that is not here, because PostgreSQL forgets a cast that changes nothing.
 TYPES = ("int", "bigint", "smallint", "numeric(6,2)", "numeric", "float8", "text", "varchar(3)")
 STATEMENTS = 20
+KEEP_COLUMNS = ("INSERT", "UPDATE", "DELETE", "MERGE", "WITH", "TABLE", "BEGIN", "SAVEPOINT")
 LIST_COLUMNS = """SELECT relname, attname, format_type(atttypid, atttypmod), attnotnull, atthasdef FROM pg_class JOIN pg_attribute ON attrelid = oid
     WHERE relnamespace = 'changes'::regnamespace AND relkind IN ('r', 'v') AND attnum > 0 AND NOT attisdropped ORDER BY relname, attnum"""
 
@@ -85,7 +86,7 @@ class ChangeGenerator:
             f"DROP COLUMN {column}{self.pick('', ' CASCADE')}", f"RENAME {column} TO {self.pick(*COLUMNS)}",
             f"ALTER {column} TYPE {new_type}", f"ALTER {column} TYPE {new_type} USING {column}::numeric(6,2)::int + id",
             f"ALTER {column} SET DEFAULT {self.number()}", f"ALTER {column} DROP DEFAULT", f"ALTER {column} {self.pick('SET', 'DROP')} NOT NULL",
-            f"ADD CONSTRAINT k CHECK ({column}::float8 <> {self.number()})", "DROP CONSTRAINT IF EXISTS k", "ADD UNIQUE (id)")
+            f"ADD CONSTRAINT k CHECK ({column}::real <> {self.number()})", "DROP CONSTRAINT IF EXISTS k", "ADD UNIQUE (id)")
 
     def change_tables(self, table: str) -> str:
         return self.pick(
@@ -119,9 +120,10 @@ def run_sequence(seed: int, tusk: Client, postgres: Client, log: list[str], note
     for table in TABLES[:2]:
         compare(f"{generator.create(table)}; INSERT INTO {table} (id, a) SELECT n, n * 2 FROM generate_series(1, 4) AS n")
     for _ in range(STATEMENTS):
-        generator.columns = {}
-        for relation, column, *_ in postgres.ask(LIST_COLUMNS).rows:
-            generator.columns.setdefault(str(relation), []).append(str(column))
+        if not log[-1].startswith(KEEP_COLUMNS):
+            generator.columns = {}
+            for relation, column, *_ in postgres.ask(LIST_COLUMNS).rows:
+                generator.columns.setdefault(str(relation), []).append(str(column))
         compare(generator.statement(postgres.wire.transaction_status))
     for sql in ("COMMIT", *(f"TABLE {name}" for name in TABLES + VIEWS), LIST_COLUMNS):
         compare(sql)
