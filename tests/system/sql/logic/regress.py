@@ -9,7 +9,7 @@ from pathlib import Path
 from typing import TextIO
 
 from psycopg import pq
-from regress_causes import undocumented_causes
+from regress_causes import fingerprint, undocumented_causes
 from regress_compare import CREATED_NAME, NOT_RUN, Judge, Outcome, Verdict
 from regress_script import Statement, read_statements
 from servers import Answer, Client, Server, gateway, postgres
@@ -119,7 +119,7 @@ class Run:
             expected, found = pair.ask_both(f"SELECT count(*) FROM {name}")
             if statements and (found.sqlstate or found.rows != expected.rows or found.rows == [("0",)]):
                 pair.ask_both(f"DROP {statements[0].code.split()[1]} IF EXISTS {name} CASCADE")
-                judge = Judge("test_setup", self.missing["test_setup"])
+                judge = Judge(self.missing["test_setup"])
                 for statement in statements:
                     self.note("test_setup", statement, pair.run(statement, judge))
                 for columns in INDEXED_COLUMNS:
@@ -130,7 +130,7 @@ class Run:
     def note(self, file: str, statement: Statement, verdict: Verdict) -> None:
         outcome, reason = verdict
         if reason and reason != "not run":
-            self.report.write(f"{outcome.value} {file}:{statement.line}: {' '.join(statement.sql.split())[:700]}\n  {reason}\n")
+            self.report.write(f"{outcome.value} {file}:{statement.line} [{fingerprint(statement.sql)}]: {' '.join(statement.sql.split())[:700]}\n  {reason}\n")
 
     def run_file(self, file: str) -> None:
         if file in self.counts:
@@ -144,7 +144,7 @@ class Run:
         pair.ask_both(f"DROP SCHEMA IF EXISTS regress_{file} CASCADE")
         pair.ask_both(f"CREATE SCHEMA regress_{file}")
         self.missing[file] = {name: outcome for other in ("test_setup", *earlier) for name, outcome in self.missing[other].items()}
-        judge, counts = Judge(file, self.missing[file]), self.counts.setdefault(file, Counter())
+        judge, counts = Judge(self.missing[file]), self.counts.setdefault(file, Counter())
         for statement in statements:
             verdict = pair.run(statement, judge)
             counts[verdict[0]] += 1

@@ -99,8 +99,7 @@ def describe_rows(expected: list[Row], found: list[Row]) -> str:
 class Judge:
     """Classifies the statements of one file, and remembers the objects that they failed to create."""
 
-    def __init__(self, file: str, missing: dict[str, Outcome]) -> None:
-        self.file = file
+    def __init__(self, missing: dict[str, Outcome]) -> None:
         self.missing = missing
 
     def classify(self, statement: Statement, expected: Answer, found: Answer, ask_postgres: Callable[[str], Answer]) -> Verdict:
@@ -149,6 +148,6 @@ class Judge:
     def explain(self, statement: Statement, difference: str) -> Verdict:
         if UNREPEATABLE.search(statement.sql):
             return Outcome.UNSUPPORTED, f"depends on the clock or on chance: {difference}"
-        if cause := documented_cause(self.file, statement.sql):
+        if cause := documented_cause(statement.sql):
             return Outcome.DOCUMENTED, f"{cause}: {difference}"
         return Outcome.SILENT, difference
