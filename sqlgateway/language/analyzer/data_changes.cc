@@ -76,7 +76,12 @@ Result<std::vector<dialect::Assignment>> AnalyzeAssignments(Scope& scope, const 
   std::vector<dialect::Assignment> assignments;
   for (const Node* node : targets) {
     const PgQuery__ResTarget& target = *node->res_target;
-    TUSK_ASSIGN(const RelationColumn* const column, FindTargetColumn(scope, table.relation, table.name.name, target));
+    const Result<const RelationColumn*> found = FindTargetColumn(scope, table.relation, table.name.name, target);
+    // PostgreSQL reports an error in the value first.
+    if (!found.ok() && !Is(target.val, PG_QUERY__NODE__NODE_SET_TO_DEFAULT) &&
+        !Is(target.val, PG_QUERY__NODE__NODE_MULTI_ASSIGN_REF))
+      TUSK_TRY(AnalyzeValue(scope, *target.val).status());
+    TUSK_ASSIGN(const RelationColumn* const column, found);
     const auto earlier = std::ranges::find(assignments, column->name, &dialect::Assignment::column);
     if (earlier != assignments.end() && target.n_indirection == 0)
       return Fail(scope, sqlstate::kSyntaxError, "multiple assignments to same column \"" + column->name + "\"");
