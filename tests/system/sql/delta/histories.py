@@ -82,6 +82,19 @@ class History:
         assert not extra and not missing, f"{what} has the extra rows {list(extra)[:3]} and lacks {list(missing)[:3]}"
 
 
+def share_scaled_numbers(table: Table, tusk: Tusk, spark: Spark):
+    """The data files of such a table have a column that its schema lacks."""
+    tusk.execute(f"CREATE TABLE {table.name} (id int, n numeric) WITH (location = '{table.remote}')")
+    tusk.execute(f"INSERT INTO {table.name} VALUES (1, 1.50), (2, 1 / 8.0)")
+    table.download()
+    rows = spark.session.sql(f"SELECT * FROM delta.`{table.local}` ORDER BY id").collect()
+    assert rows == [(1, 1.5), (2, 0.125)], rows
+    spark.session.sql(f"UPDATE delta.`{table.local}` SET n = n + 0.001 WHERE id = 1").collect()
+    table.upload()
+    rows = tusk.execute(f"SELECT n::text FROM {table.name} ORDER BY id").fetchall()
+    assert rows == [("1.501",), ("0.125",)], rows
+
+
 def main():
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--seed", type=int, default=random.SystemRandom().randrange(2**32))
@@ -96,6 +109,8 @@ def main():
     with LocalCluster(nodes=1, subnet=options.subnet) as cluster:
         tusk = Tusk(cluster)
         others = [Spark(cluster.scratch), Deltalake()] if options.spark else [Deltalake()]
+        if options.spark:
+            share_scaled_numbers(Table(cluster, "scaled"), tusk, others[0])
         for seed in range(options.seed, options.seed + options.rounds):
             for number, features in enumerate(options.only or COMBINATIONS):
                 print(f"seed {seed}, features {features or 'none'}", flush=True)
