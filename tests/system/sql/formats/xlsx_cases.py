@@ -59,12 +59,12 @@ def test_xlsx_sheets_are_chosen_by_name_or_number(site):
     site.fails(f"SELECT * FROM {path}", '"Jan", "Feb"', "option sheet")
     site.sql(f"CREATE TABLE sheets (day date, span interval); COPY sheets FROM {path} (FORMAT xlsx, SHEET 2)")
     site.fails(f"COPY sheets FROM {path} (SHEET 'Mar')", 'no sheet "Mar"')
-    text = site.put("/sheets.csv", b"day,span\n2026-01-01,1 day\n")
-    site.fails(f"COPY sheets FROM {text} (FORMAT xlsx)", "no .xlsx workbook")
-    site.fails(f"CREATE TABLE no_sheet () WITH (format = 'xlsx', location = {text})", "no .xlsx workbook")
     for sheet in ("jan", "Feb", "jan"):
         site.cluster.tusk("ingest", "load", "sheets", "upload", "--sheet", sheet, "--state", f"state-{sheet}")
     equal(site.sql("TABLE sheets ORDER BY day"), [first, second, second])
+    text = site.put("/sheets.csv", b"day,span\n2026-01-01,1 day\n")
+    site.fails(f"COPY sheets FROM {text} (FORMAT xlsx)", "no .xlsx workbook")
+    site.fails(f"CREATE TABLE no_sheet () WITH (format = 'xlsx', location = {text})", "no .xlsx workbook")
 
 
 def test_xlsx_text_with_a_decimal_comma_does_not_change_the_numbers_beside_it(site):
