@@ -22,8 +22,6 @@ def evaluated(_: str, ours: Answer, theirs: Answer) -> bool:
 
 CAUSES = [
     Known("An error in a value, such as a division by zero, is raised only if the value is needed", evaluated),
-    Known("`min` and `max` also take `boolean`",
-          lambda _, ours, theirs: not ours.sqlstate and bool(re.match(r"function (min|max)\(boolean\) does not exist", theirs.message))),
 ]
 
 

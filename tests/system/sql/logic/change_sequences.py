@@ -8,7 +8,7 @@ from psycopg import pq
 from servers import Client
 
 TABLES, VIEWS, COLUMNS = ("t", "u", "_w"), ("v",), ("a", "b", "c", "d")
-# Each converts to all others. Strings hold digits. Checks cast to a type that is not here, because PostgreSQL forgets a cast that changes nothing.
+# Each converts to all others. Strings hold digits.
 TYPES = ("int", "bigint", "smallint", "numeric(6,2)", "numeric", "float8", "text", "varchar(3)")
 STATEMENTS = 20
 KEEP_COLUMNS = ("INSERT", "UPDATE", "DELETE", "MERGE", "WITH", "TABLE", "BEGIN", "SAVEPOINT")
@@ -86,7 +86,7 @@ class ChangeGenerator:
             f"DROP COLUMN {column}{self.pick('', ' CASCADE')}", f"RENAME {column} TO {self.pick(*COLUMNS)}",
             f"ALTER {column} TYPE {new_type}", f"ALTER {column} TYPE {new_type} USING {column}::numeric(6,2)::int + id",
             f"ALTER {column} SET DEFAULT {self.number()}", f"ALTER {column} DROP DEFAULT", f"ALTER {column} {self.pick('SET', 'DROP')} NOT NULL",
-            f"ADD CONSTRAINT k CHECK ({column}::real <> {self.number()})", "DROP CONSTRAINT IF EXISTS k", "ADD UNIQUE (id)")
+            f"ADD CONSTRAINT k CHECK ({column}::float8 <> {self.number()})", "DROP CONSTRAINT IF EXISTS k", "ADD UNIQUE (id)")
 
     def change_tables(self, table: str) -> str:
         return self.pick(
