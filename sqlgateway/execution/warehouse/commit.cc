@@ -7,11 +7,13 @@
 #include <algorithm>
 #include <utility>
 
+#include <set>
 #include "common/base/try.h"
 #include "sqlgateway/execution/warehouse/changed_rows.h"
 #include "sqlgateway/execution/warehouse/compaction.h"
 #include "sqlgateway/execution/warehouse/lock_conflicts.h"
 #include "sqlgateway/execution/warehouse/privilege_changes.h"
+#include "sqlgateway/execution/warehouse/renamed_references.h"
 #include "sqlgateway/execution/warehouse/row_log.h"
 #include "sqlgateway/execution/warehouse/sequences.h"
 #include "sqlgateway/execution/warehouse/table_locks.h"
@@ -40,8 +42,10 @@ std::string PathBeforeMoves(const Moves& moves, std::string place) {
 Result<Moves> MovesOf(Context& context) {
   using Kind = NameChange::Kind;
   Moves moves;
-  for (const NameChange& change : context.transaction.names()) {
+  std::set<std::string> rebased;
+  for (NameChange& change : std::vector(context.transaction.names())) {
     const std::string place = context.catalog.FolderOf(change.schema, change.name);
+    if (rebased.contains(place)) continue;
     const std::string hidden =
         change.name.empty() ? NewHiddenPath(context.catalog.warehouse()) : context.names.PathForNew(change.schema);
     if (change.kind == Kind::kCreateSchema) {
@@ -52,8 +56,12 @@ Result<Moves> MovesOf(Context& context) {
     const std::string predecessor = PathBeforeMoves(moves, place);
     if (change.replaced_oid != 0 && predecessor == place) {
       TUSK_ASSIGN(const auto stored, context.catalog.Find(change.schema, change.name));
-      if (stored ? stored->oid != change.replaced_oid : change.replace)
-        return ConcurrentUpdate("Another transaction has changed " + place + ".");
+      if (stored ? stored->oid != change.replaced_oid : change.replace) {
+        TUSK_ASSIGN(const std::optional<std::string> definition, RebaseDefinition(context, change, stored));
+        rebased.insert(place);
+        if (!definition) continue;
+        change.definition = *definition;
+      }
     }
     if (change.kind == Kind::kRename) {
       moves.steps.push_back({place, context.catalog.FolderOf(change.new_schema, change.new_name)});

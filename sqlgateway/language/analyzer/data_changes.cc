@@ -137,6 +137,8 @@ Status ReadConflictTarget(const PgQuery__InferClause& target, dialect::Conflict*
   conflict->constraint = target.conname;
   for (const Node* node : List(target.n_index_elems, target.index_elems)) {
     const PgQuery__IndexElem& element = *node->index_elem;
+    if (element.n_collation > 0 || element.n_opclass > 0)
+      return Refuse(sqlstate::kNotSupported, "ON CONFLICT does not support COLLATE or an operator class in its target");
     if (element.expr != nullptr) {
       conflict->expressions.push_back(dialect::PostgresExpression(*element.expr, &context));
     } else {

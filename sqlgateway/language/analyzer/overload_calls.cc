@@ -60,6 +60,24 @@ bool HoldsUserType(const types::Type& type) {
   return type.user || std::ranges::any_of(type.fields, [](const types::Field& field) { return HoldsUserType(field.type); });
 }
 
+// Refuses calls that Tusk has signatures for, and PostgreSQL does not take.
+Status CheckStrictCall(Scope& scope, const functions::Signature& signature, std::string_view name,
+                       std::span<const Value> arguments, int location) {
+  if (scope.analysis.has_loose_types || arguments.empty() || signature.parameters.empty()) return OkStatus();
+  const functions::Parameter& first = signature.parameters[0];
+  if (signature.kind == functions::Signature::Kind::kWindow && first.polymorphism == Polymorphism::kElement &&
+      arguments[0].type.Is(types::oid::kUnknown))
+    return Fail(scope, sqlstate::kDatatypeMismatch, "could not determine polymorphic type because input has type unknown",
+                location, kLooseTypesHint);
+  const bool has_no_extremes =
+      first.type.Is(types::oid::kBool) || first.type.Is(types::oid::kUuid) || first.type.Is(types::oid::kBytea);
+  if (!has_no_extremes || signature.kind != functions::Signature::Kind::kAggregate || (name != "min" && name != "max"))
+    return OkStatus();
+  return Fail(scope, sqlstate::kUndefinedFunction,
+              "function " + std::string(name) + "(" + types::DisplayName(first.type) + ") does not exist", location,
+              kLooseTypesHint);
+}
+
 }  // namespace
 
 Status CoerceArguments(Scope& scope, const Overload& overload, std::vector<Value>* arguments) {
@@ -92,6 +110,7 @@ Result<Value> ApplyOverload(Scope& scope, const Overload& overload, std::string_
         scope, (is_operator ? "the operator " : "the function ") + std::string(name) + " is not supported for these arguments",
         location);
   }
+  TUSK_TRY(CheckStrictCall(scope, signature, name, arguments, location));
   TUSK_TRY(CoerceArguments(scope, overload, &arguments));
   arguments = InParameterOrder(overload, std::move(arguments));
   const types::Type type = ResultTypeOf(overload, arguments, record);

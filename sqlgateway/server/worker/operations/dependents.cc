@@ -7,6 +7,7 @@
 #include "common/text/sql_template.h"
 #include "sqlgateway/execution/warehouse/analysis.h"
 #include "sqlgateway/execution/warehouse/delta_properties.h"
+#include "sqlgateway/execution/warehouse/renamed_references.h"
 #include "sqlgateway/execution/warehouse/table_properties.h"
 #include "sqlgateway/execution/warehouse/user_objects.h"
 #include "sqlgateway/language/dialect/writer.h"
@@ -22,7 +23,15 @@ using dialect::Identifier;
 using dialect::Reference;
 using DependentRole = warehouse::StoredText::Role;
 
-Status ReplaceText(Work& work, const dialect::Name& holder, const warehouse::Dependent& dependent, const std::string& text) {
+warehouse::NameChange Redefinition(const catalog::Relation& file, const catalog::Definition& definition,
+                                   const dialect::Name& followed) {
+  return {warehouse::NameChange::Kind::kDefine, file.schema, file.name, followed.schema, followed.name,
+          catalog::ToJson(definition),          true,        file.oid};
+}
+
+// `followed` is the new name of a relation, if that is the only reason for the change.
+Status ReplaceText(Work& work, const dialect::Name& holder, const warehouse::Dependent& dependent, const std::string& text,
+                   const dialect::Name& followed = {}) {
   size_t index = 0;
   const auto replace = [&](warehouse::StoredText* stored) {
     if (index++ == dependent.index) stored->text = text;
@@ -36,30 +45,8 @@ Status ReplaceText(Work& work, const dialect::Name& holder, const warehouse::Dep
   TUSK_ASSIGN(const catalog::Relation file, work.names.Get(holder));
   catalog::Definition definition = *file.definition;
   warehouse::EditTexts(&definition, replace);
-  ReplaceDefinition(work, file, definition);
+  work.transaction.Add(Redefinition(file, definition, followed));
   return OkStatus();
-}
-
-// Replaces the dependent's references. A relation in a query keeps its old name as its alias, by which its columns are named.
-std::string WithReplacements(const warehouse::Dependent& dependent,
-                             const std::function<std::optional<std::string>(const Reference&)>& replacement) {
-  const bool has_from = dependent.text.role == DependentRole::kQuery || dependent.text.role == DependentRole::kFunctionBody;
-  return dialect::ReplaceReferences(
-      dependent.text.text, warehouse::ReferencesOf(dependent.text), [&](const Reference& written) -> std::optional<std::string> {
-        for (const Reference& reference : dependent.references) {
-          const bool is_relation = reference.kind == Reference::Kind::kRelation;
-          if (is_relation && written.kind == Reference::Kind::kColumn && written.qualifiers > 1 &&
-              written.name.schema == reference.name.name)
-            return FormatSql("{}.{}", dialect::ShortSqlName(written.name.schema),
-                             written.name.name.empty() ? RawSql("*") : dialect::ShortSqlName(written.name.name));
-          if (reference.begin != written.begin || reference.kind != written.kind) continue;
-          const std::optional<std::string> text = replacement(reference);
-          const bool keeps_name = text && text->ends_with(FormatSql(".{}", dialect::ShortSqlName(reference.name.name)));
-          if (!text || !is_relation || !has_from || !reference.alias.empty() || keeps_name) return text;
-          return FormatSql("{} AS {}", RawSql(*text), dialect::ShortSqlName(reference.name.name));
-        }
-        return std::nullopt;
-      });
 }
 
 std::optional<tables::ForeignKey> ForeignKeyOf(Work& work, const warehouse::Dependent& dependent) {
@@ -95,7 +82,7 @@ std::optional<std::string> FormerColumns(const Reference& reference, const std::
 Status FollowColumnsInQuery(Work& work, const warehouse::Dependent& dependent, const std::vector<std::string>& before,
                             const std::vector<std::string>& after, const std::string& change) {
   bool differs = false;
-  const std::string text = WithReplacements(dependent, [&](const Reference& reference) {
+  const std::string text = warehouse::WithReplacements(dependent, [&](const Reference& reference) {
     std::optional<std::string> subquery = FormerColumns(reference, before, after);
     differs |= subquery.has_value();
     return subquery;
@@ -139,8 +126,7 @@ ScopedSearchPath::~ScopedSearchPath() {
 }
 
 void ReplaceDefinition(Work& work, const catalog::Relation& file, const catalog::Definition& definition) {
-  work.transaction.Add(
-      {warehouse::NameChange::Kind::kDefine, file.schema, file.name, "", "", catalog::ToJson(definition), true, file.oid});
+  work.transaction.Add(Redefinition(file, definition, {}));
 }
 
 Status EditTable(Work& work, const dialect::Name& table, const char* operation,
@@ -232,7 +218,8 @@ Status FollowRename(Work& work, const Dependents& dependents, const warehouse::O
     const auto replacement = [&](const Reference& reference) {
       return std::optional(warehouse::WrittenName(reference, renamed(reference.name)));
     };
-    TUSK_TRY(ReplaceText(work, holder, dependent, WithReplacements(dependent, replacement)));
+    TUSK_TRY(ReplaceText(work, holder, dependent, warehouse::WithReplacements(dependent, replacement),
+                         object.kind == warehouse::ObjectId::Kind::kRelation ? new_name : dialect::Name()));
     if (dependent.text.role == DependentRole::kDefault || dependent.text.role == DependentRole::kCheck) tables.push_back(holder);
   }
   // The engine's texts name sequences, too. They can be translated only when all domains and functions have followed.

@@ -5,12 +5,15 @@
 #include <utility>
 
 #include "common/base/try.h"
+#include "common/text/sql_template.h"
 #include "sqlgateway/execution/warehouse/analysis.h"
 #include "sqlgateway/execution/warehouse/dependencies.h"
 #include "sqlgateway/execution/warehouse/engine_calls.h"
 #include "sqlgateway/execution/warehouse/field_properties.h"
 #include "sqlgateway/execution/warehouse/row_conditions.h"
 #include "sqlgateway/execution/warehouse/table_properties.h"
+#include "sqlgateway/language/dialect/scanner.h"
+#include "sqlgateway/language/dialect/writer.h"
 #include "sqlgateway/server/worker/operations/constraints.h"
 #include "sqlgateway/server/worker/operations/time_literals.h"
 #include "sqlgateway/server/worker/table_parts.h"
@@ -37,6 +40,41 @@ Status TranslateDefault(Work& work, const std::string& text, tables::Field* fiel
   TUSK_ASSIGN(const StoredExpression value, TranslateExpression(work, effective, {}, type));
   warehouse::SetDefault(value.sql, text.empty() ? "" : value.text, field);
   return OkStatus();
+}
+
+// Returns the place of the parenthesis that closes one that is open at `from`.
+size_t ClosingParenthesis(std::string_view text, size_t from) {
+  dialect::Scanner scanner(text.substr(from));
+  int depth = 1;
+  for (dialect::Token token = scanner.Next(); token.kind != dialect::Token::Kind::kEnd; token = scanner.Next()) {
+    if (scanner.TextOf(token) == "(") ++depth;
+    if (scanner.TextOf(token) == ")") --depth;
+    if (depth == 0) return from + token.begin;
+  }
+  return text.size();
+}
+
+// PostgreSQL does not store the cast of a column to its own type, so a check compares the values of the column's next type.
+Result<std::string> WithoutRedundantCasts(Work& work, const std::string& text, const std::vector<types::Field>& columns) {
+  constexpr std::string_view kOpen = "CAST(", kAs = " AS ";
+  std::vector<dialect::Reference> casts;
+  for (dialect::Reference& reference : dialect::ReferencesInExpression(text)) {
+    const auto column = std::ranges::find(columns, reference.name.name, &types::Field::name);
+    if (reference.kind != dialect::Reference::Kind::kColumn || column == columns.end()) continue;
+    const std::string_view whole = text;
+    if (!whole.substr(0, reference.begin).ends_with(kOpen) || !whole.substr(reference.end).starts_with(kAs)) continue;
+    const size_t type_begin = reference.end + kAs.size(), close = ClosingParenthesis(text, type_begin);
+    TUSK_ASSIGN(const types::Type type, warehouse::ResolveTypeName(work, text.substr(type_begin, close - type_begin)));
+    const types::Type& own = column->type;
+    if (type.user || own.user || !own.engine_type.empty()) continue;
+    if (type.oid != own.oid || type.modifier != own.modifier || type.dimensions != own.dimensions) continue;
+    reference.begin -= kOpen.size();
+    reference.end = close + 1;
+    casts.push_back(std::move(reference));
+  }
+  return dialect::ReplaceReferences(text, casts, [](const dialect::Reference& cast) {
+    return std::optional(FormatSql("{}", dialect::ShortSqlName(cast.name.name)));
+  });
 }
 
 }  // namespace
@@ -78,7 +116,8 @@ Status SetColumnDefault(Work& work, const std::string& text, tables::Field* fiel
 Status AddCheck(Work& work, const dialect::CheckConstraint& check, const std::string& table, tables::Metadata* metadata,
                 tables::Protocol* protocol) {
   TUSK_ASSIGN(const std::vector<types::Field> columns, warehouse::ColumnsOf(work, *metadata));
-  TUSK_ASSIGN(const StoredExpression condition, TranslateCondition(work, check.text, columns));
+  TUSK_ASSIGN(const std::string text, WithoutRedundantCasts(work, check.text, columns));
+  TUSK_ASSIGN(const StoredExpression condition, TranslateCondition(work, text, columns));
   std::set<std::string> named;
   for (const dialect::Reference& reference : dialect::ReferencesInExpression(check.text)) {
     if (reference.kind == dialect::Reference::Kind::kColumn) named.insert(reference.name.name);

@@ -228,6 +228,23 @@ def transactions_that_a_table_lock_would_keep_apart_conflict() -> None:
     expect("each copies the other", race(reload, "INSERT INTO old SELECT id FROM t", "COMMIT"), ("40001", [1, 2]))
 
 
+def a_view_follows_the_renames_of_two_transactions() -> None:
+    for drops_view in False, True:
+        with connect() as first, connect() as second:
+            first.execute("CREATE TABLE one AS SELECT 1 AS n; CREATE TABLE two AS SELECT 2 AS n; CREATE VIEW pair AS TABLE one UNION TABLE two")
+            for session, table in (first, "one"), (second, "two"):
+                session.execute(f"BEGIN; ALTER TABLE {table} RENAME TO old_{table}; CREATE TABLE {table} AS SELECT 9 AS n")
+            first.execute("COMMIT")
+            if drops_view:
+                first.execute("DROP VIEW pair")
+            second.execute("COMMIT")
+            if drops_view:
+                expect("no view", first.execute("SELECT to_regclass('pair')").fetchall(), [(None,)])
+            else:
+                expect("the old tables", first.execute("TABLE pair ORDER BY 1").fetchall(), [(1,), (2,)])
+            first.execute("DROP TABLE one, two, old_one, old_two CASCADE")
+
+
 def constraints_apply_to_rows_after_the_snapshot() -> None:
     snapshot, enforced = "SET TRANSACTION ISOLATION LEVEL REPEATABLE READ; TABLE t", "WITH (enforce_keys = true)"
     expect("a new key", race(snapshot, INSERT, INSERT, enforced), ("23505", [1, 2, 3]))
@@ -312,6 +329,7 @@ run("sessions", [
     a_statement_after_a_conflict_fails_at_once, a_transaction_goes_on_after_changes_that_are_no_conflict, rebuilding_a_table_loses_no_committed_row,
     rows_from_before_the_lock_or_the_read_do_not_fail_a_rebuild, a_table_that_has_taken_the_name_is_left_alone,
     transactions_that_a_table_lock_would_keep_apart_conflict, constraints_apply_to_rows_after_the_snapshot,
+    a_view_follows_the_renames_of_two_transactions,
     two_refreshes_do_not_double_the_rows, only_the_engines_own_syntax_sends_a_notice_unless_the_client_wants_none,
     a_statement_that_may_differ_from_postgresql_gets_a_warning, a_large_catalog_finds_dependents_by_its_index,
 ])
