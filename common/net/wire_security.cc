@@ -16,6 +16,7 @@
 
 #include "common/base/try.h"
 #include "common/net/authority.h"
+#include "common/net/renewed_credentials.h"
 #include "common/net/scoped_credentials.h"
 #include "common/net/tls_reload.h"
 #include "common/net/token_state.h"
@@ -224,7 +225,27 @@ Result<std::shared_ptr<const TlsContext>> WireSecurity::ForPages() const {
 
 WireSecurity::~WireSecurity() = default;
 
-void WireSecurity::Use(std::shared_ptr<const WireSecurity> security) { Slot() = std::move(security); }
+namespace {
+
+auto& RenewalSlot() {
+  static auto* const newest = new std::function<std::shared_ptr<const WireSecurity>()>;
+  return *newest;
+}
+
+std::shared_ptr<const WireSecurity> ClientCredentials() {
+  if (scoped_security != nullptr) return *scoped_security;
+  const std::shared_ptr<const WireSecurity> renewed = RenewalSlot() ? RenewalSlot()() : nullptr;
+  return renewed != nullptr ? renewed : Slot();
+}
+
+}  // namespace
+
+void UseRenewedCredentials(std::function<std::shared_ptr<const WireSecurity>()> newest) { RenewalSlot() = std::move(newest); }
+
+void WireSecurity::Use(std::shared_ptr<const WireSecurity> security) {
+  Slot() = std::move(security);
+  RenewalSlot() = nullptr;
+}
 
 const WireSecurity* WireSecurity::InUse() { return Slot().get(); }
 
@@ -234,8 +255,7 @@ ScopedCredentials::ScopedCredentials(std::shared_ptr<const WireSecurity> securit
 ScopedCredentials::~ScopedCredentials() { scoped_security = outer_; }
 
 std::unique_ptr<TlsStream> WireSecurity::Secure(int fd, TlsStream::Side side, TlsStream::Use use) {
-  const std::shared_ptr<const WireSecurity> security =
-      side == TlsStream::Side::kClient && scoped_security != nullptr ? *scoped_security : Slot();
+  const std::shared_ptr<const WireSecurity> security = side == TlsStream::Side::kClient ? ClientCredentials() : Slot();
   if (security == nullptr) return nullptr;
   const TlsContext* const context = side == TlsStream::Side::kServer ? security->server_.get() : security->client_.get();
   // The stream keeps all of it: OpenSSL calls back with what the context refers to.

@@ -7,9 +7,11 @@
 #include <array>
 #include <cerrno>
 
+#include <mutex>
 #include "common/base/login_name.h"
 #include "common/base/try.h"
 #include "common/net/local_socket.h"
+#include "common/net/renewed_credentials.h"
 #include "common/net/token_state.h"
 #include "common/net/wire_security.h"
 #include "common/security/settings.h"
@@ -46,6 +48,32 @@ Result<net::WireSecurity::Credentials> ReadCredentials(const config::Config& con
   return credentials;
 }
 
+// A file that cannot be used, or that has another user's token, leaves the last token in use.
+class TokenReloader {
+ public:
+  TokenReloader(std::string path, net::Token first) : path_(std::move(path)), token_(std::move(first)) {}
+
+  std::shared_ptr<const net::WireSecurity> Newest() {
+    const Result<std::string> text = ReadSecretFile(kTokenFile, path_);
+    const Result<net::Token> token = text.ok() ? net::ParseToken(*text) : text.status();
+    const std::lock_guard lock(mutex_);
+    if (!token.ok() || token->identity.user != token_.identity.user || *text == net::ToText(token_)) return newest_;
+    net::WireSecurity::Credentials credentials;
+    credentials.token = *token;
+    if (auto made = net::WireSecurity::Make(credentials); made.ok()) {
+      token_ = *token;
+      newest_ = *std::move(made);
+    }
+    return newest_;
+  }
+
+ private:
+  const std::string path_;
+  std::mutex mutex_;
+  net::Token token_;
+  std::shared_ptr<const net::WireSecurity> newest_;
+};
+
 }  // namespace
 
 Result<std::string> ReadSecretFile(const SettingInfo& setting, const std::string& path) {
@@ -79,6 +107,10 @@ Status Use(const config::Config& config) {
   TUSK_ASSIGN(auto security, net::WireSecurity::Make(credentials));
   if (!security->self().daemon()) SetLoginName(security->self().user);
   net::WireSecurity::Use(std::move(security));
+  if (credentials.token && !net::IsJobToken(credentials.token->identity)) {
+    const auto reloader = std::make_shared<TokenReloader>(config.Get(kTokenFile), *credentials.token);
+    net::UseRenewedCredentials([reloader] { return reloader->Newest(); });
+  }
   return OkStatus();
 }
 

@@ -1,0 +1,16 @@
+// Lets a process make new connections with newer credentials than those with which it has started.
+//
+// Thread: call it before other threads exist. `newest` is called on any, and returns null until there are such credentials.
+#pragma once
+
+#include <functional>
+#include <memory>
+
+#include "common/net/wire_security.h"
+
+namespace tusk::net {
+
+// WireSecurity::Use ends this.
+void UseRenewedCredentials(std::function<std::shared_ptr<const WireSecurity>()> newest);
+
+}  // namespace tusk::net
